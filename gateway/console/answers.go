@@ -145,7 +145,7 @@ const maxAnswerLen = 3000
 func listAnswers(cc *commandContext, inv invocation) Answer {
 	question := desk.CutBytes(wording.OneLine(inv.args), 4*desk.MaxText)
 	if inv.number() == 0 && question == "" {
-		return cc.answerf("Which question? Add a chat's number or a few words, such as: !answers renew online.")
+		return cc.answerf("The question is missing. Add a chat's number or a few words, such as: !answers renew online.")
 	}
 
 	all := earlierAnswersLast(cc.answers(inv.number(), question))

@@ -47,7 +47,7 @@ func useCanned(cc *commandContext, inv invocation) Answer {
 			canned.Name, strings.Join(missing, ", "), wording.Cut(text, 1000))
 	case normalizeWord(more) == "show":
 		return cc.answerf("%s\n%s: «%s».", previewNotice, canned.Name, text).
-			withLeadingSteps(cc.step(inv.publishLabel(), "c", inv.number()).withArgs(canned.Name))
+			withLeadingSteps(cc.step(inv.publishLabel("it"), "c", inv.number()).withArgs(canned.Name))
 	case more != "":
 		return cc.answerf("Nothing was sent. The only word allowed after the name is show, which previews the reply.")
 	}
@@ -88,7 +88,7 @@ func (cc *commandContext) listCanned(all []*desk.Canned, inv invocation, prefix 
 		return cc.withList(l, cc.answerf("Your saved replies. To send one in chat 42: !c 42 NAME."))
 	}
 	return cc.withList(l, cc.answerf("Your saved replies.")).
-		withSteps(cc.step("Send the first", "c", inv.number()).withArgs("1"))
+		withSteps(cc.step(inv.publishLabel("the first"), "c", inv.number()).withArgs("1"))
 }
 
 // findCanned finds a saved reply by name, name prefix, or number in the latest list. If there is no

@@ -60,7 +60,7 @@ func (cc *commandContext) wrongPatronWarning(text string) string {
 			return !slices.Contains(known, name) && addressesByName(text, name) && !usedBefore(name)
 		}
 		if chat.Number != here.Number && slices.ContainsFunc(nameWords(chat.Name), addressed) {
-			return fmt.Sprintf("is this for %s in chat %d? This is chat %d, with %s.",
+			return fmt.Sprintf("it seems meant for %s in chat %d. This is chat %d, with %s.",
 				inline(chat.Name, 40), chat.Number, here.Number, patronInSentence(here))
 		}
 	}
@@ -77,11 +77,11 @@ func (cc *commandContext) passageForColleagues(number uint64, text string) strin
 
 // heldForColleague treats text as a note that lacks its command.
 func heldForColleague(text, passage string) parsedInput {
-	question := "is this for a colleague?"
+	reason := "it seems meant for a colleague."
 	if !strings.HasPrefix(text, passage) {
-		question = audience.Question(passage)
+		reason = "“" + passage + "” seems meant for a colleague."
 	}
-	return parsedInput{kind: kindHeld, text: text, holdReason: holdMissingBang, word: "note", weak: true, colleagueQuestion: question}
+	return parsedInput{kind: kindHeld, text: text, holdReason: holdMissingBang, word: "note", weak: true, colleagueReason: reason}
 }
 
 // nameWords returns the case-folded words of a name, without initials and honorifics.

@@ -133,8 +133,8 @@ func notTextReason(p parsedInput) string {
 		return ""
 	case p.kind == kindEmpty:
 		return "your new text is empty."
-	case p.colleagueQuestion != "":
-		return p.colleagueQuestion
+	case p.colleagueReason != "":
+		return p.colleagueReason
 	case p.holdReason == holdQuotedNote:
 		return quotationReason(p.text)
 	case replyReasons[p.holdReason] != "":

@@ -40,7 +40,7 @@ func (cc *commandContext) withEarlierHeld(a Answer, chat uint64) Answer {
 			continue
 		}
 
-		label := "Send your earlier message " + quoted(cc.displayText(t.Text), 40)
+		label := "Send your earlier message " + quoted(cc.displayText(t.Text), 40) + " to the patron"
 		step := cc.step(label, "send", chat).withArgs(fmt.Sprint("held ", t.N))
 		step.Form = noForm
 		a = a.withSteps(step)
@@ -90,7 +90,7 @@ func (cc *commandContext) settleHeld(a Answer) Answer {
 
 // offerAgain returns the step that sends a current held text. The web UI has its own button for that.
 func (cc *commandContext) offerAgain(held *desk.HeldText) Step {
-	send := cc.step("Send your message "+quoted(cc.displayText(held.Text), 40), "send", held.Chat)
+	send := cc.step("Send your message "+quoted(cc.displayText(held.Text), 40)+" to the patron", "send", held.Chat)
 	send.Form = noForm
 	return send
 }
@@ -103,7 +103,7 @@ func (cc *commandContext) answerMistypedSend(p parsedInput) (a Answer, handled b
 		return Answer{}, false
 	}
 
-	a = cc.answerf("Nothing was sent. Did you mean !send?")
+	a = cc.answerf("Nothing was sent: the command is spelt !send.")
 	if held := cc.heldText(a.Chat); held != nil && slices.Contains(cc.chatsWithHeldText(), a.Chat) {
 		return a.withSteps(cc.offerAgain(held)), true
 	}

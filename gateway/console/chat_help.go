@@ -33,7 +33,7 @@ func answerCall(cc *commandContext, inv invocation) Answer {
 				})
 			}
 
-			return cc.withList(l, cc.answerf("Which call are you answering?"))
+			return cc.withList(l, cc.answerf("Several calls are open."))
 		}
 	}
 

@@ -37,18 +37,18 @@ func (cc *commandContext) checkOutgoing(text string) (obj *objection, posted boo
 		case posted:
 			return nil, true
 		case why != "":
-			return &objection{holdDelayed, why + ".", "Send it anyway"}, false
+			return &objection{holdDelayed, why + ".", sendAnyway}, false
 		}
 	}
 
 	if question := cc.wrongPatronWarning(text); question != "" {
-		return &objection{holdWrongPatron, question, "Send it here anyway"}, false
+		return &objection{holdWrongPatron, question, "Send it to the patron here anyway"}, false
 	}
 	if missing := cc.unfilledPlaceholders(cc.in.Place.Chat, text); len(missing) > 0 {
 		return &objection{
 			holdReason:    holdPlaceholder,
 			message:       fmt.Sprintf("please fill in %s first.", strings.Join(missing, ", ")),
-			overrideLabel: "Send it anyway",
+			overrideLabel: sendAnyway,
 		}, false
 	}
 	return nil, false
@@ -189,7 +189,7 @@ func (cc *commandContext) uploadSteps(chat uint64) []Step {
 	if cc.opts.Files == nil {
 		return nil
 	}
-	return []Step{cc.step("Send it as a file", "upload", chat)}
+	return []Step{cc.step("Send it to the patron as a file", "upload", chat)}
 }
 
 func heldFields(s *formView) []Field {

@@ -193,8 +193,8 @@ func TestRefusalQuotesUnsentText(t *testing.T) {
 	s, _ := newClaimedDesk(t)
 	conflict := &desk.Error{Code: desk.Conflict, Staff: "sally", At: s.Now(), Chat: 1}
 	for _, c := range []struct{ body, want string }{
-		{"hello", "Not sent: Sally is answering chat 1. Your text: «hello». To join it: !join. To send your message afterwards: !send."},
-		{"!!hello", "Not sent: Sally is answering chat 1. Your text: «!hello». To join it: !join. To send your message afterwards: !send."},
+		{"hello", "Not sent: Sally is answering chat 1. Your text: «hello». To join it: !join. To send your message to the patron afterwards: !send."},
+		{"!!hello", "Not sent: Sally is answering chat 1. Your text: «!hello». To join it: !join. To send your message to the patron afterwards: !send."},
 		{"!close", "Sally is answering chat 1. To join it: !join."},
 	} {
 		s.read(staff("ben"), func(r desk.Reader) error {

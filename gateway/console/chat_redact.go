@@ -135,7 +135,7 @@ func redactChat(cc *commandContext, inv invocation) Answer {
 	case what == "" && !inv.fromForm:
 		return cc.askWhichLine(inv)
 	case what == "":
-		return cc.answerf("What do you want to redact?").withSteps(
+		return cc.answerf("Nothing was redacted yet.").withSteps(
 			cc.formStep("Redact a word", "redact", inv.number(), "WORD"),
 			cc.step("Redact your last message", "redact", inv.number()).withArgs("last"),
 		)
@@ -197,17 +197,17 @@ func (cc *commandContext) redactLast(inv invocation) Answer {
 		return cc.answerf("Nothing was redacted: there are no messages yet.")
 	case last.newest == last.own && cc.heldSince(inv, last.own.At):
 		return cc.withList(l, cc.answerf(
-			"Nothing was redacted: what you typed last was held, so the patron hasn't seen it. Did you mean this one? This can't be undone."))
+			"Nothing was redacted: what you typed last was held, so the patron hasn't seen it. You can redact this one instead. That can't be undone."))
 	case last.newest == last.own:
 		return cc.redactLine(inv, last.own.Line, "Your last message")
 	case last.newest.By == cc.me() || len(l.entries) == 0:
 		return cc.answerf("Nothing was redacted: the last message has already been removed.")
 	case len(l.entries) == 1:
 		return cc.withList(l,
-			cc.answerf("Nothing was redacted: the latest message isn't yours. Did you mean this one? This can't be undone."))
+			cc.answerf("Nothing was redacted: the latest message isn't yours. You can redact this one instead. That can't be undone."))
 	}
 
-	return cc.withList(l, cc.answerf("Nothing was redacted: the latest message isn't yours. Which one do you mean? This can't be undone."))
+	return cc.withList(l, cc.answerf("Nothing was redacted: the latest message isn't yours. You can redact one of these. That can't be undone."))
 }
 
 // heldSince reports whether a text of the sender's was held after a time, other than a mistyped attempt at inv.
@@ -278,7 +278,7 @@ func (cc *commandContext) askWhichLine(inv invocation) Answer {
 		l.note = "Older messages can be removed on the chat's page."
 	}
 
-	return cc.withList(l, cc.answerf("What do you want to redact from chat %d? The newest is first. This can't be undone.", inv.chat)).
+	return cc.withList(l, cc.answerf("You can redact these from chat %d. The newest is first. This can't be undone.", inv.chat)).
 		withSteps(cc.formStep("Redact a word", "redact", inv.chat, "WORD"))
 }
 

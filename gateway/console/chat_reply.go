@@ -45,7 +45,7 @@ func ShowsNote(text string) bool {
 // patron has not seen, since it is then probably meant for someone else.
 func (cc *commandContext) parseInput() parsedInput {
 	p := cc.disambiguate(cc.grammar.parse(cc.in.Body, cc.atBot(), cc.in.Reply))
-	if (p.kind != kindText && p.colleagueQuestion == "") || !cc.in.Reply || cc.atBot() {
+	if (p.kind != kindText && p.colleagueReason == "") || !cc.in.Reply || cc.atBot() {
 		return p
 	}
 

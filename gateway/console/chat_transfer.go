@@ -58,7 +58,7 @@ func (cc *commandContext) listRecipients(inv invocation) Answer {
 	if len(l.entries) == 0 {
 		return cc.answerf("Nobody else is online, and no other department is staffed right now.")
 	}
-	return cc.withList(l, cc.answerf("Who should get chat %d?", inv.chat)).
+	return cc.withList(l, cc.answerf("Chat %d can go to one of these.", inv.chat)).
 		withSteps(cc.formStep("Choose someone else", "transfer", inv.chat, "NAME"))
 }
 

@@ -49,7 +49,7 @@ func undoChat(cc *commandContext, inv invocation) Answer {
 	case desk.ResultRelease:
 		return answer.withText("Chat %d is yours again.%s", inv.chat, cc.chatAddressHint(answer.Reply))
 	case desk.ResultAnswer:
-		return answer.withText("Your answer was not sent.").withSteps(cc.step("Send it anyway", "send", inv.chat))
+		return answer.withText("Your answer was not sent.").withSteps(cc.step(sendAnyway, "send", inv.chat))
 	case desk.ResultWrapUp:
 		return answer.withText("Chat %d is no longer marked as answered.", inv.chat)
 	case desk.ResultDismiss:

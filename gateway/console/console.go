@@ -102,7 +102,7 @@ func (c *Console) Handle(ctx context.Context, in Input) (Answer, error) {
 	}
 
 	p := cc.parseInput()
-	looksLikeCommand := p.kind != kindText && p.kind != kindEmpty && p.holdReason != holdQuotedNote && p.colleagueQuestion == ""
+	looksLikeCommand := p.kind != kindText && p.kind != kindEmpty && p.holdReason != holdQuotedNote && p.colleagueReason == ""
 	if in.Pasted && !cc.atBot() && looksLikeCommand {
 		return cc.finishInput(cc.handlePasted())
 	}
@@ -148,7 +148,7 @@ func (cc *commandContext) handlePasted() Answer {
 	}
 
 	const why = "Not sent: this line looks like a command, but more text came right after it. If it is one, please type it again."
-	return cc.withUnsent(cc.hold(text, holdPasted, why), text, "Send it anyway")
+	return cc.withUnsent(cc.hold(text, holdPasted, why), text, sendAnyway)
 }
 
 // emptyMessage is the answer to a message with no visible characters.

@@ -64,7 +64,7 @@ func (cc *commandContext) refuseMultiline(cmd *command, below string) Answer {
 	}
 
 	const why = "Nothing was done: %s takes a single line. The text below it was not sent."
-	return cc.withUnsent(cc.hold(p.text, holdLaterLine, fmt.Sprintf(why, word)), wording.Cut(p.text, 500), "Send it")
+	return cc.withUnsent(cc.hold(p.text, holdLaterLine, fmt.Sprintf(why, word)), wording.Cut(p.text, 500), "Send it to the patron")
 }
 
 // parseTarget sets inv.chat from a leading number, which it removes from the arguments, or from the
@@ -169,7 +169,7 @@ func (cc *commandContext) askForTarget(inv invocation) Answer {
 		what = "ticket"
 	}
 	if inv.args != "" {
-		return cc.answerf("Which %s? Please put its number first: !%s 42 %s.",
+		return cc.answerf("Please put the %s's number first: !%s 42 %s.",
 			what, cmd.name, wording.Cut(wording.OneLine(inv.args), 60))
 	}
 
@@ -180,7 +180,7 @@ func (cc *commandContext) askForTarget(inv invocation) Answer {
 			return cc.answerf("You have no ticket to use !%s on.", cmd.name).
 				withSteps(cc.step("See the open ones", "tickets", 0))
 		}
-		return cc.withList(targetList(s, cmd, nil, found), cc.answerf("Which ticket?"))
+		return cc.withList(targetList(s, cmd, nil, found), cc.answerf("The ticket's number is missing."))
 	}
 
 	found := s.chatsFor(cmd)
@@ -208,7 +208,7 @@ func (cc *commandContext) askForTarget(inv invocation) Answer {
 			cc.displaceHeld(chat.Number)
 		}
 	}
-	return cc.withList(targetList(s, cmd, found, nil), cc.answerf("Which chat?%s", ended))
+	return cc.withList(targetList(s, cmd, found, nil), cc.answerf("The chat's number is missing.%s", ended))
 }
 
 // targetList builds the numbered list of candidate chats and tickets for cmd.

@@ -238,7 +238,7 @@ func handOver(cc *commandContext, inv invocation) Answer {
 	m := matchRecipient(to, s.staff, nil)
 	switch {
 	case to == "":
-		return cc.answerf("Who should get your chats?").withSteps(cc.formStep("Offer them", "handover", 0, "NAME"))
+		return cc.answerf("Your chats need a colleague to take them.").withSteps(cc.formStep("Offer them", "handover", 0, "NAME"))
 	case len(m.candidates) > 0:
 		return cc.answerf("Nothing was handed over: several colleagues match %s.", echoInput(m.word))
 	case m.staff == nil:

@@ -189,7 +189,7 @@ func (cc *commandContext) askForSwap(s *snapshot, key, target string) Answer {
 	case give.Staff != s.me:
 		return cc.answerf("That is %s's shift. Please put the number of your own first.", s.publicName(give.Staff))
 	case target == "":
-		return cc.answerf("Who should cover it? Put a name after the number, such as swap 1 ben.")
+		return cc.answerf("Put a colleague's name after the number, such as !swap 1 ben.")
 	}
 
 	x := &desk.OfferShift{Offer: desk.ShiftOffer{Department: give.department.ID, Give: give.DatedShift}}
@@ -243,7 +243,7 @@ func (cc *commandContext) answerSwap(s *snapshot, word, which string) Answer {
 	case len(offers) == 0:
 		return cc.answerf("Nobody has asked you to take a shift.")
 	case !isNumber && len(offers) > 1:
-		return cc.answerf("Which one?").withSteps(cc.step("See your requests", "swap", 0))
+		return cc.answerf("The request's number is missing.").withSteps(cc.step("See your requests", "swap", 0))
 	case isNumber && n > len(offers):
 		return cc.answerf("There is no request %d.", n).withSteps(cc.step("See your requests", "swap", 0))
 	case !isNumber:
@@ -274,7 +274,7 @@ func (cc *commandContext) withdrawSwap(s *snapshot, which string) Answer {
 			args:    "withdraw " + shift.key(),
 		})
 	}
-	return cc.withList(l, cc.answerf("Which request do you want to withdraw?"))
+	return cc.withList(l, cc.answerf("You can withdraw one of these requests."))
 }
 
 // answerOffer accepts, declines or withdraws the offer with a shift key submitted in a form.

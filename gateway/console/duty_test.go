@@ -123,7 +123,7 @@ func TestShiftsAreSwapped(t *testing.T) {
 		})
 	}
 	ask("sally", "swap", "1  Wed 9 Sep 20:00-24:00 (Reference)")
-	ask("sally", "swap 1", "Who should cover it?")
+	ask("sally", "swap 1", "such as !swap 1 ben")
 	ask("sally", "swap 1 nobody", "No colleague is called nobody.")
 	ask("sally", "swap 1 ben", "You have asked Ben to take your shift Wed 9 Sep 20:00-24:00 (Reference). Nothing changes until they agree.")
 	told("ben", desk.ShiftOffered, "Sally has asked you to take a shift: Wed 9 Sep 20:00-24:00 (Reference). To accept, send the bot: !swap yes. To decline: !swap no.")
@@ -135,7 +135,7 @@ func TestShiftsAreSwapped(t *testing.T) {
 	ask("sally", "swap 1 ben", "You have asked Ben")
 	ask("sally", "swap 2 ben", "You have asked Ben")
 	ask("ben", "swap cancel", "no request of yours")
-	ask("sally", "swap cancel", "Which request")
+	ask("sally", "swap cancel", "one of these requests")
 	ask("sally", "!2", "Ben no longer needs to answer.")
 	ask("sally", "swap cancel", "Ben no longer needs to answer.")
 	ask("ben", "swap yes", "Nobody has asked you to take a shift.")

@@ -106,8 +106,8 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 	desk.ChatClosed: firstText(
 		textIf("Chat $chat ended before the patron got an answer, so it is listed under Missed chats.",
 			eventView.byOther, followUpIn(desk.InMissed)),
-		textWithHintIf("Chat $chat ended before you closed it, so it is yours to wrap up. Was the question answered?",
-			" If so, send the bot: !close $chat TAG. If not: !followup $chat. To see the question: !wrapup.",
+		textWithHintIf("Chat $chat ended before you closed it, so it is yours to wrap up.",
+			" If it was answered, send the bot: !close $chat TAG. If not: !followup $chat. To see the question: !wrapup.",
 			eventView.byOther, eventView.undecided),
 		textWithHintIf("Chat $chat ended because the patron stopped replying. It still needs a tag.",
 			" To list your untagged chats: !mine.",
@@ -137,8 +137,8 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 	desk.ChatTagged:   textIf("$staff has tagged chat $chat $value.", eventView.byOther),
 	desk.ChatUntagged: textIf("$staff has removed the tag $value from chat $chat.", eventView.byOther),
 	desk.TransferOffered: firstText(
-		textWithHintIf("$staff can't get to chat $heading, and the patron has waited longer than promised. Can you claim it?",
-			" If so: !accept $chat. Otherwise: !decline $chat.", eventView.toMe, eventView.promiseOverdue),
+		textWithHintIf("$staff can't get to chat $heading, and the patron has waited longer than promised.",
+			" To take over: !accept $chat. Otherwise: !decline $chat.", eventView.toMe, eventView.promiseOverdue),
 		textWithHintIf("$staff is offering you chat $heading$why.",
 			" To accept: !accept $chat. To leave it with $staff: !decline $chat.",
 			eventView.toMe),
@@ -198,6 +198,7 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 			not(eventView.byMe), eventView.chatWaiting),
 	),
 	desk.WaitDue: firstText(
+		textIf("The time you gave $patron in chat $chat is nearly up.", eventView.byMe, eventView.dueSoon, eventView.onPage),
 		textWithHintIf("$Patron in chat $chat expects you in $seconds.",
 			" To claim it, reply $chat.", eventView.byMe, eventView.chatWaiting, eventView.dueSoon),
 		textWithHintIf("$Patron in chat $chat expects your answer in $seconds.", " If you need longer: !wait $chat 3",
@@ -225,7 +226,7 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 	),
 	desk.TicketAssigned: firstText(
 		textIf("Ticket $about is yours again.", hasN(desk.TicketReturned), eventView.toMe, eventView.ownTicket),
-		textWithHintIf("Ticket $about needs a reply, and $keeper is away. Can you answer it?",
+		textWithHintIf("Ticket $about needs a reply, and $keeper is away.",
 			" To open it, $tell its number.",
 			hasN(desk.TicketCovered), eventView.isCovering),
 		textIf("Ticket $ticket is assigned to $cover while you are away. It returns to you once it is answered.",
@@ -243,8 +244,8 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 			hasValue(desk.TicketTookOver), eventView.inheritsChat),
 		textIf("Ticket $about is back on your list. It was snoozed until today.",
 			eventView.ownTicketByOther, hasValue("back")),
-		textWithHintIf("Ticket $about is due to close. Was this answered?",
-			" If so, send the bot: !close $ticket. To keep it open: !reopen $ticket.",
+		textWithHintIf("Ticket $about is due to close, but may not have been answered.",
+			" If it was, send the bot: !close $ticket. To keep it open: !reopen $ticket.",
 			hasValue(desk.ValueAnswerCheck), eventView.isResponsible),
 		textIf("Ticket $ticket has been merged into $ref.", eventView.ownTicketByOther, hasValue("merged")),
 		// A state change caused by the patron's email needs no separate message.

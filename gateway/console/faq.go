@@ -94,7 +94,7 @@ func useFAQs(cc *commandContext, inv invocation) Answer {
 
 	search := cc.formStep("Search the FAQs", "faq", inv.number(), "WORDS")
 	if len(words) == 0 {
-		return cc.answerf("What do you want to search for?").withSteps(search)
+		return cc.answerf("The search words are missing.").withSteps(search)
 	}
 
 	action := ""
@@ -107,13 +107,12 @@ func useFAQs(cc *commandContext, inv invocation) Answer {
 			return cc.useFAQ(inv, l.entries[n-1].value, action)
 		}
 
-		missing := fmt.Sprintf("Nothing was sent: there is no FAQ %d in the latest list.", n)
 		if cc.listWithEntry(faqList, 1) == nil { // the sender may be counting the titles in FAQHint
 			if hits := cc.questionFAQs(inv.number()); len(hits) > 0 {
-				return cc.listFAQs(inv, hits, missing+" These come closest to the patron's question.")
+				return cc.listFAQs(inv, hits, "Nothing was sent yet. These FAQs come closest to the patron's question.")
 			}
 		}
-		return cc.answerf("%s", missing).withSteps(search)
+		return cc.answerf("Nothing was sent: there is no FAQ %d in the latest list.", n).withSteps(search)
 	}
 	return cc.searchFAQs(inv)
 }
@@ -162,9 +161,9 @@ func (cc *commandContext) listFAQs(inv invocation, hits []desk.FAQHit, summary s
 		return cc.withList(l, cc.answerf("%s To send an answer, put the chat's number first: !faq CHAT 1.", summary))
 	}
 
-	send := cc.step("Send the first answer", "faq", inv.number()).withArgs("1")
+	send := cc.step(inv.publishLabel("the first"), "faq", inv.number()).withArgs("1")
 	return cc.withList(l, cc.answerf("%s", summary)).
-		withSteps(send, Step{Label: "Send only its link", Command: send.Command + " link"})
+		withSteps(send, Step{Label: inv.publishLabel("its link"), Command: send.Command + " link"})
 }
 
 func (cc *commandContext) findFAQs(inv invocation) (hits []desk.FAQHit) {
@@ -219,11 +218,11 @@ func (cc *commandContext) useFAQ(inv invocation, slug, action string) Answer {
 const previewNotice = "Preview, not sent."
 
 // publishLabel returns the label of a step that calls publish.
-func (inv invocation) publishLabel() string {
+func (inv invocation) publishLabel(what string) string {
 	if inv.ticket != 0 {
-		return "Add it to your draft"
+		return "Add " + what + " to your draft"
 	}
-	return "Send it"
+	return "Send " + what + " to the patron"
 }
 
 // previewFAQ shows an FAQ's text, and says how to send it.
@@ -233,7 +232,7 @@ func (cc *commandContext) previewFAQ(inv invocation, slug, text string) Answer {
 		position = 1 + slices.IndexFunc(l.entries, func(e listEntry) bool { return e.value == slug })
 	}
 
-	send := cc.step(inv.publishLabel(), "faq", inv.number()).withArgs(fmt.Sprint(position))
+	send := cc.step(inv.publishLabel("it"), "faq", inv.number()).withArgs(fmt.Sprint(position))
 	switch {
 	case position == 0:
 		send = cc.exampleStep("Send it, first find it in the patron's conversation", "faq", "WORDS")

@@ -112,7 +112,7 @@ func (cc *commandContext) rejectSlotInput(why string) Answer {
 		if _, posted := cc.checkDelayed(chat, p.text); posted { // clients resend unacknowledged messages
 			return Answer{Posted: true, Chat: chat}
 		}
-		return cc.withUnsent(cc.hold(p.text, holdSlotChanged, fmt.Sprintf("Not sent: %s.", why)), p.text, "Send it there")
+		return cc.withUnsent(cc.hold(p.text, holdSlotChanged, fmt.Sprintf("Not sent: %s.", why)), p.text, "Send it to the patron there")
 	case kindEmpty:
 		return cc.answerf("%s", emptyMessage)
 	}

@@ -54,7 +54,7 @@ func showHelp(cc *commandContext, inv invocation) Answer {
 		return cc.answerf("%s", cc.snapshot().asOffered(cmd).detailedHelp(cc.atBot()))
 	}
 
-	return cc.answerf("%s", wording.Capital(cc.unknownCommandText(word))).
+	return cc.answerf("%s", wording.Capital(cc.unknownCommandAdvice(word))).
 		withSteps(cc.step("See the topics", "help", 0))
 }
 

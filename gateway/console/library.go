@@ -58,7 +58,7 @@ func correctPartner(cc *commandContext, inv invocation) Answer {
 	case !inv.cmd.appliesToChat(chat, cc.me()):
 		return cc.answerf("Correction not sent: chat %d wasn't answered by another library.", inv.chat)
 	case right == "":
-		return cc.answerf("What is the correction?").withSteps(cc.formStep("Send it", "wrong", inv.chat, "CORRECTION"))
+		return cc.answerf("The correction is missing.").withSteps(cc.formStep("Send it to the library", "wrong", inv.chat, "CORRECTION"))
 	}
 
 	name := cc.publicName(chat.Owner)
@@ -83,7 +83,7 @@ func moveTicket(cc *commandContext, inv invocation) Answer {
 	m := matchDepartment(inv.args, cc.snapshot().deptViews)
 	switch {
 	case inv.args == "":
-		return cc.answerf("To which department?").withSteps(cc.formStep("Choose one", "move", inv.ticket, "DEPARTMENT"))
+		return cc.answerf("The department is missing.").withSteps(cc.formStep("Choose one", "move", inv.ticket, "DEPARTMENT"))
 	case m.dept == nil:
 		return cc.answerf("Not moved: %s.", departmentMatchProblem(m))
 	}

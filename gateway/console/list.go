@@ -64,12 +64,12 @@ func (l *numberedList) prompt() string {
 	switch l.kind {
 	case tagList:
 		if len(l.entries) > 2 && l.entries[0].command != "untag" {
-			return "Reply with one number or several, such as !1 or !1 3"
+			return "Type !1 for the first, or !1 3 for several"
 		}
 	case faqList, cannedList, answerList:
-		return "To read one, reply with its number, such as !1"
+		return "Type !1 to read the first"
 	}
-	return "Reply with a number, such as !1"
+	return "Type !1 for the first"
 }
 
 // maxLists is the capacity of a node's LRU cache of numbered lists.
@@ -119,7 +119,7 @@ func (cc *commandContext) withList(l *numberedList, a Answer) Answer {
 	a.Keys = l.keys()
 	a.Pick = l.prompt()
 	if l.kind == ticketList {
-		a.Pick = "To open one, reply with its number, such as " + a.Keys[0]
+		a.Pick = "Type " + a.Keys[0] + " to open the first"
 	}
 	return a
 }

@@ -62,7 +62,7 @@ func (cc *commandContext) answerYesOrNo() (a Answer, handled bool) {
 
 	text := "Nothing was redacted, and that question is cancelled."
 	if word == "yes" {
-		text = "Nothing was redacted yet: please reply with a number, such as !1."
+		text = "Nothing was redacted yet. Type !1 for the first."
 		cc.listInUse = true
 	}
 

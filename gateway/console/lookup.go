@@ -53,7 +53,7 @@ func lookUpPatron(cc *commandContext, inv invocation) Answer {
 	}
 
 	if text == "" {
-		return cc.answerf("Who are you looking for? Enter a name, email address or library ID.").
+		return cc.answerf("The name, email address or library ID is missing.").
 			withSteps(cc.formStep("Look them up", "lookup", inv.number(), "NAME"))
 	}
 	if cc.err != nil {
@@ -310,7 +310,7 @@ func (cc *commandContext) markWrongPerson(inv invocation, which string) Answer {
 	case len(chats) == 0:
 		return cc.answerf("Nothing was changed: this needs the ticket of a look-up email that is still linked to its chat.")
 	case len(chats) > 1:
-		return cc.answerf("Which chat wasn't theirs?").withSteps(cc.wrongPersonSteps(inv.ticket)...)
+		return cc.answerf("The chat's number is missing.").withSteps(cc.wrongPersonSteps(inv.ticket)...)
 	}
 
 	reply, message, err := cc.ticketOps().MarkWrongPerson(cc.ctx, inv.ticket, chats[0])

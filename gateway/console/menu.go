@@ -88,13 +88,13 @@ func (cc *commandContext) pick(p parsedInput) Answer {
 		}
 
 		why := fmt.Sprintf("Not sent: to pick from a list, reply !%d and nothing else.", p.number)
-		return cc.withUnsent(cc.hold(p.text, holdUnknownCommand, why), p.text, "Send it anyway")
+		return cc.withUnsent(cc.hold(p.text, holdUnknownCommand, why), p.text, sendAnyway)
 	}
 
 	showMenu := Step{Label: "See what you can do now", Command: "!"}
 	if l == nil && len(cc.earlierHeld(cc.in.Place.Chat)) > 0 {
 		return cc.answerf("There is no list to pick from.").
-			withSteps(cc.exampleStep("Send a held message", "send", "held NUMBER"))
+			withSteps(cc.exampleStep("Send a held message to the patron", "send", "held NUMBER"))
 	}
 	if l == nil || (l.has(p.number) && !cc.canPick(l, p.number)) {
 		return cc.answerf("That list has expired.").withSteps(showMenu)

@@ -34,7 +34,7 @@ func quotesNote(text string) bool {
 func writeNote(cc *commandContext, inv invocation) Answer {
 	text := strings.TrimRightFunc(inv.args, isInvisible)
 	if text == "" {
-		return cc.answerf("What should the note say?").withSteps(cc.formStep("Write it", "note", inv.number(), "TEXT"))
+		return cc.answerf("The note is empty.").withSteps(cc.formStep("Write it", "note", inv.number(), "TEXT"))
 	}
 	if tooLong := tooLongReason(text); tooLong != "" && inv.ticket == 0 {
 		return cc.answerf("Note not saved: %s. Please split it.", tooLong)
@@ -84,7 +84,7 @@ func (a Answer) withWarning(warning string) Answer {
 func askColleagues(cc *commandContext, inv invocation) Answer {
 	question := wording.OneLine(inv.args)
 	if question == "" {
-		return cc.answerf("What would you like to ask?").
+		return cc.answerf("The question is missing.").
 			withSteps(cc.formStep("Ask your colleagues", "ask", inv.number(), "QUESTION"))
 	}
 

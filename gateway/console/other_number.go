@@ -66,6 +66,10 @@ func (cc *commandContext) expectsNumber(inv invocation, n uint64) bool {
 		return true
 	}
 
+	if _, rest := cutWord(inv.args); inv.cmd.publishes && (rest == "" || isFAQAction(normalizeWord(rest))) {
+		return true
+	}
+
 	takesText := inv.cmd.freeText || inv.cmd.multiline || inv.cmd.numberInText
 	l := cc.currentList()
 	return !takesText && l != nil && n <= uint64(len(l.entries))

@@ -19,7 +19,7 @@ func promiseWait(cc *commandContext, inv invocation) Answer {
 		n, ok = parseMinutes(rest)
 	}
 	if !ok {
-		return cc.answerf("How many minutes will you be?").
+		return cc.answerf("The number of minutes is missing.").
 			withSteps(cc.formStep("Tell the patron", "wait", inv.number(), "MINUTES"))
 	}
 
@@ -42,7 +42,7 @@ func promiseWait(cc *commandContext, inv invocation) Answer {
 func setName(cc *commandContext, inv invocation) Answer {
 	name := wording.OneLine(inv.args)
 	if name == "" {
-		return cc.answerf("What is the patron's name?").withSteps(cc.formStep("Add it", "name", inv.number(), "NAME"))
+		return cc.answerf("The patron's name is missing.").withSteps(cc.formStep("Add it", "name", inv.number(), "NAME"))
 	}
 	return cc.setContact(inv, name, "")
 }
@@ -53,7 +53,7 @@ func setEmail(cc *commandContext, inv invocation) Answer {
 	address := cc.listedAddress(inv, strings.TrimPrefix(wording.OneLine(inv.args), "mailto:"))
 	address = strings.TrimRight(address, ".") // copied from the end of a sentence
 	if address == "" {
-		return cc.answerf("What is the patron's email address?").
+		return cc.answerf("The patron's email address is missing.").
 			withSteps(cc.typedEmailSteps(inv.chat)...).
 			withSteps(cc.formStep("Add it", "email", inv.number(), "EMAIL"))
 	}
@@ -107,7 +107,7 @@ func setDetail(cc *commandContext, inv invocation) Answer {
 	value = wording.OneLine(value)
 	switch {
 	case !ok || field == "":
-		return cc.answerf("Which field?%s", cc.fieldNames(inv)).
+		return cc.answerf("The field or its value is missing.%s", cc.fieldNames(inv)).
 			withSteps(cc.formStep("Fill one in", "set", inv.number(), "FIELD=VALUE"))
 	case field == "name" && value != "":
 		return cc.setContact(inv, value, "")

@@ -168,16 +168,16 @@ func (s *snapshot) recipientForOption(value string) recipient {
 	return matchRecipient(value, s.staff, s.deptViews)
 }
 
-// whichRecipient asks which of several matches is meant.
-func whichRecipient(m recipient) string {
+// ambiguityText says why a name is ambiguous.
+func ambiguityText(m recipient) string {
 	people := slices.DeleteFunc(slices.Clone(m.candidates), func(x recipient) bool { return x.staff == nil })
 	switch len(people) {
 	case len(m.candidates):
-		return "Who do you mean?"
+		return "Several colleagues match."
 	case 0:
-		return "Which department do you mean?"
+		return "Several departments match."
 	}
-	return "Do you mean the colleague or the department?"
+	return "That matches both a colleague and a department."
 }
 
 // askForRecipient lists the recipients that an ambiguous name may mean.
@@ -192,7 +192,7 @@ func (cc *commandContext) askForRecipient(s *snapshot, command string, number ui
 			args:    wording.OneLine(m.rest),
 		})
 	}
-	return cc.withList(l, cc.answerf("%s", whichRecipient(m)))
+	return cc.withList(l, cc.answerf("%s", ambiguityText(m)))
 }
 
 // option returns a recipient as a list option.

@@ -132,7 +132,7 @@ func (cc *commandContext) askAboutListNumber(inv invocation) (a Answer, asked bo
 		}
 	}
 
-	a = cc.withList(&l, cc.answerf("Nothing was redacted. Do you mean number %d of this list?", n))
-	a.Pick = fmt.Sprintf("If so, reply !%d", n)
+	a = cc.withList(&l, cc.answerf("Nothing was redacted: %d is also a number in this list.", n))
+	a.Pick = fmt.Sprintf("Type !%d to pick it", n)
 	return a, true
 }

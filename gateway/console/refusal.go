@@ -59,7 +59,7 @@ func (a attempt) formStep(label, command, words string) []Step {
 func (a attempt) thenSend(label, command string) []Step {
 	steps := a.step(label, command)
 	if a.text != "" {
-		steps = append(steps, a.step("Send your message afterwards", "send")...)
+		steps = append(steps, a.step("Send your message to the patron afterwards", "send")...)
 	}
 	return steps
 }

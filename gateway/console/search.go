@@ -35,7 +35,7 @@ func runSearch(cc *commandContext, inv invocation) Answer {
 	case cc.opts.Find == nil:
 		return cc.answerf("Search isn't available on this desk.")
 	case query == "":
-		return cc.answerf("What do you want to search for?").withSteps(cc.formStep("Search", "find", 0, "WORDS"))
+		return cc.answerf("The search words are missing.").withSteps(cc.formStep("Search", "find", 0, "WORDS"))
 	}
 
 	var found desk.Findings

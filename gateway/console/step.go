@@ -8,9 +8,12 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"refdesk/cluster/desk"
 )
 
-// Step is a suggested follow-up command in an Answer.
+// Step is a suggested follow-up command in an Answer. In a chat or ticket, answers give steps instead of
+// asking questions, because a plain reply would go to the patron.
 type Step struct {
 	Label   string // button label, such as "Claim it"
 	Command string // what to type, such as "!claim" or "!email EMAIL"
@@ -25,8 +28,8 @@ func (s Step) String() string {
 	if s.Bot {
 		text += ", send the bot"
 	}
-	if s.Command == "!" {
-		return text + ": !"
+	if s.Command == "!" || strings.TrimRight(s.Command, ".?") != s.Command {
+		return text + ": " + s.Command
 	}
 
 	return text + ": " + s.Command + "."
@@ -67,6 +70,23 @@ func (cc *commandContext) exampleStep(label, command, words string) Step {
 	s := cc.formStep(label, command, 0, words)
 	s.Form = noForm
 	return s
+}
+
+// sendAnyway labels the step that releases a held text.
+const sendAnyway = "Send it to the patron anyway"
+
+// sendStep returns the step that sends a ticket's draft.
+func (cc *commandContext) sendStep(label string, number uint64) Step {
+	ticket, _ := cc.ticket(number)
+	return cc.step(sendLabel(label, ticket), "send", number)
+}
+
+// sendLabel adds the recipient to a label, except in a forward, which the patron never sees.
+func sendLabel(label string, ticket *desk.Ticket) string {
+	if ticket == nil || ticket.Parent != 0 {
+		return label
+	}
+	return label + " to the patron"
 }
 
 // noForm is the Step.Form of a step that can only be typed.

@@ -98,7 +98,7 @@ func (cc *commandContext) parseTagArgs(inv invocation, target *taggable) (*tagMa
 func (cc *commandContext) unknownTagAnswer(inv invocation, target *taggable, found tagMatch) Answer {
 	if len(found.candidates) > 0 {
 		return cc.withList(newTagList(inv.cmd.name, inv.number(), found.candidates, target.applied),
-			cc.answerf("Which tag do you mean by «%s»?", echoInput(found.unknown)))
+			cc.answerf("«%s» is not a whole tag.", echoInput(found.unknown)))
 	}
 	list := cc.step("See the tags", "tags", inv.number())
 	if _, isNumber := parseNumber(found.unknown); isNumber {
@@ -150,7 +150,7 @@ func removeTag(cc *commandContext, inv invocation, target *taggable) Answer {
 			return cc.answerf("%s has no tags.", wording.Capital(inv.chatOrTicket()))
 		}
 		return cc.withList(newTagList("untag", inv.number(), target.applied, nil),
-			cc.answerf("Which tag should be removed from %s?", inv.chatOrTicket()))
+			cc.answerf("You can remove these tags from %s.", inv.chatOrTicket()))
 	}
 
 	// Match the applied tags first, then the department's, so that a retransmitted message resolves

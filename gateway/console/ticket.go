@@ -90,7 +90,7 @@ func ticketFields(s *formView) []Field {
 		return []Field{address, subject}
 	}
 	if !canReply {
-		return []Field{f, address, subject}
+		return []Field{address, subject, f}
 	}
 
 	assignTo := Field{
@@ -117,7 +117,7 @@ func ticketFields(s *formView) []Field {
 	}
 
 	answer := Field{Var: varAnswer, Label: "Reply (optional, sent by email)", Type: TextMulti}
-	fields := []Field{f, address, subject, assignTo, answer}
+	fields := []Field{address, subject, f, assignTo, answer}
 	if s.r.SetsNewTicketState() {
 		fields = append(fields, statusField())
 	}
@@ -487,7 +487,7 @@ func assignFields(s *formView) []Field {
 
 func assignTicket(cc *commandContext, inv invocation) Answer {
 	if inv.items == nil && inv.args == "" {
-		return cc.answerf("Who should get ticket %d?", inv.ticket).withSteps(
+		return cc.answerf("Ticket %d was not assigned: the name is missing.", inv.ticket).withSteps(
 			cc.formStep("Assign it to a colleague or department", "assign", inv.ticket, "NAME"),
 			cc.step("Assign it to yourself", "assign", inv.ticket).withArgs("me"))
 	}

@@ -25,4 +25,4 @@ func (cc *commandContext) withStatusAfterReply(answer Answer, number uint64) Ans
 }
 
 // answerCheckHint tells staff how to respond in a ticket that asks whether it was answered.
-const answerCheckHint = "Was this answered? If so: !close. To keep it open: !reopen."
+const answerCheckHint = "If this was answered: !close. To keep it open: !reopen."

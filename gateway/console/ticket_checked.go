@@ -41,7 +41,7 @@ func markChecked(cc *commandContext, inv invocation) Answer {
 	if len(items) > 1 {
 		l.note = fmt.Sprintf("Showing %d of %d, newest first.", len(l.entries), len(items))
 	}
-	return cc.withList(l, cc.answerf("Which message have you checked, including its subject, trimmed text, files and original email? "+
+	return cc.withList(l, cc.answerf("Pick a message once you have checked its subject, trimmed text, files and original email too. "+
 		"Replies and forwards can then quote it."))
 }
 

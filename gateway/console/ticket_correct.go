@@ -119,7 +119,7 @@ func (cc *commandContext) correctDraftLine(ticket uint64, id string, line int, p
 	}
 	if why != "" {
 		a := cc.rejectEdit(desk.Invalid, "Nothing was corrected: "+why+" Your draft still has the old text.", "")
-		if why == p.colleagueQuestion {
+		if why == p.colleagueReason {
 			a.Text += " To use the new text anyway, " + cc.howToReplace(ticket, line)
 		}
 		return a.withSteps(cc.step("See it", "reply", ticket))

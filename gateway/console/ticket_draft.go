@@ -24,7 +24,7 @@ func (cc *commandContext) addToDraft(ticket uint64, text string) Answer {
 	}
 
 	inv := invocation{cmd: cc.grammar.byName["reply"], ticket: ticket}
-	_, before := cc.draft(ticket)
+	record, before := cc.draft(ticket)
 	reply, attached, err := cc.appendToDraft("", ticket, text)
 	answer, ok := cc.outcome(inv, reply, err, "Not added to the draft")
 	answer.Command = ""
@@ -41,7 +41,18 @@ func (cc *commandContext) addToDraft(ticket uint64, text string) Answer {
 	}
 
 	answer.Text = fmt.Sprintf("Added to your draft (line %d), not sent yet.", reply.Line) + cc.draftRecipientsNotice(ticket, before)
-	return answer.withSteps(cc.step("Send it", "send", ticket))
+	if reply.Line == 1 {
+		answer.Text += signatureNotice(record)
+	}
+	return answer.withSteps(cc.sendStep("Send it", ticket))
+}
+
+// signatureNotice keeps staff from signing an email themselves. It returns "" for SMS.
+func signatureNotice(ticket *desk.Ticket) string {
+	if ticket == nil || ticket.BySMS() {
+		return ""
+	}
+	return " Your signature will be added."
 }
 
 // draftRecipientsNotice returns a sentence that lists the draft's recipients, or "" if they are the
@@ -79,7 +90,7 @@ func draftReply(cc *commandContext, inv invocation) Answer {
 		undo.Label = "Unsend your previous " + wording.MessageNoun(ticket)
 	}
 	return cc.answerf("Your draft to %s, not sent yet:\n%s", cc.confirmRecipients(ticket, d), wording.Cut(d.Text(), maxShownDraftRunes)).withSteps(
-		cc.step("Send it", "send", inv.ticket), undo)
+		cc.sendStep("Send it", inv.ticket), undo)
 }
 
 // confirmRecipients formats the draft's current recipients, followed by what else was chosen for it in
@@ -171,7 +182,7 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 	}
 	if errors.Is(err, ticketops.ErrDoubtfulPatron) {
 		return cc.answerf("Not sent: someone else may be posing as %s. Please check the email on the staff pages first.",
-			inline(ticket.Email, 254)).withSteps(cc.step("Send your reply afterwards", "send", inv.ticket))
+			inline(ticket.Email, 254)).withSteps(cc.step("Send your reply to the patron afterwards", "send", inv.ticket))
 	}
 
 	answer, ok := cc.outcome(inv, reply, err, "Not sent")
@@ -243,7 +254,7 @@ func (cc *commandContext) showNewer(inv invocation, answer Answer) Answer {
 	if ticket, d := cc.draft(inv.ticket); d != nil && len(d.To) > 0 && !desk.SameAddresses(d.To, cc.draftRecipients(ticket)) {
 		answer.Text += "\nYour draft now goes to " + cc.confirmRecipients(ticket, d) + "."
 	}
-	return answer.withSteps(cc.step("Send your reply anyway", "send", inv.ticket))
+	return answer.withSteps(cc.sendStep("Send your reply as it is", inv.ticket))
 }
 
 // draftRecipients returns the addresses that will receive the sender's next reply in a ticket.
@@ -319,7 +330,7 @@ func undoMail(cc *commandContext, inv invocation) Answer {
 	case d == nil:
 		return cc.answerf("Too late: your %s has already been sent.", noun)
 	default:
-		return cc.withList(cc.removalList(inv, d), cc.answerf("Too late: your %s has already been sent. Did you mean your new draft?", noun))
+		return cc.withList(cc.removalList(inv, d), cc.answerf("Too late: your %s has already been sent. You can still change your new draft.", noun))
 	}
 
 	return cc.unsend(inv, held, noun)
@@ -391,7 +402,7 @@ func continueByMail(cc *commandContext, inv invocation) Answer {
 	}
 
 	answer.Text += " Your text is a draft there, not sent yet." + cc.draftRecipientsNotice(ticket, before)
-	return answer.withSteps(cc.step("Send it", "send", ticket))
+	return answer.withSteps(cc.sendStep("Send it", ticket))
 }
 
 // unsentDraftsText returns a space and a sentence that names the tickets with the sender's drafts, or "".

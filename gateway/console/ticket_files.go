@@ -81,7 +81,7 @@ func (cc *commandContext) attachedAnswer(a Answer) Answer {
 	if len(d.Lines) == 0 {
 		a.Text += " Please add a message."
 	} else {
-		a = a.withSteps(cc.step("Send it", "send", a.Ticket))
+		a = a.withSteps(cc.sendStep("Send it", a.Ticket))
 	}
 
 	if pending, _ := cc.pendingReply(a.Ticket); pending == nil && lastAddedFile(d) != "" {
@@ -136,7 +136,7 @@ func (cc *commandContext) undoFile(inv invocation, d *desk.Draft) (a Answer, han
 	case lastAddedFile(d) != "":
 		return cc.detachFile(inv, "", lastAddedFile(d)), true
 	case len(d.Lines) <= 1 && len(d.CurrentUploads()) < len(d.Options.Files):
-		return cc.withList(cc.removalList(inv, d), cc.answerf("Nothing was removed yet. What do you mean?")), true
+		return cc.withList(cc.removalList(inv, d), cc.answerf("Nothing was removed yet.")), true
 	}
 	return Answer{}, false
 }

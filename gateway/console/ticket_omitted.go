@@ -16,7 +16,7 @@ import (
 // is kept only in memory, and only until the next message.
 
 // addAnyway is the step that adds the text in a heldList to the draft.
-var addAnyway = Step{Label: "Add it anyway", Command: "!1"}
+var addAnyway = Step{Label: "Add it anyway, type next", Command: "!1"}
 
 // refuseTypo keeps a suspected mistyped command out of a ticket's draft. "!1" adds it anyway, since
 // !send would email the draft.
@@ -36,8 +36,8 @@ func (cc *commandContext) refuseTypo(ticket uint64, p parsedInput) Answer {
 	}
 
 	why, next := cc.explainTypo(p, release)
-	if p.colleagueQuestion != "" {
-		why = p.colleagueQuestion
+	if p.colleagueReason != "" {
+		why = p.colleagueReason
 		next = []Step{release, cc.formStep("Write a note", "note", ticket, "TEXT")}
 	}
 	return cc.answerf("Not added to the draft: %s", why).withSteps(next...)
@@ -114,14 +114,12 @@ func (cc *commandContext) askAboutOmitted(inv invocation, d *desk.Draft) (a Answ
 	}
 
 	missing := wording.Count(int(max(d.Omitted, 1)), "message") + " that you typed"
-	add := cc.formStep("Add text", "reply", inv.ticket, "TEXT")
+	add := cc.formStep("Add what is missing", "reply", inv.ticket, "TEXT")
 	if justKeptOut {
 		add = cc.offerKeptOut()
-	} else {
-		missing += ". Look for “not added to the draft” above"
 	}
 
-	send := cc.step("Send the draft as it is", "send", inv.ticket)
+	send := cc.sendStep("Send the draft as it is", inv.ticket)
 	send.Command += inv.typedArgs()
 	a = cc.answerf("Not sent yet: your draft lacks %s.\nThe draft so far:\n%s", missing, wording.Cut(d.Text(), maxShownDraftRunes))
 	return a.withLeadingSteps(add, send), true

@@ -80,7 +80,7 @@ func (cc *commandContext) askWhatToRedact(inv invocation, items []redactionChoic
 		l.note = "Older messages can be redacted on the ticket's page."
 	}
 	return cc.withList(l, cc.answerf(
-		"What do you want to redact from ticket %d? This can't be undone. To remove only a word, type it after the command.", inv.ticket))
+		"You can redact these from ticket %d. This can't be undone. To remove only a word, type it after the command.", inv.ticket))
 }
 
 // draftFilePrefix precedes the upload's ID in the value of a redactionChoice for a draft's file.
@@ -190,7 +190,7 @@ func (cc *commandContext) offerRenamedFiles(inv invocation, a Answer, before []r
 	if len(renamed) == 0 {
 		return a
 	}
-	return cc.withList(redactionList(inv, renamed), a.withWarning("It is still attached to your draft, and would be emailed. Remove it?"))
+	return cc.withList(redactionList(inv, renamed), a.withWarning("It is still attached to your draft, and would be emailed unless you remove it."))
 }
 
 func redactTicketFields(s *formView) []Field {

@@ -25,7 +25,7 @@ func snoozeTicket(cc *commandContext, inv invocation) Answer {
 	today := localTime(d, cc.now)
 	day, ok := parseDay(today, wording.OneLine(inv.args))
 	if !ok {
-		return cc.answerf("Until when? For example: tomorrow, thursday or 2026-12-24.").
+		return cc.answerf("Not snoozed: the command needs a day, such as tomorrow, thursday or 2026-12-24.").
 			withSteps(cc.formStep("Snooze it", inv.cmd.name, inv.ticket, "DAY"))
 	}
 

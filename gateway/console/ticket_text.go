@@ -159,7 +159,13 @@ func TicketIntro(v TicketView, name func(account string) string) string {
 	}
 
 	out = append(out, transcript...)
-	return strings.Join(append(out, "What you type here is saved as a draft. To send it: !send."), "\n")
+	return strings.Join(append(out, draftHint(ticket)), "\n")
+}
+
+// draftHint says how to reply in a ticket's conversation.
+func draftHint(ticket *desk.Ticket) string {
+	send := Step{Label: sendLabel("Send it", ticket), Command: "!send"}
+	return "What you type here is saved as a draft." + signatureNotice(ticket) + " " + send.String()
 }
 
 // title is like TicketName, but omits a subject that was taken from the question shown below it.

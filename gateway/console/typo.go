@@ -61,7 +61,10 @@ func (cc *commandContext) resolveAmbiguous(p parsedInput) parsedInput {
 func (cc *commandContext) explainTypo(p parsedInput, asText Step) (why string, next []Step) {
 	switch p.holdReason {
 	case holdUnknownCommand:
-		return cc.unknownCommandText(p.word), []Step{asText, cc.step("See the commands", "help", 0)}
+		if retype := cc.retypeSteps(p, cc.nearestPermitted(p.word)); retype != nil && !slices.Contains(reservedWords, p.word) {
+			return unknownCommandText(p.word), append(retype, asText)
+		}
+		return cc.unknownCommandAdvice(p.word), []Step{asText, cc.step("See the commands", "help", 0)}
 	case holdLaterLine:
 		if p.weak {
 			return fmt.Sprintf("it contains !%s. Please send a command as a separate message.", p.word), []Step{asText}
@@ -70,7 +73,7 @@ func (cc *commandContext) explainTypo(p parsedInput, asText Step) (why string, n
 				withBang(p.word)),
 			[]Step{asText}
 	case holdQuote:
-		return "is this a quotation or a note?", []Step{asText, cc.formStep("Write a note", "note", 0, "TEXT")}
+		return "it could be a quotation or a note.", []Step{asText, cc.formStep("Write a note", "note", 0, "TEXT")}
 	case holdMissingBang:
 		if !cc.grammar.known(p.word) { // only a consortium has !wrong
 			return "it begins like a remark for colleagues.", []Step{asText}
@@ -88,10 +91,44 @@ func (cc *commandContext) explainTypo(p parsedInput, asText Step) (why string, n
 	case holdChatNumber:
 		return fmt.Sprintf("chat %d is waiting.", p.number), []Step{cc.step("Claim it", "claim", uint64(p.number)), asText}
 	case holdListNumber:
-		return "did you mean the list above?",
+		return "it looks like a number from the list above.",
 			[]Step{{Label: "Pick from it", Command: fmt.Sprintf("!%d", p.number)}, asText}
 	}
-	return fmt.Sprintf("did you mean the command !%s?", p.word), []Step{asText}
+
+	why = "it looks like a command."
+	if cmd := cc.grammar.byName[p.word]; cmd != nil && cc.onPages {
+		why = fmt.Sprintf("it looks like the command “%s”.", cmd.label)
+	}
+	return why, append(cc.retypeSteps(p, p.word), asText)
+}
+
+// maxRetypedBytes limits the arguments that retypeSteps repeats.
+const maxRetypedBytes = 200
+
+// retypeSteps returns the step that runs a held text as the named command, if there is one.
+func (cc *commandContext) retypeSteps(p parsedInput, name string) []Step {
+	cmd := cc.grammar.byName[name]
+	if cmd == nil || cmd.sendsHeld || p.colleagueReason != "" || p.word == "urgent" { // these have their own steps
+		return nil
+	}
+
+	first, args := cutWord(strings.TrimLeft(cc.displayText(p.text), "! "))
+	step := Step{Label: "Run it as a command", Command: strings.TrimSpace("!" + name + " " + args)}
+	startsWithWord := strings.EqualFold(strings.TrimFunc(first, notLetter), p.word)
+	if !startsWithWord || len(args) > maxRetypedBytes || strings.Contains(p.text, "\n") {
+		step.Command = cmd.usage(false)
+		step.Form = cmd.name
+	}
+
+	switch {
+	case cmd.name == "note":
+		step.Label = "Save it as a note"
+	case p.holdReason != holdUnknownCommand: // it may be a sentence, and the page has the command's own button
+		step.Form = noForm
+	case cc.onPages:
+		step.Label = cmd.label
+	}
+	return []Step{step}
 }
 
 // holdTypo holds a suspected mistyped command in a chat and explains why.
@@ -100,15 +137,13 @@ func (cc *commandContext) holdTypo(p parsedInput) Answer {
 		return a
 	}
 
-	why, next := cc.explainTypo(p, Step{Label: "Send it anyway", Command: "!send"})
+	why, next := cc.explainTypo(p, Step{Label: sendAnyway, Command: "!send"})
 	switch {
-	case p.colleagueQuestion != "":
-		why = p.colleagueQuestion
+	case p.colleagueReason != "":
+		why = p.colleagueReason
 		next = append(next, cc.formStep("Ask colleagues", "ask", 0, "QUESTION"), cc.formStep("Write a note", "note", 0, "TEXT"))
 	case p.holdReason == holdQuotedNote:
 		why += " Please write your answer without it."
-	case p.holdReason == holdSlash && cc.grammar.byName[p.word] != nil:
-		why = fmt.Sprintf("did you mean !%s?", p.word)
 	}
 
 	if p.word == "urgent" {
@@ -139,17 +174,21 @@ func isQuoteOnly(p parsedInput) bool {
 	return p.holdReason == holdQuote && !twice
 }
 
-// unknownCommandText returns a clause saying that word is not a command, with a suggestion if one
-// is close.
-func (cc *commandContext) unknownCommandText(word string) string {
+// unknownCommandText returns a clause saying that word is not a command.
+func unknownCommandText(word string) string {
 	if slices.Contains(reservedWords, word) {
 		return fmt.Sprintf("!%s isn't available yet.", word)
 	}
-	s := fmt.Sprintf("there is no command !%s.", wording.Cut(wording.OneLine(word), 30))
-	if near := cc.nearestPermitted(word); near != "" {
-		s += fmt.Sprintf(" Did you mean !%s?", near)
+	return fmt.Sprintf("there is no command !%s.", wording.Cut(wording.OneLine(word), 30))
+}
+
+// unknownCommandAdvice is unknownCommandText with a suggestion, if a command is close.
+func (cc *commandContext) unknownCommandAdvice(word string) string {
+	text := unknownCommandText(word)
+	if near := cc.nearestPermitted(word); near != "" && !slices.Contains(reservedWords, word) {
+		text += fmt.Sprintf(" The closest is !%s.", near)
 	}
-	return s
+	return text
 }
 
 // synonyms maps words that staff try as commands to the commands to suggest.
@@ -176,7 +215,7 @@ func (cc *commandContext) notUnderstood(p parsedInput) Answer {
 	case p.chat != 0:
 		return cc.answerf("Nothing was sent: patrons can't see what you write here. To claim chat %d, reply with just its number.", p.chat)
 	case slices.Contains(reservedWords, p.word), p.kind == kindHeld && p.holdReason == holdUnknownCommand && p.word != "":
-		return cc.answerf("%s", wording.Capital(cc.unknownCommandText(p.word))).
+		return cc.answerf("%s", wording.Capital(cc.unknownCommandAdvice(p.word))).
 			withSteps(cc.step("See the commands", "help", 0))
 	}
 

@@ -132,7 +132,7 @@ func (p *patron) redactInTicket(secret func() string) {
 
 	bot := p.botAt(console.Place{Ticket: p.ticket})
 	bot("!redact last", "2  Message from")
-	bot("!redact 2", "Do you mean number 2")
+	bot("!redact 2", "Type !2 to pick it")
 	bot("!2", "Redacted from ticket")
 	bot("!redact Al", "1  Redact whole words only: 1 match")
 	bot("!1", "inside longer words")
@@ -169,7 +169,7 @@ func (p *patron) redactInChat(secret func() string) {
 	bot("!status", "You")
 	bot("!2", "That list has expired")
 	bot("!redact last", "2  The latest message")
-	bot("!redact 2", "Do you mean number 2")
+	bot("!redact 2", "Type !2 to pick it")
 	bot("!2", "was redacted")
 	bot("!redact "+strings.Join(wrapped, " "), "Redacted everywhere")
 	bot("!redact Al", "1  Redact whole words only: 1 match")

@@ -75,7 +75,7 @@ func TestBrowserCloseShowsUnsentAndUnreadText(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Mia")
 	s.Say("@ben which floor?")
-	s.WaitFor(`!$("#held").hidden && $("#held").textContent.includes("for a colleague?") && !$(".told.bad")`)
+	s.WaitFor(`!$("#held").hidden && $("#held").textContent.includes("for a colleague.") && !$(".told.bad")`)
 	s.CheckLayout("held-reason")
 
 	const offersForce = `$("dialog[open]").innerText.includes("Close even if")`
