@@ -14,6 +14,7 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/mention"
 )
 
 // EncryptedPlaceholder is stored as the body of an encrypted message.
@@ -60,7 +61,33 @@ func (in *Inbox) readUpTo(scope desk.ReadScope) uint64 {
 func (in *Inbox) Marked(e desk.Event) bool { return e.Seq <= in.markedUpTo(scopeOf(e)) }
 
 // Unread reports whether a notification or a MessageSent event is unread.
-func (in *Inbox) Unread(e desk.Event) bool { return e.Seq > in.readUpTo(scopeOf(e)) }
+func (in *Inbox) Unread(e desk.Event) bool {
+	return e.Seq > in.readUpTo(scopeOf(e)) && !in.readInRoom(e)
+}
+
+// readInRoom reports whether e is a mention whose room has been read. A mention is sent after the room's
+// message, so the read marker need not have reached the mention's own seq.
+func (in *Inbox) readInRoom(e desk.Event) bool {
+	if e.Kind != desk.MessageSent {
+		return false
+	}
+
+	direct, err := in.r.Message(e.Ref)
+	if err != nil || mention.Room(direct) == "" {
+		return false
+	}
+
+	room := mention.Room(direct)
+	for m := range RoomMessages(in.r, room, math.MaxUint64) {
+		if m.Seq <= in.marker(desk.ReadScope{Room: room}) {
+			return true
+		}
+		if m.From == e.Staff && m.Seq < e.Seq {
+			break
+		}
+	}
+	return false
+}
 
 func scopeOf(e desk.Event) desk.ReadScope {
 	if e.Kind == desk.MessageSent {

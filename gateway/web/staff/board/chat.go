@@ -57,6 +57,7 @@ type chatState struct {
 
 	AddressNotice string   `json:"address_notice,omitempty"` // see console.AddressNotice
 	TypedEmails   []string `json:"typed_emails,omitempty"`   // addresses in the patron's messages, to offer
+	Idle          bool     `json:"idle,omitempty"`           // the chat closes unless the connected patron responds
 
 	foreign bool // a colleague's chat that the user has not joined, so reading it is audited
 }
@@ -201,6 +202,7 @@ func fieldValues(d *desk.Department, chat *desk.Chat) (out []fieldValue) {
 func (s *chatState) readRelated(r desk.Reader, chat *desk.Chat, now desk.Time) error {
 	_, _, mailAt, err := r.RepliesByMail(chat.Number)
 	s.Left = console.LeftOnPage(r, chat)
+	s.Idle = chat.State == desk.Claimed && chat.Silent != 0 && s.Left == ""
 	s.MailAt = mailAt
 	if zone := rota.ZoneFor(r, chat.Department).String(); zone != rota.DefaultZone(r).String() {
 		s.Zone = zone

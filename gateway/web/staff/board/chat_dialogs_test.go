@@ -224,3 +224,12 @@ func TestBrowserTicketFormStaysWithItsChat(t *testing.T) {
 		s.WaitFor(`$("dialog[open] textarea").value === "` + tt.want + `"`)
 	}
 }
+
+func TestBrowserEscapeAsksBeforeDiscardingQuestion(t *testing.T) {
+	s, _ := startShift(t, stafftest.NewLive(t, lastingSessions), "Mia")
+	s.Run(`window.confirm = () => ((window.asked = true), false)`)
+	s.Choose("ask")
+	s.Click("dialog[open] input")
+	s.Press("Which floor?" + kb.Escape)
+	s.WaitFor(`window.asked && $("dialog[open] input").value === "Which floor?"`)
+}

@@ -68,11 +68,11 @@ func TestBrowserPromise(t *testing.T) {
 	s.Click("#pane-text") // lets the sound out
 	s.WaitFor(`$("#sound").hidden`)
 	v.AdvanceClock(45 * time.Second)
-	s.WaitFor(`$("#latest").textContent.startsWith("Mia in chat 1 expects your answer in 15 s.") && Number(document.documentElement.dataset.rang) > window.rang0`)
+	s.WaitFor(`$("#latest").textContent.startsWith("The time you gave Mia in chat 1 is nearly up.") && Number(document.documentElement.dataset.rang) > window.rang0`)
 	s.WaitFor(`$("#dock-chats [data-chat='1'] .when.long").textContent.endsWith(" left")`)
 	s.CheckLayout("promise")
 	s.Click("#latest a") // leads to the chat, here
-	s.WaitFor(`$("#pane-title").textContent === "1 Mia" && location.pathname === "/tickets" && $(".told-do").textContent === "Give a wait time"`)
+	s.WaitFor(`$("#pane-title").textContent === "1 Mia" && location.pathname === "/tickets" && $("#pane-timer button").textContent === "Give a wait time"`)
 	v.AdvanceClock(15 * time.Second)
 	s.WaitFor(`$("#pane-lines").textContent.includes("They have been told, and Ben has been asked to take over.")`)
 	v.Do("ben", &desk.DeclineTransfer{Chat: mia}) // then the next one is asked

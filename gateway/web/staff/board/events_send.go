@@ -246,8 +246,9 @@ func (feed *eventFeed) sendMessage(ctx context.Context, e desk.Event, replayed b
 	}
 	return feed.sendNoticeIf(ctx, e, func(r desk.Reader) bool {
 		edit := notice.DirectEdits(r, e.Staff, e.Seq-1)[e.Seq]
-		feed.bellStale = feed.bellStale || edit != notice.Unedited
-		return !edit.Hidden() && !notice.ForOneClient(r, e.Ref) && (!replayed || feed.isNews(r, e))
+		isNews := feed.isNews(r, e) // a mention may have been read in its room already
+		feed.bellStale = feed.bellStale || edit != notice.Unedited || !isNews
+		return !edit.Hidden() && !notice.ForOneClient(r, e.Ref) && (!replayed || isNews)
 	})
 }
 

@@ -74,6 +74,9 @@ type serverFrame struct {
 
 	BellOnly bool `json:"bell_only,omitempty"` // told, message: not for the top bar
 	InPane   bool `json:"in_pane,omitempty"`   // told: an open chat shows the same fact
+	Routine  bool `json:"routine,omitempty"`   // told: it leaves the top bar by itself
+
+	Topic string `json:"topic,omitempty"` // told: it replaces the chat's earlier notification with this topic
 }
 
 // answer is the response to a request frame. It is sent after the command has committed.

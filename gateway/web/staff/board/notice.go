@@ -40,8 +40,10 @@ func noticeFrame(r desk.Reader, me string, e desk.Event) serverFrame {
 
 		BellOnly: e.Kind == desk.MissedListSent || e.Kind == desk.TransferOffered, // already in the menu, or ringing
 		InPane:   chat != nil && paneShows(r, me, e, chat),
+		Topic:    noticeTopics[e.Kind],
 	}
 
+	frame.Routine = !frame.Danger && !staysInBar(r, me, e)
 	frame.Link, frame.Label = noticeLink(e, chat)
 	if t := session.OrNil(r.Ticket(e.Ticket)); t != nil && t.Parent != 0 {
 		frame.Label = "Open the forward"
@@ -50,13 +52,49 @@ func noticeFrame(r desk.Reader, me string, e desk.Event) serverFrame {
 }
 
 // paneShows reports whether a chat's pane states an event's fact without its notification: in the log,
-// or in the reply box.
+// the timer, the details or the reply box.
 func paneShows(r desk.Reader, me string, e desk.Event, chat *desk.Chat) bool {
-	if e.Kind == desk.PatronGone {
+	switch e.Kind {
+	case desk.PatronGone:
 		isUrgent := session.OrNil(r.Urgent(e.Chat)) != nil // then the notification says more
 		return chat.Owner == me && !isUrgent && console.LeftOnPage(r, chat) != ""
+	case desk.ContactChanged: // the event does not say what changed, so the pane reports a new address itself
+		return e.Value != desk.AddressVerified && console.AddressNotice(r, chat) == ""
+	case desk.ChatClaimed, desk.WaitPromised, desk.WaitDue, desk.PatronSilent, desk.ChatTagged, desk.ChatUntagged:
+		return true
 	}
-	return e.Kind == desk.ChatClaimed || e.Kind == desk.WaitPromised
+	return false
+}
+
+// noticeTopics groups the events of a chat of which only the newest is still true.
+var noticeTopics = map[desk.EventKind]string{
+	desk.WaitDue:        "wait",
+	desk.WaitLapsed:     "wait",
+	desk.ChatRated:      "rating",
+	desk.AnswerHeld:     "pending-email",
+	desk.ContactWanted:  "contact",
+	desk.ContactChanged: "contact",
+	desk.PatronGone:     "patron-presence",
+	desk.PatronAttached: "patron-presence",
+	desk.PatronSilent:   "patron-presence",
+	desk.PatronHere:     "patron-presence",
+	desk.OperatorLost:   "operator-presence",
+	desk.OperatorBack:   "operator-presence",
+}
+
+// staysInBar reports whether an event is about a failure, an overdue answer or a call for help.
+func staysInBar(r desk.Reader, me string, e desk.Event) bool {
+	switch e.Kind {
+	case desk.MailAccountProblem, desk.BackupProblem, desk.TicketLapsed, desk.WakeMissed, desk.DepartmentUnstaffed, desk.AlarmRaised:
+		return true
+	case desk.MailStateChanged:
+		return e.Value != string(desk.OutDeferred)
+	case desk.PatronGone:
+		return session.OrNil(r.Urgent(e.Chat)) != nil
+	case desk.UrgencyChanged:
+		return e.Value != desk.ValueSettled && e.Value != desk.HelpAnswered
+	}
+	return isPromiseEvent(e) || isHelperLeftEvent(e) || console.LostOffline(me, e)
 }
 
 func messageFrame(r desk.Reader, e desk.Event) serverFrame {

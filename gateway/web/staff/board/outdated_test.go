@@ -87,19 +87,17 @@ func TestBrowserEndShiftButtonStaysInView(t *testing.T) {
 	s.WaitInView("end-shift", "#hand-over-form .main")
 }
 
-func TestBrowserWaitReminderLeavesLog(t *testing.T) {
+func TestBrowserWaitTimerFollowsChat(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v, "Mia")
-	const reminded = `$("#pane-lines").textContent.includes("expects your answer")`
+	const promised = `/Promised answer: .* left.*Give a wait time/s.test($("#pane-log").innerText)`
 	s.Say("!wait 1 1")
-	s.WaitFor(`$("#quick-wait").hidden`)
+	s.WaitFor(promised)
 
-	for _, response := range []string{"!wait 1 1", "They are upstairs."} {
-		v.AdvanceClock(45 * time.Second)
-		s.WaitFor(reminded)
-		s.Say(response)
-		s.WaitFor(`!` + reminded)
-	}
+	v.AdvanceClock(45 * time.Second)
+	s.WaitFor(promised + ` && !$("#pane-lines").textContent.includes("nearly up")`)
+	s.Say("They are upstairs.")
+	s.WaitFor(`!` + promised)
 }
 
 func TestBrowserCloseDialogEndsWhenTransferIsAccepted(t *testing.T) {

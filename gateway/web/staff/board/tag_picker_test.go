@@ -63,3 +63,26 @@ func TestBrowserTagsByTyping(t *testing.T) {
 	s.Click("[data-command=close]")
 	s.WaitFor(`all("dialog[open] .picks .pick").length === 6 && document.activeElement === $("dialog[open] input[type=search]")`)
 }
+
+func TestBrowserTagsBySearchAndClick(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	v.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{
+		ID:      "reference",
+		Name:    "Reference",
+		Default: true,
+		Hours:   rota.Always(),
+		Tags:    []string{"printing", "renewals"},
+	}})
+	s, chats := startShift(t, v, "Mia")
+	s.Choose("close")
+	s.Click("dialog[open] [type=search]")
+	s.Press("renew")
+	s.WaitFor(`$("dialog[open] [type=search]:invalid")`)
+
+	s.Click("dialog[open] .marked")
+	s.Click(formSubmit)
+	s.WaitFor(`!$("dialog[open]")`)
+	if got := v.Chat(chats[0]).Tags; !slices.Equal(got, []string{"renewals"}) {
+		t.Errorf("tags = %v, want [renewals]", got)
+	}
+}

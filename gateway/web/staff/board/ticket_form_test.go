@@ -166,3 +166,23 @@ func TestBrowserTicketFormAsksAboutMention(t *testing.T) {
 	s.Click(formSubmit)
 	clickStep(s, "Undo send")
 }
+
+func TestBrowserTicketFormOffersTypedAddress(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	s, chats := startShift(t, v, "Mia")
+	const offer = "dialog[open] .patron-emails button"
+	const onlyOffered = `$("` + offer + `") && $("` + formAddress + `").value === ""`
+
+	s.Choose("ticket")
+	s.WaitFor(`document.activeElement === $("` + formAddress + `")`)
+	v.PostAsPatron("mine0", chats[0], "l2", "It is mia@example.org")
+	s.WaitFor(onlyOffered)
+
+	s.Click("dialog[open] form > .row .quiet")
+	s.Choose("ticket")
+	s.WaitFor(onlyOffered)
+	s.Click(offer)
+	s.WaitFor(`!$("` + offer + `")`)
+	s.Click(formSubmit)
+	s.WaitFor(`!$("dialog[open]") && $("#patron-email").value === "mia@example.org"`)
+}

@@ -69,9 +69,20 @@ export class Chat {
     if (before.held && !h.held) this.heldReason = null;
     const offerEnded = before.offer_to !== "" && h.offer_to === "";
     if (offerEnded || before.claimed < h.claimed) this.forgetResult("transfer");
+    if (before.mail_at && !h.mail_at) this.forgetResult("pending-email");
+    if (before.email !== h.email) this.reportAddress(h);
   }
 
-  /** Removes the earlier results of a command from the log. */
+  /** Says that the email address has changed, unless the result of the user's own command just did. */
+  private reportAddress(h: Head): void {
+    this.forgetResult("address");
+    if (!h.email || confirmsAddress(this.told.at(-1)?.answer ?? {}, h.email)) return;
+
+    const text = `The email address is now ${h.email}${h.verified ? "" : " (not verified)"}.`;
+    this.told.push({ after: this.last, text, bad: false, steps: [], pinned: true, answer: { command: "address" }, claimed: h.claimed, announced: true });
+  }
+
+  /** Removes the earlier results of a command, or the notifications with a topic, from the log. */
   forgetResult(command: string): void {
     this.told = this.told.filter((t: Told): boolean => t.answer.command !== command);
   }
@@ -99,6 +110,8 @@ export class Chat {
     for (const t of this.told) t.steps = keepsUndoSend ? t.steps.filter(isUndoSend) : [];
     if (steps.some(isUndoSend)) this.undoSendUntil = Date.now() + undoSendMs;
 
+    if (this.head?.email && confirmsAddress(answer, this.head.email)) this.forgetResult("address");
+
     const pinned = answer.command === "ticket" || answer.command === "email";
     this.told.push({ after: this.last, text, bad, steps, pinned, answer, claimed: this.head?.claimed ?? 0 });
     if (this.told.length > 50) this.told.shift();
@@ -117,4 +130,9 @@ export class Chat {
 
 function isUndoSend(step: Step): boolean {
   return step.text === "!undo send";
+}
+
+/** Reports whether a command has succeeded, and its result names the address. */
+function confirmsAddress(answer: Answer, email: string): boolean {
+  return Boolean(answer.seq && answer.text?.includes(` ${email}`));
 }

@@ -165,7 +165,7 @@ export class Dock {
   /** Opens a chat that was asked for a moment ago. Whoever writes something else by now goes on with that. */
   private arrive(n: number, still: () => boolean): void {
     if (still()) this.open(n);
-    else if (n !== this.pane.number) this.notices.add(`Chat ${n} is yours. Open it from your chats when you are ready.`);
+    else if (n !== this.pane.number) this.notices.add(`Chat ${n} is yours. Open it from your chats when you are ready.`, { routine: true });
   }
 
   /** Somebody has clicked the notification of a chat. One's own opens; for any other the cursor leaves the field of the open chat. */
@@ -203,7 +203,7 @@ export class Dock {
     const still = waiting();
     this.alerts.stop(n);
     const a = await this.link.ask({ type: "run", chat: n, command, values: {} });
-    if (a.refused) this.notices.add(a.text ?? "That did not work.");
+    if (a.refused) this.notices.add(a.text ?? "That did not work.", { routine: a.refused === "conflict" }); // a colleague was faster
     else this.arrive(n, still);
   }
 
@@ -263,7 +263,7 @@ export class Dock {
       let a = chat ? await this.link.say(newId(), chat, "!note " + text) : null;
       if (!a || a.refused) a = await this.link.ask({ type: "tell", to, text });
       sent = !a.refused;
-      this.notices.add(a.refused ? `Not sent to ${name}: “${text}” ${a.text ?? ""}` : `You to ${name}: ${text}`, { name, own: sent, unsent: !sent });
+      this.notices.add(a.refused ? `Not sent to ${name}: “${text}” ${a.text ?? ""}` : `You to ${name}: ${text}`, { name, routine: sent, unsent: !sent });
       return a;
     });
     return sent;
@@ -396,7 +396,7 @@ export class Dock {
       case "gone":
         this.chats.delete(f.chat);
         if (this.pane.number === f.chat) this.back(false);
-        return this.notices.add(`${f.chat}: ${f.text}`);
+        return this.notices.add(`${f.chat}: ${f.text}`, { routine: true });
       case "line":
         return this.line(f.chat, f.line);
       case "seen": {
@@ -416,7 +416,8 @@ export class Dock {
       case "message":
         return this.message(f);
       case "bell":
-        return this.notices.fill(f.notices ?? []);
+        this.notices.fill(f.notices ?? []);
+        return this.notices.outdate((n: number): Row | undefined => this.row(n), this.board?.offered ?? []);
       case "team":
         return showTeamCount(f.count ?? 0);
       case "told":
@@ -428,7 +429,7 @@ export class Dock {
       case "writing":
         return this.writers.take(f);
       case "withdrawn":
-        return this.notices.add(f.text, { while: [f.chat, "withdrawn"] });
+        return this.notices.add(f.text, { while: [f.chat, "withdrawn"], routine: true });
       case "error":
         this.notices.add(f.text);
     }
@@ -487,17 +488,16 @@ export class Dock {
     if (!c || (pressing && chat !== this.pane.number) || (f.waits && !this.inView(chat))) this.notify(f);
     else if (f.waits) void this.link.ask({ type: "mark", seq: f.seq, chat });
     if (!c) return;
-    if (f.in_pane) return announce(chat === this.pane.number ? text : "");
 
-    const isReminder = button?.name === "wait"; // a late result of the wait command
-    if (isReminder) c.forgetResult("wait");
-    c.say(text, false, button ? [{ label: button.label, text: "", form: button.name }] : [], isReminder ? { command: "wait" } : {});
+    if (f.topic) c.forgetResult(f.topic);
+    if (f.in_pane) announce(chat === this.pane.number ? text : "");
+    else c.say(text, false, button ? [{ label: button.label, text: "", form: button.name }] : [], f.topic ? { command: f.topic } : {});
     if (c.number === this.pane.number) this.pane.draw();
   }
 
   private notify(f: NoticeFrame): void {
     const n = noticeOf(f);
-    this.notices.add(n.text, n);
+    this.notices.add(n.text, { ...n, promised: this.row(f.chat ?? 0)?.promised || undefined });
   }
 
   private taken(b: Board): void {

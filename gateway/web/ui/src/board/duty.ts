@@ -12,7 +12,7 @@ const spans: [name: string, minutes: number][] = [["30 min", 30], ["1 h", 60], [
 /** How one stands; "until 17:30" takes the place of the $. */
 const words: Record<string, string> = {
   on: "You are online$.",
-  away: "You are away$. Chats ring only if no one else claims them.",
+  away: "You are away. Chats ring only if no one else claims them.",
   off: "You are offline$. Chats won’t ring.",
   "off-shift": "You are not on the rota now. Chats won’t ring.",
   unresponsive: "You are offline after two missed chats.",
@@ -49,7 +49,9 @@ export class Duty {
 
   take(b: Board, show: Show): void {
     const { duty } = b.me;
-    const end = b.me.until > b.now ? "until " + clock(b.me.until) : "";
+    const hasTimer: boolean = b.me.until > b.now;
+    const endsStatus: boolean = duty === "off" || (duty === "on" && show === "online"); // or it was set for an earlier one
+    const end = hasTimer && endsStatus ? "until " + clock(b.me.until) : "";
     const status = (words[duty] ?? "").replace("$", end && " " + end);
     const previous = $("duty").textContent;
     if (previous && previous !== status) announce(status);
@@ -59,7 +61,7 @@ export class Duty {
     $("duty").dataset["state"] = duty;
     setText($("duty-end"), end);
     $("dock").toggleAttribute("data-has-chats", b.mine.length > 0);
-    $("duty-usual").hidden = !end;
+    $("duty-usual").hidden = !hasTimer;
     $("duty-on").hidden = !(duty === "off-shift" || duty === "unresponsive" || (duty === "off" && show !== "off"));
   }
 

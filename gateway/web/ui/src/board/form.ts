@@ -25,7 +25,7 @@ export function closeDockedForm(): void {
 /** Reports whether the user has written in a text box of the open modal form. A docked form keeps its text. */
 export function formHasText(): boolean {
   if ($("pane").contains($("dock-form"))) return false;
-  return [...$("dock-form").querySelectorAll("textarea")].some((box) => box.value.trim() !== "" && box.value !== box.defaultValue);
+  return [...$("dock-form").querySelectorAll<HTMLInputElement | HTMLTextAreaElement>("textarea, input:not([type])")].some((box) => box.value.trim() !== "" && box.value !== box.defaultValue);
 }
 
 /**
@@ -46,6 +46,7 @@ export function fill(form: Form, send: (values: Values) => Promise<Answer>, type
   title.id = "form-title";
   body.append(title);
   if (form.instructions && !selfExplanatory.includes(form.command)) body.append(make("p", "hint", form.instructions));
+  if (docked) body.append(make("p", "hint", "Cancel keeps your draft."));
   const warnings = (form.warnings ?? []).map((text: string, i: number): HTMLElement => Object.assign(make("p", "remark warn", text), { id: `form-warning-${i}` }));
   dialog.setAttribute("aria-describedby", warnings.map((p: HTMLElement): string => p.id).join(" "));
   body.append(...warnings);

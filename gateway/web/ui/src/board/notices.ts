@@ -14,6 +14,9 @@ import type { NoticeFrame, Row, Step } from "./wire";
 /** Applies to system notifications and to read messages separately. Unread messages are always kept. */
 const limit = 30;
 
+/** How long a routine notification stays in the top bar. */
+const routineMs: number = 12_000;
+
 /** Where a notice leads. */
 export interface Link {
   path: string;
@@ -30,11 +33,13 @@ export interface Notice {
   steps?: Step[]; // what can be done next
   while?: [chat: number, state: string]; // it is news only while that chat has this state, and its patron waits; or "offered" or "withdrawn"
   danger?: boolean; // about a patron who may be in danger
-  own?: boolean; // the copy of a message that the user sent
   unread?: boolean;
   seq?: number; // of its event, if it has one
   waits?: boolean; // the server lists it on every page, and stores whether it was read
-  earlier?: boolean; // routine, and from before this page: counted, but not shown in the top bar
+  routine?: boolean; // it leaves the top bar by itself
+  topic?: string; // it replaces the earlier one with this topic
+  promised?: number | undefined; // Row.promised of the chat in while, when this arrived
+  earlier?: boolean; // routine, and no longer new: counted, but not shown in the top bar
   bellOnly?: boolean; // the page shows it elsewhere, or its chat has ended
   unsent?: boolean; // it quotes text that the user could not send
 }
@@ -48,7 +53,7 @@ export interface SavedNotices {
 /** Converts a frame from the server. */
 export function noticeOf(f: NoticeFrame): Notice {
   const common = { at: f.at ?? Date.now(), seq: f.seq, waits: f.waits ?? false, bellOnly: f.bell_only ?? false, ...(f.link && { link: { path: f.link, label: f.label ?? "Open" } }) };
-  if (f.type === "told") return { ...common, text: f.text, danger: f.danger ?? false, ...(f.while && { while: [f.chat ?? 0, f.while] }) };
+  if (f.type === "told") return { ...common, text: f.text, danger: f.danger ?? false, routine: f.routine ?? false, ...(f.topic && { topic: `${f.chat} ${f.topic}` }), ...(f.while && { while: [f.chat ?? 0, f.while] }) };
 
   const from = f.from ?? "";
   const name = f.by ?? from;
@@ -72,6 +77,10 @@ export class Notices {
     this.box.addEventListener("toggle", () => this.readIfShown());
     onAttention((): void => this.readIfShown());
     $("latest-reply").addEventListener("click", () => void this.replyToLatest());
+    $("latest").addEventListener("click", (e: MouseEvent): void => {
+      const n = this.latest;
+      if (n?.from && e.target instanceof HTMLAnchorElement) setTimeout((): void => this.readMessage(n)); // after the link is followed
+    });
   }
 
   /** Replies to the colleague's message in the top bar, which stays there if no reply is sent. */
@@ -79,12 +88,16 @@ export class Notices {
     const message = this.latest;
     if (!message?.from || !(await this.answer(message))) return;
 
+    this.readMessage(message);
+    if (document.activeElement === document.body) $("dock").focus();
+  }
+
+  private readMessage(message: Notice): void {
     message.unread = false;
     const seq = message.seq ?? 0;
     const coversUnread = this.list.some((n) => n.unread && n.from === message.from && (n.seq ?? 0) < seq);
     if (!coversUnread) this.markRead(seq, message.from);
     this.mark();
-    if (document.activeElement === document.body) $("dock").focus();
   }
 
   /** Marks everything as read if the user can see the list, and updates the count. */
@@ -115,7 +128,7 @@ export class Notices {
 
     for (const f of listed.values()) {
       const n = noticeOf(f);
-      this.append({ ...n, unread: Boolean(f.unread || this.recall.get(f.seq)), earlier: !n.from && !n.danger });
+      this.append({ ...n, unread: Boolean(f.unread || this.recall.get(f.seq)), earlier: n.routine ?? false });
     }
 
     this.recall.clear();
@@ -130,14 +143,14 @@ export class Notices {
   }
 
   save(): SavedNotices {
-    const passing = this.list.filter((n) => n.seq && !n.waits).map((n): [number, boolean] => [n.seq ?? 0, isUnreadMessage(n)]);
+    const passing = this.list.filter((n) => n.seq && !n.waits).map((n): [number, boolean] => [n.seq ?? 0, Boolean(n.unread && !n.bellOnly)]);
     return { recall: [...this.recall, ...passing], unsent: this.list.filter((n) => n.unsent) };
   }
 
   /** What another page of the tab had. */
   restore(saved: SavedNotices): void {
     this.recall = new Map(saved.recall);
-    for (const n of saved.unsent) this.append({ ...n, unread: false });
+    for (const n of saved.unsent) this.append(n);
     this.mark();
   }
 
@@ -156,8 +169,22 @@ export class Notices {
     const listed = this.list.find((other) => n.seq && other.seq === n.seq);
     if (listed) listed.earlier = false;
     else this.append(n);
+    if (n.routine) this.expireLater(listed ?? n);
     this.readIfShown();
     if (n.while?.[1] !== "offered") announce(text); // an offer is announced when it rings
+  }
+
+  private expireLater(n: Notice): void {
+    setTimeout((): void => {
+      if (this.isInUse(n)) return this.expireLater(n);
+      n.earlier = true;
+      this.mark();
+    }, routineMs);
+  }
+
+  /** Reports whether a notification is in the top bar, under the pointer or with the focus. */
+  private isInUse(n: Notice): boolean {
+    return n === this.latest && $("latest").matches(":hover, :focus-within");
   }
 
   /** Removes offers that are no longer open, and marks alerts about a finished wait as read. */
@@ -172,7 +199,9 @@ export class Notices {
         if (state === current) continue;
         this.remove(n);
       } else {
-        const stillWaiting = r?.state === state && r.waits + r.promised > 0;
+        n.promised ??= r?.promised ?? 0;
+        const gotMoreTime: boolean = !n.danger && (r?.promised ?? 0) > n.promised;
+        const stillWaiting = r?.state === state && r.waits + r.promised > 0 && !gotMoreTime;
         if (stillWaiting || !n.unread) continue;
         if (n.waits) n.earlier = true;
         else n.unread = false;
@@ -188,6 +217,8 @@ export class Notices {
   }
 
   private append(n: Notice): void {
+    for (const old of this.list) if (n.topic && old.topic === n.topic && !old.danger) this.remove(old);
+
     const li = make("li");
     const said = make(n.danger ? "strong" : "span", "", n.text);
     said.dir = "auto";
@@ -220,12 +251,12 @@ export class Notices {
     setText($("notices-new"), unread.length ? String(unread.length) : "");
     this.changed();
 
-    // Routine notifications, which link to a ticket or a list, don't displace a colleague's message.
-    // Nor does the copy of one's own reply.
-    const isPressing = (n: Notice) => !!n.from || (!n.link && !n.own) || !!n.link?.path.startsWith("/chats/");
+    // Routine notifications displace no others, and those that link to a ticket or a list don't displace a colleague's message.
+    const isPressing = (n: Notice) => !!n.from || !n.link || !!n.link?.path.startsWith("/chats/");
     const news = unread.filter((n) => !n.earlier && !n.bellOnly);
-    const newest = news.some(isUnreadMessage) ? news.findLast(isPressing) : news.at(-1);
-    const last = news.findLast((n) => n.danger) ?? newest;
+    const lasting: Notice[] = news.filter((n: Notice): boolean => !n.routine);
+    const newest = lasting.some(isUnreadMessage) ? lasting.findLast(isPressing) : lasting.at(-1);
+    const last = news.findLast((n) => n.danger) ?? newest ?? news.find((n: Notice): boolean => this.isInUse(n)) ?? news.at(-1);
     if (last === this.latest) return;
     this.latest = last;
     $("latest-reply").hidden = !last?.from;

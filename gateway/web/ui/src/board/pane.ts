@@ -19,8 +19,9 @@ import { removalForm } from "./remove";
 import { Patron } from "./patron";
 import { stepButtons } from "./steps";
 import { TypedEmails } from "./typedemails";
-import { syncAddress } from "./ticketform";
+import { offerAddresses, syncAddress, withoutTypedAddress } from "./ticketform";
 import { dayAndTime } from "./time";
+import { drawTimer } from "./timer";
 import { BoardUploads } from "./uploads";
 import type { Answer, Form, Head, Step, Values } from "./wire";
 import { $, make, setText } from "../shared/dom";
@@ -53,13 +54,13 @@ function offersWait(c: Chat, h: Head): boolean {
 /** Reports whether a command's result would only repeat a line of the chat's log. */
 function repeatsLog(c: Chat, a: Answer): boolean {
   const doneHere = Boolean(a.seq) && a.chat === c.number && c.lines.length > 0;
-  return doneHere && ["wait", "claim", "accept"].includes(a.command ?? "");
+  return doneHere && ["wait", "claim", "accept", "name"].includes(a.command ?? "");
 }
 
 export class Pane {
   private heldSteps: Step[] | undefined; // as drawn
   private chat: Chat | null = null;
-  private readonly typedEmails = new TypedEmails((address) => void this.submit("email", { text: [address] }));
+  private readonly typedEmails = new TypedEmails($("typed-emails"), (address) => void this.submit("email", { text: [address] }));
   private covered = 0; // commands that are under way: a line that comes meanwhile may be behind their dialog, and counts as unread
   private closingOwn = false; // the Close dialog was opened for the user's own chat
   private typed = 0;
@@ -188,6 +189,7 @@ export class Pane {
     $("pane-title").title = name;
     this.answers.show(c);
     this.patron.show(c);
+    drawTimer(c.head, c.lines, (command: string): void => void this.run(command));
     if (!h) return this.blank();
     if (this.closingOwn && !h.mine) $<HTMLDialogElement>("dock-form").close();
     this.facts(h);
@@ -291,13 +293,15 @@ export class Pane {
   }
 
   private fillTicket(form: Form, send: (values: Values) => Promise<Answer>, typed: Values): Promise<Answer | null> {
-    const answer = fill(form, send, typed, true);
+    const answer = fill(withoutTypedAddress(form, this.chat?.head), send, typed, true);
     this.syncTicketForm();
     return answer;
   }
 
   private syncTicketForm(): void {
-    if (this.chat?.head) syncAddress(this.chat.head.email, this.chat.filled.get("ticket"));
+    if (!this.chat?.head) return;
+    syncAddress(this.chat.head.email, this.chat.filled.get("ticket"));
+    offerAddresses(this.chat.head.typed_emails ?? []);
   }
 
   /** Runs a command with the given values, without showing its form. */

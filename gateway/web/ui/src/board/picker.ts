@@ -25,6 +25,7 @@ export class Picker {
   private readonly choices: Choice[];
   private announceTimer = 0;
   private marked = 0; // among those that fit
+  private clicked: boolean = false; // a choice was changed since the last typing
 
   constructor(private readonly field: Field, id: string) {
     const legend = make("legend", "", field.label);
@@ -49,8 +50,12 @@ export class Picker {
     const list = make("div", "picks scrolls");
     list.append(...this.choices.map((c) => c.label));
     this.element.append(legend, ...(this.choices.length > 1 ? [this.filter, this.note] : []), list);
-    this.filter.addEventListener("input", () => ((this.marked = 0), this.draw()));
-    this.element.addEventListener("change", () => this.draw());
+    this.filter.addEventListener("input", () => ((this.marked = 0), (this.clicked = false), this.draw()));
+    this.element.addEventListener("change", (e: Event): void => {
+      if (e.target === this.filter) return;
+      this.clicked = true;
+      this.draw();
+    });
     this.element.addEventListener("keydown", (e) => this.key(e));
     this.draw();
   }
@@ -80,7 +85,8 @@ export class Picker {
     clearTimeout(this.announceTimer);
     this.announceTimer = window.setTimeout(() => this.note.isConnected && announce(this.note.textContent ?? ""), 400);
     this.note.className = typed && !marked ? "hint" : "unseen";
-    const wrong = typed ? "Press Enter to select the match, or clear the search." : this.field.required && this.chosen.length === 0 ? "Choose at least one." : "";
+    const unfinished: boolean = typed && !this.clicked && !marked?.input.checked;
+    const wrong = unfinished ? "Select a match, or clear the search." : this.field.required && this.chosen.length === 0 ? "Choose at least one." : "";
     (this.choices.length > 1 ? this.filter : this.choices[0]?.input)?.setCustomValidity(wrong);
   }
 

@@ -3,7 +3,10 @@
 // What a chat's Create ticket form adds to other forms: it outlasts the page, and the chat can change beside it.
 
 import { $, button, make } from "../shared/dom";
-import type { Values } from "./wire";
+import { TypedEmails } from "./typedemails";
+import type { Field, Form, Head, Values } from "./wire";
+
+const offers = new WeakMap<HTMLInputElement, TypedEmails>();
 
 /** Returns the reply, subject and address that were typed into the form. */
 export function ticketText(typed: Values = {}): string {
@@ -15,7 +18,7 @@ export function ticketText(typed: Values = {}): string {
  * field follows the chat. Below one that differs, the chat's address is offered.
  */
 export function syncAddress(email: string, typed: Values = {}): void {
-  const input = $("pane").querySelector<HTMLInputElement>("dialog[open] [inputmode=email]");
+  const input = addressInput();
   if (!input) return;
 
   const changed = (input.dataset.chatEmail ?? email) !== email;
@@ -29,14 +32,41 @@ export function syncAddress(email: string, typed: Values = {}): void {
   shown?.remove();
   if (!differs) return;
 
-  const restore = button("quiet small", "Keep that address", (): void => {
-    input.value = email;
-    input.dispatchEvent(new Event("input", { bubbles: true }));
-    input.focus();
-  });
+  const restore = button("quiet small", "Keep that address", (): void => enter(input, email));
   const notice = make("p", "remark warn", `This replaces the chat’s address, ${email}. `);
   notice.id = "replaced-address";
   notice.role = "status";
   notice.append(restore);
   input.after(notice);
+}
+
+/** Empties an address field that was filled in from the patron's messages, because offerAddresses offers those. */
+export function withoutTypedAddress(form: Form, h?: Head | null): Form {
+  const isTyped = (f: Field): boolean => f.var === "address" && Boolean(h?.typed_emails?.includes(f.values[0] ?? ""));
+  return { ...form, fields: form.fields.map((f: Field): Field => (isTyped(f) ? { ...f, values: [] } : f)) };
+}
+
+/** Offers the addresses in the patron's messages inside the open form, which covers the chat's details. */
+export function offerAddresses(addresses: string[]): void {
+  const input = addressInput();
+  if (!input) return;
+
+  if (!offers.has(input)) {
+    const box = make("div", "patron-emails stack");
+    box.hidden = true;
+    input.parentElement?.after(box);
+    offers.set(input, new TypedEmails(box, (address: string): void => enter(input, address)));
+  }
+  offers.get(input)?.show(addresses.filter((address: string): boolean => address !== input.value.trim()));
+}
+
+function addressInput(): HTMLInputElement | null {
+  return $("pane").querySelector<HTMLInputElement>("dialog[open] [inputmode=email]");
+}
+
+/** Sets a field as if the user had typed the value. */
+function enter(input: HTMLInputElement, value: string): void {
+  input.value = value;
+  input.focus();
+  input.dispatchEvent(new Event("input", { bubbles: true }));
 }

@@ -3,14 +3,16 @@
 // Offers the email addresses that the patron typed as messages. One may belong to someone else, so
 // it is saved only on request.
 
-import { $, button, make } from "../shared/dom";
+import { button, make } from "../shared/dom";
 import { icon } from "../staff/icon";
 
 export class TypedEmails {
-  private readonly box = $("typed-emails");
   private shown = "";
 
-  constructor(private readonly use: (address: string) => void) {}
+  constructor(
+    private readonly box: HTMLElement,
+    private readonly use: (address: string) => void,
+  ) {}
 
   show(addresses: string[]): void {
     if (addresses.join() === this.shown) return;

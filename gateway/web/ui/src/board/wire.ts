@@ -141,6 +141,7 @@ export interface Head {
   team_ticket?: number; // instead of ticket, if the user cannot open it
   pending: boolean;
   typed_emails?: string[]; // addresses in the patron's messages
+  idle?: boolean; // the chat closes unless the patron responds
   urgent: string;
   not_kept?: string;
   held: string;
@@ -250,7 +251,7 @@ export type Down =
   | { type: "ring"; seq: number; chat: number; text: string; urgent?: boolean }
   | { type: "answered"; seq: number; chat: number; by?: string }
   | { type: "message"; seq: number; at?: number; waits?: boolean; unread?: boolean; bell_only?: boolean; by?: string; from?: string; text?: string; chat?: number; link?: string; label?: string } // chat: what a colleague's question is about
-  | { type: "told"; seq: number; at?: number; waits?: boolean; unread?: boolean; bell_only?: boolean; in_pane?: boolean; chat?: number; text: string; link?: string; label?: string; button?: Command; alert?: boolean; danger?: boolean; while?: string } // alert: has to be noticed at once; while: see Notice
+  | { type: "told"; seq: number; at?: number; waits?: boolean; unread?: boolean; bell_only?: boolean; in_pane?: boolean; routine?: boolean; topic?: string; chat?: number; text: string; link?: string; label?: string; button?: Command; alert?: boolean; danger?: boolean; while?: string } // alert: has to be noticed at once; while: see Notice
   | { type: "typing"; chat: number; on?: boolean }
   | { type: "bell"; notices?: NoticeFrame[] }
   | { type: "team"; count?: number }

@@ -46,12 +46,12 @@ async function decide(dock: Dock, form: HTMLFormElement, command: string): Promi
   }
 
   const steps = command === "close" ? [{ label: "Undo", text: `!undo ${chat}` }] : [];
-  dock.notices.add(answer.text ?? "", { steps });
+  dock.notices.add(answer.text ?? "", { steps, routine: true });
   removeRow(form);
 
   if (answer.steps?.some((step) => step.form === "ticket")) {
     const created = await dock.fillIn(chat, "ticket");
-    if (created?.text) dock.notices.add(created.text);
+    if (created?.text) dock.notices.add(created.text, { routine: !created.refused && !created.failed });
   }
 }
 
