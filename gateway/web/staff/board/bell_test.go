@@ -133,7 +133,7 @@ func TestBrowserBellIsFilledByServer(t *testing.T) {
 	const listed = `all("#told-colleagues li").length === 1 && all("#told-desk a[href^='/tickets/']").length === 1`
 	s.WaitFor(listed)
 	s.Open("/faqs")
-	s.WaitFor(listed + ` && $("#notices-new").textContent === "1" && $("#team-unread").textContent === "1"`)
+	s.WaitFor(listed + ` && $("#notices-new").textContent === "2" && $("#team-unread").textContent === "1"`)
 	if got := s.Text(storedText); strings.Contains(got, "the key") || strings.Contains(got, "New ticket") {
 		t.Errorf("storage = %s, want no notification text", got)
 	}
