@@ -3,7 +3,7 @@
 define HELP
 Getting started:
   make run               Build refdesk and start a demo library with sample data
-  make test              Run the tests that need only Go
+  make test              Run the quick tests, which need only Go
 
 Installing (docs/operations/packages.md):
   make build             Build bin/refdesk
@@ -60,6 +60,9 @@ Variables:
   VULNDB       The database for make vulns
 endef
 
+# Some shells leave the ~ in an argument such as PREFIX=~/.local.
+expand_home = $(patsubst ~/%,$(HOME)/%,$(1))
+
 GO       := $(firstword $(shell command -v go 2>/dev/null) $(wildcard /usr/local/go/bin/go) go)
 TOOL     := $(GO) tool -modfile=.tools/go.mod
 FUZZTIME ?= 10s
@@ -77,7 +80,7 @@ PREFIX   ?= /usr/local
 DESTDIR  ?=
 ARCH     ?= $(shell $(GO) env GOARCH)
 ENGINE   ?= $(firstword $(foreach e,podman docker buildah,$(shell command -v $(e) 2>/dev/null)))
-KEY_FILE := $(abspath $(patsubst ~/%,$(HOME)/%,$(SIGN_KEY)))
+KEY_FILE := $(abspath $(call expand_home,$(SIGN_KEY)))
 RACE     ?= ./cluster/peer ./cluster/blob ./gateway ./gateway/account ./gateway/web/staff/board ./gateway/xmpp/c2s \
             ./gateway/xmpp/router ./bridge ./bridge/inbox ./bridge/outbox ./cmd/internal/ctl
 
@@ -103,8 +106,11 @@ export RAPID_SEED ?= 1
 # In the whole suite, these start first because they take longest. make test keeps the plain order, in which go test prints its results.
 LONGEST := $(if $(filter ./...,$(PACKAGES)),./cmd/internal/e2e ./cmd/internal/node ./cluster ./gateway/web/staff/board)
 
-# The in-package tests of the largest packages have this build tag, because Go compiles a package again for them.
-ALL_TESTS := -tags integration
+# Every target opts in to the tests that need more than Go. Only -short still skips them.
+export REFDESK_INTEGRATION := 1
+
+# This tag makes `make test` leave out the in-package tests of the largest packages, because Go compiles a package again for them.
+TEST_TAGS ?= quick
 
 # go vet is left to `make lint`.
 GOTESTSUM := $(TOOL) gotestsum --format pkgname --format-hide-empty-pkg
@@ -132,15 +138,19 @@ dev: go
 build test lint apidiff: export GOGC ?= 400
 
 build: go
-	@[ -e bin/refdesk ] || echo "The first build takes two to six minutes on two cores. It lists each package that it compiles."
-	$(RELEASE) $(if $(wildcard bin/refdesk),,-v) -o bin/refdesk ./cmd/refdesk
+ifeq ($(wildcard bin/refdesk),)
+	@echo "The first build takes a few minutes."
+	@.ci/build-progress $(RELEASE) -v -o bin/refdesk ./cmd/refdesk
+else
+	$(RELEASE) -o bin/refdesk ./cmd/refdesk
+endif
 
 PACKAGING := cmd/internal/packaging
 
 # Under sudo, this installs what `make build` has built, because the compiler and its cache belong to the user.
 install: $(if $(and $(SUDO_USER),$(wildcard bin/refdesk)),,build)
-	@$(PACKAGING)/install.sh $(abspath bin/refdesk) $(PREFIX) $(DESTDIR)
-	@if [ -z "$(DESTDIR)" ] && [ "$$(id -u)" = 0 ]; then INSTALLED=$(PREFIX) $(PACKAGING)/installed.sh; fi
+	@$(PACKAGING)/install.sh bin/refdesk "$(call expand_home,$(PREFIX))" "$(call expand_home,$(DESTDIR))"
+	@if [ -z "$(DESTDIR)" ] && [ "$$(id -u)" = 0 ]; then INSTALLED="$(call expand_home,$(PREFIX))" $(PACKAGING)/installed.sh; fi
 
 ifeq ($(TAG),)
 package: build
@@ -157,7 +167,7 @@ image: engine package
 	@$(PACKAGING)/image.sh "$(ENGINE)" $(firstword $(ARCH)) dist
 
 image-test: package
-	REFDESK_DIST=$(abspath dist) $(GO) test -count=1 -v -timeout 20m -run 'TestImage' ./cmd/internal/e2e
+	REFDESK_DIST="$(abspath dist)" $(GO) test -count=1 -v -timeout 20m -run 'TestImage' ./cmd/internal/e2e
 
 engine:
 	@[ -n "$(ENGINE)" ] || { echo "make image needs podman, Docker or buildah" >&2; exit 1; }
@@ -166,16 +176,16 @@ engine:
 package-test: package
 	@command -v mmdebstrap >/dev/null && command -v systemd-nspawn >/dev/null && command -v curl >/dev/null || \
 		apt-get install -y -qq --no-install-recommends mmdebstrap systemd-container curl >/dev/null
-	REFDESK_PACKAGE=$$(ls $(abspath dist)/*_$$($(GO) env GOHOSTARCH).deb) $(GO) test -count=1 -v -timeout 60m -run 'TestPackage' ./cmd/internal/e2e
+	REFDESK_PACKAGE=$$(ls "$(abspath dist)"/*_$$($(GO) env GOHOSTARCH).deb) $(GO) test -count=1 -v -timeout 60m -run 'TestPackage' ./cmd/internal/e2e
 
 test: go
-	@echo "Compiling and running the tests that need only Go. make test-integration runs those that are skipped here."
-	@$(GO) test -short $(TESTFLAGS) $(PACKAGES)
+	@echo "Compiling and running the quick tests. make test-integration runs those that are skipped here."
+	@$(GO) test -short -tags "$(TEST_TAGS)" $(TESTFLAGS) $(PACKAGES)
 
 quick: test
 
 test-integration: go clients
-	@$(GOTESTSUM) -- $(ALL_TESTS) $(TESTFLAGS) $(LONGEST) $(PACKAGES)
+	@$(GOTESTSUM) -- $(TESTFLAGS) $(LONGEST) $(PACKAGES)
 
 # The overlay is in GOFLAGS for the programs that tests build. Everything is compiled anew with it, once: the day is read when they run.
 other-day: go clients
@@ -183,16 +193,16 @@ other-day: go clients
 	@set -e; now=$$(date +%s); then=$(if $(DAY),$$(date -d "$(DAY)" +%s),$$((now + 86400 + $$(od -An -N4 -tu4 /dev/urandom) % 31536000))); \
 	echo "make other-day DAY=\"$$(date -d @$$then '+%F %T %z' 2>/dev/null || date -r $$then '+%F %T %z')\""; \
 	REFDESK_TEST_CLOCK=$$((then - now)) GOFLAGS="$$($(GO) env GOFLAGS) '-overlay=$(abspath bin/shifted-clock/overlay.json)'" \
-		$(GOTESTSUM) -- $(ALL_TESTS) $(TESTFLAGS) $(LONGEST) $(PACKAGES)
+		$(GOTESTSUM) -- $(TESTFLAGS) $(LONGEST) $(PACKAGES)
 
 # Browser tests are left to make test-integration: the socket tests reach the same server code in a fraction of the time.
 test-race: go clients
 	@command -v gcc >/dev/null || { echo "make test-race needs a C compiler for the race detector: apt-get install gcc libc6-dev" >&2; exit 1; }
-	@$(GOTESTSUM) --raw-command -- env CGO_ENABLED=1 $(GO) test -json -race -skip '^Test(Browser|Firefox)' $(ALL_TESTS) $(TESTFLAGS) $(RACE)
+	@$(GOTESTSUM) --raw-command -- env CGO_ENABLED=1 $(GO) test -json -race -skip '^Test(Browser|Firefox)' $(TESTFLAGS) $(RACE)
 
 lint: go
-	$(GO) vet $(ALL_TESTS) ./...
-	$(TOOL) staticcheck $(ALL_TESTS) ./...
+	$(GO) vet ./...
+	$(TOOL) staticcheck ./...
 	@wrong=$$($(TOOL) gofumpt -l $(SOURCES)) || exit 1; \
 	if [ -n "$$wrong" ]; then echo "not formatted by gofumpt:" >&2; echo "$$wrong" >&2; exit 1; fi
 	.ci/biome
@@ -219,8 +229,8 @@ simulate: go
 # Every fuzz target, for FUZZTIME each. The corpora in testdata run with the ordinary tests.
 fuzz: go
 	@set -e; for p in $$($(GO) list ./...); do \
-		for f in $$($(GO) test $(ALL_TESTS) -list '^Fuzz' $$p | grep '^Fuzz' || true); do \
-			echo "$$p $$f"; $(GO) test $(ALL_TESTS) -run '^$$' -fuzz "^$$f\$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 5x $$p; \
+		for f in $$($(GO) test -list '^Fuzz' $$p | grep '^Fuzz' || true); do \
+			echo "$$p $$f"; $(GO) test -run '^$$' -fuzz "^$$f\$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 5x $$p; \
 		done; \
 	done
 
@@ -273,7 +283,7 @@ bench-years: go
 
 # The benchmarks of single packages.
 microbench: go
-	$(GO) test $(ALL_TESTS) -run '^$$' -bench . -benchmem ./...
+	$(GO) test -run '^$$' -bench . -benchmem ./...
 
 # The table is committed, so that building needs neither Python nor the models. search/DESIGN.md says how it is made.
 table:
@@ -283,7 +293,7 @@ table:
 
 # Takes the pictures in the documentation again, from a demo.
 pictures: go
-	REFDESK_PICTURES=$(CURDIR)/docs/images $(GO) test -count=1 -run 'TestPictures|TestBrowserSignsIn' ./cmd/internal/e2e
+	REFDESK_PICTURES="$(CURDIR)/docs/images" $(GO) test -count=1 -run 'TestPictures|TestBrowserSignsIn' ./cmd/internal/e2e
 
 generate: go
 	$(GO) generate ./...

@@ -34,7 +34,7 @@ jobs:
         with:
           fetch-depth: 0
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: GOFLAGS=-tags=integration make test RAPID_SEED=0 RAPID_CHECKS=5000
+      - run: make test TEST_TAGS= RAPID_SEED=0 RAPID_CHECKS=5000
 
   new-histories:
     runs-on: ubuntu-latest

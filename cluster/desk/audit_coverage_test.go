@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 
-//go:build integration
-
 package desk_test
 
 import (
@@ -30,24 +28,24 @@ func TestEachCommandIsAudited(t *testing.T) {
 			continue
 		}
 
-		known[desk.CommandName(x.do)] = "it writes an entry"
+		known[typeName(x.do)] = "it writes an entry"
 		if !slices.Contains(got, x.want) {
-			t.Errorf("%s wrote %q, want %q", desk.CommandName(x.do), got, x.want)
+			t.Errorf("%s wrote %q, want %q", typeName(x.do), got, x.want)
 		}
 	}
 
 	for reason, commands := range unaudited {
 		for _, c := range commands {
-			if was := known[desk.CommandName(c)]; was != "" {
-				t.Errorf("%s: %s, and %s", desk.CommandName(c), was, reason)
+			if was := known[typeName(c)]; was != "" {
+				t.Errorf("%s: %s, and %s", typeName(c), was, reason)
 			}
-			known[desk.CommandName(c)] = reason
+			known[typeName(c)] = reason
 		}
 	}
 
-	for _, c := range desk.Commands() {
-		if known[desk.CommandName(c)] == "" {
-			t.Errorf("%s writes no entry to the audit log: have it write one and add it to this test, or list it in unaudited with the reason", desk.CommandName(c))
+	for name := range listedCommands(t) {
+		if known[name] == "" {
+			t.Errorf("%s writes no entry to the audit log: have it write one and add it to this test, or list it in unaudited with the reason", name)
 		}
 	}
 }

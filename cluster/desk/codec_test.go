@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-//go:build integration
+//go:build !quick
 
 package desk
 
@@ -16,8 +16,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 )
-
-var update = flag.Bool("update", false, "add the bytes of new records and commands; those of released ones may never change")
 
 // TestGolden pins the encoding of all records and commands with every field set, because released
 // data must stay readable. Fields of an unreleased level are left out.
@@ -37,7 +35,7 @@ func TestGolden(t *testing.T) {
 	for name, lines := range map[string][]string{"records": records, "commands": commands} {
 		slices.Sort(lines)
 		file := "testdata/" + name + ".txt"
-		if *update {
+		if flag.Lookup("update").Value.String() == "true" { // defined in the external test package
 			if err := os.WriteFile(file, []byte(strings.Join(lines, "\n")+"\n"), 0o644); err != nil {
 				t.Fatal(err)
 			}

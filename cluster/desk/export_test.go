@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-//go:build integration
+//go:build !quick
 
 package desk
 
@@ -118,9 +118,3 @@ func Commands() (all []Command) {
 	}
 	return all
 }
-
-// ListedRight returns a command's permission in commandList, or 0 if it does its own authorization.
-func ListedRight(c Command) Action { return knownCommands()[CommandName(c)].permission }
-
-// Updating reports whether the tests should rewrite their golden files.
-func Updating() bool { return *update }

@@ -30,17 +30,17 @@ func NeedRealClock(t testing.TB) {
 }
 
 // Integration marks a test that needs more than Go: a browser, a third-party client or server,
-// root, or the git history. It skips the test under -short, which `make test` passes.
-// `make test-integration` runs it.
+// root, or the git history. It runs only with REFDESK_INTEGRATION=1, which make sets, and never
+// under -short.
 func Integration(t testing.TB) {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("integration test")
+	if testing.Short() || os.Getenv("REFDESK_INTEGRATION") != "1" {
+		t.Skip("integration test: run make test-integration, or set REFDESK_INTEGRATION=1 and omit -short")
 	}
 }
 
-// Long marks a test that needs only Go, but takes several seconds. Like Integration, it leaves
-// the test to `make test-integration`.
+// Long marks a test that needs only Go, but takes several seconds. It skips the test under
+// -short, which `make test` passes.
 func Long(t testing.TB) {
 	t.Helper()
 	if testing.Short() {

@@ -6,7 +6,7 @@
 //
 // After changing desk.Apply, run
 //
-//	go test ./cmd/internal/compat -run MixedNodes
+//	REFDESK_INTEGRATION=1 go test ./cmd/internal/compat -run MixedNodes
 //
 // and add -logs 200 for a longer search. The logs are random, so they seldom reach size limits or
 // values that no generator in package desksim produces. If new behaviour depends on a particular

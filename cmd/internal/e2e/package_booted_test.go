@@ -19,7 +19,7 @@ import (
 func newDebian(t *testing.T, packages ...string) (root string) {
 	t.Helper()
 	if _, err := exec.LookPath("mmdebstrap"); err != nil || os.Getuid() != 0 {
-		t.Skip("it takes root and mmdebstrap to make a new Debian")
+		t.Fatal("it takes root and mmdebstrap to make a new Debian")
 	}
 	root = filepath.Join(t.TempDir(), "debian")
 	words := []string{"--quiet", "--variant=minbase", "--mode=root", "--include=tzdata"} // the tests install offline
@@ -36,7 +36,7 @@ func newDebian(t *testing.T, packages ...string) (root string) {
 func boot(t *testing.T, debian string) system {
 	t.Helper()
 	if _, err := exec.LookPath("systemd-nspawn"); err != nil {
-		t.Skip("it takes systemd-nspawn to boot a Debian")
+		t.Fatal("it takes systemd-nspawn to boot a Debian")
 	}
 	s := system{t: t, root: filepath.Join(t.TempDir(), "machine")}
 	if out, err := testenv.Command("cp", "--archive", debian, s.root).CombinedOutput(); err != nil {

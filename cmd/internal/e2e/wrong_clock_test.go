@@ -28,7 +28,7 @@ func (g *mailRig) assertServesPatrons(patron string) {
 }
 
 func TestDeskSurvivesWrongClock(t *testing.T) {
-	testenv.Integration(t)
+	testenv.Long(t)
 	t.Parallel()
 	const day = 24 * time.Hour
 	g := newMailRig(t, 1, new(variants).shifted(t))

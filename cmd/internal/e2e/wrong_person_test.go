@@ -16,7 +16,7 @@ import (
 
 // A namesake from the directory learns nothing of a missed chat, and its patron nothing of the directory.
 func TestWrongPersonKeepsNamesakesApart(t *testing.T) {
-	testenv.Integration(t)
+	testenv.Long(t)
 	t.Parallel()
 	r := start(t, 1)
 	newWriter(t, r.desk, "ana", "1", 0).signIn(t)

@@ -14,7 +14,7 @@ import (
 )
 
 func TestOnlyTicketStaffRedirectAReply(t *testing.T) {
-	testenv.Integration(t)
+	testenv.Long(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	trainee := d.newSearchUser("tia", desk.RoleTrainee, department)

@@ -13,7 +13,7 @@ import (
 )
 
 func TestQuestionTextIsSearchableUntilItExpires(t *testing.T) {
-	testenv.Integration(t)
+	testenv.Long(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	d.admin("department add", desk.Department{ID: "maps", Name: "Maps", RecordsText: true})

@@ -12,7 +12,7 @@ import (
 )
 
 func TestRedactionEmptiesSentQueueNotification(t *testing.T) {
-	testenv.Integration(t)
+	testenv.Long(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	d.subscribeToQueue()

@@ -26,7 +26,7 @@ import (
 const patronPhone = "+" + phoneMarker + "1"
 
 func newTwilioDesk(t *testing.T) *agingDesk {
-	testenv.Integration(t)
+	testenv.Long(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	d.connectTwilio()

@@ -13,7 +13,7 @@ import (
 )
 
 func TestTicketPageAsksBeforeChangingRecipients(t *testing.T) {
-	testenv.Integration(t)
+	testenv.Long(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	otto := d.newSearchUser("otto", desk.RoleOperator, department)

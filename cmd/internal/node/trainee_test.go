@@ -12,7 +12,7 @@ import (
 )
 
 func TestTraineesUnresolvedChatReachesTheTeam(t *testing.T) {
-	testenv.Integration(t)
+	testenv.Long(t)
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	trainee := d.newSearchUser("tia", desk.RoleTrainee, department)

@@ -26,9 +26,11 @@ made() { # refdesk's own words, into a file
 put "$program" "$prefix/bin/refdesk" 755
 put $here/move.sh "$prefix/lib/refdesk/move" 755
 put $here/refdesk.sysusers "$prefix/lib/sysusers.d/refdesk.conf"
+executable=$prefix/bin/refdesk
+case $executable in *' '*) executable="\"$executable\"" ;; esac
 for unit in refdesk.service refdesk-backup.service refdesk-backup.timer refdesk-backup-retry.timer; do
 	put "$here/$unit" "$prefix/lib/systemd/system/$unit"
-	sed -i "s,@BIN@,$prefix/bin," "$root$prefix/lib/systemd/system/$unit"
+	sed -i "s,@BIN@/refdesk,$executable," "$root$prefix/lib/systemd/system/$unit"
 done
 made "$prefix/share/man/man1/refdesk.1" man
 gzip -9nf "$root$prefix/share/man/man1/refdesk.1"

@@ -24,3 +24,18 @@ func TestInstallRejectsPrefixOutsideDestdir(t *testing.T) {
 		}
 	}
 }
+
+func TestInstallQuotesPrefixWithSpaces(t *testing.T) {
+	testenv.Integration(t) // the script needs GNU's install and sed
+	stage := filepath.Join(t.TempDir(), "my stage")
+	install := testenv.Command("sh", "../packaging/install.sh", "LICENSE", "/opt/help desk", stage)
+	install.Env = append(os.Environ(), "TELLS=echo")
+	if out, err := install.CombinedOutput(); err != nil {
+		t.Fatalf("%v: %s", err, out)
+	}
+
+	unit, err := os.ReadFile(filepath.Join(stage, "opt/help desk/lib/systemd/system/refdesk.service"))
+	if want := `ExecStart="/opt/help desk/bin/refdesk" serve`; err != nil || !strings.Contains(string(unit), want) {
+		t.Errorf("got %q, %v, want %q", unit, err, want)
+	}
+}

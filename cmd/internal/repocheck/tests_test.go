@@ -4,6 +4,7 @@ package repocheck
 
 import (
 	"bytes"
+	"os"
 	"path"
 	"regexp"
 	"slices"
@@ -46,4 +47,17 @@ func TestNoUnexplainedTimeouts(t *testing.T) {
 			t.Errorf("%s:%d: wait for an event within testenv.Patience, or justify the duration in a comment on this line", file, n)
 		}
 	})
+}
+
+// A target that did not opt in would pass by skipping its integration tests.
+func TestEveryMakeTargetOptsInToIntegrationTests(t *testing.T) {
+	makefile, err := os.ReadFile("../../../Makefile")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	got := regexp.MustCompile(`.*REFDESK_INTEGRATION.*`).FindAllString(string(makefile), -1)
+	if want := []string{"export REFDESK_INTEGRATION := 1"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
 }

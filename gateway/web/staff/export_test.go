@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 
-//go:build integration
-
 package staff
 
 // Routes returns the rows of both route tables.

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-//go:build integration
+//go:build !quick
 
 package board
 
@@ -154,7 +154,7 @@ func TestBoardSamples(t *testing.T) {
 	}
 
 	if got, err := os.ReadFile(samplesFile); err != nil || string(got) != out.String() {
-		t.Errorf("%s is out of date; run go test -tags integration -update (%v)", samplesFile, err)
+		t.Errorf("%s is out of date; run go test -update (%v)", samplesFile, err)
 	}
 }
 
