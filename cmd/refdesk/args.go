@@ -73,7 +73,7 @@ func (in *invocation) arguments(limit int, excess string) ([]string, error) {
 			return got, nil
 		}
 		if len(got) == limit {
-			return nil, usagef(excess, in.args[0])
+			return nil, usagef("%s%s", fmt.Sprintf(excess, in.args[0]), in.suggestDir(in.args[0]))
 		}
 
 		got = append(got, in.args[0])

@@ -18,6 +18,7 @@ import (
 	"refdesk/cmd/internal/node/health"
 	"refdesk/cmd/internal/node/preflight"
 	"refdesk/cmd/internal/node/xmpplink"
+	"refdesk/cmd/internal/setup"
 	"refdesk/gateway/wording"
 )
 
@@ -37,6 +38,10 @@ func runCheck(ctx context.Context, in *invocation) error {
 	}
 
 	file := cmp.Or(strings.Join(names, ""), in.configFile)
+	if setup.HasDesk(file) {
+		file = setup.ConfigIn(file)
+	}
+
 	var notes []string
 	cfg, err := checkFiles(file)
 	if err == nil {

@@ -32,7 +32,7 @@ func groups() []group {
 		{"Getting started", []command{
 			{"demo", "", "try refdesk on this machine, with a fictional library", "--nodes 3", runDemo},
 			{"init", "[DIR]", "create a single-node desk", `desk --name "Willowmere Library" --access local`, runInit},
-			{"serve", "", "run a node", "-c desk/refdesk.toml", withDir(runServe)},
+			{"serve", "[DIR]", "start and run a node", "-c desk/refdesk.toml", withDir(runServe)},
 			{"status", "", "check the health of the desk and its nodes", "--json", withDir(runStatus)},
 		}},
 		{"Staff and departments", []command{
@@ -105,7 +105,7 @@ func groups() []group {
 			{name: "mail", summary: "manage mail accounts and inspect how messages are parsed"},
 			{"mail list", "", "list mail accounts and their status", "", withDir(mailList)},
 			{"mail add", "ADDRESS", "add a mail account for sending and receiving", "help@library.example --provider google --password-file password", withDir(mailAdd)},
-			{"mail set", "ID", "change an account's password, servers or departments", "help --password-file password", withDir(mailSet)},
+			{"mail set", "ID", "change an account's password, servers or departments", "help@library.example --password-file password", withDir(mailSet)},
 			{"mail sign-in", "ID", "sign in to the account's provider with OAuth", "help", withDir(mailSignIn)},
 			{"mail confirm", "ID", "show a mailbox's latest emails and confirm that it belongs to the library", "help", withMailAccount(mailConfirm)},
 			{"mail test", "ID", "test sending and receiving with an email from the account to itself", "help", withDir(mailTest)},

@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"io"
 	"strings"
+
+	"refdesk/cmd/internal/shell"
 )
 
 func runCompletion(_ context.Context, in *invocation) error {
@@ -69,19 +71,16 @@ func completeBash(w io.Writer, all []command) {
 
 func joinNames(all []command) string { return strings.Join(lastWords(all), " ") }
 
-// shellQuote quotes a string for sh, zsh and fish.
-func shellQuote(s string) string { return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'" }
-
 // completeZsh writes the zsh completion function, with descriptions.
 func completeZsh(w io.Writer, all []command) {
 	fmt.Fprint(w, "#compdef refdesk\n"+completionLicence+"compdef _refdesk refdesk\n_refdesk() {\n\tlocal -a offered\n\tcase \"$CURRENT $words[2] $words[3]\" in\n")
 	for _, x := range completionCases(all, 2) {
 		var words []string
 		for _, c := range x.commands {
-			words = append(words, shellQuote(c.lastWord()+":"+c.summary))
+			words = append(words, shell.Quote(c.lastWord()+":"+c.summary))
 		}
 		for _, o := range x.options {
-			words = append(words, shellQuote(o.name+":"+o.usage))
+			words = append(words, shell.Quote(o.name+":"+o.usage))
 		}
 		fmt.Fprintf(w, "\t(%s) offered=(%s) ;;\n", x.pattern, strings.Join(words, " "))
 	}
@@ -94,7 +93,7 @@ func completeZsh(w io.Writer, all []command) {
 func completeFish(w io.Writer, all []command) {
 	fmt.Fprint(w, completionLicence)
 	for _, c := range all {
-		fmt.Fprintf(w, "complete -c refdesk -f -n __fish_use_subcommand -a %s -d %s\n", c.name, shellQuote(c.summary))
+		fmt.Fprintf(w, "complete -c refdesk -f -n __fish_use_subcommand -a %s -d %s\n", c.name, shell.Quote(c.summary))
 	}
 
 	flags := func(c command, when string) {
@@ -106,7 +105,7 @@ func completeFish(w io.Writer, all []command) {
 			if o.value != "" {
 				kind += " -r"
 			}
-			fmt.Fprintf(w, "complete -c refdesk -n %s %s -d %s\n", shellQuote(when), kind, shellQuote(o.usage))
+			fmt.Fprintf(w, "complete -c refdesk -n %s %s -d %s\n", shell.Quote(when), kind, shell.Quote(o.usage))
 		}
 	}
 
@@ -116,7 +115,7 @@ func completeFish(w io.Writer, all []command) {
 		flags(c, when)
 		for _, sub := range children {
 			fmt.Fprintf(w, "complete -c refdesk -f -n %s -a %s -d %s\n",
-				shellQuote(when+"; and not __fish_seen_subcommand_from "+joinNames(children)), sub.lastWord(), shellQuote(sub.summary))
+				shell.Quote(when+"; and not __fish_seen_subcommand_from "+joinNames(children)), sub.lastWord(), shell.Quote(sub.summary))
 			flags(sub, when+"; and __fish_seen_subcommand_from "+sub.lastWord())
 		}
 	}

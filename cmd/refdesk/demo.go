@@ -8,13 +8,13 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/demo"
+	"refdesk/cmd/internal/shell"
 )
 
 func runDemo(ctx context.Context, in *invocation) error {
@@ -85,15 +85,11 @@ func replaceFlags(args []string, flags []demo.Flag) (out []string) {
 // makeRun is the command to which `make run` appends ARGS.
 const makeRun = "bin/refdesk demo --sample-data --set clocks.mail_hold=10s "
 
-var plainShellWord = regexp.MustCompile(`^[\w./:=@,+-]+$`)
-
 // demoCommand returns the shell command that starts the demo with args, through make if this one was.
 func demoCommand(args []string) string {
 	words := append([]string{os.Args[0], "demo"}, args...)
 	for i, word := range words {
-		if !plainShellWord.MatchString(word) {
-			words[i] = shellQuote(word)
-		}
+		words[i] = shell.Word(word)
 	}
 
 	command := strings.Join(words, " ")
@@ -114,5 +110,5 @@ func (in *invocation) callDemo(ctx context.Context, notRunning error, cmd string
 	case in.dirFlag != "" && in.verb == "status":
 		return ctl.Call(ctx, node, cmd, args, result)
 	}
-	return fmt.Errorf("%w, such as the demo's: --dir %s", notRunning, node)
+	return fmt.Errorf("%w, such as the demo's: --dir %s", notRunning, shell.Word(node))
 }

@@ -22,6 +22,10 @@ func TestUsageErrorsSuggestAFix(t *testing.T) {
 	t.Setenv("REFDESK_CLUSTER_ID", "n1")
 	for line, want := range map[string]string{
 		"stauts":                       "did you mean status?",
+		"start":                        "did you mean serve?",
+		"import":                       "did you mean staff import, rota import, faq import",
+		"ticket":                       "did you mean chats, api-key or erase?",
+		"faqs":                         "did you mean faq?",
 		"dept lsit":                    "did you mean list?",
 		"status --jsno":                "did you mean --json?",
 		"status --confg x":             "did you mean --config?",
@@ -55,4 +59,26 @@ func TestNodeFlagsBeforeTheCommand(t *testing.T) {
 			t.Errorf("%s: got exit %d and %q, want a failure with %q", line, code, out.String(), want)
 		}
 	}
+}
+
+func TestCommandsAfterInitFindItsDirectory(t *testing.T) {
+	t.Chdir(t.TempDir())
+	assertOutput := func(wantCode int, want string, args ...string) {
+		t.Helper()
+		var out bytes.Buffer
+		if code := run(t.Context(), args, &out, &out); code != wantCode || !strings.Contains(out.String(), want) {
+			t.Errorf("%q: got exit %d and %q, want %d and %q", args, code, out.String(), wantCode, want)
+		}
+	}
+
+	assertOutput(0, "my desk/refdesk.toml'\n", "init", "my desk", "--name", "Willowmere Library")
+	assertOutput(2, "did you mean --dir 'my desk'?", "status", "my desk")
+	assertOutput(2, "no desk found", "serve", "other desk")
+
+	// An invalid value shows that the configuration was read, without starting the node.
+	t.Setenv("REFDESK_LOG_LEVEL", "loud")
+	assertOutput(1, "log.level", "serve", "my desk")
+	assertOutput(1, "log.level", "serve", "my desk/refdesk.toml")
+	assertOutput(1, "log.level", "check", "my desk")
+	assertOutput(1, "other.toml", "serve", "-c", "other.toml", "my desk")
 }

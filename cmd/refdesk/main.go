@@ -180,7 +180,7 @@ func missingSubcommand(c command, rest []string) error {
 	case slices.Contains([]string{"-h", "-help", "--help", "help"}, rest[0]):
 		return flag.ErrHelp
 	case c.name == "":
-		return usagef("unknown command %q%s", rest[0], suggest(rest[0], choices))
+		return usagef("unknown command %q%s", rest[0], suggestCommand(rest[0]))
 	}
 
 	return usagef("%q isn't one of %s%s", rest[0], strings.Join(choices, ", "), suggest(rest[0], choices))

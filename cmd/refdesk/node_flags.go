@@ -87,3 +87,22 @@ func (in *invocation) argumentsWithDir(limit int) ([]string, error) {
 	}
 	return append(args, *dir), nil
 }
+
+// parseWithOptionalDir is like parse, but lets an argument select the node, by its directory or its
+// configuration file, unless a flag does. Other arguments are ignored, because scripts may pass them.
+func (in *invocation) parseWithOptionalDir() error {
+	if err := in.parse(); err != nil {
+		return err
+	}
+	if len(in.args) == 0 || in.given("dir") || in.given("c") {
+		return nil
+	}
+
+	switch path := in.args[0]; {
+	case strings.HasSuffix(path, ".toml"):
+		return in.flags.Set("c", path)
+	case setup.HasDesk(path):
+		return in.flags.Set("dir", path)
+	}
+	return nil
+}

@@ -23,10 +23,11 @@ import (
 	"refdesk/cmd/internal/node/peers"
 	"refdesk/cmd/internal/node/preflight"
 	"refdesk/cmd/internal/setup"
+	"refdesk/cmd/internal/shell"
 )
 
 func runServe(ctx context.Context, in *invocation) (err error) {
-	if err := in.parse(); err != nil {
+	if err := in.parseWithOptionalDir(); err != nil {
 		return err
 	}
 
@@ -83,13 +84,13 @@ func startCommand(file string) string {
 	if _, err := os.Stat("/run/systemd/system"); err == nil && filepath.Dir(file) == setup.ServiceDir {
 		return "systemctl enable --now refdesk"
 	}
-	return "refdesk serve -c " + file
+	return "refdesk serve -c " + shell.Word(file)
 }
 
 // readConfig reads the file given with -c and the environment. It also returns any unknown keys.
 func readConfig(file string) (config.Config, config.Problems, error) {
 	if file == "" {
-		return config.Config{}, nil, usagef("-c FILE is missing")
+		return config.Config{}, nil, usagef("no desk found; name it with --dir DIR or -c FILE, or create one with refdesk init")
 	}
 	return config.ReadWithEnv(file, os.Environ())
 }

@@ -4,14 +4,53 @@ package main
 
 import (
 	"flag"
+	"slices"
 	"strings"
 
 	"refdesk/cmd/internal/config"
+	"refdesk/cmd/internal/setup"
+	"refdesk/cmd/internal/shell"
+	"refdesk/gateway/wording"
 )
 
 // suggest returns a suffix for an error message that names the choice closest to a typo, or "".
 func suggest(typo string, choices []string) string {
 	return didYouMean("", config.Nearest(strings.ToLower(typo), choices))
+}
+
+// suggestCommand is like suggest, for an unknown top-level command. A word that the help uses is no
+// typo, so it leads to the subcommands of that name, or else to the commands that it describes.
+func suggestCommand(word string) string {
+	singular := strings.TrimSuffix(strings.ToLower(word), "s")
+	matches := func(s string) bool { return strings.TrimSuffix(strings.Trim(s, ",;"), "s") == singular }
+
+	var named, described []string
+	for _, g := range groups() {
+		for _, c := range g.commands {
+			switch {
+			case matches(c.lastWord()):
+				named = append(named, c.name)
+			case c.parent() == "" && slices.ContainsFunc(strings.Fields(c.summary), matches):
+				described = append(described, c.name)
+			}
+		}
+	}
+
+	switch {
+	case len(named) > 0:
+		return didYouMean("", wording.Either(named))
+	case len(described) > 0:
+		return didYouMean("", wording.Either(described))
+	}
+	return suggest(word, lastWords(subcommands("")))
+}
+
+// suggestDir is like suggest, for an unexpected argument that names a desk's directory.
+func (in *invocation) suggestDir(arg string) string {
+	if in.flags.Lookup("c") == nil || !setup.HasDesk(arg) {
+		return ""
+	}
+	return didYouMean("--dir ", shell.Word(arg))
 }
 
 // suggestFlag is like suggest, for an error from the flag package.

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"os"
 	"strings"
+
+	"refdesk/cmd/internal/shell"
 )
 
 // trustStores has the commands that add and remove a CA, by a directory that identifies the system.
@@ -40,5 +42,5 @@ func (d Desk) trustAdvice() string {
 
 	advice := fmt.Sprintf("     First trust the demo's certificate authority, which is valid only for the demo's names and addresses:\n"+
 		"       %s\n     To remove it afterwards:\n       %s\n", store.add, store.remove)
-	return strings.ReplaceAll(advice, "$CA", "'"+strings.ReplaceAll(d.CA, "'", `'\''`)+"'")
+	return strings.ReplaceAll(advice, "$CA", shell.Quote(d.CA))
 }

@@ -18,6 +18,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"refdesk/cluster/disk"
+	"refdesk/cmd/internal/shell"
 )
 
 // File names in a node's directory.
@@ -72,7 +73,8 @@ func checkEmpty(dir string) error {
 	case err != nil:
 		return fmt.Errorf("read %s: %w; choose another directory", dir, err)
 	case exists(dir, configFile):
-		return fmt.Errorf("%s already contains a node; start it with refdesk serve -c %s, or choose another directory", dir, filepath.Join(dir, configFile))
+		return fmt.Errorf("%s already contains a node; start it with refdesk serve -c %s, or choose another directory",
+			dir, shell.Word(filepath.Join(dir, configFile)))
 	case len(files) > 0:
 		return fmt.Errorf("%s is not empty (it contains %s); choose another directory", dir, files[0].Name())
 	}

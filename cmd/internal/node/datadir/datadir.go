@@ -18,6 +18,7 @@ import (
 	"refdesk/cluster/store"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"
+	"refdesk/cmd/internal/shell"
 )
 
 // DemoFile is the file in which "refdesk demo" keeps its state, beside its nodes' directories.
@@ -64,7 +65,7 @@ func CheckNotRunning(ctx context.Context, dir string) error {
 	if err := ctl.Call(ctx, dir, "status", nil, &s); err != nil {
 		return nil
 	}
-	return fmt.Errorf("%s is already running there; check it with refdesk status --dir %s", s.ID, dir)
+	return fmt.Errorf("%s is already running there; check it with refdesk status --dir %s", s.ID, shell.Word(dir))
 }
 
 // NearestExisting returns path if it exists, and otherwise its closest existing ancestor.
