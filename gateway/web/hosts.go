@@ -85,6 +85,11 @@ func originTable(cfg Config) (map[string]bool, error) {
 	for _, u := range nodeURLsWithHosts(cfg.Nodes, cfg.PatronHosts) {
 		table[u.Scheme+"://"+u.Host] = true
 	}
+
+	if cfg.LoopbackSites {
+		table["http://localhost:*"] = true
+		table["http://127.0.0.1:*"] = true
+	}
 	return table, nil
 }
 
@@ -129,12 +134,12 @@ func (s *Server) OriginAllowed(r *http.Request, origin string) bool {
 }
 
 // origins is the set of allowed origins. As in a CSP, "https://*.library.example" matches all
-// subdomains.
+// subdomains, and "http://localhost:*" all ports.
 type origins map[string]bool
 
 func (o origins) has(u *url.URL) bool {
 	origin := originOf(u)
-	if o[origin] {
+	if o[origin] || o[u.Scheme+"://"+u.Hostname()+":*"] {
 		return true
 	}
 

@@ -55,6 +55,8 @@ type Config struct {
 	Nodes []string // patron base URLs of all nodes, including this one: "https://n1.desk.example"
 	ID    string   // this node's ID, reported in NodeHeader
 
+	LoopbackSites bool // also allow HTTP pages on localhost and 127.0.0.1, at any port; for the demo
+
 	TrustedProxies []netip.Prefix // peers whose X-Forwarded-For is trusted
 	PortProxies    []netip.Addr   // source addresses of a container's port proxy, which hides clients
 	CampusNetworks []netip.Prefix // networks shared by many people, which get higher limits

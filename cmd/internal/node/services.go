@@ -41,6 +41,7 @@ func (n *Node) webConfig(registry *prometheus.Registry) web.Config {
 		c.Sites = sites
 	}
 
+	c.LoopbackSites = n.isDemo()
 	c.PatronHosts = deskurl.PatronHosts(n.cfg)
 	c.StaffHosts = []string{h.StaffHost}
 	c.FilesHosts = []string{h.FilesHost}

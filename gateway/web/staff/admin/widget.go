@@ -182,6 +182,10 @@ func parseSiteOrigin(typed string) string {
 	}
 
 	host := rest[:end]
+	if host == "null" { // the origin that browsers report for a file
+		return ""
+	}
+
 	host, wildcard := strings.CutPrefix(host, "*.")
 	if ascii, err := idna.Lookup.ToASCII(host); err == nil {
 		host = ascii

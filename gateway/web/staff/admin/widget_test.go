@@ -83,6 +83,7 @@ func TestWebsites(t *testing.T) {
 	l := onSite(t)
 	lena := l.As("lena")
 	lena.Get("/widget").AssertContains(t, http.StatusOK, "No website is listed yet")
+	lena.Post("/widget/sites", "site", "null").AssertContains(t, http.StatusUnprocessableEntity, "Enter a website such as")
 	p := lena.Post("/widget/sites", "site", "our <i>site</i>")
 	p.AssertContains(t, http.StatusUnprocessableEntity, "Enter a website such as")
 	if p.Value("site") != "our <i>site</i>" {

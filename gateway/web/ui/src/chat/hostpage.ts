@@ -38,7 +38,9 @@ export class HostPage {
     if (window.parent === window) return;
     const sites = setup.sites ?? [];
     addEventListener("message", (m: MessageEvent<unknown>) => {
-      if (m.source !== window.parent || (m.origin !== location.origin && !listed(sites, m.origin))) return;
+      const atAnyPort = m.origin.replace(/(:\d+)?$/, ":*"); // how the demo lists loopback pages
+      const allowed = m.origin === location.origin || listed(sites, m.origin) || sites.includes(atAnyPort);
+      if (m.source !== window.parent || !allowed) return;
       const said = m.data as Partial<Record<"refdesk" | "type" | "url" | "title" | "fields" | "focus" | "code" | "from" | "invited" | "stored", unknown>> | null;
       if (said?.refdesk !== 1) return;
       if (said.url) {

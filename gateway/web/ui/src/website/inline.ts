@@ -12,6 +12,7 @@ import { choose, type Languages } from "./language";
 import { arrival, handOver } from "./links";
 import { remember, wasInvited } from "./memory";
 import { makeTitleBadge } from "./news";
+import { whyRefused } from "./refusal";
 import { option, rawOption, warnMisspelt } from "./options";
 import { warnOnce } from "./warn";
 
@@ -84,8 +85,8 @@ class InlineChat {
     if (!this.element.isConnected) return;
 
     warnOnce(
-      `the inline chat hasn't loaded. Check that ${location.origin} is an allowed website on the Widget page, ` +
-        `and that the page's Content-Security-Policy has "frame-src ${this.origin}".`,
+      `the inline chat hasn't loaded. The likely cause: ${whyRefused()} ` +
+        `Also check that the page's Content-Security-Policy has "frame-src ${this.origin}".`,
     );
     this.frame.style.display = "none";
     this.element.append(this.fallback);

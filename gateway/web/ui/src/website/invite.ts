@@ -8,6 +8,7 @@ import { Bubble, type InviteTexts } from "./bubble";
 import type { Languages } from "./language";
 import { markInvited, wasInvited } from "./memory";
 import { makeStatusRegion } from "./news";
+import { whyRefused } from "./refusal";
 import { warnOnce } from "./warn";
 import type { Button } from "./widget";
 
@@ -109,8 +110,7 @@ async function fetchInvitation({ origin }: Button, { department }: InviteOptions
     const response = await fetch(url, { credentials: "omit" });
     if (response.ok) return (await response.json()) as Invitation;
 
-    const unlisted = `${location.origin} is not an allowed website on the Widget page`;
-    warnOnce(`no invitation: ${response.status === 403 ? unlisted : `HTTP ${response.status}`}.`);
+    warnOnce(`no invitation: ${response.status === 403 ? whyRefused() : `HTTP ${response.status}.`}`);
   } catch {
     warnOnce(
       `no invitation: the desk is unreachable, or the page's Content-Security-Policy lacks "connect-src ${origin}".`,

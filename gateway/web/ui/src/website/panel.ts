@@ -10,6 +10,7 @@ import type { Languages } from "./language";
 import { arrival, type Handover, handOver } from "./links";
 import { announced, recall, remember, wasInvited } from "./memory";
 import { makeNotice, makeStatusRegion, makeTitleBadge } from "./news";
+import { whyRefused } from "./refusal";
 import type { Button } from "./widget";
 
 declare const __PANEL_TEXTS__: Languages<typeof texts>;
@@ -130,11 +131,7 @@ export function attach(me: Button, pressed: boolean): void {
         const late = new AbortController();
         setTimeout(() => late.abort(), answerMs);
         const answer = await fetch(`${origin}/api/v1/departments`, { signal: late.signal });
-        if (answer.status === 403) {
-          return refused(
-            `${location.origin} is not one of the desk's sites. A lead can add it on the Widget page.`,
-          );
-        }
+        if (answer.status === 403) return refused(whyRefused());
         if (answer.status < 500) {
           if (pause > retryMs) reload();
           return;
