@@ -38,7 +38,7 @@ export class EarlierHeld {
     };
     const buttons = make("p", "buttons");
     buttons.append(
-      action("Send anyway", () => this.on.send(n)),
+      action("Send to patron", () => this.on.send(n)),
       action("Edit", edit),
       action("Discard", () => this.on.discard(n)),
     );
