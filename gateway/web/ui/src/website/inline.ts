@@ -12,8 +12,8 @@ import { choose, type Languages } from "./language";
 import { arrival, handOver } from "./links";
 import { remember, wasInvited } from "./memory";
 import { makeTitleBadge } from "./news";
-import { whyRefused } from "./refusal";
 import { option, rawOption, warnMisspelt } from "./options";
+import { whyRefused } from "./refusal";
 import { warnOnce } from "./warn";
 
 declare const __PANEL_TEXTS__: Languages<typeof button>;
