@@ -114,19 +114,33 @@ var baseLetters = func() map[rune]rune {
 
 // foldName returns a word in lower case and without accents.
 func foldName(word string) string {
-	word = strings.ReplaceAll(strings.ToLower(word), "ß", "ss")
-	return strings.Map(func(r rune) rune {
-		if r < utf8.RuneSelf {
-			return r
+	out := make([]byte, 0, 256) // on the stack
+	for _, r := range word {
+		switch {
+		case 'A' <= r && r <= 'Z':
+			out = append(out, byte(r)+'a'-'A')
+		case r < utf8.RuneSelf:
+			out = append(out, byte(r))
+		case r == utf8.RuneError: // frequent in encoded records
+			out = utf8.AppendRune(out, r)
+		default:
+			out = appendUnaccented(out, unicode.ToLower(r))
 		}
-		if base, ok := baseLetters[r]; ok {
-			return base
-		}
-		if unicode.Is(unicode.Inherited, r) { // combining accents, but not the vowel signs of Indic scripts
-			return -1
-		}
-		return r
-	}, word)
+	}
+	return string(out)
+}
+
+func appendUnaccented(out []byte, lower rune) []byte {
+	if lower == 'ß' {
+		return append(out, "ss"...)
+	}
+	if base, ok := baseLetters[lower]; ok {
+		return utf8.AppendRune(out, base)
+	}
+	if unicode.Is(unicode.Inherited, lower) { // combining accents, but not the vowel signs of Indic scripts
+		return out
+	}
+	return utf8.AppendRune(out, lower)
 }
 
 // foldPhrase is foldName for several words. It also ignores the style of apostrophes.

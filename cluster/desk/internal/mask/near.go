@@ -31,13 +31,18 @@ func loosened(terms []searchTerm) []searchTerm {
 	return terms
 }
 
-// nearNames returns the loose matches of the name, including those inside longer words.
-func (p Person) nearNames(text string) (found []span) {
+// withoutInitials removes the initials from the name, if at least two words remain.
+func (p Person) withoutInitials() Person {
 	isInitial := func(word string) bool { return middleInitial.FindString(word) == word }
 	if words := slices.DeleteFunc(strings.Fields(p.Name), isInitial); len(words) > 1 {
 		p.Name = strings.Join(words, " ")
 	}
+	return p
+}
 
+// nearNames returns the loose matches of the name, including those inside longer words.
+func (p Person) nearNames(text string) (found []span) {
+	p = p.withoutInitials()
 	for _, t := range loosened(p.termsInEachOrder(p.Name)) {
 		found = append(found, t.find(text)...)
 	}
@@ -101,7 +106,9 @@ func (p Person) mayHaveSureForm(text string) bool {
 }
 
 // NearFilter is like Filter, for the near forms that Similar lists.
-func (p Person) NearFilter() func(data []byte) bool {
+func (p Person) NearFilter() func(data []byte) bool { return p.prefiltered(p.nearFilter()) }
+
+func (p Person) nearFilter() func(data []byte) bool {
 	card := p.nearCardTerms()
 	return func(data []byte) bool {
 		text := string(data)

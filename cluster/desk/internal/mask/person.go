@@ -78,7 +78,9 @@ func (p Person) NearlyNamed(name string) bool {
 
 // Filter returns a function that reports whether an encoded record may mention the person. It ignores
 // word boundaries, because a length prefix can look like a letter.
-func (p Person) Filter() func(data []byte) bool {
+func (p Person) Filter() func(data []byte) bool { return p.prefiltered(p.filter()) }
+
+func (p Person) filter() func(data []byte) bool {
 	exact := slices.Concat(p.emailTerms(), p.numberTerms(), p.termsInEachOrder(p.Name))
 	folded := p.foldedTerms()
 	return func(data []byte) bool {
