@@ -96,7 +96,7 @@ func parseBothOrders(text string) (day, month dateResult) {
 			year += 2000
 		}
 		at := time.Date(year, time.Month(month), day, 0, 0, 0, 0, time.UTC)
-		if at.Month() != time.Month(month) || at.Day() != day || year <= 1970 || year > 2200 {
+		if at.Month() != time.Month(month) || at.Day() != day || !isPlausibleYear(year) {
 			return dateResult{err: notADate(text)}
 		}
 		return dateResult{date: desk.DayOf(at)}
@@ -125,6 +125,8 @@ func parseBothOrders(text string) (day, month dateResult) {
 
 	return result, result
 }
+
+func isPlausibleYear(year int) bool { return year > 1970 && year <= 2200 }
 
 // checkDateText rejects what cannot be a date before any regular expression runs on it.
 func checkDateText(text string) error {
@@ -234,6 +236,11 @@ var timeOfDay = regexp.MustCompile(`(?:^|[t ,])(\d{1,2}:\d{2})(?::(\d{2}))?(?:[.
 // ParseMoment parses a timestamp from an exported table. It uses zone unless the text has a UTC
 // offset. A missing time means midnight.
 func ParseMoment(text string, order DateOrder, zone *time.Location) (time.Time, error) {
+	// Fast path: a transcript has such a timestamp for every message.
+	if at, err := time.Parse(time.DateTime, text); err == nil && len(text) == len(time.DateTime) && isPlausibleYear(at.Year()) {
+		return time.Date(at.Year(), at.Month(), at.Day(), at.Hour(), at.Minute(), at.Second(), 0, zone), nil
+	}
+
 	if err := checkDateText(text); err != nil {
 		return time.Time{}, err
 	}

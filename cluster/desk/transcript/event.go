@@ -18,10 +18,21 @@ const eventAuthor = "System"
 
 // labelEvents gives events an author, so that they do not become part of the previous message.
 func labelEvents(text string) string {
-	if !timedPrefix.MatchString(text) {
+	if !mayHaveEvents(text) || !timedPrefix.MatchString(text) {
 		return text
 	}
 	return eventLine.ReplaceAllString(text, "$1 "+eventAuthor+": $2")
+}
+
+// mayHaveEvents is a fast precondition for eventLine, whose last colon is that before the seconds.
+func mayHaveEvents(text string) bool {
+	for line := range strings.Lines(text) {
+		i := strings.LastIndexByte(line, ':') + 1
+		if i > 0 && i < len(line) && '0' <= line[i] && line[i] <= '9' {
+			return true
+		}
+	}
+	return false
 }
 
 // followRenames keeps a speaker who changed their name on the same side.

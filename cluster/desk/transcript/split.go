@@ -82,7 +82,21 @@ func normalizeTimestamps(text string, opened time.Time, o Options) string {
 func findTimedPrefixes(text string) [][]int {
 	isBare := func(m []int) bool { return len(strings.TrimRight(text[m[0]:m[6]], " AaPpMm.")) <= len("10:30") }
 
-	prefixes := timedPrefix.FindAllStringSubmatchIndex(text, -1)
+	// Line by line, because FindAll would try the pattern at every character of every message.
+	var prefixes [][]int
+	offset := 0
+	for line := range strings.Lines(text) {
+		if m := timedPrefix.FindStringSubmatchIndex(line); m != nil {
+			for i := range m {
+				if m[i] >= 0 {
+					m[i] += offset
+				}
+			}
+			prefixes = append(prefixes, m)
+		}
+		offset += len(line)
+	}
+
 	if len(prefixes) > 0 && !isBare(prefixes[0]) {
 		return slices.DeleteFunc(prefixes, isBare)
 	}
