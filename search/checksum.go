@@ -4,8 +4,11 @@ package search
 
 import (
 	"crypto/sha256"
+	"encoding/binary"
 	"errors"
-	"fmt"
+	"reflect"
+	"strconv"
+	"time"
 
 	index "github.com/blevesearch/bleve_index_api"
 )
@@ -18,12 +21,36 @@ const (
 
 // checksumOf returns a hash of all fields of a document.
 func checksumOf(d Doc) string {
-	text := d.Text
-	d.Text = "" // quoting it would be slow
+	data := appendValue(make([]byte, 0, 1024+len(d.Text)), reflect.ValueOf(&d).Elem())
+	sum := sha256.Sum256(data)
+	return string(sum[:12])
+}
 
-	h := sha256.New()
-	fmt.Fprintf(h, "%#v%s", d, text)
-	return string(h.Sum(nil)[:12])
+// appendValue appends an unambiguous encoding of v. It is several times as fast as fmt's %#v.
+func appendValue(b []byte, v reflect.Value) []byte {
+	switch {
+	case v.Kind() == reflect.String:
+		return append(binary.AppendUvarint(b, uint64(v.Len())), v.String()...)
+	case v.Kind() == reflect.Bool:
+		return strconv.AppendBool(b, v.Bool())
+	case v.CanInt():
+		return binary.AppendVarint(b, v.Int())
+	case v.CanUint():
+		return binary.AppendUvarint(b, v.Uint())
+	case v.Kind() == reflect.Slice:
+		b = binary.AppendUvarint(b, uint64(v.Len()))
+		for i := range v.Len() {
+			b = appendValue(b, v.Index(i))
+		}
+		return b
+	case v.Type() == reflect.TypeFor[time.Time]():
+		return binary.AppendVarint(b, v.Interface().(time.Time).UnixMilli())
+	}
+
+	for i := range v.NumField() {
+		b = appendValue(b, v.Field(i))
+	}
+	return b
 }
 
 // changedDocs returns those of docs that differ from their indexed version, with their checksums. It

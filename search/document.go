@@ -119,7 +119,8 @@ func (x *Index) convert(d Doc) *document.Document {
 
 // filterTerms returns the keyField terms of a document.
 func filterTerms(d Doc) []string {
-	keys := append([]string{keyTerm("kind", string(d.Kind))}, d.keys...)
+	keys := append(make([]string, 0, 16), keyTerm("kind", string(d.Kind)))
+	keys = append(keys, d.keys...)
 	for key, values := range map[string][]string{
 		"dept":   {d.Dept},
 		"staff":  d.Staff,
@@ -210,6 +211,7 @@ func (f *field) AnalyzedTokenFrequencies() index.TokenFrequencies { return f.fre
 // setTerms indexes terms without frequencies.
 func (f *field) setTerms(terms []string) {
 	f.length = len(terms)
+	f.freqs = make(index.TokenFrequencies, len(terms))
 	slab := make([]index.TokenFreq, len(terms)) // avoids one allocation per term
 	for i, t := range terms {
 		slab[i].Term = []byte(t)

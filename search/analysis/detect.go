@@ -3,6 +3,7 @@
 package analysis
 
 import (
+	"hash/maphash"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -66,12 +67,14 @@ func LanguagesOf(languages []*Language, text string) (found []*Language, certain
 // clue is a word prepared for language detection.
 type clue struct {
 	folded  string
+	slot    uint16 // stopSlot of folded
 	special string // its non-ASCII letters, in lower case
 	elided  string // the part before an apostrophe
 }
 
 func newClue(word string) clue {
 	c := clue{folded: Fold(word)}
+	c.slot = stopSlot(c.folded)
 	for _, r := range word {
 		if r >= utf8.RuneSelf && !IsApostrophe(r) {
 			c.special += strings.ToLower(string(r))
@@ -91,8 +94,16 @@ func (l *Language) evidence(w clue) int {
 		return clearEvidence
 	case l.cyrillic && strings.ContainsFunc(w.special, isCyrillic):
 		return clearEvidence
-	case l.stops[w.folded], w.elided != "" && slices.Contains(l.elision, w.elided):
+	case l.stopSlots[w.slot] && l.stops[w.folded], w.elided != "" && slices.Contains(l.elision, w.elided):
 		return 1
 	}
 	return 0
 }
+
+// numStopSlots is the size of Language.stopSlots, a Bloom filter with one hash function. Detection
+// looks up every word in every language, and nearly all of those lookups miss.
+const numStopSlots = 4096
+
+var stopSeed = maphash.MakeSeed()
+
+func stopSlot(word string) uint16 { return uint16(maphash.String(stopSeed, word) % numStopSlots) }

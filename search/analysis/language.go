@@ -41,6 +41,8 @@ type Language struct {
 	elision  []string            // elided prefixes, such as the l of l'avion
 	cyrillic bool
 
+	stopSlots [numStopSlots]bool // by stopSlot: whether any stop word has it
+
 	mu    sync.RWMutex
 	stems map[string]string // cache; stemming costs ten times as much as a lookup
 }
@@ -117,6 +119,9 @@ func NewLanguage(tag string) *Language {
 		}
 	}
 
+	for w := range l.stops {
+		l.stopSlots[stopSlot(w)] = true
+	}
 	return l
 }
 
