@@ -32,14 +32,8 @@ type filledDesk struct {
 // newFilledDesk fills a desk as its people would: by the command line.
 func newFilledDesk(b *testing.B, chats int) *filledDesk {
 	b.Helper()
-	d := &filledDesk{runningDemo: start(b, 1, highLimitFlags()...), b: b, chats: chats, admin: newWebClient(b)}
-	var saved struct{ Admin operator }
-	if data, err := os.ReadFile(filepath.Join(d.Dir, "demo.json")); err != nil {
-		b.Fatal(err)
-	} else if err := json.Unmarshal(data, &saved); err != nil {
-		b.Fatal(err)
-	}
-	d.admin.signIn(d.Nodes[0], saved.Admin)
+	d := &filledDesk{runningDemo: start(b, 1, highLimitFlags()...), b: b, chats: chats}
+	d.signInAdmin()
 	d.keepNames(3650)
 	d.addAPIKey()
 	former := newFormerLibrary(b, chats*3/100, chats, chats*3/10)
@@ -67,6 +61,17 @@ func newFilledDesk(b *testing.B, chats int) *filledDesk {
 	return d
 }
 
+func (d *filledDesk) signInAdmin() {
+	var saved struct{ Admin operator }
+	if data, err := os.ReadFile(filepath.Join(d.Dir, "demo.json")); err != nil {
+		d.b.Fatal(err)
+	} else if err := json.Unmarshal(data, &saved); err != nil {
+		d.b.Fatal(err)
+	}
+	d.admin = newWebClient(d.b)
+	d.admin.signIn(d.Nodes[0], saved.Admin)
+}
+
 func (d *filledDesk) data() string { return filepath.Join(d.Dir, d.Nodes[0].ID, "data") }
 
 func (d *filledDesk) page(path string) []byte {
@@ -79,7 +84,7 @@ func (d *filledDesk) page(path string) []byte {
 // command runs refdesk to its end, however long it takes.
 func (d *filledDesk) command(args ...string) {
 	d.b.Helper()
-	cmd := testenv.CommandContext(d.b.Context(), binary(d.b), args...)
+	cmd := testenv.CommandContext(d.b.Context(), d.program, args...)
 	cmd.Stdin = strings.NewReader("yes\n") // an erasure asks
 	if out, err := cmd.CombinedOutput(); err != nil {
 		d.b.Fatalf("refdesk %s: %v\n%s", strings.Join(args, " "), err, out)
