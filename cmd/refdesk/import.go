@@ -109,6 +109,10 @@ func (c importCommand) run(ctx context.Context, in *invocation) error {
 	}
 
 	in.printReport(f, r.Report)
+	in.printColumnAdvice(f, r.Report, r.Undo)
+	if a.Holds == "" {
+		in.printKindAdvice(r)
+	}
 	if r.Access != "" {
 		fmt.Fprintln(in.stderr, r.Access)
 	}

@@ -102,6 +102,8 @@ func rotaImport(ctx context.Context, in *invocation) error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", f.name, f.withMappingHint(err, report))
 	}
+
+	in.printColumnAdvice(f, report, false)
 	if len(parsed.Shifts) == 0 {
 		return fmt.Errorf("%s has no future shifts for %s; nothing was changed (refdesk rota clear empties a rota)",
 			f.name, current.Department.Name)

@@ -145,7 +145,13 @@ func (t *Table) readText(r io.Reader) error {
 		}
 	}
 
-	return finish()
+	if err := finish(); err != nil {
+		return err
+	}
+
+	t.noteNestedQuestions()
+	t.noteCommaTopics()
+	return nil
 }
 
 // isQuestion reports whether a line is a heading. It accepts a no-break space after the #, as

@@ -143,12 +143,17 @@ func readTable(r io.Reader, o Options) (*Table, error) {
 		}
 	}
 
+	t.noteLinkColumn(rows, o.Given)
+
 	shortcodes := isWordPressExport(rows.Heads)
 	slugs := newFileSlugs()
 
 	for {
 		row, ok := rows.Next()
 		if err := t.GiveUp(); err != nil || !ok {
+			if !m.ownExport {
+				t.noteCommaTopics()
+			}
 			return t, err
 		}
 		if !row.Whole {

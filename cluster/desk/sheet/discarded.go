@@ -6,6 +6,7 @@ import (
 	"maps"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -19,7 +20,8 @@ type columnConflict struct {
 }
 
 // NoteDiscarded warns once about each column that competes with another for a field, so that a cell is
-// lost. merged lists the fields for which the importer uses every column. Call it before Next.
+// lost, and about cells without a heading. merged lists the fields for which the importer uses every
+// column. Call it before Next.
 func (t *Table) NoteDiscarded(r *Report, merged ...string) {
 	var contested [][]int
 	for field, columns := range t.columns {
@@ -27,17 +29,19 @@ func (t *Table) NoteDiscarded(r *Report, merged ...string) {
 			contested = append(contested, columns)
 		}
 	}
-	if len(contested) == 0 {
-		return // saves a pass over the file
-	}
 
 	conflicts := map[int]*columnConflict{}
+	var strayLines []string
 	for row := range t.Peek() {
+		if len(strayLines) <= maxStrayLines && row.hasStrayCell() {
+			strayLines = append(strayLines, strconv.Itoa(row.Line))
+		}
 		for _, columns := range contested {
 			row.countConflicts(columns, conflicts)
 		}
 	}
 
+	r.noteStrayCells(strayLines)
 	for _, column := range slices.Sorted(maps.Keys(conflicts)) {
 		c := conflicts[column]
 		r.Note(0, "«%.60s» and «%.60s» differ in %d of the rows, first on line %d, but the field %q keeps only one; "+
@@ -62,4 +66,38 @@ func (r Row) countConflicts(columns []int, conflicts map[int]*columnConflict) {
 			conflicts[column].rows++
 		}
 	}
+}
+
+// maxStrayLines is the number of lines that the warning about cells without a heading lists.
+const maxStrayLines = 20
+
+// hasStrayCell reports whether the row has a value beyond the last heading or under an empty one.
+func (r Row) hasStrayCell() bool {
+	for i := range r.cells {
+		if i < len(r.table.Heads) && r.table.Heads[i] != "" {
+			continue
+		}
+		if text := r.textAt(i); text != "" && !isFiller(text) {
+			return true
+		}
+	}
+	return false
+}
+
+// noteStrayCells does not quote the cells, since nothing shows whether they hold passwords.
+func (r *Report) noteStrayCells(lines []string) {
+	var where string
+	switch {
+	case len(lines) == 0:
+		return
+	case len(lines) == 1:
+		where = "line " + lines[0]
+	case len(lines) <= maxStrayLines:
+		where = "lines " + strings.Join(lines, ", ")
+	default:
+		where = "lines " + strings.Join(lines[:maxStrayLines], ", ") + " and others"
+	}
+
+	r.Note(0, "cells without a heading are ignored on %s; if a comma or another separator has split a text, "+
+		"put the text in double quotes; otherwise, give the column a heading", where)
 }

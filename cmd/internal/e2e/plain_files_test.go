@@ -43,6 +43,14 @@ func TestPlainFilesAreImportedAndFound(t *testing.T) {
 	}
 	runOnFirstNode(t, r, "chats", "import", enquiry, "--map", "Enquiry=message")
 
+	answered := writePlainFile(t, "Date,Question,Answer,Outcome\n"+day(-3)+",Any globes?,Two.,She will visit\n")
+	code, _, advice := refdesk(t, "chats", "import", answered, "--dir", r.data(0))
+	for _, want := range []string{`repeat it with --map "Outcome=FIELD"`, "repeat it with --kind chats"} {
+		if code != 0 || !strings.Contains(advice, want) {
+			t.Errorf("got exit %d and %q, want 0 and %q", code, advice, want)
+		}
+	}
+
 	shifts := []string{"who,date,from,to"}
 	for i := range 15 * 7 * 12 {
 		shifts = append(shifts, fmt.Sprintf("ana,%s,%02d:00,%02d:00", day(2+i/12), 8+i%12, 9+i%12))

@@ -49,6 +49,8 @@ type ImportResult struct {
 	First   []string // the first new or changed items
 	Changes int      // total number of new or changed items
 	Undo    bool     // the import can be undone
+
+	Holds desk.ImportKind // whether conversations were read as chats or tickets
 }
 
 // ImportNames returns the columns that an import of the given kind recognizes.
@@ -97,6 +99,9 @@ func (a ImportArgs) file(data []byte) *importer.File {
 func importResult(p *importer.Plan) ImportResult {
 	r := ImportResult{Report: p.Report, Summary: p.Summary(), Access: p.Access(), Changes: p.New + p.Changed}
 	r.Undo = p.Undo && r.Changes > 0
+	if p.Conversations != nil {
+		r.Holds = p.Conversations.Kind
+	}
 
 	shown := 0
 	size := 0
