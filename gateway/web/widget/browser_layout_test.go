@@ -14,8 +14,25 @@ import (
 type layoutBrowser interface {
 	embedBrowser
 	press(keys string)
+	activateFrame()
 	Reachable(state string)
 	ReachableInFrame(state string)
+}
+
+// activateFrame waits until the frame has the focus and is painted. Until then, Chromium can drop keys.
+func (b *browser) activateFrame() {
+	b.t.Helper()
+	b.until(`performance.getEntriesByName("first-contentful-paint").length > 0`)
+	b.inChat(`requestAnimationFrame(() => requestAnimationFrame(() => document.body.dataset.painted = "yes")),
+		document.hasFocus() && document.body.dataset.painted`)
+}
+
+// activateFrame types a key, because WebKit lets the frame move the focus only after real input.
+func (b webKit) activateFrame() {
+	b.t.Helper()
+	b.press("x")
+	b.inChat(`$("#question").value === "x"`)
+	b.inChat(`$("#question").value = "", true`)
 }
 
 func (b webKit) ReachableInFrame(state string) {
@@ -52,11 +69,7 @@ func widgetOnAnotherSite(t *testing.T, b layoutBrowser) (*testDesk, chatDriver) 
 		b.until(`button && (window.pressed ||= (button.click(), true))`)
 		b.until(`window.ended`) // the frame has loaded, and has no chat yet
 		b.inChat(focusOn("#question"))
-
-		// WebKit lets the frame move the focus only after real input.
-		b.press("x")
-		b.inChat(`$("#question").value === "x"`)
-		b.inChat(`$("#question").value = "", true`)
+		b.activateFrame()
 	}
 	return site.testDesk, chatDriver{&frameScripter{browser: b}, open}
 }

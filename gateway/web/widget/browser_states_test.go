@@ -294,6 +294,8 @@ func walkChat(h *testDesk, b chatDriver, at func(state string)) {
 // server dies at its end.
 func walkTrouble(h *testDesk, b chatDriver, at func(state string)) {
 	b.ask("Is anybody there?")
+	// A patron who attached only afterwards would put the chat back in the queue.
+	h.until("attached", func(c *desk.Chat) bool { return len(c.Attached) == 1 }, h.lastChat(desk.Waiting))
 	h.missNewestChat()
 	b.until(`$("#app").dataset.phase === "missed"`)
 	at("missed")

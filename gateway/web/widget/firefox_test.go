@@ -61,6 +61,12 @@ func (b fox) pressButton() {
 	b.Click(in + `button})()`)
 }
 
+// hideChat clicks the open panel's close button.
+func (b fox) hideChat() {
+	b.t.Helper()
+	b.inChat(`$("#close").click(), true`)
+}
+
 // open loads a page, and opens the chat there.
 func (b fox) open(page string) {
 	b.t.Helper()
@@ -103,10 +109,10 @@ func foxGoesAlong(t *testing.T, b fox) {
 		b.pressButton()
 		b.inChat(`$("#log").textContent.includes("` + text + `") && document.querySelectorAll(".line.patron").length === 1`)
 		b.until(`document.title === "Library"`)
-		b.pressButton()
+		b.hideChat()
 		b.until(`button.ariaLabel === "Back to your chat" && window.code`)
 	}
-	b.pressButton()
+	b.hideChat()
 	b.until(`button.ariaLabel === "Back to your chat"`)
 
 	b.Navigate(c.catalogue + "/private")
