@@ -112,3 +112,25 @@ func TestBrowserAcceptsProposedAddress(t *testing.T) {
 	assertRepliesGoTo(t, v.Library, n, "ada@x.test")
 	s.CheckLayout("address-undone")
 }
+
+func TestCcCopyIsNotShownAsSentToThePatron(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	chat := l.OpenChat("p1", "Ada", "Do you have maps?")
+	l.DoAsPatron("p1", &desk.SetContact{Chat: chat, Email: "ada@x.tset"})
+	l.Do("ana", &desk.ClaimChat{Chat: chat})
+	ticket := l.Do("ana", &desk.OpenTicket{Chat: chat}).Ticket
+	ana := l.As("ana")
+	page := stafftest.TicketURL(ticket)
+	ana.Post(page+"/requester", "cc", "tutor@x.test")
+
+	l.Do("ana", &desk.ReplyTicket{Ticket: ticket, Text: "Upstairs."})
+	l.DoAsPatron("p1", &desk.SetContact{Chat: chat, Email: "ada@x.test"})
+	ana.Get(page).AssertContains(t, http.StatusOK, "The same reply was sent to the Cc recipients.")
+}
+
+// An empty address means "unchanged", so the form must not let it pass for a removal.
+func TestPatronFormRequiresAnExistingAddress(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	_, ticket, _ := proposeAddress(l)
+	l.As("ana").Get(stafftest.TicketURL(ticket)).AssertContains(t, http.StatusOK, `value="ada@x.test" maxlength="254" required`)
+}
