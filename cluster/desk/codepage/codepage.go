@@ -133,7 +133,7 @@ func GuessMac(sample []byte) (best, runnerUp encoding.Encoding) {
 	}
 
 	switch {
-	case scoreAs(charmap.Macintosh) < plausible:
+	case scoreAs(charmap.Macintosh) <= max(plausible, scoreAs(charmap.Windows1252)):
 		best, _ = Guess(sample)
 		return best, charmap.Macintosh
 	case scoreAs(charmap.Windows1252) >= convincing:

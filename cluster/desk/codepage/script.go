@@ -51,7 +51,7 @@ func (enc candidate) scoreChar(c char) (score, bytes float64) {
 	}
 
 	if unicode.IsUpper(c.r) && unicode.IsLower(c.before) {
-		score = -1
+		return min(-1, enc.script.adjust(c, -1)), bytes // no spelling rule makes JosÈ plausible
 	}
 	return enc.script.adjust(c, score), bytes
 }

@@ -155,6 +155,11 @@ func TestReadAcceptsFormatVariants(t *testing.T) {
 			charmap.Windows1252.NewEncoder().String, utf.UTF16(utf.LittleEndian, utf.UseBOM).NewEncoder().String, utf.UTF16(utf.BigEndian, utf.IgnoreBOM).NewEncoder().String,
 		}).Draw(t, "encoding")
 
+		if line == "\r" { // Mac Roman is a candidate too, and only real words tell the two apart
+			text += "José Müller" + separator + "Café in Zürich" + separator + "9" + line
+			want += `true "José Müller" "Café in Zürich" "9"` + "\n"
+		}
+
 		file, err := encode(text)
 		if err != nil {
 			t.Fatal(err)
