@@ -95,7 +95,7 @@ func checkWidgetLayout(t *testing.T, start func(*testing.T) layoutBrowser) {
 		"laptop": {webtest.LaptopWidth, webtest.LaptopHeight},
 		"phone":  {webtest.PhoneWidth, webtest.PhoneHeight},
 	} {
-		for name, check := range map[string]func(*testing.T, layoutBrowser){"states": checkStates, "form": checkStartForm} {
+		for name, check := range map[string]func(*testing.T, layoutBrowser){"states": checkStates, "form": checkStartForm, "unread": checkReopening} {
 			t.Run(device+"-"+name, func(t *testing.T) {
 				b := start(t)
 				b.Resize(size[0], size[1])
@@ -146,6 +146,26 @@ func checkStartForm(t *testing.T, b layoutBrowser) {
 		chat.run(`$("#close").click()`)
 		b.until(`!frame.checkVisibility() && host.shadowRoot.activeElement === button`)
 	}
+}
+
+// checkReopening asserts that a hidden chat reopens at its first unread reply.
+func checkReopening(t *testing.T, b layoutBrowser) {
+	h, chat := widgetOnAnotherSite(t, b)
+	chat.open("reference")
+	chat.ask("Do you have maps?")
+	n := h.lastChat(desk.Waiting)
+	h.as("ana", &desk.ClaimChat{Chat: n})
+	chat.run(`addEventListener("message", (m) => m.data.type === "hidden" && (d.body.dataset.visible = false)), $("#close").click()`)
+	chat.until(`d.body.dataset.visible === "false"`)
+
+	h.postManyReplies(n)
+	b.until(`button.ariaLabel.includes("20")`)
+	b.until(`button.click(), true`)
+	chat.until(inSight(".line.staff .text, #newer"))
+	h.until("not seen yet", func(c *desk.Chat) bool { return c.Shown == 0 }, n)
+
+	chat.run(`$("#newer").click()`)
+	h.until("seen", func(c *desk.Chat) bool { return c.Shown > 0 }, n)
 }
 
 // The panel takes the launcher's place only while the chat page, with its close button, is there.

@@ -49,6 +49,7 @@ func walk(t *testing.T, b *browser, at func(state string)) {
 	chat := chatDriver{b, func(department string) { b.Navigate(h.urls[0] + "/chat/" + department) }}
 	walkWidget(h, chat, at)
 	walkPages(h, b, at)
+	walkMissed(h, chat, at)
 	walkTrouble(h, chat, at)
 }
 
@@ -290,9 +291,9 @@ func walkChat(h *testDesk, b chatDriver, at func(state string)) {
 	b.run(`$("#again").click()`)
 }
 
-// walkTrouble goes through what may go wrong, with texts and names as long as they may be. The
-// server dies at its end.
-func walkTrouble(h *testDesk, b chatDriver, at func(state string)) {
+// walkMissed ends a chat behind its page's back. That works only on the desk's own site: on another,
+// the widget forgets a chat that its patron has left elsewhere.
+func walkMissed(h *testDesk, b chatDriver, at func(state string)) {
 	b.ask("Is anybody there?")
 	// A patron who attached only afterwards would put the chat back in the queue.
 	h.until("attached", func(c *desk.Chat) bool { return len(c.Attached) == 1 }, h.lastChat(desk.Waiting))
@@ -300,6 +301,11 @@ func walkTrouble(h *testDesk, b chatDriver, at func(state string)) {
 	b.until(`$("#app").dataset.phase === "missed"`)
 	at("missed")
 	b.run(`$("#again").click()`)
+}
+
+// walkTrouble goes through what may go wrong, with texts and names as long as they may be. The
+// server dies at its end.
+func walkTrouble(h *testDesk, b chatDriver, at func(state string)) {
 	b.ask("I have to go")
 	b.run(`$("#end").click(), $("#end-yes").click()`)
 	b.until(`$("#app").dataset.phase === "left"`)

@@ -49,6 +49,14 @@ export class MessageList {
     this.end.follow();
   }
 
+  /** Scrolls to the message with this seq, or to the end if there is none. */
+  startAt(seq: number | undefined): void {
+    const message = this.messages.find((m: Message): boolean => m.seq === seq);
+    const item = message && this.list.get(message.id);
+    if (item) this.end.startAt(item);
+    else this.end.follow();
+  }
+
   /** Empties the list and stops watching it. */
   remove(): void {
     this.abort.abort();

@@ -204,16 +204,15 @@ export class ChatView {
   /** Is called when the frame or the tab was shown or hidden. */
   visibilityChanged(): void {
     if (this.attention.visible) {
-      this.attention.look();
       this.announcer.flush();
-      this.list.toEnd();
+      this.list.startAt(this.attention.firstUnread);
       const lost = this.saved.uploads?.splice(0) ?? [];
       if (lost.length) {
         setText($("file-note"), lost.map((f) => f.name).join(", ") + ": " + t("file.left"));
         this.page.storage.update({ uploads: [] });
       }
     }
-    this.reportSeen();
+    this.caughtUp();
   }
 
   private caughtUp(): void {
