@@ -55,7 +55,7 @@ type parsedInput struct {
 	word       string   // the actual or suspected command name
 	weak       bool     // held only as a precaution: the text may merely mention a command
 
-	colleagueReason string // what to ask the sender, if the text is held as meant for colleagues
+	colleagueReason string // what to tell the sender, if the text is held as meant for colleagues
 }
 
 // grammar indexes a command table by name, node and alias.

@@ -344,7 +344,7 @@ var also = map[string]string{
 	"new-ticket":       `$("main form").noValidate = true, $("main form").requestSubmit()`,
 	"new-ticket ready": `$("#wrong")`,
 	"ticket":           `all("main details:not(.dropdown), #value-later").forEach((e) => (e.open = true))`,
-	"ticket ready":     `$("#value-later .dropdown-box").style.translate`,
+	"ticket ready":     `$("#value-later .dropdown-box").style.maxBlockSize`,
 	"search":           `location.assign("/missed?department=digital")`,
 	"search ready":     `$(".empty")`,
 }

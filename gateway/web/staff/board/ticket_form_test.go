@@ -186,3 +186,18 @@ func TestBrowserTicketFormOffersTypedAddress(t *testing.T) {
 	s.Click(formSubmit)
 	s.WaitFor(`!$("dialog[open]") && $("#patron-email").value === "mia@example.org"`)
 }
+
+func TestBrowserTicketFormOnALaptop(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	s, chats := startShift(t, v, "Mia")
+	s.Resize(1280, 595)
+	const asksForAddress = `$("#pane [role=log]").textContent.includes("no email address yet")`
+
+	s.Choose("ticket")
+	s.WaitFor(stafftest.InWindow + `($("` + formSubmit + `"))`)
+	s.Click(formSubmit)
+	s.WaitFor(asksForAddress)
+
+	v.DoAsPatron("mine0", &desk.SetContact{Chat: chats[0], Email: "mia@example.org"})
+	s.WaitFor(`!` + asksForAddress)
+}

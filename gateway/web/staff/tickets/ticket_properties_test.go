@@ -143,7 +143,7 @@ func TestBrowserTicketValues(t *testing.T) {
 
 	for _, value := range []string{"department", "state", "later", "tags", "who", "more"} {
 		s.Click("#value-" + value + " summary")
-		s.WaitFor(`all(".dropdown[open]").length === 1 && $("#value-` + value + ` .dropdown-box").style.translate`)
+		s.WaitFor(`all(".dropdown[open]").length === 1 && $("#value-` + value + ` .dropdown-box").style.maxBlockSize`)
 		s.CheckLayout("ticket " + value)
 		s.Press(kb.Escape)
 		s.WaitFor(`!$(".dropdown[open]") && document.activeElement === $("#value-` + value + ` summary")`)

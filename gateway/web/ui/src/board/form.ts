@@ -112,6 +112,7 @@ export function fill(form: Form, send: (values: Values) => Promise<Answer>, type
       wrong.textContent = a.failed ?? a.text ?? "";
       const invalid: HTMLElement | undefined = reads.find(([name]) => name === a.field)?.[2];
       if (invalid) invalid.hidden = false;
+      wrong.scrollIntoView({ block: "nearest" }); // pinned buttons are in sight already
       row.scrollIntoView({ block: "nearest" });
       invalid?.querySelector("input")?.focus();
     });
