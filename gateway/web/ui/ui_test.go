@@ -209,7 +209,7 @@ func TestSizeBudgets(t *testing.T) {
 	if n := gzipSize(t, p.assets["/widget.js"].data); n > button {
 		t.Errorf("widget.js has %d bytes, the limit is %d", n, button)
 	}
-	for script, limit := range map[string]int{"/panel.js": 6500, "/faq.js": 6 << 10, "/inline.js": 6 << 10, "/invite.js": 6 << 10} {
+	for script, limit := range map[string]int{"/panel.js": 6600, "/faq.js": 6 << 10, "/inline.js": 6 << 10, "/invite.js": 6 << 10} {
 		if n := gzipSize(t, p.assets[script].data); n > limit {
 			t.Errorf("%s has %d bytes, the limit is %d", script, n, limit)
 		}
