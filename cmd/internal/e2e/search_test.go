@@ -32,7 +32,7 @@ func TestSearchShowsAnswers(t *testing.T) {
 	ana.Say(bot, number)
 	ana.waitMessage(chat, "FAQs that may help")
 	ana.Say(chat, "!faq 1")
-	ana.waitMessage(chat, "there is no FAQ 1")
+	ana.waitMessage(chat, "Nothing was sent yet")
 	ana.Say(chat, "!faq")
 	ana.waitMessage(chat, "!3 ")
 	ana.Say(bot, "!faq "+number)

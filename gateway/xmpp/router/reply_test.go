@@ -39,7 +39,7 @@ func TestReplyToNoteIsHeld(t *testing.T) {
 	ana.sendPayload(c1, "command", replyTo(note.Attr("id"), "!note Thanks"))
 	ana.receive(c1, "only staff see it: Thanks")
 	ana.sendPayload(c1, "send", "<body>!send</body>")
-	ana.receive(c1, `"Not again!": !send held 1`)
+	ana.receive(c1, `"Not again!" to the patron: !send held 1`)
 	h.assertTranscript(p, "Hello?")
 
 	ana.sendPayload(c1, "numbered", "<body>!send held 1</body>")
