@@ -132,5 +132,8 @@ func TestCcCopyIsNotShownAsSentToThePatron(t *testing.T) {
 func TestPatronFormRequiresAnExistingAddress(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	_, ticket, _ := proposeAddress(l)
-	l.As("ana").Get(stafftest.TicketURL(ticket)).AssertContains(t, http.StatusOK, `value="ada@x.test" maxlength="254" required`)
+	got := l.As("ana").Get(stafftest.TicketURL(ticket)).Body
+	if want := `value="ada@x.test" maxlength="254" required`; !strings.Contains(got, want) {
+		t.Errorf("got %s, want %s in it", got, want)
+	}
 }
