@@ -201,7 +201,7 @@ func (x *SetContact) apply(s *state) (Reply, error) {
 			s.keepStaffAddress(chat, x.Email)
 		}
 
-		chat.setEmail(x.Email)
+		s.setChatEmail(chat, x.Email)
 		chat.EmailFromPatron = chat.EmailFromPatron || byPatron
 		s.noteStaffAddress(chat)
 		chat.ContactUntil = 0

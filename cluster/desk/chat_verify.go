@@ -34,9 +34,11 @@ func CodeHash(chat *Chat, code string) string {
 	return hex.EncodeToString(h[:])
 }
 
-// setEmail sets the patron's address, and resets verification if it changed.
-func (c *Chat) setEmail(address string) {
+// setChatEmail sets the patron's address. A change resets verification, and stops the letters to the old
+// address. The caller stores the chat.
+func (s *state) setChatEmail(c *Chat, address string) {
 	if !SameAddress(address, c.Email) {
+		s.cancelLettersTo(c.Number, c.Email)
 		c.Verified = false
 		c.EmailFromPatron = false
 		c.Code.Hash = ""

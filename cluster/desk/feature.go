@@ -838,4 +838,8 @@ const (
 
 	// featureRemovedCcStopsReplies cancels the unsent copies of replies to an address that is removed from Cc.
 	featureRemovedCcStopsReplies feature = level11
+
+	// featureCorrectionStopsLetters deletes a chat's unsent transcript links and verification codes when
+	// their recipient's address is corrected.
+	featureCorrectionStopsLetters feature = level11
 )

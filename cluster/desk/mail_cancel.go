@@ -20,8 +20,8 @@ func (m *MailOut) isUnsent() bool {
 	return m.State == OutQueued || m.State == OutDeferred || m.State == OutClaimed
 }
 
-// wasCancelled reports whether cancelMail stopped the email in time.
-func (m *MailOut) wasCancelled() bool {
+// WasCancelled reports whether the email failed only because a change of address stopped it in time.
+func (m *MailOut) WasCancelled() bool {
 	reasons := []string{addressChangedReason, addressProposedReason, ccRemovedReason}
 	return m.State == OutFailed && slices.Contains(reasons, m.LastError)
 }
@@ -55,6 +55,8 @@ func (s *state) cancelMailTo(t *Ticket, old string) (reply Reply) {
 	}
 
 	for _, part := range s.withOwnMerged(t) {
+		s.cancelLettersTo(part.Chat, old)
+
 		for _, e := range find[TicketEntry](s, Range{Prefix: string(part.key())}) {
 			if e.Mail == OutWanted && containsAddress(e.Recipients, old) {
 				s.queueEnvelope(e, "", addressChangedReason)
@@ -69,6 +71,20 @@ func (s *state) cancelMailTo(t *Ticket, old string) (reply Reply) {
 		}
 	}
 	return reply
+}
+
+// cancelLettersTo stops a chat's unsent letters to an address. They are deleted, because a stored letter
+// would keep the patron from requesting the same one again.
+func (s *state) cancelLettersTo(chat uint64, address string) {
+	if !s.has(featureCorrectionStopsLetters) || chat == 0 {
+		return
+	}
+
+	for _, m := range lettersOf(s.tx, chat) {
+		if m.isUnsent() && containsAddress(m.To, address) {
+			s.removeMail(m)
+		}
+	}
 }
 
 // withOwnMerged returns t and the same patron's tickets that were merged into it. Like correctMerged, it

@@ -165,7 +165,7 @@ func (x *UndoReply) apply(s *state) (Reply, error) {
 	}
 
 	m := s.mailOut(e.MailID)
-	cancelled := m != nil && m.wasCancelled() && s.has(featureGuardedAddresses)
+	cancelled := m != nil && m.WasCancelled() && s.has(featureGuardedAddresses)
 	if e.Purpose != MailAnswer || (e.Mail != OutWanted && e.Mail != OutQueued && !cancelled) {
 		return Reply{}, refuseField(Over, FieldEntry)
 	}

@@ -407,7 +407,7 @@ func (x *OpenTicket) updateContact(s *state, chat *Chat) {
 
 	s.renamePatron(chat, cmp.Or(x.Name, chat.Name))
 	if x.Email != "" {
-		chat.setEmail(x.Email)
+		s.setChatEmail(chat, x.Email)
 		s.noteStaffAddress(chat)
 	}
 

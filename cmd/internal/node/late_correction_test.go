@@ -62,6 +62,30 @@ func TestRemovedCcGetsNoHeldReply(t *testing.T) {
 	}
 }
 
+func TestCorrectionStopsUnsentTranscript(t *testing.T) {
+	testenv.Integration(t)
+	d := newAgingDesk(t, "mail.server="+testenv.FreeAddr(t)) // the mail server is down
+	d.setUpLibrary()
+	d.connect("ana")
+	p := d.newPatron(retained)
+	p.openChat()
+
+	for _, address := range []string{"aad@patron.test", "ada@patron.test"} {
+		p.inChat("contact", map[string]any{"email": address})
+		p.inChat("transcript", map[string]any{"email": address})
+
+		var got []string
+		for _, m := range recordsOf[desk.MailOut](d) {
+			if m.Chat == p.chat {
+				got = append(got, m.To...)
+			}
+		}
+		if len(got) != 1 || got[0] != address {
+			t.Errorf("got transcripts for %q, want one for %s", got, address)
+		}
+	}
+}
+
 func TestLateEmailShowsItsDate(t *testing.T) {
 	testenv.Integration(t)
 	d := newAgingDesk(t)
