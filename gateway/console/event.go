@@ -268,6 +268,8 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 			eventView.patronReplied, eventView.unread),
 	),
 	desk.MailStateChanged: firstText(
+		textIf("Your $message in ticket $about was stopped because an address changed. Check it on the ticket’s page before you resend.",
+			eventView.ownMail, hasValue(string(desk.OutFailed)), eventView.mailCancelled),
 		textWithHintIf("Your $message in ticket $about could not be delivered.", " To check the address: !who $ticket.",
 			eventView.ownMail, hasValue(string(desk.OutFailed))),
 		textIf("Delivery of your $message in ticket $about could not be confirmed. Check it on the staff pages.",

@@ -258,6 +258,12 @@ func (v eventView) mailRetried() bool {
 	return err == nil && m.Ticket == v.e.Ticket && m.Tries > 1
 }
 
+// mailCancelled reports whether a change of address stopped the email of the event's entry.
+func (v eventView) mailCancelled() bool {
+	m, err := v.r.MailOut(v.e.Ref)
+	return err == nil && m.Ticket == v.e.Ticket && m.WasCancelled()
+}
+
 // unread reports whether the ticket has unanswered email that the viewer hasn't read.
 func (v eventView) unread() bool { return !v.onHold() && v.ticket.UnreadFor(v.me) != 0 }
 

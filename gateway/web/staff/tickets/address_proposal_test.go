@@ -126,6 +126,10 @@ func TestCcCopyIsNotShownAsSentToThePatron(t *testing.T) {
 	l.Do("ana", &desk.ReplyTicket{Ticket: ticket, Text: "Upstairs."})
 	l.DoAsPatron("p1", &desk.SetContact{Chat: chat, Email: "ada@x.test"})
 	ana.Get(page).AssertContains(t, http.StatusOK, "The same reply was sent to the Cc recipients.")
+
+	if got := ana.Get("/outbox").Body; strings.Contains(got, "rejected") || !strings.Contains(got, "cancelled because") {
+		t.Errorf("got %s, want the patron's copy shown as cancelled, not rejected", got)
+	}
 }
 
 // An empty address means "unchanged", so the form must not let it pass for a removal.

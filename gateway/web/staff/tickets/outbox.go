@@ -85,6 +85,9 @@ func (p *Pages) stateOf(m *desk.MailOut, zone *time.Location) mailState {
 	case desk.OutFailed:
 		s.Kind = "bad"
 		s.Word = "rejected"
+		if m.WasCancelled() {
+			s.Word = "not sent"
+		}
 	case desk.OutUndone:
 		s.Word = "cancelled"
 	case desk.OutUnsure:
