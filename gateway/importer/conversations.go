@@ -274,7 +274,10 @@ func (d *Desk) readTranscript(ctx context.Context, i *desk.Import, body io.Reade
 	err := d.view(ctx, func(r desk.Reader) error {
 		o.Staff = r.StaffList()
 		targets := r.ImportTargets(i)
-		if len(targets) == 0 {
+		switch {
+		case len(r.DepartmentNames()) == 0:
+			return &FileError{errors.New("the desk has no department to import into; add one under Settings, or with: refdesk dept add reference")}
+		case len(targets) == 0:
 			return &FileError{errors.New("the uploader is not a member of any department to import into")}
 		}
 

@@ -163,6 +163,14 @@ func TestUnreadableFileFailsImport(t *testing.T) {
 	}
 }
 
+func TestImportWithoutDepartmentSaysHowToAddOne(t *testing.T) {
+	d := &Desk{Store: desktest.NewCurrentStore(), Actor: desk.NodeActor("n0")}
+	_, err := d.Read(t.Context(), desk.ImportedChats, &File{Body: strings.NewReader("Date,Question\n2026-01-05,Maps?\n")})
+	if want := "refdesk dept add"; err == nil || !strings.Contains(err.Error(), want) {
+		t.Errorf("got %v, want an error with %q", err, want)
+	}
+}
+
 // TestTicketPreview: in the department's time, with their states and who gets copies.
 func TestTicketPreview(t *testing.T) {
 	s := newStore(t)
