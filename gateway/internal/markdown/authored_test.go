@@ -13,7 +13,7 @@ import (
 
 func TestTagsTakeNoVisibleText(t *testing.T) {
 	for source, want := range map[string]string{
-		"Watch:\n\n<iframe src=\"https://v.test/1\"></iframe>\nThen **ask**.": "Watch:\n\nThen ask.",
+		"Watch:\n\n<iframe src=\"https://v.test/1\"></iframe>\nThen **ask**.": "Watch:\n\nhttps://v.test/1\nThen ask.",
 
 		"<hr>\n1. One\n2. Two":                      "1. One\n2. Two",
 		"<p>One</p>\n<p>Two</p>":                    "One\nTwo",
@@ -36,6 +36,41 @@ func TestTagsTakeNoVisibleText(t *testing.T) {
 		}
 		if got := markdown.HTML(source, ""); strings.Contains(got, "secret") || strings.Contains(got, "<p><br>") {
 			t.Errorf("%q: got %q, want no hidden text or empty first line", source, got)
+		}
+	}
+}
+
+func TestEmbeddedVideoBecomesLink(t *testing.T) {
+	for source, want := range map[string]string{
+		`<iframe width="560" src="https://v.test/1?a=1&amp;b=2" allowfullscreen></iframe>`: "https://v.test/1?a=1&amp;b=2",
+
+		"Watch <IFRAME\nSRC='//v.test/1'></IFRAME> first":             "https://v.test/1",
+		`<video controls><source src="https://v.test/a.mp4"></video>`: "https://v.test/a.mp4",
+		`See <iframe src="javascript:go()"></iframe>`:                 "",
+		`See <iframe hidden src="https://v.test/1"></iframe>`:         "",
+		"`<iframe src='https://v.test/1'></iframe>`":                  "",
+	} {
+		_, got, _ := strings.Cut(markdown.HTML(source, ""), `href="`)
+		if got, _, _ = strings.Cut(got, `"`); got != want {
+			t.Errorf("%q: got a link to %q, want %q", source, got, want)
+		}
+	}
+}
+
+func TestNetworkPathKeepsItsBackslashes(t *testing.T) {
+	for source, want := range map[string]string{
+		`Add \\print.lib.test\Colour-1.`: `Add \\print.lib.test\Colour-1.`,
+		`**\\libsrv\scans\2027**`:        `\\libsrv\scans\2027`,
+		`\\\\libsrv\\scans`:              `\\libsrv\scans`,
+		`\\\\libsrv\scans`:               `\\libsrv\scans`,
+		`C:\\Users\me`:                   `C:\Users\me`,
+		`Use \\cite`:                     `Use \cite`,
+	} {
+		if got := markdown.Text(source, ""); got != want {
+			t.Errorf("%s: got %s, want %s", source, got, want)
+		}
+		if got := markdown.HTML(source, ""); !strings.Contains(got, ">"+want+"<") {
+			t.Errorf("%s: got %s, want %s in it", source, got, want)
 		}
 	}
 }

@@ -47,6 +47,7 @@ func newMarkdown(blocks, inlines []util.PrioritizedValue) goldmark.Markdown {
 		util.Prioritized(wildcardGuard{parser.NewEmphasisParser()}, 500),
 		util.Prioritized(wildcardGuard{extension.NewStrikethroughParser()}, 499), // before the extension's own
 		util.Prioritized(bareURLs{}, 500),
+		util.Prioritized(networkPaths{}, 500),
 	)
 
 	// Linkify is left with what bareURLs does not find: FTP, "www." and email addresses.
@@ -66,6 +67,7 @@ func newMarkdown(blocks, inlines []util.PrioritizedValue) goldmark.Markdown {
 				util.Prioritized(imageLinks{}, 500),
 				util.Prioritized(lineBreaks{}, 500),
 				util.Prioritized(bracketedWords{}, 499), // before lineBreaks
+				util.Prioritized(mediaLinks{}, 499),     // before lineBreaks
 				util.Prioritized(missingSchemes{}, 501), // after imageLinks
 			),
 		)),

@@ -323,7 +323,12 @@ func (p *Pages) putFAQ(w http.ResponseWriter, r *http.Request, who *session.Iden
 		err = session.Explain(err, faqFormError, desk.Invalid, desk.Exists, desk.NotFound)
 		return p.showFAQ(w, r, who, faqData{FAQ: old, Form: f}, err)
 	}
-	return p.Done(w, r, "/faqs/"+f.Slug, text)
+
+	var storedTopics []string
+	if old != nil {
+		storedTopics = old.Topics
+	}
+	return p.doneWithWarnings(w, r, "/faqs/"+f.Slug, text, oneLineListWarning("topic", storedTopics, *patch.Topics))
 }
 
 // faqOps returns the FAQ operations of the user, with the form's idempotency key.

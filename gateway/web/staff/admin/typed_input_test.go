@@ -90,6 +90,8 @@ func TestFormsWarnOfLikelyMistakes(t *testing.T) {
 		{dept + "/fields", "label=School=options=Arts, Media\nLaw", ""},
 		{dept, "name=Reference=locations=Desk; Phone", "is one location"},
 		{dept, "name=Reference=locations=Desk; Phone", ""}, // unchanged
+		{"/faqs/new", "slug=a=question=How?=answer=So.=topics=Research, Databases", "is one topic"},
+		{"/faqs/a", "question=How?=answer=Like so.=topics=Research, Databases", ""}, // unchanged
 		{"/replies", "name=a=text=Hi {first name}", "{first name} is not a placeholder"},
 		{"/replies", "name=b=text=Hi=text.fr=Salut {prénom}", "{prénom} is not a placeholder"},
 		{"/replies", `name=c=text=Hi {name|dear reader}, use \emph{et al} by {date}`, ""},

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package markdown
+
+import (
+	"bytes"
+	"regexp"
+	"slices"
+
+	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/parser"
+	"github.com/yuin/goldmark/text"
+	"golang.org/x/net/html"
+)
+
+// mediaLinks replaces the embed code of a video or page with a link to it, since HTML is not rendered.
+type mediaLinks struct{}
+
+var (
+	mediaElements = []string{"iframe", "video", "audio", "source", "embed"}
+	webURL        = regexp.MustCompile(`^(?i:https?:)?//\S+$`)
+)
+
+// Transform implements parser.ASTTransformer.
+func (mediaLinks) Transform(doc *ast.Document, reader text.Reader, _ parser.Context) {
+	for _, tag := range nodesOf[*ast.RawHTML](doc) {
+		target := mediaURL(tag.Segments.Value(reader.Source()))
+		if target == "" || tag.Parent().Kind() == ast.KindLink {
+			continue
+		}
+
+		link := ast.NewLink()
+		link.Destination = []byte(target)
+		link.AppendChild(link, ast.NewString(link.Destination))
+		tag.Parent().ReplaceChild(tag.Parent(), tag, link)
+	}
+}
+
+// mediaURL returns the absolute URL that a visible tag embeds, or "".
+func mediaURL(raw []byte) string {
+	z := html.NewTokenizer(bytes.NewReader(raw))
+	z.Next()
+	tag := z.Token()
+
+	i := slices.IndexFunc(tag.Attr, func(a html.Attribute) bool { return a.Key == "src" && webURL.MatchString(a.Val) })
+	if i < 0 || !slices.Contains(mediaElements, tag.Data) || hidesContent(tag) {
+		return ""
+	}
+
+	target := tag.Attr[i].Val
+	if target[0] == '/' {
+		return "https:" + target
+	}
+	return target
+}

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package markdown
+
+import (
+	"regexp"
+
+	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/parser"
+	"github.com/yuin/goldmark/text"
+)
+
+// networkPaths keeps both leading backslashes of a UNC path such as \\server\printer, which CommonMark
+// reads as one. The single backslash after the host shows that the author did not escape them.
+type networkPaths struct{}
+
+var networkPath = regexp.MustCompile(`^\\\\[\w.-]{1,253}\\[\pL\pN]`)
+
+// Trigger implements parser.InlineParser.
+func (networkPaths) Trigger() []byte { return []byte{'\\'} }
+
+// Parse implements parser.InlineParser.
+func (networkPaths) Parse(_ ast.Node, block text.Reader, _ parser.Context) ast.Node {
+	line, _ := block.PeekLine()
+	before := block.PrecendingCharacter()
+	withinPath := before == '\\' || before == ':' || endsWord(before)
+	if withinPath || !networkPath.Match(line) {
+		return nil
+	}
+
+	block.Advance(1)
+	return ast.NewString([]byte{'\\'})
+}
