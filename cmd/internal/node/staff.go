@@ -127,6 +127,8 @@ func (n *Node) xmppClientSettings() admin.Connect {
 		Bot:    "desk@" + n.cfg.ChatDomain(),
 		Port:   listeners.Port(n.cfg.XMPP.Listen),
 		TLS:    listeners.Port(n.cfg.XMPP.TLSListen),
+
+		LocalOnly: n.cfg.XMPP.LocalOnly() && !n.cfg.HTTP.DemoPage,
 	}
 
 	if n.cfg.XMPP.Component.Server != "" {

@@ -41,6 +41,8 @@ type xmppSetupData struct {
 	Clients []xmppClient
 	Address string
 	Library externalXMPPAccount
+
+	LocalOnly bool // see Connect
 }
 
 func (p *Pages) readXMPPSetup(rd desk.Reader, who *session.Identity) xmppSetupData {
@@ -49,6 +51,8 @@ func (p *Pages) readXMPPSetup(rd desk.Reader, who *session.Identity) xmppSetupDa
 		Clients: xmppClients(),
 		Address: p.xmppSettings(who.Account).Address(),
 		Library: p.externalXMPPAccount(rd, who.Account),
+
+		LocalOnly: p.deps.Connect.LocalOnly,
 	}
 }
 

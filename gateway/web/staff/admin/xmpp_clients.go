@@ -125,4 +125,6 @@ type Connect struct {
 	CA     string // instructions for trusting a private CA, if one is used
 
 	Library string // domain of the library's own XMPP server, if any
+
+	LocalOnly bool // the XMPP ports cannot be reached from the staff's machines
 }
