@@ -41,6 +41,7 @@ func runRecover(_ context.Context, in *invocation) error {
 	}
 
 	fmt.Fprintf(in.stdout, "\nDone. Start it with %s, and make and verify a backup.\n"+
+		"If the desk's hostnames point at another node, change their DNS records: refdesk status may not notice.\n"+
 		"Then add nodes with refdesk token and refdesk join, using new node IDs.\n",
 		startCommand(in.configFile))
 	return nil

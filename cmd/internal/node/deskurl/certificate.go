@@ -41,7 +41,8 @@ func (p *Prober) probeCertificates(ctx context.Context, self, own, shared string
 	}
 
 	return fmt.Sprintf("Patrons can't move to %s when another node fails. Unlike %s, it presents a certificate of the desk's own CA at %s, "+
-		"which browsers don't trust. Set tls.cert and tls.key on %[1]s; see docs/operations/clustering.md.", self, members[i].ID, own)
+		"which browsers don't trust. Set tls.cert and tls.key on %[1]s, and allow a minute for the next check; see docs/operations/clustering.md.",
+		self, members[i].ID, own)
 }
 
 // issuerAt requests a URL until the given node responds, and classifies that connection's certificate.
