@@ -167,6 +167,9 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	}
 
 	fmt.Fprintf(in.stderr, "%s: %v\n", prefix, err)
+	if errors.Is(err, ctl.ErrNotRunning) {
+		in.printStartAdvice()
+	}
 	return 1
 }
 

@@ -46,6 +46,14 @@ func (in *invocation) nodeFlags() {
 	})
 }
 
+// nodeConfigFile returns the configuration file of the selected node, which may not exist.
+func (in *invocation) nodeConfigFile() string {
+	if in.given("c") {
+		return in.configFile
+	}
+	return setup.ConfigFor(in.dir)
+}
+
 // cutNodeFlags splits off the --dir and -c flags that precede the command's name, as they do in a
 // shell alias.
 func cutNodeFlags(args []string) (flags, rest []string) {

@@ -87,6 +87,14 @@ func startCommand(file string) string {
 	return "refdesk serve -c " + shell.Word(file)
 }
 
+// printStartAdvice says how to start the selected node, if it has a configuration file.
+func (in *invocation) printStartAdvice() {
+	file := in.nodeConfigFile()
+	if _, err := os.Stat(file); err == nil {
+		fmt.Fprintln(in.stderr, "To start it:", startCommand(file))
+	}
+}
+
 // readConfig reads the file given with -c and the environment. It also returns any unknown keys.
 func readConfig(file string) (config.Config, config.Problems, error) {
 	if file == "" {

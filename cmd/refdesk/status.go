@@ -16,7 +16,6 @@ import (
 	"refdesk/cmd/internal/node/adminapi"
 	"refdesk/cmd/internal/node/datadir"
 	"refdesk/cmd/internal/node/health"
-	"refdesk/cmd/internal/setup"
 	"refdesk/gateway/wording"
 )
 
@@ -40,11 +39,7 @@ func runStatus(ctx context.Context, in *invocation) error {
 	var s health.Status
 	err := in.call(ctx, "status", nil, &s)
 	if errors.Is(err, ctl.ErrNotRunning) {
-		file := setup.ConfigFor(in.dir)
-		if in.given("c") {
-			file = in.configFile
-		}
-		err = explainNotRunning(in.dir, file, err)
+		err = explainNotRunning(in.dir, in.nodeConfigFile(), err)
 	}
 
 	if err != nil && *asJSON {

@@ -36,6 +36,7 @@ func TestStatusWithoutADesk(t *testing.T) {
 
 	says(0, "Desk created", "init", dir, "--http", taken.Addr().String(), "--xmpp", "")
 	says(1, "no desk is running there; start it", "status", "--dir", dir)
+	says(1, "To start it: refdesk serve -c "+file, "staff", "list", "--dir", dir)
 	says(1, "in use", "serve", "-c", file)
 	says(1, "the node failed: "+taken.Addr().String()+" is in use", "status", "--dir", dir)
 	good, err := os.ReadFile(file)

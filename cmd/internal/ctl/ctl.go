@@ -39,7 +39,7 @@ const (
 const UnknownCommand = "unknown-command"
 
 // ErrNotRunning reports that no node is running on the data directory.
-var ErrNotRunning = errors.New("no desk is running there; start it with refdesk serve DIR or systemctl start refdesk, or use --dir to specify a running desk's data directory")
+var ErrNotRunning = errors.New("no desk is running there; start it, or use --dir to specify a running desk's data directory")
 
 // errForbidden reports that the data directory belongs to another user.
 var errForbidden = errors.New("that desk belongs to another user; use sudo, or run this as its owner")
