@@ -119,7 +119,7 @@ func Guess(sample []byte) (best, runnerUp encoding.Encoding) {
 	return best, runnerUp
 }
 
-// GuessMac is Guess for text that probably comes from a Mac. It prefers Mac Roman, which Guess leaves
+// GuessMac is Guess for text that probably comes from a Mac. It also tries Mac Roman, which Guess leaves
 // out because Windows punctuation passes for its letters: We’re would become Weíre.
 func GuessMac(sample []byte) (best, runnerUp encoding.Encoding) {
 	const plausible, convincing = 0.25, 0.5
@@ -132,12 +132,10 @@ func GuessMac(sample []byte) (best, runnerUp encoding.Encoding) {
 		return western.score(string(decoded))
 	}
 
-	switch {
-	case scoreAs(charmap.Macintosh) <= max(plausible, scoreAs(charmap.Windows1252)):
+	windows := scoreAs(charmap.Windows1252)
+	if windows >= convincing || scoreAs(charmap.Macintosh) <= max(plausible, windows) {
 		best, _ = Guess(sample)
 		return best, charmap.Macintosh
-	case scoreAs(charmap.Windows1252) >= convincing:
-		return charmap.Macintosh, charmap.Windows1252
 	}
 	return charmap.Macintosh, nil
 }

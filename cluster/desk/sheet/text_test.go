@@ -46,6 +46,13 @@ func TestExcelEncodingsNeedNoWarning(t *testing.T) {
 	}
 }
 
+func TestWindowsPunctuationWithBareCR(t *testing.T) {
+	row, _ := readNames(t, "name\rWe\x92re open 9\x965.\r")
+	if got, want := row.Cell("name"), "We’re open 9–5."; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestAmbiguousInitialIsReported(t *testing.T) {
 	if _, report := readNames(t, "name\n\xa3. Nowak\n\xa3. Kot\n"); len(report.Remarks) != 1 {
 		t.Errorf("got the warnings %v, want one", report.Remarks)
