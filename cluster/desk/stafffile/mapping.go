@@ -207,6 +207,17 @@ func (m mapper) memberships(row sheet.Row) (ids []string) {
 	return defaults
 }
 
+// joinsUnnamedDepartment reports whether the desk has one department, and the row names another one
+// that the user has not mapped.
+func (m mapper) joinsUnnamedDepartment(row sheet.Row) bool {
+	for heading, text := range row.Texts("departments") {
+		if text != "" {
+			return len(m.departments) == 1 && !m.HasChoice(heading, text) && m.guessDepartment(text) == sheet.Guess{}
+		}
+	}
+	return false
+}
+
 func (m mapper) guessDepartment(name string) sheet.Guess {
 	key := sheet.Key(name)
 	for _, d := range m.departments {

@@ -53,6 +53,19 @@ func TestChoiceOverridesOnlyDepartment(t *testing.T) {
 	}
 }
 
+func TestJoiningTheOnlyDepartmentIsReportedOnce(t *testing.T) {
+	only := []desk.DepartmentView{{ID: "reference", Name: "Reference", Default: true}}
+	for file, want := range map[string]int{
+		"Name,Team\nTia,Reference\nRex,Circulation\nUna,Bindery": 1,
+		"Name,Team\nTia,reference\nRex,":                         0,
+	} {
+		got, err := Read(strings.NewReader(file), nil, only, nil)
+		if err != nil || len(got.Remarks) != want {
+			t.Errorf("%q: got the warnings %v and %v, want %d", file, got.Remarks, err, want)
+		}
+	}
+}
+
 func TestConflictingRowsAreReported(t *testing.T) {
 	got, err := Read(strings.NewReader("Name,Role\nTia,Lead\nTia,Lead\nTia,Viewer"), nil, nil, nil)
 	if err != nil || len(got.People) != 1 || len(got.Remarks) != 1 || got.Remarks[0].Line != 4 {

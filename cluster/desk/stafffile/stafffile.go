@@ -141,6 +141,7 @@ func ReadWith(r io.Reader, o Options) (*Table, error) {
 		detectGroups(rows, o)
 	}
 
+	warnedOfDefault := false
 	t := &Table{Report: rows.Report()}
 	rows.NoteDiscarded(&t.Report, "role", "blocked", "active", "status", "expires", "label", "unit", sheet.GroupField)
 	if !rows.Has("name", "last", "email", "account") {
@@ -193,6 +194,10 @@ func ReadWith(r io.Reader, o Options) (*Table, error) {
 			t.People = append(t.People, p)
 			if cell := row.Text("departments"); cell != "" && len(p.Departments) == 0 {
 				t.Note(row.Line, "%s was not added to a department: «%.60s» does not exist", p.Name, sheet.Clean(cell))
+			} else if !warnedOfDefault && m.joinsUnnamedDepartment(row) {
+				warnedOfDefault = true
+				t.Note(row.Line, "%s is listed under «%.60s», but everyone joins the desk's only department; "+
+					"to keep them apart, create the other departments before you import", p.Name, sheet.Clean(cell))
 			}
 		}
 	}
