@@ -7,9 +7,11 @@ import (
 	"context"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/egress"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/ui"
@@ -18,14 +20,7 @@ import (
 // frame returns the common page data: translations and the branding of the department's library, or
 // of the desk if it has none. The language menu is omitted if pageURL is nil.
 func (s *Service) frame(ctx context.Context, v departmentView, locale string, pageURL *url.URL) (ui.Frame, error) {
-	var b ui.Brand
-	for _, site := range s.server.Sites() {
-		if !strings.Contains(site, "*") { // skip wildcard origins
-			b.Site = site
-			break
-		}
-	}
-
+	b := ui.Brand{Site: mainWebsite(s.server.Sites())}
 	err := s.store.View(ctx, desk.Actor{}, func(r desk.Reader) error {
 		b.Name = r.Setting(desk.NameSetting)
 		b.Helpline = r.Helpline(v.ID)
@@ -53,6 +48,20 @@ func (s *Service) frame(ctx context.Context, v departmentView, locale string, pa
 	f.ContentLang, err = s.contentLanguage(ctx, v)
 	f.Brand.HelplineLang = f.LangOf(b.Helpline)
 	return f, err
+}
+
+// mainWebsite returns the allowed website that is probably the library's home page, or "". It takes the
+// shortest name, because catalogues and guides are usually on subdomains or on a vendor's domain.
+func mainWebsite(sites []string) string {
+	sites = slices.DeleteFunc(slices.Clone(sites), func(site string) bool {
+		return strings.Contains(site, "*") || egress.IsLoopback(egress.HostOf(site))
+	})
+	if len(sites) == 0 {
+		return ""
+	}
+
+	length := func(site string) int { return len(strings.TrimPrefix(egress.HostOf(site), "www.")) }
+	return slices.MinFunc(sites, func(a, b string) int { return length(a) - length(b) })
 }
 
 // logoPath returns the path of the department's logo, or "" if it has none. The path contains the

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/web"
 )
 
 func TestDepartmentBrand(t *testing.T) {
@@ -53,5 +54,15 @@ func TestBrand(t *testing.T) {
 		if status, _, _ := h.page(0, path); status != want {
 			t.Errorf("%s: %d, want %d", path, status, want)
 		}
+	}
+}
+
+func TestPagesLinkToTheMainWebsite(t *testing.T) {
+	sites := []string{"https://*.e.test", "https://cat.elm.test", "https://elm.guides.test", "https://www.elm.test"}
+	h := newTestDesk(t, options{frame: func(c *web.Config) { c.Sites = sites }})
+
+	_, _, body := h.page(0, "/faq")
+	if want := `class="help-site" href="https://www.elm.test"`; !strings.Contains(body, want) {
+		t.Errorf("want %s in:\n%s", want, body)
 	}
 }
