@@ -148,7 +148,7 @@ func checkStartForm(t *testing.T, b layoutBrowser) {
 	}
 }
 
-// checkReopening asserts that a hidden chat reopens at its first unread reply.
+// checkReopening asserts that a hidden chat reopens at its first unread reply, and stays there when it ends.
 func checkReopening(t *testing.T, b layoutBrowser) {
 	h, chat := widgetOnAnotherSite(t, b)
 	chat.open("reference")
@@ -162,6 +162,9 @@ func checkReopening(t *testing.T, b layoutBrowser) {
 	b.until(`button.ariaLabel.includes("20")`)
 	b.until(`button.click(), true`)
 	chat.until(inSight(".line.staff .text, #newer"))
+
+	h.as("ana", &desk.OpenTicket{Chat: n, Email: "ada@patron.test", Close: true, Force: true, Tags: []string{"printing"}})
+	chat.until(`$("#after-address").textContent && ` + inSight(".line.staff .text, #newer"))
 	h.until("not seen yet", func(c *desk.Chat) bool { return c.Shown == 0 }, n)
 
 	chat.run(`$("#newer").click()`)

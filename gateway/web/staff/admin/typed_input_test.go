@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"refdesk/cluster/desk"
 	"refdesk/gateway/web/staff/internal/stafftest"
 )
 
@@ -169,5 +170,19 @@ func TestBrowserDoubleClickSubmitsOnce(t *testing.T) {
 		$("#department-form .main").dispatchEvent(new MouseEvent("click", {detail, bubbles: true, cancelable: true})))`)
 	if want := "true,false,true"; got != want {
 		t.Errorf("accepted clicks = %s, want %s", got, want)
+	}
+}
+
+func TestBrowserChosenLibraryColourIsSaved(t *testing.T) {
+	v := stafftest.NewLive(t)
+	v.DoAsAdmin(&desk.SetLibrary{Library: desk.Library{ID: "elm", Name: "Elm", Departments: []string{"reference"}}})
+	s := stafftest.NewScreen(t, v)
+	s.SignIn("lena")
+	s.Open("/libraries/elm")
+
+	s.Run(`$("#color").value = "#003366", $("#color").dispatchEvent(new Event("input")), $("#color").form.requestSubmit()`)
+	s.WaitFor(`$(".flash") && $("#color")`)
+	if got, want := s.Text(`$("#color").value`), "#003366"; got != want {
+		t.Errorf("colour = %s, want %s", got, want)
 	}
 }

@@ -161,7 +161,7 @@ func (p *Pages) ChangeSites(w http.ResponseWriter, r *http.Request, who *session
 	typed := form.Field(r, "site")
 	site := parseSiteOrigin(typed)
 	if site == "" {
-		mistake := form.Wrong("Enter a website such as www.library.example.", "site")
+		mistake := form.Wrong("Enter a website such as www.library.example, one at a time.", "site")
 		return p.showWidget(w, r, who, widgetData{Typed: typed}, mistake.Err())
 	}
 	return p.Perform(w, r, who, &desk.ChangeSites{Add: []string{site}}, "/widget", site+" may show the chat.")

@@ -84,6 +84,7 @@ func TestWebsites(t *testing.T) {
 	lena := l.As("lena")
 	lena.Get("/widget").AssertContains(t, http.StatusOK, "No website is listed yet")
 	lena.Post("/widget/sites", "site", "null").AssertContains(t, http.StatusUnprocessableEntity, "Enter a website such as")
+	lena.Post("/widget/sites", "site", "a.test, b.test").AssertContains(t, http.StatusUnprocessableEntity, "one at a time")
 	p := lena.Post("/widget/sites", "site", "our <i>site</i>")
 	p.AssertContains(t, http.StatusUnprocessableEntity, "Enter a website such as")
 	if p.Value("site") != "our <i>site</i>" {

@@ -58,9 +58,9 @@ export class Attention {
     return this.visible && !scrolledUp($("scroll"));
   }
 
-  /** The seq of the first unread answer, unless a notice at the end of the chat is more urgent. */
+  /** The seq of the first unread answer. */
   get firstUnread(): number | undefined {
-    return this.isNews(this.notice.seq) ? undefined : this.unread[0];
+    return this.unread[0];
   }
 
   /** Whether something is newer than what the patron has read. */

@@ -107,6 +107,11 @@ export function nextStep(m: ChatModel, c: Course, writable: boolean): Key | "" {
   return phase === "waiting" && m.late && !c.keepsWaiting ? "late" : "";
 }
 
+/** Reports whether a step asks nothing of the patron, so that unread answers come first. */
+export function canWait(step: string): boolean {
+  return step === "" || step === "ticket" || step === "closed.writable" || step === "contact.at";
+}
+
 /**
  * Returns what a patron must be told even while the chat is minimised, or "". The library's page
  * can read it, so it never includes names or messages.

@@ -22,7 +22,7 @@ import { MessageList } from "./messagelist";
 import { ChatModel, type Message, type Note } from "./model";
 import { RatingForm } from "./ratingform";
 import type { ChatStorage, SavedChat } from "./savedchat";
-import { newCourse, nextStep, noticeText, ownWords, phaseOf, promiseLeft, statusText, unattended, waitedInVain, wantsAddress } from "./sentences";
+import { canWait, newCourse, nextStep, noticeText, ownWords, phaseOf, promiseLeft, statusText, unattended, waitedInVain, wantsAddress } from "./sentences";
 import type { OtherTabs } from "./tabs";
 import { clockInSentence, type Key, setup, t } from "./texts";
 import { TranscriptForm } from "./transcriptform";
@@ -205,7 +205,7 @@ export class ChatView {
   visibilityChanged(): void {
     if (this.attention.visible) {
       this.announcer.flush();
-      this.list.startAt(this.attention.firstUnread);
+      this.list.startAt(canWait(this.step) ? this.attention.firstUnread : undefined);
       const lost = this.saved.uploads?.splice(0) ?? [];
       if (lost.length) {
         setText($("file-note"), lost.map((f) => f.name).join(", ") + ": " + t("file.left"));
@@ -511,7 +511,8 @@ export class ChatView {
       back: c.canReturn && !c.given,
     });
     $("after").classList.toggle("empty", !step && !wanted && !over);
-    if ((step && step !== this.step) || newAddress) this.list.toEnd(); // where it stands
+    const unreadFirst: boolean = canWait(step) && this.attention.firstUnread !== undefined;
+    if (!unreadFirst && ((step && step !== this.step) || newAddress)) this.list.toEnd(); // where it stands
     this.step = step;
     this.attention.setNotice(noticeText(m, c, step), this.lastSeq);
     helpline.because("danger", m.danger);
