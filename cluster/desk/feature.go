@@ -832,7 +832,7 @@ const (
 
 // Level 11 is not released yet, so new features go here.
 const (
-	// featureProposalStopsReplies fails a ticket's unsent replies to the patron when its first address
+	// featureProposalStopsReplies fails a ticket's unsent emails to the patron when its first address
 	// proposal arrives, if accepting the proposal would resend them.
 	featureProposalStopsReplies feature = level11
 

@@ -7,20 +7,20 @@ import (
 	"slices"
 )
 
-// stopRepliesForProposal fails the unsent replies to t's patron that accepting its proposal would resend.
+// stopRepliesForProposal fails the unsent emails to t's patron that accepting its proposal would resend.
 // Only a ticket's first proposal may do that, or a guest could keep suppressing another person's email.
 func (s *state) stopRepliesForProposal(t *Ticket) {
 	if !s.has(featureProposalStopsReplies) || proposedAddress(s.tx, t) == "" {
 		return
 	}
 
-	for _, e := range repliesToResend(s.tx, t) {
+	for _, e := range emailsToResend(s.tx, t) {
 		unsent := s.unsentRecipients(e)
 		if !containsAddress(unsent, t.Email) {
 			continue
 		}
 
-		if cc := withoutAddress(unsent, t.Email); len(cc) > 0 {
+		if cc := withoutAddress(unsent, t.Email); len(cc) > 0 && e.Purpose == MailAnswer {
 			s.addCcCopy(t, e, cc)
 		}
 		s.failUnsentReply(e, t.Email, addressProposedReason)

@@ -84,16 +84,21 @@ func proposedAddress(src Source, t *Ticket) string {
 	return chat.Email
 }
 
-// repliesToResend returns the replies that accepting a proposal for t sends again. There are none if they
+// emailsToResend returns the entries that accepting a proposal for t sends again. There are none if they
 // may be meant for the owner of the current address; see chatControls.
-func repliesToResend(src Source, t *Ticket) []*TicketEntry {
+func emailsToResend(src Source, t *Ticket) []*TicketEntry {
 	if !chatControls(src, t, t.Email) {
 		return nil
 	}
 
 	return slices.DeleteFunc(scan[TicketEntry](src, Range{Prefix: string(t.key())}), func(e *TicketEntry) bool {
-		return e.Purpose != MailAnswer || !e.followsRequester()
+		return !e.followsRequester()
 	})
+}
+
+// repliesToResend is emailsToResend without the acknowledgements.
+func repliesToResend(src Source, t *Ticket) []*TicketEntry {
+	return slices.DeleteFunc(emailsToResend(src, t), func(e *TicketEntry) bool { return e.Purpose != MailAnswer })
 }
 
 // FieldProposal is the Error.Field if a proposal is not the one that the actor was shown.

@@ -269,9 +269,9 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 	),
 	desk.MailStateChanged: firstText(
 		textIf("Your $message in ticket $about was stopped because an address changed. Check it on the ticket’s page before you resend.",
-			eventView.ownMail, hasValue(string(desk.OutFailed)), eventView.mailCancelled),
+			eventView.ownMail, hasValue(string(desk.OutFailed)), eventView.mailCancelled, eventView.mailIsReply),
 		textWithHintIf("Your $message in ticket $about could not be delivered.", " To check the address: !who $ticket.",
-			eventView.ownMail, hasValue(string(desk.OutFailed))),
+			eventView.ownMail, hasValue(string(desk.OutFailed)), not(eventView.mailCancelled)),
 		textIf("Delivery of your $message in ticket $about could not be confirmed. Check it on the staff pages.",
 			eventView.ownMail, hasValue(string(desk.OutDoubtful))),
 		textIf("The $message in ticket $ticket hasn't been sent yet. The desk will keep trying.",

@@ -264,6 +264,12 @@ func (v eventView) mailCancelled() bool {
 	return err == nil && m.Ticket == v.e.Ticket && m.WasCancelled()
 }
 
+// mailIsReply reports whether staff wrote the event's email.
+func (v eventView) mailIsReply() bool {
+	m, err := v.r.MailOut(v.e.Ref)
+	return err == nil && m.Purpose == desk.MailAnswer
+}
+
 // unread reports whether the ticket has unanswered email that the viewer hasn't read.
 func (v eventView) unread() bool { return !v.onHold() && v.ticket.UnreadFor(v.me) != 0 }
 

@@ -28,3 +28,14 @@ func TestLateEmailSaysItsAge(t *testing.T) {
 		t.Errorf("got %q, want %q in it", got, want)
 	}
 }
+
+func TestStoppedAcknowledgementIsNotReportedAsOwnEmail(t *testing.T) {
+	sr := newScriptRunner(t)
+	sr.addFixtures()
+	sr.assertTalk("Mia asks reference: Loans?; sally: 1; Mia leaves her address in 1: aad@uni.example; sally@1: !ticket")
+
+	sr.assertTalk("sally: !email 2 ada@uni.example", "now ada@uni.example")
+	if got := sr.out.String(); strings.Contains(got, "Your email") {
+		t.Errorf("got %s, want no notice of an email that Sally did not write", got)
+	}
+}
