@@ -64,6 +64,8 @@ func TestNetworkPathKeepsItsBackslashes(t *testing.T) {
 		`\\\\libsrv\\scans`:              `\\libsrv\scans`,
 		`\\\\libsrv\scans`:               `\\libsrv\scans`,
 		`C:\\Users\me`:                   `C:\Users\me`,
+		`_\\libsrv\public\_forms_`:       `\\libsrv\public\_forms`,
+		`\\libsrv\home\[your name]`:      `\\libsrv\home\[your name]`,
 		`Use \\cite`:                     `Use \cite`,
 	} {
 		if got := markdown.Text(source, ""); got != want {

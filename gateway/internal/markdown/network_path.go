@@ -10,11 +10,11 @@ import (
 	"github.com/yuin/goldmark/text"
 )
 
-// networkPaths keeps both leading backslashes of a UNC path such as \\server\printer, which CommonMark
-// reads as one. The single backslash after the host shows that the author did not escape them.
+// networkPaths keeps the backslashes of a UNC path such as \\server\printer, which CommonMark reads as
+// escapes. The single backslash after the host shows that the author did not escape them.
 type networkPaths struct{}
 
-var networkPath = regexp.MustCompile(`^\\\\[\w.-]{1,253}\\[\pL\pN]`)
+var networkPath = regexp.MustCompile(`^\\\\[\w.-]{1,253}\\[\pL\pN](?:[\pL\pN_$%.\\-]*[\pL\pN\\])?`)
 
 // Trigger implements parser.InlineParser.
 func (networkPaths) Trigger() []byte { return []byte{'\\'} }
@@ -24,10 +24,17 @@ func (networkPaths) Parse(_ ast.Node, block text.Reader, _ parser.Context) ast.N
 	line, _ := block.PeekLine()
 	before := block.PrecendingCharacter()
 	withinPath := before == '\\' || before == ':' || endsWord(before)
-	if withinPath || !networkPath.Match(line) {
+	if withinPath {
 		return nil
 	}
 
-	block.Advance(1)
-	return ast.NewString([]byte{'\\'})
+	path := networkPath.Find(line)
+	if path == nil {
+		return nil
+	}
+
+	block.Advance(len(path))
+	node := ast.NewString(path)
+	node.SetRaw(true)
+	return node
 }
