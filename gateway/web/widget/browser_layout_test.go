@@ -148,9 +148,8 @@ func checkStartForm(t *testing.T, b layoutBrowser) {
 	}
 }
 
-// checkReopening asserts that a hidden chat reopens at its first unread reply, and stays there when it ends.
-func checkReopening(t *testing.T, b layoutBrowser) {
-	h, chat := widgetOnAnotherSite(t, b)
+// reopenWithUnreadReplies starts a chat that is hidden while many replies arrive, and returns its number.
+func reopenWithUnreadReplies(b layoutBrowser, h *testDesk, chat chatDriver) uint64 {
 	chat.open("reference")
 	chat.ask("Do you have maps?")
 	n := h.lastChat(desk.Waiting)
@@ -162,12 +161,36 @@ func checkReopening(t *testing.T, b layoutBrowser) {
 	b.until(`button.ariaLabel.includes("20")`)
 	b.until(`button.click(), true`)
 	chat.until(inSight(".line.staff .text, #newer"))
+	return n
+}
+
+// checkReopening asserts that a hidden chat reopens at its first unread reply, and stays there when it ends.
+func checkReopening(t *testing.T, b layoutBrowser) {
+	h, chat := widgetOnAnotherSite(t, b)
+	n := reopenWithUnreadReplies(b, h, chat)
 
 	h.as("ana", &desk.OpenTicket{Chat: n, Email: "ada@patron.test", Close: true, Force: true, Tags: []string{"printing"}})
 	chat.until(`$("#after-address").textContent && ` + inSight(".line.staff .text, #newer"))
 	h.until("not seen yet", func(c *desk.Chat) bool { return c.Shown == 0 }, n)
 
 	chat.run(`$("#newer").click()`)
+	h.until("seen", func(c *desk.Chat) bool { return c.Shown > 0 }, n)
+}
+
+func TestBrowserRepliesAboveAQuestionStayUnseen(t *testing.T) {
+	t.Parallel()
+	b := newBrowser(t)
+	h, chat := widgetOnAnotherSite(t, b)
+	n := reopenWithUnreadReplies(b, h, chat)
+
+	h.as("ana", &desk.RequestContact{Chat: n})
+	chat.until(inSight("#after-text"))
+	last := h.as("ana", &desk.PostLine{Chat: n, ID: "last", Text: "Then I can write to you."}).Seq
+	h.until("received, but not seen", func(c *desk.Chat) bool { return c.Received >= last && c.Shown == 0 }, n)
+
+	chat.run(`$("#scroll").scrollTop = 0`)
+	chat.until(`$("#scroll").hasAttribute("data-scrolled-up")`)
+	chat.run(`$("#scroll").scrollTop = $("#scroll").scrollHeight`)
 	h.until("seen", func(c *desk.Chat) bool { return c.Shown > 0 }, n)
 }
 

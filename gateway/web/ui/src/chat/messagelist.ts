@@ -51,10 +51,20 @@ export class MessageList {
 
   /** Scrolls to the message with this seq, or to the end if there is none. */
   startAt(seq: number | undefined): void {
-    const message = this.messages.find((m: Message): boolean => m.seq === seq);
-    const item = message && this.list.get(message.id);
+    const item = this.itemOf(seq);
     if (item) this.end.startAt(item);
     else this.end.follow();
+  }
+
+  /** Reports whether the message with this seq is wholly above the visible part of the list. */
+  isScrolledPast(seq: number): boolean {
+    const text = this.itemOf(seq)?.querySelector(".text");
+    return !!text && text.getBoundingClientRect().bottom <= $("scroll").getBoundingClientRect().top;
+  }
+
+  private itemOf(seq: number | undefined): HTMLElement | undefined {
+    const message = this.messages.find((m: Message): boolean => m.seq === seq);
+    return message && this.list.get(message.id);
   }
 
   /** Empties the list and stops watching it. */

@@ -65,6 +65,7 @@ export class ChatView {
   private readonly actions: Actions;
   private connected = true;
   private held = false; // the desk can't confirm messages now
+  private skipped: number | undefined; // the first unread answer that the chat has scrolled past by itself
   private reported = { seq: 0, visible: false }; // what the desk knows about the messages that were seen
   private typingTimer = 0;
   private typingAnnouncedAt = 0;
@@ -146,6 +147,7 @@ export class ChatView {
     $("end").addEventListener("click", () => ((this.course.confirmingEnd = true), this.render("end-yes")), { signal });
     document.addEventListener("visibilitychange", () => this.visibilityChanged(), { signal });
     $("scroll").addEventListener(endReached, (): void => this.caughtUp(), { signal });
+    $("scroll").addEventListener("scroll", (): void => this.reportSeen(), { signal });
     this.render();
     if (focus) this.focus();
     this.hideStartForm(signal);
@@ -205,7 +207,8 @@ export class ChatView {
   visibilityChanged(): void {
     if (this.attention.visible) {
       this.announcer.flush();
-      this.list.startAt(canWait(this.step) ? this.attention.firstUnread : undefined);
+      if (canWait(this.step)) this.list.startAt(this.attention.firstUnread);
+      else this.showStep();
       const lost = this.saved.uploads?.splice(0) ?? [];
       if (lost.length) {
         setText($("file-note"), lost.map((f) => f.name).join(", ") + ": " + t("file.left"));
@@ -213,6 +216,12 @@ export class ChatView {
       }
     }
     this.caughtUp();
+  }
+
+  /** Scrolls to the next step, at the end of the chat. Answers that it skips are not reported as seen. */
+  private showStep(): void {
+    this.skipped ??= this.attention.firstUnread;
+    this.list.toEnd();
   }
 
   private caughtUp(): void {
@@ -279,7 +288,8 @@ export class ChatView {
   /** Tells the desk up to which message the page has received and shown the chat, if that has changed. */
   private reportSeen(): void {
     const last = this.model.messages.filter((l) => l.from === "staff").pop()?.seq ?? 0;
-    const visible = this.attention.following;
+    if (this.skipped && this.attention.visible && !this.list.isScrolledPast(this.skipped)) this.skipped = undefined;
+    const visible = this.attention.following && !this.skipped;
     if (!last || !this.connected || (last <= this.reported.seq && (this.reported.visible || !visible))) return;
     this.reported = { seq: last, visible };
     void this.connection.sendHint({ type: "seen", seq: last, visible });
@@ -395,6 +405,8 @@ export class ChatView {
     this.render();
     this.list.toEnd();
     this.connection.send({ id, text });
+    this.skipped = undefined; // the conversation has moved on
+    this.reportSeen();
   }
 
   /** Connects the uploads to the model, the list and the connection. */
@@ -512,7 +524,7 @@ export class ChatView {
     });
     $("after").classList.toggle("empty", !step && !wanted && !over);
     const unreadFirst: boolean = canWait(step) && this.attention.firstUnread !== undefined;
-    if (!unreadFirst && ((step && step !== this.step) || newAddress)) this.list.toEnd(); // where it stands
+    if (!unreadFirst && ((step && step !== this.step) || newAddress)) this.showStep();
     this.step = step;
     this.attention.setNotice(noticeText(m, c, step), this.lastSeq);
     helpline.because("danger", m.danger);

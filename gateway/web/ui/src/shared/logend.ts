@@ -36,6 +36,7 @@ export class LogEnd {
 
   /** Goes to the end and stays there. */
   follow(): void {
+    this.log.scrollTop = this.log.scrollHeight; // before endReached, whose listeners check what is in sight
     this.setScrolledUp(false);
     this.settle();
   }
