@@ -830,7 +830,7 @@ const (
 	featureRecoveredPanics feature = level10
 )
 
-// Level 11 is not released yet, so new features go here.
+// Features of level 11.
 const (
 	// featureProposalStopsReplies fails a ticket's unsent emails to the patron when its first address
 	// proposal arrives, if accepting the proposal would resend them.
@@ -842,4 +842,31 @@ const (
 	// featureCorrectionStopsLetters deletes a chat's unsent transcript links and verification codes when
 	// their recipient's address is corrected.
 	featureCorrectionStopsLetters feature = level11
+)
+
+// Level 12 is not released yet, so new features go here.
+const (
+	// featureUnkeptChatTickets deletes a ticket's text when it is anonymised, if the patron of its chat
+	// asked not to keep that chat.
+	featureUnkeptChatTickets feature = level12
+
+	// featureViewerContacts still alerts the admins or a library's leads if all safeguarding contacts
+	// are viewers, who cannot open chats.
+	featureViewerContacts feature = level12
+
+	// featureOmittedCc deselects each Cc that the requester's email omits.
+	featureOmittedCc feature = level12
+
+	// featureProposalStopsChatReplies does not email an unseen chat reply while an address proposal
+	// waits, if accepting the proposal would resend it.
+	featureProposalStopsChatReplies feature = level12
+
+	// featureMailDraftFiles keeps the attachments of an emailed reply that becomes a draft.
+	featureMailDraftFiles feature = level12
+
+	// featureBounceNotices emails the assignee when a reply bounces.
+	featureBounceNotices feature = level12
+
+	// featureFailedTransferOwed makes a chat's owner owe an answer after a manual transfer fails.
+	featureFailedTransferOwed feature = level12
 )

@@ -31,8 +31,9 @@ const (
 	SeventhRelease = "aace285784d93e1a5a7b823a6336451f384ca818" // 0.7.0
 	EighthRelease  = "acd6c308082ba08f88655c914fbca0f8de47999e" // 0.8.0
 	NinthRelease   = "a916477432a265fbb5609e346a780e42a911ac81" // 0.9.0
+	TenthRelease   = "00c783c5989961ce37a21273dccbd74e39013d8b" // 0.10.0
 
-	LastRelease = NinthRelease
+	LastRelease = TenthRelease
 )
 
 // Release is a version from which desks must be able to upgrade.
@@ -53,6 +54,7 @@ func Releases() []Release {
 		{SeventhRelease, 8},
 		{EighthRelease, 9},
 		{NinthRelease, 10},
+		{TenthRelease, 11},
 	}
 }
 
