@@ -129,10 +129,10 @@ func (s firstSteps) dnsState() string {
 // proxyStep explains how to configure the reverse proxy.
 func (s firstSteps) proxyStep() string {
 	if s.examplesDir == "" {
-		return "Set up the reverse proxy. refdesk's docs/proxy directory has complete configurations for nginx, Caddy and HAProxy."
+		return "Set up the reverse proxy. refdesk's docs/proxy directory has complete configurations for nginx, Caddy, Apache and HAProxy."
 	}
 	if s.proxyIP != "" {
-		return fmt.Sprintf("Set up the reverse proxy on %s. These are complete configurations for nginx, Caddy and "+
+		return fmt.Sprintf("Set up the reverse proxy on %s. These are complete configurations for nginx, Caddy, Apache and "+
 			"HAProxy; point yours at port %d of this machine:\n\n%s\n\n"+
 			"Allow only %[1]s to reach that port, because the connection isn't encrypted.", s.proxyIP, portHTTP, indent(s.examplesDir))
 	}
@@ -145,7 +145,8 @@ func (s firstSteps) proxyStep() string {
 		fill("nginx.conf", ">/etc/nginx/conf.d/refdesk.conf") + "\n" + indent("nginx -t && systemctl reload nginx") + "\n\n" +
 		fill("Caddyfile", "| cat - /etc/caddy/Caddyfile >/etc/caddy/Caddyfile.new") + "\n" +
 		indent("mv /etc/caddy/Caddyfile.new /etc/caddy/Caddyfile && systemctl reload caddy") + "\n\n" +
-		"If your Caddyfile already had a block of global options, merge it into the new one at the top."
+		"If your Caddyfile already had a block of global options, merge it into the new one at the top.\n" +
+		"For Apache, follow the comment in " + filepath.Join(s.examplesDir, "apache.conf") + "."
 }
 
 // signInStep explains how to open the one-time link.

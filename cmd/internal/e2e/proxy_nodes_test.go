@@ -32,10 +32,30 @@ func balancers() []balancer {
 			return strings.Replace(text, "\n{\n", "\n{\n\tadmin off\n", 1)
 		}, []string{"run", "--adapter", "caddyfile", "--config"}},
 		{"haproxy", "haproxy.cfg", func(text, at string) string {
+			text = strings.Replace(text, "\ndefaults\n", "\ndefaults\n    log stderr local0\n    option httplog\n", 1) // like Debian's defaults
 			return strings.NewReplacer("bind :443 ssl crt /etc/haproxy/desk.example.pem alpn h2,http/1.1", "bind "+at, "    bind :80\n", "",
 				"    http-request redirect scheme https unless { ssl_fc }\n", "", "inter 2s", "inter 50ms").Replace(text)
 		}, []string{"-db", "-f"}},
 	}
+}
+
+// serve runs the load balancer for two nodes and a third that is down; see runServer.
+func (b balancer) serve(t *testing.T, n0, n1 string) (at string, stop func() string) {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join(moduleRoot, "docs/proxy", b.file))
+	if err != nil {
+		t.Fatal(err)
+	}
+	at, folder := testenv.FreeAddr(t), t.TempDir()
+	file := filepath.Join(folder, b.file)
+	changed := strings.NewReplacer("n0.desk.example:8080", n0, "n1.desk.example:8080", n1, "n2.desk.example:8080", testenv.FreeAddr(t)).Replace(string(text))
+	changed = b.change(changed, at)
+	if err := os.WriteFile(file, []byte(changed), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	stop = runServer(t, folder, b.program, append(b.args, file)...)
+	waitListening(t, at)
+	return at, stop
 }
 
 // Each load balancer routes only to nodes that are ready.
@@ -63,18 +83,7 @@ func (b balancer) leadsToWhoIsReady(t *testing.T) {
 		t.Cleanup(srv.Close)
 		return srv.Listener.Addr().String()
 	}
-	text, err := os.ReadFile(filepath.Join(moduleRoot, "docs/proxy", b.file))
-	if err != nil {
-		t.Fatal(err)
-	}
-	at, folder := testenv.FreeAddr(t), t.TempDir()
-	file := filepath.Join(folder, b.file)
-	changed := strings.NewReplacer("n0.desk.example:8080", node(0), "n1.desk.example:8080", node(1), "n2.desk.example:8080", testenv.FreeAddr(t)).Replace(string(text))
-	changed = b.change(changed, at)
-	if err := os.WriteFile(file, []byte(changed), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	runServer(t, folder, b.program, append(b.args, file)...)
+	at, _ := b.serve(t, node(0), node(1))
 	for _, tc := range []struct {
 		what        string
 		zero, first bool

@@ -18,6 +18,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+	"sync"
 	"syscall"
 	"testing"
 
@@ -42,13 +43,13 @@ type proxied struct{ https, http, desk, cert, key string }
 func proxies() []proxy {
 	return []proxy{
 		{"nginx", "nginx.conf", func(text, folder string, p proxied) (string, []string) {
-			text = strings.NewReplacer("listen 443", "listen "+p.https, "listen 80", "listen "+p.http, "127.0.0.1:8080", p.desk,
+			text = strings.NewReplacer("listen 443", "listen "+p.https, "listen 80", "listen "+p.http, "127.0.0.1:8080", p.desk, "/var/log/nginx", folder,
 				"/etc/letsencrypt/live/desk.example/fullchain.pem", p.cert, "/etc/letsencrypt/live/desk.example/privkey.pem", p.key).Replace(text)
 			var places strings.Builder
 			for _, what := range []string{"client_body", "proxy", "fastcgi", "uwsgi", "scgi"} {
 				fmt.Fprintf(&places, "%s_temp_path %s/%s;\n", what, folder, what)
 			}
-			text = "pid " + folder + "/pid;\nerror_log stderr;\nevents {}\nhttp {\naccess_log off;\n" + places.String() + text + "}\n"
+			text = "pid " + folder + "/pid;\nerror_log stderr;\nevents {}\nhttp {\naccess_log " + folder + "/access.log;\n" + places.String() + text + "}\n"
 			return text, []string{"-p", folder, "-g", "daemon off;", "-c"}
 		}},
 		{"caddy", "Caddyfile", func(text, _ string, p proxied) (string, []string) {
@@ -58,11 +59,29 @@ func proxies() []proxy {
 			text = strings.Replace(text, "\n{\n", "\n{\n\tadmin off\n\thttps_port "+httpsPort+"\n\thttp_port "+httpPort+"\n", 1)
 			return text, []string{"run", "--adapter", "caddyfile", "--config"}
 		}},
+		{"apache2", "apache.conf", configureApache},
 	}
 }
 
-// serve runs the proxy until the test ends.
-func (p proxy) serve(t *testing.T, to proxied) {
+// configureApache wraps the example in a main configuration that logs as Debian's does, and loads
+// the modules that the example asks for.
+func configureApache(text, folder string, p proxied) (string, []string) {
+	var main strings.Builder
+	modules := regexp.MustCompile(`a2enmod (.*)`).FindStringSubmatch(text)[1]
+	for module := range strings.FieldsSeq("mpm_event authz_core " + modules) {
+		fmt.Fprintf(&main, "LoadModule %s_module /usr/lib/apache2/modules/mod_%[1]s.so\n", module)
+	}
+	fmt.Fprintf(&main, "Listen %s\nListen %s\n", p.https, p.http)
+	main.WriteString("ServerName localhost\nUser nobody\nGroup nogroup\nPidFile pid\nDefaultRuntimeDir .\n")
+	main.WriteString("ErrorLog error.log\nCustomLog access.log \"%h %r\"\n")
+
+	local := strings.NewReplacer("*:443", p.https, "*:80", p.http, "127.0.0.1:8080", p.desk,
+		"/etc/letsencrypt/live/desk.example/fullchain.pem", p.cert, "/etc/letsencrypt/live/desk.example/privkey.pem", p.key)
+	return main.String() + local.Replace(text), []string{"-d", folder, "-X", "-f"}
+}
+
+// serve runs the proxy; see runServer.
+func (p proxy) serve(t *testing.T, to proxied) (stop func() string) {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join(moduleRoot, "docs/proxy", p.file))
 	if err != nil {
@@ -74,15 +93,21 @@ func (p proxy) serve(t *testing.T, to proxied) {
 	if err := os.WriteFile(file, []byte(changed), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	runServer(t, folder, p.program, append(args, file)...)
+	stop = runServer(t, folder, p.program, append(args, file)...)
+	waitListening(t, to.https)
+	return stop
+}
+
+func waitListening(t *testing.T, address string) {
+	t.Helper()
 	if err := poll(func() error {
-		conn, err := net.Dial("tcp", to.https)
+		conn, err := net.Dial("tcp", address)
 		if err == nil {
 			err = conn.Close()
 		}
 		return err
 	}); err != nil {
-		t.Fatalf("%s doesn't listen: %v", p.program, err)
+		t.Fatalf("nothing listens at %s: %v", address, err)
 	}
 }
 
@@ -106,7 +131,8 @@ func (p proxy) start(t *testing.T, to proxied, ca string) *webClient {
 }
 
 // runServer runs a server of Debian until the test ends. What it keeps for itself goes into the folder.
-func runServer(t *testing.T, folder, program string, args ...string) {
+// stop ends it sooner, and returns its output and log files.
+func runServer(t *testing.T, folder, program string, args ...string) (stop func() string) {
 	t.Helper()
 	cmd := testenv.Command(program, args...)
 	cmd.Env = append(os.Environ(), "HOME="+folder, "XDG_DATA_HOME="+folder, "XDG_CONFIG_HOME="+folder)
@@ -115,16 +141,31 @@ func runServer(t *testing.T, folder, program string, args ...string) {
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() {
+
+	stop = sync.OnceValue(func() string {
 		_ = cmd.Process.Signal(syscall.SIGTERM)
 		_ = cmd.Wait()
+
+		files, _ := filepath.Glob(filepath.Join(folder, "*.log"))
+		for _, file := range files {
+			text, err := os.ReadFile(file)
+			if err != nil {
+				t.Error(err)
+			}
+			_, _ = log.Write(text)
+		}
+		return string(log.b)
+	})
+	t.Cleanup(func() {
+		stop()
 		if t.Failed() {
 			t.Logf("%s said:\n%s", program, log.tail())
 		}
 	})
+	return stop
 }
 
-// Sign-in, uploads, event streams and WebSockets work behind the documented nginx and Caddy
+// Sign-in, uploads, event streams and WebSockets work behind the documented nginx, Caddy and Apache
 // configurations. The password page explains a missing trusted_proxies setting.
 func TestBehindAProxy(t *testing.T) {
 	testenv.Integration(t)
