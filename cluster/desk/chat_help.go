@@ -92,7 +92,9 @@ func (s *state) helpCall(u *UrgentChat) (c HelpCall, notified []string) {
 func (s *state) callForHelp(chat *Chat, u *UrgentChat, contacts []string) {
 	all := hasTimer(s.tx, DueHelpAll, chat.Number)
 	s.endCall(chat.Number)
-	reachable := slices.ContainsFunc(contacts, func(a string) bool { return a != u.By && canBeCalled(s.tx, a) })
+	reachable := slices.ContainsFunc(contacts, func(a string) bool {
+		return a != u.By && canBeCalled(s.tx, a) && canRespond(s.tx, a)
+	})
 	if all || !reachable {
 		s.callEverybody(chat, u, true)
 		return
@@ -216,7 +218,9 @@ func (s *state) helpDue(kind DueKind, chat *Chat) Reply {
 	}
 
 	c, _ := s.helpCall(u)
-	heard := slices.ContainsFunc(c.Reached, func(x HelpRecipient) bool { return x.By == "xmpp" || x.By == WebFrontEnd })
+	heard := slices.ContainsFunc(c.Reached, func(x HelpRecipient) bool {
+		return (x.By == "xmpp" || x.By == WebFrontEnd) && canRespond(s.tx, x.Staff)
+	})
 	if !c.All && !heard { // the contacts seemed connected, but no client acknowledged
 		return s.callEverybody(chat, u, true)
 	}

@@ -39,10 +39,24 @@ func urgentContacts(src Source) []string {
 	named := slices.DeleteFunc(unique(strings.Fields(settingOf(src, UrgentContactsSetting))), func(account string) bool {
 		return !load[Staff](src, staffKey(account)).enabled()
 	})
-	if len(named) > 0 {
-		return named
+	return withFallbackAdmins(src, named)
+}
+
+// withFallbackAdmins adds the admins to a list of contacts if none of those can respond.
+func withFallbackAdmins(src Source, contacts []string) []string {
+	if len(contacts) == 0 {
+		return administrators(src)
 	}
-	return administrators(src)
+	if slices.ContainsFunc(contacts, func(account string) bool { return canRespond(src, account) }) {
+		return contacts
+	}
+	return unique(slices.Concat(contacts, administrators(src)))
+}
+
+// canRespond reports whether a call for help can rely on an account. Viewers are notified if they are
+// contacts, but cannot open chats.
+func canRespond(src Source, account string) bool {
+	return !featureViewerContacts.enabledAt(FeatureLevel(src)) || load[Staff](src, staffKey(account)).worksAs(RoleTrainee)
 }
 
 // administrators returns the accounts of the administrators who aren't disabled.
@@ -57,7 +71,7 @@ func administrators(src Source) (admins []string) {
 
 // contactsFor returns the contacts for a department's urgent chats: its library's contacts, plus
 // the desk's contacts who don't work for another library. If the library has named none of its own
-// staff, its leads are added. The admins are the fallback.
+// staff who can respond, its leads are added. The admins are the fallback.
 func contactsFor(src Source, department string) []string {
 	all := urgentContacts(src)
 	l := libraryOf(src, department)
@@ -81,7 +95,8 @@ func contactsFor(src Source, department string) []string {
 		deskWide := !inLibrary && slices.Contains(all, account)
 		if p.Role >= RoleAdmin || home.Employs(p) || deskWide {
 			contacts = append(contacts, account)
-			if home.Employs(p) && (p.Role < RoleAdmin || slices.Contains(home.Contacts, account)) {
+			isOwn := home.Employs(p) && (p.Role < RoleAdmin || slices.Contains(home.Contacts, account))
+			if isOwn && canRespond(src, account) {
 				hasOwnContact = true
 			}
 		}
@@ -90,10 +105,7 @@ func contactsFor(src Source, department string) []string {
 	if scoped && l != nil && !hasOwnContact {
 		contacts = append(contacts, l.leads(src)...)
 	}
-	if len(contacts) > 0 {
-		return unique(contacts)
-	}
-	return administrators(src)
+	return withFallbackAdmins(src, unique(contacts))
 }
 
 // leads returns the accounts of a library's leads.
