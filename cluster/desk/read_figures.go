@@ -166,7 +166,9 @@ func (x *Figures) addTicket(f FiguresFilter, ticket *Ticket, figure TicketFigure
 		if ticket.State != TicketClosed {
 			t.Open++
 		}
-		t.ages = append(t.ages, figure.TimeOpen(f.Now))
+		if figure.HasTimeOpen() {
+			t.ages = append(t.ages, figure.TimeOpen(f.Now))
+		}
 	})
 }
 
@@ -196,9 +198,20 @@ func (r Reader) ChatFigure(chat *Chat) ChatFigure {
 	return chatFigure(chat, load[firstWait](r.src, chat.key()))
 }
 
+// leftHelped reports whether the patron left the queue because they found the answer.
+func (c *Chat) leftHelped() bool {
+	return c.Helped || c.FollowUp == Nowhere // Helped is unset before level 7
+}
+
+// AnsweredByFAQ reports whether a chat has the state of a missed one only because its patron found the
+// answer while waiting.
+func (c *Chat) AnsweredByFAQ() bool {
+	return c.leftHelped() && (c.State == Missed || c.State == Dismissed || c.State == Ticketed)
+}
+
 // chatFigure computes a chat's statistics. If wait is nil, it uses the latest claim.
 func chatFigure(chat *Chat, wait *firstWait) ChatFigure {
-	helped := chat.Helped || chat.FollowUp == Nowhere // Helped is unset before level 7
+	helped := chat.leftHelped()
 	x := ChatFigure{
 		Chat:       chat.Number,
 		Department: chat.Department,
@@ -240,6 +253,14 @@ type TicketFigure struct {
 	// FirstReply is the time until the first reply, or 0 if there is none or the ticket began with
 	// one. Only EachQuestionFigure sets it.
 	FirstReply time.Duration
+
+	Imported bool
+}
+
+// HasTimeOpen reports whether TimeOpen is known. An import without reply and closing dates stores them
+// as the time of opening.
+func (x TicketFigure) HasTimeOpen() bool {
+	return !x.Imported || cmp.Or(x.LastReply, x.ClosedAt) != x.Opened
 }
 
 // TimeOpen returns the time until the last reply or, without one, until the ticket was closed. While
@@ -264,8 +285,10 @@ func (r Reader) chatFigures(f FiguresFilter) iter.Seq2[*Chat, ChatFigure] {
 func (r Reader) ticketFigures(f FiguresFilter) iter.Seq2[*Ticket, TicketFigure] {
 	f.excluded = r.foreignDepartments()
 	return func(yield func(*Ticket, TicketFigure) bool) {
+		imports := scan[Import](r.src, Range{})
 		for t := range countedTickets(r.src, f) {
 			x := TicketFigure{Ticket: t.Number, Department: t.Department, Opened: t.Opened}
+			x.Imported = slices.ContainsFunc(imports, func(i *Import) bool { return i.contains(t.Number) })
 			if t.State == TicketClosed {
 				x.ClosedAt = t.EndTime()
 			}

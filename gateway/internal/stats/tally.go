@@ -81,7 +81,9 @@ func (t *Tally) addTicket(ticket *desk.TicketFigure, now desk.Time) {
 	if ticket.ClosedAt == 0 {
 		t.openTickets++
 	}
-	t.ticketAges = append(t.ticketAges, ticket.TimeOpen(now))
+	if ticket.HasTimeOpen() {
+		t.ticketAges = append(t.ticketAges, ticket.TimeOpen(now))
+	}
 }
 
 // UnknownWaits returns the number of imported chats that were claimed but have no wait time.
