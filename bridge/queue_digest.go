@@ -132,7 +132,7 @@ func digestSubject(r desk.Reader, d desk.DueDigest) string {
 	case d.Overflow:
 		return "Many tickets are waiting"
 	case len(d.Tickets) > 1:
-		return fmt.Sprintf("%d tickets are waiting", len(d.Tickets))
+		return fmt.Sprintf("Updates on %d waiting tickets", len(d.Tickets))
 	}
 	return digestHeading(r, d.Tickets[0])
 }

@@ -49,7 +49,7 @@ func TestDigestAndOneOverdueReminder(t *testing.T) {
 	}
 
 	m := mail.Parse(t.Context(), bytes.NewReader(r.expectDigests(0, 1)))
-	assertSubject(t, m, "26 tickets are waiting")
+	assertSubject(t, m, "Updates on 26 waiting tickets")
 	if strings.Contains(m.Text, "Secret") || !strings.Contains(m.Text, "More tickets are waiting") {
 		t.Errorf("got %q, want only numbers, and a note about the rest", m.Text)
 	}
@@ -104,7 +104,7 @@ func TestDigestWarnsOnlyStaffOfDanger(t *testing.T) {
 				continue
 			}
 
-			assertSubject(t, m, warning+"26 tickets are waiting")
+			assertSubject(t, m, warning+"Updates on 26 waiting tickets")
 			if want := warning + "New ticket 26 "; !strings.HasPrefix(m.Text, want) {
 				t.Errorf("got %q, want prefix %q", m.Text, want)
 			}
