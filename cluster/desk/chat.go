@@ -130,6 +130,9 @@ type Chat struct {
 
 	// HadStaffEmail is set for good once staff enter an address that the patron has not given.
 	HadStaffEmail bool `since:"9"`
+
+	// OptedOut means that the patron asked for NoStore, which a department can also impose.
+	OptedOut bool `since:"12"`
 }
 
 // Offer is a transfer offered to a colleague. An empty To means none.
@@ -461,6 +464,7 @@ func (x *OpenChat) apply(s *state) (Reply, error) {
 		Invited:    x.Invited,
 
 		EmailFromPatron: x.Email != "",
+		OptedOut:        x.NoStore && s.has(featureUnkeptChatTickets),
 	}
 
 	if x.Node != "" {

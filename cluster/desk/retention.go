@@ -253,6 +253,7 @@ func (s *state) maskTicket(t *Ticket) int {
 	put(s, t)
 	s.emitTicket(t, Event{Kind: TicketChanged, Value: ValueMasked})
 	s.deleteSpamText(t)
+	s.deleteOptedOutText(t)
 	s.deleteLoneSubject(t)
 	return n
 }

@@ -16,14 +16,21 @@ const (
 // faqMissTTL is how long a search without results is stored after it last happened.
 const faqMissTTL = 365 * 24 * time.Hour
 
-// textRetention returns how long texts are kept after names and addresses were removed.
+// textRetention returns how long after its end a masked conversation keeps its text.
 func (s *state) textRetention() time.Duration {
-	years, err := strconv.Atoi(settingOf(s.tx, TextYearsSetting))
-	if err != nil || years <= 0 || years > MaxTextYears {
-		years = DefaultTextYears
-	}
-	return time.Duration(years) * 8766 * time.Hour
+	return time.Duration(textYears(s.tx)) * 8766 * time.Hour
 }
+
+func textYears(src Source) int {
+	years, err := strconv.Atoi(settingOf(src, TextYearsSetting))
+	if err != nil || years <= 0 || years > MaxTextYears {
+		return DefaultTextYears
+	}
+	return years
+}
+
+// TextYears returns the effective value of TextYearsSetting. It is public information.
+func (r Reader) TextYears() int { return textYears(r.src) }
 
 // forgetKeys removes the idempotency keys of a chat's patron, except those of later chats with the
 // same token.
