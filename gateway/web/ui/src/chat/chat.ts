@@ -6,6 +6,7 @@
 import { banMarks } from "./banmarks";
 import { ChatView } from "./view";
 import { $, holdsFocus, isEscape } from "../shared/dom";
+import { ignoreLauncherDoubleClick } from "./doubleclick";
 import { Handover } from "./handover";
 import { HostPage } from "./hostpage";
 import { ChatStorage, type SavedChat } from "./savedchat";
@@ -147,6 +148,7 @@ host.onVisibility = (shown, focus) => {
   if (shown) startForm.shown();
   if (shown && focus && !startForm.focused) (view ?? startForm).focus(); // on a slow device, the patron may be typing their name by now
 };
+ignoreLauncherDoubleClick();
 document.addEventListener("keydown", (e) => {
   if (isEscape(e) && host.framed) host.send({ type: "close" });
 });

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // The box for the chat. It stands above the button until the chat page, which has its own close button, has loaded, and then takes the
-// button's place. Where there is too little room it fills the window, as a modal dialog: the page behind neither scrolls nor takes the
-// focus, and a phone's "back" closes it.
+// button's place. It overlaps a cookie banner as far as it must to be 400 px high. It fills a small window, as a modal dialog: the page
+// behind neither scrolls nor takes the focus, and a phone's "back" closes it.
 
 import type { Launcher } from "./launcher";
 import { addStyles } from "./styles";
 
 const css = `
-dialog{--lift:4em;position:fixed;inset:auto;inset-inline-end:16px;inset-block-end:calc(var(--up) + var(--lift));box-sizing:border-box;inline-size:min(392px,100vw - 32px);
- block-size:calc(min(640px,100vh - var(--up) - 12px) - var(--lift));max-inline-size:none;max-block-size:none;margin:0;padding:0;border:0;border-radius:16px;overflow:hidden;
+dialog{--lift:4em;--base:var(--up);position:fixed;inset:auto;inset-inline-end:16px;inset-block-end:calc(var(--base) + var(--lift));box-sizing:border-box;inline-size:min(392px,100vw - 32px);
+ block-size:calc(min(720px,100vh - var(--base) - 12px) - var(--lift));max-inline-size:none;max-block-size:none;margin:0;padding:0;border:0;border-radius:16px;overflow:hidden;
  background:#fbfaf7;color:#1c2326;font-weight:400;box-shadow:0 12px 48px #0000004d}
-.docked:not(.silent) dialog{--lift:0px}
+.docked:not(.silent) dialog{--lift:0px;--base:clamp(0px,100vh - 412px,var(--up))}
 .docked:not(.silent) .edge{visibility:hidden}
 .start dialog{inset-inline:16px auto}
 dialog.full{inset:var(--top) 0 auto;inline-size:100%;block-size:var(--high);border-radius:0}
@@ -25,13 +25,13 @@ dialog.link{block-size:auto;padding:1em 1.25em}
 
 // With less than this, in px, the dialog fills the window.
 const leastWidth = 520;
-const leastHeight = 400;
+const leastHeight = 460; // without the button, which grows with the font size
 
 export interface ChatDialog {
   element: HTMLDialogElement;
   /** Shows the dialog, which may fill the window or replace the button only if fill is true, or hides it. */
   show: (on: boolean, fill: boolean) => void;
-  /** Reports whether there is too little room above the button. */
+  /** Reports whether the window is too small for a panel. */
   isTight: () => boolean;
 }
 
@@ -54,7 +54,7 @@ export function makeDialog({ root, layer, button }: Launcher): ChatDialog {
 
   const page = document.documentElement.style;
   let overflow = "";
-  const isTight = () => innerWidth <= leastWidth || button.getBoundingClientRect().top < leastHeight + 32;
+  const isTight = () => innerWidth <= leastWidth || innerHeight - button.offsetHeight < leastHeight;
   const show = (on: boolean, fill: boolean) => {
     const was = element.classList.contains("full");
     const full = on && fill && isTight();

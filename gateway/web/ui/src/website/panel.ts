@@ -234,7 +234,7 @@ export function attach(me: Button, pressed: boolean): void {
     clearTimeout(silence);
     silence = window.setTimeout((): void => me.layer.classList.add("silent"), answerMs);
   });
-  button.addEventListener("click", () => show(!open, true));
+  button.addEventListener("click", (e: MouseEvent): void => show(!open || e.detail > 1, true)); // a double click opens it
   box.addEventListener("cancel", () => show(false, true));
   document.addEventListener("keydown", (e) => {
     if (e.key === "Escape" && open && document.activeElement === me.host) show(false, true);
