@@ -186,7 +186,7 @@ func TestBrowserClosesWhileWriting(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	b.until(`$("#availability").className === "availability closed" && $("#start-button").textContent === "Send question" && !$("#ask-title").hidden`)
+	b.until(`$("#availability").className === "availability closed" && $("#start-button").textContent === "Send question"`)
 	b.run(`$("#email").value = "noor@example.org", $("#start").requestSubmit()`)
 	b.until(`$("#asked-address").textContent === "noor@example.org"`)
 	if got := h.listTickets("reference"); len(got) != 1 || !strings.HasSuffix(got[0], "Where are the maps?") {

@@ -17,7 +17,7 @@ func TestUntranslatedTextKeepsItsLanguage(t *testing.T) {
 	)
 
 	for path, want := range map[string][]string{
-		"/form/reference?lang=de":  {`lang="en">What went wrong?`, `<option lang="en">1`, `<bdi>Betreff`},
+		"/form/reference?lang=de":  {`lang="en">What went wrong?`, `<option value="1" lang="en">1`, `<bdi>Betreff`},
 		"/form/reference?lang=en":  {`<bdi>What went wrong?`},
 		"/chat/reference?lang=de":  {`lang="en">What went wrong?`, `<h1 lang="en">`},
 		"/faq?lang=de":             {`lang="en">Loans`, `lang="en" dir="auto">Late fees`, `lang="es" dir="auto">¿Cómo`},

@@ -180,11 +180,11 @@ export class StartForm {
     if (!$("asked").hidden) return;
     $("start").hidden = false;
     helpline.because("unanswered", mail);
-    $("ask-title").hidden = !mail;
     $("email-optional").hidden = mail;
     $<HTMLInputElement>("email").required = mail;
     setText($("email-why"), t(mail ? "ask.why" : "email.why"));
     $("keep-box").hidden = mail;
+    moveLanguageMenu($(mail ? "start-privacy" : "pre")); // it takes the place of that box
     $("privacy").hidden = mail || this.host.stored; // it says that nothing is stored
     $("no-address").hidden = this.state !== "closed";
     const forgets = !mail && !this.stores && window.parent !== window;
@@ -316,6 +316,7 @@ export class StartForm {
     showAddress($("asked-address"), email);
     $("asked").focus();
     $("start").hidden = true;
+    moveLanguageMenu($("pre"));
   }
 
   private showError(text: string, at?: HTMLElement): void {
@@ -332,6 +333,11 @@ export class StartForm {
       at.focus();
     }
   }
+}
+
+function moveLanguageMenu(parent: HTMLElement): void {
+  const menu = document.querySelector("details.languages");
+  if (menu && menu.parentElement !== parent) parent.append(menu);
 }
 
 /** Explains what is wrong with one of the department's own fields, or returns "". */
