@@ -113,7 +113,15 @@ export class BoardUploads {
 
   /** Uploads one. Its line comes as an event and takes the draft's place; what couldn't be sent is there to be sent again. */
   private async upload(c: Chat, f: ChosenFile, signal: AbortSignal): Promise<void> {
+    const changed: boolean = (await fileProblem(f.file)) !== ""; // edited or moved since it was attached
     if (signal.aborted) return;
+    if (changed) {
+      c.lostFiles.push(f.file.name);
+      announce(`Not sent: ${f.file.name}. Attach it again.`);
+      this.drop(c, f.id);
+      return;
+    }
+
     announce("Sending " + f.file.name);
     const progress = (part: number) => {
       const bar = this.bar(f.id);

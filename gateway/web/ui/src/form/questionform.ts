@@ -27,16 +27,16 @@ function enhance(form: HTMLFormElement): void {
     group.addEventListener("input", (): void => setError(group, ""));
   }
 
+  const checkFiles = document.getElementById("attachments") && enhanceAttachments();
   form.addEventListener("click", followErrorLink);
-  form.addEventListener("submit", (event: SubmitEvent): void => {
+  form.addEventListener("submit", async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
     const tooLong = inputs.find(lengthError);
     if (tooLong) reveal(tooLong);
-    else void send(form);
+    else if (!checkFiles || (await checkFiles())) await send(form);
   });
 
   suggestFAQs($("subject"), $("question"));
-  if (document.getElementById("attachments")) enhanceAttachments();
 }
 
 if (document.getElementById("form")) enhance($("form"));

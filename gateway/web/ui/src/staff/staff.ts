@@ -10,6 +10,7 @@ import { ignoreDoubleSubmits } from "./doubleclick";
 import { watchDropdowns } from "./dropdown";
 import { watchSections } from "./sections";
 import { watchMappings } from "./mapping";
+import { keepLongText } from "./maxlength";
 import { untickOnInput } from "./overrides";
 import { watchProblems } from "./problems";
 import { watchSelection } from "./selection";
@@ -24,6 +25,7 @@ document.querySelectorAll<HTMLElement>("[data-sections]").forEach(watchSections)
 document.querySelectorAll<HTMLInputElement>("[data-overrides]").forEach(untickOnInput);
 announceResults();
 ignoreDoubleSubmits();
+keepLongText();
 setUpTextBoxes();
 watchAddresses();
 watchDropdowns();
