@@ -95,7 +95,12 @@ func checkWidgetLayout(t *testing.T, start func(*testing.T) layoutBrowser) {
 		"laptop": {webtest.LaptopWidth, webtest.LaptopHeight},
 		"phone":  {webtest.PhoneWidth, webtest.PhoneHeight},
 	} {
-		for name, check := range map[string]func(*testing.T, layoutBrowser){"states": checkStates, "form": checkStartForm, "unread": checkReopening} {
+		for name, check := range map[string]func(*testing.T, layoutBrowser){
+			"states": checkStates,
+			"form":   checkStartForm,
+			"unread": checkReopening,
+			"long":   checkLongReplies,
+		} {
 			t.Run(device+"-"+name, func(t *testing.T) {
 				b := start(t)
 				b.Resize(size[0], size[1])
@@ -133,7 +138,8 @@ func checkStartForm(t *testing.T, b layoutBrowser) {
 	const positions = `JSON.stringify("` + form + `".split(",").map((s) => $(s).getBoundingClientRect()))`
 	for _, department := range []string{"digital", "reference"} { // closed and open
 		chat.open(department)
-		chat.until(inSight(form))
+		chat.until(inSight(form + ", .languages summary"))
+		chat.until(`$("#email").offsetWidth > 1.3 * $("#name").offsetWidth`)
 		chat.run(`d.body.dataset.positions = ` + positions)
 
 		b.press("renew books")
@@ -171,10 +177,10 @@ func checkReopening(t *testing.T, b layoutBrowser) {
 
 	h.as("ana", &desk.OpenTicket{Chat: n, Email: "ada@patron.test", Close: true, Force: true, Tags: []string{"printing"}})
 	chat.until(`$("#after-address").textContent && ` + inSight(".line.staff .text, #newer"))
-	h.until("not seen yet", func(c *desk.Chat) bool { return c.Shown == 0 }, n)
+	h.until("partly seen", func(c *desk.Chat) bool { return c.Shown > 0 && c.Shown < c.Received }, n)
 
-	chat.run(`$("#newer").click()`)
-	h.until("seen", func(c *desk.Chat) bool { return c.Shown > 0 }, n)
+	chat.readOn()
+	h.until("seen", func(c *desk.Chat) bool { return c.Shown == c.Received }, n)
 }
 
 func TestBrowserRepliesAboveAQuestionStayUnseen(t *testing.T) {
@@ -183,15 +189,17 @@ func TestBrowserRepliesAboveAQuestionStayUnseen(t *testing.T) {
 	h, chat := widgetOnAnotherSite(t, b)
 	n := reopenWithUnreadReplies(b, h, chat)
 
+	h.postManyReplies(n)
+	chat.until(`d.querySelectorAll(".line.staff").length === 40`)
 	h.as("ana", &desk.RequestContact{Chat: n})
 	chat.until(inSight("#after-text"))
 	last := h.as("ana", &desk.PostLine{Chat: n, ID: "last", Text: "Then I can write to you."}).Seq
-	h.until("received, but not seen", func(c *desk.Chat) bool { return c.Received >= last && c.Shown == 0 }, n)
+	h.until("received, but not seen", func(c *desk.Chat) bool { return c.Received >= last && c.Shown < last }, n)
 
 	chat.run(`$("#scroll").scrollTop = 0`)
 	chat.until(`$("#scroll").hasAttribute("data-scrolled-up")`)
 	chat.run(`$("#scroll").scrollTop = $("#scroll").scrollHeight`)
-	h.until("seen", func(c *desk.Chat) bool { return c.Shown > 0 }, n)
+	h.until("seen", func(c *desk.Chat) bool { return c.Shown >= last }, n)
 }
 
 // The panel takes the launcher's place only while the chat page, with its close button, is there.

@@ -36,6 +36,7 @@ func TestBrowserReplyOutOfSightIsUnread(t *testing.T) {
 	h.as("ana", &desk.ClaimChat{Chat: n})
 	h.postManyReplies(n)
 	b.until(`$("#log").textContent.includes("Shelf 20")`)
+	chatDriver{scripter: b}.readOn()
 
 	for name, catchUp := range map[string]func(){
 		"click":    func() { b.Click("#newer") },

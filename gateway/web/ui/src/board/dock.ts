@@ -7,7 +7,7 @@ import { newId } from "../shared/api";
 import { Alerts, type Ringing } from "./alerts";
 import { announce } from "./announcer";
 import { hasAttention, onAttention } from "./attention";
-import { endReached, scrolledUp } from "../shared/logend";
+import { scrolledUp, viewChanged } from "../shared/logend";
 import { keepAwake } from "./awake";
 import { BackGesture } from "./back";
 import { Chat } from "./chat";
@@ -16,6 +16,7 @@ import { Duty } from "./duty";
 import { redirectAccessKey, rememberExpanded, restoreAccessKey, startsExpanded } from "./expanded";
 import { keepFocus, waiting } from "./focus";
 import { fill, formHasText } from "./form";
+import { isIncoming } from "./lines";
 import { kept } from "./kept";
 import { mayAsk } from "./notification";
 import { noticeOf, Notices, type SavedNotices } from "./notices";
@@ -50,6 +51,7 @@ interface State {
   epoch: number;
   after: number;
   unread: [chat: number, lines: number][];
+  read?: [chat: number, seq: number][];
   newest?: [chat: number, seq: number][]; // a page of an earlier release doesn't say
   texts: [chat: number, text: string][];
   lostFiles?: [chat: number, names: string[]][];
@@ -184,8 +186,6 @@ export class Dock {
   private unfold(n: number): void {
     const known = this.chats.has(n);
     const c = this.chat(n);
-    this.read(n);
-    this.tabs.read(n);
     restoreAccessKey();
     this.pane.show(c);
     this.mark();
@@ -195,6 +195,7 @@ export class Dock {
     document.body.classList.toggle("twice", location.pathname === "/chats/" + n);
     if (!known || !c.head) this.link.tell({ type: "open", chat: n, after: c.last });
     kept.write("chat", String(n));
+    this.readOpenChat();
   }
 
   /** Takes a waiting chat, or accepts one. */
@@ -335,16 +336,25 @@ export class Dock {
     this.mark();
   }
 
-  /** Reports whether the user can see a chat's new lines. */
+  /** Reports whether the user can see the end of a chat, where its notices are. */
   private inView(chat: number): boolean {
     return chat === this.pane.number && hasAttention() && !scrolledUp($("pane-log")) && !$("dock-form").matches(":modal");
   }
 
+  /** Lowers the open chat's unread count to the messages that have not come into sight. */
   private readOpenChat(): void {
     const n = this.pane.number;
-    if (!n || !this.inView(n)) return;
-    this.read(n);
-    this.tabs.read(n);
+    const read: number = this.pane.look();
+    if (!read || !this.unread.has(n)) return;
+
+    const left: number = this.chat(n).lines.filter((l: Line): boolean => isIncoming(l) && l.seq > read).length;
+    if (left === 0) {
+      this.read(n);
+      this.tabs.read(n);
+    } else if (left < (this.unread.get(n) ?? 0)) {
+      this.unread.set(n, left);
+      this.mark();
+    }
   }
 
   private mark(): void {
@@ -365,6 +375,7 @@ export class Dock {
     switch (f.type) {
       case "ready":
         this.showing(this.link.show, false);
+        if (f.reset) this.pane.readMarkers.clear();
         if (f.reset) for (const c of this.chats.values()) c.reset();
         for (const c of this.chats.values()) {
           c.typing = false;
@@ -382,15 +393,15 @@ export class Dock {
         const fresh = f.type === "chat" ? (f.lines ?? []).filter((l) => c.take(l)) : [];
         // A chat that is merely restored after a page load stays silent.
         if (c.head || f.chat === this.expected) this.announceUnanswered(f.chat, fresh);
-        for (const l of fresh) {
-          if (c.head && l.n > c.head.lines) this.alertIfUnseen(f.chat, l); // it was written while the page was disconnected
-        }
+        const missed: Line[] = fresh.filter((l: Line): boolean => !!c.head && l.n > c.head.lines); // written while the page was disconnected
         c.setHead(f.head);
         if (f.chat === this.pane.number) {
           this.pane.draw();
           if (f.chat === this.expected && document.activeElement === $("pane-title")) this.pane.focus();
           this.expected = 0;
+          this.readOpenChat();
         }
+        for (const l of missed) this.alertIfUnseen(f.chat, l);
         return;
       }
       case "gone":
@@ -406,6 +417,8 @@ export class Dock {
         return;
       }
       case "read":
+        this.pane.markRead(f.chat, f.seq);
+        if (f.chat === this.pane.number && !hasAttention()) this.pane.draw();
         if ((this.newest.get(f.chat) ?? 0) <= f.seq) this.read(f.chat);
         return;
       case "ring":
@@ -450,13 +463,13 @@ export class Dock {
     const fresh = c ? c.take(l) : true;
     if (c && l.from === "patron") c.typing = false;
     if (fresh && !l.mine) this.announceLine(chat, l);
-    if (fresh) this.alertIfUnseen(chat, l);
     if (chat === this.pane.number) this.pane.draw();
+    if (fresh) this.alertIfUnseen(chat, l);
   }
 
   private alertIfUnseen(chat: number, l: Line): void {
-    if (l.mine || l.from === "system") return;
-    if (this.inView(chat)) return this.tabs.saw(l.seq);
+    if (!isIncoming(l)) return;
+    if (chat === this.pane.number && l.seq <= this.pane.look()) return this.tabs.saw(l.seq);
 
     this.unread.set(chat, (this.unread.get(chat) ?? 0) + 1);
     this.newest.set(chat, l.seq);
@@ -485,7 +498,8 @@ export class Dock {
     const c = state === "offered" ? undefined : this.chats.get(chat); // an offer must not outlive its answer in the log
     const pressing = alert || danger;
     if (pressing) this.alerts.due(chat, text);
-    if (!c || (pressing && chat !== this.pane.number) || (f.waits && !this.inView(chat))) this.notify(f);
+    const outOfSight: boolean = chat !== this.pane.number || scrolledUp($("pane-log"));
+    if (!c || (pressing && outOfSight) || (f.waits && !this.inView(chat))) this.notify(f);
     else if (f.waits) void this.link.ask({ type: "mark", seq: f.seq, chat });
     if (!c) return;
 
@@ -620,7 +634,7 @@ export class Dock {
       this.open(n);
     });
     onAttention((): void => this.readOpenChat());
-    $("pane-log").addEventListener(endReached, (): void => this.readOpenChat());
+    $("pane-log").addEventListener(viewChanged, (): void => this.readOpenChat());
     $("dock-form").addEventListener("close", (): void => this.readOpenChat());
     // What was typed goes along to the next page; files and modal forms can't.
     addEventListener("beforeunload", (e) => (formHasText() || [...this.chats.values()].some((c) => unsentFiles(c).length)) && e.preventDefault());
@@ -678,6 +692,7 @@ export class Dock {
       after: this.link.after,
       unread: [...this.unread],
       newest: [...this.newest],
+      read: [...this.pane.readMarkers].filter(([n]: [number, number]): boolean => !this.board || !!this.row(n)),
       texts: this.unsentTexts(),
       tickets: this.ticketForms(),
       lostFiles: this.unsentFileNames(),
@@ -696,6 +711,7 @@ export class Dock {
     this.link.after = state.after;
     for (const [chat, n] of state.unread) this.unread.set(chat, n);
     for (const [chat, seq] of state.newest ?? []) this.newest.set(chat, seq);
+    for (const [chat, seq] of state.read ?? []) this.pane.markRead(chat, seq);
     for (const [chat, text] of state.texts) this.texts.set(chat, text);
     for (const [chat, typed] of state.tickets ?? []) this.tickets.set(chat, typed);
     for (const [chat, names] of state.lostFiles ?? []) this.lostFiles.set(chat, names);

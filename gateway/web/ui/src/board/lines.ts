@@ -28,15 +28,20 @@ interface Item {
 /** For so long after a message is sent, the button that takes it back is in sight. Later it shows under the pointer, and with the focus. */
 const freshMs = 20_000;
 
+/** Reports whether a line is another person's message or note, and so can be unread. */
+export function isIncoming(l: Line): boolean {
+  return !l.mine && l.from !== "system";
+}
+
 export class Lines {
   /** The desk can't confirm anything now. */
   held = false;
   private readonly unfolded = new Set<string>();
   private wrote = 0;
-  private readonly end = new LogEnd($("pane-log"), $("pane-newer"));
+  readonly end: LogEnd = new LogEnd($("pane-log"), $("pane-newer"), (): number => this.readUpTo());
   private readonly list = new KeyedList<Item>($("pane-lines"), (i) => i.key, (i) => make("li", i.kind), (li, i) => i.dress(li, i));
 
-  constructor(private readonly take: (s: Step) => void, private readonly takeBack: (l: Line) => void) {}
+  constructor(private readonly take: (s: Step) => void, private readonly takeBack: (l: Line) => void, private readonly readUpTo: () => number) {}
 
   /** Begins anew, for another chat. */
   clear(): void {
@@ -46,7 +51,7 @@ export class Lines {
     this.end.follow();
   }
 
-  /** Shows the end from the next drawing on. */
+  /** Goes to the end, even past unread messages. */
   follow(): void {
     this.end.follow();
   }
@@ -59,7 +64,7 @@ export class Lines {
   draw(c: Chat, h: Head): void {
     this.list.show(this.folded(this.items(c, h), () => this.draw(c, h)));
     updateTabStop();
-    this.end.settle(c.lines.findLast((l: Line): boolean => !l.mine && l.from !== "system")?.n ?? 0);
+    this.end.settle();
   }
 
   private items(c: Chat, h: Head): Item[] {
@@ -169,6 +174,7 @@ function line(li: HTMLElement, l: Line, h: Head, { follows = false, untimed = fa
   const key = [who, l.text, tick, l.redacted, l.file?.url, follows, untimed, !back, h.zone].join("\x00");
   if (li.dataset["key"] === key) return;
   li.dataset["key"] = key;
+  if (isIncoming(l)) li.dataset["seq"] = String(l.seq);
   li.classList.toggle("follows", follows);
   const meta = make("span", untimed ? "meta unseen" : "meta", clock(l.at, h.zone) + (l.redacted ? " · Redacted" : ""));
   if (l.card_masked) meta.append(" · Card number removed");

@@ -14,7 +14,7 @@ import { sendKey } from "./enter";
 import { waiting } from "./focus";
 import { closeDockedForm, fill } from "./form";
 import { EarlierHeld } from "./held";
-import { Lines } from "./lines";
+import { isIncoming, Lines } from "./lines";
 import { removalForm } from "./remove";
 import { Patron } from "./patron";
 import { stepButtons } from "./steps";
@@ -23,9 +23,9 @@ import { offerAddresses, syncAddress, withoutTypedAddress } from "./ticketform";
 import { dayAndTime } from "./time";
 import { drawTimer } from "./timer";
 import { BoardUploads } from "./uploads";
-import type { Answer, Form, Head, Step, Values } from "./wire";
+import type { Answer, Form, Head, Line, Step, Values } from "./wire";
 import { $, make, setText } from "../shared/dom";
-import { endReached, scrolledUp } from "../shared/logend";
+import { viewChanged } from "../shared/logend";
 import { insertBlock, setUpTextBox } from "../textbox/textbox";
 
 const typingMs = 4000;
@@ -58,6 +58,8 @@ function repeatsLog(c: Chat, a: Answer): boolean {
 }
 
 export class Pane {
+  /** By chat, the seq up to which the user has read it, on this page or another. */
+  readonly readMarkers = new Map<number, number>();
   private heldSteps: Step[] | undefined; // as drawn
   private chat: Chat | null = null;
   private readonly typedEmails = new TypedEmails($("typed-emails"), (address) => void this.submit("email", { text: [address] }));
@@ -66,7 +68,7 @@ export class Pane {
   private typed = 0;
   private typingTimer = 0;
   private readonly files: BoardUploads | null;
-  private readonly lines = new Lines((s) => void this.step(s), (l) => void this.run("redact", removalForm(l)));
+  private readonly lines: Lines = new Lines((s) => void this.step(s), (l) => void this.run("redact", removalForm(l)), (): number => this.readUpTo);
   private readonly earlierHeld = new EarlierHeld({
     send: (n) => {
       this.home();
@@ -106,7 +108,7 @@ export class Pane {
     this.answers = new Answers(this.box, (text) => this.put(text), (text) => link.tell({ type: "used", text }), () => void this.run("urgent"));
     this.patron = new Patron(link, (c: Chat, a: Answer): void => this.answered(c, a, (): boolean => false));
     onAttention((): void => this.tellGot());
-    $("pane-log").addEventListener(endReached, (): void => this.tellGot());
+    $("pane-log").addEventListener(viewChanged, (): void => this.tellGot());
     const changed = (c: Chat) => {
       if (c === this.chat) this.draw();
     };
@@ -131,7 +133,7 @@ export class Pane {
     }
     $("pane").hidden = false;
     this.empty(false);
-    this.lines.follow();
+    this.lines.end.resume();
     this.draw();
   }
 
@@ -359,7 +361,8 @@ export class Pane {
     if (a.held || repeatsLog(c, a)) announce(a.text ?? "");
     else if (a.text && !(a.note && c.head)) c.say(a.text, Boolean(a.refused || a.failed), steps, a);
     if (ran && !a.refused) this.claimed(a.chat ?? c.number, still);
-    if (a.refused && c === this.chat) this.lines.follow(); // the reason is at the end
+    const showsResult: boolean = c.told.at(-1)?.answer === a && !this.lines.end.unreadBelow;
+    if ((a.refused || showsResult) && c === this.chat) this.lines.follow(); // the reason or result is at the end
     this.draw();
   }
 
@@ -458,11 +461,31 @@ export class Pane {
     this.box.style.blockSize = Math.min(this.box.scrollHeight, 220) + "px";
   }
 
+  /** The open chat's read marker. Without one, the chat is unread from the last reply on. */
+  private get readUpTo(): number {
+    return this.readMarkers.get(this.number) ?? this.chat?.lines.findLast((l: Line): boolean => l.from === "staff" && !l.note)?.seq ?? 0;
+  }
+
+  markRead(chat: number, seq: number): void {
+    if (seq > (this.readMarkers.get(chat) ?? 0)) this.readMarkers.set(chat, seq);
+  }
+
+  /** Marks the messages whose beginning is in sight as read, and returns the read marker, or 0 if the user is not looking. */
+  look(): number {
+    if (!this.chat?.head || !hasAttention() || $("dock-form").matches(":modal")) return 0;
+
+    this.markRead(this.number, Math.max(this.readUpTo, this.lines.end.reached));
+    return this.readUpTo;
+  }
+
   /** Tells the desk how far the person was shown the chat: a newer line keeps it from being closed unread. */
   private tellGot(): void {
     const c = this.chat;
-    const seq = c?.lines.at(-1)?.seq ?? 0;
-    if (!c || !hasAttention() || scrolledUp($("pane-log")) || this.covered || seq <= c.got) return;
+    const read: number = this.look();
+    if (!c || !read || this.covered) return;
+
+    const seq = c.lines.some((l: Line): boolean => isIncoming(l) && l.seq > read) ? read : (c.lines.at(-1)?.seq ?? 0);
+    if (seq <= c.got) return;
     c.got = seq;
     this.link.tell({ type: "got", chat: c.number, seq });
   }

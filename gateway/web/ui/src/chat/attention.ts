@@ -4,7 +4,7 @@
 // number in the title and on the button, and by a sound. What an answer says stays in the chat, since others may see the screen.
 
 import { $ } from "../shared/dom";
-import { scrolledUp } from "../shared/logend";
+import type { LogEnd } from "../shared/logend";
 import { Chime } from "./chime";
 import { showTitleBadge } from "./heading";
 import type { HostPage } from "./hostpage";
@@ -15,7 +15,7 @@ const elsewhereMs = 300; // a tab in which the patron sees the answer says so wi
 
 export class Attention {
   private unread: number[] = []; // seqs of answers
-  private readUpTo: number;
+  readUpTo: number;
   private notice = { text: "", seq: 0 };
   private readonly chime = new Chime();
   private timer = 0;
@@ -25,6 +25,7 @@ export class Attention {
     private readonly storage: ChatStorage,
     private readonly host: HostPage,
     private readonly tabs: OtherTabs,
+    private readonly log: LogEnd,
     private readonly signal: AbortSignal,
   ) {
     this.readUpTo = storage.chat?.read ?? 0;
@@ -53,16 +54,6 @@ export class Attention {
     return this.host.visible && document.visibilityState === "visible";
   }
 
-  /** Whether the patron sees new messages as they arrive. */
-  get following(): boolean {
-    return this.visible && !scrolledUp($("scroll"));
-  }
-
-  /** The seq of the first unread answer. */
-  get firstUnread(): number | undefined {
-    return this.unread[0];
-  }
-
   /** Whether something is newer than what the patron has read. */
   isNews(seq: number): boolean {
     return seq > this.readUpTo;
@@ -72,9 +63,9 @@ export class Attention {
   arrived(seqs: number[]): void {
     const fresh = seqs.filter((seq) => seq > this.readUpTo);
     if (!fresh.length) return;
-    if (this.following) return this.look(Math.max(...fresh));
     this.unread.push(...fresh);
-    this.alert();
+    this.look();
+    if (this.unread.length) this.alert();
   }
 
   /**
@@ -85,7 +76,7 @@ export class Attention {
     const changed = text !== this.notice.text;
     if (changed) this.notice = { text, seq: text ? seq : 0 };
 
-    if (text && this.following) this.look(seq);
+    if (text && this.visible && !this.log.unreadBelow) this.see(seq);
     else if (changed && this.isNews(this.notice.seq)) this.alert();
     else if (changed) this.show();
   }
@@ -96,8 +87,15 @@ export class Attention {
     this.timer = window.setTimeout(() => void this.ring(), elsewhereMs);
   }
 
-  /** Notes that the patron sees the chat, up to an answer or to the last one. */
-  look(seq = Math.max(this.notice.seq, ...this.unread)): void {
+  /** Marks the answers whose beginning has come into sight as read, and with the last one the notice. */
+  look(): void {
+    if (!this.visible) return;
+
+    const seq = Math.max(this.log.reached, this.log.unreadBelow ? 0 : this.notice.seq);
+    if (this.isNews(seq)) this.see(seq);
+  }
+
+  private see(seq: number): void {
     if (seq > this.readUpTo) this.tabs.tell({ type: "read", chat: this.chat, seq });
     this.read(seq);
   }

@@ -13,7 +13,7 @@ import { clock, date, setup, t } from "./texts";
 
 export class MessageList {
   private readonly abort = new AbortController();
-  private readonly end = new LogEnd($("scroll"), $("newer"), this.abort.signal);
+  readonly end: LogEnd = new LogEnd($("scroll"), $("newer"), (): number => this.readUpTo(), this.abort.signal);
   private messages: Message[] = [];
   private readonly list = new KeyedList<Message>(
     $("lines"),
@@ -30,13 +30,13 @@ export class MessageList {
   /** The desk can't confirm messages now. */
   held = false;
 
-  constructor(private readonly cancel: (id: string) => void) {}
+  constructor(private readonly cancel: (id: string) => void, private readonly readUpTo: () => number) {}
 
   /** Updates the list to these messages. */
   show(messages: Message[]): void {
     this.messages = messages;
     this.list.show(messages);
-    this.end.settle(messages.filter((m: Message): boolean => m.from === "staff").length);
+    this.end.settle();
   }
 
   /** Shows the progress of an upload, from 0 to 1. */
@@ -45,21 +45,16 @@ export class MessageList {
     if (bar) bar.value = part;
   }
 
-  toEnd(): void {
-    this.end.follow();
+  /** Keeps the last message in sight while the page grows below it, if it is an answer. */
+  holdLastAnswer(): void {
+    const last = this.messages.filter((m: Message): boolean => m.from === "staff" || m.from === "patron").pop();
+    if (last?.from === "staff" && !this.isScrolledPast(last.seq)) this.end.hold(last.seq);
   }
 
-  /** Scrolls to the message with this seq, or to the end if there is none. */
-  startAt(seq: number | undefined): void {
-    const item = this.itemOf(seq);
-    if (item) this.end.startAt(item);
-    else this.end.follow();
-  }
-
-  /** Reports whether the message with this seq is wholly above the visible part of the list. */
+  /** Reports whether the message with this seq begins above the visible part of the list. */
   isScrolledPast(seq: number): boolean {
     const text = this.itemOf(seq)?.querySelector(".text");
-    return !!text && text.getBoundingClientRect().bottom <= $("scroll").getBoundingClientRect().top;
+    return !!text && text.getBoundingClientRect().top < $("scroll").getBoundingClientRect().top;
   }
 
   private itemOf(seq: number | undefined): HTMLElement | undefined {
@@ -80,6 +75,7 @@ export class MessageList {
       item.append(make("span", "note"));
       return item;
     }
+    if (message.from === "staff") item.dataset["seq"] = String(message.seq);
     item.append(make("span", "by"), make("p", "text"), make("span", "meta"));
     return item;
   }

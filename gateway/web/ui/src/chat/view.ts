@@ -5,7 +5,7 @@
 import { banMarks } from "./banmarks";
 import { newId } from "../shared/api";
 import { $, holdsFocus, setText, showAddress } from "../shared/dom";
-import { endReached } from "../shared/logend";
+import { scrolledUp, viewChanged } from "../shared/logend";
 import { focusInFrame } from "./framefocus";
 import { Actions } from "./actions";
 import { Announcer } from "./announcer";
@@ -51,7 +51,7 @@ export class ChatView {
   private readonly model = new ChatModel();
   private readonly course = newCourse();
   private readonly abort = new AbortController();
-  private readonly list = new MessageList((id) => this.uploads?.cancel(id));
+  private readonly list: MessageList = new MessageList((id) => this.uploads?.cancel(id), (): number => this.attention.readUpTo);
   private readonly connection: Connection;
   private readonly composer: Composer;
   private readonly attention: Attention;
@@ -66,7 +66,7 @@ export class ChatView {
   private connected = true;
   private held = false; // the desk can't confirm messages now
   private skipped: number | undefined; // the first unread answer that the chat has scrolled past by itself
-  private reported = { seq: 0, visible: false }; // what the desk knows about the messages that were seen
+  private reported = { received: 0, seen: 0 }; // what the desk knows about the messages that were seen
   private typingTimer = 0;
   private typingAnnouncedAt = 0;
   private renderTimer = 0;
@@ -103,7 +103,7 @@ export class ChatView {
       typing: (on) => void (this.connected && !this.course.left && this.connection.sendHint({ type: "typing", on })),
       draft: (text) => page.storage.update({ draft: text }),
     });
-    this.attention = new Attention(chat, page.storage, page.host, page.tabs, signal);
+    this.attention = new Attention(chat, page.storage, page.host, page.tabs, this.list.end, signal);
     this.uploads = setup.files ? this.newUploads() : null;
     this.contactForm = new ContactForm(
       signal,
@@ -146,8 +146,7 @@ export class ChatView {
     this.composer.fill(this.saved.draft ?? "");
     $("end").addEventListener("click", () => ((this.course.confirmingEnd = true), this.render("end-yes")), { signal });
     document.addEventListener("visibilitychange", () => this.visibilityChanged(), { signal });
-    $("scroll").addEventListener(endReached, (): void => this.caughtUp(), { signal });
-    $("scroll").addEventListener("scroll", (): void => this.reportSeen(), { signal });
+    $("scroll").addEventListener(viewChanged, (): void => this.caughtUp(), { signal });
     this.render();
     if (focus) this.focus();
     this.hideStartForm(signal);
@@ -207,7 +206,7 @@ export class ChatView {
   visibilityChanged(): void {
     if (this.attention.visible) {
       this.announcer.flush();
-      if (canWait(this.step)) this.list.startAt(this.attention.firstUnread);
+      if (canWait(this.step)) this.list.end.resume();
       else this.showStep();
       const lost = this.saved.uploads?.splice(0) ?? [];
       if (lost.length) {
@@ -220,12 +219,12 @@ export class ChatView {
 
   /** Scrolls to the next step, at the end of the chat. Answers that it skips are not reported as seen. */
   private showStep(): void {
-    this.skipped ??= this.attention.firstUnread;
-    this.list.toEnd();
+    this.skipped ??= this.model.messages.find((m: Message): boolean => m.from === "staff" && this.attention.isNews(m.seq))?.seq;
+    this.list.end.follow();
   }
 
   private caughtUp(): void {
-    if (this.attention.following) this.attention.look();
+    this.attention.look();
     this.reportSeen();
   }
 
@@ -266,6 +265,12 @@ export class ChatView {
         this.showTyping(false);
         if (!this.model.find("s" + e.seq)) answers.push(e.seq);
       }
+      const sentElsewhere: boolean = said && e.from === "patron" && !this.model.find(e.id ?? "");
+      if (sentElsewhere && this.attention.isNews(e.seq)) {
+        // A chat that comes from another site has no read marker, but the patron has read what they replied to.
+        this.attention.read(e.seq);
+        this.list.end.follow();
+      }
       const news = this.model.apply(e, (n) => this.noteText(n));
       if (news?.cardMasked && this.attention.isNews(e.seq)) this.announcer.say(t("card.masked"));
       // The status says who answers.
@@ -274,6 +279,7 @@ export class ChatView {
       if (e.kind === "closed" && e.ban_mark) banMarks({ [e.ban_mark]: Date.now() + this.model.msUntil(e.until ?? "", e.at) });
       if (e.kind === "wait" && e.late) this.course.keepsWaiting = false;
     }
+    if (list.some((e: Event): boolean => e.kind === "closed")) this.list.holdLastAnswer();
     this.render();
     this.attention.arrived(answers);
     this.reportSeen();
@@ -289,10 +295,17 @@ export class ChatView {
   private reportSeen(): void {
     const last = this.model.messages.filter((l) => l.from === "staff").pop()?.seq ?? 0;
     if (this.skipped && this.attention.visible && !this.list.isScrolledPast(this.skipped)) this.skipped = undefined;
-    const visible = this.attention.following && !this.skipped;
-    if (!last || !this.connected || (last <= this.reported.seq && (this.reported.visible || !visible))) return;
-    this.reported = { seq: last, visible };
-    void this.connection.sendHint({ type: "seen", seq: last, visible });
+    if (!this.connected) return;
+
+    const seen = this.attention.visible && !this.skipped ? Math.min(last, this.attention.readUpTo) : 0;
+    if (seen > this.reported.seen) {
+      this.reported.seen = seen;
+      void this.connection.sendHint({ type: "seen", seq: seen, visible: true });
+    }
+    if (last > Math.max(this.reported.received, this.reported.seen)) {
+      this.reported.received = last;
+      void this.connection.sendHint({ type: "seen", seq: last, visible: false });
+    }
   }
 
   private acked(id: string, seq: number): void {
@@ -403,7 +416,7 @@ export class ChatView {
     const id = newId();
     this.model.addDraft(id, text, new Date().toISOString());
     this.render();
-    this.list.toEnd();
+    this.list.end.follow();
     this.connection.send({ id, text });
     this.skipped = undefined; // the conversation has moved on
     this.reportSeen();
@@ -416,7 +429,7 @@ export class ChatView {
         draft: (id, f) => {
           this.model.addFileDraft(id, { url: "", name: f.name, type: f.type, size: f.size }, new Date().toISOString());
           this.render();
-          this.list.toEnd();
+          this.list.end.follow();
         },
         progress: (id, part) => this.list.progress(id, part),
         send: (f, id, progress, signal) => this.connection.sendFile(f, id, progress, signal),
@@ -483,6 +496,7 @@ export class ChatView {
     $("app").dataset["phase"] = phase;
     $("app").classList.toggle("idle", !this.connected || unattended(m));
     setText($("status"), this.connected || over ? statusText(m, c) : t("offline.status"));
+    const wasAtEnd: boolean = !scrolledUp($("scroll"));
     this.list.show(m.messages);
 
     const until = phase === "closed" ? m.msUntil(m.writableUntil) : 0;
@@ -506,7 +520,6 @@ export class ChatView {
     setText($("after-text"), sentence ? t(sentence, { number: m.ticket, until: m.stillThereUntil && clockInSentence(m.stillThereUntil) }) : "");
     setText($("contact-check-text"), t(m.pendingEmail ? "contact.pending" : "contact.check"));
     const ticketEmail = step === "ticket" && !wanted ? m.ticketEmail : "";
-    const newAddress = ticketEmail !== "" && ticketEmail !== $("after-address").textContent;
     showAddress($("after-address"), pending || ticketEmail || (promisesEmail ? said.given : ""));
     $("after-change").hidden = !ticketEmail || !m.checkEmail;
     this.contactForm.show(wanted);
@@ -523,8 +536,8 @@ export class ChatView {
       back: c.canReturn && !c.given,
     });
     $("after").classList.toggle("empty", !step && !wanted && !over);
-    const unreadFirst: boolean = canWait(step) && this.attention.firstUnread !== undefined;
-    if (!unreadFirst && ((step && step !== this.step) || newAddress)) this.showStep();
+    if (canWait(step)) this.list.end.settle();
+    else if (step !== this.step || wasAtEnd) this.showStep();
     this.step = step;
     this.attention.setNotice(noticeText(m, c, step), this.lastSeq);
     helpline.because("danger", m.danger);

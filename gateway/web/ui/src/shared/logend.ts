@@ -2,70 +2,183 @@
 
 const nearEndPx = 60; // a reader who has scrolled up by less still follows the log
 const atEndPx = 16; // the last line is in sight
+const firstLinePx = 32; // from the top of a message's text to the bottom of its first line
+const marginPx = 8; // above a message that the log has scrolled to
+const overlapPx = 80; // between screenfuls: the button, and a line of text
+const burstMs = 1000; // some XMPP clients send each line of pasted text as a message
 
-/** The event on a log whose reader has returned to its end. */
-export const endReached = "refdesk:end";
+/** The event on a log that has scrolled or changed its size, so that other messages may be in sight. */
+export const viewChanged = "refdesk:view";
 
-/** Reports whether a log's new messages are out of sight, and so count as unread. */
+/** Reports whether a log has stopped following its end. */
 export function scrolledUp(log: HTMLElement): boolean {
   return log.hasAttribute("data-scrolled-up");
 }
 
+function seqOf(message: HTMLElement | undefined): number {
+  return Number(message?.dataset["seq"] ?? 0);
+}
+
+function textBox(message: HTMLElement): DOMRect {
+  return (message.querySelector(".text") ?? message).getBoundingClientRect();
+}
+
 /**
- * LogEnd keeps the end of a log in sight when lines are added or the log gets smaller. If its reader
- * has scrolled up, a new message shows a button that leads to the end instead.
+ * LogEnd follows the end of a log when lines are added or the log gets smaller, but no further than
+ * the beginning of the first unread message. A button leads to new text that is out of sight.
+ *
+ * Incoming messages have a data-seq attribute. The caller keeps the read marker, and advances it to
+ * `reached` while the user is looking.
  */
 export class LogEnd {
   private size = "";
-  private newest = 0;
+  private top = 0; // the last known scroll position
+  private collapsed = false; // the log had no height when it last settled
+  private paused = false; // the log stopped short of its end, and the reader has not scrolled back
+  private furthest = 0; // the highest value of reached
+  private passed = 0; // the last message when follow was called
+  private readonly holds = new Map<number, number>(); // by seq, until when a message must not scroll out of sight
 
-  constructor(private readonly log: HTMLElement, private readonly button: HTMLElement, signal?: AbortSignal) {
+  constructor(
+    private readonly log: HTMLElement,
+    private readonly button: HTMLElement,
+    private readonly readUpTo: () => number,
+    signal?: AbortSignal,
+  ) {
     const options: AddEventListenerOptions = signal ? { signal } : {};
-    const look = () => {
-      // The browser scrolls too, when the log or its lines change their height. Only scrolling by the reader counts.
-      if (this.size === this.measured) this.setScrolledUp(this.distance >= (button.hidden ? nearEndPx : atEndPx));
-    };
-    log.addEventListener("scroll", look, options);
+    log.addEventListener("scroll", (): void => this.scrolled(), options);
     button.addEventListener("mousedown", (e: MouseEvent): void => e.preventDefault(), options); // the message field keeps the focus
-    button.addEventListener("click", (): void => this.follow(), options);
+    button.addEventListener("click", (): void => this.advance(), options);
 
-    const sizes = new ResizeObserver(() => this.settle());
+    const sizes = new ResizeObserver((): void => {
+      this.settle();
+      this.notify();
+    });
     for (const e of [log, ...log.children]) if (e !== button) sizes.observe(e);
     signal?.addEventListener("abort", () => sizes.disconnect());
   }
 
-  /** Goes to the end and stays there. */
+  /** The seq of the last message whose beginning is in sight or further up, or 0. */
+  get reached(): number {
+    if (!this.log.clientHeight) return 0;
+
+    const bottom = this.log.getBoundingClientRect().bottom;
+    return seqOf(this.messages.reverse().find((m: HTMLElement): boolean => textBox(m).top + firstLinePx <= bottom));
+  }
+
+  /** Whether an unread message begins below the visible part of the log. */
+  get unreadBelow(): boolean {
+    return seqOf(this.messages.pop()) > Math.max(this.readUpTo(), this.reached);
+  }
+
+  /** Goes to the end, even past unread messages. */
   follow(): void {
-    this.log.scrollTop = this.log.scrollHeight; // before endReached, whose listeners check what is in sight
+    this.passed = seqOf(this.messages.pop());
+    this.furthest = this.passed;
+    this.holds.clear();
     this.setScrolledUp(false);
+    this.settle();
+    this.notify();
+  }
+
+  /** Goes to the first unread message, unless there is none or the reader is still on the way there. */
+  resume(): void {
+    this.passed = 0;
+    if (!this.paused && seqOf(this.messages.pop()) > this.readUpTo()) this.setScrolledUp(false);
     this.settle();
   }
 
-  /** Scrolls to the first unread message. The button shows if the others do not fit. */
-  startAt(message: HTMLElement): void {
-    this.log.scrollTop = message.offsetTop;
-    this.button.hidden = false;
-    this.setScrolledUp(this.distance >= atEndPx);
+  /** Keeps the beginning of a message in sight until the reader scrolls. */
+  hold(seq: number): void {
+    this.holds.set(seq, Infinity);
   }
 
-  /** To be called when the lines have changed. newest is a number that grows with each incoming message. */
-  settle(newest: number = this.newest): void {
-    if (newest > this.newest && scrolledUp(this.log)) this.button.hidden = false;
-    this.newest = newest;
+  /** To be called when the lines have changed. */
+  settle(): void {
+    if (this.collapsed) this.log.scrollTop = this.top; // a hidden log can lose its position
+    this.collapsed = !this.log.clientHeight;
+    if (this.collapsed) return;
 
-    if (!scrolledUp(this.log)) this.log.scrollTop = this.log.scrollHeight;
-    else if (this.log.clientHeight > 0 && this.distance < atEndPx) this.setScrolledUp(false);
+    const now = performance.now();
+    const read = this.readUpTo();
+    const seqs = this.messages.map(seqOf);
+    const unread = seqs.filter((seq: number): boolean => seq > Math.max(read, this.passed));
+    const readElsewhere = seqs.some((seq: number): boolean => seq > this.furthest && seq <= read);
+    if (readElsewhere) this.holds.clear();
+    for (const seq of unread) this.holds.set(seq, now + burstMs);
+
+    const readyForMore = this.button.hidden && unread.length > 0;
+    if (!scrolledUp(this.log) || (this.paused && (readElsewhere || readyForMore))) {
+      this.moveTo(this.positionOf(this.messages.find((m: HTMLElement): boolean => (this.holds.get(seqOf(m)) ?? 0) > now)));
+    } else if (this.distance < atEndPx) {
+      this.setScrolledUp(false);
+    }
     this.size = this.measured;
+    this.update();
+  }
+
+  /** Goes to the first unread message, and from there onward by screenfuls. */
+  private advance(): void {
+    const { scrollTop, clientHeight } = this.log;
+    const read = Math.max(this.readUpTo(), this.reached);
+    const firstUnread = this.messages.find((m: HTMLElement): boolean => seqOf(m) > read);
+    const nextScreenful = scrollTop + Math.max(clientHeight - overlapPx, clientHeight / 2);
+
+    this.holds.clear();
+    this.moveTo(this.paused ? nextScreenful : this.positionOf(firstUnread));
+    this.update();
+    this.notify();
+  }
+
+  private scrolled(): void {
+    // The browser scrolls too, when the log or its lines change their height. Only scrolling by the reader counts.
+    if (this.size !== this.measured || this.log.scrollTop === this.top) return;
+
+    const back = this.log.scrollTop < this.top;
+    if (back) this.paused = false;
+    this.holds.clear();
+    this.update();
+
+    const stillReading = scrolledUp(this.log) && (back || !this.button.hidden);
+    this.setScrolledUp(this.distance >= (stillReading ? atEndPx : nearEndPx));
+    this.notify();
+  }
+
+  private moveTo(position: number): void {
+    this.log.scrollTop = position;
+    this.paused = this.distance >= atEndPx;
+    this.setScrolledUp(this.paused);
   }
 
   private setScrolledUp(up: boolean): void {
-    const was = scrolledUp(this.log);
     this.log.toggleAttribute("data-scrolled-up", up);
-    if (up) return;
+    this.paused &&= up;
+  }
 
-    if (document.activeElement === this.button) (this.log.querySelector<HTMLElement>("[role=log]") ?? this.log).focus({ preventScroll: true });
-    this.button.hidden = true;
-    if (was) this.log.dispatchEvent(new Event(endReached));
+  /** Records the position, and shows the button if there is new text below it. */
+  private update(): void {
+    this.top = this.log.scrollTop;
+    this.furthest = Math.max(this.furthest, this.reached);
+
+    const last = this.messages.pop();
+    const cutOff = this.paused && !!last && textBox(last).bottom > this.log.getBoundingClientRect().bottom + marginPx;
+    const hidden = !cutOff && !this.unreadBelow;
+    if (hidden && document.activeElement === this.button) (this.log.querySelector<HTMLElement>("[role=log]") ?? this.log).focus({ preventScroll: true });
+    this.button.hidden = hidden;
+  }
+
+  private notify(): void {
+    this.log.dispatchEvent(new Event(viewChanged));
+  }
+
+  /** Returns the scroll position that has a message at the top, or the end if there is no message. */
+  private positionOf(message: HTMLElement | undefined): number {
+    if (!message) return this.log.scrollHeight;
+    return this.log.scrollTop + message.getBoundingClientRect().top - this.log.getBoundingClientRect().top - marginPx;
+  }
+
+  private get messages(): HTMLElement[] {
+    return [...this.log.querySelectorAll<HTMLElement>("[data-seq]")];
   }
 
   private get distance(): number {

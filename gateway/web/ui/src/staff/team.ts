@@ -5,7 +5,7 @@
 import { hasAttention, onAttention } from "../board/attention";
 import { $, setText } from "../shared/dom";
 import { appendAnnouncement } from "../shared/liveregion";
-import { endReached, LogEnd, scrolledUp } from "../shared/logend";
+import { LogEnd, scrolledUp, viewChanged } from "../shared/logend";
 import { requestPage } from "../shared/page";
 import { TeamComposer } from "./teamcomposer";
 import { teamChanged } from "./teamstate";
@@ -13,11 +13,25 @@ import { teamChanged } from "./teamstate";
 const pollMs = 10_000;
 
 const log = document.getElementById("team-log");
-const end: LogEnd | null = log && new LogEnd(log, $("team-newer"));
+const end: LogEnd | null = log && new LogEnd(log, $("team-newer"), (): number => readUpTo);
 const hasSocket = document.getElementById("dock") !== null; // viewers have none
 let refreshing = false;
 let stale = false;
-let received = 0; // messages from others since the page loaded
+let readUpTo = 0; // seq of the last message whose beginning the user has seen
+let reported = 0; // how much of that the server knows
+
+/** Advances the read marker, and reports whether the user has caught up without the server knowing. */
+function look(): boolean {
+  if (!end || !hasAttention()) return false;
+
+  readUpTo = Math.max(readUpTo, end.reached);
+  return readUpTo > reported && !end.unreadBelow;
+}
+
+/** Lets the log stop at an element, with the seq in a message's ID. */
+function markIncoming(element: Element, message: Element = element): void {
+  element.setAttribute("data-seq", message.id.replace("message-", ""));
+}
 
 /** Refetches the page. That marks the conversation as read only if the user is looking at it. */
 async function refresh(url: string): Promise<void> {
@@ -26,7 +40,8 @@ async function refresh(url: string): Promise<void> {
   refreshing = true;
   while (stale && !document.hidden) {
     stale = false;
-    const mode = hasAttention() && !(log && scrolledUp(log)) ? "1" : "unseen";
+    const following = hasAttention() && !(log && scrolledUp(log));
+    const mode = look() || following ? "1" : "unseen";
     const { status, page } = await requestPage(url, undefined, { "Refdesk-Refresh": mode });
     if (!page?.getElementById("team-links")) {
       explainFailure(status);
@@ -36,6 +51,10 @@ async function refresh(url: string): Promise<void> {
     $("team-signed-out").hidden = true;
     showCounts(page);
     if (log) updateMessages(log, page);
+
+    const caughtUp = look();
+    if (mode === "1") reported = readUpTo;
+    else stale ||= caughtUp;
   }
   refreshing = false;
 }
@@ -78,10 +97,10 @@ function updateMessages(scroller: HTMLElement, page: Document): void {
     $("team-messages").append(item);
     if (item.matches(".mine")) continue;
 
-    received++;
+    markIncoming(item);
     appendAnnouncement($("team-heard"), item.textContent ?? "");
   }
-  end?.settle(received);
+  end?.settle();
 }
 
 function follow(url: string): void {
@@ -91,7 +110,9 @@ function follow(url: string): void {
   };
   document.addEventListener(teamChanged, update);
   onAttention(update);
-  log?.addEventListener(endReached, update);
+  log?.addEventListener(viewChanged, (): void => {
+    if (look() && !refreshing) update();
+  });
   document.addEventListener("visibilitychange", (): void => void refresh(url));
   setInterval((): void => {
     stale ||= !hasSocket;
@@ -104,6 +125,7 @@ if (composer) new TeamComposer(composer, (): void => end?.follow());
 
 follow(log?.dataset.url ?? location.pathname + location.search);
 
-const firstUnread = document.getElementById("team-new");
-if (firstUnread) end?.startAt(firstUnread);
-else end?.follow();
+const divider = document.getElementById("team-new");
+if (divider?.nextElementSibling) markIncoming(divider, divider.nextElementSibling);
+for (const item of document.querySelectorAll("#team-new ~ [data-message]:not(.mine)")) markIncoming(item);
+end?.settle();

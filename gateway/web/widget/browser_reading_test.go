@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package widget
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"refdesk/cluster/desk"
+)
+
+var longReply = "Please don't pay for anything!" + strings.Repeat("\nOpen the next page.", 40)
+
+// beginsAtTop returns an expression that is true if the reply with this seq starts at the top of the log.
+func beginsAtTop(seq uint64) string {
+	return fmt.Sprintf(`((y) => y >= 0 && y < 16)($('[data-seq="%d"]')?.getBoundingClientRect().top - $("#scroll").getBoundingClientRect().top)`, seq)
+}
+
+// readOn clicks New message until it disappears.
+func (b chatDriver) readOn() {
+	b.until(`$("#newer").hidden || ($("#newer").click(), false)`)
+}
+
+// startClaimedChat returns the number of a new chat, and a function that replies in it and returns the seq.
+func startClaimedChat(h *testDesk, chat chatDriver) (uint64, func(text string) uint64) {
+	chat.open("reference")
+	chat.ask("How do I get this article?")
+	n := h.lastChat(desk.Waiting)
+	h.as("ana", &desk.ClaimChat{Chat: n})
+	return n, func(text string) uint64 {
+		return h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: text}).Seq
+	}
+}
+
+// checkLongReplies asserts that nothing but the patron moves the log past the beginning of a long reply.
+func checkLongReplies(t *testing.T, b layoutBrowser) {
+	h, chat := widgetOnAnotherSite(t, b)
+	n, reply := startClaimedChat(h, chat)
+
+	first := reply(longReply)
+	chat.until(beginsAtTop(first) + ` && !d.title.startsWith("(")`)
+	second := reply(longReply)
+	last := reply("Good luck!")
+	chat.until(beginsAtTop(first) + ` && d.title.startsWith("(2)") && $("#news").textContent.includes("Good luck!")`)
+	h.until("all received, one seen", func(c *desk.Chat) bool { return c.Received == last && c.Shown == first }, n)
+
+	chat.scrollUp()
+	chat.run(`$("#newer").click()`)
+	chat.until(beginsAtTop(second) + ` && d.title.startsWith("(1)")`)
+	h.until("two seen", func(c *desk.Chat) bool { return c.Shown == second }, n)
+
+	chat.run(`$("#close").click()`)
+	b.until(`!frame.checkVisibility()`)
+	b.until(`button.click(), true`)
+	h.as("ana", &desk.CloseChat{Chat: n, Force: true, Tags: []string{"printing"}})
+	chat.until(`!$("#rate").hidden && ` + beginsAtTop(second))
+
+	chat.readOn()
+	chat.until(`!d.title.startsWith("(")`)
+	chat.say("Thank you")
+	chat.until(`!$("#scroll").hasAttribute("data-scrolled-up")`)
+}
+
+// chatWithStoppedClock drives the chat's own page, whose clock advances only when the test sets window.now.
+func chatWithStoppedClock(t *testing.T, b *browser) (*testDesk, chatDriver) {
+	t.Helper()
+	h := newTestDesk(t, options{})
+	b.Inject(`window.now = 0, performance.now = () => now`)
+	return h, chatDriver{b, func(department string) { b.Navigate(h.urls[0] + "/chat/" + department) }}
+}
+
+func TestBrowserShortRepliesFollowUnlessPasted(t *testing.T) {
+	t.Parallel()
+	b := newBrowser(t)
+	h, chat := chatWithStoppedClock(t, b)
+	n, reply := startClaimedChat(h, chat)
+
+	for i := range 15 {
+		text := fmt.Sprint("Floor ", i)
+		reply(text)
+		chat.until(`$("#log").textContent.includes("` + text + `") && $("#newer").hidden && ` + inSight(".line:last-child .text"))
+		chat.run(`now += 5000`)
+	}
+
+	first := reply("Please don't pay for anything!")
+	h.postManyReplies(n)
+	chat.until(`$("#log").textContent.includes("Shelf 20") && !$("#newer").hidden && ` + beginsAtTop(first))
+}
+
+func TestBrowserClosingKeepsLastReplyInSight(t *testing.T) {
+	t.Parallel()
+	b := newBrowser(t)
+	b.Resize(390, 600)
+	h, chat := chatWithStoppedClock(t, b)
+	n, reply := startClaimedChat(h, chat)
+
+	seq := reply("It just fits." + strings.Repeat("\nOpen the next page.", 11))
+	h.until("seen", func(c *desk.Chat) bool { return c.Shown == seq }, n)
+	chat.run(`now += 5000`)
+	h.as("ana", &desk.CloseChat{Chat: n, Force: true, Tags: []string{"printing"}})
+	chat.until(`!$("#rate").hidden && !d.title.startsWith("(") && ` + beginsAtTop(seq))
+}
