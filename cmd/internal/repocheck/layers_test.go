@@ -37,7 +37,7 @@ func layers() []layer {
 			"cluster/desk/desktest", "cluster/testenv", "cluster/wire", "gateway/wording", "gateway/console",
 			"cluster/desk/internal/ruletest",
 			"gateway/practice", "gateway/danger", "gateway/internal/kdf", "gateway/xmpp/element", "bridge/mail",
-			"bridge/webhook/target", "search/query", "gateway/internal/triage", "gateway/internal/ticketops",
+			"bridge/webhook/target", "search/query", "gateway/internal/triage", "gateway/internal/ticketops", "gateway/internal/searchtext",
 			"gateway/internal/stats", "gateway/internal/mention", "gateway/internal/readaudit", "gateway/internal/redaction",
 			"gateway/internal/activity", "gateway/internal/audience",
 		}},

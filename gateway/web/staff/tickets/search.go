@@ -15,6 +15,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
+	"refdesk/gateway/internal/searchtext"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
 )
@@ -67,6 +68,7 @@ type searchData struct {
 	First     string // "" on the first page
 
 	Inclusive searchChoice // the search without its exclusions, if it has any
+	ByStaff   searchChoice // the search with a staff: filter, if it names a colleague
 }
 
 // HasChats reports whether any result can be previewed.
@@ -160,6 +162,14 @@ func (p *Pages) find(ctx context.Context, actor desk.Actor, data *searchData, re
 	if query := data.Found.WithoutExclusions; query != "" {
 		typed := strings.TrimSpace(strings.TrimPrefix(query, params.with("q", "").query()))
 		data.Inclusive = params.choice(typed, "q", typed)
+	}
+
+	staff, err := desk.Get(ctx, p.Store, actor, desk.Reader.StaffList)
+	if err != nil {
+		return err
+	}
+	if query := searchtext.StaffQuery(params["q"], staff); query != "" && params["staff"] == "" && params.scope() != scopeFAQs {
+		data.ByStaff = params.choice(query, "q", query)
 	}
 
 	data.selectQuestions(int(skipped))

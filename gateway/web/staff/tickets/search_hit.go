@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/searchtext"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
 )
@@ -149,29 +150,9 @@ func (v *hitView) addExcerpts(staff func(string) string) {
 		case l.Text.Text == v.Title.Text: // a short question is its own subject
 			v.Head = highlightSpans(l.Text)
 		default:
-			v.Lines = append(v.Lines, hitLine{excerptLabel(l, v.Name, staff), highlightSpans(l.Text)})
+			v.Lines = append(v.Lines, hitLine{searchtext.Label(l, v.Name, staff), highlightSpans(l.Text)})
 		}
 	}
-}
-
-// excerptLabel returns who wrote an excerpt, or the name of its field.
-func excerptLabel(l desk.FindLine, patron string, staff func(string) string) string {
-	author := cmp.Or(l.Name, "Staff")
-	if l.By != "" {
-		author = cmp.Or(staff(l.By), l.By)
-	}
-
-	switch l.Role {
-	case string(desk.FromPatron):
-		return cmp.Or(l.Name, patron, "Patron")
-	case string(desk.FromStaff):
-		return author
-	case string(desk.FromSystem):
-		return "Desk"
-	case desk.FoundInNote, desk.FoundInForward:
-		return author + " (" + l.Role + ")"
-	}
-	return l.Name
 }
 
 // transcriptStatus returns the label and CSS class of a chat's status badge.
