@@ -61,11 +61,19 @@ func (cc *commandContext) wrongPatronWarning(text string) string {
 		}
 		if chat.Number != here.Number && slices.ContainsFunc(nameWords(chat.Name), addressed) {
 			return fmt.Sprintf("it seems meant for %s in chat %d. This is chat %d, with %s.",
-				inline(chat.Name, 40), chat.Number, here.Number, patronInSentence(here))
+				inline(chat.Name, 40), chat.Number, here.Number, patronInSentence(here)) + cc.otherWindowHint(chat)
 		}
 	}
 
 	return ""
+}
+
+// otherWindowHint returns a space and a sentence with the JID of another of the sender's chats, or "".
+func (cc *commandContext) otherWindowHint(chat *desk.Chat) string {
+	if !isOwner(chat, cc.me()) {
+		return ""
+	}
+	return cc.addressHintFor(desk.Reply{Chat: chat.Number}, patronInSentence(chat))
 }
 
 // passageForColleagues is audience.ForColleagues for the sender's text in a chat or ticket.

@@ -68,7 +68,7 @@ func (c *Console) IsClaim(body string) bool {
 // correctClaim runs a corrected claim. The mistyped number may have claimed another patron's chat, so
 // the answer names the sender's previous chat if that is unanswered.
 func (cc *commandContext) correctClaim() Answer {
-	previous := cc.lastClaimed(0)
+	previous := cc.lastClaimed()
 	a := cc.answer(cc.parseInput())
 	if previous == nil || previous.Answered || previous.Number == a.Chat || !isOwner(previous, cc.me()) {
 		return a
@@ -78,9 +78,24 @@ func (cc *commandContext) correctClaim() Answer {
 	return a.withSteps(cc.step("Return it to the queue", "release", previous.Number))
 }
 
+// lastClaimed returns the open chat that the sender claimed last, or nil.
+func (cc *commandContext) lastClaimed() (last *desk.Chat) {
+	for _, chat := range get(cc, func(r desk.Reader) []*desk.Chat { return r.Chats(desk.ChatFilter{Owner: cc.me()}) }) {
+		if last == nil || chat.ClaimedAt >= last.ClaimedAt {
+			last = chat
+		}
+	}
+	return last
+}
+
 // chatAddressHint returns a sentence with the JID of the reply's chat. It returns "" if the sender
 // is already there or doesn't use XMPP.
 func (cc *commandContext) chatAddressHint(reply desk.Reply) string {
+	return cc.addressHintFor(reply, "the patron")
+}
+
+// addressHintFor is chatAddressHint with another name for the patron.
+func (cc *commandContext) addressHintFor(reply desk.Reply, patron string) string {
 	if reply.Chat == cc.in.Place.Chat || cc.opts.Address == nil {
 		return ""
 	}
@@ -88,10 +103,10 @@ func (cc *commandContext) chatAddressHint(reply desk.Reply) string {
 	if cc.slots() != nil {
 		cc.waitApplied(reply) // the command may have assigned the chat a slot
 		if line := cc.slots().LineOf(reply.Chat, 0); line != 0 {
-			return fmt.Sprintf(" Open %s to write to the patron on line %d.", jidLink(cc.opts.LineAddress(line)), line)
+			return fmt.Sprintf(" Open %s to write to %s on line %d.", jidLink(cc.opts.LineAddress(line)), patron, line)
 		}
 	}
-	return " Open " + jidLink(cc.opts.Address(reply.Chat)) + " to write to the patron."
+	return " Open " + jidLink(cc.opts.Address(reply.Chat)) + " to write to " + patron + "."
 }
 
 func joinChat(cc *commandContext, inv invocation) Answer {

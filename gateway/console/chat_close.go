@@ -106,7 +106,8 @@ func (cc *commandContext) askForTag(inv invocation, target *taggable, a Answer) 
 		return a.withSteps(cc.formStep("Add a tag and close it", inv.cmd.name, inv.chat, "TAG"))
 	}
 
-	return cc.withList(newTagList(inv.cmd.name, inv.chat, target.allowed, target.applied), a)
+	return cc.withList(newTagList(inv.cmd.name, inv.chat, target.allowed, target.applied), a).
+		withSteps(typedOnly(cc.formStep("Name it", inv.cmd.name, inv.chat, "TAG")))
 }
 
 const (

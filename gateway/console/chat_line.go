@@ -70,6 +70,12 @@ func (cc *commandContext) sendToPatron(text string) Answer {
 		return cc.answerf("Not sent: %s", obj.message)
 	case obj.overrideLabel == "":
 		return cc.hold(text, obj.holdReason, "Not sent: "+obj.message).withSteps(cc.uploadSteps(chat)...)
+	case obj.holdReason == holdDelayed:
+		a := cc.hold(text, obj.holdReason, "Not sent: "+obj.message)
+		if a.Held {
+			a = a.withSteps(typedOnly(cc.step("Read the chat first", HistoryCommand, chat)))
+		}
+		return cc.withUnsent(a, text, obj.overrideLabel)
 	default:
 		return cc.withUnsent(cc.hold(text, obj.holdReason, "Not sent: "+obj.message), text, obj.overrideLabel)
 	}

@@ -40,7 +40,7 @@ func undoChat(cc *commandContext, inv invocation) Answer {
 	answer, ok := cc.try(inv, &desk.UndoChat{Chat: inv.chat}, "Nothing to undo")
 	if !ok {
 		if _, recent := cc.recentLines(inv.chat, redactEntries); !inv.fromForm && findLastLines(recent, cc.me()).own != nil {
-			return answer.withSteps(cc.step("Choose a message or file to remove", "redact", inv.chat))
+			return answer.withSteps(cc.step("Remove your last message or note for good", "redact", inv.chat).withArgs("last"))
 		}
 		return answer
 	}

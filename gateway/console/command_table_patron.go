@@ -178,7 +178,7 @@ var patronCommands = []command{
 		args:      "FIELD=VALUE",
 		label:     "Fill in a field",
 		help:      "fills in one of the department's fields",
-		longHelp:  "For example, !set course=biology sets a field and !set course= clears it. You can also set name and email, and a ticket's subject and status.",
+		longHelp:  "For example, !set course=biology sets a field and !set course= clears it. You can also set name and email, and a ticket's subject and status. " + pendingHelp,
 		minRole:   desk.RoleTrainee,
 		needs:     mayAnnotate,
 		scope:     scopeChat,

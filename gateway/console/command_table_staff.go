@@ -93,7 +93,7 @@ var staffCommands = []command{
 		args:     "[NUMBER WHO|WHO|yes|no]",
 		label:    "Swap shifts",
 		help:     "lists your upcoming shifts, or asks a colleague to cover or swap one",
-		longHelp: "!swap lists your shifts; !swap 1 ben asks Ben to take the first. !swap ben lists his shifts below yours, and !swap 1 4 asks him to swap these two. Your colleague replies !swap yes or !swap no; until then nothing changes, and !swap cancel withdraws your request.",
+		longHelp: "!swap lists your shifts; !swap 1 ben asks Ben to take the first. !swap ben lists his next shifts below yours (!swap ben all shows more), and !swap 1 16 asks him to swap the two with these numbers. Your colleague replies !swap yes or !swap no; until then nothing changes, and !swap cancel withdraws your request.",
 		minRole:  desk.RoleTrainee,
 		fields:   swapFields,
 		readForm: readSwap,

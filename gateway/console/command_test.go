@@ -110,7 +110,7 @@ func (r commandCheck) assertHasHelp() {
 		r.t.Errorf("help says %q", s)
 	}
 	all := r.c.grammar.list(&snapshot{role: desk.RoleAdmin}, r.at, func(cmd *command) bool { return cmd.topic == r.row.topic })
-	if strings.Contains(all, "\n"+r.row.usage(r.at.isBot())+" – ") == r.row.hidden || !slices.Contains(topics, r.row.topic) {
+	if strings.Contains(all, "\n"+r.row.usage(r.at.isBot())+" – ") == r.row.hiddenInHelp() || !slices.Contains(topics, r.row.topic) {
 		r.t.Errorf("hidden is %t, and the topic %q at %v lists it otherwise", r.row.hidden, r.row.topic, r.at)
 	}
 }

@@ -23,6 +23,7 @@ type Options struct {
 	LineAddress   func(line uint64) string   // chat slot JID, such as "line2@chat.desk.example"
 	TicketAddress func(ticket uint64) string // ticket JID, such as "t57@chat.desk.example"
 	FAQLink       func(slug string) string   // URL of an FAQ's public page, or ""
+	StaffURL      func() string              // base URL of the staff pages
 
 	FAQs      FAQs         // nil disables FAQ search
 	Find      desk.Finder  // nil disables search

@@ -36,6 +36,7 @@ type commandContext struct {
 	rerun     bool // the input corrects a message that may have run as a command
 	listInUse bool // the answer shows the current list, or refers to it
 
+	typed   *typedCommand // nil unless the input is a command
 	keptOut *numberedList // the heldList with the previous message, if that was kept out of a draft
 	unsaved *desk.Ticket  // the ticket being created, for placeholders; usually nil
 	grammar *grammar      // Console.grammar or Console.sharedGrammar
@@ -58,6 +59,7 @@ func (cc *commandContext) finish(a Answer) (Answer, error) {
 	}
 
 	a.Next = cc.permittedSteps(a.Next)
+	a = cc.withAdvice(a)
 	if cc.err != nil {
 		return Answer{}, cc.err
 	}

@@ -18,7 +18,9 @@ func (cc *commandContext) dispatch(p parsedInput) Answer {
 	}
 
 	inv := invocation{cmd: p.cmd, chat: p.chat, args: p.args, force: p.cmd.isForceVariant(), bareNumber: p.bareNumber}
-	if why := cc.parseTarget(&inv); why != "" {
+	why := cc.parseTarget(&inv)
+	cc.typed = &typedCommand{invocation: inv}
+	if why != "" {
 		return cc.answerf("Nothing was done: %s", why)
 	}
 	return cc.warnOfOtherNumber(inv, (*commandContext).runOrAsk)
@@ -109,7 +111,7 @@ func (cc *commandContext) parseTarget(inv *invocation) (why string) {
 	if other := cc.otherConversation(*inv); other.number() != 0 && !cmd.sendsHeld {
 		return fmt.Sprintf("to use !%s in %s, send the command to the bot.", cmd.name, other.chatOrTicket())
 	}
-	return fmt.Sprintf("please type %s with nothing after it.", cc.syntax(cmd.name, inv.chat))
+	return fmt.Sprintf("%s takes nothing after it.", cc.syntax(cmd.name, inv.chat))
 }
 
 // isOpenChat reports whether number is a chat that the sender can see and that is not closed.
@@ -164,13 +166,8 @@ func (cc *commandContext) resolveNumber(inv *invocation) (why string) {
 // implied, it runs the command on that chat instead.
 func (cc *commandContext) askForTarget(inv invocation) Answer {
 	cmd := inv.cmd
-	what := "chat"
-	if cmd.run == nil {
-		what = "ticket"
-	}
 	if inv.args != "" {
-		return cc.answerf("Please put the %s's number first: !%s 42 %s.",
-			what, cmd.name, wording.Cut(wording.OneLine(inv.args), 60))
+		return cc.askForNumberFirst(inv)
 	}
 
 	s := cc.snapshot()
@@ -248,6 +245,9 @@ func (cc *commandContext) run(inv invocation) Answer {
 		run = inv.cmd.ticket.run
 	}
 
+	if cc.typed != nil {
+		cc.typed.ran = true
+	}
 	answer := run(cc, inv)
 
 	answer.Command = inv.cmd.name

@@ -36,6 +36,12 @@
 // Each call proposes at most one command with the stanza's idempotency key. Holding a refused line
 // uses no key, and messages to several colleagues use derived keys.
 //
+// # Advice
+//
+// An answer that did nothing offers a step that works in its conversation, with the safe one first. If a
+// command gives none, advice.go adds one. bot_text.go answers plain text at the bot. Neither acts on a
+// guess. TestNewcomersGetWorkingSteps runs the offered steps.
+//
 // # Numbered lists
 //
 // A numbered list (tags, matching names, FAQs, saved replies, tickets, the "!" menu) stays valid

@@ -16,6 +16,9 @@ import (
 // maxShifts limits the number of shifts listed per staff member.
 const maxShifts = 15
 
+// shortShiftList is how many shifts of each are shown when two staff members' are listed.
+const shortShiftList = 5
+
 // departmentShift is a dated shift and its department.
 type departmentShift struct {
 	desk.DatedShift
@@ -97,7 +100,7 @@ func swapShift(cc *commandContext, inv invocation) Answer {
 
 	switch {
 	case word == "":
-		return cc.listShifts(s, "")
+		return cc.listShifts(s, "", maxShifts)
 	case strings.Contains(more, "/") && slices.Contains([]string{"yes", "no", "withdraw"}, word): // from a form
 		return cc.answerOffer(s, word, more)
 	case word == "yes" || word == "no":
@@ -108,6 +111,9 @@ func swapShift(cc *commandContext, inv invocation) Answer {
 		l := cc.listWithEntry(shiftList, n)
 		if l == nil {
 			return cc.answerf("There is no shift %d in the last list.", n).withSteps(list)
+		}
+		if more == "" {
+			return cc.answerf("%s", l.entries[n-1].text).withSteps(cc.usageHelpStep("swap"))
 		}
 		return cc.askForSwap(s, l.entries[n-1].value, more)
 	case strings.Contains(first, "/"): // a shift key from a form
@@ -121,7 +127,10 @@ func swapShift(cc *commandContext, inv invocation) Answer {
 	if m.staff == nil || m.staff.Account == s.me {
 		return cc.answerf("No colleague is called %s.", echoInput(inv.args)).withSteps(list)
 	}
-	return cc.listShifts(s, m.staff.Account)
+	if normalizeWord(m.rest) == "all" {
+		return cc.listShifts(s, m.staff.Account, maxShifts)
+	}
+	return cc.listShifts(s, m.staff.Account, shortShiftList)
 }
 
 func (cc *commandContext) ambiguousColleague(m recipient) Answer {
@@ -130,17 +139,17 @@ func (cc *commandContext) ambiguousColleague(m recipient) Answer {
 }
 
 // listShifts lists the sender's next shifts, those of a colleague if one is named, and open requests
-// to the sender.
-func (cc *commandContext) listShifts(s *snapshot, colleague string) Answer {
+// to the sender. It shows up to limit shifts of each, but their numbers don't depend on that.
+func (cc *commandContext) listShifts(s *snapshot, colleague string, limit int) Answer {
 	l := &numberedList{kind: shiftList}
 	add := func(account, whose string) {
 		shifts := cc.upcomingShifts(s, account)
-		if len(shifts) == maxShifts {
+		if len(shifts) == maxShifts && limit == maxShifts {
 			l.note = "For later shifts, see the Rota page."
 		}
-		for _, t := range shifts {
-			say := fmt.Sprintf("To ask for cover, reply: !swap %d NAME.", len(l.entries)+1)
-			l.entries = append(l.entries, listEntry{label: whose + t.String(), value: t.key(), text: say})
+		for i, t := range shifts {
+			advice := s.shiftAdvice(t, len(l.entries)+1, colleague)
+			l.entries = append(l.entries, listEntry{label: whose + t.String(), value: t.key(), text: advice, unlisted: i >= limit})
 		}
 	}
 
@@ -158,12 +167,28 @@ func (cc *commandContext) listShifts(s *snapshot, colleague string) Answer {
 	case len(l.entries) == 0:
 		return cc.answerf("%sYou have no more shifts on the rota.", out)
 	case colleague != "":
-		return cc.withList(l, cc.answerf("%sYour shifts and %s's.", out, s.publicName(colleague))).
-			withSteps(cc.step("Swap the first and the last", "swap", 0).withArgs(fmt.Sprint(1, " ", len(l.entries))))
+		a := cc.withList(l, cc.answerf("%sYour shifts and %s's.", out, s.publicName(colleague))).withSteps(
+			cc.exampleStep("Ask for cover", "swap", "NUMBER "+colleague), cc.exampleStep("Swap two, by number", "swap", "YOURS THEIRS"))
+		if len(a.Choices) < len(l.entries) {
+			a = a.withSteps(cc.step("See later ones", "swap", 0).withArgs(colleague + " all"))
+		}
+		return a
 	}
 
 	return cc.withList(l, cc.answerf("%sYour next shifts.", out)).withSteps(
 		cc.exampleStep("Ask for cover for the first", "swap", "1 NAME"), cc.exampleStep("Swap with a colleague", "swap", "NAME"))
+}
+
+// shiftAdvice is the answer to picking shift n of a list, which may include a colleague's shifts.
+func (s *snapshot) shiftAdvice(t departmentShift, n int, colleague string) string {
+	switch {
+	case colleague == "":
+		return fmt.Sprintf("To ask for cover, reply: !swap %d NAME.", n)
+	case t.Staff == colleague:
+		return fmt.Sprintf("To offer %s one of your shifts for %s: !swap NUMBER %d.", s.publicName(colleague), t, n)
+	}
+	return fmt.Sprintf("To ask %s to cover %s: !swap %d %s. To swap it for one of theirs: !swap %d NUMBER.",
+		s.publicName(colleague), t, n, colleague, n)
 }
 
 // findShift returns the upcoming shift with the given key, or the zero value.

@@ -123,7 +123,7 @@ func TestShiftsAreSwapped(t *testing.T) {
 		})
 	}
 	ask("sally", "swap", "1  Wed 9 Sep 20:00-24:00 (Reference)")
-	ask("sally", "swap 1", "such as !swap 1 ben")
+	ask("sally", "swap 1", "!swap 1 NAME")
 	ask("sally", "swap 1 nobody", "No colleague is called nobody.")
 	ask("sally", "swap 1 ben", "You have asked Ben to take your shift Wed 9 Sep 20:00-24:00 (Reference). Nothing changes until they agree.")
 	told("ben", desk.ShiftOffered, "Sally has asked you to take a shift: Wed 9 Sep 20:00-24:00 (Reference). To accept, send the bot: !swap yes. To decline: !swap no.")
@@ -141,7 +141,7 @@ func TestShiftsAreSwapped(t *testing.T) {
 	ask("ben", "swap yes", "Nobody has asked you to take a shift.")
 	ask("sally", "swap ben", "Ben: Mon 7 Sep 17:00-20:00 (Reference)")
 	ask("sally", "swap 1 99", "No colleague in Reference has the shift 99.")
-	a, err := w.c.Handle(t.Context(), Input{Actor: staff("sally"), Body: "swap ben"})
+	a, err := w.c.Handle(t.Context(), Input{Actor: staff("sally"), Body: "swap ben all"})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -52,7 +52,7 @@ func LeftText(r desk.Reader, chat *desk.Chat) string {
 func LeftOnPage(r desk.Reader, chat *desk.Chat) string { return absenceText(r, chat, "the chat", ".") }
 
 // absenceText implements LeftText. chatName refers to the chat, and emailHint ends the sentence
-// about adding an email address.
+// about adding an email address. If it is empty, that sentence is omitted.
 func absenceText(r desk.Reader, chat *desk.Chat, chatName, emailHint string) string {
 	left, to, _, err := r.RepliesByMail(chat.Number)
 	if err != nil || !left {
@@ -68,11 +68,15 @@ func absenceText(r desk.Reader, chat *desk.Chat, chatName, emailHint string) str
 		return fmt.Sprintf("%s has left %s. %s", who, chatName, notMailed)
 	case withheld:
 		return offline + " " + notMailed
+	case chat.Left() && to == "" && emailHint == "":
+		return fmt.Sprintf("%s has left %s, and a reply reaches them only if they come back.", who, chatName)
 	case chat.Left() && to == "":
 		return fmt.Sprintf("%s has left %s and gave no email address, so an answer reaches them only if they come back. If you know the address, add it%s",
 			who, chatName, emailHint)
 	case chat.Left():
 		return fmt.Sprintf("%s has left %s. Your reply will be emailed to %s.", who, chatName, inline(to, 254))
+	case to == "" && emailHint == "":
+		return offline + " A reply reaches them only if they do."
 	case to == "":
 		return offline + " An answer reaches them only if they do. If you know their email address, add it" + emailHint
 	}
@@ -87,7 +91,22 @@ func patronGoneText(v eventView) string {
 	if v.webUI {
 		return absenceText(v.r, v.chat, fmt.Sprint("chat ", v.chat.Number), " under “Patron”.")
 	}
-	return LeftText(v.r, v.chat)
+
+	text := LeftText(v.r, v.chat)
+	if text == "" || !isOwner(v.chat, v.me) || !v.chat.Answered {
+		return text
+	}
+
+	needsAddress := v.r.Waiter(v.chat).Since != 0 || v.chat.Unreachable() || hasPendingTicket(v.r, v.chat.Number)
+	if !needsAddress {
+		text = absenceText(v.r, v.chat, fmt.Sprint("chat ", v.chat.Number), "")
+	}
+
+	command := "!close"
+	if d, err := v.r.Department(v.chat.Department); len(v.chat.Tags) == 0 && (err != nil || !d.Untagged) {
+		command += " TAG"
+	}
+	return withFullStop(text) + " If you have finished: " + command + "."
 }
 
 func missedListText(v eventView) string {

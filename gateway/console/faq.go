@@ -129,7 +129,8 @@ func (cc *commandContext) searchFAQs(inv invocation) Answer {
 		return cc.answerf("The search index is being built. Please try again in a few minutes.")
 	}
 	if len(hits) == 0 {
-		return cc.answerf("No FAQ matches «%s».", wording.Cut(wording.OneLine(inv.args), 100))
+		return cc.answerf("No FAQ matches «%s».", wording.Cut(wording.OneLine(inv.args), 100)).
+			withSteps(typedOnly(cc.formStep("Try other words", "faq", inv.number(), "WORDS")))
 	}
 
 	summary := "I found " + wording.Count(min(len(hits), maxFAQs), "FAQ") + "."

@@ -105,7 +105,7 @@ func TestTicketHitShowsSubjectOnce(t *testing.T) {
 	const subject = "Where is the map?"
 	for _, text := range []string{"", subject, "Upstairs."} {
 		hit := desk.FindHit{Ticket: true, Title: desk.Excerpt{Text: subject}, Text: desk.Excerpt{Text: text}}
-		if got := hitEntry(hit, 0).label; strings.Count(got, subject) != 1 {
+		if got := hitEntry(hit, nil, 0).label; strings.Count(got, subject) != 1 {
 			t.Errorf("got %q, want the subject once", got)
 		}
 	}

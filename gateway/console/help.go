@@ -28,24 +28,86 @@ const (
 	topicShifts     topic = "shifts"
 )
 
-// The commands that help shows first at the bot, in a chat and in a ticket.
+// The everyday commands at the bot, in a chat and in a ticket.
 var (
-	botBasics    = []string{"queue", "mine", "missed", "tickets", "find", "on", "off"}
-	chatBasics   = []string{"close", "transfer", "note", "c", "faq", "ticket", "undo"}
-	ticketBasics = []string{"send", "undo", "note", "close", "assign", "snooze", "tag"}
+	botBasics    = []string{"queue", "mine", "missed", "tickets", "find", "faq", "lookup", "ask", "on", "off", "swap", "handover"}
+	chatBasics   = []string{"close", "ask", "note", "transfer", "wait", "c", "faq", "upload", "who", "email", "tag", "ticket", "undo", "redact"}
+	ticketBasics = []string{"reply", "send", "undo", "ask", "note", "close", "assign", "forward", "snooze", "who", "tag"}
 )
+
+// glosses explain, in a one-line list, the commands whose names say too little.
+var glosses = map[string]string{
+	"ask": "colleagues", "c": "saved replies", "who": "patron's details", "swap": "your shifts",
+	"lookup": "a patron", "redact": "remove a message", "reply": "see your draft",
+}
+
+// pendingHelp explains the one ticket status that the staff pages call by another name.
+const pendingHelp = "The status pending is “Waiting for patron” on the staff pages. To set it in a ticket: !set status=pending."
+
+// everydayCommands returns those of the conversation's everyday commands that the sender may use.
+func (cc *commandContext) everydayCommands() []*command {
+	names := chatBasics
+	switch {
+	case cc.atBot():
+		names = botBasics
+	case cc.in.Place.Ticket != 0:
+		names = ticketBasics
+	}
+
+	s := cc.snapshot()
+	inForward := s.ticket != nil && s.ticket.Parent != 0
+	return slices.DeleteFunc(mapSlice(names, cc.grammar.lookup), func(cmd *command) bool {
+		return !s.inHelp(cmd) || (inForward && cmd.ticket.noForward)
+	})
+}
+
+// everydayCommandsText lists the everyday commands on a line of their own. It returns "" in the web
+// UI, which has buttons for them.
+func (cc *commandContext) everydayCommandsText() string {
+	names := mapSlice(cc.everydayCommands(), func(cmd *command) string {
+		if gloss := glosses[cmd.name]; gloss != "" {
+			return "!" + cmd.name + " (" + gloss + ")"
+		}
+		return "!" + cmd.name
+	})
+
+	if cc.onPages || len(names) == 0 {
+		return ""
+	}
+	return "\nHere you can use " + strings.Join(names, ", ") + "." + cc.pagesOnlyText()
+}
+
+// pagesOnlyText returns a line break and a link for what only the staff pages can do here, or "".
+func (cc *commandContext) pagesOnlyText() string {
+	switch {
+	case cc.onPages || cc.in.Place.Chat != 0:
+		return ""
+	case cc.atBot():
+		return "\nYour name, signature, password and other settings are on the staff pages" + cc.pageLink("/devices")
+	}
+	return "\nTo attach a file, send it here. Cc and merging are on the ticket's page" + cc.pageLink(ticketPath(cc.in.Place.Ticket))
+}
+
+// pageLink ends a sentence with the URL of a staff page or, if that is unknown, a full stop.
+func (cc *commandContext) pageLink(path string) string {
+	if cc.opts.StaffURL == nil {
+		return "."
+	}
+	return ": " + strings.TrimSuffix(cc.opts.StaffURL(), "/") + path
+}
+
+func ticketPath(number uint64) string { return fmt.Sprint("/tickets/", number) }
 
 func showHelp(cc *commandContext, inv invocation) Answer {
 	first, more := cutWord(inv.args)
 	word := strings.TrimLeft(normalizeWord(first), "!")
-	listed := cc.snapshot().inHelp
 	cmd := cc.grammar.byName[word]
 
 	switch {
-	case inv.args == "":
-		return cc.answerf("%s", cc.grammar.overview(listed, cc.in.Place))
-	case more != "":
-		return cc.answerf("Please ask for one thing at a time: %s close.", cc.syntax("help", 0))
+	case inv.args == "", more != "" && cmd == nil: // "help me please"
+		return cc.answerf("%s", cc.overview())
+	case word == string(desk.TicketPending):
+		return cc.answerf(pendingHelp)
 	case word == "all":
 		return cc.answerf("%s", cc.explainAll())
 	case slices.Contains(topics, topic(word)):
@@ -54,36 +116,33 @@ func showHelp(cc *commandContext, inv invocation) Answer {
 		return cc.answerf("%s", cc.snapshot().asOffered(cmd).detailedHelp(cc.atBot()))
 	}
 
-	return cc.answerf("%s", wording.Capital(cc.unknownCommandAdvice(word))).
-		withSteps(cc.step("See the topics", "help", 0))
+	why, next := cc.explainUnknown(word)
+	return cc.answerf("%s", wording.Capital(why)).withSteps(next...)
 }
 
 // overview returns the short introduction that !help shows without arguments.
-func (g *grammar) overview(listed func(*command) bool, at Place) string {
+func (cc *commandContext) overview() string {
+	at := cc.in.Place
+	basics := cc.everydayCommands()
 	begin := "What you type here goes to the patron. Commands start with !, for example:"
-	basics := chatBasics
 	switch {
-	case at.isBot() && !listed(g.lookup("claim")):
+	case at.isBot() && len(basics) == 0:
 		return "Your role can't answer chats. An admin can change it on the Staff page."
 	case at.isBot():
 		begin = "To claim a chat, reply with its number, such as 42. Other commands:"
-		basics = botBasics
 	case at.Ticket != 0:
 		begin = "What you type here is saved as a draft. Commands start with !, for example:"
-		basics = ticketBasics
+	}
+
+	lines := []string{begin}
+	for _, cmd := range basics {
+		lines = append(lines, cmd.shortUsage(at)+" – "+cmd.helpAt(at))
 	}
 
 	names := mapSlice(topics, func(t topic) string { return string(t) })
-	lines := []string{begin}
-	for _, name := range basics {
-		if cmd := g.lookup(name); listed(cmd) {
-			lines = append(lines, cmd.shortUsage(at)+" – "+cmd.helpAt(at))
-		}
-	}
-
 	lines = append(lines, syntaxAt(at, "help", 0)+" TOPIC – lists the commands for "+wording.Either(names),
 		"! – shows what you can do now")
-	return strings.Join(lines, "\n")
+	return strings.Join(lines, "\n") + cc.pagesOnlyText()
 }
 
 // explainAll lists all commands, grouped by topic.
@@ -110,6 +169,8 @@ func (cc *commandContext) explainTopic(t topic) string {
 		}
 	case t == topicReplies && !cc.atBot():
 		text += "\nTo send a message that starts with !, start it with !!."
+	case t == topicTickets && cc.canOpenTicket(nil):
+		text += "\n" + pendingHelp
 	case t == topicChats && cc.atBot():
 		text += "\nReplace 42 with the chat's number."
 	}

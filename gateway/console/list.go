@@ -40,6 +40,7 @@ type listEntry struct {
 	args     string // additional arguments for command
 	question string // ID of a recorded question whose current text is the answer to "!N"
 	openOnly bool   // open the ticket without claiming it, as a bare number does
+	unlisted bool   // it has a number, but is not shown
 
 	confirmed redaction.Choice // what picking it confirms
 }
@@ -66,6 +67,8 @@ func (l *numberedList) prompt() string {
 		if len(l.entries) > 2 && l.entries[0].command != "untag" {
 			return "Type !1 for the first, or !1 3 for several"
 		}
+	case lineList, flaggedList: // irreversible, so no entry is recommended
+		return "Type ! and the number of your choice"
 	case faqList, cannedList, answerList:
 		return "Type !1 to read the first"
 	}
@@ -109,7 +112,9 @@ func (cc *commandContext) withList(l *numberedList, a Answer) Answer {
 	}
 
 	for _, e := range l.entries {
-		a.Choices = append(a.Choices, e.label)
+		if !e.unlisted {
+			a.Choices = append(a.Choices, e.label)
+		}
 	}
 
 	if l.note != "" {
@@ -124,12 +129,21 @@ func (cc *commandContext) withList(l *numberedList, a Answer) Answer {
 	return a
 }
 
-// keys returns what to type for each entry of a ticket list, and nil for lists that count from 1.
-func (l *numberedList) keys() []string {
-	if l.kind != ticketList {
+// keys returns what to type for each entry that is shown, or nil if they simply count from 1.
+func (l *numberedList) keys() (keys []string) {
+	if l.kind == ticketList {
+		return mapSlice(l.entries, func(e listEntry) string { return fmt.Sprintf("!%d", e.target) })
+	}
+
+	for i, e := range l.entries {
+		if !e.unlisted {
+			keys = append(keys, fmt.Sprintf("!%d", i+1))
+		}
+	}
+	if len(keys) == len(l.entries) {
 		return nil
 	}
-	return mapSlice(l.entries, func(e listEntry) string { return fmt.Sprintf("!%d", e.target) })
+	return keys
 }
 
 // entry returns the entry that "!n" picks. In a ticket list, n is a ticket number, or a position if

@@ -56,13 +56,14 @@ func (cc *commandContext) answerYesOrNo() (a Answer, handled bool) {
 	if word != "yes" && word != "no" && word != "cancel" {
 		return a, false
 	}
-	if l := cc.currentList(); l == nil || l.kind != lineList || l.stale {
+	l := cc.currentList()
+	if l == nil || l.kind != lineList || l.stale {
 		return a, false
 	}
 
 	text := "Nothing was redacted, and that question is cancelled."
 	if word == "yes" {
-		text = "Nothing was redacted yet. Type !1 for the first."
+		text = "Nothing was redacted yet. " + l.prompt() + "."
 		cc.listInUse = true
 	}
 

@@ -76,7 +76,7 @@ func TestRecoveryFromMistakes(t *testing.T) {
 		{"sally@t2: Hello; sally@t2: !assign ben", "draft there has not been sent"},
 		{"sally@t2: Hello; sally: off", "unsent draft in ticket 2"},
 		{"sally@t2: Hello; sally: handover ben", "unsent draft in ticket 2"},
-		{"sally@1: Hello; sally@1: !undo", "to remove: !redact"},
+		{"sally@1: Hello; sally@1: !undo", "for good: !redact last"},
 		{missed + "sally: dismiss 3 spam", "!undo 3"},
 		{missed + "sally: lookup 3 okafor; sally: lookup 3 1 write; sally: undo 3", "Your email was not sent"},
 		{forward + "sally: assign 2 3 ben", "one ticket at a time"},

@@ -14,6 +14,9 @@ import (
 // menuSize is the number of entries that a bare "!" lists, apart from those that are always there.
 const menuSize = 5
 
+// maxLikelyPick is the largest N for which "!N" is more likely a position in a list than a conversation.
+const maxLikelyPick = 30
+
 // menu answers a bare "!" with the commands that are possible now, the likeliest first.
 func (cc *commandContext) menu() Answer {
 	s := cc.snapshot()
@@ -91,13 +94,19 @@ func (cc *commandContext) pick(p parsedInput) Answer {
 		return cc.withUnsent(cc.hold(p.text, holdUnknownCommand, why), p.text, sendAnyway)
 	}
 
-	showMenu := Step{Label: "See what you can do now", Command: "!"}
 	if l == nil && len(cc.earlierHeld(cc.in.Place.Chat)) > 0 {
 		return cc.answerf("There is no list to pick from.").
 			withSteps(cc.exampleStep("Send a held message to the patron", "send", "held NUMBER"))
 	}
+	if cc.atBot() && (l == nil || !l.has(p.number)) { // "!1153" may mean that chat or ticket
+		chat, _ := cc.chat(uint64(p.number))
+		likely := p.number > maxLikelyPick || (l == nil && chat != nil && canDecline(chat, cc.me()))
+		if a, ok := cc.withConversation(cc.answerf(""), uint64(p.number)); ok && likely {
+			return a
+		}
+	}
 	if l == nil || (l.has(p.number) && !cc.canPick(l, p.number)) {
-		return cc.answerf("That list has expired.").withSteps(showMenu)
+		return cc.answerf("That list has expired.").withSteps(menuStep)
 	}
 
 	picked = append([]int{p.number}, picked...)
@@ -110,7 +119,7 @@ func (cc *commandContext) pick(p parsedInput) Answer {
 	for _, n := range picked {
 		e, ok = l.entry(n)
 		if !ok {
-			return cc.answerf("The last list has no number %d.", n).withSteps(showMenu)
+			return cc.answerf("The last list has no number %d.", n).withSteps(menuStep)
 		}
 		if e.value != "" {
 			items = append(items, e.value)

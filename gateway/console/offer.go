@@ -53,6 +53,13 @@ func (s *snapshot) worksIn(cmd *command, chat *desk.Chat) bool {
 	return s.role >= cmd.minRole && cmd.appliesToChat(chat, s.me) && s.permissions[chat.Number]&cmd.needs == cmd.needs
 }
 
+// worksIn is snapshot.worksIn for the named command and any chat, including a closed one.
+func (cc *commandContext) worksIn(name string, chat *desk.Chat) bool {
+	s := &snapshot{me: cc.me(), place: Place{Chat: chat.Number}, now: cc.now}
+	cc.view(s.readPlace)
+	return s.worksIn(cc.grammar.byName[name], chat)
+}
+
 // canInOwnDepartment reports whether the sender's role allows an action on a colleague's work.
 func (s *snapshot) canInOwnDepartment(action desk.Action) bool {
 	own := []string{"own"}
@@ -60,10 +67,13 @@ func (s *snapshot) canInOwnDepartment(action desk.Action) bool {
 	return desk.Can(who, action, desk.Object{Departments: own})
 }
 
+// hiddenInHelp is like cmd.hidden, but false for !history, which is only kept out of menus and forms.
+func (cmd *command) hiddenInHelp() bool { return cmd.hidden && cmd.name != HistoryCommand }
+
 // inHelp reports whether help lists cmd. Unlike a menu, it includes commands that will apply later.
 func (s *snapshot) inHelp(cmd *command) bool {
 	switch {
-	case cmd.hidden || s.role < cmd.minRole:
+	case cmd.hiddenInHelp() || s.role < cmd.minRole:
 		return false
 	case cmd.othersChats: // a trainee has access to one only after a transfer offer or a call for help
 		return s.canInOwnDepartment(desk.AnnotateChat) || s.allows(cmd)

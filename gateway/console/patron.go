@@ -18,13 +18,16 @@ func promiseWait(cc *commandContext, inv invocation) Answer {
 	if first, rest := cutWord(inv.args); !ok && first == fmt.Sprint(inv.chat) { // the bot's syntax, typed in the chat
 		n, ok = parseMinutes(rest)
 	}
-	if !ok {
-		return cc.answerf("The number of minutes is missing.").
-			withSteps(cc.formStep("Tell the patron", "wait", inv.number(), "MINUTES"))
-	}
 
 	chat, _ := cc.chat(inv.chat)
-	if chat == nil {
+	isTarget := chat != nil && inv.cmd.appliesToChat(chat, cc.me())
+	switch {
+	case !ok && cc.atBot() && !isTarget && inv.chat <= desk.MaxPromise: // the minutes were taken for the chat's number
+		return cc.askForNumberFirst(invocation{cmd: inv.cmd, args: fmt.Sprint(inv.chat)})
+	case !ok:
+		return cc.answerf("The number of minutes is missing.").
+			withSteps(cc.formStep("Tell the patron", "wait", inv.number(), "MINUTES"))
+	case chat == nil:
 		return cc.notFound(inv)
 	}
 

@@ -133,7 +133,7 @@ func listTickets(cc *commandContext, inv invocation) Answer {
 			{Open: true, Assignee: s.me, Limit: f.Limit},
 			{State: desk.ListAnswerCheck, Unassigned: true, Limit: f.Limit},
 		}
-	case word == "all":
+	case word == "all", word == "open" && matchDepartment(word, s.deptViews).dept == nil:
 	case word == "closed":
 		f.Open = false
 		f.State = desk.TicketClosed

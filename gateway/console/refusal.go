@@ -86,8 +86,9 @@ func (a attempt) reason(r desk.Reader, err *desk.Error, now desk.Time) (why stri
 			if err.At > now {
 				until = " within " + wording.Duration(err.At.Sub(now))
 			}
+			queue := typedOnly(stepAt(a.place, "See who else is waiting", "queue", 0))
 			return fmt.Sprintf("%s has promised to claim chat %d%s", who, a.chat, until),
-				a.thenSend("Claim it anyway", "claim!")
+				append([]Step{queue}, a.thenSend("Claim it anyway", "claim!")...)
 		}
 
 		if err.Field != desk.FieldKey && a.ticket == 0 {
@@ -111,8 +112,10 @@ func (a attempt) reason(r desk.Reader, err *desk.Error, now desk.Time) (why stri
 		}
 		next = a.formStep("Add one", "email", "EMAIL")
 	case desk.NewerLine:
-		return a.newerLineReason(r, err),
-			[]Step{{Label: "Close it anyway", Command: syntaxAt(a.place, "close!", a.chat) + a.retryArgs}}
+		return a.newerLineReason(r, err), []Step{
+			typedOnly(stepAt(a.place, "Read the chat first", HistoryCommand, a.chat)),
+			{Label: "Close it anyway", Command: syntaxAt(a.place, "close!", a.chat) + a.retryArgs},
+		}
 	case desk.NeedsTag:
 		next = a.step("See the tags", "tags")
 	case desk.NotAllowed:

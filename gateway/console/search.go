@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/searchtext"
 	"refdesk/gateway/wording"
 )
 
@@ -40,7 +41,8 @@ func runSearch(cc *commandContext, inv invocation) Answer {
 
 	var found desk.Findings
 	found, cc.err = cc.opts.Find.Find(cc.ctx, cc.in.Actor, query, desk.FindOptions{Limit: maxHits, Questions: maxFoundQuestions})
-	if len(found.FAQs)+len(found.Hits)+len(found.Questions) == 0 && !hasFilter(query) {
+	nothing := len(found.FAQs)+len(found.Hits)+len(found.Questions) == 0
+	if nothing && !hasFilter(query) {
 		// Find returns only confident matches. The closest FAQs are better than nothing.
 		hits := cc.findFAQs(invocation{chat: cc.in.Place.Chat, ticket: cc.in.Place.Ticket, args: query})
 		found.FAQs = hits[:min(len(hits), maxFoundFAQs)]
@@ -55,6 +57,9 @@ func runSearch(cc *commandContext, inv invocation) Answer {
 	}
 
 	var next []Step
+	if byStaff := searchtext.StaffQuery(query, get(cc, desk.Reader.StaffList)); byStaff != "" && canRepeat(byStaff) {
+		next = append(next, cc.step("Search that colleague's conversations", "find", 0).withArgs(byStaff))
+	}
 	if found.WithoutExclusions != "" {
 		next = append(next, cc.step("Search without the exclusion", "find", 0).withArgs(found.WithoutExclusions))
 	}
@@ -67,7 +72,7 @@ func runSearch(cc *commandContext, inv invocation) Answer {
 
 	var counts []string
 	for _, h := range found.Hits {
-		e := hitEntry(h, cc.now)
+		e := hitEntry(h, cc.publicName, cc.now)
 		e.label += cc.hitReplies(h)
 		l.entries = append(l.entries, e)
 	}
@@ -95,8 +100,13 @@ func runSearch(cc *commandContext, inv invocation) Answer {
 	if len(found.FAQs) > 0 {
 		counts = append(counts, wording.Count(len(found.FAQs), "FAQ"))
 	}
-	if len(counts) == 0 {
-		return cc.answerf("%sI found nothing for «%s».", remarks, wording.Cut(query, 100)).withSteps(next...)
+	if nothing {
+		a := cc.answerf("%sI found nothing for «%s».", remarks, wording.Cut(query, 100)).withSteps(next...)
+		if len(l.entries) == 0 {
+			return a.withSteps(cc.exampleStep("Try other words", "find", "WORDS"))
+		}
+		a.Text += " These are the closest FAQs."
+		return cc.withList(l, a)
 	}
 	return cc.withList(l, cc.answerf("%sI found %s.", remarks, wording.List(counts))).withSteps(next...)
 }
@@ -156,7 +166,7 @@ func (cc *commandContext) pickedHit(p parsedInput) (l *numberedList, hit listEnt
 
 // hitEntry returns the list entry of a search result. Picking it shows the chat's transcript, or
 // opens the ticket.
-func hitEntry(h desk.FindHit, now desk.Time) listEntry {
+func hitEntry(h desk.FindHit, name func(account string) string, now desk.Time) listEntry {
 	e := listEntry{label: fmt.Sprintf("chat %d ", h.Number), command: HistoryCommand, target: h.Number}
 	subject := ""
 	if h.Ticket {
@@ -174,6 +184,10 @@ func hitEntry(h desk.FindHit, now desk.Time) listEntry {
 		e.label += " – " + wording.Ago(now, h.At)
 	}
 	if text := excerpt(h); text != "" {
+		line := excerptLine(h)
+		if label := searchtext.Label(line, h.Name, name); label != "" && line.Role != string(desk.FromPatron) {
+			e.label += " – " + inline(label, 120)
+		}
 		e.label += ": " + quoted(text, 160)
 	}
 
@@ -187,12 +201,22 @@ func questionEntry(h desk.QuestionHit, now desk.Time) listEntry {
 	return listEntry{label: heading + quoted(h.Text.Text, 160), question: q.ID}
 }
 
-// excerpt returns the first non-empty snippet of a search result, or else its title.
+// excerpt returns the text of excerptLine, on one line.
 func excerpt(h desk.FindHit) string {
-	for _, l := range slices.Concat([]desk.FindLine{{Text: h.Text}}, h.Lines, h.Details) {
-		if t := strings.Join(strings.Fields(l.Text.Text), " "); t != "" {
-			return t
+	return strings.Join(strings.Fields(excerptLine(h).Text.Text), " ")
+}
+
+// excerptLine returns the best non-empty snippet of a search result, or else its title.
+func excerptLine(h desk.FindHit) desk.FindLine {
+	best := desk.FindLine{Text: h.Text}
+	if i := slices.IndexFunc(h.Lines, func(l desk.FindLine) bool { return l.Text.Text == h.Text.Text }); i >= 0 {
+		best = h.Lines[i] // which has the author
+	}
+
+	for _, l := range slices.Concat([]desk.FindLine{best}, h.Lines, h.Details) {
+		if strings.TrimSpace(l.Text.Text) != "" {
+			return l
 		}
 	}
-	return h.Title.Text
+	return desk.FindLine{Text: h.Title}
 }

@@ -92,6 +92,25 @@ func sendLabel(label string, ticket *desk.Ticket) string {
 // noForm is the Step.Form of a step that can only be typed.
 const noForm = "-"
 
+// typedOnly returns s as a step that the web UI omits.
+func typedOnly(s Step) Step {
+	s.Form = noForm
+	return s
+}
+
+// menuStep opens the "!" menu.
+var menuStep = Step{Label: "See what you can do now", Command: "!"}
+
+func (cc *commandContext) helpStep() Step { return cc.step("See the commands", "help", 0) }
+
+// usageHelpStep returns the step that explains the named command, or else all of them.
+func (cc *commandContext) usageHelpStep(name string) Step {
+	if cc.grammar.byName[name] == nil {
+		return typedOnly(cc.helpStep())
+	}
+	return cc.exampleStep("See how it works", "help", name)
+}
+
 // withText sets the text of an answer.
 func (a Answer) withText(format string, args ...any) Answer {
 	a.Text = fmt.Sprintf(format, args...)

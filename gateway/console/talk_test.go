@@ -79,6 +79,7 @@ type scriptRunner struct {
 	seq   uint64
 	n     int
 	about map[string]*desk.OpenChat // what is known of patrons before they ask
+	last  Answer                    // to the latest typed message
 }
 
 func newScriptRunner(t *testing.T) *scriptRunner { return newScriptRunnerAt(t, desk.Level) }
@@ -99,6 +100,7 @@ func (sr *scriptRunner) options() Options {
 		Address:       func(chat uint64) string { return fmt.Sprintf("c%d@chat.desk.example", chat) },
 		LineAddress:   func(line uint64) string { return fmt.Sprintf("line%d@chat.desk.example", line) },
 		TicketAddress: func(ticket uint64) string { return fmt.Sprintf("t%d@chat.desk.example", ticket) },
+		StaffURL:      func() string { return "https://staff.desk.example" },
 		Files:         fakeFiles{},
 		Codes:         fakeCodes{sr.s},
 	}
@@ -464,6 +466,7 @@ func (sr *scriptRunner) typeMessage(account string, at Place, options, body stri
 	}
 
 	answer, err := handle(context.Background(), in)
+	sr.last = answer
 	if options == "buttons" {
 		answer = onPage(answer)
 	}

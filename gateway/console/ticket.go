@@ -210,7 +210,12 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 
 	x, why := cc.parseTicketArgs(inv)
 	if why != "" {
-		return cc.answerf("No ticket was created: %s", why)
+		a := cc.answerf("No ticket was created: %s", why)
+		if inv.chat != 0 || inv.fromForm {
+			return a
+		}
+		return a.withSteps(cc.exampleStep("Create one from a chat", "ticket", "NUMBER"),
+			cc.formStep("Create one without a chat", "ticket", 0, "DEPARTMENT EMAIL SUBJECT"))
 	}
 
 	if passage := cc.passageForColleagues(inv.chat, inv.answer); inv.checkAnswer && passage != "" {
@@ -389,8 +394,7 @@ func (cc *commandContext) parseTicketArgs(inv invocation) (x *ticketops.NewTicke
 
 	x.Subject = rest
 	if inv.chat == 0 && (x.Department == "" || x.Subject == "") {
-		word := cc.syntax("ticket", 0)
-		return nil, fmt.Sprintf("please give a subject. From chat 42: %s 42. Without a chat: %s DEPARTMENT EMAIL SUBJECT.", word, word)
+		return nil, "without a chat, it needs a department and a subject."
 	}
 	return x, ""
 }
@@ -407,6 +411,9 @@ func emptyOrEmail(text string) bool {
 func showOrRenameTicket(cc *commandContext, inv invocation) Answer {
 	if subject := wording.OneLine(inv.args); subject != "" {
 		return cc.setTicketField(inv, "subject", subject)
+	}
+	if a, ok := cc.withConversation(cc.answerf(""), inv.ticket); ok && cc.atBot() {
+		return a
 	}
 	if ticket, _ := cc.ticket(inv.ticket); ticket != nil && ticket.Chat != 0 {
 		return cc.answerf("This is ticket %d, from chat %d.", inv.ticket, ticket.Chat)
@@ -517,7 +524,8 @@ func assignTicket(cc *commandContext, inv invocation) Answer {
 	default:
 		if n, isNumber := parseNumber(strings.Trim(m.word, "#,")); isNumber {
 			if other, _ := cc.ticket(uint64(n)); other != nil {
-				return cc.answerf("Not assigned: please assign one ticket at a time.")
+				inv.args = fmt.Sprint(inv.ticket, " ", inv.args)
+				return cc.askForNumberFirst(inv).withText("Not assigned: please assign one ticket at a time.")
 			}
 		}
 		return cc.answerf("Not assigned: no colleague or department is called %s.", echoInput(m.word))
@@ -530,6 +538,10 @@ func assignTicket(cc *commandContext, inv invocation) Answer {
 
 	result, err := cc.ticketOps().Apply(cc.ctx, inv.ticket, ticketops.Assign(x))
 	answer := cc.outcomeOrFail(inv, result.Reply, err, "Not assigned")
+	if chat, _ := cc.chat(cc.in.Place.Chat); chat != nil && x.To != cc.me() && cc.worksIn("transfer", chat) {
+		whose += ", but the chat is still yours"
+		answer = answer.withSteps(cc.transferStep(chat.Number, inv.args))
+	}
 	return answer.withText("Ticket %d is now %s.", inv.ticket, whose).
 		withWarning(cc.absenceNotice(x.To)).withWarning(result.Warning).withDraftLeft(left)
 }

@@ -51,8 +51,32 @@ func (cc *commandContext) setTicketState(
 			withSteps(again).withSteps(cc.wrongPersonSteps(inv.ticket)...)
 	}
 
-	return cc.editTicket(inv, ticketops.SetStatus(state, true, seen.Seq), failure).withText(format, args...).
-		withSteps(cc.wrongPersonSteps(inv.ticket)...)
+	answer := cc.editTicket(inv, ticketops.SetStatus(state, true, seen.Seq), failure).withText(format, args...)
+	if state == desk.TicketClosed || state == desk.TicketPending {
+		answer = cc.withUnsentDraft(answer, inv.ticket)
+	}
+	return answer.withSteps(cc.wrongPersonSteps(inv.ticket)...)
+}
+
+// withUnsentDraft tells the sender about their draft, if any, in a ticket that they have just set aside.
+func (cc *commandContext) withUnsentDraft(a Answer, number uint64) Answer {
+	_, d := cc.draft(number)
+	if d == nil {
+		return a
+	}
+
+	a.Text += " Your draft was not sent."
+	a = a.withSteps(cc.step("Reopen the ticket", "reopen", number), cc.sendOrWriteStep(number))
+
+	discard := cc.step("Discard the draft", "undo", number)
+	switch pending, justSent := cc.pendingReply(number); {
+	case pending != nil || justSent: // !undo would be about that reply
+		a.Text += "\nYou can discard it on the ticket's page" + cc.pageLink(ticketPath(number))
+		return a
+	case len(d.Lines)+len(d.Options.Files) > 1:
+		discard.Label += ", one message at a time"
+	}
+	return a.withSteps(discard)
 }
 
 // unreadQuestions returns a ticket's unanswered patron messages, unless the sender has already read

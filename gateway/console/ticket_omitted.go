@@ -36,10 +36,6 @@ func (cc *commandContext) refuseTypo(ticket uint64, p parsedInput) Answer {
 	}
 
 	why, next := cc.explainTypo(p, release)
-	if p.colleagueReason != "" {
-		why = p.colleagueReason
-		next = []Step{release, cc.formStep("Write a note", "note", ticket, "TEXT")}
-	}
 	return cc.answerf("Not added to the draft: %s", why).withSteps(next...)
 }
 

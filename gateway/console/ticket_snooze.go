@@ -30,8 +30,9 @@ func snoozeTicket(cc *commandContext, inv invocation) Answer {
 	}
 
 	end := get(cc, func(r desk.Reader) time.Time { return ticketops.SnoozeEnd(r, d.ID, day) })
-	return cc.editTicket(inv, ticketops.Snooze(day, 0), "Not snoozed").withText(
+	answer := cc.editTicket(inv, ticketops.Snooze(day, 0), "Not snoozed").withText(
 		"Ticket %d is snoozed until %s, or until the patron writes.", inv.ticket, end.Format("Monday, 2 January"))
+	return cc.withUnsentDraft(answer, inv.ticket)
 }
 
 // parseDay parses "tomorrow", a weekday (its next occurrence), or a date.

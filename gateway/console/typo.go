@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/wording"
@@ -57,36 +58,42 @@ func (cc *commandContext) resolveAmbiguous(p parsedInput) parsedInput {
 }
 
 // explainTypo returns a clause that explains why p looks like a mistyped command, and suggested
-// steps. asText is the step that uses it as text anyway.
+// steps. asText is the step that uses it as text anyway, which comes last.
 func (cc *commandContext) explainTypo(p parsedInput, asText Step) (why string, next []Step) {
+	note := cc.formStep("Write a note", "note", 0, "TEXT")
+	if p.colleagueReason != "" {
+		return p.colleagueReason, []Step{cc.formStep("Ask colleagues", "ask", 0, "QUESTION"), note, asText}
+	}
+
 	switch p.holdReason {
 	case holdUnknownCommand:
 		if retype := cc.retypeSteps(p, cc.nearestPermitted(p.word)); retype != nil && !slices.Contains(reservedWords, p.word) {
-			return unknownCommandText(p.word), append(retype, asText)
+			return unknownCommandText(p.word), append(retype, typedOnly(cc.helpStep()), asText)
 		}
-		return cc.unknownCommandAdvice(p.word), []Step{asText, cc.step("See the commands", "help", 0)}
+		why, next = cc.explainUnknown(p.word)
+		return why, append(next, asText)
 	case holdLaterLine:
 		if p.weak {
-			return fmt.Sprintf("it contains !%s. Please send a command as a separate message.", p.word), []Step{asText}
+			return fmt.Sprintf("it contains !%s. Please send a command as a separate message.", p.word), []Step{cc.usageHelpStep(p.word), asText}
 		}
 		return fmt.Sprintf("one of the lines starts with %s. Please send a command as a separate message.",
 				withBang(p.word)),
-			[]Step{asText}
+			[]Step{cc.usageHelpStep(p.word), asText}
 	case holdQuote:
-		return "it could be a quotation or a note.", []Step{asText, cc.formStep("Write a note", "note", 0, "TEXT")}
+		return "it could be a quotation or a note.", []Step{note, asText}
 	case holdMissingBang:
 		if !cc.grammar.known(p.word) { // only a consortium has !wrong
-			return "it begins like a remark for colleagues.", []Step{asText}
+			return "it begins like a remark for colleagues.", []Step{note, asText}
 		}
 	case holdQuotedNote:
-		return quotationReason(p.text), []Step{asText}
+		return quotationReason(p.text), []Step{note, asText}
 	case holdNoteReply:
-		return replyReasons[p.holdReason], []Step{cc.formStep("Write a note", "note", 0, "TEXT"), asText}
+		return replyReasons[p.holdReason], []Step{note, asText}
 	case holdStaleReply:
 		return replyReasons[p.holdReason], []Step{asText}
 	case holdSlash:
 		if cc.grammar.byName[p.word] == nil {
-			return "commands start with !, not /.", []Step{asText}
+			return "commands start with !, not /.", []Step{cc.helpStep(), asText}
 		}
 	case holdChatNumber:
 		return fmt.Sprintf("chat %d is waiting.", p.number), []Step{cc.step("Claim it", "claim", uint64(p.number)), asText}
@@ -108,11 +115,24 @@ const maxRetypedBytes = 200
 // retypeSteps returns the step that runs a held text as the named command, if there is one.
 func (cc *commandContext) retypeSteps(p parsedInput, name string) []Step {
 	cmd := cc.grammar.byName[name]
-	if cmd == nil || cmd.sendsHeld || p.colleagueReason != "" || p.word == "urgent" { // these have their own steps
+	switch {
+	case cmd == nil, p.word == "urgent" && cc.in.Place.Chat != 0: // holdTypo has a step for that
+		return nil
+	case cmd.sendsHeld && cc.in.Place.Ticket != 0:
+		return []Step{cc.sendOrWriteStep(cc.in.Place.Ticket)}
+	case cmd.sendsHeld: // in a chat, !send would deliver the typo
 		return nil
 	}
 
+	if inv := (invocation{cmd: cmd, chat: cc.in.Place.number()}); cmd.scope != scopeDesk && cc.resolveNumber(&inv) != "" {
+		return cc.fittingSteps(inv)
+	}
+
 	first, args := cutWord(strings.TrimLeft(cc.displayText(p.text), "! "))
+	if synonyms[p.word] != "" && (cmd.args == "" || !startsWithArgument(args, cc.argumentNames())) { // "!end chat"
+		args = ""
+	}
+
 	step := Step{Label: "Run it as a command", Command: strings.TrimSpace("!" + name + " " + args)}
 	startsWithWord := strings.EqualFold(strings.TrimFunc(first, notLetter), p.word)
 	if !startsWithWord || len(args) > maxRetypedBytes || strings.Contains(p.text, "\n") {
@@ -125,7 +145,9 @@ func (cc *commandContext) retypeSteps(p parsedInput, name string) []Step {
 		step.Label = "Save it as a note"
 	case p.holdReason != holdUnknownCommand: // it may be a sentence, and the page has the command's own button
 		step.Form = noForm
-	case cc.onPages:
+	case synonyms[p.word] == "close" && !cc.onPages:
+		step.Label = "Close it"
+	case cc.onPages, synonyms[p.word] != "":
 		step.Label = cmd.label
 	}
 	return []Step{step}
@@ -138,11 +160,7 @@ func (cc *commandContext) holdTypo(p parsedInput) Answer {
 	}
 
 	why, next := cc.explainTypo(p, Step{Label: sendAnyway, Command: "!send"})
-	switch {
-	case p.colleagueReason != "":
-		why = p.colleagueReason
-		next = append(next, cc.formStep("Ask colleagues", "ask", 0, "QUESTION"), cc.formStep("Write a note", "note", 0, "TEXT"))
-	case p.holdReason == holdQuotedNote:
+	if p.holdReason == holdQuotedNote {
 		why += " Please write your answer without it."
 	}
 
@@ -193,7 +211,7 @@ func (cc *commandContext) unknownCommandAdvice(word string) string {
 
 // synonyms maps words that staff try as commands to the commands to suggest.
 var synonyms = map[string]string{
-	"away": "off", "busy": "off", "offline": "off", "online": "on", "discard": "undo", "unsend": "undo",
+	"away": "off", "busy": "off", "offline": "off", "online": "on", "discard": "undo", "unsend": "undo", "end": "close",
 }
 
 // nearestPermitted returns the command that word may mean, or "" if the sender's role can't use it.
@@ -205,66 +223,12 @@ func (cc *commandContext) nearestPermitted(word string) string {
 	return near
 }
 
-// notUnderstood answers a message to the bot that isn't a command. Such text never reaches a
-// patron.
-func (cc *commandContext) notUnderstood(p parsedInput) Answer {
-	own := cc.lastClaimed(p.chat)
-	switch {
-	case p.chat != 0 && own != nil:
-		return cc.pointToChat(own)
-	case p.chat != 0:
-		return cc.answerf("Nothing was sent: patrons can't see what you write here. To claim chat %d, reply with just its number.", p.chat)
-	case slices.Contains(reservedWords, p.word), p.kind == kindHeld && p.holdReason == holdUnknownCommand && p.word != "":
-		return cc.answerf("%s", wording.Capital(cc.unknownCommandAdvice(p.word))).
-			withSteps(cc.step("See the commands", "help", 0))
+// explainUnknown returns a clause saying that word is not a command, with those that fit here.
+func (cc *commandContext) explainUnknown(word string) (why string, next []Step) {
+	if next = cc.ticketStatusSteps(word); next != nil {
+		return unknownCommandText(word), next
 	}
-
-	near := cc.nearestPermitted(p.word)
-	if own != nil {
-		a := cc.pointToChat(cmp.Or(cc.addressedChat(), own))
-		if near != "" {
-			a.Text = fmt.Sprintf("Did you mean !%s? %s", near, a.Text)
-		}
-		return a
-	}
-	if near != "" {
-		return cc.answerf("Did you mean !%s? Nothing was sent.", near).
-			withSteps(cc.step("See the commands", "help", 0))
-	}
-
-	return cc.answerf("I'm the desk's bot, and patrons can't see what you write here. To claim a chat, reply with its number.").withSteps(
-		cc.step("See who is waiting", "queue", 0), cc.step("See the commands", "help", 0))
-}
-
-// lastClaimed returns the open chat that the sender claimed last, or nil. If number is not 0, it
-// considers only that chat.
-func (cc *commandContext) lastClaimed(number uint64) (last *desk.Chat) {
-	for _, chat := range get(cc, func(r desk.Reader) []*desk.Chat { return r.Chats(desk.ChatFilter{Owner: cc.me()}) }) {
-		if number != 0 && chat.Number != number {
-			continue
-		}
-		if last == nil || chat.ClaimedAt >= last.ClaimedAt {
-			last = chat
-		}
-	}
-	return last
-}
-
-// addressedChat returns the sender's open chat whose patron the input addresses by name, or nil.
-func (cc *commandContext) addressedChat() *desk.Chat {
-	for _, chat := range get(cc, func(r desk.Reader) []*desk.Chat { return r.Chats(desk.ChatFilter{Owner: cc.me()}) }) {
-		if slices.ContainsFunc(nameWords(chat.Name), func(name string) bool { return addressesByName(cc.in.Body, name) }) {
-			return chat
-		}
-	}
-	return nil
-}
-
-// pointToChat answers text that was sent to the bot but probably meant for the patron of chat.
-func (cc *commandContext) pointToChat(chat *desk.Chat) Answer {
-	return cc.answerf("Nothing was sent: patrons can't see what you write here. Chat %d with %s has its own window.%s",
-		chat.Number, patronInSentence(chat), cc.chatAddressHint(desk.Reply{Chat: chat.Number})).
-		withSteps(cc.step("See the commands", "help", 0))
+	return cc.unknownCommandAdvice(word) + cc.everydayCommandsText(), []Step{cc.helpStep()}
 }
 
 // suspectedCommand returns the command that a held text resembles, or nil.
@@ -274,7 +238,7 @@ func (g *grammar) suspectedCommand(p parsedInput) *command {
 
 // nearest returns a command name that is one typo away from word, or "".
 func (g *grammar) nearest(word string) string {
-	if len(word) < 3 {
+	if utf8.RuneCountInString(word) < 3 {
 		return ""
 	}
 

@@ -140,7 +140,8 @@ func (cc *commandContext) describeColleague(s *snapshot, name string) Answer {
 		return cc.answerf("Several match:\n%s", strings.Join(out, "\n"))
 	}
 
-	return cc.answerf("No colleague is called %s.", echoInput(name)).withSteps(cc.step("See who is online", "rota", 0))
+	return cc.answerf("No colleague is called %s.", echoInput(name)).withSteps(cc.step("See who is online", "rota", 0),
+		cc.exampleStep("Find a patron's conversations", "find", "patron:NAME"))
 }
 
 // staffingLine lists the staff who are currently available or away in a department.

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package console
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"refdesk/cluster/desk"
+)
+
+// askForNumberFirst answers a command at the bot that has arguments but no target. It offers the whole
+// line for each conversation that the arguments name, or else for each of the sender's own.
+func (cc *commandContext) askForNumberFirst(inv invocation) Answer {
+	cmd := inv.cmd
+	a := cc.answerf("Please put the chat's number first.")
+	list := cc.step("See your chats", "mine", 0)
+	switch {
+	case cmd.run == nil:
+		a.Text = "Please put the ticket's number first."
+		list = cc.step("See the tickets", "tickets", 0)
+	case cmd.name == "dismiss":
+		list = cc.step("See the missed chats", "missed", 0)
+	}
+
+	numbers, args := cutReferences(inv.args)
+	numbersAreText := cmd.freeText || cmd.multiline || cmd.name == "redact" || (cmd.run != nil && args == "")
+	if numbers == nil || numbersAreText {
+		numbers = cc.ownConversations()
+		args = inv.args
+	}
+
+	var steps []Step
+	for _, number := range numbers {
+		if name := cc.describeTarget(cmd, number); name != "" {
+			steps = append(steps, cc.step("Use it in "+name, cmd.name, number).withArgs(args))
+		}
+	}
+
+	if len(steps) == 0 || len(steps) > maxOffers || cmd.args == "" || args == "" || !canRepeat(args) {
+		usage := cc.exampleStep("Try again", cmd.name, "NUMBER "+cmp.Or(cmd.args, echoInput(inv.args)))
+		usage.Bot = !cc.atBot()
+		steps = []Step{usage, list}
+	}
+	return a.withSteps(steps...)
+}
+
+// cutReferences separates numbers such as "42" and "ticket #42" from the other words of args.
+func cutReferences(args string) (numbers []uint64, rest string) {
+	var words []string
+	for word := range strings.FieldsSeq(args) {
+		number := parseReference(word)
+		if number == 0 {
+			words = append(words, word)
+			continue
+		}
+
+		numbers = append(numbers, number)
+		if last := len(words) - 1; last >= 0 && parseReference(words[last]+" "+word) != 0 {
+			words = words[:last]
+		}
+	}
+	return slices.Compact(numbers), strings.Join(words, " ")
+}
+
+// ownConversations returns the numbers of the sender's chats and tickets, and of the chats that ring for them.
+func (cc *commandContext) ownConversations() []uint64 {
+	s := cc.snapshot()
+	chats := s.filterChats(func(chat *desk.Chat, me string) bool { return isParticipant(chat, me) || canDecline(chat, me) })
+	return slices.Concat(
+		mapSlice(chats, func(chat *desk.Chat) uint64 { return chat.Number }),
+		mapSlice(s.tickets, func(ticket *desk.Ticket) uint64 { return ticket.Number }))
+}
+
+// describeTarget names a chat or ticket and its patron. It returns "" if the sender can't use cmd there.
+func (cc *commandContext) describeTarget(cmd *command, number uint64) string {
+	if chat, _ := cc.chat(number); chat != nil && cc.worksIn(cmd.name, chat) {
+		return chatWithPatron(chat)
+	}
+	if ticket, _ := cc.ticket(number); ticket != nil && cmd.appliesToTicket(ticket, cc.me()) {
+		return fmt.Sprintf("ticket %d from %s", number, ticketPatronName(ticket))
+	}
+	return ""
+}

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package console
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/wording"
+)
+
+// notForPatrons begins the answer to text at the bot.
+const notForPatrons = "Nothing was sent: patrons can't see what you write here."
+
+// maxOffers limits the conversations for which one answer offers a step each.
+const maxOffers = 3
+
+// notUnderstood answers a message to the bot that isn't a command. Such text never reaches a
+// patron.
+func (cc *commandContext) notUnderstood(p parsedInput) Answer {
+	if slices.Contains(reservedWords, p.word) || (p.kind == kindHeld && p.holdReason == holdUnknownCommand && p.word != "") {
+		_, args := cutWord(strings.TrimSpace(p.text))
+		unknown := cc.answerf("%s", wording.Capital(cc.unknownCommandAdvice(p.word)))
+		if a, ok := cc.withConversation(unknown, parseReference(args)); ok {
+			return a
+		}
+
+		why, next := cc.explainUnknown(p.word)
+		return cc.answerf("%s", wording.Capital(why)).withSteps(next...)
+	}
+
+	if a, ok := cc.withConversation(cc.answerf(""), parseReference(cc.in.Body)); ok {
+		return a
+	}
+	if a, ok := cc.withConversation(cc.answerf(notForPatrons), p.chat); ok {
+		return a
+	}
+
+	a := cc.answerf(notForPatrons)
+	if near := cc.nearestPermitted(p.word); near != "" {
+		a.Text = fmt.Sprintf("Did you mean !%s? %s", near, a.Text)
+	}
+	return cc.withCurrentWork(a)
+}
+
+// Advise answers a message to the bot that the front end cannot pass on, such as a reaction. It adds
+// the sender's ringing and open chats to text, and changes nothing.
+func (c *Console) Advise(ctx context.Context, actor desk.Actor, text string) (Answer, error) {
+	cc := c.newContext(ctx, Input{Actor: actor})
+	return cc.finish(cc.withCurrentWork(cc.answerf("%s", text)))
+}
+
+// parseReference returns the number in a text such as "#42" or "chat 42", or 0 if it says anything else.
+func parseReference(text string) uint64 {
+	word := strings.TrimPrefix(strings.ToLower(strings.TrimSpace(text)), "chat")
+	n, _ := parseNumber(strings.Trim(strings.TrimPrefix(word, "ticket"), " #.,?!"))
+	return uint64(n)
+}
+
+// withConversation adds a chat or ticket to a, and how to get to it. ok is false if the sender may not read it.
+func (cc *commandContext) withConversation(a Answer, number uint64) (_ Answer, ok bool) {
+	chat, _ := cc.chat(number)
+	ticket, _ := cc.ticket(number)
+
+	switch {
+	case chat != nil && isActiveParticipant(chat, cc.me()):
+		a.Text += " " + cc.ownWindowText(chat)
+		a = a.withSteps(cc.step("Read it here", HistoryCommand, number))
+	case chat != nil:
+		a.Text += " Chat " + withFullStop(cc.snapshot().chatLine(chat))
+		a = a.withSteps(cc.chatSteps(chat)...)
+	case ticket != nil:
+		a.Text += " Ticket " + withFullStop(cc.snapshot().ticketLine(ticket))
+		a = a.withSteps(cc.openTicketStep(ticket.Number))
+	default:
+		return a, false
+	}
+
+	a.Text = strings.TrimSpace(a.Text)
+	return a, true
+}
+
+// withCurrentWork adds the ringing chats, the sender's open chats and how to change their status to a.
+func (cc *commandContext) withCurrentWork(a Answer) Answer {
+	s := cc.snapshot()
+	for _, chat := range s.filterChats(isActiveParticipant) {
+		a.Text += "\n" + cc.ownWindowText(chat)
+	}
+
+	status := cc.step("Take a break", "off", 0).withArgs("15m")
+	state, _ := cc.duty()
+	if back, ok := dutySteps[state]; ok {
+		status = Step{Label: "Go online", Command: back.Command}
+	}
+
+	if ringing := cc.ringingSteps(s); len(ringing) > 0 {
+		a = a.withLeadingSteps(ringing...)
+	}
+	return a.withSteps(typedOnly(status), cc.helpStep())
+}
+
+// ownWindowText says where the sender writes to the patron of one of their chats.
+func (cc *commandContext) ownWindowText(chat *desk.Chat) string {
+	return wording.Capital(chatWithPatron(chat)) + " has its own window." + cc.chatAddressHint(desk.Reply{Chat: chat.Number})
+}
+
+func chatWithPatron(chat *desk.Chat) string {
+	return fmt.Sprintf("chat %d with %s", chat.Number, patronInSentence(chat))
+}
+
+// ringingSteps offers the chats that wait for the sender, transfers first.
+func (cc *commandContext) ringingSteps(s *snapshot) (steps []Step) {
+	waiting := s.filterChats(func(chat *desk.Chat, me string) bool {
+		return isWaiting(chat, me) && cc.isFreeToClaim(chat)
+	})
+	for _, chat := range append(s.filterChats(isOffered), waiting[:min(len(waiting), maxOffers)]...) {
+		steps = append(steps, cc.chatSteps(chat)...)
+	}
+
+	if len(waiting) > maxOffers {
+		steps = append(steps, cc.step("See who else is waiting", "queue", 0))
+	}
+	return steps
+}
+
+// isFreeToClaim reports whether the sender may claim chat, and no colleague has reserved it.
+func (cc *commandContext) isFreeToClaim(chat *desk.Chat) bool {
+	reserved := chat.Promise.Until > cc.now && chat.Promise.By != cc.me()
+	return !reserved && cc.worksIn("claim", chat)
+}
+
+// chatSteps returns the step that takes on a chat or, if that is not possible, reads it.
+func (cc *commandContext) chatSteps(chat *desk.Chat) []Step {
+	switch {
+	case isOffered(chat, cc.me()):
+		return []Step{cc.step("Accept "+chatWithPatron(chat), "accept", chat.Number)}
+	case cc.isFreeToClaim(chat):
+		return []Step{cc.step("Claim "+chatWithPatron(chat), "claim", chat.Number)}
+	}
+	return []Step{cc.step("Read it", HistoryCommand, chat.Number)}
+}
+
+// openTicketStep returns the step that shows a ticket without claiming it.
+func (cc *commandContext) openTicketStep(number uint64) Step {
+	if cc.atBot() && !cc.onPages {
+		return Step{Label: "Open it, reply", Command: fmt.Sprint(number)}
+	}
+	return Step{Label: "Read it", Command: fmt.Sprint(number), Bot: !cc.atBot()}
+}

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package console
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/cockroachdb/datadriven"
+
+	"refdesk/cluster/desk"
+)
+
+var (
+	refusalRE = regexp.MustCompile(`^(No \w+ \w+|Not|Nothing|Please|Couldn't|There is no|Did you mean|That list)\b| (is|are) (missing|empty)\.`)
+
+	// stepPlaceholderRE matches what the sender has to fill in.
+	stepPlaceholderRE = regexp.MustCompile(`[A-Z]{3}|\[`)
+)
+
+func isRefusal(a Answer) bool { return a.Refused != nil || a.Held || refusalRE.MatchString(a.Text) }
+
+func isAnywayStep(s Step) bool { return strings.Contains(s.Label, "anyway") }
+
+func TestNewcomersGetWorkingSteps(t *testing.T) {
+	for _, place := range []string{"bot", "chat", "ticket"} {
+		t.Run(place, func(t *testing.T) {
+			sr := newScriptRunner(t)
+			sr.addFixtures()
+			sr.out = &strings.Builder{}
+
+			datadriven.RunTest(t, "testdata/talks/newcomer_"+place, func(_ *testing.T, d *datadriven.TestData) string {
+				for line := range strings.SplitSeq(d.Input, "\n") {
+					sr.runLine(line)
+					if m := typedLine.FindStringSubmatch(line); m != nil {
+						sr.assertWorkingSteps(line, m[1], parsePlace(m[2]))
+					}
+				}
+				return d.Expected // TestTalks compares the output
+			})
+		})
+	}
+}
+
+// assertWorkingSteps checks that the last answer begins with a safe step if it is a refusal, and that
+// each complete line that it offers is accepted.
+func (sr *scriptRunner) assertWorkingSteps(line, account string, at Place) {
+	a := sr.last
+	if isRefusal(a) && len(a.Choices) == 0 && (len(a.Next) == 0 || isAnywayStep(a.Next[0])) {
+		sr.t.Errorf("%s: got %q, want a safe step first", line, a.Written())
+	}
+	if i := slices.IndexFunc(a.Next, isAnywayStep); i >= 0 && i < len(a.Next)-1 {
+		sr.t.Errorf("%s: got %q, want “anyway” last", line, a.Written())
+	}
+
+	for _, step := range a.Next {
+		if stepPlaceholderRE.MatchString(step.Command) {
+			continue
+		}
+
+		in := sr.input(account, at, "")
+		in.Body = step.Command
+		if step.Bot {
+			in.Place = Place{}
+		}
+
+		got := handle(sr.t, sr.forkConsole(), in)
+		asksBack := len(got.Choices) > 0 || strings.HasPrefix(got.Text, "Not sent yet")
+		tookEffect := got.Command != "" && got.Reply.Seq != 0
+		if isRefusal(got) && !asksBack && !tookEffect {
+			sr.t.Errorf("%s: the offered %q got %q, want it accepted", line, step.Command, got.Written())
+		}
+	}
+}
+
+// forkConsole returns a console with a copy of the desk and of the current lists.
+func (sr *scriptRunner) forkConsole() *Console {
+	s, _ := sr.s.clone(sr.t)
+	c := New(s, s.Now, sr.c.opts)
+	for _, key := range sr.c.lists.Keys() {
+		l, _ := sr.c.lists.Peek(key)
+		c.lists.Add(key, l)
+	}
+	return c
+}
+
+func TestUnfinishedWorkIsNamed(t *testing.T) {
+	const closed = "sally@t2: Upstairs.; sally@t2: !close"
+	assertLastAnswers(t, "", map[string]string{
+		closed:                        "Your draft was not sent. To reopen the ticket: !reopen.",
+		closed + "; sally: !off":      "unsent draft in ticket 2",
+		"sally@t2: Hello.; " + closed: "one message at a time: !undo.",
+		"sally@t2: Hello.; sally@t2: !send; " + closed:    "discard it on the ticket's page: https://staff.desk.example/tickets/2",
+		"sally@t2: Upstairs.; sally@t2: !snooze tomorrow": "Your draft was not sent.",
+		"sally@t2: !close; sally@t2: !undo":               "To reopen the ticket: !reopen.",
+
+		"sally@1: Upstairs.; Mia leaves 1":                         ": !close TAG.",
+		"sally@1: Upstairs.; sally@1: !tag renewals; Mia leaves 1": ": !close.",
+		"sally@1: !ticket mia@example.org; sally@1: !assign ben":   "the chat is still yours. To transfer the chat: !transfer ben.",
+	})
+}
+
+func TestSwapListKeepsTheColleague(t *testing.T) {
+	sr := newScriptRunner(t)
+	withRota(t, sr.s)
+	sr.assertTalk("sally: !swap ben all")
+	all := sr.last
+
+	sr.assertTalk("sally: !swap ben", "!swap ben all")
+	short := sr.last
+	if len(short.Choices) > 10 || len(short.Choices) >= len(all.Choices) {
+		t.Errorf("got %d of %d rows, want at most 10", len(short.Choices), len(all.Choices))
+	}
+	for i, label := range short.Choices {
+		if got, want := short.key(i), all.key(slices.Index(all.Choices, label)); got != want {
+			t.Errorf("%s: got %s, want %s", label, got, want)
+		}
+	}
+
+	sr.assertTalk("sally: !2", "!swap 2 ben")
+	sr.assertTalk("sally: !swap 2 ben", "You have asked Ben")
+}
+
+func TestFindLabelsItsResults(t *testing.T) {
+	sr := newScriptRunner(t)
+	sr.addFixtures()
+	note := desk.FindLine{Text: desk.Excerpt{Text: "Zotero again"}, Role: desk.FoundInNote, By: "ben"}
+	sr.c.opts.Find = fakeFinder{[]desk.FindHit{{Number: 1, Name: "Mia", Text: note.Text, Lines: []desk.FindLine{note}}}}
+	sr.assertTalk("sally: !find Ben Zotero", `Ben (note): "Zotero again"`, "!find staff:ben Zotero")
+
+	sr.c.opts.Find = fakeFinder{}
+	sr.assertTalk("sally: !find fees", "I found nothing for «fees». These are the closest FAQs.")
+}
