@@ -57,7 +57,13 @@ func (c *client) messageToDesk(ctx context.Context, el *element.Element, at xmpp
 
 	if why := unsupportedChange(el); why != "" {
 		c.fail(el, stanza.FeatureNotImplemented, why)
-		c.sendNotice(from, "Nothing was changed: "+why+".")
+		text := "Nothing was changed: " + why + "."
+		if at.Place == xmpp.BotPlace { // such as a reaction to a ring
+			if a, err := c.r.console.Advise(ctx, c.actor, text); err == nil {
+				text = a.Written()
+			}
+		}
+		c.sendNotice(from, text)
 		return
 	}
 

@@ -151,9 +151,13 @@ func (c *client) commitPresence(ctx context.Context) {
 	}
 
 	c.mu.Lock()
-	defer c.mu.Unlock()
 	c.committed = p
 	c.committedAt = time.Now()
+	c.mu.Unlock()
+
+	if err == nil && p.show == desk.ShowAway && !p.hasStatus {
+		c.explainAway(ctx)
+	}
 }
 
 // directedPresence handles presence addressed to a JID. All staff may see every roster item, so

@@ -4,11 +4,13 @@ package router
 
 import (
 	"context"
+	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/wording"
 )
 
-// nsTips is the account data namespace that lists the one-time tips that an account has had.
+// nsTips is the account data namespace that lists the tips that an account has had.
 const nsTips = "refdesk tips"
 
 // welcomeTip names the greeting at an account's first sign-in.
@@ -27,9 +29,9 @@ func (c *client) claimTip(ctx context.Context, name string) bool {
 	return ok && len(stored) == 0
 }
 
-// recordTip commits that a tip was sent. If that fails, another node may repeat the tip.
+// recordTip commits when a tip was sent. If that fails, another node may repeat the tip.
 func (c *client) recordTip(ctx context.Context, name string) {
-	sent := &desk.SetAccountData{Namespace: nsTips, Item: name, Data: []byte("sent")}
+	sent := &desk.SetAccountData{Namespace: nsTips, Item: name, Data: []byte(c.r.now().Std().Format(time.RFC3339))}
 	if _, err := c.r.store.Do(ctx, desk.Request{Actor: c.actor, Command: sent}); err != nil {
 		c.r.log.Debug("failed to record tip", "staff", c.m.account, "err", err)
 	}
@@ -44,4 +46,31 @@ func (c *client) welcome(ctx context.Context) (sent bool) {
 	const text = "Welcome! I'm the desk's bot. To see the commands: !help."
 	c.send(ephemeral(c.r.notice(c.r.domains.Bot(), c.s.Bare(), text)))
 	return true
+}
+
+// awayTip names the explanation of the away status, which is repeated after awayTipInterval.
+const (
+	awayTip         = "away"
+	awayTipInterval = 24 * time.Hour
+)
+
+// explainAway warns staff on duty that chats still ring, although their client has gone away.
+func (c *client) explainAway(ctx context.Context) {
+	now := c.r.now()
+	allowance, _ := get(ctx, c.m, func(r desk.Reader) time.Duration {
+		last, _ := time.Parse(time.RFC3339, string(r.AccountData(nsTips, awayTip))) // zero if it was never sent
+		state, _, err := r.Duty(c.m.account, now)
+		if err != nil || state != desk.DutyOn || now.Std().Sub(last) < awayTipInterval {
+			return 0
+		}
+		return r.Clock(desk.ClockAutoAway)
+	})
+	if allowance == 0 || !c.snapshot().acceptsMessages() {
+		return
+	}
+
+	text := "Chats still ring for you: Away takes effect only after " + wording.Duration(allowance) +
+		", and your client may hide its alerts meanwhile. To take a break: !off 15m."
+	c.recordTip(ctx, awayTip)
+	c.send(ephemeral(c.r.notice(c.r.domains.Bot(), c.s.Bare(), text)))
 }

@@ -2,7 +2,12 @@
 
 package router
 
-import "testing"
+import (
+	"testing"
+	"time"
+
+	"refdesk/cluster/desk"
+)
 
 func TestWelcomeIsSentOnce(t *testing.T) {
 	h := newTestDesk(t, 2)
@@ -37,4 +42,44 @@ func TestEncryptionTipIsSentOncePerDevice(t *testing.T) {
 			t.Errorf("%s: got %q, want %d tips", tc.resource, got, tc.want)
 		}
 	}
+}
+
+func TestAwayTipIsSentOnceADayOnDuty(t *testing.T) {
+	const away = "<show>away</show>"
+	h := newTestDesk(t, 2)
+
+	for i, tc := range []struct {
+		name, presence string
+		wait           time.Duration
+		on             bool
+		want           int
+	}{
+		{"off duty", away, 0, false, 0},
+		{"with a status text", away + "<status>Lunch</status>", 0, true, 0},
+		{"on duty", away, 0, true, 1},
+		{"on the same day", away, time.Hour, true, 0},
+		{"on the next day", away, 23 * time.Hour, true, 1},
+	} {
+		if err := h.Advance(tc.wait); err != nil {
+			t.Fatal(err)
+		}
+		h.do(desk.StaffActor("ana", ""), &desk.SetDuty{On: tc.on})
+
+		s := h.signIn("ana", i%2)
+		s.Send("<presence>" + tc.presence + "</presence>")
+		if got := s.bodiesSoFar("Chats still ring"); len(got) != tc.want {
+			t.Errorf("%s: got %q, want %d tips", tc.name, got, tc.want)
+		}
+	}
+}
+
+func TestReactionToRingOffersTheChat(t *testing.T) {
+	h := newTestDesk(t, 1)
+	ana := h.online("ana", 0)
+	h.openChat("p1", "Hello?")
+	ana.receive(bot, "1 Ida")
+
+	ana.Send("<message type='chat' id='r' to='" + bot + "'><body>1</body>" +
+		"<reactions xmlns='urn:xmpp:reactions:0' id='x'><reaction>👍</reaction></reactions></message>")
+	ana.receive(bot, "To claim chat 1 with Ida: !claim 1.")
 }
