@@ -409,7 +409,7 @@ func continueByMail(cc *commandContext, inv invocation) Answer {
 func (cc *commandContext) unsentDraftsText() string {
 	var numbers []string
 	for _, d := range get(cc, func(r desk.Reader) []*desk.Draft { return r.Drafts(0) }) {
-		if ticket, _ := cc.ticket(d.Ticket); ticket != nil && ticket.State != desk.TicketClosed {
+		if ticket, _ := cc.ticket(d.Ticket); ticket != nil {
 			numbers = append(numbers, fmt.Sprint(ticket.Number))
 		}
 	}

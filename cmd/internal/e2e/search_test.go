@@ -44,6 +44,14 @@ func TestSearchShowsAnswers(t *testing.T) {
 	ana.Say(bot, "!find error 1202")
 	ana.waitMessage(bot, `replied: "Clear the cookies first."`)
 
+	ana.Say(chat, "!note Zotero again")
+	ana.Say(bot, "!find zotero")
+	ana.waitMessage(bot, `(note): "Zotero again"`)
+	ana.Say(bot, "!find from:ana cookies")
+	ana.waitMessage(bot, "!find staff:ana cookies")
+	ana.Say(bot, "!settings")
+	ana.waitMessage(bot, "/devices")
+
 	web := newWebClient(t)
 	web.signIn(r.Nodes[0], r.operator(t, "ana"))
 	get := func(path string) string {
@@ -57,5 +65,8 @@ func TestSearchShowsAnswers(t *testing.T) {
 	}
 	if page := get(link[1]); !strings.Contains(page, "Clear the cookies first.") {
 		t.Errorf("got %s, want the reply", page)
+	}
+	if page := get("/search?q=Ana+cookies"); !strings.Contains(page, `href="/search?q=staff%3Aana+cookies"`) {
+		t.Errorf("got %s, want a link to Ana's conversations", page)
 	}
 }

@@ -121,6 +121,7 @@ func (n *Node) buildChat() error {
 			Find:        n.search,
 			Answers:     n.search.Answers,
 			FAQLink:     n.faqLink,
+			StaffURL:    func() string { return n.web.StaffURL(deskurl.Staff(n.cfg)) },
 			Directory:   n.directory,
 			Codes:       n.widget,
 			MailStalled: n.mail.Stalled,
