@@ -3,6 +3,7 @@
 package outbox
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
@@ -65,7 +66,7 @@ func hello(ctx context.Context, cfg Config, raw net.Conn) (*smtp.Client, error) 
 	if !cfg.WantsStartTLS() {
 		replies = newReplyConn(conn)
 	} else if replies, err = startTLS(conn, name, cfg.TLSConfig()); err != nil {
-		return nil, accountError(handshakeFailure(cfg, err), permanentTLSError(err), err)
+		return nil, accountError(cmp.Or(greetingRefusal(err), handshakeFailure(cfg, err)), permanentTLSError(err), err)
 	}
 
 	c := smtp.NewClient(replies)
@@ -76,11 +77,19 @@ func hello(ctx context.Context, cfg Config, raw net.Conn) (*smtp.Client, error) 
 			return nil, accountError(handshakeFailure(cfg, err), true, err)
 		}
 
-		e := accountError("no greeting from the mail server: "+err.Error(), false, err)
+		e := accountError(cmp.Or(greetingRefusal(err), "no greeting from the mail server: "+err.Error()), false, err)
 		e.broken = true
 		return nil, e
 	}
 	return c, nil
+}
+
+// greetingRefusal explains an error reply in the greeting or to EHLO. It returns "" for other errors.
+func greetingRefusal(err error) string {
+	if reply, ok := errors.AsType[*smtp.SMTPError](err); ok {
+		return "the mail server refused the connection: " + replyText(reply)
+	}
+	return ""
 }
 
 // handshakeFailure explains a TLS error. It names the server, because an account may have a relay too.
@@ -118,12 +127,14 @@ func signIn(ctx context.Context, c *smtp.Client, cfg Config) error {
 		return nil
 	case errors.As(err, &notTried):
 		return accountError(err.Error(), notTried.Lasting(), err)
+	case !errors.As(err, &reply):
+		return accountError("SMTP authentication failed: "+err.Error(), refused(err), err)
 	}
 
 	if advice := smtpDisabled(err, cfg.User); advice != "" {
-		return accountError(advice, true, err)
+		return accountError(statusCodes(reply)+": "+advice, true, err)
 	}
-	return accountError("SMTP authentication failed: "+err.Error(), refused(err), err)
+	return accountError("SMTP authentication failed: "+replyText(reply), refused(err), err)
 }
 
 func accountError(why string, lasting bool, err error) *Error {

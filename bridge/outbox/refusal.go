@@ -4,8 +4,10 @@ package outbox
 
 import (
 	"errors"
+	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/emersion/go-smtp"
@@ -69,6 +71,20 @@ func causeOf(e *smtp.SMTPError) failureCause {
 	return causeMessage
 }
 
+// errSenderRefused marks a reply to MAIL that concerns the sender, although its codes do not say so.
+var errSenderRefused = errors.New("the sender was refused")
+
+// causeOfError classifies the reply in err, if there is one.
+func causeOfError(err error) failureCause {
+	if errors.Is(err, errSenderRefused) {
+		return causeSender
+	}
+	if reply, ok := errors.AsType[*smtp.SMTPError](err); ok {
+		return causeOf(reply)
+	}
+	return causeMessage
+}
+
 func namesSender(e *smtp.SMTPError) bool {
 	text := strings.ToLower(e.Message)
 	return slices.ContainsFunc(senderWords, func(w string) bool { return strings.Contains(text, w) })
@@ -118,7 +134,7 @@ func classifyError(err error) *Error {
 		e.Why = mailserver.OneLine(explanation + " (" + desk.CutBytes(e.Why, maxQuotedReply) + ")")
 	}
 
-	switch causeOf(reply) {
+	switch causeOfError(err) {
 	case causeConnection:
 		e.Kind = Account
 		e.broken = true
@@ -153,7 +169,15 @@ func refusedByAll(out Result) *Error {
 	return &Error{Kind: Never, Why: out.Refused[0].Why, Hard: !soft, Unexplained: unexplained}
 }
 
-// replyText formats an SMTP reply, including its code, as one line.
+// replyText formats an SMTP reply, including its basic and enhanced status codes, as one line.
 func replyText(e *smtp.SMTPError) string {
-	return mailserver.OneLine(strings.TrimPrefix(e.Error(), "SMTP error "))
+	return mailserver.OneLine(strings.TrimSuffix(statusCodes(e)+": "+e.Message, ": "))
+}
+
+// statusCodes returns a reply's codes, such as "535 5.7.139". go-smtp's own error text omits the second.
+func statusCodes(e *smtp.SMTPError) string {
+	if enhanced := e.EnhancedCode; enhanced[0] > 0 {
+		return fmt.Sprintf("%d %d.%d.%d", e.Code, enhanced[0], enhanced[1], enhanced[2])
+	}
+	return strconv.Itoa(e.Code)
 }

@@ -5,6 +5,7 @@ package outbox
 import (
 	"context"
 	"errors"
+	"fmt"
 	"net"
 	"strings"
 	"sync/atomic"
@@ -237,8 +238,7 @@ func (d *delivery) transact(ctx context.Context) (Result, error) {
 
 // fail classifies err and records whether the sender was rejected.
 func (d *delivery) fail(err error) *Error {
-	var reply *smtp.SMTPError
-	d.senderRejected = errors.As(err, &reply) && causeOf(reply) == causeSender
+	d.senderRejected = causeOfError(err) == causeSender
 	return classifyError(err)
 }
 
@@ -265,7 +265,7 @@ func (d *delivery) mailFrom() error {
 	reply, ok := errors.AsType[*smtp.SMTPError](err)
 	if ok && reply.Code/100 == 5 && reply.Code != 552 && reply.EnhancedCode != tooLarge && causeOf(reply) == causeMessage {
 		// At this stage only the sender can be the cause.
-		return &smtp.SMTPError{Code: reply.Code, EnhancedCode: smtp.EnhancedCode{5, 1, 8}, Message: reply.Message}
+		return fmt.Errorf("%w: %w", errSenderRefused, reply)
 	}
 	return err
 }
