@@ -71,8 +71,8 @@ func TestCLIMatchesStaffPages(t *testing.T) {
 			{"webhook add", desk.NewWebhook{Kind: desk.WebhookProgram, URL: "https://hooks.example/a", Types: []desk.WebhookType{"lunch"}}, "available events are chat.waiting"},
 			{"webhook add", desk.NewWebhook{Kind: "Ntfy", URL: "https://hooks.example/a", Types: []desk.WebhookType{"Chat.Waiting"}}, ""},
 			{"mail add", mailbox("smtp://mail.library.example:587", ""), "SMTP server and port"},
-			{"mail add", mailbox("mail.library.example", ""), "SMTP server and port"},
-			{"mail add", mailbox("[::1]:587", "mail.library.example"), "IMAP server and port"},
+			{"mail add", mailbox("587", ""), "SMTP server and port"},
+			{"mail add", mailbox("[::1]:587", "mail.library.example:"), "IMAP server and port"},
 			{"mail remove", adminapi.ByID{ID: "nothing"}, "no such mail account; refdesk mail list"},
 			{"erase", adminapi.EraseArgs{Chat: 1, Email: "ada@patron.example"}, "either a person or a number"},
 		} {

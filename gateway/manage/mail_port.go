@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package manage
+
+import "strings"
+
+// The standard ports by TLS mode. "" means that no mode was chosen.
+var (
+	submissionPorts = map[string]string{"": "587", "starttls": "587", "tls": "465", "none": "25"}
+	relayPorts      = map[string]string{"": "25", "starttls": "25", "tls": "465", "none": "25"}
+	imapPorts       = map[string]string{"": "993", "starttls": "143", "tls": "993", "none": "143"}
+)
+
+// withPort trims a server address, and adds port if it is only a host. The caller validates the result.
+func withPort(address, port string) string {
+	address = strings.TrimSpace(address)
+	hasHost := strings.Trim(address, "0123456789") != ""
+	hasPort := strings.Contains(address, ":") && !strings.HasSuffix(address, "]")
+	if !hasHost || hasPort {
+		return address
+	}
+	return address + ":" + port
+}
