@@ -41,6 +41,8 @@ type widgetData struct {
 	Typed       string // submitted site to add
 	Refused     []refusedSite
 	PagesColor  string // colour of the patron pages; "" for the default
+
+	TypedInvite, TypedOffset string // the numbers as submitted, if the form was refused
 }
 
 // languageChoice is a language option with the widget's texts in that language.
@@ -137,6 +139,8 @@ func (p *Pages) showWidget(
 
 	data.Codes = newEmbedCodes(data.URL, data.Widget)
 	if formErr != nil {
+		data.TypedInvite = form.Line(values.Get("invite"))
+		data.TypedOffset = form.Line(values.Get("offset"))
 		for _, name := range []string{"text", "email", "phone", "invite_text"} {
 			if values.Has(name) { // keep what was typed, even if it was refused
 				setWidgetOption(&data.Widget, name, form.Line(values.Get(name)))

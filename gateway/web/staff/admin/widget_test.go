@@ -54,6 +54,12 @@ func TestSaveWidget(t *testing.T) {
 
 	p := lena.Post("/widget", "department", "reference", "text", "Help", "invite", "soon")
 	p.AssertContains(t, http.StatusUnprocessableEntity, "Enter up to 3600 seconds", `data-text="Help"`)
+	for field, typed := range map[string]string{"invite": "30s", "offset": "9999"} {
+		page := lena.Post("/widget", "department", "reference", field, typed)
+		if want := `name="` + field + `" value="` + typed + `"`; !strings.Contains(page.Body, want) {
+			t.Errorf("the refused form lacks %s", want)
+		}
+	}
 	l.As("ana").Post("/widget", "department", "reference").AssertContains(t, http.StatusForbidden)
 }
 
