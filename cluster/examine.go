@@ -18,6 +18,7 @@ import (
 
 	"refdesk/cluster/blob"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/disk"
 	"refdesk/cluster/store"
 )
 
@@ -147,6 +148,8 @@ func (c *Cluster) searchFiles(ctx context.Context, word string, add func(string)
 	return filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
 		switch {
 		case errors.Is(err, fs.ErrNotExist): // deleted during the walk
+			return nil
+		case errors.Is(err, fs.ErrPermission) && path == filepath.Join(dir, disk.LostAndFound):
 			return nil
 		case err != nil:
 			return err

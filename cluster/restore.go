@@ -104,7 +104,7 @@ func (r *restore) begin() error {
 	for _, e := range entries {
 		name := e.Name()
 		leftover := name == restoreDir || name == filesDir || !e.IsDir() || name == store.File // Beside may write files here
-		allowed := name == KeyFile || (resuming && leftover)
+		allowed := name == KeyFile || name == disk.LostAndFound || (resuming && leftover)
 		if !allowed {
 			return fmt.Errorf("%s is not empty: it contains %s; choose a directory that is empty or doesn't exist yet", r.dir, name)
 		}

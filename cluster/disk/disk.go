@@ -47,6 +47,9 @@ func Free(dir string) (int64, error) {
 // IsFull reports whether err says that a disk, or the user's quota on it, is full.
 func IsFull(err error) bool { return errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) }
 
+// LostAndFound is the directory that mkfs creates at the root of a volume. Only root can read it.
+const LostAndFound = "lost+found"
+
 // Empty removes everything in a directory. It goes on after an error.
 func Empty(dir string) error {
 	entries, err := os.ReadDir(dir)

@@ -80,7 +80,7 @@ func (im builtImage) oneNode(t *testing.T) {
 	m.runLine("no objections", "docker compose run --rm -T desk verify /var/backups/refdesk/nightly-2026-11-25-023000 --key -")
 	m.runLine("", "docker compose down")
 	m.runLine("no desk is running", "docker compose run --rm desk status")
-	m.runLine("", "docker volume rm refdesk_data")
+	m.moveDataAside()
 	m.runLine("Restored the desk", "docker compose run --rm -T desk restore /var/backups/refdesk/nightly-2026-11-25-023000 /var/lib/refdesk/data --key -")
 	m.runLine("", "docker compose up -d")
 	m.waitsFor("of epoch 2")
@@ -228,6 +228,16 @@ func (m *composeMachine) run(name string, args []string) *exec.Cmd {
 	return m.in(name).command(slices.Concat(s.Entrypoint, s.Command)...)
 }
 
+// moveDataAside runs the manual's command on the host.
+func (m *composeMachine) moveDataAside() {
+	m.t.Helper()
+	const line = `mv "${DATA:?}"/* "$(mktemp -d "$DATA/.refdesk-old-XXXX")"`
+	if !strings.Contains(m.manual, line) {
+		m.t.Fatalf("docs/operations/packages.md doesn't have %q", line)
+	}
+	m.check(testenv.Command("env", "DATA="+m.volume("data", ""), "sh", "-c", line).Run())
+}
+
 // runLine runs a command from the manual and checks that its output contains want. Only status may
 // fail.
 func (m *composeMachine) runLine(want, line string) string {
@@ -242,8 +252,6 @@ func (m *composeMachine) runLine(want, line string) string {
 		m.up()
 	case "down":
 		m.down()
-	case "rm":
-		m.check(os.RemoveAll(filepath.Join(m.dir, rest[0])))
 	case "exec":
 		cmd = m.in(rest[0]).command(rest[1:]...)
 	case "run":

@@ -538,7 +538,7 @@ func (m *manual) restore(old *machine, join [3]string, lose func()) *machine {
 	new.ends(1, "n5 would be removed permanently", m.next("refdesk recover"))
 	n5.systemctl(m.next("systemctl disable"))
 	n5.assertOutput("", m.next("mv"))
-	n5.assertOutput("desk.db", "rmdir /var/lib/refdesk && ls /var/lib/refdesk.old-*/data")
+	n5.assertOutput("desk.db", "test ! -e /var/lib/refdesk/data && ls /var/lib/refdesk/.refdesk-old-*/data")
 	new.assertOutput("Done.", m.next("refdesk recover"))
 	new.systemctl(m.next("systemctl start"))
 	new.until(regexp.MustCompile(`This desk has a single node`))

@@ -14,6 +14,8 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 
 	"golang.org/x/sys/unix"
 
@@ -64,9 +66,18 @@ func CheckNew(dir string) error {
 	return nil
 }
 
-// checkEmpty returns an error unless dir is empty or does not exist.
+// setAsidePrefix begins the name of a directory into which the manual moves a node's old data, so
+// that it stays on the same, possibly encrypted, volume.
+const setAsidePrefix = ".refdesk-old-"
+
+// checkEmpty returns an error unless dir is empty or does not exist. It ignores lost+found, and data
+// that was set aside.
 func checkEmpty(dir string) error {
 	files, err := os.ReadDir(dir)
+	files = slices.DeleteFunc(files, func(e fs.DirEntry) bool {
+		return e.Name() == disk.LostAndFound || strings.HasPrefix(e.Name(), setAsidePrefix)
+	})
+
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil

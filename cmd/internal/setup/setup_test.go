@@ -181,6 +181,11 @@ func TestJoin(t *testing.T) {
 		t.Fatal(err)
 	}
 
+	// The second node has a volume of its own.
+	if err := os.MkdirAll(filepath.Join(filepath.Dir(o.Dir), "second", "lost+found"), 0o700); err != nil {
+		t.Fatal(err)
+	}
+
 	join := func(change func(*JoinOptions)) (Joined, error) {
 		j := JoinOptions{
 			Token:   token.Token,

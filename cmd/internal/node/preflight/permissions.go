@@ -16,6 +16,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"refdesk/cluster/disk"
 	"refdesk/cluster/store"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node/datadir"
@@ -70,7 +71,7 @@ func checkWritable(cfg config.Config, u osUser) error {
 	entries, _ := os.ReadDir(data) // an inaccessible directory is reported below
 
 	for _, e := range entries {
-		if (e.IsDir() && e.Name() != "lost+found") || strings.HasPrefix(e.Name(), store.File) {
+		if (e.IsDir() && e.Name() != disk.LostAndFound) || strings.HasPrefix(e.Name(), store.File) {
 			paths = append(paths, filepath.Join(data, e.Name()))
 		}
 	}
