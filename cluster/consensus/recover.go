@@ -3,6 +3,7 @@
 package consensus
 
 import (
+	"context"
 	"crypto/rand"
 	"encoding/json"
 	"errors"
@@ -36,12 +37,13 @@ type Recovery struct {
 	Lost    []string // nodes to be removed permanently
 	Last    uint64   // the last entry of this node's log
 	Applied uint64
+	Damage  string // what is wrong with the database, if anything
 }
 
 // Recover turns a stopped node into a single-node cluster after a permanent loss of quorum. Entries
 // that only the other nodes had are lost. Without force, it only reports what it would do. Either
-// way, it refuses a node that cannot apply its own log. key is desk.key, and older holds the
-// previous keys.
+// way, it refuses a node that cannot apply its own log. A damaged database is refused only without
+// force, since it may be the last copy. key is desk.key, and older holds the previous keys.
 func Recover(dir, id string, key []byte, force bool, older ...[]byte) (r Recovery, err error) {
 	if _, err := os.Stat(filepath.Join(dir, "log")); err != nil {
 		return r, fmt.Errorf("there is no desk in %s: %w", dir, err)
@@ -98,11 +100,35 @@ func Recover(dir, id string, key []byte, force bool, older ...[]byte) (r Recover
 		return r, fmt.Errorf("the desk in %s has the nodes %v, but not %q; set cluster.id to this node's original ID", dir, r.Lost, id)
 	case len(r.Lost) == 0:
 		return r, fmt.Errorf("%s is already the only node; start it", id)
-	case !force:
-		return r, nil
 	}
 
-	return r, recoverLog(dir, id, w, last, term)
+	if err := checkDatabase(s); err != nil {
+		r.Damage = fmt.Sprintf("%s is damaged: %v", filepath.Join(dir, store.File), err)
+	}
+
+	switch {
+	case force:
+		return r, recoverLog(dir, id, w, last, term)
+	case r.Damage != "":
+		return r, fmt.Errorf("%s. Nothing was changed. Keep every node's data, and recover another node or restore a backup. "+
+			"If this is the only copy, --force recovers it with the damage", r.Damage)
+	}
+	return r, nil
+}
+
+// checkDatabase returns the first problem in the database's structure or its records.
+func checkDatabase(s *store.Store) error {
+	if err := s.CheckIntegrity(); err != nil {
+		return err
+	}
+
+	return s.View(context.Background(), func(src desk.Source) error {
+		report, err := desk.Verify(src)
+		if err == nil && len(report.Problems) > 0 {
+			return errors.New(report.Problems[0])
+		}
+		return err
+	})
 }
 
 // checkRecoverable applies the rest of the log in a transaction that it rolls back. A recovered node

@@ -73,6 +73,10 @@ func (s *Store) quickCheck() error {
 	return s.explain(checkIntegrity(s.write))
 }
 
+// CheckIntegrity looks for damage in the structure of the database, whatever its size. It must not run
+// concurrently with a transaction.
+func (s *Store) CheckIntegrity() error { return checkIntegrity(s.write) }
+
 func checkIntegrity(c *conn) error {
 	found, err := c.queryStrings("PRAGMA quick_check(1)")
 	if err == nil && (len(found) != 1 || found[0] != "ok") {

@@ -44,5 +44,8 @@ func runRecover(_ context.Context, in *invocation) error {
 		"If the desk's hostnames point at another node, change their DNS records: refdesk status may not notice.\n"+
 		"Then add nodes with refdesk token and refdesk join, using new node IDs.\n",
 		startCommand(in.configFile))
+	if r.Damage != "" {
+		fmt.Fprintf(in.stderr, "\nWarning: %s.\nThe desk may fail or lack data. If you can, recover another node or restore a backup instead.\n", r.Damage)
+	}
 	return nil
 }
