@@ -6,7 +6,10 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 	"sync"
+
+	"refdesk/cmd/internal/shell"
 )
 
 // runningNodes tracks the node processes that the demo started and that have not exited.
@@ -16,9 +19,9 @@ type runningNodes struct {
 	nodes []member
 }
 
-// reportExit says where to reconnect now that a node has exited. The demo has no SRV records or
-// load balancer, so XMPP clients cannot find another node by themselves.
-func (r *runningNodes) reportExit(id string) {
+// reportExit says where to reconnect now that a node has exited, and how to restart it. The demo has
+// no SRV records or load balancer, so XMPP clients cannot find another node by themselves.
+func (r *runningNodes) reportExit(id string, restart []string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 
@@ -31,4 +34,10 @@ func (r *runningNodes) reportExit(id string) {
 	for _, n := range r.nodes {
 		fmt.Fprintf(r.out, "       %s  %s%s\n", n.id, browserURL("http", n.http, "staff"), xmppAddresses(n.xmpp, n.xmpps))
 	}
+
+	var words []string
+	for _, arg := range restart {
+		words = append(words, shell.Word(arg))
+	}
+	fmt.Fprintf(r.out, "  To start %s again, run this in another terminal, where Ctrl-C stops it:\n       %s\n", id, strings.Join(words, " "))
 }

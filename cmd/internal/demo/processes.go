@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -44,7 +45,7 @@ func (p *plan) spawn(ctx context.Context, ended chan<- error) error {
 		all.Go(func() {
 			exitErrs[i] = p.wait(ctx, cmd, p.members[i])
 			if ctx.Err() == nil {
-				running.reportExit(p.members[i].id)
+				running.reportExit(p.members[i].id, cmd.Args)
 			}
 		})
 	}
@@ -87,11 +88,17 @@ func (p *plan) startNode(ctx context.Context, m *member, pipe *os.File) (*exec.C
 	return cmd, nil
 }
 
-// wait waits for a node to exit. If it failed unexpectedly, the error contains its last log line.
+// wait waits for a node to exit. If it failed by itself, the error contains its last log line.
+// The error is shown only once all nodes have exited.
 func (p *plan) wait(ctx context.Context, cmd *exec.Cmd, m member) error {
 	err := cmd.Wait()
 	if err == nil || ctx.Err() != nil {
 		return nil
+	}
+
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok && !exit.Exited() {
+		return fmt.Errorf("node %s was killed, and the others that the demo started have stopped too; "+
+			"run the demo again to continue with the same data", m.id)
 	}
 
 	output, readErr := os.ReadFile(filepath.Join(m.dir, "node.log"))
