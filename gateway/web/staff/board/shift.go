@@ -25,12 +25,16 @@ const maxCountedTickets = 99
 type shiftData struct {
 	Heading string // while the user is offline
 	Shift   string // the current or next shift, or how to join a department
+	Join    joinLink
 	Urgent  int
 	Counts  []shiftCount
 	WrapUp  wrapUpList
 	Notices []*desk.Department
 	OnDuty  []dutyRow
 }
+
+// joinLink leads an admin without a department to the page that fixes it.
+type joinLink struct{ Label, URL string }
 
 // shiftCount links to a list that needs attention.
 type shiftCount struct {
@@ -68,9 +72,7 @@ func (b *Board) readShift(r *http.Request, who *session.Identity, view *board) (
 		data.Heading = shiftHeading(next, view.Now)
 		data.Shift = labelShift(next, description, view.Now)
 		if view.Me.Duty == noDepartment {
-			_, howToJoin, _ := strings.Cut(view.Me.Shifts, ". ")
-			data.Heading = "You are not in a department"
-			data.Shift = "Chats won’t ring. " + howToJoin
+			data.explainNoDepartment(rd, who, view.Me.Shifts)
 		}
 
 		data.WrapUp = b.readWrapUps(rd, who.Account)
@@ -94,6 +96,22 @@ func (b *Board) readShift(r *http.Request, who *session.Identity, view *board) (
 		return nil
 	})
 	return data, err
+}
+
+// explainNoDepartment gives an admin a link, and other staff the advice in the console's warning.
+func (data *shiftData) explainNoDepartment(rd desk.Reader, who *session.Identity, warning string) {
+	data.Heading = "You are not in a department"
+	data.Shift = "Chats won’t ring."
+
+	switch {
+	case who.Role < desk.RoleAdmin:
+		_, howToJoin, _ := strings.Cut(warning, ". ")
+		data.Shift += " " + howToJoin
+	case len(rd.DepartmentNames()) == 0:
+		data.Join = joinLink{"Create a department", "/departments"}
+	default:
+		data.Join = joinLink{"Join a department", "/people/" + who.Account}
+	}
 }
 
 func shiftHeading(shift desk.Interval, now desk.Time) string {
