@@ -11,7 +11,7 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// TestBrowserDemoEmailWalkthrough follows the README from a patron's email to their threaded answer.
+// TestBrowserDemoEmailWalkthrough follows the demo's Outbox from a patron's email to their threaded answer.
 func TestBrowserDemoEmailWalkthrough(t *testing.T) {
 	testenv.Integration(t)
 	r := start(t, 1, "--set", "clocks.mail_hold=10s")

@@ -100,7 +100,7 @@ func TestDemoSampleData(t *testing.T) {
 	}
 }
 
-// TestBrowserSampleDataWalkthrough follows the README at 03:00 local time, when Ana has no shift.
+// TestBrowserSampleDataWalkthrough follows the demo's welcome text at 03:00 local time, when Ana has no shift.
 func TestBrowserSampleDataWalkthrough(t *testing.T) {
 	testenv.Integration(t)
 	hoursWest := (time.Now().UTC().Hour()+9)%24 - 12
