@@ -10,7 +10,7 @@ import (
 )
 
 func TestPagesSayThatXMPPIsLocalOnly(t *testing.T) {
-	testenv.Integration(t)
+	testenv.Long(t)
 	d := newAgingDesk(t, "xmpp.listen="+testenv.FreeAddr(t))
 	d.setUpLibrary()
 
