@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package desk is the domain of a chat desk: its records, everything that can happen to them, and
-// who may do it. It imports only the standard library and its own internal/mask.
+// who may do it. It imports only the standard library and its own internal/mask. DESIGN.md shows the
+// life cycles of chats and tickets.
 //
 // A [Command] is a proposed change, such as ClaimChat. The cluster appends it to its replicated
 // log, in an [Envelope] that names the [Actor] and carries the leader's time. Every node then calls
