@@ -101,3 +101,20 @@ func TestBrowserClosingKeepsLastReplyInSight(t *testing.T) {
 	h.as("ana", &desk.CloseChat{Chat: n, Force: true, Tags: []string{"printing"}})
 	chat.until(`!$("#rate").hidden && !d.title.startsWith("(") && ` + beginsAtTop(seq))
 }
+
+// A chat that is handed over from another site arrives without a read marker.
+func TestBrowserChatWithoutReadMarkerOpensAfterOwnMessage(t *testing.T) {
+	t.Parallel()
+	b := newBrowser(t)
+	h, chat := chatWithStoppedClock(t, b)
+	_, reply := startClaimedChat(h, chat)
+	chat.until(beginsAtTop(reply(longReply)))
+	chat.say("And then?")
+	chat.until(`d.querySelectorAll('[data-tick="sent"]').length === 2`)
+	last := reply(longReply)
+	chat.until(beginsAtTop(last))
+
+	b.Inject(`{ const parse = JSON.parse; JSON.parse = (text) => parse(text, (key, value) => key === "read" ? 0 : value) }`)
+	chat.open("reference")
+	chat.until(beginsAtTop(last) + ` && !d.title.startsWith("(")`)
+}

@@ -29,6 +29,9 @@ function enhance(form: HTMLFormElement): void {
 
   const checkFiles = document.getElementById("attachments") && enhanceAttachments();
   form.addEventListener("click", followErrorLink);
+  $("send").addEventListener("click", (event: MouseEvent): void => {
+    if (event.detail > 1) event.preventDefault(); // it would send without a file that the first click has removed
+  });
   form.addEventListener("submit", async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
     const tooLong = inputs.find(lengthError);
