@@ -175,6 +175,9 @@ func (s *state) mailAnswer(chat *Chat) Reply {
 
 	put(s, m)
 	reply, _ := s.sendAnswer(t, e, to) // answerTicket checked that the patron is a participant
+	if stopsChatReplies(s.tx, chat) {
+		s.stopChatReply(reply)
+	}
 	if before != t.State && !s.has(featureTicketWaits) {
 		reply = reply.and(s.saveTicket(t, ValueState, string(t.State)))
 	}

@@ -61,6 +61,8 @@ type ReplyAddress struct {
 	Proposed bool   // the chat's address is a proposal for Ticket
 
 	SetOnTicket bool // the address did not come from the chat
+
+	StopsChatReplies bool // the chat's unseen replies are not emailed while the proposal waits
 }
 
 // ReplyAddress returns the address of a chat's ticket, or else the chat's own. Only staff with access
@@ -73,6 +75,7 @@ func (r Reader) ReplyAddress(chat *Chat) ReplyAddress {
 	}
 
 	address := ReplyAddress{Ticket: t.Number, Proposed: proposedAddress(r.src, t) != ""}
+	address.StopsChatReplies = stopsChatReplies(r.src, chat)
 	address.SetOnTicket = lastEntryAbout(r.src, t, RequesterChanged) != 0
 	if _, err := r.TicketOf(chat.Number); err == nil || !address.SetOnTicket {
 		address.Email = t.Email

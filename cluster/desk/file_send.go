@@ -38,7 +38,7 @@ func (x *AddFile) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Exists, FieldFile)
 	}
 
-	if len(find[File](s, Range{Index: byAccount, Prefix: string(key("").word(me)), Limit: maxUnsentFiles})) == maxUnsentFiles {
+	if s.atUploadLimit(me) {
 		return Reply{}, refuseField(Busy, FieldFiles)
 	}
 
@@ -48,6 +48,11 @@ func (x *AddFile) apply(s *state) (Reply, error) {
 	f.Expires = s.now.Add(unsentFileTTL)
 	put(s, f)
 	return Reply{}, nil
+}
+
+// atUploadLimit reports whether an account has as many unsent uploads as it may.
+func (s *state) atUploadLimit(account string) bool {
+	return len(find[File](s, Range{Index: byAccount, Prefix: string(key("").word(account)), Limit: maxUnsentFiles})) == maxUnsentFiles
 }
 
 // ShareFile extends the life of the actor's upload to the default retention period, because its URL

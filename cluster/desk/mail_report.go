@@ -80,10 +80,14 @@ func (s *state) receiveReport(x *IngestMail) Reply {
 		if len(all) == 0 {
 			all = s.possiblyBounced(m)
 		}
-		if m.State != OutFailed && !s.missedOnlyCc(m, all) {
+		fails := m.State != OutFailed && !s.missedOnlyCc(m, all)
+		if fails {
 			s.setMailState(m, OutFailed)
 		}
 		reply = s.mailUndelivered(m, bounced, reportText(x), all, hard)
+		if fails {
+			s.notifyOfBounce(m)
+		}
 	case MailComplaint:
 		s.noteFailedAddresses(t, s.complainants(m, x.Reports))
 		reply = s.addSystemEntry(t, string(x.Kind), reportText(x), m.ID)

@@ -142,6 +142,7 @@ func (x *MailSent) apply(s *state) (Reply, error) {
 	reply := s.setMailState(m, outcome)
 	if len(x.Refused) > 0 {
 		s.mailUndelivered(m, mailFailed, x.Why, x.Refused, nil)
+		s.notifyOfBounce(m)
 	}
 	return reply, nil
 }
@@ -218,6 +219,7 @@ func (x *MailFailed) apply(s *state) (Reply, error) {
 		hard = append([]string{}, m.To...) // not nil, even if an erasure has removed every recipient
 	}
 	s.mailUndelivered(m, mailFailed, x.Why, m.To, hard)
+	s.notifyOfBounce(m)
 	return reply, nil
 }
 

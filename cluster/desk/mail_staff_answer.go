@@ -27,6 +27,10 @@ const (
 	NotSentLong       NotSentReason = "staff-long"       // the text is too long
 	NotSentFiles      NotSentReason = "staff-files"      // its files are too many or too large
 	NotSentQuote      NotSentReason = "staff-quote"      // the quoted notification can't be separated from the reply
+
+	NotSentMention     NotSentReason = "staff-mention"     // it mentions a colleague as @name
+	NotSentColleague   NotSentReason = "staff-colleague"   // To has a colleague, but neither the desk nor the patron
+	NotSentPlaceholder NotSentReason = "staff-placeholder" // it has a saved reply's unfilled placeholder
 )
 
 // StaffFile is an attachment of an emailed staff reply. A majority of the nodes has its content.
@@ -196,6 +200,7 @@ func (x *IngestStaffMail) answer(s *state, t *Ticket, p *Staff, files []*File) R
 		if d.addFor(x.Mail.Text, named) {
 			d.unaddress(mixed)
 			d.Seen = seen
+			s.addEmailedFiles(d, files)
 			s.storeDraft(t, d)
 		}
 		return x.fileAsNote(s, t, why)
@@ -247,7 +252,9 @@ func (s *state) dropRefusedDraft(t *Ticket, account string) {
 	for _, e := range newestEntries(s.tx, t) {
 		if e.becameDraftOf(account) && e.Text == d.Text() {
 			d.Lines = nil
+			emailed := s.takeEmailedFiles(d, e)
 			s.storeDraft(t, d)
+			s.removeUploads(emailed)
 			return
 		}
 	}

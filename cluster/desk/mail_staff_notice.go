@@ -15,6 +15,7 @@ const (
 	StaffReplied  StaffNoticeKind = "replied"  // the patron replied
 	StaffBack     StaffNoticeKind = "back"     // the ticket's snooze ended
 	StaffNotSent  StaffNoticeKind = "not-sent" // their emailed reply was not sent to the patron
+	StaffBounced  StaffNoticeKind = "bounced"  // a reply could not be delivered
 )
 
 // StaffNotice is a staff notification that the leader's bridge has yet to compose.
@@ -61,6 +62,16 @@ func (s *state) notifyAssignee(t *Ticket, kind StaffNoticeKind, entry uint64) {
 		n.Entry = min(n.Entry, pending.Entry) // one email covers both
 	}
 	put(s, n)
+}
+
+// notifyOfBounce tells the assignee if m is a reply that has failed. Callers report each email once.
+func (s *state) notifyOfBounce(m *MailOut) {
+	if !s.has(featureBounceNotices) || m.Purpose != MailAnswer || m.State != OutFailed {
+		return
+	}
+	if t := s.loadTicket(m.Ticket); t != nil && t.Parent == 0 {
+		s.notifyAssignee(t, StaffBounced, 0)
+	}
 }
 
 // noticeApplies reports whether a notice may still be sent: the ticket may have changed since.

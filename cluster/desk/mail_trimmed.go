@@ -2,7 +2,10 @@
 
 package desk
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // ProblemText in [TicketEntry.Problems] means that some text is only in the original email.
 const ProblemText = "text"
@@ -17,6 +20,25 @@ func (e *TicketEntry) FullText() string {
 		return e.Text
 	}
 	return e.Text + "\n\n" + e.Trimmed
+}
+
+// HasNewTrimmedText reports whether Trimmed has a line that no earlier email in thread has. A signature
+// is thus new only once.
+func (e *TicketEntry) HasNewTrimmedText(thread []*TicketEntry) bool {
+	unknown := map[string]bool{}
+	for line := range strings.Lines(e.Trimmed) {
+		unknown[strings.TrimSpace(line)] = true
+	}
+	delete(unknown, "")
+
+	for _, earlier := range thread {
+		if len(unknown) > 0 && earlier.Seq < e.Seq && earlier.Held == NotHeld {
+			for line := range strings.Lines(earlier.FullText()) {
+				delete(unknown, strings.TrimSpace(line))
+			}
+		}
+	}
+	return len(unknown) > 0
 }
 
 func (x *IngestMail) tidyTrimmed() {

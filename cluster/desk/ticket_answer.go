@@ -276,6 +276,7 @@ func (s *state) admitHeldEntry(t *Ticket, e *TicketEntry) (Reply, error) {
 		if isGroup(e.Email, e.Others) && !isGroup(e.Email, own.Others) {
 			own.Others = append(slices.Clone(own.Others), OtherAddress{Kind: AddressGroup, Email: e.Email})
 		}
+	case s.tracksOmittedCc(own) && own.HasParticipant(e.Email): // accepting an email does not select its sender again
 	case !containsAddress(own.Recipients(), e.Email) && len(own.Cc) >= MaxCc:
 		return Reply{}, refuseField(Busy, FieldCc)
 	default:
@@ -283,6 +284,7 @@ func (s *state) admitHeldEntry(t *Ticket, e *TicketEntry) (Reply, error) {
 	}
 
 	e.Held = NotHeld
+	s.deselectOmittedCc(own, e)
 	s.releaseMail(e)
 	s.updateWaits(own, e)
 	put(s, e)

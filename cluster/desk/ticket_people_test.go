@@ -174,7 +174,7 @@ func TestCcLimitIsReported(t *testing.T) {
 
 	s := newShift(t)
 	n := s.receiveMail(miaAddress, desk.AuthPass, cc[1:]).Ticket
-	second := s.receiveMail(miaAddress, desk.AuthPass, cc[:1], desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
+	second := s.receiveMail(cc[1], desk.AuthPass, cc[:1], desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
 	s.view(ana, func(r desk.Reader) {
 		for entry, want := range map[uint64][]string{1: nil, second.Entry: want} {
 			if got := must1(r.Entry(n, entry)).Problems; !slices.Equal(got, want) {

@@ -177,6 +177,13 @@ func (s *state) restoreTickets(t *Ticket, u *sendUndo, copies []*TicketEntry) (u
 			s.revertHandling(&values, effect, later)
 		}
 		s.setTicketValues(part, values)
+
+		reselected := func(address string) bool { return !containsAddress(current[i].Cc, address) }
+		if slices.ContainsFunc(values.Cc, reselected) { // the patron may have left them off since
+			for _, e := range later {
+				s.deselectOmittedCc(part, e)
+			}
+		}
 	}
 	s.passOnToLaterReplies(u, later, stillWaiting, regrouped)
 

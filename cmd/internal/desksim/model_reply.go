@@ -153,7 +153,9 @@ func (m *model) updateDelivery(o outcome) {
 	}
 
 	for _, e := range written[desk.TicketEntry](o) {
-		if isCorrection(o.Command) && (e.Mail == desk.OutFailed || e.Mail == desk.OutDoubtful) {
+		timer, fired := o.Command.(*desk.FireTimer)
+		mailsChatReply := fired && timer.Due.Kind == desk.DueAnswer // which a proposal stops
+		if (isCorrection(o.Command) || mailsChatReply) && (e.Mail == desk.OutFailed || e.Mail == desk.OutDoubtful) {
 			r := m.replyAt(entryRef(e.Ticket, e.N))
 			r.missed = slices.Clone(r.to)
 		}

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+import "slices"
+
+// A patron who leaves someone off an email may not want them to read the answer. That address moves
+// from Ticket.Cc to Ticket.Listed. Only staff, or the patron's authenticated email, move it back.
+
+// tracksOmittedCc reports whether that rule applies to t. In a forward, the requester is not the patron.
+func (s *state) tracksOmittedCc(t *Ticket) bool { return s.has(featureOmittedCc) && t.Parent == 0 }
+
+// deselectOmittedCc deselects each Cc that e omits, if t's requester wrote it. That includes their other
+// tickets in the thread, since one reply answers them all.
+func (s *state) deselectOmittedCc(t *Ticket, e *TicketEntry) {
+	if !s.tracksOmittedCc(t) || !e.needsAnswer() || !sameAddress(t.Email, e.Email) {
+		return
+	}
+
+	for _, part := range s.requesterTickets(t) {
+		kept := slices.DeleteFunc(slices.Clone(part.Cc), func(a string) bool { return !e.KnownTo(a) })
+		if len(kept) < len(part.Cc) {
+			part.selectCc(kept)
+			put(s, part)
+		}
+	}
+}
+
+// selectNamed adds the addresses on a recipient's authenticated email to Cc.
+func (s *state) selectNamed(t *Ticket, from string, named []string) {
+	if !s.tracksOmittedCc(t) {
+		t.addCc(named)
+		return
+	}
+
+	own := s.requesterTickets(t)
+	for _, address := range named {
+		deselected := slices.ContainsFunc(own, func(part *Ticket) bool { return containsAddress(part.Listed, address) })
+		hasRoom := len(t.Cc)+len(t.Listed) < 2*MaxCc // deselecting makes room in Cc, but must not do so for ever
+		switch {
+		case deselected && !sameAddress(t.Email, from):
+			t.addListed([]string{address})
+		case hasRoom || t.HasParticipant(address):
+			t.addCc([]string{address})
+		}
+	}
+}
+
+// requesterTickets returns t and its requester's other tickets in the same thread.
+func (s *state) requesterTickets(t *Ticket) []*Ticket {
+	own := []*Ticket{t}
+	root := s.resolveTicket(t.Number)
+	if root == nil {
+		return own
+	}
+
+	for _, part := range s.withMerged(root) {
+		if part.Number != t.Number && sameAddress(part.Email, t.Email) {
+			own = append(own, part)
+		}
+	}
+	return own
+}
