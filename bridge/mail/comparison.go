@@ -73,7 +73,10 @@ func (c *comparison) indexThread() {
 	var all []byte
 	c.knownLines = map[string]bool{}
 	for _, text := range lastTexts(slices.Concat(c.thread.Texts, c.thread.Headers, c.thread.Own), maxTrimBytes, maxKnownBytes) {
-		marks := strings.Join(clientMark().FindAllString(text, -1), "")
+		marks := ""
+		if mayHaveMarks(text) {
+			marks = strings.Join(clientMark().FindAllString(text, -1), "")
+		}
 		all = append(all, fingerprint(withoutClientMarks(text))+"\n"+fingerprint(marks)+"\n"...)
 		for l := range strings.Lines(text) {
 			c.knownLines[lineKey(l)] = true
@@ -108,7 +111,18 @@ func fingerprint(s string) string {
 	}, s)
 }
 
-func withoutClientMarks(s string) string { return clientMark().ReplaceAllString(s, "") }
+// mayHaveMarks reports whether clientMark or inBrackets could match. Every email is compared with its
+// whole thread, and this is much faster than either pattern.
+func mayHaveMarks(s string) bool {
+	return strings.ContainsAny(s, "<[") || strings.Contains(s, "\ufffc")
+}
+
+func withoutClientMarks(s string) string {
+	if !mayHaveMarks(s) {
+		return s
+	}
+	return clientMark().ReplaceAllString(s, "")
+}
 
 func withoutPrefix(s string) string { return strings.TrimLeft(s, "> \t") }
 

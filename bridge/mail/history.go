@@ -17,12 +17,16 @@ var inBrackets = pattern(`<[^<>]*>|\[(cid|picture|image):?[^\[\]]*\]`)
 
 // lettersOf reduces s to lower-case letters and digits, which survive quoting unchanged.
 func lettersOf(s string) string {
+	if mayHaveMarks(s) {
+		s = inBrackets().ReplaceAllString(s, "")
+	}
+
 	return strings.Map(func(r rune) rune {
 		if unicode.IsLetter(r) || unicode.IsDigit(r) {
 			return unicode.ToLower(r)
 		}
 		return -1
-	}, inBrackets().ReplaceAllString(s, ""))
+	}, s)
 }
 
 // history indexes the earlier messages of a thread, for comparison with quotes.
