@@ -57,6 +57,9 @@ type Config struct {
 	// TicketWarning returns a subject prefix for staff notifications about a ticket, such as
 	// "May be in danger: ", or "" for none. It may be nil.
 	TicketWarning func(desk.Reader, *desk.Ticket) string
+	// CheckStaffReply returns the reason why the ticket page would ask before it sends a text, or "".
+	// r reads as the author. It may be nil.
+	CheckStaffReply func(r desk.Reader, author string, ticket uint64, text string) desk.NotSentReason
 	// DeskKeys are the current desk key followed by its predecessors. The mail keys derive from
 	// them.
 	DeskKeys []mail.Key
@@ -158,6 +161,8 @@ func New(cfg Config, store desk.Store, leader desk.Leader, blobs desk.Blobs) (*B
 		Learnt:   b.accounts.listenerTrust,
 		DNS:      cfg.DNS,
 		Redraft:  b.redraft,
+
+		CheckStaffReply: cfg.CheckStaffReply,
 	}
 
 	b.inbox = inbox.New(b.inboxConfig, store, b.blobs)

@@ -43,7 +43,7 @@ func (b *Bridge) redraftNotices(r desk.Reader, e *desk.TicketEntry) (drafts []ma
 			drafts = append(drafts, mail.Draft{Subject: noticeSubject(r, t), Text: text + "\n\n" + recipients + "\n\n" + link})
 		}
 	}
-	return drafts
+	return append(drafts, mail.Draft{Subject: noticeSubject(r, t), Text: colleagueReplied + "\n\n" + colleagueNoted})
 }
 
 // redraftOutgoing returns each version of an entry's email. The wording depends on whether the

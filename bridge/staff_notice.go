@@ -88,17 +88,21 @@ func (b *Bridge) staffDraft(r desk.Reader, n *desk.StaffNotice) (d mail.Draft, n
 		return d, nil, err
 	}
 
+	if n.Kind != desk.StaffNotSent && n.Kind != desk.StaffBounced {
+		body += colleaguesText(r, n)
+	}
+
 	// Do not disclose the recipients to a sender who may have no access to the ticket.
 	authorised := n.Why != desk.NotSentRights && n.Why != desk.NotSentSender && n.Why != desk.NotSentToken
 	relayed := false
-	if authorised {
+	if authorised && n.Kind != desk.StaffBounced {
 		to := ""
 		to, named = recipientsText(t, entries, r.SideMessage(t))
 		body += "\n\n" + to
 		relayed = strings.HasPrefix(to, mail.StaffTo) && n.Why != desk.NotSentOff
 	}
 
-	// The warning stays out of the body, parts of which an inline reply quotes to the patron.
+	// The warning stays out of the body, which a reply quotes.
 	warning := ""
 	if authorised && b.cfg.TicketWarning != nil {
 		warning = b.cfg.TicketWarning(r, t)
@@ -167,7 +171,44 @@ func recipientsText(t *desk.Ticket, entries []*desk.TicketEntry, side *desk.Tick
 		text += " (the ticket also offers " + id + ")"
 	}
 
+	if len(t.Listed) > 0 {
+		text += "\n\nNo reply goes to " + strings.Join(t.Listed, ", ") + ". To include them, answer in the ticket."
+	}
 	return text, named
+}
+
+// What a notification says about colleagues. It omits their text, which a reply could quote.
+const (
+	colleagueReplied = "A colleague has already replied. Please read that in the ticket before you answer."
+	colleagueNoted   = "A colleague has left a note. Please read it in the ticket before you answer."
+)
+
+// colleaguesText returns paragraphs about what colleagues have written since the notice's recipient last did.
+func colleaguesText(r desk.Reader, n *desk.StaffNotice) (text string) {
+	t, err := r.Ticket(n.Ticket)
+	if err != nil {
+		return ""
+	}
+
+	var replied, noted bool
+	for _, e := range slices.Backward(r.News(t, 0)) {
+		if e.From != desk.FromStaff || e.Held != desk.NotHeld || e.Mail == desk.OutUndone {
+			continue
+		}
+		if e.By == n.Account {
+			break
+		}
+		noted = noted || e.Kind == desk.EntryNote
+		replied = replied || e.Kind == desk.EntryPublic || e.Kind == desk.EntryMailIn
+	}
+
+	if replied {
+		text += "\n\n" + colleagueReplied
+	}
+	if noted {
+		text += "\n\n" + colleagueNoted
+	}
+	return text
 }
 
 // profileReminderDraft builds the email that asks a lead to review their library's profile.
@@ -210,6 +251,9 @@ func staffText(r desk.Reader, n *desk.StaffNotice, t *desk.Ticket, entries []*de
 	about := fmt.Sprintf("ticket %d, “%s”", t.Number, noticeSubject(r, t))
 	if t.Parent != 0 {
 		about = fmt.Sprintf("a forward of ticket %d, “%s”", t.Parent, t.Subject)
+	}
+	if n.Kind == desk.StaffBounced {
+		return "A reply in " + about + ", could not be delivered. Please check the address in the ticket, and resend it from there.", nil
 	}
 	if n.Kind == desk.StaffNotSent {
 		head := fmt.Sprintf("Your email about %s was not sent to the patron: %s", about, notSentText(n.Why))
@@ -264,7 +308,7 @@ func staffText(r desk.Reader, n *desk.StaffNotice, t *desk.Ticket, entries []*de
 		if e.ArrivedLate() {
 			parts = append(parts, "It was sent on "+e.Date.Std().In(rota.ZoneFor(r, t.Department)).Format("2 January 2006")+".")
 		}
-		if e.Trimmed != "" {
+		if e.HasNewTrimmedText(entries) {
 			parts = append(parts, "Some text was trimmed. You can read it in the ticket.")
 		}
 		if len(e.Files) > 0 {
@@ -344,8 +388,8 @@ func notSentText(why desk.NotSentReason) string {
 		desk.NotSentToken:      "the notification you replied to has expired. Please answer in the ticket.",
 		desk.NotSentSender:     "the notification you replied to was sent to a colleague. Please answer in the ticket.",
 		desk.NotSentRights:     "you no longer have permission to answer this ticket.",
-		desk.NotSentNewer:      "a new message arrived after the notification you replied to. Your reply is saved as a draft in the ticket. If it still applies, send it from there, or send it again as a reply to this email.",
-		desk.NotSentRecipients: "the recipients have changed since the notification you replied to. Your reply is saved as a draft in the ticket. If it is meant for the people below, send it from there, or send it again as a reply to this email.",
+		desk.NotSentNewer:      "a new message arrived after the notification you replied to. Your reply is saved as a draft in the ticket. If it still applies, send it from there, or send it again as a reply to this email, with any attachments.",
+		desk.NotSentRecipients: "the recipients have changed since the notification you replied to. Your reply is saved as a draft in the ticket. If it is meant for the people below, send it from there, or send it again as a reply to this email, with any attachments.",
 		desk.NotSentMerged:     "the ticket was merged into another patron’s. Please answer there.",
 		desk.NotSentForward:    "it could be meant for the patron or for the forward’s recipients. Please answer in the ticket.",
 		desk.NotSentAddress:    "the patron hasn't given an email address.",
@@ -355,5 +399,9 @@ func notSentText(why desk.NotSentReason) string {
 		desk.NotSentLong:       "it is too long. Please answer in the ticket.",
 		desk.NotSentFiles:      fmt.Sprintf("it has too many files. You can attach up to %d, %d MB in total.", desk.MaxAttachedFiles, desk.MaxAttachedBytes>>20),
 		desk.NotSentQuote:      "your reply couldn’t be separated from the quoted text. Please write above the quote.",
+
+		desk.NotSentMention:     "it mentions a colleague as @name. They have not been notified. If it is for the patron, send it again without the @, or answer in the ticket.",
+		desk.NotSentColleague:   "it was addressed to a colleague. If it is for the patron, send it again as a reply to this email.",
+		desk.NotSentPlaceholder: "it still has a placeholder from a saved reply. Fill that in and send it again, or answer in the ticket.",
 	}[why]
 }

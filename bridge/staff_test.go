@@ -123,7 +123,7 @@ func TestStaffAnswersToOurMails(t *testing.T) {
 	quoted := "> " + strings.ReplaceAll(sent.Text, "\n", "\n> ")
 	between := strings.Replace(quoted, "> May I bring my own paper?", "> May I bring my own paper?\nYes, you may.", 1)
 	got := (&mail.Message{Text: "On 18 December 2026 at 09:14, Main Library <help@desk.test> wrote:\n" + between}).StaffReply(ticket, own)
-	if got.Mixed || !strings.Contains(got.Text, "> May I bring my own paper?\nYes, you may.") || strings.Contains(got.Text, "line") || strings.Contains(got.Text, "desk.test") {
+	if !got.Mixed || !strings.Contains(got.Text, "Yes, you may.") {
 		t.Errorf("an answer between the lines is\n%s", got.Text)
 	}
 }

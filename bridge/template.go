@@ -26,7 +26,9 @@ func quoted(preferredLocale string, when time.Time, text string) string {
 // htmlDocument wraps the body of an HTML alternative. The language's direction is set on a div, since
 // email clients strip the html and body elements.
 func htmlDocument(lang *locale.Language, body string) string {
-	const document = "<!DOCTYPE html><html lang=\"%[1]s\"><body><div lang=\"%[1]s\" dir=\"%[2]s\">\n%[3]s</div></body></html>\n"
+	const document = `<!DOCTYPE html><html lang="%[1]s"><body>` +
+		`<div style="overflow-wrap:anywhere;word-break:break-word" lang="%[1]s" dir="%[2]s">` + // long URLs must wrap
+		"\n%[3]s</div></body></html>\n"
 	return fmt.Sprintf(document, lang.Tag, lang.Direction, body)
 }
 

@@ -43,6 +43,10 @@ type Config struct {
 	// Redraft returns what the desk's emails for an entry may have said, so that quotes of them are
 	// recognised after a redaction has deleted the stored copies. It may be nil.
 	Redraft func(desk.Reader, *desk.TicketEntry) []mail.Draft
+
+	// CheckStaffReply returns the reason why the ticket page would ask before it sends a text, or "".
+	// r reads as the author. It may be nil.
+	CheckStaffReply func(r desk.Reader, author string, ticket uint64, text string) desk.NotSentReason
 }
 
 // defaultMaxSize is the default for Config.MaxSize.
@@ -168,6 +172,10 @@ func (ib *Inbox) analyse(ctx context.Context, e Envelope, s *spool) (*ingest, er
 	}
 
 	x := ib.newIngest(ctx, e, m, s, own)
+	if err := ib.checkStaffReply(ctx, x, m.To, own); err != nil {
+		return nil, fmt.Errorf("check staff reply: %w", err)
+	}
+
 	x.links, err = ib.findLinks(ctx, m, s)
 	return x, err
 }

@@ -30,8 +30,7 @@ type StaffReply struct {
 	Mixed bool // notification text may remain, so it must not be sent to the patron
 }
 
-// StaffReply extracts the reply and removes the notification's own text. With inline replies, the
-// quoted lines of the patron are kept.
+// StaffReply extracts the reply and removes the quoted notification. A reply between its lines is Mixed.
 func (m *Message) StaffReply(ticket uint64, own Own) StaffReply {
 	_, reply := m.StaffContent(Thread{}, ticket, own)
 	return reply
@@ -52,8 +51,11 @@ func (m *Message) StaffContent(t Thread, ticket uint64, own Own) (Content, Staff
 	}
 
 	mixed := func(s string) bool { return hasStaffOnlyText(s, ticket, own) }
-	if mixed(text) {
-		text = stripNotification(text, mixed)
+	stripped, separated := c.stripNotification(text, mixed)
+	if stripped != text && c.mayHaveAnswersInQuote(separators, m.FromAddress().Name) {
+		separated = false
+	} else {
+		text = stripped
 	}
 	if lines := textLines(text); contentEnd(lines, 0, len(lines)) == 0 {
 		text = ""
@@ -64,7 +66,7 @@ func (m *Message) StaffContent(t Thread, ticket uint64, own Own) (Content, Staff
 	content.Text = content.Text[len(prefix):]
 
 	doubtfulQuote := content.MayRepeat && strings.Contains("\n"+text, "\n>")
-	return content, StaffReply{Text: content.Text, Note: prefix != "", Mixed: mixed(text) || doubtfulQuote}
+	return content, StaffReply{Text: content.Text, Note: prefix != "", Mixed: !separated || mixed(text) || doubtfulQuote}
 }
 
 // hasStaffOnlyText reports whether text contains part of a staff notification: its fixed sentences,
@@ -92,48 +94,3 @@ var (
 	ticketLink  = pattern(`://\S+/tickets/(\d{1,19})\b`)
 	anyStaffTag = pattern(`(?i)\bs` + numberPattern + `\.` + numberPattern + `\.` + macPattern)
 )
-
-// stripNotification removes attributions and quoted staff-only lines. It returns "" if there is no
-// reply text.
-func stripNotification(text string, staffOnly func(string) bool) string {
-	lines := textLines(text)
-	var kept []line
-	wrote := false
-	for _, p := range splitSegments(lines, nil) {
-		switch p.kind {
-		case kindEmbedded:
-			if !wrote {
-				return ""
-			}
-			return text // without quote prefixes, the authors cannot be told apart
-		case kindIntro:
-			continue
-		case kindText:
-			wrote = true
-		}
-		kept = append(kept, lines[p.from:p.to]...)
-	}
-
-	if !wrote {
-		return ""
-	}
-	return joinLines(dropStaffOnlyLines(kept, staffOnly))
-}
-
-// dropStaffOnlyLines removes quoted staff-only lines, including sentences wrapped over two lines.
-func dropStaffOnlyLines(lines []line, staffOnly func(string) bool) []line {
-	var kept []line
-	for i := 0; i < len(lines); i++ {
-		switch l := lines[i]; {
-		case l.depth == 0:
-			kept = append(kept, l)
-		case staffOnly(l.text):
-		case i+1 < len(lines) && lines[i+1].depth > 0 && !staffOnly(lines[i+1].text) && staffOnly(l.text+"\n"+lines[i+1].text):
-			i++
-		default:
-			kept = append(kept, l)
-		}
-	}
-
-	return kept
-}

@@ -34,6 +34,10 @@ func NotSent(e *desk.TicketEntry, who string) string {
 		desk.NotSentFiles:      "This came from " + who + " by email, but its attachments exceed the size or number limit",
 		desk.NotSentQuote: "This came from " + who +
 			" by email, but the reply couldn’t be separated from the quoted text",
+
+		desk.NotSentMention:     "This came from " + who + " by email, but it mentions a colleague",
+		desk.NotSentColleague:   "This came from " + who + " by email, but it was addressed to a colleague",
+		desk.NotSentPlaceholder: "This came from " + who + " by email, but it has an unfilled placeholder",
 	}[desk.NotSentReason(e.What)]
 	if e.Kind != desk.EntryNote || why == "" {
 		return ""

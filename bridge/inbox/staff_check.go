@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package inbox
+
+import (
+	"context"
+	"slices"
+
+	"refdesk/bridge/mail"
+	"refdesk/cluster/desk"
+)
+
+// checkStaffReply marks a staff reply that seems unfinished or meant for a colleague, so that it becomes
+// a note. to is the email's To field.
+func (ib *Inbox) checkStaffReply(ctx context.Context, x *ingest, to []mail.Address, own mail.Own) error {
+	reply := x.staff
+	if reply == nil || !reply.Proven || reply.Note || reply.Wrong != "" {
+		return nil
+	}
+
+	staff, err := desk.Get(ctx, ib.store, desk.NodeActor(ib.cfg.Node), desk.Reader.StaffList)
+	if err != nil {
+		return err
+	}
+
+	i := slices.IndexFunc(staff, func(p *desk.Staff) bool { return !p.Disabled && sameMailbox(p.Email, x.From) })
+	if i < 0 {
+		return nil // Apply refuses it
+	}
+	author := staff[i].Account
+
+	inTo := func(address string) bool {
+		return slices.ContainsFunc(to, func(a mail.Address) bool { return sameMailbox(address, a.Addr) })
+	}
+	toColleague := slices.ContainsFunc(staff, func(p *desk.Staff) bool { return !sameMailbox(p.Email, x.From) && inTo(p.Email) })
+	toDesk := slices.ContainsFunc(to, func(a mail.Address) bool { return ib.isOwn(a.Addr, own) })
+
+	reply.Wrong, err = desk.Get(ctx, ib.store, desk.StaffActor(author, ""), func(r desk.Reader) desk.NotSentReason {
+		t, err := r.TicketItself(reply.Ticket)
+		toPatron := err == nil && inTo(t.Email)
+		if toColleague && !toDesk && !toPatron {
+			return desk.NotSentColleague
+		}
+		if ib.cfg.CheckStaffReply == nil {
+			return ""
+		}
+		return ib.cfg.CheckStaffReply(r, author, reply.Ticket, x.Text)
+	})
+	if reply.Wrong != "" {
+		reply.files = nil // a note's files stay in the original
+	}
+	return desk.IgnoreHidden(err)
+}
