@@ -91,11 +91,21 @@ func remainingPlaceholders(text string, replies ...*desk.Canned) []string {
 	})
 }
 
-// unfilledPlaceholders checks text against all of the sender's saved replies. This is needed
-// because the web UI inserts a reply into the input field and submits it as typed text.
-func (cc *commandContext) unfilledPlaceholders(chat uint64, text string) []string {
+// UnfilledPlaceholders checks a text for a chat or ticket against all of the reader's saved replies. This
+// is needed because the web UI inserts a reply into the input field and submits it as typed text.
+func UnfilledPlaceholders(r desk.Reader, number uint64, text string) []string {
 	if len(findPlaceholders(text)) == 0 {
 		return nil
 	}
-	return remainingPlaceholders(text, cc.cannedFor(chat)...)
+
+	replies, _ := r.CannedFor(number) // a reader who is refused has none
+	return remainingPlaceholders(text, replies...)
+}
+
+// unfilledPlaceholders is UnfilledPlaceholders for the sender. Most messages need no read.
+func (cc *commandContext) unfilledPlaceholders(number uint64, text string) []string {
+	if len(findPlaceholders(text)) == 0 {
+		return nil
+	}
+	return get(cc, func(r desk.Reader) []string { return UnfilledPlaceholders(r, number, text) })
 }

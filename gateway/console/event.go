@@ -178,8 +178,10 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 	),
 	desk.PatronAttached: textIf("$Patron is back in chat $chat and can read what you wrote there. No email will be sent.",
 		eventView.inChat, hasValue("back")),
-	desk.AnswerHeld: textWithHintIf("Your reply will be emailed in $seconds.",
-		" To unsend it: !undo", eventView.ownChat),
+	desk.AnswerHeld: firstText(
+		textIf(awaitsAddress, eventView.ownChat, eventView.chatRepliesStopped),
+		textWithHintIf("Your reply will be emailed in $seconds.", " To unsend it: !undo", eventView.ownChat),
+	),
 	desk.PatronSilent: firstText(
 		textIf("$Patron has been idle for $seconds. The chat will close automatically if they don't reply.",
 			eventView.waitsForPatron, eventView.onPage),

@@ -29,6 +29,11 @@ func AddressNotice(r desk.Reader, chat *desk.Chat) string {
 	return notice
 }
 
+// awaitsAddress explains desk.ReplyAddress.StopsChatReplies.
+const awaitsAddress = "Your reply will be emailed only once the new address is accepted in the ticket."
+
+func (v eventView) chatRepliesStopped() bool { return v.r.ReplyAddress(v.chat).StopsChatReplies }
+
 // addressNotice is AddressNotice for the sender.
 func (cc *commandContext) addressNotice(chat *desk.Chat) string {
 	return get(cc, func(r desk.Reader) string { return AddressNotice(r, chat) })

@@ -126,7 +126,7 @@ func (cc *commandContext) correctDraftLine(ticket uint64, id string, line int, p
 	}
 
 	a := cc.changeDraft(ticket, id, p.text)
-	return a.withText("Corrected in your draft (line %d), not sent yet.", line)
+	return a.withText("Corrected in your draft (line %d), not sent yet.%s", line, cc.placeholderNotice(ticket, p.text))
 }
 
 // howToReplace returns a clause that says how to replace a draft's line without a correction. It names

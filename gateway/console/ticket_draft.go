@@ -44,6 +44,11 @@ func (cc *commandContext) addToDraft(ticket uint64, text string) Answer {
 	if reply.Line == 1 {
 		answer.Text += signatureNotice(record)
 	}
+
+	answer.Text += cc.placeholderNotice(ticket, text)
+	if record != nil && (before == nil || !desk.SameAddresses(before.To, cc.draftRecipients(record))) {
+		answer.Text += cc.untickedNotice(record)
+	}
 	return answer.withSteps(cc.sendStep("Send it", ticket))
 }
 
@@ -252,7 +257,7 @@ func (cc *commandContext) showNewer(inv invocation, answer Answer) Answer {
 	answer.Text = fmt.Sprintf("Not sent yet, because this arrived while you were writing:\n%s", strings.Join(newer, "\n"))
 	answer.Next = nil
 	if ticket, d := cc.draft(inv.ticket); d != nil && len(d.To) > 0 && !desk.SameAddresses(d.To, cc.draftRecipients(ticket)) {
-		answer.Text += "\nYour draft now goes to " + cc.confirmRecipients(ticket, d) + "."
+		answer.Text += "\nYour draft now goes to " + cc.confirmRecipients(ticket, d) + "." + cc.untickedNotice(ticket)
 	}
 	return answer.withSteps(cc.sendStep("Send your reply as it is", inv.ticket))
 }
@@ -401,7 +406,7 @@ func continueByMail(cc *commandContext, inv invocation) Answer {
 		return cc.explainRefusal(refused, attempt{ticket: ticket, command: inv.cmd.name, failure: "Draft not saved"})
 	}
 
-	answer.Text += " Your text is a draft there, not sent yet." + cc.draftRecipientsNotice(ticket, before)
+	answer.Text += " Your text is a draft there, not sent yet." + cc.draftRecipientsNotice(ticket, before) + cc.placeholderNotice(ticket, text)
 	return answer.withSteps(cc.sendStep("Send it", ticket))
 }
 

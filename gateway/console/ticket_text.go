@@ -148,7 +148,7 @@ func TicketIntro(v TicketView, name func(account string) string) string {
 			e.CopyOf = desk.EntryRef{}
 		}
 
-		text := entryText(&e, "", name)
+		text := entryText(withoutKnownTrimmed(&e, entries), "", name)
 		if text != "" && e.Mail == desk.OutFailed {
 			text += "\n(not delivered)"
 		}
@@ -204,6 +204,11 @@ func EntryText(r desk.Reader, me string, e *desk.TicketEntry) string {
 		e = &withFiles
 	}
 
+	if e.Trimmed != "" {
+		thread, _ := r.Entries(e.Ticket, 0, trimmedEntries) // without it, the text counts as new
+		e = withoutKnownTrimmed(e, thread)
+	}
+
 	text := entryText(e, me, Names(r))
 	if text == "" {
 		return ""
@@ -219,6 +224,15 @@ func EntryText(r desk.Reader, me string, e *desk.TicketEntry) string {
 		text += "\n(not delivered)"
 	}
 	return text
+}
+
+// withoutKnownTrimmed returns e without trimmed text that thread already has, such as a signature.
+func withoutKnownTrimmed(e *desk.TicketEntry, thread []*desk.TicketEntry) *desk.TicketEntry {
+	shown := *e
+	if !e.HasNewTrimmedText(thread) {
+		shown.Trimmed = ""
+	}
+	return &shown
 }
 
 func entryText(e *desk.TicketEntry, me string, name func(account string) string) string {

@@ -23,6 +23,7 @@ import (
 	"refdesk/cmd/internal/node/keyring"
 	"refdesk/cmd/internal/node/listeners"
 	"refdesk/cmd/internal/node/mailadapter"
+	"refdesk/gateway/console"
 	"refdesk/gateway/danger"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
@@ -163,8 +164,10 @@ func (n *Node) newMail(socket net.Listener) (*bridge.Bridge, error) {
 		MaxSize:    int64(m.MaxSize) << 20,
 		Log:        n.log,
 		NoAccounts: !m.Accounts,
-		DNS:        net.DefaultResolver,
-		Capture:    n.isDemo(),
+
+		CheckStaffReply: console.CheckEmailedReply,
+		DNS:             net.DefaultResolver,
+		Capture:         n.isDemo(),
 	}
 
 	// STARTTLS protects nothing on loopback, and clients would reject the certificate's names.

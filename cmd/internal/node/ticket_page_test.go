@@ -39,7 +39,7 @@ func TestTicketPageAsksBeforeChangingRecipients(t *testing.T) {
 	otto.page(page+"/requester", url.Values{"accept": {"new@patron.test"}, "resend": {fmt.Sprint(reply)}})
 	assertShows("", "To <bdi>new@patron.test")
 	otto.page(fmt.Sprintf("%s/entries/%d/undo", page, reply), url.Values{"resent": {fmt.Sprint(reply)}})
-	assertShows("", "Not delivered") // as the proposal had left it
+	assertShows("", "Stopped before sending") // as the proposal had left it
 
 	other := fmt.Sprint(d.as("otto", &desk.OpenTicket{Department: department, Text: "Fees", Email: "dan@patron.test"}).Ticket)
 	otto.page(page+"/merge", url.Values{"into": {other}, "preview": {"1"}})

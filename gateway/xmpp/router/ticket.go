@@ -130,7 +130,7 @@ func (m *member) introduceTicket(ctx context.Context, e desk.Event, to recipient
 			Chat:    m.r.transcriptLines(transcript),
 
 			Proposals: r.AddressProposals(ticket),
-		}, console.Names(r)), nil
+		}, console.Names(r)) + m.r.console.UntickedNotice(r, ticket, to), nil
 	})
 	if text == "" {
 		return

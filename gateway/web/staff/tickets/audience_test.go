@@ -5,6 +5,7 @@ package tickets_test
 import (
 	"net/http"
 	"slices"
+	"strings"
 	"testing"
 
 	"refdesk/cluster/desk"
@@ -53,5 +54,52 @@ func TestReplyForColleaguesAsksFirst(t *testing.T) {
 			post(1, "anyway", "1", "anyway", "0")
 			post(2) // a script
 		})
+	}
+}
+
+func TestReplyWithPlaceholderAsksFirst(t *testing.T) {
+	const text = "Dear {name}, your item is ready until {date}."
+	l := stafftest.NewLibrary(t)
+	l.Do("ana", &desk.SetCanned{Canned: desk.Canned{Owner: "ana", Name: "ready", Text: text}})
+	ana := l.As("ana")
+	ticket := []string{"subject", "Fees", "department", "reference", "email", "mia@example.org"}
+	ana.Post("/tickets/new", ticket...)
+
+	page := ana.Get("/tickets/1")
+	page.AssertContains(t, http.StatusOK, "Your signature is added")
+	check := []string{"check-placeholders", page.Value("check-placeholders")}
+
+	for action, fields := range map[string][]string{
+		"/tickets/1/reply": {"text", text, "anyway", "0"},
+		"/tickets/new":     append([]string{"answer", text, "anyway", "0"}, ticket...),
+	} {
+		asked := ana.Post(action, slices.Concat(fields, check)...)
+		asked.AssertContains(t, http.StatusUnprocessableEntity, "please fill in {name}, {date} first", "Send it anyway")
+		ana.Post(action, slices.Concat([]string{"anyway", "1"}, fields, check)...).AssertContains(t, http.StatusSeeOther)
+		ana.Post(action, fields...).AssertContains(t, http.StatusSeeOther) // an older page
+	}
+}
+
+func TestOpenPageUnticksOmittedCc(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	receive := func(text string, cc ...string) {
+		l.DoAsAdmin(&desk.IngestMail{
+			Group: "help", Department: "reference", DedupeKey: text, Kind: desk.MailHuman, Auth: desk.AuthPass,
+			From: "mia@example.org", Cc: cc, Text: text, Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: 1}},
+		})
+	}
+
+	receive("First", "prof@example.org")
+	ana := l.As("ana")
+	page := ana.Get("/tickets/1")
+	receive("Private")
+
+	asked := ana.Post("/tickets/1/reply", "text", "Yes", "ticks", "1", "to", "mia@example.org", "to", "prof@example.org",
+		"to-default", page.Value("to-default"), "seen", page.Value("seen"))
+	asked.AssertContains(t, http.StatusUnprocessableEntity, "gets no reply")
+	for address, want := range map[string]bool{"mia@example.org": true, "prof@example.org": false} {
+		if got := strings.Contains(asked.Body, `name="to" value="`+address+`" checked`); got != want {
+			t.Errorf("%s ticked = %t, want %t", address, got, want)
+		}
 	}
 }

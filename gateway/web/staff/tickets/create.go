@@ -7,7 +7,6 @@ import (
 	"net/http"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/audience"
 	"refdesk/gateway/internal/ticketops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
@@ -130,7 +129,7 @@ func (p *Pages) Create(w http.ResponseWriter, r *http.Request, who *session.Iden
 
 	check, err := p.checkAudience(r, who, 0, cmd.Answer)
 	if check.mustAsk() {
-		err = form.Wrong("Not created yet: "+audience.Question(check.Passage), "answer").Err()
+		err = form.Wrong("Not created yet: "+check.question(), "answer").Err()
 	}
 	if err != nil {
 		return p.showNewTicket(w, r, who, cmd, err)

@@ -61,6 +61,19 @@ func (p *Pages) deliveryText(state desk.MailState) string {
 	return string(state)
 }
 
+// stoppedText describes an entry whose email a change of address has stopped. It returns "" for any other.
+func stoppedText(rd desk.Reader, e *desk.TicketEntry) string {
+	if e.Mail == desk.OutFailed && wasStopped(rd, e.MailID) {
+		return "Stopped before sending"
+	}
+	return ""
+}
+
+func wasStopped(rd desk.Reader, mail uint64) bool {
+	m, err := rd.MailOut(mail)
+	return err == nil && m.WasCancelled()
+}
+
 // mailColour returns the CSS class for the state of a message.
 func mailColour(state desk.MailState) string {
 	switch state {

@@ -93,6 +93,7 @@ type replyForm struct {
 	After              string   // the status after sending
 	Also               string   // additional Cc addresses
 	explicitRecipients bool     // recipients overrides the default selection
+	preselected        []string // the default recipients when the reply was written
 	recipients         []string // selected email addresses
 	seen               uint64   // event seq of the submitted page, set if newer entries exist
 	files              []string // attachment IDs
@@ -425,7 +426,7 @@ func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) en
 		Time:        p.MomentFor(rd, t.Department, e.WrittenAt()),
 		Dated:       p.MomentFor(rd, t.Department, e.Date),
 		Look:        mailColour(delivery),
-		Mail:        cmp.Or(wording.PartialDelivery(rd, e), p.deliveryText(delivery)),
+		Mail:        cmp.Or(wording.PartialDelivery(rd, e), stoppedText(rd, e), p.deliveryText(delivery)),
 		Staff:       e.From == desk.FromStaff,
 		Note:        e.Kind == desk.EntryNote,
 		System:      e.Kind == desk.EntrySystem || e.Kind == desk.EntryMailOut,
@@ -525,6 +526,10 @@ func systemEntryText(rd desk.Reader, e *desk.TicketEntry) string {
 	switch e.What {
 	case desk.AssignedToStaff:
 		return "Assigned to " + session.StaffName(rd, e.Target) + "."
+	case "mail-failed":
+		if wasStopped(rd, e.Ref) {
+			return "An email was stopped before sending."
+		}
 	case desk.MovedToDepartment:
 		return "Moved to " + cmp.Or(readDepartment(rd, e.Target).Name, e.Target) + "."
 	}

@@ -11,7 +11,6 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/audience"
 	"refdesk/gateway/internal/ticketops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
@@ -35,6 +34,7 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 		version:     draftVersion(r),
 		Holding:     hasHoldingReply(r),
 		MissingFile: hasMissingFile(r),
+		preselected: ticketops.SplitAddresses(r.PostFormValue("to-default")),
 	}
 
 	missed, err := p.missedWrittenFor(r, who, n)
@@ -67,7 +67,7 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 	}
 	if typed.Audience.mustAsk() {
 		typed.seen = seenSeq(r)
-		typed.Mistake = form.Wrong("Not sent yet: "+audience.Question(typed.Audience.Passage), "")
+		typed.Mistake = form.Wrong("Not sent yet: "+typed.Audience.question(), "")
 		return p.showTicket(w, r, who, n, typed)
 	}
 

@@ -19,6 +19,7 @@ type correspondentView struct {
 	Warning string // set if email to this address may not reach the patron
 	Waits   bool   // waiting for an answer; set only if there are several correspondents
 	InAll   bool   // the All button ticks them: a patron, or one of their Cc recipients
+	Omitted bool   // a participant who is not in Cc, for example because the patron left them off
 }
 
 // readPeople loads the possible recipients, the staff who are typing, and the requester's other
@@ -54,6 +55,7 @@ func (p *Pages) readPeople(rd desk.Reader, t *ticketData, me string) {
 		}
 
 		x.InAll = slices.ContainsFunc(t.parts, func(part *desk.Ticket) bool { return hasAddress(part.Ticked(), c.Email) })
+		x.Omitted = !x.InAll && slices.ContainsFunc(t.parts, func(part *desk.Ticket) bool { return hasAddress(part.Listed, c.Email) })
 		x.Waits = c.Since != 0 && len(all) > 1
 		t.Correspondents = append(t.Correspondents, x)
 	}
@@ -73,6 +75,9 @@ func (t *ticketData) restoreRecipients() {
 	if d := t.Draft; !t.explicitRecipients && (d.HasReply() || d.Options.Chosen) {
 		t.recipients = d.To
 		t.Also = d.Also
+		if t.WholeDrafts && !d.Options.Chosen {
+			t.preselected = d.To
+		}
 		t.explicitRecipients = d.Options.Chosen || d.Also != "" || slices.ContainsFunc(t.Correspondents, func(c correspondentView) bool {
 			return hasAddress(d.To, c.Email)
 		})
@@ -81,7 +86,8 @@ func (t *ticketData) restoreRecipients() {
 	if t.explicitRecipients {
 		for i := range t.Correspondents {
 			c := &t.Correspondents[i]
-			c.Ticked = hasAddress(t.recipients, c.Email) || hasAddress(ticketops.SplitAddresses(t.Also), c.Email)
+			outdated := c.Omitted && hasAddress(t.preselected, c.Email) // the author did not tick them
+			c.Ticked = (hasAddress(t.recipients, c.Email) && !outdated) || hasAddress(ticketops.SplitAddresses(t.Also), c.Email)
 		}
 	}
 
