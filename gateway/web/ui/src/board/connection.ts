@@ -55,6 +55,7 @@ export class BoardConnection {
   private showTimer = 0;
   private moved = 0;
   private isHeld = false;
+  private httpOnly: number = 0; // consecutive HTTP checks that succeeded since the last frame
   private holdTimer = 0;
   private readonly pause = new Pause();
 
@@ -73,13 +74,23 @@ export class BoardConnection {
     return this.socket !== null;
   }
 
+  /** Why there is no connection, or "" if there is one. A single successful HTTP check may only mean that the desk has just restarted. */
+  get problem(): string {
+    if (this.connected) return "";
+    if (this.httpOnly > 1) return "Chats can’t connect: a proxy may be blocking WebSockets. Tell your admin. Retrying…";
+    return "Connection lost. Reconnecting… Your messages are kept.";
+  }
+
   /** Runs as long as the page. */
   async run(): Promise<void> {
     for (let misses = 0; ; ) {
       const worked = await this.connect();
       misses = worked ? 0 : misses + 1;
       this.on.down();
-      if (misses % 4 === 1) await this.alive();
+      if (misses % 4 === 1) {
+        this.httpOnly = (await this.alive()) ? this.httpOnly + 1 : 0;
+        this.on.down(); // the problem may have changed
+      }
       await this.pause.for(Math.min(250 * 2 ** misses, 8000) * (0.75 + Math.random() / 2));
     }
   }
@@ -130,6 +141,7 @@ export class BoardConnection {
         },
         quietMs: () => (Date.now() - socket.pinged >= answerMs ? 0 : quietMs),
         frame: (sent) => {
+          this.httpOnly = 0;
           const frame = this.whole(sent);
           if (frame?.type === "ready") {
             worked = true;
@@ -240,13 +252,14 @@ export class BoardConnection {
     this.tell({ type: "moved", seq: this.moved });
   }
 
-  /** Asks whether somebody is signed in; if not, that comes first. */
-  private async alive(): Promise<void> {
+  /** Asks whether somebody is signed in; if not, that comes first. Resolves with whether the request succeeded. */
+  private async alive(): Promise<boolean> {
     try {
       const got = await fetch("/board/alive", { cache: "no-store", headers: { Accept: "application/json" } });
       if (got.status === 401 || got.status === 403) this.on.signedOut();
+      return got.ok;
     } catch {
-      // The desk doesn't answer; the next attempt to connect will show that.
+      return false; // The desk doesn't answer; the next attempt to connect will show that.
     }
   }
 }

@@ -572,8 +572,7 @@ export class Dock {
   /** Says what is wrong with the way to the desk. */
   private sayLink(): void {
     if (this.out) return;
-    const cut = this.link.connected ? "" : "Connection lost. Reconnecting… Your messages are kept.";
-    const said = this.held ? "The server is temporarily unavailable. Your messages will be sent when it is back." : cut;
+    const said = this.held ? "The server is temporarily unavailable. Your messages will be sent when it is back." : this.link.problem;
     if (said === $("dock-link").textContent) return;
 
     $("dock-link").textContent = said;
