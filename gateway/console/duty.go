@@ -306,14 +306,10 @@ func howToJoin(r desk.Reader, p *desk.Staff) string {
 		return fmt.Sprintf("To join one, ask %s.", wording.Either(names))
 	}
 
-	all := r.DepartmentNames()
-	if len(all) == 0 {
+	if len(r.DepartmentNames()) == 0 {
 		return "There are none yet: create one on the Departments page."
 	}
-
-	d := all[max(0, slices.IndexFunc(all, func(d desk.DepartmentView) bool { return d.Default }))]
-	return fmt.Sprintf("To join one, edit your account on the Staff page, or run: refdesk staff set %s --departments %s",
-		p.Account, d.ID)
+	return "To join one, edit your account on the Staff page."
 }
 
 // NoDepartment is the former name of NoDepartmentWarning.

@@ -205,5 +205,5 @@ func TestNoDepartmentWarning(t *testing.T) {
 	otto.Role = desk.RoleAdmin
 	w.s.admin(&desk.SetStaff{Staff: otto})
 	w.s.connect("otto")
-	is("You aren't in a department, so no chats ring for you. To join one, edit your account on the Staff page, or run: refdesk staff set otto --departments reference")
+	is("You aren't in a department, so no chats ring for you. To join one, edit your account on the Staff page.")
 }

@@ -61,7 +61,7 @@ func TestBoardWithoutDepartment(t *testing.T) {
 
 	for account, want := range map[string]string{
 		"otto": "You aren't in a department, so no chats ring for you. To join one, ask Rosa Diaz.",
-		"rosa": "You aren't in a department, so no chats ring for you. To join one, edit your account on the Staff page, or run: refdesk staff set rosa --departments reference",
+		"rosa": "You aren't in a department, so no chats ring for you. To join one, edit your account on the Staff page.",
 	} {
 		b := v.OpenBoard(v.Session(account), stafftest.Object{"show": "online"})
 		me := b.WaitFor("board")["board"].(stafftest.Object)["me"].(stafftest.Object)
