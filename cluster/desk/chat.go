@@ -122,7 +122,8 @@ type Chat struct {
 	Undecided bool `since:"7"`
 
 	// Owed means that the patron is owed an answer whatever was written before, because the chat was
-	// handed over, a wait was promised, or it needs follow-up. The next reply clears it.
+	// handed over, a transfer failed, a wait was promised, or it needs follow-up. The next reply
+	// clears it.
 	Owed bool `since:"7"`
 
 	// ReleasedBy is the owner from whom the chat returned to the queue, until it is claimed again.

@@ -154,6 +154,15 @@ func (s *state) offeredChat(number uint64) (*Chat, error) {
 // the owner replied.
 const answeredByOwner = "answered"
 
+// manualOffer is the N of TransferDeclined and TransferLapsed if staff made the offer.
+const manualOffer = 1
+
+// IsFailedTransfer reports whether a transfer that staff offered was declined or not answered. It is
+// false for automatic offers, and below feature level 12.
+func (e *Event) IsFailedTransfer() bool {
+	return (e.Kind == TransferDeclined || e.Kind == TransferLapsed) && e.N == manualOffer
+}
+
 // endOffer ends a chat's transfer offer. An automatic offer moves on to the next free colleague,
 // unless the owner has replied.
 func (s *state) endOffer(chat *Chat, kind EventKind, value string) Reply {
@@ -168,10 +177,32 @@ func (s *state) endOffer(chat *Chat, kind EventKind, value string) Reply {
 		chat.Declined = unique(append(chat.Declined, o.To))
 	}
 
+	e := Event{Kind: kind, Staff: o.By, To: o.To, Value: value, Audience: toStaff(o.To)}
+	if !o.Late && s.has(featureFailedTransferOwed) {
+		e.N = manualOffer
+		s.oweAfterFailedTransfer(chat, o.At)
+	}
+
 	put(s, chat)
-	reply := s.emitChat(chat, false, Event{Kind: kind, Staff: o.By, To: o.To, Value: value, Audience: toStaff(o.To)})
+	reply := s.emitChat(chat, false, e)
 	if o.Late && value != answeredByOwner {
 		reply = reply.and(s.offerToFree(chat))
 	}
 	return reply
+}
+
+// oweAfterFailedTransfer makes the patron wait for the owner, whose last reply before the offer may
+// only have announced the transfer. The caller stores the chat.
+func (s *state) oweAfterFailedTransfer(chat *Chat, offered Time) {
+	answer := lastExchange(s.tx, chat).answer
+	repliedSince := answer != nil && answer.At > offered
+	if chat.Owed || repliedSince {
+		return
+	}
+
+	s.restartWait(chat)
+	s.oweAnswer(chat)
+	if chat.Silent == silentNotified { // a patron who was asked whether they are there must still answer
+		s.restartSilence(chat)
+	}
 }

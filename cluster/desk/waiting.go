@@ -22,7 +22,8 @@ import (
 //     ticket was promised, or staff's last message was a holding reply.
 //   - A holding reply ("One moment, please") is not an answer. It starts a wait if there is none.
 //   - A reply to a patron who left without an answer counts once they return or it can be emailed.
-//   - A hand-over or a promised wait makes an answer owed, whatever was written before (Chat.Owed).
+//   - A hand-over, a failed transfer or a promised wait makes an answer owed, whatever was written
+//     before (Chat.Owed).
 //   - Any other chat that ends without staff closing it waits for its owner's decision
 //     (chat_wrap_up.go). The text of a message can select a list, but never takes a chat off all.
 //   - A ticket that staff create from a chat takes over the patron's questions so far.
