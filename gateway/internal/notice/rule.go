@@ -75,7 +75,8 @@ func (in *Inbox) trueOfChat(e desk.Event) bool {
 	case desk.TransferOffered:
 		return chat.Offer.To == in.me && chat.Offer.At == e.At
 	case desk.TransferDeclined, desk.TransferLapsed:
-		return chat.State == desk.Claimed && chat.Owner == in.me
+		resolved := e.IsFailedTransfer() && (chat.ClaimedAt > e.At || in.wroteAfter(chat, e.Seq))
+		return chat.State == desk.Claimed && chat.Owner == in.me && !resolved
 	case desk.ChatReleased:
 		return chat.State == desk.Waiting
 	case desk.ChatClosed:
@@ -84,6 +85,20 @@ func (in *Inbox) trueOfChat(e desk.Event) bool {
 		return string(chat.FollowUp) == e.Value
 	}
 	return true
+}
+
+// wroteAfter reports whether the account has written to a chat's patron after seq.
+func (in *Inbox) wroteAfter(chat *desk.Chat, seq uint64) bool {
+	for n := chat.Lines; n > 0; n-- {
+		line, err := in.r.Line(chat.Number, n)
+		if err != nil || line.Seq < seq {
+			break
+		}
+		if line.From == desk.FromStaff && line.By == in.me && line.Kind != desk.NoteLine {
+			return true
+		}
+	}
+	return false
 }
 
 func (in *Inbox) trueOfTicket(e desk.Event) bool {

@@ -86,8 +86,9 @@ func (feed *eventFeed) sendBell(ctx context.Context, recall []uint64) error {
 	}
 
 	clear(feed.askedAbout)
+	clear(feed.failedTransfers)
 	for i := range bell.Notices {
-		feed.trackQuestion(ctx, &bell.Notices[i])
+		feed.trackNotice(ctx, &bell.Notices[i])
 	}
 
 	if err := feed.client.conn.Write(ctx, bell); err != nil {

@@ -66,6 +66,8 @@ type eventFeed struct {
 	ringing    map[uint64]bool // chats currently ringing on the page
 	askedAbout map[uint64]bool // chats with a colleague's question in the bell
 	online     bool            // see updateOnline
+
+	failedTransfers map[uint64]bool // chats with a failed transfer in the bell
 }
 
 var _ gateway.Subscriber = (*eventFeed)(nil)
@@ -81,6 +83,8 @@ func newEventFeed(c *client) *eventFeed {
 		dirtyChats: map[uint64]bool{},
 		askedAbout: map[uint64]bool{},
 		ringing:    map[uint64]bool{},
+
+		failedTransfers: map[uint64]bool{},
 	}
 }
 

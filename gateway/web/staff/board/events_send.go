@@ -25,6 +25,9 @@ func (feed *eventFeed) handle(ctx context.Context, e desk.Event, replayed bool) 
 	if feed.inAudience(e) {
 		feed.client.session.recordSent(e)
 	}
+	if feed.failedTransfers[e.Chat] && e.Kind != desk.LineSeen {
+		feed.bellStale = true
+	}
 
 	switch e.Kind {
 	case desk.LinePosted, desk.LineRedacted:
@@ -281,6 +284,6 @@ func (feed *eventFeed) sendNoticeIf(ctx context.Context, e desk.Event, wanted fu
 		return desk.IgnoreHidden(err)
 	}
 
-	feed.trackQuestion(ctx, &frame)
+	feed.trackNotice(ctx, &frame)
 	return feed.client.conn.Write(ctx, frame)
 }

@@ -13,6 +13,10 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
+// failedTransferTopic marks the owner's alert about a failed transfer. It stays unread in the top bar,
+// even while its chat is open, until the bell no longer lists it.
+const failedTransferTopic = "failed-transfer"
+
 // noticeFrame renders an event or a direct message for the account me. The frame has no text if there
 // is nothing to show.
 func noticeFrame(r desk.Reader, me string, e desk.Event) serverFrame {
@@ -44,6 +48,12 @@ func noticeFrame(r desk.Reader, me string, e desk.Event) serverFrame {
 	}
 
 	frame.Routine = !frame.Danger && !staysInBar(r, me, e)
+	if e.IsFailedTransfer() && e.Staff == me {
+		frame.Alert = true
+		frame.Routine = false
+		frame.Topic = failedTransferTopic
+	}
+
 	frame.Link, frame.Label = noticeLink(e, chat)
 	if t := session.OrNil(r.Ticket(e.Ticket)); t != nil && t.Parent != 0 {
 		frame.Label = "Open the forward"

@@ -36,9 +36,12 @@ func (feed *eventFeed) sendWithdrawnOffers(ctx context.Context, before, after []
 	return nil
 }
 
-// trackQuestion keeps a colleague's question out of the top bar if its chat has ended since, and
-// otherwise watches for that. It ignores other frames.
-func (feed *eventFeed) trackQuestion(ctx context.Context, f *serverFrame) {
+// trackNotice watches the chat of a failed transfer or a colleague's question for events that outdate
+// the notification. It keeps a question out of the top bar if its chat has already ended.
+func (feed *eventFeed) trackNotice(ctx context.Context, f *serverFrame) {
+	if f.Topic == failedTransferTopic {
+		feed.failedTransfers[f.Chat] = true
+	}
 	if f.Type != "message" || f.Chat == 0 {
 		return
 	}

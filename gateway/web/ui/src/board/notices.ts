@@ -41,6 +41,7 @@ export interface Notice {
   promised?: number | undefined; // Row.promised of the chat in while, when this arrived
   earlier?: boolean; // routine, and no longer new: counted, but not shown in the top bar
   bellOnly?: boolean; // the page shows it elsewhere, or its chat has ended
+  silent?: boolean; // the open chat announces it to screen readers
   unsent?: boolean; // it quotes text that the user could not send
 }
 
@@ -171,7 +172,7 @@ export class Notices {
     else this.append(n);
     if (n.routine) this.expireLater(listed ?? n);
     this.readIfShown();
-    if (n.while?.[1] !== "offered") announce(text); // an offer is announced when it rings
+    if (!n.silent && n.while?.[1] !== "offered") announce(text); // an offer is announced when it rings
   }
 
   private expireLater(n: Notice): void {
