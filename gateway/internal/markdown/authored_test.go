@@ -106,3 +106,22 @@ func TestWordsSurviveAnyTags(t *testing.T) {
 		}
 	})
 }
+
+func TestHiddenHTMLMaySpanBlankLines(t *testing.T) {
+	for source, want := range map[string]string{
+		"<p>One</p>\n<!--\n<p>secret</p>\n\n<p>secret</p>\n-->":                "One",
+		"One <!-- secret\n\nsecret --> Two":                                    "One Two",
+		"<div hidden>\n\nsecret\n\n    <div>secret</div>\n\n    </div>\n\nOne": "One",
+		"<p>One</p><style>\na{}\n\nsecret{}</style><p hidden>secret</p>":       "One",
+		"- One <span style='display:none'>secret\r\n\r\nsecret</span>":         "- One",
+		"<div hidden>secret<br>\n\nOne `</div>`":                               "One </div>",
+		"<p>One</p><!-- secret\n\nTwo\n\n```\n<!-- a\n\nb -->\n```":            "One Two <!-- a b -->",
+		"<b>One</b> `<!--`\n\nTwo `-->`":                                       "One <!-- Two -->",
+		"<b>One</b>\n\n    <!-- a\n\n    b -->":                                "One <!-- a b -->",
+		"<b>One</b> <b hidden=1>Two\n\n<p hidden>secret\n\nThree <p>Four</p>":  "One Two Three Four",
+	} {
+		if got := strings.Join(strings.Fields(markdown.Text(source, "")), " "); got != want {
+			t.Errorf("%q: got %q, want %q", source, got, want)
+		}
+	}
+}
