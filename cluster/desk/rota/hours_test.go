@@ -61,3 +61,16 @@ func FuzzHours(f *testing.F) {
 		}
 	})
 }
+
+func TestHoursThatMayStartAtDawnWarn(t *testing.T) {
+	for text, want := range map[string]string{
+		"mon 6:30-11pm":   "6:30-11pm was read as 6:30pm-11pm. If you meant 6:30am-11pm, write it that way.",
+		"mon 7-11pm":      "7-11pm was read as 7am-11pm. If you meant 7pm-11pm, write it that way.",
+		"mon 6:30pm-11pm": "",
+		"mon 1-5pm":       "",
+	} {
+		if _, got, err := ParseHoursWithWarnings(text); err != nil || strings.Join(got, "") != want {
+			t.Errorf("%s: got %q, %v, want %q", text, got, err, want)
+		}
+	}
+}

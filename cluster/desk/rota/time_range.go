@@ -9,6 +9,9 @@ import (
 	"time"
 )
 
+// dawn is the earliest likely opening time, in minutes since midnight.
+const dawn = 6 * 60
+
 // TimeRange is a start and an end time that were typed into a form or a command.
 type TimeRange struct {
 	From, To uint16 // minutes since midnight; To is above 1,440 on the next day
@@ -20,7 +23,7 @@ type TimeRange struct {
 func ParseShiftTimes(from, to string) (TimeRange, error) { return parseTimeRange(from, to, false) }
 
 // ParseOpeningTimes is like ParseShiftTimes, but allows for long days: "8-10pm" starts in the
-// morning, with a warning.
+// morning and "6-10pm" in the evening, both with a warning.
 func ParseOpeningTimes(from, to string) (TimeRange, error) { return parseTimeRange(from, to, true) }
 
 func parseTimeRange(from, to string, longDay bool) (TimeRange, error) {
@@ -36,6 +39,9 @@ func parseTimeRange(from, to string, longDay bool) (TimeRange, error) {
 	likelyStart, likelyEnd := likelyTimes(a, b, longDay)
 	if b.meridiem && (start < earliestStart || !longDay) {
 		start = likelyStart
+	}
+	if longDay && start != a.minute && a.minute >= dawn { // the library may also open that early
+		likelyStart = a.minute
 	}
 	if end < start {
 		end += 2 * halfDay
@@ -56,7 +62,7 @@ func (c clockTime) couldBePM() bool { return c.ambiguous() && !c.padded }
 
 // likelyTimes returns what a user of the 12-hour clock would mean by a range.
 func likelyTimes(a, b clockTime, longDay bool) (start, end int) {
-	const dawn, midMorning = 6 * 60, 10 * 60
+	const midMorning = 10 * 60
 	start = a.minute
 	end = cmp.Or(b.minute, 2*halfDay)
 
