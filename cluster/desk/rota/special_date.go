@@ -142,6 +142,9 @@ func leadingDate(words []string) (date time.Time, used int, problem string) {
 		if n == 1 && strings.Count(plain, "/") == 2 {
 			return parseSlashDate(plain, n)
 		}
+		if n == 1 && strings.Count(plain, "/") > 2 {
+			return date, 0, rangeAdvice
+		}
 	}
 	return date, 0, "it doesn't begin with a date, or there is no such day; write 25 Dec 2026 or 2026-12-25"
 }
@@ -153,15 +156,15 @@ func parseSlashDate(text string, n int) (date time.Time, used int, problem strin
 	american, err2 := time.Parse("1/2/2006", text)
 	switch {
 	case err1 == nil && err2 == nil && !british.Equal(american):
-		return date, 0, fmt.Sprintf("this could be %s or %s; please write the month as a word",
-			british.Format("2 January"), american.Format("2 January"))
+		return date, 0, fmt.Sprintf("this could be %s or %s; please write the month as a word, as in %s or %s",
+			british.Format("2 January"), american.Format("2 January"), formatShortDate(british), formatShortDate(american))
 	case err1 == nil:
 		return british, n, ""
 	case err2 == nil:
 		return american, n, ""
 	}
 
-	return date, 0, "there is no such date"
+	return date, 0, "there is no such date; write 25 Dec 2026 or 2026-12-25"
 }
 
 var monthWord = regexp.MustCompile(`(?i)^` + monthPattern + `$`)

@@ -14,13 +14,11 @@ import (
 // either order: "25 Dec Christmas", "2026-12-24 9:00-12:00 Christmas Eve", "24-26 Dec" or "31 Dec
 // and 1 Jan closed". No hours means closed, and no year means every year. A line is rejected if it
 // appears to say more than that, or if it cancels an earlier line. Errors include the line number.
+// The name may also precede dates that have a year.
 func ParseSpecial(text string) ([]Special, error) {
 	var out []Special
 	for n, line := range specialLines(text) {
-		days, problem := parseSpecialLine(line)
-		if problem == "" {
-			problem = cmp.Or(checkSpecialLine(line, days), checkOverrides(out, days))
-		}
+		days, problem := parseNewSpecialLine(line, out)
 		if problem != "" {
 			return nil, fmt.Errorf("line %d, %q: %s", n, line, problem)
 		}
@@ -29,11 +27,30 @@ func ParseSpecial(text string) ([]Special, error) {
 	return out, nil
 }
 
+// parseNewSpecialLine parses a line that is about to be saved below the earlier ones.
+func parseNewSpecialLine(line string, earlier []Special) (days []Special, problem string) {
+	line, problem = rewritePasted(line)
+	if problem = cmp.Or(problem, checkSecondDate(specialWords(line))); problem != "" {
+		return nil, problem
+	}
+
+	days, problem = parseSpecialLine(line)
+	if problem != "" {
+		return nil, problem
+	}
+	return days, cmp.Or(checkSpecialLine(line, days), checkOverrides(earlier, days))
+}
+
 // parseStoredSpecial parses text that has already been saved. Releases up to 0.4.0 accepted lines
 // that ParseSpecial rejects, and these keep their meaning until a lead corrects them.
 func parseStoredSpecial(text string) (out []Special) {
 	for _, line := range specialLines(text) {
-		days, problem := parseSpecialLine(line)
+		rewritten, problem := rewritePasted(line)
+		if problem != "" {
+			continue
+		}
+
+		days, problem := parseSpecialLine(rewritten)
 		if problem != "" {
 			days = parseLegacySpecial(line)
 		}
