@@ -110,9 +110,11 @@ func Read(r io.Reader, given sheet.Given) (*Table, error) {
 	defer func() { out.known = nil }()
 
 	if !t.Has(lastColumn, nameColumn) {
+		out.MissingField = nameColumn
 		return out, fmt.Errorf("no name or last name column was found; the headings are %.300q", t.Heads)
 	}
 	if !t.Has(emailColumn, phoneColumn, cardColumn, idColumn, loginColumn, identifierColumn) {
+		out.MissingField = emailColumn
 		return out, t.Missing(emailColumn, "no email, phone or library card column was found")
 	}
 

@@ -60,8 +60,11 @@ func Read(r io.Reader, given sheet.Given) (*Table, error) {
 
 	t := &Table{Report: rows.Report()}
 	t.Unread = slices.DeleteFunc(t.Unread, func(h string) bool { return h == ownerHeading })
-	if !rows.Has("name") || !rows.Has("text") {
-		return t, fmt.Errorf("the name or text column is missing; the headings are %.300q", rows.Heads)
+	for _, field := range []string{"name", "text"} {
+		if !rows.Has(field) {
+			t.MissingField = field
+			return t, rows.Missing(field, "each reply needs a name and a text, but the "+field+" column is missing")
+		}
 	}
 
 	rows.NoteDiscarded(&t.Report)

@@ -28,7 +28,7 @@ func TestRead(t *testing.T) {
 		"names that are quick to type": {"name,text\nBye_all,x\nrenew.1,y\n", `bye_all="x" renew.1="y"`},
 		"twice the same":               {"name,text\na,x\na,x\n", `a="x" 3: «a» is in the file twice; skipped`},
 		"a long text":                  {"name,text\na," + strings.Repeat("é", 4001) + "\n", "the file has no replies to import: line 2: «a» has 4001 characters; the limit is 4000"},
-		"other columns":                {"a,b\n1,2\n", `the name or text column is missing; the headings are ["a" "b"]`},
+		"other columns":                {"a,b\n1,2\n", `each reply needs a name and a text, but the name column is missing; the headings are ["a" "b"]`},
 		"too many":                     {many, "there are more than 500 replies in the file, which is the limit; remove some"},
 		"a heading alone":              {"name,text\n", "the file has no replies to import"},
 	} {

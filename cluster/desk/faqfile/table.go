@@ -139,6 +139,7 @@ func readTable(r io.Reader, o Options) (*Table, error) {
 	m := newMapper(rows, o, &t.Report)
 	for _, need := range []string{"question", "answer"} {
 		if !rows.Has(need) && (need != "answer" || !rows.Has("short answer")) {
+			t.MissingField = need
 			return t, fmt.Errorf("there is no column %q; the headings are %.300q", need, rows.Heads)
 		}
 	}

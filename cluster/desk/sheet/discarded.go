@@ -25,7 +25,7 @@ type columnConflict struct {
 func (t *Table) NoteDiscarded(r *Report, merged ...string) {
 	var contested [][]int
 	for field, columns := range t.columns {
-		if len(columns) > 1 && !slices.Contains(merged, field) {
+		if len(columns) > 1 && !slices.Contains(merged, field) && !slices.Contains(gridFields, field) {
 			contested = append(contested, columns)
 		}
 	}

@@ -4,6 +4,7 @@ package sheet
 
 import (
 	"errors"
+	"fmt"
 	"regexp"
 	"strings"
 )
@@ -81,6 +82,10 @@ func headerCandidates(rows csvReader, k Kind) (all []headerCandidate) {
 			c.known = 0
 		}
 
+		if cells[0] == "" && c.filled > 1 { // a grid's corner is often empty
+			c.filled++
+		}
+
 		belowHeader := above > 1 && above >= c.filled
 		if belowHeader && (c.hasData || (c.known < 2 && c.known < c.filled)) {
 			continue
@@ -91,4 +96,15 @@ func headerCandidates(rows csvReader, k Kind) (all []headerCandidate) {
 		all = append(all, c)
 	}
 	return all
+}
+
+// CheckHeadings returns an error if the header row appears to describe a person.
+func (t *Table) CheckHeadings() error {
+	for i, heading := range t.Heads {
+		if len(heading) <= maxHeading && emailCell.MatchString(heading) && t.fieldAt(i) != PersonHeading {
+			return fmt.Errorf("the headings seem to be missing, so the row with «%.60s» would be lost; "+
+				"add a first row that names the columns, such as Name and Email", heading)
+		}
+	}
+	return nil
 }

@@ -25,6 +25,9 @@ type Report struct {
 
 	// MustChoose is the heading of an Undecided column that stops the import until it is mapped or ignored.
 	MustChoose string
+
+	// MissingField is a required field that has no column. Its name is also a recognised heading.
+	MissingField string
 }
 
 // Column maps a heading to the field that it holds, or to "" if it is unrecognised.

@@ -3,6 +3,7 @@
 package sheet
 
 import (
+	"maps"
 	"slices"
 	"strings"
 	"unicode"
@@ -81,10 +82,43 @@ func isSentence(cell string) bool {
 	return words >= minWords || (words > 0 && unicode.Is(unicode.Sentence_Terminal, last))
 }
 
-// Remap makes c the preferred column of a field. Call it before Report.
+// Remap makes c the preferred column of a field, or ignores it if field is "". Call it before Report.
 func (t *Table) Remap(c SampledColumn, field string) {
 	if old := t.fieldAt(c.index); old != "" {
 		t.columns[old] = slices.DeleteFunc(t.columns[old], func(i int) bool { return i == c.index })
 	}
-	t.columns[field] = slices.Insert(t.columns[field], 0, c.index)
+	if field != "" {
+		t.columns[field] = slices.Insert(t.columns[field], 0, c.index)
+	}
+}
+
+// DefaultField returns the field that a heading names, regardless of the user's choices.
+func (t *Table) DefaultField(heading string) string {
+	if len(heading) > maxHeading {
+		return ""
+	}
+	return t.kind.lookup(t.kind.Names.index(), heading).field
+}
+
+// Clone returns a copy whose columns can be remapped independently. A Place is valid in both.
+func (t *Table) Clone() *Table {
+	clone := *t
+	clone.kind.Given = maps.Clone(t.kind.Given)
+	clone.columns = map[string][]int{}
+	for field, columns := range t.columns {
+		clone.columns[field] = slices.Clone(columns)
+	}
+	return &clone
+}
+
+// WithDefaults returns a copy without the user's choices for the columns that match.
+func (t *Table) WithDefaults(matches func(Column) bool) *Table {
+	clone := t.Clone()
+	for i, heading := range t.Heads {
+		if _, given := t.kind.Given[Key(heading)]; given && matches(Column{heading, t.fieldAt(i)}) {
+			delete(clone.kind.Given, Key(heading))
+			clone.Remap(SampledColumn{index: i}, t.DefaultField(heading))
+		}
+	}
+	return clone
 }

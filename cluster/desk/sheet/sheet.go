@@ -46,6 +46,7 @@ type Table struct {
 	columns map[string][]int // field → column indexes, by priority
 	rows    csvReader
 	kind    Kind
+	grid    *grid // nil unless Unpivot was called
 
 	questions []ColumnQuestion
 
@@ -96,6 +97,7 @@ func Read(r io.Reader, k Kind) (*Table, error) {
 	if err == nil {
 		t.encoding = encoding
 		t.choice = choice
+		t.nameGridCorner()
 	}
 	return t, err
 }
@@ -159,13 +161,18 @@ func isBlankRow(cells []string) bool {
 	return !slices.ContainsFunc(cells, func(c string) bool { return strings.TrimSpace(c) != "" })
 }
 
+var totalWords = NewVocabulary("total totals grandtotal sum gesamt summe suma somme")
+
+// NamesTotal reports whether a heading or a row's label has a word such as "Total".
+func NamesTotal(label string) bool { return len(label) <= maxLabel && totalWords.HasWord(label) }
+
 // isTotalRow reports whether a row consists of a word such as "Total" and numbers.
 func isTotalRow(cells []string) bool {
 	words := 0
 	for _, c := range cells {
 		switch k := Key(c[:min(len(c), maxHeading)]); {
 		case strings.Trim(k, "0123456789") == "":
-		case strings.Contains(" total totals grandtotal sum gesamt summe suma somme ", " "+k+" "):
+		case totalWords[k]:
 			words++
 		default:
 			return false
@@ -177,7 +184,7 @@ func isTotalRow(cells []string) bool {
 
 // Has reports whether the table has a column for any of the fields.
 func (t *Table) Has(fields ...string) bool {
-	return slices.ContainsFunc(fields, func(w string) bool { return len(t.columns[w]) > 0 })
+	return slices.ContainsFunc(fields, func(w string) bool { return len(t.columns[w]) > 0 || t.grid.supplies(w) })
 }
 
 // Report returns an initial report with the encoding and the distinct columns.
@@ -203,6 +210,10 @@ func (t *Table) Report() Report {
 				r.Note(0, "the column «%.60s» is ignored, but may hold the field %q; if so, map it", h, q.Field)
 			}
 		}
+	}
+
+	if err := t.CheckHeadings(); err != nil {
+		r.Note(0, "%s", err)
 	}
 
 	t.choice.note(&r)
@@ -254,6 +265,8 @@ func (r Row) Defect() string {
 type Place struct {
 	text string
 	line int
+
+	gridColumn int // from 1, if the row stands for a cell of a grid
 }
 
 // At parses the row at p again.
@@ -280,7 +293,7 @@ func (t *Table) Next() (r Row, ok bool) {
 				Whole: wellFormed,
 				cells: cells,
 				table: t,
-				Place: Place{text[:len(text)-len(t.rows.text)], t.rows.line},
+				Place: Place{text: text[:len(text)-len(t.rows.text)], line: t.rows.line},
 
 				tooLong: t.rows.tooLong,
 			}, true
@@ -294,6 +307,9 @@ const maxCell = 2 << 20
 
 // Len returns the size of the row in bytes.
 func (p Place) Len() int { return len(p.text) }
+
+// Line returns the first line of the row in the file, from 1.
+func (p Place) Line() int { return p.line }
 
 // Text returns the first non-empty cell among the columns of field, keeping line breaks. Null
 // markers such as NULL and #N/A count as empty.
@@ -312,6 +328,11 @@ func (r Row) Texts(field string) iter.Seq2[string, string] {
 		if r.table == nil {
 			return
 		}
+		if r.Place.gridColumn > 0 && r.table.grid.supplies(field) {
+			yield(r.gridText(field))
+			return
+		}
+
 		for _, i := range r.table.columns[field] {
 			if !yield(r.table.Heads[i], r.textAt(i)) {
 				return

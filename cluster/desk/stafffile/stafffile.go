@@ -106,6 +106,9 @@ func ReadWith(r io.Reader, o Options) (*Table, error) {
 	if err != nil {
 		return &Table{}, err
 	}
+	if err := rows.CheckHeadings(); err != nil && !rows.Has("name", "last", "email") {
+		return &Table{}, err
+	}
 
 	taken := map[string]bool{}
 	added := map[string]*desk.Staff{}
@@ -145,6 +148,7 @@ func ReadWith(r io.Reader, o Options) (*Table, error) {
 	t := &Table{Report: rows.Report()}
 	rows.NoteDiscarded(&t.Report, "role", "blocked", "active", "status", "expires", "label", "unit", sheet.GroupField)
 	if !rows.Has("name", "last", "email", "account") {
+		t.MissingField = "name"
 		return t, rows.Missing("email", "no name or email column was found")
 	}
 	if err := rows.CheckDateColumns("expires"); err != nil {

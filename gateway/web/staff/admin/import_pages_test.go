@@ -59,7 +59,7 @@ func TestImports(t *testing.T) {
 			who: "lena", path: "/import/patrons", at: "/import/patrons", says: "2 people are in it, imported",
 			file: "Patrons of 2026\n\nSurname;Forenames;E-Mail;Barcode;Fines\nQuill;Ada;ada@library.example;0021234;3\nMoss;Ben;nowhere;2.1234E+13;0\n;;;77;0\n",
 			shows: []string{
-				"2 people, 1 row skipped. 2 new, 0 changed, 0 unchanged, 0 removed. Nothing has been imported yet.", "Ada Quill", "0021234", "«Fines»",
+				"2 people, 1 row skipped. 2 new, 0 changed, 0 unchanged, 0 removed. Nothing has been imported yet.", "Ada Quill", "0021234", "« Fines »",
 				"Line 5: «nowhere» is not a valid email address and was ignored.", "The directory is empty",
 			},
 			done: []string{"The patron directory has 2 people", "To undo this, import the earlier file again."},
@@ -152,7 +152,7 @@ func TestRepliesFromAFile(t *testing.T) {
 	ana.Upload("/import/replies", "", "replies.csv", file, "do", "import", "shared", "1").AssertContains(t, http.StatusForbidden)
 
 	p := lena.PreviewImport("/import/replies", "x.csv", "A,B\nOpening hours,At ten.\n", "shared", "1")
-	p.AssertContains(t, http.StatusUnprocessableEntity, "the name or text column is missing", "Column mapping")
+	p.AssertContains(t, http.StatusUnprocessableEntity, "the name column is missing", "Column mapping")
 	lena.Post(p.Action(t, ""), "do", "import", "shared", "1", "heading", "A", "holds", "name", "heading", "B", "holds", "text").AssertContains(t, http.StatusOK, "1 new")
 	lena.Get("/replies").AssertContains(t, http.StatusOK, "opening-hours At ten.", "opening-hours Shared")
 	lena.Upload("/import/replies", "", "replies.csv", file, "do", "import", "shared", "1").AssertContains(t, http.StatusOK, "1 new, 1 changed")
