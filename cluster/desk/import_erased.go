@@ -2,6 +2,8 @@
 
 package desk
 
+import "slices"
+
 // An erased chat or ticket keeps its importOrigin, so that importing its row again does not bring it
 // back, even if the row has changed. So does one that lost text to a redaction or to another
 // person's erasure.
@@ -42,6 +44,23 @@ func (r Reader) MayHaveErasedImports() bool {
 		}
 	}
 	return false
+}
+
+// ErasedImportTimes returns the start times for which ErasedImport may find anything, in ascending order.
+func (r Reader) ErasedImportTimes() (times []Time) {
+	if !r.require(ImportRecords) {
+		return nil
+	}
+
+	anyErasure := scanFirst[Erasure](r.src, Range{}) != nil
+	for o := range each[importOrigin](r.src, Range{}) {
+		if o.isRedacted() || (anyErasure && isErased(r.src, o.Number)) {
+			times = append(times, o.Opened)
+		}
+	}
+
+	slices.Sort(times)
+	return times
 }
 
 // markImportRedacted keeps a chat or ticket from being imported again, if it was imported.

@@ -48,11 +48,6 @@ func withLegacyRef(f *transcript.File, n int, current desk.SourceRef) *desk.Conv
 	return &c
 }
 
-// wasErased reports whether a conversation was imported and then erased. legacy may be nil.
-func wasErased(r desk.Reader, kind desk.ImportKind, c, legacy *desk.Conversation) bool {
-	return r.ErasedImport(kind, c) != 0 || (legacy != nil && r.ErasedImport(kind, legacy) != 0)
-}
-
 // repeats counts the conversations of a file that were imported before.
 type repeats struct {
 	same, erased  int // the Worker skips these
@@ -62,25 +57,25 @@ type repeats struct {
 }
 
 // findRepeats counts a file's repeats. Parsing a large file again is slow, so it does that only if a
-// sample shows an overlap, or may have missed an erased conversation.
-func findRepeats(r desk.Reader, t *transcript.File) repeats {
+// sample shows an overlap, or the file has an erased conversation.
+func findRepeats(r desk.Reader, t *transcript.File, erased erasedRows) repeats {
 	const maxSamples = 50
 
-	if !r.MayHaveErasedImports() && countRepeats(r, t, min(t.Len(), maxSamples)) == (repeats{}) {
+	if len(erased) == 0 && countRepeats(r, t, erased, min(t.Len(), maxSamples)) == (repeats{}) {
 		return repeats{}
 	}
-	return countRepeats(r, t, t.Len())
+	return countRepeats(r, t, erased, t.Len())
 }
 
 // countRepeats looks up evenly spaced conversations, including the first and the last.
-func countRepeats(r desk.Reader, t *transcript.File, samples int) (n repeats) {
+func countRepeats(r desk.Reader, t *transcript.File, erased erasedRows, samples int) (n repeats) {
 	for i := range samples {
 		at := i * (t.Len() - 1) / max(samples-1, 1)
 		c, _ := withContentRef(t, at)
 		legacy := withLegacyRef(t, at, c.Refs[0])
 
 		switch {
-		case wasErased(r, t.Kind, &c, legacy):
+		case erased.contains(t, at), r.ErasedImport(t.Kind, &c) != 0:
 			n.erased++
 		case r.FirstImportedWith(&c, c.Refs[0]) != 0:
 			n.same++

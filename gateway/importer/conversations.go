@@ -40,7 +40,7 @@ type RetentionImpact struct {
 
 // planConversations plans the import of a file with chats or tickets.
 func planConversations(ctx context.Context, d *Desk, f *File) (*Plan, error) {
-	t, err := d.readTranscript(ctx, &f.Import, f.Body)
+	t, err := d.readTranscript(ctx, &f.Import, f.Body, f.Review)
 	if t == nil {
 		return &Plan{}, err
 	}
@@ -58,13 +58,14 @@ func planConversations(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 	var repeated repeats
 	err = d.view(ctx, func(r desk.Reader) (err error) {
 		p.Conversations.Targets = r.ImportTargets(&f.Import)
+		erased := findErasedRows(r, t)
 		for n := range min(count, previewRows) {
-			if c, _ := withContentRef(t, count-1-n); !wasErased(r, t.Kind, &c, withLegacyRef(t, count-1-n, c.Refs[0])) {
+			if !erased.contains(t, count-1-n) {
 				p.Rows = append(p.Rows, p.Conversations.previewRow(t, count-1-n, r.StaffNames()))
 			}
 		}
 
-		repeated = findRepeats(r, t)
+		repeated = findRepeats(r, t, erased)
 		open, older, err = p.Conversations.countByRetention(r, f.At)
 		return err
 	})
@@ -260,7 +261,7 @@ func dateOrder(i *desk.Import) rota.DateOrder {
 
 // readTranscript parses a file of chats or tickets with the settings in i. On a *FileError it may
 // also return a partial result.
-func (d *Desk) readTranscript(ctx context.Context, i *desk.Import, body io.Reader) (*transcript.File, error) {
+func (d *Desk) readTranscript(ctx context.Context, i *desk.Import, body io.Reader, review bool) (*transcript.File, error) {
 	o := transcript.Options{
 		Kind:        i.Kind,
 		Columns:     columnOverrides(i),
@@ -269,6 +270,7 @@ func (d *Desk) readTranscript(ctx context.Context, i *desk.Import, body io.Reade
 		Dates:       dateOrder(i),
 		Zone:        time.UTC,
 		Now:         i.At.Std(),
+		Review:      review,
 	}
 
 	err := d.view(ctx, func(r desk.Reader) error {

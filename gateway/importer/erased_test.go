@@ -159,3 +159,43 @@ func TestRowWithErasedMentionIsNotImportedAgain(t *testing.T) {
 		}
 	}
 }
+
+func TestErasedRowStaysOutUnderAnyReading(t *testing.T) {
+	const file = "Chat No,Date,From,Email,Message,Wait\n" +
+		"1,2026-09-01 10:00,Ana,,Welcome,150\n1,2026-09-01 10:01,Ida,ida@a.test,An atlas?,150\n" +
+		"1,2026-09-01 10:02,Ida,ida@a.test,The old atlas?,150\n2,2026-09-02 10:00,Tom,tom@a.test,Fees?,5\n"
+
+	var readings []func(*reimportDesk) *Plan
+	for _, kind := range []desk.ImportKind{desk.ImportedChats, desk.ImportedTickets} {
+		for _, choices := range []string{"", "Chat No=", "Chat No=;From=author", "Chat No=daily id;From=author"} {
+			readings = append(readings, func(d *reimportDesk) *Plan {
+				d.mapColumns(choices)
+				return d.importFile(kind, file)
+			})
+		}
+	}
+
+	for i, first := range readings {
+		d := newReimportDesk(t, desk.Level)
+		first(d)
+		d.eraseIda()
+		for j, again := range readings {
+			p := again(d)
+			if got := fmt.Sprint(p.Rows); p.Conversations.Erased == 0 || strings.Contains(got, "atlas") || !strings.Contains(got, "Fees") {
+				t.Errorf("reading %d, then %d: got %s, want only Ida's rows left out", i, j, got)
+			}
+			d.check(d.store.Read(func(src desk.Source) error {
+				desk.RecordsContaining(src, "atlas", func(table desk.Table) { t.Fatalf("reading %d, then %d: the text is in %s", i, j, table) })
+				return nil
+			}))
+		}
+	}
+}
+
+func TestErasureSparesOtherPatronsWithTheSameNumber(t *testing.T) {
+	const file = "Chat ID,Date,Name,Email,Message\n1,2026-09-01 10:00,Ida,ida@a.test,An atlas?\n"
+	d := newReimportDesk(t, desk.Level)
+	d.importFile(desk.ImportedChats, file)
+	d.eraseIda()
+	d.assertSkipsErased(desk.ImportedTickets, file+"1,2026-09-02 10:00,Tom,tom@a.test,Fees?\n", 1)
+}

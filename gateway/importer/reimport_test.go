@@ -24,6 +24,8 @@ type reimportDesk struct {
 	*Desk
 	t     rapid.TB
 	store *desktest.Store
+
+	columns []desk.Field // the user's choices
 }
 
 func newReimportDesk(t rapid.TB, level uint64) *reimportDesk {
@@ -36,6 +38,16 @@ func newReimportDesk(t rapid.TB, level uint64) *reimportDesk {
 	return d
 }
 
+// mapColumns sets the choices for the next imports, as in "Heading=field;Other=".
+func (d *reimportDesk) mapColumns(choices string) {
+	d.columns = nil
+	for choice := range strings.SplitSeq(choices, ";") {
+		if heading, field, ok := strings.Cut(choice, "="); ok {
+			d.columns = append(d.columns, desk.Field{Name: heading, Value: field})
+		}
+	}
+}
+
 func (d *reimportDesk) check(err error) {
 	d.t.Helper()
 	if err != nil {
@@ -45,7 +57,7 @@ func (d *reimportDesk) check(err error) {
 
 func (d *reimportDesk) plan(kind desk.ImportKind, text string) *Plan {
 	d.t.Helper()
-	i := desk.Import{Kind: kind, File: desktest.FileHash(text), At: d.store.Now(), Departments: []desk.Field{{Value: "north"}}}
+	i := desk.Import{Kind: kind, Columns: d.columns, File: desktest.FileHash(text), At: d.store.Now(), Departments: []desk.Field{{Value: "north"}}}
 	p, err := d.Read(context.Background(), kind, &File{Import: i, Body: strings.NewReader(text)})
 	d.check(err)
 	return p

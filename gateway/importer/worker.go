@@ -112,7 +112,7 @@ func (w *Worker) importFile(ctx context.Context, i *desk.Import) error {
 		return err
 	}
 
-	f, err := w.desk.readTranscript(ctx, i, body)
+	f, err := w.desk.readTranscript(ctx, i, body, false)
 	_ = body.Close()
 	if fileErr, ok := errors.AsType[*FileError](err); ok {
 		_, err = w.desk.Do(ctx, &desk.EndImport{ID: i.ID, Failed: fileErr.Error()})
@@ -141,9 +141,14 @@ func (w *Worker) importFile(ctx context.Context, i *desk.Import) error {
 
 // importAll imports the remaining conversations and returns how many the desk refused.
 func (w *Worker) importAll(ctx context.Context, i *desk.Import, f *transcript.File) (skipped int, err error) {
+	erased, err := desk.Get(ctx, w.desk.Store, w.desk.Actor, func(r desk.Reader) erasedRows { return findErasedRows(r, f) })
+	if err != nil {
+		return 0, err
+	}
+
 	var refusals atomic.Int64
 	err = parallel(ctx, min(f.Len(), int(i.Count)), func(ctx context.Context, n int) error {
-		err := w.importConversation(ctx, i, f, n)
+		err := w.importConversation(ctx, i, f, n, erased.contains(f, n))
 		refused, ok := errors.AsType[*desk.Error](err)
 		if !ok {
 			return err
@@ -183,8 +188,8 @@ func (w *Worker) isWanted(ctx context.Context, i *desk.Import, n int, c *desk.Co
 }
 
 // importConversation imports conversation n if it is wanted, resuming after any lines that are already
-// stored.
-func (w *Worker) importConversation(ctx context.Context, i *desk.Import, f *transcript.File, n int) error {
+// stored. hasErasedRow keeps it out, unless this import has already counted it.
+func (w *Worker) importConversation(ctx context.Context, i *desk.Import, f *transcript.File, n int, hasErasedRow bool) error {
 	c, lines := withContentRef(f, n)
 	if legacy := withLegacyRef(f, n, c.Refs[0]); legacy != nil {
 		if wanted, err := w.isWanted(ctx, i, n, legacy); !wanted {
@@ -195,6 +200,15 @@ func (w *Worker) importConversation(ctx context.Context, i *desk.Import, f *tran
 	stored, err := w.countLines(ctx, i, n)
 	if err != nil {
 		return err
+	}
+
+	if hasErasedRow && stored == 0 {
+		return w.desk.view(ctx, func(r desk.Reader) error {
+			if r.ErasedImport(i.Kind, &c) == i.First+uint64(n) {
+				return nil
+			}
+			return errErased
+		})
 	}
 
 	for stored < len(lines) {

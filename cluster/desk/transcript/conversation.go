@@ -104,6 +104,7 @@ func (f *File) parseConversation(g rowGroup) *conversation {
 	subject, questions := c.readSubject(f, row)
 	c.readMessages(f, g, row, subject, questions)
 	ended := c.endTime(row, f.opts, g.opened)
+	ended = c.readWait(row, f.opts.Now, g.opened, ended)
 	for _, answer := range c.texts(row, "answer") {
 		if !c.hasAnswer(answer) {
 			c.messages = append(c.messages, message{at: ended, from: desk.FromStaff, author: c.assignee, text: answer})
@@ -129,8 +130,6 @@ func (f *File) parseConversation(g rowGroup) *conversation {
 	if !c.ticket || c.State == desk.TicketClosed {
 		c.Ended = desk.At(ended)
 	}
-	length := ended.Sub(g.opened)
-	c.wait = min(c.readDuration(row, "wait", length), length)
 	return c
 }
 
@@ -230,6 +229,24 @@ func (c *conversation) endTime(row sheet.Row, o Options, opened time.Time) time.
 
 	if ended.Before(opened) || ended.After(o.Now) {
 		return opened
+	}
+	return ended
+}
+
+// readWait sets c.wait and returns the end time. If a chat's wait exceeds its length, the other system
+// measured that length from the claim, so the chat ends later.
+func (c *conversation) readWait(row sheet.Row, now, opened, ended time.Time) time.Time {
+	length := ended.Sub(opened)
+	c.wait = c.readDuration(row, "wait", length)
+
+	switch {
+	case c.wait <= length, c.ticket:
+		c.wait = min(c.wait, length)
+	case ended.Add(c.wait).After(now):
+		c.warn("the wait of %s would end in the future, and was ignored", c.wait)
+		c.wait = -1
+	default:
+		return ended.Add(c.wait)
 	}
 	return ended
 }

@@ -96,6 +96,7 @@ func Names() sheet.Names {
 		"linked":       "fromchat",
 		"transactions": "ratransactionids ratransactionid",
 		"custom":       "userfield",
+		dailyID:        "",
 	}
 }
 

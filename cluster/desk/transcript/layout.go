@@ -9,13 +9,14 @@ import (
 	"strings"
 	"unicode"
 
+	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
 	"refdesk/cluster/desk/sheet"
 )
 
 // conversationHeading matches the key of a heading that names a conversation rather than a row, a
 // patron or a desk.
-var conversationHeading = regexp.MustCompile(`^(?:chat|ticket|conversation|thread|case|session)+(?:id|no|nr|number|ref)?$`)
+var conversationHeading = regexp.MustCompile(`^(?:chat|ticket|conversation|thread|case|session|transcript)+(?:id|no|nr|number|ref)?$`)
 
 // layoutSample holds the leading rows of a table, which show whether it has one row per message.
 type layoutSample struct {
@@ -27,60 +28,181 @@ type layoutSample struct {
 // repeatedID holds the indexes of a row, and of the first row with the same ID.
 type repeatedID struct{ row, first int }
 
-// detectMessageRows recognises a table with one row per message by its repeating IDs, and maps its
-// columns to match. Joining the rows of different patrons does more harm than splitting a conversation,
-// so in doubt it only returns advice.
-func detectMessageRows(t *sheet.Table, staff staffIndex) (found bool, advice string) {
-	var s layoutSample
-	s.rows, s.columns = t.Sample()
-	id, ok := s.findID()
-	if !ok || t.Has("answer") {
-		return false, ""
+// dailyID is the field for IDs that later conversations reuse. Its rows are always joined, but only
+// within maxChatSpan.
+const dailyID = "daily id"
+
+// messageLayout names the columns with which a table can be read as one row per message.
+type messageLayout struct {
+	layoutSample
+	id, text sheet.SampledColumn
+	senders  []sheet.SampledColumn
+	role     *sheet.SampledColumn
+}
+
+// findMessageLayout returns nil unless the table has repeating IDs with different messages.
+func findMessageLayout(t *sheet.Table) *messageLayout {
+	l := &messageLayout{}
+	l.rows, l.columns = t.Sample()
+
+	var ok bool
+	if l.id, ok = l.findID(); !ok {
+		return nil
+	}
+	if l.text, ok = l.findText(t, l.id); !ok {
+		return nil
 	}
 
-	text, ok := s.findText(t, id)
-	if !ok {
-		return false, ""
+	l.senders, l.role = l.findSenders()
+	return l
+}
+
+// joined returns a copy of f that reads each row as a message.
+func (l *messageLayout) joined(f *File) *File {
+	t := f.table.Clone()
+	t.Remap(l.id, "id")
+	if l.text.Holds == "transcript" {
+		t.Remap(l.text, "message")
 	}
 
-	senders, role := s.findSenders()
-	named := conversationHeading.MatchString(sheet.Key(id.Heading))
-	const apart = "rows with the same «%.60s» are kept apart%s; if they are messages of one conversation, map «%.60s» to %q"
+	if !t.Has("author", "author id") {
+		for _, c := range slices.Backward(l.senders) {
+			t.Remap(c, "author")
+		}
+		if l.role != nil {
+			t.Remap(*l.role, "author role")
+		}
+	}
+	return f.readAs(t, true)
+}
+
+// chooseLayout decides, once for the file, whether rows that share an ID are messages of one conversation,
+// and returns that reading. Joining the rows of different patrons does more harm than splitting a
+// conversation, so in doubt it only adds advice.
+func (f *File) chooseLayout() *File {
+	t := f.table
+	l := findMessageLayout(t)
+	if l == nil || t.Has("answer") {
+		return f
+	}
+
+	// The import page submits every column, so only a changed one shows the user's intent.
+	authorChosen := slices.ContainsFunc(l.columns, func(c sheet.SampledColumn) bool {
+		return c.Holds == "author" && t.DefaultField(c.Heading) != "author"
+	})
+	named := conversationHeading.MatchString(sheet.Key(l.id.Heading))
+	hasSender := slices.ContainsFunc(l.senders, func(c sheet.SampledColumn) bool { return c.Holds != "staff" })
+	mayBePatronID := !named && (!hasSender || (t.Has("name") && l.senders[0].Holds != "name"))
+	joined := l.joined(f)
 
 	switch {
-	case id.Holds == "id" && hasRowPerMessage(t):
-	case !named && !slices.ContainsFunc(senders, func(c sheet.SampledColumn) bool { return c.Holds != "staff" }):
-		return false, ""
-	case !named && t.Has("name") && senders[0].Holds != "name": // the ID may be the patron's
-		return false, ""
-	case !named && id.Holds != "id":
-		return false, fmt.Sprintf(apart, id.Heading, "", id.Heading, "id")
-	case t.Has("author"):
-	case !s.isConversation(id), mixesPatrons(t, id, senders, staff):
-		if len(senders) == 0 {
-			return false, ""
+	case l.id.Holds == "id" && f.rowPerMessage:
+		return joined
+	case mayBePatronID && l.id.Holds != "id":
+		return f
+	case mayBePatronID, !named && l.id.Holds != "id":
+	case authorChosen:
+		return joined
+	case !t.Has("author") && (!l.isConversation(l.id) || mixesPatrons(t, l.id, l.senders, f.staff)):
+	default:
+		dialogues, reusesIDs := joined.hasDialogues()
+		if dialogues {
+			joined.reusesIDs = reusesIDs
+			return joined
 		}
-		return false, fmt.Sprintf(apart, id.Heading, ", because they may be from different patrons", senders[0].Heading, "author")
 	}
 
-	t.Remap(id, "id")
-	if text.Holds == "transcript" {
-		t.Remap(text, "message")
-	}
-	if t.Has("author", "author id") {
-		return true, ""
+	f.Note(0, "rows with the same «%.60s» are kept apart, because they may be from different patrons; "+
+		"if they are messages of one conversation, map %s", l.id.Heading, l.mappingToJoin())
+	return f
+}
+
+// mappingToJoin describes the choices that make the rows join.
+func (l *messageLayout) mappingToJoin() string {
+	if len(l.senders) == 0 {
+		return fmt.Sprintf("«%.60s» to %q", l.id.Heading, dailyID)
 	}
 
-	for _, c := range slices.Backward(senders) {
-		t.Remap(c, "author")
+	var choices []string
+	suggest := func(c sheet.SampledColumn, field string) {
+		if c.Holds != field {
+			choices = append(choices, fmt.Sprintf("«%.60s» to %q", c.Heading, field))
+		}
 	}
-	if role != nil {
-		t.Remap(*role, "author role")
+
+	suggest(l.id, "id")
+	suggest(l.senders[0], "author")
+	if l.text.Holds == "transcript" {
+		suggest(l.text, "message")
 	}
-	if !t.Has("author", "author role") {
-		advice = `no column names the senders, so all messages are read as the patron's; if there is one, map it to "author"`
+	return strings.Join(choices, " and ")
+}
+
+// takeDailyID turns the columns of dailyID into ID columns, and reports whether there are any.
+func takeDailyID(t *sheet.Table) bool {
+	if !t.Has(dailyID) {
+		return false
 	}
-	return true, advice
+
+	_, columns := t.Sample()
+	for _, c := range columns {
+		if c.Holds == dailyID {
+			t.Remap(c, "id")
+		}
+	}
+	return true
+}
+
+// preferredHeading returns the heading of the column that is read first for a field, or "".
+func (f *File) preferredHeading(field string) string {
+	for heading := range f.table.At(sheet.Place{}).Texts(field) {
+		return heading
+	}
+	return ""
+}
+
+// noteJoined says that rows were joined, if any were, and how to choose another reading.
+func (f *File) noteJoined() {
+	if !f.rowPerMessage || !slices.ContainsFunc(f.groups, func(g rowGroup) bool { return len(g.rows) > 1 }) {
+		return
+	}
+
+	id := f.preferredHeading("id")
+	author := f.preferredHeading("author")
+	note := fmt.Sprintf("rows with the same «%.60s» are joined as messages of one conversation", id)
+	if f.reusesIDs {
+		note += ", until another patron has that number over twelve hours later"
+	}
+
+	note += "; to keep all rows apart, ignore that column"
+	if author != "" && !f.table.Has("name") {
+		note += fmt.Sprintf(` and map «%.60s» to "name"`, author)
+	}
+	f.Note(0, "%s", note)
+
+	if !f.table.Has("author", "author id", "author role") {
+		f.Note(0, `no column names the senders, so all messages are read as the patron's; if there is one, map it to "author"`)
+	}
+	f.noteDoubtfulJoin(id)
+}
+
+// noteDoubtfulJoin warns about the first conversation that may have the rows of several patrons.
+func (f *File) noteDoubtfulJoin(heading string) {
+	for _, g := range f.groups {
+		last := f.table.At(g.rows[len(g.rows)-1])
+		ended, dated := f.sentAt(last)
+		line := g.rows[0].Line()
+
+		switch id := last.Cell("id"); {
+		case len(g.rows) == 1:
+		case id == "0", sheet.IsScientific(id):
+			f.Note(line, "%d rows are joined by «%.40s», which may not be a real ID; check that they are one patron's", len(g.rows), id)
+			return
+		case f.Kind == desk.ImportedChats && !f.reusesIDs && dated && ended.Sub(g.opened) > maxChatSpan:
+			f.Note(line, "this chat lasts over twelve hours; if the numbers are reused for other patrons, map «%.60s» to %q", heading, dailyID)
+			return
+		}
+	}
 }
 
 // findID returns the most likely column of repeating IDs, and sets s.repeats.

@@ -55,7 +55,7 @@ const messageRows = `
 `
 
 func TestRowsThatShareAnIDAreJoined(t *testing.T) {
-	for _, id := range []string{"Chat ID", "ID", "Conversation", "Chat #", "Session", "Thread ID", "Ticket No."} {
+	for _, id := range []string{"Chat ID", "ID", "Conversation", "Chat #", "Transcript", "Session", "Thread ID", "Ticket No."} {
 		for _, sender := range []string{"From", "Name", "Who", "Sent by", "Sender"} {
 			for _, text := range []string{"Message", "Content", "Messages"} {
 				assertSides(t, fmt.Sprintf("%s,Time,%s,%s", id, sender, text)+messageRows, "Ida Fenn:ps;Sam Ford:ps;")
@@ -108,7 +108,7 @@ func TestUnknownColumnOfSentencesNeedsAChoice(t *testing.T) {
 		given    sheet.Given
 		want     string
 	}{
-		{"Date,Subject,Enquiry", nil, "error: the column «Enquiry»"},
+		{"Date,Subject,Enquiry", nil, "«Enquiry» is ignored, so only subjects"},
 		{"Date,Name,Enquiry", nil, "error: the column «Enquiry»"},
 		{"Date,Subject,Enquiry", sheet.Given{"enquiry": "message"}, `patron : "I am looking`},
 		{"Date,Subject,Enquiry", sheet.Given{"enquiry": ""}, `patron : "Obituary"`},

@@ -3,6 +3,7 @@
 package transcript
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 
@@ -57,9 +58,51 @@ func (f *File) LegacyAt(n int) (c desk.Conversation, lines []desk.ImportedLine, 
 	return c, lines, true
 }
 
-// unreadMessages returns the headings of the unrecognised columns of sentences, if the table has no
-// other text from patrons than subjects. They may also be staff notes, so the user must choose.
-func unreadMessages(t *sheet.Table) (headings []string) {
+// checkText returns an error if the patrons' text is missing, or may be in a column on which the user
+// must decide. An unattended import of subjects only gets a warning, unless staff still have to answer.
+func (f *File) checkText() error {
+	if f.rowPerMessage {
+		return nil
+	}
+
+	t := f.table
+	unread := unreadMessages(t)
+	for _, c := range unread {
+		f.Undecided = append(f.Undecided, sheet.ColumnQuestion{Field: "message", Headings: []string{c.Heading}})
+	}
+
+	for _, c := range unread {
+		if f.opts.Review || !t.Has("question") || f.fillsOpenTicket(c) {
+			f.MustChoose = c.Heading
+			return fmt.Errorf("the column «%.60s» may hold the patrons' messages; map it to \"message\", or choose to ignore it", c.Heading)
+		}
+		f.Note(0, "the column «%.60s» is ignored, so only subjects are imported; if it holds the patrons' messages, map it to \"message\"", c.Heading)
+	}
+
+	if !t.Has("transcript", "question", "details", "message") {
+		f.MissingField = "question"
+		return t.Missing("question", "no transcript, question or message column was found (in a log without text, any word will do as each row's question)")
+	}
+	return nil
+}
+
+// fillsOpenTicket reports whether a column has text for a ticket that is not closed.
+func (f *File) fillsOpenTicket(c sheet.SampledColumn) bool {
+	if f.Kind != desk.ImportedTickets {
+		return false
+	}
+
+	for row := range f.table.Peek() {
+		if c.In(row) != "" && f.stateOf(&conversation{}, row) != desk.TicketClosed {
+			return true
+		}
+	}
+	return false
+}
+
+// unreadMessages returns the unrecognised columns of sentences, if the table has no other text from
+// patrons than subjects. They may also be staff notes, so only the user can map them.
+func unreadMessages(t *sheet.Table) (unread []sheet.SampledColumn) {
 	if t.Has("details", "message") {
 		return nil
 	}
@@ -70,8 +113,8 @@ func unreadMessages(t *sheet.Table) (headings []string) {
 		case c.Holds == "transcript" && !c.Mostly(isCode), c.Holds == "question" && !subjectHeading.MatchString(sheet.Key(c.Heading)):
 			return nil
 		case c.Holds == "" && c.IsProse():
-			headings = append(headings, c.Heading)
+			unread = append(unread, c)
 		}
 	}
-	return headings
+	return unread
 }

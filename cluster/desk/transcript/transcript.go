@@ -41,6 +41,8 @@ type Options struct {
 	Now         time.Time         // later timestamps are invalid
 
 	Fields map[string][]desk.ClosingField // custom fields, by department ID
+
+	Review bool // the user sees the mapping first, and must decide on a column that may hold messages
 }
 
 // File is a scanned export. It holds a summary and the location of each conversation, which At
@@ -53,10 +55,12 @@ type File struct {
 
 	opts   Options
 	table  *sheet.Table
-	groups []rowGroup // sorted by opening time
+	source *sheet.Table // table before chooseLayout
+	groups []rowGroup   // sorted by opening time
 	// authorCounts is the number of conversations in which each author appears.
 	authorCounts  map[string]int
 	rowPerMessage bool
+	reusesIDs     bool // see dailyID
 	staff         staffIndex
 	warned        map[string]int // number of warnings by format
 	oneQuestion   bool           // see LegacyAt
@@ -103,35 +107,14 @@ func Read(r io.Reader, o Options) (*File, error) {
 	detectAnswers(t, o.Fields)
 
 	detectColumns(t, o.Now)
-	staff := newStaffIndex(o.Staff)
-	byHeadings := hasRowPerMessage(t)
-	byContent, advice := detectMessageRows(t, staff)
-	f := &File{
-		Kind:          o.Kind,
-		Report:        t.Report(),
-		opts:          o,
-		table:         t,
-		authorCounts:  map[string]int{},
-		rowPerMessage: byHeadings || byContent,
-		staff:         staff,
-		warned:        map[string]int{},
-	}
-	if f.Kind == "" {
-		f.Kind = f.detectKind(byHeadings)
-	}
-	if advice != "" {
-		f.Note(0, "%s", advice)
-	}
-
-	switch unread := unreadMessages(t); {
-	case !t.Has("opened", "sent"):
+	f := newFile(t, o)
+	t = f.table
+	if !t.Has("opened", "sent") {
+		f.MissingField = "opened"
 		return f, t.Missing("opened", "no start date column was found")
-	case !f.rowPerMessage && len(unread) > 0:
-		f.Undecided = append(f.Undecided, sheet.ColumnQuestion{Field: "message", Headings: unread})
-		f.MustChoose = unread[0]
-		return f, fmt.Errorf("the column «%.60s» may hold the patrons' messages; map it to \"message\", or choose to ignore it", unread[0])
-	case !f.rowPerMessage && !t.Has("transcript", "question", "details", "message"):
-		return f, fmt.Errorf("no transcript, question or message column was found; the headings are %.300q", t.Heads)
+	}
+	if err := f.checkText(); err != nil {
+		return f, err
 	}
 
 	if err := t.CheckDateColumns("opened", "sent", "ended", "duration", "wait"); err != nil {
@@ -150,11 +133,55 @@ func Read(r io.Reader, o Options) (*File, error) {
 	}
 
 	f.mapAssignees(rows)
-	notTicket := func(g rowGroup) bool { return sheet.Key(t.At(g.rows[0]).Cell("kind")) != "ticket" }
-	if o.Kind == "" && !slices.ContainsFunc(rows, notTicket) {
-		f.Kind = desk.ImportedTickets // as in refdesk's own ticket export
-	}
 	return f, f.scan(rows)
+}
+
+// newFile settles a table's layout and kind.
+func newFile(t *sheet.Table, o Options) *File {
+	f := &File{
+		opts:         o,
+		source:       t,
+		reusesIDs:    takeDailyID(t),
+		authorCounts: map[string]int{},
+		staff:        newStaffIndex(o.Staff),
+		warned:       map[string]int{},
+	}
+	f = f.readAs(t, hasRowPerMessage(t) || (f.reusesIDs && textColumn(t) != "")).chooseLayout()
+
+	for i, c := range f.Columns { // so that confirming the columns gives the same reading
+		if f.reusesIDs && c.Heading == f.preferredHeading("id") {
+			f.Columns[i].Holds = dailyID
+		}
+	}
+	return f
+}
+
+// readAs returns a copy of f that is not scanned yet, and has the column mapping of t.
+func (f *File) readAs(t *sheet.Table, rowPerMessage bool) *File {
+	other := *f
+	other.Report = t.Report()
+	other.table = t
+	other.groups = nil
+	other.rowPerMessage = rowPerMessage
+	other.Kind = f.opts.Kind
+	if other.Kind == "" {
+		other.Kind = other.detectKind(hasRowPerMessage(f.source) && !f.reusesIDs)
+	}
+	return &other
+}
+
+// statesTickets reports whether each conversation is marked as a ticket, as in refdesk's own export.
+func statesTickets(t *sheet.Table) bool {
+	last := ""
+	for row := range t.Peek() {
+		kind := sheet.Key(row.Cell("kind"))
+		continues := kind == "" && last != "" && row.Cell("id") == last
+		if row.Whole && kind != "ticket" && !continues {
+			return false
+		}
+		last = row.Cell("id")
+	}
+	return t.Has("kind")
 }
 
 // mergedFields lists the fields for which every column is read.
@@ -171,6 +198,9 @@ var zonedHeading = regexp.MustCompile(`\b(?:[ECMP][SD]?T|CES?T|MES?Z|[BI]ST|AE[S
 // or a status without a referring page indicate tickets, and so do a help desk's comments with authors.
 func (f *File) detectKind(hasAuthors bool) desk.ImportKind {
 	t := f.table
+	if statesTickets(t) {
+		return desk.ImportedTickets
+	}
 	if t.Has("wait", "duration") {
 		return desk.ImportedChats
 	}
@@ -186,11 +216,13 @@ func (f *File) detectKind(hasAuthors bool) desk.ImportKind {
 	return desk.ImportedChats
 }
 
+var errTooMany = fmt.Errorf("there are more than %d conversations; export shorter periods and import them separately", desk.MaxImported)
+
 // groupRows groups the table's rows by conversation.
 func (f *File) groupRows() (out []rowGroup, err error) {
 	last := ""
 	known := map[string]int{} // conversation ID → 1-based index in out, if rowPerMessage
-	for row, ok := f.table.Next(); ok; row, ok = f.table.Next() {
+	for row := range f.table.Peek() {
 		switch id := row.Cell("id"); {
 		case !row.Whole:
 			f.Skip(row.Line, "%s", row.Defect())
@@ -200,9 +232,7 @@ func (f *File) groupRows() (out []rowGroup, err error) {
 		case len(out) > 0 && id != "" && id == last && openedAt(row) == "":
 			out[len(out)-1].rows = append(out[len(out)-1].rows, row.Place)
 		case len(out) == desk.MaxImported:
-			return nil, fmt.Errorf(
-				"there are more than %d conversations; export shorter periods and import them separately",
-				desk.MaxImported)
+			return nil, errTooMany
 		default:
 			out = append(out, rowGroup{rows: []sheet.Place{row.Place}})
 			last = id
@@ -212,6 +242,12 @@ func (f *File) groupRows() (out []rowGroup, err error) {
 		}
 	}
 
+	if f.reusesIDs && f.rowPerMessage {
+		out = f.splitReused(out)
+	}
+	if len(out) > desk.MaxImported {
+		return nil, errTooMany
+	}
 	if len(out) == 0 {
 		err = errors.New("there are no conversations in the file")
 	}
@@ -264,18 +300,10 @@ func (f *File) scan(rows []rowGroup) error {
 		}
 
 		g.opened = opened
-		c := f.parseConversation(g)
+		c := f.parseFromStart(&g)
 		if len(c.messages) == 0 {
 			f.Skip(row.Line, "it has no messages")
 			continue
-		}
-
-		// A chat with only a date starts at its first timestamp. Otherwise it would wait from midnight.
-		if !c.ticket && !strings.Contains(openedAt(row), ":") && opened.Format(time.TimeOnly) == "00:00:00" {
-			if i := slices.IndexFunc(c.messages, func(m message) bool { return m.from == "" }); i >= 0 {
-				g.opened = c.messages[i].at
-				c = f.parseConversation(g)
-			}
 		}
 
 		for _, w := range c.warnings {
@@ -314,6 +342,7 @@ func (f *File) scan(rows []rowGroup) error {
 	for _, g := range guessed {
 		f.warn(f.table.At(g.rows[0]).Line, f.parseConversation(g).identifySpeakers(f).warning())
 	}
+	f.noteJoined()
 	slices.SortStableFunc(f.Remarks, func(a, b sheet.Remark) int { return a.Line - b.Line })
 
 	slices.SortStableFunc(f.groups, func(a, b rowGroup) int { return a.opened.Compare(b.opened) })
@@ -327,6 +356,25 @@ func (f *File) scan(rows []rowGroup) error {
 	}
 	return nil
 }
+
+// parseFromStart is like parseConversation, but moves the start of a chat with only a date to its first
+// timestamp. Otherwise the chat would wait from midnight.
+func (f *File) parseFromStart(g *rowGroup) *conversation {
+	c := f.parseConversation(*g)
+	first := slices.IndexFunc(c.messages, func(m message) bool { return m.from == "" })
+	if c.ticket || first < 0 || !hasOnlyDate(f.table.At(g.rows[0]), g.opened) {
+		return c
+	}
+
+	g.opened = c.messages[first].at
+	return f.parseConversation(*g)
+}
+
+func hasOnlyDate(row sheet.Row, opened time.Time) bool {
+	return isMidnight(opened) && !strings.Contains(openedAt(row), ":")
+}
+
+func isMidnight(at time.Time) bool { return at.Format(time.TimeOnly) == "00:00:00" }
 
 // openedAt returns the unparsed start time of a row.
 func openedAt(row sheet.Row) string {

@@ -146,6 +146,7 @@ func TestARowForEachMessage(t *testing.T) {
   08:00:00 patron : "Thank you."
 tickets 26-03-14 11:00:00 reference "bo@patron.test" bo@patron.test with  for 0s closed "Hours" [] 0
   11:00:00 patron : "When do you close?"
+line 0: rows with the same «Ticket ID» are joined as messages of one conversation; to keep all rows apart, ignore that column and map «Author» to "name"
 `
 
 	if got := formatResult(Read(strings.NewReader(file), options())); got != want {
@@ -153,7 +154,8 @@ tickets 26-03-14 11:00:00 reference "bo@patron.test" bo@patron.test with  for 0s
 	}
 
 	chats := "Chat ID,Sent at,Sender,Message,Started\n5,2026-03-14 10:00:07,Mia,Hello?,2026-03-14 10:00\n5,2026-03-14 10:01,Ana,Hello!,2026-03-14 10:00\n"
-	want = "chats 26-03-14 10:00:00 reference \"Mia\"  with ana for 1m0s, waited 1m0s  \"\" [] 0\n  10:00:07 patron : \"Hello?\"\n  10:01:00 staff ana: \"Hello!\"\n"
+	want = "chats 26-03-14 10:00:00 reference \"Mia\"  with ana for 1m0s, waited 1m0s  \"\" [] 0\n  10:00:07 patron : \"Hello?\"\n  10:01:00 staff ana: \"Hello!\"\n" +
+		`line 0: rows with the same «Chat ID» are joined as messages of one conversation; to keep all rows apart, ignore that column and map «Sender» to "name"` + "\n"
 	if got := formatResult(Read(strings.NewReader(chats), options())); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
