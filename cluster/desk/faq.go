@@ -9,6 +9,9 @@ import (
 	"unicode/utf8"
 )
 
+// MaxFAQQuestion is the maximum length of an FAQ's question, in bytes.
+const MaxFAQQuestion = 500
+
 // FAQState is the publication state of an FAQ.
 type FAQState string
 
@@ -86,7 +89,7 @@ func (x *SetFAQ) save(s *state, reason DraftReason) (Reply, error) {
 	switch {
 	case !validName(faq.Slug):
 		return Reply{}, refuseField(Invalid, FieldSlug)
-	case !isPlainText(faq.Question, 500):
+	case !isPlainText(faq.Question, MaxFAQQuestion):
 		return Reply{}, refuseField(Invalid, "question")
 	case bad(faq.Also, 20):
 		return Reply{}, refuseField(Invalid, FieldAlso)

@@ -225,6 +225,9 @@ func (f fileFlags) withMappingHint(err error, r sheet.Report) error {
 	case strings.Contains(err.Error(), "--dates"):
 	case r.MustChoose != "":
 		return fmt.Errorf("%w: add --map %q or --map %q", err, r.MustChoose+"="+r.MayHold(r.MustChoose), r.MustChoose+"=")
+	case r.MissingField != "":
+		return fmt.Errorf("%w; if the file has no such column, add one headed %q; to map a column, add --map \"HEADING=FIELD\" (fields: %s)",
+			err, r.MissingField, fieldList(f.names))
 	case r.Unmapped() > 0:
 		return fmt.Errorf("%w; %s", err, valueHint)
 	case len(r.Columns) > 0:

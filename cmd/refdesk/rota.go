@@ -51,14 +51,22 @@ func printCoverage(ctx context.Context, in *invocation, current desk.Rota, shift
 	}
 
 	fmt.Fprintln(in.stdout, o.Now)
-	for _, d := range o.Days {
-		fmt.Fprintf(in.stdout, "  %-10s  %s\n", d.Day, cmp.Or(strings.Join(d.On, "; "), "nobody"))
-	}
-
+	in.printDays(o.Days)
 	if len(o.Gaps) > 0 {
 		fmt.Fprintf(in.stdout, "No shift covers these opening hours: %s.\n", strings.Join(o.Gaps, ", "))
 	}
+
+	if o.FirstDay != "" {
+		fmt.Fprintf(in.stdout, "First week, from %s:\n", o.FirstDay)
+		in.printDays(o.FirstWeek)
+	}
 	return nil
+}
+
+func (in *invocation) printDays(days []rota.OutlookDay) {
+	for _, d := range days {
+		fmt.Fprintf(in.stdout, "  %-10s  %s\n", d.Day, cmp.Or(strings.Join(d.On, "; "), "nobody"))
+	}
 }
 
 // rotaImport replaces the shifts of a department with those of a file.

@@ -4,6 +4,7 @@ package importer
 
 import (
 	"context"
+	"fmt"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -115,6 +116,10 @@ func (p *Plan) addFAQ(r desk.Reader, importID string, q desk.FAQ, old *desk.FAQ)
 	}
 
 	c := change{name: q.Question, isNew: isNew, access: faqAccess[q.State], pictures: pictures}
+	if reason := exceededLimit(&q); reason != "" {
+		p.skipChange(c, reason)
+		return nil
+	}
 	if reason, refused := itemRefusal(faqops.CheckAnswer(old, q.Answer)); refused {
 		p.skipChange(c, reason)
 		return nil
@@ -126,4 +131,15 @@ func (p *Plan) addFAQ(r desk.Reader, importID string, q desk.FAQ, old *desk.FAQ)
 		row.Overwrites = overwritten(old, &q)
 	}
 	return p.add(r, c, row)
+}
+
+// exceededLimit names the size limit for which the desk would refuse an FAQ, or returns "".
+func exceededLimit(q *desk.FAQ) string {
+	switch {
+	case len(q.Answer) > desk.MaxBody:
+		return fmt.Sprintf("the answer is over the limit of %d KiB, or about 32,000 characters in English; shorten or split it", desk.MaxBody>>10)
+	case len(q.Question) > desk.MaxFAQQuestion:
+		return fmt.Sprintf("the question is over the limit of %d characters in English, or fewer in other scripts; shorten it", desk.MaxFAQQuestion)
+	}
+	return ""
 }

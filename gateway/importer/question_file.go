@@ -3,6 +3,7 @@
 package importer
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -18,6 +19,9 @@ import (
 
 const (
 	maxQuestionFile = 64 << 20 // bytes
+
+	// maxGridBytes limits the work on a grid, whose rows are parsed again for each cell.
+	maxGridBytes = 4 * maxQuestionFile
 
 	// maxCategories limits the distinct topics and locations in a file. A column with more holds
 	// free text, which recorded questions must not store.
@@ -45,12 +49,18 @@ func questionNames() sheet.Names {
 		"count":        "count tally quantity numberofquestions anzahl cantidad",
 		"fields":       "fields",
 		customColumn:   "",
+
+		sheet.DayHeading:     "",
+		sheet.TimeHeading:    "",
+		sheet.TopicHeading:   "",
+		sheet.ChannelHeading: "",
 	}
 }
 
 // questionFile parses a table of reference transactions for one department.
 type questionFile struct {
 	sheet.Report
+	tally
 	department *desk.Department
 	people     *sheet.People
 	topics     sheet.Target
@@ -118,10 +128,20 @@ func (f *questionFile) open(body io.Reader, given sheet.Given) (*sheet.Table, er
 		return nil, err
 	}
 
+	remarks, err := f.prepare(t)
+	if err != nil {
+		f.Report = t.Report()
+		return nil, err
+	}
+
 	f.namesChannel = t.Has("channel")
-	detectQuestionColumns(t)
+	detectQuestionColumns(t, f.grid != "")
 	f.Report = t.Report()
-	t.NoteDiscarded(&f.Report, "linked", customColumn)
+	for _, remark := range remarks {
+		f.Note(0, "%s", remark)
+	}
+
+	t.NoteDiscarded(&f.Report, "count", "linked", customColumn)
 	f.values = sheet.NewMapper(&f.Report, given, false)
 	for i, c := range f.Columns {
 		if c.Holds == customColumn {
@@ -132,8 +152,8 @@ func (f *questionFile) open(body io.Reader, given sheet.Given) (*sheet.Table, er
 		}
 	}
 
-	if !t.Has("date", "time") {
-		return nil, t.Missing("date", "there is no date column")
+	if err := f.checkDateColumn(t); err != nil {
+		return nil, err
 	}
 	if err := t.CheckDateColumns("date", "time", "spent"); err != nil {
 		return nil, err
@@ -142,6 +162,24 @@ func (f *questionFile) open(body io.Reader, given sheet.Given) (*sheet.Table, er
 		f.Note(0, "READ scores are not imported; to keep them, first add the READ scale to %s", f.department.Name)
 	}
 	return t, f.checkLayout(t)
+}
+
+// checkDateColumn returns an error unless a column or a grid's headings can supply the dates.
+func (f *questionFile) checkDateColumn(t *sheet.Table) error {
+	switch {
+	case t.Has("date", sheet.DayHeading):
+		return nil
+	case slices.ContainsFunc(f.Unread, rota.IsDate):
+		if date, _ := firstTimestamp(t, "time"); !rota.IsDate(date) {
+			return fmt.Errorf("there is no date column; if each day has a column of counts, map those columns to %q", sheet.DayHeading)
+		}
+		return nil
+	case t.Has("time") && f.grid != sheet.TimeHeading:
+		return nil
+	}
+
+	f.MissingField = "date"
+	return t.Missing("date", "there is no date column")
 }
 
 func (f *questionFile) read(body io.Reader, given sheet.Given) error {
@@ -158,7 +196,7 @@ func (f *questionFile) read(body io.Reader, given sheet.Given) error {
 	for _, place := range rows {
 		row := t.At(place)
 		if err := f.add(row); err != nil {
-			f.Skip(row.Line, "%s", err)
+			f.Skip(row.Line, "%s", row.Locate(err))
 		}
 
 		for _, column := range []string{"topic", "location"} {
@@ -169,6 +207,9 @@ func (f *questionFile) read(body io.Reader, given sheet.Given) error {
 		}
 	}
 
+	if len(f.doubtful) > 0 {
+		f.Note(0, "times without am or pm count as follows: %s; if that is wrong, add am and pm", strings.Join(f.doubtful, ", "))
+	}
 	if len(f.questions) == 0 {
 		return f.Nothing("there are no questions to import")
 	}
@@ -178,17 +219,27 @@ func (f *questionFile) read(body io.Reader, given sheet.Given) error {
 // scan locates the rows to import, and detects the order of day and month.
 func (f *questionFile) scan(t *sheet.Table) (rows []sheet.Place, err error) {
 	var dates []string
-	for row, ok := t.Next(); ok; row, ok = t.Next() {
+	size := 0
+	for row := range t.Rows() {
+		size += row.Place.Len()
 		switch {
+		case size > maxGridBytes:
+			return nil, errors.New("the grid is too large; remove unneeded columns, or import one year at a time")
 		case len(rows)+f.Skipped == desk.MaxImported:
-			return nil, fmt.Errorf("there are more than %d rows; export one year at a time", desk.MaxImported)
+			return nil, fmt.Errorf("there are more than %d rows, or cells of a grid; export one year at a time", desk.MaxImported)
 		case !row.Whole:
 			f.Skip(row.Line, "%s", row.Defect())
 			continue
 		default:
 			rows = append(rows, row.Place)
 		}
-		dates = append(dates, askedAt(row))
+
+		if f.grid == "" {
+			dates = append(dates, askedAt(row))
+			continue
+		}
+		dates = append(dates, cmp.Or(row.Cell("date"), row.Cell("time")), row.Cell(sheet.DayHeading))
+		f.uses24Hour = f.uses24Hour || rota.Uses24HourClock(desk.CutBytes(row.Cell("time"), sheet.MaxDate))
 	}
 
 	if f.dates == rota.Unsure {
@@ -200,7 +251,11 @@ func (f *questionFile) scan(t *sheet.Table) (rows []sheet.Place, err error) {
 func askedAt(row sheet.Row) string { return rota.JoinTimestamp(row.Cell("date"), row.Cell("time")) }
 
 func (f *questionFile) add(row sheet.Row) error {
-	when := askedAt(row)
+	when, err := f.timestamp(row)
+	if err != nil {
+		return err
+	}
+
 	at, err := rota.ParseMoment(when, f.dates, f.zone)
 	switch {
 	case when == "":

@@ -31,7 +31,7 @@ func (f *questionFile) identify(row sheet.Row, q desk.RecordedQuestion) error {
 	x := fileQuestion{RecordedQuestion: q, sourceID: row.Cell("id"), legacy: readLegacyValues(row)}
 	x.Refs, x.Linked = questionRefs(row)
 	x.Cells, x.ID = f.fingerprint(row)
-	if x.sourceID != "" {
+	if x.sourceID != "" && f.grid == "" { // the cells of a grid's row share its number
 		numbered := fmt.Sprintln(q.At, x.sourceID)
 		if f.hasTimeOfDay(q.At) { // with only dates, two people's sheets would both have a row 1
 			x.ID = numbered
@@ -62,6 +62,14 @@ func (f *questionFile) hasTimeOfDay(at desk.Time) bool {
 // fingerprint returns a row's RecordedQuestion.Cells, and a string that is equal for equal rows.
 func (f *questionFile) fingerprint(row sheet.Row) (cells []uint32, identity string) {
 	var times []string
+	switch heading := row.Cell(gridFields[f.grid]); f.grid {
+	case sheet.DayHeading, sheet.TimeHeading:
+		times = append(times, heading)
+		cells = append(cells, shortHash(f.grid)<<16)
+	case sheet.TopicHeading, sheet.ChannelHeading:
+		cells = append(cells, shortHash(f.grid)<<16|shortHash(heading))
+	}
+
 	for _, c := range f.layout {
 		cell := row.CellAt(c.index, maxComparedCell)
 		isTime := c.field == "date" || c.field == "time" || dateOrTime.MatchString(cell)

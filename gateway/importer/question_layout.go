@@ -53,10 +53,14 @@ func (f *questionFile) checkLayout(t *sheet.Table) error {
 			break
 		}
 	}
+	if f.grid != "" { // a cell's identity must not depend on the other counts, or on their total
+		f.layout = slices.DeleteFunc(f.layout, func(c layoutColumn) bool { return c.field == f.grid || (c.field == "" && c.isNumeric()) })
+	}
 	if t.Has("count") {
 		return nil
 	}
 
+	var counts []string
 	for _, c := range f.layout {
 		switch {
 		case c.field != "":
@@ -64,14 +68,20 @@ func (f *questionFile) checkLayout(t *sheet.Table) error {
 			return fmt.Errorf("the file has one row for each field of a question, with the field's name under «%.60s»; "+
 				"export or pivot it to one row for each question, with a column for each field", c.heading)
 		case c.looksLikeCount():
-			f.Note(0, "each row counts as one question; if «%.60s» is a number of questions, map it to count", c.heading)
+			counts = append(counts, c.heading)
 		}
 	}
+
+	f.adviseOnCounts(counts)
 	return nil
 }
 
+func (c layoutColumn) isNumeric() bool {
+	return !slices.ContainsFunc(c.sample, func(cell string) bool { return sheet.Key(cell) != "" && !wholeNumber.MatchString(cell) })
+}
+
 func (c layoutColumn) looksLikeCount() bool {
-	return !slices.ContainsFunc(c.sample, func(cell string) bool { return !smallNumber.MatchString(cell) }) &&
+	return !slices.ContainsFunc(c.sample, func(cell string) bool { return cell != "-" && !smallNumber.MatchString(cell) }) &&
 		slices.ContainsFunc(c.sample, func(cell string) bool { return len(cell) > 1 || cell > "1" })
 }
 
@@ -133,15 +143,16 @@ func labelsGroups(labels, groups []string, minGroups int) bool {
 
 // count returns how many questions a row stands for: one, or the sum of its count columns.
 func (f *questionFile) count(row sheet.Row) (total int, err error) {
-	tally := false
 	for heading, cell := range row.Cells("count") {
-		tally = true
 		if cell == "" {
 			f.noteOnce(row, "an empty cell under «%.60s» counts as no questions", heading)
 			continue
 		}
 
 		m := wholeNumber.FindStringSubmatch(cell)
+		if m == nil && f.grid != "" {
+			return 0, fmt.Errorf("«%.40s» is not a number of questions", cell)
+		}
 		if m == nil {
 			return 0, fmt.Errorf("«%.40s» under «%.60s» is not a number of questions", cell, heading)
 		}
@@ -150,7 +161,7 @@ func (f *questionFile) count(row sheet.Row) (total int, err error) {
 	}
 
 	switch {
-	case !tally:
+	case !f.counted:
 		return 1, nil
 	case len(f.questions)+total > desk.MaxImported:
 		return 0, fmt.Errorf("its count takes the file over %d questions, so import it separately", desk.MaxImported)

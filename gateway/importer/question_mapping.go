@@ -15,7 +15,7 @@ import (
 )
 
 // detectQuestionColumns recognises the columns under home-made headings.
-func detectQuestionColumns(t *sheet.Table) {
+func detectQuestionColumns(t *sheet.Table, isGrid bool) {
 	t.Detect(func(heading, _ string) string {
 		if sheet.English(heading) == "time" && !t.Has("time") {
 			return "time"
@@ -27,7 +27,7 @@ func detectQuestionColumns(t *sheet.Table) {
 	if t.Has("time") {
 		date, _ = firstTimestamp(t, "time")
 	}
-	if date == "" {
+	if date == "" || (isGrid && !rota.IsDate(date)) { // a grid's times may be ranges
 		t.DetectByContent("date", rota.IsDate)
 		_, clock = firstTimestamp(t, "date")
 	}

@@ -58,6 +58,7 @@ func planQuestions(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 	fresh, err := desk.Get(ctx, d.Store, d.Actor, func(r desk.Reader) []desk.RecordedQuestion {
 		fresh := file.newQuestions(r)
 		p.Same = len(file.questions) - len(fresh)
+		file.noteCountedDays(r, fresh)
 		return file.planJoins(r, fresh)
 	})
 	if err != nil {
@@ -66,9 +67,7 @@ func planQuestions(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 
 	p.Report = file.Report
 	p.New = len(fresh)
-	for _, q := range fresh[:min(len(fresh), previewRows)] {
-		p.Rows = append(p.Rows, file.previewRow(q))
-	}
+	p.Rows = file.preview(fresh)
 
 	p.describe = file.describe
 	p.apply = func(ctx context.Context) error {
@@ -116,8 +115,26 @@ func (f *questionFile) describe(p *Plan) string {
 		p.New, p.Same, wording.CountPlain(p.Skipped, "row"))
 }
 
-func (f *questionFile) previewRow(q desk.RecordedQuestion) Row {
+// preview returns the first rows. The questions from one cell of a grid share a row.
+func (f *questionFile) preview(questions []desk.RecordedQuestion) (rows []Row) {
+	for len(questions) > 0 && len(rows) < previewRows {
+		first := questions[0]
+		count := 1
+		for f.grid != "" && count < len(questions) && questions[count].At == first.At && slices.Equal(questions[count].Cells, first.Cells) {
+			count++
+		}
+
+		rows = append(rows, f.previewRow(first, count))
+		questions = questions[count:]
+	}
+	return rows
+}
+
+func (f *questionFile) previewRow(q desk.RecordedQuestion, count int) Row {
 	var details []string
+	if f.grid != "" {
+		details = append(details, wording.CountPlain(count, "question"))
+	}
 	for _, v := range q.Fields {
 		details = append(details, f.department.CustomField(v.Name).Title()+": "+v.Value)
 	}

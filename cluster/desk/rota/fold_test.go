@@ -64,17 +64,20 @@ func TestOversizedRotaNamesTheLimit(t *testing.T) {
 	}
 }
 
-func TestGridIsRefusedWithoutColumnsToMap(t *testing.T) {
+func TestGridIsRefusedUntilMapped(t *testing.T) {
 	for _, file := range []string{
 		"Time,Monday,Tuesday\n9:00-13:00,Ana,Ben",
 		"Name,Mon 4 Jan,Tue 5 Jan\nAna,9-1,1-5",
 		"Name,2027-01-04,2027-01-05\nAna,9-1,1-5",
 		"Date,Ana,Ben Okoro\n2027-01-04,9-1,1-5",
+		"Name,Mon,Tue\nAna,9-1,OFF",
+		"Date,Early (9-1),Late (1-5)\n2027-01-04,Ana,Ben",
+		",Mon,Tue\n9-1,Ana,Ben",
 		"Day,9:00-13:00,13:00-17:00\nMonday,Ana,Ben",
 	} {
 		in, err := importRows(file)
-		if err == nil || !strings.Contains(err.Error(), "one row per shift") || len(in.Columns) > 0 {
-			t.Errorf("%s: got %v and the columns %v, want only advice on the layout", file, err, in.Columns)
+		if err == nil || !strings.Contains(err.Error(), "looks like a grid") || len(in.Unread) != 2 {
+			t.Errorf("%s: got %v and the columns %v, want advice and two columns to map", file, err, in.Columns)
 		}
 	}
 }

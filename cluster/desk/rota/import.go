@@ -108,21 +108,24 @@ var foldedLine = regexp.MustCompile("\r?\n[ \t]")
 
 // importer holds the state of one Import call.
 type importer struct {
-	order       DateOrder // for dates in a table
-	given       sheet.Given
-	review      bool
-	zone        *time.Location
-	now         time.Time
-	today       desk.Day
-	staff       *staffMatcher
-	zones       map[string]zoneInfo       // cache, by TZID
-	defined     map[string]*time.Location // VTIMEZONE definitions, by TZID
-	defaultTZID string                    // X-WR-TIMEZONE, if any
-	uses24Hour  bool                      // a time in the table is on the 24-hour clock
-	warned      map[string]bool
-	values      *sheet.Mapper
-	people      sheet.Target
-	out         Imported
+	order        DateOrder // for dates in a table
+	given        sheet.Given
+	review       bool
+	zone         *time.Location
+	now          time.Time
+	today        desk.Day
+	staff        *staffMatcher
+	zones        map[string]zoneInfo       // cache, by TZID
+	defined      map[string]*time.Location // VTIMEZONE definitions, by TZID
+	defaultTZID  string                    // X-WR-TIMEZONE, if any
+	uses24Hour   bool                      // a time in the table is on the 24-hour clock
+	grid         string                    // see sheet.Table.GridKind
+	timesInCells bool                      // a grid's cells hold times instead of names
+	datedRows    bool                      // the table has a date column
+	warned       map[string]bool
+	values       *sheet.Mapper
+	people       sheet.Target
+	out          Imported
 }
 
 // warnOnce reports a warning, if any, for the first entry that causes it.

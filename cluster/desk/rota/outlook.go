@@ -18,6 +18,10 @@ type Outlook struct {
 	Now  string       `json:"now"`
 	Days []OutlookDay `json:"days"`
 	Gaps []string     `json:"gaps"` // "Tue 8 Sep 9:00-13:00"
+
+	// These describe the rota's first week, if that has shifts after Days.
+	FirstDay  string       `json:"firstDay,omitempty"` // "19 January 2027"
+	FirstWeek []OutlookDay `json:"firstWeek,omitempty"`
 }
 
 // OutlookDay is one day of an Outlook.
@@ -73,7 +77,31 @@ func Preview(rd desk.Reader, d desk.Department, shifts []desk.Shift, now time.Ti
 		from = next
 	}
 
-	return out, nil
+	err = out.addFirstWeek(rd, d, shifts, Today(d, now))
+	return out, err
+}
+
+// addFirstWeek sets FirstDay and FirstWeek, unless Days has all shifts of that week.
+func (o *Outlook) addFirstWeek(rd desk.Reader, d desk.Department, shifts []desk.Shift, today desk.Day) error {
+	first, _ := Span(shifts)
+	later, err := OpenOccurrences(d, SpecialOf(rd, d.ID), shifts, max(first, today+outlookDays), first+outlookDays-1)
+	if err != nil || (len(later) == 0 && first < today+outlookDays) {
+		return err
+	}
+
+	zone := Zone(&d)
+	calendar, err := Expand(d, SpecialOf(rd, d.ID), shifts, wallTime(zone, first, 0))
+	if err != nil {
+		return err
+	}
+
+	v := outlookData{names: rd.StaffNames(), shifts: calendar.Shifts}
+	o.FirstDay = formatLongDate(first)
+	for day := first; day < first+outlookDays; day++ {
+		span := desk.Interval{From: desk.At(wallTime(zone, day, 0)), To: desk.At(wallTime(zone, day+1, 0))}
+		o.FirstWeek = append(o.FirstWeek, OutlookDay{Day: DateOf(day).Format("Mon 2 Jan"), On: v.describeShifts(span, zone)})
+	}
+	return nil
 }
 
 // onDuty returns the staffed intervals of a calendar. Without a rota, all opening hours count as

@@ -58,10 +58,14 @@ func Names() sheet.Names {
 		"first":  "first firstday validfrom",
 		"last":   "last lastday validuntil",
 		"except": "except exceptions notondays",
+
+		sheet.DayHeading:    "",
+		sheet.TimeHeading:   "",
+		sheet.PersonHeading: "",
 	}
 }
 
-// importTable imports a table with one shift per row.
+// importTable imports a table with one shift per row, or a grid.
 func (imp *importer) importTable(data []byte) error {
 	t, err := sheet.Read(bytes.NewReader(data), sheet.Kind{
 		Bytes: MaxFile,
@@ -76,21 +80,28 @@ func (imp *importer) importTable(data []byte) error {
 		return err
 	}
 
-	// Any other column may mark an absence, such as a pay code.
-	t.Detect(func(_, cell string) string {
-		if _, isFlag := sheet.Bool(cell); !isFlag && (checkLabel(cell) != nil || isWhereabouts(cell)) {
-			return "notes"
-		}
-		return ""
-	})
-
 	if !t.Has("days") && !startsHaveDates(t) {
 		t.DetectByContent("date", IsDate)
+	}
+	if err := imp.unpivot(t); err != nil {
+		imp.out.Report = t.Report()
+		return err
 	}
 	if !t.Has("who", "given name") {
 		t.DetectByContent("email", func(cell string) bool { return strings.Contains(cell, "@") })
 	}
 
+	// Any other column may mark an absence, such as a pay code. In a grid, mapped or not, it is more
+	// likely to be another day.
+	isList := imp.grid == "" && missingField(t, t.Has("from")) == ""
+	t.Detect(func(_, cell string) string {
+		if _, isFlag := sheet.Bool(cell); isList && !isFlag && (checkLabel(cell) != nil || isWhereabouts(cell)) {
+			return "notes"
+		}
+		return ""
+	})
+
+	imp.datedRows = t.Has("date")
 	imp.out.Report = t.Report()
 	t.NoteDiscarded(&imp.out.Report, "status", "show as", "absent", "notes")
 	if err := t.CheckDateColumns("date", "end date", "days", "from", "to", "times", "first", "last"); err != nil {
@@ -99,9 +110,9 @@ func (imp *importer) importTable(data []byte) error {
 
 	var rows []sheet.Row
 	var dates DateSamples
-	for row, ok := t.Next(); ok; row, ok = t.Next() {
+	for row := range t.Rows() {
 		if len(rows) == maxEntries {
-			return fmt.Errorf("the file has more than %d rows", maxEntries)
+			return fmt.Errorf("the file has more than %d rows, or cells of a grid", maxEntries)
 		}
 		rows = append(rows, row)
 
@@ -109,20 +120,23 @@ func (imp *importer) importTable(data []byte) error {
 		for _, date := range []string{s.days, s.endDate, s.first, s.last} {
 			dates.Add(row.Line, date)
 		}
+		if imp.grid == sheet.DayHeading {
+			dates.Add(row.Line, row.Cell("days"))
+		}
 		imp.uses24Hour = imp.uses24Hour || parseClockTime(s.from).is24Hour() || parseClockTime(s.to).is24Hour()
 	}
 
-	for _, either := range [][]string{{"who", "given name", "email"}, {"days", "date"}, {"from", "times"}, {"to", "times"}} {
-		datesInTimestamps := either[0] == "days" && len(dates) > 0
-		if t.Has(either...) || datesInTimestamps {
-			continue
+	if field := missingField(t, len(dates) > 0); field != "" {
+		if imp.grid == "" && imp.looksLikeGrid(imp.out.Unread) {
+			return fmt.Errorf("the file looks like a grid; map each column of shifts to %q, %q or %q, whichever its heading is",
+				sheet.DayHeading, sheet.TimeHeading, sheet.PersonHeading)
 		}
-		if imp.isGrid(imp.out.Unread) {
-			imp.out.Report = sheet.Report{} // no mapping can help
-			return errors.New("the file is a grid, but needs one row per shift, such as «Ana, Monday, 9:00, 13:00» " +
-				"under the headings who, days, from, to")
+		if imp.grid == sheet.DayHeading && !t.Has("from") {
+			return errors.New("the grid needs a column that names each row's person or hours; map that column too")
 		}
-		return fmt.Errorf("the column «%s» is missing; the columns are: %s", either[0], canonicalColumns)
+
+		imp.out.MissingField = field
+		return fmt.Errorf("the column «%s» is missing; the columns are: %s", field, canonicalColumns)
 	}
 
 	if imp.order == Unsure {
@@ -140,24 +154,21 @@ func (imp *importer) importTable(data []byte) error {
 		if !row.Whole {
 			imp.out.Skip(row.Line, "the row has quotation marks that don't match")
 		} else if err := imp.importRow(row); err != nil {
-			imp.out.Skip(row.Line, "%s", err)
+			imp.out.Skip(row.Line, "%s", row.Locate(err))
 		}
 	}
 	return nil
 }
 
-// isGrid reports whether several headings are days, times or staff members, which belong in the rows.
-func (imp *importer) isGrid(headings []string) bool {
-	values := 0
-	for _, heading := range headings {
-		first, _, _ := strings.Cut(heading, " ")
-		_, dayErr := ParseWeekdays(first)
-		isPerson := func(o sheet.Option) bool { return strings.HasPrefix(o.Label, heading+" ") }
-		if dayErr == nil || hasDigit(heading[:1]) || slices.ContainsFunc(imp.people.Options, isPerson) {
-			values++
+// missingField returns the first required field that has no column, or "". hasDates means that the
+// dates are part of the times.
+func missingField(t *sheet.Table, hasDates bool) string {
+	for _, either := range [][]string{{"who", "given name", "email"}, {"days", "date"}, {"from", "times"}, {"to", "times"}} {
+		if !t.Has(either...) && (either[0] != "days" || !hasDates) {
+			return either[0]
 		}
 	}
-	return values > 1
+	return ""
 }
 
 func startsHaveDates(t *sheet.Table) bool {
@@ -189,8 +200,11 @@ type schedule struct {
 func (imp *importer) readSchedule(row sheet.Row) schedule {
 	startDate, from := imp.readTime(row, "from")
 	endDate, to := imp.readTime(row, "to")
-	if from+to == "" {
+	switch {
+	case imp.timesInCells, imp.grid == "" && from+to == "":
 		from, to = splitTimeRange(row.Cell("times"))
+	case imp.grid == sheet.TimeHeading, from+to == "":
+		from, to = splitTimeLabel(row.Cell("times"))
 	}
 
 	return schedule{
@@ -289,6 +303,16 @@ func isLabel(note string) bool {
 }
 
 func (imp *importer) parseSchedule(row sheet.Row, s schedule) (shift desk.Shift, err error) {
+	if imp.grid == sheet.DayHeading && (imp.datedRows || hasDigit(s.days)) {
+		var warning string
+		s.days, warning, err = GridDate(row.Cell("days"), row.Cell("date"), imp.order)
+		if err != nil {
+			return shift, err
+		}
+		imp.warnOnce(0, warning)
+		s.endDate = ""
+	}
+
 	start, startErr := parseDateInOrder(s.days, imp.order)
 	end, endErr := parseDateInOrder(s.endDate, imp.order)
 	dated := startErr == nil && endErr == nil
@@ -315,7 +339,9 @@ func (imp *importer) parseSchedule(row sheet.Row, s schedule) (shift desk.Shift,
 	}
 
 	shift, err = ParseShift(dates[0], s.from, s.to, dates[1], dates[2], dates[3])
-	if err == nil && warning != "" {
+	if err == nil && imp.grid != "" {
+		imp.warnOnce(row.Line, warning)
+	} else if err == nil && warning != "" {
 		imp.out.Note(row.Line, "%s", warning)
 	}
 	return shift, err
