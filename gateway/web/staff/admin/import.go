@@ -29,6 +29,7 @@ type importData struct {
 	Kept     string         // ID of the staged import; "" if the file must be uploaded again
 	Plan     *importer.Plan // nil before a file was read
 	Heads    []string
+	Advice   []sheet.Remark // the first remarks about the whole file, which a review shows at the top
 	Remarks  []sheet.Remark // up to maxShownRemarks from the plan
 	Folded   []sheet.Remark // the remaining remarks, collapsed
 	Mapped   []sheet.Column // recognised columns, with the labels of their fields
@@ -43,6 +44,7 @@ type importData struct {
 }
 
 const (
+	maxAdvice       = 3
 	maxShownRemarks = 10
 )
 
@@ -188,7 +190,15 @@ func (p *Pages) showImport(
 				row.Cells[1] = p.Frame.Pages().PlainText(row.Cells[1])
 			}
 		}
-		all := data.Plan.Remarks
+
+		var all []sheet.Remark
+		for _, remark := range data.Plan.Remarks {
+			if data.Review != nil && remark.Line == 0 && len(data.Advice) < maxAdvice {
+				data.Advice = append(data.Advice, remark)
+			} else {
+				all = append(all, remark)
+			}
+		}
 		data.Remarks = all[:min(len(all), maxShownRemarks)]
 		data.Folded = all[len(data.Remarks):]
 		data.Mapped = k.labelColumns(data.Plan.Columns)

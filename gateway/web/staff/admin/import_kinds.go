@@ -128,7 +128,7 @@ func ImportKinds() []ImportKind {
 			BackName: "Record a question",
 			Lead:     "Add past desk and phone questions to your statistics. Question texts, answers and notes are not imported.",
 			File:     "File with transactions",
-			Hint:     "A spreadsheet (.csv, .xlsx) with one question in each row, such as a LibAnswers Reference Analytics export. Up to 100,000 rows.",
+			Hint:     "A spreadsheet (.csv, .xlsx) with one question in each row, such as a LibAnswers Reference Analytics export, or a tally sheet. Up to 100,000 questions.",
 			kind:     desk.ImportedQuestions,
 			section:  "/figures",
 			columns: []string{
@@ -136,6 +136,8 @@ func ImportKinds() []ImportKind {
 				"spent", "Time spent", "read", "READ score", "consultation", "Consultation", "staff", "Recorded by",
 				"custom", "Custom field with this label", "fields", "All custom fields", "id", "Number or ID",
 				"linked", "Chat or ticket number", "count", "Count of questions",
+				sheet.TopicHeading, "Topic heading", sheet.ChannelHeading, "Channel heading",
+				sheet.TimeHeading, "Time heading", sheet.DayHeading, "Day heading",
 			},
 		},
 		{
@@ -177,6 +179,7 @@ func ImportKinds() []ImportKind {
 				"note", "Internal note",
 				"page", "Web page",
 				"id", "Number or ID",
+				"daily id", "Daily ID (numbers restart)",
 				"kind", "Chat or ticket",
 				"message", "Message",
 				"author", "Author",

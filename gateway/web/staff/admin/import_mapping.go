@@ -26,6 +26,9 @@ type mappingForm struct {
 	RowsPath string       // the page that lists a value's rows; "" if there is none
 
 	Unrecognised []string // headings of the ignored columns to ask about
+	Ignored      []string // those of the others, unless a warning names them
+
+	Missing sheet.Column // a heading and the label for a required field that has no column
 }
 
 // columnChoice maps a column of the file to a field.
@@ -57,8 +60,9 @@ func newMappingForm(report *sheet.Report, fields []string, choices []desk.Field)
 	m := &mappingForm{Unmapped: report.Unmapped()}
 	options := append([]string{"", "Ignore"}, fields...)
 	given := sheet.GivenFrom(choices)
-	if report.MustChoose == "" && report.NeedsColumnReview(given) {
-		m.Unrecognised = report.UnmappedColumns(given)
+	m.listIgnored(report, given)
+	if i := slices.Index(fields, report.MissingField); i >= 0 {
+		m.Missing = sheet.Column{Heading: report.MissingField, Holds: fields[i+1]}
 	}
 
 	for _, c := range report.Columns {
@@ -93,6 +97,25 @@ func newMappingForm(report *sheet.Report, fields []string, choices []desk.Field)
 		}
 	}
 	return m
+}
+
+// listIgnored sets Unrecognised and Ignored, so that the page mentions each ignored column once.
+func (m *mappingForm) listIgnored(report *sheet.Report, given sheet.Given) {
+	var toAsk []string
+	if report.MustChoose == "" && report.MissingField == "" && report.NeedsColumnReview(given) {
+		toAsk = report.UnmappedColumns(given)
+	}
+
+	for _, heading := range report.Unread {
+		quoted := fmt.Sprintf("«%.60s»", heading)
+		switch {
+		case slices.ContainsFunc(report.Remarks, func(r sheet.Remark) bool { return r.Line == 0 && strings.Contains(r.Text, quoted) }):
+		case slices.Contains(toAsk, heading):
+			m.Unrecognised = append(m.Unrecognised, heading)
+		default:
+			m.Ignored = append(m.Ignored, heading)
+		}
+	}
 }
 
 func newValueChoice(c *sheet.ValueColumn, v *sheet.Value) valueChoice {
@@ -187,8 +210,12 @@ func newImportReview(r *http.Request, data *importData) *importReview {
 		v.Submit = fmt.Sprintf("Import %d, publish %d", v.Count, plan.Published())
 	case desk.ImportedStaff:
 		v.Submit = "Create " + wording.CountPlain(v.Count, "account")
+	case desk.ImportedChats:
+		v.Submit = "Import " + wording.CountPlain(v.Count, strings.TrimSuffix(string(plan.Conversations.Kind), "s"))
+	case desk.ImportedPatrons: // Count leaves out those who stay or are removed
+		v.Submit = "Import patrons"
 	default:
-		v.Submit = "Import"
+		v.Submit = "Import " + wording.CountPlain(v.Count, importer.KindOf(k.kind).Noun)
 	}
 
 	query := r.URL.Query()
@@ -224,4 +251,5 @@ var rotaFields = []string{
 	"status", "Shift kind", "place", "Location", "notes", "Notes", "absent", "Absent or cancelled",
 	"substitute", "Substitute", "all day", "All day", "show as", "Show time as", "hours", "Paid hours",
 	"first", "First day", "last", "Last day", "except", "Exceptions",
+	sheet.DayHeading, "Day heading (grid)", sheet.TimeHeading, "Time heading (grid)", sheet.PersonHeading, "Person heading (grid)",
 }

@@ -28,7 +28,7 @@ type rotaPreview struct {
 }
 
 // describeFile adds the column mapping and all warnings of an uploaded file.
-func (p *rotaPreview) describeFile(report sheet.Report) {
+func (p *rotaPreview) describeFile(report sheet.Report, ignored []string) {
 	var mapped []string
 	for _, c := range report.Columns {
 		if c.Holds != "" {
@@ -38,8 +38,8 @@ func (p *rotaPreview) describeFile(report sheet.Report) {
 	if len(mapped) > 0 {
 		p.Columns = "Columns: " + strings.Join(mapped, "; ") + "."
 	}
-	if len(report.Unread) > 0 {
-		p.Columns += " Ignored columns: «" + strings.Join(report.Unread, "», «") + "»."
+	if len(ignored) > 0 {
+		p.Columns += " Ignored columns: «" + strings.Join(ignored, "», «") + "»."
 	}
 
 	for _, m := range report.Remarks {
@@ -70,8 +70,8 @@ func (p *Pages) PreviewRota(w http.ResponseWriter, r *http.Request, who *session
 		imported, err = p.readRotaFile(r, who, schedule.Department)
 		shifts = imported.Shifts
 		out.Note = summarizeRotaImport(schedule.Shifts, rota.Imported{Shifts: shifts})
-		out.describeFile(imported.Report)
 		data.Mapping = newMappingForm(&imported.Report, rotaFields, readMapping(r))
+		out.describeFile(imported.Report, data.Mapping.Ignored)
 	} else {
 		data.Form, err = p.readShift(r, who)
 		if err == nil {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Says what a rota would mean while its form is filled in, before anything is kept. It stands below the buttons, so that they stay
-// where they are. Without scripts the button "Preview" shows the same.
+// Says what a rota would mean while its form is filled in, before anything is kept.
+// Without scripts the button "Preview" shows the same.
 
 import { make } from "../shared/dom";
 import { watchCalendar } from "./rotacalendar";
@@ -16,11 +16,13 @@ interface Outlook {
   now: string;
   days: { day: string; on: string[] | null }[] | null;
   gaps: string[] | null;
+  firstDay?: string;
+  firstWeek?: Outlook["days"];
 }
 
-function shown(o: Outlook): HTMLElement[] {
+function daysTable(list: Outlook["days"]): HTMLElement {
   const days = make("table", "list");
-  for (const d of o.days ?? []) {
+  for (const d of list ?? []) {
     const row = days.insertRow();
     const day = make("th", "", d.day);
     day.scope = "row";
@@ -28,6 +30,10 @@ function shown(o: Outlook): HTMLElement[] {
     const on = row.insertCell();
     for (const text of d.on?.length ? d.on : ["no cover"]) on.append(make("div", "", text));
   }
+  return days;
+}
+
+function shown(o: Outlook): HTMLElement[] {
   const out: HTMLElement[] = [make("h3", "", "If you save this")];
   if (o.note) out.push(make("p", "", o.note));
   if (o.columns) out.push(make("p", "", o.columns));
@@ -36,8 +42,9 @@ function shown(o: Outlook): HTMLElement[] {
     warnings.append(...o.warnings.map((text) => make("p", "", text)));
     out.push(warnings);
   }
-  out.push(make("p", "", o.now), days);
+  out.push(make("p", "", o.now), daysTable(o.days));
   if (o.gaps?.length) out.push(make("p", "remark warn", "Opening hours without cover: " + o.gaps.join(", ") + "."));
+  if (o.firstWeek) out.push(make("h3", "", `First week, from ${o.firstDay}`), daysTable(o.firstWeek));
   return out;
 }
 
