@@ -62,6 +62,7 @@ func absenceText(r desk.Reader, chat *desk.Chat, chatName, emailHint string) str
 	who := wording.Capital(patronInSentence(chat))
 	offline := fmt.Sprintf("%s is offline in %s and may come back.", who, chatName)
 	const notMailed = "This chat is not kept, so replies are not emailed. If they need an answer, create a ticket."
+	stopped := r.ReplyAddress(chat).StopsChatReplies
 	withheld := r.WithholdsMail(chat) && !chat.Practice()
 	switch {
 	case withheld && chat.Left():
@@ -70,6 +71,10 @@ func absenceText(r desk.Reader, chat *desk.Chat, chatName, emailHint string) str
 		return offline + " " + notMailed
 	case chat.Left() && to == "" && emailHint == "":
 		return fmt.Sprintf("%s has left %s, and a reply reaches them only if they come back.", who, chatName)
+	case stopped && chat.Left():
+		return fmt.Sprintf("%s has left %s. %s", who, chatName, awaitsAddress)
+	case stopped:
+		return offline + " " + awaitsAddress
 	case chat.Left() && to == "":
 		return fmt.Sprintf("%s has left %s and gave no email address, so an answer reaches them only if they come back. If you know the address, add it%s",
 			who, chatName, emailHint)

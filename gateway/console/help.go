@@ -89,11 +89,11 @@ func (cc *commandContext) pagesOnlyText() string {
 }
 
 // pageLink ends a sentence with the URL of a staff page or, if that is unknown, a full stop.
-func (cc *commandContext) pageLink(path string) string {
-	if cc.opts.StaffURL == nil {
+func (c *Console) pageLink(path string) string {
+	if c.opts.StaffURL == nil {
 		return "."
 	}
-	return ": " + strings.TrimSuffix(cc.opts.StaffURL(), "/") + path
+	return ": " + strings.TrimSuffix(c.opts.StaffURL(), "/") + path
 }
 
 func ticketPath(number uint64) string { return fmt.Sprint("/tickets/", number) }

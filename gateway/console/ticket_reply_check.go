@@ -48,7 +48,7 @@ func (c *Console) UntickedNotice(r desk.Reader, ticket *desk.Ticket, to []string
 	}
 
 	notice := "\nNo reply goes to " + wording.Either(unticked) + " unless you tick them on the ticket’s page"
-	return notice + "."
+	return notice + c.pageLink(ticketPath(ticket.Number))
 }
 
 // untickedNotice is UntickedNotice for the sender's draft.

@@ -14,6 +14,7 @@ import (
 	"refdesk/bridge/mail"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/testenv"
+	"refdesk/gateway/console"
 )
 
 const (
@@ -131,6 +132,14 @@ func TestProposalStopsUnseenChatReply(t *testing.T) {
 	p.inChat("leave", map[string]any{})
 	d.as("ana", &desk.PostLine{Chat: p.chat, Kind: desk.TextLine, Text: "You owe nothing."})
 	d.awaitReplies("aad@patron.test sent", "aad@patron.test failed")
+
+	chat := recordsOf[desk.Chat](d)[0]
+	left, err := desk.Get(t.Context(), d.node.ReplicatedStore(), desk.StaffActor("ana", ""), func(r desk.Reader) string {
+		return console.LeftText(r, chat)
+	})
+	if want := "only once the new address is accepted"; err != nil || !strings.Contains(left, want) {
+		t.Errorf("got %q, %v in the chat, want %q in it", left, err, want)
+	}
 
 	ticket := fmt.Sprint("/tickets/", p.ticket)
 	if page := d.staffPage(ticket, nil); strings.Contains(page, "Not delivered") || !strings.Contains(page, "Stopped before sending") {
