@@ -38,9 +38,16 @@ func TestRetentionDeletesPreChatAnswers(t *testing.T) {
 			nils := staffOf("nils")
 			setLoginQuestion(s, "Login")
 
+			if source == "unstored chat" { // if the patron opts out instead, the ticket keeps no text at all
+				var d *desk.Department
+				s.view(node, func(r desk.Reader) { d = must1(r.Department("north")) })
+				d.NoStore = true
+				s.do(byAdmin, &desk.SetDepartment{Department: *d})
+			}
+
 			var chat, ticket uint64
 			if strings.HasSuffix(source, "chat") {
-				chat = openClaimedChat(s, questionWithAnswers, source == "unstored chat")
+				chat = openClaimedChat(s, questionWithAnswers, false)
 				ticket = s.do(nils, &desk.OpenTicket{Chat: chat}).Ticket
 				s.do(nils, &desk.CloseChat{Chat: chat})
 			} else {
