@@ -70,6 +70,7 @@ type ChatPage struct {
 	Mail       bool     // the desk can send email
 	Inline     bool     // embedded in a page, not in the floating panel
 	ButtonText string   // see desk.Widget.Text
+	OptOutHint string   // how long an emailed answer keeps the question of a chat that is not kept
 
 	Query, Lang string    // FAQ search parameters
 	WaitSeconds int       // maximum wait, 0 if unknown

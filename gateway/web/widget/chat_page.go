@@ -40,6 +40,11 @@ func (s *Service) chatPage(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 
+	optOutHint, err := s.optOutHint(r.Context(), v.ID, frame.T)
+	if err != nil {
+		return err
+	}
+
 	w.Header().Set("Cache-Control", "no-store") // the form contains a single-use ID
 	p := ui.ChatPage{
 		Frame:       frame,
@@ -61,6 +66,7 @@ func (s *Service) chatPage(w http.ResponseWriter, r *http.Request) error {
 		Lang:        frame.Locale,
 		WaitSeconds: v.WaitSeconds,
 		Notice:      v.Notice,
+		OptOutHint:  optOutHint,
 		Partner:     v.partner,
 		SMS:         ui.SMSNumber(v.SMS),
 		Form:        s.newForm(v, &questionRequest{Question: cleanLine(strings.ToValidUTF8(r.URL.Query().Get("q"), ""))}),

@@ -157,7 +157,7 @@ func (s *Service) redeemHandover(w http.ResponseWriter, r *http.Request) error {
 			o.Email = chat.Email
 		}
 		o.Locale = chat.Locale
-		o.KeepTranscript = new(!chat.NoStore)
+		o.KeepTranscript = new(!optedOut(rd, chat))
 		out.Read = max(chat.Shown, h.Read)
 		out.Epoch = rd.Cursor().Epoch
 
@@ -209,4 +209,12 @@ func (s *Service) openHandover(r *http.Request, site, code string) (h handover, 
 
 	_, err = binary.Decode(plain, binary.BigEndian, &h)
 	return h, hex.EncodeToString(sealed[:s.handovers.Overhead()/2]), err == nil
+}
+
+// optedOut reports whether the patron, rather than only the department, chose not to keep a chat.
+func optedOut(rd desk.Reader, chat *desk.Chat) bool {
+	if d, err := rd.Department(chat.Department); err == nil && d.NoStore {
+		return chat.OptedOut
+	}
+	return chat.NoStore // OptedOut is unset before level 12
 }

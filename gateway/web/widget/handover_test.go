@@ -148,3 +148,23 @@ func TestHandoverIsBound(t *testing.T) {
 		t.Errorf("after the patron has ended the chat: %d, %+v", status, offer)
 	}
 }
+
+func TestHandoverCarriesThePatronsOwnOptOut(t *testing.T) {
+	for _, noStore := range []bool{false, true} {
+		h := newHandoverDesk(t)
+		h.changeReference(func(d *desk.Department) { d.NoStore = noStore })
+		for _, keep := range []bool{false, true} {
+			token := newToken()
+			var opened openResponse
+			h.call("POST", "/api/v1/chats", "", obj{
+				"id": "q", "token": token, "department": "reference", "question": "Maps?", "keep_transcript": keep,
+			}).decode(t, &opened)
+
+			var got struct{ Opening openRequest }
+			h.call("POST", "/handover", "", obj{"code": h.code(opened.Chat, token), "from": librarySite}).decode(t, &got)
+			if *got.Opening.KeepTranscript != keep {
+				t.Errorf("department's NoStore = %t: got keep_transcript %t, want %t", noStore, !keep, keep)
+			}
+		}
+	}
+}

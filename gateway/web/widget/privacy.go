@@ -4,9 +4,11 @@ package widget
 
 import (
 	"context"
+	"math"
 	"net/http"
 	"slices"
 	"strings"
+	"time"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web/ui"
@@ -38,77 +40,146 @@ func (s *Service) privacyPage(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 
-	searchDays, err := desk.Get(r.Context(), s.store, desk.Actor{}, func(rd desk.Reader) int {
-		return rd.FAQMissDays(selected.ID)
-	})
-	if err != nil {
-		return err
-	}
-
-	questionDays, err := desk.Get(r.Context(), s.store, desk.Actor{}, func(rd desk.Reader) int {
-		return questionTextDays(rd, departments)
-	})
+	partners, err := s.partners(r.Context(), selected.ID)
 	if err != nil {
 		return err
 	}
 
 	p := ui.PrivacyPage{Frame: frame, Ask: all.askPath(requested)}
 	texts := frame.T
-	days := texts.Count("days", "n", selected.Days)
-	for _, kind := range patronDataKinds() {
-		text := texts.Fill("kept."+kind, "days", days)
-		if kind == desk.KeptChats && selected.NoStore {
-			text = texts.Fill("kept.none", "department", selected.Name)
-		}
-		if kind == desk.KeptMail && selected.CloseAfter != 0 {
-			text += " " + texts.Fill("kept.closing", "days", texts.Count("days", "n", selected.CloseAfter))
-		}
-		if kind == desk.KeptSearches {
-			text = texts.Fill("kept.searches", "days", texts.Count("days", "n", searchDays))
-		}
-		if kind == desk.KeptQuestions {
-			if questionDays == 0 {
-				continue
-			}
-			text = texts.Fill("kept.questions", "days", texts.Count("days", "n", questionDays))
-		}
-
-		p.Kept = append(p.Kept, text)
-		if kind == desk.KeptMail && slices.ContainsFunc(all, func(v departmentView) bool { return v.SMS != "" }) {
-			p.Kept = append(p.Kept, texts.Fill("kept.sms"))
-		}
-	}
-
-	names, err := desk.Get(r.Context(), s.store, desk.Actor{}, func(rd desk.Reader) string {
-		return describeNameMasking(rd, texts)
+	hasSMS := slices.ContainsFunc(all, func(v departmentView) bool { return v.SMS != "" })
+	err = s.store.View(r.Context(), desk.Actor{}, func(rd desk.Reader) error {
+		policy := retentionPolicy{rd, texts, selected}
+		p.Kept = policy.paragraphs(questionTextDays(rd, departments), hasSMS)
+		p.Others = policy.differences(departments)
+		return nil
 	})
 	if err != nil {
 		return err
 	}
-	p.Kept = append(p.Kept, names, texts.Fill("kept.rest"))
 
-	partners, err := s.partners(r.Context(), selected.ID)
-	if err != nil {
-		return err
-	}
 	if partners != "" {
 		p.Kept = append(p.Kept, texts.Fill("kept.partners", "libraries", partners))
 	}
-
 	p.Kept = append(p.Kept, texts.Fill("kept.else")+" "+texts.Fill("kept.invite"))
-	for _, d := range departments {
-		switch {
-		case d.ID == selected.ID:
-		case d.NoStore && !selected.NoStore:
-			p.Others = append(p.Others, texts.Fill("kept.none", "department", d.Name))
-		case !d.NoStore && (d.Days != selected.Days || selected.NoStore):
-			period := texts.Count("days", "n", d.Days)
-			p.Others = append(p.Others, texts.Fill("kept.of", "department", d.Name, "days", period))
-		}
-	}
-
 	return s.writePage(w, http.StatusOK, "privacy", p)
 }
+
+// optOutHint returns the hint beside the email fields of a chat that its patron asks not to keep.
+func (s *Service) optOutHint(ctx context.Context, department string, texts ui.Texts) (string, error) {
+	return desk.Read(ctx, s.store, desk.Actor{}, func(rd desk.Reader) (string, error) {
+		d, err := rd.Department(department)
+		if err != nil {
+			return "", desk.IgnoreHidden(err)
+		}
+
+		days := int(d.RetentionPeriod() / (24 * time.Hour))
+		return retentionPolicy{rd, texts, desk.DepartmentRetention{Days: days}}.optOutMail(), nil
+	})
+}
+
+// retentionPolicy describes a department's retention periods in a patron's language.
+type retentionPolicy struct {
+	rd         desk.Reader
+	texts      ui.Texts
+	department desk.DepartmentRetention
+}
+
+// paragraphs describes each kind of patron data.
+func (p retentionPolicy) paragraphs(questionDays int, hasSMS bool) (out []string) {
+	for _, kind := range patronDataKinds() {
+		switch kind {
+		case desk.KeptChats:
+			out = append(out, p.chats())
+		case desk.KeptMail:
+			out = append(out, p.mail())
+			if hasSMS {
+				out = append(out, p.fill("kept.sms"))
+			}
+			out = append(out, p.optOut(), p.fill("kept.longer"))
+		case desk.KeptSearches:
+			out = append(out, p.texts.Fill("kept.searches", "days", p.days(p.rd.FAQMissDays(p.department.ID))))
+		case desk.KeptQuestions:
+			if questionDays > 0 {
+				out = append(out, p.texts.Fill("kept.questions", "days", p.days(questionDays)))
+			}
+		default:
+			out = append(out, p.fill("kept."+kind))
+		}
+	}
+	return append(out, describeNameMasking(p.rd, p.texts), p.fill("kept.rest"))
+}
+
+// differences describes the departments that keep chats for another period.
+func (p retentionPolicy) differences(departments []desk.DepartmentRetention) (out []string) {
+	for _, d := range departments {
+		other := retentionPolicy{p.rd, p.texts, d}
+		switch {
+		case d.NoStore && !p.department.NoStore:
+			out = append(out, other.chats())
+		case !d.NoStore && (d.Days != p.department.Days || p.department.NoStore):
+			out = append(out, other.fill("kept.of"))
+		}
+	}
+	return out
+}
+
+func (p retentionPolicy) chats() string {
+	if p.department.NoStore {
+		return p.fill("kept.none") + " " + p.fill("kept.unanswered")
+	}
+	return p.fill("kept.chats")
+}
+
+func (p retentionPolicy) mail() string {
+	text := p.fill("kept.mail")
+	if p.department.NoStore {
+		text = p.fill("kept.mail.only")
+	}
+	if p.department.CloseAfter != 0 {
+		text += " " + p.texts.Fill("kept.closing", "days", p.days(p.department.CloseAfter))
+	}
+	return text
+}
+
+func (p retentionPolicy) optOut() string {
+	text := p.fill("kept.optout")
+	if !p.department.NoStore { // otherwise chats has said it
+		text += " " + p.fill("kept.unanswered")
+	}
+	return text + " " + p.optOutMail() + " " + p.fill("kept.optout.merged")
+}
+
+func (p retentionPolicy) optOutMail() string {
+	period := p.textPeriod()
+	if p.rd.DeletesOptedOutText() {
+		period = p.days(p.department.Days)
+	}
+	return p.texts.Fill("kept.optout.mail", "period", period)
+}
+
+// fill returns a text with the department's name and periods.
+func (p retentionPolicy) fill(key string) string {
+	minutes := int(math.Ceil(p.rd.Clock(desk.ClockResumable).Minutes()))
+	return p.texts.Fill(
+		key,
+		"department", p.department.Name,
+		"days", p.days(p.department.Days),
+		"period", p.textPeriod(),
+		"minutes", p.texts.Count("kept.minutes", "n", minutes),
+	)
+}
+
+// textPeriod returns how long the text of a conversation is kept. It never expires before the names do.
+func (p retentionPolicy) textPeriod() string {
+	years := p.rd.TextYears()
+	if p.department.Days > years*365 {
+		return p.days(p.department.Days)
+	}
+	return p.texts.Count("kept.years", "n", years)
+}
+
+func (p retentionPolicy) days(n int) string { return p.texts.Count("days", "n", n) }
 
 // questionTextDays returns the longest period for which a department keeps the text of recorded
 // questions, or 0 if none does. A patron at a service desk cannot tell which department it belongs to.

@@ -57,6 +57,7 @@ export class StartForm {
     });
     const resizes = new ResizeObserver(revealFocusedField);
     for (const id of ["pre", "start-footer", "start-actions"]) resizes.observe($(id));
+    $("keep-not").addEventListener("change", (): void => this.render());
     $("other-way").addEventListener("click", () => {
       this.prefersMail = !this.prefersMail;
       this.showError("");
@@ -184,6 +185,7 @@ export class StartForm {
     $<HTMLInputElement>("email").required = mail;
     setText($("email-why"), t(mail ? "ask.why" : "email.why"));
     $("keep-box").hidden = mail;
+    showOptOutHint("email", !mail && $<HTMLInputElement>("keep-not").checked);
     moveLanguageMenu($(mail ? "start-privacy" : "pre")); // it takes the place of that box
     $("privacy").hidden = mail || this.host.stored; // it says that nothing is stored
     $("no-address").hidden = this.state !== "closed";
@@ -353,6 +355,13 @@ function fieldError(field: HTMLInputElement | HTMLSelectElement): string {
 function describeBy(field: Element, id: string, on: boolean): void {
   const others = (field.getAttribute("aria-describedby") ?? "").split(" ").filter((x) => x && x !== id);
   field.setAttribute("aria-describedby", (on ? [...others, id] : others).join(" "));
+}
+
+/** Says beside an email field, to a patron who asked not to keep the chat, that a question answered by email is kept. */
+export function showOptOutHint(field: "email" | "contact-email", optedOut: boolean): void {
+  const hint: string = `${field}-kept`;
+  $(hint).hidden = !optedOut;
+  describeBy($(field), hint, optedOut);
 }
 
 /**

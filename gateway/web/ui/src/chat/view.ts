@@ -23,6 +23,7 @@ import { ChatModel, type Message, type Note } from "./model";
 import { RatingForm } from "./ratingform";
 import type { ChatStorage, SavedChat } from "./savedchat";
 import { canWait, newCourse, nextStep, noticeText, ownWords, phaseOf, promiseLeft, statusText, unattended, waitedInVain, wantsAddress } from "./sentences";
+import { showOptOutHint } from "./startform";
 import type { OtherTabs } from "./tabs";
 import { clockInSentence, type Key, setup, t } from "./texts";
 import { TranscriptForm } from "./transcriptform";
@@ -112,6 +113,7 @@ export class ChatView {
       (email) => this.giveAddress(email),
       () => this.render(),
     );
+    showOptOutHint("contact-email", saved.opening.keep_transcript === false);
     $("after-change").addEventListener("click", (): void => this.correctAddress(), { signal });
     this.ratingForm = new RatingForm(signal, async (score, comment) => {
       if (!(await this.leaving)) await (this.leaving = this.connection.leave()); // the desk takes no rating of a chat that goes on
