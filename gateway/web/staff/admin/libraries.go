@@ -154,8 +154,10 @@ func (p *Pages) showLibrary(
 		data.Confirmed = p.MomentIn(rota.LibraryZone(rd, &data.Library), data.CardConfirmed)
 		data.Departments = departmentChoices(rd.DepartmentNames(), data.Library.Departments...)
 		own := session.Colleagues{People: colleaguesOf(rd, &data.Library)}
-		eligible := func(m *desk.Staff) bool { return !m.Disabled && m.Role >= desk.RoleOperator }
-		data.People = own.Only(eligible).Choices(data.Contacts...)
+		eligible := func(m *desk.Staff) bool {
+			return !m.Disabled && (m.Role >= desk.RoleOperator || slices.Contains(data.Contacts, m.Account))
+		}
+		data.People = contactChoices(own.Only(eligible), data.Contacts)
 		return nil
 	})
 }

@@ -52,7 +52,7 @@ func (p *Pages) UrgentPage(w http.ResponseWriter, r *http.Request, who *session.
 		if who.Admin() {
 			chosen := strings.Fields(rd.Setting(desk.UrgentContactsSetting))
 			people := session.ReadColleagues(rd, "", 0, chosen...)
-			data.Contacts = people.Choices(chosen...)
+			data.Contacts = contactChoices(people, chosen)
 			data.More = people.More
 		}
 
