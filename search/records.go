@@ -24,6 +24,13 @@ func formatNumber(n uint64) string { return strconv.FormatUint(n, 10) }
 
 // isValues returns the values of the is: filter that match a chat.
 func isValues(chat *desk.Chat) []string {
+	if chat.AnsweredByFAQ() {
+		if chat.State == desk.Ticketed {
+			return []string{"ticket", "closed"}
+		}
+		return []string{"closed"}
+	}
+
 	switch chat.State {
 	case desk.Missed:
 		if chat.FollowUp == desk.InTicket {

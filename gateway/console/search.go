@@ -72,6 +72,10 @@ func runSearch(cc *commandContext, inv invocation) Answer {
 
 	var counts []string
 	for _, h := range found.Hits {
+		if chat, _ := cc.chat(h.Number); chat != nil && chat.AnsweredByFAQ() {
+			h.State = wording.ChatStatus(chat)
+		}
+
 		e := hitEntry(h, cc.publicName, cc.now)
 		e.label += cc.hitReplies(h)
 		l.entries = append(l.entries, e)

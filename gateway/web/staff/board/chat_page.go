@@ -26,6 +26,7 @@ type chatData struct {
 	First  []command // the most common commands
 	More   []command // the rest of the menu
 	Lines  []chatLine
+	Status string
 	Waited string
 	Got    uint64 // seq of the last line on the page
 	Left   uint64 // number of earlier lines omitted from the page
@@ -65,6 +66,7 @@ func (b *Board) ChatPage(w http.ResponseWriter, r *http.Request, who *session.Id
 
 		if chat := session.OrNil(rd.Chat(n)); chat != nil {
 			c.Department = chat.Department
+			c.Status = wording.ChatStatus(chat)
 			c.undoable = b.Now() <= max(rd.UndoDeadline(chat), c.Head.MailAt)
 			c.Restorable = c.undoable && chat.Restorable() && who.Role >= desk.RoleOperator
 			if rd.SeesRating(chat) {

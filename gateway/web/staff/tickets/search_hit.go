@@ -164,6 +164,8 @@ func transcriptStatus(chat *desk.Chat) (label, colour string) {
 		return "Ticket created", "blue"
 	case chat.State == desk.Closed:
 		return "Closed", ""
+	case chat.AnsweredByFAQ():
+		return wording.Capital(wording.ChatStatus(chat)), ""
 	}
 	return "Missed", "warm"
 }
