@@ -169,7 +169,7 @@ var permissionSummary = []struct {
 	{"Join, tag or redact a colleague's chat", []string{
 		"join or watch a colleague's chat", "tag a colleague's chat", "redact text in a colleague's chat",
 	}},
-	{"Follow up missed chats", []string{"write to the patron of a missed chat", "dismiss a missed chat"}},
+	{"Dismiss missed chats, and look up their patrons", []string{"write to the patron of a missed chat", "dismiss a missed chat"}},
 	{"Read, answer and assign tickets", []string{"read a ticket", "reply to a ticket", "assign or transfer a ticket"}},
 	{"Ban patrons and lift bans", []string{
 		"end their chat and ban its patron", "lift a ban of one of the department's patrons",

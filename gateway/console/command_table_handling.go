@@ -29,7 +29,7 @@ var handlingCommands = []command{
 		label: "Call for urgent help",
 		help:  "calls for help when someone may be in danger",
 		longHelp: "It alerts your safeguarding contacts. If none of them responds within 30 s, it alerts everyone on duty until someone does. The patron is not notified. " +
-			"After the chat ends, only the contacts, admins and staff who responded can read it. " +
+			"After the chat ends, only the contacts, admins and staff who took part can read it. " +
 			"Contacts can send the bot !urgent to list these chats, and !settle 42 to resolve one.",
 		minRole:      desk.RoleTrainee,
 		needs:        mayInvolveOthers,

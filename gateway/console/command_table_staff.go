@@ -62,7 +62,7 @@ var staffCommands = []command{
 		topic:    topicShifts,
 		label:    "Start a practice chat",
 		help:     "starts a practice chat with a simulated patron",
-		longHelp: "Only you can see the chat, and it is excluded from statistics.",
+		longHelp: "Only you and admins can open the chat, and it is excluded from statistics.",
 		minRole:  desk.RoleTrainee,
 		run:      startPractice,
 	},

@@ -20,7 +20,7 @@ func startPractice(cc *commandContext, inv invocation) Answer {
 			answer.Reply.Chat)
 	}
 	return answer.withText("Practice chat %d is ringing. Claim it, reply twice, then close it with any tag. "+
-		"Only you can see it, and it is excluded from statistics.", answer.Reply.Chat)
+		"Only you and admins can open it, and it is excluded from statistics.", answer.Reply.Chat)
 }
 
 var durationFields = staticFields(textField("Duration, such as 2h (blank for no limit)", false))

@@ -92,6 +92,9 @@ func referenceRow(cmd *command) string {
 	if cmd.othersChats {
 		role = "operator; trainee after a transfer offer or a call for help"
 	}
+	if cmd.name == "settle" {
+		role = "admin; operator who is a safeguarding contact"
+	}
 	if cmd.minRole < desk.RoleOperator && slices.Contains(targets, "ticket") {
 		role += "; operator in tickets"
 	}
