@@ -500,6 +500,7 @@ export class Dock {
     if (pressing) this.alerts.due(chat, text);
     const outOfSight: boolean = chat !== this.pane.number || scrolledUp($("pane-log"));
     if (!c || (pressing && outOfSight) || (f.waits && !this.inView(chat))) this.notify(f);
+    else if (f.topic === "failed-transfer") this.notices.add(text, { ...noticeOf(f), silent: true }); // it must outlast the open chat
     else if (f.waits) void this.link.ask({ type: "mark", seq: f.seq, chat });
     if (!c) return;
 
