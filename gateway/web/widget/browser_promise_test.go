@@ -11,8 +11,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// The promised wait stays visible after a file, a reload, a transfer and a message, until the owner
-// ends it.
+// The promised wait stays visible after a file, a reload, a transfer and a holding reply, until the
+// owner answers or ends it.
 func TestBrowserPromise(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{})
@@ -38,8 +38,17 @@ func TestBrowserPromise(t *testing.T) {
 	h.as("ana", &desk.TransferChat{Chat: n, To: "ben"})
 	h.as("ben", &desk.AcceptTransfer{Chat: n})
 	b.until(`$("#log").textContent.includes("Ben joined the chat") && $("#status").textContent === "Please give us about 2 minutes."`)
+	h.as("ben", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "One moment.", Holding: true})
+	b.until(`$("#log").textContent.includes("One moment") && $("#status").textContent.startsWith("Please give us")`)
+
+	const answered = `$("#log")?.textContent.includes("third floor") && $("#status").textContent === "You’re chatting with Ben"`
 	h.as("ben", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "On the third floor."})
-	b.until(`$("#log").textContent.includes("third floor") && $("#status").textContent.startsWith("Please give us")`)
+	b.until(answered)
+	b.Do(chromedp.Reload())
+	b.until(answered)
+
+	h.as("ben", &desk.PromiseWait{Chat: n, Minutes: 3})
+	b.until(`$("#status").textContent === "Please give us about 3 minutes."`)
 	h.as("ben", &desk.EndPromise{Chat: n})
 	b.until(`$("#status").textContent === "You’re chatting with Ben"`)
 }

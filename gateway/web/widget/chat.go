@@ -222,6 +222,8 @@ type chatStatus struct {
 	CheckEmail  bool   `json:"check_email,omitempty"`  // staff seem to have mistyped TicketEmail
 
 	PendingEmail string `json:"pending_email,omitempty"` // see pendingAddress
+
+	PromiseReplied bool `json:"promise_replied,omitempty"` // staff have replied since they set Promised
 }
 
 // getChat handles GET /chats/{chat}.
@@ -259,6 +261,7 @@ func readStatus(rd desk.Reader, number uint64, now time.Time) (chatStatus, error
 	v := chatStatus{
 		Chat: strconv.FormatUint(chat.Number, 10), Department: chat.Department, State: string(chat.State),
 		Opened: chat.Opened.Std(), Promised: chat.Promise.Until.OrNil(), Now: now, Seq: c.Seq, Epoch: c.Epoch,
+		PromiseReplied: chat.Promise.Replied,
 	}
 
 	if chat.ContactUntil > desk.At(now) {

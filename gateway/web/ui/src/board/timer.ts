@@ -11,27 +11,31 @@ interface Timer {
   after: string;
   waits: number;
   promised: number;
-  command: Command;
+  commands: Command[];
 }
 
 function timerOf(h: Head, lines: Line[]): Timer | null {
   if (h.promised && !h.ended) {
-    const command = { name: "wait", label: "Give a wait time" };
-    return { before: "Promised answer: ", after: "", waits: 0, promised: h.promised, command };
+    const commands = [
+      { name: "wait", label: "Give a wait time" },
+      { name: "endwait", label: "End the wait time" },
+    ];
+    return { before: "Promised answer: ", after: "", waits: 0, promised: h.promised, commands };
   }
   if (!h.idle) return null;
 
   const waits = lines.findLast((l: Line): boolean => l.from !== "system" && !l.note)?.at ?? h.claimed;
   const after = ". The chat will close automatically if the patron doesn’t reply.";
-  const command = { name: "still", label: "Ask if they’re still there" };
-  return { before: "Idle for ", after, waits, promised: 0, command };
+  const commands = [{ name: "still", label: "Ask if they’re still there" }];
+  return { before: "Idle for ", after, waits, promised: 0, commands };
 }
 
 /** Draws the line for a chat's state, or hides it. */
 export function drawTimer(h: Head | null, lines: Line[], run: (command: string) => void): void {
   const box = $("pane-timer");
   const timer = h && timerOf(h, lines);
-  const offered = h?.commands.some((c: Command): boolean => c.name === timer?.command.name);
+  const allowed = new Set(h?.commands.map((c: Command): string => c.name));
+  const offered = timer?.commands.filter((c: Command): boolean => allowed.has(c.name)) ?? [];
   const key = JSON.stringify([timer, offered]);
   if (box.dataset.key === key) return; // redrawing would lose the focus
 
@@ -44,5 +48,5 @@ export function drawTimer(h: Head | null, lines: Line[], run: (command: string) 
   const text = make("small");
   text.append(timer.before, time, timer.after);
   box.replaceChildren(text);
-  if (offered) box.append(button("button small", timer.command.label, (): void => run(timer.command.name)));
+  for (const { name, label } of offered) box.append(button("button small", label, (): void => run(name)));
 }

@@ -69,7 +69,7 @@ export class ChatModel {
     this.danger ||= s.danger ?? false;
     this.ticket = s.ticket ?? this.ticket;
     this.contactWanted = !!s.contact_until;
-    this.promisedUntil = s.promised_until ?? "";
+    this.promisedUntil = s.promise_replied ? "" : (s.promised_until ?? "");
     this.place = s.place ?? 0;
     this.writableUntil = s.writable_until ?? "";
     this.setClock(s.now);

@@ -98,6 +98,7 @@ export interface ChatStatus {
   pending_email?: string;
   contact_until?: string;
   promised_until?: string;
+  promise_replied?: boolean;
   opened: string;
   now: string;
   writable_until?: string;
