@@ -53,6 +53,104 @@ func TestBrowserPromiseStaysInTopBarUntilResolved(t *testing.T) {
 	s.WaitFor("!" + shown)
 }
 
+func TestBrowserFailedTransferStaysInTopBar(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	s, chats := startShift(t, v, "Mia", "Jo")
+	s.Inject(manualNoticeTimers)
+
+	const shown = `(expire(), $("#latest").textContent.includes("stays with you"))`
+	const removed = `!$("#told").textContent.includes("stays with you") && !` + shown
+	offer := func(chat uint64) { v.Do("ana", &desk.TransferChat{Chat: chat, To: "ben"}) }
+	write := func(kind desk.LineKind, text string) {
+		v.Do("ana", &desk.PostLine{Chat: chats[0], Kind: kind, Text: text})
+	}
+
+	// In the open chat, until the owner writes to the patron.
+	offer(chats[0])
+	write(desk.TextLine, "I am passing you to Ben.")
+	s.Open("/board")
+	s.WaitFor(`$("#pane-lines").textContent.includes("passing you")`)
+	s.Run(`document.hasFocus = () => true`)
+	v.Do("ben", &desk.DeclineTransfer{Chat: chats[0]})
+	s.WaitFor(shown)
+	write(desk.NoteLine, "Who else knows?")
+	s.Open("/tickets")
+	s.WaitFor(shown)
+	write(desk.TextLine, "I will look myself.")
+	s.WaitFor(removed)
+
+	// In another chat, until it moves.
+	offer(chats[1])
+	v.AdvanceClock(time.Minute)
+	s.WaitFor(shown)
+	offer(chats[1])
+	v.Do("ben", &desk.AcceptTransfer{Chat: chats[1]})
+	s.WaitFor(removed)
+
+	// Until the chat ends.
+	offer(chats[0])
+	v.Do("ben", &desk.DeclineTransfer{Chat: chats[0]})
+	s.WaitFor(shown)
+	v.Do("ana", &desk.CloseChat{Chat: chats[0], Tags: []string{"renewals"}, Force: true})
+	s.WaitFor(removed)
+
+	// The colleague who did not answer gets a routine notification.
+	v.Do("ben", &desk.TransferChat{Chat: chats[1], To: "ana"})
+	v.AdvanceClock(time.Minute)
+	s.WaitFor(`(expire(), $("#told").textContent.includes("no longer offered") && !$("#latest").textContent)`)
+}
+
+func TestBrowserSwitchFollowsDuty(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	s, _ := startShift(t, v)
+	const online = `$("#dock-show :checked").value === "online" && $("#duty").textContent === "You are online."`
+	const offline = `$("#dock-show :checked").value === "off" && $("#duty-status").textContent === "Offline"`
+	goOff := func(d time.Duration) {
+		s.WaitFor(online)
+		v.Do("ana", &desk.SetDuty{For: d})
+		s.WaitFor(offline)
+	}
+
+	goOff(0)
+	s.Click("#dock-show label:has([value=online])")
+
+	goOff(time.Minute)
+	v.AdvanceClock(time.Minute)
+
+	goOff(time.Hour)
+	s.Click("#dock-show label:has([value=off])")
+	s.WaitFor(`$("#duty").dataset.state === "gone"`)
+	s.Click("#start")
+	s.WaitFor(online)
+}
+
+func TestBrowserOfflineWithOpenChat(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	s, _ := startShift(t, v, "Mia")
+	s.Resize(1280, 595)
+	v.Do("ana", &desk.SetDuty{For: time.Hour})
+	s.Open(stafftest.TicketURL(v.OpenTicket("Maps", "mia@example.org")))
+	s.WaitFor(`$(".chip") && $("#duty").textContent.includes("won’t ring")`)
+	s.Run(`$("#notify").hidden = false`)
+	s.WaitFor(`$("#duty").scrollHeight <= $("#duty").clientHeight`)
+
+	s.Click("#dock-show label:has([value=off])")
+	s.WaitFor(`$("#duty").dataset.state === "gone"`)
+	s.Open("/board")
+	s.WaitFor(`$("#end-shift").offsetWidth && $("#start").textContent === "Go online"`)
+}
+
+func TestBrowserTimerOffersToEndWaitAfterReply(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	s, chats := startShift(t, v, "Mia")
+	v.Do("ana", &desk.PromiseWait{Chat: chats[0], Minutes: 5})
+	s.WaitFor(`all("#pane-timer button").length === 1`)
+	s.Say("They are upstairs.")
+	s.WaitFor(`/left.*End the wait time/s.test($("#pane-timer").innerText)`)
+	s.Click("#pane-timer button:last-child")
+	s.WaitFor(`$("#pane-timer").hidden`)
+}
+
 func TestBrowserMentionIsReadWithItsRoom(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v)

@@ -27,10 +27,7 @@ function boardPage(): Overview {
   const side = new Side((to, name) => void dock.write(to, name));
   const shift = new ShiftSummary(() => dock.alerts.audible);
   $("shift-ring").addEventListener("click", () => void dock.testRing());
-  $("start").addEventListener("click", () => {
-    dock.setShow("online");
-    lists.focus();
-  });
+  $("start").addEventListener("click", () => lists.focus());
   $("practise").addEventListener("click", () => void dock.say("practice"));
   $("handover").addEventListener("click", () => void dock.run("handover"));
   $("pane-team").addEventListener("click", () => $("side-key").click());

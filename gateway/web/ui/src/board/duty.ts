@@ -25,14 +25,18 @@ export class Duty {
   private readonly choices = [...$("duty-choices").querySelectorAll("button")]; // replace the switch on phones
   private readonly box = $("duty-times");
   private readonly at = $<HTMLInputElement>("duty-at");
+  private duty: string = "gone";
+  private resuming: boolean = false; // the user chose Online or Away, which may have to undo !off
 
   /** set: on or off, for so many seconds; 0 = as usual. */
-  constructor(private readonly set: (on: boolean, seconds: number) => void, setShow: (show: Show) => void, now: () => number) {
-    for (const input of this.switches) input.addEventListener("change", () => setShow(input.value as Show));
+  constructor(private readonly set: (on: boolean, seconds: number) => void, private readonly setShow: (show: Show) => void, now: () => number) {
+    // During a timed break Offline is already checked, so choosing it fires no change event.
+    for (const input of this.switches) input.addEventListener("click", (): void => this.switchTo(input.value as Show));
+    document.getElementById("start")?.addEventListener("click", (): void => this.switchTo("online"));
     for (const choice of this.choices) {
       choice.addEventListener("click", () => {
         this.box.hidePopover();
-        setShow(choice.value as Show);
+        this.switchTo(choice.value as Show);
       });
     }
     $("duty-on").addEventListener("click", () => set(true, 0));
@@ -62,7 +66,11 @@ export class Duty {
     setText($("duty-end"), end);
     $("dock").toggleAttribute("data-has-chats", b.mine.length > 0);
     $("duty-usual").hidden = !hasTimer;
-    $("duty-on").hidden = !(duty === "off-shift" || duty === "unresponsive" || (duty === "off" && show !== "off"));
+    $("duty-on").hidden = !(duty === "off-shift" || duty === "unresponsive");
+
+    this.duty = duty;
+    this.resume();
+    this.showing(show);
   }
 
   /** Removes the status until the desk confirms it again. */
@@ -72,15 +80,36 @@ export class Duty {
 
   /** Shows which of on, away and off holds. */
   showing(show: Show): void {
-    for (const input of this.switches) input.checked = input.value === show;
+    const displayed: Show = this.paused ? "off" : show;
+    for (const input of this.switches) input.checked = input.value === displayed;
     for (const choice of this.choices) {
-      choice.ariaPressed = String(choice.value === show);
-      if (choice.value === show) setText($("duty-status"), choice.textContent ?? "");
+      choice.ariaPressed = String(choice.value === displayed);
+      if (choice.value === displayed) setText($("duty-status"), choice.textContent ?? "");
     }
     $("dock").dataset["status"] = show;
   }
 
+  /** Whether the desk overrides the page's availability, which is kept so that ringing resumes after a break. */
+  private get paused(): boolean {
+    return this.duty === "off" || this.duty === "unresponsive";
+  }
+
+  private switchTo(show: Show): void {
+    this.setShow(show);
+    this.resuming = show !== "off";
+    this.resume();
+  }
+
+  /** Undoes !off if the user has asked to. The desk reports !off only once one of their sessions is available. */
+  private resume(): void {
+    if (!this.resuming || this.duty === "gone") return;
+
+    this.resuming = false;
+    if (this.paused) this.set(true, 0);
+  }
+
   private choose(on: boolean, seconds: number): void {
+    this.resuming = false;
     this.box.hidePopover(); // the focus goes back to the button
     this.set(on, seconds);
   }
