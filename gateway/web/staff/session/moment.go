@@ -16,6 +16,9 @@ type Moment struct {
 	ISO  string // for the datetime attribute
 	Text string // "today 14:05", "3 Nov 09:12", "3 Nov 2025"
 	Zone string // IANA name
+
+	Exact    string // like Text, but always with the time of day: "3 Nov 2025 09:12"
+	Absolute string // always with the date, year and time of day, for printing
 }
 
 // Zone returns the time zone for a department's records, or the default zone if department is "".
@@ -41,7 +44,7 @@ func (s *Service) MomentIn(zone *time.Location, t desk.Time) Moment {
 
 	at := t.Std().In(zone)
 	now := s.Config.Now().In(zone)
-	m := Moment{ISO: at.Format(time.RFC3339), Zone: zone.String()}
+	m := Moment{ISO: at.Format(time.RFC3339), Zone: zone.String(), Absolute: at.Format("2 Jan 2006 15:04")}
 	day := func(t time.Time) time.Time {
 		y, m, d := t.Date()
 		return time.Date(y, m, d, 0, 0, 0, 0, time.UTC)
@@ -58,8 +61,10 @@ func (s *Service) MomentIn(zone *time.Location, t desk.Time) Moment {
 		m.Text = at.Format("2 Jan 15:04")
 	default:
 		m.Text = at.Format("2 Jan 2006")
+		m.Exact = m.Absolute
 	}
 
+	m.Exact = cmp.Or(m.Exact, m.Text)
 	return m
 }
 

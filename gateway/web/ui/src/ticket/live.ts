@@ -27,8 +27,10 @@ export interface LiveView {
   url: string;
   /** The ticket that is shown, or 0 for a list. */
   ticket: number;
-  /** Reports whether an update has to wait. It is called only while one is due. */
-  postpone(): boolean;
+  /** How often to refetch without a change, if the view depends on the time. */
+  maxAgeMs?: number;
+  /** Reports whether an update has to wait. It is called only while one is due, after a change or maxAgeMs. */
+  postpone(changed: boolean): boolean;
   /** Shows a fresh copy of the page. It returns false if only a reload can. */
   show(page: Document): boolean;
 }
@@ -40,13 +42,18 @@ function account(page: Document): string | undefined {
 /** Keeps a view current, with at most one request a second. A hidden tab makes none, so it marks nothing as read. */
 export function keepCurrent(view: LiveView): void {
   let stale = false;
+  let expired = false;
   let running = false;
 
   async function refetch(): Promise<void> {
+    const changed = stale;
     stale = false;
+    expired = false;
     const page = await readPage(view.url, undefined, { "Refdesk-Refresh": "1" });
-    if (page && view.postpone()) {
-      stale = true;
+    if (!page && !changed) return;
+    if (page && view.postpone(changed)) {
+      stale ||= changed;
+      expired = true;
       return;
     }
 
@@ -58,8 +65,8 @@ export function keepCurrent(view: LiveView): void {
     if (running) return;
 
     running = true;
-    while (stale && !document.hidden) {
-      if (!view.postpone()) await refetch();
+    while ((stale || expired) && !document.hidden) {
+      if (!view.postpone(stale)) await refetch();
       await new Promise((resolve) => setTimeout(resolve, intervalMs));
     }
     running = false;
@@ -71,4 +78,10 @@ export function keepCurrent(view: LiveView): void {
     void run();
   });
   document.addEventListener("visibilitychange", () => void run());
+  if (view.maxAgeMs) {
+    setInterval((): void => {
+      expired = true;
+      void run();
+    }, view.maxAgeMs);
+  }
 }

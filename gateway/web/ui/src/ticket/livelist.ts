@@ -17,9 +17,10 @@ export function watchTicketList(): void {
   keepCurrent({
     url: location.href,
     ticket: 0,
-    postpone(): boolean {
+    maxAgeMs: 60_000, // tickets become overdue without an event; board/turn.ts advances the waiting times
+    postpone(changed: boolean): boolean {
       const waiting = inUse();
-      $("list-changed").hidden = !waiting;
+      $("list-changed").hidden = !(waiting && changed);
       return waiting;
     },
     show(page: Document): boolean {
