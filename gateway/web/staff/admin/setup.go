@@ -191,7 +191,7 @@ func (p *Pages) optionalTasks(rd desk.Reader, status ClusterStatus) []setupTask 
 			Name:  "A helpline for patrons in danger",
 			Later: true,
 			Path:  "/urgent#helpline",
-			Page:  "Urgent chats",
+			Page:  "Calls for help",
 			Done:  helpline != "",
 			Text:  cmp.Or(helpline, "A patron in crisis may write while the chat is closed. Tell them where to turn, for example: “"+proposedHelpline+"”"),
 		},

@@ -41,7 +41,7 @@ type urgentData struct {
 // urgent chats.
 func (p *Pages) UrgentPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	data := urgentData{Proposal: proposedHelpline}
-	page := session.Page{Title: "Urgent chats", Section: "/urgent", Data: &data}
+	page := session.Page{Title: "Calls for help", Section: "/urgent", Data: &data}
 	return p.Show(w, r, who, "urgent", page, func(rd desk.Reader) (err error) {
 		data.Settles = rd.CanSettle()
 		data.Helpline = rd.Setting(desk.HelplineSetting)

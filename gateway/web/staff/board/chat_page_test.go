@@ -96,6 +96,24 @@ func TestWhoMayReadAChat(t *testing.T) {
 	}
 }
 
+func TestColleaguesChatFromHomePage(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	if err := l.Store.Connect("ben"); err != nil {
+		t.Fatal(err)
+	}
+
+	l.DoAsPatron("p1", &desk.OpenChat{ID: "c1", Department: "reference", Question: "Maps?", PageURL: "https://library.example/"})
+	l.Do("ben", &desk.ClaimChat{Chat: 1})
+
+	page := l.As("ana").Get(session.ChatURL(1))
+	page.AssertContains(t, http.StatusOK, "You can’t reply")
+	for markup, want := range map[string]bool{`/say"`: false, `/do/note`: true, `>https://library.example/</a>`: true} {
+		if got := strings.Contains(page.Body, markup); got != want {
+			t.Errorf("page has %s: got %v, want %v", markup, got, want)
+		}
+	}
+}
+
 func TestTranscriptHasLinks(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	n := l.OpenMissedChat("p1", "Mia", "<b>Is</b> it https://w.test/a or www.w.test/b?")

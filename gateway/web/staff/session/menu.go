@@ -44,7 +44,7 @@ func sections() []section {
 		{questions, "/missed", "Missed chats", "missed", desk.RoleOperator},
 		{questions, "/tickets", "Tickets", "ticket", desk.RoleOperator},
 		{questions, "/search", "Transcripts", "doc", desk.RoleOperator},
-		{questions, "/urgent", "Urgent", "alert", desk.RoleOperator},
+		{questions, "/urgent", "Calls for help", "alert", desk.RoleOperator},
 		{questions, "/outbox", "Outbox", "mail", desk.RoleOperator},
 		{knowledge, "/faqs", "FAQs", "faq", desk.RoleViewer},
 		{knowledge, "/replies", "Saved replies", "bolt", desk.RoleTrainee},
