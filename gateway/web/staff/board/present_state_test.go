@@ -128,11 +128,24 @@ func TestBrowserOfflineWithOpenChat(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v, "Mia")
 	s.Resize(1280, 595)
-	v.Do("ana", &desk.SetDuty{For: time.Hour})
 	s.Open(stafftest.TicketURL(v.OpenTicket("Maps", "mia@example.org")))
-	s.WaitFor(`$(".chip") && $("#duty").textContent.includes("won’t ring")`)
-	s.Run(`$("#notify").hidden = false`)
-	s.WaitFor(`$("#duty").scrollHeight <= $("#duty").clientHeight`)
+	assertReadable := func(warning string) {
+		s.WaitFor(`$(".chip") && $("#duty").textContent.includes("` + warning + `")`)
+		s.Run(`$("#notify").hidden = false, $("#notices").hidePopover()`)
+		s.WaitFor(`$("#duty").scrollHeight <= $("#duty").clientHeight`)
+	}
+
+	hour := desk.Interval{From: v.Store.Now(), To: v.Store.Now().Add(time.Hour)}
+	v.DoAsAdmin(&desk.SetCalendar{Calendar: desk.Calendar{
+		Department: "reference",
+		Open:       []desk.Interval{hour},
+		Shifts:     []desk.ShiftInterval{{Staff: "lena", Interval: hour}},
+	}})
+	assertReadable("not on the rota")
+	s.Screenshot("off-shift")
+
+	v.Do("ana", &desk.SetDuty{For: time.Hour})
+	assertReadable("offline until")
 
 	s.Click("#dock-show label:has([value=off])")
 	s.WaitFor(`$("#duty").dataset.state === "gone"`)
