@@ -135,12 +135,7 @@ func TestBrowserOfflineWithOpenChat(t *testing.T) {
 		s.WaitFor(`$("#duty").scrollHeight <= $("#duty").clientHeight`)
 	}
 
-	hour := desk.Interval{From: v.Store.Now(), To: v.Store.Now().Add(time.Hour)}
-	v.DoAsAdmin(&desk.SetCalendar{Calendar: desk.Calendar{
-		Department: "reference",
-		Open:       []desk.Interval{hour},
-		Shifts:     []desk.ShiftInterval{{Staff: "lena", Interval: hour}},
-	}})
+	v.DoAsAdmin(&desk.SetCalendar{Calendar: desk.Calendar{Department: "reference"}}) // closed
 	assertReadable("not on the rota")
 	s.Screenshot("off-shift")
 
