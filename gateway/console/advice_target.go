@@ -27,7 +27,12 @@ func (cc *commandContext) askForNumberFirst(inv invocation) Answer {
 
 	numbers, args := cutReferences(inv.args)
 	numbersAreText := cmd.freeText || cmd.multiline || cmd.name == "redact" || (cmd.run != nil && args == "")
-	if numbers == nil || numbersAreText {
+	named, rest := cutNamedConversation(inv.args)
+	switch {
+	case numbersAreText && named != 0:
+		numbers = []uint64{named}
+		args = rest
+	case numbers == nil || numbersAreText:
 		numbers = cc.ownConversations()
 		args = inv.args
 	}
@@ -39,12 +44,27 @@ func (cc *commandContext) askForNumberFirst(inv invocation) Answer {
 		}
 	}
 
-	if len(steps) == 0 || len(steps) > maxOffers || cmd.args == "" || args == "" || !canRepeat(args) {
+	complete := cmd.args != "" && args != ""
+	if args == "" && named != 0 {
+		complete = cmd.args == "" || strings.HasPrefix(cmd.args, "[")
+	}
+	if len(steps) == 0 || len(steps) > maxOffers || !complete || !canRepeat(args) {
 		usage := cc.exampleStep("Try again", cmd.name, "NUMBER "+cmp.Or(cmd.args, echoInput(inv.args)))
 		usage.Bot = !cc.atBot()
 		steps = []Step{usage, list}
 	}
 	return a.withSteps(steps...)
+}
+
+// cutNamedConversation splits a leading "chat 42" or "ticket 42" off text. The number is 0 if there is none.
+func cutNamedConversation(text string) (number uint64, rest string) {
+	kind, rest := cutWord(text)
+	if !strings.EqualFold(kind, "chat") && !strings.EqualFold(kind, "ticket") {
+		return 0, text
+	}
+
+	word, rest := cutWord(rest)
+	return parseReference(word), rest
 }
 
 // cutReferences separates numbers such as "42" and "ticket #42" from the other words of args.

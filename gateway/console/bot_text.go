@@ -39,9 +39,18 @@ func (cc *commandContext) notUnderstood(p parsedInput) Answer {
 		return a
 	}
 
+	_, object := cutWord(strings.TrimSpace(cc.in.Body))
+	if number, rest := cutNamedConversation(object); rest == "" { // "open ticket 42"
+		if a, ok := cc.withConversation(cc.answerf(notForPatrons), number); ok {
+			return a
+		}
+	}
+
 	a := cc.answerf(notForPatrons)
 	if near := cc.nearestPermitted(p.word); near != "" {
 		a.Text = fmt.Sprintf("Did you mean !%s? %s", near, a.Text)
+	} else if s := cc.snapshot(); len(s.filterChats(isActiveParticipant))+len(cc.ringingSteps(s)) == 0 {
+		a.Text += cc.everydayCommandsText() // there is no patron that the text could be for
 	}
 	return cc.withCurrentWork(a)
 }

@@ -133,3 +133,28 @@ func TestFindLabelsItsResults(t *testing.T) {
 	sr.c.opts.Find = fakeFinder{}
 	sr.assertTalk("sally: !find fees", "I found nothing for «fees». These are the closest FAQs.")
 }
+
+func TestAdviceKeepsTheNamedConversation(t *testing.T) {
+	assertLastAnswers(t, "", map[string]string{
+		"sally: close ticket 2":               ": !close 2.",
+		"sally: close chat 1":                 ": !close 1.",
+		"sally: close ticket 99":              "!close NUMBER",
+		"sally: !reply ticket 2 It is room 4": ": !reply 2 It is room 4.",
+		"sally: open ticket 2":                "To open it, reply: 2.",
+	})
+}
+
+func TestTextAtAnIdleBotListsCommands(t *testing.T) {
+	sr := newScriptRunner(t)
+	sr.assertTalk("sally: any missed chats?", "!missed", "other settings")
+}
+
+func TestUnsentWorkIsNamed(t *testing.T) {
+	assertLastAnswers(t, "", map[string]string{
+		"sally: ticket #reference tia@example.org Fines; mail 3 from tia@example.org: Where?; sally@t3: Upstairs.; sally@t3: !close": "To see your unsent draft: !reply. To continue",
+
+		"sally@t2: !forward it@uni.example Can you check?; sally@t2: !close": "Your draft in forward 3 was not sent.",
+
+		"Mia leaves 1; sally@1: !ticket": "the patron has left",
+	})
+}

@@ -42,6 +42,10 @@ func stepAt(place Place, label, command string, number uint64) Step {
 
 // withArgs adds arguments to a step's command.
 func (s Step) withArgs(args string) Step {
+	if args == "" {
+		return s
+	}
+
 	s.Command += " " + args
 	return s
 }

@@ -273,7 +273,7 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 		answer.Text = fmt.Sprintf("You have created ticket %d.%s", number, hint)
 	case answer.Reply.Value == desk.ResultPending:
 		answer.Text = fmt.Sprintf("Chat %d has no email address yet, so the patron is being asked for one. The ticket will be created as soon as they give it, even if you close the chat.", inv.chat)
-		if chat, _ := cc.chat(inv.chat); chat != nil && chat.Unreached() && len(chat.Attached) == 0 {
+		if chat, _ := cc.chat(inv.chat); chat != nil && (chat.Left() || (chat.Unreached() && len(chat.Attached) == 0)) {
 			answer.Text = fmt.Sprintf("No ticket yet: chat %d has no email address, and the patron has left. "+
 				"The ticket will be created when you add an address, or if they return and give one.", inv.chat)
 		}

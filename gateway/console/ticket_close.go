@@ -4,6 +4,7 @@ package console
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -47,8 +48,12 @@ func (cc *commandContext) setTicketState(
 		cc.markTicketRead(inv.ticket, seen.Seq)
 		again := cc.step("Continue without replying", inv.cmd.name, inv.ticket)
 		again.Command += inv.typedArgs()
-		return cc.answerf("%s yet, because nobody has answered this:\n%s", failure, strings.Join(unread, "\n")).
-			withSteps(again).withSteps(cc.wrongPersonSteps(inv.ticket)...)
+
+		a := cc.answerf("%s yet, because nobody has answered this:\n%s", failure, strings.Join(unread, "\n"))
+		if _, d := cc.draft(inv.ticket); d != nil {
+			a = a.withSteps(cc.step("See your unsent draft", "reply", inv.ticket))
+		}
+		return a.withSteps(again).withSteps(cc.wrongPersonSteps(inv.ticket)...)
 	}
 
 	answer := cc.editTicket(inv, ticketops.SetStatus(state, true, seen.Seq), failure).withText(format, args...)
@@ -58,9 +63,19 @@ func (cc *commandContext) setTicketState(
 	return answer.withSteps(cc.wrongPersonSteps(inv.ticket)...)
 }
 
-// withUnsentDraft tells the sender about their draft, if any, in a ticket that they have just set aside.
+// withUnsentDraft tells the sender about their drafts in a ticket that they have just set aside, and in
+// its forwards.
 func (cc *commandContext) withUnsentDraft(a Answer, number uint64) Answer {
-	_, d := cc.draft(number)
+	ticket, d := cc.draft(number)
+	if ticket == nil {
+		return a
+	}
+
+	for _, forward := range ticket.Forwards {
+		if _, unsent := cc.draft(forward); unsent != nil {
+			a.Text += fmt.Sprintf(" Your draft in forward %d was not sent.", forward)
+		}
+	}
 	if d == nil {
 		return a
 	}
