@@ -35,3 +35,18 @@ func TestOptedOutChatLeavesNoTextInItsTicket(t *testing.T) {
 	})
 	d.assertConsistent()
 }
+
+func TestDepartmentWithoutTranscriptsOffersNoneByEmail(t *testing.T) {
+	testenv.Long(t)
+	d := newAgingDesk(t)
+	d.setUpLibrary()
+	d.admin("department add", desk.Department{ID: "health", Name: "Health", NoStore: true})
+
+	d.awaitPublicText("/chat/health", `"department":"health"`)
+	for id, want := range map[string]bool{department: true, "health": false} {
+		page, _ := d.send(d.newRequest("/chat/"+id, "", nil))
+		if got := strings.Contains(page, `"mail": true`); got != want {
+			t.Errorf("%s offers an emailed transcript: got %t, want %t", id, got, want)
+		}
+	}
+}

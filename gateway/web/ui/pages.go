@@ -67,7 +67,7 @@ type ChatPage struct {
 	Titles     bool     // record the title of the referring page
 	Parameters []string // query parameters to keep in the referring page's URL
 	Files      bool     // files can be sent
-	Mail       bool     // the desk can send email
+	Mail       bool     // the desk can email a transcript
 	Inline     bool     // embedded in a page, not in the floating panel
 	ButtonText string   // see desk.Widget.Text
 	OptOutHint string   // how long an emailed answer keeps the question of a chat that is not kept

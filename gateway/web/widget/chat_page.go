@@ -59,7 +59,7 @@ func (s *Service) chatPage(w http.ResponseWriter, r *http.Request) error {
 		Embedded:    r.URL.Query().Get("embed") != "",
 		Inline:      r.URL.Query().Get("embed") == "inline",
 		ButtonText:  v.widget.Text,
-		Mail:        !s.cfg.Mailer.Stalled(),
+		Mail:        !s.cfg.Mailer.Stalled() && !v.noTranscripts,
 		Titles:      s.titles.Load(),
 		Parameters:  parameters,
 		Files:       s.cfg.Files.Ready(r.Context()),

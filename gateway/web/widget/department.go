@@ -41,6 +41,7 @@ type departmentView struct {
 	removed       bool     // see desk.Reader.TakesQuestions
 	replaces      []string // IDs of archived departments whose links lead here
 	spareCapacity bool
+	noTranscripts bool
 	widget        desk.Widget
 	form          formSettings
 	partner       ui.PartnerService
@@ -114,6 +115,9 @@ func (s *Service) departmentViews(ctx context.Context) (departmentViews, error) 
 				partner:       readPartnerService(rd, f.ID),
 			}
 
+			if d, err := rd.Department(f.ID); err == nil {
+				v.noTranscripts = d.NoStore
+			}
 			if f.State != desk.StateClosed {
 				v.WaitSeconds = 60 * rd.WaitMinutes(f.ID, now)
 			}
