@@ -342,7 +342,7 @@ func adminSettings() []SettingInfo {
 		},
 		{
 			Name:  TextYearsSetting,
-			Does:  "years to keep the text of chats and tickets after they are anonymised",
+			Does:  "years to keep the text of anonymised chats and tickets, counted from when they ended",
 			Usual: strconv.Itoa(DefaultTextYears),
 			Kind:  NumberKind,
 			Least: 1,
