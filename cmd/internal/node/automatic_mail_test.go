@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package node_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/emersion/go-smtp"
+
+	"refdesk/cluster/testenv"
+)
+
+func TestOutOfOfficeReplyIsNotAQuestion(t *testing.T) {
+	testenv.Long(t)
+	d := newAgingDesk(t)
+	d.setUpLibrary()
+	d.emailQuestions("maps")
+
+	client, err := smtp.Dial(d.cfg.Mail.Listen)
+	d.must(err)
+	defer client.Close()
+
+	const message = "From: kim@patron.test\nAuto-Submitted: auto-replied\nSubject: Out of office\n\nBack on Monday.\n"
+	d.must(client.SendMail("kim@patron.test", []string{department + "@desk.test"}, strings.NewReader(message)))
+
+	d.assertShows(d.staffPage("/figures.csv?table=summary", nil), "Questions,1,", "Tickets,2,")
+}
