@@ -332,6 +332,14 @@ func (cc *commandContext) hiddenTicketOwner(x *ticketops.NewTicket) string {
 	if chat == nil || get(cc, func(r desk.Reader) bool { return r.IsPartner(chat.Department) }) {
 		return "The patron's own library"
 	}
+
+	urgent := get(cc, func(r desk.Reader) bool {
+		_, err := r.Urgent(chat.Number)
+		return err == nil
+	})
+	if urgent {
+		return "A safeguarding contact or an admin"
+	}
 	return cc.snapshot().departmentName(cmp.Or(x.Department, chat.Department))
 }
 
