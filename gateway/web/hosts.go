@@ -53,6 +53,12 @@ func hostTable(cfg Config) (map[string]hostKind, error) {
 // kindOf returns the kind of host, or "" if it is not configured.
 func (s *Server) kindOf(host string) hostKind { return s.env.Load().hosts[hostName(host)] }
 
+// isMisdirectedSignInLink reports whether a staff sign-in link has arrived under a loopback name of
+// the patron host. By default, nginx and Apache replace the Host header with the backend's address.
+func (s *Server) isMisdirectedSignInLink(r *http.Request) bool {
+	return strings.HasPrefix(r.URL.Path, "/link/") && IsLocalhost(r.Host) && s.kindOf(r.Host) == patronHost
+}
+
 // hostName normalises a Host header or a configured name: lower case, no port, no brackets, no final dot.
 func hostName(s string) string {
 	if h, _, err := net.SplitHostPort(s); err == nil {

@@ -64,6 +64,12 @@ func (s *Server) dispatch(w http.ResponseWriter, r *http.Request) error {
 		detail := strings.TrimSpace("This desk does not serve that host name. " + s.cfg.WrongHostAdvice)
 		return NewProblem(http.StatusMisdirectedRequest, CodeHost, detail)
 	}
+	if s.isMisdirectedSignInLink(r) {
+		return NewProblem(http.StatusMisdirectedRequest, CodeHost,
+			"This sign-in link did not reach the staff host. A reverse proxy must pass the Host header on: "+
+				"nginx needs “proxy_set_header Host $host”, and Apache “ProxyPreserveHost On”.")
+	}
+
 	mux.routes.ServeHTTP(w, r)
 	return nil
 }

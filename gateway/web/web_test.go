@@ -106,6 +106,8 @@ func TestHosts(t *testing.T) {
 		{"a name that points here", "evil.example", "/widget.js", 421, CodeHost},
 		{"an address that is not listed", "127.0.0.1:8080", "/widget.js", 421, CodeHost},
 		{"a listed name at its end", "desk.example.evil.example", "/api/v1/echo", 421, CodeHost},
+		{"a sign-in link from a proxy that drops Host", "[::1]:8080", "/link/x", 421, CodeHost},
+		{"a sign-in link on the public host", "desk.example", "/link/x", 404, CodeNotFound},
 		{"no host", "", "/api/v1/echo", 421, CodeHost},
 	} {
 		t.Run(c.name, func(t *testing.T) {
