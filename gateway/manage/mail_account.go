@@ -54,9 +54,9 @@ func (m Manager) SetMailAccount(
 	}
 
 	slices.Sort(a.Departments)
-	a.Server = withPort(a.Server, submissionPorts[a.TLS])
-	a.IMAP = withPort(a.IMAP, imapPorts[a.IMAPTLS])
-	a.Relay = withPort(a.Relay, relayPorts[a.RelayTLS])
+	a.Server = withPort(a.Server, submissionPorts, a.TLS)
+	a.IMAP = withPort(a.IMAP, imapPorts, a.IMAPTLS)
+	a.Relay = withPort(a.Relay, relayPorts, a.RelayTLS)
 	a.RelayUser = strings.TrimSpace(a.RelayUser)
 	if a.Relay == "" {
 		a.RelayTLS = ""

@@ -2,7 +2,10 @@
 
 package manage
 
-import "strings"
+import (
+	"cmp"
+	"strings"
+)
 
 // The standard ports by TLS mode. "" means that no mode was chosen.
 var (
@@ -11,13 +14,14 @@ var (
 	imapPorts       = map[string]string{"": "993", "starttls": "143", "tls": "993", "none": "143"}
 )
 
-// withPort trims a server address, and adds port if it is only a host. The caller validates the result.
-func withPort(address, port string) string {
+// withPort trims a server address, and adds the TLS mode's port if it is only a host. An unknown mode
+// gets the default port. The caller validates the result.
+func withPort(address string, ports map[string]string, mode string) string {
 	address = strings.TrimSpace(address)
 	hasHost := strings.Trim(address, "0123456789") != ""
 	hasPort := strings.Contains(address, ":") && !strings.HasSuffix(address, "]")
 	if !hasHost || hasPort {
 		return address
 	}
-	return address + ":" + port
+	return address + ":" + cmp.Or(ports[mode], ports[""])
 }

@@ -15,8 +15,14 @@ func TestWithPort(t *testing.T) {
 		"[::1]:25":            "[::1]:25",
 		"smtp://mail.example": "smtp://mail.example",
 	} {
-		if got := withPort(address, submissionPorts["tls"]); got != want {
+		if got := withPort(address, submissionPorts, "tls"); got != want {
 			t.Errorf("withPort(%q) = %q, want %q", address, got, want)
 		}
+	}
+}
+
+func TestWithPortInUnknownMode(t *testing.T) {
+	if got, want := withPort("mail.example", submissionPorts, "STARTTLS"), "mail.example:587"; got != want {
+		t.Errorf("withPort = %q, want %q", got, want)
 	}
 }
