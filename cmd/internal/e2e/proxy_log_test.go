@@ -48,8 +48,9 @@ func TestProxiesLogNoPatronData(t *testing.T) {
 			}
 			stop := p.serve(t, to)
 
-			location := getThroughProxy(t, to.http, "http://staff.desk.example"+proxyQuestion, 3).Get("Location")
-			if want := "https://staff.desk.example" + proxyQuestion; location != want {
+			const target = "staff.desk.example/two%20words" + proxyQuestion
+			location := getThroughProxy(t, to.http, "http://"+target, 3).Get("Location")
+			if want := "https://" + target; location != want {
 				t.Errorf("redirect = %q, want %q", location, want)
 			}
 			askUntilBackendIsDown(t, backend, to.https, "https://desk.example")
