@@ -20,7 +20,7 @@ func TestBrowserCookieBannerLeavesAPanel(t *testing.T) {
 		t.Run(fmt.Sprint(height), func(t *testing.T) {
 			site := newWebsite(t, false)
 			site.pages["/"] = embedPage("widget.js", "") +
-				fmt.Sprintf(`<div style="position:fixed;inset:auto 0 0;height:%dpx;z-index:5000">Cookies</div>`, height)
+				fmt.Sprintf(`<div style="position:fixed;inset:auto 0 0;height:%dpx;z-index:2147483647">Cookies</div>`, height)
 			b := newBrowser(t)
 			b.Resize(webtest.LaptopWidth, webtest.LaptopHeight)
 			b.Navigate(site.url)

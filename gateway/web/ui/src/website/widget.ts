@@ -100,7 +100,7 @@ function start(script: Script): void {
       const { up, over } = findPlace(host, button, Math.min(wish >= 0 ? wish : 28, innerHeight - 64));
       const put = (z: number) => layer.style.setProperty("--z", String(z));
       layer.style.setProperty("--up", up + "px");
-      put(over ? Math.min(999, over - 1) : open ? 2147483000 : 999);
+      put(over ? Math.min(999, over - 1) : open ? 2147483647 : 999); // cookie banners use values up to this maximum
       // Something that scrolls with the page may lie higher.
       const { x, y, width, height } = button.getBoundingClientRect();
       if (!over && document.elementFromPoint(x + width / 2, y + height / 2) !== host) put(2147483000);
