@@ -118,3 +118,32 @@ func TestBrowserChatWithoutReadMarkerOpensAfterOwnMessage(t *testing.T) {
 	chat.open("reference")
 	chat.until(beginsAtTop(last) + ` && !d.title.startsWith("(")`)
 }
+
+func TestBrowserIgnoredEmailRequestSkipsNoReply(t *testing.T) {
+	t.Parallel()
+	h, chat := chatWithStoppedClock(t, newBrowser(t))
+	n, reply := startClaimedChat(h, chat)
+	h.as("ana", &desk.RequestContact{Chat: n})
+	chat.until(inSight("#contact-email"))
+
+	chat.say("Can you tell me here?")
+	chat.until(`d.querySelectorAll('[data-tick="sent"]').length === 2 && ` + inSight("#contact-email"))
+	chat.until(beginsAtTop(reply(longReply)))
+
+	h.as("ana", &desk.RequestContact{Chat: n})
+	chat.until(inSight("#contact-email"))
+}
+
+func TestBrowserConfirmingPresenceReturnsToSkippedReply(t *testing.T) {
+	t.Parallel()
+	h, chat := chatWithStoppedClock(t, newBrowser(t))
+	n, reply := startClaimedChat(h, chat)
+	chat.until(beginsAtTop(reply(longReply)))
+	skipped := reply(longReply)
+	h.as("ana", &desk.AskStillThere{Chat: n})
+	chat.until(`$("#here") && ` + inSight("#here"))
+
+	chat.run(`$("#here").click()`)
+	chat.until(beginsAtTop(skipped) + ` && !$("#newer").hidden`)
+	h.until("seen", func(c *desk.Chat) bool { return c.Shown == skipped }, n)
+}

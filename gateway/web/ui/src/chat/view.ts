@@ -75,7 +75,8 @@ export class ChatView {
   private addressTimer = 0;
   private statusTimer = 0;
   private lastSeq = 0; // seq of the last event
-  private step: Key | "" = ""; // what the page suggests to do
+  private question: Key | "" = ""; // the step that stays in sight, even if that skips unread answers
+  private contactIgnored: boolean = false; // the patron has written since staff last asked for an email address
   private leaving: Promise<boolean> = Promise.resolve(true); // whether the desk knows that the patron has left
 
   constructor(
@@ -208,8 +209,8 @@ export class ChatView {
   visibilityChanged(): void {
     if (this.attention.visible) {
       this.announcer.flush();
-      if (canWait(this.step)) this.list.end.resume();
-      else this.showStep();
+      if (this.question) this.showStep();
+      else this.list.end.resume();
       const lost = this.saved.uploads?.splice(0) ?? [];
       if (lost.length) {
         setText($("file-note"), lost.map((f) => f.name).join(", ") + ": " + t("file.left"));
@@ -217,6 +218,20 @@ export class ChatView {
       }
     }
     this.caughtUp();
+  }
+
+  /** Keeps a question to the patron in sight. After "Are you still there?", it returns to the answers that were skipped. */
+  private scrollForStep(step: Key | "", wasAtEnd: boolean): void {
+    const previous = this.question;
+    const answersFirst: boolean = canWait(step) || (step === "contact.wanted" && this.contactIgnored);
+    this.question = answersFirst ? "" : step;
+
+    if (answersFirst) {
+      this.list.end.settle();
+      if (previous === "still" && this.skipped) this.list.end.goTo(this.skipped);
+    } else if (step !== previous || wasAtEnd) {
+      this.showStep();
+    }
   }
 
   /** Scrolls to the next step, at the end of the chat. Answers that it skips are not reported as seen. */
@@ -277,7 +292,11 @@ export class ChatView {
       if (news?.cardMasked && this.attention.isNews(e.seq)) this.announcer.say(t("card.masked"));
       // The status says who answers.
       if (news && news.from !== "patron" && e.kind !== "claimed" && this.attention.isNews(e.seq)) this.announcer.say(spoken(news));
-      if (e.kind === "contact_wanted") this.contactForm.reset();
+      if (said && e.from === "patron") this.contactIgnored = true;
+      if (e.kind === "contact_wanted") {
+        this.contactIgnored = false;
+        this.contactForm.reset();
+      }
       if (e.kind === "closed" && e.ban_mark) banMarks({ [e.ban_mark]: Date.now() + this.model.msUntil(e.until ?? "", e.at) });
       if (e.kind === "wait" && e.late) this.course.keepsWaiting = false;
     }
@@ -538,9 +557,7 @@ export class ChatView {
       back: c.canReturn && !c.given,
     });
     $("after").classList.toggle("empty", !step && !wanted && !over);
-    if (canWait(step)) this.list.end.settle();
-    else if (step !== this.step || wasAtEnd) this.showStep();
-    this.step = step;
+    this.scrollForStep(step, wasAtEnd);
     this.attention.setNotice(noticeText(m, c, step), this.lastSeq);
     helpline.because("danger", m.danger);
     if (phase === "waiting" && step !== "late" && !unattended(m)) void this.suggestions.search(ownWords(this.saved.opening.question)[0]);

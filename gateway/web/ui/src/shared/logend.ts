@@ -93,6 +93,14 @@ export class LogEnd {
     this.holds.set(seq, Infinity);
   }
 
+  /** Goes to the beginning of the first message from seq on, or to the end if there is none. */
+  goTo(seq: number): void {
+    this.holds.clear();
+    this.moveTo(this.positionOf(this.messages.find((m: HTMLElement): boolean => seqOf(m) >= seq)));
+    this.update();
+    this.notify();
+  }
+
   /** To be called when the lines have changed. */
   settle(): void {
     if (this.collapsed) this.log.scrollTop = this.top; // a hidden log can lose its position
