@@ -62,3 +62,15 @@ func TestBrowserLongTeamMessageOpensAtItsBeginning(t *testing.T) {
 	v.Do("ben", &desk.SayInRoom{Department: "reference", Body: "Tea?"})
 	s.WaitFor(`$("#team-log").textContent.includes("Tea?") && $("#team-unread").textContent === "1" && ` + beginsAtTop("#team-log", "Minutes"))
 }
+
+func TestBrowserRefusedCloseShowsFirstUnreadMessage(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	s, chats := startShift(t, v, "Mia")
+	for _, name := range []string{"First", "Second", "Third"} {
+		v.PostAsPatron("mine0", chats[0], name, name+manyLines)
+	}
+	s.WaitFor(`document.title.startsWith("(2)")`)
+
+	s.Say("!close renewals")
+	s.WaitFor(beginsAtTop("#pane-log", "Second") + ` && document.title.startsWith("(1)") && $("#latest").innerText.includes("Not closed")`)
+}

@@ -95,7 +95,12 @@ export class Dock {
     const id = kept.read("page") || newId();
     kept.write("page", id);
     this.link = new BoardConnection(id, { frame: (f) => this.take(f), up: () => this.online(true), down: () => this.online(false), signedOut: () => this.signedOut(), held: (on) => this.hold(on) });
-    this.pane = new Pane(this.link, () => this.back(), (chat, still) => this.arrive(chat, still));
+    this.pane = new Pane(
+      this.link,
+      () => this.back(),
+      (chat, still) => this.arrive(chat, still),
+      (text: string): void => this.notices.add(text, { routine: true, silent: true }),
+    );
     this.alerts = new Alerts((r) => void this.act(r.chat, r.urgent ? "respond" : r.offer ? "accept" : "claim"), (r) => this.notNow(r), () => this.hint(), (chat) => this.called(chat));
     this.notices = new Notices((n) => this.write(n.from ?? "", n.name ?? "", n.chat, n.text), (s) => (s.form ? this.run(s.form) : this.say(s.text)), (seq, to = "") => void this.link.ask({ type: "mark", seq, to }), (): void => this.countUnread());
     this.link.recall = (): number[] => this.notices.startRecall();

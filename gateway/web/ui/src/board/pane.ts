@@ -25,7 +25,7 @@ import { drawTimer } from "./timer";
 import { BoardUploads } from "./uploads";
 import type { Answer, Form, Head, Line, Step, Values } from "./wire";
 import { $, make, setText } from "../shared/dom";
-import { viewChanged } from "../shared/logend";
+import { scrolledUp, viewChanged } from "../shared/logend";
 import { insertBlock, setUpTextBox } from "../textbox/textbox";
 
 const typingMs = 4000;
@@ -90,6 +90,7 @@ export class Pane {
     private readonly link: BoardConnection,
     private readonly back: () => void,
     private readonly claimed: (chat: number, still: () => boolean) => void, // still: whether the person waits for it
+    private readonly showInTopBar: (text: string) => void,
   ) {
     $("pane-back").addEventListener("click", () => this.back());
     $("pane-form").addEventListener("submit", (e) => (e.preventDefault(), void this.send()));
@@ -347,7 +348,7 @@ export class Pane {
     this.answered(c, await this.link.say(newId(), c.number, s.text), still);
   }
 
-  private answered(c: Chat, a: Answer, still: () => boolean): void {
+  private answered(c: Chat, a: Answer, still: () => boolean, typedCommand: boolean = false): void {
     if (a.confirm && c === this.chat) {
       this.draw();
       return void this.run(a.confirm.command, a.confirm);
@@ -362,8 +363,15 @@ export class Pane {
     else if (a.text && !(a.note && c.head)) c.say(a.text, Boolean(a.refused || a.failed), steps, a);
     if (ran && !a.refused) this.claimed(a.chat ?? c.number, still);
     const showsResult: boolean = c.told.at(-1)?.answer === a && !this.lines.end.unreadBelow;
-    if ((a.refused || showsResult) && c === this.chat) this.lines.follow(); // the reason or result is at the end
     this.draw();
+    if (c !== this.chat) return;
+
+    if (a.refused && a.command === "close" && this.lines.end.unreadBelow) {
+      this.lines.end.goTo(this.readUpTo + 1);
+      if (a.text && scrolledUp($("pane-log"))) this.showInTopBar(a.text);
+    } else if (a.refused || showsResult || typedCommand) {
+      this.lines.follow(); // the reason or result is at the end
+    }
   }
 
   private async send(): Promise<void> {
@@ -384,13 +392,12 @@ export class Pane {
     this.fit();
     this.types(false);
     if (!isCommand) this.lines.follow(); // that marks messages as read, and !close must still find them unread
-    const posted = await this.deliver(c, newId(), text, waiting());
-    if (isCommand && c === this.chat) this.lines.follow();
+    const posted = await this.deliver(c, newId(), text, waiting(), isCommand);
     if (posted && chosen.length) this.files?.send(c, chosen);
   }
 
   /** Sends a text and shows it meanwhile. With the same id it is taken once, however often it is sent. */
-  async deliver(c: Chat, id: string, text: string, still = () => false): Promise<boolean> {
+  async deliver(c: Chat, id: string, text: string, still = () => false, typedCommand: boolean = false): Promise<boolean> {
     c.drafts.push({ id, text });
     this.draw();
     const a = await this.link.say(id, c.number, text);
@@ -407,7 +414,7 @@ export class Pane {
     if (a.posted && a.line && !c.lines.some((l) => l.n === a.line)) {
       c.take({ n: a.line, seq: a.seq ?? 0, at: Date.now(), from: "staff", by: "", mine: true, note: false, id, text, redacted: false, removable: true });
     }
-    this.answered(c, a, still);
+    this.answered(c, a, still, typedCommand);
     return a.posted === true && !a.note;
   }
 
