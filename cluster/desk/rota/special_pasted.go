@@ -17,8 +17,7 @@ var (
 	// weekdayThenSlashDate matches a weekday at the start of a cell, which would become part of the name.
 	weekdayThenSlashDate = regexp.MustCompile(`(?i)(^|\t)` + weekdayPattern + `(?:day)?,?\s+(\d\d?/)`)
 
-	// openEnded matches a name that makes the following date one end of a period.
-	openEnded = regexp.MustCompile(`(?i)\b(?:from|after|before|through|of|start(?:s|ing)|begin(?:s|ning)|ends)\W*$`)
+	lowerCaseWord = regexp.MustCompile(`^\p{Ll}+$`)
 )
 
 const (
@@ -42,19 +41,34 @@ func rewritePasted(line string) (rewritten, problem string) {
 		return line, ""
 	}
 
-	name := strings.Trim(strings.Join(words[:start], " "), "-:,; ")
+	name := strings.Trim(strings.Join(words[:start], " "), "-:,;•* ")
 	days, rest, problem := leadingRanges(words[start:])
 	switch {
 	case problem != "":
 		return "", problem
-	case openEnded.MatchString(name):
-		return "", "it gives only one end of a period; " + rangeAdvice
 	case days[0].First.Year() == 0:
-		return "", "add the year, as in 15 Feb 2027 or 11-12 Oct 2027; to close on the same date every year, put the date first"
+		return "", "add the year, as in 15 Feb 2027 or 11-12 Oct 2027; to close on the same date every year, " +
+			"remove what comes before the date, as in 25 Dec Christmas"
+	case len(days) == 1 && days[0].Last.Equal(days[0].First) && runsIntoDate(line, words, start):
+		return "", fmt.Sprintf("it could be one day or one end of a period; write one day as %s %s, and %s",
+			formatShortDate(days[0].First), name, rangeAdvice)
 	}
 
 	dates := words[start:max(start, len(words)-len(rest))]
 	return strings.Join(slices.Concat(dates, []string{name}, rest), " "), checkSecondDate(words[start:])
+}
+
+// runsIntoDate reports whether a lower-case word precedes the date at words[start] without punctuation
+// or a tab, as in "Closed from 20 Dec 2027".
+func runsIntoDate(line string, words []string, start int) bool {
+	cellEnd := 0
+	for cell := range strings.SplitSeq(line, "\t") {
+		cellEnd += len(specialWords(cell))
+		if cellEnd == start {
+			return false
+		}
+	}
+	return lowerCaseWord.MatchString(words[start-1])
 }
 
 // findDate returns the index of the word at which a line's first date begins, or -1. A weekday belongs
