@@ -199,3 +199,54 @@ func TestErasureSparesOtherPatronsWithTheSameNumber(t *testing.T) {
 	d.eraseIda()
 	d.assertSkipsErased(desk.ImportedTickets, file+"1,2026-09-02 10:00,Tom,tom@a.test,Fees?\n", 1)
 }
+
+func TestErasedRowStaysOutOfCorrectedImport(t *testing.T) {
+	const file = "Date,Email,Question,Outcome,Called\n9/1/2026 10:00,ida@a.test,An atlas?,Found,Ida\n"
+
+	for name, tc := range map[string]struct {
+		first, again string
+		dayFirst     bool
+		zone         string
+	}{
+		"date order":      {dayFirst: true},
+		"time zone":       {zone: "Asia/Tokyo"},
+		"columns mapped":  {again: "Outcome=answer;Called=name"},
+		"one more column": {first: "Called=name", again: "Outcome=answer;Called=name"},
+		"column ignored":  {again: "Email="},
+	} {
+		t.Run(name, func(t *testing.T) {
+			d := newReimportDesk(t, desk.Level)
+			d.monthFirst = true
+			d.mapColumns(tc.first)
+			d.importFile(desk.ImportedChats, file)
+			d.eraseIda()
+
+			d.dayFirst = tc.dayFirst
+			d.monthFirst = !tc.dayFirst
+			d.mapColumns(tc.again)
+			if tc.zone != "" {
+				var north *desk.Department
+				d.check(d.view(t.Context(), func(r desk.Reader) (err error) {
+					north, err = r.Department("north")
+					return err
+				}))
+				north.TimeZone = tc.zone
+				d.check(d.store.Admin(&desk.SetDepartment{Department: *north}))
+			}
+			d.assertSkipsErased(desk.ImportedChats, file, 0)
+		})
+	}
+}
+
+func TestErasureSparesSameNumberOnSwappedDate(t *testing.T) {
+	const heading = "ID,Date,Email,Question\n"
+	d := newReimportDesk(t, desk.Level)
+	d.monthFirst = true
+	d.importFile(desk.ImportedChats, heading+"1,9/1/2026,ida@a.test,An atlas?\n")
+	d.eraseIda()
+
+	d.importFile(desk.ImportedChats, heading+"1,1/9/2026,tom@a.test,Fees?\n")
+	if got := d.lastImport().Done; got != 1 {
+		t.Errorf("got %d added, want 1", got)
+	}
+}

@@ -25,7 +25,9 @@ type reimportDesk struct {
 	t     rapid.TB
 	store *desktest.Store
 
-	columns []desk.Field // the user's choices
+	columns    []desk.Field // the user's choices
+	dayFirst   bool
+	monthFirst bool
 }
 
 func newReimportDesk(t rapid.TB, level uint64) *reimportDesk {
@@ -58,6 +60,8 @@ func (d *reimportDesk) check(err error) {
 func (d *reimportDesk) plan(kind desk.ImportKind, text string) *Plan {
 	d.t.Helper()
 	i := desk.Import{Kind: kind, Columns: d.columns, File: desktest.FileHash(text), At: d.store.Now(), Departments: []desk.Field{{Value: "north"}}}
+	i.DayFirst = d.dayFirst
+	i.MonthFirst = d.monthFirst
 	p, err := d.Read(context.Background(), kind, &File{Import: i, Body: strings.NewReader(text)})
 	d.check(err)
 	return p
