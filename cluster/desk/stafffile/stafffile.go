@@ -106,9 +106,6 @@ func ReadWith(r io.Reader, o Options) (*Table, error) {
 	if err != nil {
 		return &Table{}, err
 	}
-	if err := rows.CheckHeadings(); err != nil && !rows.Has("name", "last", "email") {
-		return &Table{}, err
-	}
 
 	taken := map[string]bool{}
 	added := map[string]*desk.Staff{}

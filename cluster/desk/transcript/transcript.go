@@ -126,6 +126,7 @@ func Read(r io.Reader, o Options) (*File, error) {
 			"if they differ, choose a department in the file's time zone, or add the offset to each time", heading, o.Zone)
 	}
 
+	f.noteOtherKind()
 	t.NoteDiscarded(&f.Report, f.mergedFields()...)
 	rows, err := f.groupRows()
 	if err != nil {
@@ -214,6 +215,18 @@ func (f *File) detectKind(hasAuthors bool) desk.ImportKind {
 	}
 
 	return desk.ImportedChats
+}
+
+// noteOtherKind warns if the columns contradict the kind, because a preview keeps the kind that was
+// detected before the user mapped them.
+func (f *File) noteOtherKind() {
+	if !f.opts.Review {
+		return
+	}
+
+	if detected := f.detectKind(false); detected != f.Kind && detected == f.detectKind(f.rowPerMessage) {
+		f.Note(0, "the rows are read as %s, but the columns suggest %s; check «Import as»", f.Kind, detected)
+	}
 }
 
 var errTooMany = fmt.Errorf("there are more than %d conversations; export shorter periods and import them separately", desk.MaxImported)

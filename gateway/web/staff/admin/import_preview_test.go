@@ -13,8 +13,8 @@ import (
 
 func TestImportNamesWhatIsWrong(t *testing.T) {
 	rosa := stafftest.NewLibrary(t).As("rosa")
-	rosa.Upload("/import/people", "", "s.csv", "Nia Moss,nia@library.example\nRaj Rao,raj@library.example\n").
-		AssertContains(t, http.StatusUnprocessableEntity, "the headings seem to be missing")
+	rosa.PreviewImport("/import/people", "s.csv", "Nia Moss,nia@library.example\nRaj Rao,raj@library.example\n").
+		AssertContains(t, http.StatusOK, "the headings seem to be missing")
 	rosa.PreviewImport("/import/replies", "r.csv", "Text\nWelcome!\n").
 		AssertContains(t, http.StatusUnprocessableEntity, "add a column headed «name»")
 	rosa.PreviewImport("/import/faqs", "f.csv", "Question,Answer\nKites?,"+strings.Repeat("a", desk.MaxBody+1)).
