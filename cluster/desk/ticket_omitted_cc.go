@@ -20,8 +20,27 @@ func (s *state) deselectOmittedCc(t *Ticket, e *TicketEntry) {
 	for _, part := range s.requesterTickets(t) {
 		kept := slices.DeleteFunc(slices.Clone(part.Cc), func(a string) bool { return !e.KnownTo(a) })
 		if len(kept) < len(part.Cc) {
+			s.deselectInDrafts(part, kept)
 			part.selectCc(kept)
 			put(s, part)
+		}
+	}
+}
+
+// deselectInDrafts removes t's Cc recipients, except kept, from drafts to its requester whose authors
+// chose the recipients. Other drafts follow the ticket's defaults.
+func (s *state) deselectInDrafts(t *Ticket, kept []string) {
+	root := s.resolveTicket(t.Number)
+	if root == nil {
+		return
+	}
+
+	omitted := func(a string) bool { return containsAddress(t.Cc, a) && !containsAddress(kept, a) }
+	for _, d := range find[Draft](s, Range{Index: byChat, Prefix: string(root.key())}) {
+		if d.Options.Chosen && containsAddress(d.To, t.Email) && slices.ContainsFunc(d.To, omitted) {
+			d.To = slices.DeleteFunc(slices.Clone(d.To), omitted)
+			d.ShownIn = nil
+			put(s, d)
 		}
 	}
 }
