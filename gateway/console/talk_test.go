@@ -604,7 +604,7 @@ func (sr *scriptRunner) ticketIntro(account string, number uint64) {
 		}
 
 		to := r.AnswerGoesTo(ticket)
-		fmt.Fprintf(sr.out, "  | %s\n", strings.ReplaceAll(TicketIntro(TicketView{ticket, d, to, all, chat, r.Correspondents(ticket), r.AddressProposals(ticket)}, Names(r)), "\n", "\n  | "))
+		fmt.Fprintf(sr.out, "  | %s\n", strings.ReplaceAll(TicketIntro(TicketView{ticket, d, to, all, chat, r.Correspondents(ticket), r.AddressProposals(ticket), nil}, Names(r)), "\n", "\n  | "))
 		return err
 	})
 }

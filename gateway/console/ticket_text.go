@@ -106,6 +106,7 @@ type TicketView struct {
 	People []desk.Correspondent // shows which of To get separate emails; may be nil
 
 	Proposals []desk.AddressProposal
+	Stopped   func(mail uint64) bool // see wording.WasStopped; may be nil
 }
 
 // IntroducesTicket reports whether the account me gets a TicketIntro for e.
@@ -150,7 +151,7 @@ func TicketIntro(v TicketView, name func(account string) string) string {
 
 		text := entryText(withoutKnownTrimmed(&e, entries), "", name)
 		if text != "" && e.Mail == desk.OutFailed {
-			text += "\n(not delivered)"
+			text += failureLine(v.Stopped != nil && v.Stopped(e.MailID))
 		}
 		return indented(text)
 	})
@@ -221,9 +222,17 @@ func EntryText(r desk.Reader, me string, e *desk.TicketEntry) string {
 	case desk.OutDeferred:
 		text += "\n(" + cmp.Or(wording.PartialDelivery(r, e), "queued, not sent yet") + ")"
 	case desk.OutFailed, desk.OutCaptured:
-		text += "\n(not delivered)"
+		text += failureLine(wording.WasStopped(r, e.MailID))
 	}
 	return text
+}
+
+// failureLine returns a newline and the remark below an email that did not arrive.
+func failureLine(stopped bool) string {
+	if stopped {
+		return "\n(stopped before sending)"
+	}
+	return "\n(not delivered)"
 }
 
 // withoutKnownTrimmed returns e without trimmed text that thread already has, such as a signature.

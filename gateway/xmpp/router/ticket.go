@@ -9,6 +9,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
+	"refdesk/gateway/wording"
 )
 
 // Limits for tickets as contacts.
@@ -130,6 +131,7 @@ func (m *member) introduceTicket(ctx context.Context, e desk.Event, to recipient
 			Chat:    m.r.transcriptLines(transcript),
 
 			Proposals: r.AddressProposals(ticket),
+			Stopped:   func(mail uint64) bool { return wording.WasStopped(r, mail) },
 		}, console.Names(r)) + m.r.console.UntickedNotice(r, ticket, to), nil
 	})
 	if text == "" {

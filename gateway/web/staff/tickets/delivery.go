@@ -3,6 +3,8 @@
 package tickets
 
 import (
+	"slices"
+
 	"refdesk/cluster/desk"
 	"refdesk/gateway/wording"
 )
@@ -63,15 +65,24 @@ func (p *Pages) deliveryText(state desk.MailState) string {
 
 // stoppedText describes an entry whose email a change of address has stopped. It returns "" for any other.
 func stoppedText(rd desk.Reader, e *desk.TicketEntry) string {
-	if e.Mail == desk.OutFailed && wasStopped(rd, e.MailID) {
+	if e.Mail == desk.OutFailed && wording.WasStopped(rd, e.MailID) {
 		return "Stopped before sending"
 	}
 	return ""
 }
 
-func wasStopped(rd desk.Reader, mail uint64) bool {
-	m, err := rd.MailOut(mail)
-	return err == nil && m.WasCancelled()
+// failureBadge returns the ticket list's label for a reply that has not reached the patron, or "".
+func failureBadge(rd desk.Reader, t *desk.Ticket) string {
+	if !rd.NotDelivered(t) {
+		return ""
+	}
+
+	newest := rd.Thread(t, desk.PageRequest{}).Rows
+	i := slices.IndexFunc(newest, func(e *desk.TicketEntry) bool { return e.Purpose == desk.MailAnswer && e.Mail == desk.OutFailed })
+	if i >= 0 && wording.WasStopped(rd, newest[i].MailID) {
+		return "Reply stopped"
+	}
+	return "Not delivered"
 }
 
 // mailColour returns the CSS class for the state of a message.

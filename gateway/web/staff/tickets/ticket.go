@@ -527,7 +527,7 @@ func systemEntryText(rd desk.Reader, e *desk.TicketEntry) string {
 	case desk.AssignedToStaff:
 		return "Assigned to " + session.StaffName(rd, e.Target) + "."
 	case "mail-failed":
-		if wasStopped(rd, e.Ref) {
+		if wording.WasStopped(rd, e.Ref) {
 			return "An email was stopped before sending."
 		}
 	case desk.MovedToDepartment:

@@ -84,7 +84,7 @@ type ticketRow struct {
 	Danger   bool // see danger.FlagsTicket
 	Writers  writersView
 	Held     int    // number of held emails awaiting review
-	Bounced  bool   // a reply was not delivered
+	Failure  string // see failureBadge
 	Awaited  string // see wording.AwaitedTeams
 	Flagged  bool   // see desk.Reader.FirstFlagged
 	Answered bool   // marked as spam, although staff have replied to the address before
@@ -190,7 +190,7 @@ func (p *Pages) readTickets(rd desk.Reader, r *http.Request, backlog triage.Back
 			Writers:  p.readWriters(rd, t.Ticket),
 			Keeper:   absentOwnerName(rd, t.Ticket),
 			Answered: t.Spam && rd.AnsweredElsewhere(t.Ticket),
-			Bounced:  rd.NotDelivered(t.Ticket),
+			Failure:  failureBadge(rd, t.Ticket),
 			Awaited:  wording.Cut(wording.AwaitedTeams(rd, t.Ticket), maxAwaitedLength),
 			Flagged:  rd.FirstFlagged(t.Ticket) != nil,
 			Status:   statusLabels[t.List()],
