@@ -281,7 +281,11 @@ func (b *Bridge) draft(t *thread, x *desk.ComposeMail) mail.Draft {
 	} else {
 		if t.author != "" {
 			d.From.Name = t.author + " (" + t.library + ")"
-			below += "\n\n" + signature(t.ownSignature, t.author, t.library)
+			closing := signature(t.ownSignature, t.author, t.library)
+			signedByClient := t.entry.Blob != "" && endsWithLines(text, closing)
+			if !signedByClient {
+				below += "\n\n" + closing
+			}
 		}
 		quote = cmp.Or(t.forwardedText(), t.quoteText())
 	}
@@ -350,6 +354,20 @@ func (b *Bridge) Signature(r desk.Reader, account, department string) (string, e
 }
 
 func signature(own, writer, library string) string { return cmp.Or(own, writer+"\n"+library) }
+
+// endsWithLines reports whether the last lines of text are those of end, ignoring blank lines and spacing.
+func endsWithLines(text, end string) bool {
+	normalise := func(s string) string {
+		var b strings.Builder
+		for line := range strings.Lines(s) {
+			if words := strings.Fields(line); len(words) > 0 {
+				b.WriteString("\n" + strings.Join(words, " "))
+			}
+		}
+		return b.String()
+	}
+	return strings.HasSuffix(normalise(text), normalise(end))
+}
 
 // libraryName returns the library name shown in a department's emails.
 func (b *Bridge) libraryName(r desk.Reader, department string) string {

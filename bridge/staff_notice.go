@@ -265,7 +265,8 @@ func staffText(r desk.Reader, n *desk.StaffNotice, t *desk.Ticket, entries []*de
 			return head, nil
 		}
 
-		return head + "\n\nIt was saved in the ticket as a note, which only staff can see.", nil
+		return head + "\n\nIt was saved in the ticket as a note, which only staff can see. " +
+			"If you send it again, add any attachments again too.", nil
 	}
 
 	patron := cmp.Or(t.Name, t.Email, "The patron")
@@ -395,10 +396,10 @@ func notSentText(why desk.NotSentReason) string {
 		desk.NotSentAddress:    "the patron hasn't given an email address.",
 		desk.NotSentSMS:        "texts can’t be answered by email. Please answer in the ticket.",
 		desk.NotSentDoubtful:   "the patron’s address couldn’t be verified. Please check the ticket and answer there.",
-		desk.NotSentEmpty:      "there was no text in it.",
+		desk.NotSentEmpty:      "there was no text in it. Please write above the quote.",
 		desk.NotSentLong:       "it is too long. Please answer in the ticket.",
 		desk.NotSentFiles:      fmt.Sprintf("it has too many files. You can attach up to %d, %d MB in total.", desk.MaxAttachedFiles, desk.MaxAttachedBytes>>20),
-		desk.NotSentQuote:      "your reply couldn’t be separated from the quoted text. Please write above the quote.",
+		desk.NotSentQuote:      "your reply couldn’t be separated from the quoted text. Please send it again without the quote.",
 
 		desk.NotSentMention:     "it mentions a colleague as @name. They have not been notified. If it is for the patron, send it again without the @, or answer in the ticket.",
 		desk.NotSentColleague:   "it was addressed to a colleague. If it is for the patron, send it again as a reply to this email.",

@@ -5,6 +5,7 @@ package inbox
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"refdesk/bridge/mail"
 	"refdesk/cluster/desk"
@@ -38,7 +39,10 @@ func (ib *Inbox) checkStaffReply(ctx context.Context, x *ingest, to []mail.Addre
 	reply.Wrong, err = desk.Get(ctx, ib.store, desk.StaffActor(author, ""), func(r desk.Reader) desk.NotSentReason {
 		t, err := r.TicketItself(reply.Ticket)
 		toPatron := err == nil && inTo(t.Email)
-		if toColleague && !toDesk && !toPatron {
+		toOffice := err == nil && slices.ContainsFunc(to, func(a mail.Address) bool {
+			return isOtherMailboxInDomain(a.Addr, x.From) && !t.HasParticipant(a.Addr)
+		})
+		if (toColleague || toOffice) && !toDesk && !toPatron {
 			return desk.NotSentColleague
 		}
 		if ib.cfg.CheckStaffReply == nil {
@@ -50,4 +54,11 @@ func (ib *Inbox) checkStaffReply(ctx context.Context, x *ingest, to []mail.Addre
 		reply.files = nil // a note's files stay in the original
 	}
 	return desk.IgnoreHidden(err)
+}
+
+// isOtherMailboxInDomain reports whether address could be that of a colleague of author who has no account.
+func isOtherMailboxInDomain(address, author string) bool {
+	_, domain, _ := strings.Cut(address, "@")
+	_, authorDomain, _ := strings.Cut(author, "@")
+	return strings.EqualFold(domain, authorDomain) && !sameMailbox(address, author)
 }

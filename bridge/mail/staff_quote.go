@@ -8,13 +8,23 @@ import (
 )
 
 // stripNotification returns the text above and below a quoted notification. If the quote is not one
-// block, it returns text unchanged and false, since the answers would make no sense without it. The
+// block, it returns the text unchanged and false, since the answers would make no sense without it. The
 // author's own quotations above the notification are kept.
-func (c *comparison) stripNotification(text string, staffOnly func(string) bool) (_ string, ok bool) {
+func (c *comparison) stripNotification(reply Reply, staffOnly func(string) bool) (_ string, ok bool) {
+	text := reply.Text
 	lines := textLines(text)
 	blocks := quoteBlocks(splitSegments(lines, nil))
+
+	isHead := func(l line) bool { return strings.Contains(l.plain, StaffHead) }
+	head := slices.IndexFunc(lines, isHead)
+	if head < 0 && reply.Shown == ShownTop && slices.ContainsFunc(c.lines, isHead) {
+		head = len(lines) // the notification is already trimmed
+	}
+
 	first := slices.IndexFunc(blocks, func(b segment) bool {
-		return staffOnly(joinLines(lines[b.from:b.to])) || c.quotesEmail(lines[b.from:b.to])
+		block := lines[b.from:b.to]
+		pasted := b.to <= head && block[0].depth > 0
+		return staffOnly(joinLines(block)) || (!pasted && c.quotesEmail(block))
 	})
 	if first < 0 {
 		return text, true

@@ -29,6 +29,7 @@ func TestStaffReplyAroundQuote(t *testing.T) {
 		"signature below":         {"Yes.\n\n" + whole + "\nEli\nMap Room", "Yes.\n\nEli\nMap Room"},
 		"own quotation":           {policy, policy},
 		"own quotation above":     {policy + "\n\n" + whole, policy},
+		"pasted question":         {"You asked\n" + second + "Ten cents.\n\n" + whole, "You asked\n" + second + "Ten cents."},
 		"between":                 {intro + first + "Yes.\n" + second + "Ten cents.", mixed},
 		"between bare quotes":     {first + "Yes.\n" + second, mixed},
 		"typed into the quote":    {"My answers are inline below.\n\n" + intro + first + "> Yes.\n" + second, mixed},
@@ -42,5 +43,17 @@ func TestStaffReplyAroundQuote(t *testing.T) {
 		if got != tc.want {
 			t.Errorf("%s: got %q, want %q", name, got, tc.want)
 		}
+	}
+}
+
+func TestStaffReplyKeepsPastedQuestionInHTML(t *testing.T) {
+	const question = "And what does a copy cost?"
+	raw := "Content-Type: text/html\n\n<div>You asked<br>&gt; " + question + "<br>Ten cents.</div>" +
+		`<blockquote type="cite">` + mail.StaffHead + "<br>" + question + "</blockquote>"
+	m := mail.Parse(t.Context(), strings.NewReader(raw))
+
+	_, got := m.StaffContent(mail.Thread{Texts: []string{question}}, 1, mail.Own{})
+	if want := (mail.StaffReply{Text: "You asked\n> " + question + "\nTen cents."}); got != want {
+		t.Errorf("got %+v, want %+v", got, want)
 	}
 }

@@ -42,8 +42,10 @@ func (m *Message) StaffContent(t Thread, ticket uint64, own Own) (Content, Staff
 	separators := []string{StaffHead, StaffNoReplyHead}
 	t.Texts = slices.Concat(t.Texts, staffSentences)
 	c := compare(lines, separators, t)
+	var reply Reply
 	if lines != nil {
-		text = m.replyIn(c.lines, TrimOptions{Separators: separators}).Text
+		reply = m.replyIn(c.lines, TrimOptions{Separators: separators})
+		text = reply.Text
 	}
 	if (lines == nil && text != "") || !trimmable(text) {
 		text = m.namePictures(text)
@@ -51,7 +53,7 @@ func (m *Message) StaffContent(t Thread, ticket uint64, own Own) (Content, Staff
 	}
 
 	mixed := func(s string) bool { return hasStaffOnlyText(s, ticket, own) }
-	stripped, separated := c.stripNotification(text, mixed)
+	stripped, separated := c.stripNotification(reply, mixed)
 	if stripped != text && c.mayHaveAnswersInQuote(separators, m.FromAddress().Name) {
 		separated = false
 	} else {
@@ -85,7 +87,7 @@ func hasStaffOnlyText(text string, ticket uint64, own Own) bool {
 	lower := strings.ToLower(text)
 	return slices.ContainsFunc(own.Addresses, func(a string) bool {
 		a = strings.ToLower(a)
-		return containsAny(lower, []string{"<" + a + ">", "[mailto:" + a, "<mailto:" + a})
+		return a != "" && containsAny(lower, []string{"<" + a + ">", "[mailto:" + a, "<mailto:" + a})
 	})
 }
 

@@ -146,6 +146,19 @@ func TestProposalStopsUnseenChatReply(t *testing.T) {
 		t.Errorf("got a page that does not call the reply stopped: %s", page)
 	}
 
+	if list := d.staffPage("/tickets", nil); strings.Contains(list, "Not delivered") || !strings.Contains(list, "Reply stopped") {
+		t.Error("got a ticket list that does not call the reply stopped")
+	}
+
+	entries := recordsOf[desk.TicketEntry](d)
+	stopped := entries[slices.IndexFunc(entries, func(e *desk.TicketEntry) bool { return e.Mail == desk.OutFailed })]
+	history, err := desk.Get(t.Context(), d.node.ReplicatedStore(), desk.StaffActor("ana", ""), func(r desk.Reader) string {
+		return console.EntryText(r, "", stopped)
+	})
+	if want := "(stopped before sending)"; err != nil || !strings.Contains(history, want) {
+		t.Errorf("got %q, %v in the history, want %q in it", history, err, want)
+	}
+
 	accept := url.Values{"accept": {"ada@patron.test"}}
 	for _, e := range recordsOf[desk.TicketEntry](d) {
 		if e.Purpose == desk.MailAnswer {
@@ -180,10 +193,11 @@ func TestDoubtfulEmailedAnswerBecomesNote(t *testing.T) {
 		{"To: help@desk.test", inline, "quoted text"},
 		{"To: help@desk.test", "@kim can you take this one? He was rude last time", "mentions a colleague"},
 		{"To: KIM@staff.test\nCc: help@desk.test", "Can you take this one?", "addressed to a colleague"},
+		{"To: loans@staff.test\nCc: help@desk.test", "Is she blocked again?", "addressed to a colleague"},
 		{"To: help@desk.test", "It is ready until {date}.", "placeholder"},
 	} {
 		d.answerNotice(d.notice, tc.header, tc.body)
-		d.nextMail(desk.MailStaff, "was not sent", tc.why, "as a note")
+		d.nextMail(desk.MailStaff, "was not sent", tc.why, "as a note", "any attachments")
 		d.awaitReplies()
 	}
 
@@ -227,4 +241,22 @@ func TestAssigneeHearsOfColleaguesAndBounces(t *testing.T) {
 	d.as("eli", &desk.SetTicketRequester{Ticket: 1, Email: "mara@" + unknownDomain})
 	d.as("eli", &desk.ReplyTicket{Ticket: 1, Text: "Ten cents."})
 	d.nextMail(desk.MailStaff, "could not be delivered", mail.StaffNoReplyHead)
+}
+
+func TestEmailedAnswerIsSignedOnce(t *testing.T) {
+	d := newEmailDesk(t)
+	d.as("eli", &desk.SetProfile{Account: "eli", PublicName: "Eli", Signature: "Eli Marsh\nMap Room"})
+
+	for _, body := range []string{"Yes.\n\nBest,\nEli Marsh\n\nMap Room", "No.\n\nEli Marsh"} {
+		d.answerNotice(d.notice, "To: help@desk.test", body)
+		if got := d.nextMail(desk.MailAnswer).Text; strings.Count(got, "Map Room") != 1 {
+			t.Errorf("got %q, want one signature", got)
+		}
+	}
+}
+
+func TestEmailedAnswerWithMailtoLink(t *testing.T) {
+	d := newEmailDesk(t)
+	d.answerNotice(d.notice, "To: help@desk.test", "Ask loans@staff.test<mailto:loans@staff.test> about it.")
+	d.nextMail(desk.MailAnswer, "Ask loans@staff.test")
 }
