@@ -4,6 +4,7 @@ package inbox
 
 import (
 	"context"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -45,6 +46,9 @@ func (ib *Inbox) checkStaffReply(ctx context.Context, x *ingest, to []mail.Addre
 		if (toColleague || toOffice) && !toDesk && !toPatron {
 			return desk.NotSentColleague
 		}
+		if hasLinkedMention(x.Text, x.From, staff) {
+			return desk.NotSentMention
+		}
 		if ib.cfg.CheckStaffReply == nil {
 			return ""
 		}
@@ -61,4 +65,18 @@ func isOtherMailboxInDomain(address, author string) bool {
 	_, domain, _ := strings.Cut(address, "@")
 	_, authorDomain, _ := strings.Cut(author, "@")
 	return strings.EqualFold(domain, authorDomain) && !sameMailbox(address, author)
+}
+
+// linkedMention matches a mention by Outlook or Gmail, which links the directory's name to an address.
+var linkedMention = regexp.MustCompile(`(?:^|\s)@\pL[^<@\n]{0,60}<(?:mailto:)?([^<>\s]+)>`)
+
+// hasLinkedMention reports whether text has a linkedMention of a staff member other than author.
+func hasLinkedMention(text, author string, staff []*desk.Staff) bool {
+	for _, m := range linkedMention.FindAllStringSubmatch(text, -1) {
+		mentioned := func(p *desk.Staff) bool { return sameMailbox(p.Email, m[1]) }
+		if !sameMailbox(author, m[1]) && slices.ContainsFunc(staff, mentioned) {
+			return true
+		}
+	}
+	return false
 }

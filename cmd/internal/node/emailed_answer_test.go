@@ -192,6 +192,8 @@ func TestDoubtfulEmailedAnswerBecomesNote(t *testing.T) {
 	for _, tc := range []struct{ header, body, why string }{
 		{"To: help@desk.test", inline, "quoted text"},
 		{"To: help@desk.test", "@kim can you take this one? He was rude last time", "mentions a colleague"},
+		{"To: help@desk.test", "@Park, Kim<mailto:kim@staff.test> yours?", "mentions a colleague"},
+		{"To: help@desk.test\nContent-Type: text/html", `<a href="mailto:kim@staff.test">@Park, Kim</a> for you?`, "mentions a colleague"},
 		{"To: KIM@staff.test\nCc: help@desk.test", "Can you take this one?", "addressed to a colleague"},
 		{"To: loans@staff.test\nCc: help@desk.test", "Is she blocked again?", "addressed to a colleague"},
 		{"To: help@desk.test", "It is ready until {date}.", "placeholder"},
