@@ -57,3 +57,16 @@ func TestStaffReplyKeepsPastedQuestionInHTML(t *testing.T) {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
 }
+
+func TestStaffReplyAcceptsNoteCommand(t *testing.T) {
+	for text, want := range map[string]mail.StaffReply{
+		"!note She was rude.":        {Text: "She was rude.", Note: true},
+		"!Note: She was rude.":       {Text: "She was rude.", Note: true},
+		"Note that we close at six.": {Text: "Note that we close at six."},
+	} {
+		m := &mail.Message{Text: text}
+		if got := m.StaffReply(1, mail.Own{}); got != want {
+			t.Errorf("%q: got %+v, want %+v", text, got, want)
+		}
+	}
+}

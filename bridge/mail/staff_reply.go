@@ -20,8 +20,8 @@ const (
 
 var staffSentences = []string{StaffHead, StaffTo, StaffFoot, StaffNoReplyHead, StaffNoReplyFoot}
 
-// noteWord matches the prefix that makes a reply an internal note.
-var noteWord = pattern(`(?i)^note:\s*`)
+// noteWord matches the prefix that makes a reply an internal note. Staff who are used to the bot write its command.
+var noteWord = pattern(`(?i)^(?:note:|!note\b:?)\s*`)
 
 // StaffReply is a staff member's reply to a ticket notification.
 type StaffReply struct {
