@@ -105,7 +105,11 @@ func (cc *commandContext) withCurrentWork(a Answer) Answer {
 		status = Step{Label: "Go online", Command: back.Command}
 	}
 
-	if ringing := cc.ringingSteps(s); len(ringing) > 0 {
+	ringing := cc.ringingSteps(s)
+	for _, chat := range s.filterChats(isOffered) {
+		ringing = append(ringing, cc.step(fmt.Sprintf("Decline chat %d", chat.Number), "decline", chat.Number))
+	}
+	if len(ringing) > 0 {
 		a = a.withLeadingSteps(ringing...)
 	}
 	return a.withSteps(typedOnly(status), cc.helpStep())
