@@ -96,7 +96,7 @@ func (r *rig) storedProblem() (problem string) {
 }
 
 func TestPostfixDeniesRelaying(t *testing.T) {
-	for code, rule := range map[string]string{"554": "reject_unauth_destination", "454": "defer_unauth_destination"} {
+	for code, rule := range map[string]string{"554 5.7.1": "reject_unauth_destination", "454 4.7.1": "defer_unauth_destination"} {
 		t.Run(code, func(t *testing.T) {
 			r := newReal(t, "smtpd_recipient_restrictions =", "smtpd_relay_restrictions = "+rule, "default_transport = discard")
 			r.cfg.Account = LocalAccount{MailAccount: desk.MailAccount{Server: mailtest.Loopback(r.post.MX)}}
