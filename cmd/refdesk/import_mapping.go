@@ -122,8 +122,12 @@ func (m *importMapping) check(r sheet.Report) error {
 // checkComplete returns an error that names the columns and values without a choice, if there are any.
 func (m *importMapping) checkComplete(r sheet.Report) error {
 	var flags []string
+	var advice string
 	for _, heading := range r.UnmappedColumns(m.given()) {
 		flags = append(flags, fmt.Sprintf("--map %q", heading+"="))
+		if r.MayHold(heading) == "message" {
+			advice = fmt.Sprintf(" (if %q holds the patrons' messages, add --map %q)", heading, heading+"=message")
+		}
 	}
 	for _, c := range r.Values {
 		for _, v := range c.Values {
@@ -136,8 +140,8 @@ func (m *importMapping) checkComplete(r sheet.Report) error {
 	if len(flags) == 0 {
 		return nil
 	}
-	return fmt.Errorf("nothing was changed, because --strict needs every column and value to be mapped; "+
-		"map these, or add them as they are to accept the defaults: %s", strings.Join(flags, " "))
+	return fmt.Errorf("nothing was changed, because --strict needs every column and value to be mapped%s; "+
+		"map these, or add them as they are to accept the defaults: %s", advice, strings.Join(flags, " "))
 }
 
 // unused describes the choices that apply to no row, such as those for a mistyped value.

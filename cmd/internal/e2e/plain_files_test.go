@@ -38,7 +38,7 @@ func TestPlainFilesAreImportedAndFound(t *testing.T) {
 	waitForStaffPage(r, lena, "/search?q=kanopy", "<mark>kanopy</mark>", "Welcome to the library chat!", "It is £5 or £10.")
 
 	enquiry := writePlainFile(t, "Date,Subject,Enquiry\n"+day(-3)+",Map,Do you hold the tithe map?\n")
-	if code, _, errs := refdesk(t, "chats", "import", enquiry, "--dir", r.data(0)); code == 0 || !strings.Contains(errs, `--map "Enquiry=message"`) {
+	if code, _, errs := refdesk(t, "chats", "import", enquiry, "--strict", "--dir", r.data(0)); code == 0 || !strings.Contains(errs, `--map "Enquiry=message"`) {
 		t.Errorf("got exit %d and %q, want a refusal with the flag to add", code, errs)
 	}
 	runOnFirstNode(t, r, "chats", "import", enquiry, "--map", "Enquiry=message")
