@@ -84,7 +84,7 @@ func planConversations(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 	}
 	if repeated.changed > 0 {
 		p.Note(0, "%d of these %s %s imported before, with other text or by an earlier release, and importing such rows again "+
-			"counts them twice; remove them, or undo one of the imports", repeated.changed, t.Kind, wasOrWere(repeated.changed))
+			"counts them twice; remove their rows from the file, or undo one of the imports", repeated.changed, t.Kind, wasOrWere(repeated.changed))
 	}
 
 	first, _ := t.At(0)
