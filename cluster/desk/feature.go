@@ -844,7 +844,7 @@ const (
 	featureCorrectionStopsLetters feature = level11
 )
 
-// Level 12 is not released yet, so new features go here.
+// Features of level 12.
 const (
 	// featureUnkeptChatTickets deletes a ticket's text when it is anonymised, if the patron of its chat
 	// asked not to keep that chat.
@@ -869,4 +869,15 @@ const (
 
 	// featureFailedTransferOwed makes a chat's owner owe an answer after a manual transfer fails.
 	featureFailedTransferOwed feature = level12
+)
+
+// Level 13 is not released yet, so new features go here.
+const (
+	// featureUndoKeepsOmittedCc leaves a Cc deselected when a reply is undone, if the requester has
+	// omitted that Cc since the reply was written.
+	featureUndoKeepsOmittedCc feature = level13
+
+	// featureUnsentReplyNotices tells the owner of a reply address when an email to it becomes a note
+	// because its sender could not be verified.
+	featureUnsentReplyNotices feature = level13
 )
