@@ -17,7 +17,7 @@ import (
 	"time"
 )
 
-// Certificate validity periods.
+// Certificate validity periods. Nodes ignore the first two; see NewDeskIdentity.
 const (
 	authorityYears = 10
 	nodeYears      = 5

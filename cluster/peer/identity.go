@@ -9,26 +9,39 @@ import (
 	"errors"
 	"fmt"
 	"sync/atomic"
+	"time"
 )
 
 // Identity holds a node's certificate and its trusted CAs.
 type Identity struct {
-	id    string
-	cert  tls.Certificate
-	caPEM []byte // issuing CA
-	caDER []byte
-	roots atomic.Pointer[x509.CertPool] // trusted CAs
+	id     string
+	cert   tls.Certificate
+	caPEM  []byte // issuing CA
+	caDER  []byte
+	deskCA bool // the CAs are the desk's own
+	roots  atomic.Pointer[trustedCAs]
 }
 
 // NewIdentity reads a node's certificate and the authority's, both PEM. The certificate must be
 // that of node id.
 func NewIdentity(id string, authority []byte, p Pair) (*Identity, error) {
+	return newIdentity(id, authority, p, false)
+}
+
+// NewDeskIdentity is like NewIdentity for a CA that the desk created. It ignores the end dates of its
+// trusted CAs and of node certificates. Every node has the CA's key and could issue itself another
+// certificate, so these dates would stop only the desk's own nodes.
+func NewDeskIdentity(id string, authority []byte, p Pair) (*Identity, error) {
+	return newIdentity(id, authority, p, true)
+}
+
+func newIdentity(id string, authority []byte, p Pair, deskCA bool) (*Identity, error) {
 	cert, err := tls.X509KeyPair(p.Cert, p.Key)
 	if err != nil {
 		return nil, fmt.Errorf("read the node's certificate: %w", err)
 	}
 
-	i := &Identity{id: id, cert: cert, caPEM: authority}
+	i := &Identity{id: id, cert: cert, caPEM: authority, deskCA: deskCA}
 	if err := i.TrustAuthorities(); err != nil {
 		return nil, err
 	}
@@ -36,7 +49,7 @@ func NewIdentity(id string, authority []byte, p Pair) (*Identity, error) {
 		i.caDER = block.Bytes
 	}
 
-	certID, err := verify(i.roots.Load(), []*x509.Certificate{cert.Leaf}, x509.ExtKeyUsageServerAuth)
+	certID, err := i.roots.Load().verify([]*x509.Certificate{cert.Leaf}, x509.ExtKeyUsageServerAuth)
 	if err != nil {
 		return nil, fmt.Errorf("the node's certificate was not signed by the cluster CA: %w", err)
 	}
@@ -49,48 +62,24 @@ func NewIdentity(id string, authority []byte, p Pair) (*Identity, error) {
 // TrustAuthorities sets the PEM CA certificates to trust besides the node's own CA. It affects only
 // new connections.
 func (i *Identity) TrustAuthorities(others ...[]byte) error {
-	pool := x509.NewCertPool()
+	roots := &trustedCAs{pool: x509.NewCertPool(), ignoreExpiry: i.deskCA}
 	for _, a := range append([][]byte{i.caPEM}, others...) {
-		if !pool.AppendCertsFromPEM(a) {
+		if !roots.addPEM(a) {
 			return errors.New("the CA certificate is not PEM")
 		}
 	}
-	i.roots.Store(pool)
+	i.roots.Store(roots)
 	return nil
 }
 
 // Trusts reports whether the node's own certificate is from the authority with this fingerprint.
 func (i *Identity) Trusts(fingerprint string) bool { return Fingerprint(i.caDER) == fingerprint }
 
-// verify checks a chain of certificates, and returns the node that it belongs to.
-func verify(roots *x509.CertPool, chain []*x509.Certificate, use x509.ExtKeyUsage) (string, error) {
-	if len(chain) == 0 {
-		return "", errors.New("no certificate")
-	}
-
-	intermediates := x509.NewCertPool()
-	for _, c := range chain[1:] {
-		intermediates.AddCert(c)
-	}
-
-	_, err := chain[0].Verify(x509.VerifyOptions{
-		Roots:         roots,
-		Intermediates: intermediates,
-		KeyUsages:     []x509.ExtKeyUsage{use},
-	})
-	if err != nil {
-		return "", err
-	}
-
-	id := nodeOf(chain[0])
-	if id == "" {
-		return "", errors.New("not a node certificate")
-	}
-	return id, nil
-}
+// Expired reports whether the node's certificate is past its end date.
+func (i *Identity) Expired(now time.Time) bool { return now.After(i.cert.Leaf.NotAfter) }
 
 func (i *Identity) verifyClient(chain []*x509.Certificate) (string, error) {
-	return verify(i.roots.Load(), chain, x509.ExtKeyUsageClientAuth)
+	return i.roots.Load().verify(chain, x509.ExtKeyUsageClientAuth)
 }
 
 // serverConfig returns the TLS configuration for incoming connections. It accepts only nodes for
@@ -120,7 +109,7 @@ func (i *Identity) clientConfig(id string) *tls.Config {
 		Certificates: []tls.Certificate{i.cert}, MinVersion: tls.VersionTLS13, NextProtos: []string{protocol},
 		InsecureSkipVerify: true,
 		VerifyConnection: func(s tls.ConnectionState) error {
-			certID, err := verify(i.roots.Load(), s.PeerCertificates, x509.ExtKeyUsageServerAuth)
+			certID, err := i.roots.Load().verify(s.PeerCertificates, x509.ExtKeyUsageServerAuth)
 			if err == nil && certID != id {
 				err = fmt.Errorf("reached node %q, expected %q", certID, id)
 			}

@@ -163,9 +163,9 @@ func verifyPinned(s tls.ConnectionState, fingerprint string) error {
 		if Fingerprint(c.Raw) != fingerprint {
 			continue
 		}
-		roots := x509.NewCertPool()
-		roots.AddCert(c)
-		_, err := verify(roots, s.PeerCertificates[:1], x509.ExtKeyUsageServerAuth)
+		roots := trustedCAs{pool: x509.NewCertPool(), ignoreExpiry: true} // only a desk's own CA admits nodes
+		roots.add(c)
+		_, err := roots.verify(s.PeerCertificates[:1], x509.ExtKeyUsageServerAuth)
 		return err
 	}
 

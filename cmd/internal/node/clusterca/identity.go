@@ -41,8 +41,14 @@ func Identity(cfg config.Config, keys keyring.Ring, log *slog.Logger) (*peer.Ide
 }
 
 func ownIdentity(cfg config.Config, keys keyring.Ring, log *slog.Logger) (*peer.Identity, error) {
-	configured, errConfigured := configuredIdentity(cfg.Cluster)
+	joined, err := datadir.ReadJoined(cfg.Desk.Dir)
+	if err != nil {
+		return nil, err
+	}
+
 	a, ca, err := storedCA(cfg, keys)
+	deskCA := ca != nil || joined != nil // a node that has just joined has no database yet
+	configured, errConfigured := configuredIdentity(cfg.Cluster, deskCA)
 	switch {
 	// The database may predate the desk key, which was delivered with the certificate.
 	case err != nil && errConfigured == nil && configured != nil:
@@ -51,7 +57,7 @@ func ownIdentity(cfg config.Config, keys keyring.Ring, log *slog.Logger) (*peer.
 		return nil, err
 	case a == nil && errConfigured == nil && configured == nil:
 		return nil, errors.New("the node has no peer certificate, and there is no cluster CA to sign one; set cluster.ca, cert and key, or remove cluster.listen")
-	case a == nil || (errConfigured == nil && configured != nil && configured.Trusts(a.Fingerprint())):
+	case a == nil:
 		return configured, errConfigured
 	}
 
@@ -59,20 +65,24 @@ func ownIdentity(cfg config.Config, keys keyring.Ring, log *slog.Logger) (*peer.
 	case errConfigured != nil:
 		log.Warn("the peer certificate is unusable; issuing a new one",
 			"file", cfg.Cluster.Cert, "err", errConfigured)
-	case configured != nil: // expected after rekey and recover
+	case configured == nil:
+	case !configured.Trusts(a.Fingerprint()): // expected after rekey and recover
 		log.Info("the peer certificate was not signed by the cluster CA; issuing a new one",
 			"file", cfg.Cluster.Cert)
+	case !configured.Expired(time.Now()): // nodes up to 0.11.0 reject an expired one
+		return configured, nil
 	}
 
 	pair, err := a.Node(cfg.Cluster.ID, time.Now())
 	if err != nil {
 		return nil, err
 	}
-	return peer.NewIdentity(cfg.Cluster.ID, ca, pair)
+	return peer.NewDeskIdentity(cfg.Cluster.ID, ca, pair)
 }
 
-// configuredIdentity reads the configured peer certificate, or returns nil if there is none.
-func configuredIdentity(c config.Cluster) (*peer.Identity, error) {
+// configuredIdentity reads the configured peer certificate, or returns nil if there is none. deskCA
+// means that the desk has its own CA instead of an operator's.
+func configuredIdentity(c config.Cluster, deskCA bool) (*peer.Identity, error) {
 	if c.Cert == "" {
 		return nil, nil
 	}
@@ -86,7 +96,11 @@ func configuredIdentity(c config.Cluster) (*peer.Identity, error) {
 		files[i] = data
 	}
 
-	return peer.NewIdentity(c.ID, files[0], peer.Pair{Cert: files[1], Key: files[2]})
+	pair := peer.Pair{Cert: files[1], Key: files[2]}
+	if deskCA {
+		return peer.NewDeskIdentity(c.ID, files[0], pair)
+	}
+	return peer.NewIdentity(c.ID, files[0], pair)
 }
 
 // storedCA returns the CA for the current desk key and its PEM certificate, before the node starts.
@@ -127,7 +141,7 @@ func CheckIdentity(cfg config.Config) error {
 		if _, errStat := os.Stat(cfg.Desk.Dir); errStat == nil {
 			return err
 		}
-		_, err = configuredIdentity(cfg.Cluster)
+		_, err = configuredIdentity(cfg.Cluster, false)
 		return err
 	}
 
