@@ -16,18 +16,39 @@ const (
 	maxRotaDayBytes = 8 << 10
 )
 
+// A person whose only shifts are at most maxCoverDates single dates, all more than coverDays ago,
+// was covering for a colleague.
+const (
+	maxCoverDates = 3
+	coverDays     = 28
+)
+
+// rotaStaff returns the sorted accounts whose working days the rota describes. It leaves out those who
+// only covered for a colleague. Others whose shifts have ended are included, since they may have left.
+func rotaStaff(shifts []desk.Shift, today desk.Day) (people []string) {
+	covered := map[string][]desk.Day{}
+	for _, shift := range shifts {
+		dates := covered[shift.Staff]
+		oldSingleDate := shift.Last != 0 && shift.First == shift.Last && shift.Last+coverDays < today
+		switch {
+		case oldSingleDate && slices.Contains(dates, shift.Last):
+		case oldSingleDate && len(dates) < maxCoverDates:
+			covered[shift.Staff] = append(dates, shift.Last)
+		default:
+			people = append(people, shift.Staff)
+		}
+	}
+
+	slices.Sort(people)
+	return slices.Compact(people)
+}
+
 // daysOff lists the staff without a shift on each of the department's next open days. now must be
 // in the department's time zone. Outside the rota's date range, no one counts as off.
 func daysOff(
 	d desk.Department, special []Special, shifts []desk.Shift, occurrences []Occurrence, now time.Time,
 ) (days []desk.RotaDay) {
-	var people []string
-	for _, shift := range shifts {
-		people = append(people, shift.Staff)
-	}
-
-	slices.Sort(people)
-	people = slices.Compact(people)
+	people := rotaStaff(shifts, desk.DayOf(now))
 	first, last := Span(shifts)
 	from := desk.At(now)
 	size := 0

@@ -39,3 +39,39 @@ func TestDaysOff(t *testing.T) {
 		t.Errorf("before the rota begins, the days are %v, %v", calendar.Days, err)
 	}
 }
+
+func TestDaysOffAfterTheLastShift(t *testing.T) {
+	now := time.Date(2026, 10, 23, 14, 0, 0, 0, time.UTC)
+	today := desk.DayOf(now)
+	daysAgo := func(days ...int) (shifts []desk.Shift) {
+		for _, n := range days {
+			day := desk.DayOf(now.AddDate(0, 0, -n))
+			shifts = append(shifts, desk.Shift{Staff: "ben", Every: 1, First: day, Last: day, From: 540, To: 600})
+		}
+		return shifts
+	}
+	endedSeries := desk.Shift{Staff: "ben", Days: 2, Every: 1, First: today - 300, Last: today - 200, From: 540, To: 600}
+	daily := desk.Shift{Staff: "ana", Days: 127, Every: 1, From: 540, To: 1020}
+
+	for name, c := range map[string]struct {
+		shifts []desk.Shift
+		off    bool
+	}{
+		"one date last year":         {daysAgo(300), false},
+		"three dates":                {daysAgo(300, 100, 29), false},
+		"five shifts on three dates": {daysAgo(300, 300, 100, 50, 50), false},
+		"four dates":                 {daysAgo(300, 200, 100, 50), true},
+		"exactly four weeks ago":     {daysAgo(300, 28), true},
+		"another date ahead":         {daysAgo(300, -7), true},
+		"a series that ended":        {append(daysAgo(100), endedSeries), true},
+	} {
+		d := desk.Department{ID: "reference", TimeZone: "UTC", Hours: Always()}
+		calendar, err := Expand(d, nil, append(c.shifts, daily), now)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := slices.Contains(calendar.Days[0].Off, "ben"); got != c.off {
+			t.Errorf("%s: got off = %v, want %v", name, got, c.off)
+		}
+	}
+}
