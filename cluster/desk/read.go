@@ -445,6 +445,38 @@ func (r Reader) StaffOf(department string, limit int) []*Staff {
 	})
 }
 
+// EnabledStaff lists at most limit members of staff who are not disabled and have at least minRole,
+// sorted by account. more reports whether there are others.
+func (r Reader) EnabledStaff(minRole Role, limit int) (staff []*Staff, more bool) {
+	return r.enabledStaff(Range{}, minRole, limit)
+}
+
+// EnabledStaffOf is like EnabledStaff for the members of one department.
+func (r Reader) EnabledStaffOf(department string, minRole Role, limit int) (staff []*Staff, more bool) {
+	return r.enabledStaff(Range{Index: byDepartment, Prefix: string(departmentKey(department))}, minRole, limit)
+}
+
+func (r Reader) enabledStaff(in Range, minRole Role, limit int) (staff []*Staff, more bool) {
+	if !r.require(ReadDirectory) {
+		return nil, false
+	}
+
+	for _, data := range r.src.Scan(new(Staff).table(), in) {
+		p := new(Staff)
+		if !decodeRecord(r.src, data, p) {
+			return nil, false
+		}
+		if p.Disabled || p.Role < minRole {
+			continue
+		}
+		if len(staff) == limit {
+			return staff, true
+		}
+		staff = append(staff, p)
+	}
+	return staff, false
+}
+
 // Availability returns whether a member of staff can be rung at now.
 func (r Reader) Availability(account string, now Time) Availability {
 	if !r.require(ReadDirectory) {

@@ -110,8 +110,9 @@ func ticketFields(s *formView) []Field {
 		assignTo.Values = []string{assignByDepartment}
 	}
 	if len(f.Values) > 0 {
-		assignTo.Options = append(assignTo.Options, assigneeOptions(s, f.Values[0])...)
-		if len(s.r.StaffOf(f.Values[0], maxAssigneeOptions+1)) > maxAssigneeOptions {
+		colleagues, more := assigneeOptions(s, f.Values[0])
+		assignTo.Options = append(assignTo.Options, colleagues...)
+		if more {
 			assignTo.Label += " (if a colleague is not listed, assign it afterwards)"
 		}
 	}
@@ -168,13 +169,15 @@ func (cc *commandContext) assigneeByDepartment(x *ticketops.NewTicket) desk.Tick
 const maxAssigneeOptions = 100
 
 // assigneeOptions lists the sender's colleagues in a department. Each value is "@" and an account.
-func assigneeOptions(s *formView, department string) (options []Option) {
-	for _, p := range s.r.StaffOf(department, maxAssigneeOptions) {
-		if !p.Disabled && p.Role >= desk.RoleOperator && p.Account != s.me {
+// more reports whether the list is truncated.
+func assigneeOptions(s *formView, department string) (options []Option, more bool) {
+	staff, more := s.r.EnabledStaffOf(department, desk.RoleOperator, maxAssigneeOptions)
+	for _, p := range staff {
+		if p.Account != s.me {
 			options = append(options, Option{Label: wording.OneLine(p.Name), Value: "@" + p.Account})
 		}
 	}
-	return options
+	return options, more
 }
 
 // maxTicketSubject limits the length of a subject derived from the patron's question.

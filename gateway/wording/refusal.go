@@ -159,7 +159,7 @@ var refusals = []refusalTemplate{
 	{desk.Busy, fields{desk.FieldParts}, "that ticket can’t have any more tickets merged into it"},
 	{desk.Busy, fields{desk.FieldImports}, "too many of your library's files are waiting to be imported; import or discard some first, or ask the colleague who uploaded them"},
 	{desk.Busy, fields{desk.FieldDraft}, "the draft has reached its maximum length"},
-	{desk.Busy, fields{desk.FieldShifts}, "the rota is full; remove past shifts, or use repeating shifts"},
+	{desk.Busy, fields{desk.FieldShifts}, "the rota is full; a lead can import a file of only the current and future shifts, which replaces all others"},
 	{desk.Busy, fields{desk.FieldDepartment}, fmt.Sprintf("the desk has reached its limit of %d departments",
 		desk.MaxDepartments)},
 	{desk.Busy, fields{desk.FieldDevice}, fmt.Sprintf("the account has reached its limit of %d devices; remove one first",

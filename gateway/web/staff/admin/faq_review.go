@@ -63,7 +63,8 @@ func nearbyStaff(rd desk.Reader, who *session.Identity) []*desk.Staff {
 	staff := []*desk.Staff{&who.Staff}
 	for _, d := range rd.HomeDepartments() {
 		if len(staff) < maxBulkOwners {
-			staff = append(staff, rd.StaffOf(d.ID, maxBulkOwners-len(staff))...)
+			members, _ := rd.EnabledStaffOf(d.ID, 0, maxBulkOwners-len(staff))
+			staff = append(staff, members...)
 		}
 	}
 	return staff

@@ -25,10 +25,10 @@ type Colleagues struct {
 
 // ReadColleagues returns the picker options for enabled staff with at least minRole.
 func ReadColleagues(rd desk.Reader, department string, minRole desk.Role, chosen ...string) Colleagues {
-	all := rd.StaffPage(desk.StaffFilter{}, desk.PageRequest{Limit: maxListedColleagues})
-	c := Colleagues{People: all.Rows, More: all.After != ""}
+	var c Colleagues
+	c.People, c.More = rd.EnabledStaff(minRole, maxListedColleagues)
 	if c.More {
-		c.People = rd.StaffOf(department, maxListedColleagues)
+		c.People, _ = rd.EnabledStaffOf(department, minRole, maxListedColleagues)
 		for _, account := range chosen {
 			member := OrNil(rd.StaffMember(account))
 			if member != nil && !slices.ContainsFunc(c.People, func(p *desk.Staff) bool { return p.Account == account }) {
