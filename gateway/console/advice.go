@@ -124,6 +124,9 @@ func (cc *commandContext) fittingChatSteps(inv invocation, chat *desk.Chat) (ste
 	if inv.cmd.run == nil && cc.resolveNumber(&inv) == "" { // it was about the chat's ticket
 		return nil
 	}
+	if inv.cmd.run == nil && cc.atBot() && cc.isFinished(chat.Number) { // "!snooze 3 days"
+		return cc.ticketUsageSteps(inv.cmd)
+	}
 
 	first, _ := cutWord(inv.args)
 	passesOn := name == "assign" || (name == "forward" && !isEmailAddress(first))

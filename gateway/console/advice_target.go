@@ -32,6 +32,7 @@ func (cc *commandContext) askForNumberFirst(inv invocation) Answer {
 	case numbersAreText && named != 0:
 		numbers = []uint64{named}
 		args = rest
+	case numbers == nil && setsAddress(inv): // a wrong guess would redirect another patron's replies
 	case numbers == nil || numbersAreText:
 		numbers = cc.ownConversations()
 		args = inv.args
@@ -54,6 +55,20 @@ func (cc *commandContext) askForNumberFirst(inv invocation) Answer {
 		steps = []Step{usage, list}
 	}
 	return a.withSteps(steps...)
+}
+
+// setsAddress reports whether inv changes a patron's email address.
+func setsAddress(inv invocation) bool {
+	field, _, _ := strings.Cut(inv.args, "=")
+	return inv.cmd.name == "email" || (inv.cmd.name == "set" && foldName(field) == "email")
+}
+
+// ticketUsageSteps shows how to use a ticket's command at the bot, without suggesting a ticket.
+func (cc *commandContext) ticketUsageSteps(cmd *command) []Step {
+	return []Step{
+		cc.exampleStep("Use it in a ticket", cmd.name, "NUMBER").withArgs(cmd.args),
+		cc.step("See the tickets", "tickets", 0),
+	}
 }
 
 // cutNamedConversation splits a leading "chat 42" or "ticket 42" off text. The number is 0 if there is none.

@@ -14,13 +14,22 @@ func isNumber(word string) bool {
 	return ok
 }
 
+// trimFullStop removes the full stop that an argument has if it was copied from the end of a sentence.
+// Where a valid argument can end with one, callers try it as typed first.
+func trimFullStop(text string) string {
+	if trimmed, ok := strings.CutSuffix(strings.TrimSpace(text), "."); ok && strings.Trim(trimmed, ", ") != "" {
+		return trimmed
+	}
+	return text
+}
+
 // parseMinutes parses a number of minutes: "3", "3m", "3 min".
 func parseMinutes(text string) (uint64, bool) {
 	first, more := cutWord(strings.ToLower(strings.TrimSpace(text)))
 	n, ok := parseNumber(strings.TrimRight(first, ".,"))
 	if !ok {
 		for _, unit := range []string{"minutes", "min", "m"} {
-			if digits, found := strings.CutSuffix(first, unit); found && more == "" {
+			if digits, found := strings.CutSuffix(trimFullStop(first), unit); found && more == "" {
 				n, ok = parseNumber(digits)
 				break
 			}

@@ -24,7 +24,7 @@ func (cc *commandContext) notUnderstood(p parsedInput) Answer {
 	if slices.Contains(reservedWords, p.word) || (p.kind == kindHeld && p.holdReason == holdUnknownCommand && p.word != "") {
 		_, args := cutWord(strings.TrimSpace(p.text))
 		unknown := cc.answerf("%s", wording.Capital(cc.unknownCommandAdvice(p.word)))
-		if a, ok := cc.withConversation(unknown, parseReference(args)); ok {
+		if a, ok := cc.withConversation(unknown, cc.guessReference(args)); ok {
 			return a
 		}
 
@@ -35,7 +35,7 @@ func (cc *commandContext) notUnderstood(p parsedInput) Answer {
 	if a, ok := cc.withConversation(cc.answerf(""), parseReference(cc.in.Body)); ok {
 		return a
 	}
-	if a, ok := cc.withConversation(cc.answerf(notForPatrons), p.chat); ok {
+	if a, ok := cc.withConversation(cc.answerf(notForPatrons), p.chat); ok && !cc.isFinished(p.chat) {
 		return a
 	}
 
@@ -51,6 +51,9 @@ func (cc *commandContext) notUnderstood(p parsedInput) Answer {
 		a.Text = fmt.Sprintf("Did you mean !%s? %s", near, a.Text)
 	} else if s := cc.snapshot(); len(s.filterChats(isActiveParticipant))+len(cc.ringingSteps(s)) == 0 {
 		a.Text += cc.everydayCommandsText() // there is no patron that the text could be for
+		if cc.onlineSteps() == nil {
+			a = a.withSteps(cc.exampleStep("Take a break", "off", "15m"))
+		}
 	}
 	return cc.withCurrentWork(a)
 }
@@ -67,6 +70,26 @@ func parseReference(text string) uint64 {
 	word := strings.TrimPrefix(strings.ToLower(strings.TrimSpace(text)), "chat")
 	n, _ := parseNumber(strings.Trim(strings.TrimPrefix(word, "ticket"), " #.,?!"))
 	return uint64(n)
+}
+
+// guessReference is parseReference for a text that may be a quantity instead, as in "!break 15".
+func (cc *commandContext) guessReference(text string) uint64 {
+	number := parseReference(text)
+	if isNumber(strings.TrimRight(text, "?!")) && cc.isFinished(number) {
+		return 0
+	}
+	return number
+}
+
+// isFinished reports whether number is a closed ticket, or a chat that has ended and needs no follow-up.
+// Every small number soon is one, so advice does not assume that the sender means it.
+func (cc *commandContext) isFinished(number uint64) bool {
+	if chat, _ := cc.chat(number); chat != nil {
+		return chat.State != desk.Claimed && !canClaim(chat, cc.me()) && !canClose(chat, cc.me())
+	}
+
+	ticket, _ := cc.ticket(number)
+	return ticket != nil && ticket.State == desk.TicketClosed
 }
 
 // withConversation adds a chat or ticket to a, and how to get to it. ok is false if the sender may not read it.
@@ -92,17 +115,11 @@ func (cc *commandContext) withConversation(a Answer, number uint64) (_ Answer, o
 	return a, true
 }
 
-// withCurrentWork adds the ringing chats, the sender's open chats and how to change their status to a.
+// withCurrentWork adds the ringing chats, the sender's open chats and how to go online to a.
 func (cc *commandContext) withCurrentWork(a Answer) Answer {
 	s := cc.snapshot()
 	for _, chat := range s.filterChats(isActiveParticipant) {
 		a.Text += "\n" + cc.ownWindowText(chat)
-	}
-
-	status := cc.step("Take a break", "off", 0).withArgs("15m")
-	state, _ := cc.duty()
-	if back, ok := dutySteps[state]; ok {
-		status = Step{Label: "Go online", Command: back.Command}
 	}
 
 	ringing := cc.ringingSteps(s)
@@ -112,7 +129,16 @@ func (cc *commandContext) withCurrentWork(a Answer) Answer {
 	if len(ringing) > 0 {
 		a = a.withLeadingSteps(ringing...)
 	}
-	return a.withSteps(typedOnly(status), cc.helpStep())
+	return a.withSteps(cc.onlineSteps()...).withSteps(cc.helpStep())
+}
+
+// onlineSteps returns the step that sets the sender online, or nil unless they are off duty.
+func (cc *commandContext) onlineSteps() []Step {
+	state, _ := cc.duty()
+	if back, ok := dutySteps[state]; ok {
+		return []Step{typedOnly(Step{Label: "Go online", Command: back.Command})}
+	}
+	return nil
 }
 
 // ownWindowText says where the sender writes to the patron of one of their chats.

@@ -31,6 +31,9 @@ func useCanned(cc *commandContext, inv invocation) Answer {
 		name = inv.items[0]
 		more = inv.args
 	}
+	if !slices.ContainsFunc(all, func(c *desk.Canned) bool { return strings.HasPrefix(c.Name, strings.ToLower(name)) }) {
+		name = trimFullStop(name)
+	}
 	if inv.number() == 0 || name == "" {
 		return cc.listCanned(all, inv, name)
 	}

@@ -41,7 +41,7 @@ func showCard(cc *commandContext, inv invocation) Answer {
 		all = append(all, l)
 	}
 
-	word := strings.ToLower(wording.OneLine(inv.args))
+	word := strings.ToLower(wording.OneLine(trimFullStop(inv.args)))
 	switch {
 	case cc.err != nil:
 		return Answer{}

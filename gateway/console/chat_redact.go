@@ -139,7 +139,7 @@ func redactChat(cc *commandContext, inv invocation) Answer {
 			cc.formStep("Redact a word", "redact", inv.number(), "WORD"),
 			cc.step("Redact your last message", "redact", inv.number()).withArgs("last"),
 		)
-	case strings.EqualFold(what, "last"):
+	case cc.meansLast(inv, what):
 		return cc.redactLast(inv)
 	}
 

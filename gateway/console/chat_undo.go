@@ -3,6 +3,8 @@
 package console
 
 import (
+	"slices"
+
 	"refdesk/cluster/desk"
 )
 
@@ -14,6 +16,10 @@ func mayUndo(chat *desk.Chat, me string) bool {
 // undoChat undoes the sender's last tag, release, close or dismissal, or cancels an email reply that
 // is still waiting to be sent.
 func undoChat(cc *commandContext, inv invocation) Answer {
+	if isUndoDraft(inv) {
+		return cc.discardDraft(inv)
+	}
+
 	var undo desk.Undo // what the sender can undo, while it lasts
 	chat, _ := cc.chat(inv.chat)
 	if chat != nil && mayUndo(chat, cc.me()) && get(cc, func(r desk.Reader) bool { return r.UndoDeadline(chat) >= cc.now }) {
@@ -39,7 +45,7 @@ func undoChat(cc *commandContext, inv invocation) Answer {
 
 	answer, ok := cc.try(inv, &desk.UndoChat{Chat: inv.chat}, "Nothing to undo")
 	if !ok {
-		if _, recent := cc.recentLines(inv.chat, redactEntries); !inv.fromForm && findLastLines(recent, cc.me()).own != nil {
+		if !inv.fromForm && cc.mayMeanLastLine(inv.chat) {
 			return answer.withSteps(cc.step("Remove your last message or note for good", "redact", inv.chat).withArgs("last"))
 		}
 		return answer
@@ -59,4 +65,19 @@ func undoChat(cc *commandContext, inv invocation) Answer {
 	}
 
 	return answer.withText("The last tags were removed from chat %d.", inv.chat)
+}
+
+// mayMeanLastLine reports whether the sender has written in a chat, and has not passed it on since.
+func (cc *commandContext) mayMeanLastLine(number uint64) bool {
+	chat, recent := cc.recentLines(number, redactEntries)
+	own := findLastLines(recent, cc.me()).own
+	if own == nil {
+		return false
+	}
+
+	offered := chat.Offer.By == cc.me() && !chat.Offer.Late && chat.Offer.At >= own.At
+	answered := slices.ContainsFunc(recent, func(l *desk.Line) bool { return l.By == cc.me() && l.Kind != desk.NoteLine })
+	requeued := chat.State == desk.Waiting && answered
+	takenOver := chat.Owner != cc.me() && chat.ClaimedAt > own.At
+	return !offered && !requeued && !takenOver
 }

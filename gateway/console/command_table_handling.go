@@ -129,6 +129,7 @@ var handlingCommands = []command{
 		topic:     topicChats,
 		label:     "Undo",
 		help:      "undoes your last tag, release or close within a minute, or a dismissal within a day; !undo send cancels an email before it is sent",
+		longHelp:  "In a ticket or forward, !undo draft discards your whole draft and shows you its text.",
 		minRole:   desk.RoleTrainee,
 		scope:     scopeChat,
 		number:    ownNumber,
@@ -136,7 +137,7 @@ var handlingCommands = []command{
 		menuRank:  19,
 		run:       undoChat,
 		ticket: ticketCommand{
-			help: "cancels an email before it is sent, or removes the draft's last line or file",
+			help: "cancels an email before it is sent, or removes the draft's last line or file; !undo draft discards the whole draft",
 			run:  undoMail,
 		},
 	},

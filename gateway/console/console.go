@@ -176,6 +176,9 @@ func (cc *commandContext) answer(p parsedInput) Answer {
 		if l, hit, ok := cc.pickedHit(p); ok {
 			return cc.runEntry(l, hit, strings.Fields(hit.value))
 		}
+		if p.bareNumber {
+			return cc.withListEntry(cc.dispatch(p), int(p.chat))
+		}
 		return cc.dispatch(p)
 	}
 

@@ -23,6 +23,9 @@ func (cc *commandContext) dispatch(p parsedInput) Answer {
 	if why != "" {
 		return cc.answerf("Nothing was done: %s", why)
 	}
+	if numbers, rest := cc.severalToAssign(inv); len(numbers) > 1 {
+		return cc.assignSeveral(invocation{cmd: inv.cmd, args: rest}, numbers)
+	}
 	return cc.warnOfOtherNumber(inv, (*commandContext).runOrAsk)
 }
 
@@ -95,7 +98,7 @@ func (cc *commandContext) parseTarget(inv *invocation) (why string) {
 	}
 
 	_, namesHeld := parseHeldNumber(inv.args)
-	if inv.args == "" || cmd.args != "" || isUndoSend(*inv) || (cmd.sendsHeld && (namesHeld || cc.hasSendOptions(inv.number(), inv.args))) {
+	if inv.args == "" || cmd.args != "" || isUndoSend(*inv) || isUndoDraft(*inv) || (cmd.sendsHeld && (namesHeld || cc.hasSendOptions(inv.number(), inv.args))) {
 		return ""
 	}
 	if isNumber && cmd.sendsHeld && len(cc.earlierHeld(inv.chat)) > 0 {

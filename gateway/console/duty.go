@@ -30,7 +30,7 @@ func setDuty(on bool) func(*commandContext, invocation) Answer {
 	return func(cc *commandContext, inv invocation) Answer {
 		x := &desk.SetDuty{On: on}
 		if inv.args != "" {
-			d, ok := parseDuration(inv.args)
+			d, ok := parseDuration(trimFullStop(inv.args))
 			if !ok || d > 24*time.Hour {
 				return cc.answerf("Nothing was changed: enter a duration of up to 24h, such as 30m, 2h or 1h30.")
 			}

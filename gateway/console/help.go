@@ -74,7 +74,7 @@ func (cc *commandContext) everydayCommandsText() string {
 	if cc.onPages || len(names) == 0 {
 		return ""
 	}
-	return "\nHere you can use " + strings.Join(names, ", ") + "." + cc.pagesOnlyText()
+	return "\nHere you can use " + strings.Join(names, ", ") + "."
 }
 
 // pagesOnlyText returns a line break and a link for what only the staff pages can do here, or "".
@@ -142,6 +142,9 @@ func (cc *commandContext) overview() string {
 	names := mapSlice(topics, func(t topic) string { return string(t) })
 	lines = append(lines, syntaxAt(at, "help", 0)+" TOPIC – lists the commands for "+wording.Either(names),
 		"! – shows what you can do now")
+	if ticket, _ := cc.ticket(at.Ticket); ticket != nil && ticket.Parent != 0 {
+		lines = append(lines, cc.formStep("Pass on their answer in a draft for the patron", "reply", ticket.Parent, "TEXT").String())
+	}
 	return strings.Join(lines, "\n") + cc.pagesOnlyText()
 }
 

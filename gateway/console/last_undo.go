@@ -23,7 +23,8 @@ func (cc *commandContext) rememberUndo(a Answer) {
 
 	cc.undoOffers.Remove(cc.me())
 	for _, step := range a.Next {
-		if strings.HasPrefix(step.Command, "!undo ") || step.Command == "!record undo" {
+		undoes := strings.HasPrefix(step.Command, "!undo ") && !strings.HasSuffix(step.Command, " draft")
+		if undoes || step.Command == "!record undo" {
 			cc.undoOffers.Add(cc.me(), undoOffer{step, cc.now})
 		}
 	}
@@ -32,7 +33,7 @@ func (cc *commandContext) rememberUndo(a Answer) {
 // withLastUndo repeats the latest offer in the answer to an !undo that lacks its number.
 func (cc *commandContext) withLastUndo(inv invocation, a Answer) Answer {
 	offer, ok := cc.undoOffers.Get(cc.me())
-	if !ok || inv.cmd.name != "undo" {
+	if !ok || inv.cmd.name != "undo" || isUndoDraft(inv) {
 		return a
 	}
 	if cc.now.Sub(offer.at) > get(cc, func(r desk.Reader) time.Duration { return r.Clock(desk.ClockList) }) {

@@ -57,6 +57,7 @@ type numberedList struct {
 	// For a heldList:
 	id      string   // of the message
 	suspect *command // the command that the text resembles, if any
+	omitted bool     // it counts towards desk.Draft.Omitted
 	asked   bool     // !send has already asked about it
 }
 

@@ -79,7 +79,7 @@ func TestRecoveryFromMistakes(t *testing.T) {
 		{"sally@1: Hello; sally@1: !undo", "for good: !redact last"},
 		{missed + "sally: dismiss 3 spam", "!undo 3"},
 		{missed + "sally: lookup 3 okafor; sally: lookup 3 1 write; sally: undo 3", "Your email was not sent"},
-		{forward + "sally: assign 2 3 ben", "one ticket at a time"},
+		{forward + "sally: assign 2 3 ben", "Ticket 3 was not assigned: this is a forward"},
 	} {
 		assertLastAnswer(t, c[0], c[1])
 	}

@@ -218,7 +218,7 @@ func (cc *commandContext) listedAddress(inv invocation, text string) string {
 		return inv.items[0]
 	}
 
-	if n, ok := parseNumber(text); ok {
+	if n, ok := parseNumber(trimFullStop(text)); ok {
 		if l := cc.listToActOn(patronList, n); l != nil && l.target == inv.number() && l.entries[n-1].command != "" {
 			return l.entries[n-1].value
 		}
@@ -302,6 +302,9 @@ func (cc *commandContext) pendingOutreach(chat uint64) *desk.TicketEntry {
 // needed if several such tickets were merged.
 func (cc *commandContext) markWrongPerson(inv invocation, which string) Answer {
 	chats := cc.lookedUpChats(inv.ticket)
+	if len(chats) > 1 {
+		which = trimFullStop(which)
+	}
 	if n, ok := parseNumber(which); ok {
 		chats = slices.DeleteFunc(chats, func(chat uint64) bool { return chat != uint64(n) })
 	}

@@ -80,7 +80,7 @@ func (cc *commandContext) pick(p parsedInput) Answer {
 	l := cc.currentList()
 	cc.listInUse = l != nil && !l.stale // a mistyped choice can be corrected
 
-	picked, ok := parseNumbers(p.args)
+	picked, ok := parseNumbers(trimFullStop(p.args))
 	if !ok || afterFirstLine(cc.in.Body) != "" {
 		if cc.atBot() {
 			return cc.answerf("Nothing was done: to pick from a list, reply !%d and nothing else.", p.number)
@@ -132,9 +132,7 @@ func (cc *commandContext) pick(p parsedInput) Answer {
 		cc.listInUse = cc.isHarmless(l, e) // a preview says how to send the entry by its number
 	}
 
-	if l.kind == heldList {
-		cc.countOmitted(l.target, -1)
-	}
+	cc.uncountOmitted(l)
 	return cc.runEntry(l, e, items)
 }
 
@@ -162,4 +160,16 @@ func (cc *commandContext) runEntry(l *numberedList, e listEntry, items []string)
 		inv.chat = e.target
 	}
 	return cc.runOrAsk(inv)
+}
+
+// withListEntry offers "!n" in the answer to a bare number that has claimed and opened nothing.
+func (cc *commandContext) withListEntry(a Answer, n int) Answer {
+	l := cc.currentList()
+	if a.Refused == nil || l == nil || !cc.canPick(l, n) {
+		return a
+	}
+
+	cc.listInUse = !l.stale
+	a.Next = slices.Insert(a.Next, 0, Step{Label: "Pick from the list above", Command: fmt.Sprint("!", n)})
+	return a
 }

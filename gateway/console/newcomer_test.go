@@ -67,6 +67,13 @@ func (sr *scriptRunner) assertWorkingSteps(line, account string, at Place) {
 		}
 
 		got := handle(sr.t, sr.forkConsole(), in)
+		if strings.HasSuffix(step.String(), step.Command+".") && !isRefusal(got) {
+			in.Body += "."
+			if copied := handle(sr.t, sr.forkConsole(), in); isRefusal(copied) {
+				sr.t.Errorf("%s: the copied %q got %q, want it accepted", line, in.Body, copied.Written())
+			}
+		}
+
 		asksBack := len(got.Choices) > 0 || strings.HasPrefix(got.Text, "Not sent yet")
 		tookEffect := got.Command != "" && got.Reply.Seq != 0
 		if isRefusal(got) && !asksBack && !tookEffect {
@@ -91,8 +98,8 @@ func TestUnfinishedWorkIsNamed(t *testing.T) {
 	assertLastAnswers(t, "", map[string]string{
 		closed:                        "Your draft was not sent. To reopen the ticket: !reopen.",
 		closed + "; sally: !off":      "unsent draft in ticket 2",
-		"sally@t2: Hello.; " + closed: "one message at a time: !undo.",
-		"sally@t2: Hello.; sally@t2: !send; " + closed:    "discard it on the ticket's page: https://staff.desk.example/tickets/2",
+		"sally@t2: Hello.; " + closed: "To discard the draft: !undo draft.",
+		"sally@t2: Hello.; sally@t2: !send; " + closed:    "To discard the draft: !undo draft.",
 		"sally@t2: Upstairs.; sally@t2: !snooze tomorrow": "Your draft was not sent.",
 		"sally@t2: !close; sally@t2: !undo":               "To reopen the ticket: !reopen.",
 
@@ -146,7 +153,7 @@ func TestAdviceKeepsTheNamedConversation(t *testing.T) {
 
 func TestTextAtAnIdleBotListsCommands(t *testing.T) {
 	sr := newScriptRunner(t)
-	sr.assertTalk("sally: any missed chats?", "!missed", "other settings")
+	sr.assertTalk("sally: any missed chats?", "!missed")
 }
 
 func TestUnsentWorkIsNamed(t *testing.T) {

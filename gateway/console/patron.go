@@ -209,6 +209,7 @@ func (cc *commandContext) fieldNames(inv invocation) string {
 // setScale stores a READ (Reference Effort Assessment Data) score in the department's closing field
 // named "read" or "scale".
 func setScale(cc *commandContext, inv invocation) Answer {
+	inv.args = trimFullStop(inv.args)
 	n, ok := parseNumber(inv.args)
 	if !ok || n > 6 {
 		return cc.answerf("The READ scale goes from 1 to 6, for example %s 3. The levels are %s.",

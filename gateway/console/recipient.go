@@ -29,6 +29,22 @@ const maxNameWords = 20
 // restricts it to departments and "@" to colleagues. The longest exact match wins, and failing that
 // the longest prefix match.
 func matchRecipient(text string, staff []*desk.Staff, depts []desk.DepartmentView) recipient {
+	m := matchRecipientAsTyped(text, staff, depts)
+	if m.isUnique() || trimFullStop(text) == text {
+		return m
+	}
+
+	trimmed := matchRecipientAsTyped(trimFullStop(text), staff, depts)
+	if trimmed.rest != "" { // the full stop ends the reason
+		return m
+	}
+	trimmed.exact = false // "!ticket Archive." gives a subject
+	return trimmed
+}
+
+func (m recipient) isUnique() bool { return m.staff != nil || m.dept != nil }
+
+func matchRecipientAsTyped(text string, staff []*desk.Staff, depts []desk.DepartmentView) recipient {
 	words := strings.Fields(text)
 	if len(words) > 1 && strings.EqualFold(words[0], "to") {
 		words = words[1:]

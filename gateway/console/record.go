@@ -48,7 +48,7 @@ func recordQuestion(cc *commandContext, inv invocation) Answer {
 		return cc.answerf("%s", wording.RecordingNeedsUpgrade)
 	case len(departments) == 0:
 		return cc.answerf("Not recorded: you don't work in any department.")
-	case foldName(inv.args) == "undo":
+	case foldName(trimFullStop(inv.args)) == "undo":
 		return cc.undoRecord(inv, departments[0], last)
 	}
 
@@ -126,7 +126,7 @@ func parseRecordWords(words string, departments []*desk.Department) (*desk.Depar
 		first, rest, _ = strings.Cut(rest, " ")
 	}
 
-	channel, _ := matchOne(first, recordChannels)
+	channel, _ := matchOne(trimFullStop(first), recordChannels)
 	if channel == "" {
 		return nil, nil, "start with desk, phone or video, as in !record phone " + d.Topics()[0]
 	}
@@ -142,6 +142,10 @@ func parseRecordWords(words string, departments []*desk.Department) (*desk.Depar
 // chooseOption resolves a typed option, which may be abbreviated, or lists the alternatives.
 func chooseOption(what, typed string, all []string) (option, problem string) {
 	option, candidates := matchOne(typed, all)
+	if option == "" && len(candidates) == 0 {
+		option, candidates = matchOne(trimFullStop(typed), all)
+	}
+
 	switch {
 	case option != "":
 		return option, ""
@@ -162,13 +166,13 @@ func setRecordDetail(x *desk.RecordQuestion, d *desk.Department, detail desk.Fie
 			x.Location, problem = chooseOption("the location", detail.Value, d.Locations)
 		}
 	case "time":
-		minutes, ok := parseNumber(strings.TrimSpace(minutesUnit.ReplaceAllString(detail.Value, "")))
+		minutes, ok := parseNumber(strings.TrimSpace(minutesUnit.ReplaceAllString(trimFullStop(detail.Value), "")))
 		if !ok || minutes > 24*60 {
 			return "give the time spent in minutes, as in time=10"
 		}
 		x.Spent = desk.TimeSpentOf(time.Duration(minutes) * time.Minute)
 	case "at":
-		x.At, problem = parseAskedAt(detail.Value, now)
+		x.At, problem = parseAskedAt(trimFullStop(detail.Value), now)
 	case "consultation":
 		detail.Value, problem = chooseOption(detail.Name, detail.Value, []string{"yes", "no"})
 		x.Consultation = detail.Value == "yes"

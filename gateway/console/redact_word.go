@@ -22,6 +22,15 @@ const asWord = "word"
 
 func (inv invocation) picksWord() bool { return slices.Equal(inv.items, []string{asWord}) }
 
+// meansLast reports whether word is the keyword "last". With a full stop, it is text to redact if the
+// conversation contains it, or if it was entered in a form.
+func (cc *commandContext) meansLast(inv invocation, word string) bool {
+	if strings.EqualFold(word, "last.") && !inv.fromForm {
+		return get(cc, func(r desk.Reader) bool { return redaction.Preview(r, inv.number(), word) == nil })
+	}
+	return strings.EqualFold(word, "last")
+}
+
 // pointingWords are the words with which staff may refer to a message, as in "!redact that one".
 var pointingWords = strings.Fields(`the this that these those it my his her their one all everything above first last latest
 	previous message messages line note reply email file attachment picture photo password pin please`)

@@ -32,6 +32,10 @@ func hasFilter(query string) bool {
 
 func runSearch(cc *commandContext, inv invocation) Answer {
 	query := wording.OneLine(inv.args)
+	if strings.HasPrefix(query, "patron:") && isEmailAddress(query) {
+		query = trimFullStop(query)
+	}
+
 	switch {
 	case cc.opts.Find == nil:
 		return cc.answerf("Search isn't available on this desk.")

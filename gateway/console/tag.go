@@ -86,6 +86,9 @@ func (cc *commandContext) parseTagArgs(inv invocation, target *taggable) (*tagMa
 		found = splitFreeTags(inv.args, listed)
 	} else {
 		found = splitTags(inv.args, target.allowed, listed)
+		if !found.ok() {
+			found = splitTags(trimFullStop(inv.args), target.allowed, listed)
+		}
 	}
 
 	if found.ok() {

@@ -443,6 +443,7 @@ func (cc *commandContext) setTicketField(inv invocation, field, value string) An
 		return cc.outcomeOrFail(inv, result.Reply, err, failure).
 			withText("Subject of ticket %d is now %s", inv.ticket, withFullStop(value))
 	case "status", "state":
+		value = trimFullStop(value)
 		return cc.setTicketState(inv, desk.TicketState(strings.ToLower(value)), failure, "Status of ticket %d is now %s.",
 			inv.ticket, value)
 	}
@@ -482,77 +483,4 @@ func (cc *commandContext) showTicket(inv invocation) Answer {
 		answer.Text += fmt.Sprintf(" Open %s to answer it.", jidLink(cc.opts.TicketAddress(ticket.Number)))
 	}
 	return answer
-}
-
-// assignFields offers all operators, online or not, and all departments within the ticket's tenant
-// scope.
-func assignFields(s *formView) []Field {
-	f := Field{Var: varTo, Label: "To", Type: ListSingle, Required: true}
-	var b desk.Border
-	if s.ticket != nil {
-		b = s.tenantScopes[s.ticket.Department]
-	}
-
-	for _, p := range s.staff {
-		if p.Role >= desk.RoleOperator && b.OfStaff(p) != desk.Stranger {
-			f.Options = append(f.Options, Option{Label: s.staffLine(p), Value: p.Account})
-		}
-	}
-
-	f.Options = append(f.Options, mapSlice(b.Within(s.deptViews), departmentOption)...)
-	return []Field{f, {Var: varWhy, Label: "Reason (saved as a note)", Type: TextSingle}}
-}
-
-func assignTicket(cc *commandContext, inv invocation) Answer {
-	if inv.items == nil && inv.args == "" {
-		return cc.answerf("Ticket %d was not assigned: the name is missing.", inv.ticket).withSteps(
-			cc.formStep("Assign it to a colleague or department", "assign", inv.ticket, "NAME"),
-			cc.step("Assign it to yourself", "assign", inv.ticket).withArgs("me"))
-	}
-
-	s := cc.snapshot()
-	var m recipient
-	if first, more := cutWord(inv.args); len(inv.items) == 0 && normalizeWord(first) == "me" {
-		m = recipient{staff: cc.sender(), rest: more}
-	} else {
-		m = cc.resolveRecipient(s, inv)
-	}
-
-	x := ticketops.Assignment{Why: wording.OneLine(m.rest)}
-	whose := ""
-	switch {
-	case m.dept != nil:
-		x.Department = m.dept.ID
-		whose = "assigned to " + s.departmentName(m.dept.ID)
-	case m.staff != nil && m.staff.Account == cc.me():
-		x.To = cc.me()
-		whose = "yours"
-	case m.staff != nil:
-		x.To = m.staff.Account
-		whose = "assigned to " + s.publicName(m.staff.Account)
-	case len(m.candidates) > 0:
-		return cc.askForRecipient(s, "assign", inv.ticket, m)
-	default:
-		if n, isNumber := parseNumber(strings.Trim(m.word, "#,")); isNumber {
-			if other, _ := cc.ticket(uint64(n)); other != nil {
-				inv.args = fmt.Sprint(inv.ticket, " ", inv.args)
-				return cc.askForNumberFirst(inv).withText("Not assigned: please assign one ticket at a time.")
-			}
-		}
-		return cc.answerf("Not assigned: no colleague or department is called %s.", echoInput(m.word))
-	}
-
-	var left *desk.Draft
-	if x.To != cc.me() {
-		_, left = cc.draft(inv.ticket)
-	}
-
-	result, err := cc.ticketOps().Apply(cc.ctx, inv.ticket, ticketops.Assign(x))
-	answer := cc.outcomeOrFail(inv, result.Reply, err, "Not assigned")
-	if chat, _ := cc.chat(cc.in.Place.Chat); chat != nil && x.To != cc.me() && cc.worksIn("transfer", chat) {
-		whose += ", but the chat is still yours"
-		answer = answer.withSteps(cc.transferStep(chat.Number, inv.args))
-	}
-	return answer.withText("Ticket %d is now %s.", inv.ticket, whose).
-		withWarning(cc.absenceNotice(x.To)).withWarning(result.Warning).withDraftLeft(left)
 }

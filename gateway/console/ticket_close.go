@@ -81,17 +81,7 @@ func (cc *commandContext) withUnsentDraft(a Answer, number uint64) Answer {
 	}
 
 	a.Text += " Your draft was not sent."
-	a = a.withSteps(cc.step("Reopen the ticket", "reopen", number), cc.sendOrWriteStep(number))
-
-	discard := cc.step("Discard the draft", "undo", number)
-	switch pending, justSent := cc.pendingReply(number); {
-	case pending != nil || justSent: // !undo would be about that reply
-		a.Text += "\nYou can discard it on the ticket's page" + cc.pageLink(ticketPath(number))
-		return a
-	case len(d.Lines)+len(d.Options.Files) > 1:
-		discard.Label += ", one message at a time"
-	}
-	return a.withSteps(discard)
+	return a.withSteps(cc.step("Reopen the ticket", "reopen", number), cc.sendOrWriteStep(number), cc.discardStep("Discard the draft", number))
 }
 
 // unreadQuestions returns a ticket's unanswered patron messages, unless the sender has already read

@@ -155,8 +155,8 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 	if ticket == nil {
 		return cc.notFound(inv)
 	}
-	if cc.keptOut != nil && (d == nil || len(d.Lines) == 0) {
-		return cc.answerf("Not sent: your draft has no text yet.").withSteps(cc.offerKeptOut())
+	if cc.justOmitted() && (d == nil || len(d.Lines) == 0) {
+		return cc.answerf("Not sent: your draft has no text yet.").withSteps(cc.sendOrWriteStep(inv.ticket), cc.offerKeptOut())
 	}
 	if d != nil {
 		if len(d.Lines) == 0 {
@@ -327,6 +327,8 @@ func undoMail(cc *commandContext, inv invocation) Answer {
 	switch {
 	case len(inv.items) > 0: // picked from a list
 		return cc.undoDraft(inv)
+	case isUndoDraft(inv):
+		return cc.discardDraft(inv)
 	case held != nil:
 	case !justSent && isUndoSend(inv):
 		return cc.answerf(noEmailToUndo)

@@ -33,6 +33,7 @@ func (cc *commandContext) omitsMergedPatron(ticket *desk.Ticket) bool {
 
 // checkChosenRecipients returns the reason why a draft cannot be sent with the addresses typed after !send,
 // or without any, if there is one.
+// It removes stray full stops from the addresses in to.
 func (cc *commandContext) checkChosenRecipients(inv invocation, ticket *desk.Ticket, d *desk.Draft, to []string) (answer Answer, ok bool) {
 	needed := cc.needsRecipients(ticket, d)
 	switch {
@@ -44,8 +45,14 @@ func (cc *commandContext) checkChosenRecipients(inv invocation, ticket *desk.Tic
 	}
 
 	people := get(cc, func(r desk.Reader) []desk.Correspondent { return r.Correspondents(ticket) })
-	for _, address := range to {
-		if !slices.ContainsFunc(people, func(c desk.Correspondent) bool { return desk.SameAddress(c.Email, address) }) {
+	onTicket := func(address string) bool {
+		return slices.ContainsFunc(people, func(c desk.Correspondent) bool { return desk.SameAddress(c.Email, address) })
+	}
+	for i, address := range to {
+		if !onTicket(address) {
+			to[i] = trimFullStop(address)
+		}
+		if !onTicket(to[i]) {
 			return cc.answerf("Not sent: %s is not on this ticket.", inline(address, 254)), false
 		}
 	}

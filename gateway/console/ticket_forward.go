@@ -249,7 +249,7 @@ func (cc *commandContext) refuseClosingForward(forward *desk.Ticket, d *desk.Dra
 		return a.withSteps(cc.step("Unsend it", "undo", forward.Number))
 	case d != nil:
 		a.Text += " Your draft has not been sent."
-		return a.withSteps(cc.step("Discard it, one line or file at a time", "undo", forward.Number))
+		return a.withSteps(cc.discardStep("Discard it", forward.Number))
 	}
 	return a
 }

@@ -4,6 +4,7 @@ package console
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -18,6 +19,9 @@ import (
 // addAnyway is the step that adds the text in a heldList to the draft.
 var addAnyway = Step{Label: "Add it anyway, type next", Command: "!1"}
 
+// loneCommandRE matches a "!word" without text. In other scripts, a whole sentence may have no spaces.
+var loneCommandRE = regexp.MustCompile(`^\s*! ?[\p{Latin}_-]+[.!?]?\s*$`)
+
 // refuseTypo keeps a suspected mistyped command out of a ticket's draft. "!1" adds it anyway, since
 // !send would email the draft.
 func (cc *commandContext) refuseTypo(ticket uint64, p parsedInput) Answer {
@@ -25,13 +29,18 @@ func (cc *commandContext) refuseTypo(ticket uint64, p parsedInput) Answer {
 	if p.holdReason == holdListNumber { // the current list is still needed
 		release.Command = fmt.Sprint("!reply ", p.number)
 	} else {
-		cc.countOmitted(ticket, 1)
+		omitted := p.holdReason != holdUnknownCommand || !loneCommandRE.MatchString(p.text)
+		if omitted {
+			cc.countOmitted(ticket, 1)
+		}
+
 		cc.withList(&numberedList{
 			kind:    heldList,
 			target:  ticket,
 			entries: []listEntry{{command: "reply", args: p.text}},
 			suspect: cc.grammar.suspectedCommand(p),
 			id:      cc.in.ID,
+			omitted: omitted,
 		}, Answer{})
 	}
 
@@ -56,7 +65,7 @@ func (cc *commandContext) resolveRetyped(p parsedInput) {
 	}
 
 	if sameArguments(l.entries[0].args, p) {
-		cc.countOmitted(l.target, -1)
+		cc.uncountOmitted(l)
 		cc.dropHeldList()
 		cc.keptOut = nil
 	}
@@ -70,12 +79,22 @@ func (cc *commandContext) withdrawKeptOut(ids []string) (id string) {
 		return ""
 	}
 
-	cc.countOmitted(l.target, -1)
+	cc.uncountOmitted(l)
 	if cc.err == nil {
 		cc.lists.Remove(listKey{cc.me(), cc.in.Place})
 	}
 	return l.id
 }
+
+// uncountOmitted stops counting the text in l as omitted, if it was.
+func (cc *commandContext) uncountOmitted(l *numberedList) {
+	if l.omitted {
+		cc.countOmitted(l.target, -1)
+	}
+}
+
+// justOmitted reports whether the previous message may be missing from the draft.
+func (cc *commandContext) justOmitted() bool { return cc.keptOut != nil && cc.keptOut.omitted }
 
 // countOmitted adds delta to the number of messages that were kept out of the sender's draft.
 func (cc *commandContext) countOmitted(ticket uint64, delta int) {
@@ -98,7 +117,7 @@ func (cc *commandContext) countOmitted(ticket uint64, delta int) {
 // askAboutOmitted returns a question in place of sending a draft that lacks some of the sender's
 // messages. asked is false if there are none, or the sender has been asked already.
 func (cc *commandContext) askAboutOmitted(inv invocation, d *desk.Draft) (a Answer, asked bool) {
-	justKeptOut := cc.keptOut != nil && !cc.keptOut.asked // all that is known below feature level 9
+	justKeptOut := cc.justOmitted() && !cc.keptOut.asked // all that is known below feature level 9
 	if d.Omitted == 0 && !justKeptOut {
 		return Answer{}, false
 	}
@@ -118,7 +137,7 @@ func (cc *commandContext) askAboutOmitted(inv invocation, d *desk.Draft) (a Answ
 	send := cc.sendStep("Send the draft as it is", inv.ticket)
 	send.Command += inv.typedArgs()
 	a = cc.answerf("Not sent yet: your draft lacks %s.\nThe draft so far:\n%s", missing, wording.Cut(d.Text(), maxShownDraftRunes))
-	return a.withLeadingSteps(add, send), true
+	return a.withLeadingSteps(send, add), true // the text may be a private remark
 }
 
 // offerKeptOut keeps the previous message for one more input, and returns the step that adds it.

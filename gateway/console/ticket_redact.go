@@ -39,7 +39,7 @@ func redactTicket(cc *commandContext, inv invocation) Answer {
 
 	items := get(cc, func(r desk.Reader) []redactionChoice { return redactionChoices(r, cc.me(), inv.ticket, cc.now) })
 	if item == "" {
-		if word == "" || strings.EqualFold(word, "last") {
+		if word == "" || cc.meansLast(inv, word) {
 			return cc.askWhatToRedact(inv, items)
 		}
 

@@ -25,8 +25,14 @@ func snoozeTicket(cc *commandContext, inv invocation) Answer {
 	today := localTime(d, cc.now)
 	day, ok := parseDay(today, wording.OneLine(inv.args))
 	if !ok {
-		return cc.answerf("Not snoozed: the command needs a day, such as tomorrow, thursday or 2026-12-24.").
-			withSteps(cc.formStep("Snooze it", inv.cmd.name, inv.ticket, "DAY"))
+		day, ok = parseDay(today, trimFullStop(wording.OneLine(inv.args)))
+	}
+	if !ok {
+		a := cc.answerf("Not snoozed: the command needs a day, such as tomorrow, thursday or 2026-12-24.")
+		if cc.atBot() && cc.isFinished(inv.ticket) { // "!snooze 3 days"
+			return a.withSteps(cc.ticketUsageSteps(inv.cmd)...)
+		}
+		return a.withSteps(cc.formStep("Snooze it", inv.cmd.name, inv.ticket, "DAY"))
 	}
 
 	end := get(cc, func(r desk.Reader) time.Time { return ticketops.SnoozeEnd(r, d.ID, day) })

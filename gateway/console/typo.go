@@ -124,6 +124,9 @@ func (cc *commandContext) retypeSteps(p parsedInput, name string) []Step {
 		return nil
 	}
 
+	if _, d := cc.draft(cc.in.Place.Ticket); d != nil && p.word == "discard" {
+		return []Step{cc.discardStep("Discard your draft", cc.in.Place.Ticket)}
+	}
 	if inv := (invocation{cmd: cmd, chat: cc.in.Place.number()}); cmd.scope != scopeDesk && cc.resolveNumber(&inv) != "" {
 		return cc.fittingSteps(inv)
 	}
@@ -228,7 +231,12 @@ func (cc *commandContext) explainUnknown(word string) (why string, next []Step) 
 	if next = cc.ticketStatusSteps(word); next != nil {
 		return unknownCommandText(word), next
 	}
-	return cc.unknownCommandAdvice(word) + cc.everydayCommandsText(), []Step{cc.helpStep()}
+
+	why = cc.unknownCommandAdvice(word)
+	if everyday := cc.everydayCommandsText(); everyday != "" {
+		why += everyday + cc.pagesOnlyText()
+	}
+	return why, []Step{cc.helpStep()}
 }
 
 // suspectedCommand returns the command that a held text resembles, or nil.
