@@ -27,7 +27,7 @@ func TestPatronPagesOfNewDesk(t *testing.T) {
 	d.assertText(d.staffPage("/departments/maps", nil), "Partner service", "The scanner is broken.")
 
 	_, _, privacy := d.fetchPublic("localhost", "/privacy")
-	if !strings.Contains(privacy, "remove it from the messages") || strings.Contains(privacy, "may still have it") {
+	if !strings.Contains(privacy, "also removed from messages") || strings.Contains(privacy, "may still have it") {
 		t.Errorf("got %s, want the rule for names without the exception for older messages", privacy)
 	}
 }

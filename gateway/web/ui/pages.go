@@ -264,9 +264,17 @@ func (d FAQPage) Date() string { return d.language.Date(d.Locale, d.Updated) }
 // PrivacyPage ("privacy") explains what patron data is stored and for how long.
 type PrivacyPage struct {
 	Frame
-	Kept   []string // one sentence per kind of data
+	Kept   []string // how long chats and emails are kept
 	Others []string // departments with a different retention period
 	Ask    string   // link to the question page, or ""
+
+	Sections []PrivacySection // shown after Kept and Others
+}
+
+// PrivacySection is a list under a heading on the PrivacyPage.
+type PrivacySection struct {
+	Heading string
+	Items   []string
 }
 
 // TranscriptPage ("transcript") is the transcript of a chat, or the message that it isn't available

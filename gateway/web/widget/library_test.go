@@ -107,7 +107,7 @@ func TestPatronsSeeTheirLibrary(t *testing.T) {
 		}
 	}
 
-	if page := string(h.call("GET", "/privacy?department=reference", "", nil).body); strings.Contains(page, "other libraries") {
+	if page := string(h.call("GET", "/privacy?department=reference", "", nil).body); strings.Contains(strings.ToLower(page), "these libraries") {
 		t.Error("a department of the whole desk has partners")
 	}
 

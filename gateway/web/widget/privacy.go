@@ -14,8 +14,8 @@ import (
 	"refdesk/gateway/web/ui"
 )
 
-// privacyPage handles GET /privacy: what the desk keeps about patrons and for how long, derived
-// from its record types.
+// privacyPage handles GET /privacy: what the desk keeps about patrons, for how long, and who can
+// read it.
 func (s *Service) privacyPage(w http.ResponseWriter, r *http.Request) error {
 	requested := r.URL.Query().Get("department")
 	departments, err := desk.Get(r.Context(), s.store, desk.Actor{}, desk.Reader.DepartmentRetentions)
@@ -40,28 +40,24 @@ func (s *Service) privacyPage(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 
-	partners, err := s.partners(r.Context(), selected.ID)
-	if err != nil {
-		return err
-	}
-
 	p := ui.PrivacyPage{Frame: frame, Ask: all.askPath(requested)}
 	texts := frame.T
 	hasSMS := slices.ContainsFunc(all, func(v departmentView) bool { return v.SMS != "" })
 	err = s.store.View(r.Context(), desk.Actor{}, func(rd desk.Reader) error {
 		policy := retentionPolicy{rd, texts, selected}
-		p.Kept = policy.paragraphs(questionTextDays(rd, departments), hasSMS)
+		p.Kept = policy.conversations(hasSMS)
 		p.Others = policy.differences(departments)
+		p.Sections = []ui.PrivacySection{
+			{Heading: texts.Fill("kept.heading.optout"), Items: policy.optOut()},
+			{Heading: texts.Fill("kept.heading.readers"), Items: policy.readers()},
+			{Heading: texts.Fill("kept.heading.other"), Items: policy.otherData(departments)},
+		}
 		return nil
 	})
 	if err != nil {
 		return err
 	}
 
-	if partners != "" {
-		p.Kept = append(p.Kept, texts.Fill("kept.partners", "libraries", partners))
-	}
-	p.Kept = append(p.Kept, texts.Fill("kept.else")+" "+texts.Fill("kept.invite"))
 	return s.writePage(w, http.StatusOK, "privacy", p)
 }
 
@@ -85,38 +81,33 @@ type retentionPolicy struct {
 	department desk.DepartmentRetention
 }
 
-// paragraphs describes each kind of patron data.
-func (p retentionPolicy) paragraphs(questionDays int, hasSMS bool) (out []string) {
-	for _, kind := range patronDataKinds() {
-		switch kind {
-		case desk.KeptChats:
-			out = append(out, p.chats())
-		case desk.KeptMail:
-			out = append(out, p.mail())
-			if hasSMS {
-				out = append(out, p.fill("kept.sms"))
-			}
-			out = append(out, p.optOut(), p.fill("kept.longer"))
-		case desk.KeptSearches:
-			out = append(out, p.texts.Fill("kept.searches", "days", p.days(p.rd.FAQMissDays(p.department.ID))))
-		case desk.KeptQuestions:
-			if questionDays > 0 {
-				out = append(out, p.texts.Fill("kept.questions", "days", p.days(questionDays)))
-			}
-		default:
-			out = append(out, p.fill("kept."+kind))
-		}
+// conversations describes chats and tickets, starting with the longest period.
+func (p retentionPolicy) conversations(hasSMS bool) []string {
+	names := describeNameMasking(p.rd, p.texts) + " " + p.fill("kept.rest")
+	out := []string{p.fill("kept.chats"), names}
+	if p.department.NoStore {
+		out = []string{p.fill("kept.mail.only"), p.noChats(), names}
 	}
-	return append(out, describeNameMasking(p.rd, p.texts), p.fill("kept.rest"))
+
+	if p.department.CloseAfter != 0 {
+		out = append(out, p.texts.Fill("kept.closing", "days", p.days(p.department.CloseAfter)))
+	}
+	if hasSMS {
+		out = append(out, p.fill("kept.sms"))
+	}
+	return out
 }
 
-// differences describes the departments that keep chats for another period.
+// differences describes the departments in which a transferred chat would get another period. A
+// library's chats stay in its own departments, whoever answers them.
 func (p retentionPolicy) differences(departments []desk.DepartmentRetention) (out []string) {
+	library := p.rd.LibraryOf(p.department.ID)
 	for _, d := range departments {
 		other := retentionPolicy{p.rd, p.texts, d}
 		switch {
+		case library != nil && !slices.Contains(library.Departments, d.ID):
 		case d.NoStore && !p.department.NoStore:
-			out = append(out, other.chats())
+			out = append(out, other.noChats())
 		case !d.NoStore && (d.Days != p.department.Days || p.department.NoStore):
 			out = append(out, other.fill("kept.of"))
 		}
@@ -124,30 +115,47 @@ func (p retentionPolicy) differences(departments []desk.DepartmentRetention) (ou
 	return out
 }
 
-func (p retentionPolicy) chats() string {
-	if p.department.NoStore {
-		return p.fill("kept.none") + " " + p.fill("kept.unanswered")
-	}
-	return p.fill("kept.chats")
+func (p retentionPolicy) noChats() string {
+	return p.fill("kept.none") + " " + p.fill("kept.unanswered")
 }
 
-func (p retentionPolicy) mail() string {
-	text := p.fill("kept.mail")
-	if p.department.NoStore {
-		text = p.fill("kept.mail.only")
+// readers says who can read the department's conversations.
+func (p retentionPolicy) readers() []string {
+	out := []string{p.fill("kept.readers")}
+	readers, partners := p.rd.AnsweringLibraries(p.department.ID)
+	if len(readers) > 0 {
+		out = append(out, p.texts.Fill("kept.shared", "libraries", strings.Join(readers, ", ")))
 	}
-	if p.department.CloseAfter != 0 {
-		text += " " + p.texts.Fill("kept.closing", "days", p.days(p.department.CloseAfter))
+	if len(partners) > 0 {
+		out = append(out, p.texts.Fill("kept.partners", "libraries", strings.Join(partners, ", ")))
 	}
-	return text
+	return out
 }
 
-func (p retentionPolicy) optOut() string {
-	text := p.fill("kept.optout")
-	if !p.department.NoStore { // otherwise chats has said it
-		text += " " + p.fill("kept.unanswered")
+// otherData describes the exceptions to all periods, and the remaining kinds of patron data.
+func (p retentionPolicy) otherData(departments []desk.DepartmentRetention) []string {
+	out := []string{p.fill("kept.longer")}
+	for _, kind := range patronDataKinds() {
+		switch kind {
+		case desk.KeptChats, desk.KeptMail, desk.KeptFiles: // see conversations
+		case desk.KeptSearches:
+			out = append(out, p.texts.Fill("kept.searches", "days", p.days(p.rd.FAQMissDays(p.department.ID))))
+		case desk.KeptQuestions:
+			if days := p.questionTextDays(departments); days > 0 {
+				out = append(out, p.texts.Fill("kept.questions", "days", p.days(days)))
+			}
+		default:
+			out = append(out, p.fill("kept."+kind))
+		}
 	}
-	return text + " " + p.optOutMail() + " " + p.fill("kept.optout.merged")
+	return append(out, p.fill("kept.else")+" "+p.fill("kept.invite"))
+}
+
+func (p retentionPolicy) optOut() []string {
+	return []string{
+		p.fill("kept.optout") + " " + p.fill("kept.unanswered"),
+		p.optOutMail() + " " + p.fill("kept.optout.merged"),
+	}
 }
 
 func (p retentionPolicy) optOutMail() string {
@@ -183,9 +191,13 @@ func (p retentionPolicy) days(n int) string { return p.texts.Count("days", "n", 
 
 // questionTextDays returns the longest period for which a department keeps the text of recorded
 // questions, or 0 if none does. A patron at a service desk cannot tell which department it belongs to.
-func questionTextDays(rd desk.Reader, departments []desk.DepartmentRetention) (days int) {
+// Other libraries' departments do not count.
+func (p retentionPolicy) questionTextDays(departments []desk.DepartmentRetention) (days int) {
+	own := p.rd.LibraryOf(p.department.ID)
 	for _, d := range departments {
-		if rd.StoresQuestionText(d.ID) {
+		library := p.rd.LibraryOf(d.ID)
+		foreign := own != nil && library != nil && library.ID != own.ID
+		if !foreign && p.rd.StoresQuestionText(d.ID) {
 			days = max(days, d.Days)
 		}
 	}
@@ -201,18 +213,6 @@ func describeNameMasking(rd desk.Reader, texts ui.Texts) string {
 		return texts.Fill("kept.name") + " " + texts.Fill("kept.name.older")
 	}
 	return texts.Fill("kept.name.stays")
-}
-
-// partners names the other libraries whose staff may answer the chats of a department, "" if there
-// are none.
-func (s *Service) partners(ctx context.Context, department string) (string, error) {
-	return desk.Get(ctx, s.store, desk.Actor{}, func(rd desk.Reader) string {
-		var names []string
-		for _, l := range rd.Border(department).Partners {
-			names = append(names, l.Name)
-		}
-		return strings.Join(names, ", ")
-	})
 }
 
 // patronDataKinds lists the distinct kinds of patron data that the desk stores.

@@ -17,32 +17,32 @@ import (
 	"refdesk/cluster/desk/locale"
 )
 
-// promiseChecks has a check for each text of "What we keep". A check reads its periods from the page,
+// promiseChecks has the checks for each text of "What we keep". A check reads its periods from the page,
 // and compares them with what the desk stores as time passes.
-var promiseChecks = map[string]func(*promise){
-	"kept.chats":         checkChats,
-	"kept.none":          checkUnstoredDepartment,
-	"kept.of":            checkOtherDepartment,
-	"kept.longer":        checkChatsKeptLonger,
-	"kept.optout":        checkOptOut,
-	"kept.optout.mail":   checkOptOutTicket,
-	"kept.optout.merged": checkMergedOptOutTicket,
-	"kept.unanswered":    checkUnansweredChat,
-	"kept.mail":          checkMailLikeChats,
-	"kept.mail.only":     checkMail,
-	"kept.closing":       checkAutoClose,
-	"kept.sms":           checkSMS,
-	"kept.searches":      checkSearches,
-	"kept.bans":          checkBans,
-	"kept.files":         checkFiles,
-	"kept.questions":     checkRecordedQuestions,
-	"kept.name":          checkNameRemoved,
-	"kept.name.older":    checkOlderNames,
-	"kept.name.stays":    checkNameStays,
-	"kept.rest":          checkRemainingText,
-	"kept.partners":      checkPartners,
-	"kept.else":          checkIPAddress, // and TestBrowserStoresNothingBeforeChat
-	"kept.ask":           checkExportAndErasure,
+var promiseChecks = map[string][]func(*promise){
+	"kept.chats":         {checkChats, checkMail, checkFiles},
+	"kept.none":          {checkUnstoredDepartment},
+	"kept.of":            {checkOtherDepartment},
+	"kept.longer":        {checkChatsKeptLonger},
+	"kept.optout":        {checkOptOut},
+	"kept.optout.mail":   {checkOptOutTicket},
+	"kept.optout.merged": {checkMergedOptOutTicket, checkOptOutFollowUps},
+	"kept.unanswered":    {checkUnansweredChat},
+	"kept.mail.only":     {checkMail, checkFiles},
+	"kept.closing":       {checkAutoClose},
+	"kept.sms":           {checkSMS},
+	"kept.searches":      {checkSearches},
+	"kept.bans":          {checkBans},
+	"kept.questions":     {checkRecordedQuestions},
+	"kept.name":          {checkNameRemoved},
+	"kept.name.older":    {checkOlderNames},
+	"kept.name.stays":    {checkNameStays},
+	"kept.rest":          {checkRemainingText},
+	"kept.readers":       {checkReaders},
+	"kept.shared":        {checkSharedDepartment},
+	"kept.partners":      {checkPartners},
+	"kept.else":          {checkIPAddress}, // and TestBrowserStoresNothingBeforeChat
+	"kept.ask":           {checkExportAndErasure},
 
 	"kept.invite": nil, // TestBrowserInvitation
 
@@ -51,6 +51,11 @@ var promiseChecks = map[string]func(*promise){
 	"kept.title":   nil,
 	"kept.years":   nil,
 	"kept.minutes": nil,
+
+	"kept.heading.text":    nil,
+	"kept.heading.optout":  nil,
+	"kept.heading.readers": nil,
+	"kept.heading.other":   nil,
 }
 
 // promiseSettings are the desks on which the page differs.
@@ -82,6 +87,13 @@ var promiseSettings = []struct {
 		p.set(desk.ClockPrefix+"patron_resumable", "45m")
 	}},
 	{name: "consortium", only: "kept.partners", setUp: func(p *promise) { p.must(p.store.Consortium()) }},
+	{name: "shared department", only: "kept.shared", setUp: func(p *promise) {
+		p.must(p.store.Consortium())
+		p.must(p.store.Admin(newOperator("eli", "east", "digital")))
+		p.must(p.store.Admin(&desk.SetDepartment{Department: desk.Department{
+			ID: "north", Name: "North desk", Default: true, AnsweredBy: []string{"digital"},
+		}}))
+	}},
 	{name: "level 11", level: 11, only: "kept.optout", setUp: func(*promise) {}},
 	{name: "level 6", level: 6, only: "kept.name", setUp: func(*promise) {}},
 	{name: "upgraded from level 6", level: 6, only: "kept.name.older", setUp: func(p *promise) {
@@ -103,28 +115,30 @@ func TestPrivacyPageMatchesTheDesk(t *testing.T) {
 		}
 
 		page := newPromise(t)
-		for key, check := range promiseChecks {
+		for key, checks := range promiseChecks {
 			values := page.placeholders(key)
-			if check == nil || values == nil || !strings.HasPrefix(key, settings.only) {
+			if checks == nil || values == nil || !strings.HasPrefix(key, settings.only) {
 				continue
 			}
 
 			shown[key] = true
-			t.Run(settings.name+"/"+key, func(t *testing.T) {
-				p := newPromise(t)
-				p.values = values
-				check(p)
-			})
+			for _, check := range checks {
+				t.Run(settings.name+"/"+key, func(t *testing.T) {
+					p := newPromise(t)
+					p.values = values
+					check(p)
+				})
+			}
 		}
 	}
 
 	for key := range locale.Get("en").Pages {
-		check, listed := promiseChecks[key]
+		checks, listed := promiseChecks[key]
 		switch {
 		case !strings.HasPrefix(key, "kept.") || strings.Contains(key, ":"):
 		case !listed:
 			t.Errorf("%s has no entry in promiseChecks", key)
-		case check != nil && !shown[key]:
+		case checks != nil && !shown[key]:
 			t.Errorf("no desk in promiseSettings shows %s", key)
 		}
 	}
@@ -298,6 +312,7 @@ func checkOtherDepartment(p *promise) {
 	p.must(p.store.Connect("dora"))
 	p.answerChat("dora", p.openChat("digital", false))
 	p.assertKeptFor(p.period("days"), patronName)
+	p.assertKeptFor(p.period("period"), patronTopic)
 }
 
 func checkChatsKeptLonger(p *promise) {
@@ -331,6 +346,35 @@ func checkMergedOptOutTicket(p *promise) {
 	p.assertKeptFor(p.period("period"), patronTopic)
 }
 
+// checkOptOutFollowUps covers a split message, a look-up ticket and a late reply.
+func checkOptOutFollowUps(p *promise) {
+	ticket := p.as("ana", &desk.OpenTicket{Chat: p.endedChat(true)}).Ticket
+	reply := func(text string) desk.Reply {
+		return p.do(desk.NodeActor("n0"), &desk.IngestMail{
+			Group: "help", Department: "reference", DedupeKey: desktest.FileHash(text), Kind: desk.MailHuman, Auth: desk.AuthPass, Silent: true,
+			From: patronEmail, Text: text, BodyHash: desktest.FileHash(text),
+			Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: ticket}},
+		})
+	}
+	p.closeTicket(p.as("ana", &desk.SplitTicket{Ticket: ticket, Entry: reply("Globes?").Entry}).Ticket)
+	p.closeTicket(ticket)
+
+	missed := p.do(desk.PatronActor("p2"), &desk.OpenChat{ID: "q", Department: "reference", Question: "Hello?", NoStore: true}).Chat
+	p.do(desk.PatronActor("p2"), &desk.LeaveChat{Chat: missed})
+	lookUp := p.as("ana", &desk.ReachPatron{Chat: missed, Email: "other@patron.example", Text: "Atlases?"}).Ticket
+	mail := p.do(desk.NodeActor("n0"), &desk.ComposeMail{Ticket: lookUp, Entry: 2, MessageID: "<a@library.example>", Body: []byte("x")}).Mail
+	p.closeTicket(lookUp)
+	p.pass(time.Minute)
+	p.must(p.asNode(&desk.ClaimMail{ID: mail}))
+	p.must(p.asNode(&desk.MailSent{ID: mail, Term: p.store.Term}))
+
+	const late = 30 * oneDay
+	p.pass(late - p.elapsed)
+	p.closeTicket(reply("Charts?").Ticket)
+	p.assertKeptFor(p.period("period"), "Globes?", "Atlases?")
+	p.assertKeptFor(late+p.period("period"), "Charts?")
+}
+
 func checkUnansweredChat(p *promise) {
 	p.do(desk.PatronActor("p1"), &desk.LeaveChat{Chat: p.openChat("reference", true)})
 	other := p.do(desk.PatronActor("p2"), &desk.OpenChat{ID: "q", Department: "reference", Question: "Atlases?", NoStore: true}).Chat
@@ -342,11 +386,6 @@ func checkUnansweredChat(p *promise) {
 	p.pass(oneDay)
 	p.assertStored(false, "Atlases?")
 	p.assertKeptFor(p.period("days"), patronTopic)
-}
-
-func checkMailLikeChats(p *promise) {
-	p.values = p.placeholders("kept.chats")
-	checkMail(p)
 }
 
 func checkMail(p *promise) {
@@ -473,15 +512,9 @@ func checkRemainingText(p *promise) {
 	p.assertKeptFor(p.period("period"), "Zelda", "4 Elm Road", "https://example.org/maps", "a nurse")
 }
 
-func checkPartners(p *promise) {
-	if got := p.values["libraries"]; got != "South Library" {
-		p.t.Errorf("got partners %q, want South Library", got)
-	}
-
-	p.must(p.store.Connect("sam"))
-	chat := p.openChat("north", false)
-	ticket := p.as("nils", &desk.OpenTicket{Department: "north", Text: "Maps?"}).Ticket
-	assertReads := func(account string, wantChat, wantTicket bool) {
+// accessCheck returns a function that asserts whether an account can read a chat and a ticket.
+func (p *promise) accessCheck(chat, ticket uint64) func(account string, wantChat, wantTicket bool) {
+	return func(account string, wantChat, wantTicket bool) {
 		p.must(p.store.View(p.t.Context(), desk.StaffActor(account, ""), func(rd desk.Reader) error {
 			_, errChat := rd.Chat(chat)
 			_, errTicket := rd.Ticket(ticket)
@@ -491,6 +524,39 @@ func checkPartners(p *promise) {
 			return nil
 		}))
 	}
+}
+
+func checkReaders(p *promise) {
+	admin := newOperator("root", "digital")
+	admin.Staff.Role = desk.RoleAdmin
+	p.must(p.store.Admin(admin))
+
+	assertReads := p.accessCheck(p.endedChat(false), p.receiveMail())
+	assertReads("ben", true, true)
+	assertReads("root", true, true)
+}
+
+func checkSharedDepartment(p *promise) {
+	if got := p.values["libraries"]; got != "East Library" {
+		p.t.Errorf("got libraries %q, want East Library", got)
+	}
+
+	p.must(p.store.Connect("nils"))
+	ticket := p.as("nils", &desk.OpenTicket{Department: "north", Text: "Maps?"}).Ticket
+	assertReads := p.accessCheck(p.openChat("north", false), ticket)
+	assertReads("eli", true, true)
+	assertReads("eve", false, false)
+}
+
+func checkPartners(p *promise) {
+	if got := p.values["libraries"]; got != "South Library" {
+		p.t.Errorf("got partners %q, want South Library", got)
+	}
+
+	p.must(p.store.Connect("sam"))
+	chat := p.openChat("north", false)
+	ticket := p.as("nils", &desk.OpenTicket{Department: "north", Text: "Maps?"}).Ticket
+	assertReads := p.accessCheck(chat, ticket)
 
 	p.advance(time.Minute)
 	p.as("sam", &desk.ClaimChat{Chat: chat})

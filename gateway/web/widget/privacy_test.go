@@ -19,10 +19,11 @@ func TestPrivacyPage(t *testing.T) {
 	}
 
 	for path, want := range map[string][]string{
-		"/privacy":                              {"your chat for 90 days after it ends", "Digital Learning: 30 days", "Files you send", "chat again after 24 hours", `href="/chat/reference"`},
-		"/privacy?department=digital":           {"your chat for 30 days after it ends", "Reference: 90 days"},
-		"/privacy?department=nowhere&lang=es":   {"durante 90 días", `lang="es"`},
-		"/privacy?department=reference&lang=fr": {"90 jours après la fin"},
+		"/privacy":                              {"After 90 days, we remove", "Digital Learning keeps text for 10 years and names for 30 days", "files", "for 24 hours", `href="/chat/reference"`},
+		"/privacy?department=digital":           {"After 30 days, we remove", "Reference keeps text for 10 years and names for 90 days"},
+		"/privacy?department=nowhere&lang=es":   {"Después de 90 días", `lang="es"`},
+		"/privacy?department=reference&lang=fr": {"Après 90 jours"},
+		"/privacy?lang=ar":                      {`dir="rtl"`, "<li>\u2068Digital Learning\u2069"},
 	} {
 		a := h.call("GET", path, "", nil)
 		for _, w := range want {
@@ -37,6 +38,56 @@ func TestPrivacyPage(t *testing.T) {
 	}
 }
 
+func newOperator(account string, departments ...string) *desk.SetStaff {
+	return &desk.SetStaff{New: true, Staff: desk.Staff{
+		Account: account, Name: account, PublicName: account, Role: desk.RoleOperator, Departments: departments,
+	}}
+}
+
+// North's partner is South. East is unrelated, and "digital" belongs to no library.
+func TestPrivacyPageInAConsortium(t *testing.T) {
+	group := &desk.SetSetting{Setting: desk.Setting{Name: desk.GroupSetting, Value: "digital north south"}}
+	eli := newOperator("eli", "east", "digital")
+	disabled := newOperator("eli", "east", "digital")
+	disabled.Staff.Disabled = true
+	eastPeriod := &desk.SetDepartment{Department: desk.Department{ID: "east", Name: "East desk", Retention: 400, RecordsText: true}}
+	fallback := &desk.SetDepartment{Department: desk.Department{ID: "digital", Name: "Digital", Backups: []string{"eve"}}}
+	takeOver := &desk.SetLibrary{Library: desk.Library{ID: "east", Name: "East Library", Departments: []string{"east", "digital"}}}
+
+	for _, c := range []struct {
+		name, department string
+		setUp            []desk.Command
+		want, unwanted   string
+	}{
+		{"shared rota", "north", []desk.Command{group, eli}, "help us: East Library, South Library.", "Some staff"},
+		{"unused shared department", "north", []desk.Command{eli}, "help us: South Library.", "East"},
+		{"disabled account", "north", []desk.Command{group, disabled}, "help us: South Library.", "East"},
+		{"own staff", "north", []desk.Command{group, newOperator("eli", "north", "east", "digital")}, "help us: South Library.", "East"},
+		{"shared department's page", "digital", []desk.Command{eli}, "read and answer them: East Library.", "help us"},
+		{"shared department's fallback staff", "digital", []desk.Command{fallback}, "help us: East Library.", "Some staff"},
+		{"other library's period", "north", []desk.Command{eastPeriod}, "After 90 days", "400 days"},
+		{"own library's period", "digital", []desk.Command{eastPeriod, takeOver}, "names for 400 days", "North desk keeps"},
+		{"period after a transfer into a library", "digital", []desk.Command{eastPeriod}, "names for 400 days", "help us"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			h := newTestDesk(t, options{})
+			if err := h.store.Consortium(); err != nil {
+				t.Fatal(err)
+			}
+			for _, command := range c.setUp {
+				if err := h.store.Admin(command); err != nil {
+					t.Fatal(err)
+				}
+			}
+
+			page := string(h.call("GET", "/privacy?department="+c.department, "", nil).body)
+			if !strings.Contains(page, c.want) || strings.Contains(page, c.unwanted) {
+				t.Errorf("got %s, want %q and not %q", page, c.want, c.unwanted)
+			}
+		})
+	}
+}
+
 func TestPrivacyPageSaysWhatRemains(t *testing.T) {
 	h := newTestDesk(t, options{level: 7})
 	h.as("ana", &desk.OpenTicket{Department: "reference", Text: "From before the upgrade"})
@@ -45,7 +96,7 @@ func TestPrivacyPageSaysWhatRemains(t *testing.T) {
 	}
 
 	page := string(h.call("GET", "/privacy", "", nil).body)
-	for _, want := range []string{"we also remove it from the messages", "may still have it", "The rest of the text stays"} {
+	for _, want := range []string{"also removed from messages", "may still have it", "personal details may stay"} {
 		if !strings.Contains(page, want) {
 			t.Errorf("got %s, want it to contain %q", page, want)
 		}
