@@ -274,7 +274,7 @@ func TestPassword(t *testing.T) {
 		t.Errorf("other sessions went from %d to %d, want one fewer", others(before), others(after))
 	}
 
-	v.PostAndFollow("/sessions/end").AssertContains(t, http.StatusOK, "your only active session")
+	v.PostAndFollow("/sessions/end").AssertContains(t, http.StatusOK, "your only active session", "XMPP clients stay connected")
 	if a, b := third.Get("/devices").Status, fourth.Get("/devices").Status; a != http.StatusSeeOther || b != http.StatusSeeOther {
 		t.Error("another browser is still signed in")
 	}

@@ -237,7 +237,7 @@ func (p *Pages) EndSessions(w http.ResponseWriter, r *http.Request, who *session
 	if id != "" {
 		return p.Done(w, r, "/devices", "That browser is signed out.")
 	}
-	return p.Done(w, r, "/devices", "All other sessions were signed out.")
+	return p.Done(w, r, "/devices", "All other browsers were signed out. XMPP clients stay connected.")
 }
 
 // staffMailPreference is the user's setting for receiving tickets by email.

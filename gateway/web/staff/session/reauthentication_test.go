@@ -139,7 +139,7 @@ func TestTwoFactorEnrolmentForm(t *testing.T) {
 	l.As("rosa").Post("/second-step", older...).AssertContains(t, http.StatusUnprocessableEntity, "That took too long")
 	enrol(v)
 	v.Post("/second-step", older...).AssertContains(t, http.StatusUnprocessableEntity, "a code from your app, too")
-	v.PostAndFollow("/people/rosa/second-step").AssertContains(t, http.StatusOK, "On since")
+	v.PostAndFollow("/people/rosa/second-step").AssertContains(t, http.StatusOK, "On since", "Single sign-on and XMPP clients never ask")
 	l.AdvanceClock(20 * time.Minute)
 	v.Post("/second-step", older...).AssertContains(t, http.StatusUnprocessableEntity, "That took too long")
 }
