@@ -31,3 +31,15 @@ func TestPreviewWarnsIfColumnsSuggestOtherKind(t *testing.T) {
 		}
 	}
 }
+
+func TestTicketsWithoutStatus(t *testing.T) {
+	for file, want := range map[string]bool{
+		"Date,Question,Answer\n2026-06-01,Maps?,":             true,
+		"Date,Question,Answer\n2026-06-01,Maps?,Upstairs":     false,
+		"Date,Question,Answer,Status\n2026-06-01,Maps?,,open": false,
+	} {
+		if p := newReimportDesk(t, desk.Level).plan(desk.ImportedTickets, file); hasRemark(p, "no status column") != want {
+			t.Errorf("%q: got %v, want a warning: %t", file, p.Remarks, want)
+		}
+	}
+}

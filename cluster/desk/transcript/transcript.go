@@ -288,6 +288,7 @@ func (f *File) scan(rows []rowGroup) error {
 	departments := map[string]*Department{}
 	statuses := sheet.NewMapper(&f.Report, f.opts.Columns, false)
 	var guessed []rowGroup
+	unanswered := false
 	for _, g := range rows {
 		if f.rowPerMessage {
 			f.sortMessages(g.rows)
@@ -336,6 +337,7 @@ func (f *File) scan(rows []rowGroup) error {
 
 		if c.ticket {
 			f.listStatus(statuses, row)
+			unanswered = unanswered || !c.staffWroteLast()
 		}
 		if c.State == desk.TicketPending {
 			f.Pending++
@@ -355,6 +357,11 @@ func (f *File) scan(rows []rowGroup) error {
 	for _, g := range guessed {
 		f.warn(f.table.At(g.rows[0]).Line, f.parseConversation(g).identifySpeakers(f).warning())
 	}
+	if unanswered && !f.table.Has("state") {
+		f.Note(0, "there is no status column, so all tickets are imported as closed, even unanswered ones; "+
+			"to keep some open, add a column Status with open or closed")
+	}
+
 	f.noteJoined()
 	slices.SortStableFunc(f.Remarks, func(a, b sheet.Remark) int { return a.Line - b.Line })
 
