@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -53,10 +54,8 @@ func findHeader(start csvReader, separators []byte, k Kind) (*Table, error) {
 	return best.Table, nil
 }
 
-// headerCandidates returns the leading rows, except for data below home-made headings, in which a
-// value such as "Phone" would pass for a heading.
-func headerCandidates(rows csvReader, k Kind) (all []headerCandidate) {
-	above := 0 // the most cells in an earlier row that could be the header
+// leadingRows returns the rows that are searched for the header.
+func leadingRows(rows csvReader, k Kind) (all []headerCandidate) {
 	for range maxHeaderRow {
 		cells, wellFormed, ok := rows.readRow()
 		if !ok {
@@ -81,8 +80,18 @@ func headerCandidates(rows csvReader, k Kind) (all []headerCandidate) {
 		if c.hasData && c.filled == 1 { // a row that was split at the wrong separator
 			c.known = 0
 		}
+		all = append(all, c)
+	}
+	return all
+}
 
-		if cells[0] == "" && c.filled > 1 { // a grid's corner is often empty
+// headerCandidates returns the leading rows, except for data below home-made headings, in which a
+// value such as "Phone" would pass for a heading.
+func headerCandidates(rows csvReader, k Kind) (all []headerCandidate) {
+	above := 0 // the most cells in an earlier row that could be the header
+	leading := leadingRows(rows, k)
+	for i, c := range leading {
+		if c.Heads[0] == "" && c.filled > 1 && !c.isTitleOf(leading[i+1:]) { // a grid's corner is often empty
 			c.filled++
 		}
 
@@ -96,6 +105,39 @@ func headerCandidates(rows csvReader, k Kind) (all []headerCandidate) {
 		all = append(all, c)
 	}
 	return all
+}
+
+// isTitleOf tells an indented title from a grid's headings by the first wider row below it. In a grid,
+// that row or the headings have hours, dates or counts.
+func (c headerCandidate) isTitleOf(below []headerCandidate) bool {
+	i := slices.IndexFunc(below, func(b headerCandidate) bool { return b.filled > c.filled })
+	if i < 0 || c.Has(gridFields...) {
+		return false
+	}
+
+	wider := below[i]
+	named := false // it has a recognised heading, unlike "Shift 1"
+	seen := map[string]bool{}
+	for column, cell := range wider.Heads {
+		if cell == "" {
+			continue
+		}
+		if seen[cell] || strings.Trim(cell, "0123456789 ") == "" {
+			return false
+		}
+		seen[cell] = true
+		named = named || (wider.fieldAt(column) != "" && countWithDigits(cell) == 0)
+	}
+	return named || (countWithDigits(wider.Heads...) == 0 && countWithDigits(c.Heads...) < 2)
+}
+
+func countWithDigits(cells ...string) (n int) {
+	for _, cell := range cells {
+		if strings.ContainsAny(cell, "0123456789") {
+			n++
+		}
+	}
+	return n
 }
 
 // CheckHeadings returns an error if the header row appears to describe a person.
