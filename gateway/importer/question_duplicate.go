@@ -92,6 +92,9 @@ func (f *questionFile) noteDuplicate(old, q *desk.RecordedQuestion) {
 	case !f.hasTimeOfDay(q.At) && q.By == "" && len(q.Refs) == 0:
 		f.noteOnce(sheet.Row{}, "rows without a time of day that equal earlier ones count as already recorded; "+
 			"if they are other questions, undo the earlier import and import both lists as one file")
+	case f.counted:
+		f.noteOnce(sheet.Row{}, "questions that an earlier import has at the same time count as already recorded; "+
+			"if they are other questions, such as a second desk's, undo the imports of these days, then import both sheets as one file")
 	}
 }
 

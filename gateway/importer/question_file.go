@@ -152,6 +152,9 @@ func (f *questionFile) open(body io.Reader, given sheet.Given) (*sheet.Table, er
 		}
 	}
 
+	if err := t.PrepareGrid(&f.Report, rota.GridDays(t, false)); err != nil {
+		return nil, err
+	}
 	if err := f.checkDateColumn(t); err != nil {
 		return nil, err
 	}

@@ -43,14 +43,21 @@ func (y *tally) prepare(t *sheet.Table) (remarks []string, err error) {
 	_, columns := t.Sample()
 	columns = slices.DeleteFunc(columns, func(c sheet.SampledColumn) bool { return c.Holds != cmp.Or(y.grid, "count") })
 
+	parts := slices.DeleteFunc(slices.Clone(columns), func(c sheet.SampledColumn) bool { return sheet.NamesTotal(c.Heading) })
+
 	var added []string
 	for _, c := range columns {
-		if isTotalOf(c, columns) {
+		switch {
+		case len(parts) == 0 || !sheet.NamesTotal(c.Heading):
+		case isSumOf(c, parts):
 			t.Remap(c, "")
 			remarks = append(remarks, fmt.Sprintf("«%.60s» is not counted, because it is the total of the other columns", c.Heading))
-		} else {
-			added = append(added, c.Heading)
+			continue
+		default:
+			remarks = append(remarks, fmt.Sprintf("«%.60s» is counted too, because it differs from the sum of the other columns; "+
+				"if it is a total, ignore that column", c.Heading))
 		}
+		added = append(added, c.Heading)
 	}
 
 	y.counted = len(added) > 0
@@ -62,13 +69,8 @@ func (y *tally) prepare(t *sheet.Table) (remarks []string, err error) {
 	return remarks, nil
 }
 
-// isTotalOf reports whether a column is headed as a total, and is the sum of the columns that are not.
-func isTotalOf(total sheet.SampledColumn, columns []sheet.SampledColumn) bool {
-	if !sheet.NamesTotal(total.Heading) {
-		return false
-	}
-
-	parts := slices.DeleteFunc(slices.Clone(columns), func(c sheet.SampledColumn) bool { return sheet.NamesTotal(c.Heading) })
+// isSumOf reports whether a column is the sum of the parts in every sampled row.
+func isSumOf(total sheet.SampledColumn, parts []sheet.SampledColumn) bool {
 	for row, cell := range total.Cells {
 		rest, _ := strconv.Atoi(cell) // an empty cell is 0
 		for _, part := range parts {
@@ -79,7 +81,7 @@ func isTotalOf(total sheet.SampledColumn, columns []sheet.SampledColumn) bool {
 			return false
 		}
 	}
-	return len(parts) > 0
+	return true
 }
 
 // adviseOnCounts says how to count the unmapped columns of numbers.
@@ -155,10 +157,14 @@ func (f *questionFile) noteCountedDays(r desk.Reader, fresh []desk.RecordedQuest
 		days[dayOf(q.At)] = true
 	}
 
+	outcome := "if they are the same questions, undo one of the imports, or they count twice"
+	if len(fresh) < len(f.questions) { // noteDuplicate has given the advice
+		outcome = "only those that are not already recorded are added"
+	}
+
 	for old := range r.RecordedQuestions(f.department.ID, max(0, fresh[0].At.Add(-margin)), fresh[len(fresh)-1].At.Add(margin)) {
 		if old.Import != "" && days[dayOf(old.At)] {
-			f.Note(0, "some of these days, such as %s, already have imported questions; "+
-				"if they are the same questions, undo one of the imports, or they count twice", dayOf(old.At))
+			f.Note(0, "some of these days, such as %s, already have imported questions; %s", dayOf(old.At), outcome)
 			return
 		}
 	}

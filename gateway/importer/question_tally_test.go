@@ -6,6 +6,9 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
+
+	"github.com/xuri/excelize/v2"
 
 	"refdesk/cluster/desk"
 )
@@ -34,6 +37,10 @@ func TestTallySheets(t *testing.T) {
 		{"Date,1-2,13-14\n2026-06-01,1,2", "1-2=time heading;13-14=time heading", "01 01:00 desk :1 01 13:00 desk :2", ""},
 		{"Topic,6/12/26,6/13/26\nMaps,1,2\nDay total,1,2", "6/12/26=day heading;6/13/26=day heading", "12 00:00 desk Maps:1 13 00:00 desk Maps:2", ""},
 		{"Week of,Time,Mon,Wed\n2026-06-01,2-3,1,2", "Mon=day heading;Wed=day heading", "01 14:00 desk :1 03 14:00 desk :2", "first day of its week"},
+		{"Date,Maps,Total\n2026-06-01,2,3", "Maps=count;Total=count", "01 00:00 desk :5", "«Total» is counted too"},
+		{"Topic,6/13/26\nMaps,1\nSubtotal,1", "6/13/26=day heading", "13 00:00 desk Maps:1", `"Subtotal" is skipped as a total on line 3`},
+		{"Desk,Topic,6/13/26\nMain,Maps,1\nMain,Subtotal,1", "6/13/26=day heading", "13 00:00 desk Maps:1", "total on line 3"},
+		{"Date,9\n2026-06-01,9\nDate,9\n2026-06-02,1", "9=time heading", "01 09:00 desk :9 02 09:00 desk :1", "headings are skipped on line 3,"},
 	} {
 		d := newReimportDesk(t, desk.Level)
 		d.mapColumns(tc.choices)
@@ -74,5 +81,40 @@ func TestTallyPreviewHasARowForEachCell(t *testing.T) {
 	d.mapColumns(topicChoices)
 	if got := d.plan(desk.ImportedQuestions, topicTally).Rows; len(got) != 3 || got[0].Cells[5] != "2 questions" {
 		t.Errorf("got %v, want three rows, the first with 2 questions", got)
+	}
+}
+
+func TestSecondDesksTally(t *testing.T) {
+	for count, added := range map[int]int{2: 0, 5: 2} {
+		d := newReimportDesk(t, desk.Level)
+		d.mapColumns("9-10=time heading")
+		d.importFile(desk.ImportedQuestions, "Date,9-10\n2026-06-01,3")
+
+		p := d.plan(desk.ImportedQuestions, fmt.Sprint("Date,9-10\n2026-06-01,", count))
+		if p.New != added || !hasRemark(p, "as one file") || hasRemark(p, "count twice") {
+			t.Errorf("got %d new and %v, want %d and advice to import one file", p.New, p.Remarks, added)
+		}
+	}
+}
+
+// Both years display their date as 1-Jun, and the merged count is not copied.
+func TestTallyWorkbookWithHiddenYear(t *testing.T) {
+	d := newReimportDesk(t, desk.Level)
+	d.mapColumns("1-Jun=day heading")
+	for _, step := range []struct{ year, added int }{{2025, 3}, {2026, 3}, {2026, 0}} {
+		book := excelize.NewFile()
+		style, err := book.NewStyle(&excelize.Style{NumFmt: 16})
+		d.check(err)
+		d.check(book.SetSheetCol("Sheet1", "A1", &[]any{"Topic", "Maps", "Fees"}))
+		d.check(book.SetSheetCol("Sheet1", "B1", &[]any{time.Date(step.year, 6, 1, 0, 0, 0, 0, time.UTC), 3}))
+		d.check(book.SetCellStyle("Sheet1", "B1", "B1", style))
+		d.check(book.MergeCell("Sheet1", "B2", "B3"))
+		file, err := book.WriteToBuffer()
+		d.check(err)
+		d.check(book.Close())
+
+		if p := d.importFile(desk.ImportedQuestions, file.String()); p.New != step.added {
+			t.Errorf("%d: got %d new, want %d", step.year, p.New, step.added)
+		}
 	}
 }

@@ -77,7 +77,9 @@ func TestGridErrors(t *testing.T) {
 
 func FuzzGrid(f *testing.F) {
 	f.Add(",Mon,2027-01-19\nEarly (9-1),Ana,Zoë")
+	f.Add(mergedXML)
 	f.Fuzz(func(t *testing.T, file string) {
+		_, _ = importMapped(file)
 		for _, kind := range []string{"day heading", "time heading", "person heading"} {
 			in, _ := importGrid(file, kind)
 			for _, shift := range in.Shifts {

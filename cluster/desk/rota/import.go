@@ -69,6 +69,7 @@ func ImportWith(data []byte, d desk.Department, staff []*desk.Staff, now time.Ti
 		staff:  newStaffMatcher(d, staff),
 		zones:  map[string]zoneInfo{},
 		warned: map[string]bool{},
+		added:  map[string]bool{},
 	}
 	imp.values = sheet.NewMapper(&imp.out.Report, o.Given, o.Review)
 	imp.people = imp.staff.personTarget(staff)
@@ -123,6 +124,7 @@ type importer struct {
 	timesInCells bool                      // a grid's cells hold times instead of names
 	datedRows    bool                      // the table has a date column
 	warned       map[string]bool
+	added        map[string]bool // the table's shifts so far
 	values       *sheet.Mapper
 	people       sheet.Target
 	out          Imported

@@ -17,10 +17,11 @@ type staffMatcher struct {
 	department desk.Department
 	byMail     map[string]*desk.Staff   // keyed by email address and by username
 	byName     map[string][]*desk.Staff // keyed by the folded words of each form of a name
+	namedBy    map[string]bool          // cache for isNamedBy
 }
 
 func newStaffMatcher(d desk.Department, staff []*desk.Staff) *staffMatcher {
-	m := &staffMatcher{department: d, byMail: map[string]*desk.Staff{}, byName: map[string][]*desk.Staff{}}
+	m := &staffMatcher{department: d, byMail: map[string]*desk.Staff{}, byName: map[string][]*desk.Staff{}, namedBy: map[string]bool{}}
 	for _, s := range staff {
 		if s.Disabled || s.Role < desk.RoleTrainee {
 			continue
@@ -56,6 +57,21 @@ func (m *staffMatcher) matchEmail(address string) *desk.Staff {
 		return nil
 	}
 	return s
+}
+
+// isNamedBy reports whether a cell names a staff member. "Day total" does not, even if one is called Day.
+func (m *staffMatcher) isNamedBy(cell string) bool {
+	if !strings.ContainsFunc(cell, unicode.IsLetter) {
+		return false
+	}
+
+	named, ok := m.namedBy[cell]
+	if !ok {
+		t := m.parseTitle(truncate(cell), "")
+		named = len(t.names) > 0 && t.namesStandAlone()
+		m.namedBy[cell] = named
+	}
+	return named
 }
 
 // choose returns the only staff member with a name, preferring members of the department.

@@ -75,6 +75,10 @@ func (imp *importer) importTable(data []byte) error {
 
 		Prefixes:   strings.Fields("scheduled shift event employee staff"),
 		Unprefixed: []string{"who"},
+
+		Sheets:     "Each import replaces the last, so put all shifts on one sheet: in a grid, the weeks side by side under their dates",
+		FillMerged: true,
+		NamesStaff: imp.staff.isNamedBy,
 	})
 	if err != nil {
 		return err
@@ -103,6 +107,10 @@ func (imp *importer) importTable(data []byte) error {
 
 	imp.datedRows = t.Has("date")
 	imp.out.Report = t.Report()
+	if err := t.PrepareGrid(&imp.out.Report, GridDays(t, true)); err != nil {
+		return err
+	}
+
 	t.NoteDiscarded(&imp.out.Report, "status", "show as", "absent", "notes")
 	if err := t.CheckDateColumns("date", "end date", "days", "from", "to", "times", "first", "last"); err != nil {
 		return err
@@ -260,6 +268,13 @@ func (imp *importer) importRow(row sheet.Row) error {
 	if err != nil {
 		return err
 	}
+
+	// A merged cell may cover several rows with the same hours.
+	key := fmt.Sprintln(accounts, row.Cell("place"), shift)
+	if row.IsCopy() && imp.added[key] {
+		return nil
+	}
+	imp.added[key] = true
 
 	imp.warnOnce(row.Line, warning)
 	imp.add(row.Line, accounts, row.Cell("place"), []desk.Shift{shift})

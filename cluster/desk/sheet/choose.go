@@ -5,7 +5,8 @@ package sheet
 import (
 	"cmp"
 	"errors"
-	"strings"
+	"fmt"
+	"slices"
 
 	"github.com/xuri/excelize/v2"
 )
@@ -15,21 +16,48 @@ type sheetChoice struct {
 	Sheet string
 	First bool     // it is the workbook's first sheet
 	Alike []string // unread sheets with equally many recognised headings
+	Other []string // further unread sheets with data
+
+	// These are read only for grids.
+	Serials map[cellID]float64
+	Merged  map[cellID]span
 }
 
 // note adds a remark to r if the user may have expected a different sheet.
-func (c sheetChoice) note(r *Report) {
+func (c sheetChoice) note(r *Report, k Kind) {
+	var unread []string
+	for _, name := range slices.Concat(c.Alike, c.Other) {
+		unread = append(unread, fmt.Sprintf("«%.31s»", name)) // Excel's limit
+	}
+	advice := cmp.Or(k.Sheets, "To import more than one sheet, save each as a file of its own")
+
 	switch {
+	case len(c.Other) > 0, len(c.Alike) > 1:
+		r.Note(0, "read from the sheet «%.60s» only, although there is also data in %s. %s", c.Sheet, listSome(unread), advice)
 	case len(c.Alike) > 0:
-		r.Note(0, "read from the sheet «%.60s» only, although «%.200s» looks the same. To import more than one sheet, save each as a file of its own",
-			c.Sheet, strings.Join(c.Alike, "», «"))
+		r.Note(0, "read from the sheet «%.60s» only, although %s looks the same. %s", c.Sheet, unread[0], advice)
 	case !c.First && c.Sheet != "":
 		r.Note(0, "read from the sheet «%.60s», which has the headings", c.Sheet)
 	}
 }
 
+// listUnread sets Alike and Other. A cover sheet is left out, unless the user has mapped columns: the
+// mapping says nothing about other sheets, whose headings may be other dates.
+func (c *sheetChoice) listUnread(sheets []sheetScore, known int, k Kind) {
+	for _, h := range sheets {
+		switch {
+		case h.name == c.Sheet, !h.hasData:
+		case h.known == known && known > 0:
+			c.Alike = append(c.Alike, h.name)
+		case h.known > 1, len(k.Given) > 0:
+			c.Other = append(c.Other, h.name)
+		}
+	}
+}
+
 // sheetScore rates how well a sheet matches a Kind.
 type sheetScore struct {
+	name    string
 	known   int  // number of recognised fields
 	hasData bool // there are rows below the headings
 }
@@ -41,21 +69,24 @@ func (h sheetScore) less(other sheetScore) bool {
 // chooseSheet picks the non-empty sheet with the most recognised headings. The earliest wins a tie.
 func chooseSheet(book *excelize.File, k Kind) (c sheetChoice, err error) {
 	var best sheetScore
+	var all []sheetScore
 	var firstErr error
 	for i, name := range book.GetSheetList() {
 		h, found, err := scoreSheet(book, name, k)
+		h.name = name
 		switch {
 		case err != nil:
 			firstErr = cmp.Or(firstErr, sheetError(name, err))
+			h.hasData = true
 		case !found:
 		case c.Sheet == "" || best.less(h):
 			c = sheetChoice{Sheet: name, First: i == 0}
 			best = h
-		case h == best && h.known > 0 && h.hasData:
-			c.Alike = append(c.Alike, name)
 		}
+		all = append(all, h)
 	}
 
+	c.listUnread(all, best.known, k)
 	if c.Sheet == "" {
 		return c, cmp.Or(firstErr, errors.New("the workbook is empty"))
 	}

@@ -28,10 +28,24 @@ const (
 	gridCells    = "Cell"
 )
 
-// grid holds the arguments of Table.Unpivot.
+// grid holds the arguments of Table.Unpivot, and what Table.PrepareGrid found.
 type grid struct {
 	columns                 []int
 	headingField, cellField string
+
+	headings []string        // Table.Heads, with stored dates in place of unreadable ones
+	repeats  map[int]bool    // lines that repeat the headings
+	copies   map[cellID]bool // cells that were filled from a merged cell
+}
+
+// mapsGrid reports whether the user has mapped a heading of a grid.
+func (k Kind) mapsGrid() bool {
+	for _, field := range k.Given {
+		if slices.Contains(gridFields, field) {
+			return true
+		}
+	}
+	return false
 }
 
 // GridKind returns what the user says the headings are, such as DayHeading, or "" if the table is not
@@ -74,7 +88,15 @@ func columnLetters(column int) string {
 // as headingField and its text as cellField, so other columns for those fields are ignored. Call it
 // before Report.
 func (t *Table) Unpivot(kind, headingField, cellField string) {
-	t.grid = &grid{t.columns[kind], headingField, cellField}
+	t.grid = &grid{
+		columns:      t.columns[kind],
+		headingField: headingField,
+		cellField:    cellField,
+		headings:     slices.Clone(t.Heads),
+		repeats:      map[int]bool{},
+		copies:       map[cellID]bool{},
+	}
+
 	for _, field := range []string{headingField, cellField} {
 		if field != kind {
 			delete(t.columns, field)
@@ -86,7 +108,8 @@ func (g *grid) supplies(field string) bool {
 	return g != nil && (field == g.headingField || field == g.cellField)
 }
 
-// Rows is like Peek, but splits the rows of a grid. It leaves out empty cells and totals.
+// Rows is like Peek, but splits the rows of a grid. It leaves out empty cells, totals and the
+// repeated headings that PrepareGrid found.
 func (t *Table) Rows() iter.Seq[Row] {
 	if t.grid == nil {
 		return t.Peek()
@@ -97,18 +120,30 @@ func (t *Table) Rows() iter.Seq[Row] {
 			if !row.Whole && !yield(row) {
 				return
 			}
-			if NamesTotal(row.label()) {
+
+			filled := row.filledColumns()
+			if len(filled) == 0 || t.grid.repeats[row.Line] || row.totalLabel() != "" {
 				continue
 			}
 
-			for _, column := range t.grid.columns {
+			for _, column := range filled {
 				row.Place.gridColumn = column + 1
-				if text := row.textAt(column); text != "" && !isFiller(text) && !yield(row) {
+				if !yield(row) {
 					return
 				}
 			}
 		}
 	}
+}
+
+// filledColumns returns the columns of the grid in which the row has a value.
+func (r Row) filledColumns() (columns []int) {
+	for _, column := range r.table.grid.columns {
+		if text := r.textAt(column); text != "" && !isFiller(text) {
+			columns = append(columns, column)
+		}
+	}
+	return columns
 }
 
 // label returns the first cell that is not empty.
@@ -125,7 +160,7 @@ func (r Row) label() string {
 func (r Row) gridText(field string) (heading, text string) {
 	column := r.Place.gridColumn - 1
 	if field == r.table.grid.headingField {
-		return gridHeadings, r.table.Heads[column]
+		return gridHeadings, r.table.grid.headings[column]
 	}
 	return gridCells, r.textAt(column)
 }

@@ -34,6 +34,12 @@ type Kind struct {
 	Unprefixed []string
 	// Given holds the user's overrides of Names.
 	Given Given
+
+	Sheets     string // advice on importing several sheets, if separate files won't do
+	FillMerged bool   // in a grid, a merged cell stands for each cell that it covers
+
+	// NamesStaff, if set, keeps a row with such a cell from being skipped as a total.
+	NamesStaff func(cell string) bool `json:"-"`
 }
 
 // Given maps headings, normalized with Key, to fields. The field "" ignores a column. It also
@@ -45,6 +51,7 @@ type Table struct {
 	Heads   []string         // column headings as written
 	columns map[string][]int // field → column indexes, by priority
 	rows    csvReader
+	top     csvReader // positioned at the start of the file
 	kind    Kind
 	grid    *grid // nil unless Unpivot was called
 
@@ -97,6 +104,8 @@ func Read(r io.Reader, k Kind) (*Table, error) {
 	if err == nil {
 		t.encoding = encoding
 		t.choice = choice
+		t.top = start
+		t.top.separator = t.rows.separator
 		t.nameGridCorner()
 	}
 	return t, err
@@ -161,27 +170,6 @@ func isBlankRow(cells []string) bool {
 	return !slices.ContainsFunc(cells, func(c string) bool { return strings.TrimSpace(c) != "" })
 }
 
-var totalWords = NewVocabulary("total totals grandtotal sum gesamt summe suma somme")
-
-// NamesTotal reports whether a heading or a row's label has a word such as "Total".
-func NamesTotal(label string) bool { return len(label) <= maxLabel && totalWords.HasWord(label) }
-
-// isTotalRow reports whether a row consists of a word such as "Total" and numbers.
-func isTotalRow(cells []string) bool {
-	words := 0
-	for _, c := range cells {
-		switch k := Key(c[:min(len(c), maxHeading)]); {
-		case strings.Trim(k, "0123456789") == "":
-		case totalWords[k]:
-			words++
-		default:
-			return false
-		}
-	}
-
-	return words == 1
-}
-
 // Has reports whether the table has a column for any of the fields.
 func (t *Table) Has(fields ...string) bool {
 	return slices.ContainsFunc(fields, func(w string) bool { return len(t.columns[w]) > 0 || t.grid.supplies(w) })
@@ -216,7 +204,7 @@ func (t *Table) Report() Report {
 		r.Note(0, "%s", err)
 	}
 
-	t.choice.note(&r)
+	t.choice.note(&r, t.kind)
 	t.encoding.note(&r)
 	return r
 }
@@ -287,7 +275,7 @@ func (t *Table) Next() (r Row, ok bool) {
 			return Row{}, false
 		}
 
-		if !wellFormed || (!isBlankRow(cells) && !isTotalRow(cells)) {
+		if !wellFormed || (!isBlankRow(cells) && (!isTotalRow(cells) || t.namesStaff(cells))) {
 			return Row{
 				Line:  t.rows.line,
 				Whole: wellFormed,

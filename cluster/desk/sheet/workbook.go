@@ -98,7 +98,12 @@ func convert(head, out io.Writer, data []byte, k Kind) error {
 		return err
 	}
 
-	err = json.NewEncoder(head).Encode(choice)
+	if k.mapsGrid() {
+		err = choice.readGrid(book, k)
+	}
+	if err == nil {
+		err = json.NewEncoder(head).Encode(choice)
+	}
 	if err == nil {
 		err = writeSheet(out, book, choice.Sheet)
 	}

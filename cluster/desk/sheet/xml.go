@@ -25,9 +25,12 @@ type xmlBook struct {
 	choice    sheetChoice
 	text      string // CSV of the best sheet so far
 	bestCount int    // its number of recognised fields
+	scores    []sheetScore
 
 	sheet     string
 	sheets    int
+	lines     int             // rows written for this sheet
+	spans     map[cellID]span // nil unless merged cells are filled
 	out       limitedBuilder
 	rows      *csv.Writer
 	cells     []string
@@ -67,6 +70,7 @@ func fromXML(text string, k Kind) (string, sheetChoice, error) {
 			}
 		case xml.EndElement:
 			if t.Name.Local == "Workbook" {
+				b.choice.listUnread(b.scores, b.bestCount, k)
 				return b.text, b.choice, nil
 			}
 			if b.end(t.Name.Local) != nil {
@@ -97,10 +101,23 @@ func (b *xmlBook) start(e xml.StartElement) {
 	switch e.Name.Local {
 	case "Worksheet":
 		b.sheet = attr("Name")
+		b.lines = 0
+		if b.kind.FillMerged && b.kind.mapsGrid() {
+			b.spans = map[cellID]span{}
+		}
+	case "Row":
+		index, _ := strconv.Atoi(attr("Index"))
+		for b.spans != nil && b.lines+1 < index && b.rows.Write(nil) == nil { // merged cells span omitted rows too
+			b.lines++
+		}
 	case "Cell":
 		column, _ := strconv.Atoi(attr("Index")) // 1-based; skipped cells are empty
 		b.pad(column - 1)
 		b.merged, _ = strconv.Atoi(attr("MergeAcross"))
+		down, _ := strconv.Atoi(attr("MergeDown"))
+		if b.spans != nil && max(b.merged, down) > 0 && len(b.cells) < maxColumns {
+			b.spans[cellAt(b.lines+1, len(b.cells))] = span{Across: b.merged, Down: down}
+		}
 	case "Comment":
 		b.inComment = true
 	case "Data":
@@ -136,22 +153,28 @@ func (b *xmlBook) end(element string) (err error) {
 	case "Row":
 		err = b.rows.Write(b.cells)
 		b.cells = nil
+		b.lines++
 	case "Worksheet":
 		b.rows.Flush()
 		t, headerErr := findHeader(csvReader{text: b.out.String(), next: 1, maxLines: 1}, []byte{','}, b.kind)
 		b.sheets++
-		switch {
-		case headerErr != nil: // the sheet is empty
-		case len(t.columns) > b.bestCount:
-			b.text = b.out.String()
-			b.bestCount = len(t.columns)
-			b.choice = sheetChoice{Sheet: b.sheet, First: b.sheets == 1}
-		case len(t.columns) == b.bestCount && b.bestCount > 0:
-			b.choice.Alike = append(b.choice.Alike, b.sheet)
+		if headerErr == nil { // otherwise the sheet is empty
+			b.consider(t)
 		}
 
 		b.out.Reset()
 		err = b.rows.Error()
 	}
 	return err
+}
+
+// consider chooses the current sheet if it has the most recognised headings so far.
+func (b *xmlBook) consider(t *Table) {
+	_, hasData := t.Next()
+	b.scores = append(b.scores, sheetScore{name: b.sheet, known: len(t.columns), hasData: hasData || len(t.columns) == 0})
+	if len(t.columns) > b.bestCount {
+		b.text = b.out.String()
+		b.bestCount = len(t.columns)
+		b.choice = sheetChoice{Sheet: b.sheet, First: b.sheets == 1, Merged: b.spans}
+	}
 }

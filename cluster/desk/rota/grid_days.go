@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package rota
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+
+	"refdesk/cluster/desk/sheet"
+)
+
+// GridDays returns the rules for the days of a grid. weekly means that a weekday needs no date, as in a rota.
+func GridDays(t *sheet.Table, weekly bool) sheet.GridDays {
+	rowDates := t.Has("date")
+	readable := func(field, text string) bool {
+		if _, err := ParseWeekdays(text); err == nil {
+			return weekly || (field == sheet.DayHeading && rowDates)
+		}
+
+		date, _ := splitCell(text) // a time alone completes another column's date
+		_, err := parseDateInOrder(text, DayFirst)
+		return err == nil || date == ""
+	}
+
+	return sheet.GridDays{
+		Fields:   []string{"date", "days", "first", "last", "except"},
+		Readable: readable,
+		IsDate:   isDateLabel,
+		Same:     isSameDate,
+		RowDates: rowDates,
+	}
+}
+
+var (
+	// numericDay matches a date in digits, but not hours such as 9-12 or 9-12.30.
+	numericDay = regexp.MustCompile(`^\d{1,4}(?:-\d\d?-\d+|/\d\d?(?:/\d+)?|\.\d\d?\.\d*)(?: 0?0:00(?::00)?)?$`)
+	// dayAndYear matches what is left of a date without the names of its month and weekday.
+	dayAndYear = regexp.MustCompile(`^\d\d?(?:[ ,./-]+\d{4}|[ ,./-]{2,}\d\d)?\.?$`)
+	dateWord   = regexp.MustCompile(`\pL+\.?`)
+	ordinal    = regexp.MustCompile(`(\d)(?:st|nd|rd|th)\b`)
+)
+
+// isDateLabel reports whether text is a date and nothing else. Unlike IsDate, it accepts "Mon 11 Jan",
+// and refuses "Ana until 11 Jan 2027".
+func isDateLabel(text string) bool {
+	if len(text) > sheet.MaxDate || !hasDigit(text) || !strings.ContainsFunc(text, isNotDigit) {
+		return false
+	}
+
+	folded := sheet.Fold(sheet.Clean(text))
+	rest := dateWord.ReplaceAllStringFunc(ordinal.ReplaceAllString(folded, "$1"), func(word string) string {
+		if _, err := parseDay(word); err == nil || MonthNamed(strings.TrimSuffix(word, ".")) != 0 {
+			return ""
+		}
+		return word
+	})
+
+	hasNames := rest != folded
+	rest = strings.Trim(rest, " ,-/")
+	return numericDay.MatchString(rest) || (hasNames && dayAndYear.MatchString(rest))
+}
+
+// isSameDate reports whether a date, whose year is optional, is that of a heading in either date order.
+func isSameDate(heading, date string) bool {
+	for _, order := range []DateOrder{DayFirst, MonthFirst} {
+		want, err := parseDateInOrder(heading, order)
+		if err != nil {
+			break
+		}
+
+		got, err := parseDateInOrder(date, order)
+		if err != nil {
+			got, err = parseDateInOrder(fmt.Sprint(date, " ", DateOf(want).Year()), order)
+		}
+		if err == nil && got == want {
+			return true
+		}
+	}
+	return strings.EqualFold(heading, sheet.Clean(date))
+}

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package sheet
+
+import (
+	"slices"
+	"strings"
+)
+
+var (
+	totalWords    = NewVocabulary("total totals grandtotal sum gesamt summe suma somme")
+	subtotalWords = NewVocabulary("subtotal subtotals")
+)
+
+// NamesTotal reports whether a heading or a row's label has a word such as "Total".
+func NamesTotal(label string) bool {
+	return len(label) <= maxLabel && (totalWords.HasWord(label) || subtotalWords.HasWord(label))
+}
+
+func (t *Table) namesStaff(cells []string) bool {
+	return t.kind.NamesStaff != nil && slices.ContainsFunc(cells, t.kind.NamesStaff)
+}
+
+// isTotalRow reports whether a row consists of a word such as "Total" and numbers.
+func isTotalRow(cells []string) bool {
+	words := 0
+	for _, c := range cells {
+		switch k := Key(c[:min(len(c), maxHeading)]); {
+		case strings.Trim(k, "0123456789") == "":
+		case totalWords[k]:
+			words++
+		default:
+			return false
+		}
+	}
+
+	return words == 1
+}
+
+// totalLabel returns the cell that marks a row of a grid as a total, or "".
+func (r Row) totalLabel() string {
+	label := ""
+	if isTotalRow(r.cells) {
+		label = r.cells[slices.IndexFunc(r.cells, func(c string) bool { return totalWords.Has(c[:min(len(c), maxHeading)]) })]
+	} else if NamesTotal(r.label()) {
+		label = r.label()
+	}
+
+	// After another label, as in "Main desk, Subtotal", a word such as "Suma" is more likely a name.
+	for column := range min(len(r.cells), r.table.grid.columns[0]) {
+		if text := r.textAt(column); NamesTotal(text) && (subtotalWords.Has(text) || Key(text) == "total") {
+			label = text
+		}
+	}
+
+	if label == "" || r.table.namesStaff(r.cells) {
+		return ""
+	}
+	return Clean(label)
+}
