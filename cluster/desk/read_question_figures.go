@@ -20,8 +20,7 @@ type QuestionFigure struct {
 	Staff      string  // who handled it; "" if unknown, or unless Reader.SeesStaffFigures
 
 	// FollowUp is set unless it is a question of its own: for a ticket that continues a chat or recorded
-	// question or that staff began, for an unanswered chat whose ticket was merged into another, and for
-	// unanswered automatic email.
+	// question or that staff began, and for an unanswered chat whose ticket was merged into another.
 	FollowUp bool
 	Answered bool
 
@@ -198,24 +197,6 @@ func (s *questionScan) ticketAnswered(t *Ticket, channel Channel, firstReply Tim
 	})
 }
 
-// onlyAutomaticMail reports whether a ticket and those merged into it have received nothing but automatic
-// email, such as an out-of-office reply. It returns false once their text has expired.
-func (s *questionScan) onlyAutomaticMail(t *Ticket) bool {
-	found := false
-	for _, number := range append([]uint64{t.Number}, t.Parts...) {
-		for e := range each[TicketEntry](s.src, Range{Prefix: string(ticketKey(number)), Limit: summaryPageSize}) {
-			if e.From != FromPatron {
-				continue
-			}
-			if !e.Auto {
-				return false
-			}
-			found = true
-		}
-	}
-	return found
-}
-
 func (s *questionScan) tickets() error {
 	joined := s.joinedQuestions()
 	for t, figure := range s.ticketFigures(s.filter) {
@@ -232,9 +213,6 @@ func (s *questionScan) tickets() error {
 			FollowUp:   t.SourceChat() != 0 || t.Question != "" || channel == ChannelOutgoing,
 			Answered:   s.ticketAnswered(t, channel, firstReply),
 			Ticket:     &figure,
-		}
-		if channel == ChannelEmail && !q.Answered && s.onlyAutomaticMail(t) {
-			q.FollowUp = true
 		}
 		if t.With == "" {
 			q.Staff = t.Assignee
