@@ -52,6 +52,7 @@ func TestImage(t *testing.T) {
 	}
 	dir := t.TempDir()
 	t.Setenv("BUILDAH_ISOLATION", "chroot")
+	t.Setenv("BUILDAH_LAYERS", "true") // podman's default
 	im := builtImage{dist: dist, manual: string(manual), buildah: []string{"buildah", "--storage-driver=vfs", "--root=" + dir + "/root", "--runroot=" + dir + "/run"}}
 	if err := sh(filepath.Join(packaging, "image.sh"), strings.Join(im.buildah, " "), runtime.GOARCH, dist); err != nil {
 		t.Fatal(err)

@@ -17,6 +17,8 @@ else
 fi
 # podman and buildah default to the OCI image format, which has no health check.
 export BUILDAH_FORMAT=docker
+# podman's layered build loses a directory that only WORKDIR creates.
+export BUILDAH_LAYERS=false
 for bundle in "${AUTHORITIES:-}" /etc/ssl/certs/ca-certificates.crt /etc/pki/tls/certs/ca-bundle.crt /etc/ssl/ca-bundle.pem /etc/ssl/cert.pem; do
 	if [ -n "${AUTHORITIES:-}" ] || [ -s "$bundle" ]; then
 		install -m 644 "$bundle" "$context/ca-certificates.crt"
