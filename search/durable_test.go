@@ -203,6 +203,45 @@ func TestCorruptIndexOpensEmpty(t *testing.T) {
 	}
 }
 
+func TestTruncatedIndexOpensEmpty(t *testing.T) {
+	d := open(t)
+	d.addLines("fee")
+	if err := d.Close(); err != nil {
+		t.Fatal(err)
+	}
+
+	roots, err := fs.Glob(os.DirFS(d.dir), "*/*/root.bolt")
+	if err != nil || len(roots) != 1 {
+		t.Fatalf("got %v, %v; want one shard", roots, err)
+	}
+	whole, err := os.ReadFile(filepath.Join(d.dir, roots[0]))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for size := 0; size <= len(whole); size += os.Getpagesize() / 2 {
+		dir := t.TempDir()
+		if err := errors.Join(os.CopyFS(dir, os.DirFS(d.dir)), os.Truncate(filepath.Join(dir, roots[0]), int64(size))); err != nil {
+			t.Fatal(err)
+		}
+
+		// The end of the file is unused, so a cut there loses nothing.
+		cut := openAt(t, dir)
+		want := "l1"
+		if cut.Applied() == 0 && size < len(whole) {
+			want = ""
+		}
+		if got := cut.find("fee", Options{}); got != want {
+			t.Errorf("%d bytes: got %q, want %q", size, got, want)
+		}
+
+		cut.addLines("fine")
+		if err := cut.Close(); err != nil {
+			t.Errorf("%d bytes: %v", size, err)
+		}
+	}
+}
+
 func TestOpenRemovesOtherVersions(t *testing.T) {
 	dir := t.TempDir()
 	for _, name := range []string{"v0-000001", "v1-000007"} { // an old layout; a rebuild that was never completed

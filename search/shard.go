@@ -17,6 +17,7 @@ import (
 	"github.com/blevesearch/bleve/v2/index/scorch"
 	"github.com/blevesearch/bleve/v2/index/scorch/mergeplan"
 	index "github.com/blevesearch/bleve_index_api"
+	"go.etcd.io/bbolt"
 
 	"refdesk/cluster/lifetime"
 )
@@ -35,8 +36,15 @@ type shard struct {
 
 var appliedKey = []byte("applied")
 
+// lockTimeout limits the wait for a shard that another process has open.
+const lockTimeout = 2 * time.Second
+
 // openShard opens or creates the shard in dir.
 func openShard(dir string, queue *index.AnalysisQueue) (*shard, error) {
+	if err := checkBoltSize(filepath.Join(dir, "root.bolt")); err != nil {
+		return nil, fmt.Errorf("open search index %s: %w", dir, err)
+	}
+
 	registerPlugin()
 	config := map[string]any{
 		"path":                   dir,
@@ -44,8 +52,7 @@ func openShard(dir string, queue *index.AnalysisQueue) (*shard, error) {
 		// Do not wait for fsync. After a crash, the checkpoint in the last persisted batch shows
 		// where to resume.
 		"unsafe_batch": true,
-		// Fail instead of blocking if another process has the directory open.
-		"bolt_timeout": "2s",
+		"bolt_timeout": lockTimeout.String(),
 		// Scorch's default floor counts a segment as at least 2,000 documents, so small updates keep
 		// rewriting the large segments. Tiers are small because every segment slows down searches.
 		"scorchMergePlanOptions": map[string]any{"FloorSegmentSize": 1, "MaxSegmentsPerTier": 3, "SegmentsPerMergeTask": 5},
@@ -67,6 +74,28 @@ func openShard(dir string, queue *index.AnalysisQueue) (*shard, error) {
 
 	sh.stopMonitor = monitorWrites(dir, sh.ix)
 	return sh, nil
+}
+
+// checkBoltSize returns an error if a bbolt file is truncated. bbolt maps the file into memory, and
+// would panic or fault on a missing page. A read-only open touches only the two meta pages.
+func checkBoltSize(path string) error {
+	info, err := os.Stat(path)
+	if err != nil || info.Size() == 0 {
+		return nil // scorch creates the file, or reports the error
+	}
+
+	db, err := bbolt.Open(path, 0, &bbolt.Options{ReadOnly: true, Timeout: lockTimeout})
+	if err != nil {
+		return err
+	}
+	defer db.Close()
+
+	return db.View(func(tx *bbolt.Tx) error {
+		if info.Size() < tx.Size() {
+			return fmt.Errorf("%s has only %d of %d bytes", info.Name(), info.Size(), tx.Size())
+		}
+		return nil
+	})
 }
 
 // readCheckpoint returns the sequence number of the last batch.
