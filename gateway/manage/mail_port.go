@@ -20,7 +20,8 @@ func withPort(address string, ports map[string]string, mode string) string {
 	address = strings.TrimSpace(address)
 	hasHost := strings.Trim(address, "0123456789") != ""
 	hasPort := strings.Contains(address, ":") && !strings.HasSuffix(address, "]")
-	if !hasHost || hasPort {
+	meansNoServer := strings.EqualFold(address, "none") || strings.EqualFold(address, "off")
+	if !hasHost || hasPort || meansNoServer {
 		return address
 	}
 	return address + ":" + cmp.Or(ports[mode], ports[""])

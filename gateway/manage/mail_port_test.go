@@ -7,6 +7,9 @@ import "testing"
 func TestWithPort(t *testing.T) {
 	for address, want := range map[string]string{
 		"":                    "",
+		"none":                "none",
+		"OFF":                 "OFF",
+		"office":              "office:465",
 		"587":                 "587",
 		" mail.example ":      "mail.example:465",
 		"mail.example:2525":   "mail.example:2525",

@@ -3,6 +3,7 @@
 package admin_test
 
 import (
+	"net/http"
 	"strings"
 	"testing"
 
@@ -20,5 +21,16 @@ func TestMailServersGetStandardPorts(t *testing.T) {
 		if !strings.Contains(page.Body, want) {
 			t.Errorf("the account's page lacks %s", want)
 		}
+	}
+}
+
+func TestNoneIsNoMailServer(t *testing.T) {
+	var l *stafftest.Library
+	l = stafftest.NewLibrary(t, withProvider(&stafftest.FakeMailProvider{L: &l}))
+
+	for field, value := range map[string]string{"relay": "none", "imap": " Off "} {
+		page := l.As("rosa").Post("/mail-accounts/new", "address", "help@library.example", "sign_in", "password", "password", "x",
+			"server", "smtp.library.example", field, value, "departments", "reference")
+		page.AssertContains(t, http.StatusUnprocessableEntity, "To use none, leave it empty")
 	}
 }
