@@ -131,7 +131,10 @@ func (f *Finder) Find(
 	}
 
 	if len(res.Related) > 0 {
-		page.Remarks = append(page.Remarks, fmt.Sprintf("Related words count too: “%s”.", strings.Join(res.Related, "”, “")))
+		page.Remarks = append(page.Remarks, relatedRemark(q, res))
+	}
+	if res.Total == 0 && !res.Partial && page.QuestionTotal == 0 {
+		page.Remarks = append(page.Remarks, f.unmatchedFilterRemarks(ctx, q, opts)...)
 	}
 
 	page.Remarks = slices.Concat(page.Remarks, namePartRemarks(res), limitRemarks(text, res))

@@ -29,7 +29,8 @@ func TestRelatedWordsExpandSparseResults(t *testing.T) {
 	}
 	ask(1, "They are so loud, loud, loud")
 	ask(2, "Where is the microfilm?")
-	check("ana", "noise", []uint64{1}, "Related words count too: “loud”.")
+	check("ana", "noise", []uint64{1}, "“noise” wasn’t found in chats or tickets. Showing related words: “loud”.")
+	check("ana", "noise is:open", []uint64{1}, "“noise” wasn’t found with these filters. Showing related words: “loud”.")
 	check("dora", "noise", nil) // of another department
 	check("ana", `"noise"`, nil)
 

@@ -234,6 +234,9 @@ func TestSearchResultsAndLinks(t *testing.T) {
 	ticket := d.as("ana", &desk.OpenTicket{Department: department, Email: "ida@patron.test", Subject: "Old maps", Text: "Where?"}).Ticket
 	d.as("ana", &desk.ReplyTicket{Ticket: ticket, Text: "In the **basement**.", Formatted: true})
 	assertText("/search?q=basement", fmt.Sprint("Ticket #", ticket), "Old maps", "Phone or desk", "na: In the basement.")
+	assertText("/search?q=basement&in=chats", "Try another tab")
+	assertText("/search?q=basement+tag:mpas", "“tag:mpas” matches no chat or ticket")
+	assertLacks("/search?q=basement+tag:mpas", "another tab")
 
 	first := d.textLibrary("+12025550143", "Do you lend globes?", "")
 	d.textLibrary("+12025550143", "Are there lockers?", "")

@@ -60,6 +60,7 @@ type searchData struct {
 	Filters   []searchFilter
 	Sort      searchFilter
 	Tabs      []searchChoice
+	AnyTab    bool   // some tab has results
 	Export    string // "" if the user may not export
 	Examples  []string
 	TipDate   time.Time // a recent date for the search tips
@@ -222,6 +223,7 @@ func (s *searchData) countTabs(ctx context.Context, finder ScopedFinder, actor d
 		tab := s.Params.choice(label, "in", string(scope))
 		tab.Count = wording.Number(count)
 		s.Tabs = append(s.Tabs, tab)
+		s.AnyTab = s.AnyTab || count > 0
 	}
 
 	var faqs int

@@ -140,7 +140,9 @@ func (v *hitView) addExcerpts(staff func(string) string) {
 		slices.SortStableFunc(found, func(a, b desk.FindLine) int { return cmp.Compare(a.At, b.At) })
 	}
 
+	var previous desk.FindLine // the last one in v.Lines
 	for _, l := range slices.Concat(found, v.Details) {
+		sameAuthor := l.Role == previous.Role && l.By == previous.By && l.Name == previous.Name
 		switch {
 		case strings.TrimSpace(l.Text.Text) == "":
 		case l.Role == desk.FoundInRating:
@@ -149,7 +151,11 @@ func (v *hitView) addExcerpts(staff func(string) string) {
 			}
 		case l.Text.Text == v.Title.Text: // a short question is its own subject
 			v.Head = highlightSpans(l.Text)
+		case sameAuthor && l.Role == string(desk.FromStaff):
+			last := &v.Lines[len(v.Lines)-1]
+			last.Text = slices.Concat(last.Text, []textSpan{{Text: " · "}}, highlightSpans(l.Text))
 		default:
+			previous = l
 			v.Lines = append(v.Lines, hitLine{searchtext.Label(l, v.Name, staff), highlightSpans(l.Text)})
 		}
 	}

@@ -92,3 +92,23 @@ func TestSearchPage(t *testing.T) {
 	}
 	stafftest.NewLibrary(t).As("ana").Get("/search?q=x").AssertContains(t, http.StatusOK, "has no search")
 }
+
+func TestSearchJoinsConsecutiveReplies(t *testing.T) {
+	line := func(role, name, text string) desk.FindLine {
+		return desk.FindLine{Role: role, Name: name, Text: desk.Excerpt{Text: text}}
+	}
+	const reply = string(desk.FromStaff)
+	hit := desk.FindHit{Number: 42, Department: "reference", Lines: []desk.FindLine{
+		line(reply, "Ana", "One."), line(reply, "Ana", "Two."), line(desk.FoundInNote, "Ana", "Three."),
+		line(reply, "Ana", "Four."), line(string(desk.FromPatron), "Ana", "Five."), line(reply, "Ana", "Six."), line(reply, "Bo", "Seven."),
+	}}
+
+	f := &stafftest.FakeFinder{Found: desk.Findings{Total: 1, Hits: []desk.FindHit{hit}}}
+	l := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Finder = f })
+	body := l.As("ana").Get("/search?q=maps").Body
+	for _, want := range []string{"One. · Two.", "Three.", "Four.", "Five.", "Six.", "Seven."} {
+		if !strings.Contains(body, "<bdi>"+want+"</bdi>") {
+			t.Errorf("the page has no excerpt %q", want)
+		}
+	}
+}
