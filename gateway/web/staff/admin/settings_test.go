@@ -65,6 +65,10 @@ func TestSettingsSearch(t *testing.T) {
 		}
 	}
 
+	if got, want := find("library name"), []string{"/setup", "/libraries"}; !slices.Equal(got, want) {
+		t.Errorf("search for the library's name = %v, want %v", got, want)
+	}
+
 	for _, x := range desk.Settings() {
 		if path, _, _ := strings.Cut(x.Page, "#"); path != "" && !slices.ContainsFunc(find(x.Name), func(p string) bool { return strings.HasPrefix(p, path) }) {
 			t.Errorf("the settings search does not find %s", x.Name)

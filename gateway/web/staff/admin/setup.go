@@ -239,7 +239,7 @@ func (p *Pages) nameTask(name string) setupTask {
 		t.Start = true
 	default:
 		t.Done = true
-		t.Text = name + ", at " + address + "."
+		t.Text = name + ", at " + address + `. To rename it, run this on the server: refdesk settings desk.name "NEW NAME"`
 	}
 
 	return t

@@ -188,3 +188,10 @@ func TestPageParameters(t *testing.T) {
 	}
 	rosa.PostAndFollow("/settings/pages.parameters", "value", "").AssertContains(t, http.StatusOK, "without parameters")
 }
+
+func TestAllowedWebsitesPrecedeEmbedCodes(t *testing.T) {
+	_, rest, _ := strings.Cut(stafftest.NewLibrary(t).As("rosa").Get("/widget").Body, "Allowed websites</h2>")
+	if next, _, _ := strings.Cut(rest, "</h2>"); !strings.HasSuffix(next, "Embed codes") {
+		t.Error("Embed codes is not the heading after Allowed websites")
+	}
+}

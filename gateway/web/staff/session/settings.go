@@ -35,7 +35,7 @@ func settingGroups() []settingGroup {
 	const lead, admin = desk.RoleLead, desk.RoleAdmin
 	return []settingGroup{
 		{Name: "Channels", Places: []settingsLink{
-			{"/setup", "Set-up", "Checklist for a new desk", admin, "setup start checklist install"},
+			{"/setup", "Set-up", "Checklist for a new desk", admin, "setup start checklist install rename library name"},
 			{
 				"/departments", "Departments", "Opening hours, holidays, tags, custom fields and retention", lead,
 				"closed time zone notice outage partner service co-operative queue answer response target sla overdue quote " +
@@ -64,7 +64,7 @@ func settingGroups() []settingGroup {
 			{"/synonyms", "Synonyms", "Local terms for the FAQ search", lead, "search"},
 		}},
 		{Name: "Advanced", Collapsed: true, Places: []settingsLink{
-			{"/libraries", "Libraries", "Several libraries that share this desk", lead, "consortium partners card profile"},
+			{"/libraries", "Libraries", "Several libraries that share this desk", lead, "consortium partners card profile rename library name"},
 			{"/figures#per-person", "Per-person statistics", "Whether leads see statistics for each staff member", admin, "reports"},
 			{"/search-model", "Search model", "Better FAQ suggestions for English questions", lead, "minilm ranking"},
 			{"/webhooks", "Webhooks", "Send events to Teams, Slack and other services", admin, "alerts alarms matrix ntfy api"},
