@@ -129,10 +129,13 @@ func accessConfigured(given, set []string) bool {
 func checkAccess(o setup.InitOptions) error {
 	u, err := url.Parse(o.URL)
 	hasHTTPSURL := err == nil && u.Scheme == "https"
+	needsURL := o.Access == setup.Direct || o.Access == setup.Proxy
 	switch {
 	case !slices.Contains([]string{"", setup.Direct, setup.Proxy, setup.Local}, o.Access):
 		return usagef("--access %s: must be %s, %s or %s", o.Access, setup.Direct, setup.Proxy, setup.Local)
-	case (o.Access == setup.Direct || o.Access == setup.Proxy) && !hasHTTPSURL:
+	case needsURL && o.URL != "" && !strings.HasPrefix(strings.ToLower(o.URL), "https:"):
+		return usagef("--access %s needs --url to start with https://", o.Access)
+	case needsURL && !hasHTTPSURL:
 		return usagef("--access %s needs --url, such as https://desk.example", o.Access)
 	case o.Access == setup.Direct && o.Email == "":
 		return usagef("--access direct needs --email; by providing your email address, you accept the Let's Encrypt terms")

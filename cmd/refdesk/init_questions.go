@@ -92,7 +92,7 @@ func (q *initQuestions) askAccess(ctx context.Context) (err error) {
 	fmt.Fprint(q.out, `
 How will browsers reach the desk?
   1  directly, at port 443 of this machine, with a certificate from Let's Encrypt
-  2  through a reverse proxy, such as nginx, Caddy or HAProxy
+  2  through a reverse proxy, such as nginx, Caddy, Apache or HAProxy
   3  only from this machine, to try it out
 `)
 

@@ -124,6 +124,7 @@ func TestInitAccess(t *testing.T) {
 		"--access direct --email it@library.org":         "needs --url",
 		"--access direct --url https://desk.library.org": "needs --email",
 		"--access proxy --url http://desk.library.org":   "needs --url",
+		"--access proxy --url desk.library.org":          "to start with https://",
 		"--access local --url https://desk.library.org":  "cannot be combined with --url",
 		"--access tunnel": "must be direct, proxy or local",
 	} {

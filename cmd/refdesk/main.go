@@ -186,5 +186,5 @@ func missingSubcommand(c command, rest []string) error {
 		return usagef("unknown command %q%s", rest[0], suggestCommand(rest[0]))
 	}
 
-	return usagef("%q isn't one of %s%s", rest[0], strings.Join(choices, ", "), suggest(rest[0], choices))
+	return usagef("%q isn't one of %s%s", rest[0], strings.Join(choices, ", "), suggestSubcommand(c.name, rest[0], choices))
 }

@@ -63,7 +63,7 @@ func findSetting(input string) (desk.SettingInfo, error) {
 	for _, known := range desk.Settings() {
 		names = append(names, known.Name)
 	}
-	return s, usagef("unknown setting %q%s; refdesk settings lists them", input, suggest(name, names))
+	return s, usagef("unknown setting %q%s; to list them, run refdesk settings without arguments", input, suggest(name, names))
 }
 
 // settingView is a setting as the CLI shows it.

@@ -4,6 +4,7 @@ package main
 
 import (
 	"flag"
+	"maps"
 	"slices"
 	"strings"
 
@@ -43,6 +44,29 @@ func suggestCommand(word string) string {
 		return didYouMean("", wording.Either(described))
 	}
 	return suggest(word, lastWords(subcommands("")))
+}
+
+// alternatives says what to use for a subcommand that does not exist, and is spelt like its opposite.
+var alternatives = map[string]map[string]string{
+	"staff":     {"enable": "refdesk staff set ACCOUNT --enable", "export": "refdesk staff list"},
+	"rota":      {"export": "refdesk rota list"},
+	"library":   {"import": "refdesk staff import, faq import, replies import or chats import"},
+	"chats":     {"export": "Export CSV on the Transcripts page, or " + exportOnePatron},
+	"questions": {"export": "the CSV downloads on the Statistics page"},
+	"patrons":   {"export": exportOnePatron},
+	"mail":      {"export": exportOnePatron},
+}
+
+const exportOnePatron = "refdesk export --person ADDRESS FILE for one patron"
+
+// suggestSubcommand is like suggest, for an unknown subcommand of parent.
+func suggestSubcommand(parent, word string, choices []string) string {
+	missing := slices.Sorted(maps.Keys(alternatives[parent]))
+	name := config.Nearest(strings.ToLower(word), slices.Concat(choices, missing))
+	if alternative := alternatives[parent][name]; alternative != "" {
+		return " (use " + alternative + ")"
+	}
+	return didYouMean("", name)
 }
 
 // suggestDir is like suggest, for an unexpected argument that names a desk's directory.
