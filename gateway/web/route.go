@@ -55,6 +55,12 @@ func (m *Mux) Mount(routes ...Route) {
 		}
 
 		m.routes.HandleFunc(route.Pattern, func(w http.ResponseWriter, r *http.Request) {
+			// If the Body of its own request is replaced, net/http tries to drain an unread body before
+			// it responds, while this client is still waiting for "100 Continue".
+			if r.Header.Get("Expect") != "" {
+				r = r.WithContext(r.Context())
+			}
+
 			if err := m.server.enforceLimits(w, r, route); err != nil {
 				m.server.WriteProblem(w, r, err)
 				return

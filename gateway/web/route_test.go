@@ -6,9 +6,11 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/netip"
+	"strings"
 	"testing"
 	"time"
 
+	"refdesk/cluster/testenv"
 	"refdesk/gateway/limit"
 )
 
@@ -67,6 +69,37 @@ func TestRouteRateIsPerNetwork(t *testing.T) {
 		}
 		if last.StatusCode != http.StatusTooManyRequests || last.Header.Get("Retry-After") == "" {
 			t.Errorf("%s: got %d %v, want 429 with Retry-After", tt.addr, last.StatusCode, last.Header)
+		}
+	}
+}
+
+func TestExpectContinueIsAnsweredWithoutWaiting(t *testing.T) {
+	s := newServer(t)
+	mount(s.Patron(), "/refuse", func(w http.ResponseWriter, _ *http.Request) {
+		_ = http.NewResponseController(w).SetReadDeadline(time.Time{}) // waiting for the body would never end
+		w.WriteHeader(http.StatusForbidden)
+	})
+	server := httptest.NewServer(s.Handler())
+	defer server.Close()
+
+	client := http.Client{Transport: &http.Transport{ExpectContinueTimeout: time.Hour}, Timeout: testenv.Patience}
+	defer client.CloseIdleConnections()
+
+	for path, want := range map[string]int{"/refuse": http.StatusForbidden, "/api/v1/echo": http.StatusOK} {
+		r, err := http.NewRequestWithContext(t.Context(), http.MethodPost, server.URL+path, strings.NewReader("text"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		r.Host = "desk.example"
+		r.Header.Set("Expect", "100-continue")
+
+		resp, err := client.Do(r)
+		if err != nil {
+			t.Fatal(err)
+		}
+		resp.Body.Close()
+		if resp.StatusCode != want {
+			t.Errorf("%s: got %d, want %d", path, resp.StatusCode, want)
 		}
 	}
 }
