@@ -218,6 +218,9 @@ func TestBehindAProxy(t *testing.T) {
 				trusted = true
 			}
 			c.setsPassword(link)
+			if p.program == "apache2" {
+				c.assertOversizedImportExplained()
+			}
 			c.chats("Behind " + p.program)
 			ana.WaitMessage("desk@chat.localhost", "Behind "+p.program)
 		})
@@ -267,6 +270,19 @@ func (s *webClient) setsPassword(link string) {
 	}
 	if page := s.get("https://staff.desk.example/people"); !bytes.Contains(page, []byte("ana")) {
 		s.t.Errorf("the administrator isn't signed in: %.500s", page)
+	}
+}
+
+// assertOversizedImportExplained checks that the proxy passes on the desk's refusal of a large file.
+func (s *webClient) assertOversizedImportExplained() {
+	s.t.Helper()
+	file := bytes.NewReader(make([]byte, 70<<20))
+	r, err := http.NewRequestWithContext(s.t.Context(), http.MethodPost, "https://staff.desk.example/import/faqs", file)
+	if err == nil {
+		r.Header.Set("Origin", "https://staff.desk.example")
+	}
+	if res, body := s.do(r, err); res.StatusCode != http.StatusRequestEntityTooLarge {
+		s.t.Errorf("got %s, want 413:\n%.300s", res.Status, body)
 	}
 }
 
