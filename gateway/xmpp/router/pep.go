@@ -86,16 +86,16 @@ func (q request) publish(ctx context.Context, node string, item *element.Element
 	if maxItems == "" {
 		maxItems = q.nodeConfig(ctx, q.m.account, node).Attr("max_items")
 	}
-	if single := node != nodeBookmarks && (maxItems == "" || maxItems == "1"); single {
-		for _, old := range q.nodeItems(ctx, q.m.account, node) {
-			if old.Item != id && !q.storeItem(ctx, node, old.Item, nil) {
-				return
-			}
-		}
-	}
 
-	if !q.storeItem(ctx, node, id, payload) {
+	store := q.storeItem
+	if single := node != nodeBookmarks && (maxItems == "" || maxItems == "1"); single {
+		store = q.replaceItems
+	}
+	if !store(ctx, node, id, payload) {
 		return
+	}
+	if node == nodeMarkers {
+		q.m.trimMarkers(ctx, id)
 	}
 
 	q.result(q.iq, element.New(xmpp.NSPubSub, "pubsub").Add(
@@ -112,11 +112,40 @@ func accessModelMatches(node string, model []string) bool {
 // storeItem stores an item, or deletes it if payload is nil. It returns false if it sent an error
 // response or the session ended.
 func (q request) storeItem(ctx context.Context, node, id string, payload *element.Element) bool {
+	return q.store(ctx, desk.Key{}, itemCommand(node, id, payload), invalidItem) // idempotent, so no key
+}
+
+const invalidItem = "an item needs an ID and is limited to 48 KB"
+
+// replaceItems is like storeItem, but also deletes the node's other items, unless the new one is invalid.
+func (q request) replaceItems(ctx context.Context, node, id string, payload *element.Element) bool {
+	previous := q.nodeItems(ctx, q.m.account, node)
+	refused, ok := q.commit(ctx, q.iq, desk.Key{}, itemCommand(node, id, payload))
+	if !ok {
+		return false
+	}
+
+	full := refused != nil && refused.Code == desk.Busy // the item is valid, but needs an old one's space
+	if refused != nil && !full {
+		q.fail(q.iq, stanza.NotAcceptable, invalidItem)
+		return false
+	}
+
+	for _, old := range previous {
+		if old.Item != id && !q.storeItem(ctx, node, old.Item, nil) {
+			return false
+		}
+	}
+	return !full || q.storeItem(ctx, node, id, payload)
+}
+
+// itemCommand returns the command that stores an item, or deletes it if payload is nil.
+func itemCommand(node, id string, payload *element.Element) *desk.SetAccountData {
 	x := &desk.SetAccountData{Namespace: nodeNamespace(node), Item: id}
 	if payload != nil {
 		x.Data = element.AppendXML(nil, payload, "")
 	}
-	return q.store(ctx, desk.Key{}, x, "an item needs an ID and is limited to 48 KB") // idempotent, so no key
+	return x
 }
 
 // nodeItems returns the items in one of an account's PEP nodes.

@@ -76,6 +76,8 @@ func (r *Router) Bind(ctx context.Context, s c2s.Stream) error {
 	r.mu.Unlock()
 	m.add(c)
 	m.post(m.endRevoked) // the device may have been revoked while it signed in
+
+	m.trimMarkers(ctx, "") // an earlier release may have let them fill the account
 	return nil
 }
 
