@@ -83,6 +83,10 @@ type Answer struct {
 
 	StepsLead bool // Written puts Next after the first line of Text
 
+	// BotWarning repeats a warning in Text for the XMPP bot to send, because the conversation is leaving
+	// the roster. Monal deletes the messages of a removed contact.
+	BotWarning string
+
 	// Preview has the matches that the sender must confirm by submitting the redact form with the fields
 	// of a redaction.Choice. Text is then empty, or says what was wrong with their last choice.
 	Preview *desk.RedactionPreview

@@ -60,7 +60,41 @@ func (cc *commandContext) setTicketState(
 	if state == desk.TicketClosed || state == desk.TicketPending {
 		answer = cc.withUnsentDraft(answer, inv.ticket)
 	}
+	if state == desk.TicketClosed && !cc.atBot() {
+		answer.BotWarning = cc.closedDraftWarning(inv.ticket)
+	}
 	return answer.withSteps(cc.wrongPersonSteps(inv.ticket)...)
+}
+
+// closedDraftWarning returns the bot's warning about the sender's drafts in a ticket that they have just
+// closed, and in its forwards. It returns "" if there are none.
+func (cc *commandContext) closedDraftWarning(number uint64) string {
+	ticket, d := cc.draft(number)
+	if ticket == nil {
+		return ""
+	}
+
+	unsent := cc.forwardDraftsText(ticket)
+	if d != nil {
+		unsent += " Your draft was not sent."
+	}
+	if unsent == "" {
+		return ""
+	}
+
+	reopen := Step{Label: "Reopen the ticket", Command: syntaxAt(Place{}, "reopen", number)}
+	return fmt.Sprintf("Ticket %d is closed.%s %s", number, unsent, reopen)
+}
+
+// forwardDraftsText returns a space and a sentence for each of a ticket's forwards in which the sender has
+// a draft.
+func (cc *commandContext) forwardDraftsText(ticket *desk.Ticket) (text string) {
+	for _, forward := range ticket.Forwards {
+		if _, d := cc.draft(forward); d != nil {
+			text += fmt.Sprintf(" Your draft in forward %d was not sent.", forward)
+		}
+	}
+	return text
 }
 
 // withUnsentDraft tells the sender about their drafts in a ticket that they have just set aside, and in
@@ -71,11 +105,7 @@ func (cc *commandContext) withUnsentDraft(a Answer, number uint64) Answer {
 		return a
 	}
 
-	for _, forward := range ticket.Forwards {
-		if _, unsent := cc.draft(forward); unsent != nil {
-			a.Text += fmt.Sprintf(" Your draft in forward %d was not sent.", forward)
-		}
-	}
+	a.Text += cc.forwardDraftsText(ticket)
 	if d == nil {
 		return a
 	}

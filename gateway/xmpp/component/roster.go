@@ -37,7 +37,7 @@ func (p *person) handleRoster(el *element.Element) {
 	items := map[string]string{}
 	for item := range el.Child(xmpp.NSRoster, "query").Elements() {
 		if p.t.owns(item.Attr("jid")) {
-			items[item.Attr("jid")] = contactKey(item)
+			items[item.Attr("jid")] = p.t.contactKey(item)
 		}
 	}
 
@@ -55,9 +55,13 @@ func (t *term) owns(address string) bool { return strings.HasSuffix(address, "@"
 // botName is the bot's roster name until the router sets its name and group.
 const botName = "Desk"
 
-// contactKey returns a roster item's name and groups as one comparable string.
-func contactKey(item *element.Element) string {
+// contactKey returns a roster item's name and groups as one comparable string. For a chat, slot or
+// ticket, it includes the subscription.
+func (t *term) contactKey(item *element.Element) string {
 	key := item.Attr("name")
+	if t.domains.IsConversation(item.Attr("jid")) {
+		key += "\n" + item.Attr("subscription")
+	}
 	for g := range item.Elements() {
 		key += "\n" + g.Content()
 	}
@@ -84,7 +88,7 @@ func (s *session) syncRoster(iq *element.Element) {
 
 		belongs[jid] = true
 		previous, present := s.roster[jid]
-		key := contactKey(item)
+		key := s.p.t.contactKey(item)
 		customised := fullRoster && !s.p.t.domains.IsConversation(jid) && previous != botName
 		switch {
 		case item.Attr("subscription") == "remove":

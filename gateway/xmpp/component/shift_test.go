@@ -519,8 +519,17 @@ func TestContactsWithoutARequest(t *testing.T) {
 	contact(c1, "Waiting")
 	ben.Send(xmpptest.Message(bot, "m1", "1"))
 	contact(c1, "Mine")
+
+	// An item with the subscription "to", as earlier releases left them, is upgraded at sign-in.
+	ben.Send("<presence type='unsubscribed' to='" + c1 + "'/>")
+	contact(c1, "to")
+	ben.Send("<presence type='unavailable'/><presence/>")
+	contact(c1, "both")
+
 	ben.Send(xmpptest.Message(c1, "m2", "!close renewals"))
 	contact(c1, "remove")
+	ben.Send(xmpptest.Message(bot, "m3", "!mode slots"))
+	contact(l1, "both")
 	h.await("the desk is on ben's list", func(r desk.Reader) (bool, error) {
 		return r.StaffAddress("ben", xmpptest.LibraryDomain).Subscription == desk.Subscribed, nil
 	})

@@ -34,7 +34,7 @@ func (t *term) notifyUnlinked(el *element.Element, from string) {
 	t.notifiedAt[from] = time.Now()
 	t.background.Go(func() {
 		_, _ = t.do(&desk.AwaitAddress{Account: account})
-		t.send(xmpp.Message(xmpp.Chat, t.domains.Bot(), from, pingPrefix+"wait", t.unlinkedText()))
+		t.send(xmpp.Message(xmpp.Chat, t.domains.Bot(), from, pingPrefix+"wait-"+xmpp.NewID(), t.unlinkedText()))
 	})
 }
 

@@ -158,9 +158,16 @@ func (m *member) introduceChat(ctx context.Context, e desk.Event, to recipients)
 		}
 	}
 
+	id := eventID(e.Seq)
+	if e.Kind == "" { // see introduceAll
+		id = introID(e.Seq, e.Chat)
+	}
+
 	m.refreshChat(ctx, e.Chat) // the roster push must precede the first message
 	to.slot = slot
-	m.deliver(to, e, m.chatAddress(ctx, e.Chat, e.Seq), eventID(e.Seq), console.Mark+text)
+	from := m.chatAddress(ctx, e.Chat, e.Seq)
+	text = console.Mark + text
+	m.deliverSplit(to, e, from, id, text, m.splitIntroduction(ctx, from, id, text))
 	for _, c := range to.clients {
 		c.skipHistoryOffer(e.Chat)
 		if slot != 0 {

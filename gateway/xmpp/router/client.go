@@ -125,8 +125,11 @@ func (c *client) result(iq, payload *element.Element) { c.send(xmpp.Result(iq, p
 
 // sendNotice sends the client a system message from the given bare JID, unless text is empty.
 func (c *client) sendNotice(from, text string) {
-	if text != "" {
-		c.send(c.r.notice(from, c.s.JID(), text))
+	if text == "" {
+		return
+	}
+	for _, msg := range c.r.notices(from, c.s.JID(), text) {
+		c.send(msg)
 	}
 }
 

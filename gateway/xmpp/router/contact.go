@@ -22,6 +22,10 @@ const (
 	groupStaff   = "5 Staff"
 )
 
+// conversationSubscription is the subscription of chats, slots and tickets. Monal counts a contact that
+// does not receive the user's presence as a stranger, and can be set to discard its messages.
+const conversationSubscription = "both"
+
 // staffGroups returns a colleague's roster groups. On a shared desk, there is one for each library
 // that they work for.
 func staffGroups(p *desk.Staff, libraries []*desk.Library) (out []string) {

@@ -145,7 +145,7 @@ func (m *member) correctIntroductions(ctx context.Context, e desk.Event, to reci
 			return text, err
 		})
 		if ok {
-			m.replace(to, e, m.chatAddress(ctx, e.Chat, intro.Seq), eventID(intro.Seq), console.Mark+text, false)
+			m.replaceIntroduction(ctx, to, e, m.chatAddress(ctx, e.Chat, intro.Seq), eventID(intro.Seq), console.Mark+text)
 		}
 	}
 }
@@ -165,11 +165,7 @@ func (m *member) replace(to recipients, e desk.Event, from, id, text string, ret
 // that client indexes a message by its latest correction, and drops a second correction that refers
 // to the original.
 func (c *client) correctionID(e desk.Event, originalID string) string {
-	devices := []string{c.s.JID()}
-	if c.shared != nil {
-		devices = c.shared.Devices()
-	}
-	if slices.ContainsFunc(devices, func(address string) bool { return strings.Contains(address, "/profanity") }) {
+	if c.runs("profanity") {
 		return originalID
 	}
 	return eventID(e.Seq) + "-" + originalID

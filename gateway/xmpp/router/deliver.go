@@ -40,15 +40,35 @@ func (m *member) inAudience(e desk.Event) bool { return slices.Contains(e.Audien
 // eventID returns the stanza ID for an event. It is stable across nodes and redeliveries.
 func eventID(seq uint64) string { return "e" + strconv.FormatUint(seq, 10) }
 
-// deliver sends an event's text to the recipients. The account's delivery position advances when
-// they acknowledge it.
-func (m *member) deliver(to recipients, e desk.Event, from, id, text string) {
+// Suffixes that distinguish the stanza IDs of one event's messages. Clients may treat a message that
+// repeats an ID as a duplicate.
+const (
+	introSuffix = "-intro"
+	partSuffix  = "-part"
+)
+
+// introID returns the stanza ID for the introduction of a chat or ticket as of event seq, where that
+// event may have a message of its own.
+func introID(seq, number uint64) string {
+	return eventID(seq) + introSuffix + strconv.FormatUint(number, 10)
+}
+
+// deliver sends an event's text to the recipients, as one message per part. The account's delivery
+// position advances when they acknowledge the last one.
+func (m *member) deliver(to recipients, e desk.Event, from, id string, parts ...string) {
 	for _, c := range to.clients {
-		msg := c.eventMessage(to, e, from, id, text)
-		if c.hasArchive && m.isArchived(e) {
-			msg.Add(m.ids.Element(e.Seq))
+		for i, text := range parts {
+			msg := c.eventMessage(to, e, from, partID(id, i), text)
+			if i == 0 && c.hasArchive && m.isArchived(e) {
+				msg.Add(m.ids.Element(e.Seq))
+			}
+
+			if i < len(parts)-1 {
+				c.send(msg)
+			} else {
+				c.sendTracked(msg, delivery{e.Chat, e.Seq, to.slot})
+			}
 		}
-		c.sendTracked(msg, delivery{e.Chat, e.Seq, to.slot})
 	}
 }
 

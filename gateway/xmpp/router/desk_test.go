@@ -9,7 +9,6 @@ import (
 	"net"
 	"os"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"sync"
 	"testing"
@@ -376,8 +375,8 @@ func (h *testDesk) claimedChat() (ana *staffClient, patron desk.Actor) {
 // confirm reads and answers pings until the desk has recorded the delivery of msg.
 func (h *testDesk) confirm(s *staffClient, msg *element.Element) {
 	h.t.Helper()
-	seq, err := strconv.ParseUint(strings.TrimPrefix(msg.Attr("id"), "e"), 10, 64)
-	if err != nil {
+	seq := eventSeq(msg.Attr("id"))
+	if seq == 0 {
 		h.t.Fatalf("the desk keeps no track of %s", msg)
 	}
 	for h.position(s.name) < seq {

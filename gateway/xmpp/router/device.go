@@ -6,6 +6,7 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
@@ -18,8 +19,9 @@ import (
 // devices share one, so catch-up messages for a newly connected device go to its full JID.
 
 // DeviceOnline handles an additional device coming online with the full JID address. It tells the
-// device which chats occupy the user's slots. If rings is set, it also repeats the current rings;
-// otherwise the desk rings by itself because the user has just become available.
+// device which chats occupy the user's slots, and where it may have missed a message. If rings is set,
+// it also repeats the current rings; otherwise the desk rings by itself because the user has just
+// become available.
 func (r *Router) DeviceOnline(s c2s.Stream, address string, rings bool) {
 	c := r.client(s)
 	if c == nil {
@@ -34,10 +36,20 @@ func (r *Router) DeviceOnline(s c2s.Stream, address string, rings bool) {
 
 		c.lateDevices[address] = map[uint64]bool{}
 		c.m.remindOfSlots(work, c, address)
+		c.m.warnOfMissed(work, c, address, c.m.seq, nil)
 		if rings {
 			c.m.ringWaiting(work, c, address)
 		}
 	})
+}
+
+// runs reports whether one of the client's devices has a resource that starts with a program's name.
+func (c *client) runs(program string) bool {
+	devices := []string{c.s.JID()}
+	if c.shared != nil {
+		devices = c.shared.Devices()
+	}
+	return slices.ContainsFunc(devices, func(address string) bool { return strings.Contains(address, "/"+program) })
 }
 
 // forDevice marks a message as private, so that the server sends no carbons (XEP-0280 §9).
@@ -71,7 +83,9 @@ func (c *client) sendDeviceNotice(from, text string) {
 	if c.shared != nil {
 		to = c.s.Bare() + "/" + c.s.Resource()
 	}
-	c.send(forDevice(c.r.notice(from, to, text)))
+	for _, msg := range c.r.notices(from, to, text) {
+		c.send(forDevice(msg))
+	}
 }
 
 // linkRestored tells component users, after a link outage, which staff message the patron last

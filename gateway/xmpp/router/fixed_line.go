@@ -84,7 +84,7 @@ func (m *member) slotContacts(r desk.Reader) (out []contact, err error) {
 		k := contact{
 			jid:          m.r.domains.LineAddress(n),
 			name:         console.LineName(n, ""),
-			subscription: "to",
+			subscription: conversationSubscription,
 			groups:       []string{groupMine},
 			slot:         n,
 			closed:       true,

@@ -143,7 +143,13 @@ func (c *client) replyOnSlot(from, text string, g *slotGuard) {
 		c.sendNotice(from, text)
 		return
 	}
-	c.sendSlotAssignment(c.r.notice(from, c.s.JID(), text), g.found)
+
+	parts := c.r.notices(from, c.s.JID(), text)
+	last := len(parts) - 1
+	for _, msg := range parts[:last] {
+		c.send(msg)
+	}
+	c.sendSlotAssignment(parts[last], g.found)
 }
 
 // sendSlotAssignment sends a stanza that names the chat in a slot, and tracks its delivery.

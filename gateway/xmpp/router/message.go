@@ -139,6 +139,9 @@ func (c *client) runConsole(
 		a, err = run(in)
 		return err
 	})
+	if ok {
+		c.sendNotice(c.r.domains.Bot(), a.BotWarning)
+	}
 	if ok && a.Open != 0 {
 		if err := c.r.console.NoteRead(ctx, c.actor, desk.AuditTicket, a.Open); err != nil {
 			c.r.log.WarnContext(ctx, "failed to write audit log entry", "staff", c.m.account, "err", err)

@@ -39,8 +39,10 @@ func (m *member) handleInitialPresence(ctx context.Context, c *client) {
 // because acknowledging one acknowledges all earlier ones.
 func (m *member) deliverMissed(ctx context.Context, c *client) {
 	var notices []desk.Event
+	var acked uint64
 	from, ok := get(ctx, m, func(r desk.Reader) desk.Cursor {
 		notices = notice.Open(r, m.account).Undelivered(m.r.acked.get(m.account), m.r.now())
+		acked = max(r.XMPPPosition(), m.r.acked.get(m.account))
 		at := r.Cursor()
 		at.Seq = min(at.Seq, m.position(r))
 		return at
@@ -78,6 +80,8 @@ func (m *member) deliverMissed(ctx context.Context, c *client) {
 
 	if pruned {
 		m.introduceAll(ctx, to, notices)
+	} else if c.shared != nil {
+		m.warnOfMissed(ctx, c, c.s.Bare(), acked, events)
 	}
 }
 
@@ -105,8 +109,7 @@ func (m *member) deliverNotice(ctx context.Context, e desk.Event, to recipients)
 		m.deliverEntry(ctx, e, to)
 	case m.receivesTicket(e):
 		m.refreshTicket(ctx, e.Ticket) // the roster push must precede the first message
-		m.announce(ctx, e, to)
-		m.introduceTicket(ctx, e, to)
+		m.introduceAssigned(ctx, e, to)
 	default:
 		m.announce(ctx, e, to)
 	}
@@ -173,7 +176,7 @@ func (m *member) introduceAll(ctx context.Context, to recipients, notices []desk
 				Ticket: ticket.Number,
 				Seq:    at.Seq,
 				At:     ticket.Updated,
-			}, to)
+			}, to, "")
 		}
 	}
 

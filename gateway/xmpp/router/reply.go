@@ -36,10 +36,12 @@ func (c *client) replyTarget(el *element.Element) console.ReplyTarget {
 	}
 }
 
-// eventSeq is the inverse of eventID. It accepts derived IDs too: for a correction ("e9-e7") or a
-// file's name ("e7-name"), it returns the sequence number of the original. For any other ID it
-// returns 0.
+// eventSeq is the inverse of eventID. It accepts derived IDs too: for a correction ("e9-e7"), a
+// file's name ("e7-name"), an introduction or a part, it returns the sequence number of the original.
+// For any other ID it returns 0.
 func eventSeq(id string) (seq uint64) {
+	id, _, _ = strings.Cut(id, partSuffix)
+	id, _, _ = strings.Cut(id, introSuffix)
 	for part := range strings.SplitSeq(strings.TrimSuffix(id, "-name"), "-") {
 		digits, ok := strings.CutPrefix(part, "e")
 		n, err := strconv.ParseUint(digits, 10, 64)

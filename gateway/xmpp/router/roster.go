@@ -96,7 +96,7 @@ func (m *member) chatContact(r desk.Reader, chat *desk.Chat) (contact, error) {
 	return contact{
 		jid:          m.r.domains.ChatAddress(chat.Number),
 		name:         name,
-		subscription: "to",
+		subscription: conversationSubscription,
 		groups:       []string{group},
 		closed:       chat.State == desk.Closed,
 		chat:         chat.Number,

@@ -44,7 +44,7 @@ func (m *member) ticketContact(ticket *desk.Ticket) contact {
 	return contact{
 		jid:          m.r.domains.TicketAddress(ticket.Number),
 		name:         console.TicketName(ticket),
-		subscription: "to",
+		subscription: conversationSubscription,
 		groups:       []string{groupTickets},
 	}
 }
@@ -90,7 +90,7 @@ func (m *member) openTicket(ctx context.Context, c *client, number uint64) {
 	}
 
 	m.tickets[number] = true
-	m.introduceTicket(ctx, desk.Event{Ticket: number}, recipients{clients: []*client{c}})
+	m.introduceTicket(ctx, desk.Event{Ticket: number}, recipients{clients: []*client{c}}, "")
 }
 
 // setTicketItem handles a client's edit of a ticket's roster item. Tickets not assigned to the
@@ -105,8 +105,9 @@ func (m *member) setTicketItem(ctx context.Context, number uint64, remove bool) 
 	m.refreshTicket(ctx, number)
 }
 
-// introduceTicket sends a ticket's summary and recent entries from the ticket's JID.
-func (m *member) introduceTicket(ctx context.Context, e desk.Event, to recipients) {
+// introduceTicket sends a ticket's summary and recent entries from the ticket's JID, below an
+// optional heading.
+func (m *member) introduceTicket(ctx context.Context, e desk.Event, to recipients, heading string) {
 	text, _ := read(ctx, m, func(r desk.Reader) (string, error) {
 		ticket, err := r.Ticket(e.Ticket)
 		if err != nil {
@@ -141,9 +142,15 @@ func (m *member) introduceTicket(ctx context.Context, e desk.Event, to recipient
 	m.refreshTicket(ctx, e.Ticket) // the roster push must precede the first message
 	id := "ticket-" + newStanzaID()
 	if e.Seq != 0 {
-		id = eventID(e.Seq)
+		id = introID(e.Seq, e.Ticket)
 	}
-	m.deliver(to, e, m.r.domains.TicketAddress(e.Ticket), id, console.Mark+text)
+	from := m.r.domains.TicketAddress(e.Ticket)
+	if heading != "" {
+		text = heading + "\n" + text
+	}
+
+	text = console.Mark + text
+	m.deliverSplit(to, e, from, id, text, m.r.splitText(from, text, 0))
 }
 
 // deliverEntry sends a new ticket entry from the ticket's JID, if the ticket is in the roster.
@@ -172,7 +179,8 @@ func (m *member) deliverEntry(ctx context.Context, e desk.Event, to recipients) 
 		return console.EntryText(r, m.account, x), nil
 	})
 	if listed && text != "" && e.Staff != m.account && e.N == 0 {
-		m.deliver(to, e, m.r.domains.TicketAddress(number), eventID(e.Seq), text)
+		from := m.r.domains.TicketAddress(number)
+		m.deliverSplit(to, e, from, eventID(e.Seq), text, m.r.splitText(from, text, 0))
 	}
 
 	if (own || !listed) && !to.delayed {
@@ -185,9 +193,23 @@ func (m *member) deliverEntry(ctx context.Context, e desk.Event, to recipients) 
 // ticketAssigned announces an assignment and introduces the ticket to its new assignee.
 func (m *member) ticketAssigned(ctx context.Context, e desk.Event, to recipients) {
 	m.refreshTicket(ctx, e.Ticket)
-	m.announce(ctx, e, to)
 	if console.IntroducesTicket(m.account, e) {
-		m.introduceTicket(ctx, e, to)
+		m.introduceAssigned(ctx, e, to)
+	} else {
+		m.announce(ctx, e, to)
+	}
+}
+
+// introduceAssigned sends the notice of an assignment, followed by the ticket's introduction.
+func (m *member) introduceAssigned(ctx context.Context, e desk.Event, to recipients) {
+	for _, c := range to.clients {
+		var heading string
+		if c.dropsBursts() {
+			heading, _ = m.eventText(ctx, e)
+		} else {
+			m.announce(ctx, e, to.only(c))
+		}
+		m.introduceTicket(ctx, e, to.only(c), heading)
 	}
 }
 

@@ -3,6 +3,8 @@
 package router
 
 import (
+	"crypto/sha256"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -27,7 +29,7 @@ func (h *testDesk) ticket() {
 // mail lets a patron's mail come in to ticket 1.
 func (h *testDesk) mail(from, text string) {
 	h.t.Helper()
-	hash := strings.Repeat("a", 64-len(text)) + text
+	hash := fmt.Sprintf("%x", sha256.Sum256([]byte(text)))
 	h.do(desk.NodeActor("n0"), &desk.IngestMail{
 		Group:      "help",
 		Mailbox:    "INBOX",
@@ -296,4 +298,34 @@ func TestReadingTicketIsAudited(t *testing.T) {
 	if err != nil || len(noted) != 1 || noted[0].By != "ben" || noted[0].Owner != "ana" || noted[0].Ref != 1 {
 		t.Errorf("the log has %+v, %v", noted, err)
 	}
+}
+
+func TestBotRepeatsWarningAboutUnsentDraft(t *testing.T) {
+	h := newTestDesk(t, 1)
+	ana := h.online("ana", 0)
+	h.ticket()
+	ana.write(bot, "!claim 1")
+	if got := ana.expectPush(t1).Attr("subscription"); got != "both" {
+		t.Errorf("got subscription %q, want both", got)
+	}
+
+	assertWarnings := func(to, command string, want int) {
+		t.Helper()
+		ana.write(to, command)
+		if got := ana.bodiesSoFar("draft was not sent. To reopen the ticket: !reopen 1"); len(got) != want {
+			t.Errorf("%s: got %q, want %d warnings", command, got, want)
+		}
+	}
+
+	assertWarnings(t1, "Yes, it is in", 0)
+	h.mail("ida@example.org", "thanks")
+	assertWarnings(t1, "!close", 0) // shows the email first
+	assertWarnings(t1, "!close", 1)
+	assertWarnings(bot, "!reopen 1", 0)
+	assertWarnings(bot, "!close 1", 1)
+	assertWarnings(bot, "!reopen 1", 0)
+
+	h.mail("tim@example.org", "metoo") // on hold, so closing is refused
+	assertWarnings(t1, "!close", 0)
+	assertWarnings(t1, "!close", 0)
 }
