@@ -75,7 +75,8 @@ func (in *Inbox) trueOfChat(e desk.Event) bool {
 	case desk.TransferOffered:
 		return chat.Offer.To == in.me && chat.Offer.At == e.At
 	case desk.TransferDeclined, desk.TransferLapsed:
-		resolved := e.IsFailedTransfer() && (chat.ClaimedAt > e.At || in.wroteAfter(chat, e.Seq))
+		offeredAgain := chat.Offer.To != "" && !chat.Offer.Late
+		resolved := e.IsFailedTransfer() && (offeredAgain || chat.ClaimedAt > e.At || in.wroteAfter(chat, e.Seq))
 		return chat.State == desk.Claimed && chat.Owner == in.me && !resolved
 	case desk.ChatReleased:
 		return chat.State == desk.Waiting
@@ -143,6 +144,10 @@ func (in *Inbox) subjectOf(e desk.Event) (s subject, limit uint64) {
 	switch e.Kind {
 	case desk.TicketAssigned:
 		s = subject{kind: e.Kind, ticket: e.Ticket}
+	case desk.TransferDeclined, desk.TransferLapsed:
+		if e.IsFailedTransfer() {
+			s = subject{kind: desk.TransferDeclined, chat: e.Chat}
+		}
 	case desk.ShiftOffered, desk.ShiftAnswered:
 		s.ref = e.Ref
 		s.staff = e.Staff

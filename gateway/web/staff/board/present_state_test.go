@@ -100,6 +100,23 @@ func TestBrowserFailedTransferStaysInTopBar(t *testing.T) {
 	s.WaitFor(`(expire(), $("#told").textContent.includes("no longer offered") && !$("#latest").textContent)`)
 }
 
+func TestBrowserNewOfferReplacesFailedTransfer(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	s, chats := startShift(t, v, "Mia")
+	const places = `all("#latest, #told, #pane-lines").filter((e) => e.textContent.includes("has declined")).length`
+
+	v.Do("ana", &desk.TransferChat{Chat: chats[0], To: "ben"})
+	v.Do("ben", &desk.DeclineTransfer{Chat: chats[0]})
+	s.WaitFor(places + ` === 3`)
+	v.Do("ana", &desk.TransferChat{Chat: chats[0], To: "ben"})
+	s.WaitFor(places + ` === 0`)
+
+	v.AdvanceClock(time.Minute)
+	s.WaitFor(`$("#latest").textContent.includes("stays with you")`)
+	v.PostAsPatron("mine0", chats[0], "l2", "Hello?") // refreshes the bell
+	s.WaitFor(`$("#list-mine").textContent.includes("Hello?") && ` + places + ` === 0`)
+}
+
 func TestBrowserSwitchFollowsDuty(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v)

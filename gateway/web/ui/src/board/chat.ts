@@ -69,6 +69,7 @@ export class Chat {
     if (before.held && !h.held) this.heldReason = null;
     const offerEnded = before.offer_to !== "" && h.offer_to === "";
     if (offerEnded || before.claimed < h.claimed) this.forgetResult("transfer");
+    if (h.offer_to) this.forgetResult("failed-transfer");
     if (before.pending && !h.pending) this.forgetResult("ticket");
     if (before.mail_at && !h.mail_at) this.forgetResult("pending-email");
     if (before.email !== h.email) this.reportAddress(h);
