@@ -71,6 +71,7 @@ type ChatPage struct {
 	Inline     bool     // embedded in a page, not in the floating panel
 	ButtonText string   // see desk.Widget.Text
 	OptOutHint string   // how long an emailed answer keeps the question of a chat that is not kept
+	MailHint   string   // how long a question is kept if it is sent by email instead
 
 	Query, Lang string    // FAQ search parameters
 	WaitSeconds int       // maximum wait, 0 if unknown

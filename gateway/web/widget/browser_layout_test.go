@@ -140,6 +140,8 @@ func checkStartForm(t *testing.T, b layoutBrowser) {
 		chat.open(department)
 		chat.until(inSight(form + ", .languages summary"))
 		chat.until(`$("#email").offsetWidth > 1.3 * $("#name").offsetWidth`)
+		chat.write("#name", "Margaret Okonkwo")
+		chat.until(`$("#name").scrollWidth <= $("#name").clientWidth`)
 		chat.run(`d.body.dataset.positions = ` + positions)
 
 		b.press("renew books")

@@ -53,3 +53,28 @@ func TestBrowserOptOutSaysThatEmailIsKept(t *testing.T) {
 		assertHint("contact-email")
 	}
 }
+
+func TestBrowserEmailInsteadOfOptedOutChatGivesFullPeriod(t *testing.T) {
+	t.Parallel()
+	h := newTestDesk(t, options{})
+	b := newBrowser(t)
+	b.Resize(390, 400)
+	const silent = `$("#mail-kept").textContent === ""`
+	shown := `$("#mail-kept[role=status]").textContent.includes("for 10 years") && $("#email-kept").hidden && ` + inSight("#mail-kept")
+	switchWay := func() { b.run(`$("#other-way").click()`) }
+
+	b.Navigate(h.urls[0] + "/chat/reference")
+	b.until(`!$("#start").hidden`)
+	switchWay()
+	b.until(`$("#keep-box").hidden && ` + silent)
+	switchWay()
+
+	b.Click("#keep-not")
+	switchWay()
+	b.until(shown)
+	switchWay()
+	b.until(`$("#keep-not").checked && !$("#email-kept").hidden && ` + silent)
+
+	h.as("ana", &desk.SetDuty{}) // chat closes under the form
+	b.until(shown)
+}

@@ -147,3 +147,47 @@ func TestBrowserConfirmingPresenceReturnsToSkippedReply(t *testing.T) {
 	chat.until(beginsAtTop(skipped) + ` && !$("#newer").hidden`)
 	h.until("seen", func(c *desk.Chat) bool { return c.Shown == skipped }, n)
 }
+
+func TestBrowserNewMessageLeadsToOutcome(t *testing.T) {
+	t.Parallel()
+	for _, outcome := range []string{"#after-address", "#rate"} {
+		b := newBrowser(t)
+		h, chat := chatWithStoppedClock(t, b)
+		n, reply := startClaimedChat(h, chat)
+		chat.until(beginsAtTop(reply(longReply)))
+		chat.readOn()
+		chat.scrollUp()
+		chat.until(`$("#newer").hidden`)
+		chat.run(`now += 5000`)
+
+		if outcome == "#rate" {
+			h.as("ana", &desk.CloseChat{Chat: n, Force: true, Tags: []string{"printing"}})
+		} else {
+			h.as("ana", &desk.OpenTicket{Chat: n, Email: "ada@patron.test"})
+		}
+		chat.until(`!$("` + outcome + `").hidden && $("#scroll").scrollTop === 0 && ` + inSight("#newer"))
+
+		b.clickAt("#newer")
+		chat.until(`$("#newer").hidden && ` + inSight("#after-text, "+outcome))
+		chat.scrollUp()
+		chat.until(`$("#newer").hidden`)
+	}
+}
+
+func TestBrowserLogFollowsAfterReopening(t *testing.T) {
+	t.Parallel()
+	h, chat := chatWithStoppedClock(t, newBrowser(t))
+	n, reply := startClaimedChat(h, chat)
+	seq := reply("Goodbye.")
+	h.until("seen", func(c *desk.Chat) bool { return c.Shown == seq }, n)
+	h.as("ana", &desk.CloseChat{Chat: n, Force: true, Tags: []string{"printing"}})
+	chat.until(`!$("#rate").hidden`)
+	h.as("ana", &desk.ReopenChat{Chat: n})
+
+	for i := range 15 {
+		chat.run(`now += 5000`)
+		text := fmt.Sprint("Floor ", i)
+		reply(text)
+		chat.until(`$("#log").textContent.includes("` + text + `") && $("#newer").hidden && ` + inSight(".line:last-child .text"))
+	}
+}

@@ -67,3 +67,40 @@ func TestBrowserStartButtonStaysVisible(t *testing.T) {
 	b.run(`$("#notice").before("We are moving. ".repeat(100)), d.activeElement.blur(), $("#pre").scrollTop = 0`)
 	b.untilUncovered("#start-button")
 }
+
+// clickAt clicks where an element of the chat is, without scrolling to it.
+func (b *browser) clickAt(selector string) {
+	b.t.Helper()
+	b.until(inSight(selector))
+	centre := fmt.Sprintf(`((r, f) => [f.x + r.x + r.width / 2, f.y + r.y + r.height / 2])(
+		$(%q).getBoundingClientRect(), frame?.getBoundingClientRect() ?? new DOMRect())`, selector)
+	at, err := chromedp.Run(b.Ctx, chromedp.Evaluate[[2]float64](in+centre+"})()"))
+	if err != nil {
+		b.t.Fatal(err)
+	}
+	b.Do(chromedp.MouseClickXY(at[0], at[1]))
+}
+
+func TestBrowserOptOutStaysVisibleAboveCookieBanner(t *testing.T) {
+	t.Parallel()
+	h := newTestDesk(t, options{demo: true})
+	h.publish(desk.FAQ{Slug: "renew", Question: "Can I renew my books?", Answer: "Yes, in the catalogue."})
+	h.changeReference(func(d *desk.Department) {
+		d.Notice = "The reading room is closed this week. Please collect your books at the door."
+	})
+	b := newBrowser(t)
+	b.Resize(1280, 595)
+	b.Navigate(h.urls[0] + "/")
+	b.run(`d.body.prepend(d.createElement("div")), d.body.firstChild.style.cssText = "position: fixed; inset: auto 0 0; height: 130px"`)
+	b.until(`button.getBoundingClientRect().bottom < 595 - 130`)
+	b.run(`button.click()`)
+	b.until(`!$("#start").hidden && host.shadowRoot.getAnimations().length === 0`)
+
+	b.write("#question", "Can I renew my books?")
+	b.until(`$("#suggested li") && ` + inSight("#question, #start-privacy, #start-button"))
+	b.clickAt("#keep-not")
+	b.until(`$("#keep-not").checked`)
+	b.clickAt("#start-button")
+	b.until(`$('[data-tick="sent"]')`)
+	h.until("not kept", func(c *desk.Chat) bool { return c.NoStore }, h.lastChat(desk.Waiting))
+}

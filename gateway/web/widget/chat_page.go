@@ -40,7 +40,7 @@ func (s *Service) chatPage(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 
-	optOutHint, err := s.optOutHint(r.Context(), v.ID, frame.T)
+	optOutHint, mailHint, err := s.optOutHints(r.Context(), v.ID, frame.T)
 	if err != nil {
 		return err
 	}
@@ -67,6 +67,7 @@ func (s *Service) chatPage(w http.ResponseWriter, r *http.Request) error {
 		WaitSeconds: v.WaitSeconds,
 		Notice:      v.Notice,
 		OptOutHint:  optOutHint,
+		MailHint:    mailHint,
 		Partner:     v.partner,
 		SMS:         ui.SMSNumber(v.SMS),
 		Form:        s.newForm(v, &questionRequest{Question: cleanLine(strings.ToValidUTF8(r.URL.Query().Get("q"), ""))}),

@@ -61,17 +61,22 @@ func (s *Service) privacyPage(w http.ResponseWriter, r *http.Request) error {
 	return s.writePage(w, http.StatusOK, "privacy", p)
 }
 
-// optOutHint returns the hint beside the email fields of a chat that its patron asks not to keep.
-func (s *Service) optOutHint(ctx context.Context, department string, texts ui.Texts) (string, error) {
-	return desk.Read(ctx, s.store, desk.Actor{}, func(rd desk.Reader) (string, error) {
+// optOutHints tells a patron who asks not to keep a chat how long their question is kept if the chat is
+// answered by email, and if they send an email instead of chatting.
+func (s *Service) optOutHints(ctx context.Context, department string, texts ui.Texts) (chat, mail string, err error) {
+	err = s.store.View(ctx, desk.Actor{}, func(rd desk.Reader) error {
 		d, err := rd.Department(department)
 		if err != nil {
-			return "", desk.IgnoreHidden(err)
+			return desk.IgnoreHidden(err)
 		}
 
 		days := int(d.RetentionPeriod() / (24 * time.Hour))
-		return retentionPolicy{rd, texts, desk.DepartmentRetention{Days: days}}.optOutMail(), nil
+		policy := retentionPolicy{rd, texts, desk.DepartmentRetention{Days: days}}
+		chat = policy.optOutMail()
+		mail = texts.Fill("kept.optout.mail", "period", policy.textPeriod())
+		return nil
 	})
+	return chat, mail, err
 }
 
 // retentionPolicy describes a department's retention periods in a patron's language.

@@ -185,7 +185,10 @@ export class StartForm {
     $<HTMLInputElement>("email").required = mail;
     setText($("email-why"), t(mail ? "ask.why" : "email.why"));
     $("keep-box").hidden = mail;
-    showOptOutHint("email", !mail && $<HTMLInputElement>("keep-not").checked);
+    const optedOut: boolean = $<HTMLInputElement>("keep-not").checked;
+    showOptOutHint("email", optedOut && !mail);
+    // The choice applies only to chats, so a question by email is kept for the full period.
+    setText($("mail-kept"), optedOut && mail ? ($("mail-kept").dataset["text"] ?? "") : "");
     moveLanguageMenu($(mail ? "start-privacy" : "pre")); // it takes the place of that box
     $("privacy").hidden = mail || this.host.stored; // it says that nothing is stored
     $("no-address").hidden = this.state !== "closed";

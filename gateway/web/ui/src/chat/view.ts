@@ -76,6 +76,7 @@ export class ChatView {
   private statusTimer = 0;
   private lastSeq = 0; // seq of the last event
   private question: Key | "" = ""; // the step that stays in sight, even if that skips unread answers
+  private outcome: string = ""; // identifies what pointToOutcome last saw
   private contactIgnored: boolean = false; // the patron has written since staff last asked for an email address
   private leaving: Promise<boolean> = Promise.resolve(true); // whether the desk knows that the patron has left
 
@@ -234,6 +235,14 @@ export class ChatView {
     }
   }
 
+  /** Has the New message button lead to what has appeared below the messages, such as the ticket number or the rating. */
+  private pointToOutcome(): void {
+    const parts = [$("after-text"), $("after-address"), $("rate")].filter((e: HTMLElement): boolean => !e.hidden && e.textContent !== "");
+    const outcome = parts.map((e: HTMLElement) => e.textContent).join();
+    if (outcome !== this.outcome) this.list.end.pointTo(parts.pop());
+    this.outcome = outcome;
+  }
+
   /** Scrolls to the next step, at the end of the chat. Answers that it skips are not reported as seen. */
   private showStep(): void {
     this.skipped ??= this.model.messages.find((m: Message): boolean => m.from === "staff" && this.attention.isNews(m.seq))?.seq;
@@ -297,10 +306,11 @@ export class ChatView {
         this.contactIgnored = false;
         this.contactForm.reset();
       }
+      if (e.kind === "closed") this.list.holdLastAnswer();
+      if (e.kind === "reopened") this.list.end.release();
       if (e.kind === "closed" && e.ban_mark) banMarks({ [e.ban_mark]: Date.now() + this.model.msUntil(e.until ?? "", e.at) });
       if (e.kind === "wait" && e.late) this.course.keepsWaiting = false;
     }
-    if (list.some((e: Event): boolean => e.kind === "closed")) this.list.holdLastAnswer();
     this.render();
     this.attention.arrived(answers);
     this.reportSeen();
@@ -558,6 +568,7 @@ export class ChatView {
     });
     $("after").classList.toggle("empty", !step && !wanted && !over);
     this.scrollForStep(step, wasAtEnd);
+    this.pointToOutcome();
     this.attention.setNotice(noticeText(m, c, step), this.lastSeq);
     helpline.because("danger", m.danger);
     if (phase === "waiting" && step !== "late" && !unattended(m)) void this.suggestions.search(ownWords(this.saved.opening.question)[0]);

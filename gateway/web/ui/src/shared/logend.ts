@@ -37,6 +37,8 @@ export class LogEnd {
   private paused = false; // the log stopped short of its end, and the reader has not scrolled back
   private furthest = 0; // the highest value of reached
   private passed = 0; // the last message when follow was called
+  private messageBelow = false; // new text of a message is out of sight
+  private notice: HTMLElement | undefined; // see pointTo
   private readonly holds = new Map<number, number>(); // by seq, until when a message must not scroll out of sight
 
   constructor(
@@ -93,6 +95,17 @@ export class LogEnd {
     this.holds.set(seq, Infinity);
   }
 
+  /** Undoes hold. */
+  release(): void {
+    this.holds.clear();
+  }
+
+  /** Shows the button until a notice below the messages has come into sight. It replaces the previous one. */
+  pointTo(notice: HTMLElement | undefined): void {
+    this.notice = notice;
+    this.settle();
+  }
+
   /** Goes to the beginning of the first message from seq on, or to the end if there is none. */
   goTo(seq: number): void {
     this.holds.clear();
@@ -115,7 +128,7 @@ export class LogEnd {
     if (readElsewhere) this.holds.clear();
     for (const seq of unread) this.holds.set(seq, now + burstMs);
 
-    const readyForMore = this.button.hidden && unread.length > 0;
+    const readyForMore = !this.messageBelow && unread.length > 0;
     if (!scrolledUp(this.log) || (this.paused && (readElsewhere || readyForMore))) {
       this.moveTo(this.positionOf(this.messages.find((m: HTMLElement): boolean => (this.holds.get(seqOf(m)) ?? 0) > now)));
     } else if (this.distance < atEndPx) {
@@ -169,8 +182,12 @@ export class LogEnd {
     this.furthest = Math.max(this.furthest, this.reached);
 
     const last = this.messages.pop();
-    const cutOff = this.paused && !!last && textBox(last).bottom > this.log.getBoundingClientRect().bottom + marginPx;
-    const hidden = !cutOff && !this.unreadBelow;
+    const bottom = this.log.getBoundingClientRect().bottom + marginPx;
+    const cutOff = this.paused && !!last && textBox(last).bottom > bottom;
+    this.messageBelow = cutOff || this.unreadBelow;
+    if (this.notice && this.notice.getBoundingClientRect().bottom <= bottom) this.notice = undefined;
+
+    const hidden = !this.messageBelow && !this.notice;
     if (hidden && document.activeElement === this.button) (this.log.querySelector<HTMLElement>("[role=log]") ?? this.log).focus({ preventScroll: true });
     this.button.hidden = hidden;
   }
