@@ -173,9 +173,7 @@ func TestBrowserOnAPhone(t *testing.T) {
 	s.Screenshot("phone-keyboard")
 	keyboard(844)
 	s.Open("/faqs")
-	chip := `$("#dock-chats [data-chat='` + stafftest.Decimal(chats[0]) + `'] button")`
-	s.WaitFor(chip)
-	s.Run(chip + `.click()`) // the page ignores the pointer while the chips settle
+	openChip(s, chats[0])
 	s.WaitFor(`$("#pane").offsetWidth`)
 	keyboard(430)
 	keyboard(844)

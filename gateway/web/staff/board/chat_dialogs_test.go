@@ -34,7 +34,7 @@ func assertTypingReachesComposer(s *stafftest.Screen, after string) {
 	s.Run(`$("#pane-text").value = ""`)
 }
 
-// Focus returns to the composer when a dialog closes or the focused row disappears, but not when a
+// Focus returns to the composer when a dialog closes, but not when the focused row disappears or a
 // message arrives.
 func TestBrowserFocusGoesToTheField(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
@@ -54,9 +54,9 @@ func TestBrowserFocusGoesToTheField(t *testing.T) {
 	s.WaitFor(`$("#list-waiting .chat-row")`)
 	s.Run(`$("#list-waiting .chat-row").focus()`)
 	v.Do("ben", &desk.ClaimChat{Chat: jo})
-	s.WaitFor(`!$("#list-waiting .chat-row")`)
-	assertTypingReachesComposer(s, "a row has gone")
+	s.WaitFor(`!$("#list-waiting .chat-row") && document.activeElement === $("#dock")`)
 
+	s.Click("#pane-text")
 	s.Click("#pane-facts") // whoever leaves the field stays away from it
 	v.PostAsPatron("p1", n, "l3", "Are you there?")
 	s.WaitFor(`$("#pane-lines").textContent.includes("Are you there?")`)

@@ -166,6 +166,7 @@ func TestBrowserConfirmationEndsWithTheUndoPeriod(t *testing.T) {
 	v.AdvanceClock(2 * time.Minute)
 	v.Do("lena", &desk.NoteTicket{Ticket: n, Text: "She phoned too."})
 	s.WaitFor(`$(".thread").textContent.includes("phoned") && !$("main > .flash")`)
+	s.WaitFor(`document.activeElement === $("#dock")`) // from Reply, a space would open the reply box
 }
 
 func TestBrowserTicketListUpdatesLive(t *testing.T) {

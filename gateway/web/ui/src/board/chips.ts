@@ -47,21 +47,26 @@ export class Chips {
   private make(chat: number): HTMLElement {
     const li = make("li");
     const open = button("choice chip", "", () => this.open(chat));
+    const who = make("span", "who");
+    who.append(make("span", "number"), make("span"));
     const count = make("span", "unread-count");
     count.setAttribute("aria-hidden", "true");
     li.dataset["chat"] = String(chat);
-    open.append(icon("chat"), make("span", "who"), make("span", "when"), count, make("span", "unseen"));
+    open.append(icon("chat"), who, make("span", "when"), count, make("span", "unseen"));
     li.append(open);
     return li;
   }
 
   private dress(li: HTMLElement, row: Row): void {
     const open = li.querySelector("button")!;
-    const [who, turn, count, news] = [...open.querySelectorAll("span")] as [HTMLElement, HTMLElement, HTMLElement, HTMLElement];
+    const [who, turn, count, news] = [...open.querySelectorAll(":scope > span")] as [HTMLElement, HTMLElement, HTMLElement, HTMLElement];
     const n = this.unread.get(row.chat) ?? 0;
     open.title = (row.danger ? "May be in danger: " : "") + row.text;
     open.setAttribute("aria-pressed", String(row.chat === this.selected));
-    setText(who, `${row.chat} ${row.who || "Guest"}`);
+    const [number, name] = [...who.children] as [HTMLElement, HTMLElement];
+    setText(number, `${row.chat} `);
+    setText(name, row.who || "Guest");
+    number.classList.toggle("optional", Boolean(row.who));
     who.className = row.danger ? "who state bad" : "who";
     showTurn(turn, row);
     setText(count, n ? String(n) : "");

@@ -14,7 +14,7 @@ import { Chat } from "./chat";
 import { BoardConnection } from "./connection";
 import { Duty } from "./duty";
 import { redirectAccessKey, rememberExpanded, restoreAccessKey, startsExpanded } from "./expanded";
-import { keepFocus, waiting } from "./focus";
+import { focusDock, keepFocus, waiting } from "./focus";
 import { fill, formHasText } from "./form";
 import { isIncoming } from "./lines";
 import { kept } from "./kept";
@@ -205,7 +205,7 @@ export class Dock {
 
   /** Takes a waiting chat, or accepts one. */
   async act(n: number, command: string): Promise<void> {
-    $("dock").focus({ preventScroll: true }); // the button is about to go, and what is typed now isn't for the chat that is still open
+    focusDock(); // the button is about to go, and what is typed now isn't for the chat that is still open
     const still = waiting();
     this.alerts.stop(n);
     const a = await this.link.ask({ type: "run", chat: n, command, values: {} });
@@ -429,7 +429,7 @@ export class Dock {
       case "ring":
         return this.alerts.ring({ chat: f.chat, text: f.text, urgent: f.urgent ?? false, ...(f.urgent ? {} : ringOf(this.row(f.chat))) });
       case "answered":
-        if (this.alerts.has(f.chat) && f.by) announce(`${f.by} claimed chat ${f.chat}.`);
+        if (this.alerts.has(f.chat) && f.by) this.reportClaim(f.chat, f.by, $("ring"));
         return this.alerts.stop(f.chat);
       case "message":
         return this.message(f);
@@ -520,6 +520,22 @@ export class Dock {
     this.notices.add(n.text, { ...n, promised: this.row(f.chat ?? 0)?.promised || undefined });
   }
 
+  /** Announces a colleague's claim, and also shows it if the user was about to use the chat's controls. */
+  private reportClaim(chat: number, by: string, controls: Element | null, announced: boolean = false): void {
+    const text: string = `${by} claimed chat ${chat}.`;
+    if (controls?.matches(":focus-within, :active")) this.notices.add(text, { routine: true, silent: announced });
+    else if (this.alerts.has(chat)) announce(text);
+  }
+
+  /** Reports the waiting chats that are a colleague's on the next board. */
+  private reportClaimedRows(next: Board): void {
+    for (const { chat, rings } of this.board?.waiting ?? []) {
+      const owner = next.others.find((r: Row): boolean => r.chat === chat)?.owner;
+      const ringEnded: boolean = rings > 0 && !this.alerts.has(chat);
+      if (owner) this.reportClaim(chat, owner, document.querySelector(`#list-waiting [data-chat="${chat}"]`), ringEnded);
+    }
+  }
+
   private taken(b: Board): void {
     const counts = { "waiting-chats": b.total?.waiting ?? b.waiting.length, "unread-tickets": b.tickets, "missed-chats": b.missed };
     for (const [id, n] of Object.entries(counts)) {
@@ -527,6 +543,7 @@ export class Dock {
       if (count) setText(count, n ? String(n) : "");
     }
     const first = this.board === null;
+    this.reportClaimedRows(b);
     this.board = b;
     this.skew = b.now - Date.now();
     drawTurns(this.skew);
@@ -620,7 +637,7 @@ export class Dock {
   }
 
   private listen(): void {
-    keepFocus((e) => this.onBoard || $("pane").contains(e), $<HTMLDialogElement>("dock-form"), () => this.pane.home());
+    keepFocus((e) => this.onBoard || e.closest("#pane, #dock") !== null, $<HTMLDialogElement>("dock-form"), () => this.pane.home());
     $("sound").addEventListener("click", () => void this.soundOn());
     document.querySelector("[data-goes-off]")?.addEventListener("click", () => this.setShow("off"));
     $("notify").addEventListener("click", () => void Notification.requestPermission().then(() => this.hint()));

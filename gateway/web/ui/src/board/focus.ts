@@ -1,7 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Where somebody is on the page. The cursor goes into a chat's field only when a click or a key asks for it, or when it has no other
-// place left: what is written elsewhere would go to a patron.
+// Where somebody is on the page. The cursor goes into a chat's field only when a click or a key asks for it: what is written
+// elsewhere would go to a patron.
+
+import { $ } from "../shared/dom";
+
+/** Moves the focus to where typing does nothing. */
+export function focusDock(): void {
+  $("dock").focus({ preventScroll: true });
+}
 
 function written(e: Element | null): string {
   return e instanceof HTMLInputElement || e instanceof HTMLTextAreaElement ? e.value : "";
@@ -14,23 +21,27 @@ export function waiting(): () => boolean {
   const text = written(at);
   return () => {
     const now = document.activeElement;
-    return now === null || now === document.body || (now === at && written(now) === text);
+    const displaced: boolean = now === $("dock") && !at?.getClientRects().length;
+    return now === null || now === document.body || displaced || (now === at && written(now) === text);
   };
 }
 
-/** Calls home whenever a dialog closes or what has the focus goes, if the person was in a part of the page. Whoever clicks beside
- * everything has left on purpose, and stays there. */
+/** Focuses the dock when the focused control in a part of the page disappears, and calls home when a dialog of the open chat closes.
+ * Whoever clicks beside everything has left on purpose, and stays there. */
 export function keepFocus(part: (e: Element) => boolean, dialog: HTMLDialogElement, home: () => void): void {
   let last: Element | null = null;
   let covered = false;
   const look = () => {
     const closed = covered;
     if ((covered = dialog.open)) return;
+
     const at = document.activeElement === document.body ? null : document.activeElement;
-    if (at && !closed) last = part(at) ? at : null;
-    const lost = last && (closed || !last.getClientRects().length);
-    if (lost || !at) last = null;
-    if (lost) home();
+    if (at && !dialog.contains(at)) last = part(at) ? at : null;
+    const control: Element | null = last;
+    if (!at) last = null;
+
+    if (closed && $("pane").contains(control)) home();
+    else if (control && !control.getClientRects().length) focusDock();
   };
   new MutationObserver(look).observe(document.body, { subtree: true, childList: true, attributeFilter: ["class", "hidden", "open"] });
   addEventListener("focusin", () => queueMicrotask(look));

@@ -11,7 +11,7 @@ import { hasAttention, onAttention } from "./attention";
 import type { Chat } from "./chat";
 import type { BoardConnection } from "./connection";
 import { sendKey } from "./enter";
-import { waiting } from "./focus";
+import { focusDock, waiting } from "./focus";
 import { closeDockedForm, fill } from "./form";
 import { EarlierHeld } from "./held";
 import { isIncoming, Lines } from "./lines";
@@ -70,10 +70,7 @@ export class Pane {
   private readonly files: BoardUploads | null;
   private readonly lines: Lines = new Lines((s) => void this.step(s), (l) => void this.run("redact", removalForm(l)), (): number => this.readUpTo);
   private readonly earlierHeld = new EarlierHeld({
-    send: (n) => {
-      this.home();
-      void this.step({ label: "", text: `!send held ${n}` });
-    },
+    send: (n) => void this.step({ label: "", text: `!send held ${n}` }),
     edit: (text) => this.put(text, 0),
     discard: (n) => {
       this.home();
@@ -107,7 +104,7 @@ export class Pane {
     $("held-edit").addEventListener("click", () => this.edit());
     $("held-drop").addEventListener("click", () => this.drop());
     this.answers = new Answers(this.box, (text) => this.put(text), (text) => link.tell({ type: "used", text }), () => void this.run("urgent"));
-    this.patron = new Patron(link, (c: Chat, a: Answer): void => this.answered(c, a, (): boolean => false));
+    this.patron = new Patron(link, (c: Chat, a: Answer): void => this.answered(c, a, (): boolean => false), (): void => this.home());
     onAttention((): void => this.tellGot());
     $("pane-log").addEventListener(viewChanged, (): void => this.tellGot());
     const changed = (c: Chat) => {
@@ -194,7 +191,10 @@ export class Pane {
     this.patron.show(c);
     drawTimer(c.head, c.lines, (command: string): void => void this.run(command));
     if (!h) return this.blank();
-    if (this.closingOwn && !h.mine) $<HTMLDialogElement>("dock-form").close();
+    if (this.closingOwn && !h.mine) {
+      $<HTMLDialogElement>("dock-form").close();
+      focusDock();
+    }
     this.facts(h);
     this.syncTicketForm();
     this.actions.show(h.commands);
@@ -343,6 +343,7 @@ export class Pane {
     const c = this.chat;
     if (!c) return;
     if (s.form) return this.run(s.form, undefined, takesHeldText.includes(s.form) ? c.head?.held : "");
+    this.home();
     c.dropStep(s);
     const still = waiting();
     this.answered(c, await this.link.say(newId(), c.number, s.text), still);

@@ -62,12 +62,17 @@ export class Patron {
   constructor(
     private readonly link: BoardConnection,
     private readonly report: (c: Chat, a: Answer) => void, // shows an answer among the chat's lines
+    closed: () => void, // the user has closed the panel
   ) {
+    const close = (): void => {
+      this.toggle(false);
+      closed();
+    };
     const place = () => this.place();
     this.wide.addEventListener("change", place);
     place();
     this.button.addEventListener("click", () => this.toggle(true));
-    $("patron-close").addEventListener("click", () => this.toggle(false));
+    $("patron-close").addEventListener("click", close);
     $("patron-edit").addEventListener("click", () => {
       this.edit(true);
       (fields.map((f) => this[f]).find((input) => !input.value) ?? this.name).focus();
@@ -80,7 +85,7 @@ export class Patron {
     this.box.addEventListener("keydown", (e) => {
       if (!isEscape(e) || this.beside) return;
       e.stopPropagation();
-      this.toggle(false);
+      close();
     });
   }
 

@@ -5,12 +5,17 @@
 
 import { make } from "../shared/dom";
 import { announce } from "./announcer";
+import { focusDock } from "./focus";
 
 const steadyMs = 500;
 const warningMs = 10_000;
+const dragPx = 16; // a pointer that travels further is dragging, or cancelling its click
 
 /** What can move by itself, with all that it contains. */
-const moving = "main, .pane-head, .lists li, .lists form, .shift-wrap li, .dock li, .ringing button";
+const moving = "main, .pane-head, .lists li, .lists form, .shift-wrap li, .dock li, .ringing button, #ticket-list tr";
+
+/** Turn on sound is left out, because the press alone does its job and removes it. */
+const controls = "a, button:not(#sound), summary, label";
 
 interface Place {
   x: number;
@@ -20,7 +25,13 @@ interface Place {
 }
 
 /** Says next to the pointer that a click did nothing. The dock has no room for it while a chat rings. */
-function warnIgnored(click: MouseEvent): void {
+function warnIgnored(click: MouseEvent, control: Element | null): void {
+  control?.classList.add("slipped");
+  setTimeout(() => control?.classList.remove("slipped"), 2000);
+  // A touch can leave the cursor in the open chat, although it was meant to open another.
+  if (control && !control.closest("#pane") && document.activeElement?.id === "pane-text") focusDock();
+
+  clearWarning();
   const text = "Nothing happened: that had just moved. Check it and click again.";
   const warning = make("p", "remark warn ignored-click", text);
   warning.popover = "manual";
@@ -40,7 +51,39 @@ function clearWarning(): void {
   document.querySelector(".ignored-click")?.remove();
 }
 
+/** Warns if a control moves away or disappears while it is pressed. The result reports whether an event belongs to such a press. */
+function watchPresses(): (e: Event) => boolean {
+  let press: { down: PointerEvent; control: Element; box: DOMRect } | null = null;
+  let lostAt = -Infinity;
+  const followsLostPress = (e: Event): boolean => e.timeStamp < lostAt + steadyMs;
+
+  addEventListener("pointerdown", (down: PointerEvent): void => {
+    const control = down.button === 0 ? (down.target as Element).closest(controls) : null;
+    press = control && { down, control, box: control.getBoundingClientRect() };
+    lostAt = -Infinity;
+  }, true);
+
+  addEventListener("pointerup", (up: PointerEvent): void => {
+    if (!press) return;
+    const { down, control, box } = press;
+    press = null;
+
+    const { x, y } = control.getBoundingClientRect();
+    const moved = x !== box.x || y !== box.y;
+    const dragged = Math.hypot(up.x - down.x, up.y - down.y) > dragPx;
+    if (!moved || dragged || control.contains(document.elementFromPoint(up.x, up.y))) return;
+
+    lostAt = up.timeStamp;
+    warnIgnored(up, control);
+  }, true);
+
+  // After a touch, the browser would focus whatever has taken the control's place.
+  addEventListener("mousedown", (e: MouseEvent) => followsLostPress(e) && e.preventDefault(), true);
+  return followsLostPress;
+}
+
 export function guardClicks(): void {
+  const followsLostPress = watchPresses();
   const places = new WeakMap<Element, Place>();
   let layout = "";
   const measure = (byItself: boolean) => {
@@ -60,15 +103,14 @@ export function guardClicks(): void {
   for (const kind of ["scroll", "resize"]) addEventListener(kind, () => measure(false), { capture: true, passive: true });
   addEventListener("keydown", (e: KeyboardEvent) => e.key === "Escape" && clearWarning(), true);
   addEventListener("click", (e) => {
-    // A click into the reply box suggests that the user thinks another chat has opened.
-    if ((e.target as Element).id !== "pane-text") clearWarning();
-    if (e.detail === 0 || !e.composedPath().some((at) => at instanceof Element && e.timeStamp < (places.get(at)?.until ?? 0))) return;
-    e.preventDefault();
-    e.stopImmediatePropagation();
-    const pressed = (e.target as Element).closest("a, button, summary");
-    pressed?.classList.add("slipped");
-    setTimeout(() => pressed?.classList.remove("slipped"), 2000);
-    clearWarning();
-    warnIgnored(e);
+    const warned = e.detail > 0 && followsLostPress(e);
+    const early = e.detail > 0 && e.composedPath().some((at) => at instanceof Element && e.timeStamp < (places.get(at)?.until ?? 0));
+    if (warned || early) {
+      e.preventDefault();
+      e.stopImmediatePropagation();
+      if (!warned) warnIgnored(e, (e.target as Element).closest(controls));
+    } else if ((e.target as Element).id !== "pane-text") {
+      clearWarning(); // a click into the reply box suggests that the user thinks another chat has opened
+    }
   }, true);
 }

@@ -89,6 +89,7 @@ export class BoardUploads {
       if (!c) return;
       c.files = c.files.filter((x) => x !== f);
       this.changed(c);
+      this.text.focus();
     };
     li.append(make("bdi", "", f.file.name), make("small", "muted", formatSize(f.file.size, "en")), button("quiet small", "Remove", remove, "Remove " + f.file.name));
     return li;
@@ -103,6 +104,7 @@ export class BoardUploads {
       const row = uploadProgress({ url: "", name: file.name, type: file.type, size: file.size }, says, () => {
         abort.abort();
         this.drop(c, id);
+        this.text.focus();
       });
       c.drafts.push({ id, text: file.name, file: row });
       this.queue = this.queue.then(() => this.upload(c, f, abort.signal));

@@ -75,5 +75,5 @@ function removeRow(form: HTMLFormElement): void {
 
   const next = $("wrap-up-rows").querySelector("a");
   $("wrap-up").hidden = !next;
-  if (document.activeElement === document.body) (next ?? $("dock")).focus();
+  if (document.activeElement?.matches("body, #dock")) (next ?? $("dock")).focus();
 }

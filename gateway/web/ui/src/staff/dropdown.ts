@@ -16,7 +16,8 @@ function leave(menu: HTMLDetailsElement): void {
 
 // All of these listen before anybody else does: Escape closes a menu and nothing more, and what a choice opens finds the focus in its place.
 export function watchDropdowns(): void {
-  for (const kind of ["toggle", "resize"]) addEventListener(kind, fitDropdown, true);
+  addEventListener("resize", fitDropdown, true);
+  addEventListener("toggle", (e: Event) => (e.target as Element).closest(".dropdown") && fitDropdown(), true);
   for (const kind of ["click", "focusin"]) {
     document.addEventListener(kind, ({ target }) => {
       for (const menu of open()) {

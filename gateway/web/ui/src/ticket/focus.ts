@@ -2,12 +2,13 @@
 
 // Keeps the keyboard focus across the page loads that a ticket's forms cause.
 
+import { focusDock } from "../board/focus";
 import { kept } from "../board/kept";
 
 const boxControls = ["#forward [name=to]", "#text", "#note", "#open-reply", "#messages"];
 
 /** Focuses a control or, if it is gone, the open box or the reply line. */
-export function focusNear(selector = ""): void {
+function focusNear(selector: string): void {
   for (const candidate of selector ? [selector, ...boxControls] : boxControls) {
     const control = document.querySelector<HTMLElement>(candidate);
     control?.focus();
@@ -39,7 +40,7 @@ export function updateUndo(): void {
   if (duplicate) {
     duplicate.hidden = true;
   } else if (notice) {
-    if (notice.contains(document.activeElement)) focusNear();
+    if (notice.contains(document.activeElement)) focusDock();
     notice.remove();
   }
 

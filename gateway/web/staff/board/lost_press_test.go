@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package board_test
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/web/staff/internal/stafftest"
+)
+
+const dockFocused = `document.activeElement === $("#dock")`
+
+// pressMouse holds the mouse button down on an element.
+func pressMouse(s *stafftest.Screen, selector string) (release func()) {
+	s.T.Helper()
+	s.WaitInView("press", selector)
+
+	var x, y float64
+	centre := fmt.Sprintf(`((r) => [r.x + r.width / 2, r.y + r.height / 2].join(" "))($(%q).getBoundingClientRect())`, selector)
+	if _, err := fmt.Sscan(s.Text(centre), &x, &y); err != nil {
+		s.T.Fatal(err)
+	}
+
+	s.Do(chromedp.MouseEvent("mousePressed", x, y, chromedp.ButtonLeft, chromedp.ClickCount(1)))
+	return func() { s.Do(chromedp.MouseEvent("mouseReleased", x, y, chromedp.ButtonLeft, chromedp.ClickCount(1))) }
+}
+
+func TestBrowserLostClaimSendsNothingToOpenChat(t *testing.T) {
+	for name, c := range map[string]struct {
+		path, claim string
+		keyboard    bool
+	}{
+		"mouse":    {"/board", "#list-waiting .take", false},
+		"keyboard": {"/board", "#list-waiting .take", true},
+		"top bar":  {"/faqs", "#ring .main", false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			v := stafftest.NewLive(t, lastingSessions)
+			s, chats := startShift(t, v, "Una")
+			s.Resize(1600, 800)
+			s.Open(c.path)
+			s.WaitFor(`$("#pane-text").placeholder === "Reply to Una"`)
+			s.Run(recordAnnouncements)
+			s.Click("#pane-text")
+			s.Press("Your fine is")
+			walt := v.OpenChat("p2", "Walt", "Can I renew?")
+			s.WaitFor(`$("` + c.claim + `[accesskey]")`)
+
+			finish := func() { s.Enter() }
+			if c.keyboard {
+				s.Run(`$("` + c.claim + `").focus()`)
+			} else {
+				finish = pressMouse(s, c.claim)
+			}
+			v.Do("ben", &desk.ClaimChat{Chat: walt})
+			s.WaitFor(`!$("` + c.claim + `")`)
+			finish()
+			s.Say("What is your card number?")
+
+			s.WaitFor(dockFocused + ` && $("#pane-text").value === "Your fine is"`)
+			s.WaitFor(`$("#told").textContent.includes("Ben claimed chat 2.")`)
+			s.WaitForAnnouncement("Ben claimed chat 2.")
+			if got := v.Transcript(chats[0]); len(got) != 1 {
+				t.Errorf("Una's transcript = %q, want only her question", got)
+			}
+		})
+	}
+}
+
+func TestBrowserButtonMovesDuringPress(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	s, _ := startShift(t, v, "Una")
+	first := v.OpenChat("p2", "Jo", "Hello?")
+	v.OpenChat("p3", "Walt", "Can I renew?")
+	v.OpenChat("p4", "Kim", "Are you open?")
+	s.WaitFor(`all("#list-waiting .rings").length === 3`)
+	s.Run(recordAnnouncements)
+
+	const claim = "#list-waiting [data-chat='3'] .take"
+	release := pressMouse(s, claim)
+	v.Do("ben", &desk.ClaimChat{Chat: first})
+	s.WaitFor(`all("#list-waiting li").length === 2`)
+	release()
+	s.WaitForAnnouncement("that had just moved")
+	s.WaitFor(`all("#list-waiting li").length === 2`)
+
+	s.Click(claim)
+	s.WaitFor(`$("#pane-name").textContent === "Walt" && document.activeElement === $("#pane-text") && !$(".ignored-click")`)
+}
+
+func TestBrowserMovedTicketRowIgnoresClick(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	v.OpenTicket("Is there a map?", "jo@patron.example")
+	s, _ := startShift(t, v)
+	s.Open("/tickets")
+	s.WaitFor(`$("#t-1") && $("#duty").textContent`)
+	s.Do(chromedp.MouseEvent("mouseMoved", 1, 1)) // the list does not change under a mouse
+
+	s.Run(`window.early = new MouseEvent("click", {bubbles: true, cancelable: true, detail: 1})`)
+	v.OpenTicket("Can I renew?", "walt@patron.example")
+	s.WaitFor(`$("#t-2")`)
+	if !s.EvalBool(`!$("#t-2 a").dispatchEvent(early) && $(".ignored-click")`) {
+		t.Fatal("a click that predates the row was not ignored with a warning")
+	}
+
+	s.Click("#t-2 a")
+	s.WaitFor(`location.pathname === "/tickets/2"`)
+}
+
+// Only a chat's own dialog leads to its message field, and only if the user closes it.
+func TestBrowserDialogsThatLeaveTheFieldAlone(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	s, chats := startShift(t, v, "Una")
+	v.Do("ben", &desk.SendMessage{To: "ana", Body: "Lunch?"})
+	s.Click("#latest-reply:not([hidden])")
+	s.WaitFor(`$("dialog[open] textarea") === document.activeElement`)
+	s.Say("Yes.")
+	s.WaitFor(dockFocused)
+
+	s.Choose("close")
+	s.WaitFor(`$("dialog[open]")`)
+	s.Press(kb.Escape)
+	s.WaitFor(`document.activeElement === $("#pane-text")`)
+
+	v.Do("ana", &desk.TransferChat{Chat: chats[0], To: "ben"})
+	s.Choose("close")
+	s.WaitFor(`$("dialog[open]")`)
+	v.Do("ben", &desk.AcceptTransfer{Chat: chats[0]})
+	s.WaitFor(`!$("#dock-form form") && ` + dockFocused)
+}
