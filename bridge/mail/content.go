@@ -17,6 +17,10 @@ type Thread struct {
 	Subjects []string // of the emails that are not flagged
 	Removals desk.Removals
 	Flagged  bool // one of Texts may repeat removed text
+
+	// For StaffContent.
+	Notification string   // the text of the notification that is answered, if it is still stored
+	Messages     []string // those of Texts that patrons and staff wrote to each other
 }
 
 // Content is the text that a ticket stores of a message. Each of the message's lines is in Text, is in

@@ -12,7 +12,7 @@ import (
 // author's own quotations above the notification are kept.
 func (c *comparison) stripNotification(reply Reply, staffOnly func(string) bool) (_ string, ok bool) {
 	text := reply.Text
-	lines := textLines(text)
+	lines := c.withOwnQuotations(textLines(text), staffOnly)
 	blocks := quoteBlocks(splitSegments(lines, nil))
 
 	isHead := func(l line) bool { return strings.Contains(l.plain, StaffHead) }
@@ -80,10 +80,10 @@ func (c *comparison) quotesEmail(block []line) bool {
 
 // mayHaveAnswersInQuote reports whether the author announces or marks inline replies, and the quote has
 // lines that the thread lacks. Dropping it could then drop answers.
-func (c *comparison) mayHaveAnswersInQuote(separators []string, author string) bool {
-	for i, l := range c.lines {
+func (c *comparison) mayHaveAnswersInQuote(lines []line, author string) bool {
+	for i, l := range lines {
 		if l.depth > 0 && c.origins[i] == originNew {
-			return mayHaveInlineReplies(c.lines, splitSegments(c.lines, separators), []string{author})
+			return mayHaveInlineReplies(lines, splitSegments(lines, staffHeads), []string{author})
 		}
 	}
 	return false

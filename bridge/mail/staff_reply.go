@@ -3,6 +3,7 @@
 package mail
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 )
@@ -18,7 +19,10 @@ const (
 	StaffNoReplyFoot = "To add a note that only staff see, reply and begin with “note:”."
 )
 
-var staffSentences = []string{StaffHead, StaffTo, StaffFoot, StaffNoReplyHead, StaffNoReplyFoot}
+var (
+	staffHeads     = []string{StaffHead, StaffNoReplyHead}
+	staffSentences = []string{StaffHead, StaffTo, StaffFoot, StaffNoReplyHead, StaffNoReplyFoot}
+)
 
 // noteWord matches the prefix that makes a reply an internal note. Staff who are used to the bot write its command.
 var noteWord = pattern(`(?i)^(?:note:|!note\b:?)\s*`)
@@ -27,7 +31,7 @@ var noteWord = pattern(`(?i)^(?:note:|!note\b:?)\s*`)
 type StaffReply struct {
 	Text  string
 	Note  bool // an internal note
-	Mixed bool // notification text may remain, so it must not be sent to the patron
+	Mixed bool // it cannot be separated from the notification, so it must not be sent to the patron
 }
 
 // StaffReply extracts the reply and removes the quoted notification. A reply between its lines is Mixed.
@@ -39,12 +43,18 @@ func (m *Message) StaffReply(ticket uint64, own Own) StaffReply {
 // StaffContent returns the StaffReply, and the content that has it as its text.
 func (m *Message) StaffContent(t Thread, ticket uint64, own Own) (Content, StaffReply) {
 	lines, text := replyLines(m.displayText(), m.wholeHTML())
-	separators := []string{StaffHead, StaffNoReplyHead}
-	t.Texts = slices.Concat(t.Texts, staffSentences)
-	c := compare(lines, separators, t)
+	unmasked := slices.Clone(lines)
+	t.Texts = slices.Concat(t.Texts, staffSentences, []string{t.Notification})
+	c := compare(lines, staffHeads, t)
+	mixed := func(s string) bool { return hasStaffOnlyText(s, ticket, own) }
+
 	var reply Reply
+	var quote quoteState
 	if lines != nil {
-		reply = m.replyIn(c.lines, TrimOptions{Separators: separators})
+		lines = c.withOwnQuotations(c.lines, mixed)
+		markQuoted(lines, staffHeads)
+		quote = c.checkQuote(lines, unmasked)
+		reply = m.replyIn(lines, TrimOptions{Separators: staffHeads, quote: quote})
 		text = reply.Text
 	}
 	if (lines == nil && text != "") || !trimmable(text) {
@@ -52,9 +62,9 @@ func (m *Message) StaffContent(t Thread, ticket uint64, own Own) (Content, Staff
 		return m.uncheckedContent(t, text), StaffReply{Text: text, Mixed: true, Note: noteWord().MatchString(text)}
 	}
 
-	mixed := func(s string) bool { return hasStaffOnlyText(s, ticket, own) }
 	stripped, separated := c.stripNotification(reply, mixed)
-	if stripped != text && c.mayHaveAnswersInQuote(separators, m.FromAddress().Name) {
+	hinted := quote == quoteUnknown && stripped != text && c.mayHaveAnswersInQuote(lines, m.FromAddress().Name)
+	if quote == quoteEdited || hinted {
 		separated = false
 	} else {
 		text = stripped
@@ -84,15 +94,42 @@ func hasStaffOnlyText(text string, ticket uint64, own Own) bool {
 		return true
 	}
 
-	lower := strings.ToLower(text)
-	return slices.ContainsFunc(own.Addresses, func(a string) bool {
-		a = strings.ToLower(a)
-		return a != "" && containsAny(lower, []string{"<" + a + ">", "[mailto:" + a, "<mailto:" + a})
-	})
+	return hasHeadingFromDesk(text, ticket, own)
+}
+
+// hasHeadingFromDesk reports whether an attribution or a header in text has one of the desk's addresses.
+// Elsewhere, as in a signature, the address is the author's text.
+func hasHeadingFromDesk(text string, ticket uint64, own Own) bool {
+	namesDesk := func(s string) bool {
+		s = strings.ToLower(s)
+		return slices.ContainsFunc(own.Addresses, func(a string) bool {
+			a = strings.ToLower(a)
+			return a != "" && containsAny(s, []string{"<" + a + ">", "[mailto:" + a, "<mailto:" + a})
+		})
+	}
+
+	const maxHeaderLines = 8
+	lines := stripQuoting(textLines(text))
+	for i, l := range lines {
+		if !namesDesk(l.plain) {
+			continue
+		}
+
+		// In an unknown language, an attribution still has a time and a colon, and a header has the subject.
+		wrapped := unwrap(lines[max(0, i-1):min(i+2, len(lines))])
+		endsIntro := strings.HasSuffix(wrapped, ":") || strings.HasSuffix(lineText(l), ":")
+		isIntro := endsIntro && (hasTime().MatchString(wrapped) || hasWroteVerb(wrapped))
+		hasSubject := strings.Contains(unwrap(lines[i:min(i+maxHeaderLines, len(lines))]), fmt.Sprintf("[#%d]", ticket))
+		field, _ := labelOf(l.plain)
+		if _, s := attribution(lines, i); s != noMatch || field != labelNone || isIntro || hasSubject {
+			return true
+		}
+	}
+	return false
 }
 
 var (
 	quoteMarks  = pattern(`(?m)^[> \t]+`)
-	ticketLink  = pattern(`://\S+/tickets/(\d{1,19})\b`)
+	ticketLink  = pattern(`(?i)://\S+(?:/|%2F)tickets(?:/|%2F)(\d{1,19})\b`)
 	anyStaffTag = pattern(`(?i)\bs` + numberPattern + `\.` + numberPattern + `\.` + macPattern)
 )

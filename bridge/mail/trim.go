@@ -37,6 +37,7 @@ type TrimOptions struct {
 	Known      []string // earlier messages in the thread; if set, only their text is trimmed
 	Own        []string // the desk's names and addresses in the thread
 	forwards   bool     // the subject has a forward prefix
+	quote      quoteState
 }
 
 // Reply returns the message's text without quotes and signatures.
@@ -265,7 +266,8 @@ func selectReply(lines []line, o TrimOptions) Reply {
 
 	k := newHistory(o.Known)
 	edited := func(p segment) bool { return p.kind != kindText && k.hasInlineReply(lines[p.from:p.to]) }
-	if mayHaveInlineReplies(lines, parts, o.From) || (!k.empty() && slices.ContainsFunc(parts, edited)) {
+	hinted := o.quote == quoteUnknown && mayHaveInlineReplies(lines, parts, o.From)
+	if o.quote == quoteEdited || hinted || (!k.empty() && slices.ContainsFunc(parts, edited)) {
 		return whole(ShownInline)
 	}
 
