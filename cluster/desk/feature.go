@@ -878,6 +878,6 @@ const (
 	featureUndoKeepsOmittedCc feature = level13
 
 	// featureUnsentReplyNotices tells the owner of a reply address when an email to it becomes a note
-	// because its sender could not be verified.
+	// because its sender is not verified or not staff.
 	featureUnsentReplyNotices feature = level13
 )

@@ -29,8 +29,16 @@ const (
 	NotSentQuote      NotSentReason = "staff-quote"      // the quoted notification can't be separated from the reply
 
 	NotSentMention     NotSentReason = "staff-mention"     // it mentions a colleague as @name
-	NotSentColleague   NotSentReason = "staff-colleague"   // To has a colleague, but neither the desk nor the patron
+	NotSentColleague   NotSentReason = "staff-colleague"   // To lacks the patron, and has a colleague or lacks the desk
 	NotSentPlaceholder NotSentReason = "staff-placeholder" // it has a saved reply's unfilled placeholder
+	NotSentCommand     NotSentReason = "staff-command"     // one of its lines is a bot command
+)
+
+// Reasons that only a StaffNotice has. They tell the owner of a reply address about an email that may
+// not be theirs.
+const (
+	NotSentOtherAddress NotSentReason = "staff-other-address" // for NotSentSender
+	NotSentInternal     NotSentReason = "staff-internal"      // for NotSentUnverified, if TrustInternalSetting would have helped
 )
 
 // StaffFile is an attachment of an emailed staff reply. A majority of the nodes has its content.
@@ -182,7 +190,7 @@ func (x *IngestStaffMail) answer(s *state, t *Ticket, p *Staff, files []*File) R
 	defer func() { s.env.Actor = node }()
 
 	s.env.Actor = StaffActor(p.Account, "")
-	seen, named := x.notifiedState(s)
+	seen, named := x.notifiedState(s, x.Mail.From)
 	own := s.loadTicket(x.Ticket)
 	to := own.Ticked() // excludes the patrons of merged tickets
 	var why NotSentReason
@@ -268,7 +276,7 @@ func (e *TicketEntry) becameDraftOf(account string) bool {
 // notifiedState returns what the author knew from the notification that they reply to: the last seq and the
 // recipients that it listed. If the reply references no notification, seen is the newest one's, and
 // named is set only if all agree. A notification without recipients implies the requester.
-func (x *IngestStaffMail) notifiedState(s *state) (seen uint64, named []string) {
+func (x *IngestStaffMail) notifiedState(s *state, author string) (seen uint64, named []string) {
 	requester := []string{s.loadTicket(x.Ticket).Email}
 	named = requester
 	found := false
@@ -280,7 +288,7 @@ func (x *IngestStaffMail) notifiedState(s *state) (seen uint64, named []string) 
 		}
 
 		switch {
-		case m.Purpose != MailStaff || !containsAddress(m.To, x.Mail.From):
+		case m.Purpose != MailStaff || !containsAddress(m.To, author):
 			continue
 		case slices.Contains(x.Answers, m.MessageID):
 			return m.Seen, m.Named
@@ -336,12 +344,37 @@ func (x *IngestStaffMail) fileAsNote(s *state, t *Ticket, why NotSentReason) Rep
 			n.Ticket = x.Ticket
 		}
 		if why == NotSentNewer {
-			n.Seen, _ = x.notifiedState(s)
+			n.Seen, _ = x.notifiedState(s, x.Mail.From)
 		}
 		put(s, n)
 	}
+	if author == "" && s.has(featureUnsentReplyNotices) {
+		x.notifyOwner(s, t, reply.Entry, why)
+	}
 
 	return reply
+}
+
+// notifyOwner tells the owner of the reply address that an email whose author is unknown became a note.
+func (x *IngestStaffMail) notifyOwner(s *state, t *Ticket, note uint64, why NotSentReason) {
+	if x.Note || (why != NotSentSender && why != NotSentUnverified) {
+		return
+	}
+
+	owner := s.staffByMailNumber(x.Number)
+	if owner.Email == "" || !s.mayAnswer(owner, t) || !s.allowAutomaticMail(owner.Email, maxNotSentPerHour, maxNotSentPerDay) {
+		return
+	}
+
+	switch {
+	case why == NotSentSender:
+		why = NotSentOtherAddress
+	case x.Wrong == NotSentInternal && s.staffMailOn():
+		why = NotSentInternal
+	}
+
+	seen, _ := x.notifiedState(s, owner.Email)
+	put(s, &StaffNotice{Ticket: x.Ticket, Account: owner.Account, Kind: StaffNotSent, Entry: note, Why: why, At: s.now, Seen: seen})
 }
 
 // Hourly and daily limits on "not sent" notifications per address.

@@ -27,7 +27,7 @@ type StaffNotice struct {
 	By      string `departure:"history"` // the account that assigned the ticket
 	Why     NotSentReason
 	At      Time
-	Seen    uint64 `since:"4"` // for NotSentNewer: the last seq that they had seen
+	Seen    uint64 `since:"4"` // for NotSentNewer and unknown authors: the last seq that they had seen
 	Library string `since:"4"` // for StaffCard, which has no ticket
 }
 
@@ -106,6 +106,20 @@ func (s *state) answersByEmail(account string) bool {
 // StaffNotices lists the staff notifications that have yet to be composed. Nodes only.
 func (r Reader) StaffNotices(limit int) []*StaffNotice {
 	return scanAuthorized[StaffNotice](r, RunNode, Range{Limit: limit})
+}
+
+// NotificationBody returns the stored notification with a Message-ID, or nil if it has expired or its
+// ticket has lost text since. Nodes only.
+func (r Reader) NotificationBody(messageID string) []byte {
+	if r.authorize(RunNode, Object{}) != nil {
+		return nil
+	}
+
+	m := notificationByID(r.src, messageID)
+	if m == nil || m.Purpose != MailStaff || m.Redacted {
+		return nil
+	}
+	return m.Body
 }
 
 // QueueStaffNotice adds the email for a StaffNotice to the outbox. If the notification no longer

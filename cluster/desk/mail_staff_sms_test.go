@@ -21,7 +21,7 @@ func TestEmailedReplyToSMSTicketIsReported(t *testing.T) {
 		{"authenticated", true, false, anasAddress, desk.NotSentSMS, notSent},
 		{"unauthenticated", false, false, anasAddress, desk.NotSentUnverified, notSent},
 		{"meant as a note", false, true, anasAddress, desk.NotSentUnverified, nil},
-		{"from a stranger", false, false, "eve@patron.test", desk.NotSentSender, nil},
+		{"from a stranger", false, false, "eve@patron.test", desk.NotSentSender, []string{"ana not-sent" + string(desk.NotSentOtherAddress)}},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			s := newStaffShop(t)

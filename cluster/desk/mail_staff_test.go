@@ -174,8 +174,8 @@ func TestStaffAnswerByMail(t *testing.T) {
 	})
 }
 
-// TestStaffMailNotSent: what is not in order becomes a note that says why. Its writer is told if it
-// is certain who that is.
+// TestStaffMailNotSent: what is not in order becomes a note that says why. Its writer is told, or else
+// the owner of the reply address.
 func TestStaffMailNotSent(t *testing.T) {
 	s := newStaffShop(t)
 	for _, tc := range []struct {
@@ -184,8 +184,8 @@ func TestStaffMailNotSent(t *testing.T) {
 		why  desk.NotSentReason
 		told bool
 	}{
-		{"nobody vouches for it", func(_ uint64, x *desk.IngestStaffMail) { x.Proven = false }, desk.NotSentUnverified, false},
-		{"from another address", func(_ uint64, x *desk.IngestStaffMail) { x.Mail.From = "ana@home.example" }, desk.NotSentSender, false},
+		{"nobody vouches for it", func(_ uint64, x *desk.IngestStaffMail) { x.Proven = false }, desk.NotSentUnverified, true},
+		{"from another address", func(_ uint64, x *desk.IngestStaffMail) { x.Mail.From = "ana@home.example" }, desk.NotSentSender, true},
 		{"out of office", func(_ uint64, x *desk.IngestStaffMail) { x.Mail.Kind = desk.MailAuto }, desk.NotSentAuto, false},
 		{"empty", func(_ uint64, x *desk.IngestStaffMail) { x.Mail.Text = "" }, desk.NotSentEmpty, true},
 		{"cut off", func(_ uint64, x *desk.IngestStaffMail) { x.Mail.Truncated = true }, desk.NotSentLong, true},
@@ -216,6 +216,9 @@ func TestStaffMailNotSent(t *testing.T) {
 		want := []string(nil)
 		if tc.told {
 			want = []string{"ana not-sent" + string(tc.why)}
+		}
+		if tc.why == desk.NotSentSender {
+			want = []string{"ana not-sent" + string(desk.NotSentOtherAddress)}
 		}
 		if told := s.notices(); !slices.Equal(told, want) {
 			t.Errorf("%s: told %v, want %v", tc.name, told, want)
