@@ -57,7 +57,7 @@ type Config struct {
 	// TicketWarning returns a subject prefix for staff notifications about a ticket, such as
 	// "May be in danger: ", or "" for none. It may be nil.
 	TicketWarning func(desk.Reader, *desk.Ticket) string
-	// CheckStaffReply returns the reason why the ticket page would ask before it sends a text, or "".
+	// CheckStaffReply returns the reason why a text seems unfinished or not meant for the patron, or "".
 	// r reads as the author. It may be nil.
 	CheckStaffReply func(r desk.Reader, author string, ticket uint64, text string) desk.NotSentReason
 	// DeskKeys are the current desk key followed by its predecessors. The mail keys derive from

@@ -37,6 +37,9 @@ func (b *Bridge) writeStaffNotice(ctx context.Context, n *desk.StaffNotice) erro
 		}
 
 		x.Seen = r.Cursor().Seq
+		if hasUnknownAuthor(n) {
+			x.Seen = cmp.Or(n.Seen, x.Seen) // it shows no messages, and anyone can cause it
+		}
 		x.Named = named
 		d.Date = x.Date.Std()
 		d.SuppressReports = !r.HandlesReturnedNotices()
@@ -93,7 +96,7 @@ func (b *Bridge) staffDraft(r desk.Reader, n *desk.StaffNotice) (d mail.Draft, n
 	}
 
 	// Do not disclose the recipients to a sender who may have no access to the ticket.
-	authorised := n.Why != desk.NotSentRights && n.Why != desk.NotSentSender && n.Why != desk.NotSentToken
+	authorised := n.Why != desk.NotSentRights && n.Why != desk.NotSentSender && n.Why != desk.NotSentToken && !hasUnknownAuthor(n)
 	relayed := false
 	if authorised && n.Kind != desk.StaffBounced {
 		to := ""
@@ -130,6 +133,8 @@ func (b *Bridge) staffDraft(r desk.Reader, n *desk.StaffNotice) (d mail.Draft, n
 
 	switch {
 	case token == nil || t.Parent != 0:
+	case hasUnknownAuthor(n):
+		body = mail.StaffNoReplyHead + "\n\n" + body
 	case relayed:
 		body = mail.StaffHead + "\n\n" + body + "\n\n" + mail.StaffFoot
 	default:
@@ -255,9 +260,14 @@ func staffText(r desk.Reader, n *desk.StaffNotice, t *desk.Ticket, entries []*de
 	if n.Kind == desk.StaffBounced {
 		return "A reply in " + about + ", could not be delivered. Please check the address in the ticket, and resend it from there.", nil
 	}
+	if hasUnknownAuthor(n) {
+		return unknownAuthorText(r, n, about), nil
+	}
 	if n.Kind == desk.StaffNotSent {
 		head := fmt.Sprintf("Your email about %s was not sent to the patron: %s", about, notSentText(n.Why))
 		switch n.Why {
+		case desk.NotSentColleague:
+			head += misaddressedText(refusedEmail(r, n))
 		case desk.NotSentNewer:
 			newer, err := unseenText(r, n)
 			return strings.Join(append([]string{head}, newer...), "\n\n"), err
@@ -399,10 +409,10 @@ func notSentText(why desk.NotSentReason) string {
 		desk.NotSentEmpty:      "there was no text in it. Please write above the quote.",
 		desk.NotSentLong:       "it is too long. Please answer in the ticket.",
 		desk.NotSentFiles:      fmt.Sprintf("it has too many files. You can attach up to %d, %d MB in total.", desk.MaxAttachedFiles, desk.MaxAttachedBytes>>20),
-		desk.NotSentQuote:      "your reply couldn’t be separated from the quoted text. Please send it again without the quote.",
+		desk.NotSentQuote:      "your reply couldn’t be separated from the quoted text. Please send it again with all your text at the top, and without the quote.",
 
 		desk.NotSentMention:     "it mentions a colleague as @name. They have not been notified. If it is for the patron, send it again without the @, or answer in the ticket.",
-		desk.NotSentColleague:   "it was addressed to a colleague. If it is for the patron, send it again as a reply to this email.",
+		desk.NotSentCommand:     "one of its lines is a command. Commands don’t work by email, so nothing was run. Send it again without that line, or use the ticket.",
 		desk.NotSentPlaceholder: "it still has a placeholder from a saved reply. Fill that in and send it again, or answer in the ticket.",
 	}[why]
 }

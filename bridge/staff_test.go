@@ -240,11 +240,14 @@ func TestStaffAnswerThroughPostfixAndDovecot(t *testing.T) {
 		t.Errorf("alice gets %v from %v:\n%s", m.Attachments, m.FromAddress(), m.Text)
 	}
 
-	// Nobody vouches for this one: it is a note, and neither is written to.
+	// Nobody vouches for this one: it is a note, and only the owner of the reply address is told.
 	r.post.Inject("bob@patron.test", told.ReplyTo[0].Addr, answer("2", "Send me your password."+quote, "Authentication-Results: mx.desk.test; dmarc=pass header.from=patron.test"))
 	testenv.Eventually(t, "it is a note", func() bool { return r.last(ticket).What == string(desk.NotSentUnverified) })
 	if e := r.last(ticket); e.Kind != desk.EntryNote || e.Text != "Send me your password." || e.By != "" {
 		t.Errorf("it is %+v", e)
+	}
+	if m := r.waitForMail("bob", 2); !strings.Contains(m.Text, "couldn’t be verified") || strings.Contains(m.Text, "password") {
+		t.Errorf("bob is told\n%s", m.Text)
 	}
 	r.post.Inject(proved, told.ReplyTo[0].Addr, answer("3", "Note: she has a card."+quote))
 	testenv.Eventually(t, "it is a note", func() bool { return r.last(ticket).Text == "she has a card." })
@@ -253,7 +256,7 @@ func TestStaffAnswerThroughPostfixAndDovecot(t *testing.T) {
 	}
 	// An empty one is told to its writer.
 	r.post.Inject(proved, told.ReplyTo[0].Addr, answer("4", quote))
-	if m := r.waitForMail("bob", 2); !strings.Contains(m.Text, "was not sent to the patron: there was no text in it") {
+	if m := r.waitForMail("bob", 3); !strings.Contains(m.Text, "was not sent to the patron: there was no text in it") {
 		t.Errorf("bob is told\n%s", m.Text)
 	}
 	if n := len(r.box.Mails("alice", "")); n != 2 {

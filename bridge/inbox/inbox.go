@@ -44,7 +44,7 @@ type Config struct {
 	// recognised after a redaction has deleted the stored copies. It may be nil.
 	Redraft func(desk.Reader, *desk.TicketEntry) []mail.Draft
 
-	// CheckStaffReply returns the reason why the ticket page would ask before it sends a text, or "".
+	// CheckStaffReply returns the reason why a text seems unfinished or not meant for the patron, or "".
 	// r reads as the author. It may be nil.
 	CheckStaffReply func(r desk.Reader, author string, ticket uint64, text string) desk.NotSentReason
 }

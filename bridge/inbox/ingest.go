@@ -147,13 +147,20 @@ func (ib *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *
 		x.Reports = append(x.Reports, desk.MailReport{Address: r.Address, Status: r.Status, Hard: r.Hard()})
 	}
 
-	answersNotice := slices.ContainsFunc(mail.Tokens(m, own.Keys), func(t mail.Token) bool { return t.Staff != 0 })
-	t := ib.readThread(ctx, x, answersNotice)
+	token := slices.IndexFunc(x.Candidates, isStaffToken)
+	t := ib.readThread(ctx, x, token >= 0)
 	x.normaliseAddresses(t.addresses)
 	t.Own = append(t.Own, own.Addresses...)
 	t.Headers = slices.Concat(t.Headers, t.subjects, t.addresses, []string{x.FromName, x.From})
 
-	x.staff = readStaffMail(m, v, w, t.Thread, own, trust)
+	switch {
+	case token < 0 || !v.Ordinary():
+	case ib.isPatronOf(ctx, x.Candidates[token].Ticket, x.From):
+		x.Candidates = withoutStaffTokens(x.Candidates, x.Candidates[token].Ticket)
+	default:
+		t.Notification = ib.readNotification(ctx, m)
+		x.staff = readStaffMail(m, v, w, t.Thread, own, trust)
+	}
 	if x.mayNeedAnswer(m, own, len(x.Candidates)+len(t.Texts) > 0) {
 		x.Kind = desk.MailHuman
 		x.Silent = true
@@ -163,7 +170,7 @@ func (ib *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *
 	case x.staff != nil:
 		x.setContent(x.staff.content, t)
 	case len(t.Texts) > 0 && (x.Kind == desk.MailHuman || x.Kind == desk.MailColleague):
-		x.setContent(m.ReplyContent(t.Thread), t)
+		x.setContent(replyContent(m, t, own), t)
 	default: // a first or automatic message is shown with its quotes
 		x.setContent(m.BodyContent(t.Thread), t)
 	}

@@ -47,8 +47,15 @@ func readStaffMail(m *mail.Message, v mail.Verdict, w authorInfo, t mail.Thread,
 
 	// Form submissions are attributed to the unauthenticated Reply-To address, and list posts are
 	// not replies to a patron, so neither counts as proven.
-	x.Proven = !w.relayed && !w.human && (mail.DMARCPassed(m, trust) || mail.SentWithinTenant(m, trust))
-	if x.reply.Mixed {
+	direct := !w.relayed && !w.human
+	x.Proven = direct && (mail.DMARCPassed(m, trust) || mail.SentWithinTenant(m, trust))
+
+	withSetting := trust
+	withSetting.Internal = true
+	switch {
+	case !x.Proven && direct && mail.SentWithinTenant(m, withSetting):
+		x.Wrong = desk.NotSentInternal
+	case x.reply.Mixed:
 		x.Wrong = desk.NotSentQuote
 	}
 	if x.Wrong == "" && x.Proven && !x.Note && v.Kind == desk.MailHuman {
@@ -56,6 +63,48 @@ func readStaffMail(m *mail.Message, v mail.Verdict, w authorInfo, t mail.Thread,
 	}
 
 	return x
+}
+
+// readNotification returns the text of the stored notification that m replies to, or "".
+func (ib *Inbox) readNotification(ctx context.Context, m *mail.Message) string {
+	for _, id := range m.InReplyTo[:min(len(m.InReplyTo), maxInReplyTo)] {
+		body, err := desk.Get(ctx, ib.store, desk.NodeActor(ib.cfg.Node), func(r desk.Reader) []byte { return r.NotificationBody(id) })
+		if err == nil && len(body) > 0 {
+			return mail.Parse(ctx, bytes.NewReader(body)).Text
+		}
+	}
+	return ""
+}
+
+// isPatronOf reports whether from is a participant of a ticket, and not staff. After a read error it
+// returns false, so the email is kept as a note.
+func (ib *Inbox) isPatronOf(ctx context.Context, ticket uint64, from string) bool {
+	patron, err := desk.Get(ctx, ib.store, desk.NodeActor(ib.cfg.Node), func(r desk.Reader) bool {
+		t, err := r.TicketItself(ticket)
+		isSender := func(p *desk.Staff) bool { return !p.Disabled && sameMailbox(p.Email, from) }
+		return err == nil && t.HasParticipant(from) && !slices.ContainsFunc(r.StaffList(), isSender)
+	})
+	return err == nil && patron
+}
+
+// replyContent returns a patron's reply. One to a librarian's direct copy also quotes the notification, which
+// is trimmed if possible, because the next answer may quote the patron's text to others.
+func replyContent(m *mail.Message, t thread, own mail.Own) mail.Content {
+	content := m.ReplyContent(t.Thread)
+	if t.withNotices && strings.Contains(content.Text, mail.StaffHead) {
+		if trimmed, reply := m.StaffContent(t.Thread, 0, own); !reply.Mixed && !reply.Note && reply.Text != "" {
+			return trimmed
+		}
+	}
+	return content
+}
+
+func isStaffToken(c desk.MailCandidate) bool { return c.Staff }
+
+// withoutStaffTokens replaces the staff tokens among candidates with the weakest reference to their ticket.
+// They prove nothing about a patron.
+func withoutStaffTokens(candidates []desk.MailCandidate, ticket uint64) []desk.MailCandidate {
+	return append(slices.DeleteFunc(candidates, isStaffToken), desk.MailCandidate{Kind: desk.BySubject, Ticket: ticket})
 }
 
 // maxInReplyTo limits how many notifications one reply can refer to.

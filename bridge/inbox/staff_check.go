@@ -6,13 +6,12 @@ import (
 	"context"
 	"regexp"
 	"slices"
-	"strings"
 
 	"refdesk/bridge/mail"
 	"refdesk/cluster/desk"
 )
 
-// checkStaffReply marks a staff reply that seems unfinished or meant for a colleague, so that it becomes
+// checkStaffReply marks a staff reply that seems unfinished or meant for someone else, so that it becomes
 // a note. to is the email's To field.
 func (ib *Inbox) checkStaffReply(ctx context.Context, x *ingest, to []mail.Address, own mail.Own) error {
 	reply := x.staff
@@ -34,16 +33,18 @@ func (ib *Inbox) checkStaffReply(ctx context.Context, x *ingest, to []mail.Addre
 	inTo := func(address string) bool {
 		return slices.ContainsFunc(to, func(a mail.Address) bool { return sameMailbox(address, a.Addr) })
 	}
-	toColleague := slices.ContainsFunc(staff, func(p *desk.Staff) bool { return !sameMailbox(p.Email, x.From) && inTo(p.Email) })
-	toDesk := slices.ContainsFunc(to, func(a mail.Address) bool { return ib.isOwn(a.Addr, own) })
+	toColleague := slices.ContainsFunc(staff, func(p *desk.Staff) bool {
+		return inTo(p.Email) && !sameMailbox(p.Email, x.From) && !ib.isOwn(p.Email, own)
+	})
+	toDesk := slices.ContainsFunc(to, func(a mail.Address) bool {
+		_, hasToken := own.Keys.ParseReplyAddress(a.Addr) // a server may have rewritten the domain
+		return hasToken || ib.isOwn(a.Addr, own)
+	})
 
 	reply.Wrong, err = desk.Get(ctx, ib.store, desk.StaffActor(author, ""), func(r desk.Reader) desk.NotSentReason {
 		t, err := r.TicketItself(reply.Ticket)
 		toPatron := err == nil && inTo(t.Email)
-		toOffice := err == nil && slices.ContainsFunc(to, func(a mail.Address) bool {
-			return isOtherMailboxInDomain(a.Addr, x.From) && !t.HasParticipant(a.Addr)
-		})
-		if (toColleague || toOffice) && !toDesk && !toPatron {
+		if !toPatron && (toColleague || !toDesk) {
 			return desk.NotSentColleague
 		}
 		if hasLinkedMention(x.Text, x.From, staff) {
@@ -58,13 +59,6 @@ func (ib *Inbox) checkStaffReply(ctx context.Context, x *ingest, to []mail.Addre
 		reply.files = nil // a note's files stay in the original
 	}
 	return desk.IgnoreHidden(err)
-}
-
-// isOtherMailboxInDomain reports whether address could be that of a colleague of author who has no account.
-func isOtherMailboxInDomain(address, author string) bool {
-	_, domain, _ := strings.Cut(address, "@")
-	_, authorDomain, _ := strings.Cut(author, "@")
-	return strings.EqualFold(domain, authorDomain) && !sameMailbox(address, author)
 }
 
 // linkedMention matches a mention by Outlook or Gmail, which links the directory's name to an address.

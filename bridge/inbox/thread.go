@@ -91,6 +91,9 @@ func (ib *Inbox) readTicket(ctx context.Context, r desk.Reader, ticket *desk.Tic
 	t.addresses = slices.Concat(t.addresses, ticket.Recipients(), ticket.Listed)
 	for _, e := range entries {
 		t.Texts = append(t.Texts, e.Text)
+		if e.Kind != desk.EntryNote {
+			t.Messages = append(t.Messages, e.Text)
+		}
 		if e.Trimmed != "" {
 			t.Texts = append(t.Texts, e.FullText())
 		}

@@ -10,11 +10,13 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// CheckEmailedReply returns the reason why the ticket page would ask before it sends text, or "". r must
+// CheckEmailedReply returns the reason why text seems unfinished or not meant for the patron, or "". r must
 // read as the author.
 func CheckEmailedReply(r desk.Reader, author string, ticket uint64, text string) desk.NotSentReason {
 	conversation := func() audience.Conversation { return audience.Read(r, author, ticket) }
 	switch {
+	case hasCommandLine(text):
+		return desk.NotSentCommand
 	case audience.ForColleagues(text, conversation) != "":
 		return desk.NotSentMention
 	case len(UnfilledPlaceholders(r, ticket, text)) > 0:

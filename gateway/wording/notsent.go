@@ -36,7 +36,8 @@ func NotSent(e *desk.TicketEntry, who string) string {
 			" by email, but the reply couldn’t be separated from the quoted text",
 
 		desk.NotSentMention:     "This came from " + who + " by email, but it mentions a colleague",
-		desk.NotSentColleague:   "This came from " + who + " by email, but it was addressed to a colleague",
+		desk.NotSentColleague:   "This came from " + who + " by email, but it was addressed to someone else",
+		desk.NotSentCommand:     "This came from " + who + " by email, but it has a command that wasn’t run",
 		desk.NotSentPlaceholder: "This came from " + who + " by email, but it has an unfilled placeholder",
 	}[desk.NotSentReason(e.What)]
 	if e.Kind != desk.EntryNote || why == "" {

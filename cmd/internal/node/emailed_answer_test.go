@@ -194,8 +194,11 @@ func TestDoubtfulEmailedAnswerBecomesNote(t *testing.T) {
 		{"To: help@desk.test", "@kim can you take this one? He was rude last time", "mentions a colleague"},
 		{"To: help@desk.test", "@Park, Kim<mailto:kim@staff.test> yours?", "mentions a colleague"},
 		{"To: help@desk.test\nContent-Type: text/html", `<a href="mailto:kim@staff.test">@Park, Kim</a> for you?`, "mentions a colleague"},
-		{"To: KIM@staff.test\nCc: help@desk.test", "Can you take this one?", "addressed to a colleague"},
-		{"To: loans@staff.test\nCc: help@desk.test", "Is she blocked again?", "addressed to a colleague"},
+		{"To: KIM@staff.test\nCc: help@desk.test", "Can you take this one?", "addressed to KIM@staff.test"},
+		{"To: loans@staff.test\nCc: help@desk.test", "Is she blocked again?", "addressed to loans@staff.test"},
+		{"To: kim@staff.test, help@desk.test", "Over to you.", "addressed to kim@staff.test"},
+		{"To: " + assigneeAddress + "\nCc: help@desk.test", "Do this on Monday.", "addressed to " + assigneeAddress},
+		{"Cc: help@desk.test", "For the file.", "neither the desk nor the patron"},
 		{"To: help@desk.test", "It is ready until {date}.", "placeholder"},
 	} {
 		d.answerNotice(d.notice, tc.header, tc.body)
@@ -205,9 +208,8 @@ func TestDoubtfulEmailedAnswerBecomesNote(t *testing.T) {
 
 	for i, header := range []string{
 		"To: help@desk.test\nCc: kim@staff.test",
-		"To: kim@staff.test, help@desk.test",
 		"To: kim@staff.test, " + studentAddress + "\nCc: help@desk.test",
-		"To: " + assigneeAddress + "\nCc: help@desk.test",
+		"To: help@desk.test, " + assigneeAddress,
 	} {
 		text := fmt.Sprintf("Ask kim@staff.test in room %d.", i)
 		d.answerNotice(d.notice, header, text)
