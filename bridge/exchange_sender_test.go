@@ -78,7 +78,7 @@ func TestStaffReplyWithinTenant(t *testing.T) {
 		ticket := w.desk.Ask("Alice", "alice@patron.test", question+tc.text)
 		w.desk.Admin(&desk.AssignTicket{Ticket: ticket, To: "ana"})
 
-		reply := letter(tc.text, tc.text, "Subject: "+tc.subject, "In-Reply-To: "+w.lastStaffMail().MessageID)
+		reply := letter(tc.text, tc.text, "To: "+deskAddress, "Subject: "+tc.subject, "In-Reply-To: "+w.lastStaffMail().MessageID)
 		exchange.Inject(ana, deskAddress, strings.Replace(reply, "alice@patron.test", ana, 1))
 
 		var got *desk.TicketEntry

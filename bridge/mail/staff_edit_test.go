@@ -14,6 +14,7 @@ import (
 
 	"refdesk/bridge/mail"
 	"refdesk/bridge/mailtest"
+	"refdesk/cluster/testenv"
 )
 
 const (
@@ -112,6 +113,7 @@ func TestAnswerInQuoteIsHeld(t *testing.T) {
 		"year=1931":                changed("year=1921", "year=1931"),
 		"HA1134/2":                 changed(censusLink, censusLink+"\nHA1134/2"),
 		"Broken.":                  changed(censusLink, "https://scan.example/s/"+strings.Repeat("a", 45)+"\nBroken."),
+		"Yes":                      changed(assignment, "Yes"),
 		"Bring ID":                 notification + " Bring ID",
 		"home? No":                 "And can I take them home? No\n\n" + mail.StaffFoot,
 		"Reference only":           "And can I take them home? Reference only",
@@ -160,7 +162,7 @@ func TestTextAroundStoredNotification(t *testing.T) {
 		"quotation with our words": {"Look:\n> " + assignment + "\n" + rule + "\nSorry.", held},
 		"signature with the desk":  {signed + "\n\n" + whole, signed},
 		"the same, without quote":  {signed, signed},
-		"unknown attribution":      {"Yes.\n\nYsgrifennodd Library <help@desk.test> am 10:40:", held},
+		"unknown attribution":      {"Yes.\n\nYsgrifennodd Library <help@desk.test> ddydd Sadwrn, yr ail o Ionawr, am 10:40:", held},
 		"unknown header":           {"Yes.\n\nOddi wrth: Library <help@desk.test>\nPwnc: Census [#20]\n\n" + notification, held},
 	} {
 		reply := readStaffReply(&mail.Message{Text: tc.text})
@@ -176,6 +178,7 @@ func TestTextAroundStoredNotification(t *testing.T) {
 
 // The comparison holds no untouched quote that is sent without it, and finds an answer in every quote.
 func TestQuoteComparisonWithEveryClient(t *testing.T) {
+	testenv.Long(t)
 	for _, c := range append(mailtest.Clients(), mailtest.RareClients()...) {
 		for _, text := range []string{notification, caution + notification + "\n\nTop for research", changed("home?", "home? Never.")} {
 			plain, page := c.Answer("Good question.", mailtest.Sent{

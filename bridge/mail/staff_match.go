@@ -18,10 +18,12 @@ type original struct {
 	key      string       // the matchKey of the text; all offsets are into it
 	lines    []string     // the matchKey of each line that has one
 	lineEnds map[int]bool // by offset
+	wordEnds map[int]bool
 	links    []originalLink
 
 	cursor   int // the end of the last match
 	runStart int // the end of the last deletion
+	replaced int // the end of the last rewritten link
 }
 
 // originalLink is a URL, a host name or an email address, any of which clients turn into a link.
@@ -40,6 +42,9 @@ type quoteToken struct {
 const (
 	urlChars = `[!#-;=?-Z\\^-~]` // printable ASCII without quotes, angle brackets and square brackets
 
+	// wordOrSign is a run of ASCII letters and digits, or one other character that can have a matchKey.
+	wordOrSign = `[a-zA-Z\d]+|~|[^\x00-\x7f]`
+
 	// linkLabel is a footnote's number, or the host name that a link scanner adds.
 	linkLabel = `\[(?:\d{1,3}|[\w-]+(?:\[?\.\]?[\w-]+)+)\]`
 
@@ -49,7 +54,8 @@ const (
 
 var (
 	linkable      = pattern(`(?i)(?:https?://([\w.-]+)|(?:[\w.+-]+@)?((?:[\w-]+\.)+[a-z]{2,}))(?:[:/?#]` + urlChars + `*)?`)
-	tokenPattern  = pattern(`(?i)<\s*https?:[^<> ]*>|(?:<\s*|\[|\]\()?https?://` + urlChars + `*|` + otherTarget + `|` + linkLabel + `|[a-z\d]+|[\pL\pN\p{So}~]`)
+	tokenPattern  = pattern(`(?i)<\s*https?:[^<> ]*>|(?:<\s*|\[|\]\()?https?://` + urlChars + `*|` + otherTarget + `|` + linkLabel + `|` + wordOrSign)
+	wordPattern   = pattern(wordOrSign)
 	webLink       = pattern(`(?i)^(<\s*|\[|\]\()?https?://([\w.\n-]*)`)
 	isLinkLabel   = pattern(`^` + linkLabel)
 	isOtherTarget = pattern(`(?i)^(?:` + otherTarget + `)`)
@@ -75,11 +81,17 @@ func matchText(l line) string {
 }
 
 func newOriginal(notification string) *original {
-	o := &original{text: notification, lineEnds: map[int]bool{}}
+	o := &original{text: notification, lineEnds: map[int]bool{}, wordEnds: map[int]bool{}}
 	var key strings.Builder
 	for text := range strings.Lines(notification) {
 		text = matchText(line{plain: text})
 		start := key.Len()
+		end := start
+		for _, word := range wordPattern().FindAllString(text, -1) {
+			end += len(matchKey(word))
+			o.wordEnds[end] = true
+		}
+
 		done := 0
 		for _, m := range linkable().FindAllStringSubmatchIndex(text, -1) {
 			key.WriteString(matchKey(text[done:m[0]]))
@@ -192,7 +204,7 @@ func (o *original) isAnnotation(t quoteToken) bool {
 
 	return slices.ContainsFunc(o.links, func(l originalLink) bool {
 		follows := l.from < o.cursor && o.cursor <= l.to
-		repeats := follows && matchKey(web[2]) == l.host && strings.HasSuffix(t.key, o.key[l.from:l.to])
+		repeats := follows && o.replaced != l.to && matchKey(web[2]) == l.host && strings.HasSuffix(t.key, o.key[l.from:l.to])
 		return repeats || (follows && web[1] != "")
 	})
 }
@@ -210,6 +222,7 @@ func (o *original) skipRewrittenLink(t quoteToken) bool {
 	for _, l := range o.links {
 		if l.host != host && (l.from == o.cursor || (l.from > o.cursor && strings.Contains(path, l.host))) {
 			o.cursor = l.to
+			o.replaced = l.to
 			return true
 		}
 	}
@@ -223,6 +236,10 @@ const minRun = 12
 func (o *original) skipDeletion(tokens []quoteToken) bool {
 	var from, to, count int
 	for at := o.cursor; at < len(o.key); at++ {
+		if !o.wordEnds[at] {
+			continue
+		}
+
 		end, n := at, 0
 		for n < len(tokens) && strings.HasPrefix(o.key[end:], tokens[n].key) {
 			end += len(tokens[n].key)
