@@ -36,7 +36,9 @@ func (b *Bridge) redraftNotices(r desk.Reader, e *desk.TicketEntry) (drafts []ma
 	}
 
 	entries := []*desk.TicketEntry{e}
-	recipients, _ := recipientsText(t, entries, nil)
+	who := r.EmailedReplyRecipients(t)
+	who.Side = nil
+	recipients, _ := recipientsText(t, entries, who)
 	link := b.pageURL(fmt.Sprintf("/tickets/%d", t.Number))
 	for _, notice := range notices {
 		if text, err := staffText(r, &notice, t, entries); err == nil {

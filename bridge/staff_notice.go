@@ -100,7 +100,7 @@ func (b *Bridge) staffDraft(r desk.Reader, n *desk.StaffNotice) (d mail.Draft, n
 	relayed := false
 	if authorised && n.Kind != desk.StaffBounced {
 		to := ""
-		to, named = recipientsText(t, entries, r.SideMessage(t))
+		to, named = recipientsText(t, entries, r.EmailedReplyRecipients(t))
 		body += "\n\n" + to
 		relayed = strings.HasPrefix(to, mail.StaffTo) && n.Why != desk.NotSentOff
 	}
@@ -146,8 +146,8 @@ func (b *Bridge) staffDraft(r desk.Reader, n *desk.StaffNotice) (d mail.Draft, n
 }
 
 // recipientsText returns the sentence that states who will receive a reply, and those addresses.
-func recipientsText(t *desk.Ticket, entries []*desk.TicketEntry, side *desk.TicketEntry) (text string, named []string) {
-	switch {
+func recipientsText(t *desk.Ticket, entries []*desk.TicketEntry, who desk.ReplyRecipients) (text string, named []string) {
+	switch side := who.Side; {
 	case t.Parent != 0:
 		return "This is not part of the patron’s thread. Please answer in the ticket, where you can choose whom to write to.", nil
 	case side != nil:
@@ -161,11 +161,26 @@ func recipientsText(t *desk.Ticket, entries []*desk.TicketEntry, side *desk.Tick
 		return "The patron hasn't given an email address, so you can't reply by email yet.", nil
 	case t.Doubtful(entries):
 		return "The desk couldn't verify that this email is from " + t.Email + ". Please answer in the ticket.", nil
-	case len(t.Ticked()) == 0:
+	case len(who.To) == 0:
 		return "This came through the group " + t.Email + ". Please answer in the ticket, where you can choose the recipients.", nil
 	}
 
-	named = t.Ticked()
+	var remarks string
+	for _, p := range who.People {
+		if warning := p.Warning(); warning != "" {
+			remarks += "\n\n" + warning
+		}
+	}
+	if leftOut := who.LeftOut(); len(leftOut) > 0 {
+		remarks += "\n\nNo reply goes to " + strings.Join(leftOut, ", ") + ". To include them, answer in the ticket."
+	}
+
+	if overlooked := who.Overlooked(); len(overlooked) > 0 {
+		// These differ from the defaults, so Apply saves an emailed reply as a draft. It selects no one.
+		return "Please open the ticket, and choose who gets your answer." + remarks, slices.Concat(who.To, overlooked)
+	}
+
+	named = who.To
 	text = mail.StaffTo + " " + strings.Join(named, ", ")
 	switch id := t.Identity(); {
 	case slices.ContainsFunc(named, desk.NobodyReads):
@@ -176,10 +191,7 @@ func recipientsText(t *desk.Ticket, entries []*desk.TicketEntry, side *desk.Tick
 		text += " (the ticket also offers " + id + ")"
 	}
 
-	if len(t.Listed) > 0 {
-		text += "\n\nNo reply goes to " + strings.Join(t.Listed, ", ") + ". To include them, answer in the ticket."
-	}
-	return text, named
+	return text + remarks, named
 }
 
 // What a notification says about colleagues. It omits their text, which a reply could quote.
@@ -189,14 +201,16 @@ const (
 )
 
 // colleaguesText returns paragraphs about what colleagues have written since the notice's recipient last did.
+// A reply counts only if it follows the latest question.
 func colleaguesText(r desk.Reader, n *desk.StaffNotice) (text string) {
 	t, err := r.Ticket(n.Ticket)
 	if err != nil {
 		return ""
 	}
 
-	var replied, noted bool
+	var replied, noted, askedSince bool
 	for _, e := range slices.Backward(r.News(t, 0)) {
+		askedSince = askedSince || (e.From == desk.FromPatron && e.Held == desk.NotHeld && e.Ticket == n.Ticket)
 		if e.From != desk.FromStaff || e.Held != desk.NotHeld || e.Mail == desk.OutUndone {
 			continue
 		}
@@ -204,7 +218,7 @@ func colleaguesText(r desk.Reader, n *desk.StaffNotice) (text string) {
 			break
 		}
 		noted = noted || e.Kind == desk.EntryNote
-		replied = replied || e.Kind == desk.EntryPublic || e.Kind == desk.EntryMailIn
+		replied = replied || (!askedSince && (e.Kind == desk.EntryPublic || e.Kind == desk.EntryMailIn))
 	}
 
 	if replied {
@@ -263,6 +277,12 @@ func staffText(r desk.Reader, n *desk.StaffNotice, t *desk.Ticket, entries []*de
 	if hasUnknownAuthor(n) {
 		return unknownAuthorText(r, n, about), nil
 	}
+
+	becameDraft := n.Why == desk.NotSentNewer || n.Why == desk.NotSentRecipients
+	if becameDraft && r.EmailedReplyRecipients(t).InDoubt() { // sending it again by email would fail too
+		return "Your email about " + about + " was not sent to the patron: someone else has written too. " +
+			"Your reply is saved as a draft in the ticket.", nil
+	}
 	if n.Kind == desk.StaffNotSent {
 		head := fmt.Sprintf("Your email about %s was not sent to the patron: %s", about, notSentText(n.Why))
 		switch n.Why {
@@ -279,11 +299,13 @@ func staffText(r desk.Reader, n *desk.StaffNotice, t *desk.Ticket, entries []*de
 			"If you send it again, add any attachments again too.", nil
 	}
 
-	patron := cmp.Or(t.Name, t.Email, "The patron")
-	if side := r.SideMessage(t); side != nil {
-		patron = side.Email
+	messages := patronEntries(entries, n.Entry)
+	author := authorName(t, &desk.TicketEntry{})
+	if len(messages) > 0 {
+		author = authorName(t, messages[0])
 	}
-	head := patron + " has written in " + about + ":"
+
+	head := author + " has written in " + about + ":"
 	if n.Kind == desk.StaffAssigned {
 		head = "You have been assigned " + about + "."
 		if by := r.PublicName(n.By); by != "" {
@@ -296,17 +318,20 @@ func staffText(r desk.Reader, n *desk.StaffNotice, t *desk.Ticket, entries []*de
 	}
 
 	parts := []string{head}
-	messages := patronEntries(entries, n.Entry)
 	// Avoid "Mara wrote:", which the quote trimmer would take for a client's attribution line.
 	if len(messages) > 0 && n.Kind != desk.StaffReplied {
 		label := " Latest message from "
 		if messages[0].IsQuestionOf(t.Chat) {
 			label = " It comes from a chat, so check the ticket for later messages. Question from "
 		}
-		parts[0] += label + patron + ":"
+		parts[0] += label + author + ":"
 	}
 
 	for _, e := range messages {
+		if next := authorName(t, e); next != author {
+			author = next
+			parts = append(parts, "New message from "+author+":")
+		}
 		if e.MayRepeat {
 			parts = append(parts, withheldMessage)
 			continue
@@ -328,6 +353,17 @@ func staffText(r desk.Reader, n *desk.StaffNotice, t *desk.Ticket, entries []*de
 	}
 
 	return strings.Join(parts, "\n\n"), nil
+}
+
+// authorName names the requester, or the other participant who wrote e.
+func authorName(t *desk.Ticket, e *desk.TicketEntry) string {
+	switch {
+	case e.Kind != desk.EntryMailIn || e.Email == "" || desk.SameAddress(e.Email, t.Email):
+		return cmp.Or(t.Name, t.Email, "The patron")
+	case e.Name == "":
+		return e.Email
+	}
+	return e.Name + " (" + e.Email + ")"
 }
 
 // patronEntries returns entry from and the patron's later messages, or only the latest if from is

@@ -874,7 +874,7 @@ const (
 // Level 13 is not released yet, so new features go here.
 const (
 	// featureUndoKeepsOmittedCc leaves a Cc deselected when a reply is undone, if the requester has
-	// omitted that Cc since the reply was written.
+	// omitted that Cc since the reply was written. The same goes for a draft whose recipients are pinned.
 	featureUndoKeepsOmittedCc feature = level13
 
 	// featureUnsentReplyNotices tells the owner of a reply address when an email to it becomes a note

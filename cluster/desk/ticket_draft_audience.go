@@ -31,6 +31,10 @@ func withAudience(src Source, t *Ticket, stored *Draft) *Draft {
 	case len(d.To) == 0 || !includesRequester(added, parts):
 		return stored
 	default:
+		// Pinning the former defaults must not select a Cc who has been omitted since.
+		if !d.Options.Chosen && includesRequester(d.To, parts) && featureUndoKeepsOmittedCc.enabledAt(FeatureLevel(src)) {
+			d.To = slices.DeleteFunc(slices.Clone(d.To), func(a string) bool { return isUnticked(parts, a) })
+		}
 		d.Options.Chosen = true
 	}
 	return &d

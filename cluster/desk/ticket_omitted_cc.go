@@ -45,6 +45,30 @@ func (s *state) deselectInDrafts(t *Ticket, kept []string) {
 	}
 }
 
+// isUnticked reports whether an address takes part in merged tickets, but is a default recipient of none.
+func isUnticked(parts []*Ticket, address string) bool {
+	return slices.ContainsFunc(parts, func(t *Ticket) bool { return containsAddress(t.Listed, address) }) &&
+		!slices.ContainsFunc(parts, func(t *Ticket) bool { return containsAddress(t.Ticked(), address) })
+}
+
+// withoutOmittedCc returns the recipients of a withdrawn reply in t, except those who have been
+// deselected since it was written. The ticket must have been restored.
+func (s *state) withoutOmittedCc(t *Ticket, u *sendUndo, reply *TicketEntry, to []string) []string {
+	parts := s.withMerged(t)
+	if !s.has(featureUndoKeepsOmittedCc) || t.Parent != 0 || !includesRequester(to, parts) {
+		return to
+	}
+
+	later := s.laterMessages(t, reply.Seq)
+	return slices.DeleteFunc(slices.Clone(to), func(address string) bool {
+		wasDefault := slices.ContainsFunc(u.Tickets, func(effect sendEffect) bool { return containsAddress(effect.Before.Cc, address) })
+		omitted := slices.ContainsFunc(later, func(e *TicketEntry) bool {
+			return e.needsAnswer() && includesRequester([]string{e.Email}, parts) && !e.KnownTo(address)
+		})
+		return (wasDefault || omitted) && isUnticked(parts, address)
+	})
+}
+
 // selectNamed adds the addresses on a recipient's authenticated email to Cc.
 func (s *state) selectNamed(t *Ticket, from string, named []string) {
 	if !s.tracksOmittedCc(t) {

@@ -131,6 +131,8 @@ func (s *state) draftFrom(t *Ticket, u *sendUndo, copies []*TicketEntry) *Draft 
 	for _, c := range copies {
 		d.To = append(d.To, c.Recipients...)
 	}
+	d.To = s.withoutOmittedCc(t, u, copies[0], d.To)
+
 	for _, a := range d.To {
 		if containsAddress(u.Cc, a) && !isSelectable(s.withMerged(t), a) {
 			d.Options.Cc = append(d.Options.Cc, a)

@@ -52,6 +52,9 @@ type command struct {
 	// holds that word only alone, and where the command could run.
 	everydayWord bool
 
+	// unguarded marks a command whose name is common in replies. No text is held for resembling it.
+	unguarded bool
+
 	minRole      desk.Role
 	scope        scope
 	number       numberArg

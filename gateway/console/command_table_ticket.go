@@ -75,6 +75,18 @@ var ticketCommands = []command{
 		ticket:    ticketCommand{fields: draftFields, run: draftReply},
 	},
 	{
+		name:      "cc",
+		topic:     topicTickets,
+		args:      "[EMAIL] [-EMAIL]",
+		label:     "Choose recipients",
+		help:      "shows who gets your reply, or ticks and unticks people on the ticket",
+		longHelp:  "Write your reply first. Then !cc kim@example.org adds Kim, and !cc -jon@example.org leaves Jon out. If the reply goes to the patron, later replies start with the same recipients. To add someone new, use the staff pages.",
+		minRole:   desk.RoleOperator,
+		scope:     scopeChat,
+		unguarded: true,
+		ticket:    ticketCommand{fields: staticFields(textField("EMAIL to tick, or -EMAIL to untick", false)), run: chooseRecipients},
+	},
+	{
 		name:      "forward",
 		topic:     topicTickets,
 		args:      "EMAIL [TEXT]",

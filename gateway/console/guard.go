@@ -47,7 +47,7 @@ func (cc *commandContext) guard(text string) (p parsedInput, held bool) {
 
 		typed, rest := cutLeadingWord(line)
 		word := strings.ToLower(typed)
-		if cc.grammar.isEverydayWord(word) {
+		if cc.grammar.isEverydayWord(word) || cc.grammar.isUnguarded(word) {
 			continue
 		}
 
@@ -91,6 +91,11 @@ var stockAdvice = regexp.MustCompile(
 func (g *grammar) isEverydayWord(word string) bool {
 	cmd := g.byName[word]
 	return cmd != nil && cmd.everydayWord
+}
+
+func (g *grammar) isUnguarded(word string) bool {
+	cmd := g.byName[word]
+	return cmd != nil && cmd.unguarded
 }
 
 // loneEverydayCommand returns the command whose everydayWord is all of line, if the sender could run

@@ -81,9 +81,9 @@ func newGrammar(table []command) *grammar {
 	return g
 }
 
-// known reports whether a word is a command or reserved for one.
+// known reports whether a word is a guarded command, or reserved for one.
 func (g *grammar) known(word string) bool {
-	return g.byName[word] != nil || slices.Contains(reservedWords, word)
+	return (g.byName[word] != nil && !g.isUnguarded(word)) || slices.Contains(reservedWords, word)
 }
 
 // parse classifies a message body without reading desk state. Text for the patron must

@@ -81,7 +81,10 @@ const sendAnyway = "Send it to the patron anyway"
 
 // sendStep returns the step that sends a ticket's draft.
 func (cc *commandContext) sendStep(label string, number uint64) Step {
-	ticket, _ := cc.ticket(number)
+	ticket, d := cc.draft(number)
+	if d != nil && cc.omitsEveryPatron(ticket, d) {
+		return cc.step(label, "send", number)
+	}
 	return cc.step(sendLabel(label, ticket), "send", number)
 }
 

@@ -204,6 +204,14 @@ var posts = []struct {
 		values: map[string][]string{"address": {"it@uni.example"}, "text": {"Any idea?"}},
 		ticket: true,
 	},
+	{
+		name:   "cc",
+		typed:  "!cc mia@example.org",
+		rest:   "mia@example.org",
+		values: map[string][]string{"text": {"mia@example.org"}},
+		before: addDraft,
+		ticket: true,
+	},
 	{name: "send", typed: "!send", ticket: true, before: addDraft},
 	{name: "undo", typed: "!undo", ticket: true, before: addDraft},
 	{name: "undo", typed: "!undo", ticket: true, before: func(s *deskStore) {
@@ -389,7 +397,11 @@ func captureCommand(t *testing.T, m *deskStore, before func(*deskStore), do func
 
 	n := len(s.done)
 	a, err := do(context.Background(), c)
-	if err != nil || a.Refused != nil || a.Failed || len(s.done) != n+1 || a.Reply.At == 0 {
+	want := 1
+	if a.Command == "cc" { // it also records that the new recipients were shown
+		want = 2
+	}
+	if err != nil || a.Refused != nil || a.Failed || len(s.done) != n+want || a.Reply.At == 0 {
 		t.Fatalf("%d commands, answer %+v, %v", len(s.done)-n, a, err)
 	}
 	if (a.Chat+a.Ticket != 1 && a.Ticket != 3) || a.Command == "" || a.Text == "" {

@@ -49,7 +49,7 @@ func (cc *commandContext) addToDraft(ticket uint64, text string) Answer {
 	if record != nil && (before == nil || !desk.SameAddresses(before.To, cc.draftRecipients(record))) {
 		answer.Text += cc.untickedNotice(record)
 	}
-	return answer.withSteps(cc.sendStep("Send it", ticket))
+	return cc.withRecipientWarnings(answer, ticket).withSteps(cc.sendStep("Send it", ticket))
 }
 
 // signatureNotice keeps staff from signing an email themselves. It returns "" for SMS.
@@ -199,7 +199,7 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 		answer.Text = fmt.Sprintf("Not sent yet: please check the recipients. Your draft goes to %s. Here it is:\n%s",
 			cc.confirmRecipients(ticket, d), wording.Cut(d.Text(), maxShownDraftRunes))
 		answer.Next = nil
-		return answer.withSteps(cc.step("Send it to them", "send", inv.ticket))
+		return cc.withRecipientWarnings(answer, inv.ticket).withSteps(cc.step("Send it to them", "send", inv.ticket))
 	default:
 		return answer
 	}
@@ -259,7 +259,7 @@ func (cc *commandContext) showNewer(inv invocation, answer Answer) Answer {
 	if ticket, d := cc.draft(inv.ticket); d != nil && len(d.To) > 0 && !desk.SameAddresses(d.To, cc.draftRecipients(ticket)) {
 		answer.Text += "\nYour draft now goes to " + cc.confirmRecipients(ticket, d) + "." + cc.untickedNotice(ticket)
 	}
-	return answer.withSteps(cc.sendStep("Send your reply as it is", inv.ticket))
+	return cc.withRecipientWarnings(answer, inv.ticket).withSteps(cc.sendStep("Send your reply as it is", inv.ticket))
 }
 
 // draftRecipients returns the addresses that will receive the sender's next reply in a ticket.
@@ -409,7 +409,7 @@ func continueByMail(cc *commandContext, inv invocation) Answer {
 	}
 
 	answer.Text += " Your text is a draft there, not sent yet." + cc.draftRecipientsNotice(ticket, before) + cc.placeholderNotice(ticket, text)
-	return answer.withSteps(cc.sendStep("Send it", ticket))
+	return cc.withRecipientWarnings(answer, ticket).withSteps(cc.sendStep("Send it", ticket))
 }
 
 // unsentDraftsText returns a space and a sentence that names the tickets with the sender's drafts, or "".

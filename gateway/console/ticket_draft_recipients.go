@@ -38,7 +38,7 @@ func (cc *commandContext) checkChosenRecipients(inv invocation, ticket *desk.Tic
 	needed := cc.needsRecipients(ticket, d)
 	switch {
 	case !needed && len(to) > 0:
-		return cc.answerf("Not sent: your draft already has recipients. To change them, use the staff pages.").
+		return cc.answerf("Not sent: your draft already has recipients. To change them, use %s.", cc.syntax("cc", inv.ticket)).
 			withSteps(cc.step("See it", "reply", inv.ticket)), false
 	case needed && (len(to) == 0 || d.NeedsReview(cc.in.Actor.Session)):
 		return cc.askForRecipients(inv, ticket, d), false

@@ -81,7 +81,7 @@ func (cc *commandContext) attachedAnswer(a Answer) Answer {
 	if len(d.Lines) == 0 {
 		a.Text += " Please add a message."
 	} else {
-		a = a.withSteps(cc.sendStep("Send it", a.Ticket))
+		a = cc.withRecipientWarnings(a, a.Ticket).withSteps(cc.sendStep("Send it", a.Ticket))
 	}
 
 	if pending, _ := cc.pendingReply(a.Ticket); pending == nil && lastAddedFile(d) != "" {

@@ -207,13 +207,14 @@ func (cc *commandContext) hasSendOptions(number uint64, args string) bool {
 
 // checkSendOptions returns the reason why a draft cannot be sent with these options, if there is one.
 func (cc *commandContext) checkSendOptions(inv invocation, ticket *desk.Ticket, options sendOptions) (answer Answer, ok bool) {
-	side := get(cc, func(r desk.Reader) *desk.TicketEntry { return r.SideMessage(ticket) })
+	who := cc.replyRecipients(ticket)
+	side := who.Side
 	switch {
 	case options.noQuote && !get(cc, desk.Reader.ChoosesQuotes):
 		return cc.answerf("Not sent: the quote can be left out " + wording.AfterUpgrade + "."), false
 	case options.toPatron && ticket.Parent != 0:
 		return cc.answerf("Not sent: this is a forward. To write to the patron, use ticket %d.", ticket.Parent), false
-	case side != nil && !options.toPatron && len(options.to) == 0:
+	case side != nil && !options.toPatron && len(options.to) == 0 && !desk.SameAddresses(who.To, []string{side.Email}):
 		confirm := cc.step("Send it to the patron", "send", inv.ticket).withArgs(strings.TrimSpace("patron " + inv.args))
 		return cc.answerf("Not sent yet: the latest message is from %s, but your draft goes to %s. To answer that message, use the staff pages.",
 			inline(side.Email, 254), cc.recipientsText(ticket, cc.draftRecipients(ticket))).withSteps(confirm), false

@@ -41,7 +41,8 @@ func TestDraftNamesWhatAReplyWouldMiss(t *testing.T) {
 	receive("First", "Mia Voss", "prof@example.org")
 	assertAnswer("Ready until {date}.", "fill in {date}", "No reply goes")
 
-	const unticked = "No reply goes to prof@example.org unless you tick them on the ticket’s page: https://staff.test/tickets/1\n"
+	const unticked = "No reply goes to prof@example.org (not on the patron’s last email) " +
+		"unless you tick them with !cc or on the ticket’s page: https://staff.test/tickets/1\n"
 	receive("Second", "Mia Voss")
 	assertAnswer("!send", unticked, "!trimmed")
 	receive("Third", "Mia Voss\nBy Friday")

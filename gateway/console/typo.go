@@ -251,7 +251,7 @@ func (g *grammar) nearest(word string) string {
 	}
 
 	for i := range g.table {
-		if name := g.table[i].name; wording.OneTypo([]rune(word), []rune(name)) {
+		if name := g.table[i].name; !g.isUnguarded(name) && wording.OneTypo([]rune(word), []rune(name)) {
 			return name
 		}
 	}

@@ -23,7 +23,7 @@ func NotSent(e *desk.TicketEntry, who string) string {
 		desk.NotSentUnverified: "This came from " + who + ", but the sender couldn’t be verified",
 		desk.NotSentRights:     "This came from " + who + ", who no longer has permission to answer this ticket",
 		desk.NotSentNewer:      "This came from " + who + " by email, but there was a newer message that they hadn’t seen",
-		desk.NotSentRecipients: "This came from " + who + " by email, but the recipients had changed",
+		desk.NotSentRecipients: "This came from " + who + " by email, but the recipients had changed or were unclear",
 		desk.NotSentForward:    "This replies to a notification about a forward",
 		desk.NotSentMerged:     "This replies to another patron’s ticket that was merged into this one",
 		desk.NotSentAddress:    "This came from " + who + " by email, but the patron has no email address",

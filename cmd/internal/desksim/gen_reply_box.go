@@ -44,12 +44,16 @@ func (s *simulation) fillReplyBox() *desk.KeepDraft {
 	return x
 }
 
-// sendAndMaybeUndo applies a command that sends a message, and usually undoes it at once.
+// sendAndMaybeUndo applies a command that sends a message, and usually undoes it. Sometimes the
+// requester writes in between.
 func (s *simulation) sendAndMaybeUndo(actor desk.Actor, send desk.Command) {
 	if s.noTarget {
 		return
 	}
 	if sent, refusal := s.do(actor, send); refusal == nil && s.chance(70) {
+		if t := s.storedTicket(sent.Ticket); len(t.Cc) > 0 && t.Email != "" && s.chance(30) {
+			s.do(nodeActor, s.plainMail(personAt(t.Email), t.Number))
+		}
 		s.do(actor, &desk.UndoReply{Ticket: sent.Ticket, Entry: sent.Entry})
 	}
 }

@@ -111,6 +111,15 @@ var plantedBugs = map[string]func(*simulation, desk.Command) desk.Command{
 		return command
 	},
 
+	// Undo ticks all recipients of the withdrawn reply again.
+	omittedCcPromise: func(s *simulation, command desk.Command) desk.Command {
+		if x, ok := command.(*desk.UndoReply); ok {
+			tick := &desk.SetTicketRequester{Ticket: x.Ticket, AddCc: s.storedEntry(entryRef(x.Ticket, x.Entry)).Recipients}
+			s.execute(s.state, desk.Request{Actor: cliActor, Command: tick})
+		}
+		return command
+	},
+
 	// Redacting a message deletes only its original email.
 	"Redacted": func(_ *simulation, command desk.Command) desk.Command {
 		if x, ok := command.(*desk.RedactTicket); ok {

@@ -46,6 +46,7 @@ var promises = map[string]func(*simulation) promise{
 	erasedAlonePromise:    func(s *simulation) promise { return &erasedAlone{s: s} },
 	staysErasedPromise:    func(s *simulation) promise { return &staysErased{s: s} },
 	guardedAddressPromise: func(s *simulation) promise { return &guardedAddress{s: s} },
+	omittedCcPromise:      func(s *simulation) promise { return &omittedCc{s: s} },
 	keptApartPromise:      newKeptApart,
 	"Redacted":            func(s *simulation) promise { return &redacted{s: s} },
 	"No stale reference":  newNoStaleReference,

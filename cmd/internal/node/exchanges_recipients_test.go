@@ -4,7 +4,34 @@ package node_test
 
 import "testing"
 
-const privateQuestion = "I have ADHD, can I get longer loans?"
+const (
+	privateQuestion = "I have ADHD, can I get longer loans?"
+	leftOffByJon    = " (not on Jon Reyes’s last email"
+
+	jonAtHome     = "jon@home.example"
+	jonAtCollege  = "jon@college.example"
+	ruthAtCollege = "ruth@college.example"
+)
+
+// Kim asks a question after Jon has left her off.
+var (
+	kimAsksOpenly    = inOrder(inGroup, replies(jon, "Thursday, thanks!"), replies(kim, "Is there a tripod?", jon, lee))
+	kimAsksPrivately = inOrder(
+		inGroup, replies(jon, "Thursday."), anaEmails(email{text: "Booked."}), sentTo(jon),
+		replies(kim, "Is there step-free access? I use a wheelchair."))
+)
+
+// anaMustChoose answers while someone who is not a recipient waits. Only !send needs no choice.
+func anaMustChoose(requester, waiting string) step {
+	return inOrder(
+		anaAnswers("Yes, there is."),
+		only(atBot, sentTo(requester), stillWaits),
+		only(onPage, sentTo(), answersOnPage("ana", "Yes, there is.", waiting), sentTo(waiting)),
+		only(byEmail,
+			isHeld("saved as a draft", "open the ticket", waiting, without("send it again")),
+			answersOnPage("ana", ""), sentTo(),
+			answersOnPage("ana", "", waiting), gets(waiting, "Yes, there is."), sentTo(waiting)))
+}
 
 func TestExchangeRecipients(t *testing.T) {
 	runExchanges(t, []exchange{
@@ -24,10 +51,12 @@ func TestExchangeRecipients(t *testing.T) {
 		}},
 		{"requester omits the Cc", everyRoute, steps{
 			withRuth, replies(jon, privateQuestion),
+			anaReads(ruth + leftOffByJon),
 			anaAnswers("Yes, six weeks."), sentTo(jon),
 		}},
 		{"requester answers the acknowledgement", everyRoute, steps{
 			asks(email{cc: []string{ruth}}), assignedToAna, replies(jon, privateQuestion),
+			anaReads(ruth + leftOffByJon),
 			anaAnswers("Yes, six weeks."), sentTo(jon),
 		}},
 		{"requester adds the others back", everyRoute, steps{
@@ -42,6 +71,95 @@ func TestExchangeRecipients(t *testing.T) {
 			withRuth, replies(jon, privateQuestion), replies(ruth, "Is volume 2 there too?"),
 			answersOnPage("ana", "It is.", ruth), sentTo(ruth), gets(ruth, without("ADHD")),
 			anaAnswers("Yes, six weeks."), sentTo(jon), gets(jon, without("volume 2")),
+		}},
+		{"unticked Cc asks everyone", everyRoute, steps{
+			kimAsksOpenly, gets(ana, "Kim Park ("+kim+") has written in", without("your answer goes to the patron")),
+			anaReads(kim+" has written, and is waiting", without("without the patron"), without("seen")),
+			anaMustChoose(jon, kim),
+		}},
+		{"unticked Cc asks privately", everyRoute, steps{
+			kimAsksPrivately,
+			anaReads(kim + " has written without the patron"),
+			anaMustChoose(jon, kim),
+		}},
+		{"Ana chooses the requester once", everyRoute, steps{
+			kimAsksOpenly, answersOnPage("ana", "Booked.", jon), sentTo(jon), replies(jon, "From when?"),
+			anaAnswers("From ten."), sentTo(jon),
+		}},
+		{"answer to the notification before the Cc's question", nil, steps{
+			kimAsksOpenly, anaEmails(email{skip: 1}), isHeld("open the ticket", without("send it again")),
+			anaEmails(email{}), isHeld("open the ticket"),
+		}},
+		{"held answer is sent from the bot", nil, steps{
+			kimAsksOpenly, anaEmails(email{}), isHeld(),
+			anaTypes("!send", "Not sent yet", "!cc "+kim), anaTypes("!send"), sentTo(jon),
+		}},
+		{"ticked Cc writes privately", everyRoute, steps{
+			withRuth, replies(ruth, "Is volume 2 there too?"),
+			anaReads("not on the latest email"),
+			anaAnswers("It is."), sentTo(jon, ruth),
+		}},
+		{"requester writes from home", everyRoute, steps{
+			withRuth, answersEmailTo(jon, email{from: jonAtHome, text: privateQuestion}),
+			clicks("ben", "/admit", "will receive future replies"),
+			anaReads("not on the latest email"), replyBoxShows(ruth + " Cc not on the latest email"),
+			anaAnswers("Yes, six weeks."), sentTo(jon, jonAtHome, ruth),
+		}},
+		{"unverified Cc is accepted", everyRoute, steps{
+			asks(email{from: jonAtCollege, cc: []string{ruthAtCollege}, dmarc: "none"}), assignedToAna,
+			answersEmailTo(jonAtCollege, email{
+				from: ruthAtCollege, to: []string{theDesk}, cc: []string{jonAtCollege}, dmarc: "none", direct: true, text: "Is there an index?",
+			}),
+			clicks("ben", "/admit", "only receive replies if you tick"),
+			anaReads("copied on an unverified email"),
+			anaMustChoose(jonAtCollege, ruthAtCollege),
+		}},
+		{"undo after the requester omits the Cc", []route{onPage, atBot}, steps{
+			asks(email{cc: []string{ruth}}), assignedToAna, setting("clock.mail_hold", "10m"),
+			anaAnswers(anasAnswer), replies(jon, "Just between us, it is my diagnosis."),
+			only(onPage, clicks("ana", "/undo")),
+			only(atBot, anaTypes("!undo"), anaTypes("!send", "diagnosis")),
+			setting("clock.mail_hold", "1ms"), anaAnswers("Get well soon."), sentTo(jon),
+		}},
+		{"Cc is added during a draft", []route{onPage, atBot}, steps{
+			alone, anaAnswers(anasAnswer), anaTypes("Shelf 12."), replies(jon, "Adding my tutor.", ruth),
+			only(onPage, replyBoxShows(ruth+" Cc added since"), answersOnPage("ana", "")),
+			only(atBot, anaTypes("!send", "now goes to", ruth), anaTypes("!send")),
+			sentTo(jon, ruth),
+		}},
+		{"colleague answered the previous question", nil, steps{
+			asks(email{}), answersOnPage("ben", "Floor 3."), assignedToAna, gets(ana, "already replied"),
+			replies(jon, "And the 1931 ones?"), gets(ana, without("already replied")),
+		}},
+	})
+}
+
+func TestExchangeCcCommand(t *testing.T) {
+	runExchanges(t, []exchange{
+		{"add someone who asked", []route{atBot, onPage}, steps{
+			kimAsksOpenly, anaTypes("!cc", "goes to "+jon, "Not ticked: "+lee+leftOffByJon),
+			anaTypes("Yes, there is.", "!cc "+kim), anaTypes("!cc Kim@uni.example.", "now goes to", kim),
+			anaTypes("It is free.", without("waiting")),
+			only(atBot, anaTypes("!send")), only(onPage, answersOnPage("ana", "")), sentTo(jon, kim),
+		}},
+		{"answer private questions", []route{atBot}, steps{
+			kimAsksPrivately, anaTypes("Yes, there is.", "!cc "+kim+" -"+jon),
+			anaTypes("!cc "+kim+" -"+jon, without("to the patron")), anaTypes("!send"), sentTo(kim),
+			replies(kim, "And a lift?"), anaTypes("That too."),
+			anaTypes("!cc " + kim + " -" + jon), anaTypes("!send"), sentTo(kim),
+			anaAnswers("See you on Thursday."), sentTo(), anaTypes("!send patron"), sentTo(jon),
+		}},
+		{"refusals change nothing", []route{atBot}, steps{
+			withRuth, anaTypes("!cc -"+ruth, "no draft yet"), anaTypes("Shelf 12."),
+			anaTypes("!cc -"+ruth+" "+kim, "not on this ticket"), anaTypes("!cc -"+ruth+" -"+jon, "at least one"),
+			anaTypes("!send"), sentTo(jon, ruth),
+		}},
+		{"by email", nil, steps{
+			withRuth, anaEmails(email{text: "!cc -" + ruth}), sentTo(), gets(ana, "nothing was run"),
+		}},
+		{"the name stays text", []route{atBot}, steps{
+			alone, anaTypes("CC", "line 1"), anaTypes("Cc: "+ruth, "line 2"), anaTypes("1cc is enough.\n/cc tutor", "line 3"),
+			anaTypes("!send"), sentTo(jon),
 		}},
 	})
 }

@@ -4,6 +4,8 @@ package ticketops
 
 import (
 	"context"
+	"slices"
+	"strings"
 
 	"refdesk/cluster/desk"
 )
@@ -24,6 +26,22 @@ func (o Ops) SaveDraft(ctx context.Context, d Draft) (version uint64, err error)
 		return 0, err
 	}
 	return reply.Seq, nil
+}
+
+// AddressDraft selects the recipients of the actor's draft, as the reply box's checkboxes do.
+func (o Ops) AddressDraft(ctx context.Context, d *desk.Draft, to []string) (desk.Reply, error) {
+	options := d.Options
+	options.Chosen = true
+	options.Quote.Entry = desk.EntryRef{} // it was chosen for other recipients
+	options.Cc = slices.DeleteFunc(slices.Clone(options.Cc), func(typed string) bool {
+		return !slices.ContainsFunc(to, func(address string) bool { return desk.SameAddress(address, typed) })
+	})
+
+	return o.Commit(ctx, "", &desk.KeepDraft{
+		Ticket: d.Ticket, Version: d.Version, Text: d.Text(), Formatted: d.Formatted,
+		To: to, Also: strings.Join(options.Cc, ", "), Options: options,
+		Note: d.Note, NoteFiles: d.NoteFiles, NoteMissingFile: d.NoteMissingFile,
+	})
 }
 
 // DraftLine is a message from an XMPP client that continues a draft.

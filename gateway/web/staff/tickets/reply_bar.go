@@ -5,7 +5,6 @@ package tickets
 import (
 	"cmp"
 	"net/http"
-	"strings"
 
 	"refdesk/cluster/desk"
 )
@@ -55,18 +54,7 @@ func (p *Pages) readReplyBox(rd desk.Reader, t *ticketData) {
 	t.Rich = rd.HasRichMessages()
 	t.WholeDrafts = rd.HasWholeDrafts()
 	t.Doubtful = t.doubtfulPatron || rd.DoubtfulPatron(t.Ticket, doubtfulScanLimit)
-	t.DefaultTo = strings.Join(rd.AnswerGoesTo(t.Ticket), " ")
-
-	if side := rd.SideMessage(t.Ticket); side != nil { // the reply could be meant for either
-		t.SideAuthor = side.Email
-		t.DefaultTo = ""
-		t.untickAll()
-	}
-
-	posted := t.explicitRecipients
-	if t.SideAuthor == "" || posted || t.Draft.Options.Chosen {
-		t.restoreRecipients()
-	}
+	t.readRecipients(rd)
 
 	showsDraft := t.Error == "" || t.superseded
 	if showsDraft {
@@ -83,6 +71,6 @@ func (p *Pages) readReplyBox(rd desk.Reader, t *ticketData) {
 	t.Chosen = p.readUploads(rd, t.files)
 	t.NoteFiles = p.readUploads(rd, t.Draft.NoteFiles)
 	t.Quote = readQuote(rd, t)
-	t.requirePatronChoice(rd, posted)
+	t.requirePatronChoice(rd, t.explicitRecipients)
 	p.readNewEntries(rd, t)
 }

@@ -74,6 +74,7 @@ type ticketData struct {
 	MailStalled    bool     // no mail account can send
 	Quote          *quoteView
 	SMS            *smsView         // nil unless the patron is answered by SMS
+	Overlooked     []string         // warnings; see desk.ReplyPerson
 	SideAuthor     string           // see desk.Reader.SideMessage
 	Rich           bool             // see desk.Reader.HasRichMessages
 	OpenBox        string           // see openBox
@@ -171,6 +172,8 @@ type entryView struct {
 	Folded         bool   // collapsed to a single line
 	Bubble         bool   // a text message
 	Summary        string // preview shown while collapsed
+
+	StaysUnticked bool // see desk.Reader.UntickedOnceAdmitted
 }
 
 // otherAddressView is an additional address found in an email, with a label for its role.
@@ -430,6 +433,8 @@ func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) en
 		Staff:       e.From == desk.FromStaff,
 		Note:        e.Kind == desk.EntryNote,
 		System:      e.Kind == desk.EntrySystem || e.Kind == desk.EntryMailOut,
+
+		StaysUnticked: e.Held != desk.NotHeld && rd.UntickedOnceAdmitted(e),
 	}
 
 	switch {

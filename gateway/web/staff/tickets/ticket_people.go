@@ -14,15 +14,14 @@ import (
 
 // correspondentView is a possible recipient in the reply form.
 type correspondentView struct {
-	desk.Correspondent
+	desk.ReplyPerson
 	Why     string // why they are listed; "" for the requester
 	Warning string // set if email to this address may not reach the patron
 	Waits   bool   // waiting for an answer; set only if there are several correspondents
 	InAll   bool   // the All button ticks them: a patron, or one of their Cc recipients
-	Omitted bool   // a participant who is not in Cc, for example because the patron left them off
 }
 
-// readPeople loads the possible recipients, the staff who are typing, and the requester's other
+// readPeople loads the merged tickets, the staff who are typing, and the requester's other
 // open tickets.
 func (p *Pages) readPeople(rd desk.Reader, t *ticketData, me string) {
 	t.MergeOffers = readMergeOffers(rd, t.Ticket)
@@ -40,9 +39,38 @@ func (p *Pages) readPeople(rd desk.Reader, t *ticketData, me string) {
 	}
 
 	t.parts = withParts(rd, t.Ticket)
-	all := rd.Correspondents(t.Ticket)
+}
+
+// readRecipients loads the reply box's checkboxes, with the selection of a rejected reply or the draft.
+func (t *ticketData) readRecipients(rd desk.Reader) {
+	who := rd.ReplyRecipients(t.Ticket, t.Draft)
+	t.listCorrespondents(who.People)
+
+	for _, p := range who.People {
+		if p.Overlooked && (who.Side == nil || !desk.SameAddress(who.Side.Email, p.Email)) {
+			t.Overlooked = append(t.Overlooked, p.Warning())
+		}
+	}
+	if who.Side != nil {
+		t.SideAuthor = who.Side.Email
+	}
+
+	chosen := t.Draft.Options.Chosen
+	if t.explicitRecipients {
+		chosen = !desk.SameAddresses(t.recipients, t.preselected)
+	}
+
+	t.restoreRecipients(who.To)
+	if !who.InDoubt() {
+		t.DefaultTo = strings.Join(rd.AnswerGoesTo(t.Ticket), " ")
+	} else if !chosen {
+		t.untickAll()
+	}
+}
+
+func (t *ticketData) listCorrespondents(all []desk.ReplyPerson) {
 	for _, c := range all {
-		x := correspondentView{Correspondent: c, Warning: wording.AddressWarning(c.Email, c.Kind)}
+		x := correspondentView{ReplyPerson: c, Warning: wording.AddressWarning(c.Email, c.Kind)}
 		switch offer := wording.AddressOffer(c.Kind); {
 		case offer != "" && c.Email != t.Address() && !c.Ticked:
 			x.Why = offer
@@ -55,7 +83,6 @@ func (p *Pages) readPeople(rd desk.Reader, t *ticketData, me string) {
 		}
 
 		x.InAll = slices.ContainsFunc(t.parts, func(part *desk.Ticket) bool { return hasAddress(part.Ticked(), c.Email) })
-		x.Omitted = !x.InAll && slices.ContainsFunc(t.parts, func(part *desk.Ticket) bool { return hasAddress(part.Listed, c.Email) })
 		x.Waits = c.Since != 0 && len(all) > 1
 		t.Correspondents = append(t.Correspondents, x)
 	}
@@ -70,25 +97,26 @@ type otherTicket struct {
 	New    bool // has entries that the user has not read
 }
 
-// restoreRecipients restores the recipient selection of a rejected reply or a draft.
-func (t *ticketData) restoreRecipients() {
-	if d := t.Draft; !t.explicitRecipients && (d.HasReply() || d.Options.Chosen) {
-		t.recipients = d.To
-		t.Also = d.Also
-		if t.WholeDrafts && !d.Options.Chosen {
-			t.preselected = d.To
+// restoreRecipients restores the recipient selection of a rejected reply, or of the draft, which goes to draftTo.
+func (t *ticketData) restoreRecipients(draftTo []string) {
+	if d := t.Draft; !t.explicitRecipients {
+		t.recipients = draftTo
+		if d.HasReply() || d.Options.Chosen {
+			t.Also = d.Also
 		}
-		t.explicitRecipients = d.Options.Chosen || d.Also != "" || slices.ContainsFunc(t.Correspondents, func(c correspondentView) bool {
-			return hasAddress(d.To, c.Email)
-		})
+
+		// Earlier feature levels do not record whether the author chose.
+		mayBeChosen := !t.WholeDrafts && d.HasReply() &&
+			(d.Also != "" || slices.ContainsFunc(t.Correspondents, func(c correspondentView) bool { return hasAddress(d.To, c.Email) }))
+		if d.Options.Chosen || mayBeChosen {
+			t.recipients = d.To
+		}
 	}
 
-	if t.explicitRecipients {
-		for i := range t.Correspondents {
-			c := &t.Correspondents[i]
-			outdated := c.Omitted && hasAddress(t.preselected, c.Email) // the author did not tick them
-			c.Ticked = (hasAddress(t.recipients, c.Email) && !outdated) || hasAddress(ticketops.SplitAddresses(t.Also), c.Email)
-		}
+	for i := range t.Correspondents {
+		c := &t.Correspondents[i]
+		outdated := c.Unticked && hasAddress(t.preselected, c.Email) // the author did not tick them
+		c.Ticked = (hasAddress(t.recipients, c.Email) && !outdated) || hasAddress(ticketops.SplitAddresses(t.Also), c.Email)
 	}
 
 	// Remove addresses that have a checkbox from the Cc field. Otherwise they would get the reply

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package console
+
+import (
+	"slices"
+	"strings"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/wording"
+)
+
+// chooseRecipients lists a ticket's participants, or ticks and unticks them in the sender's draft.
+func chooseRecipients(cc *commandContext, inv invocation) Answer {
+	ticket, d := cc.draft(inv.ticket)
+	words := strings.Fields(strings.ReplaceAll(inv.args, ",", " "))
+	switch {
+	case ticket == nil:
+		return cc.notFound(inv)
+	case ticket.BySMS():
+		return cc.answerf("A text goes only to the patron's phone.")
+	case len(words) == 0:
+		return cc.listParticipants(ticket)
+	case !get(cc, desk.Reader.HasWholeDrafts):
+		return cc.answerf("Nothing was changed: recipients can be chosen here " + wording.AfterUpgrade + ".")
+	case d == nil:
+		return cc.answerf("Nothing was changed: you have no draft yet. Write your reply first, then choose who gets it.")
+	case cc.needsRecipients(ticket, d):
+		return cc.askForRecipients(inv, ticket, d)
+	}
+
+	who := cc.replyRecipients(ticket)
+	to, unknown := applyTicks(who.To, cc.participants(who), words)
+	switch {
+	case unknown != "":
+		return cc.answerf("Nothing was changed: %s is not on this ticket. Add new people on its page%s",
+			inline(unknown, 254), cc.pageLink(ticketPath(ticket.Number)))
+	case len(to) == 0:
+		return cc.answerf("Nothing was changed: your draft needs at least one recipient.")
+	}
+
+	answer := inv.newAnswer(desk.Reply{})
+	if !d.Options.Chosen || !desk.SameAddresses(to, who.To) {
+		reply, err := cc.ticketOps().AddressDraft(cc.ctx, d, to)
+		var ok bool
+		if answer, ok = cc.outcome(inv, reply, err, "Nothing was changed"); !ok {
+			return answer
+		}
+		cc.waitApplied(reply)
+	}
+
+	if ticket, d = cc.draft(inv.ticket); d == nil {
+		return cc.answerf("Your draft has just been sent or discarded elsewhere.")
+	}
+	answer = answer.withText("Your draft, %s, now goes to %s. It is not sent yet.", firstLine(d.Text(), 100), cc.confirmRecipients(ticket, d))
+	return cc.withRecipientWarnings(answer, inv.ticket).withSteps(cc.sendStep("Send it", inv.ticket))
+}
+
+// participants omits the addresses that an email only suggests, since ticking one changes the patron.
+func (cc *commandContext) participants(who desk.ReplyRecipients) []desk.ReplyPerson {
+	return slices.DeleteFunc(slices.Clone(who.People), func(p desk.ReplyPerson) bool {
+		own := find(cc, func(r desk.Reader) (*desk.Ticket, error) { return r.TicketItself(p.Ticket) })
+		return own == nil || !own.HasParticipant(p.Email)
+	})
+}
+
+// applyTicks adds each EMAIL in words to the recipients, and removes each -EMAIL. unknown is the first
+// word that names neither a recipient nor one of people.
+func applyTicks(recipients []string, people []desk.ReplyPerson, words []string) (to []string, unknown string) {
+	known := slices.Concat(recipients, mapSlice(people, func(p desk.ReplyPerson) string { return p.Email }))
+	to = slices.Clone(recipients)
+
+	for _, word := range words {
+		address, untick := strings.CutPrefix(strings.TrimSuffix(word, "."), "-")
+		matches := func(other string) bool { return desk.SameAddress(address, other) }
+
+		switch i := slices.IndexFunc(known, matches); {
+		case i < 0:
+			return nil, word
+		case untick:
+			to = slices.DeleteFunc(to, matches)
+		case !slices.ContainsFunc(to, matches):
+			to = append(to, known[i])
+		}
+	}
+	return to, ""
+}
+
+func (cc *commandContext) listParticipants(ticket *desk.Ticket) Answer {
+	who := cc.replyRecipients(ticket)
+	text := "Your reply goes to " + cc.recipientsText(ticket, who.To) + "."
+	for _, p := range cc.participants(who) {
+		line := p.Warning()
+		switch {
+		case p.Gets:
+		case p.Reason != "":
+			line = "Not ticked: " + p.Email + " (" + p.Reason + "). " + line
+		default:
+			line = "Not ticked: " + p.Email + ". " + line
+		}
+
+		if line != "" {
+			text += "\n" + inline(line, 2*maxRemarkRunes)
+		}
+	}
+
+	command := cc.syntax("cc", ticket.Number)
+	return cc.answerf("%s\nIn a draft, %s EMAIL ticks someone, and %s -EMAIL unticks them.", text, command, command)
+}

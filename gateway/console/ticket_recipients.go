@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package console
+
+import (
+	"slices"
+	"strings"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/wording"
+)
+
+// maxRemarkRunes limits an address together with a remark about it.
+const maxRemarkRunes = 400
+
+// replyRecipients describes the sender's next reply in a ticket.
+func (cc *commandContext) replyRecipients(ticket *desk.Ticket) desk.ReplyRecipients {
+	_, d := cc.draft(ticket.Number)
+	return get(cc, func(r desk.Reader) desk.ReplyRecipients { return r.ReplyRecipients(ticket, d) })
+}
+
+// omitsEveryPatron reports whether the sender has addressed a draft only to other participants.
+func (cc *commandContext) omitsEveryPatron(ticket *desk.Ticket, d *desk.Draft) bool {
+	return d.Options.Chosen && len(d.To) > 0 && !slices.ContainsFunc(cc.recipientChoices(ticket), func(defaults []string) bool {
+		return slices.ContainsFunc(d.To, func(address string) bool { return desk.SameAddress(address, defaults[0]) })
+	})
+}
+
+// UntickedNotice returns a newline and a sentence that names the unticked participants whom a reply to
+// the addresses in to leaves out. It returns "" if there are none.
+func (c *Console) UntickedNotice(r desk.Reader, ticket *desk.Ticket, to []string) string {
+	leftOut := r.ReplyRecipients(ticket, &desk.Draft{To: to, Options: desk.ReplyOptions{Chosen: true}}).LeftOut()
+	if len(leftOut) == 0 {
+		return ""
+	}
+
+	leftOut = mapSlice(leftOut, func(label string) string { return inline(label, maxRemarkRunes) })
+	notice := "\nNo reply goes to " + wording.Either(leftOut) + " unless you tick them with !cc or on the ticket’s page"
+	return notice + c.pageLink(ticketPath(ticket.Number))
+}
+
+// untickedNotice is UntickedNotice for the sender's draft.
+func (cc *commandContext) untickedNotice(ticket *desk.Ticket) string {
+	to := cc.draftRecipients(ticket)
+	return get(cc, func(r desk.Reader) string { return cc.UntickedNotice(r, ticket, to) })
+}
+
+// withRecipientWarnings adds what the sender should know before sending their draft, and the steps
+// that address it to someone who is waiting.
+func (cc *commandContext) withRecipientWarnings(a Answer, number uint64) Answer {
+	ticket, _ := cc.ticket(number)
+	if ticket == nil {
+		return a
+	}
+
+	who := cc.replyRecipients(ticket)
+	for _, p := range who.People {
+		if warning := p.Warning(); warning != "" {
+			a.Text += "\n" + inline(warning, maxRemarkRunes)
+		}
+		if !p.Overlooked {
+			continue
+		}
+
+		a.Text += " Your draft does not go to them."
+		step := cc.step("Add them", "cc", number).withArgs(p.Email)
+		if p.Private {
+			step = cc.step("Answer only them", "cc", number).withArgs(p.Email + " -" + strings.Join(who.To, " -"))
+		}
+		a = a.withSteps(step)
+	}
+	return a
+}
