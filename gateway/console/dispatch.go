@@ -114,6 +114,9 @@ func (cc *commandContext) parseTarget(inv *invocation) (why string) {
 	if other := cc.otherConversation(*inv); other.number() != 0 && !cmd.sendsHeld {
 		return fmt.Sprintf("to use !%s in %s, send the command to the bot.", cmd.name, other.chatOrTicket())
 	}
+	if cmd.name == "undo" && cc.in.Place.Ticket != 0 {
+		return "!undo takes only “draft” or “send” after it."
+	}
 	return fmt.Sprintf("%s takes nothing after it.", cc.syntax(cmd.name, inv.chat))
 }
 

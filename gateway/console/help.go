@@ -85,7 +85,7 @@ func (cc *commandContext) pagesOnlyText() string {
 	case cc.atBot():
 		return "\nYour name, signature, password and other settings are on the staff pages" + cc.pageLink("/devices")
 	}
-	return "\nTo attach a file, send it here. Cc and merging are on the ticket's page" + cc.pageLink(ticketPath(cc.in.Place.Ticket))
+	return "\nTo attach a file, send it here. To choose recipients: !cc. Adding people and merging are on the ticket's page" + cc.pageLink(ticketPath(cc.in.Place.Ticket))
 }
 
 // pageLink ends a sentence with the URL of a staff page or, if that is unknown, a full stop.

@@ -24,7 +24,7 @@ func chooseRecipients(cc *commandContext, inv invocation) Answer {
 	case !get(cc, desk.Reader.HasWholeDrafts):
 		return cc.answerf("Nothing was changed: recipients can be chosen here " + wording.AfterUpgrade + ".")
 	case d == nil:
-		return cc.answerf("Nothing was changed: you have no draft yet. Write your reply first, then choose who gets it.")
+		return cc.refuseWithoutDraft(inv.ticket)
 	case cc.needsRecipients(ticket, d):
 		return cc.askForRecipients(inv, ticket, d)
 	}
@@ -32,6 +32,8 @@ func chooseRecipients(cc *commandContext, inv invocation) Answer {
 	who := cc.replyRecipients(ticket)
 	to, unknown := applyTicks(who.To, cc.participants(who), words)
 	switch {
+	case unknown != "" && !isEmailAddress(unknown):
+		return cc.answerf("Nothing was changed: «%s» is not an email address.", inline(unknown, 254))
 	case unknown != "":
 		return cc.answerf("Nothing was changed: %s is not on this ticket. Add new people on its page%s",
 			inline(unknown, 254), cc.pageLink(ticketPath(ticket.Number)))
@@ -54,6 +56,15 @@ func chooseRecipients(cc *commandContext, inv invocation) Answer {
 	}
 	answer = answer.withText("Your draft, %s, now goes to %s. It is not sent yet.", firstLine(d.Text(), 100), cc.confirmRecipients(ticket, d))
 	return cc.withRecipientWarnings(answer, inv.ticket).withSteps(cc.sendStep("Send it", inv.ticket))
+}
+
+// refuseWithoutDraft answers a change of recipients that comes before the draft, or after !send.
+func (cc *commandContext) refuseWithoutDraft(ticket uint64) Answer {
+	if pending, _ := cc.pendingReply(ticket); pending != nil {
+		return cc.answerf("Nothing was changed: your email is about to be sent. Unsend it first, then choose who gets it.").
+			withSteps(cc.step("Unsend it", "undo", ticket))
+	}
+	return cc.answerf("Nothing was changed: you have no draft yet. Write your reply first, then choose who gets it.")
 }
 
 // participants omits the addresses that an email only suggests, since ticking one changes the patron.

@@ -16,6 +16,7 @@ func TestUndoDraft(t *testing.T) {
 		draft + discard + "; sally@t2: !reply": "There is no draft",
 		draft + "sally: !undo draft":           "!undo NUMBER draft",
 		draft + "sally@t2: !discard":           "!undo draft",
+		draft + "sally@t2: !undo all":          "takes only “draft” or “send”",
 		draft + "ben: !undo 2 draft":           "Nothing was discarded",
 
 		"sally uploads map.pdf; sally@t2: {sally/map.pdf}; " + discard: "with the file map.pdf",
