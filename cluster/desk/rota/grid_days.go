@@ -5,6 +5,7 @@ package rota
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
 	"refdesk/cluster/desk/sheet"
@@ -23,13 +24,26 @@ func GridDays(t *sheet.Table, weekly bool) sheet.GridDays {
 		return err == nil || date == ""
 	}
 
-	return sheet.GridDays{
+	days := sheet.GridDays{
 		Fields:   []string{"date", "days", "first", "last", "except"},
 		Readable: readable,
 		IsDate:   isDateLabel,
 		Same:     isSameDate,
 		RowDates: rowDates,
 	}
+	if weekly && !rowDates {
+		days.IsTitle = isGridTitle
+	}
+	return days
+}
+
+// isGridTitle reports whether a row's label is something other than weekdays or hours.
+func isGridTitle(label string) bool {
+	label = truncate(label)
+	hasMonth := slices.ContainsFunc(sheet.Words(label), func(word string) bool { return MonthNamed(word) != 0 })
+	_, dayErr := ParseWeekdays(label)
+	_, _, timeErr := GridStart(label, false)
+	return dayErr != nil && (timeErr != nil || hasMonth || isDateLabel(label)) // "8-12 Feb" resembles hours
 }
 
 var (

@@ -129,6 +129,12 @@ func TestGridWorkbooks(t *testing.T) {
 		"dated footer":         {monday + "Printed,2026-12-01", "ana,mon,9,10", "line 3: column B"},
 		"dated rows":           {"Date,Time,Mon,Tue\n,,1/18,1/19\n2027-01-18,9-10,Ana", "ana,2027-01-18,9,10", "line 2: column C"},
 
+		"week title":          {monday + "Week 2\n9-10,Kit", "ana,mon,9,10 kit,mon,9,10", "«Week 2» on line 3"},
+		"title like hours":    {monday + "8-12 Feb\n9-10,Kit", "ana,mon,9,10 kit,mon,9,10", "«8-12 Feb» on line 3"},
+		"title between days":  {"Day,9-10\nFri,Ana\nSat\nWeek B\nFri,Kit", "ana,fri,9,10 kit,fri,9,10", "(«Week B» on line 4)"},
+		"unstaffed hour":      {monday + "10-11\n11-12,Kit\nAsk before swapping", "ana,mon,9,10 kit,mon,11,12", ""},
+		"person off all week": {"Name,Mon\nAna,9-10\nJan Berg\nKit,9-10", "ana,mon,9,10 kit,mon,9,10", ""},
+
 		"names like totals":     {"Name,Mon\nSuma,9-12\nKit Sum,9-11\nDay total,5", "suma,mon,9,12 kit,mon,9,11", `"Day total" is skipped as a total on line 4`},
 		"under an empty corner": {",Mon\n9-12,Suma", "suma,mon,9,12", ""},
 		"the same in a list":    {"who,date,from,to\nSuma,2027-01-15,9,12\nTotal,,,3", "suma,2027-01-15,9,12", ""},

@@ -17,6 +17,7 @@ type GridDays struct {
 	Readable func(field, text string) bool   // the importer accepts the text for the field
 	IsDate   func(text string) bool          // the text is only a date, with or without a year
 	Same     func(heading, date string) bool // both name the same date
+	IsTitle  func(text string) bool          // optional: alone in a row, the text may begin another week
 	RowDates bool                            // each row says in which week its weekdays fall
 }
 
@@ -43,6 +44,7 @@ func (t *Table) PrepareGrid(r *Report, days GridDays) error {
 		return err
 	}
 
+	t.noteTitles(r, days)
 	t.noteTotals(r)
 	return nil
 }
@@ -183,6 +185,47 @@ func (r Row) repeatsHeadings(filled []int, days GridDays) bool {
 		}
 	}
 	return false
+}
+
+// noteTitles names titles between the rows of a grid, such as "Week 2". Those above repeated headings
+// already have a warning.
+func (t *Table) noteTitles(r *Report, days GridDays) {
+	if days.IsTitle == nil {
+		return
+	}
+
+	var titles, pending []string
+	started := false
+	for row := range t.Peek() {
+		switch label := row.label(); {
+		case t.grid.repeats[row.Line]:
+			pending = nil
+		case len(row.filledColumns()) > 0:
+			titles = append(titles, pending...)
+			pending = nil
+			started = true
+		case started && row.hasOneValue() && days.IsTitle(label) && !t.namesStaff([]string{label}):
+			pending = append(pending, fmt.Sprintf("«%.40s» on line %d", Clean(label), row.Line))
+		}
+	}
+
+	advice := "write each row's day as a date with its year"
+	if t.Has(DayHeading) {
+		advice = datesAdvice
+	}
+	if len(titles) > 0 {
+		r.Note(0, "titles between the rows (%s) do not change the days below them; if one begins another week, %s", listSome(titles), advice)
+	}
+}
+
+func (r Row) hasOneValue() bool {
+	values := 0
+	for column := range r.cells {
+		if r.textAt(column) != "" {
+			values++
+		}
+	}
+	return values == 1
 }
 
 // noteTotals names the rows that are skipped as totals, with one remark for each label.
