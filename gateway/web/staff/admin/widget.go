@@ -7,6 +7,7 @@ import (
 	"encoding/base64"
 	"html/template"
 	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 
@@ -157,9 +158,10 @@ func (p *Pages) showWidget(
 
 // ChangeSites handles POST /widget/sites, which adds or removes a site that may embed the widget.
 func (p *Pages) ChangeSites(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+	back := widgetPagePath(form.Field(r, "department"))
 	if site := r.PostFormValue("remove"); site != "" {
 		cmd := &desk.ChangeSites{Remove: []string{site}}
-		return p.Perform(w, r, who, cmd, "/widget", site+" no longer shows the chat.")
+		return p.Perform(w, r, who, cmd, back, site+" no longer shows the chat.")
 	}
 
 	typed := form.Field(r, "site")
@@ -168,7 +170,15 @@ func (p *Pages) ChangeSites(w http.ResponseWriter, r *http.Request, who *session
 		mistake := form.Wrong("Enter a website such as www.library.example, one at a time.", "site")
 		return p.showWidget(w, r, who, widgetData{Typed: typed}, mistake.Err())
 	}
-	return p.Perform(w, r, who, &desk.ChangeSites{Add: []string{site}}, "/widget", site+" may show the chat.")
+	return p.Perform(w, r, who, &desk.ChangeSites{Add: []string{site}}, back, site+" may show the chat.")
+}
+
+// widgetPagePath returns the path of a department's Widget page. "" means the default department.
+func widgetPagePath(department string) string {
+	if department == "" {
+		return "/widget"
+	}
+	return "/widget?department=" + url.QueryEscape(department)
 }
 
 // parseSiteOrigin normalizes user input to an origin, or returns "" if it is invalid.

@@ -62,7 +62,7 @@ func (p *Pages) SaveWidget(w http.ResponseWriter, r *http.Request, who *session.
 	}
 
 	const saved = "Saved. To update the button and the invitation on your website, paste the embed code again."
-	return p.Done(w, r, "/widget?department="+url.QueryEscape(department), saved)
+	return p.Done(w, r, widgetPagePath(department), saved)
 }
 
 // applyWidgetOptions copies the valid options in values to w, and returns a validation error for the

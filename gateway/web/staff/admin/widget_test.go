@@ -112,6 +112,21 @@ func TestWebsites(t *testing.T) {
 	l.As("ana").Post("/widget/sites", "site", "library.example").AssertContains(t, http.StatusForbidden)
 }
 
+// The embed codes below the list of websites stay those of the chosen department.
+func TestWebsitesKeepDepartment(t *testing.T) {
+	lena := onSite(t).As("lena")
+	for _, action := range []string{"site", "remove"} {
+		p := lena.PostAndFollow("/widget/sites", action, "https://www.library.example", "department", "digital")
+		p.AssertContains(t, http.StatusOK, `widget.js" data-department="digital" async`)
+
+		for _, rest := range strings.Split(p.Body, `action="/widget/sites"`)[1:] {
+			if fields, _, _ := strings.Cut(rest, "</form>"); !strings.Contains(fields, `name="department" value="digital"`) {
+				t.Errorf("a website form lacks the department: %s", fields)
+			}
+		}
+	}
+}
+
 // The Widget page lists each rejected origin once, and omits the null origin.
 func TestWidgetRefused(t *testing.T) {
 	l := onSite(t)
