@@ -112,15 +112,19 @@ func TestBrowserMovedTicketRowIgnoresClick(t *testing.T) {
 	s.WaitFor(`location.pathname === "/tickets/2"`)
 }
 
-// Only a chat's own dialog leads to its message field, and only if the user closes it.
-func TestBrowserDialogsThatLeaveTheFieldAlone(t *testing.T) {
+// A dialog leads to the open chat's message field only if the user closes it.
+func TestBrowserFocusAfterDialogs(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Una")
 	v.Do("ben", &desk.SendMessage{To: "ana", Body: "Lunch?"})
-	s.Click("#latest-reply:not([hidden])")
+	s.WaitFor(`$("#told button")`)
+	s.Click("[popovertarget=notices]")
+	s.Click("#told button")
 	s.WaitFor(`$("dialog[open] textarea") === document.activeElement`)
 	s.Say("Yes.")
-	s.WaitFor(dockFocused)
+	s.WaitFor(`!$("#dock-form form") && $("#notices:popover-open")`)
+	assertTypingReachesComposer(s, "a reply to a colleague")
+	s.Press(kb.Escape)
 
 	s.Choose("close")
 	s.WaitFor(`$("dialog[open]")`)

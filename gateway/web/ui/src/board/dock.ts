@@ -637,7 +637,7 @@ export class Dock {
   }
 
   private listen(): void {
-    keepFocus((e) => this.onBoard || e.closest("#pane, #dock") !== null, $<HTMLDialogElement>("dock-form"), () => this.pane.home());
+    keepFocus((e) => this.onBoard || $("pane").contains(e), $<HTMLDialogElement>("dock-form"), () => this.pane.home());
     $("sound").addEventListener("click", () => void this.soundOn());
     document.querySelector("[data-goes-off]")?.addEventListener("click", () => this.setShow("off"));
     $("notify").addEventListener("click", () => void Notification.requestPermission().then(() => this.hint()));

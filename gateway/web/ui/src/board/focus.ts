@@ -10,6 +10,14 @@ export function focusDock(): void {
   $("dock").focus({ preventScroll: true });
 }
 
+const withdrawn = "withdrawn";
+
+/** Closes a dialog that an update has made obsolete. What the user was typing into it must not continue in a chat's field. */
+export function withdrawDialog(dialog: HTMLDialogElement): void {
+  dialog.close(withdrawn);
+  focusDock();
+}
+
 function written(e: Element | null): string {
   return e instanceof HTMLInputElement || e instanceof HTMLTextAreaElement ? e.value : "";
 }
@@ -26,21 +34,22 @@ export function waiting(): () => boolean {
   };
 }
 
-/** Focuses the dock when the focused control in a part of the page disappears, and calls home when a dialog of the open chat closes.
- * Whoever clicks beside everything has left on purpose, and stays there. */
+/** Focuses the dock when the focused control in it or in a part of the page disappears, and calls home when a dialog opened from that
+ * part closes. Whoever clicks beside everything has left on purpose, and stays there. */
 export function keepFocus(part: (e: Element) => boolean, dialog: HTMLDialogElement, home: () => void): void {
   let last: Element | null = null;
   let covered = false;
   const look = () => {
-    const closed = covered;
+    const closed = covered && dialog.returnValue !== withdrawn;
     if ((covered = dialog.open)) return;
+    dialog.returnValue = "";
 
     const at = document.activeElement === document.body ? null : document.activeElement;
-    if (at && !dialog.contains(at)) last = part(at) ? at : null;
+    if (at && !dialog.contains(at)) last = part(at) || $("dock").contains(at) ? at : null;
     const control: Element | null = last;
     if (!at) last = null;
 
-    if (closed && $("pane").contains(control)) home();
+    if (closed && control && part(control)) home();
     else if (control && !control.getClientRects().length) focusDock();
   };
   new MutationObserver(look).observe(document.body, { subtree: true, childList: true, attributeFilter: ["class", "hidden", "open"] });

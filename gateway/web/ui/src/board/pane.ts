@@ -11,7 +11,7 @@ import { hasAttention, onAttention } from "./attention";
 import type { Chat } from "./chat";
 import type { BoardConnection } from "./connection";
 import { sendKey } from "./enter";
-import { focusDock, waiting } from "./focus";
+import { waiting, withdrawDialog } from "./focus";
 import { closeDockedForm, fill } from "./form";
 import { EarlierHeld } from "./held";
 import { isIncoming, Lines } from "./lines";
@@ -191,10 +191,7 @@ export class Pane {
     this.patron.show(c);
     drawTimer(c.head, c.lines, (command: string): void => void this.run(command));
     if (!h) return this.blank();
-    if (this.closingOwn && !h.mine) {
-      $<HTMLDialogElement>("dock-form").close();
-      focusDock();
-    }
+    if (this.closingOwn && !h.mine) withdrawDialog($<HTMLDialogElement>("dock-form"));
     this.facts(h);
     this.syncTicketForm();
     this.actions.show(h.commands);
