@@ -94,8 +94,9 @@ func draftReply(cc *commandContext, inv invocation) Answer {
 	if pending, _ := cc.pendingReply(inv.ticket); pending != nil {
 		undo.Label = "Unsend your previous " + wording.MessageNoun(ticket)
 	}
-	return cc.answerf("Your draft to %s, not sent yet:\n%s", cc.confirmRecipients(ticket, d), wording.Cut(d.Text(), maxShownDraftRunes)).withSteps(
-		cc.sendStep("Send it", inv.ticket), undo)
+
+	answer := cc.answerf("Your draft to %s, not sent yet:\n%s", cc.confirmRecipients(ticket, d), wording.Cut(d.Text(), maxShownDraftRunes))
+	return cc.withRecipientWarnings(answer, inv.ticket).withSteps(cc.sendStep("Send it", inv.ticket), undo)
 }
 
 // confirmRecipients formats the draft's current recipients, followed by what else was chosen for it in
@@ -199,7 +200,12 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 		answer.Text = fmt.Sprintf("Not sent yet: please check the recipients. Your draft goes to %s. Here it is:\n%s",
 			cc.confirmRecipients(ticket, d), wording.Cut(d.Text(), maxShownDraftRunes))
 		answer.Next = nil
-		return cc.withRecipientWarnings(answer, inv.ticket).withSteps(cc.step("Send it to them", "send", inv.ticket))
+
+		send := cc.step("Send it to them", "send", inv.ticket)
+		if len(cc.replyRecipients(ticket).Overlooked()) > 0 { // the warning calls someone else "them"
+			send = cc.sendStep("Send your reply as it is", inv.ticket)
+		}
+		return cc.withRecipientWarnings(answer, inv.ticket).withSteps(send)
 	default:
 		return answer
 	}

@@ -92,7 +92,12 @@ func TestExchangeRecipients(t *testing.T) {
 		}},
 		{"held answer is sent from the bot", nil, steps{
 			kimAsksOpenly, anaEmails(email{}), isHeld(),
-			anaTypes("!send", "Not sent yet", "!cc "+kim), anaTypes("!send"), sentTo(jon),
+			anaTypes("!send", "Not sent yet", "!cc "+kim, "as it is to the patron"), anaTypes("!send"), sentTo(jon),
+		}},
+		{"held answer is read at the bot", nil, steps{
+			kimAsksOpenly, anaEmails(email{}), isHeld(),
+			anaTypes("!reply", kim+" has written", "!cc "+kim), anaTypes("!cc " + kim),
+			anaTypes("!reply", without("waiting")), anaTypes("!send"), sentTo(jon, kim),
 		}},
 		{"ticked Cc writes privately", everyRoute, steps{
 			withRuth, replies(ruth, "Is volume 2 there too?"),
