@@ -240,7 +240,7 @@ e2e: go clients
 e2e-clients: go
 	@.ci/clients nodejs poezio finch dbus-daemon libglib2.0-bin python3-nbxmpp python3-gi gir1.2-soup-3.0 glib-networking
 	@cd gateway/xmpp/xmpptest/testdata/npm && npm ci --ignore-scripts --no-audit --no-fund --silent
-	REFDESK_CLIENTS="$(CLIENTS)" $(GO) test -count=1 -v -timeout 20m -parallel 4 -run 'TestClients$$|TestClientsOfALibrary' ./cmd/internal/e2e
+	REFDESK_CLIENTS="$(CLIENTS)" $(GO) test -count=1 -v -timeout 20m -parallel 4 -run 'TestClients$$|TestClientsOfALibrary|InConverse' ./cmd/internal/e2e
 
 e2e-desktop: go
 	@.ci/clients gajim dino-im pidgin psi-plus xvfb openbox xdotool xclip imagemagick

@@ -13,6 +13,7 @@ import (
 // Converse drops messages that closely follow the first one from a JID.
 func TestAssignedTicketInConverse(t *testing.T) {
 	testenv.Integration(t)
+	wantedClients(t, func(c client) bool { return c.name == "Converse.js" })
 	t.Parallel()
 	site := testenv.FreeAddr(t)
 	r := start(t, 1, "--set", "http.sites=http://"+site)
