@@ -412,9 +412,12 @@ func TestWeek(t *testing.T) {
 		"In-Reply-To: <4.a.vogt@uni.test>", "References: <4.a.vogt@uni.test>")
 	w.sent[len(w.sent)-1].id = "<4.a.vogt@uni.test>" // a reply to all refers only to email that all have seen
 	w.arrives()
-	students := []string{"jonas.reuter@patron.test", "li.na@patron.test", "omar@patron.test"}
-	w.answers(vogt, "What about Tuesday, 12 January, at two?", students...) // nobody has checked who sent the mail, so they aren't ticked yet
-	for _, a := range append(students, "a.vogt@uni.test") {
+
+	// Li Na is waiting but unticked, because the first email was not authenticated. So the page asks who gets the reply.
+	w.says(w.page("/tickets/"+vogt), "li.na@patron.test has written")
+	seminar := []string{"a.vogt@uni.test", "jonas.reuter@patron.test", "li.na@patron.test", "omar@patron.test"}
+	w.answers(vogt, "What about Tuesday, 12 January, at two?", seminar...)
+	for _, a := range seminar {
 		w.newestAnswer(a, "12 January")
 	}
 
