@@ -98,6 +98,16 @@ func TestQuoteWithoutAnswersIsDropped(t *testing.T) {
 	}
 }
 
+func TestQuoteInWesternCharsetIsDropped(t *testing.T) {
+	thread := mail.Thread{Notification: changed("café", "Łódź archive with Đorđe Yıldız")}
+	for _, quote := range quotesOf(changed("café", "Lódz archive with Ðorde Yildiz")) {
+		m := &mail.Message{Text: "Yes.\n\n" + quote}
+		if _, got := m.StaffContent(thread, 20, mail.Own{}); got != (mail.StaffReply{Text: "Yes."}) {
+			t.Errorf("%.12q: got %.90q, held %t, want the answer sent", quote, got.Text, got.Mixed)
+		}
+	}
+}
+
 func TestAnswerInQuoteIsHeld(t *testing.T) {
 	for answer, text := range map[string]string{
 		"Floor 3":                  changed("volumes?", "volumes? Floor 3"),

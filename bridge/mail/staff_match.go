@@ -66,9 +66,13 @@ var (
 	conversionDebris = pattern(`\[(?:image|picture): [^\pL\pN\]]+\]|â€[œ™]?`)
 )
 
+// baseLetters replaces the accented letters that have no Unicode decomposition.
+var baseLetters = strings.NewReplacer("ł", "l", "đ", "d", "ð", "d", "ħ", "h", "ı", "i", "ø", "o")
+
 // matchKey is a fingerprint that also survives the loss of accents, and Unicode normalisation.
 func matchKey(s string) string {
-	return fingerprint(strings.ReplaceAll(norm.NFKD.String(s), string(utf8.RuneError), ""))
+	decomposed := strings.ReplaceAll(norm.NFKD.String(s), string(utf8.RuneError), "")
+	return baseLetters.Replace(fingerprint(decomposed))
 }
 
 // matchText returns a line without its quote prefix and the debris of conversions.
