@@ -127,6 +127,7 @@ func TestGridWorkbooks(t *testing.T) {
 		"shifts above":         {"Time,Thu,Fri\n11-12,Kit,\n" + monday, "ana,mon,9,10", "ignored on lines 1, 2"},
 		"same dates":           {dated + ",Jan 11,Jan 12", "ana,2027-01-11,9,10", "repeated headings"},
 		"dated footer":         {monday + "Printed,2026-12-01", "ana,mon,9,10", "line 3: column B"},
+		"two dates in footer":  {monday + "Valid,2027-01-04,2027-03-26", "ana,mon,9,10", "line 3: column B"},
 		"dated rows":           {"Date,Time,Mon,Tue\n,,1/18,1/19\n2027-01-18,9-10,Ana", "ana,2027-01-18,9,10", "line 2: column C"},
 
 		"week title":          {monday + "Week 2\n9-10,Kit", "ana,mon,9,10 kit,mon,9,10", "«Week 2» on line 3"},
@@ -146,6 +147,15 @@ func TestGridWorkbooks(t *testing.T) {
 				t.Errorf("got %q, want %q", got, tc.message)
 			}
 		})
+	}
+}
+
+func TestUnmappedGridWithEmptyCorner(t *testing.T) {
+	for _, file := range []string{",Mon,Tue\nAna,9-5,Leave\nBen,1-5,9-5", ",Mon,Tue\nMorning,Ana,Ben\nAfternoon,Ben,Ana"} {
+		in, _ := Import([]byte(file), reference("UTC"), sampleStaff(), thursday, Unsure, nil) // refused until it is mapped
+		if got := fmt.Sprint(in.Columns); !strings.Contains(got, "Mon") {
+			t.Errorf("%q: got the columns %s, want the weekdays", file, got)
+		}
 	}
 }
 

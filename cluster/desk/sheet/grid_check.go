@@ -89,21 +89,17 @@ func (t *Table) checkHeadingRows(r *Report, days GridDays) error {
 	var repeats []int
 	var refusal error
 	for row, filled := range t.filledRows(t.rows) {
-		if refusal != nil {
+		if refusal != nil { // dates in the last row are a footer, such as the day of printing
 			return refusal
 		}
 
 		dates := row.otherDates(filled, days)
 		if len(dates) > 0 {
-			refusal = fmt.Errorf("line %d has dates that differ from the headings (%s), so the rows below it would get the wrong days; %s",
-				row.Line, listSome(dates), datesAdvice)
+			refusal = fmt.Errorf("line %d has dates that differ from the headings (%s), so the rows below it would get the wrong days; "+
+				"delete the line if it is only a note, or else %s", row.Line, listSome(dates), datesAdvice)
 		} else if row.repeatsHeadings(filled, days) {
 			t.grid.repeats[row.Line] = true
 			repeats = append(repeats, row.Line)
-		}
-
-		if len(dates) > 1 { // a single date in the last row is a footer, such as the day of printing
-			return refusal
 		}
 	}
 

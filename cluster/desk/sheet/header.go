@@ -108,10 +108,12 @@ func headerCandidates(rows csvReader, k Kind) (all []headerCandidate) {
 }
 
 // isTitleOf tells an indented title from a grid's headings by the first wider row below it. In a grid,
-// that row or the headings have hours, dates or counts.
+// that row or the headings have hours, dates or counts. A grid of people may have only words, so where
+// one is possible, an empty corner is assumed.
 func (c headerCandidate) isTitleOf(below []headerCandidate) bool {
+	_, mayListPeople := c.kind.Names[PersonHeading]
 	i := slices.IndexFunc(below, func(b headerCandidate) bool { return b.filled > c.filled })
-	if i < 0 || c.Has(gridFields...) {
+	if i < 0 || mayListPeople || c.Has(gridFields...) {
 		return false
 	}
 
