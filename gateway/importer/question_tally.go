@@ -42,19 +42,12 @@ func (y *tally) prepare(t *sheet.Table) (remarks []string, err error) {
 
 	_, columns := t.Sample()
 	columns = slices.DeleteFunc(columns, func(c sheet.SampledColumn) bool { return c.Holds != cmp.Or(y.grid, "count") })
-
-	var headings []string
-	for _, c := range columns {
-		headings = append(headings, c.Heading)
-	}
-
-	isTotal := totalMatcher(headings)
-	parts := slices.DeleteFunc(slices.Clone(columns), func(c sheet.SampledColumn) bool { return isTotal(c.Heading) })
+	parts := slices.DeleteFunc(slices.Clone(columns), func(c sheet.SampledColumn) bool { return sheet.NamesTotal(c.Heading) })
 
 	var added []string
 	for _, c := range columns {
 		switch {
-		case len(parts) == 0 || !isTotal(c.Heading):
+		case len(parts) == 0 || !sheet.NamesTotal(c.Heading):
 		case isSumOf(c, parts):
 			t.Remap(c, "")
 			remarks = append(remarks, fmt.Sprintf("«%.60s» is not counted, because it is the total of the other columns", c.Heading))
@@ -73,15 +66,6 @@ func (y *tally) prepare(t *sheet.Table) (remarks []string, err error) {
 		remarks = append(remarks, fmt.Sprintf("the numbers under «%.300s» are added up; ignore any column that includes another", strings.Join(added, "», «")))
 	}
 	return remarks, nil
-}
-
-// totalMatcher returns the test for a total among the headings of counts. If there are only subtotals
-// and totals, the subtotals are the counts.
-func totalMatcher(headings []string) func(heading string) bool {
-	if slices.ContainsFunc(headings, func(h string) bool { return !sheet.NamesAnyTotal(h) }) {
-		return sheet.NamesAnyTotal
-	}
-	return sheet.NamesTotal
 }
 
 // isSumOf reports whether a column is the sum of the parts in every sampled row.
@@ -109,12 +93,11 @@ func (f *questionFile) adviseOnCounts(headings []string) {
 		return
 	}
 
-	isTotal := totalMatcher(headings)
-	parts := slices.DeleteFunc(slices.Clone(headings), isTotal)
+	parts := slices.DeleteFunc(slices.Clone(headings), sheet.NamesTotal)
 	totals := "totals"
 	if len(parts) == 0 {
 		parts = headings
-	} else if i := slices.IndexFunc(headings, isTotal); i >= 0 {
+	} else if i := slices.IndexFunc(headings, sheet.NamesTotal); i >= 0 {
 		totals = fmt.Sprintf("«%s»", headings[i])
 	}
 

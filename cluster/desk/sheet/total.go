@@ -15,8 +15,8 @@ var (
 // NamesTotal reports whether a heading or a row's label has a word such as "Total".
 func NamesTotal(label string) bool { return len(label) <= maxLabel && totalWords.HasWord(label) }
 
-// NamesAnyTotal is like NamesTotal, but also accepts "Subtotal".
-func NamesAnyTotal(label string) bool {
+// namesAnyTotal is like NamesTotal, but also accepts "Subtotal".
+func namesAnyTotal(label string) bool {
 	return NamesTotal(label) || (len(label) <= maxLabel && subtotalWords.HasWord(label))
 }
 
@@ -45,13 +45,13 @@ func (r Row) totalLabel() string {
 	label := ""
 	if isTotalRow(r.cells) {
 		label = r.cells[slices.IndexFunc(r.cells, func(c string) bool { return totalWords.Has(c[:min(len(c), maxHeading)]) })]
-	} else if NamesAnyTotal(r.label()) {
+	} else if namesAnyTotal(r.label()) {
 		label = r.label()
 	}
 
 	// After another label, as in "Main desk, Subtotal", a word such as "Suma" is more likely a name.
 	for column := range min(len(r.cells), r.table.grid.columns[0]) {
-		if text := r.textAt(column); NamesAnyTotal(text) && (subtotalWords.Has(text) || Key(text) == "total") {
+		if text := r.textAt(column); namesAnyTotal(text) && (subtotalWords.Has(text) || Key(text) == "total") {
 			label = text
 		}
 	}
