@@ -108,6 +108,22 @@ func TestQuoteInWesternCharsetIsDropped(t *testing.T) {
 	}
 }
 
+func TestTargetOfUnusualLinkIsIgnored(t *testing.T) {
+	for link, target := range map[string]string{
+		"https://de.wiki.example/Bücherei":     " <https://de.wiki.example/B%C3%BCcherei>",
+		"https://cat.example/s?f[]=Book&q=map": "<https://cat.example/s?f%5B%5D=Book&q=map>",
+		"192.0.2.1":                            "<http://192.0.2.1>",
+	} {
+		thread := mail.Thread{Notification: changed(censusLink, link+" is down")}
+		for quoted, wantHeld := range map[string]bool{link + target + " is down": false, link + " is <https://lib.example/a> down": true} {
+			m := &mail.Message{Text: "Yes.\n\n" + deskHeader + changed(censusLink, quoted)}
+			if _, got := m.StaffContent(thread, 20, mail.Own{}); got.Mixed != wantHeld {
+				t.Errorf("%s: got held %t, want %t", quoted, got.Mixed, wantHeld)
+			}
+		}
+	}
+}
+
 func TestAnswerInQuoteIsHeld(t *testing.T) {
 	for answer, text := range map[string]string{
 		"Floor 3":                  changed("volumes?", "volumes? Floor 3"),
@@ -145,6 +161,8 @@ func TestTextAroundStoredNotification(t *testing.T) {
 		list      = "Your list should read\n" + jones + "> " + reference + "\nGood luck!"
 		reversed  = "Try this\n> " + reference + "\n" + jones + "Good luck!"
 		confirmed = "This is right:\n> " + reference + "\nGood luck!"
+		python    = "Type this:\n>>> import pymarc\nGood luck!"
+		groupWise = ">>> Library <help@desk.test> 1/2/2027 10:40 AM >>>\n" + notification
 		signed    = "Floor 3.\n\nAna\nOpen 9:00-17:00\nEmail: Ask a Librarian<mailto:help@desk.test>"
 	)
 	whole := deskWrote + prefixed(notification)
@@ -165,6 +183,7 @@ func TestTextAroundStoredNotification(t *testing.T) {
 		"long quotation":           {long, long},
 		"quotation ends the text":  {"No.\n" + rule + "\n\n" + whole, "No.\n" + rule},
 		"the same, in Apple Mail":  {"No.\n" + rule + "\n\n" + prefixed(deskWrote+notification), "No.\n" + rule},
+		"the same, in two quotes":  {"No.\n" + rule + "\n\n> " + deskWrote + "\n" + prefixed(notification), "No.\n" + rule},
 		"the same, in Outlook":     {"No.\n" + rule + "\n\n" + deskHeader + notification, "No.\n" + rule},
 		"attributed quotation":     {"No.\n\nIn 1998 the board wrote:\n" + rule + "\n\n" + whole, "No.\n\nIn 1998 the board wrote:\n" + rule},
 		"quotation below":          {whole + "\n\n" + rule + "\nSo no.", rule + "\nSo no."},
@@ -173,6 +192,12 @@ func TestTextAroundStoredNotification(t *testing.T) {
 		"signature with the desk":  {signed + "\n\n" + whole, signed},
 		"the same, without quote":  {signed, signed},
 		"unknown attribution":      {"Yes.\n\nYsgrifennodd Library <help@desk.test> ddydd Sadwrn, yr ail o Ionawr, am 10:40:", held},
+		"GroupWise":                {"Yes.\n\n" + groupWise, "Yes."},
+		"GroupWise, no answer":     {groupWise, held},
+		"GroupWise, earlier note":  {"Yes.\n\n>>> Ana 1/2/2027 10:50 AM >>>\nnote: a pest.\n\n" + groupWise, held},
+		"Python prompt":            {python + "\n\n" + whole, python},
+		"detached attribution":     {"Yes.\n\n> Ar 2 Ion, am 10:40, ysgrifennodd Library:\n\n" + prefixed(notification), "Yes."},
+		"detached banner":          {"Yes.\n\n> " + caution + prefixed(notification), "Yes."},
 		"unknown header":           {"Yes.\n\nOddi wrth: Library <help@desk.test>\nPwnc: Census [#20]\n\n" + notification, held},
 	} {
 		reply := readStaffReply(&mail.Message{Text: tc.text})

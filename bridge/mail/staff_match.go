@@ -26,9 +26,10 @@ type original struct {
 	replaced int // the end of the last rewritten link
 }
 
-// originalLink is a URL, a host name or an email address, any of which clients turn into a link.
+// originalLink is a URL, a host or an email address, any of which clients turn into a link.
 type originalLink struct {
 	from, to int
+	wordEnd  int    // clients may extend the link this far, over accents and brackets
 	host     string // its matchKey
 }
 
@@ -53,7 +54,7 @@ const (
 )
 
 var (
-	linkable      = pattern(`(?i)(?:https?://([\w.-]+)|(?:[\w.+-]+@)?((?:[\w-]+\.)+[a-z]{2,}))(?:[:/?#]` + urlChars + `*)?`)
+	linkable      = pattern(`(?i)(?:https?://([\w.-]+)|(?:[\w.+-]+@)?((?:[\w-]+\.)+[a-z]{2,}|\d+(?:\.\d+){3}))(?:[:/?#]` + urlChars + `*)?`)
 	tokenPattern  = pattern(`(?i)<\s*https?:[^<> ]*>|(?:<\s*|\[|\]\()?https?://` + urlChars + `*|` + otherTarget + `|` + linkLabel + `|` + wordOrSign)
 	wordPattern   = pattern(wordOrSign)
 	webLink       = pattern(`(?i)^(<\s*|\[|\]\()?https?://([\w.\n-]*)`)
@@ -102,7 +103,8 @@ func newOriginal(notification string) *original {
 			from := key.Len()
 			key.WriteString(matchKey(text[m[0]:m[1]]))
 			host := text[max(m[2], m[4]):max(m[3], m[5])] // the other group is -1
-			o.links = append(o.links, originalLink{from, key.Len(), matchKey(host)})
+			rest, _, _ := strings.Cut(text[m[1]:], " ")
+			o.links = append(o.links, originalLink{from, key.Len(), key.Len() + len(matchKey(rest)), matchKey(host)})
 			done = m[1]
 		}
 
@@ -207,7 +209,7 @@ func (o *original) isAnnotation(t quoteToken) bool {
 	}
 
 	return slices.ContainsFunc(o.links, func(l originalLink) bool {
-		follows := l.from < o.cursor && o.cursor <= l.to
+		follows := l.from < o.cursor && o.cursor <= l.wordEnd
 		repeats := follows && o.replaced != l.to && matchKey(web[2]) == l.host && strings.HasSuffix(t.key, o.key[l.from:l.to])
 		return repeats || (follows && web[1] != "")
 	})

@@ -15,6 +15,7 @@ func (c *comparison) withOwnQuotations(lines []line, staffOnly func(string) bool
 		out[i].quoted = false // for markQuoted to decide again
 	}
 
+	unmarked := slices.Clone(out)
 	bare := stripQuoting(lines)
 	messages := newHistory(c.thread.Messages)
 	head := slices.IndexFunc(lines, func(l line) bool { return containsAny(l.plain, staffHeads) })
@@ -28,7 +29,10 @@ func (c *comparison) withOwnQuotations(lines []line, staffOnly func(string) bool
 		case kindQuote:
 			for _, run := range quoteRuns(lines, p) {
 				block := bare[run.from:run.to]
-				if inEmail || staffOnly(joinLines(block)) || c.hasEmailText(block, messages) {
+				if inEmail || isGroupWiseAttribution(lines[run.from]) || staffOnly(joinLines(block)) || c.hasEmailText(block, messages) {
+					if !inEmail && quotedMails(block, 0)[0].body == 0 { // the runs above may be its attribution, or a banner
+						copy(out[p.from:run.from], unmarked[p.from:])
+					}
 					inEmail = !isWholeNotification(block)
 				} else if head >= 0 || announcesQuotation(lines[:run.from]) || c.addsToThread(block) {
 					markAsText(out[run.from:run.to])
@@ -37,6 +41,13 @@ func (c *comparison) withOwnQuotations(lines []line, staffOnly func(string) bool
 		}
 	}
 	return out
+}
+
+// isGroupWiseAttribution reports whether l starts ">>> Ann Lee 1/2/2027 8:20 AM >>>", which may be wrapped. It
+// looks like a quotation, and the email below it has no prefixes.
+func isGroupWiseAttribution(l line) bool {
+	rest, ok := strings.CutPrefix(strings.TrimSpace(l.plain), ">>> ")
+	return ok && (strings.HasSuffix(rest, ">>>") || hasAddress().MatchString(rest))
 }
 
 // quoteRuns splits a quote at its unquoted empty lines.
