@@ -30,6 +30,7 @@ func TestLoneUnknownCommandIsNotOmittedText(t *testing.T) {
 		remark = "sally@t2: Note that we close early.; "
 		sent   = "Your email to kim@example.org, «Upstairs.», will"
 		asked  = "lacks 1 message that you typed. To send the draft as it is"
+		lacks  = "lacks 1 message that you typed. To add what is missing"
 	)
 	assertLastAnswers(t, "sally@t2: Upstairs.; ", map[string]string{
 		"sally@t2: !resolve" + send:                  sent,
@@ -40,10 +41,10 @@ func TestLoneUnknownCommandIsNotOmittedText(t *testing.T) {
 		"sally@t2: !https://library.example" + send: asked,
 		"sally@t2: !图书馆九点开门" + send:                 asked,
 
-		remark + "sally@t2: !resolve" + send:                                  asked,
-		remark + "sally@t2: !resolve; sally@t2: !1" + send:                    asked,
-		remark + "sally@t2: !sned" + send:                                     asked,
-		remark + "sally@t2 (id x): !resolve; sally@t2 (retracts x): -" + send: asked,
+		remark + "sally@t2: !resolve" + send:                                  lacks,
+		remark + "sally@t2: !resolve; sally@t2: !1" + send:                    lacks,
+		remark + "sally@t2: !sned" + send:                                     lacks,
+		remark + "sally@t2 (id x): !resolve; sally@t2 (retracts x): -" + send: lacks,
 	})
 
 	assertLastAnswer(t, "sally@t2: !resolve this one"+send, "no text yet. To write a reply")

@@ -58,6 +58,7 @@ type numberedList struct {
 	id      string   // of the message
 	suspect *command // the command that the text resembles, if any
 	omitted bool     // it counts towards desk.Draft.Omitted
+	prose   bool     // it merely begins like a command, as "Note that …" does
 	asked   bool     // !send has already asked about it
 }
 

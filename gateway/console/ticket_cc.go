@@ -31,12 +31,13 @@ func chooseRecipients(cc *commandContext, inv invocation) Answer {
 
 	who := cc.replyRecipients(ticket)
 	to, unknown := applyTicks(who.To, cc.participants(who), words)
+	unchanged := "Your draft still goes to " + cc.recipientsText(ticket, who.To) + "."
 	switch {
 	case unknown != "" && !isEmailAddress(unknown):
-		return cc.answerf("Nothing was changed: «%s» is not an email address.", inline(unknown, 254))
+		return cc.answerf("Nothing was changed: «%s» is not an email address. %s", inline(unknown, 254), unchanged)
 	case unknown != "":
-		return cc.answerf("Nothing was changed: %s is not on this ticket. Add new people on its page%s",
-			inline(unknown, 254), cc.pageLink(ticketPath(ticket.Number)))
+		return cc.answerf("Nothing was changed: %s is not on this ticket. %s Add new people on its page%s",
+			inline(unknown, 254), unchanged, cc.pageLink(ticketPath(ticket.Number)))
 	case len(to) == 0:
 		return cc.answerf("Nothing was changed: your draft needs at least one recipient.")
 	}

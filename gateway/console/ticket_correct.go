@@ -192,7 +192,7 @@ func (cc *commandContext) notInDraft(ticket uint64) Answer {
 		a.Text += " Your email is about to be sent with the old text."
 		return a.withSteps(cc.step("Unsend it", "undo", ticket))
 	case d != nil && len(d.Lines) > 0:
-		a.Text = "Nothing was changed: an edit can't reach text that was sent, unsent or saved in the browser. " +
+		a.Text = "Nothing was changed: an edit can't reach text that was sent, unsent or saved in the browser, or typed before !cc. " +
 			"If your draft has the old text, remove it and type it again, or edit it on the staff pages."
 		return a.withSteps(cc.step("See it", "reply", ticket), cc.step("Remove its last line", "undo", ticket))
 	}

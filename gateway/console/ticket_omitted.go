@@ -41,6 +41,7 @@ func (cc *commandContext) refuseTypo(ticket uint64, p parsedInput) Answer {
 			suspect: cc.grammar.suspectedCommand(p),
 			id:      cc.in.ID,
 			omitted: omitted,
+			prose:   p.holdReason == holdMissingBang && p.weak && p.colleagueReason == "",
 		}, Answer{})
 	}
 
@@ -137,7 +138,10 @@ func (cc *commandContext) askAboutOmitted(inv invocation, d *desk.Draft) (a Answ
 	send := cc.sendStep("Send the draft as it is", inv.ticket)
 	send.Command += inv.typedArgs()
 	a = cc.answerf("Not sent yet: your draft lacks %s.\nThe draft so far:\n%s", missing, wording.Cut(d.Text(), maxShownDraftRunes))
-	return a.withLeadingSteps(send, add), true // the text may be a private remark
+	if justKeptOut && !cc.keptOut.prose { // probably a command or a private remark
+		return a.withLeadingSteps(send, add), true
+	}
+	return a.withLeadingSteps(add, send), true
 }
 
 // offerKeptOut keeps the previous message for one more input, and returns the step that adds it.
