@@ -44,13 +44,18 @@ func (s *Service) privacyPage(w http.ResponseWriter, r *http.Request) error {
 	texts := frame.T
 	hasSMS := slices.ContainsFunc(all, func(v departmentView) bool { return v.SMS != "" })
 	err = s.store.View(r.Context(), desk.Actor{}, func(rd desk.Reader) error {
+		var library *desk.Library // nil on the page for the whole desk
+		if requested != "" && requested == selected.ID {
+			library = rd.LibraryOf(requested)
+		}
+
 		policy := retentionPolicy{rd, texts, selected}
 		p.Kept = policy.conversations(hasSMS)
-		p.Others = policy.differences(departments)
+		p.Others = policy.differences(library, departments)
 		p.Sections = []ui.PrivacySection{
 			{Heading: texts.Fill("kept.heading.optout"), Items: policy.optOut()},
 			{Heading: texts.Fill("kept.heading.readers"), Items: policy.readers()},
-			{Heading: texts.Fill("kept.heading.other"), Items: policy.otherData(departments)},
+			{Heading: texts.Fill("kept.heading.other"), Items: policy.otherData(library, departments)},
 		}
 		return nil
 	})
@@ -105,8 +110,7 @@ func (p retentionPolicy) conversations(hasSMS bool) []string {
 
 // differences describes the departments in which a transferred chat would get another period. A
 // library's chats stay in its own departments, whoever answers them.
-func (p retentionPolicy) differences(departments []desk.DepartmentRetention) (out []string) {
-	library := p.rd.LibraryOf(p.department.ID)
+func (p retentionPolicy) differences(library *desk.Library, departments []desk.DepartmentRetention) (out []string) {
 	for _, d := range departments {
 		other := retentionPolicy{p.rd, p.texts, d}
 		switch {
@@ -138,7 +142,7 @@ func (p retentionPolicy) readers() []string {
 }
 
 // otherData describes the exceptions to all periods, and the remaining kinds of patron data.
-func (p retentionPolicy) otherData(departments []desk.DepartmentRetention) []string {
+func (p retentionPolicy) otherData(library *desk.Library, departments []desk.DepartmentRetention) []string {
 	out := []string{p.fill("kept.longer")}
 	for _, kind := range patronDataKinds() {
 		switch kind {
@@ -146,7 +150,7 @@ func (p retentionPolicy) otherData(departments []desk.DepartmentRetention) []str
 		case desk.KeptSearches:
 			out = append(out, p.texts.Fill("kept.searches", "days", p.days(p.rd.FAQMissDays(p.department.ID))))
 		case desk.KeptQuestions:
-			if days := p.questionTextDays(departments); days > 0 {
+			if days := p.questionTextDays(library, departments); days > 0 {
 				out = append(out, p.texts.Fill("kept.questions", "days", p.days(days)))
 			}
 		default:
@@ -197,8 +201,7 @@ func (p retentionPolicy) days(n int) string { return p.texts.Count("days", "n", 
 // questionTextDays returns the longest period for which a department keeps the text of recorded
 // questions, or 0 if none does. A patron at a service desk cannot tell which department it belongs to.
 // Other libraries' departments do not count.
-func (p retentionPolicy) questionTextDays(departments []desk.DepartmentRetention) (days int) {
-	own := p.rd.LibraryOf(p.department.ID)
+func (p retentionPolicy) questionTextDays(own *desk.Library, departments []desk.DepartmentRetention) (days int) {
 	for _, d := range departments {
 		library := p.rd.LibraryOf(d.ID)
 		foreign := own != nil && library != nil && library.ID != own.ID

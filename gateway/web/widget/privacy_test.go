@@ -51,6 +51,7 @@ func TestPrivacyPageInAConsortium(t *testing.T) {
 	disabled := newOperator("eli", "east", "digital")
 	disabled.Staff.Disabled = true
 	eastPeriod := &desk.SetDepartment{Department: desk.Department{ID: "east", Name: "East desk", Retention: 400, RecordsText: true}}
+	northDefault := &desk.SetDepartment{Department: desk.Department{ID: "north", Name: "North desk", Default: true}}
 	fallback := &desk.SetDepartment{Department: desk.Department{ID: "digital", Name: "Digital", Backups: []string{"eve"}}}
 	takeOver := &desk.SetLibrary{Library: desk.Library{ID: "east", Name: "East Library", Departments: []string{"east", "digital"}}}
 
@@ -66,6 +67,7 @@ func TestPrivacyPageInAConsortium(t *testing.T) {
 		{"shared department's page", "digital", []desk.Command{eli}, "read and answer them: East Library.", "help us"},
 		{"shared department's fallback staff", "digital", []desk.Command{fallback}, "help us: East Library.", "Some staff"},
 		{"other library's period", "north", []desk.Command{eastPeriod}, "After 90 days", "400 days"},
+		{"whole desk's page", "", []desk.Command{eastPeriod, northDefault}, "East desk keeps text for 10 years and names for 400 days", "North desk keeps"},
 		{"own library's period", "digital", []desk.Command{eastPeriod, takeOver}, "names for 400 days", "North desk keeps"},
 		{"period after a transfer into a library", "digital", []desk.Command{eastPeriod}, "names for 400 days", "help us"},
 	} {
