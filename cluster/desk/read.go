@@ -4,6 +4,7 @@ package desk
 
 import (
 	"cmp"
+	"iter"
 	"slices"
 	"strings"
 	"time"
@@ -445,23 +446,24 @@ func (r Reader) StaffOf(department string, limit int) []*Staff {
 	})
 }
 
-// EnabledStaff lists at most limit members of staff who are not disabled and have at least minRole,
-// sorted by account. more reports whether there are others.
-func (r Reader) EnabledStaff(minRole Role, limit int) (staff []*Staff, more bool) {
-	return r.enabledStaff(Range{}, minRole, limit)
+// EnabledStaff lists at most limit members of staff who are not disabled, sorted by account.
+// more reports whether there are others.
+func (r Reader) EnabledStaff(limit int) (staff []*Staff, more bool) {
+	return r.enabledStaff(eachRow(r.src, new(Staff).table(), Range{Limit: limit + 1}), 0, limit)
 }
 
-// EnabledStaffOf is like EnabledStaff for the members of one department.
+// EnabledStaffOf is like EnabledStaff for the members of one department who have at least minRole.
 func (r Reader) EnabledStaffOf(department string, minRole Role, limit int) (staff []*Staff, more bool) {
-	return r.enabledStaff(Range{Index: byDepartment, Prefix: string(departmentKey(department))}, minRole, limit)
+	members := Range{Index: byDepartment, Prefix: string(departmentKey(department))}
+	return r.enabledStaff(r.src.Scan(new(Staff).table(), members), minRole, limit)
 }
 
-func (r Reader) enabledStaff(in Range, minRole Role, limit int) (staff []*Staff, more bool) {
+func (r Reader) enabledStaff(rows iter.Seq2[string, []byte], minRole Role, limit int) (staff []*Staff, more bool) {
 	if !r.require(ReadDirectory) {
 		return nil, false
 	}
 
-	for _, data := range r.src.Scan(new(Staff).table(), in) {
+	for _, data := range rows {
 		p := new(Staff)
 		if !decodeRecord(r.src, data, p) {
 			return nil, false

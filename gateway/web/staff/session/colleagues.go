@@ -26,7 +26,7 @@ type Colleagues struct {
 // ReadColleagues returns the picker options for enabled staff with at least minRole.
 func ReadColleagues(rd desk.Reader, department string, minRole desk.Role, chosen ...string) Colleagues {
 	var c Colleagues
-	c.People, c.More = rd.EnabledStaff(0, maxListedColleagues) // any role, so that it stops early on a large desk
+	c.People, c.More = rd.EnabledStaff(maxListedColleagues)
 	if c.More {
 		c.People, _ = rd.EnabledStaffOf(department, minRole, maxListedColleagues)
 		for _, account := range chosen {
