@@ -104,3 +104,16 @@ func TestBrowserOptOutStaysVisibleAboveCookieBanner(t *testing.T) {
 	b.until(`$('[data-tick="sent"]')`)
 	h.until("not kept", func(c *desk.Chat) bool { return c.NoStore }, h.lastChat(desk.Waiting))
 }
+
+// A phone's keyboard leaves about this much room.
+func TestBrowserFooterLeavesEmailFieldUncovered(t *testing.T) {
+	t.Parallel()
+	h := newTestDesk(t, options{})
+	b := newBrowser(t)
+	b.Resize(390, 350)
+	b.Navigate(h.urls[0] + "/chat/reference?lang=de")
+	b.until(`!$("#start").hidden`)
+
+	b.clickAt("#email")
+	b.until(`d.activeElement === $("#email")`)
+}

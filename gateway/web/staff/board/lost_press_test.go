@@ -137,3 +137,16 @@ func TestBrowserFocusAfterDialogs(t *testing.T) {
 	v.Do("ben", &desk.AcceptTransfer{Chat: chats[0]})
 	s.WaitFor(`!$("#dock-form form") && ` + dockFocused)
 }
+
+func TestBrowserDecliningReturnsToOpenChat(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	s, _ := startShift(t, v, "Una")
+	walt := v.OpenChat("p2", "Walt", "Can I renew?")
+	v.Do("ben", &desk.ClaimChat{Chat: walt})
+	v.Do("ben", &desk.TransferChat{Chat: walt, To: "ana"})
+	s.WaitFor(`$("#list-offered .not-now")`)
+
+	s.Click("#list-offered .not-now")
+	s.WaitFor(`!$("#list-offered li")`)
+	assertTypingReachesComposer(s, "declining a transfer")
+}

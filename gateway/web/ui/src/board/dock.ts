@@ -328,6 +328,8 @@ export class Dock {
 
   /** Leaves a chat that rings to others. */
   notNow(r: Omit<Ringing, "text">): void {
+    const rowHasFocus: boolean = Boolean(document.activeElement?.closest("#list-waiting"));
+    if (this.onBoard && !rowHasFocus) this.pane.home(); // the button is about to go
     this.alerts.stop(r.chat);
     if (r.urgent) return; // the desk calls again, unless somebody else answers
     const wish = r.offer ? ({ type: "run", chat: r.chat, command: "decline", values: {} } as const) : ({ type: "decline", chat: r.chat } as const);
@@ -640,7 +642,10 @@ export class Dock {
     keepFocus((e) => this.onBoard || $("pane").contains(e), $<HTMLDialogElement>("dock-form"), () => this.pane.home());
     $("sound").addEventListener("click", () => void this.soundOn());
     document.querySelector("[data-goes-off]")?.addEventListener("click", () => this.setShow("off"));
-    $("notify").addEventListener("click", () => void Notification.requestPermission().then(() => this.hint()));
+    $("notify").addEventListener("click", (): void => {
+      if (this.onBoard) this.pane.home();
+      void Notification.requestPermission().then(() => this.hint());
+    });
     document.addEventListener("keydown", (e) => {
       if (!isEscape(e) || this.pane.number === 0 || document.querySelector("dialog[open], [popover]:popover-open")) return;
       if (this.onBoard || this.pane.hasFocus || $("dock").contains(document.activeElement)) this.back();
