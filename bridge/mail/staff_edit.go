@@ -49,7 +49,8 @@ func (c *comparison) checkQuote(lines, unmasked []line) quoteState {
 	// A footer that was added to the notification is quoted only below its last sentence.
 	below := lines[to : to+boilerplateStart(stripQuoting(lines[to:]))]
 	continues := !o.finished() && slices.ContainsFunc(below, func(l line) bool { return l.depth > 0 || o.begins(l) })
-	if inLine || continues || c.quotesOtherEmail(lines[:from], first) {
+	spills := len(unmasked) > len(lines) && o.continuesWith(unmasked[len(lines)]) // wrapped without a prefix
+	if inLine || continues || spills || c.quotesOtherEmail(lines[:from], first) {
 		return quoteEdited
 	}
 

@@ -114,8 +114,12 @@ func TestTargetOfUnusualLinkIsIgnored(t *testing.T) {
 		"https://cat.example/s?f[]=Book&q=map": "<https://cat.example/s?f%5B%5D=Book&q=map>",
 		"192.0.2.1":                            "<http://192.0.2.1>",
 	} {
-		thread := mail.Thread{Notification: changed(censusLink, link+" is down")}
-		for quoted, wantHeld := range map[string]bool{link + target + " is down": false, link + " is <https://lib.example/a> down": true} {
+		thread := mail.Thread{Notification: changed(censusLink, link+"，坏了 is down")}
+		for quoted, wantHeld := range map[string]bool{
+			link + target + "，坏了 is down":                false,
+			link + "，坏了<https://lib.example/a> is down":  true,
+			link + "，坏了 is <https://lib.example/a> down": true,
+		} {
 			m := &mail.Message{Text: "Yes.\n\n" + deskHeader + changed(censusLink, quoted)}
 			if _, got := m.StaffContent(thread, 20, mail.Own{}); got.Mixed != wantHeld {
 				t.Errorf("%s: got held %t, want %t", quoted, got.Mixed, wantHeld)
@@ -161,7 +165,7 @@ func TestTextAroundStoredNotification(t *testing.T) {
 		list      = "Your list should read\n" + jones + "> " + reference + "\nGood luck!"
 		reversed  = "Try this\n> " + reference + "\n" + jones + "Good luck!"
 		confirmed = "This is right:\n> " + reference + "\nGood luck!"
-		python    = "Type this:\n>>> import pymarc\nGood luck!"
+		python    = "Type this:\n>>> Entrez.email = 'you@uni.example'\nGood luck!"
 		groupWise = ">>> Library <help@desk.test> 1/2/2027 10:40 AM >>>\n" + notification
 		signed    = "Floor 3.\n\nAna\nOpen 9:00-17:00\nEmail: Ask a Librarian<mailto:help@desk.test>"
 	)
@@ -169,36 +173,40 @@ func TestTextAroundStoredNotification(t *testing.T) {
 	long := "Try these\n" + strings.TrimSpace(strings.Repeat(jones, 7))
 
 	for name, tc := range map[string]struct{ text, want string }{
-		"announced answer below":   {"See my answer below.\n\n" + deskHeader + notification + "\n\nFloor 3.", held},
-		"the same, in a footer":    {"See my answer below.\n\n" + deskHeader + notification + "\n\nFloor 3.\n" + legalText, held},
-		"announced answer above":   {"See my answer below.\n\n" + deskHeader + "Floor 3.\n\n" + notification, held},
-		"answer in a short quote":  {"Hi,\n\n" + deskWrote + "> And can I take them home?\n> Sorry, never.", held},
-		"unknown banner, footer":   {"Yes.\n\n" + deskHeader + "Think first!\n\n" + notification + "\n\nTop for research", "Yes."},
-		"footer of a short quote":  {"Yes.\n\n" + deskHeader + mail.StaffHead + "\n\nThe best for research", "Yes."},
-		"wrapped without prefix":   {"Yes.\n\n" + strings.Replace(whole, "from Jon", "from\nJon", 1), "Yes."},
-		"reference list":           {list, list},
-		"reversed list":            {reversed, reversed},
-		"list and notification":    {list + "\n\n" + whole, list},
-		"confirmed citation":       {confirmed, confirmed},
-		"long quotation":           {long, long},
-		"quotation ends the text":  {"No.\n" + rule + "\n\n" + whole, "No.\n" + rule},
-		"the same, in Apple Mail":  {"No.\n" + rule + "\n\n" + prefixed(deskWrote+notification), "No.\n" + rule},
-		"the same, in two quotes":  {"No.\n" + rule + "\n\n> " + deskWrote + "\n" + prefixed(notification), "No.\n" + rule},
-		"the same, in Outlook":     {"No.\n" + rule + "\n\n" + deskHeader + notification, "No.\n" + rule},
-		"attributed quotation":     {"No.\n\nIn 1998 the board wrote:\n" + rule + "\n\n" + whole, "No.\n\nIn 1998 the board wrote:\n" + rule},
-		"quotation below":          {whole + "\n\n" + rule + "\nSo no.", rule + "\nSo no."},
-		"pasted email":             {"Ben knows.\n\nOn 1 Jan 2027, at 09:00, Ben <ben@uni.example> wrote:\n" + rule + "\n\n" + whole, held},
-		"quotation with our words": {"Look:\n> " + assignment + "\n" + rule + "\nSorry.", held},
-		"signature with the desk":  {signed + "\n\n" + whole, signed},
-		"the same, without quote":  {signed, signed},
-		"unknown attribution":      {"Yes.\n\nYsgrifennodd Library <help@desk.test> ddydd Sadwrn, yr ail o Ionawr, am 10:40:", held},
-		"GroupWise":                {"Yes.\n\n" + groupWise, "Yes."},
-		"GroupWise, no answer":     {groupWise, held},
-		"GroupWise, earlier note":  {"Yes.\n\n>>> Ana 1/2/2027 10:50 AM >>>\nnote: a pest.\n\n" + groupWise, held},
-		"Python prompt":            {python + "\n\n" + whole, python},
-		"detached attribution":     {"Yes.\n\n> Ar 2 Ion, am 10:40, ysgrifennodd Library:\n\n" + prefixed(notification), "Yes."},
-		"detached banner":          {"Yes.\n\n> " + caution + prefixed(notification), "Yes."},
-		"unknown header":           {"Yes.\n\nOddi wrth: Library <help@desk.test>\nPwnc: Census [#20]\n\n" + notification, held},
+		"announced answer below":     {"See my answer below.\n\n" + deskHeader + notification + "\n\nFloor 3.", held},
+		"the same, in a footer":      {"See my answer below.\n\n" + deskHeader + notification + "\n\nFloor 3.\n" + legalText, held},
+		"announced answer above":     {"See my answer below.\n\n" + deskHeader + "Floor 3.\n\n" + notification, held},
+		"answer in a short quote":    {"Hi,\n\n" + deskWrote + "> And can I take them home?\n> Sorry, never.", held},
+		"unknown banner, footer":     {"Yes.\n\n" + deskHeader + "Think first!\n\n" + notification + "\n\nTop for research", "Yes."},
+		"footer of a short quote":    {"Yes.\n\n" + deskHeader + mail.StaffHead + "\n\nThe best for research", "Yes."},
+		"wrapped without prefix":     {"Yes.\n\n" + strings.Replace(whole, "from Jon", "from\nJon", 1), "Yes."},
+		"reference list":             {list, list},
+		"reversed list":              {reversed, reversed},
+		"list and notification":      {list + "\n\n" + whole, list},
+		"confirmed citation":         {confirmed, confirmed},
+		"long quotation":             {long, long},
+		"quotation ends the text":    {"No.\n" + rule + "\n\n" + whole, "No.\n" + rule},
+		"the same, in Apple Mail":    {"No.\n" + rule + "\n\n" + prefixed(deskWrote+notification), "No.\n" + rule},
+		"the same, in two quotes":    {"No.\n" + rule + "\n\n> " + deskWrote + "\n" + prefixed(notification), "No.\n" + rule},
+		"the same, in Outlook":       {"No.\n" + rule + "\n\n" + deskHeader + notification, "No.\n" + rule},
+		"attributed quotation":       {"No.\n\nIn 1998 the board wrote:\n" + rule + "\n\n" + whole, "No.\n\nIn 1998 the board wrote:\n" + rule},
+		"quotation below":            {whole + "\n\n" + rule + "\nSo no.", rule + "\nSo no."},
+		"pasted email":               {"Ben knows.\n\nOn 1 Jan 2027, at 09:00, Ben <ben@uni.example> wrote:\n" + rule + "\n\n" + whole, held},
+		"quotation with our words":   {"Look:\n> " + assignment + "\n" + rule + "\nSorry.", held},
+		"signature with the desk":    {signed + "\n\n" + whole, signed},
+		"the same, without quote":    {signed, signed},
+		"unknown attribution":        {"Yes.\n\nYsgrifennodd Library <help@desk.test> ddydd Sadwrn, yr ail o Ionawr, am 10:40:", held},
+		"GroupWise":                  {"Yes.\n\n" + groupWise, "Yes."},
+		"GroupWise, no answer":       {groupWise, held},
+		"GroupWise, earlier note":    {"Yes.\n\n>>> Ana 1/2/2027 10:50 AM >>>\nnote: a pest.\n\n" + groupWise, held},
+		"GroupWise, wrapped":         {"Yes.\n\n>>> Ben\n<ben@uni.example> 1/2/2027 10:50 AM >>>\nA pest.\n\n" + groupWise, held},
+		"last word unquoted":         {strings.Replace(whole, " “note:”.", "\n“note:”.", 1) + "\n\nnote: a pest.", held},
+		"quotation above bare quote": {"No.\n" + rule + "\n\n" + prefixed(notification), "No.\n" + rule},
+		"note below an excerpt":      {"> And can I take them home?\n\nnote: a pest.\n\n" + whole, held},
+		"Python prompt":              {python + "\n\n" + whole, python},
+		"detached attribution":       {"Yes.\n\n> Ar 2 Ion, am 10:40, ysgrifennodd Library <help@desk.test>:\n\n" + prefixed(notification), "Yes."},
+		"detached banner":            {"Yes.\n\n> " + caution + prefixed(notification), "Yes."},
+		"unknown header":             {"Yes.\n\nOddi wrth: Library <help@desk.test>\nPwnc: Census [#20]\n\n" + notification, held},
 	} {
 		reply := readStaffReply(&mail.Message{Text: tc.text})
 		got := reply.Text
@@ -207,6 +215,18 @@ func TestTextAroundStoredNotification(t *testing.T) {
 		}
 		if got != tc.want {
 			t.Errorf("%s: got %q, want %q", name, got, tc.want)
+		}
+	}
+}
+
+// A reply to one's own sent note has the staff token too, but answers no notification.
+func TestQuoteOfAnotherEmailIsNotSent(t *testing.T) {
+	for _, m := range []*mail.Message{
+		{Text: "Yes.\n\nOn Sat, 2 Jan 2027, Ana wrote:\n\n> note: a pest."},
+		{HTML: `<p>Yes.</p><blockquote type="cite">note: a pest.</blockquote>`, HTMLWhole: true},
+	} {
+		if _, got := m.StaffContent(mail.Thread{Texts: []string{enquiry}}, 20, mail.Own{}); got != (mail.StaffReply{Text: "Yes."}) {
+			t.Errorf("%q: got %+v, want only the answer", m.Text+m.HTML, got)
 		}
 	}
 }

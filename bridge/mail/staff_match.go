@@ -55,6 +55,7 @@ const (
 
 var (
 	linkable      = pattern(`(?i)(?:https?://([\w.-]+)|(?:[\w.+-]+@)?((?:[\w-]+\.)+[a-z]{2,}|\d+(?:\.\d+){3}))(?:[:/?#]` + urlChars + `*)?`)
+	linkTail      = pattern(`^[!-~\pL\pM]*`)
 	tokenPattern  = pattern(`(?i)<\s*https?:[^<> ]*>|(?:<\s*|\[|\]\()?https?://` + urlChars + `*|` + otherTarget + `|` + linkLabel + `|` + wordOrSign)
 	wordPattern   = pattern(wordOrSign)
 	webLink       = pattern(`(?i)^(<\s*|\[|\]\()?https?://([\w.\n-]*)`)
@@ -103,7 +104,7 @@ func newOriginal(notification string) *original {
 			from := key.Len()
 			key.WriteString(matchKey(text[m[0]:m[1]]))
 			host := text[max(m[2], m[4]):max(m[3], m[5])] // the other group is -1
-			rest, _, _ := strings.Cut(text[m[1]:], " ")
+			rest := linkTail().FindString(text[m[1]:])
 			o.links = append(o.links, originalLink{from, key.Len(), key.Len() + len(matchKey(rest)), matchKey(host)})
 			done = m[1]
 		}
@@ -195,6 +196,12 @@ func (o *original) match(tokens []quoteToken) (count int, inLine bool) {
 
 // finished reports whether the end of the original has been matched.
 func (o *original) finished() bool { return o.cursor == len(o.key) && o.cursor-o.runStart >= minRun }
+
+// continuesWith reports whether l has the text at the cursor.
+func (o *original) continuesWith(l line) bool {
+	key := matchKey(matchText(l))
+	return key != "" && strings.HasPrefix(o.key[o.cursor:], key)
+}
 
 // isAnnotation reports whether t is a target or label that a program has put on the text at the cursor.
 func (o *original) isAnnotation(t quoteToken) bool {

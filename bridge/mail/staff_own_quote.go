@@ -8,14 +8,18 @@ import (
 )
 
 // withOwnQuotations returns a copy of lines in which the author's own quotations are ordinary text, so that
-// they are not removed with the notification.
+// they are not removed with the notification. A reply to any other email has none, since it may quote a
+// note or a colleague in a format that is not recognised.
 func (c *comparison) withOwnQuotations(lines []line, staffOnly func(string) bool) []line {
 	out := slices.Clone(lines)
 	for i := range out {
 		out[i].quoted = false // for markQuoted to decide again
 	}
 
-	unmarked := slices.Clone(out)
+	if c.thread.Notification == "" {
+		return out
+	}
+
 	bare := stripQuoting(lines)
 	messages := newHistory(c.thread.Messages)
 	head := slices.IndexFunc(lines, func(l line) bool { return containsAny(l.plain, staffHeads) })
@@ -29,10 +33,7 @@ func (c *comparison) withOwnQuotations(lines []line, staffOnly func(string) bool
 		case kindQuote:
 			for _, run := range quoteRuns(lines, p) {
 				block := bare[run.from:run.to]
-				if inEmail || isGroupWiseAttribution(lines[run.from]) || staffOnly(joinLines(block)) || c.hasEmailText(block, messages) {
-					if !inEmail && quotedMails(block, 0)[0].body == 0 { // the runs above may be its attribution, or a banner
-						copy(out[p.from:run.from], unmarked[p.from:])
-					}
+				if inEmail || startsGroupWiseQuote(lines[run.from:]) || staffOnly(joinLines(block)) || c.hasEmailText(block, messages) {
 					inEmail = !isWholeNotification(block)
 				} else if head >= 0 || announcesQuotation(lines[:run.from]) || c.addsToThread(block) {
 					markAsText(out[run.from:run.to])
@@ -43,11 +44,11 @@ func (c *comparison) withOwnQuotations(lines []line, staffOnly func(string) bool
 	return out
 }
 
-// isGroupWiseAttribution reports whether l starts ">>> Ann Lee 1/2/2027 8:20 AM >>>", which may be wrapped. It
-// looks like a quotation, and the email below it has no prefixes.
-func isGroupWiseAttribution(l line) bool {
-	rest, ok := strings.CutPrefix(strings.TrimSpace(l.plain), ">>> ")
-	return ok && (strings.HasSuffix(rest, ">>>") || hasAddress().MatchString(rest))
+// startsGroupWiseQuote reports whether lines start with ">>> Ann Lee 1/2/2027 8:20 AM >>>", which may be
+// wrapped. That attribution looks like a quotation, and the email below it has no prefixes.
+func startsGroupWiseQuote(lines []line) bool {
+	closes := func(l line) bool { return strings.HasSuffix(strings.TrimSpace(l.plain), ">>>") }
+	return strings.HasPrefix(lines[0].plain, ">>> ") && slices.ContainsFunc(lines[:min(2, len(lines))], closes)
 }
 
 // quoteRuns splits a quote at its unquoted empty lines.
@@ -77,10 +78,10 @@ func isWholeNotification(block []line) bool {
 	return (has(StaffHead) && has(StaffFoot)) || (has(StaffNoReplyHead) && has(StaffNoReplyFoot))
 }
 
-// hasEmailText reports whether a block without quote prefixes has an attribution, a header, or text that the
-// thread has outside its messages, such as the wording of a notification.
+// hasEmailText reports whether a block without quote prefixes has an attribution, a header, a banner, or text
+// that the thread has outside its messages, such as the wording of a notification.
 func (c *comparison) hasEmailText(block []line, messages history) bool {
-	if mails := quotedMails(block, 0); len(mails) > 1 || mails[0].body > 0 {
+	if mails := quotedMails(block, 0); len(mails) > 1 || mails[0].body > 0 || bannerEnd(block, 0, false) > 0 {
 		return true
 	}
 

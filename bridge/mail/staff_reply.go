@@ -24,8 +24,13 @@ var (
 	staffSentences = []string{StaffHead, StaffTo, StaffFoot, StaffNoReplyHead, StaffNoReplyFoot}
 )
 
-// noteWord matches the prefix that makes a reply an internal note. Staff who are used to the bot write its command.
-var noteWord = pattern(`(?i)^(?:note:|!note\b:?)\s*`)
+// notePrefix makes a reply an internal note. Staff who are used to the bot write its command.
+const notePrefix = `(?i:note:|!note\b:?)\s*`
+
+var (
+	noteWord       = pattern(`^` + notePrefix)
+	noteBelowQuote = pattern(`(?m)^>.*\n\s*` + notePrefix)
+)
 
 // StaffReply is a staff member's reply to a ticket notification.
 type StaffReply struct {
@@ -77,7 +82,7 @@ func (m *Message) StaffContent(t Thread, ticket uint64, own Own) (Content, Staff
 	prefix := noteWord().FindString(content.Text)
 	content.Text = content.Text[len(prefix):]
 
-	doubtfulQuote := content.MayRepeat && strings.Contains("\n"+text, "\n>")
+	doubtfulQuote := (content.MayRepeat && strings.Contains("\n"+text, "\n>")) || noteBelowQuote().MatchString(text)
 	return content, StaffReply{Text: content.Text, Note: prefix != "", Mixed: !separated || mixed(text) || doubtfulQuote}
 }
 
