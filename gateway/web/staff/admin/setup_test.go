@@ -92,3 +92,9 @@ func deliverMail(l *stafftest.Library, mail uint64) {
 	l.ClaimMail(mail)
 	l.Do("", &desk.MailSent{ID: mail, Term: 7, QueueID: "4B3F"})
 }
+
+func TestSetupSaysHowToRenameALocalDesk(t *testing.T) {
+	l := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Admin.ChatURL = "http://localhost:8080" })
+	l.DoAsAdmin(&desk.SetSetting{Setting: desk.Setting{Name: "desk.name", Value: "Willow Library"}})
+	l.As("rosa").Get("/setup").AssertContains(t, http.StatusOK, "from other machines", "refdesk settings desk.name")
+}
