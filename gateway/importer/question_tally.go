@@ -42,12 +42,12 @@ func (y *tally) prepare(t *sheet.Table) (remarks []string, err error) {
 
 	_, columns := t.Sample()
 	columns = slices.DeleteFunc(columns, func(c sheet.SampledColumn) bool { return c.Holds != cmp.Or(y.grid, "count") })
-	parts := slices.DeleteFunc(slices.Clone(columns), func(c sheet.SampledColumn) bool { return sheet.NamesTotal(c.Heading) })
+	parts := slices.DeleteFunc(slices.Clone(columns), func(c sheet.SampledColumn) bool { return isTotalHeading(c.Heading) })
 
 	var added []string
 	for _, c := range columns {
 		switch {
-		case len(parts) == 0 || !sheet.NamesTotal(c.Heading):
+		case len(parts) == 0 || !isTotalHeading(c.Heading):
 		case isSumOf(c, parts):
 			t.Remap(c, "")
 			remarks = append(remarks, fmt.Sprintf("«%.60s» is not counted, because it is the total of the other columns", c.Heading))
@@ -66,6 +66,12 @@ func (y *tally) prepare(t *sheet.Table) (remarks []string, err error) {
 		remarks = append(remarks, fmt.Sprintf("the numbers under «%.300s» are added up; ignore any column that includes another", strings.Join(added, "», «")))
 	}
 	return remarks, nil
+}
+
+// isTotalHeading reports whether a column is headed as a total. "Morning subtotal" is not, since it is often
+// the only count of its questions.
+func isTotalHeading(heading string) bool {
+	return sheet.NamesTotal(heading) || sheet.Key(heading) == "subtotal"
 }
 
 // isSumOf reports whether a column is the sum of the parts in every sampled row.
@@ -93,11 +99,11 @@ func (f *questionFile) adviseOnCounts(headings []string) {
 		return
 	}
 
-	parts := slices.DeleteFunc(slices.Clone(headings), sheet.NamesTotal)
+	parts := slices.DeleteFunc(slices.Clone(headings), isTotalHeading)
 	totals := "totals"
 	if len(parts) == 0 {
 		parts = headings
-	} else if i := slices.IndexFunc(headings, sheet.NamesTotal); i >= 0 {
+	} else if i := slices.IndexFunc(headings, isTotalHeading); i >= 0 {
 		totals = fmt.Sprintf("«%s»", headings[i])
 	}
 

@@ -38,6 +38,7 @@ func TestTallySheets(t *testing.T) {
 		{"Topic,6/12/26,6/13/26\nMaps,1,2\nDay total,1,2", "6/12/26=day heading;6/13/26=day heading", "12 00:00 desk Maps:1 13 00:00 desk Maps:2", ""},
 		{"Week of,Time,Mon,Wed\n2026-06-01,2-3,1,2", "Mon=day heading;Wed=day heading", "01 14:00 desk :1 03 14:00 desk :2", "first day of its week"},
 		{"Date,Maps,Total\n2026-06-01,2,3", "Maps=count;Total=count", "01 00:00 desk :5", "«Total» is counted too"},
+		{"Date,Maps,Subtotal\n2026-06-01,2,2", "Maps=count;Subtotal=count", "01 00:00 desk :2", "«Subtotal» is not counted"},
 		{"Date,AM subtotal,Evening,Total\n2026-06-01,2,3,5", "AM subtotal=count;Evening=count;Total=count", "01 00:00 desk :5", "«Total» is not counted"},
 		{"Date,AM subtotal,PM subtotal,Total\n2026-06-01,1,2,3", "AM subtotal=count;PM subtotal=count;Total=count", "01 00:00 desk :3", "«Total» is not counted"},
 		{"Topic,6/13/26\nMaps,1\nSubtotal,1", "6/13/26=day heading", "13 00:00 desk Maps:1", `"Subtotal" is skipped as a total on line 3`},
