@@ -138,7 +138,7 @@ func TestBrowserFocusAfterDialogs(t *testing.T) {
 	s.WaitFor(`!$("#dock-form form") && ` + dockFocused)
 }
 
-func TestBrowserDecliningReturnsToOpenChat(t *testing.T) {
+func TestBrowserDecliningReturnsToTheLastField(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v, "Una")
 	walt := v.OpenChat("p2", "Walt", "Can I renew?")
@@ -149,4 +149,14 @@ func TestBrowserDecliningReturnsToOpenChat(t *testing.T) {
 	s.Click("#list-offered .not-now")
 	s.WaitFor(`!$("#list-offered li")`)
 	assertTypingReachesComposer(s, "declining a transfer")
+
+	s.Choose("ticket")
+	s.Click("dialog[open] textarea")
+	s.Press("Patron ")
+	v.Do("ben", &desk.TransferChat{Chat: walt, To: "ana"})
+	s.WaitFor(`$("#list-offered .not-now")`)
+	s.Click("#list-offered .not-now")
+	s.WaitFor(`!$("#list-offered li")`)
+	s.Press("owes fines")
+	s.WaitFor(`$("dialog[open] textarea").value === "Patron owes fines" && $("#pane-text").value === ""`)
 }

@@ -14,7 +14,7 @@ import { Chat } from "./chat";
 import { BoardConnection } from "./connection";
 import { Duty } from "./duty";
 import { redirectAccessKey, rememberExpanded, restoreAccessKey, startsExpanded } from "./expanded";
-import { focusDock, keepFocus, waiting } from "./focus";
+import { focusDock, keepFocus, resumeTyping, waiting } from "./focus";
 import { fill, formHasText } from "./form";
 import { isIncoming } from "./lines";
 import { kept } from "./kept";
@@ -329,7 +329,7 @@ export class Dock {
   /** Leaves a chat that rings to others. */
   notNow(r: Omit<Ringing, "text">): void {
     const rowHasFocus: boolean = Boolean(document.activeElement?.closest("#list-waiting"));
-    if (this.onBoard && !rowHasFocus) this.pane.home(); // the button is about to go
+    if (this.onBoard && !rowHasFocus) resumeTyping();
     this.alerts.stop(r.chat);
     if (r.urgent) return; // the desk calls again, unless somebody else answers
     const wish = r.offer ? ({ type: "run", chat: r.chat, command: "decline", values: {} } as const) : ({ type: "decline", chat: r.chat } as const);
@@ -640,12 +640,10 @@ export class Dock {
 
   private listen(): void {
     keepFocus((e) => this.onBoard || $("pane").contains(e), $<HTMLDialogElement>("dock-form"), () => this.pane.home());
+    if (this.onBoard) for (const id of ["duty-on", "notify"]) $(id).addEventListener("click", resumeTyping);
     $("sound").addEventListener("click", () => void this.soundOn());
     document.querySelector("[data-goes-off]")?.addEventListener("click", () => this.setShow("off"));
-    $("notify").addEventListener("click", (): void => {
-      if (this.onBoard) this.pane.home();
-      void Notification.requestPermission().then(() => this.hint());
-    });
+    $("notify").addEventListener("click", () => void Notification.requestPermission().then(() => this.hint()));
     document.addEventListener("keydown", (e) => {
       if (!isEscape(e) || this.pane.number === 0 || document.querySelector("dialog[open], [popover]:popover-open")) return;
       if (this.onBoard || this.pane.hasFocus || $("dock").contains(document.activeElement)) this.back();

@@ -10,6 +10,13 @@ export function focusDock(): void {
   $("dock").focus({ preventScroll: true });
 }
 
+let lastField: HTMLElement | null = null;
+
+/** Returns the cursor to the field that had it last. It is for a button that the user's own click removes. */
+export function resumeTyping(): void {
+  lastField?.focus();
+}
+
 const withdrawn = "withdrawn";
 
 /** Closes a dialog that an update has made obsolete. What the user was typing into it must not continue in a chat's field. */
@@ -53,6 +60,9 @@ export function keepFocus(part: (e: Element) => boolean, dialog: HTMLDialogEleme
     else if (control && !control.getClientRects().length) focusDock();
   };
   new MutationObserver(look).observe(document.body, { subtree: true, childList: true, attributeFilter: ["class", "hidden", "open"] });
-  addEventListener("focusin", () => queueMicrotask(look));
+  addEventListener("focusin", ({ target }: FocusEvent): void => {
+    if (target instanceof HTMLElement && target.matches("input, select, textarea")) lastField = target;
+    queueMicrotask(look);
+  });
   addEventListener("focusout", () => setTimeout(look));
 }
