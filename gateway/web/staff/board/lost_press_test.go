@@ -146,6 +146,7 @@ func TestBrowserDecliningReturnsToTheLastField(t *testing.T) {
 	v.Do("ben", &desk.TransferChat{Chat: walt, To: "ana"})
 	s.WaitFor(`$("#list-offered .not-now")`)
 
+	s.Run(`$("#dock-show input").focus()`) // the status switch is not a field to return to
 	s.Click("#list-offered .not-now")
 	s.WaitFor(`!$("#list-offered li")`)
 	assertTypingReachesComposer(s, "declining a transfer")

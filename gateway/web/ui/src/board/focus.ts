@@ -61,7 +61,7 @@ export function keepFocus(part: (e: Element) => boolean, dialog: HTMLDialogEleme
   };
   new MutationObserver(look).observe(document.body, { subtree: true, childList: true, attributeFilter: ["class", "hidden", "open"] });
   addEventListener("focusin", ({ target }: FocusEvent): void => {
-    if (target instanceof HTMLElement && target.matches("input, select, textarea")) lastField = target;
+    if (target instanceof HTMLElement && target.matches("input:not(#dock-show *), select, textarea")) lastField = target;
     queueMicrotask(look);
   });
   addEventListener("focusout", () => setTimeout(look));
