@@ -48,7 +48,7 @@ func (c *comparison) withOwnQuotations(lines []line, staffOnly func(string) bool
 // wrapped. That attribution looks like a quotation, and the email below it has no prefixes.
 func startsGroupWiseQuote(lines []line) bool {
 	closes := func(l line) bool { return strings.HasSuffix(strings.TrimSpace(l.plain), ">>>") }
-	return strings.HasPrefix(lines[0].plain, ">>> ") && slices.ContainsFunc(lines[:min(2, len(lines))], closes)
+	return strings.HasPrefix(lines[0].plain, ">>> ") && slices.ContainsFunc(lines[:min(3, len(lines))], closes)
 }
 
 // quoteRuns splits a quote at its unquoted empty lines.

@@ -28,8 +28,8 @@ var (
 const notePrefix = `(?i:note:|!note\b:?)\s*`
 
 var (
-	noteWord       = pattern(`^` + notePrefix)
-	noteBelowQuote = pattern(`(?m)^>.*\n\s*` + notePrefix)
+	noteWord    = pattern(`^` + notePrefix)
+	noteAtQuote = pattern(`(?m)^>(?:[> ]*|.*\n\s*)` + notePrefix) // within it, or directly below
 )
 
 // StaffReply is a staff member's reply to a ticket notification.
@@ -82,7 +82,7 @@ func (m *Message) StaffContent(t Thread, ticket uint64, own Own) (Content, Staff
 	prefix := noteWord().FindString(content.Text)
 	content.Text = content.Text[len(prefix):]
 
-	doubtfulQuote := (content.MayRepeat && strings.Contains("\n"+text, "\n>")) || noteBelowQuote().MatchString(text)
+	doubtfulQuote := (content.MayRepeat && strings.Contains("\n"+text, "\n>")) || noteAtQuote().MatchString(text)
 	return content, StaffReply{Text: content.Text, Note: prefix != "", Mixed: !separated || mixed(text) || doubtfulQuote}
 }
 
