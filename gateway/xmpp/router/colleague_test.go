@@ -100,10 +100,6 @@ func TestCarbonsOfColleaguesMessages(t *testing.T) {
 	copied := func(direction, body string) {
 		t.Helper()
 		el := pc.Skip(xmpp.NSClient, "message")
-		for strings.HasPrefix(el.Attr("from"), bot) { // its greeting may come at any time
-			el = pc.Skip(xmpp.NSClient, "message")
-		}
-
 		msg := el.Child(xmpp.NSCarbons, direction).Child(xmpp.NSForward, "forwarded").Child(xmpp.NSClient, "message")
 		if got := xmpp.Body(msg); got != body {
 			t.Errorf("got %s, want a copy of %q", el, body)

@@ -19,6 +19,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/lifetime"
 	"refdesk/cluster/testenv"
 	"refdesk/gateway"
 	"refdesk/gateway/account"
@@ -87,6 +88,7 @@ type testDesk struct {
 	*desktest.Store
 	t       testing.TB
 	routers []*Router
+	events  []*gateway.Dispatcher
 	servers []*c2s.Server
 	ctx     context.Context
 	client  *tls.Config
@@ -143,6 +145,7 @@ func newTestDesk(t testing.TB, nodes int) *testDesk {
 
 		behind.Go(func() { _ = events.Run(stop) })
 		behind.Go(func() { _ = r.Run(stop) })
+		h.events = append(h.events, events)
 		h.routers, h.servers = append(h.routers, r), append(h.servers, srv)
 	}
 
@@ -186,6 +189,8 @@ func (o fakeNodes) Broadcast(stanza []byte) {
 // connect opens a connection to node i.
 func (h *testDesk) connect(node int) *xmpptest.Client {
 	h.t.Helper()
+	h.waitDispatched(node) // or the client would also get earlier events as live ones
+
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		h.t.Fatal(err)
@@ -254,8 +259,7 @@ func (h *testDesk) device(name, resource string, node int) *staffClient {
 	c := h.connect(node)
 	c.Login(h.client, name, password, resource)
 	s := &staffClient{Client: c, t: h.t, name: name}
-	s.Send("<presence/>")
-	s.sync()
+	h.sendPresence(s, node)
 	return s
 }
 
@@ -265,12 +269,49 @@ func (h *testDesk) online(name string, node int) *staffClient {
 	s := h.signIn(name, node)
 	s.Send("<iq type='get' id='roster'><query xmlns='jabber:iq:roster'/></iq>")
 	s.expectResponse("roster")
-	s.Send("<presence/>")
-	s.sync()
+	h.sendPresence(s, node)
 	return s
 }
 
-// sync waits until the stanzas sent so far are handled and their effects have arrived.
+// sendPresence makes a client available, and reads past the resulting events, such as the bot's greeting.
+func (h *testDesk) sendPresence(s *staffClient, node int) {
+	h.t.Helper()
+	s.Send("<presence/>")
+	s.sync()
+
+	h.waitDispatched(node)
+	h.routers[node].member(s.name).await(h.ctx, func(context.Context) {})
+	s.sync()
+}
+
+// waitDispatched waits until a node has queued the events committed so far for its members.
+func (h *testDesk) waitDispatched(node int) {
+	h.t.Helper()
+	committed, err := desk.Get(h.ctx, h.Store, desk.NodeActor("n0"), desk.Reader.Cursor)
+	if err != nil {
+		h.t.Fatal(err)
+	}
+
+	progress := dispatchSignal{lifetime.NewFlag()}
+	for {
+		at, err := h.events[node].SubscribeAll(h.ctx, progress)
+		if err != nil {
+			h.t.Fatal(err)
+		}
+		if at.Seq >= committed.Seq {
+			return
+		}
+		<-progress.Flag
+	}
+}
+
+// dispatchSignal is set whenever a dispatcher advances.
+type dispatchSignal struct{ lifetime.Flag }
+
+func (d dispatchSignal) HandleEvents([]desk.Event) { d.Set() }
+func (d dispatchSignal) HandleGap(desk.Cursor)     { d.Set() }
+
+// sync waits until the stanzas sent so far are handled. Their events may arrive later.
 func (s *staffClient) sync() {
 	s.t.Helper()
 	s.n++
