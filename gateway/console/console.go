@@ -51,6 +51,7 @@ type Console struct {
 	lists         *lru.Cache[listKey, *numberedList]
 	undoOffers    *lru.Cache[string, undoOffer] // by account
 	sendOffers    *lru.Cache[sendOfferKey, sendOffer]
+	refusedCcs    *lru.Cache[draftKey, refusedCc]
 	audit         *readaudit.Log
 	tickets       *ticketops.Service
 	onPages       bool // see ForPages
@@ -61,6 +62,7 @@ func New(store desk.Store, now func() desk.Time, opts Options) *Console {
 	lists, _ := lru.New[listKey, *numberedList](maxLists) // fails only if the size is not positive
 	undoOffers, _ := lru.New[string, undoOffer](maxLists)
 	sendOffers, _ := lru.New[sendOfferKey, sendOffer](maxLists)
+	refusedCcs, _ := lru.New[draftKey, refusedCc](maxLists)
 	audit := readaudit.New(store, now, opts.RetryAudit)
 	return &Console{
 		store:         store,
@@ -69,6 +71,7 @@ func New(store desk.Store, now func() desk.Time, opts Options) *Console {
 		lists:         lists,
 		undoOffers:    undoOffers,
 		sendOffers:    sendOffers,
+		refusedCcs:    refusedCcs,
 		audit:         audit,
 		tickets:       ticketops.New(store, audit, opts.IsOwnAddress),
 		grammar:       newGrammar(commands),

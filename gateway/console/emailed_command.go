@@ -13,6 +13,6 @@ func hasCommandLine(text string) bool {
 	return slices.ContainsFunc(splitLines(text), func(l string) bool {
 		first, _ := cutWord(strings.TrimLeftFunc(l, isInvisible))
 		name, bang := strings.CutPrefix(normalizeWord(first), "!")
-		return bang && (g.known(name) || g.isUnguarded(name))
+		return bang && g.isCommandName(name)
 	})
 }

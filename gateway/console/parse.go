@@ -81,9 +81,14 @@ func newGrammar(table []command) *grammar {
 	return g
 }
 
+// isCommandName reports whether a word is a command, or reserved for one.
+func (g *grammar) isCommandName(word string) bool {
+	return g.byName[word] != nil || slices.Contains(reservedWords, word)
+}
+
 // known reports whether a word is a guarded command, or reserved for one.
 func (g *grammar) known(word string) bool {
-	return (g.byName[word] != nil && !g.isUnguarded(word)) || slices.Contains(reservedWords, word)
+	return g.isCommandName(word) && !g.isUnguarded(word)
 }
 
 // parse classifies a message body without reading desk state. Text for the patron must
@@ -155,7 +160,7 @@ func (g *grammar) parseBang(body, after string, bot bool) parsedInput {
 	if tok == "" { // "! note"
 		next, _ := cutWord(rest)
 		word = normalizeWord(next)
-		if g.known(word) && !bot {
+		if g.isCommandName(word) && !bot {
 			return parsedInput{kind: kindHeld, text: body, holdReason: holdMissingBang, word: word}
 		}
 		if cmd := g.byName[word]; bot && cmd != nil {

@@ -21,6 +21,11 @@ func chooseRecipients(cc *commandContext, inv invocation) Answer {
 		return cc.answerf("A text goes only to the patron's phone.")
 	case len(words) == 0:
 		return cc.listParticipants(ticket)
+	}
+
+	key := draftKey{cc.me(), ticket.Number}
+	cc.refusedCcs.Add(key, refusedCc{seq: get(cc, desk.Reader.Cursor).Seq}) // removed on success
+	switch {
 	case !get(cc, desk.Reader.HasWholeDrafts):
 		return cc.answerf("Nothing was changed: recipients can be chosen here " + wording.AfterUpgrade + ".")
 	case d == nil:
@@ -52,6 +57,7 @@ func chooseRecipients(cc *commandContext, inv invocation) Answer {
 		cc.waitApplied(reply)
 	}
 
+	cc.refusedCcs.Remove(key)
 	if ticket, d = cc.draft(inv.ticket); d == nil {
 		return cc.answerf("Your draft has just been sent or discarded elsewhere.")
 	}

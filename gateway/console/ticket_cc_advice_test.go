@@ -15,3 +15,30 @@ func TestRefusedCcGivesAdvice(t *testing.T) {
 	assertLastAnswer(t, draft+"sally@t2: !send; "+untick, "To unsend it: !undo.")
 	assertLastAnswer(t, draft+"sally@t2: !send; sally: !cc 2 -roy@example.org", "To unsend it: !undo 2.")
 }
+
+func TestSendAsksOnceAfterRefusedCc(t *testing.T) {
+	const (
+		refused = "sally@t2: !cc -roy; "
+		send    = "sally@t2: !send"
+		asked   = "Not sent yet. Your last !cc changed nothing. The draft goes to kim@example.org"
+		sent    = "Your email to kim@example.org"
+	)
+	assertLastAnswer(t, refused+"sally@t2: Hello.; "+send, asked)
+	assertLastAnswers(t, "sally@t2: Hello.; ", map[string]string{
+		refused + send: asked,
+		refused + "sally@t2: !cc; sally@t2: More.; " + send:          asked,
+		refused + "sally@t2 (key k): !send; sally@t2 (key k): !send": asked,
+		refused + "sally: !send 2 noquote":                           "to them: !send 2 noquote",
+		"sally: !cc 2 tutor@example.org; " + send:                    asked,
+		"sally@t2: !cc -kim@example.org; " + send:                    asked,
+
+		refused + send + "; " + send:                       sent,
+		refused + "sally@t2: !cc kim@example.org; " + send: sent,
+		"sally@t2: !cc; " + send:                           sent,
+		"ben: !cc 2 -roy; " + send:                         sent,
+	})
+}
+
+func TestCcWithSpaceAfterBang(t *testing.T) {
+	assertLastAnswer(t, "sally@t2: Hello.; sally@t2: ! cc -roy@example.org", "command: !cc -roy@example.org")
+}

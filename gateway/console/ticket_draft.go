@@ -172,7 +172,7 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 		if answer, ok := cc.checkSendOptions(inv, ticket, options); !ok {
 			return answer
 		}
-		if question, asked := cc.askAboutOmitted(inv, d); asked {
+		if question, asked := cc.askAboutRefusedInput(inv, ticket, d); asked {
 			return question
 		}
 	}
@@ -308,13 +308,8 @@ func (cc *commandContext) pendingReply(number uint64) (held *desk.TicketEntry, j
 		return nil, false
 	}
 
-	recent := get(cc, func(r desk.Reader) []*desk.TicketEntry {
-		return r.Thread(ticket, desk.PageRequest{Limit: maxRecentEntries}).Rows
-	})
-
-	for _, e := range recent {
+	for _, e := range cc.recentReplies(ticket) {
 		switch {
-		case e.Purpose != desk.MailAnswer || e.By != cc.me() || e.Mail == desk.OutUndone:
 		case cc.canUnsend(e) && (held == nil || e.Seq > held.Seq):
 			held = e
 		case e.HoldUntil <= cc.now && cc.now.Sub(e.HoldUntil) < lateUndoWindow:
@@ -323,6 +318,20 @@ func (cc *commandContext) pendingReply(number uint64) (held *desk.TicketEntry, j
 	}
 
 	return held, justSent
+}
+
+// recentReplies returns the sender's replies among a ticket's newest entries, except those that they unsent.
+func (cc *commandContext) recentReplies(ticket *desk.Ticket) (replies []*desk.TicketEntry) {
+	recent := get(cc, func(r desk.Reader) []*desk.TicketEntry {
+		return r.Thread(ticket, desk.PageRequest{Limit: maxRecentEntries}).Rows
+	})
+
+	for _, e := range recent {
+		if e.Purpose == desk.MailAnswer && e.By == cc.me() && e.Mail != desk.OutUndone {
+			replies = append(replies, e)
+		}
+	}
+	return replies
 }
 
 // undoMail unsends the sender's pending reply, or else removes the last line of the draft.

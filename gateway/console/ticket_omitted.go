@@ -116,8 +116,9 @@ func (cc *commandContext) countOmitted(ticket uint64, delta int) {
 }
 
 // askAboutOmitted returns a question in place of sending a draft that lacks some of the sender's
-// messages. asked is false if there are none, or the sender has been asked already.
-func (cc *commandContext) askAboutOmitted(inv invocation, d *desk.Draft) (a Answer, asked bool) {
+// messages. asked is false if there are none, or the sender has been asked already. warning follows the
+// question's first sentence.
+func (cc *commandContext) askAboutOmitted(inv invocation, d *desk.Draft, warning string) (a Answer, asked bool) {
 	justKeptOut := cc.justOmitted() && !cc.keptOut.asked // all that is known below feature level 9
 	if d.Omitted == 0 && !justKeptOut {
 		return Answer{}, false
@@ -137,7 +138,7 @@ func (cc *commandContext) askAboutOmitted(inv invocation, d *desk.Draft) (a Answ
 
 	send := cc.sendStep("Send the draft as it is", inv.ticket)
 	send.Command += inv.typedArgs()
-	a = cc.answerf("Not sent yet: your draft lacks %s.\nThe draft so far:\n%s", missing, wording.Cut(d.Text(), maxShownDraftRunes))
+	a = cc.answerf("Not sent yet: your draft lacks %s.%s\nThe draft so far:\n%s", missing, warning, wording.Cut(d.Text(), maxShownDraftRunes))
 	if justKeptOut && !cc.keptOut.prose { // probably a command or a private remark
 		return a.withLeadingSteps(send, add), true
 	}

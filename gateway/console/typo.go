@@ -82,7 +82,7 @@ func (cc *commandContext) explainTypo(p parsedInput, asText Step) (why string, n
 	case holdQuote:
 		return "it could be a quotation or a note.", []Step{note, asText}
 	case holdMissingBang:
-		if !cc.grammar.known(p.word) { // only a consortium has !wrong
+		if !cc.grammar.isCommandName(p.word) { // only a consortium has !wrong
 			return "it begins like a remark for colleagues.", []Step{note, asText}
 		}
 	case holdQuotedNote:

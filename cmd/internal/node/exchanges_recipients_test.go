@@ -157,7 +157,11 @@ func TestExchangeCcCommand(t *testing.T) {
 		{"refusals change nothing", []route{atBot}, steps{
 			withRuth, anaTypes("!cc -"+ruth, "no draft yet"), anaTypes("Shelf 12."),
 			anaTypes("!cc -"+ruth+" "+kim, "not on this ticket"), anaTypes("!cc -"+ruth+" -"+jon, "at least one"),
-			anaTypes("!send"), sentTo(jon, ruth),
+			anaTypes("!send", "changed nothing", ruth), sentTo(), anaTypes("!send"), sentTo(jon, ruth),
+		}},
+		{"a refusal does not hold the next reply", []route{atBot}, steps{
+			alone, anaTypes("Shelf 12."), anaTypes("!cc "+kim, "not on this ticket"), answersOnPage("ana", ""), sentTo(jon),
+			anaTypes("Or shelf 13."), anaTypes("!send"), sentTo(jon),
 		}},
 		{"by email", nil, steps{
 			withRuth, anaEmails(email{text: "!cc -" + ruth}), sentTo(), gets(ana, "nothing was run"),
