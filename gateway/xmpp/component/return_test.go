@@ -145,7 +145,12 @@ func TestReturningDeviceIsWarnedOnce(t *testing.T) {
 		meanwhile()
 		s.sendPresence(ana+"/phone", "")
 
-		got := readAll()
+		got := ""
+		testenv.Eventually(t, "the phone has "+once, func() bool { // an event may arrive after the answer to !status
+			got += readAll()
+			return strings.Contains(got, once)
+		})
+		got += readAll()
 		if strings.Count(got, "may not have reached") != warnings || (once != "" && strings.Count(got, once) != 1) {
 			t.Errorf("got %q, want %d warnings, and %q once", got, warnings, once)
 		}
