@@ -19,7 +19,6 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
-	"refdesk/cluster/lifetime"
 	"refdesk/cluster/testenv"
 	"refdesk/gateway"
 	"refdesk/gateway/account"
@@ -292,24 +291,17 @@ func (h *testDesk) waitDispatched(node int) {
 		h.t.Fatal(err)
 	}
 
-	progress := dispatchSignal{lifetime.NewFlag()}
-	for {
-		at, err := h.events[node].SubscribeAll(h.ctx, progress)
-		if err != nil {
-			h.t.Fatal(err)
-		}
-		if at.Seq >= committed.Seq {
-			return
-		}
-		<-progress.Flag
-	}
+	testenv.Eventually(h.t, "the node has dispatched all events", func() bool {
+		at, err := h.events[node].SubscribeAll(h.ctx, idleSubscriber{})
+		return err == nil && at.Seq >= committed.Seq
+	})
 }
 
-// dispatchSignal is set whenever a dispatcher advances.
-type dispatchSignal struct{ lifetime.Flag }
+// idleSubscriber subscribes only to learn a dispatcher's cursor.
+type idleSubscriber struct{}
 
-func (d dispatchSignal) HandleEvents([]desk.Event) { d.Set() }
-func (d dispatchSignal) HandleGap(desk.Cursor)     { d.Set() }
+func (idleSubscriber) HandleEvents([]desk.Event) {}
+func (idleSubscriber) HandleGap(desk.Cursor)     {}
 
 // sync waits until the stanzas sent so far are handled. Their events may arrive later.
 func (s *staffClient) sync() {
