@@ -23,8 +23,7 @@ func chooseRecipients(cc *commandContext, inv invocation) Answer {
 		return cc.listParticipants(ticket)
 	}
 
-	key := draftKey{cc.me(), ticket.Number}
-	cc.refusedCcs.Add(key, refusedCc{seq: get(cc, desk.Reader.Cursor).Seq}) // removed on success
+	cc.recordRefusedCc(ticket.Number) // removed on success
 	switch {
 	case !get(cc, desk.Reader.HasWholeDrafts):
 		return cc.answerf("Nothing was changed: recipients can be chosen here " + wording.AfterUpgrade + ".")
@@ -57,7 +56,7 @@ func chooseRecipients(cc *commandContext, inv invocation) Answer {
 		cc.waitApplied(reply)
 	}
 
-	cc.refusedCcs.Remove(key)
+	cc.takeRefusedCc(ticket)
 	if ticket, d = cc.draft(inv.ticket); d == nil {
 		return cc.answerf("Your draft has just been sent or discarded elsewhere.")
 	}

@@ -32,6 +32,9 @@ func TestSendAsksOnceAfterRefusedCc(t *testing.T) {
 		"sally: !cc 2 tutor@example.org; " + send:                    asked,
 		"sally@t2: !cc -kim@example.org; " + send:                    asked,
 
+		"sally@t2 (id c): !cc kim@example.org; sally@t2 (corrects c): !cc -roy@example.org; " + send:            asked,
+		"sally: ticket #reference kim@example.org Fines; " + refused + "sally merges 2 into 3; sally@t3: !send": asked,
+
 		refused + send + "; " + send:                       sent,
 		refused + "sally@t2: !cc kim@example.org; " + send: sent,
 		"sally@t2: !cc; " + send:                           sent,

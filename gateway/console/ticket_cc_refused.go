@@ -22,10 +22,32 @@ type refusedCc struct {
 	askedBy desk.Key // a retransmission of that input is not an answer
 }
 
+// recordRefusedCc makes the sender's next !send in a ticket ask first.
+func (cc *commandContext) recordRefusedCc(ticket uint64) {
+	cc.refusedCcs.Add(draftKey{cc.me(), ticket}, refusedCc{seq: get(cc, desk.Reader.Cursor).Seq})
+}
+
+// takeRefusedCc removes the sender's records for a ticket and those merged into it, and returns the newest.
+func (cc *commandContext) takeRefusedCc(ticket *desk.Ticket) (newest refusedCc, found bool) {
+	for _, number := range append([]uint64{ticket.Number}, ticket.Parts...) {
+		key := draftKey{cc.me(), number}
+		if refused, ok := cc.refusedCcs.Peek(key); ok && refused.seq >= newest.seq {
+			newest = refused
+			found = true
+		}
+		cc.refusedCcs.Remove(key)
+	}
+	return newest, found
+}
+
 // askAboutRefusedInput returns one question, in place of sending, about omitted text and a refused !cc.
 func (cc *commandContext) askAboutRefusedInput(inv invocation, ticket *desk.Ticket, d *desk.Draft) (a Answer, asked bool) {
 	warning := cc.refusedCcWarning(ticket, d)
-	if a, asked = cc.askAboutOmitted(inv, d, warning); asked || warning == "" {
+	refused := warning != ""
+	if to := cc.draftRecipients(ticket); !refused && len(to) > 1 { // the omitted text may be a mistyped !cc
+		warning = " The draft goes to " + cc.recipientsText(ticket, to) + "."
+	}
+	if a, asked = cc.askAboutOmitted(inv, d, warning); asked || !refused {
 		return a, asked
 	}
 
@@ -37,15 +59,14 @@ func (cc *commandContext) askAboutRefusedInput(inv invocation, ticket *desk.Tick
 
 // refusedCcWarning returns a space and a warning for the first !send after a refused !cc, or "".
 func (cc *commandContext) refusedCcWarning(ticket *desk.Ticket, d *desk.Draft) string {
-	key := draftKey{cc.me(), ticket.Number}
-	refused, ok := cc.refusedCcs.Get(key)
+	refused, ok := cc.takeRefusedCc(ticket)
 	retransmitted := cc.in.Key != (desk.Key{}) && cc.in.Key == refused.askedBy
 	answered := refused.asked && !retransmitted
 	if !ok || answered || cc.needsRecipients(ticket, d) || cc.repliedSince(ticket, refused.seq) {
 		return ""
 	}
 
-	cc.refusedCcs.Add(key, refusedCc{seq: refused.seq, asked: true, askedBy: cc.in.Key})
+	cc.refusedCcs.Add(draftKey{cc.me(), ticket.Number}, refusedCc{seq: refused.seq, asked: true, askedBy: cc.in.Key})
 	return " Your last !cc changed nothing. The draft goes to " + cc.confirmRecipients(ticket, d) + "."
 }
 

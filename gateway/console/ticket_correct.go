@@ -29,6 +29,8 @@ func (cc *commandContext) correctDraft(ids []string) Answer {
 		return cc.correctDraftLine(ticket, id, line, p)
 	case p.kind != kindCommand:
 		return cc.notInDraft(ticket)
+	case p.cmd.name == "cc":
+		cc.recordRefusedCc(ticket)
 	case p.cmd.name == "forward":
 		return cc.rejectEdit(desk.NotFound, "Nothing was changed: editing the command doesn't change a forward. "+
 			"If its recipient is wrong, send nothing there, and type !forward again as a new message.", "")

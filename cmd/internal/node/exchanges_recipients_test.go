@@ -159,6 +159,10 @@ func TestExchangeCcCommand(t *testing.T) {
 			anaTypes("!cc -"+ruth+" "+kim, "not on this ticket"), anaTypes("!cc -"+ruth+" -"+jon, "at least one"),
 			anaTypes("!send", "changed nothing", ruth), sentTo(), anaTypes("!send"), sentTo(jon, ruth),
 		}},
+		{"mistyped command", []route{atBot}, steps{
+			withRuth, anaTypes("Shelf 12."), anaTypes("! cc -"+ruth, "Not added"), anaTypes("!send", "lacks", ruth), sentTo(),
+			anaTypes("!cc -" + ruth), anaTypes("!send"), sentTo(jon),
+		}},
 		{"a refusal does not hold the next reply", []route{atBot}, steps{
 			alone, anaTypes("Shelf 12."), anaTypes("!cc "+kim, "not on this ticket"), answersOnPage("ana", ""), sentTo(jon),
 			anaTypes("Or shelf 13."), anaTypes("!send"), sentTo(jon),
