@@ -14,8 +14,11 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
+
+	index "github.com/blevesearch/bleve_index_api"
 
 	"refdesk/cluster/testenv"
 	"refdesk/search/query"
@@ -371,6 +374,29 @@ func TestEraseWaitsForReaders(t *testing.T) {
 			t.Errorf("left in %s", filepath.Base(name))
 		}
 	})
+}
+
+// A segment leaves the snapshot with its last document, even if the persister is about to write it.
+func TestEraseWaitsForPersister(t *testing.T) {
+	for range 20 {
+		d := open(t)
+		d.addLines("xylophone")
+
+		var persisted atomic.Bool
+		deletion := index.NewBatch()
+		deletion.Delete("l1")
+		deletion.SetPersistedCallback(func(err error) { persisted.Store(err == nil) })
+		if err := d.generation().allShards()[shardName(day)].write(deletion, d.seq); err != nil {
+			t.Fatal(err)
+		}
+
+		if err := d.Erase(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		if !persisted.Load() {
+			t.Fatal("Erase returned before the deletion was persisted")
+		}
+	}
 }
 
 func TestRebuildUnderLoad(t *testing.T) {

@@ -180,6 +180,10 @@ const tombstone = "\x00erased"
 
 // erase merges the shard until no deleted documents remain in its files.
 func (sh *shard) erase(ctx context.Context) error {
+	// The persister may be about to write a deleted segment, which isPurged would not see.
+	if err := sh.writeSync(ctx, index.NewBatch(), sh.checkpoint); err != nil {
+		return err
+	}
 	if clean, err := sh.isPurged(); clean || err != nil {
 		return err
 	}
