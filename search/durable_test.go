@@ -399,6 +399,23 @@ func TestEraseWaitsForPersister(t *testing.T) {
 	}
 }
 
+// On a full disk, a write to an unrelated shard would block the erasure.
+func TestEraseDoesNotWriteToIdleShard(t *testing.T) {
+	d := open(t)
+	d.addLines("atlas")
+	if err := d.Close(); err != nil {
+		t.Fatal(err)
+	}
+
+	d = openAt(t, d.dir)
+	if err := d.Erase(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	if got := d.generation().allShards()[shardName(day)].ix.StatsMap()["TotBatches"]; got != uint64(0) {
+		t.Errorf("batches = %v, want 0", got)
+	}
+}
+
 func TestRebuildUnderLoad(t *testing.T) {
 	testenv.Long(t)
 	d := open(t)

@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/blevesearch/bleve/v2/document"
@@ -152,6 +153,15 @@ func (sh *shard) writeSync(ctx context.Context, b *index.Batch, seq uint64) erro
 	}
 }
 
+// waitPersisted waits until all batches are persisted. It writes nothing if they already are.
+func (sh *shard) waitPersisted(ctx context.Context) error {
+	stats := sh.ix.Stats().(*scorch.Stats)
+	if atomic.LoadUint64(&stats.LastPersistedEpoch) >= atomic.LoadUint64(&stats.CurRootEpoch) {
+		return nil
+	}
+	return sh.writeSync(ctx, index.NewBatch(), sh.checkpoint)
+}
+
 // existingIDs returns the ids that are present in the shard.
 func (sh *shard) existingIDs(ids []string) ([]string, error) {
 	snap, err := sh.snapshot()
@@ -181,7 +191,7 @@ const tombstone = "\x00erased"
 // erase merges the shard until no deleted documents remain in its files.
 func (sh *shard) erase(ctx context.Context) error {
 	// The persister may be about to write a deleted segment, which isPurged would not see.
-	if err := sh.writeSync(ctx, index.NewBatch(), sh.checkpoint); err != nil {
+	if err := sh.waitPersisted(ctx); err != nil {
 		return err
 	}
 	if clean, err := sh.isPurged(); clean || err != nil {
