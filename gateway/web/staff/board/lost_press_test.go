@@ -93,6 +93,30 @@ func TestBrowserButtonMovesDuringPress(t *testing.T) {
 	s.WaitFor(`$("#pane-name").textContent === "Walt" && document.activeElement === $("#pane-text") && !$(".ignored-click")`)
 }
 
+func TestBrowserTypingAfterIgnoredClickClaimsNothing(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	s, _ := startShift(t, v, "Una")
+	gus := v.OpenChat("p2", "Gus", "Is my fine paid?")
+	hal := v.OpenChat("p3", "Hal", "Can I renew?")
+	s.WaitFor(`all("#list-waiting .rings").length === 2`)
+
+	// The click is meant for Gus, but focuses Hal's button, which has taken its place.
+	s.Run(`window.early = new MouseEvent("click", {bubbles: true, cancelable: true, detail: 1})`)
+	v.Do("ben", &desk.ClaimChat{Chat: gus})
+	s.WaitFor(`all("#list-waiting li").length === 1`)
+	s.Run(`$("#list-waiting .take").focus(), $("#list-waiting .take").dispatchEvent(early)`)
+	if !s.EvalBool(dockFocused) {
+		t.Fatal("the button kept the focus, so a space would press it")
+	}
+	s.Say("Hi Gus, your fine is paid.")
+
+	s.Click("#list-waiting .take")
+	s.WaitFor(`$("#pane-name").textContent === "Hal" && document.activeElement === $("#pane-text") && $("#pane-text").value === ""`)
+	if got := v.Transcript(hal); len(got) != 1 {
+		t.Errorf("Hal's transcript = %q, want only his question", got)
+	}
+}
+
 func TestBrowserMovedTicketRowIgnoresClick(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
 	v.OpenTicket("Is there a map?", "jo@patron.example")

@@ -28,6 +28,8 @@ interface Place {
 function warnIgnored(click: MouseEvent, control: Element | null): void {
   control?.classList.add("slipped");
   setTimeout(() => control?.classList.remove("slipped"), 2000);
+  // Typing a space would press the control, which may claim another patron's chat.
+  if (control && control === document.activeElement) focusDock();
   // A touch can leave the cursor in the open chat, although it was meant to open another.
   if (control && !control.closest("#pane") && document.activeElement?.id === "pane-text") focusDock();
 
