@@ -18,16 +18,26 @@ const dockFocused = `document.activeElement === $("#dock")`
 // pressMouse holds the mouse button down on an element.
 func pressMouse(s *stafftest.Screen, selector string) (release func()) {
 	s.T.Helper()
+	x, y := centreOf(s, selector)
+	return pressAt(s, x, y, 1)
+}
+
+func centreOf(s *stafftest.Screen, selector string) (x, y float64) {
+	s.T.Helper()
 	s.WaitInView("press", selector)
 
-	var x, y float64
 	centre := fmt.Sprintf(`((r) => [r.x + r.width / 2, r.y + r.height / 2].join(" "))($(%q).getBoundingClientRect())`, selector)
 	if _, err := fmt.Sscan(s.Text(centre), &x, &y); err != nil {
 		s.T.Fatal(err)
 	}
+	return x, y
+}
 
-	s.Do(chromedp.MouseEvent("mousePressed", x, y, chromedp.ButtonLeft, chromedp.ClickCount(1)))
-	return func() { s.Do(chromedp.MouseEvent("mouseReleased", x, y, chromedp.ButtonLeft, chromedp.ClickCount(1))) }
+// pressAt begins the nth click of a series.
+func pressAt(s *stafftest.Screen, x, y float64, n int) (release func()) {
+	s.T.Helper()
+	s.Do(chromedp.MouseEvent("mousePressed", x, y, chromedp.ButtonLeft, chromedp.ClickCount(n)))
+	return func() { s.Do(chromedp.MouseEvent("mouseReleased", x, y, chromedp.ButtonLeft, chromedp.ClickCount(n))) }
 }
 
 func TestBrowserLostClaimSendsNothingToOpenChat(t *testing.T) {
@@ -114,6 +124,32 @@ func TestBrowserTypingAfterIgnoredClickClaimsNothing(t *testing.T) {
 	s.WaitFor(`$("#pane-name").textContent === "Hal" && document.activeElement === $("#pane-text") && $("#pane-text").value === ""`)
 	if got := v.Transcript(hal); len(got) != 1 {
 		t.Errorf("Hal's transcript = %q, want only his question", got)
+	}
+}
+
+func TestBrowserDoubleClickClaimsOnce(t *testing.T) {
+	for path, claim := range map[string]string{"/board": "#list-waiting .take", "/faqs": "#ring .main"} {
+		t.Run(path[1:], func(t *testing.T) {
+			v := stafftest.NewLive(t, lastingSessions)
+			s, _ := startShift(t, v)
+			s.Resize(1600, 800)
+			s.Open(path)
+			v.OpenChat("p2", "Gus", "Is my fine paid?")
+			v.OpenChat("p3", "Hal", "Can I renew?")
+			s.WaitFor(`$("` + claim + `")?.ariaLabel.startsWith("Claim 1") && $("#waiting-chats").textContent === "2"`)
+
+			const typingToGus = `$("#pane-name").textContent === "Gus" && document.activeElement === $("#pane-text")`
+			s.Click(claim)
+			s.WaitFor(typingToGus + ` && $("` + claim + `")?.ariaLabel.startsWith("Claim 2")`)
+			x, y := centreOf(s, claim)
+			pressAt(s, x, y, 2)()
+			if !s.EvalBool(typingToGus + ` && !$(".ignored-click")`) {
+				t.Fatal("the second click moved the focus or caused a warning")
+			}
+
+			s.Click(claim)
+			s.WaitFor(`$("#pane-name").textContent === "Hal"`)
+		})
 	}
 }
 
