@@ -153,6 +153,28 @@ func TestBrowserDoubleClickClaimsOnce(t *testing.T) {
 	}
 }
 
+func TestBrowserDoubleClickKeepsCursorInChat(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	s, _ := startShift(t, v)
+	v.OpenChat("p2", "Gus", "Is my fine paid?")
+	hal := v.OpenChat("p3", "Hal", "Can I renew?")
+	v.Do("ben", &desk.ClaimChat{Chat: hal})
+	v.Do("ben", &desk.TransferChat{Chat: hal, To: "ana"})
+	s.WaitFor(`$("#list-offered li")`)
+	s.Click("#list-waiting .chat-row")
+
+	for _, button := range []string{"#pane-do [data-command=claim]", "#list-offered .not-now"} {
+		x, y := centreOf(s, button)
+		s.Click(button)
+		s.WaitFor(`!$("` + button + `")?.checkVisibility() && !$("#list-waiting li") && document.activeElement === $("#pane-text")`)
+
+		pressAt(s, x, y, 2)()
+		if !s.EvalBool(`$("#pane-name").textContent === "Gus" && document.activeElement === $("#pane-text") && !$(".ignored-click")`) {
+			t.Fatalf("%s: the second click moved the focus or caused a warning", button)
+		}
+	}
+}
+
 func TestBrowserMovedTicketRowIgnoresClick(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
 	v.OpenTicket("Is there a map?", "jo@patron.example")

@@ -171,8 +171,12 @@ export class Dock {
 
   /** Opens a chat that was asked for a moment ago. Whoever writes something else by now goes on with that. */
   private arrive(n: number, still: () => boolean): void {
-    if (still()) this.open(n);
-    else if (n !== this.pane.number) this.notices.add(`Chat ${n} is yours. Open it from your chats when you are ready.`, { routine: true });
+    if (still()) {
+      this.open(n);
+      if (this.chat(n).head) this.pane.home(); // a previewed chat may not be marked as writable yet
+    } else if (n !== this.pane.number) {
+      this.notices.add(`Chat ${n} is yours. Open it from your chats when you are ready.`, { routine: true });
+    }
   }
 
   /** Somebody has clicked the notification of a chat. One's own opens; for any other the cursor leaves the field of the open chat. */

@@ -1,15 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 
+const answerButtons: string = ".lists .take, .lists .not-now, .ringing button, #pane-do .main";
+
 /**
- * Ignores the second half of a double click on Claim, which lands on whatever has taken the button's
- * place. Call it before guardClicks, which would otherwise say that nothing happened.
+ * Ignores the second half of a double click that claims or declines a chat. It lands on whatever has
+ * taken the button's place. Call this before guardClicks, which would say that nothing happened.
  */
 export function ignoreDoubleClaims(): void {
-  let claimed: boolean = false;
+  let answered: boolean = false;
   let ignoring: boolean = false;
 
   const recordClick = (event: MouseEvent): void => {
-    claimed = (event.target as Element).closest(".lists .take, .ringing .main") !== null;
+    answered = (event.target as Element).closest(answerButtons) !== null;
   };
   const reset = (): void => {
     ignoring = false;
@@ -20,8 +22,8 @@ export function ignoreDoubleClaims(): void {
     event.stopImmediatePropagation();
   };
   const press = (event: MouseEvent): void => {
-    ignoring = claimed && event.detail === 2;
-    claimed = false;
+    ignoring = answered && event.detail === 2;
+    answered = false;
     ignore(event);
   };
 
