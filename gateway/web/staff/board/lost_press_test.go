@@ -175,6 +175,21 @@ func TestBrowserDoubleClickKeepsCursorInChat(t *testing.T) {
 	}
 }
 
+func TestBrowserClaimDoesNotContinueUnfinishedNote(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	s, _ := startShift(t, v)
+	v.OpenChat("p2", "Gus", "Is my fine paid?")
+	s.Click("#list-waiting .chat-row")
+	s.WaitFor(`$("#pane-text").placeholder === "Internal note or command"`)
+	s.Click("#pane-text")
+	s.Press("He was rude")
+
+	s.Click("#pane-do [data-command=claim]")
+	s.WaitFor(`$("#pane-text").placeholder === "Reply to Gus" && document.activeElement === $("#pane-title")`)
+	s.Say("Hi Gus")
+	s.WaitFor(`$("#pane-text").value === "He was rude"`)
+}
+
 func TestBrowserMovedTicketRowIgnoresClick(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
 	v.OpenTicket("Is there a map?", "jo@patron.example")

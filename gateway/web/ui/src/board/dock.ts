@@ -173,7 +173,7 @@ export class Dock {
   private arrive(n: number, still: () => boolean): void {
     if (still()) {
       this.open(n);
-      if (this.chat(n).head) this.pane.home(); // a previewed chat may not be marked as writable yet
+      if (this.chat(n).head) this.pane.focusAfterPreview();
     } else if (n !== this.pane.number) {
       this.notices.add(`Chat ${n} is yours. Open it from your chats when you are ready.`, { routine: true });
     }

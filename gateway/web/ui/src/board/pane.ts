@@ -171,6 +171,12 @@ export class Pane {
     (this.chat?.head?.writable ? this.box : $("pane-title")).focus();
   }
 
+  /** Focuses a chat that was just claimed, and may not be marked as writable yet. Text from its preview may be a private note. */
+  focusAfterPreview(): void {
+    if (this.box.value) $("pane-title").focus();
+    else this.home();
+  }
+
   /** Puts the cursor into the field of the open chat, if there is one. */
   home(): void {
     if (!this.chat) return;
