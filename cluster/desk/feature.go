@@ -871,7 +871,7 @@ const (
 	featureFailedTransferOwed feature = level12
 )
 
-// Level 13 is not released yet, so new features go here.
+// Features of level 13.
 const (
 	// featureUndoKeepsOmittedCc leaves a Cc deselected when a reply is undone, if the requester has
 	// omitted that Cc since the reply was written. The same goes for a draft whose recipients are pinned.

@@ -33,8 +33,9 @@ const (
 	NinthRelease    = "a916477432a265fbb5609e346a780e42a911ac81" // 0.9.0
 	TenthRelease    = "00c783c5989961ce37a21273dccbd74e39013d8b" // 0.10.0
 	EleventhRelease = "ff5cbf16790fde5fcf2e01f4c2cbd83b03f0a02d" // 0.11.0
+	TwelfthRelease  = "6b16aa6b9c6b67a86082934e296b8a9fe48bcffc" // 0.12.0
 
-	LastRelease = EleventhRelease
+	LastRelease = TwelfthRelease
 )
 
 // Release is a version from which desks must be able to upgrade.
@@ -57,6 +58,7 @@ func Releases() []Release {
 		{NinthRelease, 10},
 		{TenthRelease, 11},
 		{EleventhRelease, 12},
+		{TwelfthRelease, 13},
 	}
 }
 
