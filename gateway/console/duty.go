@@ -3,6 +3,7 @@
 package console
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -102,8 +103,12 @@ func dutyText(r desk.Reader, me string, state desk.DutyState, until, now desk.Ti
 		span = currentShiftsText(r, me, now)
 	}
 
+	closed, _ := OutsideHours(r, me, now)
 	switch state {
 	case desk.DutyOn:
+		if closed != "" {
+			return "You are online" + span + ", but " + closed + ". Going online doesn't change the opening hours."
+		}
 		return "You are online" + span + ": chats ring for you."
 	case desk.DutyAway:
 		return "Your status is away or busy, so chats ring for you only if nobody else claims them."
@@ -113,7 +118,8 @@ func dutyText(r desk.Reader, me string, state desk.DutyState, until, now desk.Ti
 		}
 		return "You are offline" + span + ": no chats ring for you." + unattendedText(r) + offlineWarning(r, me, now)
 	case desk.DutyOffShift:
-		return "You aren't on the rota now: no chats ring for you." + unattendedText(r) + openChatsText(r, me)
+		reason := cmp.Or(wording.Capital(closed), "You aren't on the rota now")
+		return reason + ": no chats ring for you." + unattendedText(r) + openChatsText(r, me)
 	}
 
 	if r.StandbyLapsed() {

@@ -278,6 +278,10 @@ func TestEventsOfTicketsAndShifts(t *testing.T) {
 	addTicket3(s)
 	s.mustDo(staff("ben"), &desk.OpenTicket{Department: "reference", Subject: "Scans", Email: "tim@example.org"})
 	for _, c := range shiftEvents {
+		if c.e.Kind == desk.DutyChanged && c.e.At == 0 {
+			c.e.At = s.Now() // within opening hours
+		}
+
 		s.read(staff(c.to), func(r desk.Reader) error {
 			if got, ok := EventLine(r, c.to, c.e); got != c.want || ok != (c.want != "") {
 				t.Errorf("%s to %s:\n%q, want\n%q", c.e.Kind, c.to, got, c.want)

@@ -272,7 +272,8 @@ func (feed *eventFeed) stream(ctx context.Context) {
 		case <-timer.C:
 		case <-poll:
 			poll = nextPoll(feed.board.Total.Others)
-			if feed.client.board.overview.tracker.seq() > feed.boardSeq {
+			hoursChanged := feed.me.hoursChange != 0 && feed.client.board.Now() >= feed.me.hoursChange
+			if hoursChanged || feed.client.board.overview.tracker.seq() > feed.boardSeq {
 				feed.dirty = true
 			}
 		case <-ctx.Done():

@@ -86,6 +86,9 @@ func (feed *eventFeed) readBoard(ctx context.Context) (*board, error) {
 		}
 		feed.me = me
 		feed.meExpires = (now/selfTTL + 1) * selfTTL
+		if me.hoursChange != 0 {
+			feed.meExpires = min(feed.meExpires, me.hoursChange)
+		}
 	}
 	return feed.client.board.overview.board(ctx, feed.me)
 }

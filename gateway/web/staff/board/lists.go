@@ -63,6 +63,9 @@ type selfStatus struct {
 	Duty    string    `json:"duty"`   // on, away, off, off-shift, gone, no-department
 	Until   desk.Time `json:"until"`  // end of the duty; 0 if open-ended
 	Shifts  string    `json:"shifts"` // upcoming shifts, or how to join a department; "" if not on a rota
+
+	Closed      string    `json:"closed,omitempty"` // see console.OutsideHours
+	hoursChange desk.Time // when Closed may change; 0 if never
 }
 
 // row is a chat in one of the lists.
@@ -127,6 +130,7 @@ func readSelf(r desk.Reader, account string, now desk.Time) (selfStatus, error) 
 		Until:   until,
 		Shifts:  console.OwnShifts(r, account, now, 2),
 	}
+	me.Closed, me.hoursChange = console.OutsideHours(r, account, now)
 	if duty == desk.DutyOff && r.Unresponsive(account) {
 		me.Duty = unresponsive
 	}

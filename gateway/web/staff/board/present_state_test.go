@@ -153,6 +153,11 @@ func TestBrowserOfflineWithOpenChat(t *testing.T) {
 	}
 
 	v.DoAsAdmin(&desk.SetCalendar{Calendar: desk.Calendar{Department: "reference"}}) // closed
+	assertReadable("Your department is closed.")
+	s.Screenshot("closed")
+
+	open := []desk.Interval{{From: v.Store.Now(), To: v.Store.Now().Add(time.Hour)}}
+	v.DoAsAdmin(&desk.SetCalendar{Calendar: desk.Calendar{Department: "reference", Open: open, Shifts: []desk.ShiftInterval{{Staff: "ben", Interval: open[0]}}}})
 	assertReadable("not on the rota")
 	s.Screenshot("off-shift")
 
@@ -163,6 +168,25 @@ func TestBrowserOfflineWithOpenChat(t *testing.T) {
 	s.WaitFor(`$("#duty").dataset.state === "gone"`)
 	s.Open("/board")
 	s.WaitFor(`$("#end-shift").offsetWidth && $("#start").textContent === "Go online"`)
+}
+
+func TestBrowserOutsideOpeningHours(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	s, _ := startShift(t, v)
+	s.Resize(1280, 595)
+	opens := v.Store.Now().Add(7 * time.Minute)
+	v.DoAsAdmin(&desk.SetCalendar{Calendar: desk.Calendar{Department: "reference", Open: []desk.Interval{{From: opens, To: opens.Add(time.Hour)}}}})
+	s.WaitFor(`/^Your department is closed until \d\d:07$/.test($("#shift-status").textContent)`)
+	s.WaitFor(`/^Your department is closed until \d\d:07. Chats won’t ring.$/.test($("#duty").textContent)`)
+
+	s.Click("#duty-on")
+	s.WaitFor(`$("#shift-status").textContent.startsWith("You are online, but your department is closed until")`)
+	s.WaitFor(`$("#duty").textContent.includes("but your department is closed") && $("#duty").offsetWidth > 1`)
+	s.WaitFor(`$("#figures").textContent.includes("1 online, closed")`)
+	s.Screenshot("online-while-closed")
+
+	v.AdvanceClock(7 * time.Minute)
+	s.WaitFor(`$("#shift-status").textContent === "You are online" && !$("#figures").textContent.includes("online, closed")`)
 }
 
 func TestBrowserTimerOffersToEndWaitAfterReply(t *testing.T) {

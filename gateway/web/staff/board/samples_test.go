@@ -28,7 +28,7 @@ func TestBoardSamples(t *testing.T) {
 	b := &board{
 		summary: summary{
 			Now:     1,
-			Me:      selfStatus{"ana", "Ana", "operator", "on", 1, "Your shifts: 9:00."},
+			Me:      selfStatus{"ana", "Ana", "operator", "on", 1, "Your shifts: 9:00.", "your department is closed", 0},
 			Missed:  1,
 			Urgent:  1,
 			Tickets: 1,

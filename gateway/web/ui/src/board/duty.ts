@@ -20,6 +20,13 @@ const words: Record<string, string> = {
   "no-department": "You are not in a department. Chats won’t ring.",
 };
 
+/** Returns the user's status, without a full stop, if their departments' opening hours explain it. Otherwise returns "". */
+export function closedStatus({ duty, closed }: Board["me"]): string {
+  if (!closed) return "";
+  if (duty === "on") return `You are online, but ${closed}`;
+  return duty === "off-shift" ? closed.charAt(0).toUpperCase() + closed.slice(1) : "";
+}
+
 export class Duty {
   private readonly switches = [...$("dock-show").querySelectorAll("input")];
   private readonly choices = [...$("duty-choices").querySelectorAll("button")]; // replace the switch on phones
@@ -56,12 +63,14 @@ export class Duty {
     const hasTimer: boolean = b.me.until > b.now;
     const endsStatus: boolean = duty === "off" || (duty === "on" && show === "online"); // or it was set for an earlier one
     const end = hasTimer && endsStatus ? "until " + clock(b.me.until) : "";
-    const status = (words[duty] ?? "").replace("$", end && " " + end);
+    const closed: string = closedStatus(b.me);
+    const consequence: string = duty === "on" ? "" : " Chats won’t ring.";
+    const status = closed ? `${closed}.${consequence}` : (words[duty] ?? "").replace("$", end && " " + end);
     const previous = $("duty").textContent;
     if (previous && previous !== status) announce(status);
 
     setText($("duty"), status);
-    $("duty").toggleAttribute("data-usual", duty === "on"); // the switch says it
+    $("duty").toggleAttribute("data-usual", duty === "on" && !closed); // the switch says it
     $("duty").dataset["state"] = duty;
     setText($("duty-end"), end);
     $("dock").toggleAttribute("data-has-chats", b.mine.length > 0);

@@ -6,6 +6,7 @@
 import { $, setText } from "../shared/dom";
 import { readPage } from "../shared/page";
 import { icon } from "../staff/icon";
+import { closedStatus } from "./duty";
 import { settings } from "./sound";
 import type { Board } from "./wire";
 
@@ -40,7 +41,7 @@ export class ShiftSummary {
     if (cameBack) clearConfirmation();
     this.duty = b.me.duty;
 
-    setText($("shift-status"), headings[b.me.duty] ?? "You are offline");
+    setText($("shift-status"), closedStatus(b.me) || (headings[b.me.duty] ?? "You are offline"));
     setText($("start"), b.mine.length > 0 ? "Go online" : "Start shift"); // with chats, the dock offers End shift
     const gone: number[] = b.mine.filter((row) => row.gone).map((row) => row.chat);
     const wanted = JSON.stringify([b.urgent, b.missed, b.tickets, b.me.shifts, b.total?.to_tag, b.to_tag, gone]);

@@ -22,7 +22,8 @@ export class Side {
           li.append(make("span", "state", d.name), make("small", "", "tickets only"));
           return li;
         }
-        const who = d.on ? d.on + " online" : d.state === "closed" ? "closed" : d.state === "online" ? "covered by partners" : "no staff online";
+        const online: string = d.state === "closed" ? `${d.on} online, closed` : `${d.on} online`;
+        const who = d.on ? online : d.state === "closed" ? "closed" : d.state === "online" ? "covered by partners" : "no staff online";
         li.append(make("span", "state " + (d.on ? d.state : d.state === "closed" ? "" : "away"), d.name), make("small", "", (d.waiting ? `${d.waiting} waiting, ` : "") + who));
         return li;
       }),

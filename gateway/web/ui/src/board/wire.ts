@@ -48,7 +48,8 @@ export interface Department {
 /** What the board shows beside its lists. */
 export interface Facts {
   now: number;
-  me: { account: string; name: string; role: string; duty: string; until: number; shifts: string };
+  /** closed is a clause such as "your department is closed until 09:00", set outside the hours of all of the user's departments. */
+  me: { account: string; name: string; role: string; duty: string; until: number; shifts: string; closed?: string };
   missed: number;
   urgent: number;
   /** Tickets in which something unread awaits who looks. */
