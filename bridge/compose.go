@@ -45,6 +45,7 @@ type thread struct {
 	address string            // the department's From address
 	quote   *desk.Quote       // nil = none
 	copied  *desk.TicketEntry // what the first email of a forward includes; otherwise nil
+	keys    mail.Keyring      // signs the ticket's tokens
 	plus    desk.MailFact
 	zone    *time.Location
 	due     time.Time // acknowledgements only: see answerDue
@@ -81,7 +82,7 @@ func (b *Bridge) composeThread(ctx context.Context, t *thread) (err error) {
 	x := &desk.ComposeMail{
 		Ticket:    e.Ticket,
 		Entry:     e.N,
-		MessageID: b.keys.MessageID(e.Ticket, e.N, b.cfg.Domain),
+		MessageID: t.keys.MessageID(e.Ticket, e.N, b.cfg.Domain),
 		Date:      desk.At(b.cfg.Now()),
 		From:      t.address,
 		Seq:       t.seq,
@@ -161,6 +162,7 @@ func (b *Bridge) readThread(r desk.Reader, ticket, n uint64) (*thread, error) {
 	}
 
 	t.before = slices.DeleteFunc(t.before, func(o *desk.TicketEntry) bool { return o.N >= e.N })
+	t.keys = b.signer(r, t.ticket.Opened)
 	t.library = b.libraryName(r, t.ticket.Department)
 	t.address = b.fromAddress(r, t.ticket.Department)
 	t.plus = b.plusAddressing(r, t.address)
@@ -255,7 +257,7 @@ func (b *Bridge) draft(t *thread, x *desk.ComposeMail) mail.Draft {
 	}
 
 	if t.plus != desk.MailFactNo {
-		d.ReplyTo = mail.Address{Addr: mail.WithTag(t.address, b.keys.ReplyTag(t.entry.Ticket))}
+		d.ReplyTo = mail.Address{Addr: mail.WithTag(t.address, t.keys.ReplyTag(t.entry.Ticket))}
 	}
 
 	d.To, d.Cc = recipients(t.entry.Recipients, t.ticket, d.From)
@@ -291,7 +293,7 @@ func (b *Bridge) draft(t *thread, x *desk.ComposeMail) mail.Draft {
 	}
 
 	if t.needsFooter() {
-		below += "\n\n" + lang.Mail.Fill("answer.foot", values...) + "\n" + b.keys.RefTag(t.entry.Ticket)
+		below += "\n\n" + lang.Mail.Fill("answer.foot", values...) + "\n" + t.keys.RefTag(t.entry.Ticket)
 	}
 
 	d.Files = t.files

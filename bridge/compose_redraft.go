@@ -49,7 +49,8 @@ func (b *Bridge) redraftNotices(r desk.Reader, e *desk.TicketEntry) (drafts []ma
 }
 
 // redraftOutgoing returns each version of an entry's email. The wording depends on whether the
-// patron's address was verified, and a reply date was promised, at the time.
+// patron's address was verified, and a reply date was promised, at the time. The token in the footer
+// depends on the feature level.
 func (b *Bridge) redraftOutgoing(r desk.Reader, e *desk.TicketEntry) (drafts []mail.Draft) {
 	t, err := b.readThread(r, e.Ticket, e.N)
 	if err != nil {
@@ -62,11 +63,18 @@ func (b *Bridge) redraftOutgoing(r desk.Reader, e *desk.TicketEntry) (drafts []m
 		dates = append(dates, due)
 	}
 
+	signers := []mail.Keyring{t.keys}
+	if t.needsFooter() && r.BindsMailTokens() {
+		signers = append(signers, b.keys)
+	}
+
 	for _, verified := range []bool{false, true} {
 		t.ticket.Verified = verified
 		t.quote = r.QuoteOf(t.ticket, t.entry)
 		for _, t.due = range dates {
-			drafts = append(drafts, b.draft(t, &desk.ComposeMail{}))
+			for _, t.keys = range signers {
+				drafts = append(drafts, b.draft(t, &desk.ComposeMail{}))
+			}
 		}
 	}
 	return drafts

@@ -50,10 +50,10 @@ func TestAcknowledgementOfAQuestion(t *testing.T) {
 	if strings.Contains(string(body), "evil") || strings.Contains(m.Text, "pills") {
 		t.Errorf("the patron's words go to an address that has proved nothing:\n%s", body)
 	}
-	if id, ok := r.b.keys.ParseMessageID(m.MessageID); !ok || id.Ticket != ticket || id.Entry != 2 {
+	if id, ok := r.keysOf(ticket).ParseMessageID(m.MessageID); !ok || id.Ticket != ticket || id.Entry != 2 {
 		t.Errorf("the id is %s", m.MessageID)
 	}
-	if !strings.Contains(m.Text, r.b.keys.RefTag(ticket)) || !strings.Contains(m.Text, "(number 1)") {
+	if !strings.Contains(m.Text, r.keysOf(ticket).RefTag(ticket)) || !strings.Contains(m.Text, "(number 1)") {
 		t.Errorf("the text is %s", m.Text)
 	}
 
@@ -254,6 +254,7 @@ func TestSameMailOnAnyNode(t *testing.T) {
 		entry:   e,
 		library: "Main Library",
 		address: "help@desk.test",
+		keys:    a.b.keys,
 	}
 
 	x := &desk.ComposeMail{MessageID: a.b.keys.MessageID(7, 3, "desk.test"), Date: 1790000000000}

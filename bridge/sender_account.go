@@ -117,6 +117,11 @@ func (s *sender) send(ctx context.Context, m *desk.MailOut) {
 		s.report(ctx, m.ID, &desk.MailFailed{ID: m.ID, Term: s.term, Why: "the stored message is damaged or missing"})
 		return
 	}
+
+	var out outbox.Mail
+	if err == nil {
+		out, err = desk.Get(ctx, s.b.store, s.b.node(), func(r desk.Reader) outbox.Mail { return s.b.envelope(r, a.mailAccount, m) })
+	}
 	if err != nil {
 		s.report(ctx, m.ID, &desk.MailDeferred{
 			ID:   m.ID,
@@ -136,7 +141,6 @@ func (s *sender) send(ctx context.Context, m *desk.MailOut) {
 
 	conn := a.acquire()
 	secretTime := a.changedAt()
-	out := s.b.envelope(a.mailAccount, m)
 	out.To = to
 	out.Body = body
 
@@ -191,12 +195,12 @@ func (s *sender) await(ctx context.Context, id uint64) {
 
 // envelope chooses the envelope sender. If the desk has its own listener, this is a VERP address,
 // with the plain address as a fallback for servers that reject it.
-func (b *Bridge) envelope(a *mailAccount, m *desk.MailOut) outbox.Mail {
+func (b *Bridge) envelope(r desk.Reader, a *mailAccount, m *desk.MailOut) outbox.Mail {
 	switch only := a.route.Config.EnvelopeFrom; {
 	case only != "":
 		return outbox.Mail{From: only}
 	case b.cfg.Listen != nil:
-		return outbox.Mail{From: b.keys.BounceAddress(m.ID, b.cfg.Domain), Plain: m.From}
+		return outbox.Mail{From: b.signer(r, m.QueuedAt).BounceAddress(m.ID, b.cfg.Domain), Plain: m.From}
 	}
 	return outbox.Mail{From: m.From}
 }

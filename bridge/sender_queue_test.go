@@ -138,7 +138,7 @@ func TestQueuedMailUsesItsDepartmentsNewAccount(t *testing.T) {
 
 		want := ""
 		if plus == desk.MailFactYes {
-			want = mail.WithTag(from.Addr, r.b.keys.ReplyTag(ticket))
+			want = mail.WithTag(from.Addr, r.keysOf(ticket).ReplyTag(ticket))
 		}
 		if got := sent.Header.Text("Reply-To"); got != want {
 			t.Errorf("Reply-To: got %q, want %q", got, want)

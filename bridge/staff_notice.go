@@ -125,9 +125,10 @@ func (b *Bridge) staffDraft(r desk.Reader, n *desk.StaffNotice) (d mail.Draft, n
 	}
 
 	if token != nil {
-		d.MessageID = b.keys.StaffMessageID(t.Number, token.Number, noticeID, b.cfg.Domain)
+		keys := b.signer(r, t.Opened)
+		d.MessageID = keys.StaffMessageID(t.Number, token.Number, noticeID, b.cfg.Domain)
 		if b.plusAddressing(r, from) != desk.MailFactNo {
-			d.ReplyTo = mail.Address{Addr: mail.WithTag(from, b.keys.StaffTag(t.Number, token.Number))}
+			d.ReplyTo = mail.Address{Addr: mail.WithTag(from, keys.StaffTag(t.Number, token.Number))}
 		}
 	}
 

@@ -197,7 +197,7 @@ func (w *leakWorld) assertNoLeak() {
 					w.t.Fatalf("%s leaked to %s in:\n%s", secret, side.address, raw)
 				}
 			}
-			w.give(side, m.MessageID, m.ReplyTo[0].Addr, w.b.keys.RefTag(side.ticket))
+			w.give(side, m.MessageID, m.ReplyTo[0].Addr, w.keysOf(side.ticket).RefTag(side.ticket))
 		}
 	}
 }

@@ -171,9 +171,15 @@ func (ib *Inbox) analyse(ctx context.Context, e Envelope, s *spool) (*ingest, er
 		e.Department = departments.forMessage(m, ib.cfg.Domain)
 	}
 
+	records := ib.newTokenRecords(ctx)
+	own.Keys = own.Keys.WithRecords(records)
+
 	x := ib.newIngest(ctx, e, m, s, own)
 	if err := ib.checkStaffReply(ctx, x, m.To, own); err != nil {
 		return nil, fmt.Errorf("check staff reply: %w", err)
+	}
+	if records.err != nil {
+		return nil, records.err
 	}
 
 	x.links, err = ib.findLinks(ctx, m, s)

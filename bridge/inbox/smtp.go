@@ -128,8 +128,12 @@ func (s *session) Rcpt(to string, _ *smtp.RcptOptions) error {
 		return tempFailure()
 	}
 
-	id, ok := departments.forAddress(a, own.Keys, to)
-	if !ok {
+	records := d.newTokenRecords(s.ctx)
+	id, ok := departments.forAddress(a, own.Keys.WithRecords(records), to)
+	if records.err != nil {
+		return tempFailure()
+	}
+	if !ok && !records.mailDeleted { // the bounce of a deleted email can still name its ticket
 		return reply(550, 5, 1, 1, "there is no such department here")
 	}
 

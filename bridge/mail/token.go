@@ -28,6 +28,8 @@ type Keyring struct {
 	keys    []Key
 	expired func(id byte) bool // may be nil
 	forks   func() []desk.Fork // may be nil
+	created desk.Time          // see BoundTo
+	records Records            // may be nil
 }
 
 // WithExpiry returns a copy of r that rejects the tokens of a key once expired reports true for its
@@ -85,20 +87,22 @@ func (r Keyring) sign(p purpose, domain string, numbers ...uint64) string {
 	if len(r.keys) == 0 {
 		return ""
 	}
-	return mac(r.keys[0], r.forkedPurposes(p, numbers[0])[0], domain, numbers...)
+	return mac(r.keys[0], r.forkedPurposes(p, numbers[0])[0].boundTo(r.created), domain, numbers...)
 }
 
 func (r Keyring) verify(token string, p purpose, domain string, numbers ...uint64) bool {
 	token = strings.ToLower(token)
-	for _, k := range r.keys {
-		if token != "" && token[0] == k.ID {
-			expired := r.expired != nil && r.expired(k.ID)
-			return !expired && slices.ContainsFunc(r.forkedPurposes(p, numbers[0]), func(p purpose) bool {
-				return hmac.Equal([]byte(token), []byte(mac(k, p, domain, numbers...)))
-			})
-		}
+	i := slices.IndexFunc(r.keys, func(k Key) bool { return token != "" && token[0] == k.ID })
+	if i < 0 || (r.expired != nil && r.expired(token[0])) {
+		return false
 	}
-	return false
+
+	matches := func(created desk.Time) bool {
+		return slices.ContainsFunc(r.forkedPurposes(p, numbers[0]), func(p purpose) bool {
+			return hmac.Equal([]byte(token), []byte(mac(r.keys[i], p.boundTo(created), domain, numbers...)))
+		})
+	}
+	return matches(0) || matches(r.createdAt(p, numbers[0]))
 }
 
 const (

@@ -881,3 +881,10 @@ const (
 	// because its sender is not verified or not staff.
 	featureUnsentReplyNotices feature = level13
 )
+
+// Features of level 14.
+const (
+	// featureBoundMailTokens binds the tokens in outgoing email to the creation time of their ticket or
+	// email. Earlier releases cannot verify those. Apply does not depend on it.
+	featureBoundMailTokens feature = level14
+)

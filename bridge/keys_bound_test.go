@@ -1,0 +1,230 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package bridge
+
+import (
+	"crypto/rand"
+	"net"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"refdesk/bridge/mail"
+	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/desktest"
+)
+
+// keysOf returns the keys that sign a ticket's tokens.
+func (r *rig) keysOf(ticket uint64) (keys mail.Keyring) {
+	r.t.Helper()
+	r.desk.Read(func(rd desk.Reader) error {
+		t, err := rd.TicketItself(ticket)
+		if err == nil {
+			keys = r.b.signer(rd, t.Opened)
+		}
+		return err
+	})
+	return keys
+}
+
+// sendAnswer returns the email for a new reply to a ticket.
+func (r *rig) sendAnswer(ticket uint64) *mail.Message {
+	r.t.Helper()
+	n := r.answer(ticket, "Shelf 4.")
+	r.b.composePending(r.t.Context())
+	m, _ := r.parsed(ticket, n)
+	return m
+}
+
+func (r *rig) receiveRaw(header, body string) desk.Reply {
+	r.t.Helper()
+	raw := header + "\nMessage-ID: <" + rand.Text() + "@patron.test>\n\n" + body
+	reply, err := r.b.inbox.Receive(r.t.Context(), envelope(), strings.NewReader(raw))
+	if err != nil {
+		r.t.Fatal(err)
+	}
+	return reply
+}
+
+// assertThreads checks for each token in sent whether a reply with only that token reaches a ticket.
+func (r *rig) assertThreads(from string, sent *mail.Message, ticket uint64, want bool) {
+	r.t.Helper()
+	for token, reply := range map[string]struct{ header, quote string }{
+		"reply address": {"To: " + sent.ReplyTo[0].Addr, ""},
+		"Message-ID":    {"In-Reply-To: " + sent.MessageID, ""},
+		"footer":        {"To: help@desk.test", sent.Text},
+	} {
+		got := r.receiveRaw("From: "+from+"\nSubject: "+token+"\n"+reply.header, rand.Text()+"\n\n"+reply.quote)
+		if (got.Ticket == ticket) != want {
+			r.t.Errorf("by %s: got ticket %d, want it to be %d: %t", token, got.Ticket, ticket, want)
+		}
+	}
+}
+
+// newRevertedRigs returns two desks with the same key, on which ticket 1 belongs to different patrons.
+func newRevertedRigs(t *testing.T) (lost, reverted *rig) {
+	lost = newRig(t)
+	lost.desk.Ask("Ann", "ann@patron.test", "May Ann renew?")
+
+	reverted = newRig(t)
+	reverted.desk.Advance(time.Minute)
+	reverted.desk.Ask("Bob", "bob@patron.test", "May Bob renew?")
+	return lost, reverted
+}
+
+func TestRevertedDeskRejectsLostTokens(t *testing.T) {
+	lost, reverted := newRevertedRigs(t)
+	toAnn := lost.sendAnswer(1)
+	toBob := reverted.sendAnswer(1)
+	if toAnn.MessageID == toBob.MessageID {
+		t.Errorf("Message-ID %s was used again", toAnn.MessageID)
+	}
+
+	reverted.assertThreads("ann@patron.test", toAnn, 1, false)
+	reverted.assertThreads("bob@patron.test", toBob, 1, true)
+}
+
+func TestRevertedDeskRejectsLostStaffTokens(t *testing.T) {
+	lost, reverted := newRevertedRigs(t)
+	notify := func(r *rig) (d mail.Draft) {
+		r.staffByMail("ana@staff.example")
+		r.desk.Admin(&desk.AssignTicket{Ticket: 1, To: "ana"})
+		r.desk.Read(func(rd desk.Reader) (err error) {
+			d, _, err = r.b.staffDraft(rd, &desk.StaffNotice{Kind: desk.StaffAssigned, Ticket: 1, Account: "ana"})
+			return err
+		})
+		return d
+	}
+
+	for r, want := range map[*rig]bool{lost: false, reverted: true} {
+		reverted.staffByMail("ana@staff.example")
+		d := notify(r)
+		for _, header := range []string{"To: " + d.ReplyTo.Addr, "In-Reply-To: " + d.MessageID} {
+			got := reverted.receiveRaw("From: ana@staff.example\n"+header, rand.Text())
+			if (got.Ticket == 1) != want {
+				t.Errorf("%s: got ticket %d, want it to be 1: %t", header, got.Ticket, want)
+			}
+		}
+	}
+}
+
+func TestRevertedDeskRejectsLostBounces(t *testing.T) {
+	lost, reverted := newRevertedRigs(t)
+	lost.sendAnswer(1)
+	reverted.sendAnswer(1)
+
+	for r, want := range map[*rig]bool{lost: false, reverted: true} {
+		sent := r.desk.Mails(1)[1]
+		r.b.cfg.Listen = &net.TCPListener{} // enables VERP
+		var verp string
+		r.desk.Read(func(rd desk.Reader) error {
+			verp = r.b.envelope(rd, r.b.accounts.forAddress(sent.From), sent).From
+			return nil
+		})
+
+		const report = "From: MAILER-DAEMON@patron.test\nContent-Type: multipart/report; report-type=delivery-status; boundary=b\n"
+		status := "--b\nContent-Type: message/delivery-status\n\nReporting-MTA: dns; patron.test\n\n" +
+			"Final-Recipient: rfc822; " + sent.To[0] + "\nAction: failed\nStatus: 5.1.1\n\n"
+		returned := "--b\nContent-Type: text/rfc822-headers\n\nMessage-ID: " + sent.MessageID + "\n\n"
+		for by, got := range map[string]desk.Reply{
+			"VERP":       reverted.receiveRaw(report+"To: "+verp, status+"--b--\n"),
+			"Message-ID": reverted.receiveRaw(report+"To: help@desk.test", status+returned+"--b--\n"),
+		} {
+			if (got.Ticket == 1) != want {
+				t.Errorf("bounce from %s by %s: got %+v, want it in ticket 1: %t", sent.To[0], by, got, want)
+			}
+		}
+	}
+}
+
+func TestBoundTokensOutliveChanges(t *testing.T) {
+	const ann = "ann@patron.test"
+	for name, change := range map[string]func(r *rig){
+		"merge": func(r *rig) {
+			r.desk.Staff("ana", &desk.MergeTickets{Ticket: 1, Into: r.desk.Ask("Bob", "bob@patron.test", "May Bob renew?")})
+		},
+		"key rotation": func(r *rig) {
+			r.cfg.DeskKeys = append([]mail.Key{{ID: 'b', Secret: []byte("the second key of the desk")}}, r.cfg.DeskKeys...)
+			r.newBridge()
+		},
+		"restore": func(r *rig) {
+			r.cfg.Forks = func() []desk.Fork { return []desk.Fork{{ID: "A", Number: 1, Mail: 2}} }
+			r.newBridge()
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := newRig(t)
+			sent := r.sendAnswer(r.desk.Ask("Ann", ann, "May Ann renew?"))
+			r.desk.Advance(time.Minute)
+			change(r)
+			r.assertThreads(ann, sent, 1, true)
+		})
+	}
+}
+
+func TestSplitAndForwardHaveTheirOwnBoundTokens(t *testing.T) {
+	const ann = "ann@patron.test"
+	r := newRig(t)
+	sent := r.sendAnswer(r.desk.Ask("Ann", ann, "May Ann renew?"))
+	other := r.receiveRaw("From: "+ann+"\nTo: "+sent.ReplyTo[0].Addr, "Another matter.")
+
+	r.desk.Advance(time.Minute)
+	split := r.desk.Staff("ana", &desk.SplitTicket{Ticket: 1, Entry: other.Entry}).Ticket
+	r.desk.Advance(time.Minute)
+	forward := r.desk.Staff("ana", &desk.ForwardTicket{Ticket: 1, To: []string{expertAddress}, Text: "Can you check?"}).Ticket
+
+	r.assertThreads(ann, r.sendAnswer(split), split, true)
+	r.assertThreads(expertAddress, r.sendAnswer(forward), forward, true)
+	r.assertThreads(ann, sent, 1, true)
+}
+
+func TestBoundTokensOfErasedAndMissingTickets(t *testing.T) {
+	const ann = "ann@patron.test"
+	r := newRig(t)
+	sent := r.sendAnswer(r.desk.Ask("Ann", ann, "May Ann renew?"))
+	r.desk.Admin(&desk.Erase{Ticket: 1})
+	r.desk.Admin(&desk.ContinueErasure{})
+
+	r.assertThreads(ann, sent, 1, false)
+	own, err := r.b.inbox.Receive(t.Context(), envelope(), strings.NewReader("From: help@desk.test\nMessage-ID: "+sent.MessageID+"\n\nShelf 4."))
+	if err != nil || own.Value != desk.ResultOwn {
+		t.Errorf("copy of an erased ticket's email: got %+v, %v, want it recognised", own, err)
+	}
+
+	if got := newRig(t).receiveRaw("From: "+ann+"\nTo: "+sent.ReplyTo[0].Addr, "Thanks."); got.Value != desk.ResultNew {
+		t.Errorf("reply to a missing ticket: got %+v, want a new ticket", got)
+	}
+}
+
+func TestTokensAreBoundFromLevel14(t *testing.T) {
+	const ann = "ann@patron.test"
+	r := newRig(t)
+	r.desk.Store = desktest.NewLiveStore(r.desk.Now)
+	r.desk.Admin(&desk.RaiseLevel{Level: 13})
+	r.desk.Admin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", Default: true}})
+	r.desk.Admin(&desk.SetStaff{New: true, Staff: desk.Staff{
+		Account: "ana", Name: "Ana", PublicName: "Ana", Role: desk.RoleOperator, Departments: []string{"reference"},
+	}})
+
+	before := r.sendAnswer(r.desk.Ask("Ann", ann, "May Ann renew?"))
+	if _, ok := r.b.keys.ParseMessageID(before.MessageID); !ok || !strings.Contains(before.Text, r.b.keys.RefTag(1)) {
+		t.Errorf("level 13: got %s and %q, want unbound tokens", before.MessageID, before.Text)
+	}
+
+	r.desk.Admin(&desk.RaiseLevel{Level: desk.Level})
+	after := r.sendAnswer(1)
+	if after.ReplyTo[0] == before.ReplyTo[0] || !slices.Contains(after.References, before.MessageID) {
+		t.Errorf("got %v and references %v, want a new reply address and %s", after.ReplyTo, after.References, before.MessageID)
+	}
+	r.assertThreads(ann, before, 1, true)
+	r.assertThreads(ann, after, 1, true)
+
+	entry := r.entry(1, 3)
+	r.desk.Read(func(rd desk.Reader) error {
+		if !slices.ContainsFunc(r.b.redraft(rd, entry), func(d mail.Draft) bool { return strings.Contains(d.Text, r.b.keys.RefTag(1)) }) {
+			t.Error("no redrafted email has the footer that was sent")
+		}
+		return nil
+	})
+}
