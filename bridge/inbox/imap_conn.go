@@ -48,6 +48,8 @@ type imapConn struct {
 	delim                        string // hierarchy delimiter
 	prefix                       string // namespace prefix for the folders we create
 
+	hasKeywords bool // the configured folder stores custom keywords
+
 	subscribed []string // folders for which this connection has sent SUBSCRIBE
 }
 

@@ -36,6 +36,13 @@ func (b *Mailbox) moveJob() lifetime.Job {
 // without UIDPLUS nothing is deleted. (go-imap's Client.Move fallback deletes even if COPY failed.)
 func (b *Mailbox) archive(ctx context.Context, c *imapConn, cur *cursor, uid imap.UID, folder string) error {
 	set := imap.UIDSetNum(uid)
+	if folder == folderDone && c.hasKeywords {
+		err := c.do("mark message as filed", func() error { return c.flag(set, filedKeyword) })
+		if err != nil && !isServerError(err) {
+			return err
+		}
+	}
+
 	err := c.withTimeout(func() error { return c.move(set, folder) })
 	switch {
 	case err == nil:

@@ -64,6 +64,7 @@ type Mailbox struct {
 	justAdded   bool                      // this is the account's first connection attempt
 	passFailed  bool                      // the last receiveAll failed while processing messages
 	outage      fetchOutage
+	lost        lostCheck
 }
 
 // retryState counts a message's failed attempts and schedules the next one.
@@ -208,6 +209,9 @@ func (b *Mailbox) serve(ctx context.Context) error {
 	}
 
 	for {
+		if err := b.checkLost(ctx, c, cur); err != nil {
+			return err
+		}
 		if err := b.receiveAll(ctx, c, cur); err != nil {
 			return err
 		}

@@ -25,14 +25,20 @@ func (b *Mailbox) importSkipped(ctx context.Context, c *imapConn, m *cursor) err
 	if err != nil {
 		return err
 	}
+	lost, err := b.importLost(ctx, c, m, state)
+	if err != nil {
+		return err
+	}
 	unknown, err := b.importUnknown(ctx, c, m, state)
 	if err != nil {
 		return err
 	}
 
+	b.lost = lostCheck{} // its findings are outdated
 	return b.updateState(ctx, func(s *desk.MailboxState) {
 		s.Unknown = unknown
 		s.Restored = restored
+		s.Lost = lost
 		s.Importing = false
 	})
 }
@@ -79,7 +85,7 @@ func (b *Mailbox) importRestored(ctx context.Context, c *imapConn, m *cursor, st
 		return left, nil
 	}
 
-	err = c.eachOwnFolder(func(all []messageInfo) error {
+	err = c.eachOwnFolder(ownFolders, func(all []messageInfo) error {
 		for _, x := range all {
 			if !state.Restored.Covers(desk.At(x.received)) {
 				continue
@@ -102,12 +108,39 @@ func (b *Mailbox) importRestored(ctx context.Context, c *imapConn, m *cursor, st
 	if err != nil {
 		return left, err
 	}
+	return left, b.returnToFolder(c, m)
+}
 
-	box, err := b.selectFolder(c, false)
-	if err == nil && box.UIDValidity != m.Validity {
-		err = errUIDValidity
+// importLost ingests the emails that checkLost reported. It returns those that failed.
+func (b *Mailbox) importLost(ctx context.Context, c *imapConn, m *cursor, state desk.MailboxState) (left desk.SkippedMail, err error) {
+	if state.Lost.Count == 0 {
+		return left, nil
 	}
-	return left, err
+
+	err = c.eachOwnFolder([]string{folderDone}, func(all []messageInfo) error {
+		for _, x := range all {
+			if !state.Lost.Covers(desk.At(x.received)) || !c.mayBeLost(x, state) {
+				continue
+			}
+
+			var folder string
+			known, err := b.isRecorded(ctx, c, x, state)
+			if err == nil && !known {
+				folder, err = b.importOne(ctx, c, x.uid, true)
+			}
+			if err != nil {
+				return err
+			}
+			if folder == folderFailed {
+				left.Add(desk.At(x.received))
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		return left, err
+	}
+	return left, b.returnToFolder(c, m)
 }
 
 // importOne ingests an email of the selected folder and returns the folder in which it belongs. An

@@ -24,8 +24,21 @@ func (b *Mailbox) checkRestored(ctx context.Context, c *imapConn, state desk.Mai
 	}
 
 	var missing desk.SkippedMail
-	err = c.eachOwnFolder(func(all []messageInfo) error {
-		return b.countMissing(ctx, c, all, state, &missing)
+	search := missingSearch{
+		required: func(x messageInfo) bool { // reported before
+			return state.Restored.Covers(desk.At(x.received)) || state.Lost.Covers(desk.At(x.received))
+		},
+		isKnown: func(x messageInfo) (bool, error) {
+			known, _, err := b.inspect(ctx, c, x.uid)
+			return known, err
+		},
+	}
+	err = c.eachOwnFolder(ownFolders, func(all []messageInfo) error {
+		found, err := search.run(slices.DeleteFunc(all, func(x messageInfo) bool { return x.dismissed(state) }))
+		for _, x := range found {
+			missing.Add(desk.At(x.received))
+		}
+		return err
 	})
 	if err != nil {
 		return err
@@ -34,13 +47,20 @@ func (b *Mailbox) checkRestored(ctx context.Context, c *imapConn, state desk.Mai
 	return b.updateState(ctx, func(s *desk.MailboxState) {
 		s.Epoch = now.Epoch
 		s.Restored = missing
+		s.Lost = desk.SkippedMail{}
 		s.Importing = false
 	})
 }
 
-// countMissing adds the unknown emails of the selected folder to missing. It searches backwards in
-// both filing order and arrival order, which differ after an import or a resync.
-func (b *Mailbox) countMissing(ctx context.Context, c *imapConn, all []messageInfo, state desk.MailboxState, missing *desk.SkippedMail) error {
+// missingSearch looks for filed emails that are missing from the records.
+type missingSearch struct {
+	required func(messageInfo) bool // selects the emails to inspect even beyond knownRun
+	isKnown  func(messageInfo) (bool, error)
+}
+
+// run returns the unknown emails in all. It searches backwards in both filing order and arrival
+// order, which differ after an import or a resync.
+func (s missingSearch) run(all []messageInfo) (missing []messageInfo, err error) {
 	byArrival := slices.Clone(all)
 	slices.SortStableFunc(byArrival, func(x, y messageInfo) int { return x.received.Compare(y.received) })
 
@@ -48,19 +68,17 @@ func (b *Mailbox) countMissing(ctx context.Context, c *imapConn, all []messageIn
 	for _, order := range [][]messageInfo{all, byArrival} {
 		run := 0
 		for _, x := range slices.Backward(order) {
-			reported := state.Restored.Covers(desk.At(x.received)) // after an earlier restore
-			if x.dismissed(state) || (run >= knownRun && !reported) {
+			if run >= knownRun && !s.required(x) {
 				continue
 			}
 
 			if _, seen := known[x.uid]; !seen {
-				var err error
-				known[x.uid], _, err = b.inspect(ctx, c, x.uid)
+				known[x.uid], err = s.isKnown(x)
 				if err != nil {
-					return err
+					return nil, err
 				}
 				if !known[x.uid] {
-					missing.Add(desk.At(x.received))
+					missing = append(missing, x)
 				}
 			}
 
@@ -70,28 +88,47 @@ func (b *Mailbox) countMissing(ctx context.Context, c *imapConn, all []messageIn
 			}
 		}
 	}
-	return nil
+	return missing, nil
 }
 
-// eachOwnFolder selects each non-empty folder that the desk files mail in, read-only, and calls
-// visit with its emails.
-func (c *imapConn) eachOwnFolder(visit func([]messageInfo) error) error {
+// ownFolders are the folders in which the desk files mail.
+var ownFolders = []string{folderDone, folderTooLarge, folderFailed}
+
+// ownPaths returns the full names that some of our folders may have.
+func (c *imapConn) ownPaths(folders ...string) (paths []string) {
 	for _, prefix := range []string{"", "INBOX" + c.delim} {
-		for _, folder := range []string{folderDone, folderTooLarge, folderFailed} {
-			all, err := c.examine(prefix + parentFolder + c.delim + folder)
-			if err == nil && len(all) > 0 {
-				err = visit(all)
-			}
-			if err != nil {
-				return err
-			}
+		for _, folder := range folders {
+			paths = append(paths, prefix+parentFolder+c.delim+folder)
+		}
+	}
+	return paths
+}
+
+// eachOwnFolder selects each of the given folders that is not empty, read-only, and calls visit with
+// its emails.
+func (c *imapConn) eachOwnFolder(folders []string, visit func([]messageInfo) error) error {
+	for _, path := range c.ownPaths(folders...) {
+		hasMail, err := c.examine(path)
+		if err != nil {
+			return err
+		}
+		if !hasMail {
+			continue
+		}
+
+		all, err := c.listMessages(1)
+		if err != nil {
+			return err
+		}
+		if err := visit(all); err != nil {
+			return err
 		}
 	}
 	return nil
 }
 
-// examine selects a folder read-only and lists its emails. A missing folder has none.
-func (c *imapConn) examine(folder string) ([]messageInfo, error) {
+// examine selects a folder read-only, and reports whether it exists and has emails.
+func (c *imapConn) examine(folder string) (bool, error) {
 	var box *imap.SelectData
 	err := c.do("open the folder "+folder, func() error {
 		exists, err := c.folderExists(folder)
@@ -101,10 +138,10 @@ func (c *imapConn) examine(folder string) ([]messageInfo, error) {
 		return err
 	})
 	if err != nil || box == nil || box.NumMessages == 0 {
-		return nil, err
+		return false, err
 	}
 
 	c.folder = folder
 	c.validity = box.UIDValidity
-	return c.listMessages(1)
+	return true, nil
 }

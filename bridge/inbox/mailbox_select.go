@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/emersion/go-imap/v2"
@@ -96,7 +97,17 @@ func (b *Mailbox) selectFolder(c *imapConn, first bool) (box *imap.SelectData, e
 
 	c.folder = b.cfg.Folder
 	c.validity = box.UIDValidity
+	c.hasKeywords = slices.Contains(box.PermanentFlags, imap.FlagWildcard)
 	return box, nil
+}
+
+// returnToFolder selects the configured folder again after examine.
+func (b *Mailbox) returnToFolder(c *imapConn, cur *cursor) error {
+	box, err := b.selectFolder(c, false)
+	if err == nil && box.UIDValidity != cur.Validity {
+		err = errUIDValidity
+	}
+	return err
 }
 
 // errUIDValidity means that the folder's UIDVALIDITY changed since SELECT.
@@ -117,6 +128,8 @@ type messageInfo struct {
 	received time.Time
 	size     int64
 	marked   bool // has legacyKeyword
+	filed    bool // has filedKeyword
+	seen     bool
 }
 
 // listMessages returns the metadata of the messages starting at UID from, in ascending order. It
@@ -147,6 +160,8 @@ func (c *imapConn) fetchInfo(what string, set imap.UIDSet, o *imap.FetchOptions)
 					x.size = item.Size
 				case imapclient.FetchItemDataFlags:
 					x.marked = slices.Contains(item.Flags, legacyKeyword)
+					x.filed = hasFlag(item.Flags, filedKeyword)
+					x.seen = hasFlag(item.Flags, imap.FlagSeen)
 				}
 			}
 
@@ -157,4 +172,9 @@ func (c *imapConn) fetchInfo(what string, set imap.UIDSet, o *imap.FetchOptions)
 		return cmd.Close()
 	})
 	return all, err
+}
+
+// hasFlag reports whether flags include want. Some servers change the case of keywords.
+func hasFlag(flags []imap.Flag, want imap.Flag) bool {
+	return slices.ContainsFunc(flags, func(f imap.Flag) bool { return strings.EqualFold(string(f), string(want)) })
 }

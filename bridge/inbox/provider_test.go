@@ -308,8 +308,8 @@ func TestRefusedMovesAreAFailingJob(t *testing.T) {
 	testenv.Eventually(t, "the mailbox is open", func() bool { return m.Health().Reading })
 
 	failing := func() bool {
-		all := jobs.Status(time.Now())
-		return len(all) == 1 && all[0].Failing && strings.Contains(all[0].Err.Error(), "Refdesk/Done")
+		all := slices.DeleteFunc(jobs.Status(time.Now()), func(j lifetime.JobStatus) bool { return !j.Failing })
+		return len(all) == 1 && strings.Contains(all[0].Err.Error(), "Refdesk/Done")
 	}
 	h.site.Drop(hostedAddress, "", questions("stuck", 3)...)
 	testenv.Eventually(t, "the job fails", failing)

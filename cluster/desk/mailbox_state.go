@@ -23,8 +23,10 @@ type MailboxState struct {
 	Failed   int         // emails that could not be ingested
 
 	Revision  Time // changes with every write, so that a decision applies to one report only
-	Importing bool // an admin has requested the import of Unknown and Restored
+	Importing bool // an admin has requested the import of Unknown, Restored and Lost
 	Dismissed Time // mail that arrived up to this time is not reported again
+
+	Lost SkippedMail // filed by a clone of the desk, or before it was reverted to a snapshot
 }
 
 // SkippedMail summarises emails that an admin can import. The times are arrival times.
@@ -48,7 +50,7 @@ func (m SkippedMail) Covers(arrived Time) bool {
 }
 
 // Importable returns the number of skipped emails that an import would try.
-func (m MailboxState) Importable() int { return m.Unknown.Count + m.Restored.Count }
+func (m MailboxState) Importable() int { return m.Unknown.Count + m.Restored.Count + m.Lost.Count }
 
 // Skipped returns the number of emails that are reported as skipped.
 func (m MailboxState) Skipped() int { return m.Importable() + m.Failed }
@@ -86,14 +88,18 @@ func mailboxStateNames(account, address string) []string {
 }
 
 // mailboxStateFormat is the stored form. Add fields at the end: readers ignore what follows.
-const mailboxStateFormat = "%d %q %q %d %d %d %d %d %d %d %d %d %t %d"
+const mailboxStateFormat = "%d %q %q %d %d %d %d %d %d %d %d %d %t %d %d %d %d"
+
+// minMailboxStateFields is the number of fields that every release writes.
+const minMailboxStateFields = 14
 
 // SaveMailboxState returns the commands that store an account's state.
 func SaveMailboxState(account, address string, m MailboxState) []Command {
 	value := fmt.Sprintf(mailboxStateFormat, m.Since, m.Cursor, m.Folder, m.Epoch,
 		m.Unknown.Count, m.Unknown.Oldest, m.Unknown.Newest,
 		m.Restored.Count, m.Restored.Oldest, m.Restored.Newest,
-		m.Failed, m.Revision, m.Importing, m.Dismissed)
+		m.Failed, m.Revision, m.Importing, m.Dismissed,
+		m.Lost.Count, m.Lost.Oldest, m.Lost.Newest)
 
 	var commands []Command
 	for _, name := range mailboxStateNames(account, address) {
@@ -114,11 +120,12 @@ func (r Reader) MailboxState(account, address string) MailboxState {
 	for _, name := range mailboxStateNames(account, address) {
 		value = cmp.Or(value, r.Setting(name))
 	}
-	_, err := fmt.Sscanf(value, mailboxStateFormat, &m.Since, &m.Cursor, &m.Folder, &m.Epoch,
+	fields, _ := fmt.Sscanf(value, mailboxStateFormat, &m.Since, &m.Cursor, &m.Folder, &m.Epoch,
 		&m.Unknown.Count, &m.Unknown.Oldest, &m.Unknown.Newest,
 		&m.Restored.Count, &m.Restored.Oldest, &m.Restored.Newest,
-		&m.Failed, &m.Revision, &m.Importing, &m.Dismissed)
-	if err != nil {
+		&m.Failed, &m.Revision, &m.Importing, &m.Dismissed,
+		&m.Lost.Count, &m.Lost.Oldest, &m.Lost.Newest)
+	if fields < minMailboxStateFields {
 		return MailboxState{}
 	}
 
@@ -131,10 +138,11 @@ func (r Reader) MailboxState(account, address string) MailboxState {
 		m.Importing = true
 	case decided(DismissSkipped):
 		// An arrival time in the future must not hide mail that has yet to arrive.
-		newest := min(max(m.Unknown.Newest, m.Restored.Newest), m.Revision)
+		newest := min(max(m.Unknown.Newest, m.Restored.Newest, m.Lost.Newest), m.Revision)
 		m.Dismissed = max(m.Dismissed, newest)
 		m.Unknown = SkippedMail{}
 		m.Restored = SkippedMail{}
+		m.Lost = SkippedMail{}
 		m.Failed = 0
 		m.Importing = false
 	}

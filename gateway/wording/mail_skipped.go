@@ -20,6 +20,11 @@ func SkippedMail(m desk.MailboxState) string {
 		sentences = append(sentences,
 			"The restored desk is missing "+receivedMail(m.Restored)+", filed in the mailbox after the backup.")
 	}
+	if m.Lost.Count > 0 {
+		sentences = append(sentences,
+			"The desk has no record of "+receivedMail(m.Lost)+" in the folder Refdesk/Done. "+
+				"Check whether the server was reverted to a snapshot, or a clone of it is reading the mailbox.")
+	}
 	if m.Failed > 0 {
 		sentences = append(sentences, Count(m.Failed, "email")+" could not be processed. "+
 			"Check the folder Refdesk/Failed, and move an email back to the inbox to retry it.")

@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package inbox
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/emersion/go-imap/v2"
+
+	"refdesk/bridge/mail"
+	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
+)
+
+// A clone of the desk, or a desk that is later reverted to a snapshot, files emails in Done that the
+// records lack. Neither starts a new epoch, so the reader has to keep looking for them.
+
+const (
+	lostCheckInterval = time.Hour
+	lostCheckRetry    = 5 * time.Minute
+)
+
+// filedKeyword marks the emails that a desk moved to Done, as opposed to those that people put there.
+const filedKeyword imap.Flag = "$RefdeskFiled"
+
+// lostCheck is the progress of checkLost. It is not stored, so each new reader starts again.
+type lostCheck struct {
+	due     time.Time
+	folders map[string]checkedFolder // by full name
+}
+
+// checkedFolder is the result of all passes over a folder so far.
+type checkedFolder struct {
+	validity uint32
+	last     imap.UID // the highest UID that was listed
+	missing  []messageInfo
+}
+
+func (b *Mailbox) lostJob() lifetime.Job {
+	return lifetime.Job{
+		Name: "check for lost email for " + cmp.Or(b.cfg.AccountAddress, b.cfg.User),
+		Impact: "Emails still become tickets, but the desk would not notice any that a clone or a reverted snapshot took. " +
+			"Check the permissions of the folder Refdesk/Done.",
+	}
+}
+
+// checkLost reports the emails in Done that are missing from the records, if a check is due. A failed
+// check is postponed, so that it cannot hold up new mail.
+func (b *Mailbox) checkLost(ctx context.Context, c *imapConn, cur *cursor) error {
+	now := b.inbox.cfg.Now()
+	if now.Before(b.lost.due) {
+		return nil
+	}
+
+	state, err := b.readState(ctx)
+	if err != nil || state.Importing {
+		return err
+	}
+
+	err = b.findLost(ctx, c, state)
+	if err == nil {
+		err = b.reportLost(ctx)
+	}
+	b.lostJob().Report(ctx, b.inbox.cfg.Log, err)
+
+	b.lost.due = now.Add(lostCheckInterval)
+	if err != nil {
+		b.lost.due = now.Add(lostCheckRetry)
+	}
+	if diagnose(err).reason != "" {
+		return err // it concerns the account, as throttling does
+	}
+	return b.returnToFolder(c, cur)
+}
+
+// findLost brings b.lost.folders up to date. It may leave any folder selected.
+func (b *Mailbox) findLost(ctx context.Context, c *imapConn, state desk.MailboxState) error {
+	folders := map[string]checkedFolder{}
+	for _, path := range c.ownPaths(folderDone) {
+		hasMail, err := c.examine(path)
+		if err == nil && hasMail {
+			folders[path], err = b.continueCheck(ctx, c, b.lost.folders[path], state)
+		}
+		if err != nil {
+			return err
+		}
+	}
+
+	b.lost.folders = folders
+	return nil
+}
+
+// continueCheck inspects the emails that were filed in the selected folder since the last pass. The
+// first pass searches backwards, as after a restore.
+func (b *Mailbox) continueCheck(ctx context.Context, c *imapConn, f checkedFolder, state desk.MailboxState) (checkedFolder, error) {
+	first := f.validity != c.validity
+	if first {
+		f = checkedFolder{validity: c.validity}
+	}
+
+	all, err := c.listMessages(f.last + 1)
+	if err != nil || len(all) == 0 {
+		return f, err
+	}
+	f.last = all[len(all)-1].uid
+
+	recent := b.inbox.cfg.Now().Add(-2 * lostCheckInterval) // the previous reader may not have checked these
+	search := missingSearch{
+		required: func(x messageInfo) bool {
+			return !first || x.received.After(recent) || state.Lost.Covers(desk.At(x.received))
+		},
+		isKnown: func(x messageInfo) (bool, error) { return b.isRecorded(ctx, c, x, state) },
+	}
+
+	found, err := search.run(slices.DeleteFunc(all, func(x messageInfo) bool { return !c.mayBeLost(x, state) }))
+	f.missing = slices.Concat(f.missing, found)
+	return f, err
+}
+
+// mayBeLost reports whether an email in Done is the concern of checkLost.
+func (c *imapConn) mayBeLost(x messageInfo, state desk.MailboxState) bool {
+	arrived := desk.At(x.received)
+	switch {
+	case x.received.Before(state.Since.Std().Truncate(time.Second)), x.dismissed(state), state.Restored.Covers(arrived):
+		return false
+	case c.hasKeywords:
+		return x.filed
+	}
+
+	// Exchange stores no keywords. A desk leaves an email unread, whereas a person reads it before
+	// filing it. An admin may read it once it has been reported.
+	return !x.seen || state.Lost.Covers(arrived)
+}
+
+// isRecorded reports whether the desk has ever received an email of the selected folder. Unlike
+// inspect, it returns true for one that is gone or cannot be compared, unless it was reported before.
+func (b *Mailbox) isRecorded(ctx context.Context, c *imapConn, x messageInfo, state desk.MailboxState) (bool, error) {
+	in, err := b.fetch(c, x.uid)
+	if errors.Is(err, errUnreadable) {
+		return !state.Lost.Covers(desk.At(x.received)), nil
+	}
+	if err != nil || in == nil {
+		return true, err
+	}
+	defer in.spool.close()
+
+	m := in.spool.parse(ctx)
+	if in.Cut || b.inbox.isTest(m) { // Cut means that the size limit was lowered since
+		return true, nil
+	}
+
+	_, departments, err := b.inbox.readOwn(ctx)
+	if err != nil {
+		return false, err
+	}
+
+	return desk.Get(ctx, b.inbox.store, desk.NodeActor(b.inbox.cfg.Node), func(r desk.Reader) bool {
+		return slices.ContainsFunc(departments, func(group string) bool {
+			_, err := r.MailIn(group, dedupe(group, m, in.spool))
+			return err == nil || hasEntryFor(r, group, m)
+		})
+	})
+}
+
+// hasEntryFor reports whether a ticket has an email with the Message-ID and Date of m. Its body may
+// have changed since, because virus scanners and mail clients can remove attachments.
+func hasEntryFor(r desk.Reader, group string, m *mail.Message) bool {
+	ticket := r.TicketOfMail(m.MessageID, group)
+	if ticket == 0 {
+		return false
+	}
+
+	entries, _ := r.Entries(ticket, 0, 0) // a storage error fails the View
+	return slices.ContainsFunc(entries, func(e *desk.TicketEntry) bool {
+		return e.MessageID == m.MessageID && e.Date == desk.At(m.Date)
+	})
+}
+
+// reportLost stores the findings if they differ from the report. An admin may have decided during the
+// search: a pending import covers only the emails that they saw, and dismissed ones stay dismissed.
+func (b *Mailbox) reportLost(ctx context.Context) error {
+	report := func(s desk.MailboxState) (lost desk.SkippedMail) {
+		if s.Importing {
+			return s.Lost
+		}
+
+		for _, f := range b.lost.folders {
+			for _, x := range f.missing {
+				if !x.dismissed(s) {
+					lost.Add(desk.At(x.received))
+				}
+			}
+		}
+		return lost
+	}
+
+	state, err := b.readState(ctx)
+	if err != nil || report(state) == state.Lost {
+		return err
+	}
+	return b.updateState(ctx, func(s *desk.MailboxState) { s.Lost = report(*s) })
+}
