@@ -43,6 +43,7 @@ type event struct {
 	supersededFrom desk.Day  // first day covered by a THISANDFUTURE override, or 0
 	cancelled      bool
 	leave          bool  // marked as out of office
+	hasBusyStatus  bool  // it says whether it is leave
 	err            error // first error in its properties
 }
 
@@ -118,6 +119,10 @@ func linkOverrides(events, overrides []*event) []*event {
 		if s == nil {
 			continue
 		}
+
+		if strings.TrimSpace(e.summary) == "" && e.uid != "" && !s.cancelled {
+			e.inherit(s)
+		}
 		if !e.thisAndFuture {
 			s.except = append(s.except, localTime{day: e.recurrenceID.day})
 			continue
@@ -129,6 +134,22 @@ func linkOverrides(events, overrides []*event) []*event {
 	}
 
 	return append(events, overrides...)
+}
+
+// inherit gives an override the title of its series, and those other details that it lacks.
+func (e *event) inherit(series *event) {
+	e.summary = series.summary
+	e.location = cmp.Or(e.location, series.location)
+	if len(e.attending)+len(e.notAttending) == 0 {
+		e.attending = series.attending
+		e.notAttending = series.notAttending
+	}
+	if len(e.categories) == 0 {
+		e.categories = series.categories
+	}
+	if !e.hasBusyStatus {
+		e.leave = series.leave
+	}
 }
 
 // setProperty applies one content line to e.
@@ -162,6 +183,7 @@ func (e *event) setProperty(imp *importer, p property) (err error) {
 			return errors.New("it is tentative")
 		}
 	case "X-MICROSOFT-CDO-BUSYSTATUS", "X-MICROSOFT-CDO-INTENDEDSTATUS":
+		e.hasBusyStatus = true
 		e.leave = e.leave || strings.EqualFold(strings.TrimSpace(p.value), "OOF")
 	case "DTSTART":
 		e.start, err = imp.parseTime(p, p.value)
