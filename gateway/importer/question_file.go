@@ -196,10 +196,15 @@ func (f *questionFile) read(body io.Reader, given sheet.Given) error {
 		return err
 	}
 
+	var imported []sheet.Place
 	for _, place := range rows {
 		row := t.At(place)
+		before := len(f.questions)
 		if err := f.add(row); err != nil {
 			f.Skip(row.Line, "%s", row.Locate(err))
+		}
+		if f.counted && len(f.questions) > before {
+			imported = append(imported, place)
 		}
 
 		for _, column := range []string{"topic", "location"} {
@@ -210,6 +215,8 @@ func (f *questionFile) read(body io.Reader, given sheet.Given) error {
 		}
 	}
 
+	t.NoteHidden(&f.Report, imported)
+	f.noteSumRows(t, imported)
 	if len(f.doubtful) > 0 {
 		f.Note(0, "times without am or pm count as follows: %s; if that is wrong, add am and pm", strings.Join(f.doubtful, ", "))
 	}

@@ -61,6 +61,7 @@ func (f *questionFile) checkLayout(t *sheet.Table) error {
 	}
 
 	var counts []string
+	exceedsOne := false // ones alone are ticks, in a list with a row for each question
 	for _, c := range f.layout {
 		switch {
 		case c.field != "":
@@ -69,10 +70,13 @@ func (f *questionFile) checkLayout(t *sheet.Table) error {
 				"export or pivot it to one row for each question, with a column for each field", c.heading)
 		case c.looksLikeCount():
 			counts = append(counts, c.heading)
+			exceedsOne = exceedsOne || slices.ContainsFunc(c.sample, func(cell string) bool { return len(cell) > 1 || cell > "1" })
 		}
 	}
 
-	f.adviseOnCounts(counts)
+	if exceedsOne {
+		f.adviseOnCounts(counts)
+	}
 	return nil
 }
 
@@ -82,7 +86,7 @@ func (c layoutColumn) isNumeric() bool {
 
 func (c layoutColumn) looksLikeCount() bool {
 	return !slices.ContainsFunc(c.sample, func(cell string) bool { return cell != "-" && !smallNumber.MatchString(cell) }) &&
-		slices.ContainsFunc(c.sample, func(cell string) bool { return len(cell) > 1 || cell > "1" })
+		slices.ContainsFunc(c.sample, func(cell string) bool { return len(cell) > 1 || cell > "0" })
 }
 
 // namesFields reports whether c holds the names of fields, as in Desk Tracker's export. Its values

@@ -25,7 +25,7 @@ func dayAliases() [7]string {
 		"sunday su dimanche domingo so sonntag",
 		"monday mo lundi lunes montag",
 		"tuesday tu tues mardi martes di dienstag",
-		"wednesday we wednes mercredi miercoles mi mittwoch",
+		"wednesday we weds wednes mercredi miercoles mi mittwoch",
 		"thursday th thur thurs jeudi jueves do donnerstag",
 		"friday fr vendredi viernes freitag",
 		"saturday sa samedi sabado samstag sonnabend",

@@ -158,14 +158,31 @@ func (imp *importer) importTable(data []byte) error {
 		}
 	}
 
+	imp.importRows(t, rows)
+	return nil
+}
+
+// importRows imports a table's rows, and warns where the shifts differ from what a grid's author sees.
+func (imp *importer) importRows(t *sheet.Table, rows []sheet.Row) {
+	var imported []sheet.Place
 	for _, row := range rows {
+		before := len(imp.out.Shifts)
 		if !row.Whole {
 			imp.out.Skip(row.Line, "the row has quotation marks that don't match")
 		} else if err := imp.importRow(row); err != nil {
 			imp.out.Skip(row.Line, "%s", row.Locate(err))
 		}
+		if len(imp.out.Shifts) > before {
+			imported = append(imported, row.Place)
+		}
 	}
-	return nil
+
+	t.NoteHidden(&imp.out.Report, imported)
+
+	hasDate := func(s desk.Shift) bool { return s.First != 0 || s.Last != 0 }
+	if len(imported) > 0 && imp.out.Over == 0 && !slices.ContainsFunc(imp.out.Shifts, hasDate) {
+		t.NoteWeeklyTitle(&imp.out.Report)
+	}
 }
 
 // missingField returns the first required field that has no column, or "". hasDates means that the

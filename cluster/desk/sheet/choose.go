@@ -18,33 +18,46 @@ type sheetChoice struct {
 	Alike []string // unread sheets with equally many recognised headings
 	Other []string // further unread sheets with data
 
-	// These are read only for grids.
-	Serials map[cellID]float64
-	Merged  map[cellID]span
+	Hidden  []string           `json:",omitempty"` // the names of all hidden sheets
+	Serials map[cellID]float64 // read only for grids
+	layout
 }
 
 // note adds a remark to r if the user may have expected a different sheet.
 func (c sheetChoice) note(r *Report, k Kind) {
 	var unread []string
 	for _, name := range slices.Concat(c.Alike, c.Other) {
-		unread = append(unread, fmt.Sprintf("«%.31s»", name)) // Excel's limit
+		label := fmt.Sprintf("«%.31s»", name) // Excel's limit
+		if slices.Contains(c.Hidden, name) {
+			label += " (hidden)"
+		}
+		unread = append(unread, label)
 	}
 	advice := cmp.Or(k.Sheets, "To import more than one sheet, save each as a file of its own")
+
+	hidden := slices.Contains(c.Hidden, c.Sheet)
+	if hidden {
+		r.Note(0, "the sheet «%.60s» is hidden, but is read because it fits best; to import another, unhide and delete this one", c.Sheet)
+	}
 
 	switch {
 	case len(c.Other) > 0, len(c.Alike) > 1:
 		r.Note(0, "read from the sheet «%.60s» only, although there is also data in %s. %s", c.Sheet, listSome(unread), advice)
 	case len(c.Alike) > 0:
 		r.Note(0, "read from the sheet «%.60s» only, although %s looks the same. %s", c.Sheet, unread[0], advice)
-	case !c.First && c.Sheet != "":
+	case !c.First && c.Sheet != "" && !hidden:
 		r.Note(0, "read from the sheet «%.60s», which has the headings", c.Sheet)
 	}
 }
 
-// listUnread sets Alike and Other. A cover sheet is left out, unless the user has mapped columns: the
+// listUnread sets Hidden, Alike and Other. A cover sheet is left out, unless the user has mapped columns: the
 // mapping says nothing about other sheets, whose headings may be other dates.
 func (c *sheetChoice) listUnread(sheets []sheetScore, known int, k Kind) {
 	for _, h := range sheets {
+		if h.hidden {
+			c.Hidden = append(c.Hidden, h.name)
+		}
+
 		switch {
 		case h.name == c.Sheet, !h.hasData:
 		case h.known == known && known > 0:
@@ -60,13 +73,21 @@ type sheetScore struct {
 	name    string
 	known   int  // number of recognised fields
 	hasData bool // there are rows below the headings
+	hidden  bool
 }
 
 func (h sheetScore) less(other sheetScore) bool {
-	return h.known < other.known || (h.known == other.known && !h.hasData && other.hasData)
+	switch {
+	case h.known != other.known:
+		return h.known < other.known
+	case h.hasData != other.hasData:
+		return other.hasData
+	}
+	return h.hidden && !other.hidden
 }
 
-// chooseSheet picks the non-empty sheet with the most recognised headings. The earliest wins a tie.
+// chooseSheet picks the non-empty sheet with the most recognised headings. A tie goes to a visible
+// sheet, and then to the earliest.
 func chooseSheet(book *excelize.File, k Kind) (c sheetChoice, err error) {
 	var best sheetScore
 	var all []sheetScore
@@ -74,6 +95,7 @@ func chooseSheet(book *excelize.File, k Kind) (c sheetChoice, err error) {
 	for i, name := range book.GetSheetList() {
 		h, found, err := scoreSheet(book, name, k)
 		h.name = name
+		h.hidden = isHiddenSheet(book, name)
 		switch {
 		case err != nil:
 			firstErr = cmp.Or(firstErr, sheetError(name, err))
@@ -91,6 +113,11 @@ func chooseSheet(book *excelize.File, k Kind) (c sheetChoice, err error) {
 		return c, cmp.Or(firstErr, errors.New("the workbook is empty"))
 	}
 	return c, nil
+}
+
+func isHiddenSheet(book *excelize.File, name string) bool {
+	visible, err := book.GetSheetVisible(name)
+	return err == nil && !visible
 }
 
 // scoreSheet rates a sheet by its first rows. found is false if the sheet is empty.

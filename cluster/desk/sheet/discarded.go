@@ -3,6 +3,7 @@
 package sheet
 
 import (
+	"fmt"
 	"maps"
 	"regexp"
 	"slices"
@@ -31,17 +32,29 @@ func (t *Table) NoteDiscarded(r *Report, merged ...string) {
 	}
 
 	conflicts := map[int]*columnConflict{}
+	covered := t.coveredColumns()
+	lossy := map[int]bool{} // the columns of merged headings under which cells are lost
 	var strayLines []string
 	for row := range t.Peek() {
-		if len(strayLines) <= maxStrayLines && row.hasStrayCell() {
+		stray := false
+		for _, column := range row.strayColumns() {
+			if heading, ok := covered[column]; ok {
+				lossy[heading] = true
+			} else {
+				stray = true
+			}
+		}
+		if stray && len(strayLines) <= maxStrayLines {
 			strayLines = append(strayLines, strconv.Itoa(row.Line))
 		}
+
 		for _, columns := range contested {
 			row.countConflicts(columns, conflicts)
 		}
 	}
 
-	r.noteStrayCells(strayLines)
+	t.noteMergedHeadings(r, slices.Sorted(maps.Keys(lossy)))
+	t.noteStrayCells(r, strayLines)
 	for _, column := range slices.Sorted(maps.Keys(conflicts)) {
 		c := conflicts[column]
 		r.Note(0, "«%.60s» and «%.60s» differ in %d of the rows, first on line %d, but the field %q keeps only one; "+
@@ -71,21 +84,52 @@ func (r Row) countConflicts(columns []int, conflicts map[int]*columnConflict) {
 // maxStrayLines is the number of lines that the warning about cells without a heading lists.
 const maxStrayLines = 20
 
-// hasStrayCell reports whether the row has a value beyond the last heading or under an empty one.
-func (r Row) hasStrayCell() bool {
+// strayColumns returns where the row has values beyond the last heading or under an empty one.
+func (r Row) strayColumns() (columns []int) {
 	for i := range r.cells {
 		if i < len(r.table.Heads) && r.table.Heads[i] != "" {
 			continue
 		}
 		if text := r.textAt(i); text != "" && !isFiller(text) {
-			return true
+			columns = append(columns, i)
 		}
 	}
-	return false
+	return columns
+}
+
+// coveredColumns maps each further column that a merged heading covers to that heading's column.
+func (t *Table) coveredColumns() map[int]int {
+	covered := map[int]int{}
+	for column, heading := range t.Heads {
+		if heading == "" {
+			continue
+		}
+		for i := range min(t.choice.Merged[cellAt(t.rows.line, column)].Across, maxColumns) {
+			covered[column+1+i] = column
+		}
+	}
+	return covered
+}
+
+func (t *Table) noteMergedHeadings(r *Report, columns []int) {
+	if len(columns) == 0 {
+		return
+	}
+
+	var headings []string
+	for _, column := range columns {
+		headings = append(headings, fmt.Sprintf("«%.40s»", t.Heads[column]))
+	}
+
+	advice := "unmerge it, and give each column a heading"
+	if t.grid != nil {
+		advice = "a grid has one row of headings, so unmerge it, repeat it above each of its columns, and delete any second row of headings"
+	}
+	r.Note(0, "only the first column under each merged heading (%s) is read; %s", listSome(headings), advice)
 }
 
 // noteStrayCells does not quote the cells, since nothing shows whether they hold passwords.
-func (r *Report) noteStrayCells(lines []string) {
+func (t *Table) noteStrayCells(r *Report, lines []string) {
 	var where string
 	switch {
 	case len(lines) == 0:
@@ -98,6 +142,9 @@ func (r *Report) noteStrayCells(lines []string) {
 		where = "lines " + strings.Join(lines[:maxStrayLines], ", ") + " and others"
 	}
 
-	r.Note(0, "cells without a heading are ignored on %s; if a comma or another separator has split a text, "+
-		"put the text in double quotes; otherwise, give the column a heading", where)
+	advice := "give the column a heading"
+	if t.choice.Sheet == "" { // not a workbook
+		advice = "if a comma or another separator has split a text, put the text in double quotes; otherwise, " + advice
+	}
+	r.Note(0, "cells without a heading are ignored on %s; %s", where, advice)
 }

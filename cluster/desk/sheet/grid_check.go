@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 )
 
 // GridDays tells PrepareGrid how the importer reads days.
@@ -205,12 +206,43 @@ func (t *Table) noteTitles(r *Report, days GridDays) {
 		}
 	}
 
-	advice := "write each row's day as a date with its year"
-	if t.Has(DayHeading) {
-		advice = datesAdvice
-	}
 	if len(titles) > 0 {
-		r.Note(0, "titles between the rows (%s) do not change the days below them; if one begins another week, %s", listSome(titles), advice)
+		r.Note(0, "titles between the rows (%s) do not change the days below them; if one begins another week, %s", listSome(titles), t.adviseOnDates())
+	}
+}
+
+// adviseOnDates says how to give a grid's days their dates.
+func (t *Table) adviseOnDates() string {
+	if t.Has(DayHeading) {
+		return datesAdvice
+	}
+	return "write each row's day as a date with its year"
+}
+
+// NoteWeeklyTitle warns if text above a grid's headings has a digit, since it may say which week is
+// meant. Call it if the grid's shifts have no dates.
+func (t *Table) NoteWeeklyTitle(r *Report) {
+	if t.grid == nil {
+		return
+	}
+
+	var titles []string
+	for rows := t.top; rows.text != ""; {
+		cells, _, _ := rows.readRow()
+		if rows.line >= t.rows.line {
+			break
+		}
+
+		for _, cell := range cells {
+			if strings.ContainsFunc(cell, unicode.IsDigit) {
+				titles = append(titles, fmt.Sprintf("«%.60s»", Clean(cell)))
+			}
+		}
+	}
+
+	if len(titles) > 0 {
+		r.Note(0, "the text above the headings (%s) is not read, and the shifts repeat every week, starting now; "+
+			"to limit them to certain dates, %s", listSome(titles), t.adviseOnDates())
 	}
 }
 

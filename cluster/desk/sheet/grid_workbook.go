@@ -23,11 +23,15 @@ func cellAt(line, column int) cellID { return cellID(line*maxColumns + column) }
 // span is the number of further columns and rows that a merged cell covers.
 type span struct{ Across, Down int }
 
-// readGrid records what a grid needs from the chosen sheet beyond the text of its cells.
-func (c *sheetChoice) readGrid(book *excelize.File, k Kind) (err error) {
-	c.Serials, err = readSerials(book, c.Sheet)
-	if err == nil && k.FillMerged {
-		c.Merged, err = readMerged(book, c.Sheet)
+// readDetails records what k needs from the chosen sheet beyond the text of its cells.
+func (c *sheetChoice) readDetails(book *excelize.File, k Kind) (err error) {
+	c.layout, err = readLayout(book, c.Sheet, k)
+	if !k.mapsGrid() {
+		return nil // a list's layout only improves a warning, so it is read even without one
+	}
+
+	if err == nil {
+		c.Serials, err = readSerials(book, c.Sheet)
 	}
 	return err
 }
@@ -69,24 +73,6 @@ func readSerials(book *excelize.File, name string) (serials map[cellID]float64, 
 		}
 	}
 	return serials, rows.Error()
-}
-
-func readMerged(book *excelize.File, name string) (map[cellID]span, error) {
-	ranges, err := book.GetMergeCells(name, true)
-	if err != nil {
-		return nil, err
-	}
-
-	merged := map[cellID]span{}
-	for _, m := range ranges {
-		from, to, _ := strings.Cut(m[0], ":")
-		left, top, fromErr := excelize.CellNameToCoordinates(from)
-		right, bottom, toErr := excelize.CellNameToCoordinates(to)
-		if fromErr == nil && toErr == nil && left <= maxColumns {
-			merged[cellAt(top, left-1)] = span{Across: right - left, Down: bottom - top}
-		}
-	}
-	return merged, nil
 }
 
 // storedDate returns the date that a workbook displays as text, in ISO 8601 format, or "".
@@ -134,7 +120,7 @@ func (t *Table) useStoredDates(days GridDays) error {
 // fillMerged copies each merged cell below the headings down its column, and across the grid's columns.
 // One that also covers a row's label is a title or a note, and is not copied across.
 func (t *Table) fillMerged(r *Report) error {
-	if len(t.choice.Merged) == 0 {
+	if !t.kind.FillMerged || len(t.choice.Merged) == 0 {
 		return nil
 	}
 

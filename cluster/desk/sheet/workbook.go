@@ -98,9 +98,7 @@ func convert(head, out io.Writer, data []byte, k Kind) error {
 		return err
 	}
 
-	if k.mapsGrid() {
-		err = choice.readGrid(book, k)
-	}
+	err = choice.readDetails(book, k)
 	if err == nil {
 		err = json.NewEncoder(head).Encode(choice)
 	}

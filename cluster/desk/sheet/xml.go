@@ -3,12 +3,12 @@
 package sheet
 
 import (
+	"cmp"
 	"encoding/csv"
 	"encoding/xml"
 	"errors"
 	"fmt"
 	"io"
-	"strconv"
 	"strings"
 )
 
@@ -21,16 +21,21 @@ func isXML(text string) bool {
 // xmlBook parses the "XML Spreadsheet 2003" format, which some systems export with an .xls
 // extension.
 type xmlBook struct {
-	kind      Kind
-	choice    sheetChoice
-	text      string // CSV of the best sheet so far
-	bestCount int    // its number of recognised fields
-	scores    []sheetScore
+	kind   Kind
+	choice sheetChoice
+	text   string // CSV of the best sheet so far
+	best   sheetScore
+	scores []sheetScore
+
+	style        string          // ID of the style being defined
+	struckStyles map[string]bool // by ID
 
 	sheet     string
 	sheets    int
-	lines     int             // rows written for this sheet
-	spans     map[cellID]span // nil unless merged cells are filled
+	lines     int // rows written for this sheet
+	columns   int // columns defined for this sheet
+	hidden    bool
+	layout    layout
 	out       limitedBuilder
 	rows      *csv.Writer
 	cells     []string
@@ -38,6 +43,8 @@ type xmlBook struct {
 	merged    int             // further columns that the cell covers
 	inData    bool
 	inComment bool
+	inVisible bool
+	isStruck  bool
 	isDate    bool
 }
 
@@ -51,8 +58,9 @@ func fromXML(text string, k Kind) (string, sheetChoice, error) {
 	d.Strict = false
 	d.Entity = xml.HTMLEntity
 	d.CharsetReader = func(_ string, r io.Reader) (io.Reader, error) { return r, nil } // the text is already UTF-8
-	b := &xmlBook{kind: k, bestCount: -1, out: limitedBuilder{left: max(k.Bytes, minTextLimit)}}
+	b := &xmlBook{kind: k, best: sheetScore{known: -1}, struckStyles: map[string]bool{}, out: limitedBuilder{left: max(k.Bytes, minTextLimit)}}
 	b.rows = csv.NewWriter(&b.out)
+	b.layout = newLayout()
 
 	for {
 		token, err := d.RawToken()
@@ -68,9 +76,12 @@ func fromXML(text string, k Kind) (string, sheetChoice, error) {
 			if b.inData {
 				b.data.Write(t)
 			}
+			if b.inVisible {
+				b.hidden = strings.Contains(string(t), "Hidden") // SheetHidden or SheetVeryHidden
+			}
 		case xml.EndElement:
 			if t.Name.Local == "Workbook" {
-				b.choice.listUnread(b.scores, b.bestCount, k)
+				b.choice.listUnread(b.scores, b.best.known, k)
 				return b.text, b.choice, nil
 			}
 			if b.end(t.Name.Local) != nil {
@@ -89,42 +100,62 @@ func legalInXML(r rune) rune {
 }
 
 func (b *xmlBook) start(e xml.StartElement) {
-	attr := func(name string) string {
-		for _, a := range e.Attr {
-			if a.Name.Local == name {
-				return a.Value
-			}
-		}
-		return ""
-	}
-
 	switch e.Name.Local {
+	case "Style":
+		b.style = attribute(e, "ID")
+	case "Font":
+		if isTrue(attribute(e, "StrikeThrough")) {
+			b.struckStyles[b.style] = true
+		}
 	case "Worksheet":
-		b.sheet = attr("Name")
+		b.sheet = attribute(e, "Name")
 		b.lines = 0
-		if b.kind.FillMerged && b.kind.mapsGrid() {
-			b.spans = map[cellID]span{}
+		b.columns = 0
+		b.hidden = false
+		b.layout = newLayout()
+	case "Visible":
+		b.inVisible = true
+	case "Column":
+		first := cmp.Or(intAttribute(e, "Index"), b.columns+1)
+		b.columns = first + intAttribute(e, "Span")
+		if isTrue(attribute(e, "Hidden")) {
+			b.layout.HiddenColumns.add(first-1, b.columns-1)
 		}
 	case "Row":
-		index, _ := strconv.Atoi(attr("Index"))
-		for b.spans != nil && b.lines+1 < index && b.rows.Write(nil) == nil { // merged cells span omitted rows too
-			b.lines++
-		}
+		b.startRow(e)
 	case "Cell":
-		column, _ := strconv.Atoi(attr("Index")) // 1-based; skipped cells are empty
-		b.pad(column - 1)
-		b.merged, _ = strconv.Atoi(attr("MergeAcross"))
-		down, _ := strconv.Atoi(attr("MergeDown"))
-		if b.spans != nil && max(b.merged, down) > 0 && len(b.cells) < maxColumns {
-			b.spans[cellAt(b.lines+1, len(b.cells))] = span{Across: b.merged, Down: down}
-		}
+		b.startCell(e)
 	case "Comment":
 		b.inComment = true
 	case "Data":
 		if !b.inComment {
 			b.inData = true
-			b.isDate = attr("Type") == "DateTime"
+			b.isDate = attribute(e, "Type") == "DateTime"
 		}
+	case "S": // HTML within a cell's data
+		b.isStruck = b.isStruck || b.inData
+	}
+}
+
+func (b *xmlBook) startRow(e xml.StartElement) {
+	// In a grid, omitted rows count too, since merged cells span them.
+	if index := intAttribute(e, "Index"); b.lines+1 < index && b.kind.mapsGrid() {
+		for b.lines+1 < index && b.rows.Write(nil) == nil {
+			b.lines++
+		}
+	}
+
+	if isTrue(attribute(e, "Hidden")) {
+		b.layout.HiddenLines.add(b.lines+1, b.lines+1)
+	}
+}
+
+func (b *xmlBook) startCell(e xml.StartElement) {
+	b.pad(intAttribute(e, "Index") - 1) // 1-based; skipped cells are empty
+	b.isStruck = b.struckStyles[attribute(e, "StyleID")]
+	b.merged = intAttribute(e, "MergeAcross")
+	if down := intAttribute(e, "MergeDown"); max(b.merged, down) > 0 {
+		b.layout.addMerged(b.lines+1, len(b.cells), span{Across: b.merged, Down: down}, b.kind)
 	}
 }
 
@@ -141,7 +172,13 @@ func (b *xmlBook) end(element string) (err error) {
 		b.inComment = false
 	case "Data":
 		b.inData = false
+	case "Visible":
+		b.inVisible = false
 	case "Cell":
+		if b.isStruck && len(b.cells) < maxColumns {
+			b.layout.Struck[cellAt(b.lines+1, len(b.cells))] = true
+		}
+
 		cell := escapeNewlines.Replace(b.data.String())
 		b.data.Reset()
 		if b.isDate {
@@ -168,13 +205,16 @@ func (b *xmlBook) end(element string) (err error) {
 	return err
 }
 
-// consider chooses the current sheet if it has the most recognised headings so far.
+// consider chooses the current sheet if it has the most recognised headings so far, or as many as a
+// hidden one.
 func (b *xmlBook) consider(t *Table) {
 	_, hasData := t.Next()
-	b.scores = append(b.scores, sheetScore{name: b.sheet, known: len(t.columns), hasData: hasData || len(t.columns) == 0})
-	if len(t.columns) > b.bestCount {
+	score := sheetScore{name: b.sheet, known: len(t.columns), hasData: hasData || len(t.columns) == 0, hidden: b.hidden}
+	b.scores = append(b.scores, score)
+
+	if score.known > b.best.known || (b.best.hidden && b.best.less(score)) {
 		b.text = b.out.String()
-		b.bestCount = len(t.columns)
-		b.choice = sheetChoice{Sheet: b.sheet, First: b.sheets == 1, Merged: b.spans}
+		b.best = score
+		b.choice = sheetChoice{Sheet: b.sheet, First: b.sheets == 1, layout: b.layout}
 	}
 }

@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package rota
+
+import (
+	"errors"
+	"strings"
+	"testing"
+
+	"github.com/xuri/excelize/v2"
+)
+
+type workbookEdit func(*excelize.File) error
+
+func editWorkbook(t *testing.T, file string, edits ...workbookEdit) string {
+	t.Helper()
+	book, err := excelize.OpenReader(strings.NewReader(file))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer book.Close()
+
+	for _, edit := range edits {
+		if err := edit(book); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	edited, err := book.WriteToBuffer()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return edited.String()
+}
+
+func hideFirstSheet(book *excelize.File) error {
+	book.SetActiveSheet(1)
+	return book.SetSheetVisible("Sheet1", false)
+}
+
+func hideRow(row int) workbookEdit {
+	return func(book *excelize.File) error { return book.SetRowVisible("Sheet1", row, false) }
+}
+
+func hideColumns(columns string) workbookEdit {
+	return func(book *excelize.File) error { return book.SetColVisible("Sheet1", columns, false) }
+}
+
+func strikeOut(cell string) workbookEdit {
+	return func(book *excelize.File) error {
+		style, err := book.NewStyle(&excelize.Style{Font: &excelize.Font{Strike: true}})
+		return errors.Join(err, book.SetCellStyle("Sheet1", cell, cell, style))
+	}
+}
+
+// writeRuns puts "Ana/Kit" into B2, with Ana in the given font.
+func writeRuns(font excelize.Font) workbookEdit {
+	return func(book *excelize.File) error {
+		return book.SetCellRichText("Sheet1", "B2", []excelize.RichTextRun{{Text: "Ana", Font: &font}, {Text: "/Kit"}})
+	}
+}
+
+const hiddenXML = `<Workbook xmlns:ss="urn:schemas-microsoft-com:office:spreadsheet">
+<Styles><Style ss:ID="gone"><Font ss:StrikeThrough="1"/></Style></Styles>
+<Worksheet ss:Name="Old"><Row><Cell><Data>Time</Data></Cell><Cell><Data>Mon</Data></Cell></Row>
+<Row><Cell><Data>9-10</Data></Cell><Cell><Data>Suma</Data></Cell></Row>
+<WorksheetOptions><Visible>SheetHidden</Visible></WorksheetOptions></Worksheet>
+<Worksheet ss:Name="New"><Column ss:Index="3" ss:Hidden="1"/>
+<Row><Cell><Data>Time</Data></Cell><Cell><Data>Mon</Data></Cell><Cell><Data>Tue</Data></Cell></Row>
+<Row><Cell><Data>9-10</Data></Cell><Cell ss:StyleID="gone"><Data>Ana</Data></Cell><Cell><Data>Kit</Data></Cell></Row>
+<Row ss:Index="4" ss:Hidden="1"><Cell><Data>10-11</Data></Cell><Cell><Data>Kit</Data></Cell></Row>
+</Worksheet></Workbook>`
+
+func TestGridDiffersFromWhatItsAuthorSees(t *testing.T) {
+	const (
+		week   = "Time,Mon,Tue\n9-10,Ana,\n10-11,,Kit\n"
+		shifts = "ana,mon,9,10 kit,tue,10,11"
+		other  = "Time,Mon,Tue\n9-10,Suma,"
+	)
+	book := func(table string, edits ...workbookEdit) string {
+		return editWorkbook(t, gridWorkbook(t, "", table), edits...)
+	}
+	firstHidden := func(tables ...string) string {
+		return editWorkbook(t, gridWorkbook(t, "", tables...), hideFirstSheet)
+	}
+
+	for name, tc := range map[string]struct{ file, list, message string }{
+		"visible sheet wins a tie": {firstHidden(other, week), shifts, "«Sheet2» only, although «Sheet1» (hidden) looks the same"},
+		"hidden sheet fits best":   {firstHidden(week, "Ask before swapping"), shifts, "the sheet «Sheet1» is hidden"},
+
+		"hidden row":       {book(week, hideRow(3)), shifts, ": line 3 («10-11») is hidden;"},
+		"hidden column":    {book(week, hideColumns("C:F")), shifts, ": column C («Tue») is hidden;"},
+		"struck-out cell":  {book(week, strikeOut("B2")), shifts, ": B2 («Ana») is struck out;"},
+		"struck-out label": {book(week, strikeOut("A3"), strikeOut("B1")), shifts, ": B1 («Mon») is struck out, A3 («10-11») is struck out;"},
+		"struck-out name":  {book(week, writeRuns(excelize.Font{Strike: true})), shifts + " kit,mon,9,10", "B2 («Ana/Kit») is struck out"},
+		"bold name":        {book(week, writeRuns(excelize.Font{Bold: true})), shifts + " kit,mon,9,10", ""},
+		"one warning":      {book(week, hideRow(3), strikeOut("B2")), shifts, "is struck out, line 3 («10-11») is hidden"},
+		"nothing imported": {book(week+"11-12", hideRow(4), hideColumns("D"), strikeOut("C2")), shifts, ""},
+		"hidden past day":  {book("Time,Mon,Tue,Last\n9-10,Ana,,2020-01-01\n10-11,,Kit", hideRow(2)), "kit,tue,10,11", ""},
+		"hidden in a list": {book("who,days,time\nAna,fri,9-12", hideRow(2)), "ana,fri,9,12", ""},
+		"XML workbook": {
+			hiddenXML, "ana,mon,9,10 kit,tue,9,10 kit,mon,10,11",
+			"B2 («Ana») is struck out, column C («Tue») is hidden, line 4 («10-11») is hidden",
+		},
+
+		"week in the title":    {book("Desk rota\nWeek of 11 January\n\n" + week), shifts, "(«Week of 11 January») is not read, and the shifts repeat every week"},
+		"title over hours":     {"Week 2\nDay,9-10\nFri,Ana", "ana,fri,9,10", "write each row's day as a date"},
+		"title without digits": {book("Desk rota\n" + week), shifts, ""},
+		"title over dates":     {"Week 2\nTime,2027-01-11\n9-10,Ana", "ana,2027-01-11,9,10", ""},
+		"title over a list":    {"Spring 2027\nwho,days,time\nAna,fri,9-12", "ana,fri,9,12", ""},
+
+		"merged in a list": {gridWorkbook(t, "C1:D1", "who,days,time,\nAna,fri,9-12,1-5"), "ana,fri,9,12", "merged heading («time») is read; unmerge"},
+		"merged and empty": {gridWorkbook(t, "B1:C1", "Time,Mon,\n9-10,Ana,"), "ana,mon,9,10", ""},
+		"no heading":       {book("Time,Mon,\n9-10,Ana,Kit"), "ana,mon,9,10", "on line 2; give the column a heading"},
+		"Weds":             {"Day,9-10\nWeds,Ana", "ana,wed,9,10", ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			in, err := importMapped(tc.file)
+			assertShifts(t, in, tc.list)
+			if got := formatResult(Imported{Report: in.Report}, err); !strings.Contains(got, tc.message) || (tc.message == "" && got != "") {
+				t.Errorf("got %q, want %q", got, tc.message)
+			}
+		})
+	}
+}

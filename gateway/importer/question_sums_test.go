@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package importer
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/xuri/excelize/v2"
+
+	"refdesk/cluster/desk"
+)
+
+const dayChoices = "6/13/26=day heading;6/14/26=day heading"
+
+func TestTallyRowOfSums(t *testing.T) {
+	const (
+		byTopic = "Topic,6/13/26,6/14/26\n"
+		parts   = "Maps,4,1\nPHONE\nFees,3,2\n"
+		byDay   = "Date,Topic,AM,PM\n2026-06-01,Maps,9,9\n"
+	)
+
+	for name, tc := range map[string]struct{ file, want string }{
+		"all rows":          {byTopic + parts + "All,7,3\nDoor,90,80", "«All» on line 5"},
+		"the last rows":     {byTopic + "Door,90,80\n" + parts + "All,7,3", "«All» on line 6"},
+		"the first rows":    {byTopic + parts + "Door,90,80\nAll,7,3", "«All» on line 6"},
+		"sections":          {byTopic + parts + "Desk,7,3\nWeb,5,5\nApp,1,1\nOnline,6,6\nAll,13,9", "«Desk» on line 5, «Online» on line 8, «All» on line 9"},
+		"a closed day":      {"Topic,6/13/26,6/14/26,6/15/26\nMaps,4,1,closed\nFees,3,2,closed\nAll,7,3,closed", "«All» on line 4"},
+		"within a day":      {byDay + "2026-06-02,Maps,4,1\n2026-06-02,Fees,3,2\n2026-06-02,All,7,3", "«All» on line 5"},
+		"a day of its own":  {byDay + "2026-06-02,Maps,4,1\n2026-06-03,Maps,3,2\n2026-06-04,Maps,7,3", ""},
+		"one row":           {byTopic + "Maps,7,3\nRooms,0,0\nFees,7,3", ""},
+		"one column":        {byTopic + "Maps,7,\nFees,5,0\nRooms,12,", ""},
+		"fewer than ten":    {byTopic + "Maps,4,1\nFees,2,2\nRooms,6,3", ""},
+		"a column differs":  {byTopic + parts + "Rooms,7,4", ""},
+		"a total's skipped": {byTopic + parts + "Total,7,3", ""},
+	} {
+		d := newReimportDesk(t, desk.Level)
+		d.mapColumns(dayChoices + ";6/15/26=day heading;AM=count;PM=count")
+		if strings.HasPrefix(tc.file, byDay) {
+			d.mapColumns("AM=count;PM=count")
+		}
+
+		_, rest, _ := strings.Cut(fmt.Sprint(d.plan(desk.ImportedQuestions, tc.file).Remarks), "the sum of rows above it (")
+		if got, _, _ := strings.Cut(rest, ")"); got != tc.want {
+			t.Errorf("%s: got %q, want %q", name, got, tc.want)
+		}
+	}
+}
+
+func TestTallyAdviceListsColumnOfOnes(t *testing.T) {
+	for file, want := range map[string]string{
+		"Date,Maps,Fees,Rooms\n2026-06-01,6,1,2\n2026-06-02,3,1,2": "«Maps», «Fees», «Rooms»",
+		"Date,Maps,Fees,Rooms\n2026-06-01,6,1,\n2026-06-02,3,,":    "«Maps», «Fees»",
+		"Date,Maps,Fees\n2026-06-01,1,\n2026-06-02,,1":             "",
+	} {
+		d := newReimportDesk(t, desk.Level)
+		_, rest, _ := strings.Cut(fmt.Sprint(d.plan(desk.ImportedQuestions, file).Remarks), "each column of counts (")
+		if got, _, _ := strings.Cut(rest, ")"); got != want {
+			t.Errorf("%q: got %q, want %q", file, got, want)
+		}
+	}
+}
+
+func TestTallyWorkbookWithMergedHeadingAndHiddenRow(t *testing.T) {
+	d := newReimportDesk(t, desk.Level)
+	d.mapColumns(dayChoices)
+
+	book := excelize.NewFile()
+	d.check(book.SetSheetRow("Sheet1", "A1", &[]any{"Topic", "6/13/26", nil, "6/14/26"}))
+	d.check(book.SetSheetRow("Sheet1", "A2", &[]any{"Maps", 1, 2, 3}))
+	d.check(book.SetSheetRow("Sheet1", "A3", &[]any{"Fees", 1, 2, 1}))
+	d.check(book.MergeCell("Sheet1", "B1", "C1"))
+	d.check(book.SetRowVisible("Sheet1", 3, false))
+	file, err := book.WriteToBuffer()
+	d.check(err)
+	d.check(book.Close())
+
+	p := d.importFile(desk.ImportedQuestions, file.String())
+	named := hasRemark(p, "merged heading («6/13/26»)") && hasRemark(p, "line 3 («Fees») is hidden")
+	if p.New != 6 || !named || hasRemark(p, "without a heading") {
+		t.Errorf("got %d new and %v, want 6, the merged heading and the hidden row", p.New, p.Remarks)
+	}
+}
