@@ -32,7 +32,7 @@ func (cc *commandContext) askForNumberFirst(inv invocation) Answer {
 	case numbersAreText && named != 0:
 		numbers = []uint64{named}
 		args = rest
-	case numbers == nil && setsAddress(inv): // a wrong guess would redirect another patron's replies
+	case numbers == nil && identifiesPatron(inv): // a wrong guess would rename another patron, or redirect their replies
 	case numbers == nil || numbersAreText:
 		numbers = cc.ownConversations()
 		args = inv.args
@@ -57,10 +57,14 @@ func (cc *commandContext) askForNumberFirst(inv invocation) Answer {
 	return a.withSteps(steps...)
 }
 
-// setsAddress reports whether inv changes a patron's email address.
-func setsAddress(inv invocation) bool {
-	field, _, _ := strings.Cut(inv.args, "=")
-	return inv.cmd.name == "email" || (inv.cmd.name == "set" && foldName(field) == "email")
+// identifiesPatron reports whether inv changes a patron's name or email address.
+func identifiesPatron(inv invocation) bool {
+	field := inv.cmd.name
+	if field == "set" {
+		typed, _, _ := strings.Cut(inv.args, "=")
+		field = foldName(typed)
+	}
+	return field == "name" || field == "email"
 }
 
 // ticketUsageSteps shows how to use a ticket's command at the bot, without suggesting a ticket.

@@ -200,8 +200,11 @@ func (cc *commandContext) redactLast(inv invocation) Answer {
 			"Nothing was redacted: what you typed last was held, so the patron hasn't seen it. You can redact this one instead. That can't be undone."))
 	case last.newest == last.own:
 		return cc.redactLine(inv, last.own.Line, "Your last message")
-	case last.newest.By == cc.me() || len(l.entries) == 0:
+	case len(l.entries) == 0:
 		return cc.answerf("Nothing was redacted: the last message has already been removed.")
+	case isFullyRedacted(last.newest):
+		return cc.withList(l, cc.answerf(
+			"Nothing was redacted: the last message has already been removed. You can redact this earlier one. That can't be undone."))
 	case len(l.entries) == 1:
 		return cc.withList(l,
 			cc.answerf("Nothing was redacted: the latest message isn't yours. You can redact this one instead. That can't be undone."))

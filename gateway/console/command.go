@@ -52,7 +52,8 @@ type command struct {
 	// holds that word only alone, and where the command could run.
 	everydayWord bool
 
-	// unguarded marks a command whose name is common in replies. No text is held for resembling it.
+	// unguarded marks a command whose name is common in replies. Text is held only if it has the
+	// name with its "!".
 	unguarded bool
 
 	minRole      desk.Role

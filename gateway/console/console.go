@@ -52,6 +52,7 @@ type Console struct {
 	undoOffers    *lru.Cache[string, undoOffer] // by account
 	sendOffers    *lru.Cache[sendOfferKey, sendOffer]
 	refusedCcs    *lru.Cache[draftKey, refusedCc]
+	unknownWords  *lru.Cache[draftKey, int] // see countUnknownWords
 	audit         *readaudit.Log
 	tickets       *ticketops.Service
 	onPages       bool // see ForPages
@@ -63,6 +64,7 @@ func New(store desk.Store, now func() desk.Time, opts Options) *Console {
 	undoOffers, _ := lru.New[string, undoOffer](maxLists)
 	sendOffers, _ := lru.New[sendOfferKey, sendOffer](maxLists)
 	refusedCcs, _ := lru.New[draftKey, refusedCc](maxLists)
+	unknownWords, _ := lru.New[draftKey, int](maxLists)
 	audit := readaudit.New(store, now, opts.RetryAudit)
 	return &Console{
 		store:         store,
@@ -72,6 +74,7 @@ func New(store desk.Store, now func() desk.Time, opts Options) *Console {
 		undoOffers:    undoOffers,
 		sendOffers:    sendOffers,
 		refusedCcs:    refusedCcs,
+		unknownWords:  unknownWords,
 		audit:         audit,
 		tickets:       ticketops.New(store, audit, opts.IsOwnAddress),
 		grammar:       newGrammar(commands),

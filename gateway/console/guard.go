@@ -200,7 +200,7 @@ func (g *grammar) misspeltAs(word string) *command {
 	return g.byName[name]
 }
 
-// findInlineCommand looks for a known !command after the start of text, as in "Thanks! !note …".
+// findInlineCommand looks for a !command after the start of text, as in "Thanks! !note …".
 func (g *grammar) findInlineCommand(text string) (string, bool) {
 	text = strings.TrimLeft(strings.Map(foldSigil, text), "!")
 	for tok := range strings.FieldsSeq(text) {
@@ -213,7 +213,7 @@ func (g *grammar) findInlineCommand(text string) (string, bool) {
 		name, _, _ := strings.Cut(tok[i+1:], ":")
 		before, _ := utf8.DecodeLastRuneInString(tok[:i])
 		missingSpace := unicode.IsLetter(before) && isCapitalised(name) // "Hello!Who is the author?"
-		if word := normalizeWord(name); g.known(word) && !missingSpace {
+		if word := normalizeWord(name); g.isCommandName(word) && !missingSpace {
 			return word, true
 		}
 	}

@@ -60,6 +60,8 @@ type numberedList struct {
 	omitted bool     // it counts towards desk.Draft.Omitted
 	prose   bool     // it merely begins like a command, as "Note that …" does
 	asked   bool     // !send has already asked about it
+
+	unknownWord bool // it counts towards Console.unknownWords
 }
 
 // prompt returns the instructions for picking an entry.

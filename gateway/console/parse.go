@@ -283,8 +283,10 @@ func (g *grammar) findLaterCommand(text string) (string, bool) {
 			return ">>", true
 		}
 
+		isCommand := g.isCommandName
 		rest, bang := cutSigil(l, '!')
 		if !bang {
+			isCommand = g.known
 			rest, bang = cutSigil(l, '/')
 			if !bang {
 				rest, bang = cutSigil(l, '1')
@@ -295,7 +297,7 @@ func (g *grammar) findLaterCommand(text string) (string, bool) {
 		}
 
 		tok, _ := cutWord(strings.TrimLeftFunc(rest, isInvisible))
-		if word := normalizeWord(tok); bang && (g.known(word) || g.known(strings.Trim(word, "!"))) {
+		if word := normalizeWord(tok); bang && (isCommand(word) || isCommand(strings.Trim(word, "!"))) {
 			return strings.Trim(word, "!"), true
 		}
 	}

@@ -35,6 +35,7 @@ func (cc *commandContext) addToDraft(ticket uint64, text string) Answer {
 		return answer
 	}
 
+	cc.omitUnknownWords(ticket, before)
 	answer.Ticket = reply.Ticket
 	if attached {
 		return cc.attachedAnswer(answer)

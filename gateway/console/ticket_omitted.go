@@ -15,6 +15,9 @@ import (
 // A message that is kept out of a draft may be a private remark, or half of the reply. The desk counts
 // these messages (desk.Draft.Omitted), and !send asks once before it goes ahead without them. Their text
 // is kept only in memory, and only until the next message.
+//
+// A lone unknown word, such as "!clear", is no part of the reply, but may have been meant to discard the
+// draft. It counts only once the sender adds more text to that draft.
 
 // addAnyway is the step that adds the text in a heldList to the draft.
 var addAnyway = Step{Label: "Add it anyway, type next", Command: "!1"}
@@ -25,6 +28,9 @@ var loneCommandRE = regexp.MustCompile(`^\s*! ?[\p{Latin}_-]+[.!?]?\s*$`)
 // refuseTypo keeps a suspected mistyped command out of a ticket's draft. "!1" adds it anyway, since
 // !send would email the draft.
 func (cc *commandContext) refuseTypo(ticket uint64, p parsedInput) Answer {
+	_, d := cc.draft(ticket)
+	hasText := d != nil && len(d.Lines) > 0
+
 	release := addAnyway
 	if p.holdReason == holdListNumber { // the current list is still needed
 		release.Command = fmt.Sprint("!reply ", p.number)
@@ -32,20 +38,28 @@ func (cc *commandContext) refuseTypo(ticket uint64, p parsedInput) Answer {
 		omitted := p.holdReason != holdUnknownCommand || !loneCommandRE.MatchString(p.text)
 		if omitted {
 			cc.countOmitted(ticket, 1)
+		} else if hasText {
+			cc.countUnknownWords(ticket, 1)
 		}
 
 		cc.withList(&numberedList{
-			kind:    heldList,
-			target:  ticket,
-			entries: []listEntry{{command: "reply", args: p.text}},
-			suspect: cc.grammar.suspectedCommand(p),
-			id:      cc.in.ID,
-			omitted: omitted,
-			prose:   p.holdReason == holdMissingBang && p.weak && p.colleagueReason == "",
+			kind:        heldList,
+			target:      ticket,
+			entries:     []listEntry{{command: "reply", args: p.text}},
+			suspect:     cc.grammar.suspectedCommand(p),
+			id:          cc.in.ID,
+			omitted:     omitted,
+			unknownWord: !omitted && hasText,
+			prose:       p.holdReason == holdMissingBang && p.weak && p.colleagueReason == "",
 		}, Answer{})
 	}
 
 	why, next := cc.explainTypo(p, release)
+	discard := cc.discardStep("Discard your draft", ticket)
+	offered := slices.ContainsFunc(next, func(s Step) bool { return s.Command == discard.Command })
+	if d != nil && p.holdReason == holdUnknownCommand && p.word != "" && !offered {
+		next = slices.Insert(next, len(next)-1, discard) // release stays last
+	}
 	return cc.answerf("Not added to the draft: %s", why).withSteps(next...)
 }
 
@@ -91,6 +105,30 @@ func (cc *commandContext) withdrawKeptOut(ids []string) (id string) {
 func (cc *commandContext) uncountOmitted(l *numberedList) {
 	if l.omitted {
 		cc.countOmitted(l.target, -1)
+	}
+	if l.unknownWord {
+		cc.countUnknownWords(l.target, -1)
+	}
+}
+
+// countUnknownWords adds delta to the number of lone unknown words typed since the draft's last line.
+func (cc *commandContext) countUnknownWords(ticket uint64, delta int) {
+	if cc.err == nil {
+		key := draftKey{cc.me(), ticket}
+		count, _ := cc.unknownWords.Peek(key)
+		cc.unknownWords.Add(key, max(count+delta, 0))
+	}
+}
+
+// omitUnknownWords counts those words as omitted, now that the sender has added to the draft. before is
+// the draft as it was; without text, the words were about an earlier draft.
+func (cc *commandContext) omitUnknownWords(ticket uint64, before *desk.Draft) {
+	key := draftKey{cc.me(), ticket}
+	if count, _ := cc.unknownWords.Peek(key); count > 0 && before != nil && len(before.Lines) > 0 {
+		cc.countOmitted(ticket, count)
+	}
+	if cc.err == nil {
+		cc.unknownWords.Remove(key)
 	}
 }
 
