@@ -4,6 +4,7 @@ package xmpp
 
 import (
 	"cmp"
+	"fmt"
 
 	"mellium.im/xmpp/stanza"
 
@@ -57,6 +58,19 @@ func ErrorReply(el *element.Element, e *StanzaError) *element.Element {
 		return nil
 	}
 	return newStanza(el.Local, TypeError, el.Attr("to"), el.Attr("from"), el.Attr("id")).Add(e.Element())
+}
+
+// maxBouncedRunes limits the body in a bounce, which must fit the stanza size limit of any server.
+const maxBouncedRunes = 1000
+
+// Bounce is like ErrorReply, but also returns the start of a message's body (RFC 6120 §8.3.1), because
+// Pidgin shows no error without one. Use ErrorReply if a notice follows, so that the user is told once.
+func Bounce(el *element.Element, e *StanzaError) *element.Element {
+	reply := ErrorReply(el, e)
+	if body := Body(el); reply != nil && el.Local == "message" && body != "" {
+		reply.Add(element.Text(NSClient, "body", fmt.Sprintf("%.*s", maxBouncedRunes, body)))
+	}
+	return reply
 }
 
 // ReadError returns the condition of an error stanza, or "".

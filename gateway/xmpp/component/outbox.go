@@ -51,7 +51,9 @@ type outbox struct {
 func newOutbox() *outbox { return &outbox{wake: lifetime.NewFlag(), pong: lifetime.NewFlag()} }
 
 // hasText reports whether a stanza is a message with a body.
-func hasText(el *element.Element) bool { return el.Local == "message" && xmpp.Body(el) != "" }
+func hasText(el *element.Element) bool {
+	return el.Local == "message" && el.Attr("type") != xmpp.TypeError && xmpp.Body(el) != ""
+}
 
 // add queues a stanza.
 func (o *outbox) add(s *session, el *element.Element, token any) error {

@@ -152,7 +152,7 @@ func (p *person) handleStanza(el *element.Element, resource string) {
 
 // refuse tells the sender that the stanza may not have been committed.
 func (p *person) refuse(el *element.Element) {
-	p.t.send(xmpp.ErrorReply(el, &xmpp.StanzaError{
+	p.t.send(xmpp.Bounce(el, &xmpp.StanzaError{
 		Condition: stanza.ServiceUnavailable,
 		Type:      stanza.Wait,
 		Text:      "the desk can't confirm this yet; check whether it arrived, and try again in a moment",

@@ -252,9 +252,12 @@ func (t *term) receive(el *element.Element) {
 	}
 
 	var refused *xmpp.StanzaError
+	reply := xmpp.Bounce
 	switch {
 	case p == nil:
-		t.notifyUnlinked(el, from.Bare().String())
+		if t.notifyUnlinked(el, from.Bare().String()) {
+			reply = xmpp.ErrorReply
+		}
 		refused = &xmpp.StanzaError{Condition: stanza.Forbidden, Text: "this desk only serves its own staff"}
 	case el.Local == "iq":
 		refused = xmpp.CheckIQ(el)
@@ -267,7 +270,7 @@ func (t *term) receive(el *element.Element) {
 		refused = &xmpp.StanzaError{Condition: stanza.ResourceConstraint, Text: "the desk is overloaded; try again in a moment"}
 	}
 	if refused != nil && (el.Local != "presence" || el.Attr("type") == xmpp.Subscribe) {
-		t.send(xmpp.ErrorReply(el, refused))
+		t.send(reply(el, refused))
 	}
 }
 

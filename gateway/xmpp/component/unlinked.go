@@ -15,12 +15,12 @@ import (
 // person. They are not served until an admin links the two (desk.AddressState).
 
 // notifyUnlinked tells an unlinked user who messages or subscribes to the desk to ask an admin, and
-// lists them as waiting. Senders that match no staff account only get an error.
-func (t *term) notifyUnlinked(el *element.Element, from string) {
-	isMessage := hasText(el) && el.Attr("type") != xmpp.TypeError
+// lists them as waiting. Senders that match no staff account only get an error. It reports whether it
+// sends a notice.
+func (t *term) notifyUnlinked(el *element.Element, from string) bool {
 	isSubscribe := el.Local == "presence" && el.Attr("type") == xmpp.Subscribe
-	if !isMessage && !isSubscribe {
-		return
+	if !hasText(el) && !isSubscribe {
+		return false
 	}
 
 	t.mu.Lock()
@@ -28,7 +28,7 @@ func (t *term) notifyUnlinked(el *element.Element, from string) {
 
 	account, ok := t.unlinked[from]
 	if !ok || time.Since(t.notifiedAt[from]) < assumeOnlineFor { // avoid a loop with an auto-responder
-		return
+		return false
 	}
 
 	t.notifiedAt[from] = time.Now()
@@ -36,6 +36,7 @@ func (t *term) notifyUnlinked(el *element.Element, from string) {
 		_, _ = t.do(&desk.AwaitAddress{Account: account})
 		t.send(xmpp.Message(xmpp.Chat, t.domains.Bot(), from, pingPrefix+"wait-"+xmpp.NewID(), t.unlinkedText()))
 	})
+	return true
 }
 
 // maxAdminsListed limits the admins named in unlinkedText.

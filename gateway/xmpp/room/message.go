@@ -30,8 +30,12 @@ type Message struct {
 
 // Message handles a message to a room or to an occupant.
 func (s *Service) Message(ctx context.Context, c Client, m Message) {
-	if stanzaErr := s.handleMessage(ctx, c, m); stanzaErr != nil {
-		c.fail(m.El, stanzaErr)
+	stanzaErr := s.handleMessage(ctx, c, m)
+	if stanzaErr == nil {
+		return
+	}
+	if reply := xmpp.Bounce(m.El, stanzaErr); reply != nil {
+		c.send(reply)
 	}
 }
 
@@ -43,7 +47,7 @@ func (s *Service) handleMessage(ctx context.Context, c Client, m Message) *xmpp.
 		return nil
 	case kind != groupchat && m.To.Resourcepart() == "" && m.El.Child(xmpp.NSMUCUser, "x") != nil:
 		return s.forwardInvitation(ctx, c, m)
-	case !s.occupies(ctx, c, m.To):
+	case !s.occupies(ctx, c, m.To) && !s.mayPostUnjoined(ctx, c, m):
 		return &xmpp.StanzaError{Condition: stanza.NotAcceptable, Text: "you are not in this room; join it first"}
 	case m.To.Resourcepart() != "":
 		return s.refusePrivate(ctx, m)
@@ -69,6 +73,16 @@ func (s *Service) handleMessage(ctx context.Context, c Client, m Message) *xmpp.
 	return s.postMessage(ctx, c, m)
 }
 
+// mayPostUnjoined reports whether m is a member's text for the whole room. That needs no join, because
+// after a lost connection Pidgin resends it before it rejoins.
+func (s *Service) mayPostUnjoined(ctx context.Context, c Client, m Message) bool {
+	if m.El.Attr("type") != groupchat || m.To.Resourcepart() != "" || m.Body == "" {
+		return false
+	}
+	_, err := s.access(ctx, c.Actor, m.To.Localpart())
+	return err == nil
+}
+
 // postMessage commits a groupchat message. The resulting event delivers it to the occupants.
 func (s *Service) postMessage(ctx context.Context, c Client, m Message) *xmpp.StanzaError {
 	why, err := s.cfg.CheckText(ctx, c.Actor, m.Body)
@@ -77,7 +91,12 @@ func (s *Service) postMessage(ctx context.Context, c Client, m Message) *xmpp.St
 	}
 
 	if why != "" {
-		c.fail(m.El, &xmpp.StanzaError{Condition: stanza.NotAcceptable, Text: why})
+		refusal := &xmpp.StanzaError{Condition: stanza.NotAcceptable, Text: why}
+		if !s.occupies(ctx, c, m.To) { // the client would ignore a notice from the room
+			return refusal
+		}
+
+		c.fail(m.El, refusal)
 		c.send(xmpp.Message(groupchat, m.To.Bare().String(), c.JID(), "", why)) // not every client shows an error's text
 		return nil
 	}

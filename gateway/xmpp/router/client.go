@@ -34,6 +34,7 @@ type client struct {
 	composing       map[deviceSlot]uint64 // by slot being typed in: the last seq seen when typing began
 	draftingTicket  uint64                // the ticket being typed in, or 0
 	paste           paste
+	current         *receivedMessage // the message being handled, if Router.resends has it
 	written         []writtenID      // recent messages sent to chats
 	commandSessions []commandSession // ad-hoc commands in progress, the oldest first
 
@@ -118,6 +119,13 @@ func (c *client) sendError(el *element.Element, e *xmpp.StanzaError) {
 // fail responds to el with an error condition and a human-readable text.
 func (c *client) fail(el *element.Element, cond stanza.Condition, text string) {
 	c.sendError(el, &xmpp.StanzaError{Condition: cond, Text: text})
+}
+
+// bounce is like fail, for a message whose refusal no notice explains. See xmpp.Bounce.
+func (c *client) bounce(el *element.Element, cond stanza.Condition, text string) {
+	if reply := xmpp.Bounce(el, &xmpp.StanzaError{Condition: cond, Text: text}); reply != nil {
+		c.send(reply)
+	}
 }
 
 // result sends an IQ result.

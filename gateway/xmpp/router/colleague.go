@@ -36,7 +36,7 @@ func (c *client) messageToColleague(ctx context.Context, el *element.Element, to
 	el.Remove(xmpp.NSStanzaID, "stanza-id") // only the server may assign these (XEP-0359)
 	switch {
 	case el.Attr("type") == "groupchat":
-		c.fail(el, stanza.ServiceUnavailable, "this JID is not a room")
+		c.bounce(el, stanza.ServiceUnavailable, "this JID is not a room")
 		return
 	case isTransient(el):
 		c.forward(ctx, el, to)
@@ -57,7 +57,7 @@ func (c *client) messageToColleague(ctx context.Context, el *element.Element, to
 	case c.r.storesStanzas(ctx):
 		cmd = newSendStanza(el, to, id, body, encrypted)
 	case encrypted:
-		c.fail(el, stanza.NotAcceptable, "encrypted messages ("+method+") work "+wording.AfterUpgrade)
+		c.bounce(el, stanza.NotAcceptable, "encrypted messages ("+method+") work "+wording.AfterUpgrade)
 		return
 	default:
 		body = withOOBURL(el, body)
@@ -76,7 +76,7 @@ func (c *client) messageToColleague(ctx context.Context, el *element.Element, to
 	if refused.Code == desk.Invalid {
 		text = "messages to colleagues are limited to 60 KB"
 	}
-	c.fail(el, errorCondition(refused), text)
+	c.bounce(el, errorCondition(refused), text)
 }
 
 // isTransient reports whether a message only matters to connected clients, such as a chat state, a

@@ -24,6 +24,14 @@ func (c *client) handleMessage(ctx context.Context, el *element.Element, j jid.J
 		return
 	}
 
+	if el.Attr("type") == "groupchat" && target.Chat+target.Line+target.Ticket != 0 {
+		c.bounce(el, stanza.ServiceUnavailable, "this JID is a conversation with a patron, not a room")
+		return
+	}
+	if c.answerResent(ctx, el, j.Bare().String(), num) {
+		return
+	}
+
 	switch target.Place {
 	case xmpp.BotPlace, xmpp.ChatDomain, xmpp.ServerPlace, xmpp.DepartmentPlace,
 		xmpp.ChatPlace, xmpp.LinePlace, xmpp.TicketPlace:
@@ -33,9 +41,9 @@ func (c *client) handleMessage(ctx context.Context, el *element.Element, j jid.J
 	case xmpp.RoomsPlace:
 		c.messageToRoom(ctx, el, j, num)
 	case xmpp.UploadPlace:
-		c.fail(el, stanza.ServiceUnavailable, "send files to the chat's own JID")
+		c.bounce(el, stanza.ServiceUnavailable, "send files to the chat's own JID")
 	default:
-		c.fail(el, stanza.RemoteServerNotFound, "this desk does not federate with other servers")
+		c.bounce(el, stanza.RemoteServerNotFound, "this desk does not federate with other servers")
 	}
 }
 
@@ -80,6 +88,10 @@ func (c *client) messageToDesk(ctx context.Context, el *element.Element, at xmpp
 	pasted := c.inPaste(ctx, from, body)
 	defer c.finishedLine()
 
+	if at.Place == xmpp.BotPlace || console.StartsCommand(body) {
+		c.rememberResponse(outcomeUnknown) // in case the session ends first
+	}
+
 	a, notified, ok := c.runConsole(ctx, el, placeOf(at), num, func(in console.Input) (console.Answer, error) {
 		in.Line = at.Line
 		in.Saw = guard.saw
@@ -105,6 +117,7 @@ func (c *client) messageToDesk(ctx context.Context, el *element.Element, at xmpp
 
 // answerMessage sends the console's response to the sender of el.
 func (c *client) answerMessage(el *element.Element, from string, a console.Answer, guard *slotGuard) {
+	c.rememberAnswer(el, a)
 	if a.Refused != nil && a.Command == "" {
 		c.fail(el, errorCondition(a.Refused), a.Written())
 	}

@@ -235,7 +235,7 @@ func TestRoomResponses(t *testing.T) {
 	refused(dora, "<presence to='"+reference+"/Dora'>"+muc+"</presence>", stanza.RegistrationRequired)
 	refused(dora, "<presence to='none@rooms."+domain+"/Dora'>"+muc+"</presence>", stanza.ItemNotFound)
 	refused(ana, "<presence to='"+reference+"'>"+muc+"</presence>", stanza.JIDMalformed)
-	refused(ana, "<message type='groupchat' to='"+reference+"'><body>x</body></message>", stanza.NotAcceptable)
+	refused(dora, "<message type='groupchat' to='"+reference+"'><body>x</body></message>", stanza.NotAcceptable)
 	refused(ana, "<iq type='get' id='p' to='"+reference+"/Ana'><ping xmlns='urn:xmpp:ping'/></iq>", stanza.NotAcceptable)
 	ana.Send("<presence to='" + reference + "/Ana'/>")
 	if el := ana.expectPresence(reference); !slices.Equal(codes(el), []string{"110", "307", "333"}) {

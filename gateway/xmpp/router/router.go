@@ -52,6 +52,7 @@ type Router struct {
 	pending   pendingIQs
 	slotsSeen *seqTracker[deviceSlot] // the last slot assignment that each device confirmed
 	roster    commonRoster
+	resends   resendLog
 	rooms     *room.Service
 
 	acked          *seqTracker[string] // by account: its delivery position, committed or not

@@ -108,11 +108,11 @@ func (r *Router) End(s c2s.Stream) {
 	c.m.remove(c)
 	r.releaseMember(c.m)
 
-	o, ok := s.(interface{ SignedOff() bool })
-	cmd := &desk.CloseSession{ID: s.ID(), SignedOff: ok && sentPresence && o.SignedOff()}
-	if ok && o.SignedOff() {
+	cmd := &desk.CloseSession{ID: s.ID(), SignedOff: sentPresence && hasSignedOff(s)}
+	if hasSignedOff(s) {
 		r.signedOff.set(s.ID(), c.openedSeq)
 	}
+	r.resends.endSession(c, r.now())
 
 	r.work.Go(func() { r.flushPosition(s.Account()) })
 	r.work.Go(func() { r.closeSession(cmd) })
@@ -201,7 +201,7 @@ func (r *Router) Stanza(ctx context.Context, s c2s.Stream, el *element.Element, 
 	to, err := xmpp.ParseJID(cmp.Or(el.Attr("to"), s.Bare()))
 	switch {
 	case err != nil:
-		c.fail(el, stanza.JIDMalformed, "")
+		c.bounce(el, stanza.JIDMalformed, "")
 	case el.Local == "message":
 		c.handleMessage(ctx, el, to, num)
 	case el.Local == "iq":

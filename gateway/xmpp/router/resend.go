@@ -1,0 +1,205 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package router
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"time"
+
+	"mellium.im/xmpp/stream"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/console"
+	"refdesk/gateway/xmpp"
+	"refdesk/gateway/xmpp/c2s"
+	"refdesk/gateway/xmpp/element"
+)
+
+// After a lost connection, Pidgin resends its unacknowledged messages in a new session. The desk
+// deduplicates text once the old session has ended (desk.PostLine.Resend). Commands are deduplicated
+// here, in memory. That is not possible on the component link, where a lost connection looks like a
+// sign-off, after which scripts reuse IDs.
+
+const (
+	resendWindow  = 10 * time.Minute
+	maxRemembered = 200             // messages per device
+	probeTimeout  = 3 * time.Second // for an open session to prove that it is still connected
+)
+
+// The responses to a resent command.
+const (
+	alreadyHandled = "Your client resent a message after a lost connection. It was not run again."
+	outcomeUnknown = "Your client resent a command after a lost connection. It was not run again, " +
+		"and may not have worked the first time. Please check, and type it again if necessary."
+)
+
+// receivedMessage is a message that its client may resend.
+type receivedMessage struct {
+	id        string // see resendID
+	at        desk.Time
+	openedSeq uint64     // of its session
+	stream    c2s.Stream // nil once the session is lost
+	managed   bool       // it was sent with stream management (XEP-0198)
+	response  string     // sent in place of handling it again; "" leaves deduplication to the desk
+}
+
+// resendLog holds the recent messages of open and lost sessions. The zero value is ready to use.
+type resendLog struct {
+	mu       sync.Mutex
+	messages map[deviceKey][]*receivedMessage // the oldest first
+}
+
+// deviceKey identifies the sessions that signed in with the same password.
+type deviceKey struct{ account, password string }
+
+func (c *client) deviceKey() deviceKey { return deviceKey{c.m.account, devicePasswordOf(c.s)} }
+
+func (m *receivedMessage) expired(now desk.Time) bool { return now.Sub(m.at) > resendWindow }
+
+// original returns the message with an ID that an earlier session of c's device sent, or nil, and
+// that session's stream if it is still open. It ignores open sessions without stream management,
+// which have no unacknowledged messages to resend.
+func (l *resendLog) original(c *client, id string, now desk.Time) (*receivedMessage, c2s.Stream) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+
+	for _, m := range l.messages[c.deviceKey()] {
+		if m.id == id && m.openedSeq < c.openedSeq && !m.expired(now) && (m.stream == nil || m.managed) {
+			return m, m.stream
+		}
+	}
+	return nil, nil
+}
+
+// add records m and returns its response. If m repeats an original, it takes that one's place.
+func (l *resendLog) add(c *client, m, original *receivedMessage) (response string) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+
+	if l.messages == nil {
+		l.messages = map[deviceKey][]*receivedMessage{}
+	}
+
+	key := c.deviceKey()
+	kept := slices.DeleteFunc(l.messages[key], func(old *receivedMessage) bool { return old == original || old.expired(m.at) })
+	if original != nil && original.response != "" {
+		m.at = original.at
+		m.response = original.response
+	}
+
+	l.messages[key] = appendNewest(kept, m, maxRemembered)
+	return m.response
+}
+
+// endSession keeps the messages of a lost session. A sign-off forgets them, along with those of the
+// device's earlier lost sessions. It also removes the expired messages of all devices.
+func (l *resendLog) endSession(c *client, now desk.Time) {
+	clean := hasSignedOff(c.s)
+	own := c.deviceKey()
+
+	l.mu.Lock()
+	defer l.mu.Unlock()
+
+	for _, m := range l.messages[own] {
+		if m.openedSeq == c.openedSeq {
+			m.stream = nil
+		}
+	}
+
+	for key, messages := range l.messages {
+		l.messages[key] = slices.DeleteFunc(messages, func(m *receivedMessage) bool {
+			forgotten := clean && key == own && m.stream == nil && m.openedSeq <= c.openedSeq
+			return forgotten || m.expired(now)
+		})
+		if len(l.messages[key]) == 0 {
+			delete(l.messages, key)
+		}
+	}
+}
+
+func hasSignedOff(s c2s.Stream) bool {
+	session, ok := s.(interface{ SignedOff() bool })
+	return ok && session.SignedOff()
+}
+
+// answerResent records a message. If it repeats a command of a lost session, answerResent responds
+// to it and returns true.
+func (c *client) answerResent(ctx context.Context, el *element.Element, to string, num uint32) bool {
+	c.current = nil
+	body := xmpp.Body(el)
+	id := resendID(el, to, body)
+	if c.shared != nil || body == "" || id == "" {
+		return false
+	}
+
+	original, open := c.r.resends.original(c, id, c.r.now())
+	if open != nil && !c.closeIfLost(ctx, el, open) {
+		original = nil
+	}
+
+	c.current = &receivedMessage{id: id, at: c.r.now(), openedSeq: c.openedSeq, stream: c.s, managed: num != 0}
+	response := c.r.resends.add(c, c.current, original)
+	c.sendNotice(to, response)
+	return response != ""
+}
+
+// closeIfLost pings an earlier session, and closes it if it does not respond, because a client often
+// reconnects before the desk notices the loss. It reports whether the session was lost.
+func (c *client) closeIfLost(ctx context.Context, el *element.Element, old c2s.Stream) bool {
+	probe, cancel := context.WithCancel(ctx)
+	defer cancel()
+
+	timeout := c.r.cfg.After(probeTimeout)
+	c.r.work.Go(func() {
+		select {
+		case <-timeout:
+			cancel()
+		case <-probe.Done():
+		}
+	})
+
+	ping := xmpp.IQ(xmpp.Get, c.s.JID(), old.JID(), xmpp.NewID(), element.New(xmpp.NSPing, "ping"))
+	if pong := c.r.pending.send(probe, old, ping)(); pong != nil || hasSignedOff(old) {
+		return false
+	}
+
+	if ctx.Err() == nil {
+		old.Close(stream.ConnectionTimeout)
+		c.retry(ctx, el, func() error { // the desk must know before it sees el
+			if _, err := c.r.doAsNode(ctx, &desk.CloseSession{ID: old.ID()}); desk.Undecided(err) {
+				return err
+			}
+			return nil
+		})
+	}
+	return true
+}
+
+// rememberAnswer records the response to repeat if el is resent. Text that the desk has stored or
+// refused needs none, because handling it again does no harm.
+func (c *client) rememberAnswer(el *element.Element, a console.Answer) {
+	body, _ := xmpp.ReplyBody(el)
+	isText := a.Command == "" && !a.Held && !a.Note && !console.StartsCommand(body)
+
+	switch answer := a.Written(); {
+	case isText && (a.Posted || a.Reply.Seq != 0 || a.Refused != nil):
+		c.rememberResponse("")
+	case answer == "":
+		c.rememberResponse(alreadyHandled)
+	default:
+		c.rememberResponse(alreadyHandled + " The answer was:\n" + answer)
+	}
+}
+
+// rememberResponse sets the response to repeat if the current message is resent.
+func (c *client) rememberResponse(response string) {
+	if c.current == nil {
+		return
+	}
+
+	c.r.resends.mu.Lock()
+	defer c.r.resends.mu.Unlock()
+	c.current.response = response
+}
