@@ -52,6 +52,10 @@ func runRestore(ctx context.Context, in *invocation) error {
 	printRestoreWarnings(in, r)
 	if o.Trial || r.Trial {
 		fmt.Fprintln(in.stdout, "\nThis is a trial restore. Start it without the real desk's REFDESK_ variables.")
+		if r.Written {
+			fmt.Fprintf(in.stdout, "Its links and embed codes use %s and %s. If those lead to the real desk, change\n"+
+				"http.public_url, http.staff_host and http.files_host.\n", r.URL, r.StaffURL)
+		}
 		return nil
 	}
 

@@ -110,6 +110,7 @@ func (n *Node) newPages(accounts *account.Service) (*staff.Pages, error) {
 	cfg := session.Config{Node: n.cfg.Cluster.ID, URL: deskurl.Staff(n.cfg), Demo: n.cfg.HTTP.DemoPage, Now: n.store.Now}
 	cfg.XMPPDomain = n.cfg.Desk.Domain
 	cfg.Trial = n.cfg.Desk.Trial
+	cfg.TrialWarning = n.monitor.TrialWarning
 	return staff.New(cfg, deps)
 }
 

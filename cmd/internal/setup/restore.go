@@ -13,6 +13,7 @@ import (
 	"slices"
 	"strings"
 
+	"refdesk/cluster/desk"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node/backups"
 	"refdesk/cmd/internal/node/clusterca"
@@ -41,6 +42,8 @@ type Restored struct {
 	SelfSigned bool          // browsers get a new certificate from the desk's own CA
 	Missing    []config.File // files that it names, but that are not on this machine
 	Address    string        // the host:port that join tokens will name, if any
+	URL        string        // of the patrons' pages
+	StaffURL   string
 }
 
 // ConfigFor returns the configuration path for a data directory: next to it if it is named "data",
@@ -71,7 +74,12 @@ func Restore(ctx context.Context, o RestoreOptions, onProgress jobs.Progress) (R
 		return r, fmt.Errorf("a trial restore writes its own configuration, but %s exists; choose another directory", o.File)
 	}
 
-	r.RestoreResult, err = backups.Restore(ctx, o.Backup, dir, o.Key, func(a *clusterca.Authority, text string, urls []string) error {
+	var changes []desk.Command
+	if o.isTrial() && !exists(o.File) { // the shared URL leads to the real desk
+		changes = append(changes, &desk.SetSetting{Setting: desk.Setting{Name: desk.AddressSetting}})
+	}
+
+	r.RestoreResult, err = backups.Restore(ctx, o.Backup, dir, o.Key, changes, func(a *clusterca.Authority, text string, urls []string) error {
 		_, err := os.Stat(o.File)
 		switch {
 		case err == nil:
@@ -103,17 +111,7 @@ func (o RestoreOptions) overrides() []string {
 	if !o.isTrial() {
 		return o.Set
 	}
-
-	return append([]string{
-		"desk.trial=true",
-		"mail.server=", "mail.user=", "mail.password_file=", "mail.dkim_keys=",
-		"mail.imap=", "mail.imap_user=", "mail.imap_password_file=", "mail.accounts=false",
-		"alarm.targets=", "backup.dir=",
-		"xmpp.component.server=", "xmpp.component.domain=", "xmpp.component.staff_domain=",
-		"xmpp.component.secret=", "xmpp.component.secret_file=",
-		"xmpp.component.allow_archive=false", "xmpp.component.protected_by_tunnel=false",
-		"tls.acme.email=", "tls.acme.directory=", "tls.acme.ca=", "tls.acme.eab_key_id=", "tls.acme.eab_key_file=",
-	}, o.Set...)
+	return append(config.TrialOverrides(), o.Set...)
 }
 
 // configure writes the configuration and describes it in r. It also writes a server certificate and
@@ -154,6 +152,8 @@ func (o RestoreOptions) configure(r *Restored, dir string, a *clusterca.Authorit
 	}
 
 	r.Trial = c.Desk.Trial
+	r.URL = c.HTTP.PublicURL
+	r.StaffURL = deskurl.Staff(c)
 	r.Address = c.Cluster.PeerAddress()
 	r.Missing = missingFiles(configDir, c)
 	return save(o.File, written, 0o600)

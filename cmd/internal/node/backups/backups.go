@@ -125,13 +125,14 @@ type RestoreResult struct {
 
 // Restore creates a new desk in dir from a backup. keyFile holds the original desk's key and
 // defaults to the one in dir. The new desk gets a new CA, so surviving nodes of the original cannot
-// connect to it.
+// connect to it. changes are applied to the restored records.
 //
 // prepare is called before the directory becomes usable, with the new CA, the TOML configuration
 // from the backup, which is empty in old backups, and the old nodes' URLs.
 func Restore(
 	ctx context.Context,
 	from, dir, keyFile string,
+	changes []desk.Command,
 	prepare func(a *clusterca.Authority, config string, urls []string) error,
 	report jobs.Progress,
 ) (r RestoreResult, err error) {
@@ -166,7 +167,7 @@ func Restore(
 
 	var urls []string
 	opts := cluster.RestoreOptions{
-		Commands: []desk.Command{setCA},
+		Commands: append([]desk.Command{setCA}, changes...),
 		Inspect:  func(src desk.Source) { urls = desk.PublicURLs(src) },
 		Beside:   func() error { return prepare(a, config, urls) },
 	}

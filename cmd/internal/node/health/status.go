@@ -173,7 +173,7 @@ func (m *Monitor) Status(ctx context.Context) (Status, error) {
 	r.Quorum, r.Summary = describeQuorum(s, members, now)
 	if m.Config.Desk.Trial {
 		r.Trial = true
-		r.Summary += " This is a trial copy, restored from a backup (desk.trial)."
+		r.Summary += " " + m.trialSummary()
 	}
 	if reason := m.Store.LevelBlocked(members, desk.Level); reason != "" {
 		r.Summary += " New features are disabled " + reason + "."

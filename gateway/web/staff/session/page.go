@@ -65,6 +65,8 @@ type layoutData struct {
 	Key        string // idempotency key for the page's forms
 	Dock       *Dock
 	Banner     *problemBanner
+	// TrialWarning is the result of Config.TrialWarning.
+	TrialWarning string
 	// Moment formats a time in the default time zone, and MomentFor in a department's.
 	Moment    func(desk.Time) (Moment, error)
 	MomentFor func(department string, t desk.Time) (Moment, error)
@@ -99,6 +101,10 @@ func (s *Service) Render(w http.ResponseWriter, r *http.Request, who *Identity, 
 
 	v := layoutData{Page: p, Template: name, Who: who, Key: rand.Text(), Flash: s.takeFlash(w, r)}
 	v.Trial = s.Config.Trial
+	if s.Config.TrialWarning != nil {
+		v.TrialWarning = s.Config.TrialWarning()
+	}
+
 	v.MomentFor = s.momentFormatter(r.Context())
 	v.Moment = func(t desk.Time) (Moment, error) { return v.MomentFor("", t) }
 

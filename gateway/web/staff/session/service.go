@@ -38,6 +38,9 @@ type Config struct {
 
 	CommitWithin time.Duration    // commit timeout; 0 means 5 s
 	Now          func() time.Time // nil means time.Now
+
+	// TrialWarning says how a trial copy can still affect the real desk, or returns "" if it cannot.
+	TrialWarning func() string
 }
 
 // Service gives handlers authentication, access to the store and page rendering.
