@@ -70,6 +70,10 @@ func runCheck(ctx context.Context, in *invocation) error {
 // Some of the notes may be empty.
 func checkServices(ctx context.Context, cfg config.Config) (notes []string, err error) {
 	warning, err := certs.Check(cfg)
+	if pending, ok := errors.AsType[*certs.RestartError](err); ok {
+		warning = pending.Error()
+		err = nil
+	}
 	if err := errors.Join(err, preflight.Secrets(cfg).Err(), preflight.BackupDir(cfg)); err != nil {
 		return nil, err
 	}

@@ -94,11 +94,17 @@ func missingChain(cfg config.Config, pair *tls.Certificate) string {
 
 // IssuedByClusterCA reports whether the desk's own CA signed the certificate.
 func IssuedByClusterCA(cfg config.Config, leaf *x509.Certificate) bool {
-	own := readCertificates(cfg.Cluster.CA)
-	if ca, _, err := datadir.ReadCA(cfg); err == nil {
-		own = append(own, parseCertificates(ca)...)
-	}
-	return slices.ContainsFunc(own, func(c *x509.Certificate) bool { return leaf.CheckSignatureFrom(c) == nil })
+	return isRenewable(cfg, leaf) || signedByAny(leaf, readCertificates(cfg.Cluster.CA))
+}
+
+// isRenewable reports whether the desk holds the key of the CA that signed the certificate.
+func isRenewable(cfg config.Config, leaf *x509.Certificate) bool {
+	ca, _, err := datadir.ReadCA(cfg)
+	return err == nil && signedByAny(leaf, parseCertificates(ca))
+}
+
+func signedByAny(leaf *x509.Certificate, issuers []*x509.Certificate) bool {
+	return slices.ContainsFunc(issuers, func(c *x509.Certificate) bool { return leaf.CheckSignatureFrom(c) == nil })
 }
 
 func selfSigned(c *x509.Certificate) bool { return bytes.Equal(c.RawIssuer, c.RawSubject) }
@@ -159,6 +165,17 @@ func parseCertificates(data []byte) (out []*x509.Certificate) {
 	}
 }
 
+// RestartError means that a certificate of the desk's own CA lacks names, which the next start adds.
+type RestartError struct {
+	file    string
+	missing []string
+}
+
+func (e *RestartError) Error() string {
+	return fmt.Sprintf("The certificate in %s doesn't cover %s yet. The desk issues a new one when it is restarted.",
+		e.file, wording.List(e.missing))
+}
+
 // Check returns an error if clients would reject the configured certificate, and a warning if it
 // expires soon. Neither prevents a node from starting.
 func Check(cfg config.Config) (warning string, err error) {
@@ -166,6 +183,11 @@ func Check(cfg config.Config) (warning string, err error) {
 	// An ACME certificate lives in the store, so "refdesk status" reports on it instead.
 	if c == nil || err != nil || cfg.TLS.ACME.Email != "" {
 		return "", err
+	}
+
+	leaf := c.pair.Load().Leaf
+	if missing := uncoveredNames(leaf, cfg.Hosts()); len(missing) > 0 && isRenewable(cfg, leaf) {
+		return "", &RestartError{file: cfg.TLS.Cert, missing: missing}
 	}
 
 	s := c.state.Load()

@@ -162,7 +162,7 @@ func nodeProblems(s cluster.Status, members []membership.Member, reserve uint64,
 		if quorum && m.Voter && !m.Up && silent >= unreachableGrace {
 			title := m.ID + " doesn't answer" + silentSince(m, now)
 			out = append(out, problem{title: title, text: fmt.Sprintf("%s. Check that its machine is running, that the nodes can reach each other, and what refdesk status "+
-				"reports there. Remove it only if the machine is permanently lost: refdesk leave --node %s.", title, m.ID)})
+				"reports there. Remove it only if the machine is permanently lost: refdesk leave --node %s. %s", title, m.ID, changedAddressAdvice)})
 		}
 
 		short := diskStateOf(m, reserve)

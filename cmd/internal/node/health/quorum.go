@@ -15,6 +15,10 @@ import (
 	"refdesk/gateway/web"
 )
 
+// changedAddressAdvice is for nodes that are running, but cannot reach each other.
+const changedAddressAdvice = "If a node's IP address has changed, list the new addresses under [cluster.peers.ID] on every node; " +
+	"see docs/operations/moving.md."
+
 // describeQuorum reports whether the cluster has a quorum and a leader, with a summary for admins.
 func describeQuorum(s cluster.Status, members []membership.Member, now time.Time) (quorum bool, summary string) {
 	voters, silent := countVoters(members, now)
@@ -28,6 +32,7 @@ func describeQuorum(s cluster.Status, members []membership.Member, now time.Time
 	case up < need:
 		summary = fmt.Sprintf("No majority: %d of %d nodes %s: %s. The desk can't save changes until %s back.",
 			len(silent), voters, notAnsweringPhrase(len(silent)), strings.Join(silent, ", "), neededPhrase(need-up, len(silent)))
+		summary += " " + changedAddressAdvice
 	case s.Leader == "":
 		summary = "The nodes are electing a leader. The desk can't save changes until they finish."
 	case voters == 1:
