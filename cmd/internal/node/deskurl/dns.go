@@ -96,7 +96,7 @@ func CheckDNS(ctx context.Context, dns Resolver, cfg config.Config) (warnings []
 	for _, a := range names[0].Addresses {
 		// Loopback is accepted because many machines map their own name to it in /etc/hosts.
 		if !a.IsLoopback() && !egress.IsPublic(a) {
-			return append(warnings, fmt.Sprintf("Here, %s leads to the private address %s. If it does so for patrons on campus, too, Chrome asks them "+
+			return append(warnings, fmt.Sprintf("Here, %s leads to the private address %s. If it does so for patrons on campus, too, Chrome and Firefox ask them "+
 				"before a public website may show the widget. docs/admin/widget.md says what to do.", names[0].Host, a))
 		}
 	}
