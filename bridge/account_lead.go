@@ -132,7 +132,7 @@ func (w *accountWorker) status(last desk.ReportMailAccount, now time.Time) desk.
 		x.Lasting = last.Lasting
 	}
 
-	x.Days = daysLeft(w.SecretEnds, now)
+	x.Days = secretWarningDays(&w.MailAccount, now)
 	return x
 }
 

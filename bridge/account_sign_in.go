@@ -20,7 +20,21 @@ const signInTTL = 30 * time.Minute
 
 // SetAccount creates or updates a mail account. If the change would send credentials to a different
 // server, they must be entered again (the error names the field), and OAuth tokens are discarded.
+// A different client secret clears the expiry date, unless that changes too.
 func (b *Bridge) SetAccount(ctx context.Context, by desk.Actor, a desk.MailAccount, typed desk.MailSecrets) error {
+	return AccountEditor{Bridge: b}.SetAccount(ctx, by, a, typed)
+}
+
+// AccountEditor stores mail accounts with options that desk.MailSecrets cannot express.
+type AccountEditor struct {
+	Bridge             *Bridge
+	RemoveIMAPPassword bool // IMAP then uses the SMTP password
+	SecretEndsGiven    bool // the expiry date is that of the new client secret, even if it is unchanged
+}
+
+// SetAccount is like Bridge.SetAccount.
+func (e AccountEditor) SetAccount(ctx context.Context, by desk.Actor, a desk.MailAccount, typed desk.MailSecrets) error {
+	b := e.Bridge
 	if a.Provider == desk.ProviderGoogle {
 		// Google displays app passwords in groups of four letters.
 		typed.Password = strings.Join(strings.Fields(typed.Password), "")
@@ -37,7 +51,7 @@ func (b *Bridge) SetAccount(ctx context.Context, by desk.Actor, a desk.MailAccou
 		return err
 	}
 
-	x, moved, err := b.mergeSecret(ctx, a, typed)
+	x, moved, err := e.mergeSecret(ctx, &a, typed)
 	if err != nil {
 		return err
 	}
@@ -55,7 +69,7 @@ func (b *Bridge) SetAccount(ctx context.Context, by desk.Actor, a desk.MailAccou
 	}
 
 	c := &desk.SetMailAccount{Account: a}
-	if typed != (desk.MailSecrets{}) || a.Version == 0 || moved || x.Relay != oldRelay {
+	if typed != (desk.MailSecrets{}) || a.Version == 0 || moved || x.Relay != oldRelay || e.RemoveIMAPPassword {
 		c.Secret, err = b.seal(secretPurpose(a.ID), x)
 		if err != nil {
 			return err
@@ -68,14 +82,14 @@ func (b *Bridge) SetAccount(ctx context.Context, by desk.Actor, a desk.MailAccou
 	return b.accounts.reload(ctx)
 }
 
-// mergeSecret combines the stored credentials with newly entered ones. moved reports whether the
-// account's servers changed.
-func (b *Bridge) mergeSecret(
-	ctx context.Context, a desk.MailAccount, typed desk.MailSecrets,
+// mergeSecret combines the stored credentials with newly entered ones, and clears the expiry date of
+// a replaced client secret in a. moved reports whether the account's servers changed.
+func (e AccountEditor) mergeSecret(
+	ctx context.Context, a *desk.MailAccount, typed desk.MailSecrets,
 ) (x mailSecret, moved bool, err error) {
 	if a.Version != 0 {
 		var was *desk.MailAccount
-		was, x, _, err = b.accounts.secret(ctx, a.ID)
+		was, x, _, err = e.Bridge.accounts.secret(ctx, a.ID)
 		if was == nil {
 			return x, false, err
 		}
@@ -83,7 +97,16 @@ func (b *Bridge) mergeSecret(
 			x = mailSecret{} // encrypted with another desk's key, so it must be entered again
 		}
 
+		replaced := typed.Client != "" && typed.Client != x.Client
+		if replaced && a.SecretEnds == was.SecretEnds && !e.SecretEndsGiven {
+			a.SecretEnds = 0
+		}
+
 		moved = a.SendsSecretElsewhere(was)
+	}
+
+	if e.RemoveIMAPPassword {
+		x.IMAPPassword = ""
 	}
 
 	if moved {

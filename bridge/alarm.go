@@ -132,7 +132,12 @@ func MailTrouble(name string, s desk.MailAccountStatus) string {
 		advice = "Emails stay queued and are retried. Show this reply to your mail administrator, " +
 			"and check the fix with refdesk mail test " + s.Account + " --to ADDRESS."
 	}
-	return "Email for " + name + " has stopped: " + strings.TrimRight(s.Problem, ".") + ". " + advice
+	return stoppedText(name, s) + advice
+}
+
+// stoppedText describes a mail account's problem. Advice follows it.
+func stoppedText(name string, s desk.MailAccountStatus) string {
+	return "Email for " + name + " has stopped: " + strings.TrimRight(s.Problem, ".") + ". "
 }
 
 // BackupTrouble describes a failure of the nightly backup.
@@ -143,15 +148,16 @@ func BackupTrouble(why string) string {
 // mailAccountAlarm builds the alert for a failing account or, if days > 0, an expiring client
 // secret. The alert can still be emailed through another account.
 func (b *Bridge) mailAccountAlarm(s desk.MailAccountStatus, days uint64) webhook.Alarm {
-	name := "the desk"
+	account := &desk.MailAccount{}
 	if a := b.accounts.byID(s.Account); a != nil {
-		name = a.Name()
+		account = &a.MailAccount
 	}
 
+	name := account.Name()
 	a := webhook.Alarm{
 		Kind:  "mail-account",
 		Head:  "Email for " + name + " has stopped",
-		Said:  MailTrouble(name, s),
+		Said:  MailAccountTrouble(account, s),
 		Board: b.pageURL("/mail-accounts"),
 	}
 

@@ -21,6 +21,7 @@ var entraAdvice = []struct {
 		"turn them off or replace them with Conditional Access. " + browserOrApp},
 	{530036, "A Conditional Access policy now blocks tokens that came from a device code. " + browserOrApp},
 	{65001, "Ask an Entra admin to grant admin consent for the application's API permissions"},
+	{7000222, "Create a new client secret, and enter it on the account's page or with refdesk mail set"},
 	{7000218, "Allow public client flows in the application's registration and list http://localhost under " +
 		"Mobile and desktop applications, or sign in on the page with a client secret"},
 }

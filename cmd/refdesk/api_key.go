@@ -35,6 +35,8 @@ func apiKeyAdd(ctx context.Context, in *invocation) (err error) {
 		return usagef("specify --scopes, from %s", strings.Join(desk.APIScopes(), ", "))
 	}
 
+	in.ignoresEmpty["expires"] = true
+
 	// An unset shell variable must not create a key for all departments.
 	limited := false
 	in.flags.Visit(func(f *flag.Flag) { limited = limited || f.Name == "departments" })

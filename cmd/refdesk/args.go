@@ -41,10 +41,11 @@ func (in *invocation) parse() error {
 }
 
 // applyFlags parses the command line again. A command calls it after loading a record into the flag
-// variables, so that only the given flags override the record.
+// variables, so that only the given flags override the record. An empty value clears its field.
 func (in *invocation) applyFlags() {
 	in.args = in.allArgs
 	_, _ = in.arguments(len(in.allArgs), unexpectedArg) // the first parse succeeded
+	in.flags.Visit(func(f *flag.Flag) { in.ignoresEmpty[f.Name] = false })
 }
 
 // given reports whether a flag has been set.

@@ -45,6 +45,7 @@ func (in *invocation) applyEnv(dir string, overrides *[]string) error {
 		case in.given(f.Name) && f.Value.String() != e.Value:
 			return usagef("--%s and %s have different values", f.Name, e.Variable)
 		default:
+			in.ignoresEmpty[f.Name] = false // the value is not from the command line
 			if err := in.flags.Set(f.Name, e.Value); err != nil {
 				return err
 			}

@@ -148,6 +148,10 @@ func mailAdd(ctx context.Context, in *invocation) error {
 		warnOfTokenServer(in, a.Server)
 	}
 
+	if a.Provider == desk.ProviderMicrosoft && a.ClientSecret != "" && a.SecretEnds == 0 {
+		warnOfUnknownExpiry(in, added.ID)
+	}
+
 	a.ID = added.ID
 	next := "refdesk mail test " + a.ID
 	if a.SignIn == desk.MailOAuth {

@@ -22,9 +22,9 @@ func mailSet(ctx context.Context, in *invocation) error {
 	f.StringVar(&c.IMAPTLS, "imap-tls", "", "IMAP encryption: starttls, tls, or none for a server on this machine")
 	f.StringVar(&c.User, "user", "", "username for the mail server")
 	password := f.String("password-file", "", "read the password from the first line of `FILE` (- for standard input)")
-	imapPassword := f.String("imap-password-file", "", "read the IMAP password from `FILE`, if it differs from the SMTP password")
+	imapPassword := f.String("imap-password-file", "", "read the IMAP password from `FILE`, if it differs from the SMTP password; empty removes it")
 	secret := f.String("client-secret-file", "", "read the OAuth client secret from the first line of `FILE` (- for standard input)")
-	ends := f.String("client-secret-ends", "", "expiry `DATE` of the client secret, such as 2027-06-30")
+	ends := f.String("client-secret-ends", "", "expiry `DATE` of the client secret, such as 2027-06-30; empty removes it")
 	key := f.String("service-account-file", "", "JSON key `FILE` of a Google Workspace service account")
 	f.Func("departments", "comma-separated `LIST` of departments that use this account", func(list string) error {
 		departments := append([]string{}, splitCommas(list)...) // never nil: JSON null means unchanged
@@ -40,6 +40,9 @@ func mailSet(ctx context.Context, in *invocation) error {
 	if !slices.Contains(mailTLSModes, c.TLS) || !slices.Contains(mailTLSModes, c.IMAPTLS) {
 		return usagef("--tls and --imap-tls take starttls, tls or none")
 	}
+
+	c.NoIMAPPassword = in.cleared("imap-password-file")
+	c.NoSecretEnds = in.cleared("client-secret-ends")
 	c.SecretEnds, err = parseSecretEnd(*ends)
 	if err != nil {
 		return err
@@ -81,6 +84,9 @@ func mailSet(ctx context.Context, in *invocation) error {
 	if changed.TokenServer {
 		warnOfTokenServer(in, c.Server)
 	}
+	if changed.DateCleared {
+		warnOfUnknownExpiry(in, c.ID)
+	}
 
 	next := "test"
 	if changed.SignedOut {
@@ -88,6 +94,11 @@ func mailSet(ctx context.Context, in *invocation) error {
 	}
 	fmt.Fprintf(in.stdout, "Changed the mail account %s. Next: refdesk mail %s %s\n", c.ID, next, c.ID)
 	return nil
+}
+
+// warnOfUnknownExpiry asks for the expiry date of a new client secret.
+func warnOfUnknownExpiry(in *invocation, id string) {
+	fmt.Fprintf(in.stderr, "The new client secret has no expiry date. To be warned in time, run refdesk mail set %s --client-secret-ends DATE.\n", id)
 }
 
 // parseSecretEnd parses --client-secret-ends. It returns 0 for "".

@@ -42,6 +42,8 @@ type invocation struct {
 	stderr     io.Writer
 	rawOut     io.Writer // stdout without escapingWriter, for data that must stay intact
 	progress   progress
+
+	ignoresEmpty map[string]bool // by flag name; overrides the guess of warnOfEmptyFlags
 }
 
 func newInvocation(c command, args []string, stdout, stderr io.Writer) *invocation {
@@ -53,6 +55,8 @@ func newInvocation(c command, args []string, stdout, stderr io.Writer) *invocati
 		stdout:   escapingWriter{stdout},
 		stderr:   escapingWriter{stderr},
 		rawOut:   stdout,
+
+		ignoresEmpty: map[string]bool{},
 	}
 
 	in.flags = flag.NewFlagSet(cmp.Or(c.parent(), c.name), flag.ContinueOnError)
@@ -147,6 +151,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	if c.run != nil {
 		in.warnOfIncompleteAddresses()
 		err = c.run(ctx, in)
+		in.warnOfEmptyFlags(err == nil)
 	} else {
 		err = missingSubcommand(c, rest)
 	}

@@ -36,7 +36,7 @@ func smsAdd(ctx context.Context, in *invocation) error {
 
 func smsSet(ctx context.Context, in *invocation) error {
 	var x adminapi.SMSArgs
-	in.flags.StringVar(&x.Display, "display", "", "the same `NUMBER`, spaced as patrons should see it")
+	in.flags.StringVar(&x.Display, "display", "", "the same `NUMBER`, spaced as patrons should see it; empty removes the spacing")
 	return saveSMSNumber(ctx, in, &x)
 }
 
@@ -60,7 +60,8 @@ func saveSMSNumber(ctx context.Context, in *invocation, x *adminapi.SMSArgs) (er
 	if x.Secret, err = readSecretLine(*secret); err != nil {
 		return err
 	}
-	if in.given("auto-reply") {
+	x.NoDisplay = in.cleared("display")
+	if in.cleared("auto-reply") || *reply != "" {
 		x.AutoReply = reply
 	}
 

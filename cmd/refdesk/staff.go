@@ -25,7 +25,7 @@ func staffImport() importCommand {
 func staffSet(ctx context.Context, in *invocation) error {
 	var a adminapi.StaffArgs
 	in.flags.StringVar(&a.Name, "name", "", "full name, shown to colleagues")
-	in.flags.StringVar(&a.PublicName, "public-name", "", "name shown to patrons")
+	in.flags.StringVar(&a.PublicName, "public-name", "", "name shown to patrons (\"\": the first word of the name)")
 	in.flags.StringVar(&a.Role, "role", "", "viewer, trainee, operator, lead or admin")
 
 	in.flags.Func("email", "email `ADDRESS` for invitations and password resets (\"\": none)", func(s string) error {
@@ -43,6 +43,7 @@ func staffSet(ctx context.Context, in *invocation) error {
 		return err
 	}
 
+	a.NoPublicName = in.cleared("public-name")
 	var p adminapi.StaffResult
 	if err := in.call(ctx, "staff set", a, &p); err != nil {
 		return err
@@ -74,6 +75,7 @@ func staffAdd(ctx context.Context, in *invocation) error {
 		return err
 	}
 
+	in.ignoresEmpty["role"] = true
 	a.Departments = splitCommas(*departments)
 	var d adminapi.DeviceResult
 	if err := in.call(ctx, "staff add", a, &d); err != nil {

@@ -34,6 +34,7 @@ type SMSChange struct {
 	Gateway, Department         string
 	URL, User, Secret, DailyCap string
 	AutoReply                   *string // "" turns it off
+	NoDisplay                   bool    `json:",omitempty"` // show the number without spacing
 }
 
 const defaultKannelURL = "http://127.0.0.1:13013/cgi-bin/sendsms"
@@ -126,6 +127,10 @@ func (x SMSChange) applyTo(s *desk.SMSSettings) (err error) {
 		s.Gateway = gateway
 		s.URL = ""
 		s.User = ""
+	}
+
+	if x.NoDisplay {
+		s.Display = s.Number
 	}
 
 	s.Display = cmp.Or(wording.OneLine(x.Display), s.Display)

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"refdesk/bridge"
 	"refdesk/bridge/mailserver"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/egress"
@@ -30,18 +31,21 @@ type MailChange struct {
 
 	Relay, RelayUser *string `json:",omitempty"` // "" removes them
 	RelayTLS         string  `json:",omitempty"`
+
+	NoSecretEnds   bool `json:",omitempty"` // remove the client secret's expiry date
+	NoIMAPPassword bool `json:",omitempty"` // remove the separate IMAP password
 }
 
 // MailChanged is the result of "mail set".
 type MailChanged struct {
 	SignedOut   bool // the OAuth tokens were discarded because a server changed
 	TokenServer bool // the new SMTP server will receive OAuth tokens
+	DateCleared bool // the new client secret has no expiry date, but the old one had
 }
 
 func (s *Server) setMail(ctx context.Context, c MailChange) (MailChanged, error) {
-	old, err := desk.Read(ctx, s.Store, replica.Admin(), func(r desk.Reader) (*desk.MailAccount, error) {
-		return r.MailAccount(c.ID)
-	})
+	readAccount := func(r desk.Reader) (*desk.MailAccount, error) { return r.MailAccount(c.ID) }
+	old, err := desk.Read(ctx, s.Store, replica.Admin(), readAccount)
 	if err != nil {
 		return MailChanged{}, manage.ExplainMail(err)
 	}
@@ -49,7 +53,8 @@ func (s *Server) setMail(ctx context.Context, c MailChange) (MailChanged, error)
 		return MailChanged{}, err
 	}
 
-	changed, err := s.manager().SetMailAccount(ctx, s.Mail, c.applyTo(*old), c.Secrets)
+	editor := bridge.AccountEditor{Bridge: s.Mail, RemoveIMAPPassword: c.NoIMAPPassword, SecretEndsGiven: c.SecretEnds != 0}
+	changed, err := s.manager().SetMailAccount(ctx, editor, c.applyTo(*old), c.Secrets)
 	for _, field := range []string{"password", "imap_password", "client_secret", "relay_password"} {
 		if errors.Is(err, &desk.Error{Code: desk.Invalid, Field: field}) {
 			flag := "--" + strings.ReplaceAll(field, "_", "-") + "-file"
@@ -59,7 +64,10 @@ func (s *Server) setMail(ctx context.Context, c MailChange) (MailChanged, error)
 	if err != nil {
 		return MailChanged{}, err
 	}
+
+	stored, err := desk.Read(ctx, s.Store, replica.Admin(), readAccount)
 	return MailChanged{
+		DateCleared: err == nil && stored.SecretEnds != changed.SecretEnds,
 		SignedOut:   old.SignIn == desk.MailOAuth && changed.SendsSecretElsewhere(old),
 		TokenServer: old.SignIn != desk.MailPassword && changed.Server != old.Server && changed.Relay == "",
 	}, nil
@@ -85,8 +93,11 @@ func (c MailChange) applyTo(a desk.MailAccount) desk.MailAccount {
 	a.IMAPTLS = cmp.Or(c.IMAPTLS, tlsAfterMove(a.IMAPTLS, a.IMAP, imap))
 	a.Server = cmp.Or(server, a.Server)
 	a.IMAP = cmp.Or(imap, a.IMAP)
-	a.User = cmp.Or(c.User, a.User)
+	a.User = cmp.Or(strings.TrimSpace(c.User), a.User)
 	a.SecretEnds = cmp.Or(c.SecretEnds, a.SecretEnds)
+	if c.NoSecretEnds {
+		a.SecretEnds = 0
+	}
 	if c.Departments != nil {
 		a.Departments = *c.Departments
 	}

@@ -27,6 +27,8 @@ type StaffArgs struct {
 	NoEmail     bool     // remove the email address
 	NoDevice    bool     // don't create a device password
 	Enable      bool     // re-enable a disabled account
+
+	NoPublicName bool `json:",omitempty"` // reset PublicName to its default
 }
 
 // StaffResult is a row of "staff list".
@@ -135,6 +137,9 @@ func (s *Server) setStaff(ctx context.Context, a StaffArgs) (StaffResult, error)
 		p.PublicName = cmp.Or(a.PublicName, p.PublicName)
 		p.Email = cmp.Or(a.Email, p.Email)
 		p.Role = cmp.Or(a.Role, p.Role)
+		if a.NoPublicName {
+			p.PublicName = ""
+		}
 		if a.NoEmail {
 			p.Email = ""
 		}

@@ -85,7 +85,7 @@ func (m *Monitor) alertMailProblems() []problem {
 // mailStatus is the status of a mail account in use.
 type mailStatus struct {
 	desk.MailAccountStatus
-	name string
+	account *desk.MailAccount
 }
 
 // mailStatuses returns the status of each mail account in use.
@@ -93,13 +93,13 @@ func (m *Monitor) mailStatuses(r desk.Reader) (out []mailStatus) {
 	for _, a := range m.Mail.Accounts(r) {
 		allowed := m.Config.Mail.Accounts || a.ID == desk.ConfiguredMail
 		if allowed && !a.Off {
-			out = append(out, mailStatus{r.MailAccountStatus(a.ID), a.Name()})
+			out = append(out, mailStatus{r.MailAccountStatus(a.ID), a})
 		}
 	}
 	return out
 }
 
-// mailProblems lists the mail accounts that don't work.
+// mailProblems lists the mail accounts that don't work, or whose client secret expires soon.
 func (m *Monitor) mailProblems(ctx context.Context) (out []problem) {
 	accounts, err := desk.Get(ctx, m.Store, m.Store.Actor(), m.mailStatuses)
 	if err != nil {
@@ -112,9 +112,12 @@ func (m *Monitor) mailProblems(ctx context.Context) (out []problem) {
 				topic:      admin.TopicMail,
 				hasEvent:   true,
 				userCaused: bridge.IsRefusalProblem(a.MailAccountStatus),
-				text:       bridge.MailTrouble(a.name, a.MailAccountStatus),
+				text:       bridge.MailAccountTrouble(a.account, a.MailAccountStatus),
 			})
 		}
+
+		// It has no topic, because the account still works.
+		out = append(out, nonEmpty(problem{hasEvent: true, text: bridge.SecretWarning(a.account, m.Store.Now())})...)
 	}
 	return out
 }

@@ -58,6 +58,11 @@ func (p *Pages) saveMailAccount(
 	case a.SignIn == desk.MailOAuth && a.SendsSecretElsewhere(&previous):
 		message = "The account was saved. Its server or provider has changed, so you need to sign in again."
 	}
+
+	stored, err := session.Read(p.Service, r, who, desk.Reader.MailAccount, a.ID)
+	if err == nil && stored.SecretEnds != a.SecretEnds {
+		message += " The old secret’s expiry date was cleared. Enter the new one to be reminded."
+	}
 	return p.Done(w, r, mailAccountsPath+"/"+a.ID, message)
 }
 

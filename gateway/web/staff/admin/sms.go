@@ -126,7 +126,34 @@ func (p *Pages) SaveSMSNumber(w http.ResponseWriter, r *http.Request, who *sessi
 	if err != nil {
 		return p.showSMS(w, r, who, x, err)
 	}
-	return p.Done(w, r, smsURL(n.Settings.Number), "Saved. Check the gateway’s configuration, then test the connection.")
+
+	message := "Saved. " + describeEmptyFields(r, x, n.Settings.Gateway) + "Check the gateway’s configuration, then test the connection."
+	return p.Done(w, r, smsURL(n.Settings.Number), message)
+}
+
+// describeEmptyFields names the fields of an edited number that were emptied, but still have a
+// value. It returns "" if there are none.
+func describeEmptyFields(r *http.Request, x manage.SMSChange, gateway desk.SMSGateway) string {
+	var labels []string
+	for _, field := range []struct {
+		name, label string
+		shown       bool
+	}{
+		{desk.FieldSMSNumber, "Number", true},
+		{"url", "Sendsms URL", gateway == desk.SMSKannel},
+		{"user", "Sendsms user", gateway == desk.SMSKannel},
+		{"user", "Account SID", gateway == desk.SMSTwilio},
+		{"cap", "Daily cap", true},
+	} {
+		if field.shown && r.PostForm.Has(field.name) && form.Field(r, field.name) == "" {
+			labels = append(labels, field.label)
+		}
+	}
+
+	if x.New || len(labels) == 0 {
+		return ""
+	}
+	return wording.List(labels) + " can’t be empty, so the previous or default value was kept. "
 }
 
 // TestSMSNumber handles POST /sms/{id}/test.

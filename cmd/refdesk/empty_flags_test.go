@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package main
+
+import (
+	"bytes"
+	"context"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"refdesk/cluster/testenv"
+	"refdesk/cmd/internal/node/health"
+	"refdesk/cmd/internal/node/nodetest"
+)
+
+func TestEmptyFlagsClearOrWarn(t *testing.T) {
+	t.Setenv("TMPDIR", os.TempDir()) // serve changes it
+	dir := filepath.Join(t.TempDir(), "desk")
+	if code := run(t.Context(), []string{"init", dir, "--http", testenv.FreeAddr(t), "--xmpp", ""}, io.Discard, t.Output()); code != 0 {
+		t.Fatalf("init: got exit status %d, want 0", code)
+	}
+
+	ctx, stop := context.WithTimeout(t.Context(), testenv.Patience)
+	ended := make(chan int)
+	go func() { ended <- run(ctx, []string{"serve", dir}, io.Discard, io.Discard) }()
+	defer func() { stop(); <-ended }()
+	nodetest.MustSucceed(t, health.WaitReady(ctx, filepath.Join(dir, "data")))
+
+	secret := filepath.Join(t.TempDir(), "secret")
+	nodetest.WriteFile(t, secret, []byte("secret"))
+	values := strings.NewReplacer("''", "", "_", " ", "SECRET", secret, "OLD", testenv.FreeAddr(t), "NEW", testenv.FreeAddr(t))
+	execute := func(line string) (code int, stdout, stderr string) {
+		args := strings.Fields(line)
+		for i, arg := range args {
+			args[i] = values.Replace(arg)
+		}
+
+		var out, errOut bytes.Buffer
+		code = run(ctx, append(args, "--dir", dir), &out, &errOut)
+		return code, out.String(), errOut.String()
+	}
+
+	execute("dept add maps")
+	testenv.Eventually(t, "the feature level allows SMS", func() bool {
+		code, _, _ := execute("sms add +1_202_555_0100 --gateway kannel --url http://OLD --department maps --secret-file SECRET")
+		return code == 0
+	})
+
+	const ignored = " is empty, so it was ignored"
+	for _, c := range []struct {
+		line           string
+		code           int
+		stdout, stderr string // expected parts
+	}{
+		{"mail add help@desk.test --server OLD --password-file SECRET", 0, "", ""},
+		{"mail set help --imap-password-file SECRET", 0, "Changed", ""},
+		{"mail set help --server NEW --password-file SECRET", 1, "", "IMAP password again"},
+		{"mail set help --imap-password-file ''", 0, "Changed", ""},
+		{"mail set help --server NEW --password-file SECRET --user ''", 0, "Changed", "--user" + ignored},
+		{"mail set help --server ''", 2, "", "--server" + ignored},
+		{"mail set help --relay ''", 0, "Changed", ""},
+		{"mail add app@desk.test --departments maps --server OLD --app --client x --token-url http://OLD " +
+			"--client-secret-file SECRET --client-secret-ends 2099-01-01", 0, "", ""},
+		{"mail set app --client-secret-ends ''", 0, "Changed", ""},
+		{"staff add bea --name Bea_Ruiz --public-name Librarian --role ''", 0, "", "--role" + ignored},
+		{"staff set bea --name ''", 0, "Bea Ruiz", "--name" + ignored},
+		{"staff set bea --public-name '' --email ''", 0, "", ""},
+		{"staff invite bea --show --email ''", 0, "", "--email" + ignored},
+		{"sms set +12025550100 --daily-cap _", 0, "", "--daily-cap" + ignored},
+		{"sms set +12025550100 --display '' --auto-reply ''", 0, "", ""},
+		{"api-key add reports --scopes tickets:read --expires ''", 0, "expires on", "--expires" + ignored},
+		{"dept set maps --public-name ''", 0, "", ""},
+	} {
+		code, stdout, stderr := execute(c.line)
+		warnsAsExpected := strings.Contains(stderr, ignored) == strings.Contains(c.stderr, ignored)
+		if code != c.code || !strings.Contains(stdout, c.stdout) || !strings.Contains(stderr, c.stderr) || !warnsAsExpected {
+			t.Errorf("%s: got %d, %q, %q, want %d, %q, %q", c.line, code, stdout, stderr, c.code, c.stdout, c.stderr)
+		}
+	}
+}
