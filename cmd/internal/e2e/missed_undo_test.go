@@ -21,7 +21,7 @@ func TestBrowserMissedChatIsRestoredAndHandedOver(t *testing.T) {
 	r.ask("Mia", "", "May I renew?")
 	w.click(`$("list-waiting").querySelector(".chat-row")`)
 	w.click(`$("pane-do").querySelector("[data-command=claim]:not([hidden])")`)
-	w.wait("the chat is claimed", `$("pane-text").placeholder === "Reply to Mia"`)
+	w.wait("the chat is claimed", `$("pane-hint").textContent === "" && $("pane-text").placeholder === "Reply to Mia"`)
 	number := w.try(`$("pane-number").textContent.trim()`)
 	w.sayOnBoard("!close! renewals")
 	w.wait("the chat is missed", `$("missed-chats").textContent === "1"`)

@@ -105,7 +105,7 @@ func TestBrowserReplyBoxKeepsChatsApart(t *testing.T) {
 		c.patron = r.ask(c.name, "", "May I renew?")
 		w.click(fmt.Sprintf(`[...$("list-waiting").querySelectorAll(".chat-row")].find((e) => e.textContent.includes(%q))`, c.name))
 		w.click(`$("pane-do").querySelector("[data-command=claim]:not([hidden])")`)
-		w.wait("the chat is claimed", `$("pane-text").placeholder === `+quote("Reply to "+c.name))
+		w.wait("the chat is claimed", `$("pane-hint").textContent === "" && $("pane-text").placeholder === `+quote("Reply to "+c.name))
 	}
 
 	actions := append(slices.Repeat([]string{"type", "overwrite", "paste", "undo", "undo", "redo", "redo", "switch"}, 3), "send", "reload")
@@ -126,6 +126,12 @@ func TestBrowserReplyBoxKeepsChatsApart(t *testing.T) {
 			t.Errorf("%s had an effect %d times, want at least 3", action, done[action])
 		}
 	}
+
+	// The patron must not receive this.
+	w.click(`$("note-tab")`)
+	w.typeInto("pane-note", "Has two cards")
+	w.click(`$("pane-save-note")`)
+	w.wait("the note is saved", `$("pane-lines").querySelector(".staff-note:not(.draft)")`)
 
 	for _, c := range chats {
 		r.until(c.name+" has the replies", func() error {

@@ -121,7 +121,7 @@ func TestBrowserClickOnMovedRow(t *testing.T) {
 func TestBrowserChatShortcuts(t *testing.T) {
 	s, _ := startShift(t, stafftest.NewLive(t), "Mia")
 	h := &stafftest.User{Screen: s, Keyboard: true}
-	for key, title := range map[string]string{"k": "Create ticket", "g": "Add tags", "i": "Add note", "c": "Close chat"} {
+	for key, title := range map[string]string{"k": "Create ticket", "g": "Add tags", "c": "Close chat"} {
 		h.PressAccessKey(key)
 		s.WaitFor(`$("dialog[open] h2").textContent === "` + title + `"`)
 		s.CheckLayout("dialog " + title)

@@ -138,17 +138,17 @@ func TestBrowserChatChangesHands(t *testing.T) {
 	s.WaitFor(`document.activeElement === $("#pane-title") && all("#pane-lines li:not(.claimed)").length === 1`)
 	v.Do("ben", &desk.TransferChat{Chat: first, To: "ana"})
 	v.Do("ana", &desk.AcceptTransfer{Chat: first})
-	s.WaitFor(`$("#pane-text").placeholder === "Reply to Mia" && $("#pane-hint").textContent === ""`)
+	s.WaitFor(`!$("#pane-do [data-command=release]").hidden && ` + noteSelected)
 	v.Server.CloseClientConnections() // what is open comes whole again
 	v.PostAsPatron("p1", first, "l2", "Hello?")
 	s.WaitFor(`all("#pane-lines li.patron").length === 2`)
-	if s.EvalBool(`document.activeElement === $("#pane-text")`) {
+	if s.EvalBool(`document.activeElement.matches("textarea")`) {
 		t.Error("a transferred chat took the focus")
 	}
 
 	s.Click(`#list-others [data-chat="` + stafftest.Decimal(second) + `"]`)
 	s.WaitFor(`$("#pane-title").textContent.includes("Jo") && all("#pane-lines li:not(.claimed)").length === 1`)
-	s.Click("#pane-text")
+	s.Click("#pane-note")
 	s.Press("He is")
 	v.Do("ben", &desk.MarkUrgent{Chat: second})
 	s.WaitFor(`$("#pane").hidden`)

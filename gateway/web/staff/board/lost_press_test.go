@@ -175,21 +175,6 @@ func TestBrowserDoubleClickKeepsCursorInChat(t *testing.T) {
 	}
 }
 
-func TestBrowserClaimDoesNotContinueUnfinishedNote(t *testing.T) {
-	v := stafftest.NewLive(t, lastingSessions)
-	s, _ := startShift(t, v)
-	v.OpenChat("p2", "Gus", "Is my fine paid?")
-	s.Click("#list-waiting .chat-row")
-	s.WaitFor(`$("#pane-text").placeholder === "Internal note or command"`)
-	s.Click("#pane-text")
-	s.Press("He was rude")
-
-	s.Click("#pane-do [data-command=claim]")
-	s.WaitFor(`$("#pane-text").placeholder === "Reply to Gus" && document.activeElement === $("#pane-title")`)
-	s.Say("Hi Gus")
-	s.WaitFor(`$("#pane-text").value === "He was rude"`)
-}
-
 func TestBrowserMovedTicketRowIgnoresClick(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
 	v.OpenTicket("Is there a map?", "jo@patron.example")
@@ -209,7 +194,7 @@ func TestBrowserMovedTicketRowIgnoresClick(t *testing.T) {
 	s.WaitFor(`location.pathname === "/tickets/2"`)
 }
 
-// A dialog leads to the open chat's message field only if the user closes it.
+// A dialog leads to the open chat's message field only if it is that chat's, and the user closes it.
 func TestBrowserFocusAfterDialogs(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Una")
@@ -219,8 +204,7 @@ func TestBrowserFocusAfterDialogs(t *testing.T) {
 	s.Click("#told button")
 	s.WaitFor(`$("dialog[open] textarea") === document.activeElement`)
 	s.Say("Yes.")
-	s.WaitFor(`!$("#dock-form form") && $("#notices:popover-open")`)
-	assertTypingReachesComposer(s, "a reply to a colleague")
+	s.WaitFor(`!$("#dock-form form") && $("#notices:popover-open") && document.activeElement === $("#told button[aria-label^=Reply]")`)
 	s.Press(kb.Escape)
 
 	s.Choose("close")

@@ -97,7 +97,8 @@ func TestBrowserHeldMentionBecomesNote(t *testing.T) {
 	s.Say("@ben can you help?")
 	s.WaitFor(`!$("#held").hidden`)
 	clickStep(s, "Write a note")
-	s.Click(formSubmit)
+	s.WaitFor(noteFocused + ` && $("#pane-note").value === "@ben can you help?"`)
+	s.Enter()
 	s.WaitFor(`$("#held").hidden && /Internal note.*can you help/.test($("#pane-lines").textContent)`)
 }
 

@@ -33,13 +33,19 @@ export class Alerts {
   private ringOwed = false; // a chat rang while the audio was not running
   private readonly calls = this.list("call");
   private readonly bar = this.list("ring");
+  private readonly idleShortcut: HTMLElement = button("unseen", "", (): void => this.nothingRings());
 
   constructor(
     private readonly take: (r: Ringing) => void,
     private readonly notNow: (r: Ringing) => void,
     private readonly heard: () => void, // whether the sound can be heard has changed
     private readonly called: (chat: number) => void, // its notification was clicked
+    private readonly nothingRings: () => void, // Claim's shortcut was pressed without a ring
   ) {
+    Object.assign(this.idleShortcut, { tabIndex: -1, ariaHidden: "true" });
+    $("dock").append(this.idleShortcut);
+    this.draw();
+
     // Any gesture unlocks the sound, also after a reload. A touch counts only when it ends.
     for (const kind of ["pointerdown", "pointerup", "keydown"]) addEventListener(kind, () => void this.unlock(), { passive: true });
     // iOS interrupts audio during a call and while the page is in the background.
@@ -111,6 +117,7 @@ export class Alerts {
       if (!chats.has(chat) && !r.urgent) changed = this.rings.delete(chat) || changed;
     }
     if (changed) this.show();
+    else this.draw(); // the row with the shortcut may have gone
   }
 
   /** Plays the ring without a chat. */
@@ -181,8 +188,12 @@ export class Alerts {
     const all = [...this.rings.values()];
     this.calls.show(all.filter((r) => r.urgent));
     this.bar.show(all.filter((r) => !r.urgent).sort((x, y) => Number(y.danger ?? false) - Number(x.danger ?? false)).slice(0, 1));
-    document.querySelector("[accesskey=t]")?.removeAttribute("accesskey");
-    document.querySelector(".ringing .main, .rings .take")?.setAttribute("accesskey", "t");
+
+    // Access keys ignore case and selectors don't, so [accesskey=t] only ever finds a ring's button.
+    const claim: Element | null = document.querySelector(".ringing .main, .rings .take");
+    for (const holder of document.querySelectorAll("[accesskey=t i]")) holder.removeAttribute("accesskey");
+    if (claim) claim.setAttribute("accesskey", "t");
+    else this.idleShortcut.accessKey = "T";
   }
 
   private list(id: string): KeyedList<Ringing> {

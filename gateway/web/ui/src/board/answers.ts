@@ -59,6 +59,11 @@ export class Answers {
     });
   }
 
+  /** Closes the list without moving the focus. */
+  hide(): void {
+    this.unfold(false);
+  }
+
   private open(from: HTMLElement): void {
     this.from = from;
     this.unfold(true);

@@ -35,7 +35,8 @@ function boardPage(): Overview {
   $("side-key").addEventListener("click", () => {
     if (!beside.offsetWidth) dock.back(); // there is no room for both
     beside.classList.toggle("whole", !$("ask").offsetWidth);
-    ($("ask").offsetWidth ? $("ask-text") : $("pane-text")).focus();
+    if ($("ask").offsetWidth) $("ask-text").focus();
+    else dock.returnToChat();
   });
   $("ask").addEventListener("submit", (e) => {
     e.preventDefault();

@@ -7,10 +7,17 @@ import type { Answer, Head, Line, Step, Values } from "./wire";
 
 const undoSendMs = 60_000;
 
+/** The text fields of a chat. */
+export type FieldName = "reply" | "note";
+
+/** What makes the console store the text of Note as a note, whatever it contains. */
+export const notePrefix = "!note ";
+
 /** A message that is being sent: a text, or a file with its progress bar. */
 export interface Draft {
   id: string;
   text: string;
+  field?: FieldName; // where the text was typed
   file?: HTMLElement;
 }
 
@@ -32,6 +39,11 @@ export interface Told {
   announced?: boolean;
 }
 
+/** Returns what the console receives for a draft. */
+export function consoleInput(d: Draft): string {
+  return d.field === "note" ? notePrefix + d.text : d.text;
+}
+
 export class Chat {
   private undoSendUntil = 0;
   head: Head | null = null;
@@ -39,7 +51,7 @@ export class Chat {
   told: Told[] = [];
   lostFiles: string[] = []; // names of files that were still unsent when an earlier page was left
   drafts: Draft[] = [];
-  text = ""; // what was typed and not sent
+  readonly texts: Record<FieldName, string> = { reply: "", note: "" }; // what was typed and not sent
   dropped = ""; // the held text that was changed or dropped, until the desk holds it no longer
   heldReason: Answer | null = null; // why the held text was not sent, if it was written on this page
   readonly heldReasons = new Map<string, string>(); // by text, for when a newer message has displaced it

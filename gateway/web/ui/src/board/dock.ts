@@ -10,7 +10,7 @@ import { hasAttention, onAttention } from "./attention";
 import { scrolledUp, viewChanged } from "../shared/logend";
 import { keepAwake } from "./awake";
 import { BackGesture } from "./back";
-import { Chat } from "./chat";
+import { Chat, consoleInput, type FieldName, notePrefix } from "./chat";
 import { BoardConnection } from "./connection";
 import { Duty } from "./duty";
 import { redirectAccessKey, rememberExpanded, restoreAccessKey, startsExpanded } from "./expanded";
@@ -27,7 +27,7 @@ import { drawTurns } from "./turn";
 import { ticketText } from "./ticketform";
 import { isInNote, listUnsent, trackNotes, warnBeforeClosing } from "./unsent";
 import { unsentFiles } from "./uploads";
-import type { Answer, Board, Down, Line, NoticeFrame, Row, Show, Values } from "./wire";
+import type { Answer, Board, Down, Line, NoticeFrame, Row, Show, Step, Values } from "./wire";
 import { Writers } from "./writers";
 import { $, isEscape, make, setText } from "../shared/dom";
 import { keepRinging } from "../shared/push";
@@ -56,7 +56,7 @@ interface State {
   texts: [chat: number, text: string][];
   lostFiles?: [chat: number, names: string[]][];
   tickets?: [chat: number, typed: Values][];
-  unsent: [chat: number, id: string, text: string][];
+  unsent: [chat: number, id: string, input: string, field?: FieldName | undefined][]; // input is complete, so an older page can send it
   bell?: SavedNotices;
   notices: []; // a page of 0.7.0 fails to start without it
 }
@@ -83,6 +83,7 @@ export class Dock {
   private held = false; // the desk can't confirm anything now
   private out = false; // nobody is signed in any more
   private readonly texts = new Map<number, string>(); // what another page of the tab had in its field, by chat
+  private readonly notes = new Map<number, string>(); // likewise for Note
   private readonly tickets = new Map<number, Values>(); // likewise for the Create ticket form
   private readonly lostFiles = new Map<number, string[]>(); // and for Chat.lostFiles
   private readonly offers = new Set<string>(); // that have been shown
@@ -101,8 +102,8 @@ export class Dock {
       (chat, still) => this.arrive(chat, still),
       (text: string): void => this.notices.add(text, { routine: true, silent: true }),
     );
-    this.alerts = new Alerts((r) => void this.act(r.chat, r.urgent ? "respond" : r.offer ? "accept" : "claim"), (r) => this.notNow(r), () => this.hint(), (chat) => this.called(chat));
-    this.notices = new Notices((n) => this.write(n.from ?? "", n.name ?? "", n.chat, n.text), (s) => (s.form ? this.run(s.form) : this.say(s.text)), (seq, to = "") => void this.link.ask({ type: "mark", seq, to }), (): void => this.countUnread());
+    this.alerts = new Alerts((r) => void this.act(r.chat, r.urgent ? "respond" : r.offer ? "accept" : "claim"), (r) => this.notNow(r), () => this.hint(), (chat) => this.called(chat), (): void => this.nothingRings());
+    this.notices = new Notices((n) => this.write(n.from ?? "", n.name ?? "", n.chat, n.text), (s) => this.step(s), (seq, to = "") => void this.link.ask({ type: "mark", seq, to }), (): void => this.countUnread());
     this.link.recall = (): number[] => this.notices.startRecall();
     this.tabs = new Tabs(account, (chat) => this.read(chat));
     void keepRinging(account).then((ended) => ended && this.notices.add(ended));
@@ -141,12 +142,35 @@ export class Dock {
   }
 
   /** Opens a chat in the pane, with the cursor in its field: somebody has asked for it. */
-  open(n: number): void {
+  open(n: number, onReply: boolean = false): void {
     this.unfold(n);
+    if (onReply) this.pane.selectReply(n);
     rememberExpanded();
     this.expected = this.chats.get(n)?.head ? 0 : n;
     this.pane.focus();
     this.announceUnanswered(n, this.chat(n).lines);
+  }
+
+  /** Puts the cursor back into the open chat's selected field. */
+  returnToChat(): void {
+    this.pane.home();
+  }
+
+  /** Answers Claim's shortcut after the last ring has ended. The greeting that follows is not for the open chat. */
+  private nothingRings(): void {
+    focusDock();
+    this.notices.add("No chat is ringing.", { routine: true, topic: "no-ring" });
+  }
+
+  /** Does what a button below a notification offers. */
+  private step(s: Step): Promise<void> {
+    if (!s.form) return this.say(s.text);
+
+    const chat: number = Number(s.text.match(/^!note (\d+)/)?.[1]);
+    if (!this.row(chat)) return this.run(s.form);
+
+    this.open(chat);
+    return this.pane.run("note");
   }
 
   /** Announces the last few patron messages that have no reply yet. */
@@ -170,10 +194,10 @@ export class Dock {
   }
 
   /** Opens a chat that was asked for a moment ago. Whoever writes something else by now goes on with that. */
-  private arrive(n: number, still: () => boolean): void {
+  private arrive(n: number, still: () => boolean, onReply: boolean = true): void {
     if (still()) {
-      this.open(n);
-      if (this.chat(n).head) this.pane.focusAfterPreview();
+      this.open(n, onReply && n !== this.pane.number); // in the open chat, the press itself selected Reply
+      if (this.chat(n).head) this.pane.home(); // it may not be marked as writable yet
     } else if (n !== this.pane.number) {
       this.notices.add(`Chat ${n} is yours. Open it from your chats when you are ready.`, { routine: true });
     }
@@ -188,7 +212,7 @@ export class Dock {
   /** Follows a chat that starts collapsed, so that it still collects reminders, and its access key expands it. */
   private followCollapsed(n: number): void {
     this.link.tell({ type: "open", chat: n, after: this.chat(n).last });
-    redirectAccessKey(() => this.open(n));
+    redirectAccessKey(() => this.open(n, true));
   }
 
   /** Shows a chat in the pane. */
@@ -210,11 +234,13 @@ export class Dock {
   /** Takes a waiting chat, or accepts one. */
   async act(n: number, command: string): Promise<void> {
     focusDock(); // the button is about to go, and what is typed now isn't for the chat that is still open
+    const onReply: boolean = command !== "respond";
+    if (onReply) this.pane.selectReply(n);
     const still = waiting();
     this.alerts.stop(n);
     const a = await this.link.ask({ type: "run", chat: n, command, values: {} });
     if (a.refused) this.notices.add(a.text ?? "That did not work.", { routine: a.refused === "conflict" }); // a colleague was faster
-    else this.arrive(n, still);
+    else this.arrive(n, still, onReply);
   }
 
   /** Runs a command for the desk as a whole, after its form. */
@@ -258,7 +284,10 @@ export class Dock {
       this.notices.add(a.text, { steps: a.steps ?? [] });
       this.notices.open();
     }
-    if (!a.refused && a.command === "claim" && a.chat) this.arrive(a.chat, still);
+    if (a.refused || a.command !== "claim" || !a.chat) return;
+
+    if (still()) this.pane.selectReply(a.chat);
+    this.arrive(a.chat, still);
   }
 
   /** Writes to a colleague; about a chat, as a note that its staff see there. Resolves with whether it was sent. */
@@ -270,7 +299,7 @@ export class Dock {
     await fill({ command: "tell", title: "Message " + name, instructions: where, fields: [...quote, field] }, async (values) => {
       const text = values["text"]?.[0]?.trim();
       if (!text) return {};
-      let a = chat ? await this.link.say(newId(), chat, "!note " + text) : null;
+      let a = chat ? await this.link.say(newId(), chat, notePrefix + text) : null;
       if (!a || a.refused) a = await this.link.ask({ type: "tell", to, text });
       sent = !a.refused;
       this.notices.add(a.refused ? `Not sent to ${name}: “${text}” ${a.text ?? ""}` : `You to ${name}: ${text}`, { name, routine: sent, unsent: !sent });
@@ -283,8 +312,10 @@ export class Dock {
     let c = this.chats.get(n);
     if (c) return c;
     this.chats.set(n, (c = new Chat(n)));
-    c.text = this.texts.get(n) ?? "";
+    c.texts.reply = this.texts.get(n) ?? "";
     this.texts.delete(n);
+    c.texts.note = this.notes.get(n) ?? "";
+    this.notes.delete(n);
     c.filled.set("ticket", this.tickets.get(n) ?? {});
     this.tickets.delete(n);
     c.lostFiles = this.lostFiles.get(n) ?? [];
@@ -314,15 +345,24 @@ export class Dock {
     for (const n of this.tickets.keys()) {
       if (this.board && !this.row(n)) this.chat(n); // its form cannot be reopened, so the text becomes a notice below
     }
+    for (const n of this.notes.keys()) {
+      if (this.board && !this.row(n) && n !== Number(kept.read("chat"))) this.chat(n); // likewise, unless its chat was left open
+    }
 
     for (const [n, c] of this.chats) {
       if (n !== this.pane.number && this.board && !this.row(n)) {
         this.link.tell({ type: "shut", chat: n });
         this.chats.delete(n);
-        const unsent = [c.text.trim(), c.ticketDraft].filter(Boolean).join(" · ");
+        const unsent = [c.texts.reply.trim(), c.ticketDraft].filter(Boolean).join(" · ");
         if (unsent) this.notices.add(`Not sent in chat ${n}: “${unsent}”`, { unsent: true });
+        this.reportUnsavedNote(c);
       }
     }
+  }
+
+  private reportUnsavedNote(c: Chat | undefined): void {
+    const note: string = c?.texts.note.trim() ?? "";
+    if (c && note) this.notices.add(`Note not saved in chat ${c.number}: “${note}”`, { unsent: true });
   }
 
   private row(n: number): Row | undefined {
@@ -416,6 +456,8 @@ export class Dock {
         return;
       }
       case "gone":
+        this.pane.keep();
+        this.reportUnsavedNote(this.chats.get(f.chat));
         this.chats.delete(f.chat);
         if (this.pane.number === f.chat) this.back(false);
         return this.notices.add(`${f.chat}: ${f.text}`, { routine: true });
@@ -568,7 +610,7 @@ export class Dock {
     }
     for (const n of [...this.unread.keys()]) if (!this.row(n)) this.read(n);
     this.shutOld();
-    listUnsent([...this.unsentTexts().filter(([n]) => this.row(n)), ...this.ticketTexts()], this.unsentFileNames().filter(([n]) => this.row(n)));
+    listUnsent([...this.unsentTexts().filter(([n]) => this.row(n)), ...this.privateTexts()], this.unsentFileNames().filter(([n]) => this.row(n)));
     const linked = first && this.onBoard ? Number(location.hash.match(/^#chat-(\d+)$/)?.[1]) : 0;
     if (linked) {
       history.replaceState(history.state, "", location.pathname);
@@ -577,7 +619,7 @@ export class Dock {
       const own = b.mine.find((r) => location.pathname === "/chats/" + r.chat)?.chat; // its page doesn't show what is new
       const n = own ?? Number(kept.read("chat"));
       const covered = !own && !this.onBoard && !startsExpanded();
-      if (n > 0 && this.row(n) && !covered) this.unfold(n); // it was open on the page before; the cursor stays where it is
+      if (n > 0 && (this.row(n) || this.notes.has(n)) && !covered) this.unfold(n); // it was open on the page before; the cursor stays where it is
       else document.body.classList.remove("beside");
       if (covered && this.row(n)) this.followCollapsed(n);
     }
@@ -643,7 +685,7 @@ export class Dock {
   }
 
   private listen(): void {
-    keepFocus((e) => this.onBoard || $("pane").contains(e), $<HTMLDialogElement>("dock-form"), () => this.pane.home());
+    keepFocus((e) => this.onBoard || $("pane").contains(e), $<HTMLDialogElement>("dock-form"), (): number => this.pane.number, () => this.pane.home());
     if (this.onBoard) for (const id of ["duty-on", "notify"]) $(id).addEventListener("click", resumeTyping);
     $("sound").addEventListener("click", () => void this.soundOn());
     document.querySelector("[data-goes-off]")?.addEventListener("click", () => this.setShow("off"));
@@ -667,21 +709,33 @@ export class Dock {
     $("dock-form").addEventListener("close", (): void => this.readOpenChat());
     // What was typed goes along to the next page; files and modal forms can't.
     addEventListener("beforeunload", (e) => (formHasText() || [...this.chats.values()].some((c) => unsentFiles(c).length)) && e.preventDefault());
-    warnBeforeClosing(() => this.ticketTexts().some((text) => !isInNote(text, null)) || this.unsentTexts().some(([n, text]) => text.trim() && this.board?.mine.some((r) => r.chat === n)));
+    warnBeforeClosing(() => this.privateTexts().some((text) => !isInNote(text, null)) || this.unsentTexts().some(([n, text]) => text.trim() && this.board?.mine.some((r) => r.chat === n)));
     reportUnsent((submitted: EventTarget | null): string[] => this.unsentPlaces(submitted));
     trackNotes((): State["texts"] => this.typedTexts());
     addEventListener("pagehide", () => {
       this.save();
       keepAwake(false); // reconnecting acquires the lock again
-      $("pane-text").blur(); // the back button may bring the page as it was left
+      for (const id of ["pane-text", "pane-note"]) $(id).blur(); // the back button may bring the page as it was left
     });
   }
 
   /** Returns the text in each chat's reply box. */
   private unsentTexts(): State["texts"] {
     this.pane.keep();
-    const written = [...this.chats.values()].filter((c) => c.text);
-    return [...this.texts, ...written.map((c): [number, string] => [c.number, c.text])];
+    const written = [...this.chats.values()].filter((c) => c.texts.reply);
+    return [...this.texts, ...written.map((c): [number, string] => [c.number, c.texts.reply])];
+  }
+
+  /** Returns the text in each chat's Note field. */
+  private unfinishedNotes(): State["texts"] {
+    this.pane.keep();
+    const open = [...this.chats.values()].map((c: Chat): [number, string] => [c.number, c.texts.note]);
+    return [...this.notes, ...open].filter(([, text]): boolean => text.trim() !== "");
+  }
+
+  /** Returns the unfinished notes and tickets, each with its label. */
+  private privateTexts(): State["texts"] {
+    return [...this.unfinishedNotes().map(([n, text]): [number, string] => [n, `Note: ${text}`]), ...this.ticketTexts()];
   }
 
   /** Returns the input of each chat's unfinished Create ticket form. */
@@ -696,7 +750,7 @@ export class Dock {
   }
 
   private typedTexts(): State["texts"] {
-    return [...this.unsentTexts(), ...this.ticketTexts()].filter(([, text]) => text.trim());
+    return [...this.unsentTexts(), ...this.privateTexts()].filter(([, text]) => text.trim());
   }
 
   /** Returns the files that were chosen in each chat, on this page or an earlier one, and not sent. */
@@ -725,14 +779,17 @@ export class Dock {
       texts: this.unsentTexts(),
       tickets: this.ticketForms(),
       lostFiles: this.unsentFileNames(),
-      unsent: all.flatMap((c) => c.drafts.filter((d) => !d.file).map((d): [number, string, string] => [c.number, d.id, d.text])),
+      unsent: all.flatMap((c) => c.drafts.filter((d) => !d.file).map((d): State["unsent"][number] => [c.number, d.id, consoleInput(d), d.field])),
       bell: this.notices.save(),
       notices: [],
     };
     kept.write("state", JSON.stringify(state));
+    kept.write("notes", JSON.stringify(this.unfinishedNotes())); // a page of 0.12.0 puts texts into Reply, and overwrites the state
   }
 
   private restore(): void {
+    for (const [chat, text] of JSON.parse(kept.read("notes") || "[]") as State["texts"]) this.notes.set(chat, text);
+
     const saved = kept.read("state");
     if (!saved) return;
     const state = JSON.parse(saved) as State;
@@ -746,7 +803,10 @@ export class Dock {
     for (const [chat, names] of state.lostFiles ?? []) this.lostFiles.set(chat, names);
     if (state.bell) this.notices.restore(state.bell);
     // What was on its way is sent again with its id: the desk takes it once.
-    for (const [chat, id, text] of state.unsent) void this.pane.deliver(this.chat(chat), id, text);
+    for (const [chat, id, input, field = "reply"] of state.unsent) {
+      const text: string = field === "note" ? input.slice(notePrefix.length) : input;
+      void this.pane.deliver(this.chat(chat), { id, text, field });
+    }
     this.mark();
   }
 }

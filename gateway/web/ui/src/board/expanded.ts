@@ -23,16 +23,16 @@ export function startsExpanded(): boolean {
 /** Makes the reply box's access key call expand, until restoreAccessKey is called. */
 export function redirectAccessKey(expand: () => void): void {
   const target = button("unseen", "Expand chat", expand);
-  Object.assign(target, { id: "pane-expand", tabIndex: -1, accessKey: $("pane-text").accessKey });
-  $("pane-text").removeAttribute("accesskey");
+  Object.assign(target, { id: "pane-expand", tabIndex: -1, accessKey: $("reply-tab").accessKey });
+  $("reply-tab").removeAttribute("accesskey");
   $("dock").append(target);
 }
 
-/** Gives the access key back to the reply box. */
+/** Gives the access key back to the Reply tab. */
 export function restoreAccessKey(): void {
   const target = document.getElementById("pane-expand");
   if (!target) return;
 
-  $("pane-text").accessKey = target.accessKey;
+  $("reply-tab").accessKey = target.accessKey;
   target.remove();
 }

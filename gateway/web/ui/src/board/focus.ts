@@ -41,13 +41,14 @@ export function waiting(): () => boolean {
   };
 }
 
-/** Focuses the dock when the focused control in it or in a part of the page disappears, and calls home when a dialog opened from that
- * part closes. Whoever clicks beside everything has left on purpose, and stays there. */
-export function keepFocus(part: (e: Element) => boolean, dialog: HTMLDialogElement, home: () => void): void {
+/** Focuses the dock when the focused control in it or in a part of the page disappears, and calls home when one of the open chat's
+ * own dialogs closes. Whoever clicks beside everything has left on purpose, and stays there. */
+export function keepFocus(part: (e: Element) => boolean, dialog: HTMLDialogElement, openChat: () => number, home: () => void): void {
   let last: Element | null = null;
   let covered = false;
   const look = () => {
-    const closed = covered && dialog.returnValue !== withdrawn;
+    const own: boolean = dialog.dataset["chat"] === String(openChat());
+    const closed = covered && own && dialog.returnValue !== withdrawn;
     if ((covered = dialog.open)) return;
     dialog.returnValue = "";
 

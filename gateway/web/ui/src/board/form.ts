@@ -31,12 +31,15 @@ export function formHasText(): boolean {
 /**
  * Shows a form until it is accepted or cancelled. Resolves with the last answer, or null if nothing
  * was sent. typed holds earlier input, and is updated as the user types. A docked form opens
- * inside the chat pane and is not modal, so the conversation can be scrolled and copied from.
+ * inside the chat pane and is not modal, so the conversation can be scrolled and copied from. chat is the
+ * number of the chat whose own dialog this is, if any.
  */
-export function fill(form: Form, send: (values: Values) => Promise<Answer>, typed: Values = {}, docked = false): Promise<Answer | null> {
+export function fill(form: Form, send: (values: Values) => Promise<Answer>, typed: Values = {}, chat: number = 0, docked = false): Promise<Answer | null> {
   const dialog = $<HTMLDialogElement>("dock-form");
   dialog.close();
   dialog.querySelector("form")?.remove();
+  dialog.dataset["chat"] = chat ? String(chat) : "";
+  if ($("pane-form").contains(document.activeElement)) $("pane-title").focus(); // or the browser would return the cursor to the field
   resetAnnouncer();
   $(docked ? "pane" : "dock").append(dialog);
 

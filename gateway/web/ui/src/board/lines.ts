@@ -90,7 +90,7 @@ export class Lines {
       const next = items.findIndex(({ line }) => line && line.at >= h.claimed && line.n > 1);
       items.splice(next < 0 ? items.findLastIndex((i) => i.line || i.beforeClaim) + 1 : next, 0, claimedItem(h, c.lines));
     }
-    for (const d of c.drafts) items.push({ key: "d" + d.id, kind: "mine draft", dress: (li) => draft(li, d, this.held) });
+    for (const d of c.drafts) items.push({ key: "d" + d.id, kind: d.field === "note" ? "staff-note draft" : "mine draft", dress: (li) => draft(li, d, this.held) });
     for (const [i, item] of items.entries()) {
       const before = items[i - 1]?.line;
       const l = item.line;
@@ -195,5 +195,5 @@ function draft(li: HTMLElement, d: Draft, held: boolean): void {
   const p = make("p", "text", d.file ? "" : d.text);
   p.dir = "auto";
   if (d.file) p.append(d.file);
-  li.replaceChildren(make("span", "by", "You"), p, make("span", "meta", state));
+  li.replaceChildren(make("span", "by", d.field === "note" ? "Internal note" : "You"), p, make("span", "meta", state));
 }

@@ -227,7 +227,7 @@ export class Notices {
     if (n.link) li.append(" ", this.link(n.link));
     if (n.from) {
       // The form closes the list.
-      const reply = () => void this.answer(n).then(() => (this.open(), document.activeElement === $("pane-text") || answer.focus()));
+      const reply = () => void this.answer(n).then(() => (this.open(), answer.focus()));
       const answer = button("quiet small", "Reply", reply, "Reply to " + (n.name ?? n.from));
       li.append(" ", answer);
     }

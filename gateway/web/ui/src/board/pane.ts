@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// The pane of one chat: its lines, commands and the text field. The console handles what is typed like input from an XMPP client:
-// it is a message for the patron, a command, or held back.
+// The pane of one chat: its lines, commands and text fields. The console handles what is typed in Reply like input from an XMPP client:
+// it is a message for the patron, a command, or held back. What is typed in Note is always sent as !note.
 
 import { newId } from "../shared/api";
 import { Actions } from "./actions";
 import { announce } from "./announcer";
 import { Answers } from "./answers";
 import { hasAttention, onAttention } from "./attention";
-import type { Chat } from "./chat";
+import { type Chat, consoleInput, type Draft, type FieldName } from "./chat";
+import { Composer, enablesReply } from "./composer";
 import type { BoardConnection } from "./connection";
-import { sendKey } from "./enter";
 import { waiting, withdrawDialog } from "./focus";
 import { closeDockedForm, fill } from "./form";
 import { EarlierHeld } from "./held";
@@ -26,24 +26,11 @@ import { BoardUploads } from "./uploads";
 import type { Answer, Form, Head, Line, Step, Values } from "./wire";
 import { $, make, setText } from "../shared/dom";
 import { scrolledUp, viewChanged } from "../shared/logend";
-import { insertBlock, setUpTextBox } from "../textbox/textbox";
 
 const typingMs = 4000;
 const hintMs = 60_000; // fallback; the server ends the typing indicator after clocks.typing
 const undoable = ["tag", "close", "release"]; // the desk can take them back for a minute
 const takesHeldText: string[] = ["note", "ask"];
-
-/** How a note begins (gateway/console). */
-const note = /^\s*(>>[^>\n].*$|[!！](note|n)\s)/i;
-
-/** Says where a text goes, unless it simply goes to the patron whom the field names. */
-function goesTo(h: Head, text: string): string {
-  if (note.test(text)) return "Internal note: only staff see this.";
-  if (h.writable) return h.left_text;
-
-  const active = h.state === "claimed" || h.state === "waiting";
-  return `${active ? "This isn’t your chat" : "This chat has ended"}, so the patron won’t see what you write.`;
-}
 
 /** Wait times are shown below the question until the user first replies or gives one, if the patron is there to read it. */
 function offersWait(c: Chat, h: Head): boolean {
@@ -71,7 +58,7 @@ export class Pane {
   private readonly lines: Lines = new Lines((s) => void this.step(s), (l) => void this.run("redact", removalForm(l)), (): number => this.readUpTo);
   private readonly earlierHeld = new EarlierHeld({
     send: (n) => void this.step({ label: "", text: `!send held ${n}` }),
-    edit: (text) => this.put(text, 0),
+    edit: (text) => this.composer.insert("reply", text, 0),
     discard: (n) => {
       this.home();
       if (this.chat) void this.link.ask({ type: "drop", chat: this.chat.number, held: n });
@@ -80,8 +67,13 @@ export class Pane {
   private readonly actions = new Actions((command, values) => void (values ? this.submit(command, values) : this.run(command)));
   private readonly answers: Answers;
   private readonly patron: Patron;
-  private readonly box = $<HTMLTextAreaElement>("pane-text");
-  private readonly history = setUpTextBox(this.box);
+  private readonly composer: Composer = new Composer({
+    send: (field: FieldName): void => void (field === "note" ? this.saveNote() : this.send()),
+    leftReply: (): void => {
+      this.types(false);
+      this.answers.hide();
+    },
+  });
 
   constructor(
     private readonly link: BoardConnection,
@@ -90,20 +82,14 @@ export class Pane {
     private readonly showInTopBar: (text: string) => void,
   ) {
     $("pane-back").addEventListener("click", () => this.back());
-    $("pane-form").addEventListener("submit", (e) => (e.preventDefault(), void this.send()));
-    this.box.addEventListener("keydown", (e) => {
-      if (!sendKey(e)) return;
-      e.preventDefault();
-      void this.send();
-    });
-    this.box.addEventListener("input", () => this.wrote());
+    $("pane-text").addEventListener("input", () => this.wrote());
     $("dock-form").addEventListener("input", (): void => this.syncTicketForm());
     $("pane-answered").addEventListener("click", () => void this.wrapUp("close"));
     $("pane-follow-up").addEventListener("click", () => void this.wrapUp("followup"));
     $("held-send").addEventListener("click", () => void this.run("send"));
-    $("held-edit").addEventListener("click", () => this.edit());
+    $("held-edit").addEventListener("click", () => this.edit("reply"));
     $("held-drop").addEventListener("click", () => this.drop());
-    this.answers = new Answers(this.box, (text) => this.put(text), (text) => link.tell({ type: "used", text }), () => void this.run("urgent"));
+    this.answers = new Answers($<HTMLTextAreaElement>("pane-text"), (text) => this.composer.insert("reply", text), (text) => link.tell({ type: "used", text }), () => void this.run("urgent"));
     this.patron = new Patron(link, (c: Chat, a: Answer): void => this.answered(c, a, (): boolean => false), (): void => this.home());
     onAttention((): void => this.tellGot());
     $("pane-log").addEventListener(viewChanged, (): void => this.tellGot());
@@ -120,14 +106,12 @@ export class Pane {
   }
 
   show(c: Chat): void {
-    if (this.chat !== c) this.keep();
-    const other = this.chat !== c;
-    this.chat = c;
-    if (other) {
+    if (this.chat !== c) {
+      this.types(false);
+      this.chat = c;
       closeDockedForm();
       this.lines.clear();
-      this.history.load(c.text, c);
-      this.fit();
+      this.composer.show(c);
     }
     $("pane").hidden = false;
     this.empty(false);
@@ -142,7 +126,7 @@ export class Pane {
   }
 
   close(): void {
-    this.keep();
+    this.composer.show(null);
     closeDockedForm();
     this.chat = null;
     $("pane").hidden = true;
@@ -152,7 +136,7 @@ export class Pane {
 
   /** Keeps what is written and not sent with its chat. */
   keep(): void {
-    if (this.chat) this.chat.text = this.box.value;
+    this.composer.keep();
   }
 
   /** Shows what stands on the board where no chat is open. */
@@ -168,20 +152,18 @@ export class Pane {
   }
 
   focus(): void {
-    (this.chat?.head?.writable ? this.box : $("pane-title")).focus();
+    if (this.chat?.head?.writable) this.composer.focus();
+    else $("pane-title").focus();
   }
 
-  /** Focuses a chat that was just claimed, and may not be marked as writable yet. Text from its preview may be a private note. */
-  focusAfterPreview(): void {
-    if (this.box.value) $("pane-title").focus();
-    else this.home();
+  /** Selects Reply if the chat is the open one. It is for the user's own Claim or Accept. */
+  selectReply(chat: number): void {
+    if (chat === this.number) this.composer.select("reply");
   }
 
-  /** Puts the cursor into the field of the open chat, if there is one. */
+  /** Puts the cursor into the selected field of the open chat, if there is one. */
   home(): void {
-    if (!this.chat) return;
-    this.box.blur(); // after a dialog Chromium gives the field its focus back, but not always its caret: it would swallow all keys
-    ($("pane-form").hidden ? $("pane-title") : this.box).focus();
+    if (this.chat) this.composer.focus();
   }
 
   /** Brings the pane in line with its chat. */
@@ -214,12 +196,9 @@ export class Pane {
     this.drawHeld(c, h);
     this.typedEmails.show(h.typed_emails ?? []);
     this.earlierHeld.draw(h.earlier_held, c.heldReasons);
-    $("pane-form").hidden = !(h.writable || h.state === "claimed" || h.state === "waiting" || h.mine);
-    this.box.placeholder = h.writable ? `Reply to ${h.who || "the patron"}` : "Internal note or command";
-    this.box.ariaLabel = this.box.placeholder;
     if (this.files) this.files.button.hidden = !h.writable;
     this.files?.show(c);
-    this.fit();
+    this.composer.draw();
     this.tellGot();
   }
 
@@ -236,13 +215,12 @@ export class Pane {
 
   /** Removes what stands there of the chat before, while the desk hasn't said anything of this one. */
   private blank(): void {
-    for (const id of ["pane-facts", "pane-tags", "pane-fields", "pane-started", "pane-page", "pane-typing", "pane-hint"]) $(id).replaceChildren();
+    for (const id of ["pane-facts", "pane-tags", "pane-fields", "pane-started", "pane-page", "pane-typing"]) $(id).replaceChildren();
     $("held").hidden = true;
     $("quick-wait").hidden = true;
     this.typedEmails.show([]);
     this.earlierHeld.draw();
-    this.box.placeholder = "";
-    $("pane-form").dataset["label"] = "";
+    this.composer.draw();
     this.actions.show([]);
   }
 
@@ -263,7 +241,12 @@ export class Pane {
   async run(command: string, own?: Form, held: string = ""): Promise<void> {
     const c = this.chat;
     if (!c) return;
-    this.home(); // what is typed next is for the patron
+    if (command === "note") return held ? this.edit("note") : this.composer.enter("note");
+
+    // What is typed while a dialog loads is meant for the dialog.
+    const startsReply: boolean = enablesReply(command);
+    if (startsReply) this.composer.enter("reply");
+    else $("pane-title").focus();
     const still = waiting();
     const send = async (values: Values) => {
       const a = await this.link.ask({ type: "run", chat: c.number, command, values });
@@ -277,7 +260,7 @@ export class Pane {
     };
     // Switching chats closes a docked form, so its input is kept with the chat.
     const docked = command === "ticket";
-    const typed: Values = held ? { text: [command === "note" ? held : held.replace(/\s+/g, " ")] } : (c.filled.get(command) ?? {});
+    const typed: Values = held ? { text: [held.replace(/\s+/g, " ")] } : (c.filled.get(command) ?? {});
     if (docked) c.filled.set(command, typed);
 
     const leaves = ["close", "transfer", "release"].includes(command);
@@ -286,12 +269,15 @@ export class Pane {
     this.covered++;
     this.closingOwn = command === "close" && Boolean(c.head?.mine);
     const form = own ?? (await this.link.form(c.number, command));
+    const hasDialog: boolean = typeof form !== "string" && Boolean(docked || own || warning || form.fields.some((f) => f.type !== "fixed" && f.type !== "hidden"));
+    if (!hasDialog && !startsReply && c === this.chat && document.activeElement === $("pane-title")) this.home();
+
     let answer: Answer | null = null;
     if (typeof form === "string") c.say(form, true);
     else if (docked) answer = c === this.chat ? await this.fillTicket(form, send, typed) : null;
-    else if (own) answer = await fill(own, send);
-    else if (warning) answer = await fill({ ...form, warnings: [...(form.warnings ?? []), warning] }, send, typed);
-    else answer = await (form.fields.some((f) => f.type !== "fixed" && f.type !== "hidden") ? fill(form, send, typed) : send({}));
+    else if (own) answer = await fill(own, send, {}, c.number);
+    else if (warning) answer = await fill({ ...form, warnings: [...(form.warnings ?? []), warning] }, send, typed, c.number);
+    else answer = await (hasDialog ? fill(form, send, typed, c.number) : send({}));
     this.closingOwn = false;
     this.covered--;
     if (answer) this.answered(c, answer, still);
@@ -299,7 +285,7 @@ export class Pane {
   }
 
   private fillTicket(form: Form, send: (values: Values) => Promise<Answer>, typed: Values): Promise<Answer | null> {
-    const answer = fill(withoutTypedAddress(form, this.chat?.head), send, typed, true);
+    const answer = fill(withoutTypedAddress(form, this.chat?.head), send, typed, this.number, true);
     this.syncTicketForm();
     return answer;
   }
@@ -346,6 +332,7 @@ export class Pane {
     const c = this.chat;
     if (!c) return;
     if (s.form) return this.run(s.form, undefined, takesHeldText.includes(s.form) ? c.head?.held : "");
+    if (enablesReply(s.text.replace(/^!/, ""))) this.composer.select("reply");
     this.home();
     c.dropStep(s);
     const still = waiting();
@@ -380,58 +367,62 @@ export class Pane {
 
   private async send(): Promise<void> {
     const c = this.chat;
-    const text = this.box.value.replace(/\s+$/, "");
+    const text = this.composer.text("reply");
     if (!c) return;
-    this.box.focus(); // on a phone the keyboard stays
+    $("pane-text").focus(); // on a phone the keyboard stays
     const isCommand: boolean = /^\s*[!！]/.test(text);
     const chosen = isCommand ? [] : [...c.files];
     if (!text.trim()) return this.files?.send(c, chosen);
     if (this.files && c.head?.writable && /^\s*[!！]upload\s*$/i.test(text)) {
-      this.history.load("", c);
-      this.fit();
+      this.composer.clear("reply");
       this.files.button.click();
       return;
     }
-    this.history.load("", c);
-    this.fit();
+    this.composer.clear("reply");
     this.types(false);
     if (!isCommand) this.lines.follow(); // that marks messages as read, and !close must still find them unread
-    const posted = await this.deliver(c, newId(), text, waiting(), isCommand);
+    const posted = await this.deliver(c, { id: newId(), text, field: "reply" }, waiting(), isCommand);
     if (posted && chosen.length) this.files?.send(c, chosen);
   }
 
+  private async saveNote(): Promise<void> {
+    const c = this.chat;
+    const text: string = this.composer.text("note");
+    $("pane-note").focus();
+    if (!c || !text) return;
+
+    this.composer.clear("note");
+    this.lines.follow();
+    await this.deliver(c, { id: newId(), text, field: "note" });
+  }
+
   /** Sends a text and shows it meanwhile. With the same id it is taken once, however often it is sent. */
-  async deliver(c: Chat, id: string, text: string, still = () => false, typedCommand: boolean = false): Promise<boolean> {
-    c.drafts.push({ id, text });
+  async deliver(c: Chat, draft: Draft, still = () => false, typedCommand: boolean = false): Promise<boolean> {
+    const { id, text, field = "reply" } = draft;
+    c.drafts.push(draft);
     this.draw();
-    const a = await this.link.say(id, c.number, text);
+    const a = await this.link.say(id, c.number, consoleInput(draft));
     c.drafts = c.drafts.filter((d) => d.id !== id);
     if (a.held && !a.refused && a.text) c.heldReasons.set(text, a.text);
-    const gone = a.refused !== undefined && a.command === undefined && !a.posted;
-    if (gone && this.chat === c && this.box.value === "") {
-      this.history.load(text, c); // give back the text that was not sent
-      this.fit();
-    } else if (gone && this.chat !== c) {
-      c.text ||= text;
-    }
+
+    this.keep();
+    const noteSaved: boolean = a.command === "note" && Boolean(a.seq) && !a.refused;
+    const replyRefused: boolean = a.refused !== undefined && a.command === undefined && !a.posted && !(a.held && c.texts.reply);
+    if (field === "note" ? !noteSaved : replyRefused) this.composer.giveBack(c, field, text);
+    if (noteSaved) this.composer.confirmNote(c);
+
     // The line is committed, so it is shown at once. Its event will come later.
-    if (a.posted && a.line && !c.lines.some((l) => l.n === a.line)) {
-      c.take({ n: a.line, seq: a.seq ?? 0, at: Date.now(), from: "staff", by: "", mine: true, note: false, id, text, redacted: false, removable: true });
+    const isNote: boolean = field === "note" && noteSaved;
+    if ((a.posted || isNote) && a.line && !c.lines.some((l) => l.n === a.line)) {
+      c.take({ n: a.line, seq: a.seq ?? 0, at: Date.now(), from: "staff", by: "", mine: true, note: isNote, id, text, redacted: false, removable: true });
     }
     this.answered(c, a, still, typedCommand);
     return a.posted === true && !a.note;
   }
 
-  /** Inserts a text into the field, by default behind what stands there. */
-  private put(text: string, at = this.box.value.length): void {
-    this.box.focus();
-    this.box.setSelectionRange(at, at);
-    insertBlock(this.box, text, "\n");
-  }
-
-  /** Takes a held text back into the box. */
-  private edit(): void {
-    this.put(this.chat?.head?.held ?? "", 0);
+  /** Takes the held text into a field. */
+  private edit(field: FieldName): void {
+    this.composer.insert(field, this.chat?.head?.held ?? "", 0);
     this.drop();
   }
 
@@ -446,11 +437,7 @@ export class Pane {
   }
 
   private wrote(): void {
-    const hint = $("pane-hint").textContent;
-    this.fit();
-    if ($("pane-hint").textContent !== hint) announce($("pane-hint").textContent ?? "");
-
-    const text = this.box.value.trimStart();
+    const text = this.composer.text("reply").trimStart();
     const on = text !== "" && !/^[!！>]/.test(text);
     if (on ? Date.now() - this.typed < typingMs : this.typed === 0) return;
     this.types(on);
@@ -460,16 +447,6 @@ export class Pane {
     if (!on && this.typed === 0) return;
     this.typed = on ? Date.now() : 0;
     if (this.chat?.head?.writable) this.link.tell({ type: "typing", chat: this.chat.number, on });
-  }
-
-  /** Fits the field to its text: its height, and what it says about it. */
-  private fit(): void {
-    if (this.chat?.head) setText($("pane-hint"), goesTo(this.chat.head, this.box.value));
-    const isReply: boolean = /^\s*[^\s!！]/.test(this.box.value) && $("pane-hint").textContent === "";
-    $("pane-form").dataset["label"] = isReply ? this.box.placeholder : "";
-    if (this.box.offsetParent === null) return; // a hidden field has no height
-    this.box.style.blockSize = "auto";
-    this.box.style.blockSize = Math.min(this.box.scrollHeight, 220) + "px";
   }
 
   /** The open chat's read marker. Without one, the chat is unread from the last reply on. */

@@ -31,7 +31,7 @@ function warnIgnored(click: MouseEvent, control: Element | null): void {
   // Typing a space would press the control, which may claim another patron's chat.
   if (control && control === document.activeElement) focusDock();
   // A touch can leave the cursor in the open chat, although it was meant to open another.
-  if (control && !control.closest("#pane") && document.activeElement?.id === "pane-text") focusDock();
+  if (control && !control.closest("#pane") && document.activeElement?.matches("#pane-form textarea")) focusDock();
 
   clearWarning();
   const text = "Nothing happened: that had just moved. Check it and click again.";
@@ -111,7 +111,7 @@ export function guardClicks(): void {
       e.preventDefault();
       e.stopImmediatePropagation();
       if (!warned) warnIgnored(e, (e.target as Element).closest(controls));
-    } else if ((e.target as Element).id !== "pane-text") {
+    } else if (!(e.target as Element).matches("#pane-form textarea")) {
       clearWarning(); // a click into the reply box suggests that the user thinks another chat has opened
     }
   }, true);
