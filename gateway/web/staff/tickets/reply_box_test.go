@@ -153,7 +153,7 @@ func TestBrowserReplyBoxShowsItsContents(t *testing.T) {
 	s.WaitInView("undone", ".recipients, #attached li, #reply .main")
 
 	s.Click("#needs-none")
-	s.WaitFor(`$("#no-answer") && document.activeElement === $("#text")`)
+	s.WaitFor(`$("#no-answer") && document.activeElement === $("#messages")`)
 }
 
 func TestBrowserUndoReopensTheForwardForm(t *testing.T) {

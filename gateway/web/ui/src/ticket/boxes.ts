@@ -15,11 +15,21 @@ export function hasDraft(): boolean {
 }
 
 /** Shows the box "reply" or "note", or the reply line for "none". */
-function show(box: string): void {
-  const previous = $("ticket").dataset.box;
+function display(box: string): void {
   $("ticket").dataset.box = box;
   $("reply-state").textContent = hasContent("reply") ? "Draft" : "Reply";
   $("note-state").hidden = !hasContent("add-note");
+}
+
+/** Shows an unfinished note or else the reply line, where a new page would open a reply's draft. */
+export function returnToNote(): void {
+  if (document.getElementById("open-note")) display(hasContent("add-note") ? "note" : "none");
+}
+
+/** Shows a box that the user has chosen, and focuses it. */
+function show(box: string): void {
+  const previous = $("ticket").dataset.box;
+  display(box);
 
   if (box === "none") $(previous === "note" ? "open-note" : "open-reply").focus();
   else document.querySelector<HTMLElement>(box === "note" ? "#note" : "#text, .composer #email")?.focus();

@@ -1,33 +1,55 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Keeps the keyboard focus across the page loads that a ticket's forms cause.
+// Keeps the keyboard focus across the page loads that a ticket's forms cause. The cursor enters a box
+// that sends email only if the user submitted that box or asked for its text back.
 
 import { focusDock } from "../board/focus";
 import { kept } from "../board/kept";
+import { $ } from "../shared/dom";
+import { returnToNote } from "./boxes";
 
-const boxControls = ["#forward [name=to]", "#text", "#note", "#open-reply", "#messages"];
+/** The fields of a message that is being unsent or reused. */
+const restoredMessage = "#forward [name=to], #text";
 
-/** Focuses a control or, if it is gone, the open box or the reply line. */
-function focusNear(selector: string): void {
-  for (const candidate of selector ? [selector, ...boxControls] : boxControls) {
-    const control = document.querySelector<HTMLElement>(candidate);
+/** Focuses the first of the controls that is visible, or else the dock. */
+function focusFirst(selectors: string[]): void {
+  for (const selector of selectors.filter(Boolean)) {
+    const control = document.querySelector<HTMLElement>(selector);
     control?.focus();
     if (control && control === document.activeElement) return;
   }
+  focusDock();
+}
+
+/** Returns the selector of the control to focus after a form is submitted, or "" if there is none. */
+function controlAfter(form: HTMLFormElement, previous: string): string {
+  if (form.matches('[action$="/undo"], [action$="/reuse"]')) return restoredMessage;
+  if (form.matches(".flash")) return previous; // that of the change being undone
+  if (form.matches("#forward")) return "#forward [name=to]";
+  if (form.matches("#reply")) return `[action="${form.getAttribute("action")}"] #text`; // a forward's replies use the same IDs
+
+  const menu = form.closest("details[id]");
+  return menu ? `#${menu.id} > summary` : "";
 }
 
 /** Restores the focus after a change, unless the page has a notice with Undo or an error, which get it. */
 export function keepFocus(): void {
+  const changed: boolean = document.querySelector(".flash") !== null && !document.getElementById("wrong");
+  const inNote: boolean = changed && kept.read("ticket-box") === "note";
   const remembered = kept.read("ticket-focus");
-  if (!document.getElementById("undo")) {
-    kept.write("ticket-focus", "");
-    if (document.querySelector(".flash") && !document.getElementById("wrong")) focusNear(remembered);
+  kept.write("ticket-box", "");
+  kept.write("ticket-focus", "");
+  if (inNote) returnToNote();
+
+  if (changed && !document.getElementById("undo")) {
+    const notRestored: boolean = remembered === restoredMessage && document.querySelector(".flash.bad") !== null;
+    focusFirst([notRestored ? "" : remembered, "#note", inNote ? "#open-note" : "#open-reply", "#messages"]);
   }
 
   document.addEventListener("submit", (e: SubmitEvent): void => {
-    const form = e.target as HTMLFormElement;
-    const menu = form.closest("details[id]");
-    if (!form.matches(".flash")) kept.write("ticket-focus", menu ? `#${menu.id} > summary` : "");
+    const control = controlAfter(e.target as HTMLFormElement, remembered);
+    kept.write("ticket-focus", control);
+    kept.write("ticket-box", control === restoredMessage ? "reply" : ($("ticket").dataset.box ?? ""));
   });
 }
 
