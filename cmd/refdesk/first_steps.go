@@ -5,6 +5,7 @@ package main
 import (
 	"fmt"
 	"io"
+	"net"
 	"net/netip"
 	"net/url"
 	"path/filepath"
@@ -27,6 +28,7 @@ type firstSteps struct {
 	usesACME    bool             // the certificate is ordered after startup
 	address     netip.Addr       // this machine's IP address, if known
 	proxyIP     string           // IP address of the reverse proxy, if it is remote
+	listen      string           // http.listen
 	lookups     []deskurl.Lookup // DNS results for the three hosts; nil if not queried
 	examplesDir string           // directory of sample proxy configurations, if installed
 }
@@ -129,7 +131,12 @@ func (s firstSteps) dnsState() string {
 // proxyStep explains how to configure the reverse proxy.
 func (s firstSteps) proxyStep() string {
 	if s.examplesDir == "" {
-		return "Set up the reverse proxy. refdesk's docs/proxy directory has complete configurations for nginx, Caddy, Apache and HAProxy."
+		step := "Set up the reverse proxy to forward all three host names to " + s.upstream() + ".\n" +
+			"refdesk's docs/proxy directory has complete configurations for nginx, Caddy, Apache and HAProxy."
+		if s.proxyIP != "" {
+			step += "\nAllow only " + s.proxyIP + " to reach that port, because the connection isn't encrypted."
+		}
+		return step
 	}
 	if s.proxyIP != "" {
 		return fmt.Sprintf("Set up the reverse proxy on %s. These are complete configurations for nginx, Caddy, Apache and "+
@@ -147,6 +154,15 @@ func (s firstSteps) proxyStep() string {
 		indent("mv /etc/caddy/Caddyfile.new /etc/caddy/Caddyfile && systemctl reload caddy") + "\n\n" +
 		"If your Caddyfile already had a block of global options, merge it into the new one at the top.\n" +
 		"For Apache, follow the comment in " + filepath.Join(s.examplesDir, "apache.conf") + "."
+}
+
+// upstream names the address to which the reverse proxy forwards requests.
+func (s firstSteps) upstream() string {
+	host, port, _ := net.SplitHostPort(s.listen)
+	if ip, err := netip.ParseAddr(host); host == "" || (err == nil && ip.IsUnspecified()) {
+		return "port " + port + " of this machine"
+	}
+	return "http://" + s.listen
 }
 
 // signInStep explains how to open the one-time link.

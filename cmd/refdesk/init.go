@@ -102,6 +102,7 @@ func runInit(ctx context.Context, in *invocation) error {
 	steps.examplesDir = proxyExamplesDir()
 	if c, err := config.Load(file); err == nil {
 		steps.usesACME = c.TLS.ACME.Email != ""
+		steps.listen = c.HTTP.Listen
 	}
 	if u, err := url.Parse(o.URL); err == nil {
 		steps.host = u.Hostname()

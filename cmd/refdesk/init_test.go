@@ -194,6 +194,14 @@ func TestFirstSteps(t *testing.T) {
 			"AAAA   2001:db8::7\n", "2. Set up the reverse proxy on 2001:db8::7", "Allow only 2001:db8::7", "3. Start",
 		}},
 		{func(s *firstSteps) { s.access, s.hasEmail = setup.Proxy, true }, []string{"/link/x\n\nYou can return"}},
+		{func(s *firstSteps) { s.access, s.examplesDir, s.listen = setup.Proxy, "", "127.0.0.1:8090" }, []string{
+			"2. Set up the reverse proxy", "to http://127.0.0.1:8090.", "3. Start",
+		}},
+		{func(s *firstSteps) {
+			s.access, s.examplesDir, s.listen, s.proxyIP = setup.Proxy, "", ":8080", "192.0.2.10"
+		}, []string{
+			"2. Set up the reverse proxy", "to port 8080 of this machine.", "Allow only 192.0.2.10", "3. Start",
+		}},
 		{func(*firstSteps) {}, []string{"/link/x\n\nAdd your email address", "/setup\n"}},
 		{func(s *firstSteps) { s.access, s.link = setup.Local, "http://staff.localhost:8080/link/x" }, []string{"1. Start", "2. Open", "ssh -L 8080:127.0.0.1:8080"}},
 	} {

@@ -38,6 +38,8 @@ func TestBrowserFieldsAndRecordedQuestions(t *testing.T) {
 	open("/departments")
 	staff.typeInto("name", "Reference")
 	staff.press("Add department")
+	staff.waitText("Reference was created.")
+	staff.Click(`#sections [href$="#section-general"]`)
 	staff.typeInto("tags", "maps\nprinting")
 	staff.typeInto("locations", "Front desk")
 	for day := range 7 {

@@ -3,6 +3,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"net"
 	"time"
@@ -130,6 +131,11 @@ func (n *Node) xmppClientSettings() admin.Connect {
 		TLS:    listeners.Port(n.cfg.XMPP.TLSListen),
 
 		LocalOnly: n.cfg.XMPP.LocalOnly() && !n.cfg.HTTP.DemoPage,
+	}
+
+	c.Listen = cmp.Or(n.cfg.XMPP.Listen, n.cfg.XMPP.TLSListen)
+	if n.cfg.XMPP.Listen != "" && n.cfg.XMPP.TLSListen != "" {
+		c.Listen += " and " + n.cfg.XMPP.TLSListen
 	}
 
 	if n.cfg.XMPP.Component.Server != "" {

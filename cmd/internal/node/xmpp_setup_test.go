@@ -11,8 +11,13 @@ import (
 
 func TestPagesSayThatXMPPIsLocalOnly(t *testing.T) {
 	testenv.Long(t)
-	d := newAgingDesk(t, "xmpp.listen="+testenv.FreeAddr(t))
+	listen := testenv.FreeAddr(t)
+	d := newAgingDesk(t, "xmpp.listen="+listen)
 	d.setUpLibrary()
+
+	if page := d.staffPage("/setup", nil); !strings.Contains(page, "listens only on "+listen) {
+		t.Errorf("the checklist doesn't name %s: %s", listen, page)
+	}
 
 	for _, path := range []string{"/welcome", "/devices"} {
 		if page := d.staffPage(path, nil); !strings.Contains(page, "xmpp.listen") {

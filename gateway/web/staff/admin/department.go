@@ -35,6 +35,7 @@ type departmentData struct {
 	SpecialError error          // a saved line that needs correcting
 	MaxNoticeLen int
 	MayChange    bool // see managesDepartment
+	NeedsMembers bool // it has its hours, but no staff to answer
 
 	ResponseTarget string // hours
 	CloseDays      string // Department.CloseAfter; empty until an admin has chosen
@@ -103,6 +104,7 @@ func (p *Pages) showDepartment(
 
 		if stored, err := rd.Department(dept.ID); err == nil {
 			data.StoredRetention = cmp.Or(stored.Retention, desk.DefaultRetentionDays)
+			data.NeedsMembers = who.Admin() && needsMembers(rd, stored)
 		}
 
 		data.Seen = departmentFingerprint(rd, dept.ID)
@@ -123,6 +125,19 @@ func (p *Pages) showDepartment(
 		data.Backups = append(data.Backups, people.Choices(dept.Backups...)...)
 		data.MorePeople = people.More
 		return nil
+	})
+}
+
+// needsMembers reports whether adding staff is the next step in setting up a department.
+func needsMembers(rd desk.Reader, d *desk.Department) bool {
+	if d.Archived || (len(d.Hours) == 0 && !d.TicketsOnly) {
+		return false
+	}
+
+	answering := d.AnsweringDepartments()
+	return !slices.ContainsFunc(rd.StaffList(), func(x *desk.Staff) bool {
+		isMember := slices.ContainsFunc(x.Departments, func(id string) bool { return slices.Contains(answering, id) })
+		return isMember && !x.Disabled && x.Role >= desk.RoleTrainee
 	})
 }
 

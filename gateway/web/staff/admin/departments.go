@@ -72,7 +72,7 @@ func (p *Pages) AddDepartment(w http.ResponseWriter, r *http.Request, who *sessi
 	if err != nil {
 		return p.showDepartments(w, r, who, data, err)
 	}
-	return p.Done(w, r, "/departments/"+d.ID, d.Name+" was created. It is closed until it has opening hours.")
+	return p.Done(w, r, "/departments/"+d.ID+"#section-hours", d.Name+" was created. It is closed until it has opening hours.")
 }
 
 // defaultOrFirstDepartment returns the ID of the department that new chats go to, or "" if there is

@@ -40,6 +40,8 @@ type setupData struct {
 	Answered      bool        // at least one chat has been answered
 	Serves        bool        // the user belongs to a department
 	Chat          string      // URL of the patrons' page
+
+	Closed *desk.DepartmentView // the department of Chat, if it is outside its opening hours
 }
 
 // SetupPage handles GET /setup, the setup checklist.
@@ -59,7 +61,9 @@ func (p *Pages) SetupPage(w http.ResponseWriter, r *http.Request, who *session.I
 		})
 
 		data.Ready = len(departments) > 0 && len(people) > 0
-		data.Chat = strings.TrimSuffix(p.Frame.PatronURL(p.deps.ChatURL), "/") + "/chat/" + defaultOrFirstDepartment(departments)
+		department := defaultOrFirstDepartment(departments)
+		data.Chat = strings.TrimSuffix(p.Frame.PatronURL(p.deps.ChatURL), "/") + "/chat/" + department
+		data.Closed = outsideHours(rd, department, p.Now())
 		data.Needed = p.requiredTasks(rd, len(people), mail, status)
 		data.Later = p.optionalTasks(rd, status)
 		for _, t := range []setupTask{status.Alerts.task(), p.signInTask(rd)} {
@@ -85,6 +89,22 @@ func (p *Pages) SetupPage(w http.ResponseWriter, r *http.Request, who *session.I
 		data.Answered = rd.HasAnswered()
 		return nil
 	})
+}
+
+// outsideHours returns a department as patrons see it if its opening hours keep its chat closed.
+// Otherwise it returns nil.
+func outsideHours(rd desk.Reader, id string, now desk.Time) *desk.DepartmentView {
+	d := session.OrNil(rd.Department(id))
+	calendar := session.OrNil(rd.Calendar(id))
+	if d == nil || calendar == nil || d.TicketsOnly || calendar.OpenAt(now) {
+		return nil
+	}
+
+	view := rd.DepartmentView(d, now)
+	if view.State != desk.StateClosed {
+		return nil // a partner covers it
+	}
+	return &view
 }
 
 // departmentTask is done when at least one department has opening hours.
@@ -208,6 +228,7 @@ func (p *Pages) optionalTasks(rd desk.Reader, status ClusterStatus) []setupTask 
 			Done:  faqs > 0,
 			Text:  either(faqs > 0, wording.CountPlain(faqs, "answer")+".", "Patrons are shown answers before they ask. Write some, or import those that you have."),
 		},
+		xmppTask(p.deps.Connect),
 		{
 			Name: "Failover", Later: true, Path: "/nodes", Page: "Nodes", Done: voters >= 3,
 			Text: either(voters >= 3, wording.CountPlain(voters, "node")+" vote.",

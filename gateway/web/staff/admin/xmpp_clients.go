@@ -127,5 +127,6 @@ type Connect struct {
 
 	Library string // domain of the library's own XMPP server, if any
 
-	LocalOnly bool // the XMPP ports cannot be reached from the staff's machines
+	Listen    string // the addresses that the XMPP server listens on, as a phrase; "" if it is off
+	LocalOnly bool   // the XMPP ports cannot be reached from the staff's machines
 }

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package admin
+
+import (
+	"cmp"
+	"fmt"
+)
+
+// defaultXMPPPort is the standard port for client connections (RFC 6120, section 14.7).
+const defaultXMPPPort = 5222
+
+// xmppTask says where the XMPP server listens. It reads only the configuration, so it can't tell
+// whether a firewall lets clients in.
+func xmppTask(c Connect) setupTask {
+	t := setupTask{Name: "XMPP clients", Later: true, Path: "/devices#section-clients", Page: "Your account"}
+	requirements := "Clients need the port to be open in your firewall, and a trusted certificate for " + c.Domain +
+		". If a reverse proxy manages that certificate, also set its paths under [tls]."
+
+	switch {
+	case c.Library != "":
+		t.Done = true
+		t.Text = "Staff can answer from their accounts on " + c.Library + "."
+		if c.Listen != "" {
+			t.Text += " The desk’s own XMPP server listens on " + c.Listen + "."
+		}
+		return t
+	case c.Listen == "":
+		t.Text = "The XMPP server is off, so staff can answer only in the browser. "
+	case c.LocalOnly:
+		t.Text = "Staff can also answer from an XMPP client, but the desk listens only on " + c.Listen + ", which other machines can’t reach. "
+	default:
+		t.Done = true
+		t.Text = "The XMPP server listens on " + c.Listen + ". " + requirements
+		return t
+	}
+
+	t.Text += requirements
+	t.Lines = fmt.Sprintf("[xmpp]\nlisten = \":%d\"", cmp.Or(c.Port, defaultXMPPPort))
+	t.Start = true
+	t.Path = "/help/operations/configuration#xmpp-clients"
+	t.Page = "XMPP configuration"
+	return t
+}
