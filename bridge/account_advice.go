@@ -35,7 +35,7 @@ func SecretWarning(a *desk.MailAccount, now time.Time) string {
 // the date was wrong, or the failing sign-in is reported.
 func secretWarningDays(a *desk.MailAccount, now time.Time) uint64 {
 	dayOver := now.Sub(a.SecretEnds.Std()) >= 24*time.Hour
-	if dayOver || a.SignIn == desk.MailPassword {
+	if dayOver {
 		return 0
 	}
 	return daysLeft(a.SecretEnds, now)
