@@ -39,15 +39,7 @@ func TestClusterOutlivesItsCertificates(t *testing.T) {
 	r.join("n1")
 	r.join("n2")
 
-	// A node replaces an expired certificate when it starts, so these must still be valid then.
-	r.stop()
-	end := time.Now().UTC().Add(10 * time.Second)
-	for i, n := range r.Nodes {
-		path := filepath.Join(filepath.Dir(r.data(i)), "aged")
-		savePair(t, path, func() (clusterca.Pair, error) { return ca.Node(n.ID, end.AddDate(-5, 0, 0)) })
-		useNodeCertificate(t, n.Start[3], path)
-		r.serve(i)
-	}
+	end := r.restartWithExpiringCertificates(ca)
 	r.until("the certificates have ended", func() error {
 		if time.Now().Before(end) {
 			return errors.New("not yet")
@@ -76,6 +68,33 @@ func TestClusterOutlivesItsCertificates(t *testing.T) {
 			t.Errorf("departments in %s: got %q, want Map room among them", data, got)
 		}
 	}
+}
+
+// restartWithExpiringCertificates restarts three nodes with certificates that expire soon, and
+// returns when they do. A node that starts with an expired certificate replaces it, which would
+// leave expiry untested, so a start that takes too long is repeated with more time.
+func (r *runningDemo) restartWithExpiringCertificates(ca *clusterca.Authority) time.Time {
+	r.t.Helper()
+	for validity := 10 * time.Second; validity < patience; validity *= 2 {
+		r.stop()
+		end := time.Now().UTC().Add(validity).Truncate(time.Second) // as in the certificate
+		for i, n := range r.Nodes {
+			path := filepath.Join(filepath.Dir(r.data(i)), "aged")
+			savePair(r.t, path, func() (clusterca.Pair, error) { return ca.Node(n.ID, end.AddDate(-5, 0, 0)) })
+			useNodeCertificate(r.t, n.Start[3], path)
+			r.serve(i)
+		}
+
+		for i := range r.Nodes {
+			r.waitReady(i)
+		}
+		if time.Now().Before(end) {
+			return end
+		}
+	}
+
+	r.t.Fatal("the nodes never started before their certificates expired")
+	return time.Time{}
 }
 
 // useNodeCertificate points a configuration file at the pair that savePair wrote to path.
