@@ -85,7 +85,7 @@ var recordTypes = []recordType{
 	{
 		zero:  &AccountData{},
 		holds: "private data stored by XMPP clients",
-		until: "the client removes it",
+		until: "the client removes it; surplus read markers are dropped sooner",
 		why:   "clients keep their settings on the server",
 	},
 	{
