@@ -58,3 +58,15 @@ func misaddressedText(e *desk.TicketEntry) string {
 	}
 	return "it was addressed to " + strings.Join(others, ", ") + ", without the patron in To." + advice
 }
+
+// doubtText says why the recipients of an emailed reply are in doubt.
+func doubtText(who desk.ReplyRecipients) string {
+	if slices.ContainsFunc(who.People, func(p desk.ReplyPerson) bool { return p.ForwardedBy != "" }) {
+		return "it would have gone to the staff member who forwarded the question."
+	}
+	return "someone else has written too."
+}
+
+// lastNotSentNotice is added to a notice that has AtLimit set.
+const lastNotSentNotice = "You have reached the limit on notices like this one, so further answers may be held without a notice. " +
+	"Please check in the ticket that they were sent."

@@ -91,18 +91,24 @@ func (b *Bridge) staffDraft(r desk.Reader, n *desk.StaffNotice) (d mail.Draft, n
 		return d, nil, err
 	}
 
-	if n.Kind != desk.StaffNotSent && n.Kind != desk.StaffBounced {
+	noReply := n.Kind == desk.StaffBounced || n.Kind == desk.StaffHeld
+	if n.Kind != desk.StaffNotSent && !noReply {
 		body += colleaguesText(r, n)
+	}
+	if n.AtLimit {
+		body += "\n\n" + lastNotSentNotice
 	}
 
 	// Do not disclose the recipients to a sender who may have no access to the ticket.
 	authorised := n.Why != desk.NotSentRights && n.Why != desk.NotSentSender && n.Why != desk.NotSentToken && !hasUnknownAuthor(n)
 	relayed := false
-	if authorised && n.Kind != desk.StaffBounced {
+	if authorised {
 		to := ""
 		to, named = recipientsText(t, entries, r.EmailedReplyRecipients(t))
-		body += "\n\n" + to
-		relayed = strings.HasPrefix(to, mail.StaffTo) && n.Why != desk.NotSentOff
+		if !noReply {
+			body += "\n\n" + to
+			relayed = strings.HasPrefix(to, mail.StaffTo) && n.Why != desk.NotSentOff
+		}
 	}
 
 	// The warning stays out of the body, which a reply quotes.
@@ -112,7 +118,7 @@ func (b *Bridge) staffDraft(r desk.Reader, n *desk.StaffNotice) (d mail.Draft, n
 	}
 
 	body = strings.TrimSpace(body + "\n\n" + b.pageURL(fmt.Sprintf("/tickets/%d", t.Number)))
-	noticeID := strconv.FormatInt(int64(n.At), 36) + string(n.Kind)
+	noticeID := strconv.FormatInt(int64(n.At), 36) + string(n.Kind) // see RepliesToNoReplyNotice
 	d = mail.Draft{
 		From:      mail.Address{Name: library, Addr: from},
 		To:        []mail.Address{{Name: p.Name, Addr: p.Email}},
@@ -273,22 +279,29 @@ func staffText(r desk.Reader, n *desk.StaffNotice, t *desk.Ticket, entries []*de
 		about = fmt.Sprintf("a forward of ticket %d, “%s”", t.Parent, t.Subject)
 	}
 	if n.Kind == desk.StaffBounced {
-		return "A reply in " + about + ", could not be delivered. Please check the address in the ticket, and resend it from there.", nil
+		return "A reply in " + about + ", could not be delivered. " + mail.StaffBouncedAdvice, nil
+	}
+	if n.Kind == desk.StaffHeld { // anyone may have written it, so nothing is quoted
+		return "An email in " + about + ", is waiting for review, because its sender has to be checked. " + mail.StaffHeldAdvice, nil
 	}
 	if hasUnknownAuthor(n) {
 		return unknownAuthorText(r, n, about), nil
 	}
 
 	becameDraft := n.Why == desk.NotSentNewer || n.Why == desk.NotSentRecipients
-	if becameDraft && r.EmailedReplyRecipients(t).InDoubt() { // sending it again by email would fail too
-		return "Your email about " + about + " was not sent to the patron: someone else has written too. " +
-			"Your reply is saved as a draft in the ticket.", nil
+	if who := r.EmailedReplyRecipients(t); becameDraft && who.InDoubt() { // sending it again by email would fail too
+		return "Your email about " + about + " was not sent to the patron: " + doubtText(who) +
+			" Your reply is saved as a draft in the ticket.", nil
 	}
 	if n.Kind == desk.StaffNotSent {
 		head := fmt.Sprintf("Your email about %s was not sent to the patron: %s", about, notSentText(n.Why))
 		switch n.Why {
 		case desk.NotSentColleague:
 			head += misaddressedText(refusedEmail(r, n))
+		case desk.NotSentEmpty:
+			if refusedEmail(r, n).IsProtectedMail() {
+				head += " The desk cannot read signed or encrypted email, so send it without that."
+			}
 		case desk.NotSentNewer:
 			newer, err := unseenText(r, n)
 			return strings.Join(append([]string{head}, newer...), "\n\n"), err
@@ -341,7 +354,7 @@ func staffText(r desk.Reader, n *desk.StaffNotice, t *desk.Ticket, entries []*de
 		if e.NewSubject && e.N > 1 {
 			parts = append(parts, "It has a new subject, “"+mail.Topic(e.Subject)+"”.")
 		}
-		parts = append(parts, truncateShare(e.Text, len(messages)))
+		parts = append(parts, messageText(e, len(messages)))
 		if e.ArrivedLate() {
 			parts = append(parts, "It was sent on "+e.Date.Std().In(rota.ZoneFor(r, t.Department)).Format("2 January 2006")+".")
 		}
@@ -350,6 +363,12 @@ func staffText(r desk.Reader, n *desk.StaffNotice, t *desk.Ticket, entries []*de
 		}
 		if len(e.Files) > 0 {
 			parts = append(parts, "The attachments are in the ticket.")
+		}
+	}
+
+	for _, e := range entries {
+		if e.What == desk.SentToOtherDepartment && len(messages) > 0 && e.N > messages[0].N {
+			parts = append(parts, r.OtherDepartmentText(e))
 		}
 	}
 
@@ -372,7 +391,8 @@ func authorName(t *desk.Ticket, e *desk.TicketEntry) string {
 func patronEntries(all []*desk.TicketEntry, from uint64) (out []*desk.TicketEntry) {
 	for _, e := range all {
 		fromPatron := e.From == desk.FromPatron && !e.Auto && e.Held == desk.NotHeld
-		if e.N == from || (e.N > from && fromPatron && strings.TrimSpace(e.Text) != "") {
+		hasMessage := strings.TrimSpace(e.Text) != "" || e.IsProtectedMail()
+		if e.N == from || (e.N > from && fromPatron && hasMessage) {
 			out = append(out, e)
 		}
 	}
@@ -412,11 +432,19 @@ func unseenText(r desk.Reader, n *desk.StaffNotice) (parts []string, err error) 
 		case e.MayRepeat:
 			parts = append(parts, "New message from "+who+":", withheldMessage)
 		default:
-			parts = append(parts, "New message from "+who+":", truncateShare(e.Text, len(found)))
+			parts = append(parts, "New message from "+who+":", messageText(e, len(found)))
 		}
 	}
 
 	return parts, nil
+}
+
+// messageText returns what a notification with count messages shows of one of them.
+func messageText(e *desk.TicketEntry, count int) string {
+	if e.IsProtectedMail() {
+		return desk.ProtectedMailHint
+	}
+	return truncateShare(e.Text, count)
 }
 
 // truncateShare truncates text so that count such texts fit in one record, in any transfer
@@ -451,5 +479,9 @@ func notSentText(why desk.NotSentReason) string {
 		desk.NotSentMention:     "it mentions a colleague as @name. They have not been notified. If it is for the patron, send it again without the @, or answer in the ticket.",
 		desk.NotSentCommand:     "one of its lines is a command. Commands don’t work by email, so nothing was run. Send it again without that line, or use the ticket.",
 		desk.NotSentPlaceholder: "it still has a placeholder from a saved reply. Fill that in and send it again, or answer in the ticket.",
+
+		desk.NotSentAsForward: "it was held as a forward, because its subject says so and the patron was not in To. If it is for the patron, send it again as a reply to this email.",
+		desk.NotSentNoReply:   "it replies to a notice about a bounce or an email on hold, which can’t be answered by email. Please check the ticket first.",
+		desk.NotSentFlood:     "you have sent the desk more than 20 emails in ten minutes. Please answer in the ticket, or wait ten minutes and send it again.",
 	}[why]
 }

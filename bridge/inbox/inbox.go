@@ -175,7 +175,7 @@ func (ib *Inbox) analyse(ctx context.Context, e Envelope, s *spool) (*ingest, er
 	own.Keys = own.Keys.WithRecords(records)
 
 	x := ib.newIngest(ctx, e, m, s, own)
-	if err := ib.checkStaffReply(ctx, x, m.To, own); err != nil {
+	if err := ib.checkStaffReply(ctx, x, m, own); err != nil {
 		return nil, fmt.Errorf("check staff reply: %w", err)
 	}
 	if records.err != nil {

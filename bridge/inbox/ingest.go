@@ -253,7 +253,7 @@ func (ib *Inbox) suppressAck(e Envelope, m *mail.Message, own mail.Own) bool {
 		return true
 	case !e.Received.IsZero() && now.Sub(e.Received) > maxAckAge, !m.Date.IsZero() && now.Sub(m.Date) > maxAckAge:
 		return true
-	case m.AutoSubmitted() || desk.NobodyReads(from) || ib.isOwn(from, own):
+	case m.AutoSubmitted() || m.MarkedAsSpam() || desk.NobodyReads(from) || ib.isOwn(from, own):
 		return true
 	case ib.sentByDesk(m):
 		return true

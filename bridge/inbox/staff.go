@@ -55,6 +55,8 @@ func readStaffMail(m *mail.Message, v mail.Verdict, w authorInfo, t mail.Thread,
 	switch {
 	case !x.Proven && direct && mail.SentWithinTenant(m, withSetting):
 		x.Wrong = desk.NotSentInternal
+	case m.RepliesToNoReplyNotice(own):
+		x.Wrong = desk.NotSentNoReply
 	case x.reply.Mixed:
 		x.Wrong = desk.NotSentQuote
 	}
@@ -92,7 +94,7 @@ func (ib *Inbox) isPatronOf(ctx context.Context, ticket uint64, from string) boo
 func replyContent(m *mail.Message, t thread, own mail.Own) mail.Content {
 	content := m.ReplyContent(t.Thread)
 	if t.withNotices && strings.Contains(content.Text, mail.StaffHead) {
-		if trimmed, reply := m.StaffContent(t.Thread, 0, own); !reply.Mixed && !reply.Note && reply.Text != "" {
+		if trimmed, ok := m.PatronContent(t.Thread, own); ok {
 			return trimmed
 		}
 	}

@@ -12,10 +12,10 @@ import (
 )
 
 // checkStaffReply marks a staff reply that seems unfinished or meant for someone else, so that it becomes
-// a note. to is the email's To field.
-func (ib *Inbox) checkStaffReply(ctx context.Context, x *ingest, to []mail.Address, own mail.Own) error {
+// a note.
+func (ib *Inbox) checkStaffReply(ctx context.Context, x *ingest, m *mail.Message, own mail.Own) error {
 	reply := x.staff
-	if reply == nil || !reply.Proven || reply.Note || reply.Wrong != "" {
+	if reply == nil || !reply.Proven || reply.Note {
 		return nil
 	}
 
@@ -31,19 +31,25 @@ func (ib *Inbox) checkStaffReply(ctx context.Context, x *ingest, to []mail.Addre
 	author := staff[i].Account
 
 	inTo := func(address string) bool {
-		return slices.ContainsFunc(to, func(a mail.Address) bool { return sameMailbox(address, a.Addr) })
+		return slices.ContainsFunc(m.To, func(a mail.Address) bool { return sameMailbox(address, a.Addr) })
 	}
 	toColleague := slices.ContainsFunc(staff, func(p *desk.Staff) bool {
 		return inTo(p.Email) && !sameMailbox(p.Email, x.From) && !ib.isOwn(p.Email, own)
 	})
-	toDesk := slices.ContainsFunc(to, func(a mail.Address) bool {
+	toDesk := slices.ContainsFunc(m.To, func(a mail.Address) bool {
 		_, hasToken := own.Keys.ParseReplyAddress(a.Addr) // a server may have rewritten the domain
 		return hasToken || ib.isOwn(a.Addr, own)
 	})
 
-	reply.Wrong, err = desk.Get(ctx, ib.store, desk.StaffActor(author, ""), func(r desk.Reader) desk.NotSentReason {
+	why, err := desk.Get(ctx, ib.store, desk.StaffActor(author, ""), func(r desk.Reader) desk.NotSentReason {
 		t, err := r.TicketItself(reply.Ticket)
 		toPatron := err == nil && inTo(t.Email)
+		if !toPatron && m.HasForwardPrefix() {
+			return desk.NotSentAsForward
+		}
+		if reply.Wrong != "" {
+			return reply.Wrong
+		}
 		if !toPatron && (toColleague || !toDesk) {
 			return desk.NotSentColleague
 		}
@@ -55,7 +61,8 @@ func (ib *Inbox) checkStaffReply(ctx context.Context, x *ingest, to []mail.Addre
 		}
 		return ib.cfg.CheckStaffReply(r, author, reply.Ticket, x.Text)
 	})
-	if reply.Wrong != "" {
+	if why != "" {
+		reply.Wrong = why
 		reply.files = nil // a note's files stay in the original
 	}
 	return desk.IgnoreHidden(err)

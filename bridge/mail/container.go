@@ -167,5 +167,8 @@ func (m *Message) ForwardedText() string {
 
 // PassesOn reports whether the message forwards another one.
 func (m *Message) PassesOn() bool {
-	return len(m.Forwarded) > 0 || forwardSubject().MatchString(m.Subject)
+	return len(m.Forwarded) > 0 || m.HasForwardPrefix()
 }
+
+// HasForwardPrefix reports whether the subject starts with a prefix such as "Fwd:".
+func (m *Message) HasForwardPrefix() bool { return forwardSubject().MatchString(m.Subject) }

@@ -2,7 +2,10 @@
 
 package mail
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 var (
 	// forwardSubject matches prefixes such as "Fwd:". Danish "VS" is omitted, because it means "Re"
@@ -85,7 +88,9 @@ func (m *Message) ForwardedFrom() (who Address) {
 		if len(head) == 0 {
 			continue
 		}
-		if !forwards && !forwardLine().MatchString(clip(head[0].plain, 400)) {
+
+		// A note of one line above the separator counts as part of head.
+		if !forwards && !slices.ContainsFunc(head, isForwardSeparator) {
 			break
 		}
 
@@ -107,6 +112,12 @@ func (m *Message) ForwardedFrom() (who Address) {
 		}
 	}
 	return who
+}
+
+// isForwardSeparator reports whether l says "forwarded", and is not a header field.
+func isForwardSeparator(l line) bool {
+	label, _ := labelOf(l.plain)
+	return label == labelNone && forwardLine().MatchString(clip(l.plain, 400))
 }
 
 // addressIn returns the first address in free text, with the preceding text as its name.

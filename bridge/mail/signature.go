@@ -86,6 +86,26 @@ func contentEnd(lines []line, from, to int) int {
 	return end
 }
 
+// withoutSignature returns the lines of a staff answer without mobile signatures, and without a signature
+// after "--". Unlike contentEnd, it keeps what looks like a footer or follows a drawn rule, because that may
+// be part of the answer.
+func withoutSignature(lines []line) []line {
+	end := contentEnd(lines, 0, len(lines))
+	kept := slices.Clone(lines[:end])
+	for _, l := range lines[end:] {
+		text := strings.TrimSpace(l.plain)
+		if text == "--" || text == "—" {
+			break
+		}
+
+		extraBlank := text == "" && (len(kept) == 0 || strings.TrimSpace(kept[len(kept)-1].plain) == "")
+		if !extraBlank && !phoneSignature(text) && !byName().MatchString(text) {
+			kept = append(kept, l)
+		}
+	}
+	return kept[:trimTrailer(kept, 0, len(kept))]
+}
+
 // trimTrailer returns the end of lines[from:to] without trailing empty lines, rules and mobile
 // signatures.
 func trimTrailer(lines []line, from, to int) int {

@@ -10,7 +10,7 @@ import (
 // stripNotification returns the text above and below a quoted notification. If the quote is not one
 // block, it returns the text unchanged and false, since the answers would make no sense without it. The
 // author's own quotations above the notification are kept.
-func (c *comparison) stripNotification(reply Reply, staffOnly func(string) bool) (_ string, ok bool) {
+func (c *comparison) stripNotification(reply Reply, o TrimOptions, staffOnly func(string) bool) (_ string, ok bool) {
 	text := reply.Text
 	lines := c.withOwnQuotations(textLines(text), staffOnly)
 	blocks := quoteBlocks(splitSegments(lines, nil))
@@ -31,17 +31,19 @@ func (c *comparison) stripNotification(reply Reply, staffOnly func(string) bool)
 	}
 
 	quote := blocks[first]
-	above := trimmedText(lines[:contentEnd(lines, 0, quote.from)])
+	wroteAbove := trimmedText(lines[:contentEnd(lines, 0, quote.from)]) != ""
 	below := trimmedText(lines[quote.to:])
 	switch {
 	case first < len(blocks)-1:
 		return text, false
-	case above != "" && quote.kind == kindEmbedded: // without quote prefixes, the authors cannot be told apart
+	case wroteAbove && quote.kind == kindEmbedded: // without quote prefixes, the authors cannot be told apart
 		return text, false
-	case above != "" && noteWord().MatchString(below):
+	case wroteAbove && noteWord().MatchString(below):
 		return text, false
+	case noteWord().MatchString(below):
+		return strings.TrimSpace(below), true
 	}
-	return strings.TrimSpace(above + "\n\n" + below), true
+	return strings.TrimSpace(o.textAbove(lines[:quote.from]) + "\n\n" + below), true
 }
 
 // quoteBlocks joins adjacent quotes and attributions. A block has the kind of its last segment.

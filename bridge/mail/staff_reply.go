@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"refdesk/cluster/desk"
 )
 
 // Fixed text in staff notifications. StaffReply recognises and removes it.
@@ -17,6 +19,12 @@ const (
 	// These replace StaffHead and StaffFoot if a reply would not be sent to the patron.
 	StaffNoReplyHead = "To answer, open the ticket. Please don’t answer by replying to this email."
 	StaffNoReplyFoot = "To add a note that only staff see, reply and begin with “note:”."
+)
+
+// The last sentences of the notices that no reply can answer; see RepliesToNoReplyNotice.
+const (
+	StaffBouncedAdvice = "Please check the address in the ticket, and resend it from there."
+	StaffHeldAdvice    = "Please read it in the ticket, and accept or reject it there."
 )
 
 var (
@@ -47,6 +55,17 @@ func (m *Message) StaffReply(ticket uint64, own Own) StaffReply {
 
 // StaffContent returns the StaffReply, and the content that has it as its text.
 func (m *Message) StaffContent(t Thread, ticket uint64, own Own) (Content, StaffReply) {
+	return m.withoutNotification(t, ticket, own, TrimOptions{answer: true})
+}
+
+// PatronContent returns the content of a patron's reply without the staff notification that it quotes. ok is
+// false if the two cannot be separated.
+func (m *Message) PatronContent(t Thread, own Own) (_ Content, ok bool) {
+	content, reply := m.withoutNotification(t, 0, own, TrimOptions{})
+	return content, !reply.Mixed && !reply.Note && reply.Text != ""
+}
+
+func (m *Message) withoutNotification(t Thread, ticket uint64, own Own, o TrimOptions) (Content, StaffReply) {
 	lines, text := replyLines(m.displayText(), m.wholeHTML())
 	unmasked := slices.Clone(lines)
 	t.Texts = slices.Concat(t.Texts, staffSentences, []string{t.Notification})
@@ -54,12 +73,12 @@ func (m *Message) StaffContent(t Thread, ticket uint64, own Own) (Content, Staff
 	mixed := func(s string) bool { return hasStaffOnlyText(s, ticket, own) }
 
 	var reply Reply
-	var quote quoteState
 	if lines != nil {
 		lines = c.withOwnQuotations(c.lines, mixed)
 		markQuoted(lines, staffHeads)
-		quote = c.checkQuote(lines, unmasked)
-		reply = m.replyIn(lines, TrimOptions{Separators: staffHeads, quote: quote})
+		o.Separators = staffHeads
+		o.quote = c.checkQuote(lines, unmasked)
+		reply = m.replyIn(lines, o)
 		text = reply.Text
 	}
 	if (lines == nil && text != "") || !trimmable(text) {
@@ -67,9 +86,9 @@ func (m *Message) StaffContent(t Thread, ticket uint64, own Own) (Content, Staff
 		return m.uncheckedContent(t, text), StaffReply{Text: text, Mixed: true, Note: noteWord().MatchString(text)}
 	}
 
-	stripped, separated := c.stripNotification(reply, mixed)
-	hinted := quote == quoteUnknown && stripped != text && c.mayHaveAnswersInQuote(lines, m.FromAddress().Name)
-	if quote == quoteEdited || hinted {
+	stripped, separated := c.stripNotification(reply, o, mixed)
+	hinted := o.quote == quoteUnknown && stripped != text && c.mayHaveAnswersInQuote(lines, m.FromAddress().Name)
+	if o.quote == quoteEdited || hinted {
 		separated = false
 	} else {
 		text = stripped
@@ -84,6 +103,17 @@ func (m *Message) StaffContent(t Thread, ticket uint64, own Own) (Content, Staff
 
 	doubtfulQuote := (content.MayRepeat && strings.Contains("\n"+text, "\n>")) || noteAtQuote().MatchString(text)
 	return content, StaffReply{Text: content.Text, Note: prefix != "", Mixed: !separated || mixed(text) || doubtfulQuote}
+}
+
+// RepliesToNoReplyNotice reports whether m replies to a notice about a bounce or a held email. A notice's
+// Message-ID ends in its kind. If m references none, the quoted text decides.
+func (m *Message) RepliesToNoReplyNotice(own Own) bool {
+	for _, id := range ancestorIDs(m) {
+		if _, ours := own.Keys.ParseStaffMessageID(id); ours {
+			return containsAny(strings.ToLower(id), []string{string(desk.StaffBounced) + "@", string(desk.StaffHeld) + "@"})
+		}
+	}
+	return containsAny(lettersOf(trimmableStart(m.Text)), []string{lettersOf(StaffBouncedAdvice), lettersOf(StaffHeldAdvice)})
 }
 
 // hasStaffOnlyText reports whether text contains part of a staff notification: its fixed sentences,

@@ -38,6 +38,15 @@ type TrimOptions struct {
 	Own        []string // the desk's names and addresses in the thread
 	forwards   bool     // the subject has a forward prefix
 	quote      quoteState
+	answer     bool // it is a staff answer; see withoutSignature
+}
+
+// textAbove returns the text of the lines above a quote, without the closing text that is not shown.
+func (o TrimOptions) textAbove(lines []line) string {
+	if o.answer {
+		return trimmedText(withoutSignature(lines))
+	}
+	return trimmedText(lines[:contentEnd(lines, 0, len(lines))])
 }
 
 // Reply returns the message's text without quotes and signatures.
@@ -229,7 +238,12 @@ func trimLines(lines []line, o TrimOptions) Reply {
 
 func selectReply(lines []line, o TrimOptions) Reply {
 	markOurs(lines)
-	lines = lines[skipBanner(lines):listFooterStart(lines)]
+	footer := listFooterStart(lines)
+	if o.answer && !slices.ContainsFunc(lines[:footer], func(l line) bool { return l.quoted }) {
+		footer = len(lines)
+	}
+
+	lines = lines[skipBanner(lines):footer]
 	parts := splitSegments(lines, o.Separators)
 	unsigned := func(p segment) string { return trimmedText(lines[p.from:contentEnd(lines, p.from, p.to)]) }
 	whole := func(s Shown) Reply { return Reply{unsigned(segment{to: len(lines)}), s} }
@@ -261,7 +275,7 @@ func selectReply(lines []line, o TrimOptions) Reply {
 	}
 
 	if quotes == 0 {
-		return whole(ShownWhole)
+		return Reply{o.textAbove(lines), ShownWhole}
 	}
 
 	k := newHistory(o.Known)
@@ -275,7 +289,7 @@ func selectReply(lines []line, o TrimOptions) Reply {
 		quote := parts[min(before, 1)].from
 		switch end := newContentEnd(lines, quote, k, o); {
 		case end > quote && after == 0:
-			return Reply{strings.TrimSpace(unsigned(top) + "\n\n" + trimmedText(lines[quote:end])), ShownNew}
+			return Reply{strings.TrimSpace(o.textAbove(lines[top.from:top.to]) + "\n\n" + trimmedText(lines[quote:end])), ShownNew}
 		case end > quote && laterQuotes > 0:
 			return whole(ShownInline)
 		case end > quote:
@@ -290,7 +304,7 @@ func selectReply(lines []line, o TrimOptions) Reply {
 		isManualQuote(lines, parts[1]) && !k.hasAll(lines[parts[1].from:parts[1].to]):
 		return whole(ShownWhole)
 	case before > 0 && after == 0:
-		return Reply{cmp.Or(unsigned(top), trimmedText(lines[top.from:top.to])), ShownTop}
+		return Reply{cmp.Or(o.textAbove(lines[top.from:top.to]), trimmedText(lines[top.from:top.to])), ShownTop}
 	case before == 0 && after == 1 && laterQuotes == 0 && introduced:
 		return Reply{unsigned(bottom), ShownBottom}
 	case before == 0 && len(parts) == 2 && parts[0].kind == kindIntro && parts[1].kind == kindEmbedded &&

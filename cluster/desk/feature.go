@@ -882,9 +882,22 @@ const (
 	featureUnsentReplyNotices feature = level13
 )
 
-// Features of level 14.
+// Level 14 is not released yet, so new features go here.
 const (
 	// featureBoundMailTokens binds the tokens in outgoing email to the creation time of their ticket or
 	// email. Earlier releases cannot verify those. Apply does not depend on it.
 	featureBoundMailTokens feature = level14
+
+	// featureRepeatAudience treats an email as a repeat only if it asks the same department for the same
+	// patron and Cc recipients. A patron's forward to another department is recorded in the ticket that it
+	// joins, and one to another library opens a ticket there.
+	featureRepeatAudience feature = level14
+
+	// featureHeldReplyKeepsChoice asks for a draft's recipients again if an emailed reply enters an empty
+	// draft for which others were chosen.
+	featureHeldReplyKeepsChoice feature = level14
+
+	// featureHeldMailNotices tells the assignee when an email is held for review, and an author when the
+	// flood limit stops their reply or they have reached the limit on such notices.
+	featureHeldMailNotices feature = level14
 )

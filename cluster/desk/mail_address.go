@@ -53,6 +53,16 @@ func isGroup(addr string, others []OtherAddress) bool {
 	})
 }
 
+// suggestedAddresses returns those of others that may be the patron's own.
+func suggestedAddresses(others []OtherAddress) (addresses []string) {
+	for _, o := range others {
+		if !o.Kind.Shared() {
+			addresses = append(addresses, o.Email)
+		}
+	}
+	return addresses
+}
+
 // authorAddress returns the address that identifies an email's author, or "" if it has only a form's or
 // a mailing list's address.
 func authorAddress(from string, others []OtherAddress) string {

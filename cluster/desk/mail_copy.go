@@ -13,6 +13,16 @@ import (
 // forwarding rule, or at several of the library's addresses. With featureMailCopies all copies
 // share one entry. Before that, only copies within one mailbox group did.
 
+// SentToOtherDepartment is the What of a system entry about an email that made no ticket in a department to
+// which it was sent. Its Text is that department's ID.
+const SentToOtherDepartment = "copy"
+
+// OtherDepartmentText describes a SentToOtherDepartment entry.
+func (r Reader) OtherDepartmentText(e *TicketEntry) string {
+	name := cmp.Or(loadOr(r.src, &Department{ID: e.Text}).Name, e.Text, "another department")
+	return "This email was also sent to " + name + ", but made no ticket there."
+}
+
 // duplicateWindow is the window in which an email with the same Message-ID and sender counts as a
 // duplicate.
 const duplicateWindow = 7 * 24 * time.Hour
@@ -32,6 +42,10 @@ func (s *state) firstCopy(x *IngestMail) *TicketEntry {
 	for _, m := range s.sameMessageID(x) {
 		e := get[TicketEntry](s, entryKey(m.Ticket, m.Entry))
 		if e == nil || s.now.Sub(m.At) >= duplicateWindow || !x.duplicates(m, e) || s.isSpamElsewhere(e.Ticket, x.Department) {
+			continue
+		}
+
+		if s.has(featureRepeatAudience) && x.namesOtherPatron(e) {
 			continue
 		}
 
@@ -61,6 +75,14 @@ func (x *IngestMail) duplicates(m *mailID, e *TicketEntry) bool {
 	return shorter == longer || (shorter != "" && strings.Contains(longer, shorter)) // lists add footers
 }
 
+// namesOtherPatron reports whether x and e have different Reply-To addresses. A copy may lack one, because
+// mailing lists replace it.
+func (x *IngestMail) namesOtherPatron(e *TicketEntry) bool {
+	first := suggestedAddresses(e.Others)
+	second := suggestedAddresses(x.Others)
+	return len(first) > 0 && len(second) > 0 && !SameAddresses(first, second)
+}
+
 // addCopy stores a duplicate email with the first copy's entry. If the first came through a list or
 // was unauthenticated, a more trustworthy copy upgrades the entry.
 func (s *state) addCopy(x *IngestMail, e *TicketEntry) Reply {
@@ -75,12 +97,37 @@ func (s *state) addCopy(x *IngestMail, e *TicketEntry) Reply {
 		return reply
 	}
 
+	elsewhere := x.Department != own.Department
+	if s.has(featureRepeatAudience) {
+		cameHereBefore := get[mailID](s, mailIDKey(x.MessageID, x.Group)) != nil
+		elsewhere = !cameHereBefore && !s.isInDepartment(e.Ticket, x.Department)
+	}
+
 	s.rememberMail(x, e.Ticket, e.N)
 	s.upgradeFromCopy(x, own, e)
-	if x.Department != own.Department {
-		s.addSystemEntry(own, "copy", x.Department, 0)
+	if elsewhere {
+		s.addSystemEntry(own, SentToOtherDepartment, x.Department, 0)
 	}
 	return reply
+}
+
+// isInDepartment reports whether a ticket is now in the department that receives the email addressed to
+// department. It follows merges.
+func (s *state) isInDepartment(ticket uint64, department string) bool {
+	t := s.resolveTicket(ticket)
+	return t != nil && (t.Department == department || t.Department == intakeDepartment(s.tx, department))
+}
+
+// forwardedElsewhere reports whether a patron has forwarded one of t's emails to another department.
+func (s *state) forwardedElsewhere(x *IngestMail, t *Ticket) bool {
+	if !s.has(featureRepeatAudience) || x.Kind != MailHuman || !x.PassedOn || t.Parent != 0 {
+		return false
+	}
+
+	// PassedOn is also set for replies that have an attached email, or come through a form or a group.
+	toReplyAddress := slices.ContainsFunc(x.Candidates, func(c MailCandidate) bool { return c.Kind == ByToken })
+	relayed := authorAddress(x.From, x.Others) == ""
+	return !toReplyAddress && !relayed && !s.isInDepartment(t.Number, x.Department)
 }
 
 // upgradeFromCopy admits a held entry, or clears its Auto flag, if the duplicate x justifies it.
@@ -105,8 +152,8 @@ func (s *state) upgradeFromCopy(x *IngestMail, own *Ticket, e *TicketEntry) {
 	}
 }
 
-// repeatedQuestion returns the unanswered question that x repeats verbatim, because its sender wrote to
-// several addresses or sent it twice. A repeat of an answered or closed question counts as new.
+// repeatedQuestion returns the unanswered question that x repeats verbatim, because its sender sent it
+// twice. A repeat of an answered or closed question counts as new.
 func (s *state) repeatedQuestion(x *IngestMail) *TicketEntry {
 	if !s.has(featureMailCopies) || x.Kind != MailHuman || x.From == "" || x.PassedOn || x.Auth.suspect() {
 		return nil
@@ -127,10 +174,22 @@ func (s *state) repeatedQuestion(x *IngestMail) *TicketEntry {
 		unanswered := slices.ContainsFunc(t.Waiting, func(w Wait) bool {
 			return w.Entry == e.N && cmp.Or(w.Email, lower(t.Email)) == lower(x.From)
 		})
-		if same && unanswered {
+		if same && unanswered && s.hasSameAudience(x, e) {
 			return e
 		}
 	}
 
 	return nil
+}
+
+// hasSameAudience reports whether x asks the department that now has the question e, for the same patron
+// and Cc recipients.
+func (s *state) hasSameAudience(x *IngestMail, e *TicketEntry) bool {
+	if !s.has(featureRepeatAudience) {
+		return true
+	}
+
+	sameEmail := x.Blob != "" && x.Blob == e.Blob // it went to two departments, and has no Message-ID
+	samePeople := SameAddresses(e.Cc, x.Cc) && SameAddresses(suggestedAddresses(e.Others), suggestedAddresses(x.Others))
+	return samePeople && (sameEmail || s.isInDepartment(e.Ticket, x.Department))
 }

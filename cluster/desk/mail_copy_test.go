@@ -35,7 +35,7 @@ func TestCopiesAreOneTicket(t *testing.T) {
 		one           bool
 	}{
 		"to two addresses":            {first, with(first, func(x *desk.IngestMail) { x.Group = "digital" }), true},
-		"again, to another address":   {first, with(again, func(x *desk.IngestMail) { x.Group = "digital" }), true},
+		"again, to another address":   {first, with(again, func(x *desk.IngestMail) { x.Group = "digital" }), false},
 		"sent twice":                  {first, again, true},
 		"directly, then over a list":  {first, with(first, func(x *desk.IngestMail) { x.Text += "\n____\nThe list"; x.Kind = desk.MailList; x.From = "all@x" }), true},
 		"over a list, then directly":  {with(first, func(x *desk.IngestMail) { x.Text += "\n____\nThe list"; x.Kind = desk.MailList }), first, true},

@@ -25,11 +25,24 @@ func (s *state) receiveMail(x *IngestMail) Reply {
 		m.ticket = nil
 	}
 
+	forwarded := m.ticket != nil && s.forwardedElsewhere(x, m.ticket)
+	if forwarded && s.inDifferentLibraries(m.ticket.Department, x.Department) {
+		m.ticket = nil
+	}
+
 	if m.ticket != nil {
-		if reply, held := s.holdOnParent(x, m.ticket); held {
-			return reply
+		reply, filed := s.holdOnParent(x, m.ticket)
+		if !filed {
+			reply, filed = s.joinTicket(x, m, flood)
 		}
-		if reply, joined := s.joinTicket(x, m, flood); joined {
+
+		if filed {
+			if reply.Value == ResultHeld && !flood {
+				s.notifyOfHeldMail(x, reply.Ticket)
+			}
+			if forwarded && reply.Value != ResultNote {
+				reply.Seq = s.addSystemEntry(s.loadTicket(reply.Ticket), SentToOtherDepartment, x.Department, 0).Seq
+			}
 			return reply
 		}
 		m.links = append(m.links, m.ticket.Number)

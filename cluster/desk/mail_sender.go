@@ -90,20 +90,24 @@ func (s *state) setFloodTicket(email string, number uint64) {
 func (s *state) allowAutomaticMail(email string, hourly, daily int) bool {
 	rec := s.sender(email)
 	rec.Acks = slices.DeleteFunc(slices.Clone(rec.Acks), func(at Time) bool { return s.now.Sub(at) >= senderTTL })
-	recent := 0
-	for _, at := range rec.Acks {
-		if s.now.Sub(at) < time.Hour {
-			recent++
-		}
-	}
-
-	if recent >= hourly || len(rec.Acks) >= daily || !s.takeAutomaticMailBudget() {
+	if rec.atLimit(s.now, hourly, daily) || !s.takeAutomaticMailBudget() {
 		return false
 	}
 
 	rec.Acks = append(rec.Acks, s.now)
 	put(s, rec)
 	return true
+}
+
+// atLimit reports whether Acks, which must have no expired times, has reached either limit.
+func (rec *sender) atLimit(now Time, hourly, daily int) bool {
+	recent := 0
+	for _, at := range rec.Acks {
+		if now.Sub(at) < time.Hour {
+			recent++
+		}
+	}
+	return recent >= hourly || len(rec.Acks) >= daily
 }
 
 // refundStaffMail reverses the allowStaffMail call that was made at a time.

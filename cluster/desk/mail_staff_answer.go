@@ -32,6 +32,10 @@ const (
 	NotSentColleague   NotSentReason = "staff-colleague"   // To lacks the patron, and has a colleague or lacks the desk
 	NotSentPlaceholder NotSentReason = "staff-placeholder" // it has a saved reply's unfilled placeholder
 	NotSentCommand     NotSentReason = "staff-command"     // one of its lines is a bot command
+
+	NotSentAsForward NotSentReason = "staff-as-forward" // it forwards the notification, and To lacks the patron
+	NotSentNoReply   NotSentReason = "staff-no-reply"   // it replies to a StaffBounced or StaffHeld notice
+	NotSentFlood     NotSentReason = "staff-flood"      // its author has exceeded the flood limit
 )
 
 // Reasons that only a StaffNotice has. They tell the owner of a reply address about an email that may
@@ -134,8 +138,11 @@ func (x *IngestStaffMail) receive(s *state, files []*File) Reply {
 // returns "" on success.
 func (x *IngestStaffMail) checkSender(s *state, t *Ticket, p *Staff) NotSentReason {
 	flood, _ := s.countMail(&x.Mail)
+	fromOwner := p != nil && x.Proven && sameAddress(p.Email, x.Mail.From)
+	tellsOfFlood := fromOwner && s.has(featureHeldMailNotices)
+
 	switch {
-	case x.Mail.Kind != MailHuman || flood:
+	case x.Mail.Kind != MailHuman || (flood && !tellsOfFlood):
 		return NotSentAuto
 	case p == nil || p.Disabled:
 		return NotSentToken
@@ -147,6 +154,8 @@ func (x *IngestStaffMail) checkSender(s *state, t *Ticket, p *Staff) NotSentReas
 		return NotSentOff
 	case !s.mayAnswer(p, t):
 		return NotSentRights
+	case flood && !x.Note:
+		return NotSentFlood
 	}
 
 	return ""
@@ -205,6 +214,11 @@ func (x *IngestStaffMail) answer(s *state, t *Ticket, p *Staff, files []*File) R
 	if why != "" {
 		d := s.draft(t, p.Account)
 		mixed := s.mixedAudience(t, d, &Draft{Lines: []string{x.Mail.Text}, To: named})
+		choseOthers := !d.HasReply() && d.Options.Chosen && !SameAddresses(d.To, named)
+		if choseOthers && s.has(featureHeldReplyKeepsChoice) {
+			mixed = slices.Concat(d.To, named)
+		}
+
 		if d.addFor(x.Mail.Text, named) {
 			d.unaddress(mixed)
 			d.Seen = seen
@@ -346,6 +360,7 @@ func (x *IngestStaffMail) fileAsNote(s *state, t *Ticket, why NotSentReason) Rep
 		if why == NotSentNewer {
 			n.Seen, _ = x.notifiedState(s, x.Mail.From)
 		}
+		n.AtLimit = s.atNotSentLimit(x.Mail.From)
 		put(s, n)
 	}
 	if author == "" && s.has(featureUnsentReplyNotices) {
@@ -374,7 +389,15 @@ func (x *IngestStaffMail) notifyOwner(s *state, t *Ticket, note uint64, why NotS
 	}
 
 	seen, _ := x.notifiedState(s, owner.Email)
-	put(s, &StaffNotice{Ticket: x.Ticket, Account: owner.Account, Kind: StaffNotSent, Entry: note, Why: why, At: s.now, Seen: seen})
+	put(s, &StaffNotice{
+		Ticket: x.Ticket, Account: owner.Account, Kind: StaffNotSent, Entry: note, Why: why, At: s.now, Seen: seen,
+		AtLimit: s.atNotSentLimit(owner.Email),
+	})
+}
+
+// atNotSentLimit returns StaffNotice.AtLimit for the notice that was just counted against an address.
+func (s *state) atNotSentLimit(email string) bool {
+	return s.has(featureHeldMailNotices) && s.sender(email).atLimit(s.now, maxNotSentPerHour, maxNotSentPerDay)
 }
 
 // Hourly and daily limits on "not sent" notifications per address.

@@ -16,6 +16,7 @@ const (
 	StaffBack     StaffNoticeKind = "back"     // the ticket's snooze ended
 	StaffNotSent  StaffNoticeKind = "not-sent" // their emailed reply was not sent to the patron
 	StaffBounced  StaffNoticeKind = "bounced"  // a reply could not be delivered
+	StaffHeld     StaffNoticeKind = "held"     // an email is waiting for review
 )
 
 // StaffNotice is a staff notification that the leader's bridge has yet to compose.
@@ -27,8 +28,9 @@ type StaffNotice struct {
 	By      string `departure:"history"` // the account that assigned the ticket
 	Why     NotSentReason
 	At      Time
-	Seen    uint64 `since:"4"` // for NotSentNewer and unknown authors: the last seq that they had seen
-	Library string `since:"4"` // for StaffCard, which has no ticket
+	Seen    uint64 `since:"4"`  // for NotSentNewer and unknown authors: the last seq that they had seen
+	Library string `since:"4"`  // for StaffCard, which has no ticket
+	AtLimit bool   `since:"14"` // for StaffNotSent: the next refused reply may cause no notice
 }
 
 func (n *StaffNotice) table() Table { return "staff-notice" }
@@ -71,6 +73,13 @@ func (s *state) notifyOfBounce(m *MailOut) {
 	}
 	if t := s.loadTicket(m.Ticket); t != nil && t.Parent == 0 {
 		s.notifyAssignee(t, StaffBounced, 0)
+	}
+}
+
+// notifyOfHeldMail tells the assignee that x is held in a ticket, unless it is automatic or may be forged.
+func (s *state) notifyOfHeldMail(x *IngestMail, ticket uint64) {
+	if s.has(featureHeldMailNotices) && x.Kind.byPerson() && !x.Auth.suspect() {
+		s.notifyAssignee(s.loadTicket(ticket), StaffHeld, 0)
 	}
 }
 

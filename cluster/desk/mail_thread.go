@@ -76,12 +76,14 @@ func (s *state) trustsSubject(x *IngestMail, t *Ticket) bool {
 }
 
 // staffWithAddress returns the account of the member of staff with an address, or "".
-func (s *state) staffWithAddress(addr string) string {
+func (s *state) staffWithAddress(addr string) string { return staffWithAddress(s.tx, addr) }
+
+func staffWithAddress(src Source, addr string) string {
 	if addr == "" {
 		return ""
 	}
 
-	for _, p := range find[Staff](s, Range{}) {
+	for _, p := range scan[Staff](src, Range{}) {
 		if !p.Disabled && sameAddress(p.Email, addr) {
 			return p.Account
 		}

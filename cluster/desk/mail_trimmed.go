@@ -22,6 +22,9 @@ func (e *TicketEntry) FullText() string {
 	return e.Text + "\n\n" + e.Trimmed
 }
 
+// HasUnsentText reports whether e is an emailed reply that the desk sent on without its Trimmed text.
+func (e *TicketEntry) HasUnsentText() bool { return e.Purpose == MailAnswer && e.Trimmed != "" }
+
 // HasNewTrimmedText reports whether Trimmed has a line that no earlier email in thread has. A signature
 // is thus new only once.
 func (e *TicketEntry) HasNewTrimmedText(thread []*TicketEntry) bool {

@@ -24,10 +24,12 @@ type ReplyPerson struct {
 	Unticked     bool   // a participant who gets replies only if staff select them
 	Reason       string // why they are Unticked, if the entries show it
 
-	// Overlooked means that they are not a requester, have written since the last reply and are waiting,
-	// but do not get this reply. It may be meant for them, so front ends ask or warn.
-	Overlooked bool
-	Private    bool // they are Overlooked, and the requester was not on their email
+	// Overlooked means that they do not get this reply, although it may be meant for them, so front ends ask
+	// or warn. They are not a requester, and either have written since the last reply and are waiting, or
+	// wrote the question that ForwardedBy passed on.
+	Overlooked  bool
+	Private     bool   // they are Overlooked, and the requester was not on their email
+	ForwardedBy string // the requester, if that is a staff member who forwarded their email and has no reply yet
 }
 
 // ReplyRecipients describes a draft reply in t or, if d is nil, a new one.
@@ -53,6 +55,7 @@ func (r Reader) describeRecipients(parts []*Ticket, to []string) ReplyRecipients
 	}
 
 	for _, part := range parts {
+		r.markForwardedAuthor(&x, part)
 		if len(part.participants()) < 2 || part.BySMS() {
 			continue
 		}
@@ -80,6 +83,22 @@ func (r Reader) describeRecipients(parts []*Ticket, to []string) ReplyRecipients
 		}
 	}
 	return x
+}
+
+// markForwardedAuthor marks the author of a question that a staff member forwarded as Overlooked, if t's
+// first reply would go to that staff member without them.
+func (r Reader) markForwardedAuthor(x *ReplyRecipients, t *Ticket) {
+	i := slices.IndexFunc(x.People, func(p ReplyPerson) bool {
+		return p.Ticket == t.Number && p.Kind == AddressForwarded && !p.Gets
+	})
+	if i < 0 || !containsAddress(x.To, t.Email) || staffWithAddress(r.src, t.Email) == "" {
+		return
+	}
+
+	if !slices.ContainsFunc(newestEntries(r.src, t), (*TicketEntry).isReply) {
+		x.People[i].Overlooked = true
+		x.People[i].ForwardedBy = t.Email
+	}
 }
 
 // emailsSinceReply returns the participants' emails after the last reply. Both lists are newest first.
@@ -148,6 +167,8 @@ func (x ReplyRecipients) LeftOut() (labels []string) {
 // Warning returns what the reply's author should know about p before sending, or "".
 func (p ReplyPerson) Warning() string {
 	switch {
+	case p.ForwardedBy != "":
+		return p.ForwardedBy + " is a staff member, and forwarded an email from " + p.Email + "."
 	case p.Private:
 		return p.Email + " has written without the patron, and is waiting for a reply."
 	case p.Overlooked:

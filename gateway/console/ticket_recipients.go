@@ -62,6 +62,12 @@ func (cc *commandContext) withRecipientWarnings(a Answer, number uint64) Answer 
 			continue
 		}
 
+		if p.ForwardedBy != "" { // only !email changes the patron
+			a.Text += " Your draft goes to the staff member, not to the author."
+			a = a.withSteps(cc.step("Make the author the patron", "email", number).withArgs(p.Email))
+			continue
+		}
+
 		a.Text += " Your draft does not go to them."
 		step := cc.step("Add them", "cc", number).withArgs(p.Email)
 		if p.Private {

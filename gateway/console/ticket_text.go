@@ -196,6 +196,10 @@ func ticketTranscript(ticket *desk.Ticket, lines []*desk.Line, name func(account
 
 // EntryText formats a ticket entry for XMPP clients. It returns "" for entries that are not shown.
 func EntryText(r desk.Reader, me string, e *desk.TicketEntry) string {
+	if e.What == desk.SentToOtherDepartment {
+		return r.OtherDepartmentText(e)
+	}
+
 	if attached, err := r.Attached(e.Ticket, e.N); err == nil && len(attached) > 0 {
 		withFiles := *e
 		withFiles.Files = slices.Clone(e.Files)
@@ -213,6 +217,9 @@ func EntryText(r desk.Reader, me string, e *desk.TicketEntry) string {
 	text := entryText(e, me, Names(r))
 	if text == "" {
 		return ""
+	}
+	if others := wording.NoteRecipients(e); others != "" {
+		text += "\n" + inline(others, maxEntryText)
 	}
 	if r.CopiedToPatron(e) {
 		text += "\n" + wording.CopiedToPatron
@@ -256,8 +263,13 @@ func entryText(e *desk.TicketEntry, me string, name func(account string) string)
 	if e.RemotePictures > 0 {
 		text += "\n(" + wording.Count(int(e.RemotePictures), "remote picture") + " not loaded)"
 	}
-	if e.Trimmed != "" {
+	if e.HasUnsentText() {
+		text += "\n(to show text that was left out and not sent: !trimmed)"
+	} else if e.Trimmed != "" {
 		text += "\n(to show trimmed text: !trimmed)"
+	}
+	if e.IsProtectedMail() {
+		text += "\n(" + desk.ProtectedMailHint + ")"
 	}
 	if e.QuoteMasked {
 		text += "\n(" + wording.QuoteMasked(e) + ")"

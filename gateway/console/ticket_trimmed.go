@@ -39,6 +39,9 @@ func showTrimmed(cc *commandContext, inv invocation) Answer {
 		if text != e.Trimmed {
 			text += "\n(the rest is on the staff pages)"
 		}
+		if e.HasUnsentText() {
+			text += "\n(not sent)"
+		}
 		if e.MayRepeat {
 			text += "\n(" + wording.MayRepeatRedacted + ")"
 		}

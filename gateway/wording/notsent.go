@@ -4,12 +4,23 @@ package wording
 
 import (
 	"fmt"
+	"slices"
 
 	"refdesk/cluster/desk"
 )
 
 // CopiedToPatron marks an email for which desk.Reader.CopiedToPatron holds.
 const CopiedToPatron = "The sender also sent this email to the patron, with anything that it quotes."
+
+// NoteRecipients names the other recipients of an email that became a note. It returns "" if there are none,
+// and for any other entry.
+func NoteRecipients(e *desk.TicketEntry) string {
+	others := slices.DeleteFunc(slices.Clone(e.Cc), func(a string) bool { return !desk.ValidEmail(a) })
+	if e.Kind != desk.EntryNote || len(others) == 0 {
+		return ""
+	}
+	return "The sender also sent this email to " + List(others) + "."
+}
 
 // NotSent explains why a staff reply received by email became a note instead of going to the
 // patron. It returns "" for any other entry. who is the author's display name.
@@ -39,6 +50,10 @@ func NotSent(e *desk.TicketEntry, who string) string {
 		desk.NotSentColleague:   "This came from " + who + " by email, but it was addressed to someone else",
 		desk.NotSentCommand:     "This came from " + who + " by email, but it has a command that wasn’t run",
 		desk.NotSentPlaceholder: "This came from " + who + " by email, but it has an unfilled placeholder",
+
+		desk.NotSentAsForward: "This came from " + who + " by email, but it is a forward",
+		desk.NotSentNoReply:   "This came from " + who + " by email, but it replies to a notice about a bounce or an email on hold",
+		desk.NotSentFlood:     "This came from " + who + " by email, but they had sent too many emails in ten minutes",
 	}[desk.NotSentReason(e.What)]
 	if e.Kind != desk.EntryNote || why == "" {
 		return ""

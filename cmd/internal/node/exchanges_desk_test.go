@@ -28,10 +28,11 @@ import (
 // exchangeDesk is a desk whose mailbox imitates Microsoft 365, and whose staff may answer by email.
 type exchangeDesk struct {
 	*agingDesk
-	route    route
-	mailbox  *imapmemserver.User
-	bot      *console.Console
-	browsers map[string]*searchUser // by account
+	route     route
+	relay     string                         // its address
+	mailboxes map[string]*imapmemserver.User // by email address
+	bot       *console.Console
+	browsers  map[string]*searchUser // by account
 
 	answer   string        // the text that staff wrote last
 	incoming *mail.Message // the latest email to the desk
@@ -59,24 +60,15 @@ func (m deliveredEmail) content() string {
 }
 
 func newExchangeDesk(t *testing.T, via route) *exchangeDesk {
-	d := &exchangeDesk{route: via, browsers: map[string]*searchUser{}, mailbox: imapmemserver.NewUser(theDesk, "secret")}
+	d := &exchangeDesk{route: via, browsers: map[string]*searchUser{}, mailboxes: map[string]*imapmemserver.User{}}
 	relay := smtp.NewServer(smtp.BackendFunc(func(*smtp.Conn) (smtp.Session, error) { return &recordingSession{desk: d}, nil }))
-	relayAddress := serveUntilCleanup(t, relay.Serve, relay.Close)
-	var idled atomic.Bool
-	imapAddress := serveMailbox(t, d.mailbox, &idled)
+	d.relay = serveUntilCleanup(t, relay.Serve, relay.Close)
 
 	d.agingDesk = newAgingDesk(t, "desk.name=Uni Library", "mail.domain=desk.uni.example", "mail.server=", "mail.listen=")
 	d.waitForNewestLevel()
 	d.bot = console.New(d.node.ReplicatedStore(), d.now, console.Options{})
-	d.admin("department add", desk.Department{ID: department, Name: "Reference"})
+	d.addDepartment(desk.Department{ID: department, Name: "Reference"}, theDesk)
 
-	d.admin("mail add", adminapi.MailArgs{Password: "secret", MailAccount: desk.MailAccount{
-		ID: "library", Address: theDesk, Provider: desk.ProviderMicrosoft, SignIn: desk.MailPassword, Departments: []string{department},
-		Server: relayAddress, TLS: "none", Relay: relayAddress, RelayTLS: "none", IMAP: imapAddress, IMAPTLS: "none",
-	}})
-	d.do(d.node.ReplicatedStore().Actor(), &desk.SetMailFindings{Findings: desk.MailFindings{
-		Account: "library", Sent: true, Arrived: true, Plus: desk.MailFactYes, Copies: desk.MailFactYes, AuthServID: desk.NoAuthServID,
-	}})
 	inOrder(
 		setting(desk.StaffMailSetting, desk.SettingOn),
 		setting(desk.TrustInternalSetting, desk.SettingOn),
@@ -91,9 +83,25 @@ func newExchangeDesk(t *testing.T, via route) *exchangeDesk {
 		d.as("admin", &desk.SetStaff{Staff: p})
 	}
 	d.as("ana", &desk.SetStaffMail{Account: "ana", On: true})
-
-	testenv.Eventually(t, "the mailbox is open", idled.Load)
 	return d
+}
+
+// addDepartment adds a department with a mailbox of its own.
+func (d *exchangeDesk) addDepartment(dept desk.Department, address string) {
+	var idled atomic.Bool
+	d.mailboxes[address] = imapmemserver.NewUser(address, "secret")
+	imapAddress := serveMailbox(d.t, d.mailboxes[address], &idled)
+	account, _, _ := strings.Cut(address, "@")
+
+	d.admin("department add", dept)
+	d.admin("mail add", adminapi.MailArgs{Password: "secret", MailAccount: desk.MailAccount{
+		ID: account, Address: address, Provider: desk.ProviderMicrosoft, SignIn: desk.MailPassword, Departments: []string{dept.ID},
+		Server: d.relay, TLS: "none", Relay: d.relay, RelayTLS: "none", IMAP: imapAddress, IMAPTLS: "none",
+	}})
+	d.do(d.node.ReplicatedStore().Actor(), &desk.SetMailFindings{Findings: desk.MailFindings{
+		Account: account, Sent: true, Arrived: true, Plus: desk.MailFactYes, Copies: desk.MailFactYes, AuthServID: desk.NoAuthServID,
+	}})
+	testenv.Eventually(d.t, "the mailbox is open", idled.Load)
 }
 
 // act runs an action, and waits until the desk has sent every email that is due.
@@ -121,16 +129,29 @@ func (d *exchangeDesk) act(action func()) {
 	}))
 }
 
-// deliver puts an email into the desk's mailbox, and waits for its effects.
+// deliver puts an email into the mailboxes that it is addressed to, by default theDesk's, and waits for
+// its effects.
 func (d *exchangeDesk) deliver(raw string) {
 	raw = strings.ReplaceAll(raw, "\n", "\r\n")
 	d.incoming = mail.Parse(d.t.Context(), strings.NewReader(raw))
-	entries := len(recordsOf[desk.TicketEntry](d.agingDesk))
+
+	var mailboxes []*imapmemserver.User
+	for _, to := range d.incoming.Recipients() {
+		if mailbox := d.mailboxes[to.Addr]; mailbox != nil {
+			mailboxes = append(mailboxes, mailbox)
+		}
+	}
+	if mailboxes == nil {
+		mailboxes = append(mailboxes, d.mailboxes[theDesk])
+	}
 
 	d.act(func() {
-		_, err := d.mailbox.Append("INBOX", strings.NewReader(raw), &imap.AppendOptions{})
-		d.must(err)
-		testenv.Eventually(d.t, "the email is filed", func() bool { return len(recordsOf[desk.TicketEntry](d.agingDesk)) > entries })
+		for _, mailbox := range mailboxes {
+			filed := len(recordsOf[desk.MailIn](d.agingDesk))
+			_, err := mailbox.Append("INBOX", strings.NewReader(raw), &imap.AppendOptions{})
+			d.must(err)
+			testenv.Eventually(d.t, "the email is filed", func() bool { return len(recordsOf[desk.MailIn](d.agingDesk)) > filed })
+		}
 	})
 }
 

@@ -23,6 +23,7 @@ const outOfOfficeHeader = "Auto-Submitted: auto-generated\nX-Auto-Response-Suppr
 type email struct {
 	from   string
 	to, cc []string // to defaults to replyAddress
+	prefix string   // of the subject; a reply's default is Re:
 	header string   // further fields, one per line
 	dmarc  string   // the result for a sender outside the tenant; "" = pass
 
@@ -35,6 +36,9 @@ type email struct {
 
 	skip   int  // answers an older email from the desk: 1 = the one before the latest
 	direct bool // answers the latest email to the desk, of which the sender got a copy
+
+	unthreaded bool   // has neither In-Reply-To nor References
+	content    string // replaces the Content-Type field and the content
 }
 
 // asks opens the ticket, by default with Jon's question.
@@ -86,9 +90,11 @@ func (d *exchangeDesk) compose(e email, parent *mail.Message, replyTo string) st
 	add("Message-ID", "<"+d.newID()+"@uni.example>")
 	add("MIME-Version", "1.0")
 	if parent.MessageID == "" {
-		add("Subject", "Census")
+		add("Subject", strings.TrimSpace(e.prefix+" Census"))
 	} else {
-		add("Subject", "Re: "+strings.TrimPrefix(parent.Subject, "Re: "))
+		add("Subject", cmp.Or(e.prefix, "Re:")+" "+strings.TrimPrefix(parent.Subject, "Re: "))
+	}
+	if parent.MessageID != "" && !e.unthreaded {
 		add("In-Reply-To", parent.MessageID)
 		add("References", strings.Join(append(slices.Clone(parent.References), parent.MessageID), " "))
 	}
@@ -96,7 +102,7 @@ func (d *exchangeDesk) compose(e email, parent *mail.Message, replyTo string) st
 	if e.header != "" {
 		header += e.header + "\n"
 	}
-	return header + e.body(parent)
+	return header + cmp.Or(e.content, e.body(parent))
 }
 
 // trace returns the fields that Microsoft 365 adds. It does not evaluate DMARC within the tenant.

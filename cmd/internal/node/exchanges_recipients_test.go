@@ -2,7 +2,11 @@
 
 package node_test
 
-import "testing"
+import (
+	"testing"
+
+	"refdesk/cluster/desk"
+)
 
 const (
 	privateQuestion = "I have ADHD, can I get longer loans?"
@@ -173,6 +177,59 @@ func TestExchangeCcCommand(t *testing.T) {
 		{"the name stays text", []route{atBot}, steps{
 			alone, anaTypes("CC", "line 1"), anaTypes("Cc: "+ruth, "line 2"), anaTypes("1cc is enough.\n/cc tutor", "line 3"),
 			anaTypes("!send"), sentTo(jon),
+		}},
+	})
+}
+
+func TestExchangeForwardedQuestion(t *testing.T) {
+	const warning = ben + " is a staff member, and forwarded an email from " + jon
+	const text = "Can you help?\n\n---------- Forwarded message ---------\nFrom: Jon Reyes <" + jon + ">\n" +
+		"Date: Sat, Jan 2, 2027 at 10:40 AM\nSubject: Census\n\n" + jonsQuestion
+	forwards := func(from string, cc ...string) step {
+		return inOrder(asks(email{from: from, cc: cc, prefix: "Fwd:", text: text}), assignedToAna)
+	}
+	benGetsAnswer := inOrder(getsNothing(jon), gets(ben, anasAnswer))
+
+	runExchanges(t, []exchange{
+		{"by a librarian", everyRoute, steps{
+			forwards(ben), anaReads(warning),
+			only(byEmail, anaAnswers(anasAnswer), isHeld("draft", warning, without("written too")), getsNothing(ben), answersOnPage("ana", "")),
+			only(onPage, anaAnswers(anasAnswer)),
+			only(atBot, anaTypes(anasAnswer, "!email "+jon, without("!cc")), anaTypes("!email "+jon), anaTypes("!send", jon)),
+			sentTo(), getsNothing(ben),
+			only(atBot, anaTypes("!send")), only(onPage, answersOnPage("ana", anasAnswer, jon)), only(byEmail, answersOnPage("ana", "", jon)),
+			sentTo(jon), getsNothing(ben),
+			replies(jon, "And 1931?"), anaReads(without("staff member")), anaAnswers("Lost in a fire."), sentTo(jon),
+		}},
+		{"Ana answers the librarian", everyRoute, steps{
+			forwards(ben), answersOnPage("ana", anasAnswer, ben), benGetsAnswer,
+			replies(ben, "Which floor again?"), anaReads(without("staff member")), anaAnswers(anasAnswer), benGetsAnswer,
+		}},
+		{"the first reply is undone", []route{onPage}, steps{
+			forwards(ben), setting("clock.mail_hold", "10m"), answersOnPage("ana", anasAnswer, ben), clicks("ana", "/undo"), anaReads(warning),
+		}},
+		{"under a new subject", nil, steps{asks(email{from: ben, text: text}), assignedToAna, anaReads(warning)}},
+		{"with the patron in Cc", nil, steps{forwards(ben, jon), anaAnswers(anasAnswer), sentTo(jon), gets(ben)}},
+		{"by a patron", everyRoute, steps{forwards(kim), anaReads(without("staff member")), anaAnswers(anasAnswer), sentTo(kim)}},
+		{"a librarian's own question", everyRoute, steps{asks(email{from: ben}), assignedToAna, anaAnswers(anasAnswer), benGetsAnswer}},
+	})
+}
+
+func TestExchangeHeldAnswerInDraft(t *testing.T) {
+	ticksOnly := func(address string) step {
+		return func(d *exchangeDesk) {
+			d.as("ana", &desk.KeepDraft{Ticket: 1, To: []string{address}, Options: desk.ReplyOptions{Chosen: true}})
+		}
+	}
+
+	runExchanges(t, []exchange{
+		{"only a Cc was ticked", nil, steps{
+			kimAsksPrivately, ticksOnly(kim), anaEmails(email{}), isHeld("draft"),
+			answersOnPage("ana", ""), sentTo(), anaTypes("!send"), sentTo(), answersOnPage("ana", "", kim), sentTo(kim),
+		}},
+		{"the same recipients were ticked", nil, steps{
+			alone, replies(jon, "Kent, by the way."), ticksOnly(jon), anaEmails(email{skip: 1}), isHeld("draft"),
+			answersOnPage("ana", ""), sentTo(jon),
 		}},
 	})
 }

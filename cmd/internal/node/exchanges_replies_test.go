@@ -168,10 +168,124 @@ func TestExchangeWhoIsTold(t *testing.T) {
 			anaEmails(email{text: "Those were lost in a fire."}), sentTo(jon),
 		}},
 		{"staff token does not vouch for the patron", nil, steps{
-			copiesJon, repliesToCopy(jon, "none"), ticketHas(desk.EntryMailIn, followUp), getsNothing(ana),
+			copiesJon, repliesToCopy(jon, "none"), ticketHas(desk.EntryMailIn, followUp), gets(ana, "waiting for review", without(followUp)),
 		}},
 		{"stranger answers the direct copy", nil, steps{
 			copiesJon, repliesToCopy(kim, ""), ticketHas(desk.EntryNote, followUp), sentTo(), gets(ana, kim, without(followUp)),
 		}},
+	})
+}
+
+func TestExchangeClosingText(t *testing.T) {
+	const (
+		inError = "That overdue email was sent in error, so you can delete it. Nothing is owed."
+		address = "County Record Office\n12 High Street\n020 7946 0000"
+		ruled   = "--------------------\n" + address
+		tagline = "Sent from my iPhone"
+	)
+	leavesOut := func(name, closing, absent string, want ...string) exchange {
+		return exchange{name, nil, steps{
+			alone, answersEmailTo(ana, email{program: appleMail, text: anasAnswer + "\n\n" + closing}),
+			gets(jon, append(want, anasAnswer, without(absent))...), pageShows("not sent", absent), botShows("not sent"),
+		}}
+	}
+	isEmpty := func(name, text string) exchange {
+		return exchange{name, nil, steps{alone, anaEmails(email{text: text}), sentTo(), gets(ana, "no text"), stillWaits}}
+	}
+
+	rows := []exchange{
+		reachesJon("on both sides of the quote", email{program: gmail, text: "Hi Jon,\n\n" + inError, under: disclaimer}, without("confidential")),
+		{"rest of the answer under the quote", nil, steps{
+			alone, anaEmails(email{program: thunderbird, text: inError, under: "Best, Ana"}), sentTo(jon),
+		}},
+		reachesJon("desk in a ruled signature", email{text: anasAnswer + "\n\n" + ruled + "\nEmail: " + theDesk + "<mailto:" + theDesk + ">"}),
+		leavesOut("phone tagline", tagline, tagline),
+		leavesOut("tagline above the closing paragraph", tagline+"\n\n"+inError, tagline, inError),
+		leavesOut("signature", inError+"\n\n-- \n"+address+"\n\n"+disclaimer, "High Street", inError, without("confidential")),
+		isEmpty("only a disclaimer", disclaimer),
+		isEmpty("only a ruled signature", ruled+"\n\n"+disclaimer),
+		{"note under a banner", nil, steps{
+			alone, anaEmails(email{text: behindGateway("note: vol 2 is missing.\n\n" + disclaimer)}), sentTo(), getsNothing(ana),
+		}},
+		{"note under a disclaimer and the quote", nil, steps{
+			alone, anaEmails(email{program: thunderbird, text: disclaimer, under: "note: vol 2 is missing."}), sentTo(), getsNothing(ana),
+		}},
+		{"patron's disclaimer above the notification", nil, steps{
+			alone, anaEmails(email{to: []string{replyAddress, jon}}),
+			answersEmailTo(ana, email{from: jon, direct: true, program: gmail, to: []string{ana}, cc: []string{replyAddress}, text: "And 1931?\n\n" + disclaimer}),
+			gets(ana, "And 1931?", without("confidential")), pageShows(without("not sent")),
+		}},
+	}
+	for name, program := range map[string]mailProgram{"Outlook": outlook, "Gmail": gmail, "Apple Mail": appleMail, "no quote": noQuote} {
+		rows = append(rows,
+			reachesJon("like a disclaimer in "+name, email{program: program, text: "Hi Jon,\n\n" + inError}),
+			reachesJon("under dashes in "+name, email{program: program, text: "Please write to:\n\n" + ruled}),
+			reachesJon("under underscores in "+name, email{program: program, text: "Please write to:\n" + strings.Repeat("_", 40) + "\n" + address}))
+	}
+	runExchanges(t, rows)
+}
+
+func TestExchangeForwardedNotification(t *testing.T) {
+	const asForward = "held as a forward"
+	forward := func(prefix string, to ...string) email { return email{prefix: prefix, text: "For the file.", to: to} }
+
+	runExchanges(t, []exchange{
+		heldBack("to the desk", forward("FW:", theDesk), asForward),
+		heldBack("to a vendor and the desk", forward("Fwd:", "support@vendor.example", theDesk), asForward),
+		heldBack("in German", forward("[EXT] WG:", replyAddress), asForward),
+		heldBack("with an edited quote", email{prefix: "Fwd:", to: []string{theDesk}, quote: withAnswers("\n")}, asForward),
+		reachesJon("to the patron", forward("FW:", jon, theDesk)),
+		reachesJon("reply about a forwarded question", email{prefix: "Re: Fwd:", cc: []string{ben}}),
+		{"as a note", nil, steps{alone, anaEmails(email{prefix: "FW:", text: "note: for the file"}), sentTo(), getsNothing(ana)}},
+	})
+}
+
+func TestExchangeNotices(t *testing.T) {
+	const (
+		review     = "waiting for review"
+		notByEmail = "can’t be answered by email"
+		lastNotice = "may be held without"
+	)
+	bounced := inOrder(alone, serverRefuses(jon), anaAnswers("Floor 2."), gets(ana, "could not be delivered"), serverRefuses(""))
+	fromHome := func(e email) step {
+		e.from = jonAtHome
+		e.text = privateQuestion
+		return inOrder(alone, answersEmailTo(jon, e))
+	}
+	repeat := func(times int, all ...step) step { return inOrder(slices.Repeat(all, times)...) }
+
+	runExchanges(t, []exchange{
+		{"reply to a bounce notice", nil, steps{bounced, anaEmails(email{}), isHeld(notByEmail), anaEmails(email{}), sentTo(jon)}},
+		{"unquoted reply to a bounce notice", nil, steps{bounced, anaEmails(email{program: noQuote}), isHeld(notByEmail)}},
+		{"unthreaded reply to a bounce notice", nil, steps{bounced, anaEmails(email{program: gmail, unthreaded: true}), isHeld(notByEmail)}},
+		{"note on a bounce notice", nil, steps{bounced, anaEmails(email{text: "note: I will phone him."}), sentTo(), getsNothing(ana)}},
+		reachesJon("unthreaded answer", email{unthreaded: true}),
+
+		{"patron's second address", nil, steps{
+			fromHome(email{}), gets(ana, review, without("ADHD"), without(jonAtHome), without("Reply above")),
+			anaEmails(email{}), isHeld(notByEmail, without("ADHD")),
+			clicks("ben", "/admit"), gets(ana, "ADHD"), anaAnswers("Yes, six weeks."), sentTo(jon, jonAtHome),
+		}},
+		{"unthreaded reply to a review notice", nil, steps{fromHome(email{}), anaEmails(email{unthreaded: true}), isHeld(notByEmail)}},
+		{"out-of-office from a second address", nil, steps{fromHome(email{header: outOfOfficeHeader}), getsNothing(ana)}},
+		{"forged second address", nil, steps{fromHome(email{dmarc: "fail"}), getsNothing(ana)}},
+
+		{"21st answer", nil, steps{
+			alone, repeat(20, anaEmails(email{}), sentTo(jon)), anaEmails(email{}), sentTo(), gets(ana, "more than 20", without(lastNotice)),
+			pageShows("too many emails", without("automatic reply")),
+		}},
+		{"last notice of the hour", nil, steps{
+			alone, repeat(9, anaEmails(email{text: "!close"}), gets(ana, without(lastNotice))),
+			anaEmails(email{text: "!close"}), gets(ana, lastNotice), anaEmails(email{text: "!close"}), getsNothing(ana),
+			anaEmails(email{}), sentTo(jon),
+		}},
+
+		{"librarian's Reply all", nil, steps{
+			asks(email{cc: []string{ben, ruth}}),
+			answersEmailTo(jon, email{from: ben, direct: true, to: []string{jon}, cc: []string{theDesk, ruth}, text: anasAnswer}),
+			sentTo(), ticketHas(desk.EntryNote, anasAnswer), stillWaits,
+			pageShows("also sent this email to " + jon + " and " + ruth), botShows("also sent this email to " + jon),
+		}},
+		{"note to the desk alone", nil, steps{alone, anaEmails(email{text: "note: checked."}), pageShows(without("also sent"))}},
 	})
 }

@@ -63,8 +63,27 @@ type pageForm struct {
 	values               url.Values
 }
 
-// findForm loads the ticket's page, and returns the first form whose action has a suffix.
-func (d *exchangeDesk) findForm(account, action string) pageForm {
+// pageShows checks the text of the ticket's page.
+func pageShows(want ...string) step {
+	return func(d *exchangeDesk) { d.assertPhrases("the page", readPageForm(d.ticketPage("ana")).text, want...) }
+}
+
+// botShows checks how the bot shows the ticket's entries.
+func botShows(want ...string) step {
+	return func(d *exchangeDesk) {
+		entries := recordsOf[desk.TicketEntry](d.agingDesk)
+		text, err := desk.Get(d.t.Context(), d.node.ReplicatedStore(), desk.StaffActor("ana", ""), func(r desk.Reader) (text string) {
+			for _, e := range entries {
+				text += console.EntryText(r, "ana", e) + "\n"
+			}
+			return text
+		})
+		d.must(err)
+		d.assertPhrases("the bot's thread", text, want...)
+	}
+}
+
+func (d *exchangeDesk) ticketPage(account string) *html.Node {
 	if d.browsers[account] == nil {
 		d.admin("staff password", adminapi.PasswordArgs{Account: account, Password: adminPassword})
 		d.browsers[account] = &searchUser{desk: d.agingDesk, account: account}
@@ -73,7 +92,12 @@ func (d *exchangeDesk) findForm(account, action string) pageForm {
 
 	page, err := html.Parse(strings.NewReader(d.browsers[account].page("/tickets/1", nil)))
 	d.must(err)
-	for n := range page.Descendants() {
+	return page
+}
+
+// findForm loads the ticket's page, and returns the first form whose action has a suffix.
+func (d *exchangeDesk) findForm(account, action string) pageForm {
+	for n := range d.ticketPage(account).Descendants() {
 		if strings.HasSuffix(attributesOf(n).Get("action"), action) {
 			return readPageForm(n)
 		}

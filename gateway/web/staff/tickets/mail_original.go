@@ -84,6 +84,10 @@ func (p *Pages) attachments(e *desk.TicketEntry) (out []attachmentView) {
 
 // mailProblems describes the parts of an email that could not be read or stored.
 func mailProblems(e *desk.TicketEntry) (out []string) {
+	if e.IsProtectedMail() {
+		out = append(out, desk.ProtectedMailHint)
+	}
+
 	for _, word := range e.Problems {
 		if s := wording.MailProblem(word); !slices.Contains(out, s) {
 			out = append(out, s)

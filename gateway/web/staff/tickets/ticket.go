@@ -152,7 +152,7 @@ type entryView struct {
 	Names       []otherAddressView // other addresses mentioned in the email
 	ByMail      bool               // staff sent it from their own email client
 	Unsent      string             // why that email was not relayed to the patron
-	Disclosed   string             // a warning that the patron received this email of a forward
+	Disclosed   string             // who else received an email that looks internal: a note, or a forward's
 
 	Chat     []transcriptLine // transcript, if the entry represents a chat
 	Original string           // URL of the original email
@@ -449,8 +449,8 @@ func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) en
 		shown := *e
 		view.TicketEntry = &shown
 		switch e.What {
-		case "copy":
-			view.What = "The same question also went to " + session.DepartmentNames(t.Departments)(e.Text) + "."
+		case desk.SentToOtherDepartment:
+			view.What = rd.OtherDepartmentText(e)
 			shown.Text = ""
 		case "bounced", "delayed":
 			shown.Text = wording.DeliveryReport(e.Text)
@@ -503,6 +503,7 @@ func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) en
 
 	view.ByMail = view.Staff && !view.System && e.Email != ""
 	view.Unsent = wording.NotSent(e, view.Who)
+	view.Disclosed = wording.NoteRecipients(e)
 	if rd.CopiedToPatron(e) {
 		view.Disclosed = wording.CopiedToPatron
 	}
