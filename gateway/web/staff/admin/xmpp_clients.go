@@ -82,9 +82,9 @@ Add an account with the address {address} and your client password.
 If it doesn't find the server: “Advanced”, then {direct server}.
 In that advanced form, also turn on “Allow MITM-prone PLAIN authentication”, or Monal won't sign in. The connection still uses TLS.
 On an iPhone or iPad, chats ring in the background only if your sysadmin has turned on XMPP push.`},
-		{"pidgin", "Pidgin", "Windows, Linux", `Pidgin goes away after five idle minutes. Turn that off under Preferences → Status.
-Pidgin saves conversations on your computer, where redaction can't reach them. Under Preferences → Logging, turn off “Log all instant messages” and “Log all chats”.
-Accounts → Add. Protocol: XMPP. Username: {account}. Domain: {domain}. Enter your client password, and tick “Remember password”, because the desk shows it only once.
+		{"pidgin", "Pidgin", "Windows, Linux", `Pidgin goes away after five idle minutes. Under Tools → Preferences → Status / Idle, turn off “Change to this status when idle”.
+Pidgin saves conversations on your computer, where redaction can't reach them. Under Tools → Preferences → Logging, turn off “Log all instant messages” and “Log all chats”.
+Accounts → Manage Accounts → Add. Protocol: XMPP. Username: {account}. Domain: {domain}. Enter your client password, and tick “Remember password”, because the desk shows it only once.
 Tab “Advanced”: “Require encryption”, connect server {server}.`},
 		{"psi", "Psi and Psi+", "Windows, Linux, macOS", `Account Setup → Add. Enter {address} and your client password.
 Tab “Connection”: “Manually specify server host/port”, {server}, encrypt connection: always.`},
