@@ -34,9 +34,17 @@ func (s *Service) Message(ctx context.Context, c Client, m Message) {
 	if stanzaErr == nil {
 		return
 	}
-	if reply := xmpp.Bounce(m.El, stanzaErr); reply != nil {
-		c.send(reply)
+
+	reply := xmpp.Bounce(m.El, stanzaErr)
+	if reply == nil {
+		return
 	}
+
+	// Without the mark of a private message (XEP-0045 §7.5), Gajim looks for the original in the room.
+	if m.To.Resourcepart() != "" && m.El.Attr("type") != groupchat {
+		reply.Add(element.New(xmpp.NSMUCUser, "x"))
+	}
+	c.send(reply)
 }
 
 // handleMessage dispatches a message and returns the error to respond with, if any.

@@ -73,8 +73,11 @@ func (c *client) messageToColleague(ctx context.Context, el *element.Element, to
 	}
 
 	text := ""
-	if refused.Code == desk.Invalid {
+	switch {
+	case refused.Code == desk.Invalid:
 		text = "messages to colleagues are limited to 60 KB"
+	case refused.Code == desk.NotFound && refused.Field == desk.FieldTo:
+		text = "no colleague has this JID"
 	}
 	c.bounce(el, errorCondition(refused), text)
 }

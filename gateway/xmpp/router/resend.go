@@ -5,6 +5,7 @@ package router
 import (
 	"context"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -35,6 +36,10 @@ const (
 		"and may not have worked the first time. Please check, and type it again if necessary."
 )
 
+// purpleIDPrefix starts the IDs of libpurple (Pidgin and finch), which never reuses one. It resends even
+// after a sign-off, which a stalled connection may deliver along with the unacknowledged messages.
+const purpleIDPrefix = "purple"
+
 // receivedMessage is a message that its client may resend.
 type receivedMessage struct {
 	id        string // see resendID
@@ -42,6 +47,7 @@ type receivedMessage struct {
 	openedSeq uint64     // of its session
 	stream    c2s.Stream // nil once the session is lost
 	managed   bool       // it was sent with stream management (XEP-0198)
+	unique    bool       // its client never reuses an ID
 	response  string     // sent in place of handling it again; "" leaves deduplication to the desk
 }
 
@@ -94,7 +100,8 @@ func (l *resendLog) add(c *client, m, original *receivedMessage) (response strin
 }
 
 // endSession keeps the messages of a lost session. A sign-off forgets them, along with those of the
-// device's earlier lost sessions. It also removes the expired messages of all devices.
+// device's earlier lost sessions, unless their IDs are unique. It also removes the expired messages of
+// all devices.
 func (l *resendLog) endSession(c *client, now desk.Time) {
 	clean := hasSignedOff(c.s)
 	own := c.deviceKey()
@@ -110,7 +117,7 @@ func (l *resendLog) endSession(c *client, now desk.Time) {
 
 	for key, messages := range l.messages {
 		l.messages[key] = slices.DeleteFunc(messages, func(m *receivedMessage) bool {
-			forgotten := clean && key == own && m.stream == nil && m.openedSeq <= c.openedSeq
+			forgotten := clean && !m.unique && key == own && m.stream == nil && m.openedSeq <= c.openedSeq
 			return forgotten || m.expired(now)
 		})
 		if len(l.messages[key]) == 0 {
@@ -139,7 +146,10 @@ func (c *client) answerResent(ctx context.Context, el *element.Element, to strin
 		original = nil
 	}
 
-	c.current = &receivedMessage{id: id, at: c.r.now(), openedSeq: c.openedSeq, stream: c.s, managed: num != 0}
+	c.current = &receivedMessage{
+		id: id, at: c.r.now(), openedSeq: c.openedSeq, stream: c.s,
+		managed: num != 0, unique: strings.HasPrefix(el.Attr("id"), purpleIDPrefix),
+	}
 	response := c.r.resends.add(c, c.current, original)
 	c.sendNotice(to, response)
 	return response != ""

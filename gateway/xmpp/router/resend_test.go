@@ -119,6 +119,25 @@ func TestResentCommand(t *testing.T) {
 	}
 }
 
+// Pidgin signs off when it gives up on a stalled connection, which may still deliver everything.
+func TestPidginResendsAfterSignOff(t *testing.T) {
+	h := newTestDesk(t, 1)
+	h.startDraft()
+	undo := xmpptest.Message(draftTicket, "purple5c1e07a2", "!undo")
+	first := h.signInManaged("first")
+	first.Send(undo)
+	first.receive(draftTicket, lineRemoved)
+	first.Send("</stream:stream>")
+	h.awaitSessions(1)
+
+	next := h.signInManaged("next")
+	next.Send(undo)
+	notices := next.bodiesSoFar(notRunAgain)
+	if got := h.countRemoved(); got != 1 || len(notices) != 1 {
+		t.Errorf("got %d removed lines and notices %q, want one of each", got, notices)
+	}
+}
+
 func TestConnectedSessionsMayShareIDs(t *testing.T) {
 	h := newTestDesk(t, 1)
 	h.after = func(time.Duration) <-chan time.Time { return nil }
@@ -198,4 +217,30 @@ func TestRefusalsReturnTheBody(t *testing.T) {
 	assertRefused(ana, "groupchat", reference, "<body>!close</body>", "")
 	assertRefused(ana, "chat", c1, body+"<encrypted xmlns='urn:xmpp:omemo:2'>QUJD</encrypted>", "")
 	h.assertTranscript(patron, "Hello?")
+}
+
+func TestRefusedPrivateMessageIsMarked(t *testing.T) {
+	h := newTestDesk(t, 1)
+	h.online("ben", 0).enter("Ben", "")
+	ana := h.online("ana", 0)
+	ana.enter("Ana", "")
+
+	for to, want := range map[string]bool{reference + "/Ben": true, reference + "/Nobody": true, reference: false} {
+		ana.Send(xmpptest.Message(to, "x", "Hi"))
+		el := ana.expectMessage("x")
+		if got := el.Child(xmpp.NSMUCUser, "x") != nil; el.Attr("type") != xmpp.TypeError || got != want {
+			t.Errorf("to %s: got %s, want an error, marked as private: %t", to, el, want)
+		}
+	}
+}
+
+func TestUnknownColleagueIsExplained(t *testing.T) {
+	h := newTestDesk(t, 1)
+	ana := h.online("ana", 0)
+
+	ana.Send(xmpptest.Message("bne@"+domain, "x", "Hi"))
+	const want = "no colleague has this JID"
+	if got := ana.expectMessage("x").String(); !strings.Contains(got, want) {
+		t.Errorf("got %s, want it to contain %q", got, want)
+	}
 }
