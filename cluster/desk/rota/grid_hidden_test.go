@@ -74,6 +74,7 @@ const hiddenXML = `<Workbook xmlns:ss="urn:schemas-microsoft-com:office:spreadsh
 func TestGridDiffersFromWhatItsAuthorSees(t *testing.T) {
 	const (
 		week   = "Time,Mon,Tue\n9-10,Ana,\n10-11,,Kit\n"
+		list   = "who,days,time\nAna,mon,9-10\n,,\nKit,tue,10-11\n"
 		shifts = "ana,mon,9,10 kit,tue,10,11"
 		other  = "Time,Mon,Tue\n9-10,Suma,"
 	)
@@ -97,11 +98,15 @@ func TestGridDiffersFromWhatItsAuthorSees(t *testing.T) {
 		"one warning":      {book(week, hideRow(3), strikeOut("B2")), shifts, "is struck out, line 3 («10-11») is hidden"},
 		"nothing imported": {book(week+"11-12", hideRow(4), hideColumns("D"), strikeOut("C2")), shifts, ""},
 		"hidden past day":  {book("Time,Mon,Tue,Last\n9-10,Ana,,2020-01-01\n10-11,,Kit", hideRow(2)), "kit,tue,10,11", ""},
-		"hidden in a list": {book("who,days,time\nAna,fri,9-12", hideRow(2)), "ana,fri,9,12", ""},
 		"XML workbook": {
 			hiddenXML, "ana,mon,9,10 kit,tue,9,10 kit,mon,10,11",
 			"B2 («Ana») is struck out, column C («Tue») is hidden, line 4 («10-11») is hidden",
 		},
+
+		"hidden row in a list":    {book(list, hideRow(4)), shifts, ": line 4 («Kit») is hidden;"},
+		"struck out in a list":    {book(list, strikeOut("A4")), shifts, ": A4 («Kit») is struck out;"},
+		"hidden column in a list": {book(list, hideColumns("C")), shifts, ""},
+		"past shift in a list":    {book(list+"Suma,2020-01-01,9-10", hideRow(5), strikeOut("A5")), shifts, ""},
 
 		"week in the title":    {book("Desk rota\nWeek of 11 January\n\n" + week), shifts, "(«Week of 11 January») is not read, and the shifts repeat every week"},
 		"title over hours":     {"Week 2\nDay,9-10\nFri,Ana", "ana,fri,9,10", "write each row's day as a date"},

@@ -78,6 +78,7 @@ func (imp *importer) importTable(data []byte) error {
 
 		Sheets:     "Each import replaces the last, so put all shifts on one sheet: in a grid, the weeks side by side under their dates",
 		FillMerged: true,
+		FindHidden: true,
 		NamesStaff: imp.staff.isNamedBy,
 	})
 	if err != nil {
@@ -162,7 +163,7 @@ func (imp *importer) importTable(data []byte) error {
 	return nil
 }
 
-// importRows imports a table's rows, and warns where the shifts differ from what a grid's author sees.
+// importRows imports a table's rows, and warns where the shifts differ from what its author sees.
 func (imp *importer) importRows(t *sheet.Table, rows []sheet.Row) {
 	var imported []sheet.Place
 	for _, row := range rows {

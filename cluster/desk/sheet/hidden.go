@@ -25,17 +25,19 @@ func (s intervals) has(n int) bool {
 	return i < len(s) && s[i][0] <= n
 }
 
-// NoteHidden names, in one remark, the hidden and struck-out cells among those that were imported from
-// a grid, and among their headings and labels. imported holds the Place of each such row from Rows.
+// NoteHidden names, in one remark, the hidden and struck-out cells among those that were imported, and among
+// their headings and labels. imported holds the Place of each such row from Rows. A list is checked only
+// with Kind.FindHidden. Its hidden columns add no rows, so they are not named.
 func (t *Table) NoteHidden(r *Report, imported []Place) {
 	l := t.choice.layout
-	if t.grid == nil || len(l.HiddenLines)+len(l.HiddenColumns)+len(l.Struck) == 0 {
+	if !t.kind.findsHidden() || len(l.HiddenLines)+len(l.HiddenColumns)+len(l.Struck) == 0 {
 		return
 	}
 
 	var labels []int // the mapped columns outside the grid
 	for column := range t.Heads {
-		if t.fieldAt(column) != "" && !slices.Contains(t.grid.columns, column) {
+		inGrid := t.grid != nil && slices.Contains(t.grid.columns, column)
+		if t.fieldAt(column) != "" && !inGrid {
 			labels = append(labels, column)
 		}
 	}
@@ -61,10 +63,10 @@ func (t *Table) NoteHidden(r *Report, imported []Place) {
 		}
 
 		for _, column := range slices.Concat(labels, []int{p.gridColumn - 1}) {
-			if row.textAt(column) == "" {
+			if column < 0 || row.textAt(column) == "" {
 				continue
 			}
-			if l.HiddenColumns.has(column) {
+			if t.grid != nil && l.HiddenColumns.has(column) {
 				add("column %s («%.40s») is hidden", columnLetters(column), t.Heads[column])
 			}
 			checkStruck(t.rows.line, column, t.Heads[column])

@@ -20,7 +20,7 @@ import (
 type layout struct {
 	Merged map[cellID]span `json:",omitempty"` // only those among the headings, unless the Kind fills merged cells
 
-	// These are read only for grids.
+	// These are read only if the Kind finds hidden cells.
 	HiddenLines   intervals       `json:",omitempty"`
 	HiddenColumns intervals       `json:",omitempty"`
 	Struck        map[cellID]bool `json:",omitempty"` // all or part of the text is struck out
@@ -31,6 +31,8 @@ func newLayout() layout {
 }
 
 func (k Kind) fillsMerged() bool { return k.FillMerged && k.mapsGrid() }
+
+func (k Kind) findsHidden() bool { return k.FindHidden || k.mapsGrid() }
 
 // addMerged records a merged cell, if k has a use for it.
 func (l *layout) addMerged(line, column int, s span, k Kind) {
@@ -47,7 +49,7 @@ func readLayout(book *excelize.File, name string, k Kind) (layout, error) {
 		return layout{}, err
 	}
 
-	if !k.mapsGrid() { // only the merged cells are needed, and they follow the rows
+	if !k.findsHidden() { // only the merged cells are needed, and they follow the rows
 		data = data[max(0, bytes.LastIndex(data, []byte("sheetData>"))):]
 	}
 

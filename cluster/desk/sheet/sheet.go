@@ -37,6 +37,7 @@ type Kind struct {
 
 	Sheets     string // advice on importing several sheets, if separate files won't do
 	FillMerged bool   // in a grid, a merged cell stands for each cell that it covers
+	FindHidden bool   // find hidden and struck-out cells in a list too, which reads the sheet twice
 
 	// NamesStaff, if set, keeps a row with such a cell from being skipped as a total.
 	NamesStaff func(cell string) bool `json:"-"`
