@@ -79,3 +79,35 @@ func TestMailSetAndRemove(t *testing.T) {
 		})
 	})
 }
+
+func TestQueuedMailAdviceWithAccountsDisabled(t *testing.T) {
+	cfg := config.Default()
+	cfg.Mail.Accounts = false
+	withLatestLevel(t, cfg, func(ctx context.Context, n *Node, cfg config.Config) {
+		call := func(command string, args, result any) {
+			t.Helper()
+			if err := ctl.Call(ctx, cfg.Desk.Dir, command, args, result); err != nil {
+				t.Fatalf("admin command %s failed: %v", command, err)
+			}
+		}
+		call("mail add", adminapi.MailArgs{Password: "secret", MailAccount: desk.MailAccount{
+			ID: "help", Address: "help@library.example", SignIn: desk.MailPassword, Server: testenv.FreeAddr(t),
+		}}, nil)
+		call("department add", desk.Department{ID: "maps", Name: "Maps"}, nil)
+		question := &desk.AskQuestion{ID: "q", Department: "maps", Question: "Where?", Email: "ada@patron.example"}
+		if _, err := n.store.Do(ctx, desk.Request{Actor: replica.Admin(), Command: question}); err != nil {
+			t.Fatal(err)
+		}
+
+		var problems string
+		testenv.Eventually(t, "status reports the queued acknowledgement", func() bool {
+			var s health.Status
+			call("status", nil, &s)
+			problems = strings.Join(s.Problems, " ")
+			return strings.Contains(problems, "No mail account can send")
+		})
+		if !strings.Contains(problems, "mail.accounts") || strings.Contains(problems, "mail add") {
+			t.Errorf("got problems %q, want them to name mail.accounts instead of mail add", problems)
+		}
+	})
+}

@@ -60,10 +60,15 @@ func (m *Monitor) mailQueueProblems(ctx context.Context) []problem {
 		return nil
 	}
 
+	advice := "Add an account with refdesk mail add, or switch one on under Mail accounts."
+	if !m.Config.Mail.Accounts {
+		advice = "Mail accounts are disabled by mail.accounts = false. On a copy of the real desk, leave them disabled."
+	}
+
 	const title = "No mail account can send"
 	return []problem{{topic: admin.TopicMail, title: title, text: fmt.Sprintf(
-		"%s, and patrons are waiting for %s. Add an account with refdesk mail add, or switch one on under Mail accounts.",
-		title, wording.CountPlain(w.TicketMails, "email"),
+		"%s, and patrons are waiting for %s. %s",
+		title, wording.CountPlain(w.TicketMails, "email"), advice,
 	)}}
 }
 
