@@ -2,11 +2,15 @@
 
 package console
 
-import "refdesk/cluster/desk"
+import (
+	"slices"
 
-// OutsideHours returns a clause such as "your department is closed until Mon 09:00" if all of an
-// account's chat departments are outside their opening hours, and "" otherwise. changes is when one
-// of them next opens or closes, or 0 if that isn't known.
+	"refdesk/cluster/desk"
+)
+
+// OutsideHours returns a clause such as "your department is closed until Mon 09:00" if all the
+// departments whose chats an account answers are outside their opening hours, and "" otherwise.
+// changes is when one of them next opens or closes, or 0 if that isn't known.
 func OutsideHours(r desk.Reader, account string, now desk.Time) (clause string, changes desk.Time) {
 	p, err := r.StaffMember(account)
 	if err != nil {
@@ -16,10 +20,9 @@ func OutsideHours(r desk.Reader, account string, now desk.Time) (clause string, 
 	var first *desk.Department // the next one to open or close
 	closed := 0
 	anyOpen := false
-	for _, id := range p.Departments {
-		d, err := r.Department(id)
-		calendar, errCalendar := r.Calendar(id)
-		if err != nil || errCalendar != nil || d.Archived || d.TicketsOnly {
+	for _, d := range chatDepartments(r, p) {
+		calendar, err := r.Calendar(d.ID)
+		if err != nil {
 			continue
 		}
 
@@ -50,4 +53,16 @@ func OutsideHours(r desk.Reader, account string, now desk.Time) (clause string, 
 		clause += " until " + formatTime(first, changes, now)
 	}
 	return clause, changes
+}
+
+// chatDepartments returns the departments whose chats p answers: their own, and those that these answer for.
+func chatDepartments(r desk.Reader, p *desk.Staff) (departments []*desk.Department) {
+	isOwn := func(id string) bool { return slices.Contains(p.Departments, id) }
+	for _, view := range r.DepartmentNames() {
+		d, err := r.Department(view.ID)
+		if err == nil && !d.Archived && !d.TicketsOnly && slices.ContainsFunc(d.AnsweringDepartments(), isOwn) {
+			departments = append(departments, d)
+		}
+	}
+	return departments
 }

@@ -48,4 +48,11 @@ func TestDutyOutsideOpeningHours(t *testing.T) {
 
 	opensIn("maps", 0)
 	ask("status", "You are online for 2 h: chats ring for you.")
+
+	// Her own department is closed, but it answers for one that is open.
+	join("reference")
+	ask("status", "You are online for 2 h, but your department is closed")
+	w.s.admin(&desk.SetDepartment{Department: desk.Department{ID: "music", Name: "Music", TimeZone: "UTC", AnsweredBy: []string{"reference"}}})
+	opensIn("music", 0)
+	ask("status", "You are online for 2 h: chats ring for you.")
 }
