@@ -82,8 +82,15 @@ const sendAnyway = "Send it to the patron anyway"
 // sendStep returns the step that sends a ticket's draft.
 func (cc *commandContext) sendStep(label string, number uint64) Step {
 	ticket, d := cc.draft(number)
-	if d != nil && cc.omitsEveryPatron(ticket, d) {
+	if d == nil {
+		return cc.step(sendLabel(label, ticket), "send", number)
+	}
+
+	if cc.omitsEveryPatron(ticket, d) {
 		return cc.step(label, "send", number)
+	}
+	if cc.answersForwarder(ticket) {
+		return cc.step(label+" to "+formatRecipients(cc.draftRecipients(ticket)), "send", number)
 	}
 	return cc.step(sendLabel(label, ticket), "send", number)
 }

@@ -26,6 +26,12 @@ func (cc *commandContext) omitsEveryPatron(ticket *desk.Ticket, d *desk.Draft) b
 	})
 }
 
+// answersForwarder reports whether the sender's reply would go to the staff member who forwarded the
+// question, and not to its author.
+func (cc *commandContext) answersForwarder(ticket *desk.Ticket) bool {
+	return slices.ContainsFunc(cc.replyRecipients(ticket).People, func(p desk.ReplyPerson) bool { return p.ForwardedBy != "" })
+}
+
 // UntickedNotice returns a newline and a sentence that names the unticked participants whom a reply to
 // the addresses in to leaves out. It returns "" if there are none.
 func (c *Console) UntickedNotice(r desk.Reader, ticket *desk.Ticket, to []string) string {
