@@ -203,6 +203,8 @@ func TestTextAroundStoredNotification(t *testing.T) {
 		"last word unquoted":         {strings.Replace(whole, " “note:”.", "\n“note:”.", 1) + "\n\nnote: a pest.", held},
 		"quotation above bare quote": {"No.\n" + rule + "\n\n" + prefixed(notification), "No.\n" + rule},
 		"note below an excerpt":      {"> And can I take them home?\n\nnote: a pest.\n\n" + whole, held},
+		"note under a rule":          {"Yes.\n\n----------\nnote: a pest, ask ben@uni.example\n\n" + whole, held},
+		"Note: in a signature":       {"Yes.\n\n----------\nNote: I am away on Fridays.\n\n" + whole, "Yes.\n\n----------\nNote: I am away on Fridays."},
 		"quoted note":                {"Yes.\n\nAna wrote:\n> note: a pest.", held},
 		"Python prompt":              {python + "\n\n" + whole, python},
 		"detached attribution":       {"Yes.\n\n> Ar 2 Ion, am 10:40, ysgrifennodd Library <help@desk.test>:\n\n" + prefixed(notification), "Yes."},

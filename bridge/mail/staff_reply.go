@@ -38,6 +38,9 @@ const notePrefix = `(?i:note:|!note\b:?)\s*`
 var (
 	noteWord    = pattern(`^` + notePrefix)
 	noteAtQuote = pattern(`(?m)^>(?:[> ]*|.*\n\s*)` + notePrefix) // within it, or directly below
+
+	// noteBelowRule is case-sensitive, because signatures and disclaimers may start with "Note:".
+	noteBelowRule = pattern(`(?m)^[-_=]{3,}[ \t]*\n\s*(note:|!note\b)`)
 )
 
 // StaffReply is a staff member's reply to a ticket notification.
@@ -101,8 +104,9 @@ func (m *Message) withoutNotification(t Thread, ticket uint64, own Own, o TrimOp
 	prefix := noteWord().FindString(content.Text)
 	content.Text = content.Text[len(prefix):]
 
-	doubtfulQuote := (content.MayRepeat && strings.Contains("\n"+text, "\n>")) || noteAtQuote().MatchString(text)
-	return content, StaffReply{Text: content.Text, Note: prefix != "", Mixed: !separated || mixed(text) || doubtfulQuote}
+	doubtfulQuote := content.MayRepeat && strings.Contains("\n"+text, "\n>")
+	laterNote := noteAtQuote().MatchString(text) || noteBelowRule().MatchString(text)
+	return content, StaffReply{Text: content.Text, Note: prefix != "", Mixed: !separated || mixed(text) || doubtfulQuote || laterNote}
 }
 
 // RepliesToNoReplyNotice reports whether m replies to a notice about a bounce or a held email. A notice's

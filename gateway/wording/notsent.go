@@ -44,7 +44,7 @@ func NotSent(e *desk.TicketEntry, who string) string {
 		desk.NotSentLong:       "This came from " + who + " by email, but it is too long",
 		desk.NotSentFiles:      "This came from " + who + " by email, but its attachments exceed the size or number limit",
 		desk.NotSentQuote: "This came from " + who +
-			" by email, but the reply couldn’t be separated from the quoted text",
+			" by email, but the reply couldn’t be separated from the quoted text or a note",
 
 		desk.NotSentMention:     "This came from " + who + " by email, but it mentions a colleague",
 		desk.NotSentColleague:   "This came from " + who + " by email, but it was addressed to someone else",
