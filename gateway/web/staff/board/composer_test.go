@@ -252,6 +252,17 @@ func TestBrowserEverythingInNoteIsANote(t *testing.T) {
 	c.WaitFor(noteSelected + ` && document.activeElement === $("#note-tab")`)
 }
 
+func TestBrowserSwitchingFieldsIsAnnounced(t *testing.T) {
+	c := openComposer(t, "ana")
+	c.WaitFor(replyFocused)
+	c.Run(recordAnnouncements)
+
+	c.selectField(true)
+	c.WaitFor(`spoken.includes("Internal note")`)
+	c.selectField(false)
+	c.WaitFor(`spoken.includes("Reply to Mia")`)
+}
+
 func TestBrowserRefusedNoteReturnsToNote(t *testing.T) {
 	c := openComposer(t, "ana")
 	c.selectField(true)

@@ -149,8 +149,12 @@ export class Composer {
     if (!this.chat) return;
     if ($("pane-form").offsetParent === null) closeDockedForm(); // it replaces the fields in a narrow pane
 
+    const switched: boolean = name !== this.selected;
     this.select(name);
     this.focus();
+
+    // Orca does not read a field that takes the place of the focused one.
+    if (switched) announce(this.fields[name].box.ariaLabel ?? "");
   }
 
   focus(): void {
