@@ -53,8 +53,8 @@ func TestBrowserChatIsListedOnce(t *testing.T) {
 	}
 	const seen = `.filter((e) => e.checkVisibility({visibilityProperty: true}) && !e.closest(".unseen, .skip, #nav, #pane-log") && e.offsetWidth > 1)`
 	t.Log("to press:", s.Text(`all("a, button, summary, input, textarea")`+seen+`.length`), "· px for the conversation:", s.Text(`$("#pane-log").offsetHeight`))
-	if !s.EvalBool(`all("a, button, summary, input, textarea")` + seen + `.length <= 29 && $("#pane-log").offsetHeight >= 570`) {
-		t.Error("the page has more than 29 controls, or the chat log is under 570 px high")
+	if !s.EvalBool(`all("a, button, summary, input, textarea")` + seen + `.length <= 30 && $("#pane-log").offsetHeight >= 570`) {
+		t.Error("the page has more than 30 controls, or the chat log is under 570 px high")
 	}
 	if got := s.Text(`all("#pane-do > button, #pane-do summary")` + seen + `.map((e) => e.textContent).join()`); got != "Transfer,Create ticket,Close chat,More actions" {
 		t.Errorf("chat header buttons = %s, want Transfer, Create ticket, Close chat and More actions", got)

@@ -79,7 +79,7 @@ func TestOverviewKeepsUp(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				if diff := cmp.Diff(want, got, cmp.AllowUnexported(board{}, summary{})); diff != "" {
+				if diff := cmp.Diff(want, got, cmp.AllowUnexported(board{}, summary{}, selfStatus{})); diff != "" {
 					t.Fatalf("%s's board (-fresh +cached):\n%s", account, diff)
 				}
 			}
