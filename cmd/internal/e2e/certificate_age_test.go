@@ -98,7 +98,7 @@ func (r *runningDemo) restartWithExpiringCertificates(ca *clusterca.Authority) t
 }
 
 // useNodeCertificate points a configuration file at the pair that savePair wrote to path.
-func useNodeCertificate(t *testing.T, file, path string) {
+func useNodeCertificate(t testing.TB, file, path string) {
 	t.Helper()
 	text, errRead := os.ReadFile(file)
 	cfg, errParse := config.Parse("", text, "cluster.cert="+path+".pem", "cluster.key="+path+".key")
@@ -108,7 +108,7 @@ func useNodeCertificate(t *testing.T, file, path string) {
 }
 
 // savePair writes a certificate and its key to path, with the extensions .pem and .key.
-func savePair(t *testing.T, path string, issue func() (clusterca.Pair, error)) {
+func savePair(t testing.TB, path string, issue func() (clusterca.Pair, error)) {
 	t.Helper()
 	pair, err := issue()
 	err = errors.Join(err, os.WriteFile(path+".pem", pair.Cert, 0o600), os.WriteFile(path+".key", pair.Key, 0o600))
