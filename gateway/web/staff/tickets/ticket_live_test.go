@@ -104,6 +104,7 @@ func TestBrowserFormatsAndUnsendsAReply(t *testing.T) {
 	s.Click("#add-note [type=submit]")
 	s.WaitFor(`$(".staff-note .letter img") && $("#formatted").checked`)
 
+	s.Click("#open-reply")
 	s.Click("#reply .main")
 	s.WaitFor(`$(".entry.staff .letter strong") && ` + stafftest.InWindow + `($("#undo"))`)
 	s.CheckLayout("ticket-sending")

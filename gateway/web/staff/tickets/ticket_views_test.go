@@ -129,6 +129,7 @@ func TestBrowserTicketReplyBox(t *testing.T) {
 	s.Click("#add-note [type=submit]")
 	s.WaitFor(`$(".entry.staff-note")?.textContent.includes("Ask the archivist.") && $("#text").value === "Dear Mia,"`)
 
+	s.Click("#open-reply")
 	s.Resize(390, 800)
 	s.WaitFor(stafftest.InWindow + `($("#reply .main")) && !$("#value-with").checkVisibility()`)
 	s.Click(".reply-mode [data-open=none]")
