@@ -444,11 +444,12 @@ func TestWeek(t *testing.T) {
 	beth.to = digitalAddress
 	w.desk.Advance(5 * time.Minute)
 	w.writes(beth)
-	w.settled("it is a copy")
 	w.arrives()
-	w.answers(of("Beth Sorensen"), "That of your university account.")
-	if strings.Contains(fmt.Sprint(w.list("")), "Beth Sorensen") {
-		t.Error("the copy of Beth's question is a ticket of its own")
+	if got := strings.Count(fmt.Sprint(w.list("")), "Beth Sorensen"); got != 2 {
+		t.Errorf("Beth has %d tickets, want one in each department", got)
+	}
+	for range 2 {
+		w.answers(of("Beth Sorensen"), "That of your university account.")
 	}
 
 	// "Never mind" closes both questions of Carol, once Ana has read them.
