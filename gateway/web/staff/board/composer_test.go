@@ -16,6 +16,7 @@ import (
 	"refdesk/gateway/web/staff"
 	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/staff/session"
+	"refdesk/gateway/web/webtest"
 )
 
 const (
@@ -250,6 +251,15 @@ func TestBrowserEverythingInNoteIsANote(t *testing.T) {
 	c.Run(`$("#reply-tab").focus()`)
 	c.Press(kb.ArrowRight)
 	c.WaitFor(noteSelected + ` && document.activeElement === $("#note-tab")`)
+}
+
+func TestBrowserFilePastedIntoNoteIsRefused(t *testing.T) {
+	c := openComposer(t, "ana")
+	c.selectField(true)
+	c.Run(`$("#pane-note").dispatchEvent(new ClipboardEvent("paste", {clipboardData: ` + webtest.Files("card.txt", "29000") + `}))`)
+
+	c.WaitFor(`$("#pane-lines").textContent.includes("Not attached: a note can’t hold files.")`)
+	c.WaitFor(noteFocused + ` && !$("#pane-files li")`)
 }
 
 func TestBrowserSwitchingFieldsIsAnnounced(t *testing.T) {

@@ -152,9 +152,16 @@ func TestBrowserOfflineWithOpenChat(t *testing.T) {
 		s.WaitFor(`$("#duty").scrollHeight <= $("#duty").clientHeight`)
 	}
 
-	v.DoAsAdmin(&desk.SetCalendar{Calendar: desk.Calendar{Department: "reference"}}) // closed
-	assertReadable("Your department is closed.")
+	opens := v.Store.Now().Add(48 * time.Hour)
+	v.DoAsAdmin(&desk.SetCalendar{Calendar: desk.Calendar{Department: "reference", Open: []desk.Interval{{From: opens, To: opens.Add(time.Hour)}}}})
+	assertReadable("Your department is closed until")
 	s.Screenshot("closed")
+
+	v.Do("ana", &desk.SetDuty{On: true, For: time.Hour})
+	s.WaitFor(`$("#duty").dataset.state === "on"`)
+	assertReadable("department is closed until")
+	s.Screenshot("online-while-closed")
+	v.AdvanceClock(time.Hour)
 
 	open := []desk.Interval{{From: v.Store.Now(), To: v.Store.Now().Add(time.Hour)}}
 	v.DoAsAdmin(&desk.SetCalendar{Calendar: desk.Calendar{Department: "reference", Open: open, Shifts: []desk.ShiftInterval{{Staff: "ben", Interval: open[0]}}}})
@@ -177,7 +184,7 @@ func TestBrowserOutsideOpeningHours(t *testing.T) {
 	opens := v.Store.Now().Add(7 * time.Minute)
 	v.DoAsAdmin(&desk.SetCalendar{Calendar: desk.Calendar{Department: "reference", Open: []desk.Interval{{From: opens, To: opens.Add(time.Hour)}}}})
 	s.WaitFor(`/^Your department is closed until \d\d:07$/.test($("#shift-status").textContent)`)
-	s.WaitFor(`/^Your department is closed until \d\d:07. Chats won’t ring.$/.test($("#duty").textContent)`)
+	s.WaitFor(`/^Your department is closed until \d\d:07.$/.test($("#duty").textContent)`)
 
 	s.Click("#duty-on")
 	s.WaitFor(`$("#shift-status").textContent.startsWith("You are online, but your department is closed until")`)

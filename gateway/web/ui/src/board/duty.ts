@@ -64,8 +64,7 @@ export class Duty {
     const endsStatus: boolean = duty === "off" || (duty === "on" && show === "online"); // or it was set for an earlier one
     const end = hasTimer && endsStatus ? "until " + clock(b.me.until) : "";
     const closed: string = closedStatus(b.me);
-    const consequence: string = duty === "on" ? "" : " Chats won’t ring.";
-    const status = closed ? `${closed}.${consequence}` : (words[duty] ?? "").replace("$", end && " " + end);
+    const status = closed ? `${closed}.` : (words[duty] ?? "").replace("$", end && " " + end);
     const previous = $("duty").textContent;
     if (previous && previous !== status) announce(status);
 

@@ -4,7 +4,7 @@
 
 import { newId } from "../shared/api";
 import { $, button, make } from "../shared/dom";
-import { fileProblem, formatSize, isPicture, uploadFile, uploadProgress, watchForFiles } from "../shared/file";
+import { fileProblem, formatSize, isPicture, pastedFiles, uploadFile, uploadProgress, watchForFiles } from "../shared/file";
 import { KeyedList } from "../shared/keyedlist";
 import { announce } from "./announcer";
 import type { Chat, ChosenFile } from "./chat";
@@ -34,6 +34,15 @@ export class BoardUploads {
     private readonly bar: (id: string) => HTMLProgressElement | null | undefined,
   ) {
     watchForFiles({ button: this.button, input: $<HTMLInputElement>("pane-file"), text: this.text, over: $("pane") }, (files) => void this.add(files));
+    $("pane-note").addEventListener("paste", (e: ClipboardEvent): void => this.refuseInNote(e));
+  }
+
+  private refuseInNote(e: ClipboardEvent): void {
+    const c: Chat | null = this.chat();
+    if (!c || !pastedFiles(e).length) return;
+
+    c.say("Not attached: a note can’t hold files.", true);
+    this.changed(c);
   }
 
   /** Shows the files that a chat's next message takes along. */

@@ -150,6 +150,11 @@ function outcome<T>(x: XMLHttpRequest): Outcome<T> {
   return { ok: false, status: 0, problem: { code: "unreachable" }, retry: 1 };
 }
 
+/** Returns the pasted files, unless there is also text: text copied from an office program comes with a picture of itself. */
+export function pastedFiles({ clipboardData: data }: ClipboardEvent): File[] {
+  return data && !data.types.includes("text/plain") ? [...data.files] : [];
+}
+
 /** Accepts files from the file dialog, from the clipboard when pasted into the text field, and dropped onto an element with data-drop, with
  * page also beside all such elements: no file goes to two places. */
 export function watchForFiles(
@@ -175,10 +180,10 @@ export function watchForFiles(
   at.text.addEventListener(
     "paste",
     (e) => {
-      const data = e.clipboardData;
-      if (!has(data) || data!.types.includes("text/plain")) return; // text copied from an office program comes with a picture of itself
+      const files: File[] = pastedFiles(e);
+      if (!files.length) return;
       e.preventDefault();
-      take([...data!.files], true);
+      take(files, true);
     },
     options,
   );
