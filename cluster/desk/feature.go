@@ -890,7 +890,7 @@ const (
 
 	// featureRepeatAudience treats an email as a repeat only if it asks the same department for the same
 	// patron and Cc recipients. A patron's forward to another department is recorded in the ticket that it
-	// joins, and one to another library opens a ticket there.
+	// joins.
 	featureRepeatAudience feature = level14
 
 	// featureHeldReplyKeepsChoice asks for a draft's recipients again if an emailed reply enters an empty

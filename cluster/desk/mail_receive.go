@@ -25,12 +25,8 @@ func (s *state) receiveMail(x *IngestMail) Reply {
 		m.ticket = nil
 	}
 
-	forwarded := m.ticket != nil && s.forwardedElsewhere(x, m.ticket)
-	if forwarded && s.inDifferentLibraries(m.ticket.Department, x.Department) {
-		m.ticket = nil
-	}
-
 	if m.ticket != nil {
+		forwarded := s.forwardedElsewhere(x, m.ticket)
 		reply, filed := s.holdOnParent(x, m.ticket)
 		if !filed {
 			reply, filed = s.joinTicket(x, m, flood)
