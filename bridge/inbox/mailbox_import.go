@@ -80,52 +80,41 @@ func (b *Mailbox) importUnknown(ctx context.Context, c *imapConn, m *cursor, sta
 }
 
 // importRestored ingests the emails that checkRestored reported. It returns those that failed.
-func (b *Mailbox) importRestored(ctx context.Context, c *imapConn, m *cursor, state desk.MailboxState) (left desk.SkippedMail, err error) {
-	if state.Restored.Count == 0 {
-		return left, nil
-	}
-
-	err = c.eachOwnFolder(ownFolders, func(all []messageInfo) error {
-		for _, x := range all {
-			if !state.Restored.Covers(desk.At(x.received)) {
-				continue
-			}
-
-			var folder string
-			known, _, err := b.inspect(ctx, c, x.uid)
-			if err == nil && !known {
-				folder, err = b.importOne(ctx, c, x.uid, true)
-			}
-			if err != nil {
-				return err
-			}
-			if folder == folderFailed {
-				left.Add(desk.At(x.received))
-			}
-		}
-		return nil
+func (b *Mailbox) importRestored(ctx context.Context, c *imapConn, m *cursor, state desk.MailboxState) (desk.SkippedMail, error) {
+	return b.importFiled(ctx, c, m, ownFolders, state.Restored, func(x messageInfo) (bool, error) {
+		known, _, err := b.inspect(ctx, c, x.uid)
+		return known, err
 	})
-	if err != nil {
-		return left, err
-	}
-	return left, b.returnToFolder(c, m)
 }
 
 // importLost ingests the emails that checkLost reported. It returns those that failed.
-func (b *Mailbox) importLost(ctx context.Context, c *imapConn, m *cursor, state desk.MailboxState) (left desk.SkippedMail, err error) {
-	if state.Lost.Count == 0 {
+func (b *Mailbox) importLost(ctx context.Context, c *imapConn, m *cursor, state desk.MailboxState) (desk.SkippedMail, error) {
+	return b.importFiled(ctx, c, m, []string{folderDone}, state.Lost, func(x messageInfo) (bool, error) {
+		if !c.mayBeLost(x, state) {
+			return true, nil
+		}
+		return b.isRecorded(ctx, c, x, state)
+	})
+}
+
+// importFiled ingests the emails in some of our folders that a report covers, except those that skip
+// selects. It returns those that failed.
+func (b *Mailbox) importFiled(
+	ctx context.Context, c *imapConn, m *cursor, folders []string, report desk.SkippedMail, skip func(messageInfo) (bool, error),
+) (left desk.SkippedMail, err error) {
+	if report.Count == 0 {
 		return left, nil
 	}
 
-	err = c.eachOwnFolder([]string{folderDone}, func(all []messageInfo) error {
+	err = c.eachOwnFolder(folders, func(all []messageInfo) error {
 		for _, x := range all {
-			if !state.Lost.Covers(desk.At(x.received)) || !c.mayBeLost(x, state) {
+			if !report.Covers(desk.At(x.received)) {
 				continue
 			}
 
 			var folder string
-			known, err := b.isRecorded(ctx, c, x, state)
-			if err == nil && !known {
+			skipped, err := skip(x)
+			if err == nil && !skipped {
 				folder, err = b.importOne(ctx, c, x.uid, true)
 			}
 			if err != nil {
