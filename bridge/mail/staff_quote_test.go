@@ -61,6 +61,7 @@ func TestStaffReplyKeepsPastedQuestionInHTML(t *testing.T) {
 func TestStaffReplyAcceptsNoteCommand(t *testing.T) {
 	for text, want := range map[string]mail.StaffReply{
 		"!note She was rude.":        {Text: "She was rude.", Note: true},
+		"*Note:* She was rude.":      {Text: "She was rude.", Note: true},
 		"!Note: She was rude.":       {Text: "She was rude.", Note: true},
 		"Note that we close at six.": {Text: "Note that we close at six."},
 	} {

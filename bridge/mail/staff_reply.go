@@ -32,15 +32,16 @@ var (
 	staffSentences = []string{StaffHead, StaffTo, StaffFoot, StaffNoReplyHead, StaffNoReplyFoot}
 )
 
-// notePrefix makes a reply an internal note. Staff who are used to the bot write its command.
-const notePrefix = `(?i:note:|!note\b:?)\s*`
+// notePrefix makes a reply an internal note. Staff who are used to the bot write its command. Gmail
+// puts asterisks around a bold word.
+const notePrefix = `(?i:note:|\*note(?::\*|\*:)|!note\b:?)\s*`
 
 var (
 	noteWord    = pattern(`^` + notePrefix)
 	noteAtQuote = pattern(`(?m)^>(?:[> ]*|.*\n\s*)` + notePrefix) // within it, or directly below
 
-	// noteBelowRule is case-sensitive, because signatures and disclaimers may start with "Note:".
-	noteBelowRule = pattern(`(?m)^[-_=]{3,}[ \t]*\n\s*(note:|!note\b)`)
+	// noteBelowRule also matches a signature that starts with "Note:", which cannot be told from a note.
+	noteBelowRule = pattern(`(?m)^[-_=*–—]{3,}[ \t]*\n\s*` + notePrefix)
 )
 
 // StaffReply is a staff member's reply to a ticket notification.
