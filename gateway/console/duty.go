@@ -103,7 +103,7 @@ func dutyText(r desk.Reader, me string, state desk.DutyState, until, now desk.Ti
 		span = currentShiftsText(r, me, now)
 	}
 
-	closed, _ := OutsideHours(r, me, now)
+	closed, _ := OutsideHours(r, me, state, now)
 	switch state {
 	case desk.DutyOn:
 		if closed != "" {

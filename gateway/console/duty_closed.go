@@ -4,34 +4,52 @@ package console
 
 import (
 	"slices"
+	"strings"
 
 	"refdesk/cluster/desk"
 )
 
-// OutsideHours returns a clause such as "your department is closed until Mon 09:00" if all the
-// departments whose chats an account answers are outside their opening hours, and "" otherwise.
-// changes is when one of them next opens or closes, or 0 if that isn't known.
-func OutsideHours(r desk.Reader, account string, now desk.Time) (clause string, changes desk.Time) {
+// OutsideHours returns a clause such as "your department is closed until Mon 09:00" if all of an
+// account's departments are outside their opening hours, and "" otherwise. While the account is online,
+// it also returns "" if chats may ring for it because another department is open.
+// changes is when one of these departments next opens or closes, or 0 if that isn't known.
+func OutsideHours(r desk.Reader, account string, duty desk.DutyState, now desk.Time) (clause string, changes desk.Time) {
 	p, err := r.StaffMember(account)
 	if err != nil {
 		return "", 0
 	}
 
-	var first *desk.Department // the next one to open or close
-	closed := 0
-	anyOpen := false
-	for _, d := range chatDepartments(r, p) {
+	own, related := chatDepartments(r, p)
+	open, first, opens := nextHoursChange(r, own, now)
+	changes = opens
+	if duty == desk.DutyOn {
+		open, _, changes = nextHoursChange(r, slices.Concat(own, related), now)
+	}
+	if open || len(own) == 0 {
+		return "", changes
+	}
+
+	clause = "your department is closed"
+	if len(own) > 1 {
+		clause = "your departments are closed"
+	}
+	if first != nil {
+		clause += " until " + formatTime(first, opens, now)
+	}
+	return clause, changes
+}
+
+// nextHoursChange reports whether any of the departments is within its opening hours, and returns the
+// next one to open or close, and when. A department whose calendar cannot be read counts as open.
+func nextHoursChange(r desk.Reader, departments []*desk.Department, now desk.Time) (anyOpen bool, first *desk.Department, changes desk.Time) {
+	for _, d := range departments {
 		calendar, err := r.Calendar(d.ID)
 		if err != nil {
+			anyOpen = true
 			continue
 		}
 
-		if calendar.OpenAt(now) {
-			anyOpen = true
-		} else {
-			closed++
-		}
-
+		anyOpen = anyOpen || calendar.OpenAt(now)
 		for _, open := range calendar.Open {
 			for _, at := range []desk.Time{open.From, open.To} {
 				if at > now && (changes == 0 || at < changes) {
@@ -41,28 +59,31 @@ func OutsideHours(r desk.Reader, account string, now desk.Time) (clause string, 
 			}
 		}
 	}
-	if anyOpen || closed == 0 {
-		return "", changes
-	}
-
-	clause = "your department is closed"
-	if closed > 1 {
-		clause = "your departments are closed"
-	}
-	if first != nil {
-		clause += " until " + formatTime(first, changes, now)
-	}
-	return clause, changes
+	return anyOpen, first, changes
 }
 
-// chatDepartments returns the departments whose chats p answers: their own, and those that these answer for.
-func chatDepartments(r desk.Reader, p *desk.Staff) (departments []*desk.Department) {
+// chatDepartments returns p's own departments that have a chat, and the related ones whose opening hours
+// can make chats ring for p: those that p answers or is a fallback for, and those that cover p's own.
+func chatDepartments(r desk.Reader, p *desk.Staff) (own, related []*desk.Department) {
 	isOwn := func(id string) bool { return slices.Contains(p.Departments, id) }
+	isOwnPartner := func(d *desk.Department) bool { return isOwn(d.ID) }
+	isOwnFallback := func(name string) bool {
+		id, isDepartment := strings.CutPrefix(name, "#")
+		return name == p.Account || (isDepartment && isOwn(id))
+	}
+
 	for _, view := range r.DepartmentNames() {
 		d, err := r.Department(view.ID)
-		if err == nil && !d.Archived && !d.TicketsOnly && slices.ContainsFunc(d.AnsweringDepartments(), isOwn) {
-			departments = append(departments, d)
+		switch {
+		case err != nil || d.Archived || d.TicketsOnly:
+		case isOwn(d.ID):
+			own = append(own, d)
+			related = append(related, r.Partners(d)...)
+		case slices.ContainsFunc(d.AnsweredBy, isOwn),
+			slices.ContainsFunc(d.Backups, isOwnFallback),
+			slices.ContainsFunc(r.Partners(d), isOwnPartner):
+			related = append(related, d)
 		}
 	}
-	return departments
+	return own, related
 }

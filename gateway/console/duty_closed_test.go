@@ -49,10 +49,31 @@ func TestDutyOutsideOpeningHours(t *testing.T) {
 	opensIn("maps", 0)
 	ask("status", "You are online for 2 h: chats ring for you.")
 
-	// Her own department is closed, but it answers for one that is open.
+	// Her own department is closed, but an open one's chats can ring for her.
+	const (
+		closed = "You are online for 2 h, but your department is closed until Tue 10:00."
+		rings  = "You are online for 2 h: chats ring for you."
+	)
 	join("reference")
-	ask("status", "You are online for 2 h, but your department is closed")
-	w.s.admin(&desk.SetDepartment{Department: desk.Department{ID: "music", Name: "Music", TimeZone: "UTC", AnsweredBy: []string{"reference"}}})
-	opensIn("music", 0)
-	ask("status", "You are online for 2 h: chats ring for you.")
+	setMaps := func(answeredBy, fallback []string) {
+		w.s.admin(&desk.SetDepartment{Department: desk.Department{ID: "maps", Name: "Maps", TimeZone: "UTC", AnsweredBy: answeredBy, Backups: fallback}})
+		opensIn("maps", 0)
+	}
+	for _, fallback := range []string{"sally", "#reference"} {
+		setMaps(nil, nil)
+		ask("status", closed)
+		setMaps(nil, []string{fallback})
+		ask("status", rings)
+	}
+
+	setMaps([]string{"reference"}, nil)
+	ask("status", rings)
+
+	// An open library covers hers.
+	setMaps(nil, nil)
+	w.s.admin(&desk.SetLibrary{Library: desk.Library{ID: "north", Name: "North", Departments: []string{"reference"}}})
+	w.s.admin(&desk.SetLibrary{Library: desk.Library{ID: "south", Name: "South", Departments: []string{"maps"}}})
+	ask("status", closed)
+	w.s.admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.GroupSetting, Value: "maps reference"}})
+	ask("status", rings)
 }

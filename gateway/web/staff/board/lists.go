@@ -130,7 +130,7 @@ func readSelf(r desk.Reader, account string, now desk.Time) (selfStatus, error) 
 		Until:   until,
 		Shifts:  console.OwnShifts(r, account, now, 2),
 	}
-	me.Closed, me.hoursChange = console.OutsideHours(r, account, now)
+	me.Closed, me.hoursChange = console.OutsideHours(r, account, duty, now)
 	if duty == desk.DutyOff && r.Unresponsive(account) {
 		me.Duty = unresponsive
 	}
