@@ -24,9 +24,10 @@ import (
 // sign-off, after which scripts reuse IDs.
 
 const (
-	resendWindow  = 10 * time.Minute
-	maxRemembered = 200             // messages per device
-	probeTimeout  = 3 * time.Second // for an open session to prove that it is still connected
+	resendWindow   = 10 * time.Minute
+	expiryInterval = time.Minute
+	maxRemembered  = 200             // messages per device
+	probeTimeout   = 3 * time.Second // for an open session to prove that it is still connected
 )
 
 // The responses to a resent command.
@@ -89,7 +90,7 @@ func (l *resendLog) add(c *client, m, original *receivedMessage) (response strin
 	}
 
 	key := c.deviceKey()
-	kept := slices.DeleteFunc(l.messages[key], func(old *receivedMessage) bool { return old == original || old.expired(m.at) })
+	kept := slices.DeleteFunc(l.messages[key], func(old *receivedMessage) bool { return old == original })
 	if original != nil && original.response != "" {
 		m.at = original.at
 		m.response = original.response
@@ -100,9 +101,8 @@ func (l *resendLog) add(c *client, m, original *receivedMessage) (response strin
 }
 
 // endSession keeps the messages of a lost session. A sign-off forgets them, along with those of the
-// device's earlier lost sessions, unless their IDs are unique. It also removes the expired messages of
-// all devices.
-func (l *resendLog) endSession(c *client, now desk.Time) {
+// device's earlier lost sessions, unless their IDs are unique.
+func (l *resendLog) endSession(c *client) {
 	clean := hasSignedOff(c.s)
 	own := c.deviceKey()
 
@@ -115,13 +115,41 @@ func (l *resendLog) endSession(c *client, now desk.Time) {
 		}
 	}
 
-	for key, messages := range l.messages {
-		l.messages[key] = slices.DeleteFunc(messages, func(m *receivedMessage) bool {
-			forgotten := clean && !m.unique && key == own && m.stream == nil && m.openedSeq <= c.openedSeq
-			return forgotten || m.expired(now)
-		})
-		if len(l.messages[key]) == 0 {
-			delete(l.messages, key)
+	if clean {
+		l.remove(own, func(m *receivedMessage) bool { return !m.unique && m.stream == nil && m.openedSeq <= c.openedSeq })
+	}
+}
+
+// removeExpired removes the expired messages of all devices, since their responses may quote patrons.
+func (l *resendLog) removeExpired(now desk.Time) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+
+	for key := range l.messages {
+		l.remove(key, func(m *receivedMessage) bool { return m.expired(now) })
+	}
+}
+
+// remove removes some of a device's messages. The caller must hold l.mu.
+func (l *resendLog) remove(key deviceKey, matches func(*receivedMessage) bool) {
+	if kept := slices.DeleteFunc(l.messages[key], matches); len(kept) > 0 {
+		l.messages[key] = kept
+	} else {
+		delete(l.messages, key)
+	}
+}
+
+// expireResends calls removeExpired at intervals until the router stops.
+func (r *Router) expireResends() {
+	ticker := time.NewTicker(expiryInterval)
+	defer ticker.Stop()
+
+	for {
+		select {
+		case <-ticker.C:
+			r.resends.removeExpired(r.now())
+		case <-r.ctx.Done():
+			return
 		}
 	}
 }

@@ -3,9 +3,11 @@
 package router
 
 import (
+	"context"
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"refdesk/cluster/desk"
@@ -120,6 +122,29 @@ func TestResentCommand(t *testing.T) {
 }
 
 // Pidgin signs off when it gives up on a stalled connection, which may still deliver everything.
+func TestIdleDeviceForgetsItsAnswers(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		ctx, stop := context.WithCancel(t.Context())
+		defer stop()
+		r := &Router{ctx: ctx, cfg: Config{Now: time.Now}}
+		r.resends.messages = map[deviceKey][]*receivedMessage{{account: "ana"}: {{at: r.now(), response: "Mia: Is my fine paid?"}}}
+		go r.expireResends()
+
+		for _, step := range []struct {
+			wait time.Duration
+			want int
+		}{{resendWindow, 1}, {expiryInterval, 0}} {
+			time.Sleep(step.wait)
+			synctest.Wait()
+			r.resends.mu.Lock()
+			if got := len(r.resends.messages); got != step.want {
+				t.Errorf("after another %v, %d devices are remembered, want %d", step.wait, got, step.want)
+			}
+			r.resends.mu.Unlock()
+		}
+	})
+}
+
 func TestPidginResendsAfterSignOff(t *testing.T) {
 	h := newTestDesk(t, 1)
 	h.startDraft()

@@ -153,6 +153,7 @@ func (r *Router) Run(ctx context.Context) error {
 	r.work.Go(func() { r.receipts.run(r.ctx, 0, r.commitRings) })
 	r.work.Go(func() { runThrottled(r.ctx, r.departmentsStale, departmentsInterval, r.reloadDepartments) })
 	r.work.Go(func() { r.rooms.Run(r.ctx) })
+	r.work.Go(r.expireResends)
 
 	<-ctx.Done()
 	r.stop()

@@ -112,7 +112,7 @@ func (r *Router) End(s c2s.Stream) {
 	if hasSignedOff(s) {
 		r.signedOff.set(s.ID(), c.openedSeq)
 	}
-	r.resends.endSession(c, r.now())
+	r.resends.endSession(c)
 
 	r.work.Go(func() { r.flushPosition(s.Account()) })
 	r.work.Go(func() { r.closeSession(cmd) })
