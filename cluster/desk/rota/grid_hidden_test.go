@@ -91,20 +91,20 @@ func TestGridDiffersFromWhatItsAuthorSees(t *testing.T) {
 
 		"hidden row":       {book(week, hideRow(3)), shifts, ": line 3 («10-11») is hidden;"},
 		"hidden column":    {book(week, hideColumns("C:F")), shifts, ": column C («Tue») is hidden;"},
-		"struck-out cell":  {book(week, strikeOut("B2")), shifts, ": B2 («Ana») is struck out;"},
-		"struck-out label": {book(week, strikeOut("A3"), strikeOut("B1")), shifts, ": B1 («Mon») is struck out, A3 («10-11») is struck out;"},
-		"struck-out name":  {book(week, writeRuns(excelize.Font{Strike: true})), shifts + " kit,mon,9,10", "B2 («Ana/Kit») is struck out"},
+		"struck-out cell":  {book(week, strikeOut("B2")), shifts, ": B2 («Ana») has struck-out text;"},
+		"struck-out label": {book(week, strikeOut("A3"), strikeOut("B1")), shifts, ": B1 («Mon») has struck-out text, A3 («10-11») has struck-out text;"},
+		"struck-out name":  {book(week, writeRuns(excelize.Font{Strike: true})), shifts + " kit,mon,9,10", "B2 («Ana/Kit») has struck-out text"},
 		"bold name":        {book(week, writeRuns(excelize.Font{Bold: true})), shifts + " kit,mon,9,10", ""},
-		"one warning":      {book(week, hideRow(3), strikeOut("B2")), shifts, "is struck out, line 3 («10-11») is hidden"},
+		"one warning":      {book(week, hideRow(3), strikeOut("B2")), shifts, "has struck-out text, line 3 («10-11») is hidden"},
 		"nothing imported": {book(week+"11-12", hideRow(4), hideColumns("D"), strikeOut("C2")), shifts, ""},
 		"hidden past day":  {book("Time,Mon,Tue,Last\n9-10,Ana,,2020-01-01\n10-11,,Kit", hideRow(2)), "kit,tue,10,11", ""},
 		"XML workbook": {
 			hiddenXML, "ana,mon,9,10 kit,tue,9,10 kit,mon,10,11",
-			"B2 («Ana») is struck out, column C («Tue») is hidden, line 4 («10-11») is hidden",
+			"B2 («Ana») has struck-out text, column C («Tue») is hidden, line 4 («10-11») is hidden",
 		},
 
 		"hidden row in a list":    {book(list, hideRow(4)), shifts, ": line 4 («Kit») is hidden;"},
-		"struck out in a list":    {book(list, strikeOut("A4")), shifts, ": A4 («Kit») is struck out;"},
+		"struck out in a list":    {book(list, strikeOut("A4")), shifts, ": A4 («Kit») has struck-out text;"},
 		"hidden column in a list": {book(list, hideColumns("C")), shifts, ""},
 		"past shift in a list":    {book(list+"Suma,2020-01-01,9-10", hideRow(5), strikeOut("A5")), shifts, ""},
 

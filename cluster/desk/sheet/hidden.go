@@ -52,7 +52,7 @@ func (t *Table) NoteHidden(r *Report, imported []Place) {
 	}
 	checkStruck := func(line, column int, text string) {
 		if l.Struck[cellAt(line, column)] {
-			add("%s%d («%.40s») is struck out", columnLetters(column), line, Clean(text))
+			add("%s%d («%.40s») has struck-out text", columnLetters(column), line, Clean(text))
 		}
 	}
 
@@ -75,6 +75,6 @@ func (t *Table) NoteHidden(r *Report, imported []Place) {
 	}
 
 	if len(found) > 0 {
-		r.Note(0, "hidden and struck-out cells are imported too: %s; to leave them out, delete them", listSome(found))
+		r.Note(0, "hidden cells and struck-out text are imported too: %s; to leave them out, delete them", listSome(found))
 	}
 }
