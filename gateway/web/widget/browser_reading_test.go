@@ -191,3 +191,21 @@ func TestBrowserLogFollowsAfterReopening(t *testing.T) {
 		chat.until(`$("#log").textContent.includes("` + text + `") && $("#newer").hidden && ` + inSight(".line:last-child .text"))
 	}
 }
+
+func TestBrowserTypingKeepsTheLogAtItsEnd(t *testing.T) {
+	t.Parallel()
+	b := newBrowser(t)
+	b.Resize(390, 600)
+	h, chat := chatWithStoppedClock(t, b)
+	_, reply := startClaimedChat(h, chat)
+	reply(longReply)
+	chat.until(`!$("#newer").hidden`)
+	chat.readOn()
+	chat.run(`now += 5000, $("#scroll").style.overflowAnchor = "none"`) // as in Safari
+
+	const atEnd = `$("#scroll").scrollHeight - $("#scroll").scrollTop - $("#scroll").clientHeight < 2`
+	for _, text := range []string{`One\nTwo\nThree`, "!"} {
+		chat.run(`$("#text").value += "` + text + `", $("#text").dispatchEvent(new Event("input"))`)
+		chat.until(atEnd)
+	}
+}

@@ -284,6 +284,63 @@ func TestBrowserRefusedNoteReturnsToNote(t *testing.T) {
 	c.assertStored(nil, nil)
 }
 
+func TestBrowserHeldTextDoesNotJoinTheGreeting(t *testing.T) {
+	c := openComposer(t, "")
+	c.selectField(false)
+	c.Say("He was rude")
+	c.WaitFor(`$("#held-text").textContent === "He was rude" && !$("#pane-lines .draft")`)
+
+	c.Choose("claim")
+	c.WaitFor(replyFocused + ` && !$("#pane-attach").hidden`)
+	c.Say("Hi Mia")
+	c.assertStored([]string{"Hi Mia"}, nil)
+}
+
+func TestBrowserHiddenReplyIsMarked(t *testing.T) {
+	c := openComposer(t, "ana")
+	const marked = `$("#reply-tab").innerText.includes("draft")`
+	c.selectField(false)
+	c.Press("It is")
+	c.WaitFor(`$("#pane-text").value === "It is" && !` + marked)
+
+	c.selectField(true)
+	c.WaitFor(marked)
+	c.CheckLayout("hidden-reply")
+}
+
+func TestBrowserCursorStaysInReplyWithoutDialog(t *testing.T) {
+	c := openComposer(t, "ana")
+	c.v.Do("ana", &desk.HoldText{Chat: c.chat, Text: "Hi Leo", Why: "slip"})
+	c.WaitFor(`!$("#held").hidden`)
+
+	for _, button := range []string{"#held-send", "[data-command=form]", "[data-command=still]"} {
+		if !c.EvalBool(fmt.Sprintf(`$(%q).click(), %s`, button, replyFocused)) {
+			t.Errorf("the cursor left Reply after a click on %s", button)
+		}
+	}
+	c.assertStored([]string{"Hi Leo"}, nil)
+}
+
+func TestBrowserTypingKeepsTheLogAtItsEnd(t *testing.T) {
+	c := openComposer(t, "ana")
+	c.Resize(390, 664)
+	for i := range 12 {
+		c.v.Do("ana", &desk.PostLine{Chat: c.chat, ID: fmt.Sprint("line-", i), Text: "One moment"})
+	}
+	c.WaitFor(`all("#pane-lines .mine").length === 12`)
+	c.Run(`$("#pane-log").style.overflowAnchor = "none"`) // as in Safari
+
+	const atEnd = `$("#pane-log").scrollHeight - $("#pane-log").scrollTop - $("#pane-log").clientHeight < 2`
+	c.selectField(false)
+	c.Say("Here it is")
+	c.WaitFor(`!$("#pane-lines .draft") && ` + atEnd)
+
+	c.Press(strings.Repeat("I can renew it for you. ", 4))
+	c.WaitFor(atEnd)
+	c.Press("x")
+	c.WaitFor(`$("#pane-text").value.endsWith("x") && ` + atEnd)
+}
+
 func TestBrowserColleaguesChatOpensOnNote(t *testing.T) {
 	c := openComposer(t, "ben")
 	c.WaitFor(noteSelected)

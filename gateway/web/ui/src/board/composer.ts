@@ -4,6 +4,7 @@
 // and nothing here moves text from one to the other. A change in the chat's state never switches them.
 
 import { $, setText } from "../shared/dom";
+import { keepScrollPosition } from "../shared/logend";
 import { insertBlock, setUpTextBox } from "../textbox/textbox";
 import type { UndoHistory } from "../textbox/undo";
 import { announce } from "./announcer";
@@ -206,6 +207,7 @@ export class Composer {
     const reply = this.fields.reply.box;
     reply.placeholder = h ? `Reply to ${h.who || "the patron"}` : "";
     reply.ariaLabel = reply.placeholder || "Reply to the patron";
+    $("reply-draft").hidden = this.selected === "reply" || this.text("reply") === "";
     $("note-draft").hidden = this.text("note") === "";
 
     // The label names the audience once text hides the placeholder.
@@ -220,7 +222,9 @@ export class Composer {
     $("pane-form").dataset.label = labelled ? box.placeholder : "";
 
     if (box.offsetParent === null) return; // a hidden field has no height
-    box.style.blockSize = "auto";
-    box.style.blockSize = `${Math.min(box.scrollHeight, maxHeightPx)}px`;
+    keepScrollPosition($("pane-log"), (): void => {
+      box.style.blockSize = "auto";
+      box.style.blockSize = `${Math.min(box.scrollHeight, maxHeightPx)}px`;
+    });
   }
 }

@@ -30,6 +30,7 @@ import { scrolledUp, viewChanged } from "../shared/logend";
 const typingMs = 4000;
 const hintMs = 60_000; // fallback; the server ends the typing indicator after clocks.typing
 const undoable = ["tag", "close", "release"]; // the desk can take them back for a minute
+const withoutDialog: string[] = ["send", "still", "endwait", "form"]; // the cursor need not wait for these
 const takesHeldText: string[] = ["note", "ask"];
 
 /** Wait times are shown below the question until the user first replies or gives one, if the patron is there to read it. */
@@ -246,6 +247,7 @@ export class Pane {
     // What is typed while a dialog loads is meant for the dialog.
     const startsReply: boolean = enablesReply(command);
     if (startsReply) this.composer.enter("reply");
+    else if (withoutDialog.includes(command)) this.home();
     else $("pane-title").focus();
     const still = waiting();
     const send = async (values: Values) => {
@@ -407,7 +409,7 @@ export class Pane {
 
     this.keep();
     const noteSaved: boolean = a.command === "note" && Boolean(a.seq) && !a.refused;
-    const replyRefused: boolean = a.refused !== undefined && a.command === undefined && !a.posted && !(a.held && c.texts.reply);
+    const replyRefused: boolean = a.refused !== undefined && a.command === undefined && !a.posted && !a.held; // held text has its own bar
     if (field === "note" ? !noteSaved : replyRefused) this.composer.giveBack(c, field, text);
     if (noteSaved) this.composer.confirmNote(c);
 

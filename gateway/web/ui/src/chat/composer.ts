@@ -3,6 +3,7 @@
 // The field in which the patron writes messages.
 
 import { $, codePoints, composing, maxText, setText } from "../shared/dom";
+import { keepScrollPosition } from "../shared/logend";
 import { focusInFrame } from "./framefocus";
 import { count, t } from "./texts";
 
@@ -69,8 +70,10 @@ export class Composer {
   /** Makes the field as high as its text, and says if that is too long. */
   private fit(): void {
     const { style, value } = this.field;
-    style.blockSize = "auto";
-    if (value) style.blockSize = this.field.scrollHeight + 2 + "px";
+    keepScrollPosition($("scroll"), (): void => {
+      style.blockSize = "auto";
+      if (value) style.blockSize = this.field.scrollHeight + 2 + "px";
+    });
     const n = codePoints(value);
     setText($("compose-error"), n > maxText ? t("too.long", { n: count(n), max: count(maxText) }) : "");
   }

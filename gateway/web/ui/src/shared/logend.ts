@@ -15,6 +15,16 @@ export function scrolledUp(log: HTMLElement): boolean {
   return log.hasAttribute("data-scrolled-up");
 }
 
+/**
+ * Runs a function that measures a text field by collapsing it. The log above grows meanwhile, which
+ * scrolls it back, and Safari does not undo that.
+ */
+export function keepScrollPosition(log: HTMLElement, fitField: () => void): void {
+  const top: number = log.scrollTop;
+  fitField();
+  if (log.scrollTop !== top) log.scrollTop = top;
+}
+
 function seqOf(message: HTMLElement | undefined): number {
   return Number(message?.dataset["seq"] ?? 0);
 }
