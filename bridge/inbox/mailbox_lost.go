@@ -153,16 +153,13 @@ func (b *Mailbox) isRecorded(ctx context.Context, c *imapConn, x messageInfo, st
 		return true, nil
 	}
 
-	_, departments, err := b.inbox.readOwn(ctx)
-	if err != nil {
-		return false, err
+	known, department, err := b.hasReceived(ctx, m, in.spool)
+	if err != nil || known {
+		return known, err
 	}
 
 	return desk.Get(ctx, b.inbox.store, desk.NodeActor(b.inbox.cfg.Node), func(r desk.Reader) bool {
-		return slices.ContainsFunc(departments, func(group string) bool {
-			_, err := r.MailIn(group, dedupe(group, m, in.spool))
-			return err == nil || hasEntryFor(r, group, m)
-		})
+		return hasEntryFor(r, department, m)
 	})
 }
 

@@ -181,6 +181,22 @@ func TestHealthyDeskLosesNoMail(t *testing.T) {
 	})
 }
 
+// Each library gets its own ticket for an email to both, so one's record says nothing about the other's.
+func TestCopyFromAnotherMailboxDoesNotHideLostMail(t *testing.T) {
+	h := newHosted(t, mailtest.StartGmail)
+	h.inbox.cfg.Department = "reference"
+	h.assertPass(0, 0)
+
+	both := letter("both", "Does either of you have it?")
+	_, err := h.inbox.Receive(t.Context(), Envelope{Mailbox: "digital@desk.test", Department: "digital"}, strings.NewReader(both))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	h.fileAsClone(both)
+	h.assertPass(1, 1)
+}
+
 func TestUnreadMailFiledByHandIsNotLost(t *testing.T) {
 	h := newHosted(t, mailtest.StartGmail)
 	h.assertPass(0, 0)

@@ -7,10 +7,12 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/emersion/go-imap/v2"
 
+	"refdesk/bridge/mail"
 	"refdesk/cluster/desk"
 )
 
@@ -172,18 +174,25 @@ func (b *Mailbox) inspect(ctx context.Context, c *imapConn, uid imap.UID) (known
 		return true, m.Date, nil
 	}
 
+	known, _, err = b.hasReceived(ctx, m, in.spool)
+	return known, m.Date, err
+}
+
+// hasReceived reports whether the desk has a record of this mailbox's copy of an email, and returns the
+// department that would receive it now. A copy in another department's mailbox does not count.
+func (b *Mailbox) hasReceived(ctx context.Context, m *mail.Message, s *spool) (known bool, current string, err error) {
 	_, departments, err := b.inbox.readOwn(ctx)
 	if err != nil {
-		return false, date, err
+		return false, "", err
 	}
-	current := cmp.Or(b.inbox.cfg.Department, departments.forMessage(m, b.inbox.cfg.Domain))
+	current = cmp.Or(b.inbox.cfg.Department, departments.forMessage(m, b.inbox.cfg.Domain))
 
 	// The dedupe key includes the department, and the account may have served another one before.
 	known, err = desk.Get(ctx, b.inbox.store, desk.NodeActor(b.inbox.cfg.Node), func(r desk.Reader) bool {
 		return slices.ContainsFunc(departments, func(group string) bool {
-			record, err := r.MailIn(group, dedupe(group, m, in.spool))
-			return err == nil && (group == current || record.Mailbox == b.cfg.User)
+			record, err := r.MailIn(group, dedupe(group, m, s))
+			return err == nil && (group == current || strings.EqualFold(record.Mailbox, b.cfg.User))
 		})
 	})
-	return known, m.Date, err
+	return known, current, err
 }
