@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
@@ -25,11 +26,17 @@ type unsentDraft struct {
 	Field     string // the hand-over form's field for its chat or ticket
 }
 
-// unsentDrafts lists the user's ticket drafts, and the held messages in their chats. The page's
+// unsentDrafts lists the user's ticket drafts, and their held messages in any chat. The page's
 // script adds the text in the chats' reply boxes, which only the browser has.
 func (b *Board) unsentDrafts(rd desk.Reader, who *session.Identity, chats []*desk.Chat) (drafts []unsentDraft) {
-	for _, chat := range chats {
-		head := session.OrNil(readChat(rd, chat.Number, who, b.Now()))
+	numbers := rd.ChatsWithHeldText(b.Now())
+	for _, chat := range chats { // these may have only earlier held messages
+		numbers = append(numbers, chat.Number)
+	}
+	slices.Sort(numbers)
+
+	for _, number := range slices.Compact(numbers) {
+		head := session.OrNil(readChat(rd, number, who, b.Now()))
 		if head == nil {
 			continue
 		}
@@ -37,11 +44,11 @@ func (b *Board) unsentDrafts(rd desk.Reader, who *session.Identity, chats []*des
 		for _, held := range append(head.Earlier, earlierHeld{Text: head.Held}) {
 			if held.Text != "" {
 				drafts = append(drafts, unsentDraft{
-					Name:  fmt.Sprintf("Chat %d", chat.Number),
-					URL:   session.ChatURL(chat.Number),
+					Name:  fmt.Sprintf("Chat %d", number),
+					URL:   session.ChatURL(number),
 					Text:  wording.FirstWords(held.Text, draftPreviewRunes),
 					Full:  "Unsent draft: " + held.Text,
-					Field: signOutField(chat.Number),
+					Field: signOutField(number),
 				})
 			}
 		}

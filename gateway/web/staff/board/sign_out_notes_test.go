@@ -13,6 +13,25 @@ import (
 	"refdesk/gateway/web/staff/internal/stafftest"
 )
 
+func TestEndShiftListsHeldTextOfEveryChatOnce(t *testing.T) {
+	v := stafftest.NewLive(t)
+	for _, owner := range []string{"ana", "ben"} {
+		chat := v.OpenChat("of-"+owner, "Mia", "Is my fine paid?")
+		v.Do(owner, &desk.ClaimChat{Chat: chat})
+		v.Do("ana", &desk.HoldText{Chat: chat, Text: "Held in the chat of " + owner, Why: "slip"})
+	}
+
+	page := v.As("ana").Get("/sign-out/chats").Text()
+	for _, text := range []string{"Held in the chat of ana", "Held in the chat of ben"} {
+		if got := strings.Count(page, text); got != 1 {
+			t.Errorf("%q is listed %d times, want 1", text, got)
+		}
+	}
+	if page := v.As("ben").Get("/sign-out/chats").Text(); strings.Contains(page, "Held in") {
+		t.Errorf("a colleague's page lists the held text: %s", page)
+	}
+}
+
 func TestBrowserEndShiftListsDraftsAndTakesNotes(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
 	s, mia, leo, open := twoChats(t, v)
