@@ -474,7 +474,8 @@ func notSentText(why desk.NotSentReason) string {
 		desk.NotSentEmpty:      "there was no text in it. Please write above the quote.",
 		desk.NotSentLong:       "it is too long. Please answer in the ticket.",
 		desk.NotSentFiles:      fmt.Sprintf("it has too many files. You can attach up to %d, %d MB in total.", desk.MaxAttachedFiles, desk.MaxAttachedBytes>>20),
-		desk.NotSentQuote:      "your reply couldn’t be separated from the quoted text or a note. Please send it again with only your answer, and without the quote.",
+		desk.NotSentQuote: "your reply couldn’t be separated from the quoted text or a note. Please send it again with only your answer: " +
+			"without the quote, and without any line that starts with “Note:”, even in your signature.",
 
 		desk.NotSentMention:     "it mentions a colleague as @name. They have not been notified. If it is for the patron, send it again without the @, or answer in the ticket.",
 		desk.NotSentCommand:     "one of its lines is a command. Commands don’t work by email, so nothing was run. Send it again without that line, or use the ticket.",

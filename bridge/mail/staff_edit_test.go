@@ -205,6 +205,7 @@ func TestTextAroundStoredNotification(t *testing.T) {
 		"note below an excerpt":      {"> And can I take them home?\n\nnote: a pest.\n\n" + whole, held},
 		"note under a rule":          {"Yes.\n\n----------\nnote: a pest, ask ben@uni.example\n\n" + whole, held},
 		"Note under a rule":          {"Yes.\n\n----------\nNote: he was rude\n\n" + whole, held},
+		"disclaimer under a rule":    {"Yes.\n\n----------\nNOTE: This is not legal advice.\n\n" + whole, "Yes.\n\n----------\nNOTE: This is not legal advice."},
 		"note under asterisks":       {"Yes.\n\n***\nnote: he was rude\n\n" + whole, held},
 		"Note: within a signature":   {"Yes.\n\n----------\nAna\nNote: I am away on Fridays.\n\n" + whole, "Yes.\n\n----------\nAna\nNote: I am away on Fridays."},
 		"quoted note":                {"Yes.\n\nAna wrote:\n> note: a pest.", held},

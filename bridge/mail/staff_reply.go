@@ -40,8 +40,8 @@ var (
 	noteWord    = pattern(`^` + notePrefix)
 	noteAtQuote = pattern(`(?m)^>(?:[> ]*|.*\n\s*)` + notePrefix) // within it, or directly below
 
-	// noteBelowRule also matches a signature that starts with "Note:", which cannot be told from a note.
-	noteBelowRule = pattern(`(?m)^[-_=*–—]{3,}[ \t]*\n\s*` + notePrefix)
+	// noteBelowRule matches "Note:", because phones capitalise it, but not a disclaimer's "NOTE:".
+	noteBelowRule = pattern(`(?m)^[-_=*–—]{3,}[ \t]*\n\s*(\*?[Nn]ote\*?:|!note\b)`)
 )
 
 // StaffReply is a staff member's reply to a ticket notification.
