@@ -47,10 +47,16 @@ func (r Reader) EarlierHeldTexts(chat uint64, now Time) []*HeldText {
 	})
 }
 
+// HeldTexts returns the actor's unexpired held texts in all chats, both current and displaced.
+func (r Reader) HeldTexts(now Time) []*HeldText {
+	all := scan[HeldText](r.src, Range{Prefix: string(key("").word(r.who.ID))})
+	return slices.DeleteFunc(all, func(t *HeldText) bool { return now.Sub(t.At) > r.Clock(ClockHeld) })
+}
+
 // ChatsWithHeldText returns the chats in which the actor has a current, unexpired held text.
 func (r Reader) ChatsWithHeldText(now Time) (chats []uint64) {
-	for _, t := range scan[HeldText](r.src, Range{Prefix: string(key("").word(r.who.ID))}) {
-		if t.N == 0 && now.Sub(t.At) <= r.Clock(ClockHeld) {
+	for _, t := range r.HeldTexts(now) {
+		if t.N == 0 {
 			chats = append(chats, t.Chat)
 		}
 	}

@@ -145,7 +145,7 @@ func (b *Board) showSignOutChats(w http.ResponseWriter, r *http.Request, who *se
 	page := session.Page{Title: "End shift", Data: &data, Err: formErr}
 	return b.Show(w, r, who, "sign_out", page, func(rd desk.Reader) error {
 		data.Tickets, data.More = b.signOutTickets(r, rd, who)
-		data.Drafts = b.unsentDrafts(rd, who, chats)
+		data.Drafts = b.unsentDrafts(rd)
 		data.WrapUp = b.readWrapUps(rd, who.Account)
 		targets, err := b.handoverTargets(rd, who)
 		if err != nil {

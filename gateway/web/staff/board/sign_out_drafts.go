@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
@@ -28,30 +27,15 @@ type unsentDraft struct {
 
 // unsentDrafts lists the user's ticket drafts, and their held messages in any chat. The page's
 // script adds the text in the chats' reply boxes, which only the browser has.
-func (b *Board) unsentDrafts(rd desk.Reader, who *session.Identity, chats []*desk.Chat) (drafts []unsentDraft) {
-	numbers := rd.ChatsWithHeldText(b.Now())
-	for _, chat := range chats { // these may have only earlier held messages
-		numbers = append(numbers, chat.Number)
-	}
-	slices.Sort(numbers)
-
-	for _, number := range slices.Compact(numbers) {
-		head := session.OrNil(readChat(rd, number, who, b.Now()))
-		if head == nil {
-			continue
-		}
-
-		for _, held := range append(head.Earlier, earlierHeld{Text: head.Held}) {
-			if held.Text != "" {
-				drafts = append(drafts, unsentDraft{
-					Name:  fmt.Sprintf("Chat %d", number),
-					URL:   session.ChatURL(number),
-					Text:  wording.FirstWords(held.Text, draftPreviewRunes),
-					Full:  "Unsent draft: " + held.Text,
-					Field: signOutField(number),
-				})
-			}
-		}
+func (b *Board) unsentDrafts(rd desk.Reader) (drafts []unsentDraft) {
+	for _, held := range rd.HeldTexts(b.Now()) {
+		drafts = append(drafts, unsentDraft{
+			Name:  fmt.Sprintf("Chat %d", held.Chat),
+			URL:   session.ChatURL(held.Chat),
+			Text:  wording.FirstWords(held.Text, draftPreviewRunes),
+			Full:  "Unsent draft: " + held.Text,
+			Field: signOutField(held.Chat),
+		})
 	}
 
 	for _, d := range rd.Drafts(0) {

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web/staff/internal/stafftest"
@@ -20,15 +21,23 @@ func TestEndShiftListsHeldTextOfEveryChatOnce(t *testing.T) {
 		v.Do(owner, &desk.ClaimChat{Chat: chat})
 		v.Do("ana", &desk.HoldText{Chat: chat, Text: "Held in the chat of " + owner, Why: "slip"})
 	}
+	waiting := v.OpenChat("waiting", "Leo", "Are you open?")
+	v.Do("ana", &desk.HoldText{Chat: waiting, Text: "Held in passing", Why: "slip"})
+	v.Do("ana", &desk.DisplaceHeld{Chat: waiting})
 
 	page := v.As("ana").Get("/sign-out/chats").Text()
-	for _, text := range []string{"Held in the chat of ana", "Held in the chat of ben"} {
+	for _, text := range []string{"Held in the chat of ana", "Held in the chat of ben", "Held in passing"} {
 		if got := strings.Count(page, text); got != 1 {
 			t.Errorf("%q is listed %d times, want 1", text, got)
 		}
 	}
 	if page := v.As("ben").Get("/sign-out/chats").Text(); strings.Contains(page, "Held in") {
 		t.Errorf("a colleague's page lists the held text: %s", page)
+	}
+
+	v.AdvanceClock(11 * time.Minute)
+	if page := v.As("ana").Get("/sign-out/chats").Text(); strings.Contains(page, "Held in") {
+		t.Errorf("the page lists expired text: %s", page)
 	}
 }
 
