@@ -882,7 +882,7 @@ const (
 	featureUnsentReplyNotices feature = level13
 )
 
-// Level 14 is not released yet, so new features go here.
+// Features of level 14.
 const (
 	// featureBoundMailTokens binds the tokens in outgoing email to the creation time of their ticket or
 	// email. Earlier releases cannot verify those. Apply does not depend on it.

@@ -22,20 +22,21 @@ import "os/exec"
 
 // The commits of the releases.
 const (
-	FirstRelease    = "f1c5fae09c8320ffabf85e7bb178921fe276469a" // 0.1.0
-	SecondRelease   = "16f7b8211e611b5f5ed81e2281bb6fc03a19aac5" // 0.2.0
-	ThirdRelease    = "509f87d764c1a9033cbc70a6938f4a45b3e2a4bd" // 0.3.0
-	FourthRelease   = "a89181528610e6792412a1b0f26bf3531a772d82" // 0.4.0
-	FifthRelease    = "57f5b2a3cd77f213a8af8215470e99640f96dc89" // 0.5.0
-	SixthRelease    = "cbf531f78712ce6dfd8bdb0f93f4a67751aeb416" // 0.6.0
-	SeventhRelease  = "aace285784d93e1a5a7b823a6336451f384ca818" // 0.7.0
-	EighthRelease   = "acd6c308082ba08f88655c914fbca0f8de47999e" // 0.8.0
-	NinthRelease    = "a916477432a265fbb5609e346a780e42a911ac81" // 0.9.0
-	TenthRelease    = "00c783c5989961ce37a21273dccbd74e39013d8b" // 0.10.0
-	EleventhRelease = "ff5cbf16790fde5fcf2e01f4c2cbd83b03f0a02d" // 0.11.0
-	TwelfthRelease  = "6b16aa6b9c6b67a86082934e296b8a9fe48bcffc" // 0.12.0
+	FirstRelease      = "f1c5fae09c8320ffabf85e7bb178921fe276469a" // 0.1.0
+	SecondRelease     = "16f7b8211e611b5f5ed81e2281bb6fc03a19aac5" // 0.2.0
+	ThirdRelease      = "509f87d764c1a9033cbc70a6938f4a45b3e2a4bd" // 0.3.0
+	FourthRelease     = "a89181528610e6792412a1b0f26bf3531a772d82" // 0.4.0
+	FifthRelease      = "57f5b2a3cd77f213a8af8215470e99640f96dc89" // 0.5.0
+	SixthRelease      = "cbf531f78712ce6dfd8bdb0f93f4a67751aeb416" // 0.6.0
+	SeventhRelease    = "aace285784d93e1a5a7b823a6336451f384ca818" // 0.7.0
+	EighthRelease     = "acd6c308082ba08f88655c914fbca0f8de47999e" // 0.8.0
+	NinthRelease      = "a916477432a265fbb5609e346a780e42a911ac81" // 0.9.0
+	TenthRelease      = "00c783c5989961ce37a21273dccbd74e39013d8b" // 0.10.0
+	EleventhRelease   = "ff5cbf16790fde5fcf2e01f4c2cbd83b03f0a02d" // 0.11.0
+	TwelfthRelease    = "6b16aa6b9c6b67a86082934e296b8a9fe48bcffc" // 0.12.0
+	ThirteenthRelease = "32034c9328de7c90d794c5081a9c3ca417593a67" // 0.13.0
 
-	LastRelease = TwelfthRelease
+	LastRelease = ThirteenthRelease
 )
 
 // Release is a version from which desks must be able to upgrade.
@@ -59,6 +60,7 @@ func Releases() []Release {
 		{TenthRelease, 11},
 		{EleventhRelease, 12},
 		{TwelfthRelease, 13},
+		{ThirteenthRelease, 14},
 	}
 }
 
