@@ -114,6 +114,7 @@ func auditFieldsOf(r record) (of string, facts []auditField) {
 			shownField("removed", x.Left != 0),
 			shownField("names partners", x.NamesPartners),
 			hiddenField("synonyms", x.Synonyms),
+			hiddenField("privacy statement", x.PrivacyURL),
 		}
 	case *MailAccount:
 		return "mail account " + x.ID, []auditField{

@@ -23,6 +23,16 @@ func departmentSettingsOf(r record) (department string, facts []auditField) {
 			questionText = "stored"
 		}
 
+		dayNames := ""
+		if x.ShowsDayNames {
+			dayNames = "shown"
+		}
+
+		outageUntil := ""
+		if x.OutageUntil != 0 {
+			outageUntil = x.OutageUntil.Std().UTC().Format(time.RFC3339)
+		}
+
 		return x.ID, slices.Concat(
 			[]auditField{
 				existsField,
@@ -46,6 +56,13 @@ func departmentSettingsOf(r record) (department string, facts []auditField) {
 				hiddenField("outage notice", x.OutageNotice),
 				hiddenField("partner service", x.PartnerLabel, x.PartnerURL),
 				hiddenField("form texts", x.FormTitle+"\n", x.FormPrompt),
+				shownField("end of the outage notice", outageUntil),
+				shownField("names of special days", dayNames),
+				hiddenField("text when nobody answers", x.UnansweredText),
+				hiddenField("text after a chat", x.AfterChatText),
+				hiddenField("form introduction", x.FormIntro),
+				hiddenField("text after a question is sent", x.ReceiptText),
+				hiddenField("email footer", x.EmailFooter),
 			},
 			hoursAuditFields(x.Hours),
 			customAuditFields("custom field", x.Fields),

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode/utf8"
 )
 
 // Department is a part of the library that answers chats and tickets.
@@ -27,7 +26,7 @@ type Department struct {
 	Deadline   uint64         // seconds; overrides ClockClaimDeadline unless 0
 
 	// Notices shown to patrons above the question form.
-	Notice       string `since:"4"` // while staff are available
+	Notice       string `since:"4"` // the greeting, while chat is open
 	ClosedNotice string `since:"4"` // while the department is closed
 
 	// Ticket settings; see SetTicketPolicy.
@@ -68,6 +67,16 @@ type Department struct {
 	PartnerURL   string `since:"8"`
 
 	RecordsText bool `since:"9"` // its recorded questions may have a QuestionText
+
+	OutageUntil   Time `since:"15"` // when OutageNotice is removed; 0 = never
+	ShowsDayNames bool `since:"15"` // patrons see the names of its holidays and special days
+
+	// The library's own words for patrons, as plain text without placeholders.
+	UnansweredText string `since:"15"` // in a chat that no one has answered in time
+	AfterChatText  string `since:"15"` // whenever a rating is offered
+	FormIntro      string `since:"15"` // under the question form's heading
+	ReceiptText    string `since:"15"` // on receipts and in acknowledgements
+	EmailFooter    string `since:"15"` // in answers and acknowledgements
 }
 
 // PatronName returns the name shown to patrons: PublicName, or Name if that is empty.
@@ -170,13 +179,12 @@ func (x *SetDepartment) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Invalid, "deadline")
 	case d.AnswerWithin > MaxAnswerWithin:
 		return Reply{}, refuseField(Invalid, "answer_within")
-	case !validNotice(d.Notice):
-		return Reply{}, refuseField(Invalid, "notice")
-	case !validNotice(d.OutageNotice):
-		return Reply{}, refuseField(Invalid, FieldOutageNotice)
-	case !validNotice(d.ClosedNotice):
-		return Reply{}, refuseField(Invalid, "closed_notice")
-	case s.has(featureRecordLimits) && exceedsLimit(s, &d, "", MaxDepartments):
+	}
+
+	if err := firstError(d.checkTexts(), s.settleOutageEnd(&d)); err != nil {
+		return Reply{}, err
+	}
+	if s.has(featureRecordLimits) && exceedsLimit(s, &d, "", MaxDepartments) {
 		return Reply{}, refuseField(Busy, FieldDepartment)
 	}
 
@@ -191,6 +199,7 @@ func (x *SetDepartment) apply(s *state) (Reply, error) {
 
 	s.auditDepartment(&d)
 	put(s, &d)
+	s.scheduleOutageEnd(d.ID, d.OutageUntil)
 	return s.emitDepartment(&d), nil
 }
 
@@ -232,27 +241,6 @@ func (s *state) authorizeDepartment(d *Department) error {
 		return s.authorize(ManageDesk, Object{})
 	}
 	return s.authorize(RunDepartment, Object{Departments: []string{d.ID}})
-}
-
-// MaxNotice is the longest notice of a department, in characters.
-const MaxNotice = 1000
-
-// FieldOutageNotice is the [Error.Field] for Department.OutageNotice.
-const FieldOutageNotice = "outage_notice"
-
-// HasOutageNotices reports whether the desk's feature level includes Department.OutageNotice.
-func (r Reader) HasOutageNotices() bool { return featureOutageNotices.enabledAt(FeatureLevel(r.src)) }
-
-// withOutageNotice puts the department's outage notice on a line before another notice.
-func (d *Department) withOutageNotice(notice string) string {
-	if d.OutageNotice == "" || notice == "" {
-		return d.OutageNotice + notice
-	}
-	return d.OutageNotice + "\n" + notice
-}
-
-func validNotice(text string) bool {
-	return text == cleanText(text) && utf8.RuneCountInString(text) <= MaxNotice
 }
 
 // DepartmentState is a department's availability to patrons.

@@ -157,6 +157,7 @@ func (x *DeleteDepartment) apply(s *state) (Reply, error) {
 	removeAll[widgetLogo](s, owned)
 	s.putSetting(SpecialHoursSetting+d.ID, "")
 	s.putSetting(FieldsSetting+d.ID, "")
+	s.scheduleOutageEnd(d.ID, 0)
 
 	remove(s, d)
 	s.auditChange("department " + d.ID)

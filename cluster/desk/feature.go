@@ -901,3 +901,10 @@ const (
 	// flood limit stops their reply or they have reached the limit on such notices.
 	featureHeldMailNotices feature = level14
 )
+
+// Features of level 15.
+const (
+	// featurePatronTexts adds a department's texts for patrons, the end of its outage notice, the
+	// names of its special days, and Library.PrivacyURL.
+	featurePatronTexts feature = level15
+)

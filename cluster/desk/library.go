@@ -32,6 +32,8 @@ type Library struct {
 	Synonyms      string   `since:"5"`                  // in addition to the desk's; same format as SetSynonyms
 	NamesPartners bool     `since:"5"`                  // show patrons which library a partner works for
 	Left          Time     `since:"5"`                  // when it was removed; the record stays for isolation and statistics
+
+	PrivacyURL string `since:"15"` // its privacy statement, as CleanLink returns it; "" = none
 }
 
 // The limits of a library.
@@ -193,6 +195,8 @@ func (l *Library) check(s *state) error {
 		return refuseField(Invalid, FieldColor)
 	case l.URL != "" && CleanWebAddress(l.URL) != l.URL:
 		return refuseField(Invalid, "url")
+	case CleanLink(l.PrivacyURL) != l.PrivacyURL:
+		return refuseField(Invalid, FieldPrivacyURL)
 	case l.RingBackup != 0 && (l.RingBackup < minDeadline || l.RingBackup > maxDeadline):
 		return refuseField(Invalid, FieldRingBackup)
 	case l.Card != cleanText(l.Card) || utf8.RuneCountInString(l.Card) > MaxCard:

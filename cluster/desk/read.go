@@ -18,7 +18,7 @@ type DepartmentView struct {
 	NextOpen Time // 0 if open or unknown
 	Waiting  int
 	Default  bool
-	Notice   string // notice shown to patrons in this state
+	Notice   string // Outage and Message, on separate lines
 
 	PatronName string // see Department.PatronName
 	Unattended bool   // State is away, and no one on duty could claim a chat
@@ -30,6 +30,9 @@ type DepartmentView struct {
 
 	// TicketsOnly departments have no chat. Their State is StateClosed; see ShownState.
 	TicketsOnly bool
+
+	Outage  string // Department.OutageNotice
+	Message string // Department.Notice or ClosedNotice, whichever applies in this state
 }
 
 // ChatFilter selects chats. Zero fields match everything.
@@ -157,7 +160,9 @@ func (r Reader) departmentView(d *Department, clocks *timeoutTable, now Time) De
 	staff := departmentStaffAt(r.src, d, clocks, now)
 	v.State = staff.state()
 	v.Waiting = len(r.queue(Waiting, d.ID))
-	v.Notice = d.withOutageNotice(d.Notice)
+	v.Outage = d.OutageNotice
+	v.Message = d.Notice
+	v.Notice = d.withOutageNotice(v.Message)
 	v.SpareCapacity = staff.open && len(staff.free) > 0 && v.Waiting == 0
 	v.TicketsOnly = d.TicketsOnly
 	if d.TicketsOnly {
@@ -169,7 +174,8 @@ func (r Reader) departmentView(d *Department, clocks *timeoutTable, now Time) De
 		v.Unattended = !s.staffed(&Chat{Department: d.ID}, d)
 	}
 	if v.State == StateClosed || v.Unattended {
-		v.Notice = d.withOutageNotice(d.ClosedNotice)
+		v.Message = d.ClosedNotice
+		v.Notice = d.withOutageNotice(v.Message)
 	}
 
 	if v.State == StateClosed && !staff.open && !d.Archived {

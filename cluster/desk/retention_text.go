@@ -17,9 +17,10 @@ const (
 const faqMissTTL = 365 * 24 * time.Hour
 
 // textRetention returns how long after its end a masked conversation keeps its text.
-func (s *state) textRetention() time.Duration {
-	return time.Duration(textYears(s.tx)) * 8766 * time.Hour
-}
+func (s *state) textRetention() time.Duration { return TextRetention(textYears(s.tx)) }
+
+// TextRetention returns the period that a value of TextYearsSetting stands for.
+func TextRetention(years int) time.Duration { return time.Duration(years) * 8766 * time.Hour }
 
 func textYears(src Source) int {
 	years, err := strconv.Atoi(settingOf(src, TextYearsSetting))

@@ -16,6 +16,8 @@ import (
 // Names of the user-facing settings. Settings describes them.
 const (
 	NameSetting           = "desk.name"
+	WebsiteSetting        = "desk.website"
+	PrivacySetting        = "desk.privacy-statement"
 	AddressSetting        = "desk.url"
 	DeadlineSetting       = ClockPrefix + "claim_deadline"
 	UrgentContactsSetting = "urgent.contacts"
@@ -110,6 +112,38 @@ func patronSettings() []SettingInfo {
 		{
 			Name: NameSetting, Does: "the library's name, on patrons' pages and in emails",
 			Kind: TextKind, Most: 200, Example: "Harbour Library", Words: true,
+			Page: "/details", Label: "Library name", Hint: "Patrons see it in the chat, the help centre and emails.",
+			Set: "The library is now called $value.", Unset: "Patrons see no library name.",
+		},
+		{
+			Name:      WebsiteSetting,
+			Does:      "the library's home page, which patrons' pages link to (default: the shortest allowed website)",
+			Kind:      TextKind,
+			Most:      maxSettingLen,
+			Example:   "https://library.example",
+			Form:      "a URL",
+			Words:     true, // as for StaffFiguresSetting
+			normalize: normalizeLink,
+			Page:      "/details",
+			Label:     "Library website",
+			Hint:      "The help centre and the question form link to it. If it is empty, they link to the allowed website with the shortest name.",
+			Set:       "Patrons’ pages now link to $value.",
+			Unset:     "Patrons’ pages link to the allowed website with the shortest name.",
+		},
+		{
+			Name:      PrivacySetting,
+			Does:      "the library's privacy statement, linked before a chat and on the question form",
+			Kind:      TextKind,
+			Most:      maxSettingLen,
+			Example:   "https://library.example/privacy",
+			Form:      "a URL",
+			Words:     true, // as for StaffFiguresSetting
+			normalize: normalizeLink,
+			Page:      "/details",
+			Label:     "Privacy statement",
+			Hint:      "Its URL. Patrons get a link beside “What we keep”, before a chat and on the question form.",
+			Set:       "Patrons now get a link to your privacy statement.",
+			Unset:     "Patrons get no link to a privacy statement.",
 		},
 		{
 			Name: AddressSetting, Does: "the address that leads to all nodes; links in emails and the embed code use it",
@@ -347,6 +381,12 @@ func adminSettings() []SettingInfo {
 			Kind:  NumberKind,
 			Least: 1,
 			Most:  MaxTextYears,
+			Page:  "/details",
+			Label: "Years to keep transcripts",
+			Hint: "After this, the text of chats and tickets is deleted for good, and only their statistics remain. The default is " +
+				strconv.Itoa(DefaultTextYears) + ".",
+			Set:   "Years to keep transcripts: $value.",
+			Unset: "Transcripts are kept for " + strconv.Itoa(DefaultTextYears) + " years.",
 		},
 		{
 			Name:  KeepCardsSetting,

@@ -97,12 +97,12 @@ func (s *state) shiftRecords(zero record, prefix key, shift timeShift) {
 
 // followsCalendar reports whether a timer is set to a date rather than after a delay.
 func (d *Due) followsCalendar() bool {
-	return d.Kind == DuePostponed || d.Kind == DueRota || d.Kind == DueDuty
+	return d.Kind == DuePostponed || d.Kind == DueRota || d.Kind == DueDuty || d.Kind == DueOutage
 }
 
 // calendarFields names the types and fields that hold dates chosen by people. These do not depend
 // on the clock, so a rewind leaves them alone.
-var calendarFields = []string{"Interval", "Absence", "Ticket.PostponedUntil", "MailAccount.SecretEnds"}
+var calendarFields = []string{"Interval", "Absence", "Ticket.PostponedUntil", "MailAccount.SecretEnds", "Department.OutageUntil"}
 
 func (m timeShift) of(t Time) Time {
 	if t < m.first {

@@ -27,6 +27,7 @@ const (
 	DueWake       DueKind = "wake"        // a sleeping device must have woken for a ring; Name = account
 	DueMissedList DueKind = "missed-list" // repeat the reminder of missed chats; Name = account
 	DueRota       DueKind = "rota"        // the first shift of a department's rota begins; Name = department
+	DueOutage     DueKind = "outage"      // an outage notice ends; Name = department
 
 	DuePostponed DueKind = "postponed" // a snooze ends; Name = ticket number
 	DueTickets   DueKind = "tickets"   // migrate the next batch of tickets from before level 4
@@ -104,6 +105,8 @@ func (x *FireTimer) apply(s *state) (Reply, error) {
 		return s.missedListDue(d.Name), nil
 	case DueRota:
 		return s.rotaDue(d.Name, d.At), nil
+	case DueOutage:
+		return s.outageDue(d.Name), nil
 	case DuePostponed:
 		return s.postponedDue(d.Name), nil
 	case DueFAQReview:

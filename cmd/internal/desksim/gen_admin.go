@@ -22,6 +22,7 @@ func (s *simulation) library(id string) desk.Library {
 		Contacts:      someOf(s, "lena", "dora"),
 		Synonyms:      maybe(s, "renew, extend"),
 		NamesPartners: s.flip(),
+		PrivacyURL:    maybe(s, "https://library.example/privacy"),
 	}
 }
 
@@ -57,6 +58,13 @@ func (s *simulation) setDepartment() desk.Command {
 			Notice:          rarely(s, "Welcome"),
 			ClosedNotice:    rarely(s, "Closed"),
 			OutageNotice:    rarely(s, "The catalogue is down"),
+			OutageUntil:     maybe(s, s.now.Add(time.Hour)),
+			ShowsDayNames:   s.flip(),
+			UnansweredText:  rarely(s, "Call us"),
+			AfterChatText:   rarely(s, "Goodbye"),
+			FormIntro:       rarely(s, "Ask us anything"),
+			ReceiptText:     rarely(s, "Thank you"),
+			EmailFooter:     rarely(s, "Example Library"),
 			PartnerLabel:    partnerLabel,
 			PartnerURL:      partnerURL,
 			AnswerWithin:    rarely(s, s.upTo(8)),
@@ -85,6 +93,8 @@ func (s *simulation) setDepartment() desk.Command {
 func (s *simulation) setSetting() desk.Command {
 	setting := oneOf(s, []desk.Setting{
 		{Name: desk.NameSetting, Value: "Example Library"},
+		{Name: desk.WebsiteSetting, Value: "https://library.example"},
+		{Name: desk.PrivacySetting, Value: "https://library.example/privacy"},
 		{Name: desk.AddressSetting, Value: "https://ask.library.example"},
 		{Name: desk.DeadlineSetting, Value: "10s"},
 		{Name: desk.CampusOnlySetting, Value: desk.SettingOn},

@@ -138,7 +138,7 @@ func TestSettings(t *testing.T) {
 	var b strings.Builder
 	b.WriteString("| Name | Description | Values | Default | Page |\n| --- | --- | --- | --- | --- |\n")
 	pages := map[string]string{
-		"": "", "/nodes": "**Nodes**", "/departments": "**Departments**", "/libraries": "**Libraries**", "/urgent": "**Calls for help**",
+		"": "", "/details": "**Library details**", "/nodes": "**Nodes**", "/departments": "**Departments**", "/libraries": "**Libraries**", "/urgent": "**Calls for help**",
 		"/widget": "**Widget**", "/figures": "**Statistics**", "/devices#alerts": "**Your account**",
 		"/mail-accounts": "**Mail accounts**", "/people": "**Staff**", "/setup": "**Set-up**", "/bans#campus": "**Bans**", "/erase": "**Erase patron data**",
 	}
