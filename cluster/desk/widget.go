@@ -19,7 +19,7 @@ const (
 )
 
 // Widget holds a department's choices on the Widget page. The patron pages use Text, Color,
-// Logo and the contact details. The other fields only go into the embed code.
+// Logo and the contact details. The other fields are served with the embed scripts.
 type Widget struct {
 	Department string `departure:"own"`
 	Text       string // button text and chat heading; "" = the defaults

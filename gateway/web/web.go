@@ -94,6 +94,8 @@ type Server struct {
 
 	missingPage func(http.ResponseWriter, *http.Request, *Problem) error // see SetMissingPage
 
+	embedSettings func(context.Context, string) (ui.EmbedSettings, error) // see SetEmbedSettings
+
 	stopping context.Context // ends when the server begins to shut down
 	stop     context.CancelFunc
 	streams  sync.WaitGroup
@@ -225,11 +227,11 @@ func (s *Server) routes() {
 
 	s.Patron().Mount(
 		Public("GET /assets/", SmallBody, HighRate(), assets),
-		Public("GET /widget.js", SmallBody, HighRate(), assets),
+		Public("GET /widget.js", SmallBody, HighRate(), s.embedScript),
 		Public("GET /panel.js", SmallBody, HighRate(), assets),
 		Public("GET /invite.js", SmallBody, HighRate(), assets),
-		Public("GET /inline.js", SmallBody, HighRate(), assets),
-		Public("GET /faq.js", SmallBody, HighRate(), assets),
+		Public("GET /inline.js", SmallBody, HighRate(), s.embedScript),
+		Public("GET /faq.js", SmallBody, HighRate(), s.embedScript),
 		Public("/api/", SmallBody, PageRate(), s.noRoute),
 		Public("/", SmallBody, PageRate(), s.noRoute),
 	)

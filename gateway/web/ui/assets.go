@@ -63,36 +63,41 @@ func (p *Pages) Assets() http.Handler {
 			return
 		}
 
-		h := w.Header()
-		h.Set("Content-Type", a.mime)
-
-		// Other sites load the widget's script. Pages with a Cross-Origin-Embedder-Policy need the
-		// first header, and ES modules need CORS.
-		h.Set("Cross-Origin-Resource-Policy", "cross-origin")
-		h.Set("Access-Control-Allow-Origin", "*")
 		if a.hashed {
-			h.Set("Cache-Control", "public, max-age=31536000, immutable")
+			a.serve(w, r, "public, max-age=31536000, immutable")
 		} else {
-			h.Set("Cache-Control", "public, max-age=300")
+			a.serve(w, r, "public, max-age=300")
 		}
-
-		if strings.HasPrefix(a.mime, "text/javascript") {
-			// These headers are meant for documents. The CSP lists every node, and would add a
-			// quarter to the size of the widget's script.
-			h.Del("Content-Security-Policy")
-			h.Del("Permissions-Policy")
-		}
-
-		data := a.data
-		tag := a.etag
-		h.Add("Vary", "Accept-Encoding")
-		if strings.Contains(r.Header.Get("Accept-Encoding"), "gzip") && a.gzipped() != nil {
-			h.Set("Content-Encoding", "gzip")
-			data = a.gzipped()
-			tag = a.etag + "-gz"
-		}
-
-		h.Set("ETag", `"`+tag+`"`)
-		http.ServeContent(w, r, "", time.Time{}, bytes.NewReader(data))
 	})
+}
+
+// serve writes the asset, or 304 if the client has it.
+func (a asset) serve(w http.ResponseWriter, r *http.Request, cacheControl string) {
+	h := w.Header()
+	h.Set("Content-Type", a.mime)
+	h.Set("Cache-Control", cacheControl)
+
+	// Other sites load the widget's script. Pages with a Cross-Origin-Embedder-Policy need the
+	// first header, and ES modules need CORS.
+	h.Set("Cross-Origin-Resource-Policy", "cross-origin")
+	h.Set("Access-Control-Allow-Origin", "*")
+
+	if strings.HasPrefix(a.mime, "text/javascript") {
+		// These headers are meant for documents. The CSP lists every node, and would add a
+		// quarter to the size of the widget's script.
+		h.Del("Content-Security-Policy")
+		h.Del("Permissions-Policy")
+	}
+
+	data := a.data
+	tag := a.etag
+	h.Add("Vary", "Accept-Encoding")
+	if strings.Contains(r.Header.Get("Accept-Encoding"), "gzip") && a.gzipped() != nil {
+		h.Set("Content-Encoding", "gzip")
+		data = a.gzipped()
+		tag = a.etag + "-gz"
+	}
+
+	h.Set("ETag", `"`+tag+`"`)
+	http.ServeContent(w, r, "", time.Time{}, bytes.NewReader(data))
 }

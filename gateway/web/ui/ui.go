@@ -25,6 +25,7 @@ package ui
 //go:generate cp src/staff/manifest.webmanifest src/staff/icon.svg src/staff/icon.png dist
 
 import (
+	"bytes"
 	"fmt"
 	"html/template"
 	"io/fs"
@@ -43,6 +44,9 @@ type Pages struct {
 	languages *locale.Set
 	assets    map[string]asset  // by URL path
 	names     map[string]string // plain name ("chat.js") to URL path
+
+	unconfigured map[string][]byte // embed scripts with their settingsPlaceholder, by URL path
+	configured   sync.Map          // scriptKey → configuredScript, see scriptWith
 }
 
 // New returns the pages. Their files are parsed and compressed once per process.
@@ -91,6 +95,7 @@ func (p *Pages) asset(name string) (string, error) {
 // (widget.js, icon.svg) at the root with an ETag.
 func (p *Pages) loadAssets() error {
 	p.assets = make(map[string]asset)
+	p.unconfigured = make(map[string][]byte)
 	entries, err := fs.ReadDir(files, "dist")
 	if err != nil {
 		return fmt.Errorf("read assets: %w", err)
@@ -117,6 +122,11 @@ func (p *Pages) loadAssets() error {
 			url = "/assets/" + e.Name()
 			plain = stem[:i] + ext
 			hashed = true
+		}
+
+		if bytes.Contains(data, []byte(settingsPlaceholder)) {
+			p.unconfigured[url] = data
+			data = bytes.ReplaceAll(data, []byte(settingsPlaceholder), []byte("null"))
 		}
 
 		p.names[plain] = url

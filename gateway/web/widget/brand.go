@@ -24,7 +24,7 @@ func (s *Service) frame(ctx context.Context, v departmentView, locale string, pa
 	err := s.store.View(ctx, desk.Actor{}, func(r desk.Reader) error {
 		b.Name = r.Setting(desk.NameSetting)
 		b.Helpline = r.Helpline(v.ID)
-		b.Color = r.Setting(desk.ColorSetting)
+		b.Color = v.color(r.Setting(desk.ColorSetting))
 		return nil
 	})
 	if err != nil {
@@ -34,14 +34,12 @@ func (s *Service) frame(ctx context.Context, v departmentView, locale string, pa
 	if l := v.Library; l != nil {
 		b.Name = l.Name
 		b.Site = l.URL
-		b.Color = cmp.Or(l.Color, b.Color)
 	}
 
 	if s.cfg.Trial {
 		b.Name = s.server.Pages().Texts(locale)["trial"] + " · " + b.Name
 	}
 
-	b.Color = cmp.Or(v.widget.Color, b.Color)
 	b.Logo = v.logoPath()
 
 	f := s.server.Pages().Frame(b, locale, pageURL)
@@ -62,6 +60,12 @@ func mainWebsite(sites []string) string {
 
 	length := func(site string) int { return len(strings.TrimPrefix(egress.HostOf(site), "www.")) }
 	return slices.MinFunc(sites, func(a, b string) int { return length(a) - length(b) })
+}
+
+// color returns the department's own colour, or else its library's, or else deskColor.
+func (v departmentView) color(deskColor string) string {
+	library := cmp.Or(v.Library, &libraryView{})
+	return cmp.Or(v.widget.Color, library.Color, deskColor)
 }
 
 // logoPath returns the path of the department's logo, or "" if it has none. The path contains the

@@ -11,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 
@@ -24,6 +25,7 @@ import (
 type website struct {
 	*testDesk
 	url      string
+	mu       sync.Mutex        // guards pages once a browser is loading them
 	pages    map[string]string // by path; DESK stands for the desk's address
 	policy   string            // its Content-Security-Policy
 	reported string            // its Content-Security-Policy-Report-Only
@@ -44,7 +46,9 @@ func newWebsite(t *testing.T, apart bool) *website {
 			return
 		}
 
+		site.mu.Lock()
 		page, ok := site.pages[r.URL.Path]
+		site.mu.Unlock()
 		if !ok {
 			data, err := os.ReadFile(filepath.Join("testdata/sites", filepath.Base(r.URL.Path)+".html"))
 			page = string(data)

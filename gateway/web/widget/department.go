@@ -42,6 +42,7 @@ type departmentView struct {
 	replaces      []string // IDs of archived departments whose links lead here
 	spareCapacity bool
 	noTranscripts bool
+	deskColor     string
 	widget        desk.Widget
 	form          formSettings
 	partner       ui.PartnerService
@@ -110,6 +111,7 @@ func (s *Service) departmentViews(ctx context.Context) (departmentViews, error) 
 				removed:    !rd.TakesQuestions(f.ID),
 
 				spareCapacity: f.SpareCapacity,
+				deskColor:     rd.Setting(desk.ColorSetting),
 				widget:        rd.Widget(f.ID),
 				form:          readFormSettings(rd, f.ID),
 				partner:       readPartnerService(rd, f.ID),

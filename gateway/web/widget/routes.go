@@ -35,6 +35,7 @@ type route struct {
 // mount registers the route tables on the patron host.
 func (s *Service) mount() {
 	s.server.SetMissingPage(s.missingPage)
+	s.server.SetEmbedSettings(s.embedSettings)
 
 	mux := s.server.Patron()
 	for _, rt := range s.apiRoutes() {

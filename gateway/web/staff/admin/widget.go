@@ -128,6 +128,7 @@ func (p *Pages) showWidget(
 		return err
 	}
 
+	saved := data.Widget
 	_ = applyWidgetOptions(&data.Widget, values) // SaveWidget reports the invalid ones
 	data.URL = strings.TrimSuffix(p.Frame.PatronURL(p.deps.ChatURL), "/")
 	data.Languages = languageChoices(data.Locale)
@@ -138,7 +139,12 @@ func (p *Pages) showWidget(
 		}
 	}
 
-	data.Codes = newEmbedCodes(data.URL, data.Widget)
+	if data.CanSave {
+		data.Codes = savedEmbedCodes(data.URL, saved)
+	} else {
+		data.Codes = attributeEmbedCodes(data.URL, data.Widget)
+	}
+
 	if formErr != nil {
 		data.TypedInvite = form.Line(values.Get("invite"))
 		data.TypedOffset = form.Line(values.Get("offset"))

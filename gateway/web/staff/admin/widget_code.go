@@ -20,8 +20,24 @@ type embedCodes struct{ Button, Inline, Search string }
 // embedAttribute is a data- attribute of an embed code. It is omitted if it has the default value.
 type embedAttribute struct{ name, value, defaultValue string }
 
-// newEmbedCodes returns the embed codes for a widget. widgetsetup.ts must generate identical code.
-func newEmbedCodes(baseURL string, w desk.Widget) embedCodes {
+// savedEmbedCodes returns embed codes whose scripts are served with the department's saved widget.
+func savedEmbedCodes(baseURL string, w desk.Widget) embedCodes {
+	tag := func(script string) string {
+		src := baseURL + script + "?for=" + url.QueryEscape(w.Department)
+		return scriptTag(src, embedAttribute{"department", w.Department, ""})
+	}
+
+	noscript := noscriptLink(baseURL, w)
+	return embedCodes{
+		Button: tag("/widget.js") + noscript,
+		Inline: tag("/inline.js") + noscript,
+		Search: tag("/faq.js"),
+	}
+}
+
+// attributeEmbedCodes returns embed codes that carry a widget's options as attributes, for users who
+// cannot save them. widgetsetup.ts must generate identical code.
+func attributeEmbedCodes(baseURL string, w desk.Widget) embedCodes {
 	side := "right"
 	if w.Left {
 		side = "left"
@@ -44,18 +60,23 @@ func newEmbedCodes(baseURL string, w desk.Widget) embedCodes {
 		{"invite-text", w.InviteText, ""},
 	}...)
 
-	chat := baseURL + "/chat/" + url.PathEscape(w.Department)
-	if w.Locale != "" {
-		chat += "?lang=" + w.Locale
-	}
-	label := cmp.Or(w.Text, locale.Get(locale.Match(w.Locale)).Button["open"])
-	noscript := fmt.Sprintf("\n<noscript><a href=\"%s\">%s</a></noscript>", html.EscapeString(chat), html.EscapeString(label))
-
+	noscript := noscriptLink(baseURL, w)
 	return embedCodes{
 		Button: button + noscript,
 		Inline: scriptTag(baseURL+"/inline.js", department, language) + noscript,
 		Search: scriptTag(baseURL+"/faq.js", department, color, language),
 	}
+}
+
+// noscriptLink returns a line with a link to the chat page, for browsers without JavaScript.
+func noscriptLink(baseURL string, w desk.Widget) string {
+	chat := baseURL + "/chat/" + url.PathEscape(w.Department)
+	if w.Locale != "" {
+		chat += "?lang=" + w.Locale
+	}
+
+	label := cmp.Or(w.Text, locale.Get(locale.Match(w.Locale)).Button["open"])
+	return fmt.Sprintf("\n<noscript><a href=\"%s\">%s</a></noscript>", html.EscapeString(chat), html.EscapeString(label))
 }
 
 func scriptTag(src string, attributes ...embedAttribute) string {

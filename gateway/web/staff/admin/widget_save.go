@@ -61,7 +61,7 @@ func (p *Pages) SaveWidget(w http.ResponseWriter, r *http.Request, who *session.
 		return p.showWidget(w, r, who, widgetData{}, err)
 	}
 
-	const saved = "Saved. To update the button and the invitation on your website, paste the embed code again."
+	const saved = "Saved. Your website shows the changes within a minute, if its embed code has “?for=”."
 	return p.Done(w, r, widgetPagePath(department), saved)
 }
 

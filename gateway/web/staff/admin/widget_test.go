@@ -19,41 +19,81 @@ func onSite(t *testing.T) *stafftest.Library {
 	return stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Admin.ChatURL = "https://chat.desk.example" })
 }
 
-func TestWidgetCode(t *testing.T) {
+// Lena leads Reference, so she cannot save Digital Learning's widget.
+func TestWidgetCodeWithAttributes(t *testing.T) {
 	l := onSite(t)
 	for query, want := range map[string]string{
-		"":                                   `data-department="reference" async`,
-		"?department=digital&side=left":      `data-department="digital" data-side="left" async`,
-		"?color=%23FFCC00&language=fr":       `data-department="reference" data-color="#ffcc00" data-locale="fr" async`,
-		"?offset=90&language=fr":             `data-department="reference" data-offset="90" data-locale="fr" async></script> <noscript><a href="https://chat.desk.example/chat/reference?lang=fr">Discuter avec nous</a></noscript>`,
-		"?offset=-5":                         `data-department="reference" async`,
-		"?color=red&side=%22%3E&department=": `data-department="reference" async`,
-		"?department=%22%3E%3Cb%3E":          `data-department="reference" async`,
+		"":                             `async`,
+		"&side=left":                   `data-side="left" async`,
+		"&color=%23FFCC00&language=fr": `data-color="#ffcc00" data-locale="fr" async`,
+		"&offset=90&language=fr":       `data-offset="90" data-locale="fr" async></script> <noscript><a href="https://chat.desk.example/chat/digital?lang=fr">Discuter avec nous</a></noscript>`,
+		"&offset=-5":                   `async`,
+		"&color=red&side=%22%3E":       `async`,
 	} {
-		p := l.As("lena").Get("/widget" + query)
-		if code := `<script src="https://chat.desk.example/widget.js" ` + want; p.Status != http.StatusOK || !strings.Contains(p.Text(), code) {
+		p := l.As("lena").Get("/widget?department=digital" + query)
+		if code := `<script src="https://chat.desk.example/widget.js" data-department="digital" ` + want; p.Status != http.StatusOK || !strings.Contains(p.Text(), code) {
 			t.Errorf("%s: status = %d, want 200 and the embed code %s", query, p.Status, code)
 		}
+	}
+
+	l.As("rosa").PostAndFollow("/widget", "department", "digital", "text", ` Ask  "us" `, "color", "#7A1F3D", "invite", "30")
+	p := l.As("lena").Get("/widget?department=digital")
+	p.AssertContains(t, http.StatusOK, "don’t follow the saved settings",
+		`data-color="#7a1f3d" data-invite="30" async`,
+		`/inline.js" data-department="digital" async`,
+		`/faq.js" data-department="digital" data-color="#7a1f3d" async`)
+	const escaped = "data-text=&#34;Ask &amp;#34;us&amp;#34;&#34;" // for the attribute, then for this page
+	if !strings.Contains(p.Body, escaped) {
+		t.Errorf("page = %s, want it to contain %s", p.Body, escaped)
+	}
+}
+
+// assertSavedCodes checks that the three embed codes refer to Reference's saved settings.
+func assertSavedCodes(t *testing.T, p stafftest.Page, status int) {
+	t.Helper()
+	for _, script := range []string{"widget.js", "inline.js", "faq.js"} {
+		p.AssertContains(t, status, `<script src="https://chat.desk.example/`+script+`?for=reference" data-department="reference" async>`)
+	}
+}
+
+func TestWidgetCode(t *testing.T) {
+	lena := onSite(t).As("lena")
+	for _, query := range []string{"", "?color=%23FFCC00&language=fr&side=left", "?department=", "?department=%22%3E%3Cb%3E"} {
+		assertSavedCodes(t, lena.Get("/widget"+query), http.StatusOK)
+	}
+}
+
+func TestWidgetLeadsToTexts(t *testing.T) {
+	lena := onSite(t).As("lena")
+	lena.Get("/settings?q=chat+title").AssertContains(t, http.StatusOK, "Appearance, embed code")
+
+	path, field, _ := strings.Cut(lena.Get("/widget").LinkTo("greeting and other texts for patrons"), "#")
+	if path != "/departments/reference" || !strings.Contains(lena.Get(path).Body, `id="`+field+`" name="notice"`) {
+		t.Errorf("the link leads to %s#%s, want Reference's greeting", path, field)
 	}
 }
 
 func TestSaveWidget(t *testing.T) {
 	l := onSite(t)
 	lena := l.As("lena")
-	lena.PostAndFollow("/widget", "department", "reference", "text", ` Ask  "us" `, "color", "#7A1F3D", "invite", "30").
+	lena.PostAndFollow("/widget", "department", "reference", "text", ` Ask  us `, "color", "#7A1F3D", "invite", "30").
 		AssertContains(t, http.StatusOK, "Saved.")
-	l.As("rosa").Get("/widget").AssertContains(t, http.StatusOK,
-		`data-color="#7a1f3d" data-invite="30" async`,
-		`/inline.js" data-department="reference" async`,
-		`/faq.js" data-department="reference" data-color="#7a1f3d" async`)
-	const escaped = "data-text=&#34;Ask &amp;#34;us&amp;#34;&#34;" // for the attribute, then for this page
-	if got := lena.Get("/widget").Body; !strings.Contains(got, escaped) {
-		t.Errorf("page = %s, want it to contain %s", got, escaped)
+
+	p := l.As("rosa").Get("/widget")
+	assertSavedCodes(t, p, http.StatusOK)
+	for field, want := range map[string]string{"text": "Ask us", "color": "#7a1f3d", "invite": "30"} {
+		if got := p.Value(field); got != want {
+			t.Errorf("%s = %q, want %q", field, got, want)
+		}
 	}
 	lena.Get("/widget?department=digital").AssertContains(t, http.StatusOK, `widget.js" data-department="digital" async`)
 
-	p := lena.Post("/widget", "department", "reference", "text", "Help", "invite", "soon")
-	p.AssertContains(t, http.StatusUnprocessableEntity, "Enter up to 3600 seconds", `data-text="Help"`)
+	p = lena.Post("/widget", "department", "reference", "text", "Help", "invite", "soon")
+	p.AssertContains(t, http.StatusUnprocessableEntity, "Enter up to 3600 seconds", ">Ask us</a></noscript>")
+	assertSavedCodes(t, p, http.StatusUnprocessableEntity)
+	if got := p.Value("text"); got != "Help" {
+		t.Errorf("the refused form's text = %q, want Help", got)
+	}
 	for field, typed := range map[string]string{"invite": "30s", "offset": "9999"} {
 		page := lena.Post("/widget", "department", "reference", field, typed)
 		if want := `name="` + field + `" value="` + typed + `"`; !strings.Contains(page.Body, want) {
@@ -149,7 +189,7 @@ func TestBrowserWidget(t *testing.T) {
 	l := onSite(t)
 	b := l.Browse(t)
 	b.SignIn("lena")
-	b.Open("/widget")
+	b.Open("/widget?department=digital") // which she cannot save
 
 	const seen = `(() => {
 		const button = document.querySelector("#preview > div").shadowRoot.querySelector(".edge");
@@ -161,7 +201,7 @@ func TestBrowserWidget(t *testing.T) {
 		b.EvalStrings(`(() => { const e = document.querySelector("#` + field + `"); e.value = "` + value + `"; e.dispatchEvent(new Event("input", {bubbles: true})); return [] })()`)
 	}
 
-	if got, want := b.EvalStrings(seen), []string{"Chat with us", "rgb(29, 92, 99)", "rgb(255, 255, 255)", "false", `" data-department="reference" async></script>`, `<noscript><a href="https://chat.desk.example/chat/reference">Chat with us</a></noscript>`}; !slices.Equal(got, want) {
+	if got, want := b.EvalStrings(seen), []string{"Chat with us", "rgb(29, 92, 99)", "rgb(255, 255, 255)", "false", `" data-department="digital" async></script>`, `<noscript><a href="https://chat.desk.example/chat/digital">Chat with us</a></noscript>`}; !slices.Equal(got, want) {
 		t.Errorf("embed code = %q, want %q", got, want)
 	}
 
@@ -169,10 +209,22 @@ func TestBrowserWidget(t *testing.T) {
 	choose("side", "left")
 	choose("offset", "90")
 	choose("language", "es")
-	if got, want := b.EvalStrings(seen), []string{"Chatea con nosotros", "rgb(255, 204, 0)", "rgb(0, 0, 0)", "true", `" data-department="reference" data-color="#ffcc00" data-side="left" data-offset="90" data-locale="es" async></script>`, `<noscript><a href="https://chat.desk.example/chat/reference?lang=es">Chatea con nosotros</a></noscript>`}; !slices.Equal(got, want) {
+	if got, want := b.EvalStrings(seen), []string{"Chatea con nosotros", "rgb(255, 204, 0)", "rgb(0, 0, 0)", "true", `" data-department="digital" data-color="#ffcc00" data-side="left" data-offset="90" data-locale="es" async></script>`, `<noscript><a href="https://chat.desk.example/chat/digital?lang=es">Chatea con nosotros</a></noscript>`}; !slices.Equal(got, want) {
 		t.Errorf("embed code = %q, want %q", got, want)
 	}
 	b.Screenshot("widget chosen")
+
+	// Where she can save, only the preview follows the form.
+	b.Open("/widget")
+	choose("button-text", "Ask us")
+	choose("color", "#ffcc00")
+	want := []string{
+		"Ask us", "rgb(255, 204, 0)", "rgb(0, 0, 0)", "false", `?for=reference" data-department="reference" async></script>`,
+		`<noscript><a href="https://chat.desk.example/chat/reference">Chat with us</a></noscript>`,
+	}
+	if got := b.EvalStrings(seen); !slices.Equal(got, want) {
+		t.Errorf("embed code = %q, want %q", got, want)
+	}
 }
 
 func TestPagesColor(t *testing.T) {
@@ -181,7 +233,11 @@ func TestPagesColor(t *testing.T) {
 	if p := l.As("lena").Get("/widget"); strings.Contains(p.Body, "/settings/pages.color") {
 		t.Error("a lead is offered an admin-only setting")
 	}
-	rosa.PostAndFollow("/settings/pages.color", "value", "#7A1F3D").AssertContains(t, http.StatusOK, "now use your colour", `data-color="#7a1f3d"`)
+	p := rosa.PostAndFollow("/settings/pages.color", "value", "#7A1F3D")
+	p.AssertContains(t, http.StatusOK, "now use your colour")
+	if got := p.Value("color"); got != "#7a1f3d" {
+		t.Errorf("the button's colour = %q, want the desk's", got)
+	}
 	rosa.PostAndFollow("/settings/pages.color", "value", "#7A1F3D", "usual", "1").AssertContains(t, http.StatusOK, "default colour")
 	rosa.PostAndFollow("/settings/pages.color", "value", "url(evil)").AssertContains(t, http.StatusOK, "Nothing was changed")
 }

@@ -41,7 +41,7 @@ func settingGroups() []settingGroup {
 				"closed time zone notice outage partner service co-operative queue answer response target sla overdue quote " +
 					"read scale pre-chat questions topics locations routing fallback close answered tickets automatically",
 			},
-			{"/widget", "Widget", "Appearance, embed code and allowed websites", lead, "chat button colour color language embed logo invitation proactive inline libguides"},
+			{"/widget", "Widget", "Appearance, embed code and allowed websites", lead, "chat button text title heading colour color language embed logo invitation proactive inline libguides"},
 			{"/mail-accounts", "Mail accounts", "The mailboxes that tickets come from", admin, "email imap smtp microsoft google gmail outlook"},
 			{"/sms", "SMS", "The numbers that patrons can text", admin, "text message phone twilio kannel"},
 		}},

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// The Widget page: updates the preview and the embed codes while the form is edited. The server
-// generates the same codes in widget_code.go.
+// The Widget page: updates the preview while the form is edited and, for users who cannot save it,
+// the embed codes. The server generates the same codes in widget_code.go.
 
 import { $, setText } from "../shared/dom";
 import { Bubble } from "../website/bubble";
@@ -34,6 +34,8 @@ function scriptTag(file: string, options: Record<string, string>): string {
 }
 
 function updateCodes(): void {
+  if (form.method === "post") return; // the codes refer to the saved settings
+
   const department = value("department");
   const locale = value("language");
   const chat = `${url}/chat/${encodeURIComponent(department)}${locale && `?lang=${locale}`}`;

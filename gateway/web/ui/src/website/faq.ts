@@ -8,6 +8,7 @@ import { embedOnce } from "./container";
 import { choose, type Languages } from "./language";
 import { takesWhite } from "./launcher";
 import { option, warnMisspelt } from "./options";
+import { attachSettings, requestedDepartment } from "./settings";
 import { addStyles } from "./styles";
 import { warnInvalid } from "./warn";
 
@@ -62,8 +63,10 @@ async function checkDepartment(origin: string, department: string): Promise<void
 function start(script: HTMLScriptElement): void {
   warnMisspelt(script);
   const origin = new URL(script.src).origin;
-  const department = script.dataset["department"] ?? "";
-  const { tag, wish: lang } = choose(texts, script.dataset["locale"]);
+  // A search box without ?for= takes these two from its attributes only, not from window.refdesk.
+  const chosen = (name: "department" | "locale"): string => (requestedDepartment(script) === null ? (script.dataset[name] ?? "") : option(script, name));
+  const department = chosen("department");
+  const { tag, wish: lang } = choose(texts, chosen("locale"));
   const say = texts[tag]!;
   const found = (n: number) => (say["found:" + new Intl.PluralRules(tag).select(n)] ?? say.found).replace("{n}", String(n));
   const keep = `lang=${encodeURIComponent(lang)}` + (department ? `&department=${encodeURIComponent(department)}` : "");
@@ -177,6 +180,7 @@ function start(script: HTMLScriptElement): void {
 
 const script = document.currentScript;
 if (script instanceof HTMLScriptElement) {
+  attachSettings(script);
   if (script.isConnected && document.body?.contains(script)) start(script);
   else {
     // A script in the head has no place for a field: put it at the end of the page.

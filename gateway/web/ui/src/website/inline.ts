@@ -14,6 +14,7 @@ import { remember, wasInvited } from "./memory";
 import { makeTitleBadge } from "./news";
 import { option, rawOption, warnMisspelt } from "./options";
 import { whyRefused } from "./refusal";
+import { attachSettings } from "./settings";
 import { warnOnce } from "./warn";
 
 declare const __PANEL_TEXTS__: Languages<typeof button>;
@@ -167,6 +168,7 @@ function start(script: HTMLScriptElement): void {
 
 const script = document.currentScript;
 if (script instanceof HTMLScriptElement) {
+  attachSettings(script);
   if (document.body) start(script);
   else addEventListener("DOMContentLoaded", () => start(script));
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// The proactive invitation. The widget loads it only if data-invite is set. It is shown at most
+// The proactive invitation. The widget loads it only if it is turned on. It is shown at most
 // once per tab, never takes the focus, and creates no chat.
 
 import { isEscape } from "../shared/dom";

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // The options of the embed codes: data- attributes of the script, or properties of the page's
-// global `refdesk` object. An invalid value is logged and replaced by the default.
+// global `refdesk` object, or else the saved settings. An invalid value is logged and ignored.
 
+import { requestedDepartment, type Settings, settingsFor } from "./settings";
 import { warnInvalid, warnOnce } from "./warn";
 
 const names = [
@@ -44,8 +45,8 @@ export function rawOption(script: Script, name: Option): [string | undefined, un
   return [script?.dataset[name], page?.[name]];
 }
 
-/** Returns an option's value, or "" if it is missing or invalid. */
-export function option(script: Script, name: Option): string {
+/** Returns the value that the script's tag or the page gives an option, or "" if it is missing or invalid. */
+export function pageOption(script: Script, name: Option): string {
   const [ofScript, ofPage] = rawOption(script, name);
   const value = String(ofScript ?? ofPage ?? "").trim();
   const rule = rules[name];
@@ -53,6 +54,18 @@ export function option(script: Script, name: Option): string {
 
   warnInvalid(name, value, rule[1]);
   return "";
+}
+
+/** Returns the saved settings that apply to a script, if any. */
+export function savedSettings(script: Script): Settings | undefined {
+  return settingsFor(script, pageOption(script, "department"));
+}
+
+/** Returns an option's value, or "" if it has none. */
+export function option(script: Script, name: Option): string {
+  // The URL names the department even if the desk could not read its settings.
+  const saved = name === "department" ? requestedDepartment(script) : savedSettings(script)?.[name];
+  return pageOption(script, name) || String(saved ?? "").trim();
 }
 
 /** Logs attributes that look like misspelt options. Others may belong to the site's own tools. */

@@ -10,8 +10,9 @@
 import { choose, type Languages } from "./language";
 import { dress, launcher, type Launcher, ownColor } from "./launcher";
 import { mark } from "./memory";
-import { type Option, option, rawOption, type Script, warnMisspelt } from "./options";
+import { type Option, option, pageOption, rawOption, savedSettings, type Script, warnMisspelt } from "./options";
 import { findPlace } from "./place";
+import { attachSettings } from "./settings";
 
 declare const __BUTTON_NAMES__: Languages<string>;
 const names = __BUTTON_NAMES__;
@@ -61,13 +62,25 @@ function start(script: Script): void {
   if (there) return there.adopt?.(script);
   const origin = new URL(text("url") || script!.src).origin;
   const page = `${origin}/chat${department && "/" + encodeURIComponent(department)}`;
+  const address = location.href;
 
+  /** Reports whether this button has a chat, or with any, whether a cookie or the page's address tells of one. */
+  const hasChat = (any?: boolean) => {
+    try {
+      return (any && (address + document.cookie).includes(mark)) || sessionStorage.getItem(memory) !== null;
+    } catch {
+      return false; // storage is forbidden
+    }
+  };
   /** Returns the language, and what the button says. */
   const words = (others: number) => {
     const { tag, wish } = choose(names, text("locale"));
-    const which = text("name") || (others && !text("text") ? department : "");
+    const keepsText: boolean = !!pageOption(script, "text") || hasChat(true);
+    const closedText: string | undefined = keepsText ? undefined : savedSettings(script)?.closedTexts?.[tag];
+    const ownText: string = closedText ? "" : text("text");
+    const which = text("name") || (others && !ownText ? department : "");
     const suffix = which && ": " + which;
-    return { lang: tag, wish, suffix, name: (text("text") || names[tag]!) + suffix };
+    return { lang: tag, wish, suffix, name: (ownText || closedText || names[tag]!) + suffix };
   };
   let gone = false;
   /** Puts a link to the chat's own page in the button's place. */
@@ -105,16 +118,8 @@ function start(script: Script): void {
       const { x, y, width, height } = button.getBoundingClientRect();
       if (!over && document.elementFromPoint(x + width / 2, y + height / 2) !== host) put(2147483000);
     };
-    const me: Button = { ...made, ...words(0), origin, page, address: location.href, memory, setting, settle, onChange: () => undefined };
+    const me: Button = { ...made, ...words(0), origin, page, address, memory, setting, settle, onChange: () => undefined };
 
-    /** Reports whether this button has a chat, or with any, whether a cookie or the page's address tells of one. */
-    const hasChat = (any?: boolean) => {
-      try {
-        return (any && (me.address + document.cookie).includes(mark)) || sessionStorage.getItem(memory) !== null;
-      } catch {
-        return false; // storage is forbidden
-      }
-    };
     const stood = !!script?.isConnected;
     /** Follows the settings and the page, which may both have changed. */
     const refresh = () => {
@@ -206,5 +211,6 @@ function start(script: Script): void {
 }
 
 const script = (document.currentScript ?? document.querySelector('script[src*="/widget.js"]')) as Script;
+attachSettings(script);
 if (document.body) start(script);
 else addEventListener("DOMContentLoaded", () => start(script));
