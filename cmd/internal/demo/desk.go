@@ -65,7 +65,7 @@ func (d Desk) Welcome() string {
 	fmt.Fprintf(&b, "  1. Librarian:  %s\n", d.Staff)
 	fmt.Fprintf(&b, "     Sign in as %s with the password %s, and click Start shift.\n\n",
 		first.account(), first.WebPassword)
-	fmt.Fprintf(&b, "  2. Patron:  %s\n     Click “Chat with us” at the right edge, and ask a question.\n\n", d.HTTP)
+	fmt.Fprintf(&b, "  2. Patron:  %s\n     Click the button in the corner, and ask a question.\n\n", d.HTTP)
 	fmt.Fprintf(&b, "  3. The librarian's page rings. Click Claim and reply.\n\n")
 	b.WriteString(d.consortiumTour())
 	if d.SampleData {

@@ -15,7 +15,7 @@ import (
 
 // firstSteps are the addresses and the account in the steps that the demo prints, in their order.
 var firstSteps = regexp.MustCompile(`(?s)1\. .*?(http://\S+)\s+Sign in as (\S+) with the password (\S+), and click Start shift\..*` +
-	`2\. .*?(http://\S+)\s+Click “Chat with us”.*3\. .*Click Claim and reply`)
+	`2\. .*?(http://\S+)\s+Click the button in the corner.*3\. .*Click Claim and reply`)
 
 // Following the steps that the demo prints leads to an answered chat.
 func TestNewcomer(t *testing.T) {

@@ -74,7 +74,6 @@ func TestBrowserREADMETour(t *testing.T) {
 	r.until("Reference is online", func() error { return checkOnline(http.DefaultClient, r.HTTP) })
 
 	patron := startBrowser(t, r.HTTP)
-	tour.next("Chat with us")
 	patron.openWidget()
 	patron.typeInto("name", "Mia")
 	patron.typeInto("email", "mia@patron.example")
@@ -107,6 +106,11 @@ func TestBrowserREADMETour(t *testing.T) {
 	staff.Do(chromedp.KeyEvent("\r"))
 	staff.wait("a match is highlighted", `/late|fee/i.test(document.querySelector("main mark").textContent)`)
 
+	lead := startBrowser(t, r.Staff)
+	lead.signIn(r.operator(t, "lena"))
+	tour.readLastMonth(lead)
+	tour.changeColor(lead, r)
+
 	if len(tour.labels) > 0 {
 		t.Errorf("the README's tour continues with %q", tour.labels)
 	}
@@ -126,6 +130,33 @@ func (tour *readmeTour) answerByEmail(staff *browser, r *runningDemo) {
 	staff.typeInto("text", "Thank you!")
 	staff.click(`document.querySelector("main form .main")`)
 	staff.wait("the answer is threaded", `document.querySelector(".entry.staff ~ .entry.patron").textContent.includes("Thank you!")`)
+}
+
+func (tour *readmeTour) readLastMonth(lead *browser) {
+	tour.click(lead, "Statistics")
+	lead.click(`document.querySelector(".stats-toolbar summary")`)
+	tour.click(lead, "Last month")
+	lead.wait("last month has questions", `/from=[\d-]+-01&/.test(location.search) && parseInt(document.querySelector(".stats-number").textContent) > 0`)
+}
+
+func (tour *readmeTour) changeColor(lead *browser, r *runningDemo) {
+	tour.click(lead, "Settings")
+	tour.click(lead, "Widget")
+	tour.next("Colour")
+	lead.wait("the colour is chosen", `[...document.querySelectorAll("label")].find((e) => e.textContent === "Colour").control.value = "#7a1f3d"`)
+	tour.next("Save")
+	lead.clickLabelled(".save-bar button", "Save")
+	lead.waitText("Saved.")
+
+	client := newWebClient(tour.t)
+	testenv.Eventually(tour.t, "the script has the colour", func() bool {
+		return strings.Contains(string(client.get(r.HTTP+"/widget.js?for=reference")), `"color":"#7a1f3d"`)
+	})
+
+	// Mia's browser may keep the earlier script for a minute. Lena's has none.
+	lead.Do(chromedp.Navigate(r.HTTP))
+	lead.wait("the button has the colour",
+		`getComputedStyle(document.getElementById("refdesk:reference").shadowRoot.querySelector("button")).backgroundColor === "rgb(122, 31, 61)"`)
 }
 
 func waitInOutbox(t *testing.T, r *runningDemo, recipient string) {

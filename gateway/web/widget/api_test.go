@@ -345,7 +345,7 @@ func TestNoQuorum(t *testing.T) {
 func TestPages(t *testing.T) {
 	h := newTestDesk(t, options{demo: true})
 	for path, want := range map[string]string{
-		"/":               `src="/widget.js" data-department="reference"`,
+		"/":               `src="/widget.js?for=reference" data-department="reference"`,
 		"/chat/reference": `"department":"reference"`,
 		"/chat/digital":   "Digital Learning",
 		"/chat/nowhere":   `action="/chat/reference"`,
