@@ -5,10 +5,8 @@ package main
 import (
 	"fmt"
 	"io"
-	"net"
 	"net/netip"
 	"net/url"
-	"path/filepath"
 	"slices"
 	"strings"
 	"text/tabwriter"
@@ -31,6 +29,7 @@ type firstSteps struct {
 	listen      string           // http.listen
 	lookups     []deskurl.Lookup // DNS results for the three hosts; nil if not queried
 	examplesDir string           // directory of sample proxy configurations, if installed
+	nginxDir    string           // directory for nginx's site files
 }
 
 const emailStep = "Add your email address on the Staff page. Without it, the desk can't email you when a backup or anything else fails."
@@ -126,43 +125,6 @@ func (s firstSteps) dnsState() string {
 	}
 
 	return strings.Join(lines, "\n")
-}
-
-// proxyStep explains how to configure the reverse proxy.
-func (s firstSteps) proxyStep() string {
-	if s.examplesDir == "" {
-		step := "Set up the reverse proxy to forward all three host names to " + s.upstream() + ".\n" +
-			"refdesk's docs/proxy directory has complete configurations for nginx, Caddy, Apache and HAProxy."
-		if s.proxyIP != "" {
-			step += "\nAllow only " + s.proxyIP + " to reach that port, because the connection isn't encrypted."
-		}
-		return step
-	}
-	if s.proxyIP != "" {
-		return fmt.Sprintf("Set up the reverse proxy on %s. These are complete configurations for nginx, Caddy, Apache and "+
-			"HAProxy; point yours at port %d of this machine:\n\n%s\n\n"+
-			"Allow only %[1]s to reach that port, because the connection isn't encrypted.", s.proxyIP, portHTTP, indent(s.examplesDir))
-	}
-
-	fill := func(file, to string) string {
-		return indent(fmt.Sprintf(`sed 's/desk\.example/%s/g' %s %s`, s.host, filepath.Join(s.examplesDir, file), to))
-	}
-
-	return "Set up the reverse proxy. For nginx, get a certificate for the three host names first. Caddy does that automatically.\n\n" +
-		fill("nginx.conf", ">/etc/nginx/conf.d/refdesk.conf") + "\n" + indent("nginx -t && systemctl reload nginx") + "\n\n" +
-		fill("Caddyfile", "| cat - /etc/caddy/Caddyfile >/etc/caddy/Caddyfile.new") + "\n" +
-		indent("mv /etc/caddy/Caddyfile.new /etc/caddy/Caddyfile && systemctl reload caddy") + "\n\n" +
-		"If your Caddyfile already had a block of global options, merge it into the new one at the top.\n" +
-		"For Apache, follow the comment in " + filepath.Join(s.examplesDir, "apache.conf") + "."
-}
-
-// upstream names the address to which the reverse proxy forwards requests.
-func (s firstSteps) upstream() string {
-	host, port, _ := net.SplitHostPort(s.listen)
-	if ip, err := netip.ParseAddr(host); host == "" || (err == nil && ip.IsUnspecified()) {
-		return "port " + port + " of this machine"
-	}
-	return "http://" + s.listen
 }
 
 // signInStep explains how to open the one-time link.

@@ -100,6 +100,8 @@ func runInit(ctx context.Context, in *invocation) error {
 	steps.link = link
 	steps.address = machineAddress()
 	steps.examplesDir = proxyExamplesDir()
+	steps.nginxDir = nginxSitesDir("/etc/nginx")
+	steps.listen = o.HTTP
 	if c, err := config.Load(file); err == nil {
 		steps.usesACME = c.TLS.ACME.Email != ""
 		steps.listen = c.HTTP.Listen

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"math"
 	"net/mail"
 	"net/netip"
 	"net/url"
@@ -33,7 +34,7 @@ type initQuestions struct {
 // The ports at which a new desk listens.
 const (
 	portHTTPS = 443
-	portHTTP  = 8080 // behind a reverse proxy
+	portHTTP  = 8080 // behind a reverse proxy, unless it is in use
 )
 
 // ask prompts for every option that was not given as a flag.
@@ -129,7 +130,14 @@ func (q *initQuestions) httpsPortProblem() string {
 
 func (q *initQuestions) askHost(ctx context.Context) error {
 	fmt.Fprintln(q.out, "\nThe desk needs a host name, such as desk.library.example. It doesn't have to exist in DNS yet.")
-	host, err := q.prompter.ask(ctx, "Which name?", q.host, func(s string) (string, string) {
+	defaultHost := q.host
+	if q.Access == setup.Proxy {
+		// The machine's own name is often its website's.
+		defaultHost = ""
+		fmt.Fprintln(q.out, "It must not be a name that the reverse proxy already serves, or the desk would replace that site.")
+	}
+
+	host, err := q.prompter.ask(ctx, "Which name?", defaultHost, func(s string) (string, string) {
 		host, problem := parseHost(s)
 		if problem == "" && q.Access == setup.Direct && !q.hasCustomCA() && !config.Public(host) {
 			problem = "Let's Encrypt won't issue a certificate for " + host + ", because the name can't be reached from the Internet. Type another one."
@@ -191,12 +199,25 @@ func (q *initQuestions) askProxy(ctx context.Context) (err error) {
 		}
 		return ip.String(), ""
 	})
+
+	port := q.freeHTTPPort()
+	q.HTTP = fmt.Sprintf("127.0.0.1:%d", port)
 	if q.proxyIP != "" {
-		q.HTTP = fmt.Sprintf(":%d", portHTTP)
+		q.HTTP = fmt.Sprintf(":%d", port)
 		q.Set = append(q.Set, "http.allow_plain_text_off_loopback=true", "http.trusted_proxies="+q.proxyIP)
 	}
 
 	return err
+}
+
+// freeHTTPPort returns the first port from portHTTP upwards that no other program listens on. The
+// reverse proxy would otherwise publish that program under the desk's names.
+func (q *initQuestions) freeHTTPPort() int {
+	port := portHTTP
+	for port < math.MaxUint16 && errors.Is(q.tryPort(port), syscall.EADDRINUSE) {
+		port++
+	}
+	return port
 }
 
 func (q *initQuestions) askEmail(ctx context.Context) (err error) {

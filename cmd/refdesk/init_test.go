@@ -29,7 +29,13 @@ func runInitQuestions(t *testing.T, answers string, port443 error, o setup.InitO
 	var out bytes.Buffer
 	q := initQuestions{
 		prompter: &prompter{in: bufio.NewReader(strings.NewReader(answers)), out: &out}, InitOptions: &o, given: given,
-		host: "n0.library.example.org", tryPort: func(int) error { return port443 },
+		host: "n0.library.example.org",
+		tryPort: func(port int) error {
+			if port == portHTTPS {
+				return port443
+			}
+			return nil
+		},
 	}
 	err := q.ask(t.Context())
 	return o, out.String(), err
@@ -54,9 +60,14 @@ func TestInitQuestions(t *testing.T) {
 			[]string{`"yes" isn't one of the options`, "only the host name", "That is an IP address", `"desk" isn't a fully qualified host name`, "won't issue a certificate for desk.lan", "Type one email address"},
 		},
 		{
-			"behind a web server that has the port already", "\n\n1\n\n\n\n", syscall.EADDRINUSE,
-			setup.InitOptions{Name: "Library", Access: setup.Proxy, URL: "https://n0.library.example.org", Domain: "n0.library.example.org"},
-			[]string{"[2]", "Port 443 is in use", "[this machine]"},
+			"behind a web server that has the port already", "\n\n1\n\n\ndesk.willowmere.org\n\n", syscall.EADDRINUSE,
+			setup.InitOptions{Name: "Library", Access: setup.Proxy, URL: "https://desk.willowmere.org", Domain: "desk.willowmere.org", HTTP: "127.0.0.1:8080"},
+			[]string{"[2]", "Port 443 is in use", "already serves", "Which name? Type a host name.", "[this machine]"},
+		},
+		{
+			"directly, under the machine's name", "\n\n1\n\nit@willowmere.org\n", nil,
+			setup.InitOptions{Name: "Library", Access: setup.Direct, URL: "https://n0.library.example.org", Domain: "n0.library.example.org", Email: "it@willowmere.org"},
+			[]string{"[n0.library.example.org]"},
 		},
 		{
 			"behind a web server elsewhere", "\n\n2\ndesk.lan\nproxy\n192.0.2.7\n", nil,
@@ -95,6 +106,41 @@ func TestInitQuestions(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestInitSkipsBusyPortsBehindAProxy(t *testing.T) {
+	for answers, want := range map[string]string{
+		"\n\n2\ndesk.lan\n\n":          "127.0.0.1:8082",
+		"\n\n2\ndesk.lan\n192.0.2.7\n": ":8082",
+	} {
+		o := setup.InitDefaults()
+		q := initQuestions{prompter: &prompter{in: bufio.NewReader(strings.NewReader(answers)), out: io.Discard}, InitOptions: &o}
+		q.tryPort = func(port int) error {
+			if port < 8082 {
+				return &os.SyscallError{Syscall: "bind", Err: syscall.EADDRINUSE}
+			}
+			return nil
+		}
+
+		if err := q.ask(t.Context()); err != nil || o.HTTP != want {
+			t.Errorf("answers %q: got %q, %v; want %q", answers, o.HTTP, err, want)
+		}
+	}
+}
+
+func TestNginxSitesDir(t *testing.T) {
+	dir := t.TempDir()
+	if got, want := nginxSitesDir(dir), filepath.Join(dir, "conf.d"); got != want {
+		t.Errorf("without sites-enabled: got %s, want %s", got, want)
+	}
+
+	want := filepath.Join(dir, "sites-enabled")
+	if err := os.Mkdir(want, 0o700); err != nil {
+		t.Fatal(err)
+	}
+	if got := nginxSitesDir(dir); got != want {
+		t.Errorf("got %s, want %s", got, want)
 	}
 }
 
@@ -168,6 +214,7 @@ func TestFirstSteps(t *testing.T) {
 	s := firstSteps{
 		host: "desk.example", file: "/srv/desk/refdesk.toml", link: "https://staff.desk.example/link/x", admin: "admin",
 		address: netip.MustParseAddr("192.0.2.7"), examplesDir: "/usr/share/doc/refdesk/docs/proxy",
+		listen: "127.0.0.1:8080", nginxDir: "/etc/nginx/sites-enabled",
 	}
 	for _, x := range []struct {
 		change func(*firstSteps)
@@ -187,8 +234,18 @@ func TestFirstSteps(t *testing.T) {
 		}, []string{"desk.example already exists", "staff.desk.example is missing", "files.desk.example points to 192.0.2.99", "2. Open port 443"}},
 		{func(s *firstSteps) { s.access, s.address = setup.Direct, netip.Addr{} }, []string{"A      ADDRESS\n", "Replace ADDRESS"}},
 		{func(s *firstSteps) { s.access = setup.Proxy }, []string{
-			`2. Set up the reverse proxy`, `sed 's/desk\.example/desk.example/g' /usr/share/doc/refdesk/docs/proxy/nginx.conf >/etc/nginx/conf.d/refdesk.conf`,
+			`2. Set up the reverse proxy`, `sed 's/desk\.example/desk.example/g' /usr/share/doc/refdesk/docs/proxy/nginx.conf >/etc/nginx/sites-enabled/zz-refdesk.conf`,
 			"3. Start the desk", "4. Open this one-time link", "5. Add your email address",
+		}},
+		{func(s *firstSteps) { s.access, s.listen = setup.Proxy, "127.0.0.1:8090" }, []string{
+			`; s/127\.0\.0\.1:8080/127.0.0.1:8090/' /usr/share/doc/refdesk/docs/proxy/nginx.conf`,
+			`; s/127\.0\.0\.1:8080/127.0.0.1:8090/' /usr/share/doc/refdesk/docs/proxy/Caddyfile`,
+			"caddy adapt", "&& mv ", "apache.conf. The desk listens on 127.0.0.1:8090.",
+		}},
+		{func(s *firstSteps) { s.access, s.listen = setup.Proxy, "0.0.0.0:8090" }, []string{`:8080/127.0.0.1:8090/' `}},
+		{func(s *firstSteps) { s.access, s.listen = setup.Proxy, "[::1]:8080" }, []string{`:8080/[::1]:8080/' `}},
+		{func(s *firstSteps) { s.access, s.listen, s.proxyIP = setup.Proxy, ":8081", "192.0.2.10" }, []string{
+			"point yours at port 8081 of this machine",
 		}},
 		{func(s *firstSteps) { s.access, s.proxyIP = setup.Proxy, "2001:db8::7" }, []string{
 			"AAAA   2001:db8::7\n", "2. Set up the reverse proxy on 2001:db8::7", "Allow only 2001:db8::7", "3. Start",

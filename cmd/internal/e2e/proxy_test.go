@@ -5,6 +5,7 @@ package e2e
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/rand"
 	"crypto/tls"
@@ -38,7 +39,11 @@ type proxy struct {
 }
 
 // proxied is where a proxy listens, and what for.
-type proxied struct{ https, http, desk, cert, key string }
+type proxied struct {
+	https, http, desk, cert, key string
+
+	webroot string // replaces /var/www/html; "" for the proxy's own folder
+}
 
 func proxies() []proxy {
 	return []proxy{
@@ -88,7 +93,7 @@ func (p proxy) serve(t *testing.T, to proxied) (stop func() string) {
 		t.Fatal(err)
 	}
 	folder := t.TempDir()
-	changed, args := p.run(string(text), folder, to)
+	changed, args := p.run(strings.ReplaceAll(string(text), "/var/www/html", cmp.Or(to.webroot, folder)), folder, to)
 	file := filepath.Join(folder, p.file)
 	if err := os.WriteFile(file, []byte(changed), 0o600); err != nil {
 		t.Fatal(err)

@@ -3,11 +3,27 @@
 package node_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
 	"refdesk/cluster/testenv"
 )
+
+// Behind a reverse proxy, XMPP clients get the self-issued certificate until the admin sets another.
+func TestSetupAsksForATrustedXMPPCertificate(t *testing.T) {
+	testenv.Long(t)
+	d := newAgingDesk(t, fmt.Sprintf("xmpp.listen=:%d", testenv.Ports(t, 1)))
+	d.setUpLibrary()
+
+	_, task, _ := strings.Cut(d.staffPage("/setup", nil), "<strong>XMPP clients</strong>")
+	task, _, _ = strings.Cut(task, "</li>")
+	for _, want := range []string{">to do<", "own CA", "configuration#certificate-files"} {
+		if !strings.Contains(task, want) {
+			t.Errorf("got %s, want %q in it", task, want)
+		}
+	}
+}
 
 func TestPagesSayThatXMPPIsLocalOnly(t *testing.T) {
 	testenv.Long(t)

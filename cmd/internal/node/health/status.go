@@ -226,6 +226,7 @@ func (v ClusterView) Nodes(ctx context.Context) (admin.ClusterStatus, error) {
 	}
 
 	out.Untrusted = v.Monitor.Certs.State().SelfIssued && v.Monitor.Config.HTTP.TLSListen != ""
+	out.OwnCA = v.Monitor.Certs.ServesOwnCA()
 	if r.Backup != nil {
 		out.Backup, out.BackedUp = r.Backup.Summary, r.Backup.Place != ""
 	}

@@ -27,6 +27,7 @@ type ClusterStatus struct {
 	Summary      string // one-line health summary
 	Problems     []Problem
 	Untrusted    bool   // the TLS certificate is self-signed
+	OwnCA        bool   // XMPP clients get a certificate from the desk's own CA, and ACME won't replace it
 	Backup       string // status of the nightly backups; "" if not configured
 	BackedUp     bool   // a backup has succeeded
 	Address      string // the cluster's shared address, if any

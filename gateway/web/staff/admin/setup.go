@@ -228,7 +228,7 @@ func (p *Pages) optionalTasks(rd desk.Reader, status ClusterStatus) []setupTask 
 			Done:  faqs > 0,
 			Text:  either(faqs > 0, wording.CountPlain(faqs, "answer")+".", "Patrons are shown answers before they ask. Write some, or import those that you have."),
 		},
-		xmppTask(p.deps.Connect),
+		xmppTask(p.deps.Connect, status.OwnCA),
 		{
 			Name: "Failover", Later: true, Path: "/nodes", Page: "Nodes", Done: voters >= 3,
 			Text: either(voters >= 3, wording.CountPlain(voters, "node")+" vote.",

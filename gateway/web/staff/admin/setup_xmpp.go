@@ -10,12 +10,11 @@ import (
 // defaultXMPPPort is the standard port for client connections (RFC 6120, section 14.7).
 const defaultXMPPPort = 5222
 
-// xmppTask says where the XMPP server listens. It reads only the configuration, so it can't tell
-// whether a firewall lets clients in.
-func xmppTask(c Connect) setupTask {
+// xmppTask says where the XMPP server listens. It can't tell whether a firewall lets clients in.
+// ownCA reports that the certificate is from the desk's own CA.
+func xmppTask(c Connect, ownCA bool) setupTask {
 	t := setupTask{Name: "XMPP clients", Later: true, Path: "/devices#section-clients", Page: "Your account"}
-	requirements := "Clients need the port to be open in your firewall, and a trusted certificate for " + c.Domain +
-		". If a reverse proxy manages that certificate, also set its paths under [tls]."
+	requirements := "Clients need the port to be open in your firewall, and a trusted certificate for " + c.Domain + "."
 
 	switch {
 	case c.Library != "":
@@ -29,6 +28,12 @@ func xmppTask(c Connect) setupTask {
 		t.Text = "The XMPP server is off, so staff can answer only in the browser. "
 	case c.LocalOnly:
 		t.Text = "Staff can also answer from an XMPP client, but the desk listens only on " + c.Listen + ", which other machines can’t reach. "
+	case ownCA:
+		t.Text = "The XMPP server listens on " + c.Listen + ", but clients don’t trust its certificate, which is from the desk’s own CA. " +
+			"They connect past any reverse proxy, so the desk itself needs a trusted certificate for " + c.Domain + "."
+		t.Path = "/help/operations/configuration#certificate-files"
+		t.Page = "Certificate files"
+		return t
 	default:
 		t.Done = true
 		t.Text = "The XMPP server listens on " + c.Listen + ". " + requirements
