@@ -115,7 +115,7 @@ var unaudited = map[string][]desk.Command{
 		&desk.SendMessage{}, &desk.SendStanza{}, &desk.JoinRoom{}, &desk.LeaveRoom{}, &desk.SetRoomSubject{}, &desk.SayInRoom{},
 	},
 	"it is about who is there, and when": {
-		&desk.SetCalendar{}, &desk.SetSpecialHours{}, &desk.SetRota{}, &desk.OfferShift{}, &desk.AnswerShift{}, &desk.SetDuty{}, &desk.NoteActivity{}, &desk.SetAbsence{}, &desk.SetShow{}, &desk.SetPresence{},
+		&desk.SetCalendar{}, &desk.SetSpecialHours{}, &desk.SetRota{}, &desk.OfferShift{}, &desk.AnswerShift{}, &desk.SetDuty{}, &desk.NoteActivity{}, &desk.SetShow{}, &desk.SetPresence{},
 		&desk.EndShift{}, &desk.CloseSession{}, &desk.LoseSession{}, &desk.RingReceived{}, &desk.DeclineRing{}, &desk.ReportHelp{},
 	},
 	"people see on their own page where they are signed in": {
@@ -212,6 +212,7 @@ func auditSteps(now desk.Time) []auditStep {
 		{byAna, &desk.SetProfile{Account: "ana", PublicName: "Ana L."}, "ana changed staff ana"},
 		{byAna, &desk.SetStaffMail{Account: "ana", On: true}, "ana changed tickets by e-mail of ana"},
 		{byAna, &desk.SetQueueSubscriptions{Account: "ana"}, "ana changed queue notifications of ana"},
+		{byAdmin, &desk.SetAbsence{Account: "ana"}, changed("out of office of ana")},
 		{byAdmin, &desk.ChangeSites{Add: []string{"https://library.example"}}, changed("setting sites")},
 		{byAna, &desk.AddDevice{Device: desk.Device{
 			Account:    "ana",

@@ -902,9 +902,12 @@ const (
 	featureHeldMailNotices feature = level14
 )
 
-// Features of level 15.
+// Level 15 is not released yet, so new features go here.
 const (
 	// featurePatronTexts adds a department's texts for patrons, the end of its outage notice, the
 	// names of its special days, and Library.PrivacyURL.
 	featurePatronTexts feature = level15
+
+	// featureColleagueAbsences lets leads and admins set a colleague's out of office.
+	featureColleagueAbsences feature = level15
 )

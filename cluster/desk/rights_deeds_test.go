@@ -384,6 +384,7 @@ func libraryOperations(account, library string) []operation {
 			Library: library,
 		}, setupCommand{nora, patrons}),
 		can("settle an urgent chat, if the library has chosen no contacts", &desk.SettleUrgent{Chat: olgasChat}, setupCommand{staffOf("olga"), &desk.MarkUrgent{Chat: olgasChat}}),
+		can("set a colleague's out of office", &desk.SetAbsence{Account: "olga", Absence: desk.Absence{Until: desktest.Start.Add(time.Hour)}}),
 		can("disable a colleague", &desk.DisableStaff{Account: "olga"}),
 	}
 }

@@ -30,48 +30,89 @@ type Absence struct {
 	Deputy string `departure:"skip"` // account that covers for them, also on rota days off; "" = their department
 }
 
-// SetAbsence sets the actor's return date and deputy. Tickets that need a reply are reassigned
-// immediately, and are returned if the actor ends the absence early.
-type SetAbsence struct{ Absence Absence }
+// SetAbsence sets a staff member's return date and deputy. Tickets that need a reply are reassigned
+// immediately, and are returned if the absence is ended early.
+type SetAbsence struct {
+	Absence Absence
+	Account string `since:"15"` // "" = the actor
+}
 
 func (x *SetAbsence) apply(s *state) (Reply, error) {
-	me := s.staffActor()
+	account := cmp.Or(x.Account, s.staffActor())
 	a := x.Absence
-	if me == "" || s.authorize(OpenTickets, Object{}) != nil {
+	if !maySetAbsence(s.tx, subjectOf(s.tx, s.env.Actor), get[Staff](s, staffKey(account))) {
 		return Reply{}, refuse(NotAllowed)
 	}
 	if a.Until != 0 && (a.Until <= s.now || a.Until.Sub(s.now) > MaxAbsence) {
 		return Reply{}, refuseField(Invalid, FieldUntil)
 	}
-	if p := get[Staff](s, staffKey(a.Deputy)); a.Deputy != "" && (!p.worksAs(RoleOperator) || a.Deputy == me) {
+	if p := get[Staff](s, staffKey(a.Deputy)); a.Deputy != "" && (!p.worksAs(RoleOperator) || a.Deputy == account) {
 		return Reply{}, refuseField(NotFound, "deputy")
 	}
 
-	duty := loadDuty(s.tx, me)
+	duty := loadDuty(s.tx, account)
 	back := duty.Absence.Until > s.now && a.Until == 0
 	duty.Absence = a
 	put(s, duty)
+	if account != s.staffActor() {
+		s.auditChange("out of office of " + account)
+	}
 	if duty.Standby != Unavailable {
-		s.updateDuty(me)
+		s.updateDuty(account)
 	}
 
 	if back {
-		for _, t := range find[Ticket](s, Range{Index: byAssignee, Prefix: string(coveredKey(me))}) {
+		for _, t := range find[Ticket](s, Range{Index: byAssignee, Prefix: string(coveredKey(account))}) {
 			s.endCover(s.loadTicket(t.Number))
 		}
 	}
 
 	if a.Until == 0 {
-		return Reply{Seq: s.meta.Seq, Staff: me}, nil
+		return Reply{Seq: s.meta.Seq, Staff: account}, nil
 	}
 
 	for _, list := range []TicketState{TicketNew, TicketOpen, ListAnswerCheck} {
-		for _, t := range find[Ticket](s, Range{Index: byAssignee, Prefix: string(key("").word(me).word(string(list)))}) {
+		for _, t := range find[Ticket](s, Range{Index: byAssignee, Prefix: string(key("").word(account).word(string(list)))}) {
 			s.cover(s.loadTicket(t.Number))
 		}
 	}
-	return Reply{Seq: s.meta.Seq, Staff: me}, nil
+	return Reply{Seq: s.meta.Seq, Staff: account}, nil
 }
+
+// maySetAbsence reports whether who may set the absence of p, which may be nil. Besides p, admins
+// may, and so may the leads of p's departments who work for the same library.
+func maySetAbsence(src Source, who Subject, p *Staff) bool {
+	switch {
+	case !p.worksAs(RoleOperator):
+		return false
+	case who.Kind == StaffKind && who.ID == p.Account:
+		return true
+	case !featureColleagueAbsences.enabledAt(FeatureLevel(src)):
+		return false
+	case Can(who, ManageStaff, Object{}):
+		return true
+	case !Can(who, RunDepartment, Object{Departments: p.Departments}):
+		return false
+	}
+
+	// A department outside every library can have members from several.
+	ours := employers(src, who.Departments)
+	theirs := employers(src, p.Departments)
+	return overlap(ours, theirs) || len(ours)+len(theirs) == 0
+}
+
+// employers returns the IDs of the libraries that the departments belong to.
+func employers(src Source, departments []string) (ids []string) {
+	for _, department := range departments {
+		if l := libraryOf(src, department); l != nil {
+			ids = append(ids, l.ID)
+		}
+	}
+	return ids
+}
+
+// MaySetAbsence reports whether the actor may set a staff member's out-of-office settings.
+func (r Reader) MaySetAbsence(p *Staff) bool { return maySetAbsence(r.src, *r.who, p) }
 
 // Absence returns an account's out-of-office settings. Until is 0 if it has passed.
 func (r Reader) Absence(account string, now Time) Absence {

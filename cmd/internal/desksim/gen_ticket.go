@@ -230,6 +230,7 @@ func (s *simulation) triageGenerators() []generator {
 		{1, byStaff, func() desk.Command {
 			return &desk.SetAbsence{
 				Absence: maybe(s, desk.Absence{Until: s.now.Add(time.Hour), Deputy: maybe(s, s.anyAccount())}),
+				Account: maybe(s, s.anyAccount()),
 			}
 		}},
 	}

@@ -46,7 +46,8 @@ func settingGroups() []settingGroup {
 			{"/sms", "SMS", "The numbers that patrons can text", admin, "text message phone twilio kannel"},
 		}},
 		{Name: "Staff and access", Places: []settingsLink{
-			{"/people", "Staff", "Invitations, roles and XMPP clients", admin, "people users accounts colleagues password xmpp"},
+			{"/people", "Staff", "Invitations, roles and XMPP clients", admin, "people users accounts colleagues password xmpp email notifications"},
+			{"/away#colleagues", "Out of office", "Return dates and deputies of your colleagues", lead, "absence absent away leave sick vacation cover hand over tickets"},
 			{"/people#step", "Sign-in", "Two-factor authentication, campus sign-in and roles by group", admin, "second step 2fa single sign-on sso ldap openid"},
 			{"/devices#alerts", "Push notifications", "Notify staff when their browser is closed", admin, "ring sound"},
 		}},

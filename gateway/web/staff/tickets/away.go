@@ -3,7 +3,10 @@
 package tickets
 
 import (
+	"cmp"
 	"net/http"
+	"slices"
+	"strings"
 	"time"
 
 	"refdesk/cluster/desk"
@@ -29,18 +32,49 @@ type awayData struct {
 	Tomorrow   string
 	Deputies   []form.Choice
 	MorePeople bool // Deputies is truncated, so the form also has a text field
+
+	For        *desk.Staff // the colleague whom the form is for; nil if it is the user's own
+	Colleagues []awayRow   // those whose absence the user may set
 }
 
-// AwayPage handles GET /away.
+// awayRow is a colleague in the list below the out-of-office form.
+type awayRow struct {
+	*desk.Staff
+	Away   string // formatted return date; "" if not away
+	Deputy string // name; "" if there is none
+}
+
+// AwayPage handles GET /away?for=ACCOUNT. Without an account, the form is the user's own.
 func (p *Pages) AwayPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	return p.showAway(w, r, who, nil)
 }
 
+// absentee returns the staff member whose absence the request is about.
+func (p *Pages) absentee(r *http.Request, who *session.Identity) (*desk.Staff, error) {
+	return desk.Read(r.Context(), p.Store, who.Actor, func(rd desk.Reader) (*desk.Staff, error) {
+		member, err := rd.StaffMember(cmp.Or(r.URL.Query().Get("for"), who.Account))
+		if err == nil && !rd.MaySetAbsence(member) {
+			return nil, &desk.Error{Code: desk.NotAllowed}
+		}
+		return member, err
+	})
+}
+
 func (p *Pages) showAway(w http.ResponseWriter, r *http.Request, who *session.Identity, formErr error) error {
+	member, err := p.absentee(r, who)
+	if err != nil {
+		return err
+	}
+
 	data := awayData{}
 	page := session.Page{Title: "Out of office", Section: "/tickets", Data: &data, Err: formErr}
+	if member.Account != who.Account {
+		data.For = member
+		page.Title += ": " + member.Name
+	}
+
 	return p.Show(w, r, who, "away", page, func(rd desk.Reader) error {
-		absence := rd.Absence(who.Account, p.Now())
+		absence := rd.Absence(member.Account, p.Now())
 		data.Tomorrow = p.tomorrow(rd, "")
 		data.Known = rd.KnowsAbsences()
 		data.Away = p.formatDate(rd, absence.Until, longDateLayout)
@@ -50,25 +84,65 @@ func (p *Pages) showAway(w http.ResponseWriter, r *http.Request, who *session.Id
 			absence.Deputy = r.PostFormValue("deputy")
 		}
 
-		staff := session.ReadColleagues(rd, firstDepartment(who), desk.RoleOperator, absence.Deputy)
+		department := ""
+		if len(member.Departments) > 0 {
+			department = member.Departments[0]
+		}
+
+		staff := session.ReadColleagues(rd, department, desk.RoleOperator, absence.Deputy)
 		data.MorePeople = staff.More
-		data.Deputies = staff.Only(func(m *desk.Staff) bool { return m.Account != who.Account }).Choices(absence.Deputy)
+		data.Deputies = staff.Only(func(m *desk.Staff) bool { return m.Account != member.Account }).Choices(absence.Deputy)
+		if data.For == nil && who.Role >= desk.RoleLead {
+			data.Colleagues = p.readColleagueAbsences(rd, who)
+		}
 		return nil
 	})
 }
 
-// SetAway handles POST /away, which sets the user's return date and deputy.
+// readColleagueAbsences lists the colleagues whose absence the user may set, sorted by name.
+func (p *Pages) readColleagueAbsences(rd desk.Reader, who *session.Identity) (rows []awayRow) {
+	for _, member := range rd.StaffList() {
+		if member.Account == who.Account || !rd.MaySetAbsence(member) {
+			continue
+		}
+
+		absence := rd.Absence(member.Account, p.Now())
+		row := awayRow{Staff: member, Away: p.formatDate(rd, absence.Until, longDateLayout)}
+		if absence.Deputy != "" {
+			row.Deputy = session.StaffName(rd, absence.Deputy)
+		}
+		rows = append(rows, row)
+	}
+
+	slices.SortStableFunc(rows, func(a, b awayRow) int { return cmp.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name)) })
+	return rows
+}
+
+// SetAway handles POST /away?for=ACCOUNT, which sets the return date and deputy of the user or a colleague.
 func (p *Pages) SetAway(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	const wrongDay = "Choose a date between tomorrow and a year from now."
+	member, err := p.absentee(r, who)
+	if err != nil {
+		return err
+	}
+
 	deputy, err := p.Colleague(r, who, "name", "name", r.PostFormValue("deputy"))
 	if err != nil {
 		return p.showAway(w, r, who, err)
 	}
 
 	cmd := &desk.SetAbsence{Absence: desk.Absence{Deputy: deputy}}
+	ended := "Welcome back! Out of office is turned off."
+	isBack := "You are back"
+	if member.Account != who.Account {
+		cmd.Account = member.Account
+		ended = member.Name + " is no longer out of office."
+		isBack = member.Name + " is back"
+	}
+
 	message := "Saved."
 	if r.PostFormValue("back-now") != "" {
-		message = "Welcome back! Out of office is turned off."
+		message = ended
 	} else if r.PostFormValue("date") != "" {
 		zone, err := p.ReadZone(r.Context(), "")
 		if err != nil {
@@ -80,7 +154,7 @@ func (p *Pages) SetAway(w http.ResponseWriter, r *http.Request, who *session.Ide
 			return p.showAway(w, r, who, form.Wrong(wrongDay, "date").Err())
 		}
 		cmd.Absence.Until = desk.At(time.Date(day.Year(), day.Month(), day.Day(), 0, 0, 0, 0, zone))
-		message = "Saved. You are back on " + day.Format(longDateLayout) + "."
+		message = "Saved. " + isBack + " on " + day.Format(longDateLayout) + "."
 	}
 
 	if _, err := p.Submit(r, who, cmd); err != nil {

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package tickets_test
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/desktest"
+	"refdesk/gateway/web/staff/internal/stafftest"
+)
+
+func TestLeadSetsAColleaguesOutOfOffice(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	n := l.IngestPatronMail("1", "Can you order it?")
+	l.Do("ana", &desk.AssignTicket{Ticket: n, To: "ana"})
+	assertAssignee := func(want string) {
+		t.Helper()
+		if got := l.ReadTicket(n).Assignee; got != want {
+			t.Errorf("assignee = %q, want %q", got, want)
+		}
+	}
+
+	lena := l.As("lena")
+	assertMarkup := func(page stafftest.Page, parts ...string) {
+		t.Helper()
+		for _, part := range parts {
+			if !strings.Contains(page.Body, part) {
+				t.Errorf("the page lacks %s:\n%s", part, page.Text())
+			}
+		}
+	}
+
+	assertMarkup(lena.Get("/settings?q=leave"), `href="/away#colleagues"`)
+	assertMarkup(lena.Get("/away"), `href="/away?for=ana"`)
+	assertMarkup(lena.Post("/away?for=ana", "key", "away-0001", "date", "2020-01-01"), `action="/away?for=ana"`, "Choose a date")
+	assertMarkup(lena.PostAndFollow("/away?for=ana", "key", "away-0002", "date", "2026-09-21", "deputy", "ben"),
+		"Ana Lima is back on Monday, 21 September.", `data-label="Back on">Monday, 21 September`)
+	assertAssignee("ben")
+
+	assertMarkup(lena.Get("/away?for=ana"), "Ana Lima", `value="2026-09-21"`, `value="ben" selected`, "shifts stay on the")
+	if got := lena.Get("/away").Value("date"); got != "" {
+		t.Errorf("Lena's own return date = %q, want none", got)
+	}
+	l.As("rosa").Get("/audit?by=lena").AssertContains(t, http.StatusOK, "out of office of ana")
+
+	l.As("ana").PostAndFollow("/away", "key", "away-0003", "back-now", "1").AssertContains(t, http.StatusOK, "Welcome back!")
+	assertAssignee("ana")
+}
+
+func TestOperatorCannotSetAColleaguesOutOfOffice(t *testing.T) {
+	ben := stafftest.NewLibrary(t).As("ben")
+	if strings.Contains(ben.Get("/away").Body, "/away?for=") {
+		t.Error("an operator is offered a colleague's form")
+	}
+	ben.Get("/away?for=ana").AssertContains(t, http.StatusForbidden)
+	ben.Post("/away?for=ana", "key", "away-0001", "date", "2026-09-21").AssertContains(t, http.StatusForbidden)
+}
+
+func TestColleaguesOutOfOfficeNeedsLevel15(t *testing.T) {
+	store := desktest.NewStoreAt(14)
+	if err := store.Library(); err != nil {
+		t.Fatal(err)
+	}
+
+	lena := stafftest.LibraryAtLevel(t, store, 14).As("lena")
+	page := lena.PostAndFollow("/away", "key", "away-0001", "date", "2026-09-21")
+	page.AssertContains(t, http.StatusOK, "You are back on")
+	if strings.Contains(page.Body, "/away?for=") {
+		t.Error("a colleague's form is offered before the upgrade")
+	}
+}
