@@ -319,6 +319,7 @@ func (p *Pages) adminRoutes() []Route {
 		{get, "/people/{account}", admin, a.PersonPage},
 		{post, "/people/{account}", admin, proved(session.With(a.Person, a.SetPerson))},
 		{post, "/people/{account}/address", admin, proved(session.With(a.Person, a.SetAddress))},
+		{post, "/people/{account}/queues", admin, form(session.With(a.Person, a.SetPersonQueues))},
 		{post, "/people/{account}/invite", admin, proved(a.InvitePerson)},
 		{post, "/people/{account}/second-step", admin, proved(session.With(a.Person, a.EndSecondStepOf))},
 		{post, "/people/{account}/disable", admin, a.DisablePerson},

@@ -250,6 +250,7 @@ var pageRights = []pageRight{
 	{route: "GET /people/{account}", least: admins, does: nothing},
 	{route: "POST /people/{account}", least: admins, does: changes},
 	{route: "POST /people/{account}/address", least: admins, does: nothing},
+	{route: "POST /people/{account}/queues", least: admins, does: nothing},
 	{route: "POST /people/{account}/invite", least: admins, does: nothing},
 	{route: "POST /people/{account}/second-step", least: admins, does: nothing},
 	{route: "POST /people/{account}/disable", least: admins, does: changes},

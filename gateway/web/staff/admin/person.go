@@ -21,6 +21,7 @@ type personData struct {
 	Form        *manage.Person // submitted values; nil to show the stored ones
 	Roles       []form.Choice
 	Departments []form.Choice
+	Queues      []desk.QueueChoice
 	Self        bool
 	State       string
 	Departure   string // what disabling the account would affect
@@ -74,6 +75,7 @@ func (p *Pages) showPerson(
 	return p.Show(w, r, who, "person", page, func(rd desk.Reader) error {
 		data.Library = p.externalXMPPAccount(rd, account)
 		data.Departments = departmentChoices(rd.DepartmentNames(), data.Form.Departments...)
+		data.Queues = rd.QueueChoices(account)
 		data.State = p.accountState(rd, member)
 		data.Departure = wording.Departure(rd.StaffDeparture(&desk.Staff{Account: account, Disabled: true}))
 		data.SecondStep = rd.SecondFactor(account) != nil

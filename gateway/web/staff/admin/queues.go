@@ -20,6 +20,15 @@ func (p *Pages) SetQueues(w http.ResponseWriter, r *http.Request, who *session.I
 	return p.Done(w, r, "/devices", "Email notifications saved.")
 }
 
+// SetPersonQueues handles POST /people/{account}/queues, with which an admin does the same for a colleague.
+func (p *Pages) SetPersonQueues(w http.ResponseWriter, r *http.Request, who *session.Identity, member *desk.Staff) error {
+	err := p.formManager(r, who).SetQueueSubscriptions(r.Context(), member.Account, r.PostForm["department"])
+	if err != nil {
+		return p.NothingChanged(w, r, "/people/"+member.Account, err)
+	}
+	return p.Done(w, r, "/people/"+member.Account, "Email notifications saved for "+member.Name+".")
+}
+
 // parseQueueSettings reads a department's queue and form settings, if the form has them.
 func parseQueueSettings(r *http.Request, d *desk.Department) {
 	if !r.PostForm.Has(desk.FieldTeamEmail) {
