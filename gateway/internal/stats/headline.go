@@ -64,15 +64,16 @@ type Headline struct {
 	Before string // "from 1,214", or why there is no Change
 }
 
-// Headlines returns the main figures, compared with baseline unless it is nil.
-func (r *Report) Headlines(baseline *Tally) (all []Headline) {
+// Headlines returns the main figures, compared with baseline unless it is nil. If partial is set,
+// the records cover only part of the baseline period, so counts are not compared.
+func (r *Report) Headlines(baseline *Tally, partial bool) (all []Headline) {
 	for _, m := range headlineMeasures {
 		h := Headline{Name: m.Name, Value: m.of(&r.All)}
 		if m.Column == withinTarget.Column {
 			r.describeTarget(&h)
 		}
 		if baseline != nil {
-			h.compare(m, baseline)
+			h.compare(m, baseline, partial)
 		}
 		all = append(all, h)
 	}
@@ -98,12 +99,14 @@ func (r *Report) describeTarget(h *Headline) {
 	}
 }
 
-func (h *Headline) compare(m measure, baseline *Tally) {
+func (h *Headline) compare(m measure, baseline *Tally, partial bool) {
 	before := m.of(baseline)
 	difference := h.Value.n - before.n
 	switch {
 	case before.unit == unknown || baseline.Questions+baseline.Tickets == 0:
 		h.Before = "No earlier data"
+		return
+	case partial && m.unit == number:
 		return
 	case h.Value.unit == unknown:
 		h.Before = "Previously " + before.String()

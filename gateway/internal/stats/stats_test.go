@@ -120,7 +120,7 @@ func TestHeadlineComparison(t *testing.T) {
 		{"", "No earlier data", ""},
 	}
 
-	for i, h := range r.Headlines(before) {
+	for i, h := range r.Headlines(before, false) {
 		if got := [3]string{h.Change, h.Before, h.Trend}; got != want[i] {
 			t.Errorf("%s: got %q, want %q", h.Name, got, want[i])
 		}

@@ -103,7 +103,7 @@ func BenchmarkYear(b *testing.B) {
 			b.Fatal(err)
 		}
 
-		r.Headlines(baseline)
+		r.Headlines(baseline, false)
 		annual, _ := r.Annual()
 		tables = append(r.Rankings(), annual, r.Summary(baseline, year.Previous()), r.OverTime(),
 			r.QuestionsByHour().Table, r.MissedByHour().Table, r.ByDepartment(func(id string) string { return id }))

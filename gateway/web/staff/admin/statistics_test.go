@@ -5,6 +5,7 @@ package admin_test
 import (
 	"fmt"
 	"net/http"
+	"path"
 	"strings"
 	"testing"
 	"time"
@@ -113,7 +114,7 @@ func TestStatisticsUseDepartmentTimeZone(t *testing.T) {
 
 		day := evening.In(zone).Format(time.DateOnly)
 		v := l.As("vera")
-		v.Get("/figures?department="+d).AssertContains(t, http.StatusOK, "Days and hours are in the time zone "+name)
+		v.Get("/figures?department="+d).AssertContains(t, http.StatusOK, "Days and hours are in "+path.Base(name)+" time.")
 		tickets := 1
 		if d == "" {
 			tickets = 2

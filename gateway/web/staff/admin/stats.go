@@ -27,6 +27,8 @@ type statsData struct {
 	BaselineCut bool     // see stats.Period.SelectBaseline
 	Records     bool     // the desk's feature level has recorded questions
 
+	RecordsBegin string // date of the library's first question, if that is after the baseline's first day
+
 	Report                *stats.Report
 	Headlines             []stats.Headline
 	Hours, MissedHours    *stats.Heatmap
@@ -107,11 +109,28 @@ func (p *Pages) readStats(r *http.Request, who *session.Identity, query statsQue
 	}
 
 	return data, p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
+		if err := data.readRecordsBegin(rd, f); err != nil {
+			return err
+		}
+
 		data.setTables(rd, report, baseline, perPerson)
 		data.Libraries = readLibraryStats(rd, f)
 		data.readFAQs(rd)
 		return p.readDepartments(rd, data)
 	})
+}
+
+func (data *statsData) readRecordsBegin(rd desk.Reader, f desk.FiguresFilter) error {
+	baseline, compare := data.baseline()
+	if !compare {
+		return nil
+	}
+
+	first, err := stats.LateStart(rd, stats.Period{First: baseline.First, Last: data.Period.Last}, f.Zone)
+	if !first.IsZero() {
+		data.RecordsBegin = first.Format("2 January 2006")
+	}
+	return err
 }
 
 // checkFilters validates the department and staff filters, and reports whether the user may see
@@ -142,7 +161,7 @@ func (data *statsData) setTables(rd desk.Reader, report *stats.Report, baseline 
 	before, _ := data.baseline()
 	departmentName := session.DepartmentNames(departments)
 	data.Report = report
-	data.Headlines = report.Headlines(baseline)
+	data.Headlines = report.Headlines(baseline, data.RecordsBegin != "")
 	data.Summary = report.Summary(baseline, before)
 	data.OverTime = report.OverTime()
 	data.Hours = report.QuestionsByHour()

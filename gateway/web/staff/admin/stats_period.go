@@ -33,7 +33,7 @@ type statsQuery struct {
 	Tag        string
 	Staff      string
 	Compare    string
-	Zone       string // name of the time zone used for grouping
+	Zone       string // label of the time zone used for grouping
 
 	Wrong  string // validation error
 	Notice string // remark on a period that could be used
@@ -91,7 +91,7 @@ func (p *Pages) parseStatsForm(r *http.Request, actor desk.Actor) (statsQuery, d
 		Tag:        form.Line(q.Get("tag")),
 		Staff:      form.Line(q.Get("staff")),
 		Compare:    q.Get("compare"),
-		Zone:       zone.String(),
+		Zone:       zoneLabel(zone),
 		today:      stats.Date(now),
 	}
 

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package stats
+
+import (
+	"errors"
+	"time"
+
+	"refdesk/cluster/desk"
+)
+
+// errFound ends a scan at its first question.
+var errFound = errors.New("found a question")
+
+// LateStart returns the date of the library's first question if that is in p, but after its first
+// day. Otherwise it returns the zero time.
+func LateStart(rd desk.Reader, p Period, zone *time.Location) (time.Time, error) {
+	f := desk.FiguresFilter{To: startOfDay(p.First.Add(day), zone), Zone: zone}
+	err := rd.EachQuestionFigure(f, func(desk.QuestionFigure) error { return errFound })
+	if errors.Is(err, errFound) {
+		return time.Time{}, nil
+	}
+
+	// Questions come by kind, not by time, so each window is read whole. Doubling the windows keeps both
+	// their number and the last one's size small.
+	end := startOfDay(p.Last.Add(day), zone)
+	var first desk.Time
+	for window := day; err == nil && first == 0 && f.To < end; window *= 2 {
+		f.From = f.To
+		f.To = min(f.From.Add(window), end)
+		err = rd.EachQuestionFigure(f, func(q desk.QuestionFigure) error {
+			if first == 0 || q.At < first {
+				first = q.At
+			}
+			return nil
+		})
+	}
+
+	if err != nil || first == 0 {
+		return time.Time{}, err
+	}
+	return Date(first.Std().In(zone)), nil
+}
