@@ -40,6 +40,8 @@ func (p *plan) addSampleData(ctx context.Context) error {
 		{"FAQ suggestions", p.addSampleSuggestions},
 		{"missed chats", func(s *seeder) error { return s.importHistory(desk.ImportedChats, sample.MissedChats) }},
 		{"recorded questions", addSampleQuestions},
+		{"closed tickets", func(s *seeder) error { return s.importHistory(desk.ImportedTickets, sample.ClosedTickets) }},
+		{"per-person statistics", enablePerPersonStatistics},
 	} {
 		if slices.Contains(p.saved.SampleData, part.name) {
 			continue
@@ -122,6 +124,11 @@ func addSampleFields(s *seeder) error {
 
 	d.Locations = append(d.Locations, sample.Locations()...)
 	s.call("add locations", "department set", d, nil)
+	return s.err
+}
+
+func enablePerPersonStatistics(s *seeder) error {
+	s.call("per-person statistics", "setting set", desk.Setting{Name: desk.StaffFiguresSetting, Value: desk.SettingOn}, nil)
 	return s.err
 }
 

@@ -57,6 +57,10 @@ func TestDemoSampleData(t *testing.T) {
 	waitForText("/missed", "waited 4 min")
 	waitForText("/record?department=reference&at="+time.Now().AddDate(0, 0, -3).Format(time.DateOnly)+"T23:59", " · READ ")
 	waitForText("/rota", "Priya")
+	waitForText("/search?q=%22corrected+the+catalogue%22&in=tickets", "Broken link to")
+	if got := r.mustRun("settings", "statistics.per-person", "--dir", r.data(0)); !regexp.MustCompile(`per-person\W+(is )?on\b`).MatchString(got) {
+		t.Errorf("got %q, want per-person statistics on", got)
+	}
 	if got := r.mustRun("patrons", "list", "Hannah", "Reid", "--dir", r.data(0)); !strings.Contains(got, "hannah.reid@mail.example") {
 		t.Errorf("patron directory: got %q, want Hannah Reid", got)
 	}

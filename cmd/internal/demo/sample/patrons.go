@@ -9,12 +9,18 @@ import (
 	"strings"
 )
 
-// patronNames returns the names of all patrons, by the language they chat in. English is "".
-func patronNames() map[string][]string {
-	english := []string{
+// featuredPatrons returns the patrons of the tickets and missed chats that the demo opens with.
+func featuredPatrons() []string {
+	return []string{
 		"Tomasz Wolski", "Beatriz Lima", "Grace Mensah", "Margaret Ellis", "Sam Whitfield", "Daniel Osei",
 		"Mia Okafor", "Peter Lindqvist", "Hannah Reid", "Noor Rahman", "Owen Pritchard", "Ruth Adler",
 	}
+}
+
+// patronNames returns the names of all patrons, by the language they chat in. English is "", and
+// starts with featuredPatrons.
+func patronNames() map[string][]string {
+	english := featuredPatrons()
 	first := strings.Fields(`Aisha Alex Amara Arjun Callum Chloe Dev Eleanor Emeka Farah Finn George Imogen Isaac
 		Jade Kenji Leo Maya Niamh Oliver Rosa Sofia Tariq Victor Zoe Harriet Kofi Elif Martin`)
 	last := strings.Fields(`Abbott Ahmed Baker Campbell Clarke Costa Doyle Evans Fraser Gill Hughes Ito Jensen Kaur Kim

@@ -52,12 +52,12 @@ func TestHistoryAtAnyTime(t *testing.T) {
 
 			days := map[desk.Day]bool{}
 			scannerLastSpring := false
-			for _, row := range slices.Concat(parseRows(t, Chats, now), parseRows(t, Tickets, now)) {
+			for _, row := range slices.Concat(parseRows(t, Chats, now), parseRows(t, Tickets, now), parseRows(t, ClosedTickets, now)) {
 				sent, err := rota.ParseMoment(row["date"], rota.Unsure, time.UTC)
 				if err != nil || sent.After(now) {
 					t.Fatalf("date %q: got %v, %v, want a time before %v", row["date"], sent, err, now)
 				}
-				if text := row["message"] + row["feedback"]; strings.ContainsAny(text, "{|}$") {
+				if text := row["subject"] + row["message"] + row["feedback"]; strings.ContainsAny(text, "{|}$") {
 					t.Fatalf("got %q, want no template syntax", text)
 				}
 
@@ -77,6 +77,32 @@ func TestHistoryAtAnyTime(t *testing.T) {
 				t.Error(`got no match for the search example "scanner last spring", want at least one`)
 			}
 		})
+	}
+}
+
+func TestClosedTicketsFillTheYear(t *testing.T) {
+	now := time.Date(2027, 1, 4, 9, 0, 0, 0, time.UTC)
+	tickets := map[string]bool{}
+	seen := map[string]bool{}
+	for _, row := range parseRows(t, ClosedTickets, now) {
+		tickets[row["ticket id"]] = true
+		seen[row["department"]] = true
+		seen[row["date"][:7]+" "+row["original channel"]] = true
+	}
+
+	if n := len(tickets); n < 350 || n > 450 {
+		t.Errorf("got %d tickets, want about 400", n)
+	}
+
+	wanted := []string{"reference", "digital", "eresources"}
+	for month := range 12 {
+		name := now.AddDate(0, -1-month, 0).Format("2006-01")
+		wanted = append(wanted, name+" email", name+" form")
+	}
+	for _, want := range wanted {
+		if !seen[want] {
+			t.Errorf("got no ticket for %s", want)
+		}
 	}
 }
 

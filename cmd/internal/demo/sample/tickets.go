@@ -28,6 +28,13 @@ type ticket struct {
 	}
 }
 
+func ticketHeadings() []string {
+	return []string{
+		"ticket id", "department", "subject", "name", "email", "status", "assignee", "tags",
+		"date", "author", "private", "message", "closing fields", "original channel",
+	}
+}
+
 // Tickets returns tickets of every status as CSV, one row per message. The newest is from yesterday.
 func Tickets(now time.Time) ([]byte, error) {
 	var file struct{ Tickets []ticket }
@@ -36,10 +43,7 @@ func Tickets(now time.Time) ([]byte, error) {
 	}
 
 	g := &generator{rand: rand.New(rand.NewPCG(5, 6))}
-	rows := [][]string{{
-		"ticket id", "department", "subject", "name", "email", "status", "assignee", "tags",
-		"date", "author", "private", "message", "closing fields", "original channel",
-	}}
+	rows := [][]string{ticketHeadings()}
 	for i, t := range file.Tickets {
 		fields := ""
 		if t.Status == "closed" {
