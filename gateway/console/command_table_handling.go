@@ -180,7 +180,7 @@ var handlingCommands = []command{
 		menuRank:     9,
 		fields: staticFields(Field{
 			Var:      varText,
-			Label:    "Note (only staff see it)",
+			Label:    "Note (colleagues can read it, and @name notifies one)",
 			Type:     TextMulti,
 			Required: true,
 		}),

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"testing"
 
+	"refdesk/cluster/desk"
 	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/webtest"
 )
@@ -75,6 +76,20 @@ func TestBrowserDepartmentForm(t *testing.T) {
 		t.Errorf("saved values = %q, want %q", got, want)
 	}
 	s.WaitFor(`$("[name=from6]").value !== "8:15"`)
+}
+
+func TestBrowserZoneListHasCurrentNames(t *testing.T) {
+	v := stafftest.NewLive(t)
+	v.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{ID: "maps", Name: "Maps", TimeZone: "Asia/Saigon"}})
+	s := stafftest.NewScreen(t, v)
+	s.SignIn("rosa")
+	s.Open("/departments/maps#section-hours")
+	s.WaitFor(`$("select#zone")?.value === "Asia/Saigon"`)
+
+	got := s.Text(`[...$("#zone").options].map((o) => o.value).filter((zone) => /Kiev|Kyiv|Calcutta|Kolkata|Saigon|Minh/.test(zone))`)
+	if want := "Asia/Ho_Chi_Minh,Asia/Kolkata,Asia/Saigon,Europe/Kyiv"; got != want {
+		t.Errorf("got zones %q, want %q", got, want)
+	}
 }
 
 // TestLooks only sees the first tab, so this test checks the others.

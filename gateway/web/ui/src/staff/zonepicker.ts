@@ -2,9 +2,29 @@
 
 import { make } from "../shared/dom";
 
+/** Chromium reports these zones under names that the IANA database has replaced. */
+const renamedZones = new Map([
+  ["Africa/Asmera", "Africa/Asmara"],
+  ["America/Coral_Harbour", "America/Atikokan"],
+  ["America/Godthab", "America/Nuuk"],
+  ["Asia/Calcutta", "Asia/Kolkata"],
+  ["Asia/Katmandu", "Asia/Kathmandu"],
+  ["Asia/Rangoon", "Asia/Yangon"],
+  ["Asia/Saigon", "Asia/Ho_Chi_Minh"],
+  ["Atlantic/Faeroe", "Atlantic/Faroe"],
+  ["Europe/Kiev", "Europe/Kyiv"],
+  ["Pacific/Enderbury", "Pacific/Kanton"],
+  ["Pacific/Ponape", "Pacific/Pohnpei"],
+  ["Pacific/Truk", "Pacific/Chuuk"],
+]);
+
+function currentName(zone: string): string {
+  return renamedZones.get(zone) ?? zone;
+}
+
 /** Replaces a text field with a list of time zones by region. An empty field gets the browser's zone. */
 export function addZonePicker(input: HTMLInputElement): void {
-  input.value ||= new Intl.DateTimeFormat().resolvedOptions().timeZone;
+  input.value ||= currentName(new Intl.DateTimeFormat().resolvedOptions().timeZone);
   if (typeof Intl.supportedValuesOf !== "function") return;
 
   const select = make("select");
@@ -14,7 +34,7 @@ export function addZonePicker(input: HTMLInputElement): void {
   }
 
   // The stored zone may be an alias that the browser doesn't list.
-  const zones = new Set([...Intl.supportedValuesOf("timeZone"), "UTC", input.value]);
+  const zones = new Set([...Intl.supportedValuesOf("timeZone").map(currentName), "UTC", input.value]);
   let group = make("optgroup");
   for (const zone of [...zones].sort()) {
     const [region = "", ...place] = zone.replaceAll("_", " ").split("/");
