@@ -163,7 +163,7 @@ func (cc *commandContext) placeholderValues(inv invocation) map[string]string {
 
 	department := ""
 	if d != nil {
-		v["department"] = wording.OneLine(d.Name)
+		v["department"] = wording.OneLine(d.PatronName())
 		department = d.ID
 	}
 

@@ -21,6 +21,23 @@ func TestEmailPlaceholderIsTheAddressInUse(t *testing.T) {
 	sr.assertTalk("sally: !email 2 private@uni.example; sally@1: !c where", "We write to you.")
 }
 
+func TestDepartmentPlaceholderIsTheNameForPatrons(t *testing.T) {
+	sr := newScriptRunner(t)
+	sr.addFixtures()
+	sr.s.admin(&desk.SetCanned{Canned: desk.Canned{Name: "welcome", Text: "Welcome to {department}."}})
+	sr.assertTalk("Mia asks reference: Loans?; sally: 1; sally@1: !c welcome", "Welcome to Reference.")
+
+	d, err := desk.Read(t.Context(), sr.s, desk.NodeActor("test"), func(r desk.Reader) (*desk.Department, error) {
+		return r.Department("reference")
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	d.PublicName = "Ask the library"
+	sr.s.admin(&desk.SetDepartment{Department: *d})
+	sr.assertTalk("sally@1: !c welcome", "Welcome to Ask the library.")
+}
+
 func TestLateEmailSaysItsAge(t *testing.T) {
 	e := &desk.TicketEntry{Kind: desk.EntryMailIn, From: desk.FromPatron, Text: "Tomorrow?", Date: 1}
 	e.At = e.Date.Add(9 * 24 * time.Hour)
