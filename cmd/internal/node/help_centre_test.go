@@ -165,6 +165,16 @@ Choose a day, see OLD/faq/102.",Studio,OLD/faq/101
 	}
 }
 
+func TestSuggestedFAQHasPreviewAndDirection(t *testing.T) {
+	d := newAgingDesk(t)
+	d.setUpLibrary()
+	d.importFAQs("Question,Answer,Language,Slug\nWi-Fi: كيف أتصل؟,**eduroam** هي الشبكة.,ar,wifi\n", adminapi.ImportArgs{})
+
+	d.awaitPublicText("/api/v1/faqs?q=eduroam", `"preview":"eduroam هي الشبكة."`)
+	d.awaitPublicText("/faq?q=eduroam", `dir="rtl"><b>Wi-Fi`)
+	d.awaitPublicText("/faq/wifi", `dir="rtl" lang="ar"><p><strong>eduroam`)
+}
+
 func TestStaffOnlyFAQReachesNoPatron(t *testing.T) {
 	d := newAgingDesk(t)
 	d.setUpLibrary()

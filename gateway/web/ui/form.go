@@ -59,7 +59,8 @@ func (in FormInput) Radio() bool { return len(in.Choices) > 0 && len(in.Choices)
 func (p FormPage) ScriptTexts() Texts {
 	texts := Texts{}
 	for key, text := range p.T {
-		if strings.HasPrefix(key, "form.") || strings.HasPrefix(key, "ask.") || key == "dir" || key == "lang" {
+		group, _, _ := strings.Cut(key, ".")
+		if group == "form" || group == "ask" || group == "find" || key == "dir" || key == "lang" {
 			texts[key] = text
 		}
 	}

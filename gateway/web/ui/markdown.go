@@ -19,6 +19,18 @@ func (p *Pages) Markdown(source, files string) template.HTML {
 	return template.HTML(locale.IsolatePhones(markdown.HTML(source, files))) //nolint:gosec // sanitised
 }
 
+// Body returns the answer for its page. Tables and code blocks scroll by themselves, so they take the
+// focus, which lets a keyboard scroll them.
+func (d FAQPage) Body() template.HTML {
+	// The sanitiser allows no attributes on these tags, and escapes "<" in text.
+	scrollable := strings.NewReplacer(
+		"<table>", `<div class="answer-table" tabindex="0" role="group" aria-label="`+html.EscapeString(d.Question)+`"><table>`,
+		"</table>", "</table></div>",
+		"<pre>", `<pre tabindex="0" dir="auto">`,
+	)
+	return template.HTML(scrollable.Replace(d.Dir.isolatePhones(string(d.Answer)))) //nolint:gosec // sanitised
+}
+
 // PlainText returns the words of a Markdown text on one line. Only strikethrough stays marked,
 // because it changes the meaning.
 func (p *Pages) PlainText(source string) string {

@@ -69,6 +69,7 @@ type ChatPage struct {
 	Files      bool     // files can be sent
 	Mail       bool     // the desk can email a transcript
 	Inline     bool     // embedded in a page, not in the floating panel
+	FAQs       bool     // the department's patrons can read at least one FAQ
 	ButtonText string   // see desk.Widget.Text
 	OptOutHint string   // how long an emailed answer keeps the question of a chat that is not kept
 	MailHint   string   // how long a question is kept if it is sent by email instead
@@ -180,6 +181,7 @@ type FAQLink struct {
 	Slug, Question, Snippet string
 	Lang                    string // language tag, "" if the same as the page's
 	Language                string // language name, "" if the same as the page's
+	Dir                     Direction
 }
 
 // FAQGroup is the FAQs of one topic, or those without a topic.
@@ -249,6 +251,7 @@ type FAQPage struct {
 	Question  string
 	Answer    template.HTML // rendered from Markdown
 	Lang      string        // language tag of the FAQ, "" if the same as the page's
+	Dir       Direction
 	Updated   time.Time
 	Voted     string // "up", "down", "" = not yet
 	ID, Stamp string // hidden fields of the vote form

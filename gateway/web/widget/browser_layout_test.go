@@ -146,7 +146,7 @@ func checkStartForm(t *testing.T, b layoutBrowser) {
 
 		b.press("renew books")
 		chat.until(`$("#question").value === "renew books" && d.querySelectorAll("#suggested li").length === 3`)
-		chat.until(inSight(form + ", #suggested a"))
+		chat.until(inSight(form + ", #suggested summary"))
 		chat.until(`d.body.dataset.positions === ` + positions)
 		b.ReachableInFrame("suggestions")
 

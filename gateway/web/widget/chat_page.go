@@ -45,6 +45,11 @@ func (s *Service) chatPage(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 
+	faqs, err := s.publishedFAQs(r.Context(), v.library())
+	if err != nil {
+		return err
+	}
+
 	w.Header().Set("Cache-Control", "no-store") // the form contains a single-use ID
 	p := ui.ChatPage{
 		Frame:       frame,
@@ -56,6 +61,7 @@ func (s *Service) chatPage(w http.ResponseWriter, r *http.Request) error {
 		Nodes:       s.server.Nodes(),
 		Sites:       s.server.Origins(),
 		Websites:    s.server.SiteOrigins(),
+		FAQs:        len(faqs) > 0,
 		Embedded:    r.URL.Query().Get("embed") != "",
 		Inline:      r.URL.Query().Get("embed") == "inline",
 		ButtonText:  v.widget.Text,

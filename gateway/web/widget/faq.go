@@ -13,6 +13,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/gateway/danger"
 	"refdesk/gateway/web"
+	"refdesk/gateway/web/ui"
 	"refdesk/gateway/wording"
 )
 
@@ -21,9 +22,11 @@ type FAQHit struct {
 	Slug      string  `json:"slug"`
 	Question  string  `json:"question"`
 	Snippet   string  `json:"snippet"`            // plain text from the answer
+	Preview   string  `json:"preview,omitempty"`  // the answer's opening as plain text; only in suggestions
 	Score     float64 `json:"score"`              // comparable only within one search
 	Lang      string  `json:"lang,omitempty"`     // BCP 47, if it is known
 	Language  string  `json:"language,omitempty"` // language name, if different from the reader's
+	Dir       string  `json:"dir,omitempty"`      // "ltr" or "rtl", if the FAQ's stated language decides it
 	Weak      bool    `json:"-"`                  // close, but not a likely answer
 	SmallTalk bool    `json:"-"`                  // the query has no subject, so only a likely answer is suggested
 }
@@ -55,9 +58,11 @@ const (
 )
 
 // Patrons who are writing a question see the maxSuggested best titles if the first has minSuggestedScore.
+// A title that scores under minScoreRatio of the first is left out. A higher ratio drops right answers.
 const (
 	maxSuggested      = 3
 	minSuggestedScore = 0.3
+	minScoreRatio     = 0.1
 )
 
 // publishedFAQs returns the FAQs that the patrons of a library may read. Callers must not change them,
@@ -103,6 +108,7 @@ func (s *Service) findFAQs(ctx context.Context, text, lang, library string, limi
 			hit.Question = list[i].Question
 			hit.Lang = cmp.Or(list[i].Language, hit.Lang)
 			hit.Language = otherLanguage(hit.Lang, lang)
+			hit.Dir = string(ui.DirectionOf(list[i].Language))
 			hit.Snippet = wording.CutAtBlank(cleanLine(hit.Snippet), maxSnippet)
 			published = append(published, hit)
 		}
@@ -111,7 +117,7 @@ func (s *Service) findFAQs(ctx context.Context, text, lang, library string, limi
 	out.Good = good && len(published) > 0 && !published[0].Weak
 	plausible := len(published) > 0 && published[0].Score >= minSuggestedScore && !published[0].SmallTalk && !out.Danger
 	if out.Good || plausible {
-		out.Suggested = published[:min(len(published), maxSuggested)]
+		out.Suggested = s.suggestions(published, list)
 	}
 
 	if out.Good {
@@ -130,6 +136,20 @@ func (s *Service) findFAQs(ctx context.Context, text, lang, library string, limi
 		out.Indexing = state.Building()
 	}
 	return out, nil
+}
+
+// suggestions returns the hits to show unprompted, with their previews. Each hit must be in list.
+func (s *Service) suggestions(hits []FAQHit, list []*desk.FAQ) (suggested []FAQHit) {
+	for _, hit := range hits[:min(len(hits), maxSuggested)] {
+		if hit.Score < hits[0].Score*minScoreRatio {
+			continue
+		}
+
+		i := slices.IndexFunc(list, func(q *desk.FAQ) bool { return q.Slug == hit.Slug })
+		hit.Preview = s.summary(list[i])
+		suggested = append(suggested, hit)
+	}
+	return suggested
 }
 
 // faqResponse is the response of GET /faqs.

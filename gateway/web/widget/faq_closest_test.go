@@ -3,8 +3,11 @@
 package widget
 
 import (
+	"slices"
 	"strings"
 	"testing"
+
+	"refdesk/cluster/desk"
 )
 
 func TestClosestFAQs(t *testing.T) {
@@ -49,5 +52,31 @@ func TestSuggestedFAQs(t *testing.T) {
 		if len(got.Suggested) != want || got.Good || len(got.Answers) > 0 || len(got.Closest) != 1 {
 			t.Errorf("score %v: got %+v, want %d suggested, one closest and no answers", score, got, want)
 		}
+	}
+}
+
+func TestSuggestionsOmitFarWeakerMatches(t *testing.T) {
+	hits := []FAQHit{{Slug: "maps", Score: 5}, {Slug: "heures", Score: 0.49}, {Slug: "renew", Score: 0.5}, {Slug: "borrow", Score: 0.5}}
+	h := newTestDesk(t, options{faqs: &index{good: true, hits: hits}})
+	h.publish(sampleFAQs()...)
+
+	found := h.find("q=globes")
+	var got []string
+	for _, hit := range found.Suggested {
+		got = append(got, hit.Slug)
+	}
+	if want := []string{"maps", "renew"}; !slices.Equal(got, want) || len(found.Answers) != len(hits) {
+		t.Errorf("got suggestions %q and %d answers, want %q and all %d", got, len(found.Answers), want, len(hits))
+	}
+}
+
+func TestSuggestionPreviewIsTheOpening(t *testing.T) {
+	h := newTestDesk(t, options{faqs: &index{good: true, hits: []FAQHit{{Slug: "card", Snippet: "away by chat", Score: 1}}}})
+	h.publish(desk.FAQ{Slug: "card", Question: "Lost card?", Answer: "Tell us **straight** away by chat.", Language: "en"})
+
+	want := FAQHit{Slug: "card", Question: "Lost card?", Snippet: "away by chat", Score: 1, Lang: "en", Dir: "ltr"}
+	want.Preview = "Tell us straight away by chat."
+	if got := h.find("q=chat").Suggested; !slices.Equal(got, []FAQHit{want}) {
+		t.Errorf("got %+v, want %+v", got, want)
 	}
 }

@@ -4,6 +4,7 @@ package widget
 
 import (
 	"context"
+	"regexp"
 	"strings"
 	"sync"
 	"time"
@@ -37,6 +38,22 @@ func (c *faqCounts) addView(slug string) {
 	if _, ok := c.views[slug]; ok || len(c.views) < maxCounted {
 		c.views[slug]++
 	}
+}
+
+var (
+	crawlerName = regexp.MustCompile(`(?i)crawler|spider|bot([^a-z]|$)`)
+
+	// Android browsers name the phone's make, which may end in "bot". A crawler that poses as a phone
+	// adds a version, a URL or "compatible".
+	androidCrawlerName = regexp.MustCompile(`(?i)crawler|spider|bot/\d|bot.*https?:|compatible.*bot`)
+)
+
+// isCrawler reports whether a User-Agent calls itself a bot, crawler or spider.
+func isCrawler(userAgent string) bool {
+	if strings.Contains(userAgent, "Android") {
+		return androidCrawlerName.MatchString(userAgent)
+	}
+	return crawlerName.MatchString(userAgent)
 }
 
 // addMiss records a search without results, unless it may contain personal data. library is "" for

@@ -11,6 +11,9 @@ import (
 	"strings"
 	"unicode"
 
+	"golang.org/x/text/collate"
+	"golang.org/x/text/language"
+
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web/ui"
 	"refdesk/gateway/wording"
@@ -121,6 +124,7 @@ func hitLinks(hits []FAQHit) (links []ui.FAQLink) {
 			Snippet:  h.Snippet,
 			Lang:     h.Lang,
 			Language: h.Language,
+			Dir:      ui.Direction(h.Dir),
 		})
 	}
 	return links
@@ -172,7 +176,7 @@ func (s *Service) fillListing(p *ui.FAQsPage, list []*desk.FAQ, query url.Values
 }
 
 func faqLink(q *desk.FAQ) ui.FAQLink {
-	return ui.FAQLink{Slug: q.Slug, Question: q.Question, Lang: q.Language}
+	return ui.FAQLink{Slug: q.Slug, Question: q.Question, Lang: q.Language, Dir: ui.DirectionOf(q.Language)}
 }
 
 // topicLinks returns the FAQs of a topic, with the start of their answers.
@@ -209,7 +213,14 @@ func sortByPopularity(list []*desk.FAQ, readerLang string) {
 // topicKey is equal for topics that differ only in case or spacing.
 func topicKey(topic string) string { return strings.ToUpper(cleanLine(topic)) }
 
-func compareTopics(a, b ui.FAQGroup) int { return cmp.Compare(topicKey(a.Topic), topicKey(b.Topic)) }
+// topicOrder returns a comparison that sorts an accented letter with its plain one. It is not safe
+// for concurrent use.
+func topicOrder() func(a, b ui.FAQGroup) int {
+	collator := collate.New(language.Und)
+	return func(a, b ui.FAQGroup) int {
+		return cmp.Or(collator.CompareString(a.Topic, b.Topic), cmp.Compare(a.Topic, b.Topic))
+	}
+}
 
 // byTopic lists each FAQ under all of its topics, which are in alphabetical order.
 func byTopic(list []*desk.FAQ) (topics []ui.FAQGroup, untagged []ui.FAQLink) {
@@ -229,13 +240,13 @@ func byTopic(list []*desk.FAQ) (topics []ui.FAQGroup, untagged []ui.FAQLink) {
 			groups[topicKey(topic)] = g
 		}
 	}
-	return slices.SortedFunc(maps.Values(groups), compareTopics), untagged
+	return slices.SortedFunc(maps.Values(groups), topicOrder()), untagged
 }
 
 // largestTopics returns the topics for the home page, in alphabetical order. It reorders topics.
 func largestTopics(topics []ui.FAQGroup) []ui.FAQGroup {
 	slices.SortStableFunc(topics, func(a, b ui.FAQGroup) int { return len(b.Links) - len(a.Links) })
 	topics = topics[:min(len(topics), maxHomeTopics)]
-	slices.SortFunc(topics, compareTopics)
+	slices.SortFunc(topics, topicOrder())
 	return topics
 }

@@ -43,9 +43,6 @@ func (s *Service) faqPage(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	if r.Method == http.MethodGet {
-		s.faqCounts.addView(q.Slug)
-	}
 
 	all, err := s.departmentViews(r.Context())
 	if err != nil {
@@ -71,11 +68,17 @@ func (s *Service) faqPage(w http.ResponseWriter, r *http.Request) error {
 		Summary:  s.summary(q),
 		Answer:   s.server.Pages().Markdown(q.Answer, s.cfg.Files.Base()),
 		Lang:     q.Language,
+		Dir:      ui.DirectionOf(q.Language),
 		Updated:  q.Updated.Std().In(zone),
 	}
 
 	if voted := query.Get("voted"); voted == "up" || voted == "down" {
 		p.Voted = voted
+	}
+
+	// The page that follows a vote was counted when the voter opened it.
+	if r.Method == http.MethodGet && p.Voted == "" && !isCrawler(r.UserAgent()) {
+		s.faqCounts.addView(q.Slug)
 	}
 
 	if len(q.Topics) > 0 {

@@ -326,8 +326,8 @@ func TestFAQStatistics(t *testing.T) {
 	}
 
 	h.services[0].commitFAQCounts(t.Context())
-	if got := h.faq("maps").Views; got != 3 {
-		t.Errorf("%d views", got)
+	if got := h.faq("maps").Views; got != 2 {
+		t.Errorf("got %d views, want 2: the page after a vote does not count", got)
 	}
 
 	var got []string

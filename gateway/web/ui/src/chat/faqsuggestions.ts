@@ -4,9 +4,10 @@
 // Whoever writes that they are in danger is shown the helpline as well.
 
 import { call } from "../shared/api";
-import { button, make } from "../shared/dom";
-import { withPhones } from "../shared/phones";
+import { button, make, setText } from "../shared/dom";
+import { faqText } from "./faqanswer";
 import { helpline } from "./helpline";
+import { SuggestionList } from "./suggestionlist";
 import { setup, t } from "./texts";
 import type { FAQHit, FAQs } from "./wire";
 
@@ -18,25 +19,37 @@ export interface SuggestionOptions {
   title?: string; // heading of the list; by default the number of answers
   /** If set, each FAQ has the buttons of "did this help?", and this is called when one is pressed. */
   helped?: (hit: FAQHit, yes: boolean) => void;
+  /** Scrolls to an answer that has opened. */
+  reveal: (item: HTMLElement) => void;
 }
 
 export class FAQSuggestions {
   private timer = 0;
   private query = "";
   private readonly summary = make("p", "faqs-said");
-  private readonly list = make("ul");
+  private readonly list = make("ul", "faq-list");
+  private readonly items: SuggestionList;
+  private readonly more: HTMLElement = make("span", "faq-more"); // counts the titles that the reserved row hides
   // Where there is little height it stands for the summary, and the list is folded.
   private readonly fold = button("faqs-fold", "", () => this.unfold(this.fold.getAttribute("aria-expanded") !== "true"));
 
   constructor(
     private readonly box: HTMLElement,
     private readonly nodes: string[],
-    private readonly options: SuggestionOptions = {},
+    private readonly options: SuggestionOptions,
   ) {
     this.summary.setAttribute("role", "status");
     this.list.setAttribute("role", "list");
+    this.list.addEventListener("toggle", (): void => this.toggled(), true);
+    this.items = new SuggestionList(this.list, (item: HTMLElement, hit: FAQHit): void => this.decorate(item, hit), options.reveal);
+    this.more.dir = "ltr";
     box.replaceChildren(this.summary, this.fold, this.list);
     this.show([]);
+  }
+
+  /** Whether an answer is open. */
+  get reading(): boolean {
+    return this.list.querySelector("details[open]") !== null;
   }
 
   /** Searches for the text of a field whenever the writer pauses. */
@@ -51,6 +64,7 @@ export class FAQSuggestions {
   clear(): void {
     clearTimeout(this.timer);
     this.query = "";
+    this.items.replace([]);
     this.show([]);
   }
 
@@ -77,58 +91,66 @@ export class FAQSuggestions {
 
   private show(hits: FAQHit[], danger = false, good = false): void {
     helpline.because(this.box.id, danger);
-    const said = hits.length ? (this.options.title ?? t("find.found", { n: hits.length })) : "";
-    if (this.summary.textContent !== said) this.summary.textContent = said;
-    this.list.replaceChildren(...hits.map((h, i) => this.item(h, good && i === 0)));
-    this.list.hidden = this.fold.hidden = !hits.length;
+    this.box.classList.toggle("good", good);
+    this.box.classList.remove("one-row"); // or an item that moves down could not keep the focus
+    this.items.show(hits);
+    this.render();
+  }
+
+  private render(): void {
+    const n: number = this.items.hits.length;
+    const said = n ? (this.options.title ?? t("find.found", { n })) : "";
+    setText(this.summary, said);
+    this.list.hidden = this.fold.hidden = !n;
     this.fold.textContent = said;
-    if (!hits.length) this.unfold(false);
-    this.box.classList.toggle("empty", said === "");
-    this.box.classList.toggle("some", hits.length > 0);
+    if (!n) this.unfold(false);
+    this.box.classList.toggle("empty", n === 0);
+    this.box.classList.toggle("some", n > 0);
+
+    setText(this.more, n > 1 ? `+${n - 1}` : "");
+    this.list.querySelector("summary")?.append(this.more);
+    this.fitRow();
+  }
+
+  private toggled(): void {
+    if (this.reading) this.unfold(true); // so that an open answer stays if the window gets low
+    this.fitRow();
+  }
+
+  /** Limits the reserved row to the first title, unless an answer is open or a later title has the focus. */
+  private fitRow(): void {
+    const inUse: boolean = this.reading || [...this.list.children].slice(1).some((item: Element): boolean => item.contains(document.activeElement));
+    this.box.classList.toggle("one-row", !inUse);
   }
 
   private unfold(on: boolean): void {
     this.fold.setAttribute("aria-expanded", String(on));
   }
 
-  private item(hit: FAQHit, expanded: boolean): HTMLLIElement {
-    const item = make("li");
-    const link = make("a", "", hit.question);
-    link.href = `/faq/${encodeURIComponent(hit.slug)}?lang=${encodeURIComponent(setup.locale)}&department=${encodeURIComponent(setup.department)}`;
-    link.target = "_blank";
-    link.rel = "noopener";
-    link.dir = "auto";
-    const words = make("p");
-    words.append(...withPhones([hit.snippet]));
-    words.dir = "auto";
-    link.lang = words.lang = hit.lang ?? "";
-    item.append(link);
+  private decorate(item: HTMLElement, hit: FAQHit): void {
     if (hit.language) {
       const language = make("span", "in-language", hit.language);
-      language.lang = link.lang;
-      item.append(" ", language);
+      language.lang = hit.lang ?? "";
+      item.querySelector("summary")?.append(language);
     }
-    if (expanded) item.append(words);
+    item.append(faqText("p", "faq-preview", hit, hit.preview ?? ""));
+
     const helped = this.options.helped;
-    if (helped) {
-      const row = make("div", "row");
-      row.setAttribute("role", "group");
-      row.setAttribute("aria-label", t("help.ask") + " " + hit.question);
-      const add = (text: string, yes: boolean) => {
-        const act = () => {
-          helped(hit, yes); // it moves the focus on before the button goes
-          if (yes) return;
-          item.remove();
-          if (!this.list.childElementCount) this.show([]);
-        };
-        row.append(button("quiet small", text, act));
-      };
-      add(t("help.yes"), true);
-      add(t("help.no"), false);
-      const ask = (): void => item.append(make("span", "hint", t("help.ask")), row);
-      if (expanded) ask();
-      else link.addEventListener("click", ask, { once: true });
-    }
-    return item;
+    if (!helped) return;
+
+    const dismiss = (): void => {
+      helped(hit, false); // it moves the focus on before the button goes
+      if (!item.previousElementSibling) this.box.classList.remove("good");
+      this.items.replace(this.items.hits.filter((other: FAQHit): boolean => other.slug !== hit.slug));
+      this.render();
+    };
+    const row = make("div", "row");
+    row.setAttribute("role", "group");
+    row.setAttribute("aria-label", t("help.ask") + " " + hit.question);
+    row.append(button("quiet small", t("help.yes"), (): void => helped(hit, true)), button("quiet small", t("help.no"), dismiss));
+
+    const vote = make("div", "faq-vote");
+    vote.append(make("span", "hint", t("help.ask")), row);
+    item.append(vote);
   }
 }

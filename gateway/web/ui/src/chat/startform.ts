@@ -11,6 +11,7 @@ import { focusInFrame } from "./framefocus";
 import { FAQSuggestions } from "./faqsuggestions";
 import { helpline } from "./helpline";
 import type { HostPage } from "./hostpage";
+import { reserveSuggestionRow, revealInStartForm } from "./suggestionrow";
 import { day, setup, t } from "./texts";
 import type { Department, Opened, OpenRequest, QuestionReceipt, QuestionRequest } from "./wire";
 
@@ -50,7 +51,8 @@ export class StartForm {
     question.addEventListener("keydown", (e) => {
       if (e.key === "Enter" && (e.ctrlKey || e.metaKey)) void this.submit();
     });
-    this.suggestions = new FAQSuggestions($("suggested"), nodes);
+    this.suggestions = new FAQSuggestions($("suggested"), nodes, { reveal: revealInStartForm });
+    reserveSuggestionRow($("suggested"), question);
     this.suggestions.watch(question);
     $("start").addEventListener("input", (e) => {
       if ((e.target as Element).hasAttribute("aria-invalid")) this.showError("");
@@ -383,7 +385,8 @@ function revealFocusedField(): void {
 
   const view = panel.getBoundingClientRect();
   const box = field.getBoundingClientRect();
-  const hiddenBelow = Math.max(0, box.bottom - (view.bottom - covered));
+  const row: Element = field.nextElementSibling?.closest(".reserved.one-row") ?? field; // of suggestions
+  const hiddenBelow = Math.max(0, row.getBoundingClientRect().bottom - (view.bottom - covered));
   const roomAbove = box.top - view.top - margin;
   panel.scrollTop += Math.min(hiddenBelow, roomAbove);
 }

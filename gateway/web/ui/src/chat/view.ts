@@ -127,7 +127,11 @@ export class ChatView {
       return got.ok;
     });
     this.transcriptForm = new TranscriptForm(signal, (email) => this.connection.postAnywhere("transcript", { email }));
-    this.suggestions = new FAQSuggestions($("meanwhile"), page.nodes, { title: t("find.wait"), helped: (hit, yes) => void this.faqHelped(hit, yes) });
+    this.suggestions = new FAQSuggestions($("meanwhile"), page.nodes, {
+      title: t("find.wait"),
+      helped: (hit, yes) => void this.faqHelped(hit, yes),
+      reveal: (item: HTMLElement): void => this.list.end.show(item),
+    });
     this.actions = new Actions({
       end: () => this.leave(),
       stay: () => this.choose({ confirmingEnd: false }),
@@ -571,7 +575,8 @@ export class ChatView {
     this.pointToOutcome();
     this.attention.setNotice(noticeText(m, c, step), this.lastSeq);
     helpline.because("danger", m.danger);
-    if (phase === "waiting" && step !== "late" && !unattended(m)) void this.suggestions.search(ownWords(this.saved.opening.question)[0]);
+    const suggests: boolean = this.suggestions.reading || (step !== "late" && !unattended(m));
+    if (phase === "waiting" && suggests) void this.suggestions.search(ownWords(this.saved.opening.question)[0]);
     else this.suggestions.clear();
   }
 

@@ -63,6 +63,8 @@ export interface FAQHit {
   slug: string;
   question: string;
   snippet: string;
+  preview?: string;
+  dir?: "ltr" | "rtl";
   score: number;
   lang?: string;
   language?: string; // name of the language, if it is another than the reader's

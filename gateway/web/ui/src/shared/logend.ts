@@ -124,6 +124,12 @@ export class LogEnd {
     this.notify();
   }
 
+  /** Goes to the beginning of something below the messages. */
+  show(element: HTMLElement): void {
+    this.moveTo(this.positionOf(element));
+    this.update();
+  }
+
   /** To be called when the lines have changed. */
   settle(): void {
     if (this.collapsed) this.log.scrollTop = this.top; // a hidden log can lose its position

@@ -22,6 +22,7 @@ interface Hit {
   question: string;
   snippet: string;
   lang?: string;
+  dir?: string;
   language?: string; // name of the language, if it is another than the reader's
 }
 
@@ -137,9 +138,11 @@ function start(script: HTMLScriptElement): void {
       ...hits.map((h) => {
         const item = make("li");
         const words = make("p", h.snippet);
-        words.dir = "auto";
+        const title = link(h.question, `/faq/${encodeURIComponent(h.slug)}?${keep}`);
+        title.dir = h.dir ?? "auto";
+        words.dir = title.dir;
         if (h.lang) item.lang = h.lang;
-        item.append(link(h.question, `/faq/${encodeURIComponent(h.slug)}?${keep}`));
+        item.append(title);
         if (h.language) {
           const language = make("span", h.language);
           language.className = "language";
