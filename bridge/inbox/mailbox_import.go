@@ -39,6 +39,8 @@ func (b *Mailbox) importSkipped(ctx context.Context, c *imapConn, m *cursor) err
 		s.Unknown = unknown
 		s.Restored = restored
 		s.Lost = lost
+		s.Done.Restored = restored
+		s.Done.Lost = lost
 		s.Importing = false
 	})
 }
@@ -82,8 +84,10 @@ func (b *Mailbox) importUnknown(ctx context.Context, c *imapConn, m *cursor, sta
 // importRestored ingests the emails that checkRestored reported. It returns those that failed.
 func (b *Mailbox) importRestored(ctx context.Context, c *imapConn, m *cursor, state desk.MailboxState) (desk.SkippedMail, error) {
 	return b.importFiled(ctx, c, m, ownFolders, state.Restored, func(x messageInfo) (bool, error) {
-		known, _, err := b.inspect(ctx, c, x.uid)
-		return known, err
+		if state.Done.Handled(desk.At(x.received)) {
+			return true, nil
+		}
+		return b.isInBackup(ctx, c, x)
 	})
 }
 

@@ -11,7 +11,6 @@ import (
 
 	"github.com/emersion/go-imap/v2"
 
-	"refdesk/bridge/mail"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lifetime"
 )
@@ -36,7 +35,8 @@ type lostCheck struct {
 // checkedFolder is the result of all passes over a folder so far.
 type checkedFolder struct {
 	validity uint32
-	last     imap.UID // the highest UID that was listed
+	last     imap.UID  // the highest UID that was listed
+	newest   desk.Time // see newestArrival
 	missing  []messageInfo
 }
 
@@ -61,7 +61,10 @@ func (b *Mailbox) checkLost(ctx context.Context, c *imapConn, cur *cursor) error
 		return err
 	}
 
-	err = b.findLost(ctx, c, state)
+	state, err = b.detectMigration(ctx, c)
+	if err == nil {
+		err = b.findLost(ctx, c, state)
+	}
 	if err == nil {
 		err = b.reportLost(ctx)
 	}
@@ -102,13 +105,15 @@ func (b *Mailbox) continueCheck(ctx context.Context, c *imapConn, f checkedFolde
 		f = checkedFolder{validity: c.validity}
 	}
 
+	now := b.inbox.cfg.Now()
 	all, err := c.listMessages(f.last + 1)
 	if err != nil || len(all) == 0 {
 		return f, err
 	}
 	f.last = all[len(all)-1].uid
+	f.newest = max(f.newest, newestArrival(all, now))
 
-	recent := b.inbox.cfg.Now().Add(-2 * lostCheckInterval) // the previous reader may not have checked these
+	recent := now.Add(-2 * lostCheckInterval) // the previous reader may not have checked these
 	search := missingSearch{
 		required: func(x messageInfo) bool {
 			return !first || x.received.After(recent) || state.Lost.Covers(desk.At(x.received))
@@ -125,7 +130,7 @@ func (b *Mailbox) continueCheck(ctx context.Context, c *imapConn, f checkedFolde
 func (c *imapConn) mayBeLost(x messageInfo, state desk.MailboxState) bool {
 	arrived := desk.At(x.received)
 	switch {
-	case x.received.Before(state.Since.Std().Truncate(time.Second)), x.dismissed(state), state.Restored.Covers(arrived):
+	case x.received.Before(state.Since.Std().Truncate(time.Second)), x.handled(state), state.Restored.Covers(arrived):
 		return false
 	case c.hasKeywords:
 		return x.filed
@@ -137,7 +142,7 @@ func (c *imapConn) mayBeLost(x messageInfo, state desk.MailboxState) bool {
 }
 
 // isRecorded reports whether the desk has ever received an email of the selected folder. Unlike
-// inspect, it returns true for one that is gone or cannot be compared, unless it was reported before.
+// isInBackup, it returns true for one that is gone or cannot be compared, unless it was reported before.
 func (b *Mailbox) isRecorded(ctx context.Context, c *imapConn, x messageInfo, state desk.MailboxState) (bool, error) {
 	in, err := b.fetch(c, x.uid)
 	if errors.Is(err, errUnreadable) {
@@ -148,56 +153,36 @@ func (b *Mailbox) isRecorded(ctx context.Context, c *imapConn, x messageInfo, st
 	}
 	defer in.spool.close()
 
-	m := in.spool.parse(ctx)
-	if in.Cut || b.inbox.isTest(m) { // Cut means that the size limit was lowered since
+	if in.Cut { // the size limit was lowered since
 		return true, nil
 	}
-
-	known, department, err := b.hasReceived(ctx, m, in.spool)
-	if err != nil || known {
-		return known, err
-	}
-
-	return desk.Get(ctx, b.inbox.store, desk.NodeActor(b.inbox.cfg.Node), func(r desk.Reader) bool {
-		return hasEntryFor(r, department, m)
-	})
+	return b.recognises(ctx, in.spool)
 }
 
-// hasEntryFor reports whether a ticket has an email with the Message-ID and Date of m. Its body may
-// have changed since, because virus scanners and mail clients can remove attachments.
-func hasEntryFor(r desk.Reader, group string, m *mail.Message) bool {
-	ticket := r.TicketOfMail(m.MessageID, group)
-	if ticket == 0 {
-		return false
-	}
-
-	entries, _ := r.Entries(ticket, 0, 0) // a storage error fails the View
-	return slices.ContainsFunc(entries, func(e *desk.TicketEntry) bool {
-		return e.MessageID == m.MessageID && e.Date == desk.At(m.Date)
-	})
-}
-
-// reportLost stores the findings if they differ from the report. An admin may have decided during the
+// reportLost stores the findings if they differ from the state. An admin may have decided during the
 // search: a pending import covers only the emails that they saw, and dismissed ones stay dismissed.
 func (b *Mailbox) reportLost(ctx context.Context) error {
-	report := func(s desk.MailboxState) (lost desk.SkippedMail) {
-		if s.Importing {
-			return s.Lost
-		}
-
-		for _, f := range b.lost.folders {
-			for _, x := range f.missing {
-				if !x.dismissed(s) {
-					lost.Add(desk.At(x.received))
-				}
-			}
-		}
-		return lost
-	}
-
-	state, err := b.readState(ctx)
-	if err != nil || report(state) == state.Lost {
+	before, err := b.readState(ctx)
+	if err != nil || before.Importing {
 		return err
 	}
-	return b.updateState(ctx, func(s *desk.MailboxState) { s.Lost = report(*s) })
+
+	state := before
+	state.Lost = desk.SkippedMail{}
+	for _, f := range b.lost.folders {
+		state.Done.Checked = max(state.Done.Checked, f.newest)
+		for _, x := range f.missing {
+			if !x.dismissed(state) {
+				state.Lost.Add(desk.At(x.received))
+			}
+		}
+	}
+
+	if state == before {
+		return nil
+	}
+	if state.Lost != before.Lost {
+		state.Revision = b.nextRevision(state)
+	}
+	return b.writeState(ctx, state)
 }

@@ -4,6 +4,7 @@ package inbox
 
 import (
 	"context"
+	"errors"
 	"slices"
 
 	"github.com/emersion/go-imap/v2"
@@ -23,18 +24,20 @@ func (b *Mailbox) checkRestored(ctx context.Context, c *imapConn, state desk.Mai
 		return err
 	}
 
+	state, err = b.detectMigration(ctx, c)
+	if err != nil {
+		return err
+	}
+
 	var missing desk.SkippedMail
 	search := missingSearch{
 		required: func(x messageInfo) bool { // reported before
 			return state.Restored.Covers(desk.At(x.received)) || state.Lost.Covers(desk.At(x.received))
 		},
-		isKnown: func(x messageInfo) (bool, error) {
-			known, _, err := b.inspect(ctx, c, x.uid)
-			return known, err
-		},
+		isKnown: func(x messageInfo) (bool, error) { return b.isInBackup(ctx, c, x) },
 	}
 	err = c.eachOwnFolder(ownFolders, func(all []messageInfo) error {
-		found, err := search.run(slices.DeleteFunc(all, func(x messageInfo) bool { return x.dismissed(state) }))
+		found, err := search.run(slices.DeleteFunc(all, func(x messageInfo) bool { return x.handled(state) }))
 		for _, x := range found {
 			missing.Add(desk.At(x.received))
 		}
@@ -50,6 +53,21 @@ func (b *Mailbox) checkRestored(ctx context.Context, c *imapConn, state desk.Mai
 		s.Lost = desk.SkippedMail{}
 		s.Importing = false
 	})
+}
+
+// isInBackup reports whether the restored desk has received an email of the selected folder. One that
+// the server cannot deliver is unknown, not an error.
+func (b *Mailbox) isInBackup(ctx context.Context, c *imapConn, x messageInfo) (bool, error) {
+	in, err := b.fetch(c, x.uid)
+	if errors.Is(err, errUnreadable) {
+		return false, nil
+	}
+	if err != nil || in == nil {
+		return false, err
+	}
+	defer in.spool.close()
+
+	return b.recognises(ctx, in.spool)
 }
 
 // missingSearch looks for filed emails that are missing from the records.
@@ -129,19 +147,24 @@ func (c *imapConn) eachOwnFolder(folders []string, visit func([]messageInfo) err
 
 // examine selects a folder read-only, and reports whether it exists and has emails.
 func (c *imapConn) examine(folder string) (bool, error) {
-	var box *imap.SelectData
-	err := c.do("open the folder "+folder, func() error {
+	box, err := c.selectReadOnly(folder)
+	return box != nil && box.NumMessages > 0, err
+}
+
+// selectReadOnly selects a folder read-only. It returns nil if the folder does not exist.
+func (c *imapConn) selectReadOnly(folder string) (box *imap.SelectData, err error) {
+	err = c.do("open the folder "+folder, func() error {
 		exists, err := c.folderExists(folder)
 		if err == nil && exists {
 			box, err = c.client.Select(folder, &imap.SelectOptions{ReadOnly: true}).Wait()
 		}
 		return err
 	})
-	if err != nil || box == nil || box.NumMessages == 0 {
-		return false, err
+	if err != nil || box == nil {
+		return nil, err
 	}
 
 	c.folder = folder
 	c.validity = box.UIDValidity
-	return true, nil
+	return box, nil
 }

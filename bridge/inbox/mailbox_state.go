@@ -36,8 +36,16 @@ func (b *Mailbox) updateState(ctx context.Context, change func(*desk.MailboxStat
 	}
 
 	change(&state)
-	state.Revision = max(state.Revision+1, desk.At(b.inbox.cfg.Now()))
+	state.Revision = b.nextRevision(state)
+	return b.writeState(ctx, state)
+}
 
+func (b *Mailbox) nextRevision(state desk.MailboxState) desk.Time {
+	return max(state.Revision+1, desk.At(b.inbox.cfg.Now()))
+}
+
+// writeState commits state. Unless its revision is new, an admin's decision still applies to it.
+func (b *Mailbox) writeState(ctx context.Context, state desk.MailboxState) error {
 	for _, c := range desk.SaveMailboxState(b.cfg.AccountID, b.cfg.AccountAddress, state) {
 		if _, err := b.inbox.propose(ctx, c); err != nil {
 			return fmt.Errorf("save the mailbox state: %w", err)

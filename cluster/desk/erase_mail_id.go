@@ -36,6 +36,15 @@ func (r *eraser) recordErasedMail(messageID string) {
 	}
 }
 
+func isErasedMail(src Source, messageID string) bool {
+	return load[erasedMail](src, key("").word(messageIDDigest(messageID))) != nil
+}
+
+// IsErasedMail reports whether an email with this Message-ID was erased in the last year. Nodes only.
+func (r Reader) IsErasedMail(messageID string) bool {
+	return r.authorize(RunNode, Object{}) == nil && isErasedMail(r.src, messageID)
+}
+
 // scrubMailID deletes a threading record that mentions the person.
 func (r *eraser) scrubMailID(m *mailID) {
 	r.recordErasedMail(m.MessageID)
@@ -46,7 +55,7 @@ func (r *eraser) scrubMailID(m *mailID) {
 func (x *IngestMail) repliesToErased(src Source) bool {
 	return slices.ContainsFunc(x.Candidates, func(c MailCandidate) bool {
 		if c.Kind == ByForeignID {
-			return load[erasedMail](src, key("").word(messageIDDigest(c.MessageID))) != nil
+			return isErasedMail(src, c.MessageID)
 		}
 		return c.Kind == ByOwnID && isErased(src, c.Ticket)
 	})

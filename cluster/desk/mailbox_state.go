@@ -22,11 +22,28 @@ type MailboxState struct {
 	Restored SkippedMail // filed, but missing from the records after a restore
 	Failed   int         // emails that could not be ingested
 
-	Revision  Time // changes with every write, so that a decision applies to one report only
+	Revision  Time // changes with every write except to Done, so that a decision applies to one report only
 	Importing bool // an admin has requested the import of Unknown, Restored and Lost
 	Dismissed Time // mail that arrived up to this time is not reported again
 
 	Lost SkippedMail // filed by a clone of the desk, or before it was reverted to a snapshot
+
+	Done DoneCheckpoint
+}
+
+// DoneCheckpoint is how far the folder of filed emails has been compared with the records. A migration
+// can re-encode those emails, and the desk then no longer recognises the anonymised and erased ones.
+type DoneCheckpoint struct {
+	UIDValidity uint32 // 0 = unknown, or there is no such folder
+	Checked     Time   // the newest arrival time that was checked
+
+	Migrated       Time        // Checked, as of the last change of UIDValidity
+	Restored, Lost SkippedMail // what was reported then, and has yet to be imported
+}
+
+// Handled reports whether an email was accounted for before the last migration.
+func (d DoneCheckpoint) Handled(arrived Time) bool {
+	return d.Migrated != 0 && arrived <= d.Migrated && !d.Restored.Covers(arrived) && !d.Lost.Covers(arrived)
 }
 
 // SkippedMail summarises emails that an admin can import. The times are arrival times.
@@ -88,7 +105,8 @@ func mailboxStateNames(account, address string) []string {
 }
 
 // mailboxStateFormat is the stored form. Add fields at the end: readers ignore what follows.
-const mailboxStateFormat = "%d %q %q %d %d %d %d %d %d %d %d %d %t %d %d %d %d"
+const mailboxStateFormat = "%d %q %q %d %d %d %d %d %d %d %d %d %t %d %d %d %d" +
+	" %d %d %d %d %d %d %d %d %d"
 
 // minMailboxStateFields is the number of fields that every release writes.
 const minMailboxStateFields = 14
@@ -99,7 +117,10 @@ func SaveMailboxState(account, address string, m MailboxState) []Command {
 		m.Unknown.Count, m.Unknown.Oldest, m.Unknown.Newest,
 		m.Restored.Count, m.Restored.Oldest, m.Restored.Newest,
 		m.Failed, m.Revision, m.Importing, m.Dismissed,
-		m.Lost.Count, m.Lost.Oldest, m.Lost.Newest)
+		m.Lost.Count, m.Lost.Oldest, m.Lost.Newest,
+		m.Done.UIDValidity, m.Done.Checked, m.Done.Migrated,
+		m.Done.Restored.Count, m.Done.Restored.Oldest, m.Done.Restored.Newest,
+		m.Done.Lost.Count, m.Done.Lost.Oldest, m.Done.Lost.Newest)
 
 	var commands []Command
 	for _, name := range mailboxStateNames(account, address) {
@@ -124,7 +145,10 @@ func (r Reader) MailboxState(account, address string) MailboxState {
 		&m.Unknown.Count, &m.Unknown.Oldest, &m.Unknown.Newest,
 		&m.Restored.Count, &m.Restored.Oldest, &m.Restored.Newest,
 		&m.Failed, &m.Revision, &m.Importing, &m.Dismissed,
-		&m.Lost.Count, &m.Lost.Oldest, &m.Lost.Newest)
+		&m.Lost.Count, &m.Lost.Oldest, &m.Lost.Newest,
+		&m.Done.UIDValidity, &m.Done.Checked, &m.Done.Migrated,
+		&m.Done.Restored.Count, &m.Done.Restored.Oldest, &m.Done.Restored.Newest,
+		&m.Done.Lost.Count, &m.Done.Lost.Oldest, &m.Done.Lost.Newest)
 	if fields < minMailboxStateFields {
 		return MailboxState{}
 	}
