@@ -46,6 +46,8 @@ type Config struct {
 	Log     *slog.Logger
 	// Near allows push services on this machine, without TLS. It is only for tests.
 	Near bool
+	// Trial means that the desk is a trial copy. Its subscriptions are real, so it sends nothing.
+	Trial bool
 }
 
 // Sender manages push subscriptions and sends notifications to them.
@@ -76,6 +78,11 @@ func New(cfg Config, store desk.Store, leader desk.Leader) *Sender {
 
 // Run sends notifications while this node is the leader, until ctx is cancelled.
 func (s *Sender) Run(ctx context.Context) error {
+	if s.cfg.Trial {
+		<-ctx.Done()
+		return nil
+	}
+
 	defer s.client.CloseIdleConnections()
 	defer s.wg.Wait()
 

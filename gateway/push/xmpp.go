@@ -30,6 +30,7 @@ type XMPPConfig struct {
 	AllowPrivate func(netip.Addr) bool // accepts the non-public addresses that push services may have
 	Box          cipher.AEAD           // encrypts registrations at rest; must generate its own nonces
 	Log          *slog.Logger
+	Trial        bool // the desk is a trial copy, which contacts no push service
 }
 
 // XMPPSender manages the push registrations of XMPP clients (XEP-0357), and wakes these clients
@@ -60,6 +61,11 @@ func NewXMPP(cfg XMPPConfig, store desk.Store, leader desk.Leader) *XMPPSender {
 
 // Run sends notifications while this node is the leader, until ctx is cancelled.
 func (s *XMPPSender) Run(ctx context.Context) error {
+	if s.cfg.Trial {
+		<-ctx.Done()
+		return nil
+	}
+
 	return s.leader.Lead(ctx, func(ctx context.Context, term desk.Term) error {
 		defer s.failures.reset()
 		defer s.wg.Wait()

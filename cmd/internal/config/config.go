@@ -42,7 +42,7 @@ type Desk struct {
 	Name   string `toml:"name"`   // shown to patrons and staff
 	Domain string `toml:"domain"` // XMPP domain of the staff's accounts
 	Dir    string `toml:"dir"`    // data directory, relative to the file
-	Trial  bool   `toml:"trial"`  // label the desk as a trial copy
+	Trial  bool   `toml:"trial"`  // label the desk as a trial copy, and send no push notifications
 }
 
 // HTTP configures the web server for patrons and staff.

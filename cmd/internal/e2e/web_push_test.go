@@ -77,19 +77,14 @@ func (s *webClient) visitChats(origin, show string) {
 	}
 }
 
-func TestWebPushKeepsChatOpen(t *testing.T) {
-	requireCapabilities(t, "netns")
-	program := isolateNetwork(t)
-	if program == "" {
-		return
-	}
+const (
+	webPushPatronURL = "http://localhost:8080"
+	webPushStaffURL  = "http://staff.localhost:8080"
+)
 
-	const (
-		patronURL = "http://localhost:8080"
-		staffURL  = "http://staff.localhost:8080"
-		password  = "seven herons on the weir"
-	)
-	received := serveWebPush(t)
+// newWebPushRig returns a desk made by refdesk init, and the subscribed browser of Ana, who is on shift.
+func newWebPushRig(t *testing.T, program string) (*pushRig, *webClient) {
+	const password = "seven herons on the weir"
 	g := &pushRig{rig: &rig{t: t, program: program, client: &http.Client{Timeout: attempt}}}
 	home := filepath.Join(t.TempDir(), "n0")
 	g.mustRun("init", home, "--access", "local")
@@ -119,18 +114,30 @@ func TestWebPushKeepsChatOpen(t *testing.T) {
 		"auth":     {base64.RawURLEncoding.EncodeToString(make([]byte, 16))},
 	}
 	ana := newWebClient(t)
-	ana.signIn(node{HTTP: patronURL}, operator{JID: "ana", WebPassword: password})
+	ana.signIn(node{HTTP: webPushPatronURL}, operator{JID: "ana", WebPassword: password})
 	testenv.Eventually(t, "the browser is subscribed", func() bool {
-		return post(t.Context(), ana.client, staffURL+"/devices/push", subscription) == http.StatusNoContent
+		return post(t.Context(), ana.client, webPushStaffURL+"/devices/push", subscription) == http.StatusNoContent
 	})
+	return g, ana
+}
+
+func TestWebPushKeepsChatOpen(t *testing.T) {
+	requireCapabilities(t, "netns")
+	program := isolateNetwork(t)
+	if program == "" {
+		return
+	}
+
+	received := serveWebPush(t)
+	g, ana := newWebPushRig(t, program)
 
 	awaitChatOpen := func(want bool) {
 		t.Helper()
 		testenv.Eventually(t, "the department's state has changed", func() bool {
-			return strings.Contains(string(ana.get(patronURL+"/api/v1/departments")), `"state":"online"`) == want
+			return strings.Contains(string(ana.get(webPushPatronURL+"/api/v1/departments")), `"state":"online"`) == want
 		})
 	}
-	ana.visitChats(staffURL, "online")
+	ana.visitChats(webPushStaffURL, "online")
 	awaitChatOpen(true)
 
 	t.Log("a restart ends every session, so only the sleeping browser keeps chat open")
@@ -138,7 +145,7 @@ func TestWebPushKeepsChatOpen(t *testing.T) {
 	g.ensureRunning(0)
 	awaitChatOpen(true)
 
-	if err := newPatron([]string{patronURL}, 0).open(t.Context(), "maps", "Where is the atlas?"); err != nil {
+	if err := newPatron([]string{webPushPatronURL}, 0).open(t.Context(), "maps", "Where is the atlas?"); err != nil {
 		t.Fatal(err)
 	}
 	testenv.Eventually(t, "the ring has reached the push service", func() bool { return received.Load() > 0 })

@@ -21,6 +21,7 @@ func (n *Node) newXMPPPush() *push.XMPPSender {
 		TLS:    n.certs.TLSConfig(),
 		Box:    n.sealer.Box(desk.SecretPushDevice),
 		Log:    n.log,
+		Trial:  n.cfg.Desk.Trial,
 		AllowPrivate: func(a netip.Addr) bool {
 			networks := configsync.Prefixes(n.currentConfig().Alarm.Networks)
 			return slices.ContainsFunc(networks, func(p netip.Prefix) bool { return p.Contains(a) })

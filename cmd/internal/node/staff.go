@@ -119,7 +119,8 @@ func (n *Node) newPages(accounts *account.Service) (*staff.Pages, error) {
 func (n *Node) newPush() *push.Sender {
 	box := n.sealer.Box(desk.SecretPushKey)
 	contact := "https://" + n.cfg.HTTP.StaffHost
-	return push.New(push.Config{Node: n.cfg.Cluster.ID, Contact: contact, Box: box, Log: n.log}, n.store, n.store)
+	cfg := push.Config{Node: n.cfg.Cluster.ID, Contact: contact, Box: box, Log: n.log, Trial: n.cfg.Desk.Trial}
+	return push.New(cfg, n.store, n.store)
 }
 
 // xmppClientSettings returns the settings that staff enter in their XMPP clients.

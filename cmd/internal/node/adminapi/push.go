@@ -29,6 +29,8 @@ func (s *Server) testPush(ctx context.Context, a ByID) ([]PushProbe, error) {
 	switch {
 	case err != nil:
 		return nil, err
+	case s.Config.Desk.Trial:
+		return nil, &ctl.Error{Code: "invalid", Text: push.ErrTrial.Error()}
 	case len(domains) == 0:
 		return nil, &ctl.Error{Code: "invalid", Text: "XMPP push is off; finish any upgrade, then run refdesk settings xmpp.push on"}
 	case a.ID == "":
