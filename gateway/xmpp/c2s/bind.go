@@ -25,6 +25,7 @@ func (st *xmlStream) bind(ctx context.Context, iq *element.Element) (*Session, e
 
 	s, err := st.sessionFor(iq.Child(xmpp.NSBind, "bind").ChildText(xmpp.NSBind, "resource"))
 	if err == nil {
+		st.passClientState(s)
 		err = st.srv.handler.Bind(ctx, s)
 	}
 

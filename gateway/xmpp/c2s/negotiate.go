@@ -114,8 +114,18 @@ func (st *xmlStream) afterLogin(ctx context.Context, el *element.Element) (*Sess
 		return nil, st.resume(ctx, el)
 	case el.Space == xmpp.NSSM:
 		return nil, st.send(smFailed(stanza.UnexpectedRequest))
+	case el.Is(xmpp.NSCSI, "active"), el.Is(xmpp.NSCSI, "inactive"): // Chatty sends it as soon as it is offered
+		st.clientState = el.Local
+		return nil, nil
 	}
 	return nil, withText(stream.NotAuthorized, "bind a resource first")
+}
+
+// passClientState gives a session the client state (XEP-0352) that arrived during negotiation, if any.
+func (st *xmlStream) passClientState(s *Session) {
+	if st.clientState != "" {
+		s.inactive.Store(st.clientState == "inactive")
+	}
 }
 
 // startTLS answers <starttls/> and performs the handshake. It discards plain text that arrived

@@ -135,6 +135,7 @@ func (st *xmlStream) resume(ctx context.Context, el *element.Element) error {
 	if old := st.srv.Session(id); old != nil && old.Account() == st.login.Account {
 		h, err := strconv.ParseUint(el.Attr("h"), 10, 32)
 		if err == nil && old.detach(old.stream()) {
+			st.passClientState(old)
 			err = old.resumeOn(ctx, st, uint32(h))
 			if _, refused := errors.AsType[stream.Error](err); refused || errors.Is(err, errResumed) {
 				return err

@@ -343,3 +343,25 @@ func TestResumeTimeoutIsConfigurable(t *testing.T) {
 		t.Errorf("got max=%s, want 1200", got)
 	}
 }
+
+func TestClientStateBeforeBindOrResume(t *testing.T) {
+	h := newFakeHandler()
+	r := start(t, h, nil)
+
+	c := r.at("signed in")
+	c.Send("<active xmlns='urn:xmpp:csi:0'/><inactive xmlns='urn:xmpp:csi:0'/>")
+	c.Bind("phone")
+	c.Send(enableResumed)
+	c.Expect(xmpp.NSSM, "enabled")
+	s := h.session(t, 0)
+	if !s.Inactive() {
+		t.Error("after binding: got an active session, want an inactive one")
+	}
+
+	again := r.at("signed in")
+	again.Send("<active xmlns='urn:xmpp:csi:0'/><resume xmlns='urn:xmpp:sm:3' h='0' previd='" + s.ID() + "'/>")
+	again.Expect(xmpp.NSSM, "resumed")
+	if s.Inactive() {
+		t.Error("after resuming: got an inactive session, want an active one")
+	}
+}

@@ -36,6 +36,8 @@ type xmlStream struct {
 	login   account.Login
 	session *Session // passed to the handler, which may have refused it
 
+	clientState string // "active" or "inactive", if the client said so before binding
+
 	released lifetime.Flag // set when the session no longer uses this connection
 }
 
