@@ -124,7 +124,7 @@ func lastLines(src Source, chat uint64) (newest, staff *Line) {
 }
 
 // CloseLibraryLink records that a node closed the link cleanly, with all staff messages handled. It
-// does nothing if another link has been opened since.
+// does nothing if another link has been opened since. Only earlier releases propose it.
 type CloseLibraryLink struct {
 	Node string
 	Term uint64 `since:"5"` // as in OpenLibraryLink

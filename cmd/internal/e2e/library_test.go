@@ -35,6 +35,19 @@ func TestLineLostWithTheLeader(t *testing.T) {
 	}
 }
 
+// While no leader is connected, Prosody bounces messages in a way that some clients don't show.
+func TestCleanShutdownTellsStaffWhatArrived(t *testing.T) {
+	onLibraryServer(t, prosody, func(s *linkedChat) {
+		s.requireSameTerm()
+		s.term = 0
+		if err := syscall.Kill(s.Nodes[s.leader].PID, syscall.SIGTERM); err != nil {
+			s.t.Fatal(err)
+		}
+		s.awaitLeader(s.leader)
+		s.reads(s.chat, "«Which book?» If you wrote anything after it")
+	})
+}
+
 // When a paused leader resumes, it must not post a buffered message that the operator has since
 // resent.
 func TestLineLateWithAPausedLeader(t *testing.T) {

@@ -140,20 +140,15 @@ func (l *Link) lead(ctx context.Context, number uint64) {
 
 	var watching sync.WaitGroup
 	watching.Go(func() { t.watchPeople(ctx) })
-	clean := t.connect(ctx, cancel)
+	t.connect(ctx, cancel)
 	watching.Wait()
 
 	t.close()
-	if clean {
-		t.commitClosed()
-	}
-
 	l.setStatus(Status{})
 }
 
-// connect keeps reconnecting until ctx ends, and reports whether the last connection closed
-// cleanly. It calls cancel if the desk has seen a later term.
-func (t *term) connect(ctx context.Context, cancel func()) (clean bool) {
+// connect keeps reconnecting until ctx ends. It calls cancel if the desk has seen a later term.
+func (t *term) connect(ctx context.Context, cancel func()) {
 	defer cancel()
 	lost := time.Now()
 	for wait := time.Duration(0); lifetime.Sleep(ctx, wait); {
@@ -165,14 +160,12 @@ func (t *term) connect(ctx context.Context, cancel func()) (clean bool) {
 			t.everConnected = true
 			wait = 0
 			t.setStatus(Status{Leads: true, Connected: true, Way: conn.fingerprint, Server: t.cfg.Server()})
-			committed := t.commitOpen(ctx, lost)
-			if !committed { // reject anything that the server has already forwarded
+			if !t.commitOpen(ctx, lost) { // reject anything that the server has already forwarded
 				cancel()
 				t.stopWork()
 			}
 
-			clean, err = t.serve(ctx, conn)
-			clean = clean && committed
+			err = t.serve(ctx, conn)
 			lost = time.Now()
 		}
 
@@ -184,6 +177,4 @@ func (t *term) connect(ctx context.Context, cancel func()) (clean bool) {
 		t.disconnected()
 		wait = nextBackoff(wait, t.everConnected, err)
 	}
-
-	return clean
 }

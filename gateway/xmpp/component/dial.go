@@ -9,8 +9,10 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"strings"
+	"syscall"
 	"time"
 
 	"mellium.im/xmpp/stream"
@@ -31,6 +33,7 @@ const (
 type Refusal struct {
 	Condition string // of the stream error; "" if there was no answer
 	text      string
+	occupied  bool // see domainOccupied
 }
 
 // Error describes the failure and how to fix it.
@@ -125,7 +128,8 @@ func (c *conn) handshake(cfg Config, secret string) error {
 		return notComponentPort(cfg, err)
 	}
 
-	if id := root.Attr("id"); id != "" {
+	id := root.Attr("id")
+	if id != "" {
 		sum := sha1.Sum([]byte(id + secret))
 		if _, err := c.Write([]byte("<handshake>" + hex.EncodeToString(sum[:]) + "</handshake>")); err != nil {
 			return notComponentPort(cfg, err)
@@ -134,6 +138,8 @@ func (c *conn) handshake(cfg Config, secret string) error {
 
 	answer, err := c.rd.Next()
 	switch {
+	case id == "" && isConflictOrClose(answer, err):
+		return domainOccupied(cfg)
 	case err != nil:
 		return notComponentPort(cfg, err)
 	case answer.Is(xmpp.NSStream, "error"):
@@ -143,6 +149,23 @@ func (c *conn) handshake(cfg Config, secret string) error {
 	}
 
 	return nil
+}
+
+// isConflictOrClose reports whether the result of a read is a conflict error, or the end of the stream
+// or the connection.
+func isConflictOrClose(el *element.Element, err error) bool {
+	if err == nil {
+		return el.Is(xmpp.NSStream, "error") && el.Child(xmpp.NSStreamErrors, stream.Conflict.Err) != nil
+	}
+	return errors.Is(err, io.EOF) || errors.Is(err, element.ErrEnd) || errors.Is(err, syscall.ECONNRESET)
+}
+
+// domainOccupied explains a stream header without an ID, after which the server closes the connection.
+// Openfire answers so while another component has the domain, and if it doesn't accept the domain at
+// all. The Refusal has no Condition, so that a new leader keeps retrying quickly.
+func domainOccupied(cfg Config) error {
+	return &Refusal{occupied: true, text: "another component is connected as " + cfg.Domain +
+		", possibly a dead node; if not, check that the server allows this component and has a secret for it"}
 }
 
 func notComponentPort(cfg Config, err error) error {

@@ -4,6 +4,7 @@ package component
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
@@ -31,13 +32,18 @@ func Examine(ctx context.Context, cfg Config) (warnings []string, err error) {
 		warnings = append(warnings, "everyone has to accept the contact request of desk@"+cfg.Domain+", since the desk may not edit contact lists there (privileged_entities)")
 	}
 
+	const blocked = "the server rejects a new connection until the old one has closed, " +
+		"so the desk may be disconnected for minutes after a node fails"
+
 	second, err := dial(ctx, cfg)
+	refusal, refused := errors.AsType[*Refusal](err)
 	switch {
 	case err == nil:
 		_ = second.Close()
+	case refused && refusal.occupied:
+		warnings = append(warnings, blocked)
 	case refusedWith(err) == stream.Conflict.Err: // the credentials are right, but the first connection blocks it
-		warnings = append(warnings, fmt.Sprintf("the server rejects a new connection until the old one has closed, so the desk may be disconnected for minutes after a node fails; "+
-			"on Prosody write component_conflict_resolve = \"kick_old\" below Component %q", cfg.Domain))
+		warnings = append(warnings, fmt.Sprintf(`%s; on Prosody write component_conflict_resolve = "kick_old" below Component %q`, blocked, cfg.Domain))
 	default:
 		return nil, err
 	}

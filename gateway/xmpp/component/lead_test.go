@@ -184,9 +184,9 @@ func (term *fakeTerm) stepDown(last ...string) {
 	<-term.over
 }
 
-// assertNotified checks whether Ana is told in this term that Ida's last message from her is "Which
+// assertNotified checks that Ana is told once in this term that Ida's last message from her is "Which
 // book?". It returns once her deliveries are acknowledged.
-func (h *elections) assertNotified(term *fakeTerm, want bool) {
+func (h *elections) assertNotified(term *fakeTerm) {
 	h.t.Helper()
 	term.answerProbe()
 	reply, err := h.Do(h.t.Context(), desk.Request{Actor: desk.StaffActor("ben", ""), Command: &desk.SendMessage{To: "ana", Body: "Lunch?"}})
@@ -203,7 +203,7 @@ func (h *elections) assertNotified(term *fakeTerm, want bool) {
 		return strings.Contains(body, "Lunch?")
 	})
 
-	if times > 1 || (times == 1) != want {
+	if times != 1 {
 		h.t.Errorf("in term %d, Ana is told %d times", term.number, times)
 	}
 
@@ -213,10 +213,11 @@ func (h *elections) assertNotified(term *fakeTerm, want bool) {
 	})
 }
 
-func TestCleanHandoverSendsNoNotice(t *testing.T) {
+// The server bounces messages between the two links, and some clients don't show that.
+func TestCleanHandoverSendsNotice(t *testing.T) {
 	h := newElections(t)
 	h.first.stepDown()
-	h.assertNotified(h.elect(1), false)
+	h.assertNotified(h.elect(1))
 }
 
 // What Ana sends again after one break gets lost in the next, a moment later.
@@ -224,9 +225,9 @@ func TestEachOutageSendsNotice(t *testing.T) {
 	h := newElections(t)
 	h.first.crash()
 	second := h.elect(1)
-	h.assertNotified(second, true)
+	h.assertNotified(second)
 	second.crash()
-	h.assertNotified(h.elect(1), true)
+	h.assertNotified(h.elect(1))
 }
 
 // Ana has looked for the book for some minutes, and her program doesn't say that she types.
@@ -236,14 +237,14 @@ func TestOutageNoticeInIdleChat(t *testing.T) {
 		t.Fatal(err)
 	}
 	h.first.crash()
-	h.assertNotified(h.elect(1), true)
+	h.assertNotified(h.elect(1))
 }
 
 // The line is held back, and the sentence that says so has no stream to go on.
 func TestMessageRacingShutdownSendsNotice(t *testing.T) {
 	h := newElections(t)
 	h.first.stepDown("/renewed it")
-	h.assertNotified(h.elect(0), true)
+	h.assertNotified(h.elect(0))
 }
 
 // The node loses the lead before it has recorded its link, and closes that properly. That says
@@ -256,7 +257,7 @@ func TestShortTermDoesNotHideOutage(t *testing.T) {
 	<-reached
 	short.stepDown()
 	goOn()
-	h.assertNotified(h.elect(0), true)
+	h.assertNotified(h.elect(0))
 }
 
 // The server has given lines to a node that fails before it has recorded its link.
@@ -267,7 +268,7 @@ func TestUnrecordedLinkCountsAsOutage(t *testing.T) {
 	short := h.elect(1)
 	<-reached
 	short.crash()
-	h.assertNotified(h.elect(0), true)
+	h.assertNotified(h.elect(0))
 }
 
 // A leader that was paused goes on with a line that Ana has been told to send again.
@@ -277,7 +278,7 @@ func TestAPausedLeaderDeliversNothingLate(t *testing.T) {
 	h.first.write(c1, "It is due on Friday.")
 	<-reached
 	second := h.elect(1)
-	h.assertNotified(second, true)
+	h.assertNotified(second)
 	second.send("<message type='chat' from='" + ana + "/pc' to='" + c1 + "' id='again'><body>It is due on Friday.</body></message>")
 	h.awaitPatronLine("It is due on Friday.")
 	goOn()
@@ -293,7 +294,7 @@ func TestAPausedLeaderDoesNotTakeTheLinkBack(t *testing.T) {
 	paused := h.elect(0)
 	<-reached
 	third := h.elect(1)
-	h.assertNotified(third, true)
+	h.assertNotified(third)
 	goOn()
 	paused.conn.Close()
 	<-paused.over
@@ -323,5 +324,5 @@ func TestFlappingLinkSendsOneNotice(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	h.assertNotified(h.elect(1), true)
+	h.assertNotified(h.elect(1))
 }

@@ -15,8 +15,8 @@ import (
 )
 
 // When the link breaks, messages that the server has forwarded but refdesk has not committed are
-// lost without an error. So the desk records each link's start and clean shutdown. After any other
-// ending, staff are told which of their messages arrived last.
+// lost without an error. Even after an orderly shutdown, some clients show a bounced message as sent.
+// So the desk records each link's start, and tells staff which of their messages arrived last.
 
 // commitOpen records a new link; lost is when this node noticed the outage. It retries until the
 // outcome is known, because staff must learn of lost messages before they continue. It returns
@@ -31,17 +31,6 @@ func (t *term) commitOpen(ctx context.Context, lost time.Time) bool {
 		if !lifetime.Sleep(ctx, minBackoff) {
 			return false
 		}
-	}
-}
-
-// commitClosed records a clean shutdown, in which every staff message was handled.
-func (t *term) commitClosed() {
-	ctx, cancel := context.WithTimeout(context.Background(), drainTimeout)
-	defer cancel()
-
-	cmd := &desk.CloseLibraryLink{Node: t.cfg.Node, Term: t.number}
-	if _, err := t.store.Do(ctx, desk.Request{Actor: t.node, Command: cmd}); err != nil {
-		t.log.Debug("failed to record component disconnect", "err", err)
 	}
 }
 
@@ -65,18 +54,18 @@ func (t *term) drain() {
 }
 
 // finish closes the stream at the end of the term, after the server has confirmed the responses to
-// all user messages. It returns the number of those messages. ok is false if an outcome is unknown
-// or the confirmation timed out.
-func (t *term) finish(c *conn, closed <-chan struct{}) (answered uint64, ok bool) {
+// all user messages. It gives up if an outcome is unknown or the confirmation times out.
+func (t *term) finish(c *conn, closed <-chan struct{}) {
 	timeout := time.NewTimer(drainTimeout)
 	defer timeout.Stop()
 
-	for again := true; again; again = ok && t.userMessages.Load() != answered {
-		answered = t.userMessages.Load()
+	for again := true; again; {
+		answered := t.userMessages.Load()
 		t.drain()
 		decided := t.work.Err() == nil
 		batch, err := t.flush(c)
-		ok = err == nil && t.out.await(batch, closed, timeout.C) && decided
+		confirmed := err == nil && t.out.await(batch, closed, timeout.C)
+		again = confirmed && decided && t.userMessages.Load() != answered
 	}
 
 	_, _ = c.Write([]byte("</stream:stream>")) // on failure, the wait below times out
@@ -86,5 +75,4 @@ func (t *term) finish(c *conn, closed <-chan struct{}) (answered uint64, ok bool
 	}
 
 	_ = c.Close() // wakes the reader
-	return answered, ok
 }

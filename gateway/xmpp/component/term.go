@@ -104,9 +104,8 @@ func (t *term) disconnected() {
 }
 
 // serve exchanges stanzas until the connection ends, and returns the reason. When ctx ends it
-// closes the stream, so that the server bounces later messages. clean reports that every user
-// message was committed or answered.
-func (t *term) serve(ctx context.Context, c *conn) (clean bool, err error) {
+// closes the stream, so that the server bounces later messages.
+func (t *term) serve(ctx context.Context, c *conn) error {
 	t.mu.Lock()
 	t.connected = true
 	generation := t.generation.Add(1)
@@ -130,20 +129,19 @@ func (t *term) serve(ctx context.Context, c *conn) (clean bool, err error) {
 
 	closed := make(chan struct{})
 	var writing sync.WaitGroup
-	var answered uint64
 	writing.Go(func() {
 		t.write(ctx, c, closed)
 		if ctx.Err() != nil {
-			answered, clean = t.finish(c, closed)
+			t.finish(c, closed)
 		}
 	})
 
-	err = t.read(c)
+	err := t.read(c)
 	close(closed)
 	_ = c.Close() // wakes the writer; the connection is dead
 	writing.Wait()
 
-	return clean && answered == t.userMessages.Load() && errors.Is(err, errEnded), err
+	return err
 }
 
 // write writes the queue until the connection is over, or ctx ends.
@@ -183,16 +181,13 @@ func (t *term) flush(c *conn) (batch uint64, err error) {
 	return batch, err
 }
 
-// errEnded means that the server closed the stream normally.
-var errEnded = &Refusal{text: "the server closed the connection"}
-
 // read processes what the server sends until the stream ends.
 func (t *term) read(c *conn) error {
 	for {
 		el, err := c.rd.Next()
 		switch {
 		case errors.Is(err, element.ErrEnd):
-			return errEnded
+			return &Refusal{text: "the server closed the connection"}
 		case err != nil:
 			return &Refusal{text: "the connection was lost: " + err.Error()}
 		case el.Is(xmpp.NSStream, "error"):
