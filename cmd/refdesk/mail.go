@@ -151,6 +151,7 @@ func mailAdd(ctx context.Context, in *invocation) error {
 	if a.Provider == desk.ProviderMicrosoft && a.ClientSecret != "" && a.SecretEnds == 0 {
 		warnOfUnknownExpiry(in, added.ID)
 	}
+	printMailWarnings(in, added.Warnings)
 
 	a.ID = added.ID
 	next := "refdesk mail test " + a.ID

@@ -87,6 +87,7 @@ func mailSet(ctx context.Context, in *invocation) error {
 	if changed.DateCleared {
 		warnOfUnknownExpiry(in, c.ID)
 	}
+	printMailWarnings(in, changed.Warnings)
 
 	next := "test"
 	if changed.SignedOut {
@@ -94,6 +95,12 @@ func mailSet(ctx context.Context, in *invocation) error {
 	}
 	fmt.Fprintf(in.stdout, "Changed the mail account %s. Next: refdesk mail %s %s\n", c.ID, next, c.ID)
 	return nil
+}
+
+func printMailWarnings(in *invocation, warnings []string) {
+	for _, w := range warnings {
+		fmt.Fprintln(in.stderr, "Warning: "+w)
+	}
 }
 
 // warnOfUnknownExpiry asks for the expiry date of a new client secret.

@@ -95,6 +95,9 @@ func printStatus(in *invocation, s health.Status) error {
 		fmt.Fprintf(in.stdout, "These accounts are linked only to a directory or provider that was removed, so they stay enabled "+
 			"when their owners leave: %s. Disable or unlink each one.\n", strings.Join(s.Orphaned, ", "))
 	}
+	for _, warning := range s.SharedMailboxes {
+		fmt.Fprintln(in.stdout, warning)
+	}
 	if s.Mail != nil {
 		fmt.Fprintln(in.stdout, s.Mail.Summary)
 	}

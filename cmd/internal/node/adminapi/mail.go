@@ -13,6 +13,7 @@ import (
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node/replica"
 	"refdesk/gateway/manage"
+	"refdesk/gateway/wording"
 )
 
 // MailArgs are the arguments of "mail add".
@@ -40,6 +41,7 @@ type MailResult struct {
 	Advice      []string  `json:"advice"`
 	Receives    string    `json:"receives"` // "yes", "no" or ""; unlike Back, it does not depend on Out
 	Relay       string    `json:"relay,omitempty"`
+	Warnings    []string  `json:"warnings,omitempty"` // only from "mail add"
 }
 
 // formatFact formats a finding of a mail account test.
@@ -91,7 +93,13 @@ func (s *Server) addMail(ctx context.Context, a MailArgs) (MailResult, error) {
 	if err != nil {
 		return MailResult{}, err
 	}
-	return MailResult{ID: x.ID, Address: x.Address}, nil
+	return MailResult{ID: x.ID, Address: x.Address, Warnings: s.mailWarnings(ctx, x.ID)}, nil
+}
+
+// mailWarnings returns the warnings about an account that was just saved.
+func (s *Server) mailWarnings(ctx context.Context, id string) []string {
+	all, _ := desk.Get(ctx, s.Store, s.Store.Actor(), s.Mail.Accounts) // the change has succeeded regardless
+	return wording.SharedMailboxes(all, id)
 }
 
 // MailTestArgs are the arguments of "mail test".

@@ -41,6 +41,8 @@ type MailChanged struct {
 	SignedOut   bool // the OAuth tokens were discarded because a server changed
 	TokenServer bool // the new SMTP server will receive OAuth tokens
 	DateCleared bool // the new client secret has no expiry date, but the old one had
+
+	Warnings []string `json:",omitempty"`
 }
 
 func (s *Server) setMail(ctx context.Context, c MailChange) (MailChanged, error) {
@@ -70,6 +72,7 @@ func (s *Server) setMail(ctx context.Context, c MailChange) (MailChanged, error)
 		DateCleared: err == nil && stored.SecretEnds != changed.SecretEnds,
 		SignedOut:   old.SignIn == desk.MailOAuth && changed.SendsSecretElsewhere(old),
 		TokenServer: old.SignIn != desk.MailPassword && changed.Server != old.Server && changed.Relay == "",
+		Warnings:    s.mailWarnings(ctx, c.ID),
 	}, nil
 }
 

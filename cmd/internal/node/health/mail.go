@@ -104,6 +104,16 @@ func (m *Monitor) mailStatuses(r desk.Reader) (out []mailStatus) {
 	return out
 }
 
+// sharedMailboxes warns of accounts in use that compete for one mailbox. That is not a problem, so that
+// an upgrade does not fail monitoring checks.
+func (m *Monitor) sharedMailboxes(r desk.Reader) []string {
+	var inUse []*desk.MailAccount
+	for _, s := range m.mailStatuses(r) {
+		inUse = append(inUse, s.account)
+	}
+	return wording.SharedMailboxes(inUse, "")
+}
+
 // mailProblems lists the mail accounts that don't work, or whose client secret expires soon.
 func (m *Monitor) mailProblems(ctx context.Context) (out []problem) {
 	accounts, err := desk.Get(ctx, m.Store, m.Store.Actor(), m.mailStatuses)

@@ -30,6 +30,11 @@ func (m *Monitor) FullStatus(ctx context.Context) (Status, error) {
 		s.Error = err.Error()
 	}
 
+	s.SharedMailboxes, err = desk.Get(ctx, m.Store, m.Store.Actor(), m.sharedMailboxes)
+	if err != nil {
+		s.Error = err.Error()
+	}
+
 	s.Orphaned, err = m.orphanedAccounts(ctx)
 	if err != nil {
 		s.Error = err.Error()

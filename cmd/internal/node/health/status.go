@@ -91,6 +91,8 @@ type Status struct {
 	Address *deskurl.Status `json:"address,omitempty"`
 	// Mail is nil unless outgoing email is queued or has failed recently.
 	Mail *MailQueueStatus `json:"mail,omitempty"`
+	// SharedMailboxes has a warning for each mailbox that accounts of different departments read.
+	SharedMailboxes []string `json:"shared_mailboxes,omitempty"`
 	// Unclosed lists the departments of an upgraded desk whose answered tickets never expire.
 	Unclosed []UnclosedTickets `json:"unclosed_tickets,omitempty"`
 	// UnlistedPush lists the devices whose push service is not allowed.

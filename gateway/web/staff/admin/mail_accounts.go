@@ -55,6 +55,7 @@ type mailAccountRow struct {
 type mailListData struct {
 	Rows      []mailAccountRow
 	Skipped   []skippedMail
+	Warnings  []string
 	Providers []desk.MailProvider
 	Staff     bool // staff may answer tickets by email
 	Checked   bool // the desk trusts an account's sender authentication
@@ -68,6 +69,7 @@ func (p *Pages) MailAccountsPage(w http.ResponseWriter, r *http.Request, who *se
 	return p.Show(w, r, who, "mailaccounts", page, func(rd desk.Reader) error {
 		all := p.deps.Accounts.Accounts(rd)
 		data.Skipped = skippedMailOf(rd, all...)
+		data.Warnings = wording.SharedMailboxes(all, "")
 		data.Staff = rd.Setting(desk.StaffMailSetting) == desk.SettingOn
 		data.Relayed = len(all) > 0 && !slices.ContainsFunc(all, func(a *desk.MailAccount) bool { return a.Relay == "" })
 		name := session.DepartmentNames(rd.DepartmentNames())
@@ -178,6 +180,7 @@ type mailAccountData struct {
 	Departments  []form.Choice
 	Row          mailAccountRow
 	Skipped      []skippedMail
+	Warnings     []string
 	Facts        []mailTestResult
 	Advice       []string
 	Tested       session.Moment
@@ -320,6 +323,7 @@ func (p *Pages) showMailAccount(
 		}
 
 		data.Skipped = skippedMailOf(rd, a)
+		data.Warnings = wording.SharedMailboxes(p.deps.Accounts.Accounts(rd), a.ID)
 		f := p.describeMailStatus(rd, a, &data.Row)
 		if f.At != 0 {
 			data.Facts = mailTestResults(a, f)
