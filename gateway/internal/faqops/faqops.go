@@ -24,6 +24,9 @@ var (
 
 	// ErrWithdrawn refuses to let an import publish an FAQ that staff have turned into a draft.
 	ErrWithdrawn = errors.New("staff withdrew the FAQ")
+
+	// ErrNoSuchTopic means that an FAQ does not have the topic to remove.
+	ErrNoSuchTopic = errors.New("the FAQ does not have the topic")
 )
 
 // Ops runs FAQ operations for one request of one actor.
@@ -87,6 +90,15 @@ func (o Ops) AddTopic(ctx context.Context, stored *desk.FAQ, topic string) error
 		return nil
 	}
 	return o.Save(ctx, stored, Patch{Topics: new(append(slices.Clone(stored.Topics), topic))})
+}
+
+// RemoveTopic removes a topic, whatever its case.
+func (o Ops) RemoveTopic(ctx context.Context, stored *desk.FAQ, topic string) error {
+	kept := slices.DeleteFunc(slices.Clone(stored.Topics), func(other string) bool { return strings.EqualFold(other, topic) })
+	if len(kept) == len(stored.Topics) {
+		return ErrNoSuchTopic
+	}
+	return o.Save(ctx, stored, Patch{Topics: &kept})
 }
 
 // SetReview sets an FAQ's owner and review date without counting as an edit.

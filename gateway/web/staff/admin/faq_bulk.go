@@ -41,6 +41,8 @@ func (p *Pages) ChangeFAQs(w http.ResponseWriter, r *http.Request, who *session.
 			changed++
 		case errors.Is(err, faqops.ErrStaysStaffOnly):
 			reasons = append(reasons, "Staff-only FAQs may hold passwords, so change their visibility on their own pages.")
+		case errors.Is(err, faqops.ErrNoSuchTopic):
+			reasons = append(reasons, "FAQs without that topic stay as they are.")
 		case refusal != nil && refusal.Code == desk.Invalid:
 			reasons = append(reasons, faqFormError(refusal).Error)
 		case refusal != nil:
@@ -77,6 +79,8 @@ func (p *Pages) changeFAQ(r *http.Request, who *session.Identity, slug string, n
 		return ops.SetState(r.Context(), stored, desk.FAQState(value))
 	case "topic":
 		return ops.AddTopic(r.Context(), stored, value)
+	case "remove-topic":
+		return ops.RemoveTopic(r.Context(), stored, value)
 	case "no-topics":
 		return ops.Save(r.Context(), stored, faqops.Patch{Topics: new([]string)})
 	}

@@ -298,6 +298,10 @@ func faqOrder(sort string) func(a, b *desk.FAQ) int {
 			return cmp.Compare(cmp.Or(a.ReviewDue, never), cmp.Or(b.ReviewDue, never))
 		case "updated":
 			return cmp.Compare(b.Updated, a.Updated)
+		case "oldest":
+			return cmp.Or(cmp.Compare(a.Updated, b.Updated), cmp.Compare(a.Made, b.Made))
+		case "least-viewed":
+			return cmp.Or(cmp.Compare(a.Views, b.Views), cmp.Compare(a.Made, b.Made))
 		case "question":
 			return cmp.Compare(strings.ToLower(a.Question), strings.ToLower(b.Question))
 		}
@@ -338,7 +342,8 @@ func (list *faqList) addMenus(rd desk.Reader, all []*desk.FAQ) {
 	}
 
 	list.Sort = list.Filter.menu("sort",
-		"", "Most viewed", "unhelpful", "Least helpful", "review", "Review due", "updated", "Last updated", "question", "A to Z")
+		"", "Most viewed", "least-viewed", "Least viewed", "unhelpful", "Least helpful", "review", "Review due",
+		"updated", "Last updated", "oldest", "Oldest", "question", "A to Z")
 }
 
 // menu returns the menu for a parameter, from pairs of values and labels.
