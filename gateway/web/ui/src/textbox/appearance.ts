@@ -3,12 +3,14 @@
 // How copied HTML looked on its page. Chromium and office programs put the styles inline. Firefox does
 // not, so the clipboard's plain text serves as a second source.
 
+import { bold, italic, type Style, struck } from "./emphasis";
+
 const neverShown = "script, style, title, template, noscript, [hidden]";
 const screenReaderOnly = ".sr-only, .visually-hidden, .screen-reader-text, .unseen";
 const zero = /^0(\.0+)?[a-z%]*$/;
 
 /** Returns an inline style. The Content Security Policy leaves Element.style empty. name is a pattern. */
-function style(element: Element, name: string): string {
+export function style(element: Element, name: string): string {
   const declarations = element.getAttribute("style")?.toLowerCase() ?? "";
   const found = [...declarations.matchAll(new RegExp(`(?:^|;)\\s*(?:${name})\\s*:([^;!]*)`, "g"))];
   return found.at(-1)?.[1]?.trim() ?? "";
@@ -36,6 +38,49 @@ export function isHidden(element: Element): boolean {
   return (
     collapsed || clipped || offScreen || removed || transparent || element.matches(`${neverShown}, ${screenReaderOnly}`)
   );
+}
+
+/** Returns the emphasis of an element's text. An inline style overrides the tag, as in Google Docs' outer b. */
+export function emphasisOf(element: Element | null): Style {
+  if (!element) return 0;
+
+  const outer = emphasisOf(element.parentElement);
+  const has = (emphasis: Style, name: string, on: RegExp, tags: string): Style => {
+    const value = style(element, name);
+    if (value && value !== "inherit") return on.test(value) ? emphasis : 0;
+    return element.matches(tags) ? emphasis : outer & emphasis;
+  };
+
+  return (
+    has(bold, "font-weight", /^(bold|[6-9]\d\d)/, "b, strong") |
+    has(italic, "font-style", /^(italic|oblique)/, "i, em, cite") |
+    has(struck, "text-decoration|text-decoration-line", /line-through/, "s, strike, del") |
+    (outer & struck) // a child cannot turn it off
+  );
+}
+
+/** Reports whether a paste comes from a code editor or a code block, whose styles are only highlighting. */
+export function isSourceCode(body: Element): boolean {
+  if (body.querySelector("p, h1, h2, h3, h4, h5, h6, li, table, a[href], [id^=docs-internal-guid]")) return false;
+
+  const isCode = (element: Element | null): boolean =>
+    Boolean(element?.closest("pre, code")) ||
+    inherited(element, "white-space") === "pre" ||
+    inherited(element, "font-family").includes("monospace");
+
+  const texts = body.ownerDocument.createTreeWalker(body, NodeFilter.SHOW_TEXT);
+  while (texts.nextNode()) {
+    const { textContent, parentElement } = texts.currentNode;
+    if (textContent?.trim() && !parentElement?.matches(neverShown) && !isCode(parentElement)) return false;
+  }
+  return true;
+}
+
+/** Reports whether an image was visible, and more than a tracking pixel. */
+export function isShownPicture(image: HTMLImageElement): boolean {
+  const isShown = (element: Element | null): boolean =>
+    element === null || (!isHidden(element) && isShown(element.parentElement));
+  return isShown(image) && !/^[01]$/.test(image.getAttribute("width") ?? "");
 }
 
 function letters(text: string): string {

@@ -3,17 +3,43 @@
 // The text box in which staff write chat messages, ticket replies, notes, saved replies and FAQs.
 
 import { trackContentHeight } from "./grow";
-import { pastedText, type Syntax } from "./paste";
+import { convertPaste, type Syntax } from "./paste";
 import { UndoHistory } from "./undo";
+
+/** Says in the field's note, which has the ID of the field and "-note", that a paste lost its pictures. */
+function reportPictures(field: HTMLTextAreaElement, count: number): void {
+  const note = document.getElementById(`${field.id}-note`);
+  if (!note || count === 0) return;
+
+  const lost = count === 1 ? "A picture was" : `${count} pictures were`;
+  note.textContent = `${lost} left out of the paste. ${note.dataset.advice ?? ""}`.trim();
+}
+
+/** Separates pasted Markdown from the text around the selection, where that would break a block. */
+function fitBlocks(field: HTMLTextAreaElement, text: string): string {
+  const before = field.value.slice(0, field.selectionStart);
+  const after = field.value.slice(field.selectionEnd);
+  const withinLine = /[^\n]$/.test(before) || /^[^\n]/.test(after);
+  if (withinLine && !text.includes("\n")) return text.replace(/^#+ /, ""); // words from a heading
+
+  const startsBlock = /^(#+|\|) /.test(text);
+  const endsBlock = /\n *(#+|\||-|\d+\.) .*$/.test(text);
+  const gap = (neighbour: string, newlines: RegExp): string =>
+    neighbour.trim() ? "\n\n".slice(newlines.exec(neighbour)?.[0].length) : "";
+  return (startsBlock ? gap(before, /\n{0,2}$/) : "") + text + (endsBlock ? gap(after, /^\n{0,2}/) : "");
+}
 
 /** Sets up pasting, growing and undo. syntax tells what pasted HTML is converted to. */
 export function setUpTextBox(field: HTMLTextAreaElement, syntax = (): Syntax => "plain"): UndoHistory {
   field.addEventListener("paste", (e: ClipboardEvent): void => {
-    const text = e.clipboardData && !e.defaultPrevented ? pastedText(e.clipboardData, syntax()) : null;
+    if (!e.clipboardData || e.defaultPrevented) return;
+
+    const { text, pictures } = convertPaste(e.clipboardData, syntax());
+    if (syntax() === "markdown") reportPictures(field, pictures);
     if (text === null) return;
 
     e.preventDefault();
-    replaceRange(field, text);
+    replaceRange(field, syntax() === "markdown" ? fitBlocks(field, text) : text);
   });
   trackContentHeight(field);
   return new UndoHistory(field);
@@ -44,6 +70,15 @@ export function replaceRange(
 
   field.setRangeText(text, start, end, "end");
   field.dispatchEvent(new Event("input", { bubbles: true }));
+}
+
+/** Returns a function that gives a field the focus and its current selection back. A closing dialog loses the latter. */
+export function saveSelection(field: HTMLTextAreaElement): () => void {
+  const { selectionStart, selectionEnd } = field;
+  return (): void => {
+    field.focus();
+    field.setSelectionRange(selectionStart, selectionEnd);
+  };
 }
 
 /** Inserts text at the caret, on lines of its own. gap separates it from text on the same line. */

@@ -20,11 +20,16 @@ type Direction = "undo" | "redo";
 const maxSteps = 200;
 const directions: Record<string, Direction> = { historyUndo: "undo", historyRedo: "redo" };
 
-function shortcut(e: KeyboardEvent): Direction | undefined {
-  if (!(e.ctrlKey || e.metaKey) || e.altKey || e.isComposing) return undefined;
+/** Returns the key that is pressed with Ctrl or Cmd, or else "". On a non-Latin layout it goes by position. */
+export function shortcutKey(e: KeyboardEvent): string {
+  if (!(e.ctrlKey || e.metaKey) || e.altKey || e.isComposing) return "";
 
   const latin = /^[ -~]+$/.test(e.key);
-  const key = (latin ? e.key : e.code.replace("Key", "")).toLowerCase();
+  return (latin ? e.key : e.code.replace("Key", "")).toLowerCase();
+}
+
+function shortcut(e: KeyboardEvent): Direction | undefined {
+  const key = shortcutKey(e);
   if (key === "z") return e.shiftKey ? "redo" : "undo";
   return key === "y" && e.ctrlKey ? "redo" : undefined;
 }
