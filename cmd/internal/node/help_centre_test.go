@@ -227,6 +227,28 @@ func TestStaffOnlyFAQReachesNoPatron(t *testing.T) {
 	}
 }
 
+func TestFAQWrittenFromTicket(t *testing.T) {
+	d := newAgingDesk(t)
+	d.setUpLibrary()
+	d.importFAQs("Question,Answer\nWhat does clay cost?,Nothing.\n", adminapi.ImportArgs{})
+	ticket := fmt.Sprint(d.as("admin", &desk.OpenTicket{Department: department, Email: "mira@patron.test", Text: "Kilns?"}).Ticket)
+
+	const link = `href="/faq/what-does-clay-cost"`
+	form := url.Values{
+		"source":    {ticket},
+		"confirmed": {"1"},
+		"question":  {"Kilns?"},
+		"answer":    {"Bring [clay](/faq/what-does-clay-cost)."},
+		"state":     {"published"},
+	}
+	d.assertText(d.staffPage("/faq-proposals/"+ticket, nil), `name="source" value="`+ticket+`"`)
+	d.assertText(d.staffPage("/faqs/links/find?q=clay", nil), `"url":"/faq/what-does-clay-cost"`)
+	d.assertText(d.staffPage("/faqs/preview/answer", form), link)
+
+	d.staffPage("/faqs/new", form)
+	d.awaitPublicText("/faq/kilns", "Bring <a "+link)
+}
+
 func TestFAQReviewReminderIsSentOnce(t *testing.T) {
 	testenv.Long(t)
 	d := newAgingDesk(t)

@@ -267,6 +267,8 @@ func (p *Pages) adminRoutes() []Route {
 		{get, "/faqs/new", lead, a.NewFAQPage},
 		{post, "/faqs/new", lead, form(a.AddFAQ)},
 		{post, "/faqs/preview", lead, form(a.PreviewFAQ)},
+		{post, "/faqs/preview/answer", lead, form(a.PreviewAnswer)},
+		{get, "/faqs/links/find", lead, a.FindLinkTargets},
 		{get, "/patrons", lead, redirectToPatronImport},
 		{post, "/patrons/clear", lead, form(a.ClearPatrons)},
 		{get, "/faqs/{slug}", viewer, session.With(a.FAQ, a.FaqPage)},

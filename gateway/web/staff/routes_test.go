@@ -189,6 +189,8 @@ var pageRights = []pageRight{
 	{route: "GET /faqs/new", least: lead, does: nothing},
 	{route: "POST /faqs/new", least: lead, does: nothing},
 	{route: "POST /faqs/preview", least: lead, does: nothing},
+	{route: "POST /faqs/preview/answer", least: lead, does: nothing},
+	{route: "GET /faqs/links/find", least: lead, does: nothing},
 	{route: "GET /patrons", least: lead, does: nothing},
 	{route: "POST /patrons/clear", least: lead, does: nothing},
 	{route: "GET /faqs/{slug}", least: viewer, does: nothing},

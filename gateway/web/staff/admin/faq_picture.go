@@ -17,7 +17,7 @@ import (
 // PicturesPath is the route for uploading FAQ images.
 const PicturesPath = "/faqs/pictures/add"
 
-// AddPicture handles POST /faqs/pictures/add and responds with the Markdown for the image. The
+// AddPicture handles POST /faqs/pictures/add and responds with the image's Markdown and URL. The
 // upload expires after a day unless an FAQ references it.
 func (p *Pages) AddPicture(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	up, err := p.deps.Uploads.Receive(r, who.Account)
@@ -33,9 +33,11 @@ func (p *Pages) AddPicture(w http.ResponseWriter, r *http.Request, who *session.
 		return files.UploadProblem(err)
 	}
 
+	url := desk.PictureScheme + keep.File
 	return session.WriteJSON(w, struct {
 		Text string `json:"text"`
-	}{"![" + altText(up.Name) + "](" + desk.PictureScheme + keep.File + ")"})
+		URL  string `json:"url"`
+	}{"![" + altText(up.Name) + "](" + url + ")", url})
 }
 
 // altText derives default alt text from a file name.

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/chromedp/kb"
+
 	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/webtest"
 )
@@ -34,12 +36,12 @@ func TestPictureInAnAnswer(t *testing.T) {
 	}
 }
 
-// Dropping an image on the FAQ editor uploads it and inserts its Markdown.
+// Dropping an image on the FAQ editor asks for its description, uploads it and inserts its Markdown.
 func TestBrowserPictureInAnAnswer(t *testing.T) {
 	b := stafftest.NewScreen(t, stafftest.NewLive(t))
 	b.SignIn("lena")
 	b.Open("/faqs/new")
-	b.Run(`(async () => {
+	const drop = `(async () => {
 		const canvas = document.createElement("canvas");
 		canvas.width = canvas.height = 40;
 		canvas.getContext("2d").fillRect(0, 0, 40, 40);
@@ -48,8 +50,23 @@ func TestBrowserPictureInAnAnswer(t *testing.T) {
 		$("#answer").value = "See here:";
 		$("#answer").setSelectionRange(9, 9);
 		$("#answer").dispatchEvent(new DragEvent("drop", {dataTransfer: data, bubbles: true, cancelable: true}));
-	})()`)
+	})()`
+	const asks = `$("#image-dialog:modal") && document.activeElement.id === "image-description"`
 
-	b.WaitFor(`$("#answer").value.startsWith("See here:\n\n![opening hours](picture:")`)
-	b.WaitFor(`$("#picture-note").textContent.startsWith("Added.")`)
+	b.Run(drop)
+	b.WaitFor(asks)
+	b.Say(" ")
+	b.WaitFor(`$("#image-description").validity.valueMissing && ` + asks)
+	b.CheckLayout("faq-image")
+	b.Press(kb.Escape)
+	b.WaitFor(`document.activeElement.id === "answer" && $("#answer").value === "See here:"`)
+
+	b.Run(drop)
+	b.WaitFor(asks)
+	b.Say("ساعات العمل [2027] *")
+	b.WaitFor(`$("#answer").value.startsWith("See here:\n\n![") && document.activeElement.id === "answer"`)
+	b.WaitFor(`$("#rendered img")?.alt === "ساعات العمل [2027] *"`)
+
+	b.Run(`$("#answer").dispatchEvent(new ClipboardEvent("paste", {clipboardData: ` + webtest.Files("notes.txt", "x") + `}))`)
+	b.WaitFor(`$("#answer-note").textContent.startsWith("Not added: notes.txt") && !$("dialog[open]")`)
 }

@@ -19,6 +19,8 @@ const (
 
 	// maxProposalMessages limits how much of a conversation is read to prefill a proposal.
 	maxProposalMessages = 200
+
+	excludedSourceText = "FAQs can’t be proposed from urgent, anonymised or practice conversations, or from chats that are not kept."
 )
 
 type proposalData struct {
@@ -32,7 +34,8 @@ type proposalData struct {
 	auditKind string // what prefill has read
 }
 
-// ProposeFAQPage handles GET /faq-proposals/{chat}: a draft prefilled from that chat or ticket.
+// ProposeFAQPage handles GET /faq-proposals/{chat}: a draft prefilled from that chat or ticket. A lead
+// of its library gets the editor.
 func (p *Pages) ProposeFAQPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	return p.showProposal(w, r, who, nil)
 }
@@ -44,10 +47,11 @@ func (p *Pages) showProposal(w http.ResponseWriter, r *http.Request, who *sessio
 	}
 
 	data := proposalData{Number: number}
+	var editor *faqForm
 	err = p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
 		switch err := rd.CheckFAQSource(number); {
 		case session.Refusal(err, desk.Over) != nil:
-			data.Unavailable = "FAQs can’t be proposed from urgent, anonymised or practice conversations, or from chats that are not kept."
+			data.Unavailable = excludedSourceText
 			return nil
 		case err != nil:
 			return err
@@ -67,6 +71,8 @@ func (p *Pages) showProposal(w http.ResponseWriter, r *http.Request, who *sessio
 		if formErr != nil {
 			data.Question = r.PostFormValue("question")
 			data.Answer = r.PostFormValue("answer")
+		} else {
+			editor = data.editorForm(rd, who)
 		}
 		return nil
 	})
@@ -77,7 +83,45 @@ func (p *Pages) showProposal(w http.ResponseWriter, r *http.Request, who *sessio
 	if data.auditKind != "" {
 		p.NoteRead(r.Context(), who, data.auditKind, data.Number)
 	}
+	if editor != nil {
+		return p.showFAQ(w, r, who, faqData{Form: *editor}, nil)
+	}
 	return p.Render(w, r, who, "faq_proposal", session.Page{Title: "Propose an FAQ", Section: "/faqs", Data: &data, Err: formErr})
+}
+
+// editorForm returns the editor's form for the conversation, or for its proposal if it has one. It
+// returns nil if the user may only propose.
+func (data *proposalData) editorForm(rd desk.Reader, who *session.Identity) *faqForm {
+	library := ""
+	if libraries := rd.FAQLibraries(data.Number); len(libraries) > 0 {
+		library = libraries[0]
+	}
+	if !who.Lead() || !rd.WritesFAQs(library) {
+		return nil
+	}
+
+	if f, err := proposalForm(rd, data.Number); err == nil {
+		return &f
+	}
+	return &faqForm{Question: data.Question, Answer: data.Answer, Library: library, Owner: who.Account, Source: data.Number}
+}
+
+// checkFAQSource refuses a new FAQ from a conversation until the user has confirmed its text. It also
+// refuses one whose conversation was excluded while the form was open, as SetFAQ does for a proposal.
+// Only the browser requires the confirmation for a proposal, because scripts post those without it.
+func (p *Pages) checkFAQSource(r *http.Request, who *session.Identity, f faqForm) error {
+	if f.Source == 0 {
+		return nil
+	}
+	if !f.Confirmed {
+		return form.Wrong("Confirm that the question and answer hold no personal details.", "confirmed").Err()
+	}
+
+	err := p.View(r.Context(), who.Actor, func(rd desk.Reader) error { return rd.CheckFAQSource(f.Source) })
+	if session.Refusal(err, desk.Over, desk.NotFound) != nil {
+		return form.Wrong(excludedSourceText, "").Err()
+	}
+	return err
 }
 
 // prefill sets the patron's question and staff's replies, without the patron's known details. Notes

@@ -16,6 +16,7 @@ import (
 	"refdesk/gateway/manage"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
+	"refdesk/gateway/web/ui"
 	"refdesk/gateway/wording"
 )
 
@@ -25,8 +26,13 @@ type faqForm struct {
 	State                                          desk.FAQState
 	Owner, Review                                  string
 	Proposal                                       uint64 // see desk.SetFAQ
+	Source                                         uint64 // the chat or ticket that the text comes from, unless it is a proposal
+	Confirmed                                      bool   // the user confirmed that it holds no personal details
 	Updated                                        string // version that the form is based on, to detect concurrent edits
 }
+
+// Dir returns the dir attribute that the answer has on its public page.
+func (f faqForm) Dir() string { return ui.DirectionOf(f.Language).Attr() }
 
 type faqData struct {
 	form.Mistake
@@ -148,9 +154,7 @@ func (p *Pages) showFAQ(
 		if data.MayWrite {
 			data.Owners = faqOwners(rd, who, rd.StaffList(), data.Form.Owner)
 		}
-		if data.Preview || !data.MayWrite || data.Form.State == desk.FAQStaffOnly {
-			data.Rendered = p.renderAnswer(rd, data.Form.Answer)
-		}
+		data.Rendered = p.renderAnswer(rd, data.Form.Answer)
 		return nil
 	})
 	if err != nil {
@@ -200,6 +204,7 @@ func (p *Pages) NewFAQPage(w http.ResponseWriter, r *http.Request, who *session.
 
 func parseFAQForm(r *http.Request) faqForm {
 	proposal, _ := form.Number(r.PostFormValue("proposal"), 1<<53)
+	source, _ := form.Number(r.PostFormValue("source"), 1<<53)
 	return faqForm{
 		Slug:     form.Field(r, "slug"),
 		Question: form.Field(r, "question"),
@@ -213,6 +218,9 @@ func parseFAQForm(r *http.Request) faqForm {
 		Review:   form.Field(r, "review"),
 		Proposal: proposal,
 		Updated:  r.PostFormValue("updated"),
+
+		Source:    source,
+		Confirmed: r.PostFormValue("confirmed") != "",
 	}
 }
 
@@ -234,6 +242,10 @@ func (p *Pages) PreviewFAQ(w http.ResponseWriter, r *http.Request, who *session.
 // AddFAQ handles POST /faqs/new.
 func (p *Pages) AddFAQ(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	f := parseFAQForm(r)
+	if err := p.checkFAQSource(r, who, f); err != nil {
+		return p.showFAQ(w, r, who, faqData{Form: f}, err)
+	}
+
 	if f.Slug == "" {
 		slug, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) string {
 			return faqops.NewSlugs(rd).ForLibrary(f.Library, faqfile.Slug(f.Question))
@@ -250,6 +262,10 @@ func (p *Pages) AddFAQ(w http.ResponseWriter, r *http.Request, who *session.Iden
 func (p *Pages) SetFAQ(w http.ResponseWriter, r *http.Request, who *session.Identity, q *desk.FAQ) error {
 	f := parseFAQForm(r)
 	f.Slug = q.Slug
+	if f.Answer == form.Text(q.Answer) {
+		f.Answer = q.Answer // an import may have stored whitespace that the form trims
+	}
+
 	if f.Updated != newFAQForm(q).Updated && f.Updated != "" {
 		return p.showFAQConflict(w, r, who, f, q)
 	}

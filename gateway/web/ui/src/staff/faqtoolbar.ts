@@ -1,76 +1,97 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// The Markdown formatting buttons of the FAQ editor.
+// The formatting buttons and keys of the FAQ editor. Ticket replies use some of the buttons.
 
+import { composing } from "../shared/dom";
+import { bold, italic, type Style } from "../textbox/emphasis";
 import { replaceRange } from "../textbox/textbox";
+import { shortcutKey } from "../textbox/undo";
+import { isInEmptyItem, leaveList, lineBreak, renumber, toggleBlock } from "./faqblocks";
+import { Emphasis } from "./faqemphasis";
 
-const blockMarker = /^(#{1,6}|[-*+]|\d+\.) +/;
+const shortcuts: Record<string, string> = { b: "bold", i: "italic", k: "link" };
 
-/** Replaces a range, and takes the focus back from the toolbar. */
-function replace(field: HTMLTextAreaElement, start: number, end: number, text: string): void {
-  field.focus();
-  replaceRange(field, text, start, end);
-}
-
-/** Returns the selection without surrounding whitespace, which would break Markdown emphasis. */
-function selection(field: HTMLTextAreaElement): { start: number; end: number; text: string } {
-  const raw = field.value.slice(field.selectionStart, field.selectionEnd);
-  const start = field.selectionEnd - raw.trimStart().length;
-  const text = raw.trim();
-  return { start, end: start + text.length, text };
-}
-
-/** Adds or removes emphasis: one asterisk for italic, two for bold. */
-function toggleEmphasis(field: HTMLTextAreaElement, width: 1 | 2): void {
-  const { start, end, text } = selection(field);
-  const before = field.value.slice(0, start);
-  const existing = ["***", "**", "*"].find((m) => before.endsWith(m) && field.value.startsWith(m, end));
-
-  if (existing?.length === width || existing === "***") {
-    replace(field, start - width, end + width, text);
-    field.setSelectionRange(start - width, end - width);
-    return;
-  }
-
-  const marker = "*".repeat(width);
-  replace(field, start, end, marker + text + marker);
-  field.setSelectionRange(start + width, end + width);
-}
-
-/** Adds a heading or list marker to the selected lines, or removes it if they all have it. */
-function toggleBlock(field: HTMLTextAreaElement, marker: (index: number) => string): void {
-  const selected = selection(field);
-  const start = field.value.slice(0, selected.start).lastIndexOf("\n") + 1;
-  const end = `${field.value}\n`.indexOf("\n", selected.end);
-
-  const lines = field.value.slice(start, end).split(/\n+/);
-  const remove = lines.every((line, i) => line.startsWith(marker(i)));
-  const edited = lines.map((line, i) => (remove ? "" : marker(i)) + line.replace(blockMarker, ""));
-  replace(field, start, end, edited.join("\n"));
+function formatButton(name: string): HTMLElement | null {
+  return document.querySelector(`[data-format="${name}"]`);
 }
 
 /** Turns the selection into a link, and selects the URL for typing or pasting over. */
-function insertLink(field: HTMLTextAreaElement): void {
-  const { start, end, text } = selection(field);
+function insertLinkMarkup(field: HTMLTextAreaElement): void {
+  const selected = field.value.slice(field.selectionStart, field.selectionEnd);
+  const start = field.selectionEnd - selected.trimStart().length;
+  const text = selected.trim();
   const url = /^https?:\/\/\S+$/.test(text) ? text : "https://";
   const prefix = `[${text || "link text"}](`;
 
-  replace(field, start, end, `${prefix}${url})`);
+  replaceRange(field, `${prefix}${url})`, start, start + text.length);
   field.setSelectionRange(start + prefix.length, start + prefix.length + url.length);
 }
 
+/** Starts a new line or list item, or ends a list. Bold and italics stay switched on. */
+function pressEnter(field: HTMLTextAreaElement, emphasis: Emphasis, continuesLists: boolean): void {
+  const style: Style = emphasis.style;
+  emphasis.stepOut();
+  const splitsSpan = emphasis.style !== 0;
+
+  if (continuesLists && isInEmptyItem(field)) {
+    leaveList(field);
+  } else {
+    emphasis.breakLine(continuesLists ? lineBreak(field) : "\n");
+    if (continuesLists) renumber(field);
+  }
+  if (!splitsSpan) emphasis.switchTo(style);
+}
+
+function watchKeys(field: HTMLTextAreaElement, emphasis: Emphasis, isMarkdown: boolean): void {
+  field.addEventListener("keydown", (e: KeyboardEvent): void => {
+    if (composing(e) || e.defaultPrevented) return;
+
+    const format = isMarkdown && !e.shiftKey ? shortcuts[shortcutKey(e)] : undefined;
+    const plainKey = e.ctrlKey || e.metaKey || e.altKey ? "" : e.key;
+    const continuesLists = isMarkdown && !e.shiftKey;
+
+    if (format) formatButton(format)?.click();
+    else if (plainKey === "Enter" && (isMarkdown || emphasis.isOpen)) pressEnter(field, emphasis, continuesLists);
+    else if (plainKey === "Backspace" && emphasis.isEmpty) emphasis.finish();
+    else if (plainKey === "Backspace" && isMarkdown && isInEmptyItem(field)) leaveList(field);
+    else return;
+
+    e.preventDefault();
+  });
+}
+
+/** Shows on the buttons whether bold and italics are on. */
+function showStyle(emphasis: Emphasis): void {
+  formatButton("bold")?.setAttribute("aria-pressed", String((emphasis.style & bold) !== 0));
+  formatButton("italic")?.setAttribute("aria-pressed", String((emphasis.style & italic) !== 0));
+}
+
 /** Connects the page's data-format buttons to a text field. */
-export function watchToolbar(field: HTMLTextAreaElement): void {
-  const actions = {
-    bold: () => toggleEmphasis(field, 2),
-    italic: () => toggleEmphasis(field, 1),
-    heading: () => toggleBlock(field, () => "# "),
-    bullets: () => toggleBlock(field, () => "- "),
-    numbers: () => toggleBlock(field, (i) => `${i + 1}. `),
-    link: () => insertLink(field),
+export function watchToolbar(
+  field: HTMLTextAreaElement,
+  insertLink: () => void = (): void => insertLinkMarkup(field),
+): Emphasis {
+  const isMarkdown = field.dataset.textBox === "markdown";
+  const emphasis = new Emphasis(field, isMarkdown);
+  const actions: Record<string, () => void> = {
+    bold: (): void => emphasis.toggle(bold),
+    italic: (): void => emphasis.toggle(italic),
+    heading: (): void => toggleBlock(field, "heading", isMarkdown),
+    bullets: (): void => toggleBlock(field, "bullets", isMarkdown),
+    numbers: (): void => toggleBlock(field, "numbers", isMarkdown),
+    link: insertLink,
   };
 
   for (const [name, action] of Object.entries(actions)) {
-    document.querySelector(`[data-format="${name}"]`)?.addEventListener("click", action);
+    formatButton(name)?.addEventListener("click", (): void => {
+      field.focus();
+      if (name !== "bold" && name !== "italic") emphasis.finish();
+      action();
+      if (isMarkdown) showStyle(emphasis);
+    });
   }
+
+  watchKeys(field, emphasis, isMarkdown);
+  if (isMarkdown) for (const type of ["keyup", "click"]) field.addEventListener(type, (): void => showStyle(emphasis));
+  return emphasis;
 }

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package admin
+
+import (
+	"fmt"
+	"html/template"
+	"net/http"
+	"slices"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/faqfile"
+	"refdesk/gateway/web/staff/form"
+	"refdesk/gateway/web/staff/session"
+)
+
+// maxLinkTargets limits the FAQs that the Link dialog offers.
+const maxLinkTargets = 5
+
+// KeptState returns the visibility that the editor's first button, and therefore Enter, saves.
+func (data *faqData) KeptState() desk.FAQState {
+	if data.FAQ == nil {
+		return desk.FAQDraft
+	}
+	return data.FAQ.State
+}
+
+// BlocksEnter reports whether the form came back from a button for another visibility. Enter would
+// then save one that the user did not choose.
+func (data *faqData) BlocksEnter() bool {
+	return data.Form.State != "" && data.Form.State != data.KeptState()
+}
+
+// PreviewAnswer handles POST /faqs/preview/answer, which renders an answer as an HTML fragment.
+func (p *Pages) PreviewAnswer(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+	f := parseFAQForm(r)
+	rendered, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) template.HTML {
+		return p.renderAnswer(rd, f.Answer)
+	})
+	if err != nil {
+		return err
+	}
+
+	w.Header().Set("Content-Type", "text/html; charset=utf-8")
+	w.Header().Set("Content-Security-Policy", "sandbox; default-src 'none'")
+	_, err = fmt.Fprintf(w, `<div id="rendered" dir="%s">%s</div>`, f.Dir(), rendered)
+	return err
+}
+
+// linkTarget is an FAQ that an answer can link to.
+type linkTarget struct {
+	Question string `json:"question"`
+	Library  string `json:"library"`
+	URL      string `json:"url"`
+}
+
+// linkTargets is the response to a search in the Link dialog.
+type linkTargets struct {
+	FAQs []linkTarget `json:"faqs"`
+	More bool         `json:"more"` // some matches were left out
+}
+
+// FindLinkTargets handles GET /faqs/links/find?q=WORDS&from=SLUG. It lists the published FAQs that
+// match, apart from the one that is being edited.
+func (p *Pages) FindLinkTargets(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+	query := desk.CutBytes(form.Line(r.URL.Query().Get("q")), desk.MaxFAQQuestion)
+	from := r.URL.Query().Get("from")
+
+	found := linkTargets{FAQs: []linkTarget{}}
+	err := p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
+		matches := slices.DeleteFunc(p.matchFAQs(rd, query), func(q *desk.FAQ) bool {
+			return q.State != desk.FAQPublished || q.Slug == from
+		})
+		found.More = len(matches) > maxLinkTargets
+
+		libraryName := libraryNames(rd.Libraries())
+		for _, q := range matches[:min(len(matches), maxLinkTargets)] {
+			target := linkTarget{Question: q.Question, Library: libraryName(q.Library), URL: faqfile.PagePath + q.Slug}
+			found.FAQs = append(found.FAQs, target)
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	return session.WriteJSON(w, found)
+}
+
+// matchFAQs returns the published FAQs that have all words of a query, starting with those that have
+// them in their question. If there are none, it returns the closest FAQs.
+func (p *Pages) matchFAQs(rd desk.Reader, query string) []*desk.FAQ {
+	if query == "" {
+		return nil
+	}
+
+	filter := faqFilter{"q": query}
+	var byQuestion, others []*desk.FAQ
+	for _, q := range rd.FAQsFor(0) {
+		switch {
+		case q.State != desk.FAQPublished:
+		case filter.finds(&desk.FAQ{Question: q.Question}):
+			byQuestion = append(byQuestion, q)
+		case filter.finds(q):
+			others = append(others, q)
+		}
+	}
+
+	if len(byQuestion)+len(others) == 0 {
+		return p.closestFAQs(rd, query)
+	}
+	return append(byQuestion, others...)
+}
