@@ -15,6 +15,7 @@ type clientFrame struct {
 	Type    string              `json:"type"`
 	ID      string              `json:"id"`      // say, run, form, duty, tell: for matching the answer
 	Page    string              `json:"page"`    // hello: the page's own id
+	Account string              `json:"account"` // hello: the account that the page names; older pages omit it
 	Changes bool                `json:"changes"` // hello: the page accepts board diffs
 	Answers bool                `json:"answers"` // hello: the page's script sends a frame at least once a minute
 	Tickets uint64              `json:"tickets"` // hello: seq at which the page read its tickets; 0 if it shows none

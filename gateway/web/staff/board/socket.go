@@ -34,6 +34,10 @@ const (
 // over HTTP.
 const statusSignInAgain websocket.StatusCode = 4401
 
+// errOtherAccount refuses a page that was rendered for one account and connects with the cookie of
+// another. The page then leaves.
+var errOtherAccount = web.NewProblem(http.StatusForbidden, "other-account", "Another user has signed in to this browser.")
+
 // protocol describes the frames of the boards' sockets.
 var protocol = socket.Protocol[clientFrame]{
 	Name:     "refdesk.board.v1",
@@ -169,8 +173,12 @@ func (c *client) connect(ctx context.Context, remembered desk.Show) (*pageSessio
 // readHello reads and validates the first frame, which must arrive within helloTimeout.
 func (c *client) readHello(ctx context.Context) (clientFrame, error) {
 	f, err := c.conn.First(ctx, helloTimeout, c.conn.Drop)
-	if err == nil && (f.Type != "hello" || !validID(f.Page)) {
+	switch {
+	case err != nil:
+	case f.Type != "hello" || !validID(f.Page):
 		err = web.BadRequest("The first frame must be hello, with the page's id.")
+	case f.Account != "" && f.Account != c.who.Account:
+		err = errOtherAccount
 	}
 	return f, err
 }

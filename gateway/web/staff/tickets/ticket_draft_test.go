@@ -163,6 +163,7 @@ func TestBrowserKeepsDrafts(t *testing.T) {
 	s.WaitFor(`$("#text").value === "Dear Mia," && $("#get-back").hidden`)
 	waitForDraft(v, "ana", n, "Dear Mia,")
 
+	s.Run(`window.WebSocket = class { send() {} close() {} }`)                    // a reconnect as Lena would make the page leave
 	s.Run(`fetch("/sign-out", {method: "POST"}).then(() => (window.out = true))`) // on another tab
 	s.WaitFor(`window.out`)
 	s.TypeIn("#text", "Dear Mia, yes.")

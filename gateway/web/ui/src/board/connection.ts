@@ -7,7 +7,9 @@ import { newId } from "../shared/api";
 import { LiveSocket } from "../shared/livesocket";
 import { Outbox } from "../shared/outbox";
 import { Pause } from "../shared/pause";
+import { leaveForOtherAccount } from "../staff/signout";
 import { announceTicket, ticketsSeen } from "../ticket/live";
+import { pageAccount } from "./kept";
 import { changed, type Answer, type Board, type Down, type Form, type Sent, type Show, type Up, type Wish } from "./wire";
 
 const protocol = "refdesk.board.v1";
@@ -137,7 +139,7 @@ export class BoardConnection {
         pongMs,
         hello: () => {
           said = this.show;
-          return { type: "hello", page: this.page, epoch: this.epoch, after: this.after, show: said, changes: true, answers: true, bell: true, recall: this.recall(), tickets: ticketsSeen(this.board !== null) } satisfies Up;
+          return { type: "hello", page: this.page, account: pageAccount(), epoch: this.epoch, after: this.after, show: said, changes: true, answers: true, bell: true, recall: this.recall(), tickets: ticketsSeen(this.board !== null) } satisfies Up;
         },
         quietMs: () => (Date.now() - socket.pinged >= answerMs ? 0 : quietMs),
         frame: (sent) => {
@@ -155,6 +157,7 @@ export class BoardConnection {
             this.on.up();
             this.outbox.flush();
           } else if (frame?.type === "error" && !worked) {
+            if (frame.code === "other-account") leaveForOtherAccount();
             this.hold(frame.code === "unavailable");
             socket.end();
           } else if (frame) {

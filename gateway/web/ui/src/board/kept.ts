@@ -28,6 +28,9 @@ const signOutAtLoad = lastSignOut();
 /** Reports whether a user has signed out, in any tab, since this page loaded. */
 export const signedOutSinceLoad = (): boolean => lastSignOut() !== signOutAtLoad;
 
+/** Returns the account that this page names, or "" if it names none. */
+export const pageAccount = (): string => document.getElementById("nav")?.dataset["account"] ?? "";
+
 function clearTab(...except: string[]): void {
   try {
     for (const name of Object.keys(sessionStorage)) if (name.startsWith(tab) && !except.includes(name.slice(tab.length))) sessionStorage.removeItem(name);
@@ -50,7 +53,8 @@ export const kept = {
   },
   read: (name: string): string => read(() => sessionStorage, tab + name),
   write(name: string, value: string): void {
-    if (!signedOutSinceLoad()) write(() => sessionStorage, tab + name, value);
+    const ownsTab: boolean = kept.read("account") === pageAccount();
+    if (ownsTab && !signedOutSinceLoad()) write(() => sessionStorage, tab + name, value);
   },
 };
 

@@ -223,7 +223,7 @@ export type Wish =
 
 export type Up =
   | Wish
-  | { type: "hello"; page: string; epoch: number; after: number; show: Show; changes: true; answers: true; bell: true; recall: number[]; tickets?: number }
+  | { type: "hello"; page: string; account: string; epoch: number; after: number; show: Show; changes: true; answers: true; bell: true; recall: number[]; tickets?: number }
   | { type: "show"; show: Show }
   | { type: "open"; chat: number; after: number }
   | { type: "shut"; chat: number }

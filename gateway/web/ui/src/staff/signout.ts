@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Signing out warns about unsent text in any tab, and then removes it from all of them. A session that
-// merely expires leaves it for the same account.
+// merely expires leaves it for the same account. Another account's sign-in removes it without asking.
 
-import { chosen, kept, signedOutSinceLoad } from "../board/kept";
+import { chosen, kept, pageAccount, signedOutSinceLoad } from "../board/kept";
 import { newId } from "../shared/api";
 import { teamDrafts } from "./teamstate";
 
 const collectEvent = "refdesk:unsent";
+const otherAccountEvent = "refdesk:other-account";
 const signOutWithinMs = 60_000;
 
 /** What a tab tells the others. It contains no text. */
@@ -86,33 +87,60 @@ function confirmSignOut(e: SubmitEvent, otherTabs: Set<string>): void {
   kept.write("signing-out", String(Date.now()));
 }
 
+/** Makes the page leave because the desk has found another account's cookie in this browser. */
+export function leaveForOtherAccount(): void {
+  document.dispatchEvent(new Event(otherAccountEvent)); // the caller is in another bundle
+}
+
+/** Drops the tab's unsent text, and leaves its page, once its user has signed out or another has signed in. */
+function watchAccount(account: string): void {
+  let leaving = false;
+  const leave = (): void => {
+    if (!account || leaving) return;
+    leaving = true;
+    document.body.style.display = "none";
+    location.replace("/sign-in"); // a reload could repeat a form
+  };
+  const abandon = (): void => {
+    kept.begin("");
+    leave();
+  };
+
+  const check = (): void => {
+    const owner = account || kept.read("account"); // the sign-in page keeps the text of an expired session
+    const latest = chosen.read("account");
+    if (owner && latest && owner !== latest) {
+      abandon();
+    } else if (signedOutSinceLoad()) {
+      kept.dropIfSignedOut();
+      leave();
+    }
+  };
+  addEventListener("storage", check);
+  addEventListener("pageshow", check);
+  document.addEventListener(otherAccountEvent, abandon);
+  addEventListener("beforeunload", (e: Event): void => {
+    if (leaving) e.stopImmediatePropagation();
+  });
+}
+
 /** Must run before other scripts read the tab's storage or listen for beforeunload. */
 export function watchSignOut(): void {
-  const account = document.getElementById("nav")?.dataset.account;
+  const account = pageAccount();
 
   // Nothing is removed until a page without an account shows that signing out has succeeded.
   const requested = Date.now() - Number(kept.read("signing-out")) < signOutWithinMs;
   if (requested && !account) chosen.write("signed-out", newId());
   kept.dropIfSignedOut();
 
-  const leaveIfSignedOut = (): void => {
-    if (!signedOutSinceLoad()) return;
-    kept.dropIfSignedOut();
-    if (!account) return;
-    document.body.style.display = "none";
-    location.replace("/sign-in");
-  };
-  addEventListener("storage", leaveIfSignedOut);
-  addEventListener("pageshow", leaveIfSignedOut);
+  watchAccount(account);
   if (!account) return;
 
+  chosen.write("account", account);
   kept.begin(account);
   kept.write("signing-out", "");
   if (location.pathname !== "/sign-out/chats") kept.write("discarding", "");
 
   const otherTabs = watchOtherTabs();
   addEventListener("submit", (e: SubmitEvent): void => confirmSignOut(e, otherTabs), { capture: true });
-  addEventListener("beforeunload", (e: Event): void => {
-    if (signedOutSinceLoad()) e.stopImmediatePropagation();
-  });
 }
