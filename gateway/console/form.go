@@ -58,6 +58,8 @@ func (c *Console) Form(ctx context.Context, actor desk.Actor, place Place, name 
 	switch {
 	case cc.err != nil:
 		return Form{}, cc.err
+	case cmd != nil && cmd.sendsHeld && place.Chat != 0 && s.held == nil:
+		return Form{}, &desk.Error{Code: desk.NotFound, Field: desk.FieldHeld}
 	case cmd == nil || !s.allows(cmd):
 		return Form{}, &desk.Error{Code: desk.NotFound, Field: desk.FieldCommand}
 	}

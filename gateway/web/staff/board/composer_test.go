@@ -243,7 +243,7 @@ func TestBrowserEverythingInNoteIsANote(t *testing.T) {
 	c.Click("#pane-save-note")
 	c.assertStored(nil, append(notes, "by mouse"))
 	c.WaitFor(`spoken.includes("Note saved")`)
-	c.WaitFor(noteFocused + ` && $("#pane-hint").textContent === "Note saved. Mia is still waiting for a reply."`)
+	c.WaitFor(noteFocused + ` && $("#pane-hint").textContent === "Note saved. Mia can’t see it. Mia is still waiting for a reply."`)
 	c.CheckLayout("note-saved")
 
 	c.Click("#reply-tab")

@@ -68,6 +68,9 @@ type eventFeed struct {
 	online     bool            // see updateOnline
 
 	failedTransfers map[uint64]bool // chats with a failed transfer in the bell
+
+	held      []heldText // as last sent
+	heldStale bool       // held must be sent, even if it is empty
 }
 
 var _ gateway.Subscriber = (*eventFeed)(nil)
@@ -85,6 +88,7 @@ func newEventFeed(c *client) *eventFeed {
 		ringing:    map[uint64]bool{},
 
 		failedTransfers: map[uint64]bool{},
+		heldStale:       c.tracksHeld,
 	}
 }
 
@@ -248,7 +252,7 @@ func (feed *eventFeed) stream(ctx context.Context) {
 		if feed.bellStale && feed.sendBell(ctx, nil) != nil {
 			return
 		}
-		if feed.sendReadMarkers(ctx) != nil || feed.sendTicketChanges(ctx) != nil {
+		if feed.sendHeld(ctx) != nil || feed.sendReadMarkers(ctx) != nil || feed.sendTicketChanges(ctx) != nil {
 			return
 		}
 		if feed.selfStale.Swap(false) {

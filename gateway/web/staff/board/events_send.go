@@ -42,6 +42,10 @@ func (feed *eventFeed) handle(ctx context.Context, e desk.Event, replayed bool) 
 			})
 		}
 		return nil
+	case desk.TextHeld:
+		if err := feed.handleTextHeld(ctx, e); err != nil {
+			return err
+		}
 	case desk.ChatRang:
 		return feed.sendRing(ctx, e, replayed)
 	case desk.ChatClaimed, desk.ChatMissed, desk.ChatClosed:

@@ -20,6 +20,7 @@ type clientFrame struct {
 	Answers bool                `json:"answers"` // hello: the page's script sends a frame at least once a minute
 	Tickets uint64              `json:"tickets"` // hello: seq at which the page read its tickets; 0 if it shows none
 	Bell    bool                `json:"bell"`    // hello: the page accepts "bell" and "team" frames
+	Holds   bool                `json:"holds"`   // hello: the page accepts "held" and "dropped" frames
 	Recall  []uint64            `json:"recall"`  // hello: seqs of the notifications in the tab's bell that do not wait
 	Epoch   uint64              `json:"epoch"`   // hello
 	After   uint64              `json:"after"`   // hello: last seq received; open: last line number received
@@ -56,10 +57,11 @@ type serverFrame struct {
 	Alert      bool          `json:"alert,omitempty"`   // told: alert the user, whichever chat is open
 	Danger     bool          `json:"danger,omitempty"`  // the notification is about a patron who may be in danger
 	While      string        `json:"while,omitempty"`   // told: valid only while the patron waits in this chat state
-	At         desk.Time     `json:"at,omitempty"`      // told, message
+	At         desk.Time     `json:"at,omitempty"`      // told, message; held: the desk's time
 	Waits      bool          `json:"waits,omitempty"`   // told, message: "bell" frames list it, and read markers cover it
 	Unread     bool          `json:"unread,omitempty"`  // in Notices
 	Notices    []serverFrame `json:"notices,omitempty"` // bell: "told" and "message" frames
+	Held       []heldText    `json:"held,omitempty"`    // held: in all chats
 	Count      int           `json:"count,omitempty"`   // team: unread messages
 	By         string        `json:"by,omitempty"`
 	Ticket     uint64        `json:"ticket,omitempty"`  // writing, ticket

@@ -92,6 +92,8 @@ func TestBoardSamples(t *testing.T) {
 		{Type: "line", Seq: 7, Chat: 42, Line: &l},
 		{Type: "seen", Chat: 42, Seq: 7, Shown: true},
 		{Type: "read", Chat: 42, Seq: 7},
+		{Type: "held", Seq: 7, At: 1, Held: []heldText{{Chat: 42, ID: "m2", Text: "!colse", At: 1, Expires: 2}}},
+		{Type: "dropped", Seq: 7, Chat: 42},
 		{Type: "ring", Seq: 7, Chat: 42, Text: "42 Mia"},
 		{Type: "ring", Seq: 7, Chat: 42, Text: "URGENT: Ben needs your help in chat 42.", Urgent: true},
 		{Type: "answered", Seq: 7, Chat: 42, By: "Ben"},

@@ -62,6 +62,7 @@ type client struct {
 	feed         *eventFeed
 	acceptsDiffs bool   // the page can apply board diffs
 	hasBell      bool   // clientFrame.Bell
+	tracksHeld   bool   // clientFrame.Holds
 	ticketsSeen  uint64 // clientFrame.Tickets
 }
 
@@ -141,6 +142,7 @@ func (c *client) serve(ctx context.Context) {
 
 	c.acceptsDiffs = hello.Changes
 	c.hasBell = hello.Bell
+	c.tracksHeld = hello.Holds
 	c.ticketsSeen = hello.Tickets
 	ctx, cancel := context.WithCancel(ctx)
 	c.feed = newEventFeed(c)

@@ -10,6 +10,7 @@ import type { UndoHistory } from "../textbox/undo";
 import { announce } from "./announcer";
 import type { Chat, FieldName } from "./chat";
 import { sendKey } from "./enter";
+import { chosenField, type FieldChoice, rememberField } from "./fieldchoice";
 import { closeDockedForm } from "./form";
 import type { Head } from "./wire";
 
@@ -63,6 +64,17 @@ function replyWarning(h: Head, text: string): string {
   return offered ? `This chat has ended. ${offered[1]} it to reply.` : "This chat has ended.";
 }
 
+/** Returns the reminder that notes don't answer the patron, or "" if none is needed. */
+function noteReminder(h: Head | null, saved: boolean): string {
+  if (!h) return "";
+
+  const patron = h.who || "The patron";
+  const waiting = h.waits ? `${patron} is still waiting for a reply.` : "";
+  if (!saved) return h.writable ? waiting : "";
+  if (h.writable) return `Note saved. ${patron} can’t see it. ${waiting}`.trimEnd();
+  return waiting && `Note saved. ${waiting}`;
+}
+
 export class Composer {
   private readonly fields: Record<FieldName, Field> = {
     reply: findField("reply-tab", "pane-text"),
@@ -89,7 +101,7 @@ export class Composer {
     tab.addEventListener("keydown", (e: KeyboardEvent): void => {
       if (e.key !== "ArrowLeft" && e.key !== "ArrowRight") return;
       e.preventDefault();
-      this.select(name === "reply" ? "note" : "reply");
+      this.choose(name === "reply" ? "note" : "reply");
       this.fields[this.selected].tab.focus();
     });
 
@@ -102,6 +114,8 @@ export class Composer {
       this.on.send(name);
     });
     box.addEventListener("input", (): void => {
+      if (name === "note") this.choose(name); // also if the chat merely opened on it
+
       const hint = $("pane-hint").textContent;
       this.draw();
       if ($("pane-hint").textContent !== hint) announce($("pane-hint").textContent ?? "");
@@ -116,8 +130,11 @@ export class Composer {
     if (!c) return;
 
     for (const name of fieldNames) this.fields[name].history.load(c.texts[name], c);
-    this.select(c.texts.note.trim() ? "note" : "reply");
-    this.provisional = true;
+
+    const choice = chosenField(c.number);
+    const onNote = choice ? choice === "note" : c.texts.note.trim() !== "";
+    this.select(onNote ? "note" : "reply");
+    this.provisional = choice !== "reply";
   }
 
   /** Stores both texts with their chat. */
@@ -145,17 +162,24 @@ export class Composer {
     this.draw();
   }
 
-  /** Switches to a field and puts the cursor into it. */
-  enter(name: FieldName): void {
+  /** Switches to a field, and remembers that for the open chat. */
+  private choose(name: FieldName, choice: FieldChoice = name): void {
+    if (this.chat) rememberField(this.chat.number, choice);
+    this.select(name);
+  }
+
+  /** Chooses a field and puts the cursor into it. */
+  enter(name: FieldName, choice: FieldChoice = name): void {
     if (!this.chat) return;
     if ($("pane-form").offsetParent === null) closeDockedForm(); // it replaces the fields in a narrow pane
 
     const switched: boolean = name !== this.selected;
-    this.select(name);
+    this.choose(name, choice);
     this.focus();
 
     // Orca does not read a field that takes the place of the focused one.
     if (switched) announce(this.fields[name].box.ariaLabel ?? "");
+    if (switched && name === "note") announce($("pane-hint").textContent ?? "");
   }
 
   focus(): void {
@@ -186,23 +210,20 @@ export class Composer {
   giveBack(c: Chat, name: FieldName, text: string): void {
     this.keep();
     c.texts[name] = [text, c.texts[name]].filter(Boolean).join("\n");
-    if (c === this.chat) this.fields[name].history.load(c.texts[name], c);
+    if (c !== this.chat) return;
+
+    this.fields[name].history.load(c.texts[name], c);
+    if (name === "note") this.noteSaved = false;
   }
 
   confirmNote(c: Chat): void {
     if (c === this.chat) this.noteSaved = true;
-    announce(this.savedText(c.head) || "Note saved.");
-  }
-
-  /** Returns the reminder that a note has not answered the patron, or "" if they are not waiting. */
-  private savedText(h: Head | null): string {
-    return h?.waits ? `Note saved. ${h.who || "The patron"} is still waiting for a reply.` : "";
+    announce(noteReminder(c.head, true) || "Note saved.");
   }
 
   draw(): void {
     const h = this.chat?.head ?? null;
     if (h && this.provisional) this.select(isColleaguesChat(h) ? "note" : this.selected);
-    if (!h?.waits) this.noteSaved = false;
 
     const reply = this.fields.reply.box;
     reply.placeholder = h ? `Reply to ${h.who || "the patron"}` : "";
@@ -212,7 +233,7 @@ export class Composer {
 
     // The label names the audience once text hides the placeholder.
     const { box } = this.fields[this.selected];
-    let hint = this.noteSaved ? this.savedText(h) : "";
+    let hint = noteReminder(h, this.noteSaved);
     let labelled = box.value !== "";
     if (box === reply) {
       hint = h ? replyWarning(h, box.value) : "";

@@ -139,7 +139,7 @@ export class BoardConnection {
         pongMs,
         hello: () => {
           said = this.show;
-          return { type: "hello", page: this.page, account: pageAccount(), epoch: this.epoch, after: this.after, show: said, changes: true, answers: true, bell: true, recall: this.recall(), tickets: ticketsSeen(this.board !== null) } satisfies Up;
+          return { type: "hello", page: this.page, account: pageAccount(), epoch: this.epoch, after: this.after, show: said, changes: true, answers: true, bell: true, holds: true, recall: this.recall(), tickets: ticketsSeen(this.board !== null) } satisfies Up;
         },
         quietMs: () => (Date.now() - socket.pinged >= answerMs ? 0 : quietMs),
         frame: (sent) => {

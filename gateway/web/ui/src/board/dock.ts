@@ -11,11 +11,13 @@ import { scrolledUp, viewChanged } from "../shared/logend";
 import { keepAwake } from "./awake";
 import { BackGesture } from "./back";
 import { Chat, consoleInput, type FieldName, notePrefix } from "./chat";
+import { enablesReply } from "./composer";
 import { BoardConnection } from "./connection";
 import { Duty } from "./duty";
 import { redirectAccessKey, rememberExpanded, restoreAccessKey, startsExpanded } from "./expanded";
 import { focusDock, keepFocus, resumeTyping, waiting } from "./focus";
 import { fill, formHasText } from "./form";
+import { HeldWatch, reportNotSent, type SavedHeld } from "./heldwatch";
 import { isIncoming } from "./lines";
 import { kept } from "./kept";
 import { mayAsk } from "./notification";
@@ -23,6 +25,7 @@ import { noticeOf, Notices, type SavedNotices } from "./notices";
 import { Pane } from "./pane";
 import { unsaved } from "./patron";
 import { Tabs } from "./tabs";
+import { deskNow, syncClock } from "./time";
 import { drawTurns } from "./turn";
 import { ticketText } from "./ticketform";
 import { isInNote, listUnsent, trackNotes, warnBeforeClosing } from "./unsent";
@@ -58,6 +61,7 @@ interface State {
   tickets?: [chat: number, typed: Values][];
   unsent: [chat: number, id: string, input: string, field?: FieldName | undefined][]; // input is complete, so an older page can send it
   bell?: SavedNotices;
+  held?: SavedHeld;
   notices: []; // a page of 0.7.0 fails to start without it
 }
 
@@ -74,11 +78,12 @@ export class Dock {
   private readonly pane: Pane;
   readonly alerts: Alerts;
   readonly notices: Notices;
-  private readonly duty = new Duty((on, seconds) => this.setDuty(on, seconds), (show) => this.setShow(show), (): number => Date.now() + this.skew);
+  private readonly duty = new Duty((on, seconds) => this.setDuty(on, seconds), (show) => this.setShow(show), deskNow);
   private readonly tabs: Tabs;
+  private readonly heldTexts: HeldWatch;
+  private readonly opened = new Set<number>(); // the chats that this page has shown
   private readonly writers = new Writers();
   private board: Board | null = null;
-  private skew = 0; // how far the desk's clock is ahead of this one
   private expected = 0; // the chat whose field gets the cursor as soon as the desk has sent it
   private held = false; // the desk can't confirm anything now
   private out = false; // nobody is signed in any more
@@ -101,9 +106,15 @@ export class Dock {
       () => this.back(),
       (chat, still) => this.arrive(chat, still),
       (text: string): void => this.notices.add(text, { routine: true, silent: true }),
+      (chat: number, held: string): void => this.heldTexts.discard(chat, held),
     );
     this.alerts = new Alerts((r) => void this.act(r.chat, r.urgent ? "respond" : r.offer ? "accept" : "claim"), (r) => this.notNow(r), () => this.hint(), (chat) => this.called(chat), (): void => this.nothingRings());
     this.notices = new Notices((n) => this.write(n.from ?? "", n.name ?? "", n.chat, n.text), (s) => this.step(s), (seq, to = "") => void this.link.ask({ type: "mark", seq, to }), (): void => this.countUnread());
+    this.heldTexts = new HeldWatch(this.notices, {
+      inReach: (chat: number): boolean => chat === this.pane.number || this.row(chat) !== undefined,
+      wasOpened: (chat: number): boolean => this.opened.has(chat),
+      expired: (chat: number): void => this.reportExpired(chat),
+    });
     this.link.recall = (): number[] => this.notices.startRecall();
     this.tabs = new Tabs(account, (chat) => this.read(chat));
     void keepRinging(account).then((ended) => ended && this.notices.add(ended));
@@ -136,7 +147,7 @@ export class Dock {
     void this.link.ask({ type: "duty", on, seconds }).then((a) => {
       if (a.text) this.notices.add(a.text);
       if (a.refused || !this.board) return;
-      this.board.me.until = seconds ? Date.now() + this.skew + seconds * 1000 : 0; // this node may learn it a moment later
+      this.board.me.until = seconds ? deskNow() + seconds * 1000 : 0; // this node may learn it a moment later
       this.duty.take(this.board, this.link.show);
     });
   }
@@ -199,6 +210,7 @@ export class Dock {
       this.open(n, onReply && n !== this.pane.number); // in the open chat, the press itself selected Reply
       if (this.chat(n).head) this.pane.home(); // it may not be marked as writable yet
     } else if (n !== this.pane.number) {
+      if (onReply) this.pane.selectReply(n);
       this.notices.add(`Chat ${n} is yours. Open it from your chats when you are ready.`, { routine: true });
     }
   }
@@ -221,6 +233,8 @@ export class Dock {
     const c = this.chat(n);
     restoreAccessKey();
     this.pane.show(c);
+    this.opened.add(n);
+    this.heldTexts.review();
     this.mark();
     document.body.classList.add("in-chat");
     if (this.onBoard) this.gesture.enter();
@@ -284,10 +298,10 @@ export class Dock {
       this.notices.add(a.text, { steps: a.steps ?? [] });
       this.notices.open();
     }
-    if (a.refused || a.command !== "claim" || !a.chat) return;
+    if (a.refused || !a.chat || !enablesReply(a.command ?? "")) return;
 
-    if (still()) this.pane.selectReply(a.chat);
-    this.arrive(a.chat, still);
+    if (still() || a.chat !== this.pane.number) this.pane.selectReply(a.chat);
+    if (a.command === "claim") this.arrive(a.chat, still);
   }
 
   /** Writes to a colleague; about a chat, as a note that its staff see there. Resolves with whether it was sent. */
@@ -354,10 +368,19 @@ export class Dock {
         this.link.tell({ type: "shut", chat: n });
         this.chats.delete(n);
         const unsent = [c.texts.reply.trim(), c.ticketDraft].filter(Boolean).join(" · ");
-        if (unsent) this.notices.add(`Not sent in chat ${n}: “${unsent}”`, { unsent: true });
+        if (unsent) reportNotSent(this.notices, n, unsent);
         this.reportUnsavedNote(c);
       }
     }
+    this.heldTexts.review();
+  }
+
+  /** Explains in a chat's log why a held message has gone, which would otherwise look as if it had been sent. */
+  private reportExpired(n: number): void {
+    const c = this.chats.get(n);
+    c?.forgetResult("expired");
+    c?.say("A held message expired and was not sent. Its text is under Notifications.", true, [], { command: "expired" });
+    if (n === this.pane.number) this.pane.draw();
   }
 
   private reportUnsavedNote(c: Chat | undefined): void {
@@ -426,6 +449,7 @@ export class Dock {
     switch (f.type) {
       case "ready":
         this.showing(this.link.show, false);
+        this.heldTexts.reconnected();
         if (f.reset) this.pane.readMarkers.clear();
         if (f.reset) for (const c of this.chats.values()) c.reset();
         for (const c of this.chats.values()) {
@@ -462,7 +486,12 @@ export class Dock {
         if (this.pane.number === f.chat) this.back(false);
         return this.notices.add(`${f.chat}: ${f.text}`, { routine: true });
       case "line":
+        this.heldTexts.takeLine(f.chat, f.line);
         return this.line(f.chat, f.line);
+      case "held":
+        return this.heldTexts.takeList(f);
+      case "dropped":
+        return this.heldTexts.takeDropped(f.chat, f.seq);
       case "seen": {
         const h = this.chats.get(f.chat)?.head;
         if (h && f.shown) h.shown = Math.max(h.shown, f.seq ?? 0);
@@ -593,8 +622,8 @@ export class Dock {
     const first = this.board === null;
     this.reportClaimedRows(b);
     this.board = b;
-    this.skew = b.now - Date.now();
-    drawTurns(this.skew);
+    syncClock(b.now);
+    drawTurns();
     this.duty.take(b, this.link.show);
     this.page?.taken(b);
     this.notices.outdate((n) => this.row(n), b.offered);
@@ -781,6 +810,7 @@ export class Dock {
       lostFiles: this.unsentFileNames(),
       unsent: all.flatMap((c) => c.drafts.filter((d) => !d.file).map((d): State["unsent"][number] => [c.number, d.id, consoleInput(d), d.field])),
       bell: this.notices.save(),
+      held: this.heldTexts.save(),
       notices: [],
     };
     kept.write("state", JSON.stringify(state));
@@ -802,6 +832,7 @@ export class Dock {
     for (const [chat, typed] of state.tickets ?? []) this.tickets.set(chat, typed);
     for (const [chat, names] of state.lostFiles ?? []) this.lostFiles.set(chat, names);
     if (state.bell) this.notices.restore(state.bell);
+    if (state.held) this.heldTexts.restore(state.held);
     // What was on its way is sent again with its id: the desk takes it once.
     for (const [chat, id, input, field = "reply"] of state.unsent) {
       const text: string = field === "note" ? input.slice(notePrefix.length) : input;

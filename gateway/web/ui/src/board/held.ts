@@ -8,7 +8,7 @@ import type { Head } from "./wire";
 interface Handlers {
   send(n: number): void;
   edit(text: string): void;
-  discard(n: number): void;
+  discard(n: number, text: string): void;
 }
 
 export class EarlierHeld {
@@ -29,18 +29,19 @@ export class EarlierHeld {
   private row(n: number, text: string, reason = "Not sent yet:"): HTMLElement {
     const body = make("span", "", text);
     body.dir = "auto";
+    body.tabIndex = 0; // a long text scrolls
     const message = make("p");
     message.append(make("strong", "", reason), " ", body);
 
     const edit = () => {
       this.on.edit(text);
-      this.on.discard(n);
+      this.on.discard(n, text);
     };
     const buttons = make("p", "buttons");
     buttons.append(
       action("Send to patron", () => this.on.send(n)),
       action("Edit", edit),
-      action("Discard", () => this.on.discard(n)),
+      action("Discard", () => this.on.discard(n, text)),
     );
 
     const row = make("div", "held");

@@ -171,7 +171,7 @@ function line(li: HTMLElement, l: Line, h: Head, { follows = false, untimed = fa
   const note = l.mine ? "Internal note" : `Internal note by ${l.by}`;
   const who = l.note ? note : l.mine ? "You" : l.from === "patron" ? h.who || "Guest" : l.by || "Desk";
   const tick = tickOf(l, h);
-  const key = [who, l.text, tick, l.redacted, l.file?.url, follows, untimed, !back, h.zone].join("\x00");
+  const key = [who, l.text, l.at, tick, l.redacted, l.file?.url, follows, untimed, !back, h.zone].join("\x00");
   if (li.dataset["key"] === key) return;
   li.dataset["key"] = key;
   if (isIncoming(l)) li.dataset["seq"] = String(l.seq);

@@ -8,7 +8,7 @@ import { $, button, make, setText } from "../shared/dom";
 import { announce } from "./announcer";
 import { hasAttention, onAttention } from "./attention";
 import { stepButtons } from "./steps";
-import { dayAndTime } from "./time";
+import { dayAndTime, deskNow } from "./time";
 import type { NoticeFrame, Row, Step } from "./wire";
 
 /** Applies to system notifications and to read messages separately. Unread messages are always kept. */
@@ -53,7 +53,7 @@ export interface SavedNotices {
 
 /** Converts a frame from the server. */
 export function noticeOf(f: NoticeFrame): Notice {
-  const common = { at: f.at ?? Date.now(), seq: f.seq, waits: f.waits ?? false, bellOnly: f.bell_only ?? false, ...(f.link && { link: { path: f.link, label: f.label ?? "Open" } }) };
+  const common = { at: f.at ?? deskNow(), seq: f.seq, waits: f.waits ?? false, bellOnly: f.bell_only ?? false, ...(f.link && { link: { path: f.link, label: f.label ?? "Open" } }) };
   if (f.type === "told") return { ...common, text: f.text, danger: f.danger ?? false, routine: f.routine ?? false, ...(f.topic && { topic: `${f.chat} ${f.topic}` }), ...(f.while && { while: [f.chat ?? 0, f.while] }) };
 
   const from = f.from ?? "";
@@ -165,14 +165,20 @@ export class Notices {
   }
 
   add(text: string, more: Omit<Notice, "at" | "text"> = {}): void {
-    // The browser's clock may be behind the server's.
-    const n = { at: Math.max(Date.now(), this.list.at(-1)?.at ?? 0), text, unread: true, ...more };
+    // The estimate of the desk's time may be slightly behind.
+    const n = { at: Math.max(deskNow(), this.list.at(-1)?.at ?? 0), text, unread: true, ...more };
     const listed = this.list.find((other) => n.seq && other.seq === n.seq);
     if (listed) listed.earlier = false;
     else this.append(n);
     if (n.routine) this.expireLater(listed ?? n);
     this.readIfShown();
     if (!n.silent && n.while?.[1] !== "offered") announce(text); // an offer is announced when it rings
+  }
+
+  /** Removes the notification with a topic, because it is no longer true. */
+  withdraw(topic: string): void {
+    for (const n of this.list) if (n.topic === topic) this.remove(n);
+    this.mark();
   }
 
   private expireLater(n: Notice): void {

@@ -11,6 +11,7 @@ import { hasAttention, onAttention } from "./attention";
 import { type Chat, consoleInput, type Draft, type FieldName } from "./chat";
 import { Composer, enablesReply } from "./composer";
 import type { BoardConnection } from "./connection";
+import { rememberField } from "./fieldchoice";
 import { waiting, withdrawDialog } from "./focus";
 import { closeDockedForm, fill } from "./form";
 import { EarlierHeld } from "./held";
@@ -20,7 +21,7 @@ import { Patron } from "./patron";
 import { stepButtons } from "./steps";
 import { TypedEmails } from "./typedemails";
 import { offerAddresses, syncAddress, withoutTypedAddress } from "./ticketform";
-import { dayAndTime } from "./time";
+import { dayAndTime, deskNow } from "./time";
 import { drawTimer } from "./timer";
 import { BoardUploads } from "./uploads";
 import type { Answer, Form, Head, Line, Step, Values } from "./wire";
@@ -60,8 +61,9 @@ export class Pane {
   private readonly earlierHeld = new EarlierHeld({
     send: (n) => void this.step({ label: "", text: `!send held ${n}` }),
     edit: (text) => this.composer.insert("reply", text, 0),
-    discard: (n) => {
+    discard: (n, text: string) => {
       this.home();
+      this.discarded(this.number, text);
       if (this.chat) void this.link.ask({ type: "drop", chat: this.chat.number, held: n });
     },
   });
@@ -81,6 +83,7 @@ export class Pane {
     private readonly back: () => void,
     private readonly claimed: (chat: number, still: () => boolean) => void, // still: whether the person waits for it
     private readonly showInTopBar: (text: string) => void,
+    private readonly discarded: (chat: number, held: string) => void,
   ) {
     $("pane-back").addEventListener("click", () => this.back());
     $("pane-text").addEventListener("input", () => this.wrote());
@@ -157,9 +160,10 @@ export class Pane {
     else $("pane-title").focus();
   }
 
-  /** Selects Reply if the chat is the open one. It is for the user's own Claim or Accept. */
+  /** Selects Reply in a chat, now or when it is next opened. It is for the user's own Claim, Accept, Join or Reopen. */
   selectReply(chat: number): void {
     if (chat === this.number) this.composer.select("reply");
+    rememberField(chat, "claimed");
   }
 
   /** Puts the cursor into the selected field of the open chat, if there is one. */
@@ -246,7 +250,7 @@ export class Pane {
 
     // What is typed while a dialog loads is meant for the dialog.
     const startsReply: boolean = enablesReply(command);
-    if (startsReply) this.composer.enter("reply");
+    if (startsReply) this.composer.enter("reply", "claimed");
     else if (withoutDialog.includes(command)) this.home();
     else $("pane-title").focus();
     const still = waiting();
@@ -334,7 +338,7 @@ export class Pane {
     const c = this.chat;
     if (!c) return;
     if (s.form) return this.run(s.form, undefined, takesHeldText.includes(s.form) ? c.head?.held : "");
-    if (enablesReply(s.text.replace(/^!/, ""))) this.composer.select("reply");
+    if (enablesReply(s.text.replace(/^!/, ""))) this.selectReply(c.number);
     this.home();
     c.dropStep(s);
     const still = waiting();
@@ -416,7 +420,7 @@ export class Pane {
     // The line is committed, so it is shown at once. Its event will come later.
     const isNote: boolean = field === "note" && noteSaved;
     if ((a.posted || isNote) && a.line && !c.lines.some((l) => l.n === a.line)) {
-      c.take({ n: a.line, seq: a.seq ?? 0, at: Date.now(), from: "staff", by: "", mine: true, note: isNote, id, text, redacted: false, removable: true });
+      c.take({ n: a.line, seq: a.seq ?? 0, at: deskNow(), from: "staff", by: "", mine: true, note: isNote, id, text, redacted: false, removable: true });
     }
     this.answered(c, a, still, typedCommand);
     return a.posted === true && !a.note;
@@ -433,6 +437,7 @@ export class Pane {
     const c = this.chat;
     if (!c?.head) return;
     c.dropped = c.head.held;
+    this.discarded(c.number, c.dropped);
     void this.link.ask({ type: "drop", chat: c.number });
     this.home();
     this.draw();

@@ -16,6 +16,8 @@ export const frames: Sent[] = [
   {"type":"line","seq":7,"chat":42,"line":{"n":1,"seq":7,"at":1,"from":"staff","by":"Ana","mine":true,"note":true,"id":"m1","text":"a.pdf","redacted":true,"file":{"url":"https://files.desk.example/f/x/a.pdf","name":"a.pdf","type":"application/pdf","size":1},"card_masked":true,"removable":true}},
   {"type":"seen","seq":7,"chat":42,"shown":true},
   {"type":"read","seq":7,"chat":42},
+  {"type":"held","seq":7,"at":1,"held":[{"chat":42,"id":"m2","text":"!colse","at":1,"expires":2}]},
+  {"type":"dropped","seq":7,"chat":42},
   {"type":"ring","seq":7,"chat":42,"text":"42 Mia"},
   {"type":"ring","seq":7,"chat":42,"text":"URGENT: Ben needs your help in chat 42.","urgent":true},
   {"type":"answered","seq":7,"chat":42,"by":"Ben"},

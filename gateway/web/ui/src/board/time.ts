@@ -1,5 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 
+let skew: number = 0; // how far the desk's clock is ahead of this one
+
+/** Takes the time that the desk has just reported. */
+export function syncClock(now: number): void {
+  skew = now - Date.now();
+}
+
+/** Returns the desk's time. The computer's clock may be wrong. */
+export function deskNow(): number {
+  return Date.now() + skew;
+}
+
 /** How long something has lasted, in the words of the server's lists: 5 min. */
 export function span(ms: number): string {
   const s = Math.max(0, Math.floor(ms / 1000));
@@ -52,6 +64,6 @@ export function minutesUntil(time: string, now: number): number {
 
 /** Formats a time as "Today, 14:02" or "3 Mar, 14:02". */
 export function dayAndTime(ms: number, zone?: string): string {
-  const today = format(ms, "date", zone) === format(Date.now(), "date", zone);
+  const today = format(ms, "date", zone) === format(deskNow(), "date", zone);
   return `${today ? "Today" : format(ms, "day", zone)}, ${clock(ms, zone)}`;
 }

@@ -2,7 +2,7 @@
 
 // How long a patron has waited for an answer, and what is left of the time that they were promised.
 
-import { span } from "./time";
+import { deskNow, span } from "./time";
 
 /** From then on a wait stands out. Most desks have this deadline for taking a chat. */
 const longWait = 60_000;
@@ -12,8 +12,6 @@ export interface Turn {
   promised: number; // by when staff have promised to be with them; 0 = they haven't
 }
 
-let skew = 0; // how far the desk's clock is ahead of this one
-
 /** Has an element say how long the patron has waited. It says nothing while it is their turn. */
 export function showTurn(e: HTMLElement, t: Turn): void {
   e.dataset["waits"] = String(t.waits);
@@ -22,13 +20,12 @@ export function showTurn(e: HTMLElement, t: Turn): void {
 }
 
 /** Brings all these elements up to date as time passes. */
-export function drawTurns(ahead = skew): void {
-  skew = ahead;
+export function drawTurns(): void {
   for (const e of document.querySelectorAll<HTMLElement>("[data-waits]")) draw(e);
 }
 
 function draw(e: HTMLElement): void {
-  const now = Date.now() + skew;
+  const now = deskNow();
   const waits = Number(e.dataset["waits"]);
   const promised = Number(e.dataset["promised"]);
   const left = promised - now;

@@ -152,6 +152,15 @@ export interface Head {
   commands: Command[];
 }
 
+/** One of the user's held messages, in any chat. */
+export interface HeldText {
+  chat: number;
+  id: string; // of the line that sending it creates; may be empty
+  text: string;
+  at: number;
+  expires: number;
+}
+
 export interface Line {
   n: number;
   seq: number;
@@ -223,7 +232,7 @@ export type Wish =
 
 export type Up =
   | Wish
-  | { type: "hello"; page: string; account: string; epoch: number; after: number; show: Show; changes: true; answers: true; bell: true; recall: number[]; tickets?: number }
+  | { type: "hello"; page: string; account: string; epoch: number; after: number; show: Show; changes: true; answers: true; bell: true; holds: true; recall: number[]; tickets?: number }
   | { type: "show"; show: Show }
   | { type: "open"; chat: number; after: number }
   | { type: "shut"; chat: number }
@@ -249,6 +258,8 @@ export type Down =
   | { type: "line"; seq: number; chat: number; line: Line }
   | { type: "seen"; chat: number; seq?: number; shown?: boolean }
   | { type: "read"; chat: number; seq: number } // on another page of the person's
+  | { type: "held"; seq?: number; at: number; held?: HeldText[] } // at: the desk's time
+  | { type: "dropped"; seq: number; chat: number } // a held message was edited or discarded
   | { type: "ring"; seq: number; chat: number; text: string; urgent?: boolean }
   | { type: "answered"; seq: number; chat: number; by?: string }
   | { type: "message"; seq: number; at?: number; waits?: boolean; unread?: boolean; bell_only?: boolean; by?: string; from?: string; text?: string; chat?: number; link?: string; label?: string } // chat: what a colleague's question is about
