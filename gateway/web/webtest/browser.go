@@ -59,7 +59,7 @@ type chromium struct {
 
 // launch returns the context of a new process's first tab. The process starts when the context is
 // first used.
-func launch(path, dir string) (ctx context.Context, end func()) {
+func launch(path, dir string, backForwardCache bool) (ctx context.Context, end func()) {
 	allocator, stop := chromedp.NewExecAllocator(context.Background(), append(chromedp.DefaultExecAllocatorOptions[:],
 		chromedp.ExecPath(path), chromedp.NoSandbox, chromedp.DisableGPU, chromedp.UserDataDir(dir),
 		chromedp.Flag("disable-component-update", true),
@@ -67,6 +67,7 @@ func launch(path, dir string) (ctx context.Context, end func()) {
 		chromedp.Flag("autoplay-policy", "document-user-activation-required"), // as in desktop Chromium
 		chromedp.Flag("hide-scrollbars", false),                               // they take up room, as on Windows
 		chromedp.Flag("no-pings", true),
+		chromedp.Flag("enable-bfcache", backForwardCache),
 		chromedp.Flag("disable-site-isolation-trials", true), // so that tests reach the frames of other sites
 		chromedp.WSURLReadTimeout(testenv.Patience))...)
 
@@ -82,7 +83,7 @@ func (c *chromium) start(path string) error {
 	c.once.Do(func() {
 		c.dir, c.err = os.MkdirTemp("", "chromium-")
 		if c.err == nil {
-			c.ctx, c.stop = launch(path, c.dir)
+			c.ctx, c.stop = launch(path, c.dir, false)
 			c.err = chromedp.Do(c.ctx)
 		}
 	})
@@ -107,6 +108,18 @@ func closeTab(ctx context.Context, cancel func()) {
 // Start opens a tab: in the package's shared Chromium (see Main), or else in the test's own.
 func Start(t testing.TB) *Browser {
 	t.Helper()
+	return startTab(t, false)
+}
+
+// StartWithBackForwardCache opens a tab in the test's own Chromium, with the back/forward cache,
+// which the headless shell otherwise lacks.
+func StartWithBackForwardCache(t testing.TB) *Browser {
+	t.Helper()
+	return startTab(t, true)
+}
+
+func startTab(t testing.TB, backForwardCache bool) *Browser {
+	t.Helper()
 	testenv.Integration(t)
 	testenv.NeedRealClock(t)
 
@@ -123,8 +136,8 @@ func Start(t testing.TB) *Browser {
 	}
 
 	b := &Browser{t: t}
-	if shared == nil {
-		ctx, end := launch(path, t.TempDir())
+	if shared == nil || backForwardCache {
+		ctx, end := launch(path, t.TempDir(), backForwardCache)
 		t.Cleanup(end)
 		b.Ctx = ctx
 	} else {

@@ -45,7 +45,7 @@ export class Actions {
       this.row.replaceChildren(action("keep-waiting", t("late.keep"), false, on.keepWaiting));
     } else if (o.over) {
       const copies = make("div", "row copies");
-      copies.append(action("save", t("save"), false, on.save));
+      copies.append(action("save", t("save"), false, on.save), action("clear", t("clear"), false, on.newChat));
       if (o.mail) copies.append(action("mail", t("letter.ask"), false, on.mail));
       copies.append(action("print", t("print"), false, () => print()));
       this.row.replaceChildren(action("again", t("again"), o.newChatFirst, on.newChat));

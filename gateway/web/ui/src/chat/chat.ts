@@ -70,7 +70,7 @@ function resume(saved: SavedChat, focus: boolean): void {
   storage.save(saved);
   host.send({ type: "started" });
   startForm.close();
-  const page = { nodes: nodes(saved.nodes), storage, host, tabs, onNewChat: () => askAnew(true), onReturn: goOn };
+  const page = { nodes: nodes(saved.nodes), storage, host, tabs, onNewChat: () => askAnew(true), onExpired: forget, onReturn: goOn };
   view = new ChatView(saved, saved.chat, page);
   view.open(focus);
   void handover.offer();
@@ -79,16 +79,33 @@ function resume(saved: SavedChat, focus: boolean): void {
 /** Shows a chat from another tab or site in place of what is here. The question that was being written goes into its message field. */
 function adopt(saved: SavedChat): void {
   const focus = startForm.focused || holdsFocus($("talk"));
-  const draft = startForm.question;
+  const draft = startForm.question || (saved.draft ?? "");
   view?.close();
   resume({ ...saved, draft }, focus);
   reloadForNewNodes(saved, focus);
 }
 
-/** Removes a chat that the patron is done with in another tab or on another site. */
+/** Removes a chat that the patron is done with in another tab or on another site, or that has expired. */
 function forget(): void {
+  const focus = holdsFocus($("talk"));
   view?.close();
-  askAnew(holdsFocus($("talk")));
+  askAnew(focus);
+}
+
+/** Catches up with what the tab's other pages did while this one was in the back/forward cache. */
+function restore(): void {
+  if (storage.resume()) {
+    if (!view) tabs.tell({ type: "ask" });
+    return;
+  }
+
+  const saved = view ? null : storage.load();
+  if (saved?.chat) {
+    adopt(saved); // a reload would lose what is in the form
+  } else if (view || saved) {
+    $("talk").hidden = true; // the patron may have cleared this chat
+    location.reload();
+  }
 }
 
 /**
@@ -154,10 +171,11 @@ document.addEventListener("keydown", (e) => {
 });
 // Before a chat nothing is stored, a file can't be, and some browsers store nothing: the browser asks whether to leave.
 addEventListener("beforeunload", (e) => {
+  if (storage.suspended) return;
   if (startForm.question || view?.uploading || (!storage.works && storage.chat && !storage.chat.over)) e.preventDefault();
 });
 addEventListener("pageshow", (e) => {
-  if (e.persisted && storage.outdated) location.reload();
+  if (e.persisted) restore();
 });
 
 if (setup.substitute) {

@@ -42,6 +42,7 @@ export class ChatModel {
   danger = false; // the patron has written, while waiting, that they are in danger
   answered = false; // by a member of staff
   rated = 0;
+  endedAt = ""; // when it was missed or closed, "" while it runs
   writableUntil = ""; // until then a message reopens the closed chat
   stillThereUntil = "";
   clockSkew: number | undefined; // how far the desk's clock is ahead of this one, in milliseconds, once the status has said it
@@ -113,6 +114,8 @@ export class ChatModel {
   /** Applies an event. note writes the sentences that stand between the messages. */
   apply(e: Event, note: (n: Note) => string): Message | undefined {
     if (["waiting", "claimed", "transferred", "missed", "closed"].includes(e.kind)) this.unattended = false;
+    if (["waiting", "claimed", "transferred", "reopened"].includes(e.kind)) this.endedAt = "";
+    if (e.kind === "missed" || e.kind === "closed") this.endedAt ||= e.at;
     switch (e.kind) {
       case "waiting":
         this.phase = "waiting";
@@ -223,7 +226,10 @@ export class ChatModel {
       if (e.kind === "message") this.waitText = "";
     }
     if (e.from === "staff" && this.phase === "reconnecting") this.phase = "talking";
-    if (e.from === "patron" && this.phase === "missed") this.phase = "waiting"; // a message puts it back into the queue
+    if (e.from === "patron" && this.phase === "missed") {
+      this.phase = "waiting"; // a message puts it back into the queue
+      this.endedAt = "";
+    }
     const own = e.from === "patron" && e.id ? this.find(e.id) : undefined;
     if (own) {
       own.seq = e.seq;

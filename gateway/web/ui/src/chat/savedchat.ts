@@ -4,8 +4,10 @@
 // in the frame's sessionStorage, from the start of a chat on, or in memory where the browser forbids storage.
 //
 // sessionStorage ends with its tab, but browsers bring it back when somebody reopens a closed tab, and after a crash. The next person at
-// a public computer shall find nothing: a chat that no page has looked after for some minutes is forgotten.
+// a public computer shall find nothing: a chat that no page has looked after for some minutes is forgotten. expiry.ts forgets an ended
+// chat that a page still shows.
 
+import { idleMs } from "../shared/idle";
 import type { OpenRequest } from "./wire";
 
 export interface UnsentMessage {
@@ -16,6 +18,16 @@ export interface UnsentMessage {
 export interface UnsentFile {
   id: string;
   name: string;
+}
+
+export interface Ending {
+  id: string; // tells the endings of a reopened chat apart
+  keepUntil: number; // by this browser's clock
+}
+
+/** Returns when a chat is to be forgotten, which is never while it runs. */
+export function forgetAt(ending: Ending | undefined, usedAt: number): number {
+  return ending ? Math.max(ending.keepUntil, usedAt + idleMs) : Infinity;
 }
 
 export interface SavedChat {
@@ -30,6 +42,8 @@ export interface SavedChat {
   silent?: boolean; // the patron has turned the sound off
   refocus?: boolean; // the page is reloading itself, and the message field had the focus
   over?: boolean;
+  ending?: Ending | undefined;
+  usedAt?: number | undefined; // the last click, key or scroll in the chat
   at?: number; // when a page last looked after it, in milliseconds since 1970
 }
 
@@ -40,29 +54,43 @@ const touchMs = 20_000;
 export class ChatStorage {
   /** Is called when the patron has read further. */
   onRead: () => void = () => undefined;
+  /** The browser has left this page. Until load or resume is called, what is stored belongs to the tab's other pages. */
+  suspended: boolean = false;
   private current: SavedChat | null = null;
   private written: string | null = null;
 
   constructor(private readonly key: string) {
     const touch = () => this.update({});
     setInterval(touch, touchMs);
-    addEventListener("pagehide", touch);
+    addEventListener("pagehide", (): void => {
+      touch();
+      this.suspended = true;
+    });
+    addEventListener("storage", (e: StorageEvent): void => {
+      if (e.key === key) this.noteUseInOtherFrame();
+    });
+  }
+
+  /** Continues after the back/forward cache, unless that would overwrite another page's changes. It reports whether it does. */
+  resume(): boolean {
+    this.suspended = this.outdated;
+    return !this.suspended;
   }
 
   /** Returns the chat that this tab has had, null if there is none. */
   load(): SavedChat | null {
-    try {
-      this.current = JSON.parse(this.read() ?? "null") as SavedChat | null;
-    } catch {
-      this.current = null;
-    }
-    const { at = Date.now(), over = false } = this.current ?? {};
-    if (Date.now() - at > (over ? keepOverMs : keepMs)) this.clear();
+    this.suspended = false;
+    this.current = this.parse();
+    const { at = Date.now(), over = false, ending, usedAt = 0 } = this.current ?? {};
+    const abandoned: boolean = Date.now() - at > (over ? keepOverMs : keepMs);
+    if (abandoned || Date.now() >= forgetAt(ending, usedAt)) this.clear();
     return this.current;
   }
 
   save(chat: SavedChat): void {
     this.current = { ...chat, at: Date.now() };
+    if (this.suspended) return;
+
     this.written = JSON.stringify(this.current);
     try {
       sessionStorage.setItem(this.key, this.written);
@@ -78,7 +106,10 @@ export class ChatStorage {
   }
 
   clear(): void {
-    this.current = this.written = null;
+    this.current = null;
+    if (this.suspended) return;
+
+    this.written = null;
     try {
       sessionStorage.removeItem(this.key);
     } catch {
@@ -103,6 +134,20 @@ export class ChatStorage {
   /** Reports whether another page in this tab has changed what is saved, while the browser kept this one for its back button. */
   get outdated(): boolean {
     return this.read() !== this.written;
+  }
+
+  /** A page with both the inline chat and the button shows the chat twice. Using either one keeps it. */
+  private noteUseInOtherFrame(): void {
+    const other = this.parse();
+    if (this.current && other?.chat === this.current.chat) this.current.usedAt = Math.max(this.current.usedAt ?? 0, other?.usedAt ?? 0);
+  }
+
+  private parse(): SavedChat | null {
+    try {
+      return JSON.parse(this.read() ?? "null") as SavedChat | null;
+    } catch {
+      return null;
+    }
   }
 
   private read(): string | null {

@@ -6,6 +6,7 @@
 import { banMarks } from "./banmarks";
 import { call, newId, newToken, retryable } from "../shared/api";
 import { $, codePoints, holdsFocus, looksLikeEmail, maxText, setText, showAddress, withLinks } from "../shared/dom";
+import { whenIdle } from "../shared/idle";
 import { addressQuestion } from "./addressquestion";
 import { focusInFrame } from "./framefocus";
 import { FAQSuggestions } from "./faqsuggestions";
@@ -35,6 +36,7 @@ export class StartForm {
   private prefersMail = false;
   private short = ""; // the address of which it was asked whether it is complete
   private pendingQuestion: QuestionRequest | null = null;
+  private receiptTimeout: AbortController | undefined;
   private readonly suggestions: FAQSuggestions;
 
   constructor(
@@ -66,13 +68,7 @@ export class StartForm {
       this.render();
       question.focus();
     });
-    $("asked-more").addEventListener("click", () => {
-      $("asked").hidden = true;
-      this.prefersMail = false;
-      this.showState(this.latest);
-      this.focus();
-      void this.refresh();
-    });
+    $("asked-more").addEventListener("click", (): void => this.askAgain(true));
     document.addEventListener("visibilitychange", () => this.scheduleRefresh());
     const notice = $("notice");
     notice.replaceChildren(...withLinks(notice.textContent));
@@ -101,6 +97,8 @@ export class StartForm {
 
   /** Ends the form's work, since a chat takes its place. */
   close(): void {
+    if (this.active) this.empty(); // otherwise it may hold a question from a link, for the next chat
+    this.removeReceipt();
     this.active = this.awaitsFocus = false;
     clearTimeout(this.timer);
   }
@@ -237,8 +235,13 @@ export class StartForm {
     this.busy = false;
     button.ariaDisabled = null;
     this.render();
-    if (trouble) return this.showFailure(text, trouble);
-    question.value = "";
+    if (trouble) this.showFailure(text, trouble);
+  }
+
+  /** Removes what the patron has entered, which the next person at this computer must not find. */
+  private empty(): void {
+    $<HTMLFormElement>("start").reset();
+    this.showError("");
     this.suggestions.clear();
   }
 
@@ -324,6 +327,24 @@ export class StartForm {
     $("asked").focus();
     $("start").hidden = true;
     moveLanguageMenu($("pre"));
+    this.empty();
+    this.receiptTimeout = whenIdle((): void => this.askAgain(holdsFocus($("asked"))));
+  }
+
+  private removeReceipt(): void {
+    this.receiptTimeout?.abort();
+    this.prefersMail = false;
+    $("asked").hidden = true;
+    setText($("asked-text"), "");
+    showAddress($("asked-address"), "");
+  }
+
+  /** Shows the empty form in place of the receipt. */
+  private askAgain(focus: boolean): void {
+    this.removeReceipt();
+    this.showState(this.latest);
+    if (focus) this.focus();
+    void this.refresh();
   }
 
   private showError(text: string, at?: HTMLElement): void {

@@ -14,6 +14,7 @@ import { Composer } from "./composer";
 import { Connection } from "./connection";
 import { ContactForm } from "./contactform";
 import { download } from "./download";
+import { Expiry } from "./expiry";
 import { FAQSuggestions } from "./faqsuggestions";
 import { showDepartment } from "./heading";
 import { helpline } from "./helpline";
@@ -44,6 +45,8 @@ export interface ChatPage {
   tabs: OtherTabs;
   /** The patron wants to start a new chat. */
   onNewChat(): void;
+  /** The chat has ended, and nobody has used it for long. */
+  onExpired(): void;
   /** The patron goes back to the chat that they have ended. */
   onReturn(saved: SavedChat): void;
 }
@@ -64,6 +67,7 @@ export class ChatView {
   private readonly transcriptForm: TranscriptForm;
   private readonly suggestions: FAQSuggestions;
   private readonly actions: Actions;
+  private readonly expiry: Expiry;
   private connected = true;
   private held = false; // the desk can't confirm messages now
   private skipped: number | undefined; // the first unread answer that the chat has scrolled past by itself
@@ -107,6 +111,12 @@ export class ChatView {
       draft: (text) => page.storage.update({ draft: text }),
     });
     this.attention = new Attention(chat, page.storage, page.host, page.tabs, this.list.end, signal);
+    this.expiry = new Expiry(page.storage, signal, {
+      visible: (): boolean => this.attention.visible,
+      announce: (text: string): void => this.announcer.say(text),
+      focus: (): void => this.focus(),
+      forget: (): void => page.onExpired(),
+    });
     this.uploads = setup.files ? this.newUploads() : null;
     this.contactForm = new ContactForm(
       signal,
@@ -190,7 +200,8 @@ export class ChatView {
     this.contactForm.show(false);
     this.ratingForm.show(false, 0);
     this.transcriptForm.clear();
-    showAddress($("after-address"), "");
+    for (const form of $("talk").querySelectorAll("form")) form.reset();
+    for (const id of ["after-address", "contact-address"]) showAddress($(id), "");
     for (const id of ["banner", "status", "after-text", "typing", "file-note"]) setText($(id), "");
     $("end").hidden = $("sound").hidden = true;
   }
@@ -422,10 +433,15 @@ export class ChatView {
       else this.model.setClock(s.now); // events have overtaken the rest
       this.render();
     }
-    if (phaseOf(this.model, this.course) === "waiting") {
+    if (phaseOf(this.model, this.course) === "waiting" || !this.stateKnown) {
       clearTimeout(this.statusTimer); // another reading may have set it meanwhile
       this.statusTimer = window.setTimeout(() => void this.refreshStatus(), statusMs);
     }
+  }
+
+  /** Whether the chat's state is the current one. Until the desk's status has arrived, a new page is still replaying its events. */
+  private get stateKnown(): boolean {
+    return this.model.clockSkew !== undefined || this.course.left || this.course.lost;
   }
 
   private showLost(): void {
@@ -542,6 +558,8 @@ export class ChatView {
 
     this.composer.enable(phase === "closed" ? until > 0 : phase !== "left" && phase !== "lost" && phase !== "ticketed");
     if (over !== this.page.storage.chat?.over) this.page.storage.update({ over });
+    if (this.stateKnown && over) this.expiry.start(m);
+    else if (this.stateKnown) this.expiry.cancel();
     $("end").hidden = over || c.confirmingEnd;
     $("sound").hidden = over;
     // Whoever gave an address with their question isn't asked for one again when the chat ends without an answer.
@@ -638,7 +656,7 @@ export class ChatView {
     this.course.canReturn = false;
     if (!got.ok) return this.render("again");
     this.close();
-    this.page.onReturn({ ...this.saved, unsent: [], uploads: [], draft: "" });
+    this.page.onReturn({ ...this.saved, unsent: [], uploads: [], draft: "", ending: undefined });
   }
 
   private newChat(): void {

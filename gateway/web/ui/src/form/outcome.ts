@@ -6,6 +6,7 @@
 import { t } from "../chat/texts";
 import { $, setText } from "../shared/dom";
 import { requestPage } from "../shared/page";
+import { expireReceipt } from "./receipt";
 import { reveal } from "./reveal";
 
 /** Shows the error of a field or radio group, or clears it if the text is empty. */
@@ -60,6 +61,7 @@ export async function send(form: HTMLFormElement): Promise<void> {
     outcome.focus(); // before the focused button disappears
     form.hidden = true;
     form.reset(); // or the browser would restore the question for a shared computer's next user
+    expireReceipt();
   } else {
     showErrors(outcome, failureText(status, data));
   }

@@ -6,6 +6,7 @@ import { count, t } from "../chat/texts";
 import { $, codePoints } from "../shared/dom";
 import { enhanceAttachments } from "./attachments";
 import { followErrorLink, send, setError } from "./outcome";
+import { expireReceipt } from "./receipt";
 import { reveal } from "./reveal";
 import { suggestFAQs } from "./suggestions";
 
@@ -46,3 +47,4 @@ if (document.getElementById("form")) enhance($("form"));
 
 // The page can be the response to a library's own form, or to one sent before this script ran.
 if (!$("outcome").hidden) reveal($("outcome"));
+expireReceipt();

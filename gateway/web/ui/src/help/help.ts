@@ -48,14 +48,24 @@ for (const link of document.querySelectorAll<HTMLAnchorElement>("a[data-chat]"))
   });
 }
 
-const stored = storedChat();
-if ((location.href + document.cookie).includes(mark)) {
-  void loadWidget();
-} else if (stored) {
-  resume(stored);
-} else {
-  const tabs = new OtherTabs(chatPrefix + department, (message) => {
-    if (message.type === "chat" && !document.getElementById(buttonID)) resume(department);
-  });
-  tabs.tell({ type: "ask" });
+let tabs: OtherTabs | undefined;
+
+/** Loads the widget if this tab or another one has a chat. */
+function findChat(): void {
+  const stored = storedChat();
+  if ((location.href + document.cookie).includes(mark)) {
+    void loadWidget();
+  } else if (stored) {
+    resume(stored);
+  } else {
+    tabs ??= new OtherTabs(chatPrefix + department, (message) => {
+      if (message.type === "chat" && !document.getElementById(buttonID)) resume(department);
+    });
+    tabs.tell({ type: "ask" });
+  }
 }
+
+findChat();
+addEventListener("pageshow", (event: PageTransitionEvent): void => {
+  if (event.persisted) findChat();
+});

@@ -81,6 +81,7 @@ async function present(
   };
   widget.button.addEventListener("click", dismiss);
   addEventListener("keydown", (e) => isEscape(e) && dismiss(), true);
+  addEventListener("pageshow", () => options.hasChat() && dismiss());
 
   const message = options.text || texts.text;
   const logo = invitation.logo ? widget.origin + invitation.logo : "";

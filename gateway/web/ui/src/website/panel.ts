@@ -46,7 +46,8 @@ export function attach(me: Button, pressed: boolean): void {
   arrived ??= arrival(me.address ?? "");
   let arriving = arrived && comesHere(arrived.department) ? arrived : undefined;
   const recalled = recall(memory, own);
-  let department = recalled?.department ?? [arriving?.department, announced()].find((d) => d !== undefined && comesHere(d)) ?? own;
+  const findChat = () => recall(memory, own)?.department ?? [arriving?.department, announced()].find((d) => d !== undefined && comesHere(d));
+  let department = findChat() ?? own;
 
   let ready = false; // the chat page has answered
   let open = false;
@@ -114,10 +115,10 @@ export function attach(me: Button, pressed: boolean): void {
     box.prepend(frame);
     if (focused) frame.focus();
   };
-  /** Goes back from a chat of another department, which is over, to the button's own. */
-  const turnToOwn = () => {
-    if (department === own) return;
-    department = own;
+  /** Loads another department's chat page, such as the button's own when a chat from elsewhere is over. */
+  const turnTo = (other: string) => {
+    if (department === other) return;
+    department = other;
     ready = false;
     load();
   };
@@ -169,7 +170,7 @@ export function attach(me: Button, pressed: boolean): void {
   };
   const show = (on: boolean, focus: boolean) => {
     open = on;
-    if (on && running === false) turnToOwn();
+    if (on && running === false) turnTo(own);
     me.settle(on);
     dialog.show(on, ready);
     keep();
@@ -180,7 +181,7 @@ export function attach(me: Button, pressed: boolean): void {
     if (!on) return;
     blank = window.setTimeout(() => {
       if (ready || note.isConnected) return;
-      console.warn("refdesk: the chat hasn't appeared. The line may be slow, or an ad blocker or the page's Cross-Origin-Embedder-Policy stops its frame.");
+      console.warn("refdesk: The line may be slow, or an ad blocker or the page's Cross-Origin-Embedder-Policy stops the chat.");
       offerWindow(true);
     }, blankMs);
   };
@@ -210,7 +211,7 @@ export function attach(me: Button, pressed: boolean): void {
       case "ended":
         if (arriving) return;
         remember(memory, { department, open }, false, sites);
-        if (running === undefined) turnToOwn();
+        if (running === undefined) turnTo(own);
         running = false;
         code = "";
         break;
@@ -258,6 +259,7 @@ export function attach(me: Button, pressed: boolean): void {
     tell("page");
   };
   addEventListener("pagehide", keep);
+  addEventListener("pageshow", () => turnTo(findChat() ?? department)); // the frame itself finds only a chat of its department
   setInterval(keep, rememberMs);
   handOver(
     () => sites,

@@ -192,7 +192,9 @@ function start(script: Script): void {
       }
     };
     button.addEventListener("click", wake);
-    if (hasChat(true)) void wake();
+    const look = () => hasChat(true) && wake();
+    void look();
+    addEventListener("pageshow", look); // a chat may have started while this page was in the back/forward cache
 
     const seconds = parseInt(text("invite"));
     if (seconds) {
