@@ -63,7 +63,7 @@ func deptSet(ctx context.Context, in *invocation) error {
 	f.BoolVar(&d.NoUnverifiedAck, "no-unverified-ack", false, "send acknowledgements only to verified addresses")
 	f.StringVar(&d.FormTitle, "form-title", "", "`HEADING` of the question form")
 	f.StringVar(&d.FormPrompt, "form-prompt", "", "`LABEL` of the question form's message box")
-	f.StringVar(&d.OutageNotice, "outage-notice", "", "`TEXT` shown to patrons whether chat is open or closed")
+	outageEnd := textFlags(f, &d)
 	f.StringVar(&d.PartnerLabel, "partner-label", "", "`LABEL` of a partner service, offered when chat is closed or no one answers")
 	f.StringVar(&d.PartnerURL, "partner-url", "", "`URL` of the partner service")
 	f.BoolVar(&d.Default, "default", false, "send patrons here if they haven't chosen a department")
@@ -88,6 +88,9 @@ func deptSet(ctx context.Context, in *invocation) error {
 	hadTags := len(d.Tags) > 0
 	wasUntagged := d.Untagged
 	in.applyFlags()
+	if err := setOutageEnd(in, &d, *outageEnd); err != nil {
+		return err
+	}
 
 	switch {
 	case in.given("require-tag"):
@@ -116,6 +119,10 @@ func deptSet(ctx context.Context, in *invocation) error {
 		fmt.Fprintln(in.stdout, "Answered tickets keep names and email addresses until staff close them.")
 	} else if in.given("close-after") {
 		fmt.Fprintf(in.stdout, "Answered tickets are closed after %s.\n", wording.Count(int(d.CloseAfter), "day"))
+	}
+	if d.OutageNotice != "" && d.OutageUntil != 0 {
+		end := d.OutageUntil.Std().In(rota.Zone(&d))
+		fmt.Fprintf(in.stdout, "The outage notice is shown until %s.\n", end.Format("2 January 2006, 15:04"))
 	}
 	if wasUntagged && !d.Untagged {
 		fmt.Fprintln(in.stderr, "Staff must now tag a chat to close it. To make tags optional, use --require-tag=false.")

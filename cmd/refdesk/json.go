@@ -54,6 +54,16 @@ func departmentJSON(d adminapi.DepartmentResult) object {
 		"partner_label":     d.PartnerLabel,
 		"partner_url":       d.PartnerURL,
 		"require_tag":       !d.Untagged,
+
+		"outage_until":        d.OutageUntil.OrNil(),
+		"greeting":            d.Notice,
+		"offline_message":     d.ClosedNotice,
+		"when_nobody_answers": d.UnansweredText,
+		"after_chat":          d.AfterChatText,
+		"form_intro":          d.FormIntro,
+		"after_question":      d.ReceiptText,
+		"email_footer":        d.EmailFooter,
+		"show_holiday_names":  d.ShowsDayNames,
 	}
 }
 
@@ -105,6 +115,7 @@ func libraryJSON(l desk.Library) object {
 		"name":                   l.Name,
 		"departments":            nonNil(l.Departments),
 		"url":                    l.URL,
+		"privacy_statement":      l.PrivacyURL,
 		"color":                  l.Color,
 		"contacts":               nonNil(l.Contacts),
 		"fallback_after_seconds": l.RingBackup,

@@ -27,6 +27,7 @@ func librarySet(ctx context.Context, in *invocation) error {
 		"Markdown `FILE` with the library profile for staff: hours, fees, contacts (- for standard input)")
 	f.StringVar(&l.Color, "color", "", "brand colour, such as #7a1f3d (default: the desk's)")
 	f.StringVar(&l.URL, "url", "", "URL of the library's website")
+	f.StringVar(&l.PrivacyURL, "privacy-statement", "", "`URL` of the library's privacy statement")
 	f.StringVar(&l.Helpline, "helpline", "",
 		"one line of emergency contact information for patrons (default: the desk's)")
 	in.commasFlag(&l.Contacts, "contacts",

@@ -45,7 +45,14 @@ var departmentMessages = errorMessages{
 	"answered_by":   "Only other departments can answer for this one.",
 	"backups":       "One of the fallback staff has no account at this desk.",
 
-	desk.FieldOutageNotice: tooLongNotice,
+	desk.FieldOutageNotice:   tooLongNotice,
+	desk.FieldOutageUntil:    "The end of the outage notice has already passed. Choose a later time, or leave it empty.",
+	desk.FieldUnansweredText: tooLongNotice,
+	desk.FieldAfterChatText:  tooLongNotice,
+	desk.FieldFormIntro:      tooLongNotice,
+	desk.FieldReceiptText:    tooLongNotice,
+	desk.FieldEmailFooter:    tooLongNotice,
+
 	desk.FieldPartnerLabel: "Enter a label of at most 100 characters for the partner service, or clear its link.",
 	desk.FieldPartnerURL:   "Enter the partner service's link, such as https://chat.example.org/ask, or clear its label.",
 
@@ -188,7 +195,7 @@ func (m Manager) SetDepartment(ctx context.Context, d desk.Department, special *
 	}
 
 	normalizePartnerService(&d)
-	d.OutageNotice = strings.TrimSpace(d.OutageNotice)
+	normalizeTexts(&d)
 	if err := m.Store.View(ctx, m.Actor, func(r desk.Reader) error { return checkPartnerAndOutageLevel(r, &d) }); err != nil {
 		return nil, err
 	}

@@ -19,7 +19,7 @@ func normalizePartnerService(d *desk.Department) {
 	}
 }
 
-// checkPartnerAndOutageLevel rejects a partner service or outage notice that the desk cannot store yet.
+// checkPartnerAndOutageLevel rejects a partner service, notice or text that the desk cannot store yet.
 func checkPartnerAndOutageLevel(r desk.Reader, d *desk.Department) error {
 	const later = " available " + wording.AfterUpgrade + "."
 	switch {
@@ -27,6 +27,8 @@ func checkPartnerAndOutageLevel(r desk.Reader, d *desk.Department) error {
 		return invalid(desk.FieldPartnerURL, "Partner services are"+later)
 	case d.OutageNotice != "" && !r.HasOutageNotices():
 		return invalid(desk.FieldOutageNotice, "Outage notices are"+later)
+	case d.NeedsPatronTexts() && !r.HasPatronTexts():
+		return invalid("texts", "These texts, an end for the outage notice and the names of holidays are"+later)
 	}
 	return nil
 }

@@ -82,6 +82,20 @@ func (m Manager) SetLibrary(ctx context.Context, l desk.Library) (_ *desk.Librar
 		return nil, err
 	}
 
+	privacy, _ := desk.SettingNamed(desk.PrivacySetting)
+	l.PrivacyURL, err = parseSetting(privacy, desk.FieldPrivacyURL, l.PrivacyURL)
+	if err != nil {
+		return nil, err
+	}
+
+	upgraded, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.HasPatronTexts)
+	if err != nil {
+		return nil, err
+	}
+	if l.PrivacyURL != "" && !upgraded {
+		return nil, invalid(desk.FieldPrivacyURL, "A library’s own privacy statement is available "+wording.AfterUpgrade+".")
+	}
+
 	l.URL = cmp.Or(desk.CleanWebAddress(l.URL), strings.TrimSpace(l.URL)) // pass on an invalid URL for the desk to refuse
 	l.Departments, err = m.departmentIDs(ctx, "departments", l.Departments)
 	if err != nil {

@@ -51,6 +51,36 @@ func (m Manager) SetSetting(ctx context.Context, s desk.SettingInfo, input strin
 	return s.Format(value), m.commit(ctx, &desk.SetSetting{Setting: desk.Setting{Name: s.Name, Value: value}}, nil)
 }
 
+// SettingChange is user input for one of desk.Settings.
+type SettingChange struct {
+	Setting desk.SettingInfo
+	Input   string
+}
+
+// ParseSettings returns the values that changes would store. A validation error refers to the name of
+// its setting.
+func ParseSettings(changes []SettingChange) (settings []desk.Setting, err error) {
+	for _, c := range changes {
+		value, err := parseSetting(c.Setting, c.Setting.Name, c.Input)
+		if err != nil {
+			return nil, err
+		}
+		settings = append(settings, desk.Setting{Name: c.Setting.Name, Value: value})
+	}
+	return settings, nil
+}
+
+// SetSettings calls SetSetting for each change, and stops at the first error. To save none of them if
+// one is invalid, call ParseSettings first.
+func (m Manager) SetSettings(ctx context.Context, changes []SettingChange) error {
+	for _, c := range changes {
+		if _, err := m.withSubkey(c.Setting.Name).SetSetting(ctx, c.Setting, c.Input); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // PreviewCampusOnly returns the staff whom desk.CampusOnlySetting would lock out, or the reason why
 // it can't be turned on.
 func (m Manager) PreviewCampusOnly(ctx context.Context) ([]*desk.Staff, error) {

@@ -104,12 +104,25 @@ func addSampleRota(s *seeder) error {
 		if id != digital && !slices.Contains(d.AnsweredBy, digital) {
 			d.AnsweredBy = append(d.AnsweredBy, digital)
 		}
+		if id != digital {
+			addSampleTexts(&d)
+		}
 		s.call("department "+id, "department set", d, nil)
 	}
 
 	command := desk.EncodeCommand(nil, &desk.SetRota{Department: sample.Department, Shifts: sample.Rota()})
 	s.call("set the rota", "rota set", adminapi.RotaSetArgs{Command: command}, nil)
 	return s.err
+}
+
+// addSampleTexts fills in the texts for patrons that d lacks.
+func addSampleTexts(d *desk.Department) {
+	d.Notice = cmp.Or(d.Notice, "Welcome! No question is too small.")
+	d.UnansweredText = cmp.Or(d.UnansweredText, "If it’s urgent, call the front desk on 555-0142.")
+	d.AfterChatText = cmp.Or(d.AfterChatText, "Thanks for stopping by. Help us plan next year: https://willowmere.example/survey")
+	d.FormIntro = cmp.Or(d.FormIntro, "Tell us what you’re looking for, and where you have looked so far.")
+	d.ReceiptText = cmp.Or(d.ReceiptText, "A librarian reads every question. Meanwhile, our subject guides may help: https://willowmere.example/guides")
+	d.EmailFooter = cmp.Or(d.EmailFooter, "Front desk: 555-0142\nhttps://willowmere.example")
 }
 
 // addSampleFields gives Reference locations, the READ scale and an optional pre-chat question.

@@ -34,6 +34,7 @@ func addSampleQueue(s *seeder) error {
 		EmailOptional: true,
 		FormTitle:     "Report a problem with an e-resource",
 		FormPrompt:    "Tell us what happened",
+		FormIntro:     "Include the title and the link that you followed, so that we can try it ourselves.",
 		OutageNotice:  "Newspaper Archive is unavailable off campus. The supplier is working on it, so there’s no need to report it.",
 	}, nil)
 

@@ -58,6 +58,13 @@ func TestAdministration(t *testing.T) {
 	says("Map Room (maps) is open: sat 10:00-12:00, Europe/Dublin", "dept", "set", "Maps", "--deadline", "90")
 	refuses("deadline", 1, "dept", "set", "maps", "--deadline", "2h")
 	refuses("deadline", 1, "dept", "set", "maps", "--deadline", "soon")
+	refuses("needs an outage notice", 2, "dept", "set", "maps", "--outage-until", "2100-07-05 17:00")
+	refuses("already passed", 1, "dept", "set", "maps", "--outage-notice", "Down", "--outage-until", "2020-07-05 17:00")
+	says("shown until 5 July 2100, 17:00", "dept", "set", "maps", "--outage-notice", "Down", "--outage-until", "2100-07-05 17:00", "--after-chat", "Bye")
+	says("shown until 5 July 2100, 17:00", "dept", "set", "maps", "--greeting", "Hello")
+	if list := says("2100-07-05T16:00:00Z", "dept", "list", "--json"); !strings.Contains(list, `"Bye"`) || !strings.Contains(list, `"Hello"`) {
+		t.Errorf("dept list --json = %s, want both texts", list)
+	}
 	warns := func(want string, args ...string) {
 		t.Helper()
 		if code, _, errs := refdesk(t, append(args, "--dir", r.Dir)...); code != 0 || !strings.Contains(errs, want) { // the demo's own directory will do

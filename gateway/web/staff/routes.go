@@ -357,6 +357,8 @@ func (p *Pages) adminRoutes() []Route {
 		{get, "/nodes", admin, a.NodesPage},
 		{get, session.ProblemsPath, admin, a.ListProblems},
 		{post, "/settings/{name}", admin, form(a.SetSetting)},
+		{get, "/details", admin, a.DetailsPage},
+		{post, "/details", admin, form(a.SetDetails)},
 		{get, "/setup", admin, a.SetupPage},
 		{get, "/widget", lead, a.WidgetPage},
 		{post, "/widget", lead, form(a.SaveWidget)},

@@ -289,6 +289,8 @@ var pageRights = []pageRight{
 	{route: "GET /nodes/problems", least: admins, does: nothing},
 	{route: "GET /nodes", least: admins, does: nothing},
 	{route: "POST /settings/{name}", least: admins, does: nothing},
+	{route: "GET /details", least: admins, does: nothing},
+	{route: "POST /details", least: admins, does: nothing},
 	{route: "GET /setup", least: admins, does: nothing},
 	{route: "GET /bans", least: lead, does: nothing},
 	{route: "POST /bans/{chat}/lift", least: lead, does: nothing},

@@ -17,6 +17,8 @@ type Brand struct {
 	Color string // such as "#7a1f3d"; "" selects the default
 	Logo  string // path of the logo, "" if there is none
 
+	Privacy string // URL of the library's privacy statement, "" if there is none
+
 	Helpline     string // crisis helpline; "" shows nothing
 	HelplineLang string // see Frame.LangOf
 }

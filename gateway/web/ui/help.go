@@ -17,7 +17,9 @@ type HelpShell struct {
 	Canonical string     // absolute URL; "" for none
 	Home      bool       // the home page, which has its own search box
 	Query     string     // text of the search box
-	Notice    string
+	Notice    string     // the department's greeting or offline message
+	Outage    string     // its outage notice, shown as a warning
+	Holiday   string     // name of the day on which it is closed
 	Ask       AskPanel
 	NoWidget  bool // the URL may hold a secret, which a chat started on this page would record
 }
@@ -88,6 +90,7 @@ type ChatStatus struct {
 // HoursRow is a date or a range of weekdays, with its opening hours.
 type HoursRow struct {
 	Days  string
+	Name  string // of a special day, if patrons may see it
 	Times []string
 }
 

@@ -24,6 +24,8 @@ type Frame struct {
 	Languages languageMenu
 	Help      HelpShell // set on the pages of the help centre
 
+	Own OwnTexts
+
 	// ContentLang is the language in which the library usually writes, or "" if it is unknown.
 	ContentLang string
 
@@ -76,7 +78,9 @@ type ChatPage struct {
 
 	Query, Lang string    // FAQ search parameters
 	WaitSeconds int       // maximum wait, 0 if unknown
-	Notice      string    // department's notice, shown before the patron asks
+	Notice      string    // department's greeting or offline message, shown before the patron asks
+	Outage      string    // its outage notice, shown as a warning
+	Holiday     string    // name of the day on which it is closed
 	SMS         SMSNumber // offered while the department is closed
 	Form        AskForm
 	Partner     PartnerService

@@ -23,6 +23,8 @@ func (s *Service) frame(ctx context.Context, v departmentView, locale string, pa
 	b := ui.Brand{Site: mainWebsite(s.server.Sites())}
 	err := s.store.View(ctx, desk.Actor{}, func(r desk.Reader) error {
 		b.Name = r.Setting(desk.NameSetting)
+		b.Site = cmp.Or(r.Setting(desk.WebsiteSetting), b.Site)
+		b.Privacy = r.PrivacyURL(v.ID)
 		b.Helpline = r.Helpline(v.ID)
 		b.Color = v.color(r.Setting(desk.ColorSetting))
 		return nil
@@ -43,6 +45,7 @@ func (s *Service) frame(ctx context.Context, v departmentView, locale string, pa
 	b.Logo = v.logoPath()
 
 	f := s.server.Pages().Frame(b, locale, pageURL)
+	f.Own = v.own
 	f.ContentLang, err = s.contentLanguage(ctx, v)
 	f.Brand.HelplineLang = f.LangOf(b.Helpline)
 	return f, err

@@ -31,6 +31,9 @@ type departmentView struct {
 	WaitSeconds int         `json:"wait_seconds,omitempty"`
 	Fields      []chatField `json:"fields,omitempty"`
 	Notice      string      `json:"notice,omitempty"`   // shown to patrons before they ask
+	Outage      string      `json:"outage,omitempty"`   // the part of Notice that is a warning
+	Message     string      `json:"message,omitempty"`  // the rest of Notice
+	Holiday     string      `json:"holiday,omitempty"`  // see holidayName
 	Helpline    string      `json:"helpline,omitempty"` // crisis helpline
 	SMS         string      `json:"sms,omitempty"`      // the number that patrons can text
 	// Library is set if several libraries share the desk, and the department belongs to one of them.
@@ -46,6 +49,7 @@ type departmentView struct {
 	widget        desk.Widget
 	form          formSettings
 	partner       ui.PartnerService
+	own           ui.OwnTexts
 }
 
 // formSettings are the settings of a department's hosted form.
@@ -102,6 +106,8 @@ func (s *Service) departmentViews(ctx context.Context) (departmentViews, error) 
 				Unattended: f.Unattended,
 				Waiting:    f.Waiting,
 				Notice:     f.Notice,
+				Outage:     f.Outage,
+				Message:    f.Message,
 				NextOpen:   f.NextOpen.OrNil(),
 				Helpline:   rd.Helpline(f.ID),
 				SMS:        numbers[f.ID],
@@ -119,6 +125,8 @@ func (s *Service) departmentViews(ctx context.Context) (departmentViews, error) 
 
 			if d, err := rd.Department(f.ID); err == nil {
 				v.noTranscripts = d.NoStore
+				v.own = ownTexts(d)
+				v.Holiday = holidayName(rd, d, f.State, now)
 			}
 			if f.State != desk.StateClosed {
 				v.WaitSeconds = 60 * rd.WaitMinutes(f.ID, now)

@@ -38,7 +38,7 @@ func TestChatHours(t *testing.T) {
 		}
 	}
 
-	const want = "[{Monday to Thursday [08:00–22:00]} {Friday [08:00–20:00]} {Saturday to Sunday [Closed]} {15 January 2027 [Closed]}]"
+	const want = "[{Monday to Thursday  [08:00–22:00]} {Friday  [08:00–20:00]} {Saturday to Sunday  [Closed]} {15 January 2027  [Closed]}]"
 	if got := fmt.Sprint(hours.status(departmentView{}).Hours); got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}

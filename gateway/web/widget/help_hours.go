@@ -99,13 +99,17 @@ func (h chatHours) weekdays() (rows []ui.HoursRow) {
 // specialDays lists the days of the coming week that have special hours.
 func (h chatHours) specialDays() (rows []ui.HoursRow) {
 	for i := range 7 {
-		date := rota.DateOf(desk.DayOf(h.now.AddDate(0, 0, i)))
-		for _, special := range slices.Backward(h.special) {
-			if special.On(date) {
-				rows = append(rows, ui.HoursRow{Days: h.language.Date(h.frame.Locale, date), Times: h.format(special.Hours)})
-				break
-			}
+		day := h.now.AddDate(0, 0, i)
+		special, found := specialOn(h.special, day)
+		if !found {
+			continue
 		}
+
+		row := ui.HoursRow{Days: h.language.Date(h.frame.Locale, rota.DateOf(desk.DayOf(day))), Times: h.format(special.Hours)}
+		if h.department.ShowsDayNames {
+			row.Name = special.Name
+		}
+		rows = append(rows, row)
 	}
 	return rows
 }

@@ -40,7 +40,7 @@ func (s *Service) helpFrame(r *http.Request, v departmentView) (ui.Frame, error)
 		return f, err
 	}
 
-	f.Help = ui.HelpShell{Params: params, Notice: v.Notice}
+	f.Help = ui.HelpShell{Params: params, Notice: v.Message, Outage: v.Outage, Holiday: v.Holiday}
 	if contact.ID == "" || contact.removed {
 		return f, nil
 	}

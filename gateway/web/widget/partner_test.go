@@ -32,7 +32,7 @@ func TestPagesWhenChatCloses(t *testing.T) {
 	h.forgetDepartments()
 	for _, path := range []string{"/faq?q=maps", "/form/reference", "/chat/reference?q=maps"} {
 		assertFormPage(t, h.navigate(get, path), 200,
-			"The catalogue is down.\nBack at nine.", `href="`+partnerURL+`" target="_blank" rel="noopener noreferrer"`)
+			"The catalogue is down.", "Back at nine.", `href="`+partnerURL+`" target="_blank" rel="noopener noreferrer"`)
 	}
 
 	assertPageOmits(t, h.navigate(get, "/form/reference"), "Chat is closed")

@@ -48,6 +48,9 @@ func (s *Service) privacyPage(w http.ResponseWriter, r *http.Request) error {
 		if requested != "" && requested == selected.ID {
 			library = rd.LibraryOf(requested)
 		}
+		if library == nil { // the frame is that of the default department, which may belong to a library
+			p.Brand.Privacy = rd.Setting(desk.PrivacySetting)
+		}
 
 		policy := retentionPolicy{rd, texts, selected}
 		p.Kept = policy.conversations(hasSMS)

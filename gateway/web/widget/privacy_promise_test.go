@@ -47,10 +47,11 @@ var promiseChecks = map[string][]func(*promise){
 	"kept.invite": nil, // TestBrowserInvitation
 
 	// These promise nothing.
-	"kept.link":    nil,
-	"kept.title":   nil,
-	"kept.years":   nil,
-	"kept.minutes": nil,
+	"kept.link":      nil,
+	"kept.title":     nil,
+	"kept.statement": nil,
+	"kept.years":     nil,
+	"kept.minutes":   nil,
 
 	"kept.heading.text":    nil,
 	"kept.heading.optout":  nil,

@@ -95,7 +95,7 @@ func (s *Server) Handlers() map[string]ctl.Handler {
 		"department field": viaManager(s, manage.Manager.ChangeField),
 		"department get":   viaManager(s, manage.Manager.Department),
 		"department list":  view(s, s.listDepartments),
-		"library set":      viaManager(s, manage.Manager.SetLibrary),
+		"library set":      handle(s.setLibrary),
 		"library list":     handle(s.listLibraries),
 		"library unowned":  handle(s.listUnowned),
 		"library adopt":    viaManager(s, manage.Manager.Adopt),

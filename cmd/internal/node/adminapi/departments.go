@@ -21,6 +21,9 @@ type DepartmentResult struct {
 // FieldArgs are the arguments of the command that changes a custom field.
 type FieldArgs = manage.FieldChange
 
+// SetOutageEnd is manage.SetOutageEnd, for the CLI to prepare the arguments of "department set".
+func SetOutageEnd(d *desk.Department, input string) error { return manage.SetOutageEnd(d, input) }
+
 // listDepartments reads all departments.
 func (s *Server) listDepartments(r desk.Reader, _ struct{}) ([]DepartmentResult, error) {
 	out := []DepartmentResult{}
@@ -39,10 +42,6 @@ func (s *Server) listDepartments(r desk.Reader, _ struct{}) ([]DepartmentResult,
 	}
 
 	return out, nil
-}
-
-func (s *Server) setDepartment(ctx context.Context, d desk.Department) (*desk.Department, error) {
-	return s.manager().SetDepartment(ctx, d, nil)
 }
 
 // defaultDepartment returns the default department's ID as a one-element list, or nil.

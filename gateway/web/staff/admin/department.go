@@ -43,11 +43,13 @@ type departmentData struct {
 	HasQueues      bool   // see desk.Reader.HasTicketQueues
 	Unclosed       string // warning about answered tickets that never expire
 	Colleague      string // additional fallback staff member, as typed
+	OutageEnd      string // Department.OutageUntil, in the department's zone
 
 	HasFormSwitches bool // see desk.Reader.HasFormSwitches
 	HasOutageNotice bool // see desk.Reader.HasOutageNotices
 	HasQuestionText bool // see desk.Reader.HasQuestionText
 	HasPartner      bool // see desk.Reader.HasPartnerServices
+	HasPatronTexts  bool // see desk.Reader.HasPatronTexts
 
 	StoredRetention uint64   // days; the page asks before shortening it
 	warnings        []string // see doneWithWarnings
@@ -72,6 +74,7 @@ func (p *Pages) DepartmentPage(
 		Deadline:       formatNonZero(dept.Deadline),
 		ResponseTarget: formatNonZero(dept.AnswerWithin),
 		CloseDays:      formatCloseAfter(dept),
+		OutageEnd:      manage.OutageEnd(dept),
 	}
 	return p.showDepartment(w, r, who, data, nil)
 }
@@ -94,6 +97,7 @@ func (p *Pages) showDepartment(
 		data.HasOutageNotice = rd.HasOutageNotices()
 		data.HasQuestionText = rd.HasQuestionText()
 		data.HasPartner = rd.HasPartnerServices()
+		data.HasPatronTexts = rd.HasPatronTexts()
 		data.HasQueues = rd.HasTicketQueues()
 		data.CanAutoClose = rd.ClosesAnsweredTickets()
 		for _, x := range rd.UnclosedTickets() {
@@ -158,6 +162,7 @@ func (p *Pages) SetDepartment(
 		Deadline:       strings.TrimSpace(r.PostFormValue("deadline")),
 		ResponseTarget: formatNonZero(dept.AnswerWithin),
 		CloseDays:      formatCloseAfter(dept),
+		OutageEnd:      manage.OutageEnd(dept),
 	}
 	stored := *dept
 	if err := p.changeDepartment(r, who, &data); err != nil {
@@ -177,11 +182,6 @@ func (p *Pages) changeDepartment(r *http.Request, who *session.Identity, data *d
 	dept.TimeZone = form.Field(r, "zone")
 	dept.Tags = form.Lines(data.Tags)
 	dept.Untagged = r.PostFormValue("untagged") != ""
-	dept.Notice = form.Text(r.PostFormValue("notice"))
-	dept.ClosedNotice = form.Text(r.PostFormValue("closed_notice"))
-	if r.PostForm.Has(desk.FieldOutageNotice) {
-		dept.OutageNotice = form.Text(r.PostFormValue(desk.FieldOutageNotice))
-	}
 	if r.PostForm.Has(desk.FieldPartnerURL) {
 		dept.PartnerLabel = r.PostFormValue(desk.FieldPartnerLabel)
 		dept.PartnerURL = r.PostFormValue(desk.FieldPartnerURL)
@@ -195,7 +195,7 @@ func (p *Pages) changeDepartment(r *http.Request, who *session.Identity, data *d
 
 	parseQueueSettings(r, dept)
 	formErr = parseOpeningHours(r, data)
-	formErr = cmp.Or(formErr, parseTicketPolicy(r, data))
+	formErr = cmp.Or(formErr, parseTicketPolicy(r, data), parseTexts(r, data))
 	if who.Admin() {
 		formErr = cmp.Or(formErr, p.parseAdminFields(r, who, data), parseCloseAfter(r, data))
 	}

@@ -100,7 +100,7 @@ func TestBrowserDepartmentTabsAccessible(t *testing.T) {
 	s.Resize(320, 800)
 	s.Open("/departments/reference")
 
-	for _, tab := range []string{"hours", "holidays", "chats", "tickets", "routing", "privacy"} {
+	for _, tab := range []string{"hours", "holidays", "texts", "chats", "tickets", "routing", "privacy"} {
 		s.Click(`[href="#section-` + tab + `"]`)
 		s.WaitFor(`$("[data-section=` + tab + `]").offsetParent`)
 		s.Check("department-"+tab, 320)

@@ -4,6 +4,7 @@ package admin
 
 import (
 	"net/http"
+	"net/url"
 	"strings"
 
 	"refdesk/cluster/desk"
@@ -34,6 +35,10 @@ func (p *Pages) SetSetting(w http.ResponseWriter, r *http.Request, who *session.
 func (p *Pages) setSetting(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, s desk.SettingInfo, typed string,
 ) error {
+	if s.Page == detailsPath { // which may have to ask for confirmation
+		return p.setDetails(w, r, who, url.Values{s.Name: {typed}})
+	}
+
 	value, err := p.formManager(r, who).SetSetting(r.Context(), s, typed)
 	if err != nil && s.Label != "" { // show the form again with the submitted value
 		return p.Render(w, r, who, "setting", session.Page{Title: s.Label, Err: err, Data: &struct {

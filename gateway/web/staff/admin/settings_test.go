@@ -40,7 +40,7 @@ func TestSettings(t *testing.T) {
 
 	rosa := l.As("rosa")
 	all := placesOn(rosa.Get("/settings"))
-	for _, path := range []string{"/departments", "/libraries", "/widget", "/bans", "/people", "/mail-accounts", "/webhooks", "/nodes", "/erase", "/audit", "/setup"} {
+	for _, path := range []string{"/departments", "/libraries", "/widget", "/bans", "/people", "/mail-accounts", "/webhooks", "/nodes", "/erase", "/audit", "/setup", "/details"} {
 		body := rosa.Get(path).Body
 		if !slices.Contains(all, path) || !strings.Contains(body, `<a href="/settings" aria-current="page">`) || !strings.Contains(body, `<a class="crumb" href="/settings">`) {
 			t.Errorf("%s is not listed under Settings, or does not link back to it", path)
@@ -59,13 +59,16 @@ func TestSettingsSearch(t *testing.T) {
 	for words, want := range map[string]string{
 		"Holidays": "/departments", "opening hours": "/departments", "two factor": "/people#step", "GDPR": "/erase", "helpline": "/urgent#contacts", "teams": "/webhooks",
 		"patron directory": "/import/faqs",
+		"greeting":         "/departments", "offline": "/departments", "goodbye": "/departments", "footer": "/departments",
+		"Show until": "/departments", "When nobody answers": "/departments", "After a chat": "/departments", "Form introduction": "/departments",
+		"After a question is sent": "/departments", "Show these names to patrons": "/departments", "Years to keep transcripts": "/details",
 	} {
 		if got := find(words); !slices.Equal(got, []string{want}) {
 			t.Errorf("search for %q = %v, want only %s", words, got, want)
 		}
 	}
 
-	if got, want := find("library name"), []string{"/setup", "/libraries"}; !slices.Equal(got, want) {
+	if got, want := find("library name"), []string{"/details", "/libraries"}; !slices.Equal(got, want) {
 		t.Errorf("search for the library's name = %v, want %v", got, want)
 	}
 

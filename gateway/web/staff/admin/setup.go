@@ -247,22 +247,19 @@ func either(ok bool, yes, no string) string {
 
 // nameTask checks that the desk has a library name and a public URL.
 func (p *Pages) nameTask(name string) setupTask {
-	const rename = ` To rename the library, run this on the server: refdesk settings desk.name "NEW NAME"`
-
-	t := setupTask{Name: "Library name and URL", Topic: TopicAddress}
+	t := setupTask{Name: "Library name and URL", Topic: TopicAddress, Path: detailsPath, Page: "Library details"}
 	address := p.Frame.PatronURL(p.deps.ChatURL)
 	u, err := url.Parse(address)
 	switch {
 	case name == "" || name == "Library":
 		t.Text = "Patrons only see “Library”. Set your library’s name."
-		t.Lines = "[desk]\nname = \"Willowmere Library\""
 	case err != nil || web.IsLocalhost(u.Host):
-		t.Text = "Patrons can’t reach " + address + " from other machines. Set this server’s public URL and host names, as shown below." + rename
+		t.Text = "Patrons can’t reach " + address + " from other machines. Set this server’s public URL and host names, as shown below."
 		t.Lines = "[http]\npublic_url = \"https://desk.library.example\"\nstaff_host = \"staff.desk.library.example\"\nfiles_host = \"files.desk.library.example\""
 		t.Start = true
 	default:
 		t.Done = true
-		t.Text = name + ", at " + address + "." + rename
+		t.Text = name + ", at " + address + "."
 	}
 
 	return t

@@ -96,5 +96,9 @@ func deliverMail(l *stafftest.Library, mail uint64) {
 func TestSetupSaysHowToRenameALocalDesk(t *testing.T) {
 	l := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Admin.ChatURL = "http://localhost:8080" })
 	l.DoAsAdmin(&desk.SetSetting{Setting: desk.Setting{Name: "desk.name", Value: "Willow Library"}})
-	l.As("rosa").Get("/setup").AssertContains(t, http.StatusOK, "from other machines", "refdesk settings desk.name")
+	p := l.As("rosa").Get("/setup")
+	p.AssertContains(t, http.StatusOK, "from other machines")
+	if got := p.LinkTo("Library details"); got != "/details" {
+		t.Errorf("link to Library details = %q, want /details", got)
+	}
 }

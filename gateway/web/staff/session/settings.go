@@ -35,11 +35,14 @@ func settingGroups() []settingGroup {
 	const lead, admin = desk.RoleLead, desk.RoleAdmin
 	return []settingGroup{
 		{Name: "Channels", Places: []settingsLink{
-			{"/setup", "Set-up", "Checklist for a new desk", admin, "setup start checklist install rename library name"},
+			{"/setup", "Set-up", "Checklist for a new desk", admin, "setup start checklist install"},
+			{"/details", "Library details", "Name, website, privacy statement and how long transcripts are kept", admin, "rename home page policy retention"},
 			{
-				"/departments", "Departments", "Opening hours, holidays, tags, custom fields and retention", lead,
+				"/departments", "Departments", "Opening hours, holidays, the greeting and other texts for patrons, tags, custom fields and retention", lead,
 				"closed time zone notice outage partner service co-operative queue answer response target sla overdue quote " +
-					"read scale pre-chat questions topics locations routing fallback close answered tickets automatically",
+					"read scale pre-chat questions topics locations routing fallback close answered tickets automatically " +
+					"welcome message when offline show until when nobody answers waiting after a chat goodbye survey form introduction " +
+					"after a question is sent thank you receipt acknowledgement email footer show these names",
 			},
 			{"/widget", "Widget", "Appearance, embed code and allowed websites", lead, "chat button text title heading colour color language embed logo invitation proactive inline libguides"},
 			{"/mail-accounts", "Mail accounts", "The mailboxes that tickets come from", admin, "email imap smtp microsoft google gmail outlook"},
@@ -65,7 +68,7 @@ func settingGroups() []settingGroup {
 			{"/synonyms", "Synonyms", "Local terms for the FAQ search", lead, "search"},
 		}},
 		{Name: "Advanced", Collapsed: true, Places: []settingsLink{
-			{"/libraries", "Libraries", "Several libraries that share this desk", lead, "consortium partners card profile rename library name"},
+			{"/libraries", "Libraries", "Several libraries that share this desk", lead, "consortium partners card profile rename library name website privacy statement"},
 			{"/figures#per-person", "Per-person statistics", "Whether leads see statistics for each staff member", admin, "reports"},
 			{"/search-model", "Search model", "Better FAQ suggestions for English questions", lead, "minilm ranking"},
 			{"/webhooks", "Webhooks", "Send events to Teams, Slack and other services", admin, "alerts alarms matrix ntfy api"},

@@ -38,6 +38,7 @@ var templates = map[string][]string{
 	"admin/leads":                          {"settings", "departments", "department"},
 	"admin/leads#add-or-remove-staff":      {"people", "person"},
 	"admin/leads#bans":                     {"bans"},
+	"admin/leads#library-details":          {"details"},
 	"admin/leads#rota":                     {"rota"},
 	"admin/help-centre#manage-faqs":        {"faqs", "faq"},
 	"admin/help-centre#propose-an-faq":     {"faq_proposal"},

@@ -5,13 +5,14 @@
 
 import { banMarks } from "./banmarks";
 import { call, newId, newToken, retryable } from "../shared/api";
-import { $, codePoints, holdsFocus, looksLikeEmail, maxText, setText, showAddress, withLinks } from "../shared/dom";
+import { $, codePoints, holdsFocus, looksLikeEmail, maxText, setText, showAddress } from "../shared/dom";
 import { whenIdle } from "../shared/idle";
 import { addressQuestion } from "./addressquestion";
 import { focusInFrame } from "./framefocus";
 import { FAQSuggestions } from "./faqsuggestions";
 import { helpline } from "./helpline";
 import type { HostPage } from "./hostpage";
+import { showNotices } from "./notices";
 import { reserveSuggestionRow, revealInStartForm } from "./suggestionrow";
 import { day, setup, t } from "./texts";
 import type { Department, Opened, OpenRequest, QuestionReceipt, QuestionRequest } from "./wire";
@@ -70,8 +71,6 @@ export class StartForm {
     });
     $("asked-more").addEventListener("click", (): void => this.askAgain(true));
     document.addEventListener("visibilitychange", () => this.scheduleRefresh());
-    const notice = $("notice");
-    notice.replaceChildren(...withLinks(notice.textContent));
   }
 
   /** Shows the form in place of a chat, and gives it the focus if that was in the chat. */
@@ -137,7 +136,7 @@ export class StartForm {
           this.latest = mine;
           this.latestAt = Date.now();
           this.showState(mine);
-          showNotice(mine.notice ?? "");
+          showNotices(mine);
         }
       } else {
         this.nodeIndex = (this.nodeIndex + 1) % this.nodes.length;
@@ -410,13 +409,6 @@ function revealFocusedField(): void {
   const hiddenBelow = Math.max(0, row.getBoundingClientRect().bottom - (view.bottom - covered));
   const roomAbove = box.top - view.top - margin;
   panel.scrollTop += Math.min(hiddenBelow, roomAbove);
-}
-
-/** Shows what the department tells patrons before they ask. */
-function showNotice(text: string): void {
-  const notice = $("notice");
-  notice.hidden = text === "";
-  if (notice.textContent !== text) notice.replaceChildren(...withLinks(text));
 }
 
 /** After this long the reader is told that the desk can't confirm anything: choosing another leader takes it two seconds. */

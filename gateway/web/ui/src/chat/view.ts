@@ -21,6 +21,7 @@ import { helpline } from "./helpline";
 import type { HostPage } from "./hostpage";
 import { MessageList } from "./messagelist";
 import { ChatModel, type Message, type Note } from "./model";
+import { refreshNotices } from "./notices";
 import { RatingForm } from "./ratingform";
 import type { ChatStorage, SavedChat } from "./savedchat";
 import { canWait, newCourse, nextStep, noticeText, ownWords, phaseOf, promiseLeft, statusText, unattended, waitedInVain, wantsAddress } from "./sentences";
@@ -433,6 +434,7 @@ export class ChatView {
       else this.model.setClock(s.now); // events have overtaken the rest
       this.render();
     }
+    if (phaseOf(this.model, this.course) === "waiting") void refreshNotices(this.connection.base);
     if (phaseOf(this.model, this.course) === "waiting" || !this.stateKnown) {
       clearTimeout(this.statusTimer); // another reading may have set it meanwhile
       this.statusTimer = window.setTimeout(() => void this.refreshStatus(), statusMs);
@@ -578,7 +580,7 @@ export class ChatView {
     this.contactForm.show(wanted);
     if (!over || c.lost || wanted) this.transcriptForm.clear(); // one field for an address at a time
     helpline.because("unanswered", !m.answered && (wanted || said.given !== ""));
-    document.getElementById("partner-unanswered")?.toggleAttribute("hidden", !waitedInVain(m, c));
+    for (const id of ["unanswered", "partner-unanswered"]) document.getElementById(id)?.toggleAttribute("hidden", !waitedInVain(m, c));
     if (!over) this.rateable = undefined;
     this.ratingForm.show((phase === "closed" || phase === "left") && m.answered && this.asksForRating(), m.rated);
     this.actions.show({

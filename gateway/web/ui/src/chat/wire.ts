@@ -15,6 +15,9 @@ export interface Department {
   wait_seconds?: number;
   fields?: Field[];
   notice?: string;
+  outage?: string;
+  message?: string;
+  holiday?: string;
   helpline?: string;
 }
 

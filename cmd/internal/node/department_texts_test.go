@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package node_test
+
+import (
+	"net/url"
+	"strings"
+	"testing"
+	"time"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
+)
+
+func TestOwnTextsReachPatrons(t *testing.T) {
+	t.Parallel()
+	d := newAgingDesk(t)
+	d.setUpLibrary()
+	d.admin("department add", desk.Department{
+		ID:           "maps",
+		Name:         "Maps",
+		OutageNotice: "The scanner is broken.",
+		OutageUntil:  d.now().Add(time.Hour),
+		FormIntro:    " Name the sheet.\r\nAnd its scale. ",
+	})
+	d.admin("library set", desk.Library{ID: "geo", Name: "Geo", Departments: []string{"maps"}, PrivacyURL: "geo.example/privacy"})
+
+	// The CLI of an earlier release sends none of the new fields.
+	d.admin("department set", map[string]any{"ID": "maps", "Name": "Map Room", "OutageNotice": "The scanner is broken."})
+	d.admin("library set", map[string]any{"ID": "geo", "Name": "Geography", "Departments": []string{"maps"}})
+	for _, want := range []string{"Geography", "Name the sheet.\nAnd its scale.<", `"https://geo.example/privacy"`, "The scanner is broken."} {
+		d.awaitPublicText("/form/maps", want)
+	}
+
+	d.staffPage("/details", url.Values{desk.PrivacySetting: {"library.example/privacy"}})
+	d.awaitPublicText("/privacy", `"https://library.example/privacy"`)
+
+	d.advance(2 * time.Hour)
+	testenv.Eventually(t, "the end of the outage notice", func() bool {
+		_, _, page := d.fetchPublic("localhost", "/form/maps")
+		return strings.Contains(page, "Name the sheet.") && !strings.Contains(page, "The scanner is broken.")
+	})
+}

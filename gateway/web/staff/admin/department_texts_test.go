@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package admin_test
+
+import (
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/desktest"
+	"refdesk/gateway/web/staff/internal/stafftest"
+)
+
+const referencePath = "/departments/reference"
+
+func referenceForm(pairs ...string) []string {
+	return slices.Concat([]string{"name", "Reference", "zone", "Asia/Tokyo"}, pairs)
+}
+
+func TestLeadWritesTexts(t *testing.T) {
+	lena := stafftest.NewLibrary(t).As("lena")
+	const ticked = `name="day_names" value="1" checked`
+	texts := []string{
+		"notice", "Hello there", "unanswered_text", "Try the phone", "after_chat_text", "See you soon", "form_intro", "Be specific",
+		"receipt_text", "Within a day", "email_footer", "Open <daily>",
+	}
+	assertSaved := func(p stafftest.Page) {
+		t.Helper()
+		p.AssertContains(t, http.StatusOK, "Reference was saved", "Hello there", "Try the phone", "See you soon", "Be specific",
+			"Within a day", "Open <daily>")
+		if !strings.Contains(p.Body, ticked) {
+			t.Error("the names of holidays are not shown")
+		}
+	}
+
+	if strings.Contains(lena.Get(referencePath).Body, ticked) {
+		t.Error("the names of holidays are shown by default")
+	}
+	assertSaved(lena.PostAndFollow(referencePath, referenceForm(append(texts, "day_names_shown", "1", "day_names", "1")...)...))
+	assertSaved(lena.PostAndFollow(referencePath, referenceForm()...)) // a form that lacks the fields
+
+	lena.Post(referencePath, referenceForm("email_footer", strings.Repeat("x", desk.MaxNotice+1))...).
+		AssertContains(t, http.StatusUnprocessableEntity, "at most 1,000 characters")
+}
+
+func TestOutageNoticeEndsInDepartmentZone(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	lena := l.As("lena")
+	inTokyo := func(after time.Duration) string {
+		return l.Store.Now().Add(after + 9*time.Hour).Std().Format("2006-01-02T15:04")
+	}
+	outage := func(until string) []string {
+		return referenceForm("outage_notice", "Printers jammed", "outage_until", until)
+	}
+
+	lena.Post(referencePath, outage(inTokyo(-time.Hour))...).AssertContains(t, http.StatusUnprocessableEntity, "already passed", "Printers jammed")
+	lena.Post(referencePath, outage("1970-01-01T09:00")...).AssertContains(t, http.StatusUnprocessableEntity, "already passed")
+	lena.Post(referencePath, outage("soon")...).AssertContains(t, http.StatusUnprocessableEntity, "as a date and time")
+
+	end := inTokyo(10 * time.Minute)
+	lena.PostAndFollow(referencePath, outage(end)...).AssertContains(t, http.StatusOK, "Reference was saved")
+	l.AdvanceClock(8 * time.Minute)
+	if got := lena.PostAndFollow(referencePath, referenceForm()...).Value("outage_until"); got != end {
+		t.Errorf("Show until = %q after a form without it, want %q", got, end)
+	}
+
+	l.AdvanceClock(2 * time.Minute)
+	if p := lena.Get(referencePath); strings.Contains(p.Body, "Printers jammed") || p.Value("outage_until") != "" {
+		t.Errorf("the notice or its end %q is still on the page", p.Value("outage_until"))
+	}
+}
+
+func TestTextsWaitForTheUpgrade(t *testing.T) {
+	store := desktest.NewStoreAt(14)
+	if err := store.Library(); err != nil {
+		t.Fatal(err)
+	}
+
+	lena := stafftest.LibraryAtLevel(t, store, 14).As("lena")
+	if p := lena.Get(referencePath); !p.HasField("notice") || p.HasField("email_footer") || p.HasField("outage_until") {
+		t.Error("want the greeting, and none of the fields that level 14 cannot store")
+	}
+	lena.PostAndFollow(referencePath, referenceForm("notice", "Hello")...).AssertContains(t, http.StatusOK, "Reference was saved")
+	lena.Post(referencePath, referenceForm("email_footer", "Bye")...).AssertContains(t, http.StatusUnprocessableEntity, "are available")
+}

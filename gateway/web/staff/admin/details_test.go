@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package admin_test
+
+import (
+	"net/http"
+	"testing"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/web/staff/internal/stafftest"
+)
+
+func assertDetail(t *testing.T, v *stafftest.Visitor, name, want string) {
+	t.Helper()
+	if got := v.Get("/details").Value(name); got != want {
+		t.Errorf("%s = %q, want %q", name, got, want)
+	}
+}
+
+func TestLibraryDetails(t *testing.T) {
+	rosa := stafftest.NewLibrary(t).As("rosa")
+	seen := rosa.Get("/details").Value("seen")
+	refused := rosa.Post("/details", desk.NameSetting, "Harbour", desk.PrivacySetting, "our policy")
+	refused.AssertContains(t, http.StatusUnprocessableEntity, "Enter a URL")
+	if got := refused.Value(desk.PrivacySetting); got != "our policy" {
+		t.Errorf("the refused form has %q, want what was typed", got)
+	}
+	assertDetail(t, rosa, desk.NameSetting, "")
+
+	rosa.PostAndFollow("/details", desk.NameSetting, "Harbour", desk.WebsiteSetting, "harbour.example", desk.PrivacySetting, " harbour.example/legal#privacy").
+		AssertContains(t, http.StatusOK, "details were saved")
+	assertDetail(t, rosa, desk.WebsiteSetting, "https://harbour.example")
+	assertDetail(t, rosa, desk.PrivacySetting, "https://harbour.example/legal#privacy")
+
+	rosa.Post("/details", desk.NameSetting, " ").AssertContains(t, http.StatusUnprocessableEntity, "Enter the library’s name")
+	rosa.Post("/details", desk.NameSetting, "Quay", "seen", seen).AssertContains(t, http.StatusConflict, "Someone else has changed")
+	rosa.PostAndFollow("/details", desk.WebsiteSetting, "")
+	assertDetail(t, rosa, desk.WebsiteSetting, "")
+	assertDetail(t, rosa, desk.NameSetting, "Harbour")
+}
+
+func TestShorterTranscriptPeriodIsConfirmed(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	rosa := l.As("rosa")
+	const years = desk.TextYearsSetting
+	assertAsks := func(n int, path string, pairs ...string) {
+		t.Helper()
+		date := l.Store.Now().Add(-desk.TextRetention(n)).Std().Format("2 January 2006")
+		rosa.Post(path, pairs...).AssertContains(t, http.StatusOK, "Delete older transcripts?", date)
+		assertDetail(t, rosa, years, "20")
+	}
+
+	rosa.PostAndFollow("/details", years, "20").AssertContains(t, http.StatusOK, "details were saved")
+	assertAsks(3, "/details", years, "3", desk.NameSetting, "Harbour")
+	assertDetail(t, rosa, desk.NameSetting, "")
+	assertAsks(10, "/details", years, "")
+	assertAsks(2, "/details", years, "2", "confirmed", "3")
+	assertAsks(3, "/settings/"+years, "value", "3")
+	assertAsks(10, "/settings/"+years, "usual", "1")
+	rosa.Post("/details", years, "0").AssertContains(t, http.StatusUnprocessableEntity, "from 1 to 100")
+
+	rosa.PostAndFollow("/details", years, "3", desk.NameSetting, "Harbour", "confirmed", "3")
+	assertDetail(t, rosa, years, "3")
+	assertDetail(t, rosa, desk.NameSetting, "Harbour")
+	rosa.PostAndFollow("/details", years, "")
+	assertDetail(t, rosa, years, "10")
+}
+
+func TestLeadEntersPrivacyStatement(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	l.MakeConsortium()
+	nora := l.As("nora")
+
+	nora.Post("/libraries/north", "privacy_url", "javascript:alert(1)").AssertContains(t, http.StatusUnprocessableEntity, "Enter a URL")
+	nora.PostAndFollow("/libraries/north", "privacy_url", "north.example/privacy")
+	if got := nora.PostAndFollow("/libraries/north", "url", "north.example").Value("privacy_url"); got != "https://north.example/privacy" {
+		t.Errorf("privacy statement after a form without it = %q, want it kept", got)
+	}
+}
