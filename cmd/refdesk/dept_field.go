@@ -74,6 +74,9 @@ func deptField(ctx context.Context, in *invocation) error {
 
 	if route.Option != "" {
 		c.Routes = []desk.OptionRoute{route}
+		for _, name := range []string{"to", "assign", "tag"} {
+			in.ignoresEmpty[name] = false // the whole route is replaced
+		}
 	} else if !route.IsEmpty() {
 		return usagef("--to, --assign and --tag need --route OPTION")
 	}

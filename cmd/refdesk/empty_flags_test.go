@@ -73,6 +73,9 @@ func TestEmptyFlagsClearOrWarn(t *testing.T) {
 		{"sms set +12025550100 --display '' --auto-reply ''", 0, "", ""},
 		{"api-key add reports --scopes tickets:read --expires ''", 0, "expires on", "--expires" + ignored},
 		{"dept set maps --public-name ''", 0, "", ""},
+		{"dept field maps topic --pre-chat --options Fines,Loans --route Fines --to maps", 0, "Fines (to maps)", ""},
+		{"dept field maps topic --pre-chat --route Fines --to '' --assign '' --tag ''", 0, "Fines, Loans", ""},
+		{"dept field maps topic --pre-chat --tag ''", 0, "", "--tag" + ignored},
 	} {
 		code, stdout, stderr := execute(c.line)
 		warnsAsExpected := strings.Contains(stderr, ignored) == strings.Contains(c.stderr, ignored)
