@@ -66,14 +66,15 @@ func (c *client) deviceKey() deviceKey { return deviceKey{c.m.account, devicePas
 func (m *receivedMessage) expired(now desk.Time) bool { return now.Sub(m.at) > resendWindow }
 
 // original returns the message with an ID that an earlier session of c's device sent, or nil, and
-// that session's stream if it is still open. It ignores open sessions without stream management,
-// which have no unacknowledged messages to resend.
+// that session's stream if it is still open. Without stream management, a client has no unacknowledged
+// messages to resend, and may be a script that reuses its IDs. Only a unique ID of a lost session then counts.
 func (l *resendLog) original(c *client, id string, now desk.Time) (*receivedMessage, c2s.Stream) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 
 	for _, m := range l.messages[c.deviceKey()] {
-		if m.id == id && m.openedSeq < c.openedSeq && !m.expired(now) && (m.stream == nil || m.managed) {
+		mayResend := m.managed || (m.unique && m.stream == nil)
+		if mayResend && m.id == id && m.openedSeq < c.openedSeq && !m.expired(now) {
 			return m, m.stream
 		}
 	}

@@ -163,6 +163,28 @@ func TestPidginResendsAfterSignOff(t *testing.T) {
 	}
 }
 
+func TestCommandWithoutStreamManagement(t *testing.T) {
+	for id, want := range map[string]int{"script1": 2, "purple5c1e07a2": 1} {
+		t.Run(id, func(t *testing.T) {
+			h := newTestDesk(t, 1)
+			h.startDraft()
+
+			for _, resource := range []string{"first", "next"} {
+				c := &staffClient{Client: h.connect(0), t: t, name: "ana"}
+				c.Login(h.client, "ana", password, resource)
+				c.Send(xmpptest.Message(draftTicket, id, "!undo"))
+				c.receive(draftTicket, lineRemoved)
+				c.Conn.Close()
+				h.awaitSessions(1)
+			}
+
+			if got := h.countRemoved(); got != want {
+				t.Errorf("got %d removed lines, want %d", got, want)
+			}
+		})
+	}
+}
+
 func TestConnectedSessionsMayShareIDs(t *testing.T) {
 	h := newTestDesk(t, 1)
 	h.after = func(time.Duration) <-chan time.Time { return nil }
