@@ -29,8 +29,8 @@ func TestLoneUnknownCommandIsNotOmittedText(t *testing.T) {
 		send   = "; sally@t2: !send"
 		remark = "sally@t2: Note that we close early.; "
 		sent   = "Your email to kim@example.org, «Upstairs.», will"
-		asked  = "lacks 1 message that you typed. To send the draft as it is"
-		lacks  = "lacks 1 message that you typed. To add what is missing"
+		asked  = "1 message that you typed was not added to your draft. To send the draft as it is"
+		lacks  = "1 message that you typed was not added to your draft. To add what is missing"
 	)
 	assertLastAnswers(t, "sally@t2: Upstairs.; ", map[string]string{
 		"sally@t2: !resolve" + send:                  sent,

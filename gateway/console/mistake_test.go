@@ -27,7 +27,7 @@ func TestUnknownCommandBeforeMoreText(t *testing.T) {
 	const (
 		old   = "sally@t2: Old.; "
 		more  = "; sally@t2: New.; sally@t2: !send"
-		asked = "Not sent yet: your draft lacks 1 message"
+		asked = "Not sent yet: 1 message that you typed was not added to your draft."
 		sent  = "Your email to kim@example.org"
 	)
 	assertLastAnswers(t, "", map[string]string{

@@ -11,6 +11,6 @@ func TestAnswersGiveTheLineToType(t *testing.T) {
 		"sally@1: !noet rude last time": "To save it as a note: !note rude last time.",
 		"sally@t2: Upstairs.":           "Your signature will be added. To send it to the patron: !send.",
 
-		"sally@t2: !noet x; sally@t2: Upstairs.; sally@t2: !send": "that you typed. To add what is missing: !reply TEXT.",
+		"sally@t2: !noet x; sally@t2: Upstairs.; sally@t2: !send": "was not added to your draft. To add what is missing: !reply TEXT.",
 	})
 }

@@ -168,7 +168,11 @@ func (cc *commandContext) askAboutOmitted(inv invocation, d *desk.Draft, warning
 		cc.waitApplied(cc.outcomeOrFail(inv, reply, err, "Not sent").Reply)
 	}
 
-	missing := wording.Count(int(max(d.Omitted, 1)), "message") + " that you typed"
+	notAdded := "1 message that you typed was not added"
+	if d.Omitted > 1 {
+		notAdded = fmt.Sprintf("%d messages that you typed were not added", d.Omitted)
+	}
+
 	add := cc.formStep("Add what is missing", "reply", inv.ticket, "TEXT")
 	if justKeptOut {
 		add = cc.offerKeptOut()
@@ -176,7 +180,7 @@ func (cc *commandContext) askAboutOmitted(inv invocation, d *desk.Draft, warning
 
 	send := cc.sendStep("Send the draft as it is", inv.ticket)
 	send.Command += inv.typedArgs()
-	a = cc.answerf("Not sent yet: your draft lacks %s.%s\nThe draft so far:\n%s", missing, warning, wording.Cut(d.Text(), maxShownDraftRunes))
+	a = cc.answerf("Not sent yet: %s to your draft.%s\nThe draft so far:\n%s", notAdded, warning, wording.Cut(d.Text(), maxShownDraftRunes))
 	if justKeptOut && !cc.keptOut.prose { // probably a command or a private remark
 		return a.withLeadingSteps(send, add), true
 	}

@@ -96,7 +96,7 @@ func TestXMPPFileInTicketIsErasedWithPatron(t *testing.T) {
 	for _, step := range [][2]string{
 		{"Dear Ida,", "line 1"},
 		{"Note that it needs a signature.", "Not added"},
-		{"!send", "lacks 1 message"},
+		{"!send", "1 message that you typed was not added"},
 		{"!1", "line 2"},
 		{"!reply", "with the file form.txt"},
 		{"!send", "with 1 file"},
