@@ -4,6 +4,7 @@ package inbox
 
 import (
 	"cmp"
+	"context"
 	"regexp"
 	"slices"
 	"strings"
@@ -35,7 +36,7 @@ type authorInfo struct {
 // authorOf determines a message's author. Forms and lists send from their own address and name the
 // author in Reply-To or the body. Any other possible reply addresses are only offered to staff,
 // because patrons also forward strangers' emails to ask whether they are genuine.
-func (ib *Inbox) authorOf(m *mail.Message, v mail.Verdict, candidates []desk.MailCandidate, own mail.Own) authorInfo {
+func (ib *Inbox) authorOf(ctx context.Context, m *mail.Message, v mail.Verdict, candidates []desk.MailCandidate, own mail.Own) authorInfo {
 	from := m.FromAddress()
 	w := authorInfo{Address: from}
 	if !v.Ordinary() || len(m.From) > 1 {
@@ -93,7 +94,7 @@ func (ib *Inbox) authorOf(m *mail.Message, v mail.Verdict, candidates []desk.Mai
 	allowed := ownSite || !isReply
 	unambiguous := named.Addr != "" && (group || len(m.ReplyTo) <= 1)
 	relayed := group || form || (automated && !named.SameSite(domainOf(from)))
-	switch original := m.ForwardedFrom(); {
+	switch original := ib.forwardedAuthor(ctx, m, person); {
 	case unambiguous && allowed && relayed:
 		if !group && !form {
 			add(desk.AddressForm, mail.Address{Addr: from.Addr})

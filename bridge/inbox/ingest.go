@@ -90,7 +90,7 @@ func (ib *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *
 
 	v := mail.Classify(m, own)
 	x.Candidates = mail.Candidates(m, v, own)
-	w := ib.authorOf(m, v, x.Candidates, own)
+	w := ib.authorOf(ctx, m, v, x.Candidates, own)
 	from := w.Address
 	from.Addr = mail.StoredAddress(from.Addr)
 	x.Others = w.others

@@ -100,12 +100,7 @@ func (m *Message) ForwardedFrom() (who Address) {
 		for i, l := range head {
 			switch label, value := labelOf(l.plain); label {
 			case labelFrom:
-				if i+1 < len(head) && !strings.Contains(value, "@") {
-					if next, _ := labelOf(head[i+1].plain); next == labelNone { // it was wrapped
-						value += " " + head[i+1].plain
-					}
-				}
-				who = addressIn(value)
+				who = addressIn(fromValue(head[i:]))
 			case labelSubject:
 				forwards = forwardSubject().MatchString(value)
 			}

@@ -74,6 +74,7 @@ func BenchmarkHostile(b *testing.B) {
 					Authenticate(m, AuthTrust{})
 					m.Form()
 					m.ForwardedFrom()
+					m.QuotedAuthors()
 					m.Body()
 					m.Reply(TrimOptions{Known: []string{"What does a copy cost?"}})
 				}

@@ -3,8 +3,10 @@
 package node_test
 
 import (
+	"strings"
 	"testing"
 
+	"refdesk/bridge/mail"
 	"refdesk/cluster/desk"
 )
 
@@ -217,6 +219,45 @@ func TestExchangeForwardedQuestion(t *testing.T) {
 		{"with the patron in Cc", nil, steps{forwards(ben, jon), anaAnswers(anasAnswer), sentTo(jon), gets(ben)}},
 		{"by a patron", everyRoute, steps{forwards(kim), anaReads(without("staff member")), anaAnswers(anasAnswer), sentTo(kim)}},
 		{"a librarian's own question", everyRoute, steps{asks(email{from: ben}), assignedToAna, anaAnswers(anasAnswer), benGetsAnswer}},
+	})
+}
+
+func TestExchangeForwardedReply(t *testing.T) {
+	const vendor = "support@vendor.example"
+	message := func(from, to, text string) quotedEmail {
+		return quotedEmail{from: mail.Address{Name: displayNames[from], Addr: from}, to: to, subject: "Re: Census", text: text}
+	}
+	replyTo := func(q quotedEmail, program mailProgram) quotedEmail {
+		quote, _ := program(q)
+		return message(q.to, q.from.Addr, "I will ask the desk."+quote)
+	}
+	forwards := func(from string, q quotedEmail) step {
+		text := "Can you help?\n\n---------- Forwarded message ---------\n" + q.headerBlock() + "\n" + q.text
+		return inOrder(asks(email{from: from, prefix: "Fwd:", text: text}), assignedToAna)
+	}
+	offersJon := func(by string) step {
+		return inOrder(
+			anaReads(by+" is a staff member, and forwarded an email from "+jon),
+			anaAnswers(anasAnswer), isHeld("draft"), answersOnPage("ana", "", jon), sentTo(jon))
+	}
+	answersBen := inOrder(replyBoxShows(without(vendor), without("staff member")), anaAnswers(anasAnswer), sentTo(), gets(ben, anasAnswer))
+	toBen := message(jon, ben, jonsQuestion)
+
+	runExchanges(t, []exchange{
+		{"own reply from Outlook", nil, steps{forwards(ben, replyTo(toBen, outlook)), offersJon(ben)}},
+		{"own reply from Gmail", nil, steps{forwards(ben, replyTo(toBen, gmail)), offersJon(ben)}},
+		{"a colleague's reply", nil, steps{forwards(ben, replyTo(message(jon, ana, jonsQuestion), appleMail)), offersJon(ben)}},
+		{"From has only the name", nil, steps{
+			asks(email{from: ben, prefix: "FW:", text: "Can you help?\n\n" + strings.Replace(replyTo(toBen, outlook).headerBlock(), " <"+ben+">", "", 1) +
+				"\n" + replyTo(toBen, outlook).text}),
+			assignedToAna, offersJon(ben),
+		}},
+		{"email to a vendor", nil, steps{forwards(ben, message(ben, vendor, "Is the census site down?")), answersBen}},
+		{"reminder to a vendor", nil, steps{
+			forwards(ben, message(ben, vendor, "Any news?\n\n"+message(ben, vendor, "").headerBlock()+"\nIs the site down?")), answersBen,
+		}},
+		{"reply to the desk", nil, steps{forwards(ben, replyTo(message(theDesk, ben, "We open at nine."), gmail)), answersBen}},
+		{"forwarded by a patron", nil, steps{forwards(kim, replyTo(toBen, gmail)), replyBoxShows(without(jon)), anaAnswers(anasAnswer), sentTo(kim)}},
 	})
 }
 
