@@ -136,7 +136,7 @@ func (b *Bridge) attachments(ctx context.Context, e *desk.TicketEntry) (out []ma
 		if err != nil {
 			return nil, fmt.Errorf("attach a file: %w", err)
 		}
-		out = append(out, mail.File{Name: f.Name, Type: f.Type, Data: data})
+		out = append(out, mail.File{Name: f.Name, Type: f.Type, Data: data, Width: int(f.Width)})
 	}
 	return out, nil
 }

@@ -186,6 +186,9 @@ func (ib *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *
 	if x.staff != nil {
 		x.Text = x.staff.reply.Text
 		x.staff.Note = x.staff.Note || e.Replayed
+		if x.staff.isAnswer() && ib.readStaff(ctx).has(x.From) { // anyone else's links stay protected
+			x.Text = mail.UnwrapSafeLinks(x.Text)
+		}
 	}
 
 	x.Locale = languageOf(m, x.Text)

@@ -20,9 +20,18 @@ type staffMail struct {
 	desk.IngestStaffMail
 	reply       mail.StaffReply
 	content     mail.Content
-	files       []int // indexes of the attachments to send to the patron
+	files       []chosenFile
 	attachments []mail.Attachment
 }
+
+// chosenFile is an attachment to send to the patron.
+type chosenFile struct {
+	index int
+	width int // see desk.StaffFile.Width
+}
+
+// isAnswer reports whether nothing so far keeps the email from the patron.
+func (x *staffMail) isAnswer() bool { return x.Wrong == "" && x.Proven && !x.Note }
 
 // readStaffMail parses m as a staff reply. It returns nil if m has no staff token or is a delivery
 // report.
@@ -60,8 +69,8 @@ func readStaffMail(m *mail.Message, v mail.Verdict, w authorInfo, t mail.Thread,
 	case x.reply.Mixed:
 		x.Wrong = desk.NotSentQuote
 	}
-	if x.Wrong == "" && x.Proven && !x.Note && v.Kind == desk.MailHuman {
-		x.chooseFiles()
+	if x.isAnswer() && v.Kind == desk.MailHuman {
+		x.chooseFiles(m)
 	}
 
 	return x
@@ -117,7 +126,7 @@ var signatureTypes = []string{"application/pkcs7-signature", "application/x-pkcs
 
 // chooseFiles selects the attachments to send to the patron. Inline images are included only if the
 // reply text shows them, which excludes signature logos. winmail.dat is replaced by its contents.
-func (x *staffMail) chooseFiles() {
+func (x *staffMail) chooseFiles(m *mail.Message) {
 	var size int64
 	isTNEF := func(index int) bool { // Attachment.In is the container's index + 1
 		return strings.HasSuffix(x.attachments[index].Type, "ms-tnef") || strings.EqualFold(x.attachments[index].Name, "winmail.dat")
@@ -131,12 +140,16 @@ func (x *staffMail) chooseFiles() {
 			continue
 		}
 		size += a.Size
-		x.files = append(x.files, i)
+		x.files = append(x.files, chosenFile{index: i})
 	}
 
 	if len(x.files) > desk.MaxAttachedFiles || size > desk.MaxAttachedBytes {
 		x.files = nil
 		x.Wrong = desk.NotSentFiles
+	}
+
+	for i, f := range x.files {
+		x.files[i].width = m.PictureWidth(x.attachments[f.index])
 	}
 }
 
@@ -146,9 +159,9 @@ func (ib *Inbox) storeFiles(ctx context.Context, x *staffMail, s *spool) error {
 	var attachments mail.Extractor
 	defer attachments.Clear()
 
-	for _, i := range x.files {
+	for _, f := range x.files {
 		var data bytes.Buffer
-		if err := attachments.Extract(ctx, "", open, i, &data); err != nil {
+		if err := attachments.Extract(ctx, "", open, f.index, &data); err != nil {
 			return fmt.Errorf("read reply attachment: %w", err)
 		}
 
@@ -159,11 +172,12 @@ func (ib *Inbox) storeFiles(ctx context.Context, x *staffMail, s *spool) error {
 		}
 
 		x.Files = append(x.Files, desk.StaffFile{
-			ID:   rand.Text(),
-			Hash: hash,
-			Name: x.attachments[i].Name,
-			Type: x.attachments[i].Type,
-			Size: uint64(size),
+			ID:    rand.Text(),
+			Hash:  hash,
+			Name:  x.attachments[f.index].Name,
+			Type:  x.attachments[f.index].Type,
+			Size:  uint64(size),
+			Width: uint64(f.width),
 		})
 	}
 

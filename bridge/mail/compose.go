@@ -54,6 +54,8 @@ type File struct {
 	Type string // media type without parameters
 	Data []byte
 
+	Width int // in pixels, at which to show it if it is embedded; 0 = its own
+
 	contentID string // set by Draft.EmbedPicture
 }
 

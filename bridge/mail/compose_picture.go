@@ -47,7 +47,9 @@ const maxPictureWidth = 600
 func withPictureWidths(html string, pictures []File) string {
 	for _, f := range pictures {
 		width := maxPictureWidth
-		if size, _, err := image.DecodeConfig(bytes.NewReader(f.Data)); err == nil {
+		if f.Width > 0 {
+			width = min(width, f.Width)
+		} else if size, _, err := image.DecodeConfig(bytes.NewReader(f.Data)); err == nil {
 			width = min(width, size.Width)
 		}
 

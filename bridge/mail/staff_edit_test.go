@@ -205,7 +205,7 @@ func TestTextAroundStoredNotification(t *testing.T) {
 		"note below an excerpt":      {"> And can I take them home?\n\nnote: a pest.\n\n" + whole, held},
 		"note under a rule":          {"Yes.\n\n----------\nnote: a pest, ask ben@uni.example\n\n" + whole, held},
 		"Note under a rule":          {"Yes.\n\n----------\nNote: he was rude\n\n" + whole, held},
-		"disclaimer under a rule":    {"Yes.\n\n----------\nNOTE: This is not legal advice.\n\n" + whole, "Yes.\n\n----------\nNOTE: This is not legal advice."},
+		"NOTE under a rule":          {"Yes.\n\n----------\nNOTE: This is not legal advice.\n\n" + whole, held},
 		"note under asterisks":       {"Yes.\n\n***\nnote: he was rude\n\n" + whole, held},
 		"Note: within a signature":   {"Yes.\n\n----------\nAna\nNote: I am away on Fridays.\n\n" + whole, "Yes.\n\n----------\nAna\nNote: I am away on Fridays."},
 		"quoted note":                {"Yes.\n\nAna wrote:\n> note: a pest.", held},
@@ -221,6 +221,46 @@ func TestTextAroundStoredNotification(t *testing.T) {
 		}
 		if got != tc.want {
 			t.Errorf("%s: got %q, want %q", name, got, tc.want)
+		}
+	}
+}
+
+func TestNoteUnderRule(t *testing.T) {
+	const (
+		held  = "(held)"
+		ruled = "Yes.\n\n----------\n"
+		legal = "This email is confidential. If you are not the intended recipient, please delete it."
+	)
+	quote := "\n\n" + deskWrote + prefixed(notification)
+
+	for name, tc := range map[string]struct{ text, want, unsent string }{
+		"bold":                   {ruled + "*NOTE:* he was rude" + quote, held, ""},
+		"command":                {ruled + "!NOTE he was rude" + quote, held, ""},
+		"indented":               {"Yes.\n ===== \n\u00a0\n\u00a0nOtE: he was rude" + quote, held, ""},
+		"under a tagline":        {ruled + "Sent from my iPhone\nNOTE: he was rude" + quote, held, ""},
+		"after a quotation":      {"Yes:\n> Maps stay here.\nSorry.\n\n---\nNOTE: he was rude" + quote, held, ""},
+		"answer under the quote": {ruled + "NOTE: he was rude" + quote + "\n\nFloor 3.", held, ""},
+		"joined to a disclaimer": {ruled + "NOTE: he was rude.\n" + legal + quote, held, ""},
+		"above a disclaimer":     {ruled + "NOTE: he was rude.\n\n-----\nNOTE: " + legal + quote, held, ""},
+		"above more answer":      {ruled + "NOTE: " + legal + "\n\nAnd floor 3." + quote, held, ""},
+
+		"disclaimer":              {ruled + "NOTE: " + legal + quote, "Yes.", legal},
+		"disclaimer with a title": {ruled + "Note:\n" + legal + "\n-----" + quote, "Yes.", legal},
+		"disclaimer, then answer": {ruled + "Note: " + legal + quote + "\n\nFloor 3.", "Yes.\n\nFloor 3.", legal},
+		"only a disclaimer":       {"-----\nNote: " + legal + quote, "", legal},
+		"in a signature":          {"Yes.\n\n-- \nAna\n-----\nNOTE: away on Fridays" + quote, "Yes.", "Fridays"},
+
+		"NOTE below the quote": {"Yes." + quote + "\n\nFloor 3.\n---\nNOTE: closed today", "Yes.\n\nFloor 3.\n---\nNOTE: closed today", ""},
+		"Note below the quote": {"Yes." + quote + "\n\nFloor 3.\n---\nNote: he was rude", held, ""},
+	} {
+		thread := mail.Thread{Texts: []string{enquiry}, Messages: []string{enquiry}, Notification: notification}
+		content, reply := (&mail.Message{Text: tc.text}).StaffContent(thread, 20, mail.Own{Addresses: []string{"help@desk.test"}})
+		got := reply.Text
+		if reply.Mixed {
+			got = held
+		}
+		if got != tc.want || !strings.Contains(content.Trimmed, tc.unsent) {
+			t.Errorf("%s: got %q without %q, want %q without %q", name, got, content.Trimmed, tc.want, tc.unsent)
 		}
 	}
 }

@@ -39,9 +39,6 @@ const notePrefix = `(?i:note:|\*note(?::\*|\*:)|!note\b:?)\s*`
 var (
 	noteWord    = pattern(`^` + notePrefix)
 	noteAtQuote = pattern(`(?m)^>(?:[> ]*|.*\n\s*)` + notePrefix) // within it, or directly below
-
-	// noteBelowRule matches "Note:", because phones capitalise it, but not a disclaimer's "NOTE:".
-	noteBelowRule = pattern(`(?m)^[-_=*–—]{3,}[ \t]*\n\s*(\*?[Nn]ote\*?:|!note\b)`)
 )
 
 // StaffReply is a staff member's reply to a ticket notification.
@@ -77,11 +74,17 @@ func (m *Message) withoutNotification(t Thread, ticket uint64, own Own, o TrimOp
 	mixed := func(s string) bool { return hasStaffOnlyText(s, ticket, own) }
 
 	var reply Reply
+	var above []line // of a staff answer
 	if lines != nil {
 		lines = c.withOwnQuotations(c.lines, mixed)
 		markQuoted(lines, staffHeads)
 		o.Separators = staffHeads
 		o.quote = c.checkQuote(lines, unmasked)
+		if o.answer {
+			above = c.aboveQuote(lines, mixed)
+			blankRuledDisclaimer(above)
+		}
+
 		reply = m.replyIn(lines, o)
 		text = reply.Text
 	}
@@ -106,7 +109,7 @@ func (m *Message) withoutNotification(t Thread, ticket uint64, own Own, o TrimOp
 	content.Text = content.Text[len(prefix):]
 
 	doubtfulQuote := content.MayRepeat && strings.Contains("\n"+text, "\n>")
-	laterNote := noteAtQuote().MatchString(text) || noteBelowRule().MatchString(text)
+	laterNote := noteAtQuote().MatchString(text) || hasRuledNote(text, above)
 	return content, StaffReply{Text: content.Text, Note: prefix != "", Mixed: !separated || mixed(text) || doubtfulQuote || laterNote}
 }
 

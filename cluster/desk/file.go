@@ -40,6 +40,8 @@ type File struct {
 
 	StaffOnly bool `since:"7"` // an image of a staff-only FAQ, which the files host must not serve
 
+	Width uint64 `since:"15"` // see StaffFile.Width
+
 	// These apply only while the file is unsent; see ticket_draft_files.go.
 	ForDraft  bool `since:"9"` // it was uploaded for a ticket's draft, or has been in one
 	Discarded bool `since:"9"` // it has left its draft, and is kept only for Restore draft

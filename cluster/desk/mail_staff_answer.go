@@ -52,6 +52,8 @@ type StaffFile struct {
 	Name string
 	Type string
 	Size uint64
+
+	Width uint64 `since:"15"` // in pixels, at which the email shows a picture; 0 = not stated
 }
 
 // IngestStaffMail files an email sent to a reply address, which identifies one staff member and one
@@ -100,6 +102,7 @@ func (x *IngestStaffMail) files(s *state) ([]*File, error) {
 			return nil, err
 		}
 
+		file.Width = f.Width
 		size += f.Size
 		if size > MaxAttachedBytes || len(out) == MaxAttachedFiles {
 			return nil, refuseField(Invalid, FieldFiles)

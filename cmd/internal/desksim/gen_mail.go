@@ -170,7 +170,7 @@ func (s *simulation) mailGenerators() []generator {
 				Proven:  s.chance(90),
 				Note:    s.chance(15),
 				Wrong:   rarely(s, desk.NotSentQuote),
-				Files:   someOf(s, desk.StaffFile{ID: s.newID(), Hash: s.hash(), Name: s.fileName(), Size: 100}),
+				Files:   someOf(s, desk.StaffFile{ID: s.newID(), Hash: s.hash(), Name: s.fileName(), Size: 100, Width: maybe(s, uint64(24))}),
 				Answers: someOf(s, notice.MessageID),
 			}
 		}},
