@@ -42,6 +42,7 @@ type thread struct {
 	locale  string // tag of the patron's language
 	author  string // public name
 	library string
+	brand   brand
 	address string            // the department's From address
 	quote   *desk.Quote       // nil = none
 	copied  *desk.TicketEntry // what the first email of a forward includes; otherwise nil
@@ -164,6 +165,7 @@ func (b *Bridge) readThread(r desk.Reader, ticket, n uint64) (*thread, error) {
 	t.before = slices.DeleteFunc(t.before, func(o *desk.TicketEntry) bool { return o.N >= e.N })
 	t.keys = b.signer(r, t.ticket.Opened)
 	t.library = b.libraryName(r, t.ticket.Department)
+	t.brand = readBrand(r, t.ticket)
 	t.address = b.fromAddress(r, t.ticket.Department)
 	t.plus = b.plusAddressing(r, t.address)
 	t.zone = rota.ZoneFor(r, t.ticket.Department)
@@ -242,7 +244,6 @@ func (b *Bridge) addressOf(r desk.Reader, department string) string {
 
 // draft builds the headers and body of an outgoing ticket message.
 func (b *Bridge) draft(t *thread, x *desk.ComposeMail) mail.Draft {
-	lang := locale.Get(t.locale)
 	sum := sha256.Sum256([]byte(x.MessageID + strconv.FormatInt(int64(x.Date), 10)))
 	d := mail.Draft{
 		From:      mail.Address{Name: t.library, Addr: t.address},
@@ -268,10 +269,6 @@ func (b *Bridge) draft(t *thread, x *desk.ComposeMail) mail.Draft {
 	if t.mustOmitPatronText() {
 		d.To[0].Name = ""
 	}
-	values := []string{"number", strconv.FormatUint(t.entry.Ticket, 10), "library", t.library}
-	text := t.entry.Text
-	below := "" // signature and footer, which are never formatted
-	quote := ""
 
 	if t.entry.Purpose == desk.MailAck {
 		d.Purpose = mail.Acknowledge
@@ -279,33 +276,12 @@ func (b *Bridge) draft(t *thread, x *desk.ComposeMail) mail.Draft {
 		if !t.startedByEmail() { // not a response to an email (RFC 3834 §5)
 			d.Purpose = mail.Notification
 		}
-		text = t.acknowledgement(lang)
-	} else {
-		if t.author != "" {
-			d.From.Name = t.author + " (" + t.library + ")"
-			closing := signature(t.ownSignature, t.author, t.library)
-			signedByClient := t.entry.Blob != "" && endsWithLines(text, closing)
-			if !signedByClient {
-				below += "\n\n" + closing
-			}
-		}
-		quote = cmp.Or(t.forwardedText(), t.quoteText())
-	}
-
-	if t.needsFooter() {
-		below += "\n\n" + lang.Mail.Fill("answer.foot", values...) + "\n" + t.keys.RefTag(t.entry.Ticket)
+	} else if t.author != "" {
+		d.From.Name = t.author + " (" + t.library + ")"
 	}
 
 	d.Files = t.files
-	d.Text = locale.MessageText(text, t.entry.Formatted) + below
-	d.LiteralLines = strings.Count(d.Text, "\n") + 1
-	body := asHTML(text, t.entry.Formatted, d.EmbedPicture) + asHTML(below, false, nil)
-	if quote != "" { // last, because clients treat text below a quote as new
-		d.Text += "\n\n" + quote
-		body += quoteHTML(quote)
-	}
-
-	d.HTML = htmlDocument(lang, body)
+	t.writeBody(&d, locale.Get(t.locale))
 	return d
 }
 

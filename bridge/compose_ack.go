@@ -43,6 +43,9 @@ func (t *thread) acknowledgement(lang *locale.Language) string {
 
 	number := strconv.FormatUint(t.entry.Ticket, 10)
 	paragraphs := []string{lang.Mail.Fill("question.text", "number", number, "when", when)}
+	if t.brand.receipt != "" {
+		paragraphs = append(paragraphs, t.brand.receipt)
+	}
 	if slices.ContainsFunc(t.before, func(e *desk.TicketEntry) bool { return e.CardMasked && e.From == desk.FromPatron }) {
 		paragraphs = append(paragraphs, lang.Pages["card.masked"])
 	}

@@ -109,7 +109,7 @@ func (ib *Inbox) readTicket(ctx context.Context, r desk.Reader, ticket *desk.Tic
 	for _, o := range mails[max(0, len(mails)-maxHistory):] {
 		if len(o.Body) > 0 && !o.Redacted {
 			sent := mail.Parse(ctx, bytes.NewReader(o.Body))
-			t.addSent(sent.FromAddress(), sent.Subject, sent.Text)
+			t.addSent(sent.FromAddress(), sent.Subject, quotable(o.Purpose, sent.Text, sent.HTML))
 			stored[o.ID] = true
 		}
 	}
@@ -120,12 +120,21 @@ func (ib *Inbox) readTicket(ctx context.Context, r desk.Reader, ticket *desk.Tic
 	for _, e := range emailed[max(0, len(emailed)-maxHistory):] {
 		if !stored[e.MailID] && ib.cfg.Redraft != nil {
 			for _, d := range ib.cfg.Redraft(r, e) {
-				t.addSent(d.From, d.Subject, d.Text)
+				t.addSent(d.From, d.Subject, quotable(e.Purpose, d.Text, d.HTML))
 				t.redrafted = append(t.redrafted, d.Text)
 			}
 		}
 	}
 	return nil
+}
+
+// quotable returns the text that a reply may quote. Only an acknowledgement's HTML has more than its plain
+// part: a band with the library's name.
+func quotable(purpose desk.MailPurpose, text, html string) string {
+	if purpose == desk.MailAck {
+		return mail.WithHeading(text, html)
+	}
+	return text
 }
 
 func (t *thread) addSent(from mail.Address, subject, text string) {

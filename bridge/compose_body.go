@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package bridge
+
+import (
+	"cmp"
+	"strconv"
+	"strings"
+
+	"refdesk/bridge/mail"
+	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/locale"
+)
+
+// emailBody is the content of a ticket's email, in both alternatives.
+type emailBody struct{ text, html string }
+
+func (b *emailBody) add(text, html string) {
+	b.text += "\n\n" + text
+	b.html += html
+}
+
+// writeBody sets the text and the HTML of d, whose Files must be set.
+func (t *thread) writeBody(d *mail.Draft, lang *locale.Language) {
+	var body emailBody
+	quote := ""
+	if t.entry.Purpose == desk.MailAck {
+		body = t.acknowledgementBody(lang)
+	} else {
+		body = t.answerBody(d.EmbedPicture)
+		quote = cmp.Or(t.forwardedText(), t.quoteText())
+	}
+
+	if t.brand.footer != "" && !t.repliesToDigest {
+		body.add(t.brand.footer, t.brand.textHTML(t.brand.footer))
+	}
+	if t.needsFooter() {
+		number := strconv.FormatUint(t.entry.Ticket, 10)
+		reference := lang.Mail.Fill("answer.foot", "number", number, "library", t.library) + "\n" + t.keys.RefTag(t.entry.Ticket)
+		body.add(reference, `<div style="font-size:12px">`+asHTML(reference, false, nil)+"</div>\n")
+	}
+
+	d.LiteralLines = strings.Count(body.text, "\n") + 1
+	if quote != "" { // last, because clients treat text below a quote as new
+		body.add(quote, quoteHTML(quote))
+	}
+
+	d.Text = body.text
+	d.HTML = htmlDocument(lang, body.html)
+}
+
+// answerBody returns a staff member's text and signature.
+func (t *thread) answerBody(picture func(name string) string) emailBody {
+	e := t.entry
+	body := emailBody{locale.MessageText(e.Text, e.Formatted), asHTML(e.Text, e.Formatted, picture)}
+	if t.author == "" {
+		return body
+	}
+
+	closing := signature(t.ownSignature, t.author, t.library)
+	if signedByClient := e.Blob != "" && endsWithLines(e.Text, closing); !signedByClient {
+		body.add(closing, t.brand.signatureHTML(closing))
+	}
+	return body
+}
+
+// acknowledgementBody returns the acknowledgement, under a band if it is for a patron.
+func (t *thread) acknowledgementBody(lang *locale.Language) emailBody {
+	text := t.acknowledgement(lang)
+	if t.repliesToDigest {
+		return emailBody{text, asHTML(text, false, nil)}
+	}
+
+	html := asHTML(text, false, nil)
+	if above, below, found := strings.Cut(text, "\n\n"+t.brand.receipt+"\n\n"); found && t.brand.receipt != "" {
+		html = asHTML(above, false, nil) + t.brand.textHTML(t.brand.receipt) + asHTML(below, false, nil)
+	}
+	return emailBody{text, t.brand.bandHTML(t.library) + html}
+}
