@@ -235,6 +235,8 @@ func TestNoteUnderRule(t *testing.T) {
 
 	for name, tc := range map[string]struct{ text, want, unsent string }{
 		"bold":                   {ruled + "*NOTE:* he was rude" + quote, held, ""},
+		"French spacing":         {ruled + "NOTE\u00a0: il doit 80 $" + quote, held, ""},
+		"French, plain space":    {ruled + "*Note :* il doit 80 $" + quote, held, ""},
 		"command":                {ruled + "!NOTE he was rude" + quote, held, ""},
 		"indented":               {"Yes.\n ===== \n\u00a0\n\u00a0nOtE: he was rude" + quote, held, ""},
 		"under a tagline":        {ruled + "Sent from my iPhone\nNOTE: he was rude" + quote, held, ""},

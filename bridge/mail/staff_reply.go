@@ -34,7 +34,7 @@ var (
 
 // notePrefix makes a reply an internal note. Staff who are used to the bot write its command. Gmail
 // puts asterisks around a bold word.
-const notePrefix = `(?i:note:|\*note(?::\*|\*:)|!note\b:?)\s*`
+const notePrefix = `(?i:note\p{Zs}?:|\*note(?:\p{Zs}?:\*|\*\p{Zs}?:)|!note\b:?)\s*`
 
 var (
 	noteWord    = pattern(`^` + notePrefix)
