@@ -5,6 +5,7 @@ package tickets
 import (
 	"cmp"
 	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 	"time"
@@ -12,6 +13,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
+	"refdesk/gateway/wording"
 )
 
 // absentOwnerName returns the public name of the absent owner of a ticket that is being covered, or
@@ -134,10 +136,12 @@ func (p *Pages) SetAway(w http.ResponseWriter, r *http.Request, who *session.Ide
 	cmd := &desk.SetAbsence{Absence: desk.Absence{Deputy: deputy}}
 	ended := "Welcome back! Out of office is turned off."
 	isBack := "You are back"
+	path := "/away"
 	if member.Account != who.Account {
 		cmd.Account = member.Account
 		ended = member.Name + " is no longer out of office."
 		isBack = member.Name + " is back"
+		path += "?for=" + url.QueryEscape(member.Account)
 	}
 
 	message := "Saved."
@@ -166,5 +170,28 @@ func (p *Pages) SetAway(w http.ResponseWriter, r *http.Request, who *session.Ide
 		}, desk.Invalid, desk.NotFound))
 	}
 
-	return p.Done(w, r, "/away", message)
+	if cmd.Absence.Until != 0 {
+		notice, _ := desk.Get(r.Context(), p.Store, who.Actor, func(rd desk.Reader) string { // it is saved either way
+			return unassignedNotice(rd, member.Account, deputy)
+		})
+		message += notice
+	}
+	return p.Done(w, r, path, message)
+}
+
+// unassignedNotice returns a sentence about an absent owner's waiting tickets that no deputy has, with a
+// leading space, or "" if there are none.
+func unassignedNotice(rd desk.Reader, owner, deputy string) string {
+	const limit = 500 // the most that the reader lists
+	tickets := rd.Tickets(desk.TicketFilter{Waiting: true, Unassigned: true, Limit: limit})
+	tickets = slices.DeleteFunc(tickets, func(t *desk.Ticket) bool { return t.KeptFor != owner })
+	if len(tickets) == 0 {
+		return ""
+	}
+
+	notice := " Waiting under Unassigned: " + wording.Count(len(tickets), "ticket") + "."
+	if deputy != "" {
+		notice += " A deputy gets tickets only on days when they work, and only in their own departments."
+	}
+	return notice
 }

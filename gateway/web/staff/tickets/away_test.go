@@ -37,10 +37,10 @@ func TestLeadSetsAColleaguesOutOfOffice(t *testing.T) {
 	assertMarkup(lena.Get("/away"), `href="/away?for=ana"`)
 	assertMarkup(lena.Post("/away?for=ana", "key", "away-0001", "date", "2020-01-01"), `action="/away?for=ana"`, "Choose a date")
 	assertMarkup(lena.PostAndFollow("/away?for=ana", "key", "away-0002", "date", "2026-09-21", "deputy", "ben"),
-		"Ana Lima is back on Monday, 21 September.", `data-label="Back on">Monday, 21 September`)
+		"Ana Lima is back on Monday, 21 September.<", `value="2026-09-21"`, `value="ben" selected`, "shifts stay on the")
 	assertAssignee("ben")
 
-	assertMarkup(lena.Get("/away?for=ana"), "Ana Lima", `value="2026-09-21"`, `value="ben" selected`, "shifts stay on the")
+	assertMarkup(lena.Get("/away"), `data-label="Back on">Monday, 21 September`)
 	if got := lena.Get("/away").Value("date"); got != "" {
 		t.Errorf("Lena's own return date = %q, want none", got)
 	}
@@ -48,6 +48,16 @@ func TestLeadSetsAColleaguesOutOfOffice(t *testing.T) {
 
 	l.As("ana").PostAndFollow("/away", "key", "away-0003", "back-now", "1").AssertContains(t, http.StatusOK, "Welcome back!")
 	assertAssignee("ana")
+}
+
+func TestOutOfOfficeReportsTicketsThatTheDeputyDidNotGet(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	l.IngestPatronMail("1", "This one was never Ana's.")
+	l.Do("ana", &desk.AssignTicket{Ticket: l.IngestPatronMail("2", "Can you order it?"), To: "ana"})
+	l.As("ben").PostAndFollow("/away", "key", "away-0001", "date", "2026-09-10")
+
+	l.As("lena").PostAndFollow("/away?for=ana", "key", "away-0002", "date", "2026-09-21", "deputy", "ben").
+		AssertContains(t, http.StatusOK, "Waiting under Unassigned: 1 ticket. A deputy gets tickets only")
 }
 
 func TestOperatorCannotSetAColleaguesOutOfOffice(t *testing.T) {
