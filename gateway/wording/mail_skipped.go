@@ -25,6 +25,11 @@ func SkippedMail(m desk.MailboxState) string {
 			"The desk has no record of "+receivedMail(m.Lost)+" in the folder Refdesk/Done. "+
 				"Check whether the server was reverted to a snapshot, or a clone of it is reading the mailbox.")
 	}
+	if m.Done.Migrated != 0 && m.Restored.Count+m.Lost.Count > 0 {
+		// An email that lost its arrival time and has no known Message-ID cannot be recognised.
+		sentences = append(sentences,
+			"The mailbox has been moved, so read them there first: importing an old email can bring back an erased question.")
+	}
 	if m.Failed > 0 {
 		sentences = append(sentences, Count(m.Failed, "email")+" could not be processed. "+
 			"Check the folder Refdesk/Failed, and move an email back to the inbox to retry it.")
