@@ -18,7 +18,7 @@ func runRestore(ctx context.Context, in *invocation) error {
 		"configuration `FILE`, created if missing (default: refdesk.toml next to DIR if DIR is named data, otherwise inside DIR)")
 	in.listFlag(&o.Set, "set", "override a key of the restored configuration, as `KEY=VALUE`; may be repeated")
 	in.flags.BoolVar(&o.Trial, "trial", false,
-		"restore for a test: turn off email, alerts, webhooks, backups, ACME and the XMPP component")
+		"restore for a test: turn off email, SMS, push notifications, alerts, webhooks, backups, ACME and the XMPP component")
 	in.quietFlag()
 	names, err := in.argumentsWithDir(2)
 	if err != nil {
