@@ -51,6 +51,8 @@ type departmentData struct {
 	HasPartner      bool // see desk.Reader.HasPartnerServices
 	HasPatronTexts  bool // see desk.Reader.HasPatronTexts
 
+	ZoneLabel string // of the stored time zone
+
 	StoredRetention uint64   // days; the page asks before shortening it
 	warnings        []string // see doneWithWarnings
 }
@@ -98,6 +100,7 @@ func (p *Pages) showDepartment(
 		data.HasQuestionText = rd.HasQuestionText()
 		data.HasPartner = rd.HasPartnerServices()
 		data.HasPatronTexts = rd.HasPatronTexts()
+		data.ZoneLabel = zoneLabel(p.Zone(rd, dept.ID))
 		data.HasQueues = rd.HasTicketQueues()
 		data.CanAutoClose = rd.ClosesAnsweredTickets()
 		for _, x := range rd.UnclosedTickets() {

@@ -35,7 +35,7 @@ func (p *Pages) AddPicture(w http.ResponseWriter, r *http.Request, who *session.
 
 	url := desk.PictureScheme + keep.File
 	return session.WriteJSON(w, struct {
-		Text string `json:"text"`
+		Text string `json:"text"` // only pages of 0.13.0 and earlier use it
 		URL  string `json:"url"`
 	}{"![" + altText(up.Name) + "](" + url + ")", url})
 }
