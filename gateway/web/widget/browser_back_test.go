@@ -121,3 +121,20 @@ func TestBrowserBackToLoadedPanel(t *testing.T) {
 		})
 	}
 }
+
+// An ended chat has no message field that could take the question.
+func TestBrowserBackToEndedChatKeepsUnsentQuestion(t *testing.T) {
+	t.Parallel()
+	c := newCachingComputer(t)
+	c.Inject(noBroadcasts)
+	c.Navigate(c.site.url + "/first")
+	c.until(`button && (button.click(), true)`)
+	c.until(`!$("#start").hidden`)
+	c.run(`$("#question").value = "Do you have atlases?"`)
+	c.answerAndClose(c.start("/second"))
+
+	c.goBack("/first")
+	c.until(`$("#again") && ($("#again").click(), true)`)
+	c.until(`$("#app").dataset.phase === "pre"`)
+	c.assertNow(`$("#question").value === "Do you have atlases?"`)
+}

@@ -11,6 +11,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/chromedp/chromedp"
+
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
 )
@@ -161,4 +163,28 @@ func TestBrowserOwnTexts(t *testing.T) {
 	b.write("#question", "And the globes?")
 	b.run(`$("#start").requestSubmit()`)
 	b.until(shown("asked-text") + " && " + shown("receipt-text"))
+}
+
+// The viewport is the widget's size on a laptop.
+func TestBrowserOutageLeavesRoomForUnansweredText(t *testing.T) {
+	t.Parallel()
+	b := newBrowser(t)
+	h := newTestDesk(t, options{})
+	h.changeReference(func(d *desk.Department) {
+		addTexts(d)
+		d.OutageNotice = strings.Repeat("The catalogue is down. ", 8) + "Sorry."
+	})
+
+	b.Do(chromedp.EmulateViewport(392, 555), chromedp.Navigate(h.urls[0]+"/chat/reference"))
+	b.until(`!$("#start").hidden`)
+	b.ask("Is anybody there?")
+	b.until(`$("#app").dataset.phase === "waiting"`)
+	h.until("attached", func(c *desk.Chat) bool { return len(c.Attached) == 1 }, h.lastChat(desk.Waiting))
+	h.advance(61 * time.Second)
+
+	b.until(`$("#keep-waiting") && $("#waiting-outage").checkVisibility() && $("#unanswered-text").checkVisibility()`)
+	b.until(`$("#scroll").getBoundingClientRect().bottom >= $("#keep-waiting").getBoundingClientRect().bottom`)
+	if !b.isTrue(`$("#unanswered-text").getBoundingClientRect().top >= $("#scroll").getBoundingClientRect().top`) {
+		t.Error("the text is scrolled out of sight")
+	}
 }

@@ -112,7 +112,7 @@ export class HeldWatch {
   review(): void {
     if (!this.current) return;
 
-    for (const t of this.texts) {
+    for (const t of [...this.texts].sort((a: Watched, b: Watched): number => a.at - b.at)) {
       if (this.on.inReach(t.chat)) t.reachable = true;
       else if (t.reachable || this.on.wasOpened(t.chat)) this.report(t);
     }

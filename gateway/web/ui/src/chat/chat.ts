@@ -69,17 +69,17 @@ function resume(saved: SavedChat, focus: boolean): void {
   if (!saved.chat) return;
   storage.save(saved);
   host.send({ type: "started" });
-  startForm.close();
+  startForm.close(saved.over === true);
   const page = { nodes: nodes(saved.nodes), storage, host, tabs, onNewChat: () => askAnew(true), onExpired: forget, onReturn: goOn };
   view = new ChatView(saved, saved.chat, page);
   view.open(focus);
   void handover.offer();
 }
 
-/** Shows a chat from another tab or site in place of what is here. The question that was being written goes into its message field. */
+/** Shows a chat from another tab or site in place of what is here. The question that was being written goes into its message field, or stays in the form if the chat has ended. */
 function adopt(saved: SavedChat): void {
   const focus = startForm.focused || holdsFocus($("talk"));
-  const draft = startForm.question || (saved.draft ?? "");
+  const draft = (!saved.over && startForm.question) || (saved.draft ?? "");
   view?.close();
   resume({ ...saved, draft }, focus);
   reloadForNewNodes(saved, focus);

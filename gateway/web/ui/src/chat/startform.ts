@@ -15,6 +15,7 @@ import type { HostPage } from "./hostpage";
 import { showNotices } from "./notices";
 import { reserveSuggestionRow, revealInStartForm } from "./suggestionrow";
 import { day, setup, t } from "./texts";
+import { clearUndoHistory } from "./undohistory";
 import type { Department, Opened, OpenRequest, QuestionReceipt, QuestionRequest } from "./wire";
 
 const refreshMs = 3000; // with the second for which a node keeps its answer, a change shows within five
@@ -94,9 +95,9 @@ export class StartForm {
     if (Date.now() - this.latestAt > refreshMs) void this.refresh();
   }
 
-  /** Ends the form's work, since a chat takes its place. */
-  close(): void {
-    if (this.active) this.empty(); // otherwise it may hold a question from a link, for the next chat
+  /** Ends the form's work, since a chat takes its place. With keepText, what was entered waits for the next chat. */
+  close(keepText: boolean): void {
+    if (this.active && !keepText) this.empty(); // otherwise it may hold a question from a link, for the next chat
     this.removeReceipt();
     this.active = this.awaitsFocus = false;
     clearTimeout(this.timer);
@@ -341,6 +342,7 @@ export class StartForm {
   /** Shows the empty form in place of the receipt. */
   private askAgain(focus: boolean): void {
     this.removeReceipt();
+    clearUndoHistory();
     this.showState(this.latest);
     if (focus) this.focus();
     void this.refresh();

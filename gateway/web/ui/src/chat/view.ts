@@ -29,6 +29,7 @@ import { showOptOutHint } from "./startform";
 import type { OtherTabs } from "./tabs";
 import { clockInSentence, type Key, setup, t } from "./texts";
 import { TranscriptForm } from "./transcriptform";
+import { clearUndoHistory } from "./undohistory";
 import { Uploads } from "./uploads";
 import type { Event, FAQHit } from "./wire";
 
@@ -202,6 +203,7 @@ export class ChatView {
     this.ratingForm.show(false, 0);
     this.transcriptForm.clear();
     for (const form of $("talk").querySelectorAll("form")) form.reset();
+    clearUndoHistory();
     for (const id of ["after-address", "contact-address"]) showAddress($(id), "");
     for (const id of ["banner", "status", "after-text", "typing", "file-note"]) setText($(id), "");
     $("end").hidden = $("sound").hidden = true;

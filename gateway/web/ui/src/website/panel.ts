@@ -181,7 +181,7 @@ export function attach(me: Button, pressed: boolean): void {
     if (!on) return;
     blank = window.setTimeout(() => {
       if (ready || note.isConnected) return;
-      console.warn("refdesk: The line may be slow, or an ad blocker or the page's Cross-Origin-Embedder-Policy stops the chat.");
+      console.warn("refdesk: the chat is slow to load, or an ad blocker or the page's Cross-Origin-Embedder-Policy stops it.");
       offerWindow(true);
     }, blankMs);
   };
