@@ -166,7 +166,7 @@ func TestExchangeCcCommand(t *testing.T) {
 			anaTypes("!send", "changed nothing", ruth), sentTo(), anaTypes("!send"), sentTo(jon, ruth),
 		}},
 		{"mistyped command", []route{atBot}, steps{
-			withRuth, anaTypes("Shelf 12."), anaTypes("! cc -"+ruth, "Not added"), anaTypes("!send", "lacks", ruth), sentTo(),
+			withRuth, anaTypes("Shelf 12."), anaTypes("! cc -"+ruth, "Not added"), anaTypes("!send", "was not added to your draft", ruth), sentTo(),
 			anaTypes("!cc -" + ruth), anaTypes("!send"), sentTo(jon),
 		}},
 		{"a refusal does not hold the next reply", []route{atBot}, steps{
