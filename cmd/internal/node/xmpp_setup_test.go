@@ -18,7 +18,7 @@ func TestSetupAsksForATrustedXMPPCertificate(t *testing.T) {
 
 	_, task, _ := strings.Cut(d.staffPage("/setup", nil), "<strong>XMPP clients</strong>")
 	task, _, _ = strings.Cut(task, "</li>")
-	for _, want := range []string{">to do<", "own CA", "configuration#certificate-files"} {
+	for _, want := range []string{">to do<", "own CA", "configuration#topic-certificate-files"} {
 		if !strings.Contains(task, want) {
 			t.Errorf("got %s, want %q in it", task, want)
 		}

@@ -5,7 +5,12 @@ package admin
 import (
 	"cmp"
 	"fmt"
+
+	"refdesk/gateway/web/staff/internal/topic"
 )
+
+// configurationHelp is the URL of a section of the manual's Configuration page, without its anchor.
+const configurationHelp = "/help/operations/configuration#" + topic.AnchorPrefix
 
 // defaultXMPPPort is the standard port for client connections (RFC 6120, section 14.7).
 const defaultXMPPPort = 5222
@@ -31,7 +36,7 @@ func xmppTask(c Connect, ownCA bool) setupTask {
 	case ownCA:
 		t.Text = "The XMPP server listens on " + c.Listen + ", but clients don’t trust its certificate, which is from the desk’s own CA. " +
 			"They connect past any reverse proxy, so the desk itself needs a trusted certificate for " + c.Domain + "."
-		t.Path = "/help/operations/configuration#certificate-files"
+		t.Path = configurationHelp + "certificate-files"
 		t.Page = "Certificate files"
 		return t
 	default:
@@ -43,7 +48,7 @@ func xmppTask(c Connect, ownCA bool) setupTask {
 	t.Text += requirements
 	t.Lines = fmt.Sprintf("[xmpp]\nlisten = \":%d\"", cmp.Or(c.Port, defaultXMPPPort))
 	t.Start = true
-	t.Path = "/help/operations/configuration#xmpp-clients"
+	t.Path = configurationHelp + "xmpp-clients"
 	t.Page = "XMPP configuration"
 	return t
 }

@@ -191,7 +191,7 @@ func unassignedNotice(rd desk.Reader, owner, deputy string) string {
 
 	notice := " Waiting under Unassigned: " + wording.Count(len(tickets), "ticket") + "."
 	if deputy != "" {
-		notice += " A deputy gets tickets only on days when they work, and only in their own departments."
+		notice += " A deputy gets tickets only on days when they work and in their own departments, and none that are already unassigned."
 	}
 	return notice
 }
