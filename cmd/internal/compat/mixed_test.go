@@ -22,7 +22,7 @@ import (
 var logCount = flag.Uint64("logs", 30, "number of random logs that TestMixedNodesAgree applies per release")
 
 // The last release gets more logs: it has the most commands, and most desks upgrade from it.
-const lastReleaseFactor = 4
+const lastReleaseFactor = 5
 
 // TestMixedNodesAgree models a rolling upgrade, in which old and new nodes apply the same log. At
 // every feature level that a release supports, the current code must store the same records and
