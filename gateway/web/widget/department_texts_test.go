@@ -188,3 +188,20 @@ func TestBrowserOutageLeavesRoomForUnansweredText(t *testing.T) {
 		t.Error("the text is scrolled out of sight")
 	}
 }
+
+func TestBrowserFormReceiptOmitsGreeting(t *testing.T) {
+	t.Parallel()
+	b := newBrowser(t)
+	h := newTestDesk(t, options{})
+	h.changeReference(addTexts)
+
+	b.Navigate(h.urls[0] + "/form/reference")
+	b.until(`d.readyState === "complete" && $("#notice").innerText === "Welcome!"`)
+	b.write("#question", "And the globes?")
+	b.write("#email", "mia@patron.example")
+	b.run(`$("#send").click()`)
+	b.until(`$("#receipt-text")`)
+	if b.isTrue(`d.body.innerText.includes("Welcome!")`) {
+		t.Error("the receipt has the chat's greeting")
+	}
+}

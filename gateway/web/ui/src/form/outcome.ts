@@ -61,6 +61,7 @@ export async function send(form: HTMLFormElement): Promise<void> {
     outcome.focus(); // before the focused button disappears
     form.hidden = true;
     form.reset(); // or the browser would restore the question for a shared computer's next user
+    document.querySelector(".help-message")?.remove(); // as on a receipt that the server renders
     expireReceipt();
   } else {
     showErrors(outcome, failureText(status, data));
