@@ -15,9 +15,6 @@ import (
 	"refdesk/cluster/desk/locale"
 )
 
-// defaultColor is the accent colour of the patron pages.
-const defaultColor = "#1d5c63"
-
 // brand is what makes a ticket's emails look as if they came from its department's library.
 type brand struct {
 	color   string // such as "#7a1f3d"
@@ -27,9 +24,7 @@ type brand struct {
 }
 
 func readBrand(r desk.Reader, t *desk.Ticket) brand {
-	widget := r.Widget(t.Department)
-	library := cmp.Or(r.LibraryOf(t.Department), &desk.Library{})
-	b := brand{color: cmp.Or(widget.Color, library.Color, r.Setting(desk.ColorSetting), defaultColor)}
+	b := brand{color: cmp.Or(r.Color(t.Department), desk.DefaultColor)}
 
 	d, err := r.Department(t.Department)
 	if err != nil || t.Parent != 0 { // the texts are for patrons, and a forward goes to another team
@@ -43,7 +38,7 @@ func readBrand(r desk.Reader, t *desk.Ticket) brand {
 
 	b.receipt = d.ReceiptText
 	b.footer = d.EmailFooter
-	b.locale = cmp.Or(locale.Detect(all.String()), widget.Locale)
+	b.locale = cmp.Or(locale.Detect(all.String()), r.Widget(t.Department).Locale)
 	return b
 }
 

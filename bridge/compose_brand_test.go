@@ -60,7 +60,7 @@ func TestEmailsHaveDepartmentTexts(t *testing.T) {
 	assertInOrder(t, ack.Text, "Hello,", "Thank you", "\n\n"+receiptText+"\n\nIf you haven't", "Main Library\n\nOpen <daily>", "Follow us\n\nQuestion", "[ref:")
 	assertInOrder(t, ack.HTML, "Main Library</td>", "Hello,", `<div lang="en"><p dir="auto">We answer`, `href="https://lib.example/faq"`, "</div>", "ignore", "&lt;daily&gt;")
 	assertInOrder(t, answer.Text, "Ten cents", "Main Library\n\nOpen <daily>", "Follow us\n\nQuestion", "[ref:", "> What does a copy cost?")
-	assertInOrder(t, answer.HTML, "Ten cents", "border-left:3px solid "+defaultColor, "Main Library</p>\n</div>", "&lt;daily&gt;", "[ref:", "<blockquote")
+	assertInOrder(t, answer.HTML, "Ten cents", "border-left:3px solid "+desk.DefaultColor, "Main Library</p>\n</div>", "&lt;daily&gt;", "[ref:", "<blockquote")
 
 	if strings.Contains(answer.Text, "weekdays") || strings.Contains(answer.HTML, "<table") || strings.Count(answer.HTML, "<blockquote") != 1 {
 		t.Errorf("got an answer with the receipt text, a band or a second quote:\n%s", answer.HTML)
@@ -75,7 +75,7 @@ func TestEmailsHaveDepartmentTexts(t *testing.T) {
 
 func TestEmailsInheritColor(t *testing.T) {
 	for _, tc := range []struct{ desk, widget, want, text string }{
-		{"", "", defaultColor, "#ffffff"},
+		{"", "", desk.DefaultColor, "#ffffff"},
 		{"#7a0019", "", "#7a0019", "#ffffff"},
 		{"#7a0019", "#ffcc33", "#ffcc33", "#000000"},
 	} {
@@ -90,7 +90,7 @@ func TestEmailsInheritColor(t *testing.T) {
 }
 
 func TestBrandMarkup(t *testing.T) {
-	b := brand{color: defaultColor, locale: "de"}
+	b := brand{color: desk.DefaultColor, locale: "de"}
 	assertInOrder(t, b.bandHTML("Arts & <Crafts>"), ">Arts &amp; &lt;Crafts&gt;</td>")
 	assertInOrder(t, b.signatureHTML("-- ليلى\nMain Library"), "border-right", "padding-right")
 	assertInOrder(t, b.textHTML("Mo-Fr 9-17"), `lang="de"`)

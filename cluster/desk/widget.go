@@ -3,6 +3,7 @@
 package desk
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"unicode/utf8"
@@ -17,6 +18,9 @@ const (
 	DefaultWidgetOffset = 28        // px
 	MaxWidgetLogo       = 100 << 10 // bytes
 )
+
+// DefaultColor is the accent colour of the widget, the patron pages and emails, unless another is chosen.
+const DefaultColor = "#1d5c63"
 
 // Widget holds a department's choices on the Widget page. The patron pages use Text, Color,
 // Logo and the contact details. The other fields are served with the embed scripts.
@@ -114,6 +118,18 @@ func (x *SetWidget) apply(s *state) (Reply, error) {
 // Widget returns a department's saved widget, or the defaults. It is public.
 func (r Reader) Widget(department string) Widget {
 	return *loadOr(r.src, &Widget{Department: department, Offset: DefaultWidgetOffset})
+}
+
+// Color returns a department's own colour, or else its InheritedColor. It is public.
+func (r Reader) Color(department string) string {
+	return cmp.Or(r.Widget(department).Color, r.InheritedColor(department))
+}
+
+// InheritedColor returns the colour of a department's library, or else the desk's, or "" for
+// DefaultColor. It is public.
+func (r Reader) InheritedColor(department string) string {
+	library := cmp.Or(libraryOf(r.src, department), &Library{})
+	return cmp.Or(library.Color, r.Setting(ColorSetting))
 }
 
 // WidgetLogo returns a department's logo, or nil if it has none. It is public.

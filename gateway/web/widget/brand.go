@@ -26,7 +26,7 @@ func (s *Service) frame(ctx context.Context, v departmentView, locale string, pa
 		b.Site = cmp.Or(r.Setting(desk.WebsiteSetting), b.Site)
 		b.Privacy = r.PrivacyURL(v.ID)
 		b.Helpline = r.Helpline(v.ID)
-		b.Color = v.color(r.Setting(desk.ColorSetting))
+		b.Color = r.Color(v.ID)
 		return nil
 	})
 	if err != nil {
@@ -63,12 +63,6 @@ func mainWebsite(sites []string) string {
 
 	length := func(site string) int { return len(strings.TrimPrefix(egress.HostOf(site), "www.")) }
 	return slices.MinFunc(sites, func(a, b string) int { return length(a) - length(b) })
-}
-
-// color returns the department's own colour, or else its library's, or else deskColor.
-func (v departmentView) color(deskColor string) string {
-	library := cmp.Or(v.Library, &libraryView{})
-	return cmp.Or(v.widget.Color, library.Color, deskColor)
 }
 
 // logoPath returns the path of the department's logo, or "" if it has none. The path contains the

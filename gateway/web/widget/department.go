@@ -45,7 +45,7 @@ type departmentView struct {
 	replaces      []string // IDs of archived departments whose links lead here
 	spareCapacity bool
 	noTranscripts bool
-	deskColor     string
+	color         string // see desk.Reader.Color
 	widget        desk.Widget
 	form          formSettings
 	partner       ui.PartnerService
@@ -117,7 +117,7 @@ func (s *Service) departmentViews(ctx context.Context) (departmentViews, error) 
 				removed:    !rd.TakesQuestions(f.ID),
 
 				spareCapacity: f.SpareCapacity,
-				deskColor:     rd.Setting(desk.ColorSetting),
+				color:         rd.Color(f.ID),
 				widget:        rd.Widget(f.ID),
 				form:          readFormSettings(rd, f.ID),
 				partner:       readPartnerService(rd, f.ID),

@@ -25,7 +25,7 @@ func (s *Service) embedSettings(ctx context.Context, department string) (ui.Embe
 	settings := ui.EmbedSettings{
 		Department: v.ID,
 		Text:       v.widget.Text,
-		Color:      v.color(v.deskColor),
+		Color:      v.color,
 		Offset:     v.widget.Offset,
 		Locale:     v.widget.Locale,
 		Invite:     v.widget.Invite,

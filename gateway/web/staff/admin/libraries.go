@@ -148,7 +148,7 @@ func (p *Pages) OwnLibrary(r *http.Request, who *session.Identity) (*desk.Librar
 func (p *Pages) showLibrary(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, data libraryData, formErr error,
 ) error {
-	data.Shade = cmp.Or(data.Color, defaultWidgetColor)
+	data.Shade = cmp.Or(data.Color, desk.DefaultColor)
 	page := session.Page{Title: data.Name, Section: "/libraries", Data: &data, Err: formErr}
 	return p.Show(w, r, who, "library", page, func(rd desk.Reader) error {
 		data.Confirmed = p.MomentIn(rota.LibraryZone(rd, &data.Library), data.CardConfirmed)

@@ -21,8 +21,6 @@ import (
 	"refdesk/gateway/wording"
 )
 
-const defaultWidgetColor = "#1d5c63"
-
 // widgetData is the template data for the Widget page.
 type widgetData struct {
 	form.Mistake
@@ -91,7 +89,7 @@ func (data *widgetData) load(rd desk.Reader, department string) {
 	data.HasContact = data.CanSave && rd.HasFAQWorkflow()
 
 	data.Widget = rd.Widget(department)
-	data.Color = cmp.Or(data.Color, inheritedColor(rd, department))
+	data.Color = cmp.Or(rd.Color(department), desk.DefaultColor)
 	data.Library = rd.LibraryName(department)
 	if d, err := rd.Department(department); err == nil {
 		data.Heading = d.PatronName()
@@ -104,12 +102,6 @@ func (data *widgetData) load(rd desk.Reader, department string) {
 		encoded := base64.StdEncoding.EncodeToString(logo)
 		data.LogoURL = template.URL("data:" + mediaType + ";base64," + encoded) //nolint:gosec // a raster image
 	}
-}
-
-// inheritedColor returns the colour of a department that has not chosen its own.
-func inheritedColor(rd desk.Reader, department string) string {
-	library := cmp.Or(rd.LibraryOf(department), &desk.Library{})
-	return cmp.Or(library.Color, rd.Setting(desk.ColorSetting), defaultWidgetColor)
 }
 
 func (p *Pages) showWidget(

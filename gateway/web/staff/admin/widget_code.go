@@ -47,7 +47,7 @@ func attributeEmbedCodes(baseURL string, w desk.Widget) embedCodes {
 	}
 
 	department := embedAttribute{"department", w.Department, ""}
-	color := embedAttribute{"color", w.Color, defaultWidgetColor}
+	color := embedAttribute{"color", w.Color, desk.DefaultColor}
 	language := embedAttribute{"locale", w.Locale, ""}
 	button := scriptTag(baseURL+"/widget.js", []embedAttribute{
 		department,

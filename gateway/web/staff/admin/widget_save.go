@@ -34,7 +34,7 @@ func (p *Pages) SaveWidget(w http.ResponseWriter, r *http.Request, who *session.
 	var inherited string
 	err := p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
 		cmd.Widget = rd.Widget(department)
-		inherited = inheritedColor(rd, department)
+		inherited = cmp.Or(rd.InheritedColor(department), desk.DefaultColor)
 		return nil
 	})
 	if err != nil {
