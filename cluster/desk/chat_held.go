@@ -183,8 +183,8 @@ func (x *SendHeld) apply(s *state) (Reply, error) {
 	return s.addStaffLine(&PostLine{Chat: x.Chat, ID: t.ID, Text: t.Text, Holding: x.Holding})
 }
 
-// heldDropped is the Value of the TextHeld event for a discarded text.
-const heldDropped = "dropped"
+// HeldDropped is the Value of the TextHeld event for a text that was edited or discarded.
+const HeldDropped = "dropped"
 
 // DropHeld discards the actor's held text for a chat, if there is one.
 type DropHeld struct {
@@ -203,5 +203,5 @@ func (x *DropHeld) apply(s *state) (Reply, error) {
 	}
 
 	remove(s, t)
-	return s.emitTo(t.Account, Event{Kind: TextHeld, Chat: x.Chat, Staff: t.Account, Value: heldDropped}), nil
+	return s.emitTo(t.Account, Event{Kind: TextHeld, Chat: x.Chat, Staff: t.Account, Value: HeldDropped}), nil
 }

@@ -9,9 +9,6 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// valueDropped is the Value of the TextHeld event for a text that was edited or discarded.
-const valueDropped = "dropped"
-
 // heldText is one of the user's held messages, in any chat. The page keeps a copy, so that it can
 // quote the message after the desk has deleted it.
 type heldText struct {
@@ -30,7 +27,7 @@ func (feed *eventFeed) handleTextHeld(ctx context.Context, e desk.Event) error {
 	}
 
 	feed.heldStale = true
-	if e.Value != valueDropped {
+	if e.Value != desk.HeldDropped {
 		return nil
 	}
 	return feed.client.conn.Write(ctx, serverFrame{Type: "dropped", Seq: e.Seq, Chat: e.Chat})
