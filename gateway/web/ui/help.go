@@ -38,6 +38,7 @@ func (h HelpShell) URL(path string, pairs ...string) string {
 type AskPanel struct {
 	Department string // slug; "" omits the whole panel
 	Heading    string
+	ButtonText string // of the widget; "" = the default
 	Chat       *ChatStatus
 	Form       string // URL of the question form
 	ReplyBy    string // when a question sent now is due, from Frame.Due

@@ -107,3 +107,15 @@ func TestBrowserChatContinuesInHelpCentre(t *testing.T) {
 		})
 	}
 }
+
+func TestBrowserHelpCentreButtonHasSavedText(t *testing.T) {
+	t.Parallel()
+	h := newTestDesk(t, options{})
+	h.change(&desk.SetWidget{Widget: desk.Widget{Department: "reference", Text: `Ask "us"`}})
+	b := newBrowser(t)
+
+	b.Navigate(h.urls[0] + "/faq")
+	b.until(`d.readyState === "complete" && !button`)
+	b.run(`$("[data-chat]").click()`)
+	b.until(`button?.textContent.includes('Ask "us"')`)
+}

@@ -63,6 +63,7 @@ func (s *Service) askPanel(rd desk.Reader, f ui.Frame, v departmentView) (ui.Ask
 	panel := ui.AskPanel{
 		Department: d.ID,
 		Heading:    f.T["faq.ask"],
+		ButtonText: v.widget.Text,
 		SMS:        ui.SMSNumber(v.SMS),
 		Form:       contactURL(f, v.questionPath()),
 		Email:      v.widget.Email,
