@@ -59,6 +59,7 @@ func TestSettingsSearch(t *testing.T) {
 	for words, want := range map[string]string{
 		"Holidays": "/departments", "opening hours": "/departments", "two factor": "/people#step", "GDPR": "/erase", "helpline": "/urgent#contacts", "teams": "/webhooks",
 		"patron directory": "/import/faqs",
+		"signature":        "/departments",
 		"greeting":         "/departments", "offline": "/departments", "goodbye": "/departments", "footer": "/departments",
 		"Show until": "/departments", "When nobody answers": "/departments", "After a chat": "/departments", "Form introduction": "/departments",
 		"After a question is sent": "/departments", "Show these names to patrons": "/departments", "Years to keep transcripts": "/details",

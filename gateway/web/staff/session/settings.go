@@ -42,7 +42,7 @@ func settingGroups() []settingGroup {
 				"closed time zone notice outage partner service co-operative queue answer response target sla overdue quote " +
 					"read scale pre-chat questions topics locations routing fallback close answered tickets automatically " +
 					"welcome message when offline show until when nobody answers waiting after a chat goodbye survey form introduction " +
-					"after a question is sent thank you receipt acknowledgement email footer show these names",
+					"after a question is sent thank you receipt acknowledgement email footer signature show these names",
 			},
 			{"/widget", "Widget", "Appearance, embed code and allowed websites", lead, "chat button text title heading colour color language embed logo invitation proactive inline libguides"},
 			{"/mail-accounts", "Mail accounts", "The mailboxes that tickets come from", admin, "email imap smtp microsoft google gmail outlook"},
