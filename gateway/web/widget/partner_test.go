@@ -3,6 +3,7 @@
 package widget
 
 import (
+	"strings"
 	"testing"
 
 	"refdesk/cluster/desk"
@@ -31,8 +32,11 @@ func TestPagesWhenChatCloses(t *testing.T) {
 	h.as("ana", &desk.SetDuty{})
 	h.forgetDepartments()
 	for _, path := range []string{"/faq?q=maps", "/form/reference", "/chat/reference?q=maps"} {
-		assertFormPage(t, h.navigate(get, path), 200,
-			"The catalogue is down.", "Back at nine.", `href="`+partnerURL+`" target="_blank" rel="noopener noreferrer"`)
+		got := h.navigate(get, path)
+		assertFormPage(t, got, 200, "The catalogue is down.", `href="`+partnerURL+`" target="_blank" rel="noopener noreferrer"`)
+		if _, below, _ := strings.Cut(string(got.body), "The catalogue is down."); !strings.Contains(below, "Back at nine.") {
+			t.Errorf("%s: got no offline message below the outage notice", path)
+		}
 	}
 
 	assertPageOmits(t, h.navigate(get, "/form/reference"), "Chat is closed")
