@@ -162,7 +162,9 @@ func TestBrowserOwnTexts(t *testing.T) {
 	b.write("#email", "mia@patron.example")
 	b.write("#question", "And the globes?")
 	b.run(`$("#start").requestSubmit()`)
-	b.until(shown("asked-text") + " && " + shown("receipt-text"))
+	b.until(shown("asked-text") + " && " + shown("receipt-text") + " && !" + shown("notice"))
+	b.run(`$("#asked-more").click()`)
+	b.until(shown("notice"))
 }
 
 // The viewport is the widget's size on a laptop.
