@@ -136,3 +136,35 @@ func TestBrowserSuggestionsByKeyboard(t *testing.T) {
 	s.Run(`$("#review [accesskey=x]").click()`)
 	s.WaitFor(`$("#position")?.textContent === "Nothing to review" && $(".receipt [accesskey=z]")`)
 }
+
+func TestBrowserDraftFromSuggestionNeedsConfirmation(t *testing.T) {
+	v := stafftest.NewLive(t, withFAQSearch("renew"))
+	addSuggestions(v.Library)
+	s := stafftest.NewScreen(t, v)
+	s.SignIn("lena")
+	s.Open("/faq-suggestions?at=")
+	s.WaitFor(`document.readyState === "complete" && document.activeElement.id === "phrasing"`)
+
+	s.Run(`window.asked = [], window.confirm = (text) => (asked.push(text), false)`)
+	s.Click("#review [value=draft]")
+	s.WaitFor(`window.asked?.length === 1 && asked[0].includes("May I keep it another month?") && document.activeElement.id === "phrasing"`)
+
+	// With no FAQ selected, Enter starts a draft too.
+	s.Run(`$(".target input:checked").checked = false`)
+	s.Press("\r")
+	s.WaitFor(`window.asked?.length === 2`)
+
+	s.Run(`window.confirm = () => true`)
+	s.Press("\r")
+	s.WaitFor(`$("#receipt")?.textContent.startsWith("Started the draft")`)
+
+	// A search is not a conversation.
+	s.Open("/faq-suggestions?source=searches&at=")
+	s.WaitFor(`document.readyState === "complete" && document.activeElement.value === "lockers"`)
+	s.Run(`window.confirm = () => false`)
+	s.Click("#review [value=draft]")
+	s.WaitFor(`$("#position")?.textContent === "Nothing to review"`)
+	if got := readFAQ(v.Library, "lockers").State; got != desk.FAQDraft {
+		t.Errorf("got state %q, want a draft", got)
+	}
+}

@@ -30,6 +30,15 @@ export function watchSuggestions(): void {
       event.preventDefault();
       replace.focus();
     }
+
+    const startsDraft: boolean = adding
+      ? !form.querySelector(".target input:checked")
+      : event.submitter?.getAttribute("value") === "draft";
+    const question: string | undefined = form.dataset["confirmDraft"];
+    if (startsDraft && question && !confirm(`${question}\n\n${phrasing.value}`)) {
+      event.preventDefault();
+      phrasing.focus();
+    }
   });
 }
 
