@@ -34,6 +34,7 @@ func TestViewerSeesStatistics(t *testing.T) {
 	}})
 
 	l.Do("lena", &desk.SetFAQ{FAQ: desk.FAQ{Slug: "draft", Question: "Unsaid?", Answer: "No.", State: desk.FAQDraft}})
+	l.Do("lena", &desk.SetFAQ{FAQ: desk.FAQ{Slug: "alarm", Question: "Alarm code?", Answer: "Ask Lena.", State: desk.FAQStaffOnly}})
 	l.Do("", &desk.CountFAQViews{Slug: "borrow", Views: 3})
 	l.Do("", &desk.CountFAQMiss{Query: "3d printer"})
 	p := l.As("vera").Get("/figures")

@@ -197,8 +197,10 @@ func (p *Pages) readDepartments(rd desk.Reader, data *statsData) error {
 
 func (data *statsData) readFAQs(rd desk.Reader) {
 	for _, q := range rd.FAQs() {
-		if q.State != desk.FAQPublished {
+		if q.State == desk.FAQDraft {
 			data.Drafts++
+		}
+		if q.State != desk.FAQPublished {
 			continue
 		}
 		data.Published++
