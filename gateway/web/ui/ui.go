@@ -66,9 +66,7 @@ func parse() (*Pages, error) {
 		return nil, err
 	}
 
-	funcs := template.FuncMap{
-		"asset": p.asset, "linked": locale.SplitLinks, "message": messageHTML, "phones": isolatePhones, "icon": icon, "dict": dict,
-	}
+	funcs := template.FuncMap{"asset": p.asset, "message": messageHTML, "icon": icon, "dict": dict}
 	p.templates, err = template.New("").Funcs(funcs).ParseFS(files, "templates/*.html", staffDir+"/icons.part.html")
 	if err != nil {
 		return nil, fmt.Errorf("parse page templates: %w", err)
@@ -136,7 +134,8 @@ func (p *Pages) loadAssets() error {
 	return nil
 }
 
-// messageHTML renders a chat message with its links.
+// messageHTML renders a chat message, or a library's own text, with its links. They open in a new
+// tab, because the page may be in a frame or hold a question that is not sent yet.
 func messageHTML(text string) template.HTML {
 	return template.HTML(locale.MessageHTML(text, false, nil)) //nolint:gosec // MessageHTML escapes the text
 }

@@ -57,6 +57,15 @@ func TestOnlyTheOutageIsAWarning(t *testing.T) {
 	assertPageOmits(t, h.navigate(get, "/faq"), "help-notice")
 }
 
+func TestOwnTextsLinkAddressesWithoutScheme(t *testing.T) {
+	h := newTestDesk(t, options{})
+	h.changeReference(func(d *desk.Department) { d.Notice = "See www.library.example/help." })
+
+	for _, path := range []string{"/faq", "/form/reference"} {
+		assertFormPage(t, h.navigate(get, path), 200, `<a href="https://www.library.example/help" dir="ltr" target="_blank"`)
+	}
+}
+
 func TestFormIntroductionAndReceipts(t *testing.T) {
 	h := newTestDesk(t, options{})
 	h.changeReference(addTexts)
