@@ -41,3 +41,32 @@ func TestOwnTextsReachPatrons(t *testing.T) {
 		return strings.Contains(page, "Name the sheet.") && !strings.Contains(page, "The scanner is broken.")
 	})
 }
+
+func TestOlderCLIKeepsEveryNewDepartmentField(t *testing.T) {
+	t.Parallel()
+	d := newAgingDesk(t)
+	d.setUpLibrary()
+	want := desk.Department{
+		ID:             "maps",
+		Name:           "Maps",
+		ShowsDayNames:  true,
+		UnansweredText: "Call us.",
+		AfterChatText:  "Goodbye!",
+		FormIntro:      "Name the sheet.",
+		ReceiptText:    "Thank you.",
+		EmailFooter:    "Map Room, second floor",
+	}
+	d.admin("department add", desk.Department{ID: "maps", Name: "Maps"})
+	d.admin("department set", want)
+	d.admin("department set", map[string]any{"ID": "maps", "Name": "Map Room"})
+
+	page := d.staffPage("/departments/maps", nil)
+	for _, text := range want.Texts() {
+		if !strings.Contains(page, *text.Text) {
+			t.Errorf("%s is lost, want %q", text.Field, *text.Text)
+		}
+	}
+	if !strings.Contains(page, `name="day_names" value="1" checked`) {
+		t.Error("the names of holidays are not shown")
+	}
+}
