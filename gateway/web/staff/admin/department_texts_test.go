@@ -42,6 +42,10 @@ func TestLeadWritesTexts(t *testing.T) {
 	assertSaved(lena.PostAndFollow(referencePath, referenceForm(append(texts, "day_names_shown", "1", "day_names", "1")...)...))
 	assertSaved(lena.PostAndFollow(referencePath, referenceForm()...)) // a form that lacks the fields
 
+	if strings.Contains(lena.PostAndFollow(referencePath, referenceForm("day_names_shown", "1")...).Body, ticked) {
+		t.Error("the names of holidays are still shown after the box was unticked")
+	}
+
 	lena.Post(referencePath, referenceForm("email_footer", strings.Repeat("x", desk.MaxNotice+1))...).
 		AssertContains(t, http.StatusUnprocessableEntity, "at most 1,000 characters")
 }

@@ -4,6 +4,7 @@ package admin_test
 
 import (
 	"net/http"
+	"strings"
 	"testing"
 
 	"refdesk/cluster/desk"
@@ -59,7 +60,16 @@ func TestShorterTranscriptPeriodIsConfirmed(t *testing.T) {
 	assertAsks(10, "/settings/"+years, "usual", "1")
 	rosa.Post("/details", years, "0").AssertContains(t, http.StatusUnprocessableEntity, "from 1 to 100")
 
-	rosa.PostAndFollow("/details", years, "3", desk.NameSetting, "Harbour", "confirmed", "3")
+	question := rosa.Post("/details", years, "3", desk.NameSetting, "Harbour")
+	if !strings.Contains(question.Body, `name="confirmed" value="3"`) {
+		t.Errorf("got %s, want a button that confirms 3 years", question.Body)
+	}
+
+	answer := []string{"confirmed", "3"}
+	for _, field := range []string{"seen", years, desk.NameSetting} {
+		answer = append(answer, field, question.Value(field))
+	}
+	rosa.PostAndFollow("/details", answer...)
 	assertDetail(t, rosa, years, "3")
 	assertDetail(t, rosa, desk.NameSetting, "Harbour")
 	rosa.PostAndFollow("/details", years, "")

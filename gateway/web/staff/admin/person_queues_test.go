@@ -33,6 +33,10 @@ func TestAdminChoosesAColleaguesEmailNotifications(t *testing.T) {
 		AssertContains(t, http.StatusOK, "Choose only active departments")
 	rosa.PostAndFollow(action, "key", "queues-002", "department", "reference").
 		AssertContains(t, http.StatusOK, "Email notifications saved for Eli Marsh.")
+	_, queues, _ := strings.Cut(rosa.Get("/people/eli").Body, action)
+	if !strings.Contains(queues, `value="reference" checked`) {
+		t.Errorf("got %s, want Eli's choice ticked", queues)
+	}
 
 	l.Read(func(rd desk.Reader) error {
 		for account, want := range map[string]bool{"eli": true, "rosa": false} {

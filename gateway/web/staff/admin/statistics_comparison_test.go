@@ -59,6 +59,8 @@ func TestCountsAreNotComparedWithAPeriodBeforeRecordsBegin(t *testing.T) {
 
 func TestUnfinishedPeriodIsExplainedAboveTheHeadlines(t *testing.T) {
 	l := stafftest.NewLibrary(t)
+	l.OpenTicket("Atlases", "mia@example.org")
+	l.AdvanceClock(100 * 24 * time.Hour) // so that the records cover the earlier period
 	l.OpenTicket("Maps", "nora@example.org")
 
 	above, _, _ := strings.Cut(l.As("lena").Get("/figures").Body, "stats-headlines")
