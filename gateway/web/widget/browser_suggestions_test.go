@@ -118,6 +118,18 @@ func TestBrowserReservesSuggestionRowOnTouchScreens(t *testing.T) {
 	b.until(`$("#suggested").offsetHeight === 0 && $("#suggested").nextElementSibling === $("#start-footer")`)
 }
 
+func TestBrowserPreviewIsTheAnswersOpening(t *testing.T) {
+	t.Parallel()
+	h := newTestDesk(t, options{faqs: &index{good: true, hits: []FAQHit{{Slug: "card", Snippet: "away by chat", Score: 1}}}})
+	h.publish(desk.FAQ{Slug: "card", Question: "Lost card?", Answer: "Tell us straight away by chat."})
+	b := newBrowser(t)
+	b.Navigate(h.urls[0] + "/chat/reference")
+	b.until(`!$("#start").hidden`)
+
+	b.write("#question", "lost card")
+	b.until(`$(".faq-preview")?.innerText === "Tell us straight away by chat."`)
+}
+
 func TestBrowserReadsSuggestionWhileWaiting(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{})

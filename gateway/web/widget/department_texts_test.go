@@ -49,6 +49,7 @@ func TestOnlyTheOutageIsAWarning(t *testing.T) {
 		if text := tag.ReplaceAll(warning.Find(got.body), nil); string(text) != "The catalogue is down." {
 			t.Errorf("%s: warning = %q, want only the outage", path, text)
 		}
+		assertPageOmits(t, got, "down.\nWelcome!")
 	}
 	assertFormPage(t, h.call(get, apiPath+"/departments", "", nil), 200,
 		`"notice":"The catalogue is down.\nWelcome!","outage":"The catalogue is down.","message":"Welcome!"`)
@@ -111,6 +112,25 @@ func TestHolidayNamesNeedConsent(t *testing.T) {
 	assertPageOmits(t, got, "Closed today")
 }
 
+func TestBrowserHolidayNameFollowsConsent(t *testing.T) {
+	t.Parallel()
+	b := newBrowser(t)
+	h := newTestDesk(t, options{})
+	h.changeReference(func(d *desk.Department) { d.Hours = rota.Always() })
+	h.mustAdmin(
+		&desk.SetSpecialHours{Department: "reference", Text: "1 Jan - 31 Dec Stocktaking"},
+		&desk.SetCalendar{Calendar: desk.Calendar{Department: "reference"}},
+	)
+
+	b.Navigate(h.urls[0] + "/chat/reference")
+	b.until(`!$("#start").hidden`)
+
+	h.changeReference(func(d *desk.Department) { d.ShowsDayNames = true })
+	b.until(`$("#holiday").checkVisibility() && $("#holiday-name").innerText === "Stocktaking"`)
+	h.changeReference(func(d *desk.Department) { d.ShowsDayNames = false })
+	b.until(`!$("#holiday").checkVisibility()`)
+}
+
 func TestWebsiteAndPrivacyStatement(t *testing.T) {
 	h := newConsortium(t)
 	assertPageOmits(t, h.navigate(get, "/form/reference"), "Privacy statement")
@@ -131,6 +151,11 @@ func TestWebsiteAndPrivacyStatement(t *testing.T) {
 		assertPageOmits(t, got, "valley.example")
 		assertPageOmits(t, h.navigate(get, page+"south"), "valley.example", ">Privacy statement<")
 	}
+
+	// The page for the whole desk keeps the desk's statement, even if the default department is a library's.
+	north.Departments = append(north.Departments, "reference")
+	h.mustAdmin(&desk.SetLibrary{Library: north})
+	assertFormPage(t, h.navigate(get, "/privacy"), 200, `href="https://valley.example/privacy"`)
 }
 
 func TestBrowserOwnTexts(t *testing.T) {
