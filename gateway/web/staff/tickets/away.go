@@ -144,7 +144,7 @@ func (p *Pages) SetAway(w http.ResponseWriter, r *http.Request, who *session.Ide
 		path += "?for=" + url.QueryEscape(member.Account)
 	}
 
-	message := "Saved."
+	message := "Saved. Without a return date, only days off on the rota count as out of office."
 	if r.PostFormValue("back-now") != "" {
 		message = ended
 	} else if r.PostFormValue("date") != "" {

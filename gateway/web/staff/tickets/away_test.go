@@ -36,6 +36,9 @@ func TestLeadSetsAColleaguesOutOfOffice(t *testing.T) {
 	assertMarkup(lena.Get("/settings?q=leave"), `href="/away#colleagues"`)
 	assertMarkup(lena.Get("/away"), `href="/away?for=ana"`)
 	assertMarkup(lena.Post("/away?for=ana", "key", "away-0001", "date", "2020-01-01"), `action="/away?for=ana"`, "Choose a date")
+	assertMarkup(lena.PostAndFollow("/away?for=ana", "key", "away-0004", "deputy", "ben"), "Without a return date")
+	assertAssignee("ana")
+
 	assertMarkup(lena.PostAndFollow("/away?for=ana", "key", "away-0002", "date", "2026-09-21", "deputy", "ben"),
 		"Ana Lima is back on Monday, 21 September.<", `value="2026-09-21"`, `value="ben" selected`, "shifts stay on the")
 	assertAssignee("ben")
