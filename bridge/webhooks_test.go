@@ -176,6 +176,7 @@ func TestWebhookIsTestedAtOnce(t *testing.T) {
 		r.desk.Ask("Mia", "mia@patron.example", "Where?")
 	}
 
+	r.desk.Advance(time.Second) // failures count towards the backoff only if the messages are due together
 	r.run()
 	for range maxConsecutiveFailures {
 		l.next(t)
