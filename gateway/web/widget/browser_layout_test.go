@@ -54,12 +54,14 @@ func (f *frameScripter) run(expr string) {
 	f.until(fmt.Sprintf(`d.body.dataset.step === "%d" || (%s, d.body.dataset.step = %[1]d)`, f.step, expr))
 }
 
-// widgetOnAnotherSite starts a desk, and a website with a widget for each department.
+// widgetOnAnotherSite starts a desk, and a website with a widget for each department. Its pages
+// forget that the panel was open, or it could open by itself before the click, which then closes it.
 func widgetOnAnotherSite(t *testing.T, b layoutBrowser) (*testDesk, chatDriver) {
 	t.Helper()
 	site := newWebsite(t, true)
 	for _, department := range []string{"reference", "digital"} {
 		site.pages["/"+department] = plainPage + `<script>` + keepSlowFrame + `
+			sessionStorage.clear();
 			addEventListener("message", (m) => window[m.data.type] = true)</script>
 			<script src="` + site.crossSiteDesk() + `/widget.js" data-department="` + department + `"></script>`
 	}
