@@ -57,6 +57,13 @@ func TestClusterOutlivesItsCertificates(t *testing.T) {
 	removed := r.Nodes[1]
 	r.removeDead(1)
 	r.voters(0, "n0", "n2", "n3")
+
+	// Raft's leader makes one last attempt to replicate to a removed node. A node that started in
+	// time for it would leave by itself, before its peers could refuse it.
+	leader = r.leader()
+	r.kill(leader)
+	r.restart(leader)
+	r.voters(0, "n0", "n2", "n3")
 	if code, _, errs := refdesk(t, removed.Start[1:]...); code != 1 || !strings.Contains(errs, "was removed from the cluster") {
 		t.Errorf("starting a removed node: got exit %d, %s; want a refusal", code, errs)
 	}
