@@ -120,13 +120,13 @@ func (r Reader) Widget(department string) Widget {
 	return *loadOr(r.src, &Widget{Department: department, Offset: DefaultWidgetOffset})
 }
 
-// Color returns a department's own colour, or else its InheritedColor. It is public.
+// Color returns a department's own colour, or else its InheritedColor. It needs no permission.
 func (r Reader) Color(department string) string {
 	return cmp.Or(r.Widget(department).Color, r.InheritedColor(department))
 }
 
-// InheritedColor returns the colour of a department's library, or else the desk's, or "" for
-// DefaultColor. It is public.
+// InheritedColor returns the colour of a department's library, or else the desk's. If neither is
+// set, it returns "", which stands for DefaultColor. It needs no permission.
 func (r Reader) InheritedColor(department string) string {
 	library := cmp.Or(libraryOf(r.src, department), &Library{})
 	return cmp.Or(library.Color, r.Setting(ColorSetting))

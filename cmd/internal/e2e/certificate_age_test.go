@@ -58,8 +58,8 @@ func TestClusterOutlivesItsCertificates(t *testing.T) {
 	r.removeDead(1)
 	r.voters(0, "n0", "n2", "n3")
 
-	// Raft's leader makes one last attempt to replicate to a removed node. A node that started in
-	// time for it would leave by itself, before its peers could refuse it.
+	// Restart the leader to cancel its last attempt to replicate to the removed node. If that
+	// attempt succeeded, the node would stop cleanly before its peers could refuse it.
 	leader = r.leader()
 	r.kill(leader)
 	r.restart(leader)

@@ -55,7 +55,8 @@ func (f *frameScripter) run(expr string) {
 }
 
 // widgetOnAnotherSite starts a desk, and a website with a widget for each department. Its pages
-// forget that the panel was open, or it could open by itself before the click, which then closes it.
+// clear sessionStorage. Otherwise the widget could reopen its panel on load, and the test's click
+// would close it.
 func widgetOnAnotherSite(t *testing.T, b layoutBrowser) (*testDesk, chatDriver) {
 	t.Helper()
 	site := newWebsite(t, true)

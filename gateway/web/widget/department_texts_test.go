@@ -152,7 +152,7 @@ func TestWebsiteAndPrivacyStatement(t *testing.T) {
 		assertPageOmits(t, h.navigate(get, page+"south"), "valley.example", ">Privacy statement<")
 	}
 
-	// The page for the whole desk keeps the desk's statement, even if the default department is a library's.
+	// /privacy links to the desk's privacy statement, even if the default department belongs to a library.
 	north.Departments = append(north.Departments, "reference")
 	h.mustAdmin(&desk.SetLibrary{Library: north})
 	assertFormPage(t, h.navigate(get, "/privacy"), 200, `href="https://valley.example/privacy"`)
