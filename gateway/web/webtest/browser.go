@@ -24,6 +24,9 @@ import (
 	"refdesk/cluster/testenv"
 )
 
+// evaluateTimeout limits the wait for a script's result. A page that navigates away may never answer.
+const evaluateTimeout = 5 * time.Second
+
 // Browser is a tab of 1280 × 800 pixels in a headless Chromium, with its own cookies and storage.
 // It is closed when the test ends.
 type Browser struct {
@@ -194,6 +197,8 @@ func (b *Browser) run(steps ...chromedp.Action[chromedp.Void]) error {
 // Click clicks an element with the mouse, retrying if the page replaces the element meanwhile.
 func (b *Browser) Click(selector string) {
 	b.t.Helper()
+	b.waitForMenu(selector)
+
 	for {
 		err := b.run(chromedp.Click(chromedp.CSS(selector)))
 		if err == nil {
@@ -203,6 +208,29 @@ func (b *Browser) Click(selector string) {
 			b.t.Fatalf("browser: click %s: %v", selector, err)
 		}
 	}
+}
+
+// waitForMenu waits until the menu that contains an element, if any, has been placed. The page does
+// that on the toggle event, and measures the menu off screen first. If the event fires while
+// chromedp locates the element, DevTools can report that off-screen position.
+func (b *Browser) waitForMenu(selector string) {
+	// Toggle events fire in order, so that of a new element follows all pending ones.
+	const script = `document.querySelector(%q)?.closest(".dropdown-box") && new Promise((done) =>
+		Object.assign(document.createElement("details"), {ontoggle: () => done(), open: true}))`
+
+	ctx, cancel := context.WithTimeout(b.Ctx, evaluateTimeout)
+	defer cancel()
+
+	// This fails harmlessly if the page is navigating.
+	_ = chromedp.Do(ctx, chromedp.Evaluate[chromedp.Void](fmt.Sprintf(script, selector), chromedp.EvalAwaitPromise))
+}
+
+// WaitForFrame waits until the page has rendered a frame. Resize events and observers run only then,
+// although scripts can read a new window size earlier.
+func (b *Browser) WaitForFrame() {
+	b.t.Helper()
+	b.Do(chromedp.Evaluate[chromedp.Void](
+		`new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))`, chromedp.EvalAwaitPromise))
 }
 
 // Until waits until a JavaScript expression is true, and returns the last failure on timeout.
@@ -224,7 +252,7 @@ func (b *Browser) waitTrue(expr string, options ...chromedp.EvaluateOption) erro
 		look();
 	}))()`
 
-	ctx, cancel := context.WithTimeout(b.Ctx, 5*time.Second) // a page that navigates away may never answer
+	ctx, cancel := context.WithTimeout(b.Ctx, evaluateTimeout)
 	defer cancel()
 
 	options = append(options, chromedp.EvalAwaitPromise)

@@ -109,6 +109,7 @@ func TestBrowserReservesSuggestionRowOnTouchScreens(t *testing.T) {
 	b.Do(chromedp.EmulateViewport(390, 664, chromedp.EmulateTouch, chromedp.EmulateMobile))
 	b.run(`$("#start").before("We are moving. ".repeat(30)), $("#question").focus()`)
 	b.until(`innerHeight === 664 && ` + inSight("#question"))
+	b.WaitForFrame() // or the page would see no change from the earlier 350 px
 	b.Do(chromedp.EmulateViewport(390, 350, chromedp.EmulateTouch, chromedp.EmulateMobile))
 	b.write("#question", "books")
 	b.until(`innerHeight === 350 && $("#suggested li") && ` + inSight("#question, #suggested summary"))

@@ -229,8 +229,8 @@ func (s *Screen) checkPhoneAndLaptop(state string, phoneWidth int64) {
 // Resize changes the window, and waits until the page has followed.
 func (s *Screen) Resize(width, height int64) {
 	s.T.Helper()
-	s.Do(chromedp.EmulateViewport(width, height), chromedp.Evaluate[chromedp.Void](
-		`new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))`, chromedp.EvalAwaitPromise))
+	s.Do(chromedp.EmulateViewport(width, height))
+	s.WaitForFrame()
 }
 
 // Check runs axe and the layout checks at the current window size.
