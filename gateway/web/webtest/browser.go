@@ -214,7 +214,7 @@ func (b *Browser) Click(selector string) {
 // that on the toggle event, and measures the menu off screen first. If the event fires while
 // chromedp locates the element, DevTools can report that off-screen position.
 func (b *Browser) waitForMenu(selector string) {
-	// Toggle events fire in order, so that of a new element follows all pending ones.
+	// Toggle events fire in order. When the one for a new element fires, all pending ones have run.
 	const script = `document.querySelector(%q)?.closest(".dropdown-box") && new Promise((done) =>
 		Object.assign(document.createElement("details"), {ontoggle: () => done(), open: true}))`
 
