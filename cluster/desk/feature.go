@@ -902,7 +902,7 @@ const (
 	featureHeldMailNotices feature = level14
 )
 
-// Level 15 is not released yet, so new features go here.
+// Features of level 15.
 const (
 	// featurePatronTexts adds a department's texts for patrons, the end of its outage notice, the
 	// names of its special days, and Library.PrivacyURL.

@@ -35,8 +35,9 @@ const (
 	EleventhRelease   = "ff5cbf16790fde5fcf2e01f4c2cbd83b03f0a02d" // 0.11.0
 	TwelfthRelease    = "6b16aa6b9c6b67a86082934e296b8a9fe48bcffc" // 0.12.0
 	ThirteenthRelease = "32034c9328de7c90d794c5081a9c3ca417593a67" // 0.13.0
+	FourteenthRelease = "b0a0db87deb04f7ef934f5feff5f3e78da74c863" // 0.14.0
 
-	LastRelease = ThirteenthRelease
+	LastRelease = FourteenthRelease
 )
 
 // Release is a version from which desks must be able to upgrade.
@@ -61,6 +62,7 @@ func Releases() []Release {
 		{EleventhRelease, 12},
 		{TwelfthRelease, 13},
 		{ThirteenthRelease, 14},
+		{FourteenthRelease, 15},
 	}
 }
 
