@@ -76,11 +76,14 @@ export function isSourceCode(body: Element): boolean {
   return true;
 }
 
+/** Reports whether neither an element nor any of its ancestors was hidden. */
+export function isVisible(element: Element | null): boolean {
+  return element === null || (!isHidden(element) && isVisible(element.parentElement));
+}
+
 /** Reports whether an image was visible, and more than a tracking pixel. */
 export function isShownPicture(image: HTMLImageElement): boolean {
-  const isShown = (element: Element | null): boolean =>
-    element === null || (!isHidden(element) && isShown(element.parentElement));
-  return isShown(image) && !/^[01]$/.test(image.getAttribute("width") ?? "");
+  return isVisible(image) && !/^[01]$/.test(image.getAttribute("width") ?? "");
 }
 
 function letters(text: string): string {

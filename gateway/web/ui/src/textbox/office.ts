@@ -7,17 +7,34 @@ import { marker, setMarker } from "./listmarker";
 
 // A del element that names no author or date is ordinary struck-through text.
 const deletions = 'del[cite], del[datetime], [class*="msoDel" i], [class*="TrackChangeTextDeletion" i]';
-const comments = '[class*="msocom" i]'; // MsoCommentReference, MsoCommentText, msocomanchor and others
+
+// Webmail drops the mso- styles, and puts a prefix before classes and link targets.
+const commentParts = '[class*="msocomtxt" i], [class*="msocomanchor" i], [href*="_msocom_"]';
+const backLinks = '[class*="msocomoff" i], [href*="_msoanchor_"]';
+const commentMark = /^\[[^\]]*[^\d\s]\d+\]$/; // the author's initials and a number, as in [AL1]
+
+/** Returns the comments and their marks. Their styles alone prove nothing, because body text can have them too. */
+function findComments(body: HTMLElement): Element[] {
+  const select = (selector: string): Element[] => [...body.querySelectorAll(selector)];
+  const isDeclared = (element: Element): boolean =>
+    style(element, "mso-element|mso-special-character").startsWith("comment");
+  const isMark = (element: Element): boolean => commentMark.test(element.textContent?.trim() ?? "");
+
+  // Comments come last, and each starts with a link back to its mark.
+  const paragraphs = select('[class*="MsoCommentText" i]');
+  const first = paragraphs.findIndex((paragraph: Element): boolean => paragraph.querySelector(backLinks) !== null);
+
+  return [
+    ...select(`${commentParts}, ${backLinks}`),
+    ...select("[style]").filter(isDeclared),
+    ...select('[class*="MsoCommentReference" i]').filter(isMark),
+    ...(first < 0 ? [] : paragraphs.slice(first)),
+  ];
+}
 
 /** Removes tracked deletions and comments, and reports whether there were any. */
 export function removeRevisions(body: HTMLElement): boolean {
-  const isComment = (element: Element): boolean =>
-    style(element, "mso-element|mso-special-character").startsWith("comment");
-
-  const found = [
-    ...body.querySelectorAll(`${deletions}, ${comments}`),
-    ...[...body.querySelectorAll("[style]")].filter(isComment),
-  ];
+  const found = [...body.querySelectorAll(deletions), ...findComments(body)];
   for (const element of found) element.remove();
   return found.length > 0;
 }
@@ -37,6 +54,7 @@ function takeMarker(paragraph: Element): string {
 
   const number = /^\(?(\d+)[.)]?$/.exec(label)?.[1];
   if (number) return `${number}.`;
+  if (/\p{Nd}/u.test(label)) return label; // "Step 2:" or "[2]"
   return /^\(?[\p{L}\p{N}]+[.)-][\p{L}\p{N}.]*$/u.test(label) ? label : "-"; // a bullet can be any letter of a symbol font
 }
 

@@ -3,7 +3,10 @@
 // Pasting from a web page or a document. The browser's plain text has neither links nor list numbers.
 
 import { Appearance, isShownPicture, isSourceCode } from "./appearance";
+import { keepNumbers } from "./numbering";
 import { nestLists, removeRevisions } from "./office";
+import { needsCodeBlock } from "./preformatted";
+import { shiftNumbers } from "./superscript";
 import { headingLevels, type Syntax, TextWriter } from "./writer";
 
 export type { Syntax };
@@ -43,15 +46,19 @@ export function convertPaste(clipboard: DataTransfer, syntax: Syntax): Paste {
   nestLists(body);
   const pictures = [...body.querySelectorAll("img")].filter(isShownPicture).length;
 
-  // Source code is pasted as it is, because it may be Markdown.
-  const toMarkdown = syntax === "markdown" && !isSourceCode(body);
+  const appearance = new Appearance(plain);
+  const hadShiftedNumbers = shiftNumbers(body, appearance);
+
+  // Source code is pasted as it is if it may be Markdown.
+  const isCodeBlock = body.querySelector("pre") !== null && needsCodeBlock(plain || (body.textContent ?? ""));
+  const toMarkdown = syntax === "markdown" && (isCodeBlock || !isSourceCode(body));
   const writer = toMarkdown
-    ? new TextWriter(syntax, new Appearance(plain), headingLevels(body))
-    : new TextWriter(syntax === "markdown" ? "formatted" : syntax, new Appearance(plain));
+    ? new TextWriter(syntax, appearance, headingLevels(body))
+    : new TextWriter(syntax === "markdown" ? "formatted" : syntax, appearance);
   writer.visit(body, 0);
 
-  const { text } = writer;
-  const differs =
-    (toMarkdown && text.trim() !== plain.trim()) || writer.droppedHidden || body.querySelector("a[href], li") !== null;
+  const text = toMarkdown ? keepNumbers(writer.text) : writer.text;
+  const plainMisleads = writer.droppedHidden || hadShiftedNumbers || body.querySelector("a[href], li") !== null;
+  const differs = plainMisleads || (toMarkdown && text.trim() !== plain.trim());
   return { text: hadRevisions || (differs && text) ? text : null, pictures };
 }

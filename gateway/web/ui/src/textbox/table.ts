@@ -4,14 +4,29 @@
 
 import { isHidden } from "./appearance";
 
+/** Reports whether a cell holds a list that belongs to a page's layout. */
+function isPageColumn(cell: Element): boolean {
+  if (!cell.querySelector("li")) return false;
+  return Boolean(cell.querySelector("h1, h2, h3, h4, h5, h6") ?? cell.closest("table[role=presentation]"));
+}
+
 /** Reports whether an element is a table of data, as opposed to one that lays out a page. */
 export function isDataTable(element: Element): element is HTMLTableElement {
-  if (!(element instanceof HTMLTableElement) || element.querySelector("table, li")) return false;
+  if (!(element instanceof HTMLTableElement) || element.querySelector("table")) return false;
+  if ([...element.querySelectorAll("td, th")].some(isPageColumn)) return false;
   return element.rows.length > 1 && element.querySelector(":is(td, th):nth-child(2)") !== null;
 }
 
 function isShown(row: HTMLTableRowElement | undefined): boolean {
   return row !== undefined && !isHidden(row) && !isHidden(row.parentElement ?? row);
+}
+
+/** Returns Markdown on one line. A cell cannot hold blocks, so no-break spaces stand for indentation. */
+function cellText(markdown: string): string {
+  return markdown
+    .replace(/^[ \t]+/gm, (indent: string): string => "\u00a0".repeat(indent.length))
+    .replaceAll("|", "\\|")
+    .replace(/\n+/g, "<br>");
 }
 
 /** Returns a table's lines. Markdown cannot merge cells, so their text is repeated. */
@@ -23,7 +38,7 @@ export function tableLines(table: HTMLTableElement, textOf: (cell: Element) => s
       if (isHidden(cell) || !isShown(row)) continue;
       while (grid[y]?.[x] !== undefined) x++;
 
-      const text: string = textOf(cell).replaceAll("|", "\\|").replace(/\n+/g, "<br>");
+      const text: string = cellText(textOf(cell));
       for (const cells of grid.slice(y, y + (cell.rowSpan || grid.length))) {
         for (let i: number = 0; i < cell.colSpan; i++) cells[x + i] = text;
       }

@@ -4,6 +4,7 @@
 
 import { trackContentHeight } from "./grow";
 import { convertPaste, type Syntax } from "./paste";
+import { endsInCodeBlock } from "./preformatted";
 import { UndoHistory } from "./undo";
 
 /** Says in the field's note, which has the ID of the field and "-note", that a paste lost its pictures. */
@@ -22,8 +23,8 @@ function fitBlocks(field: HTMLTextAreaElement, text: string): string {
   const withinLine = /[^\n]$/.test(before) || /^[^\n]/.test(after);
   if (withinLine && !text.includes("\n")) return text.replace(/^#+ /, ""); // words from a heading
 
-  const startsBlock = /^(#+|\|) /.test(text);
-  const endsBlock = /\n *(#+|\||-|\d+\.) .*$/.test(text);
+  const startsBlock = /^(#+ |\| |```)/.test(text);
+  const endsBlock = /\n *((#+|\||-|\d+[.)]) .*|`{3,})$/.test(text);
   const gap = (neighbour: string, newlines: RegExp): string =>
     neighbour.trim() ? "\n\n".slice(newlines.exec(neighbour)?.[0].length) : "";
   return (startsBlock ? gap(before, /\n{0,2}$/) : "") + text + (endsBlock ? gap(after, /^\n{0,2}/) : "");
@@ -34,12 +35,14 @@ export function setUpTextBox(field: HTMLTextAreaElement, syntax = (): Syntax => 
   field.addEventListener("paste", (e: ClipboardEvent): void => {
     if (!e.clipboardData || e.defaultPrevented) return;
 
-    const { text, pictures } = convertPaste(e.clipboardData, syntax());
+    const inCodeBlock = syntax() === "markdown" && endsInCodeBlock(field.value.slice(0, field.selectionStart));
+    const target: Syntax = inCodeBlock ? "plain" : syntax();
+    const { text, pictures } = convertPaste(e.clipboardData, target);
     if (syntax() === "markdown") reportPictures(field, pictures);
     if (text === null) return;
 
     e.preventDefault();
-    replaceRange(field, syntax() === "markdown" ? fitBlocks(field, text) : text);
+    replaceRange(field, target === "markdown" ? fitBlocks(field, text) : text);
   });
   trackContentHeight(field);
   return new UndoHistory(field);

@@ -6,6 +6,7 @@ import { type Appearance, emphasisOf, isHidden } from "./appearance";
 import { bold, type Char, emphasise, isSpace, type Style, toChars } from "./emphasis";
 import { marker } from "./listmarker";
 import { escapeInline, escapeLineStart, markdownLink } from "./markdown";
+import { codeBlockLines, hasLayout } from "./preformatted";
 import { isDataTable, tableLines } from "./table";
 
 /** What a field's text may contain. A formatted reply has Markdown's links, but not its tables or escapes. */
@@ -44,10 +45,12 @@ export class TextWriter {
   droppedHidden = false;
   private readonly chars: Char[] = [];
   private heading: Element | null = null; // in Markdown, the heading that is being written
+  private inline: boolean = false; // the text is a cell or a link's label, where Markdown has no blocks
   private breaks = 0; // line breaks before the next word
   private prefix = ""; // a list marker that waits for its item's first word
   private indent: string = ""; // in Markdown, where the current list item's text starts
   private listIndent: string = ""; // in Markdown, where the current list's markers start
+  private startsList: boolean = false; // in Markdown, the current list has no text yet
   private afterList: boolean = false; // in Markdown, more text would continue a list's last item
 
   /** levels is the result of headingLevels. Without it, headings become bold text. */
@@ -101,6 +104,7 @@ export class TextWriter {
     if (isPhoneLink || /^(https?:\/\/|mailto:)/i.test(href)) this.writeLink(node, href);
     else if (this.syntax === "markdown" && isDataTable(node)) this.writeTable(node);
     else if (this.syntax === "markdown" && node.matches("ol, ul")) this.writeList(node, depth);
+    else if (this.syntax === "markdown" && node.matches("pre")) this.writePreformatted(node, depth);
     else for (const child of node.childNodes) this.visit(child, depth + Number(node.matches("ol, ul")));
 
     if (node.matches("li") || node === this.heading) this.prefix = "";
@@ -121,10 +125,12 @@ export class TextWriter {
       return;
     }
 
-    // Markdown would renumber a list that does not count up, so its markers become text, as letters do.
-    const label: string = item.matches("ol[reversed] > li") ? marker(item).replace(".", "\\.") : marker(item);
+    // Markdown has no lists that count down, so their markers become text, as letters do.
+    const label: string = item.matches("ol[reversed] > li")
+      ? marker(item).replace(".", "\\.")
+      : escapeInline(marker(item));
     const isListMarker: boolean = /^(-|\d+\.)$/.test(label);
-    this.prefix = `${this.listIndent}${label} `;
+    this.prefix = `${this.listIndent}${this.inline && label === "-" ? "•" : label} `;
     this.indent = isListMarker ? " ".repeat(this.prefix.length) : this.listIndent;
     if (isListMarker) this.afterList = false;
   }
@@ -133,6 +139,7 @@ export class TextWriter {
   private writeList(list: Element, depth: number): void {
     const outer: string = this.listIndent;
     this.listIndent = this.indent;
+    this.startsList = true;
     for (const child of list.childNodes) this.visit(child, depth + 1);
 
     this.indent = this.listIndent;
@@ -143,17 +150,42 @@ export class TextWriter {
   private writeTable(table: HTMLTableElement): void {
     if (table.caption) this.visit(table.caption, 0);
 
-    const lines: string[] = tableLines(table, (cell: Element): string => this.textOf(cell));
+    const lines: string[] = tableLines(table, (cell: Element): string => this.indentedTextOf(cell));
     this.breaks = 2;
-    this.write(lines.join(`\n${this.indent}`), true);
+    this.writeBlock(lines);
     this.breaks = 2;
   }
 
-  private textOf(element: Element, syntax: Syntax = this.syntax): string {
+  /** Writes a code block if the spaces matter. Otherwise it writes ordinary lines, which keep links and emphasis. */
+  private writePreformatted(pre: Element, depth: number): void {
+    const text: string = this.indentedTextOf(pre, "plain").replaceAll("\u00a0", " ");
+    if (!hasLayout(text) || this.heading) for (const child of pre.childNodes) this.visit(child, depth);
+    else if (this.inline) this.write(escapeInline(text), true);
+    else this.writeBlock(codeBlockLines(text));
+  }
+
+  private writeBlock(lines: string[]): void {
+    // A block can share its first line with a list marker, but not with a letter that stands for one.
+    if (this.prefix.length > this.indent.length) {
+      this.write(" ", true);
+      this.breaks = 1;
+    }
+    this.write(lines.join(`\n${this.indent}`), true);
+  }
+
+  /** Returns the content of an element, including the indentation of its first line. */
+  private indentedTextOf(element: Element, syntax: Syntax = this.syntax): string {
     const inner = new TextWriter(syntax, this.appearance);
     inner.heading = this.heading;
+    inner.inline = true;
     for (const child of element.childNodes) inner.visit(child, 1);
-    return inner.text.trim();
+
+    this.droppedHidden ||= inner.droppedHidden;
+    return inner.text.trimEnd();
+  }
+
+  private textOf(element: Element, syntax: Syntax = this.syntax): string {
+    return this.indentedTextOf(element, syntax).trimStart();
   }
 
   private writeLink(link: Element, href: string): void {
@@ -180,12 +212,15 @@ export class TextWriter {
     if (!preformatted && (this.breaks > 0 || isSpace(this.chars.at(-1)))) words = words.trimStart();
     if (!words) return;
 
-    if (this.afterList) this.breaks = Math.max(this.breaks, 2);
+    // Directly below text, only the number 1 starts a list.
+    const startsMidway = this.startsList && /^ *(?!1\.)\d+\. $/.test(this.prefix);
+    if (this.afterList || startsMidway) this.breaks = Math.max(this.breaks, 2);
     if (this.breaks > 0) this.prefix ||= this.indent;
     if (this.chars.length > 0 && this.breaks > 0) this.endLine();
     this.append(this.prefix);
     this.append(words, style);
     this.breaks = 0;
+    this.startsList = false;
     this.afterList = false;
     this.prefix = "";
   }

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// Markdown reads only the first number of a list, and counts up from there. A list ends where the
+// punctuation after the numbers changes, so "1. 2. 6) 7)" is shown as 1, 2, 6, 7.
+
+import { fenceAfter } from "./preformatted";
+
+interface Item {
+  textColumn: number;
+  number: number | null; // null for a bullet
+  delimiter: string;
+}
+
+const listMarker = /^(?:-|(\d{1,9})([.)])) /;
+
+/** Follows the list items that are open from line to line. */
+class Lists {
+  private readonly open: Item[] = []; // outermost first
+  private inParagraph: boolean = false;
+
+  /** Returns the next line, with the delimiters that keep its numbers. */
+  rewrite(line: string): string {
+    let column = line.search(/[^ ]/);
+    if (column < 0) {
+      this.inParagraph = false;
+      return line;
+    }
+
+    let depth = this.open.filter((item: Item): boolean => item.textColumn <= column).length;
+    let rewritten = line.slice(0, column);
+    for (let item = this.itemAt(line, column, depth); item; item = this.itemAt(line, column, depth)) {
+      rewritten += `${line.slice(column, item.textColumn - 2)}${item.delimiter} `;
+      this.open.splice(depth, this.open.length, item);
+      this.inParagraph = false;
+      column = item.textColumn;
+      depth++;
+    }
+
+    if (!this.inParagraph) this.open.length = depth;
+    this.inParagraph = !line.startsWith("```", column);
+    return rewritten + line.slice(column);
+  }
+
+  /** Returns the item that starts at a column, within depth other items. */
+  private itemAt(line: string, column: number, depth: number): Item | null {
+    const [marker, digits, delimiter = "-"] = listMarker.exec(line.slice(column)) ?? [];
+    if (!marker) return null;
+
+    const item: Item = { textColumn: column + marker.length, number: digits ? Number(digits) : null, delimiter };
+    if (item.number === null) return item;
+
+    const previous = this.open[depth];
+    if (!previous) return this.inParagraph && item.number !== 1 ? null : item; // only 1 interrupts a paragraph
+    if (previous.number === null) return item;
+
+    const otherDelimiter = previous.delimiter === "." ? ")" : ".";
+    return { ...item, delimiter: item.number === previous.number + 1 ? previous.delimiter : otherDelimiter };
+  }
+}
+
+/** Starts a new list at each item of a TextWriter's Markdown that would otherwise be renumbered. */
+export function keepNumbers(markdown: string): string {
+  const lists = new Lists();
+  let fence = "";
+
+  const lines = markdown.split("\n").map((line: string): string => {
+    const rewritten = fence ? line : lists.rewrite(line);
+    fence = fenceAfter(line, fence);
+    return rewritten;
+  });
+  return lines.join("\n");
+}
