@@ -95,10 +95,13 @@ var (
 	markdownSyntax = regexp.MustCompile(`(?m)\]\((?:\w+:|/)|(?:^|\s)\*\*\pL[^\n]*\S\*\*|^##+ `)
 )
 
-// isMarkdownWithBreaks reports whether text is clearly Markdown, and has no HTML but <br>.
+// listEnd is the comment that Markdown writes between two lists, which would otherwise merge.
+const listEnd = "<!--THE END-->"
+
+// isMarkdownWithBreaks reports whether text is clearly Markdown, and has no HTML but <br> and listEnd.
 func isMarkdownWithBreaks(text string) bool {
-	isMarkdown := delimiterRow.MatchString(text) || markdownSyntax.MatchString(text)
-	return isMarkdown && !IsHTML(breakTag.ReplaceAllString(text, " "))
+	isMarkdown := delimiterRow.MatchString(text) || markdownSyntax.MatchString(text) || strings.Contains(text, listEnd)
+	return isMarkdown && !IsHTML(breakTag.ReplaceAllString(strings.ReplaceAll(text, listEnd, " "), " "))
 }
 
 // escapedBlock matches text that starts with an escaped block element and ends with an escaped tag.

@@ -59,6 +59,8 @@ func TestMarkdown(t *testing.T) {
 		{source: "| a | b |\n|:-|-:|\n| 1<br>2 | 3 |", want: "| a | b |\n|:-|-:|\n| 1<br>2 | 3 |"},
 		{source: "**Hours**<BR/>9-5\n\n- Maps", want: "**Hours**<BR/>9-5\n\n- Maps"},
 		{source: "a|b\n-|-\n<p>c</p>", want: "a|b -|-\n\nc", warning: "Markdown table"},
+		{source: "- a<br>b\n\n<!--THE END-->\n\n- c", want: "- a<br>b\n\n<!--THE END-->\n\n- c"},
+		{source: "<p>a</p><!--THE END--><p>b</p>", want: "a\n\nb"},
 		{source: "one\ntwo<br>three", want: "one two  \nthree"},
 		{source: `Wow!<a href="https://a.example">Q&amp;A</a>`, want: `Wow\![Q&A](https://a.example)`},
 		{source: "<p>请在<em>Nature</em>上查找</p>", want: "请在*Nature*上查找"},
