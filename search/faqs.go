@@ -46,8 +46,8 @@ func DefaultLanguages() (tags []string) {
 	return tags
 }
 
-// NewFAQs returns an empty FAQ search. plain converts Markdown answers to text for excerpts; if it
-// is nil, they are used unchanged.
+// NewFAQs returns an empty FAQ search. plain converts Markdown answers to text for excerpts and
+// the index; if it is nil, they are used unchanged.
 func NewFAQs(plain func(markdown string) string) *FAQs {
 	if plain == nil {
 		plain = func(markdown string) string { return markdown }
@@ -66,19 +66,49 @@ func NewFAQs(plain func(markdown string) string) *FAQs {
 // Set replaces the FAQs.
 func (f *FAQs) Set(entries []faq.Entry) {
 	set := &faqSet{
-		index:   f.newIndex(entries),
 		entries: map[string]faq.Entry{},
 		plain:   map[string]string{},
 		public:  contactSet{},
 	}
 
-	for _, e := range entries {
+	indexed := slices.Clone(entries)
+	for i, e := range entries {
 		set.entries[e.ID] = e
 		set.plain[e.ID] = f.plain(e.Answer)
 		set.public.addFrom(e.Answer)
+		indexed[i].Answer = f.withRenderedWords(e.Answer, set.plain[e.ID])
 	}
+
+	set.index = f.newIndex(indexed)
 	f.current.Store(set)
 	f.needVectors.Set()
+}
+
+// withRenderedWords appends to a Markdown source the words that occur only in its rendered text,
+// because an escape, a character reference or emphasis splits them. The source is indexed too, since
+// it has the link targets and the line breaks that end sentences.
+func (f *FAQs) withRenderedWords(source, rendered string) string {
+	if rendered == source {
+		return source
+	}
+
+	seen := map[string]bool{}
+	for _, t := range f.languages[0].Tokens(source) {
+		seen[t.Word] = true
+	}
+
+	var missing []string
+	for _, t := range f.languages[0].Tokens(rendered) {
+		if !seen[t.Word] {
+			seen[t.Word] = true
+			missing = append(missing, rendered[t.Start:t.End])
+		}
+	}
+
+	if len(missing) == 0 {
+		return source
+	}
+	return source + "\n" + strings.Join(missing, " ")
 }
 
 // publishedFAQs returns index entries for all published FAQs.

@@ -82,9 +82,7 @@ func (f faqFilter) finds(q *desk.FAQ) bool {
 		return f.accepts(q)
 	}
 
-	text := strings.ToLower(strings.Join(slices.Concat([]string{q.Slug, q.Question, q.Answer}, q.Also, q.Topics), "\n"))
-	isMissing := func(word string) bool { return !strings.Contains(text, word) }
-	return f.accepts(q) && !slices.ContainsFunc(strings.Fields(strings.ToLower(f["q"])), isMissing)
+	return f.accepts(q) && faqHasWords(q, f["q"])
 }
 
 // faqFacets returns an FAQ's lower-case values for each filter.
