@@ -20,26 +20,31 @@ import (
 
 // linkCases maps a text to its URLs, separated by spaces.
 var linkCases = map[string]string{
-	"https://w.test/Mercury_(planet).":              "https://w.test/Mercury_(planet)",
-	"(see https://w.test/Mercury_(planet))":         "https://w.test/Mercury_(planet)",
-	"(https://w.test/a), [https://w.test/b]":        "https://w.test/a https://w.test/b",
-	"https://w.test/?q=((a)OR(b))&f[]=1":            "https://w.test/?q=((a)OR(b))&f[]=1",
-	"It's https://w.test/Ohm's_law!":                "https://w.test/Ohm's_law",
-	"https://w.test/Keep_on_Truckin'":               "https://w.test/Keep_on_Truckin'",
-	"Open 'https://w.test/a'.":                      "https://w.test/a",
-	"Open “https://w.test/a” or ‘https://w.test/b’": "https://w.test/a https://w.test/b",
-	"见https://w.test/图书馆，或（https://w.test/b）。":      "https://w.test/图书馆 https://w.test/b",
-	"「https://w.test/a」です":                          "https://w.test/a",
-	"https://w.test/a، Https://w.test/b\u00a0?":     "https://w.test/a Https://w.test/b",
-	"<https://w.test/9:8<69::A-4>3.0;2-0>":          "https://w.test/9:8<69::A-4>3.0;2-0",
-	"https://w.test/a<https://w.test/b>x":           "https://w.test/a https://w.test/b",
-	"https://... javascript:alert(1)":               "",
+	"https://w.test/Mercury_(planet).":                        "https://w.test/Mercury_(planet)",
+	"(see https://w.test/Mercury_(planet))":                   "https://w.test/Mercury_(planet)",
+	"(https://w.test/a), [https://w.test/b]":                  "https://w.test/a https://w.test/b",
+	"https://w.test/?q=((a)OR(b))&f[]=1":                      "https://w.test/?q=((a)OR(b))&f[]=1",
+	"It's https://w.test/Ohm's_law!":                          "https://w.test/Ohm's_law",
+	"https://w.test/Keep_on_Truckin'":                         "https://w.test/Keep_on_Truckin'",
+	"https://w.test's or https://w.test:81’s/x":               "https://w.test https://w.test:81",
+	"https://w.tests' https://w.test/' https://w.test?":       "https://w.tests https://w.test/' https://w.test",
+	"https://w.test?q=Macy's https://w.test#Macy’s":           "https://w.test?q=Macy's https://w.test#Macy’s",
+	"http://[::1]:81/Macy's https://w.test/, https://w.test#": "http://[::1]:81/Macy's https://w.test/ https://w.test#",
+	"Open 'https://w.test/a'.":                                "https://w.test/a",
+	"Open “https://w.test/a” or ‘https://w.test/b’":           "https://w.test/a https://w.test/b",
+	"见https://w.test/图书馆，或（https://w.test/b）。":                "https://w.test/图书馆 https://w.test/b",
+	"「https://w.test/a」です":                                    "https://w.test/a",
+	"https://w.test/a، Https://w.test/b\u00a0?":               "https://w.test/a Https://w.test/b",
+	"<https://w.test/9:8<69::A-4>3.0;2-0>":                    "https://w.test/9:8<69::A-4>3.0;2-0",
+	"https://w.test/a<https://w.test/b>x":                     "https://w.test/a https://w.test/b",
+	"https://... javascript:alert(1)":                         "",
 }
 
 // wwwCases are like linkCases, for the addresses that only messages turn into links.
 var wwwCases = map[string]string{
 	"See www.w.test/hours, or (WWW.w.test).":                                 "https://www.w.test/hours https://WWW.w.test",
 	"www.w.test/login?url=https://x.test/a":                                  "https://www.w.test/login?url=https://x.test/a",
+	"www.w.test's www.w.test’s www.w's.test www.w.test/Macy’s":               "https://www.w.test https://www.w.test https://www.w.test/Macy’s",
 	"http://www.w.test":                                                      "http://www.w.test",
 	"ana@www.w.test www.ana.b@w.test awww.so.nice www.test ftp://www.w.test": "",
 }

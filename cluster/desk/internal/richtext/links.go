@@ -31,17 +31,21 @@ const (
 // URLPattern is the regular expression for a URL in text. It has no capturing groups.
 const URLPattern = `(?i:https?)://` + urlRest
 
-const urlRest = `(?:[^` + urlStop + `]|` + urlGroup + `|` + urlSegment + `)*` +
-	`(?:[^` + urlStop + `'’.,;:!?]|` + urlGroup + `)`
+const (
+	urlHost = `(?:[^` + urlStop + `/?#'’]|` + urlGroup + `|` + urlSegment + `)*`
+	urlPath = `[/?#](?:[^` + urlStop + `]|` + urlGroup + `|` + urlSegment + `)*`
+	urlLast = `(?:[^` + urlStop + `'’.,;:!?]|` + urlGroup + `)`
+	urlRest = urlHost + `(?:` + urlPath + `)?` + urlLast
+)
 
 var (
 	urlPattern   = regexp.MustCompile(URLPattern)
-	urlOrWWW     = regexp.MustCompile(`(?i:https?://|\bwww\.[^./@` + urlStop + `]+\.)` + urlRest)
+	urlOrWWW     = regexp.MustCompile(`(?i:https?://|\bwww\.[^./@'’` + urlStop + `]+\.)` + urlRest)
 	openingQuote = regexp.MustCompile(`(?:^|[\s(=:])'`)
 )
 
-// SplitLinks splits plain text into URLs and the text between them. A final apostrophe belongs to
-// the URL unless the text uses single quotes.
+// SplitLinks splits plain text into URLs and the text between them. An apostrophe ends a host name.
+// One at the end of a path belongs to the URL unless the text uses single quotes.
 func SplitLinks(text string) (parts []Part) { return splitAt(urlPattern, text) }
 
 func splitAt(pattern *regexp.Regexp, text string) (parts []Part) {
@@ -50,7 +54,8 @@ func splitAt(pattern *regexp.Regexp, text string) (parts []Part) {
 	from := 0
 	for _, m := range pattern.FindAllStringIndex(text, -1) {
 		end := m[1]
-		if !quoted && strings.HasPrefix(text[end:], "'") {
+		hasPath := strings.ContainsAny(strings.Replace(text[m[0]:end], "://", "", 1), "/?#")
+		if hasPath && !quoted && strings.HasPrefix(text[end:], "'") {
 			end++
 		}
 		parts = append(parts, Part{Text: text[from:m[0]]}, Part{Text: text[m[0]:end], Link: true})

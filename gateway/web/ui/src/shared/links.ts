@@ -5,12 +5,18 @@
 const stop = '\\s<>"()\\[\\]“”„«»…、。〈-】〔-〛！（），．：；？،؛؟';
 const group = `\\((?:[^${stop}]|\\([^${stop}]*\\))*\\)|\\[[^${stop}]*\\]`;
 const segment = `<[\\w-]*:[^/@${stop}]*>`;
+const host = `(?:[^${stop}/?#'’]|${group}|${segment})*`;
+const path = `[/?#](?:[^${stop}]|${group}|${segment})*`;
+const last = `(?:[^${stop}'’.,;:!?]|${group})`;
 
-/** Returns each URL with its offset. A final apostrophe is included unless the text uses single quotes. */
+/**
+ * Returns each URL with its offset. An apostrophe ends a host name. One at the end of a path is included
+ * unless the text uses single quotes.
+ */
 export function findLinks(text: string): RegExpExecArray[] {
   const apostrophe = /(?:^|[\s(=:])'/.test(text) ? "" : "'?";
-  const start = `(?:https?://|\\bwww\\.[^./@${stop}]+\\.)`;
-  const url = `${start}(?:[^${stop}]|${group}|${segment})*(?:[^${stop}'’.,;:!?]|${group})${apostrophe}`;
+  const start = `(?:https?://|\\bwww\\.[^./@'’${stop}]+\\.)`;
+  const url = `${start}${host}(?:(?:${path}${last}|[/#])${apostrophe}|${last})`;
   return [...text.matchAll(new RegExp(url, "gi"))].filter((m) => !isPartOfName(text.charAt(m.index - 1), m[0]));
 }
 
