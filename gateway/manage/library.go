@@ -96,7 +96,7 @@ func (m Manager) SetLibrary(ctx context.Context, l desk.Library) (_ *desk.Librar
 		return nil, invalid(desk.FieldPrivacyURL, "A library’s own privacy statement is available "+wording.AfterUpgrade+".")
 	}
 
-	l.URL = cmp.Or(desk.CleanWebAddress(l.URL), strings.TrimSpace(l.URL)) // pass on an invalid URL for the desk to refuse
+	l.URL = cmp.Or(desk.CleanWebAddress(withPunycodeHost(l.URL)), strings.TrimSpace(l.URL)) // pass on an invalid URL for the desk to refuse
 	l.Departments, err = m.departmentIDs(ctx, "departments", l.Departments)
 	if err != nil {
 		return nil, err

@@ -58,10 +58,11 @@ type SettingChange struct {
 }
 
 // ParseSettings returns the values that changes would store. A validation error refers to the name of
-// its setting.
+// its setting, and is worded for a form, where an empty field takes the place of "off".
 func ParseSettings(changes []SettingChange) (settings []desk.Setting, err error) {
 	for _, c := range changes {
-		value, err := parseSetting(c.Setting, c.Setting.Name, c.Input)
+		accepted := strings.TrimSuffix(c.Setting.Bounds(), ", or "+desk.SettingOff)
+		value, err := parseSettingWithAdvice(c.Setting, c.Setting.Name, c.Input, accepted)
 		if err != nil {
 			return nil, err
 		}
@@ -98,12 +99,21 @@ func (m Manager) PreviewCampusOnly(ctx context.Context) ([]*desk.Staff, error) {
 
 // parseSetting converts user input to a setting's stored form. Validation errors refer to field.
 func parseSetting(s desk.SettingInfo, field, input string) (string, error) {
+	return parseSettingWithAdvice(s, field, input, s.Bounds())
+}
+
+// parseSettingWithAdvice is parseSetting with a description of the accepted values for its errors.
+func parseSettingWithAdvice(s desk.SettingInfo, field, input, accepted string) (string, error) {
+	if s.Name == desk.WebsiteSetting || s.Name == desk.PrivacySetting {
+		input = withPunycodeHost(input)
+	}
+
 	value, ok := s.Parse(input)
 	switch {
 	case ok:
 		return value, nil
 	case s.Kind == desk.TextKind && len(value) > s.Most:
-		return "", invalid(field, "That is too long. Enter "+s.Bounds()+".")
+		return "", invalid(field, "That is too long. Enter "+accepted+".")
 	}
-	return "", invalid(field, "That value isn't valid. Enter "+s.Bounds()+".")
+	return "", invalid(field, "That value isn't valid. Enter "+accepted+".")
 }

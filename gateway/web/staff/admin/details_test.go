@@ -40,6 +40,37 @@ func TestLibraryDetails(t *testing.T) {
 	assertDetail(t, rosa, desk.NameSetting, "Harbour")
 }
 
+func TestLibraryDetailsAcceptInternationalHostNames(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	rosa := l.As("rosa")
+	for _, name := range []string{desk.WebsiteSetting, desk.PrivacySetting} {
+		for typed, want := range map[string]string{
+			"https://bücherei.example":        "https://xn--bcherei-n2a.example",
+			" BÜCHEREI.example:8443/über?a=1": "https://xn--bcherei-n2a.example:8443/über?a=1",
+			"http://old_name.example/a":       "http://old_name.example/a",
+		} {
+			rosa.PostAndFollow("/details", name, typed)
+			assertDetail(t, rosa, name, want)
+		}
+
+		for _, typed := range []string{"unsere bücherei", "https://ü@bücherei.example", "https://bücherei..example", "ftp://bücherei.example"} {
+			refused := rosa.Post("/details", name, typed)
+			refused.AssertContains(t, http.StatusUnprocessableEntity, "Enter a URL, such as")
+			if strings.Contains(refused.Body, "or off") {
+				t.Errorf("%s: the error offers the command line's \"off\"", typed)
+			}
+		}
+	}
+
+	l.MakeConsortium()
+	page := l.As("nora").PostAndFollow("/libraries/north", "url", "bücherei.example", "privacy_url", "bücherei.example")
+	for _, field := range []string{"url", "privacy_url"} {
+		if got, want := page.Value(field), "https://xn--bcherei-n2a.example"; got != want {
+			t.Errorf("a library's %s = %q, want %q", field, got, want)
+		}
+	}
+}
+
 func TestShorterTranscriptPeriodIsConfirmed(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	rosa := l.As("rosa")
