@@ -75,6 +75,11 @@ func TestBrowserPastedNumbersAndComments(t *testing.T) {
 	s.Run(`$("#answer").value = ""`)
 	s.Open(stafftest.TicketURL(l.OpenTicket("How?", "leo@patron.example")) + "?write=reply")
 	assertPastes("#text")
+
+	const table = `<table><tr><td><p>Room</p><td><p>m<sup>2</sup></p><tr hidden><td>Safe<td>2<tr><td><p>&nbsp;</p><td><p>20</p></table>`
+	if got, want := pastedText(s, "#text", table, "Room\tm2\n\t20"), "Room\tm²\n\t20"; got != want {
+		t.Errorf("a table in a reply: got %q, want %q", got, want)
+	}
 }
 
 func TestBrowserPastedFAQKeepsLayout(t *testing.T) {
@@ -88,6 +93,8 @@ func TestBrowserPastedFAQKeepsLayout(t *testing.T) {
 		{"pre", "<p>Use:</p><pre>  a*\n\n\t<b>b</b> &lt;c&gt;\n</pre>End", "", "<p>Use:</p><pre><code>  a*\n\n\tb &lt;c&gt;\n</code></pre><p>End</p>"},
 		{"only pre", "<pre>if a:\n    b</pre>", "if a:\n    b", "<pre><code>if a:\n    b\n</code></pre>"},
 		{"Markdown in pre", "<pre>- a\n  - b</pre>", "- a\n  - b", "<ul><li>a<ul><li>b</li></ul></li></ul>"},
+		{"Markdown heading in pre", "<pre># a\nb\n c</pre>", "# a\nb\n c", "<h2>a</h2><p>b<br>c</p>"},
+		{"words from pre", "<pre> a</pre>", " a", "<p>a</p>"},
 		{"pre without layout", `<pre>See <a href="https://a.example">us</a>` + "\nnow</pre>", "", `<p>See <a href="https://a.example">us</a><br>now</p>`},
 		{"fence in pre", "<p>a</p><pre>```\n 1. b\n 5. c</pre>", "", "<p>a</p><pre><code>```\n 1. b\n 5. c\n</code></pre>"},
 		{"pre in a step", "<ol><li>a<pre>b\n c</pre><li value=5>d</ol>", "", "<ol><li>a<pre><code>b\n c\n</code></pre></li></ol><ol start=\"5\"><li>d</li></ol>"},

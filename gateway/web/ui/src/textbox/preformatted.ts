@@ -4,8 +4,8 @@
 
 const fenceLine = /^ *((?:[-*+] |\d+[.)] )*)(`{3,}|~{3,})([^`]*)$/;
 
-/** Matches a list item, subheading, table, link, bold text or code block. */
-const markdownSyntax = /^ *(?:[-*+]|\d+[.)]|##+|\|) |\]\(|\*\*\p{L}|^ *```/mu;
+/** Matches a list item, heading, quotation, table, link, bold text or code block. */
+const markdownSyntax = /^ *(?:[-*+]|\d+[.)]|#+|[>|]) |\]\(|\*\*\p{L}|^ *```/mu;
 
 /** Reports whether a text has indented lines or aligned columns. */
 export function hasLayout(text: string): boolean {
@@ -14,7 +14,7 @@ export function hasLayout(text: string): boolean {
 
 /** Reports whether source code has a layout to lose, and nothing shows that it is Markdown itself. */
 export function needsCodeBlock(source: string): boolean {
-  return hasLayout(source) && !markdownSyntax.test(source);
+  return source.trim().includes("\n") && hasLayout(source) && !markdownSyntax.test(source);
 }
 
 /** Returns the lines of a code block. Its fence is longer than any in the text. */

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Pasted tables, for fields that take Markdown.
+// Pasted tables.
 
 import { isHidden } from "./appearance";
 
@@ -21,6 +21,18 @@ function isShown(row: HTMLTableRowElement | undefined): boolean {
   return row !== undefined && !isHidden(row) && !isHidden(row.parentElement ?? row);
 }
 
+/** Returns a table's rows with tabs between the cells, as browsers copy them, or null if a cell has several lines. */
+export function tabbedRows(table: HTMLTableElement, textOf: (cell: Element) => string): string[] | null {
+  const rowText = (row: HTMLTableRowElement): string =>
+    [...row.cells]
+      .filter((cell: Element): boolean => !isHidden(cell))
+      .map(textOf)
+      .join("\t");
+
+  const rows: string[] = [...table.rows].filter(isShown).map(rowText);
+  return rows.some((row: string): boolean => row.includes("\n")) ? null : rows;
+}
+
 /** Returns Markdown on one line. A cell cannot hold blocks, so no-break spaces stand for indentation. */
 function cellText(markdown: string): string {
   return markdown
@@ -29,7 +41,7 @@ function cellText(markdown: string): string {
     .replace(/\n+/g, "<br>");
 }
 
-/** Returns a table's lines. Markdown cannot merge cells, so their text is repeated. */
+/** Returns a table's lines in Markdown. It cannot merge cells, so their text is repeated. */
 export function tableLines(table: HTMLTableElement, textOf: (cell: Element) => string): string[] {
   const grid: string[][] = [...table.rows].map((): string[] => []);
   for (const [y, row] of [...table.rows].entries()) {

@@ -7,7 +7,7 @@ import { bold, type Char, emphasise, isSpace, type Style, toChars } from "./emph
 import { marker } from "./listmarker";
 import { escapeInline, escapeLineStart, markdownLink } from "./markdown";
 import { codeBlockLines, hasLayout } from "./preformatted";
-import { isDataTable, tableLines } from "./table";
+import { isDataTable, tabbedRows, tableLines } from "./table";
 
 /** What a field's text may contain. A formatted reply has Markdown's links, but not its tables or escapes. */
 export type Syntax = "plain" | "formatted" | "markdown";
@@ -103,6 +103,7 @@ export class TextWriter {
     const isPhoneLink = this.syntax === "markdown" && /^tel:/i.test(href);
     if (isPhoneLink || /^(https?:\/\/|mailto:)/i.test(href)) this.writeLink(node, href);
     else if (this.syntax === "markdown" && isDataTable(node)) this.writeTable(node);
+    else if (isDataTable(node)) this.writePlainTable(node, depth);
     else if (this.syntax === "markdown" && node.matches("ol, ul")) this.writeList(node, depth);
     else if (this.syntax === "markdown" && node.matches("pre")) this.writePreformatted(node, depth);
     else for (const child of node.childNodes) this.visit(child, depth + Number(node.matches("ol, ul")));
@@ -154,6 +155,20 @@ export class TextWriter {
     this.breaks = 2;
     this.writeBlock(lines);
     this.breaks = 2;
+  }
+
+  /** Keeps each row on one line if it can, although Word wraps the text of every cell in a paragraph. */
+  private writePlainTable(table: HTMLTableElement, depth: number): void {
+    const rows: string[] | null = tabbedRows(table, (cell: Element): string => this.textOf(cell));
+    if (!rows) {
+      for (const child of table.childNodes) this.visit(child, depth);
+      return;
+    }
+
+    if (table.caption) this.visit(table.caption, depth);
+    this.breaks = Math.max(this.breaks, 1);
+    this.droppedHidden ||= [...table.querySelectorAll("thead, tbody, tfoot, tr, th, td")].some(isHidden);
+    this.write(rows.join("\n"), true);
   }
 
   /** Writes a code block if the spaces matter. Otherwise it writes ordinary lines, which keep links and emphasis. */
