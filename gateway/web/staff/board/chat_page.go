@@ -40,6 +40,8 @@ type chatData struct {
 	History console.PatronHistory
 	Search  string // see console.PatronSearch
 
+	AnswerInNote bool // Answered must open the Close form, which has the warning
+
 	Restorable bool // the chat was dismissed, and can return to Missed chats
 	undoable   bool // the last action can still be undone
 }
@@ -67,6 +69,7 @@ func (b *Board) ChatPage(w http.ResponseWriter, r *http.Request, who *session.Id
 		if chat := session.OrNil(rd.Chat(n)); chat != nil {
 			c.Department = chat.Department
 			c.Status = wording.ChatStatus(chat)
+			c.AnswerInNote = answerInNoteWarning(rd, n, who.Account) != ""
 			c.undoable = b.Now() <= max(rd.UndoDeadline(chat), c.Head.MailAt)
 			c.Restorable = c.undoable && chat.Restorable() && who.Role >= desk.RoleOperator
 			if rd.SeesRating(chat) {

@@ -3,7 +3,9 @@
 package board
 
 import (
+	"cmp"
 	"context"
+	"slices"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
@@ -19,7 +21,9 @@ func (b *Board) addCloseWarnings(ctx context.Context, who *session.Identity, num
 		return nil
 	}
 
+	var unanswered string
 	chat, err := desk.Read(ctx, b.Store, who.Actor, func(r desk.Reader) (*chatState, error) {
+		unanswered = answerInNoteWarning(r, number, who.Account)
 		return readChat(r, number, who, b.Now())
 	})
 	if err != nil {
@@ -29,6 +33,10 @@ func (b *Board) addCloseWarnings(ctx context.Context, who *session.Identity, num
 	if chat.OfferTo != "" {
 		f.Warnings = append(f.Warnings, chat.OfferTo+" has not accepted this chat yet. Closing it cancels the transfer.")
 		f.KeepOpen = true
+	}
+
+	if unanswered != "" {
+		f.Warnings = append(f.Warnings, unanswered)
 	}
 
 	var unsent []string
@@ -41,6 +49,64 @@ func (b *Board) addCloseWarnings(ctx context.Context, who *session.Identity, num
 		f.Warnings = append(f.Warnings, "Not sent yet: "+wording.List(unsent))
 	}
 	return nil
+}
+
+// answerInNoteWarning returns a warning if the account me may have answered the patron's last message
+// in a note, and otherwise "". One note since the last reply is not enough, because a wrap-up note
+// often follows the patron's goodbye.
+func answerInNoteWarning(r desk.Reader, number uint64, me string) string {
+	chat, err := r.Chat(number)
+	if err != nil {
+		return ""
+	}
+
+	lines := linesSinceReply(r, chat)
+	isOwnNote := func(l *desk.Line) bool { return l.Kind == desk.NoteLine && l.By == me }
+	latestNote := slices.IndexFunc(lines, isOwnNote)
+	latestMessage := slices.IndexFunc(lines, func(l *desk.Line) bool { return l.From == desk.FromPatron })
+
+	noteFollowsMessage := latestNote >= 0 && latestNote < latestMessage
+	if !noteFollowsMessage || !slices.ContainsFunc(lines[latestNote+1:], isOwnNote) {
+		return ""
+	}
+
+	message := lines[latestMessage]
+	if answeredInTicket(r, chat, message.Seq) {
+		return ""
+	}
+
+	name := cmp.Or(wording.OneLine(chat.Name), "The patron")
+	return name + " can't see your notes, and has had no reply to “" + excerpt(message) + "”"
+}
+
+// linesSinceReply returns the lines after staff last wrote to the patron, newest first. It ignores
+// removed lines.
+func linesSinceReply(r desk.Reader, chat *desk.Chat) (lines []*desk.Line) {
+	for n := chat.Lines; n > 0; n-- {
+		l, err := r.Line(chat.Number, n)
+		switch {
+		case err != nil:
+			return lines
+		case l.Removed():
+		case l.From == desk.FromStaff && isMessage(l):
+			return lines
+		default:
+			lines = append(lines, l)
+		}
+	}
+	return lines
+}
+
+// answeredInTicket reports whether staff have replied in the chat's ticket after seq.
+func answeredInTicket(r desk.Reader, chat *desk.Chat, seq uint64) bool {
+	ticket, err := r.TicketOf(chat.Number)
+	if err != nil {
+		return false
+	}
+
+	return slices.ContainsFunc(r.Thread(ticket, desk.PageRequest{}).Rows, func(e *desk.TicketEntry) bool {
+		return e.Seq > seq && e.Purpose == desk.MailAnswer && e.Mail != desk.OutUndone
+	})
 }
 
 // failedField returns the form field that a failed command refers to. Pages show the Close form's

@@ -177,3 +177,42 @@ func TestBrowserLongHeldTextScrolls(t *testing.T) {
 	send(strings.Repeat("Take the next step.\n", 20) + "Done.")
 	check("held-long-twice", 60)
 }
+
+func TestBrowserHeldTextKeepsItsReason(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	s, mia, _, open := twoChats(t, v)
+	open(mia)
+	s.Say("Hi Leo")
+	s.WaitFor(`!$("#held").hidden`)
+	s.Say("@ben which floor?")
+
+	const explained = `$("#held-earlier strong")?.textContent.includes("Leo") && $("#held-reason").textContent.includes("for a colleague")`
+	sendsTo := func(name string) {
+		t.Helper()
+		s.WaitFor(fmt.Sprintf(`all(".held-send").filter((b) => b.textContent === %q).length === 2`, "Send to "+name))
+	}
+	s.WaitFor(explained)
+	s.Open("/board")
+	s.WaitFor(explained)
+	sendsTo("Mia")
+
+	long := strings.TrimSpace(strings.Repeat("Wolfeschlegelstein ", 5))
+	v.Do("ana", &desk.SetContact{Chat: mia, Name: long})
+	sendsTo(long)
+	s.Resize(390, 844)
+	s.WaitFor(`all("#pane .held .buttons").every((row) => row.children[0].offsetTop === row.children[2].offsetTop)`)
+	s.CheckLayout("held-long-name")
+}
+
+func TestBrowserHeldTextForgetsThatChatWasClosed(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	s, chats := startShift(t, v, "")
+	v.Do("ana", &desk.PostLine{Chat: chats[0], ID: "farewell", Text: farewell})
+	v.Do("ana", &desk.CloseChat{Chat: chats[0], Tags: []string{"renewals"}, Force: true})
+	s.WaitFor(`$("#pane-facts").textContent.includes("closed")`)
+	s.Say("One more thing")
+	s.WaitFor(`$("#held-reason").textContent.includes("closed") && $("#held-send").textContent === "Send to patron"`)
+
+	s.Say("!reopen")
+	s.WaitFor(`!$("#held").hidden && $("#held-reason").textContent === "Not sent yet:"`)
+}

@@ -54,7 +54,6 @@ export class Chat {
   readonly texts: Record<FieldName, string> = { reply: "", note: "" }; // what was typed and not sent
   dropped = ""; // the held text that was changed or dropped, until the desk holds it no longer
   heldReason: Answer | null = null; // why the held text was not sent, if it was written on this page
-  readonly heldReasons = new Map<string, string>(); // by text, for when a newer message has displaced it
   filled = new Map<string, Values>(); // what was typed into forms that were refused, by command
   files: ChosenFile[] = [];
   typing = false;

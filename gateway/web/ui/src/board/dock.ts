@@ -22,7 +22,7 @@ import { isIncoming } from "./lines";
 import { kept } from "./kept";
 import { mayAsk } from "./notification";
 import { noticeOf, Notices, type SavedNotices } from "./notices";
-import { Pane } from "./pane";
+import { Pane, warnsOnClose } from "./pane";
 import { unsaved } from "./patron";
 import { Tabs } from "./tabs";
 import { deskNow, syncClock } from "./time";
@@ -101,13 +101,6 @@ export class Dock {
     const id = kept.read("page") || newId();
     kept.write("page", id);
     this.link = new BoardConnection(id, { frame: (f) => this.take(f), up: () => this.online(true), down: () => this.online(false), signedOut: () => this.signedOut(), held: (on) => this.hold(on) });
-    this.pane = new Pane(
-      this.link,
-      () => this.back(),
-      (chat, still) => this.arrive(chat, still),
-      (text: string): void => this.notices.add(text, { routine: true, silent: true }),
-      (chat: number, held: string): void => this.heldTexts.discard(chat, held),
-    );
     this.alerts = new Alerts((r) => void this.act(r.chat, r.urgent ? "respond" : r.offer ? "accept" : "claim"), (r) => this.notNow(r), () => this.hint(), (chat) => this.called(chat), (): void => this.nothingRings());
     this.notices = new Notices((n) => this.write(n.from ?? "", n.name ?? "", n.chat, n.text), (s) => this.step(s), (seq, to = "") => void this.link.ask({ type: "mark", seq, to }), (): void => this.countUnread());
     this.heldTexts = new HeldWatch(this.notices, {
@@ -115,6 +108,13 @@ export class Dock {
       wasOpened: (chat: number): boolean => this.opened.has(chat),
       expired: (chat: number): void => this.reportExpired(chat),
     });
+    this.pane = new Pane(
+      this.link,
+      () => this.back(),
+      (chat, still) => this.arrive(chat, still),
+      (text: string): void => this.notices.add(text, { routine: true, silent: true }),
+      this.heldTexts,
+    );
     this.link.recall = (): number[] => this.notices.startRecall();
     this.tabs = new Tabs(account, (chat) => this.read(chat));
     void keepRinging(account).then((ended) => ended && this.notices.add(ended));
@@ -279,9 +279,8 @@ export class Dock {
   }
 
   /** Reports whether a chat's Close form warns of something unfinished. */
-  async warnsOnClose(chat: number): Promise<boolean> {
-    const form = await this.link.form(chat, "close");
-    return typeof form !== "string" && form.warnings !== undefined;
+  warnsOnClose(chat: number): Promise<boolean> {
+    return warnsOnClose(this.link, chat);
   }
 
   /** Plays the ring once, or explains why it cannot be heard. */
@@ -489,7 +488,8 @@ export class Dock {
         this.heldTexts.takeLine(f.chat, f.line);
         return this.line(f.chat, f.line);
       case "held":
-        return this.heldTexts.takeList(f);
+        this.heldTexts.takeList(f);
+        return this.pane.draw();
       case "dropped":
         return this.heldTexts.takeDropped(f.chat, f.seq);
       case "seen": {

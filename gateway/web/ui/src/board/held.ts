@@ -11,22 +11,39 @@ interface Handlers {
   discard(n: number, text: string): void;
 }
 
+/** Stands before a held message whose reason this tab does not know. */
+export const unknownReason = "Not sent yet:";
+
+/** Names the patron on the button that sends a held message. */
+export function labelSendButton(send: HTMLElement, patron: string): void {
+  const name = patron || "patron";
+  const text = `Send to ${name}`;
+  if (send.title === text) return; // redrawing could lose a click
+
+  const label = make("span", "cut", "Send to ");
+  label.append(make("bdi", "", name));
+  send.replaceChildren(label);
+  send.title = text;
+}
+
 export class EarlierHeld {
   private shown = "";
 
   constructor(private readonly on: Handlers) {}
 
-  draw(messages: Head["earlier_held"] = [], reasons?: ReadonlyMap<string, string>): void {
-    const state = JSON.stringify(messages);
+  draw(h?: Head, reasonFor?: (text: string) => string | undefined): void {
+    const patron = h?.who ?? "";
+    const messages = (h?.earlier_held ?? []).map((m) => ({ ...m, reason: reasonFor?.(m.text) ?? unknownReason }));
+    const state = JSON.stringify([patron, messages]);
     if (state === this.shown) return; // redrawing would lose the focus
     this.shown = state;
 
     const list = $("held-earlier");
     list.hidden = messages.length === 0;
-    list.replaceChildren(...messages.map((m) => this.row(m.n, m.text, reasons?.get(m.text))));
+    list.replaceChildren(...messages.map((m) => this.row(m.n, m.text, m.reason, patron)));
   }
 
-  private row(n: number, text: string, reason = "Not sent yet:"): HTMLElement {
+  private row(n: number, text: string, reason: string, patron: string): HTMLElement {
     const body = make("span", "", text);
     body.dir = "auto";
     body.tabIndex = 0; // a long text scrolls
@@ -37,9 +54,13 @@ export class EarlierHeld {
       this.on.edit(text);
       this.on.discard(n, text);
     };
+    const send = action("", () => this.on.send(n));
+    send.classList.add("held-send");
+    labelSendButton(send, patron);
+
     const buttons = make("p", "buttons");
     buttons.append(
-      action("Send to patron", () => this.on.send(n)),
+      send,
       action("Edit", edit),
       action("Discard", () => this.on.discard(n, text)),
     );

@@ -2,12 +2,19 @@
 
 // Follows the user's held messages in all chats, and quotes one in a notification when it expires or its
 // chat leaves the page's lists. The desk deletes an expired message, so the tab keeps a copy until then.
+// The copy also has the reason for holding it, which the desk gives only once.
 
 import { newId } from "../shared/api";
 import type { Notices } from "./notices";
-import type { Down, HeldText, Line } from "./wire";
+import type { Answer, Down, Head, HeldText, Line } from "./wire";
+
+interface Reason {
+  text: string;
+  refused: boolean; // the user could not write in the chat
+}
 
 interface Watched extends HeldText {
+  reason?: Reason;
   reachable?: boolean; // this tab has listed or opened its chat
   settled?: "sent" | "discarded"; // editing discards it too
   notice?: string; // the topic of its notification, once it has one
@@ -38,6 +45,7 @@ function isSame(a: HeldText, b: HeldText): boolean {
 
 export class HeldWatch {
   private texts: Watched[] = [];
+  private readonly reasons = new Map<string, Reason>(); // by message ID; an answer may arrive before the list
   private seq = 0; // of the last list
   private dropped: number[] = []; // the chat of each message that was discarded since
   private current = false; // the desk has sent the list on this connection
@@ -60,6 +68,27 @@ export class HeldWatch {
   reconnected(): void {
     this.current = false;
     this.dropped = [];
+  }
+
+  /** Records why the desk has held the message with an ID. */
+  takeAnswer(id: string, a: Answer): void {
+    if (!a.held || !a.text) return;
+
+    this.reasons.set(id, { text: a.text, refused: Boolean(a.refused) });
+    this.attachReasons();
+  }
+
+  private attachReasons(): void {
+    for (const t of this.texts) {
+      const reason = this.reasons.get(t.id);
+      if (reason) t.reason = reason;
+    }
+  }
+
+  /** Returns why a message is held, if this tab was told and it still applies. */
+  reasonFor(h: Head, text: string): string | undefined {
+    const reason = this.texts.findLast((t: Watched): boolean => t.chat === h.chat && t.text === text)?.reason;
+    return reason?.refused && h.writable ? undefined : reason?.text;
   }
 
   takeDropped(chat: number, seq: number): void {
@@ -96,6 +125,7 @@ export class HeldWatch {
     this.texts = held.map(
       (h: HeldText): Watched => ({ ...this.texts.find((t: Watched): boolean => isSame(h, t)), ...h }),
     );
+    this.attachReasons();
     this.seq = seq;
     this.dropped = [];
     this.current = true;

@@ -14,7 +14,8 @@ import type { BoardConnection } from "./connection";
 import { rememberField } from "./fieldchoice";
 import { waiting, withdrawDialog } from "./focus";
 import { closeDockedForm, fill } from "./form";
-import { EarlierHeld } from "./held";
+import { EarlierHeld, labelSendButton, unknownReason } from "./held";
+import type { HeldWatch } from "./heldwatch";
 import { isIncoming, Lines } from "./lines";
 import { removalForm } from "./remove";
 import { Patron } from "./patron";
@@ -46,6 +47,12 @@ function repeatsLog(c: Chat, a: Answer): boolean {
   return doneHere && ["wait", "claim", "accept", "name"].includes(a.command ?? "");
 }
 
+/** Reports whether a chat's Close form has a warning, so that the chat must not be closed without it. */
+export async function warnsOnClose(link: BoardConnection, chat: number): Promise<boolean> {
+  const form = await link.form(chat, "close");
+  return typeof form !== "string" && form.warnings !== undefined;
+}
+
 export class Pane {
   /** By chat, the seq up to which the user has read it, on this page or another. */
   readonly readMarkers = new Map<number, number>();
@@ -63,7 +70,7 @@ export class Pane {
     edit: (text) => this.composer.insert("reply", text, 0),
     discard: (n, text: string) => {
       this.home();
-      this.discarded(this.number, text);
+      this.heldTexts.discard(this.number, text);
       if (this.chat) void this.link.ask({ type: "drop", chat: this.chat.number, held: n });
     },
   });
@@ -83,7 +90,7 @@ export class Pane {
     private readonly back: () => void,
     private readonly claimed: (chat: number, still: () => boolean) => void, // still: whether the person waits for it
     private readonly showInTopBar: (text: string) => void,
-    private readonly discarded: (chat: number, held: string) => void,
+    private readonly heldTexts: HeldWatch,
   ) {
     $("pane-back").addEventListener("click", () => this.back());
     $("pane-text").addEventListener("input", () => this.wrote());
@@ -200,7 +207,7 @@ export class Pane {
     setText($("pane-typing"), activity && `${h.who || "The patron"} ${activity}`);
     this.drawHeld(c, h);
     this.typedEmails.show(h.typed_emails ?? []);
-    this.earlierHeld.draw(h.earlier_held, c.heldReasons);
+    this.earlierHeld.draw(h, (text: string): string | undefined => this.heldTexts.reasonFor(h, text));
     if (this.files) this.files.button.hidden = !h.writable;
     this.files?.show(c);
     this.composer.draw();
@@ -210,8 +217,9 @@ export class Pane {
   private drawHeld(c: Chat, h: Head): void {
     if (h.held !== c.dropped) c.dropped = "";
     $("held").hidden = h.held === c.dropped;
-    setText($("held-reason"), c.heldReason?.text ?? "Not sent yet:");
+    setText($("held-reason"), c.heldReason?.text ?? this.heldTexts.reasonFor(h, h.held) ?? unknownReason);
     setText($("held-text"), h.held);
+    labelSendButton($("held-send"), h.who);
 
     if (this.heldSteps === c.heldReason?.steps) return; // redrawing would lose the focus
     this.heldSteps = c.heldReason?.steps;
@@ -312,7 +320,7 @@ export class Pane {
     this.answered(c, await this.link.ask({ type: "run", chat: c.number, command, values }), still);
   }
 
-  /** Decides on a chat to wrap up. A form opens only if a tag, a closing field or a ticket is needed. */
+  /** Decides on a chat to wrap up. A form opens only if it has a warning, or a tag, a closing field or a ticket is needed. */
   private async wrapUp(command: "close" | "followup"): Promise<void> {
     const c = this.chat;
     const bar = $("pane-wrap-up");
@@ -323,8 +331,10 @@ export class Pane {
     this.home();
     const still = waiting();
     bar.ariaBusy = "true";
-    const answer = await this.link.ask({ type: "run", chat: c.number, command, values: {} });
+    const warns: boolean = command === "close" && (await warnsOnClose(this.link, c.number));
+    const answer: Answer | null = warns ? null : await this.link.ask({ type: "run", chat: c.number, command, values: {} });
     bar.ariaBusy = null;
+    if (!answer) return c === this.chat ? this.run(command) : undefined;
 
     const incomplete = answer.refused === "needs-tag" || answer.refused === "invalid";
     if (incomplete && c === this.chat) return this.run(command);
@@ -409,7 +419,7 @@ export class Pane {
     this.draw();
     const a = await this.link.say(id, c.number, consoleInput(draft));
     c.drafts = c.drafts.filter((d) => d.id !== id);
-    if (a.held && !a.refused && a.text) c.heldReasons.set(text, a.text);
+    this.heldTexts.takeAnswer(id, a);
 
     this.keep();
     const noteSaved: boolean = a.command === "note" && Boolean(a.seq) && !a.refused;
@@ -437,7 +447,7 @@ export class Pane {
     const c = this.chat;
     if (!c?.head) return;
     c.dropped = c.head.held;
-    this.discarded(c.number, c.dropped);
+    this.heldTexts.discard(c.number, c.dropped);
     void this.link.ask({ type: "drop", chat: c.number });
     this.home();
     this.draw();
