@@ -27,17 +27,18 @@ type linkData struct {
 	Provider      string // name of the OIDC provider, if it can accept the invitation
 	Token         string
 	CampusOnly    bool   // no password can be set
+	SignedIn      string // see session.OtherAccount
 	landingPage   string // redirect target after accepting an invitation
 }
 
 // LinkPage handles GET /link/{token}. It does not consume the link, because email clients may
 // prefetch it.
-func (p *Pages) LinkPage(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
+func (p *Pages) LinkPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	data, err := p.readLink(r)
 	if err != nil {
 		return err
 	}
-	return p.showLink(w, r, data, nil)
+	return p.showLink(w, r, who, data, nil)
 }
 
 // AcceptAtProvider handles GET /link/provider/{token}, which accepts an invitation through single
@@ -53,10 +54,11 @@ func (p *Pages) AcceptAtProvider(w http.ResponseWriter, r *http.Request, _ *sess
 	return p.AcceptInvitation(w, r, data.Token, data.landingPage)
 }
 
-func (p *Pages) showLink(w http.ResponseWriter, r *http.Request, data *linkData, formErr error) error {
+func (p *Pages) showLink(w http.ResponseWriter, r *http.Request, who *session.Identity, data *linkData, formErr error) error {
 	title := map[desk.LinkKind]string{
 		desk.LinkInvite: "Welcome to the desk", desk.LinkReset: "Reset your password", desk.LinkBoard: "Open Chats",
 	}[data.Kind]
+	data.SignedIn = session.OtherAccount(who, data.Account)
 	data.Insecure = p.Insecure(r)
 	if data.Insecure != nil {
 		data.Insecure.Path = r.URL.Path
@@ -147,7 +149,7 @@ func (p *Pages) readLink(r *http.Request) (*linkData, error) {
 
 // UseLink handles POST /link/{token}. It atomically consumes the link and sets the password, then
 // signs the user in.
-func (p *Pages) UseLink(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
+func (p *Pages) UseLink(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	data, err := p.readLink(r)
 	if err != nil {
 		return err
@@ -157,7 +159,7 @@ func (p *Pages) UseLink(w http.ResponseWriter, r *http.Request, _ *session.Ident
 	if data.Kind != desk.LinkBoard {
 		c.Password, err = session.NewPassword(r)
 		if err != nil {
-			return p.showLink(w, r, data, err)
+			return p.showLink(w, r, who, data, err)
 		}
 	}
 

@@ -23,6 +23,7 @@ type signInData struct {
 	Next     string
 	Username string
 	Link     string // token of a link that bypasses sign-in throttling
+	SignedIn string // with Link; see OtherAccount
 	Provider string // name of the OIDC provider, if any
 	Insecure *Insecure
 
@@ -64,14 +65,25 @@ func (s *Service) SignInPage(w http.ResponseWriter, r *http.Request, who *Identi
 const WaitLinkPath = "/link/sign-in/"
 
 // SignInByLink handles GET /link/sign-in/{token}, which shows the sign-in form for such a link.
-func (s *Service) SignInByLink(w http.ResponseWriter, r *http.Request, _ *Identity) error {
+func (s *Service) SignInByLink(w http.ResponseWriter, r *http.Request, who *Identity) error {
 	data := signInData{Link: r.PathValue("token")}
 	data.Username = s.Accounts.WaitLinkOf(data.Link, s.Config.Now())
 	if data.Username == "" {
 		formErr := form.Wrong("This link has expired, or is incomplete. You can sign in here anyway.", "").Err()
 		return s.showSignIn(w, r, signInData{}, formErr)
 	}
+
+	data.SignedIn = OtherAccount(who, data.Username)
 	return s.showSignIn(w, r, data, nil)
+}
+
+// OtherAccount names the user whom a sign-in as account would replace in this browser. It returns ""
+// if who is nil or has that account.
+func OtherAccount(who *Identity, account string) string {
+	if who == nil || who.Account == account {
+		return ""
+	}
+	return who.Name + " (" + who.Account + ")"
 }
 
 func (s *Service) showSignIn(w http.ResponseWriter, r *http.Request, data signInData, formErr error) (err error) {
@@ -105,6 +117,9 @@ func (s *Service) SignIn(w http.ResponseWriter, r *http.Request, who *Identity) 
 		Next:     OwnPath(r.PostFormValue("next")),
 		Username: form.Field(r, "username"),
 		Link:     r.PostFormValue("link"),
+	}
+	if data.Link != "" {
+		data.SignedIn = OtherAccount(who, data.Username)
 	}
 
 	name, method, err := s.checkPassword(r, data.Username, r.PostFormValue("password"))
