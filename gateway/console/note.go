@@ -34,7 +34,8 @@ func quotesNote(text string) bool {
 func writeNote(cc *commandContext, inv invocation) Answer {
 	text := strings.TrimRightFunc(inv.args, isInvisible)
 	if text == "" {
-		return cc.answerf("The note is empty.").withSteps(cc.formStep("Write it", "note", inv.number(), "TEXT"))
+		return cc.answerf("The note is empty.%s", cc.plainTextWarning(inv)).
+			withSteps(cc.formStep("Write it", "note", inv.number(), "TEXT"))
 	}
 	if tooLong := tooLongReason(text); tooLong != "" && inv.ticket == 0 {
 		return cc.answerf("Note not saved: %s. Please split it.", tooLong)
@@ -53,6 +54,15 @@ func writeNote(cc *commandContext, inv invocation) Answer {
 	answer.Note = true
 	answer.Text = fmt.Sprintf("Note%s, %s%s", on, noteMarker, text)
 	return answer
+}
+
+// plainTextWarning returns a sentence, with a leading space, for a command that was typed without its
+// text in a chat's window. People tend to send the missing text next.
+func (cc *commandContext) plainTextWarning(inv invocation) string {
+	if cc.in.Place.Chat == 0 || inv.fromForm {
+		return ""
+	}
+	return " Text without a command is for the patron."
 }
 
 // saveNote adds a note to a chat or ticket, and notifies the colleagues whom it mentions.
@@ -84,7 +94,7 @@ func (a Answer) withWarning(warning string) Answer {
 func askColleagues(cc *commandContext, inv invocation) Answer {
 	question := wording.OneLine(inv.args)
 	if question == "" {
-		return cc.answerf("The question is missing.").
+		return cc.answerf("The question is missing.%s", cc.plainTextWarning(inv)).
 			withSteps(cc.formStep("Ask your colleagues", "ask", inv.number(), "QUESTION"))
 	}
 
