@@ -28,7 +28,8 @@ func SkippedMail(m desk.MailboxState) string {
 	if m.Done.Migrated != 0 && m.Restored.Count+m.Lost.Count > 0 {
 		// An email that lost its arrival time and has no known Message-ID cannot be recognised.
 		sentences = append(sentences,
-			"The mailbox has been moved, so read them there first: importing an old email can bring back an erased question.")
+			"The mailbox or the folder Refdesk/Done was replaced, so read them there first: "+
+				"importing an old email can bring back an erased question.")
 	}
 	if m.Failed > 0 {
 		sentences = append(sentences, Count(m.Failed, "email")+" could not be processed. "+

@@ -27,3 +27,15 @@ func TestSkippedMailWarnsAfterAMigration(t *testing.T) {
 		}
 	}
 }
+
+// A new UIDVALIDITY follows both a migration and the deletion of the folder.
+func TestSkippedMailNamesBothCauses(t *testing.T) {
+	var m desk.MailboxState
+	m.Lost.Count = 1
+	m.Done.Migrated = 1
+
+	const want = "The mailbox or the folder Refdesk/Done was replaced"
+	if got := wording.SkippedMail(m); !strings.Contains(got, want) {
+		t.Errorf("got %q, want it to contain %q", got, want)
+	}
+}

@@ -168,7 +168,7 @@ var refusals = []refusalTemplate{
 	{desk.Busy, nil, "the desk has reached a limit; please try again in a minute"},
 
 	{desk.NotFound, fields{desk.FieldChat, desk.FieldTicket}, "$field $number doesn't exist, or you don't have access to it"},
-	{desk.NotFound, fields{desk.FieldChat, desk.FieldTicket}, "there is no such $field, or it belongs to a department that you don't work for"},
+	{desk.NotFound, fields{desk.FieldChat, desk.FieldTicket}, "there is no such $field, or you don't have access to it"},
 	{desk.NotFound, fields{desk.FieldDraft}, "there is no draft here"},
 	{desk.NotFound, fields{desk.FieldUndo}, "nothing you did in chat $chat recently can be undone"},
 	{desk.NotFound, fields{desk.FieldWord}, "chat $chat doesn't contain that"},

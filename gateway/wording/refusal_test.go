@@ -19,7 +19,7 @@ func TestRefusal(t *testing.T) {
 	}{
 		{desk.Error{Code: desk.NotFound, Field: "joined"}, chat, "you have not joined chat 7"},
 		{desk.Error{Code: desk.NotFound, Field: "chat"}, chat, "chat 7 doesn't exist, or you don't have access to it"},
-		{desk.Error{Code: desk.NotFound, Field: "chat"}, nil, "there is no such chat, or it belongs to a department that you don't work for"},
+		{desk.Error{Code: desk.NotFound, Field: "chat"}, nil, "there is no such chat, or you don't have access to it"},
 		{desk.Error{Code: desk.NotFound, Field: "account"}, nil, "there is no such account"},
 		{desk.Error{Code: desk.NotFound}, chat, "that no longer exists"},
 		{desk.Error{Code: desk.NotAllowed}, chat, "a trainee can't do that here"},
