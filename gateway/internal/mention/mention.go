@@ -156,6 +156,16 @@ func Find(note string, staff []*desk.Staff) (found []*desk.Staff, warnings []str
 	return found, warnings
 }
 
+// Names reports whether a note mentions an account.
+func Names(r desk.Reader, note, account string) bool {
+	if !strings.ContainsAny(note, "@＠") {
+		return false
+	}
+
+	found, _ := Find(note, r.StaffList())
+	return slices.ContainsFunc(found, func(p *desk.Staff) bool { return p.Account == account })
+}
+
 // Index returns the offset of the first @name that matches a staff member whom accept approves, or -1.
 // It skips handles of the form @name@host, and like Find looks up at most maxNames names.
 // It recognises fewer forms than Find, and must not learn more: a match holds a reply to a patron.

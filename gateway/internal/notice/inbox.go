@@ -62,7 +62,18 @@ func (in *Inbox) Marked(e desk.Event) bool { return e.Seq <= in.markedUpTo(scope
 
 // Unread reports whether a notification or a MessageSent event is unread.
 func (in *Inbox) Unread(e desk.Event) bool {
-	return e.Seq > in.readUpTo(scopeOf(e)) && !in.readInRoom(e)
+	if e.Seq > in.readUpTo(scopeOf(e)) {
+		return !in.readInRoom(e)
+	}
+	return e.Seq > in.readInBellUpTo() && in.onlyInBell(e)
+}
+
+// readInBellUpTo is like readUpTo, for the notifications that XMPP clients don't get.
+func (in *Inbox) readInBellUpTo() uint64 {
+	if !in.stored { // the delivery position is the only marker
+		return in.readUpTo(desk.ReadScope{})
+	}
+	return max(in.since, in.marker(desk.ReadScope{}))
 }
 
 // readInRoom reports whether e is a mention whose room has been read. A mention is sent after the room's
@@ -110,7 +121,7 @@ func (in *Inbox) Events(after uint64) (events []desk.Event) {
 // Recent returns the bell's contents, oldest first: everything unread, and up to maxRead each of read
 // messages and read notifications. events is the result of Events.
 func (in *Inbox) Recent(events []desk.Event, now desk.Time, maxRead int) []desk.Event {
-	found := in.current(events, now, maxRead)
+	found := in.current(events, now, maxRead, in.MattersInBell)
 
 	read := 0
 	edits := DirectEdits(in.r, "", 0)
@@ -136,7 +147,7 @@ func (in *Inbox) Recent(events []desk.Event, now desk.Time, maxRead int) []desk.
 func (in *Inbox) Undelivered(acked uint64, now desk.Time) []desk.Event {
 	delivered := max(in.delivered, acked)
 	events := in.Events(max(delivered, in.marker(desk.ReadScope{})))
-	found := slices.DeleteFunc(in.current(events, now, math.MaxInt), in.Marked)
+	found := slices.DeleteFunc(in.current(events, now, math.MaxInt, in.Matters), in.Marked)
 
 	for m := range in.r.Messages("", math.MaxUint64) {
 		if m.Seq <= delivered {
@@ -150,16 +161,18 @@ func (in *Inbox) Undelivered(acked uint64, now desk.Time) []desk.Event {
 }
 
 // current returns those of the events that still matter, with at most maxRead read ones.
-func (in *Inbox) current(events []desk.Event, now desk.Time, maxRead int) (found []desk.Event) {
+func (in *Inbox) current(
+	events []desk.Event, now desk.Time, maxRead int, matters func(desk.Event, desk.Time) bool,
+) (found []desk.Event) {
 	read := 0
 	newer := map[subject]uint64{}
 	for _, e := range slices.Backward(events) {
-		if read == maxRead && e.Seq <= in.readUpTo(desk.ReadScope{}) {
+		if read == maxRead && e.Seq <= in.readInBellUpTo() {
 			break
 		}
 
 		s, limit := in.subjectOf(e)
-		if newer[s] >= limit || !in.Matters(e, now) {
+		if newer[s] >= limit || !matters(e, now) {
 			continue
 		}
 		newer[s]++

@@ -155,6 +155,9 @@ func (in *Inbox) subjectOf(e desk.Event) (s subject, limit uint64) {
 	case desk.MailStateChanged:
 		s.entry = e.Entry
 	case desk.EntryAdded:
+		if isColleagueEntry(e) {
+			return subject{kind: e.Kind, ticket: in.pageOf(e.Ticket)}, 1
+		}
 		if ticket, err := in.r.Ticket(e.Ticket); err == nil && e.To == "" {
 			return s, ticket.UnreadFor(in.me)
 		}

@@ -136,7 +136,7 @@ func (m *member) deliverConversation(ctx context.Context, e desk.Event, to recip
 		m.linkRestored(ctx, e, to)
 	case desk.EntryAdded:
 		marked, _ := get(ctx, m, func(r desk.Reader) bool { return notice.Open(r, m.account).Marked(e) })
-		if !marked || e.Staff != "" { // the bell does not report colleagues' entries
+		if !marked || e.Staff != "" { // the bell does not quote colleagues' entries
 			m.deliverEntry(ctx, e, to)
 		}
 	case desk.ChatReopened:

@@ -28,6 +28,9 @@ func (feed *eventFeed) handle(ctx context.Context, e desk.Event, replayed bool) 
 	if feed.failedTransfers[e.Chat] && e.Kind != desk.LineSeen {
 		feed.bellStale = true
 	}
+	if feed.inAudience(e) && notice.MayOutdate(feed.client.who.Account, e) {
+		feed.bellStale = true
+	}
 
 	switch e.Kind {
 	case desk.LinePosted, desk.LineRedacted:
@@ -273,7 +276,7 @@ func (feed *eventFeed) sendEventText(ctx context.Context, e desk.Event, replayed
 	}
 
 	return feed.sendNoticeIf(ctx, e, func(r desk.Reader) bool {
-		return !replayed || !notice.Waits(me, e) || (feed.isNews(r, e) && notice.Open(r, me).Matters(e, feed.client.board.Now()))
+		return !replayed || !notice.Waits(me, e) || (feed.isNews(r, e) && notice.Open(r, me).MattersInBell(e, feed.client.board.Now()))
 	})
 }
 

@@ -24,8 +24,8 @@ func noticeFrame(r desk.Reader, me string, e desk.Event) serverFrame {
 		return messageFrame(r, e)
 	}
 
-	text, ok := console.EventOnPage(r, me, e)
-	if !ok {
+	text := notice.Open(r, me).BellText(e)
+	if text == "" {
 		return serverFrame{}
 	}
 
@@ -55,7 +55,10 @@ func noticeFrame(r desk.Reader, me string, e desk.Event) serverFrame {
 	}
 
 	frame.Link, frame.Label = noticeLink(e, chat)
-	if t := session.OrNil(r.Ticket(e.Ticket)); t != nil && t.Parent != 0 {
+	switch t := session.OrNil(r.Ticket(e.Ticket)); {
+	case t == nil && e.Ticket != 0: // the user cannot open it
+		frame.Link, frame.Label = noticeLink(desk.Event{Chat: e.Chat}, chat)
+	case t != nil && t.Parent != 0:
 		frame.Label = "Open the forward"
 	}
 	return frame

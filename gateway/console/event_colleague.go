@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package console
+
+import (
+	"refdesk/cluster/desk"
+)
+
+// ColleagueText describes what a colleague did with a ticket of the account me, for the events that
+// only the bell reports. It returns "" for other events, and for changes that have been reversed. If
+// the account can no longer read the ticket, the text has only its number.
+func ColleagueText(r desk.Reader, me string, e desk.Event) string {
+	v := eventView{r: r, me: me, e: e, webUI: true}
+	if e.Ticket == 0 || v.byMe() || !v.inAudience() {
+		return ""
+	}
+
+	v.ticket, _ = r.Ticket(e.Ticket)
+	switch {
+	case v.ticket == nil:
+		return lostTicketText(v)
+	case v.byStaff() && e.Kind == desk.EntryAdded:
+		return colleagueEntryText(v)
+	case v.byStaff() && e.Kind == desk.TicketChanged:
+		return colleagueChangeText(v)
+	}
+	return ""
+}
+
+// valueSplit is the Value of the TicketChanged event of a ticket that a message was split off.
+const valueSplit = "split"
+
+// colleagueChangeText renders a TicketChanged event. The ticket must be readable.
+var colleagueChangeText = firstText(
+	// The remaining ticket's assignee gets the text in eventTexts.
+	textIf("$staff has merged ticket $ticket into ticket $about.",
+		hasValue(desk.ValueMerged), eventView.isMerged, not(eventView.ownTicket)),
+	textIf("$staff has unmerged ticket $about from ticket $ref.",
+		hasValue(desk.ValueUnmerged), not(eventView.isMerged)),
+	textIf("$staff has split a message off ticket $about.", hasValue(valueSplit)),
+	// The event does not say whether its author set the flag or cleared it.
+	textIf("Ticket $about has been marked as spam.", hasValue(desk.ValueSpam), eventView.spam),
+	snoozeText,
+)
+
+// isMerged reports whether the event's ticket is now part of another.
+func (v eventView) isMerged() bool { return v.ticket.Number != v.e.Ticket }
+
+// lostTicketText explains why a ticket that the viewer cannot read has left their list.
+var lostTicketText = firstText(
+	textIf("Ticket $ticket has been merged into a ticket that you don't have access to.",
+		hasKind(desk.TicketChanged), hasValue(desk.ValueMerged)),
+	textIf("Ticket $ticket has been moved to another department, and you no longer have access to it.",
+		hasKind(desk.TicketAssigned), not(eventView.toMe), not(hasValue(""))),
+	textIf("Ticket $ticket has been reassigned, and you no longer have access to it.",
+		hasKind(desk.TicketAssigned), not(eventView.toMe), eventView.byStaff),
+)
+
+func hasKind(kind desk.EventKind) func(eventView) bool {
+	return func(v eventView) bool { return v.e.Kind == kind }
+}
+
+func snoozeText(v eventView) string {
+	stillSnoozed := v.ticket.PostponedUntil != 0 && v.ticket.PostponedBy == v.e.Staff
+	if v.e.Value != desk.ValuePostponed || !stillSnoozed {
+		return ""
+	}
+
+	d, _ := v.r.Department(v.ticket.Department)
+	day := localTime(d, v.ticket.PostponedUntil).Format("2 January")
+	return v.expand("$staff has snoozed ticket $about.") + " It returns on " + day + "."
+}
+
+// colleagueEntryText reports a colleague's note or reply. It includes a status that takes the ticket
+// off the open lists, because a reply that changes the status gives no second notification.
+func colleagueEntryText(v eventView) string {
+	entry, err := v.r.Entry(v.e.Ticket, v.e.Entry)
+	automatic := v.e.N == 1
+	if err != nil || automatic || entry.From != desk.FromStaff || entry.Mail == desk.OutUndone {
+		return ""
+	}
+
+	var sentence string
+	switch {
+	case entry.Kind == desk.EntryNote:
+		sentence = "$staff has added a note to ticket $about."
+	case entry.Kind != desk.EntryPublic:
+		return ""
+	case v.inForward():
+		return v.expand("$staff has written to $team in forward $ticket of ticket $parent.")
+	default:
+		sentence = "$staff has replied in ticket $about."
+	}
+	return v.expand(sentence) + restingStatuses[v.ticket.List()]
+}
+
+var restingStatuses = map[desk.TicketState]string{
+	desk.TicketPending: " It is waiting for the patron.",
+	desk.TicketClosed:  " It is closed.",
+}

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package board_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/console"
+	"refdesk/gateway/internal/notice"
+	"refdesk/gateway/web/staff/internal/stafftest"
+)
+
+// takeTicket opens ticket 1, which the assignee takes, and the unassigned ticket 2.
+func takeTicket(v *stafftest.Live, assignee string) {
+	v.Do(assignee, &desk.AssignTicket{Ticket: v.OpenTicket("Atlas?", "mia@patron.example"), To: assignee})
+	v.OpenTicket("Globe?", "mia@patron.example")
+}
+
+func TestBellReportsColleaguesActions(t *testing.T) {
+	const about = "ticket 1 Mia – Atlas?"
+	var (
+		note   = &desk.NoteTicket{Ticket: 1, Text: "The atlas is on my desk"}
+		reply  = &desk.ReplyTicket{Ticket: 1, Text: "We have it."}
+		merge  = &desk.MergeTickets{Ticket: 1, Into: 2}
+		move   = &desk.AssignTicket{Ticket: 1, Department: "digital", Why: "Theirs"}
+		snooze = &desk.PostponeTicket{Ticket: 1, Until: desk.At(time.Now().Add(30 * 24 * time.Hour))}
+	)
+	type commands = []desk.Command
+
+	for name, c := range map[string]struct {
+		by   string
+		do   commands
+		want []string
+	}{
+		"note":               {"lena", commands{note}, []string{"Lena has added a note to " + about}},
+		"reply":              {"lena", commands{reply}, []string{"Lena has replied in " + about + " It is waiting for the patron."}},
+		"reply and close":    {"lena", commands{&desk.ReplyTicket{Ticket: 1, Text: "No.", State: desk.TicketClosed}}, []string{"replied in " + about + " It is closed."}},
+		"several entries":    {"lena", commands{note, reply, note}, []string{"added a note to " + about + " It is waiting"}},
+		"mention of another": {"lena", commands{&desk.NoteTicket{Ticket: 1, Text: "@ana, the atlas"}}, []string{"added a note"}},
+		"note, then closed":  {"lena", commands{note, &desk.SetTicketState{Ticket: 1, State: desk.TicketClosed, NoAnswer: true}}, []string{"added a note", "set ticket 1 to closed"}},
+		"own actions":        {"ben", commands{note, reply, snooze, merge}, nil},
+		"snooze":             {"lena", commands{snooze}, []string{"Lena has snoozed " + about + " It returns on "}},
+		"snooze undone":      {"lena", commands{snooze, &desk.PostponeTicket{Ticket: 1}}, nil},
+		"spam":               {"lena", commands{&desk.MarkSpam{Ticket: 1}}, []string{"marked as spam"}},
+		"merge":              {"lena", commands{&desk.AssignTicket{Ticket: 2, To: "ana"}, merge}, []string{"Lena has merged ticket 1 into ticket 2 Mia – Globe?"}},
+		"merge that assigns": {"lena", commands{merge}, []string{"Ticket 1 has been merged into 2."}},
+		"merge undone":       {"lena", commands{&desk.AssignTicket{Ticket: 2, To: "ana"}, merge, &desk.UnmergeTicket{Ticket: 1}}, []string{"Lena has unmerged " + about}},
+		"hand-over":          {"lena", commands{&desk.AssignTicket{Ticket: 1, To: "ana", Why: "Hers"}}, []string{"now assigned to Ana"}},
+		"move":               {"lena", commands{note, move}, []string{"Ticket 1 has been moved to another department, and you no longer have access to it."}},
+		"merge out of reach": {"rosa", commands{&desk.AssignTicket{Ticket: 2, To: "dora", Department: "digital"}, merge}, []string{
+			"Ticket 1 has been merged into a ticket that you don't have access to.",
+		}},
+		"new ticket with a reply": {"lena", commands{&desk.OpenTicket{
+			Department: "reference", Text: "Maps?", Email: "leo@patron.example", Assignee: "ben", Answer: "Ben will look.",
+		}}, []string{"assigned you ticket 3"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			v := stafftest.NewLive(t)
+			takeTicket(v, "ben")
+			for _, command := range c.do {
+				v.Do(c.by, command)
+			}
+
+			if got := bellOf(v, "ben"); !slices.EqualFunc(got, c.want, strings.Contains) {
+				t.Errorf("bell = %q, want %q", got, c.want)
+			}
+		})
+	}
+}
+
+func TestBellListsMentionOnce(t *testing.T) {
+	v := stafftest.NewLive(t)
+	takeTicket(v, "ben")
+	v.As("lena").Post("/tickets/1/note", "text", "@ben the atlas is on my desk")
+
+	want := []string{"I mentioned you in a note on ticket 1."}
+	if got := bellOf(v, "ben"); !slices.Equal(got, want) {
+		t.Errorf("bell = %q, want %q", got, want)
+	}
+}
+
+func TestColleaguesActionsAreNewOnlyInBell(t *testing.T) {
+	v := stafftest.NewLive(t)
+	takeTicket(v, "ben")
+	v.Do("lena", &desk.NoteTicket{Ticket: 1, Text: "The atlas is on my desk"})
+	last := v.Do("lena", &desk.PostponeTicket{Ticket: 1, Until: v.Store.Now().Add(48 * time.Hour)})
+
+	read := func(check func(desk.Reader, *notice.Inbox)) {
+		t.Helper()
+		err := v.Store.View(t.Context(), desk.StaffActor("ben", ""), func(r desk.Reader) error {
+			check(r, notice.Open(r, "ben"))
+			return nil
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	assertUnread := func(want int) {
+		t.Helper()
+		read(func(_ desk.Reader, inbox *notice.Inbox) {
+			if got := inbox.Recent(inbox.Events(0), v.Store.Now(), 0); len(got) != want {
+				t.Errorf("unread = %+v, want %d", got, want)
+			}
+		})
+	}
+
+	read(func(r desk.Reader, inbox *notice.Inbox) {
+		if got := inbox.Undelivered(0, v.Store.Now()); len(got) > 0 {
+			t.Errorf("notifications for XMPP = %+v, want none", got)
+		}
+		if text, ok := console.EventLine(r, "ben", *r.OwnEvent(last.Seq)); ok {
+			t.Errorf("the bot says %q, want nothing", text)
+		}
+	})
+	assertUnread(2)
+
+	// An XMPP client has shown the note, but not the snooze.
+	acknowledge := desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.MovePosition{Account: "ben", Seq: last.Seq}}
+	if _, err := v.Store.Do(t.Context(), acknowledge); err != nil {
+		t.Fatal(err)
+	}
+	assertUnread(1)
+
+	v.Do("ben", &desk.MoveReadMarker{Seq: last.Seq})
+	assertUnread(0)
+}
+
+func TestBrowserBellFollowsColleaguesActions(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	takeTicket(v, "ana")
+	s := stafftest.NewScreen(t, v)
+	s.SignIn("ana")
+	s.WaitFor(`$("#duty").textContent`)
+	waitForRow := func(text string, links int) {
+		t.Helper()
+		const rows = `all("#told-desk li").length === 1 && $("#told-desk").textContent.includes(%q) && all("#told-desk a").length === %d`
+		s.WaitFor(fmt.Sprintf(rows, text, links))
+	}
+
+	v.Do("lena", &desk.NoteTicket{Ticket: 1, Text: "The atlas is on my desk"})
+	waitForRow("Lena has added a note", 1)
+	v.Do("ben", &desk.ReplyTicket{Ticket: 1, Text: "We have it."})
+	waitForRow("Ben has replied", 1)
+	v.Do("lena", &desk.AssignTicket{Ticket: 1, Department: "digital"})
+	waitForRow("no longer have access", 0)
+}
