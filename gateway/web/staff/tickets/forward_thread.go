@@ -65,6 +65,16 @@ func (c *forwardCard) Page(key string, who any) cardPage { return cardPage{key, 
 // PageURL returns the URL of the host's page with its own reply box.
 func (d forwardsData) PageURL() string { return d.page.String() }
 
+// ListQuery returns the query string that names the page's list. A form whose response may be a page,
+// instead of a redirect, needs it in its action: that URL is the Referer of the next form.
+func (d forwardsData) ListQuery() string { return querySuffix(d.page.RawQuery) }
+
+// RedactURL returns the link to the redaction page for a message.
+func (d forwardsData) RedactURL(ticket, entry uint64) string {
+	d.page.Path = ticketURL(ticket) + "/redact"
+	return d.URLWith("entry", entry)
+}
+
 // URLWith is like PageURL, with a query parameter added.
 func (d forwardsData) URLWith(name string, value any) string {
 	query := d.page.Query()

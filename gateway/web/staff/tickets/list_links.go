@@ -19,7 +19,7 @@ import (
 // Query parameters of a ticket URL that identify the list the user came from.
 const (
 	listParam     = "list"  // the list's query string
-	positionParam = "place" // the ticket's index, used to find its successor once it leaves the list
+	positionParam = "place" // the ticket's listPosition
 )
 
 // listLinks holds a ticket page's links to its list and to the next ticket in it.
@@ -29,29 +29,52 @@ type listLinks struct {
 	Name string // number and subject of the next ticket
 }
 
-// ticketURL returns the URL of ticket n, recording this list and the ticket's position in it.
-func (l ticketList) ticketURL(n uint64, position int) string {
-	q := url.Values{listParam: {l.query().Encode()}, positionParam: {strconv.Itoa(position)}}
-	return ticketURL(n) + "?" + q.Encode()
+// listPosition is where a ticket was when the user opened it. It finds the ticket's successor even
+// after a change has moved the ticket, or taken it off the list.
+type listPosition struct {
+	index int // in a list of waiting tickets
+
+	// In any other list, the ticket's sort key. number is 0 if it is unknown.
+	since  desk.Time
+	number uint64
 }
 
-// rowURL returns the link for a row of the list. Only waiting tickets change position. For other
-// lists the Referer is enough.
-func (l ticketList) rowURL(n uint64, position int) string {
-	if l.Waits() {
-		return l.ticketURL(n, position)
+// parsePosition is the inverse of listPosition.String. It returns the zero value for invalid input.
+func parsePosition(s string) (p listPosition) {
+	if _, err := fmt.Sscanf(s, "%d-%d", &p.since, &p.number); err == nil && p.since >= 0 {
+		return p
 	}
-	return ticketURL(n)
+
+	index, _ := strconv.Atoi(s)
+	return listPosition{index: max(0, index)}
+}
+
+func (p listPosition) String() string {
+	if p.number != 0 {
+		return fmt.Sprintf("%d-%d", p.since, p.number)
+	}
+	return strconv.Itoa(p.index)
+}
+
+// ticketURL returns the URL of a ticket, recording this list and the ticket's position in it.
+func (l ticketList) ticketURL(t *desk.Ticket, index int) string {
+	position := listPosition{since: t.Since(), number: t.Number}
+	if l.Waits() {
+		position = listPosition{index: index}
+	}
+
+	q := url.Values{listParam: {l.query().Encode()}, positionParam: {position.String()}}
+	return ticketURL(t.Number) + "?" + q.Encode()
 }
 
 // originList returns the list from which the user opened a ticket. It uses the request URL or, for
 // form submissions and plain links, the Referer.
-func originList(r *http.Request) (l ticketList, position int, ok bool) {
+func originList(r *http.Request) (l ticketList, position listPosition, ok bool) {
 	q := r.URL.Query()
 	if from, err := url.Parse(r.Referer()); !q.Has(listParam) && err == nil {
 		switch {
 		case from.Path == "/tickets":
-			return parseList(from.Query()), 0, true
+			return parseList(from.Query()), listPosition{}, true
 		case strings.HasPrefix(from.Path, "/tickets/"):
 			q = from.Query()
 		}
@@ -59,11 +82,33 @@ func originList(r *http.Request) (l ticketList, position int, ok bool) {
 
 	list, err := url.ParseQuery(q.Get(listParam))
 	if err != nil || !q.Has(listParam) {
-		return ticketList{}, 0, false
+		return ticketList{}, listPosition{}, false
 	}
+	return parseList(list), parsePosition(q.Get(positionParam)), true
+}
 
-	position, _ = strconv.Atoi(q.Get(positionParam)) // defaults to 0
-	return parseList(list), max(0, position), true
+// originListURL returns the URL of the list from which the user opened a ticket, or of the default list.
+func originListURL(r *http.Request) string {
+	l, _, _ := originList(r)
+	return "/tickets" + querySuffix(l.query().Encode())
+}
+
+// originQuery returns the query parameters that pass the request's origin list on to another page.
+func originQuery(r *http.Request) url.Values {
+	q := url.Values{}
+	if l, position, ok := originList(r); ok {
+		q.Set(listParam, l.query().Encode())
+		q.Set(positionParam, position.String())
+	}
+	return q
+}
+
+// querySuffix returns an encoded query with its "?", or "" if it is empty.
+func querySuffix(query string) string {
+	if query == "" {
+		return ""
+	}
+	return "?" + query
 }
 
 // returnURL returns the ticket URL to redirect to after a form submission. It preserves the
@@ -74,24 +119,22 @@ func returnURL(r *http.Request, n uint64) string {
 
 // returnURLWithFiles is like returnURL, with explicit attachment IDs.
 func returnURLWithFiles(r *http.Request, n uint64, attached []string) string {
-	q := url.Values{"file": attached}
-	if l, position, ok := originList(r); ok {
-		q.Set(listParam, l.query().Encode())
-		q.Set(positionParam, strconv.Itoa(position))
-	}
-	return strings.TrimSuffix(ticketURL(n)+"?"+q.Encode(), "?")
+	q := originQuery(r)
+	q["file"] = attached
+	return ticketURL(n) + querySuffix(q.Encode())
 }
 
 // readLinks computes the Back and Next links of a ticket page.
 func (p *Pages) readLinks(
 	rd desk.Reader, r *http.Request, backlog triage.Backlog, me string, t *desk.Ticket,
 ) (listLinks, error) {
-	l, position, ok := originList(r)
+	l, opened, ok := originList(r)
 	if !ok {
 		return listLinks{Back: "/tickets"}, nil
 	}
 
 	var next *desk.Ticket
+	position := opened.index
 	anchor := t.Number
 	if l.Waits() {
 		all, _, err := p.readFirst(rd, backlog, l, me)
@@ -122,18 +165,29 @@ func (p *Pages) readLinks(
 			l.page.Set("page", strconv.Itoa(page+1))
 		}
 	} else {
-		f := l.filter(me, p.Now())
-		f.Before = t
-		found := rd.TicketPage(f, desk.PageRequest{Limit: 1})
-		if len(found.Rows) > 0 {
-			next = found.Rows[0]
-		}
+		next = nextByTime(rd, l.filter(me, p.Now()), t, opened)
 	}
 
 	x := listLinks{Back: fmt.Sprintf("/tickets?%s#t-%d", l.query().Encode(), anchor)}
 	if next != nil {
-		x.Next = l.ticketURL(next.Number, position)
+		x.Next = l.ticketURL(next, position)
 		x.Name = fmt.Sprintf("#%d %s", next.Number, next.Subject)
 	}
 	return x, nil
+}
+
+// nextByTime returns the ticket that follows the position at which t was opened, or nil.
+func nextByTime(rd desk.Reader, f desk.TicketFilter, t *desk.Ticket, opened listPosition) *desk.Ticket {
+	f.Before = t
+	if opened.number != 0 {
+		f.Before = &desk.Ticket{Number: opened.number, Updated: opened.since}
+	}
+
+	// A change may have moved t itself further down.
+	for _, next := range rd.TicketPage(f, desk.PageRequest{Limit: 2}).Rows {
+		if next.Number != t.Number {
+			return next
+		}
+	}
+	return nil
 }

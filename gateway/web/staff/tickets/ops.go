@@ -49,7 +49,7 @@ func (p *Pages) edit(
 	case err != nil:
 		return p.finish(w, r, n, text, err)
 	case result.Ticket == nil:
-		return p.Done(w, r, "/tickets", strings.TrimSpace(fmt.Sprintf("Ticket %d was transferred. %s", n, result.Warning)))
+		return p.Done(w, r, originListURL(r), strings.TrimSpace(fmt.Sprintf("Ticket %d was transferred. %s", n, result.Warning)))
 	}
 	return p.Done(w, r, withUndo(returnURL(r, n), result.Change), strings.TrimSpace(text+" "+result.Warning))
 }

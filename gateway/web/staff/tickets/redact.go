@@ -23,6 +23,8 @@ type redactData struct {
 	Back   uint64 // the ticket whose page shows it
 	Word   string
 
+	ListQuery string // see forwardsData.ListQuery
+
 	Preview redaction.View // of Word, if the user has yet to confirm it
 	Choice  redaction.Choice
 
@@ -40,6 +42,7 @@ func (p *Pages) RedactPage(w http.ResponseWriter, r *http.Request, who *session.
 
 func (p *Pages) showRedact(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64, formErr error) error {
 	data := &redactData{Ticket: n, Word: wordToRedact(r), Warnings: map[string]string{}}
+	data.ListQuery = querySuffix(originQuery(r).Encode())
 	data.Choice = redaction.ReadChoice(r.PostForm)
 	entry, _ := strconv.ParseUint(r.FormValue("entry"), 10, 64)
 

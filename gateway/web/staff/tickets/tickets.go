@@ -179,7 +179,7 @@ func (p *Pages) readTickets(rd desk.Reader, r *http.Request, backlog triage.Back
 	for i, t := range found.rows {
 		x := ticketRow{
 			Ticket:   t.Ticket,
-			Link:     data.List.rowURL(t.Number, found.first+i),
+			Link:     data.List.ticketURL(t.Ticket, found.first+i),
 			Where:    names(t.Department),
 			To:       assigneeName(rd, t.Ticket, names),
 			When:     p.MomentFor(rd, t.Department, cmp.Or(t.PostponedUntil, t.Since())),

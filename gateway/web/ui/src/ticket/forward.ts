@@ -15,7 +15,7 @@ export function setUpForward(box: Box): void {
 
   if (!storesEverything()) return;
   new Autosave({
-    path: `${box.form.action}/kept`,
+    path: `${new URL(box.form.action).pathname}/kept`,
     boxes: [box],
     content: (): URLSearchParams => formContent(box.form),
     page: `/tickets/${box.text.dataset.answers}?forward=new`,
