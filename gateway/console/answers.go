@@ -28,9 +28,9 @@ func (c *Console) Answers(
 	ctx context.Context, actor desk.Actor, number uint64, question string, withReplies bool,
 ) ([]desk.Proposal, error) {
 	cc := c.newContext(ctx, Input{Actor: actor})
-	all := cc.answers(number, question)
+	all := cc.answers(number, question, allReplies)
 	if withReplies && question == "" && cc.err == nil {
-		all = dedupeReplies(append(all, cc.proposeReplies(cc.invocationFor(number), "")...))
+		all = dedupeReplies(append(all, cc.proposeReplies(cc.invocationFor(number), "", allReplies)...))
 	}
 	return earlierAnswersLast(all), cc.err
 }
@@ -79,7 +79,8 @@ func dedupeReplies(all []desk.Proposal) []desk.Proposal {
 	})
 }
 
-func (cc *commandContext) answers(number uint64, question string) (all []desk.Proposal) {
+// answers returns the suggested answers. maxReplies limits the saved replies that match by name.
+func (cc *commandContext) answers(number uint64, question string, maxReplies int) (all []desk.Proposal) {
 	inv := cc.invocationFor(number)
 	if cc.opts.Answers != nil && cc.err == nil {
 		all, cc.err = cc.opts.Answers.Propose(cc.ctx, cc.in.Actor, number, question)
@@ -108,7 +109,7 @@ func (cc *commandContext) answers(number uint64, question string) (all []desk.Pr
 
 	// Also match saved replies by name: the search ignores greetings, which are common names.
 	if question != "" && cc.err == nil {
-		all = append(cc.proposeReplies(inv, question), all...)
+		all = append(cc.proposeReplies(inv, question, maxReplies), all...)
 	}
 	if question == "" && cc.inDanger(inv) {
 		all = append(cc.proposeHelp(inv), all...)
@@ -148,7 +149,7 @@ func listAnswers(cc *commandContext, inv invocation) Answer {
 		return cc.answerf("The question is missing. Add a chat's number or a few words, such as: !answers renew online.")
 	}
 
-	all := earlierAnswersLast(cc.answers(inv.number(), question))
+	all := earlierAnswersLast(cc.answers(inv.number(), question, maxCanned))
 	if asRefusal(cc.err) != nil {
 		cc.err = nil
 		return cc.notFound(inv)

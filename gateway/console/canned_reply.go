@@ -4,6 +4,7 @@ package console
 
 import (
 	"cmp"
+	"math"
 	"regexp"
 	"slices"
 	"strings"
@@ -105,12 +106,15 @@ func matchesName(canned *desk.Canned, words string) bool {
 	return all(typed, startsNameWord) || all(name, wasTyped)
 }
 
-// proposeReplies returns the saved replies whose names match words, with placeholders filled in. If
-// words is empty, it returns the most used ones.
-func (cc *commandContext) proposeReplies(inv invocation, words string) (out []desk.Proposal) {
+// allReplies is the limit for the staff pages, whose lists scroll.
+const allReplies = math.MaxInt
+
+// proposeReplies returns up to limit saved replies whose names match words, most used first, with
+// placeholders filled in. If words is empty, all names match.
+func (cc *commandContext) proposeReplies(inv invocation, words string, limit int) (out []desk.Proposal) {
 	known := cc.placeholderValues(inv)
 	for _, canned := range cc.localizedReplies(inv) {
-		if len(out) < maxCanned && (words == "" || matchesName(canned, words)) {
+		if len(out) < limit && (words == "" || matchesName(canned, words)) {
 			out = append(out, desk.Proposal{
 				Kind:  desk.ProposedReply,
 				Title: canned.Name,

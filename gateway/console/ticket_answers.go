@@ -19,10 +19,10 @@ func (c *Console) AnswersForNewTicket(
 	cc.unsaved = unsaved
 
 	if text := cmp.Or(search, question, unsaved.Subject); text != "" {
-		all = cc.answers(0, text)
+		all = cc.answers(0, text, allReplies)
 	}
 	if search == "" && cc.err == nil {
-		all = dedupeReplies(append(all, cc.proposeReplies(invocation{}, "")...))
+		all = dedupeReplies(append(all, cc.proposeReplies(invocation{}, "", allReplies)...))
 	}
 	return all, cc.err
 }
