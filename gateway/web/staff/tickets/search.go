@@ -60,8 +60,8 @@ type searchData struct {
 	Filters   []searchFilter
 	Sort      searchFilter
 	Tabs      []searchChoice
-	AnyTab    bool   // some tab has results
-	Export    string // "" if the user may not export
+	AnyTab    bool         // some tab has results
+	Export    []exportLink // empty if the user may not export
 	Examples  []string
 	TipDate   time.Time // a recent date for the search tips
 	Range     string    // "1–50 of 548 chats"
@@ -102,7 +102,7 @@ func (p *Pages) SearchPage(w http.ResponseWriter, r *http.Request, who *session.
 	}
 
 	if who.Role >= desk.RoleLead {
-		data.Export = params.exportURL()
+		data.Export = params.exportLinks()
 	}
 
 	if data.Available {

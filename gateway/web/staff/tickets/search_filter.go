@@ -110,9 +110,12 @@ func (s searchParams) periodFilter(today time.Time) searchFilter {
 	return f
 }
 
-// exportURL returns the link to the tab's export, with the filters that it supports. Without a start
-// date, it asks for the longest period that the export allows.
-func (s searchParams) exportURL() string {
+// exportLink is a file in the Export CSV menu.
+type exportLink struct{ Label, URL string }
+
+// exportLinks returns the tab's exports, with the filters that they support. Without a start date, they
+// ask for the longest period that an export allows.
+func (s searchParams) exportLinks() []exportLink {
 	query := url.Values{
 		"from":       {cmp.Or(s["from"], "1970-01-01")},
 		"to":         {s["to"]},
@@ -120,11 +123,19 @@ func (s searchParams) exportURL() string {
 	}
 	if s.scope() == scopeQuestions {
 		query.Set("text", "1")
-		return "/record/export.csv?" + query.Encode()
+		return []exportLink{{"Download", "/record/export.csv?" + query.Encode()}}
 	}
 
 	query.Set("tag", s["tag"])
-	return "/chats.csv?" + query.Encode()
+	chats := exportLink{"Download chats", "/chats.csv?" + query.Encode()}
+	tickets := exportLink{"Download tickets", "/tickets.csv?" + query.Encode()}
+	switch s.scope() {
+	case ScopeTickets:
+		return []exportLink{tickets, chats}
+	case "":
+		return []exportLink{chats, tickets}
+	}
+	return []exportLink{chats}
 }
 
 // ExportsQuestions reports whether Export links to the recorded questions.
