@@ -12,7 +12,8 @@ const maxURLLength = 2000
 // locator matches the link targets that are worth keeping as text.
 var locator = pattern(`(?i)^(https?|s?ftp|file|smb|tel|mailto):`)
 
-// link appends " <target>" after a link's text, unless the text already contains the target.
+// link appends " <target>" after a link's text, unless the text already contains the target. It leaves
+// out the links that Gmail adds to a quote, which would make the quote differ from the original.
 func (r *renderer) link(target string) {
 	if target == "" || r.skip > 0 {
 		return
@@ -20,7 +21,12 @@ func (r *renderer) link(target string) {
 
 	label := strings.TrimSpace(r.linkText.String())
 	r.linkText.Reset()
-	if (label == "" || linkTarget(target) == "") && r.depth == 0 && !r.pastCut && locator().MatchString(target) {
+	quoted := r.depth > 0 || r.pastCut
+	if quoted && isGmailMapLink(target) {
+		return
+	}
+
+	if (label == "" || linkTarget(target) == "") && !quoted && locator().MatchString(target) {
 		r.omitted = append(r.omitted, clip(oneLine(target), maxURLLength))
 	}
 	if label == "" {
@@ -38,6 +44,9 @@ func (r *renderer) link(target string) {
 	r.text(" <" + target + ">")
 	r.linkText.Reset()
 }
+
+// isGmailMapLink reports whether Gmail has made a link, from a street address to its map.
+func isGmailMapLink(target string) bool { return strings.Contains(matchKey(target), "entrygmail") }
 
 // linkTarget returns href cleaned up if it is an http, https or mailto URL, and "" otherwise.
 func linkTarget(href string) string {

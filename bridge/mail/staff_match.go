@@ -211,7 +211,7 @@ func (o *original) isAnnotation(t quoteToken) bool {
 		return slices.ContainsFunc(o.links, func(l originalLink) bool { return l.from <= o.cursor && o.cursor <= l.to })
 	case web == nil:
 		return isOtherTarget().MatchString(t.text)
-	case web[1] != "" && strings.Contains(t.key, "entrygmail"): // Gmail links street addresses to its map
+	case web[1] != "" && isGmailMapLink(t.text):
 		return true
 	}
 
