@@ -16,7 +16,7 @@ var (
 	ruleLine = pattern(`^` + rulePattern + `$`)
 
 	// noteBelowRule also applies below the quote, where servers add disclaimers that start with "NOTE:".
-	noteBelowRule = pattern(`(?m)^` + rulePattern + `[ \t]*\n\s*(\*?[Nn]ote\*?:|!note\b)`)
+	noteBelowRule = pattern(`(?m)^` + rulePattern + `[ \t]*\n\s*(\*?[Nn]ote\*?:|\*?` + internalNote + `\*?\p{Zs}?:|!note\b)`)
 )
 
 // ruledNote holds the indexes of a rule, and of the line under it that starts with notePrefix.

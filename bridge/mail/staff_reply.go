@@ -32,9 +32,14 @@ var (
 	staffSentences = []string{StaffHead, StaffTo, StaffFoot, StaffNoReplyHead, StaffNoReplyFoot}
 )
 
+// internalNote is how the staff pages label a note.
+const internalNote = `(?i:internal\p{Zs}+note)`
+
+const noteLabel = `(?:note|` + internalNote + `)`
+
 // notePrefix makes a reply an internal note. Staff who are used to the bot write its command. Gmail
-// puts asterisks around a bold word.
-const notePrefix = `(?i:note\p{Zs}?:|\*note(?:\p{Zs}?:\*|\*\p{Zs}?:)|!note\b:?)\s*`
+// puts asterisks around bold words.
+const notePrefix = `(?i:` + noteLabel + `\p{Zs}?:|\*` + noteLabel + `(?:\p{Zs}?:\*|\*\p{Zs}?:)|!note\b:?)\s*`
 
 var (
 	noteWord    = pattern(`^` + notePrefix)
