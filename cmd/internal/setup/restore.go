@@ -79,12 +79,20 @@ func Restore(ctx context.Context, o RestoreOptions, onProgress jobs.Progress) (R
 		changes = append(changes, &desk.SetSetting{Setting: desk.Setting{Name: desk.AddressSetting}})
 	}
 
+	name, err := o.nameOverride()
+	if err != nil {
+		return r, err
+	}
+	if name != "" {
+		changes = append(changes, &desk.SetSetting{Setting: desk.Setting{Name: desk.NameSetting, Value: name}})
+	}
+
 	r.RestoreResult, err = backups.Restore(ctx, o.Backup, dir, o.Key, changes, func(a *clusterca.Authority, text string, urls []string) error {
 		_, err := os.Stat(o.File)
 		switch {
 		case err == nil:
 			r.File = o.File
-			return nil
+			return o.recordName(dir, text, name)
 		case !errors.Is(err, fs.ErrNotExist):
 			return fmt.Errorf("look for the configuration: %w", err)
 		case text == "":
@@ -93,7 +101,10 @@ func Restore(ctx context.Context, o RestoreOptions, onProgress jobs.Progress) (R
 
 		r.File = o.File
 		r.Written = true
-		return o.configure(&r, dir, a, text, urls)
+		if err := o.configure(&r, dir, a, text, urls); err != nil {
+			return err
+		}
+		return o.recordName(dir, text, name)
 	}, onProgress)
 
 	home := filepath.Dir(ConfigFor(dir))

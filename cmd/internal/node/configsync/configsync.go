@@ -142,14 +142,28 @@ func (s *Syncer) syncOnce(ctx context.Context) (complete bool, err error) {
 		return complete, errShare
 	}
 
-	data, err := json.MarshalIndent(values, "", "  ")
-	if err != nil {
+	if err := writeApplied(file, values); err != nil {
 		return false, err
 	}
-	if err := disk.WriteFile(file, append(data, '\n'), 0o600); err != nil {
-		return false, fmt.Errorf("write %s: %w", file, err)
-	}
 	return complete, errShare
+}
+
+// RecordName records the name in a restored desk's configuration file as synced. The first start then
+// keeps the stored name, which may be newer, unless the file has been edited. dir is the data directory.
+func RecordName(dir, name string) error {
+	values := map[string]fileValue{desk.NameSetting: {name, config.Default().Desk.Name}}
+	return writeApplied(filepath.Join(dir, appliedFile), values)
+}
+
+func writeApplied(file string, values map[string]fileValue) error {
+	data, err := json.MarshalIndent(values, "", "  ")
+	if err != nil {
+		return err
+	}
+	if err := disk.WriteFile(file, append(data, '\n'), 0o600); err != nil {
+		return fmt.Errorf("write %s: %w", file, err)
+	}
+	return nil
 }
 
 // readApplied returns the values that were last synced, or nil before the first sync.
