@@ -121,11 +121,10 @@ func (st *xmlStream) afterLogin(ctx context.Context, el *element.Element) (*Sess
 	return nil, withText(stream.NotAuthorized, "bind a resource first")
 }
 
-// passClientState gives a session the client state (XEP-0352) that arrived during negotiation, if any.
+// passClientState gives a session the client state (XEP-0352) that arrived during negotiation. Without
+// one, a stream starts as active, even if it resumes an inactive session.
 func (st *xmlStream) passClientState(s *Session) {
-	if st.clientState != "" {
-		s.inactive.Store(st.clientState == "inactive")
-	}
+	s.inactive.Store(st.clientState == "inactive")
 }
 
 // startTLS answers <starttls/> and performs the handshake. It discards plain text that arrived

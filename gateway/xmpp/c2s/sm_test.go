@@ -365,3 +365,24 @@ func TestClientStateBeforeBindOrResume(t *testing.T) {
 		t.Error("after resuming: got an inactive session, want an active one")
 	}
 }
+
+func TestResumedStreamStartsActive(t *testing.T) {
+	for before, wantInactive := range map[string]bool{"": false, "<inactive xmlns='urn:xmpp:csi:0'/>": true} {
+		h := newFakeHandler()
+		r := start(t, h, nil)
+
+		c := r.at("signed in")
+		c.Send("<inactive xmlns='urn:xmpp:csi:0'/>")
+		c.Bind("phone")
+		c.Send(enableResumed)
+		c.Expect(xmpp.NSSM, "enabled")
+		s := h.session(t, 0)
+
+		again := r.at("signed in")
+		again.Send(before + "<resume xmlns='urn:xmpp:sm:3' h='0' previd='" + s.ID() + "'/>")
+		again.Expect(xmpp.NSSM, "resumed")
+		if got := s.Inactive(); got != wantInactive {
+			t.Errorf("after %q: inactive = %t, want %t", before, got, wantInactive)
+		}
+	}
+}
