@@ -28,11 +28,6 @@ func departmentSettingsOf(r record) (department string, facts []auditField) {
 			dayNames = "shown"
 		}
 
-		outageUntil := ""
-		if x.OutageUntil != 0 {
-			outageUntil = x.OutageUntil.Std().UTC().Format(time.RFC3339)
-		}
-
 		return x.ID, slices.Concat(
 			[]auditField{
 				existsField,
@@ -56,13 +51,16 @@ func departmentSettingsOf(r record) (department string, facts []auditField) {
 				hiddenField("outage notice", x.OutageNotice),
 				hiddenField("partner service", x.PartnerLabel, x.PartnerURL),
 				hiddenField("form texts", x.FormTitle+"\n", x.FormPrompt),
-				shownField("end of the outage notice", outageUntil),
+				shownField("end of the outage notice", auditTime(x.OutageUntil)),
 				shownField("names of special days", dayNames),
 				hiddenField("text when nobody answers", x.UnansweredText),
 				hiddenField("text after a chat", x.AfterChatText),
 				hiddenField("form introduction", x.FormIntro),
 				hiddenField("text after a question is sent", x.ReceiptText),
 				hiddenField("email footer", x.EmailFooter),
+				hiddenField("notice for staff", x.StaffNotice),
+				shownField("end of the notice for staff", auditTime(x.StaffNoticeUntil)),
+				periodsAuditField(x.Periods),
 			},
 			hoursAuditFields(x.Hours),
 			customAuditFields("custom field", x.Fields),
@@ -91,6 +89,23 @@ func departmentSettingsOf(r record) (department string, facts []auditField) {
 		}
 	}
 	return "", nil
+}
+
+// auditTime formats a time for the audit log. It returns "" for 0.
+func auditTime(t Time) string {
+	if t == 0 {
+		return ""
+	}
+	return t.Std().UTC().Format(time.RFC3339)
+}
+
+// periodsAuditField returns a field that changes with any of the periods.
+func periodsAuditField(periods []Period) auditField {
+	var values []string
+	for _, p := range periods {
+		values = append(values, p.Name, fmt.Sprint(p.First, p.Last, p.Hours))
+	}
+	return hiddenField("periods", values...)
 }
 
 // hoursAuditFields returns one field for each weekday that has opening hours.

@@ -77,6 +77,12 @@ type Department struct {
 	FormIntro      string `since:"15"` // under the question form's heading
 	ReceiptText    string `since:"15"` // on receipts and in acknowledgements
 	EmailFooter    string `since:"15"` // in answers and acknowledgements
+
+	Periods []Period `since:"16"` // see PeriodOn
+
+	// The lead's notice for the department's members. Patrons never get it.
+	StaffNotice      string `since:"16"`
+	StaffNoticeUntil Time   `since:"16"` // when StaffNotice is deleted
 }
 
 // PatronName returns the name shown to patrons: PublicName, or Name if that is empty.
@@ -93,6 +99,12 @@ type Opening struct {
 	Weekday uint8  // 0 = Sunday
 	From    uint16 // minutes after midnight
 	To      uint16 // minutes after midnight, up to 1,440
+}
+
+// validWeek reports whether hours are sorted by weekday, and each span lies within its day.
+func validWeek(hours []Opening) bool {
+	return slices.IsSortedFunc(hours, func(a, b Opening) int { return int(a.Weekday) - int(b.Weekday) }) &&
+		!slices.ContainsFunc(hours, func(o Opening) bool { return o.Weekday > 6 || o.From >= o.To || o.To > 1440 })
 }
 
 // Limits on records that are always loaded together.
@@ -141,8 +153,7 @@ func (x *SetDepartment) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Invalid, FieldPublicName)
 	case slices.ContainsFunc(d.Tags, func(t string) bool { return !isPlainText(t, 64) }):
 		return Reply{}, refuseField(Invalid, FieldTags)
-	case !slices.IsSortedFunc(d.Hours, func(a, b Opening) int { return int(a.Weekday) - int(b.Weekday) }),
-		slices.ContainsFunc(d.Hours, func(o Opening) bool { return o.Weekday > 6 || o.From >= o.To || o.To > 1440 }):
+	case !validWeek(d.Hours):
 		return Reply{}, refuseField(Invalid, FieldHours)
 	}
 
@@ -181,7 +192,7 @@ func (x *SetDepartment) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Invalid, "answer_within")
 	}
 
-	if err := firstError(d.checkTexts(), s.settleOutageEnd(&d)); err != nil {
+	if err := firstError(d.checkTexts(), s.settleOutageEnd(&d), d.checkPeriods(), s.settleStaffNotice(&d)); err != nil {
 		return Reply{}, err
 	}
 	if s.has(featureRecordLimits) && exceedsLimit(s, &d, "", MaxDepartments) {
@@ -200,6 +211,7 @@ func (x *SetDepartment) apply(s *state) (Reply, error) {
 	s.auditDepartment(&d)
 	put(s, &d)
 	s.scheduleOutageEnd(d.ID, d.OutageUntil)
+	s.scheduleStaffNoticeEnd(d.ID, d.StaffNoticeUntil)
 	return s.emitDepartment(&d), nil
 }
 

@@ -158,6 +158,7 @@ func (x *DeleteDepartment) apply(s *state) (Reply, error) {
 	s.putSetting(SpecialHoursSetting+d.ID, "")
 	s.putSetting(FieldsSetting+d.ID, "")
 	s.scheduleOutageEnd(d.ID, 0)
+	s.scheduleStaffNoticeEnd(d.ID, 0)
 
 	remove(s, d)
 	s.auditChange("department " + d.ID)

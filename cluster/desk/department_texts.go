@@ -40,11 +40,15 @@ func (d *Department) Texts() []DepartmentText {
 
 func (d *Department) checkTexts() error {
 	for _, t := range d.Texts() {
-		if *t.Text != cleanText(*t.Text) || utf8.RuneCountInString(*t.Text) > MaxNotice {
+		if !validNotice(*t.Text) {
 			return refuseField(Invalid, t.Field)
 		}
 	}
 	return nil
+}
+
+func validNotice(text string) bool {
+	return text == cleanText(text) && utf8.RuneCountInString(text) <= MaxNotice
 }
 
 // HasOutageNotices reports whether the desk's feature level includes Department.OutageNotice.

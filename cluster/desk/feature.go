@@ -911,3 +911,12 @@ const (
 	// featureColleagueAbsences lets leads and admins set a colleague's out of office.
 	featureColleagueAbsences feature = level15
 )
+
+// Features of level 16.
+const (
+	// featurePeriods adds Department.Periods.
+	featurePeriods feature = level16
+
+	// featureDepartmentStaffNotice adds Department.StaffNotice and its end.
+	featureDepartmentStaffNotice feature = level16
+)

@@ -76,6 +76,15 @@ func (r Reader) QueueChoices(account string) (choices []QueueChoice) {
 	return choices
 }
 
+// QueueSubscribers lists the accounts that subscribe to a department's queue, including those that have
+// since lost access to it. Only admins may read it.
+func (r Reader) QueueSubscribers(department string) (accounts []string) {
+	for _, q := range scanAuthorized[queueSubscription](r, ManageStaff, Range{Prefix: string(departmentKey(department))}) {
+		accounts = append(accounts, q.Account)
+	}
+	return accounts
+}
+
 // QueueRecipient receives queue notifications. Exactly one field is set.
 type QueueRecipient struct {
 	Account string `departure:"own"`

@@ -30,8 +30,13 @@ type Absence struct {
 	Deputy string `departure:"skip"` // account that covers for them, also on rota days off; "" = their department
 }
 
-// SetAbsence sets a staff member's return date and deputy. Tickets that need a reply are reassigned
-// immediately, and are returned if the absence is ended early.
+// Overlaps reports whether part of a shift lies between now and the return date.
+func (a Absence) Overlaps(shift Interval, now Time) bool {
+	return max(shift.From, now) < min(shift.To, a.Until)
+}
+
+// SetAbsence sets a staff member's return date and deputy. Tickets that are assigned to them and need a
+// reply are reassigned immediately, and are returned if the absence is ended early.
 type SetAbsence struct {
 	Absence Absence
 	Account string `since:"15"` // "" = the actor

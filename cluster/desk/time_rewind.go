@@ -97,12 +97,14 @@ func (s *state) shiftRecords(zero record, prefix key, shift timeShift) {
 
 // followsCalendar reports whether a timer is set to a date rather than after a delay.
 func (d *Due) followsCalendar() bool {
-	return d.Kind == DuePostponed || d.Kind == DueRota || d.Kind == DueDuty || d.Kind == DueOutage
+	return d.Kind == DuePostponed || d.Kind == DueRota || d.Kind == DueDuty || d.Kind == DueOutage || d.Kind == DueStaffNoticeEnd
 }
 
 // calendarFields names the types and fields that hold dates chosen by people. These do not depend
 // on the clock, so a rewind leaves them alone.
-var calendarFields = []string{"Interval", "Absence", "Ticket.PostponedUntil", "MailAccount.SecretEnds", "Department.OutageUntil"}
+var calendarFields = []string{
+	"Interval", "Absence", "Ticket.PostponedUntil", "MailAccount.SecretEnds", "Department.OutageUntil", "Department.StaffNoticeUntil",
+}
 
 func (m timeShift) of(t Time) Time {
 	if t < m.first {

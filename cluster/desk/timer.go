@@ -29,6 +29,8 @@ const (
 	DueRota       DueKind = "rota"        // the first shift of a department's rota begins; Name = department
 	DueOutage     DueKind = "outage"      // an outage notice ends; Name = department
 
+	DueStaffNoticeEnd DueKind = "staff-notice-end" // a notice for staff ends; Name = department
+
 	DuePostponed DueKind = "postponed" // a snooze ends; Name = ticket number
 	DueTickets   DueKind = "tickets"   // migrate the next batch of tickets from before level 4
 
@@ -107,6 +109,8 @@ func (x *FireTimer) apply(s *state) (Reply, error) {
 		return s.rotaDue(d.Name, d.At), nil
 	case DueOutage:
 		return s.outageDue(d.Name), nil
+	case DueStaffNoticeEnd:
+		return s.staffNoticeEndDue(d.Name), nil
 	case DuePostponed:
 		return s.postponedDue(d.Name), nil
 	case DueFAQReview:

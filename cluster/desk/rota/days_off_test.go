@@ -12,7 +12,7 @@ import (
 )
 
 func TestDaysOff(t *testing.T) {
-	d := desk.Department{ID: "reference", TimeZone: "Europe/Dublin", Hours: workingHours(desk.Department{})}
+	d := desk.Department{ID: "reference", TimeZone: "Europe/Dublin", Hours: WorkingHours(desk.Department{})}
 	shifts := []desk.Shift{
 		{Staff: "ana", Days: 1<<time.Friday | 1<<time.Tuesday, Every: 1, From: 9 * 60, To: 11 * 60},
 		{Staff: "ben", Days: 1 << time.Monday, Every: 1, From: 9 * 60, To: 17 * 60},

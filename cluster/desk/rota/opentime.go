@@ -18,9 +18,9 @@ type OpenTime struct {
 // maxLookback limits how far back OpenTimeUntil counts.
 const maxLookback = 366 * 24 * time.Hour
 
-// workingHours returns a department's opening hours, or Monday to Friday, 9:00 to 17:00, if it has
-// none. Such a department still answers email.
-func workingHours(d desk.Department) (week []desk.Opening) {
+// WorkingHours returns a department's regular hours, or Monday to Friday, 9:00 to 17:00, if it has
+// none. Such a department still answers email, so its periods and special days count towards reply times.
+func WorkingHours(d desk.Department) (week []desk.Opening) {
 	if len(d.Hours) > 0 {
 		return d.Hours
 	}
@@ -38,7 +38,7 @@ func OpenTimeUntil(now time.Time, d desk.Department, special []Special, from tim
 		return nil, err
 	}
 
-	d.Hours = workingHours(d)
+	d.Hours = WorkingHours(d)
 	if now.Sub(from) > maxLookback {
 		from = now.Add(-maxLookback)
 	}
@@ -72,11 +72,11 @@ func (x *OpenTime) Since(t desk.Time) time.Duration {
 	return x.suffixSums[n] - max(0, t.Sub(x.open[n].From))
 }
 
-// Workday returns the mean opening time per open weekday.
+// Workday returns the mean opening time per open weekday of the regular hours.
 func Workday(d desk.Department) time.Duration {
 	minutes := 0
 	days := map[uint8]bool{}
-	for _, o := range workingHours(d) {
+	for _, o := range WorkingHours(d) {
 		minutes += int(o.To - o.From)
 		days[o.Weekday] = true
 	}
@@ -86,7 +86,7 @@ func Workday(d desk.Department) time.Duration {
 // OpenDay returns the first date on or after from on which the department is open. If there is none
 // within 100 days, it returns from.
 func OpenDay(d desk.Department, special []Special, from time.Time) time.Time {
-	d.Hours = workingHours(d)
+	d.Hours = WorkingHours(d)
 	for i := range 100 {
 		if date := from.AddDate(0, 0, i); len(hoursOn(d, special, DateOf(desk.DayOf(date)))) > 0 {
 			return date

@@ -3,7 +3,6 @@
 package rota
 
 import (
-	"slices"
 	"strings"
 	"time"
 
@@ -52,21 +51,9 @@ func (s *Special) String() string {
 	return out
 }
 
-// hoursOn returns a department's hours on date. Special days override the weekly hours, and the
-// last matching one wins.
-func hoursOn(d desk.Department, special []Special, date time.Time) (out []Hours) {
-	for _, s := range slices.Backward(special) {
-		if s.On(date) {
-			return s.Hours
-		}
-	}
-
-	for _, o := range d.Hours {
-		if time.Weekday(o.Weekday) == date.Weekday() {
-			out = append(out, Hours{o.From, o.To})
-		}
-	}
-	return out
+// hoursOn returns a department's hours on date. See ScheduleOn.
+func hoursOn(d desk.Department, special []Special, date time.Time) []Hours {
+	return ScheduleOn(d, special, desk.DayOf(date)).Hours
 }
 
 // SpecialOf returns a department's special days.

@@ -35,7 +35,7 @@ func checkSpecialLine(line string, days []Special) string {
 	isRange := slices.ContainsFunc(days, func(s Special) bool { return !s.First.Equal(s.Last) })
 	endsWithWeekday := weekdayWord.MatchString(dateWords[len(dateWords)-1])
 	if isRange && (endsWithWeekday || someWeekdays.MatchString(name)) {
-		return "a range applies to every day in it; list the dates instead, as in 7, 14 and 21 Aug 2027"
+		return "a range applies to every day in it; for hours that differ by weekday, use Add period, or list the dates, as in 7, 14 and 21 Aug 2027"
 	}
 
 	if days[0].First.Year() == 0 {

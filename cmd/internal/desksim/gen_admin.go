@@ -39,6 +39,9 @@ func (s *simulation) setDepartment() desk.Command {
 		partnerURL = "https://owl.example/chat"
 	}
 
+	today := desk.DayOf(s.now.Std())
+	summer := desk.Period{Number: 1, Name: "Summer", First: today, Last: today + 30, Hours: someOf(s, desk.Opening{Weekday: 5, From: 540, To: 780})}
+
 	return &desk.SetDepartment{
 		Department: desk.Department{
 			ID:              oneOf(s, departments...),
@@ -86,6 +89,10 @@ func (s *simulation) setDepartment() desk.Command {
 
 			ReferenceTopics:   rarely(s, []string{"renewals"}),
 			DirectionalTopics: rarely(s, []string{"printing"}),
+
+			Periods:          someOf(s, summer),
+			StaffNotice:      rarely(s, "Fire drill at noon"),
+			StaffNoticeUntil: s.now.Add(time.Hour),
 		},
 	}
 }
