@@ -3,9 +3,6 @@
 package widget
 
 import (
-	"slices"
-	"time"
-
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
 	"refdesk/gateway/web/ui"
@@ -29,20 +26,9 @@ func holidayName(rd desk.Reader, d *desk.Department, state desk.DepartmentState,
 		return ""
 	}
 
-	special, found := specialOn(rota.SpecialOf(rd, d.ID), now.Std().In(rota.Zone(d)))
-	if !found || len(special.Hours) > 0 {
+	special := rota.ScheduleOn(*d, rota.SpecialOf(rd, d.ID), rota.Today(*d, now.Std())).Special
+	if special == nil || len(special.Hours) > 0 {
 		return ""
 	}
 	return special.Name
-}
-
-// specialOn returns the special hours that apply on the local day of at. The last match wins.
-func specialOn(all []rota.Special, at time.Time) (rota.Special, bool) {
-	date := rota.DateOf(desk.DayOf(at))
-	for _, special := range slices.Backward(all) {
-		if special.On(date) {
-			return special, true
-		}
-	}
-	return rota.Special{}, false
 }

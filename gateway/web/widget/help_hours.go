@@ -36,7 +36,8 @@ func (h chatHours) status(v departmentView) *ui.ChatStatus {
 		Zone:   texts.Fill("centre.zone", "city", city),
 	}
 	if len(h.department.Hours) > 0 {
-		status.Hours = append(h.weekdays(), h.specialDays()...)
+		week := rota.ScheduleOn(*h.department, h.special, desk.DayOf(h.now)).Week
+		status.Hours = append(h.weekdays(week), h.datedDays(week)...)
 	}
 
 	until := v.NextOpen
@@ -70,19 +71,14 @@ func (h chatHours) closingTime() *time.Time {
 	return nil
 }
 
-// weekdays lists the regular hours from Monday, with one row for consecutive days that are alike.
-func (h chatHours) weekdays() (rows []ui.HoursRow) {
+// weekdays lists weekly hours from Monday, with one row for consecutive days that are alike.
+func (h chatHours) weekdays(week []desk.Opening) (rows []ui.HoursRow) {
 	var first string
 	for i := range 7 {
 		day := time.Weekday((i + 1) % 7)
 		name := h.frame.T["centre."+strings.ToLower(day.String())]
 
-		var hours []rota.Hours
-		for _, o := range h.department.Hours {
-			if time.Weekday(o.Weekday) == day {
-				hours = append(hours, rota.Hours{From: o.From, To: o.To})
-			}
-		}
+		hours := rota.WeekdayHours(week, uint8(day))
 		slices.SortFunc(hours, func(a, b rota.Hours) int { return cmp.Compare(a.From, b.From) })
 
 		times := h.format(hours)
@@ -96,18 +92,19 @@ func (h chatHours) weekdays() (rows []ui.HoursRow) {
 	return rows
 }
 
-// specialDays lists the days of the coming week that have special hours.
-func (h chatHours) specialDays() (rows []ui.HoursRow) {
-	for i := range 7 {
-		day := h.now.AddDate(0, 0, i)
-		special, found := specialOn(h.special, day)
-		if !found {
+// datedDays lists the coming week's special days, and the days that differ from week because a period
+// begins or ends. A period's name is only for staff.
+func (h chatHours) datedDays(week []desk.Opening) (rows []ui.HoursRow) {
+	today := desk.DayOf(h.now)
+	for day := today; day < today+7; day++ {
+		schedule := rota.ScheduleOn(*h.department, h.special, day)
+		if schedule.Special == nil && slices.Equal(schedule.Hours, rota.WeekdayHours(week, day.Weekday())) {
 			continue
 		}
 
-		row := ui.HoursRow{Days: h.language.Date(h.frame.Locale, rota.DateOf(desk.DayOf(day))), Times: h.format(special.Hours)}
-		if h.department.ShowsDayNames {
-			row.Name = special.Name
+		row := ui.HoursRow{Days: h.language.Date(h.frame.Locale, rota.DateOf(day)), Times: h.format(schedule.Hours)}
+		if schedule.Special != nil && h.department.ShowsDayNames {
+			row.Name = schedule.Special.Name
 		}
 		rows = append(rows, row)
 	}
