@@ -53,6 +53,13 @@ var departmentMessages = errorMessages{
 	desk.FieldReceiptText:    tooLongNotice,
 	desk.FieldEmailFooter:    tooLongNotice,
 
+	desk.FieldStaffNotice:      "The notice for staff can have at most 1,000 characters.",
+	desk.FieldStaffNoticeUntil: "The notice for staff needs an end. Under Show to staff until, choose a date and time in the future.",
+
+	desk.FieldPeriods:     TooManyPeriods,
+	desk.FieldPeriodName:  "Enter a name of at most 100 characters.",
+	desk.FieldPeriodDates: "The last day can't be before the first day.",
+
 	desk.FieldPartnerLabel: "Enter a label of at most 100 characters for the partner service, or clear its link.",
 	desk.FieldPartnerURL:   "Enter the partner service's link, such as https://chat.example.org/ask, or clear its label.",
 

@@ -9,27 +9,42 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// outageEndLayout is the format of a datetime-local input.
-const outageEndLayout = "2006-01-02T15:04"
+// noticeEndLayout is the format of a datetime-local input.
+const noticeEndLayout = "2006-01-02T15:04"
 
 // OutageEnd formats d.OutageUntil as SetOutageEnd reads it. It returns "" if there is no end.
-func OutageEnd(d *desk.Department) string {
-	zone, err := time.LoadLocation(normalizeZone(d.TimeZone))
-	if err != nil || d.OutageUntil == 0 {
-		return ""
-	}
-	return d.OutageUntil.Std().In(zone).Format(outageEndLayout)
-}
+func OutageEnd(d *desk.Department) string { return formatNoticeEnd(d, d.OutageUntil) }
 
 // SetOutageEnd sets d.OutageUntil to a date and time in d's zone, such as "2027-03-05 17:00". Empty
 // input removes the end.
 func SetOutageEnd(d *desk.Department, input string) error {
+	return parseNoticeEnd(d, &d.OutageUntil, input, desk.FieldOutageUntil, "outage notice")
+}
+
+// StaffNoticeEnd is like OutageEnd, for d.StaffNoticeUntil.
+func StaffNoticeEnd(d *desk.Department) string { return formatNoticeEnd(d, d.StaffNoticeUntil) }
+
+// SetStaffNoticeEnd is like SetOutageEnd, for d.StaffNoticeUntil.
+func SetStaffNoticeEnd(d *desk.Department, input string) error {
+	return parseNoticeEnd(d, &d.StaffNoticeUntil, input, desk.FieldStaffNoticeUntil, "notice for staff")
+}
+
+func formatNoticeEnd(d *desk.Department, end desk.Time) string {
+	zone, err := time.LoadLocation(normalizeZone(d.TimeZone))
+	if err != nil || end == 0 {
+		return ""
+	}
+	return end.Std().In(zone).Format(noticeEndLayout)
+}
+
+// parseNoticeEnd stores input in end. Validation errors refer to field, and name the notice.
+func parseNoticeEnd(d *desk.Department, end *desk.Time, input, field, notice string) error {
 	input = strings.Join(strings.Fields(input), "T")
 	if input == "" {
-		d.OutageUntil = 0
+		*end = 0
 		return nil
 	}
-	if input == OutageEnd(d) { // parsing could move an end in the hour that repeats when clocks go back
+	if input == formatNoticeEnd(d, *end) { // parsing could move an end in the hour that repeats when clocks go back
 		return nil
 	}
 
@@ -38,15 +53,15 @@ func SetOutageEnd(d *desk.Department, input string) error {
 		return departmentMessages.invalid("time_zone")
 	}
 
-	end, err := time.ParseInLocation(outageEndLayout, input, zone)
+	parsed, err := time.ParseInLocation(noticeEndLayout, input, zone)
 	if err != nil {
-		return invalid(desk.FieldOutageUntil, "Enter the end of the outage notice as a date and time, such as 2027-03-05 17:00.")
+		return invalid(field, "Enter the end of the "+notice+" as a date and time, such as 2027-03-05 17:00.")
 	}
-	if end.Unix() <= 0 { // it would be stored as no end
-		return departmentMessages.invalid(desk.FieldOutageUntil)
+	if parsed.Unix() <= 0 { // it would be stored as no end
+		return departmentMessages.invalid(field)
 	}
 
-	d.OutageUntil = desk.At(end)
+	*end = desk.At(parsed)
 	return nil
 }
 
@@ -55,4 +70,5 @@ func normalizeTexts(d *desk.Department) {
 	for _, t := range d.Texts() {
 		*t.Text = strings.TrimSpace(desk.NormalizeLineBreaks(*t.Text))
 	}
+	d.StaffNotice = strings.TrimSpace(desk.NormalizeLineBreaks(d.StaffNotice))
 }

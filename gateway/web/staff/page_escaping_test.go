@@ -119,7 +119,7 @@ func TestHostileValuesAreInert(t *testing.T) {
 		}
 	}
 
-	for _, path := range []string{"/people", "/people/ben", "/departments", "/departments/reference", "/departments/digital", "/rota", "/rota/digital", "/faqs", "/faqs/a", "/faqs/new", "/replies", "/replies?edit=own", "/outbox", "/outbox/1", "/devices", "/welcome", "/nothing", "/tickets", "/tickets/1", "/missed", "/board"} {
+	for _, path := range []string{"/people", "/people/ben", "/departments", "/departments/reference", "/departments/digital", "/departments/digital/period", "/rota", "/rota/digital", "/faqs", "/faqs/a", "/faqs/new", "/replies", "/replies?edit=own", "/outbox", "/outbox/1", "/devices", "/welcome", "/nothing", "/tickets", "/tickets/1", "/missed", "/board"} {
 		look(path, func(v *stafftest.Visitor, _ string) stafftest.Page { return v.Get(path) })
 	}
 

@@ -225,6 +225,10 @@ var pageRights = []pageRight{
 	{route: "POST /departments/{id}/archive", least: admins, does: nothing},
 	{route: "POST /departments/{id}/unarchive", least: admins, does: nothing},
 	{route: "POST /departments/{id}/delete", least: admins, does: nothing},
+	{route: "GET /departments/{id}/period", least: lead, does: nothing},
+	{route: "POST /departments/{id}/period", least: lead, does: nothing}, // the fixture has no opening hours
+	{route: "GET /departments/{id}/members", least: lead, does: nothing},
+	{route: "POST /departments/{id}/members", least: admins, does: nothing},
 	{route: "GET /departments/{id}/fields", least: lead, does: nothing},
 	{route: "POST /departments/{id}/fields", least: lead, does: changes},
 	{route: "POST /tickets/{ticket}/fields", least: operator, does: changes},

@@ -10,18 +10,21 @@ import (
 )
 
 // The CLI changes a department or library by sending back the whole record. That of an earlier release
-// omits the fields of level 15, which then keep their stored values.
+// omits the fields of later levels, which then keep their stored values.
 
 type departmentArgs struct {
 	desk.Department
-	ShowsDayNames *bool // nil if the CLI knows none of those fields
+	ShowsDayNames *bool   // nil if the CLI knows no fields of level 15
+	StaffNotice   *string // nil if the CLI knows no fields of level 16
 }
 
 func (s *Server) setDepartment(ctx context.Context, args departmentArgs) (*desk.Department, error) {
 	d := args.Department
 	if args.ShowsDayNames != nil {
 		d.ShowsDayNames = *args.ShowsDayNames
-		return s.manager().SetDepartment(ctx, d, nil)
+	}
+	if args.StaffNotice != nil {
+		d.StaffNotice = *args.StaffNotice
 	}
 
 	stored, err := desk.Read(ctx, s.Store, replica.Admin(), func(r desk.Reader) (*desk.Department, error) {
@@ -30,7 +33,12 @@ func (s *Server) setDepartment(ctx context.Context, args departmentArgs) (*desk.
 	if desk.IgnoreNotFound(err) != nil {
 		return nil, err
 	}
-	if err == nil {
+	if err == nil && args.StaffNotice == nil {
+		d.Periods = stored.Periods
+		d.StaffNotice = stored.StaffNotice
+		d.StaffNoticeUntil = stored.StaffNoticeUntil
+	}
+	if err == nil && args.ShowsDayNames == nil {
 		d.OutageUntil = stored.OutageUntil
 		d.ShowsDayNames = stored.ShowsDayNames
 		d.UnansweredText = stored.UnansweredText

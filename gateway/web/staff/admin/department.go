@@ -53,6 +53,9 @@ type departmentData struct {
 
 	ZoneLabel string // of the stored time zone
 
+	Holidays   holidaysData
+	NoticeForm staffNoticeForm
+
 	StoredRetention uint64   // days; the page asks before shortening it
 	warnings        []string // see doneWithWarnings
 }
@@ -77,6 +80,7 @@ func (p *Pages) DepartmentPage(
 		ResponseTarget: formatNonZero(dept.AnswerWithin),
 		CloseDays:      formatCloseAfter(dept),
 		OutageEnd:      manage.OutageEnd(dept),
+		NoticeForm:     staffNoticeForm{End: manage.StaffNoticeEnd(dept)},
 	}
 	return p.showDepartment(w, r, who, data, nil)
 }
@@ -112,7 +116,9 @@ func (p *Pages) showDepartment(
 		if stored, err := rd.Department(dept.ID); err == nil {
 			data.StoredRetention = cmp.Or(stored.Retention, desk.DefaultRetentionDays)
 			data.NeedsMembers = who.Admin() && needsMembers(rd, stored)
+			data.Holidays = readHolidays(rd, *stored, p.Config.Now())
 		}
+		data.readStaffNotice(rd)
 
 		data.Seen = departmentFingerprint(rd, dept.ID)
 		if formErr == nil {
@@ -150,6 +156,11 @@ func needsMembers(rd desk.Reader, d *desk.Department) bool {
 
 func departmentFingerprint(rd desk.Reader, id string) string {
 	stored, _ := rd.Department(id) // nil if it is gone, which is a change too
+	if stored != nil {
+		withoutPeriods := *stored // they have their own form
+		withoutPeriods.Periods = nil
+		stored = &withoutPeriods
+	}
 	return form.Fingerprint(stored, rd.SpecialHours(id))
 }
 
@@ -166,6 +177,7 @@ func (p *Pages) SetDepartment(
 		ResponseTarget: formatNonZero(dept.AnswerWithin),
 		CloseDays:      formatCloseAfter(dept),
 		OutageEnd:      manage.OutageEnd(dept),
+		NoticeForm:     staffNoticeForm{End: manage.StaffNoticeEnd(dept)},
 	}
 	stored := *dept
 	if err := p.changeDepartment(r, who, &data); err != nil {
@@ -198,7 +210,7 @@ func (p *Pages) changeDepartment(r *http.Request, who *session.Identity, data *d
 
 	parseQueueSettings(r, dept)
 	formErr = parseOpeningHours(r, data)
-	formErr = cmp.Or(formErr, parseTicketPolicy(r, data), parseTexts(r, data))
+	formErr = cmp.Or(formErr, parseTicketPolicy(r, data), parseTexts(r, data), parseStaffNotice(r, data))
 	if who.Admin() {
 		formErr = cmp.Or(formErr, p.parseAdminFields(r, who, data), parseCloseAfter(r, data))
 	}

@@ -69,9 +69,24 @@ func newOpeningDay(wd time.Weekday, spans []timeSpan) openingDay {
 // maxSpans limits the spans of a day in a form.
 const maxSpans = 12
 
-// parseOpeningHours reads the weekly hours into data, and keeps the input for redisplay.
-func parseOpeningHours(r *http.Request, data *departmentData) (formErr error) {
-	var open []desk.Opening
+// typedWeek holds the weekly hours of a submitted form.
+type typedWeek struct {
+	hours    []desk.Opening
+	days     []openingDay // the input, for redisplay
+	warnings []string
+}
+
+// parseOpeningHours reads a department's regular hours into data.
+func parseOpeningHours(r *http.Request, data *departmentData) error {
+	week, formErr := parseWeek(r, data.Hours)
+	data.Hours = week.hours
+	data.Days = week.days
+	data.warnings = append(data.warnings, week.warnings...)
+	return formErr
+}
+
+// parseWeek reads the Weekly hours controls. It warns only about spans that are not among stored.
+func parseWeek(r *http.Request, stored []desk.Opening) (week typedWeek, formErr error) {
 	for _, wd := range weekdays() {
 		from := r.PostForm[fmt.Sprintf("from%d", wd)]
 		to := r.PostForm[fmt.Sprintf("to%d", wd)]
@@ -94,17 +109,16 @@ func parseOpeningHours(r *http.Request, data *departmentData) (formErr error) {
 			}
 
 			opening := desk.Opening{Weekday: uint8(wd), From: times.From, To: times.To}
-			open = append(open, opening)
-			if !slices.Contains(data.Hours, opening) && !slices.Contains(data.warnings, times.Warning) {
-				data.warnings = append(data.warnings, times.Warning)
+			week.hours = append(week.hours, opening)
+			if !slices.Contains(stored, opening) && !slices.Contains(week.warnings, times.Warning) {
+				week.warnings = append(week.warnings, times.Warning)
 			}
 		}
 
-		data.Days = append(data.Days, newOpeningDay(wd, spans))
+		week.days = append(week.days, newOpeningDay(wd, spans))
 	}
 
-	data.Hours = open
-	return formErr
+	return week, formErr
 }
 
 // HasHours reports whether the department's form has hours on any day.

@@ -63,8 +63,7 @@ func TestBrowserNewDepartmentLeadsToHoursAndMembers(t *testing.T) {
 	s.TypeIn("[name=to1]", "17:00")
 	s.Click("#department-form .main")
 	s.Click("#no-members a")
-	s.Click("[name=departments][value=maps]")
-	s.Click("form:has([name=departments]) .main")
+	s.Click("form:has([value=rosa]:checked) .main")
 	s.WaitFor(`$(".flash")`)
 
 	s.Open("/departments/maps")

@@ -41,6 +41,7 @@ func settingGroups() []settingGroup {
 				"/departments", "Departments", "Opening hours, holidays, the greeting and other texts for patrons, tags, custom fields and retention", lead,
 				"closed time zone notice outage partner service co-operative queue answer response target sla overdue quote " +
 					"read scale pre-chat questions topics locations routing fallback close answered tickets automatically " +
+					"add period summer break intersession vacation term semester exams add members email about new tickets notice for staff " +
 					"welcome message when offline show until when nobody answers waiting after a chat goodbye survey form introduction " +
 					"after a question is sent thank you receipt acknowledgement email footer signature show these names",
 			},
@@ -85,7 +86,7 @@ func (s *Service) SettingsPage(w http.ResponseWriter, r *http.Request, who *Iden
 		Groups   []settingGroup
 		Unclosed []settingsLink // departments that have yet to choose when tickets are closed
 
-		Unstaffed []string // warnings about departments whose tickets no one answers
+		Unstaffed []settingsLink // warnings about departments whose tickets no one answers
 	}{Query: r.URL.Query().Get("q")}
 	page := Page{Title: "Settings", Section: SettingsPath, Data: &data}
 	return s.Show(w, r, who, "settings", page, func(rd desk.Reader) error {
@@ -95,7 +96,8 @@ func (s *Service) SettingsPage(w http.ResponseWriter, r *http.Request, who *Iden
 		}
 
 		for _, x := range rd.UnstaffedQueues() {
-			data.Unstaffed = append(data.Unstaffed, wording.UnstaffedQueue(x))
+			path := "/departments/" + x.Department + "/members"
+			data.Unstaffed = append(data.Unstaffed, settingsLink{Path: path, About: wording.UnstaffedQueue(x)})
 		}
 
 		shared := rd.HasLibraries()

@@ -37,6 +37,8 @@ var templates = map[string][]string{
 
 	"admin/leads":                          {"settings", "departments", "department"},
 	"admin/leads#add-or-remove-staff":      {"people", "person"},
+	"admin/leads#set-hours-for-a-break":    {"department_period"},
+	"admin/leads#department-members":       {"department_members"},
 	"admin/leads#bans":                     {"bans"},
 	"admin/leads#library-details":          {"details"},
 	"admin/leads#rota":                     {"rota"},

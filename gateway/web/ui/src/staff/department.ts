@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// The department page: copying opening hours, and confirming a shorter retention period.
+// The pages of a department and its periods: copying opening hours, and confirming a shorter retention period.
 
 import { $ } from "../shared/dom";
 
@@ -42,5 +42,6 @@ function guardRetention(): void {
   else save?.removeAttribute("data-sure");
 }
 
-form.addEventListener("click", guardRetention); // Enter in a field clicks Save too
+// Enter in a field clicks Save too.
+if (document.getElementById("retention")) form.addEventListener("click", guardRetention);
 document.getElementById("copy-hours")?.addEventListener("click", copyMonday);

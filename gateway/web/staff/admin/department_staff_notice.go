@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package admin
+
+import (
+	"net/http"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/manage"
+	"refdesk/gateway/web/staff/form"
+)
+
+// staffNoticeForm is the template data for a department's notice for staff.
+type staffNoticeForm struct {
+	Shown     bool   // the user may edit it, and the desk's feature level has it
+	End       string // Department.StaffNoticeUntil, in the department's zone
+	NoReaders bool   // no member can open the Chats page
+}
+
+func (data *departmentData) readStaffNotice(rd desk.Reader) {
+	data.NoticeForm.Shown = data.MayChange && rd.HasDepartmentStaffNotices()
+	readers, more := rd.EnabledStaffOf(data.ID, desk.RoleTrainee, 1)
+	data.NoticeForm.NoReaders = len(readers) == 0 && !more
+}
+
+// parseStaffNotice reads the notice for staff, unless the form lacks it. The department's time zone must
+// have been read already.
+func parseStaffNotice(r *http.Request, data *departmentData) error {
+	if r.PostForm.Has(desk.FieldStaffNotice) {
+		data.StaffNotice = form.Text(r.PostFormValue(desk.FieldStaffNotice))
+	}
+
+	if !r.PostForm.Has(desk.FieldStaffNoticeUntil) {
+		return nil
+	}
+	data.NoticeForm.End = form.Field(r, desk.FieldStaffNoticeUntil)
+	return manage.SetStaffNoticeEnd(data.Department, data.NoticeForm.End)
+}
