@@ -174,7 +174,7 @@ func assigneeOptions(s *formView, department string) (options []Option, more boo
 	staff, more := s.r.EnabledStaffOf(department, desk.RoleOperator, maxAssigneeOptions)
 	for _, p := range staff {
 		if p.Account != s.me {
-			options = append(options, Option{Label: wording.OneLine(p.Name), Value: "@" + p.Account})
+			options = append(options, Option{Label: wording.OneLine(p.Name) + s.awaySuffix(p), Value: "@" + p.Account})
 		}
 	}
 	return options, more
@@ -314,7 +314,7 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 	if forColleague && !trainee {
 		answer.Text += " " + cc.newAssigneeNotice(created, colleague)
 		if created.Assigned {
-			answer = answer.withWarning(cc.absenceNotice(colleague))
+			answer = answer.withWarning(cc.absenceNotice(colleague, created.Ticket))
 		}
 	}
 	if inv.answer != "" && len(answer.Next) == 0 {
@@ -361,8 +361,8 @@ func (cc *commandContext) newAssigneeNotice(created ticketops.Created, account s
 }
 
 // absenceNotice is ticketops.Ops.AbsenceNotice for the sender.
-func (cc *commandContext) absenceNotice(account string) string {
-	return cc.ticketOps().AbsenceNotice(cc.ctx, account, cc.now)
+func (cc *commandContext) absenceNotice(account string, ticket uint64) string {
+	return cc.ticketOps().AbsenceNotice(cc.ctx, account, cc.now, ticket)
 }
 
 // emailProblem returns the validation message for a missing or invalid email address in the

@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/rota"
+	"refdesk/gateway/internal/colleague"
 	"refdesk/gateway/internal/ticketops"
 	"refdesk/gateway/wording"
 )
@@ -27,12 +29,17 @@ func assignFields(s *formView) []Field {
 
 	for _, p := range s.staff {
 		if p.Role >= desk.RoleOperator && b.OfStaff(p) != desk.Stranger {
-			f.Options = append(f.Options, Option{Label: s.staffLine(p), Value: p.Account})
+			f.Options = append(f.Options, Option{Label: s.staffLine(p) + s.awaySuffix(p), Value: p.Account})
 		}
 	}
 
 	f.Options = append(f.Options, mapSlice(b.Within(s.deptViews), departmentOption)...)
 	return []Field{f, {Var: varWhy, Label: "Reason (saved as a note)", Type: TextSingle}}
+}
+
+// awaySuffix is colleague.AwaySuffix for a form's options.
+func (s *formView) awaySuffix(p *desk.Staff) string {
+	return colleague.AwaySuffix(s.r, p.Account, s.now, rota.DefaultZone(s.r))
 }
 
 func assignTicket(cc *commandContext, inv invocation) Answer {
@@ -104,7 +111,7 @@ func (cc *commandContext) assignTo(s *snapshot, inv invocation, m recipient, ste
 		answer = answer.withSteps(cc.transferStep(chat.Number, inv.args))
 	}
 	return answer.withText("Ticket %d is now %s.", inv.ticket, whose).
-		withWarning(cc.absenceNotice(x.To)).withWarning(result.Warning).withDraftLeft(left)
+		withWarning(cc.absenceNotice(x.To, inv.ticket)).withWarning(result.Warning).withDraftLeft(left)
 }
 
 // severalToAssign splits the arguments of an !assign at the bot into its numbers and the rest. It returns

@@ -80,7 +80,7 @@ func (p *Pages) showFields(
 			return session.PageNotFound()
 		}
 
-		data.Targets = readRouteTargets(rd, d)
+		data.Targets = p.readRouteTargets(rd, d)
 		data.Lists = []fieldList{
 			newFieldList(d.Fields, false, desk.MaxStaffFields, typed),
 			newFieldList(d.Questions, true, rd.QuestionLimit(), typed),

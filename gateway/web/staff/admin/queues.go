@@ -51,7 +51,7 @@ func parseQueueSettings(r *http.Request, d *desk.Department) {
 type routeTargets struct{ Departments, Staff []form.Choice }
 
 // readRouteTargets returns nil if the desk's feature level has no routes.
-func readRouteTargets(rd desk.Reader, d *desk.Department) *routeTargets {
+func (p *Pages) readRouteTargets(rd desk.Reader, d *desk.Department) *routeTargets {
 	if !rd.HasTicketQueues() {
 		return nil
 	}
@@ -64,7 +64,7 @@ func readRouteTargets(rd desk.Reader, d *desk.Department) *routeTargets {
 		}
 	}
 
-	targets := &routeTargets{Staff: session.ReadColleagues(rd, d.ID, desk.RoleOperator, staff...).Choices()}
+	targets := &routeTargets{Staff: p.WithAbsences(rd, session.ReadColleagues(rd, d.ID, desk.RoleOperator, staff...)).Choices()}
 	for _, other := range rd.DepartmentNames() {
 		if rd.CanRouteTo(d.ID, other.ID) || slices.Contains(departments, other.ID) {
 			targets.Departments = append(targets.Departments, form.NewChoice(other.ID, other.Name, false))

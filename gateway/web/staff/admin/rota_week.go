@@ -52,6 +52,7 @@ type calendarShift struct {
 	Date              time.Time
 	Mine, Repeats     bool
 	Editable          bool
+	OutOfOffice       bool // it is before the person's return date; it still counts as cover
 	MaySwap, Pending  bool // the user can request a swap; a request awaits its answer
 }
 
@@ -80,7 +81,10 @@ func (data *rotaData) readWeek(
 	}
 	names := rd.StaffNames()
 	for _, o := range occurrences {
-		week.addShift(o, data.newCalendarShift(o, account, names(o.Staff)))
+		shift := data.newCalendarShift(o, account, names(o.Staff))
+		span := desk.Interval{From: desk.At(o.From), To: desk.At(o.To)}
+		shift.OutOfOffice = rd.Absence(o.Staff, desk.At(now)).Overlaps(span, desk.At(now))
+		week.addShift(o, shift)
 	}
 	week.fitHours(coverage)
 

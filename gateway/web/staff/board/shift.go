@@ -31,6 +31,9 @@ type shiftData struct {
 	WrapUp  wrapUpList
 	Notices []*desk.Department
 	OnDuty  []dutyRow
+
+	StaffNotices []*desk.Department
+	AwayUntil    string // the user's return date, if they are out of office
 }
 
 // joinLink leads an admin without a department to the page that fixes it.
@@ -47,6 +50,7 @@ type shiftCount struct {
 type dutyRow struct {
 	desk.ShiftInterval
 	Name, Hours string
+	OutOfOffice bool
 }
 
 // Shift handles GET /board/shift, from which the Chats page refreshes its shiftData.
@@ -86,7 +90,12 @@ func (b *Board) readShift(r *http.Request, who *session.Identity, view *board) (
 			}
 		}
 
+		data.StaffNotices = rd.DepartmentsWithStaffNotice(who.Account)
 		if who.Role >= desk.RoleOperator {
+			if until := rd.Absence(who.Account, view.Now).Until; until != 0 {
+				data.AwayUntil = until.Std().In(b.Zone(rd, "")).Format("Monday, 2 January")
+			}
+
 			data.Counts = []shiftCount{
 				b.countMissed(rd, view.Missed),
 				b.countTickets(rd, "Your tickets", "mine", desk.TicketFilter{Waiting: true, Checks: true, Assignee: who.Account}),
@@ -201,7 +210,8 @@ func (b *Board) readOnDuty(rd desk.Reader, departments []string) (rows []dutyRow
 			today := shift.Contains(now) || format(shift.From, time.DateOnly) == format(now, time.DateOnly)
 			if shift.Staff != "" && today && shift.Interval != grace.Interval {
 				hours := format(shift.From, "15:04") + "–" + format(shift.To, "15:04")
-				rows = append(rows, dutyRow{shift, session.StaffName(rd, shift.Staff), hours})
+				away := rd.Absence(shift.Staff, now).Overlaps(shift.Interval, now)
+				rows = append(rows, dutyRow{shift, session.StaffName(rd, shift.Staff), hours, away})
 			}
 		}
 	}

@@ -59,10 +59,11 @@ func (b *Board) signOutTickets(r *http.Request, rd desk.Reader, who *session.Ide
 			x.Where = d.Name
 		}
 
-		for _, p := range session.ReadAssignees(rd, t.Department).People {
+		assignees := b.WithAbsences(rd, session.ReadAssignees(rd, t.Department))
+		for _, p := range assignees.People {
 			if p.Account != who.Account {
 				value := toColleague + p.Account
-				x.Colleagues = append(x.Colleagues, form.NewChoice(value, p.Name, value == chosen))
+				x.Colleagues = append(x.Colleagues, form.NewChoice(value, assignees.Label(p), value == chosen))
 			}
 		}
 		out = append(out, x)

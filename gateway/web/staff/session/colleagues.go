@@ -21,6 +21,21 @@ const maxListedColleagues = 100
 type Colleagues struct {
 	People []*desk.Staff
 	More   bool
+
+	awaySuffixes map[string]string // by account; see WithAbsences
+}
+
+// Label returns a person's name in the picker.
+func (c Colleagues) Label(p *desk.Staff) string { return p.Name + c.awaySuffixes[p.Account] }
+
+// WithAbsences returns a copy of c whose labels say who is out of office, and until when.
+func (s *Service) WithAbsences(rd desk.Reader, c Colleagues) Colleagues {
+	zone := s.Zone(rd, "")
+	c.awaySuffixes = map[string]string{}
+	for _, p := range c.People {
+		c.awaySuffixes[p.Account] = colleague.AwaySuffix(rd, p.Account, s.Now(), zone)
+	}
+	return c
 }
 
 // ReadColleagues returns the picker options for enabled staff with at least minRole.
@@ -57,7 +72,7 @@ func (c Colleagues) Only(keep func(*desk.Staff) bool) Colleagues {
 // Choices converts c to form options, with the given accounts selected.
 func (c Colleagues) Choices(selected ...string) (out []form.Choice) {
 	for _, p := range c.People {
-		out = append(out, form.NewChoice(p.Account, p.Name, slices.Contains(selected, p.Account)))
+		out = append(out, form.NewChoice(p.Account, c.Label(p), slices.Contains(selected, p.Account)))
 	}
 	return out
 }

@@ -4,6 +4,7 @@ package tickets
 
 import (
 	"cmp"
+	"maps"
 	"net/http"
 	"net/url"
 	"slices"
@@ -11,6 +12,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/triage"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
@@ -91,7 +93,7 @@ func (p *Pages) showAway(w http.ResponseWriter, r *http.Request, who *session.Id
 			department = member.Departments[0]
 		}
 
-		staff := session.ReadColleagues(rd, department, desk.RoleOperator, absence.Deputy)
+		staff := p.WithAbsences(rd, session.ReadColleagues(rd, department, desk.RoleOperator, absence.Deputy))
 		data.MorePeople = staff.More
 		data.Deputies = staff.Only(func(m *desk.Staff) bool { return m.Account != member.Account }).Choices(absence.Deputy)
 		if data.For == nil && who.Role >= desk.RoleLead {
@@ -170,28 +172,36 @@ func (p *Pages) SetAway(w http.ResponseWriter, r *http.Request, who *session.Ide
 		}, desk.Invalid, desk.NotFound))
 	}
 
-	if cmd.Absence.Until != 0 {
-		notice, _ := desk.Get(r.Context(), p.Store, who.Actor, func(rd desk.Reader) string { // it is saved either way
-			return unassignedNotice(rd, member.Account, deputy)
-		})
-		message += notice
-	}
-	return p.Done(w, r, path, message)
+	notice, _ := desk.Get(r.Context(), p.Store, who.Actor, func(rd desk.Reader) string { // it is saved either way
+		return coveredTicketsNotice(rd, member.Account, deputy)
+	})
+	return p.Done(w, r, path, message+notice)
 }
 
-// unassignedNotice returns a sentence about an absent owner's waiting tickets that no deputy has, with a
-// leading space, or "" if there are none.
-func unassignedNotice(rd desk.Reader, owner, deputy string) string {
-	const limit = 500 // the most that the reader lists
-	tickets := rd.Tickets(desk.TicketFilter{Waiting: true, Unassigned: true, Limit: limit})
-	tickets = slices.DeleteFunc(tickets, func(t *desk.Ticket) bool { return t.KeptFor != owner })
-	if len(tickets) == 0 {
-		return ""
+// coveredTicketsNotice says where an absent owner's waiting tickets are, except those that the deputy has.
+// Each sentence has a leading space.
+func coveredTicketsNotice(rd desk.Reader, owner, deputy string) (notice string) {
+	counts := map[string]int{} // by assignee
+	for t := range triage.WaitingTickets(rd, desk.TicketFilter{Checks: true}) {
+		if t.KeptFor == owner && t.Assignee != owner {
+			counts[t.Assignee]++
+		}
 	}
 
-	notice := " Waiting under Unassigned: " + wording.Count(len(tickets), "ticket") + "."
-	if deputy != "" {
-		notice += " A deputy gets tickets only on days when they work and in their own departments, and none that are already unassigned."
+	for _, assignee := range slices.Sorted(maps.Keys(counts)) {
+		if assignee != "" && assignee != deputy {
+			notice += " " + session.StaffName(rd, assignee) + " still has " + wording.Count(counts[assignee], "ticket") + "."
+		}
+	}
+	if notice != "" {
+		notice += " Changing the deputy doesn’t move tickets: reassign them on the Tickets page."
+	}
+
+	if unassigned := counts[""]; unassigned > 0 {
+		notice += " Waiting under Unassigned: " + wording.Count(unassigned, "ticket") + "."
+		if deputy != "" {
+			notice += " A deputy gets tickets only on days when they work and in their own departments, and none that are already unassigned."
+		}
 	}
 	return notice
 }

@@ -125,18 +125,18 @@ func (p *Pages) AssignMany(w http.ResponseWriter, r *http.Request, who *session.
 		to = ""
 	}
 
+	result, err := p.ops(r, who).ApplyAll(r.Context(), parseSelection(r.PostForm["ticket"]), ticketops.Assign(ticketops.Assignment{To: to}))
+	if err != nil {
+		return err
+	}
+
 	action := "unassigned"
 	if to != "" {
 		name, err := desk.Get(r.Context(), p.Store, who.Actor, func(rd desk.Reader) string { return session.StaffName(rd, to) })
 		if err != nil {
 			return err
 		}
-		action = withRemark("assigned to "+name, p.ops(r, who).AbsenceNotice(r.Context(), to, p.Now()))
-	}
-
-	result, err := p.ops(r, who).ApplyAll(r.Context(), parseSelection(r.PostForm["ticket"]), ticketops.Assign(ticketops.Assignment{To: to}))
-	if err != nil {
-		return err
+		action = withRemark("assigned to "+name, p.ops(r, who).AbsenceNotice(r.Context(), to, p.Now(), result.Change.Tickets()...))
 	}
 
 	return p.finishBulk(w, r, withUndo(listURL(r), result.Change), result.Done, len(result.Refused), "ticket", action,

@@ -84,7 +84,7 @@ func (p *Pages) showNewTicket(
 		}
 
 		data.HasState = rd.SetsNewTicketState()
-		data.Colleagues = session.ReadAssignees(rd, data.Department, data.Assignee)
+		data.Colleagues = p.WithAbsences(rd, session.ReadAssignees(rd, data.Department, data.Assignee))
 		data.Rich = rd.HasRichMessages()
 		data.HasCc = rd.TakesFullFirstReply()
 		data.Files = storesFiles && rd.TakesFullFirstReply()
@@ -157,6 +157,8 @@ func (p *Pages) Create(w http.ResponseWriter, r *http.Request, who *session.Iden
 	if reply.AssignError != nil {
 		finish = p.NotDone
 		message += " It could not be assigned to that colleague."
+	} else if notice := p.ops(r, who).AbsenceNotice(r.Context(), cmd.Assignee, p.Now(), reply.Ticket); notice != "" {
+		message += " " + notice
 	}
 
 	if _, err := session.Read(p.Service, r, who, desk.Reader.Ticket, reply.Ticket); err != nil {

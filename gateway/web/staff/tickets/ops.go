@@ -45,6 +45,11 @@ func (p *Pages) edit(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64, e ticketops.Edit, text string,
 ) error {
 	result, err := p.ops(r, who).Apply(r.Context(), n, e)
+	return p.finishEdit(w, r, n, result, text, err)
+}
+
+// finishEdit redirects after an edit that returned result and err. text confirms a success.
+func (p *Pages) finishEdit(w http.ResponseWriter, r *http.Request, n uint64, result ticketops.Result, text string, err error) error {
 	switch {
 	case err != nil:
 		return p.finish(w, r, n, text, err)

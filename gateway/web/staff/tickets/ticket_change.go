@@ -154,6 +154,7 @@ func (p *Pages) Assign(w http.ResponseWriter, r *http.Request, who *session.Iden
 		Why:        form.Text(r.PostFormValue("why")),
 	}
 
+	result, assignErr := p.ops(r, who).Apply(r.Context(), n, ticketops.Assign(assignment))
 	text := "The ticket is now unassigned."
 	if assignment.Department != "" {
 		text = "The ticket is now in that department’s queue."
@@ -165,10 +166,10 @@ func (p *Pages) Assign(w http.ResponseWriter, r *http.Request, who *session.Iden
 		if err != nil {
 			return err
 		}
-		text = strings.TrimSpace("Ticket assigned to " + name + ". " + p.ops(r, who).AbsenceNotice(r.Context(), to, p.Now()))
+		text = strings.TrimSpace("Ticket assigned to " + name + ". " + p.ops(r, who).AbsenceNotice(r.Context(), to, p.Now(), n))
 	}
 
-	return p.edit(w, r, who, n, ticketops.Assign(assignment), text)
+	return p.finishEdit(w, r, n, result, text, assignErr)
 }
 
 // SetState handles POST /tickets/{ticket}/state.
