@@ -79,6 +79,7 @@ func (cc *commandContext) withDutyText(a Answer, state desk.DutyState, until des
 		}
 
 		a.Text = dutyText(r, cc.me(), state, until, cc.now)
+		a.Online = state == desk.DutyOn
 		if back, ok := dutySteps[state]; ok {
 			back.Bot = false
 			a.Next = []Step{back}

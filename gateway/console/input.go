@@ -82,6 +82,7 @@ type Answer struct {
 	Reply   desk.Reply  // the desk's reply, zero if no command was made or it was refused
 
 	StepsLead bool // Written puts Next after the first line of Text
+	Online    bool // Text says that the sender is online; see Console.Briefing
 
 	// BotWarning repeats a warning in Text for the XMPP bot to send, because the conversation is leaving
 	// the roster. Monal deletes the messages of a removed contact.

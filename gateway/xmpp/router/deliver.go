@@ -142,6 +142,9 @@ func (m *member) announce(ctx context.Context, e desk.Event, to recipients) {
 		for _, c := range to.clients {
 			c.send(ephemeral(xmpp.Message(xmpp.Chat, from, c.s.Bare(), eventID(e.Seq), text)))
 		}
+		if desk.DutyState(e.Value) == desk.DutyOn {
+			m.brief(ctx)
+		}
 	default:
 		m.deliver(to, e, from, eventID(e.Seq), text)
 	}

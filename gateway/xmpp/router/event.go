@@ -28,6 +28,9 @@ func (m *member) HandleEvents(events []desk.Event) {
 				m.handle(ctx, e)
 			}
 		}
+		if slices.ContainsFunc(events, m.showsOnline) { // last, so that it follows any "You are online"
+			m.brief(ctx)
+		}
 		m.dropClosed(ctx)
 	})
 }

@@ -126,6 +126,9 @@ func (c *client) answerMessage(el *element.Element, from string, a console.Answe
 	} else {
 		c.replyOnSlot(from, a.Written(), guard)
 	}
+	if a.Online {
+		c.m.post(c.m.brief)
+	}
 }
 
 // runConsole calls run until the outcome is known, and opens the ticket that the response names, if

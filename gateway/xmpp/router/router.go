@@ -61,6 +61,8 @@ type Router struct {
 	lossesReported *seqTracker[string] // by client.lossKey: the event up to which losses were reported
 	tipped         *seqTracker[string] // tips that were sent, committed or not
 
+	briefed *seqTracker[briefingKey] // the desk.Day on which a text was last sent
+
 	departmentsStale lifetime.Flag
 	stanzasStored    atomic.Bool // caches storesStanzas
 
@@ -112,6 +114,7 @@ func New(cfg Config, store desk.Store, events Events, onTyping StaffTyping) (*Ro
 		endedInactive:    newSeqTracker[string](20_000),
 		lossesReported:   newSeqTracker[string](20_000),
 		tipped:           newSeqTracker[string](20_000),
+		briefed:          newSeqTracker[briefingKey](20_000),
 		departmentsStale: lifetime.NewFlag(),
 		members:          make(map[string]*member),
 		clients:          make(map[string]*client),
