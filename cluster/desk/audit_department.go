@@ -34,6 +34,7 @@ func departmentSettingsOf(r record) (department string, facts []auditField) {
 				hiddenField("name", x.Name, x.PublicName),
 				shownField("time zone", x.TimeZone),
 				hiddenField("tags", x.Tags...),
+				formerTagsAuditField(x),
 				shownField("tag required", !x.Untagged),
 				hiddenField("reference topics", x.ReferenceTopics...),
 				hiddenField("directional topics", x.DirectionalTopics...),
@@ -129,7 +130,7 @@ func customAuditFields(kind string, fields []ClosingField) (facts []auditField) 
 	var names []string
 	for _, f := range fields {
 		names = append(names, f.Name)
-		definition := append([]string{fmt.Sprint(f.Required, f.Multiline, f.Routes) + string(f.HoldsName), f.Label}, f.Choices...)
+		definition := append([]string{fmt.Sprint(f.Required, f.Multiline, f.Routes) + string(f.HoldsName) + string(f.Ask), f.Label}, f.Choices...)
 		facts = append(facts, hiddenField(kind+" "+f.Name, definition...))
 	}
 	return append(facts, shownField(kind+"s", strings.Join(names, ", ")))

@@ -128,7 +128,7 @@ var unaudited = map[string][]desk.Command{
 		&desk.StartFAQScan{}, &desk.ReportFAQScan{},
 		&desk.DismissWording{}, &desk.RestoreWording{}, &desk.ImportFAQ{}, &desk.SetSynonyms{}, &desk.SetCanned{}, &desk.DeleteCanned{},
 		&desk.UseCanned{}, &desk.SetTicketPolicy{}, &desk.SetWidget{},
-		&desk.SetCustomField{}, &desk.RemoveCustomField{}, &desk.MoveCustomField{},
+		&desk.SetCustomField{}, &desk.RemoveCustomField{}, &desk.MoveCustomField{}, &desk.RenameTag{}, &desk.SeparateTag{},
 		&desk.RecordQuestion{}, &desk.SetQuestionDetails{}, &desk.DeleteQuestion{},
 	},
 	"the desk sends what staff have written": {

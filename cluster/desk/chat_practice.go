@@ -81,6 +81,7 @@ func practiceDepartment(src Source, who Subject) *Department {
 
 	if own := load[Department](src, departmentKey(who.Departments[0])); own != nil {
 		d.Tags = own.Tags
+		d.FormerTags = own.FormerTags
 		d.Fields = own.Fields
 		d.Untagged = own.Untagged
 	}

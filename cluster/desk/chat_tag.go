@@ -46,16 +46,17 @@ func (s *state) tag(chat *Chat, tags []string) (added []string, reply Reply, err
 	reply.Chat = chat.Number
 	d := s.closingRules(chat)
 	for _, t := range tags {
-		if !isPlainText(t, 64) || (d != nil && len(d.Tags) > 0 && !slices.Contains(d.Tags, t)) {
+		if !d.allowsTag(t) {
 			return nil, Reply{}, &Error{Code: Invalid, Field: FieldTag, Chat: chat.Number}
 		}
-		if slices.Contains(chat.Tags, t) {
+		if d.carriesTag(chat.Tags, t) {
 			continue
 		}
 		if len(chat.Tags) >= MaxTags {
 			return nil, Reply{}, &Error{Code: Busy, Field: FieldTag, Chat: chat.Number}
 		}
 
+		t = d.CurrentTag(t)
 		chat.Tags = append(chat.Tags, t)
 		added = append(added, t)
 		chat.ToTag = false
@@ -83,11 +84,12 @@ func (s *state) retagTicket(chat *Chat, added, removed []string) {
 		return
 	}
 
+	d := get[Department](s, departmentKey(t.Department))
 	tags := slices.DeleteFunc(slices.Clone(t.Tags), func(tag string) bool {
-		return own.Merged == 0 && slices.Contains(removed, tag)
+		return own.Merged == 0 && d.carriesTag(removed, tag)
 	})
 	for _, tag := range added {
-		if len(tags) < MaxTags && !slices.Contains(tags, tag) {
+		if len(tags) < MaxTags && !d.carriesTag(tags, tag) {
 			tags = append(tags, tag)
 		}
 	}
@@ -98,7 +100,7 @@ func (s *state) retagTicket(chat *Chat, added, removed []string) {
 	}
 }
 
-// UntagChat removes one tag.
+// UntagChat removes one tag, under all its names.
 type UntagChat struct {
 	Chat uint64
 	Tag  string
@@ -109,7 +111,7 @@ func (x *UntagChat) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	if !slices.Contains(chat.Tags, x.Tag) {
+	if !s.closingRules(chat).carriesTag(chat.Tags, x.Tag) {
 		return Reply{}, refuseField(NotFound, FieldTag)
 	}
 

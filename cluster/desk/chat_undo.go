@@ -3,7 +3,6 @@
 package desk
 
 import (
-	"slices"
 	"time"
 )
 
@@ -127,12 +126,18 @@ func (x *UndoChat) apply(s *state) (Reply, error) {
 	return reply, nil
 }
 
-// untag removes tags. The caller stores the chat.
+// untag removes tags, under all their names. The caller stores the chat.
 func (s *state) untag(chat *Chat, tags []string) (reply Reply) {
-	s.retagTicket(chat, nil, tags)
+	d := s.closingRules(chat)
+	var names []string // the ticket may be in a department that does not know them as one tag
 	for _, t := range tags {
-		if slices.Contains(chat.Tags, t) {
-			chat.Tags = withoutString(chat.Tags, t)
+		names = append(names, d.TagNames(t)...)
+	}
+	s.retagTicket(chat, nil, names)
+
+	for _, t := range d.CurrentTags(tags) {
+		if d.carriesTag(chat.Tags, t) {
+			chat.Tags = d.withoutTag(chat.Tags, t)
 			reply = s.emitChat(chat, false, Event{Kind: ChatUntagged, Staff: s.env.Actor.ID, Value: t})
 		}
 	}

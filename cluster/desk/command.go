@@ -136,6 +136,8 @@ func commandList() []commandGroup {
 		{level9, varies, []Command{&NoteActivity{}, &DisplaceHeld{}, &SetDraftOmitted{}}},
 
 		{level10, RunNode, []Command{&RevokeLink{}, &ReplaceLink{}}},
+
+		{level16, varies, []Command{&RenameTag{}, &SeparateTag{}}},
 	}
 }
 

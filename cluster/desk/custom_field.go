@@ -40,6 +40,7 @@ type ClosingField struct {
 	// For questions to patrons only.
 	Multiline bool          `since:"7"` // free text keeps its line breaks
 	Routes    []OptionRoute `since:"7"`
+	Ask       AskPlace      `since:"16"`
 }
 
 // FormerChoice maps an option that is no longer offered to the name under which it is counted.
@@ -116,6 +117,12 @@ func (d *Department) FieldValue(values []Field, name string) string {
 	return ""
 }
 
+// ForeignValues returns the values of fields that d does not have, which a record has brought from
+// another department. d may be nil.
+func (d *Department) ForeignValues(values []Field) []Field {
+	return slices.DeleteFunc(slices.Clone(values), func(v Field) bool { return v.Value == "" || d.CustomField(v.Name) != nil })
+}
+
 // HasCustomFields reports whether the desk's feature level includes SetCustomField, fields on
 // tickets and recorded questions.
 func (r Reader) HasCustomFields() bool { return featureCustomFields.enabledAt(FeatureLevel(r.src)) }
@@ -147,7 +154,8 @@ func (s *state) checkFields(d *Department) error {
 	for i, f := range all {
 		badName := !validName(f.Name) || fieldIndex(all, f.Name) != i
 		badChoices := len(f.Choices) > MaxChoices || slices.ContainsFunc(f.Choices, invalidLabel)
-		if badName || badChoices || invalidLabel(f.Title()) || len(f.Former) > maxFormerChoices || !f.HoldsName.valid() {
+		badSetting := !f.HoldsName.valid() || !f.Ask.Valid()
+		if badName || badChoices || badSetting || invalidLabel(f.Title()) || len(f.Former) > maxFormerChoices {
 			return refuseField(Invalid, "fields")
 		}
 	}

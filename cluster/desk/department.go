@@ -39,6 +39,8 @@ type Department struct {
 	ReferenceTopics   []string `since:"7"`
 	DirectionalTopics []string `since:"7"`
 
+	FormerTags []FormerTag `since:"16"` // SetDepartment ignores it; see RenameTag
+
 	Questions     []ClosingField `since:"6"` // pre-chat questions
 	RetiredFields []ClosingField `since:"6"` // removed fields and questions, kept to resolve stored values
 	Locations     []string       `since:"6"` // service points at which questions are recorded
@@ -141,6 +143,8 @@ func (x *SetDepartment) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
+	s.keepFormerTags(&d)
+	s.keepAskPlaces(&d)
 	d.Archived = isArchived(s.tx, d.ID)
 	switch {
 	case d.Archived && d.Default:

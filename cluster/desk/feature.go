@@ -919,4 +919,11 @@ const (
 
 	// featureDepartmentStaffNotice adds Department.StaffNotice and its end.
 	featureDepartmentStaffNotice feature = level16
+
+	// featureTagRenames adds Department.FormerTags. Apply does not depend on it, because only RenameTag
+	// fills that list.
+	featureTagRenames feature = level16
+
+	// featureAskPlaces adds ClosingField.Ask.
+	featureAskPlaces feature = level16
 )

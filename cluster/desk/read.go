@@ -206,7 +206,7 @@ func (r Reader) Department(id string) (*Department, error) {
 }
 
 // readable reports whether the actor may read a chat. If OnlyRung applies to the actor, it also
-// removes the patron's details from *chat.
+// removes the patron's details from *chat. It also applies showCurrentTags.
 func (r Reader) readable(chat *Chat) bool {
 	ok, _ := r.access(chat)
 	return ok
@@ -214,6 +214,7 @@ func (r Reader) readable(chat *Chat) bool {
 
 // access is like readable, but also reports whether the actor may read the chat's lines.
 func (r Reader) access(chat *Chat) (ok, lines bool) {
+	r.showCurrentTags(chat.Department, &chat.Tags)
 	if r.who.Kind == APIKeyKind {
 		return r.who.apiKey.chatAccess(r.src, chat)
 	}

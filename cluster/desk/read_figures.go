@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"iter"
 	"slices"
-	"strings"
 	"time"
 )
 
@@ -15,12 +14,19 @@ type FiguresFilter struct {
 	From, To   Time
 	Now        Time   // the time at which the age of open tickets is measured
 	Department string // "" = all
-	Tag        string // "" = any; case is ignored
+	Tag        string // "" = any; see Department.MatchesTag
 	Monthly    bool   // group by month instead of by day
 	Daily      bool   // also count each department's days, see Figures.Days
 	Zone       *time.Location
 
-	excluded map[string]bool // departments of libraries for which the reader doesn't work
+	// Set by Reader.prepareFilter.
+	excluded    map[string]bool // departments of libraries for which the reader doesn't work
+	departments departmentCache
+}
+
+func (r Reader) prepareFilter(f *FiguresFilter) {
+	f.excluded = r.foreignDepartments()
+	f.departments = newDepartmentCache(r.src)
 }
 
 // Tally holds the statistics of a group of chats and tickets.
@@ -93,7 +99,7 @@ func (r Reader) Figures(f FiguresFilter) *Figures {
 	}
 
 	for t, figure := range r.ticketFigures(f) {
-		x.addTicket(f, t, figure)
+		x.addTicket(f, t, figure, departments[t.Department])
 	}
 	return x
 }
@@ -130,8 +136,7 @@ func tallyFor[K comparable](all map[K]*Tally, name K) *Tally {
 }
 
 func (f FiguresFilter) matches(department string, tags []string) bool {
-	isSelected := func(tag string) bool { return strings.EqualFold(tag, f.Tag) }
-	return f.matchesDepartment(department) && (f.Tag == "" || slices.ContainsFunc(tags, isSelected))
+	return f.matchesDepartment(department) && (f.Tag == "" || f.departments.get(department).MatchesTag(tags, f.Tag))
 }
 
 func (f FiguresFilter) matchesDepartment(department string) bool {
@@ -139,7 +144,7 @@ func (f FiguresFilter) matchesDepartment(department string) bool {
 }
 
 func (x *Figures) addChat(f FiguresFilter, chat *Chat, figure ChatFigure, d *Department) {
-	x.add(f, chat.Opened, chat.Department, chat.Tags, func(t *Tally) {
+	x.add(f, chat.Opened, chat.Department, d.CurrentTags(chat.Tags), func(t *Tally) {
 		t.Chats++
 		if figure.Missed {
 			t.Missed++
@@ -160,8 +165,8 @@ func (x *Figures) addChat(f FiguresFilter, chat *Chat, figure ChatFigure, d *Dep
 	}
 }
 
-func (x *Figures) addTicket(f FiguresFilter, ticket *Ticket, figure TicketFigure) {
-	x.add(f, ticket.Opened, ticket.Department, ticket.Tags, func(t *Tally) {
+func (x *Figures) addTicket(f FiguresFilter, ticket *Ticket, figure TicketFigure, d *Department) {
+	x.add(f, ticket.Opened, ticket.Department, d.CurrentTags(ticket.Tags), func(t *Tally) {
 		t.Tickets++
 		if ticket.State != TicketClosed {
 			t.Open++
@@ -271,7 +276,7 @@ func (x TicketFigure) TimeOpen(now Time) time.Duration {
 
 // chatFigures yields the chats that match a filter, each with its statistics.
 func (r Reader) chatFigures(f FiguresFilter) iter.Seq2[*Chat, ChatFigure] {
-	f.excluded = r.foreignDepartments()
+	r.prepareFilter(&f)
 	return func(yield func(*Chat, ChatFigure) bool) {
 		for c := range countedChats(r.src, f) {
 			if f.matches(c.Department, c.Tags) && !yield(c.Chat, chatFigure(c.Chat, c.wait)) {
@@ -283,7 +288,7 @@ func (r Reader) chatFigures(f FiguresFilter) iter.Seq2[*Chat, ChatFigure] {
 
 // ticketFigures yields the tickets that match a filter, each with its statistics.
 func (r Reader) ticketFigures(f FiguresFilter) iter.Seq2[*Ticket, TicketFigure] {
-	f.excluded = r.foreignDepartments()
+	r.prepareFilter(&f)
 	return func(yield func(*Ticket, TicketFigure) bool) {
 		imports := scan[Import](r.src, Range{})
 		for t := range countedTickets(r.src, f) {

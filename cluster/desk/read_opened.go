@@ -11,7 +11,7 @@ import (
 // omits practice chats, and other libraries' chats, which only those libraries may export. Start
 // with after = 0 and continue with next, which is 0 at the end.
 func (r Reader) OpenedChats(f FiguresFilter, after uint64) (numbers []uint64, next uint64) {
-	f.excluded = r.foreignDepartments()
+	r.prepareFilter(&f)
 	return openedNumbers(r.src, f, after, chatOpened, func(chat *Chat) bool {
 		return !chat.Practice() && f.matches(chat.Department, chat.Tags) && r.readable(chat)
 	})
@@ -19,7 +19,7 @@ func (r Reader) OpenedChats(f FiguresFilter, after uint64) (numbers []uint64, ne
 
 // OpenedTickets is like OpenedChats for tickets. It omits tickets that were merged into others.
 func (r Reader) OpenedTickets(f FiguresFilter, after uint64) (numbers []uint64, next uint64) {
-	f.excluded = r.foreignDepartments()
+	r.prepareFilter(&f)
 	return openedNumbers(r.src, f, after, ticketOpened, func(t *Ticket) bool {
 		return t.Merged == 0 && t.Parent == 0 && f.matches(t.Department, t.Tags) && r.canReadTicket(t)
 	})

@@ -15,9 +15,9 @@ type QuestionFigure struct {
 	At         Time
 	Department string
 	Channel    Channel
-	Tags       []string
-	Choices    []Field // values of choice fields, under the current names of their options
-	Staff      string  // who handled it; "" if unknown, or unless Reader.SeesStaffFigures
+	Tags       []string // under their current names
+	Choices    []Field  // values of choice fields, under the current names of their options
+	Staff      string   // who handled it; "" if unknown, or unless Reader.SeesStaffFigures
 
 	// FollowUp is set unless it is a question of its own: for a ticket that continues a chat or recorded
 	// question or that staff began, and for an unanswered chat whose ticket was merged into another.
@@ -43,6 +43,11 @@ type QuestionFigure struct {
 func (r Reader) SeesStaffFigures(department string) bool {
 	return r.who.Kind == StaffKind && r.Setting(StaffFiguresSetting) != "" &&
 		Can(*r.who, RunDepartment, Object{Departments: []string{department}})
+}
+
+// ReadsTranscripts reports whether the actor may read all chats of a department.
+func (r Reader) ReadsTranscripts(d *Department) bool {
+	return Can(*r.who, ReadChat, Object{Departments: d.AnsweringDepartments()})
 }
 
 // ClaimDeadline returns the time within which a department aims to claim its chats.
@@ -79,7 +84,7 @@ func (r Reader) eachQuestion(f FiguresFilter, do func(QuestionFigure) error, sou
 		return err
 	}
 
-	f.excluded = r.foreignDepartments()
+	r.prepareFilter(&f)
 	s := &questionScan{r, f, map[string]*Department{}, map[string]bool{}, do}
 	for _, d := range scan[Department](r.src, Range{}) {
 		s.departments[d.ID] = d
@@ -104,6 +109,7 @@ func (s *questionScan) report(q *QuestionFigure, fields []Field) error {
 	}
 
 	d := s.departments[q.Department]
+	q.Tags = d.CurrentTags(q.Tags)
 	for _, f := range fields {
 		if option, ok := d.Choice(f); ok {
 			q.Choices = append(q.Choices, Field{Name: f.Name, Value: option})
@@ -170,7 +176,10 @@ func (s *questionScan) addTicket(q *QuestionFigure, chat countedChat) {
 	mergedAway := chat.root != chat.ticket && chat.root.SourceChat() != chat.Number
 	q.FollowUp = mergedAway && !q.Answered && channel != ChannelOutgoing
 	q.Answered = q.Answered || s.ticketAnswered(chat.root, channel, firstReply)
-	q.Tags = unique(slices.Concat(chat.Tags, chat.ticket.Tags))
+
+	// The ticket may have moved to a department with other names for the tags that it took from the chat.
+	ticketOnly, _ := partitionStrings(chat.ticket.Tags, chat.Tags)
+	q.Tags = unique(slices.Concat(chat.Tags, s.departments[chat.ticket.Department].CurrentTags(ticketOnly)))
 	if chat.ticket.ImportedChat == 0 {
 		return
 	}

@@ -16,8 +16,8 @@ type TicketFilter struct {
 	Assignee   string
 	Email      string // requester's address; lists all states, highest number first
 	Unassigned bool
-	Missed     bool // see Ticket.UnansweredMissedChat
-	Tag        string
+	Missed     bool    // see Ticket.UnansweredMissedChat
+	Tag        string  // case is ignored
 	Until      Time    // only tickets that entered their state at or before this time
 	Held       bool    // with Open or Waiting: include closed tickets with held mail (see HeldMail)
 	Checks     bool    // with Waiting: include the tickets on ListAnswerCheck
@@ -66,6 +66,7 @@ func (r Reader) readableTicket(t *Ticket) (*Ticket, error) {
 	}
 
 	t.showHostState(r.src)
+	r.showCurrentTags(t.Department, &t.Tags)
 	return t, nil
 }
 
@@ -94,8 +95,12 @@ func (r Reader) PendingTicket(chat uint64) (*PendingTicket, error) {
 	return p, err
 }
 
-// Matches reports whether a ticket passes the filter. It ignores Email, Held, Before and Limit.
-func (f *TicketFilter) Matches(t *Ticket) bool {
+// Matches is like MatchesIn, but knows no earlier names of tags.
+func (f *TicketFilter) Matches(t *Ticket) bool { return f.MatchesIn(nil, t) }
+
+// MatchesIn reports whether a ticket of department d, which may be nil, passes the filter. It ignores
+// Email, Held, Before and Limit.
+func (f *TicketFilter) MatchesIn(d *Department, t *Ticket) bool {
 	list := t.List()
 	return (f.State == "" || f.State == list || (f.State == ListAnswerCheck && t.AsksIfAnswered())) &&
 		(!f.Open || (list == t.State && t.State != TicketClosed)) &&
@@ -103,7 +108,7 @@ func (f *TicketFilter) Matches(t *Ticket) bool {
 		(f.Assignee == "" || f.Assignee == t.Assignee) &&
 		(!f.Unassigned || t.Assignee == "") &&
 		(!f.Missed || t.UnansweredMissedChat()) &&
-		(f.Tag == "" || slices.Contains(t.Tags, f.Tag)) &&
+		(f.Tag == "" || d.MatchesTag(t.Tags, f.Tag)) &&
 		(f.Until == 0 || t.Since() <= f.Until) &&
 		(!f.Waiting || list == TicketNew || list == TicketOpen || (f.Checks && t.AsksIfAnswered()))
 }
@@ -179,10 +184,24 @@ func (r Reader) TicketPage(f TicketFilter, p PageRequest) Page[*Ticket] {
 // ticketListing builds the listing for a filter.
 func (r Reader) ticketListing(f TicketFilter) *listing[Ticket, *Ticket] {
 	handles := r.cachedTicketAccess()
+	cache := newDepartmentCache(r.src)
 	l := &listing[Ticket, *Ticket]{
 		sortKey: (*Ticket).sortKey,
 		keySize: 16,
-		keep:    func(t *Ticket) bool { return f.Matches(t) && handles(t) },
+		keep: func(t *Ticket) bool {
+			var d *Department // only tags depend on it
+			if len(t.Tags) > 0 {
+				d = cache.get(t.Department)
+			}
+
+			if !f.MatchesIn(d, t) || !handles(t) {
+				return false
+			}
+			if d.hasFormerTags() {
+				r.showCurrentTags(t.Department, &t.Tags)
+			}
+			return true
+		},
 	}
 
 	add := func(x Index, k key) {

@@ -134,7 +134,7 @@ func (d *Department) Topics() []string {
 	if len(d.Tags) > 0 {
 		return d.Tags
 	}
-	return []string{"directions", "borrowing", "finding items", "technology", "research"}
+	return d.CurrentTags([]string{"directions", "borrowing", "finding items", "technology", "research"})
 }
 
 // QuestionDetails holds the optional details of a recorded question.
@@ -179,6 +179,7 @@ func (x *RecordQuestion) apply(s *state) (Reply, error) {
 	}
 
 	at := cmp.Or(x.At, s.now)
+	tag := d.CurrentTag(x.Tag)
 	switch {
 	case at > s.now.Add(time.Minute) || at < s.now.Add(-maxBackdating): // allow for clock skew
 		return Reply{}, refuseField(Invalid, FieldAsked)
@@ -186,7 +187,7 @@ func (x *RecordQuestion) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Invalid, FieldArchived)
 	case x.Channel.Label() == "":
 		return Reply{}, refuseField(Invalid, "channel")
-	case x.Tag != "" && !slices.Contains(d.Topics(), x.Tag):
+	case tag != "" && !slices.Contains(d.Topics(), tag):
 		return Reply{}, refuseField(Invalid, FieldTag)
 	case x.Location != "" && !slices.Contains(d.Locations, x.Location):
 		return Reply{}, refuseField(Invalid, FieldLocation)
@@ -196,7 +197,7 @@ func (x *RecordQuestion) apply(s *state) (Reply, error) {
 		Department: d.ID,
 		At:         at,
 		Channel:    x.Channel,
-		Tag:        x.Tag,
+		Tag:        tag,
 		Location:   x.Location,
 		By:         s.staffActor(),
 		Recorded:   s.now,

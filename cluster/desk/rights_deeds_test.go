@@ -61,6 +61,7 @@ func operations(me, library string) []operationGroup {
 
 func fieldOperations(me string) []operation {
 	field := setupCommand{byAdmin, &desk.SetCustomField{Department: "north", Field: desk.ReadScale()}}
+	renameTag := setupCommand{byAdmin, &desk.RenameTag{Department: "north", Was: "loans", Now: "borrowing"}}
 	id := desk.ImportedQuestionID("north", "1")
 	recordedBy := func(account string) setupCommand {
 		q := desk.RecordedQuestion{ID: "1", At: 1, Channel: desk.ChannelDesk, By: account}
@@ -72,6 +73,8 @@ func fieldOperations(me string) []operation {
 		can("add or edit a custom field", field.do),
 		can("reorder custom fields", &desk.MoveCustomField{Department: "north", Name: "read"}, field),
 		can("remove a custom field", &desk.RemoveCustomField{Department: "north", Name: "read"}, field),
+		can("rename or merge a tag", renameTag.do),
+		can("separate a renamed tag", &desk.SeparateTag{Department: "north", Name: "loans"}, renameTag),
 		can("record a question", &desk.RecordQuestion{Department: "north", Channel: desk.ChannelDesk}),
 		can("edit a question that they recorded", &desk.SetQuestionDetails{ID: id}, recordedBy(me)),
 		can("delete a question that a colleague recorded", &desk.DeleteQuestion{ID: id}, recordedBy("olga")),

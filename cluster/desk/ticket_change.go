@@ -243,10 +243,10 @@ func (x *TagTicket) apply(s *state) (Reply, error) {
 
 	d := get[Department](s, departmentKey(t.Department))
 	for _, tag := range x.Untag {
-		if !slices.Contains(t.Tags, tag) {
+		if !d.carriesTag(t.Tags, tag) {
 			return Reply{}, refuseField(NotFound, FieldTag)
 		}
-		t.Tags = withoutString(t.Tags, tag)
+		t.Tags = d.withoutTag(t.Tags, tag)
 	}
 
 	if err := t.addTags(d, x.Tags); err != nil {
@@ -258,11 +258,11 @@ func (x *TagTicket) apply(s *state) (Reply, error) {
 // addTags adds tags, which d must allow unless it is nil. The caller stores the ticket.
 func (t *Ticket) addTags(d *Department, tags []string) error {
 	for _, tag := range tags {
-		if !isPlainText(tag, 64) || (d != nil && len(d.Tags) > 0 && !slices.Contains(d.Tags, tag)) {
+		if !d.allowsTag(tag) {
 			return refuseField(Invalid, FieldTag)
 		}
-		if !slices.Contains(t.Tags, tag) {
-			t.Tags = append(t.Tags, tag)
+		if !d.carriesTag(t.Tags, tag) {
+			t.Tags = append(t.Tags, d.CurrentTag(tag))
 		}
 	}
 

@@ -18,9 +18,14 @@ func (s *state) carryValues(t, into *Ticket) {
 	}
 
 	d := loadOr(s.tx, &Department{ID: into.Department})
-	for _, tag := range t.Tags {
-		allowed := len(d.Tags) == 0 || slices.Contains(d.Tags, tag)
-		if allowed && !slices.Contains(into.Tags, tag) && len(into.Tags) < MaxTags {
+	tags := t.Tags
+	if t.Department != into.Department { // d does not know the other department's earlier names
+		tags = get[Department](s, departmentKey(t.Department)).CurrentTags(tags)
+	}
+
+	for _, tag := range tags {
+		allowed := len(d.Tags) == 0 || slices.Contains(d.Tags, d.CurrentTag(tag))
+		if allowed && !d.carriesTag(into.Tags, tag) && len(into.Tags) < MaxTags {
 			into.Tags = append(slices.Clone(into.Tags), tag)
 			t.CarriedTags = append(t.CarriedTags, tag)
 		}

@@ -96,8 +96,7 @@ func (s *state) canRouteToStaff(department, account string) bool {
 }
 
 func (s *state) canRouteWithTag(department, tag string) bool {
-	allowed := loadOr(s.tx, &Department{ID: department}).Tags
-	return isPlainText(tag, 64) && (len(allowed) == 0 || slices.Contains(allowed, tag))
+	return get[Department](s, departmentKey(department)).allowsTag(tag)
 }
 
 // routeOf combines the routes of the options that a patron chose on d's form. The first question that
@@ -123,5 +122,7 @@ func (s *state) routeOf(d *Department, answers []Field) (department, assignee st
 			tags = append(tags, r.Tag)
 		}
 	}
+
+	tags = get[Department](s, departmentKey(department)).CurrentTags(tags)
 	return department, assignee, firstN(tags, MaxTags)
 }

@@ -49,6 +49,7 @@ func (s *simulation) setDepartment() desk.Command {
 			PublicName:      maybe(s, "Ask us"),
 			AnsweredBy:      maybe(s, someOf(s, departments...)),
 			Tags:            rarely(s, s.tags()),
+			FormerTags:      rarely(s, []desk.FormerTag{{Was: "loans", Now: "renewals", Listed: true}}),
 			Untagged:        s.flip(),
 			TimeZone:        maybe(s, "Europe/Berlin"),
 			Hours:           someOf(s, desk.Opening{Weekday: 1, From: 540, To: 1020}),

@@ -6,6 +6,8 @@ import "refdesk/cluster/desk"
 
 func (s *simulation) fieldName() string { return oneOf(s, "effort", "year", "card") }
 
+func (s *simulation) tagName() string { return oneOf(s, "renewals", "Renewals", "printing", "loans") }
+
 // preChatAnswers answers the pre-chat questions that setCustomField creates.
 func (s *simulation) preChatAnswers() []desk.Field {
 	return someOf(s, desk.Field{Name: "year", Value: s.id()}, desk.Field{Name: "card", Value: s.personalValue("21234000567890")})
@@ -27,6 +29,7 @@ func (s *simulation) setCustomField() desk.Command {
 			Required:  s.chance(10),
 			HoldsName: maybe(s, oneOf(s, desk.NameYes, desk.NameNo)),
 			Multiline: s.chance(10),
+			Ask:       maybe(s, oneOf(s, desk.AskInWidget, desk.AskOnForm)),
 			Levels:    rarely(s, []desk.OptionLevel{{Option: "one", Level: 2}}),
 		},
 		PreChat: name != "effort",
@@ -42,6 +45,12 @@ func (s *simulation) customFieldGenerators() []generator {
 		}},
 		{1, byLead, func() desk.Command {
 			return &desk.MoveCustomField{Department: s.department(), Name: s.fieldName(), Index: s.upTo(3) - 1}
+		}},
+		{3, byLead, func() desk.Command {
+			return &desk.RenameTag{Department: s.department(), Was: s.tagName(), Now: s.tagName(), InUse: s.flip()}
+		}},
+		{2, byLead, func() desk.Command {
+			return &desk.SeparateTag{Department: s.department(), Name: s.tagName()}
 		}},
 		{2, byStaff, func() desk.Command {
 			field := desk.Field{Name: s.fieldName(), Value: oneOf(s, "", s.id(), s.personalValue(s.text()))}
