@@ -115,7 +115,11 @@ func (s *searcher) facets() map[string][]desk.FacetCount {
 			if s.snap.aborted() {
 				return nil
 			}
-			if !m.set.IsEmpty() {
+			switch {
+			case m.set.IsEmpty():
+			case key == "tag":
+				s.opts.tagRenames.addChats(m, chats)
+			default:
 				m.facetColumn(key).addChats(m, chats)
 			}
 		}

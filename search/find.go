@@ -69,6 +69,7 @@ func (f *Finder) Find(
 
 		opts.Depts = depts
 		opts.ratedIn = ratedDepartments(r, actor)
+		opts.tagRenames = readTagRenames(r)
 		opts.Group = true
 		opts.Related = true
 		if member != nil {

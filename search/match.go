@@ -180,6 +180,8 @@ func (s *searcher) evalFilter(m *matches, f query.Filter) *roaring.Bitmap {
 		return s.withVisibleRating(m.segmentReader, m.docsWithValue("rating", ratings(f)...))
 	case query.Patron:
 		return s.patronDocs(m.segmentReader, f)
+	case query.Tag:
+		return s.opts.tagRenames.docs(m.segmentReader, f.Value)
 	case query.Has:
 		if f.Value == "rating" {
 			return s.evalFilter(m, query.Filter{Key: query.Rating, Op: ">=", Value: "1"})

@@ -29,6 +29,11 @@ func (f *Finder) FindOpened(ctx context.Context, x desk.OpenedSearch) (page desk
 		return page, err
 	}
 
+	renames, err := desk.Get(ctx, f.store, f.follower.node, readTagRenames)
+	if err != nil {
+		return page, err
+	}
+
 	q, remarks, err := f.interpret(ctx, directory, x.Text)
 	if err != nil {
 		return page, err
@@ -44,6 +49,7 @@ func (f *Finder) FindOpened(ctx context.Context, x desk.OpenedSearch) (page desk
 		Depts: append([]string{}, x.Departments...), // nil would mean all
 		Zone:  x.Zone,
 
+		tagRenames:   renames,
 		messagesOnly: true,
 		otherDepts:   x.OtherDepartments,
 	}

@@ -39,6 +39,8 @@ type Options struct {
 
 	period *desk.OpenedFilter // if set, only conversations opened within its From and To
 
+	tagRenames tagRenames
+
 	// shownKinds is like Kinds, but applies after the fallbacks to related words and partial matches, so
 	// that the results are a subset of those without it.
 	shownKinds []Kind

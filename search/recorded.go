@@ -132,7 +132,7 @@ func passes(q *desk.RecordedQuestion, f query.Filter, opts Options) bool {
 	case f.Key == query.Staff:
 		holds = equals(q.By)
 	case f.Key == query.Tag:
-		holds = equals(q.Tag)
+		holds = slices.ContainsFunc(opts.tagRenames[q.Department].TagNames(q.Tag), equals)
 	case isDateFilter(f):
 		from, to := f.Span(opts.Now, opts.Zone)
 		holds = !q.At.Std().Before(from) && (to.IsZero() || q.At.Std().Before(to))

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package search
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"refdesk/cluster/desk"
+)
+
+func TestFindRenamedTags(t *testing.T) {
+	f := newTestDesk(t)
+	admin := desk.Actor{Kind: desk.AdminKind}
+	f.do(admin, &desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", RecordsText: true}})
+	for i, tags := range [][]string{{"Overdue"}, {"fines", "overdue"}, {"overdue"}} {
+		department := []string{"reference", "reference", "digital"}[i]
+		f.do(patron, &desk.AskQuestion{ID: formatNumber(uint64(i)), Department: department, Question: "A late atlas", Email: "p@example.org"})
+		f.do(admin, &desk.TagTicket{Ticket: uint64(i + 1), Tags: tags})
+	}
+	f.do(ana, &desk.RecordQuestion{Department: "reference", Channel: desk.ChannelDesk, Tag: "borrowing", Text: "A late atlas"})
+	f.do(admin, &desk.RenameTag{Department: "reference", Was: "overdue", Now: "fines"})
+	f.do(admin, &desk.RenameTag{Department: "reference", Was: "borrowing", Now: "fines"})
+	f.do(admin, &desk.SetTicketSubject{Ticket: 1, Subject: "Indexed again after the rename"})
+
+	assertFinds := func(text string, questions int, want ...uint64) desk.Findings {
+		t.Helper()
+		page, err := f.finder.Find(t.Context(), admin, text, Options{Questions: 5, Facets: []string{"tag"}})
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		var got []uint64
+		for _, h := range page.Hits {
+			got = append(got, h.Number)
+		}
+		if slices.Sort(got); !slices.Equal(got, want) || page.QuestionTotal != questions {
+			t.Errorf("%s: got %v and %d recorded questions, want %v and %d", text, got, page.QuestionTotal, want, questions)
+		}
+		return page
+	}
+
+	assertFinds("tag:fines", 1, 1, 2)
+	assertFinds("tag:overdue", 1, 1, 2, 3)
+	assertFinds("tag:overdue tag:FINES", 1, 1, 2)
+	assertFinds("atlas -tag:fines", 0, 3)
+
+	facets := assertFinds("atlas", 1, 1, 2, 3).Facets["tag"]
+	if want := []desk.FacetCount{{Value: "fines", Docs: 2}, {Value: "overdue", Docs: 1}}; !cmp.Equal(facets, want) {
+		t.Errorf("got facets %v, want %v", facets, want)
+	}
+
+	page, err := f.finder.FindOpened(t.Context(), desk.OpenedSearch{
+		Text: "tag:fines", Tickets: true, OpenedFilter: desk.OpenedFilter{Departments: []string{"reference"}, To: 1 << 62},
+	})
+	if err != nil || len(page.Hits) != 2 {
+		t.Errorf("the staff API's search: got %v, %v, want two tickets", page.Hits, err)
+	}
+
+	f.do(admin, &desk.SeparateTag{Department: "reference", Name: "overdue"})
+	assertFinds("tag:fines", 1, 2)
+}
