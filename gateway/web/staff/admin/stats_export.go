@@ -29,8 +29,11 @@ func (p *Pages) FiguresFile(w http.ResponseWriter, r *http.Request, who *session
 	}
 
 	id := r.URL.Query().Get("table")
-	if id == "" {
+	switch id {
+	case "":
 		return p.sendCombinedStats(w, r, who, query, filter)
+	case "all-questions":
+		return p.sendQuestionRows(w, r, who, query, filter)
 	}
 
 	if id != "summary" { // no other table shows the earlier period, so don't read it
@@ -85,6 +88,27 @@ func (p *Pages) sendStats(
 		return err
 	}
 	return csv.NewWriter(w).WriteAll(records)
+}
+
+// sendQuestionRows sends the file with a row for each question.
+func (p *Pages) sendQuestionRows(
+	w http.ResponseWriter, r *http.Request, who *session.Identity, query statsQuery, f desk.FiguresFilter,
+) error {
+	var records [][]string
+	err := p.viewStats(r, who.Actor, func(rd desk.Reader) (err error) {
+		data := &statsData{statsQuery: query}
+		data.checkFilters(rd)
+		if data.Wrong != "" {
+			return web.NewProblem(http.StatusBadRequest, web.CodeBadRequest, data.Wrong)
+		}
+
+		records, err = stats.QuestionRows(r.Context(), rd, stats.Query{Period: data.Period, Filter: f, Staff: data.Staff})
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	return p.sendStats(w, r, who, "statistics-all-questions", query, records)
 }
 
 // sendCombinedStats sends the combined file, whose columns must not change.
