@@ -34,6 +34,11 @@ type formView struct {
 
 // Commands returns the actor's menu at place, in help order. Form may accept other commands too.
 func (c *Console) Commands(ctx context.Context, actor desk.Actor, place Place) []CommandInfo {
+	return c.commands(ctx, actor, place)
+}
+
+// commands lists those of the table's commands, and of more, that are offered at place.
+func (c *Console) commands(ctx context.Context, actor desk.Actor, place Place, more ...*command) []CommandInfo {
 	cc := c.newContext(ctx, Input{Actor: actor, Place: place})
 	s := cc.minimalSnapshot()
 	if cc.err != nil {
@@ -41,10 +46,17 @@ func (c *Console) Commands(ctx context.Context, actor desk.Actor, place Place) [
 	}
 
 	var out []CommandInfo
-	for i := range cc.grammar.table {
-		if cmd := &cc.grammar.table[i]; s.offers(cmd) {
+	add := func(cmd *command) {
+		if s.offers(cmd) {
 			out = append(out, CommandInfo{Name: cmd.id(), Label: s.label(cmd)})
 		}
+	}
+
+	for i := range cc.grammar.table {
+		add(&cc.grammar.table[i])
+	}
+	for _, cmd := range more {
+		add(cmd)
 	}
 	return out
 }
@@ -54,7 +66,7 @@ func (c *Console) Commands(ctx context.Context, actor desk.Actor, place Place) [
 func (c *Console) Form(ctx context.Context, actor desk.Actor, place Place, name string) (Form, error) {
 	cc := c.newContext(ctx, Input{Actor: actor, Place: place})
 	s := &formView{snapshot: cc.snapshot()}
-	cmd := cc.grammar.lookup(name)
+	cmd := cc.formCommand(name)
 	switch {
 	case cc.err != nil:
 		return Form{}, cc.err
@@ -134,7 +146,7 @@ func (c *Console) Submit(ctx context.Context, in Input, name string, filled map[
 	cc := c.newContext(ctx, in)
 	a := cc.submit(name, filled)
 
-	cmd := cc.grammar.lookup(name)
+	cmd := cc.formCommand(name)
 	hadNoEffect := !cc.proposed && cmd != nil && !cmd.readOnly
 	a, err := cc.finishInput(a)
 	a.Failed = !a.Held && len(a.Choices) == 0 && a.Preview == nil && (a.Refused != nil || hadNoEffect)
@@ -142,7 +154,7 @@ func (c *Console) Submit(ctx context.Context, in Input, name string, filled map[
 }
 
 func (cc *commandContext) submit(name string, v formValues) Answer {
-	cmd := cc.grammar.lookup(name)
+	cmd := cc.formCommand(name)
 	if cmd == nil || cmd.hidden {
 		return cc.explainRefusal(&desk.Error{Code: desk.NotFound, Field: desk.FieldCommand}, attempt{})
 	}

@@ -147,7 +147,7 @@ func TestBrowserCommandDialogTexts(t *testing.T) {
 	v := stafftest.NewLive(t)
 	v.DoAsAdmin(&desk.SetCustomField{Department: "reference", Field: desk.ClosingField{Name: "course"}})
 	s, _ := startShift(t, v, "Mia")
-	for _, command := range []string{"transfer", "set", "wait", "ticket", "ask", "urgent", "redact", "ban"} {
+	for _, command := range []string{"transfer", "fields", "wait", "ticket", "ask", "urgent", "redact", "ban"} {
 		s.Run(`$("[data-command=` + command + `]").click()`)
 		s.WaitFor(`$("dialog[open] form")`)
 		if got := s.Text(`$("dialog[open]").innerText.match(/\b[A-Z]{3,}\b|![a-z]+/) ?? ""`); got != "" {

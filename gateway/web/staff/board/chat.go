@@ -195,6 +195,9 @@ func fieldValues(d *desk.Department, chat *desk.Chat) (out []fieldValue) {
 			out = append(out, fieldValue{Label: f.Title(), Value: value})
 		}
 	}
+	for _, v := range d.ForeignValues(chat.Fields) {
+		out = append(out, fieldValue{Label: v.Name, Value: v.Value})
+	}
 	return out
 }
 
@@ -241,7 +244,7 @@ func (s *chatState) readRelated(r desk.Reader, chat *desk.Chat, now desk.Time) e
 // commands returns the commands currently available to actor in a chat.
 func (b *Board) commands(ctx context.Context, actor desk.Actor, chat uint64) []command {
 	out := []command{}
-	for _, c := range b.Console.Commands(ctx, actor, consolePlace(chat)) {
+	for _, c := range b.Console.PageCommands(ctx, actor, chat) {
 		if c.Name == "mail" { // on the web, Create ticket includes the reply
 			continue
 		}

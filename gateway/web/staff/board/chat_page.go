@@ -32,6 +32,8 @@ type chatData struct {
 	Left   uint64 // number of earlier lines omitted from the page
 	Files  bool   // file uploads are available
 
+	FieldsForm *formView // nil unless the user can edit custom fields
+
 	Department string // ID, for the time zone
 
 	Score   uint64 // the patron's rating; 0 if there is none that the user may see
@@ -105,6 +107,9 @@ func (b *Board) ChatPage(w http.ResponseWriter, r *http.Request, who *session.Id
 	c.Files = b.deps.Files.Ready(r.Context())
 	c.Head.Commands = b.commands(r.Context(), who.Actor, n)
 	c.fillMenu()
+	if err := b.addFieldsForm(r.Context(), who.Actor, &c); err != nil {
+		return err
+	}
 
 	if c.Head.State == string(desk.Waiting) {
 		c.Waited = wording.Roughly(b.Now().Sub(c.Head.Waits))

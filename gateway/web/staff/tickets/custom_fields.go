@@ -24,7 +24,8 @@ type fieldView struct {
 	Options []form.Choice // none = free text
 }
 
-// fieldViews returns a department's editable fields, and its other fields that have a value.
+// fieldViews returns a department's editable fields, its other fields that have a value, and the values
+// from other departments.
 func fieldViews(d *desk.Department, values []desk.Field) (out []fieldView) {
 	editable := d.EditableFields()
 	for _, f := range d.AllFields() {
@@ -39,6 +40,10 @@ func fieldViews(d *desk.Department, values []desk.Field) (out []fieldView) {
 		if v.Input != "" || v.Value != "" {
 			out = append(out, v)
 		}
+	}
+
+	for _, v := range d.ForeignValues(values) {
+		out = append(out, fieldView{Label: v.Name, Value: v.Value})
 	}
 	return out
 }

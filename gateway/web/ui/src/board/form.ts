@@ -12,10 +12,10 @@ import { setUpTextBox } from "../textbox/textbox";
 let count = 0;
 
 /** Commands whose instructions would only repeat the title. */
-const selfExplanatory = ["close", "transfer", "ticket", "tag", "untag", "set", "wait"];
+const selfExplanatory = ["close", "transfer", "ticket", "tag", "untag", "fields", "wait"];
 
 /** Labels for the submit button, where the title doesn't work as one. */
-const submitLabels: Record<string, string> = { tell: "Send", ask: "Send", wait: "Send", scale: "Save", set: "Save" };
+const submitLabels: Record<string, string> = { tell: "Send", ask: "Send", wait: "Send", fields: "Save" };
 
 /** Closes the form that is docked in the chat pane, if there is one. */
 export function closeDockedForm(): void {
