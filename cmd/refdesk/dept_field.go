@@ -58,6 +58,14 @@ func deptField(ctx context.Context, in *invocation) error {
 		return nil
 	})
 
+	f.Func("ask", "where patrons are asked the question; `PLACE` is both, widget or form", func(s string) error {
+		c.Ask = new(desk.AskPlace(strings.ToLower(strings.TrimSpace(s))))
+		if *c.Ask == "both" {
+			*c.Ask = desk.AskEverywhere
+		}
+		return nil
+	})
+
 	var route desk.OptionRoute
 	f.StringVar(&route.Option, "route", "", "replace what choosing `OPTION` does to a ticket with --to, --assign and --tag")
 	f.StringVar(&route.Department, "to", "", "with --route: the `DEPARTMENT` that gets the ticket")
@@ -116,6 +124,9 @@ func printFields(in *invocation, d *desk.Department) error {
 		by := "staff"
 		if i >= len(d.Fields) {
 			by = "patrons"
+		}
+		if f.Ask != desk.AskEverywhere {
+			by += ", " + string(f.Ask) + " only"
 		}
 		if f.Required {
 			by += " (required)"

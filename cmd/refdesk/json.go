@@ -76,6 +76,7 @@ func fieldJSON(f desk.ClosingField) object {
 
 		"holds_name": cmp.Or(f.HoldsName, "auto"),
 		"multiline":  f.Multiline,
+		"ask":        cmp.Or(f.Ask, "both"),
 		"routes": jsonList(f.Routes, func(r desk.OptionRoute) object {
 			return object{"option": r.Option, "department": r.Department, "assignee": r.Assignee, "tag": r.Tag}
 		}),

@@ -32,6 +32,7 @@ type FieldChange struct {
 
 	HoldsName *desk.NameChoice
 	Multiline *bool
+	Ask       *desk.AskPlace
 	Routes    []desk.OptionRoute // each replaces the route of its option, named as after Renamed
 }
 
@@ -55,6 +56,10 @@ func (m Manager) ChangeField(ctx context.Context, c FieldChange) (*desk.Departme
 	}
 
 	if err := m.checkNameChoice(ctx, c.HoldsName); err != nil {
+		return nil, err
+	}
+
+	if err := m.checkAskPlace(ctx, c.Ask); err != nil {
 		return nil, err
 	}
 
@@ -92,6 +97,22 @@ func (m Manager) checkNameChoice(ctx context.Context, choice *desk.NameChoice) e
 	return err
 }
 
+// checkAskPlace refuses a place that is unknown, or that the desk could not store. place may be nil.
+func (m Manager) checkAskPlace(ctx context.Context, place *desk.AskPlace) error {
+	if place == nil || *place == desk.AskEverywhere {
+		return nil
+	}
+	if !place.Valid() {
+		return invalid("ask", "Choose where to ask: both, widget or form.")
+	}
+
+	supported, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.HasAskPlaces)
+	if err == nil && !supported {
+		return invalid("ask", "A question can be limited to the widget or the form "+wording.AfterUpgrade+".")
+	}
+	return err
+}
+
 func (c FieldChange) commands(d *desk.Department) ([]desk.Command, error) {
 	c.Name = wording.OneLine(c.Name)
 	if c.ReadScale {
@@ -120,6 +141,13 @@ func (c FieldChange) commands(d *desk.Department) ([]desk.Command, error) {
 	}
 
 	set := &desk.SetCustomField{Department: d.ID, Field: f, PreChat: isQuestion || c.PreChat}
+	if c.Ask != nil {
+		set.Field.Ask = *c.Ask
+	}
+	if !set.PreChat && set.Field.Ask != desk.AskEverywhere {
+		return nil, invalid("ask", "Only questions for patrons are asked in the widget or on the form.")
+	}
+
 	if err := c.edit(set); err != nil {
 		return nil, err
 	}

@@ -101,7 +101,7 @@ func (s *Service) openChat(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 
-	p, command, err := body.command(v.Fields, parameters)
+	p, command, err := body.command(v.acceptedIn(desk.AskInWidget), parameters)
 	if err != nil {
 		return err
 	}

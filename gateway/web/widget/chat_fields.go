@@ -28,6 +28,8 @@ type chatField struct {
 
 	// NeedsColon is set before feature level 7, when retention finds an answer by its "Label: " prefix.
 	NeedsColon bool `json:"-"`
+
+	Ask desk.AskPlace `json:"-"`
 }
 
 // Limits of fields and their values.
@@ -55,6 +57,7 @@ func preChatFields(rd desk.Reader, department string) []chatField {
 			Required:   q.Required,
 			Multiline:  q.Multiline,
 			NeedsColon: !rd.HasTicketQueues(),
+			Ask:        q.Ask,
 		})
 	}
 	return out

@@ -27,7 +27,7 @@ func (s *Service) contentLanguage(ctx context.Context, v departmentView) (string
 
 	texts := []string{v.form.title, v.form.prompt, v.widget.Text, v.Notice, v.Helpline}
 	texts = append(texts, v.own.Unanswered, v.own.AfterChat, v.own.FormIntro, v.own.Receipt)
-	for _, f := range v.Fields {
+	for _, f := range v.questions {
 		texts = append(texts, f.Label)
 		texts = append(texts, f.Choices...)
 	}

@@ -29,7 +29,7 @@ type departmentView struct {
 	// WaitSeconds is the 80th percentile of wait times, rounded to minutes, or 0 if there is too
 	// little data.
 	WaitSeconds int         `json:"wait_seconds,omitempty"`
-	Fields      []chatField `json:"fields,omitempty"`
+	Fields      []chatField `json:"fields,omitempty"`   // those that the widget asks
 	Notice      string      `json:"notice,omitempty"`   // shown to patrons before they ask
 	Outage      string      `json:"outage,omitempty"`   // the part of Notice that is a warning
 	Message     string      `json:"message,omitempty"`  // the rest of Notice
@@ -39,6 +39,7 @@ type departmentView struct {
 	// Library is set if several libraries share the desk, and the department belongs to one of them.
 	Library *libraryView `json:"library,omitempty"`
 
+	questions     []chatField // including those that only the form asks
 	staffName     string
 	isDefault     bool
 	removed       bool     // see desk.Reader.TakesQuestions
@@ -111,7 +112,7 @@ func (s *Service) departmentViews(ctx context.Context) (departmentViews, error) 
 				NextOpen:   f.NextOpen.OrNil(),
 				Helpline:   rd.Helpline(f.ID),
 				SMS:        numbers[f.ID],
-				Fields:     preChatFields(rd, f.ID),
+				questions:  preChatFields(rd, f.ID),
 				staffName:  f.Name,
 				isDefault:  f.Default,
 				removed:    !rd.TakesQuestions(f.ID),
@@ -123,6 +124,7 @@ func (s *Service) departmentViews(ctx context.Context) (departmentViews, error) 
 				partner:       readPartnerService(rd, f.ID),
 			}
 
+			v.Fields = askedIn(desk.AskInWidget, v.questions)
 			if d, err := rd.Department(f.ID); err == nil {
 				v.noTranscripts = d.NoStore
 				v.own = ownTexts(d)

@@ -11,7 +11,7 @@ func TestFormKeepsRepeatedSubjectAndTellsExtraFieldsFromAnswers(t *testing.T) {
 	var v departmentView
 	v.ID = "reference"
 	v.form.upgraded = true
-	v.Fields = []chatField{{Name: "address", Label: "Address", Multiline: true}}
+	v.questions = []chatField{{Name: "address", Label: "Address", Multiline: true}}
 
 	q := questionOf(v, url.Values{
 		"question": {"Maps?"},

@@ -438,7 +438,7 @@ func FuzzBodies(f *testing.F) {
 	f.Fuzz(func(t *testing.T, body string) {
 		var q questionRequest
 		if decode([]byte(body), &q) == nil {
-			if c, err := q.command(departmentView{Fields: fields}); err == nil {
+			if c, err := q.command(departmentView{questions: fields}); err == nil {
 				if c.Email == "" || c.Question == "" || tooLong(c.Question, desk.MaxText) || len(desk.EncodeCommand(nil, c)) > desk.MaxCommand {
 					t.Errorf("%q becomes %+v", body, c)
 				}

@@ -55,10 +55,10 @@ func prefill(v departmentView, link url.Values) *questionRequest {
 	q := questionOf(v, link)
 	q.Question = cmp.Or(q.Question, link.Get("q"))
 	maps.DeleteFunc(q.Fields, func(name, value string) bool {
-		return isBlank(value) || (!hasField(v.Fields, name) && !link.Has(fieldPrefix+name))
+		return isBlank(value) || (!hasField(v.questions, name) && !link.Has(fieldPrefix+name))
 	})
 
-	for _, f := range v.Fields {
+	for _, f := range v.questions {
 		if option := sheet.MatchOption(f.Choices, q.Fields[f.Name]); option != "" {
 			q.Fields[f.Name] = option
 		}

@@ -142,7 +142,8 @@ func fillInputs(p *ui.FormPage, v departmentView, q *questionRequest) {
 	p.Email = input("email", p.T["email"], cleanLine(q.Email), maxEmailLen)
 	p.Email.Required = !v.form.emailOptional
 
-	for i, f := range withExtraFields(v.Fields, q.Fields) {
+	fields := v.shownIn(desk.AskOnForm, q.Fields)
+	for i, f := range withExtraFields(fields, q.Fields) {
 		if i == maxShownFields {
 			break
 		}
@@ -154,7 +155,7 @@ func fillInputs(p *ui.FormPage, v departmentView, q *questionRequest) {
 		in.Required = f.Required
 		in.Multiline = f.Multiline
 		switch {
-		case i >= len(v.Fields):
+		case i >= len(fields):
 			if !isBlank(in.Value) {
 				p.Extra = append(p.Extra, in)
 			}

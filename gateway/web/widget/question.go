@@ -30,6 +30,7 @@ type questionRequest struct {
 
 	// Only forms set these.
 	subject, referrer string
+	fromForm          bool // it was posted to /form, not to the chat page
 	emailOptional     bool
 	hosted            bool // the patron sees the response, and can correct a typo
 }
@@ -51,7 +52,7 @@ func (q *questionRequest) command(v departmentView) (*desk.AskQuestion, error) {
 		return nil, web.Invalid("department", "A department is required.")
 	}
 
-	c := &desk.AskQuestion{ID: q.ID, Department: q.Department, Answers: chosenOptions(v.Fields, q.Fields)}
+	c := &desk.AskQuestion{ID: q.ID, Department: q.Department, Answers: chosenOptions(v.questions, q.Fields)}
 	var errs [4]error
 	c.Question, errs[0] = longText("question", q.Question)
 	c.Email, errs[1] = shortText("email", q.Email, maxEmailLen)
@@ -81,7 +82,7 @@ func completeEmail(address string) bool {
 func (q *questionRequest) addFields(c *desk.AskQuestion, v departmentView) (err error) {
 	subject, errS := shortText("subject", q.subject, maxSubjectLen)
 	referrer, errR := shortText("referrer", q.referrer, maxReferrerLen)
-	lines, errF := formatFields(v.Fields, q.Fields)
+	lines, errF := formatFields(v.acceptedIn(q.place()), q.Fields)
 	if err := cmp.Or(errS, errR, errF); err != nil {
 		return err
 	}
@@ -97,7 +98,7 @@ func (q *questionRequest) addFields(c *desk.AskQuestion, v departmentView) (err 
 
 	lines += fieldLine("Link", referrer)
 	c.Question, c.FieldLines, err = appendFields(c.Question, lines, c.Locale, q.PageFields, fits)
-	c.ExtraLines = extraLines(c.FieldLines, v.Fields, q.Fields)
+	c.ExtraLines = extraLines(c.FieldLines, v.questions, q.Fields)
 	return err
 }
 
@@ -155,7 +156,7 @@ func (s *Service) postQuestion(w http.ResponseWriter, r *http.Request) error {
 func (s *Service) newForm(v departmentView, q *questionRequest) ui.AskForm {
 	f := ui.AskForm{Department: v.ID, Question: q.Question, Person: q.Name, Email: q.Email}
 	f.ID, f.Stamp = s.forms.issue("ask " + v.ID)
-	for _, x := range v.Fields {
+	for _, x := range v.shownIn(desk.AskInWidget, q.Fields) {
 		f.Fields = append(f.Fields, ui.AskField{
 			Name:      x.Name,
 			Label:     x.Label,

@@ -176,13 +176,14 @@ func questionOf(v departmentView, form url.Values) *questionRequest {
 
 		subject:       joinValues(form["subject"]),
 		referrer:      joinValues(form["referrer"]),
+		fromForm:      true,
 		emailOptional: v.form.emailOptional,
 	}
 
 	known := []string{"question", "email", "name", "lang", "subject", "referrer", "thanks", honeypotField, fileField}
 	for input, values := range form {
 		name, prefixed := strings.CutPrefix(input, fieldPrefix)
-		isField := !slices.Contains(known, name) || hasField(v.Fields, name)
+		isField := !slices.Contains(known, name) || hasField(v.questions, name)
 		value := strings.Join(values, ", ")
 		if value != "" && (prefixed || (isField && !form.Has(fieldPrefix+name))) {
 			q.Fields[name] = value

@@ -3,7 +3,9 @@
 package admin
 
 import (
+	"cmp"
 	"net/http"
+	"slices"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/manage"
@@ -18,6 +20,8 @@ type fieldsData struct {
 	MayChange bool
 	Lists     []fieldList
 	Targets   *routeTargets
+
+	HasAskPlaces bool // see desk.Reader.HasAskPlaces
 }
 
 // fieldList holds either the staff fields or the pre-chat questions.
@@ -80,13 +84,26 @@ func (p *Pages) showFields(
 			return session.PageNotFound()
 		}
 
+		data.HasAskPlaces = rd.HasAskPlaces()
 		data.Targets = p.readRouteTargets(rd, d)
 		data.Lists = []fieldList{
 			newFieldList(d.Fields, false, desk.MaxStaffFields, typed),
 			newFieldList(d.Questions, true, rd.QuestionLimit(), typed),
 		}
+		showCurrentRouteTags(rd, d, data.Lists[1].Fields)
 		return nil
 	})
+}
+
+// showCurrentRouteTags gives the tags of routes the names that they now have in the receiving department.
+func showCurrentRouteTags(rd desk.Reader, d *desk.Department, questions []fieldForm) {
+	for i := range questions {
+		routes := slices.Clone(questions[i].Routes)
+		for n, route := range routes {
+			routes[n].Tag = session.OrNil(rd.Department(cmp.Or(route.Department, d.ID))).CurrentTag(route.Tag)
+		}
+		questions[i].Routes = routes
+	}
 }
 
 // ChangeField handles POST /departments/{id}/fields.
@@ -169,6 +186,10 @@ func parseFieldForm(r *http.Request, change *manage.FieldChange) fieldForm {
 	if r.PostForm.Has("holds_name") {
 		typed.HoldsName = desk.NameChoice(r.PostFormValue("holds_name"))
 		change.HoldsName = &typed.HoldsName
+	}
+	if r.PostForm.Has("ask") {
+		typed.Ask = desk.AskPlace(r.PostFormValue("ask"))
+		change.Ask = &typed.Ask
 	}
 	change.Options = &options
 	change.Renamed = typed.Options
