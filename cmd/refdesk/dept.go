@@ -71,6 +71,10 @@ func deptSet(ctx context.Context, in *invocation) error {
 	if in.verb == "add" {
 		ifNotExists = in.ifNotExistsFlag()
 	}
+	tagRenames := new([]adminapi.TagRenameArgs)
+	if in.verb == "set" {
+		tagRenames = renameTagFlag(f)
+	}
 
 	id, err := nameArg(in)
 	if err != nil {
@@ -79,6 +83,9 @@ func deptSet(ctx context.Context, in *invocation) error {
 
 	d.ID, d.Name = id, id
 	if in.verb == "set" {
+		if err := renameTags(ctx, in, id, *tagRenames); err != nil {
+			return err
+		}
 		if err := in.call(ctx, "department get", id, &d); err != nil {
 			return err
 		}
@@ -101,8 +108,12 @@ func deptSet(ctx context.Context, in *invocation) error {
 		d.Untagged = false
 	}
 
+	separated := wording.SeparatedTags(d.RelistedTags())
 	if err := in.call(ctx, "department "+in.verb, d, &d); err != nil {
 		return skipExisting(*ifNotExists, id, err)
+	}
+	if separated != "" {
+		fmt.Fprintln(in.stderr, separated)
 	}
 
 	if d.TicketsOnly && d.NoForm {

@@ -42,21 +42,22 @@ func (f tagMatch) ok() bool { return f.unknown == "" }
 const maxTagsText = 1500
 
 // splitTags parses tags separated by commas or spaces; a tag may itself contain spaces. entry, if
-// not nil, resolves numbers against the current list.
-func splitTags(text string, tags []string, entry func(n int) (string, bool)) tagMatch {
+// not nil, resolves numbers against the current list. The former names of tags match only as a whole.
+func splitTags(text string, tags []string, entry func(n int) (string, bool), former ...string) tagMatch {
 	var f tagMatch
+	names := slices.Concat(tags, former)
 	if len(text) > maxTagsText {
 		f.unknown, _ = cutWord(text)
 		return f
 	}
-	if t, _ := matchOne(text, tags); t != "" && foldName(t) == foldName(text) { // a tag may contain a comma
+	if t, _ := matchOne(text, names); t != "" && foldName(t) == foldName(text) { // a tag may contain a comma
 		return tagMatch{tags: []string{t}}
 	}
 
 	for part := range strings.SplitSeq(text, ",") {
 		words := strings.Fields(part)
 		for len(words) > 0 && f.ok() {
-			n := f.consume(words, tags, entry)
+			n := f.consume(words, tags, names, entry)
 			words = words[n:]
 		}
 	}
@@ -64,12 +65,12 @@ func splitTags(text string, tags []string, entry func(n int) (string, bool)) tag
 }
 
 // consume parses the longest matching tag at the start of words and returns the number of words
-// used.
-func (f *tagMatch) consume(words, tags []string, entry func(int) (string, bool)) int {
+// used. names match only as a whole, and tags also if they are abbreviated.
+func (f *tagMatch) consume(words, tags, names []string, entry func(int) (string, bool)) int {
 	for n := len(words); n > 0; n-- {
 		whole := strings.Join(words[:n], " ")
-		if i := slices.IndexFunc(tags, func(t string) bool { return foldName(t) == foldName(whole) }); i >= 0 {
-			f.add(tags[i])
+		if i := slices.IndexFunc(names, func(t string) bool { return foldName(t) == foldName(whole) }); i >= 0 {
+			f.add(names[i])
 			return n
 		}
 	}

@@ -40,6 +40,10 @@ func recordQuestion(cc *commandContext, inv invocation) Answer {
 		upgraded = r.HasCustomFields()
 		departments = r.RecordingDepartments()
 		last = r.LastRecordedQuestion()
+		if last != nil {
+			d, _ := r.Department(last.Department) // nil if it no longer exists
+			last.Tag = d.CurrentTag(last.Tag)
+		}
 		return nil
 	})
 
@@ -134,9 +138,19 @@ func parseRecordWords(words string, departments []*desk.Department) (*desk.Depar
 	x := &desk.RecordQuestion{Department: d.ID, Channel: desk.Channel(channel)}
 	problem := ""
 	if rest != "" {
-		x.Tag, problem = chooseOption("the topic", rest, d.Topics())
+		x.Tag, problem = chooseOption("the topic", currentTopic(d, rest), d.Topics())
 	}
 	return d, x, problem
+}
+
+// currentTopic returns the current name of a topic if typed is a whole earlier one, and otherwise typed.
+func currentTopic(d *desk.Department, typed string) string {
+	for _, name := range []string{typed, trimFullStop(typed)} {
+		if current := d.CurrentTag(name); current != name {
+			return current
+		}
+	}
+	return typed
 }
 
 // chooseOption resolves a typed option, which may be abbreviated, or lists the alternatives.

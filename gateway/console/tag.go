@@ -20,6 +20,29 @@ type taggable struct {
 	applied    []string // tags already applied
 	department string
 	allowed    []string // the department's tags; empty allows any
+
+	rules *desk.Department // resolves earlier names; may be nil
+}
+
+// formerNames returns the earlier names of the department's tags.
+func (t *taggable) formerNames() []string {
+	if t.rules == nil {
+		return nil
+	}
+	return mapSlice(t.rules.FormerTags, func(f desk.FormerTag) string { return f.Was })
+}
+
+// formTags returns the tags of a form. Where any tag is allowed they were typed, so commas separate them.
+func (t *taggable) formTags(items []string) []string {
+	if len(t.allowed) > 0 {
+		return items
+	}
+
+	var found tagMatch
+	for _, tag := range t.rules.SplitTags(strings.Join(items, ",")) {
+		found.add(tag)
+	}
+	return found.tags
 }
 
 // taggable reads the tags of a chat or a ticket. It returns nil if the sender may not read it.
@@ -35,6 +58,7 @@ func (cc *commandContext) taggable(inv invocation) *taggable {
 	}
 	if target != nil && d != nil {
 		target.allowed = d.Tags
+		target.rules = d
 	}
 
 	return target
@@ -66,11 +90,11 @@ func newTagList(command string, number uint64, tags, applied []string) *numbered
 	return l
 }
 
-// parseTagArgs returns the tags in a command's arguments. If one is unknown or ambiguous, it
-// returns nil and the answer to give.
+// parseTagArgs returns the current names of the tags in a command's arguments. If one is unknown or
+// ambiguous, it returns nil and the answer to give.
 func (cc *commandContext) parseTagArgs(inv invocation, target *taggable) (*tagMatch, Answer) {
 	if inv.items != nil || inv.args == "" {
-		return &tagMatch{tags: inv.items}, Answer{}
+		return &tagMatch{tags: target.rules.CurrentTags(target.formTags(inv.items))}, Answer{}
 	}
 
 	l := cc.currentList()
@@ -85,13 +109,14 @@ func (cc *commandContext) parseTagArgs(inv invocation, target *taggable) (*tagMa
 	if len(target.allowed) == 0 {
 		found = splitFreeTags(inv.args, listed)
 	} else {
-		found = splitTags(inv.args, target.allowed, listed)
+		found = splitTags(inv.args, target.allowed, listed, target.formerNames()...)
 		if !found.ok() {
-			found = splitTags(trimFullStop(inv.args), target.allowed, listed)
+			found = splitTags(trimFullStop(inv.args), target.allowed, listed, target.formerNames()...)
 		}
 	}
 
 	if found.ok() {
+		found.tags = target.rules.CurrentTags(found.tags)
 		return &found, Answer{}
 	}
 	return nil, cc.unknownTagAnswer(inv, target, found)

@@ -30,6 +30,7 @@ import (
 //	Mia says 1: Thanks!   Mia leaves 1   Mia goes   Mia is back   Mia is here in 1
 //	Mia leaves her address in 1: ADDRESS   Mia rates 1 with 4
 //	desk level 2   urgent contacts lena   wait 20s   ben connects   ben disconnects   ben goes away   no quorum   quorum
+//	tag of reference renamed: OLD=NEW
 //	the call in 1 reaches lena          in her client; "reaches lena by mail" or "reaches the matrix" by other ways
 //	sally@1 offers   sally@1 form close   sally@1 fills close tags=a,b force=1
 //	sally@1 intro    sally roster 1   sally merges 4 into 3
@@ -309,6 +310,9 @@ func (sr *scriptRunner) runLine(line string) {
 	} else if level, ok := strings.CutPrefix(line, "desk level "); ok {
 		n, _ := strconv.ParseUint(level, 10, 64)
 		sr.s.admin(&desk.RaiseLevel{Level: n})
+	} else if rename, ok := strings.CutPrefix(line, "tag of reference renamed: "); ok {
+		was, now, _ := strings.Cut(rename, "=")
+		sr.s.admin(&desk.RenameTag{Department: "reference", Was: was, Now: now})
 	} else if contacts, ok := strings.CutPrefix(line, "urgent contacts "); ok {
 		sr.s.admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: contacts}})
 	} else if m := mailLine.FindStringSubmatch(line); m != nil {

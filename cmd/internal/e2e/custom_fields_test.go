@@ -76,7 +76,7 @@ func TestBrowserFieldsAndRecordedQuestions(t *testing.T) {
 	staff.press("Claim")
 	staff.sayOnBoard("On the second floor.")
 	patron.waitLine("On the second floor.")
-	staff.click(`document.querySelector("[data-command=scale]:not([hidden])")`)
+	staff.click(`document.querySelector("[data-command=fields]:not([hidden])")`)
 	staff.setValue("#dock-form select", "5")
 	staff.click(`document.querySelector("#dock-form .main")`)
 	staff.wait("the side panel shows the fields", `$("pane-fields").textContent === "READ scale5RoleVisitor" && !$("dock-form").open`)
@@ -104,10 +104,19 @@ func TestBrowserFieldsAndRecordedQuestions(t *testing.T) {
 	staff.press("Save details")
 	staff.waitText("Details saved.")
 
+	open("/departments/reference#section-general")
+	staff.Click(`[href="/departments/reference/tags"]`)
+	staff.setValue("#tag", "printing")
+	staff.typeInto("new_tag", "copies")
+	staff.press("Rename")
+	staff.waitText("was renamed to")
+	staff.Accessible("rename or merge tags")
+
 	for path, want := range map[string]string{
-		"/chats.csv":         "read: 2, role: Visitor",
-		"/tickets.csv":       "read: 4",
-		"/record/export.csv": "reference,phone,printing,Front desk,,no,read: 3",
+		"/chats.csv":                       "read: 2, role: Visitor",
+		"/tickets.csv":                     "read: 4",
+		"/figures.csv?table=all-questions": ",Reference,Chat,maps,yes,,,,2,Visitor",
+		"/record/export.csv":               "reference,phone,copies,Front desk,,no,read: 3",
 	} {
 		got := staff.try(`(() => { const x = new XMLHttpRequest(); x.open("GET", ` + quote(path) + `, false); x.send(); return x.responseText; })()`)
 		if !strings.Contains(got, want) {

@@ -127,7 +127,7 @@ var adminCommands = map[string][]string{
 	"it shows the newest subjects of a mailbox that the desk doesn't read yet": {"mail view"},
 	"the desk's commands that it runs write the entries": {
 		"patrons clear", "import", "import undo", "join token", "leave", "authority set", "key change", "department add", "department set", "setting set",
-		"department archive", "department unarchive", "department delete",
+		"department archive", "department unarchive", "department delete", "department rename tag",
 		"canned set", "mail add", "mail set", "mail remove", "mail signed in", "mail pasted", "mail confirm", "staff add", "staff set", "staff invite", "staff disable",
 		"staff device", "staff address", "staff decide", "staff unlink", "staff password", "library set", "library adopt", "library remove",
 		"sms set", "sms remove", "webhook add", "webhook remove", "mail skipped", "clock confirm", "api-key add", "api-key revoke",

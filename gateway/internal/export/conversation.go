@@ -169,6 +169,7 @@ func readChat(rd desk.Reader, number uint64) (*Conversation, error) {
 
 // ChatHeader converts a chat without its messages and subject.
 func ChatHeader(rd desk.Reader, chat *desk.Chat) *Conversation {
+	d := department(rd, chat.Department)
 	c := &Conversation{
 		Number:     chat.Number,
 		Kind:       "chat",
@@ -178,7 +179,7 @@ func ChatHeader(rd desk.Reader, chat *desk.Chat) *Conversation {
 		Name:       chat.Name,
 		Email:      chat.Email,
 		Staff:      chat.Owner,
-		Tags:       append([]string{}, chat.Tags...),
+		Tags:       append([]string{}, d.CurrentTags(chat.Tags)...),
 		Rating:     chat.Score,
 		Comment:    chat.Comment,
 		Page:       chat.PageURL,
@@ -194,7 +195,7 @@ func ChatHeader(rd desk.Reader, chat *desk.Chat) *Conversation {
 		c.Ended = ended.Std().UTC()
 	}
 
-	c.Fields = exportedFields(department(rd, chat.Department), chat.Fields)
+	c.Fields = exportedFields(d, chat.Fields)
 	return c
 }
 
@@ -209,6 +210,7 @@ func readTicket(rd desk.Reader, number uint64) (*Conversation, error) {
 
 // TicketHeader converts a ticket without its messages.
 func TicketHeader(rd desk.Reader, t *desk.Ticket) *Conversation {
+	d := department(rd, t.Department)
 	c := &Conversation{
 		Number:     t.Number,
 		Kind:       "ticket",
@@ -221,8 +223,8 @@ func TicketHeader(rd desk.Reader, t *desk.Ticket) *Conversation {
 		Phone:      t.Phone,
 		Channel:    rd.TicketChannel(t),
 		Staff:      t.Assignee,
-		Tags:       append([]string{}, t.Tags...),
-		Fields:     exportedFields(department(rd, t.Department), t.Fields),
+		Tags:       append([]string{}, d.CurrentTags(t.Tags)...),
+		Fields:     exportedFields(d, t.Fields),
 		Chat:       t.SourceChat(),
 		Question:   t.Question,
 		Spam:       t.Spam,

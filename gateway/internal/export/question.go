@@ -65,7 +65,7 @@ func questionRows(rd desk.Reader, d *desk.Department, f desk.FiguresFilter, with
 		}
 
 		previous = q.At
-		if f.Tag == "" || q.Tag == f.Tag {
+		if f.Tag == "" || d.MatchesTag([]string{q.Tag}, f.Tag) {
 			row := questionRow(d, q, f.Zone)
 			if withText {
 				row = append(row, sheet.EscapeFormulas(rd.QuestionText(q.ID)))
@@ -83,7 +83,7 @@ func questionRow(d *desk.Department, q *desk.RecordedQuestion, zone *time.Locati
 	}
 
 	row := []string{
-		q.ID, q.At.Std().In(zone).Format(time.RFC3339), q.Department, string(q.Channel), q.Tag, q.Location,
+		q.ID, q.At.Std().In(zone).Format(time.RFC3339), q.Department, string(q.Channel), d.CurrentTag(q.Tag), q.Location,
 		q.Spent.Label(), consultation, fieldsCell(exportedFields(d, q.Fields)), formatNonZero(q.Ticket),
 	}
 	for i := range row {

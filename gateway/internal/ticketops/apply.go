@@ -113,7 +113,7 @@ func (o Ops) commitEdit(ctx context.Context, step string, e Edit, before *desk.T
 
 	after, err := o.find(ctx, before.Number)
 	result := Result{Reply: reply, Ticket: after, Warning: mention.Notify(ctx, o.Store, o.Actor, reply, e.note)}
-	if after != nil && e.action != "" {
+	if after != nil && e.canUndo(c) {
 		item := changedTicket{number: before.Number, before: valuesOf(before), after: Fingerprint(after)}
 		result.Change = Change{Action: e.action, tag: e.tag, items: []changedTicket{item}}
 	}

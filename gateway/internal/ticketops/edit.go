@@ -56,12 +56,18 @@ func SetStatus(status desk.TicketState, noAnswer bool, seen uint64) Edit {
 	}}
 }
 
-// Tag adds and removes tags, ignoring letter case. It can be undone if it names exactly one.
+// Tag adds and removes tags, by any of their names and ignoring letter case. It can be undone if it
+// names exactly one.
 func Tag(add, remove []string) Edit {
 	e := Edit{plan: func(rd desk.Reader, t *desk.Ticket) (desk.Command, bool) {
-		allowed := readDepartment(rd, t.Department).Tags
-		add := spellTags(add, slices.Concat(allowed, t.Tags))
-		remove := spellTags(remove, slices.Concat(t.Tags, allowed))
+		d, _ := rd.Department(t.Department) // nil if it no longer exists
+		var allowed []string
+		if d != nil {
+			allowed = d.Tags
+		}
+
+		add := spellTags(d.CurrentTags(add), slices.Concat(allowed, t.Tags))
+		remove := spellTags(d.CurrentTags(remove), slices.Concat(t.Tags, allowed))
 
 		adds := slices.ContainsFunc(add, func(tag string) bool { return !slices.Contains(t.Tags, tag) })
 		removes := slices.ContainsFunc(remove, func(tag string) bool { return slices.Contains(t.Tags, tag) })
@@ -77,6 +83,21 @@ func Tag(add, remove []string) Edit {
 		e.tag = remove[0]
 	}
 	return e
+}
+
+// TagTyped adds the tags in a line of text, which each ticket's department splits at commas. It can be
+// undone in the tickets where that is one tag.
+func TagTyped(text string) Edit {
+	return Edit{action: Tagged, tag: strings.Trim(text, ", "), plan: func(rd desk.Reader, t *desk.Ticket) (desk.Command, bool) {
+		d, _ := rd.Department(t.Department) // nil if it no longer exists
+		return Tag(d.SplitTags(text), nil).plan(rd, t)
+	}}
+}
+
+// canUndo reports whether an undo token can reverse c, a command of the edit.
+func (e Edit) canUndo(c desk.Command) bool {
+	tagging, ok := c.(*desk.TagTicket)
+	return e.action != "" && (!ok || len(tagging.Tags) <= 1)
 }
 
 // spellTags gives tags the letter case that they have in known, or else at their first occurrence.

@@ -28,7 +28,15 @@ type Row struct {
 	Waited time.Duration // within the department's opening hours
 	Late   bool          // past the department's response target
 	Danger bool          // see danger.FlagsTicket
+
+	department *desk.Department // set by List if the ticket has tags
 }
+
+// Matches reports whether the ticket passes a filter, which may give an earlier name of a tag.
+func (r Row) Matches(f desk.TicketFilter) bool { return f.MatchesIn(r.department, r.Ticket) }
+
+// TagNames returns the current and earlier names of one of the ticket's tags.
+func (r Row) TagNames(tag string) []string { return r.department.TagNames(tag) }
 
 // List returns a page of tickets, and the store's page for its cursors.
 //
@@ -38,19 +46,21 @@ type Row struct {
 func List(rd desk.Reader, q Query) (rows []Row, page desk.Page[*desk.Ticket], err error) {
 	page = readPage(rd, q)
 	isFirstPage := q.Page.From == ""
+	newRow := rowMaker(rd)
 	inDanger := map[uint64]bool{}
 	if q.Filter.Waiting || q.Filter.Open {
 		for _, t := range q.Backlog.TicketsInDanger(rd) {
 			inDanger[t.Number] = true
-			if isFirstPage && q.Filter.Matches(t) {
-				rows = append(rows, Row{Ticket: t, Danger: true})
+			if row := newRow(t); isFirstPage && row.Matches(q.Filter) {
+				row.Danger = true
+				rows = append(rows, row)
 			}
 		}
 	}
 
 	for _, t := range page.Rows {
 		if !inDanger[t.Number] {
-			rows = append(rows, Row{Ticket: t})
+			rows = append(rows, newRow(t))
 		}
 	}
 	if !q.Filter.Waiting {
@@ -63,6 +73,17 @@ func List(rd desk.Reader, q Query) (rows []Row, page desk.Page[*desk.Ticket], er
 		rows = triage.DangerFirst(rows, func(row Row) bool { return row.Danger })
 	}
 	return rows, page, err
+}
+
+// rowMaker returns a function that makes rows, and loads each department once.
+func rowMaker(rd desk.Reader) func(*desk.Ticket) Row {
+	departments := map[string]*desk.Department{}
+	return func(t *desk.Ticket) Row {
+		if len(t.Tags) > 0 && departments[t.Department] == nil {
+			departments[t.Department], _ = rd.Department(t.Department) // nil if it no longer exists
+		}
+		return Row{Ticket: t, department: departments[t.Department]}
+	}
 }
 
 // maxExtraScans limits how often readPage resumes a scan. After that, the page's cursor leads on.

@@ -306,6 +306,8 @@ func (p *Pages) adminRoutes() []Route {
 		{post, "/departments/{id}/members", admin, form(a.SetMembers)},
 		{get, "/departments/{id}/fields", lead, session.With(a.Department, a.FieldsPage)},
 		{post, "/departments/{id}/fields", lead, form(session.With(a.Department, a.ChangeField))},
+		{get, "/departments/{id}/tags", lead, session.With(a.Department, a.TagsPage)},
+		{post, "/departments/{id}/tags", lead, form(session.With(a.Department, a.ChangeTags))},
 		{post, "/departments/{id}/tickets", lead, form(session.With(a.Department, a.SetTicketPolicy))},
 		{get, "/libraries/{id}/people", lead, session.With(a.OwnLibrary, a.ColleaguesPage)},
 		{post, "/libraries/{id}/people", lead, proved(session.With(a.OwnLibrary, a.AddColleague))},

@@ -43,7 +43,7 @@ func routeForm(f *stafftest.DepartmentData, pattern string) []string {
 	return []string{
 		"name", "x", "text", "x", "question", "x?", "answer", "x", "account", "new", "role", "admin", "state", "closed", "subject", "x", "why", "x",
 		"email", "x@patron.test", "ticket", stafftest.Decimal(f.Question), "chat", stafftest.Decimal(f.Missed), "into", stafftest.Decimal(f.Question), "date", "2026-09-21",
-		"tag", "printing", "no-answer", "1", "label", "x", "field.read", "3",
+		"tag", "printing", "no-answer", "1", "label", "x", "field.read", "3", "new_tag", "copies",
 	}
 }
 

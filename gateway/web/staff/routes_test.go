@@ -231,6 +231,8 @@ var pageRights = []pageRight{
 	{route: "POST /departments/{id}/members", least: admins, does: nothing},
 	{route: "GET /departments/{id}/fields", least: lead, does: nothing},
 	{route: "POST /departments/{id}/fields", least: lead, does: changes},
+	{route: "GET /departments/{id}/tags", least: lead, does: nothing},
+	{route: "POST /departments/{id}/tags", least: lead, does: changes},
 	{route: "POST /tickets/{ticket}/fields", least: operator, does: changes},
 	{route: "GET /record", least: trainee, does: nothing},
 	{route: "POST /record", least: trainee, does: nothing},

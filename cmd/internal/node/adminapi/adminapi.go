@@ -121,6 +121,8 @@ func (s *Server) Handlers() map[string]ctl.Handler {
 		"patrons remove":   asJob(s, s.removePatron),
 		"patrons clear":    handle(s.clearPatrons),
 
+		"department rename tag": viaManager(s, manage.Manager.RenameTag),
+
 		"department archive":   viaManager(s, manage.Manager.ArchiveDepartment),
 		"department unarchive": viaManager(s, manage.Manager.UnarchiveDepartment),
 		"department delete":    viaManager(s, manage.Manager.DeleteDepartment),

@@ -21,6 +21,9 @@ type DepartmentResult struct {
 // FieldArgs are the arguments of the command that changes a custom field.
 type FieldArgs = manage.FieldChange
 
+// TagRenameArgs are the arguments of the command that renames or merges a tag.
+type TagRenameArgs = manage.TagRename
+
 // SetOutageEnd is manage.SetOutageEnd, for the CLI to prepare the arguments of "department set".
 func SetOutageEnd(d *desk.Department, input string) error { return manage.SetOutageEnd(d, input) }
 

@@ -50,6 +50,7 @@ type departmentData struct {
 	HasQuestionText bool // see desk.Reader.HasQuestionText
 	HasPartner      bool // see desk.Reader.HasPartnerServices
 	HasPatronTexts  bool // see desk.Reader.HasPatronTexts
+	HasTagRenames   bool // see desk.Reader.HasTagRenames
 
 	ZoneLabel string // of the stored time zone
 
@@ -105,6 +106,7 @@ func (p *Pages) showDepartment(
 		data.HasPartner = rd.HasPartnerServices()
 		data.HasPatronTexts = rd.HasPatronTexts()
 		data.ZoneLabel = zoneLabel(p.Zone(rd, dept.ID))
+		data.HasTagRenames = rd.HasTagRenames()
 		data.HasQueues = rd.HasTicketQueues()
 		data.CanAutoClose = rd.ClosesAnsweredTickets()
 		for _, x := range rd.UnclosedTickets() {
@@ -184,7 +186,7 @@ func (p *Pages) SetDepartment(
 		return p.showDepartment(w, r, who, data, err)
 	}
 
-	data.warnings = append(data.warnings,
+	data.warnings = append(data.warnings, wording.SeparatedTags(dept.RelistedTags()),
 		oneLineListWarning("tag", stored.Tags, dept.Tags), oneLineListWarning("location", stored.Locations, dept.Locations))
 	return p.doneWithWarnings(w, r, "/departments/"+dept.ID, dept.Name+" was saved.", data.warnings...)
 }

@@ -332,7 +332,7 @@ func (list *faqList) addMenus(rd desk.Reader, all []*desk.FAQ) {
 		list.Menus = append(list.Menus, list.Filter.menu(name, pairs...))
 	}
 
-	add("topic", "No topic", wording.Capital)
+	add("topic", "No topic", func(folded string) string { return wording.Capital(topicSpelling(list.Topics, folded)) })
 	add("owner", "No owner", func(account string) string { return ownerName(rd, account) })
 	add("language", "Not set", locale.NameOf)
 	if rd.HasLibraries() {
@@ -342,6 +342,14 @@ func (list *faqList) addMenus(rd desk.Reader, all []*desk.FAQ) {
 	list.Sort = list.Filter.menu("sort",
 		"", "Most viewed", "least-viewed", "Least viewed", "unhelpful", "Least helpful", "review", "Review due",
 		"updated", "Last updated", "oldest", "Oldest", "question", "A to Z")
+}
+
+// topicSpelling returns a lower-case topic as it is written in topics, or "" if it is not among them.
+func topicSpelling(topics []string, folded string) string {
+	if i := slices.IndexFunc(topics, func(topic string) bool { return strings.ToLower(topic) == folded }); i >= 0 {
+		return topics[i]
+	}
+	return ""
 }
 
 // menu returns the menu for a parameter, from pairs of values and labels.

@@ -55,7 +55,7 @@ func (p *Pages) ClassifyTopics(w http.ResponseWriter, r *http.Request, who *sess
 
 	for i, topic := range topics {
 		if classes[i] != before[i] {
-			d.SetTopicClass(topic, desk.TopicClass(classes[i]))
+			d.SetTopicClass(d.CurrentTag(topic), desk.TopicClass(classes[i]))
 		}
 	}
 

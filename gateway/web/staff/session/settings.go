@@ -42,6 +42,7 @@ func settingGroups() []settingGroup {
 				"closed time zone notice outage partner service co-operative queue answer response target sla overdue quote " +
 					"read scale pre-chat questions topics locations routing fallback close answered tickets automatically " +
 					"add period summer break intersession vacation term semester exams add members email about new tickets notice for staff " +
+					"rename merge tags where to ask question form heading label of the message box " +
 					"welcome message when offline show until when nobody answers waiting after a chat goodbye survey form introduction " +
 					"after a question is sent thank you receipt acknowledgement email footer signature show these names",
 			},

@@ -170,12 +170,12 @@ func (p *Pages) MoveMany(w http.ResponseWriter, r *http.Request, who *session.Id
 
 // TagMany handles POST /tickets/tag.
 func (p *Pages) TagMany(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	tag := form.Field(r, "tag")
-	if tag == "" {
+	typed := form.Field(r, "tag")
+	if strings.Trim(typed, ", ") == "" {
 		return p.NotDone(w, r, listURL(r), "Nothing was changed: enter a tag.")
 	}
 
-	return p.editMany(w, r, who, ticketops.Tag([]string{tag}, nil), "their department doesn’t have this tag")
+	return p.editMany(w, r, who, ticketops.TagTyped(typed), "their department doesn’t have this tag")
 }
 
 // editMany applies an edit to the selected tickets, then redirects to the list with an Undo button.

@@ -148,7 +148,7 @@ func (l *ticketList) filterField(name string) *string {
 func (l ticketList) matches(t ticketops.Row, me string, now desk.Time) bool {
 	f := l.filter(me, now)
 	f.Waiting = false // the list also has closed tickets with held email
-	return f.Matches(t.Ticket) && (l.Age != ageLate || t.Late)
+	return t.Matches(f) && (l.Age != ageLate || t.Late)
 }
 
 // listResult is one page of a ticket list, plus the tickets used for the filter counts.
@@ -367,7 +367,10 @@ func (p *Pages) menuFilters(
 	})
 
 	byDepartment := tally("department", func(t ticketops.Row) []string { return []string{t.Department} })
-	byTag := tally("tag", func(t ticketops.Row) []string { return t.Tags })
+
+	anyTag := l
+	anyTag.Tag = ""
+	byTag := countTags(p.applyFilters(result.counted, anyTag, me), l.Tag)
 
 	out := []ticketFilter{
 		age,

@@ -140,12 +140,16 @@ func (data *recordData) read(rd desk.Reader, query url.Values, now time.Time) {
 	}
 
 	if q, err := rd.RecordedQuestion(query.Get("id")); err == nil && q.Department == d.ID {
+		q.Tag = d.CurrentTag(q.Tag)
 		data.Receipt = newReceipt(d, q, now)
 		data.Receipt.questionTextView = readQuestionText(rd, q, now)
 	}
 
 	midnight := time.Date(shown.Year(), shown.Month(), shown.Day(), 0, 0, 0, 0, data.Zone)
 	questions := slices.Collect(rd.RecordedQuestions(d.ID, desk.At(midnight), desk.At(midnight.AddDate(0, 0, 1))))
+	for _, q := range questions {
+		q.Tag = d.CurrentTag(q.Tag)
+	}
 	for _, c := range []desk.Channel{desk.ChannelDesk, desk.ChannelPhone, desk.ChannelVideo} {
 		data.Groups = append(data.Groups, data.tileGroup(c, questions))
 	}

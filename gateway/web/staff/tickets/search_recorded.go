@@ -55,7 +55,7 @@ func (p *Pages) readQuestionHit(rd desk.Reader, h desk.QuestionHit, departments,
 	q := h.Question
 	view := questionHitView{
 		channelStyle: styleOf(q.Channel),
-		Topic:        wording.Topic(q.Tag),
+		Topic:        wording.Topic(session.OrNil(rd.Department(q.Department)).CurrentTag(q.Tag)),
 		Channel:      q.Channel.Label(),
 		By:           staff(q.By),
 		Where:        departments(q.Department),

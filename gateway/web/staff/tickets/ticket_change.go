@@ -193,8 +193,19 @@ func seenSeq(r *http.Request) uint64 {
 
 // SetTags handles POST /tickets/{ticket}/tags.
 func (p *Pages) SetTags(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
+	typed, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) []string {
+		var d *desk.Department
+		if t := session.OrNil(rd.Ticket(n)); t != nil {
+			d = session.OrNil(rd.Department(t.Department))
+		}
+		return d.SplitTags(strings.Join(form.Lines(r.PostFormValue("tags")), ","))
+	})
+	if err != nil {
+		return err
+	}
+
 	var add, remove []string
-	for _, t := range append(r.PostForm["tag"], form.Lines(r.PostFormValue("tags"))...) {
+	for _, t := range append(r.PostForm["tag"], typed...) {
 		t = form.Line(t)
 		if t != "" {
 			add = append(add, t)

@@ -10,6 +10,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web"
+	"refdesk/gateway/web/internal/input"
 )
 
 // questionRequest is the body of POST /recorded-questions.
@@ -51,7 +52,7 @@ func (q *questionRequest) command(d *desk.Department) (*desk.RecordQuestion, err
 
 	multipleChoice := slices.DeleteFunc(d.EditableFields(), func(f desk.ClosingField) bool { return len(f.Choices) == 0 })
 	var errs [3]error
-	x.Tag, errs[0] = requireOption("topic", q.Topic, d.Topics())
+	x.Tag, errs[0] = requireOption("topic", d.CurrentTag(input.CleanLine(q.Topic)), d.Topics())
 	x.Location, errs[1] = requireOption("location", q.Location, d.Locations)
 	x.Fields, errs[2] = customFields(multipleChoice, q.Fields)
 	return x, cmp.Or(errs[:]...)

@@ -135,7 +135,7 @@ func (t *ticketRequest) command(d *desk.Department) (x ticketops.Submission, err
 	for _, tag := range t.Tags {
 		tag = input.CleanLine(tag)
 		if len(d.Tags) > 0 {
-			if tag, err = requireOption("tags", tag, d.Tags); err != nil {
+			if tag, err = requireOption("tags", d.CurrentTag(tag), d.Tags); err != nil {
 				return x, err
 			}
 		}

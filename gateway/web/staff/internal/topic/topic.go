@@ -47,6 +47,7 @@ var templates = map[string][]string{
 	"admin/help-centre#improve-the-search": {"suggestions", "synonyms"},
 	"admin/audit-log":                      {"audit"},
 	"admin/consortium":                     {"libraries", "library", "librarycard", "libraryremove", "colleagues"},
+	"admin/tags":                           {"tags"},
 	"admin/custom-fields":                  {"customfields"},
 	"admin/mail-setup":                     {"mailaccounts", "mailaccount"},
 	"admin/migration":                      {"import"},
