@@ -30,6 +30,7 @@ type firstSteps struct {
 	lookups     []deskurl.Lookup // DNS results for the three hosts; nil if not queried
 	examplesDir string           // directory of sample proxy configurations, if installed
 	nginxDir    string           // directory for nginx's site files
+	xmpp        xmppAccess
 }
 
 const emailStep = "Add your email address on the Staff page. Without it, the desk can't email you when a backup or anything else fails."
@@ -57,6 +58,9 @@ func (s firstSteps) print(w io.Writer) {
 	case setup.Proxy:
 		steps = append(steps, s.dnsStep(), s.proxyStep())
 	}
+	if s.access != setup.Local && s.xmpp.port != 0 {
+		steps = append(steps, s.xmppStep())
+	}
 
 	steps = append(steps, "Start the desk:\n\n"+indent(startCommand(s.file)), s.signInStep())
 	if !s.hasEmail {
@@ -76,31 +80,45 @@ func indent(line string) string { return "  " + line }
 
 // dnsStep lists the DNS records to create.
 func (s firstSteps) dnsStep() string {
-	to := "ADDRESS"
-	kind := "A"
-	remark := ""
-	switch {
-	case s.proxyIP != "":
+	if s.proxyIP != "" {
 		s.address, _ = netip.ParseAddr(s.proxyIP)
-		to = s.proxyIP
-	case !s.address.IsValid():
-		remark = "\n\nReplace ADDRESS with the IP address at which browsers reach this machine."
-	case s.address.IsPrivate():
-		to = s.address.String()
-		remark = fmt.Sprintf("\n\n%s is this machine's private IP address. For access from outside your network, use the public one instead.", to)
-	default:
-		to = s.address.String()
 	}
 
-	if s.address.Is6() {
+	record, remark := addressRecord(s.host, s.address, "browsers")
+	if s.proxyIP != "" {
+		remark = "" // it is about this machine's address
+	}
+
+	records := formatRecords(record, "staff."+s.host+".\tCNAME\t"+s.host+".", "files."+s.host+".\tCNAME\t"+s.host+".")
+	return "Add these records to the DNS of your domain:\n\n" + records + remark + s.dnsState()
+}
+
+// addressRecord returns the A or AAAA record that points name at this machine, and a paragraph to
+// append if the address may not be the one that the clients need.
+func addressRecord(name string, address netip.Addr, clients string) (record, remark string) {
+	to := address.String()
+	switch {
+	case !address.IsValid():
+		to = "ADDRESS"
+		remark = "\n\nReplace ADDRESS with the IP address at which " + clients + " reach this machine."
+	case address.IsPrivate():
+		remark = fmt.Sprintf("\n\n%s is this machine's private IP address. For access from outside your network, use the public one instead.", to)
+	}
+
+	kind := "A"
+	if address.Is6() {
 		kind = "AAAA"
 	}
+	return name + ".\t" + kind + "\t" + to, remark
+}
 
+// formatRecords indents DNS records and aligns their tab-separated fields.
+func formatRecords(records ...string) string {
 	var b strings.Builder
 	w := tabwriter.NewWriter(&b, 0, 4, 2, ' ', 0)
-	fmt.Fprintf(w, "  %s.\t%s\t%s\n  staff.%[1]s.\tCNAME\t%[1]s.\n  files.%[1]s.\tCNAME\t%[1]s.", s.host, kind, to)
+	fmt.Fprint(w, indent(strings.Join(records, "\n"+indent(""))))
 	_ = w.Flush() // cannot fail on a strings.Builder
-	return "Add these records to the DNS of your domain:\n\n" + b.String() + remark + s.dnsState()
+	return b.String()
 }
 
 // dnsState describes which of the DNS records already exist.

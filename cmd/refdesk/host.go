@@ -3,6 +3,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"net"
 	"net/netip"
@@ -88,6 +89,9 @@ func proxyExamplesDir() string {
 	}
 	return ""
 }
+
+// manualPath returns the path of a page of the installed manual, or else its path in the repository.
+func manualPath(page string) string { return filepath.Join(cmp.Or(manualDir(), "docs"), page) }
 
 // manualDir returns the directory of the manual that was installed with this program, or "".
 func manualDir() string {

@@ -105,6 +105,9 @@ func runInit(ctx context.Context, in *invocation) error {
 	if c, err := config.Load(file); err == nil {
 		steps.usesACME = c.TLS.ACME.Email != ""
 		steps.listen = c.HTTP.Listen
+		if prompt != nil { // the output for scripts has no XMPP step
+			steps.xmpp = newXMPPAccess(c, setsKey(o.Set, "tls.cert"))
+		}
 	}
 	if u, err := url.Parse(o.URL); err == nil {
 		steps.host = u.Hostname()
@@ -126,6 +129,14 @@ func accessConfigured(given, set []string) bool {
 		return strings.HasPrefix(strings.TrimSpace(s), "http.")
 	})
 	return byFlag || bySetting
+}
+
+// setsKey reports whether one of the KEY=VALUE overrides is for key.
+func setsKey(overrides []string, key string) bool {
+	return slices.ContainsFunc(overrides, func(s string) bool {
+		name, _, _ := strings.Cut(s, "=")
+		return strings.TrimSpace(name) == key
+	})
 }
 
 // checkAccess validates --access against the flags that it requires or excludes.

@@ -35,6 +35,7 @@ type initQuestions struct {
 const (
 	portHTTPS = 443
 	portHTTP  = 8080 // behind a reverse proxy, unless it is in use
+	portXMPP  = 5222
 )
 
 // ask prompts for every option that was not given as a flag.
@@ -52,17 +53,35 @@ func (q *initQuestions) ask(ctx context.Context) error {
 		}
 	}
 
-	if err := q.askAccess(ctx); err != nil || q.Access == setup.Local {
+	if err := q.askAccess(ctx); err != nil {
 		return err
-	}
-	if err := q.askHost(ctx); err != nil {
-		return err
-	}
-	if q.Access == setup.Proxy {
-		return q.askProxy(ctx)
 	}
 
-	return q.askEmail(ctx)
+	var rest []func(context.Context) error
+	switch q.Access {
+	case setup.Direct:
+		rest = append(rest, q.askHost, q.askEmail)
+	case setup.Proxy:
+		rest = append(rest, q.askHost, q.askProxy, q.askAlertEmail)
+	}
+
+	for _, ask := range rest {
+		if err := ask(ctx); err != nil {
+			return err
+		}
+	}
+	return q.askXMPP(ctx)
+}
+
+// settings returns the default configuration with the XMPP options so far and the --set values.
+func (q *initQuestions) settings() config.Config {
+	c := config.Default()
+	c.Desk.Domain = q.Domain
+	c.XMPP.Listen = q.XMPP
+	for _, override := range q.Set {
+		_ = config.Set(&c, override) // setup.Init reports invalid ones
+	}
+	return c
 }
 
 func (q *initQuestions) askName(ctx context.Context) (err error) {
@@ -153,11 +172,7 @@ func (q *initQuestions) askHost(ctx context.Context) error {
 }
 
 // hasCustomCA reports whether --set selects an ACME directory instead of Let's Encrypt.
-func (q *initQuestions) hasCustomCA() bool {
-	return slices.ContainsFunc(q.Set, func(s string) bool {
-		return strings.HasPrefix(strings.TrimSpace(s), "tls.acme.directory")
-	})
-}
+func (q *initQuestions) hasCustomCA() bool { return q.settings().TLS.ACME.Directory != "" }
 
 // parseHost extracts an ASCII host name from user input, which may be a URL, mixed-case or
 // internationalized. It returns a message if the input is invalid.
@@ -227,16 +242,36 @@ func (q *initQuestions) askEmail(ctx context.Context) (err error) {
 	}
 
 	fmt.Fprintf(q.out, "\n%s requires an email address. By providing yours, you agree to its terms.\n", authority)
-	q.Email, err = q.prompter.ask(ctx, "Your email address:", q.Email, func(s string) (string, string) {
-		a, err := mail.ParseAddress(s)
-		if err == nil {
-			_, host, _ := strings.Cut(a.Address, "@")
-			if config.IsHost(strings.ToLower(host)) && strings.Contains(host, ".") {
-				return a.Address, ""
-			}
-		}
-		return "", "Type one email address, such as it@library.example."
-	})
-
+	q.Email, err = q.prompter.ask(ctx, emailQuestion, q.Email, parseEmail)
 	return err
+}
+
+const emailQuestion = "Your email address:"
+
+// askAlertEmail asks for the admin's email address where no CA requires one.
+func (q *initQuestions) askAlertEmail(ctx context.Context) (err error) {
+	if q.Email != "" {
+		return nil
+	}
+
+	q.explain("The desk can email you when a backup or anything else fails. Press Enter to skip this.")
+	q.Email, err = q.askOptional(ctx, emailQuestion, "", func(s string) (string, string) {
+		if s == "" {
+			return "", ""
+		}
+		return parseEmail(s)
+	})
+	return err
+}
+
+// parseEmail extracts an email address from user input. It returns a message if the input is invalid.
+func parseEmail(s string) (address, problem string) {
+	a, err := mail.ParseAddress(s)
+	if err == nil {
+		_, host, _ := strings.Cut(a.Address, "@")
+		if config.IsHost(strings.ToLower(host)) && strings.Contains(host, ".") {
+			return a.Address, ""
+		}
+	}
+	return "", "Type one email address, such as it@library.example."
 }

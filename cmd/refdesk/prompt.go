@@ -19,6 +19,9 @@ import (
 type prompter struct {
 	in  *bufio.Reader
 	out io.Writer
+
+	// ended records the end of input, which a terminal reports only once.
+	ended bool
 }
 
 // prompter returns nil unless both standard input and standard output are terminals.
@@ -58,6 +61,43 @@ func (a *prompter) ask(
 	}
 }
 
+// askOptional is like ask, but once the input has ended, it selects defaultAnswer, which must be
+// valid.
+func (a *prompter) askOptional(
+	ctx context.Context, question, defaultAnswer string, validate func(answer string) (value, problem string),
+) (string, error) {
+	if !a.ended {
+		value, err := a.ask(ctx, question, defaultAnswer, validate)
+		if !a.ended {
+			return value, err
+		}
+	}
+
+	value, _ := validate(defaultAnswer)
+	return value, nil
+}
+
+// askYesNo asks an optional question whose default answer is no.
+func (a *prompter) askYesNo(ctx context.Context, question string) (bool, error) {
+	answer, err := a.askOptional(ctx, question, "no", func(s string) (string, string) {
+		switch strings.ToLower(s) {
+		case "yes", "y":
+			return "yes", ""
+		case "no", "n":
+			return "no", ""
+		}
+		return "", "Type yes or no."
+	})
+	return answer == "yes", err
+}
+
+// explain introduces an optional question, unless it won't be asked because the input has ended.
+func (a *prompter) explain(text string) {
+	if !a.ended {
+		fmt.Fprintf(a.out, "\n%s\n", text)
+	}
+}
+
 // confirm prints a warning and returns an error unless the user types "yes".
 func (a *prompter) confirm(ctx context.Context, warning string) error {
 	fmt.Fprintf(a.out, "%s\nType yes to continue: ", warning)
@@ -83,6 +123,8 @@ func (a *prompter) readAnswer(ctx context.Context) (string, error) {
 	select {
 	case r := <-done:
 		if r.err != nil {
+			// An unfinished line is not a clean end: a default must not replace what was typed.
+			a.ended = errors.Is(r.err, io.EOF) && r.line == "" && ctx.Err() == nil
 			return "", errNoAnswer
 		}
 		return strings.TrimSpace(r.line), nil
