@@ -3,6 +3,8 @@
 package e2e
 
 import (
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"testing"
@@ -11,7 +13,8 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// The nginx and Apache examples serve certbot's challenges on port 80, and nothing else from its webroot.
+// The nginx and Apache examples serve certbot's challenges on port 80, and nothing else from its
+// webroot. Other challenges reach the desk.
 func TestProxiesServeACMEChallenges(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
@@ -21,7 +24,13 @@ func TestProxiesServeACMEChallenges(t *testing.T) {
 	}
 
 	const challenge = "/.well-known/acme-challenge/token"
+	const deskChallenge = "/.well-known/acme-challenge/desk-token"
 	webroot := newWebroot(t, challenge, "/index.html")
+	backend := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Requested", r.Host+r.URL.Path)
+	}))
+	defer backend.Close()
+
 	for _, p := range proxies() {
 		if p.program == "caddy" {
 			continue // it answers its own challenges
@@ -30,7 +39,7 @@ func TestProxiesServeACMEChallenges(t *testing.T) {
 		t.Run(p.file, func(t *testing.T) {
 			mailtest.Need(t, p.program)
 			to := proxied{
-				https: testenv.FreeAddr(t), http: testenv.FreeAddr(t), desk: testenv.FreeAddr(t),
+				https: testenv.FreeAddr(t), http: testenv.FreeAddr(t), desk: backend.Listener.Addr().String(),
 				cert: filepath.Join(dir, "door.pem"), key: filepath.Join(dir, "door.key"), webroot: webroot,
 			}
 			p.serve(t, to)
@@ -38,6 +47,14 @@ func TestProxiesServeACMEChallenges(t *testing.T) {
 			for _, host := range []string{"desk.example", "staff.desk.example", "files.desk.example"} {
 				getThroughProxy(t, to.http, "http://"+host+challenge, 2)
 				getThroughProxy(t, to.http, "http://"+host+"/index.html", 3)
+
+				location := getThroughProxy(t, to.http, "http://"+host+deskChallenge, 3).Get("Location")
+				if want := "https://" + host + deskChallenge; location != want {
+					t.Fatalf("redirect = %q, want %q", location, want)
+				}
+				if got, want := getThroughProxy(t, to.https, location, 2).Get("Requested"), host+deskChallenge; got != want {
+					t.Errorf("the desk got a request for %q, want %q", got, want)
+				}
 			}
 		})
 	}
