@@ -25,6 +25,28 @@ func TestSetupAsksForATrustedXMPPCertificate(t *testing.T) {
 	}
 }
 
+func TestSetupOfXMPPIsNotDoneAfterAFailedOrder(t *testing.T) {
+	testenv.Long(t)
+	d := newAgingDesk(t, fmt.Sprintf("xmpp.listen=:%d", testenv.Ports(t, 1)),
+		"tls.acme.email=it@library.test", "tls.acme.directory=https://"+testenv.FreeAddr(t)+"/directory")
+	d.setUpLibrary()
+
+	err := testenv.Poll(func() error {
+		_, task, _ := strings.Cut(d.staffPage("/setup", nil), "<strong>XMPP clients</strong>")
+		task, _, _ = strings.Cut(task, "</li>")
+		if !strings.Contains(task, ">to do<") {
+			t.Fatalf("got %s, want the step to do", task)
+		}
+		if want := "above says why"; !strings.Contains(task, want) {
+			return fmt.Errorf("got %s, want %q in it", task, want)
+		}
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
 func TestPagesSayThatXMPPIsLocalOnly(t *testing.T) {
 	testenv.Long(t)
 	listen := testenv.FreeAddr(t)

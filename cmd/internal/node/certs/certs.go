@@ -52,6 +52,9 @@ type State struct {
 	SelfIssued    bool          // issued by the cluster CA, which browsers don't trust
 }
 
+// Trusted reports whether there is a certificate, and no known reason for clients to reject it.
+func (s State) Trusted() bool { return !s.NotAfter.IsZero() && !s.Refused && !s.SelfIssued }
+
 // State returns the state of the certificate in use. It never blocks.
 func (m *Manager) State() State {
 	if m == nil {

@@ -229,6 +229,7 @@ func (v ClusterView) Nodes(ctx context.Context) (admin.ClusterStatus, error) {
 
 	out.Untrusted = v.Monitor.Certs.State().SelfIssued && v.Monitor.Config.HTTP.TLSListen != ""
 	out.OwnCA = v.Monitor.Certs.ServesOwnCA()
+	out.XMPPUntrusted = !v.Monitor.Certs.State().Trusted()
 	if r.Backup != nil {
 		out.Backup, out.BackedUp = r.Backup.Summary, r.Backup.Place != ""
 	}

@@ -34,6 +34,8 @@ type ClusterStatus struct {
 	Reach        string // result of the reachability check for Address
 	Nodes        []NodeRow
 	Alerts       AlertRoute
+
+	XMPPUntrusted bool // XMPP clients get no certificate that they trust, even if one is on order
 }
 
 // Problem is a health issue that needs an admin's attention.

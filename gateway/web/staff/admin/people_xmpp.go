@@ -38,7 +38,7 @@ func (p *Pages) externalXMPPAccount(rd desk.Reader, account string) externalXMPP
 		State:   x.Subscription,
 		Match:   x.State,
 		Since:   p.MomentFor(rd, "", x.Since),
-		Only:    c.Port == 0 && c.TLS == 0,
+		Only:    p.xmppSettings(account).Off(),
 	}
 }
 

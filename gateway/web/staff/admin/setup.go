@@ -73,6 +73,7 @@ func (p *Pages) SetupPage(w http.ResponseWriter, r *http.Request, who *session.I
 				data.Needed = append(data.Needed, t)
 			}
 		}
+		data.Later = slices.Insert(data.Later, 0, xmppTask(p.deps.Connect, status))
 
 		for i := range data.Needed {
 			t := &data.Needed[i]
@@ -228,7 +229,6 @@ func (p *Pages) optionalTasks(rd desk.Reader, status ClusterStatus) []setupTask 
 			Done:  faqs > 0,
 			Text:  either(faqs > 0, wording.CountPlain(faqs, "answer")+".", "Patrons are shown answers before they ask. Write some, or import those that you have."),
 		},
-		xmppTask(p.deps.Connect, status.OwnCA),
 		{
 			Name: "Failover", Later: true, Path: "/nodes", Page: "Nodes", Done: voters >= 3,
 			Text: either(voters >= 3, wording.CountPlain(voters, "node")+" vote.",

@@ -5,6 +5,7 @@ package admin
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -16,7 +17,8 @@ type xmppClient struct {
 	steps    string // one per line, with {placeholders}
 }
 
-// Steps returns the setup instructions with the placeholders filled in from s.
+// Steps returns the setup instructions with the placeholders filled in from s. It leaves out the
+// steps that name a port on which the desk doesn't listen.
 func (c xmppClient) Steps(s xmppSettings) []string {
 	var serverArgs, direct string
 	if s.Host != "" {
@@ -26,7 +28,7 @@ func (c xmppClient) Steps(s xmppSettings) []string {
 	directMode := ", direct TLS off"
 	if s.TLS != 0 {
 		directMode = ", direct TLS on"
-		direct = "Or: " + s.server(true) + ", direct TLS.\n"
+		direct = either(s.Port != 0, "Or: ", "Server: ") + s.server(true) + ", direct TLS.\n"
 	}
 
 	placeholders := strings.NewReplacer(
@@ -39,7 +41,11 @@ func (c xmppClient) Steps(s xmppSettings) []string {
 		"{at server}", serverArgs,
 		"{or direct}\n", direct,
 	)
-	return strings.Split(placeholders.Replace(c.steps), "\n")
+
+	steps := slices.DeleteFunc(strings.Split(c.steps, "\n"), func(step string) bool {
+		return (s.Port == 0 && strings.Contains(step, "{server}")) || (s.Off() && strings.Contains(step, "{direct server}"))
+	})
+	return strings.Split(placeholders.Replace(strings.Join(steps, "\n")), "\n")
 }
 
 // xmppSettings holds the connection settings for one account.
@@ -50,6 +56,9 @@ type xmppSettings struct {
 
 // Address returns the account's bare JID, such as ana@desk.example.
 func (s xmppSettings) Address() string { return s.Account + "@" + s.Domain }
+
+// Off reports whether the built-in XMPP server listens on no port.
+func (s xmppSettings) Off() bool { return s.Port == 0 && s.TLS == 0 }
 
 // server formats the host with the direct TLS port, if requested and available, or else the
 // STARTTLS port.
@@ -80,7 +89,7 @@ If it doesn't find the server: turn on the extended connection settings, then en
 		{"monal", "Monal", "iPhone, iPad, macOS", `Monal encrypts by default, and the desk can't read that. In its settings, turn off “Enable encryption by default for new chats”.
 Add an account with the address {address} and your client password.
 If it doesn't find the server: “Advanced”, then {direct server}.
-In that advanced form, also turn on “Allow MITM-prone PLAIN authentication”, or Monal won't sign in. The connection still uses TLS.
+In the “Advanced” form, turn on “Allow MITM-prone PLAIN authentication”, or Monal won't sign in. The connection still uses TLS.
 On an iPhone or iPad, chats ring in the background only if your sysadmin has turned on XMPP push.`},
 		{"pidgin", "Pidgin", "Windows, Linux", `Pidgin goes away after five idle minutes. Under Tools → Preferences → Status / Idle, turn off “Change to this status when idle”.
 Pidgin saves conversations on your computer, where redaction can't reach them. Under Tools → Preferences → Logging, turn off “Log all instant messages” and “Log all chats”.
