@@ -31,8 +31,8 @@ func (b *Bridge) guardedDialer(
 	return func(ctx context.Context, network, address string) (net.Conn, error) {
 		conn, err := egress.NewDialer(mailserver.ConnectTime, b.cfg.allowsPrivate).DialContext(ctx, network, address)
 		if errors.Is(err, egress.ErrNotPublic) {
-			err = &mailserver.NotTriedError{Err: fmt.Errorf("%s is a local or private address; to allow it, add it to alarm.networks "+
-				"in each node's refdesk.toml, or add the account with refdesk mail add", address)}
+			err = &mailserver.NotTriedError{Err: fmt.Errorf("%s is a local or private address; to allow it, add the server's IP address "+
+				"to alarm.networks in each node's refdesk.toml, run refdesk reload, and click Test", address)}
 		}
 		return conn, err
 	}

@@ -3,6 +3,7 @@
 package bridge
 
 import (
+	"fmt"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -93,6 +94,11 @@ func TestWebEnteredServersHaveSSRFProtection(t *testing.T) {
 				if err == nil || strings.Contains(err.Error(), "alarm.networks") == tc.reached {
 					t.Errorf("the error is %v", err)
 				}
+			}
+
+			const remedy = "IP address to alarm.networks in each node's refdesk.toml, run refdesk reload, and click Test"
+			if !tc.reached && !strings.Contains(fmt.Sprint(sending), remedy) {
+				t.Errorf("got %v, want the remedy %q", sending, remedy)
 			}
 
 			if n := connections.Load(); n > 0 != tc.reached {
