@@ -134,6 +134,9 @@ type Chat struct {
 
 	// OptedOut means that the patron asked for NoStore, which a department can also impose.
 	OptedOut bool `since:"12"`
+
+	// ClearedSeq is the desk's seq when the patron cleared the chat, or 0; see ClearChat.
+	ClearedSeq uint64 `since:"16"`
 }
 
 // Offer is a transfer offered to a colleague. An empty To means none.

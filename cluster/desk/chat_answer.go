@@ -61,7 +61,8 @@ func (s *state) unreadLines(chat *Chat) []*Line {
 	polled := chat.Detached.Add(-s.timeout(ClockPoll))
 	var out []*Line
 	for _, l := range find[Line](s, Range{Prefix: string(chatKey(chat.Number)), Limit: maxUnread, Desc: true}) {
-		if l.Line <= after || l.From == FromPatron || l.Seq <= chat.Received || (chat.Received == 0 && l.At < polled) {
+		fetched := chat.Received == 0 && l.At < polled && l.Seq == chat.receivable(l.Seq)
+		if l.Line <= after || l.From == FromPatron || l.Seq <= chat.Received || fetched {
 			break
 		}
 		if l.From == FromStaff && l.Kind != NoteLine && l.Text != redactedMask {

@@ -8,8 +8,8 @@ import (
 )
 
 // AttachPatron records that the patron is connected to a node, or polled it recently. Front ends
-// propose it only when that changes. If the patron has ended the chat, it is refused as Over (Field
-// "left"): a page that still shows the chat doesn't mean that they are back.
+// propose it only when that changes. If the patron has ended or cleared the chat, it is refused as
+// Over (Field "left"): a page that still shows the chat doesn't mean that they are back.
 type AttachPatron struct {
 	Chat uint64
 	Node string
@@ -25,7 +25,7 @@ func (x *AttachPatron) apply(s *state) (Reply, error) {
 	}
 
 	at, over := chat.ended()
-	if chat.Left() {
+	if chat.Left() || chat.Cleared() {
 		return Reply{}, &Error{Code: Over, Field: FieldLeft, At: at, Chat: chat.Number}
 	}
 
@@ -241,13 +241,14 @@ func (x *MarkSeen) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Invalid, "seq")
 	}
 
+	seq := chat.receivable(x.Seq)
 	value := ""
-	if x.Seq > chat.Received {
-		chat.Received = x.Seq
+	if seq > chat.Received {
+		chat.Received = seq
 		value = ValueReceived
 	}
-	if x.Shown && x.Seq > chat.Shown {
-		chat.Shown = x.Seq
+	if x.Shown && seq > chat.Shown {
+		chat.Shown = seq
 		value = ValueShown
 	}
 	if value == "" {
@@ -255,11 +256,11 @@ func (x *MarkSeen) apply(s *state) (Reply, error) {
 	}
 
 	if chat.OutOfReach {
-		if answer := lastExchange(s.tx, chat).answer; answer != nil && answer.Seq <= x.Seq {
+		if answer := lastExchange(s.tx, chat).answer; answer != nil && answer.Seq <= seq {
 			s.markReached(chat)
 		}
 	}
 
 	put(s, chat)
-	return s.emitChat(chat, false, Event{Kind: LineSeen, Ref: x.Seq, Value: value}), nil
+	return s.emitChat(chat, false, Event{Kind: LineSeen, Ref: seq, Value: value}), nil
 }

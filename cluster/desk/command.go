@@ -138,6 +138,8 @@ func commandList() []commandGroup {
 		{level10, RunNode, []Command{&RevokeLink{}, &ReplaceLink{}}},
 
 		{level16, varies, []Command{&RenameTag{}, &SeparateTag{}}},
+
+		{level16, varies, []Command{&ClearChat{}}},
 	}
 }
 

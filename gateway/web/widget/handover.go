@@ -3,6 +3,7 @@
 package widget
 
 import (
+	"context"
 	"crypto/aes"
 	"crypto/cipher"
 	"encoding/base64"
@@ -37,6 +38,7 @@ type handover struct {
 	Seq   uint64 // last seq applied by the issuing node
 	Read  uint64 // the patron's read position, which is only committed seconds later
 	Token [tokenBytes]byte
+	Used  int64 // the patron's last use of the chat, in Unix milliseconds by the browser's clock
 }
 
 // handoverOffer is the response of POST /handover/{chat}. It also reports what the patron has done
@@ -44,8 +46,10 @@ type handover struct {
 type handoverOffer struct {
 	Code string `json:"code,omitempty"` // none if the patron has left
 	Read uint64 `json:"read"`           // last seq that the patron has seen
-	Left bool   `json:"left"`           // the patron ended the chat
+	Left bool   `json:"left"`           // the patron ended or cleared the chat
 	Over bool   `json:"over"`           // the chat has ended, for any reason
+
+	Cleared bool `json:"cleared,omitempty"`
 }
 
 // handoverResponse is the response of POST /handover. It mirrors the state that the chat page
@@ -55,6 +59,7 @@ type handoverResponse struct {
 	Chat    string      `json:"chat"`
 	Epoch   uint64      `json:"epoch"`
 	Read    uint64      `json:"read"`
+	UsedAt  int64       `json:"usedAt,omitempty"`
 }
 
 // sameOrigin wraps h to reject cross-origin requests.
@@ -73,6 +78,7 @@ func (s *Service) offerHandover(w http.ResponseWriter, r *http.Request, p patron
 	var body struct {
 		Site string `json:"site"` // origin of the embedding page
 		Read uint64 `json:"read"`
+		Used int64  `json:"used"`
 	}
 
 	if err := readBody(r, &body); err != nil {
@@ -83,7 +89,7 @@ func (s *Service) offerHandover(w http.ResponseWriter, r *http.Request, p patron
 	}
 
 	var offer handoverOffer
-	h := handover{Until: s.cfg.Now().Add(handoverTTL).UnixMilli(), Chat: p.chat, Read: body.Read}
+	h := handover{Until: s.cfg.Now().Add(handoverTTL).UnixMilli(), Chat: p.chat, Read: body.Read, Used: body.Used}
 	token, _ := bearerToken(r)
 	_, _ = base64.RawURLEncoding.Decode(h.Token[:], []byte(token)) // already validated by withChatAuth
 
@@ -92,7 +98,9 @@ func (s *Service) offerHandover(w http.ResponseWriter, r *http.Request, p patron
 		if err != nil {
 			return err
 		}
-		offer = handoverOffer{Read: chat.Shown, Left: chat.Left(), Over: chat.Left() || chat.EndTime() != 0}
+
+		left := staysBehind(chat)
+		offer = handoverOffer{Read: chat.Shown, Left: left, Over: left || chat.EndTime() != 0, Cleared: chat.Cleared()}
 		h.Seq = rd.Cursor().Seq
 		return nil
 	})
@@ -104,6 +112,22 @@ func (s *Service) offerHandover(w http.ResponseWriter, r *http.Request, p patron
 		offer.Code = s.sealHandover(r, body.Site, h)
 	}
 	return writeJSON(w, http.StatusOK, offer)
+}
+
+// staysBehind reports whether the patron is done with a chat, so that no other site may show it.
+func staysBehind(chat *desk.Chat) bool { return chat.Left() || chat.Cleared() }
+
+// clearChat handles POST /handover/{chat}/clear. It commits even if the client disconnects meanwhile.
+func (s *Service) clearChat(w http.ResponseWriter, r *http.Request, p patron) error {
+	if err := s.limitUpdate(p); err != nil {
+		return err
+	}
+
+	ctx := context.WithoutCancel(r.Context())
+	if _, err := s.commit(ctx, p.actor(), desk.Key{}, &desk.ClearChat{Chat: p.chat}); err != nil {
+		return err
+	}
+	return noContent(w)
 }
 
 // redeemHandover handles POST /handover.
@@ -141,13 +165,13 @@ func (s *Service) redeemHandover(w http.ResponseWriter, r *http.Request) error {
 	}
 
 	_ = s.waitApplied(r.Context(), h.Seq) // if this node is still behind, it may not find the chat
-	out := handoverResponse{Chat: strconv.FormatUint(p.chat, 10), Opening: openRequest{Token: token}}
+	out := handoverResponse{Chat: strconv.FormatUint(p.chat, 10), Opening: openRequest{Token: token}, UsedAt: h.Used}
 	err = s.store.View(r.Context(), p.actor(), func(rd desk.Reader) error {
 		chat, err := rd.Chat(p.chat)
 		if err != nil {
 			return err
 		}
-		if chat.Left() {
+		if staysBehind(chat) {
 			return refusal
 		}
 
@@ -207,6 +231,7 @@ func (s *Service) openHandover(r *http.Request, site, code string) (h handover, 
 		return h, "", false
 	}
 
+	plain = append(plain, make([]byte, binary.Size(h.Used))...) // a code from 0.14.0 lacks this field
 	_, err = binary.Decode(plain, binary.BigEndian, &h)
 	return h, hex.EncodeToString(sealed[:s.handovers.Overhead()/2]), err == nil
 }

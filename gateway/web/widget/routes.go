@@ -56,6 +56,7 @@ func (s *Service) pageRoutes() []route {
 		{formPath + "{department}", siteFormBody, web.PageRate(), methods{get: withGzip(s.formPage), post: s.siteForm}},
 		{handoverPath, web.SmallBody, s.callRate, methods{post: sameOrigin(s.redeemHandover)}},
 		{handoverPath + "/{chat}", web.SmallBody, s.callRate, methods{post: sameOrigin(s.withChatAuth(s.offerHandover))}},
+		{handoverPath + "/{chat}/clear", web.SmallBody, s.callRate, methods{post: sameOrigin(s.withChatAuth(s.clearChat))}},
 		{"/privacy", web.SmallBody, web.PageRate(), methods{get: withGzip(s.privacyPage)}},
 		{"/faq", web.SmallBody, web.PageRate(), methods{get: withGzip(s.orMissingFAQ(s.faqsPage))}},
 		{"/faq/{slug}", web.SmallBody, web.PageRate(), methods{get: withGzip(s.orMissingFAQ(s.faqPage)), post: s.votePage}},
