@@ -24,7 +24,7 @@ type EmbedSettings struct {
 	Invite     uint64 `json:"invite,omitempty"`
 	InviteText string `json:"inviteText,omitempty"`
 
-	Closed bool `json:"-"` // the button says "Send a question" instead of Text
+	Closed bool `json:"-"` // a button without a text of its own says "Send a question"
 }
 
 // scriptKey identifies one department's version of an embed script.

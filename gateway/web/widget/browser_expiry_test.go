@@ -232,7 +232,7 @@ func TestBrowserUseKeepsEndedChat(t *testing.T) {
 	for i, use := range []func(){
 		func() { c.Accessible("warning"); c.Click("#expiry-keep") },
 		func() {
-			c.run(`$("#print").focus()`)
+			c.run(`$("#clear").focus()`)
 			c.press(kb.Tab)
 			c.until(`d.activeElement === $("#expiry-keep")`)
 			c.press(kb.Enter)
@@ -311,13 +311,14 @@ func TestBrowserKeepsChatWhileWritable(t *testing.T) {
 	c.awaitForgotten()
 }
 
-// The time counts from the end, also if no page was there to see it.
+// The time counts from the end, also if no page was there to see it. Only an unread answer delays it.
 func TestBrowserChatEndedWhileAway(t *testing.T) {
 	t.Parallel()
 	c := newPublicComputer(t)
 	n := c.start("/first")
-	c.Navigate(c.site.url + "/plain")
 	c.site.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "On the second floor."})
+	c.site.until("seen", func(chat *desk.Chat) bool { return chat.Shown > 0 }, n)
+	c.Navigate(c.site.url + "/plain")
 	c.site.as("ana", &desk.CloseChat{Chat: n, Tags: []string{"printing"}})
 	c.site.advance(10 * time.Minute)
 	c.wait(10 * time.Minute)
@@ -355,7 +356,7 @@ func TestBrowserExpiryAndClearAcrossTabs(t *testing.T) {
 	c.awaitForgotten()
 	used.assertNow(chatShown)
 
-	cleared.run(`$("#save + #clear").click()`)
+	cleared.run(`$("#clear").click()`)
 	cleared.awaitForgotten()
 	used.awaitForgotten()
 }

@@ -138,7 +138,7 @@ func checkStartForm(t *testing.T, b layoutBrowser) {
 	}
 
 	const form = "h1, #close, #availability, #question, #name, #email, #start-privacy, #start-button"
-	const positions = `JSON.stringify("` + form + `".split(",").map((s) => $(s).getBoundingClientRect()))`
+	const positions = `JSON.stringify("` + form + `".split(",").map((s) => $(s).getBoundingClientRect()).map((r) => [r.x, r.y, r.width]))`
 	for _, department := range []string{"digital", "reference"} { // closed and open
 		chat.open(department)
 		chat.until(inSight(form + ", .languages summary"))

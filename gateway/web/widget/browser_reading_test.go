@@ -115,6 +115,7 @@ func TestBrowserChatWithoutReadMarkerOpensAfterOwnMessage(t *testing.T) {
 	chat.until(beginsAtTop(last))
 
 	b.Inject(`{ const parse = JSON.parse; JSON.parse = (text) => parse(text, (key, value) => key === "read" ? 0 : value) }`)
+	b.Inject(`Response.prototype.json = async function () { return JSON.parse(await this.text()) }`)
 	chat.open("reference")
 	chat.until(beginsAtTop(last) + ` && !d.title.startsWith("(")`)
 }
@@ -168,7 +169,8 @@ func TestBrowserNewMessageLeadsToOutcome(t *testing.T) {
 		chat.until(`!$("` + outcome + `").hidden && $("#scroll").scrollTop === 0 && ` + inSight("#newer"))
 
 		b.clickAt("#newer")
-		chat.until(`$("#newer").hidden && ` + inSight("#after-text, "+outcome))
+		chat.until(`$("#newer").hidden && ` + inSight(outcome))
+		chat.until(`!$("#after-text").textContent || ` + inSight("#after-text"))
 		chat.scrollUp()
 		chat.until(`$("#newer").hidden`)
 	}

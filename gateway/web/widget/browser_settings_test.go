@@ -95,10 +95,7 @@ func TestBrowserSavedSettingsUnderStrictPolicy(t *testing.T) {
 func TestBrowserButtonWhileClosed(t *testing.T) {
 	t.Parallel()
 	site := newWebsite(t, false)
-	site.change(
-		&desk.SetWidget{Widget: desk.Widget{Department: "reference", Text: "Ask us"}},
-		&desk.SetWidget{Widget: desk.Widget{Department: "digital", Text: "E-book help"}},
-	)
+	site.change(&desk.SetWidget{Widget: desk.Widget{Department: "reference", Text: "Ask us"}})
 	b := newBrowser(t)
 	closed := embedTag("widget.js?for=digital", "")
 
@@ -113,6 +110,11 @@ func TestBrowserButtonWhileClosed(t *testing.T) {
 		site.visit(b, c.lang, c.content)
 		b.untilButton("digital", c.text, teal)
 	}
+
+	// The library's own text stays. Another URL avoids the browser's cache.
+	site.change(&desk.SetWidget{Widget: desk.Widget{Department: "digital", Text: "E-book help"}})
+	site.visit(b, "nl", embedTag("widget.js?for=reference", "")+embedTag("widget.js?for=digital&amp;named", ""))
+	b.untilButton("digital", "E-book help", teal)
 
 	site.visit(b, "en", embedTag("widget.js?for=reference", ""))
 	b.untilButton("reference", "Ask us", teal)

@@ -445,7 +445,11 @@ func TestBrowserKeyboard(t *testing.T) {
 	b.press(kb.Enter)
 	b.until(`frame && $("#question") && d.activeElement === $("#question")`)
 	b.press("Where are the maps?")
-	b.press(kb.Tab + kb.Tab + kb.Tab + kb.Tab + kb.Tab)
+	for _, stop := range []string{"#name", "#email", ".languages summary", "#keep-not", "#start-privacy a"} {
+		b.press(kb.Tab)
+		b.until(focusOn(stop))
+	}
+	b.press(kb.Tab)
 	b.until(`d.activeElement === $("#start-button")`)
 	b.press(kb.Enter)
 	b.until(`$("#app").dataset.phase === "waiting" && d.activeElement === $("#text")`)

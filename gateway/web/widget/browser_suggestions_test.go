@@ -75,7 +75,7 @@ func TestBrowserSuggestionOpensInPlace(t *testing.T) {
 	}
 }
 
-func TestBrowserReservesSuggestionRowOnTouchScreens(t *testing.T) {
+func TestBrowserReservesSuggestionRow(t *testing.T) {
 	t.Parallel()
 	h := newTestDesk(t, options{})
 	b := newBrowser(t)
@@ -85,10 +85,10 @@ func TestBrowserReservesSuggestionRowOnTouchScreens(t *testing.T) {
 	b.until(`!$("#start").hidden && $("#suggested").offsetHeight === 0`) // no FAQs
 
 	h.publish(sampleFAQs()...)
-	const positions = `JSON.stringify(["#question", "#name", "#start-button"].map((s) => $(s).getBoundingClientRect()))`
+	const positions = `JSON.stringify(["[for=question]", "#name", "#start-button"].map((s) => $(s).getBoundingClientRect()))`
 	for _, lang := range []string{"en", "ar"} {
 		b.Navigate(h.urls[0] + "/chat/reference?lang=" + lang)
-		b.until(`!$("#start").hidden && $("#suggested").offsetHeight > 0`)
+		b.until(`!$("#start").hidden && $("#suggested[data-has-faqs]")`)
 		b.run(`$("#question").focus(), window.before = ` + positions)
 		b.write("#question", "books and maps")
 		b.until(`$(".faq-more")?.innerText === "+2" && before === ` + positions + ` && ` + inSight("#question, #suggested summary"))
@@ -107,16 +107,15 @@ func TestBrowserReservesSuggestionRowOnTouchScreens(t *testing.T) {
 
 	// The keyboard opens below a long greeting.
 	b.Do(chromedp.EmulateViewport(390, 664, chromedp.EmulateTouch, chromedp.EmulateMobile))
-	b.run(`$("#start").before("We are moving. ".repeat(30)), $("#question").focus()`)
+	b.run(`$("#start").before("We are moving. ".repeat(30)), $("#question").blur(), $("#question").focus()`)
 	b.until(`innerHeight === 664 && ` + inSight("#question"))
 	b.WaitForFrame() // or the page would see no change from the earlier 350 px
 	b.Do(chromedp.EmulateViewport(390, 350, chromedp.EmulateTouch, chromedp.EmulateMobile))
 	b.write("#question", "books")
 	b.until(`innerHeight === 350 && $("#suggested li") && ` + inSight("#question, #suggested summary"))
 
-	b.write("#question", "")
 	b.Do(chromedp.EmulateViewport(1280, 800))
-	b.until(`$("#suggested").offsetHeight === 0 && $("#suggested").nextElementSibling === $("#start-footer")`)
+	b.until(`$("#question + #suggested").offsetHeight === 32`)
 }
 
 func TestBrowserPreviewIsTheAnswersOpening(t *testing.T) {
@@ -125,9 +124,7 @@ func TestBrowserPreviewIsTheAnswersOpening(t *testing.T) {
 	h.publish(desk.FAQ{Slug: "card", Question: "Lost card?", Answer: "Tell us straight away by chat."})
 	b := newBrowser(t)
 	b.Navigate(h.urls[0] + "/chat/reference")
-	b.until(`!$("#start").hidden`)
-
-	b.write("#question", "lost card")
+	b.ask("lost card")
 	b.until(`$(".faq-preview")?.innerText === "Tell us straight away by chat."`)
 }
 
@@ -152,5 +149,5 @@ func TestBrowserReadsSuggestionWhileWaiting(t *testing.T) {
 	b.until(`$("#keep-waiting") && $(".answer").checkVisibility()`)
 
 	h.as("ana", &desk.ClaimChat{Chat: n})
-	b.until(`!$("#meanwhile li") && ` + focusOn("#text"))
+	b.until(`!$("#meanwhile li") && ` + focusOn("#lines [open] > summary"))
 }

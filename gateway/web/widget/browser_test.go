@@ -156,7 +156,7 @@ func TestBrowserConversation(t *testing.T) {
 		t.Errorf("after the reload: %s", got)
 	}
 	h.as("ana", &desk.CloseChat{Chat: n, Tags: []string{"printing"}})
-	b.until(`$("#status").textContent === "Ana ended this chat." && $("#after-text").textContent.includes("reopens")`)
+	b.until(`$("#status").textContent === "Ana ended this chat." && $("#compose-hint").textContent.includes("reopens")`)
 	b.run(`window.print = frame.contentWindow.print = () => { d.documentElement.dataset.printed = "1" }`)
 	b.until(`$("#save") && $("#print")`)
 	b.run(`$("#print").click()`)

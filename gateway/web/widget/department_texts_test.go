@@ -126,9 +126,9 @@ func TestBrowserHolidayNameFollowsConsent(t *testing.T) {
 	b.until(`!$("#start").hidden`)
 
 	h.changeReference(func(d *desk.Department) { d.ShowsDayNames = true })
-	b.until(`$("#holiday").checkVisibility() && $("#holiday-name").innerText === "Stocktaking"`)
+	b.until(`$("#availability").innerText.startsWith("Stocktaking · Chat is closed")`)
 	h.changeReference(func(d *desk.Department) { d.ShowsDayNames = false })
-	b.until(`!$("#holiday").checkVisibility()`)
+	b.until(`!d.body.innerText.includes("Stocktaking")`)
 }
 
 func TestWebsiteAndPrivacyStatement(t *testing.T) {

@@ -31,7 +31,7 @@ func TestPagesWhenChatCloses(t *testing.T) {
 
 	h.as("ana", &desk.SetDuty{})
 	h.forgetDepartments()
-	for _, path := range []string{"/faq?q=maps", "/form/reference", "/chat/reference?q=maps"} {
+	for _, path := range []string{"/faq", "/form/reference", "/chat/reference?q=maps"} {
 		got := h.navigate(get, path)
 		assertFormPage(t, got, 200, "The catalogue is down.", `href="`+partnerURL+`" target="_blank" rel="noopener noreferrer"`)
 		if _, below, _ := strings.Cut(string(got.body), "The catalogue is down."); !strings.Contains(below, "Back at nine.") {

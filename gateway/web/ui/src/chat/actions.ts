@@ -45,12 +45,12 @@ export class Actions {
       this.row.replaceChildren(action("keep-waiting", t("late.keep"), false, on.keepWaiting));
     } else if (o.over) {
       const copies = make("div", "row copies");
-      copies.append(action("save", t("save"), false, on.save), action("clear", t("clear"), false, on.newChat));
+      copies.append(action("save", t("save"), false, on.save));
       if (o.mail) copies.append(action("mail", t("letter.ask"), false, on.mail));
       copies.append(action("print", t("print"), false, () => print()));
-      this.row.replaceChildren(action("again", t("again"), o.newChatFirst, on.newChat));
+      this.row.replaceChildren(copies, action("again", t("again"), o.newChatFirst, on.newChat));
       if (o.back) this.row.append(action("back", t("back"), false, on.comeBack));
-      this.row.append(copies);
+      this.row.append(action("clear", t("clear"), false, on.newChat));
     } else {
       this.row.replaceChildren();
     }

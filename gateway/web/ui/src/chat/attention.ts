@@ -26,6 +26,7 @@ export class Attention {
     private readonly host: HostPage,
     private readonly tabs: OtherTabs,
     private readonly log: LogEnd,
+    private readonly concealed: () => boolean,
     private readonly signal: AbortSignal,
   ) {
     this.readUpTo = storage.chat?.read ?? 0;
@@ -51,7 +52,7 @@ export class Attention {
   }
 
   get visible(): boolean {
-    return this.host.visible && document.visibilityState === "visible";
+    return this.host.visible && document.visibilityState === "visible" && !this.concealed();
   }
 
   /** Whether something is newer than what the patron has read. */

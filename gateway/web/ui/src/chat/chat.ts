@@ -4,10 +4,11 @@
 // over from another site.
 
 import { banMarks } from "./banmarks";
-import { ChatView } from "./view";
+import { type ChatPage, ChatView } from "./view";
 import { $, holdsFocus, isEscape } from "../shared/dom";
+import { Curtain } from "./curtain";
 import { ignoreLauncherDoubleClick } from "./doubleclick";
-import { Handover } from "./handover";
+import { Handover, type Offer } from "./handover";
 import { HostPage } from "./hostpage";
 import { ChatStorage, type SavedChat } from "./savedchat";
 import { carryForm, offerOwnLanguage, returnTo } from "./language";
@@ -22,7 +23,12 @@ const key = "refdesk:chat:" + setup.department;
 const host = new HostPage();
 const storage = new ChatStorage(key);
 const tabs = new OtherTabs(key, (message) => hear(message));
-const handover = new Handover(host, storage, (offer) => (offer.left ? forget() : view?.readElsewhere(offer.read)));
+const handover = new Handover(host, storage, followOtherSites);
+const curtain = new Curtain(
+  () => handover.offer(),
+  (): boolean => storage.chat?.over === true,
+  (): void => view?.revealed(),
+);
 let view: ChatView | null = null;
 let starting = false;
 
@@ -48,7 +54,7 @@ async function start(opening: OpenRequest): Promise<string> {
 
 /** Shows a chat that the patron has just started, or gone back to, here and in the other tabs. */
 function goOn(saved: SavedChat): void {
-  resume(saved, true);
+  resume(saved, true, true);
   tabs.share(saved);
   reloadForNewNodes(saved, true);
 }
@@ -65,15 +71,32 @@ function reloadForNewNodes(saved: SavedChat, refocus: boolean): void {
   location.reload();
 }
 
-function resume(saved: SavedChat, focus: boolean): void {
+/** Applies what the patron has done on other sites. In its own window, a chat that has only ended stays. */
+function followOtherSites(offer: Offer): void {
+  if (offer.cleared || (offer.left && window.parent !== window)) forget();
+  else view?.readElsewhere(offer.read);
+}
+
+/** Shows a chat. Unless the patron has just started it, the desk is first asked whether it was cleared. */
+function resume(saved: SavedChat, focus: boolean, started = false): void {
   if (!saved.chat) return;
   storage.save(saved);
+  void (started ? handover.offer() : curtain.check());
   host.send({ type: "started" });
   startForm.close(saved.over === true);
-  const page = { nodes: nodes(saved.nodes), storage, host, tabs, onNewChat: () => askAnew(true), onExpired: forget, onReturn: goOn };
+  const page: ChatPage = {
+    nodes: nodes(saved.nodes),
+    storage,
+    host,
+    tabs,
+    concealed: () => curtain.closed,
+    askDesk: () => handover.offer(),
+    onNewChat: () => askAnew(true),
+    onExpired: expire,
+    onReturn: goOn,
+  };
   view = new ChatView(saved, saved.chat, page);
   view.open(focus);
-  void handover.offer();
 }
 
 /** Shows a chat from another tab or site in place of what is here. The question that was being written goes into its message field, or stays in the form if the chat has ended. */
@@ -92,10 +115,16 @@ function forget(): void {
   askAnew(focus);
 }
 
+function expire(): void {
+  startForm.showCleared(true);
+  forget();
+}
+
 /** Catches up with what the tab's other pages did while this one was in the back/forward cache. */
 function restore(): void {
   if (storage.resume()) {
-    if (!view) tabs.tell({ type: "ask" });
+    if (view) void curtain.check();
+    else tabs.tell({ type: "ask" });
     return;
   }
 
@@ -115,7 +144,8 @@ function restore(): void {
 async function arrive(code: unknown, from: unknown): Promise<void> {
   const saved = from === host.origin ? null : await handover.take(code, from);
   const same = !!saved && saved.chat === view?.chat;
-  const ok = !!saved && !same && (!storage.chat || !!(await handover.offer())?.over) && !starting;
+  const offer: Offer | null = saved && !same ? await handover.offer() : null;
+  const ok = !!saved && !same && (!storage.chat || !!offer?.over) && !starting; // any offer may have removed a cleared chat by now
   if (ok) adopt(saved);
   if (same) view?.readElsewhere(saved.read ?? 0);
   host.send({ type: "arrived", ok: ok || same });
@@ -189,12 +219,13 @@ const previous = storage.load();
 if (previous?.chat && returnTo(previous.opening.locale)) {
   // The page in that language takes this one's place.
 } else if (previous?.chat) {
-  resume({ ...previous, refocus: false }, previous.refocus === true);
+  resume({ ...previous, refocus: false, handedOver: false }, previous.refocus === true);
 } else if (previous) {
   // The page was reloaded before the desk had answered. Repeating the same request finds the same chat.
   startForm.open();
   void start(previous.opening).then((trouble) => trouble && startForm.showFailure(previous.opening.question, trouble));
 } else {
+  startForm.showCleared(storage.expired);
   tabs.tell({ type: "ask" });
   setTimeout(() => view ?? startForm.open(), askMs);
 }

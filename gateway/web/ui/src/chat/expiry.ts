@@ -5,6 +5,7 @@
 
 import { $, button, holdsFocus, make } from "../shared/dom";
 import { idleMs, watchIdle } from "../shared/idle";
+import { AnswerWait } from "./answerwait";
 import type { ChatModel } from "./model";
 import { type ChatStorage, type Ending, forgetAt } from "./savedchat";
 import { t } from "./texts";
@@ -16,6 +17,10 @@ const storeMs = 1000; // minimum interval between writes of the last use
 export interface ExpiryHandlers {
   /** Reports whether the chat is on screen. */
   visible(): boolean;
+  /** Returns the read marker. */
+  readUpTo(): number;
+  /** Reports whether the page is still asking the desk what the patron did on other sites. */
+  checking(): boolean;
   announce(text: string): void;
   /** Takes the focus from the warning, which is about to go. */
   focus(): void;
@@ -23,6 +28,7 @@ export interface ExpiryHandlers {
 }
 
 export class Expiry {
+  readonly answerWait: AnswerWait;
   private ending: Ending | undefined;
   private usedAt: number;
   private settling: boolean = false; // the ending is new, and a backlog of events may yet undo it
@@ -37,6 +43,15 @@ export class Expiry {
     this.ending = storage.chat?.ending;
     this.usedAt = storage.chat?.usedAt ?? 0;
 
+    this.answerWait = new AnswerWait(storage, storage.chat?.handedOver === true, signal, {
+      readUpTo: on.readUpTo,
+      checking: on.checking,
+      returned: (at: number): void => {
+        this.usedAt = Math.max(this.usedAt, at);
+        storage.update({ usedAt: this.usedAt });
+      },
+    });
+
     const text = make("p", "", t("clear.soon"));
     text.id = "expiry-text";
     const keep = button("main small", t("clear.keep"), (): void => this.hideWarning());
@@ -50,6 +65,8 @@ export class Expiry {
 
   /** Starts the timeout, unless it already runs for this ending. */
   start(model: ChatModel): void {
+    this.answerWait.start(model);
+
     const id = `${model.endedAt} ${model.writableUntil}`;
     if (id === this.ending?.id) return;
 
@@ -69,11 +86,13 @@ export class Expiry {
     this.hideWarning();
   }
 
-  private check(): void {
+  /** Warns, or forgets the chat, if it is time to. */
+  check(): void {
     if (this.storage.suspended) return;
 
+    this.answerWait.settle();
     this.usedAt = Math.max(this.usedAt, this.storage.chat?.usedAt ?? 0);
-    const left = forgetAt(this.ending, this.usedAt) - Date.now();
+    const left = forgetAt(this.ending, this.usedAt, this.answerWait.until) - Date.now();
     if (left > warnMs) {
       this.announced = false;
       if (Date.now() - this.usedAt > lingerMs && !holdsFocus(this.warning)) this.hideWarning();

@@ -49,7 +49,12 @@ export class FAQSuggestions {
 
   /** Whether an answer is open. */
   get reading(): boolean {
-    return this.list.querySelector("details[open]") !== null;
+    return this.opened.length > 0;
+  }
+
+  /** The open FAQs, without their votes. */
+  get opened(): HTMLElement[] {
+    return [...this.list.querySelectorAll<HTMLElement>(":scope > li > details[open]")];
   }
 
   /** Searches for the text of a field whenever the writer pauses. */

@@ -12,6 +12,7 @@ export type HostMessage =
   | { type: "ready"; sites?: string[] } // the library's own, to which a chat can go along
   | { type: "here" } // answers a repeated hello
   | { type: "close" }
+  | { type: "open" } // the start form offers a chat
   | { type: "unread"; n: number; notice?: string } // notice: an unseen change of state
   | { type: "started" }
   | { type: "ended" }

@@ -11,15 +11,27 @@ import type { Message } from "./model";
 import { ownWords } from "./sentences";
 import { clock, date, setup, t } from "./texts";
 
+/** FAQs that stay among the messages, on this page only. */
+interface Aside {
+  id: string;
+  after: number; // seq of the message that it follows
+  item: HTMLElement;
+}
+
+/** A message, by its index in the model, or an aside. */
+type Row = { id: string; at: number; message: Message } | Aside;
+
 export class MessageList {
   private readonly abort = new AbortController();
   readonly end: LogEnd = new LogEnd($("scroll"), $("newer"), (): number => this.readUpTo(), this.abort.signal);
   private messages: Message[] = [];
-  private readonly list = new KeyedList<Message>(
+  private readonly asides: Aside[] = [];
+  private lastSeq: number = 0; // of the messages that are shown
+  private readonly list = new KeyedList<Row>(
     $("lines"),
-    (message) => message.id,
-    (message) => this.make(message),
-    (item, message, i) => this.update(item, message, this.messages[i - 1], this.messages[i + 1]),
+    (row) => row.id,
+    (row) => ("item" in row ? row.item : this.make(row.message)),
+    (item, row) => "item" in row || this.update(item, row.message, this.messages[row.at - 1], this.messages[row.at + 1]),
   );
 
   /**
@@ -35,8 +47,36 @@ export class MessageList {
   /** Updates the list to these messages. */
   show(messages: Message[]): void {
     this.messages = messages;
-    this.list.show(messages);
+    const rows: Row[] = messages.map((message: Message, at: number): Row => ({ id: message.id, at, message }));
+    for (const aside of this.asides) {
+      const later = rows.findIndex((row: Row): boolean => "message" in row && (row.message.seq === 0 || row.message.seq > aside.after));
+      rows.splice(later < 0 ? rows.length : later, 0, aside);
+    }
+    this.lastSeq = Math.max(0, ...messages.map((m: Message): number => m.seq));
+
+    this.list.show(rows);
     this.end.settle();
+  }
+
+  /**
+   * Moves FAQs below the messages that are shown. Later ones come below them, because one above would count as seen. The FAQs keep
+   * the focus and their position on the screen, whatever rearrange changes around them.
+   */
+  addAside(faqs: HTMLElement[], rearrange: () => void): void {
+    const focused = document.activeElement;
+    const top = (): number => faqs[0]?.getBoundingClientRect().top ?? 0;
+    const before: number = top();
+
+    const item = make("li", "faqs faq-aside");
+    item.append(...faqs);
+    $("lines").append(item);
+    this.asides.push({ id: `aside ${this.asides.length}`, after: this.lastSeq, item });
+    rearrange();
+
+    if (focused instanceof HTMLElement && item.contains(focused)) focused.focus({ preventScroll: true });
+    $("scroll").scrollTop += top() - before;
+    this.end.keep(item);
+    item.addEventListener("toggle", () => this.end.keep(item.querySelector("[open]") ? item : undefined), { capture: true, signal: this.abort.signal });
   }
 
   /** Shows the progress of an upload, from 0 to 1. */
@@ -48,6 +88,7 @@ export class MessageList {
   /** Keeps the last message in sight while the page grows below it, if it is an answer. */
   holdLastAnswer(): void {
     const last = this.messages.filter((m: Message): boolean => m.from === "staff" || m.from === "patron").pop();
+    if (!this.end.unreadBelow && last?.from === "staff") this.end.keep(undefined);
     if (last?.from === "staff" && !this.isScrolledPast(last.seq)) this.end.hold(last.seq);
   }
 

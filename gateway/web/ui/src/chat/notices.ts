@@ -10,10 +10,27 @@ import type { Department } from "./wire";
 /** The text that each element shows. Its textContent differs, because phone numbers are isolated. */
 const shown: Map<string, string> = new Map();
 
-for (const id of ["outage", "notice", "holiday-name", "waiting-outage", "waiting-greeting"]) {
+for (const id of ["outage", "notice", "waiting-outage", "waiting-greeting"]) {
   const text: string = $(id).textContent;
   shown.set(id, text);
   $(id).replaceChildren(...withLinks(text));
+}
+
+// The script removes it along with the forms for browsers without scripts.
+const holiday: HTMLElement = $("holiday-name");
+
+function contentLang(): string {
+  return $("app").dataset.contentLang || document.documentElement.lang;
+}
+
+/** Returns a new element with the name of today's holiday, if patrons may see one. */
+export function holidayName(): Node | undefined {
+  return holiday.textContent ? holiday.cloneNode(true) : undefined;
+}
+
+/** Returns the Greeting or offline message that the start form shows, or "". */
+export function shownMessage(): string {
+  return shown.get("notice") ?? "";
 }
 
 function show(id: string, text = ""): void {
@@ -22,15 +39,17 @@ function show(id: string, text = ""): void {
   shown.set(id, text);
   $(id).replaceChildren(...withLinks(text));
   $(id).hidden = text === "";
-  $(id).lang = $("app").dataset.contentLang || document.documentElement.lang;
+  $(id).lang = contentLang();
 }
 
 /** Updates the notices from the department's current state. */
 export function showNotices(d: Department): void {
   show("outage", d.outage);
   show("waiting-outage", d.outage);
-  show("holiday-name", d.holiday);
-  $("holiday").hidden = !d.holiday;
+  if (holiday.textContent !== (d.holiday ?? "")) {
+    holiday.textContent = d.holiday ?? "";
+    holiday.lang = contentLang();
+  }
 
   // A node of an earlier release sends only the joined notice.
   const message: string | undefined = d.message ?? (d.outage ? "" : d.notice);

@@ -3,6 +3,7 @@
 // The rating of a chat that is over: pressing a star sends the score, and a comment may follow.
 
 import { $, button, setText } from "../shared/dom";
+import { keepScrollPosition } from "../shared/logend";
 import { t } from "./texts";
 
 const scores = [1, 2, 3, 4, 5];
@@ -15,7 +16,14 @@ export class RatingForm {
     signal: AbortSignal,
     private readonly submit: (score: number, comment: string) => Promise<boolean>,
   ) {
-    $<HTMLTextAreaElement>("rate-comment").value = "";
+    const comment = $<HTMLTextAreaElement>("rate-comment");
+    const fit = (): void => {
+      comment.style.blockSize = "";
+      if (comment.value) comment.style.blockSize = `${comment.scrollHeight + 2}px`;
+    };
+    comment.value = "";
+    fit();
+    comment.addEventListener("input", (): void => keepScrollPosition($("scroll"), fit), { signal });
     setText($("rate-note"), "");
     $("stars").replaceChildren(
       ...scores.map((n) => button("star", "☆", () => void this.sendScore(n), t("rate.of", { n }))),

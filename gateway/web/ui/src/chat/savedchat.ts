@@ -25,9 +25,16 @@ export interface Ending {
   keepUntil: number; // by this browser's clock
 }
 
+/** An ended chat's wait for its patron; see answerwait.ts. It outlasts the Ending, which a replay of the events can renew. */
+export interface Wait {
+  end: number; // when the chat ended, by the desk's clock
+  answer: number; // seq of the last answer
+  until: number; // by this browser's clock; 0 once the wait is over
+}
+
 /** Returns when a chat is to be forgotten, which is never while it runs. */
-export function forgetAt(ending: Ending | undefined, usedAt: number): number {
-  return ending ? Math.max(ending.keepUntil, usedAt + idleMs) : Infinity;
+export function forgetAt(ending: Ending | undefined, usedAt: number, waitsUntil: number): number {
+  return ending ? Math.max(ending.keepUntil, usedAt + idleMs, waitsUntil) : Infinity;
 }
 
 export interface SavedChat {
@@ -43,7 +50,9 @@ export interface SavedChat {
   refocus?: boolean; // the page is reloading itself, and the message field had the focus
   over?: boolean;
   ending?: Ending | undefined;
-  usedAt?: number | undefined; // the last click, key or scroll in the chat
+  wait?: Wait | undefined;
+  usedAt?: number | undefined; // the last click, key or scroll in the chat, or the patron's return to an unread answer
+  handedOver?: boolean; // it has just come from another site
   at?: number; // when a page last looked after it, in milliseconds since 1970
 }
 
@@ -52,8 +61,10 @@ const keepOverMs = 5 * 60_000;
 const touchMs = 20_000;
 
 export class ChatStorage {
-  /** Is called when the patron has read further. */
+  /** Is called when the patron has read further, or a wait for them has begun or ended. */
   onRead: () => void = () => undefined;
+  /** The last call of load found a chat whose time had run out. */
+  expired: boolean = false;
   /** The browser has left this page. Until load or resume is called, what is stored belongs to the tab's other pages. */
   suspended: boolean = false;
   private current: SavedChat | null = null;
@@ -81,9 +92,10 @@ export class ChatStorage {
   load(): SavedChat | null {
     this.suspended = false;
     this.current = this.parse();
-    const { at = Date.now(), over = false, ending, usedAt = 0 } = this.current ?? {};
+    const { at = Date.now(), over = false, ending, usedAt = 0, wait } = this.current ?? {};
     const abandoned: boolean = Date.now() - at > (over ? keepOverMs : keepMs);
-    if (abandoned || Date.now() >= forgetAt(ending, usedAt)) this.clear();
+    this.expired = abandoned || Date.now() >= forgetAt(ending, usedAt, wait?.until ?? 0);
+    if (this.expired) this.clear();
     return this.current;
   }
 
@@ -102,7 +114,7 @@ export class ChatStorage {
   /** Changes a part of what is saved. After clear there is nothing to change. */
   update(part: Partial<SavedChat>): void {
     if (this.current) this.save({ ...this.current, ...part });
-    if (part.read) this.onRead();
+    if (part.read || part.wait) this.onRead();
   }
 
   clear(): void {

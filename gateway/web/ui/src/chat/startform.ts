@@ -5,15 +5,16 @@
 
 import { banMarks } from "./banmarks";
 import { call, newId, newToken, retryable } from "../shared/api";
-import { $, codePoints, holdsFocus, looksLikeEmail, maxText, setText, showAddress } from "../shared/dom";
+import { $, codePoints, holdsFocus, looksLikeEmail, make, maxText, setText, showAddress } from "../shared/dom";
 import { whenIdle } from "../shared/idle";
 import { addressQuestion } from "./addressquestion";
+import { type Availability, showAvailability } from "./availability";
 import { focusInFrame } from "./framefocus";
 import { FAQSuggestions } from "./faqsuggestions";
 import { helpline } from "./helpline";
 import type { HostPage } from "./hostpage";
 import { showNotices } from "./notices";
-import { reserveSuggestionRow, revealInStartForm } from "./suggestionrow";
+import { revealInStartForm } from "./suggestionrow";
 import { day, setup, t } from "./texts";
 import { clearUndoHistory } from "./undohistory";
 import type { Department, Opened, OpenRequest, QuestionReceipt, QuestionRequest } from "./wire";
@@ -22,8 +23,6 @@ const refreshMs = 3000; // with the second for which a node keeps its answer, a 
 
 // The desk has refused a chat as closed. While it calls itself open all the same, a ban is the reason, and the form takes questions by e-mail.
 let refused = false;
-
-type Availability = Pick<Department, "state" | "unattended" | "next_open" | "wait_seconds">;
 
 export class StartForm {
   private timer = 0;
@@ -56,13 +55,13 @@ export class StartForm {
       if (e.key === "Enter" && (e.ctrlKey || e.metaKey)) void this.submit();
     });
     this.suggestions = new FAQSuggestions($("suggested"), nodes, { reveal: revealInStartForm });
-    reserveSuggestionRow($("suggested"), question);
     this.suggestions.watch(question);
     $("start").addEventListener("input", (e) => {
       if ((e.target as Element).hasAttribute("aria-invalid")) this.showError("");
     });
     const resizes = new ResizeObserver(revealFocusedField);
     for (const id of ["pre", "start-footer", "start-actions"]) resizes.observe($(id));
+    for (const type of ["focus", "input"]) question.addEventListener(type, revealFocusedField); // with the room for its suggestions
     $("keep-not").addEventListener("change", (): void => this.render());
     $("other-way").addEventListener("click", () => {
       this.prefersMail = !this.prefersMail;
@@ -79,12 +78,19 @@ export class StartForm {
     this.active = true;
     this.awaitsFocus = false;
     $("pre").hidden = false;
+    $("pre").scrollTop = 0;
     $("app").dataset["phase"] = "pre";
     setText($("status"), "");
     this.scheduleRefresh();
     this.shown();
     if (focused) this.focus();
     $("talk").hidden = true;
+  }
+
+  /** Says that a chat has expired, until the next question is sent. */
+  showCleared(on: boolean): void {
+    setText($("cleared"), on ? t("clear.done") : "");
+    describeBy($("question"), "cleared", on); // the focus begins below it
   }
 
   /** Updates the form when it comes into view. It doesn't poll while hidden or during a chat. */
@@ -99,6 +105,7 @@ export class StartForm {
   close(keepText: boolean): void {
     if (this.active && !keepText) this.empty(); // otherwise it may hold a question from a link, for the next chat
     this.removeReceipt();
+    this.showCleared(false);
     this.active = this.awaitsFocus = false;
     clearTimeout(this.timer);
   }
@@ -136,8 +143,8 @@ export class StartForm {
         if (mine) {
           this.latest = mine;
           this.latestAt = Date.now();
-          this.showState(mine);
           showNotices(mine);
+          this.showState(mine);
         }
       } else {
         this.nodeIndex = (this.nodeIndex + 1) % this.nodes.length;
@@ -152,21 +159,12 @@ export class StartForm {
 
   private showState(d: Availability): void {
     if (!$("asked").hidden) return;
-    const { next_open: nextOpen = "", wait_seconds: wait = 0 } = d;
     let state = d.unattended ? "closed" : d.state; // a chat would wait in vain
     if (state === "closed" || state === "tickets") refused = false;
     else if (refused) state = "closed";
     this.state = state;
-    const status = $("availability");
-    status.className = "availability " + state;
-    const known = nextOpen !== "" && Date.parse(nextOpen) > Date.now();
-    const minutes = Math.round(wait / 60);
-    let says = t(state === "online" ? "availability.online" : "availability.away");
-    const closed = known ? t("availability.next", { when: day(nextOpen) }) : t(d.unattended ? "availability.off" : "availability.closed");
-    if (state === "closed") says = closed + " " + t("availability.closed.ask");
-    else if (state === "tickets") says = t("availability.closed.ask");
-    else if (state === "online" && minutes) says += " " + t("wait.most", { minutes });
-    setText(status, says);
+    showAvailability(state, d);
+    if (state === "online" || state === "away") this.host.send({ type: "open" });
     this.render();
   }
 
@@ -189,7 +187,7 @@ export class StartForm {
     showOptOutHint("email", optedOut && !mail);
     // The choice applies only to chats, so a question by email is kept for the full period.
     setText($("mail-kept"), optedOut && mail ? ($("mail-kept").dataset["text"] ?? "") : "");
-    moveLanguageMenu($(mail ? "start-privacy" : "pre")); // it takes the place of that box
+    placeExtras(mail ? "mail" : "chat");
     $("privacy").hidden = mail || this.host.stored; // it says that nothing is stored
     $("no-address").hidden = this.state !== "closed";
     const forgets = !mail && !this.stores && window.parent !== window;
@@ -322,11 +320,14 @@ export class StartForm {
     setText($("availability"), "");
     helpline.because("unanswered", true);
     $("asked").hidden = false;
-    setText($("asked-text"), t("ask.thanks", { number }));
+    this.showCleared(false);
+    // The library's own text thanks the patron.
+    if (document.getElementById("receipt-text")) $("asked-text").replaceChildren(make("b", "", t("form.number", { number })), " ", t("ask.why"));
+    else setText($("asked-text"), t("ask.thanks", { number }));
     showAddress($("asked-address"), email);
     $("asked").focus();
     $("start").hidden = true;
-    moveLanguageMenu($("pre"));
+    placeExtras("receipt");
     this.empty();
     this.receiptTimeout = whenIdle((): void => this.askAgain(holdsFocus($("asked"))));
   }
@@ -364,9 +365,26 @@ export class StartForm {
   }
 }
 
-function moveLanguageMenu(parent: HTMLElement): void {
+/**
+ * Puts "Text us" after the fields or the receipt, and the language menu last. In a question by email the menu takes the place of the
+ * privacy choice. It moves the elements, so that the focus order matches.
+ */
+function placeExtras(layout: "chat" | "mail" | "receipt"): void {
+  const place = (e: Element | null, parent: string, before: string | null): void => {
+    if (e && e.parentElement !== $(parent)) $(parent).insertBefore(e, before ? $(before) : null);
+  };
+  const sms = document.getElementById("text-us");
   const menu = document.querySelector("details.languages");
-  if (menu && menu.parentElement !== parent) parent.append(menu);
+
+  if (layout === "receipt") {
+    place(sms, "pre", null);
+    place(menu, "pre", null);
+    return;
+  }
+
+  place(sms, "start", "no-address");
+  if (layout === "mail") place(menu, "start-privacy", null);
+  else place(menu, "start", "start-footer");
 }
 
 /** Explains what is wrong with one of the department's own fields, or returns "". */
@@ -407,7 +425,7 @@ function revealFocusedField(): void {
 
   const view = panel.getBoundingClientRect();
   const box = field.getBoundingClientRect();
-  const row: Element = field.nextElementSibling?.closest(".reserved.one-row") ?? field; // of suggestions
+  const row: Element = field.nextElementSibling?.closest(".some.one-row") ?? field; // of suggestions
   const hiddenBelow = Math.max(0, row.getBoundingClientRect().bottom - (view.bottom - covered));
   const roomAbove = box.top - view.top - margin;
   panel.scrollTop += Math.min(hiddenBelow, roomAbove);

@@ -1,27 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Where the start form shows its suggestions.
+// The row of suggestions under the start form's question.
 
 import { $ } from "../shared/dom";
-
-/**
- * On a touch screen, reserves a row under the question, because the keyboard hides the rest of the form.
- * It moves the element, so that the focus order matches. A library without FAQs gets no row.
- */
-export function reserveSuggestionRow(box: HTMLElement, question: HTMLElement): void {
-  if (!box.hasAttribute("data-has-faqs")) return;
-
-  const touch = matchMedia("(pointer: coarse)");
-  const home = new Comment();
-  box.before(home);
-
-  const place = (): void => {
-    box.classList.toggle("reserved", touch.matches);
-    (touch.matches ? question : home).after(box);
-  };
-  touch.addEventListener("change", place);
-  place();
-}
 
 /**
  * Scrolls an open answer clear of the pinned buttons, as far as its question stays in sight. It avoids

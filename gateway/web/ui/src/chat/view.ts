@@ -16,6 +16,7 @@ import { ContactForm } from "./contactform";
 import { download } from "./download";
 import { Expiry } from "./expiry";
 import { FAQSuggestions } from "./faqsuggestions";
+import { markCleared } from "./handover";
 import { showDepartment } from "./heading";
 import { helpline } from "./helpline";
 import type { HostPage } from "./hostpage";
@@ -24,7 +25,7 @@ import { ChatModel, type Message, type Note } from "./model";
 import { refreshNotices } from "./notices";
 import { RatingForm } from "./ratingform";
 import type { ChatStorage, SavedChat } from "./savedchat";
-import { canWait, newCourse, nextStep, noticeText, ownWords, phaseOf, promiseLeft, statusText, unattended, waitedInVain, wantsAddress } from "./sentences";
+import { canWait, newCourse, nextStep, noticeText, ownWords, phaseOf, promiseLeft, statusText, stepSentence, unattended, waitedInVain, wantsAddress } from "./sentences";
 import { showOptOutHint } from "./startform";
 import type { OtherTabs } from "./tabs";
 import { clockInSentence, type Key, setup, t } from "./texts";
@@ -45,6 +46,10 @@ export interface ChatPage {
   storage: ChatStorage;
   host: HostPage;
   tabs: OtherTabs;
+  /** Reports whether the chat is concealed until the desk has said that it was not cleared. */
+  concealed(): boolean;
+  /** Asks the desk what the patron has done on other sites. That closes the view if they are done with the chat. */
+  askDesk(): Promise<unknown>;
   /** The patron wants to start a new chat. */
   onNewChat(): void;
   /** The chat has ended, and nobody has used it for long. */
@@ -74,6 +79,7 @@ export class ChatView {
   private held = false; // the desk can't confirm messages now
   private skipped: number | undefined; // the first unread answer that the chat has scrolled past by itself
   private reported = { received: 0, seen: 0 }; // what the desk knows about the messages that were seen
+  private acknowledging: boolean = false; // a delivery receipt waits for askDesk
   private typingTimer = 0;
   private typingAnnouncedAt = 0;
   private renderTimer = 0;
@@ -112,9 +118,11 @@ export class ChatView {
       typing: (on) => void (this.connected && !this.course.left && this.connection.sendHint({ type: "typing", on })),
       draft: (text) => page.storage.update({ draft: text }),
     });
-    this.attention = new Attention(chat, page.storage, page.host, page.tabs, this.list.end, signal);
+    this.attention = new Attention(chat, page.storage, page.host, page.tabs, this.list.end, page.concealed, signal);
     this.expiry = new Expiry(page.storage, signal, {
       visible: (): boolean => this.attention.visible,
+      readUpTo: (): number => this.attention.readUpTo,
+      checking: page.concealed,
       announce: (text: string): void => this.announcer.say(text),
       focus: (): void => this.focus(),
       forget: (): void => page.onExpired(),
@@ -205,7 +213,7 @@ export class ChatView {
     for (const form of $("talk").querySelectorAll("form")) form.reset();
     clearUndoHistory();
     for (const id of ["after-address", "contact-address"]) showAddress($(id), "");
-    for (const id of ["banner", "status", "after-text", "typing", "file-note"]) setText($(id), "");
+    for (const id of ["banner", "status", "after-text", "compose-hint", "typing", "file-note"]) setText($(id), "");
     $("end").hidden = $("sound").hidden = true;
   }
 
@@ -237,6 +245,15 @@ export class ChatView {
       }
     }
     this.caughtUp();
+  }
+
+  /** Is called when the chat is no longer concealed. */
+  revealed(): void {
+    this.expiry.check();
+    if (this.abort.signal.aborted) return;
+
+    this.render();
+    this.visibilityChanged();
   }
 
   /** Keeps a question to the patron in sight. After "Are you still there?", it returns to the answers that were skipped. */
@@ -274,6 +291,7 @@ export class ChatView {
 
   /** Notes that in another tab the patron has seen the answers up to this seq. */
   readElsewhere(seq: number): void {
+    this.expiry.answerWait.readElsewhere(seq);
     this.attention.read(seq);
   }
 
@@ -332,6 +350,7 @@ export class ChatView {
     this.render();
     this.attention.arrived(answers);
     this.reportSeen();
+    if (document.hidden && list.some((e): boolean => e.kind === "claimed" || e.kind === "reopened")) void this.page.askDesk();
     if (list.some((e): boolean => e.kind === "ticket" || e.kind === "reopened")) void this.refreshAddress();
     if (list.some((e) => e.kind === "claimed" || (e.kind === "message" && (this.model.phase === "waiting" || (e.from === "staff" && this.model.promisedUntil !== ""))))) void this.refreshStatus();
   }
@@ -351,10 +370,21 @@ export class ChatView {
       this.reported.seen = seen;
       void this.connection.sendHint({ type: "seen", seq: seen, visible: true });
     }
-    if (last > Math.max(this.reported.received, this.reported.seen)) {
-      this.reported.received = last;
-      void this.connection.sendHint({ type: "seen", seq: last, visible: false });
-    }
+    if (last > Math.max(this.reported.received, this.reported.seen)) void this.acknowledge(last);
+  }
+
+  /** Sends a delivery receipt, unless the patron is done with the chat on another site: an acknowledged answer is not emailed. */
+  private async acknowledge(seq: number): Promise<void> {
+    if (this.acknowledging) return;
+
+    this.acknowledging = true;
+    if (!this.attention.visible) await this.page.askDesk();
+    this.acknowledging = false;
+    if (this.abort.signal.aborted || !this.connected) return;
+
+    this.reported.received = seq;
+    void this.connection.sendHint({ type: "seen", seq, visible: false });
+    this.reportSeen(); // of later answers
   }
 
   private acked(id: string, seq: number): void {
@@ -520,6 +550,7 @@ export class ChatView {
   private endHere(focus = ""): void {
     this.course.leftUnanswered ||= this.model.phase === "waiting";
     this.course.left = this.course.canReturn = true;
+    this.expiry.answerWait.cancel();
     this.page.storage.clear();
     this.page.host.send({ type: "ended" });
     this.showBanner();
@@ -548,6 +579,8 @@ export class ChatView {
       this.showTyping(false);
     }
     showDepartment(m.department);
+    const claimed: boolean = phase === "talking" || phase === "reconnecting" || phase === "closed";
+    if (claimed && this.suggestions.reading) this.keepOpenFAQs(phase);
     $("app").dataset["phase"] = phase;
     $("app").classList.toggle("idle", !this.connected || unattended(m));
     setText($("status"), this.connected || over ? statusText(m, c) : t("offline.status"));
@@ -566,15 +599,18 @@ export class ChatView {
     else if (this.stateKnown) this.expiry.cancel();
     $("end").hidden = over || c.confirmingEnd;
     $("sound").hidden = over;
-    // Whoever gave an address with their question isn't asked for one again when the chat ends without an answer.
-    const unanswered = (c.left ? c.leftUnanswered : phase === "missed") && !m.answered && !m.contactWanted;
+    // Whoever gave an address with their question isn't asked for one again when the chat is missed, even after a holding reply.
+    const unanswered = (c.left ? c.leftUnanswered : phase === "missed") && !m.contactWanted;
     const said = unanswered && !c.given ? { ...c, given: this.saved.opening.email ?? "" } : c;
     const step = nextStep(m, said, until > 0);
     const wanted = (this.correcting && step === "ticket") || wantsAddress(m, said, this.contactForm.checking);
     const promisesEmail = step === "ticket" || step === "contact.at" || step === "mailed";
     const pending = promisesEmail && !wanted ? m.pendingEmail : "";
-    const sentence = pending ? "contact.pending" : step;
-    setText($("after-text"), sentence ? t(sentence, { number: m.ticket, until: m.stillThereUntil && clockInSentence(m.stillThereUntil) }) : "");
+    const inVain: boolean = waitedInVain(m, c);
+    const hint: boolean = step === "closed.writable"; // it stands beside the field that it means
+    const sentence = pending ? "contact.pending" : stepSentence(step, document.getElementById("unanswered") !== null);
+    setText($("compose-hint"), hint ? t("closed.writable") : "");
+    setText($("after-text"), sentence && !hint ? t(sentence, { number: m.ticket, until: m.stillThereUntil && clockInSentence(m.stillThereUntil) }) : "");
     setText($("contact-check-text"), t(m.pendingEmail ? "contact.pending" : "contact.check"));
     const ticketEmail = step === "ticket" && !wanted ? m.ticketEmail : "";
     showAddress($("after-address"), pending || ticketEmail || (promisesEmail ? said.given : ""));
@@ -582,7 +618,8 @@ export class ChatView {
     this.contactForm.show(wanted);
     if (!over || c.lost || wanted) this.transcriptForm.clear(); // one field for an address at a time
     helpline.because("unanswered", !m.answered && (wanted || said.given !== ""));
-    for (const id of ["unanswered", "partner-unanswered"]) document.getElementById(id)?.toggleAttribute("hidden", !waitedInVain(m, c));
+    for (const id of ["unanswered", "partner-unanswered"]) document.getElementById(id)?.toggleAttribute("hidden", !inVain || c.confirmingEnd);
+    $("talk").classList.toggle("in-vain", inVain);
     if (!over) this.rateable = undefined;
     this.ratingForm.show((phase === "closed" || phase === "left") && m.answered && this.asksForRating(), m.rated);
     this.actions.show({
@@ -600,6 +637,14 @@ export class ChatView {
     const suggests: boolean = this.suggestions.reading || (step !== "late" && !unattended(m));
     if (phase === "waiting" && suggests) void this.suggestions.search(ownWords(this.saved.opening.question)[0]);
     else this.suggestions.clear();
+  }
+
+  /** Moves the FAQs that the patron has open from the suggestions into the list of messages. */
+  private keepOpenFAQs(phase: string): void {
+    this.list.addAside(this.suggestions.opened, (): void => {
+      this.suggestions.clear();
+      $("app").dataset["phase"] = phase; // which removes the notices
+    });
   }
 
   /** Reports whether the page asks how the chat was. The desk says so once the chat is over; after some chats stars would be out of place. */
@@ -664,6 +709,7 @@ export class ChatView {
   }
 
   private newChat(): void {
+    void markCleared(this.chat, this.saved.opening.token);
     this.page.tabs.tell({ type: "forget", chat: this.chat });
     this.close();
     this.page.onNewChat();

@@ -49,6 +49,7 @@ export class LogEnd {
   private passed = 0; // the last message when follow was called
   private messageBelow = false; // new text of a message is out of sight
   private notice: HTMLElement | undefined; // see pointTo
+  private kept: HTMLElement | undefined; // see keep
   private readonly holds = new Map<number, number>(); // by seq, until when a message must not scroll out of sight
 
   constructor(
@@ -87,6 +88,7 @@ export class LogEnd {
   follow(): void {
     this.passed = seqOf(this.messages.pop());
     this.furthest = this.passed;
+    this.kept = undefined;
     this.holds.clear();
     this.setScrolledUp(false);
     this.settle();
@@ -103,6 +105,11 @@ export class LogEnd {
   /** Keeps the beginning of a message in sight until the reader scrolls. */
   hold(seq: number): void {
     this.holds.set(seq, Infinity);
+  }
+
+  /** Stops new messages from scrolling away something above them that is being read, until the reader moves on. */
+  keep(element: HTMLElement | undefined): void {
+    this.kept = element;
   }
 
   /** Undoes hold. */
@@ -146,7 +153,9 @@ export class LogEnd {
 
     const readyForMore = !this.messageBelow && unread.length > 0;
     if (!scrolledUp(this.log) || (this.paused && (readElsewhere || readyForMore))) {
-      this.moveTo(this.positionOf(this.messages.find((m: HTMLElement): boolean => (this.holds.get(seqOf(m)) ?? 0) > now)));
+      const held = this.messages.find((m: HTMLElement): boolean => (this.holds.get(seqOf(m)) ?? 0) > now);
+      const limit: number = this.kept ? Math.max(this.log.scrollTop, this.positionOf(this.kept)) : Infinity;
+      this.moveTo(Math.min(this.positionOf(held), limit));
     } else if (this.distance < atEndPx) {
       this.setScrolledUp(false);
     }
@@ -160,9 +169,11 @@ export class LogEnd {
     const read = Math.max(this.readUpTo(), this.reached);
     const firstUnread = this.messages.find((m: HTMLElement): boolean => seqOf(m) > read);
     const nextScreenful = scrollTop + Math.max(clientHeight - overlapPx, clientHeight / 2);
+    const pastKept: number = this.kept ? this.positionOf(this.firstAfter(this.kept)) : 0;
 
     this.holds.clear();
-    this.moveTo(this.paused ? nextScreenful : this.positionOf(firstUnread));
+    this.kept = undefined;
+    this.moveTo(this.paused ? Math.max(nextScreenful, pastKept) : this.positionOf(firstUnread));
     this.update();
     this.notify();
   }
@@ -173,6 +184,7 @@ export class LogEnd {
 
     const back = this.log.scrollTop < this.top;
     if (back) this.paused = false;
+    if (!back && this.kept && this.reached >= (seqOf(this.firstAfter(this.kept)) || Infinity)) this.kept = undefined;
     this.holds.clear();
     this.update();
 
@@ -216,6 +228,10 @@ export class LogEnd {
   private positionOf(message: HTMLElement | undefined): number {
     if (!message) return this.log.scrollHeight;
     return this.log.scrollTop + message.getBoundingClientRect().top - this.log.getBoundingClientRect().top - marginPx;
+  }
+
+  private firstAfter(element: HTMLElement): HTMLElement | undefined {
+    return this.messages.find((m: HTMLElement): boolean => (element.compareDocumentPosition(m) & Node.DOCUMENT_POSITION_FOLLOWING) !== 0);
   }
 
   private get messages(): HTMLElement[] {

@@ -51,6 +51,7 @@ export async function schedule(widget: Button, options: InviteOptions): Promise<
   while (wanted()) {
     const invitation = await fetchInvitation(widget, options);
     if (!invitation) return;
+    if (invitation.available) widget.onOpen?.();
     if (invitation.available && !document.hidden && wanted() && markInvited()) {
       return present(widget, options, invitation, region);
     }

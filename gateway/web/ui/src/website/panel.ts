@@ -202,6 +202,8 @@ export function attach(me: Button, pressed: boolean): void {
         return;
       case "close":
         return show(false, true);
+      case "open":
+        return me.onOpen?.();
       case "started":
         running = true;
         me.invited = false;

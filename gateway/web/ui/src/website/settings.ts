@@ -8,7 +8,7 @@ import type { Option, Script } from "./options";
 
 export interface Settings extends Partial<Record<Option, string | number>> {
   department: string;
-  /** The button's text while chat is closed. It is absent at other times. */
+  /** What replaces the button's default text while chat is closed. It is absent at other times. */
   closedTexts?: Languages<string>;
 }
 

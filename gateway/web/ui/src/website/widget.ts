@@ -10,7 +10,7 @@
 import { choose, type Languages } from "./language";
 import { dress, launcher, type Launcher, ownColor } from "./launcher";
 import { mark } from "./memory";
-import { type Option, option, pageOption, rawOption, savedSettings, type Script, warnMisspelt } from "./options";
+import { type Option, option, rawOption, savedSettings, type Script, warnMisspelt } from "./options";
 import { findPlace } from "./place";
 import { attachSettings } from "./settings";
 
@@ -20,6 +20,7 @@ const names = __BUTTON_NAMES__;
 const settleMs = 250;
 const retryMs = 1000;
 const loadMs = 20_000;
+const closedMs = 15 * 60_000; // for which the button trusts that chat is still closed, as it was when the page loaded
 
 /**
  * A button on a library's page. Browsers keep this script for five minutes, so after an upgrade panel.js can meet the button of the
@@ -41,6 +42,8 @@ export interface Button extends Launcher {
   settle: (open: boolean) => void;
   /** Is called when something on the page may have changed. */
   onChange: () => void;
+  /** Says that chat is open. */
+  onOpen?: () => void;
 }
 
 /** The element that holds a button. */
@@ -72,12 +75,13 @@ function start(script: Script): void {
       return false; // storage is forbidden
     }
   };
+  const closedFor: number = closedMs - performance.now();
+  let closedUntil: number = Date.now() + closedFor; // timers stand still during sleep
   /** Returns the language, and what the button says. */
   const words = (others: number) => {
     const { tag, wish } = choose(names, text("locale"));
-    const keepsText: boolean = !!pageOption(script, "text") || hasChat(true);
-    const closedText: string | undefined = keepsText ? undefined : savedSettings(script)?.closedTexts?.[tag];
-    const ownText: string = closedText ? "" : text("text");
+    const closedText = Date.now() < closedUntil && !hasChat(true) && savedSettings(script)?.closedTexts?.[tag];
+    const ownText: string = text("text");
     const which = text("name") || (others && !ownText ? department : "");
     const suffix = which && ": " + which;
     return { lang: tag, wish, suffix, name: (ownText || closedText || names[tag]!) + suffix };
@@ -87,6 +91,7 @@ function start(script: Script): void {
   const giveUp = (why: unknown) => {
     console.warn("refdesk: the button is a link here.", why);
     gone = true;
+    closedUntil = 0; // the link's text never changes
     document.getElementById(memory)?.remove();
     const others = buttons();
     const { lang, wish, name } = words(others);
@@ -137,6 +142,11 @@ function start(script: Script): void {
       me.onChange();
       settle(isOpen);
     };
+    me.onOpen = () => {
+      if (!closedUntil) return;
+      closedUntil = 0;
+      refresh();
+    };
     host.adopt = (other) => {
       script = other;
       refresh();
@@ -152,7 +162,8 @@ function start(script: Script): void {
     const watcher = new MutationObserver(later);
     refresh();
     watcher.observe(document, { subtree: true, childList: true, attributeFilter: ["class", "style", "hidden", "open", "lang"] });
-    for (const type of ["load", "scroll", "transitionend", "animationend"]) document.addEventListener(type, later, true);
+    for (const type of ["load", "scroll", "transitionend", "animationend", "visibilitychange"]) document.addEventListener(type, later, true);
+    setTimeout(later, closedFor);
     addEventListener("resize", later);
 
     let barred = false; // the site's Content-Security-Policy allows this script alone
