@@ -447,7 +447,7 @@ func TestBrowserKeyboard(t *testing.T) {
 	b.press("Where are the maps?")
 	for _, stop := range []string{"#name", "#email", ".languages summary", "#keep-not", "#start-privacy a"} {
 		b.press(kb.Tab)
-		b.until(focusOn(stop))
+		b.until(`d.activeElement.matches("` + stop + `")`)
 	}
 	b.press(kb.Tab)
 	b.until(`d.activeElement === $("#start-button")`)

@@ -43,9 +43,10 @@ func newHideableComputer(t *testing.T) publicComputer {
 	return c
 }
 
-// pass moves the clocks of the browser and the desk.
+// pass moves the clocks of the browser and the desk. A page that shows an ended chat first learns when it ended.
 func (c publicComputer) pass(d time.Duration) {
 	c.t.Helper()
+	c.until(`!` + storedChat + `?.over || ` + storedChat + `.wait`)
 	c.site.advance(d)
 	c.wait(d)
 }
