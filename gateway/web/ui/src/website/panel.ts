@@ -225,7 +225,7 @@ export function attach(me: Button, pressed: boolean): void {
         code = said.code;
         return;
       case "unread":
-        unread = Math.max(0, Math.floor(Number(said.n)) || 0);
+        unread = Math.max(0, Number(said.n) | 0);
         notice = said.notice ?? "";
     }
     name();
