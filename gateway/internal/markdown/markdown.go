@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package markdown parses the Markdown of FAQs and library profiles, and renders it as HTML or text.
+// It also converts it to and from the HTML of the formatted FAQ editor.
 //
 // The syntax is CommonMark with tables and strikethrough, and changes that protect what librarians
 // write: line breaks are kept, a wildcard as in wom*n starts no emphasis, bold text may end in

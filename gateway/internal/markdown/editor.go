@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package markdown
+
+import (
+	"slices"
+	"strings"
+
+	"refdesk/cluster/desk/faqfile"
+)
+
+// The formatted FAQ editor works on HTML in which each line is a div or a heading, an empty line ends a
+// paragraph, and whitespace counts. Both conversions go through a tree of blocks.
+
+// MaxEditorHTML is the size in bytes of the largest HTML that callers may pass to FromEditor. It leaves
+// room for the markup of an answer that is mostly table cells.
+const MaxEditorHTML = 256 << 10
+
+// Obstacle is a reason why the formatted editor cannot edit a source.
+type Obstacle string
+
+// The obstacles.
+const (
+	NoObstacle Obstacle = ""
+	HasHTML    Obstacle = "html"       // tags or comments, which the editor would drop
+	WouldAlter Obstacle = "formatting" // the round trip changes what readers see
+)
+
+// harmlessHTML removes the HTML that the editor can replace: line breaks, and the comment with which
+// imports separated lists.
+var harmlessHTML = strings.NewReplacer("<br>", " ", "<br/>", " ", "<br />", " ", "<!--THE END-->", "")
+
+// ToEditor converts a source to the editor's HTML. Pictures are loaded from the URL files.
+func ToEditor(source, files string) (page string, obstacle Obstacle) {
+	blocks := readSource(source)
+	page = editorHTML(blocks, files)
+
+	switch {
+	case faqfile.IsHTML(harmlessHTML.Replace(source)):
+		return page, HasHTML
+	case len(page) > MaxEditorHTML || !isRenderable(source):
+		return page, WouldAlter
+	}
+
+	if saved, _ := FromEditor(page); !readsAs(saved, blocks) {
+		return page, WouldAlter
+	}
+	return page, NoObstacle
+}
+
+// FromEditor converts the editor's HTML, which is untrusted, to Markdown. exact reports whether that
+// renders with the same text, styles, links and structure.
+func FromEditor(page string) (source string, exact bool) {
+	blocks := readEditorHTML(page)
+	for _, least := range []escaping{asTyped, escapeSigns} { // blocks can affect each other
+		source = writeDocument(blocks, least)
+		if !isRenderable(source) {
+			return source, false
+		}
+		if readsAs(source, blocks) {
+			return source, true
+		}
+	}
+	return source, false
+}
+
+func isRenderable(source string) bool {
+	doc, _ := parse(source)
+	return doc != nil
+}
+
+// readsAs reports whether a source renders as the given blocks. It asks the renderer, so that the writer
+// needs no copy of its rules.
+func readsAs(source string, want []*block) bool {
+	return !faqfile.IsHTML(harmlessHTML.Replace(source)) && sameBlocks(readSource(source), want)
+}
+
+func sameBlocks(got, want []*block) bool {
+	return slices.EqualFunc(got, want, func(g, w *block) bool {
+		return g.tag == w.tag && g.start == w.start &&
+			slices.EqualFunc(g.lines, w.lines, sameLine) && sameBlocks(g.children, w.children)
+	})
+}
+
+// sameLine lets the renderer link a bare address that is only text in want.
+func sameLine(got, want line) bool {
+	return slices.EqualFunc(got, want, func(g, w char) bool {
+		if w.address == "" {
+			g.address = ""
+		}
+		return g == w
+	})
+}
