@@ -244,6 +244,8 @@ func TestFAQWrittenFromTicket(t *testing.T) {
 	d.assertText(d.staffPage("/faq-proposals/"+ticket, nil), `name="source" value="`+ticket+`"`)
 	d.assertText(d.staffPage("/faqs/links/find?q=clay", nil), `"url":"/faq/what-does-clay-cost"`)
 	d.assertText(d.staffPage("/faqs/preview/answer", form), link)
+	d.assertText(d.staffPage("/faqs/editor/html", form), `<div>Bring <a href="/faq/what-does-clay-cost">clay</a>.</div>`)
+	d.assertText(d.staffPage("/faqs/editor/markdown", url.Values{"html": {"<div># of <b>kilns</b></div>"}}), `\\# of **kilns**`)
 
 	d.staffPage("/faqs/new", form)
 	d.awaitPublicText("/faq/kilns", "Bring <a "+link)

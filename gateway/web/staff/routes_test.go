@@ -190,6 +190,8 @@ var pageRights = []pageRight{
 	{route: "POST /faqs/new", least: lead, does: nothing},
 	{route: "POST /faqs/preview", least: lead, does: nothing},
 	{route: "POST /faqs/preview/answer", least: lead, does: nothing},
+	{route: "POST /faqs/editor/html", least: lead, does: nothing},
+	{route: "POST /faqs/editor/markdown", least: lead, does: nothing},
 	{route: "GET /faqs/links/find", least: lead, does: nothing},
 	{route: "GET /patrons", least: lead, does: nothing},
 	{route: "POST /patrons/clear", least: lead, does: nothing},

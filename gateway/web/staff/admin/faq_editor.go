@@ -3,8 +3,10 @@
 package admin
 
 import (
+	"cmp"
 	"fmt"
 	"html/template"
+	"io"
 	"net/http"
 	"slices"
 
@@ -25,10 +27,44 @@ func (data *faqData) KeptState() desk.FAQState {
 	return data.FAQ.State
 }
 
-// BlocksEnter reports whether the form came back from a button for another visibility. Enter would
-// then save one that the user did not choose.
+// LastState returns the visibility that the text has, or had until its FAQ was deleted. It is "" for a
+// new FAQ.
+func (data *faqData) LastState() desk.FAQState {
+	if data.FAQ == nil {
+		return data.Form.Was
+	}
+	return data.FAQ.State
+}
+
+// BlocksEnter reports whether Enter would save a visibility that the user did not choose: the form came
+// back from a button for another one, or its FAQ had another before it was deleted.
 func (data *faqData) BlocksEnter() bool {
-	return data.Form.State != "" && data.Form.State != data.KeptState()
+	differs := func(state desk.FAQState) bool { return state != "" && state != data.KeptState() }
+	return differs(data.Form.State) || differs(data.LastState())
+}
+
+// SaveFAQ handles POST /faqs/{slug}.
+func (p *Pages) SaveFAQ(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+	q, err := p.FAQ(r, who)
+	fromEditor := r.PostFormValue("old") != ""
+	if fromEditor && session.Refusal(err, desk.NotFound) != nil {
+		return p.showDeletedFAQ(w, r, who, r.PathValue("slug"))
+	}
+	if err != nil {
+		return err
+	}
+	return p.SetFAQ(w, r, who, q)
+}
+
+// showDeletedFAQ shows the submitted form as a new FAQ, because its own no longer exists.
+func (p *Pages) showDeletedFAQ(w http.ResponseWriter, r *http.Request, who *session.Identity, slug string) error {
+	f := parseFAQForm(r)
+	f.Slug = slug
+	f.Deleted = slug
+	f.Was = cmp.Or(f.Was, desk.FAQStaffOnly) // a page of an earlier release does not say
+
+	const text = "Not saved: this FAQ was deleted while you were editing it. Your text is below, and you can save it as a new FAQ."
+	return p.showFAQ(w, r, who, faqData{Form: f}, form.Conflict(text, "").Err())
 }
 
 // PreviewAnswer handles POST /faqs/preview/answer, which renders an answer as an HTML fragment.
@@ -41,9 +77,14 @@ func (p *Pages) PreviewAnswer(w http.ResponseWriter, r *http.Request, who *sessi
 		return err
 	}
 
+	return writeFragment(w, fmt.Sprintf(`<div id="rendered" dir="%s">%s</div>`, f.Dir(), rendered))
+}
+
+// writeFragment responds with sanitised HTML for a script to read.
+func writeFragment(w http.ResponseWriter, fragment string) error {
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	w.Header().Set("Content-Security-Policy", "sandbox; default-src 'none'")
-	_, err = fmt.Fprintf(w, `<div id="rendered" dir="%s">%s</div>`, f.Dir(), rendered)
+	_, err := io.WriteString(w, fragment)
 	return err
 }
 

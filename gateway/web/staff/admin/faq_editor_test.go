@@ -15,12 +15,21 @@ import (
 	"refdesk/gateway/web/staff/internal/stafftest"
 )
 
+// openFAQEditor opens a new FAQ in the Markdown box.
 func openFAQEditor(t *testing.T, l *stafftest.Live) *stafftest.Screen {
 	t.Helper()
 	s := stafftest.NewScreen(t, l)
 	s.SignIn("lena")
 	s.Open("/faqs/new")
+	showMarkdownBox(s)
 	return s
+}
+
+func showMarkdownBox(s *stafftest.Screen) {
+	s.T.Helper()
+	s.WaitFor(formattedShown)
+	s.Click("#answer-markdown")
+	s.WaitFor(`document.activeElement.id === "answer"`)
 }
 
 func clearAnswer(s *stafftest.Screen) {
@@ -113,6 +122,8 @@ func TestBrowserFAQEditorHabits(t *testing.T) {
 		{"Do:\n{numbers}a\nb\n{numbers}c", "<p>Do:</p><ol><li>a</li><li>b</li></ol><p>c</p>"},
 		{"- a\n{backspace}b", "<ul><li>a</li></ul><p>b</p>"},
 		{"1. a\n{backspace}   - b\n\nc", "<ol><li><p>a</p><ul><li>b</li></ul></li><li><p>c</p></li></ol>"},
+		{"1. a\n2. b\n3) c", "<ol><li>a</li><li>b</li><li>c</li></ol>"},
+		{"- a\n- b\n• c", "<ul><li>a</li><li>b</li><li>c</li></ul>"},
 		{"{heading}a\nb", "<h2>a</h2><p>b</p>"},
 		{"{bold}Note: {bold}a", "<p><strong>Note:</strong> a</p>"},
 		{"{^b}Note: {^b}a", "<p><strong>Note:</strong> a</p>"},
@@ -252,6 +263,7 @@ func TestBrowserFAQFromConversationNeedsConfirmation(t *testing.T) {
 		fmt.Sprint("/faq-proposals/", l.OpenTicket("Looms?", "leo@patron.example")),
 	} {
 		s.Open(path)
+		showMarkdownBox(s)
 		s.TypeIn("#question", fmt.Sprint("Room ", i))
 		s.TypeIn("#answer", "Yes.")
 		for _, state := range []string{"draft", "staff-only", "published"} {

@@ -17,6 +17,9 @@ import (
 // PicturesPath is the route for uploading FAQ images.
 const PicturesPath = "/faqs/pictures/add"
 
+// staffPicturesBase is the URL under which the staff host serves FAQ images, as the files host does.
+const staffPicturesBase = "/faqs/pictures"
+
 // AddPicture handles POST /faqs/pictures/add and responds with the image's Markdown and URL. The
 // upload expires after a day unless an FAQ references it.
 func (p *Pages) AddPicture(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
@@ -57,7 +60,7 @@ func (p *Pages) renderAnswer(rd desk.Reader, answer string) template.HTML {
 	base := p.deps.Uploads.Base()
 	for _, id := range desk.Pictures(answer) {
 		if f, err := rd.File(id); err == nil && f.StaffOnly {
-			base = "/faqs/pictures"
+			base = staffPicturesBase
 		}
 	}
 	return p.Frame.Pages().Markdown(answer, base)

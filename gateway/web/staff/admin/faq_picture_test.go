@@ -41,6 +41,7 @@ func TestBrowserPictureInAnAnswer(t *testing.T) {
 	b := stafftest.NewScreen(t, stafftest.NewLive(t))
 	b.SignIn("lena")
 	b.Open("/faqs/new")
+	showMarkdownBox(b)
 	const drop = `(async () => {
 		const canvas = document.createElement("canvas");
 		canvas.width = canvas.height = 40;
@@ -67,6 +68,6 @@ func TestBrowserPictureInAnAnswer(t *testing.T) {
 	b.WaitFor(`$("#answer").value.startsWith("See here:\n\n![") && document.activeElement.id === "answer"`)
 	b.WaitFor(`$("#rendered img")?.alt === "ساعات العمل [2027] *"`)
 
-	b.Run(`$("#answer").dispatchEvent(new ClipboardEvent("paste", {clipboardData: ` + webtest.Files("notes.txt", "x") + `}))`)
+	b.Run(`$("#answer").dispatchEvent(new ClipboardEvent("paste", {bubbles: true, clipboardData: ` + webtest.Files("notes.txt", "x") + `}))`)
 	b.WaitFor(`$("#answer-note").textContent.startsWith("Not added: notes.txt") && !$("dialog[open]")`)
 }

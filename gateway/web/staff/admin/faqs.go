@@ -25,10 +25,12 @@ type faqForm struct {
 	Library                                        string
 	State                                          desk.FAQState
 	Owner, Review                                  string
-	Proposal                                       uint64 // see desk.SetFAQ
-	Source                                         uint64 // the chat or ticket that the text comes from, unless it is a proposal
-	Confirmed                                      bool   // the user confirmed that it holds no personal details
-	Updated                                        string // version that the form is based on, to detect concurrent edits
+	Proposal                                       uint64        // see desk.SetFAQ
+	Source                                         uint64        // the chat or ticket that the text comes from, unless it is a proposal
+	Confirmed                                      bool          // the user confirmed that it holds no personal details
+	Updated                                        string        // version that the form is based on, to detect concurrent edits
+	Deleted                                        string        // slug of the FAQ that was deleted while this text was being edited
+	Was                                            desk.FAQState // visibility of the FAQ when the form was opened
 }
 
 // Dir returns the dir attribute that the answer has on its public page.
@@ -40,6 +42,7 @@ type faqData struct {
 	Form      faqForm
 	Preview   bool
 	Rendered  template.HTML // the answer as patrons read it, sanitised
+	Editor    editorContent
 	MayWrite  bool
 	Pictures  bool // image uploads are available
 	Author    string
@@ -166,6 +169,7 @@ func (p *Pages) showFAQ(
 	data.Pictures = data.MayWrite && p.deps.Uploads.Ready(r.Context())
 	if data.MayWrite {
 		page.Scripts = []string{"faqeditor.js"}
+		data.Editor = newEditorContent(data.Form.Answer)
 	}
 	if q == nil {
 		return p.Render(w, r, who, "faq", page)
@@ -189,7 +193,7 @@ func (p *Pages) showFAQ(
 }
 
 // NewFAQPage handles GET /faqs/new. ?question= prefills the form, typically from a failed search,
-// and ?proposal= from a proposal.
+// and ?proposal= from a proposal. ?deleted= and ?was= reopen the page of showDeletedFAQ.
 func (p *Pages) NewFAQPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	if number, ok := form.Number(r.URL.Query().Get("proposal"), 1<<53); ok && number != 0 {
 		f, err := session.Read(p.Service, r, who, proposalForm, number)
@@ -199,7 +203,9 @@ func (p *Pages) NewFAQPage(w http.ResponseWriter, r *http.Request, who *session.
 		return p.showFAQ(w, r, who, faqData{Form: f}, nil)
 	}
 
-	return p.showFAQ(w, r, who, faqData{Form: faqForm{Question: form.Line(r.URL.Query().Get("question"))}}, nil)
+	query := r.URL.Query()
+	f := faqForm{Question: form.Line(query.Get("question")), Deleted: query.Get("deleted"), Was: desk.FAQState(query.Get("was"))}
+	return p.showFAQ(w, r, who, faqData{Form: f}, nil)
 }
 
 func parseFAQForm(r *http.Request) faqForm {
@@ -218,6 +224,8 @@ func parseFAQForm(r *http.Request) faqForm {
 		Review:   form.Field(r, "review"),
 		Proposal: proposal,
 		Updated:  r.PostFormValue("updated"),
+		Deleted:  form.Field(r, "deleted"),
+		Was:      desk.FAQState(r.PostFormValue("was")),
 
 		Source:    source,
 		Confirmed: r.PostFormValue("confirmed") != "",
@@ -231,6 +239,9 @@ func (p *Pages) PreviewFAQ(w http.ResponseWriter, r *http.Request, who *session.
 	if old := r.PostFormValue("old"); old != "" {
 		var err error
 		data.FAQ, err = p.faq(r, who, old)
+		if session.Refusal(err, desk.NotFound) != nil {
+			return p.showDeletedFAQ(w, r, who, old)
+		}
 		if err != nil {
 			return err
 		}
@@ -258,7 +269,7 @@ func (p *Pages) AddFAQ(w http.ResponseWriter, r *http.Request, who *session.Iden
 	return p.putFAQ(w, r, who, f, nil)
 }
 
-// SetFAQ handles POST /faqs/{slug}.
+// SetFAQ saves the editor's form to an existing FAQ.
 func (p *Pages) SetFAQ(w http.ResponseWriter, r *http.Request, who *session.Identity, q *desk.FAQ) error {
 	f := parseFAQForm(r)
 	f.Slug = q.Slug

@@ -138,9 +138,7 @@ func TestBrowserTypedHoursAndRetention(t *testing.T) {
 }
 
 func TestBrowserPastedFAQKeepsStructure(t *testing.T) {
-	s := stafftest.NewScreen(t, stafftest.NewLive(t))
-	s.SignIn("lena")
-	s.Open("/faqs/new")
+	s := openFAQEditor(t, stafftest.NewLive(t))
 
 	for html, want := range map[string]string{
 		`<ol><li>A<ol><li>B<li>C</ol><li>\\d\e</ol>`:      "1. A\n   1. B\n   2. C\n2. " + `\\\\d\\e`,

@@ -59,6 +59,7 @@ func TestBrowserTextBoxesPasteAndUndo(t *testing.T) {
 		{"/chats/" + stafftest.Decimal(chat), "#pane-text", plain, true},
 	} {
 		s.Open(tt.path)
+		s.Run(`$("#answer-markdown")?.click()`) // an FAQ starts in the formatted editor
 		s.WaitFor(fmt.Sprintf(`$(%q).focus(), document.activeElement.matches(%[1]q)`, tt.field))
 		s.Press("So ")
 		pasteInto(s, tt.field, html, "")

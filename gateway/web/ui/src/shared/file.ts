@@ -158,7 +158,7 @@ export function pastedFiles({ clipboardData: data }: ClipboardEvent): File[] {
 /** Accepts files from the file dialog, from the clipboard when pasted into the text field, and dropped onto an element with data-drop, with
  * page also beside all such elements: no file goes to two places. */
 export function watchForFiles(
-  at: { button: HTMLElement; input: HTMLInputElement; text: HTMLTextAreaElement; over: HTMLElement; page?: boolean },
+  at: { button: HTMLElement; input: HTMLInputElement; text: HTMLElement & { disabled?: boolean }; over: HTMLElement; page?: boolean },
   take: (files: File[], pasted?: boolean) => void,
   signal?: AbortSignal,
 ): void {

@@ -89,6 +89,19 @@ export function leaveList(field: HTMLTextAreaElement): void {
   replaceLines(field, at, nextMarker(parent ?? ""));
 }
 
+/** Lets a bullet or number that was just typed into an empty item replace the item's own. */
+export function replaceMarker(field: HTMLTextAreaElement): void {
+  const at = linesAt(field.value, field.selectionStart);
+  const [, indent, own = "", spaces, marker] =
+    /^( *)([-*+]|\d{1,9}[.)]) ( *)([-*+•]|\d{1,3}[.)]) $/.exec(at.text) ?? [];
+  if (!marker || field.selectionStart !== at.end || isInCodeBlock(at)) return;
+
+  // Another bullet or delimiter than the list's would start a new list.
+  const [number, isNumbered] = [/\d+/.exec(marker)?.[0], /\d/.test(own)];
+  const replacement = number ? number + (isNumbered ? own.at(-1) : ".") : isNumbered ? "-" : own;
+  replaceRange(field, `${indent}${spaces}${replacement} `, at.start, at.end);
+}
+
 /** Returns what Enter inserts at the caret. */
 export function lineBreak(field: HTMLTextAreaElement): string {
   const at = linesAt(field.value, field.selectionStart);

@@ -1,31 +1,63 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// The FAQ editor: a text box with a toolbar, dialogs for links and images, and a live preview.
+// The FAQ's edit page: a formatted editor and a Markdown box, which share a toolbar and its dialogs.
 
 import { $, setText } from "../shared/dom";
 import { watchForFiles } from "../shared/file";
-import { addImage } from "./faqimage";
+import { Answer } from "./faqanswer";
+import { Draft } from "./faqdraft";
+import { Editor } from "./faqformatted/editor";
+import { watchInput } from "./faqformatted/input";
+import { watchKeys } from "./faqformatted/keys";
+import type { State } from "./faqformatted/model";
+import { insertPicture, pictureSpan } from "./faqformatted/pictures";
+import { holdSelection, watchFormattedToolbar } from "./faqformatted/toolbar";
+import { addImage, type ImageTarget, markdownImageTarget } from "./faqimage";
 import { LinkDialog } from "./faqlink";
+import { markdownLinkTarget } from "./faqmarkdownlink";
 import { watchPreview } from "./faqpreview";
+import { watchSaving } from "./faqsave";
 import { watchToolbar } from "./faqtoolbar";
 
-const answer = $<HTMLTextAreaElement>("answer");
-const linkDialog = new LinkDialog(answer);
-const emphasis = watchToolbar(answer, (): void => linkDialog.open());
-watchPreview(answer, (): string => emphasis.text);
+const box = $<HTMLTextAreaElement>("answer");
+const form = box.form as HTMLFormElement;
+const linkDialog = new LinkDialog(form);
+
+const editor = new Editor($("answer-editor"));
+watchInput(editor);
+watchKeys(editor);
+watchFormattedToolbar(editor, linkDialog);
+
+const emphasis = watchToolbar(box, (): void => linkDialog.open(markdownLinkTarget(box)));
+$("answer-markdown").addEventListener("click", (): void => emphasis.finish());
+
+const answer = new Answer(box, editor);
+watchPreview(box, (): string => emphasis.text, editor.root);
+watchSaving(form, answer, new Draft(form, answer));
+
+function formattedImageTarget(): ImageTarget {
+  const resume = holdSelection(editor);
+  return (image): void =>
+    resume((state: State): State => (image ? insertPicture(state, pictureSpan(image.id, image.description)) : state));
+}
 
 async function addImages(files: File[]): Promise<void> {
   emphasis.finish();
 
   const refusals: string[] = [];
-  for (const file of files) refusals.push(await addImage(answer, file));
+  for (const file of files) {
+    refusals.push(await addImage(file, answer.isFormatted ? formattedImageTarget() : markdownImageTarget(box)));
+  }
   setText($("answer-note"), refusals.join(" ").trim());
 }
 
-if (answer.form && document.getElementById("picture")) {
+if (document.getElementById("picture")) {
   const input = $<HTMLInputElement>("picture-input");
   let queue: Promise<void> = Promise.resolve(); // a file can be dropped while the dialog is open
-  watchForFiles({ button: $("picture"), input, text: answer, over: answer.form, page: true }, (files: File[]): void => {
-    queue = queue.then((): Promise<void> => addImages(files));
-  });
+  watchForFiles(
+    { button: $("picture"), input, text: $("answer-field"), over: form, page: true },
+    (files: File[]): void => {
+      queue = queue.then((): Promise<void> => addImages(files));
+    },
+  );
 }

@@ -3,9 +3,7 @@
 // The FAQ editor's Link dialog.
 
 import { $, button, make, setText } from "../shared/dom";
-import { escapeInline, markdownLink } from "../textbox/markdown";
-import { replaceRange, saveSelection } from "../textbox/textbox";
-import { blockMarker, lineRange, linkEnd } from "./faqline";
+import { toURL } from "./faqaddress";
 
 interface FAQ {
   question: string;
@@ -13,74 +11,32 @@ interface FAQ {
   url: string;
 }
 
-/** The part of the answer that the dialog replaces: a link, or the selection. */
-interface Target {
-  start: number;
-  end: number;
-  label: string; // Markdown
+/** The link or selection that the dialog edits. */
+export interface LinkTarget {
+  text: string;
   url: string;
+  insert(text: string, url: string, typedAddress: string): void; // text may be empty
+  cancel(): void;
+  remove?: (() => void) | undefined;
 }
 
 const searchDelayMs = 200;
-const links = new RegExp(String.raw`(!?)\[((?:\\.|[^\\\[\]])*)(${linkEnd})`, "g");
-
-/** Returns the URL for what was typed into Address, or "" if it is only words. */
-function toURL(typed: string): string {
-  // Right-to-left programs copy invisible direction marks, and Arabic keyboards have their own digits.
-  const text = typed.replace(/[\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/g, "").trim();
-  const number = text.replace(/[٠-٩۰-۹]/g, (digit: string): string => String(digit.charCodeAt(0) % 16));
-
-  // Patrons cannot open an FAQ's staff page.
-  if (text.startsWith(`${location.origin}/faq`)) return text.slice(location.origin.length).replace(/^\/faqs/, "/faq");
-  if (/^(https?:\/\/|mailto:|tel:)\S|^\/[^/\s]/i.test(text)) return text;
-  if (/^[^\s@/:]+@[^\s@/]+\.\p{L}{2,}$/u.test(text)) return `mailto:${text}`;
-  if (/^\+?(?:[\s().-]*\d){6,}$/.test(number)) return `tel:${number.replace("(0)", "").replace(/[^+\d]/g, "")}`;
-  if (/^([\p{L}\p{N}-]+\.)+\p{L}{2,}(:\d+)?([/?#].*)?$/u.test(text)) return `https://${text}`;
-  return "";
-}
-
-/** Returns the link at the selection, or else the text that is selected in the selection's first line. */
-function findTarget({ value, selectionStart, selectionEnd }: HTMLTextAreaElement): Target {
-  const selected = value.slice(selectionStart, selectionEnd);
-  const from = selectionEnd - selected.trimStart().length;
-  const [lineStart, lineEnd] = lineRange(value, from);
-  const line = value.slice(lineStart, lineEnd);
-  const to = Math.min(from + selected.trim().length, lineEnd);
-
-  for (const match of line.matchAll(links)) {
-    const start = lineStart + match.index;
-    const end = start + match[0].length;
-    if (from >= end || to <= start) continue;
-
-    const isImage = match[1] === "!";
-    if (isImage) return { start: end, end, label: "", url: "" };
-    return { start, end, label: match[2] ?? "", url: match[3]?.slice(2, -1) ?? "" };
-  }
-
-  const start = Math.max(from, lineStart + (blockMarker.exec(line)?.[0].length ?? 0));
-  const end = Math.max(start, to);
-  const label = value.slice(start, end);
-  return { start, end, label, url: /^(https?:\/\/|www\.)\S+$/.test(label) ? label : "" };
-}
-
-/** Returns a label as the dialog shows it, without escapes and emphasis. */
-function plainLabel(label: string): string {
-  return label.replace(/^(\*+)(.+)\1$/, "$2").replace(/\\([!-/:-@[-`{-~])/g, "$1");
-}
 
 export class LinkDialog {
   private readonly dialog: HTMLDialogElement = $("link-dialog");
   private readonly text: HTMLInputElement = $("link-text");
   private readonly address: HTMLInputElement = $("link-address");
   private readonly results: HTMLElement = $("link-faqs");
-  private target: Target = { start: 0, end: 0, label: "", url: "" };
+  private target: LinkTarget | null = null;
   private timer: number = 0;
-  private onCancel: (() => void) | null = null;
 
-  constructor(private readonly answer: HTMLTextAreaElement) {
+  constructor(private readonly form: HTMLFormElement) {
     this.dialog.addEventListener("submit", (e: Event): void => this.insert(e));
     this.dialog.addEventListener("keydown", (e: KeyboardEvent): void => this.moveFocus(e));
-    this.dialog.addEventListener("close", (): void => this.onCancel?.());
+    this.dialog.addEventListener("close", (): void => {
+      if (!this.dialog.open) this.close()?.cancel();
+    });
+    $("link-remove").addEventListener("click", (): void => this.close()?.remove?.());
     $("link-cancel").addEventListener("click", (): void => this.dialog.close());
 
     this.address.addEventListener("input", (): void => {
@@ -90,11 +46,11 @@ export class LinkDialog {
     });
   }
 
-  open(): void {
-    this.target = findTarget(this.answer);
-    this.onCancel = saveSelection(this.answer);
-    this.text.value = plainLabel(this.target.label);
-    this.address.value = this.target.url;
+  open(target: LinkTarget): void {
+    this.target = target;
+    this.text.value = target.text;
+    this.address.value = target.url;
+    $("link-remove").hidden = !target.remove;
     this.address.setCustomValidity("");
     this.show([], "");
 
@@ -106,7 +62,7 @@ export class LinkDialog {
   private insert(e: Event): void {
     e.preventDefault();
 
-    const { start, end, label, url: oldURL } = this.target;
+    const oldURL = this.target?.url ?? "";
     const typed = this.address.value.trim();
     const url = toURL(typed) || (typed === oldURL ? oldURL : "");
     if (!url) {
@@ -115,22 +71,22 @@ export class LinkDialog {
       return;
     }
 
-    const text = this.text.value.trim() || typed;
-    this.onCancel = null;
-    this.dialog.close();
-    this.answer.focus();
+    this.close()?.insert(this.text.value.trim(), url, typed);
+  }
 
-    // An exclamation mark before it would make the link an image.
-    const space = this.answer.value[start - 1] === "!" ? " " : "";
-    const link = markdownLink(text === plainLabel(label) ? label : escapeInline(text), url);
-    replaceRange(this.answer, space + link, start, end);
+  /** Closes the dialog, and returns its target unless that has been dealt with. */
+  private close(): LinkTarget | null {
+    const { target } = this;
+    this.target = null;
+    this.dialog.close();
+    return target;
   }
 
   private async search(): Promise<void> {
     const words = this.address.value;
     if (!words.trim() || toURL(words) || /^https?:/i.test(words)) return this.show([], "");
 
-    const from = this.answer.form?.querySelector<HTMLInputElement>("[name=old]")?.value ?? "";
+    const from = this.form.querySelector<HTMLInputElement>("[name=old]")?.value ?? "";
     const found: { faqs: FAQ[]; more: boolean } | null = await fetch(
       `/faqs/links/find?${new URLSearchParams({ q: words, from })}`,
     )

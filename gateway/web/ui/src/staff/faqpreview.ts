@@ -42,8 +42,8 @@ function reveal(pane: HTMLElement, element: Element): void {
   else if (box.bottom > view.bottom) pane.scrollTop += box.bottom - view.bottom + margin;
 }
 
-/** Keeps the preview up to date. text returns the answer as it will be saved. */
-export function watchPreview(answer: HTMLTextAreaElement, text: () => string): void {
+/** Keeps the preview, and the formatted editor's direction, up to date. text returns the answer as it will be saved. */
+export function watchPreview(answer: HTMLTextAreaElement, text: () => string, editor: HTMLElement): void {
   const pane = $("answer-preview");
   const shown = $("rendered");
   const language = $<HTMLInputElement>("language");
@@ -58,7 +58,7 @@ export function watchPreview(answer: HTMLTextAreaElement, text: () => string): v
     const fresh = (await readPage("/faqs/preview/answer", form))?.getElementById("rendered");
     const failure = $("preview-failure");
     failure.hidden = Boolean(fresh);
-    if (fresh) shown.dir = fresh.dir;
+    if (fresh) for (const element of [shown, editor]) element.dir = fresh.dir;
 
     const changed = fresh ? patch(shown, fresh) : failure;
     if (changed) reveal(pane, changed);

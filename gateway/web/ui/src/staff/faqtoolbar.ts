@@ -6,12 +6,12 @@ import { composing } from "../shared/dom";
 import { bold, italic, type Style } from "../textbox/emphasis";
 import { replaceRange } from "../textbox/textbox";
 import { shortcutKey } from "../textbox/undo";
-import { isInEmptyItem, leaveList, lineBreak, renumber, toggleBlock } from "./faqblocks";
+import { isInEmptyItem, leaveList, lineBreak, renumber, replaceMarker, toggleBlock } from "./faqblocks";
 import { Emphasis } from "./faqemphasis";
 
-const shortcuts: Record<string, string> = { b: "bold", i: "italic", k: "link" };
+export const shortcuts: Record<string, string> = { b: "bold", i: "italic", k: "link" };
 
-function formatButton(name: string): HTMLElement | null {
+export function formatButton(name: string): HTMLElement | null {
   return document.querySelector(`[data-format="${name}"]`);
 }
 
@@ -92,6 +92,9 @@ export function watchToolbar(
   }
 
   watchKeys(field, emphasis, isMarkdown);
+  field.addEventListener("input", (e: Event): void => {
+    if (isMarkdown && (e as InputEvent).data === " ") replaceMarker(field);
+  });
   if (isMarkdown) for (const type of ["keyup", "click"]) field.addEventListener(type, (): void => showStyle(emphasis));
   return emphasis;
 }

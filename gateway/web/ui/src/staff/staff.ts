@@ -8,6 +8,7 @@ import { watchAddresses } from "./addresses";
 import { announceResults } from "./announce";
 import { ignoreDoubleSubmits } from "./doubleclick";
 import { watchDropdowns } from "./dropdown";
+import { openOrphanedDraft } from "./faqdraftname";
 import { watchSections } from "./sections";
 import { watchMappings } from "./mapping";
 import { keepLongText } from "./maxlength";
@@ -34,6 +35,7 @@ watchProblems();
 watchSelection();
 watchSuggestions();
 watchUnsavedForms();
+void openOrphanedDraft();
 
 // Ask for confirmation before an action that can't be undone.
 document.addEventListener("click", (e) => {

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package admin_test
+
+const (
+	threeSteps = "1. One\n2. Two\n3. Three"
+	subSteps   = "1. One\n   - Red\n   - Blue\n2. Two\n3. Three"
+	hoursTable = "| Day | Hours |\n| --- | --- |\n| Mon | Late |\n| Tue | Shut |"
+	hoursHead  = "<table><tr><th>Day</th><th>Hours</th></tr>"
+	monday     = "<tr><td>Mon</td><td>Late</td></tr>"
+	tuesday    = "<tr><td>Tue</td><td>Shut</td></tr>"
+	feesPage   = "# Fees\n\nBooks are free\nFilms are not"
+	formLink   = "See [the old form](/faq/form) today"
+)
+
+// corrections change an answer in ways in which browsers' own editing goes wrong, or differs.
+var corrections = []editorCase{
+	// Cutting and pasting
+	{"move a step up", threeSteps, "{triple:Three}{^x}{click:Two}{^v}", "<ol><li>One</li><li>Three</li><li>Two</li></ol>"},
+	{"move a step to the end", threeSteps, "{triple:One}{^x}{click:Three}{End}{^v}", "<ol><li>Two</li><li>Three</li><li>One</li></ol>"},
+	{"move a step into a new one", threeSteps, "{Shift+End}{^x}{click:Two}{End}\n{^v}", "<ol><li>Two</li><li>One</li><li>Three</li></ol>"},
+	{"move two steps", threeSteps, "{click:Two}{Shift+ArrowDown}{Shift+End}{^x}{click:One}{^v}", "<ol><li>Two</li><li>Three</li><li>One</li></ol>"},
+	{
+		"move a step with its sublist", subSteps, "{Shift+ArrowDown*3}{^x}{click:Three}{^v}",
+		"<ol><li>Two</li><li>One<ul><li>Red</li><li>Blue</li></ul></li><li>Three</li></ol>",
+	},
+	{
+		"move a substep", subSteps, "{triple:Red}{^x}{click:Two}{^v}",
+		"<ol><li>One<ul><li>Blue</li><li>Red</li></ul></li><li>Two</li><li>Three</li></ol>",
+	},
+	{"paste a step back", subSteps, "{triple:One}{^x}{^v}!", "<ol><li>One!<ul><li>Red</li><li>Blue</li></ul></li><li>Two</li><li>Three</li></ol>"},
+	{"move a row up", hoursTable, "{drag:Tue|Shut}{^x}{click:Mon}{^v}", hoursHead + tuesday + monday + "</table>"},
+	{"move a row down", hoursTable, "{drag:Mon|Late}{^x}{click:Shut}{End}{^v}", hoursHead + tuesday + monday + "</table>"},
+	{"move a line", "One\nTwo\nThree", "{triple:Three}{^x}{click:Two}{^v}", "<p>One/Three/Two</p>"},
+	{"move a line down", "One\nTwo\nThree", "{triple:One}{^x}{click:Three}{^v}", "<p>Two/One/Three</p>"},
+	{"move a heading", "Text\n\n" + feesPage, "{triple:Fees}{^x}{^Home}{^v}", "<h2>Fees</h2><p>Text/Books are free/Films are not</p>"},
+	{"move words", "One **bold** two", "{select:bold}{^x}{End} {^v}", "<p>One two <b>bold</b></p>"},
+	{
+		"move a link and a picture", "Last", "{link:Fees|/faq/fees}{image:Map}{^Home}{Shift+ArrowRight*6}{^x}{^End}\n{^v}",
+		"<p>Last/<a /faq/fees>Fees</a>/<img Map></p>",
+	},
+
+	// Replacing and deleting lines
+	{"type over a step", threeSteps, "{triple:Two}New", "<ol><li>One</li><li>New</li><li>Three</li></ol>"},
+	{"type over a heading", feesPage, "{triple:Fees}Costs", "<h2>Costs</h2><p>Books are free/Films are not</p>"},
+	{"type over a cell", hoursTable, "{triple:Mon}Sun", hoursHead + "<tr><td>Sun</td><td>Late</td></tr>" + tuesday + "</table>"},
+	{"delete a heading", feesPage, "{triple:Fees}{Backspace}", "<p>Books are free/Films are not</p>"},
+	{"delete a step", threeSteps, "{triple:Two}{Delete}", "<ol><li>One</li><li>Three</li></ol>"},
+	{"delete a step above its sublist", subSteps, "{triple:One}{Delete}", "<ol><li>Red</li><li>Blue</li><li>Two</li><li>Three</li></ol>"},
+	{"type over everything", feesPage, "{^a}New", "<p>New</p>"},
+	{"delete everything", threeSteps, "{^a}{Delete}New", "<p>New</p>"},
+	{"join a heading and split it again", feesPage, "{click:Books}{Backspace}\n", "<h2>Fees</h2><p>Books are free/Films are not</p>"},
+	{"delete words and characters", "One two 📚 three", "{End}{^Backspace}{Backspace*2}x{Home}{Delete}", "<p>ne two x</p>"},
+	{"type over a row", hoursTable, "{drag:Mon|Late}Sun", hoursHead + "<tr><td>Sun</td><td></td></tr>" + tuesday + "</table>"},
+	{"empty a row", hoursTable, "{drag:Mon|Late}{Delete}Sun", hoursHead + "<tr><td>Sun</td><td></td></tr>" + tuesday + "</table>"},
+	{"keep cells apart", hoursTable, "{click:Late}{Backspace}{End}{Delete}", hoursHead + monday + tuesday + "</table>"},
+	{"remove a row", hoursTable, "{click:Mon}{remove-row}", hoursHead + tuesday + "</table>"},
+
+	// Links
+	{"retype a link", formLink, "{select:the old form}our page", "<p>See <a /faq/form>our page</a> today</p>"},
+	{"retype a link's first word", formLink, "{select:the}an", "<p>See <a /faq/form>an old form</a> today</p>"},
+	{"erase and retype a link's last word", formLink, "{click: today}{Backspace*4}page", "<p>See <a /faq/form>the old page</a> today</p>"},
+	{"type after a link", formLink, "{click: today},", "<p>See <a /faq/form>the old form</a>, today</p>"},
+	{"change a link's target", formLink, "{click:old}{link:|a.example}", "<p>See <a https://a.example>the old form</a> today</p>"},
+	{"correct a bare address", "See https://a.example/old now", "{select:old}new", "<p>See <a https://a.example/new>https://a.example/new</a> now</p>"},
+	{"correct a linked address", "[a.example/old](https://a.example/old)", "{select:old}new{End}s", "<p><a https://a.example/news>a.example/news</a></p>"},
+	{"correct a linked email address", "[a@b.example](mailto:a@b.example)", "{Delete}c", "<p><a mailto:c@b.example>c@b.example</a></p>"},
+
+	// Lists and pictures
+	{"undo a list", "", "- {^z}a\n* b", "<p>- a/* b</p>"},
+	{"add a step above a continued list", "1. One\n\nWait\n\n2. Two", "{End}\nNew", "<ol><li>One</li><li>New</li></ol><p>Wait</p><ol 3><li>Two</li></ol>"},
+	{"indent and outdent", threeSteps, "{click:Two}{indent}{click:Three}{outdent}", "<ol><li>One<ol><li>Two</li></ol></li></ol><p>Three</p>"},
+	{"change a list's kind", threeSteps, "{click:Two}{bullets}", "<ul><li>One</li><li>Two</li><li>Three</li></ul>"},
+	{"add a picture between steps", threeSteps, "{End}\n\n{image:Map}", "<ol><li>One/<img Map></li><li>Two</li><li>Three</li></ol>"},
+	{"describe a picture", "", "{image:Map}Next{describe:Floor [2]}", "<p><img Floor [2]>/Next</p>"},
+
+	// Pasting from other programs
+	{"paste plain text", "ab", "{ArrowRight}{paste:**x**\n# y\n- z}", "<p>a**x**/# y/- zb</p>"},
+	{"paste words", "ab", "{ArrowRight}{html:<p><b>x</b> y</p>}!", "<p>a<b>x</b> y!b</p>"},
+	{"paste blocks", "ab", "{ArrowRight}{html:<h1>H</h1><ul><li>x</ul>}!", "<p>a</p><h2>H</h2><ul><li>x!</li></ul><p>b</p>"},
+	{"paste steps", "1. One\n2. Two", "{End}\n{html:<ol><li>x<li>y</ol>}", "<ol><li>One</li><li>x</li><li>y</li><li>Two</li></ol>"},
+	{
+		"paste a list into a cell", hoursTable, "{select:Late}{html:<ol><li>x<li>y</ol>}",
+		hoursHead + "<tr><td>Mon</td><td>1. x/2. y</td></tr>" + tuesday + "</table>",
+	},
+	{"undo a paste", "a", "{End}{html:<h1>H</h1><p>x</p>}{^z}b", "<p>ab</p>"},
+}
