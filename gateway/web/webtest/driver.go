@@ -4,6 +4,7 @@ package webtest
 
 import (
 	"encoding/json"
+	"image"
 	"slices"
 	"strings"
 	"testing"
@@ -29,7 +30,10 @@ type Driver struct {
 	Press func(keys ...Key) error
 
 	// Click moves the mouse to a point of the viewport, and clicks count times in quick succession.
-	Click func(x, y, count int) error
+	Click func(at image.Point, count int) error
+
+	// Drag moves the mouse between two points with its button held, as when selecting text.
+	Drag func(from, to image.Point) error
 }
 
 // Key is a character, or the name of a key such as "Enter", with its modifiers.
@@ -75,17 +79,28 @@ func (b *Browser) Driver() Driver {
 			}
 			return nil
 		},
-		Click: func(x, y, count int) error {
+		Click: func(at image.Point, count int) error {
 			for n := range int64(count) {
-				for _, kind := range []input.DispatchMouseEventType{"mousePressed", "mouseReleased"} {
-					call(b, input.DispatchMouseEvent, input.DispatchMouseEventParams{
-						Type: kind, X: float64(x), Y: float64(y), Button: "left", ClickCount: n + 1,
-					})
-				}
+				b.mouse("mousePressed", at, n+1)
+				b.mouse("mouseReleased", at, n+1)
 			}
 			return nil
 		},
+		Drag: func(from, to image.Point) error {
+			b.mouse("mousePressed", from, 1)
+			b.mouse("mouseMoved", from.Add(to).Div(2), 0)
+			b.mouse("mouseMoved", to, 0)
+			b.mouse("mouseReleased", to, 1)
+			return nil
+		},
 	}
+}
+
+func (b *Browser) mouse(kind input.DispatchMouseEventType, at image.Point, clicks int64) {
+	b.t.Helper()
+	call(b, input.DispatchMouseEvent, input.DispatchMouseEventParams{
+		Type: kind, X: float64(at.X), Y: float64(at.Y), Button: "left", ClickCount: clicks,
+	})
 }
 
 func (b *Browser) press(key Key) {
@@ -128,7 +143,8 @@ func (b *FirefoxTab) driver() Driver {
 			return text, err
 		},
 		Press: func(keys ...Key) error { return perform(keyActions(keys)) },
-		Click: func(x, y, count int) error { return perform(clickActions(x, y, count)) },
+		Click: func(at image.Point, count int) error { return perform(clickActions(at, count)) },
+		Drag:  func(from, to image.Point) error { return perform(dragActions(from, to)) },
 	}
 }
 
@@ -166,7 +182,8 @@ func (b *WebKit) driver() Driver {
 			return text, err
 		},
 		Press: press,
-		Click: func(x, y, count int) error { return perform(clickActions(x, y, count)) },
+		Click: func(at image.Point, count int) error { return perform(clickActions(at, count)) },
+		Drag:  func(from, to image.Point) error { return perform(dragActions(from, to)) },
 	}
 }
 
@@ -179,7 +196,7 @@ func insertTextScript(text string) string {
 func keyActions(keys []Key) object {
 	const shift, control = "\ue008", "\ue009"
 
-	var actions []object
+	actions := []object{}
 	for _, key := range keys {
 		var held []string
 		if key.Control {
@@ -204,14 +221,27 @@ func keyActions(keys []Key) object {
 	return object{"type": "key", "id": "keyboard", "actions": actions}
 }
 
-// clickActions returns a WebDriver input source that clicks at a point. It comes from elsewhere, so that
-// its clicks are not counted with earlier ones.
-func clickActions(x, y, count int) object {
-	actions := []object{{"type": "pointerMove", "x": 0, "y": 0, "duration": 0}, {"type": "pointerMove", "x": x, "y": y, "duration": 0}}
-	for range count {
-		actions = append(actions, object{"type": "pointerDown", "button": 0}, object{"type": "pointerUp", "button": 0})
-	}
-	return object{"type": "pointer", "id": "mouse", "actions": actions}
+var (
+	pointerDown = object{"type": "pointerDown", "button": 0}
+	pointerUp   = object{"type": "pointerUp", "button": 0}
+)
+
+func pointerMove(to image.Point) object {
+	return object{"type": "pointerMove", "x": to.X, "y": to.Y, "duration": 0}
+}
+
+// mouseActions returns a WebDriver input source. The mouse comes from elsewhere, so that its clicks are
+// not counted with earlier ones.
+func mouseActions(start image.Point, actions ...object) object {
+	return object{"type": "pointer", "id": "mouse", "actions": append([]object{pointerMove(image.Point{}), pointerMove(start)}, actions...)}
+}
+
+func clickActions(at image.Point, count int) object {
+	return mouseActions(at, slices.Repeat([]object{pointerDown, pointerUp}, count)...)
+}
+
+func dragActions(from, to image.Point) object {
+	return mouseActions(from, pointerDown, pointerMove(from.Add(to).Div(2)), pointerMove(to), pointerUp)
 }
 
 // Keys returns the keys that type a text, in which "\n" is Enter and "\t" is Tab.
