@@ -125,7 +125,7 @@ var unaudited = map[string][]desk.Command{
 		&desk.SetPushDevice{}, &desk.RemovePushDevice{},
 	},
 	"it changes what everybody may read anyway": {
-		&desk.SetFAQ{}, &desk.VoteFAQ{}, &desk.CountFAQViews{}, &desk.CountFAQMiss{}, &desk.ProposeWording{}, &desk.AddWording{},
+		&desk.SetFAQ{}, &desk.FeatureFAQ{}, &desk.VoteFAQ{}, &desk.CountFAQViews{}, &desk.CountFAQMiss{}, &desk.ProposeWording{}, &desk.AddWording{},
 		&desk.StartFAQScan{}, &desk.ReportFAQScan{},
 		&desk.DismissWording{}, &desk.RestoreWording{}, &desk.ImportFAQ{}, &desk.SetSynonyms{}, &desk.SetCanned{}, &desk.DeleteCanned{},
 		&desk.UseCanned{}, &desk.SetTicketPolicy{}, &desk.SetWidget{},
@@ -290,6 +290,11 @@ func auditSteps(now desk.Time) []auditStep {
 		{byNode, &desk.AddAuditCounts{Counts: []desk.AuditCount{{What: desk.AuditSearched, Account: "ana", Count: 1}}}, "ana searched"},
 		{byAdmin, &desk.SetFAQ{FAQ: faq}, ""},
 		{byAdmin, &desk.DeleteFAQ{Slug: faq.Slug}, changed("FAQ fees")},
+		{byAdmin, &desk.RestoreFAQ{ID: 1, Slug: faq.Slug}, changed("unpublished FAQ")},
+		{byAdmin, &desk.SetFAQ{FAQ: desk.FAQ{Slug: faq.Slug, Question: "Fees?", Answer: "Yes.", State: faq.State}}, ""},
+		{byAdmin, &desk.DeleteFAQHistory{Slug: faq.Slug}, changed("history for FAQ fees")},
+		{byAdmin, &desk.DeleteFAQ{Slug: faq.Slug}, ""},
+		{byAdmin, &desk.PurgeFAQ{ID: 2}, changed("copy kept for a deleted FAQ")},
 		{byAdmin, &desk.ImportFAQ{Import: "0", FAQ: faq}, ""},
 		{byAdmin, &desk.UndoFAQImport{Import: "0"}, changed("FAQ fees")},
 

@@ -140,6 +140,8 @@ func commandList() []commandGroup {
 		{level16, varies, []Command{&RenameTag{}, &SeparateTag{}}},
 
 		{level16, varies, []Command{&ClearChat{}}},
+
+		{level16, varies, []Command{&DeleteFAQHistory{}, &RestoreFAQ{}, &PurgeFAQ{}, &FeatureFAQ{}}},
 	}
 }
 

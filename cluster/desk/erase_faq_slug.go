@@ -48,6 +48,7 @@ func (r *eraser) renameDraft(faq *FAQ) {
 		faq.Slug = "draft-" + strconv.Itoa(n)
 	}
 	remove(r.state, &FAQ{Slug: old})
+	r.moveFAQVersions(faqHistory{slug: old}, faqHistory{slug: faq.Slug})
 
 	for _, w := range find[Wording](r.state, Range{}) {
 		if w.Slug != old && w.To != old {

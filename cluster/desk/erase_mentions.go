@@ -122,6 +122,10 @@ func searches(level uint64) []tableSearch {
 		all = append(all, slugSearches()...)
 	}
 
+	if featureFAQHistory.enabledAt(level) {
+		all = append(all, faqHistorySearches()...)
+	}
+
 	return all
 }
 

@@ -50,15 +50,17 @@ type FAQ struct {
 	Copied []CopiedPicture `since:"7"`
 
 	DraftReason DraftReason `since:"8"` // set by Apply; see Withdrawn
+
+	Featured bool `since:"16"` // it comes first on the help centre's home page; set only by FeatureFAQ
 }
 
 func faqKey(slug string) key { return key("").word(slug) }
 func (f *FAQ) table() Table  { return "faq" }
 func (f *FAQ) key() key      { return faqKey(f.Slug) }
 
-// SetFAQ creates or updates an FAQ, keeping its votes, views and creation time. With New, an
-// existing slug is refused. If FAQ.Updated is set, it must match the stored version; otherwise the
-// error is a Conflict that names the last editor.
+// SetFAQ creates or updates an FAQ, keeping its votes, views, creation time and Featured. With New,
+// an existing slug is refused. If FAQ.Updated is set, it must match the stored version; otherwise the
+// error is a Conflict that names the last editor. Replaced text becomes an FAQVersion.
 type SetFAQ struct {
 	FAQ FAQ
 	New bool
@@ -126,12 +128,14 @@ func (x *SetFAQ) save(s *state, reason DraftReason) (Reply, error) {
 		s.vacateSlug(faq.Slug)
 	}
 
+	s.keepFAQVersion(old, &faq)
 	s.scheduleFAQReview(old, &faq)
 	faq.keepOrigin(old)
 	faq.DraftReason = s.draftReason(old, faq.State, reason)
 	faq.Up = old.Up
 	faq.Down = old.Down
 	faq.Views = old.Views
+	faq.Featured = old.Featured
 	faq.Made = old.Made
 	faq.Updated = s.now
 	faq.By = s.staffActor()
@@ -147,29 +151,41 @@ func (s *state) faqChanged(slug string) Reply {
 	return reply
 }
 
-// DeleteFAQ removes an FAQ.
+// DeleteFAQ removes an FAQ and frees its slug. It leaves a DeletedFAQ; see Reader.KeepsFAQText.
 type DeleteFAQ struct{ Slug string }
 
 func (x *DeleteFAQ) apply(s *state) (Reply, error) {
-	if err := s.authorizeFAQs(); err != nil {
+	faq, err := s.editableFAQ(x.Slug)
+	if err != nil {
 		return Reply{}, err
 	}
 
-	faq := s.visibleFAQ(x.Slug)
-	if faq == nil {
-		return Reply{}, refuseField(NotFound, FieldSlug)
-	}
-	if err := s.authorizeFAQs(faq.Library); err != nil {
-		return Reply{}, err
-	}
-
+	s.keepDeletedFAQ(faq)
 	s.removeFAQ(faq)
 	removeAll[Wording](s, Range{Prefix: string(faqKey(faq.Slug))})
 	return s.faqChanged(faq.Slug), nil
 }
 
+// editableFAQ returns an FAQ if the actor may edit it.
+func (s *state) editableFAQ(slug string) (*FAQ, error) {
+	if err := s.authorizeFAQs(); err != nil {
+		return nil, err
+	}
+
+	faq := s.visibleFAQ(slug)
+	if faq == nil {
+		return nil, refuseField(NotFound, FieldSlug)
+	}
+	if err := s.authorizeFAQs(faq.Library); err != nil {
+		return nil, err
+	}
+	return faq, nil
+}
+
+// removeFAQ removes an FAQ and its versions, and keeps no copy.
 func (s *state) removeFAQ(faq *FAQ) {
 	remove(s, faq)
+	removeAll[FAQVersion](s, faqHistory{slug: faq.Slug}.versions())
 	s.updatePictureExpiry(faq.Answer, "")
 	if s.has(featureAuditDetails) {
 		s.auditChange(faq.auditName())

@@ -96,6 +96,7 @@ func (x *UndoFAQImport) apply(s *state) (Reply, error) {
 			was.Up = faq.Up
 			was.Down = faq.Down
 			was.Views = faq.Views
+			was.Featured = faq.Featured
 			was.Owner = faq.Owner
 			was.ReviewDue = faq.ReviewDue
 			was.Reminded = faq.Reminded

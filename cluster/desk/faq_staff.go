@@ -55,6 +55,7 @@ func (s *state) vacateSlug(slug string) {
 	remove(s, faq)
 	removeAll[Wording](s, Range{Prefix: string(faqKey(slug))})
 	put(s, &renamed)
+	s.moveFAQVersions(faqHistory{slug: slug}, faqHistory{slug: renamed.Slug})
 }
 
 // StaffFAQs lists the staff-only FAQs that the actor may read.
@@ -89,8 +90,12 @@ func (s *state) updatePictureAccess(before, after string) {
 	}
 }
 
-// MayViewPicture reports whether an image is public, or is in an FAQ that the reader may read.
+// MayViewPicture reports whether an image is public, or is in an FAQ or an old version that
+// the reader may read.
 func (r Reader) MayViewPicture(f *File) bool {
 	uses := func(q *FAQ) bool { return slices.Contains(Pictures(q.Answer), f.ID) }
-	return r.isPublic(f) || slices.ContainsFunc(r.StaffFAQs(), uses) || slices.ContainsFunc(r.FAQs(), uses)
+	if r.isPublic(f) || slices.ContainsFunc(r.StaffFAQs(), uses) || slices.ContainsFunc(r.FAQs(), uses) {
+		return true
+	}
+	return r.versionUsesPicture(f.ID)
 }

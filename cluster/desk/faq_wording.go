@@ -277,8 +277,11 @@ func (x *AddWording) apply(s *state) (Reply, error) {
 	return reply, nil
 }
 
+// unwrittenAnswer is the answer of a draft that was started from a suggestion.
+const unwrittenAnswer = "To be written."
+
 func (x *AddWording) startDraft(s *state, w *Wording) (Reply, error) {
-	draft := FAQ{Slug: w.Target(), Question: x.Text, Answer: "To be written.", State: FAQDraft, Library: x.Library}
+	draft := FAQ{Slug: w.Target(), Question: x.Text, Answer: unwrittenAnswer, State: FAQDraft, Library: x.Library}
 	return (&SetFAQ{FAQ: draft, New: true}).apply(s)
 }
 

@@ -926,4 +926,10 @@ const (
 
 	// featureAskPlaces adds ClosingField.Ask.
 	featureAskPlaces feature = level16
+
+	// featureFAQHistory keeps the text that a save or an import replaces, and deleted FAQs.
+	featureFAQHistory feature = level16
+
+	// featureFeaturedFAQs adds FeatureFAQ.
+	featureFeaturedFAQs feature = level16
 )

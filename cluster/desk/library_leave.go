@@ -117,6 +117,7 @@ func (s *state) moveLibraryData(from, to string) {
 		}
 	}
 
+	s.moveOldFAQText(from, to)
 	s.movePatrons(get[PatronList](s, patronListKey(from)), to)
 }
 

@@ -332,6 +332,7 @@ func (c *erasureCounter) addMentions() {
 	countMentions(c, func(d *AccountData) (uint64, record) { return 0, d })
 
 	c.addFAQs(level)
+	c.addFAQHistory(level)
 	if featureEraseAlone.enabledAt(level) {
 		c.addSharedEntries(level)
 	} else {

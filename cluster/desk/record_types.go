@@ -297,6 +297,22 @@ var recordTypes = []recordType{
 		holds: "FAQs", until: "they are removed", why: whyWork,
 	},
 	{
+		zero:    &FAQVersion{},
+		indexes: []Index{byExpiry},
+		expire:  expireBy(byExpiry, func(_ *state, v *FAQVersion) Time { return v.expires() }),
+		holds:   "the last ten questions and answers that were replaced in each FAQ",
+		until:   "90 days have passed, or a lead deletes the history",
+		why:     "a lead can undo an edit",
+	},
+	{
+		zero:    &DeletedFAQ{},
+		indexes: []Index{byExpiry},
+		expire:  expireWith(byExpiry, func(_ *state, d *DeletedFAQ) Time { return d.expires() }, (*state).removeDeletedFAQ),
+		holds:   "deleted FAQs, without their alternative phrasings",
+		until:   "90 days have passed, or a lead restores them or deletes them for good",
+		why:     "a lead can undo a deletion",
+	},
+	{
 		zero:    &FAQMiss{},
 		indexes: []Index{byTime},
 		expire:  ifEnabled(featureFAQMissRetention, (*state).expireMisses),

@@ -55,6 +55,8 @@ type meta struct {
 	AlwaysMaskedNames bool `since:"8"` // see Reader.AlwaysMaskedNames
 
 	ReadMarkersSince uint64 `since:"9"` // see Reader.ReadMarkersSince
+
+	DeletedFAQ uint64 `since:"16"` // last DeletedFAQ.ID
 }
 
 const metaTable Table = "meta"

@@ -26,6 +26,7 @@ func (s *simulation) faq() desk.FAQ {
 		OldID:     rarely(s, s.id()),
 		OldURL:    rarely(s, "https://old.example/faq/"+slug),
 		Library:   s.libraryID(),
+		Featured:  rarely(s, true),
 	}
 }
 
@@ -46,7 +47,13 @@ func (s *simulation) faqGenerators() []generator {
 		{3, byLead, func() desk.Command {
 			return &desk.SetFAQ{FAQ: s.faq(), New: s.flip(), Proposal: maybe(s, optional[desk.FAQProposal](s, nil).Number)}
 		}},
-		{1, byLead, func() desk.Command { return &desk.DeleteFAQ{Slug: s.id()} }},
+		{2, byLead, func() desk.Command { return &desk.DeleteFAQ{Slug: s.id()} }},
+		{1, byLead, func() desk.Command { return &desk.DeleteFAQHistory{Slug: pickAny[desk.FAQVersion](s).Slug} }},
+		{2, byLead, func() desk.Command {
+			return &desk.RestoreFAQ{ID: pickAny[desk.DeletedFAQ](s).ID, Slug: s.id(), DropOrigin: s.flip()}
+		}},
+		{1, byLead, func() desk.Command { return &desk.PurgeFAQ{ID: pickAny[desk.DeletedFAQ](s).ID} }},
+		{1, byLead, func() desk.Command { return &desk.FeatureFAQ{Slug: pickAny[desk.FAQ](s).Slug, Featured: s.flip()} }},
 		{1, byPatron, func() desk.Command { return &desk.VoteFAQ{Slug: s.id(), Up: s.flip()} }},
 		{1, byNode, func() desk.Command { return &desk.CountFAQViews{Slug: s.id(), Views: s.upTo(5)} }},
 		{2, byNode, func() desk.Command {

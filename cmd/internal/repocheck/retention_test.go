@@ -22,6 +22,7 @@ const (
 // privacy page.
 var otherPersonalData = []desk.Table{
 	"account-data", "audit", "change-notice", "duty", "erased-mail", "faq-proposal", "faq-wording", "held",
+	"faq-deleted", "faq-version",
 	"identity", "import", "message", "namesake", "patron-list", "presence", "pushbrowser", "pushdevice",
 	"recorded-question", "room-message", "rota", "session", "sign-in-report", "signature", "sms-opt-out",
 	"staff", "staffaddress", "stanza", "web-browser",

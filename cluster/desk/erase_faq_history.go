@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+import (
+	"slices"
+	"strings"
+
+	"refdesk/cluster/desk/internal/mask"
+)
+
+// Erasure deletes old FAQ text instead of redacting it, because a copy with gaps is not worth restoring.
+
+// faqHistorySearches returns the searches for old FAQ text. They must follow scrubDraftFAQ, which
+// gives drafts neutral slugs, and they visit every record, because a slug hides a name from the filter.
+func faqHistorySearches() []tableSearch {
+	return []tableSearch{
+		searchEach(100, true, func(r *eraser, d *DeletedFAQ) {
+			if r.person.inOldFAQ(d.FAQ, r.meta.Level) {
+				r.erasure.Tally.Mentions += d.countRecords(r.tx)
+				r.removeDeletedFAQ(d)
+			}
+		}),
+		searchEach(100, true, func(r *eraser, v *FAQVersion) {
+			if r.person.inFAQVersion(r.tx, v, r.meta.Level) {
+				r.erasure.Tally.Mentions++
+				remove(r.state, v)
+			}
+		}),
+	}
+}
+
+// addFAQHistory counts what faqHistorySearches would delete.
+func (c *erasureCounter) addFAQHistory(level uint64) {
+	erased := map[uint64]bool{}
+	for d := range each[DeletedFAQ](c.src, Range{}) {
+		if c.person.inOldFAQ(d.FAQ, level) {
+			erased[d.ID] = true
+			c.tally.Mentions += d.countRecords(c.src)
+		}
+	}
+
+	for v := range each[FAQVersion](c.src, Range{}) {
+		if !erased[v.Deleted] && c.person.inFAQVersion(c.src, v, level) {
+			c.tally.Mentions++
+		}
+	}
+}
+
+// countRecords counts a deleted FAQ and its versions.
+func (d *DeletedFAQ) countRecords(src Source) uint64 {
+	return 1 + uint64(len(scan[FAQVersion](src, d.history().versions())))
+}
+
+// inFAQVersion reports whether a version mentions the person. A draft's slug does not count, because
+// the erasure replaces it.
+func (p Person) inFAQVersion(src Source, v *FAQVersion, level uint64) bool {
+	old := FAQ{Question: v.Question, Answer: v.Answer}
+	if current := load[FAQ](src, faqKey(v.Slug)); current != nil && current.State != FAQDraft {
+		old.Slug = v.Slug
+	}
+	return p.inOldFAQ(old, level)
+}
+
+// inOldFAQ reports whether any text or URL of an FAQ mentions the person.
+func (p Person) inOldFAQ(faq FAQ, level uint64) bool {
+	if len(p.Words()) == 0 {
+		return false
+	}
+
+	urls := []string{faq.OldID, faq.OldURL}
+	for _, picture := range faq.Copied {
+		urls = append(urls, picture.URL)
+	}
+
+	unescaped := strings.ReplaceAll(faq.Answer, `\`, "") // Markdown may have ada\_l@example.org
+	texts := slices.Concat([]string{faq.Question, faq.Answer, unescaped}, faq.Topics, faq.Also, urls)
+
+	inText := func(text string) bool { return p.redactFrom(&text, level) }
+	inURL := func(url string) bool { return p.inSlug(mask.Slug(url)) }
+	return slices.ContainsFunc(texts, inText) || slices.ContainsFunc(urls, inURL) || p.inFAQSlug(&faq, level)
+}

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+// FeatureFAQ sets FAQ.Featured without counting as an edit.
+type FeatureFAQ struct {
+	Slug     string
+	Featured bool
+}
+
+func (x *FeatureFAQ) apply(s *state) (Reply, error) {
+	faq, err := s.editableFAQ(x.Slug)
+	if err != nil {
+		return Reply{}, err
+	}
+
+	faq.Featured = x.Featured
+	put(s, faq)
+	return s.faqChanged(faq.Slug), nil
+}
+
+// HasFeaturedFAQs reports whether the feature level allows FeatureFAQ.
+func (r Reader) HasFeaturedFAQs() bool { return featureFeaturedFAQs.enabledAt(FeatureLevel(r.src)) }
