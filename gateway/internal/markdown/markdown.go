@@ -70,6 +70,7 @@ func newMarkdown(blocks, inlines []util.PrioritizedValue) goldmark.Markdown {
 				util.Prioritized(bracketedWords{}, 499), // before lineBreaks
 				util.Prioritized(mediaLinks{}, 499),     // before lineBreaks
 				util.Prioritized(missingSchemes{}, 501), // after imageLinks
+				util.Prioritized(watchLinks{}, 502),     // after missingSchemes
 			),
 		)),
 		goldmark.WithRendererOptions(htmlrenderer.WithHardWraps()),

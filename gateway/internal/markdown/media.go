@@ -4,8 +4,10 @@ package markdown
 
 import (
 	"bytes"
+	"cmp"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/parser"
@@ -24,32 +26,33 @@ var (
 // Transform implements parser.ASTTransformer.
 func (mediaLinks) Transform(doc *ast.Document, reader text.Reader, _ parser.Context) {
 	for _, tag := range nodesOf[*ast.RawHTML](doc) {
-		target := mediaURL(tag.Segments.Value(reader.Source()))
+		target, title := mediaSource(tag.Segments.Value(reader.Source()))
 		if target == "" || tag.Parent().Kind() == ast.KindLink {
 			continue
 		}
 
-		link := ast.NewLink()
-		link.Destination = []byte(target)
-		link.AppendChild(link, ast.NewString(link.Destination))
-		tag.Parent().ReplaceChild(tag.Parent(), tag, link)
+		tag.Parent().ReplaceChild(tag.Parent(), tag, newLink(target, cmp.Or(title, target)))
 	}
 }
 
-// mediaURL returns the absolute URL that a visible tag embeds, or "".
-func mediaURL(raw []byte) string {
+// mediaSource returns the absolute URL that a visible tag embeds, or "", and the tag's title.
+func mediaSource(raw []byte) (target, title string) {
 	z := html.NewTokenizer(bytes.NewReader(raw))
 	z.Next()
 	tag := z.Token()
 
 	i := slices.IndexFunc(tag.Attr, func(a html.Attribute) bool { return a.Key == "src" && webURL.MatchString(a.Val) })
 	if i < 0 || !slices.Contains(mediaElements, tag.Data) || hidesContent(tag) {
-		return ""
+		return "", ""
 	}
 
-	target := tag.Attr[i].Val
+	target = tag.Attr[i].Val
 	if target[0] == '/' {
-		return "https:" + target
+		target = "https:" + target
 	}
-	return target
+
+	if i := slices.IndexFunc(tag.Attr, func(a html.Attribute) bool { return a.Key == "title" }); i >= 0 {
+		title = strings.Join(strings.Fields(tag.Attr[i].Val), " ")
+	}
+	return target, title
 }
