@@ -53,6 +53,9 @@ func hostTable(cfg Config) (map[string]hostKind, error) {
 // kindOf returns the kind of host, or "" if it is not configured.
 func (s *Server) kindOf(host string) hostKind { return s.env.Load().hosts[hostName(host)] }
 
+// IsPatronHost reports whether the server serves patrons under a host name, which may have a port.
+func (s *Server) IsPatronHost(host string) bool { return s.kindOf(host) == patronHost }
+
 // isMisdirectedSignInLink reports whether a staff sign-in link has arrived under a loopback name of
 // the patron host. By default, nginx and Apache replace the Host header with the backend's address.
 func (s *Server) isMisdirectedSignInLink(r *http.Request) bool {

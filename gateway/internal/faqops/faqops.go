@@ -11,8 +11,6 @@ package faqops
 import (
 	"context"
 	"errors"
-	"slices"
-	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/internal/markdown"
@@ -25,7 +23,7 @@ var (
 	// ErrWithdrawn refuses to let an import publish an FAQ that staff have turned into a draft.
 	ErrWithdrawn = errors.New("staff withdrew the FAQ")
 
-	// ErrNoSuchTopic means that an FAQ does not have the topic to remove.
+	// ErrNoSuchTopic means that an FAQ does not have the topic to remove or rename.
 	ErrNoSuchTopic = errors.New("the FAQ does not have the topic")
 )
 
@@ -84,21 +82,9 @@ func checkUnopened(stored *desk.FAQ, state desk.FAQState) error {
 	return nil
 }
 
-// AddTopic adds a topic, unless the FAQ already has it.
-func (o Ops) AddTopic(ctx context.Context, stored *desk.FAQ, topic string) error {
-	if slices.ContainsFunc(stored.Topics, func(other string) bool { return strings.EqualFold(other, topic) }) {
-		return nil
-	}
-	return o.Save(ctx, stored, Patch{Topics: new(append(slices.Clone(stored.Topics), topic))})
-}
-
-// RemoveTopic removes a topic, whatever its case.
-func (o Ops) RemoveTopic(ctx context.Context, stored *desk.FAQ, topic string) error {
-	kept := slices.DeleteFunc(slices.Clone(stored.Topics), func(other string) bool { return strings.EqualFold(other, topic) })
-	if len(kept) == len(stored.Topics) {
-		return ErrNoSuchTopic
-	}
-	return o.Save(ctx, stored, Patch{Topics: &kept})
+// Feature sets whether an FAQ comes first on the help centre's home page, without counting as an edit.
+func (o Ops) Feature(ctx context.Context, slug string, featured bool) error {
+	return o.commit(ctx, &desk.FeatureFAQ{Slug: slug, Featured: featured})
 }
 
 // SetReview sets an FAQ's owner and review date without counting as an edit.
@@ -106,7 +92,7 @@ func (o Ops) SetReview(ctx context.Context, slug, owner string, due desk.Time) e
 	return o.commit(ctx, &desk.SetFAQReview{Slug: slug, Owner: owner, Due: due})
 }
 
-// Delete removes an FAQ.
+// Delete removes an FAQ. See desk.Reader.KeepsFAQText for whether it can be restored.
 func (o Ops) Delete(ctx context.Context, slug string) error {
 	return o.commit(ctx, &desk.DeleteFAQ{Slug: slug})
 }

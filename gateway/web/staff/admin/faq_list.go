@@ -128,12 +128,13 @@ type faqTabs struct {
 	Suggestions faqLink // omitted without a URL
 	Lead        bool
 	Redirects   bool // some FAQs were imported with an old ID or URL
+	History     bool // see desk.Reader.HasFAQHistory
 	HelpCentre  string
 }
 
 // newFAQTabs returns the tabs, counting those of all that f finds. f["show"] names the current tab.
 func (p *Pages) newFAQTabs(rd desk.Reader, who *session.Identity, all []*desk.FAQ, f faqFilter) faqTabs {
-	tabs := faqTabs{Lead: who.Lead(), HelpCentre: p.patronURL("/faq")}
+	tabs := faqTabs{Lead: who.Lead(), History: rd.HasFAQHistory(), HelpCentre: p.patronURL("/faq")}
 	if own, _ := rd.LibrariesOf(who.Account); len(own) > 0 && len(own[0].Departments) > 0 {
 		tabs.HelpCentre += "?department=" + own[0].Departments[0]
 	}
@@ -181,6 +182,8 @@ type faqList struct {
 	Workflow bool // see desk.Reader.HasFAQWorkflow
 	Owners   []form.Choice
 	Topics   []string
+	Topic    topicScope // of the topic filter
+	Featured bool       // see desk.Reader.HasFeaturedFAQs
 }
 
 // faqMenu is a filter or the sort order.
@@ -210,6 +213,8 @@ func (p *Pages) readFAQList(rd desk.Reader, r *http.Request, who *session.Identi
 	suggestions := rd.SuggestionsFor(all)
 	if who.Lead() {
 		list.Owners = faqOwners(rd, who, nearbyStaff(rd, who), "")
+		list.Topic = readTopicScope(rd, all, f)
+		list.Featured = rd.HasFeaturedFAQs()
 	}
 
 	var rows []faqRow

@@ -52,6 +52,7 @@ type faqData struct {
 	Public    string        // public URL; "" unless it is published
 	Libraries []form.Choice // libraries that the FAQ can be assigned to
 	Whose     string        // name of the FAQ's library; "" without libraries
+	History   faqHistory
 	phrasingsData
 }
 
@@ -187,6 +188,7 @@ func (p *Pages) showFAQ(
 		data.Author = session.StaffName(rd, q.By)
 		if data.MayWrite {
 			data.phrasingsData = p.readPhrasings(rd, r, q)
+			data.History = readFAQHistory(rd, q)
 		}
 		return nil
 	})
@@ -355,7 +357,8 @@ func (p *Pages) putFAQ(w http.ResponseWriter, r *http.Request, who *session.Iden
 	if old != nil {
 		storedTopics = old.Topics
 	}
-	return p.doneWithWarnings(w, r, "/faqs/"+f.Slug, text, oneLineListWarning("topic", storedTopics, *patch.Topics))
+	kept, brokenLinks := p.faqSaveNotes(r, who, old)
+	return p.doneWithWarnings(w, r, "/faqs/"+f.Slug, text+kept, oneLineListWarning("topic", storedTopics, *patch.Topics), brokenLinks)
 }
 
 // faqOps returns the FAQ operations of the user, with the form's idempotency key.
@@ -385,10 +388,4 @@ func faqFormError(e *desk.Error) form.Mistake {
 	}
 
 	return form.Wrong(cmp.Or(messages[e.Field], wording.RefusalSentence(e)), e.Field)
-}
-
-// DeleteFAQ handles POST /faqs/{slug}/delete.
-func (p *Pages) DeleteFAQ(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	err := p.faqOps(r, who).Delete(r.Context(), r.PathValue("slug"))
-	return p.finishDelete(w, r, "/faqs", "The FAQ was deleted.", err)
 }

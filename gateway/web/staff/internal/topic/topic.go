@@ -43,6 +43,8 @@ var templates = map[string][]string{
 	"admin/leads#library-details":          {"details"},
 	"admin/leads#rota":                     {"rota"},
 	"admin/help-centre#manage-faqs":        {"faqs", "faq"},
+	"admin/help-centre#undo-a-change":      {"faq_deleted"},
+	"admin/help-centre#find-broken-links":  {"faq_links"},
 	"admin/help-centre#propose-an-faq":     {"faq_proposal"},
 	"admin/help-centre#improve-the-search": {"suggestions", "synonyms"},
 	"admin/audit-log":                      {"audit"},

@@ -12,6 +12,7 @@ import { watchKeys } from "./faqformatted/keys";
 import type { State } from "./faqformatted/model";
 import { insertPicture, pictureSpan } from "./faqformatted/pictures";
 import { holdSelection, watchFormattedToolbar } from "./faqformatted/toolbar";
+import { watchHistory } from "./faqhistory";
 import { addImage, type ImageTarget, markdownImageTarget } from "./faqimage";
 import { LinkDialog } from "./faqlink";
 import { markdownLinkTarget } from "./faqmarkdownlink";
@@ -34,6 +35,7 @@ $("answer-markdown").addEventListener("click", (): void => emphasis.finish());
 const answer = new Answer(box, editor);
 watchPreview(box, (): string => emphasis.text, editor.root);
 watchSaving(form, answer, new Draft(form, answer));
+watchHistory();
 
 function formattedImageTarget(): ImageTarget {
   const resume = holdSelection(editor);

@@ -46,6 +46,15 @@ function requireValue(e: MouseEvent): void {
   addEventListener("click", release, { capture: true, once: true });
 }
 
+/** Makes Enter in a field click the button that its data-enter names, instead of the form's first. */
+function clickOnEnter(e: KeyboardEvent): void {
+  const id = e.target instanceof HTMLInputElement && e.target.dataset.enter;
+  if (!id || e.key !== "Enter" || e.isComposing) return;
+
+  e.preventDefault();
+  document.getElementById(id)?.click();
+}
+
 /** Sets up Select all, ranges with Shift, and the arrow keys. */
 export function watchSelection(): void {
   let last: HTMLInputElement | undefined;
@@ -69,6 +78,7 @@ export function watchSelection(): void {
     boxes[boxes.indexOf(e.target) + (e.key === "ArrowDown" ? 1 : -1)]?.focus();
   });
 
+  document.addEventListener("keydown", clickOnEnter);
   document.addEventListener("click", requireValue);
   document.addEventListener("change", (e: Event): void => update(e.target));
   document.addEventListener("reset", (): void => void setTimeout(() => update(null)));

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package faqops
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"refdesk/cluster/desk"
+)
+
+// HasTopic reports whether an FAQ has a topic, whatever its case.
+func HasTopic(faq *desk.FAQ, topic string) bool {
+	return slices.ContainsFunc(faq.Topics, isTopic(topic))
+}
+
+func isTopic(topic string) func(string) bool {
+	return func(other string) bool { return strings.EqualFold(other, topic) }
+}
+
+// FindTopic returns a topic as the first of the FAQs that has it spells it, or "" if none has it.
+func FindTopic(faqs []*desk.FAQ, topic string) string {
+	for _, faq := range faqs {
+		if i := slices.IndexFunc(faq.Topics, isTopic(topic)); i >= 0 {
+			return faq.Topics[i]
+		}
+	}
+	return ""
+}
+
+// AddTopic adds a topic, unless the FAQ already has it.
+func (o Ops) AddTopic(ctx context.Context, stored *desk.FAQ, topic string) error {
+	if HasTopic(stored, topic) {
+		return nil
+	}
+	return o.Save(ctx, stored, Patch{Topics: new(append(slices.Clone(stored.Topics), topic))})
+}
+
+// RemoveTopic removes a topic, whatever its case.
+func (o Ops) RemoveTopic(ctx context.Context, stored *desk.FAQ, topic string) error {
+	if !HasTopic(stored, topic) {
+		return ErrNoSuchTopic
+	}
+	return o.Save(ctx, stored, Patch{Topics: new(slices.DeleteFunc(slices.Clone(stored.Topics), isTopic(topic)))})
+}
+
+// RenameTopic replaces a topic in place, because the first one is the FAQ's breadcrumb. If the FAQ
+// has both names, the earlier position remains.
+func (o Ops) RenameTopic(ctx context.Context, stored *desk.FAQ, from, to string) error {
+	if !HasTopic(stored, from) {
+		return ErrNoSuchTopic
+	}
+
+	var topics []string
+	for _, topic := range stored.Topics {
+		switch {
+		case !strings.EqualFold(topic, from) && !strings.EqualFold(topic, to):
+			topics = append(topics, topic)
+		case !slices.Contains(topics, to):
+			topics = append(topics, to)
+		}
+	}
+
+	if slices.Equal(topics, stored.Topics) {
+		return nil
+	}
+	return o.Save(ctx, stored, Patch{Topics: &topics})
+}
