@@ -165,14 +165,38 @@ func (s *Service) fillListing(p *ui.FAQsPage, list []*desk.FAQ, query url.Values
 		p.Help.Home = true
 		p.TopicCount = len(topics)
 		p.Topics = largestTopics(topics)
-		p.Untagged = len(untagged) > 0 && len(list) > maxPopular
-		for _, q := range list[:min(len(list), maxPopular)] {
+		for _, q := range popularFAQs(list) {
 			p.Found = append(p.Found, faqLink(q))
 		}
+		p.Untagged = len(untagged) > 0 && len(list) > len(p.Found)
 	}
 
 	p.Help.Canonical = s.publicURL(p.Help.URL("/faq", canonical...))
 	return nil
+}
+
+// popularFAQs returns all featured FAQs, and as many others as make maxPopular. Both keep their order.
+func popularFAQs(list []*desk.FAQ) []*desk.FAQ {
+	var featured, others []*desk.FAQ
+	for _, q := range list {
+		if q.Featured {
+			featured = append(featured, q)
+		} else {
+			others = append(others, q)
+		}
+	}
+
+	free := max(maxPopular-len(featured), 0)
+	return append(featured, others[:min(len(others), free)]...)
+}
+
+// suggestTopics adds the current topics to the page for an unknown one, which may have been renamed.
+func (s *Service) suggestTopics(r *http.Request, p *ui.FAQsPage, library string) {
+	// If reading fails, the page still explains the dead link.
+	if list, err := s.publishedFAQs(r.Context(), library); err == nil {
+		sortByPopularity(list, p.Locale) // the first FAQ decides a topic's spelling
+		p.Topics, _ = byTopic(list)
+	}
 }
 
 func faqLink(q *desk.FAQ) ui.FAQLink {

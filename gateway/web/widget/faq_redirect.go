@@ -8,6 +8,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/faqfile"
+	"refdesk/gateway/internal/faqops"
 )
 
 // dropTrailingSlash redirects URLs such as /faq/fines/, which is how WordPress writes them.
@@ -35,21 +36,10 @@ func (s *Service) redirectOldFAQ(w http.ResponseWriter, r *http.Request) error {
 
 	name := r.PathValue("slug")
 	notFound := &desk.Error{Code: desk.NotFound, Field: desk.FieldFAQ}
-	var found *desk.FAQ
-	for _, q := range all {
-		if !faqfile.HadName(q, name) {
-			continue
-		}
-		if _, err := departments.forFAQ(q, r.URL.Query().Get("department")); err != nil {
-			continue
-		}
-		if found != nil && found.Library != q.Library {
-			return notFound
-		}
-		if found == nil || q.Made > found.Made {
-			found = q
-		}
-	}
+	found := faqops.FindByOldName(all, name, func(q *desk.FAQ) bool {
+		_, err := departments.forFAQ(q, r.URL.Query().Get("department"))
+		return err == nil
+	})
 	if found == nil {
 		return notFound
 	}

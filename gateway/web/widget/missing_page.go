@@ -57,6 +57,8 @@ func (s *Service) missingPage(w http.ResponseWriter, r *http.Request, problem *w
 		w.Header().Set("Referrer-Policy", "no-referrer")
 	case r.Method == http.MethodGet && r.PathValue("slug") != "":
 		s.suggestForSlug(r, &p, v.library())
+	case r.URL.Path == "/faq" && r.URL.Query().Has("topic"):
+		s.suggestTopics(r, &p, v.library())
 	}
 
 	if r.Method == http.MethodPost && r.PathValue("department") != "" {
