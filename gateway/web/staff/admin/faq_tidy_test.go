@@ -10,6 +10,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web/staff/internal/stafftest"
+	"refdesk/gateway/web/webtest"
 )
 
 const bulkFAQPath = "/faqs/bulk/change"
@@ -153,4 +154,22 @@ func TestBrowserNewTopicOnEnter(t *testing.T) {
 	b.Press(" Money  matters")
 	b.Enter()
 	b.WaitFor(`$("td.topic .tag")?.textContent === "Money matters"`)
+}
+
+func TestBrowserDeletedFAQsAndBrokenLinks(t *testing.T) {
+	axe := webtest.Axe(t)
+	l := stafftest.NewLive(t)
+	saveTestFAQ(l.Library, desk.FAQ{Slug: "fees", Answer: "See [the kiln](/faq/kiln) and [the loom](/faq/loom)."})
+	saveTestFAQ(l.Library, desk.FAQ{Slug: "kiln", State: desk.FAQStaffOnly})
+	saveTestFAQ(l.Library, desk.FAQ{Slug: "loom", State: desk.FAQDraft})
+	l.DoAsAdmin(&desk.DeleteFAQ{Slug: "kiln"})
+
+	b := stafftest.NewScreen(t, l)
+	b.Inject(axe)
+	b.SignIn("lena")
+	for path, text := range map[string]string{"/deleted-faqs": "Delete for good", "/broken-faq-links": "Missing"} {
+		b.Open(path)
+		b.WaitFor(fmt.Sprintf(`$("main").textContent.includes(%q)`, text))
+		b.CheckBothWidths(path[1:])
+	}
 }
