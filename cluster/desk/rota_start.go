@@ -24,7 +24,7 @@ const maxGrace = 24 * time.Hour
 // begun, and for how long.
 type RotaGrace struct {
 	Department string   `departure:"own"`
-	Staff      []string `departure:"skip"`
+	Staff      []string `departure:"release"` // see endGrace
 	Interval
 }
 
