@@ -137,11 +137,10 @@ func commandList() []commandGroup {
 
 		{level10, RunNode, []Command{&RevokeLink{}, &ReplaceLink{}}},
 
-		{level16, varies, []Command{&RenameTag{}, &SeparateTag{}}},
-
-		{level16, varies, []Command{&ClearChat{}}},
-
-		{level16, varies, []Command{&DeleteFAQHistory{}, &RestoreFAQ{}, &PurgeFAQ{}, &FeatureFAQ{}}},
+		{level16, varies, []Command{
+			&ClearChat{}, &RenameTag{}, &SeparateTag{},
+			&DeleteFAQHistory{}, &RestoreFAQ{}, &PurgeFAQ{}, &FeatureFAQ{},
+		}},
 	}
 }
 
