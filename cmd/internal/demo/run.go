@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"slices"
 	"sync"
 	"time"
 
@@ -145,6 +146,12 @@ func (p *plan) open(ctx context.Context, ready func(Desk) error) error {
 		return err
 	}
 
+	if slices.Contains(p.saved.SampleData, summerPart) {
+		if err := keepSamplePeriodAhead(p.newSeeder(ctx)); err != nil {
+			fmt.Fprintf(p.options.Log, "Could not postpone the sample %s: %v.\n", summerPart, err)
+		}
+	}
+
 	if p.options.SampleData {
 		if err := p.addSampleData(ctx); err != nil {
 			return err
@@ -162,6 +169,10 @@ type seeder struct {
 	err  error
 }
 
+func (p *plan) newSeeder(ctx context.Context) *seeder {
+	return &seeder{ctx: ctx, dir: p.members[0].data(), zone: p.zone()}
+}
+
 // seed creates the departments and people that are missing.
 func (p *plan) seed(ctx context.Context) error {
 	questions, err := faqs()
@@ -169,7 +180,7 @@ func (p *plan) seed(ctx context.Context) error {
 		return err
 	}
 
-	s := &seeder{ctx: ctx, dir: p.members[0].data(), zone: p.zone()}
+	s := p.newSeeder(ctx)
 	s.add("cluster CA", "authority set", p.ca)
 	var settings []desk.Setting
 	var replies []desk.Canned

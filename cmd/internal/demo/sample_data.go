@@ -13,20 +13,23 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
+	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/demo/sample"
 	"refdesk/cmd/internal/node/adminapi"
+	"refdesk/cmd/internal/node/health"
 )
 
-// addSampleData adds the parts of the sample data that no earlier start has added.
-//
-// A part is recorded in demo.json before it runs: the desk resumes an interrupted import by itself,
-// so a retry would duplicate it. A part that fails, for example because --set has disabled the SMTP
-// listener, is reported and doesn't stop the demo.
+// samplePart is a part of the sample data. demo.json records its name.
+type samplePart struct {
+	name string
+	add  func(*seeder) error
+}
+
+// addSampleData adds the parts of the sample data that no earlier start has added. While a hold keeps
+// the feature level down, the parts that need the latest level are left for a later start.
 func (p *plan) addSampleData(ctx context.Context) error {
-	for _, part := range []struct {
-		name string
-		add  func(*seeder) error
-	}{
+	err := p.addSampleParts(ctx, []samplePart{
 		{"rota", addSampleRota},
 		{"fields", addSampleFields},
 		{"ticket queue", addSampleQueue},
@@ -42,7 +45,31 @@ func (p *plan) addSampleData(ctx context.Context) error {
 		{"recorded questions", addSampleQuestions},
 		{"closed tickets", func(s *seeder) error { return s.importHistory(desk.ImportedTickets, sample.ClosedTickets) }},
 		{"per-person statistics", enablePerPersonStatistics},
-	} {
+	})
+	if err != nil {
+		return err
+	}
+
+	latest, err := p.awaitLatestLevel(ctx)
+	if err != nil || !latest {
+		return err
+	}
+
+	return p.addSampleParts(ctx, []samplePart{
+		{summerPart, addSamplePeriod},
+		{"notice for staff", addSampleStaffNotice},
+		{"featured FAQ", featureSampleFAQ},
+		{"FAQ history", addSampleFAQHistory},
+	})
+}
+
+// addSampleParts adds those of parts that no earlier start has added.
+//
+// A part is recorded in demo.json before it runs: the desk resumes an interrupted import by itself,
+// so a retry would duplicate it. A part that fails, for example because --set has disabled the SMTP
+// listener, is reported and doesn't stop the demo.
+func (p *plan) addSampleParts(ctx context.Context, parts []samplePart) error {
+	for _, part := range parts {
 		if slices.Contains(p.saved.SampleData, part.name) {
 			continue
 		}
@@ -51,7 +78,7 @@ func (p *plan) addSampleData(ctx context.Context) error {
 			return err
 		}
 
-		err := part.add(&seeder{ctx: ctx, dir: p.members[0].data(), zone: p.zone()})
+		err := part.add(p.newSeeder(ctx))
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
@@ -60,6 +87,25 @@ func (p *plan) addSampleData(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// awaitLatestLevel reports whether the desk reaches this binary's feature level. After an upgrade,
+// the leader raises the level shortly after the nodes are ready, unless one of them is on hold.
+func (p *plan) awaitLatestLevel(ctx context.Context) (bool, error) {
+	waitCtx, cancel := context.WithTimeout(ctx, startTimeout)
+	defer cancel()
+
+	onHold := func(n health.NodeStatus) bool { return n.Hold }
+	for {
+		var status health.Status
+		err := ctl.Call(waitCtx, p.members[0].data(), "status", nil, &status)
+		if err == nil && status.Level >= desk.Level {
+			return true, nil
+		}
+		if slices.ContainsFunc(status.Nodes, onHold) || !lifetime.Sleep(waitCtx, 100*time.Millisecond) {
+			return false, ctx.Err()
+		}
+	}
 }
 
 // addSampleRota adds more staff and gives Reference a rota, unless it already has one.
@@ -123,6 +169,30 @@ func addSampleTexts(d *desk.Department) {
 	d.FormIntro = cmp.Or(d.FormIntro, "Tell us what you’re looking for, and where you have looked so far.")
 	d.ReceiptText = cmp.Or(d.ReceiptText, "A librarian reads every question. Meanwhile, our subject guides may help: https://willowmere.example/guides")
 	d.EmailFooter = cmp.Or(d.EmailFooter, "Front desk: 555-0142\nhttps://willowmere.example")
+}
+
+// addSampleStaffNotice gives Reference a notice for staff for two weeks, unless it already has one.
+func addSampleStaffNotice(s *seeder) error {
+	return s.editDepartment(sample.Department, func(d *desk.Department) bool {
+		if d.StaffNotice != "" {
+			return false
+		}
+
+		year, month, day := time.Now().In(s.zone).Date()
+		d.StaffNotice = "The colour printer on the first floor is out of order. Send patrons to the one by the front desk."
+		d.StaffNoticeUntil = desk.At(time.Date(year, month, day+14, 18, 0, 0, 0, s.zone))
+		return true
+	})
+}
+
+// editDepartment reads a department, and saves it if edit reports a change.
+func (s *seeder) editDepartment(id string, edit func(*desk.Department) bool) error {
+	var d desk.Department
+	s.call("department "+id, "department get", id, &d)
+	if s.err == nil && edit(&d) {
+		s.call("department "+id, "department set", d, nil)
+	}
+	return s.err
 }
 
 // addSampleFields gives Reference locations, the READ scale and an optional pre-chat question.

@@ -4,6 +4,7 @@ package demo
 
 import (
 	_ "embed"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/faqfile"
 	"refdesk/cmd/internal/demo/sample"
+	"refdesk/cmd/internal/node/adminapi"
 )
 
 // sampleFAQText holds the staff-only FAQs and the drafts.
@@ -55,5 +57,47 @@ func (p *plan) addSampleFAQs(s *seeder) error {
 		q.Owner = owners[i%len(owners)]
 		s.call("FAQ "+q.Slug, "sample faq", q, nil)
 	}
+	return s.err
+}
+
+// featureSampleFAQ features an FAQ that has too few views to be among the popular questions.
+func featureSampleFAQ(s *seeder) error {
+	const slug = "are-you-open-on-public-holidays"
+	s.call("FAQ "+slug, "sample feature", slug, nil)
+	return s.err
+}
+
+// revisedRoomAnswer replaces an answer of faqs.md, and shows most of the editor's formatting.
+const revisedRoomAnswer = `Group rooms are free, and you can book one up to two weeks in advance.
+
+1. Go to [Rooms](https://willowmere.example/rooms) on our website and enter your library card number.
+2. Choose a room and a time, for up to two hours.
+3. Click **Book**. We will email you the door code.
+
+## Our rooms
+
+| Rooms | Seats | Equipment |
+| --- | --- | --- |
+| 1 to 3, ground floor | 4 | Whiteboard |
+| 4 to 6, first floor | 10 | Whiteboard, screen and webcam |
+
+If you are more than **15 minutes** late, the room may be given to another group.`
+
+// addSampleFAQHistory has the lead rewrite an answer, so that its FAQ has an earlier version.
+func addSampleFAQHistory(s *seeder) error {
+	const slug = "how-do-i-book-a-group-room"
+
+	all, err := faqs()
+	if err != nil {
+		return err
+	}
+
+	i := slices.IndexFunc(all, func(q desk.FAQ) bool { return q.Slug == slug })
+	if i < 0 {
+		return fmt.Errorf("the demo has no FAQ %s", slug)
+	}
+
+	revision := adminapi.SampleRevisionArgs{Account: "lena", Slug: slug, Old: all[i].Answer, New: revisedRoomAnswer}
+	s.call("FAQ "+slug, "sample revision", revision, nil)
 	return s.err
 }

@@ -94,6 +94,7 @@ func TestDemoSampleData(t *testing.T) {
 	}
 
 	checkSampleSuggestions(t, r)
+	assertLevel16Samples(t, r, allLevel16Samples)
 
 	// Chats and tickets share one sequence of numbers, so anything added again would leave a gap.
 	before := nextTicketNumber(t, r, "before")

@@ -44,6 +44,8 @@ var allowedDuplicates = map[string]string{
 	"cmd/internal/node/configsync/sites.go ChangeSites":          "likewise",
 	"cmd/internal/node/adminapi/faqs.go SetCanned":               "seed data for init and the demo; not reachable from the CLI",
 	"cmd/internal/node/adminapi/staff.go SetWebPassword":         "likewise",
+	"cmd/internal/node/adminapi/sample_faqs.go FeatureFAQ":       "likewise",
+	"cmd/internal/node/adminapi/sample_faqs.go SetFAQ":           "likewise",
 	"cmd/internal/node/adminapi/sample_forward.go ForwardTicket": "likewise",
 	"cmd/internal/node/adminapi/export.go NoteAccess":            "each entry point audits its own reads",
 	"cmd/internal/node/adminapi/patrons.go NoteAccess":           "likewise",
