@@ -53,6 +53,13 @@ func (tour *readmeTour) click(b *browser, label string) {
 	b.clickLabelled("a, button", label)
 }
 
+// save clicks a form's Save button, whose label is also the beginning of "Saved replies".
+func (tour *readmeTour) save(b *browser) {
+	tour.t.Helper()
+	tour.next("Save")
+	b.clickLabelled(".save-bar button", "Save")
+}
+
 // clickLabelled clicks the first visible match of selector whose text begins with label.
 func (b *browser) clickLabelled(selector, label string) {
 	b.t.Helper()
@@ -110,6 +117,7 @@ func TestBrowserREADMETour(t *testing.T) {
 	lead.signIn(r.operator(t, "lena"))
 	tour.readLastMonth(lead)
 	tour.changeColor(lead, r)
+	tour.editAndRestoreFAQ(lead, r)
 
 	if len(tour.labels) > 0 {
 		t.Errorf("the README's tour continues with %q", tour.labels)
@@ -144,8 +152,7 @@ func (tour *readmeTour) changeColor(lead *browser, r *runningDemo) {
 	tour.click(lead, "Widget")
 	tour.next("Colour")
 	lead.wait("the colour is chosen", `[...document.querySelectorAll("label")].find((e) => e.textContent === "Colour").control.value = "#7a1f3d"`)
-	tour.next("Save")
-	lead.clickLabelled(".save-bar button", "Save")
+	tour.save(lead)
 	lead.waitText("Saved.")
 
 	client := newWebClient(tour.t)
@@ -157,6 +164,46 @@ func (tour *readmeTour) changeColor(lead *browser, r *runningDemo) {
 	lead.Do(chromedp.Navigate(r.HTTP))
 	lead.wait("the button has the colour",
 		`getComputedStyle(document.getElementById("refdesk:reference").shadowRoot.querySelector("button")).backgroundColor === "rgb(122, 31, 61)"`)
+}
+
+func (tour *readmeTour) editAndRestoreFAQ(lead *browser, r *runningDemo) {
+	const addition = "Bring your own pens. "
+	client := newWebClient(tour.t)
+	waitForPublicAnswer := func(edited bool) {
+		r.until("the help centre has the saved answer", func() error {
+			page := string(client.get(r.HTTP + "/faq/how-do-i-book-a-group-room"))
+			if strings.Contains(page, strings.TrimSpace(addition)) != edited || !strings.Contains(page, "screen and webcam</td>") {
+				return fmt.Errorf("got %s, want the table of rooms, and the addition: %t", page, edited)
+			}
+			return nil
+		})
+	}
+
+	lead.Do(chromedp.Navigate(r.Staff))
+	tour.click(lead, "FAQs")
+	lead.clickLabelled("main table a", "How do I book a group room?")
+	lead.waitText("History (1)")
+	lead.waitForFAQEditor()
+	lead.typeInto("answer-editor", addition)
+	lead.waitText("Unsaved changes")
+	tour.save(lead)
+	lead.waitText("History (2)")
+	waitForPublicAnswer(true)
+
+	lead.waitForFAQEditor()
+	tour.click(lead, "History")
+	lead.clickLabelled("#history summary", "Replaced")
+	tour.click(lead, "Restore")
+	lead.wait("the editor has the earlier version", `$("restored") && !$("answer-editor").hidden && !$("answer-editor").textContent.includes("own pens")`)
+	tour.save(lead)
+	lead.waitText("History (3)")
+	waitForPublicAnswer(false)
+}
+
+// waitForFAQEditor waits until the page's script shows the answer in the formatted editor.
+func (b *browser) waitForFAQEditor() {
+	b.t.Helper()
+	b.wait("the formatted editor is shown", `document.readyState === "complete" && !$("answer-editor").hidden`)
 }
 
 func waitInOutbox(t *testing.T, r *runningDemo, recipient string) {
