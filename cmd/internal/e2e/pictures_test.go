@@ -99,7 +99,16 @@ func captureLeadPages(t *testing.T, r *runningDemo, dir string) {
 	lead.Do(chromedp.EmulateViewport(1280, 800))
 	lead.signIn(r.operator(t, "lena"))
 
-	lead.capturePage(dir, "rota", r.Staff+"/rota/reference", "Ana")
+	// The calendar scrolls to the current time, which may hide the names of the morning shifts.
+	lead.Do(chromedp.Navigate(r.Staff + "/rota/reference"))
+	lead.wait("the calendar has loaded", `document.readyState === "complete" && document.querySelector("main .now")`)
+	lead.wait("the calendar starts at 8:00", `[...document.querySelectorAll("main *")].some((e) => (e.scrollTop = 320, e.scrollTop === 320))`)
+	lead.picture(dir, "rota")
+
+	lead.Do(chromedp.Navigate(r.Staff + sampleFAQPath))
+	lead.waitForFAQEditor()
+	lead.picture(dir, "faq-editor")
+
 	lead.capturePage(dir, "faqs", r.Staff+"/faqs", "New FAQ")
 	lead.capturePage(dir, "custom-fields", r.Staff+"/departments/reference/fields", "READ")
 	lead.capturePage(dir, "widget", r.Staff+"/widget", "Embed codes")
