@@ -27,6 +27,11 @@ func faqHistorySearches() []tableSearch {
 				remove(r.state, v)
 			}
 		}),
+		searchEach(100, true, func(r *eraser, b *faqBefore) { // not counted, because it duplicates a version
+			if r.person.inOldFAQ(FAQ{Question: b.Was.Question, Answer: b.Was.Answer}, r.meta.Level) {
+				b.forgetText(r.state)
+			}
+		}),
 	}
 }
 
@@ -62,6 +67,9 @@ func (p Person) inFAQVersion(src Source, v *FAQVersion, level uint64) bool {
 	return p.inOldFAQ(old, level)
 }
 
+// withoutEmphasis removes the Markdown markers that can split a name, as in "Ada **Byron**".
+var withoutEmphasis = strings.NewReplacer("*", "", "_", "")
+
 // inOldFAQ reports whether any text or URL of an FAQ mentions the person.
 func (p Person) inOldFAQ(faq FAQ, level uint64) bool {
 	if len(p.Words()) == 0 {
@@ -74,7 +82,8 @@ func (p Person) inOldFAQ(faq FAQ, level uint64) bool {
 	}
 
 	unescaped := strings.ReplaceAll(faq.Answer, `\`, "") // Markdown may have ada\_l@example.org
-	texts := slices.Concat([]string{faq.Question, faq.Answer, unescaped}, faq.Topics, faq.Also, urls)
+	unstyled := withoutEmphasis.Replace(unescaped)
+	texts := slices.Concat([]string{faq.Question, faq.Answer, unescaped, unstyled}, faq.Topics, faq.Also, urls)
 
 	inText := func(text string) bool { return p.redactFrom(&text, level) }
 	inURL := func(url string) bool { return p.inSlug(mask.Slug(url)) }

@@ -23,6 +23,8 @@ func TestErasureDeletesOldFAQText(t *testing.T) {
 		"no mention":           {answers: []string{"A", "B"}, deleted: true, want: []string{"B", "A"}},
 		"version":              {answers: []string{"A", mention, "B"}, want: []string{"A"}},
 		"escaped address":      {answers: []string{`Write to xyzzy\_s@b.example`, "B"}},
+		"bold surname":         {answers: []string{"Ask Xyzzy **Smith**.", "B"}},
+		"italic name":          {answers: []string{"Ask _Xyzzy_ _Smith_.", "B"}},
 		"version when deleted": {answers: []string{"A", mention, "B"}, deleted: true, want: []string{"B", "A"}},
 		"deleted answer":       {answers: []string{"A", mention, mention + " Now."}, deleted: true},
 		"deleted topic":        {faq: desk.FAQ{Topics: []string{"Xyzzy Smith"}}, answers: []string{"A"}, deleted: true},
@@ -91,4 +93,30 @@ func TestErasureDeletesOldFAQText(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestUndoingImportKeepsErasedNameOut(t *testing.T) {
+	s := desktest.NewCurrentStore()
+	must(t, s.Library())
+
+	for slug, answer := range map[string]string{"named": "Ask Xyzzy Smith.", "other": "Ask us."} {
+		faq := desk.FAQ{Slug: slug, Question: "Who helps?", Answer: answer, State: desk.FAQPublished}
+		must(t, s.Admin(&desk.SetFAQ{FAQ: faq}))
+
+		faq.Answer = "Imported."
+		must(t, s.Admin(&desk.ImportFAQ{Import: "1", FAQ: faq}))
+	}
+
+	must(t, s.Admin(&desk.Erase{Person: desk.Person{Name: "Xyzzy Smith"}}))
+	finishErasures(t, s, "ask xyzzy")
+	must(t, s.Admin(&desk.UndoFAQImport{Import: "1"}))
+
+	must(t, s.View(t.Context(), node, func(r desk.Reader) error {
+		for slug, want := range map[string]string{"named": "Imported.", "other": "Ask us."} {
+			if got := must1(r.FAQ(slug)).Answer; got != want {
+				t.Errorf("%s: got answer %q, want %q", slug, got, want)
+			}
+		}
+		return nil
+	}))
 }

@@ -52,10 +52,11 @@ func keepsFAQText(level uint64, faq *FAQ) bool {
 	return featureFAQHistory.enabledAt(level) && !unwritten
 }
 
+func sameFAQText(a, b *FAQ) bool { return a.Question == b.Question && a.Answer == b.Answer }
+
 // keepFAQVersion stores the text of old if faq replaces it. old has no slug if faq is new.
 func (s *state) keepFAQVersion(old, faq *FAQ) {
-	unchanged := old.Question == faq.Question && old.Answer == faq.Answer
-	if old.Slug == "" || unchanged || !keepsFAQText(s.meta.Level, old) {
+	if old.Slug == "" || sameFAQText(old, faq) || !keepsFAQText(s.meta.Level, old) {
 		return
 	}
 
@@ -107,7 +108,8 @@ func (s *state) moveOldFAQText(from, to string) {
 	}
 }
 
-// DeleteFAQHistory removes all old versions of an FAQ, including those from another library.
+// DeleteFAQHistory removes all old versions of an FAQ, including those from another library,
+// and the text that undoing an import would bring back.
 type DeleteFAQHistory struct{ Slug string }
 
 func (x *DeleteFAQHistory) apply(s *state) (Reply, error) {
@@ -117,6 +119,12 @@ func (x *DeleteFAQHistory) apply(s *state) (Reply, error) {
 	}
 	if removeAll[FAQVersion](s, faqHistory{slug: faq.Slug}.versions()) == 0 {
 		return Reply{}, nil
+	}
+
+	for _, b := range find[faqBefore](s, Range{}) {
+		if b.Slug == faq.Slug {
+			b.forgetText(s)
+		}
 	}
 
 	s.auditRemoval("history for " + faq.auditName())

@@ -15,7 +15,7 @@ const undoBatchSize = 200
 type faqBefore struct {
 	Import  string
 	Slug    string
-	Was     FAQ    // zero if the FAQ didn't exist
+	Was     FAQ    // zero if the FAQ didn't exist; see also forgetText
 	Left    Time   // FAQ.Updated after the import
 	By      string `departure:"history"`
 	Expires Time
@@ -24,6 +24,22 @@ type faqBefore struct {
 func (b *faqBefore) table() Table     { return "faq-before" }
 func (b *faqBefore) key() key         { return key("").word(b.Import).word(b.Slug) }
 func (b *faqBefore) entries() []Entry { return expiry(b.Expires) }
+
+// forgetText drops the question and answer that the import replaced, so that undoing it cannot bring
+// them back. The record stays, because it lists the FAQ as part of the import. It does nothing if
+// the FAQ still has that text.
+func (b *faqBefore) forgetText(s *state) {
+	current := get[FAQ](s, faqKey(b.Slug))
+	if b.Was.Slug == "" || (current != nil && sameFAQText(current, &b.Was)) {
+		return
+	}
+
+	b.Was = FAQ{Slug: b.Was.Slug, OldID: b.Was.OldID, OldURL: b.Was.OldURL}
+	put(s, b)
+}
+
+// isForgotten reports whether forgetText has dropped the text. A stored FAQ always has a question.
+func (b *faqBefore) isForgotten() bool { return b.Was.Slug != "" && b.Was.Question == "" }
 
 // ImportFAQ creates or changes an FAQ like SetFAQ, but keeps the number of views given for a new
 // one. It also stores the previous version, so that the whole import can be undone.
@@ -60,7 +76,8 @@ func (x *ImportFAQ) apply(s *state) (Reply, error) {
 }
 
 // UndoFAQImport restores one batch of FAQs to their state before an import. The reply's Value is
-// "more" if others remain. FAQs edited since the import only lose their redirect.
+// "more" if others remain. FAQs edited since the import, and those whose old text was deleted or
+// erased, only lose their redirect.
 type UndoFAQImport struct{ Import string }
 
 func (x *UndoFAQImport) apply(s *state) (Reply, error) {
@@ -84,7 +101,7 @@ func (x *UndoFAQImport) apply(s *state) (Reply, error) {
 		switch {
 		case faq == nil:
 			continue
-		case faq.Updated != b.Left:
+		case faq.Updated != b.Left || b.isForgotten():
 			s.undoOrigin(faq, &b.Was)
 			continue
 		case s.has(featureLibraryScope) && s.authorizeFAQs(faq.Library) != nil: // the actor has left that library
