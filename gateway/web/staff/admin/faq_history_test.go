@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"time"
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
@@ -157,4 +158,24 @@ func TestBrowserRestoreFAQVersion(t *testing.T) {
 
 	b.Run(`$("button.main[name=state]").click()`)
 	b.WaitFor(`$(".flash")?.textContent.startsWith("The FAQ is published.") && $("#question").defaultValue === "Code?"`)
+}
+
+func TestBrowserRestoreFAQVersionOverKeptDraft(t *testing.T) {
+	s := openStoredFAQ(t, desk.FAQPublished)
+	s.Live.AdvanceClock(time.Minute)
+	storeFAQ(s.Live.Library, "Current", desk.FAQPublished)
+
+	const restore = `window.confirm = () => true, $("#history [data-answer]").click()`
+	const restored = `$("#answer-editor").textContent.startsWith("Ask us") && ` + markedUnsaved
+	reopen(s, "/faqs/ask")
+	s.Run(restore)
+	s.WaitFor(restored)
+
+	reopen(s, "/faqs/ask")
+	s.WaitFor(draftRestored + ` && ` + restored)
+	s.Run(restore)
+	s.WaitFor(`$("#restored") && !$("#answer-editor").hidden`)
+
+	s.Click("#draft-discard")
+	s.WaitFor(`$("#answer-editor").textContent === "Current" && !$("#restored")`)
 }

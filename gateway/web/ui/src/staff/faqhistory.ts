@@ -43,6 +43,7 @@ export function watchHistory(): void {
   const note = make("p", "remark", "The earlier version is in the editor. Click Save to keep it.");
   note.id = "restored";
   note.tabIndex = -1;
+  $("draft-discard").addEventListener("click", (): void => note.remove());
 
   for (const button of document.querySelectorAll<HTMLElement>("#history [data-answer]")) {
     button.addEventListener("click", (): void => restore(button.dataset, note));
