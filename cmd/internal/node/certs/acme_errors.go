@@ -62,14 +62,23 @@ func (c *acmeClient) explain(err error, retryAt time.Time) string {
 			return fmt.Sprintf("%s: %s. Check tls.acme.eab_key_id and eab_key_file. %s",
 				start, why, retry)
 		}
-		return fmt.Sprintf("%s because it couldn't reach this desk at %s (%s). Point the DNS record here, and open %s. %s",
-			start, name, why, c.challengePorts(), retry)
+		return fmt.Sprintf("%s because it couldn't reach this desk at %s (%s). %s %s",
+			start, name, why, c.reachAdvice(), retry)
 	}
 
 	if hasName {
 		return fmt.Sprintf("%s because of %s: %s. %s", start, name, why, retry)
 	}
 	return fmt.Sprintf("%s: %s. %s", start, why, retry)
+}
+
+// reachAdvice says how to let the CA's challenges reach the desk.
+func (c *acmeClient) reachAdvice() string {
+	if c.issuer.DisableTLSALPNChallenge { // the desk has no HTTPS listener, so a proxy terminates TLS
+		return "Point the DNS record at the reverse proxy, open port 80, and make the proxy pass on /.well-known/acme-challenge/, " +
+			"as the examples in docs/proxy do."
+	}
+	return "Point the DNS record here, and open " + c.challengePorts() + "."
 }
 
 // challengePorts names the ports on which the CA can validate challenges.
