@@ -51,3 +51,16 @@ func TestAsSentence(t *testing.T) {
 		}
 	}
 }
+
+// A server entered by hand overrides the SRV record, which a desk needs if its domain points at a
+// reverse proxy on another machine.
+func TestClientStepsPreferServerDiscovery(t *testing.T) {
+	s := xmppSettings{Account: "ana", Connect: Connect{Domain: "d.example", Port: 5222}}
+	for _, c := range xmppClients() {
+		for _, step := range c.Steps(s) {
+			if strings.Contains(step, "d.example, port") && !strings.HasPrefix(step, "If it doesn't find the server") {
+				t.Errorf("%s: got %q, want the server only as a fallback", c.ID, step)
+			}
+		}
+	}
+}

@@ -94,9 +94,11 @@ On an iPhone or iPad, chats ring in the background only if your sysadmin has tur
 		{"pidgin", "Pidgin", "Windows, Linux", `Pidgin goes away after five idle minutes. Under Tools → Preferences → Status / Idle, turn off “Change to this status when idle”.
 Pidgin saves conversations on your computer, where redaction can't reach them. Under Tools → Preferences → Logging, turn off “Log all instant messages” and “Log all chats”.
 Accounts → Manage Accounts → Add. Protocol: XMPP. Username: {account}. Domain: {domain}. Enter your client password, and tick “Remember password”, because the desk shows it only once.
-Tab “Advanced”: “Require encryption”, connect server {server}.`},
+Tab “Advanced”: “Require encryption”.
+If it doesn't find the server: on that tab, enter the connect server {server}.`},
 		{"psi", "Psi and Psi+", "Windows, Linux, macOS", `Account Setup → Add. Enter {address} and your client password.
-Tab “Connection”: “Manually specify server host/port”, {server}, encrypt connection: always.`},
+Tab “Connection”: encrypt connection: always.
+If it doesn't find the server: on that tab, “Manually specify server host/port”, then {server}.`},
 		{"profanity", "Profanity", "terminal", `/connect {address}{at server} tls force
 Then: /msg {bot} !help
 Profanity keeps /close and /who for itself; the desk's commands begin with an exclamation mark.`},
@@ -104,7 +106,7 @@ Profanity keeps /close and /who for itself; the desk's commands begin with an ex
 A page of your own needs the WebSocket address of the desk; its host-meta names it.`},
 		{"other", "Another client", "anything that speaks XMPP", `Turn off automatic away, and end-to-end encryption for new contacts.
 Address (JID): {address}.
-Server: {server}, STARTTLS.
+If it doesn't find the server: {server}, STARTTLS.
 {or direct}
 Mechanisms: SCRAM-SHA-256, SCRAM-SHA-1, PLAIN.`},
 	}
