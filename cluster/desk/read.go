@@ -214,16 +214,21 @@ func (r Reader) readable(chat *Chat) bool {
 
 // access is like readable, but also reports whether the actor may read the chat's lines.
 func (r Reader) access(chat *Chat) (ok, lines bool) {
-	r.showCurrentTags(chat.Department, &chat.Tags)
+	var d *Department // access depends on it only for staff
+	if r.who.Kind == StaffKind {
+		d = load[Department](r.src, departmentKey(chat.Department))
+	}
+	r.showCurrentTags(chat.Department, d, &chat.Tags)
+
 	if r.who.Kind == APIKeyKind {
 		return r.who.apiKey.chatAccess(r.src, chat)
 	}
-	if r.who.Kind != StaffKind { // departments matter only for staff
+	if r.who.Kind != StaffKind {
 		ok = CanRead(*r.who, chat.State, objectOf(chat, nil))
 		return ok, ok
 	}
 
-	o := r.ObjectOf(chat, load[Department](r.src, departmentKey(chat.Department)))
+	o := r.ObjectOf(chat, d)
 	if !CanRead(*r.who, chat.State, o) {
 		return false, false
 	}

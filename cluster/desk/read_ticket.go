@@ -66,7 +66,7 @@ func (r Reader) readableTicket(t *Ticket) (*Ticket, error) {
 	}
 
 	t.showHostState(r.src)
-	r.showCurrentTags(t.Department, &t.Tags)
+	r.showCurrentTags(t.Department, nil, &t.Tags)
 	return t, nil
 }
 
@@ -197,9 +197,8 @@ func (r Reader) ticketListing(f TicketFilter) *listing[Ticket, *Ticket] {
 			if !f.MatchesIn(d, t) || !handles(t) {
 				return false
 			}
-			if d.hasFormerTags() {
-				r.showCurrentTags(t.Department, &t.Tags)
-			}
+
+			r.showCurrentTags(t.Department, d, &t.Tags)
 			return true
 		},
 	}

@@ -179,14 +179,17 @@ func (c departmentCache) get(id string) *Department {
 
 // showCurrentTags replaces the stored tags of a chat or ticket with their current names. Nodes get the
 // stored names, so that the search index stays right when a tag is renamed or separated.
-func (r Reader) showCurrentTags(department string, tags *[]string) {
+//
+// d is the record's department if the caller has loaded it, and otherwise nil.
+func (r Reader) showCurrentTags(department string, d *Department, tags *[]string) {
 	if len(*tags) == 0 || r.who.Kind == NodeKind {
 		return
 	}
 
-	if d, _ := r.Department(department); d.hasFormerTags() {
-		*tags = d.CurrentTags(*tags)
+	if d == nil {
+		d, _ = r.Department(department) // nil if it no longer exists
 	}
+	*tags = d.CurrentTags(*tags)
 }
 
 // DepartmentsWithFormerTags lists the departments that have renamed a tag.
