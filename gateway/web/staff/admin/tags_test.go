@@ -65,6 +65,13 @@ func TestRenameMergeAndSeparateTags(t *testing.T) {
 	lena.Get("/figures").AssertContains(t, http.StatusOK, "renewals 2")
 }
 
+func TestTagsPageLinksToMembers(t *testing.T) {
+	const want = "/departments/reference/members"
+	if got := stafftest.NewLibrary(t).As("lena").Get(referenceTags).LinkTo("Members"); got != want {
+		t.Errorf("the Members tab: got %q, want %q", got, want)
+	}
+}
+
 func TestOtherDepartmentsLeadCannotRenameTags(t *testing.T) {
 	lena := stafftest.NewLibrary(t).As("lena")
 	if p := lena.Get("/departments/digital/tags"); p.HasField("new_tag") {
