@@ -46,13 +46,13 @@ func TestStaffFAQsMatchRenderedWords(t *testing.T) {
 	if err := store.Consortium(); err != nil {
 		t.Fatal(err)
 	}
-	q := desk.FAQ{Slug: "safe", Question: "How do I open the safe?", Answer: "**Code:**&#90;anzibar", State: desk.FAQStaffOnly, Library: "north"}
+	q := desk.FAQ{Slug: "safe", Question: "How do I open the safe?", Answer: "**Ask:**&#90;oe", State: desk.FAQStaffOnly, Library: "north"}
 	if err := store.Admin(&desk.SetFAQ{FAQ: q}); err != nil {
 		t.Fatal(err)
 	}
 
 	finder := NewFinder(&Follower{store: store, faqs: NewFAQs(renderFake)})
-	hits, err := finder.StaffFAQs(t.Context(), desk.StaffActor("nils", ""), 0, "code:zanzibar")
+	hits, err := finder.StaffFAQs(t.Context(), desk.StaffActor("nils", ""), 0, "zoe")
 	if err != nil || len(hits) != 1 || !hits[0].Likely {
 		t.Errorf("got %+v, %v; want one likely hit", hits, err)
 	}

@@ -72,11 +72,10 @@ func (f *Finder) staffFAQs(r desk.Reader, number uint64, text string) (hits []de
 	all = slices.DeleteFunc(all, func(q *desk.FAQ) bool { return !q.For(libraries) })
 	words := strings.Fields(strings.ToLower(text))
 	search := f.staffCache.get(all, f.follower.faqs)
-	rendered := search.current.Load().plain
 
 	for _, hit := range search.Answer(text, FAQOptions{Limit: maxFAQs, Libraries: libraries}).Hits {
 		q := all[slices.IndexFunc(all, func(q *desk.FAQ) bool { return q.Slug == hit.Slug })]
-		content := strings.ToLower(searchableText(q) + "\n" + rendered[q.Slug])
+		content := strings.ToLower(searchableText(q))
 		literal := !slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(content, w) })
 		if literal || hit.Score >= faq.Possible {
 			hit.StaffOnly = true
