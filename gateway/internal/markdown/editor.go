@@ -3,6 +3,7 @@
 package markdown
 
 import (
+	"errors"
 	"slices"
 	"strings"
 
@@ -15,6 +16,9 @@ import (
 // MaxEditorHTML is the size in bytes of the largest HTML that callers may pass to FromEditor. It leaves
 // room for the markup of an answer that is mostly table cells.
 const MaxEditorHTML = 256 << 10
+
+// ErrTooLong means that the Markdown for the editor's HTML would be too long to render or store.
+var ErrTooLong = errors.New("markdown: the answer is too long")
 
 // Obstacle is a reason why the formatted editor cannot edit a source.
 type Obstacle string
@@ -42,26 +46,53 @@ func ToEditor(source, files string) (page string, obstacle Obstacle) {
 		return page, WouldAlter
 	}
 
-	if saved, _ := FromEditor(page); !readsAs(saved, blocks) {
+	if saved, _, err := FromEditor(page); err != nil || !readsAs(saved, blocks) {
 		return page, WouldAlter
 	}
 	return page, NoObstacle
 }
 
 // FromEditor converts the editor's HTML, which is untrusted, to Markdown. exact reports whether that
-// renders with the same text, styles, links and structure.
-func FromEditor(page string) (source string, exact bool) {
+// renders with the same text, styles, links and structure. The only error is ErrTooLong.
+func FromEditor(page string) (source string, exact bool, err error) {
 	blocks := readEditorHTML(page)
+	if minSourceSize(blocks, 0) > maxSource { // writing renders each line several times
+		return "", false, ErrTooLong
+	}
+
 	for _, least := range []escaping{asTyped, escapeSigns} { // blocks can affect each other
 		source = writeDocument(blocks, least)
 		if !isRenderable(source) {
-			return source, false
+			return source, false, nil
 		}
 		if readsAs(source, blocks) {
-			return source, true
+			return source, true, nil
 		}
 	}
-	return source, false
+	return source, false, nil
+}
+
+// minSourceSize returns a low estimate of the bytes of Markdown for blocks within depth quotations and
+// list items. That can far exceed the HTML, since each line repeats its indent and its links' targets.
+func minSourceSize(blocks []*block, depth int) (size int) {
+	for _, b := range blocks {
+		size += 2 // a marker or separator
+		for _, l := range b.lines {
+			size += depth + len(l) + 1
+			for i, c := range l {
+				if i == 0 || c.href != l[i-1].href {
+					size += len(c.href)
+				}
+			}
+		}
+
+		inner := depth
+		if b.tag == "blockquote" || b.tag == "li" {
+			inner++
+		}
+		size += minSourceSize(b.children, inner)
+	}
+	return size
 }
 
 func isRenderable(source string) bool {

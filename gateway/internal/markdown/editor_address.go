@@ -70,6 +70,28 @@ func withAddresses(l line) line {
 	return l
 }
 
+// withWatchURLs replaces the bare addresses of video players in a line, as watchLinks would.
+func withWatchURLs(l line) (out line) {
+	if !strings.Contains(l.text(), "/embed") {
+		return l
+	}
+
+	for marked := withAddresses(l); len(l) > 0; {
+		n := marked.run(func(c char) bool { return sameFormat(c, marked[0]) })
+		if page := watchURL(addressTarget(marked[0].address)); page != "" {
+			for _, r := range page {
+				out = append(out, char{r: r, style: l[0].style})
+			}
+		} else {
+			out = append(out, l[:n]...)
+		}
+
+		l = l[n:]
+		marked = marked[n:]
+	}
+	return out
+}
+
 func sameFormat(a, b char) bool {
 	a.r = b.r
 	return a == b

@@ -99,14 +99,14 @@ func TestGeneratedAnswersSurviveTheRoundTrip(t *testing.T) {
 				g := &answerGenerator{Rand: rand.New(rand.NewPCG(seed, 1)), pieces: pieces}
 				page := g.paragraph() + g.blocks(0)
 
-				source, exact := FromEditor(page)
+				source, exact, _ := FromEditor(page)
 				all.WriteString(source + "\n")
 				if got, want := renderedCharacters(source), withoutSpaces(g.text.String()); got != want || !exact {
 					t.Fatalf("seed %d: %s became\n%s\nexact: %t\n got %s\nwant %s", seed, page, source, exact, got, want)
 				}
 
 				reopened, obstacle := ToEditor(source, "")
-				if again, _ := FromEditor(reopened); obstacle != NoObstacle || renderedCharacters(again) != renderedCharacters(source) {
+				if again, _, _ := FromEditor(reopened); obstacle != NoObstacle || renderedCharacters(again) != renderedCharacters(source) {
 					t.Fatalf("seed %d: obstacle %q:\n%s\nwas saved again as\n%s", seed, obstacle, source, again)
 				}
 			}
@@ -124,7 +124,7 @@ func FuzzFromEditor(f *testing.F) {
 	f.Add("<div># a <b>b</b>c</div><ol start=2><li>d<table><td>e|<pre>f</pre>")
 	f.Add(`<a href="www.a.example"><img src="/f/A" alt="]"></a><h2>*<br>_</h2>`)
 	f.Fuzz(func(t *testing.T, page string) {
-		source, exact := FromEditor(page)
+		source, exact, _ := FromEditor(page)
 		text := ""
 		for _, l := range flatten(readEditorHTML(page)) {
 			for _, c := range l {

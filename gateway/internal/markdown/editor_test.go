@@ -3,9 +3,12 @@
 package markdown
 
 import (
+	"errors"
 	"html"
 	"strings"
 	"testing"
+
+	"refdesk/cluster/desk"
 )
 
 // typedLines returns the editor's HTML for plain text.
@@ -45,7 +48,7 @@ func TestTypedTextIsEscapedOnlyWhereNeeded(t *testing.T) {
 		if want == "" {
 			want = typed
 		}
-		if got, exact := FromEditor(typedLines(typed)); got != want || !exact {
+		if got, exact, _ := FromEditor(typedLines(typed)); got != want || !exact {
 			t.Errorf("%q: got %q (exact: %t), want %q", typed, got, exact, want)
 		}
 	}
@@ -60,7 +63,7 @@ func TestTypedAddressesKeepTheirLinks(t *testing.T) {
 		"*a* <www.library.example/_a_>":       "http://www.library.example/_a_",
 		"*a* https://a.example/x_y_?b=*#c":    "https://a.example/x_y_?b=*#c",
 	} {
-		source, _ := FromEditor(typedLines(typed))
+		source, _, _ := FromEditor(typedLines(typed))
 		page := HTML(source, "")
 		if strings.Count(page, "<a ") != 1 || !strings.Contains(page, `href="`+want+`"`) {
 			t.Errorf("%q became %q: got %s, want one link to %s", typed, source, page, want)
@@ -87,9 +90,41 @@ func TestFromEditorWritesFormatting(t *testing.T) {
 		"<table><tr><td>a</td></tr><tr><td><div>b|c</div><div># d</div>":   "| a |\n| --- |\n| b\\|c<br># d |",
 		"<blockquote><div>a</div><div><br></div><div>b</div></blockquote>": "> a\n>\n> b",
 	} {
-		if got, exact := FromEditor(page); got != want || !exact {
+		if got, exact, _ := FromEditor(page); got != want || !exact {
 			t.Errorf("%s: got %q (exact: %t), want %q", page, got, exact, want)
 		}
+	}
+}
+
+func TestTypedPlayerURLBecomesWatchURL(t *testing.T) {
+	const watch = "https://www.youtube.com/watch?v=abc"
+	for page, want := range map[string]string{
+		"See https://www.youtube.com/embed/abc?si=1, or https://a.example/embed/b": "See " + watch + ", or https://a.example/embed/b",
+		"<b>www.youtube.com/embed/abc</b>":                                         "**" + watch + "**",
+		"<code>https://www.youtube.com/embed/abc</code>":                           "`https://www.youtube.com/embed/abc`",
+	} {
+		if got, exact, _ := FromEditor(page); got != want || !exact {
+			t.Errorf("%s: got %q (exact: %t), want %q", page, got, exact, want)
+		}
+	}
+}
+
+func TestFromEditorRefusesOnlyWhatIsTooLong(t *testing.T) {
+	for name, page := range map[string]string{
+		"text":       strings.Repeat("a", maxSource+1),
+		"paragraphs": strings.Repeat("<p>#", maxSource/2),
+		"indents":    strings.Repeat("<blockquote>", 100) + strings.Repeat("a<br>", 1000),
+		"targets":    "<a href=/" + strings.Repeat("a", 1000) + ">" + strings.Repeat("a<br>", 100),
+	} {
+		if _, _, err := FromEditor(page); !errors.Is(err, ErrTooLong) {
+			t.Errorf("%s: got %v, want ErrTooLong", name, err)
+		}
+	}
+
+	const section = "# Fees\n\n1. See [the form](/faq/form)\n   - a\n\n| a | b |\n| --- | --- |\n| c | d |\n\n"
+	longest := strings.Repeat(section, desk.MaxBody/len(section))
+	if _, got := ToEditor(longest, ""); got != NoObstacle {
+		t.Errorf("the longest answer: obstacle = %q, want none", got)
 	}
 }
 

@@ -42,7 +42,11 @@ func (p *Pages) AnswerToMarkdown(w http.ResponseWriter, r *http.Request, _ *sess
 		return errAnswerTooLong()
 	}
 
-	answer, exact := markdown.FromEditor(page)
+	answer, exact, err := markdown.FromEditor(page)
+	if err != nil {
+		return errAnswerTooLong()
+	}
+
 	return session.WriteJSON(w, struct {
 		Answer string `json:"answer"`
 		Exact  bool   `json:"exact"`

@@ -240,4 +240,7 @@ func TestAnswerConversionRoutes(t *testing.T) {
 	for path, field := range map[string]string{"/faqs/editor/markdown": "html", "/faqs/editor/html": "answer"} {
 		submitFAQ(lena, path, field, tooLong).AssertContains(t, http.StatusRequestEntityTooLarge, "too long")
 	}
+
+	p = submitFAQ(lena, "/faqs/editor/markdown", "html", tooLong[:markdown.MaxEditorHTML])
+	p.AssertContains(t, http.StatusRequestEntityTooLarge, "too long")
 }
