@@ -11,6 +11,7 @@ const (
 	tuesday    = "<tr><td>Tue</td><td>Shut</td></tr>"
 	feesPage   = "# Fees\n\nBooks are free\nFilms are not"
 	formLink   = "See [the old form](/faq/form) today"
+	embedCode  = `<iframe src="https://a.example/v" title="Our tour"></iframe>`
 )
 
 // corrections change an answer in ways in which browsers' own editing goes wrong, or differs.
@@ -83,5 +84,12 @@ var corrections = []editorCase{
 		"paste a list into a cell", hoursTable, "{select:Late}{html:<ol><li>x<li>y</ol>}",
 		hoursHead + "<tr><td>Mon</td><td>1. x/2. y</td></tr>" + tuesday + "</table>",
 	},
+	{"paste embed code", "See", "{End} {paste:" + embedCode + "}!", "<p>See <a https://a.example/v>Our tour</a>!</p>"},
+	{
+		"paste wrapped embed code", "", "{paste:<div>\n\n    " + embedCode + "\n</div><script src=/p.js></script>\n}",
+		"<p><a https://a.example/v>Our tour</a></p>",
+	},
+	{"paste embed code without a URL", "", "{paste:<iframe src=v></iframe>}", "<p><iframe src=v></iframe></p>"},
+	{"paste other tags", "", "{paste:<u>x</u>}", "<p><u>x</u></p>"},
 	{"undo a paste", "a", "{End}{html:<h1>H</h1><p>x</p>}{^z}b", "<p>ab</p>"},
 }

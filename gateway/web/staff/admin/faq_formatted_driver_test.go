@@ -213,6 +213,7 @@ func (p editorPage) play(script string) {
 			p.fillDialog("image", "{^a}"+arg)
 		case "paste":
 			p.paste("", arg)
+			p.waitFor(`!$("[data-placeholder]")`)
 		case "html":
 			p.paste(arg, "")
 			p.waitFor(`!$("[data-placeholder]")`)

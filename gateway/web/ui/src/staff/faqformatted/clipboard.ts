@@ -12,7 +12,9 @@ import type { Editor } from "./editor";
 import { copySelection, type Fragment, plainFragment, plainText } from "./fragment";
 import { insertFragment, resolvePlaceholder } from "./insertion";
 import {
+  boxOf,
   compare,
+  isBlank,
   isCollapsed,
   objectChar,
   randomId,
@@ -33,6 +35,13 @@ interface Copy {
 }
 
 const keptCopy = "faq-copy"; // for pasting into another FAQ
+
+/** Returns text on one line if all of it is embed code, which the server renders as a link. Otherwise it returns null. */
+function asEmbedCode(text: string): string | null {
+  const line = text.trim().replace(/\s+/g, " ");
+  const isMarkup = line.startsWith("<") && line.endsWith(">");
+  return isMarkup && /<(iframe|video|audio|embed)[ >]/i.test(line) ? line : null;
+}
 
 function removeSelection(state: State): State {
   return selectsWholeLines(state) ? deleteWholeLines(state) : deleteSelection(withoutFinalBreak(state));
@@ -127,7 +136,10 @@ export class Clipboard {
   }
 
   private insertForeign(state: State, data: DataTransfer): void {
-    const { text: markdown, pictures } = convertPaste(data, "markdown");
+    const { text: converted, pictures } = convertPaste(data, "markdown");
+    const inCodeBlock = boxOf(state.lines[state.from.line], "pre") !== undefined;
+    const embedCode = inCodeBlock ? null : asEmbedCode(data.getData("text/plain"));
+    const markdown = embedCode ?? converted;
     const plain = plainFragment(convertPaste(data, "plain").text ?? data.getData("text/plain"));
     if (pictures > 0) {
       const lost = pictures === 1 ? "A picture was" : `${pictures} pictures were`;
@@ -146,7 +158,8 @@ export class Clipboard {
       const rendered = await renderForEditor(markdown);
       if (!rendered) this.report("Pasted as plain text, because the desk couldn’t format it.");
 
-      const fragment = rendered ? { lines: readLines(rendered.content) } : plain;
+      const lines = rendered ? readLines(rendered.content) : [];
+      const fragment = lines.every(isBlank) ? plain : { lines };
       await this.editor.rewrite((at: State): State => resolvePlaceholder(at, placeholder, fragment));
     };
     this.pending = Promise.all([this.pending, finish()]);
