@@ -3,6 +3,7 @@
 package widget
 
 import (
+	"strings"
 	"testing"
 
 	"refdesk/cluster/desk"
@@ -70,6 +71,26 @@ func TestWebKitCrossSiteChat(t *testing.T) {
 	b.inChat(focusOn("#text"))
 	b.press("thanks\r")
 	b.inChat(`[...document.querySelectorAll(".line.patron .text")].map((e) => e.textContent).join() === "old maps,thanks"`)
+}
+
+// Focusing the question must not scroll the status line of a long form out of sight.
+func TestWebKitStartFormOpensAtTop(t *testing.T) {
+	t.Parallel()
+	b := webKit{webtest.StartWebKit(t), t}
+	b.Resize(webtest.PhoneWidth, webtest.PhoneHeight)
+	site := newWebsite(t, true)
+	site.fields("reference", twoFields)
+	site.changeReference(func(d *desk.Department) { d.Notice = strings.Repeat("We are moving. ", 12) })
+	site.pages["/"] = plainPage + `<script>addEventListener("message", (m) => window[m.data.type] = true)</script>
+		<script src="` + site.crossSiteDesk() + `/widget.js"></script>`
+
+	b.Navigate(site.url)
+	b.pressButton()
+	b.until(`window.ended`)
+	b.inChat(focusOn("#question"))
+	b.press("maps")
+	b.inChat(`$("#question").value === "maps" && $("#pre").scrollHeight > $("#pre").clientHeight`)
+	b.inChat(`$("#pre").scrollTop === 0`)
 }
 
 func TestWebKitCrossSiteForm(t *testing.T) {

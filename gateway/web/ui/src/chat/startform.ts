@@ -61,7 +61,9 @@ export class StartForm {
     });
     const resizes = new ResizeObserver(revealFocusedField);
     for (const id of ["pre", "start-footer", "start-actions"]) resizes.observe($(id));
-    for (const type of ["focus", "input"]) question.addEventListener(type, revealFocusedField); // with the room for its suggestions
+    question.addEventListener("input", revealFocusedField); // with the room for its suggestions
+    // Measuring during focusInFrame's navigation would make WebKit scroll the field to the top afterwards.
+    question.addEventListener("focus", (): void => void requestAnimationFrame(revealFocusedField));
     $("keep-not").addEventListener("change", (): void => this.render());
     $("other-way").addEventListener("click", () => {
       this.prefersMail = !this.prefersMail;
