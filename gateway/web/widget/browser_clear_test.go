@@ -15,8 +15,8 @@ import (
 
 // noteExposure sets window.exposed in the chat's page if the private question is ever on screen.
 const noteExposure = `new MutationObserver(() => {
-	const talk = document.querySelector("#talk");
-	if (talk?.textContent.includes("private question") && talk.checkVisibility({opacityProperty: true})) window.exposed = true;
+	const log = document.querySelector("#log");
+	if (log?.textContent.includes("private question") && log.checkVisibility({opacityProperty: true})) window.exposed = true;
 }).observe(document, {subtree: true, childList: true, attributes: true})`
 
 const chatGone = `!$("#start").hidden && !document.body.textContent.includes("private question") && !sessionStorage.length`

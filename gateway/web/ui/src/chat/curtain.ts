@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Conceals a stored chat while the page asks the desk about it. The patron may have cleared it on
-// another site, and the next person must not see it even briefly.
+// another site, and the next person must not see it even briefly. The status and the message box
+// stay, so that the chat is usable on a slow connection. A draft is concealed until the patron types.
 
 import { $ } from "../shared/dom";
 
@@ -28,6 +29,7 @@ export class Curtain {
       else if (ended() || Date.now() - this.hiddenAt > awayMs) void this.check();
       else void ask();
     });
+    $("text").addEventListener("input", showDraft);
   }
 
   get closed(): boolean {
@@ -39,12 +41,18 @@ export class Curtain {
     const answer = Promise.race([this.ask(), new Promise((resolve) => setTimeout(resolve, maxMs))]);
     this.latest = answer;
     $("app").classList.add("concealed");
+    $("text").classList.add("draft-concealed");
 
     await answer;
     if (this.latest !== answer) return;
 
     this.latest = undefined;
     $("app").classList.remove("concealed");
+    showDraft();
     this.onOpen();
   }
+}
+
+function showDraft(): void {
+  $("text").classList.remove("draft-concealed");
 }
