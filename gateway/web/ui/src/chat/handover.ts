@@ -8,7 +8,7 @@ import type { ChatStorage, SavedChat } from "./savedchat";
 
 const renewMs = 20_000; // a code works for a minute, which leaves the next page time to load
 const offerMs = 8000;
-const clearTries = 10; // about 17 minutes, after which other sites have dropped a chat that no page shows
+const clearTries = 11; // about 17 minutes, after which other sites have dropped a chat that no page shows
 const takeMs = 60_000; // a code works once, so there is no second try
 
 /** What the desk says beside a code. */
