@@ -167,3 +167,12 @@ func TestBrowserWarnsOfUnfinishedTicketForm(t *testing.T) {
 	v.Do("ana", &desk.CloseChat{Chat: mia, Tags: []string{"renewals"}, Force: true})
 	s.WaitFor(`$("#told").textContent.includes("In the basement.") && !` + stafftest.WarnsOnLeave)
 }
+
+func TestBrowserTeamChatKeepsPastedSuperscript(t *testing.T) {
+	s := stafftest.NewScreen(t, stafftest.NewLive(t, lastingSessions))
+	s.SignIn("ana")
+	s.Open(referenceRoom)
+
+	pasteInto(s, "#team-text", "<p>Copies cost $0.25<sup>2</sup></p>", "Copies cost $0.252")
+	assertValue(s, "#team-text", "Copies cost $0.25²")
+}

@@ -7,6 +7,7 @@ import { kept } from "../board/kept";
 import { warnBeforeClosing } from "../board/unsent";
 import { newId } from "../shared/api";
 import { $, make } from "../shared/dom";
+import { setUpPasting } from "../textbox/textbox";
 import { teamChanged, teamDrafts } from "./teamstate";
 
 const timeoutMs = 20_000;
@@ -51,6 +52,7 @@ export class TeamComposer {
     this.url = form.getAttribute("action") ?? "";
     this.box.value ||= teamDrafts()[this.url] ?? "";
 
+    setUpPasting(this.box);
     this.box.addEventListener("input", (): void => this.keep());
     this.box.addEventListener("keydown", (e: KeyboardEvent): void => {
       if (!sendKey(e)) return;

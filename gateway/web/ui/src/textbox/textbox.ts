@@ -30,8 +30,8 @@ function fitBlocks(field: HTMLTextAreaElement, text: string): string {
   return (startsBlock ? gap(before, /\n{0,2}$/) : "") + text + (endsBlock ? gap(after, /^\n{0,2}/) : "");
 }
 
-/** Sets up pasting, growing and undo. syntax tells what pasted HTML is converted to. */
-export function setUpTextBox(field: HTMLTextAreaElement, syntax = (): Syntax => "plain"): UndoHistory {
+/** Converts HTML that is pasted into a field. syntax tells what it is converted to. */
+export function setUpPasting(field: HTMLTextAreaElement, syntax = (): Syntax => "plain"): void {
   field.addEventListener("paste", (e: ClipboardEvent): void => {
     if (!e.clipboardData || e.defaultPrevented) return;
 
@@ -44,6 +44,11 @@ export function setUpTextBox(field: HTMLTextAreaElement, syntax = (): Syntax => 
     e.preventDefault();
     replaceRange(field, target === "markdown" ? fitBlocks(field, text) : text);
   });
+}
+
+/** Sets up pasting, growing and undo. */
+export function setUpTextBox(field: HTMLTextAreaElement, syntax?: () => Syntax): UndoHistory {
+  setUpPasting(field, syntax);
   trackContentHeight(field);
   return new UndoHistory(field);
 }
