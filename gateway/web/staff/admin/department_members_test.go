@@ -88,3 +88,8 @@ func TestLeadSeesOnlyNamesAndRolesOfMembers(t *testing.T) {
 	lena.Post(membersPath, "add", "dora").AssertContains(t, http.StatusForbidden)
 	lena.Get("/departments/digital/members").AssertContains(t, http.StatusForbidden)
 }
+
+// Below a long list, the picker would be out of sight again after each Save.
+func TestAddMemberComesBeforeTheList(t *testing.T) {
+	libraryWithEli(t).As("rosa").Get(membersPath).InOrder(t, "Add member", "Email the new member", "Ana Lima", "Vera Kay")
+}
