@@ -158,3 +158,16 @@ func TestBrowserAddsPeriod(t *testing.T) {
 	s.WaitFor(`document.querySelectorAll(".holidays-period span").length === 10`)
 	s.CheckLayout("holidays")
 }
+
+func TestBrowserKeepsCalendarCompactWithLongPeriodName(t *testing.T) {
+	v := stafftest.NewLive(t)
+	lena := v.As("lena")
+	lena.PostAndFollow(referencePath, mondaysAndFridays()...)
+	lena.PostAndFollow(periodPath, autumnBreak("name", "Autumn break, with fewer staff while the second floor is being refurbished")...)
+
+	s := stafftest.NewScreen(t, v)
+	s.SignIn("lena")
+	s.Open(referencePath + "#section-holidays")
+	s.WaitFor(`$(".holidays-period")?.offsetHeight > 0`)
+	s.WaitFor(`$(".holidays-period").offsetHeight < $(".holidays-calendar").offsetHeight / 4`)
+}
