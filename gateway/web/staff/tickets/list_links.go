@@ -3,6 +3,7 @@
 package tickets
 
 import (
+	"cmp"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -183,11 +184,17 @@ func nextByTime(rd desk.Reader, f desk.TicketFilter, t *desk.Ticket, opened list
 		f.Before = &desk.Ticket{Number: opened.number, Updated: opened.since}
 	}
 
-	// A change may have moved t itself further down.
+	// Past the end of the list, TicketPage returns the last page instead of an empty one. A change may
+	// also have moved t itself further down.
 	for _, next := range rd.TicketPage(f, desk.PageRequest{Limit: 2}).Rows {
-		if next.Number != t.Number {
+		if next.Number != t.Number && listedAfter(next, f.Before) {
 			return next
 		}
 	}
 	return nil
+}
+
+// listedAfter reports whether a follows b in a list that has the newest ticket first.
+func listedAfter(a, b *desk.Ticket) bool {
+	return cmp.Or(cmp.Compare(a.Since(), b.Since()), cmp.Compare(a.Number, b.Number)) < 0
 }

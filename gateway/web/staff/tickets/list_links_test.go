@@ -110,3 +110,26 @@ func TestMoveOutOfReachReturnsToList(t *testing.T) {
 		t.Errorf("got %s, want %s", b.at, list)
 	}
 }
+
+func TestLastTicketHasNoNext(t *testing.T) {
+	for _, list := range []string{"/tickets?state=pending&tag=renewals", "/tickets?state=all"} {
+		t.Run(list, func(t *testing.T) {
+			l := stafftest.NewLibrary(t)
+			answerThree(l)
+			b := &tab{Visitor: l.As("ana")}
+			b.open(list)
+			b.open(b.page.LinkTo("Chart"))
+
+			assertLast := func(when string) {
+				t.Helper()
+				b.page.AssertContains(t, http.StatusOK, "Chart")
+				if strings.Contains(b.page.Body, "Next:") {
+					t.Errorf("%s: got a Next link to %s, want none", when, b.page.LinkTo("Next:"))
+				}
+			}
+			assertLast("before closing")
+			b.submit(t, "state", url.Values{"state": {"closed"}})
+			assertLast("after closing")
+		})
+	}
+}
