@@ -174,6 +174,21 @@ func (b *WebKit) driver() Driver {
 		return nil
 	}
 
+	// WebKitGTK counts presses at one place as a double click even if the mouse has left in between, so
+	// a second gesture there waits until the double-click time of 400 ms has passed.
+	var lastPress image.Point
+	gesture := func(start image.Point, source object) error {
+		if start.Sub(lastPress).In(image.Rect(-10, -10, 10, 10)) {
+			pause := object{"type": "none", "id": "timer", "actions": []object{{"type": "pause", "duration": 500}}}
+			if err := perform(pause); err != nil {
+				return err
+			}
+		}
+
+		lastPress = start
+		return perform(source)
+	}
+
 	return Driver{
 		Navigate: b.Navigate,
 		Until:    b.Until,
@@ -182,8 +197,8 @@ func (b *WebKit) driver() Driver {
 			return text, err
 		},
 		Press: press,
-		Click: func(at image.Point, count int) error { return perform(clickActions(at, count)) },
-		Drag:  func(from, to image.Point) error { return perform(dragActions(from, to)) },
+		Click: func(at image.Point, count int) error { return gesture(at, clickActions(at, count)) },
+		Drag:  func(from, to image.Point) error { return gesture(from, dragActions(from, to)) },
 	}
 }
 
