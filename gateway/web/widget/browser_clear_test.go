@@ -4,13 +4,11 @@ package widget
 
 import (
 	"net/http"
-	"slices"
 	"strconv"
 	"testing"
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
 )
 
 // noteExposure sets window.exposed in the chat's page if the private question is ever on screen.
@@ -148,14 +146,7 @@ func TestBrowserHiddenTabLeavesLateAnswerToEmail(t *testing.T) {
 			c.site.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "On the second floor."})
 			c.awaitForgotten()
 			c.site.until("nothing acknowledged", func(chat *desk.Chat) bool { return chat.Received == 0 }, n)
-
-			testenv.Eventually(t, "the answer is emailed", func() bool {
-				c.site.advance(10 * time.Second)
-				wanted, _ := desk.Get(t.Context(), c.site.store, desk.NodeActor("test"), func(rd desk.Reader) []*desk.TicketEntry {
-					return rd.MailsWanted(10)
-				})
-				return slices.ContainsFunc(wanted, func(e *desk.TicketEntry) bool { return e.Purpose == desk.MailAnswer })
-			})
+			c.awaitEmailedAnswer()
 		})
 	}
 }

@@ -345,6 +345,7 @@ export class ChatView {
       if (e.kind === "closed") this.list.holdLastAnswer();
       if (e.kind === "reopened") this.list.end.release();
       if (e.kind === "closed" && e.ban_mark) banMarks({ [e.ban_mark]: Date.now() + this.model.msUntil(e.until ?? "", e.at) });
+      if (e.kind === "ticket") this.reported.received = 0; // see receivedUpTo
       if (e.kind === "wait" && e.late) this.course.keepsWaiting = false;
     }
     this.render();
@@ -383,8 +384,17 @@ export class ChatView {
     if (this.abort.signal.aborted || !this.connected) return;
 
     this.reported.received = seq;
-    void this.connection.sendHint({ type: "seen", seq, visible: false });
+    void this.connection.sendHint({ type: "seen", seq: this.receivedUpTo(seq), visible: false });
     this.reportSeen(); // of later answers
+  }
+
+  /**
+   * Limits a receipt to the question while a hidden page has shown no answer, so that the desk emails the answer if the patron never
+   * returns. Without any receipt, the desk would assume delivery. Later messages are often a goodbye, and a ticket has its own emails.
+   */
+  private receivedUpTo(seq: number): number {
+    const unseen = document.hidden && !this.attention.readUpTo && !this.model.ticket;
+    return (unseen && this.model.messages[0]?.seq) || seq;
   }
 
   private acked(id: string, seq: number): void {

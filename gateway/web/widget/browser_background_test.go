@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package widget
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/testenv"
+)
+
+// reply has Ana write to the patron, and returns the line's seq.
+func (c publicComputer) reply(chat uint64, text string) uint64 {
+	c.t.Helper()
+	return c.site.as("ana", &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: text}).Seq
+}
+
+// awaitEmailedAnswer advances the desk's clock until it wants to email an answer.
+func (c publicComputer) awaitEmailedAnswer() {
+	c.t.Helper()
+	testenv.Eventually(c.t, "the answer is emailed", func() bool {
+		c.site.advance(10 * time.Second)
+		wanted, _ := desk.Get(c.t.Context(), c.site.store, desk.NodeActor("test"), func(rd desk.Reader) []*desk.TicketEntry {
+			return rd.MailsWanted(10)
+		})
+		return slices.ContainsFunc(wanted, func(e *desk.TicketEntry) bool { return e.Purpose == desk.MailAnswer })
+	})
+}
+
+func TestBrowserFirstAnswerInBackgroundTab(t *testing.T) {
+	t.Parallel()
+	for name, play := range map[string]func(c publicComputer, n, answer uint64){
+		"is emailed if the tab is closed": func(c publicComputer, _, _ uint64) {
+			c.Navigate("about:blank")
+			c.awaitEmailedAnswer()
+		},
+		"is delivered if the patron returns, and so is a later goodbye": func(c publicComputer, n, answer uint64) {
+			c.wake()
+			c.site.until("seen", func(chat *desk.Chat) bool { return chat.Shown == answer }, n)
+
+			c.hide()
+			goodbye := c.reply(n, "Goodbye!")
+			c.site.until("received", func(chat *desk.Chat) bool { return chat.Received == goodbye }, n)
+		},
+		"is delivered if staff continue in a ticket": func(c publicComputer, n, answer uint64) {
+			c.site.as("ana", &desk.OpenTicket{Chat: n, Answer: "Here is the list."})
+			c.site.until("received", func(chat *desk.Chat) bool { return chat.Received >= answer }, n)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			c := newHideableComputer(t)
+			n := c.start("/chat/reference")
+			c.hide()
+
+			answer := c.reply(n, "On the second floor.")
+			c.site.until("only the question is acknowledged", func(chat *desk.Chat) bool { return chat.Received == chat.PatronSeq }, n)
+			play(c, n, answer)
+		})
+	}
+}
