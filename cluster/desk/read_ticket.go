@@ -29,10 +29,18 @@ type TicketFilter struct {
 const maxTickets = 500
 
 func (r Reader) canReadTicket(t *Ticket) bool {
+	ok, _ := r.ticketAccess(t)
+	return ok
+}
+
+// ticketAccess is like canReadTicket, but also returns the ticket's department if the check loaded it.
+func (r Reader) ticketAccess(t *Ticket) (bool, *Department) {
 	if r.who.Kind == APIKeyKind {
-		return r.who.apiKey.readsTicket(r.src, t)
+		return r.who.apiKey.readsTicket(r.src, t), nil
 	}
-	return Can(*r.who, ReadTicket, ticketObject(r.src, t))
+
+	o, d := ticketObjectAndDepartment(r.src, t)
+	return Can(*r.who, ReadTicket, o), d
 }
 
 // cachedTicketAccess returns a function that checks read access to tickets, caching results by department.
@@ -61,12 +69,17 @@ func (r Reader) Ticket(number uint64) (*Ticket, error) {
 
 // readableTicket returns t, or NotFound if it is nil or the actor may not read it.
 func (r Reader) readableTicket(t *Ticket) (*Ticket, error) {
-	if t == nil || !r.canReadTicket(t) {
+	if t == nil {
+		return nil, refuseField(NotFound, FieldTicket)
+	}
+
+	ok, d := r.ticketAccess(t)
+	if !ok {
 		return nil, refuseField(NotFound, FieldTicket)
 	}
 
 	t.showHostState(r.src)
-	r.showCurrentTags(t.Department, nil, &t.Tags)
+	r.showCurrentTags(t.Department, d, &t.Tags)
 	return t, nil
 }
 

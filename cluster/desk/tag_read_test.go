@@ -77,6 +77,26 @@ func TestRenamedTagsAddNoLoadPerRow(t *testing.T) {
 	}
 }
 
+// An export reads a ticket again for each of its entries, so an extra load adds up.
+func TestTagsAddNoLoadToReadingATicket(t *testing.T) {
+	s := newTestStore(t)
+	ticket := s.ingest("p@example.org", "reference")
+
+	var tags []string
+	read := func(r desk.Reader) { tags = must1(r.Ticket(ticket)).Tags }
+	untagged := s.countDepartmentLoads(read)
+
+	s.do(lena, &desk.TagTicket{Ticket: ticket, Tags: []string{"renewals"}})
+	s.do(lena, &desk.RenameTag{Department: "reference", Was: "renewals", Now: "loans"})
+
+	if got := s.countDepartmentLoads(read); got > untagged {
+		t.Errorf("department loads: got %d, want at most %d", got, untagged)
+	}
+	if want := []string{"loans"}; !slices.Equal(tags, want) {
+		t.Errorf("tags: got %q, want %q", tags, want)
+	}
+}
+
 func TestReadingRenamedTagsKeepsStoredNames(t *testing.T) {
 	s := newTestStore(t)
 	if err := s.Connect("ana"); err != nil {

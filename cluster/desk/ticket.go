@@ -284,9 +284,17 @@ func (t *Ticket) setState(to TicketState, now Time) {
 
 // ticketObject returns the Object that Can needs for a ticket.
 func ticketObject(src Source, t *Ticket) Object {
+	o, _ := ticketObjectAndDepartment(src, t)
+	return o
+}
+
+// ticketObjectAndDepartment is like ticketObject, but also returns the department that it loaded: the
+// ticket's, or for a forward its host's. That is nil if it no longer exists.
+func ticketObjectAndDepartment(src Source, t *Ticket) (Object, *Department) {
 	t = hostOf(src, t)
 	o := Object{Owner: t.Assignee}
-	if d := load[Department](src, departmentKey(t.Department)); d != nil {
+	d := load[Department](src, departmentKey(t.Department))
+	if d != nil {
 		o.Departments = d.AnsweringDepartments()
 	}
 	if t.With != "" && borderOf(src, t.Department).Of(t.With) != Stranger {
@@ -298,7 +306,7 @@ func ticketObject(src Source, t *Ticket) Object {
 		o.Contacts = contactsFor(src, t.Department)
 	}
 
-	return o
+	return o, d
 }
 
 // mergeRoot loads a ticket, or the one at the end of its chain of merges, however long that is.
