@@ -123,6 +123,19 @@ func (s *questionSheet) labels() (labels []string) {
 	return labels
 }
 
+// headingRow returns the headings of all columns. A field's label gets a suffix if it repeats one of
+// questionHeadings, because pivot tables and CSV readers identify columns by their headings.
+func headingRow(labels []string) []string {
+	headings := slices.Clone(questionHeadings)
+	for _, label := range labels {
+		if slices.ContainsFunc(questionHeadings, func(heading string) bool { return strings.EqualFold(heading, label) }) {
+			label += " (custom field)"
+		}
+		headings = append(headings, label)
+	}
+	return headings
+}
+
 // records sorts the rows by their cells alone, because the order of arrival would betray the time of day.
 func (s *questionSheet) records() [][]string {
 	labels := s.labels()
@@ -137,7 +150,7 @@ func (s *questionSheet) records() [][]string {
 		return cmp.Or(strings.Compare(a.cells[0], b.cells[0]), cmp.Compare(a.hour, b.hour), slices.Compare(a.cells, b.cells))
 	})
 
-	records := [][]string{slices.Concat(questionHeadings, labels)}
+	records := [][]string{headingRow(labels)}
 	for _, row := range s.rows {
 		records = append(records, row.cells)
 	}

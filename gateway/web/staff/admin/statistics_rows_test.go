@@ -65,3 +65,23 @@ func TestExportAllQuestions(t *testing.T) {
 		hour+`,Reference,Chat,"printing, renewals",no,,,Ana Lima,Student`, hour+",Reference,Phone,printing,yes,,,Ana Lima,")
 	assertRows("vera", "", formRow, chatRow, phoneRow)
 }
+
+func TestExportAllQuestionsHasDistinctHeadings(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	for _, field := range []desk.ClosingField{
+		{Name: "faculty", Label: "Department", Choices: []string{"Law"}},
+		{Name: "floor", Label: "location", Choices: []string{"Cellar"}},
+	} {
+		l.DoAsAdmin(&desk.SetCustomField{Department: "reference", PreChat: true, Field: field})
+	}
+	l.Do("", &desk.AskQuestion{
+		ID: "q", Department: "reference", Question: "Wifi?", Email: "p@patron.example", Answers: []desk.Field{{Name: "faculty", Value: "Law"}},
+	})
+
+	want := "\ufeffDate,Weekday,Hour,Department,Channel,Tags,Answered,Location,Time spent,Staff," +
+		"Department (custom field),location (custom field)\n" +
+		"2026-09-07,Monday,,Reference,Web form,,no,,,,Law,\n"
+	if got := l.As("vera").Get("/figures.csv?table=all-questions").Body; got != want {
+		t.Errorf("got\n%s\nwant\n%s", got, want)
+	}
+}
