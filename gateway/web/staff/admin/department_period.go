@@ -114,7 +114,9 @@ func (p *Pages) SetPeriod(w http.ResponseWriter, r *http.Request, who *session.I
 	if last < rota.Today(*d, p.Config.Now()) && last != stored.Last {
 		week.warnings = append(week.warnings, "It has already ended: check the year.")
 	}
-	return p.doneWithWarnings(w, r, holidaysURL(d), period.Name+" was saved for "+periodDates(period)+".", week.warnings...)
+
+	calendar := "/departments/" + d.ID + "?day=" + isoDate(first) + "#section-holidays" // department.ts scrolls to the day
+	return p.doneWithWarnings(w, r, calendar, period.Name+" was saved for "+periodDates(period)+".", week.warnings...)
 }
 
 // removePeriod removes stored, which has no number if it is gone already.

@@ -171,3 +171,28 @@ func TestBrowserKeepsCalendarCompactWithLongPeriodName(t *testing.T) {
 	s.WaitFor(`$(".holidays-period")?.offsetHeight > 0`)
 	s.WaitFor(`$(".holidays-period").offsetHeight < $(".holidays-calendar").offsetHeight / 4`)
 }
+
+func TestBrowserScrollsCalendarToSavedPeriod(t *testing.T) {
+	v := stafftest.NewLive(t)
+	v.As("lena").PostAndFollow(referencePath, mondaysAndFridays()...)
+	s := stafftest.NewScreen(t, v)
+	s.SignIn("lena")
+	s.Open(periodPath)
+	s.TypeIn("#name", "Summer")
+	s.Run(`$("#first").value = "2027-06-02", $("#last").value = "2027-08-20"`)
+	s.Click("#department-form .main")
+
+	// The period's first week lies just below the calendar's headings, and the page has not scrolled.
+	s.WaitFor(`$(".holidays-period")?.offsetHeight > 0`)
+	s.WaitFor(`Math.abs($(".holidays-period").getBoundingClientRect().top - $(".holidays-calendar th").getBoundingClientRect().bottom) < 3`)
+	s.WaitFor(`scrollY === 0`)
+}
+
+func TestBrowserShowsHowHolidaysWereRead(t *testing.T) {
+	v := stafftest.NewLive(t)
+	v.As("lena").PostAndFollow(referencePath, mondaysAndFridays("special", "Jul 5 Staff day")...)
+	s := stafftest.NewScreen(t, v)
+	s.SignIn("lena")
+	s.Open(referencePath + "#section-holidays")
+	s.WaitFor(`$("[data-section=holidays]").innerText.includes("5 Jul, every year: closed")`)
+}

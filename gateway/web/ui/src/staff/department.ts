@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// The pages of a department and its periods: copying opening hours, and confirming a shorter retention period.
+// The pages of a department and its periods: copying opening hours, scrolling the calendar of hours,
+// and confirming a shorter retention period.
 
 import { $ } from "../shared/dom";
 
@@ -28,6 +29,14 @@ function copyMonday(): void {
   form.dispatchEvent(new Event("input"));
 }
 
+/** Scrolls the calendar of hours, but not the page, to the week of a day given as YYYY-MM-DD. */
+function scrollCalendarTo(day: string): void {
+  const calendar: HTMLElement | null = form.querySelector(".holidays-calendar");
+  const weeks: HTMLElement[] = [...form.querySelectorAll<HTMLElement>("[data-sunday]")];
+  const week: HTMLElement | undefined = weeks.find((row) => (row.dataset.sunday ?? "") >= day);
+  if (calendar && week && weeks[0]) calendar.scrollTop = week.offsetTop - weeks[0].offsetTop;
+}
+
 /** Makes the Save button ask for confirmation while the retention period is shorter than the stored one. */
 function guardRetention(): void {
   const field: HTMLInputElement = $<HTMLInputElement>("retention");
@@ -45,3 +54,6 @@ function guardRetention(): void {
 // Enter in a field clicks Save too.
 if (document.getElementById("retention")) form.addEventListener("click", guardRetention);
 document.getElementById("copy-hours")?.addEventListener("click", copyMonday);
+
+const requestedDay: string | null = new URLSearchParams(location.search).get("day");
+if (requestedDay) scrollCalendarTo(requestedDay);
