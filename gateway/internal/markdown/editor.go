@@ -27,7 +27,7 @@ type Obstacle string
 const (
 	NoObstacle Obstacle = ""
 	HasHTML    Obstacle = "html"       // tags or comments, which the editor would drop
-	WouldAlter Obstacle = "formatting" // the round trip changes what readers see
+	WouldAlter Obstacle = "formatting" // the round trip changes what readers see, or loses a picture
 )
 
 // harmlessHTML removes the HTML that the editor can replace: line breaks, and the comment with which
@@ -42,7 +42,7 @@ func ToEditor(source, files string) (page string, obstacle Obstacle) {
 	switch {
 	case faqfile.IsHTML(harmlessHTML.Replace(source)):
 		return page, HasHTML
-	case len(page) > MaxEditorHTML || !isRenderable(source):
+	case len(page) > MaxEditorHTML || !isRenderable(source) || hasRemotePicture(source):
 		return page, WouldAlter
 	}
 
@@ -50,6 +50,16 @@ func ToEditor(source, files string) (page string, obstacle Obstacle) {
 		return page, WouldAlter
 	}
 	return page, NoObstacle
+}
+
+// hasRemotePicture reports whether a source has a picture on another site. It renders as a link, and an
+// import can no longer copy it once the editor has saved it as one.
+func hasRemotePicture(source string) (found bool) {
+	faqfile.ReplaceRemotePictures(source, func(string) string {
+		found = true
+		return ""
+	})
+	return found
 }
 
 // FromEditor converts the editor's HTML, which is untrusted, to Markdown. exact reports whether that

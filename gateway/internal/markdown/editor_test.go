@@ -150,6 +150,7 @@ func TestToEditorNamesObstacles(t *testing.T) {
 		"a <!-- ask Kim -->":                     HasHTML,
 		`<iframe src="https://a.example/video">`: HasHTML,
 		"1. a\n2.\n3. b":                         WouldAlter,
+		"![Map](https://a.example/map.png)":      WouldAlter,
 		"See<https://a.example/b.>c":             WouldAlter,
 		strings.Repeat(">", 100) + " a":          WouldAlter,
 	} {
