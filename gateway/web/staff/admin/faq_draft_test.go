@@ -98,6 +98,13 @@ func TestBrowserUntouchedAnswerKeepsItsSource(t *testing.T) {
 	s.TypeIn("#question", "Empty?")
 	s.Click(".faqeditor-save .main")
 	s.WaitFor(`$("#answer-note").textContent === "Please enter an answer." && document.activeElement.id === "answer-editor"`)
+	s.Press("a")
+	s.WaitFor(`$("#answer-note").textContent === ""`)
+
+	// Only the formatted editor needs to say that it does not read Markdown.
+	s.WaitFor(`$("#answer-hint").checkVisibility()`)
+	s.Click("#answer-markdown")
+	s.WaitFor(`$("#answer").checkVisibility() && !$("#answer-hint").checkVisibility()`)
 }
 
 func TestBrowserAnswerCanBeReplaced(t *testing.T) {

@@ -45,6 +45,7 @@ func TestBrowserFormattedEditor(t *testing.T) {
 
 			t.Run("focus and toolbar", func(t *testing.T) { checkFocusAndToolbar(page.in(t)) })
 			t.Run("slow paste", func(t *testing.T) { checkSlowPaste(page.in(t)) })
+			t.Run("pasted picture", func(t *testing.T) { checkPastedPicture(page.in(t)) })
 			t.Run("drop", func(t *testing.T) { checkDrop(page.in(t)) })
 			t.Run("random edits", func(t *testing.T) { checkRandomEdits(page.in(t)) })
 		})
@@ -99,6 +100,12 @@ func checkSlowPaste(p editorPage) {
 			p.t.Errorf("after %s: got %s, want %s", outcome, got, want)
 		}
 	}
+}
+
+func checkPastedPicture(p editorPage) {
+	p.start("")
+	p.play(`{html:<p>Map<img src="map.png"></p>}`)
+	p.waitFor(`$("#answer-note").textContent === "A picture was left out of the paste. Use Image to add what is missing."`)
 }
 
 // WebDriver cannot drag within a page, so this sends the events.

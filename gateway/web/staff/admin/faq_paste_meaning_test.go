@@ -118,6 +118,17 @@ func TestBrowserPastedFAQKeepsLayout(t *testing.T) {
 		{"empty item", "<ol><li>a<li><img src=x><li>b</ol>", "", `<ol><li>a</li></ol><ol start="3"><li>b</li></ol>`},
 		{"years", "<p>2005. a</p><p>2020. b</p>", "2005. a\n\n2020. b", `<ol start="2005"><li>a</li></ol><ol start="2020"><li>b</li></ol>`},
 		{"numbers within a paragraph", "<p>a<br>6. b<br>9. c</p>", "", "<p>a<br>6. b<br>9. c</p>"},
+		{"gap in plain text", "", "1. a\n2. b\n6. c\n7. d", `<ol><li>a</li><li>b</li></ol><ol start="6"><li>c</li><li>d</li></ol>`},
+		{"Markdown that repeats a number", "", "1. a\n1. b\n1. c", "<ol><li>a</li><li>b</li><li>c</li></ol>"},
+		{"repeated number in HTML", "<p>1. a</p><p>1. b</p>", "", "<ol><li>a</li></ol><ol><li>b</li></ol>"},
+		{
+			"videos", `<div>a<iframe src="https://a.example/v" title="Our *tour*"></iframe>b</div><video><source src="https://a.example/w.mp4"></video>`, "a b",
+			`<p>a<br><a href="https://a.example/v">Our *tour*</a><br>b<br><a href="https://a.example/w.mp4">https://a.example/w.mp4</a></p>`,
+		},
+		{
+			"invisible frames", `<p><b>a</b><iframe src="https://a.example/t" width=1></iframe><iframe src="https://a.example/t" hidden></iframe>` +
+				`<iframe src="about:blank"></iframe></p>`, "a", "<p><strong>a</strong></p>",
+		},
 		{"letters", "<ol type=a><li>a<li value=5>b</ol>", "", "<p>a. a<br>e. b</p>"},
 	} {
 		if got := pastedAnswer(s, tc.html, tc.plain); got != tc.want {

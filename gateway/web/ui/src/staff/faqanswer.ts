@@ -38,7 +38,7 @@ export class Answer extends EventTarget {
     private readonly editor: Editor,
   ) {
     super();
-    this.clipboard = new Clipboard(editor, (message: string): void => setText(this.note, message));
+    this.clipboard = new Clipboard(editor, this.note);
 
     const template = $<HTMLTemplateElement>("answer-formatted");
     this.open(box.defaultValue, { content: template.content, obstacle: template.dataset.obstacle ?? "" });
@@ -116,6 +116,7 @@ export class Answer extends EventTarget {
 
   private showMode(formatted: boolean, note: string = ""): void {
     this.editor.root.hidden = !formatted;
+    $("answer-hint").hidden = !formatted;
     $("answer-source").hidden = formatted;
     this.box.required = !formatted; // a hidden required field would block the form without a message
     this.button.setAttribute("aria-pressed", String(!formatted));

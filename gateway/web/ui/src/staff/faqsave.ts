@@ -11,8 +11,11 @@ import type { Draft } from "./faqdraft";
 /** With these, the desk sends the form back and says what is wrong. */
 const refusals = [409, 422];
 
+const answerMissing = "Please enter an answer.";
+
 export function watchSaving(form: HTMLFormElement, answer: Answer, draft: Draft): void {
   const failure = $("save-failure");
+  const note = $("answer-note");
   const key = form.querySelector("[name=key]") as HTMLInputElement;
   let lastAttempt = "";
 
@@ -80,11 +83,15 @@ export function watchSaving(form: HTMLFormElement, answer: Answer, draft: Draft)
     if (form.inert) return;
 
     if (answer.isEmpty) {
-      setText($("answer-note"), "Please enter an answer.");
+      setText(note, answerMissing);
       answer.focus();
     } else {
       void submit((e.submitter as HTMLButtonElement | null)?.value ?? "");
     }
+  });
+
+  answer.addEventListener("change", (): void => {
+    if (note.textContent === answerMissing) setText(note, "");
   });
 
   addEventListener("pageshow", (e: PageTransitionEvent): void => {

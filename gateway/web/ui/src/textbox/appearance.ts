@@ -81,9 +81,9 @@ export function isVisible(element: Element | null): boolean {
   return element === null || (!isHidden(element) && isVisible(element.parentElement));
 }
 
-/** Reports whether an image was visible, and more than a tracking pixel. */
-export function isShownPicture(image: HTMLImageElement): boolean {
-  return isVisible(image) && !/^[01]$/.test(image.getAttribute("width") ?? "");
+/** Reports whether an image, frame or video was visible, and more than a tracking pixel. */
+export function isShownMedia(media: Element): boolean {
+  return isVisible(media) && !/^[01]$/.test(media.getAttribute("width") ?? "");
 }
 
 function letters(text: string): string {

@@ -18,6 +18,9 @@ class Lists {
   private readonly open: Item[] = []; // outermost first
   private inParagraph: boolean = false;
 
+  /** If repeatsCountUp is set, "1. 1. 1." stays one list. */
+  constructor(private readonly repeatsCountUp: boolean) {}
+
   /** Returns the next line, with the delimiters that keep its numbers. */
   rewrite(line: string): string {
     let column = line.search(/[^ ]/);
@@ -52,15 +55,19 @@ class Lists {
     const previous = this.open[depth];
     if (!previous) return this.inParagraph && item.number !== 1 ? null : item; // only 1 interrupts a paragraph
     if (previous.number === null) return item;
+    if (this.repeatsCountUp && item.number === previous.number) return item;
 
     const otherDelimiter = previous.delimiter === "." ? ")" : ".";
     return { ...item, delimiter: item.number === previous.number + 1 ? previous.delimiter : otherDelimiter };
   }
 }
 
-/** Starts a new list at each item of a TextWriter's Markdown that would otherwise be renumbered. */
-export function keepNumbers(markdown: string): string {
-  const lists = new Lists();
+/**
+ * Starts a new list at each item that would otherwise be renumbered. Set repeatsCountUp for text that may
+ * have been written as Markdown, where "1. 1. 1." means 1, 2, 3.
+ */
+export function keepNumbers(markdown: string, repeatsCountUp: boolean = false): string {
+  const lists = new Lists(repeatsCountUp);
   let fence = "";
 
   const lines = markdown.split("\n").map((line: string): string => {

@@ -2,7 +2,7 @@
 
 // Pasting from a web page or a document. The browser's plain text has neither links nor list numbers.
 
-import { Appearance, isShownPicture, isSourceCode } from "./appearance";
+import { Appearance, isShownMedia, isSourceCode } from "./appearance";
 import { keepNumbers } from "./numbering";
 import { nestLists, removeRevisions } from "./office";
 import { needsCodeBlock } from "./preformatted";
@@ -44,7 +44,7 @@ export function convertPaste(clipboard: DataTransfer, syntax: Syntax): Paste {
   if (onlyURL && !hadRevisions) return { text: null, pictures: 0 };
 
   nestLists(body);
-  const pictures = [...body.querySelectorAll("img")].filter(isShownPicture).length;
+  const pictures = [...body.querySelectorAll("img")].filter(isShownMedia).length;
 
   const appearance = new Appearance(plain);
   const hadShiftedNumbers = shiftNumbers(body, appearance);

@@ -2,7 +2,7 @@
 
 // Writes pasted HTML as the text of a field.
 
-import { type Appearance, emphasisOf, isHidden } from "./appearance";
+import { type Appearance, emphasisOf, isHidden, isShownMedia } from "./appearance";
 import { bold, type Char, emphasise, isSpace, type Style, toChars } from "./emphasis";
 import { marker } from "./listmarker";
 import { escapeInline, escapeLineStart, markdownLink } from "./markdown";
@@ -15,6 +15,7 @@ export type Syntax = "plain" | "formatted" | "markdown";
 const blocks = "div, li, tr, dt, dd, section, article, figure, header, footer";
 const paragraphs = "p, h1, h2, h3, h4, h5, h6, blockquote, pre, table, dl, ol, ul";
 const headings = "h1, h2, h3, h4, h5, h6, [role=heading], p.MsoTitle";
+const embeds = "iframe, video, audio, embed";
 
 function headingLevel(heading: Element): number {
   if (heading.matches(".MsoTitle")) return 0;
@@ -106,6 +107,7 @@ export class TextWriter {
     else if (isDataTable(node)) this.writePlainTable(node, depth);
     else if (this.syntax === "markdown" && node.matches("ol, ul")) this.writeList(node, depth);
     else if (this.syntax === "markdown" && node.matches("pre")) this.writePreformatted(node, depth);
+    else if (this.syntax === "markdown" && node.matches(embeds)) this.writeEmbed(node);
     else for (const child of node.childNodes) this.visit(child, depth + Number(node.matches("ol, ul")));
 
     if (node.matches("li") || node === this.heading) this.prefix = "";
@@ -211,6 +213,18 @@ export class TextWriter {
     const space = (pattern: RegExp): string => (pattern.test(link.textContent ?? "") ? " " : "");
     const text = linkText(label, this.textOf(link, "plain") || alt, href, this.syntax);
     this.write(space(/^\s/) + text + space(/\s$/), false);
+  }
+
+  /** Writes an embedded video or page as a link on its own line, since Markdown cannot show it. */
+  private writeEmbed(embed: Element): void {
+    const source = embed.getAttribute("src") ?? embed.querySelector("source")?.getAttribute("src") ?? "";
+    const url = source.trim().replace(/^\/\//, "https://");
+    if (!/^https?:\/\//i.test(url) || !isShownMedia(embed)) return;
+
+    const title = embed.getAttribute("title")?.trim() || url;
+    this.breaks = Math.max(this.breaks, 1);
+    this.write(linkText(escapeInline(title), title, url, this.syntax), false);
+    this.breaks = 1;
   }
 
   private append(text: string, style: Style = 0): void {

@@ -4,8 +4,10 @@
 
 import { kept } from "../../board/kept";
 import { newId } from "../../shared/api";
+import { setText } from "../../shared/dom";
 import { pastedFiles } from "../../shared/file";
 import { convertPaste } from "../../textbox/paste";
+import { reportPictures } from "../../textbox/textbox";
 import { renderForEditor } from "../faqconvert";
 import { deleteSelection, deleteWholeLines, selectsWholeLines } from "./deletion";
 import type { Editor } from "./editor";
@@ -65,10 +67,10 @@ export class Clipboard {
   private dragged: State | null = null;
   private pending: Promise<unknown> = Promise.resolve();
 
-  /** report shows a message about a paste. */
+  /** note shows messages about a paste. */
   constructor(
     private readonly editor: Editor,
-    private readonly report: (message: string) => void,
+    private readonly note: HTMLElement,
   ) {
     const { root } = editor;
     root.addEventListener("copy", (e: ClipboardEvent): void => this.onCopy(e, false));
@@ -141,10 +143,7 @@ export class Clipboard {
     const embedCode = inCodeBlock ? null : asEmbedCode(data.getData("text/plain"));
     const markdown = embedCode ?? converted;
     const plain = plainFragment(convertPaste(data, "plain").text ?? data.getData("text/plain"));
-    if (pictures > 0) {
-      const lost = pictures === 1 ? "A picture was" : `${pictures} pictures were`;
-      this.report(`${lost} left out of the paste. Use Image to add what is missing.`);
-    }
+    reportPictures(this.note, pictures);
 
     if (!markdown) {
       this.editor.apply(insertFragment(state, plain));
@@ -156,7 +155,7 @@ export class Clipboard {
 
     const finish = async (): Promise<void> => {
       const rendered = await renderForEditor(markdown);
-      if (!rendered) this.report("Pasted as plain text, because the desk couldn’t format it.");
+      if (!rendered) setText(this.note, "Pasted as plain text, because the desk couldn’t format it.");
 
       const lines = rendered ? readLines(rendered.content) : [];
       const fragment = lines.every(isBlank) ? plain : { lines };
