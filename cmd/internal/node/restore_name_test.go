@@ -63,3 +63,43 @@ func TestRestoredDeskName(t *testing.T) {
 	}
 	d.stop() // before its directory is removed
 }
+
+func TestRestoreKeepsSavedNameIfEnvironmentOverridesFile(t *testing.T) {
+	testenv.Long(t)
+	const inEnvironment, onPage = "Old Library", "Renamed Library"
+
+	d := newAgingDesk(t, "desk.name="+inEnvironment)
+	d.setUpLibrary()
+	d.admin("setting set", desk.Setting{Name: desk.NameSetting, Value: onPage})
+
+	quiet := func(string, int64, int64) {}
+	options := setup.RestoreOptions{
+		Backup: filepath.Join(t.TempDir(), "saved"),
+		Dir:    filepath.Join(t.TempDir(), "data"),
+		Key:    filepath.Join(d.cfg.Desk.Dir, keyring.File),
+	}
+	_, err := backups.Create(t.Context(), d.cfg.Desk.Dir, options.Backup, "", quiet)
+	d.must(err)
+
+	// The server already has a configuration file, whose name the environment overrides.
+	earlier := options
+	earlier.Set = []string{"desk.name=Unused Library"}
+	_, err = setup.Restore(t.Context(), earlier, quiet)
+	d.must(err)
+	d.must(os.RemoveAll(options.Dir))
+
+	restored, err := setup.Restore(t.Context(), options, quiet)
+	d.must(err)
+
+	d.stop()
+	d.cfg, err = config.Load(restored.File)
+	d.must(err)
+	d.cfg.Desk.Name = inEnvironment
+	d.start()
+	d.signIn()
+
+	if page := d.staffPage("/details", nil); !strings.Contains(page, onPage) {
+		t.Errorf("got %q, want the name %q", page, onPage)
+	}
+	d.stop() // before its directory is removed
+}
