@@ -95,7 +95,7 @@ func (x *RestoreFAQ) apply(s *state) (Reply, error) {
 	return s.faqChanged(faq.Slug), nil
 }
 
-// PurgeFAQ removes a deleted FAQ and its versions for good.
+// PurgeFAQ removes a deleted FAQ, its versions and the pictures that only they use for good.
 type PurgeFAQ struct{ ID uint64 }
 
 func (x *PurgeFAQ) apply(s *state) (Reply, error) {
@@ -104,7 +104,9 @@ func (x *PurgeFAQ) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
+	answers := append(s.oldAnswers(d.history()), d.FAQ.Answer)
 	s.removeDeletedFAQ(d)
+	s.removeOrphanedPictures(answers)
 	s.auditRemoval("copy kept for a deleted FAQ")
 	return s.faqChanged(""), nil // the slug may be another FAQ's by now, and may name a patron
 }

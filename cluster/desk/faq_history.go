@@ -108,8 +108,16 @@ func (s *state) moveOldFAQText(from, to string) {
 	}
 }
 
-// DeleteFAQHistory removes all old versions of an FAQ, including those from another library,
-// and the text that undoing an import would bring back.
+// oldAnswers returns the answers of an FAQ's versions.
+func (s *state) oldAnswers(h faqHistory) (answers []string) {
+	for _, v := range find[FAQVersion](s, h.versions()) {
+		answers = append(answers, v.Answer)
+	}
+	return answers
+}
+
+// DeleteFAQHistory removes all old versions of an FAQ, including those from another library, the
+// pictures that only they use, and the text that undoing an import would bring back.
 type DeleteFAQHistory struct{ Slug string }
 
 func (x *DeleteFAQHistory) apply(s *state) (Reply, error) {
@@ -117,9 +125,15 @@ func (x *DeleteFAQHistory) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	if removeAll[FAQVersion](s, faqHistory{slug: faq.Slug}.versions()) == 0 {
+
+	history := faqHistory{slug: faq.Slug}
+	answers := s.oldAnswers(history)
+	if len(answers) == 0 {
 		return Reply{}, nil
 	}
+
+	removeAll[FAQVersion](s, history.versions())
+	s.removeOrphanedPictures(answers)
 
 	for _, b := range find[faqBefore](s, Range{}) {
 		if b.Slug == faq.Slug {

@@ -55,3 +55,28 @@ func (s *state) pictureInUse(id string) bool {
 		return slices.Contains(Pictures(faq.Answer), id)
 	})
 }
+
+// removeOrphanedPictures deletes the images of old answers that were deleted for good, unless an FAQ
+// or other old text still uses them. Call it after removing the records that held the answers.
+func (s *state) removeOrphanedPictures(answers []string) {
+	ids := Pictures(strings.Join(answers, "\n"))
+	if len(ids) == 0 {
+		return
+	}
+
+	var kept []string
+	for _, v := range find[FAQVersion](s, Range{}) {
+		kept = append(kept, Pictures(v.Answer)...)
+	}
+	for _, d := range find[DeletedFAQ](s, Range{}) {
+		kept = append(kept, Pictures(d.FAQ.Answer)...)
+	}
+
+	for _, id := range ids {
+		f := get[File](s, fileKey(id))
+		unused := f != nil && f.Chat == 0 && f.Expires != 0 // see updatePictureExpiry
+		if unused && !slices.Contains(kept, id) {
+			s.expireFile(f)
+		}
+	}
+}
