@@ -3,10 +3,12 @@
 package markdown
 
 import (
+	"cmp"
 	"regexp"
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/locale"
 )
 
 var (
@@ -35,7 +37,16 @@ func FromCell(cell string) (source string, doubtful bool) {
 		return source, false
 	}
 
-	return source, characters(Text(source, "")) != characters(cell)
+	return source, characters(Text(source, "")) != characters(replacePlayerURLs(cell))
+}
+
+// replacePlayerURLs replaces the URLs of video players in plain text, as watchLinks does.
+func replacePlayerURLs(plain string) string {
+	var b strings.Builder
+	for _, part := range locale.SplitLinks(plain) {
+		b.WriteString(cmp.Or(watchURL(addressTarget(part.Text)), part.Text))
+	}
+	return b.String()
 }
 
 // layoutSyntax matches spaces, bullets, and the punctuation after the number of a list item.
