@@ -14,7 +14,7 @@ import (
 // SetSetting validates and stores one of desk.Settings. It returns the formatted value, which is ""
 // if the setting is off.
 func (m Manager) SetSetting(ctx context.Context, s desk.SettingInfo, input string) (string, error) {
-	value, err := parseSetting(s, "value", input)
+	value, err := parseSettingWithAdvice(s, "value", input, s.Bounds())
 	if err != nil {
 		return "", err
 	}
@@ -58,11 +58,10 @@ type SettingChange struct {
 }
 
 // ParseSettings returns the values that changes would store. A validation error refers to the name of
-// its setting, and is worded for a form, where an empty field takes the place of "off".
+// its setting.
 func ParseSettings(changes []SettingChange) (settings []desk.Setting, err error) {
 	for _, c := range changes {
-		accepted := strings.TrimSuffix(c.Setting.Bounds(), ", or "+desk.SettingOff)
-		value, err := parseSettingWithAdvice(c.Setting, c.Setting.Name, c.Input, accepted)
+		value, err := parseSetting(c.Setting, c.Setting.Name, c.Input)
 		if err != nil {
 			return nil, err
 		}
@@ -97,9 +96,10 @@ func (m Manager) PreviewCampusOnly(ctx context.Context) ([]*desk.Staff, error) {
 	return campus.LockedOut, nil
 }
 
-// parseSetting converts user input to a setting's stored form. Validation errors refer to field.
+// parseSetting converts user input to a setting's stored form. Validation errors refer to field,
+// and are worded for a form, where an empty field takes the place of "off".
 func parseSetting(s desk.SettingInfo, field, input string) (string, error) {
-	return parseSettingWithAdvice(s, field, input, s.Bounds())
+	return parseSettingWithAdvice(s, field, input, strings.TrimSuffix(s.Bounds(), ", or "+desk.SettingOff))
 }
 
 // parseSettingWithAdvice is parseSetting with a description of the accepted values for its errors.

@@ -69,6 +69,10 @@ func TestLibraryDetailsAcceptInternationalHostNames(t *testing.T) {
 			t.Errorf("a library's %s = %q, want %q", field, got, want)
 		}
 	}
+
+	refused := l.As("nora").Post("/libraries/north", "privacy_url", "our statement")
+	refused.AssertContains(t, http.StatusUnprocessableEntity, "Enter a URL, such as")
+	assertBodyLacks(t, refused, "or off")
 }
 
 func TestShorterTranscriptPeriodIsConfirmed(t *testing.T) {
