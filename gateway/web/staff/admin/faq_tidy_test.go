@@ -156,6 +156,21 @@ func TestBrowserNewTopicOnEnter(t *testing.T) {
 	b.WaitFor(`$("td.topic .tag")?.textContent === "Money matters"`)
 }
 
+func TestBrowserRenameTopicSelectsItsName(t *testing.T) {
+	l := stafftest.NewLive(t)
+	saveTestFAQ(l.Library, desk.FAQ{Slug: "fees", Topics: []string{"Fines"}})
+
+	b := stafftest.NewScreen(t, l)
+	b.SignIn("lena")
+	b.Open("/faqs?topic=fines")
+	b.WaitFor(`!$("[data-all]").hidden`)
+	b.Click("#rename-topic summary")
+	b.WaitFor(`document.activeElement === $("#topic-name")`)
+	b.Press("Money")
+	b.Enter()
+	b.WaitFor(`$("td.topic .tag")?.textContent === "Money"`)
+}
+
 func TestBrowserDeletedFAQsAndBrokenLinks(t *testing.T) {
 	axe := webtest.Axe(t)
 	l := stafftest.NewLive(t)

@@ -14,10 +14,20 @@ function leave(menu: HTMLDetailsElement): void {
   menu.querySelector("summary")?.focus();
 }
 
+/** Selects the text of a field that is all there is to fill in, when its menu opens. */
+function selectField({ target }: Event): void {
+  if (!(target instanceof HTMLDetailsElement) || !target.open) return;
+
+  const field = target.querySelector<HTMLInputElement>("input[data-select-on-open]");
+  field?.focus();
+  field?.select();
+}
+
 // All of these listen before anybody else does: Escape closes a menu and nothing more, and what a choice opens finds the focus in its place.
 export function watchDropdowns(): void {
   addEventListener("resize", fitDropdown, true);
   addEventListener("toggle", (e: Event) => (e.target as Element).closest(".dropdown") && fitDropdown(), true);
+  addEventListener("toggle", selectField, true);
   for (const kind of ["click", "focusin"]) {
     document.addEventListener(kind, ({ target }) => {
       for (const menu of open()) {
