@@ -166,7 +166,7 @@ func printErasure(w io.Writer, r adminapi.ErasureResult) {
 	fmt.Fprintf(w, "\nThe desk can't erase the following; please handle them yourself:\n"+
 		"- backups made before %s\n"+
 		"- the person's entry in the patron directory: use refdesk patrons remove\n"+
-		"- FAQs that mention the person: edit or delete them, then remove the copy that this keeps with Delete history or Delete for good\n"+
+		"- FAQs that mention the person: edit or delete them; if that keeps a copy, use Delete history or Delete for good\n"+
 		"- the mailboxes on your mail server that the desk reads\n"+
 		"- texts in your SMS gateway's logs\n"+
 		"- encrypted messages between staff: the desk can't read them, and removes them after 30 days\n", r.At.Local().Format("2006-01-02 15:04"))
