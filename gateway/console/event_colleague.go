@@ -38,13 +38,18 @@ var colleagueChangeText = firstText(
 	textIf("$staff has unmerged ticket $about from ticket $ref.",
 		hasValue(desk.ValueUnmerged), not(eventView.isMerged)),
 	textIf("$staff has split a message off ticket $about.", hasValue(valueSplit)),
-	// The event does not say whether its author set the flag or cleared it.
+	// The event does not say whether its author set the flag or cleared it. That is known only while
+	// the ticket is as they left it.
+	textIf("$staff has marked ticket $about as spam.", hasValue(desk.ValueSpam), eventView.spam, eventView.isLastChange),
 	textIf("Ticket $about has been marked as spam.", hasValue(desk.ValueSpam), eventView.spam),
 	snoozeText,
 )
 
 // isMerged reports whether the event's ticket is now part of another.
 func (v eventView) isMerged() bool { return v.ticket.Number != v.e.Ticket }
+
+// isLastChange reports whether the ticket has not changed since the event.
+func (v eventView) isLastChange() bool { return v.ticket.Updated == v.e.At }
 
 // lostTicketText explains why a ticket that the viewer cannot read has left their list.
 var lostTicketText = firstText(

@@ -46,7 +46,7 @@ func TestBellReportsColleaguesActions(t *testing.T) {
 		"own actions":        {"ben", commands{note, reply, snooze, merge}, nil},
 		"snooze":             {"lena", commands{snooze}, []string{"Lena has snoozed " + about + " It returns on "}},
 		"snooze undone":      {"lena", commands{snooze, &desk.PostponeTicket{Ticket: 1}}, nil},
-		"spam":               {"lena", commands{&desk.MarkSpam{Ticket: 1}}, []string{"marked as spam"}},
+		"spam":               {"lena", commands{&desk.MarkSpam{Ticket: 1}}, []string{"Lena has marked " + about + " as spam."}},
 		"merge":              {"lena", commands{&desk.AssignTicket{Ticket: 2, To: "ana"}, merge}, []string{"Lena has merged ticket 1 into ticket 2 Mia – Globe?"}},
 		"merge that assigns": {"lena", commands{merge}, []string{"Ticket 1 has been merged into 2."}},
 		"merge undone":       {"lena", commands{&desk.AssignTicket{Ticket: 2, To: "ana"}, merge, &desk.UnmergeTicket{Ticket: 1}}, []string{"Lena has unmerged " + about}},
@@ -70,6 +70,19 @@ func TestBellReportsColleaguesActions(t *testing.T) {
 				t.Errorf("bell = %q, want %q", got, c.want)
 			}
 		})
+	}
+}
+
+func TestBellDoesNotBlameWhoClearedSpam(t *testing.T) {
+	v := stafftest.NewLive(t)
+	takeTicket(v, "ben")
+	v.Do("ben", &desk.MarkSpam{Ticket: 1})
+	v.Do("lena", &desk.MarkSpam{Ticket: 1, Not: true})
+	v.AdvanceClock(time.Minute)
+	v.Do("ben", &desk.MarkSpam{Ticket: 1})
+
+	if got := strings.Join(bellOf(v, "ben"), "\n"); strings.Contains(got, "Lena has marked") {
+		t.Errorf("bell = %q, want nothing about Lena marking it", got)
 	}
 }
 
