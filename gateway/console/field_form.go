@@ -121,5 +121,5 @@ func saveFields(cc *commandContext, inv invocation) Answer {
 	if len(changes) == 0 {
 		return answer.withText("No field was changed.")
 	}
-	return answer.withText("Saved: %s.", wording.List(labels))
+	return answer.withText("Saved: %s", withFullStop(wording.List(labels)))
 }

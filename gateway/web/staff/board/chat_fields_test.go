@@ -68,6 +68,37 @@ func TestTranscriptEditsFields(t *testing.T) {
 	assertFields(map[string]string{"type": "Alumni", "read": "2"})
 }
 
+// The page of the user's own live chat hides its other forms, because the chat is open beside it.
+func TestBrowserTranscriptOfOpenChatShowsFields(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	field := desk.ClosingField{Name: "campus", Label: "Which campus?", Choices: []string{"Hill", "Town"}}
+	v.DoAsAdmin(&desk.SetCustomField{Department: "reference", PreChat: true, Field: field})
+	s, chats := startShift(t, v, "Mia")
+	v.Do("ana", &desk.TagChat{Chat: chats[0], Fields: []desk.Field{{Name: "campus", Value: "Hill"}}})
+
+	s.Open("/chats/" + stafftest.Decimal(chats[0]))
+	s.WaitFor(`document.body.classList.contains("twice")`)
+	if !s.EvalBool(`$("#chat-fields select").checkVisibility() && $("#chat-fields select").value === "Hill"`) {
+		t.Error("the campus is not shown under Chat details")
+	}
+	if s.EvalBool(`$("main #text").checkVisibility()`) {
+		t.Error("the page shows a second reply field")
+	}
+}
+
+func TestSavedQuestionKeepsItsPunctuation(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	field := desk.ClosingField{Name: "campus", Label: "Which campus?", Choices: []string{"Hill", "Town"}}
+	l.DoAsAdmin(&desk.SetCustomField{Department: "reference", PreChat: true, Field: field})
+	chat := l.OpenChat("p1", "Mia", "Can I renew?")
+
+	page := l.As("ana").PostAndFollow("/chats/"+stafftest.Decimal(chat)+"/do/fields", "field.campus", "Hill")
+	page.AssertContains(t, http.StatusOK, "Saved: Which campus?")
+	if strings.Contains(page.Text(), "campus?.") {
+		t.Error("the confirmation has a full stop after the question mark")
+	}
+}
+
 func TestTransferredChatShowsItsFields(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	l.DoAsAdmin(&desk.SetCustomField{Department: "reference", Field: desk.ClosingField{Name: "order-number"}})
