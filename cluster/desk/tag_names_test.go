@@ -53,6 +53,11 @@ func TestRandomTagRenames(t *testing.T) {
 			if d.CurrentTag(current) != current || !slices.ContainsFunc(d.TagNames(current), isName) {
 				t.Fatalf("%v: %s is %s, which is %s and has the names %v", d.FormerTags, name, current, d.CurrentTag(current), d.TagNames(current))
 			}
+			for _, other := range d.TagNames(current) {
+				if got := d.CurrentTag(other); !strings.EqualFold(got, current) {
+					t.Fatalf("%v: %s has the name %s, which belongs to %s", d.FormerTags, current, other, got)
+				}
+			}
 		}
 		if relisted := d.RelistedTags(); len(relisted) > 0 {
 			t.Fatalf("the list %v has the earlier names %v", d.Tags, relisted)
