@@ -9,6 +9,7 @@ import (
 	"encoding/base64"
 	"encoding/binary"
 	"encoding/hex"
+	"errors"
 	"fmt"
 	"net/http"
 	"strconv"
@@ -124,7 +125,12 @@ func (s *Service) clearChat(w http.ResponseWriter, r *http.Request, p patron) er
 	}
 
 	ctx := context.WithoutCancel(r.Context())
-	if _, err := s.commit(ctx, p.actor(), desk.Key{}, &desk.ClearChat{Chat: p.chat}); err != nil {
+	_, err := s.commit(ctx, p.actor(), desk.Key{}, &desk.ClearChat{Chat: p.chat})
+	if errors.Is(err, desk.ErrUpgradeRequired) {
+		// The page would keep retrying after a 503, and each one would be logged as a warning.
+		return web.NewProblem(http.StatusConflict, web.CodeConflict, "A chat can be cleared from other sites once the desk's upgrade is complete.")
+	}
+	if err != nil {
 		return err
 	}
 	return noContent(w)
