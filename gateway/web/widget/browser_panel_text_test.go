@@ -66,9 +66,22 @@ func TestBrowserLateChatDropsGreeting(t *testing.T) {
 
 	h.until("attached", func(c *desk.Chat) bool { return len(c.Attached) == 1 }, h.lastChat(desk.Waiting))
 	h.advance(61 * time.Second)
-	b.until(`$("#after-text").textContent === "This is taking longer than usual." && !$("#waiting-greeting").checkVisibility()`)
+	b.until(`$("#after").innerText.startsWith("This is taking longer than usual.\n") && !$("#waiting-greeting").checkVisibility()`)
+	b.until(`!$("#after").innerText.includes("Keep waiting, or")`)
 	b.run(`$("#keep-waiting").click()`)
 	b.until(`$("#contact").hidden && ` + inSight("#unanswered-text"))
+}
+
+// The library's text suggests leaving an address. Below the patron's own address, it would read as the next step.
+func TestBrowserUnansweredTextComesBeforeAddress(t *testing.T) {
+	t.Parallel()
+	c := newPublicComputer(t)
+	c.site.changeReference(addTexts)
+	n := c.start("/first")
+	c.site.as("ana", &desk.CloseChat{Chat: n, Tags: []string{"printing"}})
+
+	c.until(`$("#after-address").textContent === "mia@patron.example" && $("#unanswered-text").checkVisibility()`)
+	c.assertNow(`$("#unanswered-text").getBoundingClientRect().bottom <= $("#after-text").getBoundingClientRect().top`)
 }
 
 // readWhileClaimed opens an FAQ by keyboard while the chat waits, and has Ana claim the chat and reply.

@@ -107,11 +107,6 @@ export function nextStep(m: ChatModel, c: Course, writable: boolean): Key | "" {
   return phase === "waiting" && m.late && !c.keepsWaiting ? "late" : "";
 }
 
-/** Returns the key of a step's sentence. It is shorter if the library's own text follows, and says what to do. */
-export function stepSentence(step: Key | "", ownText: boolean): Key | "" {
-  return step === "late" && ownText ? "wait.late" : step;
-}
-
 /** Reports whether a step asks nothing of the patron, so that unread answers come first. */
 export function canWait(step: string): boolean {
   return step === "" || step === "ticket" || step === "closed.writable" || step === "contact.at";

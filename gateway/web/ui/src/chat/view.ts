@@ -25,7 +25,7 @@ import { ChatModel, type Message, type Note } from "./model";
 import { refreshNotices } from "./notices";
 import { RatingForm } from "./ratingform";
 import type { ChatStorage, SavedChat } from "./savedchat";
-import { canWait, newCourse, nextStep, noticeText, ownWords, phaseOf, promiseLeft, statusText, stepSentence, unattended, waitedInVain, wantsAddress } from "./sentences";
+import { canWait, newCourse, nextStep, noticeText, ownWords, phaseOf, promiseLeft, statusText, unattended, waitedInVain, wantsAddress } from "./sentences";
 import { showOptOutHint } from "./startform";
 import type { OtherTabs } from "./tabs";
 import { clockInSentence, type Key, setup, t } from "./texts";
@@ -618,9 +618,12 @@ export class ChatView {
     const pending = promisesEmail && !wanted ? m.pendingEmail : "";
     const inVain: boolean = waitedInVain(m, c);
     const hint: boolean = step === "closed.writable"; // it stands beside the field that it means
-    const sentence = pending ? "contact.pending" : stepSentence(step, document.getElementById("unanswered") !== null);
+    const lateHeading = document.getElementById("late"); // above the library's own text, which says what to do
+    lateHeading?.toggleAttribute("hidden", step !== "late");
+    const saidElsewhere: boolean = hint || (step === "late" && lateHeading !== null);
+    const sentence = pending ? "contact.pending" : step;
     setText($("compose-hint"), hint ? t("closed.writable") : "");
-    setText($("after-text"), sentence && !hint ? t(sentence, { number: m.ticket, until: m.stillThereUntil && clockInSentence(m.stillThereUntil) }) : "");
+    setText($("after-text"), sentence && !saidElsewhere ? t(sentence, { number: m.ticket, until: m.stillThereUntil && clockInSentence(m.stillThereUntil) }) : "");
     setText($("contact-check-text"), t(m.pendingEmail ? "contact.pending" : "contact.check"));
     const ticketEmail = step === "ticket" && !wanted ? m.ticketEmail : "";
     showAddress($("after-address"), pending || ticketEmail || (promisesEmail ? said.given : ""));
