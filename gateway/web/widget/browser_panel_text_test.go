@@ -84,6 +84,32 @@ func TestBrowserUnansweredTextComesBeforeAddress(t *testing.T) {
 	c.assertNow(`$("#unanswered-text").getBoundingClientRect().bottom <= $("#after-text").getBoundingClientRect().top`)
 }
 
+func TestBrowserQuestionShowsThreeLinesWhereTheyFit(t *testing.T) {
+	t.Parallel()
+	const threeLines = `($("#question").value = "1\n2\n3", $("#question").scrollHeight <= $("#question").clientHeight)`
+	h := newTestDesk(t, options{})
+	b := newBrowser(t)
+
+	// A phone, at a library without FAQs.
+	b.Resize(390, 664)
+	b.Navigate(h.urls[0] + "/chat/reference")
+	b.until(`!$("#start").hidden`)
+	if !b.isTrue(threeLines) {
+		t.Error("without FAQs, three lines do not fit")
+	}
+
+	// The panel at its full height.
+	h.publish(sampleFAQs()...)
+	b.Resize(392, 720)
+	b.Navigate(h.urls[0] + "/chat/reference")
+	b.until(`!$("#start").hidden`)
+	b.write("#question", "books and maps")
+	b.until(`$("#suggested li") && ` + inSight("#question, #suggested summary, #email, #start-button"))
+	if !b.isTrue(threeLines) {
+		t.Error("above the suggestions, three lines do not fit")
+	}
+}
+
 // readWhileClaimed opens an FAQ by keyboard while the chat waits, and has Ana claim the chat and reply.
 func readWhileClaimed(t *testing.T, answer string) (*testDesk, *browser, desk.Reply) {
 	t.Helper()
