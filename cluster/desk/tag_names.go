@@ -3,6 +3,7 @@
 package desk
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -130,9 +131,10 @@ func (d *Department) allowsTag(tag string) bool {
 	return isPlainText(tag, 64) && (d == nil || len(d.Tags) == 0 || slices.Contains(d.Tags, d.CurrentTag(tag)))
 }
 
-// SplitTags splits typed tags at commas, except inside a name of a tag on the list. d may be nil.
+// SplitTags splits typed tags at commas, except inside a number or a name of a tag on the list. d may
+// be nil.
 func (d *Department) SplitTags(text string) (tags []string) {
-	parts := strings.Split(text, ",")
+	parts := splitAtCommas(text)
 	for len(parts) > 0 {
 		n := d.listedTagParts(parts)
 		if tag := strings.TrimSpace(strings.Join(parts[:n], ",")); tag != "" {
@@ -141,6 +143,21 @@ func (d *Department) SplitTags(text string) (tags []string) {
 		parts = parts[n:]
 	}
 	return tags
+}
+
+// commaOrNumber matches a comma, or a number with thousands separators.
+var commaOrNumber = regexp.MustCompile(`,|\b\d{1,3}(,\d{3})+\b`)
+
+// splitAtCommas splits text at each comma that is not a thousands separator, as in "1,000 books".
+func splitAtCommas(text string) (parts []string) {
+	start := 0
+	for _, match := range commaOrNumber.FindAllStringIndex(text, -1) {
+		if text[match[0]] == ',' {
+			parts = append(parts, text[start:match[0]])
+			start = match[1]
+		}
+	}
+	return append(parts, text[start:])
 }
 
 // listedTagParts returns how many of the first parts form the longest name of a listed tag, or else 1.

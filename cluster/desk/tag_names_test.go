@@ -92,6 +92,9 @@ func TestSplitTags(t *testing.T) {
 		"maps, Print, Scan, x":  "maps|Print, Scan|x",
 		"copy,fax":              "copy,fax",
 		"print, maps, scan":     "print|maps|scan",
+		"maps,1,000 club":       "maps|1,000 club",
+		"1,000,000, 200":        "1,000,000|200",
+		"2025,2026,x,100":       "2025|2026|x|100",
 		strings.Repeat(",", 99): "",
 	} {
 		if got := strings.Join(d.SplitTags(text), "|"); got != want {
