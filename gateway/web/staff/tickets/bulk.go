@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -172,10 +173,27 @@ func (p *Pages) MoveMany(w http.ResponseWriter, r *http.Request, who *session.Id
 func (p *Pages) TagMany(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	typed := form.Field(r, "tag")
 	if strings.Trim(typed, ", ") == "" {
-		return p.NotDone(w, r, listURL(r), "Nothing was changed: enter a tag.")
+		return p.NotDone(w, r, listURL(r), noTagEntered)
 	}
 
-	return p.editMany(w, r, who, ticketops.TagTyped(typed), "their department doesn’t have this tag")
+	// The field suggests the tags of all departments in the list, which stay whole in any of them.
+	listed, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) bool { return isListedTag(rd, typed) })
+	if err != nil {
+		return err
+	}
+
+	edit := ticketops.TagTyped(typed)
+	if listed {
+		edit = ticketops.Tag([]string{typed}, nil)
+	}
+	return p.editMany(w, r, who, edit, "their department doesn’t have this tag")
+}
+
+// isListedTag reports whether any department has tag on its list.
+func isListedTag(rd desk.Reader, tag string) bool {
+	return slices.ContainsFunc(rd.DepartmentNames(), func(d desk.DepartmentView) bool {
+		return slices.Contains(readDepartment(rd, d.ID).Tags, tag)
+	})
 }
 
 // editMany applies an edit to the selected tickets, then redirects to the list with an Undo button.

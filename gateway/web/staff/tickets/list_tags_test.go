@@ -62,6 +62,30 @@ func TestBulkTagSplitsAtCommas(t *testing.T) {
 	assertStoredTags(t, l, ticket, "maps", "print, scan", "fines")
 }
 
+func TestSuggestedTagStaysWholeWithoutList(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	l.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", Default: true}})
+	l.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{ID: "local", Name: "Local history", Tags: []string{"Smith, John"}}})
+	ticket := l.OpenTicket("Hello", "nora@example.org")
+
+	l.As("ana").Post("/tickets/tag", "ticket", "1", "tag", "Smith, John")
+	assertStoredTags(t, l, ticket, "Smith, John")
+}
+
+func TestNewTagField(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	l.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", Default: true}})
+	ticket := l.OpenTicket("Hello", "nora@example.org")
+	page := stafftest.TicketURL(ticket)
+	ana := l.As("ana")
+	ana.Get(page).AssertContains(t, http.StatusOK, "Commas separate tags.")
+
+	ana.Get(ana.Post(page+"/tags", "tags", " , ").Location()).AssertContains(t, http.StatusOK, "Nothing was changed: enter a tag.")
+
+	ana.Post(page+"/tags", "tags", "1,000 club, maps")
+	assertStoredTags(t, l, ticket, "1,000 club", "maps")
+}
+
 func TestMovedTicketShowsItsFields(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	l.DoAsAdmin(&desk.SetCustomField{Department: "reference", Field: desk.ClosingField{Name: "order-number", Label: "Order number"}})

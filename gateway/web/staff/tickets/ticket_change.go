@@ -191,6 +191,8 @@ func seenSeq(r *http.Request) uint64 {
 	return n
 }
 
+const noTagEntered = "Nothing was changed: enter a tag."
+
 // SetTags handles POST /tickets/{ticket}/tags.
 func (p *Pages) SetTags(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	typed, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) []string {
@@ -216,6 +218,9 @@ func (p *Pages) SetTags(w http.ResponseWriter, r *http.Request, who *session.Ide
 		remove = []string{t}
 	}
 
+	if len(add) == 0 && len(remove) == 0 {
+		return p.NotDone(w, r, returnURL(r, n), noTagEntered)
+	}
 	return p.edit(w, r, who, n, ticketops.Tag(add, remove), "Tags updated.")
 }
 
