@@ -19,6 +19,11 @@ func (in *Inbox) BellText(e desk.Event) string {
 	if in.isSideEffect(e) || in.mentionsMe(e) {
 		return ""
 	}
+	return in.text(e)
+}
+
+// text is like BellText, but also returns the text of an event that another notification covers.
+func (in *Inbox) text(e desk.Event) string {
 	if text := console.ColleagueText(in.r, in.me, e); text != "" {
 		return text
 	}
@@ -88,8 +93,13 @@ func (in *Inbox) isSideEffect(e desk.Event) bool {
 	}
 
 	return slices.ContainsFunc(in.sameAction(e), func(main desk.Event) bool {
-		return in.accompanies(e, main) && in.pageOf(main.Ticket) == in.pageOf(e.Ticket) &&
-			Waits(in.me, main) && in.isReported(main, e.At)
+		if !in.accompanies(e, main) || in.pageOf(main.Ticket) != in.pageOf(e.Ticket) || !Waits(in.me, main) {
+			return false
+		}
+		if isColleagueEntry(e) { // it must not turn up as news when a later hand-over replaces this one
+			return in.text(main) != ""
+		}
+		return in.isReported(main, e.At)
 	})
 }
 

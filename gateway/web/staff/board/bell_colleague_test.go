@@ -52,6 +52,12 @@ func TestBellReportsColleaguesActions(t *testing.T) {
 		"merge undone":       {"lena", commands{&desk.AssignTicket{Ticket: 2, To: "ana"}, merge, &desk.UnmergeTicket{Ticket: 1}}, []string{"Lena has unmerged " + about}},
 		"hand-over":          {"lena", commands{&desk.AssignTicket{Ticket: 1, To: "ana", Why: "Hers"}}, []string{"now assigned to Ana"}},
 		"move":               {"lena", commands{note, move}, []string{"Ticket 1 has been moved to another department, and you no longer have access to it."}},
+		"hand-over and back": {"lena", commands{
+			&desk.AssignTicket{Ticket: 1, To: "ana", Why: "Hers"}, &desk.AssignTicket{Ticket: 1, To: "ben"},
+		}, []string{"assigned you ticket 1"}},
+		"note, hand-over and back": {"lena", commands{
+			note, &desk.AssignTicket{Ticket: 1, To: "ana", Why: "Hers"}, &desk.AssignTicket{Ticket: 1, To: "ben"},
+		}, []string{"added a note", "assigned you ticket 1"}},
 		"merge out of reach": {"rosa", commands{&desk.AssignTicket{Ticket: 2, To: "dora", Department: "digital"}, merge}, []string{
 			"Ticket 1 has been merged into a ticket that you don't have access to.",
 		}},
@@ -63,6 +69,7 @@ func TestBellReportsColleaguesActions(t *testing.T) {
 			v := stafftest.NewLive(t)
 			takeTicket(v, "ben")
 			for _, command := range c.do {
+				v.AdvanceClock(time.Second) // events with the same time count as one action
 				v.Do(c.by, command)
 			}
 
@@ -70,6 +77,24 @@ func TestBellReportsColleaguesActions(t *testing.T) {
 				t.Errorf("bell = %q, want %q", got, c.want)
 			}
 		})
+	}
+}
+
+func TestBellLinksToRemainingTicket(t *testing.T) {
+	v := stafftest.NewLive(t)
+	takeTicket(v, "ben")
+	v.Do("lena", &desk.NoteTicket{Ticket: 1, Text: "The atlas is on my desk"})
+	v.Do("ben", &desk.MergeTickets{Ticket: 1, Into: 2})
+
+	board := v.OpenBoard(v.Session("ben"), stafftest.Object{"bell": true})
+	notices, _ := board.WaitFor("bell")["notices"].([]any)
+	if len(notices) != 1 {
+		t.Fatalf("bell = %v, want one row", notices)
+	}
+
+	row := notices[0].(stafftest.Object)
+	if row["link"] != "/tickets/2" || row["label"] != "Open ticket 2" {
+		t.Errorf("row = %v, want a link to ticket 2", row)
 	}
 }
 

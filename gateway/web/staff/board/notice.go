@@ -60,6 +60,8 @@ func noticeFrame(r desk.Reader, me string, e desk.Event) serverFrame {
 		frame.Link, frame.Label = noticeLink(desk.Event{Chat: e.Chat}, chat)
 	case t != nil && t.Parent != 0:
 		frame.Label = "Open the forward"
+	case t != nil: // after a merge, the remaining ticket
+		frame.Link, frame.Label = noticeLink(desk.Event{Ticket: t.Number}, nil)
 	}
 	return frame
 }
