@@ -293,7 +293,7 @@ func (s *formView) tagField(required bool) Field {
 	var names []string
 	for _, target := range s.taggables() {
 		if len(target.allowed) == 0 {
-			return Field{Var: varTags, Label: "Tags to add, one per line or separated by commas", Type: TextMulti, Required: required}
+			return Field{Var: varTags, Label: "Tags to add, one per line", Type: TextMulti, Required: required}
 		}
 		names = append(names, target.allowed...)
 	}
