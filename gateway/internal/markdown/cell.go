@@ -3,7 +3,6 @@
 package markdown
 
 import (
-	"cmp"
 	"regexp"
 	"strings"
 
@@ -37,14 +36,17 @@ func FromCell(cell string) (source string, doubtful bool) {
 		return source, false
 	}
 
-	return source, characters(Text(source, "")) != characters(replacePlayerURLs(cell))
+	return source, characters(Text(source, "")) != characters(addWatchURLs(cell))
 }
 
-// replacePlayerURLs replaces the URLs of video players in plain text, as watchLinks does.
-func replacePlayerURLs(plain string) string {
+// addWatchURLs follows each video player's URL in plain text with that of its page, as Text does.
+func addWatchURLs(plain string) string {
 	var b strings.Builder
 	for _, part := range locale.SplitLinks(plain) {
-		b.WriteString(cmp.Or(watchURL(addressTarget(part.Text)), part.Text))
+		b.WriteString(part.Text)
+		if page := watchURL(addressTarget(part.Text)); page != "" {
+			b.WriteString(" (" + page + ")")
+		}
 	}
 	return b.String()
 }

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/yuin/goldmark/ast"
+
 	"refdesk/cluster/desk/faqfile"
 )
 
@@ -25,9 +27,11 @@ type Obstacle string
 
 // The obstacles.
 const (
-	NoObstacle Obstacle = ""
-	HasHTML    Obstacle = "html"       // tags or comments, which the editor would drop
-	WouldAlter Obstacle = "formatting" // the round trip changes what readers see, or loses a picture
+	NoObstacle       Obstacle = ""
+	HasHTML          Obstacle = "html"       // tags or comments, which the editor would drop
+	HasRemotePicture Obstacle = "picture"    // a picture on another site, which the editor would save as a link
+	HasLinkDetails   Obstacle = "link"       // a link's title, or a target that is not rendered
+	WouldAlter       Obstacle = "formatting" // the round trip changes what readers see
 )
 
 // harmlessHTML removes the HTML that the editor can replace: line breaks, and the comment with which
@@ -42,8 +46,12 @@ func ToEditor(source, files string) (page string, obstacle Obstacle) {
 	switch {
 	case faqfile.IsHTML(harmlessHTML.Replace(source)):
 		return page, HasHTML
-	case len(page) > MaxEditorHTML || !isRenderable(source) || hasRemotePicture(source):
+	case len(page) > MaxEditorHTML || !isRenderable(source):
 		return page, WouldAlter
+	case hasRemotePicture(source):
+		return page, HasRemotePicture
+	case hasLinkDetails(source):
+		return page, HasLinkDetails
 	}
 
 	if saved, _, err := FromEditor(page); err != nil || !readsAs(saved, blocks) {
@@ -60,6 +68,21 @@ func hasRemotePicture(source string) (found bool) {
 		return ""
 	})
 	return found
+}
+
+// hasLinkDetails reports whether a renderable source has a link or picture with a title, or a link that
+// is rendered as text, such as one to a file: URL. The editor holds only what is rendered.
+func hasLinkDetails(source string) bool {
+	doc, _ := parse(source)
+	return slices.ContainsFunc(nodesOf[ast.Node](doc), func(node ast.Node) bool {
+		switch n := node.(type) {
+		case *ast.Link:
+			return len(n.Title) > 0 || parseTarget(unescape(n.Destination)) == nil
+		case *ast.Image:
+			return len(n.Title) > 0
+		}
+		return false
+	})
 }
 
 // FromEditor converts the editor's HTML, which is untrusted, to Markdown. exact reports whether that

@@ -3,6 +3,7 @@
 package markdown
 
 import (
+	"cmp"
 	"net/url"
 	"regexp"
 	"slices"
@@ -43,10 +44,10 @@ func addressTarget(text string) string {
 	return ""
 }
 
-// isOwnTarget reports whether a link's label is the bare address of its target.
+// isOwnTarget reports whether a link's label is a bare address that the renderer links to its target.
 func isOwnTarget(label, href string) bool {
 	target := addressTarget(label)
-	return target != "" && decodeURL(target) == decodeURL(href)
+	return target != "" && decodeURL(cmp.Or(watchURL(target), target)) == decodeURL(href)
 }
 
 func decodeURL(address string) string {
@@ -68,28 +69,6 @@ func withAddresses(l line) line {
 		rest = rest[n:]
 	}
 	return l
-}
-
-// withWatchURLs replaces the bare addresses of video players in a line, as watchLinks would.
-func withWatchURLs(l line) (out line) {
-	if !strings.Contains(l.text(), "/embed") {
-		return l
-	}
-
-	for marked := withAddresses(l); len(l) > 0; {
-		n := marked.run(func(c char) bool { return sameFormat(c, marked[0]) })
-		if page := watchURL(addressTarget(marked[0].address)); page != "" {
-			for _, r := range page {
-				out = append(out, char{r: r, style: l[0].style})
-			}
-		} else {
-			out = append(out, l[:n]...)
-		}
-
-		l = l[n:]
-		marked = marked[n:]
-	}
-	return out
 }
 
 func sameFormat(a, b char) bool {

@@ -24,7 +24,8 @@ type htmlWriter struct {
 
 func (w *htmlWriter) blocks(blocks []*block) {
 	for i, b := range blocks {
-		if separatesParagraphs(blocks, i) {
+		adjacentLists := i > 0 && b.tag == "ul" && blocks[i-1].tag == "ul" // the editor would join them
+		if separatesParagraphs(blocks, i) || adjacentLists {
 			w.out.WriteString(emptyLineHTML)
 		}
 

@@ -64,9 +64,6 @@ func (f *flow) endLine() bool {
 	if len(l) == 0 {
 		return false
 	}
-	if f.typed {
-		l = withWatchURLs(l)
-	}
 
 	if f.paragraph == nil {
 		f.paragraph = &block{tag: "p"}

@@ -96,15 +96,18 @@ func TestFromEditorWritesFormatting(t *testing.T) {
 	}
 }
 
-func TestTypedPlayerURLBecomesWatchURL(t *testing.T) {
-	const watch = "https://www.youtube.com/watch?v=abc"
+func TestTypedPlayerURLStaysAsTyped(t *testing.T) {
+	const player = "https://www.youtube.com/embed/abc"
 	for page, want := range map[string]string{
-		"See https://www.youtube.com/embed/abc?si=1, or https://a.example/embed/b": "See " + watch + ", or https://a.example/embed/b",
-		"<b>www.youtube.com/embed/abc</b>":                                         "**" + watch + "**",
-		"<code>https://www.youtube.com/embed/abc</code>":                           "`https://www.youtube.com/embed/abc`",
+		"<div>See " + player + "?si=1&amp;start=4, or https://a.example/embed/b</div>": "See " + player + "?si=1&start=4, or https://a.example/embed/b",
+		"<div><b>www.youtube.com/embed/abc</b></div>":                                  "**www.youtube.com/embed/abc**",
+		"<div><code>" + player + "</code></div>":                                       "`" + player + "`",
 	} {
 		if got, exact, _ := FromEditor(page); got != want || !exact {
 			t.Errorf("%s: got %q (exact: %t), want %q", page, got, exact, want)
+		}
+		if got, obstacle := ToEditor(want, ""); got != page || obstacle != NoObstacle {
+			t.Errorf("%q: got %s (obstacle: %q), want %s", want, got, obstacle, page)
 		}
 	}
 }
@@ -134,7 +137,7 @@ func TestToEditor(t *testing.T) {
 		"a\n\nb":                               "<div>a</div><div><br></div><div>b</div>",
 		"See www.a.example or <b@c.example>":   "<div>See www.a.example or b@c.example</div>",
 		"[**a**](/faq/b) ![c](picture:D)":      `<div><b><a href="/faq/b">a</a></b> <img src="/files/f/D" alt="c"></div>`,
-		"- a\n\n<!--THE END-->\n\n- b":         "<ul><li><div>a</div></li></ul><ul><li><div>b</div></li></ul>",
+		"- a\n\n<!--THE END-->\n\n- b":         "<ul><li><div>a</div></li></ul><div><br></div><ul><li><div>b</div></li></ul>",
 		"| a<br>b | |\n| --- | --- |":          "<table><tr><td><div>a</div><div>b</div></td><td><div><br></div></td></tr></table>",
 		"Type `<b>x</b>` for <card number>":    "<div>Type <code>&lt;b&gt;x&lt;/b&gt;</code> for &lt;card number&gt;</div>",
 		"Call +44 23 8059 2180 عند الحاجة إلى": "<div>Call +44 23 8059 2180 عند الحاجة إلى</div>",
@@ -150,9 +153,17 @@ func TestToEditorNamesObstacles(t *testing.T) {
 		"a <!-- ask Kim -->":                     HasHTML,
 		`<iframe src="https://a.example/video">`: HasHTML,
 		"1. a\n2.\n3. b":                         WouldAlter,
-		"![Map](https://a.example/map.png)":      WouldAlter,
-		"See<https://a.example/b.>c":             WouldAlter,
-		strings.Repeat(">", 100) + " a":          WouldAlter,
+		"![Map](https://a.example/map.png)":      HasRemotePicture,
+		`[a](https://a.example "Catalogue")`:     HasLinkDetails,
+		"[a][1]\n\n[1]: /faq/a 'Fees'":           HasLinkDetails,
+		`![a](picture:D "Map")`:                  HasLinkDetails,
+		"[a](file:///S:/a.doc)":                  HasLinkDetails,
+		"[a](ftp://a.example/b)":                 HasLinkDetails,
+		"[a](sms:+123)":                          HasLinkDetails,
+		"[a](TEL:+123) [b](b@a.example) [c](#top) [d](a.example/100%) [e]()": NoObstacle,
+		"ftp://a.example/b":             NoObstacle,
+		"See<https://a.example/b.>c":    WouldAlter,
+		strings.Repeat(">", 100) + " a": WouldAlter,
 	} {
 		if _, got := ToEditor(source, ""); got != want {
 			t.Errorf("%q: obstacle = %q, want %q", source, got, want)

@@ -79,8 +79,8 @@ func TestFromCell(t *testing.T) {
 		{"* one\n* two", "- one\n- two", false},
 		{"*Harps/ AND tun*", "Harps/ AND tun", true},
 		{"# of loans: 5", "of loans: 5", true},
-		{"See https://www.youtube.com/embed/a_1?start=4.", "See https://www.youtube.com/watch?v=a_1&t=4.", false},
-		{"*See* https://www.youtube.com/embed/a", "See https://www.youtube.com/watch?v=a", true},
+		{"See https://www.youtube.com/embed/a_1?start=4.", "See https://www.youtube.com/embed/a_1?start=4 (https://www.youtube.com/watch?v=a_1&t=4).", false},
+		{"*See* https://www.youtube.com/embed/a", "See https://www.youtube.com/embed/a (https://www.youtube.com/watch?v=a)", true},
 	} {
 		source, doubtful := FromCell(tc.cell)
 		if got := Text(source, ""); got != tc.want || doubtful != tc.doubtful {

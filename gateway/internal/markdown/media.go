@@ -31,7 +31,7 @@ func (mediaLinks) Transform(doc *ast.Document, reader text.Reader, _ parser.Cont
 			continue
 		}
 
-		tag.Parent().ReplaceChild(tag.Parent(), tag, newLink(target, cmp.Or(title, target)))
+		tag.Parent().ReplaceChild(tag.Parent(), tag, newLink(target, cmp.Or(title, watchURL(target), target)))
 	}
 }
 

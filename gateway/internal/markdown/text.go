@@ -122,8 +122,8 @@ func (r textRenderer) link(label, target string) string {
 		return label
 	}
 
-	u, err := url.Parse(string(util.URLEscape([]byte(target), false)))
-	if err != nil || (u.IsAbs() && !slices.Contains(linkSchemes, u.Scheme)) {
+	u := parseTarget(target)
+	if u == nil {
 		return label
 	}
 	if r.base != nil && !u.IsAbs() {
@@ -134,6 +134,15 @@ func (r textRenderer) link(label, target string) string {
 		return u.String()
 	}
 	return label + " (" + u.String() + ")"
+}
+
+// parseTarget returns the URL of a link, or nil if a link may not have it.
+func parseTarget(target string) *url.URL {
+	u, err := url.Parse(string(util.URLEscape([]byte(target), false)))
+	if err != nil || (u.IsAbs() && !slices.Contains(linkSchemes, u.Scheme)) {
+		return nil
+	}
+	return u
 }
 
 // unescape resolves backslash escapes and character references exactly as the HTML renderer does.

@@ -14,7 +14,8 @@ import (
 )
 
 // watchLinks points links to YouTube's embedded player at the video's own page. Our links send no
-// referrer, and the player reportedly refuses to play without one.
+// referrer, and the player reportedly refuses to play without one. Labels stay as written, also those
+// that are the player's URL, since an answer may explain how to embed a video.
 type watchLinks struct{}
 
 const youTube = "https://www.youtube.com"
@@ -26,7 +27,6 @@ var (
 
 // Transform implements parser.ASTTransformer.
 func (watchLinks) Transform(doc *ast.Document, reader text.Reader, _ parser.Context) {
-	r := textRenderer{source: reader.Source()}
 	checked := 0
 	for _, link := range nodesOf[*ast.Link](doc) {
 		checked += len(link.Destination)
@@ -34,22 +34,15 @@ func (watchLinks) Transform(doc *ast.Document, reader text.Reader, _ parser.Cont
 			return
 		}
 
-		player := unescape(link.Destination)
-		page := watchURL(player)
-		if page == "" {
-			continue
-		}
-
-		link.Destination = []byte(page)
-		if r.inlines(link) == player { // a reader may copy a label that is a URL
-			link.RemoveChildren(link)
-			link.AppendChild(link, plainString(page))
+		if page := watchURL(unescape(link.Destination)); page != "" {
+			link.Destination = []byte(page)
 		}
 	}
 
+	source := reader.Source()
 	for _, auto := range nodesOf[*ast.AutoLink](doc) {
-		if page := watchURL(string(auto.URL(r.source))); page != "" {
-			auto.Parent().ReplaceChild(auto.Parent(), auto, newLink(page, page))
+		if page := watchURL(string(auto.URL(source))); page != "" {
+			auto.Parent().ReplaceChild(auto.Parent(), auto, newLink(page, string(auto.Label(source))))
 		}
 	}
 }

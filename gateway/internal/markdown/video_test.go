@@ -11,6 +11,7 @@ import (
 )
 
 func TestPlayerLinksLeadToWatchPage(t *testing.T) {
+	const player = "https://www.youtube.com/embed/aB-c_1"
 	const watch = "https://www.youtube.com/watch?v=aB-c_1"
 	for source, want := range map[string]string{
 		"[Tour](https://www.youtube.com/embed/aB-c_1?si=x&amp;start=90)": "Tour (" + watch + "&t=90)",
@@ -20,9 +21,10 @@ func TestPlayerLinksLeadToWatchPage(t *testing.T) {
 		"[Tours](https://www.youtube.com/embed?listType=a&list=PL1)":     "Tours (https://www.youtube.com/playlist?list=PL1)",
 		"[Live](https://www.youtube.com/embed/live_stream?channel=UC1)":  "Live (https://www.youtube.com/channel/UC1/live)",
 
-		"See https://www.youtube.com/embed/aB-c_1.": "See " + watch + ".",
-		"<https://www.youtube.com/embed/aB-c_1>":    watch,
-		"www.youtube.com/embed/aB-c_1":              watch,
+		"See " + player + ".":              "See " + player + " (" + watch + ").",
+		"<" + player + ">":                 player + " (" + watch + ")",
+		"[" + player + "](" + player + ")": player + " (" + watch + ")",
+		"www.youtube.com/embed/aB-c_1":     "www.youtube.com/embed/aB-c_1 (" + watch + ")",
 
 		`<iframe src="https://www.youtube.com/embed/aB-c_1?start=5"></iframe>`:                   watch + "&t=5",
 		`<iframe title=" A  &lt;b> *tour*" src="https://www.youtube.com/embed/aB-c_1"></iframe>`: "A <b> *tour* (" + watch + ")",

@@ -19,6 +19,9 @@ export interface AnswerSnapshot {
 
 const obstacles: Record<string, string> = {
   html: "This answer is shown as Markdown because it contains HTML, which the formatted editor would remove.",
+  picture:
+    "This answer is shown as Markdown because it has a picture from another site, which the formatted editor would turn into a link.",
+  link: "This answer is shown as Markdown because the formatted editor would remove a link’s title, or a link that patrons can’t open, such as one to a shared drive.",
   formatting: "This answer is shown as Markdown because the formatted editor would change some of its formatting.",
 };
 
