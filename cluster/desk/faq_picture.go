@@ -56,27 +56,42 @@ func (s *state) pictureInUse(id string) bool {
 	})
 }
 
-// removeOrphanedPictures deletes the images of old answers that were deleted for good, unless an FAQ
-// or other old text still uses them. Call it after removing the records that held the answers.
+// removeOrphanedPictures deletes the images of old answers that were deleted for good, unless other
+// text still uses them. Call it after removing the records that held the answers.
 func (s *state) removeOrphanedPictures(answers []string) {
 	ids := Pictures(strings.Join(answers, "\n"))
 	if len(ids) == 0 {
 		return
 	}
 
-	var kept []string
-	for _, v := range find[FAQVersion](s, Range{}) {
-		kept = append(kept, Pictures(v.Answer)...)
-	}
-	for _, d := range find[DeletedFAQ](s, Range{}) {
-		kept = append(kept, Pictures(d.FAQ.Answer)...)
-	}
-
+	kept := s.picturesOutsideFAQs()
 	for _, id := range ids {
 		f := get[File](s, fileKey(id))
 		unused := f != nil && f.Chat == 0 && f.Expires != 0 // see updatePictureExpiry
-		if unused && !slices.Contains(kept, id) {
-			s.expireFile(f)
+		if !unused || slices.Contains(kept, id) {
+			continue
+		}
+
+		s.expireFile(f)
+		if f.Gone() {
+			remove(s, f) // a later import stores the same picture under the same ID
 		}
 	}
+}
+
+// picturesOutsideFAQs returns the file IDs of the images in all Markdown but the current answers.
+func (s *state) picturesOutsideFAQs() (ids []string) {
+	for _, v := range find[FAQVersion](s, Range{}) {
+		ids = append(ids, Pictures(v.Answer)...)
+	}
+	for _, d := range find[DeletedFAQ](s, Range{}) {
+		ids = append(ids, Pictures(d.FAQ.Answer)...)
+	}
+	for _, p := range find[FAQProposal](s, Range{}) {
+		ids = append(ids, Pictures(p.Answer)...)
+	}
+	for _, l := range find[Library](s, Range{}) {
+		ids = append(ids, Pictures(l.Card)...)
+	}
+	return ids
 }
