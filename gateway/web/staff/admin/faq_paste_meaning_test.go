@@ -119,6 +119,8 @@ func TestBrowserPastedFAQKeepsLayout(t *testing.T) {
 		{"years", "<p>2005. a</p><p>2020. b</p>", "2005. a\n\n2020. b", `<ol start="2005"><li>a</li></ol><ol start="2020"><li>b</li></ol>`},
 		{"numbers within a paragraph", "<p>a<br>6. b<br>9. c</p>", "", "<p>a<br>6. b<br>9. c</p>"},
 		{"gap in plain text", "", "1. a\n2. b\n6. c\n7. d", `<ol><li>a</li><li>b</li></ol><ol start="6"><li>c</li><li>d</li></ol>`},
+		{"gap in Word's plain text", "", "1.\ta\n4.\tb", `<ol><li>a</li></ol><ol start="4"><li>b</li></ol>`},
+		{"numbers in indented code", "", "    1. a\n    7. b", "<pre><code>1. a\n7. b\n</code></pre>"},
 		{"Markdown that repeats a number", "", "1. a\n1. b\n1. c", "<ol><li>a</li><li>b</li><li>c</li></ol>"},
 		{"repeated number in HTML", "<p>1. a</p><p>1. b</p>", "", "<ol><li>a</li></ol><ol><li>b</li></ol>"},
 		{

@@ -11,7 +11,7 @@ interface Item {
   delimiter: string;
 }
 
-const listMarker = /^(?:-|(\d{1,9})([.)])) /;
+const listMarker = /^(?:-|(\d{1,9})([.)]))[ \t]/;
 
 /** Follows the list items that are open from line to line. */
 class Lists {
@@ -30,9 +30,12 @@ class Lists {
     }
 
     let depth = this.open.filter((item: Item): boolean => item.textColumn <= column).length;
+    const isIndentedCode = !this.inParagraph && column >= (this.open[depth - 1]?.textColumn ?? 0) + 4;
+    if (isIndentedCode) return line;
+
     let rewritten = line.slice(0, column);
     for (let item = this.itemAt(line, column, depth); item; item = this.itemAt(line, column, depth)) {
-      rewritten += `${line.slice(column, item.textColumn - 2)}${item.delimiter} `;
+      rewritten += `${line.slice(column, item.textColumn - 2)}${item.delimiter}${line[item.textColumn - 1]}`;
       this.open.splice(depth, this.open.length, item);
       this.inParagraph = false;
       column = item.textColumn;
