@@ -94,6 +94,21 @@ func TestBrowserUntouchedAnswerKeepsItsSource(t *testing.T) {
 	reopen(s, "/faqs/ask")
 	s.WaitFor(`$("#answer").checkVisibility() && $("#answer-editor").hidden && $("#answer-note").textContent.includes("contains HTML")`)
 
+	for source, reason := range map[string]string{
+		"![Map](https://a.example/map.png)": "a picture from another site",
+		"[Form](file:///S:/form.doc)":       "a link that patrons can’t open",
+	} {
+		storeFAQ(s.Live.Library, source, desk.FAQPublished)
+		reopen(s, "/faqs/ask")
+		s.WaitFor(`$("#answer").checkVisibility() && $("#answer-note").textContent.includes(` + jsString(reason) + `)`)
+	}
+
+	storeFAQ(s.Live.Library, "Bring\n\n- a\n\n* b\n  - c\n  * d", desk.FAQPublished)
+	reopen(s, "/faqs/ask")
+	typeAtStart(s, "Please ")
+	saveAndWait(s, `$(".flash")`)
+	assertStoredAnswer(s, "Please Bring\n\n- a\n\n+ b\n  - c\n\n  + d")
+
 	reopen(s, "/faqs/new")
 	s.TypeIn("#question", "Empty?")
 	s.Click(".faqeditor-save .main")
@@ -215,7 +230,7 @@ func TestSavingADeletedFAQStoresNothing(t *testing.T) {
 	for was, asks := range map[string]bool{"published": false, "staff-only": true, "": true} {
 		for _, path := range []string{"/faqs/gone", "/faqs/preview"} {
 			p := lena.Post(path, "old", "gone", "was", was, "question", "Whom?", "answer", "My text", "state", "published")
-			p.AssertContains(t, http.StatusConflict, "was deleted", "My text")
+			p.AssertContains(t, http.StatusConflict, "was deleted or moved", "My text")
 			if got := strings.Contains(p.Body, "Publish this staff-only FAQ?"); got != asks || p.HasField("old") {
 				t.Errorf("%s, was %q: asks before publishing = %t, want %t, in a form for a new FAQ", path, was, got, asks)
 			}

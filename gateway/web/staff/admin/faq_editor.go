@@ -56,14 +56,15 @@ func (p *Pages) SaveFAQ(w http.ResponseWriter, r *http.Request, who *session.Ide
 	return p.SetFAQ(w, r, who, q)
 }
 
-// showDeletedFAQ shows the submitted form as a new FAQ, because its own no longer exists.
+// showDeletedFAQ shows the submitted form as a new FAQ, because its own no longer exists, or has
+// moved out of the user's sight. The page must not reveal which.
 func (p *Pages) showDeletedFAQ(w http.ResponseWriter, r *http.Request, who *session.Identity, slug string) error {
 	f := parseFAQForm(r)
 	f.Slug = slug
 	f.Deleted = slug
 	f.Was = cmp.Or(f.Was, desk.FAQStaffOnly) // a page of an earlier release does not say
 
-	const text = "Not saved: this FAQ was deleted while you were editing it. Your text is below, and you can save it as a new FAQ."
+	const text = "Not saved: this FAQ was deleted or moved while you were editing it. Your text is below, and you can save it as a new FAQ."
 	return p.showFAQ(w, r, who, faqData{Form: f}, form.Conflict(text, "").Err())
 }
 

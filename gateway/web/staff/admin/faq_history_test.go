@@ -38,6 +38,35 @@ func assertBodyLacks(t *testing.T, page stafftest.Page, texts ...string) {
 	}
 }
 
+func TestSavingAnFAQWarnsOfADeletedPicture(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	const id = "picture-of-the-entrance"
+	const answer = "![Entrance](picture:" + id + ")"
+	const warning = "A picture in the answer has been deleted"
+	l.DoAsAdmin(&desk.AddFile{File: id, Hash: strings.Repeat("a", 64), Name: "a.png", Type: "image/png", Size: 1})
+	saveTestFAQ(l, desk.FAQ{Slug: "where"})
+
+	lena := l.As("lena")
+	save := func(answer string) stafftest.Page {
+		return lena.PostAndFollow("/faqs/where", "question", "where?", "answer", answer, "state", "published")
+	}
+
+	assertBodyLacks(t, save(answer), warning)
+	assertBodyLacks(t, save("Upstairs."), warning)
+	lena.Post("/faqs/where/delete-history")
+	save(answer).AssertContains(t, http.StatusOK, "The FAQ is published.", warning)
+}
+
+func TestSavingAnFAQThatMovedToAnotherLibraryIsRefused(t *testing.T) {
+	l := stafftest.NewLibrary(t)
+	l.MakeConsortium()
+	saveTestFAQ(l, desk.FAQ{Slug: "wifi", Library: "south"})
+
+	page := l.As("nora").Post("/faqs/wifi", "old", "wifi", "updated", "1", "question", "wifi?", "answer", "My text", "library", "north")
+	page.AssertContains(t, http.StatusForbidden)
+	assertBodyLacks(t, page, "My text")
+}
+
 func TestFAQHistoryIsOnlyForEditors(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	l.MakeConsortium()

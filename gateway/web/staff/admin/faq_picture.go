@@ -66,6 +66,21 @@ func (p *Pages) renderAnswer(rd desk.Reader, answer string) template.HTML {
 	return p.Frame.Pages().Markdown(answer, base)
 }
 
+// missingPictureWarning warns if a saved answer shows an image that the desk does not have. An open
+// editor can outlast one, for example if a colleague deletes the FAQ's history.
+func (p *Pages) missingPictureWarning(r *http.Request, who *session.Identity, answer string) (warning string) {
+	// The save has succeeded, so a failure here only loses the warning.
+	_ = p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
+		for _, id := range desk.Pictures(answer) {
+			if f, err := rd.File(id); err != nil || f.Gone() {
+				warning = "A picture in the answer has been deleted. Remove it, or add it again."
+			}
+		}
+		return nil
+	})
+	return warning
+}
+
 // FAQPicture handles GET /faqs/pictures/f/{id}.
 func (p *Pages) FAQPicture(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	f, err := desk.Read(r.Context(), p, who.Actor, func(rd desk.Reader) (*desk.File, error) {

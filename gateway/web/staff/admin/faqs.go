@@ -289,6 +289,14 @@ func (p *Pages) SetFAQ(w http.ResponseWriter, r *http.Request, who *session.Iden
 func (p *Pages) showFAQConflict(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, f faqForm, current *desk.FAQ,
 ) error {
+	mayWrite, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) bool { return rd.WritesFAQs(current.Library) })
+	if err != nil {
+		return err
+	}
+	if !mayWrite { // the FAQ has moved, and its read-only page would show the unsaved text as its answer
+		return &desk.Error{Code: desk.NotAllowed, Field: desk.FieldLibrary}
+	}
+
 	f.Updated = newFAQForm(current).Updated
 	return p.showFAQ(w, r, who, faqData{FAQ: current, Form: f}, form.Conflict(
 		current.By+" has changed this FAQ in the meantime. Your edits are still here. Review the FAQ in another tab, then save again to overwrite it.", "answer",
@@ -358,7 +366,8 @@ func (p *Pages) putFAQ(w http.ResponseWriter, r *http.Request, who *session.Iden
 		storedTopics = old.Topics
 	}
 	kept, brokenLinks := p.faqSaveNotes(r, who, old)
-	return p.doneWithWarnings(w, r, "/faqs/"+f.Slug, text+kept, oneLineListWarning("topic", storedTopics, *patch.Topics), brokenLinks)
+	topicList := oneLineListWarning("topic", storedTopics, *patch.Topics)
+	return p.doneWithWarnings(w, r, "/faqs/"+f.Slug, text+kept, p.missingPictureWarning(r, who, f.Answer), topicList, brokenLinks)
 }
 
 // faqOps returns the FAQ operations of the user, with the form's idempotency key.
