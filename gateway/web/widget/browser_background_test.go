@@ -44,6 +44,19 @@ func TestBrowserFirstAnswerInBackgroundTab(t *testing.T) {
 			goodbye := c.reply(n, "Goodbye!")
 			c.site.until("received", func(chat *desk.Chat) bool { return chat.Received == goodbye }, n)
 		},
+		"is delivered if a visible tab acknowledges it, and so is a later goodbye": func(c publicComputer, n, answer uint64) {
+			chat, _ := desk.Get(c.t.Context(), c.site.store, desk.NodeActor("test"), func(rd desk.Reader) *desk.Chat {
+				chat, _ := rd.Chat(n)
+				return chat
+			})
+			receipt := desk.Request{Actor: desk.PatronActor(chat.Token), Command: &desk.MarkSeen{Chat: n, Seq: answer}}
+			if _, err := c.site.store.Do(c.t.Context(), receipt); err != nil {
+				c.t.Fatal(err)
+			}
+
+			goodbye := c.reply(n, "Goodbye!")
+			c.site.until("received", func(chat *desk.Chat) bool { return chat.Received == goodbye }, n)
+		},
 		"is delivered if staff continue in a ticket": func(c publicComputer, n, answer uint64) {
 			c.site.as("ana", &desk.OpenTicket{Chat: n, Answer: "Here is the list."})
 			c.site.until("received", func(chat *desk.Chat) bool { return chat.Received >= answer }, n)
@@ -60,4 +73,25 @@ func TestBrowserFirstAnswerInBackgroundTab(t *testing.T) {
 			play(c, n, answer)
 		})
 	}
+}
+
+// Seeing the notice of a long wait moves the read marker, although the patron has seen no answer.
+func TestBrowserFirstAnswerInBackgroundTabAfterLongWait(t *testing.T) {
+	t.Parallel()
+	c := newHideableComputer(t)
+	c.fillIn("/chat/reference")
+	c.run(`$("#start").requestSubmit()`)
+	c.until(`$('[data-tick="sent"]')`)
+
+	n := c.site.lastChat(desk.Waiting)
+	c.site.until("attached", func(chat *desk.Chat) bool { return len(chat.Attached) == 1 }, n)
+	c.site.advance(61 * time.Second)
+	c.until(`$("#keep-waiting") && ` + storedChat + `.read > 0`)
+	c.hide()
+
+	c.site.as("ana", &desk.ClaimChat{Chat: n})
+	c.reply(n, "On the second floor.")
+	c.site.until("only the question is acknowledged", func(chat *desk.Chat) bool { return chat.Received == chat.PatronSeq }, n)
+	c.Navigate("about:blank")
+	c.awaitEmailedAnswer()
 }

@@ -50,7 +50,8 @@ type handoverOffer struct {
 	Left bool   `json:"left"`           // the patron ended or cleared the chat
 	Over bool   `json:"over"`           // the chat has ended, for any reason
 
-	Cleared bool `json:"cleared,omitempty"`
+	Cleared  bool   `json:"cleared,omitempty"`
+	Received uint64 `json:"received,omitempty"` // last seq that any page has acknowledged
 }
 
 // handoverResponse is the response of POST /handover. It mirrors the state that the chat page
@@ -102,6 +103,7 @@ func (s *Service) offerHandover(w http.ResponseWriter, r *http.Request, p patron
 
 		left := staysBehind(chat)
 		offer = handoverOffer{Read: chat.Shown, Left: left, Over: left || chat.EndTime() != 0, Cleared: chat.Cleared()}
+		offer.Received = chat.Received
 		h.Seq = rd.Cursor().Seq
 		return nil
 	})

@@ -15,6 +15,7 @@ const takeMs = 60_000; // a code works once, so there is no second try
 export interface Offer {
   code?: string;
   read: number; // up to this seq the patron has seen the chat, on whatever site
+  received?: number; // up to this seq a page has acknowledged it
   left: boolean; // the patron has ended or cleared it
   cleared?: boolean;
   over: boolean;

@@ -16,7 +16,7 @@ import { ContactForm } from "./contactform";
 import { download } from "./download";
 import { Expiry } from "./expiry";
 import { FAQSuggestions } from "./faqsuggestions";
-import { markCleared } from "./handover";
+import { markCleared, type Offer } from "./handover";
 import { showDepartment } from "./heading";
 import { helpline } from "./helpline";
 import type { HostPage } from "./hostpage";
@@ -49,7 +49,7 @@ export interface ChatPage {
   /** Reports whether the chat is concealed until the desk has said that it was not cleared. */
   concealed(): boolean;
   /** Asks the desk what the patron has done on other sites. That closes the view if they are done with the chat. */
-  askDesk(): Promise<unknown>;
+  askDesk(): Promise<Offer | null>;
   /** The patron wants to start a new chat. */
   onNewChat(): void;
   /** The chat has ended, and nobody has used it for long. */
@@ -379,22 +379,24 @@ export class ChatView {
     if (this.acknowledging) return;
 
     this.acknowledging = true;
-    if (!this.attention.visible) await this.page.askDesk();
+    const offer: Offer | null = this.attention.visible ? null : await this.page.askDesk();
     this.acknowledging = false;
     if (this.abort.signal.aborted || !this.connected) return;
 
     this.reported.received = seq;
-    void this.connection.sendHint({ type: "seen", seq: this.receivedUpTo(seq), visible: false });
+    void this.connection.sendHint({ type: "seen", seq: this.receivedUpTo(seq, offer), visible: false });
     this.reportSeen(); // of later answers
   }
 
   /**
-   * Limits a receipt to the question while a hidden page has shown no answer, so that the desk emails the answer if the patron never
+   * Limits a receipt to the question while the first answer has reached only hidden pages, so that the desk emails it if the patron never
    * returns. Without any receipt, the desk would assume delivery. Later messages are often a goodbye, and a ticket has its own emails.
    */
-  private receivedUpTo(seq: number): number {
-    const unseen = document.hidden && !this.attention.readUpTo && !this.model.ticket;
-    return (unseen && this.model.messages[0]?.seq) || seq;
+  private receivedUpTo(seq: number, offer: Offer | null): number {
+    const firstAnswer: number = this.model.messages.find((m: Message): boolean => m.from === "staff")?.seq ?? 0;
+    const delivered: boolean = firstAnswer <= Math.max(this.attention.readUpTo, offer?.received ?? 0);
+    const leftToEmail: boolean = document.hidden && !delivered && !this.model.ticket;
+    return (leftToEmail && this.model.messages[0]?.seq) || seq;
   }
 
   private acked(id: string, seq: number): void {
