@@ -110,6 +110,25 @@ func TestBrowserQuestionShowsThreeLinesWhereTheyFit(t *testing.T) {
 	}
 }
 
+func TestBrowserSuggestionsMoveNoFieldBelowResizedQuestion(t *testing.T) {
+	t.Parallel()
+	const emailTop = `$("#email").getBoundingClientRect().top`
+	h := newTestDesk(t, options{})
+	h.publish(sampleFAQs()...)
+	b := newBrowser(t)
+	b.Resize(392, 720)
+	b.Navigate(h.urls[0] + "/chat/reference")
+	b.until(`!$("#start").hidden && $("#availability").textContent`)
+
+	// Dragging the box's corner sets this style.
+	b.run(`($("#question").style.height = "140px", window.emailTop = ` + emailTop + `)`)
+	b.write("#question", "books and maps")
+	b.until(`$("#suggested li")`)
+	if !b.isTrue(emailTop + ` === window.emailTop`) {
+		t.Error("the email field moved when the suggestions appeared")
+	}
+}
+
 // readWhileClaimed opens an FAQ by keyboard while the chat waits, and has Ana claim the chat and reply.
 func readWhileClaimed(t *testing.T, answer string) (*testDesk, *browser, desk.Reply) {
 	t.Helper()
