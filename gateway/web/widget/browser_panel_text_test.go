@@ -98,9 +98,8 @@ func TestBrowserQuestionShowsThreeLinesWhereTheyFit(t *testing.T) {
 		t.Error("without FAQs, three lines do not fit")
 	}
 
-	// The panel at its full height.
+	// The same phone, with suggestions.
 	h.publish(sampleFAQs()...)
-	b.Resize(392, 720)
 	b.Navigate(h.urls[0] + "/chat/reference")
 	b.until(`!$("#start").hidden`)
 	b.write("#question", "books and maps")
