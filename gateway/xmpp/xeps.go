@@ -85,7 +85,7 @@ func XEPs() []XEP {
 		{160, "Best Practices for Handling Offline Messages", "1.0.1", Complete, "Offline messages carry their original timestamp.", on(OnServer, "msgoffline")},
 		{163, "Personal Eventing Protocol", "1.2.2", Partial, "All staff see avatars, nicknames and public keys; everything else is private to the account.", nil},
 		{172, "User Nickname", "1.1", Partial, "In messages from the desk, and as a PEP node of each account.", nil},
-		{184, "Message Delivery Receipts", "1.4.0", Complete, "In a chat, a receipt means that the message has reached the patron's page. Between staff, clients send them.", on(OnChat|OnBot, NSReceipts)},
+		{184, "Message Delivery Receipts", "1.4.0", Complete, "In a chat, a receipt means that the message has reached the patron's page. For a first answer in a background tab, it comes when the patron returns. Between staff, clients send them.", on(OnChat|OnBot, NSReceipts)},
 		{191, "Blocking Command", "1.3", Partial, "The blocklist is always empty, and block requests are rejected.", on(OnServer, NSBlocking)},
 		{198, "Stream Management", "1.6.3", Complete, "An acknowledged message is committed. A session can be resumed on the same node, within 5 minutes by default. Other nodes report which stanzas were handled.", nil},
 		{199, "XMPP Ping", "2.0.1", Complete, "", on(everywhere|OnUpload|OnRoom, NSPing)},
