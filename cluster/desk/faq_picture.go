@@ -79,7 +79,8 @@ func (s *state) removeOrphanedPictures(answers []string) {
 	}
 }
 
-// picturesOutsideFAQs returns the file IDs of the images in all Markdown but the current answers.
+// picturesOutsideFAQs returns the file IDs of the images in old versions, deleted FAQs, proposals and
+// library profiles.
 func (s *state) picturesOutsideFAQs() (ids []string) {
 	for _, v := range find[FAQVersion](s, Range{}) {
 		ids = append(ids, Pictures(v.Answer)...)

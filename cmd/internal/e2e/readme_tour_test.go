@@ -53,7 +53,7 @@ func (tour *readmeTour) click(b *browser, label string) {
 	b.clickLabelled("a, button", label)
 }
 
-// save clicks a form's Save button, whose label is also the beginning of "Saved replies".
+// save clicks a form's Save button. A search of the page for "Save" would also match "Saved replies".
 func (tour *readmeTour) save(b *browser) {
 	tour.t.Helper()
 	tour.next("Save")

@@ -105,8 +105,9 @@ func FromEditor(page string) (source string, exact bool, err error) {
 	return source, false, nil
 }
 
-// minSourceSize returns a low estimate of the bytes of Markdown for blocks within depth quotations and
-// list items. That can far exceed the HTML, since each line repeats its indent and its links' targets.
+// minSourceSize returns a low estimate of the size of blocks as Markdown, in bytes. depth is the number
+// of quotations and list items that enclose them. The Markdown can be far larger than the HTML, since
+// each line repeats its indent and its links' targets.
 func minSourceSize(blocks []*block, depth int) (size int) {
 	for _, b := range blocks {
 		size += 2 // a marker or separator

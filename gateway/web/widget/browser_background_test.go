@@ -11,7 +11,7 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// reply has Ana write to the patron, and returns the line's seq.
+// reply posts a staff message to the chat as Ana, and returns its seq.
 func (c publicComputer) reply(chat uint64, text string) uint64 {
 	c.t.Helper()
 	return c.site.as("ana", &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: text}).Seq

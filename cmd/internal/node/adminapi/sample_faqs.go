@@ -45,8 +45,8 @@ type SampleRevisionArgs struct {
 	Old, New string
 }
 
-// reviseSampleFAQ replaces an FAQ's answer as a staff member. It leaves an answer other than a.Old,
-// which the demo's user has written.
+// reviseSampleFAQ replaces an FAQ's answer as a staff member. It does nothing unless the answer is
+// still a.Old, so that it never overwrites an edit by the demo's user.
 func (s *Server) reviseSampleFAQ(ctx context.Context, a SampleRevisionArgs) (any, error) {
 	if isDemo := s.Config.HTTP.DemoPage; !isDemo {
 		return nil, errDemoOnly

@@ -68,7 +68,8 @@ func TestTranscriptEditsFields(t *testing.T) {
 	assertFields(map[string]string{"type": "Alumni", "read": "2"})
 }
 
-// The page of the user's own live chat hides its other forms, because the chat is open beside it.
+// While a chat is open in the dock, its transcript page hides its forms. The custom fields must stay
+// visible, although they are a form too.
 func TestBrowserTranscriptOfOpenChatShowsFields(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
 	field := desk.ClosingField{Name: "campus", Label: "Which campus?", Choices: []string{"Hill", "Town"}}
