@@ -16,3 +16,14 @@ func TestErasureMentionsTheSMSGateway(t *testing.T) {
 		t.Errorf("got %q, want it to contain %q", out.String(), want)
 	}
 }
+
+func TestErasureMentionsKeptFAQText(t *testing.T) {
+	var out strings.Builder
+	printErasure(&out, adminapi.ErasureResult{})
+
+	for _, want := range []string{"Delete history", "Delete for good"} {
+		if !strings.Contains(out.String(), want) {
+			t.Errorf("got %q, want it to contain %q", out.String(), want)
+		}
+	}
+}
