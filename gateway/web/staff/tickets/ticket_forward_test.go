@@ -178,6 +178,7 @@ func TestBrowserForwardsATicket(t *testing.T) {
 	s.TypeIn("#forward [name=to]", serviceDesk)
 	s.TypeIn("#forward textarea", "Could you check this student’s account? Our subscription is fine.")
 	s.Open(stafftest.TicketURL(n) + "?forward=1-1")
+	s.WaitFor(`document.readyState === "complete" && !$("[data-catching-up]")`) // a late save reloads the page
 	s.WaitFor(`$("#forward textarea").value.startsWith("Could you") && $("[name=include]").checked`)
 	s.CheckBothWidths("ticket-forward")
 	s.Run(`$("#forward").requestSubmit()`)
