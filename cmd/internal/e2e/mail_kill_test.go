@@ -4,6 +4,7 @@ package e2e
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -55,7 +56,8 @@ func TestMailUnderKills(t *testing.T) {
 			m.box.Drop("desk", question(strconv.Itoa(round*mailsPerKill+i)))
 		}
 		time.Sleep(rand.N(2 * time.Second)) // a kill at any moment
-		leader := m.leader()
+		// The limit applies to acknowledgements only. Staff replies must still all arrive.
+		leader := m.leaderDespite("The hourly limit on automatic emails was reached")
 		m.kill(leader)
 		m.restart(leader)
 		t.Logf("round %d: %s killed; %d questions are filed, %d mails delivered", round, m.Nodes[leader].ID, len(m.box.Mails("desk", "Refdesk/Done")), len(m.box.Mails("alice", "")))
@@ -69,17 +71,33 @@ func question(id string) string {
 		"\r\nMessage-ID: <" + id + "@patron.test>\r\n\r\nThis is question " + id + ".\r\n"
 }
 
-// leader returns the number of the node that leads.
+// leader waits until the desk reports a leader and no problems, and returns the leader's number.
 func (r *runningDemo) leader() int {
+	r.t.Helper()
+	return r.leaderDespite("")
+}
+
+// leaderDespite is like leader, but allows the problem that has the given title.
+func (r *runningDemo) leaderDespite(title string) int {
 	r.t.Helper()
 	at := -1
 	r.until("a node leads", func() error {
 		code, out, errs := refdesk(r.t, "status", "--json", "--dir", r.data(0))
-		if code != 0 {
-			return errors.New(errs)
+		var status struct {
+			Leader   string
+			Problems []string
 		}
+		if err := json.Unmarshal([]byte(out), &status); err != nil {
+			return fmt.Errorf("%w: %s", err, errs)
+		}
+
+		allowed := len(status.Problems) == 1 && strings.HasPrefix(status.Problems[0], title+".")
+		if code != 0 && !allowed {
+			return fmt.Errorf("%s%q", errs, status.Problems)
+		}
+
 		for i, n := range r.Nodes {
-			if strings.Contains(strings.ReplaceAll(out, " ", ""), `"leader":"`+n.ID+`"`) {
+			if n.ID == status.Leader {
 				at = i
 				return nil
 			}
