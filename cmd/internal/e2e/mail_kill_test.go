@@ -13,6 +13,7 @@ import (
 	"net/http"
 	"net/url"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -56,8 +57,9 @@ func TestMailUnderKills(t *testing.T) {
 			m.box.Drop("desk", question(strconv.Itoa(round*mailsPerKill+i)))
 		}
 		time.Sleep(rand.N(2 * time.Second)) // a kill at any moment
-		// The limit applies to acknowledgements only. Staff replies must still all arrive.
-		leader := m.leaderDespite("The hourly limit on automatic emails was reached")
+		// This test sends more questions than the desk acknowledges in an hour, so the status warns
+		// about that limit. The limit does not apply to staff replies, which must all arrive.
+		leader := m.leader("The hourly limit on automatic emails was reached")
 		m.kill(leader)
 		m.restart(leader)
 		t.Logf("round %d: %s killed; %d questions are filed, %d mails delivered", round, m.Nodes[leader].ID, len(m.box.Mails("desk", "Refdesk/Done")), len(m.box.Mails("alice", "")))
@@ -71,14 +73,9 @@ func question(id string) string {
 		"\r\nMessage-ID: <" + id + "@patron.test>\r\n\r\nThis is question " + id + ".\r\n"
 }
 
-// leader waits until the desk reports a leader and no problems, and returns the leader's number.
-func (r *runningDemo) leader() int {
-	r.t.Helper()
-	return r.leaderDespite("")
-}
-
-// leaderDespite is like leader, but allows the problem that has the given title.
-func (r *runningDemo) leaderDespite(title string) int {
+// leader returns the index in r.Nodes of the Raft leader. It waits until `refdesk status` names a
+// leader and reports no problems other than those whose titles are in allowedProblems.
+func (r *runningDemo) leader(allowedProblems ...string) int {
 	r.t.Helper()
 	at := -1
 	r.until("a node leads", func() error {
@@ -91,9 +88,13 @@ func (r *runningDemo) leaderDespite(title string) int {
 			return fmt.Errorf("%w: %s", err, errs)
 		}
 
-		allowed := len(status.Problems) == 1 && strings.HasPrefix(status.Problems[0], title+".")
-		if code != 0 && !allowed {
-			return fmt.Errorf("%s%q", errs, status.Problems)
+		for _, problem := range status.Problems {
+			if title, _, _ := strings.Cut(problem, "."); !slices.Contains(allowedProblems, title) {
+				return errors.New(problem)
+			}
+		}
+		if code != 0 && len(status.Problems) == 0 {
+			return errors.New(errs)
 		}
 
 		for i, n := range r.Nodes {
