@@ -128,6 +128,21 @@ func TestBrowserSuggestionsMoveNoFieldBelowResizedQuestion(t *testing.T) {
 	}
 }
 
+func TestBrowserSuggestionsKeepEndOfQuestionInView(t *testing.T) {
+	t.Parallel()
+	h := newTestDesk(t, options{})
+	h.publish(sampleFAQs()...)
+	b := newBrowser(t)
+	b.resizeToPanel()
+	b.Navigate(h.urls[0] + "/chat/reference")
+	b.until(`!$("#start").hidden && $("#availability").textContent`)
+
+	b.run(`(window.box = $("#question"), box.focus())`)
+	b.write("#question", "books\nand\nmaps")
+	b.until(`$("#suggested li") && box.scrollHeight > box.clientHeight`)
+	b.until(`box.scrollTop + box.clientHeight >= box.scrollHeight - 1`)
+}
+
 // readWhileClaimed opens an FAQ by keyboard while the chat waits, and has Ana claim the chat and reply.
 func readWhileClaimed(t *testing.T, answer string) (*testDesk, *browser, desk.Reply) {
 	t.Helper()

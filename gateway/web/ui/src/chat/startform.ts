@@ -14,7 +14,7 @@ import { FAQSuggestions } from "./faqsuggestions";
 import { helpline } from "./helpline";
 import type { HostPage } from "./hostpage";
 import { showNotices } from "./notices";
-import { revealInStartForm } from "./suggestionrow";
+import { keepTypingInView, revealInStartForm } from "./suggestionrow";
 import { day, setup, t } from "./texts";
 import { clearUndoHistory } from "./undohistory";
 import type { Department, Opened, OpenRequest, QuestionReceipt, QuestionRequest } from "./wire";
@@ -56,6 +56,7 @@ export class StartForm {
     });
     this.suggestions = new FAQSuggestions($("suggested"), nodes, { reveal: revealInStartForm });
     this.suggestions.watch(question);
+    keepTypingInView(question);
     $("start").addEventListener("input", (e) => {
       if ((e.target as Element).hasAttribute("aria-invalid")) this.showError("");
     });

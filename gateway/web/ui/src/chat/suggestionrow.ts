@@ -18,3 +18,14 @@ export function revealInStartForm(item: HTMLElement): void {
   const roomAbove = box.top - view.top;
   panel.scrollTop += Math.max(0, Math.min(hiddenBelow, roomAbove));
 }
+
+/**
+ * Keeps the end of the question in view while the patron types there. The box shrinks when the row
+ * fills, and browsers do not scroll to the caret again until the next key press.
+ */
+export function keepTypingInView(question: HTMLTextAreaElement): void {
+  new ResizeObserver((): void => {
+    const typingAtEnd = document.activeElement === question && question.selectionStart === question.value.length;
+    if (typingAtEnd) question.scrollTop = question.scrollHeight;
+  }).observe(question);
+}
