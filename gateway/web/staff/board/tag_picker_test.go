@@ -86,3 +86,26 @@ func TestBrowserTagsBySearchAndClick(t *testing.T) {
 		t.Errorf("tags = %v, want [renewals]", got)
 	}
 }
+
+func TestBrowserTypedTagsExplainCommas(t *testing.T) {
+	v := stafftest.NewLive(t)
+	v.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", Default: true, Hours: rota.Always()}})
+	n := v.OpenChat("p1", "Mia", "Who built the bridge?")
+	v.Do("ana", &desk.ClaimChat{Chat: n})
+	v.Do("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Anna Quill, in 1921."})
+	s := stafftest.NewScreen(t, v)
+	s.SignIn("ana")
+	s.Click("#list-mine .chat-row")
+
+	s.Choose("tag")
+	s.WaitFor(`$("dialog[open] textarea")?.ariaDescribedByElements?.[0].textContent === "Commas separate tags."`)
+	s.CheckLayout("typed-tags")
+
+	s.Click("dialog[open] textarea")
+	s.Press("bridges, local history")
+	s.Run(`$("dialog[open] form").requestSubmit()`)
+	s.WaitFor(`!$("dialog[open]")`)
+	if got, want := v.Chat(n).Tags, []string{"bridges", "local history"}; !slices.Equal(got, want) {
+		t.Errorf("tags = %q, want %q", got, want)
+	}
+}

@@ -188,5 +188,10 @@ function asked(f: Field): [HTMLElement, () => string[]] {
     setUpTextBox(input);
   }
   box.append(input);
+  if (f.var === "tags") {
+    const hint = box.appendChild(make("p", "hint", "Commas separate tags."));
+    hint.id = id + "-hint";
+    input.setAttribute("aria-describedby", hint.id);
+  }
   return [box, () => (input.value ? [input.value] : [])];
 }
