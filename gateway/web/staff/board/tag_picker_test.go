@@ -98,7 +98,7 @@ func TestBrowserTypedTagsExplainCommas(t *testing.T) {
 	s.Click("#list-mine .chat-row")
 
 	s.Choose("tag")
-	s.WaitFor(`$("dialog[open] textarea")?.ariaDescribedByElements?.[0].textContent === "Commas separate tags."`)
+	s.WaitFor(`$("dialog[open] textarea")?.ariaDescribedByElements?.[0].textContent === "Commas also separate tags."`)
 	s.CheckLayout("typed-tags")
 
 	s.Click("dialog[open] textarea")

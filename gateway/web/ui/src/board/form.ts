@@ -189,7 +189,7 @@ function asked(f: Field): [HTMLElement, () => string[]] {
   }
   box.append(input);
   if (f.var === "tags") {
-    const hint = box.appendChild(make("p", "hint", "Commas separate tags."));
+    const hint = box.appendChild(make("p", "hint", "Commas also separate tags."));
     hint.id = id + "-hint";
     input.setAttribute("aria-describedby", hint.id);
   }

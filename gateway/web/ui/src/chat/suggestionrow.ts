@@ -24,8 +24,12 @@ export function revealInStartForm(item: HTMLElement): void {
  * fills, and browsers do not scroll to the caret again until the next key press.
  */
 export function keepTypingInView(question: HTMLTextAreaElement): void {
+  let height = question.offsetHeight;
   new ResizeObserver((): void => {
+    const shrank = question.offsetHeight < height;
+    height = question.offsetHeight;
+
     const typingAtEnd = document.activeElement === question && question.selectionStart === question.value.length;
-    if (typingAtEnd) question.scrollTop = question.scrollHeight;
+    if (shrank && typingAtEnd) question.scrollTop = question.scrollHeight;
   }).observe(question);
 }
