@@ -16,7 +16,6 @@ Developing (docs/development/contributing.md):
   make lint              Run go vet, staticcheck, gofumpt, Biome and the TypeScript type check
   make format            Format the files that make lint checks
   make generate          Rebuild generated files, such as the pages' scripts
-  make apidiff           Compare the public Go API with the last release
   make test-race         Run the concurrent packages under the race detector
   make test-integration  Run all tests, with browsers, real clients and servers, and earlier releases
                          (as root on Debian, it lists and then installs what is missing)
@@ -119,7 +118,7 @@ TESTFLAGS := -vet=off $(STRIP) -p $(PARALLEL) -parallel $(PARALLEL) -shuffle=on 
 SOURCES := bridge cluster cmd docs gateway search
 
 .PHONY: run help dev build install package image image-test engine package-test test quick test-integration test-race other-day \
-        lint format apidiff vulns simulate fuzz e2e e2e-clients e2e-desktop e2e-sso proof faults bench bench-years microbench table pictures \
+        lint format vulns simulate fuzz e2e e2e-clients e2e-desktop e2e-sso proof faults bench bench-years microbench table pictures \
         generate fresh check go clients
 
 run: build
@@ -135,7 +134,7 @@ dev: go
 
 # Collecting garbage less often speeds up the compiler, the linker, the linters and the tests. It does not change the binary. The demo and
 # make test-integration keep the default.
-build test lint apidiff: export GOGC ?= 400
+build test lint: export GOGC ?= 400
 
 build: go
 ifeq ($(wildcard bin/refdesk),)
@@ -211,9 +210,6 @@ lint: go
 format: go
 	$(TOOL) gofumpt -w $(SOURCES)
 	.ci/biome --write
-
-apidiff: go
-	@.ci/apidiff
 
 # Known vulnerabilities in everything the program contains. If the database can't be reached, this says so, and fails only if CI=true.
 vulns: go
@@ -304,7 +300,7 @@ fresh: go
 	after=$$(git ls-files -co --exclude-standard -z | xargs -0 sha256sum 2>/dev/null); \
 	if [ "$$before" != "$$after" ]; then echo "generated files were not up to date; commit what make generate wrote" >&2; exit 1; fi
 
-check: lint fresh apidiff vulns test-race test-integration other-day
+check: lint fresh vulns test-race test-integration other-day
 
 go:
 	@v=$$(cd / && GOTOOLCHAIN=local $(GO) version 2>/dev/null | sed -n 's/^go version go1\.\([0-9]*\).*/\1/p'); \

@@ -6,7 +6,7 @@ package desk
 // an existing command takes effect only once the desk has reached its level, so that all nodes
 // apply a log entry identically. Level 1 is the first version that could be upgraded; feature.go
 // lists what each later level changed.
-const Level = level16
+const Level = level17
 
 // The feature levels. Features can be added to a level until it is released.
 const (
@@ -25,6 +25,7 @@ const (
 	level14 = 14
 	level15 = 15
 	level16 = 16
+	level17 = 17
 )
 
 // RaiseLevel raises the desk's feature level once every node supports the new one, and migrates the

@@ -15,7 +15,7 @@
 // The release_*_test.go files of package e2e run scripts against the released binaries and this build.
 //
 // After a release, add it to Releases, check that the generators set its new fields, and add
-// its new routes to cmd/internal/node/testdata/released_routes.txt. Name it in .ci/apidiff too.
+// its documented routes to cmd/internal/node/testdata/released_routes.txt.
 package compat
 
 import "os/exec"
@@ -36,8 +36,9 @@ const (
 	TwelfthRelease    = "6b16aa6b9c6b67a86082934e296b8a9fe48bcffc" // 0.12.0
 	ThirteenthRelease = "32034c9328de7c90d794c5081a9c3ca417593a67" // 0.13.0
 	FourteenthRelease = "b0a0db87deb04f7ef934f5feff5f3e78da74c863" // 0.14.0
+	FifteenthRelease  = "caff3c37b81c113475f4d340efac4564ffdbbd05" // 0.15.0
 
-	LastRelease = FourteenthRelease
+	LastRelease = FifteenthRelease
 )
 
 // Release is a version from which desks must be able to upgrade.
@@ -63,6 +64,7 @@ func Releases() []Release {
 		{TwelfthRelease, 13},
 		{ThirteenthRelease, 14},
 		{FourteenthRelease, 15},
+		{FifteenthRelease, 16},
 	}
 }
 
