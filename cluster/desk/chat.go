@@ -137,6 +137,9 @@ type Chat struct {
 
 	// ClearedSeq is the desk's seq when the patron cleared the chat, or 0; see ClearChat.
 	ClearedSeq uint64 `since:"16"`
+
+	// LeftSeq is the desk's seq when the patron last ended the chat, or 0. Earlier lines count as seen.
+	LeftSeq uint64 `since:"17"`
 }
 
 // Offer is a transfer offered to a colleague. An empty To means none.

@@ -8,9 +8,6 @@ import (
 	"time"
 )
 
-// maxUnread is how many of a chat's newest lines are searched for unread ones.
-const maxUnread = 200
-
 // hasLeft reports whether the patron of a claimed chat has left: they ended it, or were away for
 // ClockGone. A connection that drops for a moment doesn't count.
 func hasLeft(src Source, chat *Chat) bool {
@@ -49,31 +46,6 @@ func patronReplyAddress(src Source, chat *Chat) string {
 	return ticketOf(src, chat.Number).Email // in the merge target, the patron may only be on Cc
 }
 
-// unreadLines returns the staff lines that have reached the patron neither in the widget nor by email. A
-// client that never acknowledges lines is assumed to have them once it has polled.
-func (s *state) unreadLines(chat *Chat) []*Line {
-	mailed := entryLinesOf(s.tx, chat.Number)
-	var after uint64
-	for _, m := range mailed {
-		after = max(after, slices.Max(m.Lines))
-	}
-
-	polled := chat.Detached.Add(-s.timeout(ClockPoll))
-	var out []*Line
-	for _, l := range find[Line](s, Range{Prefix: string(chatKey(chat.Number)), Limit: maxUnread, Desc: true}) {
-		fetched := chat.Received == 0 && l.At < polled && l.Seq == chat.receivable(l.Seq)
-		if l.Line <= after || l.From == FromPatron || l.Seq <= chat.Received || fetched {
-			break
-		}
-		if l.From == FromStaff && l.Kind != NoteLine && l.Text != redactedMask {
-			out = append(out, l)
-		}
-	}
-
-	slices.Reverse(out)
-	return out
-}
-
 // scheduleAnswerMail schedules an email with the unread lines of a patron who has left, if their address is
 // known. Each new line restarts the ClockMailHold delay, so that all go in one email. A patron
 // whose connection dropped gets ClockGone to come back.
@@ -95,7 +67,10 @@ func (s *state) scheduleAnswerMail(chat *Chat) Reply {
 	}
 
 	s.startTimer(DueAnswer, chat.Number, wait)
-	if held {
+
+	// Staff are done with an ended chat, and need not hear that its patron has now closed the page.
+	routine := chat.EndTime() != 0 && s.staffActor() == "" && s.writtenBeforeLeaving(chat, lines)
+	if held || routine {
 		return Reply{}
 	}
 
@@ -118,8 +93,7 @@ func (s *state) mailIfPatronLeft(chat *Chat) {
 	}
 }
 
-// mailAnswer emails the patron's unread lines as a reply in the chat's ticket. An unassigned ticket
-// is assigned to the author of the last line.
+// mailAnswer emails the patron's unread lines as a reply in the chat's ticket.
 func (s *state) mailAnswer(chat *Chat) Reply {
 	lines := s.unreadLines(chat)
 	t := answerTicket(s.tx, chat)
@@ -127,67 +101,117 @@ func (s *state) mailAnswer(chat *Chat) Reply {
 		return Reply{}
 	}
 
-	by := lines[len(lines)-1].By
-	undecided := chat.Owed || s.awaitsFollowUp(chat) // creating the ticket resets both
-	first := t == nil
-	if first {
-		t = s.newTicketFrom(chat, "", "", by)
-		t.Acked = true // the reply doubles as the acknowledgement
-		if chat.State == Claimed && chat.MissedAt == 0 && s.has(featureClaimedNotMissed) {
-			t.Missed = false
-		}
-		if !s.mayKeepTicket(by, t) && s.has(featureUnownedReplyWaits) {
-			undecided = true // the author cannot set its status, so the department decides
-		}
-		s.endMissed(chat, by)
-	} else if t = s.resolveTicket(t.Number); t == nil {
-		return Reply{}
+	var reply Reply
+	switch {
+	case t == nil && s.needsOnlyEmail(chat, lines):
+		reply = s.mailInQuietTicket(chat, lines)
+	case t == nil:
+		reply = s.mailInNewTicket(chat, lines)
+	default:
+		reply = s.mailInTicket(chat, s.resolveTicket(t.Number), lines)
 	}
 
+	if stopsChatReplies(s.tx, chat) {
+		s.stopChatReply(reply)
+	}
+	return reply
+}
+
+// newAnswerTicket creates a chat's ticket, for emailing lines whose last author is by.
+func (s *state) newAnswerTicket(chat *Chat, by string) *Ticket {
+	t := s.newTicketFrom(chat, "", "", by)
+	t.Acked = true // the reply doubles as the acknowledgement
+	if chat.State == Claimed && chat.MissedAt == 0 && s.has(featureClaimedNotMissed) {
+		t.Missed = false
+	}
+
+	s.endMissed(chat, by)
+	return t
+}
+
+// mailInNewTicket creates the chat's ticket and emails lines in it. The patron waits there if the ticket
+// replaces the chat on a list.
+func (s *state) mailInNewTicket(chat *Chat, lines []*Line) Reply {
+	by := lines[len(lines)-1].By
+	undecided := chat.Owed || s.awaitsFollowUp(chat) // creating the ticket resets both
+	t := s.newAnswerTicket(chat, by)
+	if !s.mayKeepTicket(by, t) && s.has(featureUnownedReplyWaits) {
+		undecided = true // the author cannot set its status, so the department decides
+	}
+
+	return s.answerWithLines(chat, t, lines, TicketEntry{interim: undecided}, true)
+}
+
+// mailInTicket emails lines in the merge root t of a chat's existing ticket. They may only announce a
+// later email, so they end no wait there.
+func (s *state) mailInTicket(chat *Chat, t *Ticket, lines []*Line) (reply Reply) {
+	e := TicketEntry{interim: s.has(featureSingleWait), Unseen: s.writtenBeforeLeaving(chat, lines)}
+	staysClosed := s.tracksDisplay(chat) && t.LeftAs == TicketClosed && t.promised()
+
+	switch {
+	case t.Quiet:
+		e.MayExpire = e.Unseen
+		s.silently(func() { reply = s.sendLines(chat, t, lines, e) })
+		return reply.and(s.emitAnswerMailed(chat))
+	case e.Unseen || staysClosed:
+		return s.sendLines(chat, t, lines, e)
+	}
+
+	keptOpen := s.has(featureWrapUp) && t.LeftAs == TicketOpen // only staff may change that
+	return s.answerWithLines(chat, t, lines, e, !keptOpen)
+}
+
+// answerWithLines is sendLines for lines that count as a reply in the ticket. An unassigned ticket is
+// assigned to the author of the last line. If setPending is true, it then waits for the patron.
+func (s *state) answerWithLines(chat *Chat, t *Ticket, lines []*Line, e TicketEntry, setPending bool) Reply {
+	by := lines[len(lines)-1].By
 	if t.Assignee == "" && s.mayKeepTicket(by, t) && !t.StaysOpenAfterReply(by) {
 		s.assign(t, by, "")
 	}
 
 	before := t.State
 	t.markAnswered()
-	keptOpen := s.has(featureWrapUp) && !first && t.LeftAs == TicketOpen // only staff may change that
-	if !keptOpen {
+	if setPending {
 		s.setRestingState(t, TicketPending)
 	}
 
-	e := TicketEntry{By: by, Ref: chat.Number}
-	e.Holding = s.has(featureAnswerCheck) && lines[len(lines)-1].Holding
-	to := t.Recipients()
-	if s.has(featureExplicitRecipients) { // send only to the chat's patron, not to the ticket's Cc list
-		to = []string{patronReplyAddress(s.tx, chat)}
-	}
-
-	// The chat lines may only announce a later email, so they don't end a wait in an existing
-	// ticket. A new ticket also waits after a holding reply, or if it replaces the chat on a list.
-	e.interim = (!first && s.has(featureSingleWait)) || lines[len(lines)-1].Holding || undecided
-	m := &entryLines{Chat: chat.Number, Ticket: t.Number, Entry: t.Entries + 1}
-	for _, l := range lines {
-		m.Lines = append(m.Lines, l.Line)
-	}
-
-	if chat.NoStore { // the lines will be deleted
-		e.Text = bodyOf(s.tx, lines)
-	}
-
-	put(s, m)
-	reply, _ := s.sendAnswer(t, e, to) // answerTicket checked that the patron is a participant
-	if stopsChatReplies(s.tx, chat) {
-		s.stopChatReply(reply)
-	}
+	reply := s.sendLines(chat, t, lines, e)
 	if before != t.State && !s.has(featureTicketWaits) {
 		reply = reply.and(s.saveTicket(t, ValueState, string(t.State)))
 	}
 	return reply
 }
 
+// sendLines completes e as the entry that shows lines, adds it to the chat's ticket and emails it.
+func (s *state) sendLines(chat *Chat, t *Ticket, lines []*Line, e TicketEntry) Reply {
+	last := lines[len(lines)-1]
+	e.By = last.By
+	e.Ref = chat.Number
+	e.Holding = s.has(featureAnswerCheck) && last.Holding
+	e.interim = e.interim || last.Holding
+	if chat.NoStore { // the lines will be deleted
+		e.Text = bodyOf(s.tx, lines)
+	}
+
+	to := t.Recipients()
+	if s.has(featureExplicitRecipients) { // send only to the chat's patron, not to the ticket's Cc list
+		to = []string{patronReplyAddress(s.tx, chat)}
+	}
+
+	m := &entryLines{Chat: chat.Number, Ticket: t.Number, Entry: t.Entries + 1}
+	for _, l := range lines {
+		m.Lines = append(m.Lines, l.Line)
+	}
+	put(s, m)
+
+	reply, _ := s.sendAnswer(t, e, to) // answerTicket checked that the patron is a participant
+	return reply
+}
+
 // undoHeldAnswer withdraws the actor's lines to a patron who has left, if they have not been
-// emailed yet. They become the actor's HeldText, which can still be sent. It returns false if there
-// is nothing to withdraw.
+// emailed yet. They become the actor's HeldText, which can still be sent. Lines that have reached the
+// patron's browser are withdrawn only if there are no others. It returns false if there is nothing to
+// withdraw.
 func (s *state) undoHeldAnswer(chat *Chat) (Reply, bool) {
 	if !s.has(featureChatRepliesByMail) || !hasTimer(s.tx, DueAnswer, chat.Number) {
 		return Reply{}, false
@@ -198,6 +222,9 @@ func (s *state) undoHeldAnswer(chat *Chat) (Reply, bool) {
 	own := slices.DeleteFunc(slices.Clone(all), func(l *Line) bool { return l.By != me })
 	if len(own) == 0 {
 		return Reply{}, false
+	}
+	if i := slices.IndexFunc(own, func(l *Line) bool { return l.Seq > chat.Received }); i > 0 {
+		own = own[i:]
 	}
 
 	held := &HeldText{Account: me, Chat: chat.Number, Text: textOf(own), At: s.now, Why: undoAnswer}

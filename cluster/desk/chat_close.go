@@ -84,6 +84,10 @@ func (s *state) endChat(chat *Chat, to ChatState, by string) {
 	s.stopTimers(chat.Number, DueRing, DueRingAck, DueGone, DueTransfer, DueGrace, DueRering)
 	s.stopSilenceTimer(chat)
 	s.clearPromise(chat)
+	if s.isBanned(chat) {
+		s.stopTimers(chat.Number, DueAnswer)
+	}
+
 	chat.State = to
 	chat.Offer = Offer{}
 	chat.LostAt = 0

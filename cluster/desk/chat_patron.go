@@ -120,6 +120,10 @@ func (x *LeaveChat) apply(s *state) (Reply, error) {
 		chat.Ending = EndedLeft
 		put(s, chat)
 	}
+	if s.has(featureUnseenLines) {
+		chat.LeftSeq = s.meta.Seq
+		put(s, chat)
+	}
 	if x.Helped && chat.State == Waiting {
 		chat.FollowUp = Nowhere
 		chat.Helped = true

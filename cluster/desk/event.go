@@ -69,6 +69,7 @@ const (
 	LevelRaised        EventKind = "level-raised"       // N = the feature level of the desk from here on
 	DeskKeyChanged     EventKind = "desk-key"           // a key rotation started, advanced or finished
 
+	AnswerMailed         EventKind = "answer-mailed"     // Chat Department: unread lines were emailed in a quiet ticket
 	AnswerHeld           EventKind = "answer-held"       // Chat Staff(by); N = seconds until unread lines are emailed to the patron
 	ContactWanted        EventKind = "contact-wanted"    // Chat Staff(by): the widget asks the patron for an email address
 	TicketLapsed         EventKind = "ticket-lapsed"     // Chat Staff(requested by): the patron gave no address, so there is no ticket

@@ -933,3 +933,10 @@ const (
 	// featureFeaturedFAQs adds FeatureFAQ.
 	featureFeaturedFAQs feature = level16
 )
+
+// Level 17 is not released yet, so new features go here.
+const (
+	// featureUnseenLines emails the staff lines that the widget has received but not displayed, and adds
+	// Ticket.Quiet. Nothing is emailed to a banned patron.
+	featureUnseenLines feature = level17
+)

@@ -27,13 +27,14 @@ const (
 	noticeQueueTTL = 72 * time.Hour
 )
 
-// Stale reports whether it is too late to send the message. Replies by staff never become stale.
+// Stale reports whether it is too late to send the message. Replies by staff become stale only if
+// they have a deadline.
 func (m *MailOut) Stale(now Time) bool {
 	switch {
-	case m.Purpose == MailAnswer:
-		return false
 	case m.Deadline != 0:
 		return now >= m.Deadline
+	case m.Purpose == MailAnswer:
+		return false
 	case m.Purpose == MailAck:
 		return now.Sub(m.QueuedAt) >= ackQueueTTL
 	}
@@ -120,7 +121,8 @@ func (r Reader) Quoting(t *Ticket) (wanted, allowed bool) {
 func (r Reader) MailFailures(since Time) (n int) {
 	for _, m := range scanAuthorized[MailOut](r, RunNode, Range{Desc: true, Limit: MaxCountedMails}) {
 		failed := m.State == OutFailed || m.State == OutDoubtful || m.Delivery() == OutCaptured
-		if !failed || m.QueuedAt < since {
+		expected := m.expiresQuietly() && m.Delivery() == OutExpired
+		if !failed || expected || m.QueuedAt < since {
 			continue
 		}
 		if e := load[TicketEntry](r.src, entryKey(m.Ticket, m.Entry)); e == nil || e.MailID == m.ID {

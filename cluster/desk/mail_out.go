@@ -28,7 +28,7 @@ type MailOut struct {
 	LastError string
 	Named     []string `text:"name" since:"5"` // staff notification: the reply recipients that it lists
 	Chat      uint64   `since:"6"`             // for a notice; see Letter.Chat
-	Deadline  Time     `since:"6"`             // see Letter.Deadline
+	Deadline  Time     `since:"6"`             // see Letter.Deadline and quietDeadline
 	Tickets   []uint64 `since:"7"`             // queue notification: the tickets that it names, and is deleted with
 	Redacted  bool     `since:"7"`             // see redactMail
 }
@@ -150,6 +150,7 @@ func (x *ComposeMail) apply(s *state) (Reply, error) {
 	m := s.queueMail(MailOut{
 		Ticket: x.Ticket, Entry: x.Entry, Purpose: e.Purpose, From: x.From, To: e.Recipients,
 		MessageID: x.MessageID, Date: x.Date, Body: x.Body, Blob: x.Blob, HoldUntil: e.HoldUntil,
+		Deadline: s.quietDeadline(t, e),
 	})
 
 	e.Mail = OutQueued

@@ -278,7 +278,7 @@ func (r Reader) NotDelivered(t *Ticket) bool {
 			return true
 		case e.Purpose == MailAnswer && t.BySMS() && e.Mail == OutFailed && !answered:
 			return true
-		case e.What == noAnswer, len(e.answerRecipients()) > 0 && !e.Aside && e.Mail != OutUndone:
+		case e.What == noAnswer, len(e.answerRecipients()) > 0 && !e.Aside && !e.Unseen && e.Mail != OutUndone:
 			answered = true
 		}
 	}

@@ -42,13 +42,12 @@ func (s *state) setMailState(m *MailOut, state MailState) Reply {
 		put(s, e)
 	}
 
-	return m.reply().and(s.emitTicket(t, Event{
-		Kind:  MailStateChanged,
-		Entry: e.N,
-		Staff: e.By,
-		Value: string(state),
-		Ref:   m.ID,
-	}))
+	event := Event{Kind: MailStateChanged, Entry: e.N, Staff: e.By, Value: string(state), Ref: m.ID}
+	if m.expiresQuietly() && (state == OutDeferred || m.Delivery() == OutExpired) {
+		s.silently(func() { s.emitTicket(t, event) })
+		return m.reply()
+	}
+	return m.reply().and(s.emitTicket(t, event))
 }
 
 // ClaimMail claims an email for sending by the leader of Term, taking over any earlier leader's

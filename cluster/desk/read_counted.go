@@ -14,7 +14,7 @@ var (
 	countedTicketFields = []string{
 		"Number", "Department", "State", "Assignee", "Chat", "Tags", "Merged", "By", "Opened", "Updated", "ClosedAt",
 		"AnsweredAt", "Spam", "With", "Channel", "FirstReply", "WasClosedAt", "Parent", "Fields", "Question", "Parts",
-		"ImportedChat",
+		"ImportedChat", "Quiet",
 	}
 )
 
@@ -73,14 +73,15 @@ func (c *countedChat) setTicket(src Source, created []*Ticket) {
 	}
 }
 
-// countedTickets yields the tickets of a filter's period, except merged tickets, forwards and spam.
-// Each is valid only until the next.
+// countedTickets yields the tickets of a filter's period, except merged and quiet tickets, forwards and
+// spam. Each is valid only until the next.
 func countedTickets(src Source, f FiguresFilter) iter.Seq[*Ticket] {
 	return func(yield func(*Ticket) bool) {
 		decoder := newProjection[Ticket](countedTicketFields...)
 		for after, last := range openedSpans(src, f, ticketOpened) {
 			for t := range eachProjected(src, decoder, after, last) {
-				if t.Opened < f.To && t.Merged == 0 && t.Parent == 0 && !t.Spam && !yield(t) {
+				counts := t.Merged == 0 && t.Parent == 0 && !t.Spam && !t.Quiet
+				if t.Opened < f.To && counts && !yield(t) {
 					return
 				}
 			}

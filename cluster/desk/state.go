@@ -28,6 +28,7 @@ type state struct {
 	undoLog    []func()
 
 	cardMasked bool // see Reply.CardMasked
+	silent     bool // see silently
 
 	preview    *previewBuilder // nil except in Reader.PreviewRedaction
 	movedFiles []string        // see trackDraftFiles

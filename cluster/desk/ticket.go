@@ -111,6 +111,8 @@ type Ticket struct {
 	ReadMarks []ReadMark `since:"4"` // per-account read positions
 
 	Erasure ErasureState `since:"9"` // see Erased
+
+	Quiet bool `since:"17"` // it only carries its chat's unread lines; see ticket_quiet.go
 }
 
 // Limits of a ticket.
@@ -440,6 +442,10 @@ func (s *state) emitTicket(t *Ticket, e Event) Reply {
 
 	e.Audience.Staff = unique(e.Audience.Staff)
 	e.Audience.Departments = unique(e.Audience.Departments)
+	if s.silent {
+		e.Audience = Audience{}
+	}
+
 	reply := s.emit(e)
 	reply.Ticket = t.Number
 	return reply
@@ -481,14 +487,17 @@ func (s *state) newTicket(t Ticket) *Ticket {
 	t.LeftAt = s.now
 	t.WaitingSince = s.now
 	put(s, &t)
-	e := Event{Kind: TicketOpened, Chat: t.Chat, Staff: t.By}
+	s.emitTicketOpened(&t, t.Chat != 0 && !t.StandsIn)
+	return &t
+}
+
+// emitTicketOpened announces a ticket to staff and, if toPatron is set, to the patron of its chat.
+func (s *state) emitTicketOpened(t *Ticket, toPatron bool) {
+	e := Event{Kind: TicketOpened, Chat: t.Chat, Staff: t.By, Audience: Audience{Patron: toPatron}}
 	if s.has(featureEventActors) && t.By != "" && t.By == s.staffActor() {
 		e.Value = TicketAtOnce
 	}
-
-	e.Audience.Patron = t.Chat != 0 && !t.StandsIn
-	s.emitTicket(&t, e)
-	return &t
+	s.emitTicket(t, e)
 }
 
 // ticketOf returns the ticket that was made from a chat.

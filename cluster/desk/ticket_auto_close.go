@@ -197,7 +197,7 @@ func (s *state) replies(t *Ticket) (replies []*TicketEntry) {
 func (s *state) replaced(failed *TicketEntry, replies []*TicketEntry) bool {
 	return slices.ContainsFunc(replies, func(e *TicketEntry) bool {
 		sent := e.Mail == OutNone || deliveryOf(s.tx, e) == OutSent // OutNone: from a colleague's mail client
-		return sent && e.Seq > failed.Seq && e.replaces(failed)
+		return sent && !e.Unseen && e.Seq > failed.Seq && e.replaces(failed)
 	})
 }
 

@@ -130,6 +130,12 @@ type TicketEntry struct {
 
 	Date Time `since:"11"` // IngestMail.Date; see ArrivedLate
 
+	// Unseen marks chat lines that were written before the patron left, and emailed in a ticket that already
+	// existed. They are no reply to that ticket.
+	Unseen bool `since:"17"`
+
+	MayExpire bool `since:"17"` // see quietDeadline
+
 	interim bool // not stored: this reply ends no wait
 	closes  bool // not stored: its author chose to close the ticket
 }
@@ -137,6 +143,9 @@ type TicketEntry struct {
 // ArrivedLate reports whether e is an email that was sent more than a day before the desk read it. Its
 // sender chose that date, so it is only ever displayed.
 func (e *TicketEntry) ArrivedLate() bool { return e.Date != 0 && e.At.Sub(e.Date).Hours() > 24 }
+
+// isMessage reports whether a patron or staff member wrote the entry to the other side.
+func (e *TicketEntry) isMessage() bool { return e.Kind == EntryPublic || e.Kind == EntryMailIn }
 
 // EntryRef names an entry of a ticket.
 type EntryRef struct{ Ticket, Entry uint64 }
@@ -201,6 +210,10 @@ func (e *TicketEntry) blobHashes() []string {
 // another ticket keeps its time. Card numbers are masked in the text, but remain in the raw email's
 // blob.
 func (s *state) addEntry(t *Ticket, e TicketEntry) Reply {
+	if e.isMessage() && !e.Auto {
+		s.endQuiet(t, false)
+	}
+
 	t.Entries++
 	e.Ticket = t.Number
 	e.N = t.Entries
@@ -211,14 +224,14 @@ func (s *state) addEntry(t *Ticket, e TicketEntry) Reply {
 	t.Updated = s.now
 
 	event := Event{Kind: EntryAdded, Entry: e.N, Staff: e.By, Value: string(e.Kind), To: string(e.Held)}
-	if e.Auto || t.Spam || e.What == ForwardCopy || e.CopyOf != (EntryRef{}) {
+	if e.Auto || e.Unseen || t.Spam || e.What == ForwardCopy || e.CopyOf != (EntryRef{}) {
 		event.N = 1
 	}
 
 	reply := s.emitTicket(t, event)
 	e.Seq = reply.Seq
 	reply.Entry = e.N
-	if s.has(featureTicketWaits) {
+	if s.has(featureTicketWaits) && !e.Unseen {
 		s.updateWaits(t, &e)
 	}
 

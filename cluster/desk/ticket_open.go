@@ -324,7 +324,7 @@ func (x *OpenTicket) fromChat(s *state) (Reply, error) {
 	t := ticketOf(s.tx, chat.Number)
 	reply := Reply{Chat: chat.Number}
 	switch {
-	case t != nil:
+	case t != nil && !t.canTakeOver(chat):
 		reply.Value = ResultExists
 		if x.Email != "" && s.has(featureRepeatCorrectsAddress) {
 			s.correctAddress(t, chat, previous)
@@ -368,7 +368,12 @@ func (x *OpenTicket) fromChat(s *state) (Reply, error) {
 		reply.Value = ResultPending
 		s.awaitAddress(chat, x)
 	default:
-		t = s.newTicketFrom(chat, x.Department, x.Subject, s.staffActor())
+		if t == nil {
+			t = s.newTicketFrom(chat, x.Department, x.Subject, s.staffActor())
+		} else {
+			t = s.takeOverQuietTicket(chat, x.Department, x.Subject)
+		}
+
 		if x.Answer == "" {
 			s.acknowledge(t, t.Email, formAcksPerDay, formAcksPerDay)
 		}

@@ -74,8 +74,8 @@ func ticketChannel(src Source, t *Ticket, first *TicketEntry) Channel {
 
 // isReply reports whether staff wrote the entry to the patron and did not unsend it.
 func (e *TicketEntry) isReply() bool {
-	isMessage := e.Kind == EntryPublic || e.Kind == EntryMailIn
-	return isMessage && e.From == FromStaff && e.Held == NotHeld && e.Mail != OutUndone && !e.Auto && !e.Aside
+	sent := e.Held == NotHeld && e.Mail != OutUndone
+	return e.isMessage() && e.From == FromStaff && sent && !e.Auto && !e.Aside && !e.Unseen
 }
 
 // summarizeTicket copies the channel and first reply into the ticket, so that statistics need not

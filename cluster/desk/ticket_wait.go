@@ -90,7 +90,7 @@ func (s *state) setRestingState(t *Ticket, resting TicketState) {
 
 // needsAnswer reports whether an entry is a patron's message that needs a reply.
 func (e *TicketEntry) needsAnswer() bool {
-	return e.From == FromPatron && !e.Auto && e.Held == NotHeld && (e.Kind == EntryPublic || e.Kind == EntryMailIn)
+	return e.From == FromPatron && !e.Auto && e.Held == NotHeld && e.isMessage()
 }
 
 // answerRecipients returns the recipients of a staff reply, or nil for other entries.
@@ -358,6 +358,9 @@ func (s *state) updateState(t *Ticket) Reply {
 		to = TicketNew
 	}
 
+	if to != TicketClosed || len(t.Parts) > 0 {
+		s.endQuiet(t, false)
+	}
 	if to == t.State {
 		put(s, t)
 		return Reply{}

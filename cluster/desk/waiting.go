@@ -165,8 +165,8 @@ func (s *state) owesTicket(chat *Chat) bool {
 
 // promised reports whether a chat's patron expects a reply from this ticket, because staff created
 // or answered it or the patron requested it. Otherwise it is only a placeholder while they are
-// away.
-func (t *Ticket) promised() bool { return !t.StandsIn || t.AnsweredAt != 0 }
+// away, or quiet.
+func (t *Ticket) promised() bool { return !t.Quiet && (!t.StandsIn || t.AnsweredAt != 0) }
 
 // PromisedTicket returns the ticket from which the patron of a chat expects an answer, or NotFound.
 func (r Reader) PromisedTicket(chat uint64) (*Ticket, error) {

@@ -179,7 +179,7 @@ func TellsWebhooks(e *Event) bool { return e.Kind == WebhookChanged || webhookTy
 // notifyWebhooks queues messages about an event for the webhooks that want them.
 func (s *state) notifyWebhooks(e *Event) {
 	typ := webhookType(e)
-	if typ == "" || !s.has(featureWebhooks) || s.isForward(e.Ticket) {
+	if typ == "" || s.silent || !s.has(featureWebhooks) || s.isForward(e.Ticket) {
 		return
 	}
 

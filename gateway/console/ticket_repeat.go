@@ -20,7 +20,7 @@ func resumeTicketForm(s *formView) []Field {
 	}
 
 	values := map[string]string{}
-	if t, err := s.r.TicketOf(s.chat.Number); err == nil {
+	if t, err := s.r.TicketOf(s.chat.Number); err == nil && !t.Quiet {
 		values[varTo] = t.Department
 		values[varText] = t.Subject
 		keepAssignee(s, fields, t)

@@ -122,7 +122,7 @@ func (s *simulation) patronGenerators() []generator {
 		{2, byPatron, func() desk.Command {
 			return &desk.SetContact{Chat: s.chat(), Name: maybe(s, s.name()), Email: maybe(s, s.email())}
 		}},
-		{1, byPatron, func() desk.Command {
+		{3, byPatron, func() desk.Command {
 			return &desk.MarkSeen{Chat: s.chat(), Seq: s.seq(), Shown: s.flip()}
 		}},
 		{2, byPatron, func() desk.Command {

@@ -70,6 +70,7 @@ type ChatPage struct {
 	Parameters []string // query parameters to keep in the referring page's URL
 	Files      bool     // files can be sent
 	Mail       bool     // the desk can email a transcript
+	Unseen     bool     // the desk emails messages that the patron has not seen
 	Inline     bool     // embedded in a page, not in the floating panel
 	FAQs       bool     // the department's patrons can read at least one FAQ
 	ButtonText string   // see desk.Widget.Text

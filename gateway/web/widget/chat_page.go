@@ -50,6 +50,11 @@ func (s *Service) chatPage(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 
+	unseen, err := desk.Get(r.Context(), s.store, desk.Actor{}, desk.Reader.MailsUnseenLines)
+	if err != nil {
+		return err
+	}
+
 	w.Header().Set("Cache-Control", "no-store") // the form contains a single-use ID
 	p := ui.ChatPage{
 		Frame:       frame,
@@ -66,6 +71,7 @@ func (s *Service) chatPage(w http.ResponseWriter, r *http.Request) error {
 		Inline:      r.URL.Query().Get("embed") == "inline",
 		ButtonText:  v.widget.Text,
 		Mail:        !s.cfg.Mailer.Stalled() && !v.noTranscripts,
+		Unseen:      unseen,
 		Titles:      s.titles.Load(),
 		Parameters:  parameters,
 		Files:       s.cfg.Files.Ready(r.Context()),

@@ -366,7 +366,9 @@ export class ChatView {
     if (this.skipped && this.attention.visible && !this.list.isScrolledPast(this.skipped)) this.skipped = undefined;
     if (!this.connected) return;
 
-    const seen = this.attention.visible && !this.skipped ? Math.min(last, this.attention.readUpTo) : 0;
+    // The question tells the desk that this page reports what it displays, even if the patron sees no answer.
+    const question: number = (setup.mailsUnseen && this.model.messages[0]?.seq) || 0;
+    const seen = Math.max(question, this.attention.visible && !this.skipped ? Math.min(last, this.attention.readUpTo) : 0);
     if (seen > this.reported.seen) {
       this.reported.seen = seen;
       void this.connection.sendHint({ type: "seen", seq: seen, visible: true });
@@ -424,6 +426,7 @@ export class ChatView {
       return this.render();
     }
     this.list.node = this.connection.base;
+    this.reported.seen = 0; // the last report may have been lost with the connection
     this.render();
     this.reportSeen();
     void this.refreshStatus();

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+import "slices"
+
+// This file decides which staff lines a patron has missed; chat_answer.go emails them. A line is
+// undelivered until the patron's browser acknowledges it (Chat.Received), and unseen until an open panel
+// on a visible page has displayed it (Chat.Shown). Writing or ending the chat counts as having seen
+// everything earlier.
+
+// maxUnread is how many of a chat's newest lines are searched for unread ones.
+const maxUnread = 200
+
+// MailsUnseenLines reports whether the desk's feature level emails lines that were delivered but not seen.
+func (r Reader) MailsUnseenLines() bool { return featureUnseenLines.enabledAt(FeatureLevel(r.src)) }
+
+// tracksDisplay reports whether the desk knows what a chat's patron has seen. The widget reports the
+// question as displayed, but an API client may never report any line.
+func (s *state) tracksDisplay(chat *Chat) bool { return s.has(featureUnseenLines) && chat.Shown != 0 }
+
+// isBanned reports whether a chat ended with a ban, after which nothing is emailed from it.
+func (s *state) isBanned(chat *Chat) bool {
+	return chat.Ending == EndedBanned && s.has(featureUnseenLines)
+}
+
+// unreadLines returns the staff lines that are to be emailed if the patron does not return, oldest first.
+// A client that never acknowledges lines is assumed to have them once it has polled.
+func (s *state) unreadLines(chat *Chat) []*Line {
+	if s.isBanned(chat) {
+		return nil
+	}
+
+	var mailed uint64
+	for _, m := range entryLinesOf(s.tx, chat.Number) {
+		mailed = max(mailed, slices.Max(m.Lines))
+	}
+
+	read := s.readUpTo(chat)
+	polled := chat.Detached.Add(-s.timeout(ClockPoll))
+	var out []*Line
+	for _, l := range find[Line](s, Range{Prefix: string(chatKey(chat.Number)), Limit: maxUnread, Desc: true}) {
+		fetched := chat.Received == 0 && l.At < polled && l.Seq == chat.receivable(l.Seq)
+		if l.Line <= mailed || l.From == FromPatron || l.Seq <= read || fetched {
+			break
+		}
+		if l.isForPatron() {
+			out = append(out, l)
+		}
+	}
+
+	slices.Reverse(out)
+	return out
+}
+
+// isForPatron reports whether staff sent the line to the patron, and have not withdrawn it.
+func (l *Line) isForPatron() bool {
+	return l.From == FromStaff && l.Kind != NoteLine && l.Text != redactedMask
+}
+
+// readUpTo returns the seq up to which a chat's lines need no email. Delivery is enough in an urgent or
+// NoStore chat, whose patron may not want it in their mailbox, and for lines that a reply in the ticket
+// has superseded.
+func (s *state) readUpTo(chat *Chat) uint64 {
+	if !s.tracksDisplay(chat) || chat.NoStore || s.urgent(chat.Number) != nil {
+		return chat.Received
+	}
+
+	seen := max(chat.Shown, chat.LeftSeq)
+	return min(chat.Received, max(seen, s.lastTicketReply(chat, seen)))
+}
+
+// lastTicketReply returns the seq of the last reply that staff wrote to a chat's patron in its ticket. It
+// returns 0 if there is none after the seq since.
+func (s *state) lastTicketReply(chat *Chat, since uint64) (last uint64) {
+	root := answerTicket(s.tx, chat)
+	if root == nil {
+		return 0
+	}
+
+	patron := patronReplyAddress(s.tx, chat)
+	for _, t := range withMerged(s.tx, root) {
+		for e := range each[TicketEntry](s.tx, Range{Prefix: string(t.key()), Limit: summaryPageSize, Desc: true}) {
+			if e.Seq <= max(since, last) {
+				break
+			}
+			if e.Ref != chat.Number && e.Mail != OutUndone && containsAddress(e.answerRecipients(), patron) {
+				last = e.Seq
+			}
+		}
+	}
+	return last
+}
+
+// writtenBeforeLeaving reports whether the patron was still connected when all of the unread lines were
+// written. It is false unless the desk tracks what they have seen.
+func (s *state) writtenBeforeLeaving(chat *Chat, lines []*Line) bool {
+	last := lines[len(lines)-1]
+	return s.tracksDisplay(chat) && (last.Seq <= chat.Received || last.At < chat.Detached)
+}
+
+// hasReadStaffLine reports whether a chat's patron has seen any message from staff.
+func (s *state) hasReadStaffLine(chat *Chat) bool {
+	seen := max(chat.Shown, chat.LeftSeq, chat.PatronSeq)
+	for l := range each[Line](s.tx, Range{Prefix: string(chatKey(chat.Number)), Limit: linePageSize}) {
+		if l.Seq > seen || l.isForPatron() {
+			return l.Seq <= seen
+		}
+	}
+	return false
+}
