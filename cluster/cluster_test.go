@@ -435,6 +435,7 @@ func TestNoQuorum(t *testing.T) {
 
 	d.open("n1")
 	d.do("n0", setting("b", "x"))
+	d.waitConverged() // n1 may lead now, and acknowledge before n0 has applied the command
 	if n := d.countSettingChanges("n0")["b"]; n != 1 {
 		t.Errorf("b was set %d times", n)
 	}

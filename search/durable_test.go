@@ -88,12 +88,11 @@ func TestKill9(t *testing.T) {
 			if _, err := fmt.Sscanf(s.Text(), "batch %d", &acked); err == nil {
 				left--
 				if left == 0 {
-					break
+					_ = cmd.Process.Kill() // read on, because the writer may be far ahead of this loop
 				}
 			}
 		}
 
-		_ = cmd.Process.Kill()
 		_ = cmd.Wait()
 		if left > 0 {
 			t.Fatal("the writer died by itself")
