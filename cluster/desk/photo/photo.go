@@ -4,8 +4,9 @@
 //
 // JPEG, PNG and WebP files keep only the image data, colour profile and orientation, because a
 // location can be not just in Exif and XMP but also in maker notes, thumbnails and appended videos.
-// TIFF files, including many camera raw formats, lose only the tags that may hold a location. Other
-// formats pass through unchanged.
+// TIFF files, including many camera raw formats, lose only the tags that may hold a location. HEIF
+// files, such as HEIC and AVIF, keep their layout, but their metadata items and appended videos are
+// blanked. Other formats, including videos in the same container, pass through unchanged.
 package photo
 
 import (
@@ -20,11 +21,11 @@ import (
 // ErrDamaged means that a file is truncated or malformed before its image data starts.
 var ErrDamaged = errors.New("the photo is damaged")
 
-// sniffLen is the number of bytes needed to detect the format.
-const sniffLen = 16
+// sniffLen is the number of bytes needed to detect the format. A HEIF file starts with a list of brands.
+const sniffLen = 256
 
-// Strip returns a reader of r without location metadata, which the caller must close. TIFF is
-// spooled to a temporary file; other formats are streamed. Errors from r are returned unwrapped, by
+// Strip returns a reader of r without location metadata, which the caller must close. TIFF and HEIF
+// are spooled to a temporary file; other formats are streamed. Errors from r are returned unwrapped, by
 // Strip or by Read.
 func Strip(r io.Reader) (io.ReadCloser, error) {
 	in := bufio.NewReaderSize(r, 64<<10)
@@ -39,10 +40,12 @@ func Strip(r io.Reader) (io.ReadCloser, error) {
 		parse = (*parser).jpeg
 	case bytes.HasPrefix(head, []byte("\x89PNG\r\n\x1a\n\x00\x00\x00\x0dIHDR")):
 		parse = (*parser).png
-	case bytes.HasPrefix(head, []byte("RIFF")) && len(head) == sniffLen && string(head[8:12]) == "WEBP":
+	case bytes.HasPrefix(head, []byte("RIFF")) && len(head) >= 16 && string(head[8:12]) == "WEBP":
 		parse = (*parser).webp
-	case bytes.HasPrefix(head, []byte("II*\x00")), bytes.HasPrefix(head, []byte("MM\x00*")):
-		return stripTIFF(in)
+	case isTIFF(head):
+		return editInPlace(in, stripTIFF)
+	case hasImageBrand(head):
+		return editInPlace(in, stripHEIF)
 	default:
 		return io.NopCloser(in), nil
 	}

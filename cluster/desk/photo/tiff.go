@@ -3,6 +3,7 @@
 package photo
 
 import (
+	"bytes"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -124,31 +125,13 @@ func (t *tiff) valueRange(d directory, i int) (offset, length int64) {
 	return int64(t.order.Uint32(e.raw[8:])), length
 }
 
-// stripTIFF spools a TIFF to a temporary file for random access, and erases its location tags in
-// place.
-func stripTIFF(r io.Reader) (io.ReadCloser, error) {
-	f, err := os.CreateTemp("", "photo")
-	if err != nil {
-		return nil, fmt.Errorf("keep a photo: %w", err)
-	}
+func isTIFF(head []byte) bool {
+	return bytes.HasPrefix(head, []byte("II*\x00")) || bytes.HasPrefix(head, []byte("MM\x00*"))
+}
 
-	// Unlink the file now, so that it disappears when it is closed or the process exits.
-	if err := os.Remove(f.Name()); err != nil {
-		return nil, errors.Join(fmt.Errorf("keep a photo: %w", err), f.Close())
-	}
-
-	size, err := io.Copy(f, r)
-	if err == nil {
-		err = (&eraser{tiff: tiff{file: f, size: size}, out: f, budget: 2*size + 64<<10}).run()
-	}
-	if err == nil {
-		_, err = f.Seek(0, io.SeekStart)
-	}
-	if err != nil {
-		return nil, errors.Join(err, f.Close())
-	}
-
-	return f, nil
+// stripTIFF erases the location tags of a TIFF file.
+func stripTIFF(f *os.File, size int64) error {
+	return (&eraser{tiff: tiff{file: f, size: size}, out: f, budget: 2*size + 64<<10}).run()
 }
 
 // eraser removes location tags from a TIFF.
@@ -289,11 +272,7 @@ func (er *eraser) erase(offset, length int64) error {
 	if er.budget < 0 {
 		return ErrDamaged
 	}
-	if _, err := io.CopyN(io.NewOffsetWriter(er.out, offset), zeros{}, length); err != nil {
-		return fmt.Errorf("change a photo: %w", err)
-	}
-
-	return nil
+	return overwrite(er.out, span{offset, offset + length}, zeros{})
 }
 
 // writeAt writes b, truncated so that the file does not grow.
