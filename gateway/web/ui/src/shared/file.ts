@@ -36,7 +36,7 @@ export function formatSize(bytes: number, locale?: string): string {
 
 /** Reports whether a file may tell where it was taken: the desk takes the place out of other photos. */
 function mayTellPlace(type: string): boolean {
-  return /^(image\/(heic|heif|avif)|video\/.*)$/.test(type);
+  return type.startsWith("video/");
 }
 
 /** Returns a link to a file that opens in a new tab, with a small preview if it is a picture. The words for a place mark what may tell one. */
