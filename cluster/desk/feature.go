@@ -939,4 +939,10 @@ const (
 	// featureUnseenLines emails the staff lines that the widget has received but not displayed, and adds
 	// Ticket.Quiet. Nothing is emailed to a banned patron.
 	featureUnseenLines feature = level17
+
+	// featureDeletedFAQsStay refuses to save an edit of an FAQ that was deleted meanwhile.
+	featureDeletedFAQsStay feature = level17
+
+	// featureAuditWithoutSlugs keeps the slugs of published FAQs out of the audit log.
+	featureAuditWithoutSlugs feature = level17
 )
