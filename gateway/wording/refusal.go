@@ -183,6 +183,7 @@ var refusals = []refusalTemplate{
 	{desk.NotFound, fields{desk.FieldTo}, "no colleague of that name can take chat $chat"},
 	{desk.NotFound, fields{desk.FieldTo}, "that colleague doesn't work for this department"},
 	{desk.NotFound, fields{desk.FieldShift}, "that shift isn't on the rota any more"},
+	{desk.NotFound, fields{desk.FieldFAQ}, "there is no such FAQ; it may have been deleted"},
 	{desk.NotFound, fields{desk.FieldFile}, "the file is no longer available"},
 	{desk.NotFound, nil, "there is no such $field"},
 	{desk.NotFound, nil, "that no longer exists"},
