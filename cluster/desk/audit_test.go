@@ -289,14 +289,14 @@ func auditSteps(now desk.Time) []auditStep {
 		}, "ana sign-in chat program"},
 		{byNode, &desk.AddAuditCounts{Counts: []desk.AuditCount{{What: desk.AuditSearched, Account: "ana", Count: 1}}}, "ana searched"},
 		{byAdmin, &desk.SetFAQ{FAQ: faq}, ""},
-		{byAdmin, &desk.DeleteFAQ{Slug: faq.Slug}, changed("FAQ fees")},
+		{byAdmin, &desk.DeleteFAQ{Slug: faq.Slug}, changed("published FAQ")},
 		{byAdmin, &desk.RestoreFAQ{ID: 1, Slug: faq.Slug}, changed("unpublished FAQ")},
 		{byAdmin, &desk.SetFAQ{FAQ: desk.FAQ{Slug: faq.Slug, Question: "Fees?", Answer: "Yes.", State: faq.State}}, ""},
-		{byAdmin, &desk.DeleteFAQHistory{Slug: faq.Slug}, changed("history for FAQ fees")},
+		{byAdmin, &desk.DeleteFAQHistory{Slug: faq.Slug}, changed("history for published FAQ")},
 		{byAdmin, &desk.DeleteFAQ{Slug: faq.Slug}, ""},
 		{byAdmin, &desk.PurgeFAQ{ID: 2}, changed("copy kept for a deleted FAQ")},
 		{byAdmin, &desk.ImportFAQ{Import: "0", FAQ: faq}, ""},
-		{byAdmin, &desk.UndoFAQImport{Import: "0"}, changed("FAQ fees")},
+		{byAdmin, &desk.UndoFAQImport{Import: "0"}, changed("published FAQ")},
 
 		{byAdmin, &desk.SetPatrons{Hash: hash("patrons"), Count: 1, Size: 1}, changed("patron directory")},
 		{byAdmin, &desk.ImportStaff{Import: "1", Staff: desk.Staff{

@@ -188,17 +188,8 @@ func (s *state) removeFAQ(faq *FAQ) {
 	removeAll[FAQVersion](s, faqHistory{slug: faq.Slug}.versions())
 	s.updatePictureExpiry(faq.Answer, "")
 	if s.has(featureAuditDetails) {
-		s.auditChange(faq.auditName())
+		s.auditFAQ(faq, AuditRemoved)
 	}
-}
-
-// auditName returns an FAQ's name in the audit log. A draft's slug is omitted, because it may still
-// contain a patron's words.
-func (f *FAQ) auditName() string {
-	if f.State != FAQPublished {
-		return "unpublished FAQ"
-	}
-	return "FAQ " + f.Slug
 }
 
 // VoteFAQ records whether an FAQ was helpful. Anyone can vote; the front end sets an idempotency

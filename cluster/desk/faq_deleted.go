@@ -91,7 +91,7 @@ func (x *RestoreFAQ) apply(s *state) (Reply, error) {
 
 	s.moveFAQVersions(d.history(), faqHistory{slug: faq.Slug})
 	remove(s, d)
-	s.auditChange(faq.auditName())
+	s.auditFAQ(&faq, AuditAdded)
 	return s.faqChanged(faq.Slug), nil
 }
 

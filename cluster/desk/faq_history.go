@@ -141,7 +141,7 @@ func (x *DeleteFAQHistory) apply(s *state) (Reply, error) {
 		}
 	}
 
-	s.auditRemoval("history for " + faq.auditName())
+	s.auditRemoval("history for " + s.faqAuditName(faq))
 	return s.faqChanged(faq.Slug), nil
 }
 

@@ -75,6 +75,8 @@ func describeChange(a *desk.AuditEntry) string {
 		return verb + " a ban on the patron in chat " + formatNonZero(a.Ref)
 	case "sign-ins":
 		return "signed out everywhere with “That wasn’t me”"
+	case "published":
+		return verb + " a " + a.Of
 	case "unpublished":
 		return verb + " an " + a.Of
 	case "earlier":

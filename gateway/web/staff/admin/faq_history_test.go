@@ -95,7 +95,7 @@ func TestFAQHistoryIsOnlyForEditors(t *testing.T) {
 	page = nora.PostAndFollow("/faqs/wifi/delete-history")
 	page.AssertContains(t, http.StatusOK, "The history was deleted.", "No earlier versions.")
 	assertBodyLacks(t, page, "zanzibar")
-	l.As("rosa").Get("/audit").AssertContains(t, http.StatusOK, "removed the history for FAQ wifi")
+	l.As("rosa").Get("/audit").AssertContains(t, http.StatusOK, "removed the history for published FAQ")
 }
 
 func TestDeletedFAQs(t *testing.T) {
