@@ -60,7 +60,8 @@ func (f *FAQ) key() key      { return faqKey(f.Slug) }
 
 // SetFAQ creates or updates an FAQ, keeping its votes, views, creation time and Featured. With New,
 // an existing slug is refused. If FAQ.Updated is set, it must match the stored version; otherwise the
-// error is a Conflict that names the last editor. Replaced text becomes an FAQVersion.
+// error is a Conflict that names the last editor, or NotFound if the FAQ no longer exists. Replaced text
+// becomes an FAQVersion.
 type SetFAQ struct {
 	FAQ FAQ
 	New bool
@@ -110,6 +111,9 @@ func (x *SetFAQ) save(s *state, reason DraftReason) (Reply, error) {
 	}
 	if x.New && old != nil {
 		return Reply{}, refuseField(Exists, FieldSlug)
+	}
+	if old == nil && faq.Updated != 0 && !x.New && s.has(featureDeletedFAQsStay) {
+		return Reply{}, refuseField(NotFound, FieldFAQ)
 	}
 	if old != nil && faq.Updated != 0 && faq.Updated != old.Updated && s.has(featureFAQVersionCheck) {
 		return Reply{}, &Error{Code: Conflict, Field: FieldUpdated, Staff: old.By, At: old.Updated}

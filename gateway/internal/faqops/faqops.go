@@ -49,7 +49,8 @@ func (o Ops) Create(ctx context.Context, faq desk.FAQ, proposal uint64) error {
 	return o.commit(ctx, &desk.SetFAQ{FAQ: faq, New: true, Proposal: proposal})
 }
 
-// Save applies a patch to an FAQ. It fails with Conflict if the FAQ has changed since stored was read.
+// Save applies a patch to an FAQ. It fails with Conflict if the FAQ has changed since stored was read,
+// and with NotFound if it was deleted.
 func (o Ops) Save(ctx context.Context, stored *desk.FAQ, patch Patch) error {
 	faq := patch.Apply(*stored)
 	if err := CheckAnswer(stored, faq.Answer); err != nil {

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk_test
+
+import (
+	"testing"
+
+	"refdesk/cluster/desk"
+)
+
+// Nodes of the previous release apply the same commands, so its results must not change.
+func TestDeletedFAQAtLevel16(t *testing.T) {
+	s := newStoreAtLevel(t, 16)
+	faq := desk.FAQ{Slug: "fees", Question: "Fees?", Answer: "None.", State: desk.FAQPublished}
+	s.do(lena, &desk.SetFAQ{FAQ: faq})
+	s.view(node, func(r desk.Reader) { faq = *must1(r.FAQ("fees")) })
+
+	s.do(lena, &desk.DeleteFAQ{Slug: "fees"})
+	s.do(lena, &desk.SetFAQ{FAQ: faq})
+
+	s.view(node, func(r desk.Reader) {
+		if got := r.AuditLog(desk.AuditFilter{By: "lena"}, desk.PageRequest{}).Rows[0]; got.Of != "FAQ fees" || got.How != desk.AuditRemoved {
+			t.Errorf("got %+v, want the removal of FAQ fees", got)
+		}
+	})
+}
