@@ -51,9 +51,7 @@ func (s *state) updatePictureExpiry(before, after string) {
 
 // pictureInUse reports whether any FAQ uses the image.
 func (s *state) pictureInUse(id string) bool {
-	return slices.ContainsFunc(find[FAQ](s, Range{}), func(faq *FAQ) bool {
-		return slices.Contains(Pictures(faq.Answer), id)
-	})
+	return slices.ContainsFunc(find[FAQ](s, Range{}), func(faq *FAQ) bool { return faq.usesPicture(id) })
 }
 
 // removeOrphanedPictures deletes the images of old answers that were deleted for good, unless other
@@ -96,3 +94,21 @@ func (s *state) picturesOutsideFAQs() (ids []string) {
 	}
 	return ids
 }
+
+// IsUnpublishedUpload reports whether a stored file belongs to no chat, ticket entry or published FAQ.
+// It is then either an FAQ's picture that the public must not get, or a file that staff pass on by its
+// URL. The record does not say which.
+func (r Reader) IsUnpublishedUpload(f *File) bool {
+	if f.Chat != 0 || f.Gone() || scanFirst[attachments](r.src, Range{Index: byFile, Prefix: string(f.key())}) != nil {
+		return false
+	}
+
+	for faq := range each[FAQ](r.src, Range{}) {
+		if faq.State == FAQPublished && faq.usesPicture(f.ID) {
+			return false
+		}
+	}
+	return true
+}
+
+func (f *FAQ) usesPicture(id string) bool { return slices.Contains(Pictures(f.Answer), id) }

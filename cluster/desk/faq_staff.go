@@ -77,7 +77,7 @@ func (s *state) updatePictureAccess(before, after string) {
 
 	staffOnly := find[FAQ](s, Range{Index: byState})
 	for _, id := range ids {
-		uses := func(faq *FAQ) bool { return slices.Contains(Pictures(faq.Answer), id) }
+		uses := func(faq *FAQ) bool { return faq.usesPicture(id) }
 		f := get[File](s, fileKey(id))
 		if f == nil || f.Chat != 0 || (!f.StaffOnly && !slices.ContainsFunc(staffOnly, uses)) {
 			continue
@@ -90,12 +90,14 @@ func (s *state) updatePictureAccess(before, after string) {
 	}
 }
 
-// MayViewPicture reports whether an image is public, or is in an FAQ or an old version that
-// the reader may read.
+// MayViewPicture reports whether the actor may view an image. Staff need only its ID, unless it is
+// restricted, as by File.StaffOnly. Otherwise it must be in an FAQ or old text that the actor may read.
 func (r Reader) MayViewPicture(f *File) bool {
-	uses := func(q *FAQ) bool { return slices.Contains(Pictures(q.Answer), f.ID) }
-	if r.isPublic(f) || slices.ContainsFunc(r.StaffFAQs(), uses) || slices.ContainsFunc(r.FAQs(), uses) {
+	if Can(*r.who, ReadDirectory, Object{}) && r.isPublic(f) {
 		return true
 	}
-	return r.versionUsesPicture(f.ID)
+
+	return slices.ContainsFunc(r.FAQs(), func(faq *FAQ) bool { return faq.usesPicture(f.ID) }) ||
+		slices.ContainsFunc(r.DeletedFAQs(), func(d *DeletedFAQ) bool { return d.FAQ.usesPicture(f.ID) }) ||
+		r.versionUsesPicture(f.ID)
 }

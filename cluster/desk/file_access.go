@@ -9,7 +9,7 @@ func (r Reader) isPublic(f *File) bool {
 }
 
 // PublicFile is like File, for a client that has not signed in. The files of drafts, internal notes and
-// staff-only FAQs are NotFound.
+// staff-only FAQs are NotFound. The caller must also check IsUnpublishedUpload.
 func (r Reader) PublicFile(id string) (*File, error) {
 	f, err := r.File(id)
 	switch {

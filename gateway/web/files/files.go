@@ -4,8 +4,8 @@
 //
 // A file's URL is a capability: it grants read access on any node for as long as the file is
 // retained. Raster images are served inline and everything else as a download, so that no upload
-// can run scripts. The files of drafts, internal notes and staff-only FAQs are served only by the staff
-// pages.
+// can run scripts. The files of drafts and internal notes, and pictures that no published FAQ uses, are
+// served only by the staff pages.
 package files
 
 import (
@@ -31,6 +31,8 @@ type Service struct {
 	store   desk.Store
 	blobs   desk.Blobs
 	uploads *limit.Slots // uploads in progress, by network or chat
+
+	fromSlot func(*desk.File) bool // see ServeSlotUploads; may be nil
 }
 
 // maxConcurrentUploads limits the uploads in progress per network or chat.

@@ -80,6 +80,10 @@ func (s *Service) Send(w http.ResponseWriter, r *http.Request, f *desk.File) err
 // a node that is ahead of this one.
 func (s *Service) findFile(ctx context.Context, id string) (*desk.File, error) {
 	return desk.ReadLatest(ctx, s.store, desk.NodeActor(s.cfg.Node), func(rd desk.Reader) (*desk.File, error) {
-		return rd.PublicFile(id)
+		f, err := rd.PublicFile(id)
+		if err == nil && s.isUnpublishedPicture(rd, f) {
+			return nil, &desk.Error{Code: desk.NotFound, Field: desk.FieldFile}
+		}
+		return f, err
 	})
 }

@@ -6,7 +6,9 @@ import (
 	"crypto/hmac"
 	"crypto/rand"
 	"encoding/base64"
+	"slices"
 
+	"refdesk/cluster/desk"
 	"refdesk/gateway/web"
 )
 
@@ -22,4 +24,10 @@ func newFileID(s web.SigningKey, account string) string {
 func ownsFile(s web.SigningKey, account, id string) bool {
 	data, err := base64.RawURLEncoding.Strict().DecodeString(id)
 	return err == nil && len(data) == 16+web.MACSize && hmac.Equal(data[16:], s.MAC("file", account, string(data[:16])))
+}
+
+// isSlotUpload reports whether a file was uploaded to a slot, even if the key has been rotated since.
+func (s *Service) isSlotUpload(f *desk.File) bool {
+	signed := func(key []byte) bool { return ownsFile(key, f.Owner, f.ID) }
+	return signed(s.key) || slices.ContainsFunc(s.cfg.OlderKeys, signed)
 }

@@ -37,6 +37,8 @@ type Config struct {
 	URL   string           // files host, without a trailing slash: "https://files.desk.example"
 	Staff string           // base URL of the staff host
 	Now   func() time.Time // nil = time.Now
+
+	OlderKeys [][]byte // the keys that Key has replaced; they only keep earlier uploads readable
 }
 
 // Service receives files on one node. It implements console.Files and gives the XMPP server its
@@ -67,6 +69,8 @@ func New(cfg Config, server *web.Server, fileService *files.Service, store desk.
 		cfg: cfg, key: cfg.Key, host: u.Hostname(), server: server, files: fileService, store: store, blobs: blobs,
 		slots: limit.NewBuckets(slotEvery, slotBurst), uploads: limit.NewSlots(maxConcurrentUploads),
 	}
+
+	fileService.ServeSlotUploads(s.isSlotUpload)
 
 	const failed = "upload failed"
 	rawFile := web.UploadBody(desk.MaxFile, desk.MaxFile)

@@ -321,3 +321,22 @@ func TestFileIDs(t *testing.T) {
 		}
 	}
 }
+
+func TestSharedImageSurvivesKeyRotation(t *testing.T) {
+	h := newTestDesk(t)
+	put, get := h.slot("map.gif", "image/gif", "GIF89a")
+	h.send(0, "PUT", put, nil, strings.NewReader("GIF89a"))
+	id, _ := web.FileID(get)
+	h.do(desk.StaffActor("ana", ""), &desk.ShareFile{File: id})
+
+	rotated := h.services[1]
+	rotated.key = []byte("the next key")
+	if status, _, _ := h.send(1, "GET", get, nil, nil); status != http.StatusNotFound {
+		t.Errorf("an image whose ID no key has signed: got %d, want 404", status)
+	}
+
+	rotated.cfg.OlderKeys = [][]byte{h.services[0].key}
+	if status, _, _ := h.send(1, "GET", get, nil, nil); status != http.StatusOK {
+		t.Errorf("an image from before the rotation: got %d, want 200", status)
+	}
+}

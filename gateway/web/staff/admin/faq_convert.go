@@ -9,6 +9,7 @@ import (
 
 	"refdesk/gateway/internal/markdown"
 	"refdesk/gateway/web"
+	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
@@ -20,7 +21,7 @@ type editorContent struct {
 }
 
 func newEditorContent(answer string) editorContent {
-	page, obstacle := markdown.ToEditor(answer, staffPicturesBase)
+	page, obstacle := markdown.ToEditor(answer, files.StaffPicturesBase)
 	return editorContent{HTML: template.HTML(page), Obstacle: obstacle} //nolint:gosec // sanitised
 }
 

@@ -4,8 +4,8 @@ package admin
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
-	"html/template"
 	"io"
 	"net/http"
 	"slices"
@@ -56,6 +56,24 @@ func (p *Pages) SaveFAQ(w http.ResponseWriter, r *http.Request, who *session.Ide
 	return p.SetFAQ(w, r, who, q)
 }
 
+// isStaleSave reports whether a save was refused because its FAQ was changed or deleted after it was read.
+func isStaleSave(err error) bool {
+	return errors.Is(err, &desk.Error{Code: desk.Conflict, Field: desk.FieldUpdated}) ||
+		errors.Is(err, &desk.Error{Code: desk.NotFound, Field: desk.FieldFAQ})
+}
+
+// showStaleSave shows the submitted form again, and says what has become of its FAQ.
+func (p *Pages) showStaleSave(w http.ResponseWriter, r *http.Request, who *session.Identity, f faqForm) error {
+	current, err := p.faq(r, who, f.Slug)
+	if desk.IsNotFound(err) {
+		return p.showDeletedFAQ(w, r, who, f.Slug)
+	}
+	if err != nil {
+		return err
+	}
+	return p.showFAQConflict(w, r, who, f, current)
+}
+
 // showDeletedFAQ shows the submitted form as a new FAQ, because its own no longer exists, or has
 // moved out of the user's sight. The page must not reveal which.
 func (p *Pages) showDeletedFAQ(w http.ResponseWriter, r *http.Request, who *session.Identity, slug string) error {
@@ -69,16 +87,9 @@ func (p *Pages) showDeletedFAQ(w http.ResponseWriter, r *http.Request, who *sess
 }
 
 // PreviewAnswer handles POST /faqs/preview/answer, which renders an answer as an HTML fragment.
-func (p *Pages) PreviewAnswer(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+func (p *Pages) PreviewAnswer(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
 	f := parseFAQForm(r)
-	rendered, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) template.HTML {
-		return p.renderAnswer(rd, f.Answer)
-	})
-	if err != nil {
-		return err
-	}
-
-	return writeFragment(w, fmt.Sprintf(`<div id="rendered" dir="%s">%s</div>`, f.Dir(), rendered))
+	return writeFragment(w, fmt.Sprintf(`<div id="rendered" dir="%s">%s</div>`, f.Dir(), p.renderAnswer(f.Answer)))
 }
 
 // writeFragment responds with sanitised HTML for a script to read.

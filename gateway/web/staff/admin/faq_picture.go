@@ -17,9 +17,6 @@ import (
 // PicturesPath is the route for uploading FAQ images.
 const PicturesPath = "/faqs/pictures/add"
 
-// staffPicturesBase is the URL under which the staff host serves FAQ images, as the files host does.
-const staffPicturesBase = "/faqs/pictures"
-
 // AddPicture handles POST /faqs/pictures/add and responds with the image's Markdown and URL. The
 // upload expires after a day unless an FAQ references it.
 func (p *Pages) AddPicture(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
@@ -54,16 +51,9 @@ func altText(name string) string {
 	return strings.Join(strings.Fields(words), " ")
 }
 
-// renderAnswer converts an answer to HTML. Staff-only images come from the staff host, which knows
-// who is asking.
-func (p *Pages) renderAnswer(rd desk.Reader, answer string) template.HTML {
-	base := p.deps.Uploads.Base()
-	for _, id := range desk.Pictures(answer) {
-		if f, err := rd.File(id); err == nil && f.StaffOnly {
-			base = staffPicturesBase
-		}
-	}
-	return p.Frame.Pages().Markdown(answer, base)
+// renderAnswer converts an answer to HTML for staff.
+func (p *Pages) renderAnswer(answer string) template.HTML {
+	return p.Frame.Pages().Markdown(answer, files.StaffPicturesBase)
 }
 
 // missingPictureWarning warns if a saved answer shows an image that the desk does not have. An open
@@ -85,7 +75,7 @@ func (p *Pages) missingPictureWarning(r *http.Request, who *session.Identity, an
 func (p *Pages) FAQPicture(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	f, err := desk.Read(r.Context(), p, who.Actor, func(rd desk.Reader) (*desk.File, error) {
 		f, err := rd.File(r.PathValue("id"))
-		if err == nil && !(files.IsPicture(f.Type) && rd.MayViewPicture(f)) {
+		if err == nil && !(files.IsImage(f) && rd.MayViewPicture(f)) {
 			return nil, &desk.Error{Code: desk.NotFound, Field: desk.FieldFile}
 		}
 		return f, err

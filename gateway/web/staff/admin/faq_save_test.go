@@ -3,6 +3,7 @@
 package admin_test
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -12,7 +13,9 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/web/staff"
 	"refdesk/gateway/web/staff/internal/stafftest"
+	"refdesk/gateway/web/staff/session"
 )
 
 func TestSavingFAQKeepsAnswer(t *testing.T) {
@@ -147,4 +150,32 @@ func TestLinkTargetsArePublishedFAQs(t *testing.T) {
 			t.Errorf("%s: got %s, want %s", query, got, want)
 		}
 	}
+}
+
+// deletingStore deletes an FAQ just before each edit of it is committed.
+type deletingStore struct{ desk.Store }
+
+func (s deletingStore) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
+	if save, ok := r.Command.(*desk.SetFAQ); ok && !save.New {
+		if _, err := s.Store.Do(ctx, desk.Request{Actor: r.Actor, Command: &desk.DeleteFAQ{Slug: save.FAQ.Slug}}); err != nil {
+			return desk.Reply{}, err
+		}
+	}
+	return s.Store.Do(ctx, r)
+}
+
+func TestSaveRacingWithDeletionKeepsText(t *testing.T) {
+	l := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Store = deletingStore{d.Store} })
+	l.Do("lena", &desk.SetFAQ{FAQ: desk.FAQ{Slug: "map", Question: "Map?", Answer: "Upstairs.", State: desk.FAQPublished}})
+	lena := l.As("lena")
+
+	fields := []string{"slug", "map", "question", "Map?", "answer", "In the annex.", "state", "published"}
+	lena.Post("/faqs/map", append(fields, "old", "map")...).
+		AssertContains(t, http.StatusConflict, "Not saved: this FAQ was deleted", "In the annex.")
+	lena.Get("/faqs/map").AssertContains(t, http.StatusNotFound)
+
+	lena.PostAndFollow("/faqs/new", fields...).AssertContains(t, http.StatusOK, "The FAQ is published.")
+	lena.PostAndFollow("/faqs/bulk/change", "do", "topic:Maps", "faq", "map").
+		AssertContains(t, http.StatusOK, "Skipped 1", "it may have been deleted")
+	lena.Get("/faqs/map").AssertContains(t, http.StatusNotFound)
 }

@@ -152,13 +152,13 @@ func (p *Pages) showFAQ(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, data faqData, formErr error,
 ) error {
 	data.MayWrite = who.Lead()
+	data.Rendered = p.renderAnswer(data.Form.Answer)
 	err := p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
 		data.readLibraries(rd)
 		data.Workflow = rd.HasFAQWorkflow()
 		if data.MayWrite {
 			data.Owners = faqOwners(rd, who, rd.StaffList(), data.Form.Owner)
 		}
-		data.Rendered = p.renderAnswer(rd, data.Form.Answer)
 		return nil
 	})
 	if err != nil {
@@ -348,14 +348,9 @@ func (p *Pages) putFAQ(w http.ResponseWriter, r *http.Request, who *session.Iden
 		err = p.faqOps(r, who).Save(r.Context(), old, patch)
 	}
 
-	if e := session.Refusal(err, desk.Conflict); e != nil && e.Field == desk.FieldUpdated {
-		current, err := p.faq(r, who, f.Slug)
-		if err != nil {
-			return err
-		}
-		return p.showFAQConflict(w, r, who, f, current)
+	if old != nil && isStaleSave(err) {
+		return p.showStaleSave(w, r, who, f)
 	}
-
 	if err != nil {
 		err = session.Explain(err, faqFormError, desk.Invalid, desk.Exists, desk.NotFound)
 		return p.showFAQ(w, r, who, faqData{FAQ: old, Form: f}, err)

@@ -10,6 +10,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
+	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/staff/session"
 )
 
@@ -58,7 +59,7 @@ func (b *Board) CardPage(w http.ResponseWriter, r *http.Request, who *session.Id
 		c = libraryProfile{
 			ID:        l.ID,
 			Name:      l.Name,
-			Text:      b.Frame.Pages().Markdown(l.Card, b.deps.Files.Base()),
+			Text:      b.Frame.Pages().Markdown(l.Card, files.StaffPicturesBase),
 			Confirmed: b.MomentIn(rota.LibraryZone(rd, l), l.CardConfirmed),
 		}
 
