@@ -113,12 +113,17 @@ func (n *Node) newFiles() *files.Service {
 
 // newUploads creates the service for files that staff send from their XMPP clients.
 func (n *Node) newUploads() (*upload.Service, error) {
-	own := keyring.Derive(n.keys.Current, "refdesk uploads")
+	var keys [][]byte
+	for _, key := range n.keys.All() {
+		keys = append(keys, keyring.Derive(key, "refdesk uploads"))
+	}
+
 	return upload.New(upload.Config{
-		Key:   own,
-		Now:   n.store.Now,
-		URL:   deskurl.Upload(n.cfg),
-		Staff: deskurl.Staff(n.cfg),
+		Key:       keys[0],
+		OlderKeys: keys[1:],
+		Now:       n.store.Now,
+		URL:       deskurl.Upload(n.cfg),
+		Staff:     deskurl.Staff(n.cfg),
 	}, n.web, n.files, n.store, n.store.Files)
 }
 
