@@ -141,6 +141,8 @@ func commandList() []commandGroup {
 			&ClearChat{}, &RenameTag{}, &SeparateTag{},
 			&DeleteFAQHistory{}, &RestoreFAQ{}, &PurgeFAQ{}, &FeatureFAQ{},
 		}},
+
+		{level17, varies, []Command{&SetTranscriptAddress{}}},
 	}
 }
 

@@ -945,4 +945,7 @@ const (
 
 	// featureAuditWithoutSlugs keeps the slugs of published FAQs out of the audit log.
 	featureAuditWithoutSlugs feature = level17
+
+	// featureTranscriptLinks adds SetTranscriptAddress, and ends a transcript link whose address is replaced.
+	featureTranscriptLinks feature = level17
 )
