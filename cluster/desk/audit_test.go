@@ -109,7 +109,7 @@ var unaudited = map[string][]desk.Command{
 	},
 	"patrons act in their own chat": {
 		&desk.AttachPatron{}, &desk.DetachPatron{}, &desk.LeaveChat{}, &desk.MarkSeen{}, &desk.PatronIsHere{}, &desk.RateChat{},
-		&desk.ClearChat{},
+		&desk.ClearChat{}, &desk.SetTranscriptAddress{},
 	},
 	"staff talk to each other": {
 		&desk.MoveReadMarker{}, &desk.MoveWebPosition{},

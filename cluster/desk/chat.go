@@ -140,6 +140,9 @@ type Chat struct {
 
 	// LeftSeq is the desk's seq when the patron last ended the chat, or 0. Earlier lines count as seen.
 	LeftSeq uint64 `since:"17"`
+
+	// TranscriptLink is the TranscriptLinkID of the emailed link that opens the chat; "" = none.
+	TranscriptLink string `since:"17"`
 }
 
 // Offer is a transfer offered to a colleague. An empty To means none.

@@ -34,11 +34,12 @@ func CodeHash(chat *Chat, code string) string {
 	return hex.EncodeToString(h[:])
 }
 
-// setChatEmail sets the patron's address. A change resets verification, and stops the letters to the old
-// address. The caller stores the chat.
+// setChatEmail sets the patron's address. A change resets verification, and stops the letters and the
+// transcript link to the old address. The caller stores the chat.
 func (s *state) setChatEmail(c *Chat, address string) {
 	if !SameAddress(address, c.Email) {
 		s.cancelLettersTo(c.Number, c.Email)
+		s.moveTranscriptLink(c, c.Email, address)
 		c.Verified = false
 		c.EmailFromPatron = false
 		c.Code.Hash = ""

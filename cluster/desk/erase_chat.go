@@ -76,6 +76,7 @@ func (r *eraser) emptyChat(chat *Chat) {
 	chat.Locale = ""
 	chat.Verified = false
 	chat.Code = AddressCode{}
+	chat.TranscriptLink = ""
 	chat.Offer = Offer{}
 	chat.Undo = Undo{}
 	chat.ContactUntil = 0

@@ -56,6 +56,7 @@ func (s *state) cancelMailTo(t *Ticket, old string) (reply Reply) {
 
 	for _, part := range s.withOwnMerged(t) {
 		s.cancelLettersTo(part.Chat, old)
+		s.moveTranscriptLink(get[Chat](s, chatKey(part.Chat)), old, t.Email)
 
 		for _, e := range find[TicketEntry](s, Range{Prefix: string(part.key())}) {
 			if e.Mail == OutWanted && containsAddress(e.Recipients, old) {

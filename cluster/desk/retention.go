@@ -309,6 +309,7 @@ func (s *state) anonymise(chat *Chat, how string) Reply {
 	s.chatMasker(chat).maskRecord(chat)
 	chat.Verified = false
 	chat.Code = AddressCode{}
+	chat.TranscriptLink = ""
 	chat.Offer = Offer{}
 	chat.Masked = true
 	if how == ValuePurged {

@@ -567,10 +567,10 @@ type reserved struct {
 func notForStaff() []reserved {
 	return []reserved{
 		{"Only API keys use the staff API.", []desk.Command{&desk.UseAPIKey{}, &desk.SubmitTicket{}}},
-		{"Only patrons open a chat, leave, rejoin and clear it, mark its messages as seen, and rate it.", []desk.Command{
+		{"Only patrons open a chat, leave, rejoin and clear it, mark its messages as seen, rate it, and request its transcript link.", []desk.Command{
 			&desk.OpenChat{}, &desk.AttachPatron{Chat: olgasChat}, &desk.DetachPatron{Chat: olgasChat}, &desk.LeaveChat{Chat: olgasChat},
 			&desk.MarkSeen{Chat: olgasChat}, &desk.PatronIsHere{Chat: olgasChat}, &desk.RateChat{Chat: olgasChat},
-			&desk.ClearChat{Chat: olgasChat},
+			&desk.ClearChat{Chat: olgasChat}, &desk.SetTranscriptAddress{Chat: olgasChat},
 		}},
 		{"Only the desk itself signs people in and out, and keeps track of their browsers and XMPP clients.", []desk.Command{
 			&desk.OpenSession{

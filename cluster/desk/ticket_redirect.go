@@ -29,6 +29,7 @@ func (s *state) redirectTicket(t *Ticket, chat *Chat) {
 	if s.allowStaffMail(fmt.Sprintf("chat %d", chat.Number), correctionsPerDay) {
 		s.resendToRequester(t)
 	}
+	s.moveTranscriptLink(chat, old, t.Email) // in the caller's copy, which it may store again
 	s.cancelMailTo(t, old)
 }
 

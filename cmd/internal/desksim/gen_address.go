@@ -12,6 +12,7 @@ func (s *simulation) addressGenerators() []generator {
 		{2, byStaff, func() desk.Command { return &desk.SetContact{Chat: s.ticketedChat(), Email: s.email()} }},
 		{1, byStaff, func() desk.Command { return &desk.OpenTicket{Chat: s.ticketedChat(), Email: s.email()} }},
 		{1, byStaff, func() desk.Command { return &desk.SetTicketRequester{Ticket: s.ticket(), Email: s.email()} }},
+		{2, byPatron, func() desk.Command { return &desk.SetTranscriptAddress{Chat: s.ticketedChat(), Email: s.email()} }},
 		{3, byStaff, s.acceptProposal},
 		{3, byStaff, s.replyWithCc},
 		{2, byStaff, s.removeCc},
