@@ -290,9 +290,15 @@ type PrivacySection struct {
 // any more.
 type TranscriptPage struct {
 	Frame
-	Number uint64           // chat number
-	Text   iter.Seq[string] // streamed in chunks; nil if unavailable
-	Gone   bool             // why Text is nil: the chat was deleted (true) or the link expired (false)
+	Number uint64                    // chat number
+	Text   iter.Seq[TranscriptPiece] // streamed in chunks; nil if unavailable
+	Reason string                    // key of the text that says why Text is nil
+}
+
+// TranscriptPiece is a run of text in a transcript.
+type TranscriptPiece struct {
+	Text string
+	URL  string // of the file that Text names, if it is offered
 }
 
 // Title returns the heading.

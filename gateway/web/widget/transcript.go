@@ -14,6 +14,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/locale"
 	"refdesk/cluster/desk/rota"
+	"refdesk/gateway/web/ui"
 	"refdesk/gateway/wording"
 )
 
@@ -32,7 +33,7 @@ func (s *Service) transcript(w http.ResponseWriter, r *http.Request, p patron) e
 	w.Header().Set("Content-Disposition", fmt.Sprintf(`attachment; filename="chat-%d.txt"`, p.chat))
 	out := &chunkedResponse{w: w, contentType: "text/plain; charset=utf-8"}
 	for piece := range text.pieces {
-		if _, err := io.WriteString(out, piece); err != nil {
+		if _, err := io.WriteString(out, piece.Text); err != nil {
 			return out.finish(err)
 		}
 	}
@@ -42,18 +43,24 @@ func (s *Service) transcript(w http.ResponseWriter, r *http.Request, p patron) e
 // transcriptText is a transcript that is read from the store as it is consumed, once.
 type transcriptText struct {
 	heading string
-	lines   iter.Seq2[string, error]
+	lines   iter.Seq2[[]ui.TranscriptPiece, error]
 	err     error // why pieces ended early
 }
 
-func (t *transcriptText) pieces(yield func(string) bool) {
-	if !yield(t.heading) {
+func (t *transcriptText) pieces(yield func(ui.TranscriptPiece) bool) {
+	if !yield(ui.TranscriptPiece{Text: t.heading}) {
 		return
 	}
 	for line, err := range t.lines {
 		t.err = err
-		if err != nil || !yield(line) {
+		if err != nil {
 			return
+		}
+
+		for _, piece := range line {
+			if !yield(piece) {
+				return
+			}
 		}
 	}
 }
@@ -79,22 +86,41 @@ func (s *Service) openTranscript(ctx context.Context, p patron) (*transcriptText
 	heading := fmt.Sprintf("%s – %s, %s %s\n\n",
 		language.Pages.Isolate(department.PatronName()), day, language.Time(tag, opened), opened.Format("MST"))
 
-	lines := readLines(ctx, s.store, p, chat.Lines, func(rd desk.Reader, l *desk.Line) (string, error) {
+	lines := readLines(ctx, s.store, p, chat.Lines, func(rd desk.Reader, l *desk.Line) ([]ui.TranscriptPiece, error) {
 		at := l.At.Std().In(zone)
-		text := fmt.Sprintf("[%s] %s\n", language.Time(tag, at), transcriptLine(rd, language.Pages, l))
+		author, text := transcriptLine(rd, language.Pages, l)
+		prefix := fmt.Sprintf("[%s] %s", language.Time(tag, at), author)
 		if date := language.Date(tag, at); date != day {
 			day = date
-			text = "\n" + day + "\n" + text
+			prefix = "\n" + day + "\n" + prefix
 		}
-		return text, nil
+
+		url, err := s.offeredFile(rd, l)
+		if url == "" {
+			return []ui.TranscriptPiece{{Text: prefix + text + "\n"}}, err
+		}
+		return []ui.TranscriptPiece{{Text: prefix}, {Text: text, URL: url}, {Text: "\n"}}, nil
 	})
 	return &transcriptText{heading: heading, lines: lines}, nil
 }
 
+// offeredFile returns the URL of the file that staff sent in a line, or "". The patron's own uploads
+// are not offered, because a transcript link goes to an unverified address.
+func (s *Service) offeredFile(rd desk.Reader, l *desk.Line) (string, error) {
+	if l.Kind != desk.FileLine || l.From != desk.FromStaff || l.Removed() {
+		return "", nil
+	}
+
+	f, err := rd.LineFile(l.Chat, l.Line)
+	if err != nil || f.Gone() {
+		return "", desk.IgnoreNotFound(err)
+	}
+	return s.cfg.Files.URL(f), nil
+}
+
 // transcriptLine formats the author and text of a line.
-func transcriptLine(rd desk.Reader, texts locale.Texts, l *desk.Line) string {
-	var author string
-	text := l.Text
+func transcriptLine(rd desk.Reader, texts locale.Texts, l *desk.Line) (author, text string) {
+	text = l.Text
 	switch l.From {
 	case desk.FromPatron:
 		author = texts["you"]
@@ -116,5 +142,5 @@ func transcriptLine(rd desk.Reader, texts locale.Texts, l *desk.Line) string {
 	}
 
 	// Continuation lines are indented, so that none can pass for another message.
-	return author + strings.ReplaceAll(text, "\n", "\n        ")
+	return author, strings.ReplaceAll(text, "\n", "\n        ")
 }

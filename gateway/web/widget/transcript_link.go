@@ -3,8 +3,10 @@
 package widget
 
 import (
+	"strconv"
 	"time"
 
+	"refdesk/cluster/desk"
 	"refdesk/gateway/web"
 )
 
@@ -14,25 +16,65 @@ type RetiredKey struct {
 	Retired time.Time // zero while another node may still sign with it
 }
 
-// verifyTranscriptLink returns the expiry and the fields of a signed link. A link under a retired
-// key expires no later than the last genuine one, so a stolen key can't forge links for ever.
-func (c *Config) verifyTranscriptLink(token string) (until time.Time, fields []string, ok bool) {
+// transcriptLink is what an emailed link says.
+type transcriptLink struct {
+	until       time.Time
+	chat        uint64
+	fingerprint string // see chatFingerprint
+	locale      string
+
+	// id is the desk.TranscriptLinkID. Links from before feature level 17 have none, and cannot be replaced.
+	id string
+}
+
+// replaced reports whether the link's address is no longer the one that may read the chat.
+func (l transcriptLink) replaced(chat *desk.Chat) bool {
+	return l.id != "" && l.id != chat.TranscriptLink
+}
+
+// sign returns the last element of the link's path. Without an ID, nodes of earlier releases accept it too.
+func (l transcriptLink) sign(key web.SigningKey) string {
+	fields := []string{strconv.FormatUint(l.chat, 10), l.fingerprint, l.locale}
+	if l.id != "" {
+		fields = append(fields, l.id)
+	}
+	return key.Sign(transcriptPurpose, l.until, fields...)
+}
+
+// parseTranscriptLink reverses sign.
+func parseTranscriptLink(key web.SigningKey, token string) (transcriptLink, bool) {
+	until, fields, ok := key.Verify(transcriptPurpose, token, 4)
+	if !ok {
+		until, fields, ok = key.Verify(transcriptPurpose, token, 3)
+		fields = append(fields, "")
+	}
+	if !ok {
+		return transcriptLink{}, false
+	}
+
+	number, err := strconv.ParseUint(fields[0], 10, 64)
+	return transcriptLink{until: until, chat: number, fingerprint: fields[1], locale: fields[2], id: fields[3]}, err == nil
+}
+
+// verifyTranscriptLink checks a link's signature. A link under a retired key expires no later than the
+// last genuine one, so a stolen key can't forge links for ever.
+func (c *Config) verifyTranscriptLink(token string) (transcriptLink, bool) {
 	keys := []RetiredKey{{Key: c.Links}}
 	if c.OldLinks != nil {
 		keys = append(keys, c.OldLinks()...)
 	}
 
 	for _, k := range keys {
-		until, fields, ok = k.Key.Verify(transcriptPurpose, token, 3)
+		link, ok := parseTranscriptLink(k.Key, token)
 		if !ok {
 			continue
 		}
 
 		latest := k.Retired.Add(transcriptTTL)
-		if !k.Retired.IsZero() && until.After(latest) {
-			until = latest
+		if !k.Retired.IsZero() && link.until.After(latest) {
+			link.until = latest
 		}
-		return until, fields, true
+		return link, true
 	}
-	return time.Time{}, nil, false
+	return transcriptLink{}, false
 }

@@ -28,7 +28,8 @@ func TestRetiredKeyLimitsTranscriptLinks(t *testing.T) {
 		{"foreign", nextDay, time.Time{}},
 	} {
 		pass := web.SigningKey(tc.key).Sign(transcriptPurpose, tc.signed, "1", "tag", "en")
-		got, _, ok := cfg.verifyTranscriptLink(pass)
+		link, ok := cfg.verifyTranscriptLink(pass)
+		got := link.until
 		if !got.Equal(tc.want) || ok == tc.want.IsZero() {
 			t.Errorf("%s key: got expiry %v (valid: %t), want %v", tc.key, got, ok, tc.want)
 		}

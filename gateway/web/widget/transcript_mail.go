@@ -45,7 +45,12 @@ func (s *Service) mailTranscript(r *http.Request, p patron, body transcriptReque
 		return err
 	}
 
-	l, err := s.transcriptMail(r.Context(), p.chat, email)
+	replaceable, err := desk.Get(r.Context(), s.store, p.actor(), desk.Reader.ReplacesTranscriptLinks)
+	if err != nil {
+		return err
+	}
+
+	l, err := s.transcriptMail(r.Context(), p.chat, email, replaceable)
 	if err != nil {
 		return err
 	}
@@ -61,14 +66,18 @@ func (s *Service) mailTranscript(r *http.Request, p patron, body transcriptReque
 		return web.Throttled(24*time.Hour, "This address has reached its daily email limit.")
 	case errors.Is(err, &desk.Error{Code: desk.Invalid}):
 		return web.Invalid("email", "Email can't be sent to this address.")
+	case err != nil || !replaceable:
+		return err
 	}
 
+	// This comes last, so that a refused request ends no link.
+	_, err = s.commit(r.Context(), p.actor(), desk.Key{}, &desk.SetTranscriptAddress{Chat: p.chat, Email: email})
 	return err
 }
 
 // transcriptMail composes the transcript email. It contains the chat number and a link, but no
 // messages.
-func (s *Service) transcriptMail(ctx context.Context, number uint64, email string) (desk.Letter, error) {
+func (s *Service) transcriptMail(ctx context.Context, number uint64, email string, replaceable bool) (desk.Letter, error) {
 	chat, library, err := s.readChatAndLibrary(ctx, desk.NodeActor(s.cfg.Node), number)
 	if err != nil {
 		return desk.Letter{}, err
@@ -81,14 +90,17 @@ func (s *Service) transcriptMail(ctx context.Context, number uint64, email strin
 	locale := s.server.Pages().Locale(chat.Locale)
 	texts := s.server.Pages().Language(locale).Mail
 	id := strconv.FormatUint(number, 10)
-	token := s.cfg.Links.Sign(transcriptPurpose, s.cfg.Now().Add(transcriptTTL), id, chatFingerprint(chat), locale)
-	link := strings.TrimSuffix(s.server.PatronURL(s.cfg.URL), "/") + transcriptPath + token
+	link := transcriptLink{until: s.cfg.Now().Add(transcriptTTL), chat: number, fingerprint: chatFingerprint(chat), locale: locale}
+	if replaceable {
+		link.id = desk.TranscriptLinkID(chat, email)
+	}
+	url := s.publicURL(transcriptPath + link.sign(s.cfg.Links))
 
 	return desk.Letter{
 		ID:      hex.EncodeToString(s.cfg.Links.MAC("letter", id, chat.Token, strings.ToLower(email))),
 		To:      email,
 		Chat:    number,
 		Subject: texts.Fill("letter.subject", "library", library),
-		Text:    texts.Fill("letter.text", "library", library, "number", id, "link", link),
+		Text:    texts.Fill("letter.text", "library", library, "number", id, "link", url),
 	}, nil
 }

@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"context"
 	"net/http"
-	"strconv"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web"
@@ -20,39 +19,40 @@ const (
 )
 
 // transcriptPage handles GET /transcript/{pass} and shows the chat to anyone with the link. Links
-// are stateless and reusable, since email clients may prefetch them.
+// are reusable, since email clients may prefetch them.
 func (s *Service) transcriptPage(w http.ResponseWriter, r *http.Request) error {
 	h := w.Header()
 	h.Set("Cache-Control", "no-store")
 	h.Set("Referrer-Policy", "no-referrer")
 	h.Set("X-Robots-Tag", "noindex, nofollow, noarchive")
 
-	until, f, ok := s.cfg.verifyTranscriptLink(r.PathValue("pass"))
+	link, ok := s.cfg.verifyTranscriptLink(r.PathValue("pass"))
 	if !ok {
 		return web.NewProblem(http.StatusNotFound, web.CodeNotFound,
 			"This link is incomplete. Please copy the whole link from the email.")
 	}
-	number, err := strconv.ParseUint(f[0], 10, 64)
+
+	chat, reason, err := s.linkedChat(r.Context(), link)
 	if err != nil {
 		return err
 	}
 
-	page := ui.TranscriptPage{Number: number}
+	page := ui.TranscriptPage{Number: link.chat, Reason: reason}
 	var text *transcriptText
 	var department string
-	if s.cfg.Now().Before(until) {
-		text, department, err = s.readableTranscript(r.Context(), number, f[1])
+	if chat != nil {
+		department = chat.Department
+		text, err = s.openTranscript(r.Context(), patron{chat: chat.Number, hash: chat.Token})
 		if err != nil {
 			return err
 		}
-		page.Gone = text == nil
 	}
 
 	all, err := s.departmentViews(r.Context())
 	if err != nil {
 		return err
 	}
-	page.Frame, err = s.frame(r.Context(), all.byID(department), f[2], nil)
+	page.Frame, err = s.frame(r.Context(), all.byID(department), link.locale, nil)
 	if err != nil {
 		return err
 	}
@@ -66,17 +66,28 @@ func (s *Service) transcriptPage(w http.ResponseWriter, r *http.Request) error {
 	return out.finish(cmp.Or(err, text.err))
 }
 
-// readableTranscript returns the transcript that the chat's patron may read, and the chat's
-// department; nil if the chat is no longer kept.
-func (s *Service) readableTranscript(
-	ctx context.Context, number uint64, fingerprint string,
-) (text *transcriptText, department string, err error) {
-	chat, err := s.readChat(ctx, desk.NodeActor(s.cfg.Node), number)
-	if err != nil || chat.Masked || chatFingerprint(chat) != fingerprint {
-		return nil, "", desk.IgnoreNotFound(err)
+// linkedChat returns the chat that a link opens, or else the key of the text that says why not.
+func (s *Service) linkedChat(ctx context.Context, link transcriptLink) (chat *desk.Chat, reason string, err error) {
+	if !s.cfg.Now().Before(link.until) {
+		return nil, "transcript.over", nil
 	}
-	text, err = s.openTranscript(ctx, patron{chat: number, hash: chat.Token})
-	return text, chat.Department, err
+
+	// A replaced link counts as not found, so that a lagging node catches up before it refuses one.
+	chat, err = desk.ReadLatest(ctx, s.store, desk.NodeActor(s.cfg.Node), func(rd desk.Reader) (*desk.Chat, error) {
+		reason = "transcript.gone"
+		chat, err := rd.Chat(link.chat)
+		if err != nil || chat.Masked || chatFingerprint(chat) != link.fingerprint {
+			return nil, err
+		}
+		if link.replaced(chat) {
+			reason = "transcript.replaced"
+			return nil, &desk.Error{Code: desk.NotFound, Field: desk.FieldChat}
+		}
+
+		reason = ""
+		return chat, nil
+	})
+	return chat, reason, desk.IgnoreNotFound(err)
 }
 
 // chatFingerprint distinguishes chats with the same number. Numbers can be reused after a restore
