@@ -223,6 +223,8 @@ type chatStatus struct {
 
 	PendingEmail string `json:"pending_email,omitempty"` // see pendingAddress
 
+	EmailReplaced bool `json:"email_replaced,omitempty"` // see addressReplaced
+
 	PromiseReplied bool `json:"promise_replied,omitempty"` // staff have replied since they set Promised
 }
 
@@ -243,6 +245,9 @@ func (s *Service) getChat(w http.ResponseWriter, r *http.Request, p patron) erro
 	}
 	if err == nil {
 		v.PendingEmail, err = s.pendingAddress(r.Context(), p.chat)
+	}
+	if err == nil {
+		v.EmailReplaced, err = s.addressReplaced(r.Context(), p.chat)
 	}
 	if err != nil {
 		return err

@@ -152,7 +152,7 @@ func (s *Service) suggestions(hits []FAQHit, list []*desk.FAQ) (suggested []FAQH
 	return suggested
 }
 
-// faqResponse is the response of GET /faqs.
+// faqResponse is the response of GET and POST /faqs.
 type faqResponse struct {
 	Answers  []FAQHit `json:"answers"`
 	Good     bool     `json:"good"`
@@ -165,20 +165,39 @@ type faqResponse struct {
 	Suggested []FAQHit `json:"suggested,omitempty"` // the titles to show unprompted
 }
 
-// searchFAQs handles GET /faqs.
-func (s *Service) searchFAQs(w http.ResponseWriter, r *http.Request) error {
+// faqRequest is the body of POST /faqs, or the query of GET /faqs.
+type faqRequest struct {
+	Text       string `json:"q"`
+	Lang       string `json:"lang"`
+	Department string `json:"department"`
+	Limit      uint64 `json:"limit"`
+}
+
+// postFAQs handles POST /faqs, which keeps the patron's text out of the URL and so out of proxies' logs.
+func (s *Service) postFAQs(w http.ResponseWriter, r *http.Request) error {
+	body := faqRequest{Limit: defaultHits}
+	if err := readBody(r, &body); err != nil {
+		return err
+	}
+	return s.searchFAQs(w, r, body)
+}
+
+// getFAQs handles GET /faqs.
+func (s *Service) getFAQs(w http.ResponseWriter, r *http.Request) error {
 	limit, err := uintParam(r, "limit", defaultHits)
 	if err != nil {
 		return err
 	}
+
+	q := r.URL.Query()
+	return s.searchFAQs(w, r, faqRequest{Text: q.Get("q"), Lang: q.Get("lang"), Department: q.Get("department"), Limit: limit})
+}
+
+func (s *Service) searchFAQs(w http.ResponseWriter, r *http.Request, q faqRequest) error {
 	if err := s.allowSearch(r); err != nil {
 		return err
 	}
-
-	q := r.URL.Query()
-	lang := q.Get("lang")
-	text := q.Get("q")
-	if !utf8.ValidString(text) || !utf8.ValidString(lang) || len(lang) > 35 {
+	if !utf8.ValidString(q.Text) || !utf8.ValidString(q.Lang) || len(q.Lang) > 35 {
 		return web.BadRequest("A parameter is not valid UTF-8, or too long.")
 	}
 
@@ -187,8 +206,8 @@ func (s *Service) searchFAQs(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 
-	v := all.byID(q.Get("department"))
-	f, err := s.findFAQs(r.Context(), text, cleanLine(lang), v.library(), int(min(max(limit, 1), maxHits)))
+	v := all.byID(q.Department)
+	f, err := s.findFAQs(r.Context(), q.Text, cleanLine(q.Lang), v.library(), int(min(max(q.Limit, 1), maxHits)))
 	if err != nil {
 		return err
 	}

@@ -97,7 +97,7 @@ func (s *Service) apiRoutes() []route {
 		}},
 		{"/questions", web.SmallBody, web.PageRate(), methods{post: s.postQuestion}},
 		{"/faq-entries", web.SmallBody, web.LowRate(), methods{get: withGzip(s.listFAQEntries)}},
-		{"/faqs", web.SmallBody, web.PageRate(), methods{get: withGzip(s.searchFAQs)}},
+		{"/faqs", web.SmallBody, web.PageRate(), methods{get: withGzip(s.getFAQs), post: withGzip(s.postFAQs)}},
 		{"/faqs/{slug}/vote", web.SmallBody, web.LowRate(), methods{post: s.postVote}},
 	}
 }

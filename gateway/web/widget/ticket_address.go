@@ -56,6 +56,21 @@ func (s *Service) pendingAddress(ctx context.Context, number uint64) (string, er
 	})
 }
 
+// addressReplaced reports whether staff have set the address of a chat or its ticket, so that any address
+// that the patron entered is out of use.
+func (s *Service) addressReplaced(ctx context.Context, number uint64) (bool, error) {
+	return desk.Read(ctx, s.store, desk.NodeActor(s.cfg.Node), func(rd desk.Reader) (bool, error) {
+		chat, err := rd.Chat(number)
+		if err != nil || chat.Email == "" {
+			return false, err
+		}
+
+		reply := rd.ReplyAddress(chat)
+		changedOnTicket := reply.Ticket != 0 && !reply.Proposed
+		return !chat.EmailFromPatron || changedOnTicket, nil
+	})
+}
+
 // mayBeInDirectory is also true if the directory cannot be read, which its own job reports.
 func (s *Service) mayBeInDirectory(ctx context.Context, email string) bool {
 	if s.cfg.Patrons == nil {

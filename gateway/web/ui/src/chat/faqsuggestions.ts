@@ -81,9 +81,9 @@ export class FAQSuggestions {
       this.show([]);
       return;
     }
-    const query = new URLSearchParams({ q: text, lang: setup.locale, department: setup.department, limit: String(maxSuggestions) });
+    const body = { q: text, lang: setup.locale, department: setup.department, limit: maxSuggestions };
     for (const base of this.nodes) {
-      const got = await call<FAQs>(base, "GET", "/faqs?" + query.toString(), { ms: 4000 });
+      const got = await call<FAQs>(base, "POST", "/faqs", { body, ms: 4000 });
       if (this.query !== text) return; // the text has changed meanwhile
       if (got.ok) {
         this.show(got.body.suggested ?? got.body.answers, got.body.danger, got.body.good);

@@ -8,7 +8,7 @@ import { $, setText } from "../shared/dom";
 import { icon } from "./icon";
 
 const pauseMs = 350;
-const maxQuery = 1000; // characters, which keeps the URL short enough in any script
+const maxQuery = 1000; // characters
 
 /** Shows up to three FAQs for the message or, if none answers it, for the subject. */
 export function suggestFAQs(subject: HTMLInputElement, message: HTMLTextAreaElement): void {
@@ -44,7 +44,7 @@ async function search(text: string): Promise<FAQs | undefined> {
   const q = text.trim().slice(0, maxQuery);
   if (!q) return undefined;
 
-  const query = new URLSearchParams({ q, lang: setup.locale, department: setup.department, limit: "3" });
-  const response = await call<FAQs>("", "GET", `/faqs?${query}`, { ms: 10000 });
+  const body = { q, lang: setup.locale, department: setup.department, limit: 3 };
+  const response = await call<FAQs>("", "POST", "/faqs", { body, ms: 10000 });
   return response.ok ? response.body : undefined;
 }

@@ -133,7 +133,7 @@ function start(script: HTMLScriptElement): void {
   };
   const show = (text: string, hits: Hit[], ask: boolean) => {
     said.replaceChildren(text);
-    if (ask) said.append(" ", link(say.ask, `/chat/${encodeURIComponent(department)}?lang=${encodeURIComponent(lang)}&q=${encodeURIComponent(asked)}`));
+    if (ask) said.append(" ", link(say.ask, `/chat/${encodeURIComponent(department)}?lang=${encodeURIComponent(lang)}#${new URLSearchParams({ question: asked })}`));
     list.replaceChildren(
       ...hits.map((h) => {
         const item = make("li");
@@ -158,8 +158,8 @@ function start(script: HTMLScriptElement): void {
     asked = text;
     if (Array.from(text).length < minChars) return show("", [], false);
     try {
-      const query = new URLSearchParams({ q: text, lang, department });
-      const answer = await fetch(`${origin}/api/v1/faqs?${query.toString()}`, { credentials: "omit", cache: "no-store" });
+      const body = JSON.stringify({ q: text, lang, department });
+      const answer = await fetch(`${origin}/api/v1/faqs`, { method: "POST", headers: { "Content-Type": "application/json" }, body, credentials: "omit" });
       const got = (await answer.json()) as { answers: Hit[]; good: boolean; closest?: Hit[]; more?: Hit[]; indexing?: boolean; helpline?: string };
       if (text !== asked) return;
       if (got.more) got.answers.push(...got.more);
