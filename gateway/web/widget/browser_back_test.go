@@ -138,3 +138,43 @@ func TestBrowserBackToEndedChatKeepsUnsentQuestion(t *testing.T) {
 	c.until(`$("#app").dataset.phase === "pre"`)
 	c.assertNow(`$("#question").value === "Do you have atlases?"`)
 }
+
+func TestBrowserBackAppliesTimeLimits(t *testing.T) {
+	t.Parallel()
+	leave := func(c publicComputer, _ uint64) {
+		c.run(`$("#end").click(), $("#end-yes").click()`)
+		c.awaitEnd("left")
+	}
+	keepRunning := func(publicComputer, uint64) {}
+
+	for _, tc := range []struct {
+		name, path string
+		end        func(c publicComputer, n uint64)
+		kept, gone time.Duration
+	}{
+		{"ended by the patron", "/first", leave, 4 * time.Minute, 6 * time.Minute},
+		{"ended in the inline chat", "/inline", leave, 4 * time.Minute, 6 * time.Minute},
+		{"closed", "/first", publicComputer.answerAndClose, 4 * time.Minute, 6 * time.Minute},
+		{"running", "/first", keepRunning, 14 * time.Minute, 16 * time.Minute},
+	} {
+		t.Run(tc.name, func(t *testing.T) {
+			t.Parallel()
+			c := newCachingComputer(t)
+			c.Inject(noBroadcasts)
+			tc.end(c, c.start(tc.path))
+			c.run(`d.querySelectorAll("#text, #letter-email, #rate-comment, #name").forEach((e) => e.value = "divorce")`)
+			returnAfter := func(away time.Duration) {
+				c.run(`window.restored = false`)
+				c.Navigate(c.site.url + "/plain")
+				c.wait(away)
+				c.goBack(tc.path)
+			}
+
+			returnAfter(tc.kept)
+			c.until(chatShown + ` && !$("#app").classList.contains("concealed")`)
+			returnAfter(tc.gone)
+			c.awaitForgotten()
+			c.assertNow(`$("#cleared").textContent !== ""`)
+		})
+	}
+}

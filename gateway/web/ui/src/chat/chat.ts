@@ -123,6 +123,10 @@ function expire(): void {
 /** Catches up with what the tab's other pages did while this one was in the back/forward cache. */
 function restore(): void {
   if (storage.resume()) {
+    if (view && storage.awayTooLong) {
+      startForm.empty();
+      expire();
+    }
     if (view) void curtain.check();
     else tabs.tell({ type: "ask" });
     return;
@@ -150,7 +154,7 @@ async function arrive(code: unknown, from: unknown): Promise<void> {
   if (same) view?.readElsewhere(saved.read ?? 0);
   host.send({ type: "arrived", ok: ok || same });
   tellHost();
-  if (ok && storage.works) returnTo(saved.opening.locale);
+  if (ok && storage.works) returnTo(startForm, saved.opening.locale);
 }
 
 function tellHost(): void {
@@ -213,10 +217,10 @@ if (setup.substitute) {
   console.warn(`refdesk: there is no department "${named}", so patrons reach "${setup.department}". Please correct data-department, or the link.`);
 }
 offerOwnLanguage();
-carryForm();
+carryForm(startForm);
 banMarks(); // removes those that are over
 const previous = storage.load();
-if (previous?.chat && returnTo(previous.opening.locale)) {
+if (previous?.chat && returnTo(startForm, previous.opening.locale)) {
   // The page in that language takes this one's place.
 } else if (previous?.chat) {
   resume({ ...previous, refocus: false, handedOver: false }, previous.refocus === true);

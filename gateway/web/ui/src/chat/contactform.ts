@@ -44,6 +44,15 @@ export class ContactForm {
     this.field.focus();
   }
 
+  /** Removes an address that staff have replaced. */
+  forget(email: string): void {
+    showAddress($("contact-address"), "");
+    if (this.field.value.trim() !== email) return;
+
+    this.field.value = "";
+    this.showStep(true);
+  }
+
   show(wanted: boolean): void {
     $("contact").hidden = !wanted;
   }

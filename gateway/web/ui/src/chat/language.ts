@@ -5,45 +5,41 @@
 
 import { $, make } from "../shared/dom";
 import { withScript } from "../website/language";
+import type { StartForm } from "./startform";
 import { tag } from "./texts";
 
-const fields = ["question", "name", "email"];
-
 const links = () => [...document.querySelectorAll<HTMLAnchorElement>(".languages a")];
-const field = (id: string) => document.getElementById(id) as HTMLInputElement | HTMLTextAreaElement | null;
 
 /** Fills in what came along, and has the links take along what is in the form. */
-export function carryForm(): void {
-  // "Ask us" passes on the text of an FAQ search.
+export function carryForm(form: StartForm): void {
+  // A link can prefill the question.
   const url = new URL(location.href);
-  field("question")!.value ||= url.searchParams.get("q") ?? "";
+  $<HTMLTextAreaElement>("question").value ||= url.searchParams.get("q") ?? "";
   url.searchParams.delete("q");
 
-  const came = new URLSearchParams(location.hash.slice(1));
-  for (const id of fields) {
-    const value = came.get(id);
-    if (value) field(id)!.value = value;
-  }
+  form.fill(new URLSearchParams(location.hash.slice(1)));
   if (location.hash || url.search !== location.search) history.replaceState(history.state, "", url.pathname + url.search);
   for (const link of links()) {
+    const query = new URLSearchParams(link.search);
+    query.delete("q"); // the server repeats it for browsers without scripts
+    link.search = query.toString();
     link.addEventListener("click", (e) => {
       if (e.ctrlKey || e.metaKey || e.shiftKey) return;
       e.preventDefault();
-      location.replace(`${link.href}#${takeForm()}`);
+      follow(link, form);
     });
   }
   const own = document.getElementById("own-window") as HTMLAnchorElement | null;
   own?.addEventListener("click", () => {
-    own.hash = takeForm();
+    own.hash = form.take().toString();
     setTimeout(() => (own.hash = ""));
   });
 }
 
-/** Returns what is in the form, and empties it: nothing is lost, so the browser needn't ask whether to leave. */
-function takeForm(): string {
-  const taken = new URLSearchParams(fields.map((id) => [id, field(id)?.value ?? ""]).filter(([, value]) => value));
-  for (const id of fields) field(id)!.value = "";
-  return taken.toString();
+function follow(link: HTMLAnchorElement, form: StartForm): void {
+  const to = new URL(link.href);
+  to.hash = form.take().toString();
+  location.replace(to.href);
 }
 
 /** Returns the link to the language that fits a tag best, if that isn't the page's. */
@@ -63,8 +59,8 @@ export function offerOwnLanguage(): void {
 }
 
 /** Goes on in the language in which a chat was started, and reports whether it does: the library's next page may be in another one. */
-export function returnTo(locale = ""): boolean {
+export function returnTo(form: StartForm, locale = ""): boolean {
   const link = linkTo(locale);
-  if (link) location.replace(link.href);
+  if (link) follow(link, form);
   return link !== undefined;
 }

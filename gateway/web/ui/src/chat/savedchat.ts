@@ -52,6 +52,7 @@ export interface SavedChat {
   ending?: Ending | undefined;
   wait?: Wait | undefined;
   usedAt?: number | undefined; // the last click, key or scroll in the chat, or the patron's return to an unread answer
+  emailOutdated?: boolean | undefined; // the address in opening has been replaced
   handedOver?: boolean; // it has just come from another site
   at?: number; // when a page last looked after it, in milliseconds since 1970
 }
@@ -59,6 +60,11 @@ export interface SavedChat {
 const keepMs = 15 * 60_000; // the desk ends a chat when its patron has been silent for as long
 const keepOverMs = 5 * 60_000;
 const touchMs = 20_000;
+
+/** Reports whether a chat that a page last looked after at this time is to be forgotten. */
+function abandoned(at: number, over: boolean): boolean {
+  return Date.now() - at > (over ? keepOverMs : keepMs);
+}
 
 export class ChatStorage {
   /** Is called when the patron has read further, or a wait for them has begun or ended. */
@@ -69,6 +75,7 @@ export class ChatStorage {
   suspended: boolean = false;
   private current: SavedChat | null = null;
   private written: string | null = null;
+  private suspendedAt: number = 0;
 
   constructor(private readonly key: string) {
     const touch = () => this.update({});
@@ -76,6 +83,7 @@ export class ChatStorage {
     addEventListener("pagehide", (): void => {
       touch();
       this.suspended = true;
+      this.suspendedAt = Date.now();
     });
     addEventListener("storage", (e: StorageEvent): void => {
       if (e.key === key) this.noteUseInOtherFrame();
@@ -88,13 +96,17 @@ export class ChatStorage {
     return !this.suspended;
   }
 
+  /** Reports whether the page was in the back/forward cache for too long to show its chat. One that the patron has ended is not saved. */
+  get awayTooLong(): boolean {
+    return abandoned(this.suspendedAt, !this.current || this.current.over === true);
+  }
+
   /** Returns the chat that this tab has had, null if there is none. */
   load(): SavedChat | null {
     this.suspended = false;
     this.current = this.parse();
     const { at = Date.now(), over = false, ending, usedAt = 0, wait } = this.current ?? {};
-    const abandoned: boolean = Date.now() - at > (over ? keepOverMs : keepMs);
-    this.expired = abandoned || Date.now() >= forgetAt(ending, usedAt, wait?.until ?? 0);
+    this.expired = abandoned(at, over) || Date.now() >= forgetAt(ending, usedAt, wait?.until ?? 0);
     if (this.expired) this.clear();
     return this.current;
   }

@@ -129,6 +129,25 @@ export class StartForm {
     return this.active ? $<HTMLTextAreaElement>("question").value.trim() : "";
   }
 
+  /** Returns all that the patron has entered and chosen, and empties the form: nothing is lost, so the browser needn't ask whether to leave. */
+  take(): URLSearchParams {
+    const taken = new URLSearchParams();
+    for (const [name, field] of textFields()) if (field.value) taken.set(name, field.value);
+    if ($<HTMLInputElement>("keep-not").checked) taken.set("keep", "no");
+    if (this.prefersMail) taken.set("way", "mail");
+
+    this.empty();
+    this.shown();
+    return taken;
+  }
+
+  /** Fills in what take has returned on another page. Call it before the form is shown. */
+  fill(taken: URLSearchParams): void {
+    for (const [name, field] of textFields()) field.value = taken.get(name) || field.value;
+    if (taken.get("keep") === "no") $<HTMLInputElement>("keep-not").checked = true;
+    if (taken.get("way") === "mail") this.prefersMail = true;
+  }
+
   /** Asks for the department's state every few seconds while the page is visible. */
   private scheduleRefresh(): void {
     clearTimeout(this.timer);
@@ -240,7 +259,7 @@ export class StartForm {
   }
 
   /** Removes what the patron has entered, which the next person at this computer must not find. */
-  private empty(): void {
+  empty(): void {
     $<HTMLFormElement>("start").reset();
     this.showError("");
     this.suggestions.clear();
@@ -366,6 +385,12 @@ export class StartForm {
       at.focus();
     }
   }
+}
+
+/** Returns the fields that hold text, with the department's own, by their names in a URL's fragment. */
+function textFields(): [string, HTMLInputElement][] {
+  const fields = [...$("start").querySelectorAll<HTMLInputElement>("#question, #name, #email, .field")];
+  return fields.map((field) => [field.name ? `field.${field.name}` : field.id, field]);
 }
 
 /**

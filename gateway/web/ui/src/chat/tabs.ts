@@ -31,7 +31,7 @@ export class OtherTabs {
 
   /** Tells the other tabs of a chat. What was being written or sent stays with this one. */
   share(saved: SavedChat): void {
-    const { opening, chat, epoch, nodes, read, silent, ending, wait, usedAt } = saved;
-    this.tell({ type: "chat", saved: { opening, nodes, ending, wait, usedAt, unsent: [], ...(chat && { chat }), ...(epoch && { epoch }), ...(read && { read }), ...(silent && { silent }) } });
+    const { opening, chat, epoch, nodes, read, silent, ending, wait, usedAt, emailOutdated } = saved;
+    this.tell({ type: "chat", saved: { opening, nodes, ending, wait, usedAt, emailOutdated, unsent: [], ...(chat && { chat }), ...(epoch && { epoch }), ...(read && { read }), ...(silent && { silent }) } });
   }
 }

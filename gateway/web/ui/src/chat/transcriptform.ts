@@ -38,6 +38,12 @@ export class TranscriptForm {
     showAddress($("letter-address"), "");
   }
 
+  /** Removes an address that staff have replaced. */
+  forget(email: string): void {
+    if (this.field.value.trim() === email) this.field.value = "";
+    if ($("letter-address").textContent === email) this.clear();
+  }
+
   private get field(): HTMLInputElement {
     return $<HTMLInputElement>("letter-email");
   }

@@ -23,6 +23,7 @@ import type { HostPage } from "./hostpage";
 import { MessageList } from "./messagelist";
 import { ChatModel, type Message, type Note } from "./model";
 import { refreshNotices } from "./notices";
+import { OwnAddress } from "./ownaddress";
 import { RatingForm } from "./ratingform";
 import type { ChatStorage, SavedChat } from "./savedchat";
 import { canWait, newCourse, nextStep, noticeText, ownWords, phaseOf, promiseLeft, statusText, unattended, waitedInVain, wantsAddress } from "./sentences";
@@ -68,6 +69,7 @@ export class ChatView {
   private readonly attention: Attention;
   private readonly announcer = new Announcer($("news"), () => this.attention.visible);
   private readonly uploads: Uploads | null;
+  private readonly address: OwnAddress;
   private readonly contactForm: ContactForm;
   private readonly ratingForm: RatingForm;
   private rateable: boolean | undefined; // undefined until the desk is asked
@@ -128,10 +130,14 @@ export class ChatView {
       forget: (): void => page.onExpired(),
     });
     this.uploads = setup.files ? this.newUploads() : null;
+    this.address = new OwnAddress(saved, page.storage, (old: string): void => {
+      this.contactForm.forget(old);
+      this.transcriptForm.forget(old);
+    });
     this.contactForm = new ContactForm(
       signal,
-      saved.opening.email ?? "",
-      (email) => this.connection.post("contact", { email }).then((): Promise<void> => this.readAddress()),
+      this.address.current,
+      (email) => this.postAddress(email).then((): Promise<void> => this.readAddress()),
       (email) => this.giveAddress(email),
       () => this.render(),
     );
@@ -160,7 +166,7 @@ export class ChatView {
       newChat: () => this.newChat(),
       comeBack: () => void this.comeBack(),
       save: () => download(this.model.messages),
-      mail: () => this.transcriptForm.open(this.contactForm.given || (this.saved.opening.email ?? "")),
+      mail: () => void this.offerTranscript(),
     });
   }
 
@@ -175,6 +181,8 @@ export class ChatView {
     $("end").addEventListener("click", () => ((this.course.confirmingEnd = true), this.render("end-yes")), { signal });
     document.addEventListener("visibilitychange", () => this.visibilityChanged(), { signal });
     $("scroll").addEventListener(viewChanged, (): void => this.caughtUp(), { signal });
+    const watch = setInterval((): void => void this.checkShownAddress(), addressMs);
+    signal.addEventListener("abort", (): void => clearInterval(watch));
     this.render();
     if (focus) this.focus();
     this.hideStartForm(signal);
@@ -463,7 +471,26 @@ export class ChatView {
     this.model.ticketEmail = s.ticket_email ?? "";
     this.model.checkEmail = s.check_email ?? false;
     this.model.pendingEmail = s.pending_email ?? "";
+    this.address.applyStatus(s);
     this.render();
+  }
+
+  /** Asks whether staff have replaced the address that the page shows, which has no event. */
+  private async checkShownAddress(): Promise<void> {
+    if (this.address.shown && this.attention.visible && !this.course.lost && (await this.leaving)) await this.readAddress();
+  }
+
+  /** Opens the form for the transcript link, with the patron's address unless staff have replaced it. */
+  private async offerTranscript(): Promise<void> {
+    if (this.address.current) await this.readAddress();
+    if (!this.abort.signal.aborted && document.getElementById("mail")) this.transcriptForm.open(this.address.current);
+  }
+
+  /** Sends the patron's address, and reports whether the desk has taken it. */
+  private async postAddress(email: string): Promise<boolean> {
+    const { ok } = await this.connection.post("contact", { email });
+    if (ok && !this.abort.signal.aborted) this.address.set(email);
+    return ok;
   }
 
   private correctAddress(): void {
@@ -479,6 +506,7 @@ export class ChatView {
     if (s) {
       if (s.seq >= this.lastSeq) this.model.applyStatus(s);
       else this.model.setClock(s.now); // events have overtaken the rest
+      this.address.applyStatus(s);
       this.render();
     }
     if (phaseOf(this.model, this.course) === "waiting") void refreshNotices(this.connection.base);
@@ -626,12 +654,13 @@ export class ChatView {
     const lateHeading = document.getElementById("late"); // above the library's own text, which says what to do
     lateHeading?.toggleAttribute("hidden", step !== "late");
     const saidElsewhere: boolean = hint || (step === "late" && lateHeading !== null);
-    const sentence = pending ? "contact.pending" : step;
+    const withoutAddress: boolean = (step === "contact.at" || step === "mailed") && !this.address.current;
+    const sentence = pending ? "contact.pending" : withoutAddress ? "contact.known" : step;
     setText($("compose-hint"), hint ? t("closed.writable") : "");
     setText($("after-text"), sentence && !saidElsewhere ? t(sentence, { number: m.ticket, until: m.stillThereUntil && clockInSentence(m.stillThereUntil) }) : "");
     setText($("contact-check-text"), t(m.pendingEmail ? "contact.pending" : "contact.check"));
     const ticketEmail = step === "ticket" && !wanted ? m.ticketEmail : "";
-    showAddress($("after-address"), pending || ticketEmail || (promisesEmail ? said.given : ""));
+    showAddress($("after-address"), pending || ticketEmail || (promisesEmail && said.given ? this.address.current : ""));
     $("after-change").hidden = !ticketEmail || !m.checkEmail;
     this.contactForm.show(wanted);
     if (!over || c.lost || wanted) this.transcriptForm.clear(); // one field for an address at a time
@@ -692,7 +721,7 @@ export class ChatView {
   private async giveAddress(email: string): Promise<boolean> {
     const body = { email };
     const instead = !this.correcting && !this.course.left && this.model.phase === "waiting" && !this.model.contactWanted;
-    if (!(await this.connection.post("contact", body)).ok) return false;
+    if (!(await this.postAddress(email))) return false;
     this.model.contactWanted = false;
     this.model.ticketEmail = "";
     this.correcting = false;

@@ -101,6 +101,7 @@ export interface ChatStatus {
   ticket_email?: string;
   check_email?: boolean;
   pending_email?: string;
+  email_replaced?: boolean;
   contact_until?: string;
   promised_until?: string;
   promise_replied?: boolean;
