@@ -106,7 +106,7 @@ func renderPages(t *testing.T, p *Pages, value string) map[string]string {
 	render("transcript", "transcript", TranscriptPage{
 		Frame:  in("en"),
 		Number: 57,
-		Text:   slices.Values([]TranscriptPiece{{Text: value}, {Text: value, URL: "https://files.example/f/1"}}),
+		Text:   slices.Values([]TranscriptPiece{{Text: value}, {Text: value, URL: "/f/1"}}),
 	})
 
 	render("notice", "notice", ErrorPage{Frame: in("es"), Code: value, Detail: value})
