@@ -111,4 +111,7 @@ func (r Reader) IsUnpublishedUpload(f *File) bool {
 	return true
 }
 
-func (f *FAQ) usesPicture(id string) bool { return slices.Contains(Pictures(f.Answer), id) }
+// usesPicture reports whether the answer shows an image. It parses only the answers that mention the ID.
+func (f *FAQ) usesPicture(id string) bool {
+	return strings.Contains(f.Answer, id) && slices.Contains(Pictures(f.Answer), id)
+}
