@@ -948,4 +948,14 @@ const (
 
 	// featureTranscriptLinks adds SetTranscriptAddress, and ends a transcript link whose address is replaced.
 	featureTranscriptLinks feature = level17
+
+	// featureNewSenderOmitsCc deselects each Cc that an accepted email omits, if its sender is new and
+	// becomes a default recipient.
+	featureNewSenderOmitsCc feature = level17
+
+	// featureReaddressedReplies records in a ticket that a patron's reply went to another department.
+	featureReaddressedReplies feature = level17
+
+	// featureBrowserBans bans a patron's IP address only if staff ask for that.
+	featureBrowserBans feature = level17
 )
