@@ -122,9 +122,16 @@ func isEmailFrom(address string) func(*TicketEntry) bool {
 
 // whyUnticked returns ReplyPerson.Reason, given t's entries, newest first.
 func whyUnticked(t *Ticket, entries []*TicketEntry, address string) string {
-	last := slices.IndexFunc(entries, isEmailFrom(t.Email))
+	last := slices.IndexFunc(entries, func(e *TicketEntry) bool {
+		return isEmailFrom(t.Email)(e) || (e.NewSender && !e.KnownTo(address))
+	})
 	if last < 0 || t.Parent != 0 {
 		return ""
+	}
+
+	email := cmp.Or(t.Name, "the patron") + "’s last email"
+	if entries[last].NewSender {
+		email = "the email from " + entries[last].Email
 	}
 
 	shared := func(e *TicketEntry) bool { return e.KnownTo(address) && e.KnownTo(t.Email) }
@@ -132,7 +139,7 @@ func whyUnticked(t *Ticket, entries []*TicketEntry, address string) string {
 	case named && entries[last].Auth != AuthPass:
 		return "copied on an unverified email"
 	case !named && slices.ContainsFunc(entries[last:], shared):
-		return "not on " + cmp.Or(t.Name, "the patron") + "’s last email"
+		return "not on " + email
 	}
 	return ""
 }

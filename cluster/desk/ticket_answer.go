@@ -281,6 +281,7 @@ func (s *state) admitHeldEntry(t *Ticket, e *TicketEntry) (Reply, error) {
 		return Reply{}, refuseField(Busy, FieldCc)
 	default:
 		own.addCc([]string{e.Email})
+		e.NewSender = s.has(featureNewSenderOmitsCc) && s.tracksOmittedCc(own)
 	}
 
 	e.Held = NotHeld

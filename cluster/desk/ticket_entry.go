@@ -136,6 +136,8 @@ type TicketEntry struct {
 
 	MayExpire bool `since:"17"` // see quietDeadline
 
+	NewSender bool `since:"17"` // accepting this email added its sender to the ticket, as a default recipient
+
 	interim bool // not stored: this reply ends no wait
 	closes  bool // not stored: its author chose to close the ticket
 }

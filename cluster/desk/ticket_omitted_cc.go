@@ -10,10 +10,16 @@ import "slices"
 // tracksOmittedCc reports whether that rule applies to t. In a forward, the requester is not the patron.
 func (s *state) tracksOmittedCc(t *Ticket) bool { return s.has(featureOmittedCc) && t.Parent == 0 }
 
-// deselectOmittedCc deselects each Cc that e omits, if t's requester wrote it. That includes their other
-// tickets in the thread, since one reply answers them all.
+// mayBeFromRequester reports whether t's requester wrote e, or may have: the desk cannot tell a new
+// sender from the requester's second address.
+func (e *TicketEntry) mayBeFromRequester(t *Ticket) bool {
+	return e.needsAnswer() && (sameAddress(t.Email, e.Email) || (e.NewSender && e.Ticket == t.Number))
+}
+
+// deselectOmittedCc deselects each Cc that e omits, if t's requester may have written it. That includes
+// their other tickets in the thread, since one reply answers them all.
 func (s *state) deselectOmittedCc(t *Ticket, e *TicketEntry) {
-	if !s.tracksOmittedCc(t) || !e.needsAnswer() || !sameAddress(t.Email, e.Email) {
+	if !s.tracksOmittedCc(t) || !e.mayBeFromRequester(t) {
 		return
 	}
 
@@ -63,9 +69,18 @@ func (s *state) withoutOmittedCc(t *Ticket, u *sendUndo, reply *TicketEntry, to 
 	return slices.DeleteFunc(slices.Clone(to), func(address string) bool {
 		wasDefault := slices.ContainsFunc(u.Tickets, func(effect sendEffect) bool { return containsAddress(effect.Before.Cc, address) })
 		omitted := slices.ContainsFunc(later, func(e *TicketEntry) bool {
-			return e.needsAnswer() && includesRequester([]string{e.Email}, parts) && !e.KnownTo(address)
+			fromRequester := e.NewSender || includesRequester([]string{e.Email}, parts)
+			return e.needsAnswer() && fromRequester && !e.KnownTo(address)
 		})
 		return (wasDefault || omitted) && isUnticked(parts, address)
+	})
+}
+
+// newSendersSince returns the emails whose senders have joined t since a reply had its effect. Such an
+// email may be older than the reply.
+func (s *state) newSendersSince(t *Ticket, effect sendEffect) []*TicketEntry {
+	return slices.DeleteFunc(newestEntries(s.tx, t), func(e *TicketEntry) bool {
+		return !e.NewSender || effect.After.roleOf(e.Email) != addressAbsent
 	})
 }
 

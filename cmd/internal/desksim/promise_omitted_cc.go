@@ -12,7 +12,8 @@ import (
 const omittedCcPromise = "Omitted Cc"
 
 // omittedCc checks that a Cc whom the requester has left off an email gets no reply to that requester
-// until a person chooses them again. It also checks where the drafts would go.
+// until a person chooses them again. A new sender who joins as a default recipient may be the requester
+// at a second address, so their first email counts too. It also checks where the drafts would go.
 type omittedCc struct {
 	noHooks
 	s       *simulation
@@ -77,8 +78,9 @@ func chosenBy(command desk.Command, requester string) []string {
 }
 
 func (p *omittedCc) recordOmissions(o outcome, e *desk.TicketEntry) {
-	for t := range written[desk.Ticket](o) {
-		if t.Number != e.Ticket || t.Parent != 0 || t.Spam || !desk.SameAddress(t.Email, e.Email) {
+	for t, after := range written[desk.Ticket](o) {
+		joins := p.s.level() >= 17 && !t.HasParticipant(e.Email) && hasAddress(after.Cc, e.Email)
+		if t.Number != e.Ticket || t.Parent != 0 || t.Spam || !(joins || desk.SameAddress(t.Email, e.Email)) {
 			continue
 		}
 

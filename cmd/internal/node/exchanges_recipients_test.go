@@ -113,8 +113,12 @@ func TestExchangeRecipients(t *testing.T) {
 		{"requester writes from home", everyRoute, steps{
 			withRuth, answersEmailTo(jon, email{from: jonAtHome, text: privateQuestion}),
 			clicks("ben", "/admit", "will receive future replies"),
-			anaReads("not on the latest email"), replyBoxShows(ruth + " Cc not on the latest email"),
-			anaAnswers("Yes, six weeks."), sentTo(jon, jonAtHome, ruth),
+			anaReads(ruth + " (not on the email from " + jonAtHome),
+			anaAnswers("Yes, six weeks."), sentTo(jon, jonAtHome),
+		}},
+		{"requester replies to all from home", everyRoute, steps{
+			withRuth, answersEmailTo(jon, email{from: jonAtHome, text: "And 1931?", cc: []string{ruth}}), clicks("ben", "/admit"),
+			anaAnswers("That too."), sentTo(jon, jonAtHome, ruth),
 		}},
 		{"unverified Cc is accepted", everyRoute, steps{
 			asks(email{from: jonAtCollege, cc: []string{ruthAtCollege}, dmarc: "none"}), assignedToAna,
