@@ -118,33 +118,6 @@ func (s *state) isInDepartment(ticket uint64, department string) bool {
 	return t != nil && (t.Department == department || t.Department == intakeDepartment(s.tx, department))
 }
 
-// forwardedElsewhere reports whether a patron has forwarded one of t's emails to another department.
-func (s *state) forwardedElsewhere(x *IngestMail, t *Ticket) bool {
-	if !s.has(featureRepeatAudience) || x.Kind != MailHuman || !x.PassedOn || t.Parent != 0 {
-		return false
-	}
-
-	// PassedOn is also set for replies that have an attached email, or come through a form or a group.
-	toReplyAddress := slices.ContainsFunc(x.Candidates, func(c MailCandidate) bool { return c.Kind == ByToken })
-	relayed := authorAddress(x.From, x.Others) == ""
-	if toReplyAddress || relayed {
-		return false
-	}
-	return !s.isInDepartment(t.Number, x.Department) && !s.shareAddress(t.Department, x.Department)
-}
-
-// shareAddress reports whether two departments send from one address. All email to that address is filed
-// under one department, whichever of them the patron meant.
-func (s *state) shareAddress(first, second string) bool {
-	accounts := find[MailAccount](s, Range{})
-	accountOf := func(department string) *MailAccount {
-		return MailSender(accounts, func(a *MailAccount) bool { return slices.Contains(a.Departments, department) })
-	}
-
-	account := accountOf(first)
-	return account != nil && account.Address != "" && account == accountOf(second)
-}
-
 // upgradeFromCopy admits a held entry, or clears its Auto flag, if the duplicate x justifies it.
 func (s *state) upgradeFromCopy(x *IngestMail, own *Ticket, e *TicketEntry) {
 	target := s.resolveTicket(own.Number)

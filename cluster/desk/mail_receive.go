@@ -26,7 +26,7 @@ func (s *state) receiveMail(x *IngestMail) Reply {
 	}
 
 	if m.ticket != nil {
-		forwarded := s.forwardedElsewhere(x, m.ticket)
+		elsewhere := s.sentElsewhere(x, m.ticket)
 		reply, filed := s.holdOnParent(x, m.ticket)
 		if !filed {
 			reply, filed = s.joinTicket(x, m, flood)
@@ -36,7 +36,7 @@ func (s *state) receiveMail(x *IngestMail) Reply {
 			if reply.Value == ResultHeld && !flood {
 				s.notifyOfHeldMail(x, reply.Ticket)
 			}
-			if forwarded && reply.Value != ResultNote {
+			if elsewhere && reply.Value != ResultNote {
 				reply.Seq = s.addSystemEntry(s.loadTicket(reply.Ticket), SentToOtherDepartment, x.Department, 0).Seq
 			}
 			return reply

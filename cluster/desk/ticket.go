@@ -77,6 +77,8 @@ type Ticket struct {
 	HandedOverBy   string `since:"7" departure:"history"` // account whose replies leave it open; see ticket_hand_over.go
 	HandedOverFrom string `since:"7" departure:"history"` // its queue before the last hand-over
 
+	FormerDepartments []string `since:"17" departure:"history"` // those that it was moved from
+
 	// Kept for statistics; see ticketSummary.
 	Channel     Channel `since:"6"`
 	FirstReply  Time    `since:"6"`

@@ -70,12 +70,12 @@ func (s *state) moveTicket(t *Ticket, to string) error {
 	s.audit(AuditEntry{By: s.staffActor(), What: AuditChanged, Of: "library of ticket", Ref: t.Number})
 	from := t.Department
 	for _, part := range s.withMerged(t) {
-		part.Department = to
+		s.setDepartment(part, to)
 		part.With = ""
 		put(s, part)
 	}
 
-	t.Department = to
+	s.setDepartment(t, to)
 	t.With = from
 	return nil
 }
@@ -101,7 +101,7 @@ func (s *state) reassign(t *Ticket, to, department string, reason uint64) Reply 
 		if s.leavesLibrary(t.Department, department) {
 			t.With = department
 		} else {
-			t.Department = department
+			s.setDepartment(t, department)
 			t.With = ""
 		}
 	} else if p := get[Staff](s, staffKey(to)); p != nil && !slices.Contains(p.Departments, t.With) {

@@ -201,7 +201,7 @@ func (s *state) unmerge(t, root *Ticket) Reply {
 	}
 
 	if s.has(featureMergeKeepsWork) && isArchived(s.tx, t.Department) {
-		t.Department = root.Department // whose staff have been reading it
+		s.setDepartment(t, root.Department) // whose staff have been reading it
 	}
 
 	s.withdrawValues(t)

@@ -69,6 +69,14 @@ func TestExchangeRepeats(t *testing.T) {
 		}},
 		{"patron forwards the answer to the same department", nil, steps{referred, forwardsTo(theDesk), pageShows(without(noTicket))}},
 		{"reply after a move", nil, steps{referred, movedToArchives, replies(jon, "Thanks."), pageShows("Thanks.", without(noTicket))}},
+		{"patron readdresses a reply", nil, steps{
+			referred, answersEmailTo(jon, email{to: []string{theArchives}, text: "May I see them on Friday?"}), ticketsIn(department),
+			gets(ana, "Friday", notInArchives), pageShows(notInArchives), botShows(notInArchives),
+		}},
+		{"reply to the former department's plain address", nil, steps{
+			referred, movedToArchives, answersEmailTo(jon, email{to: []string{theDesk}, text: "Thanks."}),
+			pageShows("Thanks.", without(noTicket)),
+		}},
 		{"two patrons use one form", nil, steps{
 			throughForm(jon), throughForm(kim), ticketsIn(department, department), throughForm(kim), ticketsIn(department, department),
 		}},
