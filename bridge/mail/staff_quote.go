@@ -33,6 +33,7 @@ func (c *comparison) stripNotification(reply Reply, o TrimOptions, staffOnly fun
 	quote := blocks[first]
 	wroteAbove := trimmedText(lines[:contentEnd(lines, 0, quote.from)]) != ""
 	below := trimmedText(lines[quote.to:])
+	_, startsNote := o.cutNoteLabel(strings.TrimSpace(below))
 	switch {
 	case first < len(blocks)-1:
 		return text, false
@@ -40,7 +41,7 @@ func (c *comparison) stripNotification(reply Reply, o TrimOptions, staffOnly fun
 		return text, false
 	case wroteAbove && noteWord().MatchString(below):
 		return text, false
-	case noteWord().MatchString(below):
+	case !wroteAbove && startsNote:
 		return strings.TrimSpace(below), true
 	}
 	return strings.TrimSpace(o.textAbove(lines[:quote.from]) + "\n\n" + below), true

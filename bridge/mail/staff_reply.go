@@ -41,10 +41,33 @@ const noteLabel = `(?:note|` + internalNote + `)`
 // puts asterisks around bold words.
 const notePrefix = `(?i:` + noteLabel + `\p{Zs}?:|\*` + noteLabel + `(?:\p{Zs}?:\*|\*\p{Zs}?:)|!note\b:?)\s*`
 
+// These labels make a note only at the start of a reply, because disclaimers use them too. A hyphen or en
+// dash needs a space beside it, or it may join two words.
+const (
+	startLabel     = `(?:` + noteLabel + `|internal)`
+	labelSeparator = `(?:\p{Zs}*(?::|—)|\p{Zs}+[-–]+|[-–]+\*?(?:\s|\p{Zs}|$))`
+	bracketedLabel = `[\[(]\p{Zs}*\*?` + startLabel + `:?\*?\p{Zs}*[\])]`
+	startPrefix    = `(?i:\*?(?:` + bracketedLabel + `\*?` + labelSeparator + `?|` + startLabel + `\*?` + labelSeparator + `))`
+)
+
 var (
+	noteAtStart    = pattern(`^(?:` + notePrefix + `|` + startPrefix + `(?:\*\B)?\s*)`)
+	noteInBrackets = pattern(`^(?i:\*?[\[(]\p{Zs}*` + startLabel + labelSeparator + `)`) // the brackets enclose its text too
+
 	noteWord    = pattern(`^` + notePrefix)
 	noteAtQuote = pattern(`(?m)^>(?:[> ]*|.*\n\s*)` + notePrefix) // within it, or directly below
 )
+
+// cutNoteLabel reports whether the start of a reply makes it a note, and returns the text without its label.
+func (o TrimOptions) cutNoteLabel(text string) (_ string, isNote bool) {
+	if !o.answer { // a patron's reply, in which a match only casts doubt on the trimming
+		prefix := noteWord().FindString(text)
+		return text[len(prefix):], prefix != ""
+	}
+
+	prefix := noteAtStart().FindString(text)
+	return text[len(prefix):], prefix != "" || noteInBrackets().MatchString(text)
+}
 
 // StaffReply is a staff member's reply to a ticket notification.
 type StaffReply struct {
@@ -95,7 +118,8 @@ func (m *Message) withoutNotification(t Thread, ticket uint64, own Own, o TrimOp
 	}
 	if (lines == nil && text != "") || !trimmable(text) {
 		text = m.namePictures(text)
-		return m.uncheckedContent(t, text), StaffReply{Text: text, Mixed: true, Note: noteWord().MatchString(text)}
+		_, isNote := o.cutNoteLabel(text)
+		return m.uncheckedContent(t, text), StaffReply{Text: text, Mixed: true, Note: isNote}
 	}
 
 	stripped, separated := c.stripNotification(reply, o, mixed)
@@ -110,12 +134,12 @@ func (m *Message) withoutNotification(t Thread, ticket uint64, own Own, o TrimOp
 	}
 
 	content := m.content(c, strings.TrimSpace(text))
-	prefix := noteWord().FindString(content.Text)
-	content.Text = content.Text[len(prefix):]
+	body, isNote := o.cutNoteLabel(content.Text)
+	content.Text = body
 
 	doubtfulQuote := content.MayRepeat && strings.Contains("\n"+text, "\n>")
 	laterNote := noteAtQuote().MatchString(text) || hasRuledNote(text, above)
-	return content, StaffReply{Text: content.Text, Note: prefix != "", Mixed: !separated || mixed(text) || doubtfulQuote || laterNote}
+	return content, StaffReply{Text: content.Text, Note: isNote, Mixed: !separated || mixed(text) || doubtfulQuote || laterNote}
 }
 
 // RepliesToNoReplyNotice reports whether m replies to a notice about a bounce or a held email. A notice's
