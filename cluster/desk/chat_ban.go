@@ -9,8 +9,8 @@ import (
 )
 
 // Ban temporarily stops a patron from opening chats with one library. A ban has one record per
-// identifier (Mark): the hash of the chat token, which the browser keeps, and a keyed hash of the
-// IP address, which the front end computes. The IP address itself is not stored.
+// identifier (Mark): the hash of the chat token, which the browser keeps, and, if staff ask for it, a
+// keyed hash of the IP address, which the front end computes. The IP address itself is not stored.
 type Ban struct {
 	Mark  string
 	Chat  uint64
@@ -23,6 +23,8 @@ type Ban struct {
 	// Reach is the scope last reported to By in a BanSettled event. Only the browser's record has
 	// it.
 	Reach string `since:"5"`
+	// BrowserOnly means that staff did not ask to ban the IP address, so BanNetwork does nothing.
+	BrowserOnly bool `since:"17"`
 }
 
 // AuditBan is the AuditEntry.Of for bans. Ref is the chat's number.
@@ -61,7 +63,12 @@ func bansOf(src Source, chat uint64) []*Ban {
 type BanPatron struct {
 	Chat uint64
 	Why  string // added to the chat as a note; "" = none
+
+	Address bool `since:"17"` // also ban the IP address; before level 17, every ban does
 }
+
+// HasBrowserBans reports whether the feature level allows BanPatron.Address.
+func (r Reader) HasBrowserBans() bool { return featureBrowserBans.enabledAt(FeatureLevel(r.src)) }
 
 func (x *BanPatron) apply(s *state) (Reply, error) {
 	chat, err := s.ownedChat(x.Chat)
@@ -74,6 +81,7 @@ func (x *BanPatron) apply(s *state) (Reply, error) {
 
 	me := s.env.Actor.ID
 	b := &Ban{Mark: chat.Token, Chat: chat.Number, By: me, Until: s.now.Add(banDuration)}
+	b.BrowserOnly = s.has(featureBrowserBans) && !x.Address
 	if s.has(featureLibraryBans) {
 		if err := s.authorize(BanPatrons, s.chatObject(chat)); err != nil {
 			return Reply{}, err
@@ -94,8 +102,9 @@ func (x *BanPatron) apply(s *state) (Reply, error) {
 	return reply, nil
 }
 
-// BanNetwork extends the ban of a chat's patron to their IP address, and reports the ban's scope to
-// the staff member who issued it. Each node that has seen the patron proposes it.
+// BanNetwork extends the ban of a chat's patron to their IP address, unless it is BrowserOnly, and
+// reports the ban's scope to the staff member who issued it. Each node that has seen the patron
+// proposes it.
 type BanNetwork struct {
 	Chat uint64
 	// Mark is the hash of the IP address, or of the network before level 5. It is empty if many
@@ -120,7 +129,7 @@ func (x *BanNetwork) apply(s *state) (Reply, error) {
 	}
 
 	b := cmp.Or(get[Ban](s, banKey(chat.Token).num(chat.Number)), get[Ban](s, banKey(chat.Token)))
-	if b == nil || s.now >= b.Until {
+	if b == nil || b.BrowserOnly || s.now >= b.Until {
 		return Reply{}, nil
 	}
 

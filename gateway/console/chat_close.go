@@ -26,13 +26,6 @@ func dismissChat(cc *commandContext, inv invocation) Answer {
 	return cc.withMentions(answer, why)
 }
 
-func banPatron(cc *commandContext, inv invocation) Answer {
-	why := wording.OneLine(inv.args)
-	answer := cc.do(inv, &desk.BanPatron{Chat: inv.chat, Why: why}, "Not banned").
-		withText("Chat %d is closed, and the patron is banned for 24 hours.", inv.chat)
-	return cc.withMentions(answer, why).withSteps(cc.step("Lift the ban", "unban", inv.chat))
-}
-
 // closeChat tags and closes a chat. The desk refuses if the patron has written a message that the
 // sender's client has not yet received.
 func closeChat(cc *commandContext, inv invocation, target *taggable) Answer {

@@ -175,6 +175,7 @@ type invocation struct {
 	assignTo    desk.TicketFor
 	status      desk.TicketState // after the first reply, from the new-ticket form
 	confirmed   redaction.Choice
+	banAddress  bool // also block the patron's IP address
 }
 
 // number returns the number of the target chat or ticket, or 0.

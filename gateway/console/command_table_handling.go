@@ -71,11 +71,12 @@ var handlingCommands = []command{
 	{
 		name:  "ban",
 		topic: topicChats,
-		args:  "[REASON]",
+		args:  "[" + banAddressOption + "] [REASON]",
 		label: "Close and ban",
 		help:  "closes your chat and bans the patron from chatting for 24 hours",
 		intro: "This closes the chat and bans the patron from chatting for 24 hours.",
-		longHelp: "Use this for abusive patrons. The ban applies at this library to their browser and, unless many people share it, their IP address. " +
+		longHelp: "Use this for abusive patrons. The ban applies at this library to their browser. " +
+			banAddressOption + " also blocks their IP address, unless it is on a campus network. That " + sharedAddressWarning + ". " +
 			"They see chat as closed, but can still send a question by email. REASON is saved as a note. To lift the ban: !unban.",
 		minRole:   desk.RoleOperator,
 		needs:     mayInvolveOthers,
@@ -84,8 +85,8 @@ var handlingCommands = []command{
 		appliesTo: isOwner,
 		menuRank:  60,
 		freeText:  true,
-		fields:    staticFields(Field{Var: varWhy, Label: "Reason (saved as a note)", Type: TextSingle}),
-		readForm:  readReason,
+		fields:    banFields,
+		readForm:  readBanForm,
 		run:       banPatron,
 	},
 	{

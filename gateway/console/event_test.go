@@ -444,7 +444,7 @@ func TestEventLineWithAnonymousPatron(t *testing.T) {
 func TestBanScopeText(t *testing.T) {
 	for mark, want := range map[string]string{"": "browser only, because many people share their network", "home": "browser and IP address"} {
 		s, _ := newClaimedDesk(t)
-		s.mustDo(staff("sally"), &desk.BanPatron{Chat: 1})
+		s.mustDo(staff("sally"), &desk.BanPatron{Chat: 1, Address: true})
 		s.mustDo(desk.NodeActor("n0"), &desk.BanNetwork{Chat: 1, Mark: mark})
 		all := s.events(0)
 

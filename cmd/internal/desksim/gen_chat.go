@@ -252,7 +252,7 @@ func (s *simulation) chatGenerators() []generator {
 			}
 		}},
 		{1, byStaff, func() desk.Command {
-			return &desk.BanPatron{Chat: s.chatAs(owner), Why: maybe(s, s.subject())}
+			return &desk.BanPatron{Chat: s.chatAs(owner), Why: maybe(s, s.subject()), Address: maybe(s, true)}
 		}},
 		{8, byNode, func() desk.Command {
 			return &desk.BanNetwork{Chat: pickAny[desk.Ban](s).Chat, Mark: maybe(s, s.id())}

@@ -30,7 +30,7 @@ func scenarios() []scenario {
 	ban := scenario{name: "banned patron", chat: desk.Closed, run: func(p *patron) {
 		p.openChatWithoutEmail()
 		p.answerChat()
-		p.as("ana", &desk.BanPatron{Chat: p.chat, Why: p.text("ban reason")})
+		p.as("ana", &desk.BanPatron{Chat: p.chat, Why: p.text("ban reason"), Address: true})
 	}}
 
 	all := slices.Concat(chatScenarios(), missedChatScenarios(), notKeptScenarios(), ticketScenarios(), smsScenarios(), openWorkScenarios())

@@ -13,7 +13,7 @@ import (
 
 // A ban identifies a patron in two ways, which the domain and the API call "marks". One is a token
 // that the banned browser stores and sends with each new chat. The other is a keyed hash of the IP
-// address, which this node keeps in memory only and adds to the ban afterwards.
+// address, which this node keeps in memory only. It adds that to the ban afterwards, if staff ask.
 const (
 	banQueueSize = 64
 	maxBanTokens = 20 // ban tokens per request
@@ -58,7 +58,7 @@ func (s *Service) addBan(rd desk.Reader, chat uint64, out *Event) error {
 	return err
 }
 
-// runBans adds the patron's hashed IP address to each new ban, until ctx is cancelled.
+// runBans adds the patron's hashed IP address to each new ban that covers it, until ctx is cancelled.
 func (s *Service) runBans(ctx context.Context) {
 	for {
 		select {
@@ -82,6 +82,9 @@ func (s *Service) extendBan(ctx context.Context, chat uint64) error {
 	b, err := desk.Read(ctx, s.store, node, func(rd desk.Reader) (*desk.Ban, error) { return rd.BrowserBan(chat) })
 	if err != nil || (b == nil && ip.network.String() == "") {
 		return err
+	}
+	if b != nil && b.BrowserOnly {
+		return nil // the hash must not reach the Raft log either
 	}
 
 	extend := &desk.BanNetwork{Chat: chat, Mark: ip.address.String()}

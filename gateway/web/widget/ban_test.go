@@ -15,8 +15,8 @@ import (
 	"refdesk/gateway/web"
 )
 
-// A ban covers the patron's browser and, unless it is shared, their IP address. Below feature level 5
-// it covers their network.
+// A ban covers the patron's browser and, on request, their IP address unless it is shared. Below feature
+// level 17 it needs no request, and below level 5 it covers their network.
 func TestBan(t *testing.T) {
 	for name, c := range map[string]struct {
 		level      uint64
@@ -28,6 +28,10 @@ func TestBan(t *testing.T) {
 		"NAT64":                             {5, "64:ff9b::198.51.100.7", []string{"64:ff9b::198.51.100.7"}, []string{"64:ff9b::198.51.100.8"}},
 		"a campus":                          {5, "192.0.2.7", nil, []string{"192.0.2.7"}},
 		"a proxy that doesn't say for whom": {5, "", nil, []string{""}},
+		"level 16":                          {16, "198.51.100.7", []string{"198.51.100.7"}, []string{"198.51.100.8"}},
+		"by default":                        {desk.Level, "198.51.100.7", nil, []string{"198.51.100.7"}},
+		"on request":                        {desk.Level, "198.51.100.7", []string{"198.51.100.7"}, []string{"198.51.100.8"}},
+		"on request at a campus":            {desk.Level, "192.0.2.7", nil, []string{"192.0.2.7"}},
 		"level 4":                           {4, "198.51.100.7", []string{"198.51.100.8"}, []string{"198.51.101.7"}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -50,7 +54,7 @@ func TestBan(t *testing.T) {
 			token := newToken()
 			open(c.from, token)
 			h.as("ana", &desk.ClaimChat{Chat: 1})
-			h.as("ana", &desk.BanPatron{Chat: 1, Why: "insults"})
+			h.as("ana", &desk.BanPatron{Chat: 1, Why: "insults", Address: strings.HasPrefix(name, "on request")})
 			if a := h.call("POST", "/api/v1/chats/1/messages", token, obj{"id": "m1", "text": "and more"}, func(r *http.Request) { r.Header.Set("X-Forwarded-For", c.from) }); a.status != 409 || a.code() != web.CodeChatClosed {
 				t.Errorf("they go on: %d %s", a.status, a.body)
 			}
@@ -72,7 +76,7 @@ func TestBan(t *testing.T) {
 
 			mark, _ := hashToken(token)
 			events := string(h.call("GET", "/api/v1/chats/1/events", token, nil).body)
-			if strings.Contains(events, `"ban_mark":"`+mark) != (c.level == 5) || strings.Contains(events, "writable_until") {
+			if strings.Contains(events, `"ban_mark":"`+mark) != (c.level >= 5) || strings.Contains(events, "writable_until") {
 				t.Errorf("their page reads %s", events)
 			}
 			if a := open("203.0.113.1", newToken(), mark); a.status != 409 {

@@ -23,6 +23,8 @@ type bansData struct {
 	Rows   []banRow
 	Paging session.Paging
 	Campus string // networks exempt from IP bans
+
+	OnRequest bool // a ban covers the IP address only if staff ask for that
 }
 
 // BansPage handles GET /bans, which lists the bans in the libraries that the user leads.
@@ -30,6 +32,7 @@ func (p *Pages) BansPage(w http.ResponseWriter, r *http.Request, who *session.Id
 	data := bansData{Campus: p.campusNetworks()}
 	page := session.Page{Title: "Bans", Section: "/bans", Data: &data}
 	return p.Show(w, r, who, "bans", page, func(rd desk.Reader) error {
+		data.OnRequest = rd.HasBrowserBans()
 		bans, paging := session.Paginate(r, "/bans", "page", rd.Bans(p.Now()), session.PageSize)
 		data.Paging = paging
 		for _, b := range bans {

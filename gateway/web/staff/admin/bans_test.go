@@ -20,7 +20,7 @@ func TestLeadsSeeAndLiftTheirLibrarysBans(t *testing.T) {
 
 	chat := askNorth(l)
 	l.Do("nils", &desk.ClaimChat{Chat: chat})
-	l.Do("nils", &desk.BanPatron{Chat: chat})
+	l.Do("nils", &desk.BanPatron{Chat: chat, Address: true})
 	nora := l.As("nora")
 	sue := l.As("sue")
 	lift := fmt.Sprintf("/bans/%d/lift", chat)

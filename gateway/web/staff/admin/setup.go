@@ -219,7 +219,7 @@ func (p *Pages) optionalTasks(rd desk.Reader, status ClusterStatus) []setupTask 
 		{
 			Name: "Campus networks", Later: true, Path: "/bans#campus", Page: "Bans", Done: campus != "",
 			Text: either(campus != "", "Exempt from IP bans: "+campus+".",
-				"Which IP addresses do your campus and your public computers share? List them, or banning one patron there will block the others too."),
+				"Which IP addresses do your campus and your public computers share? List them, or blocking one patron’s IP address there will shut out the others too."),
 		},
 		{
 			Name:  "FAQs",
