@@ -451,7 +451,7 @@ func checkBans(p *promise) {
 	code := desktest.FileHash("address")
 	chat := p.openChat("reference", false)
 	p.as("ana", &desk.ClaimChat{Chat: chat})
-	p.as("ana", &desk.BanPatron{Chat: chat})
+	p.as("ana", &desk.BanPatron{Chat: chat, Address: true})
 	p.must(p.asNode(&desk.BanNetwork{Chat: chat, Mark: code}))
 
 	assertBanned := func(want bool) {
