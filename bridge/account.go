@@ -7,7 +7,6 @@ import (
 	"context"
 	"reflect"
 	"slices"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -162,32 +161,6 @@ func (s *mailAccounts) enabled() []*mailAccount {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return slices.DeleteFunc(slices.Clone(s.all), func(a *mailAccount) bool { return a.Off })
-}
-
-// forDepartment returns the account that handles a department's e-mail.
-func (s *mailAccounts) forDepartment(id string) *mailAccount {
-	return s.sender(func(a *desk.MailAccount) bool { return slices.Contains(a.Departments, id) })
-}
-
-// forAddress returns the account that sends email from address.
-func (s *mailAccounts) forAddress(address string) *mailAccount {
-	return s.sender(func(a *desk.MailAccount) bool { return strings.EqualFold(a.Address, address) })
-}
-
-// sender selects the sending account with desk.MailSender, or returns s.none.
-func (s *mailAccounts) sender(match func(*desk.MailAccount) bool) *mailAccount {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return cmp.Or(desk.MailSender(s.all, match), s.none)
-}
-
-// plusAddressing reports whether address receives email sent to user+tag@domain. It reads from r,
-// like the rest of the message being composed, because the cache may be stale.
-func (b *Bridge) plusAddressing(r desk.Reader, address string) desk.MailFact {
-	if b.cfg.NoAccounts {
-		return desk.MailFactUnknown
-	}
-	return r.MailFindings(b.accounts.forAddress(address).ID).Plus
 }
 
 // user returns the account's login name.

@@ -166,8 +166,9 @@ func (b *Bridge) readThread(r desk.Reader, ticket, n uint64) (*thread, error) {
 	t.keys = b.signer(r, t.ticket.Opened)
 	t.library = b.libraryName(r, t.ticket.Department)
 	t.brand = readBrand(r, t.ticket)
-	t.address = b.fromAddress(r, t.ticket.Department)
-	t.plus = b.plusAddressing(r, t.address)
+	scope := r.MailScope(t.ticket.Department)
+	t.address = b.fromAddressIn(r, scope, t.ticket.Department)
+	t.plus = b.plusAddressing(r, scope, t.address)
 	t.zone = rota.ZoneFor(r, t.ticket.Department)
 	t.locale = t.patronLocale()
 	t.quote = r.QuoteOf(t.ticket, e)
@@ -216,16 +217,21 @@ func (b *Bridge) linkFiles(r desk.Reader, e *desk.TicketEntry) error {
 	return nil
 }
 
-// fromAddress returns the From address for a department: its own, unless the account is restricted
-// to a single sender address.
+// fromAddress returns the From address for a department's notices, which any account may send.
 func (b *Bridge) fromAddress(r desk.Reader, department string) string {
-	own := b.addressOf(r, department)
-	return cmp.Or(b.accounts.forAddress(own).route.Config.From, own)
+	return b.fromAddressIn(r, nil, department)
+}
+
+// fromAddressIn returns the From address for a department: its own, unless the account is restricted
+// to a single sender address.
+func (b *Bridge) fromAddressIn(r desk.Reader, scope desk.MailScope, department string) string {
+	own := b.addressOf(r, scope, department)
+	return cmp.Or(b.accounts.within(scope).forAddress(own).route.Config.From, own)
 }
 
 // addressOf returns a department's email address. The default department uses help@.
-func (b *Bridge) addressOf(r desk.Reader, department string) string {
-	if a := b.accounts.forDepartment(department); a.Address != "" {
+func (b *Bridge) addressOf(r desk.Reader, scope desk.MailScope, department string) string {
+	if a := b.accounts.within(scope).forDepartment(department); a.Address != "" {
 		return a.Address
 	}
 

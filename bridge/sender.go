@@ -35,6 +35,7 @@ type sender struct {
 	searching map[uint64]time.Time    // when each mailbox search began
 	swept     time.Time               // see sweepEvery
 	pruned    time.Time               // see pruneRefusals
+	suspended int                     // due messages that waited for their library's account in the last pass
 
 	overdueChecked time.Time // see reportOverdue
 
@@ -129,8 +130,8 @@ func (s *sender) runOnce(ctx context.Context) {
 func (s *sender) inFlight(m *desk.MailOut) bool { return s.jobs[m.ID] || s.reports[m.ID] != nil }
 
 // ready reports whether m is not in flight and its account can take another message.
-func (s *sender) ready(m *desk.MailOut) bool {
-	return !s.inFlight(m) && s.account(m).available()
+func (s *sender) ready(m routedMail) bool {
+	return !s.inFlight(m.MailOut) && s.account(m).available()
 }
 
 // claim claims a message for this term and returns its new state, or "" on failure.
@@ -148,7 +149,7 @@ func (s *sender) claim(ctx context.Context, id uint64, again bool) desk.MailStat
 // resumeClaimed resumes messages that were claimed but not finished, in this or an earlier term. A
 // message interrupted at the final dot may have been delivered, so the mailbox is searched first.
 func (s *sender) resumeClaimed(ctx context.Context) {
-	claimed := func(r desk.Reader) []*desk.MailOut { return s.b.rerouted(r, r.MailsClaimed()) }
+	claimed := func(r desk.Reader) []routedMail { return s.b.rerouted(r, r.MailsClaimed()) }
 	for m := range pending(ctx, s.b, "read interrupted deliveries", claimed) {
 		if !s.ready(m) {
 			continue
@@ -179,7 +180,7 @@ func (s *sender) resumeClaimed(ctx context.Context) {
 
 // searchSent looks for a possibly delivered message in the Sent folder and the inbox. If it does
 // not appear in time, it is resent with identical bytes and Message-ID.
-func (s *sender) searchSent(ctx context.Context, m *desk.MailOut) {
+func (s *sender) searchSent(ctx context.Context, m routedMail) {
 	if _, known := s.searching[m.ID]; !known {
 		s.searching[m.ID] = time.Now()
 	}

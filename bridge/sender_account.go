@@ -54,8 +54,8 @@ func (a *mailAccount) connection() outbox.Transport {
 }
 
 // account returns the account that sends m.
-func (s *sender) account(m *desk.MailOut) *sendAccount {
-	by := s.b.accounts.forAddress(m.From)
+func (s *sender) account(m routedMail) *sendAccount {
+	by := s.b.senderOf(m)
 	a := s.accounts[by]
 	if a == nil {
 		a = &sendAccount{mailAccount: by}
@@ -104,8 +104,9 @@ func (s *sender) background(id uint64, f func() func(context.Context)) {
 }
 
 // send sends a claimed message. If the server is slow, the transaction continues in the background.
-func (s *sender) send(ctx context.Context, m *desk.MailOut) {
-	a := s.account(m)
+func (s *sender) send(ctx context.Context, routed routedMail) {
+	m := routed.MailOut
+	a := s.account(routed)
 	if report := s.holdBack(a, m); report != nil {
 		s.report(ctx, m.ID, report)
 		return

@@ -22,7 +22,7 @@ func copyJobID(id uint64) uint64 { return id | 1<<63 }
 // mailbox.
 func (s *sender) saveSent(ctx context.Context, m *desk.MailOut) {
 	private := m.Purpose == desk.MailNotice || m.Purpose == desk.MailStaff
-	if !s.account(m).hasMailbox() || s.stopping || private || !s.b.savesSent(m.From) {
+	if !s.b.accounts.forAddress(m.From).hasMailbox() || s.stopping || private || !s.b.savesSent(m.From) {
 		return
 	}
 

@@ -24,7 +24,7 @@ func (s *sender) trackRefusal(m *desk.MailOut, to, why string, unexplained bool)
 	}
 
 	s.b.accounts.refusals.refused(m.ID, refusal{
-		account:   s.account(m).ID,
+		account:   s.b.accounts.forAddress(m.From).ID,
 		recipient: to,
 		reason:    why,
 		since:     s.b.cfg.Now(),
@@ -43,7 +43,7 @@ func (s *sender) trackResult(m *desk.MailOut, result outbox.Result) {
 
 	for _, to := range m.To {
 		if !slices.Contains(addresses(rejected), to) {
-			s.b.accounts.refusals.accepted(s.account(m).ID, m.From, to)
+			s.b.accounts.refusals.accepted(s.b.accounts.forAddress(m.From).ID, m.From, to)
 		}
 	}
 }
@@ -86,9 +86,9 @@ func (s *sender) restoreRefusals(ctx context.Context) {
 	tracker := &s.b.accounts.refusals
 	tracker.forget(tracker.ids()...)
 
-	reported := func(r desk.Reader) []*desk.MailOut {
+	reported := func(r desk.Reader) []routedMail {
 		queued := s.b.rerouted(r, r.MailsDue(math.MaxInt64, desk.MaxCountedMails))
-		return slices.DeleteFunc(queued, func(m *desk.MailOut) bool {
+		return slices.DeleteFunc(queued, func(m routedMail) bool {
 			return m.Tries == 0 || len(m.To) == 0 || !IsRefusalProblem(r.MailAccountStatus(s.account(m).ID))
 		})
 	}

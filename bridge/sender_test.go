@@ -310,7 +310,7 @@ func TestOldLeaderSendsNothing(t *testing.T) {
 			t.Fatal("not claimed")
 		}
 		lead(t, r, func(desk.Term) {}) // another is elected
-		old.send(t.Context(), m)
+		old.send(t.Context(), routedMail{MailOut: m})
 	})
 
 	if n := len(s.all()); n != 0 {

@@ -133,7 +133,7 @@ func (b *Bridge) staffDraft(r desk.Reader, n *desk.StaffNotice) (d mail.Draft, n
 	if token != nil {
 		keys := b.signer(r, t.Opened)
 		d.MessageID = keys.StaffMessageID(t.Number, token.Number, noticeID, b.cfg.Domain)
-		if b.plusAddressing(r, from) != desk.MailFactNo {
+		if b.plusAddressing(r, nil, from) != desk.MailFactNo {
 			d.ReplyTo = mail.Address{Addr: mail.WithTag(from, keys.StaffTag(t.Number, token.Number))}
 		}
 	}

@@ -217,7 +217,7 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 		status = fmt.Sprintf(" will be sent in %s.", wording.Duration(hold))
 		answer = answer.withSteps(cc.step("Unsend it", "undo", inv.ticket))
 	}
-	if cc.opts.mailStalled() && !ticket.BySMS() {
+	if cc.mailStalledFor(ticket.Number) && !ticket.BySMS() {
 		status = " is " + wording.QueuedWithoutAccount + "."
 	}
 

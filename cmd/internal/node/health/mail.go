@@ -72,6 +72,31 @@ func (m *Monitor) mailQueueProblems(ctx context.Context) []problem {
 	)}}
 }
 
+// suspendedMailProblems reports email to patrons that waits for its library's disabled account.
+func (m *Monitor) suspendedMailProblems(ctx context.Context) []problem {
+	problems, _ := desk.Get(ctx, m.Store, m.Store.Actor(), func(r desk.Reader) (out []problem) {
+		counts := m.Mail.SuspendedMail(r)
+		for _, a := range m.Mail.Accounts(r) {
+			if counts[a.ID] == 0 {
+				continue
+			}
+
+			waiting := wording.CountPlain(counts[a.ID], "email")
+			if r.Workload().Mails == desk.MaxCountedMails {
+				waiting = "at least " + waiting
+			}
+
+			title := "The mail account of " + a.Name() + " is disabled"
+			out = append(out, problem{topic: admin.TopicMail, title: title, text: fmt.Sprintf(
+				"%s, and patrons are waiting for %s. A library's replies are not sent from another library's mailbox. "+
+					"Enable the account under Mail accounts.", title, waiting,
+			)})
+		}
+		return out
+	})
+	return problems // mailProblems reports unreadable records
+}
+
 // alertMailProblems reports email targets in [alarm] that no account can send to. Alerts are not
 // queued, so they would be lost.
 func (m *Monitor) alertMailProblems() []problem {

@@ -52,6 +52,7 @@ func (m *Monitor) problems(ctx context.Context, s cluster.Status, members []memb
 		m.referenceProblems(ctx),
 		m.queueProblems(ctx),
 		m.mailQueueProblems(ctx),
+		m.suspendedMailProblems(ctx),
 		m.alertMailProblems(),
 		m.eventProblems(ctx, members, deskNow),
 		m.oidcProblems(ctx, deskNow),

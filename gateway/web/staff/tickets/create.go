@@ -150,7 +150,7 @@ func (p *Pages) Create(w http.ResponseWriter, r *http.Request, who *session.Iden
 	message := fmt.Sprintf("Ticket %d created.", reply.Ticket)
 	if cmd.Answer != "" {
 		page = afterSend(page)
-		message += " " + wording.ReplyQueued(p.mailStalled())
+		message += " " + wording.ReplyQueued(p.ticketMailStalled(r, who, reply.Ticket))
 	}
 
 	finish := p.Done

@@ -3,14 +3,30 @@
 package tickets
 
 import (
+	"net/http"
 	"slices"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
 )
 
 // mailStalled reports whether outgoing mail stays queued for lack of a mail account.
 func (p *Pages) mailStalled() bool { return p.deps.MailStalled != nil && p.deps.MailStalled() }
+
+// mailStalledIn is like mailStalled for one department, whose library may have disabled its account.
+func (p *Pages) mailStalledIn(rd desk.Reader, department string) bool {
+	return p.mailStalled() || rd.LibraryMailDisabled(department)
+}
+
+// ticketMailStalled is mailStalledIn for the department of ticket n.
+func (p *Pages) ticketMailStalled(r *http.Request, who *session.Identity, n uint64) bool {
+	disabled, _ := desk.Get(r.Context(), p.Store, who.Actor, func(rd desk.Reader) bool {
+		t, err := rd.Ticket(n)
+		return err == nil && rd.LibraryMailDisabled(t.Department)
+	})
+	return disabled || p.mailStalled()
+}
 
 // capturesMail reports whether outgoing email stays in the Outbox, as it does in the demo.
 func (p *Pages) capturesMail() bool { return p.Config.Demo && p.deps.Replier != nil }
@@ -18,7 +34,7 @@ func (p *Pages) capturesMail() bool { return p.Config.Demo && p.deps.Replier != 
 // readDelivery reads what the ticket page says about how a reply would be delivered.
 func (p *Pages) readDelivery(rd desk.Reader, t *ticketData) {
 	t.Undeliverable = rd.Undeliverable(t.Ticket)
-	t.MailStalled = p.mailStalled()
+	t.MailStalled = p.mailStalledIn(rd, t.Department)
 }
 
 // UsesAddress reports whether an address is still on the ticket or one that was merged into it.
@@ -32,10 +48,10 @@ func (t *ticketData) UsesAddress(address string) bool {
 }
 
 // deliveryText describes the state of an entry's message.
-func (p *Pages) deliveryText(state desk.MailState) string {
+func (p *Pages) deliveryText(rd desk.Reader, department string, state desk.MailState) string {
 	switch state {
 	case desk.OutWanted, desk.OutQueued, desk.OutClaimed, desk.OutDot, desk.OutDeferred:
-		if p.mailStalled() {
+		if p.mailStalledIn(rd, department) {
 			return "Not sent yet: " + wording.QueuedWithoutAccount
 		}
 		if state == desk.OutDeferred {

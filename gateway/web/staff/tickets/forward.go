@@ -118,7 +118,7 @@ func (p *Pages) Forward(w http.ResponseWriter, r *http.Request, who *session.Ide
 	}
 
 	status := "on its way"
-	if p.mailStalled() {
+	if p.ticketMailStalled(r, who, n) {
 		status = wording.QueuedWithoutAccount
 	}
 	return p.Done(w, r, afterSend(returnURL(r, n)), "Your forward is "+status+". The patron won’t see it.")

@@ -47,6 +47,8 @@ type outboxData struct {
 	Capture bool // demo mode: email is captured instead of sent
 	Stalled bool // no mail account can send
 
+	Suspended bool // an email on this page waits for its library's disabled account
+
 	Compose *DemoEmail // nil outside the demo
 	Phone   *phoneView // nil outside the demo
 	form.Mistake
@@ -141,12 +143,23 @@ func (p *Pages) showOutbox(w http.ResponseWriter, r *http.Request, who *session.
 			row := p.mailRow(rd, m)
 			if row.State.Kind == "wait" && m.State != desk.OutUndone {
 				data.Waiting++
+				data.Suspended = data.Suspended || isSuspended(rd, m)
 			}
 			data.Mails = append(data.Mails, row)
 		}
 
 		return nil
 	})
+}
+
+// isSuspended reports whether m is a ticket's email that its library's mail accounts cannot send.
+func isSuspended(rd desk.Reader, m *desk.MailOut) bool {
+	if m.Purpose != desk.MailAnswer && m.Purpose != desk.MailAck {
+		return false
+	}
+
+	t, err := rd.TicketItself(m.Ticket)
+	return err == nil && rd.LibraryMailDisabled(t.Department)
 }
 
 // MailPage handles GET /outbox/{mail}.

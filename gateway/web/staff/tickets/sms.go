@@ -51,7 +51,7 @@ func (p *Pages) adaptToSMS(rd desk.Reader, t *ticketData) {
 
 // replyStalled reports whether a reply to ticket n stays queued for lack of a mail account.
 func (p *Pages) replyStalled(r *http.Request, who *session.Identity, n uint64) bool {
-	if !p.mailStalled() {
+	if !p.ticketMailStalled(r, who, n) {
 		return false
 	}
 

@@ -71,7 +71,7 @@ type ticketData struct {
 	Undeliverable  []string // see desk.Reader.Undeliverable
 	LeftDrafts     []string // see leftDrafts
 	LookedUp       []uint64 // see desk.Reader.LookedUpChats
-	MailStalled    bool     // no mail account can send
+	MailStalled    bool     // no mail account can send for its department
 	Quote          *quoteView
 	SMS            *smsView         // nil unless the patron is answered by SMS
 	Overlooked     []string         // warnings; see desk.ReplyPerson
@@ -429,7 +429,7 @@ func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) en
 		Time:        p.MomentFor(rd, t.Department, e.WrittenAt()),
 		Dated:       p.MomentFor(rd, t.Department, e.Date),
 		Look:        mailColour(delivery),
-		Mail:        cmp.Or(wording.PartialDelivery(rd, e), stoppedText(rd, e), p.deliveryText(delivery)),
+		Mail:        cmp.Or(wording.PartialDelivery(rd, e), stoppedText(rd, e), p.deliveryText(rd, t.Department, delivery)),
 		Staff:       e.From == desk.FromStaff,
 		Note:        e.Kind == desk.EntryNote,
 		System:      e.Kind == desk.EntrySystem || e.Kind == desk.EntryMailOut,

@@ -294,7 +294,7 @@ func (p *Pages) ChangeEntry(w http.ResponseWriter, r *http.Request, who *session
 	case "resend":
 		_, err = ops.Resend(r.Context(), entry, r.PostForm["to"])
 		text = "Resending the email."
-		if p.mailStalled() {
+		if p.ticketMailStalled(r, who, n) {
 			text = wording.ReplyQueued(true)
 		}
 	case "split":
