@@ -67,9 +67,9 @@ func ticketFields(s *formView) []Field {
 			address.Label += " (" + hint + ")"
 		} else if s.chat.Email != "" {
 			address.Values = []string{s.chat.Email}
-		} else if typed := triage.TypedEmails(s.r, s.chat); len(typed) == 1 {
-			address.Label += " (mentioned in the chat: check that it is theirs)"
-			address.Values = typed
+		} else if typed := triage.TypedEmails(s.r, s.chat); len(typed) > 0 {
+			// They may be someone else's, such as an employer's.
+			address.Label += " (mentioned in the chat: " + wording.List(typed) + ")"
 		}
 		if s.chat.NoStore {
 			subject.Label += " (this chat is not kept, but the ticket will be)"
@@ -264,7 +264,7 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 
 	number := answer.Reply.Ticket
 	hint := cc.ticketAddressHint(number)
-	if inv.answer != "" && cc.opts.mailStalled() {
+	if inv.answer != "" && cc.mailStalledFor(number) {
 		hint = " " + wording.ReplyQueued(true) + hint
 	} else if inv.answer != "" {
 		hint = " Your answer is on its way by email." + hint
@@ -322,6 +322,14 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 		answer = cc.withUndoSend(answer, inv.chat)
 	}
 	return answer.withWarning(notMoved)
+}
+
+// mailStalledFor reports whether a ticket's emails stay queued for lack of a mail account.
+func (cc *commandContext) mailStalledFor(number uint64) bool {
+	return cc.opts.mailStalled() || get(cc, func(r desk.Reader) bool {
+		t, err := r.Ticket(number)
+		return err == nil && r.LibraryMailDisabled(t.Department)
+	})
 }
 
 // canOpenTicket is desk.Reader.CanOpenTicket for the sender.

@@ -21,7 +21,7 @@ import { removalForm } from "./remove";
 import { Patron } from "./patron";
 import { stepButtons } from "./steps";
 import { TypedEmails } from "./typedemails";
-import { offerAddresses, syncAddress, withoutTypedAddress } from "./ticketform";
+import { offerAddresses, syncAddress } from "./ticketform";
 import { dayAndTime, deskNow } from "./time";
 import { drawTimer } from "./timer";
 import { BoardUploads } from "./uploads";
@@ -299,7 +299,7 @@ export class Pane {
   }
 
   private fillTicket(form: Form, send: (values: Values) => Promise<Answer>, typed: Values): Promise<Answer | null> {
-    const answer = fill(withoutTypedAddress(form, this.chat?.head), send, typed, this.number, true);
+    const answer = fill(form, send, typed, this.number, true);
     this.syncTicketForm();
     return answer;
   }

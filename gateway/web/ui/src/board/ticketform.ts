@@ -4,7 +4,7 @@
 
 import { $, button, make } from "../shared/dom";
 import { TypedEmails } from "./typedemails";
-import type { Field, Form, Head, Values } from "./wire";
+import type { Values } from "./wire";
 
 const offers = new WeakMap<HTMLInputElement, TypedEmails>();
 
@@ -38,12 +38,6 @@ export function syncAddress(email: string, typed: Values = {}): void {
   notice.role = "status";
   notice.append(restore);
   input.after(notice);
-}
-
-/** Empties an address field that was filled in from the patron's messages, because offerAddresses offers those. */
-export function withoutTypedAddress(form: Form, h?: Head | null): Form {
-  const isTyped = (f: Field): boolean => f.var === "address" && Boolean(h?.typed_emails?.includes(f.values[0] ?? ""));
-  return { ...form, fields: form.fields.map((f: Field): Field => (isTyped(f) ? { ...f, values: [] } : f)) };
 }
 
 /** Offers the addresses in the patron's messages inside the open form, which covers the chat's details. */
