@@ -958,4 +958,17 @@ const (
 
 	// featureBrowserBans bans a patron's IP address only if staff ask for that.
 	featureBrowserBans feature = level17
+
+	// featureEraseDecoded erases the mentions that markup or percent-encoding hides, and keeps longer
+	// addresses such as jo+ada@.
+	featureEraseDecoded feature = level17
+
+	// featureEraseStaffNotices removes an erased person from Department.StaffNotice.
+	featureEraseStaffNotices feature = level17
+
+	// featureEraseOnePatron refuses an erasure by number that would reach another patron's merged ticket.
+	featureEraseOnePatron feature = level17
+
+	// featureErasureNamesAudit adds ErasureKept.AuditLog.
+	featureErasureNamesAudit feature = level17
 )
