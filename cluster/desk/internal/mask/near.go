@@ -120,6 +120,13 @@ func (p Person) nearFilter() func(data []byte) bool {
 func (p Person) Similar(text string) (out []string) {
 	_, kept := p.findNameAndCard(text)
 	_, near := p.findNearForms(text)
+	if p.Decoded && stripMarkup(text) != text {
+		shown := readMarkup(text)
+		_, longer := p.withoutShortCard().findNameAndCard(shown.text)
+		for _, s := range longer {
+			kept = append(kept, span{shown.sources[s.from].from, shown.sources[s.to-1].to})
+		}
+	}
 
 	covered := p.findMentions(text)
 	for _, s := range append(kept, near...) {

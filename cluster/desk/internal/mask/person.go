@@ -19,6 +19,7 @@ type Person struct {
 	WholeName         bool     // keep doubtful matches, and remove unmistakable near forms; see Similar
 	Others            string   // other people's names that WholeName keeps, one per line
 	Inverted          bool     // also find "Byron, Ada" for "Ada Byron", and the reverse
+	Decoded           bool     // also find "Ada **Byron**" and "ada%40example.org"
 }
 
 // These match neighbouring text that makes an email address part of a longer one.
@@ -49,6 +50,13 @@ func (p Person) Find(text string) (found []Match) {
 }
 
 func (p Person) findMentions(text string) []span {
+	if p.Decoded {
+		return p.findDecoded(text)
+	}
+	return p.findLiteral(text)
+}
+
+func (p Person) findLiteral(text string) []span {
 	found := slices.DeleteFunc(findTerms(text, p.emailTerms()), func(s span) bool {
 		return localPartBefore.MatchString(s.before(text)) || domainAfter.MatchString(s.after(text))
 	})
@@ -78,7 +86,12 @@ func (p Person) NearlyNamed(name string) bool {
 
 // Filter returns a function that reports whether an encoded record may mention the person. It ignores
 // word boundaries, because a length prefix can look like a letter.
-func (p Person) Filter() func(data []byte) bool { return p.prefiltered(p.filter()) }
+func (p Person) Filter() func(data []byte) bool {
+	if p.Decoded {
+		return alsoDecoded(p.prefiltered(p.filter()))
+	}
+	return p.prefiltered(p.filter())
+}
 
 func (p Person) filter() func(data []byte) bool {
 	exact := slices.Concat(p.emailTerms(), p.numberTerms(), p.termsInEachOrder(p.Name))
