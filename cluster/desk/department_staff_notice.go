@@ -14,19 +14,23 @@ func (r Reader) HasDepartmentStaffNotices() bool {
 }
 
 // settleStaffNotice validates d.StaffNotice, which needs an end in the future. The stored end can be in
-// the past until its timer fires, so an unchanged notice is always accepted.
+// the past until its timer fires, and an erasure can lengthen the text, so an unchanged notice is always
+// accepted.
 func (s *state) settleStaffNotice(d *Department) error {
 	if d.StaffNotice == "" {
 		d.StaffNoticeUntil = 0
 		return nil
 	}
+
+	was := get[Department](s, d.key())
+	if was != nil && was.StaffNotice == d.StaffNotice && was.StaffNoticeUntil == d.StaffNoticeUntil {
+		return nil
+	}
+
 	if !validNotice(d.StaffNotice) {
 		return refuseField(Invalid, FieldStaffNotice)
 	}
-
-	was := get[Department](s, d.key())
-	unchanged := was != nil && was.StaffNotice == d.StaffNotice && was.StaffNoticeUntil == d.StaffNoticeUntil
-	if d.StaffNoticeUntil <= s.now && !unchanged {
+	if d.StaffNoticeUntil <= s.now {
 		return refuseField(Invalid, FieldStaffNoticeUntil)
 	}
 	return nil
