@@ -11,7 +11,11 @@ import "slices"
 // erasedImport returns the number of an erased conversation of c's library that has c's start time and
 // one of its refs, or 0.
 func erasedImport(src Source, kind ImportKind, c *Conversation) uint64 {
-	for _, o := range sharingRef[importOrigin](src, c.Refs, c.Opened) {
+	return firstErased(src, kind, c, sharingRef[importOrigin](src, c.Refs, c.Opened))
+}
+
+func firstErased(src Source, kind ImportKind, c *Conversation, candidates []*importOrigin) uint64 {
+	for _, o := range candidates {
 		if o.matches(kind, c) && o.inLibraryOf(src, c.Department) && (o.isRedacted() || isErased(src, o.Number)) {
 			return o.Number
 		}
@@ -28,7 +32,13 @@ func (r Reader) ErasedImport(kind ImportKind, c *Conversation) uint64 {
 	if !mayJoinIn(r.src, *r.who, c.Department) {
 		return 0
 	}
-	return erasedImport(r.src, kind, c)
+
+	// sharingRef stops at maxJoinsPerRef, which an ID that is reused every day exceeds.
+	var candidates []*importOrigin
+	for _, e := range sourceEntries(c.Refs, c.Opened) {
+		candidates = append(candidates, scan[importOrigin](r.src, Range{Index: bySource, Prefix: e.Value})...)
+	}
+	return firstErased(r.src, kind, c, candidates)
 }
 
 // MayHaveErasedImports reports whether ErasedImport may find anything on this desk.
@@ -57,6 +67,25 @@ func (r Reader) ErasedImportTimes() (times []Time) {
 		if o.isRedacted() || (anyErasure && isErased(r.src, o.Number)) {
 			times = append(times, o.Opened)
 		}
+	}
+
+	slices.Sort(times)
+	return times
+}
+
+// ErasedMessageTimes returns the times of the messages of a conversation that ErasedImport has found, in
+// ascending order. It returns none if they have been deleted.
+func (r Reader) ErasedMessageTimes(number uint64) (times []Time) {
+	o := load[importOrigin](r.src, chatKey(number))
+	if !r.require(ImportRecords) || o == nil || (!o.isRedacted() && !isErased(r.src, number)) {
+		return nil
+	}
+
+	for l := range each[Line](r.src, Range{Prefix: string(chatKey(number))}) {
+		times = append(times, l.At)
+	}
+	for e := range each[TicketEntry](r.src, Range{Prefix: string(ticketKey(number))}) {
+		times = append(times, e.At)
 	}
 
 	slices.Sort(times)

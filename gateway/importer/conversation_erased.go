@@ -3,12 +3,9 @@
 package importer
 
 import (
-	"maps"
 	"slices"
-	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/rota"
 	"refdesk/cluster/desk/transcript"
 )
 
@@ -16,60 +13,77 @@ import (
 // erased or redacted.
 type erasedRows map[int]bool
 
+// evidence ranks the ways in which a row can match an erased conversation, weakest first.
+type evidence int
+
+const (
+	idInOtherZone evidence = iota
+	idInCurrentZone
+	contentInOtherZone
+	contentInCurrentZone
+)
+
+// erasedMatches holds the rows that match an erased conversation best. Those that match it less well
+// may be other patrons'.
+type erasedMatches struct {
+	evidence evidence
+	lines    []int
+}
+
 func findErasedRows(r desk.Reader, f *transcript.File) erasedRows {
-	// Both map the number of an erased conversation to lines.
-	byContent := map[uint64][]int{}
-	byID := map[uint64][]int{}
-	for _, reading := range f.Readings(r.ErasedImportTimes(), importZones(r)) {
+	best := map[uint64]erasedMatches{} // by the number of the erased conversation
+	for _, reading := range f.Readings(r.ErasedImportTimes()) {
 		for n := range reading.Len() {
-			c, _ := withContentRef(reading.File, n)
-			ids := c.Refs[1:]
-			c.Refs = []desk.SourceRef{c.Refs[0]}
-			if legacy := withLegacyRef(reading.File, n, c.Refs[0]); legacy != nil {
-				c.Refs = append(c.Refs, legacy.Refs[0])
-			}
-			if number := r.ErasedImport(reading.Kind, &c); number != 0 {
-				byContent[number] = append(byContent[number], reading.Lines(n)...)
-			}
+			for _, start := range reading.Starts(n) {
+				number, how := matchErased(r, reading, n, start)
+				known := best[number]
+				if number == 0 || how < known.evidence {
+					continue
+				}
 
-			if reading.OtherTimes {
-				continue // chat 1 of 3 April is not chat 1 of 4 March
-			}
-
-			c.Refs = ids
-			if number := r.ErasedImport(reading.Kind, &c); number != 0 {
-				byID[number] = append(byID[number], reading.Lines(n)...)
+				lines := reading.Lines(n)
+				if how <= idInCurrentZone && len(lines) > 1 { // the reading may have joined others that reuse the ID
+					lines = reading.LinesAt(n, r.ErasedMessageTimes(number))
+				}
+				if how == known.evidence {
+					lines = append(known.lines, lines...)
+				}
+				best[number] = erasedMatches{how, lines}
 			}
 		}
 	}
 
-	// The content shows exactly which rows were erased. Others with their ID may be other patrons'.
-	maps.Copy(byID, byContent)
-
 	erased := erasedRows{}
-	for _, lines := range byID {
-		for _, line := range lines {
+	for _, matches := range best {
+		for _, line := range matches.lines {
 			erased[line] = true
 		}
 	}
 	return erased
 }
 
-// importZones returns the departments' time zones, and UTC, which applies until one is chosen.
-func importZones(r desk.Reader) []*time.Location {
-	zones := []*time.Location{time.UTC}
-	for _, v := range r.DepartmentNames() {
-		d, err := r.Department(v.ID)
-		if err != nil {
-			continue
-		}
-
-		zone := rota.Zone(d)
-		if !slices.ContainsFunc(zones, func(z *time.Location) bool { return z.String() == zone.String() }) {
-			zones = append(zones, zone)
-		}
+// matchErased returns the number of the erased conversation that conversation n is if it has that
+// start, or 0.
+func matchErased(r desk.Reader, reading transcript.Reading, n int, start transcript.Start) (uint64, evidence) {
+	byID, byContent := idInCurrentZone, contentInCurrentZone
+	if start.OtherZone {
+		byID, byContent = idInOtherZone, contentInOtherZone
 	}
-	return zones
+
+	c, lines := reading.At(n)
+	c.Opened = start.At
+	content := c
+	content.Refs = []desk.SourceRef{contentRef(reading.Kind, &c, lines)}
+	if legacy, lines, ok := reading.LegacyAt(n); ok {
+		legacy.Opened = start.At
+		content.Refs = append(content.Refs, contentRef(reading.Kind, &legacy, lines))
+	}
+
+	number := r.ErasedImport(reading.Kind, &content)
+	if number != 0 || reading.OtherDates { // chat 1 of 3 April is not chat 1 of 4 March
+		return number, byContent
+	}
+	return r.ErasedImport(reading.Kind, &c), byID
 }
 
 // contains reports whether conversation n has an erased row.

@@ -225,13 +225,7 @@ func TestErasedRowStaysOutOfCorrectedImport(t *testing.T) {
 			d.monthFirst = !tc.dayFirst
 			d.mapColumns(tc.again)
 			if tc.zone != "" {
-				var north *desk.Department
-				d.check(d.view(t.Context(), func(r desk.Reader) (err error) {
-					north, err = r.Department("north")
-					return err
-				}))
-				north.TimeZone = tc.zone
-				d.check(d.store.Admin(&desk.SetDepartment{Department: *north}))
+				d.setZone(tc.zone)
 			}
 			d.assertSkipsErased(desk.ImportedChats, file, 0)
 		})

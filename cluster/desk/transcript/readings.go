@@ -12,17 +12,21 @@ import (
 	"refdesk/cluster/desk/sheet"
 )
 
-// Reading is one way in which an earlier import may have read a file.
+// Reading is one way in which an earlier import may have read a file. Its timestamps are read as UTC;
+// Starts accounts for the time zone.
 type Reading struct {
 	*File
-	OtherTimes bool // it has another date order or time zone
+	OtherDates bool // it has another date order
+
+	times []desk.Time
+	zone  *time.Location // in which the file is read now
 }
 
 // Readings returns the ways in which an earlier import may have read the file: as chats or tickets,
-// with rows joined or apart, with fewer column choices, in either date order, and in any of the zones.
-// Each has only the conversations that may have started at one of the times, which must be sorted.
-func (f *File) Readings(times []desk.Time, zones []*time.Location) (readings []Reading) {
-	timings := f.findTimings(times, zones)
+// with rows joined or apart, with fewer column choices, and in either date order. Each has only the
+// conversations that may have started at one of the times, which must be sorted.
+func (f *File) Readings(times []desk.Time) (readings []Reading) {
+	timings := f.findTimings(times)
 	if len(timings) == 0 {
 		return nil
 	}
@@ -34,9 +38,9 @@ func (f *File) Readings(times []desk.Time, zones []*time.Location) (readings []R
 				reading := *layout
 				reading.Kind = kind
 				reading.opts.Dates = t.order
-				reading.opts.Zone = t.zone
+				reading.opts.Zone = time.UTC
 				reading.addGroups(groups, t.starts)
-				readings = append(readings, Reading{&reading, t.order != f.opts.Dates || t.zone != f.opts.Zone})
+				readings = append(readings, Reading{&reading, t.order != f.opts.Dates, times, f.opts.Zone})
 			}
 		}
 	}
@@ -65,65 +69,36 @@ func (f *File) addGroups(groups []rowGroup, starts map[int]time.Time) {
 // timing is one interpretation of a file's timestamps.
 type timing struct {
 	order  rota.DateOrder
-	zone   *time.Location
-	starts map[int]time.Time // by line
+	starts map[int]time.Time // by line, read as UTC
 }
 
 // findTimings returns the distinct timings under which a row may start a conversation at one of the times.
-func (f *File) findTimings(times []desk.Time, zones []*time.Location) (timings []timing) {
+func (f *File) findTimings(times []desk.Time) (timings []timing) {
 	if len(times) == 0 {
 		return nil
 	}
 
-	orders := []rota.DateOrder{rota.DayFirst, rota.MonthFirst}
-	rows := f.rowsNear(times, orders)
-	add := func(order rota.DateOrder, zone *time.Location) {
-		starts := f.findStarts(rows, times, order, zone)
+	for _, order := range []rota.DateOrder{f.opts.Dates, rota.DayFirst, rota.MonthFirst} {
+		starts := f.findStarts(times, order)
 		isSame := func(t timing) bool { return maps.EqualFunc(t.starts, starts, time.Time.Equal) }
 		if len(starts) > 0 && !slices.ContainsFunc(timings, isSame) {
-			timings = append(timings, timing{order, zone, starts})
-		}
-	}
-
-	add(f.opts.Dates, f.opts.Zone)
-	for _, zone := range zones {
-		for _, order := range orders {
-			add(order, zone)
+			timings = append(timings, timing{order, starts})
 		}
 	}
 	return timings
 }
 
-// rowsNear returns the rows that findStarts could accept in any zone, to save a pass per zone.
-func (f *File) rowsNear(times []desk.Time, orders []rota.DateOrder) (rows []sheet.Place) {
-	for row := range f.table.Peek() {
-		text := openedAt(row)
-		for _, order := range orders {
-			opened, err := rota.ParseMoment(text, order, time.UTC)
-			if err == nil && anyBetween(times, opened.AddDate(0, 0, -1), opened.AddDate(0, 0, 3)) {
-				rows = append(rows, row.Place)
-				break
-			}
-		}
-	}
-	return rows
-}
-
 // findStarts returns, by line, the time of each row that may start a conversation at one of the times.
-func (f *File) findStarts(rows []sheet.Place, times []desk.Time, order rota.DateOrder, zone *time.Location) map[int]time.Time {
+func (f *File) findStarts(times []desk.Time, order rota.DateOrder) map[int]time.Time {
 	starts := map[int]time.Time{}
-	for _, place := range rows {
-		row := f.table.At(place)
-		opened, err := rota.ParseMoment(openedAt(row), order, zone)
-		if err != nil {
+	for row := range f.table.Peek() {
+		opened, err := rota.ParseMoment(openedAt(row), order, time.UTC)
+		if err != nil || !anyBetween(times, opened.AddDate(0, 0, -1), opened.AddDate(0, 0, 3)) {
 			continue
 		}
 
-		latest := opened
-		if hasOnlyDate(row, opened) { // see parseFromStart
-			latest = opened.AddDate(0, 0, 2)
-		}
-		if anyBetween(times, opened, latest) {
+		// parseFromStart may move the start of a row with only a date.
+		if hasOnlyDate(row, opened) || len(startsInAnyZone(opened, times, f.opts.Zone)) > 0 {
 			starts[row.Line] = opened
 		}
 	}
