@@ -110,8 +110,8 @@ type Erase struct {
 	Ticket uint64
 	Person Person
 
-	// Kept has the chats and tickets to review afterwards; see Reader.KeptNumbers. It is a string of
-	// numbers and spaces, so that Erase is comparable.
+	// Kept has the chats and tickets to review afterwards, and perhaps keptAuditLog; see
+	// Reader.KeptNumbers. It is a string of words, so that Erase is comparable.
 	Kept string `since:"9"`
 }
 
@@ -172,12 +172,20 @@ func (x *Erase) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
+	var tickets []uint64
+	if s.has(featureEraseOnePatron) {
+		var refusal *OtherPatronsError
+		if tickets, refusal = x.ownTickets(s.tx); refusal != nil {
+			return Reply{}, refusal.Unwrap()
+		}
+	}
+
 	e := &Erasure{ID: 1, Kind: kind, Number: number, By: s.staffActor(), At: s.now, Kept: x.kept(s.tx)}
 	if last := scanFirst[Erasure](s.tx, Range{Desc: true}); last != nil {
 		e.ID = last.ID + 1
 	}
 
-	w := &erasing{ID: e.ID, Person: x.Person}
+	w := &erasing{ID: e.ID, Person: x.Person, Tickets: tickets}
 	if number != 0 {
 		w.Queue = []uint64{number}
 	}

@@ -14,6 +14,8 @@ type erasing struct {
 	After  uint64   // the last erased line or entry of Queue[0]
 	Table  uint64   // index of the current table search
 	From   string   // cursor of that search: the last key visited
+
+	Tickets []uint64 `since:"17"` // of an erasure by number; see Erase.ownTickets
 }
 
 func (w *erasing) table() Table { return "erasing" }

@@ -93,6 +93,7 @@ func (r *eraser) mentionRemover(t *Ticket) func(string) string {
 	}
 
 	matcher := mask.Person{Name: t.Name, ExactName: true, WholeName: true, Others: r.work.Person.Except}
+	matcher.Decoded = r.has(featureEraseDecoded)
 	for _, other := range relatedTickets(r.tx, t) {
 		if !r.work.Person.ownsTicket(r.tx, other) {
 			matcher.Others += "\n" + other.Name

@@ -16,7 +16,11 @@ const maxErasureKept = 200
 type ErasureKept struct {
 	Chats, Tickets []uint64
 	More           bool // the lists are incomplete
+	AuditLog       bool `since:"17"` // an entry there may name the person
 }
+
+// keptAuditLog, at the start of Erase.Kept, sets ErasureKept.AuditLog.
+const keptAuditLog = "audit"
 
 // KeptNumbers returns the value for Erase.Kept. It plans the erasure, which is too slow for Apply.
 func (r Reader) KeptNumbers(x *Erase) (string, error) {
@@ -42,15 +46,22 @@ func (r Reader) KeptNumbers(x *Erase) (string, error) {
 	numbers = slices.Compact(numbers)
 
 	var words []string
+	if len(plan.Review.Audit) > 0 && plan.RecordsAuditLog {
+		words = append(words, keptAuditLog)
+	}
 	for _, n := range numbers[:min(len(numbers), maxErasureKept+1)] {
 		words = append(words, strconv.FormatUint(n, 10))
 	}
 	return strings.Join(words, " "), nil
 }
 
-// kept parses x.Kept. It skips anything that is not the number of a stored chat or ticket.
+// kept parses x.Kept. It skips any other word that is not the number of a stored chat or ticket.
 func (x *Erase) kept(src Source) (kept ErasureKept) {
 	words := strings.Fields(x.Kept)
+	if len(words) > 0 && words[0] == keptAuditLog && featureErasureNamesAudit.enabledAt(FeatureLevel(src)) {
+		kept.AuditLog = true
+		words = words[1:]
+	}
 	kept.More = len(words) > maxErasureKept
 
 	for _, word := range words[:min(len(words), maxErasureKept)] {

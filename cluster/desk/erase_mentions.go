@@ -47,9 +47,9 @@ func (x tableSearch) xmlEscaped() tableSearch {
 }
 
 // searches returns the table searches of an erasure in order, starting with those that find the
-// person's own chats and tickets. The library's own content (finished FAQs, shared replies, departments,
-// staff) is left alone. New levels may only append, because an unfinished erasure stores its index
-// in this list.
+// person's own chats and tickets. The library's own content (finished FAQs, saved replies, texts for
+// patrons, staff) is left alone. New levels may only append, because an unfinished erasure stores its
+// index in this list.
 func searches(level uint64) []tableSearch {
 	all := []tableSearch{
 		searchEach(500, false, (*eraser).scrubChat),
@@ -124,6 +124,10 @@ func searches(level uint64) []tableSearch {
 
 	if featureFAQHistory.enabledAt(level) {
 		all = append(all, faqHistorySearches()...)
+	}
+
+	if featureEraseStaffNotices.enabledAt(level) {
+		all = append(all, searchEach(100, false, (*eraser).scrubStaffNotice))
 	}
 
 	return all
@@ -358,6 +362,13 @@ func (r *eraser) scrubUrgent(u *UrgentChat) {
 	}
 	putRedacted(r, u)
 	r.emitChat(chat, false, Event{Kind: ContactChanged})
+}
+
+func (r *eraser) scrubStaffNotice(d *Department) {
+	if r.redact(d) {
+		putRedacted(r, d)
+		r.emitDepartment(d)
+	}
 }
 
 // scrubImport redacts an import's file name, column headings, department names and error message.

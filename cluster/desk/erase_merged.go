@@ -49,7 +49,8 @@ func (r *eraser) closeThread(t *Ticket) {
 
 	for _, stored := range mergedInto(r.tx, t) {
 		part := r.loadTicket(stored.Number)
-		survives := r.erasure.Kind == ErasePerson && !part.Masked() && !r.work.Person.ownsTicket(r.tx, part)
+		isAnothers := r.erasure.Kind == ErasePerson && !r.work.Person.ownsTicket(r.tx, part)
+		survives := (isAnothers || r.work.spares(part.Number)) && !part.Masked()
 		switch {
 		case r.resolveTicket(part.Number) != t: // separated along with the ticket it was merged into
 		case survives:

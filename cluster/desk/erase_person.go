@@ -89,6 +89,7 @@ func (p Person) matcher(level uint64) mask.Person {
 		ExactName: !featureEraseAlone.enabledAt(level),
 		Inverted:  featureExactErasure.enabledAt(level),
 		WholeName: featureExactErasure.enabledAt(level),
+		Decoded:   featureEraseDecoded.enabledAt(level),
 	}
 }
 

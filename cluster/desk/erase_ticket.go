@@ -60,7 +60,8 @@ func ticketIsEmpty(src Source, t *Ticket) bool {
 func (r *eraser) eraseTicket(t *Ticket) bool {
 	if !r.work.Begun {
 		r.keepJointEntries(t)
-		parts := append(erasedWith(r.tx, t, r.work.Person), erasedForwards(r.tx, t)...)
+		parts := slices.DeleteFunc(erasedWith(r.tx, t, r.work.Person), r.work.spares)
+		parts = append(parts, erasedForwards(r.tx, t)...)
 		if !ticketIsEmpty(r.tx, t) {
 			r.emptyTicket(t)
 		}

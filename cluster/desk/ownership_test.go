@@ -479,6 +479,24 @@ func TestLongMergeChain(t *testing.T) {
 		})
 
 		d.raise(desk.Level)
+		if _, ok := d.try(byAdmin, &desk.Erase{Ticket: 1}); ok {
+			t.Errorf("level %d: the tickets of %d patrons were erased, want a refusal", level, length)
+		}
+	}
+}
+
+func TestLongMergeChainOfOnePatronIsErased(t *testing.T) {
+	const length = 12
+	for _, level := range []uint64{3, 5, desk.Level} {
+		d := newPatronDesk(t, level)
+		for n := uint64(1); n <= length; n++ {
+			d.mail(alicePatron, fmt.Sprint("confidential ", n), 0)
+			if n > 1 {
+				d.do(ana, &desk.MergeTickets{Ticket: n - 1, Into: n})
+			}
+		}
+
+		d.raise(desk.Level)
 		d.erase(desk.Erase{Ticket: 1})
 		d.assertGone("confidential")
 		if last, _ := d.ticket(length); !last.Erased() {

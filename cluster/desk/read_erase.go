@@ -37,6 +37,8 @@ type ErasurePlan struct {
 	SoleOriginals []SoleOriginal
 
 	Mentions ErasureMentions
+
+	RecordsAuditLog bool // the feature level has ErasureKept.AuditLog
 }
 
 // ErasureReview lists what the erasure of a person keeps, although it may concern them.
@@ -47,6 +49,12 @@ type ErasureReview struct {
 	Chats       []uint64     // the origins of the person's tickets, from before a change of requester
 	FAQs        []string     // slugs of the FAQs whose question or answer mentions them
 	Joint       []JointEntry // also set for an erasure by number
+
+	SharedReplies []string // names of the shared saved replies that mention them
+	ReplyOwners   []string // accounts with a personal saved reply that does
+	Departments   []string // with a text that does
+
+	Audit []*AuditEntry // may name them; also set for an erasure by number
 }
 
 // NearMatch is a chat or ticket whose patron's name differs from the person's only in accents, or
@@ -63,7 +71,8 @@ func (r Reader) CountErasure(x *Erase) (ErasureTally, error) {
 	return plan.Tally, err
 }
 
-// PlanErasure returns what an erasure would remove and keep. For a person, it reads all records.
+// PlanErasure returns what an erasure would remove and keep. For a person, it reads all records. At
+// every feature level, it returns an *OtherPatronsError for a number that is not one patron's alone.
 func (r Reader) PlanErasure(x *Erase) (ErasurePlan, error) {
 	if err := r.authorize(EraseRecords, Object{}); err != nil {
 		return ErasurePlan{}, err
@@ -77,6 +86,10 @@ func (r Reader) PlanErasure(x *Erase) (ErasurePlan, error) {
 		return ErasurePlan{}, err
 	}
 
+	if _, refusal := x.ownTickets(r.src); refusal != nil {
+		return ErasurePlan{}, refusal
+	}
+
 	c := &erasureCounter{reader: r, src: r.src, person: x.Person, seen: map[uint64]bool{}, changed: map[uint64]uint64{}}
 	if number != 0 {
 		c.add(number)
@@ -88,7 +101,15 @@ func (r Reader) PlanErasure(x *Erase) (ErasurePlan, error) {
 		c.tally.Mentions += uint64(len(r.ApprovedPhrasings(slices.Sorted(maps.Keys(c.seen)))))
 	}
 	c.reviewJointEntries()
-	return ErasurePlan{c.tally, c.review, c.inherited, c.soleOriginals(), c.mentions}, nil
+	c.reviewAuditLog()
+	return ErasurePlan{
+		Tally:           c.tally,
+		Review:          c.review,
+		Inherited:       c.inherited,
+		SoleOriginals:   c.soleOriginals(),
+		Mentions:        c.mentions,
+		RecordsAuditLog: featureErasureNamesAudit.enabledAt(FeatureLevel(r.src)),
+	}, nil
 }
 
 // CountErasedUploads returns how many files an erasure would discard that were uploaded for an
@@ -305,14 +326,18 @@ func (c *erasureCounter) addSharedEntries(level uint64) {
 	}
 }
 
-// addFAQs counts the drafts that mention the person, and lists the other FAQs that do.
+// addFAQs counts the drafts that mention the person, and lists the FAQs that keep a mention.
 func (c *erasureCounter) addFAQs(level uint64) {
 	for faq := range each[FAQ](c.src, Range{}) {
-		switch {
-		case !c.person.inFAQSlug(faq, level) && !c.person.redactFAQ(faq, level):
-		case faq.State == FAQDraft && featureEraseAlone.enabledAt(level):
+		inSlug := c.person.inFAQSlug(faq, level)
+		found := c.person.redactFAQ(faq, level) || inSlug
+		scrubbed := found && faq.State == FAQDraft && featureEraseAlone.enabledAt(level)
+		if scrubbed {
 			c.tally.Mentions++
-		default:
+		}
+
+		missedAtLevel := level < Level && c.person.redactFAQ(faq, Level)
+		if (found && !scrubbed) || missedAtLevel {
 			c.review.FAQs = append(c.review.FAQs, faq.Slug)
 		}
 	}
@@ -355,6 +380,10 @@ func (c *erasureCounter) addMentions() {
 	}
 
 	countMentions(c, func(t *QuestionText) (uint64, record) { return 0, t })
+	if featureEraseStaffNotices.enabledAt(level) {
+		countMentions(c, func(d *Department) (uint64, record) { return 0, &Department{StaffNotice: d.StaffNotice} })
+	}
+	c.reviewLibraryTexts(level)
 }
 
 // countMentions counts the records of a table that mention the person. part returns the number of a

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"refdesk/cluster/desk"
+)
+
+var adaByron = desk.Person{Name: "Ada Byron", Email: "ada@x.test"}
+
+func (s *testStore) setStaffNotice(text string) {
+	var d *desk.Department
+	s.view(byAdmin, func(r desk.Reader) { d = must1(r.Department("reference")) })
+	if text != "" {
+		d.StaffNotice = text
+		d.StaffNoticeUntil = s.Now().Add(time.Hour)
+	}
+	s.do(byAdmin, &desk.SetDepartment{Department: *d})
+}
+
+func TestErasureReachesNoticesDraftsAndLinksFromLevel17(t *testing.T) {
+	for level, listed := range map[uint64]string{16: "[draft published] [reference] [fines]", desk.Level: "[published] [] [fines]"} {
+		s := newStoreAtLevel(t, level)
+		s.setStaffNotice("Call Ada Byron back")
+		s.do(byAdmin, &desk.SetFAQ{FAQ: desk.FAQ{Slug: "draft", Question: "Who?", Answer: "Ask Ada ~~Byron~~.", State: desk.FAQDraft}})
+		s.do(byAdmin, &desk.SetFAQ{FAQ: desk.FAQ{Slug: "published", Question: "Who?", Answer: "Ask Ada **Byron**.", State: desk.FAQPublished}})
+		s.do(byAdmin, &desk.SetCanned{Canned: desk.Canned{Name: "fines", Text: "Dear Ada Byron"}})
+		s.do(ana, &desk.NoteTicket{Ticket: s.ingest(tutorAddress, "reference"), Text: "https://x.test/?a=ADA%40x.test&b=nada%40x.test"})
+
+		review := s.erasePersonFully(adaByron).Review
+		if got := fmt.Sprint(review.FAQs, review.Departments, review.SharedReplies); got != listed {
+			t.Errorf("level %d: got %s listed, want %s", level, got, listed)
+		}
+		s.assertKept(true, "Ada **Byron**", "&b=nada%40x.test", "Dear Ada Byron")
+		s.assertKept(level == 16, "Call Ada Byron", "~~Byron~~", "=ADA%40")
+		s.assertKept(level != 16, "Call [redacted] back", "Ask [redacted] ~~[redacted]~~.")
+	}
+}
+
+func TestDepartmentCanBeSavedAfterErasureLengthensItsNotice(t *testing.T) {
+	s := newStoreAtLevel(t, desk.Level)
+	s.setStaffNotice(strings.Repeat("Ada Byron ", desk.MaxNotice/10-1) + "Ada Byron.")
+	s.erasePersonFully(adaByron)
+	s.setStaffNotice("")
+}
+
+func TestErasureRecordsThatAuditLogNamesPerson(t *testing.T) {
+	for name, tc := range map[string]struct {
+		erase desk.Erase
+		level uint64
+		found bool
+	}{
+		"by name":      {desk.Erase{Person: desk.Person{Name: "Ada Byron"}}, desk.Level, true},
+		"by address":   {desk.Erase{Person: desk.Person{Email: "ada@x.test"}}, desk.Level, true},
+		"by number":    {desk.Erase{Ticket: 1}, desk.Level, true},
+		"another name": {desk.Erase{Person: desk.Person{Name: "Ada Byrons-Lee"}}, desk.Level, false},
+		"at level 16":  {desk.Erase{Ticket: 1}, 16, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newStoreAtLevel(t, 16)
+			s.receiveWithFile(0, "ada@x.test", "Ada Byron", "thesis")
+			s.do(byAdmin, &desk.SetFAQ{FAQ: desk.FAQ{Slug: "can-ada-byron-renew", Question: "Who?", Answer: "Yes", State: desk.FAQPublished}})
+			s.do(byAdmin, &desk.DeleteFAQ{Slug: "can-ada-byron-renew"})
+			s.do(byAdmin, &desk.RaiseLevel{Level: tc.level})
+
+			x := tc.erase
+			s.view(byAdmin, func(r desk.Reader) {
+				if got := must1(r.PlanErasure(&x)).Review.Audit; (len(got) == 1) != tc.found {
+					t.Errorf("got %d entries in the preview, want one: %t", len(got), tc.found)
+				}
+				x.Kept = must1(r.KeptNumbers(&x))
+			})
+			s.do(byAdmin, &x)
+			s.do(node, &desk.ContinueErasure{})
+
+			s.view(byAdmin, func(r desk.Reader) {
+				if got, want := must1(r.Erasure(1)).Kept.AuditLog, tc.found && tc.level > 16; got != want {
+					t.Errorf("got AuditLog %t, want %t", got, want)
+				}
+			})
+			s.assertKept(true, "FAQ can-ada-byron-renew")
+		})
+	}
+}
