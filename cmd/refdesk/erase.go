@@ -84,6 +84,8 @@ func runErase(ctx context.Context, in *invocation) error {
 	if err != nil {
 		return err
 	}
+
+	r.Review.AuditLog = r.Review.AuditLog || found.InAuditLog // below level 17, the erasure does not record it
 	if *asJSON {
 		return in.printJSON(r)
 	}
@@ -161,6 +163,9 @@ func printErasure(w io.Writer, r adminapi.ErasureResult) {
 	}
 	for _, n := range r.Flagged {
 		fmt.Fprintf(w, "- ticket %d\n", n)
+	}
+	if r.Review.AuditLog {
+		fmt.Fprintf(w, "\n%s\n", wording.AuditLogKept)
 	}
 
 	fmt.Fprintf(w, "\nThe desk can't erase the following; please handle them yourself:\n"+

@@ -67,6 +67,9 @@ func (m Manager) erasureCommand(ctx context.Context, e Erasure) (*desk.Erase, er
 }
 
 func explainErasure(err error) error {
+	if errors.Is(err, &desk.Error{Code: desk.Conflict, Field: desk.FieldMerge}) {
+		return &ValidationError{Code: desk.Conflict, Field: "number", Text: unmergeAdvice(err)}
+	}
 	if e, ok := errors.AsType[*desk.Error](err); ok && e.Code == desk.Conflict && e.Field == desk.FieldStaff {
 		return &ValidationError{
 			Code:  e.Code,
@@ -76,6 +79,28 @@ func explainErasure(err error) error {
 		}
 	}
 	return erasureMessages.explain(err)
+}
+
+// unmergeAdvice explains the refusal of a number that is merged with other patrons' tickets.
+func unmergeAdvice(err error) string {
+	e, ok := errors.AsType[*desk.OtherPatronsError](err)
+	switch {
+	case !ok:
+		return "It has just been merged with a ticket that may be another patron's. Try again to see which."
+	case len(e.Unmerge) == 0:
+		return "That ticket has already been erased. It was merged with " + listTickets(e.Others) + ", which may be another patron's."
+	}
+	return "It is merged with " + listTickets(e.Others) + ", which may be another patron's. Unmerge " + listTickets(e.Unmerge) +
+		" first, or erase the patron by their email address or phone number."
+}
+
+// listTickets returns a text such as "ticket 2 and ticket 5".
+func listTickets(numbers []uint64) string {
+	var names []string
+	for _, n := range numbers {
+		names = append(names, fmt.Sprintf("ticket %d", n))
+	}
+	return wording.List(names)
 }
 
 // CountErasure counts the records that an erasure would delete. If there are none, inLog reports
@@ -93,6 +118,9 @@ type ErasurePreview struct {
 	Tally   desk.ErasureTally
 	InLog   bool // see CountErasure
 	Uploads int  // see desk.Reader.CountErasedUploads
+
+	InAuditLog      bool // an entry there may name the person
+	RecordsAuditLog bool // see desk.ErasurePlan
 
 	Warning string // names the tickets and original emails that would be erased although they may be another patron's
 
@@ -150,6 +178,8 @@ func (m Manager) ReviewErasure(
 		p.Mentions = &plan.Mentions
 	}
 	p.Tally = plan.Tally
+	p.InAuditLog = len(plan.Review.Audit) > 0
+	p.RecordsAuditLog = plan.RecordsAuditLog
 	p.Warning = strings.TrimSpace(inheritedWarning(plan.Inherited) + wording.SoleOriginalsAtRisk(plan.SoleOriginals))
 	p.Uploads, err = read(ctx, m, desk.Reader.CountErasedUploads, x)
 	return p, keptItems(plan.Review), err
@@ -204,8 +234,25 @@ func keptItems(review desk.ErasureReview) (kept []KeptItem) {
 			Path: entryPath(f.Entry),
 		})
 	}
+	return append(kept, keptLibraryItems(review)...)
+}
+
+// keptLibraryItems lists the library's own records among those that an erasure keeps.
+func keptLibraryItems(review desk.ErasureReview) (kept []KeptItem) {
 	for _, slug := range review.FAQs {
 		kept = append(kept, KeptItem{Text: "Mentions them: FAQ " + slug, Path: "/faqs/" + slug})
+	}
+	for _, name := range review.SharedReplies {
+		kept = append(kept, KeptItem{Text: "Mentions them: saved reply " + name, Path: "/replies"})
+	}
+	for _, account := range review.ReplyOwners {
+		kept = append(kept, KeptItem{Text: "Mentions them: a personal saved reply of " + account, Path: "/people/" + account})
+	}
+	for _, id := range review.Departments {
+		kept = append(kept, KeptItem{Text: "Mentions them: a notice or text of department " + id, Path: "/departments/" + id})
+	}
+	for _, a := range review.Audit {
+		kept = append(kept, KeptItem{Text: fmt.Sprintf("May name them, but can't be changed: audit log entry %d (%s)", a.N, a.Of), Path: "/audit"})
 	}
 	return kept
 }

@@ -53,6 +53,8 @@ type ErasePreview struct {
 	InLog bool `json:"in_log"`
 	// Uploads describes the uploaded import files that would be discarded, if there are any.
 	Uploads string `json:"uploads,omitempty"`
+	// InAuditLog is set if an entry of the audit log may name the person.
+	InAuditLog bool `json:"in_audit_log,omitempty"`
 	// Kept describes what would stay although it may concern the person.
 	Kept []string `json:"kept,omitempty"`
 	// Warning names what would be erased although it may be another patron's.
@@ -98,6 +100,8 @@ type ErasureReview struct {
 	Chats   []uint64 `json:"chats,omitempty"`
 	Tickets []uint64 `json:"tickets,omitempty"`
 	More    bool     `json:"more,omitempty"` // the lists are incomplete
+
+	AuditLog bool `json:"audit_log,omitempty"` // an entry there may name the person
 }
 
 // Waiting lists the nodes that have not confirmed.
@@ -121,6 +125,7 @@ func (s *Server) countErasure(ctx context.Context, a EraseArgs, report jobs.Repo
 
 	preview := ErasePreview{EraseTally: EraseTally(p.Tally), InLog: p.InLog, Uploads: manage.DescribeErasedUploads(p.Uploads)}
 	preview.Warning = p.Warning
+	preview.InAuditLog = p.InAuditLog
 	for _, item := range kept {
 		preview.Kept = append(preview.Kept, item.Text)
 	}

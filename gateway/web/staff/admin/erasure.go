@@ -193,7 +193,12 @@ func (p *Pages) Erase(w http.ResponseWriter, r *http.Request, who *session.Ident
 	if err != nil {
 		return p.showErase(w, r, who, e.Form, err)
 	}
-	return p.Done(w, r, fmt.Sprint("/erase/", id), "The erasure has begun.")
+
+	message := "The erasure has begun."
+	if e.InAuditLog && !e.RecordsAuditLog { // its page cannot say so
+		message += " " + wording.AuditLogKept
+	}
+	return p.Done(w, r, fmt.Sprint("/erase/", id), message)
 }
 
 // ErasurePage handles GET /erase/{id}, which shows an erasure's progress and the copies that it
