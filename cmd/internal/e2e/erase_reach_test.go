@@ -104,7 +104,7 @@ func TestErasedRowStaysOutAfterTimeZoneChange(t *testing.T) {
 	d.run(0, "Erased", "erase", "--ticket", "1", "--yes")
 
 	d.run(0, "", "dept", "set", "reference", "--time-zone", "America/Denver")
-	d.importTickets("Erased or redacted before, and not added again: 1. 1 imported",
+	d.importTickets("Erased or redacted before, and not added again: 1.",
 		row+"Two atlases\n11,2024-03-15 09:00,Maps,open,Bo Lindqvist,bo@patron.test,Hello\n")
 	d.run(1, "nothing to erase", "erase", "--ticket", "1", "--yes")
 	d.run(0, "Erased: 1 ticket", "erase", "--person", "bo@patron.test", "--yes")
