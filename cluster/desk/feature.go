@@ -971,4 +971,12 @@ const (
 
 	// featureErasureNamesAudit adds ErasureKept.AuditLog.
 	featureErasureNamesAudit feature = level17
+
+	// featureInheritedOptOut adds Ticket.Origin. It deletes the text of an opted-out chat's ticket even
+	// after a merge, and that of the tickets that originate in either.
+	featureInheritedOptOut feature = level17
+
+	// featureRevisedMail composes a ticket's unsent email again after a redaction or erasure, even if some
+	// of its recipients have it already.
+	featureRevisedMail feature = level17
 )
