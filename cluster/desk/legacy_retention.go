@@ -2,6 +2,8 @@
 
 package desk
 
+import "slices"
+
 // Sweeps that apply today's retention rules to records from earlier feature levels, in batches.
 
 // sweepOld removes the idempotency keys and email threading records of chats and tickets that were
@@ -97,4 +99,95 @@ func (s *state) sweepOldTicketText() int {
 		}
 		return false
 	})
+}
+
+// legacyDeleteOptedOutText is deleteOptedOutText before featureInheritedOptOut. It covers only the chat's
+// own ticket and its forwards, and not while that ticket is merged.
+func (s *state) legacyDeleteOptedOutText(t *Ticket) {
+	if !s.has(featureUnkeptChatTickets) || t.Entries == 0 {
+		return
+	}
+
+	own := t
+	if t.Parent != 0 {
+		own = loadOr(s.tx, &Ticket{Number: t.Parent})
+	}
+
+	merged := own.Merged != 0 || len(own.Parts) > 0
+	if own.Chat != 0 && !merged && loadOr(s.tx, &Chat{Number: own.Chat}).OptedOut {
+		removeText(s, t, entrySeq, clearTicketText)
+	}
+}
+
+// sweepOldOptOuts gives the tickets from before featureInheritedOptOut their Origin, where a record proves
+// it, and deletes the text that masked ones have kept despite an opt-out. It returns the number of records read.
+func (s *state) sweepOldOptOuts() int {
+	if !s.has(featureInheritedOptOut) {
+		return 0
+	}
+
+	// In ascending order, so a ticket's origin has been dealt with before it.
+	return sweepRecords(s, "opted-out-text", func(t *Ticket) (expired bool) {
+		if t.Origin == 0 {
+			t.Origin = recordedOrigin(s.tx, t)
+			put(s, t)
+		}
+
+		maskedAgain := get[lateAddition](s, key("").num(t.Number)) != nil
+		if t.Masked() && !maskedAgain {
+			s.deleteOptedOutText(t)
+		}
+		return false
+	})
+}
+
+// recordedOrigin returns the Origin of an older ticket, or 0 if there is no proof. There is none for a
+// late reply, because staff and subject lines make links too.
+func recordedOrigin(src Source, t *Ticket) uint64 {
+	if t.SplitFrom != 0 {
+		return splitOrigin(src, t)
+	}
+	if first := loadOr(src, &TicketEntry{Ticket: t.Number, N: 1}); first.What == "reached" {
+		return first.Ref
+	}
+	return 0
+}
+
+// splitOrigin finds the ticket whose message t began with. SplitFrom names only the root of that thread,
+// and the entry that replaced the message may have been deleted with its ticket's text. In that case t
+// inherits only if every ticket that can have lost the entry is opted out.
+func splitOrigin(src Source, t *Ticket) uint64 {
+	var emptied []*Ticket
+	numbers := []uint64{t.SplitFrom}
+
+	for i := 0; i < len(numbers); i++ {
+		candidate := loadOr(src, &Ticket{Number: numbers[i]})
+		entries := scan[TicketEntry](src, Range{Prefix: string(candidate.key())})
+
+		var parts []uint64
+		for _, e := range entries {
+			if e.What == split && e.Ref == t.Number {
+				return candidate.Number
+			}
+			if e.What == mergedFrom {
+				parts = append(parts, e.Ref)
+			}
+		}
+
+		if len(entries) == 0 || entries[0].At > t.Opened {
+			emptied = append(emptied, candidate)
+			parts = append(parts, candidate.Links...) // any of them may have been merged into it
+		}
+		for _, n := range parts {
+			if n < t.Number && !slices.Contains(numbers, n) {
+				numbers = append(numbers, n)
+			}
+		}
+	}
+
+	doubtful := func(c *Ticket) bool { return !optedOut(src, c) || len(c.Links) == maxLinks }
+	if len(emptied) == 0 || slices.ContainsFunc(emptied, doubtful) {
+		return 0
+	}
+	return emptied[0].Number
 }

@@ -51,7 +51,7 @@ func (s *state) receiveMail(x *IngestMail) Reply {
 		return s.addCopy(x, first)
 	}
 
-	return s.openFromMail(x, m.links, flood, noLoop)
+	return s.openFromMail(x, m, flood, noLoop)
 }
 
 // mayCollect reports whether an email to a department may be filed in an existing ticket, as a copy, as
@@ -197,7 +197,7 @@ func (s *state) addParticipantsMail(x *IngestMail, m ticketMatch, e TicketEntry,
 
 // openFromMail opens a ticket for an email, and acknowledges it. Spam, and a sender's flood, are
 // collected in one ticket instead.
-func (s *state) openFromMail(x *IngestMail, links []uint64, flood, noLoop bool) Reply {
+func (s *state) openFromMail(x *IngestMail, m ticketMatch, flood, noLoop bool) Reply {
 	e := x.entry()
 	if x.Auth.suspect() {
 		e.Held = HeldUnverified
@@ -216,6 +216,7 @@ func (s *state) openFromMail(x *IngestMail, links []uint64, flood, noLoop bool) 
 		Department: intakeDepartment(s.tx, x.Department),
 		Subject:    x.subject(), Name: x.FromName, Email: x.From, Locale: x.Locale,
 		Verified: x.Auth == AuthPass && x.From != "", Others: x.Others,
+		Origin: s.repliedTicket(x, m),
 	})
 
 	if flood {
@@ -225,7 +226,7 @@ func (s *state) openFromMail(x *IngestMail, links []uint64, flood, noLoop bool) 
 		s.addMailParticipants(t, x, &e)
 	}
 
-	s.linkAll(t, append(links, s.ticketsOfSameMail(x)...))
+	s.linkAll(t, append(m.links, s.ticketsOfSameMail(x)...))
 	reply := s.addMailEntry(x, t, e, ResultNew)
 	s.recordSenderTicket(x, t)
 	if len(t.Links) > 0 {

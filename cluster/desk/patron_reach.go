@@ -99,6 +99,7 @@ func (x *ReachPatron) createTicket(s *state, chat *Chat) (Reply, error) {
 		By:         me,
 		Assignee:   me,
 		Acked:      true,
+		Origin:     chat.Number,
 	})
 
 	s.addSystemEntry(t, "reached", "", chat.Number)

@@ -47,6 +47,11 @@ func (x *MarkWrongPerson) apply(s *state) (Reply, error) {
 	link.Reach = settledWait{}
 	put(s, link)
 
+	if own := s.loadTicket(link.Ticket); own.Origin != 0 { // the namesake has not opted out
+		own.Origin = 0
+		put(s, own)
+	}
+
 	reply := s.addSystemEntry(t, WrongPerson, "", 0)
 	reply.Chat = returned
 	return reply, nil

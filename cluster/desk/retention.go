@@ -119,7 +119,7 @@ func (s *state) expireConversations() int {
 	if s.closeAnswered() {
 		return s.expireBatchSize()
 	}
-	return s.maskExpired() + s.expireTexts() + s.sweepOld() + s.sweepOldTicketText()
+	return s.maskExpired() + s.expireTexts() + s.sweepOld() + s.sweepOldTicketText() + s.sweepOldOptOuts()
 }
 
 // maskExpired masks a limited number of chats and tickets. It returns how many records it changed.

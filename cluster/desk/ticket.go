@@ -115,6 +115,10 @@ type Ticket struct {
 	Erasure ErasureState `since:"9"` // see Erased
 
 	Quiet bool `since:"17"` // it only carries its chat's unread lines; see ticket_quiet.go
+
+	// Origin is the ticket whose message it was split from or replies to, or the chat of ReachPatron. It
+	// passes on a patron's request not to keep their chat; see optedOut.
+	Origin uint64 `since:"17"`
 }
 
 // Limits of a ticket.
@@ -483,6 +487,9 @@ func (s *state) newTicket(t Ticket) *Ticket {
 	t.Subject, _ = s.maskLiveCards(t.Subject)
 	if t.Subject == "" {
 		t.Subject = "?"
+	}
+	if !s.has(featureInheritedOptOut) {
+		t.Origin = 0
 	}
 
 	t.LeftAs = TicketOpen

@@ -95,6 +95,7 @@ func (s *state) newSplitTicket(e *TicketEntry, own, root *Ticket) *Ticket {
 		Verified:   e.Auth == AuthPass,
 		Acked:      true,
 		SplitFrom:  root.Number,
+		Origin:     own.Number,
 	}
 	if e.NewSubject || t.Subject == "" {
 		t.Subject = cmp.Or(e.Subject, own.Subject)
