@@ -37,6 +37,7 @@ type thread struct {
 	seq     uint64 // the cursor at which it was read
 	ticket  *desk.Ticket
 	entry   *desk.TicketEntry
+	wanted  bool                // the entry is waiting for its message
 	before  []*desk.TicketEntry // earlier entries of the ticket
 	subject subject
 	locale  string // tag of the patron's language
@@ -62,7 +63,7 @@ type thread struct {
 func (b *Bridge) compose(ctx context.Context, e *desk.TicketEntry) error {
 	for {
 		t, err := read(ctx, b, func(r desk.Reader) (*thread, error) { return b.readThread(r, e.Ticket, e.N) })
-		if err != nil || t.entry.Mail != desk.OutWanted {
+		if err != nil || !t.wanted {
 			return err
 		}
 
@@ -150,7 +151,7 @@ func (b *Bridge) readThread(r desk.Reader, ticket, n uint64) (*thread, error) {
 		return nil, err
 	}
 
-	t := &thread{seq: r.Cursor().Seq, entry: e}
+	t := &thread{seq: r.Cursor().Seq, entry: e, wanted: r.WantsMail(e)}
 	// Do not follow merges: the target may be another patron's ticket.
 	t.ticket, err = r.TicketItself(e.Ticket)
 	if err != nil {

@@ -2,7 +2,7 @@
 
 package desk
 
-// FailComposition records that the email for an entry in state OutWanted can never be composed, for
+// FailComposition records that the email for an entry of Reader.MailsWanted can never be composed, for
 // example because its attachment is lost. The outcome is that of a refused email, so the patron is
 // waiting again and staff can resend it.
 type FailComposition struct {
@@ -18,10 +18,13 @@ func (x *FailComposition) apply(s *state) (Reply, error) {
 	}
 
 	e := get[TicketEntry](s, entryKey(x.Ticket, x.Entry))
-	switch {
-	case e == nil:
+	if e == nil {
 		return Reply{}, refuseField(NotFound, FieldEntry)
-	case e.Mail != OutWanted:
+	}
+	if m := mailToRevise(s.tx, e); m != nil {
+		return s.failMail(m, x.Why, false), nil
+	}
+	if e.Mail != OutWanted {
 		return Reply{}, refuseField(Over, FieldEntry)
 	}
 

@@ -2,8 +2,8 @@
 
 package desk
 
-// MailOut is an outgoing email. Its bytes and Message-ID never change, so that a resend is
-// identical.
+// MailOut is an outgoing email. Its bytes change only after a redaction or erasure (see redactMail), so
+// that a resend is identical.
 type MailOut struct {
 	ID        uint64
 	Ticket    uint64
@@ -31,6 +31,7 @@ type MailOut struct {
 	Deadline  Time     `since:"6"`             // see Letter.Deadline and quietDeadline
 	Tickets   []uint64 `since:"7"`             // queue notification: the tickets that it names, and is deleted with
 	Redacted  bool     `since:"7"`             // see redactMail
+	Revised   bool     `since:"17"`            // its content was composed after the last redaction
 }
 
 // MaxMail is the largest email stored inline, in bytes. Larger ones are stored as blobs.
@@ -50,11 +51,11 @@ func (m *MailOut) entries() []Entry {
 		out = append(out, Entry{byChat, string(ticketKey(n).num(m.ID))})
 	}
 
-	switch m.State {
-	case OutQueued, OutDeferred:
-		out = append(out, Entry{byTime, string(key("").num(uint64(max(m.HoldUntil, m.NotBefore))).num(m.ID))})
-	case OutClaimed, OutDot, OutUnsure:
+	switch {
+	case m.State == OutClaimed, m.State == OutDot, m.State == OutUnsure, m.awaitsRevision():
 		out = append(out, Entry{byState, string(key("").num(m.ID))})
+	case m.State == OutQueued, m.State == OutDeferred:
+		out = append(out, Entry{byTime, string(key("").num(uint64(max(m.HoldUntil, m.NotBefore))).num(m.ID))})
 	}
 
 	out = append(out, expiry(m.expires())...)
@@ -99,7 +100,8 @@ func (s *state) removeMail(m *MailOut) {
 
 // ComposeMail queues the rendered email for an entry in state OutWanted. The leader's bridge
 // proposes it separately, because the email contains the entry's number, which is known only after
-// commit. It is idempotent: a repeat returns the same Reply.Mail.
+// commit. It is idempotent: a repeat returns the same Reply.Mail. It also supplies the new content of an
+// email that was redacted before it had reached all its recipients.
 type ComposeMail struct {
 	Ticket    uint64
 	Entry     uint64
@@ -132,7 +134,8 @@ func (x *ComposeMail) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(NotFound, FieldEntry)
 	}
 
-	if e.Mail != OutWanted {
+	m := mailToRevise(s.tx, e)
+	if e.Mail != OutWanted && m == nil {
 		if e.MailID == 0 {
 			return Reply{}, refuseField(Over, FieldEntry)
 		}
@@ -147,13 +150,17 @@ func (x *ComposeMail) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Conflict, FieldEntry)
 	}
 
-	m := s.queueMail(MailOut{
-		Ticket: x.Ticket, Entry: x.Entry, Purpose: e.Purpose, From: x.From, To: e.Recipients,
-		MessageID: x.MessageID, Date: x.Date, Body: x.Body, Blob: x.Blob, HoldUntil: e.HoldUntil,
-		Deadline: s.quietDeadline(t, e),
-	})
+	if m != nil {
+		s.reviseMail(m, x)
+	} else {
+		m = s.queueMail(MailOut{
+			Ticket: x.Ticket, Entry: x.Entry, Purpose: e.Purpose, From: x.From, To: e.Recipients,
+			MessageID: x.MessageID, Date: x.Date, Body: x.Body, Blob: x.Blob, HoldUntil: e.HoldUntil,
+			Deadline: s.quietDeadline(t, e),
+		})
+	}
 
-	e.Mail = OutQueued
+	e.Mail = m.State
 	e.MailID = m.ID
 	e.MessageID = x.MessageID
 	put(s, e)

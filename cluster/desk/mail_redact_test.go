@@ -50,6 +50,9 @@ func TestRedactionCoversStoredMail(t *testing.T) {
 					s.do(node, &desk.MailSent{ID: id, Term: s.Term})
 					s.do(byBen, &desk.RedactLine{Chat: chat, Word: "zanzibar"})
 				} else {
+					if kind == "reply" {
+						s.do(node, &desk.MailDot{ID: id, Term: s.Term}) // until then, it would be stopped
+					}
 					s.do(byBen, &desk.RedactLine{Chat: chat, Line: 1})
 					s.assertWordsStored(true, "Zanzibar") // a retry must not send an empty email
 					s.do(node, &desk.MailSent{ID: id, Term: s.Term})
@@ -79,4 +82,27 @@ func TestRedactionCoversPendingTicket(t *testing.T) {
 
 	s.do(byBen, &desk.RedactLine{Chat: chat, Word: "Zanzibar"})
 	s.assertWordsStored(false, "Zanzibar")
+}
+
+func TestMailRedactedBeforeTheUpgradeIsRevised(t *testing.T) {
+	s := newStoreAtLevel(t, 16)
+	ticket := s.receiveMail(miaAddress, desk.AuthPass, []string{"cy@patron.test"}).Ticket
+	entry := s.do(ana, &desk.ReplyTicket{Ticket: ticket, Text: "The secret.", State: desk.TicketPending}).Entry
+	id := s.do(node, &desk.ComposeMail{Ticket: ticket, Entry: entry, MessageID: "<1@desk.test>", Body: []byte("The secret.")}).Mail
+	s.expireAfterDays(1)
+
+	claim := &desk.ClaimMail{ID: id, Term: s.Term}
+	deferral := &desk.MailDeferred{ID: id, Term: s.Term, To: []string{"cy@patron.test"}}
+	s.do(node, claim)
+	s.do(node, deferral)
+	s.do(ana, &desk.RedactTicket{Ticket: ticket, Word: "secret"})
+	s.do(node, claim)
+	s.do(node, deferral)
+	s.assertWordsStored(true, "secret")
+
+	must(t, s.Admin(&desk.RaiseLevel{Level: 17}))
+	if got := s.do(node, claim).Value; got != string(desk.OutDeferred) {
+		t.Errorf("got claim result %q, want deferred", got)
+	}
+	s.assertWordsStored(false, "secret")
 }

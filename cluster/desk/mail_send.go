@@ -24,8 +24,13 @@ func (s *state) claimedMail(id, term uint64, states ...MailState) (*MailOut, err
 	return m, nil
 }
 
-// setMailState changes the state of an email, also in its ticket entry.
+// setMailState changes the state of an email, also in its ticket entry. An outdated email is deferred
+// instead of claimed.
 func (s *state) setMailState(m *MailOut, state MailState) Reply {
+	if state == OutClaimed && s.isOutdated(m) {
+		state = OutDeferred
+	}
+
 	m.State = state
 	s.putMail(m)
 	if state == OutSent || state == OutFailed || state == OutDoubtful {
@@ -200,7 +205,12 @@ func (x *MailFailed) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
-	m.LastError = x.Why
+	return s.failMail(m, x.Why, x.Hard), nil
+}
+
+// failMail gives up on an email's remaining recipients, and reports that in its ticket.
+func (s *state) failMail(m *MailOut, why string, badAddress bool) Reply {
+	m.LastError = why
 	m.Tries++
 	outcome := OutFailed
 	if s.missedOnlyCc(m, m.To) { // an earlier attempt reached the others
@@ -210,16 +220,16 @@ func (x *MailFailed) apply(s *state) (Reply, error) {
 
 	reply := s.setMailState(m, outcome)
 	if s.has(featureDeliveryStates) && m.Delivery() == OutExpired {
-		return reply, nil // the entry shows it, and staff have nothing to do
+		return reply // the entry shows it, and staff have nothing to do
 	}
 
 	var hard []string
-	if x.Hard {
+	if badAddress {
 		hard = append([]string{}, m.To...) // not nil, even if an erasure has removed every recipient
 	}
-	s.mailUndelivered(m, mailFailed, x.Why, m.To, hard)
+	s.mailUndelivered(m, mailFailed, why, m.To, hard)
 	s.notifyOfBounce(m)
-	return reply, nil
+	return reply
 }
 
 // MailUnsure records that the connection broke at the end of SMTP DATA, so it is unknown whether

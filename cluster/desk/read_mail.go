@@ -6,7 +6,21 @@ import "slices"
 
 // MailsWanted lists the entries whose email has yet to be composed, oldest first. Nodes only.
 func (r Reader) MailsWanted(limit int) []*TicketEntry {
-	return withText(r.src, scanAuthorized[TicketEntry](r, RunNode, Range{Index: byTime, Limit: limit}))
+	entries := scanAuthorized[TicketEntry](r, RunNode, Range{Index: byTime, Limit: limit})
+	for _, m := range scanAuthorized[MailOut](r, RunNode, Range{Index: byState}) {
+		if !m.awaitsRevision() || (limit > 0 && len(entries) == limit) {
+			continue
+		}
+		if e := load[TicketEntry](r.src, entryKey(m.Ticket, m.Entry)); e != nil && e.MailID == m.ID {
+			entries = append(entries, e)
+		}
+	}
+	return withText(r.src, entries)
+}
+
+// WantsMail reports whether an entry is one of MailsWanted.
+func (r Reader) WantsMail(e *TicketEntry) bool {
+	return e.Mail == OutWanted || mailToRevise(r.src, e) != nil
 }
 
 // MailsDue lists the emails that can be claimed for sending at now, most overdue first. Nodes only.
@@ -22,7 +36,7 @@ func (r Reader) MailsDue(now Time, limit int) []*MailOut {
 // MailsClaimed lists the emails that a leader claimed without reporting a result, so that a new
 // leader can take them over. Nodes only.
 func (r Reader) MailsClaimed() []*MailOut {
-	return scanAuthorized[MailOut](r, RunNode, Range{Index: byState})
+	return slices.DeleteFunc(scanAuthorized[MailOut](r, RunNode, Range{Index: byState}), (*MailOut).awaitsRevision)
 }
 
 // MailOut returns an outgoing email, including its content.

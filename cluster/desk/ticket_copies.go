@@ -79,7 +79,7 @@ func (s *state) removeFromThread(t *Ticket, change func(*TicketEntry) bool) (fou
 }
 
 // contentChanged updates the outgoing emails and the search index of a ticket that has lost content.
-// An email that no recipient can have received yet is composed again.
+// An email that no recipient can have received yet is replaced, and redactMail deals with the others.
 func (s *state) contentChanged(t *Ticket) {
 	for _, m := range find[MailOut](s, Range{Index: byChat, Prefix: string(t.key())}) {
 		e := get[TicketEntry](s, entryKey(m.Ticket, m.Entry))
