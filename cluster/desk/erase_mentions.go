@@ -291,8 +291,8 @@ func (r *eraser) cancelMail(m *MailOut) {
 }
 
 // scrubUnsentMail handles an unsent email to other recipients that mentions the person, by
-// recomposing it from its redacted entry. Notices and emails that may already have arrived are
-// kept, because they may have to be resent.
+// recomposing it from its redacted entry. Notices and emails that may already have arrived keep
+// their records, and are treated as in redactMail.
 func (r *eraser) scrubUnsentMail(m *MailOut, found bool) {
 	t := get[Ticket](r.state, ticketKey(m.Ticket))
 	e := get[TicketEntry](r.state, entryKey(m.Ticket, m.Entry))
@@ -315,6 +315,9 @@ func (r *eraser) scrubUnsentMail(m *MailOut, found bool) {
 		m.Named = slices.DeleteFunc(m.Named, r.work.Person.hasAddress)
 		m.Redacted = true // its content goes once delivery has ended
 		put(r.state, m)
+	}
+	if r.has(featureRevisedMail) {
+		r.markMailRedacted(m)
 	}
 
 	found = r.work.Person.redactFrom(&m.LastError, r.meta.Level) || found

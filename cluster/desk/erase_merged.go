@@ -105,6 +105,12 @@ func (r *eraser) copyEntry(e TicketEntry, to *Ticket) uint64 {
 	undelivered := func(o OpenReason) bool { return o.Kind == ReasonUndelivered && o.causedBy(&e) }
 	needsStaff := e.Mail == OutUnsure || slices.ContainsFunc(r.loadTicket(e.Ticket).OpenFor, undelivered)
 
+	if m := r.mailOut(e.MailID); m != nil && m.isUnsent() && r.has(featureRevisedMail) {
+		if containsAddress(e.Recipients, to.Email) && !containsAddress(m.To, to.Email) { // an earlier attempt reached them
+			e.Mail = OutSent
+		}
+	}
+
 	to.Entries++
 	e.Ticket = to.Number
 	e.N = to.Entries
