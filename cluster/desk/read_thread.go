@@ -28,7 +28,7 @@ func (r Reader) ThreadTickets(t *Ticket) (parts []*Ticket) {
 	return parts
 }
 
-// Withdrawn reports whether e is a reply that staff unsent. The page and search leave out its text.
+// Withdrawn reports whether e is a reply that staff unsent. Its text is never shown or indexed.
 func (e *TicketEntry) Withdrawn() bool {
 	return e.Mail == OutUndone && e.Purpose == MailAnswer && e.Ref == 0
 }

@@ -59,7 +59,7 @@ type Message struct {
 	Cut   bool      `json:"truncated,omitempty"` // the full text is only in the original email
 	Files []string  `json:"files,omitempty"`
 
-	Unsent  bool   `json:"unsent,omitempty"`  // staff unsent this reply
+	Unsent  bool   `json:"unsent,omitempty"`  // staff unsent this reply, so it has no text or files
 	Trimmed string `json:"trimmed,omitempty"` // what Text omits of an email, except quotes of the thread
 	Subject string `json:"subject,omitempty"` // of a patron's email, if it is new to the ticket
 }
@@ -240,6 +240,11 @@ func TicketHeader(rd desk.Reader, t *desk.Ticket) *Conversation {
 func ticketConversation(rd desk.Reader, t *desk.Ticket, entries []*desk.TicketEntry) (*Conversation, error) {
 	c := TicketHeader(rd, t)
 	for _, e := range entries {
+		if e.Mail == desk.OutUndone {
+			c.Messages = append(c.Messages, unsentMessage(e))
+			continue
+		}
+
 		name := fmt.Sprintf("ticket-%d-%d", e.Ticket, e.N)
 		if e.Blob != "" {
 			c.attached = append(c.attached, archiveFile{e.Blob, "mails/" + name + ".eml"})
@@ -267,6 +272,12 @@ func ticketConversation(rd desk.Reader, t *desk.Ticket, entries []*desk.TicketEn
 	return c, nil
 }
 
+// unsentMessage converts a reply that never left. It has no content, because that may have been meant
+// for another patron.
+func unsentMessage(e *desk.TicketEntry) Message {
+	return Message{At: e.WrittenAt().Std().UTC(), From: e.From, By: e.By, Kind: string(e.Kind), Unsent: true}
+}
+
 func entryMessage(e *desk.TicketEntry) Message {
 	m := Message{
 		At:   e.WrittenAt().Std().UTC(),
@@ -277,7 +288,6 @@ func entryMessage(e *desk.TicketEntry) Message {
 		Held: string(e.Held),
 		Cut:  e.Truncated,
 
-		Unsent:  e.Mail == desk.OutUndone,
 		Trimmed: e.Trimmed,
 	}
 	if e.NewSubject && e.N > 1 && e.From == desk.FromPatron {
@@ -304,12 +314,12 @@ func (m *Message) text(c *Conversation, zone *time.Location) string {
 	}
 
 	switch {
+	case m.Unsent: // a forward's messages are notes too
+		by += " (unsent)"
 	case m.Kind == string(desk.NoteLine):
 		by += " (note)"
 	case m.Held != "":
 		by += " (on hold)"
-	case m.Unsent:
-		by += " (unsent)"
 	}
 
 	text := m.Text
