@@ -313,7 +313,7 @@ func entryText(e *desk.TicketEntry, me string, name func(account string) string)
 	case e.Held != desk.NotHeld:
 		return heldMailText(e)
 	case e.From == desk.FromStaff && e.Mail == desk.OutUndone:
-		return fmt.Sprintf("%s (cancelled, not sent): %s", inline(name(e.By), 40), text)
+		return inline(name(e.By), 40) + ": (a reply was cancelled before sending)"
 	case e.From == desk.FromStaff && e.Aside:
 		return fmt.Sprintf("%s (by email, not to the patron): %s", inline(name(e.By), 40), text)
 	case e.From == desk.FromStaff && e.By == "" && e.Email == "": // imported without an author

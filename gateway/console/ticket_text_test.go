@@ -34,7 +34,7 @@ func TestEntryText(t *testing.T) {
 			By:   "ben",
 			Text: "Here.",
 			Mail: desk.OutUndone,
-		}, "Ben (cancelled, not sent): Here."},
+		}, "Ben: (a reply was cancelled before sending)"},
 		{"a note", desk.TicketEntry{
 			Kind: desk.EntryNote,
 			From: desk.FromStaff,

@@ -176,7 +176,7 @@ func (data *proposalData) readTicket(rd desk.Reader) (question string, replies [
 
 	entries, err := rd.Entries(t.Number, 0, maxProposalMessages)
 	for _, e := range entries {
-		if e.Kind == desk.EntryPublic && e.From == desk.FromStaff {
+		if e.Kind == desk.EntryPublic && e.From == desk.FromStaff && !e.Withdrawn() {
 			replies = append(replies, data.replyMarkdown(rd, e.Body(), e.Formatted))
 		}
 	}

@@ -113,7 +113,7 @@ func (v *suggestionView) readTicket(rd desk.Reader) {
 	for _, e := range entries {
 		if e.N == v.Entry {
 			v.addAsked(e.Body(), e.At)
-		} else if e.From == desk.FromStaff && e.Kind == desk.EntryPublic {
+		} else if e.From == desk.FromStaff && e.Kind == desk.EntryPublic && !e.Withdrawn() {
 			v.addReply(rd, e.By, e.Body())
 			return
 		}
