@@ -26,6 +26,7 @@ var promiseChecks = map[string][]func(*promise){
 	"kept.longer":        {checkChatsKeptLonger},
 	"kept.optout":        {checkOptOut},
 	"kept.optout.mail":   {checkOptOutTicket},
+	"kept.optout.later":  {checkOptOutAfterMerge},
 	"kept.optout.merged": {checkMergedOptOutTicket, checkOptOutFollowUps},
 	"kept.unanswered":    {checkUnansweredChat},
 	"kept.mail.only":     {checkMail, checkFiles},
@@ -95,6 +96,7 @@ var promiseSettings = []struct {
 			ID: "north", Name: "North desk", Default: true, AnsweredBy: []string{"digital"},
 		}}))
 	}},
+	{name: "level 16", level: 16, only: "kept.optout", setUp: func(*promise) {}},
 	{name: "level 11", level: 11, only: "kept.optout", setUp: func(*promise) {}},
 	{name: "level 6", level: 6, only: "kept.name", setUp: func(*promise) {}},
 	{name: "upgraded from level 6", level: 6, only: "kept.name.older", setUp: func(p *promise) {
@@ -345,6 +347,16 @@ func checkMergedOptOutTicket(p *promise) {
 	p.as("ana", &desk.MergeTickets{Ticket: own, Into: other})
 	p.closeTicket(other)
 	p.assertKeptFor(p.period("period"), patronTopic)
+}
+
+func checkOptOutAfterMerge(p *promise) {
+	own := p.as("ana", &desk.OpenTicket{Chat: p.endedChat(true)}).Ticket
+	other := p.as("ana", &desk.OpenTicket{Department: "reference", Text: "Maps?", Email: patronEmail}).Ticket
+	p.as("ana", &desk.MergeTickets{Ticket: own, Into: other})
+	p.as("ana", &desk.NoteTicket{Ticket: own, Text: "Globes?"})
+	p.closeTicket(other)
+	p.assertKeptFor(p.period("period"), "Globes?")
+	p.assertStored(false, patronTopic)
 }
 
 // checkOptOutFollowUps covers a split message, a look-up ticket and a late reply.
