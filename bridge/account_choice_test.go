@@ -134,3 +134,40 @@ func TestLibraryRepliesWaitForItsDisabledAccount(t *testing.T) {
 		t.Errorf("once it is enabled: got senders %v, want the library's own account", got)
 	}
 }
+
+func TestChatLetterLeavesFromItsLibrary(t *testing.T) {
+	const patron = "alice@patron.test"
+	r := newRig(t)
+	pass := r.manualSender(false)
+	server := r.script()
+	r.addLibraries()
+	r.setAccount("north", false, "reference")
+	r.setAccount("south", true, "digital")
+
+	now := desk.At(r.desk.Now())
+	open := []desk.Interval{{From: now.Add(-time.Hour), To: now.Add(time.Hour)}}
+	r.desk.Admin(&desk.SetCalendar{Calendar: desk.Calendar{Department: "digital", Open: open}})
+	r.desk.Admin(&desk.SetStaff{Staff: desk.Staff{Account: "sol", Name: "Sol", PublicName: "Sol", Role: desk.RoleOperator, Departments: []string{"digital"}}})
+	if err := r.desk.Connect("sol"); err != nil {
+		t.Fatal(err)
+	}
+	question := &desk.OpenChat{ID: "q", Department: "digital", Question: "E-books?", Node: "n0"}
+	chat, err := r.desk.Do(t.Context(), desk.Request{Actor: desk.PatronActor("p1"), Command: question})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	if err := r.b.Queue(t.Context(), desk.Letter{To: patron, Chat: chat.Chat, Subject: "Your chat", Text: "A link"}); err != nil {
+		t.Fatal(err)
+	}
+	pass(time.Second)
+	if got := server.senders(patron); len(got) > 0 {
+		t.Fatalf("got senders %v while the library's account is disabled, want none", got)
+	}
+
+	r.setAccount("south", false, "digital")
+	pass(time.Second)
+	if got := server.senders(patron); !slices.Equal(got, []string{"south@library.test"}) {
+		t.Errorf("got senders %v, want the library's own account", got)
+	}
+}

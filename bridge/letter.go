@@ -69,7 +69,17 @@ func (b *Bridge) Queue(ctx context.Context, l desk.Letter) error {
 	return err
 }
 
-// composeLetter composes a letter from the default department.
+// chatDepartment returns the department that sends the letters about a chat, or "" for the default one.
+// In a consortium, patrons must hear from their own library.
+func chatDepartment(r desk.Reader, number uint64) string {
+	chat, err := r.Chat(number)
+	if err != nil || r.MailScope(chat.Department) == nil {
+		return ""
+	}
+	return chat.Department
+}
+
+// composeLetter composes a letter from its chatDepartment.
 func (b *Bridge) composeLetter(ctx context.Context, l desk.Letter) (*desk.QueueNotice, error) {
 	return b.composeLetterFrom(ctx, "", l)
 }
@@ -78,8 +88,13 @@ func (b *Bridge) composeLetterFrom(ctx context.Context, from string, l desk.Lett
 	var library string
 	var suppressReports bool
 	err := b.view(ctx, func(r desk.Reader) error {
-		from = cmp.Or(from, b.fromAddress(r, b.defaultDepartment(r)))
 		library = cmp.Or(b.local.Load().FromName, r.Setting(desk.NameSetting))
+		if department := chatDepartment(r, l.Chat); department != "" {
+			from = b.fromAddressIn(r, r.MailScope(department), department)
+			library = b.libraryName(r, department)
+		}
+
+		from = cmp.Or(from, b.fromAddress(r, b.defaultDepartment(r)))
 		suppressReports = !r.HandlesReturnedNotices()
 		return nil
 	})

@@ -104,7 +104,7 @@ func (b *Bridge) senderOf(m routedMail) *mailAccount {
 	return b.accounts.within(m.scope).forAddress(m.From)
 }
 
-// rerouted gives a ticket's emails the scope of its library. It sets From to the department's current
+// rerouted gives emails to patrons the scope of their library. It sets From to the department's current
 // address in those messages whose From no account uses: they were composed without an account, or for
 // one that is gone. Servers would reject the old address, and replies to it would be lost. The stored
 // records do not change.
@@ -117,8 +117,14 @@ func (b *Bridge) rerouted(r desk.Reader, mails []*desk.MailOut) []routedMail {
 			department = t.Department
 		}
 
+		toPatron := m.Purpose == desk.MailAnswer || m.Purpose == desk.MailAck
+		if m.Purpose == desk.MailNotice && m.Chat != 0 {
+			department = chatDepartment(r, m.Chat)
+			toPatron = true
+		}
+
 		routed[i].MailOut = m
-		if department != "" && (m.Purpose == desk.MailAnswer || m.Purpose == desk.MailAck) {
+		if department != "" && toPatron {
 			if _, known := scopes[department]; !known {
 				scopes[department] = r.MailScope(department)
 			}

@@ -50,7 +50,12 @@ func (s *Service) chatPage(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 
-	unseen, err := desk.Get(r.Context(), s.store, desk.Actor{}, desk.Reader.MailsUnseenLines)
+	var unseen, suspended bool
+	err = s.store.View(r.Context(), desk.Actor{}, func(rd desk.Reader) error {
+		unseen = rd.MailsUnseenLines()
+		suspended = rd.LibraryMailDisabled(v.ID)
+		return nil
+	})
 	if err != nil {
 		return err
 	}
@@ -70,7 +75,7 @@ func (s *Service) chatPage(w http.ResponseWriter, r *http.Request) error {
 		Embedded:    r.URL.Query().Get("embed") != "",
 		Inline:      r.URL.Query().Get("embed") == "inline",
 		ButtonText:  v.widget.Text,
-		Mail:        !s.cfg.Mailer.Stalled() && !v.noTranscripts,
+		Mail:        !s.cfg.Mailer.Stalled() && !suspended && !v.noTranscripts,
 		Unseen:      unseen,
 		Titles:      s.titles.Load(),
 		Parameters:  parameters,

@@ -38,7 +38,15 @@ func (s *Service) mailTranscript(r *http.Request, p patron, body transcriptReque
 	if email == "" || len(email) > 254 {
 		return web.Invalid("email", "An email address is required.")
 	}
-	if s.cfg.Mailer.Stalled() {
+
+	suspended, err := desk.Read(r.Context(), s.store, p.actor(), func(rd desk.Reader) (bool, error) {
+		chat, err := rd.Chat(p.chat)
+		return err == nil && rd.LibraryMailDisabled(chat.Department), err
+	})
+	if err != nil {
+		return err
+	}
+	if suspended || s.cfg.Mailer.Stalled() {
 		return web.NewProblem(http.StatusConflict, web.CodeNoMail, "This desk is not set up to send email.")
 	}
 	if err := s.limitMail(r, "Too many emails have been requested from this network."); err != nil {

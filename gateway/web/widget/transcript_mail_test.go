@@ -273,3 +273,27 @@ func TestUnstoredChatIsNotMailed(t *testing.T) {
 		t.Errorf("transcript request for an unstored chat = %d %s, want 409 conflict", a.status, a.body)
 	}
 }
+
+func TestTranscriptWhileLibraryAccountIsDisabled(t *testing.T) {
+	h := newTestDesk(t, options{})
+	for library, department := range map[string]string{"north": "reference", "south": "digital"} {
+		h.mustAdmin(&desk.SetLibrary{Library: desk.Library{ID: library, Name: library, Departments: []string{department}}})
+		h.mustAdmin(&desk.SetMailAccount{Account: desk.MailAccount{
+			ID: library, Address: library + "@library.test", Departments: []string{department},
+			Server: "127.0.0.1:9", SignIn: desk.MailPassword, Off: library == "north",
+		}})
+	}
+	chat, token, _ := h.open("Hello")
+
+	got := h.call(post, "/api/v1/chats/"+chat+"/transcript", token, obj{"email": "noor@example.org"})
+	if got.status != http.StatusConflict || !strings.Contains(string(got.body), web.CodeNoMail) {
+		t.Errorf("got %d %s, want 409 no-mail", got.status, got.body)
+	}
+
+	for department, want := range map[string]string{"reference": `"mail":false`, "digital": `"mail":true`} {
+		page := h.call(get, "/chat/"+department, "", nil)
+		if !strings.Contains(strings.ReplaceAll(string(page.body), " ", ""), want) {
+			t.Errorf("%s: got a chat page without %s", department, want)
+		}
+	}
+}
