@@ -979,4 +979,7 @@ const (
 	// featureRevisedMail composes a ticket's unsent email again after a redaction or erasure, even if some
 	// of its recipients have it already.
 	featureRevisedMail feature = level17
+
+	// featureMailboxSweep deletes erased and anonymised emails from the mailbox. Apply does not depend on it.
+	featureMailboxSweep feature = level17
 )
