@@ -40,6 +40,9 @@ type Config struct {
 	Now     func() time.Time
 	Log     *slog.Logger
 
+	// IndexDir is where a Mailbox stores its index of filed emails. If empty, it is kept in memory.
+	IndexDir string
+
 	// Redraft returns what the desk's emails for an entry may have said, so that quotes of them are
 	// recognised after a redaction has deleted the stored copies. It may be nil.
 	Redraft func(desk.Reader, *desk.TicketEntry) []mail.Draft

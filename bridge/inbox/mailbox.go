@@ -46,11 +46,15 @@ type Health struct {
 	Failed int
 }
 
-// Mailbox reads an IMAP mailbox, using one goroutine and one connection.
+// Mailbox reads an IMAP mailbox, using one goroutine and one connection. A sweeper runs beside it.
 type Mailbox struct {
 	cfg      IMAPConfig
 	inbox    *Inbox
 	requests chan request // operations to run on the connection
+
+	// filed is held while the reader compares our folders with the records, and while the sweeper
+	// deletes. An email that vanished meanwhile could pass for unreadable, and be reported as missing.
+	filed sync.Mutex
 
 	mu        sync.Mutex
 	health    Health
@@ -105,8 +109,16 @@ func (b *Mailbox) setHealth(f func(*Health)) {
 	f(&b.health)
 }
 
-// Run reads the mailbox until ctx ends, and reconnects after failures.
+// Run reads and sweeps the mailbox until ctx ends.
 func (b *Mailbox) Run(ctx context.Context) {
+	var wg sync.WaitGroup
+	wg.Go(func() { newSweeper(b).run(ctx) })
+	b.read(ctx)
+	wg.Wait()
+}
+
+// read reads the mailbox until ctx ends, and reconnects after failures.
+func (b *Mailbox) read(ctx context.Context) {
 	defer b.setHealth(func(h *Health) { *h = Health{} })
 	refused := false
 	for n := 0; ctx.Err() == nil; {

@@ -20,6 +20,9 @@ func (b *Mailbox) importSkipped(ctx context.Context, c *imapConn, m *cursor) err
 		return err
 	}
 
+	b.filed.Lock()
+	defer b.filed.Unlock()
+
 	// Filed mail is older, and questions must be ingested before their follow-ups.
 	restored, err := b.importRestored(ctx, c, m, state)
 	if err != nil {

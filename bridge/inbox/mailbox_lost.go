@@ -61,6 +61,9 @@ func (b *Mailbox) checkLost(ctx context.Context, c *imapConn, cur *cursor) error
 		return err
 	}
 
+	b.filed.Lock()
+	defer b.filed.Unlock()
+
 	state, err = b.detectMigration(ctx, c)
 	if err == nil {
 		err = b.findLost(ctx, c, state)

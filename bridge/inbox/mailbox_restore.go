@@ -24,6 +24,9 @@ func (b *Mailbox) checkRestored(ctx context.Context, c *imapConn, state desk.Mai
 		return err
 	}
 
+	b.filed.Lock()
+	defer b.filed.Unlock()
+
 	state, err = b.detectMigration(ctx, c)
 	if err != nil {
 		return err
@@ -152,11 +155,16 @@ func (c *imapConn) examine(folder string) (bool, error) {
 }
 
 // selectReadOnly selects a folder read-only. It returns nil if the folder does not exist.
-func (c *imapConn) selectReadOnly(folder string) (box *imap.SelectData, err error) {
+func (c *imapConn) selectReadOnly(folder string) (*imap.SelectData, error) {
+	return c.selectExisting(folder, &imap.SelectOptions{ReadOnly: true})
+}
+
+// selectExisting selects a folder. It returns nil if the folder does not exist.
+func (c *imapConn) selectExisting(folder string, options *imap.SelectOptions) (box *imap.SelectData, err error) {
 	err = c.do("open the folder "+folder, func() error {
 		exists, err := c.folderExists(folder)
 		if err == nil && exists {
-			box, err = c.client.Select(folder, &imap.SelectOptions{ReadOnly: true}).Wait()
+			box, err = c.client.Select(folder, options).Wait()
 		}
 		return err
 	})

@@ -191,8 +191,14 @@ func (b *Mailbox) hasReceived(ctx context.Context, m *mail.Message, s *spool) (k
 	known, err = desk.Get(ctx, b.inbox.store, desk.NodeActor(b.inbox.cfg.Node), func(r desk.Reader) bool {
 		return slices.ContainsFunc(departments, func(group string) bool {
 			record, err := r.MailIn(group, dedupe(group, m, s))
-			return err == nil && (group == current || strings.EqualFold(record.Mailbox, b.cfg.User))
+			return err == nil && b.isOwnCopy(record, current)
 		})
 	})
 	return known, current, err
+}
+
+// isOwnCopy reports whether a record is that of this mailbox's copy of an email. current is the department
+// that would receive the email now.
+func (b *Mailbox) isOwnCopy(record *desk.MailIn, current string) bool {
+	return record.Group == current || strings.EqualFold(record.Mailbox, b.cfg.User)
 }

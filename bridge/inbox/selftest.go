@@ -129,17 +129,8 @@ func (s *TestSession) File(id string) error {
 // Remove deletes messages on a best-effort basis. On Gmail it moves them to Trash.
 func (s *TestSession) Remove(ids []string) error {
 	trash := ""
-	err := s.conn.withTimeout(func() error {
-		list, err := s.conn.client.List("", "*", nil).Collect()
-		// On Gmail, an expunged message only loses its label and stays in All Mail.
-		labels := slices.ContainsFunc(list, func(f *imap.ListData) bool {
-			return slices.Contains(f.Attrs, imap.MailboxAttrAll)
-		})
-		for _, f := range list {
-			if labels && slices.Contains(f.Attrs, imap.MailboxAttrTrash) {
-				trash = f.Mailbox
-			}
-		}
+	err := s.conn.withTimeout(func() (err error) {
+		trash, err = s.conn.gmailTrash()
 		return err
 	})
 	if err == nil {
@@ -148,12 +139,7 @@ func (s *TestSession) Remove(ids []string) error {
 			if _, err := s.conn.client.Select(folder, nil).Wait(); err != nil {
 				return err
 			}
-			if trash != "" && s.conn.hasMove {
-				_, err := s.conn.client.Move(set, trash).Wait()
-				return err
-			}
-
-			return s.conn.remove(set)
+			return s.conn.discard(set, trash)
 		})
 	}
 
