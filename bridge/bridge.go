@@ -87,6 +87,8 @@ type Config struct {
 	MaxSize int64  // maximum incoming message size; 0 = 40 MiB
 	Dir     string // spool directory; "" = os.TempDir
 
+	IndexDir string // see inbox.Config
+
 	// Test overrides: the TLS configuration for mail servers, the IMAP poll interval, and the
 	// maximum reconnect delay.
 	TLS       *tls.Config
@@ -156,6 +158,7 @@ func New(cfg Config, store desk.Store, leader desk.Leader, blobs desk.Blobs) (*B
 		Trust:    cfg.Trust,
 		MaxSize:  cfg.MaxSize,
 		Dir:      cfg.Dir,
+		IndexDir: cfg.IndexDir,
 		Now:      cfg.Now,
 		Log:      cfg.Log,
 		Learnt:   b.accounts.listenerTrust,

@@ -169,6 +169,7 @@ func (n *Node) newMail(socket net.Listener) (*bridge.Bridge, error) {
 		MaxSize:    int64(m.MaxSize) << 20,
 		Log:        n.log,
 		NoAccounts: !m.Accounts,
+		IndexDir:   cfg.Desk.Dir,
 
 		CheckStaffReply: console.CheckEmailedReply,
 		DNS:             net.DefaultResolver,
