@@ -157,6 +157,7 @@ func printErasure(w io.Writer, r adminapi.ErasureResult) {
 	if _, away := r.Waiting(); len(away) > 0 {
 		fmt.Fprintf(w, "Waiting for %s: the data will be erased there before the node serves again.\n", strings.Join(away, ", "))
 	}
+	printErasedMailboxes(w, r.Mailboxes)
 
 	if len(r.Flagged) > 0 {
 		fmt.Fprintf(w, "\nOther people's messages may still quote it, and were kept. Check those marked %q in:\n", wording.MayRepeatRedacted)
@@ -172,7 +173,7 @@ func printErasure(w io.Writer, r adminapi.ErasureResult) {
 		"- backups made before %s\n"+
 		"- the person's entry in the patron directory: use refdesk patrons remove\n"+
 		"- FAQs that mention the person: edit or delete them; if that keeps a copy, use Delete history or Delete for good\n"+
-		"- the mailboxes on your mail server that the desk reads\n"+
+		"- in the mailboxes that the desk reads: other folders, such as Sent, and emails that only mention the person\n"+
 		"- texts in your SMS gateway's logs\n"+
 		"- encrypted messages between staff: the desk can't read them, and removes them after 30 days\n", r.At.Local().Format("2006-01-02 15:04"))
 	if r.Delivered > 0 {
@@ -188,7 +189,7 @@ func printErasure(w io.Writer, r adminapi.ErasureResult) {
 }
 
 func listErasures(ctx context.Context, in *invocation, asJSON bool) error {
-	const heading = "NO\tWHEN\tBY\tWHAT\tERASED\tNODES"
+	const heading = "NO\tWHEN\tBY\tWHAT\tERASED\tNODES\tMAILBOXES"
 	return printList(ctx, in, "erase list", asJSON, heading, func(r adminapi.ErasureResult) string {
 		by := cmp.Or(r.By, "command line")
 		what := r.Kind
@@ -204,10 +205,11 @@ func listErasures(ctx context.Context, in *invocation, asJSON bool) error {
 		case len(up)+len(away) > 0:
 			nodes = "waiting for " + strings.Join(append(up, away...), ", ")
 		}
+		mailboxes := formatErasedMailboxes(r.Mailboxes)
 		if r.More {
-			nodes += "\nOlder erasures are listed in the browser, at /erase."
+			mailboxes += "\nOlder erasures are listed in the browser, at /erase."
 		}
-		return fmt.Sprintf("%d\t%s\t%s\t%s\t%s\t%s",
-			r.ID, r.At.Local().Format("2006-01-02 15:04"), by, what, formatTally(r.EraseTally), nodes)
+		return fmt.Sprintf("%d\t%s\t%s\t%s\t%s\t%s\t%s",
+			r.ID, r.At.Local().Format("2006-01-02 15:04"), by, what, formatTally(r.EraseTally), nodes, mailboxes)
 	})
 }

@@ -82,7 +82,7 @@ func (s *Server) Handlers() map[string]ctl.Handler {
 		"verify":           asJob(s, s.Verifier.Verify),
 		"erase":            handle(s.startErasure),
 		"erase count":      asJob(s, s.countErasure),
-		"erase list":       view(s, listErasures),
+		"erase list":       view(s, s.listErasures),
 		"job":              handle(s.jobs.Poll),
 		"join token":       withoutArgs(s.Peers.NewToken),
 		"share files":      asJob(s, s.Peers.ShareFiles),

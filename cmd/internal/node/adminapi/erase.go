@@ -91,6 +91,8 @@ type ErasureResult struct {
 	Nodes  []ErasedNode `json:"nodes"`
 	More   bool         `json:"more,omitempty"` // set on the last row of a list that omits older erasures
 
+	Mailboxes []ErasedMailbox `json:"mailboxes,omitempty"`
+
 	Flagged []uint64      `json:"flagged,omitempty"` // tickets that kept inexact quotes
 	Review  ErasureReview `json:"review,omitzero"`
 }
@@ -182,6 +184,7 @@ func (s *Server) erasure(ctx context.Context, id uint64) (out ErasureResult, err
 			return err
 		}
 		out = erasureResult(e, r.Nodes())
+		out.Mailboxes = s.erasedMailboxes(r, e)
 		out.Server = s.Config.XMPP.Component.StaffDomain
 		return nil
 	})
@@ -192,7 +195,7 @@ func (s *Server) erasure(ctx context.Context, id uint64) (out ErasureResult, err
 const maxErasures = 200
 
 // listErasures lists the recorded erasures, the newest first.
-func listErasures(r desk.Reader, _ struct{}) ([]ErasureResult, error) {
+func (s *Server) listErasures(r desk.Reader, _ struct{}) ([]ErasureResult, error) {
 	out := []ErasureResult{}
 	nodes := r.Nodes()
 	for _, e := range r.Erasures(maxErasures + 1) {
@@ -201,6 +204,7 @@ func listErasures(r desk.Reader, _ struct{}) ([]ErasureResult, error) {
 			break
 		}
 		out = append(out, erasureResult(e, nodes))
+		out[len(out)-1].Mailboxes = s.erasedMailboxes(r, e)
 	}
 	return out, nil
 }

@@ -64,6 +64,8 @@ type erasureRow struct {
 	Nodes  []nodeProgress
 	Away   bool // a node is down
 	Server string
+
+	Mailboxes []mailboxProgress
 }
 
 // nodeProgress is one node's progress in an erasure.
@@ -215,6 +217,7 @@ func (p *Pages) ErasurePage(w http.ResponseWriter, r *http.Request, who *session
 		e, err := rd.Erasure(id)
 		if err == nil {
 			row = p.erasureRow(rd, e)
+			row.Mailboxes = p.erasedMailboxes(rd, e)
 		}
 		return err
 	})

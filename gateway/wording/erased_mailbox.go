@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package wording
+
+import "refdesk/cluster/desk"
+
+// ErasedMailbox says whether an erasure's emails have been deleted from a mailbox.
+func ErasedMailbox(m desk.ErasedMailbox) string {
+	pending := "Erased emails have yet to be deleted from the mailbox " + m.Name + ". "
+	switch m.State {
+	case desk.SweepDone:
+		return "Erased emails have been deleted from the mailbox " + m.Name + "."
+	case desk.SweepDisabled:
+		return pending + "The desk does that once its mail account is enabled and confirmed."
+	case desk.SweepUpgrade:
+		return pending + "The desk does that once the upgrade is complete."
+	}
+	return pending + "That usually takes a minute; refdesk status shows any failure."
+}
