@@ -109,28 +109,34 @@ func (s *sweeper) view(ctx context.Context, f func(desk.Reader)) error {
 // sweep makes one pass. If that is complete, it records which erasures it has covered.
 func (s *sweeper) sweep(ctx context.Context) error {
 	var erasure, swept uint64
+	var hasRecords bool
 	err := s.view(ctx, func(r desk.Reader) {
 		erasure = r.LastErasure()
 		swept = r.SweptErasure(s.box.cfg.AccountID)
+		hasRecords = len(r.MailGroups()) > 0
 	})
-	if err != nil {
-		return err
-	}
 
+	if err == nil && hasRecords {
+		err = s.sweepMailbox(ctx)
+	}
+	if err == nil && erasure > swept {
+		_, err = s.box.inbox.propose(ctx, desk.SaveSweptErasure(s.box.cfg.AccountID, erasure))
+	}
+	return err
+}
+
+// sweepMailbox reconnects if a download ends the connection.
+func (s *sweeper) sweepMailbox(ctx context.Context) (err error) {
 	if err := s.loadIndex(ctx); err != nil {
 		return err
 	}
 	defer s.saveIndex()
 
-	for range maxDisconnects + 1 { // by then, an email that ends the connection is skipped
+	for range maxDisconnects + 1 { // by then, the email counts as unreadable
 		err = s.sweepFolders(ctx)
 		if !errors.Is(err, errDownload) || diagnose(err).reason != "" {
 			break
 		}
-	}
-
-	if err == nil && erasure > swept {
-		_, err = s.box.inbox.propose(ctx, desk.SaveSweptErasure(s.box.cfg.AccountID, erasure))
 	}
 	return err
 }
