@@ -285,7 +285,12 @@ func (s *state) admitHeldEntry(t *Ticket, e *TicketEntry) (Reply, error) {
 	}
 
 	e.Held = NotHeld
+	selected := len(own.Cc)
 	s.deselectOmittedCc(own, e)
+	if e.NewSender && len(own.Cc) < selected {
+		e.DeselectedSeq = s.meta.Seq + 1 // of this command's first event
+	}
+
 	s.releaseMail(e)
 	s.updateWaits(own, e)
 	put(s, e)

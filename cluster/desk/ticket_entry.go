@@ -138,6 +138,10 @@ type TicketEntry struct {
 
 	NewSender bool `since:"17"` // accepting this email added its sender to the ticket, as a default recipient
 
+	// DeselectedSeq is set if accepting a NewSender's email deselected a Cc. It is the seq from which the
+	// email is news again, for staff who are writing a reply.
+	DeselectedSeq uint64 `since:"17"`
+
 	interim bool // not stored: this reply ends no wait
 	closes  bool // not stored: its author chose to close the ticket
 }

@@ -21,7 +21,7 @@ func newestEntries(src Source, t *Ticket) []*TicketEntry {
 func unseenEntries(src Source, parts []*Ticket, me string, seen uint64, own bool) (out []*TicketEntry) {
 	for _, part := range parts {
 		for _, e := range newestEntries(src, part) {
-			if e.Seq > seen && e.affectsReply(me, own) {
+			if max(e.Seq, e.DeselectedSeq) > seen && e.affectsReply(me, own) {
 				out = append(out, e)
 			}
 		}
