@@ -45,7 +45,7 @@ func TestNoteLabelsAtStart(t *testing.T) {
 
 	forms := []string{
 		"[%s] ", "[%s]", "[%s]\n", "[%s]\n\n", "(%s) ", "[ %s ] ", "[%s]: ", "[%s:] ", "[%s] - ", "*[%s]* ", "[*%s*] ",
-		"%s: ", "%s : ", "%s:\n", "*%s:* ", "*%s*: ",
+		"%s: ", "%s : ", "%s:\n", "*%s:* ", "*%s*: ", "%s\n", "%s.\n\n", "**%s**\n",
 		"%s - ", "%s -\n", "%s -- ", "%s – ", "%s — ", "%s—", "%s- ", "%s -", "%s\u00a0- ", "*%s* - ", "*%s -* ",
 	}
 	for _, label := range []string{"note", "Note", "Internal", "INTERNAL", "Internal note", "iNTERNAL NOTE"} {
@@ -74,7 +74,7 @@ func TestNoteLabelsAtStart(t *testing.T) {
 	for _, text := range []string{
 		"Please note: we close at five.", "Note that we close early.", "Internal post takes a day.", "Note-books are on floor 3.",
 		"Internal–external loans differ.", "Notes: see floor 3.", "Internally - yes.", "(Note that we close early.)", "[Notes] are free.",
-		"Note\n- floor 3", "Yes.\n\nInternal: extension 42", "Yes.\n\n[Note] Floor 3.", "Yes.\n\n-----\nNote - we close at five.",
+		"Yes.\n\nInternal: extension 42", "Yes.\n\n[Note] Floor 3.", "Yes.\n\n-----\nNote - we close at five.",
 	} {
 		if got := readStaffReply(&mail.Message{Text: text + quote}); got != (mail.StaffReply{Text: text}) {
 			t.Errorf("%q: got %+v, want an answer", text, got)

@@ -47,7 +47,8 @@ const (
 	startLabel     = `(?:` + noteLabel + `|internal)`
 	labelSeparator = `(?:\p{Zs}*(?::|—)|\p{Zs}+[-–]+|[-–]+\*?(?:\s|\p{Zs}|$))`
 	bracketedLabel = `[\[(]\p{Zs}*\*?` + startLabel + `:?\*?\p{Zs}*[\])]`
-	startPrefix    = `(?i:\*?(?:` + bracketedLabel + `\*?` + labelSeparator + `?|` + startLabel + `\*?` + labelSeparator + `))`
+	labelHeading   = `\*?` + startLabel + `\*{0,2}\.?\p{Zs}*\r?\n` // the label is a heading
+	startPrefix    = `(?i:\*?(?:` + bracketedLabel + `\*?` + labelSeparator + `?|` + startLabel + `\*?` + labelSeparator + `|` + labelHeading + `))`
 )
 
 var (
