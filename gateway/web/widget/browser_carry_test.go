@@ -102,3 +102,16 @@ func TestBrowserSearchBoxKeepsTextOutOfQueryStrings(t *testing.T) {
 	b.until(`box.querySelector(".said a") && (box.querySelector(".said a").click(), true)`)
 	b.until(`$("#question")?.value === "divorce & C++ #1" && ` + noTextInURL)
 }
+
+func TestBrowserLanguageChangeCarriesQuestionForm(t *testing.T) {
+	t.Parallel()
+	c := newPublicComputer(t)
+	c.Navigate(c.site.url + "/form/reference")
+	c.until(`$("#send")`)
+	c.run(`sessionStorage.entries = history.length, $("#question").value = "Books on divorce?", $("#email").value = "mia@patron.example",
+		$("[type=radio][value=Law]").click(), ` + chooseSpanish)
+
+	c.until(inSpanish + `$("#question")?.value === "Books on divorce?"`)
+	c.assertNow(`$("#email").value === "mia@patron.example" && $("[type=radio][value=Law]").checked`)
+	c.assertNow(noTextInURL + ` && history.length === Number(sessionStorage.entries)`)
+}

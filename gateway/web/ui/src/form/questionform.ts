@@ -5,6 +5,7 @@
 import { count, t } from "../chat/texts";
 import { $, codePoints } from "../shared/dom";
 import { enhanceAttachments } from "./attachments";
+import { carryForm } from "./language";
 import { followErrorLink, send, setError } from "./outcome";
 import { expireReceipt } from "./receipt";
 import { reveal } from "./reveal";
@@ -19,6 +20,8 @@ function lengthError(input: HTMLInputElement): string {
 }
 
 function enhance(form: HTMLFormElement): void {
+  carryForm(form);
+
   const inputs = [...form.querySelectorAll<HTMLInputElement>("[data-max]")];
   for (const input of inputs) {
     input.addEventListener("input", (): void => setError(input, lengthError(input)));
