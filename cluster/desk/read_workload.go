@@ -8,7 +8,7 @@ type Workload struct {
 	Mails  int     // unsent emails, at most MaxCountedMails
 	Oldest Time    // when the oldest unsent email was queued; 0 = none
 
-	TicketMails int // how many of Mails are replies and acknowledgements to patrons
+	TicketMails int // how many of Mails are replies and acknowledgements that patrons are waiting for
 }
 
 // Queue counts the chats that are waiting in a department.
@@ -42,7 +42,7 @@ func (r Reader) Workload() Workload {
 	for _, index := range []Index{byTime, byState} {
 		mails := scan[MailOut](r.src, Range{Index: index, Limit: MaxCountedMails - w.Mails})
 		for _, m := range mails {
-			if m.Entry != 0 {
+			if m.Entry != 0 && !m.expiresQuietly() {
 				w.TicketMails++
 			}
 			if w.Oldest == 0 || m.QueuedAt < w.Oldest {

@@ -38,7 +38,7 @@ func leaveAnswerUnseen(d *agingDesk) *patron {
 func TestUnseenAnswerIsEmailedInClosedTicket(t *testing.T) {
 	testenv.Long(t)
 	d := &emailDesk{agingDesk: newAgingDesk(t), lastRead: map[desk.MailPurpose]uint64{}}
-	leaveAnswerUnseen(d.agingDesk)
+	p := leaveAnswerUnseen(d.agingDesk)
 
 	answer := d.nextMail(desk.MailAnswer)
 	if !strings.HasPrefix(answer.Text, "In the Quenby room.\nGoodbye!") {
@@ -52,6 +52,8 @@ func TestUnseenAnswerIsEmailedInClosedTicket(t *testing.T) {
 		t.Errorf("got a ticket that is %s or on the open list, want it closed", ticket.State)
 	}
 
+	d.assertShows(d.staffPage(fmt.Sprint("/chats/", p.chat), nil), "Create ticket")
+
 	d.relayMail(studentAddress, "To: help@desk.test\nIn-Reply-To: "+answer.MessageID, "And on Sundays?")
 	testenv.Eventually(t, "the reply reopens the ticket", func() bool {
 		ticket := recordsOf[desk.Ticket](d.agingDesk)[0]
@@ -64,6 +66,11 @@ func TestUnseenAnswerExpiresQuietlyWithoutMailAccount(t *testing.T) {
 	d := newAgingDesk(t, "mail.server=")
 	leaveAnswerUnseen(d)
 	d.awaitReplies(studentAddress + " deferred")
+
+	workload, err := desk.Get(t.Context(), d.node.ReplicatedStore(), d.node.ReplicatedStore().Actor(), desk.Reader.Workload)
+	if err != nil || workload.TicketMails != 0 {
+		t.Errorf("got %+v, %v, want no email that raises the alarm for a missing account", workload, err)
+	}
 
 	d.advance(73 * time.Hour)
 	d.awaitReplies(studentAddress + " failed")

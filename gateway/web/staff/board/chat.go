@@ -59,7 +59,8 @@ type chatState struct {
 	TypedEmails   []string `json:"typed_emails,omitempty"`   // addresses in the patron's messages, to offer
 	Idle          bool     `json:"idle,omitempty"`           // the chat closes unless the connected patron responds
 
-	foreign bool // a colleague's chat that the user has not joined, so reading it is audited
+	foreign     bool // a colleague's chat that the user has not joined, so reading it is audited
+	quietTicket bool // see desk.Ticket.Quiet
 }
 
 // command is a console command that is currently available in a chat.
@@ -224,6 +225,7 @@ func (s *chatState) readRelated(r desk.Reader, chat *desk.Chat, now desk.Time) e
 	s.Verified = chat.Verified && s.AddressNotice == ""
 	if t := session.OrNil(r.TicketOf(chat.Number)); t != nil {
 		s.Ticket = t.Number
+		s.quietTicket = t.Quiet
 		s.Verified = s.Verified || (t.Verified && desk.SameAddress(t.Email, chat.Email))
 	} else {
 		s.TeamTicket = r.TicketNumberOf(chat)

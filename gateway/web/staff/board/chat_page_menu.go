@@ -25,7 +25,7 @@ func (c *chatData) fillMenu() {
 		switch {
 		case slices.Contains(unlistedCommands, x.Name):
 		case x.Name == "undo" && (!c.undoable || c.Restorable):
-		case x.Name == "ticket" && c.Head.Ticket != 0 && c.Head.Ended != 0:
+		case x.Name == "ticket" && c.Head.Ticket != 0 && !c.Head.quietTicket && c.Head.Ended != 0:
 		case slices.Contains(primaryCommands, x.Name):
 			c.First = append(c.First, x)
 		default:
