@@ -969,6 +969,10 @@ const (
 	// featureEraseOnePatron refuses an erasure by number that would reach another patron's merged ticket.
 	featureEraseOnePatron feature = level17
 
+	// featureEraseKeepsShared makes an erasure by number keep the joint entries and the other patron's
+	// messages after an unmerge. Any erasure removes its patron's name and quotations from those messages.
+	featureEraseKeepsShared feature = level17
+
 	// featureErasureNamesAudit adds ErasureKept.AuditLog.
 	featureErasureNamesAudit feature = level17
 
