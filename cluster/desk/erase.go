@@ -186,6 +186,9 @@ func (x *Erase) apply(s *state) (Reply, error) {
 	}
 
 	w := &erasing{ID: e.ID, Person: x.Person, Tickets: tickets}
+	if s.has(featureEraseKeepsShared) {
+		w.Contacts = contactsOf(s.tx, tickets)
+	}
 	if number != 0 {
 		w.Queue = []uint64{number}
 	}

@@ -15,7 +15,22 @@ type erasing struct {
 	Table  uint64   // index of the current table search
 	From   string   // cursor of that search: the last key visited
 
-	Tickets []uint64 `since:"17"` // of an erasure by number; see Erase.ownTickets
+	// These are set for an erasure by number.
+	Tickets  []uint64 `since:"17"` // see Erase.ownTickets
+	Contacts []Person `since:"17"` // see contactsOf
+}
+
+// patron returns the patron who is being erased. Below featureEraseKeepsShared, a number has none.
+func (w *erasing) patron() patron {
+	if w.Person != (Person{}) {
+		return w.Person.patron()
+	}
+
+	p := patron{tickets: w.Tickets}
+	for _, c := range w.Contacts {
+		p.contacts = append(p.contacts, Person{Email: c.Email, Phone: c.Phone}) // a namesake is another patron
+	}
+	return p
 }
 
 func (w *erasing) table() Table { return "erasing" }
@@ -82,7 +97,7 @@ type eraser struct {
 	*state
 	work    *erasing
 	erasure *Erasure
-	person  Person // escaped as in the table being searched
+	person  Person // what is being searched for, escaped as in the table
 	budget  int    // remaining budget of this batch, in records
 }
 

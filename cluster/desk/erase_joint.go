@@ -11,20 +11,20 @@ import (
 	"refdesk/cluster/desk/internal/mask"
 )
 
-// Erasing a person keeps the notes and forwards that may be about another patron (see jointEntry). They
-// lose what they repeat of the person, and move to a remaining patron's ticket.
+// An erasure keeps the notes and forwards that may be about another patron (see jointEntry). They
+// lose what they repeat of its patron, and move to a remaining patron's ticket.
 
-// keepsJointEntries reports whether that applies to an erasure. Erasing by number removes all that the
-// ticket's page shows.
-func (p Person) keepsJointEntries(src Source) bool {
-	return p != Person{} && featureJointEntries.enabledAt(FeatureLevel(src))
+// keepsShared reports whether a feature that keeps entries for other patrons applies to the erasure of p.
+// An erasure by number that began below featureEraseKeepsShared knows no patron, and keeps none.
+func (p patron) keepsShared(src Source, f feature) bool {
+	return len(p.contacts)+len(p.tickets) > 0 && f.enabledAt(FeatureLevel(src))
 }
 
-// successor returns the ticket that takes over an entry when the person's ticket that stores it is
+// successor returns the ticket that takes over an entry when the patron's ticket that stores it is
 // erased, or 0 if the entry is erased too. It prefers a ticket that is still merged.
-func (p Person) successor(src Source, j jointEntry) (number uint64) {
+func (p patron) successor(src Source, j jointEntry) (number uint64) {
 	holder := loadOr(src, &Ticket{Number: j.Ticket})
-	if !p.keepsJointEntries(src) || wasUrgent(src, loadOr(src, &Chat{Number: holder.Chat})) {
+	if !p.keepsShared(src, featureJointEntries) || wasUrgent(src, loadOr(src, &Chat{Number: holder.Chat})) {
 		return 0 // more staff may read the other ticket than that of an urgent chat
 	}
 
@@ -40,34 +40,36 @@ func (p Person) successor(src Source, j jointEntry) (number uint64) {
 	return number
 }
 
-// keepJointEntries takes the joint entries out of t, which is about to be erased, and out of the
-// person's other tickets that are closed with it.
-func (r *eraser) keepJointEntries(t *Ticket) {
-	if !r.work.Person.keepsJointEntries(r.tx) || t.Erased() {
+// keepSharedEntries takes the joint entries out of t, which is about to be erased, and out of the
+// patron's other tickets that are closed with it. It also prepares the rescue of other patrons' entries.
+func (r *eraser) keepSharedEntries(t *Ticket) {
+	p := r.work.patron()
+	if !p.keepsShared(r.tx, featureJointEntries) || t.Erased() {
 		return
 	}
 
 	r.shareTicket(t)
 	r.leaveJointEntries(t)
 	for _, part := range mergedInto(r.tx, t) {
-		if r.work.Person.ownsTicket(r.tx, part) {
+		if p.ownsTicket(r.tx, part) && !r.work.spares(part.Number) {
 			r.leaveJointEntries(r.loadTicket(part.Number))
 		}
 	}
+	r.prepareRescue(t)
 }
 
 // leaveJointEntries removes the content of t from its joint entries, and moves those that it stores.
 func (r *eraser) leaveJointEntries(t *Ticket) {
-	joint := r.work.Person.jointEntries(r.tx, t)
+	joint := r.work.patron().jointEntries(r.tx, t)
 	if len(joint) == 0 {
 		return
 	}
 
-	rewrite := r.mentionRemover(t)
+	rewrite := r.mentionRemover(t, true)
 	for _, j := range joint {
 		keeper := j.Ticket
 		if keeper == t.Number {
-			keeper = r.work.Person.successor(r.tx, j)
+			keeper = r.work.patron().successor(r.tx, j)
 		}
 		if keeper == 0 {
 			continue
@@ -85,8 +87,9 @@ func (r *eraser) leaveJointEntries(t *Ticket) {
 }
 
 // mentionRemover returns a function that removes the full name and the messages of t's patron from a
-// text. The table searches find their address later, and their name only if the admin gave it.
-func (r *eraser) mentionRemover(t *Ticket) func(string) string {
+// text: quotations, and with pasted also unmarked copies. For a number it removes the contacts too. For a
+// person, the table searches find the address later, and the name only if the admin gave it.
+func (r *eraser) mentionRemover(t *Ticket, pasted bool) func(string) string {
 	var messages []string
 	for _, e := range r.ownMessages(t) {
 		messages = append(messages, withoutString([]string{messageBody(r.tx, e), e.Trimmed}, "")...)
@@ -95,18 +98,23 @@ func (r *eraser) mentionRemover(t *Ticket) func(string) string {
 	matcher := mask.Person{Name: t.Name, ExactName: true, WholeName: true, Others: r.work.Person.Except}
 	matcher.Decoded = r.has(featureEraseDecoded)
 	for _, other := range relatedTickets(r.tx, t) {
-		if !r.work.Person.ownsTicket(r.tx, other) {
+		if !r.work.patron().ownsTicket(r.tx, other) {
 			matcher.Others += "\n" + other.Name
 		}
 	}
 
 	return func(text string) string {
 		for _, message := range messages {
-			text = mask.ReplaceCopies(text, message, erasedMask)
+			if pasted {
+				text = mask.ReplaceCopies(text, message, erasedMask)
+			}
 			text = mask.ReplaceQuotations(text, message, erasedMask)
 		}
 		if isFullName(t.Name, r.meta.Level) {
 			text, _ = matcher.Redact(text)
+		}
+		for _, contact := range r.work.Contacts {
+			contact.redactFrom(&text, r.meta.Level)
 		}
 		return text
 	}
@@ -114,7 +122,7 @@ func (r *eraser) mentionRemover(t *Ticket) func(string) string {
 
 // ownMessages returns the messages in t, except notes and those that belong to another patron.
 func (r *eraser) ownMessages(t *Ticket) (messages []*TicketEntry) {
-	merges := r.work.Person.mergesWithOthers(r.tx, t)
+	merges := r.work.patron().mergesWithOthers(r.tx, t)
 	for _, e := range find[TicketEntry](r.state, Range{Prefix: string(t.key())}) {
 		if e.Redactable() && e.Kind != EntryNote && len(merges.owners(e)) == 0 {
 			messages = append(messages, e)
@@ -136,12 +144,21 @@ func (r *eraser) scrubJointNote(e *TicketEntry, rewrite func(string) string) {
 	e.Subject = ""
 	e.NewSubject = false
 	changed := r.rewriteJoint(e, rewrite)
+	r.searchEntry(e)
 
 	r.discardOriginal(e)
 	if changed {
 		r.removeContainers(e, len(e.Files))
 	}
-	r.contentChanged(r.loadTicket(e.Ticket))
+
+	// The emails of a ticket that is about to be erased are counted and deleted with it.
+	holder := r.loadTicket(e.Ticket)
+	erasedNext := r.work.patron().ownsTicket(r.tx, holder) && !r.work.spares(holder.Number)
+	if erasedNext && r.has(featureEraseKeepsShared) {
+		put(r.state, e)
+	} else {
+		r.contentChanged(holder)
+	}
 }
 
 // rewriteJoint rewrites an entry and the names of its uploads, and reports whether its text changed.
@@ -163,6 +180,7 @@ func (r *eraser) scrubJointForward(forward, t *Ticket, rewrite func(string) stri
 	}
 	r.rewriteDrafts(forward, rewrite)
 	r.removeFromThread(forward, func(e *TicketEntry) bool { return r.rewriteJoint(e, rewrite) })
+	r.searchForward(forward)
 
 	t.Forwards = slices.DeleteFunc(slices.Clone(t.Forwards), func(n uint64) bool { return n == forward.Number })
 	put(r.state, t)

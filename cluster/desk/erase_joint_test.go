@@ -129,16 +129,19 @@ func TestJointEntriesAreListedOnlyIfKept(t *testing.T) {
 	}
 
 	old := newJointThread(t, 8)
+	previous := newJointThread(t, 16)
+	previous.do(ana, &desk.UnmergeTicket{Ticket: previous.tutor})
 	s := newJointThread(t, desk.Level)
 	s.do(ana, &desk.UnmergeTicket{Ticket: s.tutor})
 	got := []int{
 		listed(old, desk.Erase{Person: desk.Person{Email: miaAddress}}),
 		listed(old, desk.Erase{Person: desk.Person{Email: tutorAddress}}),
+		listed(previous, desk.Erase{Ticket: previous.mia}),
 		listed(s, desk.Erase{Ticket: s.mia}),
 		listed(s, desk.Erase{Ticket: s.tutor}),
 	}
-	if want := []int{0, 2, 0, 2}; !slices.Equal(got, want) {
-		t.Errorf("entries listed at level 8 and by number = %v, want %v", got, want)
+	if want := []int{0, 2, 0, 2, 2}; !slices.Equal(got, want) {
+		t.Errorf("entries listed at level 8, and by number at level 16 and now, = %v, want %v", got, want)
 	}
 }
 

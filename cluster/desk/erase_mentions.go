@@ -232,7 +232,7 @@ func (r *eraser) scrubLine(l *Line) {
 
 // entryRedacted updates the subject and the outgoing email after an entry has lost a mention.
 func (r *eraser) entryRedacted(t *Ticket, e *TicketEntry) {
-	if r.work.Person.redactFromEnd(&t.Subject) {
+	if r.person.redactFromEnd(&t.Subject) {
 		put(r.state, t)
 		r.redactMail(t)
 	}
@@ -249,12 +249,12 @@ func (r *eraser) entryRedacted(t *Ticket, e *TicketEntry) {
 func (r *eraser) scrubMail(m *MailOut) {
 	if m.isFinal() {
 		r.eraseMail(m)
-		r.keepEnvelope(m, slices.DeleteFunc(m.To, r.work.Person.hasAddress))
+		r.keepEnvelope(m, slices.DeleteFunc(m.To, r.person.hasAddress))
 		return
 	}
 
 	n := len(m.To)
-	m.To = slices.DeleteFunc(m.To, r.work.Person.hasAddress)
+	m.To = slices.DeleteFunc(m.To, r.person.hasAddress)
 	if r.has(featureEraseQueuedMail) && (len(m.To) == n || len(m.To) > 0) {
 		r.scrubUnsentMail(m, len(m.To) < n)
 		return
@@ -280,7 +280,7 @@ func (r *eraser) cancelMail(m *MailOut) {
 	}
 
 	e.Mail = OutUndone
-	reached := slices.DeleteFunc(slices.Clone(e.Recipients), r.work.Person.hasAddress)
+	reached := slices.DeleteFunc(slices.Clone(e.Recipients), r.person.hasAddress)
 	if len(reached) > 0 && r.has(featureEraseAlone) {
 		e.Mail = OutSent
 		m.State = OutSent
@@ -312,7 +312,7 @@ func (r *eraser) scrubUnsentMail(m *MailOut, found bool) {
 	}
 
 	if r.has(featureEraseAlone) {
-		m.Named = slices.DeleteFunc(m.Named, r.work.Person.hasAddress)
+		m.Named = slices.DeleteFunc(m.Named, r.person.hasAddress)
 		m.Redacted = true // its content goes once delivery has ended
 		put(r.state, m)
 	}
@@ -320,7 +320,7 @@ func (r *eraser) scrubUnsentMail(m *MailOut, found bool) {
 		r.markMailRedacted(m)
 	}
 
-	found = r.work.Person.redactFrom(&m.LastError, r.meta.Level) || found
+	found = r.person.redactFrom(&m.LastError, r.meta.Level) || found
 	if found {
 		putRedacted(r, m)
 	}
@@ -345,7 +345,7 @@ func (r *eraser) scrubDraft(d *Draft) {
 		audience = d.WrittenFor
 	}
 	toOthers := slices.ContainsFunc(audience, func(address string) bool {
-		return address != redactedMask && !r.work.Person.hasAddress(address)
+		return address != redactedMask && !r.person.hasAddress(address)
 	})
 	onlyToPerson := r.has(featureEraseAlone) && len(audience) > 0 && !toOthers
 	if onlyToPerson {

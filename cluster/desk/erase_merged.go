@@ -72,17 +72,50 @@ func (r *eraser) closeThread(t *Ticket) {
 // rescueEntries copies the entries that belong to other patrons into those patrons' own tickets,
 // before they are erased from t.
 func (r *eraser) rescueEntries(t *Ticket, entries []*TicketEntry) {
-	if r.erasure.Kind != ErasePerson || !r.has(featureOwnership) {
+	p := r.work.patron()
+	if !p.keepsShared(r.tx, featureOwnership) {
 		return
 	}
 
-	merges := r.work.Person.mergesWithOthers(r.tx, t)
+	merges := p.mergesWithOthers(r.tx, t)
 	for _, e := range entries {
-		if fromOwnChat := e.Ref != 0 && e.Ref == t.Chat; fromOwnChat {
+		r.rescueEntry(e, merges.rescuers(t, e)...)
+	}
+}
+
+// prepareRescue removes t's patron from the entries that rescueEntries will copy, while t still has the
+// messages that they may quote. Another patron who was waiting in t has their own thread opened.
+func (r *eraser) prepareRescue(t *Ticket) {
+	merges := r.work.patron().mergesWithOthers(r.tx, t)
+	if !r.has(featureEraseKeepsShared) || len(merges.tickets) == 0 {
+		return
+	}
+
+	rewrite := r.mentionRemover(t, false)
+	for _, e := range find[TicketEntry](r.state, Range{Prefix: string(t.key())}) {
+		owners := merges.rescuers(t, e)
+		if len(owners) == 0 {
 			continue
 		}
 
-		r.rescueEntry(e, merges.owners(e)...)
+		changed := r.rewriteJoint(e, rewrite)
+		if r.searchEntry(e) || changed {
+			r.erasure.Tally.Files += e.originalMailCount()
+			r.discardOriginal(e)
+		}
+		if changed {
+			r.removeContainers(e, len(e.Files))
+			put(r.state, e)
+		}
+	}
+
+	for _, other := range merges.tickets {
+		waits := slices.ContainsFunc(t.Waiting, func(w Wait) bool { return sameAddress(w.Email, other.Email) })
+		if root := r.resolveTicket(other.Number); waits && root != nil && root != r.resolveTicket(t.Number) && !root.Masked() {
+			r.keepTicketOpen(root)
+			r.returnToStaff(root)
+			r.updateState(root)
+		}
 	}
 }
 

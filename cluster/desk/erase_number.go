@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 )
 
 // An erasure by number is for one patron. It is refused while a ticket that it covers is merged with one
@@ -107,6 +108,73 @@ func (p *patronTickets) isOwn(t *Ticket) bool {
 		}
 	}
 	return t == nil || p.own[t.Number]
+}
+
+// contactsOf returns the addresses and full names that a patron's tickets have. They stand in for a Person
+// where an erasure by number keeps something.
+func contactsOf(src Source, tickets []uint64) (contacts []Person) {
+	for _, number := range tickets {
+		t := loadOr(src, &Ticket{Number: number})
+		chat := loadOr(src, &Chat{Number: t.Chat})
+		contact := Person{Email: cmp.Or(t.Email, chat.Email), Phone: t.Phone}
+
+		var others []string
+		for _, other := range relatedTickets(src, t) {
+			if !(patron{[]Person{contact}, tickets}).ownsTicket(src, other) {
+				others = append(others, other.Name, loadOr(src, &Chat{Number: other.Chat}).Name)
+			}
+		}
+		contact.Except = strings.Join(withoutString(others, ""), "\n")
+
+		// OtherNames also has the names of merged tickets.
+		formerNames := slices.DeleteFunc(slices.Clone(t.OtherNames), func(name string) bool { return slices.Contains(others, name) })
+		for _, name := range append(formerNames, t.Name, chat.Name) {
+			contact.Name = ""
+			if isFullName(name, FeatureLevel(src)) {
+				contact.Name = name
+			}
+			if len(contact.Words()) > 0 && !slices.Contains(contacts, contact) {
+				contacts = append(contacts, contact)
+			}
+		}
+	}
+	return contacts
+}
+
+// searchEntry stands in for the table searches, which an erasure by number lacks, in an entry that it keeps.
+// It reports whether the entry mentioned the patron. The caller stores the entry.
+func (r *eraser) searchEntry(e *TicketEntry) (found bool) {
+	for _, contact := range r.work.Contacts {
+		found = contact.leaveEntry(r.tx, e, r.meta.Level) || found
+	}
+	return found
+}
+
+// searchForward runs the table searches on a forward that an erasure by number keeps. The preview lists the
+// forward as a whole, so its records are not counted.
+func (r *eraser) searchForward(forward *Ticket) {
+	tally := r.erasure.Tally
+	inForward := Range{Index: byChat, Prefix: string(forward.key())}
+
+	for _, contact := range r.work.Contacts {
+		r.person = contact
+		r.scrubTicket(forward)
+		visitMentions(r, Range{Prefix: inForward.Prefix}, r.scrubEntry)
+		visitMentions(r, inForward, r.scrubMail)
+		visitMentions(r, inForward, r.scrubDraft)
+		visitMentions(r, inForward, r.scrubMailID)
+	}
+	r.erasure.Tally = tally
+}
+
+// visitMentions calls visit for each record in a range that may mention r.person.
+func visitMentions[T any, P recordPointer[T]](r *eraser, in Range, visit func(P)) {
+	mentions := r.person.recordFilter(r.meta.Level)
+	for _, x := range find[T, P](r.state, in) {
+		if mentions(encode(nil, x)) {
+			visit(x)
+		}
+	}
 }
 
 // spares reports whether an erasure by number leaves a ticket, because it was merged in after the check.

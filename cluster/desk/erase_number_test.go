@@ -41,3 +41,12 @@ func TestLevel16ErasesWholeThread(t *testing.T) {
 	s.do(node, &desk.ContinueErasure{})
 	s.assertKept(false, "thesis", "grades")
 }
+
+func TestLevel16ErasesJointEntriesByNumber(t *testing.T) {
+	s := newJointThread(t, 16)
+	s.do(ana, &desk.UnmergeTicket{Ticket: s.tutor})
+
+	s.do(byAdmin, &desk.Erase{Ticket: s.mia})
+	s.do(node, &desk.ContinueErasure{})
+	s.assertKept(false, "Waive", "licence")
+}

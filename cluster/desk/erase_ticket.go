@@ -59,7 +59,7 @@ func ticketIsEmpty(src Source, t *Ticket) bool {
 // done.
 func (r *eraser) eraseTicket(t *Ticket) bool {
 	if !r.work.Begun {
-		r.keepJointEntries(t)
+		r.keepSharedEntries(t)
 		parts := slices.DeleteFunc(erasedWith(r.tx, t, r.work.Person), r.work.spares)
 		parts = append(parts, erasedForwards(r.tx, t)...)
 		if !ticketIsEmpty(r.tx, t) {

@@ -83,6 +83,23 @@ func (p Person) ownsEntry(e *TicketEntry) bool {
 	return len(to) == 1 && p.hasAddress(to[0]) && !neverArrived
 }
 
+// patron tells one patron's side of a merge from the others'. A Person has one, and so has a chat or
+// ticket that is erased by number.
+type patron struct {
+	contacts []Person // any of which identifies them
+	tickets  []uint64 // theirs even without an address
+}
+
+func (p Person) patron() patron { return patron{contacts: []Person{p}} }
+
+func (p patron) ownsTicket(src Source, t *Ticket) bool {
+	return slices.Contains(p.tickets, t.Number) || slices.ContainsFunc(p.contacts, func(c Person) bool { return c.ownsTicket(src, t) })
+}
+
+func (p patron) ownsEntry(e *TicketEntry) bool {
+	return slices.ContainsFunc(p.contacts, func(c Person) bool { return c.ownsEntry(e) })
+}
+
 // mergeHistory describes the merges of a ticket, including those that were undone.
 type mergeHistory struct {
 	firstEntry uint64    // number of the entry that records the first merge; 0 = never merged
@@ -117,8 +134,8 @@ func loadMergeHistory(src Source, t *Ticket) (h mergeHistory) {
 	return h
 }
 
-// mergesWithOthers returns the merge history of t without the person's own tickets.
-func (p Person) mergesWithOthers(src Source, t *Ticket) mergeHistory {
+// mergesWithOthers returns the merge history of t without the patron's own tickets.
+func (p patron) mergesWithOthers(src Source, t *Ticket) mergeHistory {
 	h := loadMergeHistory(src, t)
 	h.tickets = slices.DeleteFunc(h.tickets, func(other *Ticket) bool { return p.ownsTicket(src, other) })
 	return h
@@ -143,6 +160,14 @@ func (h mergeHistory) owners(e *TicketEntry) (tickets []*Ticket) {
 		}
 	}
 	return tickets
+}
+
+// rescuers returns the tickets that get a copy of an entry when t, which stores it, is erased.
+func (h mergeHistory) rescuers(t *Ticket, e *TicketEntry) []*Ticket {
+	if fromOwnChat := e.Ref != 0 && e.Ref == t.Chat; fromOwnChat {
+		return nil
+	}
+	return h.owners(e)
 }
 
 // correspondents returns the patron who wrote an entry, or the recipients of an answer.

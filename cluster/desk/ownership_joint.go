@@ -36,8 +36,8 @@ func (j jointEntry) forward() uint64 {
 	return j.Ref
 }
 
-// jointEntries returns the entries that t, a ticket of the person's, shares with other patrons.
-func (p Person) jointEntries(src Source, t *Ticket) (joint []jointEntry) {
+// jointEntries returns the entries that t, a ticket of the patron's, shares with other patrons.
+func (p patron) jointEntries(src Source, t *Ticket) (joint []jointEntry) {
 	related := append(loadMergeHistory(src, t).tickets, t)
 	if len(related) == 1 {
 		return nil

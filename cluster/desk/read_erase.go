@@ -86,11 +86,19 @@ func (r Reader) PlanErasure(x *Erase) (ErasurePlan, error) {
 		return ErasurePlan{}, err
 	}
 
-	if _, refusal := x.ownTickets(r.src); refusal != nil {
+	tickets, refusal := x.ownTickets(r.src)
+	if refusal != nil {
 		return ErasurePlan{}, refusal
 	}
 
+	work := erasing{Person: x.Person}
+	if featureEraseKeepsShared.enabledAt(FeatureLevel(r.src)) {
+		work.Tickets = tickets
+		work.Contacts = contactsOf(r.src, tickets)
+	}
+
 	c := &erasureCounter{reader: r, src: r.src, person: x.Person, seen: map[uint64]bool{}, changed: map[uint64]uint64{}}
+	c.patron = work.patron()
 	if number != 0 {
 		c.add(number)
 	} else {
@@ -135,6 +143,7 @@ type erasureCounter struct {
 	reader Reader
 	src    Source
 	person Person
+	patron patron
 	seen   map[uint64]bool // chats and tickets already counted
 	tally  ErasureTally
 	review ErasureReview
@@ -142,6 +151,7 @@ type erasureCounter struct {
 
 	mentions  ErasureMentions
 	inherited []uint64
+	rescued   []EntryRef        // other patrons' entries in the tickets that were counted
 	changed   map[uint64]uint64 // by ticket, the first entry that loses something; 0 = any may
 }
 
@@ -190,7 +200,7 @@ func (c *erasureCounter) addChat(chat *Chat) {
 }
 
 func (c *erasureCounter) addTicket(t *Ticket) {
-	joint := c.person.jointEntries(c.src, t)
+	joint := c.patron.jointEntries(c.src, t)
 	c.joint = append(c.joint, joint...)
 
 	for _, n := range append(erasedWith(c.src, t, c.person), erasedForwards(c.src, t)...) {
@@ -208,10 +218,14 @@ func (c *erasureCounter) addTicket(t *Ticket) {
 
 	c.tally.Tickets++
 	c.changed[t.Number] = 0
+	merges := c.patron.mergesWithOthers(c.src, t)
 	for e := range each[TicketEntry](c.src, Range{Prefix: string(ticketKey(t.Number))}) {
-		if slices.ContainsFunc(joint, func(j jointEntry) bool { return j.key() == e.key() && c.movesTo(j) != 0 }) {
+		switch {
+		case slices.ContainsFunc(joint, func(j jointEntry) bool { return j.key() == e.key() && c.movesTo(j) != 0 }):
 			c.addMovedEntry(e)
-		} else {
+		case len(merges.rescuers(t, e)) > 0 && c.patron.keepsShared(c.src, featureOwnership):
+			c.addRescuedEntry(e)
+		default:
 			c.addEntry(e)
 		}
 	}
@@ -238,12 +252,19 @@ func (c *erasureCounter) addMovedEntry(e *TicketEntry) {
 	}
 }
 
+// addRescuedEntry counts an entry that is copied to another patron's ticket, which takes over its uploads.
+func (c *erasureCounter) addRescuedEntry(e *TicketEntry) {
+	c.tally.Entries++
+	c.tally.Files += e.originalMailCount()
+	c.rescued = append(c.rescued, EntryRef{e.Ticket, e.N})
+}
+
 // movesTo returns the ticket that takes over a joint entry, or 0 if it stays or is erased.
 func (c *erasureCounter) movesTo(j jointEntry) uint64 {
 	if !c.seen[j.Ticket] {
 		return 0
 	}
-	return c.person.successor(c.src, j)
+	return c.patron.successor(c.src, j)
 }
 
 // reviewJointEntries lists the joint entries that outlast the erasure.

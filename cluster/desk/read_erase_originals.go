@@ -34,7 +34,7 @@ func (c *erasureCounter) soleOriginals() (out []SoleOriginal) {
 			}
 
 			isJoint := func(j JointEntry) bool { return j.Entry == EntryRef{e.Ticket, e.N} }
-			if !c.seen[number] || slices.ContainsFunc(c.review.Joint, isJoint) {
+			if !c.seen[number] || slices.ContainsFunc(c.review.Joint, isJoint) || slices.Contains(c.rescued, EntryRef{e.Ticket, e.N}) {
 				out = append(out, SoleOriginal{e.Ticket, e.N, e.At})
 			}
 		}

@@ -61,8 +61,8 @@ func (r Reader) PersonTicket(email string, number uint64) (*Ticket, []*TicketEnt
 
 	person := PersonAt(email)
 	isRequester := person.ownsTicket(r.src, t)
-	merges := person.mergesWithOthers(r.src, t)
-	joint := person.jointEntries(r.src, t)
+	merges := person.patron().mergesWithOthers(r.src, t)
+	joint := person.patron().jointEntries(r.src, t)
 
 	var entries []*TicketEntry
 	for _, e := range scan[TicketEntry](r.src, Range{Prefix: string(ticketKey(number))}) {
@@ -142,7 +142,7 @@ func (r Reader) JointEntries(email string, tickets []uint64) ([]JointEntry, erro
 	var joint []jointEntry
 	for _, number := range tickets {
 		if t := load[Ticket](r.src, ticketKey(number)); t != nil && person.ownsTicket(r.src, t) {
-			joint = append(joint, person.jointEntries(r.src, t)...)
+			joint = append(joint, person.patron().jointEntries(r.src, t)...)
 		}
 	}
 	return describeJoint(joint, jointEntry.describe), nil

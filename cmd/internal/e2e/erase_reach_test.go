@@ -142,3 +142,20 @@ func TestErasureByNumberSparesMergedPatron(t *testing.T) {
 	waitForStaffPage(d.runningDemo, d.admin, "/tickets/4", "Lost keys", "A lost coat")
 	runOnFirstNode(t, d.runningDemo, "verify", "--erased", "Blackfen")
 }
+
+func TestErasureByNumberKeepsJointNote(t *testing.T) {
+	d := startErasureDesk(t)
+	d.importTickets("2 imported", "11,2024-03-11 09:00,Records,open,Ada Quillfeather,ada@patron.test,Where are the Blackfen parish records?\n"+
+		"12,2024-03-12 09:00,Maps,open,Bo Lindqvist,bo@patron.test,A lost map\n")
+	d.post("/tickets/2/merge", "into", "1")
+	d.post("/tickets/1/note", "text", "> Where are the Blackfen parish records?\nWaive the fine of Bo Lindqvist, not Ada Quillfeather (ada@patron.test)")
+	waitForStaffPage(d.runningDemo, d.admin, "/tickets/1", "Waive the fine")
+	d.post("/tickets/2/unmerge")
+
+	d.run(0, "it moves to ticket 2", "erase", "--ticket", "1", "--yes")
+	waitForStaffPage(d.runningDemo, d.admin, "/tickets/2", "A lost map", "Waive the fine of Bo Lindqvist, not [redacted] ([redacted])")
+	waitForStaffPage(d.runningDemo, d.admin, "/erase/1", `href="/tickets/2"`)
+	for _, word := range []string{"Blackfen", "Quillfeather", "ada@patron.test"} {
+		runOnFirstNode(t, d.runningDemo, "verify", "--erased", word)
+	}
+}
