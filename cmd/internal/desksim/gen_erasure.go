@@ -37,6 +37,19 @@ func (s *simulation) erasureGenerators() []generator {
 	}
 }
 
+// unmergeAndErase follows the advice of a refused erasure by number.
+func (s *simulation) unmergeAndErase() {
+	part := pick(s, func(t *desk.Ticket) bool { return t.Merged != 0 })
+	if s.noTarget {
+		return
+	}
+
+	target := part.Merged
+	s.do(cliActor, &desk.UnmergeTicket{Ticket: part.Number})
+	s.do(cliActor, &desk.Erase{Ticket: oneOf(s, target, target, part.Number)})
+	s.finishJob(&desk.ContinueErasure{})
+}
+
 // redactWhileComposing redacts a reply after the bridge has rendered its email.
 func (s *simulation) redactWhileComposing() {
 	e := s.outgoingEntry(desk.OutWanted)

@@ -105,6 +105,7 @@ func (s *simulation) mergeGenerators() []generator {
 	return []generator{
 		{5, byStaff, s.mergeTickets},
 		{5, byStaff, s.writeInMergedThread},
+		action(1, s.unmergeAndErase),
 		{1, byAdmin, func() desk.Command {
 			t := pick(s, func(t *desk.Ticket) bool { return len(t.Links) > 0 && t.Email != "" })
 			return &desk.Erase{Person: desk.Person{Email: t.Email}}

@@ -40,8 +40,26 @@ func (s *simulation) markersOf(e *desk.TicketEntry) []string {
 }
 
 func (p *erasedAlone) before(request desk.Request) {
-	if x, ok := request.Command.(*desk.Erase); ok {
-		p.expectErasure(x.Person)
+	x, ok := request.Command.(*desk.Erase)
+	if !ok {
+		return
+	}
+
+	p.expectErasure(x.Person)
+	if t := p.s.storedTicket(x.Ticket); t.Email != "" && t.Parent == 0 && p.s.level() >= 17 {
+		p.expectErasureOf(t)
+	}
+}
+
+// expectErasureOf notes that an erasure by number must keep the messages that the erasure of the ticket's
+// patron would keep.
+func (p *erasedAlone) expectErasureOf(t *desk.Ticket) {
+	p.expectErasure(desk.Person{Email: t.Email})
+	p.gone = nil
+	p.goneFiles = nil
+
+	for _, line := range matching[desk.Line](p.s, nil) { // a chat goes with its ticket, whoever began it
+		p.kept = slices.DeleteFunc(p.kept, func(marker string) bool { return slices.Contains(markersIn(line.Text), marker) })
 	}
 }
 
