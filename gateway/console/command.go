@@ -168,7 +168,7 @@ type invocation struct {
 	fromForm    bool
 	bareNumber  bool   // only a number was typed
 	answer      string // first reply to the patron, from the new-ticket form
-	checkAnswer bool   // ask first if answer seems meant for colleagues
+	checkAnswer bool   // ask first if answer seems incomplete or meant for colleagues
 	email       string // patron's email address, from the new-ticket form
 	subject     string // from the forward form
 	question    string // from the form that records a question

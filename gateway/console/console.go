@@ -52,6 +52,7 @@ type Console struct {
 	undoOffers    *lru.Cache[string, undoOffer] // by account
 	sendOffers    *lru.Cache[sendOfferKey, sendOffer]
 	refusedCcs    *lru.Cache[draftKey, refusedCc]
+	incomplete    *lru.Cache[draftKey, incompleteDraft]
 	unknownWords  *lru.Cache[draftKey, int] // see countUnknownWords
 	audit         *readaudit.Log
 	tickets       *ticketops.Service
@@ -64,6 +65,7 @@ func New(store desk.Store, now func() desk.Time, opts Options) *Console {
 	undoOffers, _ := lru.New[string, undoOffer](maxLists)
 	sendOffers, _ := lru.New[sendOfferKey, sendOffer](maxLists)
 	refusedCcs, _ := lru.New[draftKey, refusedCc](maxLists)
+	incomplete, _ := lru.New[draftKey, incompleteDraft](maxLists)
 	unknownWords, _ := lru.New[draftKey, int](maxLists)
 	audit := readaudit.New(store, now, opts.RetryAudit)
 	return &Console{
@@ -74,6 +76,7 @@ func New(store desk.Store, now func() desk.Time, opts Options) *Console {
 		undoOffers:    undoOffers,
 		sendOffers:    sendOffers,
 		refusedCcs:    refusedCcs,
+		incomplete:    incomplete,
 		unknownWords:  unknownWords,
 		audit:         audit,
 		tickets:       ticketops.New(store, audit, opts.IsOwnAddress),

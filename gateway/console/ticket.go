@@ -221,8 +221,10 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 			cc.formStep("Create one without a chat", "ticket", 0, "DEPARTMENT EMAIL SUBJECT"))
 	}
 
-	if passage := cc.passageForColleagues(inv.chat, inv.answer); inv.checkAnswer && passage != "" {
-		question := cc.answerf("No ticket was created yet: %s Edit the reply, or tick the last box to send it anyway.", audience.Question(passage))
+	doubts := get(cc, func(r desk.Reader) audience.Doubts { return MissingFromReply(r, inv.chat, inv.answer, nil) })
+	doubts.Passage = cc.passageForColleagues(inv.chat, inv.answer)
+	if inv.checkAnswer && doubts.Question() != "" {
+		question := cc.answerf("No ticket was created yet: %s Edit the reply, or tick the last box to send it anyway.", doubts.Question())
 		question.Unsent = inv.answer
 		question.Field = audience.Field
 		return question

@@ -173,7 +173,7 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 		if answer, ok := cc.checkSendOptions(inv, ticket, options); !ok {
 			return answer
 		}
-		if question, asked := cc.askAboutRefusedInput(inv, ticket, d); asked {
+		if question, asked := cc.askBeforeSending(inv, ticket, d, options.to); asked {
 			return question
 		}
 	}

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Package audience detects text for colleagues in a reply to a patron. It is a heuristic, so callers
-// ask the author, who can always send the reply anyway.
+// Package audience detects text for colleagues in a reply to a patron, and the announcement of a file.
+// These are heuristics, so callers ask the author, who can always send the reply anyway.
 package audience
 
 import (
@@ -73,6 +73,3 @@ func passage(text string) string {
 	line, _, _ := strings.Cut(text, "\n")
 	return wording.Cut(wording.OneLine(line), maxPassage)
 }
-
-// Question returns the clause that asks the author about a passage.
-func Question(passage string) string { return "is “" + passage + "” for a colleague?" }

@@ -5,7 +5,6 @@ package tickets
 import (
 	"cmp"
 	"net/http"
-	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
@@ -15,27 +14,14 @@ import (
 
 // audienceCheck is the state of a reply's "Send it anyway" checkbox.
 type audienceCheck struct {
-	Passage      string // seems meant for colleagues
-	Placeholders string // lists those that are not filled in
-	Confirmed    bool
+	audience.Doubts
+	Confirmed bool
 }
 
-func (c audienceCheck) mustAsk() bool { return c.question() != "" && !c.Confirmed }
+func (c audienceCheck) mustAsk() bool { return c.Question() != "" && !c.Confirmed }
 
-// question returns the clause that asks the author, or "".
-func (c audienceCheck) question() string {
-	switch {
-	case c.Passage != "" && c.Placeholders != "":
-		return audience.Question(c.Passage) + " Please also fill in " + c.Placeholders + "."
-	case c.Passage != "":
-		return audience.Question(c.Passage)
-	case c.Placeholders != "":
-		return "please fill in " + c.Placeholders + " first."
-	}
-	return ""
-}
-
-// checkAudience looks for text for colleagues, and placeholders, in a posted reply. ticket is 0 for a new one.
+// checkAudience looks for text for colleagues, placeholders and a forgotten file in a posted reply. ticket
+// is 0 for a new one.
 func (p *Pages) checkAudience(r *http.Request, who *session.Identity, ticket uint64, text string) (audienceCheck, error) {
 	choice := r.PostFormValue(audience.Field)
 	if choice == "" {
@@ -43,16 +29,16 @@ func (p *Pages) checkAudience(r *http.Request, who *session.Identity, ticket uin
 	}
 
 	return desk.Get(r.Context(), p.Store, who.Actor, func(rd desk.Reader) audienceCheck {
-		passage := audience.ForColleagues(text, func() audience.Conversation {
+		doubts := console.MissingFromReply(rd, ticket, text, r.PostForm["file"])
+		if !r.PostForm.Has("check-placeholders") { // older pages and scripts do not expect this question
+			doubts.Placeholders = ""
+		}
+
+		doubts.Passage = audience.ForColleagues(text, func() audience.Conversation {
 			c := audience.Read(rd, who.Account, ticket)
 			c.Patron = cmp.Or(c.Patron, r.PostFormValue("name"))
 			return c
 		})
-
-		check := audienceCheck{Passage: passage, Confirmed: choice == "1"}
-		if r.PostForm.Has("check-placeholders") { // older pages and scripts do not expect this question
-			check.Placeholders = strings.Join(console.UnfilledPlaceholders(rd, ticket, text), ", ")
-		}
-		return check
+		return audienceCheck{Doubts: doubts, Confirmed: choice == "1"}
 	})
 }

@@ -129,7 +129,7 @@ func (p *Pages) Create(w http.ResponseWriter, r *http.Request, who *session.Iden
 
 	check, err := p.checkAudience(r, who, 0, cmd.Answer)
 	if check.mustAsk() {
-		err = form.Wrong("Not created yet: "+check.question(), "answer").Err()
+		err = form.Wrong("Not created yet: "+check.Question(), "answer").Err()
 	}
 	if err != nil {
 		return p.showNewTicket(w, r, who, cmd, err)

@@ -67,7 +67,7 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 	}
 	if typed.Audience.mustAsk() {
 		typed.seen = seenSeq(r)
-		typed.Mistake = form.Wrong("Not sent yet: "+typed.Audience.question(), "")
+		typed.Mistake = form.Wrong("Not sent yet: "+typed.Audience.Question(), "")
 		return p.showTicket(w, r, who, n, typed)
 	}
 

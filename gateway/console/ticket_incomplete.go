@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package console
+
+import (
+	"strings"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/audience"
+	"refdesk/gateway/wording"
+)
+
+// MissingFromReply returns what a reply seems to lack: a file that it announces, and the values of
+// placeholders. number is its ticket, the chat that becomes one, or 0. files are its attachments.
+func MissingFromReply(r desk.Reader, number uint64, text string, files []string) audience.Doubts {
+	doubts := audience.Doubts{Placeholders: strings.Join(UnfilledPlaceholders(r, number, text), ", ")}
+	if len(files) == 0 && !forwardsFiles(r, number) {
+		doubts.File = audience.AnnouncedFile(text)
+	}
+	return doubts
+}
+
+// forwardsFiles reports whether a ticket is a forward whose next email carries files from its parent.
+func forwardsFiles(r desk.Reader, number uint64) bool {
+	ticket, err := r.Ticket(number)
+	if err != nil {
+		return false
+	}
+
+	copied := r.UnsentCopy(ticket, ticket.Entries+1)
+	return copied != nil && len(copied.Copied) > 0
+}
+
+// incompleteDraft records that !send has asked about a draft. It is kept only in memory, so the sender is
+// asked again after a restart or on another node.
+type incompleteDraft struct {
+	version  uint64
+	question string
+	askedBy  desk.Key // a retransmission of that input is not an answer
+}
+
+// askBeforeSending returns one question, in place of sending, about everything that seems wrong with a
+// draft. to are the recipients that were chosen after !send, if any.
+func (cc *commandContext) askBeforeSending(inv invocation, ticket *desk.Ticket, d *desk.Draft, to []string) (a Answer, asked bool) {
+	question := cc.incompleteQuestion(ticket, d)
+	a, asked = cc.askAboutRefusedInput(inv, ticket, d)
+	if question == "" {
+		return a, asked
+	}
+
+	if !asked {
+		a = cc.showNewer(inv, inv.newAnswer(desk.Reply{}))
+	}
+	if a.Text != "" {
+		a.Text += "\n" + wording.Capital(question)
+		return a, true
+	}
+
+	// Show the recipients and options too, so that the next !send has nothing left to ask.
+	recipients := cc.recipientsText(ticket, to)
+	if len(to) == 0 {
+		recipients = cc.confirmRecipients(ticket, d)
+	}
+
+	send := cc.step("Send it anyway", "send", inv.ticket)
+	send.Command += inv.typedArgs()
+	a = cc.answerf("Not sent yet: %s Your draft to %s:\n%s", question, recipients, wording.Cut(d.Text(), maxShownDraftRunes))
+	return cc.withRecipientWarnings(a, inv.ticket).withSteps(send), true
+}
+
+// incompleteQuestion returns the clause that asks about what a draft lacks. It returns "" if that is nothing,
+// or the sender has been asked since they last changed the draft.
+func (cc *commandContext) incompleteQuestion(ticket *desk.Ticket, d *desk.Draft) string {
+	question := get(cc, func(r desk.Reader) string {
+		return MissingFromReply(r, ticket.Number, d.Text(), d.Options.Files).Question()
+	})
+
+	key := draftKey{cc.me(), ticket.Number}
+	last, _ := cc.incomplete.Get(key)
+	retransmitted := cc.in.Key != (desk.Key{}) && cc.in.Key == last.askedBy
+	answered := last.version == d.Version && last.question == question && !retransmitted
+	if question == "" || answered {
+		return ""
+	}
+
+	cc.incomplete.Add(key, incompleteDraft{version: d.Version, question: question, askedBy: cc.in.Key})
+	return question
+}
