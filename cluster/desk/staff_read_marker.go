@@ -12,7 +12,7 @@ const readMarkerTTL = messageTTL + 24*time.Hour
 type ReadScope struct {
 	Room      string `departure:"history"` // the messages in this department's room
 	Colleague string `departure:"history"` // the messages from this account
-	Chat      uint64 // the notifications about this chat
+	Chat      uint64 // the notifications about this chat, or about the notes and replies in this ticket
 }
 
 // readMarker records how far an account has read on the staff pages.
