@@ -3,6 +3,8 @@
 package console
 
 import (
+	"fmt"
+
 	"refdesk/cluster/desk"
 )
 
@@ -27,8 +29,8 @@ func ColleagueText(r desk.Reader, me string, e desk.Event) string {
 	return ""
 }
 
-// valueSplit is the Value of the TicketChanged event of a ticket that a message was split off.
-const valueSplit = "split"
+// ValueSplit is the Value of the TicketChanged event of a ticket that a message was split off.
+const ValueSplit = "split"
 
 // colleagueChangeText renders a TicketChanged event. The ticket must be readable.
 var colleagueChangeText = firstText(
@@ -37,13 +39,53 @@ var colleagueChangeText = firstText(
 		hasValue(desk.ValueMerged), eventView.isMerged, not(eventView.ownTicket)),
 	textIf("$staff has unmerged ticket $about from ticket $ref.",
 		hasValue(desk.ValueUnmerged), not(eventView.isMerged)),
-	textIf("$staff has split a message off ticket $about.", hasValue(valueSplit)),
+	splitText,
 	// The event does not say whether its author set the flag or cleared it. That is known only while
 	// the ticket is as they left it.
 	textIf("$staff has marked ticket $about as spam.", hasValue(desk.ValueSpam), eventView.spam, eventView.isLastChange),
 	textIf("Ticket $about has been marked as spam.", hasValue(desk.ValueSpam), eventView.spam),
 	snoozeText,
 )
+
+// splitText names both tickets of a split, unless they have been merged again.
+func splitText(v eventView) string {
+	if v.e.Value != ValueSplit {
+		return ""
+	}
+
+	number := SplitOff(v.r, v.e)
+	part, err := v.r.Ticket(number)
+	switch {
+	case number == 0:
+		return v.expand("$staff has split a message off ticket $about.")
+	case err == nil && part.Number == v.ticket.Number:
+		return ""
+	case err != nil || part.Number != number: // hidden from the viewer, or merged into a third
+		return v.expand(fmt.Sprintf("$staff has split a message off ticket $ticket into ticket %d.", number))
+	}
+
+	v.ticket = part
+	return v.expand("$staff has split a message off ticket $ticket into ticket $about.")
+}
+
+// maxSplitEvents limits how many events SplitOff looks back.
+const maxSplitEvents = 16
+
+// SplitOff returns the new ticket of a split's event, or 0 for any other event. Only the TicketOpened
+// event that the same command emitted just before has that number.
+func SplitOff(r desk.Reader, e desk.Event) uint64 {
+	if e.Kind != desk.TicketChanged || e.Value != ValueSplit {
+		return 0
+	}
+
+	for back := uint64(1); back <= maxSplitEvents && back < e.Seq; back++ {
+		opened := r.OwnEvent(e.Seq - back)
+		if opened != nil && opened.Kind == desk.TicketOpened && opened.At == e.At && opened.Staff == e.Staff {
+			return opened.Ticket
+		}
+	}
+	return 0
+}
 
 // isMerged reports whether the event's ticket is now part of another.
 func (v eventView) isMerged() bool { return v.ticket.Number != v.e.Ticket }

@@ -7,6 +7,7 @@ import (
 	"context"
 	"crypto/tls"
 	"fmt"
+	"maps"
 	"net/http"
 	"net/url"
 	"slices"
@@ -30,10 +31,15 @@ type awayDesk struct{ *agingDesk }
 
 func newAwayDesk(t *testing.T) awayDesk {
 	d := awayDesk{newAgingDesk(t, "xmpp.listen="+testenv.FreeAddr(t), "clocks.mail_hold=1s")}
+	d.setUpAna()
+	return d
+}
+
+// setUpAna sets up the library, and lets Ana sign in.
+func (d awayDesk) setUpAna() {
 	d.setUpLibrary()
 	d.admin("staff password", adminapi.PasswordArgs{Account: "ana", Password: adminPassword})
 	d.admin("staff device", adminapi.DeviceArgs{Account: "ana", Password: adminPassword})
-	return d
 }
 
 // wantedNotice is part of a notice's text in the bell and, if it differs, in an XMPP client.
@@ -138,18 +144,14 @@ func (d awayDesk) swapShifts() []wantedNotice {
 }
 
 type bellFrame struct {
-	Type, Text string
-	Seq        uint64
-	Unread     bool
-	Notices    []bellFrame
+	Type, Text, Link string
+	Seq              uint64
+	Unread, Older    bool
+	Notices          []bellFrame
 }
 
-// visitInBrowser signs Ana in and returns her unread notices. She then opens the bell, or else her page
-// only acknowledges a later event.
-func (d awayDesk) visitInBrowser(opensBell bool) (unread string) {
-	ctx, cancel := context.WithTimeout(d.t.Context(), testenv.Patience)
-	defer cancel()
-
+// openPage signs Ana in and connects a page. fields are added to its hello frame.
+func (d awayDesk) openPage(ctx context.Context, fields map[string]any) (*websocket.Conn, func(kind string) bellFrame) {
 	d.cookies = nil
 	d.staffPage("/sign-in", url.Values{"username": {"ana"}, "password": {adminPassword}})
 	r := &http.Request{Header: http.Header{"Origin": {"http://" + d.cfg.HTTP.StaffHost}}}
@@ -161,7 +163,6 @@ func (d awayDesk) visitInBrowser(opensBell bool) (unread string) {
 		Host: d.cfg.HTTP.StaffHost, HTTPHeader: r.Header, Subprotocols: []string{"refdesk.board.v1"},
 	})
 	d.must(err)
-	defer conn.CloseNow()
 
 	await := func(kind string) bellFrame {
 		for {
@@ -173,7 +174,21 @@ func (d awayDesk) visitInBrowser(opensBell bool) (unread string) {
 		}
 	}
 
-	d.must(wsjson.Write(ctx, conn, map[string]any{"type": "hello", "page": d.newID(), "bell": true}))
+	hello := map[string]any{"type": "hello", "page": d.newID(), "bell": true}
+	maps.Copy(hello, fields)
+	d.must(wsjson.Write(ctx, conn, hello))
+	return conn, await
+}
+
+// visitInBrowser signs Ana in and returns her unread notices. She then opens the bell, or else her page
+// only acknowledges a later event.
+func (d awayDesk) visitInBrowser(opensBell bool) (unread string) {
+	ctx, cancel := context.WithTimeout(d.t.Context(), testenv.Patience)
+	defer cancel()
+
+	conn, await := d.openPage(ctx, nil)
+	defer conn.CloseNow()
+
 	var newest uint64
 	for _, n := range await("bell").Notices {
 		newest = n.Seq

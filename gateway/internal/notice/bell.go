@@ -37,6 +37,28 @@ func (in *Inbox) MattersInBell(e desk.Event, now desk.Time) bool {
 	return in.isReported(e, now) && !in.isSideEffect(e) && !in.mentionsMe(e)
 }
 
+// Recalled returns the notifications with these seqs that do not wait, oldest first. Of the assignments
+// of tickets that are now one, it returns the newest.
+func (in *Inbox) Recalled(seqs []uint64) (events []desk.Event) {
+	assigned := map[uint64]bool{}
+	for _, seq := range slices.Backward(slices.Sorted(slices.Values(seqs))) {
+		e := in.r.OwnEvent(seq)
+		if e == nil || e.Kind == desk.MessageSent || Waits(in.me, *e) {
+			continue
+		}
+
+		if e.Kind == desk.TicketAssigned {
+			root := in.rootOf(e.Ticket)
+			if assigned[root] {
+				continue
+			}
+			assigned[root] = true
+		}
+		events = append(events, *e)
+	}
+	return sortedBySeq(events)
+}
+
 // MayOutdate reports whether an event may replace or reverse what the bell of the account me says about
 // a colleague's action. It does not read the store.
 func MayOutdate(me string, e desk.Event) bool {
@@ -69,6 +91,10 @@ func (in *Inbox) onlyInBell(e desk.Event) bool {
 func isColleagueEntry(e desk.Event) bool {
 	written := e.Value == string(desk.EntryNote) || e.Value == string(desk.EntryPublic)
 	return e.Kind == desk.EntryAdded && e.Staff != "" && written
+}
+
+func isColleagueReply(e desk.Event) bool {
+	return isColleagueEntry(e) && e.Value == string(desk.EntryPublic)
 }
 
 // mentionsMe reports whether an event is a note that the account is told of in a direct message. A note
@@ -165,4 +191,13 @@ func (in *Inbox) pageOf(number uint64) uint64 {
 		return number
 	}
 	return cmp.Or(ticket.Parent, ticket.Number)
+}
+
+// rootOf is like pageOf, but follows only merges.
+func (in *Inbox) rootOf(number uint64) uint64 {
+	ticket, err := in.r.Ticket(number)
+	if err != nil {
+		return number
+	}
+	return ticket.Number
 }

@@ -58,12 +58,14 @@ func (in *Inbox) readUpTo(scope desk.ReadScope) uint64 {
 }
 
 // Marked reports whether a notification or a MessageSent event was read on the staff pages.
-func (in *Inbox) Marked(e desk.Event) bool { return e.Seq <= in.markedUpTo(scopeOf(e)) }
+func (in *Inbox) Marked(e desk.Event) bool {
+	return e.Seq <= in.markedUpTo(scopeOf(e)) || in.readInTicket(e)
+}
 
 // Unread reports whether a notification or a MessageSent event is unread.
 func (in *Inbox) Unread(e desk.Event) bool {
 	if e.Seq > in.readUpTo(scopeOf(e)) {
-		return !in.readInRoom(e)
+		return !in.readInRoom(e) && !in.readInTicket(e)
 	}
 	return e.Seq > in.readInBellUpTo() && in.onlyInBell(e)
 }
@@ -166,19 +168,27 @@ func (in *Inbox) current(
 ) (found []desk.Event) {
 	read := 0
 	newer := map[subject]uint64{}
+	newerUnread := map[subject]bool{}
 	for _, e := range slices.Backward(events) {
 		if read == maxRead && e.Seq <= in.readInBellUpTo() {
 			break
 		}
 
+		// After a merge, a note that was read can be newer than one that was not.
 		s, limit := in.subjectOf(e)
-		if newer[s] >= limit || !matters(e, now) {
+		stillNews := isColleagueEntry(e) && !newerUnread[s] && in.Unread(e)
+		if (newer[s] >= limit && !stillNews) || !matters(e, now) {
 			continue
 		}
-		newer[s]++
+
+		unread := in.Unread(e)
+		for _, covered := range in.coveredBy(e, s) {
+			newer[covered]++
+			newerUnread[covered] = newerUnread[covered] || unread
+		}
 
 		switch {
-		case in.Unread(e):
+		case unread:
 			found = append(found, e)
 		case read < maxRead:
 			found = append(found, e)

@@ -143,7 +143,11 @@ func (in *Inbox) subjectOf(e desk.Event) (s subject, limit uint64) {
 	s = subject{kind: e.Kind, chat: e.Chat, ticket: e.Ticket, department: e.Department, value: e.Value}
 	switch e.Kind {
 	case desk.TicketAssigned:
-		s = subject{kind: e.Kind, ticket: e.Ticket}
+		s = subject{kind: e.Kind, ticket: in.rootOf(e.Ticket)}
+	case desk.TicketChanged:
+		if e.Value == console.ValueSplit { // each names another ticket
+			s.ref = e.Seq
+		}
 	case desk.TransferDeclined, desk.TransferLapsed:
 		if e.IsFailedTransfer() {
 			s = subject{kind: desk.TransferDeclined, chat: e.Chat}
@@ -155,8 +159,11 @@ func (in *Inbox) subjectOf(e desk.Event) (s subject, limit uint64) {
 	case desk.MailStateChanged:
 		s.entry = e.Entry
 	case desk.EntryAdded:
+		if isColleagueReply(e) {
+			return subject{kind: e.Kind, ticket: in.rootOf(e.Ticket), value: e.Value}, 1
+		}
 		if isColleagueEntry(e) {
-			return subject{kind: e.Kind, ticket: in.pageOf(e.Ticket)}, 1
+			return in.notesOf(e.Ticket), 1
 		}
 		if ticket, err := in.r.Ticket(e.Ticket); err == nil && e.To == "" {
 			return s, ticket.UnreadFor(in.me)
@@ -164,4 +171,18 @@ func (in *Inbox) subjectOf(e desk.Event) (s subject, limit uint64) {
 		s.entry = e.Entry // on hold
 	}
 	return s, 1
+}
+
+// notesOf returns the subject of colleagues' notes on a ticket's page.
+func (in *Inbox) notesOf(ticket uint64) subject {
+	return subject{kind: desk.EntryAdded, ticket: in.pageOf(ticket), value: string(desk.EntryNote)}
+}
+
+// coveredBy returns the subjects whose older notifications e supersedes. own is its subject. A colleague's
+// reply also supersedes notes, but a note supersedes no reply.
+func (in *Inbox) coveredBy(e desk.Event, own subject) []subject {
+	if isColleagueReply(e) {
+		return []subject{own, in.notesOf(e.Ticket)}
+	}
+	return []subject{own}
 }

@@ -30,6 +30,7 @@ var frameRights = []frameRight{
 	{frame: "got", with: stafftest.Object{"seq": 1 << 40}, does: nothing},
 	{frame: "mark", with: stafftest.Object{"seq": 1}, does: nothing},
 	{frame: "moved", with: stafftest.Object{"seq": 1}, does: nothing},
+	{frame: "older", with: stafftest.Object{"rows": 60}, does: nothing},
 	{frame: "open", with: stafftest.Object{}, does: reads},
 	{frame: "ping", with: stafftest.Object{}, does: nothing},
 	{frame: "run", with: stafftest.Object{"command": "claim", "values": stafftest.Object{}}, does: changes},

@@ -13,8 +13,9 @@ import (
 )
 
 const (
-	maxReadNotices = 30  // read messages in the bell, and read notifications
-	maxRecalled    = 100 // see clientFrame.Recall
+	minReadRows = 30      // read messages in the bell, and read notifications, until the page asks for more
+	maxReadRows = 1 << 30 // prevents overflow
+	maxRecalled = 100     // see clientFrame.Recall
 )
 
 // noticeCache holds a session's result of notice.Inbox.Events, so that loading a page does not scan a
@@ -62,15 +63,12 @@ func (feed *eventFeed) sendBell(ctx context.Context, recall []uint64) error {
 
 	me := feed.client.who.Account
 	cache := &feed.client.session.notices
+	readRows := int(min(max(feed.readRows.Load(), minReadRows), maxReadRows))
 	bell := serverFrame{Type: "bell"}
 	err := feed.view(ctx, func(r desk.Reader) error {
 		inbox := notice.Open(r, me)
-		events := inbox.Recent(cache.update(r, inbox), feed.client.board.Now(), maxReadNotices)
-		for _, seq := range recall[:min(len(recall), maxRecalled)] {
-			if e := r.OwnEvent(seq); e != nil && e.Kind != desk.MessageSent && !notice.Waits(me, *e) {
-				events = append(events, *e)
-			}
-		}
+		events := inbox.Recent(cache.update(r, inbox), feed.client.board.Now(), readRows+1)
+		events = append(events, inbox.Recalled(recall[max(0, len(recall)-maxRecalled):])...)
 
 		for _, e := range events {
 			if frame := noticeFrame(r, me, e); frame.Text != "" {
@@ -85,6 +83,7 @@ func (feed *eventFeed) sendBell(ctx context.Context, recall []uint64) error {
 		return feed.closeOnReadError(ctx, err)
 	}
 
+	bell.Notices, bell.Older = newestRead(bell.Notices, readRows)
 	clear(feed.askedAbout)
 	clear(feed.failedTransfers)
 	for i := range bell.Notices {
@@ -95,6 +94,33 @@ func (feed *eventFeed) sendBell(ctx context.Context, recall []uint64) error {
 		return err
 	}
 	return feed.sendTeamCount(ctx, "")
+}
+
+// newestRead removes all but the newest read messages and read notifications, up to limit of each. rows
+// are sorted oldest first.
+func newestRead(rows []serverFrame, limit int) (kept []serverFrame, hasOlder bool) {
+	read := map[string]int{}
+	for _, row := range slices.Backward(rows) {
+		if row.Waits && !row.Unread {
+			read[row.Type]++
+			if read[row.Type] > limit {
+				hasOlder = true
+				continue
+			}
+		}
+		kept = append(kept, row)
+	}
+
+	slices.Reverse(kept)
+	return kept, hasOlder
+}
+
+// handleOlder sets how many read rows the page's bell lists, and has it sent again.
+func (c *client) handleOlder(_ context.Context, f clientFrame) error {
+	c.feed.readRows.Store(f.Rows)
+	c.feed.bellWanted.Store(true)
+	c.feed.wake.Set()
+	return nil
 }
 
 // sendTeamCount tells the page that Team chat has changed, and how much of it is unread. If the change

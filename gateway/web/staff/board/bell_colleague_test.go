@@ -40,7 +40,7 @@ func TestBellReportsColleaguesActions(t *testing.T) {
 		"note":               {"lena", commands{note}, []string{"Lena has added a note to " + about}},
 		"reply":              {"lena", commands{reply}, []string{"Lena has replied in " + about + " It is waiting for the patron."}},
 		"reply and close":    {"lena", commands{&desk.ReplyTicket{Ticket: 1, Text: "No.", State: desk.TicketClosed}}, []string{"replied in " + about + " It is closed."}},
-		"several entries":    {"lena", commands{note, reply, note}, []string{"added a note to " + about + " It is waiting"}},
+		"several entries":    {"lena", commands{note, reply, note}, []string{"replied in " + about, "added a note to " + about + " It is waiting"}},
 		"mention of another": {"lena", commands{&desk.NoteTicket{Ticket: 1, Text: "@ana, the atlas"}}, []string{"added a note"}},
 		"note, then closed":  {"lena", commands{note, &desk.SetTicketState{Ticket: 1, State: desk.TicketClosed, NoAnswer: true}}, []string{"added a note", "set ticket 1 to closed"}},
 		"own actions":        {"ben", commands{note, reply, snooze, merge}, nil},
@@ -186,4 +186,69 @@ func TestBrowserBellFollowsColleaguesActions(t *testing.T) {
 	waitForRow("Ben has replied", 1)
 	v.Do("lena", &desk.AssignTicket{Ticket: 1, Department: "digital"})
 	waitForRow("no longer have access", 0)
+}
+
+func TestBellListsDepartmentsMergedAssignmentOnce(t *testing.T) {
+	v := stafftest.NewLive(t)
+	var recall []uint64
+	for _, subject := range []string{"Atlas?", "Globe?"} {
+		n := v.OpenTicket(subject, "mia@patron.example")
+		recall = append(recall, v.Do("lena", &desk.AssignTicket{Ticket: n, Department: "digital"}).Seq)
+	}
+	if got := bellOf(v, "dora", recall...); len(got) != 2 {
+		t.Errorf("bell = %q, want two assignments", got)
+	}
+
+	v.Do("dora", &desk.MergeTickets{Ticket: 1, Into: 2})
+	if got := bellOf(v, "dora", recall...); len(got) != 1 {
+		t.Errorf("bell after the merge = %q, want one assignment", got)
+	}
+}
+
+func TestBrowserBellFollowsMergesAndReading(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	s := stafftest.NewScreen(t, v)
+	s.SignIn("ana")
+	s.WaitFor(`$("#duty").textContent`)
+	waitForRows := func(text string, rows, unread int) {
+		t.Helper()
+		const check = `all("#told-desk li").filter((li) => li.textContent.includes(%q)).length === %d && $("#notices-new").textContent === "%d"`
+		s.WaitFor(fmt.Sprintf(check, text, rows, unread))
+	}
+
+	for _, subject := range []string{"Atlas?", "Globe?", "Maps?"} {
+		v.Do("lena", &desk.AssignTicket{Ticket: v.OpenTicket(subject, "mia@patron.example"), To: "ana"})
+	}
+	s.WaitFor(`$("#told-desk").textContent.includes("assigned you ticket 3")`)
+	s.Click(`[popovertarget="notices"]`)
+	s.WaitFor(`$("#notices-new").textContent === ""`)
+	s.Click(`[popovertarget="notices"]`)
+
+	v.AdvanceClock(time.Second)
+	v.Do("lena", &desk.MergeTickets{Ticket: 3, Into: 2})
+	waitForRows("assigned you", 2, 1)
+
+	lena := v.As("lena")
+	lena.Post("/tickets/1/reply", "text", "We have it.")
+	lena.Post("/tickets/1/note", "text", "The atlas is on my desk")
+	lena.Post("/tickets/2/note", "text", "The globe is not")
+	waitForRows("Lena has replied", 1, 4)
+
+	s.Open("/tickets/1")
+	waitForRows("added a note", 2, 2)
+
+	v.DoAsAdmin(&desk.IngestMail{
+		Group: "help", Department: "reference", DedupeKey: "charts", Kind: desk.MailHuman, Auth: desk.AuthPass,
+		From: "mia@patron.example", Text: "Charts?", Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: 2}},
+	})
+	var last uint64
+	v.Read(func(r desk.Reader) error {
+		ticket, err := r.Ticket(2)
+		if err == nil {
+			last = ticket.Entries
+		}
+		return err
+	})
+	v.Do("lena", &desk.SplitTicket{Ticket: 2, Entry: last})
+	s.WaitFor(`$("#told-desk a[href='/tickets/4']")?.parentNode.textContent.includes("off ticket 2 into ticket 4")`)
 }

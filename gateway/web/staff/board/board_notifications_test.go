@@ -56,3 +56,28 @@ func TestBrowserStaysAwakeWhileOnline(t *testing.T) {
 	s.Click("[data-goes-off]")
 	s.WaitFor(`location.pathname === "/board" && $("#duty").textContent.startsWith("You are offline") && ` + locks + ` === 0`)
 }
+
+func TestBrowserBellKeepsBulkAssignmentReachable(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	s, _ := startShift(t, v)
+	for i := range 50 {
+		n := v.OpenTicket(fmt.Sprint("Question ", i), fmt.Sprintf("p%d@patron.example", i))
+		v.Do("lena", &desk.AssignTicket{Ticket: n, To: "ana"})
+	}
+	v.Do("lena", &desk.SendMessage{To: "ana", Body: "They are all yours."})
+
+	const assigned = `all("#told-desk li").filter((li) => li.textContent.includes("assigned you")).length`
+	s.WaitFor(assigned + ` === 50 && $("#team-unread").textContent === "1"`)
+	s.Click(`[popovertarget="notices"]`)
+	s.WaitFor(`$("#team-unread").textContent === ""`) // the server has sent the list again
+	if got := s.Text(`String(` + assigned + `)`); got != "50" {
+		t.Fatalf("the open bell lists %s assignments, want 50", got)
+	}
+
+	s.Open("/faqs")
+	s.Click(`[popovertarget="notices"]`)
+	s.WaitFor(assigned + ` === 30`)
+	s.Screenshot("bell-older")
+	s.Click("#told-older")
+	s.WaitFor(assigned + ` === 50 && $("#told-older").hidden && $("#notices").contains(document.activeElement)`)
+}

@@ -43,6 +43,8 @@ type eventFeed struct {
 	client     *client
 	wake       lifetime.Flag
 	selfStale  atomic.Bool   // the user did something that may have extended their duty
+	readRows   atomic.Int64  // clientFrame.Rows
+	bellWanted atomic.Bool   // the page has asked for the bell
 	subscribed chan struct{} // closed once subscribed; later reads miss no event
 
 	mu         sync.Mutex
@@ -249,7 +251,8 @@ func (feed *eventFeed) stream(ctx context.Context) {
 			}
 		}
 
-		if feed.bellStale && feed.sendBell(ctx, nil) != nil {
+		bellDue := feed.bellWanted.Swap(false) || feed.bellStale
+		if bellDue && feed.sendBell(ctx, nil) != nil {
 			return
 		}
 		if feed.sendHeld(ctx) != nil || feed.sendReadMarkers(ctx) != nil || feed.sendTicketChanges(ctx) != nil {

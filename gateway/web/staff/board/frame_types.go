@@ -31,6 +31,7 @@ var frameTypes = map[string]frameType{
 	"used":    {false, (*client).handleSavedReplyUsed},
 	"shut":    {false, (*client).handleCloseChat},
 	"open":    {true, (*client).handleOpenChat},
+	"older":   {true, (*client).handleOlder},
 	"show":    {true, (*client).handleShow},
 	"form":    {true, (*client).handleForm},
 	"say":     {true, (*client).handleRequest},

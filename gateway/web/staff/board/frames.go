@@ -22,6 +22,7 @@ type clientFrame struct {
 	Bell    bool                `json:"bell"`    // hello: the page accepts "bell" and "team" frames
 	Holds   bool                `json:"holds"`   // hello: the page accepts "held" and "dropped" frames
 	Recall  []uint64            `json:"recall"`  // hello: seqs of the notifications in the tab's bell that do not wait
+	Rows    int64               `json:"rows"`    // hello, older: read rows of each kind that the bell should list
 	Epoch   uint64              `json:"epoch"`   // hello
 	After   uint64              `json:"after"`   // hello: last seq received; open: last line number received
 	Show    string              `json:"show"`    // online, away or off; in hello, the page's last known value
@@ -61,6 +62,7 @@ type serverFrame struct {
 	Waits      bool          `json:"waits,omitempty"`   // told, message: "bell" frames list it, and read markers cover it
 	Unread     bool          `json:"unread,omitempty"`  // in Notices
 	Notices    []serverFrame `json:"notices,omitempty"` // bell: "told" and "message" frames
+	Older      bool          `json:"older,omitempty"`   // bell: there are more read rows than it lists
 	Held       []heldText    `json:"held,omitempty"`    // held: in all chats
 	Count      int           `json:"count,omitempty"`   // team: unread messages
 	By         string        `json:"by,omitempty"`

@@ -54,6 +54,10 @@ func noticeFrame(r desk.Reader, me string, e desk.Event) serverFrame {
 		frame.Topic = failedTransferTopic
 	}
 
+	if part, err := r.Ticket(console.SplitOff(r, e)); err == nil {
+		e.Ticket = part.Number
+	}
+
 	frame.Link, frame.Label = noticeLink(e, chat)
 	switch t := session.OrNil(r.Ticket(e.Ticket)); {
 	case t == nil && e.Ticket != 0: // the user cannot open it

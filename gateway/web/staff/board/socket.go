@@ -146,6 +146,7 @@ func (c *client) serve(ctx context.Context) {
 	c.ticketsSeen = hello.Tickets
 	ctx, cancel := context.WithCancel(ctx)
 	c.feed = newEventFeed(c)
+	c.feed.readRows.Store(hello.Rows)
 	var sender sync.WaitGroup
 	defer c.feed.wg.Wait()
 	defer sender.Wait()

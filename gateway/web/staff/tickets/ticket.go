@@ -274,6 +274,9 @@ func (p *Pages) showTicket(
 	collapseRead(t.Entries, t.Paging.Back.URL == "", t.UnreadFor(who.Account))
 	t.OpenBox = t.openBox(r)
 	p.markRead(r, who, t)
+	if t.Paging.Back.URL == "" { // the newest messages
+		p.markNoticesRead(r, who, t)
+	}
 
 	return p.Render(w, r, who, "ticket", session.Page{
 		Title:   fmt.Sprintf("Ticket %d, %s", t.Number, wording.FirstWords(t.Subject, 80)),

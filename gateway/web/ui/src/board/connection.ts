@@ -48,6 +48,7 @@ export class BoardConnection {
   after = 0;
   /** The notifications that the server should render again, with the user's current permissions. */
   recall: () => number[] = () => [];
+  private bellRows: number = 0;
   /** How the person is. All their pages have the same: the server's word counts, this is what the page remembers. */
   show: Show = "off";
   private board: Board | null = null;
@@ -97,6 +98,12 @@ export class BoardConnection {
     }
   }
 
+  /** Asks for a bell with this many read rows of each kind, also after reconnecting. */
+  growBell(rows: number): void {
+    this.bellRows = rows;
+    this.tell({ type: "older", rows });
+  }
+
   /** Says something that is not waited for. */
   tell(f: Up): void {
     this.socket?.send(f);
@@ -139,7 +146,7 @@ export class BoardConnection {
         pongMs,
         hello: () => {
           said = this.show;
-          return { type: "hello", page: this.page, account: pageAccount(), epoch: this.epoch, after: this.after, show: said, changes: true, answers: true, bell: true, holds: true, recall: this.recall(), tickets: ticketsSeen(this.board !== null) } satisfies Up;
+          return { type: "hello", page: this.page, account: pageAccount(), epoch: this.epoch, after: this.after, show: said, changes: true, answers: true, bell: true, holds: true, recall: this.recall(), rows: this.bellRows, tickets: ticketsSeen(this.board !== null) } satisfies Up;
         },
         quietMs: () => (Date.now() - socket.pinged >= answerMs ? 0 : quietMs),
         frame: (sent) => {

@@ -102,7 +102,7 @@ export class Dock {
     kept.write("page", id);
     this.link = new BoardConnection(id, { frame: (f) => this.take(f), up: () => this.online(true), down: () => this.online(false), signedOut: () => this.signedOut(), held: (on) => this.hold(on) });
     this.alerts = new Alerts((r) => void this.act(r.chat, r.urgent ? "respond" : r.offer ? "accept" : "claim"), (r) => this.notNow(r), () => this.hint(), (chat) => this.called(chat), (): void => this.nothingRings());
-    this.notices = new Notices((n) => this.write(n.from ?? "", n.name ?? "", n.chat, n.text), (s) => this.step(s), (seq, to = "") => void this.link.ask({ type: "mark", seq, to }), (): void => this.countUnread());
+    this.notices = new Notices((n) => this.write(n.from ?? "", n.name ?? "", n.chat, n.text), (s) => this.step(s), (seq, to = "") => void this.link.ask({ type: "mark", seq, to }), (): void => this.countUnread(), (rows: number): void => this.link.growBell(rows));
     this.heldTexts = new HeldWatch(this.notices, {
       inReach: (chat: number): boolean => chat === this.pane.number || this.row(chat) !== undefined,
       wasOpened: (chat: number): boolean => this.opened.has(chat),
@@ -511,7 +511,7 @@ export class Dock {
       case "message":
         return this.message(f);
       case "bell":
-        this.notices.fill(f.notices ?? []);
+        this.notices.fill(f.notices ?? [], f.older ?? false);
         return this.notices.outdate((n: number): Row | undefined => this.row(n), this.board?.offered ?? []);
       case "team":
         return showTeamCount(f.count ?? 0);

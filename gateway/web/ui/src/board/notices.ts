@@ -11,8 +11,14 @@ import { stepButtons } from "./steps";
 import { dayAndTime, deskNow } from "./time";
 import type { NoticeFrame, Row, Step } from "./wire";
 
-/** Applies to system notifications and to read messages separately. Unread messages are always kept. */
-const limit = 30;
+/** How many rows of each kind are kept of those that the server does not list. Unread messages are always kept. */
+const limit = 100;
+
+/** How many read rows of each kind the server lists at first. */
+const firstRows: number = 30;
+
+/** How many more "Show older" asks for. */
+const olderRows: number = 100;
 
 /** How long a routine notification stays in the top bar. */
 const routineMs: number = 12_000;
@@ -73,8 +79,10 @@ export class Notices {
   private recall = new Map<number, boolean>(); // whether each is unread, until the server has rendered them
   private filled = false; // the server has sent its list
   private readUpTo = 0;
+  private readRows: number = firstRows;
 
-  constructor(private readonly answer: (n: Notice) => Promise<boolean>, private readonly take: (s: Step) => Promise<void>, private readonly markRead: (seq: number, colleague?: string) => void, private readonly changed: () => void) {
+  constructor(private readonly answer: (n: Notice) => Promise<boolean>, private readonly take: (s: Step) => Promise<void>, private readonly markRead: (seq: number, colleague?: string) => void, private readonly changed: () => void, private readonly askForRows: (rows: number) => void) {
+    $("told-older").addEventListener("click", (): void => this.grow(this.readRows + olderRows));
     this.box.addEventListener("toggle", () => this.readIfShown());
     onAttention((): void => this.readIfShown());
     $("latest-reply").addEventListener("click", () => void this.replyToLatest());
@@ -109,14 +117,31 @@ export class Notices {
       const newest = Math.max(0, ...this.list.map((n) => (n.waits && n.seq) || 0));
       if (this.filled && newest > this.readUpTo) {
         this.readUpTo = newest;
+        this.keepListed();
         this.markRead(newest);
       }
     }
     this.mark();
   }
 
+  /** Keeps the server from dropping the listed rows once they are read. */
+  private keepListed(): void {
+    const waiting: Notice[] = this.list.filter((n: Notice): boolean => Boolean(n.waits));
+    const messages: number = waiting.filter((n: Notice): boolean => Boolean(n.name)).length;
+    this.grow(Math.ceil(Math.max(messages, waiting.length - messages) / firstRows) * firstRows); // in steps, to ask seldom
+  }
+
+  private grow(rows: number): void {
+    if (rows <= this.readRows) return;
+    this.readRows = rows;
+    this.askForRows(rows);
+  }
+
   /** Takes the server's list. Items that stay keep their elements, and with them the focus. */
-  fill(frames: NoticeFrame[]): void {
+  fill(frames: NoticeFrame[], hasOlder: boolean): void {
+    if (!hasOlder && document.activeElement === $("told-older")) $("told").focus();
+    $("told-older").hidden = !hasOlder;
+
     const listed = new Map(frames.map((f) => [f.seq, f]));
     for (const n of this.list) {
       const f = listed.get(n.seq ?? 0);
@@ -243,7 +268,8 @@ export class Notices {
     else $(n.name ? "told-colleagues" : "told-desk").prepend(li);
     this.items.set(n, li);
 
-    const sameKind = this.list.filter((other) => !other.name === !n.name && !isUnreadMessage(other) && !(other.waits && other.unread) && !other.unsent);
+    const sameKind = this.list.filter((other) => !other.name === !n.name && !isUnreadMessage(other) && !other.waits && !other.unsent);
+    if (!n.name && sameKind.length >= limit) $("told-capped").hidden = false;
     for (const old of sameKind.slice(0, -limit)) this.remove(old);
   }
 

@@ -232,7 +232,7 @@ export type Wish =
 
 export type Up =
   | Wish
-  | { type: "hello"; page: string; account: string; epoch: number; after: number; show: Show; changes: true; answers: true; bell: true; holds: true; recall: number[]; tickets?: number }
+  | { type: "hello"; page: string; account: string; epoch: number; after: number; show: Show; changes: true; answers: true; bell: true; holds: true; recall: number[]; rows: number; tickets?: number }
   | { type: "show"; show: Show }
   | { type: "open"; chat: number; after: number }
   | { type: "shut"; chat: number }
@@ -240,6 +240,7 @@ export type Up =
   | { type: "typing"; chat: number; on: boolean }
   | { type: "got"; chat: number; seq: number }
   | { type: "moved"; seq: number }
+  | { type: "older"; rows: number } // how many read rows of each kind the bell should list
   | { type: "used"; text: string } // a saved reply
   | { type: "ping" };
 
@@ -265,7 +266,7 @@ export type Down =
   | { type: "message"; seq: number; at?: number; waits?: boolean; unread?: boolean; bell_only?: boolean; by?: string; from?: string; text?: string; chat?: number; link?: string; label?: string } // chat: what a colleague's question is about
   | { type: "told"; seq: number; at?: number; waits?: boolean; unread?: boolean; bell_only?: boolean; in_pane?: boolean; routine?: boolean; topic?: string; chat?: number; text: string; link?: string; label?: string; button?: Command; alert?: boolean; danger?: boolean; while?: string } // alert: has to be noticed at once; while: see Notice
   | { type: "typing"; chat: number; on?: boolean }
-  | { type: "bell"; notices?: NoticeFrame[] }
+  | { type: "bell"; notices?: NoticeFrame[]; older?: boolean }
   | { type: "team"; count?: number }
   | { type: "hidden"; chat: number; on?: boolean }
   | { type: "form"; id?: string; chat?: number; form: Form }
