@@ -986,4 +986,10 @@ const (
 
 	// featureMailboxSweep deletes erased and anonymised emails from the mailbox. Apply does not depend on it.
 	featureMailboxSweep feature = level17
+
+	// featureUndoRestores adds Ticket.Merge and Ticket.CarriedOwner for UnmergeTicket, and AssignTicket.Undo.
+	featureUndoRestores feature = level17
+
+	// featureClosingWebhooks sends ticket.closed for a ticket that is merged or marked as spam.
+	featureClosingWebhooks feature = level17
 )
