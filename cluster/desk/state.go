@@ -27,8 +27,9 @@ type state struct {
 	events     []Event
 	undoLog    []func()
 
-	cardMasked bool // see Reply.CardMasked
-	silent     bool // see silently
+	cardMasked bool   // see Reply.CardMasked
+	silent     bool   // see silently
+	reclosing  uint64 // a ticket that webhooks already know as closed; see UnmergeTicket
 
 	preview    *previewBuilder // nil except in Reader.PreviewRedaction
 	movedFiles []string        // see trackDraftFiles

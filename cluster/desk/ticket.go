@@ -119,6 +119,10 @@ type Ticket struct {
 	// Origin is the ticket whose message it was split from or replies to, or the chat of ReachPatron. It
 	// passes on a patron's request not to keep their chat; see optedOut.
 	Origin uint64 `since:"17"`
+
+	// What UnmergeTicket restores; see ticket_merge_undo.go.
+	Merge        mergeEffect  `since:"17"`
+	CarriedOwner carriedOwner `since:"17"`
 }
 
 // Limits of a ticket.

@@ -16,6 +16,10 @@ type AssignTicket struct {
 	Department string
 	Why        string // added as a note for the new assignee
 	Move       bool   `since:"5"` // give it to Department's library; the former library loses access
+
+	// Undo makes this the reversal of an earlier change, which also restores Ticket.KeptFor.
+	Undo    bool   `since:"17"`
+	KeptFor string `since:"17"`
 }
 
 func (x *AssignTicket) apply(s *state) (Reply, error) {
@@ -28,18 +32,19 @@ func (x *AssignTicket) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
-	if err := s.checkAssigneeRole(x.To); err != nil {
+	to, keptFor := x.restoredOwner(s, t)
+	if err := s.checkAssigneeRole(to); err != nil {
 		return Reply{}, err
 	}
 
 	if x.Department != "" && get[Department](s, departmentKey(x.Department)) == nil {
 		return Reply{}, refuseField(NotFound, FieldDepartment)
 	}
-	if err := s.checkTransferTarget(t.Department, x.To, x.Department); err != nil {
+	if err := s.checkTransferTarget(t.Department, to, x.Department); err != nil {
 		return Reply{}, err
 	}
 
-	if s.lockedOut(x.To, t) {
+	if s.lockedOut(to, t) {
 		return Reply{}, refuseField(NotAllowed, FieldUrgentAssignee)
 	}
 
@@ -53,7 +58,10 @@ func (x *AssignTicket) apply(s *state) (Reply, error) {
 	if x.Why != "" {
 		reply = s.addEntry(t, TicketEntry{Kind: EntryNote, From: FromStaff, By: s.staffActor(), Text: x.Why})
 	}
-	return reply.and(s.assignByStaff(t, x.To, x.Department)), nil
+	if x.Undo {
+		return reply.and(s.undoAssignment(t, to, x.Department, keptFor)), nil
+	}
+	return reply.and(s.assignByStaff(t, to, x.Department)), nil
 }
 
 // moveTicket gives a ticket, and those merged into it, to another library. The caller must then
@@ -110,6 +118,7 @@ func (s *state) reassign(t *Ticket, to, department string, reason uint64) Reply 
 
 	previous := t.Assignee
 	t.Assignee = to
+	t.CarriedOwner = t.CarriedOwner.afterAssignment(t, reason)
 	t.Updated = s.now
 	put(s, t)
 	if to != previous && reason != TicketReturned {

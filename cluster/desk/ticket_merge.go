@@ -82,6 +82,9 @@ func (x *MergeTickets) apply(s *state) (Reply, error) {
 		into.addCc(t.Cc)
 	}
 
+	effect := s.beginMerge(t, into)
+	wasClosed := t.State == TicketClosed
+
 	s.recordAudience(t)
 	s.recordAudience(into)
 	s.carryValues(t, into)
@@ -101,9 +104,18 @@ func (x *MergeTickets) apply(s *state) (Reply, error) {
 	t.setState(TicketClosed, s.now)
 	t.Merged = into.Number
 	t.Parts = nil
+	if s.has(featureUndoRestores) {
+		effect.Own.After = restingOf(t)
+		effect.Target.After = restingOf(into)
+		t.Merge = effect
+	}
 
 	s.addSystemEntry(t, merged, "", into.Number)
-	s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: ValueMerged, Ref: into.Number})
+	announced := s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: ValueMerged, Ref: into.Number})
+	if !wasClosed {
+		s.notifyClosed(t, announced.Seq)
+	}
+
 	s.linkBoth(t, into)
 	if s.has(featureTicketParts) {
 		s.moveDrafts(t, into)
@@ -112,8 +124,8 @@ func (x *MergeTickets) apply(s *state) (Reply, error) {
 	return s.addSystemEntry(into, mergedFrom, "", t.Number), nil
 }
 
-// carryWork keeps a ticket that is being merged on a list. An unassigned target gets its assignee,
-// unless that would give them access to it. Merging ends a snooze, so a snoozed ticket is opened.
+// carryWork keeps a ticket that is being merged on a list. Merging ends a snooze, so a snoozed ticket
+// is opened.
 func (s *state) carryWork(t, into *Ticket) {
 	if !s.has(featureMergeKeepsWork) {
 		return
@@ -132,17 +144,28 @@ func (s *state) carryWork(t, into *Ticket) {
 		}
 	}
 
+	s.carryOwner(t, into)
+}
+
+// carryOwner gives an unassigned target the assignee of t, unless that would give them access to it.
+func (s *state) carryOwner(t, into *Ticket) {
 	mayKeep := func(account string) bool {
 		return s.mayKeepTicket(account, into) && s.mayAnswer(get[Staff](s, staffKey(account)), into)
 	}
 	if into.Assignee != "" {
 		return
 	}
-	if into.KeptFor == "" && mayKeep(t.KeptFor) {
+
+	keptFor := into.KeptFor
+	if keptFor == "" && mayKeep(t.KeptFor) {
 		into.KeptFor = t.KeptFor
 	}
 	if mayKeep(t.Assignee) {
 		s.assign(into, t.Assignee, "")
+	}
+
+	if s.has(featureUndoRestores) && (into.Assignee != "" || into.KeptFor != keptFor) {
+		into.CarriedOwner = carriedOwner{From: t.Number, Assignee: true, Owner: keptFor == ""}
 	}
 }
 
@@ -170,7 +193,8 @@ func (s *state) moveDrafts(t, into *Ticket) {
 }
 
 // UnmergeTicket separates a ticket from its merge target. Each keeps the messages of, and replies
-// to, its own participants.
+// to, its own participants, and gets back the assignee, status, snooze and unread count that the merge
+// changed, unless they have changed again.
 type UnmergeTicket struct{ Ticket uint64 }
 
 func (x *UnmergeTicket) apply(s *state) (Reply, error) {
@@ -188,13 +212,26 @@ func (x *UnmergeTicket) apply(s *state) (Reply, error) {
 	}
 
 	s.recordAudience(root)
-	reply := s.unmerge(t, root)
+	if t.Merge.TargetClosed {
+		s.reclosing = t.Merged
+	}
+
+	undo := s.prepareMergeUndo(t, root)
+	from := s.detachPart(t, root)
+	undo.restore()
+
+	reply := s.announceUnmerge(t, root, from)
 	s.returnDrafts(t, root)
 	return reply, nil
 }
 
-// unmerge separates t from root, the end of its chain of merges.
-func (s *state) unmerge(t, root *Ticket) Reply {
+// unmerge separates t from root, the end of its chain of merges, and restores nothing.
+func (s *state) unmerge(t, root *Ticket) {
+	s.announceUnmerge(t, root, s.detachPart(t, root))
+}
+
+// detachPart takes t out of root's thread, and returns the ticket that it had been merged into.
+func (s *state) detachPart(t, root *Ticket) (from uint64) {
 	if t.AnsweredAt > t.ClosedAt {
 		t.LeftAs = root.LeftAs
 		t.LeftAt = root.LeftAt
@@ -205,8 +242,9 @@ func (s *state) unmerge(t, root *Ticket) Reply {
 	}
 
 	s.withdrawValues(t)
-	from := t.Merged
+	from = t.Merged
 	t.Merged = 0
+	t.Merge = mergeEffect{}
 	t.Unread = uint64(len(t.Waiting))
 
 	var parts []uint64
@@ -223,6 +261,11 @@ func (s *state) unmerge(t, root *Ticket) Reply {
 	root.Parts = parts
 	put(s, t)
 	put(s, root)
+	return from
+}
+
+// announceUnmerge records an unmerge in both threads, which updates their states.
+func (s *state) announceUnmerge(t, root *Ticket, from uint64) Reply {
 	s.addSystemEntry(root, unmergedFrom, "", t.Number)
 	reply := s.addSystemEntry(t, unmerged, "", from)
 	return reply.and(s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: ValueUnmerged, Ref: from}))

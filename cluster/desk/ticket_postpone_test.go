@@ -74,7 +74,7 @@ func TestSnoozeTicket(t *testing.T) {
 }
 
 // TestPostponedThenMerged: whoever waits in a ticket that was put off is on the list after a merge,
-// and after that is undone.
+// and after that is undone if the snooze has run out.
 func TestPostponedThenMerged(t *testing.T) {
 	s := newTestStore(t)
 	a := s.receiveMail("bea@patron.test", desk.AuthPass, nil).Ticket
@@ -85,5 +85,6 @@ func TestPostponedThenMerged(t *testing.T) {
 	s.expectOn("", b)
 	must(t, s.Advance(2*day))
 	s.do(ana, &desk.UnmergeTicket{Ticket: a})
-	s.expectOn("", a, b)
+	s.expectOn("", a)
+	s.expectOn(desk.ListPostponed, b)
 }

@@ -25,13 +25,19 @@ func (x *MarkSpam) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
+	closes := !x.Not && t.State != TicketClosed
 	if x.Not {
 		s.unmarkSpam(t)
 	} else {
 		s.markSpam(t)
 	}
 
-	return s.updateState(t).and(s.saveTicket(t, ValueSpam, "")), nil
+	reply := s.updateState(t)
+	announced := s.saveTicket(t, ValueSpam, "")
+	if closes {
+		s.notifyClosed(t, announced.Seq)
+	}
+	return reply.and(announced), nil
 }
 
 // markSpam sets a ticket's spam flag and blocks its sender. The caller calls updateState.

@@ -28,6 +28,8 @@ type ownerValues struct {
 	HandedOverBy string `departure:"history"`
 	Department   string `departure:"history"`
 	With         string `departure:"history"`
+
+	Carried carriedOwner `since:"17"`
 }
 
 type statusValues struct {
@@ -50,7 +52,7 @@ type requesterValues struct {
 
 func valuesOf(t *Ticket) ticketValues {
 	return ticketValues{
-		Owner:      ownerValues{t.Assignee, t.KeptFor, t.HandedOverBy, t.Department, t.With},
+		Owner:      ownerValues{t.Assignee, t.KeptFor, t.HandedOverBy, t.Department, t.With, t.CarriedOwner},
 		Status:     statusValues{t.LeftAs, t.LeftAt, t.NoAnswer},
 		Snooze:     snoozeValues{t.PostponedUntil, t.PostponedBy, t.Back},
 		Spam:       t.Spam,
@@ -218,6 +220,7 @@ func (s *state) setTicketOwner(t *Ticket, v ownerValues) {
 	t.KeptFor = v.KeptFor
 	t.HandedOverBy = v.HandedOverBy
 	t.With = v.With
+	t.CarriedOwner = v.Carried
 	if t.Assignee != v.Assignee && s.checkAssignee(v.Assignee, t.Department) == nil && !s.lockedOut(v.Assignee, t) {
 		t.Assignee = v.Assignee
 		s.emitTicket(t, Event{Kind: TicketAssigned, Staff: s.staffActor(), To: v.Assignee})

@@ -27,9 +27,12 @@ func (t *Ticket) UnreadFor(account string) uint64 {
 }
 
 // markRead marks the ticket as read for one account.
-func (t *Ticket) markRead(account string) {
+func (t *Ticket) markRead(account string) { t.markReadUpTo(account, t.Unread) }
+
+// markReadUpTo marks the first count unread messages as read for one account.
+func (t *Ticket) markReadUpTo(account string, count uint64) {
 	t.ReadMarks = slices.DeleteFunc(slices.Clone(t.ReadMarks), func(mark ReadMark) bool { return mark.Account == account })
-	t.ReadMarks = append(t.ReadMarks, ReadMark{account, t.Unread})
+	t.ReadMarks = append(t.ReadMarks, ReadMark{account, count})
 }
 
 // markAnswered marks the ticket as read for all staff.

@@ -93,6 +93,11 @@ func (e *TicketEntry) needsAnswer() bool {
 	return e.From == FromPatron && !e.Auto && e.Held == NotHeld && e.isMessage()
 }
 
+// isIncoming reports whether an entry is a person's message that staff have to read.
+func (e *TicketEntry) isIncoming() bool {
+	return e.needsAnswer() || (e.Held != NotHeld && !e.Auto)
+}
+
 // answerRecipients returns the recipients of a staff reply, or nil for other entries.
 func (e *TicketEntry) answerRecipients() []string {
 	switch {
@@ -127,7 +132,7 @@ func (s *state) updateWaits(t *Ticket, e *TicketEntry) {
 		root.Parts = append(root.Parts, t.Number)
 		put(s, root)
 	}
-	if e.needsAnswer() || (e.Held != NotHeld && !e.Auto) {
+	if e.isIncoming() {
 		s.returnToStaff(root)
 	}
 

@@ -173,16 +173,39 @@ func webhookType(e *Event) WebhookType {
 	return ""
 }
 
+// isRedundantClose reports whether an event closes a ticket without news for webhooks. Spam either
+// arrived as such and was never announced, or MarkSpam reports it with an event of its own.
+func (s *state) isRedundantClose(e *Event) bool {
+	if e.Kind != TicketChanged || e.Value != ValueState || !s.has(featureClosingWebhooks) {
+		return false
+	}
+	return e.Ticket == s.reclosing || loadOr(s.tx, &Ticket{Number: e.Ticket}).Spam
+}
+
 // TellsWebhooks reports whether an event may have queued a webhook message.
-func TellsWebhooks(e *Event) bool { return e.Kind == WebhookChanged || webhookType(e) != "" }
+func TellsWebhooks(e *Event) bool {
+	mayClose := e.Kind == TicketChanged && (e.Value == ValueMerged || e.Value == ValueSpam)
+	return e.Kind == WebhookChanged || mayClose || webhookType(e) != ""
+}
 
 // notifyWebhooks queues messages about an event for the webhooks that want them.
 func (s *state) notifyWebhooks(e *Event) {
 	typ := webhookType(e)
-	if typ == "" || s.silent || !s.has(featureWebhooks) || s.isForward(e.Ticket) {
+	if typ == "" || s.silent || !s.has(featureWebhooks) || s.isForward(e.Ticket) || s.isRedundantClose(e) {
 		return
 	}
+	s.queueForSubscribers(e, typ)
+}
 
+// notifyClosed queues ticket.closed for the event, numbered seq, that merged t or marked it as spam. The
+// caller omits it if t was closed already, as a quiet ticket always is.
+func (s *state) notifyClosed(t *Ticket, seq uint64) {
+	if s.has(featureClosingWebhooks) {
+		s.queueForSubscribers(&Event{Seq: seq, Ticket: t.Number, Department: t.Department}, TicketClosedType)
+	}
+}
+
+func (s *state) queueForSubscribers(e *Event, typ WebhookType) {
 	for _, w := range find[Webhook](s, Range{}) {
 		if w.wants(typ, e.Department) {
 			s.queueWebhookMessage(w, e, typ)

@@ -184,6 +184,9 @@ func (s *simulation) triageGenerators() []generator {
 				Move:       s.chance(25),
 			}
 		}},
+		{1, byStaff, func() desk.Command {
+			return &desk.AssignTicket{Ticket: s.ticket(), To: maybe(s, s.anyAccount()), Undo: true, KeptFor: maybe(s, s.anyAccount())}
+		}},
 		{3, byStaff, func() desk.Command {
 			return &desk.SetTicketState{
 				Ticket:      s.ticket(),
