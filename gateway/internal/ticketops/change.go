@@ -52,6 +52,7 @@ type changedTicket struct {
 type values struct {
 	assignee   string
 	unassigned bool
+	keptFor    string // see desk.Ticket.KeptFor
 	department string
 	status     desk.TicketState
 	snooze     desk.Time
@@ -63,6 +64,7 @@ func valuesOf(t *desk.Ticket) values {
 	return values{
 		assignee:   t.Assignee,
 		unassigned: t.Assignee == "",
+		keptFor:    t.KeptFor,
 		department: t.Queue(),
 		status:     t.State,
 		snooze:     t.PostponedUntil,
@@ -76,9 +78,10 @@ func (v values) resting() bool {
 	return v.status == desk.TicketPending || v.status == desk.TicketClosed
 }
 
-// Fingerprint returns a short checksum of a ticket's assignee, department, status and snooze.
+// Fingerprint returns a short checksum of a ticket's assignee, owner, department, status and snooze.
 func Fingerprint(t *desk.Ticket) string {
 	text := fmt.Appendf(nil, "%d/%s/%s/%s/%d", t.Number, t.Assignee, t.Queue(), t.List(), t.PostponedUntil)
+	text = append(text, t.KeptFor...)
 	return strconv.FormatUint(uint64(crc32.ChecksumIEEE(text)), 36)
 }
 
@@ -94,6 +97,7 @@ func (c Change) Tickets() (numbers []uint64) {
 //
 //   - "closed:57~1x9k2a.open/0,58~9fj3b.new/spam"
 //   - "assigned:57~1x9k2a.ana/reference,58~9fj3b./reference/pending/0"
+//   - "assigned:57~1x9k2a.ana/reference/~ben/ana", where ana was covering for ben
 //   - "tagged:57~1x9k2a.new/0:renewals"
 //   - "snoozed:57~1x9k2a.open/1798437600000,58~9fj3b.new/0/unassigned"
 func (c Change) String() string {
@@ -109,7 +113,23 @@ func (c Change) String() string {
 	return token
 }
 
+// coverPrefix separates an out-of-office owner and the assignee from the other values.
+const coverPrefix = "/~"
+
 func (c Change) encodeValues(v values) string {
+	text := c.encodeListing(v)
+	if v.keptFor != "" && c.mayEndCover() {
+		text += coverPrefix + v.keptFor + "/" + v.assignee
+	}
+	return text
+}
+
+// mayEndCover reports whether the action can change a ticket's out-of-office owner.
+func (c Change) mayEndCover() bool {
+	return c.Action == Assigned || c.Action == Closed || c.Action == StatusChanged
+}
+
+func (c Change) encodeListing(v values) string {
 	status := fmt.Sprintf("%s/%d", v.status, v.snooze)
 	if v.spam {
 		status = string(v.status) + "/spam"
@@ -130,6 +150,9 @@ func (c Change) encodeValues(v values) string {
 }
 
 func (c Change) decodeValues(text string) (v values) {
+	text, cover, _ := strings.Cut(text, coverPrefix)
+	v.keptFor, v.assignee, _ = strings.Cut(cover, "/")
+
 	if c.Action == Assigned {
 		v.assignee, text, _ = strings.Cut(text, "/")
 		v.department, text, _ = strings.Cut(text, "/")
@@ -147,7 +170,7 @@ func (c Change) decodeValues(text string) (v values) {
 }
 
 // maxItemBytes is the room for one ticket in a token.
-const maxItemBytes = 200
+const maxItemBytes = 230
 
 // ParseChange is the inverse of Change.String. It skips invalid items.
 func ParseChange(token string) Change {

@@ -39,6 +39,7 @@ func FuzzParseChange(f *testing.F) {
 	f.Add("closed:57~1x9k2a.open/0,58~9fj3b.new/spam")
 	f.Add("assigned:57~1x9k2a.ana.lee/reference,58./reference/pending/1798437600000")
 	f.Add("tagged:57~1x9k2a.new/0:hours: summer, winter")
+	f.Add("assigned:57~1x9k2a.ana/reference/~ben/ana,58./reference/pending/check/~ben/")
 	f.Add("snoozed:58~9fj3b.new/0/unassigned")
 	f.Fuzz(func(t *testing.T, token string) {
 		want := ParseChange(token).String()

@@ -40,7 +40,15 @@ func (o Ops) undoTicket(ctx context.Context, c Change, item changedTicket, seen 
 		return &desk.Error{Code: desk.Conflict, Field: desk.FieldTicket}
 	}
 
-	for i, command := range c.reverse(item, seen) {
+	restoresCover, err := desk.Get(ctx, o.Store, o.Actor, desk.Reader.RestoresCover)
+	if err != nil {
+		return err
+	}
+	if !restoresCover {
+		item.before.keptFor = ""
+	}
+
+	for i, command := range c.reverse(item, t, seen, restoresCover) {
 		_, err := o.Commit(ctx, fmt.Sprintf("%d-%d", item.number, i), command)
 		if i > 0 && refusal(err) != nil {
 			return nil // the change itself is undone, but the ticket must stay open
@@ -63,10 +71,12 @@ func (o Ops) undoTag(ctx context.Context, c Change, number uint64) error {
 }
 
 // reverse returns the command that undoes the change to one ticket, followed by those that undo its
-// side effects.
-func (c Change) reverse(item changedTicket, seen uint64) (commands []desk.Command) {
+// side effects. t is the ticket as it is now.
+func (c Change) reverse(item changedTicket, t *desk.Ticket, seen uint64, restoresCover bool) (commands []desk.Command) {
 	n := item.number
 	before := item.before
+	assign := &desk.AssignTicket{Ticket: n, To: before.assignee, Department: before.department, Undo: restoresCover, KeptFor: before.keptFor}
+
 	switch c.Action {
 	case Merged:
 		return []desk.Command{&desk.UnmergeTicket{Ticket: n}}
@@ -75,7 +85,7 @@ func (c Change) reverse(item changedTicket, seen uint64) (commands []desk.Comman
 	case MarkedSpam:
 		commands = append(commands, &desk.MarkSpam{Ticket: n, Not: true})
 	case Assigned:
-		commands = append(commands, &desk.AssignTicket{Ticket: n, To: before.assignee, Department: before.department})
+		commands = append(commands, assign)
 		if before.resting() && !before.spam { // a hand-over opened it
 			commands = append(commands, &desk.SetTicketState{Ticket: n, State: before.status, Seen: seen, ResumeCheck: before.check})
 		}
@@ -86,6 +96,9 @@ func (c Change) reverse(item changedTicket, seen uint64) (commands []desk.Comman
 			status.Seen = seen
 		}
 		commands = append(commands, status)
+		if before.keptFor != "" && t.KeptFor == "" && !before.resting() { // the ticket returned to its owner
+			commands = append(commands, assign)
+		}
 	}
 
 	switch {
@@ -93,6 +106,9 @@ func (c Change) reverse(item changedTicket, seen uint64) (commands []desk.Comman
 		commands = append(commands, &desk.MarkSpam{Ticket: n, Seen: seen})
 	case before.snooze != 0:
 		commands = append(commands, &desk.PostponeTicket{Ticket: n, Until: before.snooze, Seen: seen})
+		if c.Action == Assigned && restoresCover && before.keptFor == "" && before.assignee != "" {
+			commands = append(commands, assign) // a deputy may have got it while it was open
+		}
 	case c.Action == Snoozed:
 		commands = append(commands, &desk.PostponeTicket{Ticket: n})
 	}
