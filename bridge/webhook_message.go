@@ -124,13 +124,26 @@ func (b *Bridge) describeTicket(
 	r desk.Reader, m *webhook.Message, hook *desk.Webhook, e *desk.Event, department string,
 ) (bool, error) {
 	t, err := r.Ticket(e.Ticket)
-	if err != nil || t.Spam {
+	if err != nil {
+		return false, err
+	}
+
+	// Messages are built when they are sent, so the ticket may have become spam, or ceased to be, since.
+	spam := t.Spam || e.Value == desk.ValueSpam
+	closed := m.Type == string(desk.TicketClosedType)
+	mayHaveArrivedAsSpam := e.Value == desk.ValueState && e.Staff == ""
+	if spam && (!closed || mayHaveArrivedAsSpam) {
+		return false, nil
+	}
+
+	own, err := r.TicketItself(e.Ticket) // t is the target if it was merged
+	if err != nil {
 		return false, err
 	}
 
 	n := uint64(1)
 	m.Data.Ticket = strconv.FormatUint(e.Ticket, 10)
-	m.Data.Channel = string(r.TicketChannel(t))
+	m.Data.Channel = string(r.TicketChannel(own))
 	m.Data.URL = b.pageURL("/tickets/" + m.Data.Ticket)
 	switch desk.WebhookType(m.Type) {
 	case desk.TicketAnsweredType:
@@ -142,25 +155,25 @@ func (b *Bridge) describeTicket(
 	case desk.TicketClosedType:
 		m.Title = fmt.Sprintf("Ticket %d in %s is closed", e.Ticket, department)
 		n = 0
+		if e.Value == desk.ValueMerged {
+			m.Title = fmt.Sprintf("Ticket %d in %s was merged into ticket %d", e.Ticket, department, e.Ref)
+			m.Data.MergedInto = strconv.FormatUint(e.Ref, 10)
+		} else if spam {
+			m.Title = fmt.Sprintf("Ticket %d in %s was marked as spam", e.Ticket, department)
+			m.Data.Spam = true
+		}
 	default:
 		m.Title = fmt.Sprintf("New ticket %d in %s", e.Ticket, department)
 	}
 
-	var chat *desk.Chat
-	if t.Chat != 0 {
-		chat, err = r.Chat(t.Chat)
-		if err != nil {
-			return true, desk.IgnoreNotFound(err)
+	for _, ticket := range []*desk.Ticket{own, t} {
+		if quote, err := mayQuoteTicket(r, hook, ticket); err != nil || !quote || spam {
+			return true, err
 		}
 	}
 
-	quote, err := mayQuote(r, hook, chat)
-	if err != nil || !quote {
-		return true, err
-	}
-
-	if !r.SubjectMayRepeat(t) {
-		m.Data.Subject = t.Subject
+	if !r.SubjectMayRepeat(own) {
+		m.Data.Subject = own.Subject
 	}
 	if n == 0 {
 		return true, nil
@@ -173,6 +186,19 @@ func (b *Bridge) describeTicket(
 		}
 	}
 	return true, desk.IgnoreNotFound(err)
+}
+
+// mayQuoteTicket is mayQuote for a ticket, which may have come from a chat.
+func mayQuoteTicket(r desk.Reader, hook *desk.Webhook, t *desk.Ticket) (bool, error) {
+	if t.Chat == 0 {
+		return mayQuote(r, hook, nil)
+	}
+
+	chat, err := r.Chat(t.Chat)
+	if err != nil {
+		return false, desk.IgnoreNotFound(err)
+	}
+	return mayQuote(r, hook, chat)
 }
 
 // mayQuote reports whether a webhook may receive message text. An admin must have enabled it, and

@@ -39,7 +39,9 @@ type Message struct {
 type Data struct {
 	Chat       string `json:"chat,omitempty"`
 	Ticket     string `json:"ticket,omitempty"`
-	Channel    string `json:"channel,omitempty"` // of a ticket
+	Channel    string `json:"channel,omitempty"`     // of a ticket
+	MergedInto string `json:"merged_into,omitempty"` // the target, if a merge closed the ticket
+	Spam       bool   `json:"spam,omitempty"`        // the closed ticket was marked as spam
 	Department string `json:"department,omitempty"`
 	Waited     *int   `json:"waited_seconds,omitempty"`
 	Helped     bool   `json:"helped,omitempty"`  // the patron left the queue because an FAQ helped
