@@ -992,4 +992,14 @@ const (
 
 	// featureClosingWebhooks sends ticket.closed for a ticket that is merged or marked as spam.
 	featureClosingWebhooks feature = level17
+
+	// featureAuditFAQImports records an FAQ import and its undoing in the audit log, once each.
+	featureAuditFAQImports feature = level17
+
+	// featureTagsKeepNames stores the current names of a chat's or ticket's tags when it changes department.
+	featureTagsKeepNames feature = level17
+
+	// featureCaselessTags adds no tag that differs only in case from one that the chat or ticket has,
+	// unless the department has a tag list.
+	featureCaselessTags feature = level17
 )
