@@ -127,7 +127,7 @@ var unaudited = map[string][]desk.Command{
 	"it changes what everybody may read anyway": {
 		&desk.SetFAQ{}, &desk.FeatureFAQ{}, &desk.VoteFAQ{}, &desk.CountFAQViews{}, &desk.CountFAQMiss{}, &desk.ProposeWording{}, &desk.AddWording{},
 		&desk.StartFAQScan{}, &desk.ReportFAQScan{},
-		&desk.DismissWording{}, &desk.RestoreWording{}, &desk.ImportFAQ{}, &desk.SetSynonyms{}, &desk.SetCanned{}, &desk.DeleteCanned{},
+		&desk.DismissWording{}, &desk.RestoreWording{}, &desk.RenameFAQTopic{}, &desk.SetSynonyms{}, &desk.SetCanned{}, &desk.DeleteCanned{},
 		&desk.UseCanned{}, &desk.SetTicketPolicy{}, &desk.SetWidget{},
 		&desk.SetCustomField{}, &desk.RemoveCustomField{}, &desk.MoveCustomField{}, &desk.RenameTag{}, &desk.SeparateTag{},
 		&desk.RecordQuestion{}, &desk.SetQuestionDetails{}, &desk.DeleteQuestion{},
@@ -295,8 +295,8 @@ func auditSteps(now desk.Time) []auditStep {
 		{byAdmin, &desk.DeleteFAQHistory{Slug: faq.Slug}, changed("history for published FAQ")},
 		{byAdmin, &desk.DeleteFAQ{Slug: faq.Slug}, ""},
 		{byAdmin, &desk.PurgeFAQ{ID: 2}, changed("copy kept for a deleted FAQ")},
-		{byAdmin, &desk.ImportFAQ{Import: "0", FAQ: faq}, ""},
-		{byAdmin, &desk.UndoFAQImport{Import: "0"}, changed("published FAQ")},
+		{byAdmin, &desk.ImportFAQ{Import: "0", FAQ: faq}, changed("FAQ import")},
+		{byAdmin, &desk.UndoFAQImport{Import: "0"}, changed("FAQ import")},
 
 		{byAdmin, &desk.SetPatrons{Hash: hash("patrons"), Count: 1, Size: 1}, changed("patron directory")},
 		{byAdmin, &desk.ImportStaff{Import: "1", Staff: desk.Staff{

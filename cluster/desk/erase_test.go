@@ -140,6 +140,7 @@ var notTexts = strings.Fields(`
 	sms-number sms-out sms-receipt sms-opt-out ticket.Via.Number ticket.Phone ticket.PhoneHash
 	department library staff signature setting canned import-item mailaccount mailsecret mailstanding mailfindings mail-learnt
 	faq.Question faq.Answer faq.Topics faq-before.Was.Question faq-before.Was.Answer faq-before.Was.Topics
+	faq.Renames.Was faq.Renames.Now faq-before.Was.Renames.Was faq-before.Was.Renames.Now
 	.OldID .OldURL faq.Copied.URL faq-before.Was.Copied.URL
 
 	draft.ShownIn draft.NoteFiles draft.Options.Files draft.Forward.Files draft.Forward.Include

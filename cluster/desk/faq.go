@@ -12,6 +12,9 @@ import (
 // MaxFAQQuestion is the maximum length of an FAQ's question, in bytes.
 const MaxFAQQuestion = 500
 
+// maxFAQItem is the maximum length of a topic or an alternative phrasing, in bytes.
+const maxFAQItem = 500
+
 // FAQState is the publication state of an FAQ.
 type FAQState string
 
@@ -52,6 +55,8 @@ type FAQ struct {
 	DraftReason DraftReason `since:"8"` // set by Apply; see Withdrawn
 
 	Featured bool `since:"16"` // it comes first on the help centre's home page; set only by FeatureFAQ
+
+	Renames []TopicRename `since:"17"` // the latest ones, oldest first; set only by RenameFAQTopic
 }
 
 func faqKey(slug string) key { return key("").word(slug) }
@@ -59,9 +64,9 @@ func (f *FAQ) table() Table  { return "faq" }
 func (f *FAQ) key() key      { return faqKey(f.Slug) }
 
 // SetFAQ creates or updates an FAQ, keeping its votes, views, creation time and Featured. With New,
-// an existing slug is refused. If FAQ.Updated is set, it must match the stored version; otherwise the
-// error is a Conflict that names the last editor, or NotFound if the FAQ no longer exists. Replaced text
-// becomes an FAQVersion.
+// an existing slug is refused. If FAQ.Updated is set, it and LastRename must match the stored version;
+// otherwise the error is a Conflict that names the last editor, or NotFound if the FAQ no longer exists.
+// Replaced text becomes an FAQVersion.
 type SetFAQ struct {
 	FAQ FAQ
 	New bool
@@ -85,7 +90,7 @@ func (x *SetFAQ) save(s *state, reason DraftReason) (Reply, error) {
 	}
 
 	bad := func(words []string, n int) bool {
-		return len(words) > n || slices.ContainsFunc(words, func(w string) bool { return !isPlainText(w, 500) })
+		return len(words) > n || slices.ContainsFunc(words, func(w string) bool { return !isPlainText(w, maxFAQItem) })
 	}
 
 	staffOnly := faq.State == FAQStaffOnly && s.has(featureFAQWorkflow)
@@ -115,7 +120,9 @@ func (x *SetFAQ) save(s *state, reason DraftReason) (Reply, error) {
 	if old == nil && faq.Updated != 0 && !x.New && s.has(featureDeletedFAQsStay) {
 		return Reply{}, refuseField(NotFound, FieldFAQ)
 	}
-	if old != nil && faq.Updated != 0 && faq.Updated != old.Updated && s.has(featureFAQVersionCheck) {
+
+	stale := old != nil && faq.Updated != 0 && (faq.Updated != old.Updated || faq.LastRename() != old.LastRename())
+	if stale && s.has(featureFAQVersionCheck) {
 		return Reply{}, &Error{Code: Conflict, Field: FieldUpdated, Staff: old.By, At: old.Updated}
 	}
 
@@ -140,6 +147,7 @@ func (x *SetFAQ) save(s *state, reason DraftReason) (Reply, error) {
 	faq.Down = old.Down
 	faq.Views = old.Views
 	faq.Featured = old.Featured
+	faq.Renames = old.Renames
 	faq.Made = old.Made
 	faq.Updated = s.now
 	faq.By = s.staffActor()
@@ -186,14 +194,19 @@ func (s *state) editableFAQ(slug string) (*FAQ, error) {
 	return faq, nil
 }
 
-// removeFAQ removes an FAQ and its versions, and keeps no copy.
+// removeFAQ is discardFAQ with an entry in the audit log.
 func (s *state) removeFAQ(faq *FAQ) {
-	remove(s, faq)
-	removeAll[FAQVersion](s, faqHistory{slug: faq.Slug}.versions())
-	s.updatePictureExpiry(faq.Answer, "")
+	s.discardFAQ(faq)
 	if s.has(featureAuditDetails) {
 		s.auditFAQ(faq, AuditRemoved)
 	}
+}
+
+// discardFAQ removes an FAQ and its versions, and keeps no copy.
+func (s *state) discardFAQ(faq *FAQ) {
+	remove(s, faq)
+	removeAll[FAQVersion](s, faqHistory{slug: faq.Slug}.versions())
+	s.updatePictureExpiry(faq.Answer, "")
 }
 
 // VoteFAQ records whether an FAQ was helpful. Anyone can vote; the front end sets an idempotency

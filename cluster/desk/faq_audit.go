@@ -2,6 +2,9 @@
 
 package desk
 
+// auditFAQImport is the AuditEntry.Of for an import of FAQs, and for undoing one.
+const auditFAQImport = "FAQ import"
+
 // auditFAQ records that an FAQ was deleted or restored. It appends the entry at once, because deferred
 // entries with the same name are combined, and one command can delete many FAQs.
 func (s *state) auditFAQ(faq *FAQ, how string) {

@@ -70,14 +70,22 @@ func (x *ImportFAQ) apply(s *state) (Reply, error) {
 	if first := get[faqBefore](s, b.key()); first != nil { // the slug occurs twice in the import
 		b.Was = first.Was
 	}
+	if s.has(featureAuditFAQImports) && !s.hasFAQImport(x.Import) {
+		s.auditChange(auditFAQImport)
+	}
 
 	put(s, b)
 	return reply, nil
 }
 
+// hasFAQImport reports whether an import has FAQs that can be undone.
+func (s *state) hasFAQImport(id string) bool {
+	return scanFirst[faqBefore](s.tx, Range{Prefix: string(key("").word(id))}) != nil
+}
+
 // UndoFAQImport restores one batch of FAQs to their state before an import. The reply's Value is
-// "more" if others remain. FAQs edited since the import, and those whose old text was deleted or
-// erased, only lose their redirect.
+// "more" if others remain. FAQs that were edited or had a topic renamed since the import, and those
+// whose old text was deleted or erased, only lose their redirect.
 type UndoFAQImport struct{ Import string }
 
 func (x *UndoFAQImport) apply(s *state) (Reply, error) {
@@ -101,11 +109,13 @@ func (x *UndoFAQImport) apply(s *state) (Reply, error) {
 		switch {
 		case faq == nil:
 			continue
-		case faq.Updated != b.Left || b.isForgotten():
+		case faq.Updated != b.Left || faq.LastRename() != b.Was.LastRename() || b.isForgotten():
 			s.undoOrigin(faq, &b.Was)
 			continue
 		case s.has(featureLibraryScope) && s.authorizeFAQs(faq.Library) != nil: // the actor has left that library
 			return Reply{}, refuseField(NotAllowed, FieldLibrary)
+		case b.Was.Slug == "" && s.has(featureAuditFAQImports):
+			s.discardFAQ(faq)
 		case b.Was.Slug == "":
 			s.removeFAQ(faq)
 		default:
@@ -125,8 +135,10 @@ func (x *UndoFAQImport) apply(s *state) (Reply, error) {
 	}
 
 	reply.Value = ""
-	if scanFirst[faqBefore](s.tx, Range{Prefix: string(key("").word(x.Import))}) != nil {
+	if s.hasFAQImport(x.Import) {
 		reply.Value = ResultMore
+	} else if s.has(featureAuditFAQImports) {
+		s.auditRemoval(auditFAQImport)
 	}
 	return reply, nil
 }

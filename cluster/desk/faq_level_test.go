@@ -24,3 +24,15 @@ func TestDeletedFAQAtLevel16(t *testing.T) {
 		}
 	})
 }
+
+func TestFAQImportAuditAtLevel16(t *testing.T) {
+	s := newStoreAtLevel(t, 16)
+	s.do(lena, &desk.ImportFAQ{Import: "1", FAQ: desk.FAQ{Slug: "fees", Question: "Fees?", Answer: "None.", State: desk.FAQPublished}})
+	s.do(lena, &desk.UndoFAQImport{Import: "1"})
+
+	s.view(node, func(r desk.Reader) {
+		if got := r.AuditLog(desk.AuditFilter{By: "lena"}, desk.PageRequest{}).Rows; len(got) != 1 || got[0].Of != "FAQ fees" {
+			t.Errorf("got %+v, want only the removal of FAQ fees", got)
+		}
+	})
+}

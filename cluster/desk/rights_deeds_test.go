@@ -373,6 +373,7 @@ func libraryOperations(account, library string) []operation {
 		can("delete a deleted FAQ for good", &desk.PurgeFAQ{ID: 1}, setupCommand{nora, &desk.DeleteFAQ{Slug: "fees"}}),
 		can("delete an FAQ's history", &desk.DeleteFAQHistory{Slug: "fees"}),
 		can("feature an FAQ on the help centre's home page", &desk.FeatureFAQ{Slug: "fees", Featured: true}),
+		can("rename a topic in an FAQ", &desk.RenameFAQTopic{Slug: "fees", Was: "Money", Now: "Fines"}),
 		can("import FAQs", faqs),
 		can("undo their own import of FAQs", &desk.UndoFAQImport{Import: "1"}, setupCommand{me, faqs}),
 		can("add an alternative phrasing to an FAQ", word),

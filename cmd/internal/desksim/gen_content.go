@@ -21,6 +21,7 @@ func (s *simulation) faq() desk.FAQ {
 		Language:  s.locale(),
 		State:     oneOf(s, desk.FAQDraft, desk.FAQPublished),
 		Updated:   maybe(s, stored.Updated),
+		Renames:   stored.Renames,
 		Owner:     rarely(s, s.account),
 		ReviewDue: rarely(s, s.now.Add(day)),
 		OldID:     rarely(s, s.id()),
@@ -54,6 +55,10 @@ func (s *simulation) faqGenerators() []generator {
 		}},
 		{1, byLead, func() desk.Command { return &desk.PurgeFAQ{ID: pickAny[desk.DeletedFAQ](s).ID} }},
 		{1, byLead, func() desk.Command { return &desk.FeatureFAQ{Slug: pickAny[desk.FAQ](s).Slug, Featured: s.flip()} }},
+		{1, byLead, func() desk.Command {
+			faq := pickAny[desk.FAQ](s)
+			return &desk.RenameFAQTopic{Slug: faq.Slug, Was: oneOf(s, append([]string{"Loans"}, faq.Topics...)...), Now: oneOf(s, "Loans", "Rooms")}
+		}},
 		{1, byPatron, func() desk.Command { return &desk.VoteFAQ{Slug: s.id(), Up: s.flip()} }},
 		{1, byNode, func() desk.Command { return &desk.CountFAQViews{Slug: s.id(), Views: s.upTo(5)} }},
 		{2, byNode, func() desk.Command {

@@ -4,6 +4,7 @@ package faqops
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"strings"
 
@@ -45,25 +46,21 @@ func (o Ops) RemoveTopic(ctx context.Context, stored *desk.FAQ, topic string) er
 	return o.Save(ctx, stored, Patch{Topics: new(slices.DeleteFunc(slices.Clone(stored.Topics), isTopic(topic)))})
 }
 
-// RenameTopic replaces a topic in place, because the first one is the FAQ's breadcrumb. If the FAQ
-// has both names, the earlier position remains.
+// RenameTopic renames or merges a topic. That is no edit of the FAQ, unless the feature level is too low
+// for desk.RenameFAQTopic.
 func (o Ops) RenameTopic(ctx context.Context, stored *desk.FAQ, from, to string) error {
 	if !HasTopic(stored, from) {
 		return ErrNoSuchTopic
 	}
 
-	var topics []string
-	for _, topic := range stored.Topics {
-		switch {
-		case !strings.EqualFold(topic, from) && !strings.EqualFold(topic, to):
-			topics = append(topics, topic)
-		case !slices.Contains(topics, to):
-			topics = append(topics, to)
-		}
-	}
-
+	topics := desk.TopicRename{Was: from, Now: to}.Apply(stored.Topics)
 	if slices.Equal(topics, stored.Topics) {
 		return nil
 	}
-	return o.Save(ctx, stored, Patch{Topics: &topics})
+
+	err := o.commit(ctx, &desk.RenameFAQTopic{Slug: stored.Slug, Was: from, Now: to})
+	if errors.Is(err, desk.ErrUpgradeRequired) {
+		return o.Save(ctx, stored, Patch{Topics: &topics})
+	}
+	return err
 }
