@@ -143,6 +143,7 @@ func commandList() []commandGroup {
 		}},
 
 		{level17, varies, []Command{&SetTranscriptAddress{}}},
+		{level17, varies, []Command{&RenameFAQTopic{}}},
 	}
 }
 
