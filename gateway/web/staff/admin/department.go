@@ -21,7 +21,7 @@ import (
 type departmentData struct {
 	form.Mistake
 	*desk.Department
-	Seen         string // see form.Fingerprint
+	Seen         string // see departmentVersion
 	Tags         string // one per line
 	Days         []openingDay
 	AnsweredBy   []form.Choice
@@ -58,6 +58,7 @@ type departmentData struct {
 	NoticeForm staffNoticeForm
 
 	StoredRetention uint64   // days; the page asks before shortening it
+	storedTags      []string // the list that Tags is based on
 	warnings        []string // see doneWithWarnings
 }
 
@@ -75,6 +76,7 @@ func (p *Pages) DepartmentPage(
 	data := departmentData{
 		Department:     dept,
 		Tags:           strings.Join(dept.Tags, "\n"),
+		storedTags:     dept.Tags,
 		Days:           openingDays(dept.Hours),
 		Retention:      formatNonZero(dept.Retention),
 		Deadline:       formatNonZero(dept.Deadline),
@@ -122,7 +124,7 @@ func (p *Pages) showDepartment(
 		}
 		data.readStaffNotice(rd)
 
-		data.Seen = departmentFingerprint(rd, dept.ID)
+		data.Seen = departmentVersion{departmentFingerprint(rd, dept.ID), data.storedTags}.String()
 		if formErr == nil {
 			data.Special = rd.SpecialHours(dept.ID)
 			data.SpecialDays = rota.SpecialOf(rd, dept.ID)
@@ -154,16 +156,6 @@ func needsMembers(rd desk.Reader, d *desk.Department) bool {
 		isMember := slices.ContainsFunc(x.Departments, func(id string) bool { return slices.Contains(answering, id) })
 		return isMember && !x.Disabled && x.Role >= desk.RoleTrainee
 	})
-}
-
-func departmentFingerprint(rd desk.Reader, id string) string {
-	stored, _ := rd.Department(id) // nil if it is gone, which is a change too
-	if stored != nil {
-		withoutPeriods := *stored // they have their own form
-		withoutPeriods.Periods = nil
-		stored = &withoutPeriods
-	}
-	return form.Fingerprint(stored, rd.SpecialHours(id))
 }
 
 // SetDepartment handles POST /departments/{id}.
@@ -217,8 +209,8 @@ func (p *Pages) changeDepartment(r *http.Request, who *session.Identity, data *d
 		formErr = cmp.Or(formErr, p.parseAdminFields(r, who, data), parseCloseAfter(r, data))
 	}
 
-	fingerprint, err := desk.Get(r.Context(), p, who.Actor, func(rd desk.Reader) string {
-		return departmentFingerprint(rd, dept.ID)
+	conflicts, err := desk.Read(r.Context(), p, who.Actor, func(rd desk.Reader) (bool, error) {
+		return data.rebase(rd, r.PostFormValue("seen"))
 	})
 	if err != nil {
 		return err
@@ -226,7 +218,7 @@ func (p *Pages) changeDepartment(r *http.Request, who *session.Identity, data *d
 
 	// A conflict takes precedence over validation errors: the form is shown again with the current
 	// fingerprint, so this is the only chance to report it.
-	if p.isStaleForm(r, who, fingerprint) {
+	if conflicts && !p.isResubmitted(r, who) {
 		return form.Stale("this department")
 	}
 	if formErr != nil {

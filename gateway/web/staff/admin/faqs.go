@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"html/template"
 	"net/http"
-	"strconv"
 	"strings"
 
 	"refdesk/cluster/desk"
@@ -28,7 +27,7 @@ type faqForm struct {
 	Proposal                                       uint64        // see desk.SetFAQ
 	Source                                         uint64        // the chat or ticket that the text comes from, unless it is a proposal
 	Confirmed                                      bool          // the user confirmed that it holds no personal details
-	Updated                                        string        // version that the form is based on, to detect concurrent edits
+	Updated                                        string        // version that the form is based on; see faqFormVersion
 	Deleted                                        string        // slug of the FAQ that was deleted while this text was being edited
 	Was                                            desk.FAQState // visibility of the FAQ when the form was opened
 }
@@ -144,7 +143,7 @@ func newFAQForm(q *desk.FAQ) faqForm {
 		Library:  q.Library,
 		State:    q.State,
 		Owner:    q.Owner,
-		Updated:  strconv.FormatInt(int64(q.Updated), 10),
+		Updated:  faqFormVersion(q),
 	}
 }
 
@@ -279,7 +278,7 @@ func (p *Pages) SetFAQ(w http.ResponseWriter, r *http.Request, who *session.Iden
 		f.Answer = q.Answer // an import may have stored whitespace that the form trims
 	}
 
-	if f.Updated != newFAQForm(q).Updated && f.Updated != "" {
+	if f.rebase(q) {
 		return p.showFAQConflict(w, r, who, f, q)
 	}
 	return p.putFAQ(w, r, who, f, q)
@@ -297,7 +296,7 @@ func (p *Pages) showFAQConflict(
 		return &desk.Error{Code: desk.NotAllowed, Field: desk.FieldLibrary}
 	}
 
-	f.Updated = newFAQForm(current).Updated
+	f.rebase(current)
 	return p.showFAQ(w, r, who, faqData{FAQ: current, Form: f}, form.Conflict(
 		current.By+" has changed this FAQ in the meantime. Your edits are still here. Review the FAQ in another tab, then save again to overwrite it.", "answer",
 	).Err())
