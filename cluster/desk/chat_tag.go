@@ -49,7 +49,7 @@ func (s *state) tag(chat *Chat, tags []string) (added []string, reply Reply, err
 		if !d.allowsTag(t) {
 			return nil, Reply{}, &Error{Code: Invalid, Field: FieldTag, Chat: chat.Number}
 		}
-		if d.carriesTag(chat.Tags, t) {
+		if s.repeatsTag(d, chat.Tags, t) {
 			continue
 		}
 		if len(chat.Tags) >= MaxTags {
@@ -89,7 +89,7 @@ func (s *state) retagTicket(chat *Chat, added, removed []string) {
 		return own.Merged == 0 && d.carriesTag(removed, tag)
 	})
 	for _, tag := range added {
-		if len(tags) < MaxTags && !d.carriesTag(tags, tag) {
+		if len(tags) < MaxTags && !s.repeatsTag(d, tags, tag) {
 			tags = append(tags, tag)
 		}
 	}

@@ -93,6 +93,7 @@ func (s *state) transferToDepartment(chat *Chat, id, why string) (Reply, error) 
 	if toPartner {
 		chat.With = id
 	} else {
+		chat.Tags = s.movedTags(chat.Tags, chat.Department, id)
 		chat.Department = id
 		chat.NoStore = chat.NoStore || d.NoStore
 	}

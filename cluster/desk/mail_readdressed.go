@@ -44,6 +44,8 @@ func (s *state) setDepartment(t *Ticket, department string) {
 	if isNew && s.has(featureReaddressedReplies) {
 		t.FormerDepartments = append(slices.Clone(t.FormerDepartments), t.Department)
 	}
+
+	s.moveTicketTags(t, department)
 	t.Department = department
 }
 

@@ -178,7 +178,7 @@ func (s *questionScan) addTicket(q *QuestionFigure, chat countedChat) {
 	q.Answered = q.Answered || s.ticketAnswered(chat.root, channel, firstReply)
 
 	// The ticket may have moved to a department with other names for the tags that it took from the chat.
-	ticketOnly, _ := partitionStrings(chat.ticket.Tags, chat.Tags)
+	ticketOnly, _ := partitionStrings(chat.ticket.Tags, slices.Concat(chat.Tags, s.departments[chat.Department].CurrentTags(chat.Tags)))
 	q.Tags = unique(slices.Concat(chat.Tags, s.departments[chat.ticket.Department].CurrentTags(ticketOnly)))
 	if chat.ticket.ImportedChat == 0 {
 		return

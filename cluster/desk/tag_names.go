@@ -120,6 +120,29 @@ func (d *Department) carriesTag(tags []string, tag string) bool {
 	return len(d.storedNames(tags, tag)) > 0
 }
 
+// repeatsTag reports whether tag would be a duplicate among the tags of one of d's records. d may be nil.
+func (s *state) repeatsTag(d *Department, tags []string, tag string) bool {
+	if s.has(featureCaselessTags) && (d == nil || len(d.Tags) == 0) {
+		return d.MatchesTag(tags, tag)
+	}
+	return d.carriesTag(tags, tag)
+}
+
+// distinctTags returns the tags for a new record of a department, in the first spelling of each.
+func (s *state) distinctTags(department string, tags []string) (distinct []string) {
+	if len(tags) < 2 || !s.has(featureCaselessTags) {
+		return tags
+	}
+
+	d := get[Department](s, departmentKey(department))
+	for _, tag := range tags {
+		if !containsFold(distinct, tag) || !s.repeatsTag(d, distinct, tag) {
+			distinct = append(distinct, tag)
+		}
+	}
+	return distinct
+}
+
 // withoutTag returns a copy of a record's tags without any name of tag. d may be nil.
 func (d *Department) withoutTag(tags []string, tag string) []string {
 	rest, _ := partitionStrings(tags, d.storedNames(tags, tag))

@@ -478,7 +478,7 @@ func (s *state) newTicketFrom(chat *Chat, department, subject, by string) *Ticke
 		Email:      chat.Email,
 		Locale:     chat.Locale,
 		Chat:       chat.Number,
-		Tags:       chat.Tags,
+		Tags:       s.movedTags(chat.Tags, chat.Department, department),
 		Fields:     s.choiceValues(department, chat.Fields),
 		By:         by,
 		Verified:   chat.Verified,

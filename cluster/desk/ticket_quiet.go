@@ -90,7 +90,9 @@ func (s *state) takeOverQuietTicket(chat *Chat, department, subject string) *Tic
 	t.Name = chat.Name
 	t.Assignee = ""
 	t.Acked = false
-	t.Department = cmp.Or(department, t.Department)
+	department = cmp.Or(department, t.Department)
+	s.moveTicketTags(t, department)
+	t.Department = department
 	t.Fields = s.choiceValues(t.Department, chat.Fields)
 	if subject != "" {
 		t.Subject = s.maskNewSubject(subject)

@@ -124,5 +124,5 @@ func (s *state) routeOf(d *Department, answers []Field) (department, assignee st
 	}
 
 	tags = get[Department](s, departmentKey(department)).CurrentTags(tags)
-	return department, assignee, firstN(tags, MaxTags)
+	return department, assignee, firstN(s.distinctTags(department, tags), MaxTags)
 }
