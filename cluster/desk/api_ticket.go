@@ -53,7 +53,7 @@ func (x *SubmitTicket) apply(s *state) (Reply, error) {
 	if x.Subject != "" {
 		t.Subject, _ = s.maskLiveCards(x.Subject)
 	}
-	if err := t.addTags(d, x.Tags); err != nil {
+	if err := s.addTags(t, d, x.Tags); err != nil {
 		return Reply{}, err
 	}
 	if refusal := s.setValues(d, &t.Fields, x.Fields); refusal != nil {

@@ -77,13 +77,13 @@ func (s *state) moveTicket(t *Ticket, to string) error {
 
 	s.audit(AuditEntry{By: s.staffActor(), What: AuditChanged, Of: "library of ticket", Ref: t.Number})
 	from := t.Department
+	s.setDepartment(t, to) // before the parts are loaded, because it may change them
 	for _, part := range s.withMerged(t) {
 		s.setDepartment(part, to)
 		part.With = ""
 		put(s, part)
 	}
 
-	s.setDepartment(t, to)
 	t.With = from
 	return nil
 }
@@ -258,19 +258,19 @@ func (x *TagTicket) apply(s *state) (Reply, error) {
 		t.Tags = d.withoutTag(t.Tags, tag)
 	}
 
-	if err := t.addTags(d, x.Tags); err != nil {
+	if err := s.addTags(t, d, x.Tags); err != nil {
 		return Reply{}, err
 	}
 	return s.saveTicket(t, ValueTags, ""), nil
 }
 
 // addTags adds tags, which d must allow unless it is nil. The caller stores the ticket.
-func (t *Ticket) addTags(d *Department, tags []string) error {
+func (s *state) addTags(t *Ticket, d *Department, tags []string) error {
 	for _, tag := range tags {
 		if !d.allowsTag(tag) {
 			return refuseField(Invalid, FieldTag)
 		}
-		if !d.carriesTag(t.Tags, tag) {
+		if !s.repeatsTag(d, t.Tags, tag) {
 			t.Tags = append(t.Tags, d.CurrentTag(tag))
 		}
 	}
