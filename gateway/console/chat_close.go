@@ -34,13 +34,13 @@ func closeChat(cc *commandContext, inv invocation, target *taggable) Answer {
 		return answer
 	}
 
-	before, _ := cc.chat(inv.chat)
+	before, d := cc.chat(inv.chat)
 	answer, ok := cc.try(inv, &desk.CloseChat{
 		Chat:   inv.chat,
 		Tags:   found.tags,
 		Got:    cc.in.ackedSeq(inv.chat),
 		Force:  inv.force,
-		Fields: inv.fields,
+		Fields: closingValues(before, d, inv.fields),
 		Typing: cc.in.typing(inv.chat),
 	}, "Not closed")
 
@@ -143,27 +143,32 @@ func (s *snapshot) closingFields(chat *desk.Chat) (out []Field) {
 	}
 
 	for _, c := range d.Fields {
-		f := Field{Var: varField + c.Name, Label: c.Title(), Type: TextSingle, Required: c.Required}
-		if len(c.Choices) > 0 {
-			f.Type = ListSingle
-			f.Options = fieldOptions(c)
-		}
+		out = append(out, customFieldInputs(c, d.FieldValue(chat.Fields, c.Name), c.Required)...)
+	}
+	return out
+}
 
-		current := d.FieldValue(chat.Fields, c.Name)
-		if current != "" && (len(c.Choices) == 0 || slices.Contains(c.Choices, current)) {
-			f.Values = []string{current}
-		}
-		out = append(out, f)
+// closingValues returns the changes to a chat's fields under the current names of their options. It
+// omits the values that the chat has already, which a client that drops hidden fields also submits.
+// chat and d may be nil.
+func closingValues(chat *desk.Chat, d *desk.Department, submitted []desk.Field) (changes []desk.Field) {
+	if chat == nil || d == nil {
+		return submitted
 	}
 
-	return out
+	for _, v := range submitted {
+		v.Value, _ = d.Choice(v)
+		if v.Value != d.FieldValue(chat.Fields, v.Name) {
+			changes = append(changes, v)
+		}
+	}
+	return changes
 }
 
 func readClose(inv *invocation, v formValues) string {
 	inv.items = v.chosen(varTags)
 	inv.force = v.checked(varForce)
-	inv.fields = v.customFields()
-	return ""
+	return readChangedFields(inv, v)
 }
 
 // customFields returns the custom fields that were filled in.

@@ -132,7 +132,8 @@ func (r commandCheck) assertFormWorks() {
 
 	for _, x := range f.Fields {
 		notAnArgument := x.Var == varAssignTo || x.Var == varAnswer || x.Var == varStatus
-		if x.Var == varChat || x.Type == Fixed || x.Type == Boolean || strings.HasPrefix(x.Var, varField) || notAnArgument {
+		isCustomField := strings.HasPrefix(x.Var, varField) || strings.HasPrefix(x.Var, varShown)
+		if x.Var == varChat || x.Type == Fixed || x.Type == Boolean || isCustomField || notAnArgument {
 			continue
 		}
 

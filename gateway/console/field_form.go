@@ -62,21 +62,25 @@ func editableFields(s *formView) (out []Field) {
 			continue
 		}
 
-		current := d.FieldValue(chat.Fields, custom.Name)
-		f := Field{Var: varField + custom.Name, Label: custom.Title(), Type: TextSingle}
-		if current != "" {
-			f.Values = []string{current}
-		}
-		if len(custom.Choices) > 0 {
-			f.Type = ListSingle
-			f.Options = fieldOptions(custom)
-			if current != "" && !slices.Contains(custom.Choices, current) {
-				f.Options = append(f.Options, Option{Label: current + " (not on the list)", Value: current})
-			}
-		}
-		out = append(out, f, Field{Var: varShown + custom.Name, Type: Hidden, Values: []string{current}})
+		out = append(out, customFieldInputs(custom, d.FieldValue(chat.Fields, custom.Name), false)...)
 	}
 	return out
+}
+
+// customFieldInputs returns the form fields for one custom field, as readChangedFields expects them.
+func customFieldInputs(custom desk.ClosingField, current string, required bool) []Field {
+	f := Field{Var: varField + custom.Name, Label: custom.Title(), Type: TextSingle, Required: required}
+	if current != "" {
+		f.Values = []string{current}
+	}
+	if len(custom.Choices) > 0 {
+		f.Type = ListSingle
+		f.Options = fieldOptions(custom)
+		if current != "" && !slices.Contains(custom.Choices, current) {
+			f.Options = append(f.Options, Option{Label: current + " (not on the list)", Value: current})
+		}
+	}
+	return []Field{f, {Var: varShown + custom.Name, Type: Hidden, Values: []string{current}}}
 }
 
 // readChangedFields reads only the fields that the user changed, so that removed options and
