@@ -1002,4 +1002,11 @@ const (
 	// featureCaselessTags adds no tag that differs only in case from one that the chat or ticket has,
 	// unless the department has a tag list.
 	featureCaselessTags feature = level17
+
+	// featureLateAnswers keeps an undecided chat off the missed list if it was answered by email after its
+	// patron left.
+	featureLateAnswers feature = level17
+
+	// featureFormerRotaStaff lets staff whose shifts ended long ago keep their tickets while they still reply.
+	featureFormerRotaStaff feature = level17
 )
