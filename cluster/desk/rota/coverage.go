@@ -12,24 +12,25 @@ import (
 type DayCoverage struct {
 	Open     []Hours
 	AllStaff []Hours // opening hours to which no rota applies
-	Gaps     []Hours // opening hours without a shift here or in a department that answers for this one
+	Gaps     []Hours // opening hours without cover here or in a department that answers for this one
 }
 
 // Coverage describes the days from first to last inclusive. Unlike the stored calendar, it works for
-// any date. An unknown time zone counts as UTC.
-func Coverage(rd desk.Reader, d desk.Department, first, last desk.Day) ([]DayCoverage, error) {
+// any date. An unknown time zone counts as UTC. Absences are those at now.
+func Coverage(rd desk.Reader, d desk.Department, first, last desk.Day, now desk.Time) ([]DayCoverage, error) {
 	own, err := expandRange(rd, d.ID, first-1, last)
 	if err != nil {
 		return nil, err
 	}
 
 	v := outlookData{shifts: onDuty(own), open: own.Open}
+	v.addCover(rd, v.shifts, now)
 	for _, id := range d.AnsweredBy {
 		other, err := expandRange(rd, id, first-2, last+2) // it may be in another time zone
 		if err != nil {
 			return nil, err
 		}
-		v.others = append(v.others, onDuty(other)...)
+		v.addCover(rd, onDuty(other), now)
 	}
 
 	var allStaff []desk.Interval

@@ -51,12 +51,13 @@ func Preview(rd desk.Reader, d desk.Department, shifts []desk.Shift, now time.Ti
 	}
 
 	v := outlookData{names: rd.StaffNames(), shifts: onDuty(&transition.Calendar), open: transition.Calendar.Open}
+	v.addCover(rd, v.shifts, desk.At(now))
 	for _, id := range d.AnsweredBy {
 		other, err := rd.Calendar(id)
 		if err != nil {
 			return Outlook{}, err
 		}
-		v.others = append(v.others, onDuty(other)...)
+		v.addCover(rd, onDuty(other), desk.At(now))
 	}
 
 	out := Outlook{Now: v.describeNow(d, transition, desk.At(now)), Gaps: []string{}}
@@ -136,8 +137,19 @@ func AllOnDuty(d desk.Department, calendar *desk.Calendar, day desk.Day) bool {
 type outlookData struct {
 	names  func(account string) string
 	shifts []desk.ShiftInterval
-	others []desk.ShiftInterval // shifts of the departments in AnsweredBy
+	cover  []desk.Interval // merged; includes the departments in AnsweredBy
 	open   []desk.Interval
+}
+
+// addCover counts shifts as cover. Those of staff who are out of office count from their return date.
+func (v *outlookData) addCover(rd desk.Reader, shifts []desk.ShiftInterval, now desk.Time) {
+	for _, shift := range shifts {
+		shift.From = max(shift.From, rd.Absence(shift.Staff, now).Until)
+		if shift.From < shift.To {
+			v.cover = append(v.cover, shift.Interval)
+		}
+	}
+	v.cover = merge(v.cover)
 }
 
 // describeNow describes who would be on duty immediately, and how long staff without a shift stay
@@ -195,18 +207,12 @@ func (v *outlookData) describeShifts(day desk.Interval, zone *time.Location) []s
 	return out
 }
 
-// gaps returns the opening hours within day that no shift covers.
+// gaps returns the opening hours within day that have no cover.
 func (v *outlookData) gaps(day desk.Interval) []desk.Interval {
-	all := make([]desk.Interval, 0, len(v.shifts)+len(v.others))
-	for _, shift := range slices.Concat(v.shifts, v.others) {
-		all = append(all, shift.Interval)
-	}
-
-	all = merge(all)
 	var out []desk.Interval
 	for _, open := range v.open {
 		left := intersect(open, day)
-		for _, covered := range all {
+		for _, covered := range v.cover {
 			if covered.To <= left.From || covered.From >= left.To {
 				continue
 			}

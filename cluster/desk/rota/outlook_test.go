@@ -5,6 +5,7 @@ package rota_test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
@@ -46,8 +47,9 @@ func TestOutlook(t *testing.T) {
 		name   string
 		shifts []desk.Shift
 		now    string
-		days   string // the first two
-		gaps   string // the first two
+		days   string    // the first two
+		gaps   string    // the first two
+		back   desk.Time // Ana's return date
 	}{
 		{
 			name: "none", now: "On now: Ana Lima, Ben Okoro.", gaps: "",
@@ -67,8 +69,20 @@ func TestOutlook(t *testing.T) {
 			days:   "Mon 7 Sep 10:00-13:00 everybody; 13:00-17:00 Ana Lima; Tue 8 Sep 13:00-17:00 Ana Lima",
 			gaps:   "Tue 8 Sep 9:00-13:00; Wed 9 Sep 9:00-13:00",
 		},
+		{
+			name:   "a shift during an absence",
+			shifts: []desk.Shift{{Staff: "ana", Days: weekdays, Every: 1, From: 780, To: 1020}},
+			back:   s.Now().Add(28 * time.Hour),
+			now:    "On now: Ana Lima, Ben Okoro. Until the first shift begins, chats ring for everyone. Anyone online at that point stays online until they go offline or disconnect, or Reference closes.",
+			days:   "Mon 7 Sep 10:00-13:00 everybody; 13:00-17:00 Ana Lima; Tue 8 Sep 13:00-17:00 Ana Lima",
+			gaps:   "Mon 7 Sep 13:00-17:00; Tue 8 Sep 9:00-14:00",
+		},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
+			if err := s.Admin(&desk.SetAbsence{Account: "ana", Absence: desk.Absence{Until: tc.back}}); err != nil {
+				t.Fatal(err)
+			}
+
 			var o rota.Outlook
 			err := s.View(t.Context(), desk.StaffActor("lena", desktest.SessionID("lena")), func(rd desk.Reader) (err error) {
 				o, err = rota.Preview(rd, d, tc.shifts, s.Now().Std())

@@ -6,10 +6,12 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/chromedp/chromedp"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/desktest"
 	"refdesk/cluster/desk/rota"
 	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/webtest"
@@ -96,4 +98,18 @@ func TestBrowserRotaCalendar(t *testing.T) {
 	s.WaitFor(loaded + `$(".calendar .gap")`)
 	s.Click(`[aria-label="Next week"]`)
 	s.WaitFor(loaded + `$("#week").textContent.startsWith("14–20") && !$(".calendar .gap")`)
+}
+
+func TestBrowserGapsBesideAbsentStaff(t *testing.T) {
+	v := stafftest.NewLive(t)
+	planWeek(v.Library)
+	v.Do("ana", &desk.SetAbsence{Absence: desk.Absence{Until: desktest.Start.Add((3*24 - 10) * time.Hour)}})
+	s := stafftest.NewScreen(t, v)
+	s.SignIn("lena")
+	s.Resize(1280, 595)
+	s.Open("/rota")
+
+	s.WaitFor(`document.querySelectorAll(".calendar .gap").length === 4 && $(".calendar .gap").offsetHeight > 100`)
+	s.WaitFor(`$(".calendar .staffed").getBoundingClientRect().right <= $(".calendar .gap").getBoundingClientRect().left + 1`)
+	s.Screenshot("rota-absence")
 }

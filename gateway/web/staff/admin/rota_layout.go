@@ -60,18 +60,36 @@ func sortBlocks(blocks []calendarBlock) {
 	slices.SortStableFunc(blocks, func(a, b calendarBlock) int { return cmp.Compare(a.From, b.From) })
 }
 
-// arrangeShifts lays out one day's shifts so that none hides another.
-func arrangeShifts(blocks []calendarBlock) (out []calendarBlock) {
+// arrangeShifts lays out one day's shifts so that none hides another, or a gap. It sets the gaps' lanes.
+func arrangeShifts(blocks, gaps []calendarBlock) (out []calendarBlock) {
 	sortBlocks(blocks)
 	for len(blocks) > 0 {
 		n := 1
 		for end := blocks[0].drawnUntil(); n < len(blocks) && blocks[n].From < end; n++ {
 			end = max(end, blocks[n].drawnUntil())
 		}
-		out = append(out, assignLanes(blocks[:n])...)
+
+		if merged := mergeBlocks(blocks[:n]); moveGapsAside(gaps, merged) {
+			merged.Lane = 1
+			out = append(out, merged)
+		} else {
+			out = append(out, assignLanes(blocks[:n])...)
+		}
 		blocks = blocks[n:]
 	}
 	return out
+}
+
+// moveGapsAside puts the gaps that overlap a block in the second lane, and reports whether there are any.
+// Such a block has the shift of someone who is out of office.
+func moveGapsAside(gaps []calendarBlock, b calendarBlock) (moved bool) {
+	for i, gap := range gaps {
+		if gap.From < b.To && b.From < gap.To {
+			gaps[i].Lane = 2
+			moved = true
+		}
+	}
+	return moved
 }
 
 // assignLanes puts a run of overlapping shifts side by side, or into one block if two lanes are too

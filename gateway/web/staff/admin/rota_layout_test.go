@@ -21,7 +21,7 @@ func TestArrangeShiftsHidesNothing(t *testing.T) {
 		}
 
 		shown := 0
-		arranged := arrangeShifts(blocks)
+		arranged := arrangeShifts(blocks, nil)
 		for i, a := range arranged {
 			shown += len(a.Shifts)
 			for _, b := range arranged[i+1:] {

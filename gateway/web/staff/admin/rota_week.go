@@ -36,7 +36,7 @@ type rotaDay struct {
 	Blocks      []calendarBlock
 }
 
-// rotaGap is a period of opening hours without a shift.
+// rotaGap is a period of opening hours without cover.
 type rotaGap struct{ Label, Link string }
 
 type workload struct {
@@ -52,7 +52,7 @@ type calendarShift struct {
 	Date              time.Time
 	Mine, Repeats     bool
 	Editable          bool
-	OutOfOffice       bool // it is before the person's return date; it still counts as cover
+	OutOfOffice       bool // it is before the person's return date, so it is no cover
 	MaySwap, Pending  bool // the user can request a swap; a request awaits its answer
 }
 
@@ -66,7 +66,7 @@ func (data *rotaData) readWeek(
 	if err != nil {
 		return nil, err
 	}
-	coverage, err := rota.Coverage(rd, dept, monday, monday+6)
+	coverage, err := rota.Coverage(rd, dept, monday, monday+6, desk.At(now))
 	if err != nil {
 		return nil, err
 	}
@@ -94,9 +94,13 @@ func (data *rotaData) readWeek(
 		day.Date = rota.DateOf(date)
 		day.Today = date == desk.DayOf(now)
 		day.Past = date < desk.DayOf(now)
-		day.Blocks = arrangeShifts(day.Blocks)
+		gaps := data.addGaps(week, day, coverage[i].Gaps)
+		day.Blocks = arrangeShifts(day.Blocks, gaps)
 		data.linkShifts(week, day)
-		data.addCoverage(week, day, coverage[i])
+		day.Blocks = append(day.Blocks, gaps...)
+		for _, h := range coverage[i].AllStaff {
+			day.Blocks = append(day.Blocks, calendarBlock{Kind: allStaffBlock, From: h.From, To: h.To})
+		}
 		if len(dept.Hours) > 0 { // see rota.ClosedOn
 			day.Blocks = append(day.Blocks, closedBlocks(coverage[i].Open, week.From, week.To)...)
 		}
@@ -175,13 +179,9 @@ func (data *rotaData) linkShifts(w *rotaWeek, day *rotaDay) {
 	}
 }
 
-// addCoverage adds the hours that need no shift, and the gaps that have not ended yet.
-func (data *rotaData) addCoverage(w *rotaWeek, day *rotaDay, coverage rota.DayCoverage) {
-	for _, h := range coverage.AllStaff {
-		day.Blocks = append(day.Blocks, calendarBlock{Kind: allStaffBlock, From: h.From, To: h.To})
-	}
-
-	for _, h := range coverage.Gaps {
+// addGaps adds a day's gaps that have not ended yet to the week's summary, and returns their blocks.
+func (data *rotaData) addGaps(w *rotaWeek, day *rotaDay, gaps []rota.Hours) (blocks []calendarBlock) {
+	for _, h := range gaps {
 		if day.Past || (day.Today && h.To <= w.Now) {
 			continue
 		}
@@ -191,10 +191,11 @@ func (data *rotaData) addCoverage(w *rotaWeek, day *rotaDay, coverage rota.DayCo
 			gap.Link = fmt.Sprintf("%s&date=%s&from=%s&to=%s#panel",
 				data.Link(""), day.Date.Format(time.DateOnly), rota.Clock(h.From), rota.Clock(h.To))
 		}
-		day.Blocks = append(day.Blocks, gap)
+		blocks = append(blocks, gap)
 		w.Gaps = append(w.Gaps, rotaGap{Label: day.Date.Format("Mon ") + gap.Hours(), Link: gap.Link})
 		w.uncovered += time.Duration(h.To-h.From) * time.Minute
 	}
+	return blocks
 }
 
 // HourLabels returns the labels of the time axis.
