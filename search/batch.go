@@ -3,6 +3,7 @@
 package search
 
 import (
+	"maps"
 	"slices"
 
 	"refdesk/cluster/desk"
@@ -17,6 +18,7 @@ type batch struct {
 	ticketsOf map[uint64]bool     // chats whose tickets must be reindexed, because they show the lines
 	chatsOf   []uint64            // tickets whose chats must be reindexed, because they share custom fields
 	hostsOf   []uint64            // tickets that have lost their text, which another ticket may have shown
+	moved     map[uint64]bool     // chats that may have joined or left the missed list; reindexed if closed
 	uploads   bool                // a file that staff attached may have been redacted
 	faqs      bool                // an FAQ or the synonyms were changed
 
@@ -37,10 +39,15 @@ func newBatch(events []desk.Event) *batch {
 		chats:     map[uint64]bool{},
 		tickets:   map[uint64]bool{},
 		ticketsOf: map[uint64]bool{},
+		moved:     map[uint64]bool{},
 	}
 
 	for _, e := range events {
 		b.faqs = b.faqs || changesFAQs(e)
+		if e.Chat != 0 {
+			b.moved[e.Chat] = true
+		}
+
 		switch e.Kind {
 		case desk.LinePosted:
 			b.lines[e.Chat] = append(b.lines[e.Chat], e.Line)
@@ -115,6 +122,7 @@ func (b *batch) load(r desk.Reader) error {
 		}
 	}
 
+	b.addMovedChats(r)
 	for number := range b.chats {
 		if err := b.addChat(r, number); desk.IgnoreHidden(err) != nil {
 			return err
@@ -151,6 +159,31 @@ func (b *batch) load(r desk.Reader) error {
 		}
 	}
 	return nil
+}
+
+// addMovedChats adds to b.chats the closed chats that may have joined or left the missed list. No one
+// event announces that, and a chat can also be listed through its ticket.
+func (b *batch) addMovedChats(r desk.Reader) {
+	roots := map[uint64]bool{}
+	for _, number := range slices.Concat(slices.Collect(maps.Keys(b.tickets)), slices.Collect(maps.Keys(b.entries))) {
+		root, err := r.Ticket(number)
+		if err != nil || roots[root.Number] {
+			continue
+		}
+
+		roots[root.Number] = true
+		for _, t := range r.ThreadTickets(root) {
+			if t.Chat != 0 && t.FromMissedChat() {
+				b.moved[t.Chat] = true
+			}
+		}
+	}
+
+	for number := range b.moved {
+		if chat, err := r.Chat(number); err == nil && chat.State == desk.Closed {
+			b.chats[number] = true
+		}
+	}
 }
 
 // newEntries returns b.entries by thread.
@@ -223,6 +256,7 @@ func (b *batch) addChat(r desk.Reader, number uint64) error {
 		return nil
 	}
 
+	first := len(b.docs)
 	if chat.Comment != "" {
 		b.docs = append(b.docs, commentDoc(chat))
 	} else if chat.Score != 0 {
@@ -246,6 +280,11 @@ func (b *batch) addChat(r desk.Reader, number uint64) error {
 	}
 
 	b.docs = append(b.docs, withFiles(whole, files))
+	if r.ClosedButMissed(chat) {
+		for i := first; i < len(b.docs); i++ {
+			b.docs[i].Is = []string{"missed"}
+		}
+	}
 	return nil
 }
 

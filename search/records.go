@@ -22,7 +22,8 @@ func commentID(chat uint64) string  { return fmt.Sprintf("r%016x", chat) }
 
 func formatNumber(n uint64) string { return strconv.FormatUint(n, 10) }
 
-// isValues returns the values of the is: filter that match a chat.
+// isValues returns the values of the is: filter that match a chat's state. addChat overrides them while a
+// closed chat is on the missed list.
 func isValues(chat *desk.Chat) []string {
 	if chat.AnsweredByFAQ() {
 		if chat.State == desk.Ticketed {

@@ -197,6 +197,16 @@ func (t *Ticket) UnansweredMissedChat() bool {
 	return t.FromMissedChat() && waiting && t.AnsweredAt == 0
 }
 
+// ClosedButMissed reports whether a closed chat is on the list of missed chats, itself or through its
+// unanswered ticket.
+func (r Reader) ClosedButMissed(chat *Chat) bool {
+	if chat.State != Closed {
+		return false
+	}
+	t := ticketOf(r.src, chat.Number)
+	return chat.List() == Missed || (t != nil && t.Merged == 0 && t.UnansweredMissedChat())
+}
+
 // FromMissedChat reports whether the ticket continues a chat that ended without an answer.
 func (t *Ticket) FromMissedChat() bool {
 	return t.Missed || (t.Chat != 0 && t.By == "") // Missed is unset before level 6

@@ -76,8 +76,8 @@ func runSearch(cc *commandContext, inv invocation) Answer {
 
 	var counts []string
 	for _, h := range found.Hits {
-		if chat, _ := cc.chat(h.Number); chat != nil && chat.AnsweredByFAQ() {
-			h.State = wording.ChatStatus(chat)
+		if chat, _ := cc.chat(h.Number); chat != nil {
+			h.State = get(cc, func(r desk.Reader) string { return wording.ChatStatus(r, chat) })
 		}
 
 		e := hitEntry(h, cc.publicName, cc.now)

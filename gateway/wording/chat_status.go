@@ -5,9 +5,12 @@ package wording
 import "refdesk/cluster/desk"
 
 // ChatStatus returns a chat's state as staff read it. Exports and APIs use Chat.State.
-func ChatStatus(chat *desk.Chat) string {
-	if chat.AnsweredByFAQ() {
+func ChatStatus(r desk.Reader, chat *desk.Chat) string {
+	switch {
+	case chat.AnsweredByFAQ():
 		return "answered by FAQ"
+	case r.ClosedButMissed(chat):
+		return string(desk.Missed)
 	}
 	return string(chat.State)
 }

@@ -70,7 +70,7 @@ func (b *Board) ChatPage(w http.ResponseWriter, r *http.Request, who *session.Id
 
 		if chat := session.OrNil(rd.Chat(n)); chat != nil {
 			c.Department = chat.Department
-			c.Status = wording.ChatStatus(chat)
+			c.Status = wording.ChatStatus(rd, chat)
 			c.AnswerInNote = answerInNoteWarning(rd, n, who.Account) != ""
 			c.undoable = b.Now() <= max(rd.UndoDeadline(chat), c.Head.MailAt)
 			c.Restorable = c.undoable && chat.Restorable() && who.Role >= desk.RoleOperator

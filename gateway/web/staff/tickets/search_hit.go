@@ -109,7 +109,7 @@ func (v *hitView) readChat(rd desk.Reader) {
 		return
 	}
 
-	v.Status, v.Colour = transcriptStatus(chat)
+	v.Status, v.Colour = transcriptStatus(rd, chat)
 	v.Summary = transcriptSummary(chat)
 	v.Email = chat.Email
 	v.Verified = chat.Verified
@@ -162,16 +162,16 @@ func (v *hitView) addExcerpts(staff func(string) string) {
 }
 
 // transcriptStatus returns the label and CSS class of a chat's status badge.
-func transcriptStatus(chat *desk.Chat) (label, colour string) {
+func transcriptStatus(rd desk.Reader, chat *desk.Chat) (label, colour string) {
 	switch {
 	case chat.State == desk.Waiting || chat.State == desk.Claimed:
 		return "Open", "good"
 	case chat.State == desk.Ticketed || chat.FollowUp == desk.InTicket:
 		return "Ticket created", "blue"
-	case chat.State == desk.Closed:
+	case chat.State == desk.Closed && !rd.ClosedButMissed(chat):
 		return "Closed", ""
 	case chat.AnsweredByFAQ():
-		return wording.Capital(wording.ChatStatus(chat)), ""
+		return wording.Capital(wording.ChatStatus(rd, chat)), ""
 	}
 	return "Missed", "warm"
 }
