@@ -101,6 +101,7 @@ func (x *SetCalendar) apply(s *state) (Reply, error) {
 	})
 
 	s.updateDutyOf(d.ID)
+	s.checkRepliesOf(d.ID)
 	return reply, nil
 }
 

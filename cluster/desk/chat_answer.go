@@ -189,6 +189,7 @@ func (s *state) sendLines(chat *Chat, t *Ticket, lines []*Line, e TicketEntry) R
 	e.Ref = chat.Number
 	e.Holding = s.has(featureAnswerCheck) && last.Holding
 	e.interim = e.interim || last.Holding
+	e.LateAnswer = s.hasLateAnswer(chat, lines)
 	if chat.NoStore { // the lines will be deleted
 		e.Text = bodyOf(s.tx, lines)
 	}

@@ -10,8 +10,8 @@ import (
 // A chat that ends without staff closing it may or may not have been answered, and its text cannot
 // tell. Unless it already waits in a ticket or on the missed list, its owner has to wrap it up:
 // CloseChat and TagChat mark it as answered, and FollowUpChat and OpenTicket keep the question open.
-// If the owner does neither, it moves to the missed list. It stays Closed there, so that statistics
-// do not count it as missed.
+// If the owner does neither, it moves to the missed list, unless it has a late answer
+// (chat_late_answer.go). It stays Closed there, so that statistics do not count it as missed.
 
 // wrapUpTimeout is how long a chat waits for its owner's decision.
 const wrapUpTimeout = 24 * time.Hour
@@ -46,11 +46,34 @@ func (s *state) startWrapUp(chat *Chat) {
 	case !chat.Undecided:
 	case chat.Practice() || chat.Masked || s.hasWaitingTicket(chat):
 		chat.Undecided = false
-	case timeLeft <= 0 || !get[Staff](s, staffKey(chat.Owner)).worksAs(RoleTrainee):
-		s.moveToMissed(chat)
+	case timeLeft <= 0 || !s.ownerWorks(chat):
+		s.decideWithoutOwner(chat)
 	default:
-		chat.FollowUp = InWrapUp
-		s.startTimer(DueWrapUp, chat.Number, timeLeft)
+		s.awaitWrapUp(chat, timeLeft)
+	}
+}
+
+func (s *state) ownerWorks(chat *Chat) bool {
+	return get[Staff](s, staffKey(chat.Owner)).worksAs(RoleTrainee)
+}
+
+// awaitWrapUp keeps a chat on its owner's list for a while. The caller stores the chat.
+func (s *state) awaitWrapUp(chat *Chat, timeout time.Duration) {
+	chat.FollowUp = InWrapUp
+	s.startTimer(DueWrapUp, chat.Number, timeout)
+}
+
+// decideWithoutOwner settles an undecided chat that has a late answer, and moves any other to the missed
+// list. While that answer can be taken back, it puts off the decision. The caller stores the chat.
+func (s *state) decideWithoutOwner(chat *Chat) {
+	delay := s.lateAnswerDelay(chat)
+	switch {
+	case delay > 0 && s.ownerWorks(chat):
+		s.awaitWrapUp(chat, delay)
+	case delay == 0 && s.lateAnswer(chat) != nil:
+		s.settleWait(chat)
+	default:
+		s.moveToMissed(chat)
 	}
 }
 
@@ -121,12 +144,12 @@ func (s *state) moveToMissed(chat *Chat) {
 	chat.Queued = chat.ClosedAt
 }
 
-// abandonWrapUp moves a chat to the missed list because its owner has not decided.
+// abandonWrapUp stops waiting for the owner's decision.
 func (s *state) abandonWrapUp(chat *Chat) Reply {
 	if chat.FollowUp != InWrapUp {
 		return Reply{}
 	}
-	s.moveToMissed(chat)
+	s.decideWithoutOwner(chat)
 	return s.saveWrapUp(chat, "")
 }
 

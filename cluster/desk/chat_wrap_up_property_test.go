@@ -13,11 +13,12 @@ import (
 )
 
 // decisionSim follows one chat. Its model never looks at a message: the question is open from each
-// line of the patron until a person's explicit decision.
+// line of the patron until a person's explicit decision, or until an answer written in their absence is emailed.
 type decisionSim struct {
 	*waitSim
 	chat uint64
 	open bool
+	late []uint64 // the answers written in the patron's absence since their last line
 }
 
 // text returns an ordinary phrase or random characters.
@@ -46,14 +47,20 @@ func (e *decisionSim) step() {
 
 	switch e.r.IntN(16) {
 	case 0:
-		e.open = e.ok(mia, &desk.PostLine{Chat: n, Text: e.text()}) || e.open
+		if e.ok(mia, &desk.PostLine{Chat: n, Text: e.text()}) {
+			e.open = true
+			e.late = nil
+		}
 	case 1, 2:
 		e.ok(mia, e.pick(&desk.LeaveChat{Chat: n}, &desk.DetachPatron{Chat: n, Node: "n0"},
 			&desk.AttachPatron{Chat: n, Node: "n0"}, &desk.PatronIsHere{Chat: n}, &desk.SetContact{Chat: n, Email: miaAddress}))
 	case 3, 4:
 		e.ok(colleague, &desk.ClaimChat{Chat: n})
 	case 5, 6, 7: // the holding hint is as arbitrary as the text
-		e.ok(owner, &desk.PostLine{Chat: n, Text: e.text(), Holding: e.r.IntN(4) == 0})
+		line := &desk.PostLine{Chat: n, Text: e.text(), Holding: e.r.IntN(4) == 0}
+		if e.ok(owner, line) && !line.Holding && len(chat.Attached) == 0 {
+			e.late = append(e.late, e.chatNumber(n).Lines)
+		}
 	case 8:
 		e.ok(owner, e.pick(&desk.ReleaseChat{Chat: n}, &desk.TransferChat{Chat: n, To: colleague.ID},
 			&desk.TransferChat{Chat: n, Department: "digital"}, &desk.EndShift{Chats: []desk.Handover{{Chat: n}}},
@@ -80,6 +87,23 @@ func (e *decisionSim) step() {
 	}
 }
 
+// answeredByEmail reports whether one of the late answers has been emailed.
+func (e *decisionSim) answeredByEmail() (mailed bool) {
+	e.view(node, func(r desk.Reader) {
+		for _, n := range e.late {
+			line, err := r.Line(e.chat, n)
+			if err != nil { // it was purged
+				mailed = mailed || len(must1(r.MailedTo(e.chat))[n]) > 0
+				continue
+			}
+
+			carries := func(m *desk.TicketEntry) bool { return m.Seq > line.Seq && strings.Contains(m.Text, line.Text) }
+			mailed = mailed || slices.ContainsFunc(r.MailsWanted(0), carries)
+		}
+	})
+	return mailed
+}
+
 // listed reports whether the question is on one of the lists that staff work from.
 func (e *decisionSim) listed() bool {
 	chat := e.chatNumber(e.chat)
@@ -100,7 +124,7 @@ func firstLostQuestion(t *testing.T, level, seeds uint64) string {
 
 		for range 50 {
 			e.step()
-			if e.open && !e.listed() {
+			if e.open && !e.listed() && !e.answeredByEmail() {
 				return strings.Join(e.log, "\n")
 			}
 		}

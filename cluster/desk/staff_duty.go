@@ -35,6 +35,10 @@ type Duty struct {
 	ActedAfter   uint64 `since:"9"` // the newest chat or ticket number at their last deliberate action
 	Ignored      uint64 `since:"9"` // the first later chat that rang for them and went unclaimed
 	Unresponsive Time   `since:"9"` // when a second one took them off duty
+
+	// Replies has the times of their replies to tickets that can still be undone, and of the last one
+	// before those. See ticket_cover_former.go.
+	Replies []Time `since:"17"`
 }
 
 func (d *Duty) table() Table { return "duty" }

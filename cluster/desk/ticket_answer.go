@@ -187,6 +187,7 @@ func (s *state) withdraw(e *TicketEntry) {
 	}
 	s.dropSMS(e)
 	s.revertReasons(e)
+	s.uncountReply(e)
 	e.Mail = OutUndone
 	e.MailID = 0
 	put(s, e)

@@ -72,16 +72,19 @@ func (x *SetAbsence) apply(s *state) (Reply, error) {
 		}
 	}
 
-	if a.Until == 0 {
-		return Reply{Seq: s.meta.Seq, Staff: account}, nil
+	if a.Until != 0 {
+		s.coverWaiting(account)
 	}
+	return Reply{Seq: s.meta.Seq, Staff: account}, nil
+}
 
+// coverWaiting covers an account's tickets that need a reply.
+func (s *state) coverWaiting(account string) {
 	for _, list := range []TicketState{TicketNew, TicketOpen, ListAnswerCheck} {
 		for _, t := range find[Ticket](s, Range{Index: byAssignee, Prefix: string(key("").word(account).word(string(list)))}) {
 			s.cover(s.loadTicket(t.Number))
 		}
 	}
-	return Reply{Seq: s.meta.Seq, Staff: account}, nil
 }
 
 // maySetAbsence reports whether who may set the absence of p, which may be nil. Besides p, admins
@@ -137,7 +140,7 @@ func (r Reader) KnowsAbsences() bool {
 }
 
 // isOutOfOffice reports whether p is out of office: either until a date that they set, or because a rota
-// gives them the day off, no other rota gives them a shift, and they are not on duty anyway.
+// gives them the day off, no other rota gives them a shift, and they are not at work anyway.
 func (s *state) isOutOfOffice(p *Staff, duty *Duty) bool {
 	if duty.Absence.Until > s.now {
 		return true
@@ -154,7 +157,7 @@ func (s *state) isOutOfOffice(p *Staff, duty *Duty) bool {
 		}
 	}
 
-	return day != nil && !onDuty(duty.State) &&
+	return day != nil && !onDuty(duty.State) && !s.worksWithoutShifts(p, duty) &&
 		!slices.ContainsFunc(calendars, func(c *Calendar) bool { return c.hasShift(p.Account, day.Interval) })
 }
 

@@ -134,7 +134,8 @@ type TicketEntry struct {
 	// existed. They are no reply to that ticket.
 	Unseen bool `since:"17"`
 
-	MayExpire bool `since:"17"` // see quietDeadline
+	MayExpire  bool `since:"17"` // see quietDeadline
+	LateAnswer bool `since:"17"` // see chat_late_answer.go
 
 	NewSender bool `since:"17"` // accepting this email added its sender to the ticket, as a default recipient
 

@@ -136,6 +136,8 @@ func (s *state) updateWaits(t *Ticket, e *TicketEntry) {
 		s.returnToStaff(root)
 	}
 
+	s.markLateAnswer(t, e)
+	s.countReply(e)
 	if len(to) > 0 && root.StaysOpenAfterReply(e.By) {
 		e.interim = true
 		s.keepTicketOpen(root)

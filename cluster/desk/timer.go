@@ -21,7 +21,7 @@ const (
 	DueSilent     DueKind = "silent"      // next stage of the patron's silence
 	DuePromise    DueKind = "promise"     // a promised wait is over
 	DuePurge      DueKind = "purge"       // delete the lines of a chat that mustn't be stored
-	DueWrapUp     DueKind = "wrap-up"     // move an undecided chat to the missed list
+	DueWrapUp     DueKind = "wrap-up"     // stop waiting for the owner to wrap up a chat
 	DueDuty       DueKind = "duty"        // a duty state may change; Name = account
 	DueAbsent     DueKind = "absent"      // on-duty staff did not reconnect in time; Name = account
 	DueWake       DueKind = "wake"        // a sleeping device must have woken for a ring; Name = account
@@ -33,6 +33,7 @@ const (
 
 	DuePostponed DueKind = "postponed" // a snooze ends; Name = ticket number
 	DueTickets   DueKind = "tickets"   // migrate the next batch of tickets from before level 4
+	DueReplies   DueKind = "replies"   // the last reply of staff on a rota stops counting; Name = account
 
 	DueCard      DueKind = "card"       // a library profile is due for review; Name = library ID
 	DueFAQReview DueKind = "faq-review" // FAQs are due for review; Name = their ReviewDue
@@ -105,6 +106,9 @@ func (x *FireTimer) apply(s *state) (Reply, error) {
 		return s.wakeDue(d.Name), nil
 	case DueMissedList:
 		return s.missedListDue(d.Name), nil
+	case DueReplies:
+		s.checkReplies(d.Name)
+		return Reply{}, nil
 	case DueRota:
 		return s.rotaDue(d.Name, d.At), nil
 	case DueOutage:
