@@ -77,7 +77,10 @@ func runSearch(cc *commandContext, inv invocation) Answer {
 	var counts []string
 	for _, h := range found.Hits {
 		if chat, _ := cc.chat(h.Number); chat != nil {
-			h.State = get(cc, func(r desk.Reader) string { return wording.ChatStatus(r, chat) })
+			status := get(cc, func(r desk.Reader) string { return wording.ChatStatus(r, chat) })
+			if status != string(chat.State) {
+				h.State = status
+			}
 		}
 
 		e := hitEntry(h, cc.publicName, cc.now)
