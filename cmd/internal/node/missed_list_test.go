@@ -55,7 +55,7 @@ func TestTranscriptsFollowMissedList(t *testing.T) {
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	d.connect("ana")
-	n := greetAndLosePatron(d, "Tithes?", studentAddress)
+	n := greetAndLosePatron(d, "Tithes?", "")
 
 	dismissed := regexp.MustCompile(`(?s)<details id="dismissed".*?</details>`)
 	badge := regexp.MustCompile(`class="search-status"><span class="badge[^>]*>([^<]*)`)
@@ -86,7 +86,7 @@ func TestTranscriptsFollowMissedList(t *testing.T) {
 	awaitStatus("Missed")
 
 	// The chat stays listed until its ticket is answered.
-	ticket := d.as("ben", &desk.OpenTicket{Chat: n}).Ticket
+	ticket := d.as("ben", &desk.OpenTicket{Chat: n, Email: studentAddress}).Ticket
 	awaitStatus("Missed")
 	reply := d.as("ben", &desk.ReplyTicket{Ticket: ticket, Text: "In the Quenby room."})
 	awaitStatus("Closed")
