@@ -142,8 +142,7 @@ func commandList() []commandGroup {
 			&DeleteFAQHistory{}, &RestoreFAQ{}, &PurgeFAQ{}, &FeatureFAQ{},
 		}},
 
-		{level17, varies, []Command{&SetTranscriptAddress{}}},
-		{level17, varies, []Command{&RenameFAQTopic{}}},
+		{level17, varies, []Command{&SetTranscriptAddress{}, &RenameFAQTopic{}}},
 	}
 }
 

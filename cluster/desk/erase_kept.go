@@ -32,7 +32,7 @@ func (r Reader) KeptNumbers(x *Erase) (string, error) {
 		return "", err
 	}
 
-	numbers := slices.Concat(plan.Review.Chats, plan.Review.Tickets)
+	numbers := slices.Concat(plan.Review.Chats, plan.Review.Tickets, plan.Review.Derived)
 	for _, m := range plan.Review.NearMatches {
 		numbers = append(numbers, m.Number)
 	}

@@ -49,6 +49,7 @@ type ErasureReview struct {
 	Chats       []uint64     // the origins of the person's tickets, from before a change of requester
 	FAQs        []string     // slugs of the FAQs whose question or answer mentions them
 	Joint       []JointEntry // also set for an erasure by number
+	Derived     []uint64     // for an erasure by number, tickets that began as a split or a late reply
 
 	SharedReplies []string // names of the shared saved replies that mention them
 	ReplyOwners   []string // accounts with a personal saved reply that does
@@ -101,6 +102,7 @@ func (r Reader) PlanErasure(x *Erase) (ErasurePlan, error) {
 	c.patron = work.patron()
 	if number != 0 {
 		c.add(number)
+		c.reviewDerived()
 	} else {
 		c.addPerson()
 	}
@@ -265,6 +267,21 @@ func (c *erasureCounter) movesTo(j jointEntry) uint64 {
 		return 0
 	}
 	return c.patron.successor(c.src, j)
+}
+
+// reviewDerived lists the remaining tickets that were split from an erased one, or began as a reply to it.
+func (c *erasureCounter) reviewDerived() {
+	for number := range c.seen {
+		for _, n := range loadOr(c.src, &Ticket{Number: number}).Links {
+			t := loadOr(c.src, &Ticket{Number: n})
+			if (t.Origin == number || t.SplitFrom == number) && !c.seen[n] && !t.Erased() {
+				c.review.Derived = append(c.review.Derived, n)
+			}
+		}
+	}
+
+	slices.Sort(c.review.Derived)
+	c.review.Derived = slices.Compact(c.review.Derived)
 }
 
 // reviewJointEntries lists the joint entries that outlast the erasure.

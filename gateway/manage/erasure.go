@@ -221,6 +221,12 @@ func keptItems(review desk.ErasureReview) (kept []KeptItem) {
 			Path: fmt.Sprintf("/chats/%d", number),
 		})
 	}
+	for _, number := range review.Derived {
+		kept = append(kept, KeptItem{
+			Text: fmt.Sprintf("Split from their ticket, or began as a reply to it: ticket %d", number),
+			Path: fmt.Sprintf("/tickets/%d", number),
+		})
+	}
 	for _, e := range review.Joint {
 		path := entryPath(e.Entry)
 		if e.Forward != 0 {
