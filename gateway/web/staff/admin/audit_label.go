@@ -63,6 +63,12 @@ func describeChange(a *desk.AuditEntry) string {
 	if a.Of == "library of ticket" {
 		return "moved ticket " + formatNonZero(a.Ref) + " to another library"
 	}
+	if a.Of == "FAQ import" && a.How == desk.AuditRemoved {
+		return "undid an import of FAQs"
+	}
+	if a.Of == "FAQ import" {
+		return "imported FAQs"
+	}
 
 	kind, name, _ := strings.Cut(a.Of, " ")
 	_, owner, _ := strings.Cut(a.Of, " of ")

@@ -273,6 +273,9 @@ func (b *Board) signOutChoices(
 		if ticket != nil { // its address may have been corrected
 			label = fmt.Sprintf("Continue by email: leave ticket %d open", ticket.Number)
 		}
+		if ticket != nil && ticket.State == desk.TicketClosed {
+			label = fmt.Sprintf("Continue by email: reopen ticket %d", ticket.Number)
+		}
 		if chat.NoStore {
 			label += " (this chat is not kept, but the ticket will be)"
 		}

@@ -94,12 +94,12 @@ func TestMovedTicketShowsItsFields(t *testing.T) {
 	}
 
 	ticket := l.OpenTicket("Hello", "nora@example.org")
-	l.Do("ana", &desk.SetTicketFields{Ticket: ticket, Fields: []desk.Field{{Name: "order-number", Value: "PO-40417"}, {Name: "fund", Value: "F7"}}})
+	l.Do("ana", &desk.SetTicketFields{Ticket: ticket, Fields: []desk.Field{{Name: "order-number", Value: "PO-40417"}, {Name: "fund", Value: "Fund F-7"}}})
 	l.Do("ana", &desk.AssignTicket{Ticket: ticket, Department: "digital"})
 
 	p := l.As("rosa").Get(stafftest.TicketURL(ticket))
 	p.AssertContains(t, http.StatusOK, "order-number PO-40417")
-	if p.HasField("field.order-number") || !p.HasField("field.fund") || strings.Count(p.Text(), "F7") != 1 {
+	if p.HasField("field.order-number") || !p.HasField("field.fund") || strings.Count(p.Text(), "Fund F-7") != 1 {
 		t.Errorf("want only the shared field to be editable, and shown once; got %s", p.Text())
 	}
 }
