@@ -120,6 +120,9 @@ func (u mergeUndo) restore() {
 
 	u.withdrawOwner()
 	u.divideUnread()
+	if _, away := u.absenceOf(u.ticket.KeptFor); !away { // they came back while it was merged
+		u.endCover(u.ticket)
+	}
 
 	if t := u.ticket; !u.hasNews(t, u.Own) {
 		t.Spam = u.Spam && t.AnsweredAt < u.At && !t.Masked()
@@ -190,18 +193,14 @@ func (u mergeUndo) hasNews(t *Ticket, change listingChange) bool {
 func (u mergeUndo) restoreListing(t *Ticket, change listingChange) {
 	before := change.Before
 	ranOut := before.Snooze.Until != 0 && before.Snooze.Until <= u.now
-	if ranOut || t.PostponedUntil != 0 || t.Masked() {
+	changedSince := restingOf(t) != change.After || t.PostponedUntil != 0
+	if ranOut || changedSince || t.Masked() {
 		return
 	}
 
-	unchanged := restingOf(t) == change.After
-	if unchanged {
-		t.LeftAs = before.Resting.LeftAs
-		t.LeftAt = before.Resting.LeftAt
-	}
-
-	keepsSnooze := before.Snooze.Until != 0 && t.LeftAs == TicketPending // as a reply does
-	if (unchanged || keepsSnooze) && !t.Spam {
+	t.LeftAs = before.Resting.LeftAs
+	t.LeftAt = before.Resting.LeftAt
+	if !t.Spam {
 		u.setSnooze(t, before.Snooze)
 	}
 }

@@ -9,7 +9,7 @@ func ErasedMailbox(m desk.ErasedMailbox) string {
 	pending := "Erased emails have yet to be deleted from the mailbox " + m.Name + ". "
 	switch m.State {
 	case desk.SweepDone:
-		return "Erased emails have been deleted from the mailbox " + m.Name + "."
+		return "Erased emails have been deleted from the mailbox " + m.Name + ". Any that another ticket keeps remain."
 	case desk.SweepDisabled:
 		return pending + "The desk does that once its mail account is enabled and confirmed."
 	case desk.SweepUpgrade:

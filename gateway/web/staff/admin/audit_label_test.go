@@ -16,6 +16,8 @@ func TestDescribeChange(t *testing.T) {
 		"changed the saved replies":                   {Of: "canned replies"},
 		"changed the library north":                   {Of: "library north"},
 		"changed the patron directory of north":       {Of: "patron directory of north"},
+		"imported FAQs":                               {Of: "FAQ import"},
+		"undid an import of FAQs":                     {Of: "FAQ import", How: desk.AuditRemoved},
 		"created a sign-in link for ana":              {Of: "link to sign in of ana"},
 		"moved ticket 7 to another library":           {Of: "library of ticket", Ref: 7},
 		"set the retention period of maps to 30 days": {Of: "term of maps", Count: 30},
