@@ -17,6 +17,11 @@ I’ve also attached “Guide to EndNote”.
 We have attached a guide to the catalogue.
 I have attached the form you sent, with my signature.
 I attached the article for you.
+I have attached the form mentioned in my last email.
+I attached the form that I forgot in my previous message.
+I've attached the form from my earlier email.
+I have attached a correction to my last email.
+I attached the form to my last email, but I have attached it again.
 Attached is the article you requested.
 Attached are the two scans.
 Attached you will find the invoice.
@@ -105,6 +110,11 @@ Please reply with the form attached.
 Make sure the form is attached.
 A photo must be attached.
 The form was attached to my last email.
+I attached the form to my last email.
+I attached the signed form to my previous message.
+We already attached it to an earlier e-mail.
+I had attached a copy in my earlier message.
+The form is attached in my previous email.
 I'll attach it when it arrives.
 I can't attach it for copyright reasons.
 Attaching files is easy.

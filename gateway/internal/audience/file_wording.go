@@ -56,6 +56,12 @@ var (
 	hypotheticalRE = endsWith(`(?:should|will) be`)
 	laterRE        = regexp.MustCompile(`\b(?:later|tomorrow|when|once|next|soon|if|after)\b|\b(?:last|previous|earlier) (?:e-?mail|message|reply)`)
 
+	// The file went with an earlier email, unless that email is only mentioned.
+	earlierMailRE = startsWith(anyWord + `{0,5}(?:to|in|with) (?:my|our|the|an?) (?:last|previous|earlier) (?:e-?mail|mail|message|reply)`)
+	mentionsRE    = regexp.MustCompile(`\b(?:i|we|you|that|which|as|again|missing|correction|update|addendum)\b|ed (?:to|in|with) `)
+	pastAuthorRE  = endsWith(`(?:` + author + `|(?:i|we)(?:'d| had))` + adverbs)
+	inOrWithRE    = startsWith(`in|with`)
+
 	// The word has another sense.
 	otherBeforeRE  = endsWith(`(?:an?|any) ` + anyWord + `?` + otherNoun + `|fully|partly|emotionally|very|quite`)
 	otherSubjectRE = endsWith(otherNoun + `(?: (?:is|are|has been|have been|that is|that are))?(?: \S+ly| also| still)?`)
@@ -94,6 +100,15 @@ func (p phrase) isPatronsFile() bool {
 	return !returned && patronAfterRE.MatchString(p.after)
 }
 
+// wasSentEarlier handles "I attached the form to my last email" and "It is attached in my last email".
+func (p phrase) wasSentEarlier() bool {
+	passage := earlierMailRE.FindString(p.after)
+	if passage == "" || mentionsRE.MatchString(passage) {
+		return false
+	}
+	return pastAuthorRE.MatchString(p.before) || inOrWithRE.MatchString(passage)
+}
+
 // hasOtherSense reports whether what is attached is no file, or is attached to something else than the reply.
 func (p phrase) hasOtherSense() bool {
 	if otherBeforeRE.MatchString(p.before) {
@@ -114,7 +129,7 @@ func isAttached(p phrase) bool {
 		return toThisMailRE.MatchString(p.after) && !laterRE.MatchString(p.after)
 	}
 
-	absent := absentRE.MatchString(p.before) || conditionRE.MatchString(p.before)
+	absent := absentRE.MatchString(p.before) || conditionRE.MatchString(p.before) || p.wasSentEarlier()
 	return !absent && !p.isPatronsFile() && !p.hasOtherSense()
 }
 
