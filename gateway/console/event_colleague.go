@@ -118,10 +118,14 @@ func snoozeText(v eventView) string {
 	return v.expand("$staff has snoozed ticket $about.") + " It returns on " + day + "."
 }
 
-// colleagueEntryText reports a colleague's note or reply. It includes a status that takes the ticket
-// off the open lists, because a reply that changes the status gives no second notification.
+// colleagueEntryText reports a colleague's note, reply or unmerge. It includes a status that takes the
+// ticket off the open lists, because a reply that changes the status gives no second notification.
 func colleagueEntryText(v eventView) string {
 	entry, err := v.r.Entry(v.e.Ticket, v.e.Entry)
+	if err == nil && entry.What == unmergedFrom {
+		return unmergedFromText(v, entry.Ref)
+	}
+
 	automatic := v.e.N == 1
 	if err != nil || automatic || entry.From != desk.FromStaff || entry.Mail == desk.OutUndone {
 		return ""
@@ -139,6 +143,22 @@ func colleagueEntryText(v eventView) string {
 		sentence = "$staff has replied in ticket $about."
 	}
 	return v.expand(sentence) + restingStatuses[v.ticket.List()]
+}
+
+// unmergedFrom is the What of the entry in a ticket that another was unmerged from.
+const unmergedFrom = "unmerged-from"
+
+// unmergedFromText reports that a part has left the event's ticket, unless they have been merged again.
+func unmergedFromText(v eventView, part uint64) string {
+	if root, err := v.r.Ticket(part); err == nil && root.Number == v.ticket.Number {
+		return ""
+	}
+
+	from := "$about"
+	if v.isMerged() {
+		from = "$ticket"
+	}
+	return v.expand(fmt.Sprintf("$staff has unmerged ticket %d from ticket %s.", part, from))
 }
 
 var restingStatuses = map[desk.TicketState]string{

@@ -141,6 +141,23 @@ func TestBellKeepsReplyBesideNote(t *testing.T) {
 	d.assertRows("a note", "unread ben has added a note")
 }
 
+func TestBellKeepsNoteBesideLaterReply(t *testing.T) {
+	d := newAwayDesk(t)
+	n := d.assignToAna("ana")
+	d.as("ben", &desk.NoteTicket{Ticket: n, Text: "Do not waive the fine."})
+	d.as("ben", &desk.ReplyTicket{Ticket: n, Text: "Yes."})
+	d.assertRows("ben has", "unread ben has added a note", "unread ben has replied")
+}
+
+func TestBellReportsUnmergeFromOwnTicket(t *testing.T) {
+	d := newAwayDesk(t)
+	target := d.assignToAna("ana")
+	source := d.receiveEmail(0, "Globes?").Ticket
+	d.as("ben", &desk.MergeTickets{Ticket: source, Into: target})
+	d.as("ben", &desk.UnmergeTicket{Ticket: source})
+	d.assertRows("merged", fmt.Sprintf("unread ben has unmerged ticket %d from ticket %d … /tickets/%[2]d", source, target))
+}
+
 func TestReadingTicketMarksItsNotes(t *testing.T) {
 	d := newAwayDesk(t)
 	first := d.assignToAna("ana")

@@ -68,23 +68,21 @@ func MayOutdate(me string, e desk.Event) bool {
 	case desk.MailStateChanged:
 		return e.Value == string(desk.OutUndone)
 	}
-	return isColleagueEntry(e) && e.Staff != me
+	return isSystemEntry(e) || (isColleagueEntry(e) && e.Staff != me)
 }
 
 // isReported reports whether the bell has a text for an event, and that text is still true.
 func (in *Inbox) isReported(e desk.Event, now desk.Time) bool {
 	if console.ColleagueText(in.r, in.me, e) != "" {
-		return true
+		return !in.isUndoneMerge(e)
 	}
-
-	unmerged := isChange(e, desk.ValueMerged) && in.pageOf(e.Ticket) == e.Ticket
-	return !unmerged && in.Matters(e, now)
+	return in.Matters(e, now)
 }
 
 // onlyInBell reports whether XMPP clients are not told of an event, so that their acknowledgements
 // don't mark it as read. They get colleagues' notes and replies in the ticket's conversation.
 func (in *Inbox) onlyInBell(e desk.Event) bool {
-	return e.Kind != desk.EntryAdded && console.ColleagueText(in.r, in.me, e) != ""
+	return !isColleagueEntry(e) && console.ColleagueText(in.r, in.me, e) != ""
 }
 
 // isColleagueEntry reports whether an event is a note or a reply by staff.
@@ -95,6 +93,12 @@ func isColleagueEntry(e desk.Event) bool {
 
 func isColleagueReply(e desk.Event) bool {
 	return isColleagueEntry(e) && e.Value == string(desk.EntryPublic)
+}
+
+// isSystemEntry reports whether an event is a line in a thread that records an action by staff. The
+// ticket that another is unmerged from gets no other event.
+func isSystemEntry(e desk.Event) bool {
+	return e.Kind == desk.EntryAdded && e.Staff != "" && e.Value == string(desk.EntrySystem)
 }
 
 // mentionsMe reports whether an event is a note that the account is told of in a direct message. A note
@@ -113,6 +117,12 @@ func (in *Inbox) mentionsMe(e desk.Event) bool {
 
 // isSideEffect reports whether the bell describes the action that caused e by another of its events.
 func (in *Inbox) isSideEffect(e desk.Event) bool {
+	if isSystemEntry(e) { // the account may have both tickets of an unmerge
+		return slices.ContainsFunc(in.sameAction(e), func(main desk.Event) bool {
+			return isChange(main, desk.ValueUnmerged) && Waits(in.me, main)
+		})
+	}
+
 	mayBe := isChange(e, desk.ValueState) || isColleagueEntry(e) || e.Kind == desk.TicketAssigned
 	if !mayBe || e.Staff == "" {
 		return false

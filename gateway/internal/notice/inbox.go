@@ -182,10 +182,8 @@ func (in *Inbox) current(
 		}
 
 		unread := in.Unread(e)
-		for _, covered := range in.coveredBy(e, s) {
-			newer[covered]++
-			newerUnread[covered] = newerUnread[covered] || unread
-		}
+		newer[s]++
+		newerUnread[s] = newerUnread[s] || unread
 
 		switch {
 		case unread:

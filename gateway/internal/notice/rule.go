@@ -121,6 +121,8 @@ func (in *Inbox) trueOfTicket(e desk.Event) bool {
 		switch e.Value {
 		case "state":
 			return string(ticket.State) == e.To
+		case desk.ValueMerged:
+			return !in.isUndoneMerge(e)
 		case desk.ValueAnswerCheck:
 			return ticket.AsksIfAnswered()
 		case "back", desk.TicketTookOver:
@@ -128,6 +130,19 @@ func (in *Inbox) trueOfTicket(e desk.Event) bool {
 		}
 	}
 	return true
+}
+
+// isUndoneMerge reports whether e is about a merge whose ticket is no longer part of that target.
+func (in *Inbox) isUndoneMerge(e desk.Event) bool {
+	if !isChange(e, desk.ValueMerged) {
+		return false
+	}
+	if ticket, err := in.r.TicketItself(e.Ticket); err == nil {
+		return ticket.Merged != e.Ref
+	}
+
+	_, err := in.r.Ticket(e.Ref) // whoever can read a ticket can read its parts
+	return err == nil
 }
 
 // subject identifies the notifications that supersede each other.
@@ -163,7 +178,13 @@ func (in *Inbox) subjectOf(e desk.Event) (s subject, limit uint64) {
 			return subject{kind: e.Kind, ticket: in.rootOf(e.Ticket), value: e.Value}, 1
 		}
 		if isColleagueEntry(e) {
-			return in.notesOf(e.Ticket), 1
+			return subject{kind: e.Kind, ticket: in.pageOf(e.Ticket), value: e.Value}, 1
+		}
+		if isSystemEntry(e) {
+			if entry, err := in.r.Entry(e.Ticket, e.Entry); err == nil {
+				s.ref = entry.Ref
+			}
+			return s, 1
 		}
 		if ticket, err := in.r.Ticket(e.Ticket); err == nil && e.To == "" {
 			return s, ticket.UnreadFor(in.me)
@@ -171,18 +192,4 @@ func (in *Inbox) subjectOf(e desk.Event) (s subject, limit uint64) {
 		s.entry = e.Entry // on hold
 	}
 	return s, 1
-}
-
-// notesOf returns the subject of colleagues' notes on a ticket's page.
-func (in *Inbox) notesOf(ticket uint64) subject {
-	return subject{kind: desk.EntryAdded, ticket: in.pageOf(ticket), value: string(desk.EntryNote)}
-}
-
-// coveredBy returns the subjects whose older notifications e supersedes. own is its subject. A colleague's
-// reply also supersedes notes, but a note supersedes no reply.
-func (in *Inbox) coveredBy(e desk.Event, own subject) []subject {
-	if isColleagueReply(e) {
-		return []subject{own, in.notesOf(e.Ticket)}
-	}
-	return []subject{own}
 }

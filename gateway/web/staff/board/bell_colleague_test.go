@@ -41,6 +41,7 @@ func TestBellReportsColleaguesActions(t *testing.T) {
 		"reply":              {"lena", commands{reply}, []string{"Lena has replied in " + about + " It is waiting for the patron."}},
 		"reply and close":    {"lena", commands{&desk.ReplyTicket{Ticket: 1, Text: "No.", State: desk.TicketClosed}}, []string{"replied in " + about + " It is closed."}},
 		"several entries":    {"lena", commands{note, reply, note}, []string{"replied in " + about, "added a note to " + about + " It is waiting"}},
+		"note, then reply":   {"lena", commands{note, reply}, []string{"added a note", "replied in " + about}},
 		"mention of another": {"lena", commands{&desk.NoteTicket{Ticket: 1, Text: "@ana, the atlas"}}, []string{"added a note"}},
 		"note, then closed":  {"lena", commands{note, &desk.SetTicketState{Ticket: 1, State: desk.TicketClosed, NoAnswer: true}}, []string{"added a note", "set ticket 1 to closed"}},
 		"own actions":        {"ben", commands{note, reply, snooze, merge}, nil},
@@ -78,6 +79,56 @@ func TestBellReportsColleaguesActions(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestBellTellsTargetsAssigneeOfUnmerge(t *testing.T) {
+	merge := &desk.MergeTickets{Ticket: 2, Into: 1}
+	unmerge := &desk.UnmergeTicket{Ticket: 2}
+	const unmerged = "Rosa has unmerged ticket 2 from ticket 1 Mia – Atlas?"
+
+	for name, c := range map[string]struct {
+		assignee, department string // of ticket 2
+		then                 []desk.Command
+		want                 string
+	}{
+		"a colleague's ticket": {"ana", "", nil, unmerged},
+		"out of reach":         {"dora", "digital", nil, unmerged},
+		"own ticket":           {"ben", "", nil, "Rosa has unmerged ticket 2 Mia – Globe? from ticket 1."},
+		"merged again":         {"ana", "", []desk.Command{merge}, "Ticket 2 has been merged into 1."},
+		"unmerged again":       {"ana", "", []desk.Command{merge, unmerge}, unmerged},
+		"merged elsewhere":     {"ana", "", []desk.Command{&desk.MergeTickets{Ticket: 2, Into: 3}}, unmerged},
+	} {
+		t.Run(name, func(t *testing.T) {
+			v := stafftest.NewLive(t)
+			takeTicket(v, "ben")
+			v.OpenTicket("Maps?", "mia@patron.example")
+			v.Do("rosa", &desk.AssignTicket{Ticket: 2, To: c.assignee, Department: c.department})
+			for _, command := range append([]desk.Command{merge, unmerge}, c.then...) {
+				v.AdvanceClock(time.Second)
+				v.Do("rosa", command)
+			}
+
+			got := slices.DeleteFunc(bellOf(v, "ben"), func(row string) bool { return !strings.Contains(row, "merged") })
+			if !slices.Equal(got, []string{c.want}) {
+				t.Errorf("bell = %q, want %q", got, c.want)
+			}
+		})
+	}
+}
+
+func TestBrowserBellFollowsUnmerge(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	takeTicket(v, "ana")
+	v.Do("ben", &desk.AssignTicket{Ticket: 2, To: "ben"})
+	v.Do("lena", &desk.MergeTickets{Ticket: 2, Into: 1})
+	s := stafftest.NewScreen(t, v)
+	s.SignIn("ana")
+	const merged = `$("#told").textContent.includes("has been merged into")`
+	s.WaitFor(merged)
+
+	v.AdvanceClock(time.Second)
+	v.Do("lena", &desk.UnmergeTicket{Ticket: 2})
+	s.WaitFor(`$("#told").textContent.includes("Lena has unmerged ticket 2") && $("#notices-new").textContent === "1" && !` + merged)
 }
 
 func TestBellLinksToRemainingTicket(t *testing.T) {
@@ -174,18 +225,18 @@ func TestBrowserBellFollowsColleaguesActions(t *testing.T) {
 	s := stafftest.NewScreen(t, v)
 	s.SignIn("ana")
 	s.WaitFor(`$("#duty").textContent`)
-	waitForRow := func(text string, links int) {
+	waitForRow := func(text string, rows, links int) {
 		t.Helper()
-		const rows = `all("#told-desk li").length === 1 && $("#told-desk").textContent.includes(%q) && all("#told-desk a").length === %d`
-		s.WaitFor(fmt.Sprintf(rows, text, links))
+		const check = `all("#told-desk li").length === %d && $("#told-desk").textContent.includes(%q) && all("#told-desk a").length === %d`
+		s.WaitFor(fmt.Sprintf(check, rows, text, links))
 	}
 
 	v.Do("lena", &desk.NoteTicket{Ticket: 1, Text: "The atlas is on my desk"})
-	waitForRow("Lena has added a note", 1)
+	waitForRow("Lena has added a note", 1, 1)
 	v.Do("ben", &desk.ReplyTicket{Ticket: 1, Text: "We have it."})
-	waitForRow("Ben has replied", 1)
+	waitForRow("Ben has replied", 2, 2)
 	v.Do("lena", &desk.AssignTicket{Ticket: 1, Department: "digital"})
-	waitForRow("no longer have access", 0)
+	waitForRow("no longer have access", 1, 0)
 }
 
 func TestBellListsDepartmentsMergedAssignmentOnce(t *testing.T) {
