@@ -144,6 +144,33 @@ func TestBrowserBellIsFilledByServer(t *testing.T) {
 	s.WaitFor(listed + ` && $("#notices-new").textContent === ""`)
 }
 
+func TestBrowserBellListsUnreadRowsFirst(t *testing.T) {
+	v := stafftest.NewLive(t, lastingSessions)
+	ticket := v.OpenTicket("Atlas?", "mia@patron.example")
+	for i := range 8 {
+		v.Do("lena", &desk.SendMessage{To: "ana", Body: fmt.Sprint("Message ", i)})
+	}
+	s := stafftest.NewScreen(t, v)
+	s.SignIn("ana")
+	s.Resize(1280, 595)
+	const bell = `[popovertarget="notices"]`
+
+	s.WaitFor(`$("#notices-new").textContent === "8"`)
+	s.Click(bell)
+	s.WaitFor(`all("#told-new li").length === 8 && $("#team-unread").textContent === ""`)
+	s.Run(`$("#told").scrollTop = 1000`)
+	s.Click(bell)
+	s.WaitFor(`all("#told-colleagues li").length === 8 && $("#told li").textContent.includes("Message 7")`)
+
+	v.Do("lena", &desk.AssignTicket{Ticket: ticket, To: "ana"})
+	v.Do("lena", &desk.SendMessage{To: "ana", Body: "Lunch?"})
+	s.WaitFor(`$("#notices-new").textContent === "2"`)
+	s.Click(bell)
+	s.WaitFor(`$("#team-unread").textContent === "" && all("#told-new li").length === 2 && $("#told-new").textContent.includes("assigned you")`)
+	s.WaitInView("bell-new", "#told-new li")
+	s.WaitFor(`getComputedStyle($("#told-new li")).fontWeight > getComputedStyle($("#told-colleagues li")).fontWeight`)
+}
+
 func TestBrowserSignOutDiscardsUnsentText(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v, "Mia")

@@ -66,7 +66,7 @@ func TestBrowserBellKeepsBulkAssignmentReachable(t *testing.T) {
 	}
 	v.Do("lena", &desk.SendMessage{To: "ana", Body: "They are all yours."})
 
-	const assigned = `all("#told-desk li").filter((li) => li.textContent.includes("assigned you")).length`
+	const assigned = `all("#told li").filter((li) => li.textContent.includes("assigned you")).length`
 	s.WaitFor(assigned + ` === 50 && $("#team-unread").textContent === "1"`)
 	s.Click(`[popovertarget="notices"]`)
 	s.WaitFor(`$("#team-unread").textContent === ""`) // the server has sent the list again

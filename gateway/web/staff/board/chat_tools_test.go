@@ -269,6 +269,6 @@ func TestBrowserColleagueMessageIsNotTruncated(t *testing.T) {
 	lena.Send(stafftest.Object{"type": "tell", "id": "tell-0002", "to": "ana", "text": "About " + stafftest.Decimal(n) + " people are waiting here."})
 	s.WaitFor(`$("#told").textContent.includes("people are waiting here.")`)
 	s.Click("[popovertarget=notices]")
-	s.Click("#told-colleagues li:first-child button")
+	s.Click("#told-new-colleagues li:first-child button")
 	s.WaitFor(`$("dialog[open]") && $("dialog[open] .hint").textContent.startsWith("Only your colleague sees")`)
 }

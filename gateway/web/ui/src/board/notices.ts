@@ -83,7 +83,10 @@ export class Notices {
 
   constructor(private readonly answer: (n: Notice) => Promise<boolean>, private readonly take: (s: Step) => Promise<void>, private readonly markRead: (seq: number, colleague?: string) => void, private readonly changed: () => void, private readonly askForRows: (rows: number) => void) {
     $("told-older").addEventListener("click", (): void => this.grow(this.readRows + olderRows));
-    this.box.addEventListener("toggle", () => this.readIfShown());
+    this.box.addEventListener("toggle", (): void => {
+      if (this.regroup()) $("told").scrollTop = 0;
+      this.readIfShown();
+    });
     onAttention((): void => this.readIfShown());
     $("latest-reply").addEventListener("click", () => void this.replyToLatest());
     $("latest").addEventListener("click", (e: MouseEvent): void => {
@@ -111,6 +114,7 @@ export class Notices {
 
   /** Marks everything as read if the user can see the list, and updates the count. */
   private readIfShown(): void {
+    this.regroup();
     if (this.box.matches(":popover-open") && hasAttention()) {
       for (const n of this.list) n.unread = false;
 
@@ -122,6 +126,28 @@ export class Notices {
       }
     }
     this.mark();
+  }
+
+  /** Moves unread rows under "New", where they stay until the list closes. Reports whether any row moved. */
+  private regroup(): boolean {
+    const isOpen: boolean = this.box.matches(":popover-open");
+    let moved: boolean = false;
+    for (const [n, li] of this.items) {
+      const isNew: boolean = $("told-new").contains(li);
+      if (isOpen ? isNew || !n.unread : !isNew) continue;
+
+      this.place(n, li, isOpen);
+      moved = true;
+    }
+    return moved;
+  }
+
+  /** Inserts a row into the list for its kind, which is sorted newest first. */
+  private place(n: Notice, li: HTMLElement, isNew: boolean): void {
+    const rows: HTMLElement = $(`${isNew ? "told-new" : "told"}-${n.name ? "colleagues" : "desk"}`);
+    const newer: Notice | undefined = this.list.find((other: Notice): boolean => other.at > n.at && this.items.get(other)?.parentNode === rows);
+    if (newer) this.items.get(newer)?.after(li);
+    else rows.prepend(li);
   }
 
   /** Keeps the server from dropping the listed rows once they are read. */
@@ -245,6 +271,7 @@ export class Notices {
   /** Opens the list: somebody has asked for what it says. */
   open(): void {
     if (!this.box.matches(":popover-open")) this.box.showPopover();
+    this.regroup();
     [...this.items.values()].at(-1)?.scrollIntoView({ block: "nearest" });
   }
 
@@ -263,9 +290,7 @@ export class Notices {
       li.append(" ", answer);
     }
     if (n.steps?.length) li.append(stepButtons(n.steps, (s) => void this.take(s)));
-    const newer = this.list.find((other) => !other.name === !n.name && other.at > n.at);
-    if (newer) this.items.get(newer)?.after(li);
-    else $(n.name ? "told-colleagues" : "told-desk").prepend(li);
+    this.place(n, li, false);
     this.items.set(n, li);
 
     const sameKind = this.list.filter((other) => !other.name === !n.name && !isUnreadMessage(other) && !other.waits && !other.unsent);
