@@ -4,8 +4,8 @@ package desk
 
 // Level is the highest feature level that this binary supports. A change to what Apply does with
 // an existing command takes effect only once the desk has reached its level, so that all nodes
-// apply a log entry identically. Level 1 is the first version that could be upgraded; feature.go
-// lists what each later level changed.
+// apply a log entry identically. Level 1 is the first version that could be upgraded; feature*.go
+// list what each later level changed.
 const Level = level17
 
 // The feature levels. Features can be added to a level until it is released.
