@@ -218,9 +218,9 @@ func TestAuditLogOmitsFAQSlugs(t *testing.T) {
 	d.staffPage(regexp.MustCompile(`/import/faqs/[^"]+/undo`).FindString(d.staffPage("/import/faqs", nil)), url.Values{})
 
 	page := d.staffPage("/audit", nil)
-	d.assertText(page, "removed the history for published FAQ", "added an unpublished FAQ")
-	if got := strings.Count(page, "removed a published FAQ"); got != 3 {
-		t.Errorf("got %d entries for deleted FAQs, want 3", got)
+	d.assertText(page, "removed the history for published FAQ", "added an unpublished FAQ", "imported FAQs", "undid an import of FAQs")
+	if got := strings.Count(page, "removed a published FAQ"); got != 1 {
+		t.Errorf("got %d entries for deleted FAQs, want 1: an undone import has one entry of its own", got)
 	}
 
 	for _, a := range recordsOf[desk.AuditEntry](d) {
