@@ -165,7 +165,7 @@ func TestBrowserHiddenTabLeavesLateAnswerToEmail(t *testing.T) {
 			c.site.as("ana", &desk.SetContact{Chat: n, Email: "mia@patron.example"})
 			c.site.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "On the second floor."})
 			c.awaitForgotten()
-			c.site.until("nothing acknowledged", func(chat *desk.Chat) bool { return chat.Received == 0 }, n)
+			c.site.until("only the question is acknowledged", func(chat *desk.Chat) bool { return chat.Received == chat.PatronSeq }, n)
 			c.awaitEmailedAnswer()
 		})
 	}

@@ -317,7 +317,7 @@ func TestBrowserChatEndedWhileAway(t *testing.T) {
 	c := newPublicComputer(t)
 	n := c.start("/first")
 	c.site.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "On the second floor."})
-	c.site.until("seen", func(chat *desk.Chat) bool { return chat.Shown > 0 }, n)
+	c.site.until("seen", func(chat *desk.Chat) bool { return chat.Shown > chat.PatronSeq }, n)
 	c.Navigate(c.site.url + "/plain")
 	c.site.as("ana", &desk.CloseChat{Chat: n, Tags: []string{"printing"}})
 	c.site.advance(10 * time.Minute)

@@ -182,7 +182,7 @@ func checkReopening(t *testing.T, b layoutBrowser) {
 
 	h.as("ana", &desk.OpenTicket{Chat: n, Email: "ada@patron.test", Close: true, Force: true, Tags: []string{"printing"}})
 	chat.until(`$("#after-address").textContent && ` + inSight(".line.staff .text, #newer"))
-	h.until("partly seen", func(c *desk.Chat) bool { return c.Shown > 0 && c.Shown < c.Received }, n)
+	h.until("partly seen", func(c *desk.Chat) bool { return c.Shown > c.PatronSeq && c.Shown < c.Received }, n)
 
 	chat.readOn()
 	h.until("seen", func(c *desk.Chat) bool { return c.Shown == c.Received }, n)

@@ -200,7 +200,7 @@ func TestBrowserAnswerReadOnAnotherSiteGetsNoExtraTime(t *testing.T) {
 		headers: {Authorization: "Bearer " + ` + storedChat + `.opening.token, "Content-Type": "application/json"},
 		body: JSON.stringify({seq: Number($(".line.staff").dataset.seq), visible: true}),
 	})`)
-	c.site.until("seen", func(chat *desk.Chat) bool { return chat.Shown > 0 }, n)
+	c.site.until("seen", func(chat *desk.Chat) bool { return chat.Shown > chat.PatronSeq }, n)
 	c.pass(time.Hour)
 	c.wake()
 	c.awaitForgotten()
