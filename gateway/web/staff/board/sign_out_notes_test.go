@@ -107,7 +107,7 @@ func TestEndShiftDoesNotPreselectReopeningATicket(t *testing.T) {
 	l.DoAsPatron("p1", &desk.LeaveChat{Chat: n})
 
 	p := l.As("ana").Get("/sign-out/chats")
-	p.AssertContains(t, http.StatusOK, "leave ticket "+stafftest.Decimal(ticket)+" open")
+	p.AssertContains(t, http.StatusOK, "reopen ticket "+stafftest.Decimal(ticket))
 	if !strings.Contains(p.Body, `value="queue" selected`) {
 		t.Error("ending the chat is not preselected")
 	}
