@@ -57,7 +57,7 @@ func (s *state) ownerWorks(chat *Chat) bool {
 	return get[Staff](s, staffKey(chat.Owner)).worksAs(RoleTrainee)
 }
 
-// awaitWrapUp keeps a chat on its owner's list for a while. The caller stores the chat.
+// awaitWrapUp puts a chat on its owner's wrap-up list until timeout. The caller must save the chat.
 func (s *state) awaitWrapUp(chat *Chat, timeout time.Duration) {
 	chat.FollowUp = InWrapUp
 	s.startTimer(DueWrapUp, chat.Number, timeout)

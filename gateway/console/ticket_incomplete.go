@@ -39,8 +39,8 @@ type incompleteDraft struct {
 	askedBy  desk.Key // a retransmission of that input is not an answer
 }
 
-// askBeforeSending returns one question, in place of sending, about everything that seems wrong with a
-// draft. to are the recipients that were chosen after !send, if any.
+// askBeforeSending combines all warnings about a draft into one confirmation prompt. If asked is true,
+// the caller must not send the draft. to lists the recipients given as arguments of !send, if any.
 func (cc *commandContext) askBeforeSending(inv invocation, ticket *desk.Ticket, d *desk.Draft, to []string) (a Answer, asked bool) {
 	question := cc.incompleteQuestion(ticket, d)
 	a, asked = cc.askAboutRefusedInput(inv, ticket, d)

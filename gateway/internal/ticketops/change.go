@@ -124,7 +124,7 @@ func (c Change) encodeValues(v values) string {
 	return text
 }
 
-// mayEndCover reports whether the action can change a ticket's out-of-office owner.
+// mayEndCover reports whether the action can change Ticket.KeptFor, the absent owner whom a deputy covers for.
 func (c Change) mayEndCover() bool {
 	return c.Action == Assigned || c.Action == Closed || c.Action == StatusChanged
 }

@@ -11,7 +11,7 @@ import (
 // This file finds the mentions that markup or percent-encoding hides; see Person.Decoded.
 
 var (
-	// These match what joins an address to a longer one, in addition to localPartBefore and domainAfter.
+	// Like localPartBefore and domainAfter, these detect that a match is only part of a longer address.
 	apostropheBefore = regexp.MustCompile(`\pL'$`)
 	plusBefore       = regexp.MustCompile(`[\pL\d]\+$`)
 	hostAfter        = regexp.MustCompile(`(?i)^(?:-[a-z\d-]+)?\.[a-z]{2}`)
