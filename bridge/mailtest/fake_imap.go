@@ -408,7 +408,9 @@ func (x *imapSession) Fetch(w *imapserver.FetchWriter, set imap.NumSet, o *imap.
 		return refusal
 	}
 	for seq, m := range x.matching(set) {
-		if err := m.write(w.CreateMessage(seq), o); err != nil {
+		// The response locks the connection until it is closed, even after a failed write.
+		response := w.CreateMessage(seq)
+		if err := errors.Join(m.write(response, o), response.Close()); err != nil {
 			return err
 		}
 	}
@@ -439,8 +441,7 @@ func (m *item) write(w *imapserver.FetchResponseWriter, o *imap.FetchOptions) er
 			return err
 		}
 	}
-
-	return w.Close()
+	return nil
 }
 
 // Store adds flags silently, which is all that the desk does.
