@@ -21,6 +21,7 @@ type Report struct {
 
 	Values    []*ValueColumn // see Mapper
 	Undecided []ColumnQuestion
+	Doubts    []Doubt           // see Ask
 	Examples  map[string]string `json:"-"` // a few values, by heading
 
 	// MustChoose is the heading of an Undecided column that stops the import until it is mapped or ignored.
