@@ -39,14 +39,15 @@ type fileFlags struct {
 // importFlags defines and parses the flags that all imports have. want describes the file for the
 // error message.
 func (in *invocation) importFlags(names sheet.Names, want string) (f fileFlags, err error) {
-	var columns, values []string
+	var columns, values, answers []string
 	in.flags.BoolVar(&f.dryRun, "dry-run", false, "show how the file is parsed and what would change, without importing it")
 	in.listFlag(&columns, "map",
 		"map a column to a field, as `HEADING=FIELD`; HEADING= skips the column; may be repeated")
 	in.listFlag(&values, "value", "map a value in a column, as `HEADING=VALUE=CHOICE`; may be repeated")
-	saved := in.flags.String("mapping", "", "load the column and value mapping from `FILE`")
-	in.flags.StringVar(&f.saveAs, "save-mapping", "", "save the column and value mapping to `FILE`")
-	in.flags.BoolVar(&f.noInput, "no-input", false, "don't ask about columns and values, even in a terminal")
+	in.listFlag(&answers, "answer", "answer a question about the file, as `QUESTION=CHOICE`; may be repeated")
+	saved := in.flags.String("mapping", "", "load the mapping and the answers from `FILE`")
+	in.flags.StringVar(&f.saveAs, "save-mapping", "", "save the mapping and the answers to `FILE`")
+	in.flags.BoolVar(&f.noInput, "no-input", false, "don't ask questions, even in a terminal")
 	in.flags.BoolVar(&f.strict, "strict", false, "fail without changing anything if a column or value is not mapped")
 	in.flags.BoolVar(&in.progress.quiet, "quiet", false, "don't show progress or ask questions")
 	f.name, err = fileArg(in)
@@ -58,6 +59,11 @@ func (in *invocation) importFlags(names sheet.Names, want string) (f fileFlags, 
 	f.mapping, err = newImportMapping(names, *saved, columns, values)
 	if err != nil {
 		return f, err
+	}
+	for _, answer := range answers {
+		if err := f.mapping.setAnswer(answer); err != nil {
+			return f, err
+		}
 	}
 	if f.name == "" {
 		return f, usagef("specify the file to import: %s, or - for standard input", want)
@@ -219,6 +225,9 @@ func (in *invocation) printReport(f fileFlags, r sheet.Report) {
 
 	if r.More > 0 {
 		fmt.Fprintf(in.stderr, "%s: %d more warnings\n", f.name, r.More)
+	}
+	if f.dryRun {
+		in.printDoubts(f, r)
 	}
 }
 

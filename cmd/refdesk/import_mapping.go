@@ -4,6 +4,7 @@ package main
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -18,6 +19,8 @@ import (
 type importMapping struct {
 	Columns map[string]string            `json:"columns"` // heading → field; "" ignores the column
 	Values  map[string]map[string]string `json:"values"`  // heading → value → choice; "" makes none
+
+	Answers map[string]string `json:"answers,omitempty"` // ID of a doubt → choice; "" makes none
 }
 
 const maxMappingFile = 1 << 20
@@ -50,6 +53,7 @@ func (m *importMapping) load(name string, names sheet.Names) error {
 			m.setValue(heading, text, values[text])
 		}
 	}
+	maps.Copy(m.Answers, saved.Answers)
 	return nil
 }
 
@@ -90,6 +94,11 @@ func (m *importMapping) given() sheet.Given {
 			if choice != "" {
 				given[sheet.ValueKey(heading, text)] = choice
 			}
+		}
+	}
+	for id, choice := range m.Answers {
+		if choice != "" {
+			given[sheet.AnswerKey(id)] = choice
 		}
 	}
 	return given
@@ -164,7 +173,7 @@ func (m *importMapping) unused(r sheet.Report) (out []string) {
 	return out
 }
 
-// save writes the choices, the recognised columns, and a blank for each unmapped value.
+// save writes the choices, the recognised columns, and a blank for each unmapped value and open doubt.
 func (m *importMapping) save(name string, r sheet.Report) error {
 	given := m.given()
 	for _, c := range r.Columns {
@@ -178,6 +187,9 @@ func (m *importMapping) save(name string, r sheet.Report) error {
 				m.setValue(c.Heading, v.Text, "")
 			}
 		}
+	}
+	for _, d := range r.OpenDoubts() {
+		m.Answers[d.ID] = ""
 	}
 
 	data, err := json.MarshalIndent(m, "", "  ")
@@ -227,6 +239,8 @@ func fieldList(names sheet.Names) string { return strings.Join(slices.Sorted(map
 func (f fileFlags) withMappingHint(err error, r sheet.Report) error {
 	switch {
 	case strings.Contains(err.Error(), "--dates"):
+	case errors.Is(err, sheet.ErrOpenDoubts):
+		return doubtsError(r.OpenDoubts())
 	case r.MustChoose != "":
 		return fmt.Errorf("%w: add --map %q or --map %q", err, r.MustChoose+"="+r.MayHold(r.MustChoose), r.MustChoose+"=")
 	case r.MissingField != "":
@@ -244,7 +258,7 @@ const valueHint = `to map a value, add --value "HEADING=VALUE=CHOICE" or use --m
 
 // newImportMapping combines a mapping file, if any, with --map and --value, which take precedence.
 func newImportMapping(names sheet.Names, file string, columns, values []string) (*importMapping, error) {
-	m := &importMapping{Columns: map[string]string{}, Values: map[string]map[string]string{}}
+	m := &importMapping{Columns: map[string]string{}, Values: map[string]map[string]string{}, Answers: map[string]string{}}
 	if file != "" {
 		if err := m.load(file, names); err != nil {
 			return nil, fmt.Errorf("--mapping %s: %w", file, err)

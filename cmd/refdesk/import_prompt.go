@@ -58,6 +58,13 @@ func (in *invocation) settleMapping(ctx context.Context, f fileFlags, preview pr
 		if err := prompt.askValues(ctx, f.mapping, report); err != nil {
 			return err
 		}
+		report, _ = preview(f.mapping.given()) // the choices decide which rows are in doubt
+	}
+	if prompt != nil {
+		var err error
+		if report, err = prompt.askDoubts(ctx, f.mapping, report, preview); err != nil {
+			return err
+		}
 	}
 
 	if f.saveAs != "" {

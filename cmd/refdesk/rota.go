@@ -107,6 +107,9 @@ func rotaImport(ctx context.Context, in *invocation) error {
 
 	report, err := read(f.mapping.given())
 	in.printReport(f, report)
+	if err == nil && !f.dryRun {
+		err = report.CheckDoubts()
+	}
 	if err != nil {
 		return fmt.Errorf("%s: %w", f.name, f.withMappingHint(err, report))
 	}

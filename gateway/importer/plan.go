@@ -128,8 +128,12 @@ func (p *Plan) Access() string {
 }
 
 // Apply commits the changes, skipping and reporting those that the desk refuses. For chats and
-// tickets it only queues the import for the Worker.
+// tickets it only queues the import for the Worker. It changes nothing while a doubt is open.
 func (p *Plan) Apply(ctx context.Context, d *Desk, progress func(done, of int)) error {
+	if err := p.CheckDoubts(); err != nil {
+		return err
+	}
+
 	p.Applied = true
 	if p.apply != nil {
 		return p.apply(ctx)

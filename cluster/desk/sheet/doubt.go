@@ -3,9 +3,8 @@
 package sheet
 
 import (
-	"fmt"
+	"errors"
 	"slices"
-	"strings"
 )
 
 // Doubt is a question about a whole file. The file can be previewed, but is not imported until the
@@ -48,15 +47,13 @@ func (r *Report) OpenDoubts() []Doubt {
 	return slices.DeleteFunc(slices.Clone(r.Doubts), func(d Doubt) bool { return d.Choice != "" })
 }
 
-// CheckDoubts fails while a doubt is open. An import calls it before it stores anything.
-func (r *Report) CheckDoubts() error {
-	var causes []string
-	for _, d := range r.OpenDoubts() {
-		causes = append(causes, d.Cause)
-	}
+// ErrOpenDoubts refuses an import. Report.OpenDoubts has the causes.
+var ErrOpenDoubts = errors.New("a question about the file has no answer")
 
-	if len(causes) == 0 {
-		return nil
+// CheckDoubts returns ErrOpenDoubts while a doubt is open. An import calls it before it stores anything.
+func (r *Report) CheckDoubts() error {
+	if len(r.OpenDoubts()) > 0 {
+		return ErrOpenDoubts
 	}
-	return fmt.Errorf("nothing was changed, because %s", strings.Join(causes, "; and "))
+	return nil
 }

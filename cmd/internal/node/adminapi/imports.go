@@ -164,6 +164,11 @@ func (s *Server) importFile(ctx context.Context, a ImportArgs, report jobs.Repor
 
 	report("import it", 0, 0)
 	err = p.Apply(ctx, d, func(done, of int) { report("import it", done, of) })
+	if errors.Is(err, sheet.ErrOpenDoubts) && a.Explain {
+		r = importResult(p)
+		r.Problem = err.Error()
+		return r, nil
+	}
 	if err == nil && a.Kind == desk.ImportedChats {
 		var i *desk.Import
 		i, err = s.awaitImport(ctx, f.ID, report)
@@ -264,7 +269,11 @@ func Import(
 
 	a.Explain = true
 	r, err = jobs.Run[ImportResult](ctx, dir, "import", a, report)
-	if r.Problem != "" {
+	switch r.Problem {
+	case "":
+	case sheet.ErrOpenDoubts.Error():
+		err = sheet.ErrOpenDoubts
+	default:
 		err = errors.New(r.Problem)
 	}
 	return r, err

@@ -247,7 +247,7 @@ func (p *Pages) ReadImport(w http.ResponseWriter, r *http.Request, who *session.
 	if err != nil && !errors.As(err, &fileErr) {
 		return err
 	}
-	if err == nil && r.PostFormValue("do") == "import" && p.maySkipPreview(r, who, k) {
+	if err == nil && r.PostFormValue("do") == "import" && len(plan.OpenDoubts()) == 0 && p.maySkipPreview(r, who, k) {
 		return p.applyImport(w, r, who, k, f, plan)
 	}
 	// Do not stage a file without columns to remap. Only leads may stage files; other users upload
@@ -332,10 +332,6 @@ func (p *Pages) ChangeImport(w http.ResponseWriter, r *http.Request, who *sessio
 		return session.Redirect(w, r, previewPath(r, k, i.ID))
 	}
 
-	if k.kind == desk.ImportedChats {
-		return p.beginImport(w, r, who, k, i)
-	}
-
 	return p.withStagedPlan(w, r, who, k, i, func(f *importer.File, plan *importer.Plan) error {
 		return p.applyImport(w, r, who, k, f, plan)
 	})
@@ -360,6 +356,13 @@ func (p *Pages) applyImport(
 	f *importer.File,
 	plan *importer.Plan,
 ) error {
+	if formErr := requireAnswers(&plan.Report); formErr != nil {
+		return p.showPlan(w, r, who, k, f, plan, formErr)
+	}
+	if k.kind == desk.ImportedChats {
+		return p.beginImport(w, r, who, k, f, plan)
+	}
+
 	if f.CopyPictures { // not every ResponseWriter supports deadlines
 		_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(2 * importer.CopyTimeout))
 	}

@@ -81,15 +81,13 @@ func applyImportOptions(r *http.Request, i *desk.Import) {
 
 // beginImport starts importing chats or tickets in the background.
 func (p *Pages) beginImport(
-	w http.ResponseWriter, r *http.Request, who *session.Identity, k ImportKind, i *desk.Import,
+	w http.ResponseWriter, r *http.Request, who *session.Identity, k ImportKind, f *importer.File, plan *importer.Plan,
 ) error {
 	if formErr := p.extendRetention(r, who); formErr != nil {
-		return p.withStagedPlan(w, r, who, k, i, func(f *importer.File, plan *importer.Plan) error {
-			return p.showPlan(w, r, who, k, f, plan, formErr)
-		})
+		return p.showPlan(w, r, who, k, f, plan, formErr)
 	}
 
-	if _, err := p.Do(r.Context(), who.Actor, desk.Key{}, &desk.BeginImport{ID: i.ID}); err != nil {
+	if _, err := p.Do(r.Context(), who.Actor, desk.Key{}, &desk.BeginImport{ID: f.ID}); err != nil {
 		return err
 	}
 	return session.Redirect(w, r, k.Path)

@@ -20,6 +20,7 @@ import (
 // mappingForm is the template data for matching a file's columns and mapping its values.
 type mappingForm struct {
 	Columns  []columnChoice
+	Doubts   []doubtChoice
 	Cards    []valueCard
 	Unmapped int
 	Hidden   []desk.Field // choices for values that are not listed at present
@@ -81,6 +82,10 @@ func newMappingForm(report *sheet.Report, fields []string, choices []desk.Field)
 	}
 
 	listed := map[string]bool{}
+	for _, d := range report.Doubts {
+		listed[sheet.AnswerKey(d.ID)] = true
+		m.Doubts = append(m.Doubts, newDoubtChoice(d))
+	}
 	for _, c := range report.Values {
 		card := valueCard{ValueColumn: c}
 		for _, v := range c.Values {

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package admin
+
+import (
+	"refdesk/cluster/desk/sheet"
+	"refdesk/gateway/web/staff/form"
+	"refdesk/gateway/wording"
+)
+
+// doubtChoice is the template data for answering a doubt about a file.
+type doubtChoice struct {
+	Key, Cause string
+	Open       bool
+	Choices    []form.Choice
+}
+
+func newDoubtChoice(d sheet.Doubt) doubtChoice {
+	options := []string{"", "Choose…"}
+	for _, o := range d.Options {
+		options = append(options, o.ID, o.Label)
+	}
+
+	return doubtChoice{
+		Key:     sheet.AnswerKey(d.ID),
+		Cause:   wording.Capital(d.Cause),
+		Open:    d.Choice == "",
+		Choices: form.Choices(d.Choice, options...),
+	}
+}
+
+// requireAnswers returns a validation error while a doubt about the file is open.
+func requireAnswers(report *sheet.Report) error {
+	if len(report.OpenDoubts()) == 0 {
+		return nil
+	}
+	return form.Wrong("Nothing was imported. Please choose an answer first.", "file").Err()
+}
