@@ -219,7 +219,7 @@ func (m Manager) SetDepartment(ctx context.Context, d desk.Department, special *
 		}
 	}
 
-	specialChanged, err := m.checkSpecialHours(ctx, d.ID, special)
+	specialChanged, err := m.checkSpecialHours(ctx, d, special)
 	if err != nil {
 		return nil, err
 	}
@@ -278,11 +278,11 @@ func mergeHours(input []desk.Opening) (out []desk.Opening) {
 
 // checkSpecialHours reports whether text changes a department's special days, and if so validates
 // it. A nil text is no change.
-func (m Manager) checkSpecialHours(ctx context.Context, department string, text *string) (changed bool, err error) {
+func (m Manager) checkSpecialHours(ctx context.Context, d desk.Department, text *string) (changed bool, err error) {
 	if text == nil {
 		return false, nil
 	}
-	before, err := desk.Get(ctx, m.Store, m.Actor, func(r desk.Reader) string { return r.SpecialHours(department) })
+	before, err := desk.Get(ctx, m.Store, m.Actor, func(r desk.Reader) string { return r.SpecialHours(d.ID) })
 	if err != nil || before == *text {
 		return false, err
 	}
@@ -290,7 +290,7 @@ func (m Manager) checkSpecialHours(ctx context.Context, department string, text 
 	if len(*text) > desk.MaxSpecialHours {
 		return false, departmentMessages.invalid("special")
 	}
-	if _, err := rota.ParseSpecial(*text); err != nil {
+	if err := rota.CheckSpecial(d, before, *text, rota.Today(d, m.Now())); err != nil {
 		return false, invalid("special", "Holidays and special days, "+err.Error()+".")
 	}
 	return true, nil

@@ -34,7 +34,7 @@ func OpenOccurrences(
 	for i := range shifts {
 		shift := &shifts[i]
 		for day := max(first, shift.First); day <= last && (shift.Last == 0 || day <= shift.Last); day++ {
-			if !shift.On(day) || ClosedOn(d, special, day) {
+			if !shift.On(day) || (ClosedOn(d, special, day) && !endsPreviousNight(d, special, day, shift)) {
 				continue
 			}
 
@@ -55,11 +55,16 @@ func OpenOccurrences(
 	return out, nil
 }
 
-// ClosedOn reports whether a department is closed all day, which cancels that day's shifts. A
+// ClosedOn reports whether a department has no hours that begin on a day, which cancels that day's shifts. A
 // department without opening hours never counts as closed, because its staff answer for other
 // departments.
 func ClosedOn(d desk.Department, special []Special, day desk.Day) bool {
 	return len(d.Hours) > 0 && len(hoursOn(d, special, DateOf(day))) == 0
+}
+
+// endsPreviousNight reports whether a shift on day begins during opening hours that began the day before.
+func endsPreviousNight(d desk.Department, special []Special, day desk.Day, shift *desk.Shift) bool {
+	return slices.ContainsFunc(ScheduleOn(d, special, day-1).Hours, func(h Hours) bool { return h.To > minutesPerDay+shift.From })
 }
 
 func zoneOf(d desk.Department) (*time.Location, error) {

@@ -44,12 +44,15 @@ func OpenTimeUntil(now time.Time, d desk.Department, special []Special, from tim
 	}
 
 	var open []desk.Interval
-	for date, today := desk.DayOf(from.In(zone)), desk.DayOf(now.In(zone)); date <= today; date++ {
+	first := desk.DayOf(from.In(zone))
+	today := desk.DayOf(now.In(zone))
+	for date := first - 1; date <= today; date++ { // the previous day's hours may run past midnight
 		open = append(open, openOn(d, special, DateOf(date), zone)...)
 	}
 
 	x := &OpenTime{}
 	for _, i := range merge(open) {
+		i.From = max(i.From, desk.At(wallTime(zone, first, 0)))
 		i.To = min(i.To, desk.At(now))
 		if i.From < i.To {
 			x.open = append(x.open, i)
@@ -76,9 +79,11 @@ func (x *OpenTime) Since(t desk.Time) time.Duration {
 func Workday(d desk.Department) time.Duration {
 	minutes := 0
 	days := map[uint8]bool{}
-	for _, o := range WorkingHours(d) {
-		minutes += int(o.To - o.From)
-		days[o.Weekday] = true
+	for weekday := range uint8(7) {
+		for _, h := range WeekdayHours(WorkingHours(d), weekday) {
+			minutes += int(h.To - h.From)
+			days[weekday] = true
+		}
 	}
 	return time.Duration(minutes/len(days)) * time.Minute
 }

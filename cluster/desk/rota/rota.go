@@ -58,7 +58,7 @@ func Expand(d desk.Department, special []Special, shifts []desk.Shift, now time.
 	return calendar, nil
 }
 
-// openOn lists the opening hours of a date as UTC intervals.
+// openOn lists the opening hours that begin on a date, as UTC intervals.
 func openOn(d desk.Department, special []Special, date time.Time, zone *time.Location) (open []desk.Interval) {
 	year, month, day := date.Date()
 	at := func(minutes uint16) desk.Time {

@@ -22,7 +22,7 @@ type DaySchedule struct {
 }
 
 // ScheduleOn returns a department's hours on a day. A special day overrides a period, which overrides the
-// regular hours. The last matching special day wins.
+// regular hours. The last matching special day wins. Hours after midnight follow the day on which they begin.
 //
 // Periods need regular hours, so that removing those closes the chat. See WorkingHours.
 func ScheduleOn(d desk.Department, special []Special, day desk.Day) DaySchedule {
@@ -33,77 +33,63 @@ func ScheduleOn(d desk.Department, special []Special, day desk.Day) DaySchedule 
 	}
 
 	x.Hours = WeekdayHours(x.Week, day.Weekday())
-	date := DateOf(day)
-	for i, s := range slices.Backward(special) {
-		if s.On(date) {
-			x.NormallyClosed = len(x.Hours) == 0 && len(s.Hours) > 0
-			x.Special = &special[i]
-			x.Hours = s.Hours
-			break
+	if x.Special = specialOn(special, day); x.Special != nil {
+		x.NormallyClosed = len(x.Hours) == 0 && len(x.Special.Hours) > 0
+		x.Hours = x.Special.Hours
+	}
+
+	for i, h := range x.Hours {
+		if h.To > minutesPerDay && setsHoursFromMidnight(d, special, day+1) {
+			x.Hours[i].To = minutesPerDay
 		}
 	}
 	return x
 }
 
-// WeekdayHours returns the part of weekly hours that falls on one weekday, where 0 is Sunday.
+const minutesPerDay = 24 * 60
+
+// specialOn returns the special day that applies on day, or nil.
+func specialOn(special []Special, day desk.Day) *Special {
+	date := DateOf(day)
+	for i := range slices.Backward(special) {
+		if special[i].On(date) {
+			return &special[i]
+		}
+	}
+	return nil
+}
+
+// setsHoursFromMidnight reports whether a special day also overrides the end of the previous night. It does
+// if its own hours begin at midnight, or if it replaces 24 hours.
+func setsHoursFromMidnight(d desk.Department, special []Special, day desk.Day) bool {
+	s := specialOn(special, day)
+	if s == nil {
+		return false
+	}
+
+	fromMidnight := slices.ContainsFunc(s.Hours, func(h Hours) bool { return h.From == 0 })
+	return fromMidnight || slices.Contains(ScheduleOn(d, nil, day).Hours, Hours{To: minutesPerDay})
+}
+
+// WeekdayHours returns the weekly hours that begin on one weekday, where 0 is Sunday. It joins the hours that
+// are stored in two parts because they cross midnight, so To can exceed 24:00.
 func WeekdayHours(week []desk.Opening, weekday uint8) (out []Hours) {
 	for _, o := range week {
-		if o.Weekday == weekday {
-			out = append(out, Hours{o.From, o.To})
+		isNightEnd := o.From == 0 && slices.ContainsFunc(week, func(evening desk.Opening) bool { return continues(evening, o) })
+		if o.Weekday != weekday || isNightEnd {
+			continue
 		}
+
+		h := Hours{o.From, o.To}
+		if i := slices.IndexFunc(week, func(night desk.Opening) bool { return continues(o, night) }); i >= 0 {
+			h.To += week[i].To
+		}
+		out = append(out, h)
 	}
 	return out
 }
 
-// MixedRange is a line of special days with a date range that covers both normally open days and days that
-// only it opens. Its author probably meant the open days only.
-type MixedRange struct {
-	Line  string   // as typed
-	First desk.Day // the first normally closed day that it opens
-}
-
-// MixedRanges returns the lines of a department's stored special days that are mixed ranges, and that open
-// a normally closed day from first to last inclusive.
-func MixedRanges(d desk.Department, text string, first, last desk.Day) (out []MixedRange) {
-	var special []Special
-	var lines []string // the source of each of special
-	for _, line := range specialLines(text) {
-		for _, s := range parseStoredSpecial(line) {
-			special = append(special, s)
-			lines = append(lines, line)
-		}
-	}
-
-	opened := map[*Special]desk.Day{}
-	for day := first; day <= last; day++ {
-		if x := ScheduleOn(d, special, day); x.NormallyClosed && opened[x.Special] == 0 {
-			opened[x.Special] = day
-		}
-	}
-
-	for i, line := range lines {
-		day, found := opened[&special[i]]
-		reported := len(out) > 0 && out[len(out)-1].Line == line
-		if found && !reported && coversOpenDay(d, &special[i], day) {
-			out = append(out, MixedRange{Line: line, First: day})
-		}
-	}
-	return out
-}
-
-// coversOpenDay reports whether the dates of s include a normally open day within a year of day, which
-// must be one of them.
-func coversOpenDay(d desk.Department, s *Special, day desk.Day) bool {
-	for _, direction := range []int{1, -1} {
-		for distance := range 366 {
-			other := desk.Day(int(day) + direction*distance)
-			if !s.On(DateOf(other)) {
-				break
-			}
-			if len(ScheduleOn(d, nil, other).Hours) > 0 {
-				return true
-			}
-		}
-	}
-	return false
+// continues reports whether two openings form one range of at most 24 hours that crosses midnight.
+func continues(evening, night desk.Opening) bool {
+	return evening.To == minutesPerDay && night.From == 0 && night.Weekday == (evening.Weekday+1)%7 && night.To <= evening.From
 }

@@ -89,6 +89,7 @@ func TestMixedRanges(t *testing.T) {
 		"1 Jun - 31 Aug M-F 10am-4pm":                      "2027-06-05",
 		"8-9 Jun 2027 9:00-12:00\n7-8 Jun 2027 9:00-13:00": "2027-06-07", // the period closes Mondays
 		"1-10 Jan 2027 9:00-12:00":                         "2027-01-09", // earlier days have passed
+		"3-9 Jan 2030 9:00-12:00":                          "2030-01-05",
 		"9-10 Jan 2027 10am-4pm Open weekend":              "",
 		"8 and 9 Jan 2027 10am-4pm":                        "",
 		"11-15 Jan 2027 10am-4pm":                          "",
@@ -96,12 +97,16 @@ func TestMixedRanges(t *testing.T) {
 		"6-12 Jan 2027 10am-4pm\n9-10 Jan 2027 closed":     "",
 		"2-7 Aug 2027 10am-4pm":                            "", // the period opens Saturday
 	} {
-		if _, err := ParseSpecial(text); err != nil {
-			t.Errorf("%q: got error %v, want none", text, err)
+		err := CheckSpecial(summerDepartment(t), "", text, dayIn2027(1, 4))
+		if refused := err != nil && strings.Contains(err.Error(), "Add period"); refused != (want != "") {
+			t.Errorf("%q: got error %v, want a refusal: %v", text, err, want != "")
+		}
+		if err := CheckSpecial(summerDepartment(t), text, text+"\n25 Dec", dayIn2027(1, 4)); err != nil {
+			t.Errorf("%q, already stored: got error %v, want none", text, err)
 		}
 
 		got := ""
-		for _, mixed := range MixedRanges(summerDepartment(t), text, dayIn2027(1, 4), dayIn2027(12, 31)) {
+		for _, mixed := range MixedRanges(summerDepartment(t), text, dayIn2027(1, 4)) {
 			got += isoDate(mixed.First)
 			if !strings.HasSuffix(text, mixed.Line) {
 				t.Errorf("%q: got line %q, want the last", text, mixed.Line)

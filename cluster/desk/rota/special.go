@@ -16,7 +16,7 @@ type Special struct {
 	Name        string    // such as "Christmas"
 }
 
-// Hours is a time range within a day, in minutes since midnight.
+// Hours is a time range in minutes since midnight. One that ends on the next day has a To over 24:00.
 type Hours struct{ From, To uint16 }
 
 // On reports whether s applies to date.

@@ -27,13 +27,10 @@ var (
 
 // checkSpecialLine returns the problem with a line that was parsed as days, or "".
 func checkSpecialLine(line string, days []Special) string {
-	words := expandDates(specialWords(line))
-	_, rest, _ := leadingRanges(specialWords(line))
-	dateWords := words[:max(1, len(words)-len(rest))]
-
+	dates := dateWords(line)
 	name := days[0].Name
 	isRange := slices.ContainsFunc(days, func(s Special) bool { return !s.First.Equal(s.Last) })
-	endsWithWeekday := weekdayWord.MatchString(dateWords[len(dateWords)-1])
+	endsWithWeekday := weekdayWord.MatchString(dates[len(dates)-1])
 	if isRange && (endsWithWeekday || someWeekdays.MatchString(name)) {
 		return "a range applies to every day in it; for hours that differ by weekday, use Add period, or list the dates, as in 7, 14 and 21 Aug 2027"
 	}
@@ -45,7 +42,7 @@ func checkSpecialLine(line string, days []Special) string {
 		return ""
 	}
 
-	for _, word := range weekdayWord.FindAllString(strings.Join(dateWords, " "), -1) {
+	for _, word := range weekdayWord.FindAllString(strings.Join(dates, " "), -1) {
 		weekday, _ := parseDay(word)
 		fallsOn := func(s Special) bool { return int(s.First.Weekday()) == weekday || int(s.Last.Weekday()) == weekday }
 		if !slices.ContainsFunc(days, fallsOn) {
@@ -53,6 +50,13 @@ func checkSpecialLine(line string, days []Special) string {
 		}
 	}
 	return ""
+}
+
+// dateWords returns the words of a valid line's dates, including any weekdays.
+func dateWords(line string) []string {
+	words := expandDates(specialWords(line))
+	_, rest, _ := leadingRanges(specialWords(line))
+	return words[:max(1, len(words)-len(rest))]
 }
 
 // checkOverrides returns a problem if days would leave one of the earlier entries without effect.

@@ -81,7 +81,7 @@ func readHolidays(rd desk.Reader, d desk.Department, now time.Time) holidaysData
 		}
 	}
 
-	for _, mixed := range rota.MixedRanges(d, rd.SpecialHours(d.ID), today, last) {
+	for _, mixed := range rota.MixedRanges(d, rd.SpecialHours(d.ID), today) {
 		data.Warnings = append(data.Warnings, mixedRangeWarning{mixed.Line, rota.DateOf(mixed.First).Format("Monday 2 January")})
 	}
 	return data

@@ -117,9 +117,18 @@ func TestTicketsOnlyPeriodStartsFromWorkingHours(t *testing.T) {
 	lena.PostAndFollow(periodPath, autumnBreak()...).InOrder(t, "11 Sep 9:00–17:00", "14 Sep Closed Autumn break")
 }
 
-func TestHolidaysWarnOfRangeThatOpensClosedDays(t *testing.T) {
+func TestHolidaysRefuseNewRangeThatOpensClosedDays(t *testing.T) {
 	lena := stafftest.NewLibrary(t).As("lena")
-	lena.PostAndFollow(referencePath, mondaysAndFridays("special", "11-14 Sep 2026 10am-4pm Reading week")...).InOrder(t, "Reference was saved",
+	const line = "11-14 Sep 2026 10am-4pm Reading week"
+	lena.Post(referencePath, mondaysAndFridays("special", line)...).
+		AssertContains(t, http.StatusUnprocessableEntity, "normally closed, such as Saturday 12 September 2026", "Add period")
+	lena.Post(referencePath, mondaysAndFridays("special", "31 May Memorial Day")...).
+		AssertContains(t, http.StatusUnprocessableEntity, "add the year")
+
+	// A stored line only gets a warning once the weekend is closed.
+	weekend := []string{"from6", "9:00", "to6", "17:00", "from0", "9:00", "to0", "17:00", "special", line}
+	lena.PostAndFollow(referencePath, mondaysAndFridays(weekend...)...).AssertContains(t, http.StatusOK, "Reference was saved")
+	lena.PostAndFollow(referencePath, mondaysAndFridays("special", line+"\n25 Dec")...).InOrder(t, "Reference was saved",
 		"Your saved hours", "11-14 Sep 2026 10am-4pm Reading week", "also opens days that are normally closed, starting with Saturday 12 September",
 		"11 Sep 10:00–16:00 Reading week", "12 Sep 10:00–16:00 Normally closed", "1 Sep 2027", "5 Sep Closed")
 

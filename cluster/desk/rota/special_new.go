@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package rota
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"refdesk/cluster/desk"
+)
+
+// CheckSpecial validates text as the replacement for a department's stored special days. In addition to
+// ParseSpecial, it rejects a new line that would wrongly repeat every year, or that is a mixed range.
+func CheckSpecial(d desk.Department, stored, text string, today desk.Day) error {
+	if _, err := ParseSpecial(text); err != nil {
+		return err
+	}
+
+	isStored := map[string]bool{}
+	for _, line := range specialLines(stored) {
+		isStored[line] = true
+	}
+	mixed := map[string]desk.Day{}
+	for _, m := range MixedRanges(d, text, today) {
+		mixed[m.Line] = m.First
+	}
+
+	for n, line := range specialLines(text) {
+		if isStored[line] {
+			continue
+		}
+
+		problem := checkYearly(line)
+		if day, ok := mixed[line]; ok {
+			problem = fmt.Sprintf("a range applies to every day in it, so this would also open days that are normally closed, such as %s; "+
+				"use Add period, or list the dates, as in 7, 14 and 21 Aug 2027", DateOf(day).Format("Monday 2 January 2006"))
+		}
+		if problem != "" {
+			return fmt.Errorf("line %d, %q: %s", n, line, problem)
+		}
+	}
+	return nil
+}
+
+var (
+	// weekdayInName matches "Black Friday" and "(Fri)", but not "Sun Yat-sen".
+	weekdayInName = regexp.MustCompile(`(?i)\b` + weekdayPattern + `(?:days?\b|\.?\)|\.?$)`)
+
+	substituteDay = regexp.MustCompile(`(?i)\b(?:observed|substitute|in lieu)\b`)
+)
+
+// mondayHoliday is a holiday of the US, Canada or Britain that always falls on a Monday. On other dates
+// than these, which include its weekend, the name means a fixed holiday, as in "1 May Labour Day".
+type mondayHoliday struct {
+	name  *regexp.Regexp
+	dates []Special
+}
+
+func newMondayHoliday(names, dates string) mondayHoliday {
+	days, _, _ := leadingRanges(strings.Fields(dates))
+	return mondayHoliday{regexp.MustCompile(`(?i)\b(?:` + names + `)`), days}
+}
+
+var mondayHolidays = []mondayHoliday{
+	newMondayHoliday(`martin luther king|m\.?l\.? ?k`, "12-21 Jan"),
+	newMondayHoliday(`president|washington|family day|louis riel|islander day|heritage day`, "12-21 Feb"),
+	newMondayHoliday(`patriot`, "12-21 Apr and 15-24 May"),
+	newMondayHoliday(`early may`, "28 Apr - 7 May"),
+	newMondayHoliday(`may day`, "2-7 May"),
+	newMondayHoliday(`victoria day|may long weekend`, "15-24 May"),
+	newMondayHoliday(`memorial day|(?:spring|late may) (?:bank )?holiday|whit monday`, "22-31 May"),
+	newMondayHoliday(`(?:civic|august|provincial) holiday|(?:b\.?c\.?|british columbia|new brunswick|saskatchewan|`+
+		`heritage|natal|simcoe|terry fox) day`, "29 Jul - 7 Aug"),
+	newMondayHoliday(`discovery day`, "12-21 Aug"),
+	newMondayHoliday(`bank hol`, "2-7 May and 22-31 May and 1-7 Aug and 22-31 Aug"),
+	newMondayHoliday(`labou?r day|f[êe]te du travail`, "29 Aug - 7 Sep"),
+	newMondayHoliday(`columbus day`, "5-11 Oct and 13-14 Oct"),
+	newMondayHoliday(`indigenous people|action de gr[âa]ce`, "5-14 Oct"),
+}
+
+// checkYearly returns a problem if a valid line has no year, but names a day whose date changes.
+func checkYearly(line string) string {
+	days := parseStoredSpecial(line)
+	if len(days) == 0 || days[0].First.Year() != 0 {
+		return ""
+	}
+
+	name := days[0].Name
+	if weekdayInName.MatchString(name) || slices.ContainsFunc(dateWords(line), isWeekday) {
+		return "without a year it repeats every year, but not on that weekday; add the year"
+	}
+
+	moves := slices.ContainsFunc(mondayHolidays, func(h mondayHoliday) bool { return h.name.MatchString(name) && overlap(days, h.dates) })
+	if moves || substituteDay.MatchString(name) {
+		return name + " is on a different date each year; add the year"
+	}
+	return ""
+}
+
+// isWeekday reports whether a word of a date names a weekday, in any accepted language.
+func isWeekday(word string) bool {
+	word = strings.TrimRight(word, ",:")
+	_, err := parseDay(strings.ToLower(word))
+	return err == nil && !monthWord.MatchString(word)
+}
+
+// overlap reports whether two lists of yearly dates have a day in common.
+func overlap(a, b []Special) bool {
+	within := func(list []Special, date time.Time) bool {
+		return slices.ContainsFunc(list, func(s Special) bool { return s.On(date) })
+	}
+	return slices.ContainsFunc(a, func(s Special) bool { return within(b, s.First) }) ||
+		slices.ContainsFunc(b, func(s Special) bool { return within(a, s.First) })
+}
