@@ -19,7 +19,7 @@ import (
 func deptSet(ctx context.Context, in *invocation) error {
 	zoneUsage := "time zone of the department, such as Europe/Dublin"
 	if in.verb == "add" {
-		zoneUsage += " (default: that of the default department, or UTC)"
+		zoneUsage += " (default: that of the default department, or else of this machine)"
 	}
 
 	var d desk.Department
@@ -95,6 +95,11 @@ func deptSet(ctx context.Context, in *invocation) error {
 	hadTags := len(d.Tags) > 0
 	wasUntagged := d.Untagged
 	in.applyFlags()
+	if in.verb == "add" {
+		if err := defaultFirstZone(ctx, in, &d); err != nil {
+			return err
+		}
+	}
 	if err := setOutageEnd(in, &d, *outageEnd); err != nil {
 		return err
 	}

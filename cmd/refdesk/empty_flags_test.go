@@ -3,32 +3,16 @@
 package main
 
 import (
-	"bytes"
-	"context"
-	"io"
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"refdesk/cluster/testenv"
-	"refdesk/cmd/internal/node/health"
 	"refdesk/cmd/internal/node/nodetest"
 )
 
 func TestEmptyFlagsClearOrWarn(t *testing.T) {
-	t.Setenv("TMPDIR", os.TempDir()) // serve changes it
-	dir := filepath.Join(t.TempDir(), "desk")
-	if code := run(t.Context(), []string{"init", dir, "--http", testenv.FreeAddr(t), "--xmpp", ""}, io.Discard, t.Output()); code != 0 {
-		t.Fatalf("init: got exit status %d, want 0", code)
-	}
-
-	ctx, stop := context.WithTimeout(t.Context(), testenv.Patience)
-	ended := make(chan int)
-	go func() { ended <- run(ctx, []string{"serve", dir}, io.Discard, io.Discard) }()
-	defer func() { stop(); <-ended }()
-	nodetest.MustSucceed(t, health.WaitReady(ctx, filepath.Join(dir, "data")))
-
+	runCommand := serveNewDesk(t)
 	secret := filepath.Join(t.TempDir(), "secret")
 	nodetest.WriteFile(t, secret, []byte("secret"))
 	values := strings.NewReplacer("''", "", "_", " ", "SECRET", secret, "OLD", testenv.FreeAddr(t), "NEW", testenv.FreeAddr(t))
@@ -37,10 +21,7 @@ func TestEmptyFlagsClearOrWarn(t *testing.T) {
 		for i, arg := range args {
 			args[i] = values.Replace(arg)
 		}
-
-		var out, errOut bytes.Buffer
-		code = run(ctx, append(args, "--dir", dir), &out, &errOut)
-		return code, out.String(), errOut.String()
+		return runCommand(args...)
 	}
 
 	execute("dept add maps")

@@ -7,13 +7,12 @@ import (
 	"context"
 	"fmt"
 	"net/smtp"
-	"os"
 	"slices"
-	"strings"
 	"time"
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lifetime"
+	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/demo/sample"
 	"refdesk/cmd/internal/node/adminapi"
@@ -228,13 +227,11 @@ func addSampleQuestions(s *seeder) error {
 // zone returns the library's time zone: Options.TimeZone, or else this machine's. It returns UTC if
 // the IANA name is unknown.
 func (p *plan) zone() *time.Location {
-	name, ok := os.LookupEnv("TZ")
-	if !ok {
-		target, _ := os.Readlink("/etc/localtime")
-		_, name, _ = strings.Cut(target, "zoneinfo/")
+	if p.options.TimeZone == "" {
+		return config.MachineZone()
 	}
 
-	zone, err := time.LoadLocation(cmp.Or(p.options.TimeZone, name))
+	zone, err := time.LoadLocation(p.options.TimeZone)
 	if err != nil {
 		return time.UTC
 	}
