@@ -10,6 +10,7 @@ import (
 	"net/url"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
@@ -63,6 +64,23 @@ func HadName(faq *desk.FAQ, name string) bool {
 		return false
 	}
 	return idOf(u) == name || (u.RawQuery == "" && strings.EqualFold(path.Base(u.Path), name))
+}
+
+// OldNameKey returns the same key for names that differ only in case.
+func OldNameKey(name string) string { return strings.ToLower(strings.ToUpper(name)) }
+
+// OldNameKeys returns the distinct keys of all names for which HadName can be true.
+func OldNameKeys(faq *desk.FAQ) []string {
+	names := []string{faq.OldID}
+	if u, err := url.Parse(faq.OldURL); err == nil && faq.OldURL != "" {
+		names = append(names, idOf(u), path.Base(u.Path))
+	}
+
+	for i, name := range names {
+		names[i] = OldNameKey(name)
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
 }
 
 // WriteRedirects writes a CSV that maps the old URLs of published FAQs to their pages under base.

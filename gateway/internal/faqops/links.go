@@ -45,21 +45,42 @@ type LinkChecker struct {
 	unpublished  faqSet
 }
 
-// faqSet holds FAQs by slug.
-type faqSet map[string]*desk.FAQ
+// faqSet indexes FAQs by the names under which their pages can be opened.
+type faqSet struct {
+	bySlug    map[string]*desk.FAQ
+	byOldName map[string][]*desk.FAQ // by faqfile.OldNameKey
+}
+
+func newFAQSet(bySlug map[string]*desk.FAQ) faqSet {
+	set := faqSet{bySlug: bySlug, byOldName: map[string][]*desk.FAQ{}}
+	for _, q := range bySlug {
+		for _, key := range faqfile.OldNameKeys(q) {
+			set.byOldName[key] = append(set.byOldName[key], q)
+		}
+	}
+	return set
+}
 
 // NewLinkChecker returns a LinkChecker that is valid as long as rd is. isPatronHost recognises the
 // host names of the help centre.
 func NewLinkChecker(rd desk.Reader, isPatronHost func(host string) bool) *LinkChecker {
-	c := &LinkChecker{rd: rd, isPatronHost: isPatronHost, libraries: rd.Libraries(), published: faqSet{}, unpublished: faqSet{}}
+	published := map[string]*desk.FAQ{}
+	unpublished := map[string]*desk.FAQ{}
 	for _, q := range rd.FAQs() {
 		if q.State == desk.FAQPublished {
-			c.published[q.Slug] = q
+			published[q.Slug] = q
 		} else {
-			c.unpublished[q.Slug] = q
+			unpublished[q.Slug] = q
 		}
 	}
-	return c
+
+	return &LinkChecker{
+		rd:           rd,
+		isPatronHost: isPatronHost,
+		libraries:    rd.Libraries(),
+		published:    newFAQSet(published),
+		unpublished:  newFAQSet(unpublished),
+	}
 }
 
 // Broken lists the broken links in an FAQ's answer, each once.
@@ -80,13 +101,14 @@ func (c *LinkChecker) Broken(faq *desk.FAQ) (broken []BrokenLink) {
 // BrokenBy lists, by slug, the published FAQs with links that worked until some FAQs were
 // unpublished or deleted. withdrawn holds those as they were before.
 func (c *LinkChecker) BrokenBy(withdrawn []*desk.FAQ) (faqs []*desk.FAQ) {
-	before := maps.Clone(c.published)
+	wasPublished := maps.Clone(c.published.bySlug)
 	for _, q := range withdrawn {
-		before[q.Slug] = q
+		wasPublished[q.Slug] = q
 	}
+	before := newFAQSet(wasPublished)
 
-	for _, slug := range slices.Sorted(maps.Keys(c.published)) {
-		faq := c.published[slug]
+	for _, slug := range slices.Sorted(maps.Keys(c.published.bySlug)) {
+		faq := c.published.bySlug[slug]
 		worked := func(link BrokenLink) bool {
 			page, _ := c.parsePage(faq, link.URL)
 			return c.resolve(before, page) != nil
@@ -121,9 +143,9 @@ func (c *LinkChecker) parsePage(from *desk.FAQ, link string) (page faqPage, ok b
 func (c *LinkChecker) resolve(faqs faqSet, page faqPage) *desk.FAQ {
 	shown := func(q *desk.FAQ) bool { return c.isShown(q, page.department) }
 
-	q := faqs[page.name]
+	q := faqs.bySlug[page.name]
 	if q == nil {
-		return FindByOldName(slices.Collect(maps.Values(faqs)), page.name, shown)
+		return FindByOldName(faqs.byOldName[faqfile.OldNameKey(page.name)], page.name, shown)
 	}
 	if !shown(q) {
 		return nil
