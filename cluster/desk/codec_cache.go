@@ -3,43 +3,63 @@
 package desk
 
 import (
-	"encoding/binary"
 	"reflect"
 	"sync/atomic"
 )
 
-// decodedChats caches recently decoded chats, by number. For each message, the sender, Apply and
-// every subscriber load the same chat. An entry is used only for an identical encoding, so the cache
-// needs no invalidation and cannot affect a result.
-var decodedChats [512]atomic.Pointer[decodedChat]
+// Recently decoded records, by their key. For each message, the sender, Apply and every subscriber
+// load the same chat, and each check of access loads a department. An entry is used only for an identical
+// encoding, so the caches need no invalidation and cannot affect a result.
+var (
+	decodedChats       recordCache[Chat, *Chat]
+	decodedDepartments recordCache[Department, *Department]
+)
 
-// decodedChat is an immutable entry of decodedChats.
-type decodedChat struct {
-	data string
-	chat Chat
+type recordCache[T any, P recordPointer[T]] [cacheSlots]atomic.Pointer[decodedRecord[T]]
+
+// decodedRecord is an immutable entry of a recordCache.
+type decodedRecord[T any] struct {
+	data   string
+	record T
 }
 
-// decodeCached is like decodeRecord, but decodes each version of a chat only once. Scans do not use
-// it, because they would evict the open chats.
-func decodeCached(src Source, data []byte, r record) bool {
-	chat, ok := r.(*Chat)
-	if !ok || len(data) == 0 {
-		return decodeRecord(src, data, r)
-	}
+// cacheSlots is prime, so that every byte of a key counts.
+const cacheSlots = 509
 
-	number, _ := binary.Uvarint(data[1:]) // the first field
-	slot := &decodedChats[number%uint64(len(decodedChats))]
+// cacheSlot treats a key as a number, so that consecutive chats never evict each other.
+func cacheSlot(k key) (slot int) {
+	for i := range len(k) {
+		slot = (slot<<8 | int(k[i])) % cacheSlots
+	}
+	return slot
+}
+
+// decodeCached is like decodeRecord, but decodes each version of a chat or department only once. Scans do
+// not use it, because they would evict the open chats.
+func decodeCached(src Source, k key, data []byte, r record) bool {
+	switch r := r.(type) {
+	case *Chat:
+		return decodedChats.decode(src, k, data, r)
+	case *Department:
+		return decodedDepartments.decode(src, k, data, r)
+	}
+	return decodeRecord(src, data, r)
+}
+
+// decode sets r to a deep copy of the cached record, which it first replaces unless it has the same data.
+func (c *recordCache[T, P]) decode(src Source, k key, data []byte, r P) bool {
+	slot := &c[cacheSlot(k)]
 	cached := slot.Load()
 	if cached == nil || cached.data != string(data) {
-		cached = &decodedChat{data: string(data)}
-		if !decodeRecord(src, data, &cached.chat) {
+		cached = &decodedRecord[T]{data: string(data)}
+		if !decodeRecord(src, data, P(&cached.record)) {
 			return false
 		}
 		slot.Store(cached)
 	}
 
-	*chat = cached.chat
-	v := reflect.ValueOf(chat).Elem()
+	*r = cached.record
+	v := reflect.ValueOf(r).Elem()
 	shapeOf(v.Type()).cloneSlices(v)
 	return true
 }

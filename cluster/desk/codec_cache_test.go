@@ -21,21 +21,26 @@ func clearInPlace(s *shape, v reflect.Value) {
 	v.SetZero()
 }
 
-func TestCachedChatsAreIndependentCopies(t *testing.T) {
+func TestCachedRecordsAreIndependentCopies(t *testing.T) {
+	t.Run("chat", assertCachesCopies[Chat])
+	t.Run("department", assertCachesCopies[Department])
+}
+
+// assertCachesCopies loads many versions of one key, and changes each result.
+func assertCachesCopies[T any, P recordPointer[T]](t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
-	s := shapeOf(reflect.TypeFor[Chat]())
+	s := shapeOf(reflect.TypeFor[T]())
 	for range 200 {
-		var stored, want Chat
+		var stored, want T
 		fillRandomly(r, s, reflect.ValueOf(&stored).Elem())
-		stored.Number = 1
-		data := encode(nil, &stored)
-		if err := decode(data, &want); err != nil {
+		data := encode(nil, P(&stored))
+		if err := decode(data, P(&want)); err != nil {
 			t.Fatal(err)
 		}
 
 		for i := range 3 {
-			var got Chat
-			if !decodeCached(nil, data, &got) || !reflect.DeepEqual(got, want) {
+			var got T
+			if !decodeCached(nil, "key", data, P(&got)) || !reflect.DeepEqual(got, want) {
 				t.Fatalf("load %d: got %+v, want %+v", i, got, want)
 			}
 			clearInPlace(s, reflect.ValueOf(&got).Elem())
@@ -48,7 +53,8 @@ func BenchmarkDecodeChat(b *testing.B) {
 		Number: 1, ID: "client-id", Token: "token-hash", Department: "reference", State: Claimed, Owner: "ana", Locale: "en",
 		Opened: 1e12, Queued: 1e12, Since: 1e12, ClaimedAt: 1e12, Lines: 9, Attached: []string{"n0"}, Rung: []string{"ana", "ben"},
 	})
-	for name, decode := range map[string]func(Source, []byte, record) bool{"plain": decodeRecord, "cached": decodeCached} {
+	cached := func(src Source, data []byte, r record) bool { return decodeCached(src, "key", data, r) }
+	for name, decode := range map[string]func(Source, []byte, record) bool{"plain": decodeRecord, "cached": cached} {
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
 				decode(nil, data, &Chat{})

@@ -86,7 +86,7 @@ func decodeRecord(src Source, data []byte, r record) bool {
 // load reads one record, nil if there is none.
 func load[T any, P recordPointer[T]](src Source, k key) P {
 	r := P(new(T))
-	if data, ok := src.Get(r.table(), string(k)); !ok || !decodeCached(src, data, r) {
+	if data, ok := src.Get(r.table(), string(k)); !ok || !decodeCached(src, k, data, r) {
 		return nil
 	}
 	return r

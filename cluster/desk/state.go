@@ -120,7 +120,7 @@ func put(s *state, r record) {
 	}
 
 	previous := newRecordLike(r)
-	if !decodeCached(s.tx, old, previous) {
+	if !decodeCached(s.tx, key(k), old, previous) {
 		return
 	}
 
