@@ -3,6 +3,7 @@
 package search
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/RoaringBitmap/roaring/v2"
@@ -116,10 +117,8 @@ func (s *searcher) excludeConversations() {
 				kept.Remove(m.cols.chats[doc])
 			}
 		}
-		for _, ph := range negated {
-			s.removeWithPhrase(kept, m.segmentReader, ph)
-		}
 	}
+	s.removeWithPhrases(kept, negated)
 
 	kept.Add(0) // documents that belong to no conversation
 	for _, m := range s.sets {
@@ -131,12 +130,33 @@ func (s *searcher) excludeConversations() {
 	}
 }
 
-// removeWithPhrase removes from chats the numbers of those that contain ph in a document of sg.
-func (s *searcher) removeWithPhrase(chats *roaring.Bitmap, sg *segmentReader, ph *phrase) {
-	for doc := range roaring.Values(s.visibleWithAll(ph.words, sg)) {
-		chat := sg.cols.chats[doc]
-		if chats.Contains(chat) && !s.snap.aborted() && slices.ContainsFunc(s.storedTokens(sg, doc), ph.occursIn) {
-			chats.Remove(chat)
+// removeWithPhrases removes from chats the numbers of those that contain one of the phrases, or that there is
+// no time to verify. It finishes one chat after another, newest first.
+func (s *searcher) removeWithPhrases(chats *roaring.Bitmap, phrases []*phrase) {
+	type candidate struct {
+		chat, doc uint32
+		segment   *segmentReader
+		phrase    *phrase
+	}
+
+	var candidates []candidate
+	for _, sg := range s.snap.segments {
+		for _, ph := range phrases {
+			for doc := range roaring.Values(s.visibleWithAll(ph.words, sg)) {
+				if chat := sg.cols.chats[doc]; chats.Contains(chat) {
+					candidates = append(candidates, candidate{chat, doc, sg, ph})
+				}
+			}
+		}
+	}
+	slices.SortFunc(candidates, func(a, b candidate) int { return cmp.Compare(b.chat, a.chat) })
+
+	for _, c := range candidates {
+		if !chats.Contains(c.chat) {
+			continue
+		}
+		if found, known := s.findPhrase(c.segment, c.doc, c.phrase, exclusionShare); found || !known {
+			chats.Remove(c.chat)
 		}
 	}
 }

@@ -23,13 +23,12 @@ type Finder struct {
 	store          desk.Store
 	follower       *Follower
 	catchUpTimeout time.Duration // how long a search waits for the follower
-	staffCache     *staffFAQCache
 }
 
 // NewFinder returns a Finder over f's index. Searches wait briefly for f to catch up, so that users
 // find their latest changes.
 func NewFinder(f *Follower) *Finder {
-	return &Finder{index: f.index, store: f.store, follower: f, catchUpTimeout: defaultCatchUpTimeout, staffCache: &staffFAQCache{}}
+	return &Finder{index: f.index, store: f.store, follower: f, catchUpTimeout: defaultCatchUpTimeout}
 }
 
 // How long a search waits for pending events to be indexed.
@@ -57,6 +56,7 @@ func (f *Finder) catchUp(ctx context.Context) bool {
 func (f *Finder) Find(
 	ctx context.Context, actor desk.Actor, text string, opts Options,
 ) (page desk.Findings, err error) {
+	ctx = ForRequest(ctx)
 	current := opts.After != "" || f.catchUp(ctx)
 
 	var directory nameDirectory

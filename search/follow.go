@@ -35,8 +35,9 @@ type Follower struct {
 	updated   *lifetime.Changes         // signalled after each index update
 	behind    atomic.Bool               // a backlog is in progress, or a fill is starting
 	fill      atomic.Pointer[fillState] // nil unless the index is being filled
-	hasFAQs   atomic.Bool               // the FAQs were loaded
-	failure   atomic.Pointer[error]     // why the last update failed; nil if it succeeded
+	staffFAQs staffFAQCache
+	hasFAQs   atomic.Bool           // the FAQs were loaded
+	failure   atomic.Pointer[error] // why the last update failed; nil if it succeeded
 
 	files        Files // nil disables indexing of file contents
 	extract      Extractor
@@ -184,6 +185,7 @@ func (f *Follower) reloadFAQs(ctx context.Context) error {
 	f.index.synonyms.Store(s)
 	f.faqs.synonyms.Store(s)
 	f.faqs.Set(entries)
+	f.staffFAQs.clear()
 	f.hasFAQs.Store(true)
 	return nil
 }

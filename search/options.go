@@ -82,8 +82,7 @@ func (o Options) withDefaults() Options {
 type Result struct {
 	Hits []Hit
 	// Total counts the matching documents or, with Group, chats and tickets. For phrase queries it
-	// is an upper bound unless Facets were requested.
-
+	// is an upper bound unless Facets were requested, and then a lower bound if the result is Partial.
 	Total uint64
 
 	Relaxed   bool                         // no document has all the words, so the hits have only some

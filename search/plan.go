@@ -74,6 +74,7 @@ type term struct {
 type phrase struct {
 	words   []*concept // one for each word
 	negated bool
+	key     string // equal for phrases that occur in the same texts
 }
 
 // planner turns queries into plans.
@@ -381,7 +382,7 @@ func (p *planner) addPhrase(c query.Clause) {
 		p.plan.concepts = append(p.plan.concepts, must...)
 	}
 	if len(must) > 0 {
-		p.plan.phrases = append(p.plan.phrases, &phrase{must, c.Not})
+		p.plan.phrases = append(p.plan.phrases, newPhrase(must, c.Not))
 	}
 }
 

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/RoaringBitmap/roaring/v2"
+
 	"refdesk/search/query"
 )
 
@@ -21,7 +23,11 @@ func (x *Index) Search(ctx context.Context, q query.Query, opts Options) (Result
 	defer cancel()
 
 	var res Result
-	err := x.view(inner, func(snap *snapshot) { res = (&searcher{index: x, snap: snap, opts: opts}).run(q) })
+	err := x.view(inner, func(snap *snapshot) {
+		s := &searcher{index: x, snap: snap, opts: opts, verification: verificationOf(ForRequest(ctx))}
+		res = s.run(q)
+		res.Partial = s.outOfTime
+	})
 	timedOut := ctx.Err() == nil && inner.Err() != nil && errors.Is(err, inner.Err())
 	if timedOut {
 		err = nil
@@ -36,13 +42,16 @@ func (x *Index) Search(ctx context.Context, q query.Query, opts Options) (Result
 
 // searcher holds the state of one search.
 type searcher struct {
-	index           *Index
-	snap            *snapshot
-	opts            Options
-	plan            *plan
-	sets            []*matches
-	exact           []*matches // matches before expansion with similar words, if there were any
-	phrasesVerified bool       // verifyAll has run
+	index *Index
+	snap  *snapshot
+	opts  Options
+	plan  *plan
+	sets  []*matches
+	exact []*matches // matches before expansion with similar words, if there were any
+
+	verification *verification
+	lastRead     tokenizedDoc
+	outOfTime    bool // some candidates were left out unverified
 
 	patronParts map[query.Filter][][]string // for each word of a widened filter, the words that it matches
 	wholeNames  map[query.Filter]bool       // the patron: filters that are a visible patron's whole name
@@ -89,16 +98,24 @@ func (s *searcher) run(q query.Query) (res Result) {
 	if relaxed {
 		s.trimRelaxed(keywords)
 	}
-	if len(s.opts.Facets) > 0 && s.plan.hasPhrases() {
-		s.verifyAll()
-	}
 	if s.snap.aborted() {
 		return Result{Exact: exact}
 	}
 
-	res.Exact = exact && slices.ContainsFunc(s.sets, func(m *matches) bool { return !m.set.IsEmpty() })
+	var candidates []*roaring.Bitmap // of every kind
 	for _, m := range s.sets {
+		candidates = append(candidates, m.set)
 		m.keepKinds(s.opts.shownKinds)
+	}
+
+	if all := s.collect(); !s.snap.aborted() {
+		res.Hits, res.Next = s.page(all)
+	}
+
+	res.Exact = exact && slices.ContainsFunc(candidates, func(set *roaring.Bitmap) bool { return !set.IsEmpty() })
+	if len(s.opts.Facets) > 0 && s.plan.hasPhrases() {
+		s.verifyAll()
+		res.Exact = res.Exact && s.mayMatchPhrases(candidates)
 	}
 
 	res.Total = s.countMatches()
@@ -107,10 +124,6 @@ func (s *searcher) run(q query.Query) (res Result) {
 	res.Corrected = s.corrections()
 	res.Related = s.relatedWords()
 	res.Facets = s.facets()
-
-	if all := s.collect(); !s.snap.aborted() {
-		res.Hits, res.Next = s.page(all)
-	}
 	return res
 }
 

@@ -51,6 +51,13 @@ func (c *staffFAQCache) get(all []*desk.FAQ, public *FAQs) *FAQs {
 	return search
 }
 
+// clear drops all searches, so that the text of a changed or deleted FAQ does not stay in memory.
+func (c *staffFAQCache) clear() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.searches = nil
+}
+
 func searchableText(q *desk.FAQ) string {
 	return strings.Join(append([]string{q.Question, q.Answer}, q.Also...), "\n")
 }
@@ -71,7 +78,7 @@ func (f *Finder) staffFAQs(r desk.Reader, number uint64, text string) (hits []de
 	libraries := r.FAQLibraries(number)
 	all = slices.DeleteFunc(all, func(q *desk.FAQ) bool { return !q.For(libraries) })
 	words := strings.Fields(strings.ToLower(text))
-	search := f.staffCache.get(all, f.follower.faqs)
+	search := f.follower.staffFAQs.get(all, f.follower.faqs)
 
 	for _, hit := range search.Answer(text, FAQOptions{Limit: maxFAQs, Libraries: libraries}).Hits {
 		q := all[slices.IndexFunc(all, func(q *desk.FAQ) bool { return q.Slug == hit.Slug })]

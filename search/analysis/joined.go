@@ -66,12 +66,19 @@ func DetectLanguage(languages []*Language, text string) *Language {
 
 // GuessLanguage is like DetectLanguage, but also reports whether there was a single winner.
 func GuessLanguage(languages []*Language, text string) (best *Language, unambiguous bool) {
+	var words []string
+	for _, t := range plain.Words(text) {
+		if t.Script == Latin {
+			words = append(words, Fold(unescape(text[t.Start:t.End])))
+		}
+	}
+
 	best = languages[0]
 	bestCount := 0
 	for _, l := range languages {
 		n := 0
-		for _, t := range l.Tokens(text) {
-			if t.Stop {
+		for _, word := range words {
+			if l.isStopWord(word, l.bareWord(word)) {
 				n++
 			}
 		}

@@ -48,8 +48,16 @@ func (t Token) Written(text string) string {
 const maxTerm = 64
 
 // Tokens splits a text into terms.
-func (l *Language) Tokens(text string) []Token {
-	tk := tokenizer{lang: l, text: text, out: make([]Token, 0, len(text)/5+1)}
+func (l *Language) Tokens(text string) []Token { return (&tokenizer{lang: l, text: text}).run() }
+
+// Words is like Tokens, but faster: it neither stems Latin words nor marks their stop words.
+func (l *Language) Words(text string) []Token {
+	return (&tokenizer{lang: l, text: text, onlyWords: true}).run()
+}
+
+func (tk *tokenizer) run() []Token {
+	text := tk.text
+	tk.out = make([]Token, 0, len(text)/5+1)
 	for i := 0; i < len(text); {
 		r, n := nextRune(text, i)
 		tk.feed(r, i, n)
@@ -69,6 +77,8 @@ type tokenizer struct {
 	script Script
 	start  int // offset of the first letter
 	end    int // offset after the last letter
+
+	onlyWords bool // see Words
 }
 
 func (tk *tokenizer) feed(r rune, at, n int) {
@@ -139,15 +149,26 @@ func (tk *tokenizer) flush() {
 		tk.add(Arabic, arabicTerm(raw), raw, false)
 	default:
 		word := Fold(raw)
-		if ambiguousContractions[word] {
-			tk.add(Latin, word, word, true)
+		bare := tk.lang.bareWord(word)
+		if tk.onlyWords {
+			tk.add(Latin, bare, bare, false)
 			return
 		}
-
-		stop := tk.lang.stops[word]
-		word = desk.CutBytes(tk.lang.stripClitics(word), maxTerm)
-		tk.add(Latin, tk.lang.Stem(word), word, stop || tk.lang.stops[word])
+		tk.add(Latin, tk.lang.Stem(bare), bare, tk.lang.isStopWord(word, bare))
 	}
+}
+
+// bareWord returns a folded word without its clitics.
+func (l *Language) bareWord(word string) string {
+	if ambiguousContractions[word] {
+		return word
+	}
+	return desk.CutBytes(l.stripClitics(word), maxTerm)
+}
+
+// isStopWord reports whether a folded word, or its bareWord, is a stop word.
+func (l *Language) isStopWord(word, bare string) bool {
+	return ambiguousContractions[word] || l.stops[word] || l.stops[bare]
 }
 
 func (tk *tokenizer) add(s Script, term, word string, stop bool) {

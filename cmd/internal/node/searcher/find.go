@@ -39,12 +39,15 @@ func (s *Service) FindIn(
 	return found, err
 }
 
+// ForRequest implements tickets.ScopedFinder.
+func (*Service) ForRequest(ctx context.Context) context.Context { return search.ForRequest(ctx) }
+
 // Count implements tickets.ScopedFinder. It returns no patron's text, so it is not audited.
 func (s *Service) Count(
 	ctx context.Context, actor desk.Actor, scope tickets.Scope, query string,
 ) (desk.Findings, error) {
 	found, err := s.find(ctx, actor, scope, query, desk.FindOptions{Limit: 1, ByDate: true, Facets: true})
-	return desk.Findings{Total: found.Total, Facets: found.Facets, FAQs: found.FAQs}, err
+	return desk.Findings{Total: found.Total, Facets: found.Facets, FAQs: found.FAQs, Partial: found.Partial}, err
 }
 
 func (s *Service) find(

@@ -45,6 +45,8 @@ type ScopedFinder interface {
 	FindIn(ctx context.Context, actor desk.Actor, scope Scope, query string, o desk.FindOptions) (desk.Findings, error)
 	// Count returns the total, facets and FAQs of a search, without any hits.
 	Count(ctx context.Context, actor desk.Actor, scope Scope, query string) (desk.Findings, error)
+	// ForRequest returns a context in which consecutive searches share their work and their time limit.
+	ForRequest(ctx context.Context) context.Context
 }
 
 // searchData is the template data for the Transcripts page.
@@ -53,6 +55,7 @@ type searchData struct {
 	Problem   string // an invalid parameter
 	Available bool   // this node has a search index
 	Found     desk.Findings
+	Minimums  bool // a count for a tab or filter timed out
 	FAQs      []faqView
 	Hits      []hitView
 	Questions []questionHitView
@@ -148,6 +151,10 @@ func (p *Pages) find(ctx context.Context, actor desk.Actor, data *searchData, re
 	}
 
 	finder, scoped := p.deps.Finder.(ScopedFinder)
+	if scoped {
+		ctx = finder.ForRequest(ctx)
+	}
+
 	switch {
 	case !scoped:
 		data.Found, err = p.deps.Finder.Find(ctx, actor, params.query(), opts)
@@ -176,7 +183,11 @@ func (p *Pages) find(ctx context.Context, actor desk.Actor, data *searchData, re
 	data.selectQuestions(int(skipped))
 	last := skipped + uint64(len(data.Found.Hits))
 	if last > skipped {
-		data.Range = fmt.Sprintf("%d–%d of %s", skipped+1, last, wording.Count(int(data.Found.Total), noun))
+		total := wording.Count(int(data.Found.Total), noun)
+		if data.Found.Partial {
+			total = "at least " + total
+		}
+		data.Range = fmt.Sprintf("%d–%d of %s", skipped+1, last, total)
 	}
 	if data.Found.Next != "" {
 		data.Next = params.with("after", data.Found.Next).with("skipped", strconv.FormatUint(last, 10)).url()
@@ -206,6 +217,7 @@ func (s *searchData) widenFacets(ctx context.Context, finder ScopedFinder, actor
 			return err
 		}
 		facets[key] = found.Facets[key]
+		s.Minimums = s.Minimums || found.Partial
 	}
 
 	s.Found.Facets = facets
@@ -219,9 +231,13 @@ func (s *searchData) countTabs(ctx context.Context, finder ScopedFinder, actor d
 	}
 
 	s.Tabs = []searchChoice{s.Params.choice("All", "in", "")}
-	add := func(label string, scope Scope, count int) {
+	add := func(label string, scope Scope, count int, isMinimum bool) {
 		tab := s.Params.choice(label, "in", string(scope))
 		tab.Count = wording.Number(count)
+		if isMinimum {
+			tab.Count += "+"
+			s.Minimums = true
+		}
 		s.Tabs = append(s.Tabs, tab)
 		s.AnyTab = s.AnyTab || count > 0
 	}
@@ -237,7 +253,7 @@ func (s *searchData) countTabs(ctx context.Context, finder ScopedFinder, actor d
 			}
 			faqs = len(found.FAQs)
 		}
-		add(wording.Capital(string(scope)), scope, int(found.Total))
+		add(wording.Capital(string(scope)), scope, int(found.Total), found.Partial)
 	}
 
 	if s.Params.query() != s.Params["q"] { // the filters don't apply to FAQs
@@ -251,9 +267,9 @@ func (s *searchData) countTabs(ctx context.Context, finder ScopedFinder, actor d
 		}
 	}
 
-	add("FAQs", scopeFAQs, faqs)
+	add("FAQs", scopeFAQs, faqs, false)
 	if s.Found.QuestionTotal > 0 || s.Params.scope() == scopeQuestions {
-		add("Recorded questions", scopeQuestions, s.Found.QuestionTotal)
+		add("Recorded questions", scopeQuestions, s.Found.QuestionTotal, false)
 	}
 	return nil
 }
