@@ -28,14 +28,6 @@ type FAQs struct {
 	needVectors lifetime.Flag                 // wakes the Model
 }
 
-// faqSet is an immutable snapshot of the FAQs with their index.
-type faqSet struct {
-	index   *faq.Index
-	entries map[string]faq.Entry
-	plain   map[string]string // answers as plain text, by ID
-	public  contactSet        // contact details published in the answers
-}
-
 // DefaultLanguages returns one tag for each language that has a locale, with English first.
 func DefaultLanguages() (tags []string) {
 	for _, l := range locale.All() {
@@ -61,54 +53,6 @@ func NewFAQs(plain func(markdown string) string) *FAQs {
 
 	f.Set(nil)
 	return f
-}
-
-// Set replaces the FAQs.
-func (f *FAQs) Set(entries []faq.Entry) {
-	set := &faqSet{
-		entries: map[string]faq.Entry{},
-		plain:   map[string]string{},
-		public:  contactSet{},
-	}
-
-	indexed := slices.Clone(entries)
-	for i, e := range entries {
-		set.entries[e.ID] = e
-		set.plain[e.ID] = f.plain(e.Answer)
-		set.public.addFrom(e.Answer)
-		indexed[i].Answer = f.withRenderedWords(e.Answer, set.plain[e.ID])
-	}
-
-	set.index = f.newIndex(indexed)
-	f.current.Store(set)
-	f.needVectors.Set()
-}
-
-// withRenderedWords appends to a Markdown source the words that occur only in its rendered text,
-// because an escape, a character reference or emphasis splits them. The source is indexed too, since
-// it has the link targets and the line breaks that end sentences.
-func (f *FAQs) withRenderedWords(source, rendered string) string {
-	if rendered == source {
-		return source
-	}
-
-	seen := map[string]bool{}
-	for _, t := range f.languages[0].Tokens(source) {
-		seen[t.Word] = true
-	}
-
-	var missing []string
-	for _, t := range f.languages[0].Tokens(rendered) {
-		if !seen[t.Word] {
-			seen[t.Word] = true
-			missing = append(missing, rendered[t.Start:t.End])
-		}
-	}
-
-	if len(missing) == 0 {
-		return source
-	}
-	return source + "\n" + strings.Join(missing, " ")
 }
 
 // publishedFAQs returns index entries for all published FAQs.
@@ -213,11 +157,11 @@ func (f *FAQs) answer(text string, o FAQOptions, encode faq.Encoder) Answer {
 		}
 
 		e := set.entries[m.ID]
-		a := f.analyzerFor(e, m.Language)
+		a := f.analyzerFor(e.Entry, m.Language)
 		out.Hits = append(out.Hits, desk.FAQHit{
 			Slug: m.ID, Language: m.Language, Score: m.Confidence, Likely: m.Confidence >= faq.Likely,
 			Question: excerpt(a, found.Terms, e.Question, len(e.Question)),
-			Answer:   excerpt(a, found.Terms, set.plain[m.ID], excerptSize),
+			Answer:   excerpt(a, found.Terms, e.plain, excerptSize),
 		})
 	}
 

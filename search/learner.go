@@ -198,7 +198,7 @@ func (l *Learner) matchFAQ(text string) (slug string) {
 		}
 	}
 
-	if m := faqURLPattern.FindStringSubmatch(text); m != nil && l.cached.entries[m[1]].ID != "" {
+	if m := faqURLPattern.FindStringSubmatch(text); m != nil && l.cached.entries[m[1]] != nil {
 		return m[1]
 	}
 

@@ -128,17 +128,13 @@ func (f *FAQs) withoutOwnName(text string, libraries ...string) string {
 	return names[""].removeFrom(f.languages[0], text)
 }
 
-// newIndex indexes entries without the names of their desk and library.
-func (f *FAQs) newIndex(entries []faq.Entry) *faq.Index {
-	entries = slices.Clone(entries)
-	for i := range entries {
-		e := &entries[i]
-		e.Question = f.withoutOwnName(e.Question, e.Library)
-		e.Answer = f.withoutOwnName(e.Answer, e.Library)
-		e.Also = slices.Clone(e.Also)
-		for j, text := range e.Also {
-			e.Also[j] = f.withoutOwnName(text, e.Library)
-		}
+// withoutOwnNames removes the names of its desk and library from an entry.
+func (f *FAQs) withoutOwnNames(e faq.Entry) faq.Entry {
+	e.Question = f.withoutOwnName(e.Question, e.Library)
+	e.Answer = f.withoutOwnName(e.Answer, e.Library)
+	e.Also = slices.Clone(e.Also)
+	for i, text := range e.Also {
+		e.Also[i] = f.withoutOwnName(text, e.Library)
 	}
-	return faq.New(entries, f.languages)
+	return e
 }
