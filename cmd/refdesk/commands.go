@@ -54,7 +54,7 @@ func groups() []group {
 			{"push test", "[ACCOUNT]", "connect to the push services, or notify a staff member's devices", "eli", withDir(pushTest)},
 
 			{name: "dept", summary: "manage departments"},
-			{"dept add", "ID", "add a department", `maps --name "Map Room" --hours "mon-fri 9:00-17:00" --time-zone Europe/Dublin`, withDir(deptSet)},
+			{"dept add", "ID", "add a department", `maps --name "Map Room" --hours "mon-fri 9:00-17:00"`, withDir(deptSet)},
 			{"dept set", "ID", "edit a department's name, hours, tags or fallback staff", "maps --answered-by reference", withDir(deptSet)},
 			{"dept field", "ID [FIELD]", "add, edit or remove a custom field or pre-chat question", `maps "Patron type" --options "Student, Staff, Visitor"`, withDir(deptField)},
 			{"dept fields", "ID", "list a department's custom fields and pre-chat questions", "maps", withDir(deptFields)},

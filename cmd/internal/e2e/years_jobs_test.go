@@ -16,7 +16,7 @@ import (
 )
 
 // BenchmarkYearsJobs compares the node's CPU time and peak memory with the last release's, for a large
-// import and for erasing one of its patrons.
+// import, for the costliest requests on the resulting desk, and for erasing one of its patrons.
 func BenchmarkYearsJobs(b *testing.B) {
 	chats := newFormerLibrary(b, 0, testenv.Size(200, 18_000), 0).chats
 	chats = bytes.Replace(chats, []byte("Mia,mia7@"), []byte("Mia Byron,mia7@"), 1)
@@ -42,19 +42,81 @@ func benchmarkJobs(b *testing.B, program, file string) {
 	d.keepNames(3650)
 	pid := r.Nodes[0].PID
 
-	measure := func(name string, args ...string) {
+	// Each job runs a fixed number of times, whatever b.N is.
+	measure := func(name string, times int, job func(n int)) {
 		before := settledCPU(b, pid)
-		d.command(append(args, "--quiet", "--dir", d.data())...) // once, whatever b.N is
+		for n := range times {
+			job(n)
+		}
 		used := settledCPU(b, pid) - before
 
 		b.Run(name, func(b *testing.B) {
 			b.ReportMetric(0, "ns/op")
-			b.ReportMetric(used.Seconds(), "cpu-s")
+			b.ReportMetric(used.Seconds()/float64(times), "cpu-s")
 			b.ReportMetric(float64(peakMemory(b, pid)), "peak-MiB")
 		})
 	}
-	measure("import", "chats", "import", "--kind", "chats", file)
-	measure("erasure", "erase", "--person", "mia7@patron.example", "--name", "Mia Byron")
+	command := func(args ...string) func(int) {
+		return func(int) { d.command(append(args, "--quiet", "--dir", d.data())...) }
+	}
+	page := func(path string) func(int) { return func(int) { d.page(path) } }
+
+	measure("import", 1, command("chats", "import", "--kind", "chats", file))
+	measure("common phrase", 5, page("/search?q=%22on+the+second+floor%22"))
+	measure("export", 2, page("/chats.csv"))
+	d.addPeriods()
+	measure("export with periods", 2, page("/chats.csv"))
+
+	command("faq", "import", linkedFAQs(b))(0)
+	measure("broken FAQ links", 5, page("/broken-faq-links"))
+	measure("FAQ topic", 20, func(n int) { d.changeFAQ("/faqs/bulk/change", "faq", fmt.Sprint("guide-", n), "do", "topic:Rooms") })
+	measure("FAQ wording", 20, func(n int) {
+		d.changeFAQ("/faqs/new", "question", fmt.Sprintf("Where is room %d?", n), "answer", "Upstairs.", "state", "published")
+	})
+
+	measure("erasure", 1, command("erase", "--person", "mia7@patron.example", "--name", "Mia Byron"))
+}
+
+// post submits a form as the admin.
+func (d *filledDesk) post(path string, pairs ...string) {
+	d.admin.send(nodeURL(d.Nodes[0], "staff.localhost", path), "", nil, pairs...)
+}
+
+// addPeriods gives the department 20 periods, which is the limit, each with hours on every weekday.
+func (d *filledDesk) addPeriods() {
+	for n := range 20 {
+		day := time.Now().AddDate(0, n, 0).Format(time.DateOnly)
+		pairs := []string{"name", fmt.Sprint("Break ", n), "first", day, "last", day}
+		for weekday := range 7 {
+			pairs = append(pairs, fmt.Sprint("from", weekday), "10:00", fmt.Sprint("to", weekday), "16:00")
+		}
+		d.post("/departments/reference/period", pairs...)
+	}
+}
+
+// changeFAQ submits a form, and waits until the change is indexed.
+func (d *filledDesk) changeFAQ(path string, pairs ...string) {
+	d.post(path, pairs...)
+	d.page("/search?q=id:1")
+}
+
+// linkedFAQs writes a file of 1,000 FAQs. Each links to another by its old ID, and to one that is missing.
+func linkedFAQs(b *testing.B) (file string) {
+	const count = 1000
+
+	text := "FAQ ID,URL,Slug,Question,Answer,Topics,Status\n"
+	for n := range count {
+		question := fmt.Sprintf(formerAsked[n%len(formerAsked)], formerThings[n%len(formerThings)])
+		answer := fmt.Sprintf("%s See [this](/faq/%d) and [that](/faq/gone-%d).", strings.Join(formerTold, " "), (n+1)%count, n)
+		topic := []string{"Loans", "Rooms"}[n/(count/2)]
+		text += fmt.Sprintf("%d,https://answers.example/faq/%d,guide-%d,%s (%d),%q,%s,Published\n", n, n, n, question, n, answer, topic)
+	}
+
+	file = filepath.Join(b.TempDir(), "faqs.csv")
+	if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
+		b.Fatal(err)
+	}
+	return file
 }
 
 // settledCPU returns a process's CPU time once it is idle, so that indexing and merging count too.
