@@ -65,7 +65,7 @@ func TestNoteLabelsAtStart(t *testing.T) {
 		}
 	}
 
-	for _, text := range []string{"[Internal note: " + remark + "]", "(Note - " + remark + ")"} {
+	for _, text := range []string{"[Internal note: " + remark + "]", "(Note - " + remark + ")", "[Staff note: " + remark + "]", "(Private note: " + remark + ")"} {
 		if got := readStaffReply(&mail.Message{Text: text + quote}); got != (mail.StaffReply{Text: text, Note: true}) {
 			t.Errorf("%q: got %+v, want all of it as a note", text, got)
 		}

@@ -44,7 +44,7 @@ const notePrefix = `(?i:` + noteLabel + `\p{Zs}?:|\*` + noteLabel + `(?:\p{Zs}?:
 // These labels make a note only at the start of a reply, because disclaimers use them too. A hyphen or en
 // dash needs a space beside it, or it may join two words.
 const (
-	startLabel     = `(?:` + noteLabel + `|internal)`
+	startLabel     = `(?:` + noteLabel + `|internal|(?:staff|private)\p{Zs}+note)`
 	labelSeparator = `(?:\p{Zs}*(?::|—)|\p{Zs}+[-–]+|[-–]+\*?(?:\s|\p{Zs}|$))`
 	bracketedLabel = `[\[(]\p{Zs}*\*?` + startLabel + `:?\*?\p{Zs}*[\])]`
 	labelHeading   = `\*?` + startLabel + `\*{0,2}\.?\p{Zs}*\r?\n` // the label is a heading
