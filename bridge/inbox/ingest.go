@@ -13,6 +13,7 @@ import (
 
 	"refdesk/bridge/mail"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/safelink"
 )
 
 // Limits against mail loops.
@@ -187,7 +188,7 @@ func (ib *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *
 		x.Text = x.staff.reply.Text
 		x.staff.Note = x.staff.Note || e.Replayed
 		if x.staff.isAnswer() && ib.readStaff(ctx).has(x.From) { // anyone else's links stay protected
-			x.Text = mail.UnwrapSafeLinks(x.Text)
+			x.Text = safelink.Unwrap(x.Text)
 		}
 	}
 

@@ -27,7 +27,7 @@ func layers() []layer {
 			"cluster/disk", "cluster/lifetime", "cluster/confined", "cluster/egress", "cluster/processors",
 		}},
 		{"opening hours and shifts, import formats, locales, photos, the manual", []string{
-			"cluster/desk/locale", "cluster/desk/photo", "cluster/desk/rota", "cluster/desk/sheet",
+			"cluster/desk/locale", "cluster/desk/photo", "cluster/desk/rota", "cluster/desk/safelink", "cluster/desk/sheet",
 			"cluster/desk/faqfile", "cluster/desk/cannedfile", "cluster/desk/stafffile",
 			"cluster/desk/transcript", "cluster/desk/codepage", "cluster/desk/internal/htmltext",
 			"cluster/desk/internal/richtext", "docs", "cluster/desk/htmlparse",
