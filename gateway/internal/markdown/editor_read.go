@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"golang.org/x/net/html"
+
+	"refdesk/cluster/desk/safelink"
 )
 
 // maxListStart is the largest number that CommonMark allows in a list marker.
@@ -38,6 +40,12 @@ func (r blockReader) read(page string) []*block {
 	root, err := html.Parse(strings.NewReader(page))
 	if err != nil { // nested too deeply
 		return nil
+	}
+
+	for n := range root.Descendants() {
+		if r.typed && n.Type == html.TextNode {
+			n.Data = safelink.Unwrap(n.Data) // as the renderer will
+		}
 	}
 	return r.children(root)
 }

@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"github.com/microcosm-cc/bluemonday"
+
+	"refdesk/cluster/desk/safelink"
 )
 
 // linkSchemes are the URL schemes that a link may have.
@@ -41,7 +43,7 @@ func HTML(source, files string) string {
 	var buf bytes.Buffer
 	doc, parsed := parse(source)
 	if doc == nil || standard.Renderer().Render(&buf, parsed, doc) != nil {
-		return "<p>" + strings.ReplaceAll(html.EscapeString(source), "\n", "<br>\n") + "</p>"
+		return "<p>" + strings.ReplaceAll(html.EscapeString(safelink.Unwrap(source)), "\n", "<br>\n") + "</p>"
 	}
 
 	// Text cannot contain this prefix, because its < is escaped.

@@ -4,9 +4,10 @@
 // It also converts it to and from the HTML of the formatted FAQ editor.
 //
 // The syntax is CommonMark with tables and strikethrough, and changes that protect what librarians
-// write: line breaks are kept, a wildcard as in wom*n starts no emphasis, bold text may end in
-// punctuation before a word, and bare URLs end where they do in chats and tickets. A source that is too
-// complex (see Check) is shown as plain text.
+// write: line breaks and the numbers of a list are kept, a wildcard as in wom*n starts no emphasis, bold
+// text may end in punctuation before a word, and bare URLs end where they do in chats and tickets. Safe
+// Links are unwrapped, also in text that was stored with them. A source that is too complex (see Check)
+// is shown as plain text.
 package markdown
 
 import (
@@ -21,6 +22,7 @@ import (
 	"github.com/yuin/goldmark/util"
 
 	"refdesk/cluster/desk/faqfile"
+	"refdesk/cluster/desk/safelink"
 )
 
 var (
@@ -39,8 +41,11 @@ func without(all []util.PrioritizedValue, unwanted any) []util.PrioritizedValue 
 
 func newMarkdown(blocks, inlines []util.PrioritizedValue) goldmark.Markdown {
 	for i, block := range blocks {
-		if p := parser.NewHTMLBlockParser(); block.Value == p {
+		switch p := block.Value.(parser.BlockParser); p {
+		case parser.NewHTMLBlockParser():
 			blocks[i].Value = commentBlocks{p}
+		case parser.NewListItemParser():
+			blocks[i].Value = numberedItems{p}
 		}
 	}
 
@@ -65,6 +70,7 @@ func newMarkdown(blocks, inlines []util.PrioritizedValue) goldmark.Markdown {
 			),
 			parser.WithASTTransformers(
 				util.Prioritized(lowerHeadings{}, 500),
+				util.Prioritized(keepNumbers{}, 500),
 				util.Prioritized(imageLinks{}, 500),
 				util.Prioritized(lineBreaks{}, 500),
 				util.Prioritized(bracketedWords{}, 499), // before lineBreaks
@@ -81,6 +87,7 @@ func newMarkdown(blocks, inlines []util.PrioritizedValue) goldmark.Markdown {
 // parse returns the syntax tree from which every output is rendered, or nil if source exceeds a limit.
 // Its segments refer to parsed.
 func parse(source string) (doc ast.Node, parsed []byte) {
+	source = safelink.Unwrap(source)
 	if len(source) > maxSource || isSlowToParse(source) {
 		return nil, nil
 	}

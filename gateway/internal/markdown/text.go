@@ -14,15 +14,17 @@ import (
 	extast "github.com/yuin/goldmark/extension/ast"
 	htmlrenderer "github.com/yuin/goldmark/renderer/html"
 	"github.com/yuin/goldmark/util"
+
+	"refdesk/cluster/desk/safelink"
 )
 
 // Text converts Markdown to plain text with the words and links of its HTML. A link's URL follows its
-// label, and is resolved against page, which may be "". Uploaded images are left out. Strikethrough
-// stays marked, because it changes the meaning.
+// label unless that shows it, and is resolved against page, which may be "". Uploaded images are left
+// out. Strikethrough stays marked, because it changes the meaning.
 func Text(source, page string) string {
 	doc, parsed := parse(source)
 	if doc == nil {
-		return strings.TrimSpace(source)
+		return strings.TrimSpace(safelink.Unwrap(source))
 	}
 
 	r := textRenderer{source: parsed}
@@ -118,7 +120,7 @@ func (r textRenderer) inline(node ast.Node) string {
 }
 
 func (r textRenderer) link(label, target string) string {
-	if label == target || "mailto:"+label == target || target == "" {
+	if (label == target && !strings.HasPrefix(target, "tel:")) || "mailto:"+label == target || target == "" {
 		return label
 	}
 
@@ -130,10 +132,13 @@ func (r textRenderer) link(label, target string) string {
 		u = r.base.ResolveReference(u)
 	}
 
+	if u.Scheme == "tel" {
+		return phoneText(label, u)
+	}
 	if decoded, _ := url.PathUnescape(target); label == "" || label == decoded {
 		return u.String()
 	}
-	return label + " (" + u.String() + ")"
+	return addressText(label, u)
 }
 
 // parseTarget returns the URL of a link, or nil if a link may not have it.

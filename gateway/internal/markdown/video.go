@@ -14,19 +14,26 @@ import (
 )
 
 // watchLinks points links to YouTube's embedded player at the video's own page. Our links send no
-// referrer, and the player reportedly refuses to play without one. Labels stay as written, also those
-// that are the player's URL, since an answer may explain how to embed a video.
+// referrer, and the player reportedly refuses to play without one. Labels other than standardTitle stay as
+// written, also those that are the player's URL, since an answer may explain how to embed a video.
 type watchLinks struct{}
 
-const youTube = "https://www.youtube.com"
+const (
+	youTube = "https://www.youtube.com"
+
+	// standardTitle is in all of YouTube's embed code, so it does not name a video.
+	standardTitle = "YouTube video player"
+)
 
 var (
 	youTubeHost = regexp.MustCompile(`(?i)^(?:www\.|m\.)?youtube(?:-nocookie)?\.com$`)
 	playerPath  = regexp.MustCompile(`^/embed(?:/([\w-]*))?/?$`)
+	channelID   = regexp.MustCompile(`^UC[\w-]{22}$`)
 )
 
 // Transform implements parser.ASTTransformer.
 func (watchLinks) Transform(doc *ast.Document, reader text.Reader, _ parser.Context) {
+	source := reader.Source()
 	checked := 0
 	for _, link := range nodesOf[*ast.Link](doc) {
 		checked += len(link.Destination)
@@ -34,12 +41,18 @@ func (watchLinks) Transform(doc *ast.Document, reader text.Reader, _ parser.Cont
 			return
 		}
 
-		if page := watchURL(unescape(link.Destination)); page != "" {
-			link.Destination = []byte(page)
+		page := watchURL(unescape(link.Destination))
+		if page == "" {
+			continue
+		}
+
+		link.Destination = []byte(page)
+		if strings.EqualFold(textRenderer{source: source}.inlines(link), standardTitle) {
+			link.RemoveChildren(link)
+			link.AppendChild(link, plainString(page))
 		}
 	}
 
-	source := reader.Source()
 	for _, auto := range nodesOf[*ast.AutoLink](doc) {
 		if page := watchURL(string(auto.URL(source))); page != "" {
 			auto.Parent().ReplaceChild(auto.Parent(), auto, newLink(page, string(auto.Label(source))))
@@ -47,7 +60,8 @@ func (watchLinks) Transform(doc *ast.Document, reader text.Reader, _ parser.Cont
 	}
 }
 
-// watchURL returns the page of the video or playlist that a player's URL shows, or "" for any other URL.
+// watchURL returns the page of the video, playlist or channel that a player's URL shows, or "" for any
+// other URL. gateway/web/ui/src/textbox/video.ts does the same for pasted replies.
 func watchURL(player string) string {
 	u, err := url.Parse(player)
 	if err != nil || !youTubeHost.MatchString(u.Host) || (u.Scheme != "" && !strings.HasPrefix(u.Scheme, "http")) {
@@ -60,16 +74,38 @@ func watchURL(player string) string {
 
 	id := m[1]
 	query := u.Query()
+	list, isPlaylist := listURL(query)
 	switch id {
 	case "", "videoseries":
-		return urlWith(youTube+"/playlist?list=", query.Get("list"), "")
+		return list
 	case "live_stream":
 		return urlWith(youTube+"/channel/", query.Get("channel"), "/live")
+	}
+
+	if !isPlaylist {
+		query.Del("list")
 	}
 
 	fragment, _ := url.ParseQuery(u.Fragment) // a malformed one has no start time
 	start := cmp.Or(query.Get("start"), query.Get("t"), fragment.Get("t"))
 	return youTube + "/watch?v=" + id + urlWith("&list=", query.Get("list"), "") + urlWith("&t=", start, "")
+}
+
+// listURL returns the page of a player's list parameter, which can also name a channel or a search.
+func listURL(query url.Values) (page string, isPlaylist bool) {
+	list := query.Get("list")
+	kind := query.Get("listType")
+	switch {
+	case kind == "search":
+		return urlWith(youTube+"/results?search_query=", list, ""), false
+	case channelID.MatchString(list):
+		return youTube + "/channel/" + list, false
+	case strings.HasPrefix(list, "@"):
+		return urlWith(youTube+"/@", list[1:], ""), false
+	case kind == "user_uploads":
+		return urlWith(youTube+"/user/", list, ""), false
+	}
+	return urlWith(youTube+"/playlist?list=", list, ""), true
 }
 
 // urlWith returns an escaped value between two parts of a URL, or "" if the value is empty.

@@ -12,6 +12,7 @@ import (
 
 func TestPlayerLinksLeadToWatchPage(t *testing.T) {
 	const player = "https://www.youtube.com/embed/aB-c_1"
+	const channel = "UCabcdefghijklmnopqrstuv"
 	const watch = "https://www.youtube.com/watch?v=aB-c_1"
 	for source, want := range map[string]string{
 		"[Tour](https://www.youtube.com/embed/aB-c_1?si=x&amp;start=90)": "Tour (" + watch + "&t=90)",
@@ -20,6 +21,15 @@ func TestPlayerLinksLeadToWatchPage(t *testing.T) {
 		"[Tours](https://www.youtube.com/embed/videoseries?list=PL1)":    "Tours (https://www.youtube.com/playlist?list=PL1)",
 		"[Tours](https://www.youtube.com/embed?listType=a&list=PL1)":     "Tours (https://www.youtube.com/playlist?list=PL1)",
 		"[Live](https://www.youtube.com/embed/live_stream?channel=UC1)":  "Live (https://www.youtube.com/channel/UC1/live)",
+
+		"[All](https://www.youtube.com/embed?listType=user_uploads&list=CityLib)": "All (https://www.youtube.com/user/CityLib)",
+		"[All](https://www.youtube.com/embed?listType=user_uploads&list=@city)":   "All (https://www.youtube.com/@city)",
+		"[All](https://www.youtube.com/embed/videoseries?list=" + channel + ")":   "All (https://www.youtube.com/channel/" + channel + ")",
+		"[All](https://www.youtube.com/embed?listType=search&list=a+b)":           "All (https://www.youtube.com/results?search_query=a+b)",
+		"[Tour](" + player + "?listType=user_uploads&list=CityLib)":               "Tour (" + watch + ")",
+
+		`<iframe title="YouTube video player" src="` + player + `"></iframe>`: watch,
+		"[YouTube video player](" + player + ")":                              watch,
 
 		"See " + player + ".":              "See " + player + " (" + watch + ").",
 		"<" + player + ">":                 player + " (" + watch + ")",
