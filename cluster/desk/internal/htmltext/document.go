@@ -140,7 +140,9 @@ func (d *document) simplifyElement(n *html.Node) {
 	case "dt", "dd", "summary", "figcaption", "legend", "center", "noscript":
 		rename(n, "div")
 	case "ol":
-		d.checkNumbering(n)
+		if kind := attr(n, "type"); kind != "" && kind != "1" {
+			d.warnRenumbered(n)
+		}
 	case "table":
 		d.simplifyTable(n)
 	default:
@@ -174,20 +176,6 @@ func (d *document) describeEmpty(n *html.Node) {
 	if label != "" && (n.Data == "i" || n.Data == "em" || n.Data == "span") {
 		rename(n, "span")
 		setText(n, " "+label+" ")
-	}
-}
-
-// checkNumbering warns about a list whose items are not numbered consecutively.
-func (d *document) checkNumbering(list *html.Node) {
-	custom := slices.ContainsFunc(list.Attr, func(a html.Attribute) bool {
-		return a.Key == "reversed" || (a.Key == "type" && a.Val != "1")
-	})
-	for item := range list.ChildNodes() {
-		custom = custom || attr(item, "value") != ""
-	}
-
-	if custom {
-		d.warn("the list «%.60s» was renumbered; check any references to its items", textOf(list))
 	}
 }
 

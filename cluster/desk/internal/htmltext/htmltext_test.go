@@ -26,6 +26,7 @@ func TestText(t *testing.T) {
 		`<a href="https://a.example/b_c">Guide</a>`:                 "Guide (https://a.example/b_c)",
 		`<a href="mailto:a@b.example?subject=x">a@b.example</a>`:    "a@b.example",
 		`<ol start="4"><li><p>Open</p><li>Close</ol>`:               "4. Open\n5. Close",
+		`<ol><li>Open<li value="6">Pay<li>Close</ol>`:               "1. Open\n6. Pay\n7. Close",
 		"<table><tr><td>A<td><td>x<tr><td>B<td>x<td></table>":       "A | | x\nB | x |",
 		"<s>9</s> 7 m<sup>2</sup>, 3<sup>rd</sup>\n2<sup>n</sup>":   "~~9~~ 7 m², 3rd\n2^(n)",
 	} {
@@ -42,6 +43,9 @@ func TestMarkdown(t *testing.T) {
 		{source: `<video title="Tour"><source src="//v.example/1"></video>`, want: "[Tour](https://v.example/1)"},
 		{source: `<p>https://a.example/b_c.</p>`, want: `[https://a.example/b\_c](https://a.example/b_c).`},
 		{source: `<a href="/form">Form</a>`, page: "https://old.example/faq/1", want: "[Form](https://old.example/form)"},
+		{source: `<ol><li>a<li>b<li value="6">c<li>d</ol>`, want: "1. a\n2. b\n\n<!--THE END-->\n\n6. c\n7. d"},
+		{source: `<ol reversed><li>a<li>b</ol>`, want: "2. a\n\n<!--THE END-->\n\n1. b"},
+		{source: `<ol type="a"><li>a</ol>`, want: "1. a", warning: "renumbered"},
 		{source: "<b><ul><li>Maps<li>Books</ul></b>", want: "- Maps\n- Books"},
 		{source: `<a href="/form">Form</a>`, want: "Form", warning: "«/form»"},
 		{source: "&#60;p&#62;A &#60;b&#62;map&#60;/b&#62;&#60;/p&#62;", want: "A **map**"},

@@ -36,6 +36,7 @@ func Markdown(source, pageURL string) (markdown string, warnings []string) {
 		d.warn("a Markdown table was imported as text, because the answer also has HTML other than <br>")
 	}
 
+	splitLists(d.root)
 	separateBlocks(d.root)
 	linkify(d.root)
 	normalizeSpans(d.root, nil)

@@ -179,13 +179,20 @@ func (w *textWriter) list(list *html.Node) {
 		number = 1
 	}
 
+	shown := itemNumbers(list)
+	renumbered := false
+
 	const maxIndent = 8
 	indent := strings.Repeat("  ", min(w.lists, maxIndent))
 	w.lists++
 	for n := range list.ChildNodes() {
-		if n.Type == html.ElementNode && n.Data == "li" {
+		if isItem(n) {
 			w.marker = indent + "- "
 			if list.Data == "ol" {
+				if !w.verbatim { // a transcript must read the same in every import of its file
+					number = shown[n]
+				}
+				renumbered = renumbered || number != shown[n]
 				w.marker = fmt.Sprintf("%s%d. ", indent, number)
 			}
 			number++
@@ -193,6 +200,9 @@ func (w *textWriter) list(list *html.Node) {
 		w.node(n)
 	}
 
+	if renumbered {
+		w.warnRenumbered(list)
+	}
 	w.lists--
 	w.marker = ""
 }
