@@ -11,6 +11,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/faqfile"
+	"refdesk/cluster/desk/safelink"
 	"refdesk/gateway/internal/faqops"
 	"refdesk/gateway/internal/markdown"
 	"refdesk/gateway/wording"
@@ -43,6 +44,7 @@ func planFAQs(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 		var rows []*faqRow
 		var faqs []*desk.FAQ
 		for _, row := range p.matchFAQs(r, t) {
+			row.Answer = safelink.Unwrap(row.Answer)
 			p.convertPlainAnswer(row)
 			if row.stored == nil || p.mergeFAQ(r, row) {
 				rows = append(rows, row)

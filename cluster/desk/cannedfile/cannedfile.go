@@ -17,6 +17,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/faqfile"
 	"refdesk/cluster/desk/internal/htmltext"
+	"refdesk/cluster/desk/safelink"
 	"refdesk/cluster/desk/sheet"
 )
 
@@ -117,7 +118,7 @@ func (t *Table) parseReply(row sheet.Row) (desk.Canned, error) {
 
 	canned := desk.Canned{
 		Name: strings.ToLower(row.Cell("name")),
-		Text: text,
+		Text: safelink.Unwrap(text),
 	}
 	if !validName.MatchString(canned.Name) {
 		canned.Name = faqfile.Slug(canned.Name)
