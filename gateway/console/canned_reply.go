@@ -11,6 +11,7 @@ import (
 	"unicode"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/safelink"
 )
 
 // translationNameRE splits the name of a translated saved reply, such as greeting.es or
@@ -71,6 +72,7 @@ func localizeReplies(all []*desk.Canned, locale string) (out []*desk.Canned) {
 				localized.Text = version.Text
 			}
 		}
+		localized.Text = safelink.Unwrap(localized.Text) // earlier releases stored the wrappers
 		out = append(out, &localized)
 	}
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/safelink"
 	"refdesk/gateway/internal/triage"
 )
 
@@ -53,7 +54,7 @@ func (cc *commandContext) isHolding(number uint64, text string) bool {
 			continue
 		}
 
-		reply := canned.Text
+		reply := safelink.Unwrap(canned.Text)
 		if strings.Contains(reply, "{") {
 			reply = cc.fillPlaceholders(reply, invocation{chat: number})
 		}
