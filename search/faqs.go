@@ -10,6 +10,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/locale"
+	"refdesk/cluster/desk/safelink"
 	"refdesk/cluster/lifetime"
 	"refdesk/search/analysis"
 	"refdesk/search/faq"
@@ -63,7 +64,7 @@ func publishedFAQs(r desk.Reader) (entries []faq.Entry) {
 				ID:       q.Slug,
 				Question: q.Question,
 				Also:     q.Also,
-				Answer:   q.Answer,
+				Answer:   safelink.Unwrap(q.Answer),
 				Language: q.Language,
 				Library:  q.Library,
 			})

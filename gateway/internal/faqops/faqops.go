@@ -4,8 +4,8 @@
 // the CLI share.
 //
 // The desk validates and authorises every command. This package adds the rules around them: partial
-// updates, who may widen an FAQ's audience, and the choice of slugs. Callers parse the input and word
-// the result; refusals are *desk.Error values or the errors declared here.
+// updates, who may widen an FAQ's audience, the choice of slugs, and unwrapping Safe Links. Callers parse
+// the input and word the result; refusals are *desk.Error values or the errors declared here.
 package faqops
 
 import (
@@ -13,6 +13,7 @@ import (
 	"errors"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/safelink"
 	"refdesk/gateway/internal/markdown"
 )
 
@@ -43,6 +44,8 @@ func (o Ops) Create(ctx context.Context, faq desk.FAQ, proposal uint64) error {
 	if IsReserved(faq.Slug) {
 		return &desk.Error{Code: desk.Exists, Field: desk.FieldSlug}
 	}
+
+	faq.Answer = safelink.Unwrap(faq.Answer)
 	if err := CheckAnswer(nil, faq.Answer); err != nil {
 		return err
 	}
@@ -52,6 +55,10 @@ func (o Ops) Create(ctx context.Context, faq desk.FAQ, proposal uint64) error {
 // Save applies a patch to an FAQ. It fails with Conflict if the FAQ has changed since stored was read,
 // and with NotFound if it was deleted.
 func (o Ops) Save(ctx context.Context, stored *desk.FAQ, patch Patch) error {
+	if patch.Answer != nil {
+		patch.Answer = new(safelink.Unwrap(*patch.Answer))
+	}
+
 	faq := patch.Apply(*stored)
 	if err := CheckAnswer(stored, faq.Answer); err != nil {
 		return err

@@ -6,10 +6,12 @@ import (
 	"context"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/safelink"
 )
 
 // Propose stores a draft from a chat or ticket for a lead to review.
 func (o Ops) Propose(ctx context.Context, number uint64, question, answer string) error {
+	answer = safelink.Unwrap(answer)
 	if err := CheckAnswer(nil, answer); err != nil {
 		return err
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/safelink"
 	"refdesk/gateway/web"
 )
 
@@ -69,7 +70,7 @@ func (s *Service) listFAQEntries(w http.ResponseWriter, r *http.Request) error {
 			Slug:     q.Slug,
 			Path:     "/faq/" + url.PathEscape(q.Slug),
 			Question: q.Question,
-			Answer:   q.Answer,
+			Answer:   safelink.Unwrap(q.Answer),
 			HTML:     string(s.server.Pages().Markdown(q.Answer, s.cfg.Files.Base())),
 			Topics:   append([]string{}, q.Topics...),
 			Lang:     q.Language,

@@ -10,6 +10,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/faqfile"
+	"refdesk/cluster/desk/safelink"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node/replica"
 	"refdesk/gateway/importer"
@@ -61,6 +62,7 @@ func firstPage[T any](all []T, size func(T) int) (page []T, more bool) {
 // setCanned creates or updates a shared saved reply.
 func (s *Server) setCanned(ctx context.Context, canned desk.Canned) (any, error) {
 	canned.Owner = ""
+	canned.Text = safelink.Unwrap(canned.Text)
 	return nil, s.Store.DoAsAdmin(ctx, &desk.SetCanned{Canned: canned})
 }
 

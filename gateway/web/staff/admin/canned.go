@@ -12,6 +12,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/cannedfile"
 	"refdesk/cluster/desk/locale"
+	"refdesk/cluster/desk/safelink"
 	"refdesk/cluster/desk/sheet"
 	"refdesk/gateway/console"
 	"refdesk/gateway/web/staff/form"
@@ -51,17 +52,18 @@ func readSavedReplies(rd desk.Reader, account string) (out []*savedReply, err er
 	shares := rd.SharesCanned("")
 	byName := map[string]*savedReply{}
 	for _, canned := range all {
+		text := safelink.Unwrap(canned.Text)
 		shared := canned.Owner == ""
 		mayDelete := !shared || rd.SharesCanned(canned.Name)
 		name, tag := console.SplitReplyName(canned.Name)
 		if base := byName[name]; base != nil && base.Shared == shared {
-			base.Translations = append(base.Translations, replyTranslation{Tag: tag, Text: canned.Text, Locked: !mayDelete})
+			base.Translations = append(base.Translations, replyTranslation{Tag: tag, Text: text, Locked: !mayDelete})
 			continue
 		}
 
 		byName[canned.Name] = &savedReply{
 			Name:      canned.Name,
-			Text:      canned.Text,
+			Text:      text,
 			Shared:    shared,
 			Holding:   canned.Holding,
 			MayChange: !shared || shares,

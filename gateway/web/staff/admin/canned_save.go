@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/safelink"
 	"refdesk/gateway/console"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
@@ -29,7 +30,7 @@ func cannedOwner(r *http.Request, who *session.Identity) string {
 func readReplyForm(r *http.Request) *savedReply {
 	typed := &savedReply{
 		Name:      strings.ToLower(strings.TrimPrefix(form.Field(r, "name"), "/")),
-		Text:      form.Text(r.PostFormValue("text")),
+		Text:      replyText(r, "text"),
 		Shared:    r.FormValue("shared") != "",
 		Holding:   r.PostFormValue("holding") != "",
 		MayChange: true,
@@ -40,10 +41,14 @@ func readReplyForm(r *http.Request) *savedReply {
 
 	for _, field := range slices.Sorted(maps.Keys(r.PostForm)) {
 		if base, tag := console.SplitReplyName(field); base == "text" && len(typed.Translations) <= desk.MaxCanned {
-			typed.Translations = append(typed.Translations, replyTranslation{Tag: tag, Text: form.Text(r.PostFormValue(field))})
+			typed.Translations = append(typed.Translations, replyTranslation{Tag: tag, Text: replyText(r, field)})
 		}
 	}
 	return typed
+}
+
+func replyText(r *http.Request, field string) string {
+	return safelink.Unwrap(form.Text(r.PostFormValue(field)))
 }
 
 // SetCanned handles POST /replies, which saves a reply and its translations.
