@@ -28,6 +28,14 @@ func Capital(s string) string {
 	return strings.ToUpper(s[:n]) + s[n:]
 }
 
+// FAQTopic returns a topic as a heading. One that has any capitals, such as "eBooks", stays as it is.
+func FAQTopic(topic string) string {
+	if topic != strings.ToLower(topic) {
+		return topic
+	}
+	return Capital(topic)
+}
+
 // List joins words with commas and "and": "a", "a and b", "a, b and c".
 func List(words []string) string { return joinList(words, " and ") }
 

@@ -257,7 +257,7 @@ func byTopic(list []*desk.FAQ) (topics []ui.FAQGroup, untagged []ui.FAQLink) {
 
 		for _, topic := range q.Topics {
 			g := groups[topicKey(topic)]
-			g.Topic = cmp.Or(g.Topic, wording.Capital(topic))
+			g.Topic = cmp.Or(g.Topic, wording.FAQTopic(topic))
 			if len(g.Links) == 0 || g.Links[len(g.Links)-1] != link {
 				g.Links = append(g.Links, link)
 			}

@@ -82,7 +82,7 @@ func (s *Service) faqPage(w http.ResponseWriter, r *http.Request) error {
 	}
 
 	if len(q.Topics) > 0 {
-		p.Topic = wording.Capital(q.Topics[0])
+		p.Topic = wording.FAQTopic(q.Topics[0])
 	}
 
 	p.Related, err = s.relatedFAQs(r.Context(), q, v.library())

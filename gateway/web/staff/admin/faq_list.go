@@ -337,7 +337,7 @@ func (list *faqList) addMenus(rd desk.Reader, all []*desk.FAQ) {
 		list.Menus = append(list.Menus, list.Filter.menu(name, pairs...))
 	}
 
-	add("topic", "No topic", func(folded string) string { return wording.Capital(topicSpelling(list.Topics, folded)) })
+	add("topic", "No topic", func(folded string) string { return wording.FAQTopic(topicSpelling(list.Topics, folded)) })
 	add("owner", "No owner", func(account string) string { return ownerName(rd, account) })
 	add("language", "Not set", locale.NameOf)
 	if rd.HasLibraries() {
