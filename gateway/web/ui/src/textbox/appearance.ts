@@ -4,6 +4,7 @@
 // not, so the clipboard's plain text serves as a second source.
 
 import { bold, italic, type Style, struck } from "./emphasis";
+import { embeds } from "./video";
 
 const neverShown = "script, style, title, template, noscript, [hidden]";
 const screenReaderOnly = ".sr-only, .visually-hidden, .screen-reader-text, .unseen";
@@ -24,10 +25,21 @@ export function inherited(element: Element | null, name: string): string {
   return own && own !== "inherit" ? own : inherited(element.parentElement, name);
 }
 
+/** Reports whether an element gets its height from its padding, as the frame around a responsive video does. */
+function isVideoFrame(element: Element): boolean {
+  const [top = "", , bottom = top] = style(element, "padding").split(/\s+/);
+  const paddings = [top, bottom, style(element, "padding-top"), style(element, "padding-bottom")];
+  const isTall = paddings.some(
+    (padding: string): boolean => padding.startsWith("calc") || Number.parseFloat(padding) > 25,
+  );
+  return isTall && element.querySelector(embeds) !== null;
+}
+
 /** Reports whether an element and all its content were invisible. */
 export function isHidden(element: Element): boolean {
   const tiny = (name: string): boolean => zero.test(style(element, name)) || style(element, name) === "1px";
-  const collapsed = style(element, "overflow") === "hidden" && ["width", "height", "max-height"].some(tiny);
+  const collapsed =
+    style(element, "overflow") === "hidden" && ["width", "height", "max-height"].some(tiny) && !isVideoFrame(element);
   const clipped = /^(rect\(([01](px)?[, ]*){4}\)|inset\((50|100)%\))$/.test(style(element, "clip|clip-path"));
   const offScreen = ["left", "top", "text-indent"].some(
     (name: string): boolean => Number.parseFloat(style(element, name)) <= -999,

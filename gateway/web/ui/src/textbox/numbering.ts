@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Markdown reads only the first number of a list, and counts up from there. A list ends where the
-// punctuation after the numbers changes, so "1. 2. 6) 7)" is shown as 1, 2, 6, 7.
+// In Markdown, "1. 1. 1." counts up, and neighbouring lists become one. A list ends where the punctuation
+// after the numbers changes, so "1. 1) 1." keeps the numbers of pasted HTML.
 
 import { fenceAfter } from "./preformatted";
 
@@ -17,9 +17,6 @@ const listMarker = /^(?:-|(\d{1,9})([.)]))[ \t]/;
 class Lists {
   private readonly open: Item[] = []; // outermost first
   private inParagraph: boolean = false;
-
-  /** If repeatsCountUp is set, "1. 1. 1." stays one list. */
-  constructor(private readonly repeatsCountUp: boolean) {}
 
   /** Returns the next line, with the delimiters that keep its numbers. */
   rewrite(line: string): string {
@@ -58,19 +55,15 @@ class Lists {
     const previous = this.open[depth];
     if (!previous) return this.inParagraph && item.number !== 1 ? null : item; // only 1 interrupts a paragraph
     if (previous.number === null) return item;
-    if (this.repeatsCountUp && item.number === previous.number) return item;
 
     const otherDelimiter = previous.delimiter === "." ? ")" : ".";
     return { ...item, delimiter: item.number === previous.number + 1 ? previous.delimiter : otherDelimiter };
   }
 }
 
-/**
- * Starts a new list at each item that would otherwise be renumbered. Set repeatsCountUp for text that may
- * have been written as Markdown, where "1. 1. 1." means 1, 2, 3.
- */
-export function keepNumbers(markdown: string, repeatsCountUp: boolean = false): string {
-  const lists = new Lists(repeatsCountUp);
+/** Starts a new list at each item whose number does not follow the one before. */
+export function keepNumbers(markdown: string): string {
+  const lists = new Lists();
   let fence = "";
 
   const lines = markdown.split("\n").map((line: string): string => {

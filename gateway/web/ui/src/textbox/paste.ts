@@ -7,6 +7,7 @@ import { keepNumbers } from "./numbering";
 import { nestLists, removeRevisions } from "./office";
 import { needsCodeBlock } from "./preformatted";
 import { shiftNumbers } from "./superscript";
+import { embedLink, embeds } from "./video";
 import { headingLevels, type Syntax, TextWriter } from "./writer";
 
 export type { Syntax };
@@ -40,7 +41,10 @@ export function convertPaste(clipboard: DataTransfer, syntax: Syntax): Paste {
 
   const { body } = parseInert(html);
   const hadRevisions = removeRevisions(body);
-  const onlyURL = /^https?:\/\/\S+$/.test(plain);
+  const hasEmbed = [...body.querySelectorAll(embeds)].some(
+    (embed: Element): unknown => isShownMedia(embed) && embedLink(embed),
+  );
+  const onlyURL = /^https?:\/\/\S+$/.test(plain) && !hasEmbed;
   if (onlyURL && !hadRevisions) return { text: null, pictures: 0 };
 
   nestLists(body);
@@ -51,14 +55,15 @@ export function convertPaste(clipboard: DataTransfer, syntax: Syntax): Paste {
 
   // Source code is pasted as it is if it may be Markdown.
   const isCodeBlock = body.querySelector("pre") !== null && needsCodeBlock(plain || (body.textContent ?? ""));
-  const toMarkdown = syntax === "markdown" && (isCodeBlock || !isSourceCode(body));
+  const toMarkdown = syntax === "markdown" && (isCodeBlock || hasEmbed || !isSourceCode(body));
   const writer = toMarkdown
     ? new TextWriter(syntax, appearance, headingLevels(body))
     : new TextWriter(syntax === "markdown" ? "formatted" : syntax, appearance);
   writer.visit(body, 0);
 
   const text = toMarkdown ? keepNumbers(writer.text) : writer.text;
-  const plainMisleads = writer.droppedHidden || hadShiftedNumbers || body.querySelector("a[href], li") !== null;
+  const plainMisleads =
+    writer.droppedHidden || hasEmbed || hadShiftedNumbers || body.querySelector("a[href], li") !== null;
   const differs = plainMisleads || (toMarkdown && text.trim() !== plain.trim());
   return { text: hadRevisions || (differs && text) ? text : null, pictures };
 }

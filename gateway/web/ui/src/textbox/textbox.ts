@@ -3,7 +3,6 @@
 // The text box in which staff write chat messages, ticket replies, notes, saved replies and FAQs.
 
 import { trackContentHeight } from "./grow";
-import { keepNumbers } from "./numbering";
 import { convertPaste, type Syntax } from "./paste";
 import { endsInCodeBlock } from "./preformatted";
 import { UndoHistory } from "./undo";
@@ -30,13 +29,6 @@ function fitBlocks(field: HTMLTextAreaElement, text: string): string {
   return (startsBlock ? gap(before, /\n{0,2}$/) : "") + text + (endsBlock ? gap(after, /^\n{0,2}/) : "");
 }
 
-/** Returns pasted plain text with its numbers protected from Markdown, or null if they need no protection. */
-function protectNumbers(clipboard: DataTransfer): string | null {
-  const plain = clipboard.getData("text/plain").replaceAll("\r\n", "\n");
-  const text = keepNumbers(plain, true);
-  return text === plain ? null : text;
-}
-
 /** Converts what is pasted into a field to its syntax. The field's note has the ID of the field and "-note". */
 export function setUpPasting(field: HTMLTextAreaElement, syntax = (): Syntax => "plain"): void {
   field.addEventListener("paste", (e: ClipboardEvent): void => {
@@ -44,10 +36,8 @@ export function setUpPasting(field: HTMLTextAreaElement, syntax = (): Syntax => 
 
     const inCodeBlock = syntax() === "markdown" && endsInCodeBlock(field.value.slice(0, field.selectionStart));
     const target: Syntax = inCodeBlock ? "plain" : syntax();
-    const { text: converted, pictures } = convertPaste(e.clipboardData, target);
+    const { text, pictures } = convertPaste(e.clipboardData, target);
     if (syntax() === "markdown") reportPictures(document.getElementById(`${field.id}-note`), pictures);
-
-    const text = converted ?? (target === "markdown" ? protectNumbers(e.clipboardData) : null);
     if (text === null) return;
 
     e.preventDefault();

@@ -8,6 +8,7 @@ import { marker } from "./listmarker";
 import { escapeInline, escapeLineStart, markdownLink } from "./markdown";
 import { codeBlockLines, hasLayout } from "./preformatted";
 import { isDataTable, tabbedRows, tableLines } from "./table";
+import { embedLink, embeds, thumbnailTarget } from "./video";
 
 /** What a field's text may contain. A formatted reply has Markdown's links, but not its tables or escapes. */
 export type Syntax = "plain" | "formatted" | "markdown";
@@ -15,7 +16,6 @@ export type Syntax = "plain" | "formatted" | "markdown";
 const blocks = "div, li, tr, dt, dd, section, article, figure, header, footer";
 const paragraphs = "p, h1, h2, h3, h4, h5, h6, blockquote, pre, table, dl, ol, ul";
 const headings = "h1, h2, h3, h4, h5, h6, [role=heading], p.MsoTitle";
-const embeds = "iframe, video, audio, embed";
 
 function headingLevel(heading: Element): number {
   if (heading.matches(".MsoTitle")) return 0;
@@ -27,8 +27,10 @@ export function headingLevels(body: Element): number[] {
   return [...new Set([...body.querySelectorAll(headings)].map(headingLevel))].sort();
 }
 
-function showsOwnURL(label: string, target: string): boolean {
-  const bare = (text: string): string => text.replace(/^https?:\/\/|\/$/gi, "");
+/** Plain text would give the address twice, so there it need not be spelled alike. */
+function showsOwnURL(label: string, target: string, syntax: Syntax): boolean {
+  const prefix = syntax === "plain" ? /^(https?:\/\/)?(www\.)?/i : /^https?:\/\//i;
+  const bare = (text: string): string => text.replace(prefix, "").replace(/\/$/, "");
   return bare(label) === bare(target);
 }
 
@@ -37,7 +39,7 @@ function linkText(label: string, plainLabel: string, href: string, syntax: Synta
   const url = href.replace(/[\s<>"]/g, encodeURIComponent);
   const target = url.replace(/^mailto:/i, "");
 
-  if (showsOwnURL(plainLabel, target)) return target;
+  if (showsOwnURL(plainLabel, target, syntax)) return target;
   const isMarkup = syntax === "markdown" || (syntax === "formatted" && !/[[\]\n]/.test(label));
   return isMarkup ? markdownLink(label, url) : `${label} <${target}>`;
 }
@@ -107,7 +109,7 @@ export class TextWriter {
     else if (isDataTable(node)) this.writePlainTable(node, depth);
     else if (this.syntax === "markdown" && node.matches("ol, ul")) this.writeList(node, depth);
     else if (this.syntax === "markdown" && node.matches("pre")) this.writePreformatted(node, depth);
-    else if (this.syntax === "markdown" && node.matches(embeds)) this.writeEmbed(node);
+    else if (node.matches(embeds)) this.writeEmbed(node);
     else for (const child of node.childNodes) this.visit(child, depth + Number(node.matches("ol, ul")));
 
     if (node.matches("li") || node === this.heading) this.prefix = "";
@@ -208,22 +210,29 @@ export class TextWriter {
   private writeLink(link: Element, href: string): void {
     const alt = link.querySelector("img")?.alt ?? "";
     const label = this.textOf(link) || (this.syntax === "markdown" ? escapeInline(alt) : alt);
-    if (!label) return;
+    if (!label) {
+      const video = thumbnailTarget(link, href);
+      if (video) this.writeOnOwnLine(linkText(video, video, video, this.syntax));
+      return;
+    }
 
     const space = (pattern: RegExp): string => (pattern.test(link.textContent ?? "") ? " " : "");
     const text = linkText(label, this.textOf(link, "plain") || alt, href, this.syntax);
     this.write(space(/^\s/) + text + space(/\s$/), false);
   }
 
-  /** Writes an embedded video or page as a link on its own line, since Markdown cannot show it. */
+  /** Writes an embedded video or page as a link, since text cannot show it. */
   private writeEmbed(embed: Element): void {
-    const source = embed.getAttribute("src") ?? embed.querySelector("source")?.getAttribute("src") ?? "";
-    const url = source.trim().replace(/^\/\//, "https://");
-    if (!/^https?:\/\//i.test(url) || !isShownMedia(embed)) return;
+    const link = embedLink(embed);
+    if (!link || !isShownMedia(embed)) return;
 
-    const title = embed.getAttribute("title")?.trim() || url;
+    const label = this.syntax === "markdown" ? escapeInline(link.title) : link.title;
+    this.writeOnOwnLine(linkText(label, link.title, link.url, this.syntax));
+  }
+
+  private writeOnOwnLine(text: string): void {
     this.breaks = Math.max(this.breaks, 1);
-    this.write(linkText(escapeInline(title), title, url, this.syntax), false);
+    this.write(text, false);
     this.breaks = 1;
   }
 
