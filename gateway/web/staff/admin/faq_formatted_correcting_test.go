@@ -11,6 +11,9 @@ const (
 	tuesday    = "<tr><td>Tue</td><td>Shut</td></tr>"
 	feesPage   = "# Fees\n\nBooks are free\nFilms are not"
 	formLink   = "See [the old form](/faq/form) today"
+	contacts   = "Call [555-0100](tel:+15550100), or see [lib.example/lockers](https://www.lib.example/lockers)."
+	phoneLink  = "[+1 217 555 0100](tel:+12175550100)"
+	safeLink   = "https://eur01.safelinks.protection.outlook.com/?url=https%3A%2F%2Flib.example%2Fhours&data=lena%40library.example&reserved=0"
 	embedCode  = `<iframe src="https://a.example/v" title="Our tour"></iframe>`
 )
 
@@ -56,8 +59,33 @@ var corrections = []editorCase{
 	{"empty a row", hoursTable, "{drag:Mon|Late}{Delete}Sun", hoursHead + "<tr><td>Sun</td><td></td></tr>" + tuesday + "</table>"},
 	{"keep cells apart", hoursTable, "{click:Late}{Backspace}{End}{Delete}", hoursHead + monday + tuesday + "</table>"},
 	{"remove a row", hoursTable, "{click:Mon}{remove-row}", hoursHead + tuesday + "</table>"},
+	{"add a row with Tab", hoursTable, "{click:Shut}{Tab}Wed{Tab}Open", hoursHead + monday + tuesday + "<tr><td>Wed</td><td>Open</td></tr></table>"},
 
 	// Links
+	{"correct a link's last letter", formLink, "{click: today}{Backspace}k, if you can", "<p>See <a /faq/form>the old fork</a>, if you can today</p>"},
+	{"correct a link at the end of a line", "[Fees](/faq/fees)", "{End}{Backspace}d the cat", "<p><a /faq/fees>Feed</a> the cat</p>"},
+	{"correct within a link", formLink, "{click: form}{Backspace*3}very new", "<p>See <a /faq/form>the very new form</a> today</p>"},
+	{"erase a link", formLink, "{click: today}{Backspace*12}us", "<p>See us today</p>"},
+	{"delete a selected link", formLink, "{select:the old form}{Delete}us", "<p>See us today</p>"},
+	{"erase a linked address", "[a.example](https://a.example)", "{End}{Backspace*9}b.example", "<p>b.example</p>"},
+	{
+		"correct an address before a full stop", "[a.example/x](https://a.example/x)", "{End}{Backspace}y. Next",
+		"<p><a https://a.example/y>a.example/y</a>. Next</p>",
+	},
+	{
+		"correct addresses that are spelled otherwise", contacts, "{select:0100}0199{select:lib}library",
+		"<p>Call <a tel:5550199>555-0199</a>, or see <a https://library.example/lockers>library.example/lockers</a>.</p>",
+	},
+	{
+		"edit beside addresses", contacts, "{select:Call}Ring",
+		"<p>Ring <a tel:+15550100>555-0100</a>, or see <a https://www.lib.example/lockers>lib.example/lockers</a>.</p>",
+	},
+	{"retype a phone number's last groups", phoneLink, "{End}{Backspace*8}556 0199", "<p>+1 217 556 0199</p>"},
+	{"retype a phone number's last digit", phoneLink, "{End}{Backspace}0", "<p><a tel:+12175550100>+1 217 555 0100</a></p>"},
+	{"remove an address's query", "[a.example/?q=1](https://a.example/?q=1)", "{End}{Backspace*5}", "<p><a https://a.example>a.example</a></p>"},
+	{"correct a number among words", "[Call 555-0100](tel:+15550100)", "{select:0100}0199", "<p><a tel:5550199>Call 555-0199</a></p>"},
+	{"correct the words beside a number", "[Call 555-0100](tel:+15550100)", "{select:Call}Ring", "<p><a tel:+15550100>Ring 555-0100</a></p>"},
+	{"correct a phone link's other words", "[the porter](tel:+15550100)", "{select:porter}desk", "<p><a tel:+15550100>the desk</a></p>"},
 	{"retype a link", formLink, "{select:the old form}our page", "<p>See <a /faq/form>our page</a> today</p>"},
 	{"retype a link's first word", formLink, "{select:the}an", "<p>See <a /faq/form>an old form</a> today</p>"},
 	{"erase and retype a link's last word", formLink, "{click: today}{Backspace*4}page", "<p>See <a /faq/form>the old page</a> today</p>"},
@@ -68,7 +96,10 @@ var corrections = []editorCase{
 	{"correct a linked email address", "[a@b.example](mailto:a@b.example)", "{Delete}c", "<p><a mailto:c@b.example>c@b.example</a></p>"},
 
 	// Lists and pictures
-	{"undo a list", "", "- {^z}a\n* b", "<p>- a/* b</p>"},
+	{"undo a list", "", "- {^z}a\n* {^z}b", "<p>- a/* b</p>"},
+	{"start a list with an asterisk", "", "Bring:\n* ID\n* card", "<p>Bring:</p><ul><li>ID</li><li>card</li></ul>"},
+	{"type a gap in the numbers", "", "1. a\n2. b\n6. c\n7. d", "<ol><li>a</li><li>b</li></ol><ol 6><li>c</li><li>d</li></ol>"},
+	{"edit a list with a gap", "1. a\n2. b\n6. c\n7. d", "{^End}!", "<ol><li>a</li><li>b</li></ol><ol 6><li>c</li><li>d!</li></ol>"},
 	{"add a step above a continued list", "1. One\n\nWait\n\n2. Two", "{End}\nNew", "<ol><li>One</li><li>New</li></ol><p>Wait</p><ol 3><li>Two</li></ol>"},
 	{"indent and outdent", threeSteps, "{click:Two}{indent}{click:Three}{outdent}", "<ol><li>One<ol><li>Two</li></ol></li></ol><p>Three</p>"},
 	{"change a list's kind", threeSteps, "{click:Two}{bullets}", "<ul><li>One</li><li>Two</li><li>Three</li></ul>"},
@@ -90,6 +121,9 @@ var corrections = []editorCase{
 		"<p><a https://a.example/v>Our tour</a></p>",
 	},
 	{"paste embed code without a URL", "", "{paste:<iframe src=v></iframe>}", "<p><iframe src=v></iframe></p>"},
+	{"paste only a video", "", "{html:" + embedCode + "}", "<p><a https://a.example/v>Our tour</a></p>"},
+	{"paste a Safe Link", "", `{html:<p>See <a href="` + safeLink + `">our hours</a></p>}`, "<p>See <a https://lib.example/hours>our hours</a></p>"},
+	{"paste a Safe Link as text", "", "{paste:" + safeLink + "}", "<p><a https://lib.example/hours>https://lib.example/hours</a></p>"},
 	{"paste other tags", "", "{paste:<u>x</u>}", "<p><u>x</u></p>"},
 	{"undo a paste", "a", "{End}{html:<h1>H</h1><p>x</p>}{^z}b", "<p>ab</p>"},
 }

@@ -65,7 +65,9 @@ func checkFocusAndToolbar(p editorPage) {
 	p.play("{click:Hours}{Tab}{Shift+Tab}{Shift+Tab}")
 	p.waitFor(inEditor + ` && String(getSelection()) === "Day" && ` + offered + ` === "Add row,Remove row"`)
 	p.play("{click:Shut}{Tab}")
-	p.waitFor(`!(` + inEditor + `)`)
+	p.waitFor(inEditor + ` && all("#answer-editor tr").length === 4`)
+	p.play("{Tab}{Tab}")
+	p.waitFor(`!(` + inEditor + `) && all("#answer-editor tr").length === 3`)
 
 	p.play("{click:old}")
 	p.waitFor(`$("#answer-target").textContent === "Links to /faq/form" && ` + offered + ` === ""`)

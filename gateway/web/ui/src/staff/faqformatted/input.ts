@@ -2,20 +2,15 @@
 
 // Turns typing into edits. It relies on beforeinput, because phone keyboards may send no keys.
 
-import { deleteBreakAfter, deleteBreakBefore, deleteSelection, deleteWholeLines, selectsWholeLines } from "./deletion";
+import { deleteBreakAfter, deleteBreakBefore, deleteWholeLines, selectsWholeLines } from "./deletion";
 import type { Editor } from "./editor";
 import { plainFragment } from "./fragment";
 import { insertFragment } from "./insertion";
 import { applyTypedMarker } from "./listmarkers";
 import { isCollapsed, lineAt, type State, textOf, withoutFinalBreak } from "./model";
 import { readRange } from "./positions";
-import { selectionMarks, toggleStyle } from "./styles";
-import { breakLine, clearSelection, followsPicture, insertText } from "./typing";
-
-/** Deletes a selection within the text. What is typed next takes its marks, so a link can be retyped. */
-function erase(state: State): State {
-  return { ...deleteSelection(state), marks: selectionMarks(state) };
-}
+import { toggleStyle } from "./styles";
+import { breakLine, clearSelection, erase, followsPicture, insertText } from "./typing";
 
 /** Returns the state with the characters selected that Backspace or Delete removes within the caret's line. */
 function selectDeleted(editor: Editor, state: State, e: InputEvent): State {

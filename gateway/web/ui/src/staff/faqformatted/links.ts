@@ -2,10 +2,9 @@
 
 // Links in the formatted editor.
 
-import { toURL } from "../faqaddress";
+import { shownAddress } from "./addresses";
 import {
   isCollapsed,
-  type Line,
   lineAt,
   type Marks,
   replaceLines,
@@ -19,38 +18,20 @@ import {
   withSpans,
 } from "./model";
 
-const withoutScheme = (url: string): string => url.replace(/^https?:\/\/|\/$/gi, "");
-
-function namesTarget(text: string, href: string): boolean {
-  const url = toURL(text);
-  return url !== "" && [url, encodeURI(url)].map(withoutScheme).includes(withoutScheme(href));
-}
-
 export function linkMarks(text: string, href: string): Marks {
-  return { href, isAddress: namesTarget(text, href) };
+  const address = shownAddress(text, href);
+  return { href, address, isAddress: address?.text === text.trim() };
 }
 
-export const unlinked = (marks: Marks): Marks => ({ ...marks, href: "", isAddress: false });
-
-/** Makes each link whose words are an address lead to what they now say, or nowhere. */
-export function retargetAddresses(line: Line): Line {
-  if (!line.spans.some((span: Span): unknown => span.marks.isAddress)) return line;
-
-  const runs: Span[][] = [];
-  for (const span of line.spans) {
-    const previous = runs.at(-1)?.[0]?.marks;
-    if (previous?.isAddress && span.marks.isAddress) runs.at(-1)?.push(span);
-    else runs.push([span]);
-  }
-
-  const retarget = (spans: Span[]): Span[] => {
-    const text = textOf({ spans });
-    const isRight = ({ marks }: Span): boolean => !marks.isAddress || namesTarget(text, marks.href ?? "");
-    if (spans.every(isRight)) return spans;
-    return spans.map((span: Span): Span => ({ ...span, marks: { ...span.marks, href: toURL(text) } }));
-  };
-  return withSpans(line, ...runs.map(retarget));
+/** Returns marks with the link of others. */
+export function withLinkOf(marks: Marks, { href = "", isAddress = false, address }: Marks): Marks {
+  return { ...marks, href, isAddress, address };
 }
+
+export const unlinked = (marks: Marks): Marks => withLinkOf(marks, {});
+
+/** Returns what identifies a link, also while its address is being edited, or "" for other text. */
+export const linkKey = (marks: Marks | undefined): string => marks?.address?.href ?? marks?.href ?? "";
 
 /** Returns the link that has the start of the selection in it or at its edge. */
 export function linkAt(state: State): { href: string; start: number; end: number } | null {

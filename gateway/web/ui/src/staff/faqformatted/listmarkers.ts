@@ -2,7 +2,7 @@
 
 // Bullets and numbers that are typed at the start of a line.
 
-import { canIndent, indent, isNested, itemDepth, listOf, moveToList, outdent, toItem } from "./lists";
+import { canIndent, indent, isNested, itemDepth, listOf, moveToList, outdent, renumber, toItem } from "./lists";
 import {
   type Box,
   boxOf,
@@ -21,7 +21,7 @@ import {
 } from "./model";
 import { itemNumbers } from "./structure";
 
-const marker = /^( *)(?:([-•])|(\d{1,3})[.)]|([a-z])[.)]) $/;
+const marker = /^( *)(?:([-•*])|(\d{1,3})[.)]|([a-z])[.)]) $/;
 
 /** Returns the nearest numbered list above a line, at a depth, if a number would be its next. */
 function listContinuedBy(lines: Lines, index: number, depth: number, number: number): Box | undefined {
@@ -54,7 +54,8 @@ function changeItem(lines: Lines, index: number, number: number): Lines | null {
 
   if (number === numberAt(depth)) return lines;
   if (isNested(line) && number - 1 === numberAt(depth - 2)) return outdent(lines, index);
-  if (isNumbered) return number === 1 && canIndent(lines, index) ? indent(lines, index, "ol") : null;
+  if (isNumbered && number === 1 && canIndent(lines, index)) return indent(lines, index, "ol");
+  if (isNumbered) return renumber(lines, index, number);
 
   const list = number === 1 ? newBox("ol") : listContinuedBy(lines, index, depth - 1, number);
   return list ? moveToList(lines, index, list) : null;
@@ -74,16 +75,23 @@ function joinLettered(state: State, letter: string): State | null {
   return { ...state, lines: replaceLines(lines, from.line, from.line + 1, joined) };
 }
 
+/** Reports whether a word ends in an asterisk, as in "9–5*", and no line has started with one since. */
+function awaitsFootnote(lines: Lines): boolean {
+  const last = lines.map(textOf).findLast((text: string): boolean => /^\*|[^\s*]\*[.,;:)]?(\s|$)/.test(text));
+  return last !== undefined && !last.startsWith("*");
+}
+
 /** Applies the marker before the caret. It returns null if there is none, or if it stays text. */
 export function applyTypedMarker(state: State): State | null {
   const { line: index, offset } = state.from;
   const line = lineAt(state.lines, index);
-  const [, spaces, , digits, letter] = marker.exec(textOf(line).slice(0, offset)) ?? [];
+  const [, spaces, bullet, digits, letter] = marker.exec(textOf(line).slice(0, offset)) ?? [];
   if (spaces === undefined || line.tag !== "div" || boxOf(line, "td") || boxOf(line, "pre")) return null;
   if (letter) return joinLettered(state, letter);
 
   const inItem = startsItem(state.lines, index);
   if (spaces && !inItem) return null;
+  if (bullet === "*" && !inItem && awaitsFootnote(state.lines.slice(0, index))) return null;
 
   const bare = withCaret(replaceLines(state.lines, index, index + 1, withSpans(line, slice(line, offset))), index);
   const lines = (inItem ? changeItem : startList)(bare.lines, index, Number(digits));

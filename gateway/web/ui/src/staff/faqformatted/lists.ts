@@ -101,6 +101,14 @@ export function moveToList(lines: Lines, index: number, list: Box): Lines {
   ]);
 }
 
+/** Gives an item of a numbered list another number, from which the items after it count on. */
+export function renumber(lines: Lines, index: number, number: number): Lines {
+  const old = listOf(lines[index]);
+  const list = newBox("ol", number);
+  const [, end] = extentOf(lines, index, old);
+  return mapBoxes(lines, [index, end], (boxes) => boxes.map((box: Box): Box => (box.id === old?.id ? list : box)));
+}
+
 /** Replaces a list's box in all its lines. */
 export function replaceList(lines: Lines, old: Box | undefined, list: Box): Lines {
   return mapBoxes(lines, [0, lines.length], (boxes) => boxes.map((box: Box): Box => (box.id === old?.id ? list : box)));

@@ -3,13 +3,20 @@
 // The formatted editor's document: a flat list of lines, each of which names the boxes around it.
 // Nothing here is ever changed in place, so an undo step is just an earlier State.
 
+/** A link's address as its words spelled it before any edit, and where that led. */
+export interface ShownAddress {
+  readonly text: string;
+  readonly href: string;
+}
+
 export interface Marks {
   readonly bold?: boolean;
   readonly italic?: boolean;
   readonly struck?: boolean;
   readonly code?: boolean;
   readonly href?: string;
-  readonly isAddress?: boolean; // the link's words are its address, so editing them changes href
+  readonly isAddress?: boolean; // the link's words are nothing but its address
+  readonly address?: ShownAddress | undefined; // editing it changes href
 }
 
 /** Text with the same marks, or one picture or placeholder, whose text is objectChar. */
@@ -53,6 +60,7 @@ export interface State {
   readonly from: Position;
   readonly to: Position;
   readonly marks?: Marks | undefined; // for what is typed next, instead of those at the caret
+  readonly correctsWord?: boolean | undefined; // the link in marks ends with the word that is being typed
 }
 
 export const objectChar = "\ufffc";
@@ -145,7 +153,8 @@ export function slice(line: Pick<Line, "spans">, start: number, end: number = Nu
 
 function sameMarks(a: Marks, b: Marks): boolean {
   const names = ["bold", "italic", "struck", "code", "href", "isAddress"] as const;
-  return names.every((name: keyof Marks): boolean => (a[name] || false) === (b[name] || false));
+  const sameAddress = a.address?.href === b.address?.href;
+  return sameAddress && names.every((name: keyof Marks): boolean => (a[name] || false) === (b[name] || false));
 }
 
 /** Returns a line with other content. Neighbouring spans with the same marks become one. */

@@ -2,7 +2,7 @@
 
 // Repairs the structure after an edit, so that the edits themselves can be simple.
 
-import { retargetAddresses } from "./links";
+import { retargetAddresses } from "./addresses";
 import {
   type Box,
   boxOf,

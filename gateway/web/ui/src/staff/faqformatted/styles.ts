@@ -2,7 +2,7 @@
 
 // Bold, italics and headings, and the marks that typed text gets.
 
-import { unlinked } from "./links";
+import { unlinked, withLinkOf } from "./links";
 import { leaveLists } from "./lists";
 import {
   boxOf,
@@ -24,6 +24,9 @@ import {
 
 export type Style = "bold" | "italic";
 
+/** Matches what ends a word. Apostrophes and hyphens do not. */
+export const wordEnd = /[\s.,;:!?()[\]"“”«»…–—、。，：；！？）،؛؟]/;
+
 /** Returns the marks for text that replaces the selection. It is a link only if all of that is the same one. */
 export function selectionMarks(state: State): Marks {
   const spans = selectedSpans(state);
@@ -44,10 +47,10 @@ export function typingMarks(state: State, text: string = ""): Marks {
   const marks = state.marks ?? (isCollapsed(state) ? (before ?? after ?? {}) : selectionMarks(state));
 
   const isInside = before?.href === after?.href && before?.isAddress === after?.isAddress;
-  if (isCollapsed(state) && isInside && before?.href)
-    return { ...marks, href: before.href, isAddress: !!before.isAddress };
+  if (isCollapsed(state) && isInside && before?.href) return withLinkOf(marks, before);
   if (marks.isAddress)
     return /^\s|^$/.test(text) || (!state.marks && /^[.,;:!?)]/.test(text)) ? unlinked(marks) : marks;
+  if (state.correctsWord && wordEnd.test(text)) return unlinked(marks);
   return state.marks || !isCollapsed(state) ? marks : unlinked(marks);
 }
 

@@ -7,6 +7,7 @@ import {
   boxOf,
   endOf,
   extentOf,
+  isBlank,
   isIn,
   type Line,
   type Lines,
@@ -54,6 +55,10 @@ export function addRow(state: State): State {
   const [, end] = rowExtent(lines, from.line);
   const cells = emptyCells([...line.boxes.slice(0, -2), newBox("tr")], columnCount(lines, from.line));
   return withCaret(replaceLines(lines, end, end, ...cells), end);
+}
+
+export function isRowEmpty({ lines, from }: State): boolean {
+  return lines.slice(...rowExtent(lines, from.line)).every(isBlank);
 }
 
 export function removeRow(state: State): State {

@@ -3,7 +3,7 @@
 // Typing text and line breaks.
 
 import { deleteSelection, liftLine } from "./deletion";
-import { unlinked } from "./links";
+import { linkKey, unlinked } from "./links";
 import { outdent } from "./lists";
 import {
   type Box,
@@ -26,7 +26,7 @@ import {
   withoutFinalBreak,
   withSpans,
 } from "./model";
-import { typingMarks } from "./styles";
+import { selectionMarks, typingMarks, wordEnd } from "./styles";
 
 /** Deletes the selection before something replaces it. Its line stays apart from the next. */
 export const clearSelection = (state: State): State => deleteSelection(withoutFinalBreak(state));
@@ -42,11 +42,31 @@ export function insertSpans(state: State, spans: readonly Span[]): State {
   );
 }
 
+/** Deletes a selection within the text. The word that is typed next takes its marks, and its link if any of that remains. */
+export function erase(state: State): State {
+  const marks = selectionMarks(state);
+  const erased = deleteSelection(state);
+  const { line, offset } = erased.from;
+  const neighbours = slice(lineAt(erased.lines, line), Math.max(0, offset - 1), offset + 1);
+  const linkRemains = neighbours.some((span: Span): boolean => linkKey(span.marks) === linkKey(marks));
+  return { ...erased, marks: linkRemains ? marks : unlinked(marks), correctsWord: true };
+}
+
 /** Replaces the selection with text that has no line breaks. */
 export function insertText(state: State, text: string): State {
+  if (text === "" && !isCollapsed(state)) return erase(withoutFinalBreak(state));
+
+  // A phone's keyboard can insert the end of a corrected word together with what follows it.
+  const split = state.correctsWord ? text.search(state.marks?.isAddress ? /\s/ : wordEnd) : -1;
+  if (split > 0) return insertText(insertText(state, text.slice(0, split)), text.slice(split));
+
   const marks = typingMarks(state, text);
   const isRetyping = state.marks !== undefined || !isCollapsed(state); // further letters continue a link
-  return { ...insertSpans(state, [{ text, marks }]), marks: isRetyping ? marks : undefined };
+  return {
+    ...insertSpans(state, [{ text, marks }]),
+    marks: isRetyping ? marks : undefined,
+    correctsWord: state.correctsWord,
+  };
 }
 
 /** Reports whether the caret is after a picture that has its line to itself, so that text belongs on the next. */

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// Links whose words show their own web address, email address or phone number, however it is spelled.
+// gateway/internal/markdown/text_link.go recognises the same links in an FAQ that is sent as text.
+
+import { toURL } from "../faqaddress";
+import { type Line, type ShownAddress, type Span, slice, textOf, withSpans } from "./model";
+
+const minPhoneDigits = 6; // from this length, the end of a number is taken for its local form
+const phoneNumber = /\+?\(?\p{Nd}(?:[\s().\u2010-\u2015-]{0,3}\p{Nd})*/gu;
+const finalPunctuation = /[\s.,;:!?]*$/;
+
+const isPhone = (href: string): boolean => /^tel:/i.test(href);
+const kindOf = (href: string): string => /^(tel|mailto):/i.exec(href)?.[0].toLowerCase() ?? "web";
+
+/** Returns the URL for an address in a link's words. Web pages write phone numbers with typographic dashes. */
+const urlOf = (text: string): string => toURL(text.replace(/(?<=\d ?)[\u2010-\u2015](?= ?\d)/g, "-"));
+
+/** Returns the digits of a phone number in ASCII, without a trunk prefix. */
+function significantDigits(number: string): string {
+  const digits = number.replace("(0)", "").match(/\p{Nd}/gu) ?? [];
+  return digits
+    .map((digit: string): number => digit.charCodeAt(0) % 16)
+    .join("")
+    .replace(/^0+/, "");
+}
+
+function decode(address: string): string {
+  try {
+    return decodeURIComponent(address);
+  } catch {
+    return address;
+  }
+}
+
+/** Removes what differs between the spellings of a web or email address. */
+function bare(address: string): string {
+  return decode(address)
+    .toLowerCase()
+    .replace(/^(https?:\/\/|mailto:)?(www\.)?|\/$/g, "");
+}
+
+function namesTarget(text: string, href: string): boolean {
+  if (!isPhone(href)) {
+    const url = urlOf(text);
+    const spellings = [href, href.replace(/#.*/, ""), href.replace(/[?#].*/, "")];
+    return url !== "" && spellings.map(bare).includes(bare(url));
+  }
+
+  const shown = significantDigits(text);
+  const dialled = significantDigits(decode(href).replace(/[;,].*/, ""));
+  const [shorter, longer] = shown.length < dialled.length ? [shown, dialled] : [dialled, shown];
+  return shown !== "" && (shown === dialled || (shorter.length >= minPhoneDigits && longer.endsWith(shorter)));
+}
+
+/** Returns the parts of a link's words that could be an address of the same kind as href. */
+function candidates(text: string, href: string): string[] {
+  if (isPhone(href)) return text.match(phoneNumber) ?? [];
+  return text.split(/\s+/).map((word: string): string => word.replace(/^[(<"“]+|[.,;:!?)>"”]+$/g, ""));
+}
+
+/** Returns the address that a link's words show, if it is the link's own. */
+export function shownAddress(words: string, href: string): ShownAddress | undefined {
+  const whole = isPhone(href) && !/^tel:/i.test(words) ? [] : [words.trim()];
+  const text = [...whole, ...candidates(words, href)].find((part: string): boolean => namesTarget(part, href));
+  return text === undefined ? undefined : { text, href };
+}
+
+/** Returns the target of a link that has other words beside its address. It stays unless they show another. */
+function targetWithin(words: string, address: ShownAddress): string {
+  const parts = candidates(words, address.href);
+  if (parts.includes(address.text)) return address.href;
+  return (
+    parts.map(urlOf).find((url: string): boolean => url !== "" && kindOf(url) === kindOf(address.href)) ?? address.href
+  );
+}
+
+const withHref = (spans: Span[], href: string): Span[] =>
+  spans.map((span: Span): Span => ({ ...span, marks: { ...span.marks, href } }));
+
+/** Retargets the spans of one link. before and after are the text next to it. */
+function retarget(spans: Span[], before: string, after: string): Span[] {
+  const { address, isAddress } = spans[0]?.marks ?? {};
+  const words = textOf({ spans });
+  if (!address) return spans;
+  if (!isAddress) return withHref(spans, targetWithin(words, address));
+  if (words.trim() === address.text) return withHref(spans, address.href);
+
+  // A sentence's punctuation is no part of an address, and a part of a phone number would dial another.
+  const end = words.search(finalPunctuation);
+  const url = urlOf(words.slice(0, end));
+  const isPartial = isPhone(url) && (/\p{Nd}[ ().-]{0,2}$/u.test(before) || /^[ ().-]{0,2}\p{Nd}/u.test(after));
+  return [...withHref(slice({ spans }, 0, end), isPartial ? "" : url), ...withHref(slice({ spans }, end), "")];
+}
+
+/** Makes each link whose words showed its address lead to what they now say, or nowhere. */
+export function retargetAddresses(line: Line): Line {
+  if (!line.spans.some((span: Span): unknown => span.marks.address)) return line;
+
+  const runs: Span[][] = [];
+  for (const span of line.spans) {
+    const run = runs.at(-1);
+    if (run && run[0]?.marks.address?.href === span.marks.address?.href) run.push(span);
+    else runs.push([span]);
+  }
+
+  const textAt = (index: number): string => textOf({ spans: runs[index] ?? [] });
+  return withSpans(line, ...runs.map((run: Span[], i: number): Span[] => retarget(run, textAt(i - 1), textAt(i + 1))));
+}
