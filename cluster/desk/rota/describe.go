@@ -101,9 +101,12 @@ func Clock(minutes uint16) string {
 	return fmt.Sprintf("%d:%02d", minutes/60, minutes%60)
 }
 
-// ParseTimes is ParseShiftTimes without the warning.
+// ParseTimes is like ParseShiftTimes, but takes night hours such as 1:00-4:00 literally.
 func ParseTimes(from, to string) (start, end uint16, err error) {
 	times, err := ParseShiftTimes(from, to)
+	if IsNightHours(err) {
+		err = nil
+	}
 	return times.From, times.To, err
 }
 

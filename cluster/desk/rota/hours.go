@@ -40,7 +40,8 @@ func ParseHours(text string) ([]desk.Opening, error) {
 }
 
 // ParseHoursWithWarnings is like ParseHours, and also returns the warnings of ParseOpeningTimes.
-func ParseHoursWithWarnings(text string) (_ []desk.Opening, warnings []string, _ error) {
+// It accepts night hours such as 1:00-4:00 if they are among stored.
+func ParseHoursWithWarnings(text string, stored ...desk.Opening) (_ []desk.Opening, warnings []string, _ error) {
 	switch strings.ToLower(strings.TrimSpace(text)) {
 	case "always":
 		return Always(), nil, nil
@@ -68,7 +69,7 @@ func ParseHoursWithWarnings(text string) (_ []desk.Opening, warnings []string, _
 
 		from, to, _ := strings.Cut(word, "-")
 		times, err := ParseOpeningTimes(from, to)
-		if err != nil {
+		if err != nil && (!IsNightHours(err) || !isStored(stored, days, times)) {
 			return nil, nil, err
 		}
 		if len(days) == 0 {
@@ -93,6 +94,18 @@ func ParseHoursWithWarnings(text string) (_ []desk.Opening, warnings []string, _
 		return (int(a.Weekday)*1440 + int(a.From)) - (int(b.Weekday)*1440 + int(b.From))
 	})
 	return slices.Compact(out), warnings, nil
+}
+
+// isStored reports whether weekly hours include a range on each of the days.
+func isStored(stored []desk.Opening, days []int, times TimeRange) bool {
+	for _, day := range days {
+		for _, o := range splitAtMidnight(day, int(times.From), int(times.To)) {
+			if !slices.Contains(stored, o) {
+				return false
+			}
+		}
+	}
+	return true
 }
 
 // dash matches any Unicode dash with its surrounding spaces.

@@ -55,7 +55,7 @@ func FuzzHours(f *testing.F) {
 			}
 		}
 
-		second, err := ParseHours(FormatHours(first))
+		second, _, err := ParseHoursWithWarnings(FormatHours(first), first...)
 		if err != nil || !slices.Equal(first, second) {
 			t.Errorf("%q after a round trip: got %v, %v, want %v", text, second, err, first)
 		}

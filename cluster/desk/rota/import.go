@@ -125,6 +125,7 @@ type importer struct {
 	datedRows    bool                      // the table has a date column
 	warned       map[string]bool
 	added        map[string]bool // the table's shifts so far
+	refusal      error           // the first row that stops the whole import
 	values       *sheet.Mapper
 	people       sheet.Target
 	out          Imported
@@ -138,6 +139,9 @@ func (imp *importer) warnOnce(line int, warning string) {
 	}
 }
 
+// isOver reports whether a shift's last day has passed.
+func (imp *importer) isOver(shift desk.Shift) bool { return shift.Last != 0 && shift.Last < imp.today }
+
 // add appends a copy of each shift for each account, skipping shifts that have ended.
 func (imp *importer) add(line int, accounts []string, place string, shifts []desk.Shift) {
 	for _, shift := range shifts {
@@ -147,7 +151,7 @@ func (imp *importer) add(line int, accounts []string, place string, shifts []des
 		shift.Except = slices.Compact(shift.Except)
 
 		switch {
-		case shift.Last != 0 && shift.Last < imp.today:
+		case imp.isOver(shift):
 			imp.out.Over++
 			continue
 		case len(shift.Except) > desk.MaxExcept:

@@ -160,7 +160,7 @@ func (imp *importer) importTable(data []byte) error {
 	}
 
 	imp.importRows(t, rows)
-	return nil
+	return imp.refusal
 }
 
 // importRows imports a table's rows, and warns where the shifts differ from what its author sees.
@@ -358,6 +358,7 @@ func (imp *importer) parseSchedule(row sheet.Row, s schedule) (shift desk.Shift,
 		s.days = row.Cell("days")
 	}
 
+	literal, nightErr := ParseShiftTimes(s.from, s.to)
 	warning := ""
 	if overnight := dated && end == start+1; !overnight {
 		s.from, s.to, warning = resolveMeridiem(s.from, s.to, imp.uses24Hour)
@@ -372,6 +373,11 @@ func (imp *importer) parseSchedule(row sheet.Row, s schedule) (shift desk.Shift,
 	}
 
 	shift, err = ParseShift(dates[0], s.from, s.to, dates[1], dates[2], dates[3])
+	atNight := IsNightHours(nightErr) && shift.From == literal.From && shift.To == literal.To
+	if err == nil && atNight && !imp.isOver(shift) {
+		imp.refusal = cmp.Or(imp.refusal, fmt.Errorf("line %d: %w", row.Line, row.Locate(nightErr)))
+	}
+
 	if err == nil && imp.grid != "" {
 		imp.warnOnce(row.Line, warning)
 	} else if err == nil && warning != "" {
@@ -404,6 +410,7 @@ func (imp *importer) toISODates(cell string) (string, error) {
 
 // ParseShift parses a shift from user input. days is a set of weekdays (mon-fri) or a single date,
 // and from and to are times. The dates first and last and the date list except are optional.
+// The caller must check the times for night hours; see ParseShiftTimes.
 func ParseShift(days, from, to, first, last, except string) (shift desk.Shift, err error) {
 	shift.Every = 1
 	shift.From, shift.To, err = ParseTimes(from, to)

@@ -4,6 +4,7 @@ package rota
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"strings"
 	"time"
@@ -18,8 +19,29 @@ type TimeRange struct {
 	Warning  string // set if the times probably lack am or pm
 }
 
+// NightHoursError refuses a range such as 9:30-5:00, which means the daytime on the 12-hour clock and
+// the night on the 24-hour clock.
+type NightHoursError struct {
+	Typed   string
+	Daytime string // how to write the likely meaning, such as "9:30am-5pm or 9:30-17:00"
+	Night   string // how to write the literal meaning
+}
+
+func (e *NightHoursError) Error() string {
+	return fmt.Sprintf("%s needs am or pm: write %s; for night hours, write %s", e.Typed, e.Daytime, e.Night)
+}
+
+// IsNightHours reports whether err is a *NightHoursError.
+func IsNightHours(err error) bool {
+	_, ok := errors.AsType[*NightHoursError](err)
+	return ok
+}
+
 // ParseShiftTimes parses a shift's times. In "7-9pm", pm applies to both. Times without any am or
 // pm are on the 24-hour clock, and an end before the start falls on the next day.
+//
+// With a *NightHoursError it also returns the literal range, so that the caller can accept hours that
+// are already stored.
 func ParseShiftTimes(from, to string) (TimeRange, error) { return parseTimeRange(from, to, false) }
 
 // ParseOpeningTimes is like ParseShiftTimes, but allows for long days: "8-10pm" starts in the
@@ -40,6 +62,8 @@ func parseTimeRange(from, to string, longDay bool) (TimeRange, error) {
 	if b.meridiem && (start < earliestStart || !longDay) {
 		start = likelyStart
 	}
+	// Opening hours of 8-9 may also be meant differently, but are not at night.
+	atNight := !b.meridiem && (likelyStart != start || (end < start && likelyEnd != cmp.Or(end, 2*halfDay)))
 	if longDay && start != a.minute && a.minute >= dawn { // the library may also open that early
 		likelyStart = a.minute
 	}
@@ -48,13 +72,27 @@ func parseTimeRange(from, to string, longDay bool) (TimeRange, error) {
 	}
 
 	out := TimeRange{From: uint16(start), To: uint16(end)}
-	if read, likely := twelveHourRange(start, end), twelveHourRange(likelyStart, likelyEnd); read != likely {
-		if end > 2*halfDay {
-			read += ", past midnight"
-		}
+	read := twelveHourRange(start, end)
+	likely := twelveHourRange(likelyStart, likelyEnd)
+	switch {
+	case atNight:
+		daytime := likely + " or " + Clock(uint16(likelyStart)) + "-" + Clock(uint16(likelyEnd))
+		return out, &NightHoursError{Typed: from + "-" + to, Daytime: daytime, Night: nightSpellings(start, end)}
+	case read != likely:
 		out.Warning = fmt.Sprintf("%s-%s was read as %s. If you meant %s, write it that way.", from, to, read, likely)
 	}
 	return out, nil
+}
+
+// nightSpellings formats a range with am and pm and, if that makes it clear, with leading zeros.
+func nightSpellings(start, end int) string {
+	const firstUnpadded = 10 * 60
+
+	out := twelveHourRange(start, end)
+	if end <= 2*halfDay || end-2*halfDay < firstUnpadded {
+		out += fmt.Sprintf(" or %05s-%05s", Clock(uint16(start)), Clock(uint16(end)))
+	}
+	return out
 }
 
 // couldBePM reports whether the time may be an afternoon one that lacks its pm.

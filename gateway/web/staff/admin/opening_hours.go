@@ -3,6 +3,7 @@
 package admin
 
 import (
+	"errors"
 	"fmt"
 	"net/http"
 	"regexp"
@@ -85,7 +86,7 @@ func parseOpeningHours(r *http.Request, data *departmentData) error {
 	return formErr
 }
 
-// parseWeek reads the Weekly hours controls. It warns only about spans that are not among stored.
+// parseWeek reads the Weekly hours controls. Spans that are among stored get no refusal or warning.
 func parseWeek(r *http.Request, stored []desk.Opening) (week typedWeek, formErr error) {
 	for _, wd := range weekdays() {
 		from := r.PostForm[fmt.Sprintf("from%d", wd)]
@@ -103,14 +104,15 @@ func parseWeek(r *http.Request, stored []desk.Opening) (week typedWeek, formErr 
 			}
 
 			times, err := rota.ParseOpeningTimes(h.From, h.To)
-			if err != nil || times.To > 24*60 { // spans must not cross midnight
-				formErr = form.Wrong(wd.String()+": enter hours such as 9:00 to 17:30 or 9am to 5:30pm, with 24:00 for midnight. Put hours after midnight on the next day.", "hours").Err()
+			opening := desk.Opening{Weekday: uint8(wd), From: times.From, To: times.To}
+			isStored := slices.Contains(stored, opening)
+			if problem := spanProblem(times, err); problem != "" && !isStored {
+				formErr = form.Wrong(wd.String()+": "+problem, "hours").Err()
 				continue
 			}
 
-			opening := desk.Opening{Weekday: uint8(wd), From: times.From, To: times.To}
 			week.hours = append(week.hours, opening)
-			if !slices.Contains(stored, opening) && !slices.Contains(week.warnings, times.Warning) {
+			if !isStored && !slices.Contains(week.warnings, times.Warning) {
 				week.warnings = append(week.warnings, times.Warning)
 			}
 		}
@@ -119,6 +121,23 @@ func parseWeek(r *http.Request, stored []desk.Opening) (week typedWeek, formErr 
 	}
 
 	return week, formErr
+}
+
+// spanProblem explains why the form refuses a result of rota.ParseOpeningTimes, or returns "".
+func spanProblem(times rota.TimeRange, err error) string {
+	const format = "enter hours such as 9:00 to 17:30 or 9am to 5:30pm, with 24:00 for midnight. Put hours after midnight on the next day."
+
+	night, isNight := errors.AsType[*rota.NightHoursError](err)
+	crossesMidnight := times.To > minutesPerDay
+	switch {
+	case isNight && crossesMidnight:
+		return format + " For " + night.Typed + " in the daytime, write " + night.Daytime + "."
+	case isNight:
+		return night.Error() + "."
+	case err != nil, crossesMidnight:
+		return format
+	}
+	return ""
 }
 
 // HasHours reports whether the department's form has hours on any day.

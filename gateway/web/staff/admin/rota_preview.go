@@ -3,6 +3,7 @@
 package admin
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"net/http"
@@ -139,10 +140,11 @@ func (f *shiftForm) apply(r *http.Request, schedule *desk.Rota) (shifts []desk.S
 	} else {
 		if old := shifts[index]; old.From == shift.From && old.To == shift.To {
 			f.warning = ""
+			f.nightErr = nil
 		}
 		shifts[index] = shift
 	}
-	return shifts, shiftSavedMessage(&shift), err
+	return shifts, shiftSavedMessage(&shift), cmp.Or(err, f.nightErr)
 }
 
 func shiftSavedMessage(shift *desk.Shift) string { return "Shift saved: " + describeShift(shift) + "." }

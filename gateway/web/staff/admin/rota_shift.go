@@ -33,8 +33,9 @@ type shiftForm struct {
 	Last     string
 	Except   string
 
-	filled  bool   // the values come from the request, not from a stored shift
-	warning string // about the times; set by shift
+	filled   bool   // the values come from the request, not from a stored shift
+	warning  string // about the times; set by shift
+	nightErr error  // refuses the times unless they are already stored; set by shift
 }
 
 // readShift parses the fields of a shift, and looks up a colleague whose name was typed.
@@ -93,7 +94,9 @@ func (f *shiftForm) shift() (shift desk.Shift, err error) {
 	}
 
 	times, err := rota.ParseShiftTimes(f.From, f.To)
-	if err != nil {
+	if rota.IsNightHours(err) {
+		f.nightErr = form.Wrong(err.Error()+".", "from").Err()
+	} else if err != nil {
 		return shift, form.Wrong("Enter times like 9:00 to 17:30. A shift that ends earlier than it begins goes on into the next day.", "from").Err()
 	}
 	f.warning = times.Warning

@@ -26,11 +26,11 @@ func TestOpeningHoursOnTwelveHourClock(t *testing.T) {
 	lena := stafftest.NewLibrary(t).As("lena")
 	for _, tt := range []struct{ from, to, want, warning string }{
 		{"1", "5pm", "13:00-17:00", ""},
-		{"1:00", "5:00", "01:00-05:00", "If you meant 1pm-5pm"},
+		{"01:00", "05:00", "01:00-05:00", ""},
 		{"1:00", "5:00", "01:00-05:00", ""}, // unchanged
 		{"02:00", "05:00", "02:00-05:00", ""},
 		{"0:00", "2:00", "0:00-02:00", ""},
-		{"1:30", "17:00", "01:30-17:00", "If you meant 1:30pm-5pm"},
+		{"01:30", "17:00", "01:30-17:00", ""},
 		{"8:00", "9:00", "8:00-9:00", "If you meant 8am-9pm"},
 		{"8", "10pm", "8:00-22:00", "If you meant 8pm-10pm"},
 		{"9", "5pm", "9:00-17:00", ""},
@@ -45,15 +45,16 @@ func TestOpeningHoursOnTwelveHourClock(t *testing.T) {
 	}
 
 	lena.Post("/departments/reference", "name", "Reference", "from0", "9:00", "to0", "5:00").
-		AssertContains(t, http.StatusUnprocessableEntity, "9am to 5:30pm")
+		AssertContains(t, http.StatusUnprocessableEntity, "9am-5pm or 9:00-17:00", "9am to 5:30pm")
+	lena.Post("/departments/reference", "name", "Reference", "from0", "1:00", "to0", "4:00").
+		AssertContains(t, http.StatusUnprocessableEntity, "Sunday: 1:00-4:00", "1pm-4pm or 13:00-16:00", "1am-4am or 01:00-04:00")
 }
 
 func TestShiftsOnTwelveHourClock(t *testing.T) {
 	lena := stafftest.NewLibrary(t).As("lena")
 	for _, tt := range []struct{ index, from, to, want, warning string }{
-		{"", "9:00", "5:00", "9:00–5:00", "If you meant 9am-5pm"},
+		{"", "9:00", "05:00", "9:00–5:00", ""},
 		{"0", "9:00", "5:00", "9:00–5:00", ""}, // unchanged
-		{"", "1pm", "5", "13:00–5:00", "If you meant 1pm-5pm"},
 		{"", "22:00", "6:00", "22:00–6:00", ""},
 		{"", "18:00", "8:00", "18:00–8:00", ""},
 		{"", "8:00", "9:00", "8:00–9:00", ""},
@@ -64,6 +65,18 @@ func TestShiftsOnTwelveHourClock(t *testing.T) {
 			"edition", edition, "index", tt.index, "staff", "ana", "on", "1", "from", tt.from, "to", tt.to)
 		assertWarning(t, p, tt.warning)
 		p.AssertContains(t, http.StatusOK, "Shift saved: Mon "+tt.want)
+	}
+
+	edition := lena.Get("/rota/reference?view=form").Value("edition")
+	for _, tt := range []struct{ index, from, to, want string }{
+		{"", "9:00", "5:00", "write 9am-5pm or 9:00-17:00; for night hours, write 9am-5am or 09:00-05:00"},
+		{"0", "9:30", "5:00", "9:30am-5pm"},
+		{"", "1pm", "5", "1pm-5pm"},
+	} {
+		for _, path := range []string{"/rota/reference", "/rota/reference/preview"} {
+			lena.Post(path, "edition", edition, "index", tt.index, "staff", "ana", "on", "1", "from", tt.from, "to", tt.to).
+				AssertContains(t, http.StatusUnprocessableEntity, tt.want)
+		}
 	}
 }
 

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package rota
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+)
+
+func TestNightHoursAreRefused(t *testing.T) {
+	for refused, ranges := range map[bool]string{
+		true: "9:30-5:00 1:00-4:00 9-5 12:00-4:00 9am-5 1pm-5 09:00-5:00 6:00-9:00 10-9 1:30-17:00 9.30-5.00",
+		false: "18:00-2:00 9:00-01:00 01:00-05:00 0:00-2:00 22:00-6:00 13:00-5:00 6pm-2 9:00-0:00 9-12 8:00-9:00 6:00-22:00 " +
+			"1-4am 1-5pm 9:30-5am 6:30-11pm 5-midnight",
+	} {
+		for text := range strings.FieldsSeq(ranges) {
+			from, to, _ := strings.Cut(text, "-")
+			_, shiftErr := ParseShiftTimes(from, to)
+			_, hoursErr := ParseHours("mon " + text)
+			for _, err := range []error{shiftErr, hoursErr} {
+				if IsNightHours(err) != refused || (err != nil) != refused {
+					t.Errorf("%s: got %v, want refused = %t", text, err, refused)
+				}
+			}
+		}
+	}
+}
+
+func TestAdviceOnNightHoursIsAccepted(t *testing.T) {
+	for start := uint16(0); start < 1440; start += 30 {
+		for end := uint16(0); end <= 1440; end += 30 {
+			literal, err := ParseOpeningTimes(Clock(start), Clock(end))
+			night, ok := errors.AsType[*NightHoursError](err)
+			if !ok {
+				continue
+			}
+
+			for advice, wantLiteral := range map[string]bool{night.Daytime: false, night.Night: true} {
+				for text := range strings.SplitSeq(advice, " or ") {
+					from, to, _ := strings.Cut(text, "-")
+					got, err := ParseShiftTimes(from, to)
+					if err != nil || (got == literal) != wantLiteral {
+						t.Errorf("%v: %s gives %+v, %v", night, text, got, err)
+					}
+				}
+			}
+		}
+	}
+}
+
+func TestImportRefusesNightHours(t *testing.T) {
+	const on24HourClock = "zoe,sun,13:00,17:00\n"
+	for rows, want := range map[string]string{
+		"ana,mon,9:30,5:00\nana,tue,1:00,4:00":         "ana: mon 9:30-17:00\nana: tue 13:00-16:00\n",
+		on24HourClock + "ana,mon,9:30,5:00":            "error: line 3: 9:30-5:00 needs am or pm: write 9:30am-5pm",
+		on24HourClock + "ana,mon,1:00,4:00":            "error: line 3: 1:00-4:00",
+		on24HourClock + "ana,mon,01:00,04:00":          "ana: mon 1:00-4:00",
+		on24HourClock + "ana,mon,9:00,01:00":           "ana: mon 9:00-1:00",
+		on24HourClock + "ana,mon,1pm,4":                "ana: mon 13:00-16:00",
+		on24HourClock + "ana,2020-01-06,1:00,4:00":     "1 over",
+		on24HourClock + "Ana on leave,mon,1:00,4:00":   "zoe: sun 13:00-17:00",
+		"ana,2027-01-11,10:00,6:00,2027-01-12":         "error: line 2: 10:00-6:00",
+		"ana,2027-01-11,10:00 PM,6:00 AM,2027-01-12\n": "ana: mon 2027-01-11 22:00-6:00",
+	} {
+		if got := formatResult(importRows("who,days,from,to,end date", rows)); !strings.Contains(got, want) {
+			t.Errorf("%s\ngot %swant %s", rows, got, want)
+		}
+	}
+
+	_, err := importGrid("Name,Mon,Tue\nAna,13:00-17:00,1-5", "day heading")
+	if got := fmt.Sprint(err); !strings.Contains(got, "line 2: column C («Tue»): 1-5 needs am or pm") {
+		t.Errorf("got %s, want a refusal that names the cell", got)
+	}
+}
