@@ -24,15 +24,20 @@ func deptSet(ctx context.Context, in *invocation) error {
 
 	var d desk.Department
 	f := in.flags
+	var storedHours []desk.Opening
 	var hoursWarnings []string
+	var hoursErr error
 	f.StringVar(&d.Name, "name", "", "department name")
 	f.StringVar(&d.PublicName, "public-name", "", "name shown to patrons, if different")
 	f.StringVar(&d.TimeZone, "time-zone", "", zoneUsage)
 
-	f.Func("hours", "opening `HOURS`, such as \"mon-fri 9:00-17:00, sat 10:00-13:00\", always or never; 9:00-5:00 runs past midnight",
-		func(s string) (err error) {
-			d.Hours, hoursWarnings, err = rota.ParseHoursWithWarnings(s)
-			return err
+	f.Func("hours", "opening `HOURS`, such as \"mon-fri 9:00-17:00, sat 10:00-13:00\", always or never; 9:00-01:00 runs past midnight",
+		func(s string) error {
+			d.Hours, hoursWarnings, hoursErr = rota.ParseHoursWithWarnings(s, storedHours...)
+			if rota.IsNightHours(hoursErr) {
+				return nil // checked again once the stored hours are known
+			}
+			return hoursErr
 		})
 
 	in.commasFlag(&d.Tags, "tags", "comma-separated `TAGS` to choose from (empty: any tag is allowed)")
@@ -94,7 +99,11 @@ func deptSet(ctx context.Context, in *invocation) error {
 	wasDefault := d.Default
 	hadTags := len(d.Tags) > 0
 	wasUntagged := d.Untagged
+	storedHours = d.Hours
 	in.applyFlags()
+	if hoursErr != nil {
+		return usagef("--hours: %w", hoursErr)
+	}
 	if in.verb == "add" {
 		if err := defaultFirstZone(ctx, in, &d); err != nil {
 			return err
