@@ -16,11 +16,12 @@ import (
 // RotaArgs are the arguments of "rota get".
 type RotaArgs struct{ Department string } // empty for the default department
 
-// RotaResult is a department's rota, with the staff list for matching names in an imported file.
+// RotaResult is a department's rota, with the staff and the holidays that an import needs.
 type RotaResult struct {
 	Department desk.Department
 	Rota       desk.Rota
 	Staff      []*desk.Staff
+	Special    []rota.Special
 }
 
 // getRota returns the rota of a department.
@@ -43,7 +44,7 @@ func (s *Server) getRota(ctx context.Context, a RotaArgs) (out RotaResult, err e
 		if err != nil {
 			return err
 		}
-		out = RotaResult{Department: *d, Rota: *all, Staff: r.StaffList()}
+		out = RotaResult{Department: *d, Rota: *all, Staff: r.StaffList(), Special: rota.SpecialOf(r, d.ID)}
 		return nil
 	})
 
