@@ -69,7 +69,7 @@ func (in *invocation) printDays(days []rota.OutlookDay) {
 	}
 }
 
-// rotaImport replaces the shifts of a department with those of a file.
+// rotaImport replaces the shifts of a department with those of a file, from its first date on.
 func rotaImport(ctx context.Context, in *invocation) error {
 	department := in.rotaFlag()
 	dates := in.datesFlag()
@@ -94,7 +94,7 @@ func rotaImport(ctx context.Context, in *invocation) error {
 	order := map[string]rota.DateOrder{"": rota.Unsure, "day": rota.DayFirst, "month": rota.MonthFirst}[*dates]
 	var parsed rota.Imported
 	read := func(given sheet.Given) (_ sheet.Report, err error) {
-		options := rota.ImportOptions{Order: order, Given: given}
+		options := rota.ImportOptions{Order: order, Given: given, Current: current.Rota.Shifts, Special: current.Special}
 		parsed, err = rota.ImportWith(data, current.Department, current.Staff, time.Now(), options)
 		if _, ok := errors.AsType[*rota.AmbiguousDates](err); ok {
 			err = fmt.Errorf("%w; specify --dates day or --dates month", err)
@@ -120,7 +120,7 @@ func rotaImport(ctx context.Context, in *invocation) error {
 			f.name, current.Department.Name)
 	}
 
-	added, removed := rota.Changes(current.Rota.Shifts, parsed.Shifts)
+	added, removed := parsed.Changes()
 	if f.dryRun {
 		for _, s := range removed {
 			fmt.Fprintln(in.stdout, "-", s)
@@ -130,15 +130,22 @@ func rotaImport(ctx context.Context, in *invocation) error {
 			fmt.Fprintln(in.stdout, "+", s)
 		}
 
-		if err := printCoverage(ctx, in, current.Rota, parsed.Shifts); err != nil {
+		for i := range parsed.Kept {
+			fmt.Fprintln(in.stdout, "=", rota.Summary(&parsed.Kept[i]))
+		}
+
+		if err := printCoverage(ctx, in, current.Rota, parsed.Rota()); err != nil {
 			return err
 		}
-	} else if err := in.call(ctx, "rota set", rotaArgs(current.Rota, parsed.Shifts), nil); err != nil {
+	} else if err := in.call(ctx, "rota set", rotaArgs(current.Rota, parsed.Rota()), nil); err != nil {
 		return err
 	}
 
 	fmt.Fprintf(in.stdout, "%s: %d new, %d gone, %d as they were.",
 		current.Department.Name, len(added), len(removed), len(parsed.Shifts)-len(added))
+	if parsed.Stays != "" {
+		fmt.Fprint(in.stdout, " ", parsed.Stays)
+	}
 	if parsed.Over > 0 {
 		fmt.Fprintf(in.stdout, " Past shifts skipped: %d.", parsed.Over)
 	}

@@ -14,35 +14,72 @@ import (
 // maxFoldedGap is the longest break in a folded series, in days. Each week of it costs an exception.
 const maxFoldedGap = 12 * 7
 
-// fit folds the imported shifts if they exceed a rota's limits, and fails if they still do.
+// fit folds the kept and imported shifts if they exceed a rota's limits, and fails if they still do. The
+// two are folded separately, kept ones first, so that repeating the import gives the same rota.
 func (imp *importer) fit(department string, staff []*desk.Staff) error {
-	r := desk.Rota{Department: department, Version: math.MaxUint16, At: desk.At(imp.now), Shifts: imp.out.Shifts}
+	r := desk.Rota{Department: department, Version: math.MaxUint16, At: desk.At(imp.now)}
 	for _, s := range staff { // any of them may save it
 		if len(s.Account) > len(r.By) {
 			r.By = s.Account
 		}
 	}
-	if r.Fits() {
+
+	fits := func() bool {
+		r.Shifts = imp.out.Rota()
+		return r.Fits()
+	}
+	if fits() {
 		return nil
 	}
 
 	count := len(r.Shifts)
-	if count <= maxExpandedShifts { // otherwise the file was not read to its end
-		r.Shifts = foldWeekly(r.Shifts)
+	readToEnd := len(imp.out.Shifts) <= maxExpandedShifts
+	imp.out.Kept = foldWeekly(imp.out.Kept)
+	if readToEnd && !fits() {
+		imp.out.Shifts = foldWeekly(imp.out.Shifts)
+	}
+
+	subject := "the file"
+	if len(imp.out.Kept) > 0 {
+		subject = "the file, with the shifts that stay,"
 	}
 
 	switch {
+	case fits():
+		imp.out.Note(0, "weekly repeats were combined, so %d shifts are stored as %d, with the same dates", count, len(r.Shifts))
+		return nil
 	case len(r.Shifts) > desk.MaxShifts:
-		return fmt.Errorf("the file has %d shifts, but the limit is %d per department, counting weekly repeats once: export fewer weeks",
-			len(r.Shifts), desk.MaxShifts)
-	case !r.Fits():
-		return fmt.Errorf("the file's %d shifts need more than a rota's %d KiB: export fewer weeks, or shorten the locations",
-			count, desk.MaxRotaSize>>10)
+		return fmt.Errorf("%s has %d shifts, but the limit is %d per department, counting weekly repeats once: export fewer weeks",
+			subject, len(r.Shifts), desk.MaxShifts)
 	}
+	return fmt.Errorf("%s has %d shifts, which need more than a rota's %d KiB: export fewer weeks, or shorten the locations",
+		subject, count, desk.MaxRotaSize>>10)
+}
 
-	imp.out.Shifts = r.Shifts
-	imp.out.Note(0, "weekly repeats were combined, so the file's %d shifts are stored as %d, with the same dates", count, len(r.Shifts))
-	return nil
+// looksFolded reports whether foldWeekly could have made a series.
+func looksFolded(s desk.Shift) bool {
+	return s.First != 0 && s.Last > s.First && s.Every == 1 && s.Days == 1<<s.First.Weekday()
+}
+
+// wasFolded reports whether a rota's series probably stand for single shifts, which would not fit.
+func wasFolded(shifts []desk.Shift) bool {
+	var unfolded desk.Rota
+	for _, s := range shifts {
+		if !looksFolded(s) {
+			unfolded.Shifts = append(unfolded.Shifts, s)
+			continue
+		}
+
+		for day := s.First; day <= s.Last && len(unfolded.Shifts) <= desk.MaxShifts; day += 7 {
+			unfolded.Shifts = append(unfolded.Shifts, singleShift(s, day))
+		}
+	}
+	return !unfolded.Fits()
+}
+
+// singleShift returns the occurrence of a series on one day.
+func singleShift(s desk.Shift, day desk.Day) desk.Shift {
+	return desk.Shift{Staff: s.Staff, Place: s.Place, Every: 1, First: day, Last: day, From: s.From, To: s.To}
 }
 
 // foldWeekly combines one-off shifts that differ only by whole weeks into series with the same dates.

@@ -108,8 +108,8 @@ func TestGridDiffersFromWhatItsAuthorSees(t *testing.T) {
 		"hidden column in a list": {book(list, hideColumns("C")), shifts, ""},
 		"past shift in a list":    {book(list+"Suma,2020-01-01,9-10", hideRow(5), strikeOut("A5")), shifts, ""},
 
-		"week in the title":    {book("Desk rota\nWeek of 11 January\n\n" + week), shifts, "(«Week of 11 January») is not read, and the shifts repeat every week"},
-		"title over hours":     {"Week 2\nDay,9-10\nFri,Ana", "ana,fri,9,10", "write each row's day as a date"},
+		"term in the title":    {book("Desk rota\nSpring 2027\n\n" + week), shifts, "(«Spring 2027») is not read, and the shifts repeat every week"},
+		"title over hours":     {"Term 2\nDay,9-10\nFri,Ana", "ana,fri,9,10", "write each row's day as a date"},
 		"title without digits": {book("Desk rota\n" + week), shifts, ""},
 		"title over dates":     {"Week 2\nTime,2027-01-11\n9-10,Ana", "ana,2027-01-11,9,10", ""},
 		"title over a list":    {"Spring 2027\nwho,days,time\nAna,fri,9-12", "ana,fri,9,12", ""},

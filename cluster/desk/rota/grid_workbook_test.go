@@ -112,7 +112,7 @@ func TestGridWorkbooks(t *testing.T) {
 		"merged note":         {book("A3:C3", monday+"Kit 10-11"), "ana,mon,9,10", "«Kit 10-11» is merged across"},
 		"merged heading":      {book("B1:C1", "Time,Mon,\n9-10,Ana,Kit"), "ana,mon,9,10", "(«Mon») is read; a grid has one row of headings"},
 		"merged in a list":    {book("A2:A3", "who,days,time\nAna,fri,9-12\n,sat,9-12"), "ana,fri,9,12", "line 3"},
-		"merged in XML":       {mergedXML, "ana,mon,9,10 ana,mon,10,11", "«B». Each import replaces"},
+		"merged in XML":       {mergedXML, "ana,mon,9,10 ana,mon,10,11", "«B». Put all shifts on one sheet"},
 		"many sheets":         {book("", slices.Repeat([]string{monday}, 23)...), "ana,mon,9,10", "«Sheet21» and 2 more"},
 		"empty sheet":         {book("", monday, ""), "ana,mon,9,10", ""},
 
@@ -242,7 +242,7 @@ func TestEveryGridCellIsImportedOrNamed(t *testing.T) {
 				g.addSkipped(headings, "repeated headings")
 			case "sheet":
 				tables = append(tables, nextWeek+"\n9-10,Ana")
-				g.messages = append(g.messages, fmt.Sprintf("«Sheet%d».*replaces the last", len(tables)))
+				g.messages = append(g.messages, fmt.Sprintf("«Sheet%d».*on one sheet", len(tables)))
 			case "week":
 				g.rows = append(g.rows, "", strings.TrimPrefix(nextWeek, "Time"))
 				if refusedAt == 0 {

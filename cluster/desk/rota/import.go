@@ -4,6 +4,7 @@ package rota
 
 import (
 	"fmt"
+	"math"
 	"regexp"
 	"slices"
 	"strings"
@@ -26,6 +27,10 @@ type Imported struct {
 	sheet.Report // remarks are sorted by line
 	Shifts       []desk.Shift
 	Over         int // number of past shifts that were skipped
+
+	Kept     []desk.Shift // what stays of ImportOptions.Current
+	Stays    string       // describes Kept in sentences, or is ""
+	replaced []desk.Shift // the current shifts of which nothing stays
 }
 
 // Import parses an iCalendar file (RFC 5545) or a table (see canonicalColumns) into a department's
@@ -40,12 +45,13 @@ func Import(
 	return ImportWith(data, d, staff, now, ImportOptions{Order: order, Given: given})
 }
 
-// ImportOptions holds the user's choices for ImportWith.
+// ImportOptions holds the user's choices and the department's schedule for ImportWith.
 type ImportOptions struct {
 	Order   DateOrder
 	Given   sheet.Given
 	Review  bool         // the user sees the mapping before importing
-	Current []desk.Shift // has no effect; kept for compatibility
+	Current []desk.Shift // the stored rota, which the file replaces from its first date on
+	Special []Special    // the department's holidays
 }
 
 // ImportWith is Import with further options.
@@ -60,16 +66,18 @@ func ImportWith(data []byte, d desk.Department, staff []*desk.Staff, now time.Ti
 	}
 
 	imp := &importer{
-		order:  o.Order,
-		given:  o.Given,
-		review: o.Review,
-		zone:   zone,
-		now:    now,
-		today:  desk.DayOf(now.In(zone)),
-		staff:  newStaffMatcher(d, staff),
-		zones:  map[string]zoneInfo{},
-		warned: map[string]bool{},
-		added:  map[string]bool{},
+		order:      o.Order,
+		givenOrder: o.Order,
+		first:      math.MaxUint32,
+		given:      o.Given,
+		review:     o.Review,
+		zone:       zone,
+		now:        now,
+		today:      desk.DayOf(now.In(zone)),
+		staff:      newStaffMatcher(d, staff),
+		zones:      map[string]zoneInfo{},
+		warned:     map[string]bool{},
+		added:      map[string]bool{},
 	}
 	imp.values = sheet.NewMapper(&imp.out.Report, o.Given, o.Review)
 	imp.people = imp.staff.personTarget(staff)
@@ -83,7 +91,7 @@ func ImportWith(data []byte, d desk.Department, staff []*desk.Staff, now time.Ti
 	}
 
 	if err == nil {
-		err = imp.fit(d.ID, staff)
+		err = imp.replace(d, staff, o)
 	}
 
 	slices.SortStableFunc(imp.out.Remarks, func(a, b sheet.Remark) int { return a.Line - b.Line })
@@ -110,11 +118,13 @@ var foldedLine = regexp.MustCompile("\r?\n[ \t]")
 // importer holds the state of one Import call.
 type importer struct {
 	order        DateOrder // for dates in a table
+	givenOrder   DateOrder // as the user chose it
 	given        sheet.Given
 	review       bool
 	zone         *time.Location
 	now          time.Time
 	today        desk.Day
+	first        desk.Day // the first date of the file's shifts, even past ones; 0 if one has none
 	staff        *staffMatcher
 	zones        map[string]zoneInfo       // cache, by TZID
 	defined      map[string]*time.Location // VTIMEZONE definitions, by TZID
@@ -145,6 +155,7 @@ func (imp *importer) isOver(shift desk.Shift) bool { return shift.Last != 0 && s
 // add appends a copy of each shift for each account, skipping shifts that have ended.
 func (imp *importer) add(line int, accounts []string, place string, shifts []desk.Shift) {
 	for _, shift := range shifts {
+		imp.first = min(imp.first, shift.First)
 		shift.Place = truncate(place)
 		shift.Except = slices.DeleteFunc(slices.Clone(shift.Except), func(d desk.Day) bool { return d < imp.today })
 		slices.Sort(shift.Except)

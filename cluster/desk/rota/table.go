@@ -76,7 +76,8 @@ func (imp *importer) importTable(data []byte) error {
 		Prefixes:   strings.Fields("scheduled shift event employee staff"),
 		Unprefixed: []string{"who"},
 
-		Sheets:     "Each import replaces the last, so put all shifts on one sheet: in a grid, the weeks side by side under their dates",
+		Sheets: "Put all shifts on one sheet: in a grid, the weeks side by side under their dates. " +
+			"Sheets with dates can also be imported one by one, the earliest first",
 		FillMerged: true,
 		FindHidden: true,
 		NamesStaff: imp.staff.isNamedBy,
@@ -166,6 +167,7 @@ func (imp *importer) importTable(data []byte) error {
 // importRows imports a table's rows, and warns where the shifts differ from what its author sees.
 func (imp *importer) importRows(t *sheet.Table, rows []sheet.Row) {
 	var imported []sheet.Place
+	var lines []int
 	for _, row := range rows {
 		before := len(imp.out.Shifts)
 		if !row.Whole {
@@ -175,15 +177,12 @@ func (imp *importer) importRows(t *sheet.Table, rows []sheet.Row) {
 		}
 		if len(imp.out.Shifts) > before {
 			imported = append(imported, row.Place)
+			lines = append(lines, row.Line)
 		}
 	}
 
 	t.NoteHidden(&imp.out.Report, imported)
-
-	hasDate := func(s desk.Shift) bool { return s.First != 0 || s.Last != 0 }
-	if len(imported) > 0 && imp.out.Over == 0 && !slices.ContainsFunc(imp.out.Shifts, hasDate) {
-		t.NoteWeeklyTitle(&imp.out.Report)
-	}
+	imp.checkWeekly(t, lines)
 }
 
 // missingField returns the first required field that has no column, or "". hasDates means that the

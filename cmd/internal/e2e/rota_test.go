@@ -65,3 +65,44 @@ func TestTheRotaRings(t *testing.T) {
 	ana.Say(bot, "status")
 	ana.WaitMessage(bot, "You are online: chats ring for you.")
 }
+
+func TestRotaImportKeepsOtherDatesAndRefusesDoubts(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	r := start(t, 1)
+	day := func(offset int) string { return time.Now().AddDate(0, 0, offset).Format(time.DateOnly) }
+	shiftOn := func(offset int) string { return writePlainFile(t, "who,days,from,to\nana,"+day(offset)+",9,13\n") }
+	list := func() string { return runOnFirstNode(t, r, "rota", "list") }
+
+	assertImports := func(want string, args ...string) {
+		t.Helper()
+		if got := runOnFirstNode(t, r, append([]string{"rota", "import"}, args...)...); !strings.Contains(got, want) {
+			t.Errorf("%q: got %q, want %q", args, got, want)
+		}
+	}
+	assertRefused := func(file, want string) {
+		t.Helper()
+		before := list()
+		code, _, errs := refdesk(t, "rota", "import", file, "--dir", r.data(0))
+		if code == 0 || !strings.Contains(errs, want) || list() != before {
+			t.Errorf("got exit %d and %q, want a refusal with %q that changes nothing", code, errs, want)
+		}
+	}
+
+	assertImports("1 new", shiftOn(2))
+	assertImports("= ana", shiftOn(5), "--dry-run")
+	assertImports("1 new, 0 gone, 0 as they were. Shifts that stay before", shiftOn(5))
+	assertRefused(shiftOn(40), "--answer gap=accept")
+	assertImports("1 new, 0 gone", shiftOn(40), "--answer", "gap=accept")
+	assertImports("0 new, 0 gone, 1 as they were", shiftOn(40))
+	assertRefused(shiftOn(5), "--answer later-shifts=delete")
+	assertImports("0 new, 1 gone", shiftOn(5), "--answer", "later-shifts=delete")
+
+	oneWeek := writePlainFile(t, "Week commencing "+day(7)+"\nwho,days,from,to\nben,mon,9,13\n")
+	assertRefused(oneWeek, "--answer weekly=no")
+	assertImports("1 new, 0 gone", oneWeek, "--answer", "weekly=no")
+	assertRefused(writePlainFile(t, "who,days,from,to\nana,mon,13:00,17:00\nben,mon,9:30,5:00\n"), "line 3: 9:30-5:00 needs am or pm")
+	if got := list(); !strings.Contains(got, day(2)) || !strings.Contains(got, day(5)) || strings.Contains(got, day(40)) {
+		t.Errorf("got the rota %q, want the first two shifts and not the deleted one", got)
+	}
+}

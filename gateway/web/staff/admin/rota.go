@@ -280,14 +280,14 @@ func rotaPath(r *http.Request, department string) string {
 	return path
 }
 
-// ImportRota handles POST /rota/{id}/import, which replaces all shifts with those in the upload.
+// ImportRota handles POST /rota/{id}/import, which replaces the shifts from the upload's first date on.
 func (p *Pages) ImportRota(w http.ResponseWriter, r *http.Request, who *session.Identity, schedule *desk.Rota) error {
-	imported, err := p.readRotaFile(r, who, schedule.Department)
+	imported, err := p.readRotaFile(r, who, schedule)
 	if err == nil {
 		err = requireAnswers(&imported.Report)
 	}
 	if err == nil {
-		err = p.formManager(r, who).SetRota(r.Context(), schedule, imported.Shifts)
+		err = p.formManager(r, who).SetRota(r.Context(), schedule, imported.Rota())
 	}
 
 	var wrong form.Mistake
@@ -298,7 +298,7 @@ func (p *Pages) ImportRota(w http.ResponseWriter, r *http.Request, who *session.
 		data := rotaData{View: importView, Mapping: newMappingForm(&imported.Report, rotaFields, readMapping(r))}
 		return p.showRota(w, r, who, data, form.Wrong(wrong.Error, "file").Err())
 	}
-	message := "Rota imported: " + summarizeRotaImport(schedule.Shifts, imported)
+	message := "Rota imported: " + summarizeRotaImport(imported) + formatRotaWarnings(imported)
 	return p.Done(w, r, rotaPath(r, schedule.Department), message)
 }
 

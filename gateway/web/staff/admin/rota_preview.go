@@ -68,9 +68,9 @@ func (p *Pages) PreviewRota(w http.ResponseWriter, r *http.Request, who *session
 	if _, _, fileErr := r.FormFile("file"); fileErr == nil {
 		data.View = importView
 		var imported rota.Imported
-		imported, err = p.readRotaFile(r, who, schedule.Department)
-		shifts = imported.Shifts
-		out.Note = summarizeRotaImport(schedule.Shifts, rota.Imported{Shifts: shifts})
+		imported, err = p.readRotaFile(r, who, schedule)
+		shifts = imported.Rota()
+		out.Note = summarizeRotaImport(imported)
 		data.Mapping = newMappingForm(&imported.Report, rotaFields, readMapping(r))
 		out.describeFile(imported.Report, data.Mapping.Ignored)
 	} else {
@@ -167,7 +167,7 @@ func (f *shiftForm) savedIn(r *http.Request, schedule *desk.Rota) (shift desk.Sh
 // readRotaFile parses an upload as a department's shifts. An unusable file yields a validation
 // error.
 func (p *Pages) readRotaFile(
-	r *http.Request, who *session.Identity, department string,
+	r *http.Request, who *session.Identity, schedule *desk.Rota,
 ) (imported rota.Imported, err error) {
 	data, err := readUpload(r, "file")
 	if err != nil {
@@ -177,14 +177,16 @@ func (p *Pages) readRotaFile(
 	order := map[string]rota.DateOrder{"day": rota.DayFirst, "month": rota.MonthFirst}[r.PostFormValue("dates")]
 	var parseErr error
 	err = p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
-		dept, err := rd.Department(department)
+		dept, err := rd.Department(schedule.Department)
 		if err != nil {
 			return err
 		}
 		imported, parseErr = rota.ImportWith(data, *dept, rd.StaffList(), p.Config.Now(), rota.ImportOptions{
-			Order:  order,
-			Given:  sheet.GivenFrom(readMapping(r)),
-			Review: r.PostFormValue("review") != "",
+			Order:   order,
+			Given:   sheet.GivenFrom(readMapping(r)),
+			Review:  r.PostFormValue("review") != "",
+			Current: schedule.Shifts,
+			Special: rota.SpecialOf(rd, dept.ID),
 		})
 		return nil
 	})
@@ -208,9 +210,9 @@ func (p *Pages) readRotaFile(
 	return imported, form.Wrong("Nothing was changed: "+why, "file").Err()
 }
 
-// summarizeRotaImport describes an imported file's changes and parse warnings.
-func summarizeRotaImport(before []desk.Shift, imported rota.Imported) string {
-	added, gone := rota.Changes(before, imported.Shifts)
-	return fmt.Sprintf("%d added, %d removed, %d unchanged.%s",
-		len(added), len(gone), len(imported.Shifts)-len(added), formatRotaWarnings(imported))
+// summarizeRotaImport describes what an imported file changes, and what stays.
+func summarizeRotaImport(imported rota.Imported) string {
+	added, gone := imported.Changes()
+	counts := fmt.Sprintf("%d added, %d removed, %d unchanged.", len(added), len(gone), len(imported.Shifts)-len(added))
+	return strings.TrimSpace(counts + " " + imported.Stays)
 }

@@ -11,6 +11,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
+	"refdesk/cluster/desk/sheet"
 	"refdesk/gateway/web/staff/internal/stafftest"
 )
 
@@ -202,6 +203,28 @@ func TestRotaFromAFile(t *testing.T) {
 	importRota(lead, "who,days,from,to\n").AssertContains(t, http.StatusUnprocessableEntity, "this file has no future shifts")
 	lead.Post("/rota/reference/import").AssertContains(t, http.StatusUnprocessableEntity, "Please choose a calendar")
 	lead.Get("/rota").AssertContains(t, http.StatusOK, "Ana Lima")
+}
+
+func TestRotaImportKeepsEarlierShifts(t *testing.T) {
+	const (
+		header  = "who,days,from,to\n"
+		october = header + "ben,2026-10-01,9,13\n"
+	)
+	lead := stafftest.NewLibrary(t).As("lena")
+	importRota(lead, header+"ana,2026-09-10,9,13\n").AssertContains(t, http.StatusOK, "1 added")
+	importRota(lead, october).AssertContains(t, http.StatusUnprocessableEntity, "chats would not ring from 11 September 2026 to 30 September 2026")
+	importRota(lead, header+"ana,2026-09-29,9,13\nana,2026-09-30,9,13\nana,2026-09-10,9,13\n").AssertContains(t, http.StatusOK, "2 added, 0 removed, 1 unchanged.")
+
+	const summary = "1 added, 0 removed, 0 unchanged. Shifts that stay before 1 October 2026: 3."
+	lead.Upload("/rota/reference/preview", "", "rota.csv", october).AssertContains(t, http.StatusOK, summary, "9:00-13:00 Ana Lima")
+	importRota(lead, october).AssertContains(t, http.StatusOK, summary)
+	importRota(lead, october).AssertContains(t, http.StatusOK, "0 added, 0 removed, 1 unchanged.")
+
+	correction := header + "ben,2026-09-30,9,13\n"
+	importRota(lead, correction).AssertContains(t, http.StatusUnprocessableEntity, "single shifts after that, on 1 October 2026")
+	lead.Upload("/rota/reference/import", "", "rota.csv", correction, sheet.AnswerKey("later-shifts"), "keep").AssertContains(t, http.StatusSeeOther)
+	lead.Get("/rota/reference?view=shifts").AssertContains(t, http.StatusOK,
+		"Ana Lima Thu 10 Sep 2026", "Ben Okoro Wed 30 Sep 2026", "Ben Okoro Thu 1 Oct 2026")
 }
 
 // The Chats page lists the user's shifts and updates when the rota changes.
