@@ -58,6 +58,10 @@ const (
 	// featureUndoRestores adds Ticket.Merge and Ticket.CarriedOwner for UnmergeTicket, and AssignTicket.Undo.
 	featureUndoRestores feature = level17
 
+	// featureSkipHiddenRows lets a background import leave out a workbook's hidden rows. Apply does not
+	// depend on it.
+	featureSkipHiddenRows feature = level17
+
 	// featureClosingWebhooks sends ticket.closed for a ticket that is merged or marked as spam.
 	featureClosingWebhooks feature = level17
 
