@@ -101,6 +101,7 @@ func (ib *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *
 	x.MessageID = m.MessageID
 	x.ReturnPath = mail.StoredAddress(returnPath(m, from))
 	x.Text = m.Body()
+	x.CharsetAssumed = m.CharsetAssumed()
 	if m.Date.Year() > 1970 && m.Date.Before(ib.cfg.Now()) { // otherwise the sender's clock is wrong
 		x.Date = desk.At(m.Date)
 	}

@@ -4,6 +4,7 @@ package mail
 
 import (
 	"bytes"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -16,46 +17,43 @@ import (
 	"golang.org/x/text/encoding/simplifiedchinese"
 	"golang.org/x/text/encoding/unicode/utf32"
 
-	"refdesk/cluster/desk/codepage"
+	"refdesk/cluster/desk/unlabelled"
 )
 
-// decodeCharset converts b to UTF-8. The charset label is only a hint, since it is often missing or
-// wrong.
-func decodeCharset(b []byte, label string) string {
-	return clean(decodeLabelled(b, strings.ToLower(strings.Trim(strings.TrimSpace(label), `"'`))))
+// decodeCharset converts b to UTF-8. assumed reports that the label is missing, unknown or wrong and
+// that b is not UTF-8 either, so characters may be wrong.
+func decodeCharset(b []byte, label string) (text string, assumed bool) {
+	text, assumed = decodeLabelled(b, strings.ToLower(strings.Trim(strings.TrimSpace(label), `"'`)))
+	return clean(text), assumed
 }
 
 // decodeLabelled decodes b with the labelled charset, unless the bytes contradict it.
-func decodeLabelled(b []byte, label string) string {
+func decodeLabelled(b []byte, label string) (text string, assumed bool) {
 	switch label {
 	case "utf-8", "utf8":
-		if countUTF8(b).hasStrayBytes() {
-			return decodeMixed(b)
-		}
-		return decodeGuessed(b)
+		return unlabelled.DecodeUTF8(b)
 	case "", "us-ascii", "ascii", "unknown-8bit", "x-unknown", "8bit", "binary", "default":
-		return decodeGuessed(b)
+		return unlabelled.Decode(b)
 	case "utf-7", "unicode-1-1-utf-7":
-		return decodeUTF7(b)
+		return decodeUTF7(b), !utf8.Valid(b)
 	}
 
 	e := lookupEncoding(label)
 	if e == nil {
-		return decodeGuessed(b)
-	}
-	// UTF-8 is often mislabelled as Latin-1, and real Latin-1 text is almost never valid UTF-8.
-	if e == charmap.Windows1252 && utf8.Valid(b) {
-		return string(b)
-	}
-	if e == charmap.Windows1252 && countUTF8(b).isMixed() {
-		return decodeMixed(b)
+		return unlabelled.Decode(b)
 	}
 
 	text, bad := decodeWith(e, b)
-	if bad*20 > utf8.RuneCountInString(text) {
-		return decodeGuessed(b)
+	switch {
+	case e == charmap.Windows1252: // UTF-8 is often labelled Latin-1, which is almost never valid UTF-8
+		actual, assumed := unlabelled.Decode(b)
+		return actual, assumed && (actual != text || bad > 0)
+	case bad*20 > utf8.RuneCountInString(text):
+		return unlabelled.Decode(b)
+	case bad > 0 && utf8.Valid(b) && !isASCII(string(b)):
+		return string(b), false
 	}
-	return text
+	return text, bad > 0
 }
 
 // lookupEncoding resolves a charset label. WHATWG names, where Latin-1 means Windows-1252 and
@@ -102,41 +100,25 @@ func decodeWith(e encoding.Encoding, b []byte) (text string, bad int) {
 	return string(out), bytes.Count(out, []byte("\ufffd"))
 }
 
-// toUTF8 is decodeCharset for header values, which have no label.
-func toUTF8(s string) string {
-	if utf8.ValidString(s) && !hasJISEscapes([]byte(s)) {
-		return s
+// decodeRaw is decodeCharset for header values, which have no label.
+func decodeRaw(s string) (text string, assumed bool) {
+	if utf8.ValidString(s) && !unlabelled.HasJISEscapes([]byte(s)) {
+		return s, false
 	}
 	return decodeCharset([]byte(s), "")
 }
 
-// hasJISEscapes reports whether b contains ISO-2022-JP escape sequences, which are also valid
-// ASCII.
-func hasJISEscapes(b []byte) bool {
-	return bytes.Contains(b, []byte("\x1b$B")) || bytes.Contains(b, []byte("\x1b$@"))
+func toUTF8(s string) string {
+	text, _ := decodeRaw(s)
+	return text
 }
 
-// decodeGuessed detects the encoding of b and decodes it.
-func decodeGuessed(b []byte) string {
-	switch {
-	case bytes.HasPrefix(b, []byte{0xff, 0xfe}), bytes.HasPrefix(b, []byte{0xfe, 0xff}):
-		text, _ := decodeWith(lookupEncoding("utf-16"), b)
-		return text
-	case hasJISEscapes(b):
-		if text, bad := decodeWith(japanese.ISO2022JP, b); bad == 0 {
-			return text
-		}
-	case utf8.Valid(b):
-		return string(b)
-	}
-
-	if countUTF8(b).isMixed() {
-		return decodeMixed(b)
-	}
-
-	guessed, _ := codepage.Guess(b)
-	text, _ := decodeWith(guessed, b)
-	return text
+// CharsetAssumed reports whether characters may be wrong in the text, subject or sender of the message
+// or of one that it forwards.
+func (m *Message) CharsetAssumed() bool {
+	_, inSubject := decodeField(m.Header.Raw("Subject"))
+	_, inSender := decodeField(m.Header.Raw("From"))
+	return m.charsetAssumed || inSubject || inSender || slices.ContainsFunc(m.Forwarded, (*Message).CharsetAssumed)
 }
 
 // clean replaces invalid UTF-8, converts line endings to \n, and removes control characters other

@@ -83,6 +83,7 @@ func (ps *parser) addNested() {
 	}
 
 	ps.m.Text = strings.TrimSpace(ps.outlook.text)
+	ps.m.charsetAssumed = ps.m.charsetAssumed || ps.outlook.charsetAssumed
 	if ps.m.Text == "" && ps.outlook.html != "" {
 		ps.m.Text = htmlText(ps.outlook.html)
 		ps.m.HTML = ps.outlook.html

@@ -17,19 +17,30 @@ var encodedWord = pattern(`=\?([^?\s]{1,60})\?([bBqQ])\?([^?]*)\?=`)
 // maxEncodedWords is how many words of a field are decoded, more than the longest subject has.
 const maxEncodedWords = 1000
 
-// decodeWords decodes the encoded words in a field. Adjacent words with the same charset are joined
-// first, because many senders split multibyte characters.
+// decodeWords returns the text from decodeField.
 func decodeWords(s string) string {
+	text, _ := decodeField(s)
+	return text
+}
+
+// decodeField decodes the encoded words in a field. Adjacent words with the same charset are joined
+// first, because many senders split multibyte characters. assumed is as for decodeCharset.
+func decodeField(s string) (text string, assumed bool) {
 	if !strings.Contains(s, "=?") {
-		return toUTF8(s)
+		return decodeRaw(s)
 	}
 
 	var out strings.Builder
+	write := func(part string, partAssumed bool) {
+		out.WriteString(part)
+		assumed = assumed || partAssumed
+	}
+
 	var pending []byte
 	label := ""
 	flush := func() {
 		if len(pending) > 0 {
-			out.WriteString(decodeCharset(pending, label))
+			write(decodeCharset(pending, label))
 			pending = nil
 		}
 	}
@@ -40,7 +51,7 @@ func decodeWords(s string) string {
 		charset, _, _ := strings.Cut(strings.ToLower(s[m[2]:m[3]]), "*")
 		if strings.TrimSpace(between) != "" || at == 0 {
 			flush()
-			out.WriteString(toUTF8(between))
+			write(decodeRaw(between))
 		} else if charset != label {
 			flush()
 		}
@@ -51,8 +62,8 @@ func decodeWords(s string) string {
 	}
 
 	flush()
-	out.WriteString(toUTF8(s[at:]))
-	return out.String()
+	write(decodeRaw(s[at:]))
+	return out.String(), assumed
 }
 
 func decodeWord(encoding, text string) []byte {

@@ -106,6 +106,8 @@ type Message struct {
 	report   string // the machine-readable part of a multipart/report
 	returned Header // header of the original message in a bounce
 	root     media  // top-level Content-Type
+
+	charsetAssumed bool // for Text or HTML; see decodeCharset
 }
 
 func (m *Message) problem(p Problem) {

@@ -123,7 +123,7 @@ func (m *media) joinContinuations() {
 			raw = append(raw, p.val...)
 		}
 
-		m.params[base] = decodeCharset(raw, label)
+		m.params[base], _ = decodeCharset(raw, label)
 	}
 }
 

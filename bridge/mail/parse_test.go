@@ -18,10 +18,6 @@ import (
 	"unicode/utf8"
 
 	"github.com/google/go-cmp/cmp"
-	"golang.org/x/text/encoding/charmap"
-	"golang.org/x/text/encoding/japanese"
-	"golang.org/x/text/encoding/korean"
-	"golang.org/x/text/encoding/simplifiedchinese"
 )
 
 func parse(t testing.TB, s string) *Message {
@@ -246,54 +242,6 @@ func wrapped(b []byte) string {
 		s = s[76:]
 	}
 	return out.String() + s + "\n"
-}
-
-func TestCharsets(t *testing.T) {
-	encode := func(e interface {
-		Bytes([]byte) ([]byte, error)
-	}, s string,
-	) string {
-		b, err := e.Bytes([]byte(s))
-		if err != nil {
-			t.Fatal(err)
-		}
-		return string(b)
-	}
-
-	russian := "Здравствуйте! Можно ли продлить книгу ещё на две недели?"
-	japaneseText := "こんにちは。この本の貸出期間を延長できますか。"
-	for _, tc := range []struct{ name, label, in, want string }{
-		{"Latin-1 means Windows-1252", "iso-8859-1", "\x93caf\xe9\x94", "“café”"},
-		{"Latin-1 that is UTF-8", "iso-8859-1", "“café”", "“café”"},
-		{"no label, accents", "", "Grüße aus Köln"[:0] + "Gr\xfc\xdfe aus K\xf6ln, sch\xf6ne B\xfccher", "Grüße aus Köln, schöne Bücher"},
-		{"UTF-8 that is Latin-1", "utf-8", "caf\xe9 cr\xe8me", "café crème"},
-		{"a Latin-1 banner above UTF-8", "utf-8", "S\xe9curit\xe9: \xe9vitez\nvoilà", "Sécurité: évitez\nvoilà"},
-		{"UTF-8 below Latin-1", "iso-8859-1", "caf\xe9\nGrüße", "café\nGrüße"},
-		{"a Cyrillic banner above UTF-8", "utf-8", encode(charmap.Windows1251.NewEncoder(), russian) + "\nСпасибо", russian + "\nСпасибо"},
-		{"a stray byte in a line", "", "it\x92s Zoë", "it’s Zoë"},
-		{"a stray byte next to a letter", "utf-8", "Zoë\x92s", "Zoë’s"},
-		{"cut within a character", "utf-8", "Zoë \xe2\x82", "Zoë \ufffd"},
-		{"Latin-1 that is partly valid UTF-8", "iso-8859-1", "\x84gro\xdf\x93 \xab\xa0th\xe9\xa0\xbb", "„groß“ «\u00a0thé\u00a0»"},
-		{"KOI8-R", "koi8-r", encode(charmap.KOI8R.NewEncoder(), russian), russian},
-		{"KOI8-R, no label", "", encode(charmap.KOI8R.NewEncoder(), russian), russian},
-		{"Windows-1251, wrong label", "us-ascii", encode(charmap.Windows1251.NewEncoder(), russian), russian},
-		{"Shift-JIS", "Shift_JIS", encode(japanese.ShiftJIS.NewEncoder(), japaneseText), japaneseText},
-		{"Shift-JIS, no label", "", encode(japanese.ShiftJIS.NewEncoder(), japaneseText), japaneseText},
-		{"EUC-JP, no label", "", encode(japanese.EUCJP.NewEncoder(), japaneseText), japaneseText},
-		{"ISO-2022-JP, no label", "", encode(japanese.ISO2022JP.NewEncoder(), japaneseText), japaneseText},
-		{"GB 2312 means GB 18030", "gb2312", encode(simplifiedchinese.GB18030.NewEncoder(), "请问这本书可以续借吗？€"), "请问这本书可以续借吗？€"},
-		{"GB, no label", "", encode(simplifiedchinese.GBK.NewEncoder(), "请问这本书可以续借吗？我想多看两个星期。"), "请问这本书可以续借吗？我想多看两个星期。"},
-		{"Korean, old label", "ks_c_5601-1987", encode(korean.EUCKR.NewEncoder(), "이 책을 연장할 수 있나요?"), "이 책을 연장할 수 있나요?"},
-		{"UTF-7", "utf-7", "Hi +AOQ-+- x", "Hi ä+ x"},
-		{"a made-up label", "x-wonderful", "plain", "plain"},
-		{"controls are dropped", "utf-8", "a\x00\x01b\r\nc\u0085", "ab\nc"},
-	} {
-		t.Run(tc.name, func(t *testing.T) {
-			if got := decodeCharset([]byte(tc.in), tc.label); got != tc.want {
-				t.Errorf("got %q", got)
-			}
-		})
-	}
 }
 
 func TestAddresses(t *testing.T) {

@@ -23,18 +23,19 @@ type section struct {
 
 // parser walks the MIME tree of a message.
 type parser struct {
-	m            *Message
-	want         *extraction
-	limits       limits
-	s            *source
-	parts        int
-	sections     []section
-	textSize     int
-	fallbackText string // text of an attachment, used if the body is empty
-	in           int    // as Attachment.In; if positive, containers are not unpacked
-	opened       int    // containers unpacked so far
-	nested       []Attachment
-	outlook      tnef
+	m               *Message
+	want            *extraction
+	limits          limits
+	s               *source
+	parts           int
+	sections        []section
+	textSize        int
+	fallbackText    string // text of an attachment, used if the body is empty
+	fallbackAssumed bool   // see decodeCharset
+	in              int    // as Attachment.In; if positive, containers are not unpacked
+	opened          int    // containers unpacked so far
+	nested          []Attachment
+	outlook         tnef
 
 	partHeaders int // bytes in the headers of all parts
 	innerText   int // bytes of text in attached messages

@@ -24,7 +24,8 @@ func (ps *parser) leaf(p partContext, h Header, ct media, r io.Reader) {
 	switch {
 	case p.report && isReport:
 		raw, _ := capture(decodeTransfer(r, encoding), maxCapture)
-		ps.m.report = cmp.Or(ps.m.report, decodeCharset(raw, ct.params["charset"]))
+		report, _ := decodeCharset(raw, ct.params["charset"])
+		ps.m.report = cmp.Or(ps.m.report, report)
 	case ct.value == "text/rfc822-headers":
 		raw, _ := capture(decodeTransfer(r, encoding), maxCapture)
 		ps.m.keepReturned(raw)
@@ -60,7 +61,8 @@ func (ps *parser) text(p partContext, ct media, encoding string, r io.Reader) {
 	if ct.value == "text/html" && label == "" {
 		label = metaCharset(raw)
 	}
-	text := decodeCharset(raw, label)
+	text, assumed := decodeCharset(raw, label)
+	ps.m.charsetAssumed = ps.m.charsetAssumed || assumed
 	if ps.textSize+len(text) > 2*room || len(text) > room {
 		ps.m.problem(ProblemText)
 		left := min(room, max(0, 2*room-ps.textSize))
@@ -129,7 +131,7 @@ func (ps *parser) attachment(p partContext, h Header, ct, disposition media, nam
 		ps.m.keepReturned(seen.head)
 	case ct.is("text/") && ps.fallbackText == "" && ps.fallbacks < maxAttempts:
 		ps.fallbacks++
-		text := decodeCharset(seen.head, ct.params["charset"])
+		text, assumed := decodeCharset(seen.head, ct.params["charset"])
 		switch ct.value {
 		case "text/html":
 			text = htmlText(text)
@@ -138,6 +140,7 @@ func (ps *parser) attachment(p partContext, h Header, ct, disposition media, nam
 		}
 
 		ps.fallbackText = text
+		ps.fallbackAssumed = assumed
 	}
 }
 
@@ -191,6 +194,7 @@ func (ps *parser) finish() {
 	}
 	if strings.TrimSpace(m.Text) == "" {
 		m.Text = ps.fallbackText
+		m.charsetAssumed = m.charsetAssumed || ps.fallbackAssumed
 	}
 }
 

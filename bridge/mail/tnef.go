@@ -48,6 +48,8 @@ type tnef struct {
 	text, html string
 	files      []Attachment
 	decoded    int64 // bytes of the attributes that were read whole
+
+	charsetAssumed bool // for text or html; see decodeCharset
 }
 
 // readTNEF parses a winmail.dat, and writes the content of its nth file to file(n). It stops at the
@@ -119,23 +121,21 @@ func (t *tnef) attribute(name uint32, size int64, body io.Reader, file func(int)
 
 	switch {
 	case name == tnefBody && t.text == "":
-		t.text = ansi(data)
+		t.text, t.charsetAssumed = decodeCharset(data, "")
 	case name == tnefProps:
-		props := mapiProps(data)
+		props, assumed := mapiProps(data)
+		t.charsetAssumed = assumed || (t.charsetAssumed && props[propBody] == "")
 		t.text = cmp.Or(props[propBody], t.text)
 		t.html = props[propHTML]
 	case name == tnefName && last != nil:
-		last.Name = ansi(data)
+		last.Name, _ = decodeCharset(data, "")
 	case name == tnefFileInfo && last != nil:
-		props := mapiProps(data)
+		props, _ := mapiProps(data)
 		last.Name = cmp.Or(props[propLongName], last.Name)
 		last.Type = strings.ToLower(props[propMIMEType])
 		last.ContentID = strings.Trim(props[propID], "<>")
 	}
 }
-
-// ansi decodes text in an unspecified code page.
-func ansi(b []byte) string { return decodeCharset(b, "") }
 
 // propReader reads a MAPI property list. ok becomes false if the data is truncated.
 type propReader struct {
@@ -170,9 +170,9 @@ func (p *propReader) padded(n uint32) []byte {
 // fixedPropSizes maps fixed-width property types to their sizes.
 var fixedPropSizes = map[uint16]uint32{2: 4, 3: 4, 4: 4, 5: 8, 6: 8, 7: 8, 10: 4, 11: 4, 20: 8, 64: 8, 72: 16}
 
-// mapiProps returns the string properties that we use, by ID.
-func mapiProps(b []byte) map[uint16]string {
-	out := map[uint16]string{}
+// mapiProps returns the string properties that we use, by ID. assumed is as for decodeCharset.
+func mapiProps(b []byte) (out map[uint16]string, assumed bool) {
+	out = map[uint16]string{}
 	p := &propReader{b, true}
 	for n := p.number(); n > 0 && p.ok; n-- {
 		tag := p.number()
@@ -206,21 +206,23 @@ func mapiProps(b []byte) map[uint16]string {
 			value := p.padded(p.number())
 			needed := slices.Contains([]uint16{propBody, propHTML, propLongName, propMIMEType, propID}, id)
 			if _, have := out[id]; needed && !have {
-				out[id] = propText(kind&^0x1000, value)
+				text, textAssumed := propText(kind&^0x1000, value)
+				out[id] = text
+				assumed = assumed || textAssumed
 			}
 		}
 	}
 
-	return out
+	return out, assumed
 }
 
-func propText(kind uint16, b []byte) string {
+func propText(kind uint16, b []byte) (text string, assumed bool) {
 	if kind != 0x1f {
-		return ansi(b)
+		return decodeCharset(b, "")
 	}
 	u := make([]uint16, len(b)/2)
 	for i := range u {
 		u[i] = binary.LittleEndian.Uint16(b[2*i:])
 	}
-	return strings.TrimRight(string(utf16.Decode(u)), "\x00")
+	return strings.TrimRight(string(utf16.Decode(u)), "\x00"), false
 }

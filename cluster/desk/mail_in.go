@@ -131,6 +131,8 @@ type IngestMail struct {
 	ReportedID string `since:"10"` // for a report: the Message-ID of the email that it is about
 
 	Date Time `since:"11"` // from the Date header; 0 = unknown
+
+	CharsetAssumed bool `since:"17"` // its charset label was missing or wrong, so characters may be wrong
 }
 
 // The bounds of an IngestMail; together they keep it within CommandLimit.

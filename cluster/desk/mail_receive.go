@@ -273,6 +273,7 @@ func (x *IngestMail) entry() TicketEntry {
 		Date:       x.Date,
 
 		RemotePictures: x.RemotePictures,
+		CharsetAssumed: x.CharsetAssumed,
 	}
 }
 

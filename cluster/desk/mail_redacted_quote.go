@@ -78,7 +78,7 @@ func (s *state) settleRedactedQuote(x *IngestMail, before uint64) {
 			continue
 		}
 
-		storedWhole := !x.Truncated && len(x.Problems) == 0 && x.RemotePictures == 0
+		storedWhole := !x.Truncated && len(x.Problems) == 0 && x.RemotePictures == 0 && !x.CharsetAssumed
 		quoteRemains := x.QuotesRedacted && (!storedWhole || slices.ContainsFunc(x.Files, MailFile.isContainer))
 		redactedMeanwhile := x.ThreadSeq != 0 && redactedSince(s.tx, e.Ticket, x.ThreadSeq)
 		if quoteRemains || redactedMeanwhile || x.mayRestoreErased(s.tx, e) {

@@ -248,6 +248,7 @@ func (x *IngestStaffMail) answer(s *state, t *Ticket, p *Staff, files []*File) R
 	e.Blob = x.Mail.Blob
 	e.BlobSize = x.Mail.BlobSize
 	e.MayRepeat = x.Mail.MayRepeat
+	e.CharsetAssumed = x.Mail.CharsetAssumed
 	s.setTrimmed(e, x.Mail.Trimmed)
 	put(s, e)
 

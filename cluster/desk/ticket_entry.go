@@ -143,6 +143,8 @@ type TicketEntry struct {
 	// email is news again, for staff who are writing a reply.
 	DeselectedSeq uint64 `since:"17"`
 
+	CharsetAssumed bool `since:"17"` // IngestMail.CharsetAssumed
+
 	interim bool // not stored: this reply ends no wait
 	closes  bool // not stored: its author chose to close the ticket
 }

@@ -56,7 +56,7 @@ func (m *discardedMail) key() key     { return key("").word(m.Hash) }
 // hasSoleOriginal reports whether an entry's original email may have content that the entry lacks.
 func (e *TicketEntry) hasSoleOriginal() bool {
 	incomplete := slices.ContainsFunc(e.Problems, func(p string) bool { return p != ProblemWrongSide })
-	return e.Blob != "" && (incomplete || e.Truncated || e.QuoteMasked || e.RemotePictures > 0)
+	return e.Blob != "" && (incomplete || e.Truncated || e.QuoteMasked || e.RemotePictures > 0 || e.CharsetAssumed)
 }
 
 // discardOriginal stores an entry without its original email, if it has one. It keeps the attachments.

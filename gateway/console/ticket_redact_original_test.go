@@ -16,6 +16,7 @@ func TestBotNamesSoleOriginalsBeforeRedacting(t *testing.T) {
 		"truncated":      {Truncated: true},
 		"masked":         {QuoteMasked: true},
 		"unlisted files": {Problems: []string{"attachments"}},
+		"no charset":     {CharsetAssumed: true},
 		"remote picture": {RemotePictures: 1},
 	} {
 		s := desktest.NewCurrentStore()

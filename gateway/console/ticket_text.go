@@ -271,6 +271,9 @@ func entryText(e *desk.TicketEntry, me string, name func(account string) string)
 	if e.IsProtectedMail() {
 		text += "\n(" + desk.ProtectedMailHint + ")"
 	}
+	if e.CharsetAssumed {
+		text += "\n(" + wording.CharsetAssumed + ")"
+	}
 	if e.QuoteMasked {
 		text += "\n(" + wording.QuoteMasked(e) + ")"
 	}

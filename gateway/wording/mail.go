@@ -12,6 +12,9 @@ import (
 // MayRepeatRedacted labels an entry with desk.TicketEntry.MayRepeat.
 const MayRepeatRedacted = "May repeat redacted text"
 
+// CharsetAssumed explains desk.TicketEntry.CharsetAssumed.
+const CharsetAssumed = "Some characters may be wrong, because this email’s encoding was missing or incorrect."
+
 // MailProblem explains a code from desk.TicketEntry.Problems, which lists why an email is
 // incomplete.
 func MailProblem(code string) string {

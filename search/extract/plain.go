@@ -3,13 +3,10 @@
 package extract
 
 import (
-	"bytes"
-	"unicode/utf8"
-
 	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/unicode"
 
-	"refdesk/cluster/desk/codepage"
+	"refdesk/cluster/desk/unlabelled"
 )
 
 func readPlain(out *writer, file []byte) error {
@@ -17,23 +14,19 @@ func readPlain(out *writer, file []byte) error {
 	return nil
 }
 
-// decode converts a text file to UTF-8. Without a byte order mark, it assumes UTF-16 if alternate
-// bytes are mostly zero, UTF-8 if the file is valid as such, and otherwise the most likely
-// legacy encoding.
+// decode converts a text file to UTF-8, as for an email without a charset. It also recognises UTF-16
+// without a byte order mark, which could pass for UTF-8.
 func decode(file []byte) string {
 	file = file[:min(len(file), 4*MaxText)] // enough to fill MaxText in any encoding
 	var from encoding.Encoding
 	switch {
-	case bytes.HasPrefix(file, []byte{0xff, 0xfe}), bytes.HasPrefix(file, []byte{0xfe, 0xff}):
-		from = unicode.UTF16(unicode.LittleEndian, unicode.ExpectBOM)
 	case looksLikeUTF16(file, 1):
-		from = unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM)
+		from = unicode.UTF16(unicode.LittleEndian, unicode.UseBOM)
 	case looksLikeUTF16(file, 0):
-		from = unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM)
-	case utf8.Valid(trimPartialRune(file)):
-		return string(file)
+		from = unicode.UTF16(unicode.BigEndian, unicode.UseBOM)
 	default:
-		from, _ = codepage.Guess(file)
+		text, _ := unlabelled.Decode(file)
+		return text
 	}
 
 	text, err := from.NewDecoder().Bytes(file)
@@ -54,17 +47,4 @@ func looksLikeUTF16(file []byte, parity int) bool {
 		}
 	}
 	return count[parity]*4 > len(file) && count[1-parity]*20 < len(file)
-}
-
-// trimPartialRune removes an incomplete character at the end.
-func trimPartialRune(b []byte) []byte {
-	for i := 1; i < utf8.UTFMax && i <= len(b); i++ {
-		if utf8.RuneStart(b[len(b)-i]) {
-			if !utf8.FullRune(b[len(b)-i:]) {
-				return b[:len(b)-i]
-			}
-			break
-		}
-	}
-	return b
 }

@@ -80,6 +80,8 @@ func (s *simulation) incoming() *desk.IngestMail {
 
 		ReportedID: rarely(s, s.id()),
 		Date:       desk.Time(rarely(s, s.upTo(100))),
+
+		CharsetAssumed: s.chance(5),
 	}
 }
 

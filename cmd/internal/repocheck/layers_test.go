@@ -30,7 +30,7 @@ func layers() []layer {
 			"cluster/desk/locale", "cluster/desk/photo", "cluster/desk/rota", "cluster/desk/safelink", "cluster/desk/sheet",
 			"cluster/desk/faqfile", "cluster/desk/cannedfile", "cluster/desk/stafffile",
 			"cluster/desk/transcript", "cluster/desk/codepage", "cluster/desk/internal/htmltext",
-			"cluster/desk/internal/richtext", "docs", "cluster/desk/htmlparse",
+			"cluster/desk/internal/richtext", "cluster/desk/htmlparse", "cluster/desk/unlabelled", "docs",
 		}},
 		{"pure helpers for the domain and the front ends", []string{
 			"gateway/internal/faqops", "gateway/internal/colleague", "gateway/internal/markdown",

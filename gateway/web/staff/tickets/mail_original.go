@@ -87,6 +87,9 @@ func mailProblems(e *desk.TicketEntry) (out []string) {
 	if e.IsProtectedMail() {
 		out = append(out, desk.ProtectedMailHint)
 	}
+	if e.CharsetAssumed {
+		out = append(out, wording.CharsetAssumed)
+	}
 
 	for _, word := range e.Problems {
 		if s := wording.MailProblem(word); !slices.Contains(out, s) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package mail
+package unlabelled
 
 import (
 	"bytes"
@@ -8,8 +8,6 @@ import (
 	"unicode/utf8"
 
 	"golang.org/x/text/encoding/charmap"
-
-	"refdesk/cluster/desk/codepage"
 )
 
 // utf8Counts is the evidence for and against UTF-8 in the runs of non-ASCII bytes of a text.
@@ -62,41 +60,38 @@ func (c utf8Counts) hasStrayBytes() bool {
 	return c.invalid > 0 && c.invalid <= min(2, c.certain+c.doubtful)
 }
 
-// decodeMixed decodes UTF-8 with insertions in a legacy encoding, such as a mail server's banner. The
-// encoding of whole lines is guessed. Stray bytes within a line are read as Windows-1252.
-func decodeMixed(b []byte) string {
-	isLegacy := func(line []byte) bool {
-		c := countUTF8(line)
-		return c.invalid > 0 && !c.isMixed() && !c.hasStrayBytes()
-	}
-
-	var sample []byte
-	for line := range bytes.Lines(b) {
-		if isLegacy(line) {
-			sample = append(sample, line...)
-		}
-	}
-	legacy, _ := codepage.Guess(sample)
-
+// decodeLines reads each line as UTF-8 or as Windows-1252, because a mail server may add a banner in
+// another encoding. mixed means that the text as a whole is known to contain UTF-8.
+func decodeLines(b []byte, mixed bool) string {
 	var out strings.Builder
 	for line := range bytes.Lines(b) {
-		if isLegacy(line) {
-			text, _ := decodeWith(legacy, line)
-			out.WriteString(text)
+		c := countUTF8(line)
+		isClear := c.invalid == 0 && c.certain > 0
+		isLikely := c.invalid == 0 || c.isMixed() || c.hasStrayBytes()
+		if isClear || (mixed && isLikely) {
+			writeUTF8(&out, line)
 			continue
 		}
 
-		for utf8.FullRune(line) {
-			r, n := utf8.DecodeRune(line)
-			if n == 1 {
-				r = charmap.Windows1252.DecodeByte(line[0])
-			}
-			out.WriteRune(r)
-			line = line[n:]
-		}
-		if len(line) > 0 {
-			out.WriteRune(utf8.RuneError) // the text was cut within a character
+		for _, x := range line {
+			out.WriteRune(charmap.Windows1252.DecodeByte(x))
 		}
 	}
 	return out.String()
+}
+
+// writeUTF8 copies a line of UTF-8, reading its stray bytes as Windows-1252.
+func writeUTF8(out *strings.Builder, line []byte) {
+	for utf8.FullRune(line) {
+		r, n := utf8.DecodeRune(line)
+		if n == 1 {
+			r = charmap.Windows1252.DecodeByte(line[0])
+		}
+		out.WriteRune(r)
+		line = line[n:]
+	}
+
+	if len(line) > 0 {
+		out.WriteRune(utf8.RuneError) // the text was cut within a character
+	}
 }
