@@ -119,6 +119,8 @@ func Read(r io.Reader, given sheet.Given) (*Table, error) {
 	}
 
 	t.NoteDiscarded(&out.Report, preferredColumn)
+
+	var imported []sheet.Place
 	for row, ok := t.Next(); ok; row, ok = t.Next() {
 		if out.Skipped == desk.MaxPatrons {
 			return out, out.Nothing(fmt.Sprintf("%d rows can't be read", out.Skipped))
@@ -131,8 +133,11 @@ func Read(r io.Reader, given sheet.Given) (*Table, error) {
 			return &Table{}, fmt.Errorf("line %d: the directory is limited to %d people", row.Line, desk.MaxPatrons)
 		}
 
-		out.addRow(row)
+		if out.addRow(row) && t.HasHiddenCells() { // saves memory for a large file
+			imported = append(imported, row.Place)
+		}
 	}
+	t.NoteHidden(&out.Report, imported)
 
 	for i := range out.People {
 		if p := &out.People[i]; p.ID == "" || p.ID == p.OtherID {
@@ -149,8 +154,8 @@ func Read(r io.Reader, given sheet.Given) (*Table, error) {
 
 const maxCell = 200 // bytes
 
-// addRow parses one row and adds or merges its patron.
-func (t *Table) addRow(row sheet.Row) {
+// addRow parses one row and adds or merges its patron. It reports whether the row has one.
+func (t *Table) addRow(row sheet.Row) bool {
 	p := desk.Patron{
 		Email:   t.readEmail(row),
 		Phone:   t.readPhone(row),
@@ -179,17 +184,20 @@ func (t *Table) addRow(row sheet.Row) {
 	for _, cell := range []string{p.Last, p.First, p.PreferredName, p.Email, p.Phone, p.ID, p.OtherID, p.Group} {
 		if len(cell) > maxCell {
 			t.Skip(row.Line, "a cell is longer than %d bytes", maxCell)
-			return
+			return false
 		}
 	}
 
 	switch {
 	case p == (desk.Patron{}):
+		return false
 	case len(nameWords(p.Last)) == 0 && len(nameWords(p.First)) == 0:
 		t.Skip(row.Line, "there is no name")
+		return false
 	case !t.merge(p, cmp.Or(identity, p.ID, p.Email, p.Phone)):
 		t.People = append(t.People, p)
 	}
+	return true
 }
 
 var (

@@ -275,6 +275,7 @@ func (d *Desk) readTranscript(ctx context.Context, i *desk.Import, body io.Reade
 
 	err := d.view(ctx, func(r desk.Reader) error {
 		o.Staff = r.StaffList()
+		o.KeepHidden = !r.CanSkipHiddenRows()
 		targets := r.ImportTargets(i)
 		switch {
 		case len(r.DepartmentNames()) == 0:

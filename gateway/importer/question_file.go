@@ -203,7 +203,7 @@ func (f *questionFile) read(body io.Reader, given sheet.Given) error {
 		if err := f.add(row); err != nil {
 			f.Skip(row.Line, "%s", row.Locate(err))
 		}
-		if f.counted && len(f.questions) > before {
+		if len(f.questions) > before {
 			imported = append(imported, place)
 		}
 
@@ -216,7 +216,9 @@ func (f *questionFile) read(body io.Reader, given sheet.Given) error {
 	}
 
 	t.NoteHidden(&f.Report, imported)
-	f.noteSumRows(t, imported)
+	if f.counted { // a spreadsheet's sums include its hidden rows
+		f.noteSumRows(t, slices.Concat(imported, t.LeftOut()))
+	}
 	if len(f.doubtful) > 0 {
 		f.Note(0, "times without am or pm count as follows: %s; if that is wrong, add am and pm", strings.Join(f.doubtful, ", "))
 	}

@@ -65,6 +65,7 @@ func TestTallyAdviceListsColumnOfOnes(t *testing.T) {
 func TestTallyWorkbookWithMergedHeadingAndHiddenRow(t *testing.T) {
 	d := newReimportDesk(t, desk.Level)
 	d.mapColumns(dayChoices)
+	d.answerDoubt("hidden", "import")
 
 	book := excelize.NewFile()
 	d.check(book.SetSheetRow("Sheet1", "A1", &[]any{"Topic", "6/13/26", nil, "6/14/26"}))
@@ -77,7 +78,7 @@ func TestTallyWorkbookWithMergedHeadingAndHiddenRow(t *testing.T) {
 	d.check(book.Close())
 
 	p := d.importFile(desk.ImportedQuestions, file.String())
-	named := hasRemark(p, "merged heading («6/13/26»)") && hasRemark(p, "line 3 («Fees») is hidden")
+	named := hasRemark(p, "merged heading («6/13/26»)") && len(p.Doubts) == 1 && p.Doubts[0].Cause == "line 3 («Fees») is hidden"
 	if p.New != 6 || !named || hasRemark(p, "without a heading") {
 		t.Errorf("got %d new and %v, want 6, the merged heading and the hidden row", p.New, p.Remarks)
 	}

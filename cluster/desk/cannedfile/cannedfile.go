@@ -70,6 +70,7 @@ func Read(r io.Reader, given sheet.Given) (*Table, error) {
 
 	rows.NoteDiscarded(&t.Report)
 
+	var imported []sheet.Place
 	texts := map[string]string{}
 	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
 		if err := t.GiveUp(); err != nil {
@@ -98,8 +99,10 @@ func Read(r io.Reader, given sheet.Given) (*Table, error) {
 
 		texts[canned.Name] = canned.Text
 		t.Replies = append(t.Replies, canned)
+		imported = append(imported, row.Place)
 	}
 
+	rows.NoteHidden(&t.Report, imported)
 	if len(t.Replies) == 0 {
 		return t, t.Nothing("the file has no replies to import")
 	}

@@ -148,10 +148,12 @@ func readTable(r io.Reader, o Options) (*Table, error) {
 
 	shortcodes := isWordPressExport(rows.Heads)
 	slugs := newFileSlugs()
+	var imported []sheet.Place
 
 	for {
 		row, ok := rows.Next()
 		if err := t.GiveUp(); err != nil || !ok {
+			rows.NoteHidden(&t.Report, imported)
 			if !m.ownExport {
 				t.noteCommaTopics()
 			}
@@ -190,6 +192,7 @@ func readTable(r io.Reader, o Options) (*Table, error) {
 		t.Held[faq.Slug] = visibility.held
 		t.FAQs = append(t.FAQs, faq)
 		t.Sources = append(t.Sources, source)
+		imported = append(imported, row.Place)
 	}
 }
 

@@ -95,12 +95,12 @@ func TestGridDiffersFromWhatItsAuthorSees(t *testing.T) {
 		"struck-out label": {book(week, strikeOut("A3"), strikeOut("B1")), shifts, ": B1 («Mon») has struck-out text, A3 («10-11») has struck-out text;"},
 		"struck-out name":  {book(week, writeRuns(excelize.Font{Strike: true})), shifts + " kit,mon,9,10", "B2 («Ana/Kit») has struck-out text"},
 		"bold name":        {book(week, writeRuns(excelize.Font{Bold: true})), shifts + " kit,mon,9,10", ""},
-		"one warning":      {book(week, hideRow(3), strikeOut("B2")), shifts, "has struck-out text, line 3 («10-11») is hidden"},
+		"two doubts":       {book(week, hideRow(3), strikeOut("B2")), shifts, "is hidden;struck-out: B2"},
 		"nothing imported": {book(week+"11-12", hideRow(4), hideColumns("D"), strikeOut("C2")), shifts, ""},
 		"hidden past day":  {book("Time,Mon,Tue,Last\n9-10,Ana,,2020-01-01\n10-11,,Kit", hideRow(2)), "kit,tue,10,11", ""},
 		"XML workbook": {
 			hiddenXML, "ana,mon,9,10 kit,tue,9,10 kit,mon,10,11",
-			"B2 («Ana») has struck-out text, column C («Tue») is hidden, line 4 («10-11») is hidden",
+			"column C («Tue») is hidden, line 4 («10-11») is hidden;struck-out: B2 («Ana») has struck-out text",
 		},
 
 		"hidden row in a list":    {book(list, hideRow(4)), shifts, ": line 4 («Kit») is hidden;"},
@@ -122,7 +122,11 @@ func TestGridDiffersFromWhatItsAuthorSees(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			in, err := importMapped(tc.file)
 			assertShifts(t, in, tc.list)
-			if got := formatResult(Imported{Report: in.Report}, err); !strings.Contains(got, tc.message) || (tc.message == "" && got != "") {
+			got := formatResult(Imported{Report: in.Report}, err)
+			for _, d := range in.OpenDoubts() {
+				got += d.ID + ": " + d.Cause + ";"
+			}
+			if !strings.Contains(got, tc.message) || (tc.message == "" && got != "") {
 				t.Errorf("got %q, want %q", got, tc.message)
 			}
 		})

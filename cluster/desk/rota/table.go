@@ -79,7 +79,6 @@ func (imp *importer) importTable(data []byte) error {
 		Sheets: "Put all shifts on one sheet: in a grid, the weeks side by side under their dates. " +
 			"Sheets with dates can also be imported one by one, the earliest first",
 		FillMerged: true,
-		FindHidden: true,
 		NamesStaff: imp.staff.isNamedBy,
 	})
 	if err != nil {

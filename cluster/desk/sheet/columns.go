@@ -144,12 +144,12 @@ func (t *Table) HasHeading(keys ...string) bool {
 	return slices.ContainsFunc(t.Heads, func(h string) bool { return slices.Contains(keys, Key(h)) })
 }
 
-// Peek yields the remaining rows without consuming them.
+// Peek yields the remaining rows without consuming them. Unlike Next, it includes all hidden rows.
 func (t *Table) Peek() iter.Seq[Row] {
 	return func(yield func(Row) bool) {
 		ahead := *t
 		for {
-			row, ok := ahead.Next()
+			row, ok := ahead.next()
 			if !ok || !yield(row) {
 				return
 			}

@@ -108,9 +108,19 @@ func (g *grid) supplies(field string) bool {
 	return g != nil && (field == g.headingField || field == g.cellField)
 }
 
-// Rows is like Peek, but splits the rows of a grid. It leaves out empty cells, totals and the
-// repeated headings that PrepareGrid found.
+// Rows is like Peek, but splits the rows of a grid. It leaves out empty cells, totals, the repeated
+// headings that PrepareGrid found and, like Next, the hidden and struck-out cells that the user excluded.
 func (t *Table) Rows() iter.Seq[Row] {
+	return func(yield func(Row) bool) {
+		for row := range t.unpivoted() {
+			if !t.leavesOut(row) && !yield(row) {
+				return
+			}
+		}
+	}
+}
+
+func (t *Table) unpivoted() iter.Seq[Row] {
 	if t.grid == nil {
 		return t.Peek()
 	}

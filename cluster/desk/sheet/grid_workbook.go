@@ -27,7 +27,7 @@ type span struct{ Across, Down int }
 func (c *sheetChoice) readDetails(book *excelize.File, k Kind) (err error) {
 	c.layout, err = readLayout(book, c.Sheet, k)
 	if !k.mapsGrid() {
-		return nil // a list's layout only improves a warning, so it is read even without one
+		return nil // excelize may read a list whose layout this package cannot find
 	}
 
 	if err == nil {
@@ -135,6 +135,7 @@ func (t *Table) fillMerged(r *Report) error {
 	type source struct {
 		text     string
 		lastLine int
+		struck   bool
 	}
 	sources := make([]source, width) // the latest merged cell in each column
 
@@ -145,6 +146,9 @@ func (t *Table) fillMerged(r *Report) error {
 			if line <= sources[column].lastLine {
 				cells[column] = sources[column].text
 				t.grid.copies[id] = true
+				if sources[column].struck {
+					t.choice.Struck[id] = true
+				}
 				continue
 			}
 
@@ -161,7 +165,7 @@ func (t *Table) fillMerged(r *Report) error {
 
 			for covered := column; covered < end; covered++ {
 				if covered == column || inGrid[covered] {
-					sources[covered] = source{cells[column], line + m.Down}
+					sources[covered] = source{cells[column], line + m.Down, t.choice.Struck[id]}
 				}
 			}
 		}

@@ -25,56 +25,133 @@ func (s intervals) has(n int) bool {
 	return i < len(s) && s[i][0] <= n
 }
 
-// NoteHidden names, in one remark, the hidden and struck-out cells among those that were imported, and among
-// their headings and labels. imported holds the Place of each such row from Rows. A list is checked only
-// with Kind.FindHidden. Its hidden columns add no rows, so they are not named.
-func (t *Table) NoteHidden(r *Report, imported []Place) {
-	l := t.choice.layout
-	if !t.kind.findsHidden() || len(l.HiddenLines)+len(l.HiddenColumns)+len(l.Struck) == 0 {
-		return
+// The doubts about what a workbook's author hid or struck out, and their options.
+const (
+	HiddenDoubt = "hidden"
+	StruckDoubt = "struck-out"
+
+	importOption = "import"
+	skipOption   = "skip"
+)
+
+// hiddenDoubt returns HiddenDoubt or StruckDoubt without a cause. Importing comes first, because only
+// a preview that includes the cells shows whether they would be imported.
+func (t *Table) hiddenDoubt(id string) Doubt {
+	skipLabel := "Leave them out"
+	switch {
+	case id == StruckDoubt && t.grid != nil:
+		skipLabel = "Leave out the whole cells"
+	case id == StruckDoubt:
+		skipLabel = "Leave out the whole rows"
 	}
 
-	var labels []int // the mapped columns outside the grid
-	for column := range t.Heads {
-		inGrid := t.grid != nil && slices.Contains(t.grid.columns, column)
-		if t.fieldAt(column) != "" && !inGrid {
-			labels = append(labels, column)
-		}
+	d := Doubt{ID: id, Options: []Option{{importOption, "Import them too"}}}
+	if !t.kind.KeepHidden {
+		d.Options = append(d.Options, Option{skipOption, skipLabel})
 	}
+	return d
+}
 
-	var found []string
-	seen := map[string]bool{}
-	add := func(format string, args ...any) {
-		if text := fmt.Sprintf(format, args...); !seen[text] {
-			seen[text] = true
-			found = append(found, text)
-		}
-	}
+// HasHiddenCells reports whether anything in the sheet is hidden or struck out.
+func (t *Table) HasHiddenCells() bool {
+	l := &t.choice.layout
+	return len(l.HiddenLines)+len(l.HiddenColumns)+len(l.Struck) > 0
+}
+
+// hiddenCause says why a row raises a doubt.
+type hiddenCause struct{ doubt, text string }
+
+// hiddenCauses returns what is hidden or struck out in a row's mapped cells. For a cell of a grid, that
+// includes its heading and its column. Other hidden columns add no rows, so they do not count.
+func (t *Table) hiddenCauses(row Row) (causes []hiddenCause) {
+	l := &t.choice.layout
 	checkStruck := func(line, column int, text string) {
-		if l.Struck[cellAt(line, column)] {
-			add("%s%d («%.40s») has struck-out text", columnLetters(column), line, Clean(text))
+		if text != "" && l.Struck[cellAt(line, column)] {
+			cause := fmt.Sprintf("%s%d («%.40s») has struck-out text", columnLetters(column), line, Clean(text))
+			causes = append(causes, hiddenCause{StruckDoubt, cause})
 		}
 	}
 
-	for _, p := range imported {
-		row := t.At(p)
-		if l.HiddenLines.has(row.Line) {
-			add("line %d («%.40s») is hidden", row.Line, Clean(row.label()))
-		}
+	if l.HiddenLines.has(row.Line) {
+		causes = append(causes, hiddenCause{HiddenDoubt, fmt.Sprintf("line %d («%.40s») is hidden", row.Line, Clean(row.label()))})
+	}
 
-		for _, column := range slices.Concat(labels, []int{p.gridColumn - 1}) {
-			if column < 0 || row.textAt(column) == "" {
-				continue
-			}
-			if t.grid != nil && l.HiddenColumns.has(column) {
-				add("column %s («%.40s») is hidden", columnLetters(column), t.Heads[column])
-			}
-			checkStruck(t.rows.line, column, t.Heads[column])
+	for column := range row.cells {
+		if l.Struck[cellAt(row.Line, column)] && t.isLabel(column) {
 			checkStruck(row.Line, column, row.textAt(column))
 		}
 	}
 
-	if len(found) > 0 {
-		r.Note(0, "hidden cells and struck-out text are imported too: %s; to leave them out, delete them", listSome(found))
+	if column := row.Place.gridColumn - 1; column >= 0 {
+		if l.HiddenColumns.has(column) {
+			cause := fmt.Sprintf("column %s («%.40s») is hidden", columnLetters(column), t.Heads[column])
+			causes = append(causes, hiddenCause{HiddenDoubt, cause})
+		}
+		checkStruck(t.rows.line, column, t.Heads[column])
+		checkStruck(row.Line, column, row.textAt(column))
+	}
+	return causes
+}
+
+// isLabel reports whether a column is mapped, and is not part of a grid.
+func (t *Table) isLabel(column int) bool {
+	return t.fieldAt(column) != "" && (t.grid == nil || !slices.Contains(t.grid.columns, column))
+}
+
+// leavesOut reports whether the user's answers exclude a row, and records it for NoteHidden. In a list,
+// a struck-out cell excludes its whole row, because an empty status or role could grant access.
+func (t *Table) leavesOut(row Row) bool {
+	if !t.HasHiddenCells() || !slices.ContainsFunc(t.hiddenCauses(row), t.skips) {
+		return false
+	}
+
+	t.leftOut = append(t.leftOut, row.Place)
+	return true
+}
+
+// LeftOut returns the hidden and struck-out rows that Next and Rows have excluded.
+func (t *Table) LeftOut() []Place { return t.leftOut }
+
+func (t *Table) skips(c hiddenCause) bool {
+	return t.kind.Given.Answer(t.hiddenDoubt(c.doubt)) == skipOption
+}
+
+// NoteHidden asks about the hidden and struck-out cells among those that were imported, and repeats
+// the answered doubts for those that were left out. imported holds the Place of each imported row from
+// Next or Rows.
+func (t *Table) NoteHidden(r *Report, imported []Place) {
+	if !t.HasHiddenCells() {
+		return
+	}
+
+	found := map[string][]string{} // by doubt
+	seen := map[hiddenCause]bool{}
+	add := func(causes []hiddenCause) {
+		for _, c := range causes {
+			if !seen[c] {
+				seen[c] = true
+				found[c.doubt] = append(found[c.doubt], c.text)
+			}
+		}
+	}
+
+	for _, p := range t.leftOut {
+		add(slices.DeleteFunc(t.hiddenCauses(t.At(p)), func(c hiddenCause) bool { return !t.skips(c) }))
+	}
+	for _, p := range imported {
+		add(t.hiddenCauses(t.At(p)))
+	}
+
+	for _, id := range []string{HiddenDoubt, StruckDoubt} {
+		if len(found[id]) == 0 {
+			continue
+		}
+
+		d := t.hiddenDoubt(id)
+		d.Cause = listSome(found[id])
+		if t.kind.KeepHidden {
+			d.Cause += "; until every node is upgraded, delete such rows to leave them out"
+		}
+		r.Ask(t.kind.Given, d)
 	}
 }

@@ -20,7 +20,6 @@ import (
 type layout struct {
 	Merged map[cellID]span `json:",omitempty"` // only those among the headings, unless the Kind fills merged cells
 
-	// These are read only if the Kind finds hidden cells.
 	HiddenLines   intervals       `json:",omitempty"`
 	HiddenColumns intervals       `json:",omitempty"`
 	Struck        map[cellID]bool `json:",omitempty"` // all or part of the text is struck out
@@ -31,8 +30,6 @@ func newLayout() layout {
 }
 
 func (k Kind) fillsMerged() bool { return k.FillMerged && k.mapsGrid() }
-
-func (k Kind) findsHidden() bool { return k.FindHidden || k.mapsGrid() }
 
 // addMerged records a merged cell, if k has a use for it.
 func (l *layout) addMerged(line, column int, s span, k Kind) {
@@ -49,7 +46,7 @@ func readLayout(book *excelize.File, name string, k Kind) (layout, error) {
 		return layout{}, err
 	}
 
-	if !k.findsHidden() { // only the merged cells are needed, and they follow the rows
+	if !mayHideCells(book, data) { // only the merged cells are needed, and they follow the rows
 		data = data[max(0, bytes.LastIndex(data, []byte("sheetData>"))):]
 	}
 
@@ -73,6 +70,30 @@ func readLayout(book *excelize.File, name string, k Kind) (layout, error) {
 			s.element = ""
 		}
 	}
+}
+
+// mayHideCells reports whether a sheet's rows need scanning, which is slow for a large export.
+func mayHideCells(book *excelize.File, data []byte) bool {
+	for _, text := range []string{`hidden="1`, `hidden="t`, `hidden='`, `ht="0"`, `width="0"`, "<strike", ":strike"} {
+		if bytes.Contains(data, []byte(text)) {
+			return true
+		}
+	}
+
+	if book.Styles != nil && book.Styles.Fonts != nil {
+		for _, font := range book.Styles.Fonts.Font {
+			if font.Strike.Value() {
+				return true
+			}
+		}
+	}
+
+	for i := 0; book.SharedStrings != nil && i < len(book.SharedStrings.SI); i++ {
+		if hasStruckRun(book, i) {
+			return true
+		}
+	}
+	return false
 }
 
 // layoutScanner follows the elements of a worksheet (ECMA-376 part 1, §18.3).
@@ -122,7 +143,12 @@ func (s *layoutScanner) start(e xml.StartElement) {
 // text records a cell with a value that is struck out.
 func (s *layoutScanner) text(value []byte) {
 	isValue := s.element == "v" || s.element == "t"
-	if isValue && s.column <= maxColumns && (s.struck || (s.shared && hasStruckRun(s.book, string(value)))) {
+	if !isValue || s.column > maxColumns {
+		return
+	}
+
+	index, err := strconv.Atoi(string(value))
+	if s.struck || (s.shared && err == nil && hasStruckRun(s.book, index)) {
 		s.Struck[cellAt(s.line, s.column-1)] = true
 	}
 }
@@ -138,9 +164,8 @@ func isStruckStyle(book *excelize.File, style int) bool {
 }
 
 // hasStruckRun reports whether a part of a shared string is struck out.
-func hasStruckRun(book *excelize.File, index string) bool {
-	i, err := strconv.Atoi(index)
-	if err != nil || book.SharedStrings == nil || i < 0 || i >= len(book.SharedStrings.SI) {
+func hasStruckRun(book *excelize.File, i int) bool {
+	if book.SharedStrings == nil || i < 0 || i >= len(book.SharedStrings.SI) {
 		return false
 	}
 

@@ -37,7 +37,7 @@ type Kind struct {
 
 	Sheets     string // advice on importing several sheets, if separate files won't do
 	FillMerged bool   // in a grid, a merged cell stands for each cell that it covers
-	FindHidden bool   // find hidden and struck-out cells in a list too, which reads the sheet twice
+	KeepHidden bool   // the user cannot choose to leave out hidden and struck-out cells
 
 	// NamesStaff, if set, keeps a row with such a cell from being skipped as a total.
 	NamesStaff func(cell string) bool `json:"-"`
@@ -57,6 +57,7 @@ type Table struct {
 	grid    *grid // nil unless Unpivot was called
 
 	questions []ColumnQuestion
+	leftOut   []Place // see leavesOut
 
 	encoding encodingInfo
 	choice   sheetChoice // set for workbooks only
@@ -267,8 +268,18 @@ func (t *Table) At(p Place) Row {
 	return Row{Line: p.line, Whole: wellFormed, Place: p, cells: cells, table: t}
 }
 
-// Next returns the next row, skipping blank rows and totals. ok is false at the end of the table.
+// Next returns the next row to import. It skips blank rows, totals, and the hidden and struck-out rows
+// that the user chose to leave out. ok is false at the end of the table.
 func (t *Table) Next() (r Row, ok bool) {
+	for {
+		if r, ok = t.next(); !ok || !t.leavesOut(r) {
+			return r, ok
+		}
+	}
+}
+
+// next is like Next, but leaves out no hidden or struck-out rows.
+func (t *Table) next() (r Row, ok bool) {
 	for {
 		text := t.rows.text
 		cells, wellFormed, ok := t.rows.readRow()

@@ -152,6 +152,7 @@ func ReadWith(r io.Reader, o Options) (*Table, error) {
 		return t, err
 	}
 
+	var imported []sheet.Place
 	m.Mapper = sheet.NewMapper(&t.Report, o.Given, o.Review)
 	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
 		if err := t.GiveUp(); err != nil {
@@ -193,6 +194,7 @@ func ReadWith(r io.Reader, o Options) (*Table, error) {
 			}
 
 			t.People = append(t.People, p)
+			imported = append(imported, row.Place)
 			if cell := row.Text("departments"); cell != "" && len(p.Departments) == 0 {
 				t.Note(row.Line, "%s was not added to a department: «%.60s» does not exist", p.Name, sheet.Clean(cell))
 			} else if !warnedOfDefault && m.joinsUnnamedDepartment(row) {
@@ -203,6 +205,7 @@ func ReadWith(r io.Reader, o Options) (*Table, error) {
 		}
 	}
 
+	rows.NoteHidden(&t.Report, imported)
 	if len(t.People)+t.Known == 0 && (!o.Review || len(t.Values) == 0) {
 		return t, t.Nothing("the file has no people to import")
 	}

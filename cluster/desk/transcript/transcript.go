@@ -42,6 +42,8 @@ type Options struct {
 
 	Fields map[string][]desk.ClosingField // custom fields, by department ID
 
+	KeepHidden bool // see sheet.Kind
+
 	Review bool // the user sees the mapping first, and must decide on a column that may hold messages
 }
 
@@ -100,6 +102,7 @@ func Read(r io.Reader, o Options) (*File, error) {
 
 		Prefixes:   strings.Fields("chat ticket conversation session case request"),
 		Unprefixed: []string{"name", "page"},
+		KeepHidden: o.KeepHidden,
 	})
 	if err != nil {
 		return nil, err
@@ -134,7 +137,9 @@ func Read(r io.Reader, o Options) (*File, error) {
 	}
 
 	f.mapAssignees(rows)
-	return f, f.scan(rows)
+	err = f.scan(rows)
+	f.noteHidden()
+	return f, err
 }
 
 // newFile settles a table's layout and kind.
@@ -235,7 +240,7 @@ var errTooMany = fmt.Errorf("there are more than %d conversations; export shorte
 func (f *File) groupRows() (out []rowGroup, err error) {
 	last := ""
 	known := map[string]int{} // conversation ID → 1-based index in out, if rowPerMessage
-	for row := range f.table.Peek() {
+	for row := range f.table.Rows() {
 		switch id := row.Cell("id"); {
 		case !row.Whole:
 			f.Skip(row.Line, "%s", row.Defect())
