@@ -186,3 +186,19 @@ func (r Reader) PatronList(library string) (*PatronList, error) {
 	}
 	return l, nil
 }
+
+// PatronListOwners returns the libraries among which the actor must choose for a new directory,
+// because no department could search the desk-wide one. It returns nil if no choice is needed.
+func (r Reader) PatronListOwners() []*Library {
+	_, err := r.PatronList("")
+	hasHome := r.who.Kind == StaffKind && homeLibraryOf(r.src, r.who.ID) != ""
+	all := librariesWithDepartments(r.src)
+	if IgnoreNotFound(err) != nil || hasHome || len(all) < 2 || len(departmentsOutside(r.src, all)) > 0 {
+		return nil
+	}
+
+	for _, l := range all {
+		r.hideCard(l)
+	}
+	return all
+}

@@ -194,6 +194,7 @@ func TestImportingAgainKeepsEdits(t *testing.T) {
 	} {
 		t.Run(string(kind), rapid.MakeCheck(func(t *rapid.T) {
 			d := newReimportDesk(t, desk.Level)
+			d.answerDoubt("library", "north")
 			file, has := drawTable(t, columns)
 			empty := d.contents()
 			d.importFile(kind, file)
