@@ -100,11 +100,14 @@ func (c importCommand) run(ctx context.Context, in *invocation) error {
 		return adminapi.Import(ctx, in.dir, data, a, in.progress.update)
 	}
 
-	err = in.settleMapping(ctx, f, func(given sheet.Given) (sheet.Report, error) {
+	preview := func(given sheet.Given) (sheet.Report, error) {
 		r, err := send(given, true)
 		return r.Report, err
-	})
-	if err != nil {
+	}
+	if err := in.settleMapping(ctx, f, preview); err != nil {
+		return err
+	}
+	if err := c.checkAccess(in, f, preview); err != nil {
 		return err
 	}
 

@@ -90,14 +90,9 @@ func newMapper(rows *sheet.Table, o Options, report *sheet.Report) *mapper {
 // explainGroups warns about each group column that the user did not choose.
 func explainGroups(report *sheet.Report, given sheet.Given) {
 	for _, c := range report.Columns {
-		switch {
-		case given[sheet.Key(c.Heading)] != "":
-		case c.Holds == sheet.GroupField:
+		if c.Holds == sheet.GroupField && given[sheet.Key(c.Heading)] == "" {
 			report.Note(0, "the column «%.60s» may restrict access, so check how its values are mapped; if it is harmless, "+
 				"ignore it (--map %q)", c.Heading, c.Heading+"=")
-		case c.Holds == "topics" && isCollection(c.Heading):
-			report.Note(0, "the column «%.60s» is read as topics; if one of its groups is internal, add --value %q",
-				c.Heading, c.Heading+"=NAME=staff-only")
 		}
 	}
 }
