@@ -52,6 +52,10 @@ const (
 	// of its recipients have it already.
 	featureRevisedMail feature = level17
 
+	// featureMisreadImports means that every node recognises an erased row whose encoding an earlier
+	// release guessed wrongly. Apply does not depend on it.
+	featureMisreadImports feature = level17
+
 	// featureMailboxSweep deletes erased and anonymised emails from the mailbox. Apply does not depend on it.
 	featureMailboxSweep feature = level17
 

@@ -41,6 +41,12 @@ func (r Reader) ErasedImport(kind ImportKind, c *Conversation) uint64 {
 	return firstErased(r.src, kind, c, candidates)
 }
 
+// RecognisesMisreadImports reports whether every node skips an erased row that was imported in the
+// wrong encoding.
+func (r Reader) RecognisesMisreadImports() bool {
+	return featureMisreadImports.enabledAt(FeatureLevel(r.src))
+}
+
 // MayHaveErasedImports reports whether ErasedImport may find anything on this desk.
 func (r Reader) MayHaveErasedImports() bool {
 	if !r.require(ImportRecords) {
