@@ -31,7 +31,7 @@ func (m *importMapping) load(name string, names sheet.Names) error {
 	if err != nil {
 		return err
 	}
-	text, _, err := sheet.Decode(data)
+	text, _, err := sheet.Decode(data, "")
 	if err != nil {
 		return err
 	}

@@ -146,7 +146,7 @@ func readCard(name string) (string, error) {
 		return "", err
 	}
 
-	text, _, err := sheet.Decode(data)
+	text, _, err := sheet.Decode(data, "")
 	text = strings.TrimSpace(text)
 	if err == nil && len([]rune(text)) > desk.MaxCard {
 		err = fmt.Errorf("%s exceeds the limit of %d characters for a library profile", name, desk.MaxCard)

@@ -13,6 +13,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/desk/sheet"
 )
 
 // fakePatrons is an in-memory patron directory.
@@ -92,6 +93,7 @@ func assertApplyMatchesPlan(t *rapid.T, kind desk.ImportKind, text string) {
 			Table:  true,
 			Import: desk.Import{Kind: kind, Name: "x.csv", File: desktest.FileHash(text), At: s.Now()},
 		}
+		f.Columns = []desk.Field{{Name: sheet.EncodingKey, Value: "macintosh"}}
 		return d.Read(t.Context(), kind, f)
 	}
 

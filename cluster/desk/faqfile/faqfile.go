@@ -9,7 +9,6 @@
 package faqfile
 
 import (
-	"bufio"
 	"bytes"
 	"cmp"
 	"errors"
@@ -34,18 +33,20 @@ func Read(r io.Reader, given sheet.Given, table bool) (*Table, error) {
 // ReadWith is Read with further options.
 func ReadWith(r io.Reader, o Options) (*Table, error) {
 	table := o.Table
-	b := bufio.NewReader(r)
-	start, _ := b.Peek(200) // a short read is fine
-	if len(start) == 0 && !table {
-		return &Table{}, nil
+	data, err := tableKind(nil).ReadAll(r)
+	if err != nil || (len(data) == 0 && !table) {
+		return &Table{}, err
 	}
 
-	if text, _, err := sheet.Decode(start[:len(start)&^1]); !table && err == nil && isQuestion(strings.TrimSpace(text)) {
-		t := &Table{}
-		return t, t.readText(b)
+	if !table { // readTable reports a file that can't be decoded
+		if text, decoding, err := sheet.Decode(data, o.Given.Encoding()); err == nil && isQuestion(strings.TrimSpace(text)) {
+			t := &Table{}
+			decoding.Describe(&t.Report)
+			return t, t.readText(text)
+		}
 	}
 
-	t, err := readTable(b, o)
+	t, err := readTable(bytes.NewBuffer(data), o)
 	if err != nil && !table && len(t.Columns) > 0 && len(t.FAQs)+t.Skipped == 0 {
 		err = fmt.Errorf("%w; a text file must start with a question, such as \"# How many books can I borrow?\"", err)
 	}
@@ -60,27 +61,26 @@ func Same(a, b desk.FAQ) bool {
 		slices.Equal(a.Also, b.Also) && slices.Equal(a.Topics, b.Topics)
 }
 
-// ReadText parses the text format. Errors include the line number.
+// ReadText parses the text format in UTF-8. Errors include the line number.
 func ReadText(r io.Reader) ([]desk.FAQ, error) {
+	data, err := tableKind(nil).ReadAll(r)
+	if err != nil {
+		return nil, err
+	}
+
+	text, _, err := sheet.Decode(data, "")
+	if err != nil {
+		return nil, err
+	}
+
 	var t Table
-	if err := t.readText(r); err != nil {
+	if err := t.readText(text); err != nil {
 		return nil, err
 	}
 	return t.FAQs, nil
 }
 
-func (t *Table) readText(r io.Reader) error {
-	data, err := tableKind(nil).ReadAll(r)
-	if err != nil {
-		return err
-	}
-
-	text, encoding, err := sheet.Decode(data)
-	if err != nil {
-		return err
-	}
-
-	t.Encoding = encoding
+func (t *Table) readText(text string) error {
 	slugs := map[string]string{} // slug → question
 	var faq *desk.FAQ
 	inMetadata := false

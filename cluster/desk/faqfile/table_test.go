@@ -91,7 +91,7 @@ func TestReadTable(t *testing.T) {
 		"no answers":         {"Question,Views\nQ,1\n", "error: there is no column \"answer\"; the headings are [\"Question\" \"Views\"]"},
 		"a quote too many":   {"question,answer\nQ?,A\n\"R?,B\nS?,C\n", "published q | Q? | \"A\"\npublished s | S? | \"C\"\nline 3: its quotation marks don't match; skipped\n"},
 		"nothing in it":      {"", "error: the file is empty"},
-		"an old Excel's own": {"\xd0\xcf\x11\xe0\xa1\xb1", "error: the old Excel format (.xls) is not supported; save it as .xlsx or .csv"},
+		"an old Excel's own": {"\xd0\xcf\x11\xe0\xa1\xb1", "error: the workbook may have a password, or be in the old Excel format (.xls); save it as .xlsx or .csv, without a password"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if got := formatResult(ReadTable(strings.NewReader(tc.file), nil)); got != tc.want {

@@ -5,11 +5,9 @@ package rota
 import (
 	"fmt"
 	"math"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
-	"unicode/utf8"
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/sheet"
@@ -82,9 +80,8 @@ func ImportWith(data []byte, d desk.Department, staff []*desk.Staff, now time.Ti
 	imp.values = sheet.NewMapper(&imp.out.Report, o.Given, o.Review)
 	imp.people = imp.staff.personTarget(staff)
 
-	if text, ok, decodeErr := calendarText(data); decodeErr != nil {
-		err = decodeErr
-	} else if ok {
+	if text, decoding, ok := calendarText(data, o.Given); ok {
+		decoding.Describe(&imp.out.Report)
 		err = imp.importCalendar(text)
 	} else {
 		err = imp.importTable(data)
@@ -98,22 +95,13 @@ func ImportWith(data []byte, d desk.Department, staff []*desk.Staff, now time.Ti
 	return imp.out, err
 }
 
-// calendarText decodes data and reports whether it is an iCalendar file. It handles lines folded in
-// the middle of a UTF-8 sequence (RFC 5545 §3.1).
-func calendarText(data []byte) (text string, ok bool, err error) {
-	if !utf8.Valid(data) {
-		if whole := foldedLine.ReplaceAll(data, nil); utf8.Valid(whole) {
-			data = whole
-		}
-	}
-
-	text, _, err = sheet.Decode(data)
+// calendarText decodes data and reports whether it is an iCalendar file.
+func calendarText(data []byte, given sheet.Given) (text string, decoding sheet.Decoding, ok bool) {
+	text, decoding, _ = sheet.Decode(data, given.Encoding()) // importTable reports the error, unless it is a workbook
 	text = strings.TrimSpace(text)
 	_, ok = cutPrefixFold(text, "BEGIN:VCALENDAR")
-	return text, ok, err
+	return text, decoding, ok
 }
-
-var foldedLine = regexp.MustCompile("\r?\n[ \t]")
 
 // importer holds the state of one Import call.
 type importer struct {

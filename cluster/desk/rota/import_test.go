@@ -263,7 +263,7 @@ func TestReadTable(t *testing.T) {
 		},
 		{"no date does", "who,date,from,to\nana,03/02/2027,9,10\n", "error: line 2: 03/02/2027 may be 3 February 2027 or 2 March 2027\n"},
 		{"they don't agree", "who,date,from,to\nana,16/02/2027,9,10\nana,02/16/2027,9,10\n", "error: line 3: some dates have the day first and others the month, such as 02/16/2027; write them all as 2026-12-24\n"},
-		{"Latin-1", "who,days,from,to\nZo\xeb,mon,9,10\n", "zoe: mon 9:00-10:00\n"},
+		{"Latin-1", "who,days,from,to\nZo\xeb,mon,9,10\n", "error: line 2 is not UTF-8\n"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			if got := formatResult(Import([]byte(tc.file), reference("Europe/Dublin"), sampleStaff(), thursday, Unsure, nil)); got != tc.want {

@@ -62,10 +62,20 @@ func (c *sheetChoice) listUnread(sheets []sheetScore, known int, k Kind) {
 		case h.name == c.Sheet, !h.hasData:
 		case h.known == known && known > 0:
 			c.Alike = append(c.Alike, h.name)
-		case h.known > 1, len(k.Given) > 0:
+		case h.known > 1, k.Given.mapsColumns():
 			c.Other = append(c.Other, h.name)
 		}
 	}
+}
+
+// mapsColumns reports whether the user has made a choice for any column.
+func (g Given) mapsColumns() bool {
+	for key := range g {
+		if !IsValueKey(key) {
+			return true
+		}
+	}
+	return false
 }
 
 // sheetScore rates how well a sheet matches a Kind.

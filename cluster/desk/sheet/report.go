@@ -24,6 +24,9 @@ type Report struct {
 	Doubts    []Doubt           // see Ask
 	Examples  map[string]string `json:"-"` // a few values, by heading
 
+	// EncodingQuestion is set if the file was read in the encoding that the user named.
+	EncodingQuestion *EncodingQuestion `json:"-"`
+
 	// MustChoose is the heading of an Undecided column that stops the import until it is mapped or ignored.
 	MustChoose string
 

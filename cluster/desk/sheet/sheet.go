@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package sheet reads user-supplied tables: Excel workbooks, and text separated by commas,
-// semicolons, tabs or pipes in any common encoding. It skips title rows and blank rows, and maps
+// semicolons, tabs or pipes (see Decode for encodings). It skips title rows and blank rows, and maps
 // the column headings of many systems to field names.
 package sheet
 
@@ -59,8 +59,9 @@ type Table struct {
 	questions []ColumnQuestion
 	leftOut   []Place // see leavesOut
 
-	encoding encodingInfo
-	choice   sheetChoice // set for workbooks only
+	encoding  Decoding
+	converted string      // see Converted
+	choice    sheetChoice // set for workbooks only
 }
 
 // maxHeaderRow is the number of leading rows that are searched for the header.
@@ -75,17 +76,22 @@ func Read(r io.Reader, k Kind) (*Table, error) {
 	}
 
 	separators := []byte{',', ';', '\t', '|'}
-	encoding := encodingInfo{name: "Excel"}
+	encoding := Decoding{Name: "Excel"}
 	text, choice, err := fromWorkbook(data, k)
 	if err == nil && text != "" {
 		separators = separators[:1]
 	} else if err == nil {
-		text, encoding, err = decode(data)
+		text, encoding, err = decode(data, k.Given.Encoding())
+	}
+
+	converted := ""
+	if encoding.legacy {
+		converted = text
 	}
 
 	if err == nil && isXML(text) {
 		separators = separators[:1]
-		encoding.name = "Excel"
+		encoding.Name = "Excel"
 		text, choice, err = fromXML(text, k)
 	}
 
@@ -105,6 +111,7 @@ func Read(r io.Reader, k Kind) (*Table, error) {
 	t, err := findHeader(start, separators, k)
 	if err == nil {
 		t.encoding = encoding
+		t.converted = converted
 		t.choice = choice
 		t.top = start
 		t.top.separator = t.rows.separator
@@ -179,7 +186,7 @@ func (t *Table) Has(fields ...string) bool {
 
 // Report returns an initial report with the encoding and the distinct columns.
 func (t *Table) Report() Report {
-	r := Report{Encoding: t.encoding.name, Examples: t.examples(), Undecided: t.questions}
+	r := Report{Examples: t.examples(), Undecided: t.questions}
 	seen := map[string]bool{}
 	for i, h := range t.Heads {
 		holds := t.fieldAt(i)
@@ -207,7 +214,7 @@ func (t *Table) Report() Report {
 	}
 
 	t.choice.note(&r, t.kind)
-	t.encoding.note(&r)
+	t.encoding.Describe(&r)
 	return r
 }
 

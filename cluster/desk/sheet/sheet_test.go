@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/xuri/excelize/v2"
+	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/charmap"
 	utf "golang.org/x/text/encoding/unicode"
 	"pgregory.net/rapid"
@@ -49,16 +50,13 @@ func TestRead(t *testing.T) {
 		"a second column of a kind":     {"Name 1,Name 2\n,Zoë\n", "2 true \"Zoë\" \"\" \"\"\n"},
 		"digits as a formula":           {"sep=;\nname;card\nZoë;\"=\"\"007\"\"\"\n", "3 true \"Zoë\" \"\" \"007\"\n"},
 		"a quotation mark too many":     {"name,note\n\"Zoë,x\nBo,y\n", "2 false \"\" \"\" \"\"\n3 true \"Bo\" \"y\" \"\"\n"},
-		"two encodings in one file":     {"name,note\nZoë,x\nZo\xeb,y\n", "2 true \"Zoë\" \"x\" \"\"\n3 true \"Zoë\" \"y\" \"\"\n"},
-		"a stray byte":                  {"name,note\nZoë Ní Brö\xe9,x\n", "2 true \"Zoë Ní Bröé\" \"x\" \"\"\n"},
-		"GBK":                           {"name,note\n\xc0\xee\xc0\xd7,\xcd\xbc\xca\xe9\xb9\xdd\n", "2 true \"李雷\" \"图书馆\" \"\"\n"},
-		"Windows-1251":                  {"name,note\n\xc8\xe2\xe0\xed,\xea\xed\xe8\xe3\xe0 \xe8 \xea\xe0\xf0\xf2\xe0\n", "2 true \"Иван\" \"книга и карта\" \"\"\n"},
 		"within a code block":           {"```csv\nname,note\nZoë,x\n```\n", "3 true \"Zoë\" \"x\" \"\"\n"},
 		"sums at the foot":              {"name,card\nZoë,7\nTotal,7\n", "2 true \"Zoë\" \"\" \"7\"\n"},
 		"joined letters and pictures":   {"name\nمی\u200cخواهم 👩‍🔬\u202e\n", "2 true \"می\\u200cخواهم 👩\\u200d🔬\" \"\" \"\"\n"},
 		"nothing":                       {" \n", "error: the file is empty"},
 		"too large":                     {strings.Repeat("x", 1<<20+1), "error: the file is larger than 1 MiB; split it"},
 		"a web page":                    {"<html><table>", "error: this is a web page, despite its file extension; open it in a spreadsheet and save it as .xlsx or .csv"},
+		"a workbook with a password": {"\xd0\xcf\x11\xe0\xa1\xb1", "error: the workbook may have a password, or be in the old Excel format (.xls); save it as .xlsx or .csv, without a password"},
 		"a broken workbook":             {"PK\x03\x04xxxx", "error: the workbook can't be read; save it as .csv: zip: not a valid zip file"},
 	} {
 		if got := formatResult(Read(strings.NewReader(tc.file), kind())); got != tc.want {
@@ -95,43 +93,10 @@ func TestReadWorkbook(t *testing.T) {
 	}
 }
 
-// A file may not say how its letters are encoded. People hear of the guess where another one is as
-// likely.
-func TestGuessedEncodings(t *testing.T) {
-	for name, tc := range map[string]struct{ file, want, encoding, remark string }{
-		"Croatian":                {"name,note\nKova\xe8i\xe6,x\nZo\xeb,\n", "Kovačić Zoë", "Windows 1250", ""},
-		"French":                  {"name,note\nLef\xe8vre,x\nZo\xeb,\n", "Lefèvre Zoë", "Windows 1252", ""},
-		"Japanese":                {"name,note\n\x8eR\x93c,\x89\xd4\x8eq\n", "山田", "Shift JIS", ""},
-		"Korean":                  {"name,note\n\xb1\xe8,\xb9\xce\xc1\xd8\n\xc0\xcc,\xbc\xad\xbf\xac\n", "김 이", "EUC-KR", ""},
-		"Polish beside UTF-8":     {"name,note\nZoë,\nPawe\xb3 D\xb9browski,\n", "Zoë Paweł Dąbrowski", "Windows 1250", ""},
-		"one letter, two guesses": {"name,note\nK\xeadziora,\n", "Kędziora", "Windows 1250", "the file's encoding had to be guessed; read as Windows 1250, it has «Kędziora». If that is wrong, save the file as UTF-8 and import it again"},
-	} {
-		table, err := Read(strings.NewReader(tc.file), kind())
-		if err != nil {
-			t.Fatal(err)
-		}
-
-		var names []string
-		for row, ok := table.Next(); ok; row, ok = table.Next() {
-			names = append(names, row.Cell("name"))
-		}
-
-		r := table.Report()
-		remark := ""
-		for _, m := range r.Remarks {
-			remark += m.Text
-		}
-
-		if got := strings.Join(names, " "); got != tc.want || r.Encoding != tc.encoding || remark != tc.remark {
-			t.Errorf("%s: got %s, %s, %q, want %s, %s, %q", name, got, r.Encoding, remark, tc.want, tc.encoding, tc.remark)
-		}
-	}
-}
-
 // The same table says the same, however it was saved.
 func TestReadAcceptsFormatVariants(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		cell := rapid.StringOfN(rapid.RuneFrom([]rune("aé ß,;|\"ü1")), 1, 8, -1) // no two of them are one letter of UTF-8, and all Latin code pages have them in one place
+		cell := rapid.StringOfN(rapid.RuneFrom([]rune("aé ß,;|\"ü1")), 1, 8, -1) // no two of them are one letter of UTF-8
 		var rows [][3]string
 		want := ""
 		for i := range rapid.IntRange(1, 5).Draw(t, "rows") {
@@ -150,23 +115,27 @@ func TestReadAcceptsFormatVariants(t *testing.T) {
 			text += strings.Join(r[:], separator) + line
 		}
 
-		encode := rapid.SampledFrom([]func(string) (string, error){
-			func(s string) (string, error) { return s, nil }, func(s string) (string, error) { return "\ufeff" + s, nil },
-			charmap.Windows1252.NewEncoder().String, utf.UTF16(utf.LittleEndian, utf.UseBOM).NewEncoder().String, utf.UTF16(utf.BigEndian, utf.IgnoreBOM).NewEncoder().String,
+		saved := rapid.SampledFrom([]struct {
+			encoding.Encoding
+			name string
+		}{
+			{utf.UTF8, ""},
+			{utf.UTF8BOM, ""},
+			{utf.UTF16(utf.LittleEndian, utf.UseBOM), ""},
+			{utf.UTF16(utf.BigEndian, utf.IgnoreBOM), "utf-16be"},
+			{charmap.Windows1252, "windows-1252"},
+			{charmap.Macintosh, "macintosh"},
 		}).Draw(t, "encoding")
+		k := kind()
+		k.Given = Given{EncodingKey: saved.name}
 
-		if line == "\r" { // Mac Roman is a candidate too, and only real words tell the two apart
-			text += "José Müller" + separator + "Café in Zürich" + separator + "9" + line
-			want += `true "José Müller" "Café in Zürich" "9"` + "\n"
-		}
-
-		file, err := encode(text)
+		file, err := saved.NewEncoder().String(text)
 		if err != nil {
 			t.Fatal(err)
 		}
 
 		got := ""
-		for l := range strings.Lines(formatResult(Read(strings.NewReader(file), kind()))) {
+		for l := range strings.Lines(formatResult(Read(strings.NewReader(file), k))) {
 			_, rest, _ := strings.Cut(l, " ")
 			got += rest
 		}
@@ -202,7 +171,7 @@ func FuzzRead(f *testing.F) {
 func TestDecodeDoesNotModifyInput(t *testing.T) {
 	for file, want := range map[string]string{"\r\n\ra\r\n\nb\r\rc": "\n\na\n\nb\n\nc", "a\nb": "a\nb", "\r": "\n", "": ""} {
 		data := []byte(file)
-		if text, _, err := Decode(data); text != want || err != nil || string(data) != file {
+		if text, _, err := Decode(data, ""); text != want || err != nil || string(data) != file {
 			t.Errorf("%q: %q, %v; the file is %q", file, text, err, data)
 		}
 	}

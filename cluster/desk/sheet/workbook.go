@@ -22,7 +22,10 @@ const (
 	maxUnpacked  = 512 << 20 // total uncompressed size
 )
 
-const zipMagic = "PK\x03\x04"
+const (
+	zipMagic      = "PK\x03\x04"
+	compoundMagic = "\xd0\xcf\x11\xe0" // the container of both .xls and encrypted .xlsx files
+)
 
 // fromWorkbook converts an XLSX workbook to CSV with one line per row. It returns "" if data is not
 // a workbook. For a recognised but unsupported format, the error explains how to convert it.
@@ -31,8 +34,8 @@ func fromWorkbook(data []byte, k Kind) (text string, choice sheetChoice, err err
 	isHTML := bytes.HasPrefix(start, []byte("<!doctype html")) ||
 		bytes.HasPrefix(start, []byte("<html")) || bytes.HasPrefix(start, []byte("<table"))
 	switch {
-	case bytes.HasPrefix(data, []byte{0xd0, 0xcf, 0x11, 0xe0}):
-		return "", choice, errors.New("the old Excel format (.xls) is not supported; save it as .xlsx or .csv")
+	case bytes.HasPrefix(data, []byte(compoundMagic)):
+		return "", choice, errors.New("the workbook may have a password, or be in the old Excel format (.xls); save it as .xlsx or .csv, without a password")
 	case isHTML:
 		return "", choice, errors.New("this is a web page, despite its file extension; open it in a spreadsheet and save it as .xlsx or .csv")
 	case !bytes.HasPrefix(data, []byte(zipMagic)):

@@ -74,7 +74,7 @@ func TestImports(t *testing.T) {
 				State:    desk.FAQPublished,
 			}})
 			v := l.As(tc.who)
-			v.Upload(tc.path, "", "x.xls", "\xd0\xcf\x11\xe0").AssertContains(t, http.StatusUnprocessableEntity, "Nothing was changed: the old Excel format (.xls) is not supported")
+			v.Upload(tc.path, "", "x.xls", "\xd0\xcf\x11\xe0").AssertContains(t, http.StatusUnprocessableEntity, "Nothing was changed: the workbook may have a password")
 			v.Post(tc.path).AssertContains(t, http.StatusUnprocessableEntity, "Please choose a file.")
 			sees := func(want bool) {
 				t.Helper()
