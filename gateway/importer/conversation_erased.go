@@ -11,7 +11,15 @@ import (
 
 // erasedRows holds the lines of the rows that were imported, under any reading of their file, and then
 // erased or redacted.
-type erasedRows map[int]bool
+type erasedRows map[int]earlierDecoding
+
+// earlierDecoding says how the import that was erased had decoded a row.
+type earlierDecoding int
+
+const (
+	readAlike earlierDecoding = iota + 1 // or the row's ID identifies it
+	misread
+)
 
 // evidence ranks the ways in which a row can match an erased conversation, weakest first.
 type evidence int
@@ -31,14 +39,24 @@ type erasedMatches struct {
 }
 
 func findErasedRows(r desk.Reader, f *transcript.File) erasedRows {
+	times := r.ErasedImportTimes()
+	unmatched := map[desk.Time]int{} // number of erased conversations without a row, by start
+	for _, at := range times {
+		unmatched[at]++
+	}
+
+	readings := f.Readings(times)
 	best := map[uint64]erasedMatches{} // by the number of the erased conversation
-	for _, reading := range f.Readings(r.ErasedImportTimes()) {
+	for _, reading := range readings {
 		for n := range reading.Len() {
 			for _, start := range reading.Starts(n) {
 				number, how := matchErased(r, reading, n, start)
 				known := best[number]
 				if number == 0 || how < known.evidence {
 					continue
+				}
+				if known.lines == nil {
+					unmatched[start.At]--
 				}
 
 				lines := reading.Lines(n)
@@ -54,9 +72,12 @@ func findErasedRows(r desk.Reader, f *transcript.File) erasedRows {
 	}
 
 	erased := erasedRows{}
+	for _, line := range findMisreadRows(r, readings, unmatched) {
+		erased[line] = misread
+	}
 	for _, matches := range best {
 		for _, line := range matches.lines {
-			erased[line] = true
+			erased[line] = readAlike
 		}
 	}
 	return erased
@@ -70,23 +91,28 @@ func matchErased(r desk.Reader, reading transcript.Reading, n int, start transcr
 		byID, byContent = idInOtherZone, contentInOtherZone
 	}
 
-	c, lines := reading.At(n)
-	c.Opened = start.At
-	content := c
-	content.Refs = []desk.SourceRef{contentRef(reading.Kind, &c, lines)}
-	if legacy, lines, ok := reading.LegacyAt(n); ok {
-		legacy.Opened = start.At
-		content.Refs = append(content.Refs, contentRef(reading.Kind, &legacy, lines))
-	}
-
-	number := r.ErasedImport(reading.Kind, &content)
+	c, number := matchErasedContent(r, reading.File, n, start.At)
 	if number != 0 || reading.OtherDates { // chat 1 of 3 April is not chat 1 of 4 March
 		return number, byContent
 	}
 	return r.ErasedImport(reading.Kind, &c), byID
 }
 
+// matchErasedContent returns conversation n with another start, and the number of the erased
+// conversation that has the same content, or 0.
+func matchErasedContent(r desk.Reader, f *transcript.File, n int, start desk.Time) (desk.Conversation, uint64) {
+	c, lines := f.At(n)
+	c.Opened = start
+	content := c
+	content.Refs = []desk.SourceRef{contentRef(f.Kind, &c, lines)}
+	if legacy, lines, ok := f.LegacyAt(n); ok {
+		legacy.Opened = start
+		content.Refs = append(content.Refs, contentRef(f.Kind, &legacy, lines))
+	}
+	return c, r.ErasedImport(f.Kind, &content)
+}
+
 // contains reports whether conversation n has an erased row.
 func (e erasedRows) contains(f *transcript.File, n int) bool {
-	return len(e) > 0 && slices.ContainsFunc(f.Lines(n), func(line int) bool { return e[line] })
+	return len(e) > 0 && slices.ContainsFunc(f.Lines(n), func(line int) bool { return e[line] != 0 })
 }

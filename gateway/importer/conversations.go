@@ -59,6 +59,10 @@ func planConversations(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 	err = d.view(ctx, func(r desk.Reader) (err error) {
 		p.Conversations.Targets = r.ImportTargets(&f.Import)
 		erased := findErasedRows(r, t)
+		if err := checkWorkerCanRead(r, t, erased); err != nil {
+			return err
+		}
+
 		for n := range min(count, previewRows) {
 			if !erased.contains(t, count-1-n) {
 				p.Rows = append(p.Rows, p.Conversations.previewRow(t, count-1-n, r.StaffNames()))
@@ -118,6 +122,10 @@ func planConversations(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 	}
 
 	p.apply = func(ctx context.Context) error {
+		if err := d.storeAsUTF8(ctx, &f.Import, t); err != nil {
+			return err
+		}
+
 		p.Undo = true
 		return d.Begin(ctx, &f.Import)
 	}
