@@ -99,8 +99,8 @@ func TestEncodings(t *testing.T) {
 		"Windows-1252":        charmap.Windows1252.NewEncoder().String,
 		"UTF-16, as Excel":    utf.UTF16(utf.LittleEndian, utf.UseBOM).NewEncoder().String,
 		"UTF-16, big":         utf.UTF16(utf.BigEndian, utf.UseBOM).NewEncoder().String,
-		"UTF-16LE":     utf.UTF16(utf.LittleEndian, utf.IgnoreBOM).NewEncoder().String,
-		"UTF-16BE": utf.UTF16(utf.BigEndian, utf.IgnoreBOM).NewEncoder().String,
+		"UTF-16LE":            utf.UTF16(utf.LittleEndian, utf.IgnoreBOM).NewEncoder().String,
+		"UTF-16BE":            utf.UTF16(utf.BigEndian, utf.IgnoreBOM).NewEncoder().String,
 	} {
 		t.Run(name, func(t *testing.T) {
 			data, err := encode(text)

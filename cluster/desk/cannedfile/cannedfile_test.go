@@ -77,7 +77,7 @@ func TestChineseReplies(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got, err := Read(strings.NewReader(file), nil); err != nil || got.Replies[0].Text != text {
+		if got, err := Read(strings.NewReader(file), sheet.Given{sheet.EncodingKey: "gbk"}); err != nil || got.Replies[0].Text != text {
 			t.Errorf("got %+v, %v, want the text %q", got, err, text)
 		}
 	}

@@ -103,9 +103,10 @@ func (d Decoding) Describe(r *Report) {
 	}
 }
 
-// CheckEncoding returns the error that decoding would give for a file to import. Workbooks pass.
+// CheckEncoding returns the error that decoding would give for a file to import. Workbooks pass, and so
+// do the formats that Read refuses anyway.
 func CheckEncoding(data []byte, named string) error {
-	if bytes.HasPrefix(data, []byte(zipMagic)) || bytes.HasPrefix(data, []byte(compoundMagic)) {
+	if bytes.HasPrefix(data, []byte(zipMagic)) || bytes.HasPrefix(data, []byte(compoundMagic)) || isHTML(data) {
 		return nil
 	}
 

@@ -56,7 +56,7 @@ func TestRead(t *testing.T) {
 		"nothing":                       {" \n", "error: the file is empty"},
 		"too large":                     {strings.Repeat("x", 1<<20+1), "error: the file is larger than 1 MiB; split it"},
 		"a web page":                    {"<html><table>", "error: this is a web page, despite its file extension; open it in a spreadsheet and save it as .xlsx or .csv"},
-		"a workbook with a password": {"\xd0\xcf\x11\xe0\xa1\xb1", "error: the workbook may have a password, or be in the old Excel format (.xls); save it as .xlsx or .csv, without a password"},
+		"a workbook with a password":    {"\xd0\xcf\x11\xe0\xa1\xb1", "error: the workbook may have a password, or be in the old Excel format (.xls); save it as .xlsx or .csv, without a password"},
 		"a broken workbook":             {"PK\x03\x04xxxx", "error: the workbook can't be read; save it as .csv: zip: not a valid zip file"},
 	} {
 		if got := formatResult(Read(strings.NewReader(tc.file), kind())); got != tc.want {

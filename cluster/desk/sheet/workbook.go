@@ -30,17 +30,14 @@ const (
 // fromWorkbook converts an XLSX workbook to CSV with one line per row. It returns "" if data is not
 // a workbook. For a recognised but unsupported format, the error explains how to convert it.
 func fromWorkbook(data []byte, k Kind) (text string, choice sheetChoice, err error) {
-	start := bytes.ToLower(bytes.TrimSpace(data[:min(len(data), 400)]))
-	isHTML := bytes.HasPrefix(start, []byte("<!doctype html")) ||
-		bytes.HasPrefix(start, []byte("<html")) || bytes.HasPrefix(start, []byte("<table"))
 	switch {
 	case bytes.HasPrefix(data, []byte(compoundMagic)):
 		return "", choice, errors.New("the workbook may have a password, or be in the old Excel format (.xls); save it as .xlsx or .csv, without a password")
-	case isHTML:
+	case isHTML(data):
 		return "", choice, errors.New("this is a web page, despite its file extension; open it in a spreadsheet and save it as .xlsx or .csv")
 	case !bytes.HasPrefix(data, []byte(zipMagic)):
 		return "", choice, nil
-	case bytes.Contains(start, []byte("opendocument")):
+	case bytes.Contains(lowerStart(data), []byte("opendocument")):
 		return "", choice, errors.New("the LibreOffice format (.ods) is not supported; save it as .xlsx or .csv")
 	case bytes.Contains(data, []byte("PK\x05\x06")) &&
 		!bytes.Contains(data, []byte("xl/")) && !bytes.Contains(data, []byte("[Content_Types]")):
@@ -60,6 +57,16 @@ func fromWorkbook(data []byte, k Kind) (text string, choice sheetChoice, err err
 	line, text, _ := strings.Cut(out.String(), "\n")
 	err = json.Unmarshal([]byte(line), &choice)
 	return text, choice, err
+}
+
+func lowerStart(data []byte) []byte {
+	return bytes.ToLower(bytes.TrimSpace(data[:min(len(data), 400)]))
+}
+
+func isHTML(data []byte) bool {
+	start := lowerStart(data)
+	return bytes.HasPrefix(start, []byte("<!doctype html")) ||
+		bytes.HasPrefix(start, []byte("<html")) || bytes.HasPrefix(start, []byte("<table"))
 }
 
 // limitedBuilder is a strings.Builder whose Write fails once a size limit is exceeded.
