@@ -3,6 +3,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -45,6 +46,8 @@ func (in *invocation) importFlags(names sheet.Names, want string) (f fileFlags, 
 		"map a column to a field, as `HEADING=FIELD`; HEADING= skips the column; may be repeated")
 	in.listFlag(&values, "value", "map a value in a column, as `HEADING=VALUE=CHOICE`; may be repeated")
 	in.listFlag(&answers, "answer", "answer a question about the file, as `QUESTION=CHOICE`; may be repeated")
+	var encoding string
+	in.encodingFlag(&encoding)
 	saved := in.flags.String("mapping", "", "load the mapping and the answers from `FILE`")
 	in.flags.StringVar(&f.saveAs, "save-mapping", "", "save the mapping and the answers to `FILE`")
 	in.flags.BoolVar(&f.noInput, "no-input", false, "don't ask questions, even in a terminal")
@@ -60,6 +63,7 @@ func (in *invocation) importFlags(names sheet.Names, want string) (f fileFlags, 
 	if err != nil {
 		return f, err
 	}
+	f.mapping.Encoding = cmp.Or(encoding, f.mapping.Encoding)
 	for _, answer := range answers {
 		if err := f.mapping.setAnswer(answer); err != nil {
 			return f, err
@@ -89,6 +93,9 @@ func (c importCommand) run(ctx context.Context, in *invocation) error {
 
 	data, err := c.readFile(f.name)
 	if err != nil {
+		return err
+	}
+	if err := in.importPrompter(f).settleEncoding(ctx, f.name, data, &f.mapping.Encoding); err != nil {
 		return err
 	}
 

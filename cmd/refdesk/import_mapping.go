@@ -17,6 +17,8 @@ import (
 
 // importMapping holds the user's choices for an import, in the form of a mapping file.
 type importMapping struct {
+	Encoding string `json:"encoding,omitempty"` // for a file that is not UTF-8
+
 	Columns map[string]string            `json:"columns"` // heading → field; "" ignores the column
 	Values  map[string]map[string]string `json:"values"`  // heading → value → choice; "" makes none
 
@@ -33,7 +35,7 @@ func (m *importMapping) load(name string, names sheet.Names) error {
 	}
 	text, _, err := sheet.Decode(data, "")
 	if err != nil {
-		return err
+		return fmt.Errorf("%w; save the mapping as UTF-8", err)
 	}
 
 	var saved importMapping
@@ -54,6 +56,7 @@ func (m *importMapping) load(name string, names sheet.Names) error {
 		}
 	}
 	maps.Copy(m.Answers, saved.Answers)
+	m.Encoding = saved.Encoding
 	return nil
 }
 
@@ -86,6 +89,9 @@ func (m *importMapping) setValue(heading, text, choice string) {
 
 func (m *importMapping) given() sheet.Given {
 	given := sheet.Given{}
+	if m.Encoding != "" {
+		given[sheet.EncodingKey] = m.Encoding
+	}
 	for heading, field := range m.Columns {
 		given[sheet.Key(heading)] = field
 	}

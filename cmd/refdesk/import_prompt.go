@@ -17,10 +17,7 @@ type previewFunc func(sheet.Given) (sheet.Report, error)
 // settleMapping completes, checks and saves the mapping before an import. It asks only in a terminal,
 // and leaves errors in the file for the import to report.
 func (in *invocation) settleMapping(ctx context.Context, f fileFlags, preview previewFunc) error {
-	prompt := in.prompter()
-	if f.noInput || in.progress.quiet || f.name == "-" {
-		prompt = nil
-	}
+	prompt := in.importPrompter(f)
 	if prompt == nil && !f.strict && f.saveAs == "" && len(f.mapping.Values) == 0 {
 		return nil
 	}

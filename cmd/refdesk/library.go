@@ -25,6 +25,8 @@ func librarySet(ctx context.Context, in *invocation) error {
 		"comma-separated `DEPARTMENTS` of the library (default: the one with the same short name)")
 	f.StringVar(&l.Card, "card", "",
 		"Markdown `FILE` with the library profile for staff: hours, fees, contacts (- for standard input)")
+	var encoding string
+	in.encodingFlag(&encoding)
 	f.StringVar(&l.Color, "color", "", "brand colour, such as #7a1f3d (default: the desk's)")
 	f.StringVar(&l.URL, "url", "", "URL of the library's website")
 	f.StringVar(&l.PrivacyURL, "privacy-statement", "", "`URL` of the library's privacy statement")
@@ -57,7 +59,7 @@ func librarySet(ctx context.Context, in *invocation) error {
 	l.Left = 0
 	in.applyFlags()
 	if cardFile != "" {
-		l.Card, err = readCard(cardFile)
+		l.Card, err = in.readCard(ctx, cardFile, encoding)
 		if err != nil {
 			return err
 		}
@@ -140,18 +142,31 @@ func libraryExport(ctx context.Context, in *invocation) error {
 }
 
 // readCard reads a library profile from a file.
-func readCard(name string) (string, error) {
-	data, err := readUpTo(name, 4*desk.MaxCard+1)
+func (in *invocation) readCard(ctx context.Context, name, encoding string) (string, error) {
+	const maxBytes = 4 * desk.MaxCard
+	tooLong := fmt.Errorf("%s exceeds the limit of %d characters for a library profile", name, desk.MaxCard)
+
+	data, err := readUpTo(name, maxBytes+1)
 	if err != nil {
 		return "", err
 	}
-
-	text, _, err := sheet.Decode(data, "")
-	text = strings.TrimSpace(text)
-	if err == nil && len([]rune(text)) > desk.MaxCard {
-		err = fmt.Errorf("%s exceeds the limit of %d characters for a library profile", name, desk.MaxCard)
+	if len(data) > maxBytes {
+		return "", tooLong
 	}
-	return text, err
+	if err := in.importPrompter(fileFlags{name: name}).settleEncoding(ctx, name, data, &encoding); err != nil {
+		return "", err
+	}
+
+	text, _, err := sheet.Decode(data, encoding)
+	if err != nil {
+		return "", fmt.Errorf("%s: %w", name, err)
+	}
+
+	text = strings.TrimSpace(text)
+	if len([]rune(text)) > desk.MaxCard {
+		return "", tooLong
+	}
+	return text, nil
 }
 
 func libraryList(ctx context.Context, in *invocation) error {

@@ -82,6 +82,9 @@ func rotaImport(ctx context.Context, in *invocation) error {
 	}
 
 	data, err := readUpTo(f.name, rota.MaxFile+1)
+	if err == nil && len(data) <= rota.MaxFile { // a larger file is cut off, and refused below
+		err = in.importPrompter(f).settleEncoding(ctx, f.name, data, &f.mapping.Encoding)
+	}
 	if err != nil {
 		return err
 	}

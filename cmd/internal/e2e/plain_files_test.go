@@ -34,7 +34,7 @@ func TestPlainFilesAreImportedAndFound(t *testing.T) {
 		"7,%[1]s 10:05,Ida Fenn,Is https://links.example/?u=https%%3A%%2F%%2Fkanopy.example free?\n"+
 		"7,%[1]s 10:06,Jo Marsh,Welcome to the library chat!\n"+
 		"7,%[1]s 10:07,Jo Marsh,It is \xa35 or \xa310.\n", day(-3))
-	runOnFirstNode(t, r, "chats", "import", writePlainFile(t, chat))
+	runOnFirstNode(t, r, "chats", "import", writePlainFile(t, chat), "--encoding", "windows-1252")
 	waitForStaffPage(r, lena, "/search?q=kanopy", "<mark>kanopy</mark>", "Welcome to the library chat!", "It is £5 or £10.")
 
 	enquiry := writePlainFile(t, "Date,Subject,Enquiry\n"+day(-3)+",Map,Do you hold the tithe map?\n")
