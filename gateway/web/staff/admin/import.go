@@ -130,7 +130,20 @@ func (p *Pages) planImport(
 	defer release()
 	f.Owner = cannedOwner(r, who)
 	f.CopyPictures = r.PostFormValue("copy_pictures") != ""
-	return p.importDesk(who).Read(r.Context(), k.kind, f)
+
+	plan, err := p.importDesk(who).Read(r.Context(), k.kind, f)
+	if choices, added := withPresetEncoding(f.Columns, err); added {
+		if _, err := f.Body.(*importer.Body).Seek(0, io.SeekStart); err != nil {
+			return nil, err
+		}
+		f.Columns = choices
+		plan, err = p.importDesk(who).Read(r.Context(), k.kind, f)
+	}
+
+	if plan != nil {
+		offerEncodings(&plan.Report, err)
+	}
+	return plan, err
 }
 
 // showPlan renders an import's plan or result, its options and any error in the file.
@@ -247,12 +260,15 @@ func (p *Pages) ReadImport(w http.ResponseWriter, r *http.Request, who *session.
 	if err != nil && !errors.As(err, &fileErr) {
 		return err
 	}
-	if err == nil && r.PostFormValue("do") == "import" && len(plan.OpenDoubts()) == 0 && p.maySkipPreview(r, who, k) {
+	settled := err == nil && len(plan.OpenDoubts()) == 0 && requireEncoding(r, &plan.Report) == nil
+	if settled && r.PostFormValue("do") == "import" && p.maySkipPreview(r, who, k) {
 		return p.applyImport(w, r, who, k, f, plan)
 	}
-	// Do not stage a file without columns to remap. Only leads may stage files; other users upload
-	// theirs again.
-	if len(plan.Columns) == 0 || !who.Lead() {
+
+	// Do not stage a file without anything to choose, or before it is known to hold chats or tickets.
+	// Only leads may stage files; other users upload theirs again.
+	hasChoices := len(plan.Columns) > 0 || (plan.EncodingQuestion != nil && f.Kind != "")
+	if !hasChoices || !who.Lead() {
 		return p.showPlan(w, r, who, k, f, plan, err)
 	}
 

@@ -71,8 +71,9 @@ func newConversationImportOptions(
 
 // applyImportOptions applies the settings in a form to an import.
 func applyImportOptions(r *http.Request, i *desk.Import) {
-	if i.Kind != desk.ImportedQuestions {
-		i.Kind = desk.ImportKind(r.PostFormValue("kind"))
+	// The form has no kind while the file can't be decoded.
+	if kind := r.PostFormValue("kind"); kind != "" && i.Kind != desk.ImportedQuestions {
+		i.Kind = desk.ImportKind(kind)
 	}
 	i.DayFirst = r.PostFormValue("dates") == "day"
 	i.MonthFirst = r.PostFormValue("dates") == "month"
@@ -87,8 +88,8 @@ func (p *Pages) beginImport(
 		return p.showPlan(w, r, who, k, f, plan, formErr)
 	}
 
-	if _, err := p.Do(r.Context(), who.Actor, desk.Key{}, &desk.BeginImport{ID: f.ID}); err != nil {
-		return err
+	if err := plan.Apply(r.Context(), p.importDesk(who), func(int, int) {}); err != nil {
+		return session.OrNoQuorum(err)
 	}
 	return session.Redirect(w, r, k.Path)
 }

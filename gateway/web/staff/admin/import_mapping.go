@@ -20,6 +20,7 @@ import (
 // mappingForm is the template data for matching a file's columns and mapping its values.
 type mappingForm struct {
 	Columns  []columnChoice
+	Encoding *encodingChoice // nil unless the file needs one
 	Doubts   []doubtChoice
 	Cards    []valueCard
 	Unmapped int
@@ -58,7 +59,7 @@ type valueChoice struct {
 
 // newMappingForm builds the form for a report. fields alternates the keys and labels of the fields.
 func newMappingForm(report *sheet.Report, fields []string, choices []desk.Field) *mappingForm {
-	m := &mappingForm{Unmapped: report.Unmapped()}
+	m := &mappingForm{Unmapped: report.Unmapped(), Encoding: newEncodingChoice(report.EncodingQuestion)}
 	options := append([]string{"", "Ignore"}, fields...)
 	given := sheet.GivenFrom(choices)
 	m.listIgnored(report, given)
@@ -81,7 +82,7 @@ func newMappingForm(report *sheet.Report, fields []string, choices []desk.Field)
 		m.Columns = append(m.Columns, column)
 	}
 
-	listed := map[string]bool{}
+	listed := map[string]bool{sheet.EncodingKey: true}
 	for _, d := range report.Doubts {
 		listed[sheet.AnswerKey(d.ID)] = true
 		m.Doubts = append(m.Doubts, newDoubtChoice(d))

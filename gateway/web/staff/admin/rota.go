@@ -284,6 +284,9 @@ func rotaPath(r *http.Request, department string) string {
 func (p *Pages) ImportRota(w http.ResponseWriter, r *http.Request, who *session.Identity, schedule *desk.Rota) error {
 	imported, err := p.readRotaFile(r, who, schedule)
 	if err == nil {
+		err = requireEncoding(r, &imported.Report)
+	}
+	if err == nil {
 		err = requireAnswers(&imported.Report)
 	}
 	if err == nil {

@@ -181,13 +181,20 @@ func (p *Pages) readRotaFile(
 		if err != nil {
 			return err
 		}
-		imported, parseErr = rota.ImportWith(data, *dept, rd.StaffList(), p.Config.Now(), rota.ImportOptions{
+		o := rota.ImportOptions{
 			Order:   order,
 			Given:   sheet.GivenFrom(readMapping(r)),
 			Review:  r.PostFormValue("review") != "",
 			Current: schedule.Shifts,
 			Special: rota.SpecialOf(rd, dept.ID),
-		})
+		}
+		imported, parseErr = rota.ImportWith(data, *dept, rd.StaffList(), p.Config.Now(), o)
+		if choices, added := withPresetEncoding(readMapping(r), parseErr); added {
+			o.Given = sheet.GivenFrom(choices)
+			imported, parseErr = rota.ImportWith(data, *dept, rd.StaffList(), p.Config.Now(), o)
+		}
+
+		offerEncodings(&imported.Report, parseErr)
 		return nil
 	})
 
