@@ -29,7 +29,7 @@ func layers() []layer {
 		{"opening hours and shifts, import formats, locales, photos, the manual", []string{
 			"cluster/desk/locale", "cluster/desk/photo", "cluster/desk/rota", "cluster/desk/safelink", "cluster/desk/sheet",
 			"cluster/desk/faqfile", "cluster/desk/cannedfile", "cluster/desk/stafffile",
-			"cluster/desk/transcript", "cluster/desk/codepage", "cluster/desk/internal/htmltext",
+			"cluster/desk/transcript", "cluster/desk/internal/htmltext",
 			"cluster/desk/internal/richtext", "cluster/desk/htmlparse", "cluster/desk/unlabelled", "docs",
 		}},
 		{"pure helpers for the domain and the front ends", []string{
