@@ -27,6 +27,14 @@ const (
 	// featureBrowserBans bans a patron's IP address only if staff ask for that.
 	featureBrowserBans feature = level17
 
+	// featureLabelledNumbers does not mask a number as a payment card if it is labelled as a catalogue ID
+	// or library card.
+	featureLabelledNumbers feature = level17
+
+	// featureImportLeavesOut marks the nodes whose imports leave out changed and exported conversations,
+	// and can keep unanswered tickets open. Apply does not depend on it.
+	featureImportLeavesOut feature = level17
+
 	// featureEraseDecoded erases the mentions that markup or percent-encoding hides, and keeps longer
 	// addresses such as jo+ada@.
 	featureEraseDecoded feature = level17
