@@ -28,7 +28,7 @@ func (s *state) setValues(d *Department, values *[]Field, changes []Field) *Erro
 		}
 
 		if _, chosen := d.Choice(v); !chosen && s.has(featureCustomFields) {
-			v.Value, _ = s.maskLiveCards(v.Value)
+			v.Value, _ = s.maskLiveField(fieldNamed(d.EditableFields(), v.Name).Title(), v.Value)
 		}
 		*values = withValue(*values, v)
 	}

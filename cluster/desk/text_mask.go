@@ -41,18 +41,29 @@ func (m *masker) maskText(text string) string {
 
 // maskLiveCards masks payment card numbers in a text that is about to be stored, unless an admin
 // has turned that off. It reports whether it masked any, and so does the command's Reply.CardMasked.
-func (s *state) maskLiveCards(text string) (string, bool) {
+func (s *state) maskLiveCards(text string) (string, bool) { return s.maskLiveField("", text) }
+
+// maskLiveField is like maskLiveCards for the value of a field with the given label.
+func (s *state) maskLiveField(label, text string) (string, bool) {
 	if !s.has(featureCommonCardsOnly) {
 		return mask.LegacyCards(text)
 	}
 
-	masked, found := mask.Cards(text)
+	masked, found := maskCardsAt(s.meta.Level, label, text)
 	if !found || settingOf(s.tx, KeepCardsSetting) == SettingOn {
 		return text, false
 	}
 
 	s.cardMasked = true
 	return masked, true
+}
+
+// maskCardsAt masks the common formats of payment cards by the rules of a feature level.
+func maskCardsAt(level uint64, label, text string) (string, bool) {
+	if !featureLabelledNumbers.enabledAt(level) {
+		return mask.LegacyCommonCards(text)
+	}
+	return mask.CardsInField(label, text)
 }
 
 // RemovePersonalData removes personal data from a question: addresses, numbers with four or more

@@ -10,9 +10,19 @@ import (
 	"unicode/utf8"
 )
 
-// Cards masks the numbers that findCards finds, and reports whether there were any.
-func Cards(text string) (string, bool) {
-	cards := findCards(text)
+// Cards masks the numbers that findCards finds, unless they are labelled as a catalogue ID or library
+// card. It reports whether it masked any.
+func Cards(text string) (string, bool) { return CardsInField("", text) }
+
+// CardsInField is like Cards for the value of a field, whose label counts as preceding it.
+func CardsInField(label, text string) (string, bool) {
+	cards := slices.DeleteFunc(findCards(text), func(card span) bool {
+		before := text[:card.from]
+		if label != "" && len(before) < maxLabelLen {
+			before = label + ": " + before
+		}
+		return endsWithLibraryLabel(before)
+	})
 	return replaceSpans(text, cards, Card), len(cards) > 0
 }
 

@@ -3,6 +3,7 @@
 package mask
 
 import (
+	"strings"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -21,6 +22,41 @@ func TestOnlyCommonCardsAreMasked(t *testing.T) {
 	} {
 		assertMasks(t, mask, Card, text)
 	}
+}
+
+func TestLabelledNumbersAreKept(t *testing.T) {
+	mask := func(text string) string {
+		masked, _ := Cards(text)
+		return masked
+	}
+
+	for _, label := range []string{
+		"MMS ID ", "mms_id=", "MMSID: ", "Holding ID: ", "holdings id ", "Item PID ", "Portfolio ID #", "Collection ID\t", "**Record no.:** ",
+		"catalog number ", "The catalogue ID is ", "biblionumber=", "barcode (", "Patron ID - ", "My library card is ", "LIBRARY CARD #",
+		"library card number is: ", "Library card barcode ", "Library card:\r\n", "What is your library card number? ", "I lost my card. Item ID ",
+		"Bibliotheksausweis-Nr. ", "Büchereiausweisnummer lautet ", "carte de bibliothèque n° ", "carné de la biblioteca: ", "我的借书证号是",
+	} {
+		assertMasks(t, mask, Card, label+"2223003122003222 and «4111111111111111»")
+		assertMasks(t, mask, Card, label+"6011 1111 1111 1117")
+	}
+
+	for _, label := range []string{
+		"card ", "My card number is ", "cardnumber: ", "Card ID ", "credit card barcode ", "Visa record number ", "student card ", "ID ",
+		"the library's credit card ", "pay the library by card ", "I lost my library card. ", "For a new library card, ", "library card fee: ",
+		"library card\n\n", "for the item ", "rapid ", "MMS ID 991234 ", "Kreditkartennummer ", "卡号",
+	} {
+		assertMasks(t, mask, Card, label+"«4111111111111111»")
+	}
+}
+
+func TestLabelKeepsOnlyTheNextNumber(t *testing.T) {
+	text := rapid.StringMatching(`((MMS ID|library card|card|is|[ :.\n]|5500000000000004) ?){0,8}`)
+	rapid.Check(t, func(t *rapid.T) {
+		before := text.Draw(t, "before")
+		if got, _ := Cards(before + " pay with 4111111111111111"); !strings.HasSuffix(got, Card) {
+			t.Fatalf("got %q, want the last number masked", got)
+		}
+	})
 }
 
 func TestBarcodesAreNeverCards(t *testing.T) {

@@ -44,6 +44,12 @@ func LegacyFilter(words []string) func(data []byte) bool {
 	}
 }
 
+// LegacyCommonCards is Cards before featureLabelledNumbers. It ignores labels.
+func LegacyCommonCards(text string) (string, bool) {
+	cards := findCards(text)
+	return replaceSpans(text, cards, Card), len(cards) > 0
+}
+
 // LegacyCards is the rule for payment cards before featureCommonCardsOnly.
 // It masks 13 to 19 digits with a Luhn check digit (ISO/IEC 7812), in groups
 // separated by a space or dash, and reports whether there were any. The first group has at least
