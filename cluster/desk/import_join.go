@@ -212,11 +212,3 @@ func (r Reader) JoinedQuestions(department string, q *RecordedQuestion) []*Recor
 		return standsAlone || x.At != q.At || x.Department != department || !mayJoinIn(r.src, *r.who, department)
 	})
 }
-
-// WasImported reports whether c's library already has an imported chat or ticket with c's start time
-// and one of its refs. It sees only the departments into which the actor may import.
-func (r Reader) WasImported(kind ImportKind, c *Conversation) bool {
-	return slices.ContainsFunc(joinableOrigins(r.src, *r.who, c.Refs, c.Opened, c.Department), func(o *importOrigin) bool {
-		return o.matches(kind, c)
-	})
-}

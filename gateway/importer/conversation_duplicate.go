@@ -6,9 +6,11 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
+	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/sheet"
 	"refdesk/cluster/desk/transcript"
 )
 
@@ -30,6 +32,9 @@ func contentRef(kind desk.ImportKind, c *desk.Conversation, lines []desk.Importe
 func withContentRef(f *transcript.File, n int) (desk.Conversation, []desk.ImportedLine) {
 	c, lines := f.At(n)
 	c.Refs = append([]desk.SourceRef{contentRef(f.Kind, &c, lines)}, c.Refs...)
+	if id := f.IdentityAt(n); id.Letters { // the contentRef of earlier releases doesn't cover this ref
+		c.Refs = append(c.Refs, id.Refs...)
+	}
 	return c, lines
 }
 
@@ -48,54 +53,99 @@ func withLegacyRef(f *transcript.File, n int, current desk.SourceRef) *desk.Conv
 	return &c
 }
 
-// repeats counts the conversations of a file that were imported before.
+// repeat says why a conversation of a file is not imported.
+type repeat int
+
+const (
+	notRepeated    repeat = iota
+	repeatErased          // it was imported, and then erased or redacted
+	repeatSame            // it was imported into this department with the same content
+	repeatPartial         // likewise, but it matches only withLegacyRef
+	repeatExported        // its row is from this desk's own export
+	repeatChanged         // only its ID and start time match
+)
+
+// repeats describes the conversations of a file that the desk already has. The Worker skips them.
 type repeats struct {
-	same, erased  int // the Worker skips these
-	open, pending int // of those, the unfinished ones, and the ones that wait for the patron
-	changed       int // only the ID and start time match
-	partial       int // those of same that match only withLegacyRef
+	of            []repeat // by conversation
+	count         map[repeat]int
+	open, pending int // the unfinished ones, and of those the ones that wait for the patron
 }
 
-// findRepeats counts a file's repeats. Parsing a large file again is slow, so it does that only if a
-// sample shows an overlap, or the file has an erased conversation.
-func findRepeats(r desk.Reader, t *transcript.File, erased erasedRows) repeats {
-	const maxSamples = 50
-
-	if len(erased) == 0 && countRepeats(r, t, erased, min(t.Len(), maxSamples)) == (repeats{}) {
-		return repeats{}
-	}
-	return countRepeats(r, t, erased, t.Len())
-}
-
-// countRepeats looks up evenly spaced conversations, including the first and the last.
-func countRepeats(r desk.Reader, t *transcript.File, erased erasedRows, samples int) (n repeats) {
-	for i := range samples {
-		at := i * (t.Len() - 1) / max(samples-1, 1)
-		c, _ := withContentRef(t, at)
-		legacy := withLegacyRef(t, at, c.Refs[0])
-
-		switch {
-		case erased.contains(t, at), r.ErasedImport(t.Kind, &c) != 0:
-			n.erased++
-		case r.FirstImportedWith(&c, c.Refs[0]) != 0:
-			n.same++
-		case legacy != nil && r.FirstImportedWith(legacy, legacy.Refs[0]) != 0:
-			n.same++
-			n.partial++
-		default:
-			c.Refs = c.Refs[1:] // only its IDs
-			if r.WasImported(t.Kind, &c) {
-				n.changed++
-			}
-			continue
+// findRepeats checks every conversation of a file.
+func findRepeats(r desk.Reader, f *transcript.File, erased erasedRows) repeats {
+	all := repeats{of: make([]repeat, f.Len()), count: map[repeat]int{}}
+	for n := range f.Len() {
+		id := f.IdentityAt(n)
+		byID, _ := matchID(r, f.Kind, id)
+		if byID == notRepeated && len(id.Refs) > 0 && !id.Letters && len(erased) == 0 {
+			continue // a new ID has new content, which saves parsing it
 		}
 
+		c, _ := withContentRef(f, n)
+		legacy := withLegacyRef(f, n, c.Refs[0])
+		switch {
+		case erased.contains(f, n), r.ErasedImport(f.Kind, &c) != 0:
+			all.of[n] = repeatErased
+		case r.FirstImportedWith(&c, c.Refs[0]) != 0:
+			all.of[n] = repeatSame
+		case legacy != nil && r.FirstImportedWith(legacy, legacy.Refs[0]) != 0:
+			all.of[n] = repeatPartial
+		case byID == notRepeated:
+			continue
+		default:
+			all.of[n] = byID
+		}
+
+		all.count[all.of[n]]++
 		if c.Ended == 0 {
-			n.open++
+			all.open++
 		}
 		if c.State == desk.TicketPending {
-			n.pending++
+			all.pending++
 		}
 	}
-	return n
+	return all
+}
+
+// matchID returns the lowest number of a chat or ticket that has a row's ID and start time, or 0.
+func matchID(r desk.Reader, kind desk.ImportKind, id transcript.Identity) (repeat, uint64) {
+	first := r.FirstImportedAs(kind, &id.Header, id.Refs)
+	isExported := id.Number != 0 && r.HasConversation(id.Number, &id.Header, id.IsExport)
+
+	switch {
+	case isExported && first != 0:
+		return repeatExported, min(first, id.Number)
+	case isExported:
+		return repeatExported, id.Number
+	case first != 0:
+		return repeatChanged, first
+	}
+	return notRepeated, 0
+}
+
+func (x repeats) isNew(n int) bool { return x.of[n] == notRepeated }
+
+// mayPreview is false for the rows that may have text that staff have removed.
+func (x repeats) mayPreview(n int) bool { return x.of[n] != repeatErased && x.of[n] != repeatExported }
+
+// askAboutChanged adds a doubt if the file has changed conversations, since their changes are not imported.
+func (x repeats) askAboutChanged(report *sheet.Report, given sheet.Given, f *transcript.File) {
+	first := slices.Index(x.of, repeatChanged)
+	if first < 0 {
+		return
+	}
+
+	const difference = "imported before with the same ID and start time, but with other content or into another department"
+	line := f.Lines(first)[0]
+	cause := fmt.Sprintf("the %s on line %d was %s", strings.TrimSuffix(string(f.Kind), "s"), line, difference)
+	if n := x.count[repeatChanged]; n > 1 {
+		cause = fmt.Sprintf("%d %s, such as the one on line %d, were %s", n, f.Kind, line, difference)
+	}
+
+	report.Ask(given, sheet.Doubt{
+		ID:      "changed",
+		Cause:   cause,
+		Options: []sheet.Option{{ID: "skip", Label: "Leave out these rows, and keep what the desk has"}},
+	})
 }

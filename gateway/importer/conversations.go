@@ -56,6 +56,7 @@ func planConversations(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 	open := 0
 	older := 0
 	var repeated repeats
+	var allUpgraded bool
 	err = d.view(ctx, func(r desk.Reader) (err error) {
 		p.Conversations.Targets = r.ImportTargets(&f.Import)
 		erased := findErasedRows(r, t)
@@ -63,32 +64,44 @@ func planConversations(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 			return err
 		}
 
-		for n := range min(count, previewRows) {
-			if !erased.contains(t, count-1-n) {
-				p.Rows = append(p.Rows, p.Conversations.previewRow(t, count-1-n, r.StaffNames()))
+		repeated = findRepeats(r, t, erased)
+		for n := count - 1; n >= max(0, count-previewRows); n-- {
+			if repeated.mayPreview(n) {
+				p.Rows = append(p.Rows, p.Conversations.previewRow(t, n, r.StaffNames()))
 			}
 		}
 
-		repeated = findRepeats(r, t, erased)
+		allUpgraded = r.AllNodesLeaveOutImports()
 		open, older, err = p.Conversations.countByRetention(r, f.At)
 		return err
 	})
+	if err != nil {
+		return p, err
+	}
 
-	p.Same = repeated.same
-	p.Conversations.Erased = repeated.erased
-	p.Skipped += repeated.erased
+	erased := repeated.count[repeatErased]
+	partial := repeated.count[repeatPartial]
+	same := repeated.count[repeatSame] + partial
+	exported := repeated.count[repeatExported]
+	changed := repeated.count[repeatChanged]
+
+	p.Same = same + exported + changed
+	p.Conversations.Erased = erased
+	p.Skipped += erased
 	open -= repeated.open
 	pending := t.Pending - repeated.pending
-	if repeated.erased > 0 {
-		p.Note(0, "skipped %s that staff erased or redacted after an earlier import", wording.CountPlain(repeated.erased, noun))
+	if erased > 0 {
+		p.Note(0, "skipped %s that staff erased or redacted after an earlier import", wording.CountPlain(erased, noun))
 	}
-	if repeated.partial > 0 {
+	if partial > 0 {
 		p.Note(0, "%d of these %s %s imported before without the subject or question, and will not be added again; "+
-			"to get both, undo the earlier import first", repeated.partial, t.Kind, wasOrWere(repeated.partial))
+			"to get both, undo the earlier import first", partial, t.Kind, wasOrWere(partial))
 	}
-	if repeated.changed > 0 {
-		p.Note(0, "%d of these %s %s imported before, with other text or by an earlier release, and importing such rows again "+
-			"counts them twice; remove their rows from the file, or undo one of the imports", repeated.changed, t.Kind, wasOrWere(repeated.changed))
+
+	repeated.askAboutChanged(&p.Report, columnOverrides(&f.Import), t)
+	keepsOpen := t.AskAboutUnanswered(&p.Report, repeated.isNew)
+	if !allUpgraded && (exported+changed > 0 || keepsOpen) {
+		return p, &FileError{errOlderNode}
 	}
 
 	first, _ := t.At(0)
@@ -97,11 +110,17 @@ func planConversations(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 	p.describe = func(p *Plan) string {
 		s := fmt.Sprintf("%s from %s to %s, %s skipped.",
 			wording.CountPlain(count, noun), day(first), day(last), wording.CountPlain(p.Skipped, "row"))
-		if p.Same > 0 {
-			s += fmt.Sprintf(" Imported before, and not added again: %d.", p.Same)
+		if same > 0 {
+			s += fmt.Sprintf(" Imported before, and not added again: %d.", same)
 		}
-		if repeated.erased > 0 {
-			s += fmt.Sprintf(" Erased or redacted before, and not added again: %d.", repeated.erased)
+		if changed > 0 {
+			s += fmt.Sprintf(" Changed since an earlier import, and not added again: %d.", changed)
+		}
+		if exported > 0 {
+			s += fmt.Sprintf(" Exported from this desk, and not added again: %d.", exported)
+		}
+		if erased > 0 {
+			s += fmt.Sprintf(" Erased or redacted before, and not added again: %d.", erased)
 		}
 		if open > pending {
 			s += fmt.Sprintf(" Still open, and waiting for staff after the import: %d.", open-pending)
@@ -129,8 +148,11 @@ func planConversations(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 		p.Undo = true
 		return d.Begin(ctx, &f.Import)
 	}
-	return p, err
+	return p, nil
 }
+
+var errOlderNode = errors.New("a node with an older release may run this import, and would add rows that the desk already has, " +
+	"or close unanswered tickets; import the file once all nodes are upgraded")
 
 func wasOrWere(n int) string {
 	if n == 1 {

@@ -170,6 +170,7 @@ func TestErasedRowStaysOutUnderAnyReading(t *testing.T) {
 		for _, choices := range []string{"", "Chat No=", "Chat No=;From=author", "Chat No=daily id;From=author"} {
 			readings = append(readings, func(d *reimportDesk) *Plan {
 				d.mapColumns(choices)
+				d.answer("changed", "skip")
 				return d.importFile(kind, file)
 			})
 		}

@@ -12,8 +12,9 @@ import (
 )
 
 // newQuestions returns the file's questions that the department doesn't have, either from an earlier
-// import or because the file is the desk's own export. f.questions must be sorted by time.
-func (f *questionFile) newQuestions(r desk.Reader) (fresh []desk.RecordedQuestion) {
+// import or because the file is the desk's own export. matched has the IDs of the others' stored
+// questions. f.questions must be sorted by time.
+func (f *questionFile) newQuestions(r desk.Reader) (fresh []desk.RecordedQuestion, matched map[string]bool) {
 	earlier := earlierQuestions{byKey: map[string][]*desk.RecordedQuestion{}, taken: map[string]bool{}}
 	var unknown []*fileQuestion
 	for i := range f.questions {
@@ -26,7 +27,7 @@ func (f *questionFile) newQuestions(r desk.Reader) (fresh []desk.RecordedQuestio
 		}
 	}
 	if len(unknown) == 0 {
-		return nil
+		return nil, earlier.taken
 	}
 
 	for old := range r.RecordedQuestions(f.department.ID, unknown[0].At, unknown[len(unknown)-1].At+1) {
@@ -59,7 +60,7 @@ func (f *questionFile) newQuestions(r desk.Reader) (fresh []desk.RecordedQuestio
 	for _, q := range unknown {
 		fresh = append(fresh, q.RecordedQuestion)
 	}
-	return fresh
+	return fresh, earlier.taken
 }
 
 // dropDuplicates removes the questions for which take finds a stored one.

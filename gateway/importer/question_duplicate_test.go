@@ -9,12 +9,14 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/desk/sheet"
 )
 
 func TestQuestionsAreNeitherLostNorDoubled(t *testing.T) {
 	const day = "Date,Topic,Initials\n2018-03-14,Maps,AL\n2018-03-14,Maps,AL\n"
 	const form = "Timestamp,Area,Notes\n4/16/2018 10:12:41,Maps,\n"
 	const memo = "Timestamp,Memo\n4/16/2018 10:12:41,"
+	newerCopy := []desk.Field{{Name: sheet.AnswerKey("counted-days"), Value: "newer"}}
 	for name, c := range map[string]struct {
 		first, second string
 		columns       []desk.Field
@@ -31,7 +33,7 @@ func TestQuestionsAreNeitherLostNorDoubled(t *testing.T) {
 		"note extended":  {memo + "Zoom", memo + "Zoom would not start", nil, 1},
 		"other channel":  {"Date,Method\n2018-03-14,Desk", "Date,Via\n2018-03-14,Phone", nil, 2},
 		"numbered rows":  {"Id,Date,Topic\n1,2018-03-14,Maps\n", "Id,Date,Topic\n1,2018-03-14,Fees\n", nil, 2},
-		"growing tally":  {"Date,Count\n2018-03-14,14\n2018-03-15,0\n", "Date,Count\n2018-03-14,16\n", nil, 16},
+		"growing tally":  {"Date,Count\n2018-03-14,14\n2018-03-15,0\n", "Date,Count\n2018-03-14,16\n", newerCopy, 16},
 	} {
 		d := newQuestionDesk(t)
 		importQuestions(t, d, "1", c.first)

@@ -80,6 +80,7 @@ type questionFile struct {
 
 type fileQuestion struct {
 	desk.RecordedQuestion
+	line     int
 	sourceID string
 	legacy   legacyValues
 }
@@ -128,7 +129,7 @@ func (f *questionFile) open(body io.Reader, given sheet.Given) (*sheet.Table, er
 		return nil, err
 	}
 
-	remarks, err := f.prepare(t)
+	remarks, err := f.prepare(t, given)
 	if err != nil {
 		f.Report = t.Report()
 		return nil, err
@@ -141,6 +142,7 @@ func (f *questionFile) open(body io.Reader, given sheet.Given) (*sheet.Table, er
 		f.Note(0, "%s", remark)
 	}
 
+	f.askAboutTotals(given)
 	t.NoteDiscarded(&f.Report, "count", "linked", customColumn)
 	f.values = sheet.NewMapper(&f.Report, given, false)
 	for i, c := range f.Columns {
@@ -215,10 +217,10 @@ func (f *questionFile) read(body io.Reader, given sheet.Given) error {
 		}
 	}
 
-	t.NoteHidden(&f.Report, imported)
-	if f.counted { // a spreadsheet's sums include its hidden rows
-		f.noteSumRows(t, slices.Concat(imported, t.LeftOut()))
+	if f.counted {
+		imported = f.askAboutSumRows(t, given, imported)
 	}
+	t.NoteHidden(&f.Report, imported)
 	if len(f.doubtful) > 0 {
 		f.Note(0, "times without am or pm count as follows: %s; if that is wrong, add am and pm", strings.Join(f.doubtful, ", "))
 	}

@@ -28,7 +28,7 @@ func (f *questionFile) identify(row sheet.Row, q desk.RecordedQuestion) error {
 		return err
 	}
 
-	x := fileQuestion{RecordedQuestion: q, sourceID: row.Cell("id"), legacy: readLegacyValues(row)}
+	x := fileQuestion{RecordedQuestion: q, line: row.Line, sourceID: row.Cell("id"), legacy: readLegacyValues(row)}
 	x.Refs, x.Linked = questionRefs(row)
 	x.Cells, x.ID = f.fingerprint(row)
 	if x.sourceID != "" && f.grid == "" { // the cells of a grid's row share its number

@@ -57,6 +57,8 @@ func (f *questionFile) checkLayout(t *sheet.Table) error {
 		f.layout = slices.DeleteFunc(f.layout, func(c layoutColumn) bool { return c.field == f.grid || (c.field == "" && c.isNumeric()) })
 	}
 	if t.Has("count") {
+		// Nor must a row's identity depend on its total.
+		f.layout = slices.DeleteFunc(f.layout, func(c layoutColumn) bool { return c.field == "" && isTotalHeading(c.heading) && c.isNumeric() })
 		return nil
 	}
 

@@ -29,6 +29,15 @@ func TestTallyRowOfSums(t *testing.T) {
 		"a closed day":      {"Topic,6/13/26,6/14/26,6/15/26\nMaps,4,1,closed\nFees,3,2,closed\nAll,7,3,closed", "«All» on line 4"},
 		"within a day":      {byDay + "2026-06-02,Maps,4,1\n2026-06-02,Fees,3,2\n2026-06-02,All,7,3", "«All» on line 5"},
 		"a day of its own":  {byDay + "2026-06-02,Maps,4,1\n2026-06-03,Maps,3,2\n2026-06-04,Maps,7,3", ""},
+		"the third day":     {byDay + "2026-06-02,Maps,4,1\n2026-06-03,Maps,13,10", ""},
+		"after some days":   {byDay + "2026-06-02,Maps,4,1\n2026-06-03,Maps,3,2\n2026-06-04,,16,12", "«2026-06-04» on line 5"},
+		"a daily topic":     {byDay + "2026-06-02,Maps,1,2\n2026-06-03,Fees,4,1\n2026-06-03,Keys,3,2\n2026-06-03,Maps,7,3", ""},
+		"above its parts":   {byTopic + "Enquiries,8,4\n" + parts + "Keys,1,1", "«Enquiries» on line 2"},
+		"the largest first": {byTopic + "Rooms,7,3\n" + parts, ""},
+		"some rows below":   {byTopic + "Door,90,80\nRooms,8,4\n" + parts + "Keys,1,1", ""},
+		"named, above":      {byTopic + "All,7,3\n" + parts + "Door,90,80", "«All» on line 2"},
+		"named, one column": {byTopic + "Maps,2,\nFees,1,\nAll enquiries,3,", "«All enquiries» on line 4"},
+		"named, but no sum": {byTopic + parts + "All others,7,4", ""},
 		"one row":           {byTopic + "Maps,7,3\nRooms,0,0\nFees,7,3", ""},
 		"one column":        {byTopic + "Maps,7,\nFees,5,0\nRooms,12,", ""},
 		"fewer than ten":    {byTopic + "Maps,4,1\nFees,2,2\nRooms,6,3", ""},
@@ -41,9 +50,48 @@ func TestTallyRowOfSums(t *testing.T) {
 			d.mapColumns("AM=count;PM=count")
 		}
 
-		_, rest, _ := strings.Cut(fmt.Sprint(d.plan(desk.ImportedQuestions, tc.file).Remarks), "the sum of rows above it (")
+		_, rest, _ := strings.Cut(fmt.Sprint(d.plan(desk.ImportedQuestions, tc.file).Doubts), "the sum of other rows (")
 		if got, _, _ := strings.Cut(rest, ")"); got != tc.want {
 			t.Errorf("%s: got %q, want %q", name, got, tc.want)
+		}
+	}
+}
+
+func TestAnswersAboutSums(t *testing.T) {
+	const (
+		sumRow     = "Topic,6/13/26,6/14/26\nMaps,4,1\nFees,3,2\nAll,7,3\n"
+		wrongTotal = "Date,Maps,Fees,Total\n2026-06-01,3,4,7\n2026-06-02,2,2,5\n"
+		counts     = "Maps=count;Fees=count;Total=count"
+	)
+	late := "Date,Maps,Fees,Total\n" + strings.Repeat("2026-06-01,0,0,0\n", 2000) + "2026-06-02,2,2,5\n"
+
+	for _, tc := range []struct {
+		file, choices, doubt, answer string
+		want                         int
+	}{
+		{sumRow, dayChoices, "sum-rows", "skip", 10},
+		{sumRow, dayChoices, "sum-rows", "count", 20},
+		{wrongTotal, counts, "total-column", "ignore", 11},
+		{wrongTotal, counts, "total-column", "count", 23},
+		{wrongTotal, topicChoices + ";Total=topic heading", "total-column", "ignore", 11},
+		{late, counts, "total-column", "ignore", 4},
+	} {
+		d := newReimportDesk(t, desk.Level)
+		d.mapColumns(tc.choices)
+		p := d.assertAsks(desk.ImportedQuestions, tc.file, tc.doubt)
+
+		// As the page does, confirm the columns that the preview shows.
+		d.columns = nil
+		for _, c := range p.Columns {
+			d.columns = append(d.columns, desk.Field{Name: c.Heading, Value: c.Holds})
+		}
+		d.answer(tc.doubt, tc.answer)
+
+		for range 2 {
+			d.importFile(desk.ImportedQuestions, tc.file)
+			if got := len(d.contents().Questions); got != tc.want {
+				t.Errorf("%.60q with %s: got %d questions, want %d", tc.file, tc.answer, got, tc.want)
+			}
 		}
 	}
 }

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
@@ -21,6 +20,14 @@ type tally struct {
 	grid       string   // see sheet.Table.GridKind
 	uses24Hour bool     // one of the grid's times is on the 24-hour clock
 	doubtful   []string // how the grid's times without am or pm were read
+
+	wrongTotals []wrongTotal
+}
+
+// wrongTotal is a column of counts that is headed as a total, but is not the sum of the others.
+type wrongTotal struct {
+	sheet.Column
+	line int // the first on which it differs
 }
 
 // gridFields maps each kind of heading to the field that receives it. A day keeps a field of its own,
@@ -32,9 +39,18 @@ var gridFields = map[string]string{
 	sheet.ChannelHeading: "channel",
 }
 
+// totalColumnDoubt is about the columns in tally.wrongTotals.
+var totalColumnDoubt = sheet.Doubt{ID: "total-column", Options: []sheet.Option{
+	{ID: "ignore", Label: "Count only the other columns"},
+	{ID: answerCount, Label: "Count it as further questions"},
+}}
+
+// answerCount is the option that counts what may be a sum.
+const answerCount = "count"
+
 // prepare unpivots a grid, and keeps a total from being added to its parts. It returns remarks on the
 // columns that are counted.
-func (y *tally) prepare(t *sheet.Table) (remarks []string, err error) {
+func (y *tally) prepare(t *sheet.Table, given sheet.Given) (remarks []string, err error) {
 	y.grid, err = t.GridKind()
 	if err != nil {
 		return nil, err
@@ -43,20 +59,29 @@ func (y *tally) prepare(t *sheet.Table) (remarks []string, err error) {
 	_, columns := t.Sample()
 	columns = slices.DeleteFunc(columns, func(c sheet.SampledColumn) bool { return c.Holds != cmp.Or(y.grid, "count") })
 	parts := slices.DeleteFunc(slices.Clone(columns), func(c sheet.SampledColumn) bool { return isTotalHeading(c.Heading) })
+	totals := slices.DeleteFunc(slices.Clone(columns), func(c sheet.SampledColumn) bool { return len(parts) == 0 || !isTotalHeading(c.Heading) })
 
 	var added []string
 	for _, c := range columns {
-		switch {
-		case len(parts) == 0 || !isTotalHeading(c.Heading):
-		case isSumOf(c, parts):
+		if len(parts) == 0 || !isTotalHeading(c.Heading) {
+			added = append(added, c.Heading)
+		}
+	}
+
+	for i, line := range firstWrongSums(t, totals, parts) {
+		c := totals[i]
+		if line == 0 {
 			t.Remap(c, "")
 			remarks = append(remarks, fmt.Sprintf("«%.60s» is not counted, because it is the total of the other columns", c.Heading))
 			continue
-		default:
-			remarks = append(remarks, fmt.Sprintf("«%.60s» is counted too, because it differs from the sum of the other columns; "+
-				"if it is a total, ignore that column", c.Heading))
 		}
-		added = append(added, c.Heading)
+
+		y.wrongTotals = append(y.wrongTotals, wrongTotal{c.Column, line})
+		if given.Answer(totalColumnDoubt) == answerCount {
+			added = append(added, c.Heading)
+		} else {
+			t.Remap(c, "")
+		}
 	}
 
 	y.counted = len(added) > 0
@@ -68,25 +93,64 @@ func (y *tally) prepare(t *sheet.Table) (remarks []string, err error) {
 	return remarks, nil
 }
 
+// askAboutTotals adds a doubt if a counted total is not the sum of the other columns.
+func (f *questionFile) askAboutTotals(given sheet.Given) {
+	if len(f.wrongTotals) == 0 {
+		return
+	}
+
+	// The page posts the report's columns as the user's choices. As ignored ones, they would end the doubt.
+	var headings []string
+	for _, total := range f.wrongTotals {
+		headings = append(headings, total.Heading)
+		f.Unread = slices.DeleteFunc(f.Unread, func(heading string) bool { return heading == total.Heading })
+		if i := slices.Index(f.Columns, sheet.Column{Heading: total.Heading}); i >= 0 {
+			f.Columns[i] = total.Column
+		}
+	}
+
+	d := totalColumnDoubt
+	d.Cause = fmt.Sprintf("«%.300s» differs from the sum of the other columns, first on line %d", strings.Join(headings, "», «"), f.wrongTotals[0].line)
+	f.Ask(given, d)
+}
+
 // isTotalHeading reports whether a column is headed as a total. "Morning subtotal" is not, since it is often
 // the only count of its questions.
 func isTotalHeading(heading string) bool {
 	return sheet.NamesTotal(heading) || sheet.Key(heading) == "subtotal"
 }
 
-// isSumOf reports whether a column is the sum of the parts in every sampled row.
-func isSumOf(total sheet.SampledColumn, parts []sheet.SampledColumn) bool {
-	for row, cell := range total.Cells {
-		rest, _ := strconv.Atoi(cell) // an empty cell is 0
+// firstWrongSums returns, for each total, the first line on which it is not the sum of the parts, or 0.
+func firstWrongSums(t *sheet.Table, totals, parts []sheet.SampledColumn) []int {
+	if len(totals) == 0 {
+		return nil
+	}
+
+	lines := make([]int, len(totals))
+	for row := range t.Peek() {
+		sum := 0
 		for _, part := range parts {
-			n, _ := strconv.Atoi(part.Cells[row])
-			rest -= n
+			sum += countIn(part.In(row))
 		}
-		if rest != 0 {
-			return false
+
+		for i, total := range totals {
+			if lines[i] == 0 && countIn(total.In(row)) != sum {
+				lines[i] = row.Line
+			}
 		}
 	}
-	return true
+	return lines
+}
+
+// countIn returns the number of questions in a cell, or 0 if it holds anything else.
+func countIn(cell string) int {
+	m := wholeNumber.FindStringSubmatch(cell)
+	if m == nil {
+		return 0
+	}
+
+	n, _ := strconv.Atoi(m[1]) // the pattern guarantees the syntax
+	return n
 }
 
 // adviseOnCounts says how to count the unmapped columns of numbers.
@@ -145,32 +209,4 @@ func (f *questionFile) timestamp(row sheet.Row) (string, error) {
 		f.doubtful = append(f.doubtful, reading)
 	}
 	return date + " " + rota.Clock(minute), err
-}
-
-// noteCountedDays warns if a tally adds to days that have imported questions. Another sheet, or another
-// mapping of this one, may describe the same questions. fresh must be sorted by time.
-func (f *questionFile) noteCountedDays(r desk.Reader, fresh []desk.RecordedQuestion) {
-	const margin = 25 * time.Hour // the longest day
-
-	if !f.counted || len(fresh) == 0 {
-		return
-	}
-
-	dayOf := func(at desk.Time) string { return at.Std().In(f.zone).Format(time.DateOnly) }
-	days := map[string]bool{}
-	for _, q := range fresh {
-		days[dayOf(q.At)] = true
-	}
-
-	outcome := "if they are the same questions, undo one of the imports, or they count twice"
-	if len(fresh) < len(f.questions) { // noteDuplicate has given the advice
-		outcome = "only those that are not already recorded are added"
-	}
-
-	for old := range r.RecordedQuestions(f.department.ID, max(0, fresh[0].At.Add(-margin)), fresh[len(fresh)-1].At.Add(margin)) {
-		if old.Import != "" && days[dayOf(old.At)] {
-			f.Note(0, "some of these days, such as %s, already have imported questions; %s", dayOf(old.At), outcome)
-			return
-		}
-	}
 }

@@ -37,7 +37,7 @@ func TestTallySheets(t *testing.T) {
 		{"Date,1-2,13-14\n2026-06-01,1,2", "1-2=time heading;13-14=time heading", "01 01:00 desk :1 01 13:00 desk :2", ""},
 		{"Topic,6/12/26,6/13/26\nMaps,1,2\nDay total,1,2", "6/12/26=day heading;6/13/26=day heading", "12 00:00 desk Maps:1 13 00:00 desk Maps:2", ""},
 		{"Week of,Time,Mon,Wed\n2026-06-01,2-3,1,2", "Mon=day heading;Wed=day heading", "01 14:00 desk :1 03 14:00 desk :2", "first day of its week"},
-		{"Date,Maps,Total\n2026-06-01,2,3", "Maps=count;Total=count", "01 00:00 desk :5", "«Total» is counted too"},
+		{"Date,Maps,Total\n2026-06-01,2,3", "Maps=count;Total=", "01 00:00 desk :2", ""},
 		{"Date,Maps,Subtotal\n2026-06-01,2,2", "Maps=count;Subtotal=count", "01 00:00 desk :2", "«Subtotal» is not counted"},
 		{"Date,AM subtotal,Evening,Total\n2026-06-01,2,3,5", "AM subtotal=count;Evening=count;Total=count", "01 00:00 desk :5", "«Total» is not counted"},
 		{"Date,AM subtotal,PM subtotal,Total\n2026-06-01,1,2,3", "AM subtotal=count;PM subtotal=count;Total=count", "01 00:00 desk :3", "«Total» is not counted"},
@@ -61,21 +61,67 @@ func TestTallySheets(t *testing.T) {
 }
 
 func TestTallyImportedAgain(t *testing.T) {
+	grown := strings.Replace(topicTally, ",,2,2", ",1,3,4", 1)
+	corrected := strings.Replace(topicTally, ",2,1,3", ",1,2,3", 1)
+
 	d := newReimportDesk(t, desk.Level)
-	d.mapColumns(topicChoices + ";Phone=channel heading")
 	for _, step := range []struct {
-		file  string
-		added int
-		warns bool
+		file, answer string
+		added        int
 	}{
-		{topicTally, 5, false},
-		{topicTally + "2026-06-03,1,1,2\n", 2, false},
-		{strings.Replace(topicTally, ",,2,2", ",1,3,4", 1), 2, true},
-		{"Date,Phone\n2026-06-01,3\n", 3, true},
+		{topicTally, "", 5},
+		{topicTally, "", 0},
+		{topicTally + "2026-06-03,1,1,2\n", "", 2},
+		{grown, "newer", 2},
+		{grown, "", 0},
+		{topicTally, "", 0},
+		{corrected, "newer", 1},
+		{corrected, "", 0},
+		{"Date,Phone\n2026-06-01,3\n", "add", 3},
+		{"Date,Phone\n2026-06-01,3\n", "", 0},
 	} {
-		if p := d.importFile(desk.ImportedQuestions, step.file); p.New != step.added || hasRemark(p, "already have imported") != step.warns {
-			t.Errorf("%q: got %d new and %v, want %d and a warning: %t", step.file, p.New, p.Remarks, step.added, step.warns)
+		d.mapColumns(topicChoices + ";Phone=channel heading")
+		if step.answer != "" {
+			d.assertAsks(desk.ImportedQuestions, step.file, "counted-days")
+			d.answer("counted-days", step.answer)
 		}
+		if p := d.importFile(desk.ImportedQuestions, step.file); p.New != step.added {
+			t.Errorf("%q: got %d new, want %d", step.file, p.New, step.added)
+		}
+	}
+}
+
+func TestSecondFileForTheSameDay(t *testing.T) {
+	for name, tc := range map[string]struct {
+		heading, first, second, answer string
+		want                           int
+	}{
+		"its total grew":        {"Date,Count,Total", "2026-06-01,3,3", "2026-06-01,4,4", "newer", 4},
+		"its note changed":      {"Date,Count,Notes", "2026-06-01,3,", "2026-06-01,4,busy", "newer", 4},
+		"a colleague's":         {"Date,Count,Initials", "2026-06-01,3,AL", "2026-06-01,3,BO", "add", 6},
+		"another location's":    {"Date,Count,Location", "2026-06-01 10:00,3,Foyer", "2026-06-01 10:00,2,Annex", "add", 5},
+		"transactions":          {"Date,Count", "2026-06-01 10:07,1", "2026-06-01 10:07,1\n2026-06-01 11:42,2", "", 3},
+		"numbered transactions": {"ID,Date,Count", "1,2026-06-01 10:00,1", "2,2026-06-01 11:00,2", "", 3},
+	} {
+		d := newReimportDesk(t, desk.Level)
+		d.importFile(desk.ImportedQuestions, tc.heading+"\n"+tc.first)
+		if tc.answer != "" {
+			d.assertAsks(desk.ImportedQuestions, tc.heading+"\n"+tc.second, "counted-days")
+			d.answer("counted-days", tc.answer)
+		}
+
+		d.importFile(desk.ImportedQuestions, tc.heading+"\n"+tc.second)
+		if got := len(d.contents().Questions); got != tc.want {
+			t.Errorf("%s: got %d questions, want %d", name, got, tc.want)
+		}
+	}
+}
+
+func TestTallyAfterListOfTransactionsOnlyWarns(t *testing.T) {
+	d := newReimportDesk(t, desk.Level)
+	d.importFile(desk.ImportedQuestions, "Date,Topic\n2026-06-01 10:07,Maps")
+	if p := d.importFile(desk.ImportedQuestions, "Date,Count\n2026-06-01,3"); p.New != 3 || !hasRemark(p, "already have imported") {
+		t.Errorf("got %d new and %v, want 3 and a warning", p.New, p.Remarks)
 	}
 }
 
@@ -93,9 +139,9 @@ func TestSecondDesksTally(t *testing.T) {
 		d.mapColumns("9-10=time heading")
 		d.importFile(desk.ImportedQuestions, "Date,9-10\n2026-06-01,3")
 
-		p := d.plan(desk.ImportedQuestions, fmt.Sprint("Date,9-10\n2026-06-01,", count))
-		if p.New != added || !hasRemark(p, "as one file") || hasRemark(p, "count twice") {
-			t.Errorf("got %d new and %v, want %d and advice to import one file", p.New, p.Remarks, added)
+		p := d.assertAsks(desk.ImportedQuestions, fmt.Sprint("Date,9-10\n2026-06-01,", count), "counted-days")
+		if doubt := p.Doubts[0]; p.New != added || !strings.Contains(doubt.Cause, "as one file") || len(doubt.Options) != 1 {
+			t.Errorf("got %d new and %v, want %d and advice to import one file", p.New, p.Doubts, added)
 		}
 	}
 }

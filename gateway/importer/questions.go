@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/wording"
@@ -56,9 +55,9 @@ func planQuestions(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 
 	slices.SortStableFunc(file.questions, func(a, b fileQuestion) int { return cmp.Compare(a.At, b.At) })
 	fresh, err := desk.Get(ctx, d.Store, d.Actor, func(r desk.Reader) []desk.RecordedQuestion {
-		fresh := file.newQuestions(r)
+		fresh, matched := file.newQuestions(r)
+		fresh = file.askAboutCountedDays(r, columnOverrides(&f.Import), fresh, matched)
 		p.Same = len(file.questions) - len(fresh)
-		file.noteCountedDays(r, fresh)
 		return file.planJoins(r, fresh)
 	})
 	if err != nil {
@@ -109,7 +108,7 @@ func (q *Questions) chooseDepartment(r desk.Reader, i *desk.Import) (*desk.Depar
 }
 
 func (f *questionFile) describe(p *Plan) string {
-	day := func(i int) string { return f.questions[i].At.Std().In(f.zone).Format(time.DateOnly) }
+	day := func(i int) string { return f.dayOf(f.questions[i].At) }
 	return fmt.Sprintf("%s for %s from %s to %s (%s): %d new, %d already recorded, %s left out.",
 		wording.CountPlain(len(f.questions), "question"), f.department.Name, day(0), day(len(f.questions)-1), f.zone,
 		p.New, p.Same, wording.CountPlain(p.Skipped, "row"))

@@ -4,7 +4,6 @@ package importer
 
 import (
 	"context"
-	"fmt"
 	"log/slog"
 	"reflect"
 	"slices"
@@ -16,6 +15,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/desk/sheet"
 	"refdesk/gateway/internal/faqops"
 )
 
@@ -28,6 +28,8 @@ type reimportDesk struct {
 	columns    []desk.Field // the user's choices
 	dayFirst   bool
 	monthFirst bool
+
+	askUnanswered bool // otherwise, unanswered tickets without a status are imported as closed
 }
 
 func newReimportDesk(t rapid.TB, level uint64) *reimportDesk {
@@ -60,6 +62,10 @@ func (d *reimportDesk) check(err error) {
 func (d *reimportDesk) plan(kind desk.ImportKind, text string) *Plan {
 	d.t.Helper()
 	i := desk.Import{Kind: kind, Columns: d.columns, File: desktest.FileHash(text), At: d.store.Now(), Departments: []desk.Field{{Value: "north"}}}
+	i.ID = NewID(i.At.Std())
+	if !d.askUnanswered {
+		i.Columns = append(slices.Clone(i.Columns), desk.Field{Name: sheet.AnswerKey("unanswered"), Value: "closed"})
+	}
 	i.DayFirst = d.dayFirst
 	i.MonthFirst = d.monthFirst
 	p, err := d.Read(context.Background(), kind, &File{Import: i, Body: strings.NewReader(text)})
@@ -217,8 +223,11 @@ func TestOverlappingFileAddsOnlyNewConversations(t *testing.T) {
 	d := newReimportDesk(t, desk.Level)
 	d.importFile(desk.ImportedChats, first)
 
-	p := d.importFile(desk.ImportedChats, first+"1,2026-09-01,Ida,Keys?\n,2026-09-01,Eva,Fees?\n")
-	if got := len(d.contents().Chats); got != 5 || p.Same != 3 || !strings.Contains(fmt.Sprint(p.Remarks), "1 of these chats") {
-		t.Errorf("got %d chats, %d repeats, %v; want 5, 3 and a warning about the reused ID", got, p.Same, p.Remarks)
+	second := first + "1,2026-09-01,Ida,Keys?\n,2026-09-01,Eva,Fees?\n"
+	d.assertAsks(desk.ImportedChats, second, "changed")
+	d.answer("changed", "skip")
+	p := d.importFile(desk.ImportedChats, second)
+	if got := len(d.contents().Chats); got != 4 || !strings.Contains(p.Summary(), "Imported before, and not added again: 3.") {
+		t.Errorf("got %d chats and %q, want 4 and 3 repeats", got, p.Summary())
 	}
 }

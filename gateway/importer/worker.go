@@ -187,6 +187,15 @@ func (w *Worker) isWanted(ctx context.Context, i *desk.Import, n int, c *desk.Co
 	})
 }
 
+// isKnownByID reports whether the desk had a conversation with this ID and start time before the import.
+// It leaves erased imports to isWanted, which counts them as skipped.
+func (w *Worker) isKnownByID(ctx context.Context, i *desk.Import, id transcript.Identity, c *desk.Conversation) (bool, error) {
+	return desk.Get(ctx, w.desk.Store, w.desk.Actor, func(r desk.Reader) bool {
+		_, number := matchID(r, i.Kind, id)
+		return number != 0 && number < i.First && r.ErasedImport(i.Kind, c) == 0
+	})
+}
+
 // importConversation imports conversation n if it is wanted, resuming after any lines that are already
 // stored. hasErasedRow keeps it out, unless this import has already counted it.
 func (w *Worker) importConversation(ctx context.Context, i *desk.Import, f *transcript.File, n int, hasErasedRow bool) error {
@@ -209,6 +218,12 @@ func (w *Worker) importConversation(ctx context.Context, i *desk.Import, f *tran
 			}
 			return errErased
 		})
+	}
+
+	if stored == 0 {
+		if known, err := w.isKnownByID(ctx, i, f.IdentityAt(n), &c); known || err != nil {
+			return err
+		}
 	}
 
 	for stored < len(lines) {

@@ -10,6 +10,7 @@ import (
 var (
 	totalWords    = NewVocabulary("total totals grandtotal sum gesamt summe suma somme")
 	subtotalWords = NewVocabulary("subtotal subtotals")
+	sumWords      = NewVocabulary("all overall altogether combined alle insgesamt zusammen tous toutes todos todas")
 )
 
 // NamesTotal reports whether a heading or a row's label has a word such as "Total".
@@ -18,6 +19,11 @@ func NamesTotal(label string) bool { return len(label) <= maxLabel && totalWords
 // namesAnyTotal is like NamesTotal, but also accepts "Subtotal".
 func namesAnyTotal(label string) bool {
 	return NamesTotal(label) || (len(label) <= maxLabel && subtotalWords.HasWord(label))
+}
+
+// SuggestsSum reports whether a row's label may stand for a sum, as "All enquiries" does.
+func SuggestsSum(label string) bool {
+	return namesAnyTotal(label) || (len(label) <= maxLabel && sumWords.HasWord(label))
 }
 
 func (t *Table) namesStaff(cells []string) bool {

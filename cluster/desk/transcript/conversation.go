@@ -27,6 +27,7 @@ type conversation struct {
 	queue         string        // the department's name in the file
 	question      string        // the patron's first message, if it has its own column
 	wait          time.Duration // negative if unknown
+	inDoubt       bool          // see isInDoubt
 	warnings      []warning
 }
 
@@ -74,7 +75,7 @@ func (f *File) parseConversation(g rowGroup) *conversation {
 	c.assignee = f.parseAssignee(row.Cell("staff"))
 	c.Staff = f.staff.resolve(c.assignee)
 	c.queue = row.Cell("department")
-	c.Department = cmp.Or(f.opts.Departments[sheet.Key(c.queue)], f.opts.Departments[""])
+	c.Department = f.departmentOf(row)
 	c.PageURL = row.Cell("page")
 	if len(c.PageURL) > 2000 {
 		c.warn("the page's URL is too long and was ignored")
@@ -119,6 +120,10 @@ func (f *File) parseConversation(g rowGroup) *conversation {
 		notes = append(notes, c.Comment) // tickets have no rating comment
 		c.Subject = desk.CutBytes(sheet.Clean(cmp.Or(subject, c.messages[0].text)), maxSubject)
 		c.State = f.stateOf(c, row)
+		c.inDoubt = f.isInDoubt(c, row)
+		if c.inDoubt {
+			c.State = desk.TicketState(f.opts.Columns.Answer(unansweredDoubt))
+		}
 		c.readChannel(row.Cell("channel"))
 	}
 	for _, note := range notes {
@@ -131,6 +136,11 @@ func (f *File) parseConversation(g rowGroup) *conversation {
 		c.Ended = desk.At(ended)
 	}
 	return c
+}
+
+// departmentOf returns the ID of the department into which a row goes.
+func (f *File) departmentOf(row sheet.Row) string {
+	return cmp.Or(f.opts.Departments[sheet.Key(row.Cell("department"))], f.opts.Departments[""])
 }
 
 const (

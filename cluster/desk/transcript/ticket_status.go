@@ -75,7 +75,7 @@ func (f *File) statusCell(row sheet.Row) (heading, status string) {
 }
 
 // listStatus adds a ticket's status to the values that the user can map.
-func (f *File) listStatus(values *sheet.Mapper, row sheet.Row) {
+func (f *File) listStatus(values *sheet.Mapper, c *conversation, row sheet.Row) {
 	heading, status := f.statusCell(row)
 	if heading == "" {
 		return
@@ -92,7 +92,8 @@ func (f *File) listStatus(values *sheet.Mapper, row sheet.Row) {
 		}
 		return sheet.Sure(string(state))
 	})
-	if !v.Mapped() && v.Count == 1 {
+	if !v.Mapped() && !c.inDoubt && !f.notedStatuses[v.Text] {
+		f.notedStatuses[v.Text] = true
 		f.Note(row.Line, "the status «%.60s» is unknown, so its tickets are imported as closed; map it to open if they are not", status)
 	}
 }

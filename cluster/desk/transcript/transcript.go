@@ -65,7 +65,8 @@ type File struct {
 	reusesIDs     bool // see dailyID
 	staff         staffIndex
 	warned        map[string]int // number of warnings by format
-	oneQuestion   bool           // see LegacyAt
+	notedStatuses map[string]bool
+	oneQuestion   bool // see LegacyAt
 }
 
 // Department summarizes a department named in the file.
@@ -78,8 +79,9 @@ type Department struct {
 
 // rowGroup locates the rows of one conversation.
 type rowGroup struct {
-	opened time.Time
-	rows   []sheet.Place // the first row, then continuation rows or further messages
+	opened  time.Time
+	inDoubt bool          // see isInDoubt
+	rows    []sheet.Place // the first row, then continuation rows or further messages
 }
 
 func (g rowGroup) size() (n int) {
@@ -145,12 +147,13 @@ func Read(r io.Reader, o Options) (*File, error) {
 // newFile settles a table's layout and kind.
 func newFile(t *sheet.Table, o Options) *File {
 	f := &File{
-		opts:         o,
-		source:       t,
-		reusesIDs:    takeDailyID(t),
-		authorCounts: map[string]int{},
-		staff:        newStaffIndex(o.Staff),
-		warned:       map[string]int{},
+		opts:          o,
+		source:        t,
+		reusesIDs:     takeDailyID(t),
+		authorCounts:  map[string]int{},
+		staff:         newStaffIndex(o.Staff),
+		warned:        map[string]int{},
+		notedStatuses: map[string]bool{},
 	}
 	f = f.readAs(t, hasRowPerMessage(t) || (f.reusesIDs && textColumn(t) != "")).chooseLayout()
 
@@ -341,8 +344,9 @@ func (f *File) scan(rows []rowGroup) error {
 		}
 
 		if c.ticket {
-			f.listStatus(statuses, row)
-			unanswered = unanswered || !c.staffWroteLast()
+			f.listStatus(statuses, c, row)
+			g.inDoubt = c.inDoubt
+			unanswered = unanswered || (!c.inDoubt && !c.staffWroteLast())
 		}
 		if c.State == desk.TicketPending {
 			f.Pending++
@@ -363,8 +367,8 @@ func (f *File) scan(rows []rowGroup) error {
 		f.warn(f.table.At(g.rows[0]).Line, f.parseConversation(g).identifySpeakers(f).warning())
 	}
 	if unanswered && !f.table.Has("state") {
-		f.Note(0, "there is no status column, so all tickets are imported as closed, even unanswered ones; "+
-			"to keep some open, add a column Status with open or closed")
+		f.Note(0, "there is no status column, so tickets are imported as closed, even unanswered ones that are over %d days old; "+
+			"to keep some open, add a column Status with open or closed", recentDays)
 	}
 
 	f.noteJoined()

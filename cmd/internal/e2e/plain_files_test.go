@@ -41,7 +41,7 @@ func TestPlainFilesAreImportedAndFound(t *testing.T) {
 	if code, _, errs := refdesk(t, "chats", "import", enquiry, "--strict", "--dir", r.data(0)); code == 0 || !strings.Contains(errs, `--map "Enquiry=message"`) {
 		t.Errorf("got exit %d and %q, want a refusal with the flag to add", code, errs)
 	}
-	runOnFirstNode(t, r, "chats", "import", enquiry, "--map", "Enquiry=message")
+	runOnFirstNode(t, r, "chats", "import", enquiry, "--map", "Enquiry=message", "--answer", "unanswered=closed")
 
 	answered := writePlainFile(t, "Date,Question,Answer,Outcome\n"+day(-3)+",Any globes?,Two.,She will visit\n")
 	code, _, advice := refdesk(t, "chats", "import", answered, "--dir", r.data(0))

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package desk
+
+import (
+	"slices"
+	"strings"
+	"time"
+)
+
+// FirstImportedAs returns the lowest number of a chat or ticket of c's library that was imported with
+// c's start time and all the refs of an ID, or 0. It requires the permission to import into c's department.
+func (r Reader) FirstImportedAs(kind ImportKind, c *Conversation, id []SourceRef) uint64 {
+	if len(id) == 0 || !mayJoinIn(r.src, *r.who, c.Department) {
+		return 0
+	}
+
+	var numbers []uint64
+	for o := range each[importOrigin](r.src, Range{Index: bySource, Prefix: sourceEntries(id, c.Opened)[0].Value}) {
+		hasID := !slices.ContainsFunc(id, func(ref SourceRef) bool { return !slices.Contains(o.Refs, ref) })
+		if hasID && !o.Partial && o.matches(kind, c) && o.inLibraryOf(r.src, c.Department) {
+			numbers = append(numbers, o.Number)
+		}
+	}
+
+	if len(numbers) == 0 {
+		return 0
+	}
+	return slices.Min(numbers)
+}
+
+// HasConversation reports whether the desk has, or has erased, a chat or ticket with this number and c's
+// start time. isExport means that c's file is laid out as a desk's export. Otherwise imported conversations
+// don't count, since their numbers often equal their old IDs. It requires the permission to import into
+// c's department.
+func (r Reader) HasConversation(number uint64, c *Conversation, isExport bool) bool {
+	if !mayJoinIn(r.src, *r.who, c.Department) {
+		return false
+	}
+
+	var opened Time
+	var resembles bool // nothing but the time says that it is another conversation
+	if chat := load[Chat](r.src, chatKey(number)); chat != nil {
+		opened = chat.Opened
+		resembles = chat.Masked || strings.EqualFold(chat.Email, c.Email)
+	} else if t := load[Ticket](r.src, ticketKey(number)); t != nil {
+		opened = t.Opened
+		resembles = t.Masked() || t.Erased() || strings.EqualFold(t.Email, c.Email) || t.Subject == c.Subject
+	} else {
+		return false
+	}
+
+	// An export has whole seconds, which a spreadsheet may drop. It doesn't name its time zone.
+	precision := time.Second
+	if c.Opened.Std().Second() == 0 {
+		precision = time.Minute
+	}
+	offset := opened.Std().Truncate(precision).Sub(c.Opened.Std().Truncate(precision)).Abs()
+
+	if !isExport {
+		return offset == 0 && load[importOrigin](r.src, chatKey(number)) == nil
+	}
+	return offset == 0 || (resembles && offset < 24*time.Hour && offset%(15*time.Minute) == 0)
+}
+
+// AllNodesLeaveOutImports reports whether every node, and so whichever runs an import, leaves out the
+// conversations that FirstImportedAs and HasConversation find.
+func (r Reader) AllNodesLeaveOutImports() bool {
+	if featureImportLeavesOut.enabledAt(FeatureLevel(r.src)) {
+		return true
+	}
+	return !slices.ContainsFunc(r.Nodes(), func(n *Node) bool { return !featureImportLeavesOut.enabledAt(n.Level) })
+}
