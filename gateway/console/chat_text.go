@@ -65,20 +65,6 @@ func chatHeading(chat *desk.Chat, dept *desk.Department) string {
 	return fmt.Sprintf("%d %s – %s", chat.Number, who, inline(departmentName(dept, chat.Department), 40))
 }
 
-// separatorReplacer neutralises the dashes and quotes that delimit fields in the desk's messages.
-var separatorReplacer = strings.NewReplacer("–", "-", "—", "-", "\"", "'", "«", "'", "»", "'")
-
-// inline prepares untrusted text for embedding in a message. It collapses s to one line, replaces
-// field separators and truncates it to n characters.
-func inline(s string, n int) string {
-	return wording.Cut(separatorReplacer.Replace(wording.OneLine(s)), n)
-}
-
-// quoted is like inline, but adds double quotes.
-func quoted(s string, n int) string {
-	return "\"" + inline(s, n) + "\""
-}
-
 // pagePath returns the path of the page where the chat started, or "" for the uninformative "/".
 func pagePath(chat *desk.Chat) string {
 	u, err := url.Parse(chat.PageURL)

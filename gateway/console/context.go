@@ -252,7 +252,7 @@ func (cc *commandContext) explainRefusal(refused *desk.Error, att attempt) Answe
 
 	a.Unsent = att.text
 	if asRefusal(cc.err) != nil { // the sender may not even read the data for the explanation
-		a.Text = "You can't do that here."
+		a.Text = refusal(att.failure, "you can't do that here.")
 		a.Next = nil
 		cc.err = nil
 	}

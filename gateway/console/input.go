@@ -71,7 +71,7 @@ type Answer struct {
 	Unsent  string      // the sender's own text, if it wasn't sent
 	Choices []string    // a numbered list, to be answered with "!N"
 	Keys    []string    // what to type for each of Choices; nil if they are numbered from 1
-	Pick    string      // instructions for picking one of Choices
+	Pick    string      // the line below Choices that says how to pick one; may be empty
 	Next    []Step      // suggested follow-up commands
 	Chat    uint64      // the chat concerned, 0 = none
 	Ticket  uint64      // the ticket concerned, 0 = none
@@ -80,6 +80,10 @@ type Answer struct {
 	Failed  bool        // the submitted form had no effect; Text explains why
 	Field   string      // Var of the invalid form field, if known
 	Reply   desk.Reply  // the desk's reply, zero if no command was made or it was refused
+
+	// Only Written shows these.
+	Headings map[int]string // by index in Choices, the heading of the group that starts there
+	Links    []string       // lines such as "More: https://desk.example/search"
 
 	StepsLead bool // Written puts Next after the first line of Text
 	Online    bool // Text says that the sender is online; see Console.Briefing

@@ -33,6 +33,7 @@ const (
 // listEntry is one item of a numbered list.
 type listEntry struct {
 	label    string // shown after its number
+	group    string // heading shared by adjacent entries, such as "Unassigned"; may be empty
 	command  string // the command that "!N" runs; "" = none
 	target   uint64 // chat or ticket number for command; 0 uses the list's
 	text     string // the answer to "!N" if command is empty
@@ -52,6 +53,7 @@ type numberedList struct {
 	entries []listEntry
 	created desk.Time
 	note    string // says what was left out of entries, if anything
+	pick    string // what picking does, such as "Open one"; "" for the default of its kind
 	stale   bool   // the sender has moved on; see settleList
 
 	// For a heldList:
@@ -64,19 +66,21 @@ type numberedList struct {
 	unknownWord bool // it counts towards Console.unknownWords
 }
 
-// prompt returns the instructions for picking an entry.
-func (l *numberedList) prompt() string {
-	switch l.kind {
-	case tagList:
-		if len(l.entries) > 2 && l.entries[0].command != "untag" {
-			return "Type !1 for the first, or !1 3 for several"
-		}
-	case lineList, flaggedList: // irreversible, so no entry is recommended
-		return "Type ! and the number of your choice"
-	case faqList, cannedList, answerList:
-		return "Type !1 to read the first"
+// prompt returns the line that says how to pick an entry. first is the first entry's key.
+func (l *numberedList) prompt(first string) string {
+	switch {
+	case l.pick != "":
+		return l.pick + ": " + first
+	case l.kind == lineList, l.kind == flaggedList: // irreversible, so no entry is recommended
+		return "Pick one: !NUMBER"
+	case l.kind == tagList && len(l.entries) > 2 && l.entries[0].command != "untag":
+		return "Pick one or more: !1 3"
+	case l.kind == faqList, l.kind == cannedList, l.kind == answerList:
+		return "Read one: " + first
+	case l.kind == ticketList, l.kind == hitList:
+		return "Open one: " + first
 	}
-	return "Type !1 for the first"
+	return "Pick one: " + first
 }
 
 // maxLists is the capacity of a node's LRU cache of numbered lists.
@@ -115,10 +119,17 @@ func (cc *commandContext) withList(l *numberedList, a Answer) Answer {
 		cc.lists.Add(listKey{cc.me(), cc.in.Place}, l)
 	}
 
+	group := ""
+	a.Headings = map[int]string{}
 	for _, e := range l.entries {
-		if !e.unlisted {
-			a.Choices = append(a.Choices, e.label)
+		if e.unlisted {
+			continue
 		}
+		if e.group != group {
+			group = e.group
+			a.Headings[len(a.Choices)] = group
+		}
+		a.Choices = append(a.Choices, e.label)
 	}
 
 	if l.note != "" {
@@ -126,9 +137,8 @@ func (cc *commandContext) withList(l *numberedList, a Answer) Answer {
 	}
 
 	a.Keys = l.keys()
-	a.Pick = l.prompt()
-	if l.kind == ticketList {
-		a.Pick = "Type " + a.Keys[0] + " to open the first"
+	if len(a.Choices) > 0 {
+		a.Pick = l.prompt(a.key(0))
 	}
 	return a
 }

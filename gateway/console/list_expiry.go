@@ -63,7 +63,7 @@ func (cc *commandContext) answerYesOrNo() (a Answer, handled bool) {
 
 	text := "Nothing was redacted, and that question is cancelled."
 	if word == "yes" {
-		text = "Nothing was redacted yet. " + l.prompt() + "."
+		text = "Not redacted: type ! and the number of your choice."
 		cc.listInUse = true
 	}
 

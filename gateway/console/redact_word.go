@@ -142,6 +142,6 @@ func (cc *commandContext) askAboutListNumber(inv invocation) (a Answer, asked bo
 	}
 
 	a = cc.withList(&l, cc.answerf("Nothing was redacted: %d is also a number in this list.", n))
-	a.Pick = fmt.Sprintf("Type !%d to pick it", n)
+	a.Pick = fmt.Sprintf("Pick it: !%d", n)
 	return a, true
 }

@@ -21,7 +21,7 @@ type attempt struct {
 	ticket    uint64
 	command   string // "" for a plain message
 	text      string // the message that was not sent
-	failure   string // prefix of the explanation, such as "Not closed"; may be empty
+	failure   string // the refusal's marker, such as "Not closed"; may be empty
 	retryArgs string // arguments for repeating the command
 }
 
@@ -32,15 +32,10 @@ func (a attempt) explain(r desk.Reader, err *desk.Error, now desk.Time) (text st
 	}
 
 	why, next := a.reason(r, err, now)
-	failure := a.failure
 	if a.text != "" {
-		failure = "Not sent"
+		return refusal(notSent, why+"."), next
 	}
-	if failure == "" {
-		return wording.Capital(why) + ".", next
-	}
-
-	return failure + ": " + why + ".", next
+	return refusal(a.failure, why+"."), next
 }
 
 // step returns a single step that targets the attempt's chat or ticket.

@@ -4,10 +4,9 @@ package console
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"refdesk/cluster/desk"
 )
@@ -21,18 +20,12 @@ type Step struct {
 	Form    string // the command whose form collects the upper-case placeholders, if any
 }
 
-// String returns the step as a sentence: "To claim it: !claim."
+// String returns the step as a line: "Claim it: !claim".
 func (s Step) String() string {
-	first, n := utf8.DecodeRuneInString(s.Label)
-	text := fmt.Sprintf("To %c%s", unicode.ToLower(first), s.Label[n:])
 	if s.Bot {
-		text += ", send the bot"
+		return s.Label + ", at the bot: " + s.Command
 	}
-	if s.Command == "!" || strings.TrimRight(s.Command, ".?") != s.Command {
-		return text + ": " + s.Command
-	}
-
-	return text + ": " + s.Command + "."
+	return s.Label + ": " + s.Command
 }
 
 // stepAt returns a step that runs command on a chat or ticket, in the syntax used at place.
@@ -137,45 +130,53 @@ func (a Answer) withSteps(steps ...Step) Answer {
 	return a
 }
 
-// withLeadingSteps is like withSteps, for a text whose first line introduces a list or a long quotation.
+// withLeadingSteps is like withSteps, for a text whose first line introduces a long quotation.
 // The steps follow that line, because some XMPP clients fold long messages.
 func (a Answer) withLeadingSteps(steps ...Step) Answer {
 	a.StepsLead = true
 	return a.withSteps(steps...)
 }
 
-// Written renders the answer for XMPP clients, including the unsent text, the numbered choices and
-// the command for each step.
+// withLink adds a labelled link below the steps, unless url is empty.
+func (a Answer) withLink(label, url string) Answer {
+	if url != "" {
+		a.Links = append(a.Links, label+": "+url)
+	}
+	return a
+}
+
+// Written renders the answer for XMPP clients: the text, the unsent text, the choices, the steps and
+// the links.
 func (a Answer) Written() string {
 	if a.Text == "" {
 		return ""
 	}
 
-	text := a.Text
-	if a.Unsent != "" {
-		text += fmt.Sprintf(" Your text: «%s».", a.Unsent)
-	}
-
-	steps := strings.Join(mapSlice(a.Next, Step.String), " ")
-	first, rest, multiline := strings.Cut(text, "\n")
-	switch {
-	case len(a.Choices) > 0 && steps == "":
-		text += " " + a.Pick + ":"
-	case len(a.Choices) > 0:
-		text += " " + a.Pick + ". " + steps
-	case steps == "":
-	case !multiline:
-		text += " " + steps
-	case a.StepsLead:
-		text = withFullStop(strings.TrimRight(first, ":.")) + " " + steps + "\n" + rest
-	default:
-		text += "\n" + steps
-	}
-
+	lines := strings.Split(a.textWithUnsent(), "\n")
 	for i, label := range a.Choices {
-		text += "\n" + a.key(i) + "  " + label
+		if heading := a.Headings[i]; heading != "" {
+			lines = append(lines, heading+":")
+		}
+		lines = append(lines, a.key(i)+" "+label)
 	}
-	return text
+	if a.Pick != "" {
+		lines = append(lines, a.Pick)
+	}
+
+	at := len(lines)
+	if a.StepsLead {
+		at = 1
+	}
+	lines = slices.Insert(lines, at, mapSlice(a.Next, Step.String)...)
+	return strings.Join(append(lines, a.Links...), "\n")
+}
+
+// textWithUnsent appends the sender's unsent text unchanged, so that they can copy it.
+func (a Answer) textWithUnsent() string {
+	if a.Unsent == "" {
+		return a.Text
+	}
+	return a.Text + ` Your text: "` + a.Unsent + `"`
 }
 
 // key returns what to type for choice i.
@@ -189,10 +190,10 @@ func (a Answer) key(i int) string {
 // OnPage renders the answer for the web UI, which shows choices and steps as buttons. It includes
 // the unsent text unless that is held, in which case the page already displays it.
 func (a Answer) OnPage() string {
-	if a.Unsent == "" || a.Held {
+	if a.Held {
 		return a.Text
 	}
-	return fmt.Sprintf("%s Your text: «%s».", a.Text, a.Unsent)
+	return a.textWithUnsent()
 }
 
 // Buttons returns the choices and then the steps that the web UI shows as buttons.

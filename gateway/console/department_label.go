@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package console
+
+import (
+	"slices"
+	"strings"
+
+	"refdesk/cluster/desk"
+)
+
+// soleDepartment returns the ID of the one department that goes without saying for an account, or "" if it
+// has several. An account that belongs to none has the desk's departments.
+func soleDepartment(r desk.Reader, account string) string {
+	p, err := r.StaffMember(account)
+	if err != nil {
+		return ""
+	}
+
+	ids := slices.DeleteFunc(slices.Clone(p.Departments), func(id string) bool {
+		d, err := r.Department(id)
+		return err != nil || d.Archived
+	})
+	if len(ids) == 0 {
+		for _, v := range r.Departments(0) {
+			if !v.Archived {
+				ids = append(ids, v.ID)
+			}
+		}
+	}
+
+	if len(ids) != 1 {
+		return ""
+	}
+	return ids[0]
+}
+
+// departmentLabel returns the name of a department for a message to an account, or "" if it is that
+// account's only one.
+func departmentLabel(r desk.Reader, account, id string) string {
+	if id == soleDepartment(r, account) {
+		return ""
+	}
+
+	d, _ := r.Department(id) // a hidden one is named by its ID
+	return inline(departmentName(d, id), 40)
+}
+
+// listDepartments takes the department of each entry of a list. It returns the end of the list's heading,
+// such as " in Reference", and each entry's label, which is empty for the most common department.
+func (cc *commandContext) listDepartments(ids []string) (in string, labels []string) {
+	labels = make([]string, len(ids))
+	counts := map[string]int{}
+	common := ""
+	for _, id := range ids {
+		counts[id]++
+		if counts[id] > counts[common] {
+			common = id
+		}
+	}
+
+	cc.view(func(r desk.Reader) error {
+		if label := departmentLabel(r, cc.me(), common); label != "" {
+			in = " in " + label
+		}
+		for i, id := range ids {
+			if id != common {
+				d, _ := r.Department(id)
+				labels[i] = inline(departmentName(d, id), 40)
+			}
+		}
+		return nil
+	})
+	return in, labels
+}
+
+// joinFields joins the non-empty fields of a heading or an entry with commas.
+func joinFields(fields ...string) string {
+	return strings.Join(slices.DeleteFunc(slices.Clone(fields), func(f string) bool { return f == "" }), ", ")
+}
