@@ -15,10 +15,10 @@ const (
 	notAdded = "Not added to the draft"
 )
 
-var markerRE = regexp.MustCompile(`^Not [a-z]+( over| to the draft)?: `)
+var refusalMarkerRE = regexp.MustCompile(`^Not [a-z]+( over| to the draft)?: `)
 
 // IsRefusal reports whether text starts with a refusal's marker.
-func IsRefusal(text string) bool { return markerRE.MatchString(text) }
+func IsRefusal(text string) bool { return refusalMarkerRE.MatchString(text) }
 
 // refusal returns the text of a refusal. why continues the sentence, and has its own full stop. If marker
 // is empty or malformed, notDone replaces it.
