@@ -83,7 +83,7 @@ func (cc *commandContext) closedDraftWarning(number uint64) string {
 	}
 
 	reopen := Step{Label: "Reopen the ticket", Command: syntaxAt(Place{}, "reopen", number)}
-	return fmt.Sprintf("Ticket %d is closed.%s %s", number, unsent, reopen)
+	return fmt.Sprintf("Ticket %d is closed.%s\n%s", number, unsent, reopen)
 }
 
 // forwardDraftsText returns a space and a sentence for each of a ticket's forwards in which the sender has
