@@ -31,6 +31,7 @@ type commandContext struct {
 
 	cardMasked bool    // the desk has removed a payment card number from the input
 	proposed   bool    // the desk has accepted a command
+	keyUsed    bool    // a command was proposed with the input's own key
 	failed     attempt // the refused attempt, if err is a refusal
 
 	rerun     bool // the input corrects a message that may have run as a command
@@ -91,7 +92,25 @@ func (cc *commandContext) finishInput(a Answer) (Answer, error) {
 	if cc.err != nil && asRefusal(cc.err) == nil {
 		return Answer{}, cc.err
 	}
+
+	cc.useUpKey(a)
 	return a, nil
+}
+
+// useUpKeyTimeout keeps a command that changed nothing responsive while the cluster has no quorum.
+const useUpKeyTimeout = time.Second
+
+// useUpKey records a unique key that the command has not used, because it did nothing or used derived keys.
+// Otherwise a resent "!send" could send a draft that was written after it.
+func (cc *commandContext) useUpKey(a Answer) {
+	cmd := cc.grammar.lookup(a.Command)
+	if !cc.in.UniqueKey || cc.keyUsed || cmd == nil || cmd.readOnly || len(a.Choices) > 0 {
+		return
+	}
+
+	ctx, cancel := context.WithTimeout(cc.ctx, useUpKeyTimeout)
+	defer cancel()
+	_, _ = cc.store.Do(ctx, desk.Request{Actor: cc.in.Actor, Key: cc.in.Key, Command: &desk.NoteActivity{}})
 }
 
 // noteActivity tells the desk that the sender is present.
@@ -141,6 +160,7 @@ func (cc *commandContext) propose(x desk.Command, key desk.Key) (reply desk.Repl
 	}
 
 	reply, err := cc.store.Do(cc.ctx, desk.Request{Actor: cc.in.Actor, Key: key, Command: x})
+	cc.keyUsed = cc.keyUsed || key == cc.in.Key
 	if reply.At != 0 {
 		cc.now = reply.At
 	}

@@ -30,6 +30,9 @@ type Input struct {
 	Body   string // without reply fallbacks (XEP-0461, XEP-0428): the front end has removed them
 	Reply  bool   // the message had a reply element (XEP-0461)
 	Pasted bool   // part of a multi-line paste, and therefore never run as a command
+	// UniqueKey says that Key identifies the message across connections. A command that may change something
+	// then always uses up Key, so that the front end can recognise a repeat.
+	UniqueKey bool
 	// Previews says that the front end shows Answer.Preview, so a word is never redacted without one.
 	Previews bool
 	// ReplyTo is the message replied to. It is only used if Reply is set.

@@ -100,6 +100,7 @@ func (c *client) messageToDesk(ctx context.Context, el *element.Element, at xmpp
 		in.Reply = reply
 		in.ReplyTo = c.replyTarget(el)
 		in.Pasted = pasted
+		c.useCommandKey(&in, el, from)
 		return c.r.console.Handle(ctx, in)
 	})
 	if !ok {

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"mellium.im/xmpp/jid"
 	"mellium.im/xmpp/stream"
 
 	"refdesk/cluster/desk"
@@ -19,9 +20,12 @@ import (
 )
 
 // After a lost connection, Pidgin resends its unacknowledged messages in a new session. The desk
-// deduplicates text once the old session has ended (desk.PostLine.Resend). Commands are deduplicated
-// here, in memory. That is not possible on the component link, where a lost connection looks like a
-// sign-off, after which scripts reuse IDs.
+// deduplicates text once the old session has ended (desk.PostLine.Resend). A command with a unique ID gets
+// an idempotency key that is the same in every session, so it runs once on any node and link.
+//
+// Other clients' commands are deduplicated in memory, which also lets a repeat get the original answer.
+// That is not possible on the component link, where a lost connection looks like a sign-off, after which
+// scripts reuse IDs.
 
 const (
 	resendWindow   = 10 * time.Minute
@@ -33,13 +37,41 @@ const (
 // The responses to a resent command.
 const (
 	alreadyHandled = "Your client resent a message after a lost connection. It was not run again."
-	outcomeUnknown = "Your client resent a command after a lost connection. It was not run again, " +
-		"and may not have worked the first time. Please check, and type it again if necessary."
+	outcomeUnknown = "Your client resent a command after a lost connection. It was not run again. " +
+		"Check that it worked the first time."
 )
 
 // purpleIDPrefix starts the IDs of libpurple (Pidgin and finch), which never reuses one. It resends even
 // after a sign-off, which a stalled connection may deliver along with the unacknowledged messages.
 const purpleIDPrefix = "purple"
+
+func hasUniqueID(el *element.Element) bool { return strings.HasPrefix(el.Attr("id"), purpleIDPrefix) }
+
+// commandKey returns the idempotency key of a command with a unique ID. ok is false for any other message.
+// Those keep the key of their stanza, which stream resumption counts.
+func (c *client) commandKey(el *element.Element, to string) (key desk.Key, ok bool) {
+	j, err := jid.Parse(to)
+	if err != nil || !hasUniqueID(el) {
+		return key, false
+	}
+
+	body, _ := xmpp.ReplyBody(el)
+	switch c.r.domains.Target(j).Place {
+	case xmpp.BotPlace, xmpp.ChatDomain, xmpp.ServerPlace, xmpp.DepartmentPlace:
+		ok = body != ""
+	case xmpp.ChatPlace, xmpp.LinePlace, xmpp.TicketPlace:
+		ok = console.StartsCommand(body)
+	}
+	return desk.Key{Kind: desk.KeySession, Principal: c.m.account, ID: resendID(el, to, body)}, ok
+}
+
+// useCommandKey gives in the commandKey of el, if it has one.
+func (c *client) useCommandKey(in *console.Input, el *element.Element, to string) {
+	if key, ok := c.commandKey(el, to); ok {
+		in.Key = key
+		in.UniqueKey = true
+	}
+}
 
 // receivedMessage is a message that its client may resend.
 type receivedMessage struct {
@@ -160,14 +192,28 @@ func hasSignedOff(s c2s.Stream) bool {
 	return ok && session.SignedOff()
 }
 
-// answerResent records a message. If it repeats a command of a lost session, answerResent responds
-// to it and returns true.
+// answerResent records a message. If it repeats a command, answerResent responds to it and returns true.
 func (c *client) answerResent(ctx context.Context, el *element.Element, to string, num uint32) bool {
+	response := c.recordMessage(ctx, el, to, num)
+	if key, ok := c.commandKey(el, to); ok && response == "" {
+		// Handling it again could describe a different line or chat than the one that it changed.
+		if applied, _ := desk.Get(ctx, c.r.store, c.r.node, func(r desk.Reader) bool { return r.Applied(key) }); applied {
+			response = outcomeUnknown
+		}
+	}
+
+	c.sendNotice(to, response)
+	return response != ""
+}
+
+// recordMessage adds a message to the resendLog. It returns the response if that repeats a command of a lost
+// session, and otherwise "".
+func (c *client) recordMessage(ctx context.Context, el *element.Element, to string, num uint32) (response string) {
 	c.current = nil
 	body := xmpp.Body(el)
 	id := resendID(el, to, body)
 	if c.shared != nil || body == "" || id == "" {
-		return false
+		return ""
 	}
 
 	original, open := c.r.resends.original(c, id, c.r.now())
@@ -177,11 +223,9 @@ func (c *client) answerResent(ctx context.Context, el *element.Element, to strin
 
 	c.current = &receivedMessage{
 		id: id, at: c.r.now(), openedSeq: c.openedSeq, stream: c.s,
-		managed: num != 0, unique: strings.HasPrefix(el.Attr("id"), purpleIDPrefix),
+		managed: num != 0, unique: hasUniqueID(el),
 	}
-	response := c.r.resends.add(c, c.current, original)
-	c.sendNotice(to, response)
-	return response != ""
+	return c.r.resends.add(c, c.current, original)
 }
 
 // closeIfLost pings an earlier session, and closes it if it does not respond, because a client often

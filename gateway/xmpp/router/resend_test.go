@@ -291,3 +291,42 @@ func TestUnknownColleagueIsExplained(t *testing.T) {
 		t.Errorf("got %s, want it to contain %q", got, want)
 	}
 }
+
+// Another node stands for any that lacks the first one's memory, as after a restart.
+func TestCommandResentToAnotherNode(t *testing.T) {
+	for id, want := range map[string]int{"script1": 2, "purple5c1e07a2": 1} {
+		t.Run(id, func(t *testing.T) {
+			h := newTestDesk(t, 2)
+			h.startDraft()
+
+			for node, answer := range []string{lineRemoved, map[int]string{1: notRunAgain, 2: lineRemoved}[want]} {
+				c := h.signIn("ana", node)
+				c.Send(xmpptest.Message(draftTicket, id, "!undo"))
+				c.receive(draftTicket, answer)
+				c.Conn.Close()
+				h.awaitSessions(1)
+			}
+
+			if got := h.countRemoved(); got != want {
+				t.Errorf("got %d removed lines, want %d", got, want)
+			}
+		})
+	}
+}
+
+func TestResentCommandThatDidNothingStaysUndone(t *testing.T) {
+	h := newTestDesk(t, 2)
+	h.startDraft()
+	ana := h.signIn("ana", 0)
+	cancel := xmpptest.Message(draftTicket, "purple5c1e07a2", "!undo send")
+	ana.Send(cancel)
+	ana.receive(draftTicket, "no email")
+	ana.Send(xmpptest.Message(draftTicket, "purple5c1e07a3", "!send"))
+	ana.receive(draftTicket, "tia@example.org")
+
+	next := h.signIn("ana", 1)
+	next.Send(cancel)
+	if got := next.bodiesSoFar(notRunAgain); len(got) != 1 {
+		t.Errorf("got the notices %q, want one", got)
+	}
+}
