@@ -74,7 +74,7 @@ func (cc *commandContext) withoutCommandText(inv invocation) string {
 
 	switch {
 	case ticket != nil && inv.cmd.name == "upload":
-		return "\nTo attach a file, send it to the ticket's conversation, or use its page" + cc.pageLink(ticketPath(ticket.Number))
+		return "\nSend the file in the ticket's window, or attach it on its page" + cc.pageLink(ticketPath(ticket.Number))
 	case chat == nil || !writes || !isActiveParticipant(chat, cc.me()):
 		return ""
 	case cc.atBot():
@@ -181,7 +181,7 @@ func (cc *commandContext) fittingTicketSteps(inv invocation, ticket *desk.Ticket
 	}
 
 	switch inv.cmd.name {
-	case HistoryCommand, "watch":
+	case "watch":
 		return []Step{cc.openTicketStep(number)}
 	case "send":
 		if _, d := cc.draft(number); d == nil {

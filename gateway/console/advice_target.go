@@ -15,11 +15,11 @@ import (
 // line for each conversation that the arguments name, or else for each of the sender's own.
 func (cc *commandContext) askForNumberFirst(inv invocation) Answer {
 	cmd := inv.cmd
-	a := cc.answerf("Please put the chat's number first.")
+	a := cc.refusef(notDone, "put the chat's number first.")
 	list := cc.step("See your chats", "mine", 0)
 	switch {
 	case cmd.run == nil:
-		a.Text = "Please put the ticket's number first."
+		a = cc.refusef(notDone, "put the ticket's number first.")
 		list = cc.step("See the tickets", "tickets", 0)
 	case cmd.name == "dismiss":
 		list = cc.step("See the missed chats", "missed", 0)

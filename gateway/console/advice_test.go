@@ -29,8 +29,8 @@ func TestLoneUnknownCommandIsNotOmittedText(t *testing.T) {
 		send   = "; sally@t2: !send"
 		remark = "sally@t2: Note that we close early.; "
 		sent   = "Your email to kim@example.org, «Upstairs.», will"
-		asked  = "1 message that you typed was not added to your draft. To send the draft as it is"
-		lacks  = "1 message that you typed was not added to your draft. To add what is missing"
+		asked  = "1 message that you typed was not added to your draft.\n    | Send the draft as it is"
+		lacks  = "1 message that you typed was not added to your draft.\n    | Add what is missing"
 	)
 	assertLastAnswers(t, "sally@t2: Upstairs.; ", map[string]string{
 		"sally@t2: !resolve" + send:                  sent,
@@ -47,7 +47,7 @@ func TestLoneUnknownCommandIsNotOmittedText(t *testing.T) {
 		remark + "sally@t2 (id x): !resolve; sally@t2 (retracts x): -" + send: lacks,
 	})
 
-	assertLastAnswer(t, "sally@t2: !resolve this one"+send, "no text yet. To write a reply")
+	assertLastAnswer(t, "sally@t2: !resolve this one"+send, "no text yet.\n    | Write a reply")
 	assertLastAnswersOmit(t, "", map[string]string{"sally@t2: !resolve" + send: "!resolve"})
 }
 
@@ -64,7 +64,7 @@ func TestClosedConversationsAreNotGuessed(t *testing.T) {
 		"sally: !snooze 1 day":   "!snooze NUMBER DAY",
 		"sally: !open chat 1":    "!history 1",
 		"sally: #1":              "!history 1",
-		"sally@1: !reply Hello.": "To create a ticket",
+		"sally@1: !reply Hello.": "Create a ticket",
 	})
 	assertLastAnswers(t, "", map[string]string{
 		"sally: !open 1":            "Chat 1 with Mia",
@@ -105,8 +105,8 @@ func TestAddressIsOfferedOnlyForNamedConversation(t *testing.T) {
 func TestBareNumberOffersTheListEntry(t *testing.T) {
 	const closed = "sally@1: Upstairs.; sally@1: !close renewals; "
 	assertLastAnswers(t, "", map[string]string{
-		closed + "sally: !c; sally: 1": "list above: !1. To read its transcript",
-		"sally: !c; sally: 3":          "list above: !3.",
+		closed + "sally: !c; sally: 1": "list above: !1\n    | Read its transcript",
+		"sally: !c; sally: 3":          "list above: !3\n",
 		"sally: !release 1; ben: 1; sally: !assign 2 be; sally: 1; sally: !1": "is now assigned to",
 	})
 	assertLastAnswersOmit(t, "", map[string]string{
@@ -152,13 +152,13 @@ func TestFullStopStaysWhereItIsAccepted(t *testing.T) {
 func TestSettingsAndBreaksAreMentionedSparingly(t *testing.T) {
 	const idle = "sally@1: Upstairs.; sally@1: !close renewals; "
 	assertLastAnswers(t, "", map[string]string{
-		"sally: !help":              "other settings",
-		"sally: !signature":         "other settings",
+		"sally: !help":              "Settings: ",
+		"sally: !signature":         "See the commands: !help",
 		idle + "sally: lunch":       "!off 15m",
-		"sally: !off; sally: hello": "To go online",
+		"sally: !off; sally: hello": "Go online",
 	})
 	assertLastAnswersOmit(t, "", map[string]string{
-		idle + "sally: hello": "other settings",
+		idle + "sally: hello": "Settings: ",
 		idle + "sally: qeuue": "break",
 		"sally: hello":        "break",
 

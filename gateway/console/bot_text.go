@@ -13,7 +13,7 @@ import (
 )
 
 // notForPatrons begins the answer to text at the bot.
-const notForPatrons = "Nothing was sent: patrons can't see what you write here."
+var notForPatrons = refusal(notSent, "patrons can't see what you write here.")
 
 // maxOffers limits the conversations for which one answer offers a step each.
 const maxOffers = 3
@@ -23,39 +23,49 @@ const maxOffers = 3
 func (cc *commandContext) notUnderstood(p parsedInput) Answer {
 	if slices.Contains(reservedWords, p.word) || (p.kind == kindHeld && p.holdReason == holdUnknownCommand && p.word != "") {
 		_, args := cutWord(strings.TrimSpace(p.text))
-		unknown := cc.answerf("%s", wording.Capital(cc.unknownCommandAdvice(p.word)))
+		why, next := cc.explainUnknown(p.word)
+		unknown := cc.refusef(notDone, "%s", why)
 		if a, ok := cc.withConversation(unknown, cc.guessReference(args)); ok {
 			return a
 		}
-
-		why, next := cc.explainUnknown(p.word)
-		return cc.answerf("%s", wording.Capital(why)).withSteps(next...)
+		return unknown.withSteps(next...)
 	}
 
 	if a, ok := cc.withConversation(cc.answerf(""), parseReference(cc.in.Body)); ok {
 		return a
 	}
-	if a, ok := cc.withConversation(cc.answerf(notForPatrons), p.chat); ok && !cc.isFinished(p.chat) {
+	if a, ok := cc.withConversation(cc.answerf("%s", notForPatrons), p.chat); ok && !cc.isFinished(p.chat) {
 		return a
 	}
 
 	_, object := cutWord(strings.TrimSpace(cc.in.Body))
 	if number, rest := cutNamedConversation(object); rest == "" { // "open ticket 42"
-		if a, ok := cc.withConversation(cc.answerf(notForPatrons), number); ok {
+		if a, ok := cc.withConversation(cc.answerf("%s", notForPatrons), number); ok {
 			return a
 		}
 	}
 
-	a := cc.answerf(notForPatrons)
+	a := cc.answerf("%s", notForPatrons)
 	if near := cc.nearestPermitted(p.word); near != "" {
-		a.Text = fmt.Sprintf("Did you mean !%s? %s", near, a.Text)
+		a.Text += fmt.Sprintf(" Did you mean !%s?", near)
 	} else if s := cc.snapshot(); len(s.filterChats(isActiveParticipant))+len(cc.ringingSteps(s)) == 0 {
-		a.Text += cc.everydayCommandsText() // there is no patron that the text could be for
-		if cc.onlineSteps() == nil {
-			a = a.withSteps(cc.exampleStep("Take a break", "off", "15m"))
-		}
+		a = a.withSteps(cc.idleSteps()...) // there is no patron that the text could be for
 	}
 	return cc.withCurrentWork(a)
+}
+
+// idleSteps offers the list that a text mentions, as in "any missed chats?", or else a break.
+func (cc *commandContext) idleSteps() []Step {
+	for word := range strings.FieldsSeq(cc.in.Body) {
+		if cmd := cc.grammar.byName[plainWord(word)]; cmd != nil && slices.Contains([]string{"queue", "missed", "tickets"}, cmd.name) {
+			return []Step{cc.step(cmd.label, cmd.name, 0)}
+		}
+	}
+
+	if cc.onlineSteps() != nil {
+		return nil
+	}
+	return []Step{cc.exampleStep("Take a break", "off", "15m")}
 }
 
 // Advise answers a message to the bot that the front end cannot pass on, such as a reaction. It adds
@@ -98,6 +108,8 @@ func (cc *commandContext) withConversation(a Answer, number uint64) (_ Answer, o
 	ticket, _ := cc.ticket(number)
 
 	switch {
+	case chat != nil && number == cc.in.Place.Chat:
+		a.Text += " This is the window of " + chatWithPatron(chat) + "."
 	case chat != nil && isActiveParticipant(chat, cc.me()):
 		a.Text += " " + cc.ownWindowText(chat)
 		a = a.withSteps(cc.step("Read it here", HistoryCommand, number))
@@ -126,10 +138,7 @@ func (cc *commandContext) withCurrentWork(a Answer) Answer {
 	for _, chat := range s.filterChats(isOffered) {
 		ringing = append(ringing, cc.step(fmt.Sprintf("Decline chat %d", chat.Number), "decline", chat.Number))
 	}
-	if len(ringing) > 0 {
-		a = a.withLeadingSteps(ringing...)
-	}
-	return a.withSteps(cc.onlineSteps()...).withSteps(cc.helpStep())
+	return a.withSteps(ringing...).withSteps(cc.onlineSteps()...).withSteps(cc.helpStep())
 }
 
 // onlineSteps returns the step that sets the sender online, or nil unless they are off duty.
@@ -184,8 +193,5 @@ func (cc *commandContext) chatSteps(chat *desk.Chat) []Step {
 
 // openTicketStep returns the step that shows a ticket without claiming it.
 func (cc *commandContext) openTicketStep(number uint64) Step {
-	if cc.atBot() && !cc.onPages {
-		return Step{Label: "Open it, reply", Command: fmt.Sprint(number)}
-	}
-	return Step{Label: "Read it", Command: fmt.Sprint(number), Bot: !cc.atBot()}
+	return cc.step("Open the ticket", HistoryCommand, number)
 }

@@ -74,7 +74,7 @@ func TestLibraryCard(t *testing.T) {
 	if got := says("eve", Place{}, "card 1").Text; strings.Contains(got, "20 cents") {
 		t.Errorf("a third library reads %q", got)
 	}
-	if got := says("sam", Place{}, "help patrons").Text; !strings.Contains(got, "profile [42] [confirm]") {
+	if got := says("sam", Place{}, "help patrons").Text; !strings.Contains(got, "profile [NUMBER] [confirm]") {
 		t.Errorf("help says %q", got)
 	}
 	if err := s.Advance(200 * 24 * time.Hour); err != nil {

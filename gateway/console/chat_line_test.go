@@ -193,9 +193,9 @@ func TestRefusalQuotesUnsentText(t *testing.T) {
 	s, _ := newClaimedDesk(t)
 	conflict := &desk.Error{Code: desk.Conflict, Staff: "sally", At: s.Now(), Chat: 1}
 	for _, c := range []struct{ body, want string }{
-		{"hello", "Not sent: Sally is answering chat 1. Your text: «hello». To join it: !join. To send your message to the patron afterwards: !send."},
-		{"!!hello", "Not sent: Sally is answering chat 1. Your text: «!hello». To join it: !join. To send your message to the patron afterwards: !send."},
-		{"!close", "Sally is answering chat 1. To join it: !join."},
+		{"hello", "Not sent: Sally is answering chat 1. Your text: \"hello\"\nJoin it: !join\nSend your message to the patron afterwards: !send"},
+		{"!!hello", "Not sent: Sally is answering chat 1. Your text: \"!hello\"\nJoin it: !join\nSend your message to the patron afterwards: !send"},
+		{"!close", "Not done: Sally is answering chat 1.\nJoin it: !join"},
 	} {
 		s.read(staff("ben"), func(r desk.Reader) error {
 			if got := refusalText(r, conflict, chatInput("ben", c.body, 1), s.Now().Add(400*time.Millisecond)); got != c.want {
@@ -221,7 +221,8 @@ func TestEveryRefusalHasMessage(t *testing.T) {
 					Staff: "sally",
 					At:    s.Now(),
 				}, chatInput("ben", "!close", 1), s.Now())
-				if !strings.HasSuffix(text, ".") || strings.Contains(text, "desk:") || text[:1] != strings.ToUpper(text[:1]) {
+				sentence, _, _ := strings.Cut(text, "\n")
+				if !strings.HasSuffix(sentence, ".") || strings.Contains(text, "desk:") || !IsRefusal(text) {
 					t.Errorf("%s %s: got %q, want a complete sentence", code, field, text)
 				}
 

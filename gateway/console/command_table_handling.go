@@ -62,7 +62,7 @@ var handlingCommands = []command{
 		scope:     scopeChat,
 		number:    ownNumber,
 		appliesTo: func(*desk.Chat, string) bool { return true },
-		run: simpleRun("Nothing was done",
+		run: simpleRun("Not resolved",
 			"Chat $number is resolved. Its department can read it again, and the normal retention period applies.",
 			func(inv invocation) desk.Command {
 				return &desk.SettleUrgent{Chat: inv.chat}
@@ -77,7 +77,7 @@ var handlingCommands = []command{
 		intro: "This closes the chat and bans the patron from chatting for 24 hours.",
 		longHelp: "Use this for abusive patrons. The ban applies at this library to their browser. " +
 			banAddressOption + " also blocks their IP address, unless it is on a campus network. That " + sharedAddressWarning + ". " +
-			"They see chat as closed, but can still send a question by email. REASON is saved as a note. To lift the ban: !unban.",
+			"They see chat as closed, but can still send a question by email. REASON is saved as a note. !unban lifts the ban.",
 		minRole:   desk.RoleOperator,
 		needs:     mayInvolveOthers,
 		scope:     scopeChat,
@@ -99,7 +99,7 @@ var handlingCommands = []command{
 		scope:     scopeChat,
 		number:    ownNumber,
 		appliesTo: func(chat *desk.Chat, _ string) bool { return chat.Ending == desk.EndedBanned },
-		run: simpleRun("Nothing was changed", "The patron in chat $number is no longer banned.",
+		run: simpleRun(notDone, "The patron in chat $number is no longer banned.",
 			func(inv invocation) desk.Command {
 				return &desk.LiftBan{Chat: inv.chat}
 			}),
@@ -130,7 +130,7 @@ var handlingCommands = []command{
 		topic:     topicChats,
 		label:     "Undo",
 		help:      "undoes your last tag, release or close within a minute, or a dismissal within a day; !undo send cancels an email before it is sent",
-		longHelp:  "In a ticket or forward, !undo draft discards your whole draft and shows you its text.",
+		longHelp:  "At the bot, !undo alone undoes what the bot has just offered to undo. In a ticket or forward, !undo draft discards your whole draft and shows you its text.",
 		minRole:   desk.RoleTrainee,
 		scope:     scopeChat,
 		number:    ownNumber,

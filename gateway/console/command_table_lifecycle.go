@@ -19,7 +19,7 @@ var lifecycleCommands = []command{
 		number:      anyNumber,
 		appliesTo:   canClaim,
 		implied:     isWaiting,
-		onNoTarget:  (*commandContext).emptyQueueAnswer,
+		onNoTarget:  (*commandContext).refuseEmptyQueue,
 		menuRank:    3,
 		botMenuRank: 2,
 		botEntries:  claimMenuEntries,
@@ -97,7 +97,7 @@ var lifecycleCommands = []command{
 		botEntries: func(s *snapshot, cmd *command) []listEntry {
 			return s.chatEntries(cmd, s.filterChats(isOffered), 1)
 		},
-		run: simpleRun("", "Chat $number is yours.$there", func(inv invocation) desk.Command {
+		run: simpleRun("Not accepted", "Chat $number is yours.$there", func(inv invocation) desk.Command {
 			return &desk.AcceptTransfer{Chat: inv.chat}
 		}),
 	},
@@ -139,8 +139,8 @@ var lifecycleCommands = []command{
 		scope:       scopeChat,
 		number:      anyNumber,
 		appliesTo:   canWatch,
-		run: withNextStep("Stop", "leave",
-			simpleRun("Not done", "You are watching chat $number.", func(inv invocation) desk.Command {
+		run: withNextStep("Stop watching", "leave",
+			simpleRun(notDone, "You are watching chat $number.", func(inv invocation) desk.Command {
 				return &desk.JoinChat{Chat: inv.chat, Watch: true}
 			})),
 	},
@@ -224,7 +224,7 @@ var lifecycleCommands = []command{
 		args:      "REASON",
 		label:     "Dismiss missed chat",
 		help:      "dismisses a missed chat and saves the reason as a note",
-		longHelp:  "For half an hour, !undo with the chat's number brings it back.",
+		longHelp:  "For a day, !undo with the chat's number brings it back.",
 		intro:     "The chat is removed from Missed chats, and your reason is saved as a note.",
 		minRole:   desk.RoleOperator,
 		needs:     mayAnnotate,

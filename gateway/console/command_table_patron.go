@@ -97,7 +97,7 @@ var patronCommands = []command{
 		scope:     scopeChat,
 		number:    ownNumber,
 		appliesTo: func(chat *desk.Chat, me string) bool { return isOwner(chat, me) && chat.Promise.Replied },
-		run: simpleRun("Nothing was done", "The wait time in chat $number has ended.", func(inv invocation) desk.Command {
+		run: simpleRun(notDone, "The wait time in chat $number has ended.", func(inv invocation) desk.Command {
 			return &desk.EndPromise{Chat: inv.chat}
 		}),
 	},

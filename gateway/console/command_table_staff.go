@@ -105,7 +105,7 @@ var staffCommands = []command{
 		args:     "[slots|chats]",
 		label:    "Chat slots",
 		help:     "switches between reusable chat slots and one contact per chat",
-		longHelp: "With !mode slots, the chats you claim reuse the same few contacts in your XMPP client. To switch back: !mode chats. The staff pages are not affected.",
+		longHelp: "With !mode slots, the chats you claim reuse the same few contacts in your XMPP client. !mode chats switches back. The staff pages are not affected.",
 		minRole:  desk.RoleTrainee,
 		fields: staticFields(Field{
 			Var:      varText,

@@ -66,7 +66,7 @@ var ticketCommands = []command{
 		args:      "[TEXT]",
 		label:     "Draft a reply",
 		help:      "adds to your draft, or shows it",
-		longHelp:  "Nothing is sent until you type !send. In a ticket, anything you type other than a command is added to the draft.",
+		longHelp:  "Nothing is sent until you type !send. In a ticket, anything you type other than a command is added to the draft. A file that you send there is attached. Its link only works once you send the reply, so your client may show a wrong size or no preview.",
 		minRole:   desk.RoleOperator,
 		scope:     scopeChat,
 		needsArgs: true,

@@ -109,7 +109,7 @@ func (r commandCheck) assertHasHelp() {
 	if s := r.row.detailedHelp(r.at.isBot()); !strings.Contains(s, r.row.help) {
 		r.t.Errorf("help says %q", s)
 	}
-	all := r.c.grammar.list(&snapshot{role: desk.RoleAdmin}, r.at, func(cmd *command) bool { return cmd.topic == r.row.topic })
+	all := r.c.grammar.list(&snapshot{role: desk.RoleAdmin}, r.at, r.row.topic, func(cmd *command) string { return cmd.usage(r.at.isBot()) })
 	if strings.Contains(all, "\n"+r.row.usage(r.at.isBot())+" – ") == r.row.hiddenInHelp() || !slices.Contains(topics, r.row.topic) {
 		r.t.Errorf("hidden is %t, and the topic %q at %v lists it otherwise", r.row.hidden, r.row.topic, r.at)
 	}

@@ -4,7 +4,6 @@ package console
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -49,7 +48,8 @@ type Console struct {
 	grammar       *grammar
 	sharedGrammar *grammar // used instead of grammar if several libraries share the desk
 	lists         *lru.Cache[listKey, *numberedList]
-	undoOffers    *lru.Cache[string, undoOffer] // by account
+	chatLists     *lru.Cache[listKey, []*numberedList] // the newest first; see list_chats.go
+	undoOffers    *lru.Cache[string, undoOffer]        // by account
 	sendOffers    *lru.Cache[sendOfferKey, sendOffer]
 	refusedCcs    *lru.Cache[draftKey, refusedCc]
 	incomplete    *lru.Cache[draftKey, incompleteDraft]
@@ -62,6 +62,7 @@ type Console struct {
 // New creates a console on a store. now is the clock for ages and times in texts.
 func New(store desk.Store, now func() desk.Time, opts Options) *Console {
 	lists, _ := lru.New[listKey, *numberedList](maxLists) // fails only if the size is not positive
+	chatLists, _ := lru.New[listKey, []*numberedList](maxLists)
 	undoOffers, _ := lru.New[string, undoOffer](maxLists)
 	sendOffers, _ := lru.New[sendOfferKey, sendOffer](maxLists)
 	refusedCcs, _ := lru.New[draftKey, refusedCc](maxLists)
@@ -73,6 +74,7 @@ func New(store desk.Store, now func() desk.Time, opts Options) *Console {
 		clock:         now,
 		opts:          opts,
 		lists:         lists,
+		chatLists:     chatLists,
 		undoOffers:    undoOffers,
 		sendOffers:    sendOffers,
 		refusedCcs:    refusedCcs,
@@ -102,7 +104,7 @@ func (c *Console) ForPages() *Console {
 func (c *Console) Handle(ctx context.Context, in Input) (Answer, error) {
 	in.Body = normalizeBody(in.Body)
 	cc := c.newContext(ctx, in)
-	if why := cc.resolveSlot(); why != "" && (cc.in.Place.Chat != 0 || !cc.worksInFreeSlot()) {
+	if why := cc.resolveSlot(); why != "" && (cc.in.Place.Chat != 0 || (!cc.worksInFreeSlot() && !cc.picksListedChat())) {
 		return cc.finish(cc.rejectSlotInput(why))
 	}
 
@@ -157,12 +159,12 @@ func (cc *commandContext) handlePasted() Answer {
 		text = before.Text + "\n" + text
 	}
 
-	const why = "Not sent: this line looks like a command, but more text came right after it. If it is one, please type it again."
+	why := refusal(notSent, "this line looks like a command, but more text came right after it. If it is one, type it again.")
 	return cc.withUnsent(cc.hold(text, holdPasted, why), text, sendAnyway)
 }
 
 // emptyMessage is the answer to a message with no visible characters.
-const emptyMessage = "Your message was empty, so nothing was sent."
+var emptyMessage = refusal(notSent, "your message was empty.")
 
 // answer handles a parsed message: it runs a command, or sends, drafts or holds the text.
 func (cc *commandContext) answer(p parsedInput) Answer {
@@ -211,6 +213,7 @@ func (c *Console) CheckRoomText(ctx context.Context, actor desk.Actor, body stri
 	cc := c.newContext(ctx, Input{Actor: actor, Body: normalizeBody(body)})
 	p := cc.disambiguate(cc.grammar.parse(cc.in.Body, false, false))
 
+	const notPosted = "Not posted"
 	const instead = "Send it to the bot, or type it in the chat's own window."
 	switch {
 	case cc.err != nil:
@@ -218,10 +221,10 @@ func (c *Console) CheckRoomText(ctx context.Context, actor desk.Actor, body stri
 	case p.weak: // only staff read a room, and they talk about commands
 		return "", nil
 	case p.kind == kindHeld && (p.holdReason == holdMissingBang || p.holdReason == holdChatNumber):
-		return fmt.Sprintf("Not posted: it looks like a command for the desk. %s To post it here, put another word first.", instead), nil
+		return refusal(notPosted, "it looks like a command for the desk. "+instead+" To post it here, put another word first."), nil
 	case p.kind == kindHeld && p.holdReason != holdQuote && p.holdReason != holdListNumber && p.holdReason != holdQuotedNote,
 		p.kind == kindCommand, p.kind == kindNote, p.kind == kindPick, p.kind == kindMenu:
-		return fmt.Sprintf("Not posted: commands don't work in rooms. %s", instead), nil
+		return refusal(notPosted, "commands don't work in rooms. "+instead), nil
 	}
 
 	return "", nil

@@ -21,7 +21,7 @@ func (cc *commandContext) dispatch(p parsedInput) Answer {
 	why := cc.parseTarget(&inv)
 	cc.typed = &typedCommand{invocation: inv}
 	if why != "" {
-		return cc.answerf("Nothing was done: %s", why)
+		return cc.refusef(notDone, "%s", why)
 	}
 	if numbers, rest := cc.severalToAssign(inv); len(numbers) > 1 {
 		return cc.assignSeveral(invocation{cmd: inv.cmd, args: rest}, numbers)
@@ -32,11 +32,14 @@ func (cc *commandContext) dispatch(p parsedInput) Answer {
 // runOrAsk runs a command, or asks for its target if it needs one and has none.
 func (cc *commandContext) runOrAsk(inv invocation) Answer {
 	if why := cc.resolveNumber(&inv); why != "" {
-		return cc.answerf("Nothing was done: %s", why)
+		return cc.refusef(notDone, "%s", why)
 	}
 	if inv.number() == 0 && inv.cmd.scope == scopeChat {
 		if p := cc.sender(); p != nil && p.Role < inv.cmd.minRole {
 			return cc.run(inv) // which explains that
+		}
+		if p, ok := cc.offeredUndo(inv); ok {
+			return cc.dispatch(p)
 		}
 		return cc.withLastUndo(inv, cc.askForTarget(inv))
 	}
@@ -60,16 +63,16 @@ func (cc *commandContext) refuseMultiline(cmd *command, below string) Answer {
 	p := cc.disambiguate(cc.grammar.parse(below, false, false))
 	switch {
 	case cc.atBot() || p.kind != kindText:
-		return cc.answerf("Nothing was done: %s takes a single line. Please send each command as a separate message.", word)
+		return cc.refusef(notDone, "%s takes a single line. Send each command as a separate message.", word)
 	case cc.in.Place.Ticket != 0:
-		a := cc.answerf("Nothing was done: %s takes a single line. The text below it was not added to the draft.", word)
+		a := cc.refusef(notDone, "%s takes a single line. The text below it was not added to the draft.", word)
 		a.Unsent = wording.Cut(p.text, 500)
 		cc.countOmitted(cc.in.Place.Ticket, 1)
 		return a
 	}
 
-	const why = "Nothing was done: %s takes a single line. The text below it was not sent."
-	return cc.withUnsent(cc.hold(p.text, holdLaterLine, fmt.Sprintf(why, word)), wording.Cut(p.text, 500), "Send it to the patron")
+	why := refusal(notDone, word+" takes a single line. The text below it was not sent.")
+	return cc.withUnsent(cc.hold(p.text, holdLaterLine, why), wording.Cut(p.text, 500), "Send it to the patron")
 }
 
 // parseTarget sets inv.chat from a leading number, which it removes from the arguments, or from the
@@ -82,7 +85,7 @@ func (cc *commandContext) parseTarget(inv *invocation) (why string) {
 
 	switch {
 	case cmd.scope == scopeDesk && inv.chat != 0:
-		return fmt.Sprintf("!%s applies to the whole desk. Please type it without a number.", cmd.name)
+		return fmt.Sprintf("!%s applies to the whole desk. Type it without a number.", cmd.name)
 	case cmd.scope == scopeDesk:
 	case cc.atBot() && inv.chat == 0 && isNumber:
 		inv.chat = uint64(n)
@@ -102,20 +105,20 @@ func (cc *commandContext) parseTarget(inv *invocation) (why string) {
 		return ""
 	}
 	if isNumber && cmd.sendsHeld && len(cc.earlierHeld(inv.chat)) > 0 {
-		return "an earlier message needs the word “held”, as in " + cc.syntax(cmd.name, inv.chat) + " held NUMBER."
+		return `an earlier message needs the word "held", as in ` + cc.syntax(cmd.name, inv.chat) + " held NUMBER."
 	}
 	if isNumber && cmd.sendsHeld && cc.in.Place.Ticket != 0 && uint64(n) != here {
-		return fmt.Sprintf("here, !send only applies to this conversation. For another one, send the bot: !send %s.", inline(inv.args, 40))
+		return fmt.Sprintf("here, !send only applies to this conversation.\nSend another, at the bot: !send %s", inline(inv.args, 40))
 	}
 	if _, isNumber := parseNumber(inv.args); isNumber && cmd.number != noNumber {
-		return fmt.Sprintf("here, %s only applies to chat %d. For the other one, send the bot: !%s %s.",
+		return fmt.Sprintf("here, %s only applies to chat %d.\nUse the other one, at the bot: !%s %s",
 			cc.syntax(cmd.name, 0), here, cmd.name, inv.args)
 	}
 	if other := cc.otherConversation(*inv); other.number() != 0 && !cmd.sendsHeld {
 		return fmt.Sprintf("to use !%s in %s, send the command to the bot.", cmd.name, other.chatOrTicket())
 	}
 	if cmd.name == "undo" && cc.in.Place.Ticket != 0 {
-		return "!undo takes only “draft” or “send” after it."
+		return `!undo takes only "draft" or "send" after it.`
 	}
 	return fmt.Sprintf("%s takes nothing after it.", cc.syntax(cmd.name, inv.chat))
 }
@@ -180,10 +183,10 @@ func (cc *commandContext) askForTarget(inv invocation) Answer {
 	if cmd.run == nil {
 		found := s.ticketsFor(cmd)
 		if len(found) == 0 {
-			return cc.answerf("You have no ticket to use !%s on.", cmd.name).
+			return cc.refusef(notDone, "you have no ticket to use !%s on.", cmd.name).
 				withSteps(cc.step("See the open ones", "tickets", 0))
 		}
-		return cc.withList(targetList(s, cmd, nil, found), cc.answerf("The ticket's number is missing."))
+		return cc.withList(targetList(s, cmd, nil, found), cc.refusef(notDone, "the ticket's number is missing."))
 	}
 
 	found := s.chatsFor(cmd)
@@ -200,7 +203,7 @@ func (cc *commandContext) askForTarget(inv invocation) Answer {
 	case len(found) == 0 && cmd.onNoTarget != nil:
 		return cmd.onNoTarget(cc, s)
 	case len(found) == 0:
-		return cc.answerf("There is no chat to use !%s on right now.%s", cmd.name, ended)
+		return cc.refusef(notDone, "there is no chat to use !%s on.%s", cmd.name, ended)
 	case len(found) == 1 && cmd.implied != nil:
 		inv.chat = found[0].Number
 		return cc.run(inv)
@@ -211,7 +214,7 @@ func (cc *commandContext) askForTarget(inv invocation) Answer {
 			cc.displaceHeld(chat.Number)
 		}
 	}
-	return cc.withList(targetList(s, cmd, found, nil), cc.answerf("The chat's number is missing.%s", ended))
+	return cc.withList(targetList(s, cmd, found, nil), cc.refusef(notDone, "the chat's number is missing.%s", ended))
 }
 
 // targetList builds the numbered list of candidate chats and tickets for cmd.
@@ -267,7 +270,7 @@ func (cc *commandContext) run(inv invocation) Answer {
 	return answer
 }
 
-// checkAllowed returns an explanation if the sender's role is too low or the command arrived too
+// checkAllowed returns a refusal if the sender's role is too low or the command arrived too
 // late, and "" otherwise.
 func (cc *commandContext) checkAllowed(inv invocation) (why string) {
 	p := cc.sender()
@@ -279,9 +282,9 @@ func (cc *commandContext) checkAllowed(inv invocation) (why string) {
 	role := p.Role
 	switch {
 	case role < cmd.minRole && inv.fromForm:
-		return fmt.Sprintf("Nothing was done: this action isn't available to %s.", withArticle(role))
+		return refusal(notDone, fmt.Sprintf("this action isn't available to %s.", withArticle(role)))
 	case role < cmd.minRole:
-		return fmt.Sprintf("Nothing was done: %s isn't available to %s.", cc.syntax(cmd.name, 0), withArticle(role))
+		return refusal(notDone, fmt.Sprintf("%s isn't available to %s.", cc.syntax(cmd.name, 0), withArticle(role)))
 	case cc.in.Delayed == 0 || cmd.readOnly || cmd.allowDelayed:
 		return ""
 	case cc.now.Sub(cc.in.Delayed) > maxLiveDelay:
@@ -291,8 +294,7 @@ func (cc *commandContext) checkAllowed(inv invocation) (why string) {
 	}
 
 	if why != "" {
-		why = fmt.Sprintf("Not done: %s. If you still want it, please type %s again.",
-			why, cc.syntax(cmd.name, inv.number()))
+		why = refusal(notDone, fmt.Sprintf("%s. If you still want it, type %s again.", why, cc.syntax(cmd.name, inv.number())))
 	}
 	return why
 }

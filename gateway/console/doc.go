@@ -36,7 +36,9 @@
 // Each call proposes at most one command with the stanza's idempotency key. Holding a refused line
 // uses no key, and messages to several colleagues use derived keys.
 //
-// # Advice
+// # Refusals and advice
+//
+// A refusal, and nothing else, starts with a marker such as "Not sent:" (refusal_marker.go).
 //
 // An answer that did nothing offers a step that works in its conversation, with the safe one first. If a
 // command gives none, advice.go adds one. bot_text.go answers plain text at the bot. Neither acts on a
@@ -47,6 +49,9 @@
 // A numbered list (tags, matching names, FAQs, saved replies, tickets, the "!" menu) stays valid
 // for ten minutes. "!N" picks an entry and never sends anything to the patron; a number also works
 // as a command argument. A bare number typed in a chat while a list is valid is held, not sent.
+//
+// The entries of !queue, !mine and !missed are picked by their own numbers, and leave the current
+// list in place (list_chats.go).
 //
 // Lists are kept in an in-memory LRU cache, one per account and [Place]. On another node or after a
 // restart, picking an entry reports that the list has expired and does nothing.

@@ -122,7 +122,7 @@ func TestShiftsAreSwapped(t *testing.T) {
 			return nil
 		})
 	}
-	ask("sally", "swap", "1  Wed 9 Sep 20:00-24:00 (Reference)")
+	ask("sally", "swap", "!1 Wed 9 Sep 20:00-24:00 (Reference)")
 	ask("sally", "swap 1", "!swap 1 NAME")
 	ask("sally", "swap 1 nobody", "No colleague is called nobody.")
 	ask("sally", "swap 1 ben", "You have asked Ben to take your shift Wed 9 Sep 20:00-24:00 (Reference). Nothing changes until they agree.")

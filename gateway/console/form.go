@@ -165,7 +165,7 @@ func (cc *commandContext) submit(name string, v formValues) Answer {
 	case cc.atBot() && cc.snapshot().needsTarget(cmd):
 		n, ok := parseNumber(strings.TrimSpace(v.first(varChat)))
 		if !ok {
-			return cc.answerf("Nothing was done: no chat was chosen.")
+			return cc.refusef(notDone, "no chat was chosen.")
 		}
 		inv.chat = uint64(n)
 	default:
@@ -173,13 +173,13 @@ func (cc *commandContext) submit(name string, v formValues) Answer {
 	}
 
 	if why := cc.resolveNumber(&inv); why != "" {
-		return cc.answerf("Nothing was done: %s", why)
+		return cc.refusef(notDone, "%s", why)
 	}
 
 	if cmd.readForm == nil {
 		inv.args = v.text(varText)
 	} else if why := cmd.readForm(&inv, v); why != "" {
-		return cc.answerf("Nothing was done: %s.", why)
+		return cc.refusef(notDone, "%s.", why)
 	}
 	return cc.run(inv)
 }

@@ -45,7 +45,7 @@ func TestCommandsAcrossLibraries(t *testing.T) {
 	})
 
 	for _, step := range []struct{ who, types, reads, never string }{
-		{"sam", "queue", "1 Guest – North desk", "99887"},
+		{"sam", "queue", "in North desk:\n!1 Guest", "99887"},
 		{"sam", "1", "You are answering for North Library", ""},
 		{"sam", "c 1 hours show", "North opens at 9.", ""},
 		{"sam", "c", "South opens at 8.", "North"},

@@ -28,6 +28,9 @@ const (
 	hitList                       // search results
 	heldList                      // a text that was kept out of a draft
 	flaggedList                   // messages that may repeat redacted text
+	queueList                     // waiting chats; see list_chats.go for this and the next two
+	ownChatList                   // the sender's chats
+	missedList                    // missed chats
 )
 
 // listEntry is one item of a numbered list.
@@ -94,11 +97,15 @@ type listKey struct {
 
 // currentList returns the sender's latest list in this conversation, or nil if it has expired.
 func (cc *commandContext) currentList() *numberedList {
-	age := get(cc, func(r desk.Reader) time.Duration { return r.Clock(desk.ClockList) })
-	if l, ok := cc.lists.Get(listKey{cc.me(), cc.in.Place}); ok && cc.now.Sub(l.created) <= age {
+	if l, ok := cc.lists.Get(listKey{cc.me(), cc.in.Place}); ok && !cc.hasExpired(l.created) {
 		return l
 	}
 	return nil
+}
+
+// hasExpired reports whether a list or an offer that was made at a time is too old to use.
+func (cc *commandContext) hasExpired(made desk.Time) bool {
+	return cc.now.Sub(made) > get(cc, func(r desk.Reader) time.Duration { return r.Clock(desk.ClockList) })
 }
 
 // listWithEntry returns the current list if it has the given kind and at least n entries, or else
@@ -117,6 +124,7 @@ func (cc *commandContext) withList(l *numberedList, a Answer) Answer {
 		l.stale = false
 		cc.listInUse = true
 		cc.lists.Add(listKey{cc.me(), cc.in.Place}, l)
+		cc.chatLists.Remove(listKey{cc.me(), cc.in.Place})
 	}
 
 	group := ""

@@ -61,17 +61,17 @@ func (cc *commandContext) answerYesOrNo() (a Answer, handled bool) {
 		return a, false
 	}
 
-	text := "Nothing was redacted, and that question is cancelled."
+	why := "the redaction is cancelled."
 	if word == "yes" {
-		text = "Not redacted: type ! and the number of your choice."
+		why = "to redact something, type ! and its number."
 		cc.listInUse = true
 	}
 
 	switch {
-	case cc.atBot() || StartsCommand(cc.in.Body):
-		return cc.answerf("%s", text), true
-	case cc.in.Place.Ticket != 0:
-		return cc.answerf("%s Your answer was not added to the draft.", text), true
+	case word != "yes" && (cc.atBot() || StartsCommand(cc.in.Body)):
+		return cc.answerf("The redaction is cancelled."), true
+	case cc.in.Place.Chat == 0 || StartsCommand(cc.in.Body):
+		return cc.refusef(cc.textMarker(), "%s", why), true
 	}
-	return cc.withUnsent(cc.hold(cc.in.Body, holdUnknownCommand, text+" Your answer was not sent."), cc.in.Body, "Send it to the patron"), true
+	return cc.withUnsent(cc.hold(cc.in.Body, holdUnknownCommand, refusal(notSent, why)), cc.in.Body, "Send it to the patron"), true
 }

@@ -20,7 +20,7 @@ func assertLastAnswer(t *testing.T, script, want string) {
 }
 
 func TestHarmfulChoicesExpire(t *testing.T) {
-	const expired = "That list has expired"
+	const expired = "that list has expired"
 	for _, c := range []struct{ at, list, pick, done, stale string }{
 		{"sally@1", "!redact last", "!1", "was redacted from", expired},
 		{"sally@1", "!redact", "!1", "was redacted from", expired},
@@ -49,7 +49,7 @@ func TestRecoveryFromMistakes(t *testing.T) {
 	const missed = "Noor asks reference: Hi; wait 1m; Noor leaves 3; "
 	const forward = "sally@t2: !forward it@exmaple.org check; "
 	for _, c := range [][2]string{
-		{"sally@1: !redact; sally@1: no", "Your answer was not sent"},
+		{"sally@1: !redact; sally@1: no", "Not sent: the redaction is cancelled"},
 		{"sally@1: !redact; sally@1: !cancel; sally@1: !1", "expired"},
 		{"sally@1: !redact; sally@1: yes; sally@1: !1", "Removed: From Mia"},
 		{"sally@1: !redact; sally@1: 1; sally@1: !1", "Removed: From Mia"},
@@ -62,7 +62,7 @@ func TestRecoveryFromMistakes(t *testing.T) {
 		{file + "sally@t2: !redact other; sally@t2: !1; sally@t2: !send", "«Hello», will be sent"},
 		{file + "sally@t2: !redact other", "still attached"},
 
-		{forward + "sally@t3: !email it@example.org", "send the bot: !forward 2 it@example.org TEXT"},
+		{forward + "sally@t3: !email it@example.org", "at the bot: !forward 2 it@example.org TEXT"},
 		{forward + "sally: set 3 email=it@example.org", "!forward 2 it@example.org TEXT"},
 		{forward + "sally@t3: !name IT", "!forward 2 EMAIL TEXT"},
 		{forward + "sally: !forward 2 it@example.org check; sally@t4: !send", "Your email to it@example.org"},
@@ -70,7 +70,7 @@ func TestRecoveryFromMistakes(t *testing.T) {
 
 		{"sally@t2: Note it; sally@t2: !send; sally@t2: !1; sally@t2: !send", "«Note it», will be sent"},
 		{"sally@1: Note it; sally@1: !send held 9", "!send held 1"},
-		{"sally@1: Note it; sally@1: Note that; sally@1: !who; sally@1: !send 2", "“held”"},
+		{"sally@1: Note it; sally@1: Note that; sally@1: !who; sally@1: !send 2", `"held"`},
 		{"sally@1: note rude; sally@1: !who; sally@1: !note rude; sally@1: Note it; sally@1: !send", "Sent: «Note it»\n"},
 		{"sally@1: note rude; sally@1: !note other; sally@1: !send", "!send held 1"},
 		{"sally@t2: Hello; sally@t2: !assign ben", "draft there has not been sent"},

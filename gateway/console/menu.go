@@ -32,7 +32,7 @@ func (cc *commandContext) menu() Answer {
 	if len(l.entries) == 0 {
 		return cc.answerf("There is nothing to do here right now.").withSteps(cc.step("Get help", "help", 0))
 	}
-	return cc.withList(l, cc.answerf("Here is what you can do now."))
+	return cc.withList(l, cc.answerf("What you can do now:"))
 }
 
 // byRank lists the commands of a menu in order.
@@ -83,19 +83,27 @@ func (cc *commandContext) pick(p parsedInput) Answer {
 	picked, ok := parseNumbers(trimFullStop(p.args))
 	if !ok || afterFirstLine(cc.in.Body) != "" {
 		if cc.atBot() {
-			return cc.answerf("Nothing was done: to pick from a list, reply !%d and nothing else.", p.number)
+			return cc.refusef(notDone, "to pick from a list, reply !%d and nothing else.", p.number)
 		}
 		if cc.in.Place.Ticket != 0 {
 			cc.countOmitted(cc.in.Place.Ticket, 1)
-			return cc.answerf("Nothing was added to the draft: to pick from a list, reply !%d and nothing else.", p.number)
+			return cc.refusef(notAdded, "to pick from a list, reply !%d and nothing else.", p.number)
 		}
 
-		why := fmt.Sprintf("Not sent: to pick from a list, reply !%d and nothing else.", p.number)
+		why := refusal(notSent, fmt.Sprintf("to pick from a list, reply !%d and nothing else.", p.number))
 		return cc.withUnsent(cc.hold(p.text, holdUnknownCommand, why), p.text, sendAnyway)
 	}
 
+	if listed, e := cc.listedChat(p.number); listed != nil {
+		cc.listInUse = false
+		if len(picked) > 0 {
+			return cc.refusef(notDone, "give one number at a time.")
+		}
+		return cc.runEntry(listed, e, nil)
+	}
+
 	if l == nil && len(cc.earlierHeld(cc.in.Place.Chat)) > 0 {
-		return cc.answerf("There is no list to pick from.").
+		return cc.refusef(notDone, "there is no list to pick from.").
 			withSteps(cc.exampleStep("Send a held message to the patron", "send", "held NUMBER"))
 	}
 	if cc.atBot() && (l == nil || !l.has(p.number)) { // "!1153" may mean that chat or ticket
@@ -105,13 +113,16 @@ func (cc *commandContext) pick(p parsedInput) Answer {
 			return a
 		}
 	}
+	if l == nil && len(cc.currentChatLists()) > 0 {
+		return cc.refusef(notDone, "the last list has no number %d.", p.number).withSteps(menuStep)
+	}
 	if l == nil || (l.has(p.number) && !cc.canPick(l, p.number)) {
-		return cc.answerf("That list has expired.").withSteps(menuStep)
+		return cc.refusef(notDone, "that list has expired.").withSteps(menuStep)
 	}
 
 	picked = append([]int{p.number}, picked...)
 	if len(picked) > 1 && l.kind != tagList {
-		return cc.answerf("Nothing was done: please give one number at a time.")
+		return cc.refusef(notDone, "give one number at a time.")
 	}
 
 	var e listEntry
@@ -119,7 +130,7 @@ func (cc *commandContext) pick(p parsedInput) Answer {
 	for _, n := range picked {
 		e, ok = l.entry(n)
 		if !ok {
-			return cc.answerf("The last list has no number %d.", n).withSteps(menuStep)
+			return cc.refusef(notDone, "the last list has no number %d.", n).withSteps(menuStep)
 		}
 		if e.value != "" {
 			items = append(items, e.value)
@@ -142,7 +153,13 @@ func (cc *commandContext) runEntry(l *numberedList, e listEntry, items []string)
 		text := get(cc, func(r desk.Reader) string { return r.QuestionText(e.question) })
 		return cc.answerf("%s", cmp.Or(wording.OneLine(text), "That question's text has been deleted."))
 	}
-	if e.command == "" {
+	switch {
+	case e.command != "":
+	case l.kind == ownChatList:
+		return cc.showOwnChat(e.target)
+	case l.kind == missedList:
+		return cc.showMissed(e.target)
+	default:
 		return cc.answerf("%s", e.text)
 	}
 

@@ -3,26 +3,20 @@
 package console
 
 import (
-	"fmt"
-	"strings"
+	"slices"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/internal/triage"
 	"refdesk/gateway/wording"
 )
 
+// maxShownQuestion limits the question of a missed chat that was picked from the list, in characters.
+const maxShownQuestion = 1000
+
 // listMissed lists the same entries as the Missed chats page.
 func listMissed(cc *commandContext, _ invocation) Answer {
 	s := cc.snapshot()
-	var found []triage.Missed
-	var lines []string
-	cc.view(func(r desk.Reader) error {
-		found = triage.ScanBacklog(r).MissedPage(r, "", desk.PageRequest{Limit: maxChats}).Rows
-		for _, m := range found[:min(len(found), maxChats)] {
-			lines = append(lines, s.missedLine(r, m))
-		}
-		return nil
-	})
+	found := cc.missedChats()
 	if len(found) == 0 {
 		return cc.answerf("No missed chats.")
 	}
@@ -34,39 +28,76 @@ func listMissed(cc *commandContext, _ invocation) Answer {
 		}
 	}
 
-	return cc.answerf("%s:\n%s%s", wording.Count(total, "missed chat"), strings.Join(lines, "\n"), andMore(total)).
-		withLeadingSteps(cc.missedSteps(found[0])...)
+	rows := get(cc, func(r desk.Reader) []chatRow {
+		return mapSlice(found[:min(len(found), maxChats)], func(m triage.Missed) chatRow { return s.missedRow(r, m) })
+	})
+	return cc.listChats(missedList, wording.Count(total, "missed chat"), rows, total).withSteps(cc.missedSteps(found[0])...)
 }
 
-// missedLine formats an entry of the missed list.
-func (s *snapshot) missedLine(r desk.Reader, m triage.Missed) string {
+func (cc *commandContext) missedChats() []triage.Missed {
+	return get(cc, func(r desk.Reader) []triage.Missed {
+		return triage.ScanBacklog(r).MissedPage(r, "", desk.PageRequest{Limit: maxChats}).Rows
+	})
+}
+
+// showMissed answers the choice of a chat in the missed list. It claims nothing.
+func (cc *commandContext) showMissed(number uint64) Answer {
+	found := cc.missedChats()
+	i := slices.IndexFunc(found, func(m triage.Missed) bool { return m.Chat != nil && m.Chat.Number == number })
+	if i < 0 {
+		return cc.showConversation(number)
+	}
+
+	s := cc.snapshot()
+	text := get(cc, func(r desk.Reader) string {
+		row := s.missedRow(r, found[i])
+		return row.text(departmentLabel(r, s.me, row.department), maxShownQuestion)
+	})
+	return cc.answerf("Missed chat %d, %s", number, text).withSteps(cc.missedSteps(found[i])...)
+}
+
+// missedRow returns an entry of the missed list.
+func (s *snapshot) missedRow(r desk.Reader, m triage.Missed) chatRow {
 	if m.Ticket != nil {
-		s.danger[m.Ticket.Number] = m.Danger
-		return s.ticketLine(m.Ticket) + " – now a ticket, unanswered for " + wording.Duration(s.now.Sub(m.At))
+		return s.missedTicketRow(m)
 	}
 
-	s.danger[m.Number] = m.Danger
-	line := s.chatLine(m.Chat)
-	if m.Waited > 0 && m.Chat.State != desk.Claimed {
-		line += " after " + wording.Duration(m.Waited)
+	status := wording.Ago(s.now, m.Chat.EndTime())
+	if m.Chat.State == desk.Claimed {
+		status = s.chatStatus(m.Chat)
 	}
 
-	switch typed := triage.TypedEmails(r, m.Chat); {
-	case m.Contact:
-		line += " – left an email address"
-	case len(typed) > 0:
-		line += " – mentioned " + wording.List(typed)
-	default:
-		line += " – no email address"
+	contact := "no email"
+	if m.Contact {
+		contact = "left an email address"
+	} else if typed := triage.TypedEmails(r, m.Chat); len(typed) > 0 {
+		contact = "mentioned " + wording.List(typed)
 	}
 
+	row := s.rowOf(m.Chat, status, contact)
+	row.danger = m.Danger
+	row.question = m.First
 	if hasPendingTicket(r, m.Number) {
-		line += " – was promised a ticket"
+		row.details = append(row.details, "was promised a ticket")
 	}
-	if m.First != "" {
-		line += " – " + quoted(m.First, 80)
+	return row
+}
+
+// missedTicketRow returns the entry of a missed chat that has become a ticket. Picking it opens the ticket.
+func (s *snapshot) missedTicketRow(m triage.Missed) chatRow {
+	assignee := "unassigned"
+	if m.Ticket.Assignee != "" {
+		assignee = "with " + s.nameOrYou(m.Ticket.Assignee)
 	}
-	return line
+
+	return chatRow{
+		entry:      listEntry{command: "claim", target: m.Ticket.Number, openOnly: true},
+		name:       inlineName(ticketPatronName(m.Ticket)),
+		department: m.Ticket.Department,
+		danger:     m.Danger,
+		details:    []string{"now a ticket", "unanswered for " + wording.Roughly(s.now.Sub(m.At)), assignee},
+		question:   m.Ticket.Subject,
+	}
 }
 
 // missedSteps suggests how to follow up an entry, starting with what is most likely to reach the
@@ -74,12 +105,12 @@ func (s *snapshot) missedLine(r desk.Reader, m triage.Missed) string {
 func (cc *commandContext) missedSteps(m triage.Missed) (steps []Step) {
 	if m.Ticket != nil {
 		if m.Ticket.Assignee != "" {
-			return []Step{{Label: "Open the first", Command: fmt.Sprint(m.Ticket.Number), Bot: !cc.atBot()}}
+			return []Step{cc.openTicketStep(m.Ticket.Number)}
 		}
-		return []Step{cc.step("Answer the first", "claim", m.Ticket.Number)}
+		return []Step{cc.step("Claim the ticket", "claim", m.Ticket.Number)}
 	}
 
-	const create = "Create a ticket for the first"
+	const create = "Create a ticket"
 	switch typed := cc.typedEmails(m.Number); {
 	case m.Contact:
 		steps = append(steps, cc.step(create, "ticket", m.Number))

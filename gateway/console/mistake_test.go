@@ -31,7 +31,7 @@ func TestUnknownCommandBeforeMoreText(t *testing.T) {
 		sent  = "Your email to kim@example.org"
 	)
 	assertLastAnswers(t, "", map[string]string{
-		old + "sally@t2: !clear":                              "To discard your draft: !undo draft.",
+		old + "sally@t2: !clear":                              "Discard your draft: !undo draft",
 		old + "sally@t2: !clear" + more:                       asked,
 		old + "sally@t2: !clear; sally@t2: !reply" + more:     asked,
 		old + "sally@t2: !clear; sally@t2: Newer." + more:     asked,

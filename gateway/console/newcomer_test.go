@@ -67,13 +67,6 @@ func (sr *scriptRunner) assertWorkingSteps(line, account string, at Place) {
 		}
 
 		got := handle(sr.t, sr.forkConsole(), in)
-		if strings.HasSuffix(step.String(), step.Command+".") && !isRefusal(got) {
-			in.Body += "."
-			if copied := handle(sr.t, sr.forkConsole(), in); isRefusal(copied) {
-				sr.t.Errorf("%s: the copied %q got %q, want it accepted", line, in.Body, copied.Written())
-			}
-		}
-
 		asksBack := len(got.Choices) > 0 || strings.HasPrefix(got.Text, "Not sent yet")
 		tookEffect := got.Command != "" && got.Reply.Seq != 0
 		if isRefusal(got) && !asksBack && !tookEffect {
@@ -90,22 +83,26 @@ func (sr *scriptRunner) forkConsole() *Console {
 		l, _ := sr.c.lists.Peek(key)
 		c.lists.Add(key, l)
 	}
+	for _, key := range sr.c.chatLists.Keys() {
+		lists, _ := sr.c.chatLists.Peek(key)
+		c.chatLists.Add(key, lists)
+	}
 	return c
 }
 
 func TestUnfinishedWorkIsNamed(t *testing.T) {
 	const closed = "sally@t2: Upstairs.; sally@t2: !close"
 	assertLastAnswers(t, "", map[string]string{
-		closed:                        "Your draft was not sent. To reopen the ticket: !reopen.",
+		closed:                        "Your draft was not sent.\n    | Reopen the ticket: !reopen",
 		closed + "; sally: !off":      "unsent draft in ticket 2",
-		"sally@t2: Hello.; " + closed: "To discard the draft: !undo draft.",
-		"sally@t2: Hello.; sally@t2: !send; " + closed:    "To discard the draft: !undo draft.",
+		"sally@t2: Hello.; " + closed: "Discard the draft: !undo draft",
+		"sally@t2: Hello.; sally@t2: !send; " + closed:    "Discard the draft: !undo draft",
 		"sally@t2: Upstairs.; sally@t2: !snooze tomorrow": "Your draft was not sent.",
-		"sally@t2: !close; sally@t2: !undo":               "To reopen the ticket: !reopen.",
+		"sally@t2: !close; sally@t2: !undo":               "Reopen the ticket: !reopen",
 
 		"sally@1: Upstairs.; Mia leaves 1":                         ": !close TAG.",
 		"sally@1: Upstairs.; sally@1: !tag renewals; Mia leaves 1": ": !close.",
-		"sally@1: !ticket mia@example.org; sally@1: !assign ben":   "the chat is still yours. To transfer the chat: !transfer ben.",
+		"sally@1: !ticket mia@example.org; sally@1: !assign ben":   "the chat is still yours.\n    | Transfer the chat: !transfer ben",
 	})
 }
 
@@ -138,16 +135,16 @@ func TestFindLabelsItsResults(t *testing.T) {
 	sr.assertTalk("sally: !find Ben Zotero", `Ben (note): "Zotero again"`, "!find staff:ben Zotero")
 
 	sr.c.opts.Find = fakeFinder{}
-	sr.assertTalk("sally: !find fees", "I found nothing for «fees». These are the closest FAQs.")
+	sr.assertTalk("sally: !find fees", `No results for "fees". The closest FAQs:`)
 }
 
 func TestAdviceKeepsTheNamedConversation(t *testing.T) {
 	assertLastAnswers(t, "", map[string]string{
-		"sally: close ticket 2":               ": !close 2.",
-		"sally: close chat 1":                 ": !close 1.",
+		"sally: close ticket 2":               ": !close 2\n",
+		"sally: close chat 1":                 ": !close 1\n",
 		"sally: close ticket 99":              "!close NUMBER",
-		"sally: !reply ticket 2 It is room 4": ": !reply 2 It is room 4.",
-		"sally: open ticket 2":                "To open it, reply: 2.",
+		"sally: !reply ticket 2 It is room 4": ": !reply 2 It is room 4\n",
+		"sally: open ticket 2":                "Open the ticket: !history 2",
 	})
 }
 
@@ -158,7 +155,7 @@ func TestTextAtAnIdleBotListsCommands(t *testing.T) {
 
 func TestUnsentWorkIsNamed(t *testing.T) {
 	assertLastAnswers(t, "", map[string]string{
-		"sally: ticket #reference tia@example.org Fines; mail 3 from tia@example.org: Where?; sally@t3: Upstairs.; sally@t3: !close": "To see your unsent draft: !reply. To continue",
+		"sally: ticket #reference tia@example.org Fines; mail 3 from tia@example.org: Where?; sally@t3: Upstairs.; sally@t3: !close": "See your unsent draft: !reply\n    | Continue",
 
 		"sally@t2: !forward it@uni.example Can you check?; sally@t2: !close": "Your draft in forward 3 was not sent.",
 

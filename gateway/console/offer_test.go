@@ -121,7 +121,7 @@ func TestTraineeAnswers(t *testing.T) {
 	}{
 		{4, "!ticket Old maps", "Chat 4 is now ticket 7. Reference"},
 		{4, "!ticket #digital Old maps", "can't choose another department"},
-		{0, "!ticket", "The chat's number is missing."},
+		{0, "!ticket", "the chat's number is missing."},
 		{5, "!ticket", "No ticket was created"},
 		{1, "!claim", "chat 1"},
 		{6, "One more thing", "Not sent"},
@@ -144,7 +144,7 @@ func TestTraineeRepeatsTicket(t *testing.T) {
 	}
 
 	chat := Place{Chat: 4}
-	assertAnswer("kim", chat, "!help all", "!ticket [EMAIL]")
+	assertAnswer("kim", chat, "!help tickets", "!ticket [EMAIL]")
 	assertAnswer("kim", chat, "!help ticket", "!ticket [EMAIL]")
 	assertAnswer("kim", chat, "!ticket a@example.org Maps", "is now ticket 7")
 	assertAnswer("kim", chat, "!ticket b@example.org Atlases", "can't change its subject")
@@ -163,7 +163,7 @@ func TestTypoSuggestsPermittedCommands(t *testing.T) {
 	for role, want := range map[desk.Role]bool{desk.RoleTrainee: false, desk.RoleOperator: true} {
 		_, c := newRoleDesk(t, role)
 		a := handle(t, c, Input{Actor: staff("kim"), Body: "!tickts"})
-		if got := strings.Contains(a.Text, "!tickets"); got != want {
+		if got := strings.Contains(a.Written(), "!tickets"); got != want {
 			t.Errorf("%s got %q, want a suggestion: %t", role, a.Text, want)
 		}
 	}

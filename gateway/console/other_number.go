@@ -54,8 +54,7 @@ func (cc *commandContext) warnOfOtherNumber(inv invocation, run runFunc) Answer 
 		a.Note = false // the web UI would hide the text
 		a.Text += fmt.Sprintf("\nIt was saved here, in %s, not in %s.", here.chatOrTicket(), other.chatOrTicket())
 	} else {
-		a.Text += fmt.Sprintf("\nHere, !%s applies to %s, and %d is not read as the number of another conversation.",
-			inv.cmd.name, here.chatOrTicket(), other.number())
+		a.Text += fmt.Sprintf("\nHere, !%s applies to %s, not to %s.", inv.cmd.name, here.chatOrTicket(), other.chatOrTicket())
 	}
 	return a.withSteps(cc.step("Use "+other.chatOrTicket(), inv.cmd.name, other.number()).withArgs(inv.cmd.args))
 }

@@ -6,114 +6,141 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/internal/triage"
 	"refdesk/gateway/wording"
 )
 
-// maxChats limits lists of chats and tickets.
-const maxChats = 30
-
 func listQueue(cc *commandContext, _ invocation) Answer {
 	s := cc.snapshot()
 	found := s.filterChats(isWaiting)
 	if len(found) == 0 {
-		return cc.emptyQueueAnswer(s)
+		why, steps := cc.explainEmptyQueue(s)
+		return cc.answerf("%s", wording.Capital(why)).withSteps(steps...)
 	}
-	return cc.answerf("%s:%s", waitingCountText(len(found)), cc.listWithQuestions(found, s.chatLine)).
-		withLeadingSteps(cc.step("Claim the first", "claim", found[0].Number))
+
+	rows := get(cc, func(r desk.Reader) (rows []chatRow) {
+		for _, chat := range found[:min(len(found), maxChats)] {
+			row := s.rowOf(chat, wording.Roughly(s.now.Sub(chat.Since)))
+			row.entry.command = "claim"
+			if l := r.Question(chat); l != nil && l.Kind == desk.TextLine {
+				row.question = l.Body()
+			}
+			rows = append(rows, row)
+		}
+		return rows
+	})
+
+	a := cc.listChats(queueList, waitingCountText(len(found)), rows, len(found))
+	if cc.onPages {
+		return a.withSteps(cc.step("Claim the first", "claim", found[0].Number))
+	}
+	a.Pick = fmt.Sprint("Claim one: !", found[0].Number)
+	return a
 }
 
 func waitingCountText(n int) string { return wording.Count(n, "chat") + " waiting" }
 
-// emptyQueueAnswer reports that the queue is empty, and mentions any missed chats.
-func (cc *commandContext) emptyQueueAnswer(s *snapshot) Answer {
+// refuseEmptyQueue answers a !claim that has nothing to claim.
+func (cc *commandContext) refuseEmptyQueue(s *snapshot) Answer {
+	why, steps := cc.explainEmptyQueue(s)
+	return cc.refusef("Not claimed", "%s", why).withSteps(steps...)
+}
+
+// explainEmptyQueue says that the queue is empty, and mentions any missed chats.
+func (cc *commandContext) explainEmptyQueue(s *snapshot) (why string, next []Step) {
 	tickets := get(cc, func(r desk.Reader) []*desk.Ticket { return triage.MissedTickets(r, "") })
 	switch n := len(s.inState(desk.Missed)) + len(tickets); {
 	case n == 0 || s.role < desk.RoleOperator:
-		return cc.answerf("Nobody is waiting.")
+		return "nobody is waiting.", nil
 	case n == 1:
-		return cc.answerf("Nobody is waiting, but 1 chat was missed.").withSteps(cc.step("See it", "missed", 0))
+		return "nobody is waiting, but 1 chat was missed.", []Step{cc.step("See it", "missed", 0)}
 	default:
-		return cc.answerf("Nobody is waiting, but %s were missed.", wording.Count(n, "chat")).
-			withSteps(cc.step("See them", "missed", 0))
+		return fmt.Sprintf("nobody is waiting, but %s were missed.", wording.Count(n, "chat")), []Step{cc.step("See them", "missed", 0)}
 	}
 }
 
-// listWithQuestions formats one line per chat, each ending with the patron's question.
-func (cc *commandContext) listWithQuestions(chats []*desk.Chat, line func(*desk.Chat) string) string {
-	var b strings.Builder
-	cc.view(func(r desk.Reader) error {
-		for _, chat := range chats[:min(len(chats), maxChats)] {
-			b.WriteString("\n" + line(chat))
-			if l := r.Question(chat); l != nil && l.Kind == desk.TextLine {
-				b.WriteString(" – " + quoted(l.Body(), 80))
-			}
-		}
-		return nil
-	})
-
-	return b.String() + andMore(len(chats))
-}
-
-// andMore returns the "and N more" suffix for a list longer than maxChats, or "".
-func andMore(total int) string {
-	if total <= maxChats {
-		return ""
-	}
-	return fmt.Sprintf("\nand %s more", wording.Number(total-maxChats))
-}
-
+// listMine lists the sender's own chats, and then those that they were offered, have joined or must wrap up.
 func listMine(cc *commandContext, _ invocation) Answer {
 	s := cc.snapshot()
-	var own, other []string
+	var rows []chatRow
 	var next []Step
-	notOwned := s.filterChats(func(chat *desk.Chat, me string) bool { return !isOwner(chat, me) })
-	for _, chat := range slices.Concat(s.ownChats(), notOwned) {
-		line := s.chatLine(chat)
+	add := func(chat *desk.Chat, details ...string) {
+		row := s.rowOf(chat, append([]string{cc.patronAbsence(chat)}, details...)...)
 		if len(chat.Tags) > 0 {
-			line += " – tagged " + formatTags(chat.Tags)
+			row.details = append(row.details, "tagged "+formatTags(chat.Tags))
 		}
+		rows = append(rows, row)
+	}
 
+	for _, chat := range s.ownChats() {
+		offer := ""
+		if chat.Offer.To != "" {
+			offer = "offered to " + s.publicName(chat.Offer.To)
+		}
+		add(chat, strings.TrimPrefix(s.chatStatus(chat), "yours, "), offer)
+	}
+
+	for _, chat := range s.filterChats(func(chat *desk.Chat, me string) bool { return !isOwner(chat, me) }) {
 		switch {
-		case isOwner(chat, s.me):
-			if chat.Offer.To != "" {
-				line += " – offered to " + s.publicName(chat.Offer.To)
-			}
-			own = append(own, line)
 		case isOffered(chat, s.me):
-			other = append(other, fmt.Sprintf("%s – offered to you by %s", line, s.publicName(chat.Offer.By)))
+			add(chat, "offered to you by "+s.publicName(chat.Offer.By))
 			next = append(next, cc.step(fmt.Sprintf("Accept chat %d", chat.Number), "accept", chat.Number))
 		case hasJoined(chat, s.me) && chat.State == desk.Claimed:
-			other = append(other, line+" – you have joined it")
+			add(chat, "joined", s.chatStatus(chat))
 		}
 	}
 
-	for _, chat := range get(cc, func(r desk.Reader) []*desk.Chat { return r.ChatsToWrapUp(s.me) }) {
-		other = append(other, s.chatLine(chat)+" – to wrap up")
-		next = append(next, cc.wrapUpSteps(chat)...)
-	}
-
-	if len(s.tickets) > 0 {
-		next = append(next, cc.step("See your tickets", "tickets", 0))
-	}
-
-	if len(own)+len(other)+len(s.tickets) == 0 {
-		found := s.filterChats(isWaiting)
-		if len(found) == 0 {
-			return cc.answerf("You have no chats.")
+	for i, chat := range get(cc, func(r desk.Reader) []*desk.Chat { return r.ChatsToWrapUp(s.me) }) {
+		add(chat, "to wrap up")
+		if i == 0 { // picking another shows its steps
+			next = append(next, cc.wrapUpSteps(chat)...)
 		}
-		return cc.answerf("You have no chats. %s.", waitingCountText(len(found))).
-			withSteps(cc.step("Claim the first", "claim", found[0].Number))
 	}
 
-	head := "You have no chats of your own."
-	if len(own) > 0 {
-		head = fmt.Sprintf("You have %s.", wording.Count(len(own), "chat"))
-	}
 	if n := len(s.tickets); n > 0 {
-		head += fmt.Sprintf(" You are assigned %s.", wording.Count(n, "ticket"))
+		next = append(next, cc.step(fmt.Sprintf("See your tickets (%d)", n), "tickets", 0))
 	}
-	return cc.answerf("%s", strings.Join(slices.Concat([]string{head}, own, other), "\n")).withLeadingSteps(next...)
+
+	if len(rows) > 0 {
+		a := cc.listChats(ownChatList, "You have "+wording.Count(len(rows), "chat"), rows, 0)
+		a.Pick = fmt.Sprint("Go to one: !", rows[0].entry.target)
+		return a.withSteps(next...)
+	}
+	if found := s.filterChats(isWaiting); len(found) > 0 {
+		next = slices.Insert(next, 0, cc.step("Claim the first", "claim", found[0].Number))
+		return cc.answerf("You have no chats. %s.", waitingCountText(len(found))).withSteps(next...)
+	}
+	return cc.answerf("You have no chats.").withSteps(next...)
+}
+
+// patronAbsence says that a chat's patron has left, or returns "". A connection that drops for a moment
+// does not count.
+func (cc *commandContext) patronAbsence(chat *desk.Chat) string {
+	grace := get(cc, func(r desk.Reader) time.Duration { return r.Clock(desk.ClockGone) })
+	disconnected := len(chat.Attached) == 0 && !chat.Practice() && cc.now.Sub(max(chat.Detached, chat.Opened)) >= grace
+	endedIt := chat.Left() && (chat.State != desk.Claimed || chat.Deserted()) // staff may have reopened it
+	if disconnected || endedIt {
+		return "has left"
+	}
+	return ""
+}
+
+// showOwnChat answers the choice of an entry of !mine.
+func (cc *commandContext) showOwnChat(number uint64) Answer {
+	if chat, _ := cc.chat(number); chat != nil && mustWrapUp(chat, cc.me()) {
+		return cc.answerf("%s has ended.", wording.Capital(chatWithPatron(chat))).
+			withSteps(cc.step("Read it", HistoryCommand, number)).withSteps(cc.wrapUpSteps(chat)...)
+	}
+	return cc.showConversation(number)
+}
+
+// showConversation says what has become of a listed chat or ticket, and how to get to it.
+func (cc *commandContext) showConversation(number uint64) Answer {
+	if a, ok := cc.withConversation(cc.answerf(""), number); ok {
+		return a
+	}
+	return cc.explainRefusal(&desk.Error{Code: desk.NotFound, Field: desk.FieldChat}, attempt{chat: number})
 }

@@ -11,6 +11,9 @@ import (
 // separatorReplacer neutralises the dashes and quotes that delimit fields in the desk's messages.
 var separatorReplacer = strings.NewReplacer("–", "-", "—", "-", `"`, "'", "«", "'", "»", "'", "“", "'", "”", "'")
 
+// straightQuotes adapts the quotations in a text that was written for the staff pages.
+var straightQuotes = strings.NewReplacer("“", `"`, "”", `"`)
+
 // nameReplacer removes the punctuation that ends a name in a heading or an entry of a list.
 var nameReplacer = strings.NewReplacer(",", " ", ":", " ", "(", " ", ")", " ")
 
@@ -26,4 +29,9 @@ func inlineName(s string) string { return inline(nameReplacer.Replace(s), 40) }
 // quoted is like inline, but adds double quotes.
 func quoted(s string, n int) string {
 	return `"` + inline(s, n) + `"`
+}
+
+// quotedStart is like quoted, but cuts s between words.
+func quotedStart(s string, n int) string {
+	return quoted(wording.CutAtBlank(wording.OneLine(s), n), n+1)
 }

@@ -206,7 +206,7 @@ func (a attempt) newerLineReason(r desk.Reader, err *desk.Error) string {
 		return who + " is still typing"
 	}
 	if l, e := r.Line(a.chat, err.Line); e == nil {
-		return fmt.Sprintf("%s wrote: «%s»", who, wording.Cut(wording.OneLine(l.Text), 200))
+		return fmt.Sprintf("%s wrote: %s", who, quoted(l.Text, 200))
 	}
 
 	return who + " has just written"

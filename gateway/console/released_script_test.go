@@ -52,7 +52,7 @@ func TestRedactShortWord(t *testing.T) {
 }
 
 func TestLeftoverAnswersSendAndRemoveNothing(t *testing.T) {
-	const expired = "That list has expired"
+	const expired = "that list has expired"
 	assertLastAnswers(t, "", map[string]string{
 		"Mia says 1: It is 737; sally@1: !redact 737; sally@1: !1":     expired,
 		"sally@t2: !reply @Lib; sally@t2: !1":                          expired,
@@ -69,8 +69,8 @@ func TestTagListOutlastsReply(t *testing.T) {
 
 func TestCloseReportsCancelledTransfer(t *testing.T) {
 	assertLastAnswers(t, "sally@1: !transfer ben; ", map[string]string{
-		"sally@1: !close renewals":                                "This cancelled the transfer to Ben. To reopen the chat: !undo.",
-		"sally@1: Bye; sally: !close 1 renewals":                  "This cancelled the transfer to Ben. To reopen the chat: !undo 1.",
+		"sally@1: !close renewals":                                "This cancelled the transfer to Ben.\n    | Reopen the chat: !undo\n",
+		"sally@1: Bye; sally: !close 1 renewals":                  "This cancelled the transfer to Ben.\n    | Reopen the chat: !undo 1",
 		"sally@1: !close renewals; sally@1: !undo":                "Chat 1 is open again",
 		"ben: !decline 1; sally@1: Bye; sally@1: !close renewals": "tagged renewals.\n",
 	})

@@ -3,7 +3,6 @@
 package console
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -38,9 +37,9 @@ func runSearch(cc *commandContext, inv invocation) Answer {
 
 	switch {
 	case cc.opts.Find == nil:
-		return cc.answerf("Search isn't available on this desk.")
+		return cc.refusef(notDone, "search isn't available on this desk.")
 	case query == "":
-		return cc.answerf("The search words are missing.").withSteps(cc.formStep("Search", "find", 0, "WORDS"))
+		return cc.refusef(notDone, "the search words are missing.").withSteps(cc.formStep("Search", "find", 0, "WORDS"))
 	}
 
 	var found desk.Findings
@@ -57,7 +56,7 @@ func runSearch(cc *commandContext, inv invocation) Answer {
 	}
 
 	if found.Relaxed {
-		found.Remarks = append(found.Remarks, "Nothing matches all of your words, so these are partial matches.")
+		found.Remarks = append(found.Remarks, "These match only some of your words.")
 	}
 
 	var next []Step
@@ -68,32 +67,25 @@ func runSearch(cc *commandContext, inv invocation) Answer {
 		next = append(next, cc.step("Search without the exclusion", "find", 0).withArgs(found.WithoutExclusions))
 	}
 
-	remarks := wording.Cut(strings.Join(append(found.Remarks, ""), " "), 1000)
+	remarks := wording.Cut(straightQuotes.Replace(strings.Join(append(found.Remarks, ""), " ")), 1000)
 	l := &numberedList{kind: hitList}
-	if found.Next != "" || found.QuestionTotal > len(found.Questions) {
-		l.note = "There are more results. Add words, or see the Transcripts page."
+	in, departments := cc.listDepartments(mapSlice(found.Hits, func(h desk.FindHit) string { return h.Department }))
+	for i, h := range found.Hits {
+		if chat, _ := cc.chat(h.Number); chat != nil {
+			h.State = get(cc, func(r desk.Reader) string { return wording.ChatStatus(r, chat) })
+		}
+		h.Department = departments[i]
+		l.entries = append(l.entries, hitEntry(h, cc.publicName, cc.now))
 	}
 
 	var counts []string
-	for _, h := range found.Hits {
-		if chat, _ := cc.chat(h.Number); chat != nil {
-			status := get(cc, func(r desk.Reader) string { return wording.ChatStatus(r, chat) })
-			if status != string(chat.State) {
-				h.State = status
-			}
-		}
-
-		e := hitEntry(h, cc.publicName, cc.now)
-		e.label += cc.hitReplies(h)
-		l.entries = append(l.entries, e)
-	}
-
 	if len(found.Hits) > 0 {
-		counts = append(counts, wording.Count(len(found.Hits), "conversation"))
+		counts = append(counts, wording.Count(len(found.Hits), "conversation")+in)
 	}
 
 	for _, h := range found.Questions {
-		l.entries = append(l.entries, questionEntry(h, cc.now))
+		department := get(cc, func(r desk.Reader) string { return departmentLabel(r, cc.me(), h.Question.Department) })
+		l.entries = append(l.entries, questionEntry(h, department, cc.now))
 	}
 	if len(found.Questions) > 0 {
 		counts = append(counts, wording.Count(len(found.Questions), "recorded question"))
@@ -112,36 +104,23 @@ func runSearch(cc *commandContext, inv invocation) Answer {
 		counts = append(counts, wording.Count(len(found.FAQs), "FAQ"))
 	}
 	if nothing {
-		a := cc.answerf("%sI found nothing for «%s».", remarks, wording.Cut(query, 100)).withSteps(next...)
+		a := cc.answerf("%sNo results for %s.", remarks, quoted(query, 100)).withSteps(next...)
 		if len(l.entries) == 0 {
 			return a.withSteps(cc.exampleStep("Try other words", "find", "WORDS"))
 		}
-		a.Text += " These are the closest FAQs."
+		a.Text += " The closest FAQs:"
 		return cc.withList(l, a)
 	}
-	return cc.withList(l, cc.answerf("%sI found %s.", remarks, wording.List(counts))).withSteps(next...)
-}
 
-// hitReplies quotes the staff's replies in a search result, naming each author once per turn.
-func (cc *commandContext) hitReplies(h desk.FindHit) string {
-	var out strings.Builder
-	previous := ""
-	for _, reply := range h.Replies {
-		text := reply.Text.Text
-		if wording.OneLine(text) == excerpt(h) {
-			continue
+	a := cc.answerf("%s%s:", remarks, wording.List(counts)).withSteps(next...)
+	if found.Next != "" || found.QuestionTotal > len(found.Questions) {
+		if url := cc.pageURL("/search"); url != "" && !cc.onPages {
+			a = a.withLink("More", url)
+		} else {
+			a.Text = "The Transcripts page has more results. " + a.Text
 		}
-		if reply.Text.More {
-			text += "…"
-		}
-
-		if author := cmp.Or(cc.publicName(reply.By), reply.By, "Staff"); author != previous {
-			fmt.Fprintf(&out, " – %s replied:", inline(author, 40))
-			previous = author
-		}
-		out.WriteString(" " + quoted(text, 200))
 	}
-	return out.String()
+	return cc.withList(l, a)
 }
 
 // pickedHit returns the search result that a bare number at the bot selects, by position or else by
@@ -178,43 +157,65 @@ func (cc *commandContext) pickedHit(p parsedInput) (l *numberedList, hit listEnt
 // hitEntry returns the list entry of a search result. Picking it shows the chat's transcript, or
 // opens the ticket.
 func hitEntry(h desk.FindHit, name func(account string) string, now desk.Time) listEntry {
-	e := listEntry{label: fmt.Sprintf("chat %d ", h.Number), command: HistoryCommand, target: h.Number}
-	subject := ""
+	e := listEntry{command: HistoryCommand, target: h.Number}
+	kind := "Chat"
 	if h.Ticket {
-		e.label = fmt.Sprintf("ticket %d ", h.Number)
+		kind = "Ticket"
 		e.command = "claim"
 		e.openOnly = true
-		if !repeatsSubject(excerpt(h), h.Title.Text) {
-			subject = h.Title.Text
-		}
 	}
 
-	heading := slices.DeleteFunc([]string{h.Name, subject, h.Department, h.State}, func(s string) bool { return s == "" })
-	e.label += inline(strings.Join(heading, ", "), 80)
+	var age, author string
 	if h.At != 0 {
-		e.label += " – " + wording.Ago(now, h.At)
-	}
-	if text := excerpt(h); text != "" {
-		line := excerptLine(h)
-		if label := searchtext.Label(line, h.Name, name); label != "" && line.Role != string(desk.FromPatron) {
-			e.label += " – " + inline(label, 120)
-		}
-		e.label += ": " + quoted(text, 160)
+		age = wording.Ago(now, h.At)
 	}
 
+	line := excerptLine(h)
+	if h.Ticket && h.Title.Text != "" && len(h.Title.Marks) >= len(line.Text.Marks) { // the subject matches as well
+		line = desk.FindLine{Text: h.Title}
+	}
+	if line.Role != string(desk.FromPatron) {
+		author = inline(searchtext.Label(line, h.Name, name), 60)
+	}
+
+	e.label = joinFields(fmt.Sprint(kind, " ", h.Number), inlineName(h.Name), h.Department, hitStatus(h.State), age, author)
+	if strings.TrimSpace(line.Text.Text) != "" {
+		e.label += ": " + passage(line.Text)
+	}
 	return e
 }
 
-// questionEntry returns the list entry of a recorded question. Picking it shows the whole text.
-func questionEntry(h desk.QuestionHit, now desk.Time) listEntry {
-	q := h.Question
-	heading := fmt.Sprintf("Asked %s, %s – %s: ", wording.ByChannel(q.Channel), q.Department, wording.Ago(now, q.At))
-	return listEntry{label: heading + quoted(h.Text.Text, 160), question: q.ID}
+// hitStatus returns a search result's status, or "" for "closed", which most results have.
+func hitStatus(state string) string {
+	switch desk.TicketState(state) {
+	case desk.TicketClosed:
+		return ""
+	case desk.TicketPending:
+		return "waiting for patron"
+	}
+	return state
 }
 
-// excerpt returns the text of excerptLine, on one line.
-func excerpt(h desk.FindHit) string {
-	return strings.Join(strings.Fields(excerptLine(h).Text.Text), " ")
+// questionEntry returns the list entry of a recorded question. Picking it shows the whole text.
+func questionEntry(h desk.QuestionHit, department string, now desk.Time) listEntry {
+	q := h.Question
+	heading := joinFields("Asked "+wording.ByChannel(q.Channel), department, wording.Ago(now, q.At))
+	return listEntry{label: heading + ": " + passage(h.Text), question: q.ID}
+}
+
+// passage quotes a short part of an excerpt that has its first match.
+func passage(x desk.Excerpt) string {
+	const lead = 15 // bytes to keep before a match that would be cut off
+
+	text := x.Text
+	if len(x.Marks) > 0 && x.Marks[0].End > maxPassage && x.Marks[0].Start > lead {
+		start := x.Marks[0].Start
+		if blank := strings.IndexByte(text[start-lead:start], ' '); blank >= 0 {
+			start += blank + 1 - lead
+		}
+		text = "…" + text[start:]
+	}
+	return quotedStart(text, maxPassage)
 }
 
 // excerptLine returns the best non-empty snippet of a search result, or else its title.

@@ -170,15 +170,9 @@ func (talk *randomTalk) wait(d time.Duration) {
 // trySuggestions types each command that text suggests, on a copy of the desk.
 func (talk *randomTalk) trySuggestions(shownAt Place, text string) {
 	for _, m := range suggestionRE.FindAllStringSubmatch(text, -1) {
-		s, _ := talk.s.clone(talk.t)
-		c := New(s, s.Now, talk.c.opts)
-		for _, key := range talk.c.lists.Keys() {
-			l, _ := talk.c.lists.Peek(key)
-			c.lists.Add(key, l)
-		}
-
+		c := talk.forkConsole()
 		place := shownAt
-		if strings.HasSuffix(m[1], "send the bot") {
+		if strings.HasSuffix(m[1], "the bot") {
 			place = Place{}
 		}
 		if a := talk.typeAt(c, place, m[2]); a.Refused != nil || a.Held || rejectionRE.MatchString(a.Text) {

@@ -21,7 +21,7 @@ func TestSendAfterAMistake(t *testing.T) {
 
 func TestUndoAfterSend(t *testing.T) {
 	for script, want := range map[string]string{
-		"sally@t2: PS; sally@t2: !reply":                           "To unsend your previous email: !undo",
+		"sally@t2: PS; sally@t2: !reply":                           "Unsend your previous email: !undo",
 		"sally@t2: !undo; wait 61s; sally@t2: PS; sally@t2: !undo": "It was: «PS»",
 		"wait 61s; sally@t2: !undo":                                "Too late",
 		"wait 61s; sally@t2: PS; sally@t2: !undo; sally@t2: !1":    "It was: «PS»",

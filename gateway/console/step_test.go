@@ -6,11 +6,11 @@ import "testing"
 
 func TestAnswersGiveTheLineToType(t *testing.T) {
 	assertLastAnswers(t, "", map[string]string{
-		"sally@1: !close":               "Type !1 for the first, or !1 3 for several",
-		"sally@1: !tikcet Fines":        "To run it as a command: !ticket Fines.",
-		"sally@1: !noet rude last time": "To save it as a note: !note rude last time.",
-		"sally@t2: Upstairs.":           "Your signature will be added. To send it to the patron: !send.",
+		"sally@1: !close":               "Pick one or more: !1 3",
+		"sally@1: !tikcet Fines":        "Run it as a command: !ticket Fines\n",
+		"sally@1: !noet rude last time": "Save it as a note: !note rude last time\n",
+		"sally@t2: Upstairs.":           "Your signature will be added.\n    | Send it to the patron: !send",
 
-		"sally@t2: !noet x; sally@t2: Upstairs.; sally@t2: !send": "was not added to your draft. To add what is missing: !reply TEXT.",
+		"sally@t2: !noet x; sally@t2: Upstairs.; sally@t2: !send": "was not added to your draft.\n    | Add what is missing: !reply TEXT",
 	})
 }

@@ -12,8 +12,8 @@ func TestRefusedCcGivesAdvice(t *testing.T) {
 	assertLastAnswer(t, untick, "no draft yet")
 	assertLastAnswer(t, draft+untick, "is not on this ticket")
 	assertLastAnswer(t, draft+"sally@t2: !cc roy", "«roy» is not an email address")
-	assertLastAnswer(t, draft+"sally@t2: !send; "+untick, "To unsend it: !undo.")
-	assertLastAnswer(t, draft+"sally@t2: !send; sally: !cc 2 -roy@example.org", "To unsend it: !undo 2.")
+	assertLastAnswer(t, draft+"sally@t2: !send; "+untick, "Unsend it: !undo\n")
+	assertLastAnswer(t, draft+"sally@t2: !send; sally: !cc 2 -roy@example.org", "Unsend it: !undo 2")
 }
 
 func TestSendAsksOnceAfterRefusedCc(t *testing.T) {

@@ -16,7 +16,7 @@ func TestUndoDraft(t *testing.T) {
 		draft + discard + "; sally@t2: !reply": "There is no draft",
 		draft + "sally: !undo draft":           "!undo NUMBER draft",
 		draft + "sally@t2: !discard":           "!undo draft",
-		draft + "sally@t2: !undo all":          "takes only “draft” or “send”",
+		draft + "sally@t2: !undo all":          `takes only "draft" or "send"`,
 		draft + "ben: !undo 2 draft":           "Nothing was discarded",
 
 		"sally uploads map.pdf; sally@t2: {sally/map.pdf}; " + discard: "with the file map.pdf",
@@ -29,7 +29,7 @@ func TestUndoDraft(t *testing.T) {
 
 		forward + "sally@t3: !undo draft":                                   "«Can you check?»",
 		forward + "sally@t3: !send; sally@t3: !undo; sally@t3: !undo draft": "«Can you check?»",
-		forward + discard: "send the bot: !undo 3 draft",
+		forward + discard: "at the bot: !undo 3 draft",
 		forward + draft + "sally@t3: !undo draft; sally@t2: !reply": "Upstairs.",
 	})
 }

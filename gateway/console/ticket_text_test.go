@@ -143,7 +143,7 @@ func TestTypoHintsInTicket(t *testing.T) {
 	}).Ticket
 
 	for body, want := range map[string]string{
-		"1":     "Not added to the draft: chat 1 is waiting. To claim it: !claim 1.",
+		"1":     "Not added to the draft: chat 1 is waiting.\nClaim it: !claim 1",
 		"/quit": "Not added to the draft: commands start with !, not /.",
 	} {
 		if got := handle(t, w.c, Input{Actor: staff("sally"), Place: Place{Ticket: ticket}, Body: body}).Written(); !strings.HasPrefix(got, want) {

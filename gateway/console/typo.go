@@ -45,7 +45,10 @@ func (cc *commandContext) resolveAmbiguous(p parsedInput) parsedInput {
 	})
 
 	p.kind = kindHeld
+	listed, _ := cc.listedChat(p.number)
 	switch l := cc.currentList(); {
+	case listed != nil:
+		p.holdReason = holdListNumber
 	case l != nil && l.kind != heldList && cc.canPick(l, p.number):
 		cc.listInUse = !l.stale
 		p.holdReason = holdListNumber
@@ -74,9 +77,9 @@ func (cc *commandContext) explainTypo(p parsedInput, asText Step) (why string, n
 		return why, append(next, asText)
 	case holdLaterLine:
 		if p.weak {
-			return fmt.Sprintf("it contains !%s. Please send a command as a separate message.", p.word), []Step{cc.usageHelpStep(p.word), asText}
+			return fmt.Sprintf("it contains !%s. Send a command as a separate message.", p.word), []Step{cc.usageHelpStep(p.word), asText}
 		}
-		return fmt.Sprintf("one of the lines starts with %s. Please send a command as a separate message.",
+		return fmt.Sprintf("one of the lines starts with %s. Send a command as a separate message.",
 				withBang(p.word)),
 			[]Step{cc.usageHelpStep(p.word), asText}
 	case holdQuote:
@@ -104,7 +107,7 @@ func (cc *commandContext) explainTypo(p parsedInput, asText Step) (why string, n
 
 	why = "it looks like a command."
 	if cmd := cc.grammar.byName[p.word]; cmd != nil && cc.onPages {
-		why = fmt.Sprintf("it looks like the command “%s”.", cmd.label)
+		why = fmt.Sprintf("it looks like the command %q.", cmd.label)
 	}
 	return why, append(cc.retypeSteps(p, p.word), asText)
 }
@@ -164,7 +167,7 @@ func (cc *commandContext) holdTypo(p parsedInput) Answer {
 
 	why, next := cc.explainTypo(p, Step{Label: sendAnyway, Command: "!send"})
 	if p.holdReason == holdQuotedNote {
-		why += " Please write your answer without it."
+		why += " Write your answer without it."
 	}
 
 	if p.word == "urgent" {
@@ -172,7 +175,7 @@ func (cc *commandContext) holdTypo(p parsedInput) Answer {
 		next = slices.Insert(next, 0, cc.formStep("Call for help", "urgent", 0, "REASON"))
 	}
 
-	a := cc.hold(p.text, p.holdReason, "Not sent: "+why)
+	a := cc.hold(p.text, p.holdReason, refusal(notSent, why))
 	if a.Posted || a.Refused != nil {
 		return a
 	}
@@ -203,15 +206,6 @@ func unknownCommandText(word string) string {
 	return fmt.Sprintf("there is no command !%s.", wording.Cut(wording.OneLine(word), 30))
 }
 
-// unknownCommandAdvice is unknownCommandText with a suggestion, if a command is close.
-func (cc *commandContext) unknownCommandAdvice(word string) string {
-	text := unknownCommandText(word)
-	if near := cc.nearestPermitted(word); near != "" && !slices.Contains(reservedWords, word) {
-		text += fmt.Sprintf(" The closest is !%s.", near)
-	}
-	return text
-}
-
 // synonyms maps words that staff try as commands to the commands to suggest.
 var synonyms = map[string]string{
 	"away": "off", "busy": "off", "offline": "off", "online": "on", "discard": "undo", "unsend": "undo", "end": "close",
@@ -226,17 +220,21 @@ func (cc *commandContext) nearestPermitted(word string) string {
 	return near
 }
 
-// explainUnknown returns a clause saying that word is not a command, with those that fit here.
+// explainUnknown returns a clause saying that word is not a command, and what to type instead.
 func (cc *commandContext) explainUnknown(word string) (why string, next []Step) {
+	why = unknownCommandText(word)
 	if next = cc.ticketStatusSteps(word); next != nil {
-		return unknownCommandText(word), next
+		return why, next
 	}
 
-	why = cc.unknownCommandAdvice(word)
-	if everyday := cc.everydayCommandsText(); everyday != "" {
-		why += everyday + cc.pagesOnlyText()
+	switch near := cc.grammar.byName[cc.nearestPermitted(word)]; {
+	case near == nil || slices.Contains(reservedWords, word):
+	case near.scope == scopeDesk && !near.needsTypedArgs():
+		next = append(next, cc.step(near.label, near.name, 0))
+	default: // it needs more than its name, or could send the typo
+		why += fmt.Sprintf(" The closest is !%s.", near.name)
 	}
-	return why, []Step{cc.helpStep()}
+	return why, append(next, cc.helpStep())
 }
 
 // suspectedCommand returns the command that a held text resembles, or nil.

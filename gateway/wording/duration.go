@@ -43,10 +43,10 @@ func InWords(d time.Duration) string {
 	return CountPlain(int(d/day), "day")
 }
 
-// Ago formats at relative to now: "3 min ago", "just now".
+// Ago formats at relative to now, with one unit: "3 min ago", "just now".
 func Ago(now, at desk.Time) string {
 	if d := now.Sub(at); d >= time.Second {
-		return Duration(d) + " ago"
+		return Roughly(d) + " ago"
 	}
 	return "just now"
 }

@@ -42,14 +42,16 @@ func TestSearchShowsAnswers(t *testing.T) {
 	ana.Say(bot, "!find error -1202")
 	ana.waitMessage(bot, "!find error 1202")
 	ana.Say(bot, "!find error 1202")
-	ana.waitMessage(bot, `replied: "Clear the cookies first."`)
+	ana.waitMessage(bot, "Open one: !1")
+	ana.Say(bot, "!1")
+	ana.waitMessage(bot, "Clear the cookies first.")
 
 	ana.Say(chat, "!note Zotero again")
 	ana.Say(bot, "!find zotero")
 	ana.waitMessage(bot, `(note): "Zotero again"`)
 	ana.Say(bot, "!find from:ana cookies")
 	ana.waitMessage(bot, "!find staff:ana cookies")
-	ana.Say(bot, "!settings")
+	ana.Say(bot, "!help")
 	ana.waitMessage(bot, "/devices")
 
 	web := newWebClient(t)

@@ -91,10 +91,10 @@ func TestChatToTicketAcrossFailover(t *testing.T) {
 	var found string
 	testenv.Eventually(t, "the search index has the patron's email", func() bool {
 		ana.Say(bot, "find lighthouse")
-		found = ana.waitMessage(bot, "I found")
-		return !strings.Contains(found, "I found nothing")
+		found = ana.waitMessage(bot, "lighthouse")
+		return !strings.Contains(found, "No results")
 	})
-	if !strings.Contains(found, "ticket "+ticket+" Alice Wren") || !strings.Contains(found, "a talk on lighthouses") {
+	if !strings.Contains(found, "Ticket "+ticket+", Alice Wren") || !strings.Contains(found, "a talk on lighthouses") {
 		t.Errorf("search result = %q, want ticket %s with an excerpt of the email", found, ticket)
 	}
 }

@@ -212,9 +212,9 @@ func TestExchangeForwardedQuestion(t *testing.T) {
 			replies(ben, "Which floor again?"), anaReads(without("staff member")), anaAnswers(anasAnswer), benGetsAnswer,
 		}},
 		{"the bot says whom !send answers", []route{atBot}, steps{
-			forwards(ben), anaTypes(anasAnswer, "To send it to "+ben+": !send.", without("to the patron: !send")),
-			anaTypes("!reply", "To send it to "+ben+": !send."), anaTypes("!send"), benGetsAnswer,
-			anaTypes("One more thing.", "To send it to the patron: !send."),
+			forwards(ben), anaTypes(anasAnswer, "Send it to "+ben+": !send", without("to the patron: !send")),
+			anaTypes("!reply", "Send it to "+ben+": !send"), anaTypes("!send"), benGetsAnswer,
+			anaTypes("One more thing.", "Send it to the patron: !send"),
 		}},
 		{"the first reply is undone", []route{onPage}, steps{
 			forwards(ben), setting("clock.mail_hold", "10m"), answersOnPage("ana", anasAnswer, ben), clicks("ana", "/undo"), anaReads(warning),

@@ -81,7 +81,7 @@ func (q request) submitCommand(ctx context.Context, f commandSession) {
 	a, _, ok := q.runConsole(ctx, q.iq, f.place, q.num, func(in console.Input) (console.Answer, error) {
 		a, err := q.r.console.Submit(ctx, in, f.name, values)
 		if desk.IsNotFound(err) {
-			return console.Answer{Text: "That command isn't available here right now."}, nil
+			return console.Answer{Text: "Not done: that command isn't available here right now."}, nil
 		}
 		return a, err
 	})

@@ -103,7 +103,7 @@ func TestChatSlots(t *testing.T) {
 	h.do(desk.StaffActor("ana", ""), &desk.ClaimChat{Chat: 5})
 	ana.receive(line1, "Maps?")
 	ana.write(line1, "Your book is renewed.")
-	ana.receive(line1, "Not sent: this slot has Ida's chat now, number 5. Your text: «Your book is renewed.»")
+	ana.receive(line1, "Not sent: this slot has Ida's chat now, number 5. Your text: \"Your book is renewed.\"")
 	ana.write(line1, "!close renewals")
 	ana.receive(line1, "Nothing was done: this slot has Ida's")
 	if el := ana.command(line1, "release"); !strings.Contains(el.String(), "choose this again") {

@@ -28,8 +28,8 @@ func TestALineOfAPastedTextIsNoCommand(t *testing.T) {
 	ana.write(bot, "1")
 	ana.receive(bot, "Chat 1 is yours")
 	ana.Send(block(c1, "These are the steps:", "Open the lid.", "!close the lid", "!send it back", "Press twice.", "Done."))
-	ana.receive(c1, "«!close the lid»")
-	ana.receive(c1, "«!close the lid\n!send it back»")
+	ana.receive(c1, "\"!close the lid\"")
+	ana.receive(c1, "\"!close the lid\n!send it back\"")
 	ana.sync()
 	h.assertTranscript(p, "How do I close it?", "These are the steps:", "Open the lid.", "Press twice.", "Done.")
 	if err := h.Advance(pasteGap); err != nil { // she reads it first

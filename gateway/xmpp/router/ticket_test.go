@@ -312,7 +312,7 @@ func TestBotRepeatsWarningAboutUnsentDraft(t *testing.T) {
 	assertWarnings := func(to, command string, want int) {
 		t.Helper()
 		ana.write(to, command)
-		if got := ana.bodiesSoFar("draft was not sent. To reopen the ticket: !reopen 1"); len(got) != want {
+		if got := ana.bodiesSoFar("draft was not sent.\nReopen the ticket: !reopen 1"); len(got) != want {
 			t.Errorf("%s: got %q, want %d warnings", command, got, want)
 		}
 	}

@@ -43,7 +43,7 @@ func (c *client) welcome(ctx context.Context) (sent bool) {
 		return false
 	}
 
-	const text = "Welcome! I'm the desk's bot. To see the commands: !help."
+	const text = "Welcome! I'm the desk's bot.\nSee the commands: !help"
 	c.send(ephemeral(c.r.notice(c.r.domains.Bot(), c.s.Bare(), text)))
 	return true
 }
@@ -70,7 +70,7 @@ func (c *client) explainAway(ctx context.Context) {
 	}
 
 	text := "Chats still ring for you: Away takes effect only after " + wording.Duration(allowance) +
-		", and your client may hide its alerts meanwhile. To take a break: !off 15m."
+		", and your client may hide its alerts meanwhile.\nTake a break: !off 15m"
 	c.recordTip(ctx, awayTip)
 	c.send(ephemeral(c.r.notice(c.r.domains.Bot(), c.s.Bare(), text)))
 }

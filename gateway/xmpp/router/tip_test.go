@@ -81,5 +81,5 @@ func TestReactionToRingOffersTheChat(t *testing.T) {
 
 	ana.Send("<message type='chat' id='r' to='" + bot + "'><body>1</body>" +
 		"<reactions xmlns='urn:xmpp:reactions:0' id='x'><reaction>👍</reaction></reactions></message>")
-	ana.receive(bot, "To claim chat 1 with Ida: !claim 1.")
+	ana.receive(bot, "Claim chat 1 with Ida: !claim 1")
 }

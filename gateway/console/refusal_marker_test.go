@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package console
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/cockroachdb/datadriven"
+
+	"refdesk/cluster/desk"
+)
+
+// otherRefusalRE matches the other ways in which a message could begin a refusal.
+var otherRefusalRE = regexp.MustCompile(`^(Not |Nothing (was|to) |Couldn't |Can't |Too late|There is no )`)
+
+// bookkeeping are the events that a refusal may cause.
+var bookkeeping = []desk.EventKind{desk.TextHeld, desk.DraftChanged, desk.WritingChanged, desk.ReadMarkerMoved, desk.DutyChanged}
+
+func TestOnlyRefusalsHaveTheMarker(t *testing.T) {
+	datadriven.Walk(t, "testdata/talks", func(t *testing.T, path string) {
+		sr := newScriptRunner(t)
+		datadriven.RunTest(t, path, func(_ *testing.T, d *datadriven.TestData) string {
+			if d.Cmd == "desk" {
+				level := uint64(desk.Level)
+				d.MaybeScanArgs(t, "level", &level)
+				sr = newScriptRunnerAt(t, level)
+				if d.HasArg("full") {
+					sr.addFixtures()
+				}
+				return d.Expected
+			}
+
+			for line := range strings.SplitSeq(d.Input, "\n") {
+				sr.assertMarker(strings.TrimSpace(line))
+			}
+			return d.Expected // TestTalks compares the output
+		})
+	})
+}
+
+// assertMarker runs a line of a talk, and checks how its answer and notifications begin.
+func (sr *scriptRunner) assertMarker(line string) {
+	before := sr.seq
+	sr.out = &strings.Builder{}
+	sr.runLine(line)
+
+	for written := range strings.Lines(sr.out.String()) {
+		if _, text, ok := strings.Cut(written, " is told: "); ok && IsRefusal(text) {
+			sr.t.Errorf("%s: got the notification %q, want no marker", line, text)
+		}
+		if _, text, ok := strings.Cut(written, " reads: "); ok && otherRefusalRE.MatchString(text) && !IsRefusal(text) {
+			sr.t.Errorf("%s: got %q, want a marker or another beginning", line, text)
+		}
+	}
+
+	m := typedLine.FindStringSubmatch(line)
+	a := sr.last
+	if m == nil || a.Text == "" || a.Text == alreadyHandled {
+		return
+	}
+
+	events := sr.s.events(before)
+	changed := slices.ContainsFunc(events, func(e desk.Event) bool { return !slices.Contains(bookkeeping, e.Kind) })
+	p := sr.c.grammar.parse(m[4], m[2] == "", false)
+	notUnderstood := m[2] == "" && p.kind == kindText && parseReference(m[4]) == 0 && a.Command == ""
+	meantToChange := p.kind == kindCommand && p.args != "" && !isNumber(p.args) && !p.cmd.readOnly && !p.cmd.publishes
+	noEffect := len(events) == 0 && a.Reply.At == 0 && len(a.Choices) == 0 && !strings.Contains(a.Text, "already")
+
+	switch marked := IsRefusal(a.Text); {
+	case marked && changed && !a.Held:
+		sr.t.Errorf("%s: got %q, although it changed something", line, a.Text)
+	case !marked && (a.Refused != nil || a.Held || (noEffect && (meantToChange || notUnderstood) && !answersWithoutChange(p, a))):
+		sr.t.Errorf("%s: got %q, want a refusal's marker", line, a.Text)
+	}
+}
+
+// answersWithoutChange reports whether a command that can change something was used to look something up.
+func answersWithoutChange(p parsedInput, a Answer) bool {
+	return a.Preview != nil || (p.cmd != nil && (p.cmd.name == "lookup" || p.cmd.name == "swap")) || strings.Contains(a.Text, "cancelled")
+}
+
+func TestEmptyListIsNoRefusal(t *testing.T) {
+	for script, want := range map[string]bool{
+		"sally: !queue": false, "sally: !missed": false, "ben: !mine": false, "sally: !find nothing": false,
+		"sally: !claim": true, "ben: !undo": true, "sally: !7": true, "sally: hello": true, "sally: !away": true,
+	} {
+		if a := runScript(t, script).last; IsRefusal(a.Text) != want {
+			t.Errorf("%s: got %q, want a marker: %t", script, a.Text, want)
+		}
+	}
+}
