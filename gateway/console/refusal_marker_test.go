@@ -63,7 +63,9 @@ func (sr *scriptRunner) assertMarker(line string) {
 	}
 
 	events := sr.s.events(before)
-	changed := slices.ContainsFunc(events, func(e desk.Event) bool { return !slices.Contains(bookkeeping, e.Kind) })
+	changed := slices.ContainsFunc(events, func(e desk.Event) bool {
+		return !slices.Contains(bookkeeping, e.Kind) && (e.Kind != desk.TicketChanged || e.Value != desk.ValueSeen)
+	})
 	p := sr.c.grammar.parse(m[4], m[2] == "", false)
 	notUnderstood := m[2] == "" && p.kind == kindText && parseReference(m[4]) == 0 && a.Command == ""
 	meantToChange := p.kind == kindCommand && p.args != "" && !isNumber(p.args) && !p.cmd.readOnly && !p.cmd.publishes

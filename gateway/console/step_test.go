@@ -11,6 +11,6 @@ func TestAnswersGiveTheLineToType(t *testing.T) {
 		"sally@1: !noet rude last time": "Save it as a note: !note rude last time\n",
 		"sally@t2: Upstairs.":           "Your signature will be added.\n    | Send it to the patron: !send",
 
-		"sally@t2: !noet x; sally@t2: Upstairs.; sally@t2: !send": "was not added to your draft.\n    | Add what is missing: !reply TEXT",
+		"sally@t2: !noet x; sally@t2: Upstairs.; sally@t2: !send": "Add what is missing: !reply TEXT",
 	})
 }
