@@ -87,7 +87,7 @@ func (cc *commandContext) passageForColleagues(number uint64, text string) strin
 func heldForColleague(text, passage string) parsedInput {
 	reason := "it seems meant for a colleague."
 	if !strings.HasPrefix(text, passage) {
-		reason = "“" + passage + "” seems meant for a colleague."
+		reason = quoted(passage, len(passage)) + " seems meant for a colleague."
 	}
 	return parsedInput{kind: kindHeld, text: text, holdReason: holdMissingBang, word: "note", weak: true, colleagueReason: reason}
 }

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package console
+
+import (
+	"slices"
+	"strings"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/sheet"
+	"refdesk/gateway/internal/colleague"
+)
+
+// isRemarkToColleague reports whether text, typed in a chat, starts by addressing a colleague of the
+// chat's department by name. It leaves the name of another of the sender's patrons to wrongPatronWarning.
+func (cc *commandContext) isRemarkToColleague(text string) bool {
+	if cc.in.Place.Chat == 0 {
+		return false
+	}
+
+	names := openingNames(text)
+	if len(names) == 0 {
+		return false
+	}
+
+	chat, d := cc.chat(cc.in.Place.Chat)
+	me := cc.sender()
+	if chat == nil || d == nil || me == nil {
+		return false
+	}
+
+	colleagues := cc.colleaguesIn(chat, d, me)
+	i := slices.IndexFunc(names, func(name string) bool {
+		_, quality := colleague.Match(name, colleagues)
+		return quality.Whole() && !hasAllWords(name, me.Account, me.Name, me.PublicName)
+	})
+	return i >= 0 && !cc.mayBePatronsName(chat, names[i]) && cc.wrongPatronWarning(text) == ""
+}
+
+// colleaguesIn returns the staff who answer a chat's department. For a practice chat, that is any of me's.
+func (cc *commandContext) colleaguesIn(chat *desk.Chat, d *desk.Department, me *desk.Staff) []*desk.Staff {
+	departments := d.AnsweringDepartments()
+	if chat.Practice() {
+		departments = me.Departments
+	}
+
+	answers := func(id string) bool { return slices.Contains(departments, id) }
+	return slices.DeleteFunc(get(cc, desk.Reader.StaffList), func(p *desk.Staff) bool {
+		return !slices.ContainsFunc(p.Departments, answers)
+	})
+}
+
+// mayBePatronsName reports whether a chat's patron has given a name, or the sender has already addressed
+// them by it. It reads all of the chat's lines.
+func (cc *commandContext) mayBePatronsName(chat *desk.Chat, name string) bool {
+	given := append([]string{chat.Name, chat.Email}, chat.OtherNames...)
+	for _, f := range chat.Fields {
+		given = append(given, f.Value)
+	}
+
+	for _, l := range cc.chatLines() {
+		switch {
+		case l.Kind != desk.TextLine:
+		case l.From == desk.FromPatron:
+			given = append(given, l.Text)
+		case l.By == cc.me() && slices.Contains(openingNames(l.Text), name):
+			return true
+		}
+	}
+	return hasAllWords(name, given...)
+}
+
+// hasAllWords reports whether each word of name occurs in one of texts, ignoring case and accents.
+func hasAllWords(name string, texts ...string) bool {
+	words := strings.FieldsFunc(sheet.Fold(strings.Join(texts, " ")), notLetter)
+	for want := range strings.FieldsFuncSeq(sheet.Fold(name), notLetter) {
+		if !slices.Contains(words, want) {
+			return false
+		}
+	}
+	return true
+}
