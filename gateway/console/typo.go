@@ -34,6 +34,9 @@ func (cc *commandContext) disambiguate(p parsedInput) parsedInput {
 	if passage := cc.passageForColleagues(cc.in.Place.number(), p.text); passage != "" {
 		return heldForColleague(p.text, passage)
 	}
+	if cc.isRemarkToColleague(p.text) {
+		return heldForColleague(p.text, p.text)
+	}
 	return p
 }
 
