@@ -5,9 +5,16 @@ package console
 import (
 	"context"
 	"fmt"
+	"regexp"
 	"slices"
 
 	"refdesk/cluster/desk"
+)
+
+// The markers of refused corrections and retractions.
+const (
+	notCorrected = "Not corrected"
+	notRemoved   = "Not removed"
 )
 
 // originalMessage is the target of a correction (XEP-0308) or retraction (XEP-0424).
@@ -44,7 +51,7 @@ func (cc *commandContext) findOriginal(ids []string) (o originalMessage) {
 	}
 
 	t := cc.findHeld(chat, func(t *desk.HeldText) bool { return matchesID(t.ID) })
-	if t != nil && (!cc.mayChange(o.line) || o.line.At < t.At) {
+	if t != nil && (!cc.isOwnLine(o.line) || o.line.At < t.At) {
 		return originalMessage{id: t.ID, held: true, holdReason: t.Why, typedHere: true}
 	}
 
@@ -56,10 +63,8 @@ func (cc *commandContext) findOriginal(ids []string) (o originalMessage) {
 	return o
 }
 
-// mayChange reports whether a line is one that the sender wrote to the patron.
-func (cc *commandContext) mayChange(l *desk.Line) bool {
-	return l != nil && l.By == cc.me() && l.Kind != desk.NoteLine
-}
+// isOwnLine reports whether l is a message, note or file of the sender's.
+func (cc *commandContext) isOwnLine(l *desk.Line) bool { return l != nil && l.By == cc.me() }
 
 // recordReplacement records that the input replaces o, and discards the text of o if it is held.
 func (cc *commandContext) recordReplacement(o originalMessage) (refused *desk.Error) {
@@ -83,7 +88,7 @@ func (c *Console) Correct(ctx context.Context, in Input, ids ...string) (Answer,
 		return cc.finishInput(cc.correctDraft(ids))
 	}
 	if why := cc.resolveSlot(); why != "" {
-		return cc.finish(cc.rejectEdit(desk.Conflict, fmt.Sprintf("Nothing was corrected: %s.", why), in.Body))
+		return cc.finish(cc.rejectEdit(desk.Conflict, refusal(notCorrected, why+"."), in.Body))
 	}
 
 	if cc.atBot() && c.IsClaim(in.Body) {
@@ -109,12 +114,14 @@ func (c *Console) Correct(ctx context.Context, in Input, ids ...string) (Answer,
 			p.holdReason = o.holdReason
 		}
 		return cc.finishInput(cc.answer(p))
-	case !cc.mayChange(o.line):
-		return cc.finishInput(cc.rejectEdit(desk.NotFound,
-			"Nothing was corrected: you can only edit messages that you sent to the patron.", ""))
+	case !cc.isOwnLine(o.line):
+		return cc.finishInput(cc.rejectUnknownMessage(notCorrected))
 	}
 
 	_ = cc.recordReplacement(o) // as above
+	if o.line.Kind != desk.TextLine {
+		return cc.finishInput(cc.rejectNoteOrFileCorrection(o.line))
+	}
 	if why := cc.checkCorrection(o.line, p); why != "" {
 		return cc.finishInput(cc.rejectCorrection(o.line, why))
 	}
@@ -122,7 +129,7 @@ func (c *Console) Correct(ctx context.Context, in Input, ids ...string) (Answer,
 	p.text = cc.withQuotation(p.text, o.id)
 
 	x := &desk.CorrectLine{Chat: o.line.Chat, Line: o.line.Line, Text: p.text, Holding: cc.isHolding(o.line.Chat, p.text)}
-	return cc.finishInput(cc.changeLine(x, "Not corrected"))
+	return cc.finishInput(cc.changeLine(x, notCorrected))
 }
 
 // notTextReason returns a clause that explains why p is not plain text for the patron, or "" if it
@@ -157,45 +164,117 @@ func (cc *commandContext) checkCorrection(l *desk.Line, p parsedInput) string {
 
 // rejectCorrection explains why l is unchanged and what the sender can do instead.
 func (cc *commandContext) rejectCorrection(l *desk.Line, why string) Answer {
-	a := cc.rejectEdit(desk.Invalid, "Nothing was corrected: "+why, "")
+	a := cc.rejectEdit(desk.Invalid, refusal(notCorrected, why), "")
 	if isFullyRedacted(l) {
 		return a
 	}
-	mailedTo := find(cc, func(r desk.Reader) (map[uint64][]string, error) { return r.MailedTo(l.Chat) })
-	if to := mailedTo[l.Line]; len(to) > 0 {
-		a.Text += " " + alreadyEmailedText(to)
-		return a
+	if warning := cc.emailedWarning(l); warning != "" {
+		return a.withWarning(warning)
 	}
 
 	a.Text += fmt.Sprintf(" The patron still sees %s. To use the new text anyway, send it as a separate message.",
 		quoted(l.Text, 60))
-	if _, recent := cc.recentLines(l.Chat, 200); findLastLines(recent, cc.me()).isOwn(l) {
-		return a.withSteps(cc.step("Redact the original", "redact", l.Chat).withArgs("last"))
-	}
-	return a.withSteps(cc.formStep("Redact a word in the original", "redact", l.Chat, "WORD"))
+	return a.withSteps(cc.redactStep("Redact the original", l))
 }
 
-// Retract unsends a message to the patron, removes a line from a draft, or discards a held text.
-// Errors are as for Handle.
+// rejectNoteOrFileCorrection says that l stays, and how to remove it.
+func (cc *commandContext) rejectNoteOrFileCorrection(l *desk.Line) Answer {
+	reject := func(why string) Answer { return cc.rejectEdit(desk.Invalid, refusal(notCorrected, why), "") }
+	switch {
+	case l.Removed():
+		return reject("that message has already been removed.")
+	case l.Kind == desk.NoteLine:
+		return reject("a note can't be edited, so it stays as it was.").withSteps(cc.redactStep("Remove the note", l))
+	}
+
+	return reject("the patron still has the file " + quoted(l.Text, 60) + ", and did not get your new text.").
+		withWarning(cc.emailedWarning(l)).
+		withSteps(cc.redactStep("Remove the file", l))
+}
+
+// rejectUnknownMessage answers an edit of a message that is none of the sender's lines. It may be a
+// command that has saved a note here or elsewhere.
+func (cc *commandContext) rejectUnknownMessage(marker string) Answer {
+	const why = "that is not one of your messages in this chat. Anything that it did or saved, such as a note, stays."
+	a := cc.rejectEdit(desk.NotFound, refusal(marker, why), "")
+	if cc.atBot() {
+		return a.withSteps(cc.exampleStep("Remove a message or note", "redact", "NUMBER"))
+	}
+	return a.withSteps(cc.step("Remove a message or note", "redact", cc.in.Place.Chat))
+}
+
+// emailedWarning returns a warning if l has been emailed, and otherwise "".
+func (cc *commandContext) emailedWarning(l *desk.Line) string {
+	mailedTo := find(cc, func(r desk.Reader) (map[uint64][]string, error) { return r.MailedTo(l.Chat) })
+	if to := mailedTo[l.Line]; len(to) > 0 {
+		return alreadyEmailedText(to)
+	}
+	return ""
+}
+
+// redactStep returns the step that removes l if it is the sender's last line, or else lists the lines.
+func (cc *commandContext) redactStep(label string, l *desk.Line) Step {
+	step := cc.step(label, "redact", l.Chat)
+	if _, recent := cc.recentLines(l.Chat, 200); findLastLines(recent, cc.me()).isOwn(l) {
+		return step.withArgs("last")
+	}
+	return step
+}
+
+// Retract removes the sender's message, file or note from a chat, removes a line from a draft, or
+// discards a held text. Errors are as for Handle.
 func (c *Console) Retract(ctx context.Context, in Input, ids ...string) (Answer, error) {
 	cc := c.newContext(ctx, in)
 	if in.Place.Ticket != 0 {
 		return cc.finishInput(cc.retractDraft(ids))
 	}
 	if why := cc.resolveSlot(); why != "" {
-		return cc.finish(cc.rejectEdit(desk.Conflict, "Couldn't unsend: "+why+".", ""))
+		return cc.finish(cc.rejectEdit(desk.Conflict, refusal(notRemoved, why+"."), ""))
 	}
 
 	switch o := cc.findOriginal(ids); {
-	case cc.mayChange(o.line):
-		x := &desk.RedactLine{Chat: o.line.Chat, Line: o.line.Line, Retracted: true}
-		return cc.finishInput(cc.changeLine(x, "Couldn't unsend"))
+	case cc.isOwnLine(o.line):
+		return cc.finishInput(cc.retractLine(o.line))
 	case o.held && cc.recordReplacement(o) == nil:
 		return cc.finishInput(Answer{Chat: cc.in.Place.Chat})
 	}
+	return cc.finishInput(cc.rejectUnknownMessage(notRemoved))
+}
 
-	return cc.finishInput(cc.rejectEdit(desk.NotFound,
-		"Couldn't unsend: this only works for messages that you sent to the patron.", ""))
+// sentNoteRE matches the notes of !ask and !wrong, whose text also went out as direct messages.
+var sentNoteRE = regexp.MustCompile(`^(Asked colleagues|Sent .+ a correction): `)
+
+// retractLine removes l, and the text that was sent with it if it is a file.
+func (cc *commandContext) retractLine(l *desk.Line) Answer {
+	caption := cc.captionOf(l)
+	a := cc.changeLine(&desk.RedactLine{Chat: l.Chat, Line: l.Line, Retracted: true}, notRemoved)
+	if caption != nil {
+		x := &desk.RedactLine{Chat: l.Chat, Line: caption.Line, Retracted: true}
+		a = cc.warnIfProposalDeleted(a, cc.proposeOrFail(x, cc.deriveKey("caption", ""), attempt{chat: l.Chat, failure: notRemoved}))
+	}
+	if l.Kind != desk.NoteLine {
+		return a
+	}
+
+	removed := "The note is removed."
+	if sentNoteRE.MatchString(l.Text) {
+		removed = "The note is removed, but not your message to colleagues."
+	}
+	return a.withText("%s", removed).withWarning(a.Text)
+}
+
+// captionOf returns the line with the text of a file's message, or nil. desk.PostFile adds it just
+// before the file, without an ID.
+func (cc *commandContext) captionOf(file *desk.Line) *desk.Line {
+	if file.Kind != desk.FileLine {
+		return nil
+	}
+
+	l := find(cc, func(r desk.Reader) (*desk.Line, error) { return r.Line(file.Chat, file.Line-1) })
+	if !cc.isOwnLine(l) || l.Kind != desk.TextLine || l.ID != "" || l.At != file.At {
+		return nil
+	}
+	return l
 }
 
 // changeLine proposes a command that edits a chat line. failure is as for do.

@@ -21,7 +21,7 @@ import (
 // messages.
 func unsupportedChange(el *element.Element) string {
 	if _, kind := xmpp.ChangedMessage(el); kind != "" {
-		return "only messages sent to a patron can be corrected or retracted"
+		return "a message to the bot can't be corrected or retracted. Any note that it saved stays until you remove it with !redact"
 	}
 	if el.Child(xmpp.NSReactions, "reactions") != nil {
 		return "reactions are not supported"
@@ -63,7 +63,7 @@ func (c *client) changeLine(ctx context.Context, el *element.Element, at xmpp.Ta
 	if !c.r.storesStanzas(ctx) {
 		const why = "correcting messages works " + wording.AfterUpgrade
 		c.fail(el, stanza.FeatureNotImplemented, why)
-		c.sendNotice(from, "The message was not changed: "+why+".")
+		c.sendNotice(from, "Not changed: "+why+".")
 		return
 	}
 
