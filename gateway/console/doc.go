@@ -13,8 +13,8 @@
 //	form, err := c.Form(ctx, actor, place, "close")
 //	answer, err = c.Submit(ctx, in, "close", values)
 //
-//	RingLine, RosterName, Intro, Taken // format the records passed in
-//	LineText, EventLine, EntryText     // also look up names through a desk.Reader
+//	Ring, RosterName, Taken               // format the records passed in
+//	Intro, LineText, EventLine, EntryText // also look up names through a desk.Reader
 //
 // # Commands
 //
