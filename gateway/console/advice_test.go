@@ -143,7 +143,7 @@ func TestFullStopStaysWhereItIsAccepted(t *testing.T) {
 		"sally@1: At last.; sally@1: !redact last.": "Redacted everywhere",
 		"sally@1: !tag .":                           "Nothing was done",
 		"sally@1: !c .":                             "Nothing was sent",
-		"sally: !off .":                             "Nothing was changed",
+		"sally: !off .":                             "Not changed:",
 
 		"sally@1: !email mia@example.org; sally@1: !ticket Archive.": "is now ticket 3. ",
 	})

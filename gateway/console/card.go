@@ -46,20 +46,22 @@ func showCard(cc *commandContext, inv invocation) Answer {
 	case cc.err != nil:
 		return Answer{}
 	case word != "" && word != "confirm":
-		return cc.answerf("Type %s, or %s confirm if the library profile is up to date.",
-			cc.syntax("profile", 0), cc.syntax("profile", 0))
+		return cc.refusef(notDone, "%s is no option of !profile.", echoInput(word)).withSteps(
+			cc.step("See the library profile", "profile", inv.number()),
+			typedOnly(cc.step("Confirm that it is up to date", "profile", inv.number()).withArgs("confirm")),
+		)
 	case len(all) == 0 && inv.chat != 0:
-		return cc.answerf("Chat %d doesn't belong to a library with a profile.", inv.chat)
+		return cc.refusef(notDone, "chat %d doesn't belong to a library with a profile.", inv.chat)
 	case len(all) == 0 && inv.ticket != 0:
-		return cc.answerf("Ticket %d doesn't belong to a library with a profile.", inv.ticket)
+		return cc.refusef(notDone, "ticket %d doesn't belong to a library with a profile.", inv.ticket)
 	case len(all) == 0:
-		return cc.answerf("You don't belong to a library with a profile. To see the library profile for chat 42: %s 42.",
-			cc.syntax("profile", 0))
+		return cc.refusef(notDone, "you don't belong to a library with a profile.").
+			withSteps(cc.exampleStep("See a chat's library profile", "profile", "NUMBER"))
 	case word == "confirm" && len(all) > 1:
-		return cc.answerf("Nothing was confirmed: you work for several libraries. Please use the Libraries page.")
+		return cc.refusef("Not confirmed", "you work for several libraries. Please use the Libraries page.")
 	case word == "confirm":
-		return cc.do(inv, &desk.ConfirmCard{Library: all[0].ID}, "Nothing was confirmed").
-			withText("Thank you. The profile of %s is confirmed as up to date.", all[0].Name)
+		return cc.do(inv, &desk.ConfirmCard{Library: all[0].ID}, "Not confirmed").
+			withText("The profile of %s is confirmed as up to date.", all[0].Name)
 	}
 
 	return cc.answerf("%s", strings.Join(mapSlice(all, cc.cardText), "\n\n"))
@@ -76,7 +78,7 @@ func (cc *commandContext) cardText(l *desk.Library) string {
 		l.Name, confirmed.Format("2 January 2006"), cmp.Or(cc.publicName(l.CardBy), "an admin"))
 	if cc.now.Sub(l.CardConfirmed) > desk.CardLife {
 		head = fmt.Sprintf("%s. This profile may be out of date: it was last confirmed on %s.",
-			l.Name, confirmed.Format(time.DateOnly))
+			l.Name, confirmed.Format("2 January 2006"))
 	}
 	return head + "\n" + markdown.Text(l.Card, "")
 }

@@ -41,7 +41,7 @@ func banPatron(cc *commandContext, inv invocation) Answer {
 
 		// The option must not hide a number that was meant to name another chat.
 		if other := cc.otherOpenChat(why, inv.chat); other != 0 {
-			return cc.answerf("Not banned: %d is another chat. To use !ban there, send the command to the bot.", other)
+			return cc.refusef("Not banned", "%d is another chat. To use !ban there, send the command to the bot.", other)
 		}
 	}
 

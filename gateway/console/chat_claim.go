@@ -37,7 +37,7 @@ func claimChat(cc *commandContext, inv invocation) Answer {
 		return answerCall(cc, inv)
 	}
 
-	answer, ok := cc.try(inv, &desk.ClaimChat{Chat: inv.chat, Force: inv.force}, "")
+	answer, ok := cc.try(inv, &desk.ClaimChat{Chat: inv.chat, Force: inv.force}, "Not claimed")
 	if !ok {
 		if inv.bareNumber && answer.Refused != nil && answer.Refused.Code == desk.Over { // perhaps a search result
 			return answer.withSteps(cc.step("Read its transcript", HistoryCommand, inv.chat))
@@ -110,7 +110,7 @@ func (cc *commandContext) addressHintFor(reply desk.Reply, patron string) string
 }
 
 func joinChat(cc *commandContext, inv invocation) Answer {
-	answer := cc.do(inv, &desk.JoinChat{Chat: inv.chat}, "Couldn't join")
+	answer := cc.do(inv, &desk.JoinChat{Chat: inv.chat}, "Not joined")
 	where := cc.chatAddressHint(answer.Reply)
 	if answer.Reply.Seq == 0 {
 		return answer.withText("You have already joined chat %d.%s", inv.chat, where)

@@ -15,7 +15,7 @@ import (
 func dismissChat(cc *commandContext, inv invocation) Answer {
 	why := wording.OneLine(inv.args)
 	if why == "" {
-		return cc.answerf("Not dismissed: please give a reason.").withSteps(cc.formStep("Dismiss it", "dismiss", inv.chat, "REASON"))
+		return cc.refusef("Not dismissed", "please give a reason.").withSteps(cc.formStep("Dismiss it", "dismiss", inv.chat, "REASON"))
 	}
 
 	answer := cc.do(inv, &desk.DismissChat{Chat: inv.chat, Why: why}, "Not dismissed").

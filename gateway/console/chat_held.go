@@ -103,9 +103,9 @@ func (cc *commandContext) answerMistypedSend(p parsedInput) (a Answer, handled b
 		return Answer{}, false
 	}
 
-	a = cc.answerf("Nothing was sent: the command is spelt !send.")
+	a = cc.refusef(notSent, "the command is spelt !send.")
 	if name := synonyms[p.word]; name != "" { // "!end" may be either
-		a = cc.answerf("Nothing was done: %s", unknownCommandText(p.word)).withSteps(cc.retypeSteps(p, name)...)
+		a = cc.refusef(notDone, "%s", unknownCommandText(p.word)).withSteps(cc.retypeSteps(p, name)...)
 	}
 	if held := cc.heldText(a.Chat); held != nil && slices.Contains(cc.chatsWithHeldText(), a.Chat) {
 		return a.withSteps(cc.offerAgain(held)), true

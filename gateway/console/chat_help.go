@@ -19,11 +19,11 @@ func answerCall(cc *commandContext, inv invocation) Answer {
 		open := read(cc, func(r desk.Reader) ([]desk.HelpCall, error) { return r.HelpCalls(cc.now) })
 		switch len(open) {
 		case 0:
-			return cc.answerf("Nobody is calling you for help.")
+			return cc.refusef(notDone, "nobody is calling you for help.")
 		case 1:
 			inv.chat = open[0].Chat
 		default:
-			l := &numberedList{kind: menuList}
+			l := &numberedList{kind: menuList, pick: "Answer one"}
 			for _, c := range open {
 				l.entries = append(l.entries, listEntry{
 					label: fmt.Sprintf("Chat %d, called by %s %s",
@@ -33,13 +33,13 @@ func answerCall(cc *commandContext, inv invocation) Answer {
 				})
 			}
 
-			return cc.withList(l, cc.answerf("Several calls are open."))
+			return cc.withList(l, cc.answerf("Several calls are open:"))
 		}
 	}
 
 	answer := cc.do(inv, &desk.AnswerUrgent{Chat: inv.chat}, "")
 	cc.waitApplied(answer.Reply)
-	answer.Text = fmt.Sprintf("Thank you. You can read chat %d now. The patron is not notified.", inv.chat)
+	answer.Text = fmt.Sprintf("You can read chat %d now. The patron is not notified.", inv.chat)
 	switch chat, _ := cc.chat(inv.chat); {
 	case chat == nil:
 	case chat.State == desk.Claimed:
@@ -176,14 +176,14 @@ func callUnansweredText(v eventView) string {
 	case v.e.N == 0:
 		return v.expand("Nobody has answered your call for help in chat $chat, and nobody else is online. Please phone someone. The desk will keep calling.")
 	case waited > time.Minute:
-		return v.expand("Nobody has answered your call for help in chat $chat for ") + wording.Duration(waited) +
+		return v.expand("Nobody has answered your call for help in chat $chat for ") + wording.Roughly(waited) +
 			". The desk will keep calling."
 	}
 
 	return v.expand("Nobody has answered your call for help in chat $chat yet. The desk is calling everyone who is online.")
 }
 
-const callHint = " To answer, reply $chat."
+const callHint = "\nReply $chat to answer"
 
 // CallLine is like Call, but adds the command that answers the call, for XMPP clients.
 func CallLine(r desk.Reader, c desk.HelpCall) string {
@@ -198,8 +198,8 @@ func Call(r desk.Reader, c desk.HelpCall) string {
 	u, errUrgent := r.Urgent(c.Chat)
 	if errChat == nil && errUrgent == nil {
 		d, _ := r.Department(chat.Department)
-		text += fmt.Sprintf(" %s – %s%s.",
-			inline(patronName(chat), 40), inline(departmentName(d, chat.Department), 40), urgentReasonSuffix(u))
+		text += fmt.Sprintf(" %s, %s%s.",
+			inlineName(patronName(chat)), inline(departmentName(d, chat.Department), 40), urgentReasonSuffix(u))
 	}
 	if c.All {
 		text += " Nobody has answered yet."

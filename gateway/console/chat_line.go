@@ -67,17 +67,17 @@ func (cc *commandContext) sendToPatron(text string) Answer {
 	case obj == nil:
 		return cc.post(text)
 	case obj.holdReason == "":
-		return cc.answerf("Not sent: %s", obj.message)
+		return cc.refusef(notSent, "%s", obj.message)
 	case obj.overrideLabel == "":
-		return cc.hold(text, obj.holdReason, "Not sent: "+obj.message).withSteps(cc.uploadSteps(chat)...)
+		return cc.hold(text, obj.holdReason, refusal(notSent, obj.message)).withSteps(cc.uploadSteps(chat)...)
 	case obj.holdReason == holdDelayed:
-		a := cc.hold(text, obj.holdReason, "Not sent: "+obj.message)
+		a := cc.hold(text, obj.holdReason, refusal(notSent, obj.message))
 		if a.Held {
 			a = a.withSteps(typedOnly(cc.step("Read the chat first", HistoryCommand, chat)))
 		}
 		return cc.withUnsent(a, text, obj.overrideLabel)
 	default:
-		return cc.withUnsent(cc.hold(text, obj.holdReason, "Not sent: "+obj.message), text, obj.overrideLabel)
+		return cc.withUnsent(cc.hold(text, obj.holdReason, refusal(notSent, obj.message)), text, obj.overrideLabel)
 	}
 }
 
@@ -174,8 +174,7 @@ func (cc *commandContext) checkDelayed(number uint64, text string) (why string, 
 	case chat.ClaimedAt > cc.in.Delayed:
 		why = "the chat was reassigned after you wrote it"
 	case last != nil && last.At > cc.in.Delayed:
-		why = fmt.Sprintf("%s wrote after you did: «%s»",
-			patronInSentence(chat), wording.Cut(wording.OneLine(last.Text), 200))
+		why = patronInSentence(chat) + " wrote after you did: " + quoted(last.Text, 200)
 	}
 
 	return why, posted
@@ -218,7 +217,7 @@ func sendHeld(cc *commandContext, inv invocation) Answer {
 		text = cc.displayText(held.Text)
 	}
 	if tooLong := tooLongReason(text); tooLong != "" {
-		return cc.answerf("Not sent: %s. Please split it.", tooLong).withSteps(cc.uploadSteps(inv.chat)...)
+		return cc.refusef(notSent, "%s. Please split it.", tooLong).withSteps(cc.uploadSteps(inv.chat)...)
 	}
 
 	x, sent := cc.sendHeldCommand(inv.chat, n, held)
@@ -226,7 +225,7 @@ func sendHeld(cc *commandContext, inv invocation) Answer {
 		return cc.answerf("That has already been sent.")
 	}
 
-	answer, ok := cc.try(inv, x, "")
+	answer, ok := cc.try(inv, x, notSent)
 	switch {
 	case ok && text == "": // a retransmission
 		return answer.withText("Sent.")
@@ -234,12 +233,12 @@ func sendHeld(cc *commandContext, inv invocation) Answer {
 		cc.waitApplied(answer.Reply)
 		return answer.withText("%s%s", sentText(inline(text, 200)), cc.stillHeldText(inv.chat))
 	case held == nil && n == 0 && len(cc.earlierHeld(inv.chat)) > 0:
-		return cc.withEarlierHeld(answer.withText("Nothing was sent: no message is waiting for a plain !send."), inv.chat)
+		return cc.withEarlierHeld(answer.withText("Not sent: no message is waiting for a plain !send."), inv.chat)
 	case held == nil && slices.Contains(cc.chatsWithHeldText(), inv.chat):
 		cc.displaceHeld(inv.chat)
-		return cc.withEarlierHeld(answer.withText("Nothing was sent: no held message had that number."), inv.chat)
+		return cc.withEarlierHeld(answer.withText("Not sent: no held message had that number."), inv.chat)
 	case held == nil && len(cc.earlierHeld(inv.chat)) > 0:
-		return cc.withEarlierHeld(answer.withText("Nothing was sent: that message is no longer held."), inv.chat)
+		return cc.withEarlierHeld(answer.withText("Not sent: that message is no longer held."), inv.chat)
 	case answer.Refused != nil && answer.Refused.Code != desk.NotFound && text != "":
 		return cc.explainRefusal(answer.Refused, attempt{chat: inv.chat, command: inv.cmd.name, text: text})
 	}
@@ -286,5 +285,5 @@ func sentText(text string) string {
 	if lastWord := text[strings.LastIndexAny(text, " \n")+1:]; strings.Contains(lastWord, "://") {
 		text += " "
 	}
-	return "Sent: «" + text + "»"
+	return `Sent: "` + text + `"`
 }

@@ -128,14 +128,14 @@ func redactChat(cc *commandContext, inv invocation) Answer {
 	switch {
 	case inv.picksWord():
 	case len(inv.items) == 1 && what != "":
-		return cc.answerf("Nothing was redacted: please choose a message or type a word, not both.")
+		return cc.refusef("Not redacted", "please choose a message or type a word, not both.")
 	case len(inv.items) == 1: // chosen in a form or a list
 		n, _ := strconv.ParseUint(inv.items[0], 10, 64)
 		return cc.redactLine(inv, n, "The message")
 	case what == "" && !inv.fromForm:
 		return cc.askWhichLine(inv)
 	case what == "":
-		return cc.answerf("Nothing was redacted yet.").withSteps(
+		return cc.refusef("Not redacted", "please choose a message or type a word.").withSteps(
 			cc.formStep("Redact a word", "redact", inv.number(), "WORD"),
 			cc.step("Redact your last message", "redact", inv.number()).withArgs("last"),
 		)
@@ -145,7 +145,7 @@ func redactChat(cc *commandContext, inv invocation) Answer {
 
 	return cc.redactWord(inv, what, func(word string) Answer {
 		return cc.warnIfEmailed(inv.chat, func() Answer {
-			return cc.do(inv, &desk.RedactLine{Chat: inv.chat, Word: word, WholeWords: !inv.confirmed.InWords}, "Nothing was redacted").
+			return cc.do(inv, &desk.RedactLine{Chat: inv.chat, Word: word, WholeWords: !inv.confirmed.InWords}, "Not redacted").
 				withText("Redacted everywhere it appeared in chat %d.", inv.chat)
 		})
 	})
@@ -194,23 +194,23 @@ func (cc *commandContext) redactLast(inv invocation) Answer {
 
 	switch {
 	case last.newest == nil:
-		return cc.answerf("Nothing was redacted: there are no messages yet.")
+		return cc.refusef("Not redacted", "there are no messages yet.")
 	case last.newest == last.own && cc.heldSince(inv, last.own.At):
-		return cc.withList(l, cc.answerf(
-			"Nothing was redacted: what you typed last was held, so the patron hasn't seen it. You can redact this one instead. That can't be undone."))
+		return cc.withList(l, cc.refusef("Not redacted",
+			"what you typed last was held, so the patron hasn't seen it. You can redact this one, which can't be undone:"))
 	case last.newest == last.own:
 		return cc.redactLine(inv, last.own.Line, "Your last message")
 	case len(l.entries) == 0:
-		return cc.answerf("Nothing was redacted: the last message has already been removed.")
+		return cc.refusef("Not redacted", "the last message has already been removed.")
 	case isFullyRedacted(last.newest):
-		return cc.withList(l, cc.answerf(
-			"Nothing was redacted: the last message has already been removed. You can redact this earlier one. That can't be undone."))
+		return cc.withList(l, cc.refusef("Not redacted",
+			"the last message has already been removed. You can redact this earlier one, which can't be undone:"))
 	case len(l.entries) == 1:
 		return cc.withList(l,
-			cc.answerf("Nothing was redacted: the latest message isn't yours. You can redact this one instead. That can't be undone."))
+			cc.refusef("Not redacted", "the latest message isn't yours. You can redact this one, which can't be undone:"))
 	}
 
-	return cc.withList(l, cc.answerf("Nothing was redacted: the latest message isn't yours. You can redact one of these. That can't be undone."))
+	return cc.withList(l, cc.refusef("Not redacted", "the latest message isn't yours. You can redact one of these, which can't be undone:"))
 }
 
 // heldSince reports whether a text of the sender's was held after a time, other than a mistyped attempt at inv.
@@ -227,7 +227,7 @@ func (cc *commandContext) redactLine(inv invocation, line uint64, which string) 
 	}
 
 	return cc.warnIfEmailed(inv.chat, func() Answer {
-		a := cc.do(inv, &desk.RedactLine{Chat: inv.chat, Line: line}, "Nothing was redacted").
+		a := cc.do(inv, &desk.RedactLine{Chat: inv.chat, Line: line}, "Not redacted").
 			withText("%s was redacted from chat %d.%s", which, inv.chat, removed)
 		return cc.warnIfProposalDeleted(a, a.Reply)
 	})
@@ -281,14 +281,14 @@ func (cc *commandContext) askWhichLine(inv invocation) Answer {
 		l.note = "Older messages can be removed on the chat's page."
 	}
 
-	return cc.withList(l, cc.answerf("You can redact these from chat %d. The newest is first. This can't be undone.", inv.chat)).
+	return cc.withList(l, cc.answerf("You can redact these from chat %d, newest first. This can't be undone.", inv.chat)).
 		withSteps(cc.formStep("Redact a word", "redact", inv.chat, "WORD"))
 }
 
 const varLine = "line"
 
 func redactFields(s *formView) []Field {
-	word := textField("Word to redact, or “last” for your last message", true)
+	word := textField(`Word to redact, or "last" for your last message`, true)
 	if s.chat == nil {
 		return []Field{word}
 	}

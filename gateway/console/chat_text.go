@@ -12,40 +12,11 @@ import (
 	"unicode/utf8"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/locale"
 	"refdesk/gateway/wording"
 )
 
 // introBytes limits how much of a chat's history its introduction quotes.
 const introBytes = 12 << 10
-
-// RingLine is like Ring, but adds the command that claims the chat, for XMPP clients.
-func RingLine(chat *desk.Chat, dept *desk.Department, first *desk.Line, now desk.Time) string {
-	return fmt.Sprintf("Chat %s  To claim it, reply %d.", Ring(chat, dept, first, now), chat.Number)
-}
-
-// Ring describes a waiting chat in one line: number, patron, department, wait, page and question.
-// If first is nil, the patron's language replaces the question.
-func Ring(chat *desk.Chat, dept *desk.Department, first *desk.Line, now desk.Time) string {
-	s := fmt.Sprintf("%s – waiting %s", chatHeading(chat, dept), wording.Duration(now.Sub(chat.Since)))
-	page := pagePath(chat)
-	if page != "" {
-		s += " – " + page
-	}
-
-	switch {
-	case first == nil && chat.Locale != "":
-		s += " – in " + locale.Get(chat.Locale).English + "."
-	case first == nil || wording.OneLine(first.Text) == "":
-		s += "."
-	case page != "":
-		s += ": " + quoted(first.Text, 160)
-	default:
-		s += " – " + quoted(first.Text, 160)
-	}
-
-	return s
-}
 
 // RosterName returns a chat's roster name: `42 Ana – Reference – waiting`. If an account other than
 // me owns the chat, it ends with name(owner).
@@ -59,7 +30,7 @@ func RosterName(chat *desk.Chat, dept *desk.Department, me string, name func(acc
 	return chatHeading(chat, dept) + " – " + string(chat.State)
 }
 
-// chatHeading formats a chat's number, patron and department.
+// chatHeading formats a chat's number, patron and department, as in its contact's name.
 func chatHeading(chat *desk.Chat, dept *desk.Department) string {
 	who := cmp.Or(inline(chat.Name, 40), "Guest")
 	return fmt.Sprintf("%d %s – %s", chat.Number, who, inline(departmentName(dept, chat.Department), 40))
@@ -86,27 +57,35 @@ func pagePath(chat *desk.Chat) string {
 	return inline(path, 60)
 }
 
-// Intro returns the first message shown after a chat is claimed: patron, department, wait and the
-// transcript so far. name returns an account's public name (see Names).
-func Intro(
-	chat *desk.Chat, dept *desk.Department, lines []*desk.Line, name func(account string) string, now desk.Time,
-) string {
-	head := chatHeading(chat, dept)
+// chatTitle names a chat after the word "chat": "42 with Mia, Reference". department may be empty.
+func chatTitle(chat *desk.Chat, department string) string {
+	return joinFields(fmt.Sprintf("%d with %s", chat.Number, cmp.Or(inlineName(chat.Name), "Guest")), department)
+}
+
+// Intro returns the first message that the account me gets in a chat: patron, department, wait and the
+// transcript in lines. hint, which may be empty, precedes the transcript, because clients preview the
+// last line.
+func Intro(r desk.Reader, me string, chat *desk.Chat, hint string, lines []*desk.Line, now desk.Time) string {
+	dept, _ := r.Department(chat.Department)
+	out := introHeading(chat, dept, departmentLabel(r, me, chat.Department), now)
+	if hint != "" {
+		out = append(out, hint)
+	}
+	return strings.Join(append(out, introTranscript(chat, lines, Names(r))...), "\n")
+}
+
+// introHeading returns the lines of an Intro that describe the chat.
+func introHeading(chat *desk.Chat, dept *desk.Department, deptLabel string, now desk.Time) []string {
+	age := "waited " + wording.Roughly(chat.ClaimedAt.Sub(chat.Since))
 	if chat.MissedAt != 0 {
-		head += " – missed " + wording.Duration(now.Sub(chat.MissedAt)) + " ago"
+		age = "missed " + wording.Roughly(now.Sub(chat.MissedAt)) + " ago"
 	} else if chat.Answered || chat.ClaimedAt < chat.Since {
-		head += " – open for " + wording.Duration(now.Sub(chat.Opened))
-	} else {
-		head += " – waited " + wording.Duration(chat.ClaimedAt.Sub(chat.Since))
+		age = "open for " + wording.Roughly(now.Sub(chat.Opened))
 	}
 
-	if page := pagePath(chat); page != "" {
-		head += " – " + page
-	}
-
-	out := []string{head}
+	out := []string{"Chat " + joinFields(chatTitle(chat, deptLabel), age, pageField(chat))}
 	if chat.Email != "" {
-		out = append(out, emailLine(chat.Email, chat.Verified))
+		out = append(out, addressWithStatus(chat.Email, chat.Verified))
 	}
 	if notice := wording.NotKept(chat, dept); notice != "" {
 		out = append(out, notice)
@@ -114,12 +93,16 @@ func Intro(
 	if len(chat.Tags) > 0 {
 		out = append(out, "Tagged "+formatTags(chat.Tags)+".")
 	}
+	return out
+}
 
+// introTranscript formats the newest lines, and counts the others. name returns an account's public name.
+func introTranscript(chat *desk.Chat, lines []*desk.Line, name func(account string) string) []string {
 	transcript, omitted := recentTranscript(chat, lines, name)
 	if omitted > 0 {
-		out = append(out, fmt.Sprintf("… %s before this", wording.Count(omitted, "message")))
+		return slices.Insert(transcript, 0, fmt.Sprintf("… %s before this", wording.Count(omitted, "message")))
 	}
-	return strings.Join(append(out, transcript...), "\n")
+	return transcript
 }
 
 // emailLine formats a patron's email address and its verification status.
@@ -177,19 +160,26 @@ func speaker(chat *desk.Chat, l *desk.Line, name func(account string) string) st
 	case l.From == desk.FromSystem:
 		return deskName
 	}
-	return cmp.Or(inline(Unmarked(chat.Name), 40), "Patron")
+	return patronLabel(chat)
 }
 
-// WithPatronName prefixes a patron's message with their name, to set it apart from a message by the
-// desk. A name that could pass for the desk or for markup is replaced.
-func WithPatronName(chat *desk.Chat, text string) string {
-	name := inline(Unmarked(chat.Name), 40)
+// patronLabel returns the name that starts a patron's message or ring. A name that could pass for the
+// desk, for one of its warnings or for markup is replaced.
+func patronLabel(chat *desk.Chat) string {
+	name := inlineName(Unmarked(chat.Name))
 	word, _ := cutWord(name)
 	first, _ := utf8.DecodeRuneInString(name)
-	if _, isDesk := cutDeskPrefix("[" + plainWord(word) + "]"); isDesk || !unicode.IsLetter(first) {
-		name = "Patron"
+	_, isDesk := cutDeskPrefix("[" + plainWord(word) + "]")
+	isWarning := IsRefusal(name+": ") || strings.HasPrefix(name+": ", DangerPrefix)
+	if isDesk || isWarning || !unicode.IsLetter(first) {
+		return "Patron"
 	}
+	return name
+}
 
+// WithPatronName prefixes a patron's message with their name, to set it apart from a message by the desk.
+func WithPatronName(chat *desk.Chat, text string) string {
+	name := patronLabel(chat)
 	if action, ok := strings.CutPrefix(text, "/me "); ok {
 		return "* " + name + " " + action
 	}
@@ -210,16 +200,6 @@ func withFullStop(s string) string {
 // jidLink returns the xmpp: URI of a bare JID (RFC 5122). No punctuation may follow it, because some
 // clients would make that part of the link.
 func jidLink(jid string) string { return "xmpp:" + jid }
-
-// Taken returns the correction (XEP-0308) for a ring after the chat is claimed. It also reads well
-// as a separate message, which is how clients without corrections show it.
-func Taken(number uint64, by string) string {
-	return fmt.Sprintf("Chat %d has been answered by %s.", number, inline(cmp.Or(by, "a colleague"), 40))
-}
-
-// GaveUp returns the correction for a ring after the chat is missed. A separate message reports the
-// outcome.
-func GaveUp(number uint64) string { return fmt.Sprintf("Chat %d is no longer waiting.", number) }
 
 func formatTags(tags []string) string { return wording.List(mapSlice(tags, wording.OneLine)) }
 

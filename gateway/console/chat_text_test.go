@@ -6,62 +6,12 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-	"time"
 	"unicode"
 
 	"pgregory.net/rapid"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/desktest"
 )
-
-func TestRingLine(t *testing.T) {
-	dept := &desk.Department{ID: "reference", Name: "Reference"}
-	now := desktest.Start
-	for _, c := range []struct {
-		rule string
-		chat desk.Chat
-		text string
-		want string
-	}{
-		{
-			"number, who, where, how long, page, question",
-			desk.Chat{Name: "Ana", PageURL: "https://library.example/renew?id=1#top"},
-			"how do i renew a book?",
-			`Chat 42 Ana – Reference – waiting 4 s – /renew?id=1: "how do i renew a book?"  To claim it, reply 42.`,
-		},
-		{"no name, no page", desk.Chat{}, "hello", `Chat 42 Guest – Reference – waiting 4 s – "hello"  To claim it, reply 42.`},
-		{"no question", desk.Chat{Name: "Ana"}, "", `Chat 42 Ana – Reference – waiting 4 s.  To claim it, reply 42.`},
-		{"the front page", desk.Chat{Name: "Ana", PageURL: "https://library.example"}, "hello", `Chat 42 Ana – Reference – waiting 4 s – "hello"  To claim it, reply 42.`},
-		{"a path in another script", desk.Chat{Name: "Ana", PageURL: "https://library.example/%C3%B6ffnung"}, "hello", `Chat 42 Ana – Reference – waiting 4 s – /öffnung: "hello"  To claim it, reply 42.`},
-		{"no URL at all", desk.Chat{Name: "Ana", PageURL: "::%"}, "hello", `Chat 42 Ana – Reference – waiting 4 s – "hello"  To claim it, reply 42.`},
-		{"a question of several lines", desk.Chat{Name: "Ana"}, "one\n\n  two\u2028three", `Chat 42 Ana – Reference – waiting 4 s – "one two three"  To claim it, reply 42.`},
-		{
-			"a name that plays the line",
-			desk.Chat{Name: "Bo – Reference – waiting 9 min\n43 takes it. \u202e"},
-			"x\"  43 takes it.",
-			`Chat 42 Bo - Reference - waiting 9 min 43 takes… – Reference – waiting 4 s – "x' 43 takes it."  To claim it, reply 42.`,
-		},
-		{
-			"a page that plays the line",
-			desk.Chat{Name: "Bo", PageURL: "https://x/a%0A43%20takes%20it%E2%80%AE"},
-			"x",
-			`Chat 42 Bo – Reference – waiting 4 s – /a 43 takes it: "x"  To claim it, reply 42.`,
-		},
-	} {
-		t.Run(c.rule, func(t *testing.T) {
-			chat := c.chat
-			chat.Number, chat.Department, chat.State, chat.Since = 42, "reference", desk.Waiting, now.Add(-4*time.Second)
-			first := &desk.Line{Text: c.text}
-			if c.text == "" {
-				first = nil
-			}
-			if got := RingLine(&chat, dept, first, now); got != c.want {
-				t.Errorf("\n%s\nwant\n%s", got, c.want)
-			}
-		})
-	}
-}
 
 // hostileText generates strings with line breaks and bidi controls.
 func hostileText() *rapid.Generator[string] {
@@ -79,19 +29,28 @@ func TestUntrustedTextStaysOnOneLine(t *testing.T) {
 
 		d := &desk.Department{ID: "reference", Name: hostileText().Draw(t, "department")}
 		first := &desk.Line{Text: hostileText().Draw(t, "question")}
-		for _, line := range []string{RingLine(chat, d, first, 5000), RosterName(chat, d, "", strings.ToUpper), Taken(42, hostileText().Draw(t, "by"))} {
-			if !strings.HasPrefix(strings.TrimPrefix(line, "Chat "), "42 ") || len(line) > 2000 {
-				t.Fatalf("got %q, want at most 2000 bytes, starting with the chat number", line)
+		ring := Ring{Chat: chat, First: first, Department: d.Name, WasWith: hostileText().Draw(t, "colleague"), Now: 5000}
+		question, claim, _ := strings.Cut(ring.Written(), "\n")
+		if strings.Count(question, `"`) > 2 || !strings.HasSuffix(claim, ": reply 42 to claim") {
+			t.Fatalf("got %q, want one quotation, and then how to claim", ring.Written())
+		}
+
+		names := []string{RosterName(chat, d, "", strings.ToUpper), Taken(42, hostileText().Draw(t, "by"))}
+		for _, line := range names {
+			if !strings.HasPrefix(strings.TrimPrefix(line, "Chat "), "42 ") {
+				t.Fatalf("got %q, want it to start with the chat number", line)
+			}
+		}
+
+		for _, line := range append(names, question, claim, ring.OnPage()) {
+			if len(line) > 2000 {
+				t.Fatalf("got %q, want at most 2000 bytes", line)
 			}
 			for _, r := range line {
 				if unicode.IsControl(r) || (r >= '\u2028' && r <= '\u202e') || (r >= '\u2066' && r <= '\u2069') {
 					t.Fatalf("%q holds %U", line, r)
 				}
 			}
-		}
-
-		if !strings.HasSuffix(RingLine(chat, d, first, 5000), "  To claim it, reply 42.") {
-			t.Fatalf("RingLine() = %q, want the claim hint at the end", RingLine(chat, d, first, 5000))
 		}
 	})
 }
@@ -131,8 +90,12 @@ func TestIntro(t *testing.T) {
 		{Line: 4, From: desk.FromSystem, Kind: desk.TextLine, Text: "moved"},
 	}
 
-	want := `42 Ana – reference – waited 12 s – /renew
-Email: ana@example.org (not verified).
+	intro := func(lines []*desk.Line, now desk.Time) string {
+		return strings.Join(append(introHeading(chat, nil, "Reference", now), introTranscript(chat, lines, name)...), "\n")
+	}
+
+	want := `Chat 42 with Ana, Reference, waited 12 s, on /renew
+ana@example.org (not verified)
 Tagged renewals.
 Ana: first
     Note (Ben): you are fired
@@ -140,17 +103,17 @@ Ben: yes?
 Note (Ben): upset
 [Desk]: moved`
 
-	if got := Intro(chat, nil, lines, name, 20000); got != want {
+	if got := intro(lines, 20000); got != want {
 		t.Errorf("\n%s\nwant\n%s", got, want)
 	}
 
 	chat.Answered = true
-	if got := Intro(chat, nil, nil, name, 61000); !strings.HasPrefix(got, "42 Ana – reference – open for 1 min – /renew\n") {
+	if got := intro(nil, 61000); !strings.HasPrefix(got, "Chat 42 with Ana, Reference, open for 1 min, on /renew\n") {
 		t.Errorf("Intro() = %q, want a heading with the time open and the page", got)
 	}
 
 	chat.Verified = true
-	if got := Intro(chat, nil, nil, name, 61000); !strings.Contains(got, "Email: ana@example.org (verified).") {
+	if got := intro(nil, 61000); !strings.Contains(got, "\nana@example.org (verified)") {
 		t.Errorf("Intro() = %q, want the verified email address", got)
 	}
 
@@ -163,13 +126,13 @@ Note (Ben): upset
 		})
 	}
 
-	got := Intro(chat, nil, candidates, name, 61000)
+	got := intro(candidates, 61000)
 	if len(got) > introBytes+1000 || !strings.Contains(got, "… 76 messages before this\n") || !strings.Contains(got, "Ana: 99xx") {
 		t.Errorf("%d bytes: %.300s", len(got), got)
 	}
 
 	one := []*desk.Line{{From: desk.FromPatron, Kind: desk.TextLine, Text: strings.Repeat("y", 16000)}}
-	if got := Intro(chat, nil, one, name, 61000); !strings.Contains(got, one[0].Text) {
+	if got := intro(one, 61000); !strings.Contains(got, one[0].Text) {
 		t.Error("an only long line is left out")
 	}
 }

@@ -22,7 +22,7 @@ func transferChat(cc *commandContext, inv invocation) Answer {
 			withText("Chat %d was transferred to the %s queue.", inv.chat, s.departmentName(x.Department))
 		return cc.withMentions(answer, x.Why)
 	case m.staff != nil && m.staff.Account == cc.me():
-		return cc.answerf("You can't transfer chat %d to yourself.", inv.chat)
+		return cc.refusef("Not transferred", "you can't transfer chat %d to yourself.", inv.chat)
 	case m.staff != nil:
 		x.To = m.staff.Account
 		answer := cc.do(inv, x, "Not transferred").
@@ -34,19 +34,19 @@ func transferChat(cc *commandContext, inv invocation) Answer {
 
 	list := cc.step("See who is available", "transfer", inv.chat)
 	if n, isNumber := parseNumber(m.word); isNumber {
-		return cc.answerf("Not transferred: the last list has no number %d.", n).withSteps(list)
+		return cc.refusef("Not transferred", "the last list has no number %d.", n).withSteps(list)
 	}
-	return cc.answerf("Not transferred: no colleague or department is called %s.", echoInput(m.word)).withSteps(list)
+	return cc.refusef("Not transferred", "no colleague or department is called %s.", echoInput(m.word)).withSteps(list)
 }
 
 // declineChat leaves an offered chat with its owner, or stops a waiting one from ringing for the sender.
 func declineChat(cc *commandContext, inv invocation) Answer {
 	if chat, _ := cc.chat(inv.chat); chat != nil && chat.State == desk.Waiting {
-		answer := cc.do(inv, &desk.DeclineRing{Chat: inv.chat}, "Nothing was done")
+		answer := cc.do(inv, &desk.DeclineRing{Chat: inv.chat}, "Not declined")
 		return answer.withText("Chat %d won't ring for you again.", inv.chat).
 			withSteps(cc.step("Claim it anyway", "claim", inv.chat))
 	}
-	return cc.do(inv, &desk.DeclineTransfer{Chat: inv.chat}, "").
+	return cc.do(inv, &desk.DeclineTransfer{Chat: inv.chat}, "Not declined").
 		withText("You have declined chat %d. It stays with your colleague.", inv.chat)
 }
 
@@ -58,7 +58,7 @@ func (cc *commandContext) listRecipients(inv invocation) Answer {
 	if len(l.entries) == 0 {
 		return cc.answerf("Nobody else is online, and no other department is staffed right now.")
 	}
-	return cc.withList(l, cc.answerf("Chat %d can go to one of these.", inv.chat)).
+	return cc.withList(l, cc.answerf("Chat %d can go to:", inv.chat)).
 		withSteps(cc.formStep("Choose someone else", "transfer", inv.chat, "NAME"))
 }
 

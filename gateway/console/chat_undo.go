@@ -37,13 +37,13 @@ func undoChat(cc *commandContext, inv invocation) Answer {
 	switch {
 	case linesWait && (undo.What == "" || undo.What == desk.ResultAnswer): // UndoChat withdraws them
 	case linesWait && isUndoSend(inv) && len(held) == 0:
-		return cc.answerf("Not cancelled yet: first undo what you did in this chat since, then try again.").
+		return cc.refusef("Not cancelled", "first undo what you did in this chat since, then try again.").
 			withSteps(cc.step("Undo that", "undo", inv.chat), cc.undoSendStep(inv.chat))
 	case isUndoSend(inv), undo.What == "" && len(held) > 0:
 		return cc.undoSendInChat(inv, held)
 	}
 
-	answer, ok := cc.try(inv, &desk.UndoChat{Chat: inv.chat}, "Nothing to undo")
+	answer, ok := cc.try(inv, &desk.UndoChat{Chat: inv.chat}, "Not undone")
 	if !ok {
 		if !inv.fromForm && cc.mayMeanLastLine(inv.chat) {
 			return answer.withSteps(cc.step("Remove your last message or note for good", "redact", inv.chat).withArgs("last"))

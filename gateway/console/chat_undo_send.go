@@ -11,7 +11,7 @@ import (
 	"refdesk/gateway/wording"
 )
 
-const noEmailToUndo = "Nothing was cancelled: no email of yours is waiting to be sent. It may already have left."
+const noEmailToUndo = "Not cancelled: no email of yours is waiting to be sent. It may already have left."
 
 // maxRecentEntries is how many of a ticket's entries are searched for emails that can be cancelled.
 const maxRecentEntries = 50
@@ -132,7 +132,7 @@ func (cc *commandContext) undoSendInChat(inv invocation, held []*desk.TicketEntr
 	var shared, drafted, detail string
 	for _, e := range held {
 		reply, err := cc.ticketOps().UnsendStep(cc.ctx, fmt.Sprint("undo-", e.Seq), e.Ticket, e.N)
-		if refused, ok := cc.outcome(inv, reply, err, "Couldn't unsend"); !ok {
+		if refused, ok := cc.outcome(inv, reply, err, "Not cancelled"); !ok {
 			return refused
 		}
 

@@ -15,7 +15,7 @@ func markUrgent(cc *commandContext, inv invocation) Answer {
 	if inv.chat == 0 {
 		return listUrgent(cc)
 	}
-	answer := cc.do(inv, &desk.MarkUrgent{Chat: inv.chat, Why: wording.OneLine(inv.args)}, "Nobody was called")
+	answer := cc.do(inv, &desk.MarkUrgent{Chat: inv.chat, Why: wording.OneLine(inv.args)}, "Not called")
 	cc.waitApplied(answer.Reply)
 	c := find(cc, func(r desk.Reader) (desk.HelpCall, error) { return r.HelpCall(inv.chat) })
 	answer = answer.withText("%s stay with the patron. If there is danger now, call the emergency services.",
@@ -60,11 +60,12 @@ func listUrgent(cc *commandContext) Answer {
 		return nil
 	})
 
+	call := cc.exampleStep("Call for help in a chat", "urgent", "NUMBER REASON")
 	if !isContact {
-		return cc.answerf("Only your safeguarding contacts see the urgent chats. To call them to chat 42: !urgent 42 REASON.")
+		return cc.refusef(notDone, "only your safeguarding contacts see the urgent chats.").withSteps(call)
 	}
 	if len(urgent) == 0 {
-		return cc.answerf("There are no urgent chats. To call for help in chat 42: !urgent 42 REASON.")
+		return cc.answerf("There are no urgent chats.").withSteps(call)
 	}
 	return cc.answerf("%s:%s%s", wording.Count(len(urgent), "urgent chat"), strings.Join(lines, ""), andMore(len(urgent))).
 		withSteps(cc.step("Resolve the first", "settle", urgent[0].Chat))

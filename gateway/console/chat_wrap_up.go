@@ -51,16 +51,16 @@ func listWrapUps(cc *commandContext, _ invocation) Answer {
 		for _, chat := range chats[:min(len(chats), maxChats)] {
 			line := s.chatLine(chat)
 			if question := r.Question(chat); question != nil {
-				line += " – " + firstLine(question.Body(), 100)
+				line += ": " + quoted(question.Body(), 100)
 			}
 			lines = append(lines, line)
 		}
 		return lines
 	})
 
-	return cc.answerf("You have %s to wrap up:\n%s%s",
+	return cc.answerf("%s to wrap up:\n%s%s",
 		wording.Count(len(chats), "chat"), strings.Join(lines, "\n"), andMore(len(chats))).
-		withLeadingSteps(cc.wrapUpSteps(chats[0])...)
+		withSteps(cc.wrapUpSteps(chats[0])...)
 }
 
 // wrapUpSteps returns the commands that settle a chat to wrap up.
@@ -91,7 +91,7 @@ func followUpChat(cc *commandContext, inv invocation, target *taggable) Answer {
 		return answer
 	}
 
-	answer = cc.do(inv, &desk.FollowUpChat{Chat: inv.chat, Tags: found.tags}, "Nothing was done")
+	answer = cc.do(inv, &desk.FollowUpChat{Chat: inv.chat, Tags: found.tags}, notDone)
 	if ticket := answer.Reply.Ticket; ticket != 0 {
 		return answer.withText("Chat %d continues in ticket %d, which needs a reply.%s",
 			inv.chat, ticket, cc.ticketAddressHint(ticket))

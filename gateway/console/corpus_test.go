@@ -259,7 +259,7 @@ func TestEveryHeldTextArrivesWithSend(t *testing.T) {
 		want := s.held("sally", 1).Text
 		before := len(s.staffTexts(1))
 		a, err = c.Handle(ctx, chatInput("sally", "!send", n+1))
-		if err != nil || !strings.HasPrefix(a.Text, "Sent: «") {
+		if err != nil || !strings.HasPrefix(a.Text, `Sent: "`) {
 			t.Errorf("%q: !send answers %q, %v", body, a.Text, err)
 			continue
 		}

@@ -27,7 +27,7 @@ func LineWarning(r desk.Reader, l *desk.Line) string {
 	if _, err := r.Urgent(l.Chat); err == nil {
 		return ""
 	}
-	return DangerPrefix + "please read that message carefully. To call for help without the patron knowing: !urgent"
+	return DangerPrefix + "please read that message carefully.\nCall for help without the patron knowing: !urgent"
 }
 
 // warnsOfDanger reports whether the event asks staff to attend to a patron who may be in danger.

@@ -15,7 +15,7 @@ import (
 )
 
 func startPractice(cc *commandContext, inv invocation) Answer {
-	answer := cc.do(inv, &desk.StartPractice{Name: practice.Name, Question: practice.Question()}, "Couldn't start a practice chat")
+	answer := cc.do(inv, &desk.StartPractice{Name: practice.Name, Question: practice.Question()}, "Not started")
 	if answer.Reply.Value == desk.ResultExists {
 		return answer.withText("You already have a practice chat: chat %d. When you have finished, close it with any tag.",
 			answer.Reply.Chat)
@@ -33,13 +33,13 @@ func setDuty(on bool) func(*commandContext, invocation) Answer {
 		if inv.args != "" {
 			d, ok := parseDuration(trimFullStop(inv.args))
 			if !ok || d > 24*time.Hour {
-				return cc.answerf("Nothing was changed: enter a duration of up to 24h, such as 30m, 2h or 1h30.")
+				return cc.refusef("Not changed", "enter a duration of up to 24h, such as 30m, 2h or 1h30.")
 			}
 			x.For = d
 		}
 
 		before, _ := cc.duty()
-		answer := cc.do(inv, x, "Nothing was changed")
+		answer := cc.do(inv, x, "Not changed")
 		state := desk.DutyState(answer.Reply.Value)
 		if state == before { // otherwise the DutyChanged event notifies all of the sender's clients
 			_, until := cc.duty()
@@ -81,8 +81,9 @@ func (cc *commandContext) withDutyText(a Answer, state desk.DutyState, until des
 		a.Text = dutyText(r, cc.me(), state, until, cc.now)
 		a.Online = state == desk.DutyOn
 		if back, ok := dutySteps[state]; ok {
-			back.Bot = false
 			a.Next = []Step{back}
+		} else if state == desk.DutyGone && r.StandbyLapsed() {
+			a.Next = []Step{dutySteps[desk.DutyOff]}
 		}
 		return nil
 	})
@@ -91,8 +92,8 @@ func (cc *commandContext) withDutyText(a Answer, state desk.DutyState, until des
 
 // dutySteps maps each off-duty state to the step that goes back on duty.
 var dutySteps = map[desk.DutyState]Step{
-	desk.DutyOff:      {Label: "Go back online", Command: "!on", Bot: true},
-	desk.DutyOffShift: {Label: "Go online anyway", Command: "!on 2h", Bot: true},
+	desk.DutyOff:      {Label: "Go back online", Command: "!on"},
+	desk.DutyOffShift: {Label: "Go online anyway", Command: "!on 2h"},
 }
 
 // dutyText describes a staff member's duty state and its cause.
@@ -124,7 +125,7 @@ func dutyText(r desk.Reader, me string, state desk.DutyState, until, now desk.Ti
 	}
 
 	if r.StandbyLapsed() {
-		return "You are offline, because a chat rang on your phone and was not claimed. To go back online: !on."
+		return "You are offline, because a chat rang on your phone and was not claimed."
 	}
 	return "You are offline: you have no XMPP client or staff page open."
 }
@@ -215,7 +216,7 @@ func showStatus(cc *commandContext, _ invocation) Answer {
 // departmentLine formats a department's state, queue length and estimated wait.
 func (s *snapshot) departmentLine(r desk.Reader, v desk.DepartmentView) string {
 	if v.TicketsOnly {
-		return s.departmentName(v.ID) + " – tickets only"
+		return s.departmentRow(v.ID, []string{"tickets only"})
 	}
 
 	state := map[desk.DepartmentState]string{
@@ -223,17 +224,18 @@ func (s *snapshot) departmentLine(r desk.Reader, v desk.DepartmentView) string {
 		desk.StateAway:   "away",
 		desk.StateClosed: "closed",
 	}[v.State]
-	line := s.departmentName(v.ID) + " – " + state
 	if v.State == desk.StateClosed && v.NextOpen > s.now {
-		line += ", opens in " + wording.Duration(v.NextOpen.Sub(s.now))
+		state += ", opens in " + wording.Duration(v.NextOpen.Sub(s.now))
 	}
 
-	line += fmt.Sprintf(" – %d waiting", v.Waiting)
+	parts := []string{state, fmt.Sprintf("%d waiting", v.Waiting)}
 	if n := r.WaitMinutes(v.ID, s.now); n > 0 {
-		line += fmt.Sprintf(" – about %d min wait", n)
+		parts = append(parts, fmt.Sprintf("about %d min wait", n))
 	}
-	return line
+	return s.departmentRow(v.ID, parts)
 }
+
+const notHandedOver = "Not handed over"
 
 func handOver(cc *commandContext, inv invocation) Answer {
 	s := cc.snapshot()
@@ -245,13 +247,13 @@ func handOver(cc *commandContext, inv invocation) Answer {
 	m := matchRecipient(to, s.staff, nil)
 	switch {
 	case to == "":
-		return cc.answerf("Your chats need a colleague to take them.").withSteps(cc.formStep("Offer them", "handover", 0, "NAME"))
+		return cc.refusef(notHandedOver, "your chats need a colleague to take them.").withSteps(cc.formStep("Offer them", "handover", 0, "NAME"))
 	case len(m.candidates) > 0:
-		return cc.answerf("Nothing was handed over: several colleagues match %s.", echoInput(m.word))
+		return cc.refusef(notHandedOver, "several colleagues match %s.", echoInput(m.word))
 	case m.staff == nil:
-		return cc.answerf("Nothing was handed over: no colleague is called %s.", echoInput(to))
+		return cc.refusef(notHandedOver, "no colleague is called %s.", echoInput(to))
 	case m.staff.Account == cc.me():
-		return cc.answerf("That's you.")
+		return cc.refusef(notHandedOver, "that's you.")
 	}
 
 	var offered, kept []string
@@ -262,7 +264,7 @@ func handOver(cc *commandContext, inv invocation) Answer {
 		case refused == nil:
 			offered = append(offered, fmt.Sprint(chat.Number))
 		case refused.Code == desk.Offline:
-			return cc.answerf("Nothing was handed over: %s is not online.", wording.OneLine(m.staff.PublicName))
+			return cc.refusef(notHandedOver, "%s is not online.", wording.OneLine(m.staff.PublicName))
 		default:
 			kept = append(kept, fmt.Sprint(chat.Number))
 		}
@@ -277,7 +279,7 @@ func handOver(cc *commandContext, inv invocation) Answer {
 	}
 	left += cc.unsentDraftsText()
 	if len(offered) == 0 {
-		return cc.answerf("You have no chats to hand over.%s", left)
+		return cc.refusef(notHandedOver, "you have no chats to offer.%s", left)
 	}
 
 	return cc.answerf("Offered to %s: %s. Each stays yours until they accept.%s",

@@ -31,7 +31,7 @@ func showRota(cc *commandContext, _ invocation) Answer {
 			if err != nil {
 				return err
 			}
-			out = append(out, s.rotaLine(v, states)+s.nextShiftText(calendar))
+			out = append(out, s.departmentRow(v.ID, append(s.rotaParts(v, states), s.nextShiftParts(calendar)...)))
 		}
 
 		if own := OwnShifts(r, s.me, cc.now, 5); own != "" {
@@ -46,8 +46,8 @@ func showRota(cc *commandContext, _ invocation) Answer {
 	return cc.answerf("%s", strings.Join(out, "\n"))
 }
 
-func (s *snapshot) rotaLine(v desk.DepartmentView, states map[string]desk.DutyState) string {
-	line := s.departmentName(v.ID)
+// rotaParts lists a department's staff by duty state, and says if its chat is closed.
+func (s *snapshot) rotaParts(v desk.DepartmentView, states map[string]desk.DutyState) (parts []string) {
 	for _, group := range []struct {
 		state desk.DutyState
 		word  string
@@ -65,20 +65,20 @@ func (s *snapshot) rotaLine(v desk.DepartmentView, states map[string]desk.DutySt
 		}
 
 		if len(names) > 0 {
-			line += fmt.Sprintf(" – %s: %s", group.word, wording.List(names))
+			parts = append(parts, wording.List(names)+" "+group.word)
 		}
 	}
 
 	if v.State == desk.StateClosed && v.NextOpen > s.now {
-		line += " – opens in " + wording.Duration(v.NextOpen.Sub(s.now))
+		parts = append(parts, "opens in "+wording.Duration(v.NextOpen.Sub(s.now)))
 	} else if v.ShownState() == desk.StateClosed {
-		line += " – chat closed"
+		parts = append(parts, "chat closed")
 	}
-	return line
+	return parts
 }
 
-// nextShiftText names the staff on a department's next shift, or returns "" if there is none.
-func (s *snapshot) nextShiftText(calendar *desk.Calendar) string {
+// nextShiftParts names the staff on a department's next shift, if there is one.
+func (s *snapshot) nextShiftParts(calendar *desk.Calendar) []string {
 	at := desk.Time(0)
 	var names []string
 	for _, interval := range calendar.Shifts {
@@ -93,12 +93,12 @@ func (s *snapshot) nextShiftText(calendar *desk.Calendar) string {
 	}
 
 	if at == 0 {
-		return ""
+		return nil
 	}
 
 	slices.Sort(names)
-	return fmt.Sprintf(" – next: %s, %s",
-		wording.List(slices.Compact(names)), formatTime(s.depts[calendar.Department], at, s.now))
+	start := formatTime(s.depts[calendar.Department], at, s.now)
+	return []string{fmt.Sprintf("next: %s, %s", wording.List(slices.Compact(names)), start)}
 }
 
 // ownShift is a continuous period in which a staff member is on a department's rota.
@@ -191,6 +191,7 @@ func shiftLocation(d *desk.Department, all *desk.Rota, interval desk.ShiftInterv
 // returns "" if there are none.
 func currentShiftsText(r desk.Reader, me string, now desk.Time) string {
 	var out []string
+	named := false
 	until := map[string]desk.Time{}
 	all := slices.DeleteFunc(shiftsOf(r, me, now), func(x ownShift) bool { return x.From > now })
 	for _, x := range all {
@@ -199,13 +200,18 @@ func currentShiftsText(r desk.Reader, me string, now desk.Time) string {
 
 	for _, x := range all {
 		if to := until[x.department.ID]; to != 0 {
-			out = append(out, departmentName(x.department, x.department.ID)+" until "+formatEndTime(x.department, to, now))
+			label := departmentLabel(r, me, x.department.ID)
+			out = append(out, strings.TrimSpace(label+" until "+formatEndTime(x.department, to, now)))
+			named = named || label != ""
 			until[x.department.ID] = 0
 		}
 	}
 
-	if len(out) == 0 {
+	switch {
+	case len(out) == 0:
 		return ""
+	case !named:
+		return " " + wording.List(out)
 	}
 	return " for " + wording.List(out)
 }
@@ -213,27 +219,37 @@ func currentShiftsText(r desk.Reader, me string, now desk.Time) string {
 // OwnShifts describes up to limit of an account's upcoming shifts in one sentence. It returns "" if
 // there are none.
 func OwnShifts(r desk.Reader, me string, now desk.Time, limit int) string {
-	var out []string
-	for _, x := range shiftsOf(r, me, now) {
-		if x.grace {
-			continue
-		}
+	shifts := slices.DeleteFunc(shiftsOf(r, me, now), func(x ownShift) bool { return x.grace })
+	shifts = shifts[:min(len(shifts), limit)]
+	if len(shifts) == 0 {
+		return ""
+	}
 
-		text := x.hours(now) + " " + departmentName(x.department, x.department.ID)
+	common := shifts[0].department
+	counts := map[*desk.Department]int{}
+	for _, x := range shifts {
+		counts[x.department]++
+		if counts[x.department] > counts[common] {
+			common = x.department
+		}
+	}
+
+	out := mapSlice(shifts, func(x ownShift) string {
+		text := x.hours(now)
+		if x.department != common {
+			text += " " + departmentName(x.department, x.department.ID)
+		}
 		if x.location != "" {
 			text += " (" + x.location + ")"
 		}
+		return text
+	})
 
-		out = append(out, text)
-		if len(out) == limit {
-			break
-		}
+	heading := "Your shifts"
+	if label := departmentLabel(r, me, common.ID); label != "" {
+		heading += " in " + label
 	}
-
-	if len(out) == 0 {
-		return ""
-	}
-	return "Your shifts: " + strings.Join(out, ", ") + "."
+	return heading + ": " + strings.Join(out, ", ") + "."
 }
 
 // localTime converts a time to a department's time zone.
@@ -247,8 +263,8 @@ func formatEndTime(d *desk.Department, at, now desk.Time) string {
 	return strings.Replace(formatTime(d, at.Add(-time.Minute), now), "23:59", "24:00", 1)
 }
 
-// formatTime formats a time in a department's time zone: "17:00" today, "Fri 9:00" within the week,
-// "24 Dec 9:00" later.
+// formatTime formats a time in a department's time zone: "17:00" today, "Fri 09:00" within the week,
+// "24 Dec 09:00" later.
 func formatTime(d *desk.Department, at, now desk.Time) string {
 	t := localTime(d, at)
 	switch days := int(desk.DayOf(t)) - int(desk.DayOf(localTime(d, now))); {

@@ -27,8 +27,19 @@ type departmentShift struct {
 
 func (t departmentShift) key() string { return t.department.ID + "/" + rota.ShiftKey(t.DatedShift) }
 
-func (t departmentShift) String() string {
-	return fmt.Sprintf("%s (%s)", rota.FormatShift(t.department, t.DatedShift), departmentName(t.department, t.department.ID))
+// text formats the shift as in "Mon 14 Sep 09:00–13:00 (Reference)". department may be empty.
+func (t departmentShift) text(department string) string {
+	hours := localTime(t.department, t.Interval.From).Format("Mon 2 Jan 15:04") + "–" +
+		strings.Replace(localTime(t.department, t.Interval.To).Format("15:04"), "00:00", "24:00", 1)
+	if department == "" {
+		return hours
+	}
+	return hours + " (" + department + ")"
+}
+
+// shiftText formats a shift for the sender.
+func (s *snapshot) shiftText(t departmentShift) string {
+	return t.text(s.departmentLabel(t.department.ID))
 }
 
 // upcomingShifts returns an account's next shifts in the sender's departments.
@@ -73,7 +84,7 @@ func swapFields(s *formView) []Field {
 
 	shifts, _ := s.upcomingShifts(s.r, s.me)
 	for _, t := range shifts {
-		what.Options = append(what.Options, Option{Label: t.String(), Value: t.key()})
+		what.Options = append(what.Options, Option{Label: s.shiftText(t), Value: t.key()})
 	}
 
 	who := Field{Var: varTo, Label: "Who should cover it?", Type: ListSingle}
@@ -110,7 +121,7 @@ func swapShift(cc *commandContext, inv invocation) Answer {
 	case isNumber:
 		l := cc.listWithEntry(shiftList, n)
 		if l == nil {
-			return cc.answerf("There is no shift %d in the last list.", n).withSteps(list)
+			return cc.refusef(notDone, "there is no shift %d in the last list.", n).withSteps(list)
 		}
 		if more == "" {
 			return cc.answerf("%s", l.entries[n-1].text).withSteps(cc.usageHelpStep("swap"))
@@ -125,7 +136,7 @@ func swapShift(cc *commandContext, inv invocation) Answer {
 		return cc.ambiguousColleague(m)
 	}
 	if m.staff == nil || m.staff.Account == s.me {
-		return cc.answerf("No colleague is called %s.", echoInput(inv.args)).withSteps(list)
+		return cc.refusef(notDone, "no colleague is called %s.", echoInput(inv.args)).withSteps(list)
 	}
 	if normalizeWord(m.rest) == "all" {
 		return cc.listShifts(s, m.staff.Account, maxShifts)
@@ -134,7 +145,7 @@ func swapShift(cc *commandContext, inv invocation) Answer {
 }
 
 func (cc *commandContext) ambiguousColleague(m recipient) Answer {
-	return cc.answerf("Several colleagues are called %s. Please use the account name, such as %s.",
+	return cc.refusef(notDone, "several colleagues are called %s. Please use the account name, such as %s.",
 		echoInput(m.word), m.candidates[0].staff.Account)
 }
 
@@ -142,6 +153,7 @@ func (cc *commandContext) ambiguousColleague(m recipient) Answer {
 // to the sender. It shows up to limit shifts of each, but their numbers don't depend on that.
 func (cc *commandContext) listShifts(s *snapshot, colleague string, limit int) Answer {
 	l := &numberedList{kind: shiftList}
+	var departments []string
 	add := func(account, whose string) {
 		shifts := cc.upcomingShifts(s, account)
 		if len(shifts) == maxShifts && limit == maxShifts {
@@ -149,7 +161,8 @@ func (cc *commandContext) listShifts(s *snapshot, colleague string, limit int) A
 		}
 		for i, t := range shifts {
 			advice := s.shiftAdvice(t, len(l.entries)+1, colleague)
-			l.entries = append(l.entries, listEntry{label: whose + t.String(), value: t.key(), text: advice, unlisted: i >= limit})
+			l.entries = append(l.entries, listEntry{label: whose + t.text(""), value: t.key(), text: advice, unlisted: i >= limit})
+			departments = append(departments, t.department.ID)
 		}
 	}
 
@@ -158,16 +171,17 @@ func (cc *commandContext) listShifts(s *snapshot, colleague string, limit int) A
 		add(colleague, s.publicName(colleague)+": ")
 	}
 
-	out := ""
-	for i, o := range get(cc, s.incomingOffers) {
-		out += fmt.Sprintf("%s To accept, reply: !swap yes %d. To decline: !swap no %d.\n", s.offerText(o), i+1, i+1)
+	in, labels := cc.listDepartments(departments)
+	for i, label := range labels {
+		l.entries[i].label = joinFields(l.entries[i].label, label)
 	}
 
+	requests, answers := cc.shiftRequests(s)
 	switch {
 	case len(l.entries) == 0:
-		return cc.answerf("%sYou have no more shifts on the rota.", out)
+		return cc.answerf("%sYou have no more shifts on the rota.", requests).withSteps(answers...)
 	case colleague != "":
-		a := cc.withList(l, cc.answerf("%sYour shifts and %s's.", out, s.publicName(colleague))).withSteps(
+		a := cc.withList(l, cc.answerf("%sYour shifts and %s's%s:", requests, s.publicName(colleague), in)).withSteps(answers...).withSteps(
 			cc.exampleStep("Ask for cover", "swap", "NUMBER "+colleague), cc.exampleStep("Swap two, by number", "swap", "YOURS THEIRS"))
 		if len(a.Choices) < len(l.entries) {
 			a = a.withSteps(cc.step("See later ones", "swap", 0).withArgs(colleague + " all"))
@@ -175,20 +189,33 @@ func (cc *commandContext) listShifts(s *snapshot, colleague string, limit int) A
 		return a
 	}
 
-	return cc.withList(l, cc.answerf("%sYour next shifts.", out)).withSteps(
+	return cc.withList(l, cc.answerf("%sYour next shifts%s:", requests, in)).withSteps(answers...).withSteps(
 		cc.exampleStep("Ask for cover for the first", "swap", "1 NAME"), cc.exampleStep("Swap with a colleague", "swap", "NAME"))
+}
+
+// shiftRequests returns a line for each open request to the sender, and the steps that answer them.
+func (cc *commandContext) shiftRequests(s *snapshot) (lines string, steps []Step) {
+	for i, o := range get(cc, s.incomingOffers) {
+		n := i + 1
+		lines += fmt.Sprintf("Request %d: %s\n", n, s.offerText(o))
+		steps = append(steps,
+			cc.step(fmt.Sprint("Accept request ", n), "swap", 0).withArgs(fmt.Sprint("yes ", n)),
+			cc.step(fmt.Sprint("Decline request ", n), "swap", 0).withArgs(fmt.Sprint("no ", n)))
+	}
+	return lines, steps
 }
 
 // shiftAdvice is the answer to picking shift n of a list, which may include a colleague's shifts.
 func (s *snapshot) shiftAdvice(t departmentShift, n int, colleague string) string {
+	shift := s.shiftText(t)
+	name := s.publicName(colleague)
 	switch {
 	case colleague == "":
-		return fmt.Sprintf("To ask for cover, reply: !swap %d NAME.", n)
+		return fmt.Sprintf("Your shift %s.\nAsk for cover: !swap %d NAME", shift, n)
 	case t.Staff == colleague:
-		return fmt.Sprintf("To offer %s one of your shifts for %s: !swap NUMBER %d.", s.publicName(colleague), t, n)
+		return fmt.Sprintf("%s's shift %s.\nOffer one of yours for it: !swap NUMBER %d", name, shift, n)
 	}
-	return fmt.Sprintf("To ask %s to cover %s: !swap %d %s. To swap it for one of theirs: !swap %d NUMBER.",
-		s.publicName(colleague), t, n, colleague, n)
+	return fmt.Sprintf("Your shift %s.\nAsk %s to cover it: !swap %d %s\nSwap it for one of theirs: !swap %d NUMBER", shift, name, n, colleague, n)
 }
 
 // findShift returns the upcoming shift with the given key, or the zero value.
@@ -210,11 +237,11 @@ func (cc *commandContext) askForSwap(s *snapshot, key, target string) Answer {
 	want := departmentShift{}
 	switch {
 	case give.department == nil:
-		return cc.answerf("That shift is no longer on the rota.").withSteps(cc.step("List your shifts", "swap", 0))
+		return cc.refusef(notDone, "that shift is no longer on the rota.").withSteps(cc.step("List your shifts", "swap", 0))
 	case give.Staff != s.me:
-		return cc.answerf("That is %s's shift. Please put the number of your own first.", s.publicName(give.Staff))
+		return cc.refusef(notDone, "that is %s's shift. Please put the number of your own first.", s.publicName(give.Staff))
 	case target == "":
-		return cc.answerf("Put a colleague's name after the number, such as !swap 1 ben.")
+		return cc.refusef(notDone, "the colleague is missing.").withSteps(cc.exampleStep("Ask for cover", "swap", "NUMBER NAME"))
 	}
 
 	x := &desk.OfferShift{Offer: desk.ShiftOffer{Department: give.department.ID, Give: give.DatedShift}}
@@ -226,7 +253,7 @@ func (cc *commandContext) askForSwap(s *snapshot, key, target string) Answer {
 
 		want = cc.findShift(s, key)
 		if want.department == nil || want.Staff == s.me || want.department.ID != give.department.ID {
-			return cc.answerf("No colleague in %s has the shift %s.",
+			return cc.refusef(notDone, "no colleague in %s has the shift %s.",
 				departmentName(give.department, give.department.ID), echoInput(target)).
 				withSteps(cc.exampleStep("See a colleague's shifts", "swap", "NAME"))
 		}
@@ -239,14 +266,14 @@ func (cc *commandContext) askForSwap(s *snapshot, key, target string) Answer {
 			return cc.ambiguousColleague(m)
 		}
 		if m.staff == nil || m.staff.Account == s.me {
-			return cc.answerf("No colleague is called %s.", echoInput(target))
+			return cc.refusef(notDone, "no colleague is called %s.", echoInput(target))
 		}
 		x.Offer.To = m.staff.Account
 	}
 
-	what := fmt.Sprintf("to take your shift %s", give)
+	what := fmt.Sprintf("to take your shift %s", s.shiftText(give))
 	if want.department != nil {
-		what = fmt.Sprintf("to swap your shift %s for %s", give, want)
+		what = fmt.Sprintf("to swap your shift %s for %s", s.shiftText(give), s.shiftText(want))
 	}
 
 	text := fmt.Sprintf("You have asked %s %s. Nothing changes until they agree.", s.publicName(x.Offer.To), what)
@@ -266,11 +293,11 @@ func (cc *commandContext) answerSwap(s *snapshot, word, which string) Answer {
 	n, isNumber := parseNumber(normalizeWord(which))
 	switch {
 	case len(offers) == 0:
-		return cc.answerf("Nobody has asked you to take a shift.")
+		return cc.refusef(notDone, "nobody has asked you to take a shift.")
 	case !isNumber && len(offers) > 1:
-		return cc.answerf("The request's number is missing.").withSteps(cc.step("See your requests", "swap", 0))
+		return cc.refusef(notDone, "the request's number is missing.").withSteps(cc.step("See your requests", "swap", 0))
 	case isNumber && n > len(offers):
-		return cc.answerf("There is no request %d.", n).withSteps(cc.step("See your requests", "swap", 0))
+		return cc.refusef(notDone, "there is no request %d.", n).withSteps(cc.step("See your requests", "swap", 0))
 	case !isNumber:
 		n = 1
 	}
@@ -285,21 +312,21 @@ func (cc *commandContext) withdrawSwap(s *snapshot, which string) Answer {
 	})
 	switch {
 	case len(offers) == 0:
-		return cc.answerf("Nothing has changed: no request of yours is waiting for an answer.")
+		return cc.refusef("Not changed", "no request of yours is waiting for an answer.")
 	case len(offers) == 1 && which == "":
 		return cc.replyToOffer(s, offers[0], "withdraw")
 	}
 
-	l := &numberedList{kind: menuList}
+	l := &numberedList{kind: menuList, pick: "Withdraw one"}
 	for _, o := range offers {
 		shift := departmentShift{o.Give, s.depts[o.Department]}
 		l.entries = append(l.entries, listEntry{
-			label:   fmt.Sprintf("%s – you asked %s", shift, s.publicName(o.To)),
+			label:   fmt.Sprintf("%s, you asked %s", s.shiftText(shift), s.publicName(o.To)),
 			command: "swap",
 			args:    "withdraw " + shift.key(),
 		})
 	}
-	return cc.withList(l, cc.answerf("You can withdraw one of these requests."))
+	return cc.withList(l, cc.answerf("Your requests:"))
 }
 
 // answerOffer accepts, declines or withdraws the offer with a shift key submitted in a form.
@@ -309,13 +336,13 @@ func (cc *commandContext) answerOffer(s *snapshot, word, key string) Answer {
 			return cc.replyToOffer(s, o, word)
 		}
 	}
-	return cc.answerf("Nothing has changed: that request was withdrawn or has already been answered.")
+	return cc.refusef("Not changed", "that request was withdrawn or has already been answered.")
 }
 
 // replyToOffer accepts, declines or withdraws o, depending on word.
 func (cc *commandContext) replyToOffer(s *snapshot, o *desk.ShiftOffer, word string) Answer {
 	text := map[string]string{
-		"yes":      fmt.Sprintf("Thank you. %s is now yours.", departmentShift{o.Give, s.depts[o.Department]}),
+		"yes":      s.shiftText(departmentShift{o.Give, s.depts[o.Department]}) + " is now yours.",
 		"no":       s.publicName(o.Give.Staff) + " has been told that you declined.",
 		"withdraw": fmt.Sprintf("%s no longer needs to answer. The shift stays yours.", s.publicName(o.To)),
 	}[word]
@@ -328,7 +355,7 @@ func (cc *commandContext) changeRota(s *snapshot, x desk.Command, text string) A
 	if refused != nil {
 		e := *refused
 		e.Staff = s.nameOrYou(e.Staff)
-		text = "Nothing has changed: " + wording.Refusal(&e, nil) + "."
+		text = refusal("Not changed", wording.Refusal(&e, nil)+".")
 	}
 
 	answer := cc.answerf("%s", text)
@@ -339,18 +366,18 @@ func (cc *commandContext) changeRota(s *snapshot, x desk.Command, text string) A
 
 // offerText describes a shift offer to its recipient.
 func (s *snapshot) offerText(o *desk.ShiftOffer) string {
-	return formatShiftOffer(s.depts[o.Department], s.publicName(o.Give.Staff), o)
+	return formatShiftOffer(s.depts[o.Department], s.departmentLabel(o.Department), s.publicName(o.Give.Staff), o)
 }
 
-func formatShiftOffer(d *desk.Department, name string, o *desk.ShiftOffer) string {
+func formatShiftOffer(d *desk.Department, deptLabel, name string, o *desk.ShiftOffer) string {
 	if d == nil {
 		d = &desk.Department{ID: o.Department}
 	}
 	if o.Want.Staff != "" {
 		return fmt.Sprintf("%s has asked you to swap shifts: you would have %s, and %s %s.",
-			name, departmentShift{o.Give, d}, name, departmentShift{o.Want, d})
+			name, departmentShift{o.Give, d}.text(deptLabel), name, departmentShift{o.Want, d}.text(deptLabel))
 	}
-	return fmt.Sprintf("%s has asked you to take a shift: %s.", name, departmentShift{o.Give, d})
+	return fmt.Sprintf("%s has asked you to take a shift: %s.", name, departmentShift{o.Give, d}.text(deptLabel))
 }
 
 // shiftOfferedText renders ShiftOffered for the offer's recipient.
@@ -362,8 +389,8 @@ func shiftOfferedText(v eventView) string {
 	for _, o := range v.r.ShiftOffers(v.e.At) {
 		if o.To == v.me && o.Give.Staff == v.e.Staff && o.Give.Interval.From == desk.Time(v.e.Ref) {
 			d, _ := v.r.Department(o.Department)
-			return formatShiftOffer(d, v.expand("$staff"), o) +
-				v.hint(" To accept, send the bot: !swap yes. To decline: !swap no.")
+			return formatShiftOffer(d, departmentLabel(v.r, v.me, o.Department), v.expand("$staff"), o) +
+				v.hint("\nAccept: !swap yes\nDecline: !swap no")
 		}
 	}
 	return ""

@@ -77,8 +77,8 @@ func TestRotaText(t *testing.T) {
 		}
 	}
 
-	ask("sally", "rota", "Reference – online: you – not on the rota: Ben – next: Ben, 17:00")
-	ask("sally", "rota", "Your shifts: 09:00–17:00 Reference, Wed 20:00–24:00 Reference (Booking desk), 14 Sep 09:00–17:00 Reference, 21 Sep")
+	ask("sally", "rota", "Reference: you online; Ben not on the rota; next: Ben, 17:00")
+	ask("sally", "rota", "Your shifts in Reference: 09:00–17:00, Wed 20:00–24:00 (Booking desk), 14 Sep 09:00–17:00, 21 Sep")
 	w.s.read(staff("sally"), func(r desk.Reader) error {
 		e := desk.Event{Kind: desk.DutyChanged, Staff: "sally", Value: "on", At: w.s.Now()}
 		if got, _ := EventLine(r, "sally", e); got != "You are online for Reference until 17:00: chats ring for you." {
@@ -122,25 +122,25 @@ func TestShiftsAreSwapped(t *testing.T) {
 			return nil
 		})
 	}
-	ask("sally", "swap", "!1 Wed 9 Sep 20:00-24:00 (Reference)")
+	ask("sally", "swap", "Your next shifts in Reference:\n!1 Wed 9 Sep 20:00–24:00\n")
 	ask("sally", "swap 1", "!swap 1 NAME")
-	ask("sally", "swap 1 nobody", "No colleague is called nobody.")
-	ask("sally", "swap 1 ben", "You have asked Ben to take your shift Wed 9 Sep 20:00-24:00 (Reference). Nothing changes until they agree.")
-	told("ben", desk.ShiftOffered, "Sally has asked you to take a shift: Wed 9 Sep 20:00-24:00 (Reference). To accept, send the bot: !swap yes. To decline: !swap no.")
+	ask("sally", "swap 1 nobody", "Not done: no colleague is called nobody.")
+	ask("sally", "swap 1 ben", "You have asked Ben to take your shift Wed 9 Sep 20:00–24:00 (Reference). Nothing changes until they agree.")
+	told("ben", desk.ShiftOffered, "Sally has asked you to take a shift: Wed 9 Sep 20:00–24:00.\nAccept: !swap yes\nDecline: !swap no")
 	told("sally", desk.ShiftOffered, "")
-	ask("ben", "swap", "To accept, reply: !swap yes 1.")
+	ask("ben", "swap", "Accept request 1: !swap yes 1")
 	ask("ben", "swap no", "Sally has been told that you declined.")
 	told("sally", desk.ShiftAnswered, "Ben can't take your shift Wed 20:00. It stays yours.")
-	ask("ben", "swap yes", "Nobody has asked you to take a shift.")
+	ask("ben", "swap yes", "Not done: nobody has asked you to take a shift.")
 	ask("sally", "swap 1 ben", "You have asked Ben")
 	ask("sally", "swap 2 ben", "You have asked Ben")
 	ask("ben", "swap cancel", "no request of yours")
-	ask("sally", "swap cancel", "one of these requests")
+	ask("sally", "swap cancel", "Withdraw one: !1")
 	ask("sally", "!2", "Ben no longer needs to answer.")
 	ask("sally", "swap cancel", "Ben no longer needs to answer.")
-	ask("ben", "swap yes", "Nobody has asked you to take a shift.")
-	ask("sally", "swap ben", "Ben: Mon 7 Sep 17:00-20:00 (Reference)")
-	ask("sally", "swap 1 99", "No colleague in Reference has the shift 99.")
+	ask("ben", "swap yes", "Not done: nobody has asked you to take a shift.")
+	ask("sally", "swap ben", "Ben: Mon 7 Sep 17:00–20:00")
+	ask("sally", "swap 1 99", "Not done: no colleague in Reference has the shift 99.")
 	a, err := w.c.Handle(t.Context(), Input{Actor: staff("sally"), Body: "swap ben all"})
 	if err != nil {
 		t.Fatal(err)
@@ -151,11 +151,11 @@ func TestShiftsAreSwapped(t *testing.T) {
 			n = i
 		}
 	}
-	ask("sally", fmt.Sprintf("swap 1 %d", n), "You have asked Ben to swap your shift Wed 9 Sep 20:00-24:00 (Reference) for Mon 14 Sep 17:00-20:00 (Reference).")
-	ask("ben", "swap yes", "Thank you. Wed 9 Sep 20:00-24:00 (Reference) is now yours.")
+	ask("sally", fmt.Sprintf("swap 1 %d", n), "You have asked Ben to swap your shift Wed 9 Sep 20:00–24:00 (Reference) for Mon 14 Sep 17:00–20:00 (Reference).")
+	ask("ben", "swap yes", "Wed 9 Sep 20:00–24:00 is now yours.")
 	told("sally", desk.ShiftAnswered, "Ben has agreed to take your shift Wed 20:00.")
-	ask("ben", "rota", "Wed 20:00–24:00 Reference (Booking desk)")
-	ask("sally", "swap", "Mon 14 Sep 17:00-20:00 (Reference)")
+	ask("ben", "rota", "Wed 20:00–24:00 (Booking desk)")
+	ask("sally", "swap", "Mon 14 Sep 17:00–20:00")
 
 	place := Place{}
 	f, err := w.c.Form(t.Context(), staff("sally"), place, "swap")

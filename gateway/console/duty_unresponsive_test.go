@@ -30,7 +30,7 @@ func TestUnresponsiveStaffAndLeadsAreTold(t *testing.T) {
 	sr.s.admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.AutoOfflineSetting, Value: desk.SettingOn}})
 
 	sr.assertTalk("lena connects; lena: off; "+miss, "sally is told: "+unresponsiveText, "lena is told: Chat has closed for Reference")
-	sr.assertTalk("lena: who", "Reference – nobody online")
+	sr.assertTalk("lena: who", "Reference: nobody online")
 	sr.assertTalk("ben disconnects; wait 1h; ben connects", "ben is told: "+unresponsiveText)
 	sr.assertTalk("sally: status", "sally reads: You are online")
 	sr.assertTalk("ben: hello?", "ben is told: You are online")

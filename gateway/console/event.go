@@ -22,7 +22,7 @@ func LineText(r desk.Reader, me string, l *desk.Line) string {
 	case l.From == desk.FromStaff && l.By != me:
 		return Mark + Names(r)(l.By) + ": " + text
 	case l.From == desk.FromSystem:
-		return Mark + text
+		return Mark + "To the patron: " + quoted(text, desk.MaxText)
 	case l.From == desk.FromPatron:
 		return Unmarked(text)
 	}
@@ -44,8 +44,8 @@ func MayTell(me string, e desk.Event) bool {
 	return e.Chat == 0 || e.Ticket != 0 || e.Staff == me || e.To == me || slices.Contains(e.Audience.Staff, me)
 }
 
-// EventLine renders an event for the account me in an XMPP client, with a hint on what to type
-// next. ok is false if there is nothing to show, as for the account's own actions and for events
+// EventLine renders an event for the account me in an XMPP client, with a line for each next
+// step. ok is false if there is nothing to show, as for the account's own actions and for events
 // rendered elsewhere (rings, chat lines, messages). See also LineText.
 func EventLine(r desk.Reader, me string, e desk.Event) (text string, ok bool) {
 	return eventLine(r, me, e, false)
@@ -77,6 +77,9 @@ func eventLine(r desk.Reader, me string, e desk.Event, webUI bool) (text string,
 	return text, text != ""
 }
 
+// openHint ends a notification about a ticket, which is answered like a ring.
+const openHint = "\n$tell $ticket to open it"
+
 // eventTexts maps event kinds to their renderers. The first text whose conditions hold is used.
 // Entries in the viewer's own tickets are rendered by EntryText, and ordinary claims by Taken.
 var eventTexts = map[desk.EventKind]func(eventView) string{
@@ -86,7 +89,7 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 	),
 	desk.ChatReleased: firstText(
 		textWithHintIf("$staff has ended their shift and is handing chat $heading over to you.",
-			" To claim it: !claim $chat.", eventView.toMe, eventView.chatWaiting),
+			"\nClaim it: !claim $chat", eventView.toMe, eventView.chatWaiting),
 		lostText,
 		textIf("$staff has gone offline, so chat $chat is back in the queue.",
 			eventView.byOther, hasValue("operator-lost")),
@@ -99,7 +102,7 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 			not(eventView.byMe), followUpIn(desk.InTicket)),
 		textIf("$staff has closed chat $chat without an answer. It is now a missed chat.",
 			eventView.byOther, eventView.byStaff),
-		textWithHintIf("Chat $chat was missed.", " To follow it up: !missed.",
+		textWithHintIf("Chat $chat was missed.", "\nFollow it up: !missed",
 			not(eventView.byStaff), eventView.isOperator),
 		textIf("Chat $chat was missed.", not(eventView.byStaff)),
 	),
@@ -107,15 +110,15 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 		textIf("Chat $chat ended before the patron got an answer, so it is listed under Missed chats.",
 			eventView.byOther, followUpIn(desk.InMissed)),
 		textWithHintIf("Chat $chat ended before you closed it, so it is yours to wrap up.",
-			" If it was answered, send the bot: !close $chat TAG. If not: !followup $chat. To see the question: !wrapup.",
+			"\nSee the question: !wrapup\nMark it as answered, at the bot: !close $chat TAG\nFollow it up: !followup $chat",
 			eventView.byOther, eventView.undecided),
 		textWithHintIf("Chat $chat ended because the patron stopped replying. It still needs a tag.",
-			" To list your untagged chats: !mine.",
+			"\nList your untagged chats: !mine",
 			eventView.byOther, hasValue(string(desk.EndedSilent)), eventView.mustTag),
 		textIf("Chat $chat ended because the patron stopped replying.",
 			eventView.byOther, hasValue(string(desk.EndedSilent))),
 		textWithHintIf("Chat $chat ended because the patron left while waiting for another answer. It still needs a tag.",
-			" To list your untagged chats: !mine.",
+			"\nList your untagged chats: !mine",
 			eventView.byOther, eventView.endedWaiting, eventView.mustTag),
 		textIf("Chat $chat ended because the patron left while waiting for another answer.",
 			eventView.byOther, eventView.endedWaiting),
@@ -138,9 +141,9 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 	desk.ChatUntagged: textIf("$staff has removed the tag $value from chat $chat.", eventView.byOther),
 	desk.TransferOffered: firstText(
 		textWithHintIf("$staff can't get to chat $heading, and the patron has waited longer than promised.",
-			" To take over: !accept $chat. Otherwise: !decline $chat.", eventView.toMe, eventView.promiseOverdue),
+			"\nTake over: !accept $chat\nDecline: !decline $chat", eventView.toMe, eventView.promiseOverdue),
 		textWithHintIf("$staff is offering you chat $heading$why.",
-			" To accept: !accept $chat. To leave it with $staff: !decline $chat.",
+			"\nAccept: !accept $chat\nLeave it with $staff: !decline $chat",
 			eventView.toMe),
 	),
 	desk.TransferDeclined: textIf("$to has declined chat $chat, so it stays with you.", eventView.byMe),
@@ -156,7 +159,7 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 	),
 	desk.StaffLeft: firstText(
 		textWithHintIf("$staff has ended their shift and is no longer helping in chat $chat.",
-			" To call for help again: !urgent",
+			"\nCall for help again: !urgent",
 			eventView.byOther, hasValue(desk.HelperWent)),
 		textIf("$staff has left chat $chat.", eventView.byOther),
 	),
@@ -180,13 +183,13 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 		eventView.inChat, hasValue("back")),
 	desk.AnswerHeld: firstText(
 		textIf(awaitsAddress, eventView.ownChat, eventView.chatRepliesStopped),
-		textWithHintIf("Your reply will be emailed in $seconds.", " To unsend it: !undo", eventView.ownChat),
+		textWithHintIf("Your reply will be emailed in $seconds.", "\nUnsend it: !undo", eventView.ownChat),
 	),
 	desk.PatronSilent: firstText(
 		textIf("$Patron has been idle for $seconds. The chat will close automatically if they don't reply.",
 			eventView.waitsForPatron, eventView.onPage),
 		textWithHintIf("$Patron has been idle for $seconds. The chat will close automatically if they don't reply.",
-			" To ask whether they're still there: !still $chat.", eventView.waitsForPatron),
+			"\nAsk the patron if they're there: !still $chat", eventView.waitsForPatron),
 	),
 	desk.PatronHere:   textIf("$Patron is still there in chat $chat.", eventView.inChat, hasValue("")),
 	desk.ChatRated:    textIf("$Patron has rated chat $chat $n out of 5.", eventView.inChat),
@@ -202,11 +205,11 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 	desk.WaitDue: firstText(
 		textIf("The time you gave $patron in chat $chat is nearly up.", eventView.byMe, eventView.dueSoon, eventView.onPage),
 		textWithHintIf("$Patron in chat $chat expects you in $seconds.",
-			" To claim it, reply $chat.", eventView.byMe, eventView.chatWaiting, eventView.dueSoon),
-		textWithHintIf("$Patron in chat $chat expects your answer in $seconds.", " If you need longer: !wait $chat 3",
+			"\nClaim it: !claim $chat", eventView.byMe, eventView.chatWaiting, eventView.dueSoon),
+		textWithHintIf("$Patron in chat $chat expects your answer in $seconds.", "\nAsk the patron for longer: !wait $chat 3",
 			eventView.byMe, eventView.dueSoon),
 		textWithHintIf("Your time is up: the patron in chat $chat expects you now.",
-			" To claim it, reply $chat.", eventView.byMe, eventView.chatWaiting),
+			"\nClaim it: !claim $chat", eventView.byMe, eventView.chatWaiting),
 		textIf("Your time is up: the patron in chat $chat expects you now.", eventView.byMe),
 	),
 	desk.WaitLapsed: firstText(
@@ -223,13 +226,13 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 		textIf("Chat $chat is now ticket $ticket: $subject.", eventView.fromOwnChat, not(eventView.alreadyConfirmed)),
 		textIf("Chat $chat is now ticket $ticket. Your colleagues will answer it.",
 			eventView.leftToColleagues, not(eventView.alreadyConfirmed)),
-		textWithHintIf("New ticket $about – $queue$channel.", " To open it, $tell its number.",
+		textWithHintIf("New ticket $about$queue$channel.", openHint,
 			not(eventView.byMe), eventView.unassigned, not(eventView.spam)),
 	),
 	desk.TicketAssigned: firstText(
 		textIf("Ticket $about is yours again.", hasN(desk.TicketReturned), eventView.toMe, eventView.ownTicket),
 		textWithHintIf("Ticket $about needs a reply, and $keeper is away.",
-			" To open it, $tell its number.",
+			openHint,
 			hasN(desk.TicketCovered), eventView.isCovering),
 		textIf("Ticket $ticket is assigned to $cover while you are away. It returns to you once it is answered.",
 			hasN(desk.TicketCovered), eventView.keptForMe),
@@ -237,23 +240,23 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 		textIf("Ticket $about is now yours.", eventView.assignedByOther, eventView.toMe),
 		textIf("Ticket $ticket is now assigned to $to.", eventView.assignedByOther, eventView.inAudience, eventView.toStaff),
 		textIf("Ticket $ticket is no longer assigned to you.", eventView.assignedByOther, eventView.inAudience),
-		textWithHintIf("Ticket $about is now assigned to your department.", " To open it, $tell its number.",
+		textWithHintIf("Ticket $about is now assigned to your department.", openHint,
 			eventView.assignedByOther, not(eventView.toStaff), not(hasValue(""))),
 	),
 	desk.TicketChanged: firstText(
 		textWithHintIf("Chat $chat has ended, and the patron is waiting for a reply in ticket $ticket.",
-			" To open it, $tell its number.",
+			openHint,
 			hasValue(desk.TicketTookOver), eventView.inheritsChat),
 		textIf("Ticket $about is back on your list. It was snoozed until today.",
 			eventView.ownTicketByOther, hasValue("back")),
 		textWithHintIf("Ticket $about is due to close, but may not have been answered.",
-			" If it was, send the bot: !close $ticket. To keep it open: !reopen $ticket.",
+			"\nKeep it open: !reopen $ticket\nClose it as answered, at the bot: !close $ticket",
 			hasValue(desk.ValueAnswerCheck), eventView.isResponsible),
 		textIf("Ticket $ticket has been merged into $ref.", eventView.ownTicketByOther, hasValue("merged")),
 		// A state change caused by the patron's email needs no separate message.
 		textIf("$staff has set ticket $ticket to $state.",
 			eventView.ownTicketByOther, hasValue("state"), eventView.byStaff),
-		textIf("Ticket $ticket has a new subject: «$title».", eventView.ownTicketByOther, hasValue("subject")),
+		textIf("Ticket $ticket has a new subject: $title", eventView.ownTicketByOther, hasValue("subject")),
 		textIf("Replies in ticket $ticket now go to $recipients.", eventView.ownTicketByOther, hasValue("requester")),
 	),
 	desk.TicketLapsed: firstText(
@@ -264,15 +267,15 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 	desk.EntryAdded: firstText(
 		textIf("An email for ticket $about is on hold. Please check it on the staff pages.",
 			eventView.patronReplied, eventView.onHold),
-		textWithHintIf("New email in forward $ticket of ticket $parent, from $team.", " To open it, $tell $ticket.",
+		textWithHintIf("New email in forward $ticket of ticket $parent, from $team.", openHint,
 			eventView.patronReplied, eventView.unread, eventView.inForward),
-		textWithHintIf("New $message in ticket $about", " – to open it, $tell its number.",
+		textWithHintIf("New $message in ticket $about", openHint,
 			eventView.patronReplied, eventView.unread),
 	),
 	desk.MailStateChanged: firstText(
 		textIf("Your $message in ticket $about was stopped because an address changed. Check it on the ticket’s page before you resend.",
 			eventView.ownMail, hasValue(string(desk.OutFailed)), eventView.mailCancelled, eventView.mailIsReply),
-		textWithHintIf("Your $message in ticket $about could not be delivered.", " To check the address: !who $ticket.",
+		textWithHintIf("Your $message in ticket $about could not be delivered.", "\nCheck the address: !who $ticket",
 			eventView.ownMail, hasValue(string(desk.OutFailed)), not(eventView.mailCancelled)),
 		textIf("Delivery of your $message in ticket $about could not be confirmed. Check it on the staff pages.",
 			eventView.ownMail, hasValue(string(desk.OutDoubtful))),

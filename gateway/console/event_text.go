@@ -45,73 +45,75 @@ func backupProblemText(v eventView) string {
 // LeftText explains that the patron has left or is offline, and how a reply will reach them. It
 // returns "" if the patron is connected.
 func LeftText(r desk.Reader, chat *desk.Chat) string {
-	return absenceText(r, chat, fmt.Sprint("chat ", chat.Number), ": !email EMAIL")
+	text, unreachable := absenceText(r, chat, fmt.Sprint("chat ", chat.Number))
+	if unreachable {
+		text += "\nAdd their address: !email EMAIL"
+	}
+	return text
 }
 
 // LeftOnPage is like LeftText, worded for the web UI.
-func LeftOnPage(r desk.Reader, chat *desk.Chat) string { return absenceText(r, chat, "the chat", ".") }
+func LeftOnPage(r desk.Reader, chat *desk.Chat) string {
+	text, unreachable := absenceText(r, chat, "the chat")
+	if unreachable {
+		text += " If you know the address, add it."
+	}
+	return text
+}
 
-// absenceText implements LeftText. chatName refers to the chat, and emailHint ends the sentence
-// about adding an email address. If it is empty, that sentence is omitted.
-func absenceText(r desk.Reader, chat *desk.Chat, chatName, emailHint string) string {
+// absenceText implements LeftText. chatName refers to the chat. unreachable reports that a reply would
+// be emailed if the chat had an address.
+func absenceText(r desk.Reader, chat *desk.Chat, chatName string) (text string, unreachable bool) {
 	left, to, _, err := r.RepliesByMail(chat.Number)
 	if err != nil || !left {
-		return ""
+		return "", false
 	}
 
 	who := wording.Capital(patronInSentence(chat))
-	offline := fmt.Sprintf("%s is offline in %s and may come back.", who, chatName)
-	const notMailed = "This chat is not kept, so replies are not emailed. If they need an answer, create a ticket."
-	stopped := r.ReplyAddress(chat).StopsChatReplies
-	withheld := r.WithholdsMail(chat) && !chat.Practice()
-	switch {
-	case withheld && chat.Left():
-		return fmt.Sprintf("%s has left %s. %s", who, chatName, notMailed)
-	case withheld:
-		return offline + " " + notMailed
-	case chat.Left() && to == "" && emailHint == "":
-		return fmt.Sprintf("%s has left %s, and a reply reaches them only if they come back.", who, chatName)
-	case stopped && chat.Left():
-		return fmt.Sprintf("%s has left %s. %s", who, chatName, awaitsAddress)
-	case stopped:
-		return offline + " " + awaitsAddress
-	case chat.Left() && to == "":
-		return fmt.Sprintf("%s has left %s and gave no email address, so an answer reaches them only if they come back. If you know the address, add it%s",
-			who, chatName, emailHint)
-	case chat.Left():
-		return fmt.Sprintf("%s has left %s. Your reply will be emailed to %s.", who, chatName, inline(to, 254))
-	case to == "" && emailHint == "":
-		return offline + " A reply reaches them only if they do."
-	case to == "":
-		return offline + " An answer reaches them only if they do. If you know their email address, add it" + emailHint
+	absent := fmt.Sprintf("%s is offline in %s and may come back.", who, chatName)
+	if chat.Left() {
+		absent = fmt.Sprintf("%s has left %s.", who, chatName)
 	}
 
-	return fmt.Sprintf("%s Until then, your reply will be emailed to %s.", offline, inline(to, 254))
+	switch {
+	case r.WithholdsMail(chat) && !chat.Practice():
+		return absent + " This chat is not kept, so replies are not emailed. If they need an answer, create a ticket.", false
+	case r.ReplyAddress(chat).StopsChatReplies:
+		return absent + " " + awaitsAddress, false
+	case to == "" && chat.Left():
+		return fmt.Sprintf("%s has left %s and gave no email address, so an answer reaches them only if they come back.", who, chatName), true
+	case to == "":
+		return absent + " With no email address, an answer reaches them only if they do.", true
+	case chat.Left():
+		return absent + " Your reply will be emailed to " + inline(to, 254) + ".", false
+	}
+	return absent + " Until then, your reply will be emailed to " + inline(to, 254) + ".", false
 }
 
 func patronGoneText(v eventView) string {
 	if !v.inChat() {
 		return ""
 	}
-	if v.webUI {
-		return absenceText(v.r, v.chat, fmt.Sprint("chat ", v.chat.Number), " under “Patron”.")
-	}
 
-	text := LeftText(v.r, v.chat)
-	if text == "" || !isOwner(v.chat, v.me) || !v.chat.Answered {
+	text, unreachable := absenceText(v.r, v.chat, fmt.Sprint("chat ", v.chat.Number))
+	switch {
+	case v.webUI && unreachable:
+		return text + " If you know the address, add it under “Patron”."
+	case v.webUI || text == "":
 		return text
+	case !isOwner(v.chat, v.me) || !v.chat.Answered:
+		return LeftText(v.r, v.chat)
 	}
 
-	needsAddress := v.r.Waiter(v.chat).Since != 0 || v.chat.Unreachable() || hasPendingTicket(v.r, v.chat.Number)
-	if !needsAddress {
-		text = absenceText(v.r, v.chat, fmt.Sprint("chat ", v.chat.Number), "")
+	if v.r.Waiter(v.chat).Since != 0 || v.chat.Unreachable() || hasPendingTicket(v.r, v.chat.Number) {
+		text = LeftText(v.r, v.chat)
 	}
 
-	command := "!close"
+	text += "\nClose it if you have finished: !close"
 	if d, err := v.r.Department(v.chat.Department); len(v.chat.Tags) == 0 && (err != nil || !d.Untagged) {
-		command += " TAG"
+		text += " TAG"
 	}
-	return withFullStop(text) + " If you have finished: " + command + "."
+	return text
 }
 
 func missedListText(v eventView) string {
@@ -120,23 +122,22 @@ func missedListText(v eventView) string {
 	}
 
 	var parts []string
-	switch {
-	case v.e.N == 1:
-		parts = append(parts, "1 missed chat needs following up."+v.hint(" To see it: !missed."))
-	case v.e.N > 1:
-		parts = append(parts,
-			wording.Count(int(v.e.N), "missed chat")+" need following up."+v.hint(" To see them: !missed."))
+	add := func(n uint64, what string) {
+		switch {
+		case n == 1:
+			parts = append(parts, "1 missed chat needs "+what)
+		case n > 1:
+			parts = append(parts, wording.Count(int(n), "missed chat")+" need "+what)
+		}
 	}
+	add(v.e.N, "following up.")
+	add(v.e.Ref, "an email reply.")
 
-	switch {
-	case v.e.Ref == 1:
-		parts = append(parts, "1 missed chat needs an email reply."+v.hint(" To see it: !missed."))
-	case v.e.Ref > 1:
-		parts = append(parts,
-			wording.Count(int(v.e.Ref), "missed chat")+" need an email reply."+
-				v.hint(" To see them: !missed."))
+	text := missedDangerWarning(v.r) + strings.Join(parts, " ")
+	if text == "" {
+		return ""
 	}
-	return missedDangerWarning(v.r) + strings.Join(parts, " ")
+	return text + v.hint("\nSee the list: !missed")
 }
 
 func standbyLapsedText(v eventView) string {
@@ -144,7 +145,7 @@ func standbyLapsedText(v eventView) string {
 		return ""
 	}
 	return v.expand("Chat $ref was not claimed in time, so your phone no longer keeps you online.") +
-		v.hint(" To go back online: !on, or !on 2h outside a rota shift.")
+		v.hint("\nGo back online: !on\nOutside a rota shift: !on 2h")
 }
 
 // unstaffedText tells a lead that chat has closed. It returns "" if staff have come online since.
@@ -171,7 +172,7 @@ func dutyChangedText(v eventView) string {
 
 	text := dutyText(v.r, v.me, state, desk.Time(v.e.Ref), v.e.At)
 	if back, ok := dutySteps[state]; ok {
-		text += v.hint(" " + back.String())
+		text += v.hint("\n" + back.String())
 	}
 	return text
 }
@@ -191,7 +192,7 @@ func lostText(v eventView) string {
 	case v.chat == nil:
 		return v.expand(offline + "is no longer yours.")
 	case v.chatWaiting(), v.chat.Owner == v.me && !v.chatEnded():
-		return v.expand(offline+"is back in the queue.") + v.hint(" To claim it again: !claim $chat.")
+		return v.expand(offline+"is back in the queue.") + v.hint("\nClaim it again: !claim $chat")
 	case v.chat.Owner == v.me: // another event reports that the chat ended
 		return ""
 	case v.chatEnded():
@@ -220,10 +221,10 @@ func ReconnectText(r desk.Reader, me string, e desk.Event) (string, error) {
 		return "", err
 	}
 
-	quote := func(l *desk.Line) string { return inline(LineWords(r, l), 200) }
+	quote := func(l *desk.Line) string { return quoted(LineWords(r, l), 200) }
 	next := slices.IndexFunc(since, func(l *desk.Line) bool { return l.By == me && l.Kind != desk.NoteLine })
 	if e.Line == 0 && next >= 0 {
-		return fmt.Sprintf("%sThe first message that %s received from you is: «%s» If you wrote anything before it, "+resend,
+		return fmt.Sprintf("%sThe first message that %s received from you is: %s. If you wrote anything before it, "+resend,
 			prefix, patronInSentence(chat), quote(since[next])), nil
 	}
 	if e.Line == 0 {
@@ -236,7 +237,7 @@ func ReconnectText(r desk.Reader, me string, e desk.Event) (string, error) {
 		return "", err
 	}
 	if next >= 0 { // quote the next message too, so that it isn't resent
-		return fmt.Sprintf("%s%s received «%s» and then «%s» If you wrote anything between them, "+resend,
+		return fmt.Sprintf("%s%s received %s and then %s. If you wrote anything between them, "+resend,
 			prefix, wording.Capital(patronInSentence(chat)), quote(l), quote(since[next])), nil
 	}
 
@@ -244,7 +245,7 @@ func ReconnectText(r desk.Reader, me string, e desk.Event) (string, error) {
 	if l.By != me {
 		whose = "from " + inline(Names(r)(l.By), 40)
 	}
-	return fmt.Sprintf("%sThe last message that %s received is %s: «%s» If you wrote anything after it, "+resend,
+	return fmt.Sprintf("%sThe last message that %s received is %s: %s. If you wrote anything after it, "+resend,
 		prefix, patronInSentence(chat), whose, quote(l)), nil
 }
 

@@ -33,7 +33,7 @@ func (v eventView) expand(sentence string) string {
 	return os.Expand(sentence, v.variable)
 }
 
-// hint expands a hint on what to type next. It returns "" for the web UI.
+// hint expands the steps that follow a text, each after a line break. It returns "" for the web UI.
 func (v eventView) hint(sentence string) string {
 	if v.webUI {
 		return ""
@@ -46,9 +46,9 @@ func (v eventView) variable(name string) string {
 	switch name {
 	case "tell": // a participant reads the event in the chat or ticket, where a bare number is text
 		if v.inChat() || v.ownTicket() {
-			return "send the bot"
+			return "Send the bot"
 		}
-		return "reply with"
+		return "Reply"
 	case "staff":
 		return Names(v.r)(v.e.Staff)
 	case "to":
@@ -59,13 +59,15 @@ func (v eventView) variable(name string) string {
 		if v.chat == nil {
 			return fmt.Sprint(v.e.Chat)
 		}
-		d, _ := v.r.Department(v.chat.Department)
-		return chatHeading(v.chat, d)
-	case "why": // reason for the transfer, in parentheses, if any
+		if label := departmentLabel(v.r, v.me, v.chat.Department); label != "" {
+			return chatTitle(v.chat, "") + " in " + label
+		}
+		return chatTitle(v.chat, "")
+	case "why": // reason for the transfer, if any
 		if v.chat == nil || v.chat.Offer.To != v.me || wording.OneLine(v.chat.Offer.Why) == "" {
 			return ""
 		}
-		return fmt.Sprintf(" («%s»)", wording.OneLine(v.chat.Offer.Why))
+		return ": " + quoted(v.chat.Offer.Why, desk.MaxText)
 	case "offered": // recipient of the transfer offer
 		return Names(v.r)(v.chat.Offer.To)
 	case "ticket":
@@ -89,7 +91,7 @@ func (v eventView) variable(name string) string {
 	case "subject":
 		return inline(v.ticket.Subject, 60)
 	case "title": // the subject, longer
-		return inline(v.ticket.Subject, 100)
+		return quoted(v.ticket.Subject, 100)
 	case "message":
 		return wording.MessageNoun(v.ticket)
 	case "channel":
@@ -98,9 +100,10 @@ func (v eventView) variable(name string) string {
 		}
 	case "recipients":
 		return formatMergedRecipients(v.r.AnswerGoesTo(v.ticket), v.r.Correspondents(v.ticket))
-	case "queue": // the ticket's department
-		d, _ := v.r.Department(v.ticket.Department)
-		return inline(departmentName(d, v.ticket.Department), 40)
+	case "queue": // the ticket's department, if it is worth naming
+		if label := departmentLabel(v.r, v.me, v.ticket.Department); label != "" {
+			return " (" + label + ")"
+		}
 	case "patron":
 		return patronInSentence(v.chat)
 	case "Patron": // at the start of a sentence
@@ -122,7 +125,7 @@ func (v eventView) variable(name string) string {
 	case "value":
 		return wording.OneLine(v.e.Value)
 	case "state":
-		return v.e.To
+		return strings.Replace(v.e.To, string(desk.TicketPending), "waiting for patron", 1)
 	case "ref":
 		return fmt.Sprint(v.e.Ref)
 	case "n":

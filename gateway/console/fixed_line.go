@@ -32,13 +32,13 @@ func setSlotMode(cc *commandContext, inv invocation) Answer {
 			other = cc.step("Use one contact per chat", "mode", 0).withArgs("chats")
 		}
 		if inv.args != "" {
-			current = "Nothing was changed. " + current
+			current = refusal("Not changed", "the modes are slots and chats. "+current)
 		}
 
 		return cc.answerf("%s", current).withSteps(other)
 	}
 
-	answer := cc.do(inv, &desk.SetLineMode{Fixed: fixed}, "Nothing was changed")
+	answer := cc.do(inv, &desk.SetLineMode{Fixed: fixed}, "Not changed")
 	if fixed {
 		return answer.withText("From now on, the chats you claim appear on %s. Your open chats stay where they are.",
 			cc.slotNames())
@@ -104,7 +104,7 @@ func (cc *commandContext) rejectSlotInput(why string) Answer {
 	switch p.kind {
 	case kindText, kindAmbiguous, kindHeld:
 		if chat == 0 {
-			a := cc.freeSlotAnswer("Not sent: " + why + ".")
+			a := cc.freeSlotAnswer(refusal(notSent, why+"."))
 			a.Unsent = typed
 			return a
 		}
@@ -112,15 +112,15 @@ func (cc *commandContext) rejectSlotInput(why string) Answer {
 		if _, posted := cc.checkDelayed(chat, p.text); posted { // clients resend unacknowledged messages
 			return Answer{Posted: true, Chat: chat}
 		}
-		return cc.withUnsent(cc.hold(p.text, holdSlotChanged, fmt.Sprintf("Not sent: %s.", why)), p.text, "Send it to the patron there")
+		return cc.withUnsent(cc.hold(p.text, holdSlotChanged, refusal(notSent, why+".")), p.text, "Send it to the patron there")
 	case kindEmpty:
 		return cc.answerf("%s", emptyMessage)
 	}
 
 	if chat == 0 {
-		return cc.freeSlotAnswer("Nothing was done: " + why + ".")
+		return cc.freeSlotAnswer(refusal(notDone, why+"."))
 	}
-	return cc.answerf("Nothing was done: %s. If you mean that chat, please send this again: %s", why, typed)
+	return cc.refusef(notDone, "%s. If you mean that chat, please send this again: %s", why, typed)
 }
 
 // freeSlotAnswer answers input in a free slot with failure and a hint on getting the next chat.
@@ -149,12 +149,9 @@ func LineName(line uint64, chat string) string {
 	return fmt.Sprintf("Line %d: %s", line, chat)
 }
 
-// slotDivider separates consecutive chats in a slot, so that staff don't confuse their patrons.
-var slotDivider = strings.Repeat("━", 8)
-
-// LineIntro prefixes a chat's Intro with a divider, for a slot that held another chat before.
+// LineIntro puts a heading above a chat's Intro, so that staff don't confuse a slot's patrons.
 func LineIntro(line uint64, intro string) string {
-	return fmt.Sprintf("%s NEW CHAT ON LINE %d %s\n%s", slotDivider, line, slotDivider, intro)
+	return fmt.Sprintf("NEW CHAT ON LINE %d\n%s", line, intro)
 }
 
 // OwnAddressIntro prefixes a chat's Intro with a notice that all chat slots are in use.

@@ -19,18 +19,19 @@ const HistoryCommand = "history"
 const historyLines = 20
 
 // HistoryOffer is the hint sent to a device that connects in the middle of a chat.
-const HistoryOffer = "This chat began before you came online on this device. To see earlier messages: !history"
+const HistoryOffer = "This chat began before you came online on this device.\nSee earlier messages: !history"
 
 // showHistory repeats the last lines of a chat, each with its age so that it isn't mistaken for
 // new. Outside the chat's own window, it shows as much of the transcript as fits in a message.
 func showHistory(cc *commandContext, inv invocation) Answer {
-	chat, d := cc.chat(inv.chat)
+	chat, _ := cc.chat(inv.chat)
 	if chat == nil {
 		return cc.notFound(inv)
 	}
 
 	lines := read(cc, func(r desk.Reader) ([]*desk.Line, error) { return r.Lines(chat.Number, 0, 0) })
-	heading := fmt.Sprintf("Transcript of chat %s:", chatHeading(chat, d))
+	department := get(cc, func(r desk.Reader) string { return departmentLabel(r, cc.me(), chat.Department) })
+	heading := fmt.Sprintf("Transcript of chat %s:", chatTitle(chat, department))
 	if chat.Number == cc.in.Place.Chat {
 		heading = "Earlier messages:"
 		lines = lines[max(0, len(lines)-historyLines):]

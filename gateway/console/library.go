@@ -54,24 +54,24 @@ func correctPartner(cc *commandContext, inv invocation) Answer {
 	switch {
 	case chat == nil:
 		notFound := &desk.Error{Code: desk.NotFound, Field: desk.FieldChat, Chat: inv.chat}
-		return cc.explainRefusal(notFound, attempt{failure: "Correction not sent"})
+		return cc.explainRefusal(notFound, attempt{failure: notSent})
 	case !inv.cmd.appliesToChat(chat, cc.me()):
-		return cc.answerf("Correction not sent: chat %d wasn't answered by another library.", inv.chat)
+		return cc.refusef(notSent, "chat %d wasn't answered by another library.", inv.chat)
 	case right == "":
-		return cc.answerf("The correction is missing.").withSteps(cc.formStep("Send it to the library", "wrong", inv.chat, "CORRECTION"))
+		return cc.refusef(notSent, "the correction is missing.").withSteps(cc.formStep("Send it to the library", "wrong", inv.chat, "CORRECTION"))
 	}
 
 	name := cc.publicName(chat.Owner)
 	text := fmt.Sprintf("Thank you for answering chat %d for %s. One correction: %s",
 		chat.Number, departmentName(d, chat.Department), right)
 	if tooLong := tooLongReason(text); tooLong != "" {
-		return cc.answerf("Correction not sent: %s.", tooLong)
+		return cc.refusef(notSent, "%s.", tooLong)
 	}
 
-	answer, warning := cc.saveNote(inv, "Sent "+name+" a correction: "+right, "", "Correction not sent")
+	answer, warning := cc.saveNote(inv, "Sent "+name+" a correction: "+right, "", notSent)
 	message := &desk.SendMessage{To: chat.Owner, Body: text}
 	if _, refused := cc.propose(message, cc.deriveKey("wrong", chat.Owner)); refused != nil {
-		return cc.explainRefusal(refused, attempt{failure: "The note was saved, but " + name + " wasn't notified"})
+		return answer.withText("The note was saved, but %s wasn't notified: %s.", name, wording.Refusal(refused, nil))
 	}
 
 	answer.Text = name + " has been sent your correction, and it is saved as a note. If your library profile was misleading, a lead can update it."
@@ -83,9 +83,9 @@ func moveTicket(cc *commandContext, inv invocation) Answer {
 	m := matchDepartment(inv.args, cc.snapshot().deptViews)
 	switch {
 	case inv.args == "":
-		return cc.answerf("The department is missing.").withSteps(cc.formStep("Choose one", "move", inv.ticket, "DEPARTMENT"))
+		return cc.refusef("Not moved", "the department is missing.").withSteps(cc.formStep("Choose one", "move", inv.ticket, "DEPARTMENT"))
 	case m.dept == nil:
-		return cc.answerf("Not moved: %s.", departmentMatchProblem(m))
+		return cc.refusef("Not moved", "%s.", departmentMatchProblem(m))
 	}
 
 	library := get(cc, func(r desk.Reader) string { return r.LibraryName(m.dept.ID) })

@@ -45,13 +45,13 @@ func TestCommandsAcrossLibraries(t *testing.T) {
 	})
 
 	for _, step := range []struct{ who, types, reads, never string }{
-		{"sam", "queue", "in North desk:\n!1 Guest", "99887"},
+		{"sam", "queue", "North desk:\n!1 Guest", "99887"},
 		{"sam", "1", "You are answering for North Library", ""},
 		{"sam", "c 1 hours show", "North opens at 9.", ""},
 		{"sam", "c", "South opens at 8.", "North"},
 		{"sam", "transfer 1", "Sue of South", "East"},
 		{"sam", "transfer 1 eve", "isn't a partner of the patron's", ""},
-		{"sam", "wrong 1 It is 10.", "Correction not sent", ""},
+		{"sam", "wrong 1 It is 10.", "Not sent: chat 1 wasn't answered", ""},
 		{"nils", "wrong 1 We open at 10.", "Sam has been sent your correction", ""},
 		{"nora", "move 2 #south", "Your library would no longer see it", ""},
 		{"nora", "move 2 #east yes", "isn't a partner of the patron's", ""},

@@ -71,7 +71,7 @@ func TestRecoveryFromMistakes(t *testing.T) {
 		{"sally@t2: Note it; sally@t2: !send; sally@t2: !1; sally@t2: !send", "«Note it», will be sent"},
 		{"sally@1: Note it; sally@1: !send held 9", "!send held 1"},
 		{"sally@1: Note it; sally@1: Note that; sally@1: !who; sally@1: !send 2", `"held"`},
-		{"sally@1: note rude; sally@1: !who; sally@1: !note rude; sally@1: Note it; sally@1: !send", "Sent: «Note it»\n"},
+		{"sally@1: note rude; sally@1: !who; sally@1: !note rude; sally@1: Note it; sally@1: !send", "Sent: \"Note it\"\n"},
 		{"sally@1: note rude; sally@1: !note other; sally@1: !send", "!send held 1"},
 		{"sally@t2: Hello; sally@t2: !assign ben", "draft there has not been sent"},
 		{"sally@t2: Hello; sally: off", "unsent draft in ticket 2"},

@@ -100,8 +100,8 @@ func TestUnfinishedWorkIsNamed(t *testing.T) {
 		"sally@t2: Upstairs.; sally@t2: !snooze tomorrow": "Your draft was not sent.",
 		"sally@t2: !close; sally@t2: !undo":               "Reopen the ticket: !reopen",
 
-		"sally@1: Upstairs.; Mia leaves 1":                         ": !close TAG.",
-		"sally@1: Upstairs.; sally@1: !tag renewals; Mia leaves 1": ": !close.",
+		"sally@1: Upstairs.; Mia leaves 1":                         "finished: !close TAG\n",
+		"sally@1: Upstairs.; sally@1: !tag renewals; Mia leaves 1": "finished: !close\n",
 		"sally@1: !ticket mia@example.org; sally@1: !assign ben":   "the chat is still yours.\n    | Transfer the chat: !transfer ben",
 	})
 }

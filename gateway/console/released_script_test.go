@@ -59,7 +59,7 @@ func TestLeftoverAnswersSendAndRemoveNothing(t *testing.T) {
 		"sally@t2: note she owes; sally@t2: !reply @Lib; sally@t2: !1": expired,
 		"sally@t2: !redact; sally@t2: !reply @Lib; sally@t2: !1":       expired,
 
-		"sally@1: note she owes; sally@1: Ben, our archivist, knows.; sally@1: !send": "Nothing was sent",
+		"sally@1: note she owes; sally@1: Ben, our archivist, knows.; sally@1: !send": "Not sent: no message",
 	})
 }
 

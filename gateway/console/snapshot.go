@@ -21,6 +21,7 @@ type snapshot struct {
 	now       desk.Time
 	role      desk.Role
 	ownDepts  []string          // the sender's departments
+	soleDept  string            // see soleDepartment
 	names     map[string]string // public names of colleagues
 	staff     []*desk.Staff     // enabled accounts with at least the trainee role
 	status    map[string]desk.StaffStatus
@@ -73,6 +74,7 @@ func (s *snapshot) read(r desk.Reader) (err error) {
 		return err
 	}
 
+	s.soleDept = soleDepartment(r, s.me)
 	s.deptViews = r.Departments(s.now)
 	s.depts = map[string]*desk.Department{}
 	s.depts[desk.PracticeDepartment], err = r.Department(desk.PracticeDepartment)
@@ -197,6 +199,14 @@ func (s *snapshot) publicName(account string) string {
 // departmentName returns the name of a department.
 func (s *snapshot) departmentName(id string) string { return departmentName(s.depts[id], id) }
 
+// departmentLabel is like departmentName, but returns "" for the sender's only department.
+func (s *snapshot) departmentLabel(id string) string {
+	if id == s.soleDept {
+		return ""
+	}
+	return inline(s.departmentName(id), 40)
+}
+
 // nameOrYou is like publicName, but returns "you" for the sender.
 func (s *snapshot) nameOrYou(account string) string {
 	if account == s.me {
@@ -230,14 +240,18 @@ func (s *snapshot) inState(state desk.ChatState) []*desk.Chat {
 
 // chatLine formats a chat's number, patron, department and status.
 func (s *snapshot) chatLine(chat *desk.Chat) string {
-	return chatHeading(chat, s.depts[chat.Department]) + s.dangerNote(chat.Number) + " – " + s.chatStatus(chat)
+	fields := []string{fmt.Sprint(chat.Number, " ", cmp.Or(inlineName(chat.Name), "Guest")), s.departmentLabel(chat.Department)}
+	if s.inDanger(chat) {
+		fields = append(fields, danger.Label)
+	}
+	return joinFields(append(fields, s.chatStatus(chat))...)
 }
 
 // chatStatus describes the state of a chat.
 func (s *snapshot) chatStatus(chat *desk.Chat) string {
 	switch chat.List() {
 	case desk.Waiting:
-		return "waiting " + wording.Duration(s.now.Sub(chat.Since))
+		return "waiting " + wording.Roughly(s.now.Sub(chat.Since))
 	case desk.Claimed:
 		if chat.Unreachable() && chat.Answered {
 			return "with " + s.nameOrYou(chat.Owner) + ", reply not seen"
@@ -245,10 +259,10 @@ func (s *snapshot) chatStatus(chat *desk.Chat) string {
 		if chat.Owner == s.me {
 			yours := "yours, answered"
 			if since := s.waitingSince[chat.Number]; since != 0 {
-				yours = "yours, waiting " + wording.Duration(s.now.Sub(since)) + " for an answer"
+				yours = "yours, waiting " + wording.Roughly(s.now.Sub(since)) + " for an answer"
 			}
 			if until := chat.Promise.Until; until > s.now {
-				yours += ", expects you in " + wording.Duration(until.Sub(s.now))
+				yours += ", expects you in " + wording.Roughly(until.Sub(s.now))
 			}
 			if line := s.slots.LineOf(chat.Number, 0); line != 0 {
 				yours += fmt.Sprintf(", on line %d", line)
@@ -259,9 +273,9 @@ func (s *snapshot) chatStatus(chat *desk.Chat) string {
 
 		if since := s.waitingSince[chat.Number]; since != 0 {
 			return fmt.Sprintf("with %s, waiting %s for an answer",
-				s.publicName(chat.Owner), wording.Duration(s.now.Sub(since)))
+				s.publicName(chat.Owner), wording.Roughly(s.now.Sub(since)))
 		}
-		return fmt.Sprintf("with %s for %s", s.publicName(chat.Owner), wording.Duration(s.now.Sub(chat.ClaimedAt)))
+		return fmt.Sprintf("with %s for %s", s.publicName(chat.Owner), wording.Roughly(s.now.Sub(chat.ClaimedAt)))
 	case desk.Missed:
 		return "missed " + wording.Ago(s.now, chat.EndTime())
 	case desk.Ticketed:
@@ -328,10 +342,10 @@ func (s *snapshot) staffLine(p *desk.Staff) string {
 		presence = "busy"
 	}
 
-	line := fmt.Sprintf("%s (%s) – %s", wording.OneLine(p.Name), p.Account, presence)
+	line := fmt.Sprintf("%s (%s), %s", wording.OneLine(p.Name), p.Account, presence)
 	own := s.filterChats(func(chat *desk.Chat, _ string) bool { return isOwner(chat, p.Account) })
 	if len(own) > 0 {
-		line += " – has " + wording.Count(len(own), "chat")
+		line += ", has " + wording.Count(len(own), "chat")
 	}
 	return line
 }

@@ -575,7 +575,7 @@ func (sr *scriptRunner) runRequest(account string, at Place, verb, rest string) 
 			all, err := r.Lines(chat.Number, 0, 0)
 			text := RosterName(chat, d, account, Names(r))
 			if verb == "intro" {
-				text = Intro(chat, d, all, Names(r), sr.s.Now())
+				text = Intro(r, account, chat, "", all, sr.s.Now())
 			}
 
 			fmt.Fprintf(sr.out, "  | %s\n", strings.ReplaceAll(text, "\n", "\n  | "))
@@ -704,13 +704,8 @@ func (sr *scriptRunner) printEventFor(account string, e desk.Event, named bool) 
 				return err
 			}
 
-			d, err := r.Department(chat.Department)
-			if err != nil {
-				return err
-			}
-
-			l, err := r.Line(e.Chat, 1)
-			fmt.Fprintf(sr.out, "  %s is rung: %s\n", account, RingLine(chat, d, l, sr.s.Now()))
+			ring, err := ReadRing(r, account, chat, sr.s.Now())
+			fmt.Fprintf(sr.out, "  %s is rung: %s\n", account, strings.ReplaceAll(ring.Written(), "\n", "\n    | "))
 			return err
 		case e.Kind == desk.LinePosted && named && e.Staff != account:
 			l, err := r.Line(e.Chat, e.Line)
@@ -739,7 +734,7 @@ func (sr *scriptRunner) printEventFor(account string, e desk.Event, named bool) 
 		}
 
 		if text, ok := EventLine(r, account, e); ok {
-			fmt.Fprintf(sr.out, "  %s is told: %s\n", account, text)
+			fmt.Fprintf(sr.out, "  %s is told: %s\n", account, strings.ReplaceAll(text, "\n", "\n    | "))
 		}
 		return nil
 	})

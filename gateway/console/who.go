@@ -48,7 +48,7 @@ func (cc *commandContext) describeChat(s *snapshot, inv invocation) Answer {
 		contact[0] += fmt.Sprintf(" Page language: %s.", inline(chat.Locale, 35))
 	}
 
-	out := append([]string{chatHeading(chat, d) + " – " + s.chatStatus(chat), asked + "."}, contact...)
+	out := append([]string{"Chat " + joinFields(chatTitle(chat, s.departmentLabel(chat.Department)), s.chatStatus(chat)), asked + "."}, contact...)
 	if notice := wording.NotKept(chat, d); notice != "" {
 		out = append(out, notice)
 	}
@@ -66,7 +66,7 @@ func (cc *commandContext) describeChat(s *snapshot, inv invocation) Answer {
 		out = append(out, "The patron has the chat open.")
 	default:
 		out = append(out,
-			fmt.Sprintf("The patron left the chat page %s ago.", wording.Duration(s.now.Sub(chat.Detached))))
+			fmt.Sprintf("The patron left the chat page %s ago.", wording.Roughly(s.now.Sub(chat.Detached))))
 	}
 
 	resent, accept := cc.offerProposal(chat)
@@ -109,13 +109,16 @@ func describeTicket(cc *commandContext, inv invocation) Answer {
 	for _, other := range get(cc, func(r desk.Reader) []*desk.Ticket { return ticketops.Linked(r, ticket) }) {
 		out = append(out, fmt.Sprintf("Linked to ticket %d.", other.Number))
 	}
+
+	var next []Step
 	if get(cc, func(r desk.Reader) bool { return r.FirstFlagged(ticket) != nil }) {
-		out = append(out, "A message may repeat redacted text. Redact what has come back, then: !checked")
+		out = append(out, "A message may repeat redacted text. Redact what has come back.")
+		next = append(next, cc.step("Then mark it as checked", "checked", ticket.Number))
 	}
 	if len(ticket.Tags) > 0 {
 		out = append(out, "Tagged "+formatTags(ticket.Tags)+".")
 	}
-	return cc.answerf("%s", strings.Join(out, "\n"))
+	return cc.answerf("%s", strings.Join(out, "\n")).withSteps(next...)
 }
 
 // describeColleague shows the status of the named colleague or department.
@@ -124,12 +127,12 @@ func (cc *commandContext) describeColleague(s *snapshot, name string) Answer {
 	switch {
 	case m.staff != nil && m.rest == "":
 		p := m.staff
-		line := fmt.Sprintf("%s – %s", s.staffLine(p), p.Role)
+		line := fmt.Sprintf("%s, %s", s.staffLine(p), p.Role)
 		if len(p.Departments) > 0 {
 			line += " in " + wording.List(mapSlice(p.Departments, s.departmentName))
 		}
 		if p.PublicName != p.Name {
-			line += fmt.Sprintf(" – shown to patrons as %s", wording.OneLine(p.PublicName))
+			line += fmt.Sprintf(", shown to patrons as %s", wording.OneLine(p.PublicName))
 		}
 
 		return cc.answerf("%s", line)
@@ -140,7 +143,7 @@ func (cc *commandContext) describeColleague(s *snapshot, name string) Answer {
 		return cc.answerf("Several match:\n%s", strings.Join(out, "\n"))
 	}
 
-	return cc.answerf("No colleague is called %s.", echoInput(name)).withSteps(cc.step("See who is online", "rota", 0),
+	return cc.refusef(notDone, "no colleague is called %s.", echoInput(name)).withSteps(cc.step("See who is online", "rota", 0),
 		cc.exampleStep("Find a patron's conversations", "find", "patron:NAME"))
 }
 
@@ -161,24 +164,32 @@ func (s *snapshot) staffingLine(v desk.DepartmentView) string {
 		}
 	}
 
-	line := departmentName(d, v.ID)
+	var parts []string
 	if len(available) == 0 && len(away) == 0 {
-		line += " – nobody online"
+		parts = append(parts, "nobody online")
 	}
 	if len(available) > 0 {
-		line += " – online: " + wording.List(available)
+		parts = append(parts, wording.List(available)+" online")
 	}
 	if len(away) > 0 {
-		line += " – away: " + wording.List(away)
+		parts = append(parts, wording.List(away)+" away")
 	}
 
 	if v.TicketsOnly {
-		line += " – tickets only"
+		parts = append(parts, "tickets only")
 	} else if v.State == desk.StateClosed {
-		line += " – chat closed"
+		parts = append(parts, "chat closed")
 	}
 	if v.Waiting > 0 {
-		line += " – " + waitingCountText(v.Waiting)
+		parts = append(parts, waitingCountText(v.Waiting))
 	}
-	return line
+	return s.departmentRow(v.ID, parts)
+}
+
+// departmentRow formats a department's row in a list of all departments.
+func (s *snapshot) departmentRow(id string, parts []string) string {
+	if len(parts) == 0 {
+		return s.departmentName(id)
+	}
+	return s.departmentName(id) + ": " + strings.Join(parts, "; ")
 }

@@ -49,8 +49,6 @@ func (d desk) login(t testing.TB, account string, node int) xmpptest.Login {
 func TestChatOnOneNode(t *testing.T)    { wholeChat(t, 1) }
 func TestChatOnThreeNodes(t *testing.T) { wholeChat(t, 3) }
 
-var ringNumber = regexp.MustCompile(`(?m)(?:^|: )(?:Chat )?(\d+) .*Reference`) // earlier releases omit "Chat"
-
 // wholeChat runs a chat from beginning to end: a patron in Chromium asks; staff on Profanity, slixmpp, mcabber and go-sendxmpp are rung;
 // two of them want the chat and one gets it; lines go both ways byte for byte; it is tagged and closed. With three nodes the patron, and
 // each of the clients' users, are on different ones.
@@ -73,10 +71,10 @@ func wholeChat(t *testing.T, nodes int) {
 	page.openWidget()
 	page.ask("How do I renew a book? " + manyScripts)
 
-	number := numberIn(t, ben.waitMessage(bot, "Reference"))
-	ana.waitMessage(bot, number+" ")
-	lena.WaitMessage(bot, number+" ")
-	op1.WaitMessage(number + " ")
+	number := numberIn(t, ben.waitMessage(bot, xmpptest.RingEnd))
+	ana.waitMessage(bot, xmpptest.Ring(number))
+	lena.WaitMessage(bot, xmpptest.Ring(number))
+	op1.WaitMessage(xmpptest.Ring(number))
 
 	winner, loser, name := claimAtOnce(t, page, number, bot, ana, ben)
 	chat := "c" + number + "@" + r.ChatDomain

@@ -34,7 +34,7 @@ func TestLostSessionOnAnotherNode(t *testing.T) {
 	s.patronSends("Any luck?") // succeeds once there is a leader
 	s.waitReady(1)
 	s.staff = slixmpp.start(t, s.runningDemo.login("ana", 1))
-	s.reads(s.chat, "received is from you: «One moment.»")
+	s.reads(s.chat, "received is from you: \"One moment.\"")
 }
 
 // TestGajimFailover loses a reply on its way to a node that then dies. make e2e-desktop runs it.
@@ -51,7 +51,7 @@ func TestGajimFailover(t *testing.T) {
 	s.kill(2)
 	s.relay.to.Store(&s.Nodes[1].XMPP)
 	s.relay.hangUp()
-	s.reads(s.chat, "received is from you: «One moment.»")
+	s.reads(s.chat, "received is from you: \"One moment.\"")
 
 	s.patronSends("Any luck?")
 	s.reads(s.chat, "Ida of Gajim: Any luck?")

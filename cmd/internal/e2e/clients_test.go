@@ -180,7 +180,7 @@ func (s *shift) signIn() string {
 		first := xmpptest.StartSlixmpp(s.t, s.starts)
 		first.WaitMessage(s.bot, "Please accept their requests")
 		s.open()
-		first.WaitMessage(s.bot, s.patron.chat+" ")
+		first.WaitMessage(s.bot, xmpptest.Ring(s.patron.chat))
 	}
 	s.staff = s.client.start(s.t, s.login)
 	return yes
@@ -190,7 +190,7 @@ func (s *shift) beRung() string {
 	if s.patron == nil {
 		s.open()
 	}
-	s.reads(s.bot, s.patron.chat+" Ida of")
+	s.reads(s.bot, xmpptest.Ring(s.patron.chat))
 	return yes
 }
 

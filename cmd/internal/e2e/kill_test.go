@@ -56,7 +56,7 @@ func startLoad(t *testing.T, r *runningDemo) *load {
 	t.Helper()
 	ben := xmpptest.StartSlixmpp(t, r.login("ben", 0))
 	r.until("the department is online", func() error { return checkOnline(http.DefaultClient, r.Nodes[0].HTTP) })
-	defer ben.WaitMessage("desk@"+r.ChatDomain, "Reference")
+	defer ben.WaitMessage("desk@"+r.ChatDomain, "of patron") // the question is in the rings of every release
 	ctx, cancel := context.WithCancel(context.Background())
 	l := &load{t: t, stop: cancel}
 	t.Cleanup(l.end)

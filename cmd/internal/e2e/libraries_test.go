@@ -72,5 +72,6 @@ func TestPartnersAnswerInTheEvening(t *testing.T) {
 	if err := newPatron([]string{r.HTTP}, 0).open(t.Context(), "harbour", "What does a late book cost?"); err != nil {
 		t.Fatal(err)
 	}
-	ana.WaitMessage("Guest – Harbour desk – waiting")
+	ana.WaitMessage("Guest is waiting")
+	ana.WaitMessage("Harbour desk")
 }

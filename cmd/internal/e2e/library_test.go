@@ -26,7 +26,7 @@ func TestLineLostWithTheLeader(t *testing.T) {
 					s.kill(s.leader)
 				})
 				s.staffSends("As I said, it is due on Friday.")
-				if n := len(s.received(s.chat, "«Which book?»")); n != 1 {
+				if n := len(s.received(s.chat, `"Which book?"`)); n != 1 {
 					s.requireSameTerm()
 					s.t.Errorf("it was told %d times", n)
 				}
@@ -44,7 +44,7 @@ func TestCleanShutdownTellsStaffWhatArrived(t *testing.T) {
 			s.t.Fatal(err)
 		}
 		s.awaitLeader(s.leader)
-		s.reads(s.chat, "«Which book?» If you wrote anything after it")
+		s.reads(s.chat, `"Which book?". If you wrote anything after it`)
 	})
 }
 
@@ -154,7 +154,7 @@ func (s *linkedChat) writeToStoppedLeader(text string, then func()) {
 	s.ana.Say(s.chat, text)
 	then()
 	s.awaitLeader(s.leader)
-	s.reads(s.chat, "«Which book?» If you wrote anything after it")
+	s.reads(s.chat, `"Which book?". If you wrote anything after it`)
 	s.until("Ana is told whose line it is", func() error {
 		// If the leader hadn't yet recorded that she has the chat's introduction, she gets that again instead of a reminder.
 		if len(s.received(s.chat, "Line 1 is chat "+s.patron.chat)) == 0 && len(s.received(s.chat, "NEW CHAT ON LINE 1")) < 2 {

@@ -208,7 +208,8 @@ func (s system) answersAt(patron *patron, domain, xmpp, ca string) {
 	}); err != nil {
 		s.t.Fatal(err)
 	}
-	number := numberIn(s.t, ana.WaitMessage("desk@chat."+domain, "Reference").Text)
+	ana.WaitMessage("desk@chat."+domain, "Where is the map room?") // an earlier release may be ringing
+	number := patron.chat
 	ana.Say("desk@chat."+domain, number)
 	chat := "c" + number + "@chat." + domain
 	ana.WaitMessage(chat, "Where is the map room?")

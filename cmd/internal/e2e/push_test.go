@@ -185,7 +185,7 @@ func TestUnattendedPhoneClosesChat(t *testing.T) {
 		{"Note that this user has been warned", "Not sent"},
 		{"Find the green button", "green button"},
 		{"!send", "!send held 1"},
-		{"!send held 1", "Sent: «Note that this user has been warned»"},
+		{"!send held 1", `Sent: "Note that this user has been warned"`},
 	} {
 		client.Say(chat, step[0])
 		client.WaitMessage(chat, step[1])

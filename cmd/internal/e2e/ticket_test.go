@@ -91,7 +91,7 @@ func TestChatBecomesTicket(t *testing.T) {
 	page.ask("Have you the 1921 survey map of Willowmere?")
 
 	number := numberIn(t, ben.waitMessage(bot, "1921 survey"))
-	ana.waitMessage(bot, number+" ")
+	ana.waitMessage(bot, xmpptest.Ring(number))
 	ana.Say(bot, number)
 	page.waitPhase("talking")
 	ben.waitMessage(bot, number+" has been answered by Ana")
@@ -305,14 +305,14 @@ func (d desk) operator(t testing.TB, account string) operator {
 	return operator{}
 }
 
-// numberIn returns the chat's number that a ring begins with.
+// numberIn returns the chat's number in a ring.
 func numberIn(t *testing.T, ring string) string {
 	t.Helper()
-	found := ringNumber.FindStringSubmatch(ring)
-	if found == nil {
-		t.Fatalf("the ring does not begin with the chat's number: %q", ring)
+	number := xmpptest.RungChat(ring)
+	if number == "" {
+		t.Fatalf("got %q, want a ring", ring)
 	}
-	return found[1]
+	return number
 }
 
 // lastMatch returns the last number that a pattern finds in what a client shows.

@@ -35,7 +35,7 @@ func TestFilesOfXMPPClients(t *testing.T) {
 	bot := "desk@" + r.ChatDomain
 	ida := newPatron([]string{r.Nodes[1].HTTP}, 0)
 	r.until("somebody is there", func() error { return ida.open(t.Context(), "reference", "Have you the form?") })
-	ben.waitMessage(bot, ida.chat+" ")
+	ben.waitMessage(bot, xmpptest.Ring(ida.chat))
 	ben.Say(bot, ida.chat)
 	chat := "c" + ida.chat + "@" + r.ChatDomain
 	ben.waitMessage(chat, "Have you the form?")

@@ -197,7 +197,7 @@ func (h *elections) assertNotified(term *fakeTerm) {
 	times := 0
 	term.readUntil("Ben's message", func(el *element.Element) bool {
 		body := el.ChildText("jabber:component:accept", "body")
-		if el.Attr("from") == c1 && strings.Contains(body, "«Which book?» If you wrote anything after it") {
+		if el.Attr("from") == c1 && strings.Contains(body, `"Which book?". If you wrote anything after it`) {
 			times++
 		}
 		return strings.Contains(body, "Lunch?")
@@ -310,7 +310,7 @@ func TestNoResendRequestForMessageAfterOutage(t *testing.T) {
 	second.readUntil("question whether Ana is online", func(el *element.Element) bool { return el.Local == "presence" && el.Attr("to") == ana })
 	h.do(desk.StaffActor("ana", ""), &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "Shall I renew it?"})
 	second.sendPresence(ana+"/pc", "")
-	second.expectMessage(ana, "Ida received «Which book?» and then «Shall I renew it?» If you wrote anything between them")
+	second.expectMessage(ana, `Ida received "Which book?" and then "Shall I renew it?". If you wrote anything between them`)
 }
 
 // Of two breaks that Ana hasn't heard of yet, she is told once.

@@ -246,7 +246,7 @@ func TestSlotsOverTheLink(t *testing.T) {
 	s.expectMessage(ana, "Not sent: this slot has Ida's chat now")
 	s.off = ""
 	write("phone", line1, "!who")
-	s.expectMessage(ana, "Nothing was done")
+	s.expectMessage(ana, "Not done:")
 	s.readUntil("ping to the phone", func(el *element.Element) bool { return el.Local == "iq" && el.Attr("to") == ana+"/phone" })
 	write("phone", line1, "!send")
 	h.awaitPatronLine("It is due on Friday.")
@@ -297,7 +297,7 @@ func TestUnansweredRingIsNotRepeated(t *testing.T) {
 		}
 		h.do(desk.StaffActor("ben", ""), &desk.SendMessage{To: "ana", Body: "Lunch?"})
 		s.readUntil("Ben's message", func(el *element.Element) bool {
-			rings += strings.Count(el.String(), "To claim it, reply 1")
+			rings += strings.Count(el.String(), xmpptest.Ring(1))
 			return strings.Contains(el.String(), "Lunch?")
 		})
 		return rings

@@ -451,7 +451,7 @@ func shift(t *testing.T, lib *xmpptest.Library, change ...func(*component.Config
 		return e.Event == "message" && e.Type == "error" && strings.HasPrefix(e.JID, l1)
 	})
 	h.wire.restore()
-	ana.WaitMessage(l1, "The last message that Ida received is from you: «Grüße 👋 which book?»")
+	ana.WaitMessage(l1, "The last message that Ida received is from you: \"Grüße 👋 which book?\"")
 	ana.WaitMessage(l1, "Are you there?")
 	ana.Say(l1, "Yes, it is renewed.")
 	h.awaitPatronLine("Yes, it is renewed.")

@@ -149,7 +149,7 @@ func (m *member) archivedMessage(r desk.Reader, e desk.Event, chat string) (*ele
 		return m.archivedChange(r, e, chat)
 	}
 
-	_, text, err := m.introduction(r, e, e.At)
+	_, text, err := m.introduction(r, e, "", e.At)
 	return m.r.message(chat, me, eventID(e.Seq), console.Mark+text), err
 }
 

@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
@@ -128,9 +127,14 @@ func (m *member) chatClaimed(ctx context.Context, e desk.Event, to recipients) {
 // introduceChat sends the chat's introduction (patron, question and recent messages) from the
 // chat's JID.
 func (m *member) introduceChat(ctx context.Context, e desk.Event, to recipients) {
+	hint := ""
+	if e.Kind == desk.ChatClaimed {
+		hint = m.r.console.FAQHint(ctx, desk.StaffActor(m.account, ""), e.Chat)
+	}
+
 	slot := m.chatSlots(ctx).LineOf(e.Chat, e.Seq)
 	text, _ := read(ctx, m, func(r desk.Reader) (string, error) {
-		chat, text, err := m.introduction(r, e, m.r.now())
+		chat, text, err := m.introduction(r, e, hint, m.r.now())
 		if err != nil {
 			return "", err
 		}
@@ -149,13 +153,6 @@ func (m *member) introduceChat(ctx context.Context, e desk.Event, to recipients)
 	})
 	if text == "" {
 		return
-	}
-
-	if e.Kind == desk.ChatClaimed {
-		if hint := m.r.console.FAQHint(ctx, desk.StaffActor(m.account, ""), e.Chat); hint != "" {
-			// Clients preview the last line, which should be the patron's.
-			text = strings.Replace(text, "\n", "\n"+hint+"\n", 1)
-		}
 	}
 
 	id := eventID(e.Seq)
@@ -178,8 +175,8 @@ func (m *member) introduceChat(ctx context.Context, e desk.Event, to recipients)
 }
 
 // introduction returns a chat's introduction as of event e. Later messages are left out because
-// they arrive as their own events.
-func (m *member) introduction(r desk.Reader, e desk.Event, now desk.Time) (*desk.Chat, string, error) {
+// they arrive as their own events. hint is as for console.Intro.
+func (m *member) introduction(r desk.Reader, e desk.Event, hint string, now desk.Time) (*desk.Chat, string, error) {
 	chat, err := r.Chat(e.Chat)
 	if err != nil {
 		return nil, "", err
@@ -190,14 +187,9 @@ func (m *member) introduction(r desk.Reader, e desk.Event, now desk.Time) (*desk
 		return nil, "", err
 	}
 
-	d, err := r.Department(chat.Department)
-	if err != nil {
-		return nil, "", err
-	}
-
 	lines = slices.DeleteFunc(lines, func(l *desk.Line) bool { return l.Seq > e.Seq })
 	lines = lines[len(lines)-min(len(lines), historyLines):]
-	text := console.Intro(chat, d, m.r.withFiles(r, lines), console.Names(r), now)
+	text := console.Intro(r, m.account, chat, hint, m.r.withFiles(r, lines), now)
 	if notice := console.AddressNotice(r, chat); notice != "" {
 		text += "\n" + notice
 	}

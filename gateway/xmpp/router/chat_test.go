@@ -9,6 +9,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/xmpp"
+	"refdesk/gateway/xmpp/xmpptest"
 	"refdesk/gateway/xmpp/element"
 )
 
@@ -21,7 +22,7 @@ func TestAChatFromTheRingToTheClose(t *testing.T) {
 	ana.expectPresence("ben@desk.example/pc")
 	p := h.openChat("p1", "How do I renew a book?")
 	for _, s := range []*staffClient{ana, ben} {
-		if ring := s.receive(bot, "1 Ida – Reference"); ring.Child(xmpp.NSHints, "no-store") == nil {
+		if ring := s.receive(bot, xmpptest.Ring(1)); ring.Child(xmpp.NSHints, "no-store") == nil {
 			t.Errorf("%s's ring is kept by clients: %s", s.name, ring)
 		}
 	}

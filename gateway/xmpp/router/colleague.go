@@ -224,7 +224,7 @@ func (r *Router) messageElement(x *desk.Message, stored *desk.Stanza, id string)
 
 	body := x.Body
 	if room := mention.Room(x); room != "" {
-		body += " To join it: xmpp:" + r.domains.RoomAddress(room) + "?join"
+		body += "\nJoin it: xmpp:" + r.domains.RoomAddress(room) + "?join"
 	}
 	return r.message(r.domains.Account(x.From), r.domains.Account(x.To), cmp.Or(x.ID, id), body)
 }

@@ -141,7 +141,7 @@ func (m *member) correctIntroductions(ctx context.Context, e desk.Event, to reci
 		}
 
 		text, ok := read(ctx, m, func(r desk.Reader) (string, error) {
-			_, text, err := m.introduction(r, intro, intro.At)
+			_, text, err := m.introduction(r, intro, "", intro.At)
 			return text, err
 		})
 		if ok {

@@ -18,7 +18,7 @@ import (
 // warnedItem is the delivery state that holds the seq up to which warnOfMissed has reported messages.
 const warnedItem = "warned"
 
-const missedInChat = "A message from the patron may not have reached this device. To see it: !history"
+const missedInChat = "A message from the patron may not have reached this device.\nSee it: !history"
 
 // warnOfMissed tells a device that has come online on the component link which chats and tickets have
 // an unanswered message up to event upTo. Each message causes one warning at most. device may be the
@@ -109,7 +109,7 @@ func missedInTickets(tickets []uint64) string {
 	}
 
 	if len(numbers) == 1 {
-		return "A message in ticket " + numbers[0] + " may not have reached this device. To open the ticket, send me its number."
+		return "A message in ticket " + numbers[0] + " may not have reached this device.\nReply " + numbers[0] + " to open it"
 	}
-	return "Messages in tickets " + wording.List(numbers) + " may not have reached this device. To open a ticket, send me its number."
+	return "Messages in tickets " + wording.List(numbers) + " may not have reached this device.\nReply with a number to open one"
 }

@@ -20,21 +20,21 @@ type encryptionHelp struct {
 
 var encryptionHelps = []encryptionHelp{
 	{
-		"conversations", "In Conversations: tap the lock above the text and choose “Clear text”.",
-		"For new chats, set “OMEMO Encryption” to “Off by default” in its settings.",
+		"conversations", `In Conversations: tap the lock above the text and choose "Clear text".`,
+		`For new chats, set "OMEMO Encryption" to "Off by default" in its settings.`,
 	},
 	{
-		"dino", "In Dino: click the lock beside the text and choose “Unencrypted”.",
-		"For new chats in Dino 0.5 or later, turn off “OMEMO by default” in its preferences.",
+		"dino", `In Dino: click the lock beside the text and choose "Unencrypted".`,
+		`For new chats in Dino 0.5 or later, turn off "OMEMO by default" in its preferences.`,
 	},
 	{
 		"monal", "In Monal: open the contact's details and turn the lock off.",
-		"For new chats, turn off “Enable encryption by default for new chats” in its settings.",
+		`For new chats, turn off "Enable encryption by default for new chats" in its settings.`,
 	},
-	{"gajim", "In Gajim: click the lock beside the text and choose “Disabled”.", ""},
+	{"gajim", `In Gajim: click the lock beside the text and choose "Disabled".`, ""},
 	{"profanity", "In Profanity: type /omemo end.", ""},
 	{"psi", "In Psi: click the lock above the text until it is open.", ""},
-	{"pidgin", "In Pidgin: choose OTR, “End private conversation”.", ""},
+	{"pidgin", `In Pidgin: choose OTR, "End private conversation".`, ""},
 }
 
 // encryptionHelpFor guesses the client from its resource. It returns the zero value if it can't.
@@ -90,7 +90,7 @@ func (c *client) sendEncryptionTip(ctx context.Context) {
 	}
 
 	how := cmp.Or(strings.TrimSpace(help.oneChat+" "+help.newChats),
-		"Use the lock beside the text, and turn off “OMEMO” or “encryption by default” in your client's settings.")
+		`Use the lock beside the text, and turn off "OMEMO" or "encryption by default" in your client's settings.`)
 	c.sendDeviceNotice(c.r.domains.Bot(),
 		"Tip: the bot, chats and tickets don't use OMEMO. If your client won't send to them, turn encryption off. "+how)
 	c.recordTip(ctx, tip)

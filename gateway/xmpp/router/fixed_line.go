@@ -169,7 +169,7 @@ func (m *member) setSlotItem(ctx context.Context, c *client, slot uint64, remove
 	m.roster.remove(m.r.domains.LineAddress(slot))
 	m.refreshSlots(ctx)
 	if remove {
-		c.sendNotice(m.r.domains.Bot(), "Chat slots stay in your contact list while you use them. To switch to one contact per chat: !mode chats.")
+		c.sendNotice(m.r.domains.Bot(), "Not removed: chat slots stay in your contact list while you use them.\nUse one contact per chat: !mode chats")
 	}
 }
 

@@ -171,7 +171,7 @@ func (q request) refuseUnseenSlot(ctx context.Context, node string) bool {
 		return false
 	}
 
-	text := "Nothing was done: " + why + ". If you mean that chat, please choose this again."
+	text := "Not done: " + why + ". If you mean that chat, please choose this again."
 	note := element.Text(xmpp.NSCommands, "note", text).Set("type", "error")
 	q.sendSlotAssignment(xmpp.Result(q.iq, q.commandElement(node, newStanzaID(), "completed").Add(note)), guard.found)
 	return true

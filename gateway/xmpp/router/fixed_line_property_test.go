@@ -164,7 +164,7 @@ func (w *lineWorld) end() {
 }
 
 // told finds which chat a line is said to have: by a chat's introduction, a reminder, or a refusal.
-var told = regexp.MustCompile(`(?:NEW CHAT ON LINE \d ━+\n|Line \d is chat |chat now, number )(\d+)`)
+var told = regexp.MustCompile(`(?:NEW CHAT ON LINE \d\nChat |Line \d is chat |chat now, number )(\d+)`)
 
 // read has somebody read the next stanzas of a device.
 func (d *lineDevice) read(n int) {
@@ -178,8 +178,8 @@ func (d *lineDevice) read(n int) {
 		if m, line := told.FindStringSubmatch(body), d.w.r.domains.Conversation(x.el.Attr("from")).Line; m != nil && line != 0 {
 			d.on[line], _ = strconv.ParseUint(m[1], 10, 64)
 			if text, ok := strings.CutPrefix(body, "[Desk] Not sent: "); ok {
-				_, text, _ = strings.Cut(text, "«")
-				d.held[line], _, _ = strings.Cut(text, "»")
+				_, text, _ = strings.Cut(text, `Your text: "`)
+				d.held[line], _, _ = strings.Cut(text, `"`)
 			}
 		}
 	}

@@ -36,7 +36,7 @@ func TestChatSlots(t *testing.T) {
 		t.Errorf("a chat on the line: %s", el)
 	}
 	intro := ana.receive(line1, "Hello?")
-	if body := xmpp.Body(intro); !strings.HasPrefix(body, "[Desk] ━━━━━━━━ NEW CHAT ON LINE 1") {
+	if body := xmpp.Body(intro); !strings.HasPrefix(body, "[Desk] NEW CHAT ON LINE 1") {
 		t.Errorf("the line begins with %q", body)
 	}
 	h.confirm(ana, intro)
@@ -105,7 +105,7 @@ func TestChatSlots(t *testing.T) {
 	ana.write(line1, "Your book is renewed.")
 	ana.receive(line1, "Not sent: this slot has Ida's chat now, number 5. Your text: \"Your book is renewed.\"")
 	ana.write(line1, "!close renewals")
-	ana.receive(line1, "Nothing was done: this slot has Ida's")
+	ana.receive(line1, "Not done: this slot has Ida's")
 	if el := ana.command(line1, "release"); !strings.Contains(el.String(), "choose this again") {
 		t.Errorf("a command from the menu: %s", el)
 	}

@@ -20,14 +20,14 @@ func TestACallForHelpRingsUntilSomebodyAnswers(t *testing.T) {
 	ben := h.online("ben", 1)
 	ana.write(c1, "!urgent talks of harming herself")
 	ana.receive(c1, "The desk is calling Lena to chat 1.")
-	lena.receive(bot, `URGENT in chat 1: Ana needs your help. Ida – Reference: "talks of harming herself".`)
+	lena.receive(bot, `URGENT in chat 1: Ana needs your help. Ida, Reference: "talks of harming herself".`)
 	h.awaitHelpReceipt(lena, "lena")
 	h.advance(5 * time.Second)
 	ana.receive(c1, "Chat 1: the call has reached Lena (XMPP client).")
 
 	h.advance(25 * time.Second)
 	ana.receive(c1, "Nobody has answered your call")
-	first := ben.receive(bot, "URGENT in chat 1: Ana needs your help. Nobody has answered yet. To answer, reply 1.")
+	first := ben.receive(bot, "URGENT in chat 1: Ana needs your help. Nobody has answered yet.\nReply 1 to answer")
 	dora := h.signIn("dora", 0) // who comes on duty meanwhile is called, too
 	dora.Send("<presence/>")
 	dora.receive(bot, "URGENT in chat 1: Ana needs your help.")

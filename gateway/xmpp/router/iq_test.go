@@ -156,7 +156,7 @@ func TestRosterEdits(t *testing.T) {
 	ana.Send("<presence type='probe' to='" + bot + "'/>")
 	ana.expectPresence(bot)
 	ana.Send("<iq type='set' id='rm'><query xmlns='jabber:iq:roster'><item jid='" + c1 + "' subscription='remove'/></query></iq>")
-	ana.receive(bot, "A chat stays on the list")
+	ana.receive(bot, "Not removed: a chat stays on the list")
 	ana.Send("<iq type='set' id='rm2'><query xmlns='jabber:iq:roster'><item jid='" + c1 + "' name='mine'/></query></iq>")
 	if item := ana.expectPush(c1); item.Attr("subscription") != "both" {
 		t.Errorf("got %s", item)

@@ -322,7 +322,7 @@ func TestDangerRingsBeyondTheLimit(t *testing.T) {
 	h.openChat("p2", "I want to end my life.")
 
 	ana.receive(bot, "1 Ida")
-	ana.receive(bot, "May be in danger: Chat 2 Ida")
+	ana.receive(bot, "May be in danger: Ida asks")
 }
 
 // What happened too long ago for the events is told from the records.
@@ -439,7 +439,7 @@ func TestLostChatNotice(t *testing.T) {
 		meanwhile func(h *testDesk, patron desk.Actor)
 		want      string
 	}{
-		"it waits":    {func(*testDesk, desk.Actor) {}, "You were offline, so chat 1 is back in the queue. To claim it again: !claim 1."},
+		"it waits":    {func(*testDesk, desk.Actor) {}, "You were offline, so chat 1 is back in the queue.\nClaim it again: !claim 1"},
 		"it is taken": {func(h *testDesk, _ desk.Actor) { h.do(ben, &desk.ClaimChat{Chat: 1}) }, "You were offline, so chat 1 is now assigned to Ben."},
 		"it has ended": {func(h *testDesk, _ desk.Actor) {
 			h.do(ben, &desk.ClaimChat{Chat: 1})
@@ -505,7 +505,7 @@ func TestTheAdviceAboutALostChatIsCorrected(t *testing.T) {
 	}
 
 	back := &staffClient{Client: h.resume(0, id), t: t, name: "ana"}
-	advice := back.receive(c1, "To claim it again: !claim 1")
+	advice := back.receive(c1, "Claim it again: !claim 1")
 	h.do(desk.StaffActor("ben", ""), &desk.ClaimChat{Chat: 1})
 	if el := back.receive(c1, "chat 1 is now assigned to Ben"); el.Child(xmpp.NSCorrect, "replace").Attr("id") != advice.Attr("id") {
 		t.Errorf("in place of %s comes %s", advice, el)
@@ -538,11 +538,11 @@ func TestResumedClientGetsOneRingPerWaitingChat(t *testing.T) {
 	var rings []string
 	for body := ""; body != "Lunch?"; {
 		body = xmpp.Body(back.Skip(xmpp.NSClient, "message"))
-		if strings.Contains(body, "To claim it") {
+		if xmpptest.RungChat(body) != "" || strings.Contains(body, "Claim it") {
 			rings = append(rings, body)
 		}
 	}
-	if len(rings) != 1 || !strings.Contains(rings[0], `45 s – "Second?"`) {
+	if len(rings) != 1 || !strings.Contains(rings[0], "Second?\"\nWaiting 45 s") {
 		t.Errorf("got rings %q, want only a current one for chat 2", rings)
 	}
 }

@@ -37,7 +37,7 @@ func TestALineOfAPastedTextIsNoCommand(t *testing.T) {
 	}
 
 	ana.write(c1, "!send held 1")
-	ana.receive(c1, "Sent: «")
+	ana.receive(c1, `Sent: "`)
 	h.assertTranscript(p, "How do I close it?", "These are the steps:", "Open the lid.", "Press twice.", "Done.", "!close the lid\n!send it back")
 }
 

@@ -120,7 +120,7 @@ func getVCard(ctx context.Context, q request) {
 		card.Add(element.Text(xmpp.NSVCard, "FN", "refdesk"))
 	default:
 		card.Add(element.Text(xmpp.NSVCard, "FN", "Desk"),
-			element.Text(xmpp.NSVCard, "DESC", "Rings for waiting chats. To see what it can do, send it: !help."))
+			element.Text(xmpp.NSVCard, "DESC", "Rings for waiting chats. Send it !help for its commands."))
 	}
 
 	q.result(q.iq, card)

@@ -36,17 +36,12 @@ func (m *member) ringText(r desk.Reader, number uint64) (string, error) {
 		return "", err
 	}
 
-	d, err := r.Department(chat.Department)
+	ring, err := console.ReadRing(r, m.account, chat, m.r.now())
 	if err != nil {
 		return "", err
 	}
 
-	first, err := optional(r.Line(number, 1)) // hidden from partner libraries until they claim the chat
-	if err != nil {
-		return "", err
-	}
-
-	text := console.RingLine(chat, d, first, m.r.now())
+	text := ring.Written()
 	if danger.FlagsChat(r, chat) {
 		text = danger.Prefix + text
 	}
@@ -100,7 +95,7 @@ func (m *member) summariseRings(to []*client, now desk.Time) {
 	m.lastRingSummary = now
 	for _, c := range to {
 		c.send(ephemeral(xmpp.Message(xmpp.Chat, m.r.domains.Bot(), c.s.Bare(), fmt.Sprintf("rings-%d", now),
-			"Too many chats are waiting to ring individually. To see them all: !queue.")))
+			"Too many chats are waiting to ring individually.\nSee them all: !queue")))
 	}
 }
 

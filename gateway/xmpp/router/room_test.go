@@ -297,5 +297,5 @@ func TestRoomMentionHasJoinLink(t *testing.T) {
 
 	ana.enter("Ana", "")
 	ana.sendToRoom("m1", "<body>@ben can you cover?</body>")
-	ben.receive("ana@"+domain, "room. To join it: xmpp:"+reference+"?join")
+	ben.receive("ana@"+domain, "room.\nJoin it: xmpp:"+reference+"?join")
 }

@@ -167,7 +167,7 @@ func (m *member) setChatItem(ctx context.Context, c *client, number uint64, remo
 	m.roster.remove(jid)
 	m.refreshChat(ctx, number)
 	if remove {
-		c.sendNotice(m.r.domains.Bot(), "A chat stays on the list while it is waiting or yours. To remove it, release, close or decline it.")
+		c.sendNotice(m.r.domains.Bot(), "Not removed: a chat stays on the list while it is waiting or yours. Release, close or decline it first.")
 	}
 }
 

@@ -63,7 +63,7 @@ func TestLostSessionReportsLastMessage(t *testing.T) {
 
 			again := h.appear("ana", tc.resource, tc.node)
 			if tc.want > 0 {
-				again.receive(c1, "The last message that Ida received is from you: «One moment.»")
+				again.receive(c1, "The last message that Ida received is from you: \"One moment.\"")
 			}
 			if got := again.bodiesSoFar("interrupted"); len(got) > 0 {
 				t.Errorf("got %q, want only %d notices", got, tc.want)
@@ -153,7 +153,7 @@ func TestLossNoticedAfterReconnecting(t *testing.T) {
 	again.sync()
 
 	ana.Conn.Close()
-	again.receive(c1, "The first message that Ida received from you is: «Anything else?»")
+	again.receive(c1, `The first message that Ida received from you is: "Anything else?"`)
 }
 
 func TestUncommittedAckPreventsRedelivery(t *testing.T) {

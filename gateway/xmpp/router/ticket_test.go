@@ -93,7 +93,7 @@ func TestATicketIsAContactOfItsAssignee(t *testing.T) {
 	ana := h.online("ana", 0)
 	ben := h.online("ben", 0)
 	h.ticket()
-	ana.receive(bot, "New ticket 1 Ida – Old maps – Reference")
+	ana.receive(bot, "New ticket 1 Ida – Old maps")
 	h.do(desk.StaffActor("lena", ""), &desk.AssignTicket{Ticket: 1, To: "ana"})
 	item := ana.expectPush(t1)
 	if got := item.Attr("name"); got != "Ticket 1 – Ida – Old maps" || item.ChildText(xmpp.NSRoster, "group") != groupTickets {

@@ -29,9 +29,9 @@ func TestEncryptionTipIsSentOncePerDevice(t *testing.T) {
 	}{
 		{"dino.1", "ben@" + domain, legacy, "Tip:", 0},
 		{"dino.2", bot, nodeAvatar, "Tip:", 0},
-		{"dino.3", c1, legacy, "“OMEMO by default”", 1},
+		{"dino.3", c1, legacy, `"OMEMO by default"`, 1},
 		{"dino.4", bot, legacy, "Tip:", 0},
-		{"Monal-iOS.1", bot, legacy, "“Enable encryption by default for new chats”", 1},
+		{"Monal-iOS.1", bot, legacy, `"Enable encryption by default for new chats"`, 1},
 		{"unknown", bot, current, "Tip:", 1},
 	} {
 		s := h.appear("ana", tc.resource, i%2)

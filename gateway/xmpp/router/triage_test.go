@@ -8,7 +8,7 @@ func TestRingWarnsOfDanger(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana := h.online("ana", 0)
 	h.openChat("p1", "I want to end my life.")
-	ana.receive(bot, "May be in danger: Chat 1 Ida")
+	ana.receive(bot, "May be in danger: Ida asks")
 }
 
 func TestTypedEmailIsOffered(t *testing.T) {

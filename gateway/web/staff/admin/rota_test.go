@@ -175,7 +175,7 @@ func TestShiftsAreSwappedOnThePage(t *testing.T) {
 	ana.PostAndFollow("/rota/reference/swap", "do", "ask", "shift", mine, "with", theirs).
 		AssertContains(t, http.StatusOK, "You have asked Ben Okoro to swap your shift Tue 8 Sep 9:00-13:00 for Wed 9 Sep 9:00-13:00.", "Withdraw")
 	ben.Get("/rota").AssertContains(t, http.StatusOK, "Ana Lima asks you to swap: you would have Tue 8 Sep 9:00-13:00 instead of Wed 9 Sep 9:00-13:00.")
-	ana.Post("/rota/reference/swap", "do", "yes", "shift", mine).AssertContains(t, http.StatusUnprocessableEntity, "Nothing has changed: that request was withdrawn or has already been answered.")
+	ana.Post("/rota/reference/swap", "do", "yes", "shift", mine).AssertContains(t, http.StatusUnprocessableEntity, "Not changed: that request was withdrawn or has already been answered.")
 	ben.PostAndFollow("/rota/reference/swap", "do", "yes", "shift", mine).AssertContains(t, http.StatusOK, "is now yours",
 		"You 9:00–13:00 , Tuesday 8 September", "Ana Lima 9:00–13:00 , Wednesday 9 September")
 	if p := l.As("vera").Get("/rota"); strings.Contains(p.Text(), "Swap shifts") {

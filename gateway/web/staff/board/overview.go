@@ -114,7 +114,11 @@ func (o *overview) ringText(ctx context.Context, chat uint64, account string) (t
 	}
 
 	e = e.shownTo(p.subject())
-	return console.Ring(e.chat, o.departments[e.chat.Department], e.first, o.now()), len(e.chat.Heard) > 0, nil
+	ring := console.Ring{Chat: e.chat, First: e.first, WasWith: e.base.From, Now: o.now()}
+	if d := o.departments[e.chat.Department]; d != nil && !slices.Equal(p.Departments, []string{d.ID}) {
+		ring.Department = d.Name
+	}
+	return ring.OnPage(), len(e.chat.Heard) > 0, nil
 }
 
 // refresh reads what has changed. The caller holds mu.

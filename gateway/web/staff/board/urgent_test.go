@@ -46,7 +46,7 @@ func TestBrowserUrgentChat(t *testing.T) {
 	ana.Run(`$("#dock-form input").value = "talks of harming herself"`)
 	ana.Click("#dock-form [type=submit]")
 	ana.WaitFor(`$("#pane-lines").textContent.includes("The desk is calling Rosa to chat 1.")`)
-	rosa.WaitFor(`$("#call").textContent.includes("URGENT in chat 1: Ana needs your help. Gita – Reference") && $("#news a").getAttribute("href") === "/urgent"`)
+	rosa.WaitFor(`$("#call").textContent.includes("URGENT in chat 1: Ana needs your help. Gita, Reference") && $("#news a").getAttribute("href") === "/urgent"`)
 	rosa.CheckLayout("urgent-contact")
 	ana.WaitFor(`/^Urgent Nobody has answered yet. Ana called for help.*The call has reached Rosa .staff page./.test($("#pane-facts").textContent)`)
 	pass(5 * time.Second)
