@@ -22,9 +22,9 @@ func TestChatsPageHoldsRemarkToColleague(t *testing.T) {
 	chat := fmt.Sprint("/chats/", p.chat)
 	otto.page(chat+"/do/claim", url.Values{})
 
-	say := func(text string, wantSent int) (page string) {
+	say := func(text string, wantSent int) {
 		t.Helper()
-		page = otto.page(chat+"/say", url.Values{"text": {text}})
+		otto.page(chat+"/say", url.Values{"text": {text}})
 
 		sent := 0
 		d.eachRecord(func(record any, _ []byte) {
@@ -35,11 +35,11 @@ func TestChatsPageHoldsRemarkToColleague(t *testing.T) {
 		if sent != wantSent {
 			t.Fatalf("after %q: got %d lines, want %d", text, sent, wantSent)
 		}
-		return page
 	}
 
 	say("Sam is our law librarian.", 1)
-	d.assertText(say("Sam, can you take my next one?", 1), "seems meant for a colleague")
+	say("Sam, can you take my next one?", 1)
+	d.assertText(otto.page(chat, nil), "Sam, can you take my next one?", "Discard")
 	say("!send", 2)
 	say("Sam, are you still there?", 3)
 }

@@ -9,8 +9,8 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/xmpptest"
 	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/xmpp/xmpptest"
 )
 
 const c1 = "c1@chat.desk.example"
@@ -84,8 +84,8 @@ func TestChatAcrossNodes(t *testing.T) {
 	ana := h.online("ana", 0)
 	ben := h.online("ben", 1)
 	p := h.openChat("p1", "Hello?")
-	ana.receive(bot, "1 Ida")
-	ben.receive(bot, "1 Ida")
+	ana.receive(bot, xmpptest.Ring(1))
+	ben.receive(bot, xmpptest.Ring(1))
 	ben.write(bot, "1")
 	ben.receive(c1, "Hello?")
 	ana.receive(bot, "1 has been answered by Ben")
@@ -102,7 +102,7 @@ func TestMessageToColleaguesChatIsHeld(t *testing.T) {
 	ana := h.online("ana", 0)
 	ben := h.online("ben", 0)
 	p := h.openChat("p1", "Hello?")
-	ana.receive(bot, "1 Ida")
+	ana.receive(bot, xmpptest.Ring(1))
 	ana.write(bot, "1")
 	ana.receive(c1, "Hello?")
 	ben.write(c1, "I can take that.")
@@ -241,7 +241,7 @@ func TestNoStoreChatsCarryHint(t *testing.T) {
 		}).Chat
 
 		number := strconv.FormatUint(n, 10)
-		ana.receive(bot, number+" Ida")
+		ana.receive(bot, xmpptest.Ring(number))
 		ana.write(bot, number)
 		address := "c" + number + "@chat.desk.example"
 		intro := ana.receive(address, "Hello?")

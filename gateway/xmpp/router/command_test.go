@@ -8,6 +8,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/xmpp"
+	"refdesk/gateway/xmpp/xmpptest"
 )
 
 // Without custom fields the menu omits "set", but it still sets the patron's name and email address.
@@ -16,7 +17,7 @@ func TestUnlistedCommandRuns(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana := h.online("ana", 0)
 	patron := h.openChat("p1", "Hello?")
-	ana.receive(bot, "1 Ida")
+	ana.receive(bot, xmpptest.Ring(1))
 	ana.ask(c1, "set", command+"node='claim'/>")
 
 	for to, name := range map[string]string{c1: "Kim", bot: "Lou"} {

@@ -98,7 +98,7 @@ func TestACorrectionDoesNotReachTheNextPatronOnALine(t *testing.T) {
 	h.do(desk.StaffActor("ana", ""), &desk.SetLineMode{Fixed: true})
 	ana := h.online("ana", 0)
 	p := h.openChat("p1", "Hello?")
-	ana.receive(bot, "1 Ida")
+	ana.receive(bot, xmpptest.Ring(1))
 	ana.write(bot, "1")
 	h.confirm(ana, ana.receive(line, "Hello?"))
 	ana.sendPayload(line, "m1", correction("earlier", "Your PIN is 4711"))

@@ -399,7 +399,7 @@ func (h *testDesk) claimedChat() (ana *staffClient, patron desk.Actor) {
 	h.t.Helper()
 	ana = h.online("ana", 0)
 	patron = h.openChat("p1", "Hello?")
-	ana.receive(bot, "1 Ida")
+	ana.receive(bot, xmpptest.Ring(1))
 	ana.write(bot, "1")
 	h.confirm(ana, ana.receive(c1, "Hello?"))
 	return ana, patron

@@ -11,6 +11,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/xmpp"
+	"refdesk/gateway/xmpp/xmpptest"
 )
 
 func TestDutyChangesAreAnnounced(t *testing.T) {
@@ -60,7 +61,7 @@ func TestRingReceiptByPing(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana := h.online("ana", 0)
 	h.openChat("p1", "Hello?")
-	ana.receive(bot, "1 Ida")
+	ana.receive(bot, xmpptest.Ring(1))
 	h.awaitRingReceipt(ana, "ana")
 }
 
@@ -106,7 +107,7 @@ func TestRingReceiptByAck(t *testing.T) {
 		}
 		n++
 		body := xmpp.Body(el)
-		rung = strings.Contains(body, "1 Ida")
+		rung = strings.Contains(body, xmpptest.Ring(1))
 	}
 
 	ana.write(bot, "queue")
@@ -147,15 +148,15 @@ func TestADeclinedRingRingsNoMore(t *testing.T) {
 	ana := h.online("ana", 0)
 	ben := h.online("ben", 0)
 	h.openChat("p1", "Hello?")
-	ana.receive(bot, "1 Ida")
-	ben.receive(bot, "1 Ida")
+	ana.receive(bot, xmpptest.Ring(1))
+	ben.receive(bot, xmpptest.Ring(1))
 	ana.write(bot, "decline 1")
 	ana.receive(bot, "won't ring for you again")
 	if err := h.Advance(21 * time.Second); err != nil {
 		t.Fatal(err)
 	}
 
-	ben.receive(bot, "1 Ida")
+	ben.receive(bot, xmpptest.Ring(1))
 	ana.Send("<iq type='get' id='last'><ping xmlns='urn:xmpp:ping'/></iq>")
 	for {
 		el := ana.Next()

@@ -12,6 +12,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
 	"refdesk/gateway/xmpp"
+	"refdesk/gateway/xmpp/xmpptest"
 )
 
 const filesHost = "https://files.desk.example/f/"
@@ -100,7 +101,7 @@ func TestFilesGoBothWays(t *testing.T) {
 	other := h.online("ana", 1)
 	other.ask("", "set", "<enable xmlns='urn:xmpp:carbons:2'/>")
 	p := h.openChat("p1", "Hello?")
-	ana.receive(bot, "1 Ida")
+	ana.receive(bot, xmpptest.Ring(1))
 	ana.write(bot, "1")
 	ana.receive(c1, "Hello?")
 

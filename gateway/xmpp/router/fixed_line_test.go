@@ -12,6 +12,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/xmpp"
+	"refdesk/gateway/xmpp/xmpptest"
 )
 
 const line1 = "line1@chat.desk.example"
@@ -27,7 +28,7 @@ func TestChatSlots(t *testing.T) {
 	}
 	ana.sync()
 	mia := h.openChat("p1", "Hello?")
-	ana.receive(bot, "1 Ida")
+	ana.receive(bot, xmpptest.Ring(1))
 	ana.write(bot, "1")
 	if item := ana.expectPush(line1); item.Attr("name") != "Line 1: 1 Ida – Reference" {
 		t.Errorf("a chat on the line: %s", item)
@@ -126,7 +127,7 @@ func TestChatSlots(t *testing.T) {
 	h.do(desk.StaffActor("ana", ""), &desk.ClaimChat{Chat: 6})
 	phone.receive("c6@chat.desk.example", "All your chat slots are in use")
 	h.openChat("p7", "And me")
-	phone.receive(bot, "7 Ida")
+	phone.receive(bot, xmpptest.Ring(7))
 	var chats []string
 	for item := range phone.ask("", "get", "<query xmlns='jabber:iq:roster'/>").First().Elements() {
 		if h.routers[1].domains.IsConversation(item.Attr("jid")) {

@@ -12,13 +12,14 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/xmpp/xmpptest"
 )
 
 func TestBasicIQs(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana := h.online("ana", 0)
 	h.openChat("p1", "Hello?")
-	ana.receive(bot, "1 Ida")
+	ana.receive(bot, xmpptest.Ring(1))
 	h.routers[0].departmentsStale.Set()
 
 	for name, tc := range map[string]struct{ to, kind, payload, want string }{
@@ -135,7 +136,7 @@ func TestRosterEdits(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana := h.online("ana", 0)
 	h.openChat("p1", "Hello?")
-	ana.receive(bot, "1 Ida")
+	ana.receive(bot, xmpptest.Ring(1))
 	ana.Send("<presence type='subscribe' to='" + c1 + "'/>")
 	if el := ana.expectPresence(c1); el.Attr("type") != "subscribed" {
 		t.Errorf("got %s", el)
@@ -168,7 +169,7 @@ func TestRosterGroupsInReverseOrder(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana := h.online("ana", 0)
 	h.openChat("p1", "Hello?")
-	ana.receive(bot, "1 Ida")
+	ana.receive(bot, xmpptest.Ring(1))
 	var groups []string
 	for item := range ana.ask("", "get", "<query xmlns='jabber:iq:roster'/>").Child(xmpp.NSRoster, "query").Elements() {
 		groups = append(groups, item.ChildText(xmpp.NSRoster, "group"))
@@ -184,7 +185,7 @@ func TestCommandsAsForms(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana := h.online("ana", 0)
 	p := h.openChat("p1", "Hello?")
-	ana.receive(bot, "1 Ida")
+	ana.receive(bot, xmpptest.Ring(1))
 	const ns = "xmlns='http://jabber.org/protocol/commands'"
 	if got := ana.ask(c1, "set", "<command "+ns+" node='claim' action='execute'/>").Child(xmpp.NSCommands, "command"); got.Attr("status") != "completed" {
 		t.Fatalf("claim: %s", got)

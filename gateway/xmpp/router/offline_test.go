@@ -56,7 +56,7 @@ func TestOfflineMessagesHaveDelay(t *testing.T) {
 	ana := h.online("ana", 0)
 	ben := h.online("ben", 1)
 	p := h.openChat("p1", "Hello?")
-	ana.receive(bot, "1 Ida")
+	ana.receive(bot, xmpptest.Ring(1))
 	ana.write(bot, "1")
 	h.confirm(ana, ana.receive(c1, "Hello?"))
 	h.disconnect(ana)
@@ -141,7 +141,7 @@ func TestAClientThatComesBackHasMissedNothing(t *testing.T) {
 	back.sync()
 	h.assertTranscript(p, "Hello?", "Are you still there?", "Yes.")
 	h.openChat("p2", "Is it raining?")
-	back.receive(bot, "2 Ida")
+	back.receive(bot, xmpptest.Ring(2))
 }
 
 // resume signs ana in again and asks for her earlier stream.
@@ -170,12 +170,12 @@ func TestASecondClientIsRungToo(t *testing.T) {
 	h := newTestDesk(t, 1)
 	pc := h.online("ana", 0)
 	h.openChat("p1", "Hello?")
-	pc.receive(bot, "1 Ida")
+	pc.receive(bot, xmpptest.Ring(1))
 	phone := h.connect(0)
 	phone.Login(h.client, "ana", password, "phone")
 	s := &staffClient{Client: phone, t: t, name: "ana"}
 	s.Send("<presence/>")
-	s.receive(bot, "1 Ida")
+	s.receive(bot, xmpptest.Ring(1))
 }
 
 func TestANegativePriorityTakesNoMessages(t *testing.T) {
@@ -185,7 +185,7 @@ func TestANegativePriorityTakesNoMessages(t *testing.T) {
 	ana.Send("<presence><priority>-1</priority></presence>")
 	ana.sync()
 	h.openChat("p1", "Hello?")
-	ben.receive(bot, "1 Ida")
+	ben.receive(bot, xmpptest.Ring(1))
 	ana.Send("<iq type='get' id='last'><ping xmlns='urn:xmpp:ping'/></iq>")
 
 	for {
@@ -275,7 +275,7 @@ func TestACarbonShowsWhatTheOtherClientSent(t *testing.T) {
 	phone.Send("<presence/>")
 	phone.ask("", "set", "<enable xmlns='urn:xmpp:carbons:2'/>")
 	h.openChat("p1", "Hello?")
-	pc.receive(bot, "1 Ida")
+	pc.receive(bot, xmpptest.Ring(1))
 	pc.write(bot, "1")
 	pc.receive(c1, "Hello?")
 	pc.write(c1, "!note he has the blue card")
@@ -304,8 +304,8 @@ func TestRingsBeyondTheLimitAreBundled(t *testing.T) {
 		h.openChat(id, "Hello?")
 	}
 
-	ana.receive(bot, "1 Ida")
-	ana.receive(bot, "2 Ida")
+	ana.receive(bot, xmpptest.Ring(1))
+	ana.receive(bot, xmpptest.Ring(2))
 	ana.receive(bot, "Too many chats are waiting")
 	ana.sync()
 	if err := h.Advance(ringSummaryInterval); err != nil {
@@ -321,7 +321,7 @@ func TestDangerRingsBeyondTheLimit(t *testing.T) {
 	h.openChat("p1", "Hello?")
 	h.openChat("p2", "I want to end my life.")
 
-	ana.receive(bot, "1 Ida")
+	ana.receive(bot, xmpptest.Ring(1))
 	ana.receive(bot, "May be in danger: Ida asks")
 }
 
@@ -331,7 +331,7 @@ func TestAChatIsIntroducedWhenItsEventsAreGone(t *testing.T) {
 	pc := h.online("ana", 0)
 	ben := h.online("ben", 0)
 	p := h.openChat("p1", "Hello?")
-	pc.receive(bot, "1 Ida")
+	pc.receive(bot, xmpptest.Ring(1))
 	pc.write(bot, "1")
 	h.confirm(pc, pc.receive(c1, "Hello?"))
 	pc.Send("<presence type='unavailable'/>")
@@ -453,7 +453,7 @@ func TestLostChatNotice(t *testing.T) {
 				ana := h.online("ana", 0)
 				h.online("ben", 0)
 				p := h.openChat("p1", "Hello?")
-				ana.receive(bot, "1 Ida")
+				ana.receive(bot, xmpptest.Ring(1))
 				ana.write(bot, "1")
 				h.confirm(ana, ana.receive(window, "Hello?"))
 				h.disconnect(ana)

@@ -243,7 +243,7 @@ func TestRoomResponses(t *testing.T) {
 	}
 	ana.enter("Ana", "")
 	h.openChat("p1", "Hello?")
-	ana.receive(bot, "1 Ida")
+	ana.receive(bot, xmpptest.Ring(1))
 	for _, text := range []string{"!close", "!note he owes £5", "! tag renewals", "note: she owes £5", "claim 1", "/claim 1", "1", "Look:\n!n private", ">>he owes £5", "！close"} {
 		refused(ana, "<message type='groupchat' to='"+reference+"'><body>"+xmpptest.Quote(text)+"</body></message>", stanza.NotAcceptable)
 	}

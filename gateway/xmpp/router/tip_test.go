@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/xmpp/xmpptest"
 )
 
 func TestWelcomeIsSentOnce(t *testing.T) {
@@ -77,7 +78,7 @@ func TestReactionToRingOffersTheChat(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana := h.online("ana", 0)
 	h.openChat("p1", "Hello?")
-	ana.receive(bot, "1 Ida")
+	ana.receive(bot, xmpptest.Ring(1))
 
 	ana.Send("<message type='chat' id='r' to='" + bot + "'><body>1</body>" +
 		"<reactions xmlns='urn:xmpp:reactions:0' id='x'><reaction>👍</reaction></reactions></message>")
