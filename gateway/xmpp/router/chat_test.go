@@ -117,7 +117,7 @@ func TestUnsupportedMessagesDoNotReachPatron(t *testing.T) {
 	for name, tc := range map[string]struct{ inside, condition, says string }{
 		"OMEMO":        {"<body>I sent you an OMEMO encrypted message</body><encrypted xmlns='eu.siacs.conversations.axolotl'/>", "not-acceptable", "encrypted"},
 		"a correction": {"<body>Renewed yesterday</body><replace xmlns='urn:xmpp:message-correct:0' id='x'/>", "item-not-found", "corrected"},
-		"a retraction": {"<body>I took back a message</body><retract xmlns='urn:xmpp:message-retract:1' id='x'/>", "item-not-found", "unsend"},
+		"a retraction": {"<body>I took back a message</body><retract xmlns='urn:xmpp:message-retract:1' id='x'/>", "item-not-found", "Not removed:"},
 		"a reaction":   {"<body>👍</body><reactions xmlns='urn:xmpp:reactions:0' id='x'><reaction>👍</reaction></reactions>", "feature-not-implemented", "reactions"},
 	} {
 		t.Run(name, func(t *testing.T) {
