@@ -50,7 +50,7 @@ func TestTheRotaRings(t *testing.T) {
 	r.ask("Ivo", "ivo@example.org", question)
 	number := numberIn(t, ana.WaitMessage(bot, question).Text)
 	ben.Say(bot, "rota")
-	ben.WaitMessage(bot, "offline: you") // what was sent to him before has come by now
+	ben.WaitMessage(bot, "you offline") // what was sent to him before has come by now
 	for _, e := range ben.Events() {
 		if strings.Contains(e.Text, question) {
 			t.Errorf("it rings for Ben, who is off: %q", e.Text)
