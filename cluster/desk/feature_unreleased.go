@@ -83,6 +83,9 @@ const (
 	// featureTagsKeepNames stores the current names of a chat's or ticket's tags when it changes department.
 	featureTagsKeepNames feature = level17
 
+	// featureKeptDraftLines keeps a draft's lines and their message IDs when its text is saved unchanged.
+	featureKeptDraftLines feature = level17
+
 	// featureCaselessTags adds no tag that differs only in case from one that the chat or ticket has,
 	// unless the department has a tag list.
 	featureCaselessTags feature = level17
