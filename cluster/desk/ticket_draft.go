@@ -51,6 +51,15 @@ func (d *Draft) entries() []Entry                { return []Entry{{byChat, strin
 // Text returns the reply as it would be sent.
 func (d *Draft) Text() string { return strings.Join(d.Lines, "\n") }
 
+// setText replaces the reply's lines, and drops their message IDs.
+func (d *Draft) setText(text string) {
+	d.Lines = nil
+	d.IDs = nil
+	if text != "" {
+		d.Lines = strings.Split(text, "\n")
+	}
+}
+
 // add appends a line. It returns false if the draft would exceed MaxBody.
 func (d *Draft) add(text string) bool {
 	if len(d.Text())+1+len(text) > MaxBody {
@@ -224,7 +233,7 @@ func (x *AddDraftLine) apply(s *state) (Reply, error) {
 }
 
 // ChangeDraftLine replaces the draft line that was added with ID, or removes it if Text is empty.
-// Editing in the browser discards the IDs, after which it fails with NotFound (Field "line").
+// Editing the text in the browser discards the IDs, after which it fails with NotFound (Field "line").
 type ChangeDraftLine struct {
 	Ticket uint64
 	ID     string
@@ -317,8 +326,11 @@ func (x *KeepDraft) apply(s *state) (Reply, error) {
 		return Reply{Seq: d.Version, Ticket: t.Number}, nil
 	}
 
-	d.Lines = nil
-	d.IDs = nil
+	keepsLines := x.Text != "" && x.Text == d.Text() && s.has(featureKeptDraftLines)
+	if !keepsLines {
+		d.setText(x.Text)
+	}
+
 	d.Note = x.Note
 	d.To = to
 	d.Also = also
@@ -327,9 +339,6 @@ func (x *KeepDraft) apply(s *state) (Reply, error) {
 	d.ShownIn = nil
 	d.NoteFiles = noteFiles
 	d.NoteMissingFile = x.NoteMissingFile
-	if x.Text != "" {
-		d.Lines = strings.Split(x.Text, "\n")
-	}
 
 	d.Seen = cmp.Or(x.Seen, d.Seen)
 	reply := s.saveDraft(t, d)
