@@ -15,15 +15,7 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// statusLabels maps the values of desk.Ticket.List to their labels.
-var statusLabels = map[desk.TicketState]string{
-	desk.TicketNew:     "New",
-	desk.TicketOpen:    "Open",
-	desk.TicketPending: "Waiting for patron",
-	desk.TicketClosed:  "Closed",
-	desk.ListPostponed: "Snoozed",
-	desk.ListSpam:      "Spam",
-}
+var statusLabels = wording.TicketStatuses
 
 // channel describes how a question reached the library.
 type channel struct{ Name, Icon string }
