@@ -143,7 +143,9 @@ func (cc *commandContext) pick(p parsedInput) Answer {
 		cc.listInUse = cc.isHarmless(l, e) // a preview says how to send the entry by its number
 	}
 
-	cc.uncountOmitted(l)
+	if l.kind == heldList {
+		return cc.addKeptOut(l)
+	}
 	return cc.runEntry(l, e, items)
 }
 

@@ -293,41 +293,6 @@ func (s *snapshot) chatStatus(chat *desk.Chat) string {
 	return fmt.Sprintf("closed %s by %s", wording.Ago(s.now, chat.ClosedAt), s.nameOrYou(chat.ClosedBy))
 }
 
-// ticketLine formats a ticket's number, patron, department, status, assignee and subject.
-func (s *snapshot) ticketLine(ticket *desk.Ticket) string {
-	line := fmt.Sprintf("%d %s – %s – %s",
-		ticket.Number, ticketPatronName(ticket), inline(s.departmentName(ticket.Department), 40), ticket.State)
-	line += s.dangerNote(ticket.Number)
-	if ticket.AsksIfAnswered() {
-		line += " – was this answered?"
-	}
-
-	switch ticket.Assignee {
-	case "":
-		line += " – unassigned"
-	case s.me:
-	default:
-		line += " – " + s.publicName(ticket.Assignee)
-	}
-
-	if ticket.With != "" {
-		line += " – referred to " + inline(s.departmentName(ticket.With), 40)
-	}
-	switch {
-	case ticket.KeptFor == "" || ticket.KeptFor == ticket.Assignee:
-	case ticket.Assignee == "":
-		line += " – " + s.publicName(ticket.KeptFor) + " is away"
-	default:
-		line += " – covering for " + s.publicName(ticket.KeptFor)
-	}
-
-	line += " – " + inline(ticket.Subject, 60)
-	if n := ticket.UnreadFor(s.me); n > 0 {
-		line += fmt.Sprintf(" – %d unread", n)
-	}
-	return line
-}
-
 // staffLine describes a colleague in one line.
 func (s *snapshot) staffLine(p *desk.Staff) string {
 	presence := map[desk.Availability]string{

@@ -7,8 +7,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-
-	"refdesk/cluster/desk"
 )
 
 // Step is a suggested follow-up command in an Answer. In a chat or ticket, answers give steps instead of
@@ -71,30 +69,6 @@ func (cc *commandContext) exampleStep(label, command, words string) Step {
 
 // sendAnyway labels the step that releases a held text.
 const sendAnyway = "Send it to the patron anyway"
-
-// sendStep returns the step that sends a ticket's draft.
-func (cc *commandContext) sendStep(label string, number uint64) Step {
-	ticket, d := cc.draft(number)
-	if d == nil {
-		return cc.step(sendLabel(label, ticket), "send", number)
-	}
-
-	if cc.omitsEveryPatron(ticket, d) {
-		return cc.step(label, "send", number)
-	}
-	if cc.answersForwarder(ticket) {
-		return cc.step(label+" to "+formatRecipients(cc.draftRecipients(ticket)), "send", number)
-	}
-	return cc.step(sendLabel(label, ticket), "send", number)
-}
-
-// sendLabel adds the recipient to a label, except in a forward, which the patron never sees.
-func sendLabel(label string, ticket *desk.Ticket) string {
-	if ticket == nil || ticket.Parent != 0 {
-		return label
-	}
-	return label + " to the patron"
-}
 
 // noForm is the Step.Form of a step that can only be typed.
 const noForm = "-"
