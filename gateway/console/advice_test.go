@@ -27,15 +27,17 @@ func assertLastAnswersOmit(t *testing.T, setup string, scripts map[string]string
 func TestLoneUnknownCommandIsNotOmittedText(t *testing.T) {
 	const (
 		send   = "; sally@t2: !send"
+		draft  = "\n    | The draft so far:\n    | Upstairs.\n    | "
 		remark = "sally@t2: Note that we close early.; "
-		sent   = "Your email to kim@example.org, «Upstairs.», will"
-		asked  = "1 message that you typed was not added to your draft.\n    | Send the draft as it is"
-		lacks  = "1 message that you typed was not added to your draft.\n    | Add what is missing"
+		sent   = `Sending "Upstairs." to kim@example.org`
+		asked  = "1 message that you typed was not added to your draft." + draft + "Send your draft to the patron anyway"
+		lacks  = "Add what is missing: !reply TEXT\n    | Send your draft to the patron anyway"
 	)
 	assertLastAnswers(t, "sally@t2: Upstairs.; ", map[string]string{
 		"sally@t2: !resolve" + send:                  sent,
 		"sally@t2: !Resolve.; sally@t2: !who" + send: sent,
-		"sally@t2: !resolve; sally@t2: !1" + send:    "(2 lines)",
+		"sally@t2: !resolve; sally@t2: !1" + send:    sent,
+		"sally@t2: !resolve; sally@t2: !1":           "Draft, 2 lines.",
 
 		"sally@t2: !resolve this one" + send:        asked,
 		"sally@t2: !https://library.example" + send: asked,
@@ -141,8 +143,8 @@ func TestFullStopStaysWhereItIsAccepted(t *testing.T) {
 	assertLastAnswers(t, "", map[string]string{
 		"sally@1: !name Mia Jr.":                    "now Mia Jr..",
 		"sally@1: At last.; sally@1: !redact last.": "Redacted everywhere",
-		"sally@1: !tag .":                           "Nothing was done",
-		"sally@1: !c .":                             "Nothing was sent",
+		"sally@1: !tag .":                           "Not done",
+		"sally@1: !c .":                             "Not sent",
 		"sally: !off .":                             "Not changed:",
 
 		"sally@1: !email mia@example.org; sally@1: !ticket Archive.": "is now ticket 3. ",

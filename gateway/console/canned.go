@@ -46,13 +46,13 @@ func useCanned(cc *commandContext, inv invocation) Answer {
 	text := cc.fillPlaceholders(canned.Text, inv)
 	switch missing := remainingPlaceholders(text, canned); {
 	case len(missing) > 0:
-		return cc.answerf("Not sent: the reply %s needs a value for %s. Its text: «%s».",
+		return cc.refusef(inv.publishMarker(), `the reply %s needs a value for %s. Its text: "%s"`,
 			canned.Name, strings.Join(missing, ", "), wording.Cut(text, 1000))
 	case normalizeWord(more) == "show":
-		return cc.answerf("%s\n%s: «%s».", previewNotice, canned.Name, text).
+		return cc.answerf("%s\n%s: \"%s\"", previewNotice, canned.Name, text).
 			withLeadingSteps(cc.step(inv.publishLabel("it"), "c", inv.number()).withArgs(canned.Name))
 	case more != "":
-		return cc.answerf("Nothing was sent. The only word allowed after the name is show, which previews the reply.")
+		return cc.refusef(inv.publishMarker(), "the only word allowed after the name is show, which previews the reply.")
 	}
 
 	answer = cc.publish(inv, text)
@@ -78,20 +78,20 @@ func (cc *commandContext) listCanned(all []*desk.Canned, inv invocation, prefix 
 	l := &numberedList{kind: cannedList, target: inv.number()}
 	l.noteLimit(maxCanned, len(all))
 	for _, canned := range all[:min(len(all), maxCanned)] {
-		e := listEntry{label: canned.Name + " – " + quoted(canned.Text, 80), value: canned.Name, command: "c", args: "show"}
+		e := listEntry{label: canned.Name + ": " + quoted(canned.Text, 60), value: canned.Name, command: "c", args: "show"}
 		if inv.number() == 0 {
 			e.command = ""
-			e.text = fmt.Sprintf("%s To send it, put the chat's number first: !c CHAT %s.\n%s: «%s».",
-				previewNotice, canned.Name, canned.Name, canned.Text)
+			send := cc.exampleStep("Send it to a chat's patron", "c", "CHAT "+canned.Name)
+			e.text = fmt.Sprintf("%s\n%s\n%s: \"%s\"", previewNotice, send, canned.Name, canned.Text)
 		}
 		l.entries = append(l.entries, e)
 	}
 
+	a := cc.withList(l, cc.answerf("Saved replies:"))
 	if inv.number() == 0 {
-		return cc.withList(l, cc.answerf("Your saved replies. To send one in chat 42: !c 42 NAME."))
+		return a.withSteps(cc.exampleStep("Send one to a chat's patron", "c", "CHAT NAME"))
 	}
-	return cc.withList(l, cc.answerf("Your saved replies.")).
-		withSteps(cc.step(inv.publishLabel("the first"), "c", inv.number()).withArgs("1"))
+	return a.withSteps(cc.step(inv.publishLabel("the first"), "c", inv.number()).withArgs("1"))
 }
 
 // findCanned finds a saved reply by name, name prefix, or number in the latest list. If there is no
@@ -101,7 +101,7 @@ func (cc *commandContext) findCanned(all []*desk.Canned, inv invocation, name st
 	if n, ok := parseNumber(name); ok {
 		l := cc.listToActOn(cannedList, n)
 		if l == nil || l.target != inv.number() {
-			return nil, cc.answerf("Nothing was sent: the last list has no saved reply %d.", n).withSteps(list)
+			return nil, cc.refusef(inv.publishMarker(), "the last list has no saved reply %d.", n).withSteps(list)
 		}
 		name = l.entries[n-1].value
 	}
@@ -122,7 +122,7 @@ func (cc *commandContext) findCanned(all []*desk.Canned, inv invocation, name st
 
 	i := slices.Index(names, one)
 	if i < 0 {
-		return nil, cc.answerf("Nothing was sent: no saved reply is called %s.", echoInput(name)).withSteps(list)
+		return nil, cc.refusef(inv.publishMarker(), "no saved reply is called %s.", quoted(name, 40)).withSteps(list)
 	}
 	return all[i], Answer{}
 }
@@ -177,8 +177,8 @@ func (cc *commandContext) publish(inv invocation, text string) Answer {
 		return cc.addToDraft(inv.ticket, text)
 	}
 	if tooLong := tooLongReason(text); tooLong != "" {
-		return cc.answerf("Not sent: %s. Please split it.", tooLong).withSteps(cc.uploadSteps(inv.chat)...)
+		return cc.refusef(notSent, "%s. Please split it.", tooLong).withSteps(cc.uploadSteps(inv.chat)...)
 	}
 	x := cc.textLine(inv.chat, text)
-	return cc.do(inv, x, "Not sent").withText("%s", sentText(text))
+	return cc.do(inv, x, notSent).withText("%s", sentText(text))
 }

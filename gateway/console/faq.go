@@ -82,7 +82,7 @@ func useFAQs(cc *commandContext, inv invocation) Answer {
 	picksEntry := cc.atBot() && inv.number() <= maxFAQs && cc.listWithEntry(faqList, 1) != nil
 	if len(words) == 0 && !picksEntry {
 		if hits := cc.questionFAQs(inv.number()); len(hits) > 0 {
-			return cc.listFAQs(inv, hits, fmt.Sprintf("These FAQs come closest to the patron's question in #%d.", inv.number()))
+			return cc.listFAQs(inv, hits, "Closest FAQs for "+inv.chatOrTicket()+":")
 		}
 	}
 
@@ -94,7 +94,7 @@ func useFAQs(cc *commandContext, inv invocation) Answer {
 
 	search := cc.formStep("Search the FAQs", "faq", inv.number(), "WORDS")
 	if len(words) == 0 {
-		return cc.answerf("The search words are missing.").withSteps(search)
+		return cc.refusef(notDone, "the search words are missing.").withSteps(search)
 	}
 
 	action := ""
@@ -107,12 +107,12 @@ func useFAQs(cc *commandContext, inv invocation) Answer {
 			return cc.useFAQ(inv, l.entries[n-1].value, action)
 		}
 
-		if cc.listWithEntry(faqList, 1) == nil { // the sender may be counting the titles in FAQHint
+		if cc.listWithEntry(faqList, 1) == nil { // the sender may have skipped the list that FAQHint offers
 			if hits := cc.questionFAQs(inv.number()); len(hits) > 0 {
-				return cc.listFAQs(inv, hits, "Nothing was sent yet. These FAQs come closest to the patron's question.")
+				return cc.listFAQs(inv, hits, refusal(inv.publishMarker(), "choose an FAQ first. These come closest to the patron's question:"))
 			}
 		}
-		return cc.answerf("Nothing was sent: there is no FAQ %d in the latest list.", n).withSteps(search)
+		return cc.refusef(inv.publishMarker(), "there is no FAQ %d in the latest list.", n).withSteps(search)
 	}
 	return cc.searchFAQs(inv)
 }
@@ -129,15 +129,15 @@ func (cc *commandContext) searchFAQs(inv invocation) Answer {
 		return cc.answerf("The search index is being built. Please try again in a few minutes.")
 	}
 	if len(hits) == 0 {
-		return cc.answerf("No FAQ matches «%s».", wording.Cut(wording.OneLine(inv.args), 100)).
+		return cc.answerf("No FAQ matches %s.", quoted(inv.args, 100)).
 			withSteps(typedOnly(cc.formStep("Try other words", "faq", inv.number(), "WORDS")))
 	}
 
-	summary := "I found " + wording.Count(min(len(hits), maxFAQs), "FAQ") + "."
+	summary := wording.Count(min(len(hits), maxFAQs), "FAQ") + ":"
 	if !hits[0].Likely {
-		summary = "No FAQ clearly answers that. Here is what comes closest."
+		summary = "No FAQ clearly answers that. The closest:"
 		if building {
-			summary = "The search index is being built. Here is what comes closest so far."
+			summary = "The search index is being built. The closest so far:"
 		}
 	}
 	return cc.listFAQs(inv, hits, summary)
@@ -159,7 +159,7 @@ func (cc *commandContext) listFAQs(inv invocation, hits []desk.FAQHit, summary s
 		return cc.withList(l, cc.answerf("%s", summary))
 	}
 	if inv.number() == 0 {
-		return cc.withList(l, cc.answerf("%s To send an answer, put the chat's number first: !faq CHAT 1.", summary))
+		return cc.withList(l, cc.answerf("%s", summary)).withSteps(cc.exampleStep("Send the first to a chat's patron", "faq", "CHAT 1"))
 	}
 
 	send := cc.step(inv.publishLabel("the first"), "faq", inv.number()).withArgs("1")
@@ -193,19 +193,19 @@ func (cc *commandContext) useFAQ(inv invocation, slug, action string) Answer {
 		return cc.showStaffFAQ(inv, q, action)
 	}
 	if q == nil || q.State != desk.FAQPublished {
-		return cc.answerf("Nothing was sent: that FAQ has been removed.")
+		return cc.refusef(inv.publishMarker(), "that FAQ has been removed.")
 	}
 	if inv.number() != 0 && !q.For(cc.faqLibraries(inv)) {
-		return cc.answerf("Nothing was sent: that FAQ belongs to another library. Search again from this patron’s conversation.")
+		return cc.refusef(inv.publishMarker(), "that FAQ belongs to another library. Search again from this patron’s conversation.")
 	}
 
 	link := cc.faqLink(slug)
 	text := faqAnswerText(q.Answer, link)
 	switch {
 	case action == "link" && link == "":
-		return cc.answerf("Nothing was sent: this desk's FAQs have no public pages.")
+		return cc.refusef(inv.publishMarker(), "this desk's FAQs have no public pages.")
 	case inv.number() == 0 && action == "link":
-		return cc.answerf("%s – %s", inline(q.Question, 200), link)
+		return cc.answerf("%s %s", inline(q.Question, 200), link)
 	case inv.number() == 0 || action == "show":
 		return cc.previewFAQ(inv, slug, wording.OneLine(q.Question)+"\n"+wording.Cut(text, maxAnswerLen))
 	case action == "link":
@@ -226,6 +226,14 @@ func (inv invocation) publishLabel(what string) string {
 	return "Send " + what + " to the patron"
 }
 
+// publishMarker returns the marker of a refusal to call publish.
+func (inv invocation) publishMarker() string {
+	if inv.ticket != 0 {
+		return notAdded
+	}
+	return notSent
+}
+
 // previewFAQ shows an FAQ's text, and says how to send it.
 func (cc *commandContext) previewFAQ(inv invocation, slug, text string) Answer {
 	position := 0
@@ -236,9 +244,9 @@ func (cc *commandContext) previewFAQ(inv invocation, slug, text string) Answer {
 	send := cc.step(inv.publishLabel("it"), "faq", inv.number()).withArgs(fmt.Sprint(position))
 	switch {
 	case position == 0:
-		send = cc.exampleStep("Send it, first find it in the patron's conversation", "faq", "WORDS")
+		send = cc.exampleStep("Find it in the patron's window to send it", "faq", "WORDS")
 	case inv.number() == 0:
-		send = cc.exampleStep("Send it, put the chat's number first", "faq", fmt.Sprint("CHAT ", position))
+		send = cc.exampleStep("Send it to a chat's patron", "faq", fmt.Sprint("CHAT ", position))
 	}
 	return cc.answerf("%s\n%s", previewNotice, text).withLeadingSteps(send)
 }

@@ -22,9 +22,9 @@ func TestFAQSearchWithoutLikelyAnswer(t *testing.T) {
 
 	weak := fakeFAQs{"globes": {{Slug: "maps", Question: desk.Excerpt{Text: "Do you have maps?"}}}}
 	for want, faqs := range map[string]FAQs{
-		"No FAQ clearly answers that":                weak,
-		"is being built. Here is what comes closest": buildingFAQs{weak},
-		"is being built. Please try again":           buildingFAQs{},
+		"No FAQ clearly answers that":      weak,
+		"is being built. The closest":      buildingFAQs{weak},
+		"is being built. Please try again": buildingFAQs{},
 	} {
 		in := Input{Actor: desk.StaffActor("ana", ""), Body: "faq globes"}
 		got, err := New(s, s.Now, Options{FAQs: faqs}).Handle(t.Context(), in)

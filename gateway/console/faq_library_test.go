@@ -59,9 +59,9 @@ func TestPartnersSendTheRightFAQ(t *testing.T) {
 		place      Place
 		body, want string
 	}{
-		{Place{}, "faq renew", "I found 1 FAQ"},
+		{Place{}, "faq renew", "1 FAQ:"},
 		{Place{}, "faq 1 1", "that FAQ belongs to another library"},
-		{at, "!faq renew", "I found 1 FAQ"},
+		{at, "!faq renew", "1 FAQ:"},
 		{at, "!faq 1", ""},
 	} {
 		a, err := c.Handle(t.Context(), Input{Actor: sam, Place: x.place, Body: x.body})

@@ -4,7 +4,7 @@ package console
 
 import (
 	"context"
-	"strings"
+	"slices"
 
 	"refdesk/cluster/desk"
 )
@@ -36,23 +36,16 @@ func (cc *commandContext) questionFAQs(number uint64) (hits []desk.FAQHit) {
 	return hits
 }
 
-// minHintScore is the confidence from which an FAQ is named without being asked for.
+// minHintScore is the confidence from which FAQs are offered without being asked for.
 const minHintScore = 0.3
 
-// FAQHint names the published FAQs that may answer a chat's question, for its introduction in XMPP.
-// It returns "" if none is likely, the patron may be in danger, or the search fails. The titles have
-// no numbers, so "!1" still refers to the list that the actor last asked for.
+// FAQHint offers the published FAQs that may answer a chat's question, for its introduction in XMPP.
+// It returns "" if none is likely, the patron may be in danger, or the search fails.
 func (c *Console) FAQHint(ctx context.Context, actor desk.Actor, chat uint64) string {
 	cc := c.newContext(ctx, Input{Actor: actor})
-	var titles []string
-	for _, h := range cc.questionFAQs(chat) {
-		if h.Score >= minHintScore && !h.StaffOnly && len(titles) < maxFoundFAQs {
-			titles = append(titles, quoted(h.Question.Text, 100))
-		}
-	}
-
-	if len(titles) == 0 || cc.inDanger(invocation{chat: chat}) {
+	likely := slices.ContainsFunc(cc.questionFAQs(chat), func(h desk.FAQHit) bool { return h.Score >= minHintScore && !h.StaffOnly })
+	if !likely || cc.inDanger(invocation{chat: chat}) {
 		return ""
 	}
-	return "FAQs that may help: " + strings.Join(titles, ", ") + ". To read or send one: !faq"
+	return Step{Label: "FAQs that may help", Command: "!faq"}.String()
 }

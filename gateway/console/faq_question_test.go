@@ -18,11 +18,11 @@ func (p proposedFAQs) ProposeFAQs(context.Context, desk.Actor, uint64) ([]desk.P
 	return p.found, nil
 }
 
-func TestFAQHintOmitsUnlikelyTitles(t *testing.T) {
+func TestFAQHintNeedsALikelyFAQ(t *testing.T) {
 	s, _ := newClaimedDesk(t)
 	for want, found := range map[string][]desk.Proposal{
 		"": {{Title: "Software", Fit: 0.25}, {Title: "Scans", Fit: 0.05, Weak: true}},
-		`FAQs that may help: "Renewals", "Loans". To read or send one: !faq`: {
+		"FAQs that may help: !faq": {
 			{Title: "Renewals", Fit: 0.9}, {Title: "Loans", Fit: 0.6}, {Title: "Scans", Fit: 0.05, Weak: true},
 		},
 	} {

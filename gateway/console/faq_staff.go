@@ -65,7 +65,7 @@ func (cc *commandContext) withStaffFAQs(hits []desk.FAQHit, number uint64, text 
 func (cc *commandContext) showStaffFAQ(inv invocation, q *desk.FAQ, action string) Answer {
 	text := staffOnlyMark + wording.OneLine(q.Question) + "\n" + wording.Cut(markdown.Text(q.Answer, ""), maxAnswerLen)
 	if inv.number() != 0 && action != "show" {
-		return cc.answerf("Nothing was sent: that FAQ is for staff only.\n%s", text)
+		return cc.refusef(inv.publishMarker(), "that FAQ is for staff only.\n%s", text)
 	}
 	return cc.answerf("%s", text)
 }

@@ -106,22 +106,22 @@ func saveFields(cc *commandContext, inv invocation) Answer {
 	for i, change := range changes {
 		f := d.CustomField(change.Name)
 		if f == nil || staffField(d, f.Name) == nil {
-			return cc.answerf("Nothing was saved: the department's fields have changed. Please open the form again.")
+			return cc.refusef("Not saved", "the department's fields have changed. Please open the form again.")
 		}
 
 		value, _ := d.Choice(change) // the option may have been renamed since the form was opened
 		switch {
 		case len(value) > desk.MaxFieldValue:
-			return cc.answerf("Nothing was saved: the value of %s is too long.", f.Title())
+			return cc.refusef("Not saved", "the value of %s is too long.", f.Title())
 		case value != "" && len(f.Choices) > 0 && !slices.Contains(f.Choices, value):
-			return cc.answerf("Nothing was saved: %s no longer has the option «%s».", f.Title(), echoInput(value))
+			return cc.refusef("Not saved", "%s no longer has the option %s.", f.Title(), quoted(value, 40))
 		}
 
 		changes[i].Value = value
 		labels = append(labels, f.Title())
 	}
 
-	answer := cc.do(inv, &desk.TagChat{Chat: inv.chat, Fields: changes}, "Nothing was saved")
+	answer := cc.do(inv, &desk.TagChat{Chat: inv.chat, Fields: changes}, "Not saved")
 	if len(changes) == 0 {
 		return answer.withText("No field was changed.")
 	}

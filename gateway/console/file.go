@@ -51,7 +51,7 @@ func (cc *commandContext) chatFiles(chat *desk.Chat) (out []string) {
 		found, err := r.ChatFiles(chat.Number)
 		found = slices.DeleteFunc(found, (*desk.File).Gone)
 		if more := len(found) - maxFiles; more > 0 {
-			out = append(out, "Not listed: "+wording.Count(more, "earlier file")+".")
+			out = append(out, "Without "+wording.Count(more, "earlier file")+":")
 		}
 		for _, f := range found[max(0, len(found)-maxFiles):] {
 			whose := "File from " + patronInSentence(chat)
@@ -161,7 +161,7 @@ func (cc *commandContext) keepUpload(text string) {
 // showUploadPage answers with the URL of an upload page, for XMPP clients that can't send files.
 func showUploadPage(cc *commandContext, inv invocation) Answer {
 	if cc.opts.Files == nil {
-		return cc.answerf("File sharing isn't available on this desk.")
+		return cc.refusef(notDone, "file sharing isn't available on this desk.")
 	}
 
 	chat, _ := cc.chat(inv.chat)
@@ -172,7 +172,7 @@ func showUploadPage(cc *commandContext, inv invocation) Answer {
 	refused := &desk.Error{Code: desk.Conflict, Staff: chat.Owner, At: chat.ClaimedAt, Chat: inv.chat}
 	switch {
 	case isActiveParticipant(chat, cc.me()):
-		return cc.answerf("Use this link to send %s in chat %d a file. It expires in %d minutes: %s",
+		return cc.answerf("Send %s in chat %d a file, within %d min: %s",
 			patronInSentence(chat), inv.chat, PageLife, cc.opts.Files.Page(cc.me(), inv.chat))
 	case canClaim(chat, ""):
 		refused = &desk.Error{Code: desk.NotAllowed, Field: desk.FieldClaim, Chat: inv.chat}
@@ -190,9 +190,9 @@ func FileRefused(r desk.Reader, err *desk.Error, me string, chat uint64, name st
 		place:   Place{Chat: chat},
 		chat:    chat,
 		command: "upload",
-		failure: wording.Cut(wording.OneLine(name), 120) + " was not sent",
+		failure: notSent,
 	}
 
 	text, next := att.explain(r, err, now)
-	return Answer{Text: text, Next: next}.Written()
+	return Answer{Text: text + " Your file: " + quoted(name, 120), Next: next}.Written()
 }

@@ -36,7 +36,7 @@ func lookUpPatron(cc *commandContext, inv invocation) Answer {
 	case first == "wrong" && len(words) >= 2 && normalizeWord(words[1]) == "person":
 		return cc.markWrongPerson(inv, strings.Join(words[2:], " "))
 	case cc.opts.Directory == nil:
-		return cc.answerf("This desk has no patron directory.")
+		return cc.refusef(notDone, "this desk has no patron directory.")
 	case isNumber && len(words) >= 2 && normalizeWord(words[1]) == "write":
 		return cc.writeToPatron(inv, n, strings.Join(words[2:], " "))
 	case cc.atBot() && inv.number() != 0 && len(words) == 1 && first == "write":
@@ -53,7 +53,7 @@ func lookUpPatron(cc *commandContext, inv invocation) Answer {
 	}
 
 	if text == "" {
-		return cc.answerf("The name, email address or library ID is missing.").
+		return cc.refusef(notDone, "the name, email address or library ID is missing.").
 			withSteps(cc.formStep("Look them up", "lookup", inv.number(), "NAME"))
 	}
 	if cc.err != nil {
@@ -63,14 +63,14 @@ func lookUpPatron(cc *commandContext, inv invocation) Answer {
 	found, total, problem, err := cc.LookUp(cc.ctx, cc.in.Actor, text)
 	switch refused := asRefusal(err); {
 	case refused != nil:
-		return cc.explainRefusal(refused, attempt{failure: "Lookup failed"})
+		return cc.explainRefusal(refused, attempt{})
 	case err != nil:
 		cc.err = err
 		return Answer{}
 	case problem != "":
-		return cc.answerf("%s", problem)
+		return cc.refusef(notDone, "%s", asClause(problem))
 	case len(found) == 0:
-		return cc.answerf("Nobody in the patron directory matches «%s».", wording.Cut(text, 100))
+		return cc.answerf("Nobody in the patron directory matches %s.", quoted(text, 100))
 	}
 
 	return cc.listPatrons(inv, chat, found, total)
@@ -139,7 +139,6 @@ func (c *Console) LookUp(
 // listPatrons lists lookup results. Picking one sets the patron's email address, except in a missed
 // chat, where the patron can't confirm it.
 func (cc *commandContext) listPatrons(inv invocation, chat *desk.Chat, found []desk.Patron, total int) Answer {
-	write := cc.step("Email the first to ask whether it was them", "lookup", inv.number()).withArgs("1 write")
 	missed := chat != nil && (chat.Unreached() || chat.FollowUp == desk.InTicket)
 	hasEmail := missed && chat.Email != ""
 	l := &numberedList{kind: patronList, target: inv.number()}
@@ -152,7 +151,7 @@ func (cc *commandContext) listPatrons(inv invocation, chat *desk.Chat, found []d
 	for _, p := range found {
 		e := listEntry{label: patronRecordLine(p), value: p.Email, args: wording.OneLine(p.FullName())}
 		if ruledOut.Has(p.Email) {
-			e.label += " – already tried: wrong person"
+			e.label += " (already tried: wrong person)"
 		}
 		e.text = e.label
 		switch {
@@ -160,8 +159,7 @@ func (cc *commandContext) listPatrons(inv invocation, chat *desk.Chat, found []d
 			e.text += ". There is no email address."
 		case hasEmail:
 		case missed:
-			e.text += fmt.Sprintf(". To ask them by email whether it was them: %s %d write.",
-				cc.syntax("lookup", inv.number()), len(l.entries)+1)
+			e.text = cc.followUpPreview(inv, chat, e, len(l.entries)+1)
 		case inv.number() != 0:
 			e.command = "email"
 		}
@@ -169,45 +167,54 @@ func (cc *commandContext) listPatrons(inv invocation, chat *desk.Chat, found []d
 		l.entries = append(l.entries, e)
 	}
 
-	intro := wording.Number(total) + " people match"
+	heading := wording.Number(total) + " matches"
 	switch {
 	case total == 1:
-		intro = "1 person matches"
+		heading = "1 match"
 	case total > len(found):
-		intro += fmt.Sprintf("; these are the first %s. Add more of the name to see fewer", wording.Number(len(found)))
+		heading = fmt.Sprintf("The first %s of %s", wording.Number(len(found)), heading)
 	}
 
-	intro += "."
+	a := cc.answerf("%s:", heading)
+	first := slices.IndexFunc(found, func(p desk.Patron) bool { return p.Email != "" }) + 1
 	switch {
-	case inv.number() == 0 || !slices.ContainsFunc(found, func(p desk.Patron) bool { return p.Email != "" }):
+	case inv.number() == 0 || first == 0:
 	case hasEmail:
-		return cc.withList(l, cc.answerf("%s The patron has left an email address.", intro)).
-			withSteps(cc.step("Reply by email", "ticket", inv.number()))
+		a = cc.answerf("%s, but the patron has left an email address:", heading).withSteps(cc.step("Reply by email", "ticket", inv.number()))
 	case missed:
-		email := cc.followUp(chat)
-		answer := cc.answerf("%s It may be a different person, so the email leaves out the question: «%s»", intro, wording.OneLine(email.Text)).withSteps(write)
-		if email.Subject != "" {
-			own := cc.step("Send your own text instead", "lookup", inv.number()).withArgs("1 write TEXT")
-			own.Form = noForm
-			answer = answer.withSteps(own)
+		l.pick = "Preview an email to them"
+		label := "Ask if it was them, without the question"
+		if len(found) > 1 {
+			label = fmt.Sprintf("Ask match %d if it was them, without the question", first)
 		}
-		return cc.withList(l, answer)
+		ask := cc.step(label, "lookup", inv.number()).withArgs(fmt.Sprint(first, " write"))
+		a = cc.answerf("%s, who may be someone else:", heading).withSteps(ask)
 	default:
-		intro += " Confirm the patron's identity first: choosing a match adds their email address."
+		l.pick = "Save the address"
+		a = cc.answerf("%s. Confirm the patron's identity before you save an address:", heading)
 	}
 
-	return cc.withList(l, cc.answerf("%s", intro))
+	if total > len(found) {
+		a = a.withSteps(cc.formStep("Narrow it down", "lookup", inv.number(), "FULL NAME"))
+	}
+	return cc.withList(l, a)
+}
+
+// followUpPreview shows the email that asks the person in entry n of a list whether a missed chat was theirs.
+func (cc *commandContext) followUpPreview(inv invocation, chat *desk.Chat, e listEntry, n int) string {
+	email := cc.followUp(chat)
+	write := cc.step("Send it to "+inline(e.value, 254), "lookup", inv.number()).withArgs(fmt.Sprint(n, " write"))
+	a := cc.answerf("%s To %s:\n%s", previewNotice, e.label, strings.Join(splitLines(email.Text), "\n")).withSteps(write)
+	if email.Subject != "" {
+		write.Label = "Send them your own text instead"
+		a = a.withSteps(write.withArgs("TEXT"))
+	}
+	return a.Written()
 }
 
 // patronRecordLine formats a directory record on one line.
 func patronRecordLine(p desk.Patron) string {
-	parts := []string{inline(p.FullName(), 80)}
-	for _, s := range []string{p.Group, p.Email, p.Phone, p.ID} {
-		if s != "" {
-			parts = append(parts, inline(s, 80))
-		}
-	}
-	return strings.Join(parts, " – ")
+	return joinFields(inlineName(p.FullName()), inlineName(p.Group), inline(p.Email, 80), inline(p.Phone, 80), inline(p.ID, 80))
 }
 
 // listedAddress resolves "email 2" to the email address of the second lookup result, provided that
@@ -236,7 +243,7 @@ func (cc *commandContext) editedFollowUp(undone desk.Reply, e *desk.TicketEntry)
 	if chat == nil || strings.TrimSpace(e.Text) == strings.TrimSpace(cc.followUp(chat).Text) {
 		return ""
 	}
-	return " You wrote: «" + e.Text + "»"
+	return ` You wrote: "` + e.Text + `"`
 }
 
 // writeToPatron emails lookup result n to ask whether a missed chat was theirs. A non-empty text
@@ -245,15 +252,16 @@ func (cc *commandContext) writeToPatron(inv invocation, n int, text string) Answ
 	l := cc.listToActOn(patronList, n)
 	switch {
 	case l == nil || (inv.number() != 0 && inv.number() != l.target):
-		return cc.answerf("Nothing was sent: the last list has no patron %d.", n).
+		return cc.refusef(notSent, "the last list has no patron %d.", n).
 			withSteps(cc.formStep("Search", "lookup", inv.number(), "NAME"))
 	case l.target == 0:
-		return cc.answerf("Nothing was sent: that list isn't for a missed chat. To search for chat 42: !lookup 42 NAME.")
+		return cc.refusef(notSent, "that list isn't for a missed chat.").
+			withSteps(cc.exampleStep("Search for a chat's patron", "lookup", "CHAT NAME"))
 	}
 
 	e := l.entries[n-1]
 	if e.value == "" {
-		return cc.answerf("Nothing was sent: %s has no email address there.", e.args)
+		return cc.refusef(notSent, "%s has no email address there.", e.args)
 	}
 
 	inv.chat = l.target
@@ -263,7 +271,7 @@ func (cc *commandContext) writeToPatron(inv invocation, n int, text string) Answ
 	chat, _ := cc.chat(inv.chat)
 	waitsInTicket := chat != nil && chat.FollowUp == desk.InTicket
 
-	answer, ok := cc.outcome(inv, reply, err, "Nothing was sent")
+	answer, ok := cc.outcome(inv, reply, err, notSent)
 	switch refused := answer.Refused; {
 	case ok:
 		ticket := answer.Reply.Ticket
@@ -271,7 +279,7 @@ func (cc *commandContext) writeToPatron(inv invocation, n int, text string) Answ
 			e.args, ticket)
 		return answer.withSteps(cc.step("Cancel the email within a minute", "undo", ticket))
 	case refused != nil && (refused.Code == desk.Exists || (refused.Field == desk.FieldMissed && waitsInTicket)):
-		answer.Text = fmt.Sprintf("Nothing was sent: the patron in chat %d has left an email address.", inv.chat)
+		answer.Text = refusal(notSent, fmt.Sprintf("the patron in chat %d has left an email address.", inv.chat))
 		answer.Next = []Step{cc.step("Reply by email", "ticket", inv.chat)}
 	}
 
@@ -311,13 +319,13 @@ func (cc *commandContext) markWrongPerson(inv invocation, which string) Answer {
 
 	switch {
 	case len(chats) == 0:
-		return cc.answerf("Nothing was changed: this needs the ticket of a look-up email that is still linked to its chat.")
+		return cc.refusef(notChanged, "this needs the ticket of a look-up email that is still linked to its chat.")
 	case len(chats) > 1:
-		return cc.answerf("The chat's number is missing.").withSteps(cc.wrongPersonSteps(inv.ticket)...)
+		return cc.refusef(notChanged, "the chat's number is missing.").withSteps(cc.wrongPersonSteps(inv.ticket)...)
 	}
 
 	reply, message, err := cc.ticketOps().MarkWrongPerson(cc.ctx, inv.ticket, chats[0])
-	answer := cc.outcomeOrFail(inv, reply, err, "Nothing was changed").withText("%s", message)
+	answer := cc.outcomeOrFail(inv, reply, err, notChanged).withText("%s", message)
 	if reply.Chat != 0 {
 		return answer.withSteps(cc.step("See the missed chats", "missed", 0))
 	}

@@ -89,7 +89,7 @@ func TestMatchRecipient(t *testing.T) {
 		all := append(slices.Clone(staff), &desk.Staff{Account: "dis", Name: "Di Putes", PublicName: "Disputes"})
 		if m := matchRecipient(text, all, depts); len(m.candidates) != want || (want == 0 && m.staff == nil && m.dept == nil) {
 			t.Errorf("matchRecipient(%q) = %+v, want %d candidates (0: a unique match)", text, m, want)
-		} else if text == "Disputes" && ambiguityText(m) != "That matches both a colleague and a department." {
+		} else if text == "Disputes" && ambiguityText(m) != "that matches both a colleague and a department" {
 			t.Errorf("%s is asked back as %q", text, ambiguityText(m))
 		}
 	}

@@ -22,6 +22,12 @@ var (
 
 func isRefusal(a Answer) bool { return a.Refused != nil || a.Held || refusalRE.MatchString(a.Text) }
 
+// asksBeforeSending reports whether a shows a draft that the next !send will send.
+func asksBeforeSending(a Answer) bool {
+	return a.Ticket != 0 && a.Command == "send" && strings.Contains(a.Text, "\n") &&
+		slices.ContainsFunc(a.Next, func(s Step) bool { return strings.HasPrefix(s.Command, "!send") })
+}
+
 func isAnywayStep(s Step) bool { return strings.Contains(s.Label, "anyway") }
 
 func TestNewcomersGetWorkingSteps(t *testing.T) {
@@ -67,7 +73,7 @@ func (sr *scriptRunner) assertWorkingSteps(line, account string, at Place) {
 		}
 
 		got := handle(sr.t, sr.forkConsole(), in)
-		asksBack := len(got.Choices) > 0 || strings.HasPrefix(got.Text, "Not sent yet")
+		asksBack := len(got.Choices) > 0 || asksBeforeSending(got)
 		tookEffect := got.Command != "" && got.Reply.Seq != 0
 		if isRefusal(got) && !asksBack && !tookEffect {
 			sr.t.Errorf("%s: the offered %q got %q, want it accepted", line, step.Command, got.Written())
@@ -93,11 +99,11 @@ func (sr *scriptRunner) forkConsole() *Console {
 func TestUnfinishedWorkIsNamed(t *testing.T) {
 	const closed = "sally@t2: Upstairs.; sally@t2: !close"
 	assertLastAnswers(t, "", map[string]string{
-		closed:                        "Your draft was not sent.\n    | Reopen the ticket: !reopen",
+		closed:                        "You have an unsent draft.\n    | Reopen the ticket: !reopen",
 		closed + "; sally: !off":      "unsent draft in ticket 2",
 		"sally@t2: Hello.; " + closed: "Discard the draft: !undo draft",
 		"sally@t2: Hello.; sally@t2: !send; " + closed:    "Discard the draft: !undo draft",
-		"sally@t2: Upstairs.; sally@t2: !snooze tomorrow": "Your draft was not sent.",
+		"sally@t2: Upstairs.; sally@t2: !snooze tomorrow": "You have an unsent draft.",
 		"sally@t2: !close; sally@t2: !undo":               "Reopen the ticket: !reopen",
 
 		"sally@1: Upstairs.; Mia leaves 1":                         "finished: !close TAG\n",
@@ -157,7 +163,7 @@ func TestUnsentWorkIsNamed(t *testing.T) {
 	assertLastAnswers(t, "", map[string]string{
 		"sally: ticket #reference tia@example.org Fines; mail 3 from tia@example.org: Where?; sally@t3: Upstairs.; sally@t3: !close": "See your unsent draft: !reply\n    | Continue",
 
-		"sally@t2: !forward it@uni.example Can you check?; sally@t2: !close": "Your draft in forward 3 was not sent.",
+		"sally@t2: !forward it@uni.example Can you check?; sally@t2: !close": "You have an unsent draft in forward 3.",
 
 		"Mia leaves 1; sally@1: !ticket": "the patron has left",
 	})

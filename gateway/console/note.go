@@ -34,14 +34,14 @@ func quotesNote(text string) bool {
 func writeNote(cc *commandContext, inv invocation) Answer {
 	text := strings.TrimRightFunc(inv.args, isInvisible)
 	if text == "" {
-		return cc.answerf("The note is empty.%s", cc.plainTextWarning(inv)).
+		return cc.refusef("Not saved", "the note is empty.%s", cc.plainTextWarning(inv)).
 			withSteps(cc.formStep("Write it", "note", inv.number(), "TEXT"))
 	}
 	if tooLong := tooLongReason(text); tooLong != "" && inv.ticket == 0 {
-		return cc.answerf("Note not saved: %s. Please split it.", tooLong)
+		return cc.refusef("Not saved", "%s. Please split it.", tooLong)
 	}
 
-	answer, warning := cc.saveNote(inv, text, cc.in.Resend, "Note not saved")
+	answer, warning := cc.saveNote(inv, text, cc.in.Resend, "Not saved")
 	if warning != "" {
 		return answer.withText("Note saved. %s", warning)
 	}
@@ -94,22 +94,22 @@ func (a Answer) withWarning(warning string) Answer {
 func askColleagues(cc *commandContext, inv invocation) Answer {
 	question := wording.OneLine(inv.args)
 	if question == "" {
-		return cc.answerf("The question is missing.%s", cc.plainTextWarning(inv)).
+		return cc.refusef(notSent, "the question is missing.%s", cc.plainTextWarning(inv)).
 			withSteps(cc.formStep("Ask your colleagues", "ask", inv.number(), "QUESTION"))
 	}
 
 	text, to := cc.composeQuestion(inv, question)
 	if tooLong := tooLongReason(text); tooLong != "" {
-		return cc.answerf("Question not sent: %s.", tooLong)
+		return cc.refusef(notSent, "%s.", tooLong)
 	}
 	if len(to) == 0 {
-		return cc.answerf("Question not sent: none of your colleagues is available.")
+		return cc.refusef(notSent, "none of your colleagues is available.")
 	}
 
 	answer := inv.newAnswer(desk.Reply{})
 	warning := ""
 	if inv.number() != 0 {
-		answer, warning = cc.saveNote(inv, "Asked colleagues: "+question, "", "Question not sent")
+		answer, warning = cc.saveNote(inv, "Asked colleagues: "+question, "", notSent)
 	}
 
 	var asked []string
@@ -152,7 +152,7 @@ func (cc *commandContext) composeQuestion(inv invocation, question string) (text
 	}
 	if ticket, d := cc.ticket(inv.ticket); ticket != nil && d != nil {
 		departments = d.AnsweringDepartments()
-		text = fmt.Sprintf("About ticket %s: %s", s.ticketLine(ticket), question)
+		text = fmt.Sprintf("About %s with %s, %s: %s", ticketOrForward(ticket), ticketPatronField(ticket), quoted(ticket.Subject, 60), question)
 	}
 
 	for _, p := range s.staff {

@@ -122,7 +122,7 @@ func TestTraineeAnswers(t *testing.T) {
 		{4, "!ticket Old maps", "Chat 4 is now ticket 7. Reference"},
 		{4, "!ticket #digital Old maps", "can't choose another department"},
 		{0, "!ticket", "the chat's number is missing."},
-		{5, "!ticket", "No ticket was created"},
+		{5, "!ticket", "Not created"},
 		{1, "!claim", "chat 1"},
 		{6, "One more thing", "Not sent"},
 	} {

@@ -25,16 +25,15 @@ func promiseWait(cc *commandContext, inv invocation) Answer {
 	case !ok && cc.atBot() && !isTarget && inv.chat <= desk.MaxPromise: // the minutes were taken for the chat's number
 		return cc.askForNumberFirst(invocation{cmd: inv.cmd, args: fmt.Sprint(inv.chat)})
 	case !ok:
-		return cc.answerf("The number of minutes is missing.").
+		return cc.refusef(notSent, "the number of minutes is missing.").
 			withSteps(cc.formStep("Tell the patron", "wait", inv.number(), "MINUTES"))
 	case chat == nil:
 		return cc.notFound(inv)
 	}
 
 	notice := locale.Get(locale.Match(chat.Locale)).Pages.Count("wait.promised", "minutes", int(n))
-	answer := cc.do(inv, &desk.PromiseWait{Chat: inv.chat, Minutes: n, Text: notice}, "Wait time not sent")
-	answer.Text = fmt.Sprintf("The desk has told %s that you'll be about %s, and will remind you.",
-		patronInSentence(chat), wording.Count(int(n), "minute"))
+	answer := cc.do(inv, &desk.PromiseWait{Chat: inv.chat, Minutes: n, Text: notice}, notSent)
+	answer.Text = fmt.Sprintf("%s was asked to wait %d min. You'll be reminded.", cmp.Or(inlineName(Unmarked(chat.Name)), "The patron"), n)
 	if chat.State == desk.Waiting {
 		answer.Text += " Until then, the chat won't ring for anyone else."
 		return answer.withSteps(cc.step("Claim it", "claim", inv.chat))
@@ -45,7 +44,7 @@ func promiseWait(cc *commandContext, inv invocation) Answer {
 func setName(cc *commandContext, inv invocation) Answer {
 	name := wording.OneLine(inv.args)
 	if name == "" {
-		return cc.answerf("The patron's name is missing.").withSteps(cc.formStep("Add it", "name", inv.number(), "NAME"))
+		return cc.refusef(notChanged, "the patron's name is missing.").withSteps(cc.formStep("Add it", "name", inv.number(), "NAME"))
 	}
 	return cc.setContact(inv, name, "")
 }
@@ -56,7 +55,7 @@ func setEmail(cc *commandContext, inv invocation) Answer {
 	address := cc.listedAddress(inv, strings.TrimPrefix(wording.OneLine(inv.args), "mailto:"))
 	address = strings.TrimRight(address, ".") // copied from the end of a sentence
 	if address == "" {
-		return cc.answerf("The patron's email address is missing.").
+		return cc.refusef(notChanged, "the patron's email address is missing.").
 			withSteps(cc.typedEmailSteps(inv.chat)...).
 			withSteps(cc.formStep("Add it", "email", inv.number(), "EMAIL"))
 	}
@@ -64,7 +63,7 @@ func setEmail(cc *commandContext, inv invocation) Answer {
 }
 
 func (cc *commandContext) setContact(inv invocation, name, address string) Answer {
-	const failure = "Nothing was changed"
+	const failure = notChanged
 	ticket, _ := cc.ticket(inv.ticket)
 	if ticket != nil && ticket.Parent != 0 {
 		return cc.refuseForwardContact(ticket, address)
@@ -110,7 +109,7 @@ func setDetail(cc *commandContext, inv invocation) Answer {
 	value = wording.OneLine(value)
 	switch {
 	case !ok || field == "":
-		return cc.answerf("The field or its value is missing.%s", cc.fieldNames(inv)).
+		return cc.refusef("Not set", "the field or its value is missing.%s", cc.fieldNames(inv)).
 			withSteps(cc.formStep("Fill one in", "set", inv.number(), "FIELD=VALUE"))
 	case field == "name" && value != "":
 		return cc.setContact(inv, value, "")
@@ -128,6 +127,12 @@ func (cc *commandContext) department(inv invocation) *desk.Department {
 	_, ofChat := cc.chat(inv.chat)
 	_, ofTicket := cc.ticket(inv.ticket)
 	return cmp.Or(ofChat, ofTicket)
+}
+
+// inDepartment returns " in" and a department's name, or "" if it is the sender's only one.
+func (cc *commandContext) inDepartment(id string) string {
+	in, _ := cc.listDepartments([]string{id})
+	return in
 }
 
 // staffField looks up an editable field by name or label. d may be nil.
@@ -157,23 +162,22 @@ func (cc *commandContext) setField(inv invocation, field, value string) Answer {
 
 	f := staffField(d, field)
 	if f == nil {
-		return cc.answerf("Nothing was set: %s has no field %s.%s",
-			departmentName(d, d.ID), wording.Cut(field, 40), cc.fieldNames(inv))
+		return cc.refusef("Not set", "there is no field %s%s.%s", wording.Cut(field, 40), cc.inDepartment(d.ID), cc.fieldNames(inv))
 	}
 	if len(value) > desk.MaxFieldValue {
-		return cc.answerf("Nothing was set: the value is too long.")
+		return cc.refusef("Not set", "the value is too long.")
 	}
 
 	if len(f.Choices) > 0 && value != "" {
 		option, problem := chooseFieldOption(f, value)
 		if problem != "" {
-			return cc.answerf("Nothing was set: %s.", problem)
+			return cc.refusef("Not set", "%s.", problem)
 		}
 		value = option
 	}
 
 	values := []desk.Field{{Name: f.Name, Value: value}}
-	const failure = "Nothing was set"
+	const failure = "Not set"
 	var answer Answer
 	if inv.ticket != 0 {
 		reply, err := cc.ticketOps().SetFields(cc.ctx, inv.ticket, values)
@@ -212,8 +216,9 @@ func setScale(cc *commandContext, inv invocation) Answer {
 	inv.args = trimFullStop(inv.args)
 	n, ok := parseNumber(inv.args)
 	if !ok || n > 6 {
-		return cc.answerf("The READ scale goes from 1 to 6, for example %s 3. The levels are %s.",
-			cc.syntax("scale", inv.number()), wording.List(mapSlice(desk.ReadScale().Choices, desk.ReadScale().OptionLabel)))
+		return cc.refusef("Not set", "the READ scale goes from 1 to 6. The levels are %s.",
+			wording.List(mapSlice(desk.ReadScale().Choices, desk.ReadScale().OptionLabel))).
+			withSteps(cc.formStep("Set it", "scale", inv.number(), "LEVEL"))
 	}
 
 	d := cc.department(inv)
@@ -224,8 +229,7 @@ func setScale(cc *commandContext, inv invocation) Answer {
 	if f := d.ReadScaleField(); f != nil {
 		return cc.setField(inv, f.Name, inv.args)
 	}
-	return cc.answerf("Nothing was changed: %s doesn't use the READ scale. A lead can add it under the department's Custom fields.",
-		departmentName(d, d.ID))
+	return cc.refusef("Not set", "the READ scale isn't used%s. A lead can add it under the department's Custom fields.", cc.inDepartment(d.ID))
 }
 
 // scaleFields offers the levels under the names that the department gives them, if it is known.

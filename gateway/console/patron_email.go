@@ -3,8 +3,6 @@
 package console
 
 import (
-	"strings"
-
 	"refdesk/cluster/desk"
 	"refdesk/gateway/internal/triage"
 )
@@ -17,12 +15,13 @@ func EmailOffer(r desk.Reader, chat *desk.Chat) string {
 		return ""
 	}
 
-	purpose := "use it"
+	label := "Use it"
 	if hasPendingTicket(r, chat.Number) {
-		purpose = "create the promised ticket with it"
+		label = "Create the promised ticket with it"
 	}
-	return "The patron typed an email address, which is not saved yet. To " + purpose + ": !email " +
-		strings.Join(typed, " or !email ")
+
+	steps := mapSlice(typed, func(address string) Step { return Step{Label: label, Command: "!email " + address} })
+	return Answer{Text: "The patron typed an email address, which is not saved yet.", Next: steps}.Written()
 }
 
 // typedEmails returns the addresses that a chat's patron has typed.

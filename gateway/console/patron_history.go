@@ -126,7 +126,7 @@ func (cc *commandContext) contactText(chat *desk.Chat) (lines []string, next []S
 	case search != "" && len(p.List) == maxPast:
 		next = []Step{cc.step("See all their conversations", "find", 0).withArgs(search)}
 	case p.Before:
-		out[0] += " Someone with this address has contacted you before. Verify it to see their previous questions."
+		out = append(out, "This address has been used before. Verify it to see those questions.")
 		return out, []Step{cc.step("Send them a code", "verify", chat.Number)}
 	}
 
@@ -146,9 +146,9 @@ func verifyAddress(cc *commandContext, inv invocation) Answer {
 	case chat == nil:
 		return cc.notFound(inv)
 	case cc.opts.Codes == nil || cc.opts.mailStalled():
-		return cc.answerf("No code was sent: email isn't set up on this desk.")
+		return cc.refusef(notSent, "email isn't set up on this desk.")
 	case chat.Email == "":
-		return cc.answerf("No code was sent: the patron hasn't given an email address.").
+		return cc.refusef(notSent, "the patron hasn't given an email address.").
 			withSteps(cc.step("Ask for one", "form", inv.chat))
 	case chat.Verified:
 		return cc.answerf("%s is already verified.", inline(chat.Email, 254))
@@ -156,13 +156,13 @@ func verifyAddress(cc *commandContext, inv invocation) Answer {
 
 	reply, err := cc.opts.Codes.SendCode(cc.ctx, cc.in.Actor, inv.chat)
 	if r := asRefusal(err); r != nil {
-		return cc.explainRefusal(r, inv.attempt("No code was sent"))
+		return cc.explainRefusal(r, inv.attempt(notSent))
 	}
 
 	cc.err = err
 	cc.proposed = true
 	return inv.newAnswer(reply).
-		withText("A code is on its way to %s, and %s has been asked to type it in the chat.",
+		withText("A code is on its way to %s, for %s to type in the chat.",
 			inline(chat.Email, 254), patronInSentence(chat))
 }
 

@@ -184,16 +184,16 @@ func (s *snapshot) recipientForOption(value string) recipient {
 	return matchRecipient(value, s.staff, s.deptViews)
 }
 
-// ambiguityText says why a name is ambiguous.
+// ambiguityText returns a clause that says why a name is ambiguous.
 func ambiguityText(m recipient) string {
 	people := slices.DeleteFunc(slices.Clone(m.candidates), func(x recipient) bool { return x.staff == nil })
 	switch len(people) {
 	case len(m.candidates):
-		return "Several colleagues match."
+		return "several colleagues match"
 	case 0:
-		return "Several departments match."
+		return "several departments match"
 	}
-	return "That matches both a colleague and a department."
+	return "that matches both a colleague and a department"
 }
 
 // askForRecipient lists the recipients that an ambiguous name may mean.
@@ -208,7 +208,7 @@ func (cc *commandContext) askForRecipient(s *snapshot, command string, number ui
 			args:    wording.OneLine(m.rest),
 		})
 	}
-	return cc.withList(l, cc.answerf("%s", ambiguityText(m)))
+	return cc.withList(l, cc.answerf("%s:", wording.Capital(ambiguityText(m))))
 }
 
 // option returns a recipient as a list option.
@@ -236,7 +236,7 @@ func (s *snapshot) transferOptions(number uint64) []Option {
 		}
 		o := departmentOption(v)
 		if v.Waiting > 0 {
-			o.Label += fmt.Sprintf(" – %d waiting", v.Waiting)
+			o.Label += fmt.Sprintf(", %d waiting", v.Waiting)
 		}
 		out = append(out, o)
 	}

@@ -4,7 +4,6 @@ package console
 
 import (
 	"cmp"
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -49,9 +48,9 @@ func recordQuestion(cc *commandContext, inv invocation) Answer {
 
 	switch {
 	case !upgraded:
-		return cc.answerf("%s", wording.RecordingNeedsUpgrade)
+		return cc.refusef("Not recorded", "%s", asClause(wording.RecordingNeedsUpgrade))
 	case len(departments) == 0:
-		return cc.answerf("Not recorded: you don't work in any department.")
+		return cc.refusef("Not recorded", "you don't work in any department.")
 	case foldName(trimFullStop(inv.args)) == "undo":
 		return cc.undoRecord(inv, departments[0], last)
 	}
@@ -63,7 +62,7 @@ func recordQuestion(cc *commandContext, inv invocation) Answer {
 
 	d, x, problem := parseRecordWords(words, departments)
 	if problem != "" {
-		return cc.answerf("Not recorded: %s.", problem)
+		return cc.refusef("Not recorded", "%s.", problem)
 	}
 
 	x.Text = inv.question
@@ -83,7 +82,7 @@ func recordQuestion(cc *commandContext, inv invocation) Answer {
 	now := cc.now.Std().In(rota.Zone(d))
 	for _, detail := range inv.fields {
 		if problem := setRecordDetail(x, d, detail, now); problem != "" {
-			return cc.answerf("Not recorded: %s.", problem)
+			return cc.refusef("Not recorded", "%s.", problem)
 		}
 	}
 
@@ -94,15 +93,15 @@ func recordQuestion(cc *commandContext, inv invocation) Answer {
 	}
 
 	return cc.do(inv, x, "Not recorded").
-		withText("Recorded for %s: %s.", departmentName(d, d.ID), summary).
+		withText("Recorded%s: %s.", cc.inDepartment(d.ID), summary).
 		withSteps(cc.step("Undo it", "record", 0).withArgs("undo"))
 }
 
 func (cc *commandContext) undoRecord(inv invocation, d *desk.Department, last *desk.RecordedQuestion) Answer {
 	if last == nil || cc.now.Sub(last.Recorded) > recordUndoWindow {
-		return cc.answerf("Nothing to undo: you haven't recorded a question in the past hour.")
+		return cc.refusef("Not undone", "you haven't recorded a question in the past hour.")
 	}
-	return cc.do(inv, &desk.DeleteQuestion{ID: last.ID}, "Nothing was undone").
+	return cc.do(inv, &desk.DeleteQuestion{ID: last.ID}, "Not undone").
 		withText("No longer counted: %s.", wording.RecordedQuestion(last, cc.now.Std().In(rota.Zone(d))))
 }
 
@@ -193,7 +192,7 @@ func setRecordDetail(x *desk.RecordQuestion, d *desk.Department, detail desk.Fie
 	default:
 		f := staffField(d, detail.Name)
 		if f == nil {
-			return fmt.Sprintf("%s has no field %s", departmentName(d, d.ID), wording.Cut(detail.Name, 40))
+			return "the department has no field " + wording.Cut(detail.Name, 40)
 		}
 
 		detail.Name = f.Name

@@ -110,12 +110,12 @@ func (cc *commandContext) askWhichMatches(inv invocation, p *desk.RedactionPrevi
 		offer("Redact inside longer words too: ", true)
 	}
 
+	a := cc.answerf("Confirm what to redact from %s. %s This can't be undone.", inv.chatOrTicket(), wording.RedactionCounts(p))
 	if pointsAtMessage(p.Word) {
-		l.note = "It removes only the words that you typed. To choose a message instead: " + cc.syntax(inv.cmd.name, inv.number()) + " last."
+		l.note = "It removes only the words that you typed."
+		a = a.withSteps(cc.step("Choose a message instead", inv.cmd.name, inv.number()).withArgs("last"))
 	}
-
-	const question = "Nothing was redacted from %s yet. %s This can't be undone."
-	return cc.withList(l, cc.answerf(question, inv.chatOrTicket(), wording.RedactionCounts(p)))
+	return cc.withList(l, a)
 }
 
 // askAboutListNumber asks what "!redact 2" means after a list of things to redact. The entries keep their
@@ -141,7 +141,7 @@ func (cc *commandContext) askAboutListNumber(inv invocation) (a Answer, asked bo
 		}
 	}
 
-	a = cc.withList(&l, cc.answerf("Nothing was redacted: %d is also a number in this list.", n))
+	a = cc.withList(&l, cc.refusef("Not redacted", "%d is also a number in this list.", n))
 	a.Pick = fmt.Sprintf("Pick it: !%d", n)
 	return a, true
 }

@@ -15,7 +15,7 @@ func TestSecondSendAfterAddressChange(t *testing.T) {
 	const (
 		setup = "sally@t2: Upstairs.; sally@t2: !email new@example.org; sally@t2 (key k): !send; "
 		other = "sally: ticket #reference tia@example.org Fines; "
-		sent  = "Your email to new@example.org"
+		sent  = `" to new@example.org in 1 min`
 		asked = "Choose who gets it"
 	)
 	assertLastAnswers(t, setup, map[string]string{
@@ -37,7 +37,7 @@ func TestSecondSendAfterAddressChange(t *testing.T) {
 func TestRedactShortWord(t *testing.T) {
 	assertLastAnswer(t, "sally uploads 737.pdf; sally@t2: {sally/737.pdf}; sally@t2: !redact 737; sally@t2: !1", "still attached")
 
-	const asked = "Nothing was redacted from"
+	const asked = "Confirm what to redact from"
 	assertLastAnswers(t, "Mia says 1: My PIN is 737; ", map[string]string{
 		"sally@1: !redact 737":                                           "Redacted everywhere",
 		"sally@t2: !note It is 737; sally@t2: !redact 737":               "Redacted",

@@ -89,7 +89,7 @@ func (cc *commandContext) offerProposal(chat *desk.Chat) (lines []string, next [
 
 		lines = append(lines, "The new address may be another person's. Accepting it sends them:")
 		for _, e := range p.Replies {
-			lines = append(lines, "«"+inline(e.Text, 80)+"»")
+			lines = append(lines, quoted(e.Text, 80))
 		}
 		next = append(next, cc.step("Accept it", "email", chat.Number).withArgs(p.Email))
 	}

@@ -175,7 +175,7 @@ func (talk *randomTalk) trySuggestions(shownAt Place, text string) {
 		if strings.HasSuffix(m[1], "the bot") {
 			place = Place{}
 		}
-		if a := talk.typeAt(c, place, m[2]); a.Refused != nil || a.Held || rejectionRE.MatchString(a.Text) {
+		if a := talk.typeAt(c, place, m[2]); a.Refused != nil || a.Held || (rejectionRE.MatchString(a.Text) && !asksBeforeSending(a)) {
 			talk.fail("%q suggests %q, which answers %q", text, m[2], a.Text)
 		}
 		talk.reached[m[2]]++

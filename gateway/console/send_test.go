@@ -12,8 +12,8 @@ func TestSendAfterAMistake(t *testing.T) {
 		"sally@1: Note the time; sally@1: send; sally@1: !send":  "Mia gets: Note the time",
 		"sally@1: note rude; sally@t2: Hello; sally@1: !send":    "!send held 1",
 
-		"sally@t2 (id a): Note it; sally@t2 (corrects a): Hello; sally@t2: !send":                "«Hello», will be sent",
-		"sally@t2: Hello; sally@t2 (id a): note rude; sally@t2 (retracts a): -; sally@t2: !send": "«Hello», will be sent",
+		"sally@t2 (id a): Note it; sally@t2 (corrects a): Hello; sally@t2: !send":                `Sending "Hello"`,
+		"sally@t2: Hello; sally@t2 (id a): note rude; sally@t2 (retracts a): -; sally@t2: !send": `Sending "Hello"`,
 	} {
 		newScriptRunner(t).assertTalk(openChatAndTicket+script, want)
 	}
@@ -22,9 +22,9 @@ func TestSendAfterAMistake(t *testing.T) {
 func TestUndoAfterSend(t *testing.T) {
 	for script, want := range map[string]string{
 		"sally@t2: PS; sally@t2: !reply":                           "Unsend your previous email: !undo",
-		"sally@t2: !undo; wait 61s; sally@t2: PS; sally@t2: !undo": "It was: «PS»",
-		"wait 61s; sally@t2: !undo":                                "Too late",
-		"wait 61s; sally@t2: PS; sally@t2: !undo; sally@t2: !1":    "It was: «PS»",
+		"sally@t2: !undo; wait 61s; sally@t2: PS; sally@t2: !undo": `It was: "PS"`,
+		"wait 61s; sally@t2: !undo":                                "Not undone: your email has already been sent",
+		"wait 61s; sally@t2: PS; sally@t2: !undo; sally@t2: !1":    `It was: "PS"`,
 	} {
 		newScriptRunner(t).assertTalk(openChatAndTicket+"sally@t2: Hello; sally@t2: !send; "+script, want)
 	}

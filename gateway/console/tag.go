@@ -18,7 +18,7 @@ const maxTags = 60
 // taggable holds the tag state of a chat or ticket.
 type taggable struct {
 	applied    []string // tags already applied
-	department string
+	department string   // its ID
 	allowed    []string // the department's tags; empty allows any
 
 	rules *desk.Department // resolves earlier names; may be nil
@@ -50,11 +50,11 @@ func (cc *commandContext) taggable(inv invocation) *taggable {
 	var target *taggable
 	chat, d := cc.chat(inv.chat)
 	if chat != nil {
-		target = &taggable{applied: chat.Tags, department: departmentName(d, chat.Department)}
+		target = &taggable{applied: chat.Tags, department: chat.Department}
 	}
 	if ticket, dept := cc.ticket(inv.ticket); ticket != nil {
 		d = dept
-		target = &taggable{applied: ticket.Tags, department: departmentName(dept, ticket.Department)}
+		target = &taggable{applied: ticket.Tags, department: ticket.Department}
 	}
 	if target != nil && d != nil {
 		target.allowed = d.Tags
@@ -82,7 +82,7 @@ func newTagList(command string, number uint64, tags, applied []string) *numbered
 	for _, tag := range tags[:min(len(tags), maxTags)] {
 		label := wording.OneLine(tag)
 		if slices.Contains(applied, tag) && command != "untag" {
-			label += " – already added"
+			label += " (already added)"
 		}
 		l.entries = append(l.entries, listEntry{label: label, command: command, value: tag})
 	}
@@ -126,13 +126,13 @@ func (cc *commandContext) parseTagArgs(inv invocation, target *taggable) (*tagMa
 func (cc *commandContext) unknownTagAnswer(inv invocation, target *taggable, found tagMatch) Answer {
 	if len(found.candidates) > 0 {
 		return cc.withList(newTagList(inv.cmd.name, inv.number(), found.candidates, target.applied),
-			cc.answerf("«%s» is not a whole tag.", echoInput(found.unknown)))
+			cc.refusef(notDone, "%s is not a whole tag. These match:", quoted(found.unknown, 40)))
 	}
 	list := cc.step("See the tags", "tags", inv.number())
 	if _, isNumber := parseNumber(found.unknown); isNumber {
-		return cc.answerf("Nothing was done: the last list has no tag %s.", found.unknown).withSteps(list)
+		return cc.refusef(notDone, "the last list has no tag %s.", found.unknown).withSteps(list)
 	}
-	return cc.answerf("Nothing was done: %s has no tag «%s».", target.department, echoInput(found.unknown)).withSteps(list)
+	return cc.refusef(notDone, "there is no tag %s%s.", quoted(found.unknown, 40), cc.inDepartment(target.department)).withSteps(list)
 }
 
 func addTags(cc *commandContext, inv invocation, target *taggable) Answer {
@@ -145,7 +145,7 @@ func addTags(cc *commandContext, inv invocation, target *taggable) Answer {
 		return answer
 	}
 	if len(found.tags) == 0 {
-		return cc.answerf("Nothing was done: please name a tag.")
+		return cc.refusef(notDone, "please name a tag.")
 	}
 
 	if inv.ticket != 0 {
@@ -175,10 +175,10 @@ func addTags(cc *commandContext, inv invocation, target *taggable) Answer {
 func removeTag(cc *commandContext, inv invocation, target *taggable) Answer {
 	if inv.items == nil && inv.args == "" {
 		if len(target.applied) == 0 {
-			return cc.answerf("%s has no tags.", wording.Capital(inv.chatOrTicket()))
+			return cc.refusef("Not removed", "%s has no tags.", inv.chatOrTicket()).withSteps(cc.step("See the tags", "tags", inv.number()))
 		}
 		return cc.withList(newTagList("untag", inv.number(), target.applied, nil),
-			cc.answerf("You can remove these tags from %s.", inv.chatOrTicket()))
+			cc.answerf("Tags to remove from %s:", inv.chatOrTicket()))
 	}
 
 	// Match the applied tags first, then the department's, so that a retransmitted message resolves
@@ -194,13 +194,13 @@ func removeTag(cc *commandContext, inv invocation, target *taggable) Answer {
 	case found == nil:
 		return answer
 	case len(found.tags) != 1:
-		return cc.answerf("Nothing was done: please remove one tag at a time.")
+		return cc.refusef(notDone, "please remove one tag at a time.")
 	}
 
 	if inv.ticket != 0 {
-		answer = cc.editTicket(inv, ticketops.Tag(nil, found.tags), "Nothing was done")
+		answer = cc.editTicket(inv, ticketops.Tag(nil, found.tags), "Not removed")
 	} else {
-		answer = cc.do(inv, &desk.UntagChat{Chat: inv.chat, Tag: found.tags[0]}, "Nothing was done")
+		answer = cc.do(inv, &desk.UntagChat{Chat: inv.chat, Tag: found.tags[0]}, "Not removed")
 	}
 	return answer.withText("Removed the tag %s from %s.", wording.OneLine(found.tags[0]), inv.chatOrTicket())
 }
@@ -219,19 +219,21 @@ func listTags(cc *commandContext, inv invocation) Answer {
 
 	on := ""
 	if len(target.applied) > 0 {
-		on = fmt.Sprintf(" %s is tagged %s.", wording.Capital(inv.chatOrTicket()), formatTags(target.applied))
+		on = fmt.Sprintf("%s is tagged %s. ", wording.Capital(inv.chatOrTicket()), formatTags(target.applied))
 	}
+
+	in := cc.inDepartment(target.department)
 	if len(target.allowed) == 0 {
-		return cc.answerf("You can use any tag in %s.%s", target.department, on).
+		return cc.answerf("%sYou can use any tag%s.", on, in).
 			withSteps(cc.formStep("Add one", "tag", n, "TAG"))
 	}
 
-	which := "Tags for " + target.department + "."
+	which := "Tags" + in + ":"
 	if len(target.allowed) > maxTags {
-		which = fmt.Sprintf("The first %d of %s tags in %s. For the others, type the first few letters.",
-			maxTags, wording.Number(len(target.allowed)), target.department)
+		which = fmt.Sprintf("The first %d of %s tags%s. For the others, type the first few letters.",
+			maxTags, wording.Number(len(target.allowed)), in)
 	}
-	return cc.withList(newTagList("tag", n, target.allowed, target.applied), cc.answerf("%s%s", which, on))
+	return cc.withList(newTagList("tag", n, target.allowed, target.applied), cc.answerf("%s%s", on, which))
 }
 
 // allTags lists the tags of all departments.
@@ -250,7 +252,7 @@ func (cc *commandContext) allTags() Answer {
 		out = append(out, fmt.Sprintf("%s: %s", wording.OneLine(d.Name), tags))
 	}
 
-	return cc.answerf("To tag chat 42: !tag 42 TAG.\n%s", strings.Join(out, "\n"))
+	return cc.answerf("%s", strings.Join(out, "\n")).withSteps(cc.exampleStep("Tag a chat", "tag", "CHAT TAG"))
 }
 
 const (

@@ -591,11 +591,6 @@ func (sr *scriptRunner) ticketIntro(account string, number uint64) {
 			return err
 		}
 
-		d, err := r.Department(ticket.Department)
-		if err != nil {
-			return err
-		}
-
 		all, err := r.Entries(number, 0, 0)
 		if err != nil {
 			return err
@@ -607,8 +602,10 @@ func (sr *scriptRunner) ticketIntro(account string, number uint64) {
 			chat[i] = x.Line
 		}
 
-		to := r.AnswerGoesTo(ticket)
-		fmt.Fprintf(sr.out, "  | %s\n", strings.ReplaceAll(TicketIntro(TicketView{ticket, d, to, all, chat, r.Correspondents(ticket), r.AddressProposals(ticket), nil}, Names(r)), "\n", "\n  | "))
+		view := sr.c.ReadTicketView(r, account, ticket)
+		view.Entries = all
+		view.Chat = chat
+		fmt.Fprintf(sr.out, "  | %s\n", strings.ReplaceAll(TicketIntro(view, Names(r)), "\n", "\n  | "))
 		return err
 	})
 }

@@ -26,6 +26,8 @@ const (
 	varStatus   = "status"
 )
 
+const notCreated = "Not created"
+
 const sendAnywayLabel = "Send the reply even if it seems meant for a colleague"
 
 // assignByDepartment is the form value that assigns a ticket to the sender only if it stays
@@ -213,7 +215,7 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 
 	x, why := cc.parseTicketArgs(inv)
 	if why != "" {
-		a := cc.answerf("No ticket was created: %s", why)
+		a := cc.refusef(notCreated, "%s", why)
 		if inv.chat != 0 || inv.fromForm {
 			return a
 		}
@@ -224,7 +226,7 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 	doubts := get(cc, func(r desk.Reader) audience.Doubts { return MissingFromReply(r, inv.chat, inv.answer, nil) })
 	doubts.Passage = cc.passageForColleagues(inv.chat, inv.answer)
 	if inv.checkAnswer && doubts.Question() != "" {
-		question := cc.answerf("No ticket was created yet: %s Edit the reply, or tick the last box to send it anyway.", doubts.Question())
+		question := cc.refusef(notCreated, "%s Edit the reply, or tick the last box to send it anyway.", doubts.Question())
 		question.Unsent = inv.answer
 		question.Field = audience.Field
 		return question
@@ -254,11 +256,11 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 	earlier := cc.earlierTicket(inv.chat)
 	before := cc.redirection(inv.chat, 0).Entries
 	created, err := cc.ticketOps().Create(cc.ctx, *x)
-	answer, ok := cc.outcome(inv, created.Reply, err, "No ticket was created")
+	answer, ok := cc.outcome(inv, created.Reply, err, notCreated)
 	if !ok {
 		answer.Unsent = inv.answer
 		if inv.fromForm && answer.Refused != nil && answer.Refused.Field == desk.FieldEmail {
-			answer.Text = "No ticket was created: " + emailProblem(inv.email)
+			answer.Text = refusal(notCreated, emailProblem(inv.email))
 			answer.Field = varAddress
 		}
 		return answer
@@ -277,10 +279,10 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 		answer.Ticket = number
 		answer.Text = fmt.Sprintf("You have created ticket %d.%s", number, hint)
 	case answer.Reply.Value == desk.ResultPending:
-		answer.Text = fmt.Sprintf("Chat %d has no email address yet, so the patron is being asked for one. The ticket will be created as soon as they give it, even if you close the chat.", inv.chat)
+		answer.Text = fmt.Sprintf("The patron in chat %d is being asked for an email address. The ticket is created once they give it, even if you close the chat.", inv.chat)
 		if chat, _ := cc.chat(inv.chat); chat != nil && (chat.Left() || (chat.Unreached() && len(chat.Attached) == 0)) {
 			answer.Text = fmt.Sprintf("No ticket yet: chat %d has no email address, and the patron has left. "+
-				"The ticket will be created when you add an address, or if they return and give one.", inv.chat)
+				"It is created once you or they add one.", inv.chat)
 		}
 		answer = answer.withSteps(cc.typedEmailSteps(inv.chat)...)
 	case answer.Reply.Value == desk.ResultExists:
@@ -379,7 +381,7 @@ func (cc *commandContext) absenceNotice(account string, ticket uint64) string {
 // new-ticket form.
 func emailProblem(input string) string {
 	if input != "" {
-		return fmt.Sprintf("«%s» is not an email address.", inline(input, 80))
+		return quoted(input, 80) + " is not an email address."
 	}
 	return "enter the patron's email address to send your reply, or leave the reply blank and they will be asked for one."
 }
@@ -434,6 +436,7 @@ func showOrRenameTicket(cc *commandContext, inv invocation) Answer {
 		return cc.setTicketField(inv, "subject", subject)
 	}
 	if a, ok := cc.withConversation(cc.answerf(""), inv.ticket); ok && cc.atBot() {
+		a.Text = strings.TrimSpace(a.Text)
 		return a
 	}
 	if ticket, _ := cc.ticket(inv.ticket); ticket != nil && ticket.Chat != 0 {
@@ -443,7 +446,7 @@ func showOrRenameTicket(cc *commandContext, inv invocation) Answer {
 }
 
 func (cc *commandContext) setTicketField(inv invocation, field, value string) Answer {
-	const failure = "Nothing was set"
+	const failure = "Not set"
 	switch field {
 	case "subject":
 		result, err := cc.ticketOps().SetSubject(cc.ctx, inv.ticket, value)
@@ -453,9 +456,11 @@ func (cc *commandContext) setTicketField(inv invocation, field, value string) An
 		return cc.outcomeOrFail(inv, result.Reply, err, failure).
 			withText("Subject of ticket %d is now %s", inv.ticket, withFullStop(value))
 	case "status", "state":
-		value = trimFullStop(value)
-		return cc.setTicketState(inv, desk.TicketState(strings.ToLower(value)), failure, "Status of ticket %d is now %s.",
-			inv.ticket, value)
+		state := desk.TicketState(strings.ToLower(trimFullStop(value)))
+		if string(state) == statusText(desk.TicketPending) || state == "waiting" {
+			state = desk.TicketPending
+		}
+		return cc.setTicketState(inv, state, failure, "Status of ticket %d is now %s.", inv.ticket, statusText(state))
 	}
 	return cc.setField(inv, field, value)
 }
@@ -487,10 +492,14 @@ func (cc *commandContext) showTicket(inv invocation) Answer {
 		cc.markTicketRead(ticket.Number, 0)
 	}
 
-	answer := Answer{Ticket: ticket.Number, Open: ticket.Number, Text: cc.snapshot().ticketLine(ticket)}
-	if cc.opts.TicketAddress != nil {
-		answer.Text = withFullStop(answer.Text)
-		answer.Text += fmt.Sprintf(" Open %s to answer it.", jidLink(cc.opts.TicketAddress(ticket.Number)))
+	noun := "Ticket "
+	if ticket.Parent != 0 {
+		noun = "Forward "
 	}
-	return answer
+
+	answer := Answer{Ticket: ticket.Number, Open: ticket.Number, Text: noun + cc.snapshot().ticketLine(ticket)}
+	if cc.opts.TicketAddress == nil {
+		return answer
+	}
+	return answer.withLink("Answer it", jidLink(cc.opts.TicketAddress(ticket.Number)))
 }

@@ -7,14 +7,19 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// withStatusAfterReply adds whether a ticket now counts as answered, and how to choose the opposite.
+// withStatusAfterReply adds a ticket's new status, and the step that chooses the opposite.
 func (cc *commandContext) withStatusAfterReply(answer Answer, number uint64) Answer {
 	ticket, _ := cc.ticket(number)
 	if ticket == nil || ticket.Parent != 0 {
 		return answer
 	}
 
-	answer.Text += " " + get(cc, func(r desk.Reader) string { return wording.StatusAfterReply(r, ticket) })
+	status := statusText(ticket.List())
+	if teams := get(cc, func(r desk.Reader) string { return wording.AwaitedTeams(r, ticket) }); teams != "" && ticket.List() == desk.TicketOpen {
+		status += ", waiting for " + teams
+	}
+
+	answer.Text += " Status: " + status + "."
 	switch ticket.List() {
 	case desk.TicketPending, desk.TicketClosed:
 		answer.Next = append(answer.Next, cc.step("Keep the ticket open", "reopen", number))
@@ -24,5 +29,5 @@ func (cc *commandContext) withStatusAfterReply(answer Answer, number uint64) Ans
 	return answer
 }
 
-// answerCheckHint tells staff how to respond in a ticket that asks whether it was answered.
-const answerCheckHint = "If this was answered: !close. To keep it open: !reopen."
+// answerCheckSteps are the responses in a ticket that asks whether it was answered.
+var answerCheckSteps = []Step{{Label: "Keep it open", Command: "!reopen"}, {Label: "Close it, if it was answered", Command: "!close"}}

@@ -15,6 +15,8 @@ import (
 	"refdesk/gateway/wording"
 )
 
+const notAssigned = "Not assigned"
+
 // maxAssigned limits the tickets in one !assign.
 const maxAssigned = 50
 
@@ -44,7 +46,7 @@ func (s *formView) awaySuffix(p *desk.Staff) string {
 
 func assignTicket(cc *commandContext, inv invocation) Answer {
 	if inv.items == nil && inv.args == "" {
-		return cc.answerf("Ticket %d was not assigned: the name is missing.", inv.ticket).withSteps(
+		return cc.refusef(notAssigned, "the name is missing.").withSteps(
 			cc.formStep("Assign it to a colleague or department", "assign", inv.ticket, "NAME"),
 			cc.step("Assign it to yourself", "assign", inv.ticket).withArgs("me"))
 	}
@@ -53,7 +55,7 @@ func assignTicket(cc *commandContext, inv invocation) Answer {
 	m := cc.resolveAssignee(s, inv)
 	switch {
 	case m.isUnique():
-		return cc.assignTo(s, inv, m, "", "Not assigned")
+		return cc.assignTo(s, inv, m, "")
 	case len(m.candidates) > 0:
 		return cc.askForRecipient(s, "assign", inv.ticket, m)
 	}
@@ -61,14 +63,14 @@ func assignTicket(cc *commandContext, inv invocation) Answer {
 	if n, isNumber := parseNumber(strings.Trim(m.word, "#,")); isNumber {
 		if other, _ := cc.ticket(uint64(n)); other != nil {
 			inv.args = fmt.Sprint(inv.ticket, " ", inv.args)
-			return cc.askForNumberFirst(inv).withText("Not assigned: only !assign at the bot takes several tickets.")
+			return cc.askForNumberFirst(inv).withText("%s", refusal(notAssigned, "only !assign at the bot takes several tickets."))
 		}
 	}
 	return cc.unknownAssignee(m)
 }
 
 func (cc *commandContext) unknownAssignee(m recipient) Answer {
-	return cc.answerf("Not assigned: no colleague or department is called %s.", echoInput(m.word))
+	return cc.refusef(notAssigned, "no colleague or department is called %s.", echoInput(m.word))
 }
 
 // resolveAssignee is like resolveRecipient, but also accepts "me".
@@ -79,8 +81,8 @@ func (cc *commandContext) resolveAssignee(s *snapshot, inv invocation) recipient
 	return cc.resolveRecipient(s, inv)
 }
 
-// assignTo assigns inv's ticket to a unique recipient. step is as for Commit, and failure as for do.
-func (cc *commandContext) assignTo(s *snapshot, inv invocation, m recipient, step, failure string) Answer {
+// assignTo assigns inv's ticket to a unique recipient. step is as for Commit.
+func (cc *commandContext) assignTo(s *snapshot, inv invocation, m recipient, step string) Answer {
 	x := ticketops.Assignment{Why: wording.OneLine(m.rest)}
 	whose := ""
 	switch {
@@ -101,7 +103,7 @@ func (cc *commandContext) assignTo(s *snapshot, inv invocation, m recipient, ste
 	}
 
 	result, err := cc.ticketOps().ApplyStep(cc.ctx, step, inv.ticket, ticketops.Assign(x))
-	answer, ok := cc.outcome(inv, result.Reply, err, failure)
+	answer, ok := cc.outcome(inv, result.Reply, err, notAssigned)
 	if !ok {
 		return answer
 	}
@@ -160,7 +162,7 @@ func (cc *commandContext) assignSeveral(inv invocation, numbers []int) Answer {
 	m := cc.resolveAssignee(s, inv)
 	switch {
 	case len(numbers) > maxAssigned:
-		return cc.answerf("Not assigned: please give at most %d tickets at a time.", maxAssigned)
+		return cc.refusef(notAssigned, "please give at most %d tickets at a time.", maxAssigned)
 	case !m.isUnique():
 		return cc.askForAssignee(s, numbers, m)
 	}
@@ -173,16 +175,22 @@ func (cc *commandContext) assignSeveral(inv invocation, numbers []int) Answer {
 
 		one := invocation{cmd: inv.cmd, chat: uint64(n)}
 		if why := cc.resolveNumber(&one); why != "" {
-			lines = append(lines, "Not assigned: "+why)
+			lines = append(lines, fmt.Sprintf("%d was not assigned: %s", n, why))
 			continue
 		}
 
-		failure := fmt.Sprintf("Ticket %d was not assigned", one.ticket)
-		line := cc.assignTo(s, one, m, fmt.Sprint("assign ", one.ticket), failure).Text
+		line := cc.assignTo(s, one, m, fmt.Sprint("assign ", one.ticket)).Text
+		if why, refused := strings.CutPrefix(line, refusal(notAssigned, "")); refused {
+			line = fmt.Sprintf("Ticket %d was not assigned: %s", one.ticket, why)
+		}
 		if one.ticket != uint64(n) { // a chat, or a merged ticket
 			line = fmt.Sprintf("%d: %s", n, line)
 		}
 		lines = append(lines, line)
+	}
+
+	if !cc.proposed {
+		lines = slices.Insert(lines, 0, refusal(notAssigned, "none of these tickets."))
 	}
 	return Answer{Text: strings.Join(lines, "\n"), Command: inv.cmd.name}
 }
@@ -193,12 +201,12 @@ func (cc *commandContext) askForAssignee(s *snapshot, numbers []int, m recipient
 	usage := cc.exampleStep("Assign them", "assign", list+" NAME")
 	switch {
 	case m.word == "":
-		return cc.answerf("Not assigned: the name is missing.").withSteps(usage)
+		return cc.refusef(notAssigned, "the name is missing.").withSteps(usage)
 	case len(m.candidates) == 0:
 		return cc.unknownAssignee(m).withSteps(usage)
 	}
 
-	a := cc.answerf("Not assigned. %s", ambiguityText(m))
+	a := cc.refusef(notAssigned, "%s.", ambiguityText(m))
 	if len(m.candidates) > maxOffers || !canRepeat(m.rest) {
 		return a.withSteps(usage)
 	}

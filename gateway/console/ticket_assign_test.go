@@ -18,11 +18,12 @@ func TestAssignSeveralTickets(t *testing.T) {
 		"sally: assign #2, #3 and 2 to ben back in 4": both,
 		"sally: !assign 2 3 me":                       "Ticket 3 is now yours.",
 		"sally: !assign 2 3 #digital":                 "Ticket 3 is now assigned to Digital Learning.",
-		"sally@t3: Hi; sally: !assign 2 3 ben":        both + " Your draft there",
+		"sally@t3: Hi; sally: !assign 2 3 ben":        both + " Your unsent draft",
 
-		"sally: !assign 99 1 2 3 ben":                                 "access to it.\nNot assigned: chat 1 has no ticket yet.\n" + both,
+		"sally: !assign 99 1 2 3 ben":                                 "access to it.\n1 was not assigned: chat 1 has no ticket yet.\n" + both,
 		"sally@t2: !forward it@uni.example; sally: !assign 4 2 3 ben": "Ticket 4 was not assigned: ",
 
+		"sally: !assign 98 99 ben":                "Not assigned: none of these tickets.\n98 was not assigned",
 		"sally: !assign 2 3":                      "!assign 2 3 NAME",
 		"sally: !assign 2 3 zed":                  "is called zed",
 		"sally: !assign 2 3 be":                   "!assign 2 3 @bella",

@@ -10,6 +10,8 @@ import (
 	"refdesk/gateway/wording"
 )
 
+const notChanged = "Not changed"
+
 // chooseRecipients lists a ticket's participants, or ticks and unticks them in the sender's draft.
 func chooseRecipients(cc *commandContext, inv invocation) Answer {
 	ticket, d := cc.draft(inv.ticket)
@@ -17,6 +19,8 @@ func chooseRecipients(cc *commandContext, inv invocation) Answer {
 	switch {
 	case ticket == nil:
 		return cc.notFound(inv)
+	case ticket.BySMS() && len(words) > 0:
+		return cc.refusef(notChanged, "a text goes only to the patron's phone.")
 	case ticket.BySMS():
 		return cc.answerf("A text goes only to the patron's phone.")
 	case len(words) == 0:
@@ -26,7 +30,7 @@ func chooseRecipients(cc *commandContext, inv invocation) Answer {
 	cc.recordRefusedCc(ticket.Number) // removed on success
 	switch {
 	case !get(cc, desk.Reader.HasWholeDrafts):
-		return cc.answerf("Nothing was changed: recipients can be chosen here " + wording.AfterUpgrade + ".")
+		return cc.refusef(notChanged, "recipients can be chosen here %s.", wording.AfterUpgrade)
 	case d == nil:
 		return cc.refuseWithoutDraft(inv.ticket)
 	case cc.needsRecipients(ticket, d):
@@ -38,19 +42,19 @@ func chooseRecipients(cc *commandContext, inv invocation) Answer {
 	unchanged := "Your draft still goes to " + cc.recipientsText(ticket, who.To) + "."
 	switch {
 	case unknown != "" && !isEmailAddress(unknown):
-		return cc.answerf("Nothing was changed: «%s» is not an email address. %s", inline(unknown, 254), unchanged)
+		return cc.refusef(notChanged, "%s is not an email address. %s", quoted(unknown, 254), unchanged)
 	case unknown != "":
-		return cc.answerf("Nothing was changed: %s is not on this ticket. %s Add new people on its page%s",
+		return cc.refusef(notChanged, "%s is not on this ticket. %s Add new people on its page%s",
 			inline(unknown, 254), unchanged, cc.pageLink(ticketPath(ticket.Number)))
 	case len(to) == 0:
-		return cc.answerf("Nothing was changed: your draft needs at least one recipient.")
+		return cc.refusef(notChanged, "your draft needs at least one recipient.")
 	}
 
 	answer := inv.newAnswer(desk.Reply{})
 	if !d.Options.Chosen || !desk.SameAddresses(to, who.To) {
 		reply, err := cc.ticketOps().AddressDraft(cc.ctx, d, to)
 		var ok bool
-		if answer, ok = cc.outcome(inv, reply, err, "Nothing was changed"); !ok {
+		if answer, ok = cc.outcome(inv, reply, err, notChanged); !ok {
 			return answer
 		}
 		cc.waitApplied(reply)
@@ -60,17 +64,17 @@ func chooseRecipients(cc *commandContext, inv invocation) Answer {
 	if ticket, d = cc.draft(inv.ticket); d == nil {
 		return cc.answerf("Your draft has just been sent or discarded elsewhere.")
 	}
-	answer = answer.withText("Your draft, %s, now goes to %s. It is not sent yet.", firstLine(d.Text(), 100), cc.confirmRecipients(ticket, d))
+	answer = answer.withText("Your draft %s now goes to %s.", firstLine(d.Text(), 40), cc.confirmRecipients(ticket, d))
 	return cc.withRecipientWarnings(answer, inv.ticket).withSteps(cc.sendStep("Send it", inv.ticket))
 }
 
 // refuseWithoutDraft answers a change of recipients that comes before the draft, or after !send.
 func (cc *commandContext) refuseWithoutDraft(ticket uint64) Answer {
 	if pending, _ := cc.pendingReply(ticket); pending != nil {
-		return cc.answerf("Nothing was changed: your email is about to be sent. Unsend it first, then choose who gets it.").
+		return cc.refusef(notChanged, "your email is about to be sent. Unsend it first, then choose who gets it.").
 			withSteps(cc.step("Unsend it", "undo", ticket))
 	}
-	return cc.answerf("Nothing was changed: you have no draft yet. Write your reply first, then choose who gets it.")
+	return cc.refusef(notChanged, "you have no draft yet. Write your reply first, then choose who gets it.")
 }
 
 // participants omits the addresses that an email only suggests, since ticking one changes the patron.
@@ -111,9 +115,9 @@ func (cc *commandContext) listParticipants(ticket *desk.Ticket) Answer {
 		switch {
 		case p.Gets:
 		case p.Reason != "":
-			line = "Not ticked: " + p.Email + " (" + p.Reason + "). " + line
+			line = "Unticked: " + p.Email + " (" + p.Reason + "). " + line
 		default:
-			line = "Not ticked: " + p.Email + ". " + line
+			line = "Unticked: " + p.Email + ". " + line
 		}
 
 		if line != "" {
@@ -121,6 +125,7 @@ func (cc *commandContext) listParticipants(ticket *desk.Ticket) Answer {
 		}
 	}
 
-	command := cc.syntax("cc", ticket.Number)
-	return cc.answerf("%s\nIn a draft, %s EMAIL ticks someone, and %s -EMAIL unticks them.", text, command, command)
+	return cc.answerf("%s", text).withSteps(
+		cc.formStep("Tick someone in your draft", "cc", ticket.Number, "EMAIL"),
+		cc.formStep("Untick someone", "cc", ticket.Number, "-EMAIL"))
 }

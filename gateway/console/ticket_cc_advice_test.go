@@ -11,7 +11,7 @@ func TestRefusedCcGivesAdvice(t *testing.T) {
 	)
 	assertLastAnswer(t, untick, "no draft yet")
 	assertLastAnswer(t, draft+untick, "is not on this ticket")
-	assertLastAnswer(t, draft+"sally@t2: !cc roy", "«roy» is not an email address")
+	assertLastAnswer(t, draft+"sally@t2: !cc roy", `"roy" is not an email address`)
 	assertLastAnswer(t, draft+"sally@t2: !send; "+untick, "Unsend it: !undo\n")
 	assertLastAnswer(t, draft+"sally@t2: !send; sally: !cc 2 -roy@example.org", "Unsend it: !undo 2")
 }
@@ -20,15 +20,15 @@ func TestSendAsksOnceAfterRefusedCc(t *testing.T) {
 	const (
 		refused = "sally@t2: !cc -roy; "
 		send    = "sally@t2: !send"
-		asked   = "Not sent yet. Your last !cc changed nothing. The draft goes to kim@example.org"
-		sent    = "Your email to kim@example.org"
+		asked   = "Not sent: your last !cc changed nothing. The draft goes to kim@example.org"
+		sent    = `Sending "Hello." to kim@example.org`
 	)
 	assertLastAnswer(t, refused+"sally@t2: Hello.; "+send, asked)
 	assertLastAnswers(t, "sally@t2: Hello.; ", map[string]string{
 		refused + send: asked,
 		refused + "sally@t2: !cc; sally@t2: More.; " + send:          asked,
 		refused + "sally@t2 (key k): !send; sally@t2 (key k): !send": asked,
-		refused + "sally: !send 2 noquote":                           "to them: !send 2 noquote",
+		refused + "sally: !send 2 noquote":                           "to kim@example.org: !send 2 noquote",
 		"sally: !cc 2 tutor@example.org; " + send:                    asked,
 		"sally@t2: !cc -kim@example.org; " + send:                    asked,
 

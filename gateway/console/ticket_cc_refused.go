@@ -4,6 +4,7 @@ package console
 
 import (
 	"slices"
+	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/wording"
@@ -51,9 +52,9 @@ func (cc *commandContext) askAboutRefusedInput(inv invocation, ticket *desk.Tick
 		return a, asked
 	}
 
-	send := cc.step("Send it to them", "send", inv.ticket)
+	send := cc.step("Send it to "+addressList(cc.draftRecipients(ticket)), "send", inv.ticket)
 	send.Command += inv.typedArgs()
-	a = cc.answerf("Not sent yet.%s Here it is:\n%s", warning, wording.Cut(d.Text(), maxShownDraftRunes))
+	a = cc.refusef(notSent, "%s Here it is:\n%s", asClause(strings.TrimSpace(warning)), wording.Cut(d.Text(), maxShownDraftRunes))
 	return a.withSteps(send, cc.step("Choose recipients", "cc", inv.ticket)), true
 }
 

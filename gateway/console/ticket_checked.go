@@ -22,7 +22,7 @@ func markChecked(cc *commandContext, inv invocation) Answer {
 	var picked desk.EntryRef
 	if _, err := fmt.Sscanf(strings.Join(inv.items, " "), flaggedID, &picked.Ticket, &picked.Entry); err == nil {
 		reply, err := cc.ticketOps().MarkChecked(cc.ctx, picked)
-		return cc.outcomeOrFail(inv, reply, err, "Nothing was marked").withText("%s", wording.MarkedChecked)
+		return cc.outcomeOrFail(inv, reply, err, "Not marked").withText("%s", wording.MarkedChecked)
 	}
 
 	ticket, _ := cc.ticket(inv.ticket)
@@ -31,7 +31,7 @@ func markChecked(cc *commandContext, inv invocation) Answer {
 	}
 	items := get(cc, func(r desk.Reader) []ticketops.RedactionItem { return flaggedMessages(r, ticket) })
 	if len(items) == 0 {
-		return cc.answerf("Ticket %d has no recent message that is marked %q.", ticket.Number, wording.MayRepeatRedacted)
+		return cc.refusef("Not marked", "ticket %d has no recent message that is marked %q.", ticket.Number, wording.MayRepeatRedacted)
 	}
 
 	l := &numberedList{kind: flaggedList, target: inv.ticket}

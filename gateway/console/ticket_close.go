@@ -12,10 +12,10 @@ import (
 	"refdesk/gateway/internal/ticketops"
 )
 
-// closeTicket tags and closes a ticket.
+// closeTicket tags and closes a ticket. In a forward that was never sent, it discards the draft.
 func closeTicket(cc *commandContext, inv invocation, target *taggable) Answer {
 	if ticket, d := cc.draft(inv.ticket); ticket != nil && ticket.Parent != 0 {
-		return cc.refuseClosingForward(ticket, d)
+		return cc.closeForward(inv, ticket, d)
 	}
 
 	found, answer := cc.parseTagArgs(inv, target)
@@ -49,7 +49,7 @@ func (cc *commandContext) setTicketState(
 		again := cc.step("Continue without replying", inv.cmd.name, inv.ticket)
 		again.Command += inv.typedArgs()
 
-		a := cc.answerf("%s yet, because nobody has answered this:\n%s", failure, strings.Join(unread, "\n"))
+		a := cc.refusef(failure, "nobody has answered this yet:\n%s", strings.Join(unread, "\n"))
 		if _, d := cc.draft(inv.ticket); d != nil {
 			a = a.withSteps(cc.step("See your unsent draft", "reply", inv.ticket))
 		}
@@ -66,6 +66,8 @@ func (cc *commandContext) setTicketState(
 	return answer.withSteps(cc.wrongPersonSteps(inv.ticket)...)
 }
 
+const unsentDraftNotice = " You have an unsent draft."
+
 // closedDraftWarning returns the bot's warning about the sender's drafts in a ticket that they have just
 // closed, and in its forwards. It returns "" if there are none.
 func (cc *commandContext) closedDraftWarning(number uint64) string {
@@ -76,7 +78,7 @@ func (cc *commandContext) closedDraftWarning(number uint64) string {
 
 	unsent := cc.forwardDraftsText(ticket)
 	if d != nil {
-		unsent += " Your draft was not sent."
+		unsent += unsentDraftNotice
 	}
 	if unsent == "" {
 		return ""
@@ -91,7 +93,7 @@ func (cc *commandContext) closedDraftWarning(number uint64) string {
 func (cc *commandContext) forwardDraftsText(ticket *desk.Ticket) (text string) {
 	for _, forward := range ticket.Forwards {
 		if _, d := cc.draft(forward); d != nil {
-			text += fmt.Sprintf(" Your draft in forward %d was not sent.", forward)
+			text += fmt.Sprintf(" You have an unsent draft in forward %d.", forward)
 		}
 	}
 	return text
@@ -110,7 +112,7 @@ func (cc *commandContext) withUnsentDraft(a Answer, number uint64) Answer {
 		return a
 	}
 
-	a.Text += " Your draft was not sent."
+	a.Text += unsentDraftNotice
 	return a.withSteps(cc.step("Reopen the ticket", "reopen", number), cc.sendOrWriteStep(number), cc.discardStep("Discard the draft", number))
 }
 

@@ -11,6 +11,8 @@ import (
 	"refdesk/gateway/wording"
 )
 
+const notCorrected = "Not corrected"
+
 // correctDraft replaces the draft line that has one of ids with the input, which must pass the same
 // checks as a new line.
 func (cc *commandContext) correctDraft(ids []string) Answer {
@@ -24,24 +26,31 @@ func (cc *commandContext) correctDraft(ids []string) Answer {
 		p = draftText(p.args)
 	}
 
+	files := cc.draftFiles(ticket, ids)
 	switch id, line := cc.draftLine(ticket, ids); {
 	case line != 0:
-		return cc.correctDraftLine(ticket, id, line, p)
+		return cc.withRemainingFiles(cc.correctDraftLine(ticket, id, line, p), ticket, files)
+	case len(files) > 0:
+		return cc.withRemainingFiles(cc.rejectEdit(desk.Invalid, refusal(notCorrected, "an edit can't replace a file."), ""), ticket, files)
 	case p.kind != kindCommand:
-		return cc.notInDraft(ticket)
+		return cc.notInDraft(ticket, notCorrected)
 	case p.cmd.name == "cc":
 		cc.recordRefusedCc(ticket)
 	case p.cmd.name == "forward":
-		return cc.rejectEdit(desk.NotFound, "Nothing was changed: editing the command doesn't change a forward. "+
-			"If its recipient is wrong, send nothing there, and type !forward again as a new message.", "")
+		const why = "an edit doesn't change a forward. If its recipient is wrong, close it in its own window."
+		return cc.rejectEdit(desk.NotFound, refusal(notCorrected, why), "").
+			withSteps(cc.formStep("Start a new one", "forward", ticket, "EMAIL TEXT"))
 	}
 
-	a := cc.rejectEdit(desk.NotFound, "Nothing was changed: here, an edit neither runs a command nor undoes the original. "+
-		"Please send it as a new message.", "")
+	const why = "here, an edit neither runs a command nor undoes the original. Please send it as a new message."
+	a := cc.rejectEdit(desk.NotFound, refusal(notCorrected, why), "")
 	if held, _ := cc.pendingReply(ticket); held != nil {
-		return a.withSteps(cc.step("Unsend the email that is about to go", "undo", ticket))
+		a = a.withSteps(cc.step("Unsend the email that is about to go", "undo", ticket))
 	}
-	return a
+	if p.cmd.name == "cc" {
+		return a
+	}
+	return cc.withRemainingNote(a, ticket)
 }
 
 // correctKeptOut handles the input as a new message if the original was kept out of a draft.
@@ -93,14 +102,14 @@ func (cc *commandContext) correctDraftCommand(p parsedInput, o originalMessage, 
 	}
 	for _, d := range get(cc, func(r desk.Reader) []*desk.Draft { return r.Drafts(0) }) {
 		if _, line := cc.draftLine(d.Ticket, ids); line != 0 {
-			why := fmt.Sprintf("Nothing was changed: an edit can't move text. It is still in your draft in ticket %d.", d.Ticket)
+			why := refusal(notCorrected, fmt.Sprintf("an edit can't move text. It is still in your draft in ticket %d.", d.Ticket))
 			return cc.rejectEdit(desk.Conflict, why, "").withSteps(cc.step("See it", "reply", d.Ticket)), true
 		}
 	}
 
 	sameChat := o.typedHere || cc.in.Line == 0 // a slot may have had another patron
 	if held, _ := cc.pendingReply(inv.ticket); cc.atBot() || (held != nil && sameChat) {
-		return cc.notInDraft(inv.ticket), true
+		return cc.notInDraft(inv.ticket, notCorrected), true
 	}
 	return a, false
 }
@@ -120,7 +129,7 @@ func (cc *commandContext) correctDraftLine(ticket uint64, id string, line int, p
 		why = "please send the file as a separate message."
 	}
 	if why != "" {
-		a := cc.rejectEdit(desk.Invalid, "Nothing was corrected: "+why+" Your draft still has the old text.", "")
+		a := cc.rejectEdit(desk.Invalid, refusal(notCorrected, why+" Your draft still has the old text."), "")
 		if why == p.colleagueReason {
 			a.Text += " To use the new text anyway, " + cc.howToReplace(ticket, line)
 		}
@@ -128,7 +137,7 @@ func (cc *commandContext) correctDraftLine(ticket uint64, id string, line int, p
 	}
 
 	a := cc.changeDraft(ticket, id, p.text)
-	return a.withText("Corrected in your draft (line %d), not sent yet.%s", line, cc.placeholderNotice(ticket, p.text))
+	return a.withText("Corrected line %d of your draft.%s", line, cc.placeholderNotice(ticket, p.text))
 }
 
 // howToReplace returns a clause that says how to replace a draft's line without a correction. It names
@@ -154,7 +163,7 @@ func (cc *commandContext) retractDraft(ids []string) Answer {
 	id, line := cc.draftLine(ticket, ids)
 	switch {
 	case line == 0 && removed == "":
-		return cc.notInDraft(ticket)
+		return cc.notInDraft(ticket, "Not removed")
 	case line == 0:
 		return cc.answerf("%s", strings.TrimSpace(removed))
 	}
@@ -179,26 +188,57 @@ func (cc *commandContext) changeDraft(ticket uint64, id, text string) Answer {
 	reply, err := cc.ticketOps().ChangeDraftLine(cc.ctx, ticket, id, text)
 	if refused := asRefusal(err); refused != nil {
 		cc.err = refused
-		cc.failed = attempt{ticket: ticket, failure: "Your draft still has the old text"}
+		cc.failed = attempt{ticket: ticket, failure: notChanged}
 	}
 	return Answer{Ticket: ticket, Reply: reply}
 }
 
 // notInDraft answers a correction or retraction of a message that isn't in the draft, because it
-// was already sent, was edited in the web UI, or was never part of it.
-func (cc *commandContext) notInDraft(ticket uint64) Answer {
-	a := cc.rejectEdit(desk.NotFound, "Nothing was changed: that message isn't part of a draft.", "")
-	held, _ := cc.pendingReply(ticket)
-	switch _, d := cc.draft(ticket); {
+// was already sent, was edited in the web UI, or was never part of it. The desk keeps no message IDs
+// for any of these, so the answer covers each case that is possible in the ticket.
+func (cc *commandContext) notInDraft(number uint64, marker string) Answer {
+	a := cc.rejectEdit(desk.NotFound, refusal(marker, "that message isn't in your draft."), "")
+	ticket, d := cc.draft(number)
+	held, _ := cc.pendingReply(number)
+	sent := ticket != nil && len(cc.recentReplies(ticket)) > 0
+
+	switch {
 	case held != nil:
-		a.Text += " Your email is about to be sent with the old text."
-		return a.withSteps(cc.step("Unsend it", "undo", ticket))
-	case d != nil && len(d.Lines) > 0:
-		a.Text = "Nothing was changed: an edit can't reach text that was sent, unsent or saved in the browser, or typed before !cc. " +
-			"If your draft has the old text, remove it and type it again, or edit it on the staff pages."
-		return a.withSteps(cc.step("See it", "reply", ticket), cc.step("Remove its last line", "undo", ticket))
+		a.Text += fmt.Sprintf(" Your %s is about to be sent unchanged.", wording.MessageNoun(ticket))
+		a = a.withSteps(cc.step("Unsend it", "undo", number))
+	case d != nil && hasUnlinkedParts(d):
+		a.Text = refusal(marker, "the desk can't match that message to your draft. "+
+			"If your draft has the old text or file, remove it, or edit it on the staff pages.")
+		a = a.withSteps(cc.step("See it", "reply", number))
+	case sent:
+		a.Text += " What has been sent can't be recalled."
+		a = a.withSteps(cc.step("Remove a message or file from the ticket", "redact", number))
+	}
+	return cc.withRemainingNote(a, number)
+}
+
+// hasUnlinkedParts reports whether a draft has lines or files without the ID of an XMPP message.
+func hasUnlinkedParts(d *desk.Draft) bool {
+	return len(d.IDs) < len(d.Lines) || slices.Contains(d.IDs[:len(d.Lines)], "") || len(d.CurrentUploads()) < len(d.Options.Files)
+}
+
+// withRemainingNote says that a refused edit has not removed a note, if the sender has a recent one in the
+// ticket.
+func (cc *commandContext) withRemainingNote(a Answer, number uint64) Answer {
+	ticket, _ := cc.ticket(number)
+	hasNote := ticket != nil && get(cc, func(r desk.Reader) bool {
+		return slices.ContainsFunc(r.Thread(ticket, desk.PageRequest{Limit: redactEntries}).Rows, func(e *desk.TicketEntry) bool {
+			return e.Kind == desk.EntryNote && e.By == cc.me()
+		})
+	})
+	if !hasNote {
+		return a
 	}
 
-	a.Text += " An email that has been sent can't be recalled."
-	return a
+	a.Text += " If it was a note, it is still in the ticket."
+	redact := cc.step("Remove a note", "redact", number)
+	if slices.ContainsFunc(a.Next, func(s Step) bool { return s.Command == redact.Command }) {
+		return a
+	}
+	return a.withSteps(redact)
 }

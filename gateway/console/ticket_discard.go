@@ -20,10 +20,10 @@ func (cc *commandContext) discardStep(label string, ticket uint64) Step {
 // discardDraft discards the sender's draft in a ticket, a forward or a chat's ticket. The answer echoes
 // all of its text, because there is no other copy.
 func (cc *commandContext) discardDraft(inv invocation) Answer {
-	const failure = "Nothing was discarded"
+	const failure = "Not discarded"
 	inv.cmd = cc.grammar.byName["reply"] // finds the draft in the same way
 	if why := cc.resolveNumber(&inv); why != "" {
-		return cc.answerf("%s: %s", failure, why)
+		return cc.refusef(failure, "%s", why)
 	}
 
 	ticket, d := cc.draft(inv.ticket)
@@ -31,10 +31,7 @@ func (cc *commandContext) discardDraft(inv invocation) Answer {
 		return cc.notFound(inv)
 	}
 
-	text := fmt.Sprintf("Your draft in ticket %d was discarded", ticket.Number)
-	if ticket.Parent != 0 {
-		text = fmt.Sprintf("Your draft in forward %d was discarded", ticket.Number)
-	}
+	text := "Your draft in " + ticketOrForward(ticket) + " was discarded"
 	if d != nil && len(d.Options.Files) > 0 { // now, since the files are deleted with it
 		text += ", with " + wording.List(mapSlice(d.Options.Files, cc.describeUpload))
 	}
@@ -53,12 +50,12 @@ func (cc *commandContext) discardDraft(inv invocation) Answer {
 	}
 	for _, forward := range ticket.Forwards {
 		if _, unsent := cc.draft(forward); unsent != nil {
-			a = a.withLeadingSteps(cc.discardStep(fmt.Sprint("Discard your draft in forward ", forward), forward))
+			a = a.withSteps(cc.discardStep(fmt.Sprint("Discard your draft in forward ", forward), forward))
 		}
 	}
 
 	if ok && d != nil && len(d.Lines) > 0 {
-		a.Text += "\nIt was: «" + d.Text() + "»"
+		a.Text += "\nIt was: \"" + d.Text() + `"`
 	}
 	return a
 }

@@ -3,7 +3,6 @@
 package console
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"strings"
@@ -20,13 +19,13 @@ var draftFields = staticFields(Field{Var: varText, Label: "Text", Type: TextMult
 func (cc *commandContext) addToDraft(ticket uint64, text string) Answer {
 	if tooLong := tooLongReason(text); tooLong != "" {
 		cc.countOmitted(ticket, 1)
-		return cc.answerf("Not added to the draft: %s. Please split it.", tooLong)
+		return cc.refusef(notAdded, "%s. Please split it.", tooLong)
 	}
 
 	inv := invocation{cmd: cc.grammar.byName["reply"], ticket: ticket}
 	record, before := cc.draft(ticket)
 	reply, attached, err := cc.appendToDraft("", ticket, text)
-	answer, ok := cc.outcome(inv, reply, err, "Not added to the draft")
+	answer, ok := cc.outcome(inv, reply, err, notAdded)
 	answer.Command = ""
 	if !ok {
 		if answer.Refused != nil && !isKeyConflict(answer.Refused) {
@@ -41,9 +40,12 @@ func (cc *commandContext) addToDraft(ticket uint64, text string) Answer {
 		return cc.attachedAnswer(answer)
 	}
 
-	answer.Text = fmt.Sprintf("Added to your draft (line %d), not sent yet.", reply.Line) + cc.draftRecipientsNotice(ticket, before)
+	answer.Text = "Draft"
 	if reply.Line == 1 {
+		answer = cc.withNewRecipients(answer, ticket, before, "")
 		answer.Text += signatureNotice(record)
+	} else {
+		answer = cc.withNewRecipients(answer, ticket, before, ", "+wording.Count(int(reply.Line), "line"))
 	}
 
 	answer.Text += cc.placeholderNotice(ticket, text)
@@ -61,16 +63,27 @@ func signatureNotice(ticket *desk.Ticket) string {
 	return " Your signature will be added."
 }
 
-// draftRecipientsNotice returns a sentence that lists the draft's recipients, or "" if they are the
-// same as in before and include all patrons of a merged ticket.
-func (cc *commandContext) draftRecipientsNotice(number uint64, before *desk.Draft) string {
+// withNewRecipients ends a's sentence about a draft with its recipients and then suffix. It omits the
+// recipients if they are the same as in before and include all patrons of a merged ticket.
+func (cc *commandContext) withNewRecipients(a Answer, number uint64, before *desk.Draft, suffix string) Answer {
 	ticket, d := cc.draft(number)
 	if d == nil || (before != nil && desk.SameAddresses(before.To, d.To) && !cc.omitsMergedPatron(ticket)) {
-		return ""
+		a.Text += suffix + "."
+		return a
 	}
 
-	to := cc.recipientsText(ticket, cc.draftRecipients(ticket))
-	return " It goes to " + to + "." + addressWarnings(ticket) + cc.proposalNotice(ticket)
+	a.Text += " to " + cc.recipientsText(ticket, cc.draftRecipients(ticket)) + suffix + "."
+	return cc.withAddressWarnings(a, ticket).withWarning(strings.TrimSpace(cc.proposalNotice(ticket)))
+}
+
+// withAddressWarnings adds a ticket's addressWarnings, and the steps for the addresses that they suggest.
+func (cc *commandContext) withAddressWarnings(a Answer, ticket *desk.Ticket) Answer {
+	text, suggested := addressWarnings(ticket)
+	a.Text += text
+	for _, address := range suggested {
+		a = a.withSteps(cc.step(useAddressLabel, "email", ticket.Number).withArgs(address))
+	}
+	return a
 }
 
 // draftReply appends text to the sender's draft or, without text, shows the draft.
@@ -96,7 +109,7 @@ func draftReply(cc *commandContext, inv invocation) Answer {
 		undo.Label = "Unsend your previous " + wording.MessageNoun(ticket)
 	}
 
-	answer := cc.answerf("Your draft to %s, not sent yet:\n%s", cc.confirmRecipients(ticket, d), wording.Cut(d.Text(), maxShownDraftRunes))
+	answer := cc.answerf("Your draft to %s:\n%s", cc.confirmRecipients(ticket, d), wording.Cut(d.Text(), maxShownDraftRunes))
 	return cc.withRecipientWarnings(answer, inv.ticket).withSteps(cc.sendStep("Send it", inv.ticket), undo)
 }
 
@@ -115,7 +128,7 @@ func (cc *commandContext) draftOptionsText(d *desk.Draft) (text string) {
 	var extras []string
 	for _, id := range d.Options.Files {
 		if f := cc.upload(id); f != nil {
-			extras = append(extras, "the file "+inline(f.Name, 120))
+			extras = append(extras, inline(f.Name, 120))
 		}
 	}
 	if d.Options.Quote.Entry.Entry != 0 {
@@ -150,7 +163,7 @@ func (cc *commandContext) draft(number uint64) (ticket *desk.Ticket, d *desk.Dra
 func sendDraft(cc *commandContext, inv invocation) Answer {
 	options, ok := parseSendOptions(inv.args)
 	if !ok {
-		return cc.answerf("Nothing was done: please type %s with nothing after it.", cc.syntax("send", inv.ticket))
+		return cc.refusef(notSent, "please type %s with nothing after it.", cc.syntax("send", inv.ticket))
 	}
 
 	ticket, d := cc.draft(inv.ticket)
@@ -158,11 +171,11 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 		return cc.notFound(inv)
 	}
 	if cc.justOmitted() && (d == nil || len(d.Lines) == 0) {
-		return cc.answerf("Not sent: your draft has no text yet.").withSteps(cc.sendOrWriteStep(inv.ticket), cc.offerKeptOut())
+		return cc.refusef(notSent, "your draft has no text yet.").withSteps(cc.sendOrWriteStep(inv.ticket), cc.offerKeptOut())
 	}
 	if d != nil {
 		if len(d.Lines) == 0 {
-			return cc.answerf("Not sent: your draft has only files. Please add a message.")
+			return cc.refusef(notSent, "your draft has only files. Please add a message.")
 		}
 		if len(options.to) == 0 {
 			options.to = cc.offeredRecipient(ticket, d)
@@ -183,90 +196,66 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 		to = options.to
 	}
 
+	files := cc.attachmentsText(ticket, d) // now, since sending changes what a forward has left to carry
 	reply, err := cc.ticketOps().SendDraft(cc.ctx, inv.ticket, options.noQuote, options.to)
 	if own, ok := errors.AsType[*ticketops.OwnAddressError](err); ok {
-		return cc.answerf("Not sent: %s is one of this desk's own addresses. Please remove it on the staff pages.", inline(own.Address, 254))
+		return cc.refusef(notSent, "%s is one of this desk's own addresses. Please remove it on the staff pages.", inline(own.Address, 254))
 	}
 	if errors.Is(err, ticketops.ErrDoubtfulPatron) {
-		return cc.answerf("Not sent: someone else may be posing as %s. Please check the email on the staff pages first.",
+		return cc.refusef(notSent, "someone else may be posing as %s. Please check the email on the staff pages first.",
 			inline(ticket.Email, 254)).withSteps(cc.step("Send your reply to the patron afterwards", "send", inv.ticket))
 	}
 
-	answer, ok := cc.outcome(inv, reply, err, "Not sent")
+	answer, ok := cc.outcome(inv, reply, err, notSent)
 	switch e := answer.Refused; {
 	case ok:
 	case e != nil && e.Code == desk.NewerLine:
 		return cc.showNewer(inv, answer)
 	case e != nil && e.Code == desk.Conflict && e.Field == desk.FieldRecipients && d != nil:
-		answer.Text = fmt.Sprintf("Not sent yet: please check the recipients. Your draft goes to %s. Here it is:\n%s",
-			cc.confirmRecipients(ticket, d), wording.Cut(d.Text(), maxShownDraftRunes))
+		answer.Text = refusal(notSent, fmt.Sprintf("please check the recipients. Your draft to %s:\n%s",
+			cc.confirmRecipients(ticket, d), wording.Cut(d.Text(), maxShownDraftRunes)))
 		answer.Next = nil
 
-		send := cc.step("Send it to them", "send", inv.ticket)
-		if len(cc.replyRecipients(ticket).Overlooked()) > 0 { // the warning calls someone else "them"
-			send = cc.sendStep("Send your reply as it is", inv.ticket)
-		}
+		send := cc.step("Send it to "+addressList(to), "send", inv.ticket)
 		return cc.withRecipientWarnings(answer, inv.ticket).withSteps(send)
 	default:
 		return answer
 	}
 
-	status := " is on its way."
-	preview := ""
+	what := "your " + wording.MessageNoun(ticket)
+	if d != nil {
+		what = firstLine(d.Text(), 60)
+	}
+	what += " to " + cc.recipientsText(ticket, to)
+	if ticket.BySMS() {
+		what += " by SMS"
+	}
+
+	delay := ""
 	if hold := get(cc, func(r desk.Reader) time.Duration { return r.Clock(desk.ClockMailHold) }); hold > 0 {
-		status = fmt.Sprintf(" will be sent in %s.", wording.Duration(hold))
+		delay = " in " + wording.Duration(hold)
 		answer = answer.withSteps(cc.step("Unsend it", "undo", inv.ticket))
 	}
+
+	answer.Text = "Sending " + what + delay + files + "."
 	if cc.mailStalledFor(ticket.Number) && !ticket.BySMS() {
-		status = " is " + wording.QueuedWithoutAccount + "."
+		answer.Text = "Your email is " + wording.QueuedWithoutAccount + ": " + what + files + "."
 	}
-
-	if d != nil {
-		preview = ", " + firstLine(d.Text(), 100)
-		if n := len(splitLines(d.Text())); n > 1 {
-			preview += fmt.Sprintf(" (%s)", wording.Count(n, "line"))
-		}
-		if n := len(d.Options.Files); n > 0 {
-			preview += " with " + wording.Count(n, "file")
-		}
-		preview += ","
-	}
-
-	answer = answer.withText("Your %s to %s%s%s", wording.MessageNoun(ticket), cc.recipientsText(ticket, to), preview, status)
 	return cc.withStatusAfterReply(answer, inv.ticket)
 }
 
-// showNewer shows the ticket entries that arrived after the draft was started. Sending the draft
-// then needs another !send.
-func (cc *commandContext) showNewer(inv invocation, answer Answer) Answer {
-	var newer []string
-	var seen desk.Cursor
-	cc.view(func(r desk.Reader) error {
-		ticket, errTicket := r.Ticket(inv.ticket)
-		d, errDraft := r.Draft(inv.ticket)
-		if err := errors.Join(errTicket, errDraft); err != nil {
-			return desk.IgnoreHidden(err)
-		}
-
-		for _, e := range r.News(ticket, d.Seen) {
-			newer = append(newer, cmp.Or(EntryText(r, cc.me(), e), wording.ForwardNews(e), "An email to the patron did not arrive."))
-		}
-
-		seen = r.Cursor()
-		return nil
-	})
-
-	if len(newer) == 0 {
-		return answer
+// attachmentsText returns a clause, with a leading comma, that counts the files that a draft's email will
+// carry. It returns "" for SMS, or if d is nil.
+func (cc *commandContext) attachmentsText(ticket *desk.Ticket, d *desk.Draft) string {
+	if d == nil || ticket.BySMS() {
+		return ""
 	}
 
-	cc.markTicketRead(inv.ticket, seen.Seq)
-	answer.Text = fmt.Sprintf("Not sent yet, because this arrived while you were writing:\n%s", strings.Join(newer, "\n"))
-	answer.Next = nil
-	if ticket, d := cc.draft(inv.ticket); d != nil && len(d.To) > 0 && !desk.SameAddresses(d.To, cc.draftRecipients(ticket)) {
-		answer.Text += "\nYour draft now goes to " + cc.confirmRecipients(ticket, d) + "." + cc.untickedNotice(ticket)
+	n := len(d.Options.Files) + get(cc, func(r desk.Reader) int { return forwardedFiles(r, ticket.Number) })
+	if n == 0 {
+		return ", with no files"
 	}
-	return cc.withRecipientWarnings(answer, inv.ticket).withSteps(cc.sendStep("Send your reply as it is", inv.ticket))
+	return ", with " + wording.Count(n, "file")
 }
 
 // draftRecipients returns the addresses that will receive the sender's next reply in a ticket.
@@ -292,10 +281,10 @@ func firstLine(text string, n int) string {
 	for _, l := range splitLines(text) {
 		l = wording.OneLine(l)
 		if l != "" {
-			return "«" + wording.Cut(l, n) + "»"
+			return quoted(l, n)
 		}
 	}
-	return "«»"
+	return `""`
 }
 
 // lateUndoWindow is how long after an email is sent !undo is still assumed to refer to it.
@@ -351,9 +340,9 @@ func undoMail(cc *commandContext, inv invocation) Answer {
 	case !justSent:
 		return cc.undoDraft(inv)
 	case d == nil:
-		return cc.answerf("Too late: your %s has already been sent.", noun)
+		return cc.refusef("Not undone", "your %s has already been sent.", noun)
 	default:
-		return cc.withList(cc.removalList(inv, d), cc.answerf("Too late: your %s has already been sent. You can still change your new draft.", noun))
+		return cc.withList(cc.removalList(inv, d), cc.refusef("Not undone", "your %s has already been sent. You can still change your new draft:", noun))
 	}
 
 	return cc.unsend(inv, held, noun)
@@ -362,19 +351,19 @@ func undoMail(cc *commandContext, inv invocation) Answer {
 // unsend cancels a pending reply, which the answer calls noun.
 func (cc *commandContext) unsend(inv invocation, held *desk.TicketEntry, noun string) Answer {
 	reply, err := cc.ticketOps().Unsend(cc.ctx, held.Ticket, held.N)
-	answer := cc.outcomeOrFail(inv, reply, err, "Couldn't unsend")
+	answer := cc.outcomeOrFail(inv, reply, err, "Not undone")
 	if reply.Value == desk.UndoneForward {
-		return answer.withText("Your forward was not sent. It is a draft again on the staff page of ticket %d.", reply.Ticket)
+		return answer.withText("Your forward was cancelled. It is a draft again on the staff page of ticket %d.", reply.Ticket)
 	}
 	if reply.Value == desk.UndoneReach || reply.Value == desk.UndoneRedirect {
-		answer = answer.withText("Your email was not sent.%s", wording.UndoneDetail(reply))
+		answer = answer.withText("Your email was cancelled.%s", wording.UndoneDetail(reply))
 		if reply.Chat != 0 {
 			answer.Text += cc.editedFollowUp(reply, held)
 			answer = answer.withSteps(cc.step("Look up the patron", "lookup", reply.Chat))
 		}
 		return answer
 	}
-	return answer.withText("Your %s was not sent. It is back in your draft.%s", noun, wording.UndoneDetail(reply)).
+	return answer.withText("Your %s was cancelled. It is back in your draft.%s", noun, wording.UndoneDetail(reply)).
 		withSteps(cc.step("See it", "reply", inv.ticket))
 }
 
@@ -387,11 +376,11 @@ func (cc *commandContext) undoDraft(inv invocation) Answer {
 	}
 
 	reply, err := cc.ticketOps().RemoveDraftLine(cc.ctx, inv.ticket)
-	answer := cc.outcomeOrFail(inv, reply, err, "Nothing to undo")
+	answer := cc.outcomeOrFail(inv, reply, err, "Not undone")
 	answer.Text = fmt.Sprintf("Last line removed. Your draft now has %s.",
 		wording.Count(int(answer.Reply.Line), "line"))
 	if d != nil && len(d.Lines) > 0 {
-		answer.Text += fmt.Sprintf(" It was: «%s»", d.Lines[len(d.Lines)-1])
+		answer.Text += ` It was: "` + d.Lines[len(d.Lines)-1] + `"`
 	}
 	return answer
 }
@@ -421,29 +410,31 @@ func continueByMail(cc *commandContext, inv invocation) Answer {
 	_, before := cc.draft(ticket)
 	_, _, err := cc.appendToDraft("draft", ticket, text)
 	if refused := asRefusal(err); refused != nil {
-		return cc.explainRefusal(refused, attempt{ticket: ticket, command: inv.cmd.name, failure: "Draft not saved"})
+		return cc.explainRefusal(refused, attempt{ticket: ticket, command: inv.cmd.name, failure: notAdded})
 	}
 
-	answer.Text += " Your text is a draft there, not sent yet." + cc.draftRecipientsNotice(ticket, before) + cc.placeholderNotice(ticket, text)
+	answer.Text += " Your text is a draft"
+	answer = cc.withNewRecipients(answer, ticket, before, "")
+	answer.Text += cc.placeholderNotice(ticket, text)
 	return cc.withRecipientWarnings(answer, ticket).withSteps(cc.sendStep("Send it", ticket))
 }
 
 // unsentDraftsText returns a space and a sentence that names the tickets with the sender's drafts, or "".
 func (cc *commandContext) unsentDraftsText() string {
-	var numbers []string
+	var places []string
 	for _, d := range get(cc, func(r desk.Reader) []*desk.Draft { return r.Drafts(0) }) {
 		if ticket, _ := cc.ticket(d.Ticket); ticket != nil {
-			numbers = append(numbers, fmt.Sprint(ticket.Number))
+			places = append(places, ticketOrForward(ticket))
 		}
 	}
 
-	switch len(numbers) {
+	switch len(places) {
 	case 0:
 		return ""
 	case 1:
-		return " You have an unsent draft in ticket " + numbers[0] + "."
+		return " You have an unsent draft in " + places[0] + "."
 	}
-	return " You have unsent drafts in tickets " + wording.List(numbers) + "."
+	return " You have unsent drafts in " + wording.List(places) + "."
 }
 
 // withDraftLeft warns the sender about their draft, if any, in a ticket that they have given away.
@@ -451,5 +442,5 @@ func (a Answer) withDraftLeft(d *desk.Draft) Answer {
 	if d == nil {
 		return a
 	}
-	return a.withWarning("Your draft there has not been sent, and does not go with the ticket.")
+	return a.withWarning("Your unsent draft does not go with the ticket.")
 }

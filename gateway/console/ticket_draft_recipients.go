@@ -38,8 +38,8 @@ func (cc *commandContext) checkChosenRecipients(inv invocation, ticket *desk.Tic
 	needed := cc.needsRecipients(ticket, d)
 	switch {
 	case !needed && len(to) > 0:
-		return cc.answerf("Not sent: your draft already has recipients. To change them, use %s.", cc.syntax("cc", inv.ticket)).
-			withSteps(cc.step("See it", "reply", inv.ticket)), false
+		return cc.refusef(notSent, "your draft already has recipients.").
+			withSteps(cc.step("See it", "reply", inv.ticket), cc.step("Change them", "cc", inv.ticket)), false
 	case needed && (len(to) == 0 || d.NeedsReview(cc.in.Actor.Session)):
 		return cc.askForRecipients(inv, ticket, d), false
 	}
@@ -53,7 +53,7 @@ func (cc *commandContext) checkChosenRecipients(inv invocation, ticket *desk.Tic
 			to[i] = trimFullStop(address)
 		}
 		if !onTicket(to[i]) {
-			return cc.answerf("Not sent: %s is not on this ticket.", inline(address, 254)), false
+			return cc.refusef(notSent, "%s is not on this ticket.", inline(address, 254)), false
 		}
 	}
 	return Answer{}, true
@@ -65,8 +65,15 @@ func (cc *commandContext) askForRecipients(inv invocation, ticket *desk.Ticket, 
 	if len(d.WrittenFor) > 0 {
 		why = wording.DraftWrittenFor(d)
 	}
+
+	switch inv.cmd.name {
+	case "send":
+		why = refusal(notSent, asClause(why))
+	case "cc":
+		why = refusal(notChanged, asClause(why))
+	}
 	if utf8.RuneCountInString(d.Text()) > maxShownDraftRunes {
-		return cc.answerf("Not sent yet. %s It is too long to show here, so please check and send it on the staff pages.", why)
+		return cc.answerf("%s It is too long to show here, so please check and send it on the staff pages.", why)
 	}
 
 	_ = cc.ticketOps().ConfirmDraft(cc.ctx, d, nil) // after a refusal, !send asks again
@@ -83,7 +90,7 @@ func (cc *commandContext) askForRecipients(inv invocation, ticket *desk.Ticket, 
 		return cc.step("Send all of it to "+formatRecipients(to), "send", inv.ticket).withArgs(args)
 	})
 
-	return cc.answerf("Not sent yet. %s Choose who gets it, or edit it on the staff pages. Here it is%s:\n%s",
+	return cc.answerf("%s Choose who gets it, or edit it on the staff pages. Here it is%s:\n%s",
 		why, cc.draftOptionsText(d), d.Text()).withSteps(steps...)
 }
 

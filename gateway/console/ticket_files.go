@@ -8,6 +8,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/internal/ticketops"
+	"refdesk/gateway/wording"
 )
 
 // appendToDraft adds a message to the sender's draft. The uploads that it links become attachments,
@@ -58,10 +59,10 @@ func (cc *commandContext) upload(id string) *desk.File {
 	return find(cc, func(r desk.Reader) (*desk.File, error) { return r.Upload(id) })
 }
 
-// describeUpload names one of the sender's uploads, as in "the file map.pdf".
+// describeUpload names one of the sender's uploads.
 func (cc *commandContext) describeUpload(id string) string {
 	if f := cc.upload(id); f != nil {
-		return "the file " + inline(f.Name, 120)
+		return inline(f.Name, 120)
 	}
 	return "a deleted file"
 }
@@ -74,10 +75,8 @@ func (cc *commandContext) attachedAnswer(a Answer) Answer {
 		return a.withText("%s", alreadyHandled)
 	}
 
-	a.Text = "Attached to your draft, not sent yet. It goes to " + cc.confirmRecipients(ticket, d) + "." + addressWarnings(ticket)
-	if cc.opts.TicketAddress != nil {
-		a.Text += " A file's link only works once you send the reply, so your client may show a wrong size or no preview."
-	}
+	a.Text = "Draft to " + cc.confirmRecipients(ticket, d) + "."
+	a = cc.withAddressWarnings(a, ticket)
 	if len(d.Lines) == 0 {
 		a.Text += " Please add a message."
 	} else {
@@ -101,10 +100,13 @@ func lastAddedFile(d *desk.Draft) string {
 
 // undoLabel says what !undo does to a draft.
 func undoLabel(d *desk.Draft) string {
-	if lastAddedFile(d) != "" {
-		return "Remove the last file"
+	switch {
+	case lastAddedFile(d) == "":
+		return "Remove the last line"
+	case len(d.Options.Files) == 1:
+		return "Remove the file"
 	}
-	return "Remove the last line"
+	return "Remove the last file"
 }
 
 // lastLineItem is the value of the entry for the draft's last line in a removalList.
@@ -136,7 +138,7 @@ func (cc *commandContext) undoFile(inv invocation, d *desk.Draft) (a Answer, han
 	case lastAddedFile(d) != "":
 		return cc.detachFile(inv, "", lastAddedFile(d)), true
 	case len(d.Lines) <= 1 && len(d.CurrentUploads()) < len(d.Options.Files):
-		return cc.withList(cc.removalList(inv, d), cc.answerf("Nothing was removed yet.")), true
+		return cc.withList(cc.removalList(inv, d), cc.answerf("Choose what to remove:")), true
 	}
 	return Answer{}, false
 }
@@ -148,20 +150,42 @@ func (cc *commandContext) detachFile(inv invocation, step, id string) Answer {
 	return cc.outcomeOrFail(inv, reply, err, "Not removed").withText("Removed %s from your draft.", name)
 }
 
-// retractFiles detaches the files that the message with one of ids added. It returns a sentence and a
-// space for each.
-func (cc *commandContext) retractFiles(ids []string) (text string) {
-	inv := invocation{cmd: cc.grammar.byName["undo"], ticket: cc.in.Place.Ticket}
-	_, d := cc.draft(inv.ticket)
+// draftFiles returns the IDs of the files that the message with one of ids added to the sender's draft.
+func (cc *commandContext) draftFiles(ticket uint64, ids []string) (files []string) {
+	_, d := cc.draft(ticket)
 	if d == nil {
-		return ""
+		return nil
 	}
 
 	ids, _ = cc.originalIDs(ids)
 	for _, u := range d.CurrentUploads() {
 		if slices.Contains(ids, u.ID) {
-			text += cc.detachFile(inv, "detach "+u.File, u.File).Text + " "
+			files = append(files, u.File)
 		}
 	}
+	return files
+}
+
+// retractFiles detaches the files that the message with one of ids added. It returns a sentence and a
+// space for each.
+func (cc *commandContext) retractFiles(ids []string) (text string) {
+	inv := invocation{cmd: cc.grammar.byName["undo"], ticket: cc.in.Place.Ticket}
+	for _, id := range cc.draftFiles(inv.ticket, ids) {
+		text += cc.detachFile(inv, "detach "+id, id).Text + " "
+	}
 	return text
+}
+
+// withRemainingFiles answers the correction of a message that added files to the draft. They stay attached.
+func (cc *commandContext) withRemainingFiles(a Answer, ticket uint64, files []string) Answer {
+	_, d := cc.draft(ticket)
+	if d == nil || len(files) == 0 {
+		return a
+	}
+
+	a.Text += " Your draft still has " + wording.List(mapSlice(files, cc.describeUpload)) + "."
+	if pending, justSent := cc.pendingReply(ticket); pending == nil && !justSent && slices.Equal(files, []string{lastAddedFile(d)}) {
+		return a.withSteps(cc.step(undoLabel(d), "undo", ticket))
+	}
+	return a.withSteps(cc.step("Remove a file", "redact", ticket))
 }

@@ -75,7 +75,7 @@ func forwardTicket(cc *commandContext, inv invocation) Answer {
 
 	to, text := cutAddresses(inv.args)
 	if len(to) == 0 {
-		return cc.answerf("Not forwarded: please start with an email address.").withSteps(
+		return cc.refusef("Not forwarded", "please start with an email address.").withSteps(
 			cc.formStep("Forward it by email", "forward", inv.ticket, "EMAIL TEXT"),
 			cc.formStep("Assign it to a colleague or department", "assign", inv.ticket, "NAME"))
 	}
@@ -99,7 +99,7 @@ func forwardTicket(cc *commandContext, inv invocation) Answer {
 
 	reply, err := cc.ticketOps().Forward(cc.ctx, x)
 	if own, ok := errors.AsType[*ticketops.OwnAddressError](err); ok {
-		return cc.answerf("Not forwarded: %s is one of this desk's own addresses.", inline(own.Address, 254)).
+		return cc.refusef("Not forwarded", "%s is one of this desk's own addresses.", inline(own.Address, 254)).
 			withSteps(cc.formStep("Transfer the ticket instead", "assign", inv.ticket, "DEPARTMENT"))
 	}
 
@@ -109,21 +109,29 @@ func forwardTicket(cc *commandContext, inv invocation) Answer {
 	}
 
 	answer.Open = reply.Ticket
-	answer.Text = fmt.Sprintf("Forward %d to %s is a draft, not sent yet. Continue in its own conversation", reply.Ticket, formatRecipients(to))
-	if cc.opts.TicketAddress != nil {
-		answer.Text += ": open " + jidLink(cc.opts.TicketAddress(reply.Ticket)) + " to write there"
+	here := "here"
+	if cc.atBot() {
+		here = fmt.Sprint("in ticket ", ticket.Number)
 	}
-	answer.Text += fmt.Sprintf(". What you type in ticket %d is still for the patron.", ticket.Number)
-	answer.Text += includedItemsText(options, x.Include)
+
+	answer.Text = fmt.Sprintf("Forward %d to %s drafted. What you type %s is still for the patron.", reply.Ticket, formatRecipients(to), here)
 	if len(files) > 0 {
 		if _, err := cc.ticketOps().AttachToDraft(cc.ctx, "files", reply.Ticket, "", "", files); asRefusal(err) != nil {
 			answer.Text += " Your files were not attached. " + wording.RefusalSentence(asRefusal(err))
 		}
 	}
-	if x.Text == "" {
-		return answer
+
+	switch {
+	case cc.opts.TicketAddress == nil: // no conversation opens
+		answer.Text += includedItemsText(options, x.Include)
+		if x.Text == "" {
+			return answer.withSteps(cc.sendOrWriteStep(reply.Ticket))
+		}
+		return answer.withSteps(cc.sendStep("Send it", reply.Ticket))
+	case x.Text == "":
+		return answer.withLink("Write and send it", jidLink(cc.opts.TicketAddress(reply.Ticket)))
 	}
-	return answer.withSteps(cc.step("Send it", "send", reply.Ticket))
+	return answer.withLink("Read and send it", jidLink(cc.opts.TicketAddress(reply.Ticket)))
 }
 
 func forwardOptionLabel(option ticketops.ForwardOption) string {
@@ -168,10 +176,12 @@ func forwardCopyText(e *desk.TicketEntry, text string) string {
 	return "It includes:\n" + Unmarked(strings.TrimSpace(text))
 }
 
-// forwardsLine lists a ticket's forwards for its introduction.
-func forwardsLine(forwards []uint64) string {
-	numbers := mapSlice(forwards, func(n uint64) string { return fmt.Sprint(n) })
-	return "Forwards: " + wording.List(numbers) + ". To open one, send the bot its number."
+// ticketOrForward returns "ticket 57" or "forward 58".
+func ticketOrForward(ticket *desk.Ticket) string {
+	if ticket.Parent != 0 {
+		return fmt.Sprint("forward ", ticket.Number)
+	}
+	return fmt.Sprint("ticket ", ticket.Number)
 }
 
 // sendOptions are the words that !send accepts in a ticket.
@@ -211,12 +221,12 @@ func (cc *commandContext) checkSendOptions(inv invocation, ticket *desk.Ticket, 
 	side := who.Side
 	switch {
 	case options.noQuote && !get(cc, desk.Reader.ChoosesQuotes):
-		return cc.answerf("Not sent: the quote can be left out " + wording.AfterUpgrade + "."), false
+		return cc.refusef(notSent, "the quote can be left out %s.", wording.AfterUpgrade), false
 	case options.toPatron && ticket.Parent != 0:
-		return cc.answerf("Not sent: this is a forward. To write to the patron, use ticket %d.", ticket.Parent), false
+		return cc.refusef(notSent, "this is a forward. To write to the patron, use ticket %d.", ticket.Parent), false
 	case side != nil && !options.toPatron && len(options.to) == 0 && !desk.SameAddresses(who.To, []string{side.Email}):
 		confirm := cc.step("Send it to the patron", "send", inv.ticket).withArgs(strings.TrimSpace("patron " + inv.args))
-		return cc.answerf("Not sent yet: the latest message is from %s, but your draft goes to %s. To answer that message, use the staff pages.",
+		return cc.refusef(notSent, "the latest message is from %s, but your draft goes to %s. To answer that message, use the staff pages.",
 			inline(side.Email, 254), cc.recipientsText(ticket, cc.draftRecipients(ticket))).withSteps(confirm), false
 	}
 	return Answer{}, true
@@ -225,8 +235,8 @@ func (cc *commandContext) checkSendOptions(inv invocation, ticket *desk.Ticket, 
 // refuseForwardContact explains how to correct a forward's recipient. The desk's own refusal refers to the
 // patron's ticket, where the same command would redirect the patron's replies.
 func (cc *commandContext) refuseForwardContact(forward *desk.Ticket, address string) Answer {
-	a := cc.answerf("Nothing was changed: this command is for the patron's details, and %d is a forward. "+
-		"If its recipient is wrong, send nothing here, and forward ticket %d again.", forward.Number, forward.Parent)
+	a := cc.refusef(notChanged, "%d is a forward, and this command is for the patron's details. "+
+		"If its recipient is wrong, send nothing here.", forward.Number)
 	a.Refused = &desk.Error{Code: desk.Conflict, Field: desk.FieldForward}
 	if pending, _ := cc.pendingReply(forward.Number); pending != nil {
 		a = a.withSteps(cc.step("Unsend your email first", "undo", forward.Number))
@@ -238,10 +248,14 @@ func (cc *commandContext) refuseForwardContact(forward *desk.Ticket, address str
 	return a.withSteps(cc.formStep("Start a new one", "forward", forward.Parent, address+" TEXT"))
 }
 
-// refuseClosingForward explains how to abandon a forward. The desk's own refusal would send the user to
-// close the patron's ticket.
-func (cc *commandContext) refuseClosingForward(forward *desk.Ticket, d *desk.Draft) Answer {
-	a := cc.answerf("Not closed: this is a forward, which ends with the patron's ticket %d. You can leave it as it is.", forward.Parent)
+// closeForward discards the sender's draft in a forward that was never sent, and otherwise explains how to
+// abandon it. The desk's own refusal would send the user to close the patron's ticket.
+func (cc *commandContext) closeForward(inv invocation, forward *desk.Ticket, d *desk.Draft) Answer {
+	if get(cc, func(r desk.Reader) bool { return r.UnsentCopy(forward, forward.Entries+1) != nil }) {
+		return cc.discardDraft(inv)
+	}
+
+	a := cc.refusef("Not closed", "this is a forward, which ends with the patron's ticket %d. You can leave it as it is.", forward.Parent)
 	a.Refused = &desk.Error{Code: desk.Conflict, Field: desk.FieldForward}
 
 	switch pending, _ := cc.pendingReply(forward.Number); {
@@ -249,7 +263,7 @@ func (cc *commandContext) refuseClosingForward(forward *desk.Ticket, d *desk.Dra
 		a.Text += " Your email is about to be sent."
 		return a.withSteps(cc.step("Unsend it", "undo", forward.Number))
 	case d != nil:
-		a.Text += " Your draft has not been sent."
+		a.Text += unsentDraftNotice
 		return a.withSteps(cc.discardStep("Discard it", forward.Number))
 	}
 	return a

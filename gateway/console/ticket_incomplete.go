@@ -14,21 +14,24 @@ import (
 // placeholders. number is its ticket, the chat that becomes one, or 0. files are its attachments.
 func MissingFromReply(r desk.Reader, number uint64, text string, files []string) audience.Doubts {
 	doubts := audience.Doubts{Placeholders: strings.Join(UnfilledPlaceholders(r, number, text), ", ")}
-	if len(files) == 0 && !forwardsFiles(r, number) {
+	if len(files) == 0 && forwardedFiles(r, number) == 0 {
 		doubts.File = audience.AnnouncedFile(text)
 	}
 	return doubts
 }
 
-// forwardsFiles reports whether a ticket is a forward whose next email carries files from its parent.
-func forwardsFiles(r desk.Reader, number uint64) bool {
+// forwardedFiles counts the files from its parent that a forward's next email carries. It returns 0 for
+// any other ticket.
+func forwardedFiles(r desk.Reader, number uint64) int {
 	ticket, err := r.Ticket(number)
 	if err != nil {
-		return false
+		return 0
 	}
 
-	copied := r.UnsentCopy(ticket, ticket.Entries+1)
-	return copied != nil && len(copied.Copied) > 0
+	if copied := r.UnsentCopy(ticket, ticket.Entries+1); copied != nil {
+		return len(copied.Copied)
+	}
+	return 0
 }
 
 // incompleteDraft records that !send has asked about a draft. It is kept only in memory, so the sender is
@@ -62,9 +65,9 @@ func (cc *commandContext) askBeforeSending(inv invocation, ticket *desk.Ticket, 
 		recipients = cc.confirmRecipients(ticket, d)
 	}
 
-	send := cc.step("Send it anyway", "send", inv.ticket)
+	send := cc.sendAnywayStep(inv.ticket)
 	send.Command += inv.typedArgs()
-	a = cc.answerf("Not sent yet: %s Your draft to %s:\n%s", question, recipients, wording.Cut(d.Text(), maxShownDraftRunes))
+	a = cc.refusef(notSent, "%s Your draft to %s:\n%s", question, recipients, wording.Cut(d.Text(), maxShownDraftRunes))
 	return cc.withRecipientWarnings(a, inv.ticket).withSteps(send), true
 }
 

@@ -20,7 +20,7 @@ import (
 // draft. It counts only once the sender adds more text to that draft.
 
 // addAnyway is the step that adds the text in a heldList to the draft.
-var addAnyway = Step{Label: "Add it anyway, type next", Command: "!1"}
+var addAnyway = Step{Label: "Add it anyway", Command: "!1"}
 
 // loneCommandRE matches a "!word" without text. In other scripts, a whole sentence may have no spaces.
 var loneCommandRE = regexp.MustCompile(`^\s*! ?[\p{Latin}_-]+[.!?]?\s*$`)
@@ -60,7 +60,7 @@ func (cc *commandContext) refuseTypo(ticket uint64, p parsedInput) Answer {
 	if d != nil && p.holdReason == holdUnknownCommand && p.word != "" && !offered {
 		next = slices.Insert(next, len(next)-1, discard) // release stays last
 	}
-	return cc.answerf("Not added to the draft: %s", why).withSteps(next...)
+	return cc.refusef(notAdded, "%s", why).withSteps(next...)
 }
 
 // dropHeldList forgets a text that refuseTypo kept before the current message, so that a later "!1"
@@ -99,6 +99,17 @@ func (cc *commandContext) withdrawKeptOut(ids []string) (id string) {
 		cc.lists.Remove(listKey{cc.me(), cc.in.Place})
 	}
 	return l.id
+}
+
+// addKeptOut adds the text in a heldList to the draft. It counts as omitted until then, so that a draft
+// without lines is not deleted, along with how much of the ticket its owner had seen when they began.
+func (cc *commandContext) addKeptOut(l *numberedList) Answer {
+	if l.omitted {
+		defer cc.uncountOmitted(l)
+	} else {
+		cc.uncountOmitted(l)
+	}
+	return cc.runEntry(l, l.entries[0], nil)
 }
 
 // uncountOmitted stops counting the text in l as omitted, if it was.
@@ -165,12 +176,12 @@ func (cc *commandContext) askAboutOmitted(inv invocation, d *desk.Draft, warning
 	if d.Omitted > 0 {
 		// This uses up the stanza's idempotency key, so a retransmission cannot count as the answer.
 		reply, err := cc.ticketOps().SetOmitted(cc.ctx, "", inv.ticket, 0)
-		cc.waitApplied(cc.outcomeOrFail(inv, reply, err, "Not sent").Reply)
+		cc.waitApplied(cc.outcomeOrFail(inv, reply, err, notSent).Reply)
 	}
 
-	notAdded := "1 message that you typed was not added"
+	missing := "1 message that you typed was not added"
 	if d.Omitted > 1 {
-		notAdded = fmt.Sprintf("%d messages that you typed were not added", d.Omitted)
+		missing = fmt.Sprintf("%d messages that you typed were not added", d.Omitted)
 	}
 
 	add := cc.formStep("Add what is missing", "reply", inv.ticket, "TEXT")
@@ -178,13 +189,13 @@ func (cc *commandContext) askAboutOmitted(inv invocation, d *desk.Draft, warning
 		add = cc.offerKeptOut()
 	}
 
-	send := cc.sendStep("Send the draft as it is", inv.ticket)
+	send := cc.sendAnywayStep(inv.ticket)
 	send.Command += inv.typedArgs()
-	a = cc.answerf("Not sent yet: %s to your draft.%s\nThe draft so far:\n%s", notAdded, warning, wording.Cut(d.Text(), maxShownDraftRunes))
+	a = cc.refusef(notSent, "%s to your draft.%s\nThe draft so far:\n%s", missing, warning, wording.Cut(d.Text(), maxShownDraftRunes))
 	if justKeptOut && !cc.keptOut.prose { // probably a command or a private remark
-		return a.withLeadingSteps(send, add), true
+		return a.withSteps(send, add), true
 	}
-	return a.withLeadingSteps(add, send), true
+	return a.withSteps(add, send), true
 }
 
 // offerKeptOut keeps the previous message for one more input, and returns the step that adds it.

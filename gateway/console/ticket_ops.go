@@ -5,6 +5,8 @@ package console
 import (
 	"context"
 	"slices"
+	"unicode"
+	"unicode/utf8"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/internal/ticketops"
@@ -86,4 +88,10 @@ func (cc *commandContext) listedTickets(s *snapshot, filters ...desk.TicketFilte
 	})
 
 	return triage.DangerFirst(found, func(t *desk.Ticket) bool { return s.danger[t.Number] })
+}
+
+// asClause lowers the first letter of one of the desk's sentences, so that it can follow a refusal's marker.
+func asClause(sentence string) string {
+	first, n := utf8.DecodeRuneInString(sentence)
+	return string(unicode.ToLower(first)) + sentence[n:]
 }

@@ -3,6 +3,7 @@
 package console
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -32,9 +33,33 @@ func (cc *commandContext) answersForwarder(ticket *desk.Ticket) bool {
 	return slices.ContainsFunc(cc.replyRecipients(ticket).People, func(p desk.ReplyPerson) bool { return p.ForwardedBy != "" })
 }
 
-// UntickedNotice returns a newline and a sentence that names the unticked participants whom a reply to
+// sendStep returns the step that sends a ticket's draft. It adds the audience to label.
+func (cc *commandContext) sendStep(label string, number uint64) Step {
+	ticket, d := cc.draft(number)
+	audience := "the patron"
+	switch {
+	case ticket == nil:
+	case ticket.Parent != 0, d != nil && (cc.omitsEveryPatron(ticket, d) || cc.answersForwarder(ticket)):
+		audience = addressList(cc.draftRecipients(ticket))
+	}
+	return cc.step(label+" to "+audience, "send", number)
+}
+
+// sendAnywayStep is sendStep for an answer that has just held the draft.
+func (cc *commandContext) sendAnywayStep(number uint64) Step {
+	step := cc.sendStep("Send your draft", number)
+	step.Label += " anyway"
+	return step
+}
+
+// addressList names the recipients in the label of a step.
+func addressList(to []string) string {
+	return cmp.Or(wording.List(mapSlice(to, func(address string) string { return inline(address, 254) })), "its recipients")
+}
+
+// leftOutNotice returns a newline and a sentence that names the unticked participants whom a reply to
 // the addresses in to leaves out. It returns "" if there are none.
-func (c *Console) UntickedNotice(r desk.Reader, ticket *desk.Ticket, to []string) string {
+func (c *Console) leftOutNotice(r desk.Reader, ticket *desk.Ticket, to []string) string {
 	leftOut := r.ReplyRecipients(ticket, &desk.Draft{To: to, Options: desk.ReplyOptions{Chosen: true}}).LeftOut()
 	if len(leftOut) == 0 {
 		return ""
@@ -45,10 +70,10 @@ func (c *Console) UntickedNotice(r desk.Reader, ticket *desk.Ticket, to []string
 	return notice + c.pageLink(ticketPath(ticket.Number))
 }
 
-// untickedNotice is UntickedNotice for the sender's draft.
+// untickedNotice is leftOutNotice for the sender's draft.
 func (cc *commandContext) untickedNotice(ticket *desk.Ticket) string {
 	to := cc.draftRecipients(ticket)
-	return get(cc, func(r desk.Reader) string { return cc.UntickedNotice(r, ticket, to) })
+	return get(cc, func(r desk.Reader) string { return cc.leftOutNotice(r, ticket, to) })
 }
 
 // withRecipientWarnings adds what the sender should know before sending their draft, and the steps
@@ -70,7 +95,9 @@ func (cc *commandContext) withRecipientWarnings(a Answer, number uint64) Answer 
 
 		if p.ForwardedBy != "" { // only !email changes the patron
 			a.Text += " Your draft goes to the staff member, not to the author."
-			a = a.withSteps(cc.step("Make the author the patron", "email", number).withArgs(p.Email))
+			step := cc.step("Make the author the patron", "email", number).withArgs(p.Email)
+			a.Next = slices.DeleteFunc(a.Next, func(s Step) bool { return s.Command == step.Command })
+			a = a.withSteps(step)
 			continue
 		}
 

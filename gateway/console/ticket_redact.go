@@ -32,7 +32,7 @@ func redactTicket(cc *commandContext, inv invocation) Answer {
 	item := strings.Join(inv.items, " ")
 	if id, inDraft := strings.CutPrefix(item, draftFilePrefix); inDraft && word == "" {
 		if !get(cc, desk.Reader.RemovesDraftFiles) {
-			return cc.answerf("The file is still attached. Please remove it from your draft on the ticket's page.")
+			return cc.refusef("Not removed", "the file is still attached. Please remove it from your draft on the ticket's page.")
 		}
 		return cc.detachFile(inv, "", id)
 	}
@@ -65,22 +65,22 @@ func redactTicket(cc *commandContext, inv invocation) Answer {
 func (cc *commandContext) redactInTicket(inv invocation, word, item string) Answer {
 	reply, err := cc.ticketOps().Redact(cc.ctx, inv.ticket, word, item, inv.confirmed)
 	if problem, ok := errors.AsType[ticketops.RedactionProblem](err); ok {
-		return cc.answerf("Nothing was redacted. %s", problem)
+		return cc.refusef("Not redacted", "%s", asClause(string(problem)))
 	}
-	return cc.outcomeOrFail(inv, reply, err, "Nothing was redacted").withText("%s", wording.TicketRedacted(reply))
+	return cc.outcomeOrFail(inv, reply, err, "Not redacted").withText("%s", wording.TicketRedacted(reply))
 }
 
 func (cc *commandContext) askWhatToRedact(inv invocation, items []redactionChoice) Answer {
 	if len(items) == 0 {
-		return cc.answerf("Nothing was redacted: there are no messages left.")
+		return cc.refusef("Not redacted", "there are no messages left.")
 	}
 
 	l := redactionList(inv, get(cc, func(r desk.Reader) []redactionChoice { return withWarnings(r, items) }))
 	if len(items) > maxRedactChoices {
 		l.note = "Older messages can be redacted on the ticket's page."
 	}
-	return cc.withList(l, cc.answerf(
-		"You can redact these from ticket %d. This can't be undone. To remove only a word, type it after the command.", inv.ticket))
+	return cc.withList(l, cc.answerf("Choose what to redact from ticket %d. This can't be undone.", inv.ticket)).
+		withSteps(typedOnly(cc.formStep("Redact only a word", inv.cmd.name, inv.ticket, "WORD")))
 }
 
 // draftFilePrefix precedes the upload's ID in the value of a redactionChoice for a draft's file.

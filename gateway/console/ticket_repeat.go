@@ -131,7 +131,7 @@ func (cc *commandContext) earlierTicket(chat uint64) earlierTicket {
 func (cc *commandContext) finishRepeat(x *ticketops.NewTicket, earlier earlierTicket) (notice string) {
 	t := earlier.ticket
 	if x.Subject != "" && (t == nil || x.Subject != t.Subject) {
-		notice = fmt.Sprintf(" Its subject is now «%s».", x.Subject)
+		notice = " Its subject is now " + quoted(x.Subject, 200) + "."
 	}
 	if t != nil && x.Department != "" && x.Department != t.Department {
 		notice += fmt.Sprintf(" It stays in %s: you can move it in the ticket.", cc.snapshot().departmentName(t.Department))

@@ -47,6 +47,6 @@ func TestDraftNamesWhatAReplyWouldMiss(t *testing.T) {
 	assertAnswer("!send", unticked, "!trimmed")
 	receive("Third", "Mia Voss\nBy Friday")
 	assertAnswer("!send", "!trimmed", "No reply goes")
-	assertAnswer("!send", "will be sent", "prof@")
+	assertAnswer("!send", "Sending", "prof@")
 	assertAnswer("The set {a} is finite.", unticked, "fill in")
 }

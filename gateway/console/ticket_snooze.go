@@ -28,7 +28,7 @@ func snoozeTicket(cc *commandContext, inv invocation) Answer {
 		day, ok = parseDay(today, trimFullStop(wording.OneLine(inv.args)))
 	}
 	if !ok {
-		a := cc.answerf("Not snoozed: the command needs a day, such as tomorrow, thursday or 2026-12-24.")
+		a := cc.refusef("Not snoozed", "it needs a day, such as tomorrow, thursday or 2026-12-24.")
 		if cc.atBot() && cc.isFinished(inv.ticket) { // "!snooze 3 days"
 			return a.withSteps(cc.ticketUsageSteps(inv.cmd)...)
 		}

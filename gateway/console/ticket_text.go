@@ -54,9 +54,12 @@ func formatRecipients(all []string) string {
 	return s
 }
 
+// useAddressLabel labels the step for an address that addressWarnings suggests.
+const useAddressLabel = "Make it the patron's address"
+
 // addressWarnings warns if the ticket's email address belongs to a web form or mailing list, and
 // suggests addresses that may be the patron's own.
-func addressWarnings(ticket *desk.Ticket) (text string) {
+func addressWarnings(ticket *desk.Ticket) (text string, suggested []string) {
 	for _, o := range ticket.Others {
 		switch addr := inline(o.Email, 254); {
 		case o.Kind == desk.AddressGroup && strings.EqualFold(o.Email, ticket.Email):
@@ -64,11 +67,11 @@ func addressWarnings(ticket *desk.Ticket) (text string) {
 		case o.Kind.Shared() && strings.EqualFold(o.Email, ticket.Email) && !desk.NobodyReads(o.Email):
 			text += " That is " + wording.AddressWarning(o.Email, o.Kind) + "."
 		case !o.Kind.Shared() && !ticket.HasParticipant(o.Email):
-			text += fmt.Sprintf(" There is also %s (%s); «!email %s» makes that the patron's address.",
-				addr, wording.AddressOffer(o.Kind), addr)
+			text += fmt.Sprintf(" There is also %s (%s).", addr, wording.AddressOffer(o.Kind))
+			suggested = append(suggested, addr)
 		}
 	}
-	return text
+	return text, suggested
 }
 
 // addressTypoNotice returns a sentence if a typed address looks wrong, and otherwise "".
@@ -93,105 +96,6 @@ func TicketName(ticket *desk.Ticket) string {
 		return fmt.Sprintf("Forward %d of ticket %d – %s", ticket.Number, ticket.Parent, ticketPatronName(ticket))
 	}
 	return fmt.Sprintf("Ticket %d – %s – %s", ticket.Number, ticketPatronName(ticket), inline(ticket.Subject, 60))
-}
-
-// TicketView is the input of TicketIntro.
-type TicketView struct {
-	*desk.Ticket
-	In      *desk.Department
-	To      []string            // recipients of the next reply
-	Entries []*desk.TicketEntry // the most recent entries
-	Chat    []*desk.Line        // transcript of the originating chat, shown instead of the question
-
-	People []desk.Correspondent // shows which of To get separate emails; may be nil
-
-	Proposals []desk.AddressProposal
-	Stopped   func(mail uint64) bool // see wording.WasStopped; may be nil
-}
-
-// IntroducesTicket reports whether the account me gets a TicketIntro for e.
-func IntroducesTicket(me string, e desk.Event) bool {
-	return e.Kind == desk.TicketAssigned && e.To == me && e.Staff != me && e.N != desk.TicketReturned
-}
-
-// TicketIntro returns the first message in a ticket's conversation: the patron, the reply
-// recipients, and as many recent entries as fit.
-func TicketIntro(v TicketView, name func(account string) string) string {
-	ticket := v.Ticket
-	entries := v.Entries
-	chat := v.Chat
-	out := []string{fmt.Sprintf("%s – %s – %s",
-		v.title(), inline(departmentName(v.In, ticket.Department), 40), ticket.State)}
-	out = append(out, "Replies go to "+formatMergedRecipients(v.To, v.People)+"."+
-		addressWarnings(ticket)+formatAddressProposals(v.Proposals))
-	if ticket.Parent != 0 {
-		out = append(out, "The patron does not see this conversation. Subject: "+inline(ticket.Subject, 200))
-	}
-	if ticket.AsksIfAnswered() {
-		out = append(out, answerCheckHint)
-	}
-	if len(entries) > 1 && entries[0].Reach.Chat != 0 && entries[1].Mail != desk.OutUndone {
-		out = append(out, "This patron was matched to a missed chat by name. If it wasn't them: !lookup wrong person.")
-	}
-	if len(ticket.Forwards) > 0 {
-		out = append(out, forwardsLine(ticket.Forwards))
-	}
-	if len(ticket.Tags) > 0 {
-		out = append(out, "Tagged "+formatTags(ticket.Tags)+".")
-	}
-
-	transcript, omitted := tailThatFits(len(entries), func(i int) string {
-		if len(chat) > 0 && entries[i].IsQuestionOf(ticket.Chat) {
-			return indented(ticketTranscript(ticket, chat, name))
-		}
-		e := *entries[i]
-		if !e.Repeats(entries) {
-			e.CopyOf = desk.EntryRef{}
-		}
-
-		text := entryText(withoutKnownTrimmed(&e, entries), "", name)
-		if text != "" && e.Mail == desk.OutFailed {
-			text += failureLine(v.Stopped != nil && v.Stopped(e.MailID))
-		}
-		return indented(text)
-	})
-	if omitted > 0 {
-		out = append(out, "… earlier messages are on the staff pages")
-	}
-
-	out = append(out, transcript...)
-	return strings.Join(append(out, draftHint(ticket)), "\n")
-}
-
-// draftHint says how to reply in a ticket's conversation.
-func draftHint(ticket *desk.Ticket) string {
-	send := Step{Label: sendLabel("Send it", ticket), Command: "!send"}
-	return "What you type here is saved as a draft." + signatureNotice(ticket) + " " + send.String()
-}
-
-// title is like TicketName, but omits a subject that was taken from the question shown below it.
-func (v TicketView) title() string {
-	inEntry := len(v.Entries) > 0 && repeatsSubject(v.Entries[0].Text, v.Subject)
-	inChat := slices.ContainsFunc(v.Chat, func(l *desk.Line) bool { return repeatsSubject(l.Text, v.Subject) })
-	if v.Parent == 0 && (inEntry || inChat) {
-		return fmt.Sprintf("Ticket %d – %s", v.Number, ticketPatronName(v.Ticket))
-	}
-	return TicketName(v.Ticket)
-}
-
-// repeatsSubject reports whether text begins with subject, which may have been truncated.
-func repeatsSubject(text, subject string) bool {
-	return strings.HasPrefix(wording.OneLine(text), strings.TrimRight(wording.OneLine(subject), "… "))
-}
-
-// ticketTranscript formats the transcript of the chat from which a ticket was created.
-func ticketTranscript(ticket *desk.Ticket, lines []*desk.Line, name func(account string) string) string {
-	transcript, omitted := recentTranscript(&desk.Chat{Name: ticket.Name}, lines, name)
-	head := fmt.Sprintf("Chat %d:", ticket.Chat)
-	if omitted > 0 {
-		head = fmt.Sprintf("Chat %d, without its first %s:", ticket.Chat, wording.Count(omitted, "message"))
-	}
-	return strings.Join(append([]string{head}, transcript...), "\n")
 }
 
 // EntryText formats a ticket entry for XMPP clients. It returns "" for entries that are not shown.
@@ -263,11 +167,6 @@ func entryText(e *desk.TicketEntry, me string, name func(account string) string)
 	if e.RemotePictures > 0 {
 		text += "\n(" + wording.Count(int(e.RemotePictures), "remote picture") + " not loaded)"
 	}
-	if e.HasUnsentText() {
-		text += "\n(to show text that was left out and not sent: !trimmed)"
-	} else if e.Trimmed != "" {
-		text += "\n(to show trimmed text: !trimmed)"
-	}
 	if e.IsProtectedMail() {
 		text += "\n(" + desk.ProtectedMailHint + ")"
 	}
@@ -278,7 +177,7 @@ func entryText(e *desk.TicketEntry, me string, name func(account string) string)
 		text += "\n(" + wording.QuoteMasked(e) + ")"
 	}
 	if e.MayRepeat {
-		text += "\n(" + wording.MayRepeatRedacted + ". Redact what has come back, then: !checked)"
+		text += "\n(" + wording.MayRepeatRedacted + ". Redact what has come back.)"
 	}
 
 	for _, word := range e.Problems {
@@ -292,6 +191,15 @@ func entryText(e *desk.TicketEntry, me string, name func(account string) string)
 			continue // redacted
 		}
 		text += fmt.Sprintf("\n[file: %s, on the staff pages]", inline(f.Name, 120))
+	}
+
+	if e.HasUnsentText() {
+		text += "\nShow text that was left out and not sent: !trimmed"
+	} else if e.Trimmed != "" {
+		text += "\nShow trimmed text: !trimmed"
+	}
+	if e.MayRepeat {
+		text += "\nMark it as checked afterwards: !checked"
 	}
 
 	switch {
@@ -335,9 +243,9 @@ func entryText(e *desk.TicketEntry, me string, name func(account string) string)
 		who += " (automatic reply)"
 	}
 	if e.NewSubject && e.N > 1 {
-		who += fmt.Sprintf(", under the new subject «%s»", inline(Unmarked(e.Subject), 100))
+		who += ", under the new subject " + quoted(Unmarked(e.Subject), 100)
 	} else if e.MayRepeat && e.Subject != "" {
-		who += fmt.Sprintf(", under the subject «%s»", inline(Unmarked(e.Subject), 100))
+		who += ", under the subject " + quoted(Unmarked(e.Subject), 100)
 	}
 	if e.Inline {
 		who += ", replying inline"

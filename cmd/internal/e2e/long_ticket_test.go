@@ -39,7 +39,7 @@ func TestAssignedTicketInConverse(t *testing.T) {
 	phone.WaitMessage(ticket, "(continued)")
 
 	ana.staff.Say(ticket, "Yes, it is in")
-	ana.reads(ticket, "not sent yet")
+	ana.reads(ticket, "Draft to")
 	ana.staff.Say(ticket, "!close other")
-	ana.reads(bot, "Your draft was not sent")
+	ana.reads(bot, "You have an unsent draft")
 }

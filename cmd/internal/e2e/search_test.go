@@ -32,11 +32,11 @@ func TestSearchShowsAnswers(t *testing.T) {
 	ana.Say(bot, number)
 	ana.waitMessage(chat, "FAQs that may help")
 	ana.Say(chat, "!faq 1")
-	ana.waitMessage(chat, "Nothing was sent yet")
+	ana.waitMessage(chat, "Not sent: choose an FAQ first")
 	ana.Say(chat, "!faq")
 	ana.waitMessage(chat, "!3 ")
 	ana.Say(bot, "!faq "+number)
-	ana.waitMessage(bot, "closest to the patron's question")
+	ana.waitMessage(bot, "Closest FAQs for chat")
 	ana.Say(chat, "Clear the cookies first.")
 
 	ana.Say(bot, "!find error -1202")

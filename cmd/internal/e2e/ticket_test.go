@@ -129,7 +129,7 @@ func TestChatBecomesTicket(t *testing.T) {
 	thread := "t" + ticket + "@" + r.ChatDomain
 	ana.waitMessage(thread, "It is for a talk on Friday.")
 	ana.Say(thread, "Dear Alice, the map is on shelf 12 and may be copied.")
-	ana.waitMessage(thread, "not sent")
+	ana.waitMessage(thread, "Draft to")
 	ana.Say(thread, "!send")
 	answer := m.got("alice", 2)
 	if !strings.Contains(answer.Text, "shelf 12") || !slices.Contains(answer.References, first.MessageID) || strings.Contains(answer.Text, "!send") {

@@ -94,11 +94,11 @@ func TestXMPPFileInTicketIsErasedWithPatron(t *testing.T) {
 	ben.Wait("the end of the uploader's session", func(e xmpptest.Event) bool { return e.Type == "unavailable" && strings.Contains(e.JID, "sendxmpp") })
 
 	for _, step := range [][2]string{
-		{"Dear Ida,", "line 1"},
+		{"Dear Ida,", "Your signature will be added"},
 		{"Note that it needs a signature.", "Not added"},
 		{"!send", "1 message that you typed was not added"},
-		{"!1", "line 2"},
-		{"!reply", "with the file form.txt"},
+		{"!1", "2 lines"},
+		{"!reply", "with form.txt:"},
 		{"!send", "with 1 file"},
 	} {
 		ben.Say(thread, step[0])

@@ -56,9 +56,9 @@ func TestTimedOutChatIsTriaged(t *testing.T) {
 	ana.Say(thread, "!assign #digital")
 	ana.waitMessage(thread, "Digital Learning")
 	ana.Say(thread, "I've passed this on.")
-	ana.waitMessage(thread, "not sent")
+	ana.waitMessage(thread, "Draft to")
 	ana.Say(thread, "!send")
-	ana.waitMessage(thread, "will be sent")
+	ana.waitMessage(thread, "Sending")
 
 	staff := startBrowser(t, r.Staff)
 	staff.signIn(r.operator(t, "ben"))

@@ -21,12 +21,12 @@ func TestBotAssignsTicketsAndDiscardsDrafts(t *testing.T) {
 	for _, step := range []struct{ to, body, want string }{
 		{"desk", "!ticket #" + department + " kim@example.org Maps", "created ticket 1"},
 		{"desk", "!ticket #" + department + " tia@example.org Fines", "created ticket 2"},
-		{"t1", "Downstairs.", "line 1"},
-		{"t1", "On the left.", "line 2"},
-		{"t1", "!undo draft.", "It was: «Downstairs."},
-		{"t1", "Upstairs.", "line 1"},
+		{"t1", "Downstairs.", "Draft to kim@example.org"},
+		{"t1", "On the left.", "Draft, 2 lines"},
+		{"t1", "!undo draft.", `It was: "Downstairs.`},
+		{"t1", "Upstairs.", "Draft to kim@example.org"},
 		{"t1", "!resolve", "no command"},
-		{"t1", "!send", "Your email to kim@example.org, «Upstairs.»,"},
+		{"t1", "!send", `Sending "Upstairs." to kim@example.org`},
 		{"t2", "!forward it@example.org Can you check?", "Forward 3"},
 		{"t3", "!undo draft", "forward 3 was discarded"},
 		{"desk", "!assign 1 99 2 admin.", "Ticket 2 is now assigned to"},
@@ -37,6 +37,44 @@ func TestBotAssignsTicketsAndDiscardsDrafts(t *testing.T) {
 		for got := ""; !strings.Contains(got, step.want); {
 			got = xmpp.Body(c.Skip(xmpp.NSClient, "message"))
 			t.Logf("%s: got %q, want %q", step.body, got, step.want)
+		}
+	}
+}
+
+func TestBotCommandsActOnWhatWasMeant(t *testing.T) {
+	d := newAwayDesk(t)
+	clients := map[string]*xmpptest.Client{}
+	for _, account := range []string{"ana", "admin"} {
+		c := xmpptest.Dial(t, d.cfg.XMPP.Listen, d.cfg.Desk.Domain)
+		defer c.Conn.Close()
+		c.Login(&tls.Config{InsecureSkipVerify: true}, account, adminPassword, "pc")
+		c.Send("<presence/>")
+		clients[account] = c
+	}
+
+	const composing = "<composing xmlns='" + xmpp.NSChatStates + "'/>"
+	body := func(text string) string { return "<body>" + text + "</body>" }
+	for _, step := range []struct{ from, to, id, payload, want string }{
+		{"ana", "desk", "a", body("!ticket #" + department + " kim@example.org Maps"), "created ticket 1"},
+		{"ana", "t1", "b", composing, ""},
+		{"ana", "t1", "c", body("!forward it@example.ogr Can you check?"), "ticket 1. The patron does not see it.\nSubject: Fwd: Maps\nCan you check?\n"},
+		{"ana", "desk", "d", body("!tickets"), "Maps (draft in forward 2)"},
+		{"ana", "t2", "e", body("!close"), `It was: "Can you check?"`},
+		{"admin", "desk", "f", body("!note 1 Before she began."), "only staff see it"},
+
+		{"ana", "t1", "g", composing, ""},
+		{"ana", "t1", "h", body("Downstairs.\nOn the left."), "Draft to kim@example.org"},
+		{"ana", "t1", "i", body("!cc kim@example.org"), "now goes to"},
+		{"ana", "t1", "j", body("Upstairs.") + "<replace xmlns='" + xmpp.NSCorrect + "' id='h'/>", "Corrected line 1"},
+		{"ana", "t1", "k", body("!note Her PIN is 4471"), "only staff see it"},
+		{"ana", "t1", "l", "<retract xmlns='" + xmpp.NSRetract + "' id='k'/>", "still in the ticket.\nRemove a note: !redact"},
+		{"ana", "t1", "m", body("!send"), `Sending "Upstairs." to kim@example.org`},
+	} {
+		c := clients[step.from]
+		c.Send("<message type='chat' id='" + step.id + "' to='" + step.to + "@chat." + d.cfg.Desk.Domain + "'>" + step.payload + "</message>")
+		for got := ""; !strings.Contains(got, step.want); {
+			got = xmpp.Body(c.Skip(xmpp.NSClient, "message"))
+			t.Logf("%s: got %q, want %q", step.payload, got, step.want)
 		}
 	}
 }

@@ -98,7 +98,7 @@ func TestExchangeRecipients(t *testing.T) {
 		}},
 		{"held answer is sent from the bot", nil, steps{
 			kimAsksOpenly, anaEmails(email{}), isHeld(),
-			anaTypes("!send", "Not sent yet", "!cc "+kim, "as it is to the patron"), anaTypes("!send"), sentTo(jon),
+			anaTypes("!send", "Not sent:", "!cc "+kim, "to the patron anyway"), anaTypes("!send"), sentTo(jon),
 		}},
 		{"held answer is read at the bot", nil, steps{
 			kimAsksOpenly, anaEmails(email{}), isHeld(),
@@ -152,7 +152,7 @@ func TestExchangeRecipients(t *testing.T) {
 func TestExchangeCcCommand(t *testing.T) {
 	runExchanges(t, []exchange{
 		{"add someone who asked", []route{atBot, onPage}, steps{
-			kimAsksOpenly, anaTypes("!cc", "goes to "+jon, "Not ticked: "+lee+leftOffByJon),
+			kimAsksOpenly, anaTypes("!cc", "goes to "+jon, "Unticked: "+lee+leftOffByJon),
 			anaTypes("Yes, there is.", "!cc "+kim), anaTypes("!cc Kim@uni.example.", "now goes to", kim),
 			anaTypes("It is free.", without("waiting")),
 			only(atBot, anaTypes("!send")), only(onPage, answersOnPage("ana", "")), sentTo(jon, kim),
@@ -181,7 +181,7 @@ func TestExchangeCcCommand(t *testing.T) {
 			withRuth, anaEmails(email{text: "!cc -" + ruth}), sentTo(), gets(ana, "nothing was run"),
 		}},
 		{"the name stays text", []route{atBot}, steps{
-			alone, anaTypes("CC", "line 1"), anaTypes("Cc: "+ruth, "line 2"), anaTypes("1cc is enough.\n/cc tutor", "line 3"),
+			alone, anaTypes("CC", "Draft to"), anaTypes("Cc: "+ruth, "2 lines"), anaTypes("1cc is enough.\n/cc tutor", "3 lines"),
 			anaTypes("!send"), sentTo(jon),
 		}},
 	})

@@ -65,13 +65,13 @@ func TestBotAsksAboutIncompleteReply(t *testing.T) {
 		"Ready until {date}.":                  "fill in {date}",
 		"Ready until {date}. See the enclosed": "no file. Please also fill in {date}.",
 	} {
-		say(text, "Added to your draft")
+		say(text, "Draft to")
 		say("!send", question)
 		say("!undo draft", "")
 
-		say(text, "Added to your draft")
+		say(text, "Draft to")
 		say("!send noquote", "anyway: !send noquote")
-		say("!send noquote", "will be sent")
+		say("!send noquote", "Sending")
 	}
 
 	file, _ := d.uploadOnPage(n, "A form")
@@ -90,12 +90,12 @@ func TestBotAsksAboutIncompleteReply(t *testing.T) {
 
 	// A retransmission is no confirmation.
 	d.as("ben", &desk.AddToDraft{Ticket: n, Text: "I attach the form."})
-	send("ben", "first-send", "no file")
-	send("ben", "first-send", "no file")
-	send("ben", "second-send", "will be sent")
+	send("ben", "first-send", "has no file")
+	send("ben", "first-send", "has no file")
+	send("ben", "second-send", "Sending")
 
 	form := map[string][]string{"to": {department}, "address": {"bea@patron.test"}, "text": {"Forms"}, "answer": {"See attached."}, "anyway": {"0"}}
 	a, err := bot.Submit(t.Context(), console.Input{Actor: desk.StaffActor("ana", "")}, "ticket", form)
 	d.must(err)
-	d.assertShows(a.Written(), "No ticket was created yet", "no file")
+	d.assertShows(a.Written(), "Not created", "no file")
 }

@@ -210,7 +210,7 @@ func TestADraftIsCorrected(t *testing.T) {
 	ana.sendPayload(t1, "m4", correction("m1", "Fine is 4"))
 	ana.sendPayload(t1, "m5", retraction("m2"))
 	ana.write(t1, "!reply")
-	ana.receive(t1, "not sent yet:\nFine is 4\nKind regards\n")
+	ana.receive(t1, "ida@example.org:\nFine is 4\nKind regards\n")
 }
 
 func TestFastenedRetractionIsAppliedAndArchived(t *testing.T) {
@@ -250,7 +250,7 @@ func TestCorrectionsAtTheBot(t *testing.T) {
 
 	const replace = "<replace xmlns='urn:xmpp:message-correct:0' id='m1'/>"
 	ana.sendPayload(bot, "m2", "<body>!off</body>"+replace)
-	ana.receive(bot, "Nothing was changed")
+	ana.receive(bot, "Not changed")
 	ana.sendPayload(bot, "m3", "<body>1</body>"+replace)
 	ana.write(bot, "!mine")
 	ana.receive(bot, "You have 1 chat")
@@ -258,7 +258,7 @@ func TestCorrectionsAtTheBot(t *testing.T) {
 	ana.write(bot, "!ticket #reference mia@example.org Loans")
 	ana.receive(bot, "created ticket 2")
 	ana.sendPayload(bot, "r1", "<body>!reply 2 Due on 3 March.</body>")
-	ana.receive(bot, "Added to your draft")
+	ana.receive(bot, "Draft to mia@example.org")
 	ana.sendPayload(bot, "r2", "<body>!reply 2 Due on 9 March.</body><replace xmlns='urn:xmpp:message-correct:0' id='r1'/>")
-	ana.receive(bot, "Corrected in your draft")
+	ana.receive(bot, "Corrected line 1")
 }

@@ -117,7 +117,7 @@ func uploadSlot(ctx context.Context, q request) {
 func refuseFileTransfer(_ context.Context, q request) {
 	q.fail(q.iq, stanza.ServiceUnavailable, "")
 	if q.r.cfg.Files != nil {
-		q.sendNotice(xmpp.Bare(q.iq.Attr("to")), "Not sent: patrons can't receive direct file transfers. Type !upload to get an upload link.")
+		q.sendNotice(xmpp.Bare(q.iq.Attr("to")), "Not sent: patrons can't receive direct file transfers.\nGet an upload link: !upload")
 	}
 }
 

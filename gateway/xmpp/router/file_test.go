@@ -215,7 +215,7 @@ func TestDirectFileTransferGetsExplanation(t *testing.T) {
 	if got := ana.expectResponse("offer"); xmpp.ReadError(got) != stanza.ServiceUnavailable {
 		t.Errorf("the client gets %s", got)
 	}
-	ana.receive(c1, "Type !upload")
+	ana.receive(c1, "upload link: !upload")
 }
 
 // A file with its text is acknowledged when both are committed, and sent again after a break it is

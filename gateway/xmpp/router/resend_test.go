@@ -46,7 +46,7 @@ func (h *testDesk) startDraft() {
 	ana.write(bot, "ticket #reference tia@example.org Fines")
 	for range draftLines {
 		ana.write(draftTicket, "Some text.")
-		ana.receive(draftTicket, "Added to your draft")
+		ana.receive(draftTicket, "Draft")
 	}
 }
 

@@ -4,12 +4,10 @@ package router
 
 import (
 	"context"
-	"errors"
 	"slices"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
-	"refdesk/gateway/wording"
 )
 
 // Limits for tickets as contacts.
@@ -116,24 +114,15 @@ func (m *member) introduceTicket(ctx context.Context, e desk.Event, to recipient
 
 		newest := r.Thread(ticket, desk.PageRequest{Limit: maxIntroEntries})
 		slices.Reverse(newest.Rows)
-		d, errDepartment := r.Department(ticket.Department)
-		transcript, errChat := r.TicketChatLines(ticket.Number, historyLines)
-		to := r.AnswerGoesTo(ticket)
-		if err := errors.Join(errDepartment, errChat); err != nil {
+		transcript, err := r.TicketChatLines(ticket.Number, historyLines)
+		if err != nil {
 			return "", err
 		}
 
-		return console.TicketIntro(console.TicketView{
-			Ticket:  ticket,
-			In:      d,
-			To:      to,
-			People:  r.Correspondents(ticket),
-			Entries: newest.Rows,
-			Chat:    m.r.transcriptLines(transcript),
-
-			Proposals: r.AddressProposals(ticket),
-			Stopped:   func(mail uint64) bool { return wording.WasStopped(r, mail) },
-		}, console.Names(r)) + m.r.console.UntickedNotice(r, ticket, to), nil
+		view := m.r.console.ReadTicketView(r, m.account, ticket)
+		view.Entries = newest.Rows
+		view.Chat = m.r.transcriptLines(transcript)
+		return console.TicketIntro(view, console.Names(r)), nil
 	})
 	if text == "" {
 		return

@@ -104,19 +104,19 @@ func TestATicketIsAContactOfItsAssignee(t *testing.T) {
 	ana.receive(t1, "Have you got them?")
 
 	ana.write(t1, "Dear Ida,")
-	ana.receive(t1, "your draft (line 1), not sent")
+	ana.receive(t1, "Draft to ida@example.org. Your signature")
 	ana.write(t1, "we have got them.")
-	ana.receive(t1, "your draft (line 2), not sent")
+	ana.receive(t1, "Draft, 2 lines.")
 	if n := h.answers(); n != 0 {
 		t.Fatalf("%d mails without !send", n)
 	}
 	ana.write(t1, "!send")
-	ana.receive(t1, "Your email to ida@example.org, «Dear Ida,»")
+	ana.receive(t1, `Sending "Dear Ida," to ida@example.org`)
 	if n := h.answers(); n != 1 {
 		t.Errorf("%d mails after !send", n)
 	}
 	ana.write(t1, "!undo")
-	ana.receive(t1, "Your email was not sent")
+	ana.receive(t1, "Your email was cancelled")
 
 	h.mail("ida@example.org", "thanks")
 	ana.receive(t1, "ida@example.org: thanks")
@@ -127,7 +127,7 @@ func TestATicketIsAContactOfItsAssignee(t *testing.T) {
 	}
 	ben.sync()
 	ana.write(t1, "!close")
-	ana.receive(t1, "Not closed yet, because nobody has answered this")
+	ana.receive(t1, "Not closed: nobody has answered this")
 	ana.write(t1, "!close")
 	ana.receive(t1, "an email in ticket 1 is on hold; please check it on the staff pages first")
 	h.do(desk.StaffActor("lena", ""), &desk.DismissEntry{Ticket: 1, Entry: 6})
@@ -144,7 +144,7 @@ func TestANumberAtTheBotOpensATicket(t *testing.T) {
 	ana.write(bot, "1")
 	ana.expectPush(t1)
 	ana.receive(t1, "Have you got them?")
-	ana.receive(bot, "1 Ida – Reference – new – unassigned – Old maps")
+	ana.receive(bot, "new: Old maps (unassigned)")
 	h.mail("ida@example.org", "hello")
 	ana.receive(t1, "hello") // she has it open
 	ana.ask("", "set", "<query xmlns='jabber:iq:roster'><item jid='"+t1+"' subscription='remove'/></query>")
@@ -264,15 +264,15 @@ func TestTicketReplyIsHeldAfterNewEntry(t *testing.T) {
 	ana.receive(t1, "no maps, please")
 	h.do(desk.StaffActor("lena", ""), &desk.NoteTicket{Ticket: 1, Text: "She means it."})
 	ana.write(t1, "The maps are here.")
-	ana.receive(t1, "Added to your draft")
+	ana.receive(t1, "Draft to")
 	ana.write(t1, "!send")
-	body := xmpp.Body(ana.receive(t1, "Not sent yet, because this arrived while you were writing"))
+	body := xmpp.Body(ana.receive(t1, "Not sent: this arrived while you were writing"))
 	if !strings.Contains(body, "no maps, please") || !strings.Contains(body, "She means it.") || h.answers() != 0 {
 		t.Errorf("%d answers; she reads %s", h.answers(), body)
 	}
 
 	ana.write(t1, "!send")
-	ana.receive(t1, "Your email to ida@example.org")
+	ana.receive(t1, `Sending "The maps are here." to ida@example.org`)
 }
 
 // TestReadingTicketIsAudited: who opens a colleague's ticket in an XMPP client stands in the audit
@@ -312,7 +312,7 @@ func TestBotRepeatsWarningAboutUnsentDraft(t *testing.T) {
 	assertWarnings := func(to, command string, want int) {
 		t.Helper()
 		ana.write(to, command)
-		if got := ana.bodiesSoFar("draft was not sent.\nReopen the ticket: !reopen 1"); len(got) != want {
+		if got := ana.bodiesSoFar("unsent draft.\nReopen the ticket: !reopen 1"); len(got) != want {
 			t.Errorf("%s: got %q, want %d warnings", command, got, want)
 		}
 	}

@@ -16,10 +16,10 @@ func TestTypedEmailIsOffered(t *testing.T) {
 	ana := h.online("ana", 0)
 	p := h.openChat("p1", "Is it in? I am ida@uni.exmaple")
 	ana.write(bot, "1")
-	ana.receive(c1, "To use it: !email ida@uni.exmaple")
+	ana.receive(c1, "Use it: !email ida@uni.exmaple")
 	ana.write(c1, "!email ida@uni.exmaple")
 	ana.receive(c1, "The email address is now")
 
 	h.say(p, 1, "Sorry, ida@uni.example.")
-	ana.receive(c1, "To use it: !email ida@uni.example")
+	ana.receive(c1, "Use it: !email ida@uni.example")
 }

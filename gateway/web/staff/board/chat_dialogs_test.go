@@ -146,7 +146,7 @@ func TestRefusedFormComesBack(t *testing.T) {
 	n := l.OpenChat("p1", "Mia", "Where is it?")
 	l.Do("ana", &desk.ClaimChat{Chat: n})
 	p := l.As("ana").Post(fmt.Sprintf("/chats/%d/do/ticket", n), "key", "ticket-0123456789", "to", "reference", "answer", "It is on shelf 12.")
-	p.AssertContains(t, http.StatusUnprocessableEntity, "No ticket was created", "address")
+	p.AssertContains(t, http.StatusUnprocessableEntity, "Not created", "address")
 	if !strings.Contains(p.Body, "It is on shelf 12.</textarea>") {
 		t.Error("the rejected form lost the reply")
 	}

@@ -63,7 +63,7 @@ func TestTranscriptEditsFields(t *testing.T) {
 
 	ana.PostAndFollow(page+"/do/fields", "field.read", "2", "shown.read", "2").AssertContains(t, http.StatusOK, "No field was changed.")
 	ana.Post(page+"/do/fields", "field.read", "9", "field.course", "Art").AssertContains(t, http.StatusUnprocessableEntity, "no longer has the option")
-	ana.Post(page+"/do/fields", "field.card", "123").AssertContains(t, http.StatusUnprocessableEntity, "Nothing was saved")
+	ana.Post(page+"/do/fields", "field.card", "123").AssertContains(t, http.StatusUnprocessableEntity, "Not saved")
 	l.As("tia").Post(page+"/do/fields", "field.course", "Art")
 	assertFields(map[string]string{"type": "Alumni", "read": "2"})
 }

@@ -42,7 +42,7 @@ func TestBrowserAnswerAfterNoteIsNoticed(t *testing.T) {
 	c.CheckLayout("note-saved-waiting")
 
 	c.Run(fmt.Sprintf(`$("#pane-note").value = "x".repeat(%d), $("#pane-save-note").click()`, desk.MaxText+1))
-	c.WaitFor(`$("#pane-lines").textContent.includes("Note not saved") && ` + hintIs(miaWaits))
+	c.WaitFor(`$("#pane-lines").textContent.includes("Not saved") && ` + hintIs(miaWaits))
 }
 
 func TestBrowserChatRemembersItsField(t *testing.T) {

@@ -279,7 +279,7 @@ func TestBrowserRefusedNoteReturnsToNote(t *testing.T) {
 	c.Run(fmt.Sprintf(`$("#pane-note").value = "x".repeat(%d)`, desk.MaxText+1))
 	c.Run(`$("#pane-save-note").click(), $("#reply-tab").click()`)
 
-	c.WaitFor(`$("#pane-lines").textContent.includes("Note not saved")`)
+	c.WaitFor(`$("#pane-lines").textContent.includes("Not saved")`)
 	c.WaitFor(replyFocused + ` && $("#pane-text").value === "" && /^x+$/.test($("#pane-note").value)`)
 	c.assertStored(nil, nil)
 }

@@ -80,7 +80,7 @@ func TestUseInReplyAndSendFromTheBot(t *testing.T) {
 	ana.PostAndFollow(fmt.Sprintf("/tickets/%d/entries/%d/use", forward, answer.Entry), "key", "use-key-0001").
 		AssertContains(t, http.StatusOK, "Copied to your draft. Check")
 
-	if got, want := tellBot(l, n, "!send").Text, "Cc tutor@uni.example, with the file steps.png"; !strings.Contains(got, want) || len(attachedTo(l, n)) != 0 {
+	if got, want := tellBot(l, n, "!send").Text, "Cc tutor@uni.example, with steps.png"; !strings.Contains(got, want) || len(attachedTo(l, n)) != 0 {
 		t.Fatalf("first !send = %q, want it only to list %q", got, want)
 	}
 	tellBot(l, n, "!send")

@@ -54,7 +54,7 @@ func TestBotAsksAndConfirmsWhetherAnswered(t *testing.T) {
 		{"!email pat@gmial.com", "looks misspelt"},
 		{"!email pat@gmail", "looks incomplete"},
 		{"It works again.", "looks incomplete"},
-		{"!send", "counts as answered"},
+		{"!send", "Status: waiting for patron"},
 		{"!forward estates@uni Any news?", "looks incomplete"},
 	} {
 		if got := tellBot(l, n, step[0]).Written(); !strings.Contains(got, step[1]) {

@@ -131,7 +131,7 @@ func TestReplyBelowAnAsideNeedsARecipient(t *testing.T) {
 	}
 
 	tellBot(l, n, "Please come to the desk.")
-	if got := tellBot(l, n, "!send").Text; !strings.HasPrefix(got, "Not sent yet") {
+	if got := tellBot(l, n, "!send").Text; !strings.HasPrefix(got, "Not sent: the latest message") {
 		t.Errorf("got %q, want a request to confirm the recipient", got)
 	}
 	tellBot(l, n, "!send patron noquote")
