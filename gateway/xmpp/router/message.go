@@ -65,7 +65,7 @@ func (c *client) messageToDesk(ctx context.Context, el *element.Element, at xmpp
 
 	if why := unsupportedChange(el); why != "" {
 		c.fail(el, stanza.FeatureNotImplemented, why)
-		text := "Nothing was changed: " + why + "."
+		text := "Not changed: " + why + "."
 		if at.Place == xmpp.BotPlace { // such as a reaction to a ring
 			if a, err := c.r.console.Advise(ctx, c.actor, text); err == nil {
 				text = a.Written()
@@ -83,7 +83,6 @@ func (c *client) messageToDesk(ctx context.Context, el *element.Element, at xmpp
 	}
 
 	c.speakers.personWrites(from)
-	c.draftingTicket = 0 // posting the text clears the typing state on the desk
 	guard := c.newSlotGuard(at.Line)
 	pasted := c.inPaste(ctx, from, body)
 	defer c.finishedLine()
@@ -157,6 +156,7 @@ func (c *client) runConsole(
 		return err
 	})
 	if ok {
+		c.endDrafting(ctx, el, place.Ticket, a)
 		c.sendNotice(c.r.domains.Bot(), a.BotWarning)
 	}
 	if ok && a.Open != 0 {
@@ -167,6 +167,23 @@ func (c *client) runConsole(
 	}
 
 	return a, notified, ok
+}
+
+// endDrafting ends the typing state in a ticket once the typed message el has been handled. That state
+// keeps an empty draft, and !send would later be held for everything that has arrived since.
+func (c *client) endDrafting(ctx context.Context, el *element.Element, ticket uint64, a console.Answer) {
+	_, change := xmpp.ChangedMessage(el)
+	typed := el.Local == "message" && change != xmpp.NSRetract
+	if !typed || ticket == 0 || ticket != c.draftingTicket {
+		return
+	}
+
+	changedDraft := a.Command == "" && a.Reply.Seq != 0
+	if changedDraft { // the desk has replaced the state with one that expires soon
+		c.draftingTicket = 0
+		return
+	}
+	c.noteDrafting(ctx, ticket, false)
 }
 
 // privatePrefix marks the IDs of messages that must not be carbon-copied (XEP-0280 §9). The flag
