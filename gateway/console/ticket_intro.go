@@ -165,7 +165,7 @@ func (v TicketView) draftHint() string {
 
 func (v TicketView) steps() (steps []Step) {
 	if n := len(v.Forwards); n > 0 {
-		steps = append(steps, Step{Label: "Read a forward", Command: strconv.FormatUint(v.Forwards[n-1], 10), Bot: true})
+		steps = append(steps, Step{Label: "Read a forward", Command: syntaxAt(Place{}, HistoryCommand, v.Forwards[n-1]), Bot: true})
 	}
 	if v.AsksIfAnswered() {
 		steps = append(steps, answerCheckSteps...)
