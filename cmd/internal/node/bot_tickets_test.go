@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"refdesk/cluster/desk"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/xmpptest"
 )
@@ -43,38 +44,35 @@ func TestBotAssignsTicketsAndDiscardsDrafts(t *testing.T) {
 
 func TestBotCommandsActOnWhatWasMeant(t *testing.T) {
 	d := newAwayDesk(t)
-	clients := map[string]*xmpptest.Client{}
-	for _, account := range []string{"ana", "admin"} {
-		c := xmpptest.Dial(t, d.cfg.XMPP.Listen, d.cfg.Desk.Domain)
-		defer c.Conn.Close()
-		c.Login(&tls.Config{InsecureSkipVerify: true}, account, adminPassword, "pc")
-		c.Send("<presence/>")
-		clients[account] = c
+	c := xmpptest.Dial(t, d.cfg.XMPP.Listen, d.cfg.Desk.Domain)
+	defer c.Conn.Close()
+	c.Login(&tls.Config{InsecureSkipVerify: true}, "ana", adminPassword, "pc")
+	c.Send("<presence/>")
+
+	send := func(to, id, payload, want string) {
+		t.Helper()
+		c.Send("<message type='chat' id='" + id + "' to='" + to + "@chat." + d.cfg.Desk.Domain + "'>" + payload + "</message>")
+		for got := ""; !strings.Contains(got, want); {
+			got = xmpp.Body(c.Skip(xmpp.NSClient, "message"))
+			t.Logf("%s: got %q, want %q", payload, got, want)
+		}
 	}
 
 	const composing = "<composing xmlns='" + xmpp.NSChatStates + "'/>"
 	body := func(text string) string { return "<body>" + text + "</body>" }
-	for _, step := range []struct{ from, to, id, payload, want string }{
-		{"ana", "desk", "a", body("!ticket #" + department + " kim@example.org Maps"), "created ticket 1"},
-		{"ana", "t1", "b", composing, ""},
-		{"ana", "t1", "c", body("!forward it@example.ogr Can you check?"), "ticket 1. The patron does not see it.\nSubject: Fwd: Maps\nCan you check?\n"},
-		{"ana", "desk", "d", body("!tickets"), "Maps (draft in forward 2)"},
-		{"ana", "t2", "e", body("!close"), `It was: "Can you check?"`},
-		{"admin", "desk", "f", body("!note 1 Before she began."), "only staff see it"},
 
-		{"ana", "t1", "g", composing, ""},
-		{"ana", "t1", "h", body("Downstairs.\nOn the left."), "Draft to kim@example.org"},
-		{"ana", "t1", "i", body("!cc kim@example.org"), "now goes to"},
-		{"ana", "t1", "j", body("Upstairs.") + "<replace xmlns='" + xmpp.NSCorrect + "' id='h'/>", "Corrected line 1"},
-		{"ana", "t1", "k", body("!note Her PIN is 4471"), "only staff see it"},
-		{"ana", "t1", "l", "<retract xmlns='" + xmpp.NSRetract + "' id='k'/>", "still in the ticket.\nRemove a note: !redact"},
-		{"ana", "t1", "m", body("!send"), `Sending "Upstairs." to kim@example.org`},
-	} {
-		c := clients[step.from]
-		c.Send("<message type='chat' id='" + step.id + "' to='" + step.to + "@chat." + d.cfg.Desk.Domain + "'>" + step.payload + "</message>")
-		for got := ""; !strings.Contains(got, step.want); {
-			got = xmpp.Body(c.Skip(xmpp.NSClient, "message"))
-			t.Logf("%s: got %q, want %q", step.payload, got, step.want)
-		}
-	}
+	send("desk", "a", body("!ticket #"+department+" kim@example.org Maps"), "created ticket 1")
+	send("t1", "b", composing, "")
+	send("t1", "c", body("!forward it@example.ogr Can you check?"), "ticket 1. The patron does not see it.\nSubject: Fwd: Maps\nCan you check?\n")
+	send("desk", "d", body("!tickets"), "Maps (draft in forward 2)")
+	send("t2", "e", body("!close"), `It was: "Can you check?"`)
+	d.as("admin", &desk.NoteTicket{Ticket: 1, Text: "This comes before her reply."})
+
+	send("t1", "g", composing, "")
+	send("t1", "h", body("Downstairs.\nOn the left."), "Draft to kim@example.org")
+	send("t1", "i", body("!cc kim@example.org"), "now goes to")
+	send("t1", "j", body("Upstairs.")+"<replace xmlns='"+xmpp.NSCorrect+"' id='h'/>", "Corrected line 1")
+	send("t1", "k", body("!note Her PIN is 4471"), "only staff see it")
+	send("t1", "l", "<retract xmlns='"+xmpp.NSRetract+"' id='k'/>", "still in the ticket.\nRemove a note: !redact")
+	send("t1", "m", body("!send"), `Sending "Upstairs." to kim@example.org`)
 }

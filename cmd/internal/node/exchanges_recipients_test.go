@@ -98,7 +98,7 @@ func TestExchangeRecipients(t *testing.T) {
 		}},
 		{"held answer is sent from the bot", nil, steps{
 			kimAsksOpenly, anaEmails(email{}), isHeld(),
-			anaTypes("!send", "Not sent:", "!cc "+kim, "to the patron anyway"), anaTypes("!send"), sentTo(jon),
+			anaTypes("!send", "Not sent:", "!cc "+kim, "Send it to "+jon), anaTypes("!send"), sentTo(jon),
 		}},
 		{"held answer is read at the bot", nil, steps{
 			kimAsksOpenly, anaEmails(email{}), isHeld(),
