@@ -123,14 +123,6 @@ func (s *snapshot) activeDepartments() []desk.DepartmentView {
 
 func (s *snapshot) inDanger(chat *desk.Chat) bool { return s.danger[chat.Number] }
 
-// dangerNote returns the warning for the line of a chat or ticket in a list, or "".
-func (s *snapshot) dangerNote(number uint64) string {
-	if s.danger[number] {
-		return " – " + danger.Label
-	}
-	return ""
-}
-
 // chatsIn returns the chats in the given states, grouped by state.
 func chatsIn(r desk.Reader, states ...desk.ChatState) (out []*desk.Chat) {
 	for _, state := range states {

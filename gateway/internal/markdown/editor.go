@@ -46,7 +46,7 @@ func ToEditor(source, files string) (page string, obstacle Obstacle) {
 	switch {
 	case faqfile.IsHTML(harmlessHTML.Replace(source)):
 		return page, HasHTML
-	case len(page) > MaxEditorHTML || !isRenderable(source):
+	case len(page) > MaxEditorHTML || !isRenderable(source), len(blocks) == 0 && strings.TrimSpace(source) != "":
 		return page, WouldAlter
 	case hasRemotePicture(source):
 		return page, HasRemotePicture
@@ -86,9 +86,12 @@ func hasLinkDetails(source string) bool {
 }
 
 // FromEditor converts the editor's HTML, which is untrusted, to Markdown. exact reports whether that
-// renders with the same text, styles, links and structure. The only error is ErrTooLong.
+// renders with the same text, styles, links and structure. The error is ErrTooLong or htmlparse.ErrTooComplex.
 func FromEditor(page string) (source string, exact bool, err error) {
-	blocks := readEditorHTML(page)
+	blocks, err := readEditorHTML(page)
+	if err != nil {
+		return "", false, err
+	}
 	if minSourceSize(blocks, 0) > maxSource { // writing renders each line several times
 		return "", false, ErrTooLong
 	}

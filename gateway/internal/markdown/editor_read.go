@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/net/html"
 
+	"refdesk/cluster/desk/htmlparse"
 	"refdesk/cluster/desk/safelink"
 )
 
@@ -29,17 +30,20 @@ type blockReader struct {
 	targets map[string]string // cache for target
 }
 
-// readSource returns the blocks that a source renders as.
-func readSource(source string) []*block { return blockReader{}.read(HTML(source, "")) }
+// readSource returns the blocks that a source renders as, or none if that is too complex to read.
+func readSource(source string) []*block {
+	blocks, _ := blockReader{}.read(HTML(source, ""))
+	return blocks
+}
 
-func readEditorHTML(page string) []*block {
+func readEditorHTML(page string) ([]*block, error) {
 	return blockReader{typed: true, targets: map[string]string{}}.read(page)
 }
 
-func (r blockReader) read(page string) []*block {
-	root, err := html.Parse(strings.NewReader(page))
-	if err != nil { // nested too deeply
-		return nil
+func (r blockReader) read(page string) ([]*block, error) {
+	root, err := htmlparse.Parse(page)
+	if err != nil {
+		return nil, err
 	}
 
 	for n := range root.Descendants() {
@@ -47,7 +51,7 @@ func (r blockReader) read(page string) []*block {
 			n.Data = safelink.Unwrap(n.Data) // as the renderer will
 		}
 	}
-	return r.children(root)
+	return r.children(root), nil
 }
 
 func (r blockReader) children(parent *html.Node) []*block {

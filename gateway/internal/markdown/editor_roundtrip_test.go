@@ -126,7 +126,8 @@ func FuzzFromEditor(f *testing.F) {
 	f.Fuzz(func(t *testing.T, page string) {
 		source, exact, _ := FromEditor(page)
 		text := ""
-		for _, l := range flatten(readEditorHTML(page)) {
+		blocks, _ := readEditorHTML(page)
+		for _, l := range flatten(blocks) {
 			for _, c := range l {
 				if c.picture == "" {
 					text += string(c.r)

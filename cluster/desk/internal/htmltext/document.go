@@ -14,6 +14,7 @@ import (
 	"golang.org/x/net/html/atom"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/htmlparse"
 )
 
 // maxHTML limits the input that is parsed. A longer text could not be stored.
@@ -47,7 +48,7 @@ func parse(source, pageURL string) *document {
 		return text
 	})
 
-	root, err := html.ParseWithOptions(strings.NewReader(source), html.ParseOptionEnableScripting(false))
+	root, err := htmlparse.Parse(source, html.ParseOptionEnableScripting(false))
 	if err != nil {
 		return nil
 	}

@@ -3,10 +3,12 @@
 package admin
 
 import (
+	"errors"
 	"fmt"
 	"html/template"
 	"net/http"
 
+	"refdesk/cluster/desk/htmlparse"
 	"refdesk/gateway/internal/markdown"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
@@ -44,6 +46,9 @@ func (p *Pages) AnswerToMarkdown(w http.ResponseWriter, r *http.Request, _ *sess
 	}
 
 	answer, exact, err := markdown.FromEditor(page)
+	if errors.Is(err, htmlparse.ErrTooComplex) {
+		return web.NewProblem(http.StatusUnprocessableEntity, web.CodeTooLarge, "The answer’s formatting is too complex.")
+	}
 	if err != nil {
 		return errAnswerTooLong()
 	}
