@@ -40,12 +40,14 @@ func (cc *commandContext) addToDraft(ticket uint64, text string) Answer {
 		return cc.attachedAnswer(answer)
 	}
 
-	answer.Text = "Draft"
+	length := ""
+	if before != nil {
+		length = ", " + wording.Count(int(reply.Line), "line")
+	}
+
+	answer = cc.withNewRecipients(answer.withText("Draft"), ticket, before, length)
 	if reply.Line == 1 {
-		answer = cc.withNewRecipients(answer, ticket, before, "")
 		answer.Text += signatureNotice(record)
-	} else {
-		answer = cc.withNewRecipients(answer, ticket, before, ", "+wording.Count(int(reply.Line), "line"))
 	}
 
 	answer.Text += cc.placeholderNotice(ticket, text)
