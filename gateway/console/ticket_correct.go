@@ -11,8 +11,6 @@ import (
 	"refdesk/gateway/wording"
 )
 
-const draftNotCorrected = "Not corrected"
-
 // correctDraft replaces the draft line that has one of ids with the input, which must pass the same
 // checks as a new line.
 func (cc *commandContext) correctDraft(ids []string) Answer {
@@ -31,19 +29,19 @@ func (cc *commandContext) correctDraft(ids []string) Answer {
 	case line != 0:
 		return cc.withRemainingFiles(cc.correctDraftLine(ticket, id, line, p), ticket, files)
 	case len(files) > 0:
-		return cc.withRemainingFiles(cc.rejectEdit(desk.Invalid, refusal(draftNotCorrected, "an edit can't replace a file."), ""), ticket, files)
+		return cc.withRemainingFiles(cc.rejectEdit(desk.Invalid, refusal(notCorrected, "an edit can't replace a file."), ""), ticket, files)
 	case p.kind != kindCommand:
-		return cc.notInDraft(ticket, draftNotCorrected)
+		return cc.notInDraft(ticket, notCorrected)
 	case p.cmd.name == "cc":
 		cc.recordRefusedCc(ticket)
 	case p.cmd.name == "forward":
 		const why = "an edit doesn't change a forward. If its recipient is wrong, close it in its own window."
-		return cc.rejectEdit(desk.NotFound, refusal(draftNotCorrected, why), "").
+		return cc.rejectEdit(desk.NotFound, refusal(notCorrected, why), "").
 			withSteps(cc.formStep("Start a new one", "forward", ticket, "EMAIL TEXT"))
 	}
 
 	const why = "here, an edit neither runs a command nor undoes the original. Please send it as a new message."
-	a := cc.rejectEdit(desk.NotFound, refusal(draftNotCorrected, why), "")
+	a := cc.rejectEdit(desk.NotFound, refusal(notCorrected, why), "")
 	if held, _ := cc.pendingReply(ticket); held != nil {
 		a = a.withSteps(cc.step("Unsend the email that is about to go", "undo", ticket))
 	}
@@ -102,14 +100,14 @@ func (cc *commandContext) correctDraftCommand(p parsedInput, o originalMessage, 
 	}
 	for _, d := range get(cc, func(r desk.Reader) []*desk.Draft { return r.Drafts(0) }) {
 		if _, line := cc.draftLine(d.Ticket, ids); line != 0 {
-			why := refusal(draftNotCorrected, fmt.Sprintf("an edit can't move text. It is still in your draft in ticket %d.", d.Ticket))
+			why := refusal(notCorrected, fmt.Sprintf("an edit can't move text. It is still in your draft in ticket %d.", d.Ticket))
 			return cc.rejectEdit(desk.Conflict, why, "").withSteps(cc.step("See it", "reply", d.Ticket)), true
 		}
 	}
 
 	sameChat := o.typedHere || cc.in.Line == 0 // a slot may have had another patron
 	if held, _ := cc.pendingReply(inv.ticket); cc.atBot() || (held != nil && sameChat) {
-		return cc.notInDraft(inv.ticket, draftNotCorrected), true
+		return cc.notInDraft(inv.ticket, notCorrected), true
 	}
 	return a, false
 }
@@ -129,7 +127,7 @@ func (cc *commandContext) correctDraftLine(ticket uint64, id string, line int, p
 		why = "please send the file as a separate message."
 	}
 	if why != "" {
-		a := cc.rejectEdit(desk.Invalid, refusal(draftNotCorrected, why+" Your draft still has the old text."), "")
+		a := cc.rejectEdit(desk.Invalid, refusal(notCorrected, why+" Your draft still has the old text."), "")
 		if why == p.colleagueReason {
 			a.Text += " To use the new text anyway, " + cc.howToReplace(ticket, line)
 		}
