@@ -169,13 +169,16 @@ func scanText(indexed, bounded, desc bool) string {
 const (
 	addEntry = "INSERT OR IGNORE INTO %x (value, key) VALUES (?,?)"
 
+	// SQLite plans with the value of a bare "LIMIT ?", and so compiles the statement again at each use.
+	limitClause = " LIMIT CAST(? AS INTEGER)"
+
 	scanKeys  = "SELECT key, data FROM %t WHERE key>=?"
-	firstKeys = " ORDER BY key LIMIT ?"
-	lastKeys  = " ORDER BY key DESC LIMIT ?"
+	firstKeys = " ORDER BY key" + limitClause
+	lastKeys  = " ORDER BY key DESC" + limitClause
 
 	scanIndex    = "SELECT i.value, t.data FROM %x i CROSS JOIN %t t ON t.key=i.key WHERE i.value>=?"
-	firstEntries = " ORDER BY i.value, i.key LIMIT ?"
-	lastEntries  = " ORDER BY i.value DESC, i.key DESC LIMIT ?"
+	firstEntries = " ORDER BY i.value, i.key" + limitClause
+	lastEntries  = " ORDER BY i.value DESC, i.key DESC" + limitClause
 )
 
 // prefixEnd returns the first byte string after all those that start with prefix; nil if there is none.
