@@ -81,6 +81,7 @@ func newBatch(events []desk.Event) *batch {
 		}
 	}
 
+	b.docs = make([]Doc, 0, importedLines(events)+len(b.chats)+len(b.tickets))
 	return b
 }
 
@@ -123,7 +124,7 @@ func (b *batch) load(r desk.Reader) error {
 	}
 
 	b.addMovedChats(r)
-	for number := range b.chats {
+	for _, number := range slices.Sorted(maps.Keys(b.chats)) { // in the order of segmentPlugin.NewUsing
 		if err := b.addChat(r, number); desk.IgnoreHidden(err) != nil {
 			return err
 		}
@@ -267,8 +268,9 @@ func (b *batch) addChat(r desk.Reader, number uint64) error {
 	whole.details = chatDetails(r, chat)
 	files := make([]string, len(lines))
 	redacted := anyRedacted(chat, lines) || slices.ContainsFunc(detailTexts(whole.details), desk.HasRedaction)
+	metadata := chatMetadata(chat)
 	for i, l := range lines {
-		d := lineDoc(chat, l)
+		d := lineDoc(metadata, l)
 		d.hint = whole.hint
 		if !redacted {
 			files[i], err = b.addLineFile(r, l, &d)
@@ -324,7 +326,7 @@ func (b *batch) addLines(r desk.Reader, number, first, last uint64) error {
 	}
 
 	for _, l := range lines {
-		b.appended = append(b.appended, lineDoc(chat, l))
+		b.appended = append(b.appended, lineDoc(chatMetadata(chat), l))
 	}
 	return err
 }

@@ -19,7 +19,7 @@ func (x *testIndex) addChats(chats ...[]string) {
 		for _, text := range texts {
 			l := &desk.Line{Seq: uint64(len(docs)), At: chat.Opened, Text: text}
 			lines = append(lines, l)
-			docs = append(docs, lineDoc(chat, l))
+			docs = append(docs, lineDoc(chatMetadata(chat), l))
 		}
 		docs = append(docs, chatDoc(chat, lines))
 	}

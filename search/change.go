@@ -48,11 +48,13 @@ func (x *Index) change(ctx context.Context, g *generation, docs []Doc, gone []st
 		}
 	}
 
-	for _, d := range docs {
+	c := x.newConverter()
+	for i := range docs {
+		d := &docs[i]
 		if d.ID == "" || len(d.ID) > maxIDLength || d.ID == tombstone {
 			return fmt.Errorf("put %s into the search index: bad id %q", d.Kind, d.ID)
 		}
-		batch(shardName(d.Time)).Update(x.convert(d))
+		batch(shardName(d.Time)).Update(c.convert(d))
 	}
 
 	for name, b := range batches {

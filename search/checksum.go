@@ -20,9 +20,8 @@ const (
 )
 
 // checksumOf returns a hash of all fields of a document.
-func checksumOf(d Doc) string {
-	data := appendValue(make([]byte, 0, 1024+len(d.Text)), reflect.ValueOf(&d).Elem())
-	sum := sha256.Sum256(data)
+func checksumOf(d *Doc) string {
+	sum := sha256.Sum256(appendValue(make([]byte, 0, 2048), reflect.ValueOf(d).Elem()))
 	return string(sum[:12])
 }
 
@@ -61,15 +60,17 @@ func (x *Index) changedDocs(docs []Doc, deleted []string) (changed []Doc, err er
 		gone[id] = true
 	}
 
-	for _, d := range docs {
-		indexed, err := x.storedValue(d, checksumField)
+	changed = make([]Doc, 0, len(docs))
+	for i := range docs {
+		d := &docs[i]
+		indexed, err := x.storedValue(*d, checksumField)
 		if err != nil {
 			return nil, err
 		}
 
 		d.checksum = checksumOf(d)
 		if d.checksum != indexed || gone[d.ID] {
-			changed = append(changed, d)
+			changed = append(changed, *d)
 		}
 	}
 	return changed, nil

@@ -396,7 +396,7 @@ func (f *Follower) write(ctx context.Context, b *batch, seq uint64) error {
 		return err
 	}
 
-	docs = append(b.appended, docs...)
+	docs = slices.Insert(docs, 0, b.appended...)
 	err = f.index.Change(ctx, docs, b.deleted, seq)
 	if slices.ContainsFunc(docs, func(d Doc) bool { return d.Unread }) {
 		f.filesPending.Set()

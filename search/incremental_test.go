@@ -82,7 +82,7 @@ func (td *testDesk) assertEntriesCurrent(ticket uint64) {
 		oldestAndNewest := slices.Concat(want.docs[:min(1, len(want.docs))], want.docs[max(0, len(want.docs)-4):])
 		for _, d := range oldestAndNewest {
 			d.Unread = false
-			for _, term := range filterTerms(d) {
+			for _, term := range new(filterValuesOf(&d)).terms() {
 				hasTerm := func(s *segmentReader) bool {
 					return s.docsWithID(d.ID).Intersects(bitmapOf(s.postings(keyField, term)))
 				}

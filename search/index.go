@@ -10,7 +10,6 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -31,9 +30,10 @@ type Config struct {
 
 // Index is an on-disk full-text index. It is safe for concurrent use.
 type Index struct {
-	cfg   Config
-	langs []*analysis.Language
-	queue *index.AnalysisQueue
+	cfg      Config
+	langs    []*analysis.Language
+	detector *analysis.Detector
+	queue    *index.AnalysisQueue
 
 	writeMu sync.Mutex // serializes changes
 	current atomic.Pointer[generation]
@@ -69,10 +69,11 @@ func Open(cfg Config) (*Index, error) {
 		cfg.Languages = []string{"en"}
 	}
 
-	x := &Index{cfg: cfg, queue: index.NewAnalysisQueue(runtime.GOMAXPROCS(0))}
+	x := &Index{cfg: cfg, queue: index.NewAnalysisQueue(1)} // converter leaves it only the IDs
 	for _, tag := range cfg.Languages {
 		x.langs = append(x.langs, analysis.NewLanguage(tag))
 	}
+	x.detector = analysis.NewDetector(x.langs)
 
 	g, err := x.newestGeneration()
 	if err != nil {

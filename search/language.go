@@ -34,29 +34,46 @@ func (h *languageHint) addPatronText(text string) {
 type analyzer struct {
 	base      *analysis.Language   // the index's default language
 	languages []*analysis.Language // the document's languages, the main one first; never empty
+	stems     memo[stemKey, []string]
+}
+
+// stemKey holds everything that the stems of a word depend on.
+type stemKey struct {
+	language      *analysis.Language
+	script        analysis.Script
+	word, written string
 }
 
 // analyzerFor detects the languages of d. In doubt it includes a language: an unneeded one costs a
 // few terms, but a missing one costs matches.
-func (x *Index) analyzerFor(d Doc) analyzer {
+func (x *Index) analyzerFor(d Doc) analyzer { return (&converter{index: x}).analyzerFor(&d) }
+
+func (c *converter) analyzerFor(d *Doc) analyzer {
+	x := c.index
 	text := d.Title + "\n" + desk.CutBytes(d.Text, maxHighlightBytes)
-	found, certain := analysis.LanguagesOf(x.langs, text)
+	found, certain := x.detector.LanguagesOf(text)
 
 	var hinted []*analysis.Language
 	if !certain || d.Bare {
-		hinted, _ = analysis.LanguagesOf(x.langs, d.hint.patronText)
+		hinted = c.hints.get(d.hint.patronText, func() []*analysis.Language {
+			languages, _ := x.detector.LanguagesOf(d.hint.patronText)
+			return languages
+		})
 	}
 	if len(found)+len(hinted) == 0 && !meaning.For(text).English() {
 		hinted = x.langs
 	}
 
 	for _, l := range x.langs {
-		wanted := slices.Contains(hinted, l) || analysis.SameLanguage(l.Code, d.hint.locale)
+		wanted := slices.Contains(hinted, l) || (d.hint.locale != "" && analysis.SameLanguage(l.Code, d.hint.locale))
 		if wanted && !slices.Contains(found, l) {
 			found = append(found, l)
 		}
 	}
-	return x.newAnalyzer(found)
+
+	a := x.newAnalyzer(found)
+	a.stems = c.stems
+	return a
 }
 
 // storedAnalyzer returns the analyzer with which d was indexed.
@@ -86,19 +103,21 @@ func (a analyzer) codes() string {
 	return strings.Join(codes, " ")
 }
 
-// tokens splits text by the rules of the main language, but stems it in the default language. Thus
+// eachToken splits text by the rules of the main language, but stems it in the default language. Thus
 // a word always matches itself, whichever language was detected.
-func (a analyzer) tokens(text string) []analysis.Token {
-	tokens := a.languages[0].Tokens(text)
-	if a.languages[0] == a.base {
-		return tokens
-	}
-
-	for i, t := range tokens {
-		if t.Script == analysis.Latin {
-			tokens[i].Term = a.base.Stem(t.Word)
+func (a analyzer) eachToken(text string, emit func(analysis.Token)) {
+	a.languages[0].EachToken(text, func(t analysis.Token) {
+		if a.languages[0] != a.base && t.Script == analysis.Latin {
+			t.Term = a.base.Stem(t.Word)
 		}
-	}
+		emit(t)
+	})
+}
+
+// tokens returns the tokens of eachToken.
+func (a analyzer) tokens(text string) []analysis.Token {
+	tokens := make([]analysis.Token, 0, len(text)/5+1)
+	a.eachToken(text, func(t analysis.Token) { tokens = append(tokens, t) })
 	return tokens
 }
 
@@ -144,9 +163,14 @@ func (a analyzer) stemTerms(t analysis.Token, text string) (terms []string) {
 		if l == a.base && l.Code == "en" { // its only stem is t.Term
 			continue
 		}
-		for _, stem := range l.Stems(t, text) {
-			terms = append(terms, stemPrefix(l.Code)+stem)
-		}
+
+		key := stemKey{l, t.Script, t.Word, t.Written(text)}
+		terms = append(terms, a.stems.get(key, func() (prefixed []string) {
+			for _, stem := range l.Stems(t, text) {
+				prefixed = append(prefixed, stemPrefix(l.Code)+stem)
+			}
+			return prefixed
+		})...)
 	}
 	return terms
 }

@@ -86,8 +86,8 @@ func TestShortMessagesUseTheConversationsLanguage(t *testing.T) {
 		doc  Doc
 		want string
 	}{
-		"no hint":         {lineDoc(&desk.Chat{}, &desk.Line{}), "en"},
-		"chat locale":     {lineDoc(&desk.Chat{Locale: "fr-CA"}, &desk.Line{}), "fr"},
+		"no hint":         {lineDoc(chatMetadata(&desk.Chat{}), &desk.Line{}), "en"},
+		"chat locale":     {lineDoc(chatMetadata(&desk.Chat{Locale: "fr-CA"}), &desk.Line{}), "fr"},
 		"ticket locale":   {threadWith(&desk.Ticket{Locale: "tr"}).entryDoc(&desk.TicketEntry{}), "tr"},
 		"earlier message": {chatDoc(&desk.Chat{}, []*desk.Line{question}), "fr"},
 	} {

@@ -31,6 +31,10 @@ const minIdentifierDigits = 4
 // digitsTerm returns the term that finds an identifier such as S20418876 by its digits, or "" for any
 // other word.
 func digitsTerm(word string) string {
+	if !analysis.HasDigit(word) {
+		return ""
+	}
+
 	digits := strings.TrimFunc(word, unicode.IsLetter)
 	if len(digits) < minIdentifierDigits || digits == word || strings.Trim(digits, "0123456789") != "" {
 		return ""

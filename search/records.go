@@ -91,8 +91,9 @@ func chatMetadata(chat *desk.Chat) Doc {
 	return d
 }
 
-func lineDoc(chat *desk.Chat, l *desk.Line) Doc {
-	d := chatMetadata(chat)
+// lineDoc returns the document of a line. It shares the slices of metadata, which is from chatMetadata.
+func lineDoc(metadata Doc, l *desk.Line) Doc {
+	d := metadata
 	d.ID = lineID(l.Seq)
 	d.Kind = Line
 	d.Time = l.At.Std()
@@ -103,7 +104,7 @@ func lineDoc(chat *desk.Chat, l *desk.Line) Doc {
 	case desk.NoteLine:
 		d.Role = desk.FoundInNote
 	case desk.FileLine:
-		d.Has = append(d.Has, "file")
+		d.Has = append(slices.Clip(d.Has), "file")
 	}
 
 	d.author = author{role: d.Role, account: l.By}

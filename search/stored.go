@@ -13,7 +13,7 @@ const storedFixed = 7
 // author identifies who wrote a document's text, as desk.FindLine does.
 type author struct{ role, account, name string }
 
-func pack(d Doc, languages string) []byte {
+func pack(d *Doc, languages string) []byte {
 	text := d.Text
 	if d.Bare {
 		text = ""
@@ -27,7 +27,7 @@ func pack(d Doc, languages string) []byte {
 		all = append(all, x.label, x.text)
 	}
 
-	var b []byte
+	b := make([]byte, 0, 64+len(text))
 	for _, s := range all {
 		b = binary.AppendUvarint(b, uint64(len(s)))
 		b = append(b, s...)

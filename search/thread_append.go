@@ -32,7 +32,7 @@ func (t *thread) header(r desk.Reader) (sum string, err error) {
 	bare.entries = nil
 	d := bare.ticketDoc()
 	d.details, err = bare.details(r)
-	return checksumOf(d), err
+	return checksumOf(&d), err
 }
 
 func storedHeader(sum string, redacted bool) string { return sum + strconv.FormatBool(redacted) }

@@ -3,7 +3,6 @@
 package analysis
 
 import (
-	"hash/maphash"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -26,25 +25,47 @@ const (
 	minorityRatio  = 10      // a further language needs a tenth of the first one's evidence
 )
 
+// Detector finds the languages of texts. It is safe for concurrent use.
+type Detector struct {
+	languages []*Language
+	stopVotes map[string][]vote // by stop word; saves a lookup in each language
+}
+
+// vote is a word's evidence for the language at a position of Detector.languages.
+type vote struct{ language, evidence int }
+
+// NewDetector returns a Detector that chooses among languages, which must not be empty.
+func NewDetector(languages []*Language) *Detector {
+	d := &Detector{languages: languages, stopVotes: map[string][]vote{}}
+	for _, l := range languages {
+		for word := range l.stops {
+			d.stopVotes[word] = d.poll(clue{folded: word})
+		}
+	}
+	return d
+}
+
 // LanguagesOf returns the languages that text is written in, the main one first. Unlike
 // DetectLanguage, it returns several if they fit equally well or the text mixes them, and none
 // without evidence. certain is false if the evidence is weak, as in most very short messages.
-func LanguagesOf(languages []*Language, text string) (found []*Language, certain bool) {
+func (d *Detector) LanguagesOf(text string) (found []*Language, certain bool) {
 	text = desk.CutBytes(text, maxDetectBytes)
-	tokens := plain.Tokens(text)
-	words := make([]clue, 0, len(tokens))
-	for _, t := range tokens {
-		if t.Script == Latin {
-			words = append(words, newClue(text[t.Start:t.End]))
+	words := make([][]vote, 0, 128)
+	plain.eachWord(text, func(t Token) {
+		if t.Script != Latin {
+			return
 		}
-	}
+		if votes := d.votes(newClue(text[t.Start:t.End])); len(votes) > 0 {
+			words = append(words, votes)
+		}
+	})
 
 	// Each round picks the languages that best explain the words left over from the previous one.
 	for required := 1; ; {
-		scores := make([]int, len(languages))
-		for i, l := range languages {
-			for _, w := range words {
-				scores[i] += l.evidence(w)
+		scores := make([]int, len(d.languages))
+		for _, votes := range words {
+			for _, v := range votes {
+				scores[v.language] += v.evidence
 			}
 		}
 
@@ -55,26 +76,44 @@ func LanguagesOf(languages []*Language, text string) (found []*Language, certain
 
 		certain = certain || best >= clearEvidence
 		required = max(required, clearEvidence, best/minorityRatio)
-		for i, l := range languages {
+		for i, l := range d.languages {
 			if scores[i] == best {
 				found = append(found, l)
-				words = slices.DeleteFunc(words, func(w clue) bool { return l.evidence(w) > 0 })
 			}
 		}
+
+		isPicked := func(v vote) bool { return scores[v.language] == best }
+		words = slices.DeleteFunc(words, func(votes []vote) bool { return slices.ContainsFunc(votes, isPicked) })
 	}
+}
+
+// votes is like poll, but faster for most words. The caller must not modify the result.
+func (d *Detector) votes(w clue) []vote {
+	if w.special == "" && w.elided == "" {
+		return d.stopVotes[w.folded]
+	}
+	return d.poll(w)
+}
+
+// poll returns a vote for each language that w suggests.
+func (d *Detector) poll(w clue) (votes []vote) {
+	for i, l := range d.languages {
+		if evidence := l.evidence(w); evidence > 0 {
+			votes = append(votes, vote{i, evidence})
+		}
+	}
+	return votes
 }
 
 // clue is a word prepared for language detection.
 type clue struct {
 	folded  string
-	slot    uint16 // stopSlot of folded
 	special string // its non-ASCII letters, in lower case
 	elided  string // the part before an apostrophe
 }
 
 func newClue(word string) clue {
 	c := clue{folded: Fold(word)}
-	c.slot = stopSlot(c.folded)
 	for _, r := range word {
 		if r >= utf8.RuneSelf && !IsApostrophe(r) {
 			c.special += strings.ToLower(string(r))
@@ -94,16 +133,8 @@ func (l *Language) evidence(w clue) int {
 		return clearEvidence
 	case l.cyrillic && strings.ContainsFunc(w.special, isCyrillic):
 		return clearEvidence
-	case l.stopSlots[w.slot] && l.stops[w.folded], w.elided != "" && slices.Contains(l.elision, w.elided):
+	case l.stops[w.folded], w.elided != "" && slices.Contains(l.elision, w.elided):
 		return 1
 	}
 	return 0
 }
-
-// numStopSlots is the size of Language.stopSlots, a Bloom filter with one hash function. Detection
-// looks up every word in every language, and nearly all of those lookups miss.
-const numStopSlots = 4096
-
-var stopSeed = maphash.MakeSeed()
-
-func stopSlot(word string) uint16 { return uint16(maphash.String(stopSeed, word) % numStopSlots) }

@@ -29,7 +29,7 @@ var fullStemmers = map[string]func(string) string{
 // share a stem. Neither stemmer suffices alone: the light one misses verbs, and the full one fails
 // on words typed without accents. Stems returns nil for numbers and words in another alphabet.
 func (l *Language) Stems(t Token, text string) []string {
-	if t.Script != Latin || strings.ContainsAny(t.Word, "0123456789'") {
+	if t.Script != Latin || !isStemmable(t.Word) {
 		return nil
 	}
 	if l.stemmer == nil || strings.ContainsFunc(t.Word, isCyrillic) != l.cyrillic {

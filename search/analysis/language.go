@@ -41,8 +41,6 @@ type Language struct {
 	elision  []string            // elided prefixes, such as the l of l'avion
 	cyrillic bool
 
-	stopSlots [numStopSlots]bool // by stopSlot: whether any stop word has it
-
 	mu    sync.RWMutex
 	stems map[string]string // cache; stemming costs ten times as much as a lookup
 }
@@ -119,9 +117,6 @@ func NewLanguage(tag string) *Language {
 		}
 	}
 
-	for w := range l.stops {
-		l.stopSlots[stopSlot(w)] = true
-	}
 	return l
 }
 
@@ -185,10 +180,12 @@ func (l *Language) stripClitics(w string) string {
 	return strings.ReplaceAll(w, "'", "")
 }
 
-// Stem returns the stem of a folded word. Words that contain digits are identifiers or numbers and
-// are not stemmed, nor are contractions.
+// isStemmable reports whether a folded word is neither an identifier, a number nor a contraction.
+func isStemmable(word string) bool { return !HasDigit(word) && !strings.Contains(word, "'") }
+
+// Stem returns the stem of a folded word. Words with digits and contractions are not stemmed.
 func (l *Language) Stem(w string) string {
-	if l.stemmer == nil || len(w) < 3 || strings.ContainsAny(w, "0123456789'") {
+	if l.stemmer == nil || len(w) < 3 || !isStemmable(w) {
 		return w
 	}
 

@@ -44,67 +44,96 @@ func (t Token) Written(text string) string {
 	return t.Word
 }
 
+// HasDigit reports whether a folded word contains a digit.
+func HasDigit(word string) bool {
+	return strings.ContainsFunc(word, func(r rune) bool { return '0' <= r && r <= '9' })
+}
+
 // maxTerm is the length in bytes at which terms are truncated.
 const maxTerm = 64
 
 // Tokens splits a text into terms.
-func (l *Language) Tokens(text string) []Token { return (&tokenizer{lang: l, text: text}).run() }
+func (l *Language) Tokens(text string) []Token { return collect(text, l.EachToken) }
 
 // Words is like Tokens, but faster: it neither stems Latin words nor marks their stop words.
-func (l *Language) Words(text string) []Token {
-	return (&tokenizer{lang: l, text: text, onlyWords: true}).run()
+func (l *Language) Words(text string) []Token { return collect(text, l.eachWord) }
+
+func collect(text string, each func(string, func(Token))) []Token {
+	tokens := make([]Token, 0, len(text)/5+1)
+	each(text, func(t Token) { tokens = append(tokens, t) })
+	return tokens
 }
 
-func (tk *tokenizer) run() []Token {
-	text := tk.text
-	tk.out = make([]Token, 0, len(text)/5+1)
-	for i := 0; i < len(text); {
-		r, n := nextRune(text, i)
-		tk.feed(r, i, n)
-		i += n
+// EachToken calls emit with each of the Tokens of text.
+func (l *Language) EachToken(text string, emit func(Token)) { l.tokenize(text, true, emit) }
+
+// eachWord calls emit with each of the Words of text.
+func (l *Language) eachWord(text string, emit func(Token)) { l.tokenize(text, false, emit) }
+
+func (l *Language) tokenize(text string, stem bool, emit func(Token)) {
+	for t := nextWord(text, 0); t.End > 0; t = nextWord(text, t.End) {
+		raw := unescape(text[t.Start:t.End])
+		switch t.Script {
+		case CJK:
+			eachBigram(text, t, emit)
+		case Arabic:
+			t.Word = raw
+			t.Term = arabicTerm(raw)
+		default:
+			folded := Fold(raw)
+			t.Word = l.bareWord(folded)
+			t.Term = t.Word
+			if stem {
+				t.Term = l.Stem(t.Word)
+				t.Stop = l.isStopWord(folded, t.Word)
+			}
+		}
+
+		if t.Term != "" {
+			emit(t)
+		}
 	}
-	tk.flush()
-	return tk.out
 }
 
-// tokenizer splits a text into tokens. script, start and end describe the current word while inWord
-// is true.
-type tokenizer struct {
-	lang   *Language
-	text   string
-	out    []Token
-	inWord bool
-	script Script
-	start  int // offset of the first letter
-	end    int // offset after the last letter
+// nextWord returns the script and offsets of the first word in text[from:]. End is 0 if there is none.
+func nextWord(text string, from int) (word Token) {
+	for at := from; at < len(text); {
+		r, size := rune(text[at]), 1
+		script, letter := Latin, isASCIIAlphanumeric(r)
+		if !letter {
+			r, size = nextRune(text, at)
+			script, letter = classify(r)
+		}
 
-	onlyWords bool // see Words
-}
-
-func (tk *tokenizer) feed(r rune, at, n int) {
-	script, letter := classify(r)
-	switch {
-	case letter && tk.inWord && (script == tk.script || unicode.IsMark(r)):
-		tk.end = at + n
-	case letter:
-		tk.flush()
-		tk.inWord = true
-		tk.script = script
-		tk.start = at
-		tk.end = at + n
-	case tk.inWord && tk.script == Latin && IsApostrophe(r) && at == tk.end:
-		// The word may continue after the apostrophe (don't, l'avion).
-	case tk.inWord && (r == '\u00ad' || r == '\u200c' || r == '\u200d'):
-		// Soft hyphens and zero-width joiners do not end a word.
-	default:
-		tk.flush()
+		switch {
+		case word.End == 0:
+			if letter {
+				word.Script = script
+				word.Start = at
+				word.End = at + size
+			}
+		case letter && (script == word.Script || unicode.IsMark(r)):
+			word.End = at + size
+		case !letter && word.Script == Latin && IsApostrophe(r) && at == word.End:
+			// The word may continue after the apostrophe (don't, l'avion).
+		case r == '\u00ad' || r == '\u200c' || r == '\u200d':
+			// Soft hyphens and zero-width joiners do not end a word.
+		default:
+			return word
+		}
+		at += size
 	}
+	return word
+}
+
+func isASCIIAlphanumeric(r rune) bool {
+	return ('a' <= r && r <= 'z') || ('A' <= r && r <= 'Z') || ('0' <= r && r <= '9')
 }
 
 // classify reports whether a character is a letter or digit, and the script that it belongs to.
 func classify(r rune) (Script, bool) {
 	if r < utf8.RuneSelf {
-		return Latin, ('a' <= r && r <= 'z') || ('A' <= r && r <= 'Z') || ('0' <= r && r <= '9')
+		return Latin, isASCIIAlphanumeric(r)
 	}
 	if !unicode.IsLetter(r) && !unicode.IsDigit(r) && !unicode.IsMark(r) {
 		return Latin, false
@@ -134,33 +163,13 @@ var ambiguousContractions = map[string]bool{
 	"i'll": true, "i'd": true, "i'm": true, "we'll": true, "we'd": true, "he'll": true, "she'll": true, "she'd": true,
 }
 
-// flush ends the current word.
-func (tk *tokenizer) flush() {
-	if !tk.inWord {
-		return
-	}
-
-	tk.inWord = false
-	raw := unescape(tk.text[tk.start:tk.end])
-	switch tk.script {
-	case CJK:
-		tk.addBigrams(tk.text[tk.start:tk.end])
-	case Arabic:
-		tk.add(Arabic, arabicTerm(raw), raw, false)
-	default:
-		word := Fold(raw)
-		bare := tk.lang.bareWord(word)
-		if tk.onlyWords {
-			tk.add(Latin, bare, bare, false)
-			return
-		}
-		tk.add(Latin, tk.lang.Stem(bare), bare, tk.lang.isStopWord(word, bare))
-	}
+func isAmbiguousContraction(word string) bool {
+	return strings.Contains(word, "'") && ambiguousContractions[word]
 }
 
 // bareWord returns a folded word without its clitics.
 func (l *Language) bareWord(word string) string {
-	if ambiguousContractions[word] {
+	if isAmbiguousContraction(word) {
 		return word
 	}
 	return desk.CutBytes(l.stripClitics(word), maxTerm)
@@ -168,28 +177,21 @@ func (l *Language) bareWord(word string) string {
 
 // isStopWord reports whether a folded word, or its bareWord, is a stop word.
 func (l *Language) isStopWord(word, bare string) bool {
-	return ambiguousContractions[word] || l.stops[word] || l.stops[bare]
+	return l.stops[word] || isAmbiguousContraction(word) || (bare != word && l.stops[bare])
 }
 
-func (tk *tokenizer) add(s Script, term, word string, stop bool) {
-	if term == "" {
-		return
-	}
-	tk.out = append(tk.out, Token{Term: term, Word: word, Script: s, Stop: stop, Start: tk.start, End: tk.end})
-}
-
-// addBigrams emits the overlapping character pairs of raw, or a unigram if it has only one
+// eachBigram emits the overlapping character pairs of a word of text, or a unigram if it has only one
 // character.
-func (tk *tokenizer) addBigrams(raw string) {
-	base := tk.start
+func eachBigram(text string, word Token, emit func(Token)) {
+	raw := text[word.Start:word.End]
 	prev, prevAt := "", 0
 	pairs := 0
 	for i := 0; i < len(raw); {
 		r, n := nextRune(raw, i)
 		s := strings.Map(simplify, norm.NFKC.String(string(r)))
 		if prev != "" {
-			tk.start, tk.end = base+prevAt, base+i+n
-			tk.add(CJK, prev+s, prev+s, false)
+			pair := prev + s
+			emit(Token{Term: pair, Word: pair, Script: CJK, Start: word.Start + prevAt, End: word.Start + i + n})
 			pairs++
 		}
 		prev, prevAt = s, i
@@ -197,7 +199,9 @@ func (tk *tokenizer) addBigrams(raw string) {
 	}
 
 	if pairs == 0 && prev != "" {
-		tk.add(CJK, prev, prev, false)
+		word.Term = prev
+		word.Word = prev
+		emit(word)
 	}
 }
 
@@ -256,9 +260,7 @@ func MarkScripts(text string, seen *[Scripts]bool) {
 // Words returns the folded words of text without stemming or stop words applied, as suits names and
 // email addresses.
 func Words(text string) (out []string) {
-	for _, t := range plain.Tokens(text) {
-		out = append(out, t.Word)
-	}
+	plain.eachWord(text, func(t Token) { out = append(out, t.Word) })
 	return out
 }
 
