@@ -112,7 +112,7 @@ func XEPs() []XEP {
 		{402, "PEP Native Bookmarks", "1.2.0", Complete, "The same bookmarks as in private storage.", on(OnAccount, "urn:xmpp:bookmarks:1#compat")},
 		{410, "MUC Self-Ping", "1.1.0", Complete, "", on(OnRoom, NSMUC+"#self-ping-optimization")},
 		{421, "Anonymous Unique Occupant Identifiers", "1.0.1", Complete, "", on(OnRoom, NSOccupant)},
-		{424, "Message Retraction", "0.4.3", Complete, "Also works for messages to patrons, which are deleted from the transcript. Colleagues in the chat and the sender's other clients receive the retraction, combined with a correction, both live and through MAM. The version 0.3 syntax is also accepted.", on(OnAccount|OnChat, NSRetract, NSRetract0)},
+		{424, "Message Retraction", "0.4.3", Complete, "Also works for messages to patrons, files and notes in chats, which are deleted from the transcript. Colleagues in the chat and the sender's other clients receive the retraction, combined with a correction, both live and through MAM. The version 0.3 syntax is also accepted.", on(OnAccount|OnChat, NSRetract, NSRetract0)},
 		{428, "Fallback Indication", "0.2.1", Complete, "The fallback text of replies is removed. A body that is only fallback text is never sent to a patron.", nil},
 		{461, "Message Replies", "0.2.1", Partial, "A reply to an internal note is held. A reply to one of the patron's older messages quotes its first words.", nil},
 	}
