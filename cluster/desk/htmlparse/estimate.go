@@ -4,6 +4,7 @@ package htmlparse
 
 import (
 	"bytes"
+	"slices"
 	"strings"
 
 	"golang.org/x/net/html"
@@ -41,6 +42,8 @@ type estimate struct {
 
 	unclosed map[string]int    // number of the other formatting tags, by their text
 	openSize int               // of the formatting tags in nested and unclosed
+	linkSize int               // the part of openSize that is unclosed links
+	blocks   int               // start tags so far that can use up an adoption round
 	largest  map[atom.Atom]int // size of the largest formatting tag so far, by name
 }
 
@@ -102,40 +105,54 @@ func (e *estimate) add(t tag) {
 		return
 	}
 
-	e.charge(t)
+	e.countCopies(t)
+	e.countElement(t)
 	switch {
 	case t.isEnd:
 		e.abandonNested()
 	case isFormatting(t.name):
 		e.openSize += t.size
+		e.largest[t.name] = max(e.largest[t.name], t.size)
 		e.nested = append(e.nested, t)
-	case t.name == atom.Span, t.name == atom.Sub, t.name == atom.Sup:
+	case t.name == atom.Br, t.name == atom.Img:
+	case isInline(t.name):
 		e.nested = append(e.nested, t)
-	case t.name != atom.Br && t.name != atom.Img:
+	default:
 		e.abandonNested()
+		if !isTablePart(t.name) {
+			e.blocks++
+		}
 	}
 }
 
-// charge counts the nodes that a tag may create. It may close any open formatting tag, which the parser
-// then copies.
-func (e *estimate) charge(t tag) {
-	e.total += e.openSize
+// countElement counts the element that a tag creates, with those that it implies.
+func (e *estimate) countElement(t tag) {
 	if !t.isEnd || t.name == atom.P || t.name == atom.Br {
 		e.total += t.size
 	}
-
-	switch {
-	case t.isEnd && isFormatting(t.name), t.name == atom.A, t.name == atom.Nobr:
-		if e.openSize > 0 {
-			e.total += e.openSize + adoptionRounds*e.largest[t.name]
-		}
-	case !t.isEnd && (t.name == atom.Td || t.name == atom.Th || t.name == atom.Tr || t.name == atom.Col):
+	if !t.isEnd && isTablePart(t.name) {
 		e.total += (maxImpliedNodes - 1) * nodeSize
 	}
+}
 
-	if !t.isEnd && isFormatting(t.name) {
-		e.largest[t.name] = max(e.largest[t.name], t.size)
+// countCopies counts the copies that a tag may cause. Unless it only opens an inline element, it may close any
+// formatting tag, which the parser then reopens.
+func (e *estimate) countCopies(t tag) {
+	adopts := (t.isEnd && isFormatting(t.name)) || t.name == atom.A || t.name == atom.Nobr
+	switch {
+	case e.openSize == 0:
+	case adopts:
+		e.total += 2*e.reopenedSize() + adoptionRounds*e.largest[t.name]
+	case t.isEnd || !isInline(t.name):
+		e.total += e.reopenedSize()
 	}
+}
+
+// reopenedSize returns the size of the formatting tags that the parser may reopen together. A link closes the
+// previous one, unless so many blocks are open within that one that the adoption rounds run out.
+func (e *estimate) reopenedSize() int {
+	links := 1 + e.blocks/adoptionRounds
+	return e.openSize - max(0, e.linkSize-links*e.largest[atom.A])
 }
 
 // abandonNested counts the nested formatting tags as open for ever.
@@ -148,6 +165,8 @@ func (e *estimate) abandonNested() {
 		e.unclosed[t.raw]++
 		if e.unclosed[t.raw] > maxIdenticalTags {
 			e.openSize -= t.size
+		} else if t.name == atom.A {
+			e.linkSize += t.size
 		}
 	}
 	e.nested = e.nested[:0]
@@ -170,6 +189,14 @@ func (e *estimate) addEveryPossibleTag(source string, limit int) {
 			e.add(readTag(tokens, kind, source[offset:offset+length]))
 		}
 	}
+}
+
+func isTablePart(name atom.Atom) bool {
+	return name == atom.Td || name == atom.Th || name == atom.Tr || name == atom.Col
+}
+
+func isInline(name atom.Atom) bool {
+	return isFormatting(name) || slices.Contains([]atom.Atom{atom.Span, atom.Sub, atom.Sup, atom.Br, atom.Img}, name)
 }
 
 // isFormatting reports whether the parser reopens an element that a block has cut off.

@@ -29,6 +29,7 @@ func TestRefusesHTMLThatWouldExplode(t *testing.T) {
 		"unclosed":         "<p>" + open + blocks,
 		"attributes":       "<p><b" + numbered(" a#", 5000) + ">" + blocks,
 		"ignored end tags": "<div>" + numbered("<b id=#><table></b></table>", 400) + "</div>" + blocks,
+		"surviving links":  "<table>" + numbered("<a href=#>"+strings.Repeat("<div>", 9), 45) + strings.Repeat("<tr>x", 25_000),
 		"noscript":         "<body><noscript><p>" + open + blocks,
 		"svg":              "<svg><style><p>" + open + blocks,
 		"comment in svg":   `<svg><style><!--</style><i title="--><p>` + open + blocks + `">`,
@@ -45,6 +46,9 @@ func TestAcceptsSloppyHTML(t *testing.T) {
 	const link = `<a href="https://library.example/guides/#">Guide</a>`
 	for name, source := range map[string]string{
 		"unclosed items":  "<ul>" + numbered(`<li><font face="Arial" size=2><b>Item #`, 900),
+		"unclosed links":  "<ul>" + numbered(`<li><a href="https://library.example/guides/#">Guide`, 500),
+		"unclosed cells":  "<table>" + numbered(`<tr><td><font size=2><b>Item<td><a href="https://library.example/#">Guide`, 900),
+		"many colours":    numbered(`<p><font color="##">Line`, 250),
 		"unclosed fonts":  numbered(`<font color="navy">Line #<br>`, 300),
 		"misnested":       numbered(`<p><b><i>Hours</b></i> `+link, 500),
 		"many links":      numbered("<p><span><b>"+link+"</b></span></p>", 3000),
@@ -78,7 +82,7 @@ func assertBoundsTree(t *testing.T, source string) {
 }
 
 var pieces = strings.Split(`<b>|</b>|<b a b c d e f g h i j k l m n o p>|<i x=#>|</i>|<a href=#>|</a>|<nobr a b c d>|</nobr>|<font size=1/>|</font>|`+
-	`<p>|</p>|<div>|</div>|<li>|<span>|</span>|<br>|</br>|<table>|</table>|<td>|</td>|<tr>|<col>|<caption>|<select>|</select>|<option>|`+
+	`<p>|</p>|<div>|<div><div><div><div>|<a href=# b c d e f g h i j k l m n>|</div>|<li>|<span>|</span>|<br>|</br>|<table>|</table>|<td>|</td>|<tr>|<col>|<caption>|<select>|</select>|<option>|`+
 	`<object>|</object>|<template>|</template>|<button>|<svg>|</svg>|<desc>|</desc>|<math>|<mi>|<noscript>|</noscript>|<style>|</style>|`+
 	`<title>|<![CDATA[|]]>|<!--|-->|<u t="|">|</body>|<frameset>|x|x| `, "|")
 
