@@ -21,7 +21,7 @@ func CardsInField(label, text string) (string, bool) {
 		if label != "" && len(before) < maxLabelLen {
 			before = label + ": " + before
 		}
-		return endsWithLibraryLabel(before)
+		return endsWithLibraryLabel(before) && !startsWithPaymentDetails(text[card.to:])
 	})
 	return replaceSpans(text, cards, Card), len(cards) > 0
 }

@@ -45,10 +45,22 @@ var (
 
 	// otherCard matches text that turns the label after it into another card's, as in "credit card barcode".
 	otherCard = labelPattern(`(?:card|karte|carte|tarjeta|visa|amex|credit|debit)(?:['’]?s)? $`)
+
+	// paymentDetails matches a security code, or a payment card's expiry date such as "exp 04/28". A library
+	// card's expiry date has a day.
+	paymentDetails = regexp.MustCompile(`(?i)\b(?:cv[vc]2?|csc|security code)\b|^\W*(?:exp\pL*\W*(?:date\W*)?)?(?:0?[1-9]|1[0-2])/\d\d(?:[^\d/]|$)`)
 )
 
 // maxLabelLen is how many bytes before a number are searched for its label.
 const maxLabelLen = 120
+
+// startsWithPaymentDetails reports whether the text after a number shows it to be a payment card, whatever
+// its label.
+func startsWithPaymentDetails(text string) bool {
+	const maxDistance = 40
+
+	return paymentDetails.MatchString(text[:min(len(text), maxDistance)])
+}
 
 // endsWithLibraryLabel reports whether a number that follows text is a catalogue ID or a library card.
 func endsWithLibraryLabel(text string) bool {

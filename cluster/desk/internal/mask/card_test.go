@@ -47,6 +47,11 @@ func TestLabelledNumbersAreKept(t *testing.T) {
 	} {
 		assertMasks(t, mask, Card, label+"«4111111111111111»")
 	}
+
+	for _, details := range []string{" exp 04/28 cvv 123", ", 04/28", " (CVC 123)", " expiry date: 4/28."} {
+		assertMasks(t, mask, Card, "the fine on my library card: «4111111111111111»"+details)
+	}
+	assertMasks(t, mask, Card, "library card 4111111111111111, expires 04/28/2027")
 }
 
 func TestLabelKeepsOnlyTheNextNumber(t *testing.T) {
