@@ -35,6 +35,8 @@ type fileFlags struct {
 	saveAs  string // where to write the mapping
 	names   sheet.Names
 	mapping *importMapping
+
+	grantsAccess bool // see importCommand.grantsAccess
 }
 
 // importFlags defines and parses the flags that all imports have. want describes the file for the
@@ -99,6 +101,7 @@ func (c importCommand) run(ctx context.Context, in *invocation) error {
 		return err
 	}
 
+	f.grantsAccess = c.grantsAccess()
 	a.Name = filepath.Base(f.name)
 	send := func(given sheet.Given, dryRun bool) (adminapi.ImportResult, error) {
 		defer in.progress.end()

@@ -12,10 +12,15 @@ import (
 	"refdesk/cmd/internal/shell"
 )
 
+// grantsAccess reports whether the import publishes rows or creates accounts.
+func (c importCommand) grantsAccess() bool {
+	return c.kind == desk.ImportedFAQs || c.kind == desk.ImportedStaff
+}
+
 // checkAccess refuses an import of FAQs or staff that would publish a row or create an account on an
 // assumption. It must run before the import, which stores what it assumes.
 func (c importCommand) checkAccess(in *invocation, f fileFlags, preview previewFunc) error {
-	if c.kind != desk.ImportedFAQs && c.kind != desk.ImportedStaff {
+	if !c.grantsAccess() {
 		return nil
 	}
 

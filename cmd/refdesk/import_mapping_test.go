@@ -12,6 +12,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/faqfile"
+	"refdesk/cluster/desk/sheet"
 )
 
 func TestMappingPromptAndFile(t *testing.T) {
@@ -30,7 +31,7 @@ func TestMappingPromptAndFile(t *testing.T) {
 
 	m, table := read("", []string{"Tier=state"}, nil)
 	prompt := &prompter{in: bufio.NewReader(strings.NewReader("typo\npublished\n\n")), out: io.Discard}
-	if err := prompt.askValues(t.Context(), m, table.Report); err != nil {
+	if err := prompt.askValues(t.Context(), fileFlags{mapping: m}, table.Report); err != nil {
 		t.Fatal(err)
 	}
 	file := filepath.Join(t.TempDir(), "mapping.json")
@@ -68,5 +69,22 @@ func TestColumnsAreAskedAboutOnce(t *testing.T) {
 	}
 	if want := map[string]string{"Area": "topics", "Tier": ""}; !maps.Equal(m.Columns, want) {
 		t.Errorf("columns = %q, want %q", m.Columns, want)
+	}
+}
+
+func TestEnterDoesNotPublishAnAssumedGroup(t *testing.T) {
+	m, err := newImportMapping(faqfile.Names(), "", []string{"Group=group"}, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	assumed := &sheet.Value{Text: "Desk manual", Choice: "published", Preset: "published", Assumed: true}
+	target := sheet.Target{Options: []sheet.Option{{ID: "draft"}, {ID: "published"}}}
+	report := sheet.Report{Values: []*sheet.ValueColumn{{Heading: "Group", Target: target, Values: []*sheet.Value{assumed}}}}
+
+	prompt := &prompter{in: bufio.NewReader(strings.NewReader("\n")), out: io.Discard}
+	err = prompt.askValues(t.Context(), fileFlags{mapping: m, grantsAccess: true}, report)
+	if got := m.Values["Group"]["Desk manual"]; err != nil || got != "draft" {
+		t.Errorf("got %q, %v; want draft", got, err)
 	}
 }

@@ -52,7 +52,7 @@ func (in *invocation) settleMapping(ctx context.Context, f fileFlags, preview pr
 
 	if prompt != nil && report.OpenChoices() > 0 {
 		in.printValues(report)
-		if err := prompt.askValues(ctx, f.mapping, report); err != nil {
+		if err := prompt.askValues(ctx, f, report); err != nil {
 			return err
 		}
 		report, _ = preview(f.mapping.given()) // the choices decide which rows are in doubt
@@ -144,8 +144,8 @@ func (a *prompter) askColumnChoices(ctx context.Context, names sheet.Names, head
 	return choices, err
 }
 
-// askValues asks for each unmapped value, and records the answers in m and r.
-func (a *prompter) askValues(ctx context.Context, m *importMapping, r sheet.Report) error {
+// askValues asks for each unmapped value, and records the answers in f and r.
+func (a *prompter) askValues(ctx context.Context, f fileFlags, r sheet.Report) error {
 	const skipRest = "*"
 
 	for _, c := range r.Values {
@@ -154,8 +154,13 @@ func (a *prompter) askValues(ctx context.Context, m *importMapping, r sheet.Repo
 				continue
 			}
 
+			preset := v.Choice
+			if f.grantsAccess { // Enter must not grant what is only assumed
+				preset = c.Options[0].ID
+			}
+
 			question := fmt.Sprintf("%s: import %q as (* skips this column)?", c.Heading, v.Text)
-			choice, err := a.ask(ctx, question, v.Choice, func(answer string) (string, string) {
+			choice, err := a.ask(ctx, question, preset, func(answer string) (string, string) {
 				if option, ok := c.Find(answer); ok || answer == skipRest {
 					return option.ID, ""
 				}
@@ -168,7 +173,7 @@ func (a *prompter) askValues(ctx context.Context, m *importMapping, r sheet.Repo
 				break
 			}
 
-			m.setValue(c.Heading, v.Text, choice)
+			f.mapping.setValue(c.Heading, v.Text, choice)
 			v.Choice = choice
 			v.Chosen = true
 		}

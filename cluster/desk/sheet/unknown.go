@@ -30,7 +30,7 @@ var (
 		"specialty subject subjects degree created creation updated modified changed edited " +
 		"reviewed hire hired start joined seen login logon activity password 2fa 2sv mfa sso " +
 		"factor sync license licenses licence storage hours fte shift signature photo avatar " +
-		"image icon color colour size badge votes vote likes dislikes thumbs helpful rating " +
+		"image icon color colour size badge votes vote upvotes downvotes likes dislikes thumbs helpful rating " +
 		"score count total view views rank order sort weight priority featured promoted " +
 		"pinned sticky version revision format html template source url link links files " +
 		"attachments media related parent topic category section folder tag tags keywords seo " +
