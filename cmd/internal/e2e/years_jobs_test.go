@@ -67,7 +67,7 @@ func benchmarkJobs(b *testing.B, program, file string) {
 	d.addPeriods()
 	measure("export with periods", 2, page("/chats.csv"))
 
-	command("faq", "import", linkedFAQs(b))(0)
+	measure("FAQ import", 1, command("faq", "import", linkedFAQs(b)))
 	measure("broken FAQ links", 5, page("/broken-faq-links"))
 	measure("FAQ topic", 20, func(n int) { d.changeFAQ("/faqs/bulk/change", "faq", fmt.Sprint("guide-", n), "do", "topic:Rooms") })
 	measure("FAQ wording", 20, func(n int) {
