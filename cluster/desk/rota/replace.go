@@ -115,7 +115,7 @@ func exceptionsWithin(shift desk.Shift) (days []desk.Day) {
 }
 
 // askAboutLaterShifts asks whether to keep the rota after the file's last date, if it has single shifts
-// there. It returns keepLater or deleteLater.
+// there, or series that begin there. It returns keepLater or deleteLater.
 func (imp *importer) askAboutLaterShifts(d desk.Department, o ImportOptions, last desk.Day) string {
 	folded := wasFolded(o.Current)
 	var singles, all []desk.Shift
@@ -127,7 +127,7 @@ func (imp *importer) askAboutLaterShifts(d desk.Department, o ImportOptions, las
 
 		all = append(all, part)
 		isSingle := shift.First == shift.Last && shift.First != 0
-		if isSingle || (folded && looksFolded(shift)) {
+		if isSingle || shift.First > last || (folded && looksFolded(shift)) {
 			singles = append(singles, part)
 		}
 	}
@@ -135,7 +135,7 @@ func (imp *importer) askAboutLaterShifts(d desk.Department, o ImportOptions, las
 		return deleteLater
 	}
 
-	cause := fmt.Sprintf("the file ends on %s, and the rota has single shifts after that, %s",
+	cause := fmt.Sprintf("the file ends on %s, and the rota has other shifts after that, %s",
 		formatLongDate(last), formatDates(Span(singles)))
 	if resumes, _ := Span(all); isLongGap(d, o.Special, last+1, resumes-1) {
 		cause += "; if they are kept, chats do not ring " + formatDates(last+1, resumes-1)

@@ -58,8 +58,9 @@ func TestImportReplacesFromItsFirstDate(t *testing.T) {
 		"holidays":        {"ana,2026-12-18", "zoe,2027-01-04", "ana fri 2026-12-18", ""},
 		"gap repeated":    {"ana,2027-01-04 zoe,2027-03-01", "zoe,2027-03-01", "ana mon 2027-01-04", ""},
 
-		"later single": {"ana,2027-01-04 ana,2027-01-05", "zoe,2027-01-04", "ana tue 2027-01-05", "later-shifts=keep,delete: the file ends on 4 January 2027, and the rota has single shifts after that, on 5 January 2027\n"},
+		"later single": {"ana,2027-01-04 ana,2027-01-05", "zoe,2027-01-04", "ana tue 2027-01-05", "later-shifts=keep,delete: the file ends on 4 January 2027, and the rota has other shifts after that, on 5 January 2027\n"},
 		"much later":   {"ana,2027-03-01", "zoe,2027-01-04", "ana mon 2027-03-01", "if they are kept, chats do not ring from 5 January 2027 to 28 February 2027"},
+		"later series": {"ana,mon,2027-02-01,2027-02-22", "zoe,2027-01-04", "ana mon from 2027-02-01 until 2027-02-22", "later-shifts"},
 		"with series":  {"ana,mon ana,2027-01-05", "zoe,2027-01-04", "ana mon until 2027-01-03; ana mon from 2027-01-11; ana tue 2027-01-05", "later-shifts"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -49,7 +49,9 @@ var (
 	// weekdayInName matches "Black Friday" and "(Fri)", but not "Sun Yat-sen".
 	weekdayInName = regexp.MustCompile(`(?i)\b` + weekdayPattern + `(?:days?\b|\.?\)|\.?$)`)
 
-	substituteDay = regexp.MustCompile(`(?i)\b(?:observed|substitute|in lieu)\b`)
+	// movingDay matches substitute days, and common closures that follow a lunar calendar or a term's weeks.
+	movingDay = regexp.MustCompile(`(?i)\b(?:observed|substitute|in lieu|(?:lunar|chinese) new year|eid|diwali|yom kippur|` +
+		`rosh hashanah|passover|mardi gras|(?:spring|fall|march) break|reading week)\b`)
 )
 
 // mondayHoliday is a holiday of the US, Canada or Britain that always falls on a Monday. On other dates
@@ -94,7 +96,7 @@ func checkYearly(line string) string {
 	}
 
 	moves := slices.ContainsFunc(mondayHolidays, func(h mondayHoliday) bool { return h.name.MatchString(name) && overlap(days, h.dates) })
-	if moves || substituteDay.MatchString(name) {
+	if moves || movingDay.MatchString(name) {
 		return name + " is on a different date each year; add the year"
 	}
 	return ""

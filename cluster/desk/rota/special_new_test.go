@@ -17,6 +17,7 @@ func TestMovingClosureNeedsYear(t *testing.T) {
 		"1 May Early May bank holiday", "24 May Victoria Day", "31 May Memorial Day", "29-31 May Memorial Day weekend",
 		"31 May Spring bank holiday", "2 Aug Civic Holiday", "30 Aug Bank Holiday", "6 Sep Labor Day", "6 Sep 10-14 Labour Day",
 		"11 Oct Columbus Day", "11 Oct Indigenous Peoples' Day", "5 Jul Independence Day (observed)",
+		"Feb 6 Lunar New Year", "Mar 15-19 Spring Break",
 	} {
 		if err := CheckSpecial(desk.Department{}, "", line, dayIn2027(1, 4)); err == nil || !strings.Contains(err.Error(), "add the year") {
 			t.Errorf("%q: got error %v, want the advice to add the year", line, err)

@@ -147,7 +147,7 @@ func parseSpecialHours(opens, closes string) (h Hours, problem string) {
 	couldBePM := opensOffset < 0 && !strings.HasPrefix(opens, "0")
 	switch {
 	case to < from:
-		return h, "the hours end before they begin; use the 24-hour clock, and put hours after midnight on the next day's line"
+		return h, "the hours end before they begin; write 9am-1pm or 9:00-13:00, and put hours after midnight on the next day's line"
 	case couldBePM && from < earliest && closesOffset > 0 && from+noon < to:
 		from += noon
 	case couldBePM && from < earliest, couldBePM && closesOffset > 0 && from+noon < to:

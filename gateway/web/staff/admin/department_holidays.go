@@ -49,7 +49,11 @@ func (c holidayCell) Label() string {
 // Times formats the day's opening hours.
 func (c holidayCell) Times() (out []string) {
 	for _, h := range c.Hours {
-		out = append(out, formatHours(h.From, h.To))
+		text := formatHours(h.From, h.To)
+		if h.To > 24*60 { // "9:30–5:00" would read as daytime
+			text += " next day"
+		}
+		out = append(out, text)
 	}
 	return out
 }

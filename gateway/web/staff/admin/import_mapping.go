@@ -33,6 +33,10 @@ type mappingForm struct {
 	Missing sheet.Column // a heading and the label for a required field that has no column
 }
 
+// RequiresAnswers reports whether the browser must hold back the form while a doubt is open. That is so if
+// the file is not staged, because the response would clear the file input.
+func (m *mappingForm) RequiresAnswers() bool { return m.RowsPath == "" }
+
 // columnChoice maps a column of the file to a field.
 type columnChoice struct {
 	Heading, Examples string

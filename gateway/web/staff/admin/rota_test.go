@@ -221,7 +221,11 @@ func TestRotaImportKeepsEarlierShifts(t *testing.T) {
 	importRota(lead, october).AssertContains(t, http.StatusOK, "0 added, 0 removed, 1 unchanged.")
 
 	correction := header + "ben,2026-09-30,9,13\n"
-	importRota(lead, correction).AssertContains(t, http.StatusUnprocessableEntity, "single shifts after that, on 1 October 2026")
+	unanswered := importRota(lead, correction)
+	unanswered.AssertContains(t, http.StatusUnprocessableEntity, "other shifts after that, on 1 October 2026")
+	if !strings.Contains(unanswered.Body, sheet.AnswerKey("later-shifts")+`" required>`) {
+		t.Error("got an optional answer, want a required one, so that the browser keeps the file")
+	}
 	lead.Upload("/rota/reference/import", "", "rota.csv", correction, sheet.AnswerKey("later-shifts"), "keep").AssertContains(t, http.StatusSeeOther)
 	lead.Get("/rota/reference?view=shifts").AssertContains(t, http.StatusOK,
 		"Ana Lima Thu 10 Sep 2026", "Ben Okoro Wed 30 Sep 2026", "Ben Okoro Thu 1 Oct 2026")
