@@ -263,6 +263,9 @@ func TestAnswerConversionRoutes(t *testing.T) {
 		submitFAQ(lena, path, field, tooLong).AssertContains(t, http.StatusRequestEntityTooLarge, "too long")
 	}
 
+	submitFAQ(lena, "/faqs/editor/markdown", "html", strings.Repeat("<div>", 600)+"x").
+		AssertContains(t, http.StatusUnprocessableEntity, "too complex")
+
 	p = submitFAQ(lena, "/faqs/editor/markdown", "html", tooLong[:markdown.MaxEditorHTML])
 	p.AssertContains(t, http.StatusRequestEntityTooLarge, "too long")
 }

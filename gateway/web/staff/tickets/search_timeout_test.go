@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package tickets_test
+
+import (
+	"context"
+	"net/http"
+	"strings"
+	"testing"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/web/staff"
+	"refdesk/gateway/web/staff/internal/stafftest"
+	"refdesk/gateway/web/staff/session"
+	"refdesk/gateway/web/staff/tickets"
+)
+
+// slowFinder finds one ticket, and runs out of time while it verifies the chats.
+type slowFinder struct{ stafftest.FakeFinder }
+
+type requestKey struct{}
+
+func (*slowFinder) ForRequest(ctx context.Context) context.Context {
+	return context.WithValue(ctx, requestKey{}, true)
+}
+
+func (*slowFinder) Count(ctx context.Context, _ desk.Actor, scope tickets.Scope, _ string) (desk.Findings, error) {
+	switch {
+	case ctx.Value(requestKey{}) == nil:
+		return desk.Findings{}, context.DeadlineExceeded
+	case scope == tickets.ScopeTickets:
+		return desk.Findings{Total: 1}, nil
+	}
+	return desk.Findings{Total: 1200, Partial: true}, nil
+}
+
+func (f *slowFinder) FindIn(ctx context.Context, actor desk.Actor, scope tickets.Scope, query string, _ desk.FindOptions) (desk.Findings, error) {
+	found, err := f.Count(ctx, actor, scope, query)
+	found.Hits = []desk.FindHit{{Ticket: true, Number: 7, Name: "Mia Chen", Department: "reference"}}
+	return found, err
+}
+
+func TestTimedOutSearchShowsResultsAndMinimums(t *testing.T) {
+	lena := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Finder = &slowFinder{} }).As("lena")
+	lena.Get("/search?q=x").AssertContains(t, http.StatusOK, "Mia Chen", "counts are minimums", "Chats 1,200+", "of at least 1,200 results")
+
+	exact := lena.Get("/search?q=x&in=tickets")
+	exact.AssertContains(t, http.StatusOK, "These results are complete", "Chats 1,200+", "of 1 result")
+	if strings.Contains(exact.Body, ">1+<") {
+		t.Error("got a minimum on the Tickets tab, want its exact count")
+	}
+}
