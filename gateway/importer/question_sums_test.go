@@ -110,15 +110,15 @@ func TestTallyAdviceListsColumnOfOnes(t *testing.T) {
 	}
 }
 
-func TestTallyWorkbookWithMergedHeadingAndHiddenRow(t *testing.T) {
+func TestTallyWorkbookWithHiddenRow(t *testing.T) {
 	d := newReimportDesk(t, desk.Level)
 	d.mapColumns(dayChoices)
 	d.answerDoubt("hidden", "import")
 
 	book := excelize.NewFile()
 	d.check(book.SetSheetRow("Sheet1", "A1", &[]any{"Topic", "6/13/26", nil, "6/14/26"}))
-	d.check(book.SetSheetRow("Sheet1", "A2", &[]any{"Maps", 1, 2, 3}))
-	d.check(book.SetSheetRow("Sheet1", "A3", &[]any{"Fees", 1, 2, 1}))
+	d.check(book.SetSheetRow("Sheet1", "A2", &[]any{"Maps", 1, nil, 3}))
+	d.check(book.SetSheetRow("Sheet1", "A3", &[]any{"Fees", 1, nil, 1}))
 	d.check(book.MergeCell("Sheet1", "B1", "C1"))
 	d.check(book.SetRowVisible("Sheet1", 3, false))
 	file, err := book.WriteToBuffer()
@@ -126,8 +126,28 @@ func TestTallyWorkbookWithMergedHeadingAndHiddenRow(t *testing.T) {
 	d.check(book.Close())
 
 	p := d.importFile(desk.ImportedQuestions, file.String())
-	named := hasRemark(p, "merged heading («6/13/26»)") && len(p.Doubts) == 1 && p.Doubts[0].Cause == "line 3 («Fees») is hidden"
+	named := len(p.Doubts) == 1 && p.Doubts[0].Cause == "line 3 («Fees») is hidden"
 	if p.New != 6 || !named || hasRemark(p, "without a heading") {
-		t.Errorf("got %d new and %v, want 6, the merged heading and the hidden row", p.New, p.Remarks)
+		t.Errorf("got %d new and %v, want 6 and the hidden row", p.New, p.Remarks)
+	}
+}
+
+func TestTallyWithValuesUnderMergedHeadingIsRefused(t *testing.T) {
+	d := newReimportDesk(t, desk.Level)
+	d.mapColumns(dayChoices)
+
+	book := excelize.NewFile()
+	d.check(book.SetSheetRow("Sheet1", "A1", &[]any{"Topic", "6/13/26", nil, "6/14/26"}))
+	d.check(book.SetSheetRow("Sheet1", "A2", &[]any{"Maps", 1, nil, 3}))
+	d.check(book.SetSheetRow("Sheet1", "A3", &[]any{"Fees", nil, 2}))
+	d.check(book.MergeCell("Sheet1", "B1", "C1"))
+	file, err := book.WriteToBuffer()
+	d.check(err)
+	d.check(book.Close())
+
+	i := desk.Import{Kind: desk.ImportedQuestions, Columns: d.columns, At: d.store.Now(), Departments: []desk.Field{{Value: "north"}}}
+	_, err = d.Read(t.Context(), i.Kind, &File{Import: i, Body: file})
+	if err == nil || !strings.Contains(err.Error(), "merged headings («6/13/26»)") {
+		t.Errorf("got %v, want a refusal that names the merged heading", err)
 	}
 }

@@ -110,7 +110,7 @@ func TestGridWorkbooks(t *testing.T) {
 		"merged across hours": {book("B2:C2", "Day,9-10,10-11\nFri,Ana"), "ana,fri,9,10 ana,fri,10,11", ""},
 		"merged label":        {book("A2:A3 B2:B3", monday+",,Kit"), "ana,mon,9,10 kit,tue,9,10", ""},
 		"merged note":         {book("A3:C3", monday+"Kit 10-11"), "ana,mon,9,10", "«Kit 10-11» is merged across"},
-		"merged heading":      {book("B1:C1", "Time,Mon,\n9-10,Ana,Kit"), "ana,mon,9,10", "(«Mon») is read; a grid has one row of headings"},
+		"merged heading":      {book("B1:C1", "Time,Mon,\n9-10,Ana,Kit"), "", "(«Mon») cover several columns with values; a grid has one row of headings"},
 		"merged in a list":    {book("A2:A3", "who,days,time\nAna,fri,9-12\n,sat,9-12"), "ana,fri,9,12", "line 3"},
 		"merged in XML":       {mergedXML, "ana,mon,9,10 ana,mon,10,11", "«B». Put all shifts on one sheet"},
 		"many sheets":         {book("", slices.Repeat([]string{monday}, 23)...), "ana,mon,9,10", "«Sheet21» and 2 more"},

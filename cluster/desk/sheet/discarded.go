@@ -121,11 +121,7 @@ func (t *Table) noteMergedHeadings(r *Report, columns []int) {
 		headings = append(headings, fmt.Sprintf("«%.40s»", t.Heads[column]))
 	}
 
-	advice := "unmerge it, and give each column a heading"
-	if t.grid != nil {
-		advice = "a grid has one row of headings, so unmerge it, repeat it above each of its columns, and delete any second row of headings"
-	}
-	r.Note(0, "only the first column under each merged heading (%s) is read; %s", listSome(headings), advice)
+	r.Note(0, "only the first column under each merged heading (%s) is read; unmerge it, and give each column a heading", listSome(headings))
 }
 
 // noteStrayCells does not quote the cells, since nothing shows whether they hold passwords.

@@ -23,8 +23,8 @@ type GridDays struct {
 }
 
 // PrepareGrid applies a workbook's stored dates and merged cells, and names the rows that Rows leaves
-// out. It fails if a row has other dates than the day headings. Call it after Unpivot and Report. It does
-// nothing unless the table is a grid.
+// out. It fails if a row has other dates than the day headings, or if a merged heading would lose values.
+// Call it after Unpivot and Report. It does nothing unless the table is a grid.
 func (t *Table) PrepareGrid(r *Report, days GridDays) error {
 	if t.grid == nil {
 		return nil
@@ -32,6 +32,9 @@ func (t *Table) PrepareGrid(r *Report, days GridDays) error {
 
 	if len(t.Heads) == maxColumns {
 		r.Note(0, "only the first %d columns are read", maxColumns)
+	}
+	if err := t.checkMergedHeadings(); err != nil {
+		return err
 	}
 	if err := t.useStoredDates(days); err != nil {
 		return err
@@ -48,6 +51,32 @@ func (t *Table) PrepareGrid(r *Report, days GridDays) error {
 	t.noteTitles(r, days)
 	t.noteTotals(r)
 	return nil
+}
+
+// checkMergedHeadings fails if a heading of the grid is merged over a further column that has values.
+func (t *Table) checkMergedHeadings() error {
+	covered := t.coveredColumns()
+	lossy := map[int]bool{}
+	for rows := t.rows; len(covered) > 0 && rows.text != ""; {
+		cells, _, _ := rows.readRow()
+		for _, column := range (Row{cells: cells, table: t}).strayColumns() {
+			if heading, ok := covered[column]; ok {
+				lossy[heading] = true
+			}
+		}
+	}
+
+	var headings []string
+	for _, column := range t.grid.columns {
+		if lossy[column] {
+			headings = append(headings, fmt.Sprintf("«%.40s»", t.Heads[column]))
+		}
+	}
+	if len(headings) == 0 {
+		return nil
+	}
+	return fmt.Errorf("merged headings (%s) cover several columns with values; a grid has one row of headings, "+
+		"so unmerge each, repeat it above each of its columns, and delete any second row of headings", listSome(headings))
 }
 
 // filledRows yields the rows that have values in the grid's columns, including totals, with those columns.
