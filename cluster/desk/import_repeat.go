@@ -29,6 +29,40 @@ func (r Reader) FirstImportedAs(kind ImportKind, c *Conversation, id []SourceRef
 	return slices.Min(numbers)
 }
 
+// ImportedStarts returns the start times, within a window around c's, of the chats and tickets of c's
+// library that may have an ID, in ascending order. If very many have it, it returns the first ones and those
+// of c's minute. It requires the permission to import into c's department.
+func (r Reader) ImportedStarts(c *Conversation, id []SourceRef, window time.Duration) (starts []Time) {
+	if len(id) == 0 || !mayJoinIn(r.src, *r.who, c.Department) {
+		return nil
+	}
+
+	prefix := key("").num(uint64(id[len(id)-1])) // the first part of an ID is often common to all
+	collect := func(from, to Time) (complete bool) {
+		seen := 0
+		after := string(prefix.num(uint64(max(0, from-1))))
+		for o := range each[importOrigin](r.src, Range{Index: bySource, Prefix: string(prefix), After: after, Limit: maxJoinsPerRef}) {
+			if o.Opened > to || seen == maxJoinsPerRef {
+				break
+			}
+
+			seen++
+			if o.inLibraryOf(r.src, c.Department) {
+				starts = append(starts, o.Opened)
+			}
+		}
+		return seen < maxJoinsPerRef
+	}
+
+	if !collect(c.Opened.Add(-window), c.Opened.Add(window)) {
+		minute := At(c.Opened.Std().Truncate(time.Minute))
+		collect(minute, minute.Add(time.Minute))
+	}
+
+	slices.Sort(starts)
+	return slices.Compact(starts)
+}
+
 // HasConversation reports whether the desk has, or has erased, a chat or ticket with this number and c's
 // start time. isExport means that c's file is laid out as a desk's export. Otherwise imported conversations
 // don't count, since their numbers often equal their old IDs. It requires the permission to import into

@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -57,13 +58,23 @@ func withLegacyRef(f *transcript.File, n int, current desk.SourceRef) *desk.Conv
 type repeat int
 
 const (
-	notRepeated    repeat = iota
-	repeatErased          // it was imported, and then erased or redacted
-	repeatSame            // it was imported into this department with the same content
-	repeatPartial         // likewise, but it matches only withLegacyRef
-	repeatExported        // its row is from this desk's own export
-	repeatChanged         // only its ID and start time match
+	notRepeated     repeat = iota
+	repeatErased           // it was imported, and then erased or redacted
+	repeatSame             // it was imported into this department with the same content
+	repeatPartial          // likewise, but it matches only withLegacyRef
+	repeatRounded          // like repeatSame, but its start time has lost or gained its seconds
+	repeatExported         // its row is from this desk's own export
+	repeatChanged          // only its ID and start time match
+	repeatOtherZone        // its ID and content match, and its start time would in another time zone
+	repeatOtherKind        // its ID and content match, but it was imported as a chat and is now a ticket, or the reverse
 )
+
+// differences describes the repeats that the user is asked about.
+var differences = map[repeat]string{
+	repeatChanged:   "with the same ID and start time, but with other content or into another department",
+	repeatOtherZone: "with the same ID and content, but with times in another time zone",
+	repeatOtherKind: "as the other kind (chats or tickets), with the same ID and content",
+}
 
 // repeats describes the conversations of a file that the desk already has. The Worker skips them.
 type repeats struct {
@@ -77,7 +88,7 @@ func findRepeats(r desk.Reader, f *transcript.File, erased erasedRows) repeats {
 	all := repeats{of: make([]repeat, f.Len()), count: map[repeat]int{}}
 	for n := range f.Len() {
 		id := f.IdentityAt(n)
-		byID, _ := matchID(r, f.Kind, id)
+		byID := matchID(r, f, n, id).repeat
 		if byID == notRepeated && len(id.Refs) > 0 && !id.Letters && len(erased) == 0 {
 			continue // a new ID has new content, which saves parsing it
 		}
@@ -108,20 +119,12 @@ func findRepeats(r desk.Reader, f *transcript.File, erased erasedRows) repeats {
 	return all
 }
 
-// matchID returns the lowest number of a chat or ticket that has a row's ID and start time, or 0.
-func matchID(r desk.Reader, kind desk.ImportKind, id transcript.Identity) (repeat, uint64) {
-	first := r.FirstImportedAs(kind, &id.Header, id.Refs)
-	isExported := id.Number != 0 && r.HasConversation(id.Number, &id.Header, id.IsExport)
-
-	switch {
-	case isExported && first != 0:
-		return repeatExported, min(first, id.Number)
-	case isExported:
-		return repeatExported, id.Number
-	case first != 0:
-		return repeatChanged, first
+// changed returns the number of conversations that the user is asked about.
+func (x repeats) changed() (n int) {
+	for why := range differences {
+		n += x.count[why]
 	}
-	return notRepeated, 0
+	return n
 }
 
 func (x repeats) isNew(n int) bool { return x.of[n] == notRepeated }
@@ -131,15 +134,22 @@ func (x repeats) mayPreview(n int) bool { return x.of[n] != repeatErased && x.of
 
 // askAboutChanged adds a doubt if the file has changed conversations, since their changes are not imported.
 func (x repeats) askAboutChanged(report *sheet.Report, given sheet.Given, f *transcript.File) {
-	first := slices.Index(x.of, repeatChanged)
+	first := slices.IndexFunc(x.of, func(why repeat) bool { return differences[why] != "" })
 	if first < 0 {
 		return
 	}
 
-	const difference = "imported before with the same ID and start time, but with other content or into another department"
+	var found []string
+	for _, why := range slices.Sorted(maps.Keys(differences)) {
+		if x.count[why] > 0 {
+			found = append(found, differences[why])
+		}
+	}
+
+	difference := "imported before " + strings.Join(found, ", or ")
 	line := f.Lines(first)[0]
 	cause := fmt.Sprintf("the %s on line %d was %s", strings.TrimSuffix(string(f.Kind), "s"), line, difference)
-	if n := x.count[repeatChanged]; n > 1 {
+	if n := x.changed(); n > 1 {
 		cause = fmt.Sprintf("%d %s, such as the one on line %d, were %s", n, f.Kind, line, difference)
 	}
 

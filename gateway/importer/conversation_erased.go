@@ -3,6 +3,7 @@
 package importer
 
 import (
+	"maps"
 	"slices"
 
 	"refdesk/cluster/desk"
@@ -19,6 +20,7 @@ type earlierDecoding int
 const (
 	readAlike earlierDecoding = iota + 1 // or the row's ID identifies it
 	misread
+	rounded // the start time had seconds then and has none now, or the reverse
 )
 
 // evidence ranks the ways in which a row can match an erased conversation, weakest first.
@@ -26,6 +28,7 @@ type evidence int
 
 const (
 	idInOtherZone evidence = iota
+	idInSameMinute
 	idInCurrentZone
 	contentInOtherZone
 	contentInCurrentZone
@@ -36,6 +39,7 @@ const (
 type erasedMatches struct {
 	evidence evidence
 	lines    []int
+	rounded  bool // see transcript.Start
 }
 
 func findErasedRows(r desk.Reader, f *transcript.File) erasedRows {
@@ -63,10 +67,12 @@ func findErasedRows(r desk.Reader, f *transcript.File) erasedRows {
 				if how <= idInCurrentZone && len(lines) > 1 { // the reading may have joined others that reuse the ID
 					lines = reading.LinesAt(n, r.ErasedMessageTimes(number))
 				}
+				isRounded := start.Rounded
 				if how == known.evidence {
+					isRounded = isRounded || known.rounded
 					lines = append(known.lines, lines...)
 				}
-				best[number] = erasedMatches{how, lines}
+				best[number] = erasedMatches{how, lines, isRounded}
 			}
 		}
 	}
@@ -78,6 +84,9 @@ func findErasedRows(r desk.Reader, f *transcript.File) erasedRows {
 	for _, matches := range best {
 		for _, line := range matches.lines {
 			erased[line] = readAlike
+			if matches.rounded {
+				erased[line] = rounded
+			}
 		}
 	}
 	return erased
@@ -95,21 +104,34 @@ func matchErased(r desk.Reader, reading transcript.Reading, n int, start transcr
 	if number != 0 || reading.OtherDates { // chat 1 of 3 April is not chat 1 of 4 March
 		return number, byContent
 	}
-	return r.ErasedImport(reading.Kind, &c), byID
+	if !start.Rounded {
+		return r.ErasedImport(reading.Kind, &c), byID
+	}
+
+	// A minute is weaker evidence than a second, so it takes the same time zone and the whole ID.
+	c.Refs = reading.IdentityAt(n).Refs
+	if start.OtherZone || r.FirstImportedAs(reading.Kind, &c, c.Refs) == 0 {
+		return 0, byID
+	}
+	return r.ErasedImport(reading.Kind, &c), idInSameMinute
 }
 
 // matchErasedContent returns conversation n with another start, and the number of the erased
 // conversation that has the same content, or 0.
 func matchErasedContent(r desk.Reader, f *transcript.File, n int, start desk.Time) (desk.Conversation, uint64) {
-	c, lines := f.At(n)
-	c.Opened = start
+	c, ref := withStart(f, n, start)
 	content := c
-	content.Refs = []desk.SourceRef{contentRef(f.Kind, &c, lines)}
+	content.Refs = []desk.SourceRef{ref}
 	if legacy, lines, ok := f.LegacyAt(n); ok {
 		legacy.Opened = start
 		content.Refs = append(content.Refs, contentRef(f.Kind, &legacy, lines))
 	}
 	return c, r.ErasedImport(f.Kind, &content)
+}
+
+// hasRounded reports whether a row matches only to the minute, which release 0.15.0 does not recognise.
+func (e erasedRows) hasRounded() bool {
+	return slices.Contains(slices.Collect(maps.Values(e)), rounded)
 }
 
 // contains reports whether conversation n has an erased row.

@@ -26,6 +26,8 @@ type Conversations struct {
 	Departments []transcript.Department // source departments named in the file
 	Targets     []desk.DepartmentView   // departments to which they can be mapped
 	Terms       []RetentionImpact
+	New         int // to be imported
+	Changed     int // left out, because they differ from an earlier import
 	Erased      int // skipped, because they were imported before and then erased
 }
 
@@ -56,7 +58,7 @@ func planConversations(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 	open := 0
 	older := 0
 	var repeated repeats
-	var allUpgraded bool
+	var allUpgraded, erasedByMinute bool
 	err = d.view(ctx, func(r desk.Reader) (err error) {
 		p.Conversations.Targets = r.ImportTargets(&f.Import)
 		erased := findErasedRows(r, t)
@@ -64,6 +66,7 @@ func planConversations(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 			return err
 		}
 
+		erasedByMinute = erased.hasRounded()
 		repeated = findRepeats(r, t, erased)
 		for n := count - 1; n >= max(0, count-previewRows); n-- {
 			if repeated.mayPreview(n) {
@@ -81,11 +84,13 @@ func planConversations(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 
 	erased := repeated.count[repeatErased]
 	partial := repeated.count[repeatPartial]
-	same := repeated.count[repeatSame] + partial
+	same := repeated.count[repeatSame] + repeated.count[repeatRounded] + partial
 	exported := repeated.count[repeatExported]
-	changed := repeated.count[repeatChanged]
+	changed := repeated.changed()
 
-	p.Same = same + exported + changed
+	p.Same = same + exported
+	p.Conversations.New = count - p.Same - changed - erased
+	p.Conversations.Changed = changed
 	p.Conversations.Erased = erased
 	p.Skipped += erased
 	open -= repeated.open
@@ -100,7 +105,8 @@ func planConversations(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 
 	repeated.askAboutChanged(&p.Report, columnOverrides(&f.Import), t)
 	keepsOpen := t.AskAboutUnanswered(&p.Report, repeated.isNew)
-	if !allUpgraded && (exported+changed > 0 || keepsOpen) {
+	olderNodeWouldAdd := exported+changed+repeated.count[repeatRounded] > 0 || erasedByMinute
+	if !allUpgraded && (olderNodeWouldAdd || keepsOpen) {
 		return p, &FileError{errOlderNode}
 	}
 

@@ -187,11 +187,12 @@ func (w *Worker) isWanted(ctx context.Context, i *desk.Import, n int, c *desk.Co
 	})
 }
 
-// isKnownByID reports whether the desk had a conversation with this ID and start time before the import.
+// isKnownByID reports whether the desk had conversation n, according to matchID, before the import.
 // It leaves erased imports to isWanted, which counts them as skipped.
-func (w *Worker) isKnownByID(ctx context.Context, i *desk.Import, id transcript.Identity, c *desk.Conversation) (bool, error) {
+func (w *Worker) isKnownByID(ctx context.Context, i *desk.Import, f *transcript.File, n int, c *desk.Conversation) (bool, error) {
+	id := f.IdentityAt(n)
 	return desk.Get(ctx, w.desk.Store, w.desk.Actor, func(r desk.Reader) bool {
-		_, number := matchID(r, i.Kind, id)
+		number := matchID(r, f, n, id).number
 		return number != 0 && number < i.First && r.ErasedImport(i.Kind, c) == 0
 	})
 }
@@ -221,7 +222,7 @@ func (w *Worker) importConversation(ctx context.Context, i *desk.Import, f *tran
 	}
 
 	if stored == 0 {
-		if known, err := w.isKnownByID(ctx, i, f.IdentityAt(n), &c); known || err != nil {
+		if known, err := w.isKnownByID(ctx, i, f, n, &c); known || err != nil {
 			return err
 		}
 	}

@@ -34,6 +34,14 @@ func (f *File) otherKind() desk.ImportKind {
 	return desk.ImportedTickets
 }
 
+// AsOtherKind returns the file with its chats read as tickets, or the reverse. It serves to recognise
+// what an earlier import added.
+func (f *File) AsOtherKind() *File {
+	other := *f
+	other.Kind = f.otherKind()
+	return &other
+}
+
 // kindOfID returns what an ID column numbers. "Chat ID" and "Ticket ID" occur in either kind of file.
 func (f *File) kindOfID(heading string) desk.ImportKind {
 	if other := f.otherKind(); strings.Contains(sheet.Key(heading), strings.TrimSuffix(string(other), "s")) {

@@ -14,6 +14,7 @@ import (
 type Start struct {
 	At        desk.Time
 	OtherZone bool // the file's current time zone gives another time
+	Rounded   bool // it equals the row's time only to the minute, since one of them has no seconds
 }
 
 // utcOffsets are the offsets that time zones have had since 2000, in hours.
@@ -30,7 +31,7 @@ func (r Reading) Starts(n int) []Start {
 	inUTC, _ := rota.ParseMoment(openedAt(row), r.opts.Dates, time.UTC) // findStarts has parsed it
 	elsewhere, _ := rota.ParseMoment(openedAt(row), r.opts.Dates, time.FixedZone("", 1))
 	if hasOwnOffset := inUTC.Equal(elsewhere); hasOwnOffset {
-		return []Start{{At: desk.At(opened)}}
+		return startsAt(opened, r.times, false)
 	}
 
 	starts := startsInAnyZone(opened.UTC(), r.times, r.zone)
@@ -62,17 +63,42 @@ func (r Reading) LinesAt(n int, times []desk.Time) (lines []int) {
 // startsInAnyZone returns those of the sorted times at which the clocks of some time zone showed clock.
 func startsInAnyZone(clock time.Time, times []desk.Time, current *time.Location) (starts []Start) {
 	local := inZone(clock, current)
-	if anyBetween(times, local, local) {
-		starts = append(starts, Start{At: desk.At(local)})
-	}
-
+	starts = startsAt(local, times, false)
 	for _, hours := range utcOffsets {
-		at := clock.Add(-time.Duration(hours * float64(time.Hour)))
-		if !at.Equal(local) && anyBetween(times, at, at) {
-			starts = append(starts, Start{At: desk.At(at), OtherZone: true})
+		if at := clock.Add(-time.Duration(hours * float64(time.Hour))); !at.Equal(local) {
+			starts = append(starts, startsAt(at, times, true)...)
 		}
 	}
 	return starts
+}
+
+// startsAt returns those of the sorted times whose Shift from at is 0, each once.
+func startsAt(at time.Time, times []desk.Time, otherZone bool) (starts []Start) {
+	exact := desk.At(at)
+	minute := desk.At(at.Truncate(time.Minute))
+
+	for from := minute; ; {
+		i, _ := slices.BinarySearch(times, from)
+		if i == len(times) || times[i].Sub(minute) >= time.Minute {
+			return starts
+		}
+
+		if Shift(exact, times[i]) == 0 {
+			starts = append(starts, Start{At: times[i], OtherZone: otherZone, Rounded: times[i] != exact})
+		}
+		from = times[i] + 1
+	}
+}
+
+// Shift returns the difference between two start times. If either has no seconds it ignores the other's,
+// because a spreadsheet drops them when it saves a file.
+func Shift(a, b desk.Time) time.Duration {
+	minuteA := desk.At(a.Std().Truncate(time.Minute))
+	minuteB := desk.At(b.Std().Truncate(time.Minute))
+	if a == minuteA || b == minuteB {
+		return minuteB.Sub(minuteA)
+	}
+	return b.Sub(a)
 }
 
 // inZone returns the time at which the clocks of a zone show the same as clock.

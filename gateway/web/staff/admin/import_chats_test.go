@@ -143,3 +143,25 @@ func TestImportedPeople(t *testing.T) {
 	}
 	l.As("lena").Get("/import/people").AssertContains(t, http.StatusForbidden)
 }
+
+func TestChangedTicketsAreNotCountedAsUnchanged(t *testing.T) {
+	files := new(desktest.Blobs)
+	l := stafftest.NewLibrary(t, func(_ *session.Config, deps *staff.Deps) { deps.Admin.Files = files })
+	ctx, stop := context.WithCancel(t.Context())
+	over := make(chan struct{})
+	go func() {
+		defer close(over)
+		_ = importer.NewWorker(l.Store, files, "n0", slog.New(slog.DiscardHandler)).Run(ctx)
+	}()
+	defer func() { stop(); <-over }()
+
+	const start = "ID,Date,Question,Answer\n7,2026-01-02 10:00,Maps?,Upstairs\n8,2026-01-02 11:00,Fees?,"
+	lena := l.As("lena")
+	lena.PostAndFollow(lena.Upload("/import/chats", "", "a.csv", start+"None\n").Location(), "do", "import", "kind", "tickets")
+	testenv.Eventually(t, "the import is done", func() bool {
+		return strings.Contains(lena.Get("/import/chats").Text(), "a.csv was imported")
+	})
+
+	second := lena.Upload("/import/chats", "", "b.csv", start+"Some\n9,2026-01-02 12:00,Keys?,Here\n")
+	lena.Get(second.Location()).AssertContains(t, http.StatusOK, "To import 1", "Unchanged 1", "Changed, left out 1")
+}

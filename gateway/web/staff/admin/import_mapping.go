@@ -207,10 +207,7 @@ func newImportReview(r *http.Request, data *importData) *importReview {
 
 	v.Count = plan.New + plan.Changed
 	if c := plan.Conversations; c != nil {
-		v.Count = -plan.Same - c.Erased
-		for _, d := range c.Departments {
-			v.Count += len(d.Ended)
-		}
+		v.Count = c.New
 	}
 	v.Warnings = len(plan.Remarks) + plan.More
 	v.Outcomes = plan.Outcomes()
