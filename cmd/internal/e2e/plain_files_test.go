@@ -51,6 +51,10 @@ func TestPlainFilesAreImportedAndFound(t *testing.T) {
 		}
 	}
 
+	if code, _, advice := refdesk(t, "chats", "import", answered, "--dir", r.data(0)); code != 0 || strings.Contains(advice, "--kind") {
+		t.Errorf("repeated file: got exit %d and %q, want 0 and no advice on --kind", code, advice)
+	}
+
 	shifts := []string{"who,date,from,to"}
 	for i := range 15 * 7 * 12 {
 		shifts = append(shifts, fmt.Sprintf("ana,%s,%02d:00,%02d:00", day(2+i/12), 8+i%12, 9+i%12))

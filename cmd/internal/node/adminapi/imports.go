@@ -50,7 +50,7 @@ type ImportResult struct {
 	Changes int      // total number of new or changed items
 	Undo    bool     // the import can be undone
 
-	Holds desk.ImportKind // whether conversations were read as chats or tickets
+	Holds desk.ImportKind // whether conversations were read as chats or tickets; empty if none is new
 }
 
 // ImportNames returns the columns that an import of the given kind recognizes.
@@ -99,7 +99,7 @@ func (a ImportArgs) file(data []byte) *importer.File {
 func importResult(p *importer.Plan) ImportResult {
 	r := ImportResult{Report: p.Report, Summary: p.Summary(), Access: p.Access(), Changes: p.New + p.Changed}
 	r.Undo = p.Undo && r.Changes > 0
-	if p.Conversations != nil {
+	if p.Conversations != nil && p.Conversations.New > 0 {
 		r.Holds = p.Conversations.Kind
 	}
 
