@@ -13,6 +13,10 @@ const (
 	formLink   = "See [the old form](/faq/form) today"
 	contacts   = "Call [555-0100](tel:+15550100), or see [lib.example/lockers](https://www.lib.example/lockers)."
 	phoneLink  = "[+1 217 555 0100](tel:+12175550100)"
+	localPhone = "[555-0143](tel:+12025550143)"
+	trunkPhone = "[030 901820](tel:+4930901820)"
+	shortURL   = "[lib.test/old](http://www.lib.test/old/)"
+	mailLink   = "[ann@lib.test](mailto:ann@lib.test?subject=Hi)"
 	safeLink   = "https://eur01.safelinks.protection.outlook.com/?url=https%3A%2F%2Flib.example%2Fhours&data=lena%40library.example&reserved=0"
 	embedCode  = `<iframe src="https://a.example/v" title="Our tour"></iframe>`
 )
@@ -74,7 +78,7 @@ var corrections = []editorCase{
 	},
 	{
 		"correct addresses that are spelled otherwise", contacts, "{select:0100}0199{select:lib}library",
-		"<p>Call <a tel:5550199>555-0199</a>, or see <a https://library.example/lockers>library.example/lockers</a>.</p>",
+		"<p>Call <a tel:+15550199>555-0199</a>, or see <a https://library.example/lockers>library.example/lockers</a>.</p>",
 	},
 	{
 		"edit beside addresses", contacts, "{select:Call}Ring",
@@ -83,7 +87,7 @@ var corrections = []editorCase{
 	{"retype a phone number's last groups", phoneLink, "{End}{Backspace*8}556 0199", "<p>+1 217 556 0199</p>"},
 	{"retype a phone number's last digit", phoneLink, "{End}{Backspace}0", "<p><a tel:+12175550100>+1 217 555 0100</a></p>"},
 	{"remove an address's query", "[a.example/?q=1](https://a.example/?q=1)", "{End}{Backspace*5}", "<p><a https://a.example>a.example</a></p>"},
-	{"correct a number among words", "[Call 555-0100](tel:+15550100)", "{select:0100}0199", "<p><a tel:5550199>Call 555-0199</a></p>"},
+	{"correct a number among words", "[Call 555-0100](tel:+15550100)", "{select:0100}0199", "<p><a tel:+15550199>Call 555-0199</a></p>"},
 	{"correct the words beside a number", "[Call 555-0100](tel:+15550100)", "{select:Call}Ring", "<p><a tel:+15550100>Ring 555-0100</a></p>"},
 	{"correct a phone link's other words", "[the porter](tel:+15550100)", "{select:porter}desk", "<p><a tel:+15550100>the desk</a></p>"},
 	{"retype a link", formLink, "{select:the old form}our page", "<p>See <a /faq/form>our page</a> today</p>"},
@@ -94,6 +98,27 @@ var corrections = []editorCase{
 	{"correct a bare address", "See https://a.example/old now", "{select:old}new", "<p>See <a https://a.example/new>https://a.example/new</a> now</p>"},
 	{"correct a linked address", "[a.example/old](https://a.example/old)", "{select:old}new{End}s", "<p><a https://a.example/news>a.example/news</a></p>"},
 	{"correct a linked email address", "[a@b.example](mailto:a@b.example)", "{Delete}c", "<p><a mailto:c@b.example>c@b.example</a></p>"},
+
+	// Parts of a link's target that its words do not show
+	{"hidden area code stays", localPhone, "{select:43}93", "<p><a tel:+12025550193>555-0193</a></p>"},
+	{"hidden area code stays after Backspace", localPhone, "{End}{Backspace*2}93", "<p><a tel:+12025550193>555-0193</a></p>"},
+	{"hidden area code yields to a typed one", localPhone, "{select:555}303-555", "<p><a tel:3035550143>303-555-0143</a></p>"},
+	{"hidden country code stays", "[(202) 555-0143](tel:+12025550143)", "{select:202}303", "<p><a tel:+13035550143>(303) 555-0143</a></p>"},
+	{"hidden country code replaces a trunk prefix", trunkPhone, "{select:820}8200", "<p><a tel:+49309018200>030 9018200</a></p>"},
+	{"hidden country code yields to a typed one", trunkPhone, "{select:030}+431", "<p><a tel:+431901820>+431 901820</a></p>"},
+	{"hidden country code yields to an exit code", trunkPhone, "{select:030}00431", "<p><a tel:00431901820>00431 901820</a></p>"},
+	{"hidden scheme and www stay", shortURL, "{select:old}new", "<p><a http://www.lib.test/new>lib.test/new</a></p>"},
+	{"hidden www stays among words", "[See lib.test/old](https://www.lib.test/old/)", "{select:old}new", "<p><a https://www.lib.test/new>See lib.test/new</a></p>"},
+	{"hidden scheme yields to a typed one", shortURL, "{select:lib}https://lib", "<p><a https://www.lib.test/old>https://lib.test/old</a></p>"},
+	{"hidden www goes with its host", shortURL, "{select:lib}opac.lib", "<p><a https://opac.lib.test/old>opac.lib.test/old</a></p>"},
+	{"hidden scheme stays without a deleted www", "[www.lib.test/a](http://www.lib.test/a/)", "{Delete*4}", "<p><a http://lib.test/a>lib.test/a</a></p>"},
+	{"hidden page query goes", "[lib.test/old](https://lib.test/old?id=1#top)", "{select:old}new", "<p><a https://lib.test/new>lib.test/new</a></p>"},
+	{"hidden subject stays", mailLink, "{select:ann}bob", "<p><a mailto:bob@lib.test?subject=Hi>bob@lib.test</a></p>"},
+	{"hidden subject goes with the email address", mailLink, "{select:ann@}www.", "<p><a https://www.lib.test>www.lib.test</a></p>"},
+	{
+		"hidden recipients go", "[ann@lib.test](mailto:ann@lib.test?CC=ann@home.test&subject=Hi)", "{select:ann}bob",
+		"<p><a mailto:bob@lib.test?subject=Hi>bob@lib.test</a></p>",
+	},
 
 	// Lists and pictures
 	{"undo a list", "", "- {^z}a\n* {^z}b", "<p>- a/* b</p>"},

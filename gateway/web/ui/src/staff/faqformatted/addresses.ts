@@ -4,6 +4,7 @@
 // gateway/internal/markdown/text_link.go recognises the same links in an FAQ that is sent as text.
 
 import { toURL } from "../faqaddress";
+import { decode, keepDialCodes, keepMailQuery, keepWebPrefix } from "./hiddenparts";
 import { type Line, type ShownAddress, type Span, slice, textOf, withSpans } from "./model";
 
 const minPhoneDigits = 6; // from this length, the end of a number is taken for its local form
@@ -23,14 +24,6 @@ function significantDigits(number: string): string {
     .map((digit: string): number => digit.charCodeAt(0) % 16)
     .join("")
     .replace(/^0+/, "");
-}
-
-function decode(address: string): string {
-  try {
-    return decodeURIComponent(address);
-  } catch {
-    return address;
-  }
 }
 
 /** Removes what differs between the spellings of a web or email address. */
@@ -66,13 +59,22 @@ export function shownAddress(words: string, href: string): ShownAddress | undefi
   return text === undefined ? undefined : { text, href };
 }
 
+/** Returns the URL for the words that replace a link's address, or "" if they are no address. */
+function correctedURL(words: string, address: ShownAddress): string {
+  const url = urlOf(words);
+  const kind = kindOf(url);
+  if (url === "" || kind !== kindOf(address.href)) return url;
+  if (kind === "tel:") return keepDialCodes(url, address);
+  return kind === "mailto:" ? keepMailQuery(url, address) : keepWebPrefix(url, address, words);
+}
+
 /** Returns the target of a link that has other words beside its address. It stays unless they show another. */
 function targetWithin(words: string, address: ShownAddress): string {
   const parts = candidates(words, address.href);
   if (parts.includes(address.text)) return address.href;
-  return (
-    parts.map(urlOf).find((url: string): boolean => url !== "" && kindOf(url) === kindOf(address.href)) ?? address.href
-  );
+
+  const urls = parts.map((part: string): string => correctedURL(part, address));
+  return urls.find((url: string): boolean => url !== "" && kindOf(url) === kindOf(address.href)) ?? address.href;
 }
 
 const withHref = (spans: Span[], href: string): Span[] =>
@@ -88,7 +90,7 @@ function retarget(spans: Span[], before: string, after: string): Span[] {
 
   // A sentence's punctuation is no part of an address, and a part of a phone number would dial another.
   const end = words.search(finalPunctuation);
-  const url = urlOf(words.slice(0, end));
+  const url = correctedURL(words.slice(0, end), address);
   const isPartial = isPhone(url) && (/\p{Nd}[ ().-]{0,2}$/u.test(before) || /^[ ().-]{0,2}\p{Nd}/u.test(after));
   return [...withHref(slice({ spans }, 0, end), isPartial ? "" : url), ...withHref(slice({ spans }, end), "")];
 }
