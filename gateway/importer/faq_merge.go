@@ -8,6 +8,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/faqfile"
+	"refdesk/cluster/desk/safelink"
 	"refdesk/gateway/internal/faqops"
 	"refdesk/gateway/wording"
 )
@@ -78,7 +79,7 @@ func overwritten(old, updated *desk.FAQ) (values []string) {
 
 	for _, f := range []struct{ name, before, after string }{
 		{"question", old.Question, updated.Question},
-		{"answer", old.Answer, updated.Answer},
+		{"answer", safelink.Unwrap(old.Answer), updated.Answer},
 		{"alternative phrasings", strings.Join(old.Also, "; "), strings.Join(updated.Also, "; ")},
 		{"topics", strings.Join(old.Topics, "; "), strings.Join(updated.Topics, "; ")},
 		{"language", old.Language, updated.Language},

@@ -8,6 +8,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/cannedfile"
+	"refdesk/cluster/desk/safelink"
 	"refdesk/gateway/wording"
 )
 
@@ -24,7 +25,7 @@ func planReplies(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 		texts := map[string]string{}
 		for _, canned := range all {
 			if canned.Owner == f.Owner {
-				texts[canned.Name] = canned.Text
+				texts[canned.Name] = safelink.Unwrap(canned.Text) // as it is exported
 			}
 		}
 

@@ -143,7 +143,8 @@ func (t *Table) parseReply(row sheet.Row) (desk.Canned, error) {
 	return canned, nil
 }
 
-// Write exports replies as CSV that Read accepts. Cells are escaped against CSV injection.
+// Write exports replies as CSV that Read accepts. Cells are escaped against CSV injection, and
+// Safe Links are unwrapped.
 func Write(w io.Writer, replies []*desk.Canned) error {
 	out := csv.NewWriter(w)
 	_ = out.Write([]string{"\ufeffName", "Text", ownerHeading}) // checked through out.Error below
@@ -152,7 +153,9 @@ func Write(w io.Writer, replies []*desk.Canned) error {
 		if canned.Owner != "" {
 			owner = "me"
 		}
-		_ = out.Write([]string{sheet.EscapeFormulas(canned.Name), sheet.EscapeFormulas(canned.Text), owner})
+
+		text := safelink.Unwrap(canned.Text)
+		_ = out.Write([]string{sheet.EscapeFormulas(canned.Name), sheet.EscapeFormulas(text), owner})
 	}
 
 	out.Flush()

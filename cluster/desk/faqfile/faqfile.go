@@ -18,6 +18,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/safelink"
 	"refdesk/cluster/desk/sheet"
 )
 
@@ -53,9 +54,10 @@ func ReadWith(r io.Reader, o Options) (*Table, error) {
 	return t, err
 }
 
-// Same reports whether two FAQs have the same content and metadata. Slugs are not compared.
+// Same reports whether two FAQs have the same content and metadata. Slugs are not compared, and
+// a Safe Link equals its target.
 func Same(a, b desk.FAQ) bool {
-	return a.Question == b.Question && a.Answer == b.Answer &&
+	return a.Question == b.Question && safelink.Unwrap(a.Answer) == safelink.Unwrap(b.Answer) &&
 		a.State == b.State && a.Language == b.Language && a.Library == b.Library &&
 		a.OldID == b.OldID && a.OldURL == b.OldURL &&
 		slices.Equal(a.Also, b.Also) && slices.Equal(a.Topics, b.Topics)
@@ -232,7 +234,7 @@ func splitList(s, separators string) (out []string) {
 	return out
 }
 
-// WriteText writes FAQs in the format that ReadText parses.
+// WriteText writes FAQs in the format that ReadText parses. It unwraps Safe Links.
 func WriteText(w io.Writer, faqs []desk.FAQ) error {
 	var b bytes.Buffer
 	for i, faq := range faqs {
@@ -255,7 +257,7 @@ func WriteText(w io.Writer, faqs []desk.FAQ) error {
 		}
 
 		b.WriteString("\n")
-		for line := range strings.SplitSeq(strings.TrimSpace(faq.Answer), "\n") {
+		for line := range strings.SplitSeq(strings.TrimSpace(safelink.Unwrap(faq.Answer)), "\n") {
 			b.WriteString(escapeLine(line) + "\n")
 		}
 	}

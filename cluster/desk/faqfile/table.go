@@ -14,6 +14,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/internal/htmltext"
+	"refdesk/cluster/desk/safelink"
 	"refdesk/cluster/desk/sheet"
 )
 
@@ -263,6 +264,7 @@ func Markdown(answer string) string {
 
 // WriteTable exports FAQs as CSV that ReadTable accepts, escaped against CSV injection. It adds a
 // library column if any FAQ belongs to a library, and then the owner and review date if any has one.
+// It unwraps Safe Links.
 func WriteTable(w io.Writer, faqs []desk.FAQ) error {
 	out := csv.NewWriter(w)
 	head := []string{"question", "answer", "also", "topics", "slug", "language", "state"}
@@ -279,7 +281,7 @@ func WriteTable(w io.Writer, faqs []desk.FAQ) error {
 	_ = out.Write(head) // checked through out.Error below
 	for _, faq := range faqs {
 		row := []string{
-			faq.Question, faq.Answer, strings.Join(faq.Also, "; "), strings.Join(faq.Topics, "; "),
+			faq.Question, safelink.Unwrap(faq.Answer), strings.Join(faq.Also, "; "), strings.Join(faq.Topics, "; "),
 			faq.Slug, faq.Language, string(faq.State),
 		}
 		if libraries {

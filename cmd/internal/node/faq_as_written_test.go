@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/faqfile"
 	"refdesk/cmd/internal/node/adminapi"
 	"refdesk/gateway/console"
 )
@@ -82,4 +83,42 @@ func TestStoredAnswersReachPatronsAsWritten(t *testing.T) {
 	bot := d.botAt(console.Place{})
 	bot(fmt.Sprintf("!c %d opening show", ticket), `"See `+hoursPage+`"`)
 	d.assertText(d.staffPage(fmt.Sprintf("/answers?chat=%d&q=kiln", ticket), nil), "1. See "+hoursPage+`\n6. Call 555-0100 now`)
+}
+
+func TestExportsUnwrapStoredSafeLinks(t *testing.T) {
+	d := newAgingDesk(t)
+	d.setUpLibrary()
+	link := safeLink(hoursPage)
+	d.as("admin", &desk.SetCanned{Canned: desk.Canned{Name: "opening", Text: "See " + link}})
+	d.as("admin", &desk.SetFAQ{FAQ: desk.FAQ{
+		Slug:     "kiln",
+		Question: "When is the kiln open?",
+		Answer:   "See [our hours](" + link + ") or " + link,
+		State:    desk.FAQPublished,
+	}})
+
+	faqs, err := adminapi.ExportFAQs(t.Context(), d.cfg.Desk.Dir)
+	d.must(err)
+	var text strings.Builder
+	d.must(faqfile.WriteText(&text, faqs))
+
+	for _, file := range []struct {
+		name, content string
+		kind          desk.ImportKind
+	}{
+		{"faqs.txt", text.String(), desk.ImportedFAQs},
+		{"faqs.csv", d.staffPage("/faqs/export/faqs.csv", nil), desk.ImportedFAQs},
+		{"replies.csv", d.staffPage("/replies.csv", nil), desk.ImportedReplies},
+	} {
+		d.assertUnwrapped(file.name, file.content)
+
+		args := adminapi.ImportArgs{}
+		args.Kind = file.kind
+		args.Name = file.name
+		got, err := adminapi.Import(t.Context(), d.cfg.Desk.Dir, []byte(file.content), args, func(string, int64, int64) {})
+		d.must(err)
+		if got.Changes > 0 || !strings.Contains(got.Summary, "unchanged") {
+			t.Errorf("importing %s again: got %+v, want everything unchanged", file.name, got)
+		}
+	}
 }
