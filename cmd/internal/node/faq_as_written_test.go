@@ -122,3 +122,26 @@ func TestExportsUnwrapStoredSafeLinks(t *testing.T) {
 		}
 	}
 }
+
+func TestTopicSpellingPrefersCapitals(t *testing.T) {
+	d := newAgingDesk(t)
+	d.setUpLibrary()
+	for i, topic := range []string{"ill", "ILL", "ill"} {
+		d.as("admin", &desk.SetFAQ{FAQ: desk.FAQ{
+			Slug:     fmt.Sprint("loan-", i),
+			Question: fmt.Sprintf("Where is loan %d?", i),
+			Answer:   "On its way.",
+			Topics:   []string{topic},
+			State:    desk.FAQPublished,
+		}})
+	}
+
+	d.awaitPublicText("/faq?q=loan", "Where is loan 2?")
+	for _, path := range []string{"/faq", "/faq?view=all", "/faq?topic=ill", "/faq/loan-0", "/faq/loan-1"} {
+		_, _, page := d.fetchPublic("localhost", path)
+		if !strings.Contains(page, ">ILL<") || strings.Contains(page, ">Ill<") {
+			t.Errorf("%s: got %.3000s, want the topic as ILL", path, page)
+		}
+	}
+	d.assertText(d.staffPage("/faqs?topic=ill", nil), `value="ILL"`)
+}

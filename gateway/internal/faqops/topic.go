@@ -20,14 +20,23 @@ func isTopic(topic string) func(string) bool {
 	return func(other string) bool { return strings.EqualFold(other, topic) }
 }
 
-// FindTopic returns a topic as the first of the FAQs that has it spells it, or "" if none has it.
-func FindTopic(faqs []*desk.FAQ, topic string) string {
+// PreferredSpelling chooses between two spellings of a topic: the first, unless it is empty or only
+// the second has capitals.
+func PreferredSpelling(first, second string) string {
+	if first == "" || (first == strings.ToLower(first) && second != strings.ToLower(second)) {
+		return second
+	}
+	return first
+}
+
+// FindTopic returns a topic's preferred spelling among the FAQs, or "" if none has it.
+func FindTopic(faqs []*desk.FAQ, topic string) (spelling string) {
 	for _, faq := range faqs {
 		if i := slices.IndexFunc(faq.Topics, isTopic(topic)); i >= 0 {
-			return faq.Topics[i]
+			spelling = PreferredSpelling(spelling, faq.Topics[i])
 		}
 	}
-	return ""
+	return spelling
 }
 
 // AddTopic adds a topic, unless the FAQ already has it.

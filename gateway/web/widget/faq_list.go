@@ -4,7 +4,6 @@ package widget
 
 import (
 	"cmp"
-	"maps"
 	"net/http"
 	"net/url"
 	"slices"
@@ -15,6 +14,7 @@ import (
 	"golang.org/x/text/language"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/internal/faqops"
 	"refdesk/gateway/web/ui"
 	"refdesk/gateway/wording"
 )
@@ -194,7 +194,7 @@ func popularFAQs(list []*desk.FAQ) []*desk.FAQ {
 func (s *Service) suggestTopics(r *http.Request, p *ui.FAQsPage, library string) {
 	// If reading fails, the page still explains the dead link.
 	if list, err := s.publishedFAQs(r.Context(), library); err == nil {
-		sortByPopularity(list, p.Locale) // the first FAQ decides a topic's spelling
+		sortByPopularity(list, p.Locale) // the order can decide a topic's spelling
 		p.Topics, _ = byTopic(list)
 	}
 }
@@ -257,14 +257,20 @@ func byTopic(list []*desk.FAQ) (topics []ui.FAQGroup, untagged []ui.FAQLink) {
 
 		for _, topic := range q.Topics {
 			g := groups[topicKey(topic)]
-			g.Topic = cmp.Or(g.Topic, wording.FAQTopic(topic))
+			g.Topic = faqops.PreferredSpelling(g.Topic, topic)
 			if len(g.Links) == 0 || g.Links[len(g.Links)-1] != link {
 				g.Links = append(g.Links, link)
 			}
 			groups[topicKey(topic)] = g
 		}
 	}
-	return slices.SortedFunc(maps.Values(groups), topicOrder()), untagged
+
+	for _, g := range groups {
+		g.Topic = wording.FAQTopic(g.Topic)
+		topics = append(topics, g)
+	}
+	slices.SortFunc(topics, topicOrder())
+	return topics, untagged
 }
 
 // largestTopics returns the topics for the home page, in alphabetical order. It reorders topics.

@@ -12,6 +12,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/locale"
 	"refdesk/cluster/desk/rota"
+	"refdesk/gateway/internal/faqops"
 	"refdesk/gateway/web/ui"
 	"refdesk/gateway/wording"
 )
@@ -82,7 +83,13 @@ func (s *Service) faqPage(w http.ResponseWriter, r *http.Request) error {
 	}
 
 	if len(q.Topics) > 0 {
-		p.Topic = wording.FAQTopic(q.Topics[0])
+		list, err := s.publishedFAQs(r.Context(), v.library())
+		if err != nil {
+			return err
+		}
+
+		topic := q.Topics[0]
+		p.Topic = wording.FAQTopic(faqops.PreferredSpelling(topic, faqops.FindTopic(list, topic)))
 	}
 
 	p.Related, err = s.relatedFAQs(r.Context(), q, v.library())
