@@ -155,7 +155,9 @@ func TestSettingsAndBreaksAreMentionedSparingly(t *testing.T) {
 	const idle = "sally@1: Upstairs.; sally@1: !close renewals; "
 	assertLastAnswers(t, "", map[string]string{
 		"sally: !help":              "Settings: ",
-		"sally: !signature":         "See the commands: !help",
+		"sally: !signature":         "See the commands: !help\n    | Settings: https://staff.desk.example/devices",
+		"sally: !settings":          "Settings: ",
+		"sally@1: !settings":        "Settings: ",
 		idle + "sally: lunch":       "!off 15m",
 		"sally: !off; sally: hello": "Go online",
 	})

@@ -69,10 +69,10 @@ func (cc *commandContext) idleSteps() []Step {
 }
 
 // Advise answers a message to the bot that the front end cannot pass on, such as a reaction. It adds
-// the sender's ringing and open chats to text, and changes nothing.
-func (c *Console) Advise(ctx context.Context, actor desk.Actor, text string) (Answer, error) {
+// the sender's ringing and open chats to text and steps, and changes nothing.
+func (c *Console) Advise(ctx context.Context, actor desk.Actor, text string, steps ...Step) (Answer, error) {
 	cc := c.newContext(ctx, Input{Actor: actor})
-	return cc.finish(cc.withCurrentWork(cc.answerf("%s", text)))
+	return cc.finish(cc.withCurrentWork(cc.answerf("%s", text).withSteps(steps...)))
 }
 
 // parseReference returns the number in a text such as "#42" or "chat 42", or 0 if it says anything else.
@@ -112,7 +112,7 @@ func (cc *commandContext) withConversation(a Answer, number uint64) (_ Answer, o
 		a.Text += " This is the window of " + chatWithPatron(chat) + "."
 	case chat != nil && isActiveParticipant(chat, cc.me()):
 		a.Text += " " + cc.ownWindowText(chat)
-		a = a.withSteps(cc.step("Read it here", HistoryCommand, number))
+		a = a.withSteps(cc.step("Read it", HistoryCommand, number))
 	case chat != nil:
 		a.Text += " Chat " + withFullStop(cc.snapshot().chatLine(chat))
 		a = a.withSteps(cc.chatSteps(chat)...)

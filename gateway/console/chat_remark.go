@@ -50,10 +50,15 @@ func (cc *commandContext) colleaguesIn(chat *desk.Chat, d *desk.Department, me *
 	})
 }
 
-// mayBePatronsName reports whether a chat's patron has given a name, or the sender has already addressed
-// them by it. It reads all of the chat's lines.
+// mayBePatronsName reports whether a name is short for that of a chat's patron, they have given it, or the
+// sender has already addressed them by it. It may read all of the chat's lines.
 func (cc *commandContext) mayBePatronsName(chat *desk.Chat, name string) bool {
-	given := append([]string{chat.Name, chat.Email}, chat.OtherNames...)
+	given := append([]string{chat.Name}, chat.OtherNames...)
+	if matchesAllWords(name, given, strings.HasPrefix) {
+		return true
+	}
+
+	given = append(given, chat.Email)
 	for _, f := range chat.Fields {
 		given = append(given, f.Value)
 	}
@@ -72,9 +77,14 @@ func (cc *commandContext) mayBePatronsName(chat *desk.Chat, name string) bool {
 
 // hasAllWords reports whether each word of name occurs in one of texts, ignoring case and accents.
 func hasAllWords(name string, texts ...string) bool {
+	return matchesAllWords(name, texts, func(word, want string) bool { return word == want })
+}
+
+// matchesAllWords is like hasAllWords, but compares words with match.
+func matchesAllWords(name string, texts []string, match func(word, want string) bool) bool {
 	words := strings.FieldsFunc(sheet.Fold(strings.Join(texts, " ")), notLetter)
 	for want := range strings.FieldsFuncSeq(sheet.Fold(name), notLetter) {
-		if !slices.Contains(words, want) {
+		if !slices.ContainsFunc(words, func(word string) bool { return match(word, want) }) {
 			return false
 		}
 	}

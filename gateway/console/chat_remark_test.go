@@ -145,6 +145,18 @@ func TestRemarkExceptions(t *testing.T) {
 		}
 	})
 
+	t.Run("short form of the patron's name", func(t *testing.T) {
+		sr := newRemarkDesk(t, "William asks reference: Maps?", "sally: 2", "sally@2: Hi Will, which book?")
+		if !sr.last.Posted {
+			t.Errorf("got %q, want it posted", sr.last.Text)
+		}
+
+		sr.runLine("sally@2: " + remark)
+		if !sr.last.Held {
+			t.Errorf("got %q, want another name held", sr.last.Text)
+		}
+	})
+
 	t.Run("correction", func(t *testing.T) {
 		sr := newRemarkDesk(t, "sally@1 (id a): Hello", "sally@1 (corrects a): "+remark)
 		if sr.last.Refused == nil {

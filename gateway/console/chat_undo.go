@@ -51,17 +51,22 @@ func undoChat(cc *commandContext, inv invocation) Answer {
 		return answer
 	}
 
+	untagged := ""
+	if len(undo.Tags) > 0 {
+		untagged = " It is no longer tagged " + formatTags(undo.Tags) + "."
+	}
+
 	switch answer.Reply.Value {
 	case desk.ResultRelease:
 		return answer.withText("Chat %d is yours again.%s", inv.chat, cc.chatAddressHint(answer.Reply))
 	case desk.ResultAnswer:
 		return answer.withText("Your answer was not sent.").withSteps(cc.step(sendAnyway, "send", inv.chat))
 	case desk.ResultWrapUp:
-		return answer.withText("Chat %d is no longer marked as answered.", inv.chat)
+		return answer.withText("Chat %d is no longer marked as answered.%s", inv.chat, untagged)
 	case desk.ResultDismiss:
 		return answer.withText("Chat %d is back under Missed chats.", inv.chat)
 	case desk.ResultClose:
-		return answer.withText("Chat %d is open again and assigned to you.%s", inv.chat, cc.chatAddressHint(answer.Reply))
+		return answer.withText("Chat %d is open again and assigned to you.%s%s", inv.chat, untagged, cc.chatAddressHint(answer.Reply))
 	}
 
 	return answer.withText("The last tags were removed from chat %d.", inv.chat)

@@ -130,7 +130,7 @@ var handlingCommands = []command{
 		topic:     topicChats,
 		label:     "Undo",
 		help:      "undoes your last tag, release or close within a minute, or a dismissal within a day; !undo send cancels an email before it is sent",
-		longHelp:  "At the bot, !undo alone undoes what the bot has just offered to undo. In a ticket or forward, !undo draft discards your whole draft and shows you its text.",
+		longHelp:  "At the bot, !undo alone undoes what you have just done there. In a ticket, it changes nothing after another command, such as !close or !note, and shows what to type instead. In a ticket or forward, !undo draft discards your whole draft and shows you its text.",
 		minRole:   desk.RoleTrainee,
 		scope:     scopeChat,
 		number:    ownNumber,

@@ -53,7 +53,8 @@ type Console struct {
 	sendOffers    *lru.Cache[sendOfferKey, sendOffer]
 	refusedCcs    *lru.Cache[draftKey, refusedCc]
 	incomplete    *lru.Cache[draftKey, incompleteDraft]
-	unknownWords  *lru.Cache[draftKey, int] // see countUnknownWords
+	unknownWords  *lru.Cache[draftKey, int]    // see countUnknownWords
+	otherActions  *lru.Cache[draftKey, string] // see rememberTicketAction
 	audit         *readaudit.Log
 	tickets       *ticketops.Service
 	onPages       bool // see ForPages
@@ -68,6 +69,7 @@ func New(store desk.Store, now func() desk.Time, opts Options) *Console {
 	refusedCcs, _ := lru.New[draftKey, refusedCc](maxLists)
 	incomplete, _ := lru.New[draftKey, incompleteDraft](maxLists)
 	unknownWords, _ := lru.New[draftKey, int](maxLists)
+	otherActions, _ := lru.New[draftKey, string](maxLists)
 	audit := readaudit.New(store, now, opts.RetryAudit)
 	return &Console{
 		store:         store,
@@ -80,6 +82,7 @@ func New(store desk.Store, now func() desk.Time, opts Options) *Console {
 		refusedCcs:    refusedCcs,
 		incomplete:    incomplete,
 		unknownWords:  unknownWords,
+		otherActions:  otherActions,
 		audit:         audit,
 		tickets:       ticketops.New(store, audit, opts.IsOwnAddress),
 		grammar:       newGrammar(commands),
@@ -124,7 +127,7 @@ func (c *Console) Handle(ctx context.Context, in Input) (Answer, error) {
 	}
 
 	cc.resolveRetyped(p)
-	a := cc.answer(p)
+	a := cc.withSettingsLink(cc.answer(p), p)
 	cc.dropRetypedHeld(p, a)
 	return cc.finishInput(a)
 }

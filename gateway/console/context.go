@@ -82,6 +82,7 @@ func (cc *commandContext) finishInput(a Answer) (Answer, error) {
 	}
 
 	cc.settleList()
+	cc.rememberTicketAction(a)
 	cc.rememberUndo(a)
 	if a.Posted { // the desk has done the rest while posting
 		return a, nil

@@ -31,7 +31,12 @@ func showRota(cc *commandContext, _ invocation) Answer {
 			if err != nil {
 				return err
 			}
-			out = append(out, s.departmentRow(v.ID, append(s.rotaParts(v, states), s.nextShiftParts(calendar)...)))
+
+			parts := append(s.rotaParts(v, states), s.nextShiftParts(calendar)...)
+			if len(parts) == 0 {
+				parts = []string{"nobody online"}
+			}
+			out = append(out, s.departmentRow(v.ID, parts))
 		}
 
 		if own := OwnShifts(r, s.me, cc.now, 5); own != "" {

@@ -189,8 +189,10 @@ func (cc *commandContext) listShifts(s *snapshot, colleague string, limit int) A
 		return a
 	}
 
-	return cc.withList(l, cc.answerf("%sYour next shifts%s:", requests, in)).withSteps(answers...).withSteps(
-		cc.exampleStep("Ask for cover for the first", "swap", "1 NAME"), cc.exampleStep("Swap with a colleague", "swap", "NAME"))
+	a := cc.withList(l, cc.answerf("%sYour next shifts%s:", requests, in))
+	a.Pick = "" // picking one only repeats the step below
+	return a.withSteps(answers...).withSteps(
+		cc.exampleStep("Ask for cover", "swap", "1 NAME"), cc.exampleStep("Swap with a colleague", "swap", "NAME"))
 }
 
 // shiftRequests returns a line for each open request to the sender, and the steps that answer them.

@@ -77,8 +77,8 @@ func eventLine(r desk.Reader, me string, e desk.Event, webUI bool) (text string,
 	return text, text != ""
 }
 
-// openHint ends a notification about a ticket, which is answered like a ring.
-const openHint = "\n$tell $ticket to open it"
+// openHint ends a notification about a ticket.
+const openHint = "\n$open"
 
 // eventTexts maps event kinds to their renderers. The first text whose conditions hold is used.
 // Entries in the viewer's own tickets are rendered by EntryText, and ordinary claims by Taken.

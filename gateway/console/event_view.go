@@ -44,11 +44,11 @@ func (v eventView) hint(sentence string) string {
 // variable returns the value of a $variable in an event text.
 func (v eventView) variable(name string) string {
 	switch name {
-	case "tell": // a participant reads the event in the chat or ticket, where a bare number is text
-		if v.inChat() || v.ownTicket() {
-			return "Send the bot"
+	case "open":
+		if v.inChat() || v.ownTicket() { // they may read it in the chat or ticket, where a bare number is text
+			return Step{Label: "Open it", Command: v.expand("!history $ticket"), Bot: v.inChat()}.String()
 		}
-		return "Reply"
+		return v.expand("Reply $ticket to open it")
 	case "staff":
 		return Names(v.r)(v.e.Staff)
 	case "to":

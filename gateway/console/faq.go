@@ -207,7 +207,7 @@ func (cc *commandContext) useFAQ(inv invocation, slug, action string) Answer {
 	case inv.number() == 0 && action == "link":
 		return cc.answerf("%s %s", inline(q.Question, 200), link)
 	case inv.number() == 0 || action == "show":
-		return cc.previewFAQ(inv, slug, wording.OneLine(q.Question)+"\n"+wording.Cut(text, maxAnswerLen))
+		return cc.previewFAQ(inv, q, wording.Cut(text, maxAnswerLen))
 	case action == "link":
 		return cc.publish(inv, wording.OneLine(q.Question)+" "+link)
 	}
@@ -235,10 +235,13 @@ func (inv invocation) publishMarker() string {
 }
 
 // previewFAQ shows an FAQ's text, and says how to send it.
-func (cc *commandContext) previewFAQ(inv invocation, slug, text string) Answer {
+func (cc *commandContext) previewFAQ(inv invocation, q *desk.FAQ, text string) Answer {
 	position := 0
 	if l := cc.listWithEntry(faqList, 1); l != nil {
-		position = 1 + slices.IndexFunc(l.entries, func(e listEntry) bool { return e.value == slug })
+		position = 1 + slices.IndexFunc(l.entries, func(e listEntry) bool { return e.value == q.Slug })
+	}
+	if position == 0 || cc.onPages { // otherwise the list above shows the question
+		text = wording.OneLine(q.Question) + "\n" + text
 	}
 
 	send := cc.step(inv.publishLabel("it"), "faq", inv.number()).withArgs(fmt.Sprint(position))

@@ -88,6 +88,7 @@ type Answer struct {
 	Headings map[int]string // by index in Choices, the heading of the group that starts there
 	Links    []string       // lines such as "More: https://desk.example/search"
 
+	Compact   bool // Written puts all Choices on one line
 	StepsLead bool // Written puts Next after the first line of Text
 	Online    bool // Text says that the sender is online; see Console.Briefing
 

@@ -3,6 +3,7 @@
 package console
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -41,6 +42,9 @@ func (cc *commandContext) rememberUndo(a Answer) {
 		return !undoes && step.Command != "!record undo"
 	})
 	if len(steps) == 0 {
+		steps = cc.impliedUndo(a)
+	}
+	if len(steps) == 0 {
 		return
 	}
 
@@ -49,6 +53,24 @@ func (cc *commandContext) rememberUndo(a Answer) {
 		offer.action = &undoableAction{a.Command, cc.in.Actor.Session, a.Reply.At, get(cc, desk.Reader.Cursor)}
 	}
 	cc.undoOffers.Add(cc.me(), offer)
+}
+
+// impliedUndo returns the step that a bare !undo means after an answer that offers none, if there is one.
+func (cc *commandContext) impliedUndo(a Answer) []Step {
+	undoable := a.Chat != 0 && slices.Contains([]string{"close", "close!", "tag", "release"}, cc.commandName(a))
+	explained := a.Ticket != 0 && cc.otherAction(a.Ticket) != "" // by refuseUndoOf
+	if a.Reply.Seq == 0 || (!undoable && !explained) {
+		return nil
+	}
+	return []Step{cc.step("Undo it", "undo", cmp.Or(a.Chat, a.Ticket))}
+}
+
+// commandName returns the name of the command that a answers, or "".
+func (cc *commandContext) commandName(a Answer) string {
+	if cmd := cc.grammar.lookup(a.Command); cmd != nil {
+		return cmd.name
+	}
+	return ""
 }
 
 // lastUndoOffer returns the offer that an !undo without a number may refer to.
@@ -76,6 +98,8 @@ func (cc *commandContext) offeredUndo(inv invocation) (p parsedInput, ok bool) {
 	number := parseReference(target)
 	chat, _ := cc.chat(number)
 	switch {
+	case chat == nil && option == "" && cc.otherAction(number) != "": // it changes nothing, and says why
+		return p, true
 	case chat == nil: // "send" keeps it from touching a draft
 		held, _ := cc.pendingReply(number)
 		p.args = target + " send"

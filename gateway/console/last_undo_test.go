@@ -21,6 +21,25 @@ func TestBareUndoTakesTheOffer(t *testing.T) {
 	assertLastAnswersOmit(t, dismissed, map[string]string{"sally: !undo": "chat 1"})
 }
 
+func TestBareUndoAtTheBotNeedsNoOffer(t *testing.T) {
+	assertLastAnswers(t, "sally@1: Upstairs.; ", map[string]string{
+		"sally: !close 1 renewals; sally: !undo": "Chat 1 is open again",
+		"sally: !tag 1 renewals; sally: !undo":   "The last tags were removed",
+		"sally: !release 1; sally: !undo":        "Chat 1 is yours again",
+		"sally: !close 2; sally: !undo":          "Reopen the ticket: !reopen 2",
+
+		"sally: !close 1 renewals; sally@t2: Hi; sally: !undo": "Not undone",
+	})
+}
+
+func TestUndoingCloseNamesTheRemovedTag(t *testing.T) {
+	assertLastAnswer(t, "sally@1: Bye; sally@1: !close renewals; sally@1: !undo", "It is no longer tagged renewals.")
+	assertLastAnswersOmit(t, "sally@1: Bye; sally@1: !tag renewals; ", map[string]string{
+		"sally@1: !close; sally@1: !undo":          "tagged",
+		"sally@1: !close renewals; sally@1: !undo": "tagged",
+	})
+}
+
 func TestBareUndoAsksWhenInDoubt(t *testing.T) {
 	const sent = "sally@t2: Upstairs.; sally: !send 2; "
 	for _, script := range []string{

@@ -145,6 +145,7 @@ func (cc *commandContext) withList(l *numberedList, a Answer) Answer {
 	}
 
 	a.Keys = l.keys()
+	a.Compact = l.kind == tagList
 	if len(a.Choices) > 0 {
 		a.Pick = l.prompt(a.key(0))
 	}

@@ -188,6 +188,10 @@ func (cc *commandContext) withListEntry(a Answer, n int) Answer {
 		return a
 	}
 
+	if chat, _ := cc.chat(uint64(n)); chat != nil && chat.State == desk.Claimed && chat.ClaimedAt > l.created {
+		return a // the number answered a ring, but a colleague was faster
+	}
+
 	cc.listInUse = !l.stale
 	a.Next = slices.Insert(a.Next, 0, Step{Label: "Pick from the list above", Command: fmt.Sprint("!", n)})
 	return a

@@ -128,6 +128,10 @@ func (a Answer) Written() string {
 
 	lines := strings.Split(a.textWithUnsent(), "\n")
 	for i, label := range a.Choices {
+		if a.Compact && i > 0 {
+			lines[len(lines)-1] += ", " + a.key(i) + " " + label
+			continue
+		}
 		if heading := a.Headings[i]; heading != "" {
 			lines = append(lines, heading+":")
 		}

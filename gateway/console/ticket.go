@@ -497,8 +497,13 @@ func (cc *commandContext) showTicket(inv invocation) Answer {
 		noun = "Forward "
 	}
 
-	answer := Answer{Ticket: ticket.Number, Open: ticket.Number, Text: noun + cc.snapshot().ticketLine(ticket)}
+	answer := Answer{Ticket: ticket.Number, Open: ticket.Number}
 	if cc.opts.TicketAddress == nil {
+		return answer.withText("%s%s", noun, cc.snapshot().ticketLine(ticket))
+	}
+
+	answer.Text = noun + cc.snapshot().shortTicketLine(ticket) // TicketIntro has the rest
+	if ticket.Number == cc.in.Place.Ticket {
 		return answer
 	}
 	return answer.withLink("Answer it", jidLink(cc.opts.TicketAddress(ticket.Number)))

@@ -336,6 +336,8 @@ func undoMail(cc *commandContext, inv invocation) Answer {
 		return cc.undoDraft(inv)
 	case isUndoDraft(inv):
 		return cc.discardDraft(inv)
+	case ticket != nil && !isUndoSend(inv) && cc.otherAction(inv.ticket) != "":
+		return cc.refuseUndoOf(cc.otherAction(inv.ticket), ticket)
 	case held != nil:
 	case !justSent && isUndoSend(inv):
 		return cc.answerf(noEmailToUndo)

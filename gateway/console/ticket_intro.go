@@ -93,7 +93,7 @@ func (v TicketView) heading() (out []string) {
 	if v.wasLookedUp() {
 		out = append(out, "This patron was matched to a missed chat by name.")
 	}
-	if len(v.Forwards) > 0 {
+	if len(v.Forwards) > 1 { // a step names the last
 		out = append(out, "Forwards: "+wording.List(mapSlice(v.Forwards, func(n uint64) string { return strconv.FormatUint(n, 10) }))+".")
 	}
 	if len(v.Tags) > 0 {
@@ -160,12 +160,12 @@ func (v TicketView) draftHint() string {
 	case v.Draft != nil:
 		return "What you type here is added to your unsent draft."
 	}
-	return "What you type here is saved as a draft." + signatureNotice(v.Ticket)
+	return "What you type here is a draft."
 }
 
 func (v TicketView) steps() (steps []Step) {
 	if n := len(v.Forwards); n > 0 {
-		steps = append(steps, Step{Label: "Read a forward", Command: syntaxAt(Place{}, HistoryCommand, v.Forwards[n-1]), Bot: true})
+		steps = append(steps, Step{Label: fmt.Sprint("Read forward ", v.Forwards[n-1]), Command: syntaxAt(Place{}, HistoryCommand, v.Forwards[n-1]), Bot: true})
 	}
 	if v.AsksIfAnswered() {
 		steps = append(steps, answerCheckSteps...)

@@ -25,7 +25,11 @@ var subjectReplacer = strings.NewReplacer("(", "[", ")", "]")
 
 // withSubject appends a ticket's subject and the non-empty marks to a heading.
 func withSubject(heading string, ticket *desk.Ticket, marks ...string) string {
-	line := heading + ": " + inline(subjectReplacer.Replace(ticket.Subject), 60)
+	return withMarks(heading+": "+inline(subjectReplacer.Replace(ticket.Subject), 60), marks...)
+}
+
+// withMarks appends the marks that are not empty, in parentheses.
+func withMarks(line string, marks ...string) string {
 	if all := joinFields(marks...); all != "" {
 		line += " (" + all + ")"
 	}
@@ -41,6 +45,11 @@ func (s *snapshot) ticketLine(ticket *desk.Ticket) string {
 
 	heading := joinFields(ticketPatronField(ticket), department, statusText(ticket.List()))
 	return withSubject(fmt.Sprint(ticket.Number, " ", heading), ticket, s.dangerMark(ticket), s.assigneeMark(ticket), s.ticketMarks(ticket))
+}
+
+// shortTicketLine is ticketLine without the department, status and subject.
+func (s *snapshot) shortTicketLine(ticket *desk.Ticket) string {
+	return withMarks(fmt.Sprint(ticket.Number, " ", ticketPatronField(ticket)), s.dangerMark(ticket), s.assigneeMark(ticket), s.ticketMarks(ticket))
 }
 
 func (s *snapshot) dangerMark(ticket *desk.Ticket) string {

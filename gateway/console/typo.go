@@ -214,6 +214,17 @@ var synonyms = map[string]string{
 	"away": "off", "busy": "off", "offline": "off", "online": "on", "discard": "undo", "unsend": "undo", "end": "close",
 }
 
+// settingsWords are tried as commands by staff who look for their own settings.
+var settingsWords = []string{"settings", "setting", "preferences", "profile", "signature", "password"}
+
+// withSettingsLink adds the link to the sender's settings to the refusal of one of settingsWords.
+func (cc *commandContext) withSettingsLink(a Answer, p parsedInput) Answer {
+	if !slices.Contains(settingsWords, p.word) || !IsRefusal(a.Text) {
+		return a
+	}
+	return a.withLink("Settings", cc.pageURL("/devices"))
+}
+
 // nearestPermitted returns the command that word may mean, or "" if the sender's role can't use it.
 func (cc *commandContext) nearestPermitted(word string) string {
 	near := cmp.Or(synonyms[word], cc.grammar.nearest(word))

@@ -188,8 +188,5 @@ func (s *snapshot) staffingLine(v desk.DepartmentView) string {
 
 // departmentRow formats a department's row in a list of all departments.
 func (s *snapshot) departmentRow(id string, parts []string) string {
-	if len(parts) == 0 {
-		return s.departmentName(id)
-	}
 	return s.departmentName(id) + ": " + strings.Join(parts, "; ")
 }

@@ -21,7 +21,7 @@ import (
 // messages.
 func unsupportedChange(el *element.Element) string {
 	if _, kind := xmpp.ChangedMessage(el); kind != "" {
-		return "a message to the bot can't be corrected or retracted. Any note that it saved stays until you remove it with !redact"
+		return "a message to the bot can't be corrected or retracted. Any note that it saved stays"
 	}
 	if el.Child(xmpp.NSReactions, "reactions") != nil {
 		return "reactions are not supported"

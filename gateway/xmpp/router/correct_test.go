@@ -122,6 +122,15 @@ func TestACorrectionIsCorrected(t *testing.T) {
 	h.assertTranscript(p, "Hello?", "[redacted]")
 }
 
+func TestRetractionAtTheBotOffersRedact(t *testing.T) {
+	h := newTestDesk(t, 1)
+	ana, _ := h.claimedChat()
+	ana.sendPayload(bot, "n1", "<body>!note 1 Owes a fine</body>")
+	ana.receive(bot, "Owes a fine")
+	ana.sendPayload(bot, "n2", retraction("n1"))
+	ana.receive(bot, "Remove a note: !redact NUMBER")
+}
+
 func TestRetractionReachesAllClients(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana, _ := h.claimedChat()

@@ -67,7 +67,11 @@ func (c *client) messageToDesk(ctx context.Context, el *element.Element, at xmpp
 		c.fail(el, stanza.FeatureNotImplemented, why)
 		text := "Not changed: " + why + "."
 		if at.Place == xmpp.BotPlace { // such as a reaction to a ring
-			if a, err := c.r.console.Advise(ctx, c.actor, text); err == nil {
+			var steps []console.Step
+			if _, kind := xmpp.ChangedMessage(el); kind != "" {
+				steps = append(steps, console.Step{Label: "Remove a note", Command: "!redact NUMBER"})
+			}
+			if a, err := c.r.console.Advise(ctx, c.actor, text, steps...); err == nil {
 				text = a.Written()
 			}
 		}

@@ -79,7 +79,7 @@ func TestNewTicketShowsQuestionOnce(t *testing.T) {
 	})
 
 	got := ""
-	for !strings.Contains(got, "saved as a draft") {
+	for !strings.Contains(got, "What you type here is a draft") {
 		got += xmpp.Body(ana.receive(t1, "")) + "\n"
 	}
 	got += strings.Join(ana.bodiesSoFar(question), "\n")
@@ -144,7 +144,7 @@ func TestANumberAtTheBotOpensATicket(t *testing.T) {
 	ana.write(bot, "1")
 	ana.expectPush(t1)
 	ana.receive(t1, "Have you got them?")
-	ana.receive(bot, "new: Old maps (unassigned)")
+	ana.receive(bot, "Ticket 1 Ida (unassigned)")
 	h.mail("ida@example.org", "hello")
 	ana.receive(t1, "hello") // she has it open
 	ana.ask("", "set", "<query xmlns='jabber:iq:roster'><item jid='"+t1+"' subscription='remove'/></query>")
