@@ -186,7 +186,7 @@ func TestMissedChat(t *testing.T) {
 	ana := onProfanity{xmpptest.StartProfanity(t, r.login("ana", 0))} // her shift begins
 	ana.waitMessage(bot, "1 missed chat needs an email reply")
 	ana.Say(bot, "tickets")
-	ticket := lastMatch(t, regexp.MustCompile(`(\d+)  Alice Wren`), ana.waitMessage(bot, "unassigned"))
+	ticket := lastMatch(t, regexp.MustCompile(`!(\d+) Alice Wren`), ana.waitMessage(bot, "Unassigned"))
 	if got := m.got("alice", 1); !strings.Contains(got.Subject, "#"+ticket) {
 		t.Errorf("the mail is %q", got.Subject)
 	}
