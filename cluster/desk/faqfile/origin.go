@@ -188,6 +188,10 @@ func unescapeURL(markdown string) string {
 // Rewrite returns an FAQ's answer with its links to other imported FAQs pointing to their new pages.
 // remaining lists the other links to the previous system.
 func (l *Links) Rewrite(faq *desk.FAQ) (answer string, remaining []string) {
+	if !strings.Contains(faq.Answer, "]") && !strings.Contains(faq.Answer, "://") { // it has no link
+		return faq.Answer, nil
+	}
+
 	base, err := url.Parse(faq.OldURL)
 	if err != nil {
 		base = &url.URL{}

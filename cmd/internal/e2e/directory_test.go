@@ -48,7 +48,7 @@ func TestPatronDirectory(t *testing.T) {
 	patrons(2, "Adéle Quilldriver – adele@library.test – 0042", "list", "quilldriver")
 
 	ana.Say(bot, "lookup adele quildriver")
-	ana.WaitMessage(bot, "Adéle Quilldriver – adele@library.test – 0042")
+	ana.WaitMessage(bot, "Adéle Quilldriver, adele@library.test, 0042")
 
 	patrons(2, "The patron directory is now empty", "clear")
 	patrons(1, "There is no patron directory", "list") // it hears of it a moment later

@@ -61,11 +61,13 @@ func benchmarkJobs(b *testing.B, program, file string) {
 	}
 	page := func(path string) func(int) { return func(int) { d.page(path) } }
 
+	export := "/chats.csv?from=" + time.Now().AddDate(-3, 0, 0).Format(time.DateOnly) + "&to=" + time.Now().Format(time.DateOnly)
+
 	measure("import", 1, command("chats", "import", "--kind", "chats", file))
 	measure("common phrase", 5, page("/search?q=%22on+the+second+floor%22"))
-	measure("export", 2, page("/chats.csv"))
+	measure("export", 2, page(export))
 	d.addPeriods()
-	measure("export with periods", 2, page("/chats.csv"))
+	measure("export with periods", 2, page(export))
 
 	measure("FAQ import", 1, command("faq", "import", linkedFAQs(b)))
 	measure("broken FAQ links", 5, page("/broken-faq-links"))

@@ -140,7 +140,7 @@ func (p *patron) redactInTicket(secret func() string) {
 	page := fmt.Sprint("/tickets/", p.ticket)
 	p.previewAndRedact(page+"/redact", "word", "oz", "<mark>Oz</mark> and", "d<mark>oz</mark>en")
 	p.staffPage(page+"/redact", url.Values{"word": {strings.Join(wrapped, " ")}})
-	bot("!redact dact", "No message contains")
+	bot("!redact dact", "no message contains")
 	p.assertShows(p.staffPage(page, nil), afterRedaction, "Call back")
 }
 

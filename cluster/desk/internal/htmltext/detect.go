@@ -100,8 +100,10 @@ const listEnd = "<!--THE END-->"
 
 // isMarkdownWithBreaks reports whether text is clearly Markdown, and has no HTML but <br> and listEnd.
 func isMarkdownWithBreaks(text string) bool {
-	isMarkdown := delimiterRow.MatchString(text) || markdownSyntax.MatchString(text) || strings.Contains(text, listEnd)
-	return isMarkdown && !IsHTML(breakTag.ReplaceAllString(strings.ReplaceAll(text, listEnd, " "), " "))
+	if IsHTML(breakTag.ReplaceAllString(strings.ReplaceAll(text, listEnd, " "), " ")) {
+		return false
+	}
+	return delimiterRow.MatchString(text) || markdownSyntax.MatchString(text) || strings.Contains(text, listEnd)
 }
 
 // escapedBlock matches text that starts with an escaped block element and ends with an escaped tag.

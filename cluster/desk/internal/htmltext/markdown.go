@@ -89,6 +89,9 @@ func separateBlocks(parent *html.Node) (hasBlock bool) {
 
 var bareAddress = regexp.MustCompile(richtext.URLPattern + `|[\w.+-]+@[\w.-]+\.\w+`)
 
+// escapedInAddress lists the characters of an address that Markdown escapes.
+const escapedInAddress = "_*~[|<"
+
 // linkify turns bare URLs and email addresses into links if Markdown's escapes would break them.
 func linkify(parent *html.Node) {
 	for n := range parent.ChildNodes() {
@@ -99,10 +102,14 @@ func linkify(parent *html.Node) {
 			continue
 		}
 
+		if !strings.ContainsAny(n.Data, escapedInAddress) { // saves the slow search
+			continue
+		}
+
 		end := 0
 		for _, m := range bareAddress.FindAllStringIndex(n.Data, maxBrackets) {
 			address := n.Data[m[0]:m[1]]
-			if !strings.ContainsAny(address, "_*~[|<") {
+			if !strings.ContainsAny(address, escapedInAddress) {
 				continue
 			}
 
