@@ -192,7 +192,7 @@ func TestBrowserTicketFormOnALaptop(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Mia")
 	s.Resize(1280, 595)
-	const asksForAddress = `$("#pane [role=log]").textContent.includes("no email address yet")`
+	const asksForAddress = `$("#pane [role=log]").textContent.includes("is being asked for an email address")`
 
 	s.Choose("ticket")
 	s.WaitFor(stafftest.InWindow + `($("` + formSubmit + `"))`)

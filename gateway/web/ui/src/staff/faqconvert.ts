@@ -22,7 +22,8 @@ export class RequestFailure extends Error {
   get advice(): string {
     if (this.status === 401) return "You are signed out. Sign in again in another tab, then try again here.";
     if (this.status === 403) return "You no longer have permission to do this.";
-    if (this.status === 422) return "The answer’s formatting is too complex. Remove some of it, or paste the text without formatting.";
+    if (this.status === 422)
+      return "The answer’s formatting is too complex. Remove some of it, or paste the text without formatting.";
     if (this.status === 413) return "The answer is too long. Shorten it, or split it into several FAQs.";
     return "The desk isn’t responding. Please try again.";
   }
