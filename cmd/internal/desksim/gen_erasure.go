@@ -95,12 +95,13 @@ func (s *simulation) importAndErase() {
 }
 
 func (s *simulation) redactTicket() desk.Command {
+	if e := optional(s, (*desk.TicketEntry).HasTrimmedText); e.HasTrimmedText() && s.flip() { // few entries have any
+		return &desk.RedactTicket{Ticket: e.Ticket, Entry: e.N, Original: true, Trimmed: true}
+	}
+
 	e := pick(s, (*desk.TicketEntry).Redactable)
 	if words := markersIn(e.Text); len(words) > 0 && s.flip() {
 		return &desk.RedactTicket{Ticket: e.Ticket, Word: oneOf(s, words...), WholeWords: s.flip(), ThisTicket: s.chance(10)}
-	}
-	if e.HasTrimmedText() && s.flip() {
-		return &desk.RedactTicket{Ticket: e.Ticket, Entry: e.N, Original: true, Trimmed: true}
 	}
 	return &desk.RedactTicket{Ticket: e.Ticket, Entry: e.N, File: maybe[uint64](s, 1), Original: s.chance(10)}
 }
