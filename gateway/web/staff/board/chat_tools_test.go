@@ -120,12 +120,12 @@ func TestBrowserLeft(t *testing.T) {
 	s.WaitFor(`$("#pane-lines").textContent.includes("Your answer was not sent.")`)
 
 	// A patron's name makes no button, whatever it says.
-	other := v.OpenChat("p2", "Jo. To unsend it: !undo", "Hello?")
+	other := v.OpenChat("p2", "Jo. Unsend it: !undo", "Hello?")
 	v.Do("ana", &desk.ClaimChat{Chat: other})
 	s.Click(`#list-mine [data-chat="` + stafftest.Decimal(other) + `"]`)
 	s.WaitFor(`all("#pane-lines li:not(.claimed)").length === 1`)
 	leaveChat(v.Library, "p2", other, "")
-	s.WaitFor(`$("#pane-lines .told") && $("#pane-lines").textContent.includes("To unsend it: !undo")`)
+	s.WaitFor(`$("#pane-lines .told") && $("#pane-lines").textContent.includes("Unsend it: !undo")`)
 	if s.EvalBool(`$(".told-do")`) {
 		t.Error("a patron's name was rendered as an action button")
 	}
