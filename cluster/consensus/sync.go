@@ -20,7 +20,6 @@ const (
 
 	syncTimeout  = 2 * time.Second
 	syncInterval = 250 * time.Millisecond // between repeats of a request, which may be lost
-	syncLevel    = 7                      // from this feature level on, every leader answers
 )
 
 var _ desk.Syncer = (*Node)(nil)
@@ -56,11 +55,6 @@ func (n *Node) leaderIndex(ctx context.Context) (uint64, bool) {
 		case <-ctx.Done():
 			return 0, false
 		case <-time.After(syncInterval):
-		}
-
-		// The leader may run an older release. Being in contact with it has to suffice.
-		if n.level.Load() < syncLevel && time.Since(n.raft.LastContact()) < syncInterval {
-			break
 		}
 	}
 	return n.store.Applied().Index, true
