@@ -45,9 +45,6 @@ type command struct {
 	topic    topic  // help topic that lists the command
 	hidden   bool   // omitted from lists and forms
 
-	// legacyName is the name in earlier releases. It is still accepted, but help omits it.
-	legacyName string
-
 	// everydayWord marks a command without arguments whose name is also an ordinary reply. The guard
 	// holds that word only alone, and where the command could run.
 	everydayWord bool

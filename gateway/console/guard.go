@@ -3,6 +3,7 @@
 package console
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -51,7 +52,7 @@ func (cc *commandContext) guard(text string) (p parsedInput, held bool) {
 			continue
 		}
 
-		cmd := cc.grammar.byName[word]
+		cmd := cc.grammar.byName[cmp.Or(formerNames[word], word)]
 		private := slices.Contains(privateWords, word) || slices.Contains(lowerCaseWords, typed)
 		hasArgument := cmd != nil && startsWithArgument(rest, names())
 		if cmd == nil && startsWithAny(rest, thirdPerson) { // "urgnet she …"

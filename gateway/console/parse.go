@@ -70,9 +70,6 @@ func newGrammar(table []command) *grammar {
 		cmd := &g.table[i]
 		g.byName[cmd.name] = cmd
 		g.byName[cmd.id()] = cmd
-		if cmd.legacyName != "" {
-			g.byName[cmd.legacyName] = cmd
-		}
 		for _, a := range cmd.aliases {
 			g.byName[a] = cmd
 		}
@@ -81,9 +78,9 @@ func newGrammar(table []command) *grammar {
 	return g
 }
 
-// isCommandName reports whether a word is a command, or reserved for one.
+// isCommandName reports whether a word is a command, was one, or is reserved for one.
 func (g *grammar) isCommandName(word string) bool {
-	return g.byName[word] != nil || slices.Contains(reservedWords, word)
+	return g.byName[word] != nil || formerNames[word] != "" || slices.Contains(reservedWords, word)
 }
 
 // known reports whether a word is a guarded command, or reserved for one.
@@ -310,7 +307,7 @@ const bangTypos = "1¡.,;:?§$%&#@\\|~+=-^´`'*_/"
 
 // lookup returns the command with the given name or node, or nil. It ignores aliases.
 func (g *grammar) lookup(name string) *command {
-	if cmd := g.byName[name]; cmd != nil && (cmd.name == name || cmd.node == name || cmd.legacyName == name) {
+	if cmd := g.byName[name]; cmd != nil && (cmd.name == name || cmd.node == name) {
 		return cmd
 	}
 	return nil

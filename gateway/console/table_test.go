@@ -483,22 +483,44 @@ func TestHandleMayBeCalledConcurrently(t *testing.T) {
 	all.Wait()
 }
 
-// Renamed commands keep their old names and XEP-0050 nodes, but help shows only the current name.
-func TestLegacyCommandNamesWork(t *testing.T) {
+func TestSnoozeKeepsItsNode(t *testing.T) {
 	g := newGrammar(commands)
-	for _, tc := range []struct{ legacy, name, node string }{
-		{"take", "claim", "claim"},
-		{"take!", "claim!", "claim!"},
-		{"putoff", "snooze", "delay"},
-		{"delay", "snooze", "delay"},
+	cmd := g.parse("!delay", false, false).cmd
+	if cmd == nil || cmd.name != "snooze" || g.lookup("delay") != cmd || cmd.id() != "delay" {
+		t.Fatalf("!delay: got %+v, want snooze with the XEP-0050 node delay", cmd)
+	}
+	if help := cmd.detailedHelp(false); strings.Contains(help, "delay") {
+		t.Errorf("help snooze: got %q, want no mention of delay", help)
+	}
+}
+
+func TestFormerNamesRunNothingAndAreNotSent(t *testing.T) {
+	for body, want := range map[string]string{
+		"!take":                 "there is no command !take.",
+		"!take 2":               "there is no command !take.",
+		"!take! 2":              "there is no command !take!.",
+		"!putoff thursday":      "there is no command !putoff.",
+		"! take 2":              "Not sent",
+		"take":                  "Not sent",
+		"take 2":                "Not sent",
+		"putoff":                "Not sent",
+		"1take 2":               "Not sent",
+		"/take 2":               "Not sent",
+		"One moment.\n!take 2":  "Not sent",
+		"One moment. !putoff 2": "Not sent",
 	} {
-		cmd := g.parse("!"+tc.legacy, false, false).cmd
-		if cmd == nil || cmd.name != tc.name || g.lookup(tc.legacy) != cmd || cmd.id() != tc.node {
-			t.Fatalf("!%s: got %+v, want %s with node %s", tc.legacy, cmd, tc.name, tc.node)
+		s, _ := newClaimedDesk(t)
+		c := New(s, s.Now, (&scriptRunner{s: s}).options())
+		a, err := c.Handle(t.Context(), chatInput("sally", body, len(s.done)))
+		if err != nil || a.Posted || !strings.Contains(a.Text, want) {
+			t.Errorf("%q: got %q, posted: %t, %v; want it held with %q", body, a.Text, a.Posted, err, want)
 		}
-		if help := cmd.detailedHelp(false); strings.Contains(help, tc.legacy) {
-			t.Errorf("help %s: got %q, want no mention of %s", tc.name, help, tc.legacy)
-		}
+	}
+
+	s, _ := newClaimedDesk(t)
+	c := New(s, s.Now, (&scriptRunner{s: s}).options())
+	if a, err := c.Handle(t.Context(), chatInput("sally", "take the lift on your left", len(s.done))); err != nil || !a.Posted {
+		t.Errorf("a sentence: got %q, %v; want it sent", a.Text, err)
 	}
 }
 

@@ -227,7 +227,7 @@ func (cc *commandContext) withSettingsLink(a Answer, p parsedInput) Answer {
 
 // nearestPermitted returns the command that word may mean, or "" if the sender's role can't use it.
 func (cc *commandContext) nearestPermitted(word string) string {
-	near := cmp.Or(synonyms[word], cc.grammar.nearest(word))
+	near := cmp.Or(synonyms[word], formerNames[word], cc.grammar.nearest(word))
 	if near == "" || len(cc.permittedSteps([]Step{{Command: near}})) == 0 {
 		return ""
 	}
