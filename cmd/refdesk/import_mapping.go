@@ -3,6 +3,7 @@
 package main
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -13,6 +14,7 @@ import (
 	"text/tabwriter"
 
 	"refdesk/cluster/desk/sheet"
+	"refdesk/cmd/internal/ctl"
 )
 
 // importMapping holds the user's choices for an import, in the form of a mapping file.
@@ -85,6 +87,22 @@ func (m *importMapping) setValue(heading, text, choice string) {
 	folded := sheet.Fold(text)
 	maps.DeleteFunc(m.Values[heading], func(other, _ string) bool { return sheet.Fold(other) == folded })
 	m.Values[heading][text] = strings.TrimSpace(choice)
+}
+
+// answersSince is the ctl.Version from which a node reads an import's encoding and answers.
+const answersSince = 17
+
+// checkNode fails if the node that runs in dir would ignore part of the mapping.
+func (m *importMapping) checkNode(ctx context.Context, dir string) error {
+	if m.Encoding == "" && len(m.Answers) == 0 {
+		return nil
+	}
+
+	err := ctl.Require(ctx, dir, answersSince)
+	if errors.Is(err, ctl.ErrNotRunning) {
+		return nil // a dry run may not need a node
+	}
+	return err
 }
 
 func (m *importMapping) given() sheet.Given {

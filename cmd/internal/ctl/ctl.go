@@ -7,8 +7,11 @@
 // since anyone who can open it can read the data anyway. Each connection carries one request and
 // one response, each a single line of JSON of bounded size:
 //
-//	{"cmd":"staff list","args":{…}}
-//	{"result":{…}}  or  {"error":"one sentence","code":"not-found"}
+//	{"cmd":"staff list","args":{…},"version":17}
+//	{"result":{…},"version":17}  or  {"error":"one sentence","code":"not-found","version":17}
+//
+// The CLI and the node may be of different releases. A command is refused if the older side would
+// lose part of it; see Version.
 //
 // Both sides use deadlines to disconnect a stalled peer.
 package ctl
@@ -65,14 +68,16 @@ func Code(err error) string {
 }
 
 type request struct {
-	Cmd  string          `json:"cmd"`
-	Args json.RawMessage `json:"args,omitempty"`
+	Cmd     string          `json:"cmd"`
+	Args    json.RawMessage `json:"args,omitempty"`
+	Version uint64          `json:"version"`
 }
 
 type response struct {
-	Result json.RawMessage `json:"result,omitempty"`
-	Error  string          `json:"error,omitempty"`
-	Code   string          `json:"code,omitempty"`
+	Result  json.RawMessage `json:"result,omitempty"`
+	Error   string          `json:"error,omitempty"`
+	Code    string          `json:"code,omitempty"`
+	Version uint64          `json:"version"`
 }
 
 // dataDir is an open data directory. Unix socket paths are limited to 107 bytes, so longer ones go

@@ -214,7 +214,7 @@ func TestSilentNode(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), time.Millisecond) // nobody ever answers
 	defer cancel()
 
-	if err := exchange(ctx, c, "status", []byte("{}\n"), nil); !errors.Is(err, errTimeout) {
+	if _, err := exchange(ctx, c, "status", []byte("{}\n")); !errors.Is(err, errTimeout) {
 		t.Errorf("got %v", err)
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"log/slog"
 	"net"
 	"os"
+	"slices"
 	"sync"
 	"time"
 )
@@ -121,9 +122,10 @@ func (s *Server) serve(ctx context.Context, c net.Conn) {
 	}
 
 	resp := s.handle(ctx, c)
+	resp.Version = Version
 	b, err := json.Marshal(resp)
 	if err != nil || len(b) >= maxResponse {
-		b, _ = json.Marshal(response{Error: "the response is too large for the admin socket", Code: "too-large"})
+		b, _ = json.Marshal(response{Error: "the response is too large for the admin socket", Code: "too-large", Version: Version})
 	}
 
 	c.SetWriteDeadline(time.Now().Add(writeTimeout))
@@ -146,6 +148,9 @@ func (s *Server) handle(ctx context.Context, r io.Reader) response {
 	h, ok := s.handlers[req.Cmd]
 	if !ok {
 		return response{Error: fmt.Sprintf("this node does not know the command %q", req.Cmd), Code: UnknownCommand}
+	}
+	if req.Version < Version && slices.Contains(wholeRecordCommands, req.Cmd) {
+		return response{Error: errOlderCLI.Text, Code: errOlderCLI.Code}
 	}
 
 	ctx, cancel := context.WithTimeout(ctx, handlerTimeout)

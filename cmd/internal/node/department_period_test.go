@@ -11,6 +11,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
 	"refdesk/cluster/testenv"
+	"refdesk/cmd/internal/ctl"
 )
 
 func TestPeriodAndStaffNoticeOnARealNode(t *testing.T) {
@@ -37,10 +38,13 @@ func TestPeriodAndStaffNoticeOnARealNode(t *testing.T) {
 	})
 	d.staffPage(page+"/members", url.Values{"add": {"admin"}})
 
-	// The CLI of 0.14.0 sends the fields of level 15, but no later ones.
-	d.admin("department set", map[string]any{
-		"ID": department, "Name": "Enquiries", "Default": true, "Hours": rota.Always(), "ShowsDayNames": true,
-	})
+	// The CLI sends back the whole record.
+	var stored desk.Department
+	if err := ctl.Call(t.Context(), d.cfg.Desk.Dir, "department get", department, &stored); err != nil {
+		t.Fatal(err)
+	}
+	stored.Name = "Enquiries"
+	d.admin("department set", stored)
 	if body := d.staffPage(page, nil); !strings.Contains(body, "Refurbishment") {
 		t.Error("the period is lost")
 	}

@@ -4,7 +4,7 @@
 // take several requests. Package ctl is the transport.
 //
 // The argument and result types are the wire format. The CLI and the node may run different
-// releases, so JSON field names must not change.
+// releases, so JSON field names must not change, and new arguments need an entry in package ctl.
 package adminapi
 
 import (
@@ -95,7 +95,7 @@ func (s *Server) Handlers() map[string]ctl.Handler {
 		"department field": viaManager(s, manage.Manager.ChangeField),
 		"department get":   viaManager(s, manage.Manager.Department),
 		"department list":  view(s, s.listDepartments),
-		"library set":      handle(s.setLibrary),
+		"library set":      viaManager(s, manage.Manager.SetLibrary),
 		"library list":     handle(s.listLibraries),
 		"library unowned":  handle(s.listUnowned),
 		"library adopt":    viaManager(s, manage.Manager.Adopt),

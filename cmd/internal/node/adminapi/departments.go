@@ -27,6 +27,10 @@ type TagRenameArgs = manage.TagRename
 // SetOutageEnd is manage.SetOutageEnd, for the CLI to prepare the arguments of "department set".
 func SetOutageEnd(d *desk.Department, input string) error { return manage.SetOutageEnd(d, input) }
 
+func (s *Server) setDepartment(ctx context.Context, d desk.Department) (*desk.Department, error) {
+	return s.manager().SetDepartment(ctx, d, nil)
+}
+
 // listDepartments reads all departments.
 func (s *Server) listDepartments(r desk.Reader, _ struct{}) ([]DepartmentResult, error) {
 	out := []DepartmentResult{}
