@@ -13,20 +13,13 @@ import (
 	"refdesk/cluster/desk"
 )
 
+// longConfigFlag is the long form of -c. The help mentions it in the usage of -c.
+const longConfigFlag = "config"
+
 // parse parses flags up to the next positional argument.
 func (in *invocation) parse() error {
-	for former, name := range flagAliases {
-		current := in.flags.Lookup(name)
-		if current == nil || in.flags.Lookup(former) != nil {
-			continue
-		}
-
-		set := func(s string) error { return in.flags.Set(name, s) }
-		if b, ok := current.Value.(interface{ IsBoolFlag() bool }); ok && b.IsBoolFlag() {
-			in.flags.BoolFunc(former, "", set)
-		} else {
-			in.flags.Func(former, "", set)
-		}
+	if in.flags.Lookup("c") != nil && in.flags.Lookup(longConfigFlag) == nil {
+		in.flags.Func(longConfigFlag, "", func(file string) error { return in.flags.Set("c", file) })
 	}
 
 	if err := in.flags.Parse(in.args); err != nil {

@@ -168,25 +168,6 @@ func groups() []group {
 	}
 }
 
-// Aliases map command and flag names of earlier releases to the current ones. They keep scripts
-// working and are hidden from the help.
-var (
-	commandAliases = map[string]string{
-		"canned":          "replies",
-		"staff namesakes": "staff conflicts",
-		"staff confirm":   "staff link",
-		"staff separate":  "staff unlink",
-	}
-	flagAliases = map[string]string{
-		"backups":      "fallback-staff",
-		"helpers":      "fallback-staff",
-		"ring-backup":  "fallback-after",
-		"ring-helpers": "fallback-after",
-		"try":          "dry-run",
-		"config":       "c", // the long form, mentioned in the usage of -c
-	}
-)
-
 // withDir adds the flags --dir and -c to a command that talks to the node on this machine.
 func withDir(run runFunc) runFunc {
 	return func(ctx context.Context, in *invocation) error {
@@ -238,13 +219,6 @@ func lastWords(commands []command) (all []string) {
 // findCommand returns the command that args select, and the remaining arguments. Flags may precede
 // a subcommand. If the subcommand is missing or unknown, it returns the parent, whose run is nil.
 func findCommand(args []string) (c command, rest []string) {
-	for former, name := range commandAliases {
-		words := strings.Fields(former)
-		if len(args) >= len(words) && slices.Equal(args[:len(words)], words) {
-			args = slices.Concat(strings.Fields(name), args[len(words):])
-		}
-	}
-
 	for c.run == nil && len(args) > 0 {
 		children := subcommands(c.name)
 		names := lastWords(children)

@@ -35,7 +35,7 @@ func TestUsageErrorsSuggestAFix(t *testing.T) {
 		"settings list":                "run refdesk settings without arguments",
 		"status --jsno":                "did you mean --json?",
 		"status --confg x":             "did you mean --config?",
-		"dept set a --helper x":        "did you mean --fallback-staff?",
+		"dept set a --fallback-staf x": "did you mean --fallback-staff?",
 		"settings clock.claim_dedline": "did you mean clock.claim_deadline?",
 		"settings clock.typing 9":      "REFDESK_CLOCKS_TYPING",
 		"init --id n2":                 "--id and REFDESK_CLUSTER_ID have different values",

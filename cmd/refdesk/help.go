@@ -98,7 +98,7 @@ func (c command) options() (all []option) {
 	in := newInvocation(c, []string{"-h"}, io.Discard, io.Discard)
 	_ = c.run(context.Background(), in) // always flag.ErrHelp, which a test checks
 	in.flags.VisitAll(func(f *flag.Flag) {
-		if flagAliases[f.Name] != "" {
+		if f.Name == longConfigFlag {
 			return
 		}
 

@@ -6,8 +6,6 @@ import (
 	"bytes"
 	"context"
 	"encoding/csv"
-	"errors"
-	"flag"
 	"io"
 	"os/exec"
 	"regexp"
@@ -235,74 +233,23 @@ func TestManualPage(t *testing.T) {
 	}
 }
 
-// Scripts that were written for earlier releases go on working, but nobody learns the old words
-// from the help.
-func TestAliasesWorkButAreHidden(t *testing.T) {
-	if was, is := helpFor(t, "canned", "import", "-h"), helpFor(t, "replies", "import", "-h"); was != is || strings.Contains(helpFor(t, "help"), "canned") {
-		t.Errorf("canned import -h:\n%s", was)
-	}
-	for _, tc := range []struct{ command, former, name, value string }{
-		{"dept set", "backups", "fallback-staff", "#maps"},
-		{"dept set", "helpers", "fallback-staff", "#maps"},
-		{"library set", "ring-backup", "fallback-after", "30s"},
-		{"library set", "ring-helpers", "fallback-after", "30s"},
+func TestFormerNamesAreUsageErrors(t *testing.T) {
+	for line, want := range map[string]string{
+		"canned undo":                         "canned",
+		"staff namesakes":                     "namesakes",
+		"staff confirm eli":                   "confirm",
+		"staff separate eli":                  "separate",
+		"dept set maps --backups ana":         "not defined: -backups",
+		"dept set maps --helpers ana":         "not defined: -helpers",
+		"library set north --ring-backup 30":  "not defined: -ring-backup",
+		"library set north --ring-helpers 30": "not defined: -ring-helpers",
+		"faq import faqs.csv --try":           "not defined: -try",
+		"library remove north --try":          "not defined: -try",
 	} {
-		c, _ := findCommand(strings.Fields(tc.command))
-		in := newInvocation(c, []string{"north", "--" + tc.former, tc.value, "-h"}, io.Discard, io.Discard)
-		_ = c.run(t.Context(), in)
-		given := ""
-		in.flags.Lookup(tc.name).Value = setter(func(s string) { given = s })
-		in.args = in.allArgs[1:3]
-		if in.parse() != nil || given != tc.value {
-			t.Errorf("--%s %s has set --%s to %q", tc.former, tc.value, tc.name, given)
-		}
-		if message := helpFor(t, strings.Fields("help "+tc.command)...); strings.Contains(message, tc.former) || !strings.Contains(message, "--"+tc.name) {
-			t.Errorf("help %s:\n%s", tc.command, message)
+		var stderr strings.Builder
+		args := append(strings.Fields(line), "--dir", t.TempDir())
+		if code := run(t.Context(), args, io.Discard, &stderr); code != 2 || !strings.Contains(stderr.String(), want) {
+			t.Errorf("%s: got exit status %d and %q, want 2 and %q", line, code, stderr.String(), want)
 		}
 	}
-}
-
-func TestTryIsAnAliasOfDryRun(t *testing.T) {
-	for _, name := range []string{
-		"staff import", "rota import", "faq import", "replies import", "chats import", "patrons import", "library remove",
-	} {
-		c, _ := findCommand(strings.Fields(name))
-		for arg, want := range map[string]string{"--dry-run": "true", "--try": "true", "--try=false": "false"} {
-			in := newInvocation(c, []string{arg, "north", "-h"}, io.Discard, io.Discard)
-			if err := c.run(t.Context(), in); !errors.Is(err, flag.ErrHelp) {
-				t.Errorf("%s %s: got %v, want %v", name, arg, err, flag.ErrHelp)
-			}
-			if got := in.flags.Lookup("dry-run").Value.String(); got != want {
-				t.Errorf("%s %s: got dry-run = %s, want %s", name, arg, got, want)
-			}
-		}
-
-		if got := helpFor(t, strings.Fields("help "+name)...); strings.Contains(got, "--try") {
-			t.Errorf("help %s shows the alias --try:\n%s", name, got)
-		}
-	}
-}
-
-func TestCommandAliases(t *testing.T) {
-	for former, want := range map[string]string{
-		"canned undo":     "replies undo",
-		"staff namesakes": "staff conflicts",
-		"staff confirm":   "staff link",
-		"staff separate":  "staff unlink",
-	} {
-		got, rest := findCommand(strings.Fields(former + " -h"))
-		if got.name != want || !slices.Equal(rest, []string{"-h"}) {
-			t.Errorf("%s -h: got %q with arguments %q, want %q with -h", former, got.name, rest, want)
-		}
-	}
-}
-
-// setter is a flag's value that passes on what it is set to.
-type setter func(string)
-
-func (setter) String() string { return "" }
-
-func (f setter) Set(s string) error {
-	f(s)
-	return nil
 }

@@ -60,7 +60,7 @@ func cutNodeFlags(args []string) (flags, rest []string) {
 	n := 0
 	for n < len(args) && strings.HasPrefix(args[n], "-") {
 		name, _, hasValue := strings.Cut(strings.TrimLeft(args[n], "-"), "=")
-		if name != "dir" && name != "c" && name != "config" {
+		if name != "dir" && name != "c" && name != longConfigFlag {
 			break
 		}
 

@@ -5,7 +5,6 @@ package main
 import (
 	"flag"
 	"fmt"
-	"maps"
 	"os"
 	"regexp"
 	"slices"
@@ -65,16 +64,7 @@ func TestCLIReference(t *testing.T) {
 		b.WriteString("\n")
 	}
 
-	b.WriteString("## Former names\n\nThese names from earlier releases still work.\n\n| Former | Current |\n| --- | --- |\n")
-	for _, former := range slices.Sorted(maps.Keys(commandAliases)) {
-		fmt.Fprintf(&b, "| `%s` | `%s` |\n", former, commandAliases[former])
-	}
-	for _, former := range slices.Sorted(maps.Keys(flagAliases)) {
-		if former != "config" {
-			fmt.Fprintf(&b, "| `--%s` | `--%s` |\n", former, flagAliases[former])
-		}
-	}
-	assertGenerated(t, "cli.md", "CLI reference", b.String())
+	assertGenerated(t, "cli.md", "CLI reference", strings.TrimSuffix(b.String(), "\n"))
 }
 
 // The lines of the sample configuration. The table of peers is commented out there.

@@ -86,11 +86,7 @@ func (in *invocation) suggestFlag(err error) string {
 
 	var names []string
 	in.flags.VisitAll(func(f *flag.Flag) { names = append(names, f.Name) })
-	name := config.Nearest(strings.ToLower(typo), names)
-	if current := flagAliases[name]; len(current) > 1 {
-		name = current
-	}
-	return didYouMean("--", name)
+	return didYouMean("--", config.Nearest(strings.ToLower(typo), names))
 }
 
 func didYouMean(prefix, name string) string {

@@ -31,7 +31,7 @@ func TestTheRotaRings(t *testing.T) {
 	if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if said := r.mustRun("rota", "import", file, "--try", "--dir", dir); !strings.Contains(said, "Nothing has been changed yet") || !strings.Contains(said, "On now: ") {
+	if said := r.mustRun("rota", "import", file, "--dry-run", "--dir", dir); !strings.Contains(said, "Nothing has been changed yet") || !strings.Contains(said, "On now: ") {
 		t.Errorf("a try says %q", said)
 	}
 	if said := r.mustRun("rota", "list", "--dir", dir); !strings.Contains(said, "has no rota") {

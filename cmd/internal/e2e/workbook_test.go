@@ -34,7 +34,7 @@ func TestWorkbookThatGrows(t *testing.T) {
 		if err := writeWorkbook(file, tc.rows, "Toner", strings.Repeat("x", tc.long)); err != nil {
 			t.Fatal(err)
 		}
-		if code, out, errs := refdesk(t, "canned", "import", file, "--dir", data); code != tc.code || !strings.Contains(out+errs, tc.want) {
+		if code, out, errs := refdesk(t, "replies", "import", file, "--dir", data); code != tc.code || !strings.Contains(out+errs, tc.want) {
 			t.Errorf("%s: exit %d, %s%s", name, code, out, errs)
 		}
 	}
