@@ -271,16 +271,22 @@ func (r *runningDemo) restart(i int) {
 	if len(r.Nodes) == 1 {
 		r.launch()
 	} else {
-		n := r.Nodes[i]
-		cmd := testenv.Command(n.Start[0], n.Start[1:]...)
-		cmd.Env = append(os.Environ(), "TZ="+serverZone)
-		cmd.Stdout, cmd.Stderr = r.log, r.log
-		if err := cmd.Start(); err != nil {
-			r.t.Fatal(err)
-		}
-		r.own[n.ID] = cmd
+		r.startNode(i)
 	}
 	r.waitReady(i)
+}
+
+// startNode starts node i of a cluster, and does not wait for it.
+func (r *runningDemo) startNode(i int) {
+	r.t.Helper()
+	n := r.Nodes[i]
+	cmd := testenv.Command(n.Start[0], n.Start[1:]...)
+	cmd.Env = append(os.Environ(), "TZ="+serverZone)
+	cmd.Stdout, cmd.Stderr = r.log, r.log
+	if err := cmd.Start(); err != nil {
+		r.t.Fatal(err)
+	}
+	r.own[n.ID] = cmd
 }
 
 // waitReady waits until node i can commit.

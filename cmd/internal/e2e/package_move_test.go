@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -21,7 +22,7 @@ var printedLine = regexp.MustCompile(`(?m)^  (\S.*?)(?: +#.*)?\r?$`)
 // unitOfTheManual is the service that the first release's manual has people write.
 var unitOfTheManual = regexp.MustCompile("(?s)`/etc/systemd/system/refdesk.service`:\n\n(.*?WantedBy=multi-user.target)")
 
-// On a booted Debian, the package takes over desks installed from earlier releases and can roll back.
+// On a booted Debian, the package takes over desks installed from earlier releases, and converts them.
 func TestPackageTakesOver(t *testing.T) {
 	file := os.Getenv("REFDESK_PACKAGE")
 	if file == "" {
@@ -41,7 +42,7 @@ func TestPackageTakesOver(t *testing.T) {
 
 	t.Run("by the first manual", func(t *testing.T) { takesOver(t, boot(t, base), first, file, byHand) })
 	t.Run("in places of its own", func(t *testing.T) { takesOverElsewhere(t, boot(t, base), first, file, byHand) })
-	t.Run("interrupted", func(t *testing.T) { takesOverInParts(t, boot(t, base), first, file, byHand) })
+	t.Run("interrupted", func(t *testing.T) { takesOverInParts(t, base, first, file, byHand) })
 	second := releaseBinary(t, compat.SecondRelease)
 	source, err := compat.Unpack(moduleRoot, compat.SecondRelease, t.TempDir())
 	if err != nil {
@@ -56,21 +57,32 @@ func TestPackageTakesOver(t *testing.T) {
 		s.until("feature level 3", "refdesk status")
 		s.runLine("bea is added", "refdesk staff add bea")
 		s.install(file)
-		s.runLine("", "touch /var/lib/refdesk/hold")
-		s.runLine("New features are disabled", "/usr/lib/refdesk/move")
+		s.runLine("", "/usr/lib/refdesk/move")
+		s.until(newest, "refdesk status")
 		s.isWell()
-		s.runLine("feature level 3", "/usr/lib/refdesk/move back")
 	})
-	t.Run("from the second release", func(t *testing.T) {
-		if out, err := testenv.Command("make", "-C", source, "package").CombinedOutput(); err != nil {
-			t.Fatalf("make the package of the second release: %v, %s", err, out)
+	t.Run("from the second release", func(t *testing.T) { converts(t, boot(t, base), buildPackage(t, source), file) })
+	t.Run("from the last release", func(t *testing.T) {
+		source, err := compat.Unpack(moduleRoot, compat.LastRelease, t.TempDir())
+		if err != nil {
+			t.Fatal(err)
 		}
-		before, err := filepath.Glob(filepath.Join(source, "dist/*.deb"))
-		if err != nil || len(before) != 1 {
-			t.Fatalf("packages of the earlier release = %v, %v; want exactly one", before, err)
-		}
-		upgrades(t, boot(t, base), before[0], file)
+		upgrades(t, boot(t, base), buildPackage(t, source), file)
 	})
+}
+
+// buildPackage builds the Debian package of an earlier release, and returns its path.
+func buildPackage(t *testing.T, source string) string {
+	t.Helper()
+	if out, err := testenv.Command("make", "-C", source, "package").CombinedOutput(); err != nil {
+		t.Fatalf("make the package of the earlier release: %v, %s", err, out)
+	}
+
+	files, err := filepath.Glob(filepath.Join(source, "dist/*_"+runtime.GOARCH+".deb"))
+	if err != nil || len(files) != 1 {
+		t.Fatalf("packages of the earlier release = %v, %v; want exactly one", files, err)
+	}
+	return files[0]
 }
 
 // newest is what the status says of a desk where everything new has begun.
@@ -127,36 +139,27 @@ func takesOver(t *testing.T, s system, program, file, unit string) {
 	for _, m := range printedLine.FindAllStringSubmatch(said, -1) {
 		lines = append(lines, m[1])
 	}
-	if len(lines) != 4 {
-		t.Fatalf("the package says to type %q", lines)
+	if len(lines) != 1 || !strings.Contains(said, "you cannot roll back") {
+		t.Fatalf("the package says %q, want one command and a warning", said)
 	}
-	hold, move, back, sure := lines[0], lines[1], lines[2], lines[3]
-	for _, line := range lines[:3] {
-		if manual := s.runLine("", "cat /usr/share/doc/refdesk/docs/operations/upgrade.md"); !strings.Contains(manual, "\n    "+line) {
-			t.Errorf("the manual doesn't say %q", line)
-		}
+	move := lines[0]
+	if manual := s.runLine("", "cat /usr/share/doc/refdesk/docs/operations/upgrade.md"); !strings.Contains(manual, "\n    "+move) {
+		t.Errorf("the manual doesn't say %q", move)
 	}
 	s.runLine("", "systemctl restart refdesk")
 	s.until("feature level 2", "refdesk status --dir /srv/desk/data")
 	s.runLine("/usr/local/bin/refdesk", "readlink /proc/$(systemctl show --property=MainPID --value refdesk)/exe")
 
-	s.runLine("", hold)
-	s.runLine("New features are disabled", move)
+	s.assertFails("can't start on hold", move)
+	s.runLine("feature level 2", "refdesk status --dir /srv/desk/data")
+
+	s.runLine("", "rm /srv/desk/hold && "+move)
+	s.until(newest, "refdesk status")
 	s.isWell()
 	s.runLine("a single node", "/usr/local/bin/refdesk status --dir /srv/desk/data") // as scripts say it
-	s.runLine("feature level 2", move)                                               // once more
-	s.isWell()
-	s.runLine("the node was not restarted", "apt-get install --yes --reinstall /refdesk.deb")
-
-	s.runLine("feature level 2", back)
-	s.runLine("bea", "refdesk staff list --dir /srv/desk/data")
-	s.assertFails("already runs the desk with /usr/local/bin/refdesk", back)
-	s.runLine("/usr/lib/refdesk/move", "apt-get install --yes --reinstall /refdesk.deb")
-
-	s.runLine("feature level 2", move)
-	s.runLine("", sure)
-	s.until(newest, "refdesk status")
-	s.assertFails("the desk can't roll back", back)
+	s.runLine(newest, move)                                                          // once more
+	s.runLine("one at a time", "apt-get install --yes --reinstall /refdesk.deb")
+	s.assertFails("unknown argument back", move+" back")
 	s.isWell()
 	s.assertOutput("is still in /var/lib/refdesk", "apt-get", "remove", "--yes", "refdesk")
 }
@@ -166,53 +169,64 @@ func takesOverElsewhere(t *testing.T, s system, program, file, unit string) {
 	s.runLine("", "mkdir /data && mount -t tmpfs tmpfs /data && useradd --system livechat")
 	s.startLegacyService(program, unit, "livechat", "/usr/local/bin/refdesk", "/opt/chat/refdesk-1", "/srv/desk", "/data/chat",
 		"User=refdesk", "User=livechat", "refdesk:", "livechat:")
-	s.runLine("", "touch /data/chat/hold")
 	s.install(file)
 	s.runLine("", "apt-get remove --yes refdesk") // it isn't the package's
 	s.until("One node is the whole desk", "/opt/chat/refdesk-1 status --dir /data/chat/data")
 	s.install(file)
-	s.runLine("New features are disabled", "/usr/lib/refdesk/move")
-	s.isWell()
-	s.runLine("feature level 2", "/usr/lib/refdesk/move back")
-	s.runLine("livechat", "stat --format=%U /data/chat/data/desk.db")
-	s.runLine("/opt/chat/refdesk-1", "readlink /proc/$(systemctl show --property=MainPID --value refdesk)/exe")
-	s.runLine("New features are disabled", "/usr/lib/refdesk/move")
+	s.runLine("", "/usr/lib/refdesk/move")
+	s.until(newest, "refdesk status")
 	s.isWell()
 }
 
-// Whoever is interrupted at any step types the line again.
-func takesOverInParts(t *testing.T, s system, program, file, unit string) {
-	s.startLegacyService(program, unit, "refdesk")
-	s.runLine("", "touch /srv/desk/hold")
-	s.install(file)
-	s.runLine("", `sed -i 's/^run() {/& [ $((left = ${left:-99} - 1)) -ge 0 ] || exit 9;/' /usr/lib/refdesk/move`)
-	there, back := "/usr/lib/refdesk/move", "/usr/lib/refdesk/move back"
-	for _, ways := range [][2]string{{there, back}, {back, there}} {
-		way, other := ways[0], ways[1]
-		for steps := 1; ; steps++ {
-			if s.command("sh", "-c", fmt.Sprintf("left=%d %s", steps, way)).Run() == nil {
-				if steps < 5 {
-					t.Errorf("%s has %d steps only", way, steps)
-				}
-				break
+// A move that is interrupted after any step is finished by running it again.
+func takesOverInParts(t *testing.T, base, program, file, unit string) {
+	for steps, finished := 1, false; !finished; steps++ {
+		passed := t.Run(fmt.Sprint("after step ", steps), func(t *testing.T) {
+			s := boot(t, base)
+			s.startLegacyService(program, unit, "refdesk")
+			s.install(file)
+			s.runLine("", `sed -i 's/^run() {/& [ $((left = ${left:-99} - 1)) -ge 0 ] || exit 9;/' /usr/lib/refdesk/move`)
+			finished = s.command("sh", "-c", fmt.Sprintf("left=%d /usr/lib/refdesk/move", steps)).Run() == nil
+			if finished && steps < 5 {
+				t.Errorf("move has %d steps only", steps)
 			}
-			s.runLine("feature level 2", way)
-			s.runLine("feature level 2", other)
+
+			s.runLine("", "/usr/lib/refdesk/move")
+			s.until(newest, "refdesk status")
+			s.isWell()
+		})
+		if !passed {
+			return
 		}
 	}
-	s.runLine("feature level 2", there)
-	s.isWell()
 }
 
-// upgrades installs the package over the one of the second release, and that one again.
-func upgrades(t *testing.T, s system, before, file string) {
+// converts installs the package over that of the second release, whose desk is below the floor.
+func converts(t *testing.T, s system, before, file string) {
 	s.install(before)
 	s.runLine("", "refdesk init /var/lib/refdesk && systemctl enable --now refdesk")
 	s.until("feature level 3", "refdesk status")
 	s.runLine("bea is added", "refdesk staff add bea")
+	if said := s.install(file); !strings.Contains(said, "restart them all") || strings.Contains(said, "one at a time") {
+		t.Errorf("the package says %s", said)
+	}
+
+	s.runLine("", "systemctl start refdesk-backup") // the new CLI with the old node
+	s.runLine("", "systemctl restart refdesk")
+	s.until(newest, "refdesk status")
+	s.isWell()
+}
+
+// upgrades installs the package over that of the last release, and that one again.
+func upgrades(t *testing.T, s system, before, file string) {
+	held := fmt.Sprintf("feature level %d", lastReleaseLevel())
+	s.install(before)
+	s.runLine("", "refdesk init /var/lib/refdesk && systemctl enable --now refdesk")
+	s.until(held, "refdesk status")
+	s.runLine("bea is added", "refdesk staff add bea")
 	s.runLine("", `printf '[Service]\nExecStart=/opt/refdesk serve -c /opt/desk/refdesk.toml\n' >/etc/systemd/system/other.service; systemctl start other; true`)
 	s.runLine("", "touch /var/lib/refdesk/hold")
-	if said := s.install(file); !strings.Contains(said, "the node was not restarted") {
+	if said := s.install(file); !strings.Contains(said, "Restart the nodes one at a time") {
 		t.Errorf("the package says %s", said)
 	}
 	s.runLine("", "systemctl restart refdesk")
@@ -220,7 +234,7 @@ func upgrades(t *testing.T, s system, before, file string) {
 	s.isWell()
 	s.install(before, "--allow-downgrades")
 	s.runLine("", "systemctl restart refdesk")
-	s.until("feature level 3", "refdesk status")
+	s.until(held, "refdesk status")
 	s.runLine("bea", "refdesk staff list")
 	s.install(file)
 	s.runLine("", "rm /var/lib/refdesk/hold && systemctl restart refdesk")

@@ -48,7 +48,7 @@ func TestInstalled(t *testing.T) {
 		t.Fatalf("running install.sh: %v\n%s", err, out)
 	}
 	for file, part := range map[string]string{
-		"lib/refdesk/move":                                  "back",
+		"lib/refdesk/move":                                  "look",
 		"lib/systemd/system/refdesk.service":                "ExecStart=/opt/desk/bin/refdesk serve",
 		"lib/systemd/system/refdesk-backup.service":         "ExecStart=/opt/desk/bin/refdesk backup --keep 14",
 		"lib/systemd/system/refdesk-backup.timer":           "OnCalendar=",

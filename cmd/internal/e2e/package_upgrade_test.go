@@ -16,7 +16,8 @@ import (
 	"refdesk/cmd/internal/compat"
 )
 
-// A rolling package upgrade of three nodes loses no messages, and an earlier backup stays readable.
+// A package upgrade of three nodes loses no messages, and an earlier backup stays readable. From the
+// last release it is a rolling upgrade. An older desk is converted once all nodes have restarted.
 func TestPackageUpgrades(t *testing.T) {
 	file := os.Getenv("REFDESK_PACKAGE")
 	if file == "" {
@@ -52,6 +53,7 @@ func upgradeNodesWithPackage(t *testing.T, commit, file string) {
 		t.Fatalf("unpack the package: %v, %s", err, out)
 	}
 	l.waitForAcks(r, chats)
+	rolling := commit == compat.LastRelease
 	for i, n := range r.Nodes {
 		if err := syscall.Kill(n.PID, syscall.SIGTERM); err != nil {
 			t.Fatal(err)
@@ -62,9 +64,17 @@ func upgradeNodesWithPackage(t *testing.T, commit, file string) {
 			}
 			return nil
 		})
-		r.restart(i)
-		l.waitForAcks(r, chats)
+
+		r.startNode(i)
+		if rolling {
+			r.waitReady(i)
+			l.waitForAcks(r, chats)
+		}
 	}
+	for i := range r.Nodes {
+		r.waitReady(i)
+	}
+	l.waitForAcks(r, chats)
 	r.until("all nodes have the new program's level", func() error {
 		for _, n := range r.status(0).Nodes {
 			if n.Level != domain.Level {

@@ -4,12 +4,12 @@
 # Moves a desk to the service that comes with this script, from one that somebody wrote by hand, with its own program and directory.
 #
 #   move         moves the desk, or finishes a move that was interrupted
-#   move back    has the old service and program run the desk again
 #   move look    prints how to move the desk, if there is one to move
 #
 # Nothing is deleted: the old unit and program get ".before" after their names. The old paths still lead to the desk and to refdesk.
 set -eu
 home=/var/lib/refdesk
+floor=16 # desk.Floor: a desk below this feature level is converted
 me=$(readlink -f "$0") prefix=${me%/lib/refdesk/move}
 
 run() { echo "  $*" && "$@"; }
@@ -48,18 +48,18 @@ known() {
 	desk=$(dirname "$config")
 }
 
-# start enables and starts a unit. Failed starts of the other program must not count towards systemd's start limit.
-start() {
-	systemctl reset-failed "$1" 2>/dev/null || true # fails if the unit is not loaded
-	run systemctl enable --now "$1" || true         # answers says why it fails
+# converts succeeds unless the running node reports a feature level at which this version needs no conversion.
+converts() {
+	level=$("$prefix/bin/refdesk" status --json --dir "$desk/data" 2>/dev/null | grep -o '"level":[0-9]*' | head -n 1 | cut -d : -f 2)
+	[ "${level:-0}" -lt $floor ]
 }
 
-# answers waits until the node answers a program, and prints its status. It doesn't wait for a service that keeps failing.
+# answers waits until the node answers, and prints its status. It doesn't wait for a service that keeps failing.
 answers() {
 	for _ in $(seq 60); do
-		if [ -n "$("$1" status --dir "$home/data" 2>/dev/null)" ]; then
+		if [ -n "$("$prefix/bin/refdesk" status --dir "$home/data" 2>/dev/null)" ]; then
 			echo
-			"$1" status --dir "$home/data" || true # it fails if something needs attention
+			"$prefix/bin/refdesk" status --dir "$home/data" || true # it fails if something needs attention
 			return
 		fi
 		[ "$(systemctl show --property=NRestarts --value refdesk)" -lt 3 ] || break
@@ -72,6 +72,9 @@ answers() {
 # movable fails for a desk that can't be moved as a whole.
 movable() {
 	[ -e "$desk/data/desk.key" ] || fail "the data for $config isn't in $desk/data. Move it there, and try again"
+	if { [ -e "$desk/hold" ] || grep -Eqs '^ *hold *= *true' "$config"; } && converts; then
+		fail "a desk below feature level $floor can't start on hold. Remove $desk/hold, or hold from $config, and try again. If the desk is at that level, start $unit instead"
+	fi
 	[ "$desk" -ef "$home" ] && return
 	[ -z "$(ls -A "$home" 2>/dev/null)" ] || fail "$home isn't empty. Move its contents away, and try again"
 	if [ "$(dirname "$desk")" = / ] || ls -A "$desk" | grep -q '^[.]'; then # it may be somebody's home
@@ -92,7 +95,7 @@ place() {
 	run mount "$home"
 }
 
-there() {
+move() {
 	if [ -n "$unit" ]; then
 		[ -e "$desk" ] || [ ! -e "$home/refdesk.toml" ] || run ln -s "$home" "$desk"
 		movable
@@ -113,34 +116,9 @@ there() {
 		run systemctl daemon-reload
 	fi
 	[ -e "$home/refdesk.toml" ] || fail "there is no desk to move"
-	start refdesk
-	answers "$prefix/bin/refdesk" || fail "the node doesn't start. To roll back, run $me back"
-}
-
-back() {
-	if [ -z "$unit" ]; then
-		for file in /etc/systemd/system/refdesk.service /usr/local/lib/systemd/system/refdesk.service; do [ ! -e "$file.before" ] || break; done
-		[ -e "$file.before" ] || fail "there is no old service to roll back to"
-		run mv -T "$file.before" "$file"
-		run systemctl daemon-reload
-		known
-		[ -n "$unit" ] || fail "$file runs no desk"
-	elif [ ! -e "$program.before" ] && systemctl --quiet is-active "$unit"; then
-		fail "$unit already runs the desk with $program"
-	fi
-	if [ -e "$program.before" ] && ! said=$("$program.before" check -c "$config" 2>&1); then
-		run mv -T "$file" "$file.before"
-		run systemctl daemon-reload
-		fail "the old program doesn't accept the configuration, so the desk keeps running as it is: $said"
-	fi
-	run systemctl disable --now refdesk
-	[ ! -e "$program.before" ] || run mv -T "$program.before" "$program"
-	[ ! "$desk" -ef "$home" ] || run chown -R "$user:" "$home"
-	start "$unit"
-	answers "$program" && return
-	echo "The old program can't run the desk, so it is moved again:"
-	there
-	fail "the desk can't roll back: it uses features that the old program doesn't know, because there was no file named hold"
+	systemctl reset-failed refdesk 2>/dev/null || true # failed starts of the old program must not count towards the start limit
+	run systemctl enable --now refdesk || true         # answers says why it fails
+	answers || fail "the node doesn't start. The old program and unit still exist, with .before after their names"
 }
 
 look() {
@@ -151,23 +129,20 @@ look() {
 		if [ "$unit" != refdesk.service ] && [ -e "$home/refdesk.toml" ] && ! [ "$desk" -ef "$home" ]; then
 			return # another desk, beside the one that is in place
 		fi
-		cat <<-END
-			refdesk: $unit runs the desk in $desk with $program, and keeps doing so. To have the newly installed service run it:
-			  touch $desk/hold    # if you want to be able to roll back
-			  $me
-			To roll back:
-			  $me back
-			Once you are sure that you don't want to roll back:
-			  rm $home/hold && systemctl restart refdesk
-		END
+		echo "refdesk: $unit runs the desk in $desk with $program, and keeps doing so. To have the newly installed service run it:"
+		echo "  $me"
+		if converts; then
+			echo "That converts the data of a desk below feature level $floor, and you cannot roll back."
+			echo "First make a backup, remove any hold and check that all nodes are up. Then run it on all of them."
+		fi
 		;;
 	*) [ -e "$home/refdesk.toml" ] || echo "refdesk: $(services | cut -f 1 | paste -s -d ' ') run desks with their own programs or directories, and keep doing so" ;;
 	esac
 }
 
 systemctl daemon-reload
-case "${1:-there}" in
+case "${1:-}" in
 look) look ;;
-there | back) known && "${1:-there}" ;;
-*) fail "unknown argument $1; usage: $me [back]" ;;
+"") known && move ;;
+*) fail "unknown argument $1; usage: $me" ;;
 esac
