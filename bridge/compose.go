@@ -328,16 +328,6 @@ func (t *thread) mustOmitPatronText() bool {
 	return t.entry.Purpose == desk.MailAck && !t.ticket.Verified
 }
 
-// Signature returns the signature of a staff member's replies in a department: their own, or else
-// their public name and the library's name. It returns "" for an unknown account.
-func (b *Bridge) Signature(r desk.Reader, account, department string) (string, error) {
-	writer := r.PublicName(account)
-	if writer == "" {
-		return "", nil
-	}
-	return signature(r.Signature(account), writer, b.libraryName(r, department)), nil
-}
-
 func signature(own, writer, library string) string { return cmp.Or(own, writer+"\n"+library) }
 
 // endsWithLines reports whether the last lines of text are those of end, ignoring blank lines and spacing.

@@ -365,11 +365,6 @@ func (c *Cluster) Lead(ctx context.Context, f func(ctx context.Context, term des
 	return c.Consensus.Lead(ctx, f)
 }
 
-// ReleaseMemory does nothing.
-//
-// Deprecated: Caches are bounded and are no longer dropped.
-func (c *Cluster) ReleaseMemory() error { return nil }
-
 // Hint broadcasts an ephemeral message to the other nodes. Delivery is best effort, and it never
 // blocks.
 func (c *Cluster) Hint(h wire.Hint) error { return c.Consensus.Hint(h) }

@@ -13,7 +13,6 @@ import (
 	"github.com/emersion/go-imap/v2"
 
 	"refdesk/bridge/mailserver"
-	"refdesk/cluster/desk"
 )
 
 // IMAPConfig configures a Mailbox.
@@ -39,11 +38,6 @@ type Health struct {
 	Why     string    // the latest error, if failing
 	Since   time.Time // when the failures began
 	Lasting bool      // an admin must fix it, e.g. rejected credentials
-
-	// Deprecated: Use desk.MailboxState.Unknown.
-	Aside int
-	// Deprecated: Use desk.MailboxState.Failed.
-	Failed int
 }
 
 // Mailbox reads an IMAP mailbox, using one goroutine and one connection. A sweeper runs beside it.
@@ -56,9 +50,8 @@ type Mailbox struct {
 	// deletes. An email that vanished meanwhile could pass for unreadable, and be reported as missing.
 	filed sync.Mutex
 
-	mu        sync.Mutex
-	health    Health
-	lastState desk.MailboxState // for the deprecated fields of Health
+	mu     sync.Mutex
+	health Health
 
 	retries    map[imap.UID]retryState // messages that failed to be ingested
 	secretTime time.Time               // timestamp of the credentials in use
@@ -100,7 +93,7 @@ func NewMailbox(cfg IMAPConfig, d *Inbox) *Mailbox {
 func (b *Mailbox) Health() Health {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	return b.health.withCounts(b.lastState)
+	return b.health
 }
 
 func (b *Mailbox) setHealth(f func(*Health)) {

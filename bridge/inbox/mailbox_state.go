@@ -22,9 +22,7 @@ func (b *Mailbox) folderID() string {
 
 func (b *Mailbox) readState(ctx context.Context) (desk.MailboxState, error) {
 	return desk.Get(ctx, b.inbox.store, desk.NodeActor(b.inbox.cfg.Node), func(r desk.Reader) desk.MailboxState {
-		state := r.MailboxState(b.cfg.AccountID, b.cfg.AccountAddress)
-		b.rememberState(state)
-		return state
+		return r.MailboxState(b.cfg.AccountID, b.cfg.AccountAddress)
 	})
 }
 
@@ -51,8 +49,6 @@ func (b *Mailbox) writeState(ctx context.Context, state desk.MailboxState) error
 			return fmt.Errorf("save the mailbox state: %w", err)
 		}
 	}
-
-	b.rememberState(state)
 	return nil
 }
 

@@ -245,7 +245,6 @@ func TestUIDValidityChange(t *testing.T) {
 			if stateOf(t, m).Unknown.Count != tc.left {
 				t.Errorf("%d mails are said to lie aside, want %d", stateOf(t, m).Unknown.Count, tc.left)
 			}
-			testenv.Eventually(t, "Health has the same count", func() bool { return m.Health().Aside == tc.left })
 		})
 	}
 }

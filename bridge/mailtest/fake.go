@@ -19,11 +19,6 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-// StandIn is the former name of FakeServer.
-//
-// Deprecated: Use FakeServer.
-type StandIn = FakeServer
-
 // FakeServer imitates a mail provider on loopback, with IMAP over implicit TLS, SMTP submission
 // with STARTTLS, and in-memory mailboxes. It follows the provider's documentation and public
 // reports, and has not been compared with the real service.

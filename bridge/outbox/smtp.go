@@ -25,11 +25,6 @@ const mailsPerConnection = 50
 // idleTimeout is how long an idle connection is reused. Servers soon close it anyway.
 const idleTimeout = 20 * time.Second
 
-// Way is the former name of Route.
-//
-// Deprecated: Use Route.
-type Way = Route
-
 // Route holds the configuration and state shared by one account's SMTP connections.
 type Route struct {
 	Config Config

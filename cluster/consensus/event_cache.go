@@ -33,11 +33,6 @@ func (c *eventCache) reset(at desk.Cursor) {
 	c.events = nil
 }
 
-// ReleaseMemory does nothing.
-//
-// Deprecated: Caches are bounded and are no longer dropped.
-func (n *Node) ReleaseMemory() error { return nil }
-
 // add appends events that have been applied.
 func (c *eventCache) add(events []desk.Event) {
 	if len(events) == 0 {

@@ -226,11 +226,6 @@ func recoverLog(dir, id string, w *raftlog.Log, last, term uint64) error {
 	return nil
 }
 
-// FinishRecovery does nothing.
-//
-// Deprecated: A new leader completes a forced recovery before it accepts commands.
-func (n *Node) FinishRecovery(*Leadership) {}
-
 // finishRecovery records a pending forced recovery. It must run before any other command, which
 // could reuse a number or a token of the lost history.
 func (n *Node) finishRecovery(l *Leadership) error {

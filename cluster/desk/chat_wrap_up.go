@@ -29,9 +29,6 @@ func (r Reader) ChatsToWrapUp(account string) []*Chat {
 	return slices.DeleteFunc(chatsToWrapUp(r.src, account), func(chat *Chat) bool { return !r.readable(chat) })
 }
 
-// ChatsToTag is the former name of ChatsToWrapUp.
-func (r Reader) ChatsToTag(account string) []*Chat { return r.ChatsToWrapUp(account) }
-
 // HasWrapUp reports whether the desk's feature level includes wrapping up.
 func (r Reader) HasWrapUp() bool { return featureWrapUp.enabledAt(FeatureLevel(r.src)) }
 

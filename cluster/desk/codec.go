@@ -112,11 +112,6 @@ type field struct {
 
 var shapes sync.Map // reflect.Type → *shape
 
-// ReleaseMemory does nothing.
-//
-// Deprecated: Caches are bounded and are no longer dropped.
-func ReleaseMemory() {}
-
 func shapeOf(t reflect.Type) *shape {
 	if s, ok := shapes.Load(t); ok {
 		return s.(*shape)

@@ -20,7 +20,10 @@ func TestErasureOfMissedChatsMatchesPreview(t *testing.T) {
 
 	x := desk.Erase{Person: desk.Person{Email: alicePatron}}
 	node := desk.NodeActor("n0")
-	want, err := desk.Read(t.Context(), d, node, func(r desk.Reader) (desk.ErasureTally, error) { return r.CountErasure(&x) })
+	want, err := desk.Read(t.Context(), d, node, func(r desk.Reader) (desk.ErasureTally, error) {
+		plan, err := r.PlanErasure(&x)
+		return plan.Tally, err
+	})
 	if err != nil || want.Tickets != 300 {
 		t.Fatalf("preview = %+v, %v, want a ticket for each chat", want, err)
 	}

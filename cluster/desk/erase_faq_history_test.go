@@ -59,8 +59,9 @@ func TestErasureDeletesOldFAQText(t *testing.T) {
 
 			erase := &desk.Erase{Person: person}
 			var planned desk.ErasureTally
-			must(t, s.View(t.Context(), node, func(r desk.Reader) (err error) {
-				planned, err = r.CountErasure(erase)
+			must(t, s.View(t.Context(), node, func(r desk.Reader) error {
+				plan, err := r.PlanErasure(erase)
+				planned = plan.Tally
 				return err
 			}))
 			must(t, s.Admin(erase))

@@ -179,8 +179,9 @@ func TestErasureRunsInBatches(t *testing.T) {
 
 	what := &desk.Erase{Person: desk.Person{Email: "Xyzzy@B.example"}}
 	var told desk.ErasureTally
-	must(t, s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) (err error) {
-		told, err = r.CountErasure(what)
+	must(t, s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
+		plan, err := r.PlanErasure(what)
+		told = plan.Tally
 		return err
 	}))
 

@@ -62,8 +62,8 @@ func TestErasureReadsWordings(t *testing.T) {
 
 	x := &desk.Erase{Person: desk.Person{Name: "Ada Quill"}}
 	s.view(desk.NodeActor("n0"), func(r desk.Reader) {
-		if told, err := r.CountErasure(x); err != nil || told.Mentions != 1 {
-			t.Errorf("told %+v, %v", told, err)
+		if plan, err := r.PlanErasure(x); err != nil || plan.Tally.Mentions != 1 {
+			t.Errorf("got %+v, %v, want one mention", plan.Tally, err)
 		}
 	})
 

@@ -47,21 +47,6 @@ func (r Reader) RecognisesMisreadImports() bool {
 	return featureMisreadImports.enabledAt(FeatureLevel(r.src))
 }
 
-// MayHaveErasedImports reports whether ErasedImport may find anything on this desk.
-func (r Reader) MayHaveErasedImports() bool {
-	if !r.require(ImportRecords) {
-		return false
-	}
-
-	anyErasure := scanFirst[Erasure](r.src, Range{}) != nil
-	for o := range each[importOrigin](r.src, Range{}) {
-		if anyErasure || o.Redacted {
-			return true
-		}
-	}
-	return false
-}
-
 // ErasedImportTimes returns the start times for which ErasedImport may find anything, in ascending order.
 func (r Reader) ErasedImportTimes() (times []Time) {
 	if !r.require(ImportRecords) {

@@ -108,14 +108,6 @@ func (r Reader) Undeliverable(t *Ticket) []string {
 	})
 }
 
-// Quoting reports whether the ticket's department wants replies to quote the patron's question,
-// and whether the quote may keep its URLs. An unverified address could be a stranger's. ProposeQuote
-// has the full rules.
-func (r Reader) Quoting(t *Ticket) (wanted, allowed bool) {
-	d := load[Department](r.src, departmentKey(t.Department))
-	return d == nil || !d.NoQuote, t.Verified
-}
-
 // MailFailures counts the messages queued since a time that were given up or captured and not
 // resent, among the newest MaxCountedMails. Nodes only.
 func (r Reader) MailFailures(since Time) (n int) {

@@ -449,15 +449,6 @@ func (r Reader) StaffNames() func(account string) string {
 	}
 }
 
-// StaffOf lists the staff of a department, sorted by account, at most limit.
-func (r Reader) StaffOf(department string, limit int) []*Staff {
-	return scanAuthorized[Staff](r, ReadDirectory, Range{
-		Index:  byDepartment,
-		Prefix: string(key("").word(department)),
-		Limit:  limit,
-	})
-}
-
 // EnabledStaff lists at most limit members of staff who are not disabled, sorted by account.
 // more reports whether there are others.
 func (r Reader) EnabledStaff(limit int) (staff []*Staff, more bool) {

@@ -66,12 +66,6 @@ type NearMatch struct {
 	Name   string
 }
 
-// CountErasure returns the tally of PlanErasure.
-func (r Reader) CountErasure(x *Erase) (ErasureTally, error) {
-	plan, err := r.PlanErasure(x)
-	return plan.Tally, err
-}
-
 // PlanErasure returns what an erasure would remove and keep. For a person, it reads all records. At
 // every feature level, it returns an *OtherPatronsError for a number that is not one patron's alone.
 func (r Reader) PlanErasure(x *Erase) (ErasurePlan, error) {

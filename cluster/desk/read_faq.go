@@ -44,11 +44,6 @@ func (r Reader) FAQsAfter(slug string, limit int) []*FAQ {
 	return slices.DeleteFunc(found, func(faq *FAQ) bool { return !r.canReadFAQ(faq) })
 }
 
-// FAQPage returns a page of the FAQs that fits accepts, sorted by slug. A nil fits accepts all.
-func (r Reader) FAQPage(fits func(*FAQ) bool, p PageRequest) Page[*FAQ] {
-	return tableListing(false, func(faq *FAQ) bool { return r.canReadFAQ(faq) && (fits == nil || fits(faq)) }).page(r.src, p)
-}
-
 // FAQ returns an FAQ by its slug.
 func (r Reader) FAQ(slug string) (*FAQ, error) {
 	faq, err := readOne[FAQ](r, faqKey(slug), FieldFAQ)

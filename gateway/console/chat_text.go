@@ -12,6 +12,7 @@ import (
 	"unicode/utf8"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/danger"
 	"refdesk/gateway/wording"
 )
 
@@ -170,7 +171,7 @@ func patronLabel(chat *desk.Chat) string {
 	word, _ := cutWord(name)
 	first, _ := utf8.DecodeRuneInString(name)
 	_, isDesk := cutDeskPrefix("[" + plainWord(word) + "]")
-	isWarning := IsRefusal(name+": ") || strings.HasPrefix(name+": ", DangerPrefix)
+	isWarning := IsRefusal(name+": ") || strings.HasPrefix(name+": ", danger.Prefix)
 	if isDesk || isWarning || !unicode.IsLetter(first) {
 		return "Patron"
 	}

@@ -10,14 +10,6 @@ import (
 	"refdesk/gateway/internal/triage"
 )
 
-// DangerPrefix starts every notification about a waiting patron who may be in danger.
-const DangerPrefix = danger.Prefix
-
-// TicketWarning returns DangerPrefix if a ticket's patron may be in danger, and otherwise "".
-//
-// Deprecated: Use [danger.TicketWarning].
-func TicketWarning(r desk.Reader, t *desk.Ticket) string { return danger.TicketWarning(r, t) }
-
 // LineWarning returns the warning that follows a patron's message if it suggests that they are in
 // danger, or "". There is none once staff have called for help.
 func LineWarning(r desk.Reader, l *desk.Line) string {
@@ -27,7 +19,7 @@ func LineWarning(r desk.Reader, l *desk.Line) string {
 	if _, err := r.Urgent(l.Chat); err == nil {
 		return ""
 	}
-	return DangerPrefix + "please read that message carefully.\nCall for help without the patron knowing: !urgent"
+	return danger.Prefix + "please read that message carefully.\nCall for help without the patron knowing: !urgent"
 }
 
 // warnsOfDanger reports whether the event asks staff to attend to a patron who may be in danger.
@@ -53,7 +45,7 @@ func missedDangerWarning(r desk.Reader) string {
 		return ""
 	}
 	if t := rows[0].Ticket; t != nil {
-		return fmt.Sprintf("%sthe patron of ticket %d. ", DangerPrefix, t.Number)
+		return fmt.Sprintf("%sthe patron of ticket %d. ", danger.Prefix, t.Number)
 	}
-	return fmt.Sprintf("%sthe patron of chat %d. ", DangerPrefix, rows[0].Number)
+	return fmt.Sprintf("%sthe patron of chat %d. ", danger.Prefix, rows[0].Number)
 }

@@ -320,8 +320,3 @@ func howToJoin(r desk.Reader, p *desk.Staff) string {
 	}
 	return "To join one, edit your account on the Staff page."
 }
-
-// NoDepartment is the former name of NoDepartmentWarning.
-//
-// Deprecated: Use NoDepartmentWarning.
-func NoDepartment(r desk.Reader, me string) (string, error) { return NoDepartmentWarning(r, me) }

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/danger"
 )
 
 // LineText formats a chat line for the account me. Colleagues' lines, notes and system lines start
@@ -72,7 +73,7 @@ func eventLine(r desk.Reader, me string, e desk.Event, webUI bool) (text string,
 
 	text = render(v)
 	if text != "" && v.warnsOfDanger() {
-		text = DangerPrefix + text
+		text = danger.Prefix + text
 	}
 	return text, text != ""
 }

@@ -248,8 +248,3 @@ func ReconnectText(r desk.Reader, me string, e desk.Event) (string, error) {
 	return fmt.Sprintf("%sThe last message that %s received is %s: %s. If you wrote anything after it, "+resend,
 		prefix, patronInSentence(chat), whose, quote(l)), nil
 }
-
-// LastLine is the former name of ReconnectText.
-//
-// Deprecated: Use ReconnectText.
-func LastLine(r desk.Reader, me string, e desk.Event) (string, error) { return ReconnectText(r, me, e) }

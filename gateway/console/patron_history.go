@@ -165,13 +165,3 @@ func verifyAddress(cc *commandContext, inv invocation) Answer {
 		withText("A code is on its way to %s, for %s to type in the chat.",
 			inline(chat.Email, 254), patronInSentence(chat))
 }
-
-// Earlier is the former name of PastConversation.
-//
-// Deprecated: Use PastConversation.
-type Earlier = PastConversation
-
-// Past is the former name of PatronHistory.
-//
-// Deprecated: Use PatronHistory.
-type Past = PatronHistory

@@ -3,7 +3,6 @@
 package console
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -18,11 +17,6 @@ const (
 	varInclude = "include"
 	varSubject = "subject"
 )
-
-// IsOwnAddress reports whether email to an address comes back to the desk.
-func (c *Console) IsOwnAddress(ctx context.Context, address string) bool {
-	return c.opts.IsOwnAddress != nil && c.opts.IsOwnAddress(ctx, address)
-}
 
 // cutAddresses splits off the email addresses at the start of args, after an optional "to".
 func cutAddresses(args string) (addresses []string, text string) {

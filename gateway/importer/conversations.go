@@ -351,8 +351,3 @@ func (d *Desk) readTranscript(ctx context.Context, i *desk.Import, body io.Reade
 	}
 	return f, err
 }
-
-// Term is the former name of RetentionImpact.
-//
-// Deprecated: Use RetentionImpact.
-type Term = RetentionImpact

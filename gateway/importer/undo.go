@@ -92,8 +92,3 @@ func (d *Desk) repeat(ctx context.Context, c desk.Command) error {
 		}
 	}
 }
-
-// Done is the former name of AppliedImport.
-//
-// Deprecated: Use AppliedImport.
-type Done = AppliedImport

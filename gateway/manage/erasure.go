@@ -103,20 +103,10 @@ func listTickets(numbers []uint64) string {
 	return wording.List(names)
 }
 
-// CountErasure counts the records that an erasure would delete. If there are none, inLog reports
-// whether logContains finds the person in the Raft log, which also holds refused commands and
-// overwritten values.
-func (m Manager) CountErasure(
-	ctx context.Context, e Erasure, logContains func(context.Context, ...string) (bool, error),
-) (t desk.ErasureTally, inLog bool, err error) {
-	p, err := m.PreviewErasure(ctx, e, logContains)
-	return p.Tally, p.InLog, err
-}
-
 // ErasurePreview describes what an erasure would delete.
 type ErasurePreview struct {
 	Tally   desk.ErasureTally
-	InLog   bool // see CountErasure
+	InLog   bool // there are no records, but the Raft log has the person
 	Uploads int  // see desk.Reader.CountErasedUploads
 
 	InAuditLog      bool // an entry there may name the person
@@ -142,22 +132,15 @@ func (p ErasurePreview) UnshownMentions() (text string) {
 	return strings.TrimSpace(text)
 }
 
-// PreviewErasure is like CountErasure, but also counts the uploaded import files, which may be the
-// only place that has the person's data.
-func (m Manager) PreviewErasure(
-	ctx context.Context, e Erasure, logContains func(context.Context, ...string) (bool, error),
-) (p ErasurePreview, err error) {
-	p, _, err = m.ReviewErasure(ctx, e, logContains)
-	return p, err
-}
-
 // KeptItem is something that an erasure keeps, although it may concern the person.
 type KeptItem struct {
 	Text string
 	Path string // of its staff page
 }
 
-// ReviewErasure is like PreviewErasure, but also lists what an admin should review.
+// ReviewErasure counts the records and the uploaded import files that an erasure would delete, and
+// lists what an admin should review. If there are no records, it asks logContains whether the person
+// is in the Raft log, which also holds refused commands and overwritten values.
 func (m Manager) ReviewErasure(
 	ctx context.Context, e Erasure, logContains func(context.Context, ...string) (bool, error),
 ) (p ErasurePreview, kept []KeptItem, err error) {

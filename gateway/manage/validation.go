@@ -53,8 +53,3 @@ func (msgs errorMessages) explain(err error) error {
 func (msgs errorMessages) invalid(field string) error { return invalid(field, msgs[field]) }
 
 func hasCode(err error, code desk.Code) bool { return errors.Is(err, &desk.Error{Code: code}) }
-
-// Mistake is the former name of ValidationError.
-//
-// Deprecated: Use ValidationError.
-type Mistake = ValidationError

@@ -128,17 +128,3 @@ func (s *Sender) open(purpose string, sealed []byte) ([]byte, error) {
 	}
 	return data, nil
 }
-
-// Allow is the former name of Subscribe.
-//
-// Deprecated: Use Subscribe.
-func (s *Sender) Allow(ctx context.Context, account, session string, b Browser) error {
-	return s.Subscribe(ctx, account, session, b)
-}
-
-// Forget is the former name of Unsubscribe.
-//
-// Deprecated: Use Unsubscribe.
-func (s *Sender) Forget(ctx context.Context, endpoint string) error {
-	return s.Unsubscribe(ctx, endpoint)
-}

@@ -292,8 +292,3 @@ func (o *OIDC) discover(ctx context.Context) (*oidc.Provider, *oauth2.Config, er
 		Scopes:       slices.Concat([]string{oidc.ScopeOpenID}, o.cfg.Scopes),
 	}, nil
 }
-
-// Anew is the former name of ForceLogin.
-//
-// Deprecated: Use ForceLogin.
-const Anew = ForceLogin

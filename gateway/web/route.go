@@ -3,7 +3,6 @@
 package web
 
 import (
-	"cmp"
 	"net/http"
 	"time"
 
@@ -77,5 +76,5 @@ func (s *Server) enforceLimits(w http.ResponseWriter, r *http.Request, route Rou
 			return Throttled(wait, "Too many requests come from this network. Please try again in a moment.")
 		}
 	}
-	return s.limitBody(w, r, cmp.Or(s.large[route.Pattern], route.Body))
+	return s.limitBody(w, r, route.Body)
 }

@@ -90,7 +90,6 @@ type Server struct {
 	proxied portProxyUse
 
 	muxes map[hostKind]*Mux
-	large map[string]BodyLimit // by pattern; see Large
 
 	missingPage func(http.ResponseWriter, *http.Request, *Problem) error // see SetMissingPage
 

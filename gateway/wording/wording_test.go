@@ -33,20 +33,20 @@ func TestDurations(t *testing.T) {
 
 func TestSizes(t *testing.T) {
 	for _, c := range []struct {
-		n                      uint64
-		chat, page, mail, disk string
+		n    uint64
+		want string
 	}{
-		{1, "1 byte", "1 kB", "1 bytes", "1 KB"},
-		{999, "999 bytes", "1 kB", "999 bytes", "1 KB"},
-		{1000, "1 kB", "1 kB", "1000 bytes", "1 KB"},
-		{2500, "3 kB", "2 kB", "2500 bytes", "3 KB"},
-		{10_999, "11 kB", "11 kB", "10 kB", "11 KB"},
-		{999_499, "999 kB", "999 kB", "999 kB", "977 KB"},
-		{999_500, "1.0 MB", "1.0 MB", "999 kB", "977 KB"},
-		{desk.MaxFile, "10.5 MB", "10.5 MB", "10 MB", "10.0 MB"},
+		{1, "1 byte"},
+		{999, "999 bytes"},
+		{1000, "1 kB"},
+		{2500, "3 kB"},
+		{10_999, "11 kB"},
+		{999_499, "999 kB"},
+		{999_500, "1.0 MB"},
+		{desk.MaxFile, "10.5 MB"},
 	} {
-		if Size(c.n) != c.chat || SizeOnPage(c.n) != c.page || SizeOfMail(c.n) != c.mail || SizeOnDisk(c.n) != c.disk {
-			t.Errorf("%d: %q, %q, %q and %q", c.n, Size(c.n), SizeOnPage(c.n), SizeOfMail(c.n), SizeOnDisk(c.n))
+		if got := Size(c.n); got != c.want {
+			t.Errorf("Size(%d) = %q, want %q", c.n, got, c.want)
 		}
 	}
 }

@@ -67,8 +67,3 @@ func (l *Lookahead) find(match func(*element.Element) bool) (found bool, arrived
 	}
 	return slices.ContainsFunc(l.queue, match), l.arrived
 }
-
-// Coming is the former name of Lookahead.
-//
-// Deprecated: Use Lookahead.
-type Coming = Lookahead

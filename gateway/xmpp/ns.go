@@ -38,7 +38,6 @@ const (
 	NSPubSubOwner = "http://jabber.org/protocol/pubsub#owner"   // XEP-0060
 	NSPush        = "urn:xmpp:push:0"                           // XEP-0357
 	NSOOB         = "jabber:x:oob"                              // XEP-0066
-	NSRegister    = "jabber:iq:register"                        // XEP-0077
 	NSAvatarData  = "urn:xmpp:avatar:data"                      // XEP-0084
 	NSChatStates  = "http://jabber.org/protocol/chatstates"     // XEP-0085
 	NSVersion     = "jabber:iq:version"                         // XEP-0092

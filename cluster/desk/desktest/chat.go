@@ -185,7 +185,7 @@ func (s *scenario) printQuery(t *testing.T, out *strings.Builder, what string) {
 			}
 			return err
 		case "totag":
-			for _, chat := range r.ChatsToTag(name) {
+			for _, chat := range r.ChatsToWrapUp(name) {
 				printf("%d", chat.Number)
 			}
 			return nil

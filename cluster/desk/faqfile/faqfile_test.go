@@ -13,6 +13,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/internal/htmltext"
 )
 
 func TestReadText(t *testing.T) {
@@ -110,7 +111,7 @@ func TestLargeFiles(t *testing.T) {
 		t.Errorf("questions that begin alike take %d bytes", n)
 	}
 
-	if got := Markdown("<p>" + strings.Repeat("[", 600)); got != strings.Repeat("[", 600) {
+	if got, _ := htmltext.Markdown("<p>"+strings.Repeat("[", 600), ""); got != strings.Repeat("[", 600) {
 		t.Errorf("brackets become %.40s", got)
 	}
 	if all, err := ReadTable(strings.NewReader("Question,Answer\n"+strings.Repeat("x,\n", 20_000)), nil); err == nil || len(all.Remarks) > 10_000 {

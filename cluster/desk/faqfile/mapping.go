@@ -18,10 +18,6 @@ type Options struct {
 	Table  bool          // parse as a table instead of detecting the format
 	Review bool          // the user sees the mapping before importing
 	Staff  []*desk.Staff // possible owners
-
-	// Topics and Stored have no effect, and are kept for compatibility.
-	Topics sheet.Vocabulary
-	Stored func(question, answer string) (public, known bool)
 }
 
 const (

@@ -254,14 +254,6 @@ func pageURL(row sheet.Row) string {
 // IsHTML reports whether an answer has HTML markup, as opposed to <words in angle brackets>.
 func IsHTML(answer string) bool { return htmltext.IsHTML(answer) }
 
-// Markdown converts an HTML answer to Markdown. Other text is returned unchanged.
-//
-// Deprecated: It discards warnings. Use ReadTable.
-func Markdown(answer string) string {
-	markdown, _ := htmltext.Markdown(answer, "")
-	return markdown
-}
-
 // WriteTable exports FAQs as CSV that ReadTable accepts, escaped against CSV injection. It adds a
 // library column if any FAQ belongs to a library, and then the owner and review date if any has one.
 // It unwraps Safe Links.

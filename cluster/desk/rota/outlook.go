@@ -118,21 +118,6 @@ func onDuty(calendar *desk.Calendar) []desk.ShiftInterval {
 	return out
 }
 
-// AllOnDuty reports whether part of day lies outside the date range of the department's rota, so
-// that all staff are on duty during opening hours.
-func AllOnDuty(d desk.Department, calendar *desk.Calendar, day desk.Day) bool {
-	zone, err := zoneOf(d)
-	if err != nil {
-		zone = time.UTC
-	}
-
-	from := desk.At(wallTime(zone, day, 0))
-	to := desk.At(wallTime(zone, day+1, 0))
-	return slices.ContainsFunc(calendar.Shifts, func(shift desk.ShiftInterval) bool {
-		return shift.Staff == "" && shift.From < to && shift.To > from
-	})
-}
-
 // outlookData holds the inputs for an Outlook.
 type outlookData struct {
 	names  func(account string) string

@@ -9,14 +9,13 @@ const GroupField = "group"
 
 // GroupCheck configures Table.DetectGroups.
 type GroupCheck struct {
-	Review    bool                        // the user sees the mapping before importing
-	HasStatus bool                        // a recognised column already decides on access
-	Harmless  Vocabulary                  // further headings that say nothing about access
-	Allows    func(cell string) bool      // a value is known to restrict nothing
-	Telltale  func(cell string) bool      // a value shows that its column is about access; may be nil
-	Grants    func(Row) bool              // the columns other than groups give a row access
-	HasAccess func(Row) (has, known bool) // only for AcceptedGroups
-	Lenient   bool                        // next to a status, a heading about access only causes a warning
+	Review    bool                   // the user sees the mapping before importing
+	HasStatus bool                   // a recognised column already decides on access
+	Harmless  Vocabulary             // further headings that say nothing about access
+	Allows    func(cell string) bool // a value is known to restrict nothing
+	Telltale  func(cell string) bool // a value shows that its column is about access; may be nil
+	Grants    func(Row) bool         // the columns other than groups give a row access
+	Lenient   bool                   // next to a status, a heading about access only causes a warning
 
 	// Restricts reports whether a whole value holds back its own row under any heading. It may be nil.
 	Restricts func(cell string) bool

@@ -24,7 +24,7 @@ func layers() []layer {
 	return []layer{
 		{"the domain; standard library only", []string{"cluster/desk", "cluster/desk/internal/mask"}},
 		{"system utilities: disk, goroutines, child processes, outbound requests", []string{
-			"cluster/disk", "cluster/lifetime", "cluster/confined", "cluster/egress", "cluster/processors",
+			"cluster/disk", "cluster/lifetime", "cluster/confined", "cluster/egress",
 		}},
 		{"opening hours and shifts, import formats, locales, photos, the manual", []string{
 			"cluster/desk/locale", "cluster/desk/photo", "cluster/desk/rota", "cluster/desk/safelink", "cluster/desk/sheet",

@@ -14,6 +14,17 @@ import (
 	"refdesk/cluster/desk/faqfile"
 )
 
+// importAnswer returns the Markdown that an import stores for an HTML answer.
+func importAnswer(t rapid.TB, source string) string {
+	t.Helper()
+	file := "question,answer\nWhy?,\"" + strings.ReplaceAll(source, `"`, `""`) + "\"\n"
+	table, err := faqfile.Read(strings.NewReader(file), faqfile.Options{Table: true})
+	if err != nil || len(table.FAQs) != 1 {
+		t.Fatalf("import %s: got %+v, %v, want one FAQ", source, table, err)
+	}
+	return table.FAQs[0].Answer
+}
+
 func TestFormattingNextToWords(t *testing.T) {
 	for source, want := range map[string]string{
 		"Our e*Books* are free":  "Our e<em>Books</em> are free",
@@ -33,11 +44,11 @@ func TestFormattingNextToWords(t *testing.T) {
 		"**nurs* in *Emma***":    "<strong>nurs* in <em>Emma</em></strong>",
 		"***Emma* or *Kim***":    "<strong><em>Emma</em> or <em>Kim</em></strong>",
 
-		faqfile.Markdown("Nature<em>, 12</em>(3)"):       "Nature, <em>12</em>(3)",
-		faqfile.Markdown("<b>Note:</b> <i>Who?</i>, no"): "<strong>Note:</strong> <em>Who?</em>, no",
-		faqfile.Markdown("<i>librar* AND wom*n</i>"):     "<em>librar* AND wom*n</em>",
-		faqfile.Markdown("これは<em>重要</em>です"):             "これは<em>重要</em>です",
-		faqfile.Markdown("EUR<s>(9)</s>7"):               "EUR<del>(9)</del>7",
+		importAnswer(t, "Nature<em>, 12</em>(3)"):       "Nature, <em>12</em>(3)",
+		importAnswer(t, "<b>Note:</b> <i>Who?</i>, no"): "<strong>Note:</strong> <em>Who?</em>, no",
+		importAnswer(t, "<i>librar* AND wom*n</i>"):     "<em>librar* AND wom*n</em>",
+		importAnswer(t, "これは<em>重要</em>です"):             "これは<em>重要</em>です",
+		importAnswer(t, "EUR<s>(9)</s>7"):               "EUR<del>(9)</del>7",
 	} {
 		if got := HTML(source, ""); !strings.Contains(got, want) {
 			t.Errorf("%q: got %q, want it to contain %q", source, got, want)
@@ -83,7 +94,7 @@ func TestImportedHTMLKeepsItsWords(t *testing.T) {
 		if !strings.Contains(source, "<br>") && rapid.Bool().Draw(t, "in a table") {
 			source = "<table><tr><th>A <th>B <tr><td>" + source + " <td>last</table>"
 		}
-		stored := faqfile.Markdown(source)
+		stored := importAnswer(t, source)
 		page := HTML(stored, "")
 		if got, want := visibleWords(page), visibleWords(source); !slices.Equal(got, want) {
 			t.Fatalf("%s is stored as %q and reads %q, want %q", source, stored, got, want)
@@ -102,7 +113,7 @@ func TestImportedLinksKeepTheirQueries(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		target := "https://a.example/search~S1?" + strings.Join(rapid.SliceOfN(piece, 1, 6).Draw(t, "query"), "")
 		link := `<a href="` + html.EscapeString(target) + `">it</a>`
-		stored := faqfile.Markdown(strings.Replace(place.Draw(t, "place"), "@", link, 1))
+		stored := importAnswer(t, strings.Replace(place.Draw(t, "place"), "@", link, 1))
 
 		if got := html.UnescapeString(HTML(stored, "")); !strings.Contains(got, `href="`+target+`"`) {
 			t.Fatalf("got %s, want a link to %s", got, target)
@@ -111,16 +122,4 @@ func TestImportedLinksKeepTheirQueries(t *testing.T) {
 			t.Fatalf("got %q, want plain text with %s", got, target)
 		}
 	})
-}
-
-func TestImportedHTMLDoesNotExpand(t *testing.T) {
-	for _, source := range []string{
-		"<table><tr>" + strings.Repeat("<th>a", 1000) + strings.Repeat("<tr><td>b", 1000) + "</table>",
-		"<table><tr><th>" + strings.Repeat("a", 5000) + strings.Repeat("<tr><td>b", 1000) + "</table>",
-		strings.Repeat("<blockquote>", 200) + strings.Repeat("a<br>", 1000) + "</blockquote>",
-	} {
-		if got := len(faqfile.Markdown(source)); got > len(source) {
-			t.Errorf("%.40s: got %d bytes from %d", source, got, len(source))
-		}
-	}
 }

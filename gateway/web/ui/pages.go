@@ -235,14 +235,6 @@ func (d FAQsPage) Results() string {
 	return d.T.Fill("centre.results", "answers", d.T.Count("centre.answers", "n", len(d.Found)), "query", d.Query)
 }
 
-// AskURL returns the link to the question form, prefilled with the search text.
-func (d FAQsPage) AskURL() string {
-	if d.Query == "" {
-		return d.Ask + d.Keep
-	}
-	return d.Ask + "?q=" + url.QueryEscape(d.Query) + strings.Replace(d.Keep, "?", "&", 1)
-}
-
 // Count returns the localised result count.
 func (d FAQsPage) Count() string { return d.T.Count("find.found", "n", len(d.Found)) }
 

@@ -61,11 +61,6 @@ func newConn(raw net.Conn) *conn {
 	return &conn{Conn: raw, rd: element.NewReader(raw, element.Limits{Bytes: maxStanzaBytes})}
 }
 
-// Way returns the Fingerprint of cfg.
-//
-// Deprecated: Use Fingerprint.
-func Way(cfg Config) (string, error) { return Fingerprint(cfg) }
-
 // Fingerprint hashes the server address, the domains and the secret. Configurations with the same
 // fingerprint describe the same link.
 func Fingerprint(cfg Config) (string, error) {

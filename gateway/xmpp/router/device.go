@@ -102,10 +102,3 @@ func (m *member) linkRestored(ctx context.Context, e desk.Event, to recipients) 
 		m.deliver(to, e, from, eventID(e.Seq), m.r.markSystem(from, text))
 	}
 }
-
-// DeviceCame calls DeviceOnline.
-//
-// Deprecated: Use DeviceOnline.
-func (r *Router) DeviceCame(s c2s.Stream, address string, rings bool) {
-	r.DeviceOnline(s, address, rings)
-}

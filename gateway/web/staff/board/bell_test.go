@@ -107,7 +107,7 @@ func TestReadMarkerLeavesEncryptedMessageForXMPP(t *testing.T) {
 }
 
 func TestUpgradeStartsNoticesAsRead(t *testing.T) {
-	store := desktest.NewStore()
+	store := desktest.NewStoreAt(0)
 	if err := store.Library(); err != nil {
 		t.Fatal(err)
 	}

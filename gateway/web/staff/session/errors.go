@@ -84,9 +84,6 @@ func Explain(err error, describe func(*desk.Error) form.Mistake, codes ...desk.C
 	return err
 }
 
-// Optional applies desk.IgnoreHidden to a lookup result, so a missing or hidden record is nil, nil.
-func Optional[T any](x *T, err error) (*T, error) { return x, desk.IgnoreHidden(err) }
-
 // OrNil returns the result of a Reader lookup, or nil on error. Such lookups fail only if the
 // record is missing or hidden from the actor.
 func OrNil[T any](x *T, err error) *T {

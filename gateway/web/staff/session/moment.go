@@ -68,13 +68,6 @@ func (s *Service) MomentIn(zone *time.Location, t desk.Time) Moment {
 	return m
 }
 
-// Moment formats a time in Config.Zone, or else in the server's time zone.
-//
-// Deprecated: Use MomentFor, which uses the library's time zone.
-func (s *Service) Moment(t desk.Time) Moment {
-	return s.MomentIn(cmp.Or(s.Config.Zone, time.Local), t)
-}
-
 // momentFormatter returns MomentFor for the templates of one request. Zones are read on first use,
 // so that error pages render without the store.
 func (s *Service) momentFormatter(ctx context.Context) func(string, desk.Time) (Moment, error) {

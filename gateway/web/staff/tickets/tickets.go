@@ -27,7 +27,6 @@ type Deps struct {
 	Replier   Replier        // demo only
 	Finder    desk.Finder    // nil: search is unavailable
 	Files     *files.Service // stores and serves files
-	Signer    Signer         // unused; kept for compatibility
 
 	MailStalled func() bool // reports that no mail account can send
 	MailFailing func() bool // reports that a mail account in use can't send or receive
@@ -40,11 +39,6 @@ type Deps struct {
 	EmailLibrary func(ctx context.Context, email DemoEmail) error
 	// TextLibrary files a text from a phone number. It is set in the demo only.
 	TextLibrary func(ctx context.Context, from, text string) error
-}
-
-// Signer provides the email signature for a staff member's replies.
-type Signer interface {
-	Signature(r desk.Reader, account, department string) (string, error)
 }
 
 // Pages holds the package's HTTP handlers.
