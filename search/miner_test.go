@@ -26,7 +26,7 @@ func TestMinerListsFrequentQuestions(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		all, err := desk.Get(t.Context(), f.Store, lena, desk.Reader.Suggestions)
+		all, err := desk.Get(t.Context(), f.Store, lena, func(r desk.Reader) []desk.Suggestion { return r.Suggestions(r.FAQs()) })
 		var got []string
 		for _, s := range all {
 			got = append(got, fmt.Sprint(s.Count, " ", s.Text))

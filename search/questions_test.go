@@ -17,7 +17,6 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/faqfile"
-	"refdesk/cluster/desk/sheet"
 	"refdesk/search/faq"
 )
 
@@ -112,7 +111,7 @@ func readFAQFiles(t *testing.T, names []string) (entries []faq.Entry) {
 			t.Fatal(err)
 		}
 
-		table, err := faqfile.Read(file, sheet.Given{}, false)
+		table, err := faqfile.Read(file, faqfile.Options{})
 		if err := errors.Join(err, file.Close()); err != nil {
 			t.Fatalf("reading FAQs from %s: %v", name, err)
 		}

@@ -15,7 +15,7 @@ func TestMinedQuestionsFollowTheirChat(t *testing.T) {
 	dirk := desk.StaffActor("dirk", "")
 	suggested := func(who desk.Actor) (texts []string) {
 		s.view(who, func(r desk.Reader) {
-			for _, x := range r.Suggestions() {
+			for _, x := range r.Suggestions(r.FAQs()) {
 				texts = append(texts, x.Text)
 			}
 		})

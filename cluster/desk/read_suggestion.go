@@ -22,11 +22,8 @@ type Suggestion struct {
 
 // Suggestions lists what the actor can review: the questions that staff answered with an FAQ, newest
 // first, and then failed searches and questions from past chats, most frequent first. It is empty
-// without WriteFAQ.
-func (r Reader) Suggestions() []Suggestion { return r.SuggestionsFor(r.FAQs()) }
-
-// SuggestionsFor is like Suggestions for a caller that has already read the FAQs.
-func (r Reader) SuggestionsFor(faqs []*FAQ) (out []Suggestion) {
+// without WriteFAQ. faqs is the result of Reader.FAQs.
+func (r Reader) Suggestions(faqs []*FAQ) (out []Suggestion) {
 	if !Can(*r.who, WriteFAQ, Object{}) {
 		return nil
 	}

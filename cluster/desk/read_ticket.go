@@ -108,12 +108,9 @@ func (r Reader) PendingTicket(chat uint64) (*PendingTicket, error) {
 	return p, err
 }
 
-// Matches is like MatchesIn, but knows no earlier names of tags.
-func (f *TicketFilter) Matches(t *Ticket) bool { return f.MatchesIn(nil, t) }
-
-// MatchesIn reports whether a ticket of department d, which may be nil, passes the filter. It ignores
-// Email, Held, Before and Limit.
-func (f *TicketFilter) MatchesIn(d *Department, t *Ticket) bool {
+// Matches reports whether a ticket of department d passes the filter. If d is nil, earlier names of
+// tags do not match. It ignores Email, Held, Before and Limit.
+func (f *TicketFilter) Matches(d *Department, t *Ticket) bool {
 	list := t.List()
 	return (f.State == "" || f.State == list || (f.State == ListAnswerCheck && t.AsksIfAnswered())) &&
 		(!f.Open || (list == t.State && t.State != TicketClosed)) &&
@@ -207,7 +204,7 @@ func (r Reader) ticketListing(f TicketFilter) *listing[Ticket, *Ticket] {
 				d = cache.get(t.Department)
 			}
 
-			if !f.MatchesIn(d, t) || !handles(t) {
+			if !f.Matches(d, t) || !handles(t) {
 				return false
 			}
 

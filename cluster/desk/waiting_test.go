@@ -93,7 +93,7 @@ func (s *testStore) webhookTypes() (types []desk.WebhookType) {
 		var m *desk.WebhookMessage
 		s.view(node, func(r desk.Reader) {
 			hook := must1(r.Webhook("all"))
-			m, _, _, _ = r.WebhookMessage(&hook.Webhook, s.Now())
+			m, _, _, _ = r.WebhookMessage(&hook.Webhook, s.Now(), nil)
 		})
 
 		if m == nil {

@@ -483,14 +483,8 @@ func (r Reader) webhookTest(w *Webhook) *WebhookMessage {
 
 // WebhookMessage returns a webhook's next due message and its event. If none is due, it returns the
 // time of the next attempt, or 0 if nothing is pending. A message in backoff blocks only later ones
-// about the same chat or ticket. Nodes only.
-func (r Reader) WebhookMessage(w *Webhook, now Time) (due *WebhookMessage, event *Event, next Time, err error) {
-	return r.WebhookMessageExcept(w, now, nil)
-}
-
-// WebhookMessageExcept is like WebhookMessage, but skips the messages that are being sent and all
-// others about the same chats or tickets.
-func (r Reader) WebhookMessageExcept(
+// about the same chat or ticket, and so does one in inFlight, which is itself skipped. Nodes only.
+func (r Reader) WebhookMessage(
 	w *Webhook, now Time, inFlight []*WebhookMessage,
 ) (due *WebhookMessage, event *Event, next Time, err error) {
 	if err := r.authorize(RunNode, Object{}); err != nil {

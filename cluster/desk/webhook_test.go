@@ -45,7 +45,7 @@ func (h *webhookDesk) next() (m *desk.WebhookMessage, e *desk.Event, later desk.
 	w := h.webhook().Webhook
 	h.view(node, func(r desk.Reader) {
 		var err error
-		m, e, later, err = r.WebhookMessage(&w, h.Now())
+		m, e, later, err = r.WebhookMessage(&w, h.Now(), nil)
 		must(h.t, err)
 	})
 	return m, e, later

@@ -33,7 +33,7 @@ func deptSet(ctx context.Context, in *invocation) error {
 
 	f.Func("hours", "opening `HOURS`, such as \"mon-fri 9:00-17:00, sat 10:00-13:00\", always or never; 9:00-01:00 runs past midnight",
 		func(s string) error {
-			d.Hours, hoursWarnings, hoursErr = rota.ParseHoursWithWarnings(s, storedHours...)
+			d.Hours, hoursWarnings, hoursErr = rota.ParseHours(s, storedHours...)
 			if rota.IsNightHours(hoursErr) {
 				return nil // checked again once the stored hours are known
 			}

@@ -22,7 +22,7 @@ func TestMappingPromptAndFile(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		table, err := faqfile.ReadTable(strings.NewReader("Question,Answer,Tier\nA?,a,East\nB?,b,West\n"), m.given())
+		table, err := faqfile.Read(strings.NewReader("Question,Answer,Tier\nA?,a,East\nB?,b,West\n"), faqfile.Options{Given: m.given(), Table: true})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -57,7 +57,7 @@ func TestColumnsAreAskedAboutOnce(t *testing.T) {
 	prompt := &prompter{in: bufio.NewReader(strings.NewReader("Aera=topics\narea=topics\n")), out: &out}
 
 	for _, wantQuestion := range []bool{true, false} {
-		table, err := faqfile.ReadTable(strings.NewReader("Question,Answer,Area,Tier\nA?,a,Maps,East\nB?,b,Fees,West\n"), m.given())
+		table, err := faqfile.Read(strings.NewReader("Question,Answer,Area,Tier\nA?,a,Maps,East\nB?,b,Fees,West\n"), faqfile.Options{Given: m.given(), Table: true})
 		if strictErr := m.checkComplete(table.Report); (strictErr != nil) != wantQuestion {
 			t.Errorf("--strict: got %v, want an error: %t", strictErr, wantQuestion)
 		}

@@ -98,7 +98,7 @@ func rotaImport(ctx context.Context, in *invocation) error {
 	var parsed rota.Imported
 	read := func(given sheet.Given) (_ sheet.Report, err error) {
 		options := rota.ImportOptions{Order: order, Given: given, Current: current.Rota.Shifts, Special: current.Special}
-		parsed, err = rota.ImportWith(data, current.Department, current.Staff, time.Now(), options)
+		parsed, err = rota.Import(data, current.Department, current.Staff, time.Now(), options)
 		if _, ok := errors.AsType[*rota.AmbiguousDates](err); ok {
 			err = fmt.Errorf("%w; specify --dates day or --dates month", err)
 		}

@@ -34,7 +34,7 @@ func planFAQs(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 		return &Plan{}, err
 	}
 
-	t, err := faqfile.ReadWith(f.Body, o)
+	t, err := faqfile.Read(f.Body, o)
 	p := &Plan{Report: t.Report, accessLabel: "Visibility", access: map[string]int{publicFAQ: 0}}
 	if err != nil {
 		return p, &FileError{err}

@@ -21,7 +21,7 @@ func planStaff(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 	p.access = map[string]int{}
 
 	return p, d.view(ctx, func(r desk.Reader) error {
-		t, err := stafffile.ReadWith(f.Body, stafffile.Options{
+		t, err := stafffile.Read(f.Body, stafffile.Options{
 			Given:       columnOverrides(&f.Import),
 			Review:      f.Review,
 			Departments: r.DepartmentNames(),

@@ -12,7 +12,7 @@ import (
 // AddMember adds a staff member to a department, and keeps their others. warning says if campus groups will
 // undo the change. Repeating the call changes nothing.
 func (m Manager) AddMember(ctx context.Context, department, account string) (p *desk.Staff, warning string, err error) {
-	return m.withoutKey().ChangeStaffWithEffects(ctx, account, func(x *Person) {
+	return m.withoutKey().ChangeStaff(ctx, account, func(x *Person) {
 		x.Departments = slices.Concat(x.Departments, []string{department})
 	})
 }

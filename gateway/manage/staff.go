@@ -89,15 +89,9 @@ func (m Manager) AddStaff(ctx context.Context, input Person) (*desk.Staff, error
 }
 
 // ChangeStaff calls edit with a staff member's current values, then validates and stores the
-// result.
-func (m Manager) ChangeStaff(ctx context.Context, account string, edit func(*Person)) (*desk.Staff, error) {
-	p, _, err := m.ChangeStaffWithEffects(ctx, account, edit)
-	return p, err
-}
-
-// ChangeStaffWithEffects is like ChangeStaff, and also describes the tickets, shifts and routes that
-// the change affects, and whether campus groups will undo it. The description may be empty.
-func (m Manager) ChangeStaffWithEffects(ctx context.Context, account string, edit func(*Person)) (*desk.Staff, string, error) {
+// result. It describes the tickets, shifts and routes that the change affects, and whether campus
+// groups will undo it. The description may be empty.
+func (m Manager) ChangeStaff(ctx context.Context, account string, edit func(*Person)) (*desk.Staff, string, error) {
 	before, err := m.Staff(ctx, account)
 	if err != nil {
 		return nil, "", err
@@ -202,7 +196,7 @@ func (m Manager) PlaceStaff(ctx context.Context, department string) (n int, err 
 		}
 
 		join := func(x *Person) { x.Departments = []string{department} }
-		if _, err := m.withoutKey().ChangeStaff(ctx, p.Account, join); err != nil {
+		if _, _, err := m.withoutKey().ChangeStaff(ctx, p.Account, join); err != nil {
 			return n, err
 		}
 		n++

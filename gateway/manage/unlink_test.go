@@ -115,7 +115,7 @@ func TestEditWarnsAboutGroups(t *testing.T) {
 		m.GroupRoles = c.roles
 		m.GroupDepartments = c.departments
 
-		_, got, err := m.ChangeStaffWithEffects(t.Context(), c.account, c.edit)
+		_, got, err := m.ChangeStaff(t.Context(), c.account, c.edit)
 		if err != nil || strings.Contains(got, "Campus groups") != (c.want != "") || !strings.Contains(got, c.want) {
 			t.Errorf("%s: got %q, %v, want %q", name, got, err, c.want)
 		}
@@ -135,7 +135,7 @@ func TestNewAddressWarnsOfAcceptedInvitation(t *testing.T) {
 		"campus":       {&desk.AdmitIdentity{Issuer: providerURL, Subject: "9", Account: "lee", Invitation: hash}},
 	} {
 		m := newCampusManager(t, desk.Level, append(invited, accept...)...)
-		_, got, err := m.ChangeStaffWithEffects(t.Context(), "lee", func(p *manage.Person) { p.Email = "lee@u.example" })
+		_, got, err := m.ChangeStaff(t.Context(), "lee", func(p *manage.Person) { p.Email = "lee@u.example" })
 		if want := accept != nil; err != nil || strings.Contains(got, "--wrong-person") != want {
 			t.Errorf("%s: got %q, %v, want a warning = %t", name, got, err, want)
 		}

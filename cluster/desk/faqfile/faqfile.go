@@ -26,20 +26,14 @@ import (
 const MaxFile = 16 << 20
 
 // Read parses the text format if the file starts with a "# " heading, and a table otherwise or if
-// table is true. An empty text file is valid, since a desk without FAQs exports one.
-func Read(r io.Reader, given sheet.Given, table bool) (*Table, error) {
-	return ReadWith(r, Options{Given: given, Table: table})
-}
-
-// ReadWith is Read with further options.
-func ReadWith(r io.Reader, o Options) (*Table, error) {
-	table := o.Table
+// o.Table is set. An empty text file is valid, since a desk without FAQs exports one.
+func Read(r io.Reader, o Options) (*Table, error) {
 	data, err := tableKind(nil).ReadAll(r)
-	if err != nil || (len(data) == 0 && !table) {
+	if err != nil || (len(data) == 0 && !o.Table) {
 		return &Table{}, err
 	}
 
-	if !table { // readTable reports a file that can't be decoded
+	if !o.Table { // readTable reports a file that can't be decoded
 		if text, decoding, err := sheet.Decode(data, o.Given.Encoding()); err == nil && isQuestion(strings.TrimSpace(text)) {
 			t := &Table{}
 			decoding.Describe(&t.Report)
@@ -48,7 +42,7 @@ func ReadWith(r io.Reader, o Options) (*Table, error) {
 	}
 
 	t, err := readTable(bytes.NewBuffer(data), o)
-	if err != nil && !table && len(t.Columns) > 0 && len(t.FAQs)+t.Skipped == 0 {
+	if err != nil && !o.Table && len(t.Columns) > 0 && len(t.FAQs)+t.Skipped == 0 {
 		err = fmt.Errorf("%w; a text file must start with a question, such as \"# How many books can I borrow?\"", err)
 	}
 	return t, err

@@ -103,7 +103,7 @@ func TestLargeFiles(t *testing.T) {
 	}
 
 	if n := allocatedBytes(func() {
-		all, err := ReadTable(strings.NewReader(same), nil)
+		all, err := Read(strings.NewReader(same), Options{Table: true})
 		if err != nil || len(all.FAQs) != 3000 || !strings.HasSuffix(all.FAQs[2999].Slug, "-3000") {
 			t.Errorf("got %d FAQs, %v, want 3000 with numbered slugs", len(all.FAQs), err)
 		}
@@ -114,13 +114,13 @@ func TestLargeFiles(t *testing.T) {
 	if got, _ := htmltext.Markdown("<p>"+strings.Repeat("[", 600), ""); got != strings.Repeat("[", 600) {
 		t.Errorf("brackets become %.40s", got)
 	}
-	if all, err := ReadTable(strings.NewReader("Question,Answer\n"+strings.Repeat("x,\n", 20_000)), nil); err == nil || len(all.Remarks) > 10_000 {
+	if all, err := Read(strings.NewReader("Question,Answer\n"+strings.Repeat("x,\n", 20_000)), Options{Table: true}); err == nil || len(all.Remarks) > 10_000 {
 		t.Errorf("a file of something else: %v", err)
 	}
 }
 
 func TestTextFromAWordProcessor(t *testing.T) {
-	got, err := Read(strings.NewReader("#\u00a0Where\u00a0is the key?\nState\u00a0: Draft\n\nIn the safe.\n\n#\u00a0Is there a lift?\nAlso: elevator\nYes.\n"), nil, false)
+	got, err := Read(strings.NewReader("#\u00a0Where\u00a0is the key?\nState\u00a0: Draft\n\nIn the safe.\n\n#\u00a0Is there a lift?\nAlso: elevator\nYes.\n"), Options{})
 	want := []desk.FAQ{
 		{Question: "Where is the key?", Answer: "In the safe.", State: desk.FAQDraft},
 		{Question: "Is there a lift?", Answer: "Yes.", State: desk.FAQPublished, Also: []string{"elevator"}},

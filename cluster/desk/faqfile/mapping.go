@@ -12,7 +12,7 @@ import (
 	"refdesk/cluster/desk/sheet"
 )
 
-// Options configures ReadWith.
+// Options configures Read.
 type Options struct {
 	Given  sheet.Given
 	Table  bool          // parse as a table instead of detecting the format

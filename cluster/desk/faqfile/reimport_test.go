@@ -6,8 +6,6 @@ import (
 	"bytes"
 	"strings"
 	"testing"
-
-	"refdesk/cluster/desk/sheet"
 )
 
 func TestAdjacentListsSurviveExportAndImport(t *testing.T) {
@@ -16,7 +14,7 @@ func TestAdjacentListsSurviveExportAndImport(t *testing.T) {
 		"<h2>Steps</h2><ul><li><b>Card</b> or a_b</li></ul><ul><li>Type &lt;b&gt;</li></ul>",
 		"<blockquote><ul><li>Maps<ul><li>Old</li></ul><ul><li>New</li></ul></li></ul></blockquote>",
 	} {
-		imported, err := ReadTable(strings.NewReader("question,answer\nHow?,"+answer+"\n"), sheet.Given{})
+		imported, err := Read(strings.NewReader("question,answer\nHow?,"+answer+"\n"), Options{Table: true})
 		if err != nil || len(imported.FAQs) != 1 || !strings.Contains(imported.FAQs[0].Answer, "<!--") {
 			t.Fatalf("%s: got %s, want an answer with a comment between its lists", answer, formatResult(imported, err))
 		}
@@ -25,7 +23,7 @@ func TestAdjacentListsSurviveExportAndImport(t *testing.T) {
 		if err := WriteTable(&export, imported.FAQs); err != nil {
 			t.Fatal(err)
 		}
-		if got, want := formatResult(ReadTable(&export, sheet.Given{})), formatResult(imported, nil); got != want {
+		if got, want := formatResult(Read(&export, Options{Table: true})), formatResult(imported, nil); got != want {
 			t.Errorf("%s:\n got %s\nwant %s", answer, got, want)
 		}
 	}

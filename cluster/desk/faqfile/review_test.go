@@ -29,7 +29,7 @@ func TestTableKeepsOwnerAndReviewDate(t *testing.T) {
 	assertImport := func(staff ...*desk.Staff) {
 		t.Helper()
 		for _, review := range []bool{false, true} {
-			got, err := ReadWith(strings.NewReader(file.String()), Options{Staff: staff, Review: review})
+			got, err := Read(strings.NewReader(file.String()), Options{Staff: staff, Review: review})
 			if err != nil || !reflect.DeepEqual(got.FAQs, faqs) {
 				t.Errorf("import with review %v = %+v, %v; want %+v", review, got.FAQs, err, faqs)
 			}
@@ -45,7 +45,7 @@ func TestTableKeepsOwnerAndReviewDate(t *testing.T) {
 
 func TestEditedReviewDates(t *testing.T) {
 	const file = "question,answer,also,state,Review due\nMaps?,Yes.,,published,2027-06-04\nFees?,No.,,published,soon\n"
-	got, err := ReadTable(strings.NewReader(file), nil)
+	got, err := Read(strings.NewReader(file), Options{Table: true})
 	if err != nil || len(got.FAQs) != 2 {
 		t.Fatalf("import = %+v, %v; want two FAQs", got, err)
 	}

@@ -105,13 +105,9 @@ type Source struct {
 	HasSlug, HasAlso, HasTopics, HasLanguage, HasState bool
 }
 
-// ReadTable parses a table with one FAQ per row. HTML answers become Markdown, and list cells are
+// readTable parses a table with one FAQ per row. HTML answers become Markdown, and list cells are
 // split at semicolons, pipes and newlines. Invalid rows are skipped and reported. On error, the
 // returned Table still describes any columns found.
-func ReadTable(r io.Reader, given sheet.Given) (*Table, error) {
-	return readTable(r, Options{Given: given})
-}
-
 func readTable(r io.Reader, o Options) (*Table, error) {
 	rows, err := sheet.Read(r, tableKind(o.Given))
 	if err != nil {
@@ -254,7 +250,7 @@ func pageURL(row sheet.Row) string {
 // IsHTML reports whether an answer has HTML markup, as opposed to <words in angle brackets>.
 func IsHTML(answer string) bool { return htmltext.IsHTML(answer) }
 
-// WriteTable exports FAQs as CSV that ReadTable accepts, escaped against CSV injection. It adds a
+// WriteTable exports FAQs as CSV that Read accepts, escaped against CSV injection. It adds a
 // library column if any FAQ belongs to a library, and then the owner and review date if any has one.
 // It unwraps Safe Links.
 func WriteTable(w io.Writer, faqs []desk.FAQ) error {

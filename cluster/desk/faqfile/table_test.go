@@ -94,7 +94,7 @@ func TestReadTable(t *testing.T) {
 		"an old Excel's own": {"\xd0\xcf\x11\xe0\xa1\xb1", "error: the workbook may have a password, or be in the old Excel format (.xls); save it as .xlsx or .csv, without a password"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if got := formatResult(ReadTable(strings.NewReader(tc.file), nil)); got != tc.want {
+			if got := formatResult(Read(strings.NewReader(tc.file), Options{Table: true})); got != tc.want {
 				t.Errorf("got\n%s\nwant\n%s", got, tc.want)
 			}
 		})
@@ -127,7 +127,7 @@ func TestTableRoundTrip(t *testing.T) {
 		}
 
 		file := b.String()
-		got, err := ReadTable(&b, nil)
+		got, err := Read(&b, Options{Table: true})
 		if err != nil || len(got.Remarks) > 0 {
 			t.Fatalf("got %+v, %v, want no remarks", got, err)
 		}
@@ -142,7 +142,7 @@ func FuzzTable(f *testing.F) {
 	f.Add([]byte("question,answer\nQ,A\n"))
 	f.Add([]byte("question;answer;topics;state\n\"Q\";\"<p>A</p>\";a|b;x\n"))
 	f.Fuzz(func(t *testing.T, data []byte) {
-		got, err := ReadTable(strings.NewReader(string(data)), nil)
+		got, err := Read(strings.NewReader(string(data)), Options{Table: true})
 		if err != nil {
 			return
 		}

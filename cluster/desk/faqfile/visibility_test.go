@@ -52,7 +52,7 @@ func TestRestrictedFAQsAreDrafts(t *testing.T) {
 		{"published_at", "1/25/2020", "2098-01-01", nil},
 	} {
 		file := fmt.Sprintf("title,body,%s\nA?,a,%s\nB?,b,%s\n", tc.headings, tc.public, tc.restricted)
-		got := formatResult(ReadTable(strings.NewReader(file), tc.given))
+		got := formatResult(Read(strings.NewReader(file), Options{Given: tc.given, Table: true}))
 		if !strings.HasPrefix(got, "published a ") || !strings.Contains(got, "\ndraft b ") || strings.Contains(got, "secret") {
 			t.Errorf("%s: got\n%swant only A published", tc.headings, got)
 		}
@@ -65,7 +65,7 @@ func TestRestrictedFAQsAreDrafts(t *testing.T) {
 }
 
 func TestNumberAndShortAnswerColumns(t *testing.T) {
-	got, err := ReadTable(strings.NewReader("FAQ#,Title,Short Answer,Answer\n7,Dogs?,No,Not indoors."), nil)
+	got, err := Read(strings.NewReader("FAQ#,Title,Short Answer,Answer\n7,Dogs?,No,Not indoors."), Options{Table: true})
 	if err != nil || got.FAQs[0].Question != "Dogs?" || got.FAQs[0].Answer != "No\n\nNot indoors." {
 		t.Errorf("got %+v, %v, want the title with both answers", got.FAQs, err)
 	}
@@ -90,7 +90,7 @@ func TestUnknownColumns(t *testing.T) {
 		{"Background", "", "This comes up at the start of term", "import", nil},
 	} {
 		file := fmt.Sprintf("title,body,%s\nA?,a,%s\nB?,b,%s\n", tc.headings, tc.first, tc.second)
-		table, err := ReadTable(strings.NewReader(file), tc.given)
+		table, err := Read(strings.NewReader(file), Options{Given: tc.given, Table: true})
 
 		got := formatResult(table, err)
 		switch {
@@ -115,7 +115,7 @@ func TestLabelInTitle(t *testing.T) {
 		"Alarm (staff only)":         desk.FAQDraft,
 		"Private rooms: how to book": desk.FAQPublished,
 	} {
-		got, err := ReadTable(strings.NewReader("Name,Answer__c\n"+title+",a"), nil)
+		got, err := Read(strings.NewReader("Name,Answer__c\n"+title+",a"), Options{Table: true})
 		if err != nil || got.FAQs[0].State != want {
 			t.Errorf("%s: got %+v, %v, want %s", title, got.FAQs, err, want)
 		}

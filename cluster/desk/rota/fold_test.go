@@ -13,7 +13,7 @@ import (
 )
 
 func importRows(rows ...string) (Imported, error) {
-	return Import([]byte(strings.Join(rows, "\n")), reference("Europe/Dublin"), sampleStaff(), thursday, Unsure, nil)
+	return Import([]byte(strings.Join(rows, "\n")), reference("Europe/Dublin"), sampleStaff(), thursday, ImportOptions{})
 }
 
 func TestLargeFileIsFoldedWithTheSameDates(t *testing.T) {

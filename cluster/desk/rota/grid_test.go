@@ -20,7 +20,7 @@ func importGrid(file, kind string) (Imported, error) {
 	for _, heading := range strings.Split(header, ",")[1:] {
 		given[sheet.Key(heading)] = kind
 	}
-	return Import([]byte(file), reference("UTC"), sampleStaff(), thursday, Unsure, given)
+	return Import([]byte(file), reference("UTC"), sampleStaff(), thursday, ImportOptions{Given: given})
 }
 
 func assertSameShifts(t rapid.TB, grid, kind, list string) {

@@ -76,7 +76,7 @@ func importMapped(file string) (Imported, error) {
 		account := sheet.Words(name)[0]
 		staff = append(staff, &desk.Staff{Account: account, Name: name, Role: desk.RoleOperator, Departments: []string{"reference"}})
 	}
-	return Import([]byte(file), reference("UTC"), staff, thursday, Unsure, given)
+	return Import([]byte(file), reference("UTC"), staff, thursday, ImportOptions{Given: given})
 }
 
 // assertShifts compares an import's shifts with a list, in any order.
@@ -152,7 +152,7 @@ func TestGridWorkbooks(t *testing.T) {
 
 func TestUnmappedGridWithEmptyCorner(t *testing.T) {
 	for _, file := range []string{",Mon,Tue\nAna,9-5,Leave\nBen,1-5,9-5", ",Mon,Tue\nMorning,Ana,Ben\nAfternoon,Ben,Ana"} {
-		in, _ := Import([]byte(file), reference("UTC"), sampleStaff(), thursday, Unsure, nil) // refused until it is mapped
+		in, _ := Import([]byte(file), reference("UTC"), sampleStaff(), thursday, ImportOptions{}) // refused until it is mapped
 		if got := fmt.Sprint(in.Columns); !strings.Contains(got, "Mon") {
 			t.Errorf("%q: got the columns %s, want the weekdays", file, got)
 		}

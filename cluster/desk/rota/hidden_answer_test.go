@@ -39,7 +39,7 @@ func TestHiddenAndStruckShiftsAreLeftOut(t *testing.T) {
 			}
 
 			file := editWorkbook(t, gridWorkbook(t, tc.merged, tc.table), tc.edit)
-			in, err := Import([]byte(file), reference("UTC"), sampleStaff(), thursday, Unsure, given)
+			in, err := Import([]byte(file), reference("UTC"), sampleStaff(), thursday, ImportOptions{Given: given})
 			if err != nil || len(in.Doubts) != 1 || in.Doubts[0].Choice != "skip" {
 				t.Errorf("got %v and %+v, want one answered doubt", err, in.Doubts)
 			}

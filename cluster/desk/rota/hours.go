@@ -34,14 +34,8 @@ func dayAliases() [7]string {
 
 // ParseHours parses weekly opening hours, such as "mon-thu 8:00-22:00, fri 8:00-20:00, sat,sun
 // 10:00-18:00", "always" or "never". An end time before the start time falls on the next day.
-func ParseHours(text string) ([]desk.Opening, error) {
-	hours, _, err := ParseHoursWithWarnings(text)
-	return hours, err
-}
-
-// ParseHoursWithWarnings is like ParseHours, and also returns the warnings of ParseOpeningTimes.
-// It accepts night hours such as 1:00-4:00 if they are among stored.
-func ParseHoursWithWarnings(text string, stored ...desk.Opening) (_ []desk.Opening, warnings []string, _ error) {
+// The warnings are those of ParseOpeningTimes. Night hours such as 1:00-4:00 must be among stored.
+func ParseHours(text string, stored ...desk.Opening) (_ []desk.Opening, warnings []string, _ error) {
 	switch strings.ToLower(strings.TrimSpace(text)) {
 	case "always":
 		return Always(), nil, nil

@@ -20,13 +20,13 @@ func TestParseHours(t *testing.T) {
 		"Mon to Fri 8:00 AM - 9:00 p.m., sat 01:00-5pm": "mon-fri 8:00-21:00, sat 1:00-17:00",
 		"wed 0:00-24:00": "wed 0:00-24:00",
 	} {
-		got, err := ParseHours(text)
+		got, _, err := ParseHours(text)
 		if err != nil || FormatHours(got) != want {
 			t.Errorf("ParseHours(%q) = %q, %v, want %q", text, FormatHours(got), err, want)
 		}
 	}
 
-	if got, err := ParseHours("always"); err != nil || !slices.Equal(Always(), got) {
+	if got, _, err := ParseHours("always"); err != nil || !slices.Equal(Always(), got) {
 		t.Errorf("always: %v %v", got, err)
 	}
 
@@ -34,7 +34,7 @@ func TestParseHours(t *testing.T) {
 		"9:00-17:00": "before any day", "mon": "without hours", "mon 9:00": "not a time range", "mon 9:00-25:00": "not a time range", "m 9-17": "not a day",
 		"mon 9:60-10:00": "not a time range", "mon-xyz 9-17": "not a day", "mon 9-9": "not a time range", "mon 24:00-2:00": "not a time range", "mon 9-17 tue": "without hours",
 	} {
-		if _, err := ParseHours(text); err == nil || !strings.Contains(err.Error(), want) {
+		if _, _, err := ParseHours(text); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("ParseHours(%q): got error %v, want %q", text, err, want)
 		}
 	}
@@ -44,7 +44,7 @@ func FuzzHours(f *testing.F) {
 	f.Add("mon-thu 8:00-22:00, fri 8-20")
 	f.Add("sat 22:00-2:00")
 	f.Fuzz(func(t *testing.T, text string) {
-		first, err := ParseHours(text)
+		first, _, err := ParseHours(text)
 		if err != nil {
 			return
 		}
@@ -55,7 +55,7 @@ func FuzzHours(f *testing.F) {
 			}
 		}
 
-		second, _, err := ParseHoursWithWarnings(FormatHours(first), first...)
+		second, _, err := ParseHours(FormatHours(first), first...)
 		if err != nil || !slices.Equal(first, second) {
 			t.Errorf("%q after a round trip: got %v, %v, want %v", text, second, err, first)
 		}
@@ -69,7 +69,7 @@ func TestHoursThatMayStartAtDawnWarn(t *testing.T) {
 		"mon 6:30pm-11pm": "",
 		"mon 1-5pm":       "",
 	} {
-		if _, got, err := ParseHoursWithWarnings(text); err != nil || strings.Join(got, "") != want {
+		if _, got, err := ParseHours(text); err != nil || strings.Join(got, "") != want {
 			t.Errorf("%s: got %q, %v, want %q", text, got, err, want)
 		}
 	}

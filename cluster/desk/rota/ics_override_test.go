@@ -37,7 +37,7 @@ func TestMovedEventWithoutTitle(t *testing.T) {
 		file := "BEGIN:VCALENDAR\n" +
 			"BEGIN:VEVENT\nUID:1\nRECURRENCE-ID:20261221T090000\nDTSTART:20261222T140000\nDURATION:PT1H\n" + tc.moved + "END:VEVENT\n" +
 			"BEGIN:VEVENT\nUID:1\nDTSTART:20261207T090000\nDURATION:PT1H\nRRULE:FREQ=WEEKLY\n" + tc.series + "END:VEVENT\nEND:VCALENDAR"
-		in, err := Import([]byte(file), reference("UTC"), staff, thursday, Unsure, nil)
+		in, err := Import([]byte(file), reference("UTC"), staff, thursday, ImportOptions{})
 
 		var moved []string
 		for _, shift := range in.Shifts {

@@ -31,19 +31,7 @@ type Imported struct {
 	replaced []desk.Shift // the current shifts of which nothing stays
 }
 
-// Import parses an iCalendar file (RFC 5545) or a table (see canonicalColumns) into a department's
-// shifts. staff lists all accounts, and given overrides the table's column mapping. Invalid entries
-// are skipped and reported with their line numbers.
-//
-// Import fails if the file is too large or in neither format. If order is Unsure and the day/month
-// order cannot be inferred, the error is an *AmbiguousDates.
-func Import(
-	data []byte, d desk.Department, staff []*desk.Staff, now time.Time, order DateOrder, given sheet.Given,
-) (Imported, error) {
-	return ImportWith(data, d, staff, now, ImportOptions{Order: order, Given: given})
-}
-
-// ImportOptions holds the user's choices and the department's schedule for ImportWith.
+// ImportOptions holds the user's choices and the department's schedule for Import.
 type ImportOptions struct {
 	Order   DateOrder
 	Given   sheet.Given
@@ -52,8 +40,13 @@ type ImportOptions struct {
 	Special []Special    // the department's holidays
 }
 
-// ImportWith is Import with further options.
-func ImportWith(data []byte, d desk.Department, staff []*desk.Staff, now time.Time, o ImportOptions) (Imported, error) {
+// Import parses an iCalendar file (RFC 5545) or a table (see canonicalColumns) into a department's
+// shifts. staff lists all accounts, and o.Given overrides the table's column mapping. Invalid entries
+// are skipped and reported with their line numbers.
+//
+// Import fails if the file is too large or in neither format. If o.Order is Unsure and the day/month
+// order cannot be inferred, the error is an *AmbiguousDates.
+func Import(data []byte, d desk.Department, staff []*desk.Staff, now time.Time, o ImportOptions) (Imported, error) {
 	if len(data) > MaxFile {
 		return Imported{}, fmt.Errorf("the file is larger than %d KiB; export fewer weeks", MaxFile>>10)
 	}

@@ -134,7 +134,7 @@ func TestReadEvents(t *testing.T) {
 		{"cut off", "BEGIN:VCALENDAR\nBEGIN:VEVENT\nSUMMARY:ana", "line 2: the event has no end; skipped\n"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			if got := formatResult(Import([]byte(tc.file), reference("Europe/Dublin"), sampleStaff(), thursday, Unsure, nil)); got != tc.want {
+			if got := formatResult(Import([]byte(tc.file), reference("Europe/Dublin"), sampleStaff(), thursday, ImportOptions{})); got != tc.want {
 				t.Errorf("got\n%swant\n%s", got, tc.want)
 			}
 		})
@@ -161,7 +161,7 @@ func TestASeriesInUTC(t *testing.T) {
 			"line 3: it repeats monthly in a time zone where the date differs from the department's (Australia/Sydney); skipped\n",
 		},
 	} {
-		if got := formatResult(Import([]byte(tc.file), reference(tc.zone), sampleStaff(), thursday, Unsure, nil)); got != tc.want {
+		if got := formatResult(Import([]byte(tc.file), reference(tc.zone), sampleStaff(), thursday, ImportOptions{})); got != tc.want {
 			t.Errorf("%s: got\n%swant\n%s", name, got, tc.want)
 		}
 	}
@@ -175,7 +175,7 @@ func TestAMovedDayOfASeries(t *testing.T) {
 		"BEGIN:VEVENT\nUID:1\nSUMMARY:ana\nDTSTART:20261207T090000\nDURATION:PT1H\nRRULE:FREQ=WEEKLY\nEND:VEVENT\n" +
 		"BEGIN:VEVENT\nUID:1\nRECURRENCE-ID:20261228T090000\nSTATUS:CANCELLED\nSUMMARY:ana\nDTSTART:20261228T090000\nEND:VEVENT\nEND:VCALENDAR"
 	want := "ana: mon 9:00-10:00 from 2026-12-07, not on 2026-12-21 2026-12-28\nana: tue 2026-12-22 14:00-15:00\n"
-	if got := formatResult(Import([]byte(file), reference("Europe/Dublin"), sampleStaff(), thursday, Unsure, nil)); got != want {
+	if got := formatResult(Import([]byte(file), reference("Europe/Dublin"), sampleStaff(), thursday, ImportOptions{})); got != want {
 		t.Errorf("got\n%swant\n%s", got, want)
 	}
 }
@@ -187,7 +187,7 @@ func TestThisAndFutureOverride(t *testing.T) {
 	ben := "BEGIN:VEVENT\nUID:1\nRECURRENCE-ID;RANGE=THISANDFUTURE:20270104T090000\nSUMMARY:Ben Okoro\nDTSTART:20270105T140000\nDURATION:PT1H\nEND:VEVENT\n"
 	zoe := "BEGIN:VEVENT\nUID:1\nRECURRENCE-ID;RANGE=THISANDFUTURE:20270118T090000\nSUMMARY:zoe\nDTSTART:20270118T090000\nDURATION:PT1H\nEND:VEVENT\nEND:VCALENDAR"
 	want := "ana: mon 9:00-10:00 from 2026-12-21 until 2027-01-03\nben: tue 14:00-15:00 from 2027-01-05 until 2027-01-17\nzoe: mon 2027-01-18 9:00-10:00\n"
-	if got := formatResult(Import([]byte(series+ben+zoe), reference("Europe/Dublin"), sampleStaff(), thursday, Unsure, nil)); got != want {
+	if got := formatResult(Import([]byte(series+ben+zoe), reference("Europe/Dublin"), sampleStaff(), thursday, ImportOptions{})); got != want {
 		t.Errorf("got\n%swant\n%s", got, want)
 	}
 }
@@ -213,7 +213,7 @@ func TestTimeZonesOfTheFile(t *testing.T) {
 		{zone("Desk", "+0530", "") + event("Desk", "20270111") + event("Desk", "20270712"), "ana: mon 2027-01-11 3:30-4:30\nana: mon 2027-07-12 4:30-5:30\n"},
 		{zone("Odd", "x", "") + event("Odd", "20270111"), "ana: mon 2027-01-11 9:00-10:00\nline 12: unknown time zone «Odd»; using Europe/Dublin instead\n"},
 	} {
-		if got := formatResult(Import([]byte(tc.file+"END:VCALENDAR"), reference("Europe/Dublin"), sampleStaff(), thursday, Unsure, nil)); got != tc.want {
+		if got := formatResult(Import([]byte(tc.file+"END:VCALENDAR"), reference("Europe/Dublin"), sampleStaff(), thursday, ImportOptions{})); got != tc.want {
 			t.Errorf("got\n%swant\n%s", got, tc.want)
 		}
 	}
@@ -266,7 +266,7 @@ func TestReadTable(t *testing.T) {
 		{"Latin-1", "who,days,from,to\nZo\xeb,mon,9,10\n", "error: line 2 is not UTF-8\n"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			if got := formatResult(Import([]byte(tc.file), reference("Europe/Dublin"), sampleStaff(), thursday, Unsure, nil)); got != tc.want {
+			if got := formatResult(Import([]byte(tc.file), reference("Europe/Dublin"), sampleStaff(), thursday, ImportOptions{})); got != tc.want {
 				t.Errorf("got\n%swant\n%s", got, tc.want)
 			}
 		})
@@ -282,7 +282,7 @@ func TestReadIsBounded(t *testing.T) {
 		"rows":   {"who,days,from,to\n" + strings.Repeat("x,,,\n", maxEntries+1), "more than 5000 rows"},
 	} {
 		begun := time.Now()
-		if got := formatResult(Import([]byte(tc.file), reference(""), sampleStaff(), thursday, Unsure, nil)); !strings.Contains(got, tc.want) {
+		if got := formatResult(Import([]byte(tc.file), reference(""), sampleStaff(), thursday, ImportOptions{})); !strings.Contains(got, tc.want) {
 			t.Errorf("%s: got %.200s", name, got)
 		}
 		if took := time.Since(begun); took > testenv.Patience {
@@ -299,7 +299,7 @@ func FuzzRead(f *testing.F) {
 	f.Add([]byte("who,days,from,to,place,first,last,except\nana,mon-fri,9:00,13:00,x,2026-12-01,2027-01-01,2026-12-24\n"))
 
 	f.Fuzz(func(t *testing.T, data []byte) {
-		in, err := Import(data, reference("Europe/Dublin"), sampleStaff(), thursday, Unsure, nil)
+		in, err := Import(data, reference("Europe/Dublin"), sampleStaff(), thursday, ImportOptions{})
 		if err != nil || len(in.Shifts) == 0 {
 			return
 		}
@@ -317,7 +317,7 @@ func FuzzRead(f *testing.F) {
 func TestImportLargestFile(t *testing.T) {
 	file := "who,days,from,to\nana,mon,9:00,12:00\n"
 	file += strings.Repeat(" ", 512<<10-len(file))
-	if _, err := Import([]byte(file), reference(""), sampleStaff(), thursday, Unsure, nil); err != nil {
+	if _, err := Import([]byte(file), reference(""), sampleStaff(), thursday, ImportOptions{}); err != nil {
 		t.Errorf("importing 512 KiB = %v, want nil", err)
 	}
 }

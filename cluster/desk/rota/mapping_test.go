@@ -24,7 +24,7 @@ func TestUnknownValuesNeedMappingInReview(t *testing.T) {
 	} {
 		for _, option := range []string{"", tc.option} {
 			given := sheet.Given{sheet.ValueKey(tc.heading, tc.value): option}
-			got := formatResult(ImportWith([]byte(tc.file), reference("UTC"), sampleStaff(), thursday, ImportOptions{Given: given, Review: true}))
+			got := formatResult(Import([]byte(tc.file), reference("UTC"), sampleStaff(), thursday, ImportOptions{Given: given, Review: true}))
 			if strings.HasPrefix(got, "ana:") != (option != "") {
 				t.Errorf("%s as %q: got %swant a shift only if it is mapped", tc.value, option, got)
 			}
@@ -42,7 +42,7 @@ func TestLongTextIsNotADate(t *testing.T) {
 func TestScriptHoldsBackOnlyAbsences(t *testing.T) {
 	const file = "who,days,from,to,Type\nana,mon,9,13,Primary\nzoe,mon,9,13,Backup\nana,tue,9,13,Annual leave"
 
-	got, err := Import([]byte(file), reference("UTC"), sampleStaff(), thursday, Unsure, nil)
+	got, err := Import([]byte(file), reference("UTC"), sampleStaff(), thursday, ImportOptions{})
 	text := formatResult(got, err)
 	if len(got.Shifts) != 2 || got.OpenChoices() != 1 || !strings.Contains(text, "«Primary» under «Type» counts as a shift") {
 		t.Errorf("got %swant both Monday shifts and a warning about Primary", text)
@@ -54,7 +54,7 @@ func TestEmailAddressIdentifiesPerson(t *testing.T) {
 	staff[0].Email = "lima@library.test"
 	file := []byte("who,email,days,from,to\nAna Marie Lima,LIMA@library.test,mon,9,13")
 
-	got, err := ImportWith(file, reference("UTC"), staff, thursday, ImportOptions{Review: true})
+	got, err := Import(file, reference("UTC"), staff, thursday, ImportOptions{Review: true})
 	if len(got.Shifts) != 1 || got.OpenChoices() != 0 {
 		t.Errorf("got %swant one shift without a question", formatResult(got, err))
 	}
@@ -67,7 +67,7 @@ func TestImportingAgainGivesTheSameShifts(t *testing.T) {
 
 	rapid.Check(t, func(t *rapid.T) {
 		read := func(rows string, current []desk.Shift) []desk.Shift {
-			got, err := ImportWith([]byte(headings+rows), reference("UTC"), sampleStaff(), thursday, ImportOptions{Current: current})
+			got, err := Import([]byte(headings+rows), reference("UTC"), sampleStaff(), thursday, ImportOptions{Current: current})
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -156,7 +156,7 @@ func TestNobodyWorksOnClosedDays(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	weekdays, err := ParseHours("mon-fri 9:00-17:00")
+	weekdays, _, err := ParseHours("mon-fri 9:00-17:00")
 	if err != nil {
 		t.Fatal(err)
 	}

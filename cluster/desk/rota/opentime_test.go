@@ -10,7 +10,7 @@ import (
 )
 
 func TestOpenTime(t *testing.T) {
-	hours, err := ParseHours("mon-fri 9:00-17:00, sat 10:00-12:00")
+	hours, _, err := ParseHours("mon-fri 9:00-17:00, sat 10:00-12:00")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -20,7 +20,7 @@ func TestOutlook(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	hours, err := rota.ParseHours("mon-fri 9:00-17:00")
+	hours, _, err := rota.ParseHours("mon-fri 9:00-17:00")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -20,14 +20,14 @@ import (
 func importOver(t rapid.TB, o ImportOptions, now time.Time, rows string) Imported {
 	t.Helper()
 	d := reference("UTC")
-	d.Hours, _ = ParseHours("mon-fri 9-17")
+	d.Hours, _, _ = ParseHours("mon-fri 9-17")
 
 	file := "from,to,who,days,first,last"
 	for row := range strings.FieldsSeq(rows) {
 		file += "\n9,12," + row
 	}
 
-	in, err := ImportWith([]byte(file), d, sampleStaff(), now, o)
+	in, err := Import([]byte(file), d, sampleStaff(), now, o)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -150,7 +150,7 @@ func TestLargeRotasAreReplacedAsSingleShifts(t *testing.T) {
 		return rows
 	}
 	over := func(current []desk.Shift, file string) Imported {
-		in, err := ImportWith([]byte(file), reference("UTC"), sampleStaff(), thursday, ImportOptions{Current: current})
+		in, err := Import([]byte(file), reference("UTC"), sampleStaff(), thursday, ImportOptions{Current: current})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -12,7 +12,7 @@ import (
 
 func departmentWithHours(t *testing.T, text string) desk.Department {
 	t.Helper()
-	hours, err := ParseHours(text)
+	hours, _, err := ParseHours(text)
 	if err != nil {
 		t.Fatal(err)
 	}

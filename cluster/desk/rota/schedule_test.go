@@ -21,7 +21,7 @@ func dayIn2027(month time.Month, day int) desk.Day {
 func summerDepartment(t *testing.T) desk.Department {
 	t.Helper()
 	week := func(text string) []desk.Opening {
-		hours, err := ParseHours(text)
+		hours, _, err := ParseHours(text)
 		if err != nil {
 			t.Fatal(err)
 		}

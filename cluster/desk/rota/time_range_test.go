@@ -18,7 +18,7 @@ func TestNightHoursAreRefused(t *testing.T) {
 		for text := range strings.FieldsSeq(ranges) {
 			from, to, _ := strings.Cut(text, "-")
 			_, shiftErr := ParseShiftTimes(from, to)
-			_, hoursErr := ParseHours("mon " + text)
+			_, _, hoursErr := ParseHours("mon " + text)
 			for _, err := range []error{shiftErr, hoursErr} {
 				if IsNightHours(err) != refused || (err != nil) != refused {
 					t.Errorf("%s: got %v, want refused = %t", text, err, refused)

@@ -28,7 +28,7 @@ func TestTitleAttribution(t *testing.T) {
 				vevent("SUMMARY:"+title, "DTSTART:20261218T090000", "DURATION:PT1H"),
 				"Subject;Day;From;To\n" + title + ";mon;9;13",
 			} {
-				result, err := Import([]byte(file), reference("UTC"), sampleStaff(), thursday, Unsure, nil)
+				result, err := Import([]byte(file), reference("UTC"), sampleStaff(), thursday, ImportOptions{})
 				var got []string
 				for _, shift := range result.Shifts {
 					got = append(got, shift.Staff)
@@ -72,7 +72,7 @@ func TestTableLayouts(t *testing.T) {
 		{"who,days,from,to,Notes\nana,mon,9,13,Annual leave", "line 2: ana is not on duty"},
 		{"who,days,from,to,Notes\nana,mon,9,13,covers Ben's leave", "ana: mon 9:00-13:00\nline 2:"},
 	} {
-		got := formatResult(Import([]byte(tc.file), reference("UTC"), sampleStaff(), thursday, Unsure, nil))
+		got := formatResult(Import([]byte(tc.file), reference("UTC"), sampleStaff(), thursday, ImportOptions{}))
 		if !strings.HasPrefix(got, tc.prefix) {
 			t.Errorf("%s\ngot %swant it to start with %s", tc.file, got, tc.prefix)
 		}

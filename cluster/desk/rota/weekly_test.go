@@ -115,7 +115,7 @@ func TestAnswersAboutWeeklyRepetition(t *testing.T) {
 		"no":  "ana: thu 2026-12-17 9:00-12:00\nana: fri 2026-12-18 9:00-12:00\n1 over\n",
 		"yes": "ana: wed-fri 9:00-12:00\n",
 	} {
-		in, err := Import([]byte(file), reference("UTC"), sampleStaff(), thursday, Unsure, sheet.Given{sheet.AnswerKey("weekly"): answer})
+		in, err := Import([]byte(file), reference("UTC"), sampleStaff(), thursday, ImportOptions{Given: sheet.Given{sheet.AnswerKey("weekly"): answer}})
 		if got := formatResult(in, err); got != want || in.CheckDoubts() != nil {
 			t.Errorf("%s: got %s and %v, want %s", answer, got, in.CheckDoubts(), want)
 		}

@@ -42,7 +42,7 @@ func TestOnlyActiveStaffGetAccounts(t *testing.T) {
 		{"Fecha de caducidad", "", "31/01/2020"},
 	} {
 		file := fmt.Sprintf("name,%s\nTia Moss,%s\nRex Gone,%s\n", tc.headings, tc.allowed, tc.denied)
-		got, err := Read(strings.NewReader(file), nil, nil, nil)
+		got, err := Read(strings.NewReader(file), Options{})
 		if err != nil || len(got.People) != 1 || got.People[0].Name != "Tia Moss" || got.People[0].Role != desk.RoleOperator {
 			t.Errorf("%s: got %+v, %v, want only Tia, as an operator", tc.headings, got.People, err)
 		}
@@ -62,7 +62,7 @@ func TestBestColumns(t *testing.T) {
 		"Nom;Prénom;Courriel\nMoss;Tia;tia@l.example",
 		"Username,Name,Email,Work email\ntia,Tia Moss,#N/A,tia@l.example",
 	} {
-		table, err := Read(strings.NewReader(file), nil, nil, nil)
+		table, err := Read(strings.NewReader(file), Options{})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -82,7 +82,7 @@ func TestUnknownColumnsAndLabelledNames(t *testing.T) {
 		"name,Contract,Floor\nTia Moss,Full-time,1\nIda Fenn,Casual,2": 2,
 		"cn\nTia Moss (Maps)\nRex Gone (left)\nDISABLED - Uma Gone":    1,
 	} {
-		got, err := Read(strings.NewReader(file), nil, nil, nil)
+		got, err := Read(strings.NewReader(file), Options{})
 		if len(got.People) != want || (err != nil && got.Unmapped() == 2) != (want == 0) {
 			t.Errorf("%s: got %+v, %v, want %d people", file, got.People, err, want)
 		}

@@ -34,7 +34,7 @@ func TestValueMapping(t *testing.T) {
 		{"Name,userType\nTia,Member", "tia viewer", Options{Given: sheet.Given{sheet.ValueKey("userType", "Member"): "viewer"}}},
 		{"Name\nTia", "", Options{Review: true}},
 	} {
-		table, err := ReadWith(strings.NewReader(tc.file), tc.options)
+		table, err := Read(strings.NewReader(tc.file), tc.options)
 		var people []string
 		for _, p := range table.People {
 			people = append(people, p.Account+" "+p.Role.String())
@@ -47,7 +47,7 @@ func TestValueMapping(t *testing.T) {
 
 func TestChoiceOverridesOnlyDepartment(t *testing.T) {
 	given := sheet.Given{sheet.ValueKey("Team", "Bindery"): noDepartment}
-	got, err := Read(strings.NewReader("Name,Team\nTia,Loans\nRex,Bindery"), given, []desk.DepartmentView{{ID: "reference", Default: true}}, nil)
+	got, err := Read(strings.NewReader("Name,Team\nTia,Loans\nRex,Bindery"), Options{Given: given, Departments: []desk.DepartmentView{{ID: "reference", Default: true}}})
 	if err != nil || len(got.People[0].Departments) != 1 || len(got.People[1].Departments) != 0 {
 		t.Errorf("got %+v, %v, want only Tia in the department", got.People, err)
 	}
@@ -59,7 +59,7 @@ func TestJoiningTheOnlyDepartmentIsReportedOnce(t *testing.T) {
 		"Name,Team\nTia,Reference\nRex,Circulation\nUna,Bindery": 1,
 		"Name,Team\nTia,reference\nRex,":                         0,
 	} {
-		got, err := Read(strings.NewReader(file), nil, only, nil)
+		got, err := Read(strings.NewReader(file), Options{Departments: only})
 		if err != nil || len(got.Remarks) != want {
 			t.Errorf("%q: got the warnings %v and %v, want %d", file, got.Remarks, err, want)
 		}
@@ -67,7 +67,7 @@ func TestJoiningTheOnlyDepartmentIsReportedOnce(t *testing.T) {
 }
 
 func TestConflictingRowsAreReported(t *testing.T) {
-	got, err := Read(strings.NewReader("Name,Role\nTia,Lead\nTia,Lead\nTia,Viewer"), nil, nil, nil)
+	got, err := Read(strings.NewReader("Name,Role\nTia,Lead\nTia,Lead\nTia,Viewer"), Options{})
 	if err != nil || len(got.People) != 1 || len(got.Remarks) != 1 || got.Remarks[0].Line != 4 {
 		t.Errorf("got %+v, %v, %v, want one account and a warning for line 4", got.People, got.Remarks, err)
 	}
@@ -75,7 +75,7 @@ func TestConflictingRowsAreReported(t *testing.T) {
 
 func TestReviewAsksAboutGroupsWithoutNameColumn(t *testing.T) {
 	const file = "Email,Role,Situation\nnia@library.test,operator,in post\npia@library.test,operator,contract ended\n"
-	table, err := ReadWith(strings.NewReader(file), Options{Review: true})
+	table, err := Read(strings.NewReader(file), Options{Review: true})
 	if table.Unmapped() != 2 || table.Skipped != 2 {
 		t.Errorf("got %d unmapped values, %d skipped rows, %v, want 2 of each", table.Unmapped(), table.Skipped, err)
 	}
@@ -85,7 +85,7 @@ func TestInactivePeopleWithAccessAreNamed(t *testing.T) {
 	const file = "Name,Status,Role\nIda,Suspended,Agent\nRex,Suspended,Agent\nTia,Active,Wizard\nUma,Suspended,Agent"
 	staff := []*desk.Staff{{Account: "ida", Name: "Ida"}, {Account: "rex", Name: "Rex", Disabled: true}, {Account: "tia", Name: "Tia"}}
 
-	table, _ := Read(strings.NewReader(file), nil, nil, staff)
+	table, _ := Read(strings.NewReader(file), Options{Staff: staff})
 	got := fmt.Sprint(table.Remarks)
 	if strings.Count(got, "still has access") != 1 || !strings.Contains(got, "staff disable ida") {
 		t.Errorf("got %s, want only Ida to be named as still having access", got)

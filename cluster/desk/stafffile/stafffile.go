@@ -78,13 +78,7 @@ type Table struct {
 	Known  int          // rows that match an existing account
 }
 
-// Read parses a table of staff. Rows that match an existing username or email address are only
-// counted. On error, the returned Table still describes any columns found.
-func Read(r io.Reader, given sheet.Given, departments []desk.DepartmentView, staff []*desk.Staff) (*Table, error) {
-	return ReadWith(r, Options{Given: given, Departments: departments, Staff: staff})
-}
-
-// Options configures ReadWith.
+// Options configures Read.
 type Options struct {
 	Given       sheet.Given
 	Review      bool // the user sees the mapping before importing
@@ -92,8 +86,9 @@ type Options struct {
 	Staff       []*desk.Staff // existing accounts
 }
 
-// ReadWith is Read with further options.
-func ReadWith(r io.Reader, o Options) (*Table, error) {
+// Read parses a table of staff. Rows that match an existing username or email address are only
+// counted. On error, the returned Table still describes any columns found.
+func Read(r io.Reader, o Options) (*Table, error) {
 	rows, err := sheet.Read(r, sheet.Kind{
 		Bytes: MaxFile,
 		Large: "remove unneeded columns",

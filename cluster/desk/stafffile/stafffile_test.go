@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/sheet"
 )
 
 func TestRead(t *testing.T) {
@@ -34,7 +33,7 @@ func TestRead(t *testing.T) {
 		"only a heading":          {"Name\n", "the file has no people to import"},
 		"an odd quotation":        {"Name,Email\n\"Bo,x\n", "the file has no people to import: line 2: its quotation marks don't match"},
 	} {
-		table, err := Read(strings.NewReader(tc.file), nil, departments, staff)
+		table, err := Read(strings.NewReader(tc.file), Options{Departments: departments, Staff: staff})
 		got := fmt.Sprint(err)
 		if err == nil {
 			var out []string
@@ -62,7 +61,7 @@ func TestRead(t *testing.T) {
 func FuzzRead(f *testing.F) {
 	f.Add([]byte("name,email\nBo,bo@library.example\n"))
 	f.Fuzz(func(t *testing.T, data []byte) {
-		table, err := Read(strings.NewReader(string(data)), sheet.Given{}, nil, nil)
+		table, err := Read(strings.NewReader(string(data)), Options{})
 		if err != nil {
 			return
 		}

@@ -246,7 +246,7 @@ func (m *model) snooze(ticket uint64) {
 
 func (m *model) isWaiting(d *debt) bool {
 	waiting := desk.TicketFilter{Waiting: true}
-	return waiting.Matches(m.threadOf(d))
+	return waiting.Matches(nil, m.threadOf(d))
 }
 
 func (m *model) setState(x *desk.SetTicketState, o outcome) {

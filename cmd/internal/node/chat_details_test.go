@@ -70,7 +70,7 @@ func TestCloseChatSavesOnlyChangedFields(t *testing.T) {
 func TestTagsKeepTheirNames(t *testing.T) {
 	d := newAgingDesk(t)
 	d.setUpLibrary()
-	hours, err := rota.ParseHours("always")
+	hours, _, err := rota.ParseHours("always")
 	d.must(err)
 	d.admin("department add", desk.Department{ID: "maps", Name: "Maps", Hours: hours})
 	operator := d.newSearchUser("otto", desk.RoleOperator, department)

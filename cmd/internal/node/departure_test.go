@@ -20,7 +20,7 @@ func TestLastMemberOfDepartmentLeaves(t *testing.T) {
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 
-	hours, err := rota.ParseHours("always")
+	hours, _, err := rota.ParseHours("always")
 	d.must(err)
 	d.admin("department add", desk.Department{ID: "maps", Name: "Maps", Hours: hours, AnswerWithin: 8})
 	d.admin("staff add", adminapi.StaffArgs{Account: "ida", Name: "Ida Fenn", Departments: []string{"maps"}, NoDevice: true})

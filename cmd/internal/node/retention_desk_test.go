@@ -89,7 +89,7 @@ func (d *agingDesk) setUpLibrary() {
 	d.t.Helper()
 	d.waitForNewestLevel()
 
-	hours, err := rota.ParseHours("always")
+	hours, _, err := rota.ParseHours("always")
 	d.must(err)
 	d.admin("department add", desk.Department{ID: department, Name: "Reference", Hours: hours})
 	d.admin("staff password", adminapi.PasswordArgs{Account: "admin", Password: adminPassword})

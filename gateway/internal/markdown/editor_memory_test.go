@@ -58,7 +58,7 @@ func convertHostileHTML() {
 				if size <= MaxEditorHTML {
 					_, _, _ = FromEditor(page) // either result is fine
 				}
-				_, _ = faqfile.ReadTable(bytes.NewBufferString("question,answer\nWhy?,"+page+"\n"), nil)
+				_, _ = faqfile.Read(bytes.NewBufferString("question,answer\nWhy?,"+page+"\n"), faqfile.Options{Table: true})
 			}
 		}
 	}

@@ -33,7 +33,7 @@ type Row struct {
 }
 
 // Matches reports whether the ticket passes a filter, which may give an earlier name of a tag.
-func (r Row) Matches(f desk.TicketFilter) bool { return f.MatchesIn(r.department, r.Ticket) }
+func (r Row) Matches(f desk.TicketFilter) bool { return f.Matches(r.department, r.Ticket) }
 
 // TagNames returns the current and earlier names of one of the ticket's tags.
 func (r Row) TagNames(tag string) []string { return r.department.TagNames(tag) }

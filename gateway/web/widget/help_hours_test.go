@@ -14,8 +14,8 @@ import (
 
 func TestChatHoursFollowPeriods(t *testing.T) {
 	pages, errPages := ui.New()
-	regular, errRegular := rota.ParseHours("mon-fri 9:00-17:00")
-	summer, errSummer := rota.ParseHours("mon-thu 9:00-17:00, fri 9:00-13:00")
+	regular, _, errRegular := rota.ParseHours("mon-fri 9:00-17:00")
+	summer, _, errSummer := rota.ParseHours("mon-thu 9:00-17:00, fri 9:00-13:00")
 	special, errSpecial := rota.ParseSpecial("2027-07-05 closed Founders' Day")
 	if errPages != nil || errRegular != nil || errSummer != nil || errSpecial != nil {
 		t.Fatalf("setting up pages and hours: %v, %v, %v, %v", errPages, errRegular, errSummer, errSpecial)

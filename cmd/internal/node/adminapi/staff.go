@@ -132,7 +132,7 @@ func (s *Server) listStaff(r desk.Reader, _ struct{}) ([]StaffResult, error) {
 
 // setStaff updates an account with the non-empty fields of a.
 func (s *Server) setStaff(ctx context.Context, a StaffArgs) (StaffResult, error) {
-	p, effects, err := s.manager().ChangeStaffWithEffects(ctx, a.Account, func(p *manage.Person) {
+	p, effects, err := s.manager().ChangeStaff(ctx, a.Account, func(p *manage.Person) {
 		p.Name = cmp.Or(a.Name, p.Name)
 		p.PublicName = cmp.Or(a.PublicName, p.PublicName)
 		p.Email = cmp.Or(a.Email, p.Email)
@@ -205,7 +205,7 @@ func (s *Server) invite(ctx context.Context, a InviteArgs) (InviteResult, error)
 	var warning string
 	p, err := m.Staff(ctx, a.Account)
 	if err == nil && a.Email != "" && a.Email != p.Email {
-		_, warning, err = m.ChangeStaffWithEffects(ctx, p.Account, func(p *manage.Person) { p.Email = a.Email })
+		_, warning, err = m.ChangeStaff(ctx, p.Account, func(p *manage.Person) { p.Email = a.Email })
 	}
 	if err != nil {
 		return InviteResult{}, err

@@ -46,7 +46,7 @@ func BenchmarkMining(b *testing.B) {
 	b.ReportMetric((s.peakHeap-before)/1e6, "heap-MB")
 
 	began := time.Now()
-	all, err := desk.Get(b.Context(), s, lena, desk.Reader.Suggestions)
+	all, err := desk.Get(b.Context(), s, lena, func(r desk.Reader) []desk.Suggestion { return r.Suggestions(r.FAQs()) })
 	if err != nil || len(all) != desk.MaxMinedQuestions {
 		b.Fatalf("got %d suggestions, %v; want %d", len(all), err, desk.MaxMinedQuestions)
 	}

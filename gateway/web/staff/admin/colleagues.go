@@ -89,7 +89,7 @@ func (p *Pages) showColleagues(
 // SetColleague handles POST /libraries/{id}/people/{account}.
 func (p *Pages) SetColleague(w http.ResponseWriter, r *http.Request, who *session.Identity, l *desk.Library) error {
 	f := parsePersonForm(r)
-	member, effects, err := p.formManager(r, who).ChangeStaffWithEffects(r.Context(), r.PathValue("account"), func(x *manage.Person) {
+	member, effects, err := p.formManager(r, who).ChangeStaff(r.Context(), r.PathValue("account"), func(x *manage.Person) {
 		f.Disabled = x.Disabled
 		*x = f
 	})

@@ -210,7 +210,7 @@ func (p *Pages) readFAQList(rd desk.Reader, r *http.Request, who *session.Identi
 	all := listedFAQs(rd, who)
 	list := faqList{Filter: f, Tabs: p.newFAQTabs(rd, who, all, f), Workflow: rd.HasFAQWorkflow()}
 	list.addMenus(rd, all)
-	suggestions := rd.SuggestionsFor(all)
+	suggestions := rd.Suggestions(all)
 	if who.Lead() {
 		list.Owners = faqOwners(rd, who, nearbyStaff(rd, who), "")
 		list.Topic = readTopicScope(rd, all, f)

@@ -99,7 +99,7 @@ func (p *Pages) SetPerson(w http.ResponseWriter, r *http.Request, who *session.I
 		return p.showPerson(w, r, who, member.Account, personData{}, formErr)
 	}
 
-	changed, effects, err := p.formManager(r, who).ChangeStaffWithEffects(r.Context(), member.Account, func(x *manage.Person) { *x = f })
+	changed, effects, err := p.formManager(r, who).ChangeStaff(r.Context(), member.Account, func(x *manage.Person) { *x = f })
 	if err != nil {
 		return p.showPerson(w, r, who, member.Account, personData{Form: &f}, err)
 	}

@@ -20,7 +20,7 @@ import (
 // planWeek gives Reference a rota with overlaps and gaps.
 func planWeek(l *stafftest.Library) {
 	l.T.Helper()
-	hours, err := rota.ParseHours("mon-fri 8-20")
+	hours, _, err := rota.ParseHours("mon-fri 8-20")
 	if err != nil {
 		l.T.Fatal(err)
 	}

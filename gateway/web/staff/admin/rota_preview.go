@@ -188,10 +188,10 @@ func (p *Pages) readRotaFile(
 			Current: schedule.Shifts,
 			Special: rota.SpecialOf(rd, dept.ID),
 		}
-		imported, parseErr = rota.ImportWith(data, *dept, rd.StaffList(), p.Config.Now(), o)
+		imported, parseErr = rota.Import(data, *dept, rd.StaffList(), p.Config.Now(), o)
 		if choices, added := withPresetEncoding(readMapping(r), parseErr); added {
 			o.Given = sheet.GivenFrom(choices)
-			imported, parseErr = rota.ImportWith(data, *dept, rd.StaffList(), p.Config.Now(), o)
+			imported, parseErr = rota.Import(data, *dept, rd.StaffList(), p.Config.Now(), o)
 		}
 
 		offerEncodings(&imported.Report, parseErr)

@@ -114,7 +114,7 @@ func (p *Pages) showSuggestions(w http.ResponseWriter, r *http.Request, who *ses
 			data.Undo = readPhrasingUndo(rd, suggestionsPath)
 		}
 
-		all := rd.Suggestions()
+		all := rd.Suggestions(rd.FAQs())
 		data.Tabs = p.newFAQTabs(rd, who, listedFAQs(rd, who), faqFilter{"show": "suggestions"})
 		data.Tabs.Suggestions = faqLink{URL: suggestionsPath, Count: len(all), On: true}
 

@@ -223,7 +223,7 @@ func readDrafts(rd desk.Reader) (rows []draftRow, more bool) {
 	open := desk.TicketFilter{Waiting: true}
 	drafts = slices.DeleteFunc(drafts, func(d *desk.Draft) bool {
 		t := session.OrNil(rd.Ticket(d.Ticket))
-		return t != nil && t.Parent == 0 && open.Matches(t)
+		return t != nil && t.Parent == 0 && open.Matches(nil, t)
 	})
 
 	for _, x := range drafts[:min(len(drafts), maxListedDrafts)] {
