@@ -12,13 +12,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// KeepFile stores a file uploaded with a web form question on a quorum of nodes, and references it
-// in q. The file is wrapped in an email, because tickets store patrons' files as attachments.
-func (b *Bridge) KeepFile(ctx context.Context, q *desk.AskQuestion, file mail.File) error {
-	return b.KeepFiles(ctx, q, []mail.File{file})
-}
-
-// KeepFiles is like KeepFile for several files.
+// KeepFiles stores the files uploaded with a web form question on a quorum of nodes, and references
+// them in q. They are wrapped in an email, because tickets store patrons' files as attachments.
 func (b *Bridge) KeepFiles(ctx context.Context, q *desk.AskQuestion, files []mail.File) error {
 	return b.keepFiles(ctx, q, "Question from a web form", files)
 }

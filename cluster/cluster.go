@@ -269,7 +269,7 @@ func (c *Cluster) Forks() []desk.Fork {
 // Now returns desk time; see consensus.Node.Now.
 func (c *Cluster) Now() time.Time { return c.Consensus.Now() }
 
-// Sync implements desk.Syncer.
+// Sync implements desk.Store.
 func (c *Cluster) Sync(ctx context.Context) error { return c.Consensus.Sync(ctx) }
 
 // failedStopTimeout bounds the shutdown of a failed node, which a hung disk could block forever.

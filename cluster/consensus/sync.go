@@ -9,7 +9,6 @@ import (
 	"sync"
 	"time"
 
-	"refdesk/cluster/desk"
 	"refdesk/cluster/lifetime"
 	"refdesk/cluster/wire"
 )
@@ -22,9 +21,7 @@ const (
 	syncInterval = 250 * time.Millisecond // between repeats of a request, which may be lost
 )
 
-var _ desk.Syncer = (*Node)(nil)
-
-// Sync implements desk.Syncer. It writes nothing to the log.
+// Sync implements desk.Store. It writes nothing to the log.
 func (n *Node) Sync(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, syncTimeout)
 	defer cancel()

@@ -10,8 +10,19 @@ type Finder interface {
 	Find(ctx context.Context, actor Actor, query string, o FindOptions) (Findings, error)
 }
 
+// FindScope restricts a search to one kind of record. Any other value searches everything.
+type FindScope string
+
+// The scopes.
+const (
+	ScopeChats       FindScope = "chats"
+	ScopeTickets     FindScope = "tickets"
+	ScopeTranscripts FindScope = "transcripts" // whole chats, dated by their start; an empty query matches all
+)
+
 // FindOptions are the options of one search.
 type FindOptions struct {
+	Scope  FindScope
 	After  string // Findings.Next of the previous page
 	ByDate bool   // sort newest first instead of by relevance
 	Limit  int    // page size

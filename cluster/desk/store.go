@@ -132,6 +132,9 @@ type Store interface {
 	Follow(ctx context.Context, actor Actor, topic Topic, after Cursor) iter.Seq2[Batch, error]
 	// WaitApplied returns when this node has applied the event with the given seq, or ctx has ended.
 	WaitApplied(ctx context.Context, seq uint64) error
+	// Sync waits until this node has applied every command that was acknowledged before the call.
+	// It returns NoQuorum if that takes too long.
+	Sync(ctx context.Context) error
 }
 
 // Leader runs tasks on the Raft leader only.

@@ -4,24 +4,16 @@ package desk
 
 import "context"
 
-// Syncer is implemented by stores whose reads can lag behind the cluster.
-type Syncer interface {
-	// Sync waits until this node has applied every command that was acknowledged before the call.
-	// It returns NoQuorum if that takes too long.
-	Sync(ctx context.Context) error
-}
-
 // ReadLatest is like Read, for a record that another node may have just created. Before it reports
 // NotFound, it lets this node catch up and reads again.
-func ReadLatest[T any](ctx context.Context, v Viewer, actor Actor, read func(Reader) (T, error)) (T, error) {
-	found, err := Read(ctx, v, actor, read)
-	syncer, canLag := v.(Syncer)
-	if !canLag || !IsNotFound(err) {
+func ReadLatest[T any](ctx context.Context, s Store, actor Actor, read func(Reader) (T, error)) (T, error) {
+	found, err := Read(ctx, s, actor, read)
+	if !IsNotFound(err) {
 		return found, err
 	}
 
-	if err := syncer.Sync(ctx); err != nil {
+	if err := s.Sync(ctx); err != nil {
 		return found, err
 	}
-	return Read(ctx, v, actor, read)
+	return Read(ctx, s, actor, read)
 }

@@ -19,6 +19,8 @@ type Answers interface {
 	// empty, it uses the last question in the chat or ticket with the given number, and returns
 	// NotFound if the actor may not read that.
 	Propose(ctx context.Context, actor desk.Actor, number uint64, question string) ([]desk.Proposal, error)
+	// ProposeFAQs returns the closest FAQs to the patron's question in a chat or ticket, best first.
+	ProposeFAQs(ctx context.Context, actor desk.Actor, number uint64) ([]desk.Proposal, error)
 }
 
 // Answers returns suggested answers, ready to send: FAQs as plain text, saved replies with their
@@ -191,10 +193,10 @@ func listAnswers(cc *commandContext, inv invocation) Answer {
 
 // IndexProgress returns a sentence while the search index is filling, and otherwise "".
 func (c *Console) IndexProgress() string {
-	if index, ok := c.opts.Find.(interface{ Progress() string }); ok {
-		return index.Progress()
+	if c.opts.Find == nil {
+		return ""
 	}
-	return ""
+	return c.opts.Find.Progress()
 }
 
 // indexProgress returns IndexProgress as a prefix for another sentence.

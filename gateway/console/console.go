@@ -25,7 +25,7 @@ type Options struct {
 	StaffURL      func() string              // base URL of the staff pages
 
 	FAQs      FAQs         // nil disables FAQ search
-	Find      desk.Finder  // nil disables search
+	Find      Finder       // nil disables search
 	Answers   Answers      // nil disables suggested answers
 	Files     Files        // nil disables file uploads
 	Directory Directory    // nil disables patron lookup

@@ -17,12 +17,10 @@ import (
 // unknown. On a shared desk, libraries selects which libraries' own FAQs are included.
 type FAQs interface {
 	Search(ctx context.Context, text, lang string, libraries []string, limit int) ([]desk.FAQHit, error)
-}
-
-// indexState is optionally implemented by FAQs.
-type indexState interface {
 	// Building reports whether the index is being built, so that a search may miss FAQs.
 	Building() bool
+	// StaffFAQs searches the staff-only FAQs that actor may read and that apply to a chat or ticket.
+	StaffFAQs(ctx context.Context, actor desk.Actor, number uint64, text string) ([]desk.FAQHit, error)
 }
 
 const (
@@ -123,8 +121,7 @@ func isFAQAction(word string) bool { return word == "show" || word == "link" }
 // searchFAQs lists the FAQs that match the command's arguments.
 func (cc *commandContext) searchFAQs(inv invocation) Answer {
 	hits := cc.findFAQs(inv)
-	state, ok := cc.opts.FAQs.(indexState)
-	building := ok && state.Building()
+	building := cc.opts.FAQs != nil && cc.opts.FAQs.Building()
 	if len(hits) == 0 && building {
 		return cc.answerf("The search index is being built. Please try again in a few minutes.")
 	}

@@ -9,20 +9,13 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// faqProposer is optionally implemented by Answers.
-type faqProposer interface {
-	// ProposeFAQs returns the closest FAQs to the patron's question in a chat or ticket, best first.
-	ProposeFAQs(ctx context.Context, actor desk.Actor, number uint64) ([]desk.Proposal, error)
-}
-
 // questionFAQs returns the closest FAQs to the patron's question, or nil if the sender cannot read it.
 func (cc *commandContext) questionFAQs(number uint64) (hits []desk.FAQHit) {
-	proposer, ok := cc.opts.Answers.(faqProposer)
-	if !ok || number == 0 || cc.err != nil {
+	if cc.opts.Answers == nil || number == 0 || cc.err != nil {
 		return nil
 	}
 
-	found, err := proposer.ProposeFAQs(cc.ctx, cc.in.Actor, number)
+	found, err := cc.opts.Answers.ProposeFAQs(cc.ctx, cc.in.Actor, number)
 	cc.err = desk.IgnoreHidden(err)
 	for _, p := range found {
 		hits = append(hits, desk.FAQHit{

@@ -3,7 +3,6 @@
 package console
 
 import (
-	"context"
 	"regexp"
 	"slices"
 
@@ -11,12 +10,6 @@ import (
 	"refdesk/gateway/internal/markdown"
 	"refdesk/gateway/wording"
 )
-
-// staffFAQs is optionally implemented by FAQs.
-type staffFAQs interface {
-	// StaffFAQs searches the staff-only FAQs that actor may read and that apply to a chat or ticket.
-	StaffFAQs(ctx context.Context, actor desk.Actor, number uint64, text string) ([]desk.FAQHit, error)
-}
 
 const staffOnlyMark = "[Staff only] "
 
@@ -47,13 +40,12 @@ func faqLabel(h desk.FAQHit) string {
 // withStaffFAQs adds the matching staff-only FAQs to the published hits. They come first only if
 // they are the likelier answer.
 func (cc *commandContext) withStaffFAQs(hits []desk.FAQHit, number uint64, text string) []desk.FAQHit {
-	search, ok := cc.opts.FAQs.(staffFAQs)
-	if !ok || cc.err != nil {
+	if cc.opts.FAQs == nil || cc.err != nil {
 		return hits
 	}
 
 	var found []desk.FAQHit
-	found, cc.err = search.StaffFAQs(cc.ctx, cc.in.Actor, number, text)
+	found, cc.err = cc.opts.FAQs.StaffFAQs(cc.ctx, cc.in.Actor, number, text)
 	hits = hits[:min(len(hits), max(0, maxFAQs-len(found)))]
 	if len(found) > 0 && len(hits) > 0 && found[0].Likely && !hits[0].Likely {
 		return slices.Concat(found, hits)

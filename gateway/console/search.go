@@ -12,6 +12,13 @@ import (
 	"refdesk/gateway/wording"
 )
 
+// Finder is the node's search.
+type Finder interface {
+	desk.Finder
+	// Progress returns a notice while searches may miss chats and tickets, and otherwise "".
+	Progress() string
+}
+
 // maxHits limits the results that find shows.
 const maxHits = 8
 

@@ -127,6 +127,8 @@ func (f fakeFinder) Find(_ context.Context, _ desk.Actor, query string, _ desk.F
 	return desk.Findings{Hits: f.hits}, nil
 }
 
+func (fakeFinder) Progress() string { return "" }
+
 func faqHit(slug, question string) desk.FAQHit {
 	return desk.FAQHit{Slug: slug, Question: desk.Excerpt{Text: question}, Likely: true}
 }
@@ -136,6 +138,12 @@ type fakeFAQs map[string][]desk.FAQHit
 
 func (q fakeFAQs) Search(_ context.Context, text, _ string, _ []string, _ int) ([]desk.FAQHit, error) {
 	return q[text], nil
+}
+
+func (fakeFAQs) Building() bool { return false }
+
+func (fakeFAQs) StaffFAQs(context.Context, desk.Actor, uint64, string) ([]desk.FAQHit, error) {
+	return nil, nil
 }
 
 // fakeAnswers suggests the same answers for every question that doesn't contain "nothing".
@@ -149,6 +157,10 @@ func (a fakeAnswers) Propose(_ context.Context, _ desk.Actor, number uint64, que
 		return nil, &desk.Error{Code: desk.NotFound, Field: "chat"}
 	}
 	return slices.Clone(a), nil
+}
+
+func (fakeAnswers) ProposeFAQs(context.Context, desk.Actor, uint64) ([]desk.Proposal, error) {
+	return nil, nil
 }
 
 // fakeDirectory is a patron directory that matches last names.

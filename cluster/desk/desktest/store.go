@@ -207,6 +207,9 @@ func (s *Store) WaitApplied(ctx context.Context, seq uint64) error {
 	}
 }
 
+// Sync implements desk.Store. This store never lags.
+func (s *Store) Sync(context.Context) error { return nil }
+
 // Digest returns the set hash of the state.
 func (s *Store) Digest() []byte {
 	s.mu.Lock()

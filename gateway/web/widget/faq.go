@@ -37,12 +37,10 @@ type FAQs interface {
 	// the shared ones. FAQs in lang, which may be empty, rank first. If good is false, the hits are
 	// only the closest matches, and must not be presented as answers.
 	Answer(ctx context.Context, text, lang, library string, limit int) (hits []FAQHit, good bool, err error)
-}
-
-// IndexState is optionally implemented by FAQs.
-type IndexState interface {
 	// Building reports whether the index is being built, so that a search may miss FAQs.
 	Building() bool
+	// Nearest returns the slugs of up to limit published FAQs, closest to question first.
+	Nearest(question, lang, library string, limit int) []string
 }
 
 // Limits of a search.
@@ -132,9 +130,7 @@ func (s *Service) findFAQs(ctx context.Context, text, lang, library string, limi
 	}
 
 	out.Closest = published
-	if state, ok := s.cfg.FAQs.(IndexState); ok {
-		out.Indexing = state.Building()
-	}
+	out.Indexing = s.cfg.FAQs.Building()
 	return out, nil
 }
 

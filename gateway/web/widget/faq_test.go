@@ -84,6 +84,10 @@ func (x byWord) Answer(ctx context.Context, text, _, _ string, _ int) (hits []FA
 	return hits, len(hits) > 0, err
 }
 
+func (byWord) Building() bool { return false }
+
+func (byWord) Nearest(string, string, string, int) []string { return nil }
+
 func (h *testDesk) find(query string) faqResponse {
 	h.t.Helper()
 	a := h.call("GET", "/api/v1/faqs?"+query, "", nil)
@@ -154,6 +158,10 @@ func (x *index) Answer(_ context.Context, text, lang, _ string, _ int) ([]FAQHit
 	x.got = append(x.got, text+"|"+lang)
 	return x.hits, x.good, x.err
 }
+
+func (*index) Building() bool { return false }
+
+func (*index) Nearest(string, string, string, int) []string { return nil }
 
 func TestStaleFAQHitsAreDropped(t *testing.T) {
 	x := &index{good: true, hits: []FAQHit{

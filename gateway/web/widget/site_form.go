@@ -39,28 +39,19 @@ type FormFile struct {
 
 // FileKeeper stores the attachments of questions.
 type FileKeeper interface {
-	// Keep stores f on a quorum and adds a reference to it to q.
-	Keep(ctx context.Context, q *desk.AskQuestion, f FormFile) error
-}
-
-// MultiFileKeeper is optionally implemented by a FileKeeper. Without it, a question can have one file.
-type MultiFileKeeper interface {
-	// KeepAll is like Keep for several files.
-	KeepAll(ctx context.Context, q *desk.AskQuestion, files []FormFile) error
+	// Keep stores files on a quorum and adds references to them to q.
+	Keep(ctx context.Context, q *desk.AskQuestion, files []FormFile) error
 }
 
 // maxQuestionFiles is how many files a question can have.
 const maxQuestionFiles = 10
 
-// maxAttachments is maxQuestionFiles, or as many as Config.Keeper can store.
+// maxAttachments is maxQuestionFiles, or 0 without a Config.Keeper.
 func (s *Service) maxAttachments() int {
-	switch s.cfg.Keeper.(type) {
-	case nil:
+	if s.cfg.Keeper == nil {
 		return 0
-	case MultiFileKeeper:
-		return maxQuestionFiles
 	}
-	return 1
+	return maxQuestionFiles
 }
 
 // siteForm handles POST /form/{department}, a question from the hosted form or a library's own. It
@@ -222,8 +213,5 @@ func (s *Service) keepFiles(ctx context.Context, q *desk.AskQuestion, attached [
 		return web.Unavailable(time.Minute, "The desk can't accept files at the moment. Please send the question without one.")
 	}
 
-	if keeper, ok := s.cfg.Keeper.(MultiFileKeeper); ok {
-		return keeper.KeepAll(ctx, q, attached)
-	}
-	return s.cfg.Keeper.Keep(ctx, q, attached[0])
+	return s.cfg.Keeper.Keep(ctx, q, attached)
 }

@@ -70,6 +70,7 @@ type Stream interface {
 	Resource() string
 	Grant(resource string)
 	Send(el *element.Element, token any) error
+	Follows(ctx context.Context, timer <-chan time.Time, match func(*element.Element) bool) bool
 	Close(reason stream.Error)
 	Done() <-chan struct{}
 }

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/c2s"
 	"refdesk/gateway/xmpp/element"
 )
 
@@ -21,15 +20,10 @@ const (
 	asleepReachability = 2 // the reachability of "away" with a status text
 )
 
-// answerHandler is an optional Handler interface, called when a device has read its stream.
-type answerHandler interface {
-	DeviceAnswered(s c2s.Stream, woke bool)
-}
-
 // confirmRings tells the handler that the rings sent so far have reached a device.
 func (p *person) confirmRings(woke bool) {
-	if h, ok := p.t.handler.(answerHandler); ok && p.session != nil {
-		h.DeviceAnswered(p.session, woke)
+	if p.session != nil {
+		p.t.handler.DeviceAnswered(p.session, woke)
 	}
 }
 

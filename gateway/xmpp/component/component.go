@@ -35,13 +35,23 @@ type Config struct {
 	SubscriptionPause time.Duration // pause between bursts of subscription stanzas; default 61 s
 }
 
+// Handler processes the stanzas of the link's users, and what the link learns about their devices.
+type Handler interface {
+	c2s.Handler
+	// DeviceOnline is called when a user's additional device comes online. rings means that the user
+	// was already available, so the desk will not ring by itself.
+	DeviceOnline(s c2s.Stream, address string, rings bool)
+	// DeviceAnswered is called when a device has read its stream. woke means that it was asleep.
+	DeviceAnswered(s c2s.Stream, woke bool)
+}
+
 // Link is the connection to the library's XMPP server.
 type Link struct {
 	cfg           Config
 	domains       xmpp.Domains
 	store         desk.Store
 	leader        desk.Leader
-	handler       c2s.Handler
+	handler       Handler
 	node          desk.Actor
 	log           *slog.Logger
 	everConnected bool // this node has authenticated before; only used within lead
@@ -61,7 +71,7 @@ type Status struct {
 }
 
 // New returns a link. The caller must call Run.
-func New(cfg Config, store desk.Store, leader desk.Leader, handler c2s.Handler) *Link {
+func New(cfg Config, store desk.Store, leader desk.Leader, handler Handler) *Link {
 	cfg.Log = cmp.Or(cfg.Log, slog.New(slog.DiscardHandler))
 	cfg.AwakeTime = cmp.Or(cfg.AwakeTime, defaultAwakeTimeout)
 	cfg.SubscriptionPause = cmp.Or(cfg.SubscriptionPause, defaultSubscriptionPause)

@@ -15,7 +15,6 @@ import (
 	"refdesk/cluster/lifetime"
 	"refdesk/gateway"
 	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/c2s"
 	"refdesk/gateway/xmpp/element"
 )
 
@@ -47,12 +46,6 @@ type person struct {
 	lastPresence  device             // the presence last passed to the handler
 	slots         slotRequests
 	pings         uint64 // counter for device pings
-}
-
-// deviceHandler is an optional Handler interface, called when a user's additional device comes
-// online. rings means that the user was already available, so the desk will not ring by itself.
-type deviceHandler interface {
-	DeviceOnline(s c2s.Stream, address string, rings bool)
 }
 
 func newPerson(t *term, x desk.StaffAddress, address string) *person {

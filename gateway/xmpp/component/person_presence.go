@@ -115,8 +115,8 @@ func (p *person) deviceAvailable(el *element.Element, resource string) {
 	p.devices[resource] = d
 	before := p.lastPresence
 	p.syncSession()
-	if h, ok := p.t.handler.(deviceHandler); ok && !known && len(p.devices) > 1 && p.session != nil {
-		h.DeviceOnline(p.session, p.address+"/"+resource, before.reachability() > asleepReachability)
+	if !known && len(p.devices) > 1 && p.session != nil {
+		p.t.handler.DeviceOnline(p.session, p.address+"/"+resource, before.reachability() > asleepReachability)
 	}
 }
 

@@ -61,6 +61,10 @@ func (d *lineDevice) Close(stream.Error)          {}
 func (d *lineDevice) Done() <-chan struct{}       { return nil }
 func (d *lineDevice) Device() (string, desk.Time) { return "", 0 }
 
+func (d *lineDevice) Follows(context.Context, <-chan time.Time, func(*element.Element) bool) bool {
+	return false
+}
+
 func (d *lineDevice) Send(el *element.Element, token any) error {
 	d.waits = append(d.waits, lineStanza{el, token})
 	if body := xmpp.Body(el); body != "" {

@@ -26,11 +26,6 @@ type paste struct {
 	last  time.Time // when handling of the last line finished
 }
 
-// lookaheadStream is a stream that can inspect its queued inbound stanzas.
-type lookaheadStream interface {
-	Follows(ctx context.Context, timer <-chan time.Time, fits func(*element.Element) bool) bool
-}
-
 // inPaste reports whether a message that looks like a command is part of pasted text. It must be
 // called for every message to the console.
 func (c *client) inPaste(ctx context.Context, to, body string) bool {
@@ -43,12 +38,11 @@ func (c *client) inPaste(ctx context.Context, to, body string) bool {
 		return false
 	}
 
-	f, ok := c.s.(lookaheadStream)
-	if !ok || p.lines < pasteLines {
+	if p.lines < pasteLines {
 		return false
 	}
 
-	return f.Follows(ctx, c.r.cfg.After(pasteGap), func(el *element.Element) bool {
+	return c.s.Follows(ctx, c.r.cfg.After(pasteGap), func(el *element.Element) bool {
 		text, _ := xmpp.ReplyBody(el)
 		return el.Local == "message" && xmpp.Bare(el.Attr("to")) == to && text != "" && !console.StartsCommand(text)
 	})

@@ -83,13 +83,8 @@ func (m Mailer) Status(ctx context.Context) (manage.MailStatus, error) {
 	return manage.MailStatus{None: captured, Problem: why}, err
 }
 
-// Keep implements widget.FileKeeper. It stores a file attached to a question form.
-func (m Mailer) Keep(ctx context.Context, q *desk.AskQuestion, f widget.FormFile) error {
-	return m.Bridge.KeepFile(ctx, q, mail.File{Name: f.Name, Type: f.Type, Data: f.Data})
-}
-
-// KeepAll implements widget.MultiFileKeeper.
-func (m Mailer) KeepAll(ctx context.Context, q *desk.AskQuestion, all []widget.FormFile) error {
+// Keep implements widget.FileKeeper. It stores the files attached to a question form.
+func (m Mailer) Keep(ctx context.Context, q *desk.AskQuestion, all []widget.FormFile) error {
 	var files []mail.File
 	for _, f := range all {
 		files = append(files, mail.File{Name: f.Name, Type: f.Type, Data: f.Data})

@@ -8,15 +8,9 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/web/staff/admin"
 	"refdesk/gateway/web/widget"
 	"refdesk/search"
 	"refdesk/search/faq"
-)
-
-var (
-	_ admin.ClosestFAQs = AdminFAQs{}
-	_ widget.IndexState = PatronFAQs{}
 )
 
 // trimFAQs keeps the closest matches, so that a confident but wrong hit can't hide the right one.
@@ -31,7 +25,7 @@ func trimFAQs(found search.Answer, minConfidence float64) search.Answer {
 // AdminFAQs implements admin.FAQSearch.
 type AdminFAQs struct{ FAQs *search.FAQs }
 
-// Closest implements admin.ClosestFAQs.
+// Closest implements admin.FAQSearch.
 func (f AdminFAQs) Closest(question string, libraries []string) (slugs []string) {
 	for _, h := range f.FAQs.Closest(question, search.FAQOptions{Limit: faq.Closest, Libraries: libraries}).Hits {
 		slugs = append(slugs, h.Slug)
@@ -69,7 +63,7 @@ func (AdminFAQs) Unpaired(text string) (lines []int) {
 // store.
 type PatronFAQs struct{ Service *Service }
 
-// Building implements widget.IndexState.
+// Building implements widget.FAQs.
 func (f PatronFAQs) Building() bool { return f.Service.Building() }
 
 // Answer implements widget.FAQs.

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"refdesk/gateway/web/staff/tickets"
+	"refdesk/cluster/desk"
 	"refdesk/search"
 	"refdesk/search/query"
 )
@@ -43,7 +43,7 @@ func BenchmarkTranscriptPage(b *testing.B) {
 	page := func(b *testing.B, text, after string) (next string) {
 		res, err := index.Search(b.Context(), query.Parse(text), search.Options{
 			After: after, Limit: 50, Order: search.ByDate, Group: true,
-			Kinds: scopeKinds[tickets.ScopeTranscripts], Facets: []string{"dept", "tag", "staff"},
+			Kinds: scopeKinds[desk.ScopeTranscripts], Facets: []string{"dept", "tag", "staff"},
 		})
 		if err != nil || len(res.Hits) != 50 {
 			b.Fatalf("got %d hits and error %v, want 50 hits", len(res.Hits), err)

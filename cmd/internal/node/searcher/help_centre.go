@@ -6,13 +6,10 @@ import (
 	"context"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/web/widget"
 	"refdesk/search"
 )
 
-var _ widget.RelatedFAQs = PatronFAQs{}
-
-// Nearest implements widget.RelatedFAQs.
+// Nearest implements widget.FAQs.
 func (f PatronFAQs) Nearest(question, lang, library string, limit int) (slugs []string) {
 	o := search.FAQOptions{Limit: limit, Language: lang, Libraries: []string{library}}
 	for _, h := range f.Service.FAQs.Answer(question, o).Hits {

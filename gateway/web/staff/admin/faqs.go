@@ -65,17 +65,10 @@ func (p *Pages) FaqsPage(w http.ResponseWriter, r *http.Request, who *session.Id
 	})
 }
 
-// ClosestFAQs is optionally implemented by a FAQSearch.
-type ClosestFAQs interface {
-	// Closest returns the slugs of the few published FAQs nearest to a question, however weak the
-	// match.
-	Closest(question string, libraries []string) []string
-}
-
 // closestFAQs returns the FAQs nearest to question.
 func (p *Pages) closestFAQs(rd desk.Reader, question string) (out []*desk.FAQ) {
 	libraries := rd.FAQLibraries(0)
-	for _, slug := range p.closestSlugs(question, libraries) {
+	for _, slug := range p.deps.FAQSearch.Closest(question, libraries) {
 		if q, err := rd.FAQ(slug); err == nil && q.For(libraries) {
 			out = append(out, q)
 		}

@@ -133,9 +133,9 @@ func (p *Pages) readTargets(rd desk.Reader, v *suggestionView, selected string) 
 		selected = foundNow
 	}
 
-	slugs := slices.Concat([]string{selected}, matches, p.closestSlugs(v.Text, libraries))
+	slugs := slices.Concat([]string{selected}, matches, p.deps.FAQSearch.Closest(v.Text, libraries))
 	if v.Search != "" {
-		slugs = append(slugsWithTitle(rd, v.Search), p.closestSlugs(v.Search, libraries)...)
+		slugs = append(slugsWithTitle(rd, v.Search), p.deps.FAQSearch.Closest(v.Search, libraries)...)
 	}
 
 	for i, slug := range slugs {
@@ -155,13 +155,6 @@ func (p *Pages) readTargets(rd desk.Reader, v *suggestionView, selected string) 
 			return
 		}
 	}
-}
-
-func (p *Pages) closestSlugs(text string, libraries []string) []string {
-	if search, ok := p.deps.FAQSearch.(ClosestFAQs); ok {
-		return search.Closest(text, libraries)
-	}
-	return nil
 }
 
 // slugsWithTitle returns the FAQs whose question contains text.

@@ -21,6 +21,9 @@ type FAQSearch interface {
 	// Unpaired returns the 1-based numbers of the lines that are neither a synonym set nor a
 	// comment.
 	Unpaired(text string) []int
+	// Closest returns the slugs of the few published FAQs nearest to a question, however weak the
+	// match.
+	Closest(question string, libraries []string) []string
 }
 
 type synonymsData struct {

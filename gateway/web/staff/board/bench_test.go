@@ -196,6 +196,8 @@ func (d *durableStore) Follow(ctx context.Context, actor desk.Actor, topic desk.
 // WaitApplied implements desk.Store: what Do answers is applied.
 func (d *durableStore) WaitApplied(context.Context, uint64) error { return nil }
 
+func (d *durableStore) Sync(context.Context) error { return nil }
+
 func (d *durableStore) do(actor desk.Actor, c desk.Command) desk.Reply {
 	d.Helper()
 	reply, err := d.Do(d.Context(), desk.Request{Actor: actor, Command: c})

@@ -26,25 +26,17 @@ const (
 	maxCursorBytes = 200
 )
 
-// Scope restricts a search to one kind of record. The zero value searches everything.
-type Scope string
-
-// The scopes.
+// Scopes that only this page has.
 const (
-	ScopeChats       Scope = "chats"
-	ScopeTickets     Scope = "tickets"
-	ScopeTranscripts Scope = "transcripts" // whole chats, dated by their start; an empty query matches all
-
-	scopeFAQs      Scope = "faqs"      // shows only the FAQs of an unrestricted search
-	scopeQuestions Scope = "questions" // likewise, its recorded questions
+	scopeFAQs      desk.FindScope = "faqs"      // shows only the FAQs of an unrestricted search
+	scopeQuestions desk.FindScope = "questions" // likewise, its recorded questions
 )
 
-// ScopedFinder is an optional extension of Deps.Finder. Without it, search results have no tabs.
-type ScopedFinder interface {
-	// FindIn is like Find, restricted to a scope.
-	FindIn(ctx context.Context, actor desk.Actor, scope Scope, query string, o desk.FindOptions) (desk.Findings, error)
+// Finder is the node's search.
+type Finder interface {
+	desk.Finder
 	// Count returns the total, facets and FAQs of a search, without any hits.
-	Count(ctx context.Context, actor desk.Actor, scope Scope, query string) (desk.Findings, error)
+	Count(ctx context.Context, actor desk.Actor, scope desk.FindScope, query string) (desk.Findings, error)
 	// ForRequest returns a context in which consecutive searches share their work and their time limit.
 	ForRequest(ctx context.Context) context.Context
 }
@@ -129,7 +121,7 @@ func (p *Pages) find(ctx context.Context, actor desk.Actor, data *searchData, re
 	params := data.Params
 	opts := desk.FindOptions{ByDate: params["sort"] == "date", Limit: hitsPerPage, Facets: true}
 	noun := "result"
-	if params.scope() == ScopeTranscripts {
+	if params.scope() == desk.ScopeTranscripts {
 		opts.ByDate = true
 		opts.Limit = session.PageSize
 		noun = "chat"
@@ -150,18 +142,13 @@ func (p *Pages) find(ctx context.Context, actor desk.Actor, data *searchData, re
 		opts.Questions = questionsOnAllTab
 	}
 
-	finder, scoped := p.deps.Finder.(ScopedFinder)
-	if scoped {
-		ctx = finder.ForRequest(ctx)
-	}
-
-	switch {
-	case !scoped:
-		data.Found, err = p.deps.Finder.Find(ctx, actor, params.query(), opts)
-	case params.scope() == scopeFAQs:
+	finder := p.deps.Finder
+	ctx = finder.ForRequest(ctx)
+	if params.scope() == scopeFAQs {
 		data.Found, err = finder.Count(ctx, actor, "", params["q"])
-	default:
-		data.Found, err = finder.FindIn(ctx, actor, params.scope(), params.query(), opts)
+	} else {
+		opts.Scope = params.scope()
+		data.Found, err = finder.Find(ctx, actor, params.query(), opts)
 	}
 	if err != nil {
 		return err
@@ -193,9 +180,6 @@ func (p *Pages) find(ctx context.Context, actor desk.Actor, data *searchData, re
 		data.Next = params.with("after", data.Found.Next).with("skipped", strconv.FormatUint(last, 10)).url()
 	}
 
-	if !scoped {
-		return nil
-	}
 	if err := data.widenFacets(ctx, finder, actor); err != nil {
 		return err
 	}
@@ -204,7 +188,7 @@ func (p *Pages) find(ctx context.Context, actor desk.Actor, data *searchData, re
 
 // widenFacets recounts the facet of each applied filter without that filter, so that its menu still
 // offers the other values.
-func (s *searchData) widenFacets(ctx context.Context, finder ScopedFinder, actor desk.Actor) error {
+func (s *searchData) widenFacets(ctx context.Context, finder Finder, actor desk.Actor) error {
 	facets := map[string][]desk.FacetCount{}
 	maps.Copy(facets, s.Found.Facets)
 
@@ -225,13 +209,13 @@ func (s *searchData) widenFacets(ctx context.Context, finder ScopedFinder, actor
 }
 
 // countTabs builds the tabs above search results.
-func (s *searchData) countTabs(ctx context.Context, finder ScopedFinder, actor desk.Actor) error {
+func (s *searchData) countTabs(ctx context.Context, finder Finder, actor desk.Actor) error {
 	if s.Params["q"] == "" {
 		return nil
 	}
 
 	s.Tabs = []searchChoice{s.Params.choice("All", "in", "")}
-	add := func(label string, scope Scope, count int, isMinimum bool) {
+	add := func(label string, scope desk.FindScope, count int, isMinimum bool) {
 		tab := s.Params.choice(label, "in", string(scope))
 		tab.Count = wording.Number(count)
 		if isMinimum {
@@ -243,7 +227,7 @@ func (s *searchData) countTabs(ctx context.Context, finder ScopedFinder, actor d
 	}
 
 	var faqs int
-	for _, scope := range []Scope{ScopeChats, ScopeTickets} {
+	for _, scope := range []desk.FindScope{desk.ScopeChats, desk.ScopeTickets} {
 		found := s.Found
 		if scope != s.Params.scope() {
 			var err error

@@ -130,7 +130,7 @@ func (s searchParams) exportLinks() []exportLink {
 	chats := exportLink{"Download chats", "/chats.csv?" + query.Encode()}
 	tickets := exportLink{"Download tickets", "/tickets.csv?" + query.Encode()}
 	switch s.scope() {
-	case ScopeTickets:
+	case desk.ScopeTickets:
 		return []exportLink{tickets, chats}
 	case "":
 		return []exportLink{chats, tickets}

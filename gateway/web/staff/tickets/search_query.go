@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"refdesk/cluster/desk"
 )
 
 // maxQueryBytes limits each search parameter. Longer ones are truncated.
@@ -36,7 +38,7 @@ func parseSearch(values url.Values) (params searchParams, problem string) {
 	if statusClauses[params["status"]] == "" {
 		delete(params, "status")
 	}
-	if params["q"] == "" || !slices.Contains([]Scope{ScopeChats, ScopeTickets, scopeFAQs, scopeQuestions}, Scope(params["in"])) {
+	if params["q"] == "" || !slices.Contains([]desk.FindScope{desk.ScopeChats, desk.ScopeTickets, scopeFAQs, scopeQuestions}, desk.FindScope(params["in"])) {
 		delete(params, "in")
 	}
 
@@ -84,11 +86,11 @@ func (s searchParams) url() string {
 }
 
 // scope returns what the page lists.
-func (s searchParams) scope() Scope {
+func (s searchParams) scope() desk.FindScope {
 	if s["q"] == "" {
-		return ScopeTranscripts
+		return desk.ScopeTranscripts
 	}
-	return Scope(s["in"])
+	return desk.FindScope(s["in"])
 }
 
 // query returns the filters and the typed text in the search syntax. The text comes last, so that

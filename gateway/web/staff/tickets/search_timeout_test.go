@@ -12,11 +12,10 @@ import (
 	"refdesk/gateway/web/staff"
 	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/staff/session"
-	"refdesk/gateway/web/staff/tickets"
 )
 
 // slowFinder finds one ticket, and runs out of time while it verifies the chats.
-type slowFinder struct{ stafftest.FakeFinder }
+type slowFinder struct{}
 
 type requestKey struct{}
 
@@ -24,18 +23,18 @@ func (*slowFinder) ForRequest(ctx context.Context) context.Context {
 	return context.WithValue(ctx, requestKey{}, true)
 }
 
-func (*slowFinder) Count(ctx context.Context, _ desk.Actor, scope tickets.Scope, _ string) (desk.Findings, error) {
+func (*slowFinder) Count(ctx context.Context, _ desk.Actor, scope desk.FindScope, _ string) (desk.Findings, error) {
 	switch {
 	case ctx.Value(requestKey{}) == nil:
 		return desk.Findings{}, context.DeadlineExceeded
-	case scope == tickets.ScopeTickets:
+	case scope == desk.ScopeTickets:
 		return desk.Findings{Total: 1}, nil
 	}
 	return desk.Findings{Total: 1200, Partial: true}, nil
 }
 
-func (f *slowFinder) FindIn(ctx context.Context, actor desk.Actor, scope tickets.Scope, query string, _ desk.FindOptions) (desk.Findings, error) {
-	found, err := f.Count(ctx, actor, scope, query)
+func (f *slowFinder) Find(ctx context.Context, actor desk.Actor, query string, o desk.FindOptions) (desk.Findings, error) {
+	found, err := f.Count(ctx, actor, o.Scope, query)
 	found.Hits = []desk.FindHit{{Ticket: true, Number: 7, Name: "Mia Chen", Department: "reference"}}
 	return found, err
 }

@@ -39,6 +39,10 @@ func (p *proposals) Propose(_ context.Context, who desk.Actor, number uint64, qu
 	}, nil
 }
 
+func (*proposals) ProposeFAQs(context.Context, desk.Actor, uint64) ([]desk.Proposal, error) {
+	return nil, nil
+}
+
 func TestSuggestedAnswers(t *testing.T) {
 	p := &proposals{}
 	l := stafftest.NewLibrary(t, func(cfg *session.Config, d *staff.Deps) {

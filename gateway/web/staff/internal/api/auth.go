@@ -33,13 +33,11 @@ func (c *call) authenticate() error {
 	}
 
 	// Catching up makes revocation immediate, and lets clients read their writes on any node.
-	if syncer, ok := c.Store.(desk.Syncer); ok {
-		if err := syncer.Sync(ctx); err != nil {
-			return err
-		}
-		if key, err = desk.Get(ctx, c.Store, c.Node, lookUp); err != nil {
-			return err
-		}
+	if err := c.Store.Sync(ctx); err != nil {
+		return err
+	}
+	if key, err = desk.Get(ctx, c.Store, c.Node, lookUp); err != nil {
+		return err
 	}
 
 	now := c.Now()

@@ -40,6 +40,8 @@ type emptyFAQSearch struct{}
 
 func (emptyFAQSearch) Likely(string, []string, int) ([]string, bool) { return nil, false }
 
+func (emptyFAQSearch) Closest(string, []string) []string { return nil }
+
 func (emptyFAQSearch) Unpaired(string) []int { return nil }
 
 // fakeHints is an in-memory board.Hints.
@@ -177,7 +179,7 @@ func (p *FakePush) Unsubscribe(_ context.Context, endpoint string) error {
 	return nil
 }
 
-// FakeFinder is a desk.Finder with preset results.
+// FakeFinder is a tickets.Finder with preset results.
 type FakeFinder struct {
 	Asked []string
 	Opts  []desk.FindOptions
@@ -188,6 +190,12 @@ func (a *FakeFinder) Find(_ context.Context, _ desk.Actor, q string, o desk.Find
 	a.Asked, a.Opts = append(a.Asked, q), append(a.Opts, o)
 	return a.Found, nil
 }
+
+func (a *FakeFinder) Count(context.Context, desk.Actor, desk.FindScope, string) (desk.Findings, error) {
+	return desk.Findings{Total: a.Found.Total, Facets: a.Found.Facets, FAQs: a.Found.FAQs, Partial: a.Found.Partial}, nil
+}
+
+func (*FakeFinder) ForRequest(ctx context.Context) context.Context { return ctx }
 
 // FakeWebhooks fakes the node's webhook service.
 type FakeWebhooks struct {
