@@ -177,9 +177,7 @@ func (s *mailAccounts) report(ctx context.Context, a *accountWorker) {
 	a.refused = s.refusals.problem(a.ID, s.b.cfg.Now())
 	x := a.status(*last, s.b.cfg.Now())
 	if *last != x {
-		_, err := s.b.propose(ctx, &x)
-		upgradePending := errors.Is(err, desk.ErrUpgradeRequired)
-		if err != nil && !upgradePending {
+		if _, err := s.b.propose(ctx, &x); err != nil {
 			s.b.warn(ctx, "record mail account status", err, "account", x.Account)
 			return
 		}

@@ -38,16 +38,6 @@ func (x relaySecret) update(a *desk.MailAccount, typed string) (relaySecret, err
 	return relaySecret{}, &desk.Error{Code: desk.Invalid, Field: "relay_password"}
 }
 
-// checkRelaySupported fails if the feature level would drop the account's relay.
-func (b *Bridge) checkRelaySupported(ctx context.Context, a *desk.MailAccount) error {
-	return b.view(ctx, func(r desk.Reader) error {
-		if a.Relay != "" && !r.HasMailRelays() {
-			return desk.ErrUpgradeRequired
-		}
-		return nil
-	})
-}
-
 // relayCredentials is the mailserver.Auth for the relay. It never uses the mailbox's password or token.
 func (a *mailAccount) relayCredentials(ctx context.Context, offers func(string) bool) (sasl.Client, error) {
 	x, _, err := a.secret(ctx)

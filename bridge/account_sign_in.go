@@ -47,10 +47,6 @@ func (e AccountEditor) SetAccount(ctx context.Context, by desk.Actor, a desk.Mai
 		}
 	}
 
-	if err := b.checkRelaySupported(ctx, &a); err != nil {
-		return err
-	}
-
 	x, moved, err := e.mergeSecret(ctx, &a, typed)
 	if err != nil {
 		return err

@@ -4,7 +4,6 @@ package bridge
 
 import (
 	"context"
-	"errors"
 	"maps"
 	"slices"
 	"sync"
@@ -15,7 +14,7 @@ import (
 )
 
 // alertTargets keeps the notifier supplied with the union of all nodes' configured targets, so that
-// alerts don't depend on which node is the leader. Below feature level 6 each node has only its own.
+// alerts don't depend on which node is the leader.
 type alertTargets struct {
 	b *Bridge
 
@@ -47,9 +46,7 @@ func (a *alertTargets) run(ctx context.Context) error {
 			err := a.publish(ctx, own)
 			stored = err == nil
 			published = own
-			if !errors.Is(err, desk.ErrUpgradeRequired) {
-				alertTargetsJob.Report(ctx, a.b.cfg.Log, err)
-			}
+			alertTargetsJob.Report(ctx, a.b.cfg.Log, err)
 		}
 		lifetime.Sleep(ctx, webhookPollInterval)
 	}
@@ -59,11 +56,8 @@ func (a *alertTargets) run(ctx context.Context) error {
 // publish stores this node's targets.
 func (a *alertTargets) publish(ctx context.Context, own []target.Target) error {
 	record := desk.AlertTargets{Node: a.b.cfg.Node}
-	exists, err := read(ctx, a.b, func(r desk.Reader) (bool, error) {
-		if !r.CanShareAlertTargets() {
-			return false, desk.ErrUpgradeRequired
-		}
-		return slices.ContainsFunc(r.AlertTargets(), func(x *desk.AlertTargets) bool { return x.Node == record.Node }), nil
+	exists, err := desk.Get(ctx, a.b.store, a.b.node(), func(r desk.Reader) bool {
+		return slices.ContainsFunc(r.AlertTargets(), func(x *desk.AlertTargets) bool { return x.Node == record.Node })
 	})
 	if err != nil || (len(own) == 0 && !exists) {
 		return err

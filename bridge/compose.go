@@ -164,7 +164,7 @@ func (b *Bridge) readThread(r desk.Reader, ticket, n uint64) (*thread, error) {
 	}
 
 	t.before = slices.DeleteFunc(t.before, func(o *desk.TicketEntry) bool { return o.N >= e.N })
-	t.keys = b.signer(r, t.ticket.Opened)
+	t.keys = b.keys.BoundTo(t.ticket.Opened)
 	t.library = b.libraryName(r, t.ticket.Department)
 	t.brand = readBrand(r, t.ticket)
 	scope := r.MailScope(t.ticket.Department)

@@ -50,7 +50,7 @@ func (b *Bridge) redraftNotices(r desk.Reader, e *desk.TicketEntry) (drafts []ma
 
 // redraftOutgoing returns each version of an entry's email. The wording depends on whether the
 // patron's address was verified, and a reply date was promised, at the time. The token in the footer
-// depends on the feature level.
+// is unbound in emails from before feature level 14.
 func (b *Bridge) redraftOutgoing(r desk.Reader, e *desk.TicketEntry) (drafts []mail.Draft) {
 	t, err := b.readThread(r, e.Ticket, e.N)
 	if err != nil {
@@ -64,7 +64,7 @@ func (b *Bridge) redraftOutgoing(r desk.Reader, e *desk.TicketEntry) (drafts []m
 	}
 
 	signers := []mail.Keyring{t.keys}
-	if t.needsFooter() && r.BindsMailTokens() {
+	if t.needsFooter() {
 		signers = append(signers, b.keys)
 	}
 

@@ -14,7 +14,6 @@ import (
 	"fmt"
 
 	"refdesk/bridge/mail"
-	"refdesk/cluster/desk"
 )
 
 // Keys derives the mail keyring from the desk keys. The first key signs. After a rotation, the old
@@ -73,14 +72,6 @@ func deriveKeys(cfg Config) (derivedKeys, error) {
 		box:        cmp.Or(cfg.SecretBox, defaultBox),
 		signInBox:  cmp.Or(cfg.SignInBox, defaultBox),
 	}, err
-}
-
-// signer returns the keys that sign the tokens of a ticket or email that was created at a time.
-func (k derivedKeys) signer(r desk.Reader, created desk.Time) mail.Keyring {
-	if !r.BindsMailTokens() {
-		return k.keys
-	}
-	return k.keys.BoundTo(created)
 }
 
 func (k derivedKeys) boxFor(purpose string) cipher.AEAD {

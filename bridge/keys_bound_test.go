@@ -12,7 +12,6 @@ import (
 
 	"refdesk/bridge/mail"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/desktest"
 )
 
 // keysOf returns the keys that sign a ticket's tokens.
@@ -21,7 +20,7 @@ func (r *rig) keysOf(ticket uint64) (keys mail.Keyring) {
 	r.desk.Read(func(rd desk.Reader) error {
 		t, err := rd.TicketItself(ticket)
 		if err == nil {
-			keys = r.b.signer(rd, t.Opened)
+			keys = r.b.keys.BoundTo(t.Opened)
 		}
 		return err
 	})
@@ -197,34 +196,29 @@ func TestBoundTokensOfErasedAndMissingTickets(t *testing.T) {
 	}
 }
 
-func TestTokensAreBoundFromLevel14(t *testing.T) {
+// Emails from before feature level 14 have unbound tokens.
+func TestUnboundTokensStillThread(t *testing.T) {
 	const ann = "ann@patron.test"
 	r := newRig(t)
-	r.desk.Store = desktest.NewLiveStore(r.desk.Now)
-	r.desk.Admin(&desk.RaiseLevel{Level: 13})
-	r.desk.Admin(&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", Default: true}})
-	r.desk.Admin(&desk.SetStaff{New: true, Staff: desk.Staff{
-		Account: "ana", Name: "Ana", PublicName: "Ana", Role: desk.RoleOperator, Departments: []string{"reference"},
-	}})
+	r.desk.Ask("Ann", ann, "May Ann renew?")
+	n := r.answer(1, "Shelf 4.")
+	r.b.composePending(t.Context())
+	entry := r.entry(1, n)
 
-	before := r.sendAnswer(r.desk.Ask("Ann", ann, "May Ann renew?"))
-	if _, ok := r.b.keys.ParseMessageID(before.MessageID); !ok || !strings.Contains(before.Text, r.b.keys.RefTag(1)) {
-		t.Errorf("level 13: got %s and %q, want unbound tokens", before.MessageID, before.Text)
-	}
-
-	r.desk.Admin(&desk.RaiseLevel{Level: desk.Level})
-	after := r.sendAnswer(1)
-	if after.ReplyTo[0] == before.ReplyTo[0] || !slices.Contains(after.References, before.MessageID) {
-		t.Errorf("got %v and references %v, want a new reply address and %s", after.ReplyTo, after.References, before.MessageID)
-	}
-	r.assertThreads(ann, before, 1, true)
-	r.assertThreads(ann, after, 1, true)
-
-	entry := r.entry(1, 3)
+	var drafts []mail.Draft
 	r.desk.Read(func(rd desk.Reader) error {
-		if !slices.ContainsFunc(r.b.redraft(rd, entry), func(d mail.Draft) bool { return strings.Contains(d.Text, r.b.keys.RefTag(1)) }) {
-			t.Error("no redrafted email has the footer that was sent")
-		}
+		drafts = r.b.redraft(rd, entry)
 		return nil
 	})
+
+	i := slices.IndexFunc(drafts, func(d mail.Draft) bool { return strings.Contains(d.Text, r.b.keys.RefTag(1)) })
+	if i < 0 {
+		t.Fatal("no redrafted email has the unbound footer")
+	}
+
+	old := drafts[i]
+	if _, ok := r.b.keys.ParseMessageID(old.MessageID); !ok {
+		t.Fatalf("got %s, want an unbound Message-ID", old.MessageID)
+	}
+	r.assertThreads(ann, &mail.Message{ReplyTo: []mail.Address{old.ReplyTo}, MessageID: old.MessageID, Text: old.Text}, 1, true)
 }

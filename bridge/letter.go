@@ -86,7 +86,6 @@ func (b *Bridge) composeLetter(ctx context.Context, l desk.Letter) (*desk.QueueN
 
 func (b *Bridge) composeLetterFrom(ctx context.Context, from string, l desk.Letter) (*desk.QueueNotice, error) {
 	var library string
-	var suppressReports bool
 	err := b.view(ctx, func(r desk.Reader) error {
 		library = cmp.Or(b.local.Load().FromName, r.Setting(desk.NameSetting))
 		if department := chatDepartment(r, l.Chat); department != "" {
@@ -95,7 +94,6 @@ func (b *Bridge) composeLetterFrom(ctx context.Context, from string, l desk.Lett
 		}
 
 		from = cmp.Or(from, b.fromAddress(r, b.defaultDepartment(r)))
-		suppressReports = !r.HandlesReturnedNotices()
 		return nil
 	})
 	if err != nil {
@@ -122,8 +120,6 @@ func (b *Bridge) composeLetterFrom(ctx context.Context, from string, l desk.Lett
 		Text:      l.Text,
 		Purpose:   mail.Notification,
 		Instance:  b.instance,
-
-		SuppressReports: suppressReports,
 	})
 	if err != nil {
 		return nil, &desk.Error{Code: desk.Invalid, Field: desk.FieldEmail}

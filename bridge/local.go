@@ -7,7 +7,6 @@ import (
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/hex"
-	"errors"
 	"fmt"
 	"reflect"
 	"slices"
@@ -68,8 +67,7 @@ func (b *Bridge) digest(a LocalAccount) string {
 // configuration is unchanged.
 //
 // The first call on a joined node, whose configuration came from the cluster, keeps the stored
-// account. While older nodes cannot read such an account, each node uses its own configuration and
-// the digest is "".
+// account.
 func (b *Bridge) ShareLocal(ctx context.Context, last string, joined bool) (current string, err error) {
 	own := b.local.Load().Account
 	current = b.digest(own)
@@ -104,9 +102,6 @@ func (b *Bridge) ShareLocal(ctx context.Context, last string, joined bool) (curr
 		}
 
 		_, err = b.propose(ctx, c)
-		if errors.Is(err, &desk.Error{Code: desk.Invalid, Field: desk.FieldID}) {
-			return "", nil // some nodes are not upgraded yet
-		}
 	}
 
 	if err != nil {

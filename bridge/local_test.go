@@ -61,8 +61,8 @@ func TestTheConfiguredAccountChanges(t *testing.T) {
 	}
 }
 
-// The configured account is replicated once all nodes support it. After that, an admin's edit or
-// removal is overwritten only when the configuration changes.
+// Once the configured account is replicated, an admin's edit or removal is overwritten only when the
+// configuration changes.
 func TestConfiguredAccountIsShared(t *testing.T) {
 	r := newRig(t)
 	r.cfg.Account = LocalAccount{Password: "one", MailAccount: desk.MailAccount{
@@ -94,19 +94,6 @@ func TestConfiguredAccountIsShared(t *testing.T) {
 		return a
 	}
 
-	older := true
-	r.desk.Before(func(c desk.Command) error {
-		if _, ok := c.(*desk.SetMailAccount); ok && older {
-			return &desk.Error{Code: desk.Invalid, Field: "id"}
-		}
-		return nil
-	})
-
-	if got := share("", false); got != "" || record().Server != "" || r.b.Captured() {
-		t.Errorf("beside older nodes: shared as %q", got)
-	}
-
-	older = false
 	first := share("", false)
 	if a := record(); first == "" || a.Server != "127.0.0.1:9" || a.Address != "" {
 		t.Errorf("shared as %q: %+v", first, a)

@@ -105,8 +105,6 @@ func (b *Bridge) composeDigest(r desk.Reader, d desk.DueDigest) (x *desk.SendDig
 		Text:      strings.Join(append(paragraphs, b.digestFooter(d.To)), "\n\n"),
 		Purpose:   mail.Notification,
 		Instance:  b.instance,
-
-		SuppressReports: !r.HandlesReturnedNotices(),
 	})
 	return x, err
 }

@@ -201,7 +201,7 @@ func (b *Bridge) envelope(r desk.Reader, a *mailAccount, m *desk.MailOut) outbox
 	case only != "":
 		return outbox.Mail{From: only}
 	case b.cfg.Listen != nil:
-		return outbox.Mail{From: b.signer(r, m.QueuedAt).BounceAddress(m.ID, b.cfg.Domain), Plain: m.From}
+		return outbox.Mail{From: b.keys.BoundTo(m.QueuedAt).BounceAddress(m.ID, b.cfg.Domain), Plain: m.From}
 	}
 	return outbox.Mail{From: m.From}
 }

@@ -42,7 +42,6 @@ func (b *Bridge) writeStaffNotice(ctx context.Context, n *desk.StaffNotice) erro
 		}
 		x.Named = named
 		d.Date = x.Date.Std()
-		d.SuppressReports = !r.HandlesReturnedNotices()
 		x.To = d.To[0].Addr
 		x.From = d.From.Addr
 		x.MessageID = d.MessageID
@@ -131,7 +130,7 @@ func (b *Bridge) staffDraft(r desk.Reader, n *desk.StaffNotice) (d mail.Draft, n
 	}
 
 	if token != nil {
-		keys := b.signer(r, t.Opened)
+		keys := b.keys.BoundTo(t.Opened)
 		d.MessageID = keys.StaffMessageID(t.Number, token.Number, noticeID, b.cfg.Domain)
 		if b.plusAddressing(r, nil, from) != desk.MailFactNo {
 			d.ReplyTo = mail.Address{Addr: mail.WithTag(from, keys.StaffTag(t.Number, token.Number))}

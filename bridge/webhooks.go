@@ -195,7 +195,7 @@ func (w *webhooks) sendDirect(ctx context.Context, a webhook.Alarm) {
 }
 
 // configure stores the configured targets as webhooks, so that they use the same queue.
-// Until all nodes are upgraded this fails, and the notifier handles them instead.
+// Until that succeeds, the notifier handles them instead.
 func (w *webhooks) configure(ctx context.Context) {
 	all := map[string]desk.Webhook{}
 	for _, t := range w.b.notifier.Targets() {

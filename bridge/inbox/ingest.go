@@ -198,22 +198,18 @@ func (ib *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *
 	return x
 }
 
-// setContent sets the command's text, as far as the desk's feature level can store it.
+// setContent sets the command's text and what was trimmed from it.
 func (x *ingest) setContent(c mail.Content, t thread) {
 	x.Subject = c.Subject
 	x.NewSubject = !slices.ContainsFunc(t.subjects, func(earlier string) bool { return mail.SameTopic(c.Subject, earlier) })
 	x.Text = c.Text
 	x.Inline = c.Inline
 
-	if t.storesTrimmed {
-		x.Trimmed = c.Trimmed
-		x.MayRepeat = c.MayRepeat
-		x.QuotesRedacted = c.QuotesRedacted
-		x.QuoteMasked = c.QuoteMasked
-		x.ThreadSeq = t.seq
-	} else if c.Trimmed != "" {
-		x.Problems = append(x.Problems, desk.ProblemText)
-	}
+	x.Trimmed = c.Trimmed
+	x.MayRepeat = c.MayRepeat
+	x.QuotesRedacted = c.QuotesRedacted
+	x.QuoteMasked = c.QuoteMasked
+	x.ThreadSeq = t.seq
 }
 
 // trust returns the trust settings extended with the desk's own Authentication-Results (see

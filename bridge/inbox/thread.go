@@ -22,12 +22,11 @@ const (
 // thread is the content of a message's candidate tickets, used to recognise quotes.
 type thread struct {
 	mail.Thread
-	subjects      []string
-	addresses     []string // of the participants
-	redrafted     []string // the texts from Config.Redraft
-	seq           uint64   // the last event when it was read
-	withNotices   bool     // Texts include the notifications to staff
-	storesTrimmed bool     // see desk.Reader.StoresTrimmedText
+	subjects    []string
+	addresses   []string // of the participants
+	redrafted   []string // the texts from Config.Redraft
+	seq         uint64   // the last event when it was read
+	withNotices bool     // Texts include the notifications to staff
 }
 
 // readThread loads the candidate tickets. If that fails, the message is treated as the first of its
@@ -36,7 +35,6 @@ func (ib *Inbox) readThread(ctx context.Context, x *ingest, withNotices bool) th
 	t := thread{withNotices: withNotices}
 	err := ib.store.View(ctx, desk.NodeActor(ib.cfg.Node), func(r desk.Reader) (err error) {
 		t.seq = r.Cursor().Seq
-		t.storesTrimmed = r.StoresTrimmedText()
 
 		var tickets []uint64
 		for _, c := range x.Candidates {

@@ -43,9 +43,6 @@ type Draft struct {
 	Ticket   uint64 // X-Refdesk-Ticket; 0: none
 	Hop      int    // X-Refdesk-Hop, for loop detection
 	Instance string // X-Refdesk-Instance, to recognise our own messages
-
-	// SuppressReports asks Exchange to send no bounces either (MS-OXCMAIL).
-	SuppressReports bool
 }
 
 // File is an attachment of an outgoing mail.
@@ -220,11 +217,7 @@ func (w *composer) head(d Draft) {
 		w.field("Auto-Submitted", "auto-generated")
 	}
 
-	if d.SuppressReports {
-		w.field("X-Auto-Response-Suppress", "All")
-	} else {
-		w.field("X-Auto-Response-Suppress", "OOF, AutoReply")
-	}
+	w.field("X-Auto-Response-Suppress", "OOF, AutoReply")
 
 	if d.Ticket != 0 {
 		w.field("X-Refdesk-Ticket", strconv.FormatUint(d.Ticket, 10))

@@ -25,7 +25,7 @@ const maxQueued = 16
 var retryDelays = []time.Duration{time.Second, 5 * time.Second, 15 * time.Second}
 
 // Notifier sends alerts directly to the configured targets, bypassing the replicated queue. It is
-// used without a quorum and during an unfinished upgrade. It skips email targets.
+// used without a quorum and until the targets are stored as webhooks. It skips email targets.
 type Notifier struct {
 	client      *Client
 	log         *slog.Logger

@@ -109,9 +109,7 @@ func (s *Service) ingest(ctx context.Context, n *desk.SMSNumber, g gateway, m me
 			return true
 		}
 
-		if r.HasPhoneAliases() { // without them, a normalised number would lose its opt-out
-			x.Phone, x.Aliases = s.identify(x.Phone, x.Number)
-		}
+		x.Phone, x.Aliases = s.identify(x.Phone, x.Number)
 		if desk.IsSMSStop(x.Text) {
 			x.Confirmation = optOutConfirmation(r.TextsFrom(x.Number, x.Phone))
 		}
