@@ -29,7 +29,7 @@ const (
 // NoQuorum if the deadline passes or an unkeyed command's outcome is unknown, and NotFound (Field
 // "file") if the command references a file that no node has.
 func (n *Node) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
-	if r.Command == nil || len(desk.EncodeCommand(nil, r.Command)) > desk.CommandLimit(n.level.Load()) {
+	if r.Command == nil || len(desk.EncodeCommand(nil, r.Command)) > desk.MaxLargeCommand {
 		return desk.Reply{}, &desk.Error{Code: desk.Invalid, Field: desk.FieldCommand}
 	}
 

@@ -131,10 +131,6 @@ func (fs *Files) referenced(h blob.Hash) (bool, error) {
 // within minAge, and returns their number. It does not delete them itself, because this node may
 // lag: the state machine decides for all nodes.
 func (fs *Files) ForgetUnreferenced(minAge time.Duration) (int, error) {
-	if fs.node.Level() < desk.RequiredLevel(&desk.ForgetFiles{}) {
-		return 0, nil
-	}
-
 	var hashes []string
 	n := 0
 	flush := func() error {

@@ -11,12 +11,9 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
 	"refdesk/cmd/internal/config"
-	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/demo/sample"
 	"refdesk/cmd/internal/node/adminapi"
-	"refdesk/cmd/internal/node/health"
 )
 
 // samplePart is a part of the sample data. demo.json records its name.
@@ -25,10 +22,9 @@ type samplePart struct {
 	add  func(*seeder) error
 }
 
-// addSampleData adds the parts of the sample data that no earlier start has added. While a hold keeps
-// the feature level down, the parts that need the latest level are left for a later start.
+// addSampleData adds the parts of the sample data that no earlier start has added.
 func (p *plan) addSampleData(ctx context.Context) error {
-	err := p.addSampleParts(ctx, []samplePart{
+	return p.addSampleParts(ctx, []samplePart{
 		{"rota", addSampleRota},
 		{"fields", addSampleFields},
 		{"ticket queue", addSampleQueue},
@@ -44,17 +40,6 @@ func (p *plan) addSampleData(ctx context.Context) error {
 		{"recorded questions", addSampleQuestions},
 		{"closed tickets", func(s *seeder) error { return s.importHistory(desk.ImportedTickets, sample.ClosedTickets) }},
 		{"per-person statistics", enablePerPersonStatistics},
-	})
-	if err != nil {
-		return err
-	}
-
-	latest, err := p.awaitLatestLevel(ctx)
-	if err != nil || !latest {
-		return err
-	}
-
-	return p.addSampleParts(ctx, []samplePart{
 		{summerPart, addSamplePeriod},
 		{"notice for staff", addSampleStaffNotice},
 		{"featured FAQ", featureSampleFAQ},
@@ -86,25 +71,6 @@ func (p *plan) addSampleParts(ctx context.Context, parts []samplePart) error {
 		}
 	}
 	return nil
-}
-
-// awaitLatestLevel reports whether the desk reaches this binary's feature level. After an upgrade,
-// the leader raises the level shortly after the nodes are ready, unless one of them is on hold.
-func (p *plan) awaitLatestLevel(ctx context.Context) (bool, error) {
-	waitCtx, cancel := context.WithTimeout(ctx, startTimeout)
-	defer cancel()
-
-	onHold := func(n health.NodeStatus) bool { return n.Hold }
-	for {
-		var status health.Status
-		err := ctl.Call(waitCtx, p.members[0].data(), "status", nil, &status)
-		if err == nil && status.Level >= desk.Level {
-			return true, nil
-		}
-		if slices.ContainsFunc(status.Nodes, onHold) || !lifetime.Sleep(waitCtx, 100*time.Millisecond) {
-			return false, ctx.Err()
-		}
-	}
 }
 
 // addSampleRota adds more staff and gives Reference a rota, unless it already has one.

@@ -9,7 +9,6 @@ import (
 	"net/netip"
 	"net/url"
 	"strings"
-	"sync/atomic"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -93,22 +92,9 @@ func (n *Node) streamConfig() c2s.Config {
 	}
 }
 
-// filesLevel is the feature level that introduced files in chats.
-const filesLevel = 2
-
 // newFiles creates the server for files.
 func (n *Node) newFiles() *files.Service {
-	var ready atomic.Bool // cached, because the feature level never decreases
-	return files.New(files.Config{
-		Node: n.cfg.Cluster.ID, URL: deskurl.Files(n.cfg),
-		Ready: func(ctx context.Context) bool {
-			if !ready.Load() {
-				s, err := n.store.Status(ctx)
-				ready.Store(err == nil && s.Level >= filesLevel)
-			}
-			return ready.Load()
-		},
-	}, n.web, n.store, n.store.Files)
+	return files.New(files.Config{Node: n.cfg.Cluster.ID, URL: deskurl.Files(n.cfg)}, n.web, n.store, n.store.Files)
 }
 
 // newUploads creates the service for files that staff send from their XMPP clients.

@@ -32,7 +32,7 @@ func (s *Server) testPush(ctx context.Context, a ByID) ([]PushProbe, error) {
 	case s.Config.Desk.Trial:
 		return nil, &ctl.Error{Code: "invalid", Text: push.ErrTrial.Error()}
 	case len(domains) == 0:
-		return nil, &ctl.Error{Code: "invalid", Text: "XMPP push is off; finish any upgrade, then run refdesk settings xmpp.push on"}
+		return nil, &ctl.Error{Code: "invalid", Text: "XMPP push is off; run refdesk settings xmpp.push on"}
 	case a.ID == "":
 		return s.Push.ProbeServices(ctx, domains), nil
 	case len(devices) == 0:

@@ -6,7 +6,6 @@ package auditcount
 
 import (
 	"context"
-	"errors"
 	"log/slog"
 	"strings"
 	"time"
@@ -153,9 +152,6 @@ func (c *Counter) flush(ctx context.Context) error {
 	_, err = c.store.Do(ctx, desk.Request{Actor: c.self, Command: &x})
 	if err == nil {
 		clear(c.counted)
-	}
-	if errors.Is(err, desk.ErrUpgradeRequired) {
-		return nil // the counts are kept until all nodes are upgraded
 	}
 	return err
 }

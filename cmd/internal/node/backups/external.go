@@ -65,9 +65,8 @@ func SendReport(ctx context.Context, dataDir string, b Report) error {
 // Record stores an external backup as the latest one. It is ignored if the desk schedules its own
 // backups, where it would suppress tonight's.
 func (s *Scheduler) Record(ctx context.Context, b Report, enableMonitoring func() error) error {
-	members, err := s.Store.Members.List(ctx)
-	if err != nil || s.CurrentConfig().Backup.Dir != "" || s.Store.CommandBlocked(members, &desk.BeginBackup{}) != "" {
-		return err
+	if s.CurrentConfig().Backup.Dir != "" {
+		return nil
 	}
 
 	for {

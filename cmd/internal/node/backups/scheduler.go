@@ -94,13 +94,12 @@ func (s *Scheduler) backUpIfDue(ctx context.Context, uptime time.Duration) error
 	if old := describeStale(b, s.Started, now); old != "" && b.Problem == "" {
 		_, err = s.Store.DoAsNode(ctx, &desk.ReportBackup{Begun: b.Begun, Problem: old})
 	}
-	return ignoreExpected(err)
+	return ignoreConflict(err)
 }
 
-// ignoreExpected returns nil if another node was first, or if backups wait for an upgrade, which
-// Status reports. Otherwise it returns err.
-func ignoreExpected(err error) error {
-	if errors.Is(err, &desk.Error{Code: desk.Conflict}) || errors.Is(err, desk.ErrUpgradeRequired) {
+// ignoreConflict returns nil if another node was first, and otherwise err.
+func ignoreConflict(err error) error {
+	if errors.Is(err, &desk.Error{Code: desk.Conflict}) {
 		return nil
 	}
 	return err
@@ -210,9 +209,6 @@ func (s *Scheduler) Status(ctx context.Context, members []membership.Member, now
 	}
 
 	if b.Begun == 0 {
-		if reason := s.Store.CommandBlocked(members, &desk.BeginBackup{}); reason != "" {
-			return &Status{Problem: "backups are paused " + reason, Summary: noBackup}, nil
-		}
 		return nil, nil
 	}
 
@@ -248,7 +244,7 @@ func (s *Scheduler) Status(ctx context.Context, members []membership.Member, now
 func (s *Scheduler) backUpNow(ctx context.Context, cfg config.Backup, last desk.BackupStatus) error {
 	reply, err := s.Store.DoAsNode(ctx, &desk.BeginBackup{Node: s.Store.NodeID, Last: last.Begun})
 	if err != nil {
-		return ignoreExpected(err)
+		return ignoreConflict(err)
 	}
 
 	job := newNightlyJob(cfg, s.Dir, "", last.Size, s.ReserveMB, s.Log, func(string, int64, int64) {})
@@ -266,7 +262,7 @@ func (s *Scheduler) backUpNow(ctx context.Context, cfg config.Backup, last desk.
 	r.Begun = reply.At
 	for {
 		_, err := s.Store.DoAsNode(ctx, &r)
-		err = ignoreExpected(err)
+		err = ignoreConflict(err)
 		schedulingJob.Report(ctx, s.Log, err)
 		if err == nil || !lifetime.Sleep(ctx, pollInterval) {
 			return nil

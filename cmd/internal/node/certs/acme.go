@@ -30,7 +30,6 @@ import (
 	"go.uber.org/zap"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/membership"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node/keyring"
 	"refdesk/cmd/internal/node/listeners"
@@ -78,10 +77,8 @@ type acmeManager struct {
 	defaultDirectory string                     // used if the configuration names no directory
 	listeners        listeners.Set              // where challenges arrive
 	storage          *Storage
-	deskKeyHash      string // see storedCert.DeskKey
-	nodes            func(ctx context.Context) ([]membership.Member, error)
-	blocked          func(members []membership.Member, c desk.Command) string // see replica.Store.CommandBlocked
-	refreshMu        sync.Mutex                                               // serializes updates of state
+	deskKeyHash      string     // see storedCert.DeskKey
+	refreshMu        sync.Mutex // serializes updates of state
 	state            atomic.Pointer[acmeState]
 }
 
@@ -101,7 +98,6 @@ type acmeState struct {
 	certTime    desk.Time        // when cert was stored
 	attempt     attempt
 	attemptTime desk.Time // when attempt was stored
-	blocked     string    // "until ..." clause if the feature level prevents orders
 }
 
 // EnableACME connects the Manager to the store, so that it can answer challenges and use the shared
@@ -118,8 +114,6 @@ func (m *Manager) EnableACME(
 		listeners:        ports,
 		storage:          NewStorage(store, store.Actor(), sealer),
 		deskKeyHash:      keyring.Hash(deskKey),
-		nodes:            store.Members.List,
-		blocked:          store.CommandBlocked,
 	}
 
 	o.state.Store(&acmeState{})
@@ -279,12 +273,6 @@ func (m *acmeManager) refresh() error {
 		x.attemptTime = tried
 	}
 
-	x.blocked = ""
-	if x.pair == nil && m.nodes != nil {
-		nodes, errNodes := m.nodes(context.Background())
-		x.blocked = m.blocked(nodes, &desk.SetCertificateItem{})
-		err = errors.Join(err, errNodes)
-	}
 	if err = errors.Join(err, errTried); err == nil {
 		m.state.Store(&x)
 	}

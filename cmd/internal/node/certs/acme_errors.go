@@ -103,8 +103,6 @@ func (m *acmeManager) overrideState(cfg config.Config, s *State, now time.Time) 
 		if x.attempt.Problem != "" {
 			s.Problem = x.attempt.Problem
 			s.Refused = true
-		} else if x.blocked != "" {
-			s.Problem = "No certificate will be ordered " + x.blocked + "."
 		}
 		return
 	}

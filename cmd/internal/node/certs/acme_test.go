@@ -3,7 +3,6 @@
 package certs
 
 import (
-	"context"
 	"crypto/tls"
 	"encoding/json"
 	"encoding/pem"
@@ -22,12 +21,10 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
-	"refdesk/cluster/membership"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node/keyring"
 	"refdesk/cmd/internal/node/listeners"
 	"refdesk/cmd/internal/node/nodetest"
-	"refdesk/cmd/internal/node/replica"
 )
 
 // newTestACME returns those of a node that has only its records.
@@ -145,40 +142,6 @@ func TestOrderIsDue(t *testing.T) {
 		if x.attempt.Problem != "" && !x.due(config.ACME{Directory: where}, "key", tc.names, tc.advised, now.Add(time.Minute)) {
 			t.Errorf("%s: it isn't tried again", name)
 		}
-	}
-}
-
-// As long as a node keeps the desk from what an order needs, the desk says so, and which node it is.
-func TestOrderWaitsForFeatureLevel(t *testing.T) {
-	o := newTestACME(t, desktest.NewCurrentStore(), "n0")
-	self := config.Config{Cluster: config.Cluster{ID: "n0", Hold: true}}
-	nodes := []membership.Member{{ID: "n0", Level: 2}, {ID: "n1", Level: 3}, {ID: "n2"}}
-	o.nodes = func(context.Context) ([]membership.Member, error) { return nodes, nil }
-	o.blocked = func(m []membership.Member, c desk.Command) string {
-		return (&replica.Store{NodeID: self.Cluster.ID, Hold: self.Cluster.Hold}).CommandBlocked(m, c)
-	}
-
-	says := func() string {
-		if err := o.refresh(); err != nil {
-			t.Fatal(err)
-		}
-		var s State
-		o.overrideState(self, &s, time.Now())
-		return s.Problem
-	}
-
-	if got := says(); !strings.HasPrefix(got, "No certificate will be ordered until") || !strings.Contains(got, "until you lift the hold on n0 (") {
-		t.Errorf("it says %q", got)
-	}
-
-	self.Cluster.Hold = false // the records will know soon
-	if got := says(); got != "" {
-		t.Errorf("a node that starts says %q", got)
-	}
-
-	nodes[1].Level = 2
-	if got := says(); !strings.HasSuffix(got, "start n1 with this release and no hold.") {
-		t.Errorf("with an older program on n1 it says %q", got)
 	}
 }
 

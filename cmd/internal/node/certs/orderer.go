@@ -9,7 +9,6 @@ import (
 	"path"
 	"slices"
 
-	"refdesk/cluster/desk"
 	"refdesk/cluster/membership"
 )
 
@@ -44,10 +43,6 @@ func (r *Renewer) ownUsage() usage {
 // isOrderer publishes this node's usage and reports whether the node places the cluster's orders.
 func (r *Renewer) isOrderer(ctx context.Context) (bool, error) {
 	own := r.ownUsage()
-	if !desk.FollowersOrderCertificates(r.Store.Consensus.Level()) {
-		return own != usageNone && r.Store.Consensus.Leads(), nil
-	}
-
 	items, err := publishUsage(ctx, r.Storage, r.Store.NodeID, own)
 	if err != nil || own == usageNone {
 		return false, err

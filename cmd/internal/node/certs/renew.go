@@ -107,14 +107,6 @@ func (r *Renewer) orderIfDue(ctx, nodeCtx context.Context) error {
 		return nil
 	}
 
-	s, err := r.Store.Status(ctx)
-	if err != nil {
-		return err
-	}
-	if s.Level < desk.RequiredLevel(&desk.SetCertificateItem{}) {
-		return nil // State reports the reason
-	}
-
 	isDue := func() (bool, error) {
 		err := o.refresh()
 		x := o.state.Load()

@@ -85,67 +85,58 @@ func (s *Syncer) Sync(ctx context.Context) time.Duration {
 	limited, cancel := context.WithTimeout(ctx, replica.AdminTimeout)
 	defer cancel()
 
-	complete, err := s.syncOnce(limited)
+	err := s.syncOnce(limited)
 	syncJob.Report(ctx, s.Log, err)
-
-	switch {
-	case err != nil:
+	if err != nil {
 		return settingsRetry
-	case !complete:
-		return levelRetry
 	}
 	return 0
 }
 
-// syncOnce returns false if the sites or the mail account must wait for a higher feature level.
-func (s *Syncer) syncOnce(ctx context.Context) (complete bool, err error) {
+func (s *Syncer) syncOnce(ctx context.Context) error {
 	file := filepath.Join(s.Dir, appliedFile)
 	before, err := readApplied(file)
 	if err != nil {
-		return false, err
+		return err
 	}
 
 	joined, err := datadir.ReadJoined(s.Dir)
 	if err != nil {
-		return false, err
+		return err
 	}
 
 	values := fileValues(s.CurrentConfig())
 	remembered, syncedBefore := before[sitesKey]
-	sites, complete, err := s.Sites.sync(ctx, s.Web, remembered.Value, syncedBefore, joined != nil)
+	sites, err := s.Sites.sync(ctx, s.Web, remembered.Value, syncedBefore, joined != nil)
 	if err != nil {
-		return false, err
+		return err
 	}
 
 	changes, err := s.changedSettings(ctx, before, values, joined != nil)
 	if err != nil {
-		return false, err
+		return err
 	}
 
 	for _, setting := range changes {
 		if err := s.Store.DoAsAdmin(ctx, &desk.SetSetting{Setting: setting}); err != nil {
-			return false, err
+			return err
 		}
 	}
 
-	if complete {
-		values[sitesKey] = fileValue{Value: sites}
-	}
+	values[sitesKey] = fileValue{Value: sites}
 
 	account, errShare := s.Mail.ShareLocal(ctx, before[mailAccountKey].Value, joined != nil)
-	m := s.CurrentConfig().Mail
-	complete = complete && (account != "" || !m.Accounts || (m.Server == "" && m.IMAP == ""))
 	if account != "" {
 		values[mailAccountKey] = fileValue{Value: account}
 	}
 	if maps.Equal(before, values) {
-		return complete, errShare
+		return errShare
 	}
 
 	if err := writeApplied(file, values); err != nil {
-		return false, err
+		return err
 	}
-	return complete, errShare
+	return errShare
 }
 
 // RecordName records the name in a restored desk's configuration file as synced. The first start then
@@ -206,8 +197,5 @@ func (s *Syncer) changedSettings(
 	return changes, err
 }
 
-// Retry delays after an error, such as a lost quorum, and while waiting for a feature level.
-const (
-	settingsRetry = time.Minute
-	levelRetry    = time.Second
-)
+// settingsRetry is the delay after an error, such as a lost quorum.
+const settingsRetry = time.Minute

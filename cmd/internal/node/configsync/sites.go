@@ -45,29 +45,26 @@ func (s *Sites) Synced() bool { return s.synced.Load() }
 // sitesKey is the key in appliedFile for the space-separated value of http.sites.
 const sitesKey = "http.sites"
 
-// sync stores the changes to http.sites since last, and returns the value to record. ok is false if
-// the sites must wait for a higher feature level.
+// sync stores the changes to http.sites since last, and returns the value to record.
 func (s *Sites) sync(
 	ctx context.Context, server *web.Server, last string, syncedBefore, joined bool,
-) (value string, ok bool, err error) {
+) (value string, err error) {
 	sites := cleanSites(s.currentConfig().HTTP.Sites)
 	before := strings.Fields(last)
 	value = strings.Join(sites, " ")
 	change := &desk.ChangeSites{Add: without(sites, before), Remove: without(before, sites)}
 
 	switch {
-	case s.store.Consensus.Level() < desk.RequiredLevel(change):
-		return last, len(sites) == 0, nil
 	case !syncedBefore && joined: // a joined node's file was generated from the stored list
 	case len(change.Add)+len(change.Remove) > 0:
 		if err := s.store.DoAsAdmin(ctx, change); err != nil {
-			return last, false, err
+			return last, err
 		}
 	}
 
 	s.synced.Store(true)
 	s.Update(server)
-	return value, true, nil
+	return value, nil
 }
 
 // cleanSites normalizes, sorts and deduplicates sites.

@@ -36,7 +36,7 @@ func NewSealer(keys Ring) *Sealer {
 	return s
 }
 
-// Refresh reads the progress of key changes and the feature level. Calls must not overlap.
+// Refresh reads the progress of key changes. Calls must not overlap.
 func (s *Sealer) Refresh(r desk.Reader) error {
 	state := &sealingState{active: len(s.keys) - 1, retired: map[int]time.Time{}}
 
@@ -50,9 +50,7 @@ func (s *Sealer) Refresh(r desk.Reader) error {
 		}
 
 		state.retired[i+1] = change.Done.Std()
-		if r.CanReseal() {
-			state.active = i
-		}
+		state.active = i
 	}
 
 	s.state.Store(state)

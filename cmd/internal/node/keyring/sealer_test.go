@@ -12,14 +12,14 @@ import (
 	"refdesk/cmd/internal/node/nodetest"
 )
 
-// A key seals only once every node has it and runs a release that tries it.
+// A key seals only once every node uses it.
 func TestSealingFollowsKeyChanges(t *testing.T) {
 	first := bytes.Repeat([]byte{'a'}, KeySize)
 	second := bytes.Repeat([]byte{'b'}, KeySize)
 	third := bytes.Repeat([]byte{'c'}, KeySize)
 	keys := NewSealer(Ring{Current: third, Older: [][]byte{second, first}})
 	box := keys.Box(desk.SecretWebhook)
-	store := desktest.NewStoreAt(4)
+	store := desktest.NewCurrentStore()
 	oldest := box.Seal(nil, nil, []byte("secret"), nil)
 
 	for _, step := range []struct {
@@ -27,10 +27,8 @@ func TestSealingFollowsKeyChanges(t *testing.T) {
 		want    []byte
 	}{
 		{&desk.NodeUp{Node: "n0", Incarnation: "one", Level: desk.Level}, first},
-		{&desk.RaiseLevel{Level: 5}, first},
 		{&desk.ReplaceDeskKey{Hash: Hash(second), Older: []byte("x")}, first},
-		{&desk.ConfirmDeskKey{Node: "n0", Hash: Hash(second), Using: true}, first},
-		{&desk.RaiseLevel{Level: desk.Level}, second},
+		{&desk.ConfirmDeskKey{Node: "n0", Hash: Hash(second), Using: true}, second},
 		{&desk.ReplaceDeskKey{Hash: Hash(third), Older: []byte("x")}, second},
 		{&desk.ConfirmDeskKey{Node: "n0", Hash: Hash(third), Using: true}, third},
 	} {

@@ -39,7 +39,7 @@ func (r *Rotator) RunResealer(ctx context.Context) error {
 }
 
 // resealSecrets re-encrypts every secret that is sealed with an old key. It returns false if that
-// has to wait for the end of a key change or for a higher feature level.
+// has to wait for the end of a key change.
 func (r *Rotator) resealSecrets(ctx context.Context) (done bool, err error) {
 	if len(r.keys.Older) == 0 {
 		return true, nil

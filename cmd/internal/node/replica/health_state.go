@@ -21,8 +21,7 @@ func (s *Store) LoadHealthState(ctx context.Context, name string, v any) error {
 	return json.Unmarshal([]byte(value), v)
 }
 
-// SaveHealthState replicates up to 1,000 bytes of JSON. It uses a setting, which works at every
-// feature level.
+// SaveHealthState replicates up to 1,000 bytes of JSON in a setting.
 func (s *Store) SaveHealthState(ctx context.Context, name string, v any) error {
 	value, err := json.Marshal(v)
 	if err != nil {

@@ -5,14 +5,8 @@ package replica
 import (
 	"strings"
 
-	"refdesk/cluster/desk"
 	"refdesk/cluster/membership"
 )
-
-// CommandBlocked is LevelBlocked for the feature level that c requires.
-func (s *Store) CommandBlocked(members []membership.Member, c desk.Command) string {
-	return s.LevelBlocked(members, desk.RequiredLevel(c))
-}
 
 // LevelBlocked returns an "until ..." clause naming the members that keep the desk below a feature
 // level, because they run an older release or are on hold. It returns "" if there are none.

@@ -73,12 +73,11 @@ func exampleQuestions(b *testing.B) (questions []string) {
 
 // importRequests sets up a desk and imports n chats with random questions.
 func importRequests(questions []string, n uint64) (requests []desk.Request) {
-	for _, e := range desktest.LibraryLog() {
+	for _, e := range desktest.CurrentLibraryLog() {
 		requests = append(requests, e.Request)
 	}
 	admin := requests[0].Actor
 	requests = append(requests,
-		desk.Request{Actor: admin, Command: &desk.RaiseLevel{Level: desk.Level}},
 		desk.Request{Actor: admin, Command: &desk.SetImport{ID: "1", Kind: desk.ImportedChats, File: desktest.FileHash("chats")}},
 		desk.Request{Actor: admin, Command: &desk.BeginImport{ID: "1"}},
 		desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.ReserveImport{ID: "1", Count: n}},
