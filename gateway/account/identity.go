@@ -31,7 +31,7 @@ func (i Identities) Admit(ctx context.Context, claims *desk.AdmitIdentity) (acco
 	cmd := *claims
 	directory := desk.IsDirectory(claims.Issuer)
 
-	// Apply checks this too, but only once every node is upgraded.
+	// Apply checks this too. Checking first keeps the refusals of every directory sync out of the log.
 	mayLink, err := desk.Get(ctx, i.Store, desk.NodeActor(i.Node), func(r desk.Reader) bool { return r.MayJoin(&cmd) })
 	if err != nil {
 		return "", err
@@ -71,10 +71,7 @@ func (i Identities) Join(ctx context.Context, claims *desk.AdmitIdentity, accoun
 	cmd := *claims
 	cmd.Account = account
 	cmd.Join = true
-	got, err := i.Admit(ctx, &cmd)
-	if err == nil && got != account { // possible below feature level 4
-		return &desk.Error{Code: desk.Exists, Field: desk.FieldIdentity}
-	}
+	_, err := i.Admit(ctx, &cmd)
 	return err
 }
 
@@ -98,7 +95,7 @@ func (i Identities) recordConflict(ctx context.Context, cmd *desk.AdmitIdentity)
 			_, err = i.Store.Do(ctx, desk.Request{Actor: desk.NodeActor(i.Node), Command: &desk.NoteNamesake{Namesake: n}})
 		}
 	}
-	if err == nil || errors.Is(err, desk.ErrUpgradeRequired) { // older nodes can't record it
+	if err == nil {
 		return ErrTaken
 	}
 

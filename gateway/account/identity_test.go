@@ -3,7 +3,6 @@
 package account
 
 import (
-	"errors"
 	"slices"
 	"testing"
 
@@ -48,8 +47,8 @@ func standings(t *rapid.T, s *desktest.Store) map[string]standing {
 
 // TestIdentityLinkingRules: whatever a provider and a directory say, nobody gets an account that
 // exists but by its owner's password, an admin's word, or the name of an unused account in the
-// directory; and the desk keeps an admin who can sign in. The first holds while older nodes keep
-// the level down, and both hold for commands that didn't come by way of Identities.
+// directory; and the desk keeps an admin who can sign in. Both also hold for commands
+// that didn't come by way of Identities.
 func TestIdentityLinkingRules(t *testing.T) {
 	device, _, err := NewDevice("", "phone", nil)
 	if err != nil {
@@ -64,9 +63,8 @@ func TestIdentityLinkingRules(t *testing.T) {
 	)
 
 	rapid.Check(t, func(t *rapid.T) {
-		s := desktest.NewStoreAt(4)
-		level := rapid.SampledFrom([]uint64{4, desk.Level, desk.Level}).Draw(t, "level")
-		if err := errors.Join(s.Library(), s.Admin(&desk.RaiseLevel{Level: level})); err != nil {
+		s := desktest.NewCurrentStore()
+		if err := s.Library(); err != nil {
 			t.Fatal(err)
 		}
 
@@ -92,7 +90,7 @@ func TestIdentityLinkingRules(t *testing.T) {
 				}
 			}
 
-			if had && !has && level > 4 {
+			if had && !has {
 				t.Fatal("no admin is left")
 			}
 		}
@@ -127,12 +125,8 @@ func TestIdentityLinkingRules(t *testing.T) {
 					_ = s.Admin(&desk.SetWebPassword{Account: d.Account, PHC: "$argon2id$v=19$x"})
 				}
 			},
-			"come": func(t *rapid.T) { outside(t, false, func() { _, _ = door.Admit(t.Context(), said(t)) }) },
-			"come another way": func(t *rapid.T) {
-				if level > 4 {
-					outside(t, false, func() { _ = s.Admin(said(t)) })
-				}
-			},
+			"come":             func(t *rapid.T) { outside(t, false, func() { _, _ = door.Admit(t.Context(), said(t)) }) },
+			"come another way": func(t *rapid.T) { outside(t, false, func() { _ = s.Admin(said(t)) }) },
 			"join": func(t *rapid.T) {
 				outside(t, true, func() { _ = door.Join(t.Context(), said(t), accounts.Draw(t, "owner")) })
 			},

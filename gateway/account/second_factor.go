@@ -237,10 +237,6 @@ func (s *Service) useCodes(
 	}
 
 	reply, err := store.Use(ctx, cmd)
-	if errors.Is(err, &desk.Error{Code: desk.Over}) { // how older feature levels reject a code
-		s.codeGuesses.add(f.Account, 1)
-		return false, nil
-	}
 	if reply.Value == desk.LastWrongCode {
 		s.codeGuesses.add(f.Account, guessAlertThreshold)
 	}

@@ -20,7 +20,7 @@ func dismissChat(cc *commandContext, inv invocation) Answer {
 
 	answer := cc.do(inv, &desk.DismissChat{Chat: inv.chat, Why: why}, "Not dismissed").
 		withText("Chat %d is dismissed.", inv.chat)
-	if !inv.fromForm && get(cc, desk.Reader.HasUndoDismiss) {
+	if !inv.fromForm {
 		answer = answer.withSteps(cc.step("Bring it back", "undo", inv.chat))
 	}
 	return cc.withMentions(answer, why)

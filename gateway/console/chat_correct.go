@@ -104,8 +104,7 @@ func (c *Console) Correct(ctx context.Context, in Input, ids ...string) (Answer,
 	switch {
 	case o.line == nil && o.typedHere:
 		// Only a message known to come from this chat is safe to retry: in a chat slot, any other may
-		// have been meant for the previous patron. The desk refuses the record during an upgrade, but
-		// the new text still applies.
+		// have been meant for the previous patron. The new text applies even if the record fails.
 		_ = cc.recordReplacement(o)
 		cc.in.ID = o.id
 		cc.rerun = !o.held

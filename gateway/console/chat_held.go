@@ -113,12 +113,10 @@ func (cc *commandContext) answerMistypedSend(p parsedInput) (a Answer, handled b
 	return a, StartsCommand(p.text) // the plain word may be meant for the patron
 }
 
-// displaceHeld numbers the sender's current held text in a chat, if the desk's feature level allows.
+// displaceHeld numbers the sender's current held text in a chat.
 func (cc *commandContext) displaceHeld(chat uint64) {
-	if get(cc, desk.Reader.TracksUnsentText) {
-		reply, _ := cc.propose(&desk.DisplaceHeld{Chat: chat}, desk.Key{})
-		cc.waitApplied(reply)
-	}
+	reply, _ := cc.propose(&desk.DisplaceHeld{Chat: chat}, desk.Key{})
+	cc.waitApplied(reply)
 }
 
 // browsedSinceHold reports whether the sender has listed possible answers at the bot since their text

@@ -28,7 +28,7 @@ func markUrgent(cc *commandContext, inv invocation) Answer {
 func callStartedText(c desk.HelpCall, name func(account string) string) string {
 	names := wording.List(mapSlice(c.Connected, name))
 	switch {
-	case len(c.Connected) == 0 && !c.Open: // possible if the leader runs an older version
+	case len(c.Connected) == 0 && !c.Open:
 		return "None of your contacts is signed in. Please phone one of them, and"
 	case len(c.Connected) == 0:
 		return fmt.Sprintf("Nobody is available to help in chat %d: none of your contacts or colleagues is signed in. Please phone someone, and", c.Chat)

@@ -204,12 +204,11 @@ func (cc *commandContext) listPatrons(inv invocation, chat *desk.Chat, found []d
 func (cc *commandContext) followUpPreview(inv invocation, chat *desk.Chat, e listEntry, n int) string {
 	email := cc.followUp(chat)
 	write := cc.step("Send it to "+inline(e.value, 254), "lookup", inv.number()).withArgs(fmt.Sprint(n, " write"))
-	a := cc.answerf("%s To %s:\n%s", previewNotice, e.label, strings.Join(splitLines(email.Text), "\n")).withSteps(write)
-	if email.Subject != "" {
-		write.Label = "Send them your own text instead"
-		a = a.withSteps(write.withArgs("TEXT"))
-	}
-	return a.Written()
+	own := write.withArgs("TEXT")
+	own.Label = "Send them your own text instead"
+
+	a := cc.answerf("%s To %s:\n%s", previewNotice, e.label, strings.Join(splitLines(email.Text), "\n"))
+	return a.withSteps(write, own).Written()
 }
 
 // patronRecordLine formats a directory record on one line.

@@ -144,11 +144,7 @@ func (cc *commandContext) composeQuestion(inv invocation, question string) (text
 	var departments []string
 	if chat, d := cc.chat(inv.chat); chat != nil && d != nil {
 		departments = d.AnsweringDepartments()
-		noted := "Everything you write to me in the next half hour may become"
-		if get(cc, desk.Reader.NotesSingleAnswer) {
-			noted = "Your next message to me becomes"
-		}
-		text = fmt.Sprintf("About %s: %s (%s a note in that chat.)", chatHeading(chat, d), question, noted)
+		text = fmt.Sprintf("About %s: %s (Your next message to me becomes a note in that chat.)", chatHeading(chat, d), question)
 	}
 	if ticket, d := cc.ticket(inv.ticket); ticket != nil && d != nil {
 		departments = d.AnsweringDepartments()

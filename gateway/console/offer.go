@@ -77,8 +77,6 @@ func (s *snapshot) inHelp(cmd *command) bool {
 		return false
 	case cmd.othersChats: // a trainee has access to one only after a transfer offer or a call for help
 		return s.canInOwnDepartment(desk.AnnotateChat) || s.allows(cmd)
-	case cmd.name == "ticket":
-		return s.canInOwnDepartment(desk.OpenTickets) || s.traineeTickets
 	}
 	return true
 }

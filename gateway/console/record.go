@@ -32,11 +32,9 @@ const varQuestionText = "question"
 // recordQuestion runs "!record [#DEPARTMENT] CHANNEL [TOPIC] [NAME=VALUE]... [text=QUESTION]" and
 // "!record undo".
 func recordQuestion(cc *commandContext, inv invocation) Answer {
-	var upgraded bool
 	var departments []*desk.Department
 	var last *desk.RecordedQuestion
 	cc.view(func(r desk.Reader) error {
-		upgraded = r.HasCustomFields()
 		departments = r.RecordingDepartments()
 		last = r.LastRecordedQuestion()
 		if last != nil {
@@ -47,8 +45,6 @@ func recordQuestion(cc *commandContext, inv invocation) Answer {
 	})
 
 	switch {
-	case !upgraded:
-		return cc.refusef("Not recorded", "%s", asClause(wording.RecordingNeedsUpgrade))
 	case len(departments) == 0:
 		return cc.refusef("Not recorded", "you don't work in any department.")
 	case foldName(trimFullStop(inv.args)) == "undo":
@@ -71,7 +67,7 @@ func recordQuestion(cc *commandContext, inv invocation) Answer {
 		_, inv.fields = splitDetails(parts[0])
 		x.Text = strings.TrimSpace(parts[1])
 	}
-	if x.Text != "" && !d.RecordsText { // before level 9, the desk would drop it silently
+	if x.Text != "" && !d.RecordsText {
 		return cc.explainRefusal(&desk.Error{Code: desk.Invalid, Field: desk.FieldQuestionTextOff}, inv.attempt("Not recorded"))
 	}
 

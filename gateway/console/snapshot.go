@@ -28,8 +28,7 @@ type snapshot struct {
 	depts     map[string]*desk.Department
 	deptViews []desk.DepartmentView
 
-	permissions    map[uint64]permission // by chat number, for chat and chats
-	traineeTickets bool                  // see desk.Reader.HasTraineeTickets
+	permissions map[uint64]permission // by chat number, for chat and chats
 
 	tenantScopes map[string]desk.Border // by department ID, for the sender's chats and the current ticket
 
@@ -142,7 +141,6 @@ func (s *snapshot) readPlace(r desk.Reader) error {
 	s.role = p.Role
 	s.ownDepts = p.Departments
 	s.permissions = map[uint64]permission{}
-	s.traineeTickets = r.HasTraineeTickets()
 
 	switch {
 	case s.place.Ticket != 0:

@@ -29,7 +29,7 @@ import (
 //	Mia asks reference: How …?          a patron; "Mia is on URL" and "Mia has ADDRESS" before it say more
 //	Mia says 1: Thanks!   Mia leaves 1   Mia goes   Mia is back   Mia is here in 1
 //	Mia leaves her address in 1: ADDRESS   Mia rates 1 with 4
-//	desk level 2   urgent contacts lena   wait 20s   ben connects   ben disconnects   ben goes away   no quorum   quorum
+//	urgent contacts lena   wait 20s   ben connects   ben disconnects   ben goes away   no quorum   quorum
 //	tag of reference renamed: OLD=NEW
 //	the call in 1 reaches lena          in her client; "reaches lena by mail" or "reaches the matrix" by other ways
 //	sally@1 offers   sally@1 form close   sally@1 fills close tags=a,b force=1
@@ -37,8 +37,8 @@ import (
 //	sally uploads form.pdf              then {sally/form.pdf} stands for its address
 //	mail 3 from ADDRESS: text           a patron's mail to ticket 3; "held mail" from somebody new; "mail of 3 goes|fails"
 //
-// A "desk full" has closing fields, a canned reply, FAQs and a search, too. A "desk level=N" starts at an
-// old feature level, and "desk level N" in a talk upgrades it.
+// A "desk full" has closing fields, a canned reply, FAQs and a search, too. A "desk level=N" is held at an
+// earlier feature level.
 //
 // Below each stands who was told what: "reads" is the answer, "is told" an event, "gets" a line, "is rung" a ring.
 // go test -rewrite writes the files.
@@ -319,9 +319,6 @@ func (sr *scriptRunner) runLine(line string) {
 			Type: "application/pdf",
 			Size: uint64(1000 * len(m[2])),
 		})
-	} else if level, ok := strings.CutPrefix(line, "desk level "); ok {
-		n, _ := strconv.ParseUint(level, 10, 64)
-		sr.s.admin(&desk.RaiseLevel{Level: n})
 	} else if rename, ok := strings.CutPrefix(line, "tag of reference renamed: "); ok {
 		was, now, _ := strings.Cut(rename, "=")
 		sr.s.admin(&desk.RenameTag{Department: "reference", Was: was, Now: now})

@@ -38,11 +38,11 @@ const assignByDepartment = "auto"
 func ticketFields(s *formView) []Field {
 	f := Field{Var: varTo, Label: "Department", Type: ListSingle, Required: s.place.isBot()}
 	views := s.activeDepartments()
-	canReply := s.r.AnswersNewTickets()
+	canReply := true
 	if s.chat != nil {
 		partner := s.r.IsPartner(s.chat.Department)
 		home := s.r.LibraryOf(s.chat.Department)
-		canReply = canReply && !partner // the ticket goes to the patron's own library, which answers it
+		canReply = !partner // the ticket goes to the patron's own library, which answers it
 		views = slices.DeleteFunc(views, func(v desk.DepartmentView) bool {
 			return home != nil && v.ID != s.chat.Department && (partner || !slices.Contains(home.Departments, v.ID))
 		})
@@ -120,11 +120,8 @@ func ticketFields(s *formView) []Field {
 	}
 
 	answer := Field{Var: varAnswer, Label: "Reply (optional, sent by email)", Type: TextMulti}
-	fields := []Field{address, subject, f, assignTo, answer}
-	if s.r.SetsNewTicketState() {
-		fields = append(fields, statusField())
-	}
-	return append(fields, Field{Var: audience.Field, Label: sendAnywayLabel, Type: Boolean, Values: []string{"0"}})
+	sendAnyway := Field{Var: audience.Field, Label: sendAnywayLabel, Type: Boolean, Values: []string{"0"}}
+	return []Field{address, subject, f, assignTo, answer, statusField(), sendAnyway}
 }
 
 // ownTicketOf is like desk.Reader.TicketOf, but does not follow merges. It returns nil on error.

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/wording"
 )
 
 const notChanged = "Not changed"
@@ -29,8 +28,6 @@ func chooseRecipients(cc *commandContext, inv invocation) Answer {
 
 	cc.recordRefusedCc(ticket.Number) // removed on success
 	switch {
-	case !get(cc, desk.Reader.HasWholeDrafts):
-		return cc.refusef(notChanged, "recipients can be chosen here %s.", wording.AfterUpgrade)
 	case d == nil:
 		return cc.refuseWithoutDraft(inv.ticket)
 	case cc.needsRecipients(ticket, d):

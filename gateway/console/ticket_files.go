@@ -27,12 +27,11 @@ func (cc *commandContext) appendToDraft(step string, ticket uint64, text string)
 	return reply, false, err
 }
 
-// cutUploads splits text into a caption and the IDs of the sender's uploads. Below feature level 8,
-// where drafts have no files, it leaves the links in the text.
+// cutUploads splits text into a caption and the IDs of the sender's uploads.
 func (cc *commandContext) cutUploads(text string) (caption string, files []string) {
 	for len(files) <= desk.MaxAttachedFiles { // the desk refuses more
 		a := cc.findAttachment(text)
-		if a == nil || !get(cc, desk.Reader.HasWholeDrafts) {
+		if a == nil {
 			break
 		}
 
@@ -120,10 +119,8 @@ func (cc *commandContext) removalList(inv invocation, d *desk.Draft) *numberedLi
 		l.entries = append(l.entries, listEntry{label: label, command: inv.cmd.name, value: lastLineItem})
 	}
 
-	if get(cc, desk.Reader.RemovesDraftFiles) {
-		for _, id := range d.Options.Files {
-			l.entries = append(l.entries, listEntry{label: "Remove " + cc.describeUpload(id), command: inv.cmd.name, value: id})
-		}
+	for _, id := range d.Options.Files {
+		l.entries = append(l.entries, listEntry{label: "Remove " + cc.describeUpload(id), command: inv.cmd.name, value: id})
 	}
 	return l
 }
@@ -132,7 +129,7 @@ func (cc *commandContext) removalList(inv invocation, d *desk.Draft) *numberedLi
 // if the order of text and files is unknown, as in a reply that was unsent.
 func (cc *commandContext) undoFile(inv invocation, d *desk.Draft) (a Answer, handled bool) {
 	switch {
-	case d == nil || slices.Contains(inv.items, lastLineItem) || !get(cc, desk.Reader.RemovesDraftFiles):
+	case d == nil || slices.Contains(inv.items, lastLineItem):
 	case len(inv.items) > 0:
 		return cc.detachFile(inv, "", inv.items[0]), true
 	case lastAddedFile(d) != "":

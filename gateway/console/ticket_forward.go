@@ -214,8 +214,6 @@ func (cc *commandContext) checkSendOptions(inv invocation, ticket *desk.Ticket, 
 	who := cc.replyRecipients(ticket)
 	side := who.Side
 	switch {
-	case options.noQuote && !get(cc, desk.Reader.ChoosesQuotes):
-		return cc.refusef(notSent, "the quote can be left out %s.", wording.AfterUpgrade), false
 	case options.toPatron && ticket.Parent != 0:
 		return cc.refusef(notSent, "this is a forward. To write to the patron, use ticket %d.", ticket.Parent), false
 	case side != nil && !options.toPatron && len(options.to) == 0 && !desk.SameAddresses(who.To, []string{side.Email}):

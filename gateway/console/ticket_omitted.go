@@ -148,10 +148,6 @@ func (cc *commandContext) justOmitted() bool { return cc.keptOut != nil && cc.ke
 
 // countOmitted adds delta to the number of messages that were kept out of the sender's draft.
 func (cc *commandContext) countOmitted(ticket uint64, delta int) {
-	if !get(cc, desk.Reader.TracksUnsentText) {
-		return
-	}
-
 	count := delta
 	if d := find(cc, func(r desk.Reader) (*desk.Draft, error) { return r.Draft(ticket) }); d != nil {
 		count += int(d.Omitted)
@@ -168,7 +164,7 @@ func (cc *commandContext) countOmitted(ticket uint64, delta int) {
 // messages. asked is false if there are none, or the sender has been asked already. warning follows the
 // question's first sentence.
 func (cc *commandContext) askAboutOmitted(inv invocation, d *desk.Draft, warning string) (a Answer, asked bool) {
-	justKeptOut := cc.justOmitted() && !cc.keptOut.asked // all that is known below feature level 9
+	justKeptOut := cc.justOmitted() && !cc.keptOut.asked
 	if d.Omitted == 0 && !justKeptOut {
 		return Answer{}, false
 	}

@@ -31,9 +31,6 @@ func redactTicket(cc *commandContext, inv invocation) Answer {
 	word := strings.TrimSpace(inv.args)
 	item := strings.Join(inv.items, " ")
 	if id, inDraft := strings.CutPrefix(item, draftFilePrefix); inDraft && word == "" {
-		if !get(cc, desk.Reader.RemovesDraftFiles) {
-			return cc.refusef("Not removed", "the file is still attached. Please remove it from your draft on the ticket's page.")
-		}
 		return cc.detachFile(inv, "", id)
 	}
 

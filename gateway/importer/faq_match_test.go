@@ -42,31 +42,29 @@ func TestFAQMatching(t *testing.T) {
 }
 
 func TestImportPublishesOnlyDraftsThatStaffDidNotWithdraw(t *testing.T) {
-	for _, level := range []uint64{7, desk.Level} {
-		d := newReimportDesk(t, level)
-		for i, step := range []struct {
-			withdraw     bool
-			status, want desk.FAQState
-			warning      string
-		}{
-			{false, desk.FAQDraft, desk.FAQDraft, ""},
-			{false, "", desk.FAQDraft, "no status"},
-			{false, desk.FAQPublished, desk.FAQPublished, ""},
-			{false, desk.FAQDraft, desk.FAQDraft, ""},
-			{false, desk.FAQPublished, desk.FAQPublished, ""},
-			{true, desk.FAQPublished, desk.FAQDraft, "because staff"},
-			{false, desk.FAQPublished, desk.FAQDraft, "because staff"},
-		} {
-			if step.withdraw {
-				q := d.contents().FAQs[0]
-				q.State = desk.FAQDraft
-				d.doAsLead(&desk.SetFAQ{FAQ: *q})
-			}
+	d := newReimportDesk(t, desk.Level)
+	for i, step := range []struct {
+		withdraw     bool
+		status, want desk.FAQState
+		warning      string
+	}{
+		{false, desk.FAQDraft, desk.FAQDraft, ""},
+		{false, "", desk.FAQDraft, "no status"},
+		{false, desk.FAQPublished, desk.FAQPublished, ""},
+		{false, desk.FAQDraft, desk.FAQDraft, ""},
+		{false, desk.FAQPublished, desk.FAQPublished, ""},
+		{true, desk.FAQPublished, desk.FAQDraft, "because staff"},
+		{false, desk.FAQPublished, desk.FAQDraft, "because staff"},
+	} {
+		if step.withdraw {
+			q := d.contents().FAQs[0]
+			q.State = desk.FAQDraft
+			d.doAsLead(&desk.SetFAQ{FAQ: *q})
+		}
 
-			p := d.importFile(desk.ImportedFAQs, fmt.Sprintf("Question,Answer,Library,Status\nKites?,Version %d,north,%s", i, step.status))
-			if got := d.contents().FAQs[0].State; got != step.want || !strings.Contains(fmt.Sprint(p.Remarks), step.warning) {
-				t.Errorf("level %d, step %d: got %s, %v; want %s, %q", level, i, got, p.Remarks, step.want, step.warning)
-			}
+		p := d.importFile(desk.ImportedFAQs, fmt.Sprintf("Question,Answer,Library,Status\nKites?,Version %d,north,%s", i, step.status))
+		if got := d.contents().FAQs[0].State; got != step.want || !strings.Contains(fmt.Sprint(p.Remarks), step.warning) {
+			t.Errorf("step %d: got %s, %v; want %s, %q", i, got, p.Remarks, step.want, step.warning)
 		}
 	}
 }

@@ -52,9 +52,6 @@ func (p *Plan) mergeFAQ(r desk.Reader, row *faqRow) bool {
 	case row.State != desk.FAQPublished:
 	case errors.Is(refusal, faqops.ErrStaysStaffOnly):
 		p.Note(line, "«%.80s» stays staff only; to publish it, edit it on its page", row.Question)
-	case refusal != nil && patch.State != nil && !r.RecordsFAQWithdrawals(): // saving would hide that staff edited it
-		p.Skip(line, "«%.80s» stays a draft with its current text, because staff have edited it", row.Question)
-		return false
 	case refusal != nil:
 		p.Note(line, "«%.80s» stays a draft, because staff withdrew it; to publish it, edit it on its page", row.Question)
 	case stored.State == desk.FAQDraft && patch.State == nil:

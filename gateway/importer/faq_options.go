@@ -14,7 +14,7 @@ func (d *Desk) faqOptions(ctx context.Context, f *File, table bool) (faqfile.Opt
 	o := faqfile.Options{Given: columnOverrides(&f.Import), Table: table, Review: f.Review}
 	err := d.view(ctx, func(r desk.Reader) error {
 		for _, s := range r.StaffList() {
-			if r.HasFAQWorkflow() && !s.Disabled && s.Role >= desk.RoleTrainee {
+			if !s.Disabled && s.Role >= desk.RoleTrainee {
 				o.Staff = append(o.Staff, s)
 			}
 		}

@@ -52,7 +52,7 @@ func planFAQs(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 			}
 		}
 
-		p.copying = f.CopyPictures && d.Web != nil && r.HasFAQWorkflow()
+		p.copying = f.CopyPictures && d.Web != nil
 		links := faqfile.NewLinks(slices.Concat(r.FAQsFor(0), faqs))
 		for _, q := range rows {
 			var remaining []string
@@ -68,10 +68,6 @@ func planFAQs(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 
 		slices.Sort(p.Pictures)
 		p.Pictures = slices.Compact(p.Pictures)
-		if !r.HasFAQWorkflow() && (f.CopyPictures || p.Redirects > 0) {
-			p.Redirects = 0
-			p.Note(0, "redirects and copies of pictures work "+wording.AfterUpgrade+"; import the file again then")
-		}
 		return nil
 	})
 }
@@ -94,14 +90,6 @@ func (p *Plan) convertPlainAnswer(row *faqRow) {
 func (p *Plan) addFAQ(r desk.Reader, importID string, q desk.FAQ, old *desk.FAQ) error {
 	if q.State == desk.FAQPublished && q.OldID+q.OldURL != "" {
 		p.Redirects++
-	}
-	if !r.HasFAQWorkflow() {
-		q.OldID = ""
-		q.OldURL = ""
-		q.ReviewDue = 0
-		if q.State == desk.FAQStaffOnly {
-			q.State = desk.FAQDraft
-		}
 	}
 
 	var pictures []picture
@@ -126,7 +114,7 @@ func (p *Plan) addFAQ(r desk.Reader, importID string, q desk.FAQ, old *desk.FAQ)
 		p.skipChange(c, reason)
 		return nil
 	}
-	c.command, c.fallback = faqops.ImportCommands(importID, q, isNew)
+	c.command = faqops.ImportCommand(importID, q)
 
 	row := Row{ID: q.Slug, Cells: []string{q.Question, wording.FirstWords(q.Answer, previewTextLen), string(q.State)}}
 	if !isNew {

@@ -59,8 +59,7 @@ type change struct {
 	isNew    bool
 	access   string // what the item becomes, such as "draft" or "operator"
 	command  desk.Command
-	fallback desk.Command // used while some nodes run an older release; can't be undone
-	pictures []picture    // must be stored before the command
+	pictures []picture // must be stored before the command
 }
 
 // add dry-runs c and appends it to the plan, or reports it as skipped if the desk would refuse it.
@@ -143,7 +142,6 @@ func (p *Plan) Apply(ctx context.Context, d *Desk, progress func(done, of int)) 
 	failed := make([][]pictureFailure, len(p.changes))
 	copyDeadline := time.Now().Add(CopyTimeout)
 	var done atomic.Int64
-	var usedFallback atomic.Bool
 	err := parallel(ctx, len(p.changes), func(ctx context.Context, i int) error {
 		if c, ok := p.changes[i].command.(*desk.ImportFAQ); ok && p.copying {
 			failed[i] = d.copyPictures(ctx, &c.FAQ, copyDeadline)
@@ -152,10 +150,6 @@ func (p *Plan) Apply(ctx context.Context, d *Desk, progress func(done, of int)) 
 		err := d.storePictures(ctx, p.changes[i].pictures)
 		if err == nil {
 			_, err = d.Do(ctx, p.changes[i].command)
-		}
-		if errors.Is(err, desk.ErrUpgradeRequired) {
-			usedFallback.Store(true)
-			_, err = d.Do(ctx, p.changes[i].fallback)
 		}
 		if reason, ok := itemRefusal(err); ok {
 			refused[i] = reason
@@ -190,7 +184,7 @@ func (p *Plan) Apply(ctx context.Context, d *Desk, progress func(done, of int)) 
 	}
 
 	p.Rows = rows
-	p.Undo = !usedFallback.Load() && p.New+p.Changed > 0
+	p.Undo = p.New+p.Changed > 0
 	return err
 }
 

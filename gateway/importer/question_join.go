@@ -3,12 +3,10 @@
 package importer
 
 import (
-	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/sheet"
-	"refdesk/gateway/wording"
 )
 
 // questionRefs returns the refs of a row's chat, ticket and own ID. linked is true if it names a chat
@@ -27,8 +25,8 @@ func questionRefs(row sheet.Row) (refs []desk.SourceRef, linked bool) {
 	return desk.AppendSourceRefs(refs, desk.ImportedQuestions, row.Cell("id")), len(refs) > 0
 }
 
-// planJoins reports which new questions describe a chat or ticket, and returns those to import.
-func (f *questionFile) planJoins(r desk.Reader, fresh []desk.RecordedQuestion) []desk.RecordedQuestion {
+// noteJoins reports how many new questions describe a chat or ticket.
+func (f *questionFile) noteJoins(r desk.Reader, fresh []desk.RecordedQuestion) {
 	joined := 0
 	waiting := 0
 	for _, q := range fresh {
@@ -43,16 +41,8 @@ func (f *questionFile) planJoins(r desk.Reader, fresh []desk.RecordedQuestion) [
 		f.Note(0, "rows that belong to an imported chat or ticket (%d) add their topic and fields to it, and are not counted again", joined)
 	}
 
-	switch {
-	case waiting == 0:
-	case r.JoinsImports():
+	if waiting > 0 {
 		f.Note(0, "rows with a chat or ticket number that is not known yet (%d) are kept, but count only once that chat or ticket "+
 			"is imported; to count them on their own, ignore those columns", waiting)
-	default:
-		f.Skipped += waiting
-		f.Note(0, "rows with a chat or ticket number are left out (%d), because they can only be joined "+wording.AfterUpgrade+"; "+
-			"to include them, ignore those columns", waiting)
-		return slices.DeleteFunc(fresh, func(q desk.RecordedQuestion) bool { return q.Linked })
 	}
-	return fresh
 }

@@ -58,7 +58,8 @@ func planQuestions(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 		fresh, matched := file.newQuestions(r)
 		fresh = file.askAboutCountedDays(r, columnOverrides(&f.Import), fresh, matched)
 		p.Same = len(file.questions) - len(fresh)
-		return file.planJoins(r, fresh)
+		file.noteJoins(r, fresh)
+		return fresh
 	})
 	if err != nil {
 		return p, err
@@ -84,10 +85,6 @@ func planQuestions(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 
 // chooseDepartment selects the department that the import names, or else the default one.
 func (q *Questions) chooseDepartment(r desk.Reader, i *desk.Import) (*desk.Department, error) {
-	if !r.HasCustomFields() {
-		return nil, &FileError{errors.New("questions can be imported " + wording.AfterUpgrade)}
-	}
-
 	wanted := ""
 	if len(i.Departments) > 0 {
 		wanted = i.Departments[0].Value

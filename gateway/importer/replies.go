@@ -37,10 +37,9 @@ func planReplies(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 			}
 
 			c := change{
-				name:     canned.Name,
-				isNew:    texts[canned.Name] == "",
-				command:  &desk.ImportCanned{Import: f.ID, Canned: canned},
-				fallback: &desk.SetCanned{Canned: canned},
+				name:    canned.Name,
+				isNew:   texts[canned.Name] == "",
+				command: &desk.ImportCanned{Import: f.ID, Canned: canned},
 			}
 			cells := []string{canned.Name, wording.FirstWords(canned.Text, previewTextLen)}
 			if err := p.add(r, c, Row{ID: canned.Name, Cells: cells}); err != nil {

@@ -35,11 +35,10 @@ func planStaff(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 
 		for _, s := range t.People {
 			c := change{
-				name:     s.Name,
-				isNew:    true,
-				access:   s.Role.String(),
-				command:  &desk.ImportStaff{Import: f.ID, Staff: s},
-				fallback: &desk.SetStaff{Staff: s, New: true},
+				name:    s.Name,
+				isNew:   true,
+				access:  s.Role.String(),
+				command: &desk.ImportStaff{Import: f.ID, Staff: s},
 			}
 			cells := []string{s.Account, s.Name, s.Email, s.Role.String(), strings.Join(s.Departments, ", ")}
 			if err := p.add(r, c, Row{ID: s.Account, Cells: cells}); err != nil {

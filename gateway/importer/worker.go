@@ -247,12 +247,6 @@ func (w *Worker) importConversation(ctx context.Context, i *desk.Import, f *tran
 			Conversation: c,
 			Said:         lines[stored:end],
 		})
-		if len(c.Cc) > 0 && errors.Is(err, desk.ErrUpgradeRequired) {
-			// A node runs an older release without Cc support, so retry without it.
-			c.Cc = nil
-			continue
-		}
-
 		if err != nil {
 			return err
 		}

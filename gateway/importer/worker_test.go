@@ -217,21 +217,19 @@ func TestTicketPreview(t *testing.T) {
 	}
 }
 
-func TestImportAnsweredByFAQNeedsLevel8(t *testing.T) {
+func TestImportAnsweredByFAQ(t *testing.T) {
 	const file = "Timestamp,Question,Answered by FAQ\n2026-01-05 10:00,How do I print?,yes\n"
-	for level, want := range map[uint64]bool{7: false, 8: true} {
-		s := desktest.NewStoreAt(level)
-		if err := s.Library(); err != nil {
-			t.Fatal(err)
-		}
+	s := desktest.NewCurrentStore()
+	if err := s.Library(); err != nil {
+		t.Fatal(err)
+	}
 
-		id := beginImport(t, s, file)
-		runWorker(t, s, &singleBlob{text: file}, func() bool { return readImport(t, s, id).State == desk.ImportDone })
+	id := beginImport(t, s, file)
+	runWorker(t, s, &singleBlob{text: file}, func() bool { return readImport(t, s, id).State == desk.ImportDone })
 
-		number := readImport(t, s, id).First
-		chat, err := desk.Read(t.Context(), s, desk.NodeActor("n0"), func(r desk.Reader) (*desk.Chat, error) { return r.Chat(number) })
-		if err != nil || chat.Helped != want {
-			t.Errorf("level %d: got %+v, %v; want Helped = %t", level, chat, err, want)
-		}
+	number := readImport(t, s, id).First
+	chat, err := desk.Read(t.Context(), s, desk.NodeActor("n0"), func(r desk.Reader) (*desk.Chat, error) { return r.Chat(number) })
+	if err != nil || !chat.Helped {
+		t.Errorf("got %+v, %v; want Helped", chat, err)
 	}
 }

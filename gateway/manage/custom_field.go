@@ -5,7 +5,6 @@ package manage
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -55,12 +54,11 @@ func (m Manager) ChangeField(ctx context.Context, c FieldChange) (*desk.Departme
 		return nil, err
 	}
 
-	if err := m.checkNameChoice(ctx, c.HoldsName); err != nil {
-		return nil, err
+	if c.HoldsName != nil && !slices.Contains([]desk.NameChoice{desk.NameByLabel, desk.NameYes, desk.NameNo}, *c.HoldsName) {
+		return nil, invalid("holds_name", "Choose whether the field holds a name: yes, no or auto.")
 	}
-
-	if err := m.checkAskPlace(ctx, c.Ask); err != nil {
-		return nil, err
+	if c.Ask != nil && !c.Ask.Valid() {
+		return nil, invalid("ask", "Choose where to ask: both, widget or form.")
 	}
 
 	commands, err := c.commands(d)
@@ -69,48 +67,12 @@ func (m Manager) ChangeField(ctx context.Context, c FieldChange) (*desk.Departme
 	}
 
 	for _, command := range commands {
-		err := m.commit(ctx, command, fieldMessages)
-		if errors.Is(err, desk.ErrUpgradeRequired) {
-			return nil, invalid("fields", "Custom fields are available "+wording.AfterUpgrade+".")
-		}
-		if err != nil {
+		if err := m.commit(ctx, command, fieldMessages); err != nil {
 			return nil, err
 		}
 		m = m.withSubkey("next")
 	}
 	return read(ctx, m, desk.Reader.Department, d.ID)
-}
-
-// checkNameChoice refuses a choice that is unknown, or that the desk could not store. choice may be nil.
-func (m Manager) checkNameChoice(ctx context.Context, choice *desk.NameChoice) error {
-	if choice == nil || *choice == desk.NameByLabel {
-		return nil
-	}
-	if *choice != desk.NameYes && *choice != desk.NameNo {
-		return invalid("holds_name", "Choose whether the field holds a name: yes, no or auto.")
-	}
-
-	supported, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.HasNameFields)
-	if err == nil && !supported {
-		return invalid("holds_name", "Fields can be marked as names "+wording.AfterUpgrade+".")
-	}
-	return err
-}
-
-// checkAskPlace refuses a place that is unknown, or that the desk could not store. place may be nil.
-func (m Manager) checkAskPlace(ctx context.Context, place *desk.AskPlace) error {
-	if place == nil || *place == desk.AskEverywhere {
-		return nil
-	}
-	if !place.Valid() {
-		return invalid("ask", "Choose where to ask: both, widget or form.")
-	}
-
-	supported, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.HasAskPlaces)
-	if err == nil && !supported {
-		return invalid("ask", "A question can be limited to the widget or the form "+wording.AfterUpgrade+".")
-	}
-	return err
 }
 
 func (c FieldChange) commands(d *desk.Department) ([]desk.Command, error) {

@@ -152,60 +152,11 @@ func (m Manager) SetDepartment(ctx context.Context, d desk.Department, special *
 		return nil, err
 	}
 
-	classifies, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.ClassifiesTopics)
-	if err != nil {
-		return nil, err
-	}
-	if len(d.ReferenceTopics)+len(d.DirectionalTopics) > 0 && !classifies {
-		return nil, invalid("topics", "Topics can be classified "+wording.AfterUpgrade+".")
-	}
-
-	upgraded, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.HasCustomFields)
-	if err != nil {
-		return nil, err
-	}
-	if len(d.Locations) > 0 && !upgraded {
-		return nil, invalid("locations", "Locations are available "+wording.AfterUpgrade+".")
-	}
-
-	canClose, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.ClosesAnsweredTickets)
-	if err != nil {
-		return nil, err
-	}
-	if d.HasClosePolicy() && !canClose {
-		return nil, invalid(desk.FieldCloseAfter, "Automatic closing is available "+wording.AfterUpgrade+".")
-	}
-
 	d.TeamEmail = strings.TrimSpace(d.TeamEmail)
 	d.FormTitle = wording.OneLine(d.FormTitle)
 	d.FormPrompt = wording.OneLine(d.FormPrompt)
-	if d.HasQueueSettings() {
-		if err := m.requireTicketQueues(ctx, desk.FieldTicketsOnly); err != nil {
-			return nil, err
-		}
-	}
-
-	hasSwitches, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.HasFormSwitches)
-	if err != nil {
-		return nil, err
-	}
-	if (d.NoForm || d.NoUnverifiedAck) && !hasSwitches {
-		return nil, invalid("form", "The form and acknowledgements can be turned off "+wording.AfterUpgrade+".")
-	}
-
-	hasQuestionText, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.HasQuestionText)
-	if err != nil {
-		return nil, err
-	}
-	if d.RecordsText && !hasQuestionText {
-		return nil, invalid("record_text", "The text of recorded questions can be stored "+wording.AfterUpgrade+".")
-	}
-
 	normalizePartnerService(&d)
 	normalizeTexts(&d)
-	if err := m.Store.View(ctx, m.Actor, func(r desk.Reader) error { return checkPartnerAndOutageLevel(r, &d) }); err != nil {
-		return nil, err
-	}
 
 	d.Backups = slices.Clone(d.Backups)
 	for i, b := range d.Backups {
@@ -232,16 +183,7 @@ func (m Manager) SetDepartment(ctx context.Context, d desk.Department, special *
 	if err != nil {
 		return nil, departmentMessages.explain(err)
 	}
-	if err := m.refreshCalendar(ctx, d.ID, reply.Seq); err != nil || d.PublicName == "" {
-		return &d, err
-	}
-
-	stored, err := read(ctx, m, desk.Reader.Department, d.ID)
-	if err == nil && stored.PublicName == "" { // below feature level 5 the desk drops it
-		err = invalid("public_name",
-			"The name for patrons can be set "+wording.AfterUpgrade+". Everything else was saved.")
-	}
-	return &d, err
+	return &d, m.refreshCalendar(ctx, d.ID, reply.Seq)
 }
 
 // normalizeZone corrects the case and spacing of an IANA time zone name. Go can't enumerate zones,
@@ -317,9 +259,6 @@ func (m Manager) SetRota(ctx context.Context, seen *desk.Rota, shifts []desk.Shi
 	switch {
 	case hasCode(err, desk.Conflict):
 		return &ValidationError{desk.Conflict, "rota", RotaChanged}
-	case errors.Is(err, desk.ErrUpgradeRequired):
-		return invalid("rota",
-			"Rotas are available "+wording.AfterUpgrade+". See the Nodes page.")
 	case errors.Is(err, &desk.Error{Code: desk.Invalid, Field: desk.FieldDays}):
 		return invalid("first",
 			"Check the dates: a shift that repeats every few weeks needs a first day, and the last day can't be before it.")

@@ -70,9 +70,6 @@ func (m Manager) DeleteDepartment(ctx context.Context, name string) (string, err
 
 func (m Manager) commitLifecycle(ctx context.Context, c desk.Command) error {
 	err := m.commit(ctx, c, nil)
-	if errors.Is(err, desk.ErrUpgradeRequired) {
-		return invalid("id", "Departments can be archived and deleted "+wording.AfterUpgrade+".")
-	}
 	if e, ok := errors.AsType[*desk.Error](err); ok && departmentInUse[e.Field] != "" {
 		return &ValidationError{e.Code, "id", departmentInUse[e.Field]}
 	}

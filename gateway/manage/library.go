@@ -88,14 +88,6 @@ func (m Manager) SetLibrary(ctx context.Context, l desk.Library) (_ *desk.Librar
 		return nil, err
 	}
 
-	upgraded, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.HasPatronTexts)
-	if err != nil {
-		return nil, err
-	}
-	if l.PrivacyURL != "" && !upgraded {
-		return nil, invalid(desk.FieldPrivacyURL, "A library’s own privacy statement is available "+wording.AfterUpgrade+".")
-	}
-
 	l.URL = cmp.Or(desk.CleanWebAddress(withPunycodeHost(l.URL)), strings.TrimSpace(l.URL)) // pass on an invalid URL for the desk to refuse
 	l.Departments, err = m.departmentIDs(ctx, "departments", l.Departments)
 	if err != nil {
@@ -126,15 +118,6 @@ func (m Manager) library(ctx context.Context, input string) (*desk.Library, erro
 	return l, err
 }
 
-// holdings counts the records owned by a library or, if id is "", by no library.
-func (m Manager) holdings(ctx context.Context, id string) (desk.Holdings, error) {
-	h, err := read(ctx, m, desk.Reader.Holdings, id)
-	if hasCode(err, desk.Conflict) {
-		err = invalid("library", "This is available "+wording.AfterUpgrade+".")
-	}
-	return h, err
-}
-
 // listHoldings formats the non-zero counts of FAQs, saved replies and patrons: "27 FAQs and 3
 // replies".
 func listHoldings(h desk.Holdings) string {
@@ -155,9 +138,6 @@ func listHoldings(h desk.Holdings) string {
 // used to ask who owns them when a second library is added.
 func (m Manager) Unowned(ctx context.Context) (string, error) {
 	h, err := read(ctx, m, desk.Reader.Holdings, "")
-	if hasCode(err, desk.Conflict) { // they can't be adopted until all nodes are upgraded
-		return "", nil
-	}
 	return listHoldings(h), err
 }
 
@@ -168,7 +148,7 @@ func (m Manager) Adopt(ctx context.Context, id string) (summary string, err erro
 		return "", err
 	}
 
-	h, err := m.holdings(ctx, "")
+	h, err := read(ctx, m, desk.Reader.Holdings, "")
 	if err != nil || h == (desk.Holdings{}) {
 		return "Every FAQ, saved reply and patron already belongs to a library.", err
 	}
@@ -184,7 +164,7 @@ func (m Manager) PlanRemoval(ctx context.Context, id, to string) ([]string, erro
 		return nil, err
 	}
 
-	h, err := m.holdings(ctx, l.ID)
+	h, err := read(ctx, m, desk.Reader.Holdings, l.ID)
 	if err != nil {
 		return nil, err
 	}

@@ -4,7 +4,6 @@ package manage
 
 import (
 	"errors"
-	"strings"
 	"testing"
 	"time"
 
@@ -13,8 +12,8 @@ import (
 	"refdesk/cluster/testenv"
 )
 
-func newManager(t *testing.T, level uint64) Manager {
-	store := desktest.NewStoreAt(level)
+func newManager(t *testing.T) Manager {
+	store := desktest.NewCurrentStore()
 	if err := store.Library(); err != nil {
 		t.Fatal(err)
 	}
@@ -30,7 +29,7 @@ func TestNormalizeZone(t *testing.T) {
 		"america/new york": "America/New_York", "America/Port-au-Prince": "America/Port-au-Prince",
 		"Local": "", "local": "", "Dublin": "", "../utc": "",
 	} {
-		d, err := newManager(t, desk.Level).AddDepartment(t.Context(), desk.Department{Name: "Youth", TimeZone: typed})
+		d, err := newManager(t).AddDepartment(t.Context(), desk.Department{Name: "Youth", TimeZone: typed})
 		if (want == "" && !errors.Is(err, &desk.Error{Code: desk.Invalid, Field: "time_zone"})) || (want != "" && (err != nil || d.TimeZone != want)) {
 			t.Errorf("%q gives %+v, %v; want %q", typed, d, err, want)
 		}
@@ -38,7 +37,7 @@ func TestNormalizeZone(t *testing.T) {
 }
 
 func TestStaffEmailStripsMailto(t *testing.T) {
-	p, err := newManager(t, desk.Level).AddStaff(t.Context(), Person{
+	p, err := newManager(t).AddStaff(t.Context(), Person{
 		Account: "nia",
 		Name:    "Nia",
 		Role:    "operator",
@@ -49,17 +48,13 @@ func TestStaffEmailStripsMailto(t *testing.T) {
 	}
 }
 
-// Whoever gives a name for patrons before the desk can keep one is told so.
-func TestPublicNameWaitsForUpgrade(t *testing.T) {
-	for level, want := range map[uint64]string{4: "", 5: "Ask the library"} {
-		m := newManager(t, level)
-		_, err := m.AddDepartment(t.Context(), desk.Department{Name: "Youth", PublicName: "Ask the library"})
-		mistake, told := errors.AsType[*ValidationError](err)
-		if told != (want == "") || (told && !strings.Contains(mistake.Error(), "upgraded")) || (!told && err != nil) {
-			t.Errorf("level %d: %v", level, err)
-		}
-		if d, err := m.Department(t.Context(), "youth"); err != nil || d.PublicName != want {
-			t.Errorf("level %d: %+v (%v)", level, d, err)
-		}
+func TestAddDepartmentStoresPublicName(t *testing.T) {
+	const want = "Ask the library"
+	m := newManager(t)
+	if _, err := m.AddDepartment(t.Context(), desk.Department{Name: "Youth", PublicName: want}); err != nil {
+		t.Fatal(err)
+	}
+	if d, err := m.Department(t.Context(), "youth"); err != nil || d.PublicName != want {
+		t.Errorf("got %+v, %v, want the public name %q", d, err, want)
 	}
 }

@@ -13,10 +13,6 @@ import (
 
 // SetQueueSubscriptions chooses the departments about whose unassigned tickets an account is emailed.
 func (m Manager) SetQueueSubscriptions(ctx context.Context, account string, departments []string) error {
-	if err := m.requireTicketQueues(ctx, desk.FieldDepartment); err != nil {
-		return err
-	}
-
 	ids, err := m.departmentIDs(ctx, desk.FieldDepartment, departments)
 	if err != nil {
 		return err
@@ -32,17 +28,8 @@ func (m Manager) SetQueueSubscriptions(ctx context.Context, account string, depa
 	return err
 }
 
-func (m Manager) requireTicketQueues(ctx context.Context, field string) error {
-	upgraded, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.HasTicketQueues)
-	if err == nil && !upgraded {
-		return invalid(field, "Ticket queues and form settings are available "+wording.AfterUpgrade+".")
-	}
-	return err
-}
-
-// resolveRoutes normalises the names in c.Routes, and checks that the desk supports c.
+// resolveRoutes normalises the names in c.Routes.
 func (m Manager) resolveRoutes(ctx context.Context, c *FieldChange) error {
-	needsQueues := c.Multiline != nil && *c.Multiline
 	c.Routes = slices.Clone(c.Routes)
 	for i := range c.Routes {
 		r := &c.Routes[i]
@@ -55,12 +42,8 @@ func (m Manager) resolveRoutes(ctx context.Context, c *FieldChange) error {
 			}
 			r.Department = ids[0]
 		}
-		needsQueues = needsQueues || !r.IsEmpty()
 	}
 
-	if needsQueues {
-		return m.requireTicketQueues(ctx, "fields")
-	}
 	return nil
 }
 

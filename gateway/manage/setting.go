@@ -88,8 +88,6 @@ func (m Manager) PreviewCampusOnly(ctx context.Context) ([]*desk.Staff, error) {
 	switch {
 	case err != nil:
 		return nil, err
-	case !campus.Supported:
-		return nil, desk.ErrUpgradeRequired
 	case !campus.HasAdmin:
 		return nil, invalid("value", wording.RefusalSentence(&desk.Error{Code: desk.Invalid, Field: desk.FieldCampusAdmin}))
 	}

@@ -98,13 +98,8 @@ func (m Manager) smsNumberToChange(ctx context.Context, x SMSChange) (*desk.SMSN
 		return m.SMSNumber(ctx, x.Number)
 	}
 
-	ready, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.HasSMS)
 	number, ok := desk.ParsePhone(x.Number)
 	switch {
-	case err != nil:
-		return nil, err
-	case !ready:
-		return nil, invalid(desk.FieldSMSNumber, "SMS is available "+wording.AfterUpgrade+".")
 	case !ok || (number[0] != '+' && len(number) > maxShortCode):
 		return nil, invalid(desk.FieldSMSNumber, smsMessages["invalid sms_number"])
 	case strings.TrimSpace(x.Department) == "":

@@ -24,7 +24,7 @@ func (w gatewayWarning) Warning() string { return w.Error() }
 
 func TestSMSWarningDoesNotFailTheTest(t *testing.T) {
 	const number = "+12025550100"
-	m := newManager(t, desk.Level)
+	m := newManager(t)
 	add := &desk.SetSMSNumber{New: true, Sealed: []byte("sealed"), Settings: desk.SMSSettings{
 		Number: number, Display: number, Gateway: desk.SMSTwilio, Department: "reference", DailyCap: 4,
 	}}

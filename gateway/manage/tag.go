@@ -4,7 +4,6 @@ package manage
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -18,9 +17,6 @@ type TagRename struct {
 	Department string
 	Was, Now   string
 }
-
-// TagsNeedUpgrade says why tags cannot be renamed at the desk's feature level.
-const TagsNeedUpgrade = "Tags can be renamed and merged " + wording.AfterUpgrade + "."
 
 var tagMessages = errorMessages{
 	desk.FieldTag:    "That tag has just been changed by a colleague. Please try again.",
@@ -39,12 +35,7 @@ func (m Manager) RenameTag(ctx context.Context, x TagRename) (message string, er
 		return "", err
 	}
 
-	used, err := desk.Read(ctx, m.Store, m.Actor, func(r desk.Reader) ([]string, error) {
-		if !r.HasTagRenames() {
-			return nil, invalid(desk.FieldTag, TagsNeedUpgrade)
-		}
-		return r.UsedTags(d)
-	})
+	used, err := read(ctx, m, desk.Reader.UsedTags, d)
 	if err != nil {
 		return "", err
 	}
@@ -100,9 +91,6 @@ func (m Manager) SeparateTag(ctx context.Context, department, name string) (mess
 	}
 
 	err = m.commit(ctx, &desk.SeparateTag{Department: before.ID, Name: name}, tagMessages)
-	if errors.Is(err, desk.ErrUpgradeRequired) {
-		return "", invalid(desk.FieldTag, TagsNeedUpgrade)
-	}
 	if err != nil {
 		return "", err
 	}

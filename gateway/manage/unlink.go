@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/wording"
 )
 
 // Unlink is a request to unlink a campus account from a staff account.
@@ -122,13 +121,8 @@ func (m Manager) findIdentity(r desk.Reader, account string, x Unlink) (*desk.Id
 	return found[0], nil
 }
 
-// checkUnlink refuses a command that the feature level would carry out only in part, or that would lock
-// out the actor or the last admin.
+// checkUnlink refuses a command that would lock out the actor or the last admin.
 func (m Manager) checkUnlink(r desk.Reader, p *desk.Staff, cmd *desk.RemoveIdentity) error {
-	if !r.HasWrongPerson() && (cmd.WrongPerson || (cmd.Former && desk.IsDirectory(cmd.Issuer))) {
-		return invalid("account", "This works "+wording.AfterUpgrade+". To end this person’s access now, disable the account.")
-	}
-
 	lastAdmin := p.Role == desk.RoleAdmin && !p.Disabled && !slices.ContainsFunc(r.StaffList(), func(other *desk.Staff) bool {
 		return other.Account != p.Account && other.Role == desk.RoleAdmin && r.CanSignIn(other.Account, m.Issuers)
 	})

@@ -3,7 +3,6 @@
 package manage_test
 
 import (
-	"cmp"
 	"strings"
 	"testing"
 	"time"
@@ -27,9 +26,9 @@ func givePassword(account string) desk.Command {
 }
 
 // newCampusManager returns the CLI's Manager on a desk where ana and the only admin, ida, use single sign-on.
-func newCampusManager(t *testing.T, level uint64, setup ...desk.Command) manage.Manager {
+func newCampusManager(t *testing.T, setup ...desk.Command) manage.Manager {
 	t.Helper()
-	store := desktest.NewStoreAt(level)
+	store := desktest.NewCurrentStore()
 	if err := store.Library(); err != nil {
 		t.Fatal(err)
 	}
@@ -57,7 +56,6 @@ func TestUnlinkRefusals(t *testing.T) {
 	conflict := commands{&desk.NoteNamesake{Namesake: desk.Namesake{Account: "ana", Subject: "2", Issuer: providerURL}}}
 
 	for name, c := range map[string]struct {
-		level uint64
 		setup commands
 		actor string
 		x     manage.Unlink
@@ -74,14 +72,12 @@ func TestUnlinkRefusals(t *testing.T) {
 		"not linked":                {x: same("ben"), want: "No such campus account"},
 		"password only":             {setup: commands{givePassword("ben")}, x: wrong("ben")},
 		"password only, lead":       {actor: "lena", x: wrong("ben"), want: "not-allowed"},
-		"password only, level 8":    {level: 8, x: wrong("ben"), want: "none is on hold"},
 		"stale form":                {x: manage.Unlink{Account: "ana", ID: "earlier", WrongPerson: true}, want: "No such campus account"},
 		"pending conflict":          {setup: conflict, x: wrong("ana"), want: "also has a username conflict"},
+		"operator":                  {x: same("ana")},
 		"two identities":            {setup: commands{linkTo(directoryURL, "ana")}, x: same("ana"), want: "Specify one"},
-		"level 8":                   {level: 8, x: same("ana")},
-		"level 8, wrong person":     {level: 8, x: wrong("ana"), want: "none is on hold"},
 	} {
-		m := newCampusManager(t, cmp.Or(c.level, desk.Level), c.setup...)
+		m := newCampusManager(t, c.setup...)
 		if c.actor != "" {
 			m.Actor = desk.StaffActor(c.actor, "")
 		}
@@ -111,7 +107,7 @@ func TestEditWarnsAboutGroups(t *testing.T) {
 		"group departments":   {"ana", departments, true, true, "role and departments"},
 		"chat limit":          {"ana", func(p *manage.Person) { p.Limit = "2" }, true, true, ""},
 	} {
-		m := newCampusManager(t, desk.Level, givePassword("lena"))
+		m := newCampusManager(t, givePassword("lena"))
 		m.GroupRoles = c.roles
 		m.GroupDepartments = c.departments
 
@@ -134,7 +130,7 @@ func TestNewAddressWarnsOfAcceptedInvitation(t *testing.T) {
 		"password":     {&desk.UseLink{Hash: hash, Kind: desk.LinkInvite, Password: "$argon2id$v=19$x"}},
 		"campus":       {&desk.AdmitIdentity{Issuer: providerURL, Subject: "9", Account: "lee", Invitation: hash}},
 	} {
-		m := newCampusManager(t, desk.Level, append(invited, accept...)...)
+		m := newCampusManager(t, append(invited, accept...)...)
 		_, got, err := m.ChangeStaff(t.Context(), "lee", func(p *manage.Person) { p.Email = "lee@u.example" })
 		if want := accept != nil; err != nil || strings.Contains(got, "--wrong-person") != want {
 			t.Errorf("%s: got %q, %v, want a warning = %t", name, got, err, want)

@@ -62,7 +62,6 @@ func (m Manager) AddWebhook(ctx context.Context, service Webhooks, x desk.NewWeb
 		err = errorMessages{
 			"types": "Unknown event. The available events are " + wording.List(events) + ".",
 			"id":    BadShortName,
-			"kind":  "This format is available " + wording.AfterUpgrade + ".",
 		}.explain(err)
 	}
 

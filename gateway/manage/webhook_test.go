@@ -18,7 +18,7 @@ func (fakeWebhooks) AddWebhook(_ context.Context, _ desk.Actor, x desk.NewWebhoo
 
 func TestAddWebhookKeepsCallersSlice(t *testing.T) {
 	types := []desk.WebhookType{"ALARM"}
-	stored, _, err := newManager(t, desk.Level).AddWebhook(t.Context(), fakeWebhooks{}, desk.NewWebhook{Types: types})
+	stored, _, err := newManager(t).AddWebhook(t.Context(), fakeWebhooks{}, desk.NewWebhook{Types: types})
 	if err != nil || stored != "alarm" || types[0] != "ALARM" {
 		t.Errorf("got stored %q, caller's %q, %v; want alarm and ALARM", stored, types[0], err)
 	}

@@ -4,7 +4,6 @@ package signon
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"log/slog"
 	"time"
@@ -66,9 +65,6 @@ func (i *Idle) RunOnce(ctx context.Context, now desk.Time) error {
 
 	for due {
 		reply, err := i.Store.Do(ctx, desk.Request{Actor: desk.NodeActor(i.Node), Command: x})
-		if errors.Is(err, desk.ErrUpgradeRequired) {
-			return nil // some nodes still run an older release
-		}
 		if err != nil {
 			return fmt.Errorf("disable accounts: %w", err)
 		}

@@ -40,9 +40,6 @@ func Report(ctx context.Context, store desk.Store, node, issuer, account string,
 	}
 
 	_, err = store.Do(ctx, desk.Request{Actor: desk.NodeActor(node), Command: &desk.ReportSignIn{Report: report}})
-	if errors.Is(err, desk.ErrUpgradeRequired) {
-		return nil // some nodes still run an older release
-	}
 	return err
 }
 

@@ -10,9 +10,6 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// RecordingNeedsUpgrade explains why a desk at an older feature level can't record questions.
-const RecordingNeedsUpgrade = "Questions can be recorded once the desk has been upgraded to feature level 6."
-
 // Topic returns the display name of a recorded question's tag.
 func Topic(tag string) string { return Capital(cmp.Or(tag, "no topic")) }
 

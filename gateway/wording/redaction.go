@@ -63,9 +63,6 @@ func RedactionCounts(p *desk.RedactionPreview) string {
 	for _, n := range p.OtherTickets {
 		text += fmt.Sprintf(" That includes ticket %d.", n)
 	}
-	if len(p.OtherTickets) > 0 && !p.CanKeepWords {
-		text += " To keep it there, redact a longer phrase or the whole message."
-	}
 	if p.DeletedFiles > 0 {
 		text += " This deletes " + Count(p.DeletedFiles, "file") + " of that name."
 	}

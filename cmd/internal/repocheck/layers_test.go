@@ -69,7 +69,8 @@ func testOnly() []string {
 	return []string{
 		"cluster/desk/desktest", "cluster/testenv", "cluster/sim", "gateway/signon/signontest",
 		"gateway/web/webtest", "gateway/xmpp/xmpptest", "bridge/mailtest", "cmd/internal/node/nodetest",
-		"gateway/web/internal/openapitest", "gateway/web/staff/internal/stafftest", "cmd/internal/desksim",
+		"gateway/web/internal/olddesktest", "gateway/web/internal/openapitest",
+		"gateway/web/staff/internal/stafftest", "cmd/internal/desksim",
 		"cluster/desk/internal/ruletest",
 	}
 }

@@ -12,10 +12,10 @@ func CheckImportedState(stored *desk.FAQ, state desk.FAQState) error {
 	return checkUnopened(stored, state)
 }
 
-// ImportCommands returns the command that saves an FAQ as part of an import, which the importer tries
-// before committing it. fallback is for a feature level at which imports cannot be undone.
-func ImportCommands(importID string, faq desk.FAQ, isNew bool) (command, fallback desk.Command) {
-	return &desk.ImportFAQ{Import: importID, FAQ: faq}, &desk.SetFAQ{FAQ: faq, New: isNew}
+// ImportCommand returns the command that saves an FAQ as part of an import, which the importer tries
+// before committing it.
+func ImportCommand(importID string, faq desk.FAQ) desk.Command {
+	return &desk.ImportFAQ{Import: importID, FAQ: faq}
 }
 
 // UndoImportCommand returns the command that undoes one batch of an import.

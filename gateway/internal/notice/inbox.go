@@ -27,14 +27,13 @@ type Inbox struct {
 
 	delivered uint64 // acknowledged by XMPP clients
 	since     uint64 // anything earlier predates read markers
-	stored    bool   // the feature level has read markers
 	markers   map[desk.ReadScope]uint64
 }
 
 // Open returns the inbox of me, who must be r's actor.
 func Open(r desk.Reader, me string) *Inbox {
 	in := &Inbox{r: r, me: me, delivered: r.XMPPPosition(), markers: map[desk.ReadScope]uint64{}}
-	in.since, in.stored = r.ReadMarkersSince()
+	in.since, _ = r.ReadMarkersSince()
 	return in
 }
 
@@ -72,9 +71,6 @@ func (in *Inbox) Unread(e desk.Event) bool {
 
 // readInBellUpTo is like readUpTo, for the notifications that XMPP clients don't get.
 func (in *Inbox) readInBellUpTo() uint64 {
-	if !in.stored { // the delivery position is the only marker
-		return in.readUpTo(desk.ReadScope{})
-	}
 	return max(in.since, in.marker(desk.ReadScope{}))
 }
 

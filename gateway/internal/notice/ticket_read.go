@@ -22,10 +22,6 @@ func ticketScope(ticket uint64) desk.ReadScope { return desk.ReadScope{Chat: tic
 // TicketMarkers returns the commands that record that the account has read a ticket's thread up to the
 // seq seen. It returns none if that would change no notification.
 func (in *Inbox) TicketMarkers(t *desk.Ticket, seen uint64) (commands []*desk.MoveReadMarker) {
-	if !in.stored {
-		return nil
-	}
-
 	unmarked := append([]uint64{t.Number}, t.Parts...)
 	markIfUnread := func(e desk.Event) {
 		if e.Seq > seen || !in.Unread(e) {

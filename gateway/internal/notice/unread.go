@@ -12,13 +12,9 @@ import (
 // MaxCounted is the unread count at which counting stops.
 const MaxCounted = 100
 
-// ReadUpTo returns the seq up to which a room, or a colleague's messages, have been read. Without read
-// markers the Team chat page could not clear a count, so everything counts as read.
+// ReadUpTo returns the seq up to which a room, or a colleague's messages, have been read.
 func (in *Inbox) ReadUpTo(scope desk.ReadScope) uint64 {
-	switch {
-	case !in.stored:
-		return math.MaxUint64
-	case scope.Room != "":
+	if scope.Room != "" {
 		return max(in.since, in.marker(scope))
 	}
 	return in.readUpTo(scope)

@@ -6,7 +6,6 @@ package readaudit
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"time"
 
@@ -64,7 +63,7 @@ func (l *Log) commit(ctx context.Context, actor desk.Actor, access desk.NoteAcce
 	defer cancel()
 
 	_, err := l.store.Do(ctx, desk.Request{Actor: actor, Command: &access})
-	if err != nil && !errors.Is(err, desk.ErrUpgradeRequired) && l.retry != nil {
+	if err != nil && l.retry != nil {
 		l.retry(actor, access)
 	}
 	return err

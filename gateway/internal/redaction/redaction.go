@@ -43,16 +43,12 @@ func (c Choice) Check(p *desk.RedactionPreview) (problem string, ok bool) {
 		return "", false
 	case p.Total() > c.Matches:
 		return "There are new matches. Please check them first.", false
-	case c.ThisTicket && !p.CanKeepWords:
-		return "Matches in other tickets must be included. They can be kept " + wording.AfterUpgrade + ".", false
 	case c.ThisTicket && c.Removes(p) == 0:
 		return "None of the chosen matches is in this ticket.", false
 	case c.InWords || p.InWords == 0:
 		return "", true
 	case p.Whole == 0:
 		return "All matches are inside longer words. Include them to redact them.", false
-	case !p.CanKeepWords:
-		return "Matches inside longer words must be included. They can be kept " + wording.AfterUpgrade + ".", false
 	}
 	return "", true
 }

@@ -34,9 +34,8 @@ func (o Ops) Create(ctx context.Context, t NewTicket) (Created, error) {
 		x.For = desk.ForMaker
 	}
 
-	assignsItself, err := desk.Get(ctx, o.Store, o.Actor, func(rd desk.Reader) bool {
-		forPartner := x.Department != "" && rd.IsPartner(x.Department)
-		return rd.AssignsNewTickets() && !forPartner
+	forPartner, err := desk.Get(ctx, o.Store, o.Actor, func(rd desk.Reader) bool {
+		return x.Department != "" && rd.IsPartner(x.Department)
 	})
 	if err != nil {
 		return Created{}, err
@@ -56,7 +55,7 @@ func (o Ops) Create(ctx context.Context, t NewTicket) (Created, error) {
 		return created, err
 	}
 
-	created.Assigned = assignsItself && reply.Value != desk.ResultExists
+	created.Assigned = !forPartner && reply.Value != desk.ResultExists
 	if created.Assigned || reply.Ticket == 0 {
 		return created, nil
 	}

@@ -13,19 +13,11 @@ import (
 // Draft is the content of a ticket's reply and note boxes.
 type Draft desk.KeepDraft
 
-// SaveDraft stores a draft, and returns its new version, or 0 if there was nothing to store.
+// SaveDraft stores a draft, and returns its new version.
 func (o Ops) SaveDraft(ctx context.Context, d Draft) (version uint64, err error) {
 	d.Options.Cc = SplitAddresses(d.Also)
 	reply, err := o.Commit(ctx, "", (*desk.KeepDraft)(&d))
-	if err != nil || d.Text != "" || d.Note != "" {
-		return reply.Seq, err
-	}
-
-	whole, err := desk.Get(ctx, o.Store, o.Actor, desk.Reader.HasWholeDrafts)
-	if !whole {
-		return 0, err
-	}
-	return reply.Seq, nil
+	return reply.Seq, err
 }
 
 // AddressDraft selects the recipients of the actor's draft, as the reply box's checkboxes do.
@@ -75,12 +67,7 @@ func (o Ops) AddToDraft(ctx context.Context, step string, number uint64, text st
 
 // CopyToDraft appends the text of a reply, and uploads, to the actor's draft in the same ticket.
 func (o Ops) CopyToDraft(ctx context.Context, e *desk.TicketEntry, files []string) error {
-	keepsFormat, err := desk.Get(ctx, o.Store, o.Actor, desk.Reader.HandlesMisaddressedMail)
-	if err != nil {
-		return err
-	}
-
-	_, err = o.Commit(ctx, "", &desk.AddToDraft{Ticket: e.Ticket, Text: e.Text, Files: files, Formatted: e.Formatted && keepsFormat})
+	_, err := o.Commit(ctx, "", &desk.AddToDraft{Ticket: e.Ticket, Text: e.Text, Files: files, Formatted: e.Formatted})
 	return err
 }
 
@@ -89,8 +76,7 @@ func (o Ops) AttachToDraft(ctx context.Context, step string, number uint64, id, 
 	return o.Commit(ctx, step, &desk.AddToDraft{Ticket: number, Text: text, Files: files, ID: id})
 }
 
-// DetachFromDraft takes a file out of the actor's draft reply. The caller must check
-// desk.Reader.RemovesDraftFiles.
+// DetachFromDraft takes a file out of the actor's draft reply.
 func (o Ops) DetachFromDraft(ctx context.Context, step string, number uint64, file string) (desk.Reply, error) {
 	return o.Commit(ctx, step, &desk.DiscardDraft{Ticket: number, File: file})
 }
@@ -122,7 +108,7 @@ func (o Ops) MoveReplyToForward(ctx context.Context, number, version uint64, f d
 type NewTicketDraft desk.KeepNewTicketDraft
 
 // SaveNewTicket stores the Create ticket form, or discards it if there are no fields and files. It
-// returns the new version, or 0 if the desk's feature level has none.
+// returns the new version.
 func (o Ops) SaveNewTicket(ctx context.Context, d NewTicketDraft) (version uint64, err error) {
 	reply, err := o.Commit(ctx, "draft", (*desk.KeepNewTicketDraft)(&d))
 	return reply.Line, err

@@ -95,8 +95,6 @@ func (o Ops) Redact(ctx context.Context, ticket uint64, word, item string, choic
 		err = RedactionProblem("That attachment has already been removed.")
 	case x.Trimmed && errors.Is(err, &desk.Error{Code: desk.NotFound, Field: desk.FieldEntry}):
 		err = RedactionProblem("That trimmed text has already been removed.")
-	case errors.Is(err, desk.ErrUpgradeRequired):
-		err = RedactionProblem("Tickets can be redacted " + wording.AfterUpgrade + ".")
 	}
 	return reply, err
 }

@@ -9,7 +9,7 @@ import (
 
 // FollowUp is the email to a person who has the same name as the patron of a missed chat.
 type FollowUp struct {
-	Subject string // "" below feature level 6, where Text is a fixed line
+	Subject string
 	Text    string
 }
 
@@ -21,10 +21,6 @@ func NewFollowUp(r desk.Reader, chat *desk.Chat) FollowUp {
 		question = l.Body()
 	}
 	language := locale.ForPatron(chat.Locale, question)
-
-	if !r.SendsFullFollowUps() {
-		return FollowUp{Text: locale.ReachText(language)}
-	}
 
 	texts := locale.Get(language).Mail
 	return FollowUp{Subject: texts["reach.subject"], Text: texts["reach.text"]}

@@ -9,8 +9,6 @@
 package files
 
 import (
-	"context"
-
 	"refdesk/cluster/desk"
 	"refdesk/gateway/limit"
 	"refdesk/gateway/web"
@@ -20,8 +18,6 @@ import (
 type Config struct {
 	Node string // this node's id
 	URL  string // this node's files host, without a trailing slash: "https://files.desk.example"
-	// Ready reports whether all nodes support files in chats; nil means that they do.
-	Ready func(context.Context) bool
 }
 
 // Service serves and receives files on one node.
@@ -57,9 +53,4 @@ func (s *Service) URL(f *desk.File) string {
 // Base returns the URL of the files host, without a final slash.
 func (s *Service) Base() string {
 	return s.server.FilesURL(s.cfg.URL)
-}
-
-// Ready reports whether files can be sent.
-func (s *Service) Ready(ctx context.Context) bool {
-	return s.cfg.Ready == nil || s.cfg.Ready(ctx)
 }

@@ -62,10 +62,6 @@ func (u Upload) Keep(session string) *desk.AddFile {
 // order. Other parts are ignored. Concurrent uploads are limited per key. Client errors are of type
 // *web.Problem.
 func (s *Service) Receive(r *http.Request, key string) (Upload, error) {
-	if !s.Ready(r.Context()) {
-		return Upload{}, web.Unavailable(time.Minute, "The desk can't accept files at the moment.")
-	}
-
 	release, ok := s.uploads.Take(key)
 	if !ok {
 		return Upload{}, web.Throttled(5*time.Second, "Too many files at once; send this one again with the same id.")

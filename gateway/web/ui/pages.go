@@ -68,7 +68,6 @@ type ChatPage struct {
 	Embedded   bool     // in the widget's frame
 	Titles     bool     // record the title of the referring page
 	Parameters []string // query parameters to keep in the referring page's URL
-	Files      bool     // files can be sent
 	Mail       bool     // the desk can email a transcript
 	Unseen     bool     // the desk emails messages that the patron has not seen
 	Inline     bool     // embedded in a page, not in the floating panel

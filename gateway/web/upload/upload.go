@@ -9,7 +9,6 @@
 package upload
 
 import (
-	"context"
 	"crypto/rand"
 	"net/url"
 	"strconv"
@@ -89,13 +88,10 @@ func New(cfg Config, server *web.Server, fileService *files.Service, store desk.
 // put within five minutes, on any node, and can then be read at get. If the size is not allowed the
 // error is Invalid, field "size"; if the account has requested too many slots it is Busy, with the
 // time of the next one.
-func (s *Service) Slot(ctx context.Context, account, name, contentType string, size uint64) (put, get string, err error) {
+func (s *Service) Slot(account, name, contentType string, size uint64) (put, get string, err error) {
 	now := s.cfg.Now()
 	if size == 0 || size > desk.MaxFile {
 		return "", "", &desk.Error{Code: desk.Invalid, Field: desk.FieldSize}
-	}
-	if !s.files.Ready(ctx) {
-		return "", "", &desk.Error{Code: desk.Busy, Field: desk.FieldLevel, At: desk.At(now.Add(time.Minute))}
 	}
 	if ok, wait := s.slots.Take(account); !ok {
 		return "", "", &desk.Error{Code: desk.Busy, Field: desk.FieldSlots, At: desk.At(now.Add(wait))}

@@ -90,7 +90,7 @@ func (h *testDesk) send(node int, method, address string, header http.Header, bo
 
 func (h *testDesk) slot(name, kind, content string) (put, get string) {
 	h.t.Helper()
-	put, get, err := h.services[0].Slot(h.t.Context(), "ana", name, kind, uint64(len(content)))
+	put, get, err := h.services[0].Slot("ana", name, kind, uint64(len(content)))
 	if err != nil {
 		h.t.Fatal(err)
 	}
@@ -191,7 +191,7 @@ func last(address string) string { return address[strings.LastIndexByte(address,
 func TestSlotsAreLimited(t *testing.T) {
 	h := newTestDesk(t)
 	for _, size := range []uint64{0, desk.MaxFile + 1} {
-		if _, _, err := h.services[0].Slot(t.Context(), "ana", "a", "", size); !errors.Is(err, &desk.Error{Code: desk.Invalid, Field: "size"}) {
+		if _, _, err := h.services[0].Slot("ana", "a", "", size); !errors.Is(err, &desk.Error{Code: desk.Invalid, Field: "size"}) {
 			t.Errorf("%d bytes: %v", size, err)
 		}
 	}
@@ -200,12 +200,12 @@ func TestSlotsAreLimited(t *testing.T) {
 		h.slot("a", "", "x")
 	}
 
-	_, _, err := h.services[0].Slot(t.Context(), "ana", "a", "", 1)
+	_, _, err := h.services[0].Slot("ana", "a", "", 1)
 	var refused *desk.Error
 	if !errors.As(err, &refused) || refused.Code != desk.Busy || refused.At <= desk.At(h.now) {
 		t.Errorf("one too many: %v", err)
 	}
-	if _, _, err := h.services[0].Slot(t.Context(), "ben", "a", "", 1); err != nil {
+	if _, _, err := h.services[0].Slot("ben", "a", "", 1); err != nil {
 		t.Errorf("a colleague: %v", err)
 	}
 }

@@ -80,18 +80,13 @@ func (s *Service) extendBan(ctx context.Context, chat uint64) error {
 
 	node := desk.NodeActor(s.cfg.Node)
 	b, err := desk.Read(ctx, s.store, node, func(rd desk.Reader) (*desk.Ban, error) { return rd.BrowserBan(chat) })
-	if err != nil || (b == nil && ip.network.String() == "") {
+	if err != nil || b == nil {
 		return err
 	}
-	if b != nil && b.BrowserOnly {
+	if b.BrowserOnly {
 		return nil // the hash must not reach the Raft log either
 	}
 
-	extend := &desk.BanNetwork{Chat: chat, Mark: ip.address.String()}
-	if b == nil {
-		extend.Mark = ip.network.String()
-	}
-
-	_, err = s.commit(ctx, node, desk.Key{}, extend)
+	_, err = s.commit(ctx, node, desk.Key{}, &desk.BanNetwork{Chat: chat, Mark: ip.address.String()})
 	return err
 }

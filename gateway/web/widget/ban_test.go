@@ -4,6 +4,7 @@ package widget
 
 import (
 	"net/http"
+	"net/http/httptest"
 	"net/netip"
 	"strings"
 	"testing"
@@ -16,23 +17,21 @@ import (
 )
 
 // A ban covers the patron's browser and, on request, their IP address unless it is shared. Below feature
-// level 17 it needs no request, and below level 5 it covers their network.
+// level 17 it needs no request.
 func TestBan(t *testing.T) {
 	for name, c := range map[string]struct {
 		level      uint64
 		from       string
 		out, spare []string
 	}{
-		"IPv4":                              {5, "198.51.100.7", []string{"198.51.100.7"}, []string{"198.51.100.8"}},
-		"IPv6":                              {5, "2001:db8:1:2::7", []string{"2001:db8:1:2:a:b:c:d"}, []string{"2001:db8:1:3::7"}},
-		"NAT64":                             {5, "64:ff9b::198.51.100.7", []string{"64:ff9b::198.51.100.7"}, []string{"64:ff9b::198.51.100.8"}},
-		"a campus":                          {5, "192.0.2.7", nil, []string{"192.0.2.7"}},
-		"a proxy that doesn't say for whom": {5, "", nil, []string{""}},
-		"level 16":                          {16, "198.51.100.7", []string{"198.51.100.7"}, []string{"198.51.100.8"}},
+		"IPv4":                              {desk.Level - 1, "198.51.100.7", []string{"198.51.100.7"}, []string{"198.51.100.8"}},
+		"IPv6":                              {desk.Level - 1, "2001:db8:1:2::7", []string{"2001:db8:1:2:a:b:c:d"}, []string{"2001:db8:1:3::7"}},
+		"NAT64":                             {desk.Level - 1, "64:ff9b::198.51.100.7", []string{"64:ff9b::198.51.100.7"}, []string{"64:ff9b::198.51.100.8"}},
+		"a campus":                          {desk.Level - 1, "192.0.2.7", nil, []string{"192.0.2.7"}},
+		"a proxy that doesn't say for whom": {desk.Level - 1, "", nil, []string{""}},
 		"by default":                        {desk.Level, "198.51.100.7", nil, []string{"198.51.100.7"}},
 		"on request":                        {desk.Level, "198.51.100.7", []string{"198.51.100.7"}, []string{"198.51.100.8"}},
 		"on request at a campus":            {desk.Level, "192.0.2.7", nil, []string{"192.0.2.7"}},
-		"level 4":                           {4, "198.51.100.7", []string{"198.51.100.8"}, []string{"198.51.101.7"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			h := newTestDesk(t, options{
@@ -76,7 +75,7 @@ func TestBan(t *testing.T) {
 
 			mark, _ := hashToken(token)
 			events := string(h.call("GET", "/api/v1/chats/1/events", token, nil).body)
-			if strings.Contains(events, `"ban_mark":"`+mark) != (c.level >= 5) || strings.Contains(events, "writable_until") {
+			if !strings.Contains(events, `"ban_mark":"`+mark) || strings.Contains(events, "writable_until") {
 				t.Errorf("their page reads %s", events)
 			}
 			if a := open("203.0.113.1", newToken(), mark); a.status != 409 {
@@ -88,6 +87,30 @@ func TestBan(t *testing.T) {
 				t.Errorf("after the ban was lifted: %d %s", a.status, a.body)
 			}
 		})
+	}
+}
+
+// Bans from before feature level 5 cover the patron's network.
+func TestNetworkBanStillApplies(t *testing.T) {
+	h := newTestDesk(t, options{level: desk.Level - 1})
+	s := h.services[0]
+	from := func(ip string) *http.Request {
+		r := httptest.NewRequestWithContext(t.Context(), post, "/api/v1/chats", nil)
+		r.RemoteAddr = ip + ":4000"
+		return r
+	}
+
+	h.open("Where are the maps?")
+	h.as("ana", &desk.ClaimChat{Chat: 1})
+	h.as("ana", &desk.BanPatron{Chat: 1, Why: "insults"})
+	if err := h.asNode(&desk.BanNetwork{Chat: 1, Mark: s.clientIPOf(from("198.51.100.7")).network.String()}); err != nil {
+		t.Fatal(err)
+	}
+
+	for ip, want := range map[string]bool{"198.51.100.8": true, "198.51.101.7": false} {
+		if got, err := s.isBanned(from(ip), "reference", nil); got != want || err != nil {
+			t.Errorf("%s: got banned = %t, %v, want %t", ip, got, err, want)
+		}
 	}
 }
 

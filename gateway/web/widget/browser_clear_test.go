@@ -3,7 +3,6 @@
 package widget
 
 import (
-	"context"
 	"net/http"
 	"strconv"
 	"testing"
@@ -48,25 +47,6 @@ func TestClearingEndsHandover(t *testing.T) {
 	}
 	if got := h.call(post, "/handover", "", obj{"code": code, "from": librarySite}); got.status != http.StatusForbidden {
 		t.Errorf("earlier code: status = %d, want 403", got.status)
-	}
-}
-
-// heldStore refuses ClearChat, as a cluster does below feature level 16.
-type heldStore struct{ desk.Store }
-
-func (s heldStore) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
-	if _, clears := r.Command.(*desk.ClearChat); clears {
-		return desk.Reply{}, desk.ErrUpgradeRequired
-	}
-	return s.Store.Do(ctx, r)
-}
-
-func TestClearingIsRefusedBelowLevel16(t *testing.T) {
-	h := newTestDesk(t, options{level: 15, store: func(s desk.Store) desk.Store { return heldStore{s} }})
-	chat, token, _ := h.open("Where are the maps?")
-
-	if got := h.call(post, "/handover/"+chat+"/clear", token, obj{}); got.status != http.StatusConflict {
-		t.Errorf("status = %d, want 409", got.status)
 	}
 }
 

@@ -26,9 +26,6 @@ type chatField struct {
 	Required  bool     `json:"required,omitempty"`
 	Multiline bool     `json:"multiline,omitempty"`
 
-	// NeedsColon is set before feature level 7, when retention finds an answer by its "Label: " prefix.
-	NeedsColon bool `json:"-"`
-
 	Ask desk.AskPlace `json:"-"`
 }
 
@@ -51,13 +48,12 @@ func preChatFields(rd desk.Reader, department string) []chatField {
 	var out []chatField
 	for _, q := range d.Questions {
 		out = append(out, chatField{
-			Name:       q.Name,
-			Label:      q.Title(),
-			Choices:    q.Choices,
-			Required:   q.Required,
-			Multiline:  q.Multiline,
-			NeedsColon: !rd.HasTicketQueues(),
-			Ask:        q.Ask,
+			Name:      q.Name,
+			Label:     q.Title(),
+			Choices:   q.Choices,
+			Required:  q.Required,
+			Multiline: q.Multiline,
+			Ask:       q.Ask,
 		})
 	}
 	return out
@@ -192,9 +188,6 @@ func formatFields(fields []chatField, answers map[string]string) (string, error)
 			return "", web.Invalid("fields."+f.Name, "More than 2000 characters.")
 		}
 
-		if f.NeedsColon {
-			f.Label += ":"
-		}
 		lines.WriteString(fieldLine(f.Label, value))
 	}
 	return lines.String(), nil

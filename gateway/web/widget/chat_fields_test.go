@@ -12,14 +12,13 @@ import (
 // Retention can delete the answers only if the desk recognises the format that fieldLine writes.
 func TestDeskLocatesPreChatAnswers(t *testing.T) {
 	for _, label := range []string{"Campus: username", "Your username?", "Username:"} {
-		assertAnswerLocated(t, options{level: 6}, label)
-		assertAnswerLocated(t, options{}, label)
+		assertAnswerLocated(t, label)
 	}
 }
 
-func assertAnswerLocated(t *testing.T, o options, label string) {
+func assertAnswerLocated(t *testing.T, label string) {
 	t.Helper()
-	h := newTestDesk(t, o)
+	h := newTestDesk(t, options{})
 	login := desk.ClosingField{Name: "login", Label: label}
 	if err := h.store.Admin(&desk.SetCustomField{Department: "digital", PreChat: true, Field: login}); err != nil {
 		t.Fatal(err)

@@ -79,7 +79,6 @@ func (s *Service) chatPage(w http.ResponseWriter, r *http.Request) error {
 		Unseen:      unseen,
 		Titles:      s.titles.Load(),
 		Parameters:  parameters,
-		Files:       s.cfg.Files.Ready(r.Context()),
 		Lang:        frame.Locale,
 		WaitSeconds: v.WaitSeconds,
 		Notice:      v.Message,

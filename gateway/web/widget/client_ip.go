@@ -13,7 +13,7 @@ import (
 // clientIP holds keyed hashes of a client's IP address and network.
 type clientIP struct {
 	address ipHash
-	network ipHash // used by bans below feature level 5
+	network ipHash // in bans from before feature level 5
 }
 
 // ipHash is a keyed hash of an IP address or network. It is zero for addresses that many people

@@ -58,7 +58,6 @@ type formSettings struct {
 	title, prompt string
 	emailOptional bool
 	off           bool
-	upgraded      bool // see desk.Reader.HasTicketQueues
 }
 
 func readFormSettings(rd desk.Reader, department string) formSettings {
@@ -72,7 +71,6 @@ func readFormSettings(rd desk.Reader, department string) formSettings {
 		prompt:        d.FormPrompt,
 		emailOptional: d.EmailOptional,
 		off:           d.NoForm,
-		upgraded:      rd.HasTicketQueues(),
 	}
 }
 

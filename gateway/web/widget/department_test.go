@@ -38,16 +38,14 @@ func (h *testDesk) forgetDepartments() {
 	}
 }
 
-// From feature level 5, patron pages and the API use the department's public name.
+// Patron pages and the API use the department's public name.
 func TestPublicName(t *testing.T) {
-	for level, want := range map[uint64]string{4: "Reference", 5: "Ask the library"} {
-		h := newTestDesk(t, options{level: level})
-		h.changeReference(func(d *desk.Department) { d.PublicName, d.NoStore = "Ask the library", true })
-		chat, token, _ := h.open("Where are the comics?")
-		for _, path := range []string{"/", "/chat", "/chat/Reference", "/privacy", "/api/v1/departments", "/api/v1/chats/" + chat + "/transcript"} {
-			if got := string(h.call("GET", path, token, nil).body); !strings.Contains(got, want) || (level == 5 && strings.Contains(strings.ReplaceAll(got, "/chat/Reference", ""), "Reference")) {
-				t.Errorf("level %d, %s: %.2000s", level, path, got)
-			}
+	h := newTestDesk(t, options{})
+	h.changeReference(func(d *desk.Department) { d.PublicName, d.NoStore = "Ask the library", true })
+	chat, token, _ := h.open("Where are the comics?")
+	for _, path := range []string{"/", "/chat", "/chat/Reference", "/privacy", "/api/v1/departments", "/api/v1/chats/" + chat + "/transcript"} {
+		if got := string(h.call("GET", path, token, nil).body); !strings.Contains(got, "Ask the library") || strings.Contains(strings.ReplaceAll(got, "/chat/Reference", ""), "Reference") {
+			t.Errorf("%s: %.2000s", path, got)
 		}
 	}
 }

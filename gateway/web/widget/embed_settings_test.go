@@ -45,7 +45,7 @@ func (h *testDesk) servedSettings(path string) (settings obj) {
 }
 
 func TestEmbedScriptsCarrySettings(t *testing.T) {
-	h := newTestDesk(t, options{level: 14})
+	h := newTestDesk(t, options{})
 	const text = `"</script>\ __SAVED_SETTINGS__`
 	h.change(&desk.SetWidget{Widget: desk.Widget{
 		Department: "reference", Text: text, Color: "#7a1f3d", Left: true, Locale: "es",

@@ -10,7 +10,6 @@ import (
 func TestFormKeepsRepeatedSubjectAndTellsExtraFieldsFromAnswers(t *testing.T) {
 	var v departmentView
 	v.ID = "reference"
-	v.form.upgraded = true
 	v.questions = []chatField{{Name: "address", Label: "Address", Multiline: true}}
 
 	q := questionOf(v, url.Values{

@@ -9,7 +9,6 @@ import (
 	"encoding/base64"
 	"encoding/binary"
 	"encoding/hex"
-	"errors"
 	"fmt"
 	"net/http"
 	"strconv"
@@ -127,12 +126,7 @@ func (s *Service) clearChat(w http.ResponseWriter, r *http.Request, p patron) er
 	}
 
 	ctx := context.WithoutCancel(r.Context())
-	_, err := s.commit(ctx, p.actor(), desk.Key{}, &desk.ClearChat{Chat: p.chat})
-	if errors.Is(err, desk.ErrUpgradeRequired) {
-		// The page would keep retrying after a 503, and each one would be logged as a warning.
-		return web.NewProblem(http.StatusConflict, web.CodeConflict, "A chat can be cleared from other sites once the desk's upgrade is complete.")
-	}
-	if err != nil {
+	if _, err := s.commit(ctx, p.actor(), desk.Key{}, &desk.ClearChat{Chat: p.chat}); err != nil {
 		return err
 	}
 	return noContent(w)
@@ -249,5 +243,5 @@ func optedOut(rd desk.Reader, chat *desk.Chat) bool {
 	if d, err := rd.Department(chat.Department); err == nil && d.NoStore {
 		return chat.OptedOut
 	}
-	return chat.NoStore // OptedOut is unset before level 12
+	return chat.NoStore // OptedOut is unset in chats from before level 12
 }

@@ -199,11 +199,6 @@ func (s *Service) postContact(r *http.Request, p patron, body contactRequest) (e
 		defer func() { s.refundMail(r, err) }()
 	}
 
-	err = s.store.View(r.Context(), p.actor(), func(rd desk.Reader) error { return rd.CheckChatAddress(p.chat, email) })
-	if err != nil {
-		return err
-	}
-
 	_, err = s.commit(r.Context(), p.actor(), desk.Key{}, &desk.SetContact{Chat: p.chat, Name: name, Email: email})
 	return err
 }

@@ -176,11 +176,7 @@ func (p retentionPolicy) optOut() []string {
 }
 
 func (p retentionPolicy) optOutMail() string {
-	period := p.textPeriod()
-	if p.rd.DeletesOptedOutText() {
-		period = p.days(p.department.Days)
-	}
-	return p.texts.Fill("kept.optout.mail", "period", period)
+	return p.texts.Fill("kept.optout.mail", "period", p.days(p.department.Days))
 }
 
 // fill returns a text with the department's name and periods.
@@ -222,13 +218,10 @@ func (p retentionPolicy) questionTextDays(own *desk.Library, departments []desk.
 
 // describeNameMasking says what happens to a patron's name in the text of messages.
 func describeNameMasking(rd desk.Reader, texts ui.Texts) string {
-	switch {
-	case rd.AlwaysMaskedNames():
+	if rd.AlwaysMaskedNames() {
 		return texts.Fill("kept.name")
-	case rd.MasksNames():
-		return texts.Fill("kept.name") + " " + texts.Fill("kept.name.older")
 	}
-	return texts.Fill("kept.name.stays")
+	return texts.Fill("kept.name") + " " + texts.Fill("kept.name.older")
 }
 
 // patronDataKinds lists the distinct kinds of patron data that the desk stores.

@@ -37,7 +37,6 @@ var promiseChecks = map[string][]func(*promise){
 	"kept.questions":     {checkRecordedQuestions},
 	"kept.name":          {checkNameRemoved},
 	"kept.name.older":    {checkOlderNames},
-	"kept.name.stays":    {checkNameStays},
 	"kept.rest":          {checkRemainingText},
 	"kept.readers":       {checkReaders},
 	"kept.shared":        {checkSharedDepartment},
@@ -62,10 +61,11 @@ var promiseChecks = map[string][]func(*promise){
 
 // promiseSettings are the desks on which the page differs.
 var promiseSettings = []struct {
-	name  string
-	level uint64
-	setUp func(*promise)
-	only  string // check only the texts with this prefix
+	name    string
+	level   uint64
+	oldDesk string
+	setUp   func(*promise)
+	only    string // check only the texts with this prefix
 }{
 	{name: "defaults", setUp: func(*promise) {}},
 	{name: "other periods", setUp: func(p *promise) {
@@ -97,20 +97,14 @@ var promiseSettings = []struct {
 		}}))
 	}},
 	{name: "level 16", level: 16, only: "kept.optout", setUp: func(*promise) {}},
-	{name: "level 11", level: 11, only: "kept.optout", setUp: func(*promise) {}},
-	{name: "level 6", level: 6, only: "kept.name", setUp: func(*promise) {}},
-	{name: "upgraded from level 6", level: 6, only: "kept.name.older", setUp: func(p *promise) {
-		p.closeTicket(p.receiveMail())
-		p.pass(91 * oneDay)
-		p.must(p.store.Admin(&desk.RaiseLevel{Level: desk.Level}))
-	}},
+	{name: "upgraded from level 6", oldDesk: "masked_ticket", only: "kept.name.older", setUp: func(*promise) {}},
 }
 
 func TestPrivacyPageMatchesTheDesk(t *testing.T) {
 	shown := map[string]bool{}
 	for _, settings := range promiseSettings {
 		newPromise := func(t *testing.T) *promise {
-			p := &promise{testDesk: newTestDesk(t, options{level: settings.level})}
+			p := &promise{testDesk: newTestDesk(t, options{level: settings.level, oldDesk: settings.oldDesk})}
 			settings.setUp(p)
 			p.forgetDepartments()
 			p.text = html.UnescapeString(string(p.call("GET", "/privacy", "", nil).body))
@@ -512,11 +506,6 @@ func checkOlderNames(p *promise) {
 	p.pass(p.mailPeriod())
 	p.assertStored(false, patronEmail)
 	p.assertStored(true, patronName)
-}
-
-func checkNameStays(p *promise) {
-	p.closeTicket(p.receiveMail())
-	checkOlderNames(p)
 }
 
 func checkRemainingText(p *promise) {

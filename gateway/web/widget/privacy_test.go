@@ -91,12 +91,7 @@ func TestPrivacyPageInAConsortium(t *testing.T) {
 }
 
 func TestPrivacyPageSaysWhatRemains(t *testing.T) {
-	h := newTestDesk(t, options{level: 7})
-	h.as("ana", &desk.OpenTicket{Department: "reference", Text: "From before the upgrade"})
-	if err := h.store.Admin(&desk.RaiseLevel{Level: desk.Level}); err != nil {
-		t.Fatal(err)
-	}
-
+	h := newTestDesk(t, options{oldDesk: "tickets"})
 	page := string(h.call("GET", "/privacy", "", nil).body)
 	for _, want := range []string{"also removed from messages", "may still have it", "personal details may stay"} {
 		if !strings.Contains(page, want) {

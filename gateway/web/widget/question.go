@@ -87,17 +87,13 @@ func (q *questionRequest) addFields(c *desk.AskQuestion, v departmentView) (err 
 		return err
 	}
 
-	fits := fitsLine
-	if v.form.upgraded {
-		fits = fitsEntry
-		c.Subject = wording.CutAtBlank(subject, ticketSubjectLen)
-	}
+	c.Subject = wording.CutAtBlank(subject, ticketSubjectLen)
 	if c.Subject != subject { // such as a long title from a catalogue
 		lines += fieldLine("Subject", subject)
 	}
 
 	lines += fieldLine("Link", referrer)
-	c.Question, c.FieldLines, err = appendFields(c.Question, lines, c.Locale, q.PageFields, fits)
+	c.Question, c.FieldLines, err = appendFields(c.Question, lines, c.Locale, q.PageFields, fitsEntry)
 	c.ExtraLines = extraLines(c.FieldLines, v.questions, q.Fields)
 	return err
 }

@@ -205,11 +205,7 @@ func contentID(q *questionRequest, attached []FormFile) string {
 
 // keepFiles stores the files of a question, which isn't committed yet.
 func (s *Service) keepFiles(ctx context.Context, q *desk.AskQuestion, attached []FormFile) error {
-	supported, err := desk.Get(ctx, s.store, desk.Actor{}, desk.Reader.TakesQuestionFiles)
-	if err != nil {
-		return err
-	}
-	if !supported || s.cfg.Keeper == nil { // during a rolling upgrade
+	if s.cfg.Keeper == nil {
 		return web.Unavailable(time.Minute, "The desk can't accept files at the moment. Please send the question without one.")
 	}
 

@@ -26,6 +26,7 @@ import (
 	"refdesk/cluster/testenv"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
+	"refdesk/gateway/web/internal/olddesktest"
 	"refdesk/gateway/web/webtest"
 )
 
@@ -58,13 +59,28 @@ type options struct {
 	faqs   FAQs
 	keeper FileKeeper
 	level  uint64
+
+	oldDesk string // a dump of package olddesktest to start from
+}
+
+func newLibraryStore(t testing.TB, o options) *desktest.Store {
+	t.Helper()
+	if o.oldDesk != "" {
+		return olddesktest.Open(t, o.oldDesk)
+	}
+
+	store := desktest.NewStoreAt(cmp.Or(o.level, desk.Level))
+	if err := store.Library(); err != nil {
+		t.Fatal(err)
+	}
+	return store
 }
 
 func newTestDesk(t testing.TB, o options) *testDesk {
 	t.Helper()
 	h := &testDesk{
 		t:        t,
-		store:    desktest.NewStoreAt(cmp.Or(o.level, desk.Level)),
+		store:    newLibraryStore(t, o),
 		hints:    &localHints{},
 		post:     &fakeMailer{},
 		blobs:    new(desktest.Blobs),
@@ -73,9 +89,6 @@ func newTestDesk(t testing.TB, o options) *testDesk {
 		contract: readContract(t),
 	}
 
-	if err := h.store.Library(); err != nil {
-		t.Fatal(err)
-	}
 	if err := h.store.Connect("ana"); err != nil {
 		t.Fatal(err)
 	}

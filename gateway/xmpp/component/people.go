@@ -42,7 +42,7 @@ func (t *term) watchPeople(ctx context.Context) {
 
 // changesPeople reports whether an event may change the set of linked accounts.
 func changesPeople(e desk.Event) bool {
-	return e.Kind == desk.StaffChanged || e.Kind == desk.StaffDisabled || e.Kind == desk.LevelRaised ||
+	return e.Kind == desk.StaffChanged || e.Kind == desk.StaffDisabled ||
 		(e.Kind == desk.SettingChanged && e.Value == desk.StaffDomainSetting)
 }
 

@@ -21,7 +21,6 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway"
-	"refdesk/gateway/wording"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/c2s"
 	"refdesk/gateway/xmpp/element"
@@ -317,8 +316,6 @@ func toStanzaError(err error) *xmpp.StanzaError {
 	switch {
 	case !ok:
 		return &xmpp.StanzaError{Condition: stanza.InternalServerError}
-	case refused.Code == desk.NotFound && refused.Field == desk.FieldRoom:
-		return &xmpp.StanzaError{Condition: stanza.ItemNotFound, Text: "rooms are available " + wording.AfterUpgrade}
 	case refused.Code == desk.NotFound:
 		return &xmpp.StanzaError{Condition: stanza.ItemNotFound, Text: "there is no such room; each department has one"}
 	case refused.Code == desk.NotAllowed:

@@ -4,7 +4,6 @@ package router
 
 import (
 	"context"
-	"errors"
 	"maps"
 	"slices"
 	"sync"
@@ -52,8 +51,7 @@ type ringReceipt struct {
 	account string
 }
 
-// commitPositions commits the accounts' delivery positions in one command. It falls back to one
-// command per account while the cluster has a node too old for MovePositions.
+// commitPositions commits the accounts' delivery positions in one command.
 func (r *Router) commitPositions(ctx context.Context, seqs map[string]uint64) {
 	all := &desk.MovePositions{}
 	for _, account := range slices.Sorted(maps.Keys(seqs)) {
@@ -61,15 +59,6 @@ func (r *Router) commitPositions(ctx context.Context, seqs map[string]uint64) {
 	}
 
 	_, err := r.doAsNode(ctx, all)
-	if errors.Is(err, desk.ErrUpgradeRequired) {
-		err = nil
-		for _, p := range all.Positions {
-			if _, refused := r.doAsNode(ctx, &p); desk.Undecided(refused) {
-				err = refused
-			}
-		}
-	}
-
 	if desk.Undecided(err) && ctx.Err() == nil {
 		for account, seq := range seqs {
 			r.positions.add(account, seq) // safe to retry: positions only move forward

@@ -13,22 +13,9 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/gateway/internal/mention"
 	"refdesk/gateway/internal/notice"
-	"refdesk/gateway/wording"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
 )
-
-// storesStanzas reports whether the feature level allows storing complete stanzas. A true result is
-// cached, since it never changes back.
-func (r *Router) storesStanzas(ctx context.Context) bool {
-	if r.stanzasStored.Load() {
-		return true
-	}
-	if whole, err := desk.Get(ctx, r.store, r.node, desk.Reader.KeepsStanzas); whole && err == nil {
-		r.stanzasStored.Store(true)
-	}
-	return r.stanzasStored.Load()
-}
 
 // messageToColleague routes a direct message between staff (RFC 6121 §8.5). Messages with content
 // are committed; transient ones only go to connected clients.
@@ -46,27 +33,12 @@ func (c *client) messageToColleague(ctx context.Context, el *element.Element, to
 	}
 
 	body := xmpp.Body(el)
-	method, encrypted := xmpp.Encrypted(el)
+	_, encrypted := xmpp.Encrypted(el)
 	if !encrypted && !c.shareFiles(ctx, el, withOOBURL(el, body)) {
 		return
 	}
 
-	id := xmpp.StoredID(el)
-	var cmd desk.Command
-	switch {
-	case c.r.storesStanzas(ctx):
-		cmd = newSendStanza(el, to, id, body, encrypted)
-	case encrypted:
-		c.bounce(el, stanza.NotAcceptable, "encrypted messages ("+method+") work "+wording.AfterUpgrade)
-		return
-	default:
-		body = withOOBURL(el, body)
-		if body == "" {
-			return
-		}
-		cmd = &desk.SendMessage{To: to.Localpart(), ID: id, Body: body, Resend: resendID(el, to.Localpart(), body)}
-	}
-
+	cmd := newSendStanza(el, to, xmpp.StoredID(el), body, encrypted)
 	refused, ok := c.commit(ctx, el, c.key(num), cmd)
 	if !ok || refused == nil {
 		return

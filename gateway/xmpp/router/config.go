@@ -73,5 +73,5 @@ type Files interface {
 	// Slot returns an upload slot. The put URL expires within minutes; the file is then served at
 	// get. It fails with Invalid (Field "size") for a disallowed size, and with Busy and a retry
 	// time if the account is rate limited.
-	Slot(ctx context.Context, account, name, kind string, size uint64) (put, get string, err error)
+	Slot(account, name, kind string, size uint64) (put, get string, err error)
 }

@@ -7,11 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"mellium.im/xmpp/stanza"
-
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
-	"refdesk/gateway/wording"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
 )
@@ -60,13 +57,6 @@ func (c *client) wrote(chat uint64, id string) bool {
 
 // changeLine corrects or retracts a line that the client has sent to a patron, or added to a draft.
 func (c *client) changeLine(ctx context.Context, el *element.Element, at xmpp.Target, from, id, kind string, num uint32) {
-	if !c.r.storesStanzas(ctx) {
-		const why = "correcting messages works " + wording.AfterUpgrade
-		c.fail(el, stanza.FeatureNotImplemented, why)
-		c.sendNotice(from, "Not changed: "+why+".")
-		return
-	}
-
 	guard := c.newSlotGuard(at.Line)
 	a, _, ok := c.runConsole(ctx, el, placeOf(at), num, func(in console.Input) (console.Answer, error) {
 		in.Line = at.Line

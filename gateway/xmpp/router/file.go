@@ -90,14 +90,14 @@ func (c *client) shareFiles(ctx context.Context, el *element.Element, body strin
 }
 
 // uploadSlot answers a request for an upload slot (XEP-0363 §5).
-func uploadSlot(ctx context.Context, q request) {
+func uploadSlot(_ context.Context, q request) {
 	var file upload.File
 	if err := q.query.Decode(&file); err != nil || file.Size <= 0 || file.Name == "" {
 		q.fail(q.iq, stanza.BadRequest, "an upload slot request needs a file name and a size in bytes")
 		return
 	}
 
-	put, get, err := q.r.cfg.Files.Slot(ctx, q.m.account, file.Name, file.Type, uint64(file.Size))
+	put, get, err := q.r.cfg.Files.Slot(q.m.account, file.Name, file.Type, uint64(file.Size))
 	if err != nil {
 		q.sendError(q.iq, slotError(err))
 		return

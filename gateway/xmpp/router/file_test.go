@@ -3,7 +3,6 @@
 package router
 
 import (
-	"context"
 	"strings"
 	"testing"
 
@@ -22,7 +21,7 @@ type uploads struct{}
 
 func uploadID(account, name string) string { return account + "-" + desktest.FileID(account, name) }
 
-func (uploads) Slot(_ context.Context, account, name, kind string, size uint64) (put, get string, err error) {
+func (uploads) Slot(account, name, kind string, size uint64) (put, get string, err error) {
 	switch {
 	case size > desk.MaxFile:
 		return "", "", &desk.Error{Code: desk.Invalid, Field: "size"}

@@ -133,11 +133,7 @@ func (c *client) commitPresence(ctx context.Context) {
 		return
 	}
 
-	var cmd desk.Command = &desk.SetShow{ID: c.s.ID(), Show: p.show, Status: p.hasStatus, Priority: p.priority}
-	if c.r.storesStanzas(ctx) {
-		cmd = &desk.SetPresence{ID: c.s.ID(), Show: p.show, Status: p.hasStatus, Priority: p.priority, XML: p.xml}
-	}
-
+	cmd := &desk.SetPresence{ID: c.s.ID(), Show: p.show, Status: p.hasStatus, Priority: p.priority, XML: p.xml}
 	_, err := c.r.store.Do(ctx, desk.Request{Actor: c.actor, Command: cmd})
 	if desk.Undecided(err) {
 		if ctx.Err() == nil {

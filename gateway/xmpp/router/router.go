@@ -17,7 +17,6 @@ import (
 	"maps"
 	"slices"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"refdesk/cluster/desk"
@@ -64,7 +63,6 @@ type Router struct {
 	briefed *seqTracker[briefingKey] // the desk.Day on which a text was last sent
 
 	departmentsStale lifetime.Flag
-	stanzasStored    atomic.Bool // caches storesStanzas
 
 	mu          sync.Mutex
 	departments map[string]department // by ID; copy-on-write

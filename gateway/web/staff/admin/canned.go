@@ -145,11 +145,10 @@ type cannedData struct {
 	Replies               []*savedReply
 	Paging                session.Paging
 
-	Form    *savedReply
-	Edit    bool // Form is an existing reply
-	Opened  bool // the user asked for Form, so phones show it instead of the list
-	Shares  bool // the user may edit shared replies
-	CanHold bool // the feature level supports holding replies
+	Form   *savedReply
+	Edit   bool // Form is an existing reply
+	Opened bool // the user asked for Form, so phones show it instead of the list
+	Shares bool // the user may edit shared replies
 }
 
 func newCannedData(r *http.Request) *cannedData {
@@ -185,7 +184,6 @@ func (p *Pages) showCanned(
 	page := session.Page{Title: "Saved replies", Section: "/replies", Scripts: []string{"replies.js"}, Data: data, Err: formErr}
 	return p.Show(w, r, who, "replies", page, func(rd desk.Reader) error {
 		data.Shares = rd.SharesCanned("")
-		data.CanHold = rd.HasHoldingReplies()
 		all, err := readSavedReplies(rd, who.Account)
 		data.filter(all)
 		data.Replies, data.Paging = session.Paginate(r, "/replies", "page", data.Replies, session.PageSize)

@@ -20,8 +20,6 @@ type fieldsData struct {
 	MayChange bool
 	Lists     []fieldList
 	Targets   *routeTargets
-
-	HasAskPlaces bool // see desk.Reader.HasAskPlaces
 }
 
 // fieldList holds either the staff fields or the pre-chat questions.
@@ -84,11 +82,10 @@ func (p *Pages) showFields(
 			return session.PageNotFound()
 		}
 
-		data.HasAskPlaces = rd.HasAskPlaces()
 		data.Targets = p.readRouteTargets(rd, d)
 		data.Lists = []fieldList{
 			newFieldList(d.Fields, false, desk.MaxStaffFields, typed),
-			newFieldList(d.Questions, true, rd.QuestionLimit(), typed),
+			newFieldList(d.Questions, true, desk.MaxFormQuestions, typed),
 		}
 		showCurrentRouteTags(rd, d, data.Lists[1].Fields)
 		return nil

@@ -39,18 +39,9 @@ type departmentData struct {
 
 	ResponseTarget string // hours
 	CloseDays      string // Department.CloseAfter; empty until an admin has chosen
-	CanAutoClose   bool   // the desk's feature level allows it
-	HasQueues      bool   // see desk.Reader.HasTicketQueues
 	Unclosed       string // warning about answered tickets that never expire
 	Colleague      string // additional fallback staff member, as typed
 	OutageEnd      string // Department.OutageUntil, in the department's zone
-
-	HasFormSwitches bool // see desk.Reader.HasFormSwitches
-	HasOutageNotice bool // see desk.Reader.HasOutageNotices
-	HasQuestionText bool // see desk.Reader.HasQuestionText
-	HasPartner      bool // see desk.Reader.HasPartnerServices
-	HasPatronTexts  bool // see desk.Reader.HasPatronTexts
-	HasTagRenames   bool // see desk.Reader.HasTagRenames
 
 	ZoneLabel string // of the stored time zone
 
@@ -102,15 +93,7 @@ func (p *Pages) showDepartment(
 			return session.PageNotFound()
 		}
 
-		data.HasFormSwitches = rd.HasFormSwitches()
-		data.HasOutageNotice = rd.HasOutageNotices()
-		data.HasQuestionText = rd.HasQuestionText()
-		data.HasPartner = rd.HasPartnerServices()
-		data.HasPatronTexts = rd.HasPatronTexts()
 		data.ZoneLabel = zoneLabel(p.Zone(rd, dept.ID))
-		data.HasTagRenames = rd.HasTagRenames()
-		data.HasQueues = rd.HasTicketQueues()
-		data.CanAutoClose = rd.ClosesAnsweredTickets()
 		for _, x := range rd.UnclosedTickets() {
 			if x.Department == dept.ID {
 				data.Unclosed = wording.UnclosedTickets(x)

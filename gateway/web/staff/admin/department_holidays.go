@@ -14,7 +14,6 @@ const holidayWeeks = 52
 
 // holidaysData is the template data for a department's stored periods and its calendar of hours.
 type holidaysData struct {
-	HasPeriods bool // see desk.Reader.HasPeriods
 	NeedsHours bool // see takesPeriods
 	Full       bool // it has desk.MaxPeriods
 	Periods    []periodRow
@@ -63,7 +62,7 @@ func (c holidayCell) Times() (out []string) {
 func takesPeriods(d *desk.Department) bool { return len(d.Hours) > 0 || d.TicketsOnly }
 
 func readHolidays(rd desk.Reader, d desk.Department, now time.Time) holidaysData {
-	data := holidaysData{HasPeriods: rd.HasPeriods(), NeedsHours: !takesPeriods(&d), Full: len(d.Periods) >= desk.MaxPeriods}
+	data := holidaysData{NeedsHours: !takesPeriods(&d), Full: len(d.Periods) >= desk.MaxPeriods}
 	today := rota.Today(d, now)
 	for _, p := range d.Periods {
 		data.Periods = append(data.Periods, periodRow{Number: p.Number, Name: p.Name, Dates: periodDates(p), Ended: p.Last < today})

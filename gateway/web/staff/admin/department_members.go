@@ -26,7 +26,6 @@ type membersData struct {
 	MorePeople  bool // Candidates is truncated, so the form also has a text field
 	Colleague   string
 	EmailAdded  bool // the new member is to be emailed about new tickets
-	HasQueues   bool // see desk.Reader.HasTicketQueues
 	Mails       bool // the desk can send email
 	GroupsApply bool // campus groups set departments
 }
@@ -80,7 +79,6 @@ func (p *Pages) showMembers(w http.ResponseWriter, r *http.Request, who *session
 		slices.SortStableFunc(outside.People, compareStaffNames)
 		data.Candidates = outside.Choices(cmp.Or(r.PostFormValue("add"), r.URL.Query().Get("add")))
 		data.MorePeople = people.More
-		data.HasQueues = rd.HasTicketQueues()
 		return nil
 	})
 }

@@ -137,19 +137,6 @@ func TestHolidaysRefuseNewRangeThatOpensClosedDays(t *testing.T) {
 	}
 }
 
-func TestPeriodsAndStaffNoticeWaitForTheUpgrade(t *testing.T) {
-	store := desktest.NewStoreAt(15)
-	if err := store.Library(); err != nil {
-		t.Fatal(err)
-	}
-
-	lena := stafftest.LibraryAtLevel(t, store, 15).As("lena")
-	assertOmits(t, lena.PostAndFollow(referencePath, mondaysAndFridays()...), periodPath, "staff_notice")
-	lena.Post(periodPath, autumnBreak()...).AssertContains(t, http.StatusUnprocessableEntity, "Periods are available")
-	lena.Post(referencePath, mondaysAndFridays("staff_notice", "Fire drill", "staff_notice_until", "2026-09-08T09:00")...).
-		AssertContains(t, http.StatusUnprocessableEntity, "Notices for staff are available")
-}
-
 func TestBrowserAddsPeriod(t *testing.T) {
 	v := stafftest.NewLive(t)
 	v.As("lena").PostAndFollow(referencePath, mondaysAndFridays()...)

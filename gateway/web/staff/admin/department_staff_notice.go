@@ -12,13 +12,11 @@ import (
 
 // staffNoticeForm is the template data for a department's notice for staff.
 type staffNoticeForm struct {
-	Shown     bool   // the user may edit it, and the desk's feature level has it
 	End       string // Department.StaffNoticeUntil, in the department's zone
 	NoReaders bool   // no member can open the Chats page
 }
 
 func (data *departmentData) readStaffNotice(rd desk.Reader) {
-	data.NoticeForm.Shown = data.MayChange && rd.HasDepartmentStaffNotices()
 	readers, more := rd.EnabledStaffOf(data.ID, desk.RoleTrainee, 1)
 	data.NoticeForm.NoReaders = len(readers) == 0 && !more
 }

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/desktest"
 	"refdesk/gateway/web/staff/internal/stafftest"
 )
 
@@ -75,18 +74,4 @@ func TestOutageNoticeEndsInDepartmentZone(t *testing.T) {
 	if p := lena.Get(referencePath); strings.Contains(p.Body, "Printers jammed") || p.Value("outage_until") != "" {
 		t.Errorf("the notice or its end %q is still on the page", p.Value("outage_until"))
 	}
-}
-
-func TestTextsWaitForTheUpgrade(t *testing.T) {
-	store := desktest.NewStoreAt(14)
-	if err := store.Library(); err != nil {
-		t.Fatal(err)
-	}
-
-	lena := stafftest.LibraryAtLevel(t, store, 14).As("lena")
-	if p := lena.Get(referencePath); !p.HasField("notice") || p.HasField("email_footer") || p.HasField("outage_until") {
-		t.Error("want the greeting, and none of the fields that level 14 cannot store")
-	}
-	lena.PostAndFollow(referencePath, referenceForm("notice", "Hello")...).AssertContains(t, http.StatusOK, "Reference was saved")
-	lena.Post(referencePath, referenceForm("email_footer", "Bye")...).AssertContains(t, http.StatusUnprocessableEntity, "are available")
 }

@@ -90,7 +90,7 @@ func (p *Pages) showDevices(
 	}
 
 	page := session.Page{Title: "Your account", Section: "/devices", Confirm: "old", Data: &data, Err: formErr}
-	if p.Dock != nil && who.Role >= desk.RoleTrainee { // alert settings apply only to users who get rings
+	if p.Dock && who.Role >= desk.RoleTrainee { // alert settings apply only to users who get rings
 		page.Scripts = []string{"alertsettings.js"}
 	}
 

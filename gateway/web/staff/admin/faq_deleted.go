@@ -41,7 +41,6 @@ func (p *Pages) DeleteFAQ(w http.ResponseWriter, r *http.Request, who *session.I
 
 // deletedFAQList is one page of the deleted FAQs.
 type deletedFAQList struct {
-	Kept   bool // see desk.Reader.HasFAQHistory
 	Rows   []deletedFAQRow
 	Paging session.Paging
 }
@@ -57,7 +56,7 @@ func (p *Pages) DeletedFAQsPage(w http.ResponseWriter, r *http.Request, who *ses
 	page := session.Page{Title: "Deleted FAQs", Section: "/faqs", Data: &data}
 	return p.Show(w, r, who, "faq_deleted", page, func(rd desk.Reader) error {
 		shown, paging := session.Paginate(r, deletedFAQsPath, "page", rd.DeletedFAQs(), faqsPerPage)
-		data = deletedFAQList{Kept: rd.HasFAQHistory(), Paging: paging}
+		data = deletedFAQList{Paging: paging}
 
 		libraryName := libraryNames(rd.Libraries())
 		for _, d := range shown {

@@ -14,7 +14,6 @@ import (
 
 // faqHistory is the data of the "faq-history" template.
 type faqHistory struct {
-	Kept     bool // see desk.Reader.HasFAQHistory
 	Versions []faqVersion
 }
 
@@ -30,7 +29,7 @@ type faqVersion struct {
 }
 
 func readFAQHistory(rd desk.Reader, q *desk.FAQ) faqHistory {
-	history := faqHistory{Kept: rd.HasFAQHistory()}
+	var history faqHistory
 	for _, v := range rd.FAQVersions(q.Slug) {
 		version := faqVersion{
 			FAQVersion:   v,

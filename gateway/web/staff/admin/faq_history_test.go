@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/desktest"
 	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/webtest"
 )
@@ -140,23 +139,6 @@ func TestDeletedFAQs(t *testing.T) {
 
 	saveTestFAQ(l, desk.FAQ{Slug: "kiln", Answer: "To be written.", Library: "north", State: desk.FAQDraft})
 	assertBodyLacks(t, nora.PostAndFollow("/faqs/kiln/delete"), "you can restore it")
-}
-
-func TestNoOldFAQTextBelowLevel16(t *testing.T) {
-	store := desktest.NewStoreAt(15)
-	if err := store.Library(); err != nil {
-		t.Fatal(err)
-	}
-	l := stafftest.LibraryAtLevel(t, store, 15)
-	saveTestFAQ(l, desk.FAQ{Slug: "fees", Answer: "Zanzibar."})
-
-	lena := l.As("lena")
-	assertBodyLacks(t, lena.Get("/faqs"), "Deleted FAQs", "Stop featuring")
-	assertBodyLacks(t, lena.PostAndFollow("/faqs/fees", "question", "Fees?", "answer", "No.", "state", "published"), "History", "Zanzibar")
-	assertBodyLacks(t, lena.PostAndFollow("/faqs/fees/delete"), "you can restore it")
-
-	l.DoAsAdmin(&desk.RaiseLevel{Level: 16})
-	lena.Get("/deleted-faqs").AssertContains(t, http.StatusOK, "No deleted FAQs.")
 }
 
 func TestBrowserRestoreFAQVersion(t *testing.T) {

@@ -128,13 +128,12 @@ type faqTabs struct {
 	Suggestions faqLink // omitted without a URL
 	Lead        bool
 	Redirects   bool // some FAQs were imported with an old ID or URL
-	History     bool // see desk.Reader.HasFAQHistory
 	HelpCentre  string
 }
 
 // newFAQTabs returns the tabs, counting those of all that f finds. f["show"] names the current tab.
 func (p *Pages) newFAQTabs(rd desk.Reader, who *session.Identity, all []*desk.FAQ, f faqFilter) faqTabs {
-	tabs := faqTabs{Lead: who.Lead(), History: rd.HasFAQHistory(), HelpCentre: p.patronURL("/faq")}
+	tabs := faqTabs{Lead: who.Lead(), HelpCentre: p.patronURL("/faq")}
 	if own, _ := rd.LibrariesOf(who.Account); len(own) > 0 && len(own[0].Departments) > 0 {
 		tabs.HelpCentre += "?department=" + own[0].Departments[0]
 	}
@@ -171,19 +170,17 @@ func (p *Pages) patronURL(path string) string {
 
 // faqList is one page of a tab.
 type faqList struct {
-	Filter   faqFilter
-	Tabs     faqTabs
-	Menus    []faqMenu
-	Sort     faqMenu
-	FAQs     []faqRow
-	Total    string
-	Closest  bool // no FAQ contains the query's words, so FAQs holds the closest matches
-	Paging   session.Paging
-	Workflow bool // see desk.Reader.HasFAQWorkflow
-	Owners   []form.Choice
-	Topics   []string
-	Topic    topicScope // of the topic filter
-	Featured bool       // see desk.Reader.HasFeaturedFAQs
+	Filter  faqFilter
+	Tabs    faqTabs
+	Menus   []faqMenu
+	Sort    faqMenu
+	FAQs    []faqRow
+	Total   string
+	Closest bool // no FAQ contains the query's words, so FAQs holds the closest matches
+	Paging  session.Paging
+	Owners  []form.Choice
+	Topics  []string
+	Topic   topicScope // of the topic filter
 }
 
 // faqMenu is a filter or the sort order.
@@ -208,13 +205,12 @@ type faqRow struct {
 func (p *Pages) readFAQList(rd desk.Reader, r *http.Request, who *session.Identity) faqList {
 	f := parseFAQFilter(r.URL.Query())
 	all := listedFAQs(rd, who)
-	list := faqList{Filter: f, Tabs: p.newFAQTabs(rd, who, all, f), Workflow: rd.HasFAQWorkflow()}
+	list := faqList{Filter: f, Tabs: p.newFAQTabs(rd, who, all, f)}
 	list.addMenus(rd, all)
 	suggestions := rd.Suggestions(all)
 	if who.Lead() {
 		list.Owners = faqOwners(rd, who, nearbyStaff(rd, who), "")
 		list.Topic = readTopicScope(rd, all, f)
-		list.Featured = rd.HasFeaturedFAQs()
 	}
 
 	var rows []faqRow

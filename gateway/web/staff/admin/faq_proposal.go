@@ -55,9 +55,6 @@ func (p *Pages) showProposal(w http.ResponseWriter, r *http.Request, who *sessio
 			return nil
 		case err != nil:
 			return err
-		case !rd.HasFAQWorkflow():
-			data.Unavailable = "FAQs can be proposed " + wording.AfterUpgrade + "."
-			return nil
 		}
 
 		if err := data.prefill(rd); err != nil {

@@ -43,9 +43,7 @@ type faqData struct {
 	Rendered  template.HTML // the answer as patrons read it, sanitised
 	Editor    editorContent
 	MayWrite  bool
-	Pictures  bool // image uploads are available
 	Author    string
-	Workflow  bool // see desk.Reader.HasFAQWorkflow
 	Owners    []form.Choice
 	Row       faqRow        // the stored owner and review date
 	Public    string        // public URL; "" unless it is published
@@ -147,7 +145,6 @@ func (p *Pages) showFAQ(
 	data.Rendered = p.renderAnswer(data.Form.Answer)
 	err := p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
 		data.readLibraries(rd)
-		data.Workflow = rd.HasFAQWorkflow()
 		if data.MayWrite {
 			data.Owners = faqOwners(rd, who, rd.StaffList(), data.Form.Owner)
 		}
@@ -159,7 +156,6 @@ func (p *Pages) showFAQ(
 
 	q := data.FAQ
 	page := session.Page{Title: "New FAQ", Section: "/faqs", Data: &data, Err: formErr}
-	data.Pictures = data.MayWrite && p.deps.Uploads.Ready(r.Context())
 	if data.MayWrite {
 		page.Scripts = []string{"faqeditor.js"}
 		data.Editor = newEditorContent(data.Form.Answer)

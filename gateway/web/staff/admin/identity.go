@@ -96,7 +96,7 @@ func (p *Pages) usernameConflicts(rd desk.Reader, account string) (rows []userna
 	name := rd.StaffNames()
 	for _, n := range all {
 		if n.AppliesTo(p.issuers()) {
-			rows = append(rows, usernameConflictRow{n, name(n.Account), desk.IsDirectory(n.Issuer), n.Joined != 0 && rd.HasWrongPerson()})
+			rows = append(rows, usernameConflictRow{n, name(n.Account), desk.IsDirectory(n.Issuer), n.Joined != 0})
 		}
 	}
 	return rows

@@ -17,7 +17,7 @@ type profileForm struct{ PublicName, Signature string }
 
 // readProfile returns the stored profile, or nil if the user has none to edit.
 func readProfile(rd desk.Reader, who *session.Identity) *profileForm {
-	if !rd.HasProfiles() || who.Role < desk.RoleTrainee {
+	if who.Role < desk.RoleTrainee {
 		return nil
 	}
 	return &profileForm{PublicName: who.PublicName, Signature: rd.Signature(who.Account)}

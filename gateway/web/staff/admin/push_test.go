@@ -24,7 +24,7 @@ func TestPushRequiresAdminOptIn(t *testing.T) {
 		d.Admin.Push = p
 	})
 
-	l.Service.Dock = func(context.Context) *session.Dock { return &session.Dock{} }
+	l.Service.Dock = true
 	ana := l.As("ana")
 	rosa := l.As("rosa")
 	if page := ana.Get("/devices"); strings.Contains(page.Body, `id="closed"`) || strings.Contains(page.Body, "closed browsers ring") {

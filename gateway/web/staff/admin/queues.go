@@ -50,12 +50,8 @@ func parseQueueSettings(r *http.Request, d *desk.Department) {
 // routeTargets are the departments and staff to which a department's questions can route tickets.
 type routeTargets struct{ Departments, Staff []form.Choice }
 
-// readRouteTargets returns nil if the desk's feature level has no routes.
+// readRouteTargets returns the departments and staff that d's questions can route tickets to.
 func (p *Pages) readRouteTargets(rd desk.Reader, d *desk.Department) *routeTargets {
-	if !rd.HasTicketQueues() {
-		return nil
-	}
-
 	var departments, staff []string // in use, and so listed even if they can no longer be chosen
 	for _, q := range d.Questions {
 		for _, route := range q.Routes {

@@ -9,20 +9,13 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/desktest"
+	"refdesk/gateway/web/internal/olddesktest"
 	"refdesk/gateway/web/staff/internal/stafftest"
 )
 
 func TestUpgradedDeskIsAskedToCloseAnsweredTickets(t *testing.T) {
-	store := desktest.NewStoreAt(6)
-	if err := store.Library(); err != nil {
-		t.Fatal(err)
-	}
-	old := &stafftest.Library{T: t, Store: store}
-	old.DoAsAdmin(&desk.OpenTicket{Department: "reference", Email: "mia@patron.test", Text: "Open today?", Answer: "Yes."})
-
 	const warning = "in 1 answered ticket indefinitely"
-	v := stafftest.UpgradedLibrary(t, store).As("rosa")
+	v := stafftest.UpgradedLibrary(t, olddesktest.Open(t, "tickets")).As("rosa")
 	save := func(days string) stafftest.Page {
 		return v.Post("/departments/reference", "name", "Reference", "zone", "UTC", "close_after", days)
 	}

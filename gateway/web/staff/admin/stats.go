@@ -25,7 +25,6 @@ type statsData struct {
 	Menus       []statsMenu
 	Tags        []string // suggestions for the tag filter
 	BaselineCut bool     // see stats.Period.SelectBaseline
-	Records     bool     // the desk's feature level has recorded questions
 
 	RecordsBegin string // date of the library's first question, if that is after the baseline's first day
 
@@ -77,7 +76,6 @@ func (p *Pages) showStats(w http.ResponseWriter, r *http.Request, who *session.I
 	page := session.Page{Title: "Statistics", Section: "/figures", Data: data}
 	return p.Show(w, r, who, "figures", page, func(rd desk.Reader) error {
 		data.Feed.On = data.Feed.On || rd.Setting(desk.FiguresSetting) != ""
-		data.Records = rd.HasCustomFields()
 		return nil
 	})
 }

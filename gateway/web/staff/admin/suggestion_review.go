@@ -3,7 +3,6 @@
 package admin
 
 import (
-	"errors"
 	"net/http"
 
 	"refdesk/cluster/desk"
@@ -11,17 +10,12 @@ import (
 	"refdesk/gateway/internal/faqops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
-	"refdesk/gateway/wording"
 )
 
 // ReviewSuggestion handles POST /faq-suggestions. It adds the phrasing, starts a draft or dismisses
 // the suggestion, and goes on to the next one.
 func (p *Pages) ReviewSuggestion(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	err := p.settleSuggestion(r, who)
-	if errors.Is(err, desk.ErrUpgradeRequired) {
-		return p.showSuggestions(w, r, who, "This works "+wording.AfterUpgrade+". Until then, please do it on the FAQ’s own page.")
-	}
-
 	next := suggestionURL(r, r.PostFormValue("next"))
 	switch e := session.Refusal(err, desk.Busy, desk.Invalid, desk.NotFound); {
 	case err == nil:
@@ -52,27 +46,18 @@ func (p *Pages) settleSuggestion(r *http.Request, who *session.Identity) error {
 	text := form.Field(r, "text")
 	library := r.PostFormValue("library")
 	slug := r.PostFormValue("faq")
-	replace := r.PostFormValue("replace-" + slug)
-	draft := action == "draft" || slug == ""
-	otherFAQ := source.Query == "" && slug != source.Slug
+	if action != "draft" && slug != "" {
+		return ops.AddPhrasing(r.Context(), source, slug, text, r.PostFormValue("replace-"+slug))
+	}
 
 	err := p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
-		if !rd.HasFAQScans() && (draft || otherFAQ || replace != "") {
-			return desk.ErrUpgradeRequired
-		}
-		if draft {
-			slug = faqops.NewSlugs(rd).Claim(library, faqfile.Slug(text))
-		}
+		slug = faqops.NewSlugs(rd).Claim(library, faqfile.Slug(text))
 		return nil
 	})
 	if err != nil {
 		return err
 	}
-
-	if draft {
-		return ops.StartDraft(r.Context(), source, library, slug, text)
-	}
-	return ops.AddPhrasing(r.Context(), source, slug, text, replace)
+	return ops.StartDraft(r.Context(), source, library, slug, text)
 }
 
 // UndoSuggestion handles POST /faq-suggestions/undo, and returns to the restored suggestion.

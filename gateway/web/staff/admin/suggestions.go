@@ -74,7 +74,6 @@ type suggestionsData struct {
 	Undo    *phrasingUndo
 	Problem string // why the form was rejected
 
-	CanScan  bool
 	Scan     desk.FAQScan
 	MaxMined int
 }
@@ -108,7 +107,6 @@ func (p *Pages) showSuggestions(w http.ResponseWriter, r *http.Request, who *ses
 	}
 
 	return p.Show(w, r, who, "suggestions", page, func(rd desk.Reader) error {
-		data.CanScan = rd.HasFAQScans()
 		data.Scan = combineScans(rd.FAQScans())
 		if q.Has("undo") {
 			data.Undo = readPhrasingUndo(rd, suggestionsPath)

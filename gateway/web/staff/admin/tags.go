@@ -17,11 +17,10 @@ import (
 type tagsData struct {
 	form.Mistake
 	*desk.Department
-	MayChange   bool
-	Unavailable string // why tags cannot be renamed yet
-	Choices     []form.Choice
-	NewName     string // as typed
-	Earlier     []earlierTag
+	MayChange bool
+	Choices   []form.Choice
+	NewName   string // as typed
+	Earlier   []earlierTag
 }
 
 // earlierTag is an earlier name of a tag.
@@ -51,9 +50,6 @@ func (p *Pages) showTags(
 		switch {
 		case rd.IsPartner(d.ID):
 			return session.PageNotFound()
-		case !rd.HasTagRenames():
-			data.Unavailable = manage.TagsNeedUpgrade
-			return nil
 		case !data.MayChange:
 			return nil
 		}

@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/desktest"
 	"refdesk/gateway/web/staff/internal/stafftest"
 )
 
@@ -78,20 +77,6 @@ func TestOtherDepartmentsLeadCannotRenameTags(t *testing.T) {
 		t.Error("the page offers the form")
 	}
 	lena.Post("/departments/digital/tags", "tag", "research", "new_tag", "x").AssertContains(t, http.StatusForbidden)
-}
-
-func TestTagRenamesAndAskPlacesNeedLevel16(t *testing.T) {
-	store := desktest.NewStoreAt(15)
-	if err := store.Library(); err != nil {
-		t.Fatal(err)
-	}
-
-	lena := stafftest.LibraryAtLevel(t, store, 15).As("lena")
-	if strings.Contains(lena.Get("/departments/reference").Body, referenceTags) || lena.Get(stafftest.ReferenceFields).HasField("ask") {
-		t.Error("a page offers a control of level 16")
-	}
-	lena.Post(referenceTags, "tag", "renewals", "new_tag", "loans").AssertContains(t, http.StatusUnprocessableEntity, "upgrade")
-	lena.Post(stafftest.ReferenceFields, "label", "Why", "pre_chat", "1", "ask", "form").AssertContains(t, http.StatusUnprocessableEntity, "upgrade")
 }
 
 func TestWhereToAsk(t *testing.T) {

@@ -31,7 +31,6 @@ type widgetData struct {
 	LogoURL     template.URL
 	NoForm      bool // see desk.Department
 	CanSave     bool
-	HasContact  bool // contact details can be saved
 	Departments []form.Choice
 	Languages   []languageChoice
 	Codes       embedCodes
@@ -86,7 +85,6 @@ func (data *widgetData) load(rd desk.Reader, department string) {
 	}
 	data.Departments = departmentChoices(all, department)
 	data.CanSave = rd.CanSetWidget(department)
-	data.HasContact = data.CanSave && rd.HasFAQWorkflow()
 
 	data.Widget = rd.Widget(department)
 	data.Color = cmp.Or(rd.Color(department), desk.DefaultColor)

@@ -20,7 +20,6 @@ import (
 	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
-	"refdesk/gateway/wording"
 )
 
 // WidgetBody limits the Widget form. It is well above the limit of a logo, so that a form with an
@@ -53,11 +52,7 @@ func (p *Pages) SaveWidget(w http.ResponseWriter, r *http.Request, who *session.
 		return p.showWidget(w, r, who, widgetData{}, err)
 	}
 
-	_, err = p.Submit(r, who, cmd)
-	if errors.Is(err, &desk.Error{Code: desk.Invalid, Field: desk.FieldCommand}) {
-		err = form.Wrong("The logo can be up to 60 KB. Larger ones work "+wording.AfterUpgrade+".", "logo").Err()
-	}
-	if err != nil {
+	if _, err := p.Submit(r, who, cmd); err != nil {
 		return p.showWidget(w, r, who, widgetData{}, err)
 	}
 

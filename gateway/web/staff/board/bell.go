@@ -4,7 +4,6 @@ package board
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"sync"
 
@@ -144,16 +143,9 @@ func (feed *eventFeed) sendTeamCount(ctx context.Context, room string) error {
 	return feed.client.conn.Write(ctx, serverFrame{Type: "team", Count: count})
 }
 
-// markNoticesRead handles a "mark" frame. Below feature level 9 the delivery position serves as the
-// only read marker.
+// markNoticesRead handles a "mark" frame.
 func (c *client) markNoticesRead(ctx context.Context, f clientFrame) (*answer, error) {
 	scope := desk.ReadScope{Colleague: f.To, Chat: f.Chat}
 	_, err := c.board.Do(ctx, c.actor(), desk.Key{}, &desk.MoveReadMarker{Seq: f.Seq, Scope: scope})
-	if errors.Is(err, desk.ErrUpgradeRequired) {
-		err = nil
-		if scope == (desk.ReadScope{}) {
-			_, err = c.board.Do(ctx, c.board.Node(), desk.Key{}, &desk.MovePosition{Account: c.who.Account, Seq: f.Seq})
-		}
-	}
 	return &answer{}, err
 }

@@ -12,6 +12,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
 	"refdesk/gateway/internal/notice"
+	"refdesk/gateway/web/internal/olddesktest"
 	"refdesk/gateway/web/staff/internal/stafftest"
 )
 
@@ -107,16 +108,8 @@ func TestReadMarkerLeavesEncryptedMessageForXMPP(t *testing.T) {
 }
 
 func TestUpgradeStartsNoticesAsRead(t *testing.T) {
-	store := desktest.NewStoreAt(0)
-	if err := store.Library(); err != nil {
-		t.Fatal(err)
-	}
-	l := stafftest.LibraryAtLevel(t, store, 8)
-	l.Do("lena", &desk.SendMessage{To: "ana", Body: "Lunch?"})
+	l := stafftest.UpgradedLibrary(t, olddesktest.Open(t, "message"))
 	l.As("ana").Get("/team?with=lena").AssertContains(t, 200, "Lunch?")
-	assertWaiting(t, l, 1, 1)
-
-	l.DoAsAdmin(&desk.RaiseLevel{Level: desk.Level})
 	assertWaiting(t, l, 0, 1)
 }
 

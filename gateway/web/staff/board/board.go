@@ -61,9 +61,7 @@ func New(s *session.Service, deps Deps) *Board {
 	// Browsers throttle the timers of a hidden page to once a minute.
 	deps.AnswerWithin = cmp.Or(deps.AnswerWithin, 2*time.Minute)
 	deps.RefreshEvery = cmp.Or(deps.RefreshEvery, 300*time.Millisecond)
-	if deps.Events != nil {
-		s.Dock = func(ctx context.Context) *session.Dock { return &session.Dock{Files: deps.Files.Ready(ctx)} }
-	}
+	s.Dock = deps.Events != nil
 
 	view := func(ctx context.Context, f func(desk.Reader) error) error { return s.View(ctx, s.Node(), f) }
 	return &Board{

@@ -30,7 +30,6 @@ type chatData struct {
 	Waited string
 	Got    uint64 // seq of the last line on the page
 	Left   uint64 // number of earlier lines omitted from the page
-	Files  bool   // file uploads are available
 
 	FieldsForm *formView // nil unless the user can edit custom fields
 
@@ -104,7 +103,6 @@ func (b *Board) ChatPage(w http.ResponseWriter, r *http.Request, who *session.Id
 		c.Left = c.Lines[0].N - 1
 	}
 
-	c.Files = b.deps.Files.Ready(r.Context())
 	c.Head.Commands = b.commands(r.Context(), who.Actor, n)
 	c.fillMenu()
 	if err := b.addFieldsForm(r.Context(), who.Actor, &c); err != nil {

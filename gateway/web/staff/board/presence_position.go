@@ -4,7 +4,6 @@ package board
 
 import (
 	"context"
-	"errors"
 
 	"refdesk/cluster/desk"
 )
@@ -49,10 +48,6 @@ func (s *presence) commitPosition(ctx context.Context, p *pageSession) {
 
 	request := desk.Request{Actor: desk.NodeActor(s.node), Command: &desk.MoveWebPosition{Account: p.account, Seq: seq}}
 	_, err := s.store.Do(ctx, request)
-	if errors.Is(err, desk.ErrUpgradeRequired) {
-		request.Command = &desk.MovePosition{Account: p.account, Seq: seq}
-		_, err = s.store.Do(ctx, request)
-	}
 	if desk.Undecided(err) {
 		return
 	}

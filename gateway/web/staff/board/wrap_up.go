@@ -31,7 +31,6 @@ type wrapUpRow struct {
 	Choices     []string // the department's tags; empty if it allows any
 	Suggested   string   // one of Choices that the question mentions
 	TagRequired bool
-	TagOnly     bool // the desk's feature level has no decisions yet
 
 	HandOver *signOutChat // on the End shift page, if the chat is still open
 }
@@ -59,7 +58,7 @@ func (b *Board) readWrapUps(rd desk.Reader, account string) wrapUpList {
 // wrapsUpEarly reports whether an open chat's patron has left, rather than briefly lost the connection.
 func wrapsUpEarly(rd desk.Reader, chat *desk.Chat) bool {
 	left, _, _, _ := rd.RepliesByMail(chat.Number)
-	return left && chat.Deserted() && rd.HasEarlyFollowUp()
+	return left && chat.Deserted()
 }
 
 // offersWrapUp reports whether a chat shows the Answered and Needs follow-up buttons.
@@ -87,7 +86,6 @@ func (b *Board) readWrapUp(rd desk.Reader, chat *desk.Chat) wrapUpRow {
 		Reason:   "Timed out",
 		Ended:    b.MomentFor(rd, chat.Department, ended),
 		Danger:   danger.FlagsChat(rd, chat),
-		TagOnly:  !rd.HasWrapUp(),
 	}
 	if chat.Deserted() || (chat.Detached != 0 && chat.Detached <= ended) {
 		row.Reason = "Patron left"

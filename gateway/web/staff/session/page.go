@@ -63,7 +63,7 @@ type layoutData struct {
 	Nav        []navGroup
 	Flash      *flash
 	Key        string // idempotency key for the page's forms
-	Dock       *Dock
+	Dock       bool
 	Banner     *problemBanner
 	// TrialWarning is the result of Config.TrialWarning.
 	TrialWarning string
@@ -118,9 +118,7 @@ func (s *Service) Render(w http.ResponseWriter, r *http.Request, who *Identity, 
 			return settingForm{row, row.Format(value), v.Key}, err
 		}
 
-		if s.Dock != nil && who.Role >= desk.RoleTrainee {
-			v.Dock = s.Dock(r.Context())
-		}
+		v.Dock = s.Dock && who.Role >= desk.RoleTrainee
 
 		v.Banner = s.bannerFor(who, name)
 		v.Nav = s.nav(r.Context(), who, p.Section)

@@ -51,8 +51,8 @@ type Service struct {
 	Accounts *account.Service
 	Log      *slog.Logger
 	Console  *console.Console // runs staff commands, from typed input and from forms
-	// Dock returns the options for the chat dock. The live board sets it; nil means no dock.
-	Dock func(context.Context) *Dock
+	// Dock adds the bar at the bottom of each page that shows the user's chats. The live board sets it.
+	Dock bool
 	// Provider returns the OIDC provider, or nil. Rules maps its groups to roles.
 	Provider func() *signon.OIDC
 	Rules    func() signon.Rules
@@ -62,11 +62,6 @@ type Service struct {
 	Problems func() []string
 
 	csrf *http.CrossOriginProtection
-}
-
-// Dock holds the options for the bar at the bottom of each page that shows the user's chats.
-type Dock struct {
-	Files bool // file uploads are available
 }
 
 // New creates a Service, applying defaults to unset Config fields.

@@ -3,7 +3,6 @@
 package session_test
 
 import (
-	"errors"
 	"log/slog"
 	"net/http"
 	"strings"
@@ -16,6 +15,7 @@ import (
 	"refdesk/gateway/account"
 	"refdesk/gateway/signon"
 	"refdesk/gateway/signon/signontest"
+	"refdesk/gateway/web/internal/olddesktest"
 	"refdesk/gateway/web/staff"
 	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/staff/session"
@@ -143,28 +143,18 @@ func TestUsernameConflicts(t *testing.T) {
 // Accounts that an earlier release linked by username keep working until an admin decides. Confirming
 // your own link needs both passwords.
 func TestUsernameConflictsAfterUpgrade(t *testing.T) {
-	store := desktest.NewStoreAt(4)
-	c := newCampus(t, store, signon.Rules{}, "ida", "ben", "ana")
-	phc, errHash := stafftest.Hashed()
-	people, errPeople := c.Gate.Directory().People(t.Context())
-
-	err := errors.Join(errHash, errPeople, store.Library(), store.Admin(&desk.RaiseLevel{Level: 4}),
-		store.Admin(&desk.SetStaff{Staff: desk.Staff{
-			Account:    "ida",
-			Name:       "Ida",
-			PublicName: "Ida",
-			Role:       desk.RoleAdmin,
-		}}))
-
-	for _, p := range people {
-		x := c.Rules().Admit(c.URL, p)
-		x.Owner = true
-		err = errors.Join(err, store.Admin(&desk.SetWebPassword{Account: p.Account, PHC: phc}), store.Admin(x))
-	}
-
+	c := newCampus(t, nil, signon.Rules{}, "ida", "ben", "ana")
+	people, err := c.Gate.Directory().People(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
+
+	var subjects []string // the directory chooses them at random
+	for _, p := range people {
+		subjects = append(subjects, "00000000-0000-0000-0000-000000000"+p.Account, p.Subject)
+	}
+	store := olddesktest.Open(t, "linked_by_username", subjects...)
+	c.Gate.Store = store
 
 	l := c.library(t, store)
 	assertSignsInAs(l, "ben@u.example", "password of ben", "ben")

@@ -20,13 +20,12 @@ const resentParam = "resent"
 // proposalView is an address that was given in a ticket's chat, and awaits a decision.
 type proposalView struct {
 	desk.AddressProposal
-	Resends   []entryView
-	CanAccept bool
+	Resends []entryView
 }
 
 func (p *Pages) readProposals(rd desk.Reader, t *ticketData) error {
 	for _, proposal := range rd.AddressProposals(t.Ticket) {
-		view := proposalView{AddressProposal: proposal, CanAccept: rd.AcceptsProposals()}
+		view := proposalView{AddressProposal: proposal}
 		for _, e := range proposal.Replies {
 			x := p.entryView(rd, t, e)
 			if err := p.addTranscriptAndFiles(rd, &x); err != nil {

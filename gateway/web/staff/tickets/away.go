@@ -30,7 +30,6 @@ func absentOwnerName(rd desk.Reader, t *desk.Ticket) string {
 // awayData is the template data for the out-of-office form.
 type awayData struct {
 	form.Mistake
-	Known      bool   // the cluster's feature level supports absences
 	Away       string // formatted return date; "" if not away
 	Back       string // return date as YYYY-MM-DD
 	Tomorrow   string
@@ -80,7 +79,6 @@ func (p *Pages) showAway(w http.ResponseWriter, r *http.Request, who *session.Id
 	return p.Show(w, r, who, "away", page, func(rd desk.Reader) error {
 		absence := rd.Absence(member.Account, p.Now())
 		data.Tomorrow = p.tomorrow(rd, "")
-		data.Known = rd.KnowsAbsences()
 		data.Away = p.formatDate(rd, absence.Until, longDateLayout)
 		data.Back = p.formatDate(rd, absence.Until, time.DateOnly)
 		if formErr != nil {

@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/desktest"
 	"refdesk/gateway/web/staff/internal/stafftest"
 )
 
@@ -70,18 +69,4 @@ func TestOperatorCannotSetAColleaguesOutOfOffice(t *testing.T) {
 	}
 	ben.Get("/away?for=ana").AssertContains(t, http.StatusForbidden)
 	ben.Post("/away?for=ana", "key", "away-0001", "date", "2026-09-21").AssertContains(t, http.StatusForbidden)
-}
-
-func TestColleaguesOutOfOfficeNeedsLevel15(t *testing.T) {
-	store := desktest.NewStoreAt(14)
-	if err := store.Library(); err != nil {
-		t.Fatal(err)
-	}
-
-	lena := stafftest.LibraryAtLevel(t, store, 14).As("lena")
-	page := lena.PostAndFollow("/away", "key", "away-0001", "date", "2026-09-21")
-	page.AssertContains(t, http.StatusOK, "You are back on")
-	if strings.Contains(page.Body, "/away?for=") {
-		t.Error("a colleague's form is offered before the upgrade")
-	}
 }

@@ -95,7 +95,7 @@ func (p *Pages) DismissMany(w http.ResponseWriter, r *http.Request, who *session
 	}
 
 	action := withRemark("dismissed, with your reason saved as a note", warning)
-	return p.finishBulk(w, r, p.afterDismissal(r, dismissed...), len(dismissed), len(numbers)-len(dismissed), "chat",
+	return p.finishBulk(w, r, afterDismissal(dismissed...), len(dismissed), len(numbers)-len(dismissed), "chat",
 		action, conflictReason)
 }
 

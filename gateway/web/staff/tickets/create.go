@@ -20,22 +20,18 @@ type newTicketData struct {
 	Departments []desk.DepartmentView
 	Colleagues  session.Colleagues
 	Assignee    string // the selected account
-	HasState    bool   // the form offers a status
 	Colleague   string // the assignee's name, if it was typed
 	Directory   bool   // a patron directory is available
 
 	// The reply box, as in ticketData.
 	Rich        bool
-	HasCc       bool
 	Also        string
-	Files       bool
 	Chosen      []uploadView
 	MissingFile bool
 	Audience    audienceCheck
 
-	WholeDrafts bool
-	Version     uint64 // of the stored form that this one is based on; 0 = none
-	Superseded  bool   // another window has changed the stored form
+	Version    uint64 // of the stored form that this one is based on; 0 = none
+	Superseded bool   // another window has changed the stored form
 }
 
 // NewPage handles GET /tickets/new.
@@ -53,6 +49,7 @@ func (p *Pages) showNewTicket(
 
 	data := newTicketData{
 		Audience:    check,
+		Rich:        true,
 		NewTicket:   x,
 		Assignee:    form.Field(r, "to"),
 		Colleague:   form.Field(r, "colleague"),
@@ -65,11 +62,9 @@ func (p *Pages) showNewTicket(
 		data.Superseded = true
 		formErr = form.Wrong("Not created: you changed, sent or discarded this draft in another window.", "").Err()
 	}
-	storesFiles := p.deps.Files.Ready(r.Context())
 
 	page := session.Page{Title: "Create ticket", Section: "/tickets", Scripts: []string{"newticket.js"}, Data: &data, Err: formErr}
 	return p.Show(w, r, who, "newticket", page, func(rd desk.Reader) error {
-		data.WholeDrafts = rd.HasWholeDrafts()
 		if d := rd.NewTicketDraft(); d != nil && r.Method == http.MethodGet {
 			data.restore(d)
 		}
@@ -83,11 +78,7 @@ func (p *Pages) showNewTicket(
 			}
 		}
 
-		data.HasState = rd.SetsNewTicketState()
 		data.Colleagues = p.WithAbsences(rd, session.ReadAssignees(rd, data.Department, data.Assignee))
-		data.Rich = rd.HasRichMessages()
-		data.HasCc = rd.TakesFullFirstReply()
-		data.Files = storesFiles && rd.TakesFullFirstReply()
 		data.Chosen = p.readUploads(rd, data.NewTicket.Files)
 		return nil
 	})

@@ -3,7 +3,6 @@
 package tickets
 
 import (
-	"cmp"
 	"maps"
 	"net/http"
 	"slices"
@@ -75,5 +74,5 @@ func (p *Pages) KeepNew(w http.ResponseWriter, r *http.Request, who *session.Ide
 	if r.PostForm.Has("discard") {
 		return p.Done(w, r, "/tickets/new", "Draft discarded.")
 	}
-	return session.WriteJSON(w, draftResponse{Version: cmp.Or(version, uint64(p.Now()))})
+	return session.WriteJSON(w, draftResponse{Version: version})
 }

@@ -77,7 +77,7 @@ func (p *Pages) Forward(w http.ResponseWriter, r *http.Request, who *session.Ide
 		return p.NotDone(w, r, returnURL(r, n), wrongAuthorMessage)
 	}
 
-	f := &forwardForm{ForwardDraft: postedForward(r), FromReply: r.PostFormValue("from-reply") != ""}
+	f := &forwardForm{ForwardDraft: postedForward(r)}
 	typed := replyForm{Forward: f, box: "forward", Typed: f.Text, version: f.Version}
 	if f.MissingFile {
 		typed.Mistake = form.Wrong(missingFileMessage, "")
@@ -111,12 +111,6 @@ func (p *Pages) Forward(w http.ResponseWriter, r *http.Request, who *session.Ide
 		return p.finish(w, r, n, "", err)
 	}
 
-	if f.FromReply {
-		if _, err := p.ops(r, who).DiscardDraft(r.Context(), n); desk.IgnoreHidden(err) != nil {
-			return err
-		}
-	}
-
 	status := "on its way"
 	if p.ticketMailStalled(r, who, n) {
 		status = wording.QueuedWithoutAccount
@@ -134,18 +128,13 @@ func startsForward(r *http.Request, typed replyForm) bool {
 func (p *Pages) forwardInstead(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64, typed replyForm) error {
 	ops := p.ops(r, who)
 	f := desk.ForwardDraft{To: typed.Also, Text: typed.Typed, Formatted: typed.Formatted, Files: typed.files}
-	whole := false
 	_, err := ops.Get(r.Context(), n, func(rd desk.Reader, t *desk.Ticket) error {
 		f.Subject = ticketops.ForwardSubject(rd, t)
 		f.Include = ticketops.SelectedItems(ticketops.ForwardOptions(rd, t, desk.EntryRef{}))
-		whole = rd.HasWholeDrafts()
 		return nil
 	})
 	if err != nil {
 		return err
-	}
-	if !whole {
-		return p.showTicket(w, r, who, n, replyForm{Forward: &forwardForm{ForwardDraft: f, FromReply: true}})
 	}
 
 	err = ops.MoveReplyToForward(r.Context(), n, typed.version, f)

@@ -118,7 +118,7 @@ func (p *Pages) readForwards(
 			return err
 		}
 		isThis := func(f *desk.Ticket) bool { return f.Number == forward.Number }
-		card.CanStop = rd.HandlesMisaddressedMail() && slices.ContainsFunc(awaited, isThis)
+		card.CanStop = slices.ContainsFunc(awaited, isThis)
 		t.Cards = append(t.Cards, card)
 
 		open := r.URL.Query().Get(sideParam) == fmt.Sprint(forward.Number)
@@ -147,7 +147,7 @@ func (p *Pages) readCard(rd desk.Reader, host *ticketData, forward *desk.Ticket,
 		return nil, err
 	}
 
-	t := &ticketData{Ticket: forward, Seen: host.Seen, Files: host.Files, Departments: host.Departments}
+	t := &ticketData{Ticket: forward, Seen: host.Seen, Departments: host.Departments}
 	t.page = host.page
 	t.Spam = host.Spam
 	t.Draft = readDraft(rd, forward.Number)
@@ -162,7 +162,7 @@ func (p *Pages) readCard(rd desk.Reader, host *ticketData, forward *desk.Ticket,
 		entries = entries[1:]
 	}
 
-	if i := slices.IndexFunc(entries, func(e *desk.TicketEntry) bool { return canForwardAgain(rd, forward, e) }); i >= 0 {
+	if i := slices.IndexFunc(entries, func(e *desk.TicketEntry) bool { return canForwardAgain(forward, e) }); i >= 0 {
 		card.FirstMessage = entries[i].N
 	}
 

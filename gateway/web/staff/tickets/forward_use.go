@@ -14,8 +14,8 @@ import (
 )
 
 // usableInReply reports whether an entry of t is an outside team's answer to a forward.
-func usableInReply(rd desk.Reader, t *desk.Ticket, e *desk.TicketEntry) bool {
-	return t.Parent != 0 && !t.Masked() && e.Kind == desk.EntryMailIn && e.Held == desk.NotHeld && rd.HasWholeDrafts()
+func usableInReply(t *desk.Ticket, e *desk.TicketEntry) bool {
+	return t.Parent != 0 && !t.Masked() && e.Kind == desk.EntryMailIn && e.Held == desk.NotHeld
 }
 
 // useInReply copies a team's answer and its files into the user's draft for the patron.
@@ -24,7 +24,7 @@ func (p *Pages) useInReply(w http.ResponseWriter, r *http.Request, who *session.
 	var e *desk.TicketEntry
 	forward, err := ops.Get(r.Context(), ref.Ticket, func(rd desk.Reader, t *desk.Ticket) (err error) {
 		e, err = rd.Entry(ref.Ticket, ref.Entry)
-		if err == nil && !usableInReply(rd, t, e) {
+		if err == nil && !usableInReply(t, e) {
 			return &desk.Error{Code: desk.NotFound, Field: desk.FieldEntry}
 		}
 		return err
@@ -62,7 +62,7 @@ func (p *Pages) useInReply(w http.ResponseWriter, r *http.Request, who *session.
 // copyAttachment makes attachment i of an email an upload of the user.
 func (p *Pages) copyAttachment(r *http.Request, who *session.Identity, e *desk.TicketEntry, i int) (*desk.File, error) {
 	switch {
-	case e.FileSource(i).Hash == "" || p.deps.Originals == nil || !p.deps.Files.Ready(r.Context()):
+	case e.FileSource(i).Hash == "" || p.deps.Originals == nil:
 		return nil, &desk.Error{Code: desk.NotFound, Field: desk.FieldFile}
 	case e.Files[i].Size > desk.MaxFile || i >= desk.MaxAttachedFiles:
 		return nil, files.ErrTooLarge

@@ -23,7 +23,7 @@ type addressChange struct{ Old, New string }
 
 // addressChangeSince returns nil unless e is a reply that its patron's current address did not get.
 func addressChangeSince(rd desk.Reader, e *desk.TicketEntry) *addressChange {
-	if !isSentMessage(e) || e.Aside || !rd.HasWholeDrafts() {
+	if !isSentMessage(e) || e.Aside {
 		return nil
 	}
 
@@ -148,7 +148,7 @@ func (p *Pages) forwardAgain(w http.ResponseWriter, r *http.Request, who *sessio
 		if err != nil {
 			return err
 		}
-		if !canForwardAgain(rd, t, e) {
+		if !canForwardAgain(t, e) {
 			return &desk.Error{Code: desk.NotFound, Field: desk.FieldEntry}
 		}
 
@@ -180,8 +180,8 @@ func (p *Pages) forwardAgain(w http.ResponseWriter, r *http.Request, who *sessio
 	return p.Done(w, r, page, "Copied from the forward to "+forward.Email+". Enter the new address, and check what it includes.")
 }
 
-func canForwardAgain(rd desk.Reader, t *desk.Ticket, e *desk.TicketEntry) bool {
-	return t.Parent != 0 && !t.Masked() && isSentMessage(e) && rd.HasWholeDrafts()
+func canForwardAgain(t *desk.Ticket, e *desk.TicketEntry) bool {
+	return t.Parent != 0 && !t.Masked() && isSentMessage(e)
 }
 
 // stopWaiting abandons forward n, and says where that leaves its ticket.

@@ -58,7 +58,6 @@ func (p *Pages) MissedPage(w http.ResponseWriter, r *http.Request, who *session.
 		Department  string
 		Paging      session.Paging
 		Directory   bool // a patron directory is available
-		Undoable    bool // a dismissal can be undone
 	}{Department: department, Directory: p.Console.CanLookUp(r.Context(), who.Actor)}
 
 	backlog, err := p.backlog.Get(r.Context(), p.Store, p.Node())
@@ -72,7 +71,6 @@ func (p *Pages) MissedPage(w http.ResponseWriter, r *http.Request, who *session.
 	}
 
 	return p.Show(w, r, who, "missed", page, func(rd desk.Reader) error {
-		data.Undoable = rd.HasUndoDismiss()
 		data.Dismissed = p.readDismissed(rd, department)
 		data.Departments = rd.DepartmentNames()
 		found := backlog.MissedPage(rd, department, session.RequestedPage(r))
@@ -134,13 +132,12 @@ func (p *Pages) DismissMissed(w http.ResponseWriter, r *http.Request, who *sessi
 	if a.Refused != nil || a.Reply.Seq == 0 {
 		return p.NotDone(w, r, "/missed", a.OnPage())
 	}
-	return p.Done(w, r, p.afterDismissal(r, n), a.OnPage())
+	return p.Done(w, r, afterDismissal(n), a.OnPage())
 }
 
-// afterDismissal returns the URL of the missed list, with Undo for the chats if that is available.
-func (p *Pages) afterDismissal(r *http.Request, chats ...uint64) string {
-	undoable, err := desk.Get(r.Context(), p.Store, p.Node(), desk.Reader.HasUndoDismiss)
-	if err != nil || !undoable || len(chats) == 0 {
+// afterDismissal returns the URL of the missed list, with Undo for the chats.
+func afterDismissal(chats ...uint64) string {
+	if len(chats) == 0 {
 		return "/missed"
 	}
 

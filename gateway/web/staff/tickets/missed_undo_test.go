@@ -5,7 +5,6 @@ package tickets_test
 import (
 	"fmt"
 	"net/http"
-	"strings"
 	"testing"
 	"time"
 
@@ -13,7 +12,6 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/desktest"
 	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/staff/session"
 )
@@ -80,21 +78,5 @@ func TestUndoDismissIsRefusedAfterChanges(t *testing.T) {
 		l.Do("ana", &desk.DismissChat{Chat: n, Why: "test"})
 		change(n)
 		l.As("ana").PostAndFollow("/missed/restore", "chats", fmt.Sprint(n)).AssertContains(t, http.StatusOK, "Nothing was changed")
-	}
-}
-
-func TestDismissAsksFirstAtLevel8(t *testing.T) {
-	store := desktest.NewStoreAt(8)
-	if err := store.Library(); err != nil {
-		t.Fatal(err)
-	}
-	l := stafftest.LibraryAtLevel(t, store, 8)
-	n := l.OpenMissedChat("p1", "Nora", "Is it open?")
-	ana := l.As("ana")
-	if !strings.Contains(ana.Get("/missed").Body, "Dismiss this chat? This cannot be undone.") {
-		t.Error("Dismiss does not ask for confirmation")
-	}
-	if ana.PostAndFollow(fmt.Sprintf("/missed/%d/dismiss", n), "why", "test").HasField("chats") || l.Chat(n).Undo.What != "" {
-		t.Error("Undo is offered at level 8")
 	}
 }

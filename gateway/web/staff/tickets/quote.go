@@ -19,7 +19,6 @@ type quoteView struct {
 	Readers string // space-separated addresses to which it is quoted by default
 	Why     string // why it is not quoted by default; "" = it is
 	Checked bool
-	Fixed   bool // the desk's feature level allows no choice
 }
 
 var quoteCautions = map[desk.QuoteCaution]string{
@@ -47,7 +46,6 @@ func readQuote(rd desk.Reader, t *ticketData) *quoteView {
 		Preview: wording.FirstWords(q.Text, previewRunes),
 		Why:     quoteCautions[q.Caution],
 		Checked: q.Caution == "",
-		Fixed:   !rd.ChoosesQuotes(),
 	}
 	if q.Caution == "" || q.Caution == desk.QuoteUnseen {
 		readers := q.Readers

@@ -3,7 +3,6 @@
 package tickets
 
 import (
-	"errors"
 	"net/http"
 	"net/url"
 	"strings"
@@ -66,9 +65,6 @@ func (p *Pages) Record(w http.ResponseWriter, r *http.Request, who *session.Iden
 
 // notRecorded redirects to page with the reason for a refusal. It returns other errors.
 func (p *Pages) notRecorded(w http.ResponseWriter, r *http.Request, page string, err error) error {
-	if errors.Is(err, desk.ErrUpgradeRequired) {
-		return p.NotDone(w, r, page, wording.RecordingNeedsUpgrade)
-	}
 	if refusal := session.Refusal(err, desk.Invalid, desk.NotFound, desk.Conflict); refusal != nil {
 		return p.NotDone(w, r, page, "Not saved: "+wording.Refusal(refusal, nil)+".")
 	}

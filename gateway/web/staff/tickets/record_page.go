@@ -108,14 +108,12 @@ func (p *Pages) RecordPage(w http.ResponseWriter, r *http.Request, who *session.
 
 	return p.Show(w, r, who, "record", page, func(rd desk.Reader) error {
 		data.Departments = rd.RecordingDepartments()
-		switch {
-		case !rd.HasCustomFields():
-			data.Unavailable = wording.RecordingNeedsUpgrade
-		case len(data.Departments) == 0:
+		if len(data.Departments) == 0 {
 			data.Unavailable = "To record questions, ask an admin to add you to a department."
-		default:
-			data.read(rd, r.URL.Query(), p.Config.Now())
+			return nil
 		}
+
+		data.read(rd, r.URL.Query(), p.Config.Now())
 		return nil
 	})
 }

@@ -51,20 +51,16 @@ func (t *ticketData) recipientName(address string) string {
 // readReplyBox loads what the reply box of a ticket or forward shows: a rejected reply, or the draft.
 func (p *Pages) readReplyBox(rd desk.Reader, t *ticketData) {
 	t.dropSuperseded()
-	t.Rich = rd.HasRichMessages()
-	t.WholeDrafts = rd.HasWholeDrafts()
+	t.Rich = true
 	t.Doubtful = t.doubtfulPatron || rd.DoubtfulPatron(t.Ticket, doubtfulScanLimit)
 	t.readRecipients(rd)
 
-	showsDraft := t.Error == "" || t.superseded
-	if showsDraft {
+	if t.Error == "" || t.superseded {
 		t.MissingFile = t.Draft.Options.MissingFile
 		t.Holding = t.Draft.Options.Holding || rd.ContainsHoldingReply(t.Ticket, t.Draft.Text()) // inserted in an XMPP client
 		t.Formatted = t.Draft.Formatted
 		t.After = string(t.Draft.Options.State)
 		t.quote = t.Draft.Options.Quote
-	}
-	if showsDraft && t.WholeDrafts { // at earlier feature levels, the URL lists them
 		t.files = t.Draft.Options.Files
 	}
 

@@ -12,7 +12,6 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/desktest"
 	"refdesk/gateway/web/staff/internal/stafftest"
 )
 
@@ -87,26 +86,6 @@ func TestUseInReplyAndSendFromTheBot(t *testing.T) {
 	if e := l.NewestEntry(n); e.Text != "Dear Mara,\n\nClear the cookies." || len(e.Recipients) != 2 || len(attachedTo(l, n)) != 1 {
 		t.Errorf("sent %q to %q with %q, want the whole draft", e.Text, e.Recipients, attachedTo(l, n))
 	}
-}
-
-func TestReplyBoxAtFeatureLevel7(t *testing.T) {
-	store := desktest.NewStoreAt(7)
-	if err := store.Library(); err != nil {
-		t.Fatal(err)
-	}
-	l := stafftest.LibraryAtLevel(t, store, 7)
-	n := l.IngestPatronMail("1", "Is there a map?")
-	at := stafftest.TicketURL(n)
-	ana := l.As("ana")
-
-	uploaded := ana.Upload(at+"/files", "file-key-1", "map.pdf", "%PDF-1.7")
-	file := ana.Get(strings.TrimSuffix(uploaded.Location(), "#head-reply")).Value("file")
-	ana.Post(at+"/kept", "text", "Attached.", "file", file).AssertContains(t, http.StatusOK)
-	ana.PostAndFollow(at+"/reply", "text", "Attached.", "file", file).AssertContains(t, http.StatusOK, "Undo send", "map.pdf")
-	ana.PostAndFollow(at+"/entries/"+stafftest.Decimal(l.NewestEntry(n).N)+"/undo").AssertContains(t, http.StatusOK, "without any files", "Attached.")
-
-	ana.Post(at+"/reply", "ticks", "1", "forwards", "1", "cc", serviceDesk, "text", "Have we?").AssertContains(t, http.StatusOK, "Not sent yet", "Have we?")
-	ana.PostAndFollow(at+"/forward", "to", serviceDesk, "text", "Have we?", "from-reply", "1").AssertContains(t, http.StatusOK, "Forwarded to")
 }
 
 // openAtLaptopSize signs in as Ana and opens a page.

@@ -63,10 +63,8 @@ type ticketData struct {
 	AllTags        []string // tags that can still be added
 	CustomFields   []fieldView
 	FreeTags       bool // the department allows arbitrary tags
-	Files          bool // file uploads are available
 	Chosen         []uploadView
 	NoteFiles      []uploadView
-	WholeDrafts    bool     // see desk.Reader.HasWholeDrafts
 	DefaultTo      string   // the recipients that are ticked without a draft, separated by spaces
 	Undeliverable  []string // see desk.Reader.Undeliverable
 	LeftDrafts     []string // see leftDrafts
@@ -76,7 +74,7 @@ type ticketData struct {
 	SMS            *smsView         // nil unless the patron is answered by SMS
 	Overlooked     []string         // warnings; see desk.ReplyPerson
 	SideAuthor     string           // see desk.Reader.SideMessage
-	Rich           bool             // see desk.Reader.HasRichMessages
+	Rich           bool             // the reply can be formatted, unlike a text message
 	OpenBox        string           // see openBox
 	DefaultStatus  desk.TicketState // see defaultStatus
 	parts          []*desk.Ticket   // see withParts
@@ -235,7 +233,6 @@ func (p *Pages) showTicket(
 	if err != nil {
 		return err
 	}
-	uploads := p.deps.Files.Ready(r.Context())
 
 	var t *ticketData
 	_, err = p.ops(r, who).Get(r.Context(), n, func(rd desk.Reader, ticket *desk.Ticket) (err error) {
@@ -255,7 +252,6 @@ func (p *Pages) showTicket(
 
 		t.LookedUp = rd.LookedUpChats(ticket.Number)
 		t.LeftDrafts = leftDrafts(rd, t.Ticket)
-		t.Files = uploads
 		if forward == 0 {
 			t.replyForm = typed
 		}
@@ -363,7 +359,7 @@ func (p *Pages) readEntries(rd desk.Reader, t *ticketData, entries []*desk.Ticke
 		}
 
 		x.CanSplit = rd.CanSplit(t.Ticket, e)
-		x.CanRedact = rd.RedactsTickets() && e.Redactable()
+		x.CanRedact = e.Redactable()
 		if e.MayRepeat && e.Blob != "" {
 			x.OriginalWarning = ticketops.DeleteOriginalWarning(rd, desk.EntryRef{Ticket: e.Ticket, Entry: e.N})
 		}
@@ -397,9 +393,7 @@ func (p *Pages) readFormOptions(rd desk.Reader, t *ticketData) {
 	t.To = assigneeName(rd, t.Ticket, names)
 	t.Keeper = absentOwnerName(rd, t.Ticket)
 	if dept := session.OrNil(rd.Department(t.Department)); dept != nil {
-		if rd.HasCustomFields() {
-			t.CustomFields = fieldViews(dept, t.Fields)
-		}
+		t.CustomFields = fieldViews(dept, t.Fields)
 
 		t.FreeTags = len(dept.Tags) == 0
 		t.AllTags = slices.DeleteFunc(slices.Clone(dept.Tags), func(x string) bool {
@@ -516,7 +510,7 @@ func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) en
 	queued := e.Mail == desk.OutWanted || e.Mail == desk.OutQueued
 	view.CanUndo = e.Purpose == desk.MailAnswer && queued && p.Now() < e.HoldUntil
 	view.UndoMillis = e.HoldUntil.Sub(p.Now()).Milliseconds()
-	view.CanUse = usableInReply(rd, t.Ticket, e)
+	view.CanUse = usableInReply(t.Ticket, e)
 	view.Doubt = e.Mail == desk.OutDoubtful
 	view.Resend = rd.CanResend(e)
 	if delivery == desk.OutCaptured && p.capturesMail() { // expected in the demo

@@ -64,16 +64,11 @@ func (p *Pages) AttachFile(w http.ResponseWriter, r *http.Request, who *session.
 		return session.WriteJSON(w, p.uploadView(f))
 	}
 
-	whole, err := desk.Get(r.Context(), p.Store, who.Actor, desk.Reader.HasWholeDrafts)
 	files := append(r.URL.Query()["file"], f.ID)
-	if whole {
-		err = p.ops(r, who).AddToDraft(r.Context(), "", n, "", files...)
-		files = nil
-	}
-	if err != nil {
+	if err := p.ops(r, who).AddToDraft(r.Context(), "", n, "", files...); err != nil {
 		return p.finish(w, r, n, "", err)
 	}
-	return p.Done(w, r, returnURLWithFiles(r, n, files)+"#head-reply", "Attached: "+f.Name+". It will be sent with your reply.")
+	return p.Done(w, r, returnURL(r, n)+"#head-reply", "Attached: "+f.Name+". It will be sent with your reply.")
 }
 
 // DraftFile handles GET /drafts/files/{id}. It serves an unsent attachment to its owner.

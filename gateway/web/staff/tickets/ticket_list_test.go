@@ -16,7 +16,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/desktest"
+	"refdesk/gateway/web/internal/olddesktest"
 	"refdesk/gateway/web/staff/internal/stafftest"
 )
 
@@ -142,31 +142,7 @@ func TestBrowserMorningOfTickets(t *testing.T) {
 
 // After an upgrade, closed tickets whose patron wrote last are listed until staff dismiss the notice.
 func TestOverlookedTickets(t *testing.T) {
-	store := desktest.NewStoreAt(3)
-	if err := store.Library(); err != nil {
-		t.Fatal(err)
-	}
-
-	for _, c := range []desk.Command{
-		&desk.RaiseLevel{Level: 3},
-		&desk.OpenTicket{
-			Department: "reference",
-			Subject:    "May I renew?",
-			Email:      "a@example.org",
-			Text:       "May I renew?",
-		},
-		&desk.SetTicketState{Ticket: 1, State: desk.TicketClosed},
-	} {
-		if err := store.Admin(c); err != nil {
-			t.Fatal(err)
-		}
-	}
-
-	l := stafftest.UpgradedLibrary(t, store)
-	if err := store.Advance(time.Minute); err != nil {
-		t.Fatal(err)
-	}
-
+	l := stafftest.UpgradedLibrary(t, olddesktest.Open(t, "tickets"))
 	ana := l.As("ana")
 	ana.Get("/tickets").AssertContains(t, http.StatusOK, "their patrons wrote last", "1 May I renew?")
 	if p := ana.PostAndFollow("/tickets/overlooked"); strings.Contains(p.Text(), "wrote last") {

@@ -105,10 +105,7 @@ func (t *ticketData) restoreRecipients(draftTo []string) {
 			t.Also = d.Also
 		}
 
-		// Earlier feature levels do not record whether the author chose.
-		mayBeChosen := !t.WholeDrafts && d.HasReply() &&
-			(d.Also != "" || slices.ContainsFunc(t.Correspondents, func(c correspondentView) bool { return hasAddress(d.To, c.Email) }))
-		if d.Options.Chosen || mayBeChosen {
+		if d.Options.Chosen {
 			t.recipients = d.To
 		}
 	}

@@ -67,8 +67,6 @@ func (p *Pages) undoSend(w http.ResponseWriter, r *http.Request, who *session.Id
 			if undone.Chat != 0 {
 				page = fmt.Sprintf("/missed/%d/lookup?undone=%d", undone.Chat, ref.Ticket)
 			}
-		case !rd.HasWholeDrafts():
-			text = "Sending cancelled. Your reply is a draft again, without any files."
 		case e != nil && e.By == who.Account:
 			text = "Sending cancelled. Your reply is a draft again." + wording.UndoneDetail(undone)
 		}

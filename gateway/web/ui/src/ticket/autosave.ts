@@ -73,11 +73,6 @@ export function joinInto(box: Box, text: string, files: Uploaded[] = []): void {
   box.files?.restore(files);
 }
 
-/** Reports whether the desk's feature level stores files, forwards and new tickets. */
-export function storesEverything(): boolean {
-  return document.querySelector("[data-whole-drafts]") !== null;
-}
-
 function versionIn(page: Document): string | undefined {
   return page.querySelector<HTMLInputElement>("main input[name=draft]")?.value;
 }
@@ -146,12 +141,8 @@ export class Autosave {
     return this.source.boxes.some((box: Box): boolean => box.files?.uploading === true);
   }
 
-  private get hasUnstoredFiles(): boolean {
-    return !storesEverything() && document.querySelector(".uploads [name=file]") !== null;
-  }
-
   private wouldLoseWork(): boolean {
-    return this.uploading || this.hasUnstoredFiles || (this.changed && this.fault !== "");
+    return this.uploading || (this.changed && this.fault !== "");
   }
 
   /** Inserting or deleting a saved reply can change the highlighted Send button, so that is saved at once. */
@@ -224,7 +215,7 @@ export class Autosave {
     if (stored.defaultStatus) highlightSend(stored.defaultStatus);
 
     if (this.changed) this.schedule();
-    else if (stored.version !== 0) showState(this.hasUnstoredFiles ? "Text saved, files not" : "Draft saved");
+    else if (stored.version !== 0) showState("Draft saved");
   }
 
   /** Shows the draft of a freshly rendered page, together with the edits that were not saved here. */

@@ -2,7 +2,7 @@
 
 // The Forward form.
 
-import { Autosave, type Box, formContent, storesEverything } from "./autosave";
+import { Autosave, type Box, formContent } from "./autosave";
 
 /** Sets up the form's draft, and the preview of what it includes. */
 export function setUpForward(box: Box): void {
@@ -13,7 +13,6 @@ export function setUpForward(box: Box): void {
     }
   });
 
-  if (!storesEverything()) return;
   new Autosave({
     path: `${new URL(box.form.action).pathname}/kept`,
     boxes: [box],

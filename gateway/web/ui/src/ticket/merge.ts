@@ -108,7 +108,7 @@ export function mergeBox(box: Box, base: FormData, current: HTMLFormElement): vo
   }
   if (!keepsRecipients) addRecipients(box.form, current);
 
-  if (current.closest("[data-whole-drafts]")) box.files?.merge(base, current);
+  box.files?.merge(base, current);
   box.text.dispatchEvent(new Event("input", { bubbles: true }));
   box.form.dispatchEvent(new Event("change"));
 }

@@ -5,7 +5,7 @@
 import type { Proposals } from "../shared/answers";
 import { $, button, composing, make, setText } from "../shared/dom";
 import { setUpTextBox } from "../textbox/textbox";
-import { Autosave, formContent, storesEverything } from "./autosave";
+import { Autosave, formContent } from "./autosave";
 import { offerFormatting } from "./formatting";
 import { keepCcVisible, offerAnswers, setUpBox } from "./replybox";
 
@@ -94,7 +94,5 @@ setUpTextBox($("text"));
 offerFormatting(reply);
 
 const boxes = [setUpBox(reply, "/tickets/new/files")];
-if (storesEverything()) {
-  new Autosave({ path: "/tickets/new/kept", boxes, content: (): URLSearchParams => formContent(form) });
-}
+new Autosave({ path: "/tickets/new/kept", boxes, content: (): URLSearchParams => formContent(form) });
 if (document.getElementById("lookup")) offerLookUp($("lookup-q"));
