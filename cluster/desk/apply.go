@@ -49,12 +49,7 @@ func (s *state) apply() (Reply, error) {
 	reply, err := s.runUnlessPaused()
 	if err == nil {
 		reply.CardMasked = s.cardMasked
-		s.endLapseOnActivity()
-		s.recordActivity()
-		s.moveWaits()
-		s.updateQueues()
-		s.settleDraftFiles()
-		s.flushAuditChanges()
+		s.settle()
 	} else {
 		s.undo()
 		reply = Reply{}
@@ -69,4 +64,14 @@ func (s *state) apply() (Reply, error) {
 
 	s.finish()
 	return reply, err
+}
+
+// settle runs the rules that follow from whatever an accepted command has changed.
+func (s *state) settle() {
+	s.endLapseOnActivity()
+	s.recordActivity()
+	s.moveWaits()
+	s.updateQueues()
+	s.settleDraftFiles()
+	s.flushAuditChanges()
 }

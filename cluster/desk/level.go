@@ -2,11 +2,17 @@
 
 package desk
 
+import "slices"
+
 // Level is the highest feature level that this binary supports. A change to what Apply does with
 // an existing command takes effect only once the desk has reached its level, so that all nodes
 // apply a log entry identically. Level 1 is the first version that could be upgraded; feature*.go
 // list what each later level changed.
 const Level = level17
+
+// Floor is the lowest feature level at which this binary runs, which is that of the previous
+// release. Records of a lower level must go through Migrate first.
+const Floor = level16
 
 // The feature levels. Features can be added to a level until it is released.
 const (
@@ -28,75 +34,46 @@ const (
 	level17 = 17
 )
 
-// RaiseLevel raises the desk's feature level once every node supports the new one, and migrates the
-// existing records. A node that doesn't support it must stop.
+// RaiseLevel raises the desk's feature level once every node supports the new one. A node that
+// doesn't support it must stop. RaiseLevel{Floor} is a new desk's first command.
+//
+// A desk leaves Floor only when the background migrations up to that level are complete, so that
+// the next release need not know them. RaiseLevel does a limited part of that work. If more remains,
+// the level stays, the reply's Value is "more", and the command must be repeated.
 type RaiseLevel struct{ Level uint64 }
 
+// raiseBatches is how many batches of background migrations one RaiseLevel runs at most.
+const raiseBatches = 20
+
 func (x *RaiseLevel) apply(s *state) (Reply, error) {
-	if x.Level <= s.meta.Level {
+	from := s.meta.Level
+	if x.Level <= from {
 		return Reply{}, nil
 	}
+	if !nodesSupport(s.tx, x.Level) { // one joined or was rolled back after the leader checked
+		return Reply{}, refuseField(Conflict, FieldLevel)
+	}
 
-	for _, n := range find[Node](s, Range{}) {
-		if !n.Gone && n.Level < x.Level { // it joined or was rolled back after the leader checked
-			return Reply{}, refuseField(Conflict, FieldLevel)
+	if from < Floor {
+		s.meta.Level = min(x.Level, Floor)
+		s.migrateRecords(from, s.meta.Level)
+	}
+
+	if from == Floor {
+		for batches := 1; s.migrateBatch(); batches++ {
+			if batches == raiseBatches {
+				return Reply{Value: ResultMore}, nil
+			}
 		}
 	}
 
-	before := s.meta.Level
-	enables := func(f feature) bool { return !f.enabledAt(before) && f.enabledAt(x.Level) }
-	if enables(featureDefaultDepartment) {
-		s.makeOnlyDepartmentDefault()
-	}
-
 	s.meta.Level = x.Level
-	if enables(featureTicketWaits) {
-		s.startTicketMigration()
-	}
-	if enables(featureExplicitRecipients) {
-		s.migrateDraftRecipients()
-	}
-	if enables(featureUsernameConflicts) {
-		s.migrateNamesakes()
-	}
-	if enables(featureLibraryScope) {
-		s.migratePatronDirectory()
-	}
-	if enables(featurePlainSubjects) {
-		s.keepSubjectNumbers()
-	}
-	if enables(featureLastingWaits) {
-		s.flagSuppliedHoldingReplies()
-	}
-	if enables(featureTicketQueues) {
-		s.watchQueuedTickets()
-	}
-	if enables(featureStrictLeavers) {
-		s.migrateIdlePeriods()
-	}
-	if enables(featureAutoClose) {
-		s.enableAutoCloseIfUnused()
-	}
-	if enables(featureAlwaysMaskedNames) {
-		s.meta.AlwaysMaskedNames = s.meta.Number == 0
-	}
-	if enables(featureLinksFollowCreator) {
-		s.recheckAllLinks()
-	}
-	if enables(featureReadMarkers) {
-		s.meta.ReadMarkersSince = s.meta.Seq
-	}
-	if enables(featureOpenReasons) {
-		s.migrateForwards()
-	}
-	if enables(featureLateFailures) {
-		s.failOrphanedTexts()
-	}
-	if enables(featureDepartures) {
-		s.unassignDeparted(byTurn, "")
-	}
-
 	return s.emit(Event{Kind: LevelRaised, N: x.Level}), nil
+}
+
+// nodesSupport reports whether every node has announced a feature level.
+func nodesSupport(src Source, level uint64) bool {
+	return !slices.ContainsFunc(scan[Node](src, Range{}), func(n *Node) bool { return !n.Gone && n.Level < level })
 }
 
 // FeatureLevel returns the desk's feature level. A binary with a lower Level must not open the

@@ -7,7 +7,60 @@ import (
 	"strings"
 )
 
-// Migrations that RaiseLevel runs once, in the order of their feature levels.
+// migrateRecords runs the migration steps of the levels above from, up to and including to. The
+// steps call today's rules, whichever level they belong to. On an empty desk, they must write the
+// same records as in the previous release, whose nodes may apply a new desk's RaiseLevel.
+func (s *state) migrateRecords(from, to uint64) {
+	passes := func(level uint64) bool { return from < level && level <= to }
+
+	if passes(4) {
+		s.makeOnlyDepartmentDefault()
+		s.startTicketMigration()
+	}
+	if passes(5) {
+		s.migrateDraftRecipients()
+		s.migrateNamesakes()
+		s.migratePatronDirectory()
+	}
+	if passes(6) {
+		s.flagSuppliedHoldingReplies()
+	}
+	if passes(7) {
+		s.keepSubjectNumbers()
+		s.watchQueuedTickets()
+		s.enableAutoCloseIfUnused()
+	}
+	if passes(8) {
+		s.migrateIdlePeriods()
+		s.meta.AlwaysMaskedNames = s.meta.Number == 0
+	}
+	if passes(9) {
+		s.recheckAllLinks()
+		s.meta.ReadMarkersSince = s.meta.Seq
+	}
+
+	// These emit events, which must come after ReadMarkersSince to count as unread.
+	if passes(8) {
+		s.migrateForwards()
+		s.failOrphanedTexts()
+		s.unassignDeparted(byTurn, "")
+	}
+}
+
+// migrateBatch continues the migrations up to Floor that a running desk does in the background, from
+// a timer or in Expire. It reports whether there may be more to do.
+func (s *state) migrateBatch() (more bool) {
+	if hasTimer(s.tx, DueTickets, 0) {
+		s.stopTimers(0, DueTickets)
+		s.migrateTicketBatch()
+		return true
+	}
+
+	// Summaries come before any entry is deleted, and sweepOldTicketText spares the additions.
+	return s.summarizeOldTickets() ||
+		s.findOldAdditions() >= batchRecords ||
+		s.sweepOld()+s.sweepOldTicketText() >= batchRecords
+}
 
 // makeOnlyDepartmentDefault makes a department the default if it is the only one and there is no default yet.
 func (s *state) makeOnlyDepartmentDefault() {
@@ -75,7 +128,6 @@ func (s *state) migratePatronDirectory() {
 	l := get[PatronList](s, patronListKey(""))
 	all := find[Library](s, Range{})
 
-	// The stored feature level is still the old one here, so test for a single tenant directly.
 	unowned := departmentsOutside(s.tx, all)
 	singleTenant := len(all) == 1 && len(unowned) == 0
 	if l == nil || singleTenant {
