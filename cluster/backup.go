@@ -158,8 +158,8 @@ func (c *Cluster) linkFiles(ctx context.Context, s *Saved, hashes []blob.Hash, p
 // cleanTempFiles removes the leftovers of an interrupted backup or export. It fails if a restore
 // into the directory was interrupted.
 func (c *Cluster) cleanTempFiles() error {
-	if _, err := os.Stat(filepath.Join(c.cfg.Dir, restoreDir)); err == nil {
-		return fmt.Errorf("a restore into %s was interrupted; run refdesk restore again", c.cfg.Dir)
+	if err := checkNotRestoring(c.cfg.Dir); err != nil {
+		return err
 	}
 	if err := os.RemoveAll(filepath.Join(c.cfg.Dir, SavingDir)); err != nil {
 		return fmt.Errorf("clean up interrupted backup: %w", err)

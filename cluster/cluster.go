@@ -18,6 +18,7 @@ import (
 
 	"refdesk/cluster/blob"
 	"refdesk/cluster/consensus"
+	"refdesk/cluster/convert"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/files"
 	"refdesk/cluster/lifetime"
@@ -58,7 +59,8 @@ type Cluster struct {
 }
 
 // Open opens the data directory, creating a new desk if it is empty, and starts the node. Its
-// errors are worded for administrators. The caller must call Run or Close.
+// errors are worded for administrators. Old data must go through Convert first. The caller must call
+// Run or Close.
 func Open(cfg Config) (_ *Cluster, err error) {
 	if err := cfg.check(); err != nil {
 		return nil, err
@@ -95,6 +97,9 @@ func Open(cfg Config) (_ *Cluster, err error) {
 	c.Files = files.New(cfg.ID, cfg.Log, c.life, c.Consensus, c.blobs)
 	c.Members = membership.New(cfg.membership(level, c.beforeReady), c.life, c.Consensus, c.Files)
 	if err := c.Consensus.Prepare(); err != nil {
+		return nil, err
+	}
+	if err := c.purgeOldHistory(); err != nil {
 		return nil, err
 	}
 	if err := c.openPeerPort(); err != nil {
@@ -153,9 +158,7 @@ func (c *Cluster) openBlobs() (err error) {
 }
 
 func (c *Cluster) openLog() (err error) {
-	c.wal, err = raftlog.Open(raftlog.Options{
-		Dir: c.cfg.Dir, Key: c.cfg.Key, Older: c.cfg.Older, Log: c.cfg.Log, Files: c.cfg.logFS, Segment: c.cfg.segment,
-	}, c.life.Fail)
+	c.wal, err = raftlog.Open(c.cfg.raftLog(), c.life.Fail)
 	if err != nil {
 		return err
 	}
@@ -186,6 +189,8 @@ func (c *Cluster) openPeerPort() error {
 		Removed:   c.Members.Removed,
 		Joining:   c.cfg.Joining,
 		Key:       c.cfg.DeskKey,
+
+		Conversion: convert.Responder{Current: c.position, Snapshots: c.Consensus.Snapshots()},
 	})
 
 	c.Consensus.Connect(c.port)

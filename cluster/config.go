@@ -22,6 +22,7 @@ import (
 	"refdesk/cluster/disk"
 	"refdesk/cluster/membership"
 	"refdesk/cluster/peer"
+	"refdesk/cluster/raftlog"
 	"refdesk/cluster/wire"
 )
 
@@ -182,6 +183,11 @@ func (c *Config) initialMembers() []string {
 		return []string{c.ID}
 	}
 	return slices.Sorted(maps.Keys(c.Peers))
+}
+
+// raftLog returns the options of the Raft log.
+func (c *Config) raftLog() raftlog.Options {
+	return raftlog.Options{Dir: c.Dir, Key: c.Key, Older: c.Older, Log: c.Log, Files: c.logFS, Segment: c.segment}
 }
 
 // consensus returns the configuration of package consensus.

@@ -24,6 +24,14 @@ import (
 // restoreDir is the staging subdirectory of a restore. Open fails while it exists.
 const restoreDir = "restoring"
 
+// checkNotRestoring fails if a restore into dir was interrupted.
+func checkNotRestoring(dir string) error {
+	if _, err := os.Stat(filepath.Join(dir, restoreDir)); err == nil {
+		return fmt.Errorf("a restore into %s was interrupted; run refdesk restore again", dir)
+	}
+	return nil
+}
+
 // KeyFile is the name of the file with the desk's key in a node's directory.
 const KeyFile = "desk.key"
 
@@ -152,7 +160,8 @@ func (r *restore) extractFiles(ctx context.Context) error {
 	return r.from.Files(ctx, func(ref blob.Ref, content io.Reader) error { return s.PutRef(ctx, ref, content) })
 }
 
-// resetRecords opens the database and turns its records into those of a new desk.
+// resetRecords opens the database, converts records from below desk.Floor, and turns them into those
+// of a new desk.
 func (r *restore) resetRecords(context.Context) (err error) {
 	s, err := store.Open(r.staged(""))
 	if err != nil {
@@ -171,6 +180,9 @@ func (r *restore) resetRecords(context.Context) (err error) {
 	}
 	defer tx.Rollback()
 
+	if _, err := desk.Migrate(tx, nil); err != nil {
+		return err
+	}
 	if err := desk.ResetAfterRestore(tx, r.id); err != nil {
 		return err
 	}

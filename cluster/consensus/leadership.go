@@ -64,7 +64,7 @@ func (n *Node) leadWhenElected() {
 }
 
 // becomeLeader waits until this node has applied everything committed before its election, sets
-// the clock and completes a forced recovery.
+// the clock, and begins a new desk or completes a forced recovery.
 func (n *Node) becomeLeader() (*Leadership, context.CancelFunc, error) {
 	barrier, err := n.appendAndWait(nil)
 	if err != nil {
@@ -78,6 +78,9 @@ func (n *Node) becomeLeader() (*Leadership, context.CancelFunc, error) {
 
 	l := &Leadership{term: desk.Term{Number: barrier.term}, clock: &clock{}}
 	if err := n.startClock(l, last); err != nil {
+		return nil, nil, err
+	}
+	if err := n.beginDesk(l); err != nil {
 		return nil, nil, err
 	}
 	if err := n.finishRecovery(l); err != nil {

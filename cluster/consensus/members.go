@@ -16,14 +16,17 @@ import (
 // Servers maps each Raft member's ID to whether it is a voter. Before Start, it uses the
 // configuration stored in the database.
 func (n *Node) Servers() map[string]bool {
-	out := map[string]bool{}
 	var conf raft.Configuration
 	if n.raft != nil {
 		conf = n.raft.GetConfiguration().Configuration()
 	} else if a := n.store.Applied(); a.ConfigIndex > 0 {
 		conf = raft.DecodeConfiguration(a.Config)
 	}
+	return serversOf(conf)
+}
 
+func serversOf(conf raft.Configuration) map[string]bool {
+	out := map[string]bool{}
 	for _, s := range conf.Servers {
 		out[string(s.ID)] = s.Suffrage == raft.Voter
 	}
@@ -58,14 +61,8 @@ func (n *Node) checkMembers() error {
 	}
 
 	members := n.Members()
-	if len(members) > 1 && !n.cfg.CanGrow {
-		return fmt.Errorf("the desk in %s has the nodes %v, but this node has no peer port; set cluster.listen and the certificate in the configuration", n.cfg.Dir, members)
-	}
-	if n.cfg.Joined {
-		return nil // it may still be replaying entries from before it joined
-	}
-	if !slices.Contains(members, n.cfg.ID) {
-		return fmt.Errorf("the desk in %s has the nodes %v, but not %q; set cluster.id to this node's original ID", n.cfg.Dir, members, n.cfg.ID)
+	if err := n.cfg.CheckMember(members); err != nil || n.cfg.Joined {
+		return err
 	}
 
 	nodes, removed, err := n.Recorded(n.ctx)
@@ -87,15 +84,26 @@ func (n *Node) checkMembers() error {
 	return nil
 }
 
+// CheckMember fails if a node with this configuration cannot be one of the given members.
+func (c *Config) CheckMember(members []string) error {
+	if len(members) > 1 && !c.CanGrow {
+		return fmt.Errorf("the desk in %s has the nodes %v, but this node has no peer port; set cluster.listen and the certificate in the configuration", c.Dir, members)
+	}
+	if !c.Joined && !slices.Contains(members, c.ID) { // a joined node may still be replaying entries from before it joined
+		return fmt.Errorf("the desk in %s has the nodes %v, but not %q; set cluster.id to this node's original ID", c.Dir, members, c.ID)
+	}
+	return nil
+}
+
 // checkLevel loads the desk's feature level and fails if this binary does not support it.
 func (n *Node) checkLevel() error {
 	return n.Read(n.ctx, func(src desk.Source) error {
 		level := desk.FeatureLevel(src)
 		n.level.Store(level)
-		if level > n.cfg.Level {
-			return unsupportedLevel(level, n.cfg.Level)
+		if level < desk.Floor && !desk.IsBlank(src) {
+			return ErrBelowFloor
 		}
-		return nil
+		return n.cfg.CheckLevel(level)
 	})
 }
 
@@ -103,15 +111,19 @@ func (n *Node) checkLevel() error {
 // resume from that entry.
 func (n *Node) checkLevelRaise(events []desk.Event) error {
 	for _, e := range events {
-		if e.Kind == desk.LevelRaised && e.N > n.cfg.Level {
-			return unsupportedLevel(e.N, n.cfg.Level)
+		if e.Kind == desk.LevelRaised {
+			return n.cfg.CheckLevel(e.N)
 		}
 	}
 	return nil
 }
 
-func unsupportedLevel(level, supported uint64) error {
-	return fmt.Errorf("the desk is at feature level %d, but this release supports up to %d; upgrade refdesk", level, supported)
+// CheckLevel fails if a desk's feature level is above that of this binary.
+func (c *Config) CheckLevel(level uint64) error {
+	if level > c.Level {
+		return fmt.Errorf("the desk is at feature level %d, but this release supports up to %d; upgrade refdesk", level, c.Level)
+	}
+	return nil
 }
 
 // Voters returns the nodes that vote.

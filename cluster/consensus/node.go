@@ -121,7 +121,7 @@ func (n *Node) Prepare() (err error) {
 	if err != nil {
 		return err
 	}
-	if err := n.bootstrapRestored(); err != nil {
+	if err := bootstrapRestored(&n.cfg, n.store, n.wal, n.snaps); err != nil {
 		return err
 	}
 	return errors.Join(n.checkConsistency(n.snaps.Newest()), n.checkMembers(), n.checkLevel())

@@ -3,6 +3,7 @@
 package consensus
 
 import (
+	"context"
 	"fmt"
 
 	"github.com/hashicorp/raft"
@@ -92,29 +93,33 @@ func (n *Node) repairMarker(newest *snapshot.Marker, applied store.Applied) erro
 // bootstrapRestored initializes Raft for a restored desk. The restored records are in no log, so it
 // writes a snapshot marker at index 1, which forces joining nodes to install a snapshot. If it is
 // interrupted, the next start repeats it.
-func (n *Node) bootstrapRestored() error {
-	last, err := n.wal.LastIndex()
+func bootstrapRestored(cfg *Config, db *store.Store, w *raftlog.Log, snaps *snapshot.Store) error {
+	last, err := w.LastIndex()
 	if err != nil {
-		return fmt.Errorf("the log in %s: %w", n.wal.Dir(), err)
+		return fmt.Errorf("the log in %s: %w", w.Dir(), err)
 	}
-
-	at, err := Get(n.ctx, n, desk.CurrentCursor)
-	if err != nil {
-		return err
-	}
-	if n.snaps.Newest() != nil || last != 0 || n.store.Applied().Index != 0 || at.Seq == 0 {
+	if snaps.Newest() != nil || last != 0 || db.Applied().Index != 0 {
 		return nil
 	}
-	if !n.Alone() {
-		return fmt.Errorf("the desk in %s was restored and starts as a single node; remove cluster.peers from its configuration, then join the other nodes to it", n.cfg.Dir)
-	}
 
-	if err := n.wal.SetTerm(1); err != nil {
+	var at desk.Cursor
+	err = db.View(context.Background(), func(src desk.Source) error {
+		at = desk.CurrentCursor(src)
+		return nil
+	})
+	if err != nil || at.Seq == 0 {
 		return err
 	}
 
-	return n.snaps.Keep(&snapshot.Marker{
+	if cfg.Joined || len(cfg.Members) > 1 {
+		return fmt.Errorf("the desk in %s was restored and starts as a single node; remove cluster.peers from its configuration, then join the other nodes to it", cfg.Dir)
+	}
+	if err := w.SetTerm(1); err != nil {
+		return err
+	}
+
+	return snaps.Keep(&snapshot.Marker{
 		Version: snapshot.Version, ID: "restored", Index: 1, Term: 1,
-		Config: n.cfg.servers(), ConfigIndex: 1,
+		Config: cfg.servers(), ConfigIndex: 1,
 	})
 }

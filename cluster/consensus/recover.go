@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"io/fs"
 	"log/slog"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -19,7 +20,6 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/disk"
 	"refdesk/cluster/raftlog"
-	"refdesk/cluster/snapshot"
 	"refdesk/cluster/store"
 )
 
@@ -49,51 +49,32 @@ func Recover(dir, id string, key []byte, force bool, older ...[]byte) (r Recover
 		return r, fmt.Errorf("there is no desk in %s: %w", dir, err)
 	}
 
-	s, err := store.Open(dir)
+	s, err := OpenStopped(raftlog.Options{Dir: dir, Key: key, Older: older, Log: slog.New(slog.DiscardHandler)})
 	if err != nil {
 		return r, err
 	}
 	defer func() { err = errors.Join(err, s.Close()) }()
 
-	options := raftlog.Options{Dir: dir, Key: key, Older: older, Log: slog.New(slog.DiscardHandler)}
-	w, err := raftlog.Open(options, func(error) {}) // failures are also returned by each call
-	if err != nil {
-		return r, err
-	}
-	defer func() { err = errors.Join(err, w.Close(err == nil)) }()
-
-	last, term, conf, err := readRaftState(w, s)
-	if err != nil {
-		return r, fmt.Errorf("the log in %s: %w", dir, err)
-	}
-
-	snapshots, err := snapshot.Open(dir, s)
-	if err != nil {
-		return r, err
-	}
-	defer snapshots.Close()
-
-	if m := snapshots.Newest(); m != nil && m.Copy != "" {
+	if s.Snapshots.Pending() {
 		return r, errors.New("this node was receiving a snapshot when it stopped; start it once, stop it, then try again")
-	} else if m != nil {
-		last = max(last, m.Index)
 	}
 
-	r = Recovery{ID: id, Last: last, Applied: s.Applied().Index}
-	found := false
-	for _, x := range conf.Servers {
-		if string(x.ID) == id {
-			found = true
-		} else {
-			r.Lost = append(r.Lost, string(x.ID))
-		}
+	state, err := s.State()
+	if err == nil {
+		err = checkRecoverable(s)
 	}
-
-	slices.Sort(r.Lost)
-	if err := checkRecoverable(dir, w, s, snapshots.Newest()); err != nil {
+	if errors.Is(err, ErrDoubtfulTail) {
+		return r, fmt.Errorf("%w. Nothing was changed. Recover and start %s with the old release or %s, then upgrade again", err, id, FloorRelease)
+	}
+	if err != nil {
 		return r, fmt.Errorf("%s can't be recovered, because it would not start: %w. Nothing was changed. "+
 			"Keep every node's data, and recover another node or restore a backup", id, err)
 	}
+
+	others := state.Servers()
+	_, found := others[id]
+	delete(others, id)
+	r = Recovery{ID: id, Lost: slices.Sorted(maps.Keys(others)), Last: state.Last.Index, Applied: state.Applied.Index}
 
 	switch {
 	case !found:
@@ -102,13 +83,13 @@ func Recover(dir, id string, key []byte, force bool, older ...[]byte) (r Recover
 		return r, fmt.Errorf("%s is already the only node; start it", id)
 	}
 
-	if err := checkDatabase(s); err != nil {
+	if err := checkDatabase(s.Store); err != nil {
 		r.Damage = fmt.Sprintf("%s is damaged: %v", filepath.Join(dir, store.File), err)
 	}
 
 	switch {
 	case force:
-		return r, recoverLog(dir, id, w, last, term)
+		return r, recoverLog(dir, id, s.Log, r.Last)
 	case r.Damage != "":
 		return r, fmt.Errorf("%s. Nothing was changed. Keep every node's data, and recover another node or restore a backup. "+
 			"If this is the only copy, --force recovers it with the damage", r.Damage)
@@ -132,73 +113,27 @@ func checkDatabase(s *store.Store) error {
 }
 
 // checkRecoverable applies the rest of the log in a transaction that it rolls back. A recovered node
-// commits all of those entries, including the digest check that stopped it if it has diverged.
-func checkRecoverable(dir string, w *raftlog.Log, s *store.Store, newest *snapshot.Marker) error {
-	applied := s.Applied().Index
-	if err := checkDatabaseAge(dir, applied, newest); err != nil {
-		return err
-	}
-
-	last, err := w.LastIndex()
-	if err != nil {
-		return err
-	}
-
-	tx, err := s.Begin()
+// commits all of those entries, including the digest check that stopped it if it has diverged. Data
+// below desk.Floor is converted in the same way as at the next start.
+func checkRecoverable(s *Stopped) error {
+	tx, err := s.Store.Begin()
 	if err != nil {
 		return err
 	}
 	defer tx.Rollback()
 
-	for i := applied + 1; i <= last; i++ {
-		var l raft.Log
-		err := w.GetLog(i, &l)
-		if err == nil && l.Type == raft.LogCommand {
-			_, _, err = applyOne(tx, &l)
-		}
-		if err != nil {
-			return fmt.Errorf("log entry %d: %w", i, err)
-		}
-	}
-	return nil
-}
-
-// readRaftState returns the last log index, the current term and the latest configuration.
-func readRaftState(w *raftlog.Log, s *store.Store) (last, term uint64, conf raft.Configuration, err error) {
-	a := s.Applied()
-	if a.ConfigIndex > 0 {
-		conf = raft.DecodeConfiguration(a.Config)
-	}
-
-	first, last, err := w.Bounds()
-	if err != nil {
-		return 0, 0, conf, err
-	}
-
-	term, err = w.Term()
-	if err != nil {
-		return 0, 0, conf, err
-	}
-
-	for i := max(first, a.ConfigIndex+1); i <= last && i > 0; i++ {
-		var l raft.Log
-		if err = w.GetLog(i, &l); err != nil {
-			return 0, 0, conf, fmt.Errorf("entry %d: %w", i, err)
-		}
-		if l.Type == raft.LogConfiguration {
-			conf = raft.DecodeConfiguration(l.Data)
-		}
-	}
-
-	if last < a.Index {
-		return 0, 0, conf, fmt.Errorf("it ends at entry %d, and the database has entry %d", last, a.Index)
-	}
-	return last, term, conf, nil
+	_, err = s.Replay(tx, s.Store.Applied().Index, false) // a lost leader may have acknowledged all of it
+	return err
 }
 
 // recoverLog appends an entry that makes this node the only member. Raft uses the newest such
 // entry, committed or not, so the node elects itself and commits everything it has.
-func recoverLog(dir, id string, w *raftlog.Log, last, term uint64) error {
+func recoverLog(dir, id string, w *raftlog.Log, last uint64) error {
+	term, err := w.Term()
+	if err != nil {
+		return fmt.Errorf("read the term: %w", err)
+	}
+
 	marker, err := json.Marshal(recoveryMarker{ID: rand.Text()})
 	if err != nil {
 		return err

@@ -72,6 +72,7 @@ func (m *stateMachine) apply(logs []*raft.Log, done uint64, results []result) ([
 	defer tx.Rollback()
 
 	reporting := &reportingTx{tx, m.n.panics}
+	mayBeBlank := m.n.Level() < desk.Floor
 	var events []desk.Event
 	for i, l := range logs {
 		if l.Index <= done {
@@ -82,7 +83,7 @@ func (m *stateMachine) apply(logs []*raft.Log, done uint64, results []result) ([
 		case raft.LogConfiguration:
 			tx.SetConfig(l.Index, l.Data)
 		case raft.LogCommand:
-			r, more, err := applyOne(reporting, l)
+			r, more, err := applyOne(reporting, l, mayBeBlank)
 			if err == nil {
 				err = m.n.checkLevelRaise(more)
 			}
@@ -102,7 +103,7 @@ func (m *stateMachine) apply(logs []*raft.Log, done uint64, results []result) ([
 
 // applyOne applies a log entry. An error is fatal to the node. An empty entry is a new leader's
 // barrier.
-func applyOne(tx desk.Tx, l *raft.Log) (result, []desk.Event, error) {
+func applyOne(tx desk.Tx, l *raft.Log, mayBeBlank bool) (result, []desk.Event, error) {
 	if len(l.Data) == 0 {
 		return result{term: l.Term}, nil, nil
 	}
@@ -110,6 +111,10 @@ func applyOne(tx desk.Tx, l *raft.Log) (result, []desk.Event, error) {
 	env, err := wire.ParseEnvelope(l.Data)
 	if err != nil {
 		return result{}, nil, err
+	}
+
+	if mayBeBlank && desk.FeatureLevel(tx) < desk.Floor && !beginsDesk(env.Command) {
+		return result{}, nil, ErrBelowFloor
 	}
 
 	env.Term = l.Term

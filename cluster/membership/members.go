@@ -163,36 +163,43 @@ type addressBook struct {
 	learning bool
 }
 
-// addressBook combines what configuration and records say about the nodes. A removed node stays in
-// the book as long as raft has it, because a leader has to hand over first, and followers have to
-// learn about the removal.
+// addressBook combines what configuration and records say about the nodes.
 func (m *Members) addressBook() (addressBook, error) {
-	b := addressBook{peers: map[string]string{}}
-	maps.Copy(b.peers, m.cfg.Joined)
 	nodes, removed, err := m.node.Recorded(m.ctx)
 	if err != nil {
-		return b, fmt.Errorf("read cluster membership: %w", err)
+		return addressBook{peers: maps.Clone(m.cfg.Joined)}, fmt.Errorf("read cluster membership: %w", err)
 	}
 
-	for _, n := range slices.Concat(nodes, removed) {
-		if n.Address != "" {
-			b.peers[n.ID] = n.Address
-		}
-	}
-
-	maps.Copy(b.peers, m.cfg.Peers)
+	var b addressBook
 	servers := m.node.Servers()
-	for _, n := range removed {
-		b.leaving = b.leaving || n.ID == m.cfg.ID
-		if _, ok := servers[n.ID]; !ok {
-			b.removed = append(b.removed, n.ID)
-			delete(b.peers, n.ID)
-		}
-	}
+	b.peers, b.removed = m.cfg.Addresses(nodes, removed, servers)
+	b.leaving = slices.ContainsFunc(removed, func(n *desk.Node) bool { return n.ID == m.cfg.ID })
 
 	_, isMember := servers[m.cfg.ID]
 	b.learning = m.cfg.Joined != nil && !isMember
 	return b, nil
+}
+
+// Addresses returns host:port by ID for the recorded and configured nodes, and the IDs of those that
+// are gone. A removed node keeps its address as long as it is among Raft's servers, because a leader
+// has to hand over first, and followers have to learn about the removal.
+func (c *Config) Addresses(nodes, removed []*desk.Node, servers map[string]bool) (peers map[string]string, gone []string) {
+	peers = map[string]string{}
+	maps.Copy(peers, c.Joined)
+	for _, n := range slices.Concat(nodes, removed) {
+		if n.Address != "" {
+			peers[n.ID] = n.Address
+		}
+	}
+
+	maps.Copy(peers, c.Peers)
+	for _, n := range removed {
+		if _, ok := servers[n.ID]; !ok {
+			gone = append(gone, n.ID)
+			delete(peers, n.ID)
+		}
+	}
+	return peers, gone
 }
 
 // watchMembers updates the connections to the other nodes when the records change.

@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"refdesk/cluster/blob"
-	"refdesk/cluster/wire"
 )
 
 // A blob connection carries one exchange. The client sends a 42-byte request
@@ -148,7 +147,7 @@ func (p *Port) HasBlob(ctx context.Context, to string, h blob.Hash) (int64, bool
 	return x.size, x.status == blobOK, x.statusError()
 }
 
-// exchange is the client side of one blob request.
+// exchange is the client side of one blob or conversion request.
 type exchange struct {
 	pacedConn
 	ctx  context.Context
@@ -160,9 +159,23 @@ type exchange struct {
 	remaining int64 // bytes left to pull
 }
 
-// requestBlob connects to another node, sends a request and waits for the answer. The exchange ends
-// with ctx or the port.
+// requestBlob connects to another node, sends a request and waits for the answer.
 func (p *Port) requestBlob(ctx context.Context, to string, op byte, h blob.Hash, sizeOrOffset uint64) (*exchange, error) {
+	request := append([]byte{blobVersion, op}, h[:]...)
+	x, err := p.beginExchange(ctx, to, blobByte, binary.BigEndian.AppendUint64(request, sizeOrOffset))
+	if err != nil {
+		return nil, err
+	}
+
+	if err := x.awaitResponse(p.chunkTimeout); err != nil {
+		x.Close()
+		return nil, err
+	}
+	return x, nil
+}
+
+// beginExchange connects to another node and sends a request. The exchange ends with ctx or the port.
+func (p *Port) beginExchange(ctx context.Context, to string, purpose byte, request []byte) (*exchange, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	unhook := context.AfterFunc(p.ctx, cancel)
 	x := &exchange{ctx: ctx, to: to, stop: func() {
@@ -170,7 +183,7 @@ func (p *Port) requestBlob(ctx context.Context, to string, op byte, h blob.Hash,
 		cancel()
 	}}
 
-	conn, err := p.dial(ctx, to, blobByte)
+	conn, err := p.dial(ctx, to, purpose)
 	if err != nil {
 		x.stop()
 		return nil, err
@@ -178,15 +191,8 @@ func (p *Port) requestBlob(ctx context.Context, to string, op byte, h blob.Hash,
 
 	x.pacedConn = pacedConn{Conn: conn, timeout: p.chunkTimeout}
 	context.AfterFunc(ctx, func() { hangUp(conn) })
-	request := append([]byte{blobVersion, op}, h[:]...)
-	_, err = x.Write(binary.BigEndian.AppendUint64(request, sizeOrOffset))
-	if err != nil {
+	if _, err := x.Write(request); err != nil {
 		err = x.wrapError(err)
-	} else {
-		err = x.awaitResponse(p.chunkTimeout)
-	}
-
-	if err != nil {
 		x.Close()
 		return nil, err
 	}
@@ -227,21 +233,17 @@ func readBlobResponse(r io.Reader) (byte, int64, error) {
 	}
 
 	if b[0] == 'R' { // a frame
-		kind, why, err := wire.Read(io.MultiReader(bytes.NewReader(b[:]), r))
-		if err == nil && kind == wire.RefusalKind {
-			return 0, 0, fmt.Errorf("%w: %.200q", ErrRefused, why)
-		}
-		return 0, 0, errors.Join(err, errBadBlobResponse)
+		return 0, 0, readRefusal(io.MultiReader(bytes.NewReader(b[:]), r))
 	}
 
 	size := binary.BigEndian.Uint64(b[1:])
 	if size > blob.MaxSize {
-		return 0, 0, errBadBlobResponse
+		return 0, 0, errBadResponse
 	}
 	return b[0], int64(size), nil
 }
 
-var errBadBlobResponse = errors.New("invalid file response")
+var errBadResponse = errors.New("invalid response")
 
 // Read returns the content of a file that is pulled.
 func (x *exchange) Read(b []byte) (int, error) {

@@ -4,7 +4,8 @@
 // the desk's own CA.
 //
 // The first byte of a connection selects its purpose: Raft, forwarded commands, hints (ephemeral
-// messages), files, relayed XMPP IQs or key distribution. An unknown purpose gets a refusal frame.
+// messages), files, relayed XMPP IQs, key distribution or the conversion of old data. An unknown
+// purpose gets a refusal frame.
 package peer
 
 import (
@@ -39,6 +40,8 @@ const (
 	relayByte   = 'Q'
 	keyByte     = 'K'
 	joinByte    = 'J' // never sent; joins are selected by ALPN
+
+	conversionByte = 'C'
 )
 
 // Limits on connections.
@@ -77,7 +80,12 @@ type Config struct {
 	Key func(hash string) []byte
 	// Blobs are this node's files, which others push and pull; nil = requests for files are refused.
 	Blobs *blob.Store
-	Log   *slog.Logger
+	// Conversion answers nodes that wait for converted data. Optional. With OnlyConversion, the port
+	// refuses every other purpose.
+	Conversion     Conversion
+	OnlyConversion bool
+
+	Log *slog.Logger
 }
 
 // Port is a node's peer listener, together with its connections to other nodes.
@@ -261,6 +269,11 @@ func (p *Port) serveConn(raw net.Conn, config *tls.Config) {
 		err = fmt.Errorf("node %s was removed from the cluster", from)
 	}
 
+	if err == nil && p.cfg.OnlyConversion && purpose != conversionByte {
+		p.refuse(conn, "this node is waiting for the conversion of its data")
+		err = errors.New("the data is not converted yet")
+	}
+
 	if err == nil && purpose == raftByte {
 		select {
 		case p.raft <- &closeNotifier{Conn: conn, done: func() { p.untrack(raw) }}:
@@ -285,6 +298,8 @@ func (p *Port) serveConn(raw net.Conn, config *tls.Config) {
 		p.serveKey(conn)
 	case purpose == blobByte && p.cfg.Blobs != nil:
 		p.serveBlob(conn, from)
+	case purpose == conversionByte && p.cfg.Conversion != nil:
+		err = p.serveConversion(conn)
 	case purpose != raftByte:
 		p.cfg.Log.Info("peer requested an unsupported connection type", "node", from, "purpose", int(purpose))
 		p.refuse(conn, "this node doesn't support the connection type; upgrade it")

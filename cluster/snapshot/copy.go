@@ -12,6 +12,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"refdesk/cluster/store"
 	"refdesk/cluster/wire"
 )
 
@@ -45,22 +46,32 @@ func (s *Store) openCopy(marker *Marker) (*raft.SnapshotMeta, io.ReadCloser, err
 	return c.meta, &copyReader{store: s, copy: c, r: io.MultiReader(bytes.NewReader(c.head), body)}, nil
 }
 
-func (s *Store) makeCopy(marker *Marker) (*fullCopy, error) {
-	generation := s.generation.Load()
+// CopyDatabase returns a copy of the database, its size and its position. The file is unlinked, so
+// closing it frees the space.
+func (s *Store) CopyDatabase() (*os.File, int64, store.Applied, error) {
 	path := s.path("send-" + strconv.FormatUint(s.count.Add(1), 10) + ".db")
 	a, err := s.db.Copy(path)
 	if err != nil {
-		return nil, err
+		return nil, 0, a, err
 	}
 
 	f, err := os.Open(path)
 	if err := errors.Join(err, os.Remove(path)); err != nil {
-		return nil, err
+		return nil, 0, a, err
 	}
 
 	info, err := f.Stat()
 	if err != nil {
-		return nil, errors.Join(err, f.Close())
+		return nil, 0, a, errors.Join(err, f.Close())
+	}
+	return f, info.Size(), a, nil
+}
+
+func (s *Store) makeCopy(marker *Marker) (*fullCopy, error) {
+	generation := s.generation.Load()
+	f, size, a, err := s.CopyDatabase()
+	if err != nil {
+		return nil, err
 	}
 
 	current := *marker
@@ -74,9 +85,9 @@ func (s *Store) makeCopy(marker *Marker) (*fullCopy, error) {
 	}
 
 	c := &fullCopy{
-		head:       wire.AppendSnapshot(nil, wire.Snapshot{Index: a.Index, Term: a.Term, Size: info.Size()}),
+		head:       wire.AppendSnapshot(nil, wire.Snapshot{Index: a.Index, Term: a.Term, Size: size}),
 		file:       f,
-		size:       info.Size(),
+		size:       size,
 		generation: generation,
 	}
 

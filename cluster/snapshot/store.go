@@ -70,25 +70,44 @@ type Store struct {
 
 var _ raft.SnapshotStore = (*Store)(nil)
 
+// subdirectory is the name of the Store's directory.
+const subdirectory = "snapshot"
+
 // Open opens the snapshots beside the database in dir, and removes what an interrupted run left behind.
 func Open(dir string, db *store.Store) (*Store, error) {
-	s := &Store{dir: filepath.Join(dir, "snapshot"), db: db}
+	s := &Store{dir: filepath.Join(dir, subdirectory), db: db}
 	if err := os.MkdirAll(s.dir, 0o700); err != nil {
 		return nil, fmt.Errorf("create snapshot directory: %w; change the owner of %s", err, dir)
 	}
 
-	data, err := os.ReadFile(s.path("marker.json"))
-	if err == nil {
-		s.last = &Marker{}
-		if err = json.Unmarshal(data, s.last); err == nil && s.last.Version > Version {
-			err = fmt.Errorf("it has format version %d, but this release supports up to %d; upgrade refdesk", s.last.Version, Version)
-		}
-	}
-
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("read the marker in %s: %w", s.dir, err)
+	var err error
+	s.last, err = ReadMarker(dir)
+	if err != nil {
+		return nil, err
 	}
 	return s, s.removeLeftovers()
+}
+
+// ReadMarker returns the marker beside the database in dir; nil if there is none.
+func ReadMarker(dir string) (*Marker, error) {
+	dir = filepath.Join(dir, subdirectory)
+	data, err := os.ReadFile(filepath.Join(dir, "marker.json"))
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	}
+
+	m := &Marker{}
+	if err == nil {
+		err = json.Unmarshal(data, m)
+	}
+	if err == nil && m.Version > Version {
+		err = fmt.Errorf("it has format version %d, but this release supports up to %d; upgrade refdesk", m.Version, Version)
+	}
+
+	if err != nil {
+		return nil, fmt.Errorf("read the marker in %s: %w", dir, err)
+	}
+	return m, nil
 }
 
 func (s *Store) path(name string) string { return filepath.Join(s.dir, name) }

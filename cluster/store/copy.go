@@ -36,7 +36,7 @@ func (s *Store) Copy(path string) (_ Applied, err error) {
 	if err := errors.Join(err, c.close()); err != nil {
 		return Applied{}, errors.Join(fmt.Errorf("copy %s: %w", s.path, err), removeIfExists(path))
 	}
-	if err := syncFile(path); err != nil {
+	if err := SyncFile(path); err != nil {
 		return Applied{}, errors.Join(err, removeIfExists(path))
 	}
 	return Inspect(path)
@@ -109,7 +109,7 @@ func (s *Store) Install(path string) (installed bool, err error) {
 	if a.Index <= s.Applied().Index {
 		return false, removeIfExists(path)
 	}
-	if err := syncFile(path); err != nil {
+	if err := SyncFile(path); err != nil {
 		return false, err
 	}
 
@@ -147,7 +147,8 @@ func removeIfExists(path string) error {
 	return nil
 }
 
-func syncFile(path string) error {
+// SyncFile makes a copy durable.
+func SyncFile(path string) error {
 	f, err := os.OpenFile(path, os.O_RDWR, 0)
 	if err != nil {
 		return err

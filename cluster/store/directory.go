@@ -18,9 +18,15 @@ import (
 	sqlite3 "modernc.org/sqlite/lib"
 )
 
+// The files that show whether the database is in use.
+const (
+	lockFile  = "lock"  // rewritten by each Open
+	cleanFile = "clean" // exists from Close until the next Open
+)
+
 // takeLock locks the directory for this process.
 func takeLock(dir string) (*os.File, error) {
-	f, err := os.OpenFile(filepath.Join(dir, "lock"), os.O_RDWR|os.O_CREATE, 0o600)
+	f, err := os.OpenFile(filepath.Join(dir, lockFile), os.O_RDWR|os.O_CREATE, 0o600)
 	if err != nil {
 		return nil, fmt.Errorf("the data directory can't be written: %w; change its owner, or choose another", err)
 	}
@@ -45,7 +51,19 @@ func takeLock(dir string) (*os.File, error) {
 	return f, nil
 }
 
-func (s *Store) cleanPath() string { return filepath.Join(s.dir, "clean") }
+func (s *Store) cleanPath() string { return filepath.Join(s.dir, cleanFile) }
+
+// StoppedOrderly reports whether the database in dir has every commit of the last process that used
+// it, because that process closed it or the machine has not been restarted since. Open destroys the
+// evidence.
+func StoppedOrderly(dir string) bool {
+	if _, err := os.Stat(filepath.Join(dir, cleanFile)); err == nil {
+		return true
+	}
+
+	lock, err := os.Stat(filepath.Join(dir, lockFile))
+	return err == nil && disk.SinceBoot(lock.ModTime())
+}
 
 // markInUse records that the store is open, and reports whether the last process ended without Close.
 func (s *Store) markInUse() (unclean bool, err error) {

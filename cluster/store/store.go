@@ -168,6 +168,15 @@ func (s *Store) Size() (int64, error) {
 	return info.Size(), nil
 }
 
+// FullSize is like Size, but includes the WAL, which can hold most of a young database.
+func (s *Store) FullSize() (int64, error) {
+	size, err := s.Size()
+	if info, errWAL := os.Stat(s.path + "-wal"); errWAL == nil {
+		size += info.Size()
+	}
+	return size, err
+}
+
 // ErrClosed means that the store was closed.
 var ErrClosed = errors.New("store: closed")
 

@@ -73,6 +73,10 @@ func readinessError(s health.Status) error {
 
 func printStatus(in *invocation, s health.Status) error {
 	fmt.Fprintln(in.stdout, s.Summary)
+	if s.Converting {
+		return nil
+	}
+
 	for _, p := range s.Problems {
 		if p != s.Summary {
 			fmt.Fprintln(in.stdout, p)

@@ -21,6 +21,9 @@ import (
 // message, and its code if it is an *Error. ctx is cancelled after 30 s or when the server stops.
 type Handler func(ctx context.Context, args json.RawMessage) (result any, err error)
 
+// OtherCommands is the key of an optional handler for the commands that have none of their own.
+const OtherCommands = "*"
+
 // Server serves the admin socket of a data directory.
 type Server struct {
 	listener *net.UnixListener
@@ -146,6 +149,9 @@ func (s *Server) handle(ctx context.Context, r io.Reader) response {
 	}
 
 	h, ok := s.handlers[req.Cmd]
+	if !ok {
+		h, ok = s.handlers[OtherCommands]
+	}
 	if !ok {
 		return response{Error: fmt.Sprintf("this node does not know the command %q", req.Cmd), Code: UnknownCommand}
 	}

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"refdesk/cluster"
+	"refdesk/cluster/consensus"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
 	"refdesk/cluster/lifetime"
@@ -232,10 +233,25 @@ func (n *Node) purgeIndex(ctx context.Context) error {
 const purgeTimeout = 5 * time.Minute
 
 // CatchUp runs only the replication layer until the node has caught up with the cluster it joined.
-// It returns the number of members, including this node.
+// It returns the number of members, including this node. waiting is optional, and is told if the node
+// must wait for converted data.
 func CatchUp(
-	ctx context.Context, cfg config.Config, log *slog.Logger, report func(applied, last uint64),
+	ctx context.Context, cfg config.Config, log *slog.Logger, report func(applied, last uint64), waiting func(why string),
 ) (nodes int, err error) {
+	nodes, err = catchUp(ctx, cfg, log, report, waiting)
+	if errors.Is(err, consensus.ErrBelowFloor) { // the leader has sent old commands, so fetch its database instead
+		return catchUp(ctx, cfg, log, report, waiting)
+	}
+	return nodes, err
+}
+
+func catchUp(
+	ctx context.Context, cfg config.Config, log *slog.Logger, report func(applied, last uint64), waiting func(why string),
+) (nodes int, err error) {
+	if err := convertOldData(ctx, cfg, waiting, log); err != nil {
+		return 0, err
+	}
+
 	keys, err := keyring.Load(cfg)
 	if err != nil {
 		return 0, err

@@ -107,9 +107,14 @@ type Node struct {
 	ctl       *ctl.Server
 }
 
-// Open loads the keys and certificates, binds the listeners, opens the data directory and builds
-// the services. Its errors are worded for admins. The caller must call Run.
-func Open(cfg config.Config, log *slog.Logger) (*Node, error) { return open(cfg, Options{}, log) }
+// Open converts old data, loads the keys and certificates, binds the listeners, opens the data directory
+// and builds the services. Its errors are worded for admins. The caller must call Run.
+func Open(cfg config.Config, log *slog.Logger) (*Node, error) {
+	if err := convertOldData(context.Background(), cfg, nil, log); err != nil {
+		return nil, err
+	}
+	return open(cfg, Options{}, log)
+}
 
 // Options connect a node to the process that runs it.
 type Options struct {

@@ -36,6 +36,14 @@ func Serve(ctx context.Context, cfg config.Config, opts Options, log *slog.Logge
 		return err
 	}
 
+	err = convertOldData(ctx, cfg, opts.Serving, log)
+	if ctx.Err() != nil {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+
 	for {
 		n, err := open(cfg, opts, log)
 		if err != nil {

@@ -44,7 +44,7 @@ func layers() []layer {
 		{"replication and storage; code shared by front ends", []string{
 			"cluster", "cluster/membership", "cluster/files", "cluster/consensus", "cluster/raftlog",
 			"cluster/snapshot", "cluster/store", "cluster/peer", "cluster/blob", "cluster/backup",
-			"cluster/seal", "cluster/sim", "gateway/xmpp", "search/analysis", "search/faq", "search/meaning",
+			"cluster/convert", "cluster/seal", "cluster/sim", "gateway/xmpp", "search/analysis", "search/faq", "search/meaning",
 			"search/extract", "search/internal/minilm", "bridge/mailserver", "gateway/internal/notice",
 		}},
 		{"the front ends", []string{

@@ -129,6 +129,8 @@ func (o JoinOptions) catchUp(ctx context.Context, cfg config.Config) (nodes int,
 			stop(fmt.Errorf("no node could reach this machine at %s within a minute; open that port between the "+
 				"machines or use another --address, then try again", o.peerAddress()))
 		}
+	}, func(why string) {
+		fmt.Fprintln(o.Tell, why)
 	})
 
 	if why := context.Cause(ctx); err != nil && why != nil {

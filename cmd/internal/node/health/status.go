@@ -101,6 +101,9 @@ type Status struct {
 	Orphaned []string `json:"orphaned_accounts,omitempty"`
 	// Indexing describes the progress of this node's search index while it is being built.
 	Indexing string `json:"indexing,omitempty"`
+	// Converting means that the node converts old data, or waits for that. Only ID, Version, Summary and
+	// Problems are set.
+	Converting bool `json:"converting,omitempty"`
 	// Nodes is this node's view of all members, ordered by ID.
 	Nodes []NodeStatus `json:"nodes"`
 	Full  bool         `json:"full,omitempty"`  // free space is below cluster.reserve, so writes are rejected

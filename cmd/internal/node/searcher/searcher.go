@@ -28,9 +28,12 @@ type Service struct {
 	counts   *auditcount.Counter
 }
 
+// IndexDir is the subdirectory of the data directory that holds the search index.
+const IndexDir = "search"
+
 // Open opens the index in the data directory. A missing or damaged index is rebuilt from the store.
 func Open(store *replica.Store, dir string, counts *auditcount.Counter, log *slog.Logger) (*Service, error) {
-	x, err := search.Open(search.Config{Dir: filepath.Join(dir, "search"), Languages: search.DefaultLanguages()})
+	x, err := search.Open(search.Config{Dir: filepath.Join(dir, IndexDir), Languages: search.DefaultLanguages()})
 	if err != nil {
 		return nil, fmt.Errorf("open the search index in %s: %w", dir, err)
 	}
