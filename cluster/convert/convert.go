@@ -157,6 +157,7 @@ func (n *node) load() (done bool, err error) {
 		Level:   n.state.Level,
 		Applied: n.state.Applied,
 		Last:    n.state.Last,
+		Voters:  n.voters(),
 		Hold:    n.cfg.Members.Hold,
 		Orderly: n.data.Orderly && below,
 	})

@@ -81,7 +81,7 @@ func (v view) source() string {
 	var usable []string
 	for _, id := range slices.Sorted(maps.Keys(v.current)) {
 		p := v.current[id]
-		if p.converted() && v.current[v.self].coveredBy(p.Applied) && (p.Running || v.stillComplete(p.Applied)) {
+		if p.converted() && v.current[v.self].coveredBy(p.Applied) && (p.Running || v.stillComplete(p)) {
 			usable = append(usable, id)
 		}
 	}
@@ -91,12 +91,14 @@ func (v view) source() string {
 // stillComplete reports whether a conversion on which Raft has not run yet covers the log of every
 // voter. Otherwise, voters that were rolled back have elected a leader since. That one would win
 // the converted nodes' votes and append to their data, even if none of its entries was committed.
-func (v view) stillComplete(conversion consensus.EntryID) bool {
+//
+// It goes by the conversion's voters, because this node's log may end before a change of them.
+func (v view) stillComplete(conversion Position) bool {
 	uncovered := func(id string) bool {
 		p, answered := v.seen[id]
-		return !answered || (p.Applied != conversion && !p.coveredBy(conversion))
+		return !answered || (p.Applied != conversion.Applied && !p.coveredBy(conversion.Applied))
 	}
-	return slices.Contains(v.voters, v.self) && !slices.ContainsFunc(v.voters, uncovered)
+	return !slices.ContainsFunc(conversion.Voters, uncovered)
 }
 
 // afterConversion decides for a node that has installed a conversion. It may run Raft once a

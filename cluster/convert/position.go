@@ -16,6 +16,7 @@ type Position struct {
 	Level   uint64            // feature level of the database
 	Applied consensus.EntryID // last entry in the database
 	Last    consensus.EntryID // last entry of the log; unset if Running
+	Voters  []string          // in the latest configuration, sorted; unset if Running
 	Hold    bool
 	Orderly bool // see consensus.Stopped
 	Running bool // Raft runs on this data

@@ -11,6 +11,7 @@ import (
 	"iter"
 	"os"
 	"path/filepath"
+	"reflect"
 
 	"github.com/hashicorp/raft"
 
@@ -97,7 +98,7 @@ func (n *node) prepareConverted(ctx context.Context, v view, s step) error {
 	// A voter that has run an old release meanwhile may have a longer log, or even lead.
 	now := n.ask(ctx)
 	for _, id := range v.voters {
-		if p, answered := now.current[id]; !answered || p != v.current[id] {
+		if !reflect.DeepEqual(now.current[id], v.current[id]) {
 			return peerError{fmt.Errorf("%s has stopped or changed", id)}
 		}
 	}
