@@ -13,6 +13,10 @@ import (
 // cacheSize is how many bytes of records the writer caches across transactions.
 const cacheSize = 2 << 20
 
+// maxTxCacheSize is how many bytes of records the writer caches within a transaction. Only the
+// conversion of a whole desk comes near it.
+const maxTxCacheSize = 32 << 20
+
 // rowOverhead estimates the bytes that a cached record uses besides its key and data.
 const rowOverhead = 200
 
@@ -90,6 +94,11 @@ func (t *Tx) Get(tb desk.Table, key string) ([]byte, bool) {
 // Scan yields the records of a range.
 func (t *Tx) Scan(tb desk.Table, r desk.Range) iter.Seq2[string, []byte] {
 	return t.each(func() []scanRow {
+		if t.s.cache.size > maxTxCacheSize {
+			t.flush("")
+			t.s.cache.trim()
+		}
+
 		x, known := t.s.cache.scans.get(tb, r)
 		if known {
 			return x.rows

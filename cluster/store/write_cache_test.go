@@ -5,6 +5,8 @@ package store
 import (
 	"strconv"
 	"testing"
+
+	"refdesk/cluster/desk"
 )
 
 // Every command rewrites the desk's counters. That mustn't push other records out of the caches, as
@@ -37,4 +39,36 @@ func TestRewritingARecordFillsNoCache(t *testing.T) {
 		write(strconv.Itoa(i))
 	}
 	hold(false)
+}
+
+func TestLargeTransactionLimitsItsCache(t *testing.T) {
+	const table, recordSize = "setting", 1 << 20
+	s := open(t, t.TempDir())
+	tx := begin(t, s)
+	defer tx.Rollback()
+
+	records := maxTxCacheSize/recordSize + 2
+	for i := range records {
+		tx.Put(table, string(rune('A'+i)), make([]byte, recordSize), nil, nil)
+		for range tx.Scan("chat", desk.Range{}) {
+		}
+		if s.cache.size > maxTxCacheSize {
+			t.Fatalf("cache size: got %d, want at most %d", s.cache.size, maxTxCacheSize)
+		}
+	}
+	if err := tx.Commit(); err != nil {
+		t.Fatal(err)
+	}
+
+	err := s.View(t.Context(), func(src desk.Source) error {
+		for i := range records {
+			if data, _ := src.Get(table, string(rune('A'+i))); len(data) != recordSize {
+				t.Errorf("record %d: got %d bytes, want %d", i, len(data), recordSize)
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
 }
