@@ -60,6 +60,11 @@ func Recover(dir, id string, key []byte, force bool, older ...[]byte) (r Recover
 	}
 
 	state, err := s.State()
+	others := state.Servers()
+	_, found := others[id]
+	delete(others, id)
+	r = Recovery{ID: id, Lost: slices.Sorted(maps.Keys(others)), Last: state.Last.Index, Applied: state.Applied.Index}
+
 	if err == nil {
 		err = checkRecoverable(s)
 	}
@@ -70,11 +75,6 @@ func Recover(dir, id string, key []byte, force bool, older ...[]byte) (r Recover
 		return r, fmt.Errorf("%s can't be recovered, because it would not start: %w. Nothing was changed. "+
 			"Keep every node's data, and recover another node or restore a backup", id, err)
 	}
-
-	others := state.Servers()
-	_, found := others[id]
-	delete(others, id)
-	r = Recovery{ID: id, Lost: slices.Sorted(maps.Keys(others)), Last: state.Last.Index, Applied: state.Applied.Index}
 
 	switch {
 	case !found:

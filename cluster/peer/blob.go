@@ -233,17 +233,17 @@ func readBlobResponse(r io.Reader) (byte, int64, error) {
 	}
 
 	if b[0] == 'R' { // a frame
-		return 0, 0, readRefusal(io.MultiReader(bytes.NewReader(b[:]), r))
+		return 0, 0, readRefusal(io.MultiReader(bytes.NewReader(b[:]), r), errBadBlobResponse)
 	}
 
 	size := binary.BigEndian.Uint64(b[1:])
 	if size > blob.MaxSize {
-		return 0, 0, errBadResponse
+		return 0, 0, errBadBlobResponse
 	}
 	return b[0], int64(size), nil
 }
 
-var errBadResponse = errors.New("invalid response")
+var errBadBlobResponse = errors.New("invalid file response")
 
 // Read returns the content of a file that is pulled.
 func (x *exchange) Read(b []byte) (int, error) {

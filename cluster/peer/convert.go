@@ -70,7 +70,7 @@ func (p *Port) requestConversion(ctx context.Context, to string, request byte, w
 		_, err = io.ReadFull(x.Conn, header[:])
 	}
 	if err == nil && header[0] != responseOK {
-		err = readRefusal(io.MultiReader(bytes.NewReader(header[:]), x.Conn))
+		err = readRefusal(io.MultiReader(bytes.NewReader(header[:]), x.Conn), errors.New("invalid conversion response"))
 	}
 	if err != nil {
 		err = x.wrapError(err)
@@ -82,11 +82,11 @@ func (p *Port) requestConversion(ctx context.Context, to string, request byte, w
 	return x, nil
 }
 
-// readRefusal returns the error that a refusal frame stands for.
-func readRefusal(r io.Reader) error {
+// readRefusal returns the error that a refusal frame stands for, and invalid for anything else.
+func readRefusal(r io.Reader, invalid error) error {
 	kind, why, err := wire.Read(r)
 	if err != nil || kind != wire.RefusalKind {
-		return errors.Join(err, errBadResponse)
+		return errors.Join(err, invalid)
 	}
 	return fmt.Errorf("%w: %.200q", ErrRefused, why)
 }

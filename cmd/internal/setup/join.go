@@ -13,6 +13,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"sync/atomic"
 	"time"
 
 	"refdesk/cluster/desk"
@@ -123,13 +124,19 @@ func (o JoinOptions) catchUp(ctx context.Context, cfg config.Config) (nodes int,
 	defer stop(nil)
 
 	p := progress{w: o.Tell, lastContact: time.Now()}
+	var waited atomic.Bool // for converted data, which is no silence of the cluster
 	nodes, err = node.CatchUp(ctx, cfg, slog.New(slog.DiscardHandler), func(applied, last uint64) {
+		if waited.Swap(false) {
+			p.lastContact = time.Now()
+		}
+
 		p.report(applied, last)
 		if time.Since(p.lastContact) > silenceTimeout {
 			stop(fmt.Errorf("no node could reach this machine at %s within a minute; open that port between the "+
 				"machines or use another --address, then try again", o.peerAddress()))
 		}
 	}, func(why string) {
+		waited.Store(true)
 		fmt.Fprintln(o.Tell, why)
 	})
 
