@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package compat builds earlier releases from the git history, for upgrade tests and benchmarks.
-// Its tests check that the current code reads what each release stored and applies a Raft log
-// exactly as that release does.
+// Its tests check that the current code reads what each release stored, and applies a Raft log
+// exactly as the last release does.
 //
 // After changing desk.Apply, run
 //
 //	REFDESK_INTEGRATION=1 go test ./cmd/internal/compat -run MixedNodes
 //
-// and add -logs 200 for a longer search. The logs are random, so they seldom reach size limits or
+// and add -logs 1000 for a longer search. The logs are random, so they seldom reach size limits or
 // values that no generator in package desksim produces. If new behaviour depends on a particular
 // value, add it to a generator.
 //

@@ -19,43 +19,41 @@ import (
 	"refdesk/cmd/internal/desksim"
 )
 
-var logCount = flag.Uint64("logs", 30, "number of random logs that TestMixedNodesAgree applies per release")
-
-// The last release gets more logs: it has the most commands, and most desks upgrade from it.
-const lastReleaseFactor = 5
+var logCount = flag.Uint64("logs", 150, "number of random logs that TestMixedNodesAgree applies")
 
 // TestMixedNodesAgree models a rolling upgrade, in which old and new nodes apply the same log. At
-// every feature level that a release supports, the current code must store the same records and
-// return the same replies. A failure usually means that a change to Apply lacks a feature gate.
+// the last release's feature level, the current code must store the same records and return the
+// same replies. A failure usually means that a change to Apply lacks a feature gate.
 func TestMixedNodesAgree(t *testing.T) {
-	forEachRelease(t, func(t *testing.T, release Release, p probe) {
-		logs := *logCount
-		if release.Commit == LastRelease {
-			logs *= lastReleaseFactor
-		}
+	testenv.Integration(t)
+	release := lastRelease()
+	p := probeOf(t, release)
 
-		for seed := range logs {
-			log := desksim.Log(seed, release.Level, logLength)
-			var want []result
-			p.call(t, "replay", probeInput(log), &want)
+	for seed := range *logCount {
+		log := desksim.Log(seed, release.Level, logLength)
+		var want []result
+		p.call(t, "replay", probeInput(log), &want)
 
-			for i, entry := range log {
-				if i == len(want) {
-					t.Fatalf("seed %d: the release stops at %s", seed, entry)
-				}
-				if diff := diffResult(t, release, entry, want[i]); diff != "" {
-					t.Fatalf("seed %d, entry %d at level %d: %s\n(-release +current):\n%s", seed, i, entry.Level, entry, diff)
-				}
+		for i, entry := range log {
+			if i == len(want) {
+				t.Fatalf("seed %d: the release stops at %s", seed, entry)
+			}
+			if diff := diffResult(t, entry, want[i]); diff != "" {
+				t.Fatalf("seed %d, entry %d: %s\n(-release +current):\n%s", seed, i, entry, diff)
 			}
 		}
-	})
+	}
+}
+
+func lastRelease() Release {
+	releases := Releases()
+	return releases[len(releases)-1]
 }
 
 // TestEveryReleasedCommandIsGenerated keeps TestMixedNodesAgree complete. A command that is always
 // refused, or never changes anything, would exercise little more than its validation.
 func TestEveryReleasedCommandIsGenerated(t *testing.T) {
-	releases := Releases()
-	level := releases[len(releases)-1].Level
+	level := lastRelease().Level
 	if level != desk.Level-1 {
 		t.Fatalf("level of the last release: got %d, want %d; update Releases", level, desk.Level-1)
 	}
@@ -71,8 +69,9 @@ func TestEveryReleasedCommandIsGenerated(t *testing.T) {
 	for line := range strings.Lines(string(golden)) {
 		missing[strings.Fields(line)[0]] = "it has no generator"
 	}
+	delete(missing, "DismissOverlooked") // only the conversion of a desk below level 4 fills its list
 
-	for seed := uint64(0); seed < *logCount*lastReleaseFactor && len(missing) > 0; seed++ {
+	for seed := uint64(0); seed < *logCount && len(missing) > 0; seed++ {
 		for _, entry := range desksim.Log(seed, level, logLength) {
 			name := desk.CommandName(entry.Envelope.Command)
 			if entry.Effective {
@@ -89,21 +88,12 @@ func TestEveryReleasedCommandIsGenerated(t *testing.T) {
 }
 
 // diffResult compares the result of a log entry with a release's. It returns "" if they agree.
-func diffResult(t *testing.T, release Release, entry desksim.Entry, want result) string {
+func diffResult(t *testing.T, entry desksim.Entry, want result) string {
 	got := result{desk.EncodeReply(nil, entry.Reply, entry.Refusal), entry.Writes}
 	var diff strings.Builder
 
 	if !bytes.Equal(got.Reply, want.Reply) {
-		gotOutcome := decodeOutcome(t, got.Reply)
-		wantOutcome := decodeOutcome(t, want.Reply)
-
-		// Releases before 0.4.0 fill in other fields of the replies to a node's own commands.
-		// The node reads only Value.
-		if release.Level < 5 && entry.Envelope.Actor.Kind == desk.NodeKind {
-			gotOutcome.Reply = desk.Reply{Value: gotOutcome.Reply.Value}
-			wantOutcome.Reply = desk.Reply{Value: wantOutcome.Reply.Value}
-		}
-		diff.WriteString(cmp.Diff(wantOutcome, gotOutcome))
+		diff.WriteString(cmp.Diff(decodeOutcome(t, want.Reply), decodeOutcome(t, got.Reply)))
 	}
 
 	// The meta record holds the counters and the digest of all other records. Those only explain

@@ -40,22 +40,26 @@ func forEachRelease(t *testing.T, test func(*testing.T, Release, probe)) {
 	for _, release := range Releases() {
 		t.Run(release.Commit[:7], func(t *testing.T) {
 			t.Parallel()
-			if !HasCommit(repository, release.Commit) {
-				t.Skipf("needs commit %.7s in the git history", release.Commit)
-			}
-
-			hash := sha256.Sum256([]byte(probeMain + probeFill + tableMethod.String()))
-			key := fmt.Sprintf("%s-probe-%x", release.Commit, hash[:8])
-			path, err := cached(key, func(workDir, binary string) error {
-				return buildProbe(release, workDir, binary)
-			})
-			if err != nil {
-				t.Fatal(err)
-			}
-
-			test(t, release, probe(path))
+			test(t, release, probeOf(t, release))
 		})
 	}
+}
+
+// probeOf builds a release's probe, or finds it in the cache.
+func probeOf(t *testing.T, release Release) probe {
+	if !HasCommit(repository, release.Commit) {
+		t.Skipf("needs commit %.7s in the git history", release.Commit)
+	}
+
+	hash := sha256.Sum256([]byte(probeMain + probeFill + tableMethod.String()))
+	key := fmt.Sprintf("%s-probe-%x", release.Commit, hash[:8])
+	path, err := cached(key, func(workDir, binary string) error {
+		return buildProbe(release, workDir, binary)
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return probe(path)
 }
 
 func buildProbe(release Release, workDir, binary string) error {

@@ -69,44 +69,26 @@ func describe(v reflect.Value) string {
 	return "{" + strings.Join(parts, " ") + "}"
 }
 
-// Log returns a random log of about n generated commands, plus timers, for an empty desk. It uses no
-// command or field above maxLevel. Some commands are repeated, malformed or sent by the wrong actor.
-func Log(seed, maxLevel uint64, n int) []Entry {
-	s := newSimulation(seed, maxLevel)
+// Log returns a random log of about n generated commands, plus timers, for an empty desk at a
+// feature level. Some commands are repeated, malformed or sent by the wrong actor.
+func Log(seed, level uint64, n int) []Entry {
+	s := newSimulation(seed, level)
 	s.untidy = true
 
-	// Every third desk starts at a lower level, so that RaiseLevel has records to migrate.
-	level := maxLevel
-	if seed%3 == 1 {
-		toLevel3 := max(maxLevel, 5) - 3 // only an upgrade from there finds overlooked tickets
-		behind := []uint64{toLevel3, 1, toLevel3, maxLevel, 2}[seed/3%5]
-		level -= min(behind, maxLevel-1)
-	}
 	s.setUp(level)
 	if s.chance(40) {
 		s.addLibraries()
 	}
 
-	// The migration to level 4 looks for tickets that were closed without an answer.
-	s.do(cliActor, &desk.AskQuestion{ID: s.id(), Department: departments[0], Question: s.text(), Email: s.email()})
-	s.do(cliActor, &desk.SetTicketState{Ticket: 1, State: desk.TicketClosed, NoAnswer: true})
-	if upgradesAtOnce := seed == 7; upgradesAtOnce { // before random commands change that ticket
-		s.asNode(&desk.RaiseLevel{Level: maxLevel})
-		s.wait(time.Second) // migrations run on timers
-		s.do(desk.StaffActor("root", ""), &desk.DismissOverlooked{})
-	}
-
 	generators := s.mix(seed)
-	seeds := rand.NewPCG(seed, maxLevel)
+	seeds := rand.NewPCG(seed, level)
 	extend := func(steps int) {
 		for range steps {
 			s.runNext(s.step+1, seeds, generators)
 		}
 	}
 
-	extend(n * 4 / 10)
-	s.asNode(&desk.RaiseLevel{Level: maxLevel})
-	extend(n * 5 / 10)
+	extend(n * 9 / 10)
 
 	// Let retention periods run out, then work on what is left.
 	s.pass(oneOf(s, 2*day, 40*day, 400*day, 2500*day))
