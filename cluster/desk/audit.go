@@ -51,7 +51,7 @@ func (a *AuditEntry) Hash() []byte { return recordHash(a) }
 // command, when all its records are written and can be compared.
 func (s *state) audit(a AuditEntry) {
 	switch {
-	case a.What != AuditChanged || !s.has(featureAuditDetails):
+	case a.What != AuditChanged:
 		s.appendAudit(a)
 	case !slices.ContainsFunc(s.changed, func(b AuditEntry) bool { return b.Of == a.Of }):
 		s.changed = append(s.changed, a)
@@ -106,23 +106,19 @@ const (
 func (s *state) auditSignIn(account, method string) {
 	a := AuditEntry{By: account, What: AuditSignIn, Of: method}
 	reconnects := method == ByProgram || method == ByLibrary
-	if s.has(featureAuditDetails) && (!reconnects || !s.auditedRecently(&a, byAccount, key("").word(account), time.Hour)) {
+	if !reconnects || !s.auditedRecently(&a, byAccount, key("").word(account), time.Hour) {
 		s.audit(a)
 	}
 }
 
 // auditChange records a change to permissions or settings, if featureAuditLog is enabled.
 func (s *state) auditChange(of string) {
-	if s.has(featureAuditLog) {
-		s.audit(AuditEntry{By: s.staffActor(), What: AuditChanged, Of: of})
-	}
+	s.audit(AuditEntry{By: s.staffActor(), What: AuditChanged, Of: of})
 }
 
 // auditAccessChange records a change that affects access to patron data, if featureAuditAccess is enabled.
 func (s *state) auditAccessChange(of string) {
-	if s.has(featureAuditAccess) {
-		s.auditChange(of)
-	}
+	s.auditChange(of)
 }
 
 // Values of AuditEntry.Of for AuditRead.
@@ -151,7 +147,7 @@ func (x *NoteAccess) apply(s *state) (Reply, error) {
 	if (x.What != AuditRead && x.What != AuditExported) || !isPlainText(x.Of, 100) {
 		return Reply{}, refuseField(Invalid, "what")
 	}
-	if x.What == AuditRead && s.has(featureAuditAccess) {
+	if x.What == AuditRead {
 		s.auditRead(x.Of, x.Ref)
 		return Reply{}, nil
 	}

@@ -184,10 +184,6 @@ func settingAuditFields(x *Setting) (facts []auditField) {
 // trackAuditFields tracks the audited fields of a record that the command writes (written is true), or
 // that it replaces or removes. A field's From is its value when the command first touched it.
 func (s *state) trackAuditFields(r record, written bool) {
-	if !s.has(featureAuditDetails) {
-		return
-	}
-
 	of, facts := auditFieldsOf(r)
 	s.trackFields(of, facts, written)
 	if s.has(featureAuditDepartmentSettings) {

@@ -40,9 +40,6 @@ func patronReplyAddress(src Source, chat *Chat) string {
 	if t == nil {
 		return chat.Email
 	}
-	if !featureExplicitRecipients.enabledAt(FeatureLevel(src)) {
-		return t.Email
-	}
 	return ticketOf(src, chat.Number).Email // in the merge target, the patron may only be on Cc
 }
 
@@ -50,7 +47,7 @@ func patronReplyAddress(src Source, chat *Chat) string {
 // known. Each new line restarts the ClockMailHold delay, so that all go in one email. A patron
 // whose connection dropped gets ClockGone to come back.
 func (s *state) scheduleAnswerMail(chat *Chat) Reply {
-	if !s.has(featureChatRepliesByMail) || len(chat.Attached) > 0 || chat.Masked || hasTimer(s.tx, DueGone, chat.Number) {
+	if len(chat.Attached) > 0 || chat.Masked || hasTimer(s.tx, DueGone, chat.Number) {
 		return Reply{}
 	}
 
@@ -84,7 +81,7 @@ func (s *state) scheduleAnswerMail(chat *Chat) Reply {
 // mailIfPatronLeft schedules an email with the staff line just posted, if the patron has left. The caller
 // stores the chat.
 func (s *state) mailIfPatronLeft(chat *Chat) {
-	if !hasLeft(s.tx, chat) || !s.has(featureChatRepliesByMail) {
+	if !hasLeft(s.tx, chat) {
 		return
 	}
 	s.scheduleAnswerMail(chat)
@@ -145,7 +142,7 @@ func (s *state) mailInNewTicket(chat *Chat, lines []*Line) Reply {
 // mailInTicket emails lines in the merge root t of a chat's existing ticket. They may only announce a
 // later email, so they end no wait there.
 func (s *state) mailInTicket(chat *Chat, t *Ticket, lines []*Line) (reply Reply) {
-	e := TicketEntry{interim: s.has(featureSingleWait), Unseen: s.writtenBeforeLeaving(chat, lines)}
+	e := TicketEntry{interim: true, Unseen: s.writtenBeforeLeaving(chat, lines)}
 	staysClosed := s.tracksDisplay(chat) && t.LeftAs == TicketClosed && t.promised()
 
 	switch {
@@ -169,16 +166,12 @@ func (s *state) answerWithLines(chat *Chat, t *Ticket, lines []*Line, e TicketEn
 		s.assign(t, by, "")
 	}
 
-	before := t.State
 	t.markAnswered()
 	if setPending {
 		s.setRestingState(t, TicketPending)
 	}
 
 	reply := s.sendLines(chat, t, lines, e)
-	if before != t.State && !s.has(featureTicketWaits) {
-		reply = reply.and(s.saveTicket(t, ValueState, string(t.State)))
-	}
 	return reply
 }
 
@@ -195,9 +188,8 @@ func (s *state) sendLines(chat *Chat, t *Ticket, lines []*Line, e TicketEntry) R
 	}
 
 	to := t.Recipients()
-	if s.has(featureExplicitRecipients) { // send only to the chat's patron, not to the ticket's Cc list
-		to = []string{patronReplyAddress(s.tx, chat)}
-	}
+	// send only to the chat's patron, not to the ticket's Cc list
+	to = []string{patronReplyAddress(s.tx, chat)}
 
 	m := &entryLines{Chat: chat.Number, Ticket: t.Number, Entry: t.Entries + 1}
 	for _, l := range lines {
@@ -214,7 +206,7 @@ func (s *state) sendLines(chat *Chat, t *Ticket, lines []*Line, e TicketEntry) R
 // patron's browser are withdrawn only if there are no others. It returns false if there is nothing to
 // withdraw.
 func (s *state) undoHeldAnswer(chat *Chat) (Reply, bool) {
-	if !s.has(featureChatRepliesByMail) || !hasTimer(s.tx, DueAnswer, chat.Number) {
+	if !hasTimer(s.tx, DueAnswer, chat.Number) {
 		return Reply{}, false
 	}
 
@@ -267,7 +259,7 @@ func textOf(lines []*Line) string {
 // 0 if there is none.
 func (r Reader) RepliesByMail(number uint64) (left bool, to string, until Time, err error) {
 	chat, err := r.Chat(number)
-	if err != nil || !featureChatRepliesByMail.enabledAt(FeatureLevel(r.src)) {
+	if err != nil {
 		return false, "", 0, err
 	}
 

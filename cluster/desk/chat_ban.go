@@ -82,13 +82,11 @@ func (x *BanPatron) apply(s *state) (Reply, error) {
 	me := s.env.Actor.ID
 	b := &Ban{Mark: chat.Token, Chat: chat.Number, By: me, Until: s.now.Add(banDuration)}
 	b.BrowserOnly = s.has(featureBrowserBans) && !x.Address
-	if s.has(featureLibraryBans) {
-		if err := s.authorize(BanPatrons, s.chatObject(chat)); err != nil {
-			return Reply{}, err
-		}
-		b.Department = chat.Department
-		s.audit(AuditEntry{By: me, What: AuditChanged, Of: AuditBan, How: AuditAdded, Ref: chat.Number})
+	if err := s.authorize(BanPatrons, s.chatObject(chat)); err != nil {
+		return Reply{}, err
 	}
+	b.Department = chat.Department
+	s.audit(AuditEntry{By: me, What: AuditChanged, Of: AuditBan, How: AuditAdded, Ref: chat.Number})
 
 	put(s, b)
 	if x.Why != "" {
@@ -119,7 +117,7 @@ const (
 )
 
 func (x *BanNetwork) apply(s *state) (Reply, error) {
-	if !isPlainText(x.Mark, 64) && (x.Mark != "" || !s.has(featureLibraryBans)) {
+	if !isPlainText(x.Mark, 64) && x.Mark != "" {
 		return Reply{}, refuseField(Invalid, "mark")
 	}
 
@@ -167,7 +165,7 @@ func (x *LiftBan) apply(s *state) (Reply, error) {
 		remove(s, b)
 	}
 
-	if s.has(featureLibraryBans) && len(bans) > 0 {
+	if len(bans) > 0 {
 		s.audit(AuditEntry{By: s.staffActor(), What: AuditChanged, Of: AuditBan, How: AuditRemoved, Ref: x.Chat})
 	}
 	if chat := get[Chat](s, chatKey(x.Chat)); chat != nil && chat.Ending == EndedBanned {
@@ -178,14 +176,11 @@ func (x *LiftBan) apply(s *state) (Reply, error) {
 }
 
 func (s *state) authorizeLifting(chat uint64, bans []*Ban) error {
-	if s.has(featureLibraryBans) && len(bans) > 0 && bans[0].isManagedBy(s.tx, s.actor()) {
+	if len(bans) > 0 && bans[0].isManagedBy(s.tx, s.actor()) {
 		return nil
 	}
 
 	action := BanPatrons
-	if !s.has(featureLibraryBans) {
-		action = AnnotateChat
-	}
 
 	_, err := s.chat(chat, action)
 	return err

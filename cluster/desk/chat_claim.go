@@ -140,9 +140,7 @@ func (x *JoinChat) apply(s *state) (Reply, error) {
 		return Reply{Chat: chat.Number}, nil
 	}
 
-	if s.has(featureAuditAccess) {
-		s.auditRead(AuditChat, chat.Number)
-	}
+	s.auditRead(AuditChat, chat.Number)
 
 	chat.Joined = withoutString(chat.Joined, me)
 	chat.Watching = withoutString(chat.Watching, me)
@@ -176,7 +174,7 @@ func (x *PartChat) apply(s *state) (Reply, error) {
 // when a watcher leaves.
 func (s *state) partChat(chat *Chat, value string) Reply {
 	me := s.env.Actor.ID
-	notifyPatron := !s.has(featureUrgentHelpers) || slices.Contains(chat.Joined, me) || s.urgent(chat.Number) == nil
+	notifyPatron := slices.Contains(chat.Joined, me) || s.urgent(chat.Number) == nil
 	chat.Joined = withoutString(chat.Joined, me)
 	chat.Watching = withoutString(chat.Watching, me)
 	put(s, chat)

@@ -261,7 +261,7 @@ func (s *state) helpReached(chat *Chat, x HelpRecipient) Reply {
 // joins the chat.
 func (s *state) helpAnswered(chat *Chat, by string) {
 	u := s.urgent(chat.Number)
-	if !s.has(featureHelpCalls) || u == nil {
+	if u == nil {
 		return
 	}
 	s.involve(u, by)

@@ -79,9 +79,7 @@ func (s *state) addLine(chat *Chat, l Line) Reply {
 
 		chat.Answered = chat.Answered || !l.Holding
 		fulfilled := l.By == chat.Promise.By
-		if s.has(featureTransferablePromises) {
-			fulfilled = l.answers()
-		}
+		fulfilled = l.answers()
 		if fulfilled {
 			chat.Owed = false
 			chat.Promise.Replied = s.has(featureLastingPromises) && chat.Promise.Until != 0
@@ -92,7 +90,7 @@ func (s *state) addLine(chat *Chat, l Line) Reply {
 		}
 
 		// A patron who is waiting for a promised reply is not silent.
-		if chat.Promise.Until == 0 || !s.has(featureTransferablePromises) {
+		if chat.Promise.Until == 0 {
 			s.startSilenceTimer(chat)
 		}
 
@@ -196,7 +194,7 @@ func (s *state) addPatronLine(chat *Chat, l Line) (Reply, error) {
 		return Reply{}, &Error{Code: Over, At: chat.ClosedAt, Chat: chat.Number}
 	}
 
-	resumesClosed := chat.State == Closed && s.has(featureFairRequeue)
+	resumesClosed := chat.State == Closed
 	requeue := chat.State == Missed ||
 		(resumesClosed && (chat.EndedWaiting() || len(sessionsOf(s.tx, chat.Owner)) == 0))
 	if resumesClosed && chat.Ending != EndedAway {

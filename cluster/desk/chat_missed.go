@@ -109,10 +109,6 @@ func (s *state) remindOfMissedChats(p *Staff) Reply {
 // countMissedTickets counts the unassigned tickets that were created automatically from missed
 // chats. It checks only the newest maxTickets of each department.
 func (s *state) countMissedTickets(serves func(department string) bool) (n uint64) {
-	if !s.has(featureMissedTicketCount) {
-		return 0
-	}
-
 	for _, d := range find[Department](s, Range{}) {
 		if !slices.ContainsFunc(d.AnsweringDepartments(), serves) {
 			continue

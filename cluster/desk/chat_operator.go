@@ -22,7 +22,7 @@ func (s *state) operatorOffline(account string) {
 // over within seconds, so an operator who is not back by the end of the grace period is unlikely to
 // return, and the chat rings again then. The time taken to detect the failure is deducted.
 func (s *state) operatorNodeDown(account string) {
-	if s.connected(account) || !s.has(featureNodeLossGrace) || s.standbyOf(account) != Unavailable {
+	if s.connected(account) || s.standbyOf(account) != Unavailable {
 		s.operatorOffline(account)
 		return
 	}

@@ -75,10 +75,6 @@ const HelperWent = "shift"
 // stopHelping removes the actor from colleagues' urgent chats, so that they don't rely on a helper
 // who has left.
 func (s *state) stopHelping() (reply Reply) {
-	if !s.has(featureUrgentHelpers) {
-		return reply
-	}
-
 	for _, u := range find[UrgentChat](s, Range{}) {
 		chat := get[Chat](s, chatKey(u.Chat))
 		if chat != nil && chat.State == Claimed && slices.Contains(chat.Helpers(), s.env.Actor.ID) {

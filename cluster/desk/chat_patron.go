@@ -54,7 +54,7 @@ func (s *state) attach(chat *Chat, node string) Reply {
 	}
 
 	e := Event{Kind: PatronAttached}
-	if left && s.has(featurePatronEndsChat) {
+	if left {
 		e.Value = ValueBack
 	}
 
@@ -116,7 +116,7 @@ func (x *LeaveChat) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	if _, over := chat.ended(); s.has(featurePatronEndsChat) && (!over || chat.State == Missed) {
+	if _, over := chat.ended(); !over || chat.State == Missed {
 		chat.Ending = EndedLeft
 		put(s, chat)
 	}
@@ -134,9 +134,7 @@ func (x *LeaveChat) apply(s *state) (Reply, error) {
 		chat.Detached = s.now
 		// Assume that the patron has read everything, even if the widget has not acknowledged it
 		// yet.
-		if s.has(featurePatronEndsChat) {
-			chat.Received = s.meta.Seq
-		}
+		chat.Received = s.meta.Seq
 		put(s, chat)
 	}
 
@@ -157,7 +155,7 @@ func (s *state) patronGone(chat *Chat, why string) Reply {
 	s.stopTimers(chat.Number, DueGone)
 	switch chat.State {
 	case Waiting:
-		if s.answered(chat) && s.has(featureAnsweredNeverMissed) {
+		if s.answered(chat) {
 			return s.endAnswered(chat)
 		}
 		return s.markMissed(chat)
@@ -196,7 +194,7 @@ func (x *SetContact) apply(s *state) (Reply, error) {
 		return Reply{}, &Error{Code: Over, At: chat.ClosedAt, Chat: chat.Number}
 	}
 
-	same := (x.Name == "" || x.Name == chat.Name) && (x.Email == "" || x.Email == chat.Email) && s.has(featureUnchangedContact)
+	same := (x.Name == "" || x.Name == chat.Name) && (x.Email == "" || x.Email == chat.Email)
 	previous := chat.Email
 	s.renamePatron(chat, cmp.Or(x.Name, chat.Name))
 	if x.Email != "" {
@@ -215,9 +213,7 @@ func (x *SetContact) apply(s *state) (Reply, error) {
 	reply := Reply{Chat: chat.Number}
 	if !same { // the widget sends an address twice: when typed and when confirmed
 		e := Event{Kind: ContactChanged}
-		if s.has(featureEventActors) {
-			e.Staff = s.staffActor()
-		}
+		e.Staff = s.staffActor()
 		reply = s.emitChat(chat, false, e)
 	}
 

@@ -64,7 +64,7 @@ func (x *StartPractice) apply(s *state) (Reply, error) {
 // closingRules returns the department whose tags and closing fields apply to a chat, or nil. A
 // practice chat uses those of the practising person's department.
 func (s *state) closingRules(chat *Chat) *Department {
-	if !chat.Practice() || !s.has(featurePracticeClosingRules) {
+	if !chat.Practice() {
 		return get[Department](s, departmentKey(chat.Department))
 	}
 	who := subjectOf(s.tx, StaffActor(strings.TrimPrefix(chat.Token, practiceTokenPrefix), ""))

@@ -77,11 +77,7 @@ func (x *PromiseWait) apply(s *state) (Reply, error) {
 	}
 	put(s, chat)
 
-	if s.has(featureTransferablePromises) {
-		s.startTimer(DuePromise, chat.Number, wait-remindBefore(wait))
-	} else {
-		s.startTimer(DuePromise, chat.Number, wait)
-	}
+	s.startTimer(DuePromise, chat.Number, wait-remindBefore(wait))
 
 	return s.emitChat(chat, true, Event{
 		Kind:  WaitPromised,
@@ -127,7 +123,7 @@ func (s *state) clearPromise(chat *Chat) {
 // reminder. A promise to claim a waiting chat is fulfilled by any claim. The caller stores the
 // chat.
 func (s *state) passPromise(chat *Chat, to string) {
-	if !s.has(featureTransferablePromises) || chat.Promise.Until == 0 || (chat.State == Waiting && chat.Promise.By != "") {
+	if chat.Promise.Until == 0 || (chat.State == Waiting && chat.Promise.By != "") {
 		s.clearPromise(chat)
 		return
 	}
@@ -157,10 +153,8 @@ func (s *state) promiseDue(chat *Chat) Reply {
 	put(s, chat)
 	e := Event{Kind: WaitDue, Chat: chat.Number, Department: chat.Department, Staff: p.By}
 	left := s.timeout(ClockClaimDeadline)
-	if s.has(featureTransferablePromises) {
-		left = max(0, p.Until.Sub(s.now))
-		e.N = uint64(left / time.Second)
-	}
+	left = max(0, p.Until.Sub(s.now))
+	e.N = uint64(left / time.Second)
 
 	s.startTimer(DuePromise, chat.Number, left)
 	if p.By == "" {
@@ -174,7 +168,7 @@ func (s *state) promiseDue(chat *Chat) Reply {
 func (s *state) lapsePromise(chat *Chat) Reply {
 	by := chat.Promise.By
 	s.clearPromise(chat)
-	if chat.State == Claimed && s.has(featureWaitAfterPromise) {
+	if chat.State == Claimed {
 		chat.Lapsed = s.now
 	}
 
@@ -186,7 +180,7 @@ func (s *state) lapsePromise(chat *Chat) Reply {
 
 	reply := s.emitChat(chat, true, e)
 	switch {
-	case chat.State == Claimed && s.has(featureTransferablePromises):
+	case chat.State == Claimed:
 		chat.Declined = nil
 		reply = reply.and(s.offerToFree(chat))
 	case chat.State == Waiting && by != "": // else it is ringing already

@@ -16,7 +16,7 @@ func (x *RateChat) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
-	endedByPatron := s.has(featureRateEndedChats) && chat.Answered && chat.Left()
+	endedByPatron := chat.Answered && chat.Left()
 	switch {
 	case x.Score < 1 || x.Score > 5:
 		return Reply{}, refuseField(Invalid, "score")

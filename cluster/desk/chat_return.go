@@ -16,7 +16,7 @@ const (
 func (s *state) requeue(chat *Chat, why, first string) Reply {
 	before := chat.Owner
 	left := hasLeft(s.tx, chat)
-	ends := left && why != released && s.has(featureFairRequeue)
+	ends := left && why != released
 	s.releaseFromOwner(chat)
 	if !ends {
 		s.oweAnswer(chat)
@@ -55,18 +55,13 @@ func (s *state) releaseFromOwner(chat *Chat) {
 	chat.Offer = Offer{}
 	chat.LostAt = 0
 	chat.Told = false
-	if !s.has(featureFairRequeue) {
-		chat.Queued = chat.Opened
-	}
 }
 
 // enqueue sets a chat to Waiting, with the wait counted from the start of the patron's last turn.
 // The caller stores the chat.
 func (s *state) enqueue(chat *Chat) {
 	since := s.now
-	if s.has(featureFairRequeue) {
-		since = lastExchange(s.tx, chat).since
-	}
+	since = lastExchange(s.tx, chat).since
 	chat.State = Waiting
 	chat.Since = since
 	chat.Queued = since
@@ -97,35 +92,29 @@ func (s *state) endAnswered(chat *Chat) Reply {
 	})
 
 	s.scheduleAnswerMail(chat)
-	if x.open && !s.has(featureSingleWait) {
-		s.legacyContinueByMail(chat)
-	}
 	return reply
 }
 
 // requeueEnded returns an ended chat to the queue because its patron is back.
 func (s *state) requeueEnded(chat *Chat) Reply {
 	var reply Reply
-	closed := chat.State == Closed
 	s.enqueue(chat)
 	s.oweAnswer(chat)
 	chat.MissedAt = 0
 	chat.Helped = false
 
-	if closed || s.has(featureSingleWait) {
-		chat.Owner = ""
-		chat.ClosedAt = 0
-		chat.ClosedBy = ""
-		chat.ToTag = false
-		chat.Ending = ""
-		chat.Undo = Undo{}
-		s.stopTimers(chat.Number, DuePurge)
-		put(s, chat)
-		reply = s.emitChat(chat, true, Event{Kind: ChatReleased, Value: patronBack})
-	}
+	chat.Owner = ""
+	chat.ClosedAt = 0
+	chat.ClosedBy = ""
+	chat.ToTag = false
+	chat.Ending = ""
+	chat.Undo = Undo{}
+	s.stopTimers(chat.Number, DuePurge)
+	put(s, chat)
+	reply = s.emitChat(chat, true, Event{Kind: ChatReleased, Value: patronBack})
 
 	put(s, chat)
-	if s.has(featurePatronEndsChat) && len(chat.Attached) == 0 { // the widget has not attached yet
+	if len(chat.Attached) == 0 { // the widget has not attached yet
 		s.startTimer(DueGone, chat.Number, s.timeout(ClockGone))
 	}
 	return reply.and(s.ring(chat))

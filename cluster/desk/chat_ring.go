@@ -85,7 +85,7 @@ func (s *state) ringFirst(chat *Chat, account string) Reply {
 // patron learns of the delay.
 func (s *state) alarmIfUnstaffed(chat *Chat) {
 	d := s.ringableDepartment(chat)
-	if !s.has(featureUnstaffedAlarm) || d == nil || len(chat.Rung) > 0 || s.staffOf(d).state() != StateClosed {
+	if d == nil || len(chat.Rung) > 0 || s.staffOf(d).state() != StateClosed {
 		return
 	}
 	s.stopTimers(chat.Number, DueRing)
@@ -334,7 +334,7 @@ func (s *state) ringsBackups(chat *Chat, d *Department) bool {
 // the target of a handover. Events about the chat must name them explicitly.
 func (s *state) rungBackups(chat *Chat) []string {
 	d := get[Department](s, departmentKey(chat.Department))
-	if d == nil || (len(d.Backups) == 0 && !s.has(featureLibraries)) {
+	if d == nil {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(chat.Rung), func(a string) bool {
@@ -364,9 +364,7 @@ func (x *RingReceived) apply(s *state) (Reply, error) {
 	if err := s.authorize(OwnAccount, Object{Owner: o.Account}); err != nil {
 		return Reply{}, err
 	}
-	if s.has(featureHelpCalls) {
-		s.helpReached(chat, HelpRecipient{o.Account, o.FrontEnd})
-	}
+	s.helpReached(chat, HelpRecipient{o.Account, o.FrontEnd})
 
 	if chat.State != Waiting || !slices.Contains(chat.Rung, o.Account) || slices.Contains(chat.Heard, o.Account) {
 		return Reply{}, nil

@@ -20,7 +20,7 @@ func (s *state) startSilenceTimer(chat *Chat) {
 // restartSilence resets the silence timer of a claimed chat, unless a promise is pending. The
 // caller stores the chat.
 func (s *state) restartSilence(chat *Chat) {
-	if s.has(featureSilenceRestart) && chat.State == Claimed && chat.Promise.Until == 0 {
+	if chat.State == Claimed && chat.Promise.Until == 0 {
 		s.startSilenceTimer(chat)
 	}
 }
@@ -29,9 +29,6 @@ func (s *state) restartSilence(chat *Chat) {
 // chat. Nor does it while a connected patron awaits a reply, unless they were asked whether they
 // are still there.
 func (s *state) silenceCounts(chat *Chat) bool {
-	if !s.has(featureUrgentStaysOpen) {
-		return true
-	}
 	left := hasLeft(s.tx, chat)
 	waits := chat.Owed || lastExchange(s.tx, chat).waits
 	return s.urgent(chat.Number) == nil && (left || chat.Silent == silentWarned || !waits)
@@ -171,7 +168,7 @@ func (x *AskStillThere) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	if s.has(featureUrgentStaysOpen) && s.urgent(chat.Number) != nil {
+	if s.urgent(chat.Number) != nil {
 		return Reply{}, &Error{Code: NotAllowed, Field: FieldStill, Chat: chat.Number}
 	}
 

@@ -13,10 +13,6 @@ import (
 
 // dutyChanged updates the waiting chats after a change in an account's duty state.
 func (s *state) dutyChanged(account string, was, now DutyState) {
-	if !s.has(featureUnattendedQueue) {
-		return
-	}
-
 	absent := &Due{Kind: DueAbsent, Name: account, At: s.now.Add(s.timeout(ClockOperatorGrace))}
 	if now == DutyGone && onDuty(was) {
 		put(s, absent)
@@ -42,9 +38,6 @@ func (s *state) inGracePeriod(account string) bool {
 
 // updateUnattended recomputes Unattended for all waiting chats and notifies patrons of changes.
 func (s *state) updateUnattended() {
-	if !s.has(featureUnattendedQueue) {
-		return
-	}
 	staffed := map[string]bool{}
 	for _, chat := range find[Chat](s, chatsIn(Waiting, "")) {
 		s.updateUnattendedChat(chat, staffed)
@@ -53,7 +46,7 @@ func (s *state) updateUnattended() {
 
 // updateUnattendedChat is updateUnattended for one chat. staffed caches results by department.
 func (s *state) updateUnattendedChat(chat *Chat, staffed map[string]bool) {
-	if !s.has(featureUnattendedQueue) || chat.State != Waiting || chat.Practice() {
+	if chat.State != Waiting || chat.Practice() {
 		return
 	}
 

@@ -206,12 +206,8 @@ func (x *MarkUrgent) apply(s *state) (Reply, error) {
 	if t := ticketOf(s.tx, chat.Number); t != nil && s.lockedOut(t.Assignee, t) {
 		s.assign(s.loadTicket(t.Number), "", "")
 	}
-	if s.has(featureUrgentStaysOpen) {
-		s.keepOpen(chat)
-	}
-	if s.has(featureHelpCalls) {
-		s.callForHelp(chat, u, slices.Concat(contacts, u.Answered))
-	}
+	s.keepOpen(chat)
+	s.callForHelp(chat, u, slices.Concat(contacts, u.Answered))
 
 	return reply, nil
 }

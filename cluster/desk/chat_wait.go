@@ -52,7 +52,7 @@ func hourOf(t Time) uint64 { return uint64(max(t, 0)) / uint64(time.Hour/time.Mi
 // countWait records the wait of a chat that is being claimed or missed. If the chat is requeued
 // before its first reply, the same wait continues.
 func (s *state) countWait(chat *Chat) {
-	if (chat.ClaimedAt != 0 && (chat.Answered || !s.has(featureFairRequeue))) || chat.Practice() {
+	if (chat.ClaimedAt != 0 && chat.Answered) || chat.Practice() {
 		return
 	}
 
@@ -63,14 +63,12 @@ func (s *state) countWait(chat *Chat) {
 	if s.has(featureStatistics) {
 		s.uncountWait(chat)
 	}
-	if s.has(featureFirstWait) {
-		put(s, &firstWait{
-			Chat:       chat.Number,
-			Wait:       uint64(s.waitTime(chat) / time.Millisecond),
-			At:         s.now,
-			Department: chat.Department,
-		})
-	}
+	put(s, &firstWait{
+		Chat:       chat.Number,
+		Wait:       uint64(s.waitTime(chat) / time.Millisecond),
+		At:         s.now,
+		Department: chat.Department,
+	})
 
 	w := get[waitHour](s, departmentKey(chat.Department).num(hourOf(s.now)))
 	if w == nil {

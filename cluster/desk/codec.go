@@ -87,9 +87,6 @@ func DropLaterFields(x Command, level uint64) {
 
 	// Below level 3, release 0.1.0 applies MailColleague as an automatic reply and later releases
 	// apply it as MailHuman, so their replicas would diverge.
-	if mail, ok := x.(*IngestMail); ok && mail.Kind == MailColleague && !featureColleagueMail.enabledAt(level) {
-		mail.Kind = MailHuman
-	}
 }
 
 // shape describes how to encode the values of a type.

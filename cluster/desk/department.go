@@ -199,18 +199,14 @@ func (x *SetDepartment) apply(s *state) (Reply, error) {
 	if err := firstError(d.checkTexts(), s.settleOutageEnd(&d), d.checkPeriods(), s.settleStaffNotice(&d)); err != nil {
 		return Reply{}, err
 	}
-	if s.has(featureRecordLimits) && exceedsLimit(s, &d, "", MaxDepartments) {
+	if exceedsLimit(s, &d, "", MaxDepartments) {
 		return Reply{}, refuseField(Busy, FieldDepartment)
 	}
 
-	if s.has(featureLibraries) {
-		if err := s.checkTenantScope(&d, nil); err != nil {
-			return Reply{}, err
-		}
+	if err := s.checkTenantScope(&d, nil); err != nil {
+		return Reply{}, err
 	}
-	if s.has(featureDefaultDepartment) {
-		s.ensureOneDefault(&d)
-	}
+	s.ensureOneDefault(&d)
 
 	s.auditDepartment(&d)
 	put(s, &d)
@@ -223,9 +219,6 @@ func (x *SetDepartment) apply(s *state) (Reply, error) {
 // Its other settings are visible on its pages and are not audited.
 func (s *state) auditDepartment(d *Department) {
 	was := get[Department](s, d.key())
-	if !s.has(featureAuditAccess) {
-		return
-	}
 	if was == nil || !slices.Equal(d.AnsweredBy, was.AnsweredBy) || !slices.Equal(d.Backups, was.Backups) ||
 		d.CloseAfter != was.CloseAfter || d.NeverClose != was.NeverClose {
 		s.auditChange("department " + d.ID)
@@ -253,7 +246,7 @@ func (s *state) authorizeDepartment(d *Department) error {
 		d.NeverClose != was.NeverClose ||
 		!slices.Equal(d.AnsweredBy, was.AnsweredBy) ||
 		!slices.Equal(d.Backups, was.Backups)
-	if adminOnly || !s.has(featureLibraries) {
+	if adminOnly {
 		return s.authorize(ManageDesk, Object{})
 	}
 	return s.authorize(RunDepartment, Object{Departments: []string{d.ID}})

@@ -12,9 +12,6 @@ type SetSpecialHours struct{ Department, Text string }
 
 func (x *SetSpecialHours) apply(s *state) (Reply, error) {
 	right := RunDepartment
-	if !s.has(featureLibraries) {
-		right = ManageDesk
-	}
 	if err := s.authorize(right, Object{Departments: []string{x.Department}}); err != nil {
 		return Reply{}, err
 	}

@@ -195,7 +195,7 @@ func (x *Erase) apply(s *state) (Reply, error) {
 
 	put(s, e)
 	put(s, w)
-	if kind == ErasePerson && s.has(featureEraseUploads) { // pending uploads aren't searched, so drop them all
+	if kind == ErasePerson { // pending uploads aren't searched, so drop them all
 		s.dropImports(s.now.Add(importTTL))
 	}
 

@@ -47,9 +47,6 @@ func (*ContinueErasure) apply(s *state) (Reply, error) {
 	}
 
 	r := &eraser{state: s, work: pending[0], erasure: get[Erasure](s, erasureKey(pending[0].ID)), budget: batchRecords}
-	if !s.has(featureSmallBatches) {
-		r.budget *= 4
-	}
 	if r.erasure == nil {
 		remove(s, r.work)
 		return Reply{}, nil

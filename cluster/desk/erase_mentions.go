@@ -67,33 +67,29 @@ func searches(level uint64) []tableSearch {
 		searchEach(1000, false, func(r *eraser, m *FAQMiss) { remove(r.state, m) }),
 	}
 
-	if featureEraseWordingsAndStanzas.enabledAt(level) {
-		all = append(all,
-			searchEach(100, false, (*eraser).scrubFAQ),
-			searchEach(1000, false, (*eraser).removeWording),
-			redactingSearch[Stanza](200),
-			redactingSearch[Presence](200),
-			redactingSearch[RoomMessage](200),
-			redactingSearch[Room](200),
-		)
-	}
+	all = append(all,
+		searchEach(100, false, (*eraser).scrubFAQ),
+		searchEach(1000, false, (*eraser).removeWording),
+		redactingSearch[Stanza](200),
+		redactingSearch[Presence](200),
+		redactingSearch[RoomMessage](200),
+		redactingSearch[Room](200),
+	)
 
-	if featureEraseMetadata.enabledAt(level) {
-		all = append(all,
-			searchEach(200, false, (*eraser).scrubUrgent),
-			redactingSearch[PendingTicket](200),
-			redactingSearch[faqBefore](100),
-			searchEach(100, false, (*eraser).scrubImport),
-			tagSearch[Chat](),
-			tagSearch[Ticket](),
-			searchEach(1000, false, (*eraser).scrubEvent),
-			redactingSearch[Stanza](200).xmlEscaped(),
-			redactingSearch[Presence](200).xmlEscaped(),
-			redactingSearch[RoomMessage](200).xmlEscaped(),
-			redactingSearch[AccountData](100).xmlEscaped(),
-			searchEach(1000, false, func(r *eraser, m *spammer) { remove(r.state, m) }),
-		)
-	}
+	all = append(all,
+		searchEach(200, false, (*eraser).scrubUrgent),
+		redactingSearch[PendingTicket](200),
+		redactingSearch[faqBefore](100),
+		searchEach(100, false, (*eraser).scrubImport),
+		tagSearch[Chat](),
+		tagSearch[Ticket](),
+		searchEach(1000, false, (*eraser).scrubEvent),
+		redactingSearch[Stanza](200).xmlEscaped(),
+		redactingSearch[Presence](200).xmlEscaped(),
+		redactingSearch[RoomMessage](200).xmlEscaped(),
+		redactingSearch[AccountData](100).xmlEscaped(),
+		searchEach(1000, false, func(r *eraser, m *spammer) { remove(r.state, m) }),
+	)
 
 	if featureCustomFields.enabledAt(level) {
 		all = append(all, redactingSearch[RecordedQuestion](1000)) // an import may have brought in a name
@@ -239,7 +235,7 @@ func (r *eraser) entryRedacted(t *Ticket, e *TicketEntry) {
 
 	r.emitTicket(t, Event{Kind: TicketChanged, Value: ValueRedacted})
 	// The outgoing email may be MIME-encoded, which hides the terms from the table search.
-	if m := r.mailOut(e.MailID); m != nil && r.has(featureEraseQueuedMail) {
+	if m := r.mailOut(e.MailID); m != nil {
 		r.scrubMail(m)
 	}
 }
@@ -255,11 +251,11 @@ func (r *eraser) scrubMail(m *MailOut) {
 
 	n := len(m.To)
 	m.To = slices.DeleteFunc(m.To, r.person.hasAddress)
-	if r.has(featureEraseQueuedMail) && (len(m.To) == n || len(m.To) > 0) {
+	if len(m.To) == n || len(m.To) > 0 {
 		r.scrubUnsentMail(m, len(m.To) < n)
 		return
 	}
-	if len(m.To) == n || !r.has(featureEraseRecipients) {
+	if len(m.To) == n {
 		return
 	}
 	if len(m.To) > 0 {

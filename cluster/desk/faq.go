@@ -122,7 +122,7 @@ func (x *SetFAQ) save(s *state, reason DraftReason) (Reply, error) {
 	}
 
 	stale := old != nil && faq.Updated != 0 && (faq.Updated != old.Updated || faq.LastRename() != old.LastRename())
-	if stale && s.has(featureFAQVersionCheck) {
+	if stale {
 		return Reply{}, &Error{Code: Conflict, Field: FieldUpdated, Staff: old.By, At: old.Updated}
 	}
 
@@ -197,9 +197,7 @@ func (s *state) editableFAQ(slug string) (*FAQ, error) {
 // removeFAQ is discardFAQ with an entry in the audit log.
 func (s *state) removeFAQ(faq *FAQ) {
 	s.discardFAQ(faq)
-	if s.has(featureAuditDetails) {
-		s.auditFAQ(faq, AuditRemoved)
-	}
+	s.auditFAQ(faq, AuditRemoved)
 }
 
 // discardFAQ removes an FAQ and its versions, and keeps no copy.

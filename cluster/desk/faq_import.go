@@ -94,13 +94,13 @@ func (x *UndoFAQImport) apply(s *state) (Reply, error) {
 	}
 
 	all := find[faqBefore](s, Range{Prefix: string(key("").word(x.Import)), Limit: undoBatchSize})
-	if len(all) == 0 || (s.has(featureImportPermissions) && !s.actor().ownsImport(all[0].By)) {
+	if len(all) == 0 || !s.actor().ownsImport(all[0].By) {
 		return Reply{}, refuseField(NotFound, FieldImport)
 	}
 
 	var reply Reply
 	for _, b := range all {
-		if s.has(featureLibraryScope) && !s.actor().ownsImport(b.By) {
+		if !s.actor().ownsImport(b.By) {
 			return Reply{}, refuseField(NotFound, FieldImport)
 		}
 
@@ -112,7 +112,7 @@ func (x *UndoFAQImport) apply(s *state) (Reply, error) {
 		case faq.Updated != b.Left || faq.LastRename() != b.Was.LastRename() || b.isForgotten():
 			s.undoOrigin(faq, &b.Was)
 			continue
-		case s.has(featureLibraryScope) && s.authorizeFAQs(faq.Library) != nil: // the actor has left that library
+		case s.authorizeFAQs(faq.Library) != nil: // the actor has left that library
 			return Reply{}, refuseField(NotAllowed, FieldLibrary)
 		case b.Was.Slug == "" && s.has(featureAuditFAQImports):
 			s.discardFAQ(faq)

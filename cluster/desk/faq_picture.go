@@ -25,10 +25,6 @@ func Pictures(answer string) (ids []string) {
 // updatePictureExpiry updates the expiry of images after an answer changed: those in use never expire, and
 // those that no FAQ uses any more start to. Call it after storing or removing the FAQ.
 func (s *state) updatePictureExpiry(before, after string) {
-	if !s.has(featureFAQPictures) {
-		return
-	}
-
 	s.updatePictureAccess(before, after)
 
 	current := Pictures(after)

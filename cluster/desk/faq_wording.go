@@ -185,7 +185,7 @@ func (s *state) editableLibraries(libraries []string) []string {
 		if s.has(featurePrivateSearches) {
 			return !mayReadMiss(s.tx, s.actor(), []string{l})
 		}
-		return s.has(featureLibraryScope) && s.authorizeFAQs(l) != nil
+		return s.authorizeFAQs(l) != nil
 	})
 }
 
@@ -209,9 +209,7 @@ func (s *state) takeMiss(w *Wording) {
 	own := s.editableLibraries(m.Libraries)
 	w.Count = m.Count
 	w.Last = m.Last
-	if s.has(featureLibraryScope) {
-		w.Libraries = own
-	}
+	w.Libraries = own
 	if len(own) == len(m.Libraries) {
 		remove(s, m)
 		return
@@ -355,7 +353,7 @@ func (x *RestoreWording) apply(s *state) (Reply, error) {
 	}
 
 	faq := s.visibleFAQ(w.Target())
-	if s.has(featureLibraryScope) && faq != nil && s.authorizeFAQs(faq.Library) != nil {
+	if faq != nil && s.authorizeFAQs(faq.Library) != nil {
 		return Reply{}, refuseField(NotFound, FieldUndo)
 	}
 

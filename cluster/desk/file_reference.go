@@ -26,10 +26,6 @@ func (x *ForgetFiles) apply(s *state) (Reply, error) {
 // releaseFiles emits FileGone for files to which no record refers any more. It must be called after
 // references were removed.
 func (s *state) releaseFiles(hashes ...string) {
-	if !s.has(featureFileRecords) {
-		return
-	}
-
 	for _, h := range unique(slices.Clone(hashes)) {
 		if isHexHash(h) && !FileReferenced(s.tx, h) {
 			s.emit(Event{Kind: FileGone, Value: h})

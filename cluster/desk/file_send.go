@@ -17,7 +17,7 @@ type AddFile struct {
 func (x *AddFile) fileHashes() []string { return []string{x.Hash} }
 
 func (x *AddFile) apply(s *state) (Reply, error) {
-	importsPicture := s.env.Actor.Kind == AdminKind && s.has(featureFAQPictures)
+	importsPicture := s.env.Actor.Kind == AdminKind
 	if s.env.Actor.Kind != StaffKind && !importsPicture {
 		return Reply{}, refuse(NotAllowed)
 	}

@@ -191,7 +191,7 @@ func (x *SetImport) apply(s *state) (Reply, error) {
 func (s *state) unfinishedImports() (n int) {
 	own := homeLibraryOf(s.tx, s.staffActor())
 	for _, i := range find[Import](s, Range{}) {
-		if i.File != "" && (!s.has(featureLibraryScope) || homeLibraryOf(s.tx, i.By) == own) {
+		if i.File != "" && homeLibraryOf(s.tx, i.By) == own {
 			n++
 		}
 	}

@@ -119,7 +119,7 @@ func (x *UndoImportItems) apply(s *state) (Reply, error) {
 		if err := s.authorize(i.action(s.tx)); err != nil {
 			return Reply{}, err
 		}
-		if s.has(featureImportPermissions) && !s.actor().ownsImport(i.By) {
+		if !s.actor().ownsImport(i.By) {
 			return Reply{}, refuseField(NotFound, FieldImport)
 		}
 	}

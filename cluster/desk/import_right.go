@@ -31,7 +31,7 @@ func (s *state) actor() Subject {
 // ownImport returns an import that the command's actor may manage; nil if there is none.
 func (s *state) ownImport(id string) *Import {
 	i := get[Import](s, importKey(id))
-	if i != nil && s.has(featureImportPermissions) && !s.actor().ownsImport(i.By) {
+	if i != nil && !s.actor().ownsImport(i.By) {
 		return nil
 	}
 	return i
@@ -39,12 +39,12 @@ func (s *state) ownImport(id string) *Import {
 
 // recordImportStarter records whether an administrator has started an import or its undo.
 func (s *state) recordImportStarter(i *Import) {
-	i.Whole = s.has(featureImportPermissions) && Can(s.actor(), ManageDesk, Object{})
+	i.Whole = Can(s.actor(), ManageDesk, Object{})
 }
 
 // mayImportInto reports whether an import may change conversations in a department.
 func (s *state) mayImportInto(i *Import, d *Department) bool {
-	return !s.has(featureImportPermissions) || Can(i.startedBy(s.tx), ImportInto, d.importObject())
+	return Can(i.startedBy(s.tx), ImportInto, d.importObject())
 }
 
 // checkImportTargets refuses departments into which the command's actor may not import.
@@ -58,7 +58,7 @@ func (s *state) checkImportTargets(all []Field) error {
 		if d == nil {
 			return refuseField(NotFound, FieldDepartment)
 		}
-		if s.has(featureImportPermissions) && !Can(s.actor(), ImportInto, d.importObject()) {
+		if !Can(s.actor(), ImportInto, d.importObject()) {
 			return refuseField(NotAllowed, FieldDepartment)
 		}
 	}
@@ -79,7 +79,6 @@ func (r Reader) ImportTargets(i *Import) []DepartmentView {
 
 	return slices.DeleteFunc(r.DepartmentNames(), func(v DepartmentView) bool {
 		d := load[Department](r.src, departmentKey(v.ID))
-		checked := featureImportPermissions.enabledAt(FeatureLevel(r.src))
-		return d == nil || (checked && !Can(who, ImportInto, d.importObject()))
+		return d == nil || !Can(who, ImportInto, d.importObject())
 	})
 }

@@ -66,7 +66,7 @@ func (x *ContinueUndo) apply(s *state) (Reply, error) {
 		remove(s, i)
 	} else { // keep the record for the remaining conversations' number range
 		i.State = ImportDone
-		if i.Whole || !s.has(featureImportPermissions) { // otherwise an admin can still undo the rest
+		if i.Whole { // otherwise an admin can still undo the rest
 			i.Until = s.now
 		}
 		put(s, i)

@@ -9,9 +9,6 @@ import "slices"
 // legacyRecipients determines the recipients before featureExplicitRecipients.
 func (x *ReplyTicket) legacyRecipients(s *state, t *Ticket) ([]string, error) {
 	t.addCc(x.Cc)
-	if !s.has(featureTicketParticipants) {
-		return t.Recipients(), nil
-	}
 	if len(x.To) == 0 {
 		return append(s.defaultRecipients(t), x.Cc...), nil
 	}

@@ -9,10 +9,6 @@ import "slices"
 // sweepOld removes the idempotency keys and email threading records of chats and tickets that were
 // masked before level 3. It returns the number of records read.
 func (s *state) sweepOld() int {
-	if !s.has(featureTextRetention) {
-		return 0
-	}
-
 	n := sweepRecords(s, keyTable, func(k *keyRecord) bool {
 		if k.Key.Kind != KeyPatron {
 			return false

@@ -21,17 +21,13 @@ func (s *state) legacyFirstCopy(x *IngestMail) *TicketEntry {
 func (s *state) legacyUndoSend(t *Ticket, e *TicketEntry) Reply {
 	var reply Reply
 	var to []string
-	if s.has(featureTicketParts) {
-		for _, c := range s.answerCopies(e) {
-			to = append(to, c.Recipients...)
-			s.withdraw(c)
-			s.revokeAnswer(t, c, nil)
-			reply = s.emitMailState(t, c)
-		}
-		s.updateState(t)
-	} else {
-		reply = s.legacyUndoReply(t, e)
+	for _, c := range s.answerCopies(e) {
+		to = append(to, c.Recipients...)
+		s.withdraw(c)
+		s.revokeAnswer(t, c, nil)
+		reply = s.emitMailState(t, c)
 	}
+	s.updateState(t)
 
 	if me := s.staffActor(); me != "" {
 		if d := s.draft(t, me); d.addFor(e.Text, to) {

@@ -14,7 +14,7 @@ import (
 
 // inferWaits fills in the waits of a ticket from before level 4.
 func (s *state) inferWaits(t *Ticket) {
-	if t.LeftAs != "" || !s.has(featureTicketWaits) {
+	if t.LeftAs != "" {
 		return
 	}
 

@@ -135,9 +135,6 @@ func (r Reader) IsPartner(department string) bool {
 
 // leavesLibrary reports whether department from is in a library that does not include department to.
 func (s *state) leavesLibrary(from, to string) bool {
-	if !s.has(featureLibraryPartners) {
-		return false
-	}
 	l := libraryOf(s.tx, from)
 	return l != nil && !slices.Contains(l.Departments, to)
 }
@@ -153,7 +150,7 @@ func (s *state) checkTransferTarget(from, account, department string) error {
 	if department != from && isArchived(s.tx, department) {
 		return refuseField(Invalid, FieldArchived)
 	}
-	if !s.has(featureLibraryPartners) || (account == "" && department == "") {
+	if account == "" && department == "" {
 		return nil
 	}
 
@@ -199,7 +196,7 @@ func groupOf(src Source, department string) (out []string) {
 	}
 
 	l := libraryOf(src, department)
-	if !featureLibraryPartners.enabledAt(FeatureLevel(src)) || l == nil || l.Left != 0 || !overlap(l.Departments, group) {
+	if l == nil || l.Left != 0 || !overlap(l.Departments, group) {
 		return nil
 	}
 

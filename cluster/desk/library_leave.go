@@ -102,10 +102,6 @@ func (s *state) moveLibraryData(from, to string) {
 		}
 	}
 
-	if !s.has(featureLibraryRemoval) {
-		return
-	}
-
 	for _, faq := range find[FAQ](s, Range{}) {
 		if faq.Library == from {
 			faq.Library = to
@@ -134,9 +130,6 @@ type Holdings struct {
 func (r Reader) Holdings(library string) (h Holdings, err error) {
 	if err := r.authorize(ManageDesk, Object{}); err != nil {
 		return h, err
-	}
-	if !featureLibraryRemoval.enabledAt(FeatureLevel(r.src)) {
-		return h, refuseField(Conflict, FieldLevel)
 	}
 
 	faqs := scan[FAQ](r.src, Range{})

@@ -70,9 +70,6 @@ func (s *state) emitLinkRestored(chat *Chat, x *OpenLibraryLink, restored Time) 
 	if newest == nil {
 		return Reply{}
 	}
-	if !s.has(featureComponentLinkBreaks) && !s.legacyChatActive(x, newest, answer, restored) {
-		return Reply{}
-	}
 
 	e := Event{Kind: LinkRestored, Chat: chat.Number, Department: chat.Department}
 	e.Audience.Staff = unique(append([]string{chat.Owner}, chat.Joined...))
@@ -86,7 +83,7 @@ func (s *state) emitLinkRestored(chat *Chat, x *OpenLibraryLink, restored Time) 
 // holds it. Such a command could be a duplicate: staff were shown which lines arrived, and resend
 // the rest.
 func (s *state) linkLost() bool {
-	if !s.has(featureComponentLinkBreaks) || s.env.Actor.Session == "" {
+	if s.env.Actor.Session == "" {
 		return false
 	}
 
@@ -101,9 +98,6 @@ func (s *state) linkLost() bool {
 
 // BrokeAgain reports whether a LinkRestored event has been superseded by a later one.
 func (r Reader) BrokeAgain(e Event) bool {
-	if !featureComponentLinkBreaks.enabledAt(FeatureLevel(r.src)) {
-		return false
-	}
 	l := load[libraryLink](r.src, (&libraryLink{}).key())
 	return l != nil && l.Restored > e.At
 }

@@ -27,7 +27,7 @@ func librariesWithDepartments(src Source) []*Library {
 // no isolation on a desk without libraries, or with one library that has every department.
 func sharedObject(src Source) Object {
 	all := librariesWithDepartments(src)
-	if !featureLibraryScope.enabledAt(FeatureLevel(src)) || len(all) == 0 {
+	if len(all) == 0 {
 		return Object{}
 	}
 

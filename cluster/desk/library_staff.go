@@ -34,7 +34,7 @@ func (s *state) colleagueObject(me *Staff, departments []string) Object {
 	}
 
 	o.Elsewhere = o.Elsewhere || slices.ContainsFunc(departments, func(d string) bool {
-		return !slices.Contains(o.Departments, d) || (s.has(featureLibraryStaff) && !slices.Contains(me.Departments, d))
+		return !slices.Contains(o.Departments, d) || !slices.Contains(me.Departments, d)
 	})
 	return o
 }
@@ -44,7 +44,7 @@ func (s *state) colleagueObject(me *Staff, departments []string) Object {
 func mayDisable(src Source, who Subject, p *Staff) bool {
 	all := scan[Library](src, Range{})
 	o := Object{Elsewhere: true}
-	if p != nil && featureLibraryStaff.enabledAt(FeatureLevel(src)) {
+	if p != nil {
 		all = slices.DeleteFunc(all, func(l *Library) bool { return !l.Employs(p) })
 		if len(all) == 1 {
 			o = Object{Departments: all[0].Departments, Role: p.Role, Elsewhere: p.Account == who.ID}

@@ -168,7 +168,7 @@ const (
 
 // check validates a mail account.
 func (a *MailAccount) check(s *state) error {
-	configured := a.ID == ConfiguredMail && s.has(featureConfiguredMailRecord)
+	configured := a.ID == ConfiguredMail
 	switch {
 	case !validName(a.ID) || (a.ID == ConfiguredMail && !configured):
 		return refuseField(Invalid, FieldID)
@@ -262,7 +262,7 @@ func (x *SetMailAccount) apply(s *state) (Reply, error) {
 	a.Confirmed = was != nil && was.Confirmed && a.sameMailbox(was)
 	put(s, &a)
 	s.auditAccessChange("mail account " + a.ID)
-	if len(x.Secret) > 0 || (s.has(featureClearRedirectedSecret) && was != nil && a.SendsSecretElsewhere(was)) {
+	if len(x.Secret) > 0 || (was != nil && a.SendsSecretElsewhere(was)) {
 		s.putMailSecret(a.ID, x.Secret)
 	}
 

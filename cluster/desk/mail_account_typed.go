@@ -22,7 +22,7 @@ func (s *state) typedServers(a *MailAccount) []string {
 	if s.has(featureKeepTypedServers) && s.staffActor() == "" && len(a.Typed) > 0 {
 		return slices.DeleteFunc(a.servers(), func(server string) bool { return !slices.Contains(a.Typed, server) })
 	}
-	if !s.has(featureTypedServers) || s.staffActor() == "" {
+	if s.staffActor() == "" {
 		return nil
 	}
 

@@ -35,9 +35,6 @@ func (s *state) firstCopy(x *IngestMail) *TicketEntry {
 	if x.MessageID == "" {
 		return nil
 	}
-	if !s.has(featureMailCopies) {
-		return s.legacyFirstCopy(x)
-	}
 
 	for _, m := range s.sameMessageID(x) {
 		e := get[TicketEntry](s, entryKey(m.Ticket, m.Entry))
@@ -93,7 +90,7 @@ func (s *state) addCopy(x *IngestMail, e *TicketEntry) Reply {
 
 	reply := Reply{Ticket: e.Ticket, Entry: e.N, Value: ResultVariant}
 	own := s.loadTicket(e.Ticket)
-	if !s.has(featureMailCopies) || own == nil {
+	if own == nil {
 		return reply
 	}
 
@@ -143,7 +140,7 @@ func (s *state) upgradeFromCopy(x *IngestMail, own *Ticket, e *TicketEntry) {
 // repeatedQuestion returns the unanswered question that x repeats verbatim, because its sender sent it
 // twice. A repeat of an answered or closed question counts as new.
 func (s *state) repeatedQuestion(x *IngestMail) *TicketEntry {
-	if !s.has(featureMailCopies) || x.Kind != MailHuman || x.From == "" || x.PassedOn || x.Auth.suspect() {
+	if x.Kind != MailHuman || x.From == "" || x.PassedOn || x.Auth.suspect() {
 		return nil
 	}
 

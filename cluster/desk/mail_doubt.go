@@ -27,10 +27,6 @@ func (d *mailDoubt) key() key     { return key("").num(d.Mail) }
 // countDoubtfulSend counts a resend of an email that may already have been delivered. It returns
 // false if a limit has been reached.
 func (s *state) countDoubtfulSend(m *MailOut) bool {
-	if !s.has(featureDoubtfulSendLimit) {
-		return true
-	}
-
 	d := loadOr(s.tx, &mailDoubt{Mail: m.ID})
 	d.Again++
 	if d.Again >= maxFullSends || s.now.Sub(m.QueuedAt) >= maxDoubtTime {
@@ -78,7 +74,7 @@ func (x *ConfirmMail) apply(s *state) (Reply, error) {
 		m.SentAt = s.now
 		s.setMailState(m, OutSent)
 	}
-	if s.has(featureTicketWaits) && e.Purpose == MailAnswer {
+	if e.Purpose == MailAnswer {
 		s.restoreAnswer(e)
 	}
 

@@ -16,7 +16,7 @@ func (m *heldMail) key() key     { return entryKey(m.Ticket, m.Entry) }
 
 // holdMail lists a held entry for staff review. Automatic messages are not listed.
 func (s *state) holdMail(e *TicketEntry) {
-	if e.Held != NotHeld && !e.Auto && s.has(featureHeldMailList) {
+	if e.Held != NotHeld && !e.Auto {
 		put(s, &heldMail{Ticket: e.Ticket, Entry: e.N, At: s.now})
 	}
 }
@@ -78,13 +78,11 @@ func (x *DismissEntry) apply(s *state) (Reply, error) {
 	put(s, e)
 	s.releaseMail(e)
 	switch {
-	case s.has(featureTicketWaits):
+	default:
 		if s.hasOnlyHeldMail(t) {
 			s.setRestingState(t, TicketClosed)
 		}
 		s.updateState(t)
-	case t.State == TicketNew && t.Entries == 1:
-		t.setState(TicketClosed, s.now)
 	}
 
 	reply := s.saveTicket(t, ValueDismissed, "")

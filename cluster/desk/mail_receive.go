@@ -17,7 +17,7 @@ func (s *state) receiveMail(x *IngestMail) Reply {
 
 	flood, noLoop := s.countMail(x)
 	m := s.matchTicket(x)
-	if x.Kind == MailColleague && s.has(featureColleagueMail) {
+	if x.Kind == MailColleague {
 		return s.receiveColleague(x, m)
 	}
 
@@ -110,9 +110,6 @@ func (s *state) receiveColleague(x *IngestMail, m ticketMatch) Reply {
 	}
 
 	reply := s.addMailEntry(x, own, e, ResultAnswer)
-	if before != t.State && !s.has(featureTicketWaits) {
-		reply = reply.and(s.emitTicket(t, Event{Kind: TicketChanged, Value: ValueState, To: string(t.State)}))
-	}
 	return reply
 }
 
@@ -138,14 +135,14 @@ func (s *state) joinTicket(x *IngestMail, m ticketMatch, flood bool) (reply Repl
 		e.Held = HeldUnverified
 	}
 
-	if e.Held != NotHeld && s.needsNewTicket(t) && s.has(featureSharedThreads) {
+	if e.Held != NotHeld && s.needsNewTicket(t) {
 		return Reply{}, false
 	}
 
 	s.linkAll(t, m.links)
 	switch {
 	case e.Held != NotHeld:
-		e.Aside = s.has(featureSideConversations) && !containsAddress(own.Recipients(), x.From) && s.repliesAside(x, own)
+		e.Aside = !containsAddress(own.Recipients(), x.From) && s.repliesAside(x, own)
 		return s.addMailEntry(x, own, e, ResultHeld), true
 	case !participant:
 		e.Kind = EntryNote
@@ -168,29 +165,17 @@ func (s *state) addParticipantsMail(x *IngestMail, m ticketMatch, e TicketEntry,
 	}
 
 	if sameAddress(own.Email, x.From) {
-		own.Verified = own.Verified || x.Auth == AuthPass || m.kind.strong() || !s.has(featureStrictSenderVerification)
-		if x.Auth == AuthPass && m.kind.strong() && !s.has(featureTicketParticipants) {
-			own.addCc(x.Cc)
-		}
+		own.Verified = own.Verified || x.Auth == AuthPass || m.kind.strong()
 	}
 
-	if s.has(featureTicketParticipants) {
-		s.addMailParticipants(own, x, &e)
-		own.updateReplyTo(x)
-	}
+	s.addMailParticipants(own, x, &e)
+	own.updateReplyTo(x)
 
 	// With featureTicketWaits, the state is derived from who is waiting instead.
-	reopens := !s.has(featureTicketWaits) && (own.State == TicketClosed || own.State == TicketPending)
-	if reopens {
-		own.setState(TicketOpen, s.now)
-	}
 
 	reply := s.addMailEntry(x, own, e, ResultEntry)
 	if !flood {
 		s.notifyAssignee(own, StaffReplied, reply.Entry)
-	}
-	if reopens {
-		reply = reply.and(s.emitTicket(own, Event{Kind: TicketChanged, Value: ValueState, To: string(own.State)}))
 	}
 	return reply
 }
@@ -222,7 +207,7 @@ func (s *state) openFromMail(x *IngestMail, m ticketMatch, flood, noLoop bool) R
 	if flood {
 		s.setFloodTicket(x.From, t.Number)
 	}
-	if s.has(featureTicketParticipants) && e.Held == NotHeld {
+	if e.Held == NotHeld {
 		s.addMailParticipants(t, x, &e)
 	}
 

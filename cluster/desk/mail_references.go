@@ -65,7 +65,7 @@ func sharedThread(src Source, x *IngestMail) (t *Ticket, trusted bool) {
 // joinsThread reports whether a non-participant's email belongs to the matched ticket's thread.
 // Such an email is held, and its sender receives nothing until staff admit it.
 func (s *state) joinsThread(x *IngestMail, m ticketMatch) bool {
-	return s.has(featureSharedThreads) && m.kind == ByForeignID && m.ticket.State != TicketClosed &&
+	return m.kind == ByForeignID && m.ticket.State != TicketClosed &&
 		x.Kind == MailHuman && x.From != "" && !x.Auth.suspect()
 }
 

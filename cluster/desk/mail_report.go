@@ -166,7 +166,7 @@ func (s *state) reportedMail(x *IngestMail) *MailOut {
 	}
 
 	for _, c := range x.Candidates {
-		if !c.Kind.strong() || !s.has(featureTicketOnlyReports) {
+		if !c.Kind.strong() {
 			continue
 		}
 		if m := s.lastMailed(c, x.Reports); m != nil {
@@ -238,10 +238,8 @@ func (s *state) mailUndelivered(m *MailOut, what, why string, to, hard []string)
 		if what == mailDoubtful { // staff must still confirm or resend it
 			s.replyFailed(t, &TicketEntry{Ticket: m.Ticket, N: m.Entry}, nil) // no wait resumes
 		}
-	case s.has(featureTicketWaits):
+	default:
 		s.replyFailed(t, get[TicketEntry](s, entryKey(m.Ticket, m.Entry)), to)
-	case t.State == TicketPending:
-		t.setState(TicketOpen, s.now)
 	}
 
 	reply := s.addEntry(t, TicketEntry{

@@ -71,7 +71,7 @@ func (s *state) countMail(x *IngestMail) (flood, noLoop bool) {
 
 // recordSenderTicket records which ticket a sender's newest mail has opened.
 func (s *state) recordSenderTicket(x *IngestMail, t *Ticket) {
-	if rec := s.sender(x.From); s.has(featureMailCopies) && len(rec.Mails) > 0 {
+	if rec := s.sender(x.From); len(rec.Mails) > 0 {
 		rec.Mails[len(rec.Mails)-1].Ticket = t.Number
 		put(s, rec)
 	}
@@ -166,7 +166,7 @@ func (r Reader) AutomaticMailLimited(now Time) bool {
 func (s *state) takeAutomaticMailBudget() bool {
 	_, staffByEmail := s.env.Command.(*IngestStaffMail)
 	causedByStaff := staffByEmail || s.staffActor() != ""
-	if !s.has(featureAckLimit) || (causedByStaff && s.has(featureStaffMailUnbudgeted)) {
+	if causedByStaff && s.has(featureStaffMailUnbudgeted) {
 		return true
 	}
 

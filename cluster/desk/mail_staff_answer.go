@@ -172,12 +172,8 @@ func (x *IngestStaffMail) checkAnswer(s *state, t *Ticket) NotSentReason {
 		return NotSentForward
 	case own.BySMS():
 		return NotSentSMS
-	case s.has(featureTicketParts):
+	default:
 		t = own
-	case t.Email == "":
-		return NotSentAddress
-	case own.Number != t.Number && !sameAddress(own.Email, t.Email):
-		return NotSentMerged
 	}
 
 	switch {
@@ -232,9 +228,7 @@ func (x *IngestStaffMail) answer(s *state, t *Ticket, p *Staff, files []*File) R
 	}
 
 	answer := &ReplyTicket{Ticket: t.Number, Text: x.Mail.Text, State: TicketPending}
-	if s.has(featureTicketParticipants) {
-		answer.To = to
-	}
+	answer.To = to
 
 	reply, err := answer.apply(s)
 	if err != nil { // the web form would refuse it too
@@ -358,9 +352,7 @@ func (x *IngestStaffMail) fileAsNote(s *state, t *Ticket, why NotSentReason) Rep
 	if why != "" && !e.Auto && author != "" && s.allowAutomaticMail(x.Mail.From, maxNotSentPerHour, maxNotSentPerDay) {
 		n := &StaffNotice{Ticket: t.Number, Account: author, Kind: StaffNotSent, Entry: reply.Entry, Why: why, At: s.now}
 		// Use the original ticket, so that a retry reaches the same people even after a merge.
-		if s.has(featureExplicitRecipients) {
-			n.Ticket = x.Ticket
-		}
+		n.Ticket = x.Ticket
 		if why == NotSentNewer {
 			n.Seen, _ = x.notifiedState(s, x.Mail.From)
 		}

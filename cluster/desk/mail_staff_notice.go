@@ -60,7 +60,7 @@ func (s *state) notifyAssignee(t *Ticket, kind StaffNoticeKind, entry uint64) {
 	if !s.noticeApplies(n) {
 		return
 	}
-	if pending := get[StaffNotice](s, n.key()); pending != nil && s.has(featureCombinedStaffNotices) {
+	if pending := get[StaffNotice](s, n.key()); pending != nil {
 		n.Entry = min(n.Entry, pending.Entry) // one email covers both
 	}
 	put(s, n)

@@ -222,10 +222,6 @@ func (a *MailActivity) key() key     { return key("pulse") }
 
 // recordMailActivity updates MailActivity for a received (in) or sent email.
 func (s *state) recordMailActivity(in bool) {
-	if !s.has(featureMailActivity) {
-		return
-	}
-
 	p := loadOr(s.tx, &MailActivity{})
 	at := &p.Out
 	if in {

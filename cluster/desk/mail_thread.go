@@ -50,7 +50,7 @@ func (s *state) matchTicket(x *IngestMail) ticketMatch {
 		m.knowsThread = m.knowsThread || (knowsThread && m.ticket != nil && t != nil && m.ticket.Number == t.Number)
 	}
 
-	if m.ticket == nil && s.has(featureSharedThreads) {
+	if m.ticket == nil {
 		m.ticket, m.knowsThread = sharedThread(s.tx, x)
 		m.kind = ByForeignID
 	}
@@ -60,13 +60,10 @@ func (s *state) matchTicket(x *IngestMail) ticketMatch {
 // wroteOrReceived reports whether from wrote or received the known email. Only those people should know its
 // Message-ID.
 func (s *state) wroteOrReceived(known *mailID, from string) bool {
-	if !s.has(featureThreadReaders) {
-		return false
-	}
 	e := get[TicketEntry](s, entryKey(known.Ticket, known.Entry))
 	wrote := known.From == lower(from) && from != ""
 	received := e != nil && e.Held == NotHeld &&
-		(e.From == FromStaff || (s.has(featureSharedThreads) && containsAddress(e.Cc, from)))
+		(e.From == FromStaff || containsAddress(e.Cc, from))
 	return wrote || received
 }
 
@@ -95,10 +92,6 @@ func staffWithAddress(src Source, addr string) string {
 // merged with it. For a non-participant it returns the referenced ticket. Before featureTicketParts
 // it always returns the merge target.
 func (s *state) ownTicketIn(m ticketMatch, from string) *Ticket {
-	if !s.has(featureTicketParts) {
-		return m.ticket
-	}
-
 	named := s.loadTicket(cmp.Or(m.number, m.ticket.Number))
 	if named.HasParticipant(from) {
 		return named

@@ -143,13 +143,10 @@ func patronDirectoryFor(src Source, account, named string) (library string, l *P
 // by all staff until there is a second library. Then, like the shared FAQs, it belongs to the
 // departments that are in no library.
 func patronsObject(src Source, library string, l *PatronList) Object {
-	level := FeatureLevel(src)
 	all := librariesWithDepartments(src)
 	switch {
 	case len(all) == 0:
 		return Object{}
-	case !featureLibraryScope.enabledAt(level):
-		return legacyPatronsObject(src, all, l)
 	case library != "" || len(all) > 1:
 		return faqObject(src, library)
 	}

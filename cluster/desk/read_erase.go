@@ -396,20 +396,16 @@ func (c *erasureCounter) addMentions() {
 		countMentions(c, func(e *TicketEntry) (uint64, record) { return e.Ticket, e })
 	}
 
-	if featureEraseWordingsAndStanzas.enabledAt(level) {
-		countMentions(c, func(faq *FAQ) (uint64, record) { return 0, &FAQ{Also: faq.Also} })
-		countMentions(c, func(x *Stanza) (uint64, record) { return 0, x })
-		countMentions(c, func(x *Presence) (uint64, record) { return 0, x })
-		countMentions(c, func(m *RoomMessage) (uint64, record) { return 0, m })
-		countMentions(c, func(x *Room) (uint64, record) { return 0, x })
-	}
+	countMentions(c, func(faq *FAQ) (uint64, record) { return 0, &FAQ{Also: faq.Also} })
+	countMentions(c, func(x *Stanza) (uint64, record) { return 0, x })
+	countMentions(c, func(x *Presence) (uint64, record) { return 0, x })
+	countMentions(c, func(m *RoomMessage) (uint64, record) { return 0, m })
+	countMentions(c, func(x *Room) (uint64, record) { return 0, x })
 
-	if featureEraseMetadata.enabledAt(level) {
-		countMentions(c, func(u *UrgentChat) (uint64, record) { return u.Chat, u })
-		countMentions(c, func(p *PendingTicket) (uint64, record) { return p.Chat, p })
-		countMentions(c, func(b *faqBefore) (uint64, record) { return 0, &FAQ{Also: b.Was.Also} })
-		countMentions(c, func(i *Import) (uint64, record) { return 0, i })
-	}
+	countMentions(c, func(u *UrgentChat) (uint64, record) { return u.Chat, u })
+	countMentions(c, func(p *PendingTicket) (uint64, record) { return p.Chat, p })
+	countMentions(c, func(b *faqBefore) (uint64, record) { return 0, &FAQ{Also: b.Was.Also} })
+	countMentions(c, func(i *Import) (uint64, record) { return 0, i })
 
 	countMentions(c, func(t *QuestionText) (uint64, record) { return 0, t })
 	if featureEraseStaffNotices.enabledAt(level) {

@@ -7,18 +7,12 @@ import "slices"
 // Rooms lists the departments whose rooms the actor may enter, sorted by id. Below feature level 3
 // there are none.
 func (r Reader) Rooms() []DepartmentView {
-	if !featureRooms.enabledAt(FeatureLevel(r.src)) {
-		return nil
-	}
 	all := r.DepartmentNames()
 	return slices.DeleteFunc(all, func(d DepartmentView) bool { return r.authorize(UseRoom, roomObject(d.ID)) != nil })
 }
 
 // Room returns the room of a department. If it has no Secret, nobody has entered it yet.
 func (r Reader) Room(department string) (*Room, error) {
-	if !featureRooms.enabledAt(FeatureLevel(r.src)) {
-		return nil, refuseField(NotFound, FieldRoom)
-	}
 	if _, err := readOne[Department](r, departmentKey(department), FieldDepartment); err != nil {
 		return nil, err
 	}

@@ -107,11 +107,10 @@ var recordTypes = []recordType{
 	{
 		zero:    &Correction{},
 		indexes: []Index{byTime},
-		expire: ifEnabled(featureCorrectionIDs,
-			expireBy(byTime, func(_ *state, c *Correction) Time { return c.At.Add(correctionTTL) })),
-		holds: "IDs of message corrections from XMPP clients",
-		until: "a day has passed",
-		why:   "a message can be corrected more than once",
+		expire:  expireBy(byTime, func(_ *state, c *Correction) Time { return c.At.Add(correctionTTL) }),
+		holds:   "IDs of message corrections from XMPP clients",
+		until:   "a day has passed",
+		why:     "a message can be corrected more than once",
 	},
 	{
 		zero:    &resend{},
@@ -124,11 +123,10 @@ var recordTypes = []recordType{
 	{
 		zero:    &Message{},
 		indexes: []Index{byAccount, byPair},
-		expire: ifEnabled(featureMessageRetention,
-			expireWith(ByKey, func(_ *state, m *Message) Time { return m.At.Add(messageTTL) }, (*state).removeMessage)),
-		holds: "messages between staff",
-		until: "30 days have passed",
-		why:   "colleagues can read them later",
+		expire:  expireWith(ByKey, func(_ *state, m *Message) Time { return m.At.Add(messageTTL) }, (*state).removeMessage),
+		holds:   "messages between staff",
+		until:   "30 days have passed",
+		why:     "colleagues can read them later",
 	},
 	{
 		zero:  &Stanza{},
@@ -315,7 +313,7 @@ var recordTypes = []recordType{
 	{
 		zero:    &FAQMiss{},
 		indexes: []Index{byTime},
-		expire:  ifEnabled(featureFAQMissRetention, (*state).expireMisses),
+		expire:  (*state).expireMisses,
 		holds:   "searches with no results, and their counts",
 		until:   "the library's shortest retention period has passed since the last search; at most a year",
 		why:     "staff can write the missing answers",
@@ -481,11 +479,10 @@ var recordTypes = []recordType{
 	{
 		zero:    &AuditEntry{},
 		indexes: []Index{byAccount, byChat},
-		expire: ifEnabled(featureAuditRetention,
-			expireWith(ByKey, func(_ *state, a *AuditEntry) Time { return a.At.Add(auditRetention) }, (*state).expireAudit)),
-		holds: "the audit log: sign-ins, permission changes, searches, access to colleagues' chats and tickets, responses to calls for help, and exports",
-		until: "two years have passed",
-		why:   "accountability; it holds no patron names or message text",
+		expire:  expireWith(ByKey, func(_ *state, a *AuditEntry) Time { return a.At.Add(auditRetention) }, (*state).expireAudit),
+		holds:   "the audit log: sign-ins, permission changes, searches, access to colleagues' chats and tickets, responses to calls for help, and exports",
+		until:   "two years have passed",
+		why:     "accountability; it holds no patron names or message text",
 	},
 	{
 		zero:   &AuditCount{},

@@ -20,17 +20,11 @@ const (
 
 // expireBatchSize returns how many records of a table one Expire can remove.
 func (s *state) expireBatchSize() int {
-	if !s.has(featureSmallBatches) {
-		return 500
-	}
 	return batchRecords
 }
 
 // maskBatchSize returns how many chats of a department one Expire can mask.
 func (s *state) maskBatchSize() int {
-	if !s.has(featureSmallBatches) {
-		return 50
-	}
 	return batchChats
 }
 
@@ -185,7 +179,7 @@ func (s *state) keepsTicket(t *Ticket, d *Department) bool {
 		}
 	}
 
-	return (t.Chat != 0 && s.urgent(t.Chat) != nil) || (t.Merged != 0 && s.has(featureTicketParts) && s.withinRetention(t, d))
+	return (t.Chat != 0 && s.urgent(t.Chat) != nil) || (t.Merged != 0 && s.withinRetention(t, d))
 }
 
 // withinRetention reports whether a ticket, or its merge target, is open or was closed within d's
@@ -314,9 +308,6 @@ func (s *state) anonymise(chat *Chat, how string) Reply {
 	chat.Masked = true
 	if how == ValuePurged {
 		chat.Comment = ""
-	}
-	if !s.has(featureTextRetention) {
-		chat.Fields = fields
 	}
 	if s.has(featureCustomFields) {
 		chat.Fields = s.choiceValues(chat.Department, fields)

@@ -36,7 +36,7 @@ func (r Reader) TextYears() int { return textYears(r.src) }
 // forgetKeys removes the idempotency keys of a chat's patron, except those of later chats with the
 // same token.
 func (s *state) forgetKeys(chat *Chat) (n int) {
-	if !s.has(featureKeyRetention) || chat.Token == importedToken {
+	if chat.Token == importedToken {
 		return 0
 	}
 
@@ -53,7 +53,7 @@ func (s *state) forgetKeys(chat *Chat) (n int) {
 // continued.
 func (s *state) forgetThread(e *TicketEntry) (n int) {
 	e.References = nil
-	if !s.has(featureKeyRetention) || e.MessageID == "" {
+	if e.MessageID == "" {
 		return 0
 	}
 
@@ -79,10 +79,6 @@ func (s *state) forgetMailIDs(t *Ticket) {
 
 // forgetDrafts removes all drafts in a ticket, and what was kept to undo its replies.
 func (s *state) forgetDrafts(t *Ticket) {
-	if !s.has(featureTextRetention) {
-		return
-	}
-
 	for _, d := range find[Draft](s, Range{Index: byChat, Prefix: string(t.key())}) {
 		s.removeDraft(d)
 	}
@@ -92,10 +88,6 @@ func (s *state) forgetDrafts(t *Ticket) {
 // expireTexts removes the text of chats and tickets that ended years ago. It keeps the fields
 // needed for statistics.
 func (s *state) expireTexts() int {
-	if !s.has(featureTextRetention) {
-		return 0
-	}
-
 	lines, more := removeTexts(s, (*Chat).EndTime, func(l *Line) uint64 { return l.Seq }, func(chat *Chat) Event {
 		chat.Lines = 0
 		chat.Comment = ""

@@ -102,15 +102,13 @@ func (d *Duty) absent(clocks *timeoutTable, now Time) bool {
 // first shift.
 func (s *state) changeCalendar(calendar Calendar) {
 	transition := CalendarTransition{Calendar: calendar}
-	if s.has(featureRotaTransition) {
-		transition = planTransition(s.tx, calendar, s.timeoutTable(), s.now)
-		putOrRemove(s, cmp.Or(transition.Grace, &RotaGrace{Department: calendar.Department}), transition.Grace != nil)
-		putOrRemove(s, &Due{
-			Kind: DueRota,
-			Name: calendar.Department,
-			At:   transition.First.Add(-graceLeadTime),
-		}, transition.First != 0)
-	}
+	transition = planTransition(s.tx, calendar, s.timeoutTable(), s.now)
+	putOrRemove(s, cmp.Or(transition.Grace, &RotaGrace{Department: calendar.Department}), transition.Grace != nil)
+	putOrRemove(s, &Due{
+		Kind: DueRota,
+		Name: calendar.Department,
+		At:   transition.First.Add(-graceLeadTime),
+	}, transition.First != 0)
 
 	put(s, &transition.Calendar)
 }
@@ -241,9 +239,7 @@ func (r Reader) PreviewCalendar(calendar Calendar, now Time) (CalendarTransition
 	}
 
 	clocks := loadTimeouts(r.src)
-	if featureRotaTransition.enabledAt(loadMeta(r.src).Level) {
-		transition = planTransition(r.src, calendar, clocks, now)
-	}
+	transition = planTransition(r.src, calendar, clocks, now)
 
 	transition.On = departmentStaffAt(calendarOverlay{r.src, &transition.Calendar}, d, clocks, now).onShift
 	transition.Calendar = r.withoutSkippedShifts(transition.Calendar)

@@ -46,7 +46,7 @@ func (x *SetSetting) apply(s *state) (Reply, error) {
 		}
 	}
 
-	if v.Name == AddressSetting && v.Value != "" && s.has(featureDeskURL) && !ValidAddress(v.Value) {
+	if v.Name == AddressSetting && v.Value != "" && !ValidAddress(v.Value) {
 		return Reply{}, refuseField(Invalid, v.Name)
 	}
 
@@ -60,7 +60,7 @@ func (x *SetSetting) apply(s *state) (Reply, error) {
 	s.pushSettingChanged(v.Name)
 	s.autoOfflineChanged(v.Name)
 
-	isMailboxCursor := strings.HasPrefix(v.Name, MailboxSetting) && s.has(featureAuditDetails)
+	isMailboxCursor := strings.HasPrefix(v.Name, MailboxSetting)
 	isHealthState := strings.HasPrefix(v.Name, HealthPrefix) && s.has(featureHealthState)
 	isBookkeeping := s.env.Actor.Kind == NodeKind && (isMailboxCursor || isHealthState)
 	if !isBookkeeping {

@@ -20,9 +20,6 @@ type ChangeSites struct{ Add, Remove []string }
 
 func (x *ChangeSites) apply(s *state) (Reply, error) {
 	action := WriteSites
-	if !s.has(featureLibraryScope) && len(x.Remove) > 0 && len(find[Library](s, Range{Limit: 1})) > 0 {
-		action = ManageDesk // the site may be another library's
-	}
 	if err := s.authorizeShared(action); err != nil {
 		return Reply{}, err
 	}

@@ -145,7 +145,7 @@ func (s *state) saveStaff(p Staff, old *Staff) Reply {
 
 	// An account that was disabled at an earlier level may still have its links.
 	wasDisabled := old != nil && old.Disabled && s.has(featureDisableDropsLinks)
-	if s.has(featureSingleAccountLink) && old != nil && (p.Disabled || wasDisabled) {
+	if old != nil && (p.Disabled || wasDisabled) {
 		s.dropLinks(p.Account, "")
 	}
 
@@ -160,7 +160,6 @@ func (s *state) saveStaff(p Staff, old *Staff) Reply {
 	s.membershipsChanged(&p, old)
 
 	switch {
-	case !s.has(featureRequeueOnAccessLoss):
 	case p.Disabled || (newRole && p.Role < RoleTrainee):
 		reply = reply.and(s.requeueChatsOf(p.Account))
 	case newRole: // they have to sign in again
@@ -183,9 +182,7 @@ func (x *DisableStaff) apply(s *state) (Reply, error) {
 	if p == nil {
 		return Reply{}, refuseField(NotFound, FieldAccount)
 	}
-	if s.has(featureStickyDisable) {
-		s.keepDisabled(p.Account)
-	}
+	s.keepDisabled(p.Account)
 
 	return s.disableStaff(p), nil
 }
@@ -250,8 +247,7 @@ func (x *AddDevice) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Invalid, "keys")
 	case get[Device](s, d.key()) != nil:
 		return Reply{}, refuseField(Exists, FieldName)
-	case s.has(featureRecordLimits) &&
-		len(find[Device](s, Range{Prefix: string(staffKey(d.Account)), Limit: MaxDevices})) == MaxDevices:
+	case len(find[Device](s, Range{Prefix: string(staffKey(d.Account)), Limit: MaxDevices})) == MaxDevices:
 		return Reply{}, refuseField(Busy, FieldDevice)
 	}
 

@@ -159,7 +159,7 @@ func (r Reader) StaffAddress(account, domain string) StaffAddress {
 	x := loadOr(r.src, &StaffAddress{Account: account, State: AddressNew})
 	if x.State == AddressNew || x.State == AddressWaiting {
 		trustedDomain := r.Setting(StaffDomainSetting)
-		if !featureStaffJIDLinking.enabledAt(FeatureLevel(r.src)) || (trustedDomain != "" && strings.EqualFold(trustedDomain, domain)) {
+		if trustedDomain != "" && strings.EqualFold(trustedDomain, domain) {
 			x.State = AddressConnected
 		}
 	}

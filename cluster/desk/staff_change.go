@@ -61,13 +61,9 @@ func (s *state) accountChanged(account string, kind ChangeKind, value, keep stri
 			removeAll[AccountData](s, Range{Prefix: string(staffKey(account).word(CalendarNamespace))})
 		}
 	case SecondStepOn, SecondStepNew, SecondStepOff:
-		if s.has(featureRevokeOnCredentialChange) {
-			reply = s.endOtherWebSessions(account, keep)
-		}
+		reply = s.endOtherWebSessions(account, keep)
 	case EmailSet: // links were sent to the old address
-		if s.has(featureSingleAccountLink) {
-			s.dropLinks(account, "")
-		}
+		s.dropLinks(account, "")
 	case RoleSet:
 		reply = s.endSessions(account, ValueDisabled)
 	case IdentitySeparated:

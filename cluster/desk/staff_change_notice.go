@@ -46,7 +46,7 @@ func (n *ChangeNotice) entries() []Entry {
 // notifyAccountOwner schedules an email about an account change. Accounts that were never used are skipped,
 // so adding, importing or inviting staff sends nothing.
 func (s *state) notifyAccountOwner(p *Staff, kind ChangeKind, value string) {
-	if !s.has(featureAccountChangeNotices) || kind == AccountDisowned {
+	if kind == AccountDisowned {
 		return
 	}
 	if !p.enabled() || p.Email == "" || !s.hasUsedAccount(p.Account) {

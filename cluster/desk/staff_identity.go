@@ -125,7 +125,7 @@ func (x *AdmitIdentity) admit(s *state) (Reply, error) {
 
 	p.Disabled = false
 	id.Missing = false
-	if s.has(featureUsernameConflicts) && old != nil && !s.hasUsedAccount(id.Account) {
+	if old != nil && !s.hasUsedAccount(id.Account) {
 		// The account's previous email address may have been another person's.
 		s.dropLinks(id.Account, "")
 		defer removeAll[ChangeNotice](s, Range{Prefix: string(staffKey(id.Account))})
@@ -133,7 +133,7 @@ func (x *AdmitIdentity) admit(s *state) (Reply, error) {
 
 	id.ByHand = id.ByHand && (!x.Managed || x.Role == 0)
 	id.Login = cmp.Or(x.Login, id.Login)
-	if old != nil && s.has(featureAuditAccess) && get[Identity](s, id.key()) == nil {
+	if old != nil && get[Identity](s, id.key()) == nil {
 		s.auditIdentity(id, x.Join)
 		moved := directoryIdentities(s.tx, id.Account, id.Subject)
 		if len(moved) == 0 || !IsDirectory(id.Issuer) { // don't notify if only the directory's URL changed
@@ -197,9 +197,7 @@ func (x *AdmitIdentity) find(s *state) (*Identity, *Staff, error) {
 	account, allowed := x.match(s.tx)
 	p := get[Staff](s, staffKey(account))
 	id := &Identity{Issuer: x.Issuer, Subject: x.Subject, Account: account, ByHand: p != nil}
-	if !s.has(featureUsernameConflicts) {
-		allowed = p == nil || x.Owner || x.Join
-	} else if p != nil {
+	if p != nil {
 		before := directoryIdentities(s.tx, p.Account, x.Subject)
 		if len(before) > 0 && IsDirectory(x.Issuer) { // the directory's URL has changed
 			id.ByHand = before[0].ByHand
@@ -221,7 +219,7 @@ func (x *AdmitIdentity) updateStaff(s *state, p *Staff, isNew bool) {
 		p.PublicName, _, _ = strings.Cut(p.Name, " ")
 	}
 
-	if (!x.Managed && !isNew) || (s.has(featureProviderGroups) && x.outsideGroups()) {
+	if (!x.Managed && !isNew) || x.outsideGroups() {
 		return
 	}
 	if x.Role != 0 && (x.Role >= RoleAdmin || !isLastAdmin(s.tx, p)) {
@@ -246,7 +244,7 @@ func (x *AdmitIdentity) updateStaff(s *state, p *Staff, isNew bool) {
 // isProtectedAdmin reports whether p is the last admin, who can sign in regardless of groups so that a
 // misconfiguration can be fixed.
 func (s *state) isProtectedAdmin(p *Staff) bool {
-	return s.has(featureProviderGroups) && p.enabled() && isLastAdmin(s.tx, p)
+	return p.enabled() && isLastAdmin(s.tx, p)
 }
 
 // isLastAdmin reports whether p is the only admin who can sign in to the staff pages. Admins who were
@@ -261,7 +259,7 @@ func isLastAdmin(src Source, p *Staff) bool {
 		if campusOnly(src) {
 			signsIn = slices.ContainsFunc(identitiesOf(src, account), (*Identity).admits)
 		}
-		return account != p.Account && (signsIn || !featureLastAdminSignsIn.enabledAt(FeatureLevel(src)))
+		return account != p.Account && signsIn
 	})
 }
 

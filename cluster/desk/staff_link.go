@@ -97,7 +97,7 @@ func (x *MakeLink) apply(s *state) (Reply, error) {
 // kind). Used links are kept so that they can be reported as used.
 func (s *state) dropLinks(account string, kind LinkKind) {
 	for _, l := range linksOf(s.tx, account) {
-		if l.Used == 0 && (s.has(featureSingleAccountLink) || l.Kind == kind) {
+		if l.Used == 0 {
 			remove(s, l)
 		}
 	}
@@ -140,9 +140,7 @@ func (x *UseLink) apply(s *state) (reply Reply, err error) {
 
 	l.Used = s.now
 	put(s, l)
-	if s.has(featureSingleAccountLink) {
-		s.dropLinks(l.Account, l.Kind)
-	}
+	s.dropLinks(l.Account, l.Kind)
 
 	reply.Staff = l.Account
 	reply.Value = string(l.Kind)
@@ -152,9 +150,6 @@ func (x *UseLink) apply(s *state) (reply Reply, err error) {
 // changeKind classifies setting a password through the link: it is a reset, unless it is an invited
 // user's first password.
 func (l *Link) changeKind(src Source) ChangeKind {
-	if !featureRevokeOnCredentialChange.enabledAt(FeatureLevel(src)) {
-		return PasswordSet
-	}
 	if load[WebPassword](src, staffKey(l.Account)) != nil || l.Kind == LinkReset {
 		return PasswordReset
 	}

@@ -235,7 +235,6 @@ func (r Reader) JoinedForCertain(directory, account string) bool {
 	}
 
 	joined := identitiesAt(r.src, account, directory)
-	return featureUsernameConflicts.enabledAt(FeatureLevel(r.src)) &&
-		len(joined) > 0 &&
+	return len(joined) > 0 &&
 		load[Namesake](r.src, namesakeKey(account, joined[0].Subject)) == nil
 }

@@ -43,13 +43,11 @@ func (s *state) setPassword(account, phc string, kind ChangeKind, keep string) (
 
 	reply := s.accountChanged(account, kind, "", keep)
 	put(s, &WebPassword{Account: account, PHC: phc, Changed: s.now})
-	if s.has(featureAuditAccess) {
-		by := s.staffActor()
-		if s.env.Actor.Kind == NodeKind { // its owner has used a link
-			by = account
-		}
-		s.audit(AuditEntry{By: by, What: AuditChanged, Of: "password of " + account})
+	by := s.staffActor()
+	if s.env.Actor.Kind == NodeKind { // its owner has used a link
+		by = account
 	}
+	s.audit(AuditEntry{By: by, What: AuditChanged, Of: "password of " + account})
 
 	return reply, nil
 }

@@ -40,7 +40,7 @@ func (m *Message) AskedAbout() uint64 {
 // Only the first message to the asker counts, unless the asker has written again or answerWindow has
 // passed. Its author is told in the same conversation, which every client shows.
 func (s *state) addAnswerAsNote(m *Message) {
-	if !s.has(featureTransferNotes) || m.AskedAbout() != 0 || checkText(m.Body, "body") != nil {
+	if m.AskedAbout() != 0 || checkText(m.Body, "body") != nil {
 		return
 	}
 

@@ -207,9 +207,6 @@ func (r Reader) RequiredCodes(f *SecondFactor, known bool, now Time) RequiredCod
 	if !r.require(RunNode) {
 		return OneCode
 	}
-	if !featureCountFailedCodes.enabledAt(FeatureLevel(r.src)) {
-		return OneUncounted
-	}
 	return f.requiredCodes(known, now)
 }
 

@@ -78,7 +78,7 @@ func (r Reader) Stanza(number uint64) (*Stanza, error) {
 
 // KeepsStanzas reports whether the desk's feature level includes SendStanza and SetPresence.
 func (r Reader) KeepsStanzas() bool {
-	return featureStoredStanzas.enabledAt(FeatureLevel(r.src))
+	return true
 }
 
 // Presence is the payload of a session's XMPP presence, which is relayed to colleagues. It is

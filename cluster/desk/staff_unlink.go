@@ -38,7 +38,7 @@ func (x *RemoveIdentity) apply(s *state) (Reply, error) {
 	}
 
 	s.auditIdentity(id, false)
-	if s.has(featureUsernameConflicts) && p != nil && IsDirectory(id.Issuer) && !x.Former {
+	if p != nil && IsDirectory(id.Issuer) && !x.Former {
 		return s.unlinkNamesake(s.namesakeOf(id, p), p), nil
 	}
 

@@ -70,10 +70,7 @@ func (x *OpenWebSession) apply(s *state) (Reply, error) {
 		s.auditSignIn(x.Account, x.Way)
 	}
 
-	if s.has(featureRecordLimits) {
-		return s.endOldSessions(x.Account), nil
-	}
-	return Reply{}, nil
+	return s.endOldSessions(x.Account), nil
 }
 
 // endOldSessions ends the least recently used web sessions of an account that has too many.

@@ -311,7 +311,7 @@ func (s *state) recordReply(reply Reply, err error) {
 	}
 
 	// A patron's key is removed with its chat instead of expiring.
-	if s.env.Key.Kind != KeyPatron || (s.has(featureKeyRetention) && r.Reply.Chat == 0) {
+	if s.env.Key.Kind != KeyPatron || r.Reply.Chat == 0 {
 		r.Expires = s.now.Add(keyTTL)
 	}
 	put(s, r)

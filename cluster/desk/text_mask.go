@@ -33,7 +33,7 @@ func (m *masker) maskText(text string) string {
 		return m.Mask(text)
 	case featureMaskNames.enabledAt(m.level):
 		return m.LegacyMaskWithNames(text)
-	case featureMaskSparesNumbers.enabledAt(m.level):
+	default:
 		return m.LegacyMask(text)
 	}
 	return mask.LegacyNumbers(text)

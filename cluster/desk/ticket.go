@@ -360,10 +360,6 @@ func walkMerges(number, level uint64, load func(uint64) *Ticket) *Ticket {
 // loadTicket loads a ticket without following merges. With featureTicketWaits, tickets are cached
 // per command, so that all its steps modify the same value.
 func (s *state) loadTicket(number uint64) *Ticket {
-	if !s.has(featureTicketWaits) {
-		return get[Ticket](s, ticketKey(number))
-	}
-
 	t := s.tickets[number]
 	if t == nil {
 		t = get[Ticket](s, ticketKey(number))
@@ -432,7 +428,7 @@ func (s *state) emitTicket(t *Ticket, e Event) Reply {
 	e.Ticket = t.Number
 	e.Department = t.Department
 	concerned := []*Ticket{t}
-	if t.Merged != 0 && s.has(featureTicketParts) {
+	if t.Merged != 0 {
 		if root := s.resolveTicket(t.Number); root != nil {
 			concerned = append(concerned, root)
 		}
@@ -507,7 +503,7 @@ func (s *state) newTicket(t Ticket) *Ticket {
 // emitTicketOpened announces a ticket to staff and, if toPatron is set, to the patron of its chat.
 func (s *state) emitTicketOpened(t *Ticket, toPatron bool) {
 	e := Event{Kind: TicketOpened, Chat: t.Chat, Staff: t.By, Audience: Audience{Patron: toPatron}}
-	if s.has(featureEventActors) && t.By != "" && t.By == s.staffActor() {
+	if t.By != "" && t.By == s.staffActor() {
 		e.Value = TicketAtOnce
 	}
 	s.emitTicket(t, e)

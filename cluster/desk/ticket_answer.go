@@ -73,7 +73,6 @@ func (x *ReplyTicket) send(s *state, to []string) (Reply, error) {
 	}
 
 	me := s.staffActor()
-	before := t.State
 	if x.State == TicketClosed {
 		t.HandedOverBy = ""
 	}
@@ -86,11 +85,8 @@ func (x *ReplyTicket) send(s *state, to []string) (Reply, error) {
 
 	// A message to a third party doesn't make the ticket pending.
 	forPatron := slices.ContainsFunc(s.withMerged(t), func(part *Ticket) bool { return containsAddress(to, part.Address()) })
-	if forPatron || x.State != TicketPending || !s.has(featureSideConversations) {
+	if forPatron || x.State != TicketPending {
 		s.setRestingState(t, x.State)
-	}
-	if x.State == TicketClosed && !s.has(featureTicketWaits) {
-		s.releaseAllMail(t)
 	}
 
 	answer := TicketEntry{By: me, Text: x.Text, Quote: x.Quote, HoldUntil: s.now.Add(s.timeout(ClockMailHold))}
@@ -100,9 +96,6 @@ func (x *ReplyTicket) send(s *state, to []string) (Reply, error) {
 	reply, err := s.sendAnswer(t, answer, to)
 	if err != nil {
 		return Reply{}, err
-	}
-	if before != t.State && !s.has(featureTicketWaits) {
-		reply = reply.and(s.saveTicket(t, ValueState, string(t.State)))
 	}
 
 	s.dropSent(t, x.Draft, s.clearReply)
@@ -251,9 +244,6 @@ func (x *AdmitEntry) apply(s *state) (Reply, error) {
 	if e.Held == NotHeld {
 		return Reply{Ticket: t.Number, Entry: e.N}, nil
 	}
-	if !s.has(featureTicketWaits) {
-		return s.legacyAdmitHeldEntry(t, e)
-	}
 	return s.admitHeldEntry(t, e)
 }
 
@@ -352,7 +342,7 @@ func (s *state) sendAgain(t *Ticket, e *TicketEntry) Reply {
 	e.HoldUntil = 0
 	s.dispatch(t, e)
 	put(s, e)
-	if s.has(featureTicketWaits) && e.Purpose == MailAnswer {
+	if e.Purpose == MailAnswer {
 		s.restoreAnswer(e)
 	}
 

@@ -162,9 +162,6 @@ func (x *SetTicketState) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	if !s.has(featureTicketWaits) {
-		return x.legacyApply(s, t)
-	}
 	return x.applyWithWaits(s, t)
 }
 
@@ -381,9 +378,7 @@ func (s *state) setRequester(t *Ticket, name, email string) Reply {
 			t.Listed = withoutAddress(t.Listed, t.Email)
 		}
 	}
-	if s.has(featureAddressCorrection) {
-		s.correctMerged(t, t.Email, email)
-	}
+	s.correctMerged(t, t.Email, email)
 
 	before := *t
 	t.Name = name
@@ -406,9 +401,6 @@ func (x *MarkTicketRead) apply(s *state) (Reply, error) {
 	t, err := s.ticketOrErased(x.Ticket)
 	if err != nil {
 		return Reply{}, err
-	}
-	if !s.has(featurePerStaffUnread) {
-		return s.legacyMarkRead(t), nil
 	}
 
 	s.confirmDraft(t, x.Named, x.Draft)

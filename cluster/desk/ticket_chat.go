@@ -145,9 +145,6 @@ func (s *state) keepsChat(chat *Chat, d *Department) bool {
 	if s.urgent(chat.Number) != nil {
 		return true
 	}
-	if !s.has(featureTicketTranscripts) {
-		return false
-	}
 	t := ticketOf(s.tx, chat.Number)
 	return t != nil && s.withinRetention(t, d)
 }
@@ -176,7 +173,7 @@ func (s *state) redactTicket(chat *Chat, line *Line, word mask.Phrase) {
 	}
 
 	own := ticketOf(s.tx, chat.Number)
-	if !s.has(featureTicketTranscripts) || own == nil {
+	if own == nil {
 		return
 	}
 

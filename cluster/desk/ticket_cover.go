@@ -136,7 +136,7 @@ func (r Reader) Absence(account string, now Time) Absence {
 
 // KnowsAbsences reports whether the desk's feature level includes SetAbsence.
 func (r Reader) KnowsAbsences() bool {
-	return featureAbsences.enabledAt(FeatureLevel(r.src))
+	return true
 }
 
 // isOutOfOffice reports whether p is out of office: either until a date that they set, or because a rota
@@ -175,7 +175,7 @@ func (s *state) absenceOf(account string) (Absence, bool) {
 // also away or lacks access, to its department. If the assignee was covering for an owner who is
 // back, the ticket returns to that owner.
 func (s *state) cover(t *Ticket) {
-	if !s.has(featureAbsences) || t.Assignee == "" || t.Spam {
+	if t.Assignee == "" || t.Spam {
 		return
 	}
 

@@ -165,7 +165,7 @@ const (
 func (s *state) emitWriting(t *Ticket, d *Draft, duration time.Duration) {
 	left := max(0, d.Writing.Sub(s.now))
 	upToDate := duration == left || (duration > 0 && (duration-left).Abs() < writingTimeout/2)
-	if !s.has(featureWebDrafts) || upToDate {
+	if upToDate {
 		return
 	}
 
@@ -184,7 +184,7 @@ func (s *state) actorDraft(ticket uint64) (*Ticket, *Draft, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	if t.Masked() && s.has(featureWebDrafts) { // a stale page could restore removed personal data
+	if t.Masked() { // a stale page could restore removed personal data
 		return nil, nil, refuseField(Over, FieldTicket)
 	}
 	return t, withAudience(s.tx, t, s.draft(t, s.env.Actor.ID)), nil
@@ -219,13 +219,11 @@ func (x *AddDraftLine) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Busy, FieldDraft)
 	}
 
-	if s.has(featureExplicitRecipients) {
-		if !d.Options.Chosen {
-			d.To = s.defaultRecipients(t)
-			d.Also = ""
-		}
-		d.linkLastLine(x.ID)
+	if !d.Options.Chosen {
+		d.To = s.defaultRecipients(t)
+		d.Also = ""
 	}
+	d.linkLastLine(x.ID)
 
 	reply := s.saveDraft(t, d)
 	s.recordResend(x.Resend, reply)
@@ -306,7 +304,7 @@ func (x *KeepDraft) apply(s *state) (Reply, error) {
 
 	options := s.cleanOptions(x.Options)
 	noteFiles := s.ownUploads(x.NoteFiles)
-	if len(to) == 0 && !options.Chosen && s.has(featureExplicitRecipients) {
+	if len(to) == 0 && !options.Chosen {
 		to = d.To
 		if len(d.Lines) == 0 {
 			to = s.defaultRecipients(t)
@@ -425,7 +423,7 @@ func (x *SendDraft) apply(s *state) (Reply, error) {
 	}
 
 	emailed := t.Email != "" || (!t.BySMS() && hasOtherRecipients(s.tx, t))
-	if s.has(featureExplicitRecipients) && emailed {
+	if emailed {
 		if err := s.checkRecipientsSeen(d.To, d.recipients(s.withMerged(t))); err != nil {
 			return Reply{}, err
 		}
@@ -465,7 +463,7 @@ func (*DiscardDraft) loggedAs() string { return "DraftDrop" }
 
 func (x *DiscardDraft) apply(s *state) (Reply, error) {
 	t, d, err := s.actorDraft(x.Ticket)
-	if lost := get[Draft](s, draftKey(s.staffActor(), x.Ticket)); err != nil && lost != nil && s.has(featureWebDrafts) {
+	if lost := get[Draft](s, draftKey(s.staffActor(), x.Ticket)); err != nil && lost != nil {
 		remove(s, lost)
 		return Reply{}, nil
 	}

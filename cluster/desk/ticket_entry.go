@@ -240,7 +240,7 @@ func (s *state) addEntry(t *Ticket, e TicketEntry) Reply {
 	reply := s.emitTicket(t, event)
 	e.Seq = reply.Seq
 	reply.Entry = e.N
-	if s.has(featureTicketWaits) && !e.Unseen {
+	if !e.Unseen {
 		s.updateWaits(t, &e)
 	}
 

@@ -75,11 +75,8 @@ func (x *MergeTickets) apply(s *state) (Reply, error) {
 	if !t.sameChannel(into) {
 		return Reply{}, refuseField(Invalid, FieldSMSMerge)
 	}
-	if s.has(featureTicketParts) && len(into.Parts)+1+len(t.Parts) > maxParts {
+	if len(into.Parts)+1+len(t.Parts) > maxParts {
 		return Reply{}, refuseField(Busy, FieldParts)
-	}
-	if sameAddress(t.Email, into.Email) && !s.has(featureTicketParts) {
-		into.addCc(t.Cc)
 	}
 
 	effect := s.beginMerge(t, into)
@@ -117,9 +114,7 @@ func (x *MergeTickets) apply(s *state) (Reply, error) {
 	}
 
 	s.linkBoth(t, into)
-	if s.has(featureTicketParts) {
-		s.moveDrafts(t, into)
-	}
+	s.moveDrafts(t, into)
 
 	return s.addSystemEntry(into, mergedFrom, "", t.Number), nil
 }

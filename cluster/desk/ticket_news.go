@@ -55,7 +55,7 @@ func (s *state) checkSeen(t *Ticket, seen uint64) error {
 // checkNoUnseenEntries is like checkSeen. If own is set, it also fails if the actor has replied from another
 // page or device.
 func (s *state) checkNoUnseenEntries(t *Ticket, seen uint64, own bool) error {
-	if seen == 0 || !s.has(featureReplyCollisionCheck) {
+	if seen == 0 {
 		return nil
 	}
 

@@ -236,18 +236,16 @@ func (x *OpenTicket) answer(s *state, t *Ticket, original uint64, snooze snoozeV
 
 	undo := s.beginSend(t.Number, x.State, append([]string{x.Email}, x.Cc...))
 	var to []string
-	if s.has(featureExplicitRecipients) {
-		own := s.loadTicket(original)
-		to = []string{cmp.Or(x.Email, own.Email)}
-		own.addListed(to)
-		own.addCc(x.Cc)
-		if !allParticipate([]*Ticket{own}, x.Cc) {
-			return refuseField(Busy, FieldCc)
-		}
-
-		to = append(to, x.Cc...)
-		put(s, own)
+	own := s.loadTicket(original)
+	to = []string{cmp.Or(x.Email, own.Email)}
+	own.addListed(to)
+	own.addCc(x.Cc)
+	if !allParticipate([]*Ticket{own}, x.Cc) {
+		return refuseField(Busy, FieldCc)
 	}
+
+	to = append(to, x.Cc...)
+	put(s, own)
 
 	files, err := s.filesToAttach(t, x.Files)
 	if err != nil {
@@ -281,7 +279,7 @@ func (r Reader) TakesFullFirstReply() bool {
 
 // AnswersNewTickets reports whether the desk's feature level includes OpenTicket.Answer and For.
 func (r Reader) AnswersNewTickets() bool {
-	return featureReplyOnOpen.enabledAt(FeatureLevel(r.src))
+	return true
 }
 
 // AssignsNewTickets reports whether the desk's feature level includes OpenTicket.Assignee.
@@ -349,7 +347,7 @@ func (x *OpenTicket) fromChat(s *state) (Reply, error) {
 
 		reply.Ticket = t.Number
 		// Staff who can read the chat are not necessarily allowed to change its ticket.
-		if s.has(featureTicketRenamePermission) && (x.Subject != "" || x.Text != "") {
+		if x.Subject != "" || x.Text != "" {
 			if err := s.authorize(HandleTicket, ticketObject(s.tx, t)); err != nil {
 				return Reply{}, err
 			}
@@ -488,15 +486,13 @@ func (s *state) newTicketFrom(chat *Chat, department, subject, by string) *Ticke
 
 	if question.Text != "" {
 		e := TicketEntry{Kind: EntryPublic, From: FromPatron, Ref: chat.Number, Answers: question.Answers}
-		if !s.has(featureTicketTranscripts) || chat.NoStore { // NoStore lines get purged, so those are copied
+		if chat.NoStore { // NoStore lines get purged, so those are copied
 			e.Text = question.Text
 		}
 		s.addEntry(t, e)
 	}
 
-	if s.has(featureSingleWait) {
-		s.beginTicket(chat, t)
-	}
+	s.beginTicket(chat, t)
 	return t
 }
 
@@ -504,7 +500,7 @@ func (s *state) newTicketFrom(chat *Chat, department, subject, by string) *Ticke
 // department. It is not used at sign-out, where tickets are left to colleagues.
 func (s *state) assignToChatOwner(t *Ticket, chat *Chat, by string) {
 	requestedByOwner := by != "" && by == chat.Owner
-	if s.has(featureAssignOwnChatTicket) && requestedByOwner && t.Department == chat.Department && s.mayKeepTicket(by, t) {
+	if requestedByOwner && t.Department == chat.Department && s.mayKeepTicket(by, t) {
 		s.assign(t, by, "")
 	}
 }
@@ -622,7 +618,7 @@ func (x *AskQuestion) entry(s *state, form *Department) TicketEntry {
 
 // TakesQuestionFiles reports whether the desk's feature level includes AskQuestion.Files.
 func (r Reader) TakesQuestionFiles() bool {
-	return featureQuestionFiles.enabledAt(FeatureLevel(r.src))
+	return true
 }
 
 // KeyQuestion is the Key.Kind of AskQuestion. The principal is "form", and the client chooses the

@@ -86,16 +86,14 @@ func (s *state) addressGiven(chat *Chat, previous string) Reply {
 	wantsAnswer := byPatron && (chat.EndedWaiting() || timedOut)
 
 	switch {
-	case t != nil && s.has(featureAddressCorrection):
+	case t != nil:
 		target := s.correctAddress(t, chat, previous)
-		if s.has(featureTicketWaits) && wantsAnswer {
+		if wantsAnswer {
 			s.promiseMail(chat, false)
 			if target != nil && target.HasParticipant(chat.Email) {
 				s.acknowledge(target, chat.Email, formAcksPerDay, formAcksPerDay)
 			}
-			if s.has(featureSingleWait) {
-				s.endMissed(chat, "")
-			}
+			s.endMissed(chat, "")
 		}
 	case t != nil:
 		s.replaceFailedAddress(t, chat.Email)
@@ -107,7 +105,7 @@ func (s *state) addressGiven(chat *Chat, previous string) Reply {
 			s.assignToChatOwner(t, chat, p.By)
 		}
 		s.handOverNewTicket(t, chat.Department)
-	case wantsAnswer || (byPatron && chat.State == Ticketed && s.has(featureLateAddressTicket)):
+	case wantsAnswer || (byPatron && chat.State == Ticketed):
 		// The patron is still waiting for a reply, or may have been contacted through ReachPatron.
 		t = s.ticketFrom(chat, "", "", "")
 	}

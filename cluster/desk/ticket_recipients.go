@@ -27,14 +27,8 @@ func (s *state) sendAnswer(t *Ticket, answer TicketEntry, to []string) (Reply, e
 	answer.Mail = OutWanted
 	answer.Purpose = MailAnswer
 
-	legacySingleEntry := !s.has(featureTicketParts) || (!s.has(featureExplicitRecipients) && answer.Ref != 0)
-	if legacySingleEntry {
-		answer.Recipients = to
-		return s.addEntry(t, answer), nil
-	}
-
 	parts := s.withMerged(t)
-	if s.has(featureExplicitRecipients) && (len(to) == 0 || !allParticipate(parts, to)) {
+	if len(to) == 0 || !allParticipate(parts, to) {
 		return Reply{}, refuseField(Invalid, FieldRecipients)
 	}
 
@@ -74,7 +68,7 @@ func (s *state) sendAnswer(t *Ticket, answer TicketEntry, to []string) (Reply, e
 // checkRecipientsSeen returns Conflict (Field "recipients") if the actual recipients differ from those shown
 // to the author.
 func (s *state) checkRecipientsSeen(named, to []string) error {
-	if s.has(featureExplicitRecipients) && !SameAddresses(named, to) {
+	if !SameAddresses(named, to) {
 		return refuseField(Conflict, FieldRecipients)
 	}
 	return nil
@@ -109,10 +103,6 @@ func (s *state) defaultRecipients(t *Ticket) []string {
 // that doesn't go to the requester leaves the defaults unchanged, so that a third party who is
 // asked for advice doesn't get later replies to the patron.
 func (x *ReplyTicket) recipients(s *state, t *Ticket) ([]string, error) {
-	if !s.has(featureExplicitRecipients) {
-		return x.legacyRecipients(s, t)
-	}
-
 	to := x.To
 	if len(to) == 0 {
 		to = s.defaultRecipients(t)
@@ -151,10 +141,6 @@ func (x *ReplyTicket) recipients(s *state, t *Ticket) ([]string, error) {
 
 // resendTo returns the recipients for resending an entry's email. t is the merge root.
 func (s *state) resendTo(t *Ticket, e *TicketEntry) []string {
-	if !s.has(featureResendKeepsRecipients) {
-		return t.legacyResendTo(e)
-	}
-
 	if e.Ticket != t.Number { // the merge root may be another patron's
 		t = get[Ticket](s, ticketKey(e.Ticket))
 		if t == nil {
@@ -169,7 +155,7 @@ func (s *state) resendTo(t *Ticket, e *TicketEntry) []string {
 func (t *Ticket) resendTo(e *TicketEntry, level uint64) (out []string) {
 	to := e.Recipients
 	corrected := !e.Aside && (len(to) == 0 || !t.HasParticipant(to[0]))
-	if t.Email != "" && (corrected || !featureExplicitRecipients.enabledAt(level)) {
+	if t.Email != "" && corrected {
 		to = append([]string{t.Email}, to[min(1, len(to)):]...)
 	}
 

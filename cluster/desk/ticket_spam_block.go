@@ -152,7 +152,7 @@ func (s *state) spamTicket(x *IngestMail) *Ticket {
 
 	id := authorAddress(x.From, x.Others)
 	m := findBlock(s.tx, id, department, false)
-	if m == nil || !s.has(featureSpamSenders) || x.PassedOn || s.isSpamElsewhere(m.Ticket, department) {
+	if m == nil || x.PassedOn || s.isSpamElsewhere(m.Ticket, department) {
 		return nil
 	}
 

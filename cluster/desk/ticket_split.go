@@ -178,7 +178,7 @@ const splitScanLimit = 50
 
 // CanSplit reports whether SplitTicket would accept an entry of t's thread.
 func (r Reader) CanSplit(t *Ticket, e *TicketEntry) bool {
-	return featureTicketSplit.enabledAt(FeatureLevel(r.src)) && canSplit(r.src, t, e)
+	return canSplit(r.src, t, e)
 }
 
 // SplitApart reports whether one ticket was split from the other, or both from a third, which means

@@ -68,8 +68,6 @@ func (s *state) returnToStaff(t *Ticket) {
 	switch {
 	case t.Parent != 0:
 		return // reportToParent returns its host
-	case !s.has(featureSnoozeReturn):
-		s.endPostponement(t)
 	case t.PostponedUntil != 0:
 		s.unsnooze(t)
 	}
@@ -80,10 +78,6 @@ func (s *state) returnToStaff(t *Ticket) {
 // setRestingState sets the state that a ticket has while no one is waiting. The caller must then call
 // updateState or add an entry. Before featureTicketWaits it sets the state directly.
 func (s *state) setRestingState(t *Ticket, resting TicketState) {
-	if !s.has(featureTicketWaits) {
-		t.setState(resting, s.now)
-		return
-	}
 	t.LeftAs = resting
 	t.LeftAt = s.now
 }
@@ -337,10 +331,6 @@ func (s *state) waitingSince(t *Ticket) (since Time) {
 // updateState derives and stores the state of t's merge root or host. Call it after changing any
 // field that the state depends on.
 func (s *state) updateState(t *Ticket) Reply {
-	if !s.has(featureTicketWaits) {
-		return Reply{}
-	}
-
 	t = s.resolveTicket(cmp.Or(t.Parent, t.Number))
 	if t == nil {
 		return Reply{}

@@ -77,7 +77,7 @@ func (s *state) restartWait(chat *Chat) {
 	if chat.Unreachable() && s.has(featureMissedWaitStays) { // no reply has reached them
 		return
 	}
-	if s.has(featureSingleWait) && !lastExchange(s.tx, chat).unanswered(chat) && s.urgent(chat.Number) == nil {
+	if !lastExchange(s.tx, chat).unanswered(chat) && s.urgent(chat.Number) == nil {
 		chat.Since = s.now
 	}
 }
@@ -185,7 +185,7 @@ func (s *state) promisedMail(chat *Chat) bool {
 // answered reports whether staff have written to a chat's patron, or answer the question by mail.
 // Such a chat doesn't count as missed.
 func (s *state) answered(chat *Chat) bool {
-	return chat.Answered || (s.has(featureTicketWaits) && s.promisedMail(chat))
+	return chat.Answered || s.promisedMail(chat)
 }
 
 // exchange summarises the latest messages between a patron and staff. Only text counts as a reply:

@@ -16,7 +16,7 @@ const (
 
 // markWaitMoved marks a chat for moveWaits, because the command may have changed where its patron waits.
 func (s *state) markWaitMoved(chat *Chat) {
-	if s.has(featureSingleWait) && !slices.Contains(s.movedChats, chat.Number) {
+	if !slices.Contains(s.movedChats, chat.Number) {
 		s.movedChats = append(s.movedChats, chat.Number)
 	}
 }
@@ -199,10 +199,6 @@ func (s *state) beginTicket(chat *Chat, t *Ticket) {
 // promiseMail turns a chat's placeholder ticket into a promised one. If answer is set, staff are
 // about to reply in the ticket, so the patron's newer lines move there too.
 func (s *state) promiseMail(chat *Chat, answer bool) {
-	if !s.has(featureSingleWait) {
-		return
-	}
-
 	t := s.ownTicket(chat)
 	x := lastExchange(s.tx, chat)
 	hasNewLines := answer && x.waits && chat.FollowUp != InTicket
@@ -227,10 +223,6 @@ func (s *state) awaitsFollowUp(chat *Chat) bool {
 
 // settleWait records that the patron's lines so far no longer need a reply in the chat.
 func (s *state) settleWait(chat *Chat) {
-	if !s.has(featureSingleWait) {
-		return
-	}
-
 	chat.Settled = chat.PatronSeq
 	if s.has(featureLastingWaits) {
 		chat.Settled = s.meta.Seq // include holding replies

@@ -191,7 +191,7 @@ func TellsWebhooks(e *Event) bool {
 // notifyWebhooks queues messages about an event for the webhooks that want them.
 func (s *state) notifyWebhooks(e *Event) {
 	typ := webhookType(e)
-	if typ == "" || s.silent || !s.has(featureWebhooks) || s.isForward(e.Ticket) || s.isRedundantClose(e) {
+	if typ == "" || s.silent || s.isForward(e.Ticket) || s.isRedundantClose(e) {
 		return
 	}
 	s.queueForSubscribers(e, typ)
