@@ -187,7 +187,7 @@ func (s *state) classifyRead(kind string, number uint64) (owner string, routine 
 // and target as a.
 func (s *state) auditedRecently(a *AuditEntry, index Index, prefix key, within time.Duration) bool {
 	for _, last := range find[AuditEntry](s, Range{Index: index, Prefix: string(prefix), Limit: batchRecords, Desc: true}) {
-		if last.At > s.now && s.has(featureTimeJumps) {
+		if last.At > s.now {
 			continue // written while the clock was ahead
 		}
 		if s.now.Sub(last.At) >= within {

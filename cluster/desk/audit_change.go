@@ -186,10 +186,8 @@ func settingAuditFields(x *Setting) (facts []auditField) {
 func (s *state) trackAuditFields(r record, written bool) {
 	of, facts := auditFieldsOf(r)
 	s.trackFields(of, facts, written)
-	if s.has(featureAuditDepartmentSettings) {
-		if department, facts := departmentSettingsOf(r); department != "" {
-			s.trackFields(auditSettingsPrefix+department, facts, written)
-		}
+	if department, facts := departmentSettingsOf(r); department != "" {
+		s.trackFields(auditSettingsPrefix+department, facts, written)
 	}
 }
 

@@ -168,4 +168,4 @@ func (x *UseCanned) apply(s *state) (Reply, error) {
 }
 
 // HasHoldingReplies reports whether the desk's feature level includes Canned.Holding.
-func (r Reader) HasHoldingReplies() bool { return featureLastingWaits.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) HasHoldingReplies() bool { return true }

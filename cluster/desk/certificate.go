@@ -123,4 +123,4 @@ func (r Reader) CertificateItems(path string) []*CertificateItem {
 
 // FollowersOrderCertificates reports whether a node other than the leader may place ACME orders at
 // a feature level. The leaders of older releases always order, and would compete with it.
-func FollowersOrderCertificates(level uint64) bool { return featureFollowerOrders.enabledAt(level) }
+func FollowersOrderCertificates(level uint64) bool { return true }

@@ -273,7 +273,7 @@ func (s *state) chat(number uint64, action Action) (*Chat, error) {
 		return nil, refuseField(NotFound, FieldChat)
 	case !allowed:
 		return nil, refuse(NotAllowed)
-	case action == AnnotateChat && chat.Erased() && s.has(featureOwnership):
+	case action == AnnotateChat && chat.Erased():
 		return nil, refuseErased()
 	}
 

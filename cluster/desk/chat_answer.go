@@ -154,7 +154,7 @@ func (s *state) mailInTicket(chat *Chat, t *Ticket, lines []*Line) (reply Reply)
 		return s.sendLines(chat, t, lines, e)
 	}
 
-	keptOpen := s.has(featureWrapUp) && t.LeftAs == TicketOpen // only staff may change that
+	keptOpen := t.LeftAs == TicketOpen // only staff may change that
 	return s.answerWithLines(chat, t, lines, e, !keptOpen)
 }
 
@@ -222,7 +222,7 @@ func (s *state) undoHeldAnswer(chat *Chat) (Reply, bool) {
 
 	held := &HeldText{Account: me, Chat: chat.Number, Text: textOf(own), At: s.now, Why: undoAnswer}
 	if was := get[HeldText](s, held.key()); was != nil && s.now.Sub(was.At) <= s.timeout(ClockHeld) {
-		if s.has(featureEarlierHeld) && was.Why != undoAnswer {
+		if was.Why != undoAnswer {
 			s.displaceHeld(held) // it may never have been meant for the patron
 		} else {
 			held.Text = was.Text + "\n" + held.Text

@@ -98,7 +98,7 @@ func (s *state) endChat(chat *Chat, to ChatState, by string) {
 	} else {
 		chat.ClosedAt = s.now
 		chat.ClosedBy = by
-		chat.Undecided = s.has(featureWrapUp) && to == Closed && by == ""
+		chat.Undecided = to == Closed && by == ""
 		s.updateToTag(chat)
 	}
 

@@ -27,7 +27,7 @@ func (s *state) setValues(d *Department, values *[]Field, changes []Field) *Erro
 			return &Error{Code: Invalid, Field: "field." + v.Name}
 		}
 
-		if _, chosen := d.Choice(v); !chosen && s.has(featureCustomFields) {
+		if _, chosen := d.Choice(v); !chosen {
 			v.Value, _ = s.maskLiveField(fieldNamed(d.EditableFields(), v.Name).Title(), v.Value)
 		}
 		*values = withValue(*values, v)
@@ -90,7 +90,7 @@ func (s *state) setFields(chat *Chat, fields []Field) error {
 		refusal.Chat = chat.Number
 		return refusal
 	}
-	if len(fields) == 0 || !s.has(featureCustomFields) {
+	if len(fields) == 0 {
 		return nil
 	}
 

@@ -86,7 +86,7 @@ func (s *state) displaceHeld(next *HeldText) {
 
 // displaceHeldByLine leaves the author of a new staff line without a current held text.
 func (s *state) displaceHeldByLine(l *Line) {
-	if l.From != FromStaff || !s.has(featureLinesDisplaceHeld) {
+	if l.From != FromStaff {
 		return
 	}
 
@@ -145,10 +145,8 @@ func (x *HoldText) apply(s *state) (Reply, error) {
 	}
 
 	held := &HeldText{Account: s.env.Actor.ID, Chat: x.Chat, ID: x.ID, Text: x.Text, At: s.now}
-	if s.has(featureEarlierHeld) {
-		held.Why = x.Why
-		s.displaceHeld(held)
-	}
+	held.Why = x.Why
+	s.displaceHeld(held)
 	put(s, held)
 
 	reply := s.emitTo(s.env.Actor.ID, Event{Kind: TextHeld, Chat: x.Chat, Staff: s.env.Actor.ID, Value: x.Why})

@@ -82,7 +82,7 @@ func (s *state) addLine(chat *Chat, l Line) Reply {
 		fulfilled = l.answers()
 		if fulfilled {
 			chat.Owed = false
-			chat.Promise.Replied = s.has(featureLastingPromises) && chat.Promise.Until != 0
+			chat.Promise.Replied = chat.Promise.Until != 0
 			if !chat.Promise.Replied {
 				s.clearPromise(chat)
 			}

@@ -11,7 +11,7 @@ import (
 // address is known. Emailing them would create a ticket, which stores a NoStore chat's question, name
 // and address. Only a person's request creates such a ticket.
 func withholdsMail(src Source, chat *Chat) bool {
-	return chat.NoStore && featureStrictNoStore.enabledAt(FeatureLevel(src)) && answerTicket(src, chat) == nil
+	return chat.NoStore && answerTicket(src, chat) == nil
 }
 
 // WithholdsMail reports whether replies in a chat are not emailed, because it must not be stored and

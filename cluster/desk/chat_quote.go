@@ -44,7 +44,7 @@ func (l *Line) hasExcerpt(text string) bool {
 
 // redactQuotations removes the quotation of a patron's line from the replies to it.
 func (s *state) redactQuotations(chat *Chat, quoted *Line) {
-	if !s.has(featureRedactQuotations) || quoted.From != FromPatron {
+	if quoted.From != FromPatron {
 		return
 	}
 

@@ -110,10 +110,6 @@ func (c *Chat) Redacted() bool { return strings.Contains(c.Name+c.Comment, redac
 
 // redactFields removes a word from the free-text values in place, and reports whether it occurred.
 func (s *state) redactFields(in record, department string, values []Field, word mask.Phrase) (found bool) {
-	if !s.has(featureCustomFields) {
-		return false
-	}
-
 	d := get[Department](s, departmentKey(department))
 	for i, v := range values {
 		if _, chosen := d.Choice(v); chosen {

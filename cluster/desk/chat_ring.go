@@ -112,10 +112,8 @@ func (s *state) ringableDepartment(chat *Chat) *Department {
 func (s *state) scheduleEscalation(chat *Chat, d *Department) {
 	steps := s.escalation(d)
 	if chat.Step >= uint64(len(steps)) {
-		if s.has(featureRingReminders) {
-			sent := int(chat.Step) - len(steps)
-			s.startTimer(DueRing, chat.Number, reminderDelays[min(sent, len(reminderDelays)-1)])
-		}
+		sent := int(chat.Step) - len(steps)
+		s.startTimer(DueRing, chat.Number, reminderDelays[min(sent, len(reminderDelays)-1)])
 		return
 	}
 
@@ -158,7 +156,7 @@ func (s *state) escalate(chat *Chat) (reply Reply) {
 	s.scheduleEscalation(chat, d)
 	s.updateUnattendedChat(chat, map[string]bool{})
 
-	if len(unresponsive) > 0 && s.has(featureStrictStandby) {
+	if len(unresponsive) > 0 {
 		for _, account := range unresponsive {
 			s.lapseStandby(account, chat.Number)
 		}
@@ -170,7 +168,7 @@ func (s *state) escalate(chat *Chat) (reply Reply) {
 // remind rings the free staff and backups again after the escalation has ended. Reminders stop in an
 // unattended chat, whose escalation restarts when staff return, unless it still rings for unresponsive staff.
 func (s *state) remind(chat *Chat, d *Department) Reply {
-	if !s.has(featureRingReminders) || chat.Practice() {
+	if chat.Practice() {
 		return Reply{}
 	}
 

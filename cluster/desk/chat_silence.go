@@ -85,7 +85,7 @@ func (s *state) askStillThere(chat *Chat) Reply {
 // other ended chat.
 func (s *state) endSilent(chat *Chat) Reply {
 	owner := chat.Owner
-	practice := chat.Practice() && s.has(featureSilentPractice)
+	practice := chat.Practice()
 	if !s.answered(chat) && chat.MissedAt == 0 && !practice {
 		return s.markUnanswered(chat, "")
 	}
@@ -109,7 +109,7 @@ func (r Reader) SilenceNear(chat *Chat, now Time) bool {
 	}
 
 	due := loadOr(r.src, &Due{Kind: DueSilent, Chat: chat.Number}).At
-	return due != 0 && due.Sub(now) <= r.Clock(ClockSilentTold)/2 && featureTypingIsActivity.enabledAt(FeatureLevel(r.src))
+	return due != 0 && due.Sub(now) <= r.Clock(ClockSilentTold)/2
 }
 
 // PatronIsHere records that the patron is typing, confirmed that they are still there, or chose to
@@ -130,7 +130,7 @@ func (x *PatronIsHere) apply(s *state) (Reply, error) {
 		return Reply{}, &Error{Code: Over, Staff: chat.ClosedBy, At: at, Chat: chat.Number}
 	}
 	if chat.State != Claimed || chat.Silent == notSilent {
-		if s.has(featureTypingIsActivity) && hasTimer(s.tx, DueSilent, chat.Number) {
+		if hasTimer(s.tx, DueSilent, chat.Number) {
 			s.startSilenceTimer(chat)
 		}
 		return Reply{Chat: chat.Number}, nil

@@ -32,7 +32,7 @@ func (x *TagChat) apply(s *state) (Reply, error) {
 		s.recordUndo(chat, undoTag, added)
 		put(s, chat)
 	}
-	if err == nil && len(x.Fields) > 0 && s.has(featureCustomFields) {
+	if err == nil && len(x.Fields) > 0 {
 		reply = s.emitChat(chat, false, Event{Kind: ChatFieldsChanged, Staff: s.staffActor()})
 	}
 	if err == nil && wrapsUp {
@@ -71,10 +71,6 @@ func (s *state) tag(chat *Chat, tags []string) (added []string, reply Reply, err
 // retagTicket applies a change of a chat's tags to its ticket. It removes none from a merge target,
 // which may have them for reasons of its own.
 func (s *state) retagTicket(chat *Chat, added, removed []string) {
-	if !s.has(featureChatTagsOnTicket) {
-		return
-	}
-
 	own := s.ownTicket(chat)
 	if own == nil {
 		return

@@ -60,9 +60,7 @@ func (s *state) countWait(chat *Chat) {
 		return
 	}
 
-	if s.has(featureStatistics) {
-		s.uncountWait(chat)
-	}
+	s.uncountWait(chat)
 	put(s, &firstWait{
 		Chat:       chat.Number,
 		Wait:       uint64(s.waitTime(chat) / time.Millisecond),

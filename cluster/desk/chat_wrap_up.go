@@ -30,7 +30,7 @@ func (r Reader) ChatsToWrapUp(account string) []*Chat {
 }
 
 // HasWrapUp reports whether the desk's feature level includes wrapping up.
-func (r Reader) HasWrapUp() bool { return featureWrapUp.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) HasWrapUp() bool { return true }
 
 func chatsToWrapUp(src Source, account string) []*Chat {
 	return scan[Chat](src, Range{Index: byToTag, Prefix: string(key("").word(account))})
@@ -100,7 +100,7 @@ func (s *state) leaveWrapUp(chat *Chat) {
 
 // actorWrapsUp reports whether a chat awaits the actor's decision.
 func (s *state) actorWrapsUp(chat *Chat) bool {
-	return s.has(featureWrapUp) && chat.NeedsWrapUp() && chat.Owner == s.staffActor()
+	return chat.NeedsWrapUp() && chat.Owner == s.staffActor()
 }
 
 // wrapUpAsAnswered records the owner's decision that a chat was answered. added lists the tags that
@@ -153,9 +153,7 @@ func (s *state) abandonWrapUp(chat *Chat) Reply {
 // endWrapUps makes moveWaits abandon an account's undecided chats, including those that the current
 // command ends.
 func (s *state) endWrapUps(account string) {
-	if s.has(featureWrapUp) {
-		s.leavers = append(s.leavers, account)
-	}
+	s.leavers = append(s.leavers, account)
 }
 
 // FollowUpChat records the owner's decision that a chat to wrap up still needs an answer. It reopens
@@ -172,7 +170,7 @@ func (x *FollowUpChat) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
-	early := s.has(featureEarlyFollowUp) && chat.Deserted() && chat.Owner == s.staffActor()
+	early := chat.Deserted() && chat.Owner == s.staffActor()
 	if !early && !s.actorWrapsUp(chat) {
 		return Reply{}, &Error{Code: NotAllowed, Field: FieldWrapUp, Chat: chat.Number}
 	}
@@ -196,7 +194,7 @@ func (x *FollowUpChat) apply(s *state) (Reply, error) {
 func (c *Chat) Deserted() bool { return c.State == Claimed && len(c.Attached) == 0 && !c.Practice() }
 
 // HasEarlyFollowUp reports whether the desk's feature level allows FollowUpChat in a Deserted chat.
-func (r Reader) HasEarlyFollowUp() bool { return featureEarlyFollowUp.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) HasEarlyFollowUp() bool { return true }
 
 // closeForFollowUp ends a claimed chat with an answer owed, which moves its question to a ticket or to
 // the missed list.

@@ -125,7 +125,7 @@ func (d *Department) ForeignValues(values []Field) []Field {
 
 // HasCustomFields reports whether the desk's feature level includes SetCustomField, fields on
 // tickets and recorded questions.
-func (r Reader) HasCustomFields() bool { return featureCustomFields.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) HasCustomFields() bool { return true }
 
 func fieldIndex(fields []ClosingField, name string) int {
 	return slices.IndexFunc(fields, func(f ClosingField) bool { return f.Name == name })
@@ -143,9 +143,7 @@ func invalidLabel(s string) bool { return !isPlainText(s, MaxLabel) }
 // checkFields refuses custom fields that are malformed or too many.
 func (s *state) checkFields(d *Department) error {
 	limit := MaxFields
-	if s.has(featureCustomFields) {
-		limit = MaxStaffFields
-	}
+	limit = MaxStaffFields
 	if len(d.Fields) > limit || len(d.Questions) > questionLimit(s.meta.Level) || len(d.RetiredFields) > maxRetiredFields {
 		return refuseField(Invalid, "fields")
 	}

@@ -26,7 +26,7 @@ func (c NameChoice) valid() bool { return c == NameByLabel || c == NameYes || c 
 var nameField = regexp.MustCompile(`(?i)^(?:your|patron|full|first|last|given|family|preferred|sur)?[ _-]?name$`)
 
 // HasNameFields reports whether the desk's feature level includes ClosingField.HoldsName.
-func (r Reader) HasNameFields() bool { return featureNameFields.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) HasNameFields() bool { return true }
 
 // namesIn returns those values of custom fields that are names. d may be nil.
 func (d *Department) namesIn(values []Field) (names []string) {

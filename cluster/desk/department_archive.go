@@ -52,9 +52,7 @@ func (x *ArchiveDepartment) apply(s *state) (Reply, error) {
 
 	d.Archived = x.Archived
 	put(s, d)
-	if s.has(featureDepartures) {
-		s.updateDutyOf(d.ID)
-	}
+	s.updateDutyOf(d.ID)
 
 	s.auditChange("department " + d.ID)
 	return s.emitDepartment(d), nil
@@ -91,7 +89,7 @@ func isArchived(src Source, department string) bool {
 // staysArchived reports whether a ticket belongs to an archived department, and only staff may move
 // it. The successor's staff were never meant to read its messages and notes.
 func (s *state) staysArchived(t *Ticket) bool {
-	return s.has(featureArchivedTicketsStay) && isArchived(s.tx, t.Department)
+	return isArchived(s.tx, t.Department)
 }
 
 // needsNewTicket reports whether a person's email opens a new ticket instead of reopening t.

@@ -16,7 +16,7 @@ const maxPartnerURL = 2000
 // HasPartnerServices reports whether the desk's feature level includes Department.PartnerLabel and
 // PartnerURL.
 func (r Reader) HasPartnerServices() bool {
-	return featurePartnerServices.enabledAt(FeatureLevel(r.src))
+	return true
 }
 
 func (d *Department) checkPartnerService() error {

@@ -26,7 +26,7 @@ func (d *Department) HasQueueSettings() bool {
 
 // HasFormSwitches reports whether the desk's feature level includes Department.NoForm and
 // NoUnverifiedAck.
-func (r Reader) HasFormSwitches() bool { return featureFormSwitches.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) HasFormSwitches() bool { return true }
 
 func (s *state) checkQueueSettings(d *Department) error {
 	hasChats := func(state ChatState) bool { return scanFirst[Chat](s.tx, chatsIn(state, d.ID)) != nil }

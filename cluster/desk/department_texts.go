@@ -52,7 +52,7 @@ func validNotice(text string) bool {
 }
 
 // HasOutageNotices reports whether the desk's feature level includes Department.OutageNotice.
-func (r Reader) HasOutageNotices() bool { return featureOutageNotices.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) HasOutageNotices() bool { return true }
 
 // HasPatronTexts reports whether the desk's feature level includes Library.PrivacyURL and the fields
 // of Department that NeedsPatronTexts looks at.

@@ -21,7 +21,7 @@ const (
 const MaxClassifiedTopics = 400
 
 // ClassifiesTopics reports whether the desk's feature level includes classified topics.
-func (r Reader) ClassifiesTopics() bool { return featureTopicClasses.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) ClassifiesTopics() bool { return true }
 
 // TopicClass returns the class of a tag or topic, ignoring case. d may be nil.
 func (d *Department) TopicClass(topic string) TopicClass {

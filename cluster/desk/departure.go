@@ -36,7 +36,7 @@ func (p *Staff) worksIn(department string, minRole Role) bool {
 // membershipsChanged records the departments that p has left or rejoined, and takes back the tickets
 // of libraries for which they may no longer work. old is nil for a new account.
 func (s *state) membershipsChanged(p, old *Staff) {
-	if !s.has(featureDepartures) || old == nil {
+	if old == nil {
 		return
 	}
 	if p.Role == old.Role && slices.Equal(p.Departments, old.Departments) {
@@ -64,10 +64,7 @@ func (s *state) hasLeft(account, department string) bool {
 
 // assigneeDeparted reports whether a ticket's assignee could not be given it today.
 func (s *state) assigneeDeparted(t *Ticket) bool {
-	if s.has(featureDepartures) {
-		return s.checkAssignee(t.Assignee, t.Department) != nil || s.lockedOut(t.Assignee, t)
-	}
-	return t.Assignee != "" && !get[Staff](s, staffKey(t.Assignee)).worksAs(RoleOperator)
+	return s.checkAssignee(t.Assignee, t.Department) != nil || s.lockedOut(t.Assignee, t)
 }
 
 // unfinishedLists returns the lists of the tickets that are not closed.
@@ -96,9 +93,6 @@ func inRemovedLibrary(src Source, department string) bool {
 // takesQuestions reports whether forms and the API accept questions for a department or its
 // successor. Email and texts are always filed, because their senders would not see a refusal.
 func takesQuestions(src Source, level uint64, department string) bool {
-	if !featureDepartures.enabledAt(level) {
-		return true
-	}
 	return !inRemovedLibrary(src, department) && !isArchived(src, intakeDepartment(src, department))
 }
 
@@ -109,7 +103,7 @@ func (r Reader) TakesQuestions(department string) bool {
 
 // rotaPaused reports whether a department is archived, and answers for no active one.
 func rotaPaused(src Source, department string) bool {
-	if !isArchived(src, department) || !featureDepartures.enabledAt(FeatureLevel(src)) {
+	if !isArchived(src, department) {
 		return false
 	}
 

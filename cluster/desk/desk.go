@@ -39,8 +39,5 @@ const (
 
 // CommandLimit returns the size limit of an encoded command at a feature level.
 func CommandLimit(level uint64) int {
-	if featureLargeCommands.enabledAt(level) {
-		return MaxLargeCommand
-	}
-	return MaxCommand
+	return MaxLargeCommand
 }

@@ -69,9 +69,7 @@ func (x *ReplaceDeskKey) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Conflict, FieldKey)
 	}
 
-	if s.has(featureKeySaved) {
-		s.putSetting(KeySavedSetting, "")
-	}
+	s.putSetting(KeySavedSetting, "")
 
 	put(s, &DeskKey{Hash: x.Hash, Cert: x.Cert, Authority: x.Authority, Older: x.Older, Last: x.Last})
 	s.auditAccessChange("desk key")

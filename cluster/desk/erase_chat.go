@@ -8,7 +8,7 @@ func (c *Chat) Erased() bool { return c.Masked && c.ID == "" && c.Name == "" && 
 // chatIsEmpty reports whether nothing of a chat is left to erase. Before featureOwnership, notes
 // could be added to an erased chat.
 func chatIsEmpty(src Source, chat *Chat) bool {
-	if !chat.Erased() || !featureOwnership.enabledAt(FeatureLevel(src)) {
+	if !chat.Erased() {
 		return chat.Erased()
 	}
 
@@ -134,10 +134,7 @@ func (r *eraser) endErased(chat *Chat) {
 // choiceFields returns the closing fields whose value was chosen from a list. They are used in
 // statistics and hold no personal data.
 func (r *eraser) choiceFields(chat *Chat) []Field {
-	if r.has(featureCustomFields) {
-		return r.choiceValues(chat.Department, chat.Fields)
-	}
-	return r.legacyChoiceFields(chat)
+	return r.choiceValues(chat.Department, chat.Fields)
 }
 
 // forgetSender removes the rate-limit and spam records of an email address.

@@ -30,7 +30,7 @@ func (r *eraser) removeWording(w *Wording) {
 	remove(r.state, w)
 
 	onlyReplacedMention := r.person.redactFrom(&w.Replaced, r.meta.Level)
-	if w.State != WordingAdded || onlyReplacedMention || !r.has(featureEraseAlone) {
+	if w.State != WordingAdded || onlyReplacedMention {
 		return
 	}
 

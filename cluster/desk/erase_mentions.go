@@ -91,24 +91,16 @@ func searches(level uint64) []tableSearch {
 		searchEach(1000, false, func(r *eraser, m *spammer) { remove(r.state, m) }),
 	)
 
-	if featureCustomFields.enabledAt(level) {
-		all = append(all, redactingSearch[RecordedQuestion](1000)) // an import may have brought in a name
-	}
+	all = append(all, redactingSearch[RecordedQuestion](1000)) // an import may have brought in a name
 
-	if featureFAQWorkflow.enabledAt(level) {
-		all = append(all, searchEach(100, true, (*eraser).scrubFAQProposal))
-	}
+	all = append(all, searchEach(100, true, (*eraser).scrubFAQProposal))
 
-	if featureWholeDrafts.enabledAt(level) {
-		all = append(all, searchEach(100, true, (*eraser).scrubSendUndo), searchEach(100, false, (*eraser).scrubNewTicketDraft))
-	}
+	all = append(all, searchEach(100, true, (*eraser).scrubSendUndo), searchEach(100, false, (*eraser).scrubNewTicketDraft))
 
-	if featureEraseAlone.enabledAt(level) {
-		all = append(all,
-			searchEach(200, true, (*eraser).scrubWording),
-			searchEach(100, featureExactErasure.enabledAt(level), (*eraser).scrubDraftFAQ),
-		)
-	}
+	all = append(all,
+		searchEach(200, true, (*eraser).scrubWording),
+		searchEach(100, featureExactErasure.enabledAt(level), (*eraser).scrubDraftFAQ),
+	)
 
 	if featureQuestionText.enabledAt(level) {
 		all = append(all, redactingSearch[QuestionText](500))
@@ -195,16 +187,14 @@ func (r *eraser) scrubTicket(t *Ticket) {
 		r.enqueue(t.Number)
 		return
 	}
-	if r.has(featureOwnership) {
-		r.inferWaits(t) // otherwise updateState would restore the address from an old ticket's entries
-	}
+	r.inferWaits(t) // otherwise updateState would restore the address from an old ticket's entries
 
 	subject := t.Subject
 	waits := slices.Clone(t.Waiting)
-	left := r.has(featureEraseAlone) && r.person.leaveTicket(t)
+	left := r.person.leaveTicket(t)
 	if r.redact(t) || left {
 		t.Waiting = slices.DeleteFunc(t.Waiting, func(w Wait) bool {
-			isAnothers := r.has(featureEraseAlone) && slices.Contains(waits, w) // redaction left it unchanged
+			isAnothers := slices.Contains(waits, w) // redaction left it unchanged
 			return w.Email != "" && !t.HasParticipant(w.Email) && !isAnothers
 		})
 		putRedacted(r, t)
@@ -277,7 +267,7 @@ func (r *eraser) cancelMail(m *MailOut) {
 
 	e.Mail = OutUndone
 	reached := slices.DeleteFunc(slices.Clone(e.Recipients), r.person.hasAddress)
-	if len(reached) > 0 && r.has(featureEraseAlone) {
+	if len(reached) > 0 {
 		e.Mail = OutSent
 		m.State = OutSent
 		m.SentAt = r.now
@@ -296,22 +286,16 @@ func (r *eraser) scrubUnsentMail(m *MailOut, found bool) {
 	switch {
 	case own && (m.State == OutQueued || m.State == OutDeferred) && len(m.To) == len(e.Recipients):
 		r.eraseMail(m)
-		if r.has(featureEraseAlone) {
-			r.composeAgain(t, e)
-		} else {
-			r.rewriteMail(t, e)
-		}
+		r.composeAgain(t, e)
 		return
 	case m.State == OutDoubtful: // a resend composes the body again
 		found = found || len(m.Body) > 0
 		m.Body = nil
 	}
 
-	if r.has(featureEraseAlone) {
-		m.Named = slices.DeleteFunc(m.Named, r.person.hasAddress)
-		m.Redacted = true // its content goes once delivery has ended
-		put(r.state, m)
-	}
+	m.Named = slices.DeleteFunc(m.Named, r.person.hasAddress)
+	m.Redacted = true // its content goes once delivery has ended
+	put(r.state, m)
 	if r.has(featureRevisedMail) {
 		r.markMailRedacted(m)
 	}
@@ -343,7 +327,7 @@ func (r *eraser) scrubDraft(d *Draft) {
 	toOthers := slices.ContainsFunc(audience, func(address string) bool {
 		return address != redactedMask && !r.person.hasAddress(address)
 	})
-	onlyToPerson := r.has(featureEraseAlone) && len(audience) > 0 && !toOthers
+	onlyToPerson := len(audience) > 0 && !toOthers
 	if onlyToPerson {
 		r.clearReply(d)
 		r.storeDraft(loadOr(r.tx, &Ticket{Number: d.Ticket}), d)

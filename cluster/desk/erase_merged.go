@@ -26,10 +26,6 @@ func erasedWith(src Source, t *Ticket, person Person) (numbers []uint64) {
 		return nil
 	}
 
-	if !featureOwnership.enabledAt(FeatureLevel(src)) {
-		return legacyErasedWith(src, t)
-	}
-
 	for _, part := range mergedInto(src, t) {
 		if !ticketIsEmpty(src, part) {
 			numbers = append(numbers, part.Number)

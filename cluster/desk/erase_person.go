@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 	"unicode"
-	"unicode/utf8"
 
 	"refdesk/cluster/desk/internal/mask"
 )
@@ -31,7 +30,7 @@ func (p Person) check(level uint64) error {
 			return refuseField(Invalid, w.field)
 		}
 	}
-	if p.Phone != "" && (!isPersonalPhone(p.Phone) || !featureSMS.enabledAt(level)) {
+	if p.Phone != "" && !isPersonalPhone(p.Phone) {
 		return refuseField(Invalid, FieldPhone)
 	}
 	return checkEmail(p.Email)
@@ -41,9 +40,6 @@ func (p Person) check(level uint64) error {
 // are whole syllables and count twice. A card number's separators don't count.
 func searchTermLen(term string, isCard bool, level uint64) (n int) {
 	term = strings.TrimSpace(term)
-	if !featureEraseAnySpacing.enabledAt(level) {
-		return utf8.RuneCountInString(term)
-	}
 
 	for _, r := range term {
 		switch {
@@ -86,7 +82,7 @@ func (p Person) matcher(level uint64) mask.Person {
 		Card:      p.Card,
 		Others:    p.Except,
 		Phones:    PhoneSpellings(p.Phone),
-		ExactName: !featureEraseAlone.enabledAt(level),
+		ExactName: false,
 		Inverted:  featureExactErasure.enabledAt(level),
 		WholeName: featureExactErasure.enabledAt(level),
 		Decoded:   featureEraseDecoded.enabledAt(level),
@@ -95,9 +91,6 @@ func (p Person) matcher(level uint64) mask.Person {
 
 // recordFilter returns a function that reports whether an encoded record may mention the person.
 func (p Person) recordFilter(level uint64) func(data []byte) bool {
-	if !featureEraseAnySpacing.enabledAt(level) {
-		return mask.LegacyFilter(p.Words())
-	}
 	return p.matcher(level).Filter()
 }
 
@@ -105,17 +98,8 @@ func (p Person) recordFilter(level uint64) func(data []byte) bool {
 // contained any of them.
 func (p Person) redactFrom(text *string, level uint64) (found bool) {
 	switch {
-	case featureEraseAlone.enabledAt(level):
-		*text, found = p.matcher(level).Redact(*text)
-	case featureEraseAnySpacing.enabledAt(level):
-		*text, found = p.matcher(level).LegacyRedact(*text)
 	default:
-		for _, w := range p.Words() {
-			if out, ok := mask.LegacyRedactWord(*text, w); ok {
-				*text = out
-				found = true
-			}
-		}
+		*text, found = p.matcher(level).Redact(*text)
 	}
 	return found
 }
@@ -129,10 +113,6 @@ func (p Person) redactFromEnd(text *string) (found bool) {
 
 // redactMentions removes the person from a record, and reports whether it mentioned them.
 func (p Person) redactMentions(src Source, x record, level uint64) bool {
-	if !featureEraseAlone.enabledAt(level) {
-		return p.redact(x, level)
-	}
-
 	matcher := p.matcherFor(src, x, level)
 	return p.redactWith(x, level, nil, func(text *string) (found bool) {
 		*text, found = matcher.Redact(*text)

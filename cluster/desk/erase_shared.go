@@ -14,13 +14,13 @@ import (
 
 // selectsTicket reports whether a search for the person erases all of t.
 func (p Person) selectsTicket(src Source, t *Ticket) bool {
-	return p.owns(t.Name, t.Address()) && (t.Parent == 0 || !featureEraseAlone.enabledAt(FeatureLevel(src)))
+	return p.owns(t.Name, t.Address()) && t.Parent == 0
 }
 
 // sparesChatTicket reports whether the ticket of an erased chat stays, because it is another person's.
 func (p Person) sparesChatTicket(src Source, t *Ticket) bool {
 	isAnothers := p != Person{} && t.Email != "" && !p.ownsTicket(src, t)
-	return isAnothers && featureEraseAlone.enabledAt(FeatureLevel(src))
+	return isAnothers
 }
 
 // sparesTicketChat reports whether the chat of an erased ticket stays, because it may be another person's.
@@ -41,10 +41,6 @@ func (r *eraser) detachChat(t *Ticket) {
 
 // erasedForwards lists the forwards that are erased together with t.
 func erasedForwards(src Source, t *Ticket) (numbers []uint64) {
-	if !featureEraseAlone.enabledAt(FeatureLevel(src)) {
-		return t.Forwards
-	}
-
 	for _, forward := range forwardsOf(src, t) {
 		numbers = append(numbers, forward.Number)
 	}
@@ -167,11 +163,6 @@ func (p Person) leaveEntry(src Source, e *TicketEntry, level uint64) bool {
 // scrubEntry erases an entry of the person's in another patron's ticket, or redacts them from another's
 // entry. That entry's original email mentions them too, so only its attachments are kept.
 func (r *eraser) scrubEntry(found *TicketEntry) {
-	if !r.has(featureEraseAlone) {
-		r.legacyScrubEntry(found)
-		return
-	}
-
 	t := r.loadTicket(found.Ticket)
 	if t == nil {
 		return

@@ -43,7 +43,7 @@ func refuseErased() error { return refuseField(Over, FieldErased) }
 // ticketIsEmpty reports whether nothing of a ticket is left to erase. Before featureOwnership,
 // entries could be added to an erased ticket.
 func ticketIsEmpty(src Source, t *Ticket) bool {
-	if !t.Erased() || !featureOwnership.enabledAt(FeatureLevel(src)) {
+	if !t.Erased() {
 		return t.Erased()
 	}
 
@@ -109,14 +109,10 @@ func (r *eraser) eraseTicket(t *Ticket) bool {
 
 // emptyTicket closes a ticket permanently and clears the patron's details.
 func (r *eraser) emptyTicket(t *Ticket) {
-	if r.has(featureOwnership) {
-		r.shareTicket(t)
-		r.inferWaits(t)
-		r.closeThread(t)
-	}
-	if r.has(featureEraseAlone) {
-		r.withdrawTicket(t)
-	}
+	r.shareTicket(t)
+	r.inferWaits(t)
+	r.closeThread(t)
+	r.withdrawTicket(t)
 
 	if r.work.Person.sparesTicketChat(r.tx, t) {
 		r.detachChat(t)
@@ -161,10 +157,8 @@ func (r *eraser) emptyTicket(t *Ticket) {
 func (r *eraser) eraseEntry(e *TicketEntry) {
 	r.erasure.addStaff(e.By)
 	r.forgetSender(e.Email)
-	if r.has(featureOwnership) {
-		for _, address := range slices.Concat(e.Recipients, e.requesterAddresses()) {
-			remove(r.state, &sender{Email: lower(address)})
-		}
+	for _, address := range slices.Concat(e.Recipients, e.requesterAddresses()) {
+		remove(r.state, &sender{Email: lower(address)})
 	}
 
 	r.releaseMail(e)

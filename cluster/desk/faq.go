@@ -93,7 +93,7 @@ func (x *SetFAQ) save(s *state, reason DraftReason) (Reply, error) {
 		return len(words) > n || slices.ContainsFunc(words, func(w string) bool { return !isPlainText(w, maxFAQItem) })
 	}
 
-	staffOnly := faq.State == FAQStaffOnly && s.has(featureFAQWorkflow)
+	staffOnly := faq.State == FAQStaffOnly
 	switch {
 	case !validName(faq.Slug):
 		return Reply{}, refuseField(Invalid, FieldSlug)
@@ -292,12 +292,8 @@ func (x *CountFAQMiss) apply(s *state) (Reply, error) {
 		if all := find[FAQMiss](s, Range{Index: byTime, Limit: maxMisses}); len(all) >= maxMisses {
 			remove(s, all[0])
 		}
-	case s.has(featurePrivateSearches):
+	default:
 		m.Libraries = unique(append(missScopes(m.Libraries), x.Library))
-	case x.Library == "":
-		m.Libraries = nil
-	case len(m.Libraries) > 0:
-		m.Libraries = unique(append(m.Libraries, x.Library))
 	}
 
 	m.Count++

@@ -61,22 +61,16 @@ func (periods missRetention) of(libraries []string) time.Duration {
 // It is public information.
 func (r Reader) FAQMissDays(department string) int {
 	period := faqMissTTL
-	if featurePrivateSearches.enabledAt(FeatureLevel(r.src)) {
-		var libraries []string
-		if l := libraryOf(r.src, department); l != nil {
-			libraries = []string{l.ID}
-		}
-		period = loadMissRetention(r.src).of(libraries)
+	var libraries []string
+	if l := libraryOf(r.src, department); l != nil {
+		libraries = []string{l.ID}
 	}
+	period = loadMissRetention(r.src).of(libraries)
 	return int(period / (24 * time.Hour))
 }
 
 // expireMisses removes a batch of expired searches, and returns their number.
 func (s *state) expireMisses() int {
-	if !s.has(featurePrivateSearches) {
-		return expireBy(byTime, func(_ *state, m *FAQMiss) Time { return m.Last.Add(faqMissTTL) })(s)
-	}
-
 	periods := loadMissRetention(s.tx)
 	return removeExpired(s, Range{}, func(m *FAQMiss) bool { return s.now.Sub(m.Last) >= periods.of(m.Libraries) })
 }

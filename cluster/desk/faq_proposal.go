@@ -125,10 +125,6 @@ func (r *eraser) scrubFAQProposal(p *FAQProposal) {
 // redactFAQProposals removes a word, or a line if it is not nil, from the proposals of a chat and its
 // ticket. An edited copy of a line cannot be recognised, so a proposal that may have one is deleted.
 func (s *state) redactFAQProposals(chat *Chat, line *Line, word mask.Phrase) (reply Reply) {
-	if !s.has(featureFAQWorkflow) {
-		return reply
-	}
-
 	sources := []uint64{chat.Number}
 	if t := ticketOf(s.tx, chat.Number); t != nil {
 		sources = append(sources, t.Number, cmp.Or(followMerges(s.tx, t.Number), t).Number)

@@ -65,13 +65,13 @@ func (r Reader) StaffFAQs() []*FAQ {
 
 // HasFAQWorkflow reports whether the feature level allows staff-only FAQs, owners, review dates,
 // proposals, redirects and the help centre's contact details.
-func (r Reader) HasFAQWorkflow() bool { return featureFAQWorkflow.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) HasFAQWorkflow() bool { return true }
 
 // updatePictureAccess sets File.StaffOnly on the images in two versions of an answer. The flag is set
 // when a staff-only FAQ uses the image, and is cleared only while a published one does.
 func (s *state) updatePictureAccess(before, after string) {
 	ids := Pictures(before + "\n" + after)
-	if len(ids) == 0 || !s.has(featureFAQWorkflow) {
+	if len(ids) == 0 {
 		return
 	}
 

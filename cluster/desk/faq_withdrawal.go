@@ -24,7 +24,7 @@ func (f *FAQ) Withdrawn() bool {
 // is new.
 func (s *state) draftReason(old *FAQ, to FAQState, ifChanged DraftReason) DraftReason {
 	switch {
-	case to != FAQDraft, !s.has(featureFAQWithdrawals):
+	case to != FAQDraft:
 		return ""
 	case old.Withdrawn():
 		return draftWithdrawn
@@ -36,5 +36,5 @@ func (s *state) draftReason(old *FAQ, to FAQState, ifChanged DraftReason) DraftR
 
 // RecordsFAQWithdrawals reports whether the feature level stores FAQ.DraftReason.
 func (r Reader) RecordsFAQWithdrawals() bool {
-	return featureFAQWithdrawals.enabledAt(FeatureLevel(r.src))
+	return true
 }

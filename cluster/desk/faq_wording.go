@@ -153,10 +153,9 @@ func (s *state) wordingToSettle(x WordingSource) (*Wording, error) {
 		return nil, refuseField(NotFound, "query")
 	default:
 		w = &Wording{Slug: x.Slug, Query: x.Query, At: s.now}
-		if s.has(featurePrivateSearches) { // it expires with the search
-			w.Last = m.Last
-			w.Libraries = s.editableLibraries(m.Libraries)
-		}
+		// it expires with the search
+		w.Last = m.Last
+		w.Libraries = s.editableLibraries(m.Libraries)
 	}
 
 	w.By = s.staffActor()
@@ -182,20 +181,14 @@ func (s *state) mayHandleMined(x WordingSource) bool {
 // editableLibraries filters libraries to those whose FAQs the actor may edit.
 func (s *state) editableLibraries(libraries []string) []string {
 	return slices.DeleteFunc(slices.Clone(libraries), func(l string) bool {
-		if s.has(featurePrivateSearches) {
-			return !mayReadMiss(s.tx, s.actor(), []string{l})
-		}
-		return s.authorizeFAQs(l) != nil
+		return !mayReadMiss(s.tx, s.actor(), []string{l})
 	})
 }
 
 // mayHandleMiss reports whether the actor may handle a FAQMiss with these libraries. Before
 // featurePrivateSearches, every lead may handle a desk-wide one.
 func (s *state) mayHandleMiss(libraries []string) bool {
-	if s.has(featurePrivateSearches) {
-		return mayReadMiss(s.tx, s.actor(), libraries)
-	}
-	return len(libraries) == 0 || len(s.editableLibraries(libraries)) > 0
+	return mayReadMiss(s.tx, s.actor(), libraries)
 }
 
 // takeMiss removes a wording's search from the list of searches without results. It stays on the
@@ -227,10 +220,8 @@ func (s *state) restoreMiss(w *Wording) {
 	switch {
 	case m == nil:
 		m = &FAQMiss{Query: w.Query, Libraries: w.Libraries}
-	case s.has(featurePrivateSearches):
+	default:
 		m.Libraries = unique(append(missScopes(m.Libraries), missScopes(w.Libraries)...))
-	case len(m.Libraries) > 0:
-		m.Libraries = unique(append(m.Libraries, w.Libraries...))
 	}
 
 	m.Count = m.Count + w.Count

@@ -123,9 +123,7 @@ func (x *SetImport) check(s *state) error {
 	kinds := []ImportKind{
 		ImportedChats, ImportedTickets, ImportedFAQs, ImportedPatrons, ImportedStaff, ImportedReplies,
 	}
-	if s.has(featureCustomFields) {
-		kinds = append(kinds, ImportedQuestions)
-	}
+	kinds = append(kinds, ImportedQuestions)
 
 	switch {
 	case !isPlainText(x.ID, 64):

@@ -81,7 +81,7 @@ func (x *ImportConversation) apply(s *state) (Reply, error) {
 	}
 
 	number := i.First + x.At
-	if x.After > 0 && s.has(featureEraseAlone) && isErased(s.tx, number) {
+	if x.After > 0 && isErased(s.tx, number) {
 		return Reply{}, nil // it was erased after its first lines were imported
 	}
 	if x.After == 0 && s.has(featureErasedImports) {
@@ -207,9 +207,7 @@ func (x *ImportConversation) storeChat(s *state, number, seq uint64, ended Time)
 	if x.After != chat.Lines {
 		return false
 	}
-	if s.has(featureStatistics) {
-		chat.ClosedAt = ended
-	}
+	chat.ClosedAt = ended
 
 	for n, l := range x.Said {
 		chat.Lines++
@@ -267,9 +265,6 @@ func (x *ImportConversation) newChat(s *state, number uint64, ended Time) *Chat 
 		ClosedAt:   ended,
 		Masked:     x.Ended == 0,
 	}
-	if chat.Masked && !s.has(featureImportedEndTime) {
-		chat.ClosedAt = x.Said[len(x.Said)-1].At
-	}
 
 	if x.Claimed == 0 { // never claimed
 		chat.State = Dismissed
@@ -307,7 +302,7 @@ func (x *ImportConversation) storeTicket(s *state, number, seq uint64) bool {
 		t.addCc(x.Cc)
 		if t.State == TicketClosed {
 			t.ClosedAt = x.Ended
-		} else if s.has(featureDepartures) && s.assigneeDeparted(t) {
+		} else if s.assigneeDeparted(t) {
 			t.Assignee = ""
 		}
 	}

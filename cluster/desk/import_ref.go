@@ -45,7 +45,7 @@ func AppendSourceRefs(refs []SourceRef, kind ImportKind, cell string) []SourceRe
 }
 
 // JoinsImports reports whether the desk's feature level stores source refs.
-func (r Reader) JoinsImports() bool { return featureImportJoins.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) JoinsImports() bool { return true }
 
 // importOrigin holds the refs of an imported chat or ticket.
 type importOrigin struct {

@@ -128,9 +128,7 @@ func (s *state) removeImportedTicket(i *Import, number uint64) {
 		remove(s, e)
 	}
 
-	if s.has(featureCopyRetention) {
-		s.forgetDrafts(t)
-	}
+	s.forgetDrafts(t)
 	remove(s, t)
 	s.removeOrigin(number)
 	i.Done--

@@ -59,8 +59,7 @@ func (s *state) legacyChatActive(x *OpenLibraryLink, newest, answer *Line, resto
 // updateToTag is the rule before featureWrapUp: a closed chat without a tag is listed for its owner.
 // The caller stores the chat.
 func (s *state) updateToTag(chat *Chat) {
-	d := get[Department](s, departmentKey(chat.Department))
-	chat.ToTag = !s.has(featureWrapUp) && chat.State == Closed && len(chat.Tags) == 0 && d != nil && !d.Untagged
+	chat.ToTag = false
 }
 
 // legacyPatronWroteAddress reports whether one of the patron's lines has the chat's address as a whole

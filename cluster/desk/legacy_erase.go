@@ -15,8 +15,8 @@ func (r *eraser) legacyScrubEntry(e *TicketEntry) {
 		r.enqueue(t.Number)
 		return
 	}
-	if p.hasAddress(e.Email) || (r.has(featureOwnership) && p.ownsEntry(e)) {
-		if m := r.mailOut(e.MailID); m != nil && r.has(featureOwnership) {
+	if p.hasAddress(e.Email) || p.ownsEntry(e) {
+		if m := r.mailOut(e.MailID); m != nil {
 			r.eraseMail(m)
 		}
 		r.eraseEntry(e)

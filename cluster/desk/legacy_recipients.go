@@ -78,20 +78,5 @@ func (t *Ticket) legacyTakesAddress(own *Ticket, email string) bool {
 // a ticket that the chat does not control. That is only possible below feature level 6, where
 // Apply has to stay as released, so front ends call it first.
 func (r Reader) CheckChatAddress(number uint64, email string) error {
-	if email == "" || featureOwnership.enabledAt(FeatureLevel(r.src)) {
-		return nil
-	}
-	chat, err := r.Chat(number)
-	if err != nil {
-		return err
-	}
-	own := ticketOf(r.src, number)
-	if own == nil || chatControls(r.src, own, chat.Email) {
-		return nil
-	}
-
-	if followMerges(r.src, own.Number).legacyTakesAddress(own, email) {
-		return refuseField(Conflict, FieldEmail)
-	}
 	return nil
 }

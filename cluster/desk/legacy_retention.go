@@ -17,14 +17,11 @@ func (s *state) sweepOld() int {
 		return k.Reply.Chat != 0 && (chat == nil || chat.Masked)
 	})
 
-	if s.has(featureCopyRetention) { // undoing an import used to leave drafts behind
-		n += sweepRecords(s, new(Draft).table(), func(d *Draft) bool { return get[Ticket](s, ticketKey(d.Ticket)) == nil })
-	}
+	// undoing an import used to leave drafts behind
+	n += sweepRecords(s, new(Draft).table(), func(d *Draft) bool { return get[Ticket](s, ticketKey(d.Ticket)) == nil })
 
 	cursor := mailIDTable
-	if s.has(featureMailIDRetention) {
-		cursor = "mail-id-again" // for those that masking missed without forgetMailIDs
-	}
+	cursor = "mail-id-again" // for those that masking missed without forgetMailIDs
 	return n + sweepRecords(s, cursor, func(m *mailID) bool {
 		t := get[Ticket](s, ticketKey(m.Ticket))
 		return t == nil || t.Masked()
@@ -34,10 +31,6 @@ func (s *state) sweepOld() int {
 // summarizeOldTickets summarizes the next batch of tickets from before featureStatistics, and
 // reports whether there may be more.
 func (s *state) summarizeOldTickets() (more bool) {
-	if !s.has(featureStatistics) {
-		return false
-	}
-
 	const cursor = "ticket-summary" // migrateTicketBatch has the one that is named after the table
 	n := sweepRecords(s, cursor, func(t *Ticket) (expired bool) {
 		s.summarizeTicket(t)
@@ -84,10 +77,6 @@ func (s *state) addOldAddition(number uint64) {
 // sweepOldTicketText deletes text that tickets kept if they were masked before level 8: all the text
 // of spam, and the subject of a ticket without entries. It returns the number of records read.
 func (s *state) sweepOldTicketText() int {
-	if !s.has(featureScopedSpam) {
-		return 0
-	}
-
 	return sweepRecords(s, "spam-text", func(t *Ticket) (expired bool) {
 		if get[lateAddition](s, key("").num(t.Number)) == nil { // otherwise it will be masked again
 			s.deleteSpamText(t)

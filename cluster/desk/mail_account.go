@@ -58,7 +58,7 @@ type MailAccount struct {
 }
 
 // HasMailRelays reports whether the feature level allows MailAccount.Relay.
-func (r Reader) HasMailRelays() bool { return featureMailRelay.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) HasMailRelays() bool { return true }
 
 // MailboxUser returns the IMAP login name. For Microsoft this is always Address: it opens the named
 // mailbox regardless of who owns the access token, so a delegate's name would open their private

@@ -19,7 +19,7 @@ func (a *MailAccount) servers() []string {
 // typedServers returns the servers of a new or changed account that are restricted to public
 // addresses, for MailAccount.Typed.
 func (s *state) typedServers(a *MailAccount) []string {
-	if s.has(featureKeepTypedServers) && s.staffActor() == "" && len(a.Typed) > 0 {
+	if s.staffActor() == "" && len(a.Typed) > 0 {
 		return slices.DeleteFunc(a.servers(), func(server string) bool { return !slices.Contains(a.Typed, server) })
 	}
 	if s.staffActor() == "" {

@@ -8,7 +8,7 @@ import "slices"
 // addresses in missed: all of them were in Cc, and none was waiting for it. An unknown address may be
 // where the requester's email is forwarded to, so it does not qualify.
 func (s *state) missedOnlyCc(m *MailOut, missed []string) bool {
-	if !s.has(featureFailedCcKeepsAnswer) || m.Purpose != MailAnswer || len(missed) == 0 {
+	if m.Purpose != MailAnswer || len(missed) == 0 {
 		return false
 	}
 
@@ -22,9 +22,8 @@ func (s *state) missedOnlyCc(m *MailOut, missed []string) bool {
 	}
 
 	cc := withoutAddress(e.Recipients, t.Email)
-	if s.has(featureLateFailures) { // the requester may have changed since it was sent
-		cc = withoutAddress(cc, e.Recipients[0])
-	}
+	// the requester may have changed since it was sent
+	cc = withoutAddress(cc, e.Recipients[0])
 	for _, w := range e.Ended {
 		if w.Email != "" {
 			cc = withoutAddress(cc, w.Email)

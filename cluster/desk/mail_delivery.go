@@ -71,12 +71,12 @@ func (r Reader) CanResend(e *TicketEntry) bool { return canResend(r.src, e, Feat
 
 func canResend(src Source, e *TicketEntry, level uint64) bool {
 	if e.Mail == OutUndone {
-		return !featureWholeDrafts.enabledAt(level) // its files have returned to the draft
+		return false // its files have returned to the draft
 	}
 	if e.Mail == OutFailed || e.Mail == OutDoubtful {
 		return true
 	}
-	return featureDeliveryStates.enabledAt(level) && deliveryOf(src, e) == OutCaptured
+	return deliveryOf(src, e) == OutCaptured
 }
 
 // clearFailedAddresses removes the recipients that a server has accepted from Ticket.Failed. A

@@ -93,7 +93,7 @@ func (x *DismissEntry) apply(s *state) (Reply, error) {
 // hasOnlyHeldMail reports whether a ticket was opened by a held email, and has no question or reply.
 func (s *state) hasOnlyHeldMail(t *Ticket) bool {
 	openedOtherwise := func(part *Ticket) bool { return loadOr(s.tx, &TicketEntry{Ticket: part.Number, N: 1}).Held == NotHeld }
-	if s.has(featureOpenReasons) && slices.ContainsFunc(s.withMerged(t), openedOtherwise) {
+	if slices.ContainsFunc(s.withMerged(t), openedOtherwise) {
 		return false
 	}
 	return t.AnsweredAt == 0 && !s.hasWaits(t)

@@ -57,7 +57,7 @@ func (s *state) receiveMail(x *IngestMail) Reply {
 // mayCollect reports whether an email to a department may be filed in an existing ticket, as a copy, as
 // a repeat or as part of a flood.
 func (s *state) mayCollect(ticket uint64, department string) bool {
-	if s.has(featureScopedFloods) && s.inDifferentLibraries(s.loadTicket(ticket).Department, department) {
+	if s.inDifferentLibraries(s.loadTicket(ticket).Department, department) {
 		return false
 	}
 	return !s.isSpamElsewhere(ticket, department)

@@ -10,10 +10,6 @@ package desk
 // record, and thereby its remaining recipients and its retry time. Other unsent emails keep their content
 // until delivery ends.
 func (s *state) redactMail(t *Ticket) {
-	if !s.has(featureRedactMail) {
-		return
-	}
-
 	for _, m := range find[MailOut](s, Range{Index: byChat, Prefix: string(t.key())}) {
 		if m.isDigest() && (m.State == OutQueued || m.State == OutDeferred) {
 			s.recomposeDigest(m)

@@ -180,7 +180,7 @@ func (s *state) reportedMail(x *IngestMail) *MailOut {
 // keepEnvelope stores a sent reply that was just deleted again, without its content, so that a bounce
 // from one of the addresses in to still reopens the ticket.
 func (s *state) keepEnvelope(m *MailOut, to []string) {
-	if !s.has(featureLateFailures) || m.Purpose != MailAnswer || m.Delivery() != OutSent || len(to) == 0 {
+	if m.Purpose != MailAnswer || m.Delivery() != OutSent || len(to) == 0 {
 		return
 	}
 

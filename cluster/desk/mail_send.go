@@ -132,9 +132,7 @@ func (x *MailSent) apply(s *state) (Reply, error) {
 	m.SentAt = s.now
 	m.LastError = ""
 	s.recordMailActivity(false)
-	if s.has(featureDeliveryStates) {
-		s.clearFailedAddresses(m, x.Refused)
-	}
+	s.clearFailedAddresses(m, x.Refused)
 
 	outcome := OutSent
 	missedPatron := m.Purpose == MailAnswer && len(x.Refused) > 0 && !s.missedOnlyCc(m, x.Refused)
@@ -219,7 +217,7 @@ func (s *state) failMail(m *MailOut, why string, badAddress bool) Reply {
 	}
 
 	reply := s.setMailState(m, outcome)
-	if s.has(featureDeliveryStates) && m.Delivery() == OutExpired {
+	if m.Delivery() == OutExpired {
 		return reply // the entry shows it, and staff have nothing to do
 	}
 

@@ -122,10 +122,6 @@ func (s *state) refundStaffMail(email string, at Time) {
 // allowStaffMail is like allowAutomaticMail, for email that staff have written. It counts separately
 // and has no desk-wide budget, so that strangers cannot use up its limit.
 func (s *state) allowStaffMail(email string, daily int) bool {
-	if !s.has(featureStaffMailUnbudgeted) {
-		return s.allowAutomaticMail(email, daily, daily)
-	}
-
 	rec := s.sender(email)
 	rec.StaffMails = slices.DeleteFunc(slices.Clone(rec.StaffMails), func(at Time) bool { return s.now.Sub(at) >= senderTTL })
 	if len(rec.StaffMails) >= daily {
@@ -146,7 +142,7 @@ const (
 // automaticMailBudget returns the budget that the current command draws on. Incoming email has its
 // own, so that forged senders cannot block verification codes or acknowledgements of web forms.
 func (s *state) automaticMailBudget() string {
-	if _, byMail := s.env.Command.(*IngestMail); byMail && s.has(featureMailAckBudget) {
+	if _, byMail := s.env.Command.(*IngestMail); byMail {
 		return inboundBudgetKey
 	}
 	return defaultBudgetKey
@@ -166,7 +162,7 @@ func (r Reader) AutomaticMailLimited(now Time) bool {
 func (s *state) takeAutomaticMailBudget() bool {
 	_, staffByEmail := s.env.Command.(*IngestStaffMail)
 	causedByStaff := staffByEmail || s.staffActor() != ""
-	if causedByStaff && s.has(featureStaffMailUnbudgeted) {
+	if causedByStaff {
 		return true
 	}
 

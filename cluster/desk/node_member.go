@@ -175,9 +175,7 @@ func (x *RecoverDesk) apply(s *state) (Reply, error) {
 	var reply Reply
 	s.meta.Epoch++
 	s.meta.Seq += recoverySeqGap
-	if s.has(featureRecoveryGap) {
-		s.meta.Number += restoreNumberGap
-	}
+	s.meta.Number += restoreNumberGap
 	s.auditAccessChange("node " + x.Keep)
 
 	for _, n := range find[Node](s, Range{}) {

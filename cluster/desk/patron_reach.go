@@ -41,7 +41,7 @@ type ReachPatron struct {
 }
 
 // SendsFullFollowUps reports whether the desk's feature level includes ReachPatron.Subject.
-func (r Reader) SendsFullFollowUps() bool { return featureFullFollowUp.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) SendsFullFollowUps() bool { return true }
 
 // checkContent validates the subject and body.
 func (x *ReachPatron) checkContent() error {
@@ -125,9 +125,7 @@ func (x *ReachPatron) createTicket(s *state, chat *Chat) (Reply, error) {
 	}
 
 	name := x.Name
-	if s.has(featureLateRetention) {
-		name = "A patron" // retention can mask only the name that was given in the chat
-	}
+	name = "A patron" // retention can mask only the name that was given in the chat
 	note := fmt.Sprintf("%s was found by name and asked by mail whether this was them: ticket %d.", name, t.Number)
 	reply := mail.and(s.addLine(chat, Line{From: FromStaff, By: me, Kind: NoteLine, Text: note}))
 	reply.Line = 0 // the note is only a side effect

@@ -26,7 +26,7 @@ type AnswerSpan struct {
 // locateAnswers finds the fields in a new question. They are its last fieldLines lines, after a blank
 // one. Without that count, only the department's pre-chat questions are recognised, by their labels.
 func (s *state) locateAnswers(department, text string, fieldLines, extraLines uint64) AnswerSpan {
-	if !s.has(featureCustomFields) || !strings.Contains(text, "\n\n") {
+	if !strings.Contains(text, "\n\n") {
 		return AnswerSpan{}
 	}
 
@@ -116,7 +116,7 @@ func bodyOf(src Source, lines []*Line) string {
 	bodies := make([]string, len(lines))
 	for i, l := range lines {
 		bodies[i] = l.Body()
-		if l.Kind == FileLine && featureCopyRetention.enabledAt(FeatureLevel(src)) {
+		if l.Kind == FileLine {
 			bodies[i] = "[file]"
 		}
 	}

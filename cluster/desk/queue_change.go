@@ -49,7 +49,7 @@ type ticketChange struct {
 // trackTicket remembers the stored version of a ticket that is about to be written.
 func (s *state) trackTicket(number uint64) {
 	tracked := func(c ticketChange) bool { return c.number == number }
-	if s.has(featureTicketQueues) && !slices.ContainsFunc(s.ticketChanges, tracked) {
+	if !slices.ContainsFunc(s.ticketChanges, tracked) {
 		s.ticketChanges = append(s.ticketChanges, ticketChange{number, get[Ticket](s, ticketKey(number))})
 	}
 }
@@ -77,7 +77,7 @@ func (s *state) updateQueues() {
 			if get[StaffNotice](s, assigned.key()) == nil { // otherwise the assignee gets that email
 				s.notifySubscribedAssignee(t, QueueAssigned)
 			}
-		case s.has(featureOwnTicketNotices) && s.queuePolicy == queueNotify && t.needsStaff() && t.Assignee != "":
+		case s.queuePolicy == queueNotify && t.needsStaff() && t.Assignee != "":
 			if reason := c.ownReason(t); reason != "" && !s.answersByEmail(t.Assignee) {
 				s.notifySubscribedAssignee(t, reason)
 			}

@@ -65,7 +65,7 @@ func (s *state) recomposeDigest(m *MailOut) {
 		reason := QueueWaiting
 		recipients := queueRecipients(s.tx, t.Queue())
 		switch {
-		case t.Assignee != "" && s.has(featureOwnTicketNotices):
+		case t.Assignee != "":
 			reason = QueueOwnWaiting
 			recipients = []QueueRecipient{{Account: t.Assignee}}
 		case t.Assignee != "":

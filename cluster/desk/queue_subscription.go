@@ -108,7 +108,7 @@ func (to QueueRecipient) follows(src Source, t *Ticket) bool {
 	}
 
 	subscribed := isSubscribed(src, t.Queue(), to.Account)
-	if !subscribed && t.Assignee == to.Account && featureOwnTicketNotices.enabledAt(FeatureLevel(src)) {
+	if !subscribed && t.Assignee == to.Account {
 		isOwn := func(q *queueSubscription) bool { return q.Account == to.Account }
 		subscribed = slices.ContainsFunc(scan[queueSubscription](src, Range{}), isOwn)
 	}

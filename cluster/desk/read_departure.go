@@ -36,7 +36,6 @@ func (r Reader) StaffDeparture(next *Staff) (x Departure) {
 		answering := loadOr(r.src, &Department{ID: id}).AnsweringDepartments()
 		return losesTickets || (overlap(answering, p.Departments) && !overlap(answering, next.Departments))
 	}
-	skipsRoutes := losesTickets || featureDepartures.enabledAt(FeatureLevel(r.src))
 
 	for _, d := range activeDepartments(r.src) {
 		if leavesQueue(d.ID) && r.TakesQuestions(d.ID) && slices.Equal(queueStaff(r.src, d), []string{p.Account}) {
@@ -52,7 +51,7 @@ func (r Reader) StaffDeparture(next *Staff) (x Departure) {
 		isStale := func(route OptionRoute) bool {
 			return route.Assignee == p.Account && leavesQueue(cmp.Or(route.Department, d.ID))
 		}
-		if skipsRoutes && d.hasRoute(isStale) {
+		if d.hasRoute(isStale) {
 			x.Routes = append(x.Routes, d.Name)
 		}
 

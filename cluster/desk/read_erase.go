@@ -101,9 +101,7 @@ func (r Reader) PlanErasure(x *Erase) (ErasurePlan, error) {
 		c.addPerson()
 	}
 
-	if featureEraseAlone.enabledAt(FeatureLevel(r.src)) {
-		c.tally.Mentions += uint64(len(r.ApprovedPhrasings(slices.Sorted(maps.Keys(c.seen)))))
-	}
+	c.tally.Mentions += uint64(len(r.ApprovedPhrasings(slices.Sorted(maps.Keys(c.seen)))))
 	c.reviewJointEntries()
 	c.reviewAuditLog()
 	return ErasurePlan{
@@ -363,7 +361,7 @@ func (c *erasureCounter) addFAQs(level uint64) {
 	for faq := range each[FAQ](c.src, Range{}) {
 		inSlug := c.person.inFAQSlug(faq, level)
 		found := c.person.redactFAQ(faq, level) || inSlug
-		scrubbed := found && faq.State == FAQDraft && featureEraseAlone.enabledAt(level)
+		scrubbed := found && faq.State == FAQDraft
 		if scrubbed {
 			c.tally.Mentions++
 		}
@@ -390,11 +388,7 @@ func (c *erasureCounter) addMentions() {
 
 	c.addFAQs(level)
 	c.addFAQHistory(level)
-	if featureEraseAlone.enabledAt(level) {
-		c.addSharedEntries(level)
-	} else {
-		countMentions(c, func(e *TicketEntry) (uint64, record) { return e.Ticket, e })
-	}
+	c.addSharedEntries(level)
 
 	countMentions(c, func(faq *FAQ) (uint64, record) { return 0, &FAQ{Also: faq.Also} })
 	countMentions(c, func(x *Stanza) (uint64, record) { return 0, x })

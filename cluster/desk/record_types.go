@@ -158,7 +158,7 @@ var recordTypes = []recordType{
 	},
 	{
 		zero:   &lateAddition{},
-		expire: ifEnabled(featureLateRetention, (*state).expireLateAdditions),
+		expire: (*state).expireLateAdditions,
 		holds:  "IDs of anonymised chats and tickets to which text was added",
 		until:  "the retention period has passed again",
 		why:    "the new text expires too",
@@ -285,7 +285,7 @@ var recordTypes = []recordType{
 	},
 	{
 		zero:   &FAQProposal{},
-		expire: ifEnabled(featureFAQWorkflow, (*state).expireFAQProposals),
+		expire: (*state).expireFAQProposals,
 		holds:  "FAQ drafts that staff have proposed from a chat or ticket",
 		until:  "a lead decides, or the chat or ticket is anonymised; at most 90 days",
 		why:    "a lead can turn them into FAQs",
@@ -321,7 +321,7 @@ var recordTypes = []recordType{
 	},
 	{
 		zero: &Wording{}, indexes: []Index{byTime, byState},
-		expire: ifEnabled(featurePrivateSearches, (*state).expireSettledMisses),
+		expire: (*state).expireSettledMisses,
 		holds:  "IDs of questions suggested as alternative phrasings for an FAQ, and searches that a lead has reviewed",
 		until:  "1,000 newer ones replace it; for a search, as for searches with no results",
 		why:    "patrons find FAQs using their own words",
@@ -414,7 +414,7 @@ var recordTypes = []recordType{
 	},
 	{
 		zero:   &Namesake{},
-		expire: ifEnabled(featureAccountMatching, expireConflicts),
+		expire: expireConflicts,
 		holds:  "names and email addresses of LDAP and single sign-on users who conflict with an account, visible to admins only",
 		until:  "an admin links the accounts; if undecided, the user leaves the directory or makes no single sign-on for 30 days",
 		why:    "account takeover is prevented",

@@ -169,11 +169,11 @@ func nextExpired[T any, P recordPointer[T]](s *state, d *Department, end func(P)
 func (s *state) keepsTicket(t *Ticket, d *Department) bool {
 	// Its forwards are masked with it, and an unmerge may have left them in another thread.
 	unfinished := func(number uint64) bool { return s.unfinished(s.hostTicket(number)) }
-	if s.has(featureOpenReasons) && (unfinished(t.Number) || slices.ContainsFunc(t.Forwards, unfinished)) {
+	if unfinished(t.Number) || slices.ContainsFunc(t.Forwards, unfinished) {
 		return true
 	}
 
-	if chat := get[Chat](s, chatKey(t.Chat)); chat != nil && s.has(featureOpenReasons) {
+	if chat := get[Chat](s, chatKey(t.Chat)); chat != nil {
 		if _, over := chat.ended(); !over { // its patron may come to wait in the ticket again
 			return true
 		}
@@ -254,7 +254,7 @@ func (s *state) maskTicket(t *Ticket) int {
 
 // maskChat removes a chat's personal data. It returns the number of records changed.
 func (s *state) maskChat(chat *Chat) int {
-	if chat.NoStore && s.has(featureStrictNoStore) { // it was still on a list when its purge was due
+	if chat.NoStore { // it was still on a list when its purge was due
 		s.deleteContent(chat)
 		return 1 + int(chat.Lines)
 	}
@@ -309,13 +309,9 @@ func (s *state) anonymise(chat *Chat, how string) Reply {
 	if how == ValuePurged {
 		chat.Comment = ""
 	}
-	if s.has(featureCustomFields) {
-		chat.Fields = s.choiceValues(chat.Department, fields)
-	}
+	chat.Fields = s.choiceValues(chat.Department, fields)
 
-	if s.has(featureLastingWaits) {
-		s.waivePendingTicket(chat)
-	}
+	s.waivePendingTicket(chat)
 
 	put(s, chat)
 	return s.emitChat(chat, false, Event{Kind: ChatMasked, Value: how})

@@ -21,9 +21,6 @@ func (a *lateAddition) key() key     { return key("").num(a.Number) }
 // trackLateAddition is called by put for every changed record, so that no command can add text to a
 // masked chat or ticket unnoticed.
 func (s *state) trackLateAddition(before, after record) {
-	if !s.has(featureLateRetention) {
-		return
-	}
 	switch s.env.Command.(type) {
 	case *Expire, *ImportConversation: // they write only masked text to masked records
 		return

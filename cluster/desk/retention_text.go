@@ -72,9 +72,7 @@ func (s *state) forgetThread(e *TicketEntry) (n int) {
 // forgetMailIDs removes the threading records of a ticket, which hold their senders' addresses. No entry
 // has the Message-ID of a repeated question or of an email to a staff reply address.
 func (s *state) forgetMailIDs(t *Ticket) {
-	if s.has(featureMailIDRetention) {
-		removeAll[mailID](s, Range{Index: byChat, Prefix: string(t.key())})
-	}
+	removeAll[mailID](s, Range{Index: byChat, Prefix: string(t.key())})
 }
 
 // forgetDrafts removes all drafts in a ticket, and what was kept to undo its replies.
@@ -204,7 +202,7 @@ func sweepRecords[T any, P recordPointer[T]](s *state, of Table, expired func(P)
 // in the index that expireTexts reads, so its subject would otherwise stay for ever.
 func (s *state) deleteLoneSubject(t *Ticket) {
 	alone := t.Entries == 0 && t.Subject != expiredSubject
-	if s.has(featureLoneSubjects) && alone && t.Masked() && !t.Erased() {
+	if alone && t.Masked() && !t.Erased() {
 		gone := clearTicketText(t)
 		gone.Kind = ConversationGone
 		put(s, t)

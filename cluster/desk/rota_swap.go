@@ -155,7 +155,7 @@ func (s *state) rotaAfterSwap(o *ShiftOffer) (*Rota, error) {
 		switch {
 		case m.shift == DatedShift{}:
 			continue
-		case s.has(featureDepartures) && !get[Staff](s, staffKey(m.to)).worksIn(o.Department, RoleTrainee):
+		case !get[Staff](s, staffKey(m.to)).worksIn(o.Department, RoleTrainee):
 			return nil, refuseField(NotFound, FieldTo)
 		case !r.reassign(m.shift, m.to) || !moved.reassign(m.shift, m.to):
 			return nil, refuseField(NotFound, FieldShift)

@@ -50,7 +50,7 @@ func (x *SetSetting) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Invalid, v.Name)
 	}
 
-	if v.Name == CampusOnlySetting && v.Value == SettingOn && s.has(featureCampusOnly) && !campusOnly(s.tx) {
+	if v.Name == CampusOnlySetting && v.Value == SettingOn && !campusOnly(s.tx) {
 		if err := s.startCampusOnly(); err != nil {
 			return Reply{}, err
 		}

@@ -288,4 +288,4 @@ func (r Reader) TextsFrom(number, phone string) []*TicketEntry {
 }
 
 // HasPhoneAliases reports whether the desk's feature level includes IngestSMS.Aliases.
-func (r Reader) HasPhoneAliases() bool { return featureSMSIntake.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) HasPhoneAliases() bool { return true }

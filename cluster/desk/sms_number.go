@@ -195,7 +195,7 @@ func (s *state) smsNumberChanged(n *SMSNumber) Reply {
 }
 
 // HasSMS reports whether the desk's feature level includes SMS.
-func (r Reader) HasSMS() bool { return featureSMS.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) HasSMS() bool { return true }
 
 // SMSNumbers lists the connected numbers. It requires ManageDesk.
 func (r Reader) SMSNumbers() []*SMSNumber { return scanAuthorized[SMSNumber](r, ManageDesk, Range{}) }

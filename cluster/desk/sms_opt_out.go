@@ -38,9 +38,7 @@ const (
 )
 
 func parseSMSKeyword(text string, level uint64) smsKeyword {
-	if featureSMSIntake.enabledAt(level) {
-		text = strings.TrimFunc(text, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
-	}
+	text = strings.TrimFunc(text, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
 
 	word := strings.ToUpper(strings.Map(func(r rune) rune {
 		if unicode.IsSpace(r) || strings.ContainsRune(`.!-"“”`, r) {
@@ -78,7 +76,7 @@ func (s *state) optOut(t *Ticket, at Time) bool {
 	isLaterStart := func(e *TicketEntry) bool {
 		return e.Sent > at && parseSMSKeyword(e.Text, s.meta.Level) == smsStart
 	}
-	if s.has(featureSMSIntake) && slices.ContainsFunc(textsFrom(s.tx, t.Via.Number, t.Phone), isLaterStart) {
+	if slices.ContainsFunc(textsFrom(s.tx, t.Via.Number, t.Phone), isLaterStart) {
 		return false
 	}
 

@@ -153,7 +153,7 @@ func (s *state) saveStaff(p Staff, old *Staff) Reply {
 		s.recheckLinks(p.Account)
 	}
 
-	if s.has(featureOrphanedTickets) && !p.worksAs(RoleOperator) {
+	if !p.worksAs(RoleOperator) {
 		reply = reply.and(s.unassign(p.Account))
 	}
 

@@ -6,7 +6,7 @@ import "slices"
 
 // campusOnly reports whether the staff pages accept only sign-ins through a provider or a directory.
 func campusOnly(src Source) bool {
-	return featureCampusOnly.enabledAt(FeatureLevel(src)) && settingOf(src, CampusOnlySetting) == SettingOn
+	return settingOf(src, CampusOnlySetting) == SettingOn
 }
 
 // CampusOnly reports whether CampusOnlySetting is in force. It is public.
@@ -55,7 +55,7 @@ func (r Reader) CampusSignIn(issuers []string) CampusSignIn {
 
 	usable := func(i *Identity) bool { return i.admits() && slices.Contains(issuers, i.Issuer) }
 	c := CampusSignIn{
-		Supported: featureCampusOnly.enabledAt(FeatureLevel(r.src)),
+		Supported: true,
 		On:        campusOnly(r.src),
 		HasAdmin:  slices.ContainsFunc(campusAdmins(r.src), usable),
 	}

@@ -57,7 +57,7 @@ func (s *state) accountChanged(account string, kind ChangeKind, value, keep stri
 		if s.has(featureResetRevokesLinks) {
 			s.dropLinksCreatedBy(account)
 		}
-		if s.has(featureResetRevokesLinks) || (kind == AccountDisowned && s.has(featureDisownLaterAddresses)) {
+		if s.has(featureResetRevokesLinks) || kind == AccountDisowned {
 			removeAll[AccountData](s, Range{Prefix: string(staffKey(account).word(CalendarNamespace))})
 		}
 	case SecondStepOn, SecondStepNew, SecondStepOff:

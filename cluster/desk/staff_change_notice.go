@@ -171,11 +171,6 @@ func (x *DisownChanges) apply(s *state) (Reply, error) {
 // the account got later: any of those may be the intruder's. Notices to earlier addresses stay, so
 // that an intruder cannot use their own link to disable the owner's.
 func (s *state) revokeNotices(p *Staff, used *ChangeNotice) {
-	if !s.has(featureDisownLaterAddresses) {
-		s.legacyRevokeNotices(p, used)
-		return
-	}
-
 	notices := find[ChangeNotice](s, Range{Prefix: string(staffKey(p.Account))})
 	since := addressSince(notices, used.To)
 	for _, n := range notices {

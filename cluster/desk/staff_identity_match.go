@@ -28,7 +28,7 @@ func (x *AdmitIdentity) match(src Source) (account string, allowed bool) {
 // accountByEmail returns the only account with the user's verified email address, provided that it
 // is enabled, has never been used and is not an admin's. Otherwise it returns nil.
 func (x *AdmitIdentity) accountByEmail(src Source) *Staff {
-	if !x.EmailVerified || x.Join || !featureAccountMatching.enabledAt(FeatureLevel(src)) {
+	if !x.EmailVerified || x.Join {
 		return nil
 	}
 
@@ -59,7 +59,7 @@ func (x *AdmitIdentity) unlinkedFrom(src Source, account string) bool {
 // possibleAccounts lists the accounts with another username that may be the user's: those with their
 // email address, and those that were linked to the same subject under another issuer URL.
 func (x *AdmitIdentity) possibleAccounts(src Source) (accounts []string) {
-	if x.Join || x.outsideGroups() || !featureAccountMatching.enabledAt(FeatureLevel(src)) {
+	if x.Join || x.outsideGroups() {
 		return nil
 	}
 
@@ -112,15 +112,11 @@ func (r Reader) Conflicts(x *AdmitIdentity) (conflicts []Namesake) {
 
 // HasAccountMatching reports whether the feature level allows linking by email address or invitation.
 func (r Reader) HasAccountMatching() bool {
-	return featureAccountMatching.enabledAt(FeatureLevel(r.src))
+	return true
 }
 
 // dropSettledConflicts removes the conflicts that linking an identity settles.
 func (s *state) dropSettledConflicts(id *Identity) {
-	if !s.has(featureAccountMatching) {
-		return
-	}
-
 	for _, n := range find[Namesake](s, Range{}) {
 		settled := n.Waits() || (n.Separated && n.Account == id.Account)
 		if settled && n.Issuer == id.Issuer && n.Subject == id.Subject {

@@ -71,12 +71,10 @@ func (x *AdmitIdentity) signIn(s *state) (Reply, error) {
 	id := get[Identity](s, identityKey(x.Issuer, x.Subject))
 	id.Came = s.now
 	id.Ended = result
-	if s.has(featureStrictLeavers) {
-		id.Refused = reply.Value == NotVouched
-		if !id.Refused {
-			id.IdleFrom = s.now
-			id.ReplacedFrom = 0
-		}
+	id.Refused = reply.Value == NotVouched
+	if !id.Refused {
+		id.IdleFrom = s.now
+		id.ReplacedFrom = 0
 	}
 
 	put(s, id)
@@ -112,7 +110,7 @@ func (x *AdmitIdentity) signInAgain(s *state, id *Identity, result SignInResult,
 			return Reply{}, refuseField(NotAllowed, FieldRole)
 		case p.Disabled:
 			return Reply{}, refuse(NotAllowed)
-		case s.has(featureStrictLeavers) && result == SignInDoubted && x.outsideGroups() && !s.isProtectedAdmin(p):
+		case result == SignInDoubted && x.outsideGroups() && !s.isProtectedAdmin(p):
 			return Reply{Value: NotVouched}, nil
 		}
 		return Reply{Seq: s.meta.Seq, Staff: id.Account}, nil

@@ -90,9 +90,8 @@ func (x *DisableIdle) find(src Source, now Time, tenths time.Duration) (found []
 	}
 
 	for _, id := range x.identities(src) {
-		exempt := (id.Missing || id.ByHand) && !featureStrictLeavers.enabledAt(level)
 		start := *x.idleStart(id, level)
-		if exempt || (start != 0 && now.Sub(start) < maxIdle/10*tenths) {
+		if start != 0 && now.Sub(start) < maxIdle/10*tenths {
 			continue
 		}
 		if p := load[Staff](src, staffKey(id.Account)); p.enabled() && !x.inDirectory(src, id.Account) && !isLastAdmin(src, p) {
@@ -107,9 +106,6 @@ func (x *DisableIdle) find(src Source, now Time, tenths time.Duration) (found []
 // none there, the most recently used one at a former provider or directory.
 func (x *DisableIdle) identities(src Source) []*Identity {
 	found := scan[Identity](src, Range{Prefix: string(key("").word(x.Issuer))})
-	if !featureStrictLeavers.enabledAt(FeatureLevel(src)) {
-		return found
-	}
 
 	covered := map[string]bool{}
 	for _, id := range found {
@@ -133,8 +129,6 @@ func (x *DisableIdle) identities(src Source) []*Identity {
 // A change of provider starts a whole new period, so that no account is disabled without warning.
 func (x *DisableIdle) idleStart(id *Identity, level uint64) *Time {
 	switch {
-	case !featureStrictLeavers.enabledAt(level):
-		return &id.Came
 	case id.Issuer != x.Issuer:
 		return &id.ReplacedFrom
 	}

@@ -111,7 +111,7 @@ func (x *NoteNamesake) apply(s *state) (Reply, error) {
 	}
 
 	switch old := get[Namesake](s, n.key()); {
-	case !n.Waits() || (!IsDirectory(n.Issuer) && !s.has(featureAccountMatching)):
+	case !n.Waits():
 		return Reply{}, refuseField(Invalid, "namesake")
 	case old != nil && old.Separated && !IsDirectory(old.Issuer) && !IsDirectory(n.Issuer):
 		old.Issuer = n.Issuer // if the admin reconsiders, the link must be to the current issuer
@@ -155,7 +155,7 @@ func (x *DecideNamesake) apply(s *state) (Reply, error) {
 	case len(identitiesAt(s.tx, n.Account, n.Issuer)) > 0:
 		return Reply{}, refuseField(Exists, FieldAccount)
 	default:
-		if s.has(featureAccountMatching) && !s.hasUsedAccount(n.Account) {
+		if !s.hasUsedAccount(n.Account) {
 			s.dropLinks(n.Account, "") // the invitation may have gone to another person
 		}
 		s.accountChanged(n.Account, IdentityJoined, n.Issuer, "")

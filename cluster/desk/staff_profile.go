@@ -64,4 +64,4 @@ func (r Reader) Signature(account string) string {
 }
 
 // HasProfiles reports whether the desk's feature level includes SetProfile.
-func (r Reader) HasProfiles() bool { return featureStaffProfiles.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) HasProfiles() bool { return true }

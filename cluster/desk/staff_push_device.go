@@ -134,9 +134,6 @@ func (s *state) removePushDevice(d *PushDevice) {
 
 // PushDomains returns the allowed XMPP push services, or nil if XMPP push is off.
 func (r Reader) PushDomains() []string {
-	if !featureStandby.enabledAt(FeatureLevel(r.src)) {
-		return nil
-	}
 	return pushDomains(r.src)
 }
 

@@ -67,10 +67,6 @@ func receivesRings(src Source, account string) bool {
 
 // standbyOf computes the value of Duty.Standby.
 func (s *state) standbyOf(account string) Availability {
-	if !s.has(featureStandby) {
-		return Unavailable
-	}
-
 	best := Unavailable
 	for _, x := range sleepersOf(s.tx, account) {
 		best = max(best, x.availability())
@@ -102,7 +98,7 @@ func (d *Duty) standbyAt(src Source, now Time) Availability {
 	return Unavailable
 }
 
-func hasStrictStandby(src Source) bool { return featureStrictStandby.enabledAt(FeatureLevel(src)) }
+func hasStrictStandby(src Source) bool { return true }
 
 // allowsStandby reports whether sleeping devices may count in the department with this calendar, which
 // may be nil. Opening hours are not enough, because they do not say who is working.
@@ -136,10 +132,6 @@ func (s *state) pushSettingChanged(name string) {
 // resetStandby copies a session's presence to its device's registration. A web session stands for
 // all of the account's browsers.
 func (s *state) resetStandby(session *Session) {
-	if !s.has(featureStandby) {
-		return
-	}
-
 	standby := Standby{Reach: session.availability(s.timeout(ClockAutoAway), s.now)}
 	if session.FrontEnd == WebFrontEnd {
 		for _, b := range pushBrowsersOf(s.tx, session.Account) {
@@ -166,10 +158,6 @@ func (s *state) endStandby(account string) {
 
 // expectWake gives the sleeping devices of the accounts that e rings a deadline for connecting.
 func (s *state) expectWake(e *Event) {
-	if !s.has(featureStandby) {
-		return
-	}
-
 	for _, account := range e.rungAccounts() {
 		if loadDuty(s.tx, account).Standby == Unavailable || get[Chat](s, chatKey(e.Chat)).Practice() {
 			continue

@@ -22,7 +22,7 @@ func (x *Session) hasPush(src Source) bool {
 // account's availability does not depend on push.
 func (s *state) lapseStandby(account string, chat uint64) {
 	duty := loadDuty(s.tx, account)
-	if !s.has(featureStrictStandby) || duty.Lapsed {
+	if duty.Lapsed {
 		return
 	}
 

@@ -42,7 +42,7 @@ func (x *RemoveIdentity) apply(s *state) (Reply, error) {
 		return s.unlinkNamesake(s.namesakeOf(id, p), p), nil
 	}
 
-	if s.has(featureAccountMatching) && p != nil {
+	if p != nil {
 		s.barIdentity(id, p)
 	}
 

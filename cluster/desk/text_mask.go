@@ -29,12 +29,8 @@ type masker struct {
 
 func (m *masker) maskText(text string) string {
 	switch {
-	case featureMaskPhonesLikeISSNs.enabledAt(m.level):
-		return m.Mask(text)
-	case featureMaskNames.enabledAt(m.level):
-		return m.LegacyMaskWithNames(text)
 	default:
-		return m.LegacyMask(text)
+		return m.Mask(text)
 	}
 	return mask.LegacyNumbers(text)
 }
@@ -45,10 +41,6 @@ func (s *state) maskLiveCards(text string) (string, bool) { return s.maskLiveFie
 
 // maskLiveField is like maskLiveCards for the value of a field with the given label.
 func (s *state) maskLiveField(label, text string) (string, bool) {
-	if !s.has(featureCommonCardsOnly) {
-		return mask.LegacyCards(text)
-	}
-
 	masked, found := maskCardsAt(s.meta.Level, label, text)
 	if !found || settingOf(s.tx, KeepCardsSetting) == SettingOn {
 		return text, false

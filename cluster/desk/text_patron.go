@@ -13,9 +13,6 @@ import (
 // chatMasker returns the masker for a chat, and passes the patron's names on to its tickets.
 func (s *state) chatMasker(chat *Chat) *masker {
 	m := &masker{level: s.meta.Level}
-	if !s.has(featureMaskNames) {
-		return m
-	}
 
 	m.learnChat(s.tx, chat)
 	tickets := scan[Ticket](s.tx, Range{Index: byChat, Prefix: string(key("").num(chat.Number))})
@@ -34,9 +31,6 @@ func (s *state) chatMasker(chat *Chat) *masker {
 func (s *state) ticketMasker(t *Ticket) *masker {
 	m := &masker{level: s.meta.Level}
 	m.LearnContext(t.Subject)
-	if !s.has(featureMaskNames) {
-		return m
-	}
 
 	// An earlier ticket of the same batch may have passed on names since t was read.
 	t.OtherNames = loadOr(s.tx, &Ticket{Number: t.Number}).OtherNames
@@ -52,9 +46,7 @@ func (s *state) ticketMasker(t *Ticket) *masker {
 	}
 
 	s.passOnNames(merged, t.Name, slices.Concat(t.OtherNames, m.fieldNames))
-	if s.has(featureMaskRelatedNames) {
-		s.exchangeNames(m, t)
-	}
+	s.exchangeNames(m, t)
 	return m
 }
 
@@ -91,10 +83,6 @@ const maxOtherNames = 20
 // rememberNames adds to others the names that differ from the current one. When the list is full,
 // the oldest are dropped.
 func (s *state) rememberNames(others *[]string, current string, names ...string) {
-	if !s.has(featureMaskNames) {
-		return
-	}
-
 	for _, name := range names {
 		if name != "" && name != current && !slices.Contains(*others, name) {
 			*others = append(*others, name)
@@ -181,7 +169,7 @@ func (m *masker) learnValues(values []Field, names []string) {
 func (m *masker) learnNumbers(text string, from From) { m.LearnNumbers(text, from == FromPatron) }
 
 // MasksNames reports whether the desk's feature level lets retention mask names in text.
-func (r Reader) MasksNames() bool { return featureMaskNames.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) MasksNames() bool { return true }
 
 // AlwaysMaskedNames reports whether retention has masked names since the desk's first conversation. It
 // is false for a desk that had conversations before feature level 8, because that was not recorded.

@@ -346,9 +346,6 @@ func walkMerges(number, level uint64, load func(uint64) *Ticket) *Ticket {
 		if t == nil || t.Merged == 0 {
 			return t
 		}
-		if len(visited) == legacyMaxMergeDepth && !featureOwnership.enabledAt(level) {
-			break
-		}
 
 		visited = append(visited, number)
 		number = t.Merged
@@ -395,7 +392,7 @@ func (s *state) ticket(number uint64) (*Ticket, error) {
 // conversation is like ticket, but also accepts a forward. It is for commands that exchange email.
 func (s *state) conversation(number uint64) (*Ticket, error) {
 	t, err := s.ticketOrErased(number)
-	if err == nil && t.Erased() && s.has(featureOwnership) {
+	if err == nil && t.Erased() {
 		return nil, refuseErased()
 	}
 	if err == nil && s.forwardExpired(t) {
@@ -407,7 +404,7 @@ func (s *state) conversation(number uint64) (*Ticket, error) {
 // ticketForMail is resolveTicket for incoming mail. It returns nil if the ticket was erased.
 func (s *state) ticketForMail(number uint64) *Ticket {
 	t := s.resolveTicket(number)
-	if t != nil && s.has(featureOwnership) && (t.Erased() || s.loadTicket(number).Erased() || s.forwardExpired(t)) {
+	if t != nil && (t.Erased() || s.loadTicket(number).Erased() || s.forwardExpired(t)) {
 		return nil
 	}
 	return t

@@ -167,10 +167,7 @@ func (x *UndoReply) apply(s *state) (Reply, error) {
 		return Reply{}, &Error{Code: Over, Field: FieldEntry, At: e.HoldUntil}
 	}
 
-	if s.has(featureWholeDrafts) {
-		return s.undoSend(t, e), nil
-	}
-	return s.legacyUndoSend(t, e), nil
+	return s.undoSend(t, e), nil
 }
 
 // withdraw cancels the mail of an answer that hasn't been sent.
@@ -313,7 +310,7 @@ func (x *ResendEntry) apply(s *state) (Reply, error) {
 		return Reply{}, refuse(NeedsEmail)
 	}
 
-	if t.BySMS() && s.has(featureLateFailures) {
+	if t.BySMS() {
 		if err := checkSMS(s.tx, t, ""); err != nil {
 			return Reply{}, err
 		}
@@ -325,7 +322,7 @@ func (x *ResendEntry) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
-	if t.Parent != 0 && s.has(featureOpenReasons) {
+	if t.Parent != 0 {
 		s.addReason(ReasonAwaitsTeam, e)
 	}
 

@@ -34,15 +34,11 @@ func (d *Department) SetCloseAfter(days uint64) {
 func (d *Department) HasClosePolicy() bool { return d.CloseAfter != 0 || d.NeverClose }
 
 // ClosesAnsweredTickets reports whether the desk's feature level includes Department.CloseAfter.
-func (r Reader) ClosesAnsweredTickets() bool { return featureAutoClose.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) ClosesAnsweredTickets() bool { return true }
 
 // completeClosePolicy prepares the policy of a department that is about to be saved. Without one, an
 // existing department keeps its own, and a new department gets the default.
 func (s *state) completeClosePolicy(d *Department) {
-	if !s.has(featureAutoClose) {
-		return
-	}
-
 	was := get[Department](s, d.key())
 	switch {
 	case d.HasClosePolicy():
@@ -121,7 +117,7 @@ func (s *state) ticketsToClose(d *Department) iter.Seq[dueTicket] {
 	return func(yield func(dueTicket) bool) {
 		undoable := slices.DeleteFunc(find[Import](s, Range{}), func(i *Import) bool {
 			partlyUndone := i.State == ImportDone && i.Until == 0 // before it had finished
-			return (i.Until != 0 && i.Until <= s.now) || (partlyUndone && s.has(featureCloseAfterImportUndo))
+			return (i.Until != 0 && i.Until <= s.now) || partlyUndone
 		})
 
 		for t := range each[Ticket](s.tx, pendingTickets(d.ID)) {
@@ -155,10 +151,6 @@ func pendingTickets(department string) Range {
 // reopenUnresolved returns a ticket to staff if a forward has no answer, a reply never arrived or a
 // message may repeat redacted text, and reports whether it did. Only a person closes such a ticket.
 func (s *state) reopenUnresolved(t *Ticket) bool {
-	if !s.has(featureOpenReasons) {
-		return false
-	}
-
 	s.awaitSilentTeams(t)
 	if e := firstFlagged(s.tx, t); e != nil {
 		s.addReason(ReasonUnchecked, e)
@@ -204,10 +196,6 @@ func (s *state) replaced(failed *TicketEntry, replies []*TicketEntry) bool {
 // lastReplySent returns when the last reply in a ticket or its merged tickets was sent. allSent is
 // false if a reply is still in the outbox, or if an early release stored it as sent without sending it.
 func (s *state) lastReplySent(t *Ticket, d *Department) (at Time, allSent bool) {
-	if !s.has(featureOpenReasons) {
-		return legacyLastReplySent(s.tx, t, d)
-	}
-
 	replies := s.replies(t)
 	for _, e := range replies {
 		if deliveryOf(s.tx, e) == OutCaptured && e.At < d.CloseAfterSince && !s.replaced(e, replies) {

@@ -178,9 +178,7 @@ func (x *SetTicketState) applyWithWaits(s *state, t *Ticket) (Reply, error) {
 	if x.State == TicketNew || x.State == TicketOpen {
 		s.undoNoAnswer(t, 0)
 		s.setAnswered(t, x.State == TicketOpen)
-		if s.has(featureOpenReasons) {
-			s.awaitSilentTeams(t) // closing it may have been a mistake
-		}
+		s.awaitSilentTeams(t) // closing it may have been a mistake
 	} else {
 		waits := s.hasWaits(t)
 		switch {
@@ -300,9 +298,7 @@ func (x *SetTicketSubject) apply(s *state) (Reply, error) {
 
 // maskNewSubject masks card numbers in a subject that staff give to an existing or pending ticket.
 func (s *state) maskNewSubject(subject string) string {
-	if s.has(featureMaskNewSubjects) {
-		subject, _ = s.maskLiveCards(subject)
-	}
+	subject, _ = s.maskLiveCards(subject)
 	return subject
 }
 
@@ -351,7 +347,7 @@ func (x *SetTicketRequester) apply(s *state) (Reply, error) {
 	}
 
 	dropped := func(a string) bool { return !sameAddress(a, t.Email) && !containsAddress(t.Cc, a) }
-	if s.has(featureCcLimitNotice) && slices.ContainsFunc(x.AddCc, dropped) {
+	if slices.ContainsFunc(x.AddCc, dropped) {
 		return Reply{}, refuseField(Busy, FieldCc)
 	}
 

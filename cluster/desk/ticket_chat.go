@@ -161,13 +161,13 @@ func (s *state) redactTicket(chat *Chat, line *Line, word mask.Phrase) {
 			return s.redactText(in, text, word)
 		case line.Line == 1 && text != "" && (text == line.Text || text == firstWords(line.Text)):
 			return redactedMask, true
-		case line.Line == 1 && s.has(featureRedactQuotations) && line.hasExcerpt(text):
+		case line.Line == 1 && line.hasExcerpt(text):
 			return redactedMask, true
 		}
 		return text, false
 	}
 
-	if p := get[PendingTicket](s, chat.key()); p != nil && s.has(featureRedactMail) {
+	if p := get[PendingTicket](s, chat.key()); p != nil {
 		p.Subject, _ = redact(p, p.Subject, inSubject)
 		put(s, p)
 	}

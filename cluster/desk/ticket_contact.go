@@ -52,8 +52,7 @@ func checkReachable(src Source, t *Ticket, text string) *Error {
 // hasOtherRecipients reports whether a ticket without an address can still be answered, because it
 // has other participants or a merged ticket does.
 func hasOtherRecipients(src Source, t *Ticket) bool {
-	return featureMergeKeepsWork.enabledAt(FeatureLevel(src)) &&
-		slices.ContainsFunc(withMerged(src, t), func(part *Ticket) bool { return len(part.participants()) > 0 })
+	return slices.ContainsFunc(withMerged(src, t), func(part *Ticket) bool { return len(part.participants()) > 0 })
 }
 
 // Unreachable returns the error that any reply to the ticket would get, or nil.

@@ -201,7 +201,7 @@ func (s *state) cover(t *Ticket) {
 // featureArchivedTicketsStay, it also moves the ticket out of an archived department, except on a
 // staff action, because the actor could lose access.
 func (s *state) reassignOrphaned(t *Ticket) {
-	if !s.has(featureOrphanedTickets) || t.Spam {
+	if t.Spam {
 		return
 	}
 

@@ -340,7 +340,7 @@ func (x *KeepDraft) apply(s *state) (Reply, error) {
 
 	d.Seen = cmp.Or(x.Seen, d.Seen)
 	reply := s.saveDraft(t, d)
-	if s.has(featureWholeDrafts) && d.boxesEmpty() {
+	if d.boxesEmpty() {
 		reply.Seq = 0
 	} else if x.Page != 0 {
 		d.Page = x.Page

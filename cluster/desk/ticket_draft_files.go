@@ -40,7 +40,7 @@ func (s *state) ownUploads(ids []string) []string {
 
 // expireFile removes a file whose time is up, unless it is in a draft.
 func (s *state) expireFile(f *File) {
-	if s.has(featureWholeDrafts) && inDraft(s.tx, f) {
+	if inDraft(s.tx, f) {
 		s.renewUpload(f)
 	} else {
 		s.removeFile(f)

@@ -50,7 +50,7 @@ func draftState(status TicketState) TicketState {
 
 // HasWholeDrafts reports whether the desk's feature level stores ReplyOptions, ForwardDraft and
 // NewTicketDraft.
-func (r Reader) HasWholeDrafts() bool { return featureWholeDrafts.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) HasWholeDrafts() bool { return true }
 
 // HasReply reports whether the reply has text or files.
 func (d *Draft) HasReply() bool {
@@ -109,12 +109,10 @@ func (s *state) clearReply(d *Draft) {
 	d.Lines = nil
 	d.Uploads = nil
 	d.WrittenFor = nil
-	if s.has(featureWholeDrafts) {
-		d.To = nil
-		d.Also = ""
-		d.Options = ReplyOptions{}
-		d.ShownIn = nil
-	}
+	d.To = nil
+	d.Also = ""
+	d.Options = ReplyOptions{}
+	d.ShownIn = nil
 }
 
 func (d *Draft) clearNote() {
@@ -126,7 +124,7 @@ func (d *Draft) clearNote() {
 // startReply prepares a draft for text from an XMPP client. A new reply does not inherit the choices
 // that were left in an empty reply box.
 func (s *state) startReply(d *Draft) {
-	if s.has(featureWholeDrafts) && !d.HasReply() {
+	if !d.HasReply() {
 		s.clearReply(d)
 	}
 }

@@ -47,7 +47,7 @@ func (x *AnswerWithFiles) apply(s *state) (Reply, error) {
 	// A reply with a new upload is no duplicate, and must not add its files to an earlier one.
 	answer := x.Answer
 	_, repeated := s.resentReply(answer.Resend)
-	if repeated && s.has(featureWholeDrafts) && slices.ContainsFunc(files, func(f *File) bool { return f.Expires != 0 }) {
+	if repeated && slices.ContainsFunc(files, func(f *File) bool { return f.Expires != 0 }) {
 		answer.Resend = ""
 	}
 

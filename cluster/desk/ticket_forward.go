@@ -62,7 +62,7 @@ func ForwardSubject(t *Ticket) string {
 
 // CanForward reports whether ForwardTicket accepts a ticket at the desk's feature level.
 func (r Reader) CanForward(t *Ticket) bool {
-	return featureForwards.enabledAt(FeatureLevel(r.src)) && t.Parent == 0 && !t.Masked()
+	return t.Parent == 0 && !t.Masked()
 }
 
 func (x *ForwardTicket) check() error {

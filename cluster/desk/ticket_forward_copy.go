@@ -85,9 +85,6 @@ func forwardItems(src Source, host *Ticket) (items []ForwardItem) {
 // forwardableEntries returns a ticket's newest entries, newest first, and its question however old.
 func forwardableEntries(src Source, t *Ticket) []*TicketEntry {
 	entries := newestEntries(src, t)
-	if !featureForwardAnswers.enabledAt(FeatureLevel(src)) {
-		return withText(src, entries) // this leaves a chat's answers in the text of its question
-	}
 
 	if question := load[TicketEntry](src, entryKey(t.Number, 1)); question != nil && entries[len(entries)-1].N > 1 {
 		entries = append(entries, question)
@@ -135,10 +132,6 @@ const formLinkPrefix = "Link: "
 
 // answerItems returns an item for each field that a form appended to a message.
 func answerItems(src Source, t *Ticket, e *TicketEntry, message ForwardItem) (items []ForwardItem) {
-	if !featureForwardAnswers.enabledAt(FeatureLevel(src)) {
-		return nil
-	}
-
 	answers := e.Answers.split(e.Text)
 	if question := load[Line](src, lineKey(t.Chat, 1)); question != nil && e.IsQuestionOf(t.Chat) {
 		answers = question.Answers.split(question.Text)

@@ -71,13 +71,8 @@ func (s *state) reportToParent(forward *Ticket, e *TicketEntry) {
 		host := s.resolveTicket(forward.Parent)
 		host.Unread++
 		s.returnToStaff(host)
-		if !s.has(featureOpenReasons) {
-			s.keepTicketOpen(host)
-		}
 	}
-	if s.has(featureOpenReasons) {
-		s.updateForwardReasons(what, e)
-	}
+	s.updateForwardReasons(what, e)
 	s.addSystemEntry(s.loadTicket(forward.Parent), what, "", forward.Number)
 }
 

@@ -18,7 +18,7 @@ const (
 // recordHandOver is called after a manual assignment, with the previous assignee and queue. It shows
 // the move in the thread, and opens the ticket if it went to someone other than the actor.
 func (s *state) recordHandOver(t *Ticket, assignee, queue string) {
-	if !s.has(featureHandOverOwesAnswer) || t.Masked() {
+	if t.Masked() {
 		return
 	}
 
@@ -50,10 +50,6 @@ func (s *state) recordHandOver(t *Ticket, assignee, queue string) {
 // handOverNewTicket treats a ticket as handed over if its creator made it for a colleague, or for a
 // department other than origin, where the question was asked.
 func (s *state) handOverNewTicket(t *Ticket, origin string) {
-	if !s.has(featureHandOverOwesAnswer) {
-		return
-	}
-
 	moved := t.Department != origin
 	if t.Assignee != t.By && (moved || t.Assignee != "") {
 		t.HandedOverBy = t.By
@@ -90,7 +86,7 @@ func (t *Ticket) StaysOpenAfterReply(account string) bool {
 // along with OpenTicket even if the ticket goes to a department that they cannot access.
 func (s *state) ticketToAnswer(number uint64) (*Ticket, error) {
 	isNew := slices.ContainsFunc(s.events, func(e Event) bool { return e.Kind == TicketOpened && e.Ticket == number })
-	if isNew && s.has(featureHandOverOwesAnswer) {
+	if isNew {
 		if t := s.loadTicket(number); t.StaysOpenAfterReply(s.staffActor()) && s.urgent(t.Chat) == nil {
 			return t, nil
 		}

@@ -122,10 +122,6 @@ func (x *MergeTickets) apply(s *state) (Reply, error) {
 // carryWork keeps a ticket that is being merged on a list. Merging ends a snooze, so a snoozed ticket
 // is opened.
 func (s *state) carryWork(t, into *Ticket) {
-	if !s.has(featureMergeKeepsWork) {
-		return
-	}
-
 	for _, ticket := range []*Ticket{t, into} {
 		if ticket.PostponedUntil != 0 {
 			s.keepTicketOpen(ticket)
@@ -168,11 +164,7 @@ func (s *state) carryOwner(t, into *Ticket) {
 func (s *state) moveDrafts(t, into *Ticket) {
 	for _, d := range find[Draft](s, Range{Index: byChat, Prefix: string(ticketKey(t.Number))}) {
 		to := s.draft(into, d.Account)
-		if s.has(featureWholeDrafts) {
-			s.joinReplies(into, to, d)
-		} else if d.Text() != "" && !to.addFor(d.Text(), d.To) {
-			continue
-		}
+		s.joinReplies(into, to, d)
 
 		to.Forward.join(d.Forward)
 		to.NoteFiles = joinFiles(to.NoteFiles, d.NoteFiles)
@@ -202,7 +194,7 @@ func (x *UnmergeTicket) apply(s *state) (Reply, error) {
 	if t.Merged == 0 {
 		return Reply{}, refuseField(Conflict, FieldTicket)
 	}
-	if t.Erased() && s.has(featureOwnership) {
+	if t.Erased() {
 		return Reply{}, refuseErased()
 	}
 
@@ -232,7 +224,7 @@ func (s *state) detachPart(t, root *Ticket) (from uint64) {
 		t.LeftAt = root.LeftAt
 	}
 
-	if s.has(featureMergeKeepsWork) && isArchived(s.tx, t.Department) {
+	if isArchived(s.tx, t.Department) {
 		s.setDepartment(t, root.Department) // whose staff have been reading it
 	}
 

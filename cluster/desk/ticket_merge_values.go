@@ -13,10 +13,6 @@ import (
 // has them. The target's own values win. Free text is copied only between tickets of one patron,
 // because exports and erasure treat a ticket's fields as its requester's. The caller stores both.
 func (s *state) carryValues(t, into *Ticket) {
-	if !s.has(featureMergeCarriesValues) {
-		return
-	}
-
 	d := loadOr(s.tx, &Department{ID: into.Department})
 	tags := t.Tags
 	if t.Department != into.Department { // d does not know the other department's earlier names

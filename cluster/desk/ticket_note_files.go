@@ -27,7 +27,7 @@ func (x *NoteWithFiles) apply(s *state) (Reply, error) {
 }
 
 // HasRichMessages reports whether the desk's feature level allows formatted replies and NoteWithFiles.
-func (r Reader) HasRichMessages() bool { return featureRichMessages.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) HasRichMessages() bool { return true }
 
 // IsNoteFile reports whether a file is attached to an internal note and was never sent. Knowing its ID
 // is then not enough: it is for those who may read the ticket, through Attached.

@@ -217,7 +217,7 @@ func (x *OpenTicket) assignAndAnswer(s *state, t *Ticket, origin string) error {
 
 	s.handOverNewTicket(t, origin)
 	if x.Answer != "" {
-		if x.For == ForDepartment && s.has(featureHandOverOwesAnswer) {
+		if x.For == ForDepartment {
 			t.HandedOverBy = t.By
 		}
 		t.Acked = true // the reply doubles as the acknowledgement
@@ -274,7 +274,7 @@ func (x *OpenTicket) answer(s *state, t *Ticket, original uint64, snooze snoozeV
 
 // TakesFullFirstReply reports whether the desk's feature level includes OpenTicket.Cc and Files.
 func (r Reader) TakesFullFirstReply() bool {
-	return featureFullFirstReply.enabledAt(FeatureLevel(r.src))
+	return true
 }
 
 // AnswersNewTickets reports whether the desk's feature level includes OpenTicket.Answer and For.
@@ -283,11 +283,11 @@ func (r Reader) AnswersNewTickets() bool {
 }
 
 // AssignsNewTickets reports whether the desk's feature level includes OpenTicket.Assignee.
-func (r Reader) AssignsNewTickets() bool { return featureLastingWaits.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) AssignsNewTickets() bool { return true }
 
 // SetsNewTicketState reports whether the desk's feature level includes OpenTicket.State.
 func (r Reader) SetsNewTicketState() bool {
-	return featureHandOverOwesAnswer.enabledAt(FeatureLevel(r.src))
+	return true
 }
 
 func (x *OpenTicket) fromChat(s *state) (Reply, error) {
@@ -481,7 +481,7 @@ func (s *state) newTicketFrom(chat *Chat, department, subject, by string) *Ticke
 		By:         by,
 		Verified:   chat.Verified,
 		StandsIn:   chat.FollowUp == InTicket,
-		Missed:     s.has(featureLastingWaits) && unanswered && !promisedInChat && !wrappedUp,
+		Missed:     unanswered && !promisedInChat && !wrappedUp,
 	})
 
 	if question.Text != "" {

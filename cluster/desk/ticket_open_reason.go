@@ -50,9 +50,6 @@ func (s *state) storeReason(reason OpenReason) {
 // endReasons removes and returns the matching reasons in the thread that a ticket or forward belongs
 // to. The caller calls updateState.
 func (s *state) endReasons(number uint64, match func(OpenReason) bool) (ended []OpenReason) {
-	if !s.has(featureOpenReasons) {
-		return nil
-	}
 	root := s.hostTicket(number)
 	if root == nil {
 		return nil
@@ -179,7 +176,7 @@ func openReasons(src Source, parts []*Ticket) (reasons []OpenReason) {
 // unfinished reports whether a merge root has work left: it waits for staff, is snoozed, or has a
 // reply that has not left yet. Such a ticket is neither closed automatically nor masked.
 func (s *state) unfinished(t *Ticket) bool {
-	if t == nil || !s.has(featureOpenReasons) {
+	if t == nil {
 		return false
 	}
 	if t.PostponedUntil != 0 || (!t.Spam && s.waitingSince(t) != 0) {

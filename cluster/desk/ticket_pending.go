@@ -27,12 +27,10 @@ func (s *state) awaitAddress(chat *Chat, x *OpenTicket) {
 	if was := get[PendingTicket](s, p.key()); was != nil && p.Subject == "" {
 		p.Subject = was.Subject
 	}
-	if s.has(featureLastingWaits) {
-		p.For = x.For
-		p.Assignee = x.Assignee
-		if x.For == ForMaker {
-			p.Assignee = cmp.Or(x.Assignee, p.By)
-		}
+	p.For = x.For
+	p.Assignee = x.Assignee
+	if x.For == ForMaker {
+		p.Assignee = cmp.Or(x.Assignee, p.By)
 	}
 
 	put(s, p)
@@ -45,7 +43,7 @@ func (s *state) awaitAddress(chat *Chat, x *OpenTicket) {
 // inheritPending fills in what the command leaves open from the chat's pending ticket, if any.
 func (x *OpenTicket) inheritPending(s *state) {
 	p := get[PendingTicket](s, chatKey(x.Chat))
-	if p == nil || !s.has(featureLastingWaits) {
+	if p == nil {
 		return
 	}
 
@@ -60,7 +58,7 @@ func (x *OpenTicket) inheritPending(s *state) {
 // pendingDepartment returns the department of a pending ticket, or "" if it has been removed. An
 // archived department is replaced by its successor.
 func (s *state) pendingDepartment(p *PendingTicket) string {
-	if s.has(featureLastingWaits) && get[Department](s, departmentKey(p.Department)) == nil {
+	if get[Department](s, departmentKey(p.Department)) == nil {
 		return ""
 	}
 	return intakeDepartment(s.tx, p.Department)
@@ -82,7 +80,7 @@ func (s *state) addressGiven(chat *Chat, previous string) Reply {
 	p := get[PendingTicket](s, key("").num(chat.Number))
 	t := ticketOf(s.tx, chat.Number)
 	byPatron := s.env.Actor.Kind == PatronKind
-	timedOut := s.has(featureWrapUp) && chat.State == Closed && chat.Ending == EndedSilent
+	timedOut := chat.State == Closed && chat.Ending == EndedSilent
 	wantsAnswer := byPatron && (chat.EndedWaiting() || timedOut)
 
 	switch {
@@ -116,10 +114,6 @@ func (s *state) addressGiven(chat *Chat, previous string) Reply {
 // correctAddress passes a chat's new address on to its ticket, if that is allowed. It returns the
 // ticket concerned.
 func (s *state) correctAddress(own *Ticket, chat *Chat, previous string) *Ticket {
-	if !s.has(featureOwnership) {
-		return s.legacyCorrectAddress(own, chat)
-	}
-
 	t := s.loadTicket(own.Number)
 	s.applyChatAddress(t, chat, previous)
 	return t

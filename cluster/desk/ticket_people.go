@@ -140,7 +140,7 @@ func (s *state) addMailParticipants(t *Ticket, x *IngestMail, e *TicketEntry) {
 	}
 
 	dropped := !allParticipate([]*Ticket{t}, named)
-	if s.has(featureCcLimitNotice) && dropped && !slices.Contains(e.Problems, ProblemRecipients) {
+	if dropped && !slices.Contains(e.Problems, ProblemRecipients) {
 		e.Problems = append([]string{ProblemRecipients}, e.Problems...)
 	}
 }

@@ -37,7 +37,7 @@ func (x *PostponeTicket) apply(s *state) (Reply, error) {
 		t.PostponedUntil = x.Until
 		t.PostponedBy = s.staffActor()
 		put(s, postponedTimer(t))
-		if s.has(featureSnoozeAssigns) && t.Assignee == "" && s.mayKeepTicket(t.PostponedBy, t) {
+		if t.Assignee == "" && s.mayKeepTicket(t.PostponedBy, t) {
 			s.assignByStaff(t, t.PostponedBy, "")
 		}
 	}
@@ -67,9 +67,7 @@ func (s *state) unsnooze(t *Ticket) {
 	}
 	s.endPostponement(t)
 	t.Back = true
-	if s.has(featureOpenReasons) {
-		s.keepTicketOpen(t) // even if what ended the snooze is dealt with
-	}
+	s.keepTicketOpen(t) // even if what ended the snooze is dealt with
 }
 
 // postponedDue handles the end of a snooze. The ticket reopens regardless of who wrote last.

@@ -40,7 +40,7 @@ type Quote struct {
 }
 
 // ChoosesQuotes reports whether the desk's feature level includes ReplyTicket.Quote.
-func (r Reader) ChoosesQuotes() bool { return featureQuoteChoice.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) ChoosesQuotes() bool { return true }
 
 // ProposeQuote returns the quote for the next reply to some participants of t, or nil if there is
 // nothing to quote. It does not follow merges.
@@ -189,7 +189,7 @@ func (e *TicketEntry) KnownTo(addr string) bool { return containsAddress(e.reade
 // redactQuotes deletes the stored emails that may quote a chat's question, if a redaction changes it.
 func (s *state) redactQuotes(t *Ticket, line *Line, word mask.Phrase) {
 	question := get[Line](s, lineKey(t.Chat, 1))
-	if !s.has(featureQuoteChoice) || question == nil {
+	if question == nil {
 		return
 	}
 

@@ -27,7 +27,7 @@ type RedactTicket struct {
 }
 
 // RedactsTickets reports whether the desk's feature level includes RedactTicket.
-func (r Reader) RedactsTickets() bool { return featureTicketRedaction.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) RedactsTickets() bool { return true }
 
 // Redactable reports whether an entry is a message that has not been removed as a whole.
 func (e *TicketEntry) Redactable() bool {

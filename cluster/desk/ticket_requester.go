@@ -23,10 +23,6 @@ const (
 
 // recordRequester adds a thread entry if the requester of t differs from the given former one.
 func (s *state) recordRequester(t *Ticket, oldName, oldEmail string) {
-	if !s.has(featureOwnership) {
-		return
-	}
-
 	s.rememberNames(&t.OtherNames, t.Name, oldName)
 	switch {
 	case !strings.EqualFold(oldEmail, t.Email):

@@ -42,16 +42,13 @@ func (f ClosingField) Route(option string) OptionRoute {
 
 // HasTicketQueues reports whether the desk's feature level includes tickets-only departments, queue
 // notifications, routes and the settings of the hosted form.
-func (r Reader) HasTicketQueues() bool { return featureTicketQueues.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) HasTicketQueues() bool { return true }
 
 // QuestionLimit returns how many questions for patrons a department can have.
 func (r Reader) QuestionLimit() int { return questionLimit(FeatureLevel(r.src)) }
 
 func questionLimit(level uint64) int {
-	if featureTicketQueues.enabledAt(level) {
-		return MaxFormQuestions
-	}
-	return MaxPreChatQuestions
+	return MaxFormQuestions
 }
 
 // checkRoutes validates the new and changed routes of d. A stored route may have gone stale, which

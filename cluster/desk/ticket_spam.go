@@ -59,9 +59,6 @@ func (s *state) unmarkSpam(t *Ticket) {
 // isSpamElsewhere reports whether another department than this one has marked a ticket as spam.
 // Email to this department must not be filed there, because its staff would never see it.
 func (s *state) isSpamElsewhere(number uint64, department string) bool {
-	if !s.has(featureScopedSpam) {
-		return false
-	}
 	t := s.resolveTicket(number)
 	return t != nil && t.Spam && t.Department != intakeDepartment(s.tx, department)
 }
@@ -69,7 +66,7 @@ func (s *state) isSpamElsewhere(number uint64, department string) bool {
 // deleteSpamText deletes the entries and subject of a masked ticket if it is spam, or belongs to a
 // ticket that is.
 func (s *state) deleteSpamText(t *Ticket) {
-	if !s.has(featureScopedSpam) || !t.Masked() || t.Erased() || t.Entries == 0 {
+	if !t.Masked() || t.Erased() || t.Entries == 0 {
 		return
 	}
 	if !t.Spam && t.Parent == 0 && t.Merged == 0 {

@@ -44,10 +44,6 @@ func blocksOf(address string) Range { return Range{Prefix: string(key("").word(l
 
 // findBlock returns the block of an address for a department's email or form, or nil.
 func findBlock(src Source, address, department string, form bool) (found *spammer) {
-	if !featureScopedSpam.enabledAt(FeatureLevel(src)) {
-		return load[spammer](src, key("").word(address))
-	}
-
 	for _, m := range scan[spammer](src, blocksOf(address)) {
 		if m.appliesTo(src, department, form) {
 			found = m // an older block without a department sorts first
@@ -75,10 +71,8 @@ func (s *state) spamSender(t *Ticket) *spammer {
 	}
 
 	m := &spammer{Email: id, Checked: e.Auth == AuthPass && id == lower(e.Email), Ticket: t.Number, Last: s.now}
-	if s.has(featureScopedSpam) {
-		m.Department = t.Department
-		m.Form = t.Channel == ChannelForm
-	}
+	m.Department = t.Department
+	m.Form = t.Channel == ChannelForm
 
 	if m.Form {
 		m.Last = s.now.Add(formBlockTTL - spammerTTL) // both kinds expire through one index
@@ -107,7 +101,7 @@ func (s *state) unblockSender(t *Ticket) {
 	}
 
 	for _, m := range find[spammer](s, blocksOf(own.Email)) {
-		if !s.has(featureScopedSpam) || m.Ticket == t.Number || m.appliesTo(s.tx, t.Department, own.Form) {
+		if m.Ticket == t.Number || m.appliesTo(s.tx, t.Department, own.Form) {
 			remove(s, m)
 		}
 	}
@@ -117,7 +111,7 @@ func (s *state) unblockSender(t *Ticket) {
 // message restarts its retention period, so they have been silent for that long.
 func (s *state) forgetSpammer(t *Ticket) {
 	own := s.spamSender(t)
-	if own == nil || !s.has(featureSpammerRetention) {
+	if own == nil {
 		return
 	}
 
@@ -146,9 +140,7 @@ func libraryHasAnswered(src Source, address, department string) bool {
 // spam.
 func (s *state) spamTicket(x *IngestMail) *Ticket {
 	department := x.Department
-	if s.has(featureScopedSpam) {
-		department = intakeDepartment(s.tx, department)
-	}
+	department = intakeDepartment(s.tx, department)
 
 	id := authorAddress(x.From, x.Others)
 	m := findBlock(s.tx, id, department, false)
@@ -188,16 +180,12 @@ func (s *state) spamTicket(x *IngestMail) *Ticket {
 // goes to a new one, or a sender who never stops would keep it from expiring.
 func (s *state) hasCollectedEnough(t *Ticket) bool {
 	period := loadOr(s.tx, &Department{ID: t.Department}).RetentionPeriod()
-	return s.has(featureScopedSpam) && t.Spam && s.now.Sub(t.Opened) >= period
+	return t.Spam && s.now.Sub(t.Opened) >= period
 }
 
 // fileBlockedPost adds a form post from a blocked address to its spam ticket. It returns nil if the
 // department that the post is routed to has not blocked the address. Posts do not extend a block.
 func (s *state) fileBlockedPost(x *AskQuestion, form *Department) *Ticket {
-	if !s.has(featureScopedSpam) {
-		return nil
-	}
-
 	department, _, _ := s.routeOf(form, s.preChatAnswers(form.ID, x.Answers))
 	m := findBlock(s.tx, x.Email, department, true)
 	if m == nil || m.ends() <= s.now || libraryHasAnswered(s.tx, m.Email, department) {

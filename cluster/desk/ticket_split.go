@@ -163,7 +163,7 @@ func canSplit(src Source, t *Ticket, e *TicketEntry) bool {
 		return false
 	}
 
-	if e.Text == erasedMask && featureCopyRetention.enabledAt(FeatureLevel(src)) {
+	if e.Text == erasedMask {
 		return false // with that subject, the new ticket would pass for erased and never expire
 	}
 

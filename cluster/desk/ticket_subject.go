@@ -7,7 +7,7 @@ const SubjectNumberSetting = "mail.subject-number"
 
 // NumbersSubjects reports whether replies to email get [#n] in their subject.
 func (r Reader) NumbersSubjects() bool {
-	return !featurePlainSubjects.enabledAt(FeatureLevel(r.src)) || settingOf(r.src, SubjectNumberSetting) == SettingOn
+	return settingOf(r.src, SubjectNumberSetting) == SettingOn
 }
 
 // StaffWroteSubject reports whether staff created a ticket and gave it a subject of their own, as

@@ -81,15 +81,13 @@ func (e *TicketEntry) isReply() bool {
 // summarizeTicket copies the channel and first reply into the ticket, so that statistics need not
 // read its entries, and outlive them. The caller stores the ticket.
 func (s *state) summarizeTicket(t *Ticket) {
-	if s.has(featureStatistics) {
-		t.Channel, t.FirstReply = ticketSummary(s.tx, t)
-	}
+	t.Channel, t.FirstReply = ticketSummary(s.tx, t)
 }
 
 // summarizeEntry updates a ticket's summary for an entry that was just stored. The caller stores the
 // ticket.
 func (s *state) summarizeEntry(t *Ticket, e *TicketEntry) {
-	if !s.has(featureStatistics) || e.From == FromSystem {
+	if e.From == FromSystem {
 		return
 	}
 
@@ -101,10 +99,6 @@ func (s *state) summarizeEntry(t *Ticket, e *TicketEntry) {
 
 // summarizeUnsent updates a ticket's summary after one of its replies was unsent.
 func (s *state) summarizeUnsent(e *TicketEntry) {
-	if !s.has(featureStatistics) {
-		return
-	}
-
 	if t := s.loadTicket(e.Ticket); t != nil && t.FirstReply == e.At {
 		t.FirstReply = 0
 		s.summarizeTicket(t)

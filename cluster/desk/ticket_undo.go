@@ -48,7 +48,7 @@ func (u *sendUndo) entries() []Entry { return expiry(u.Expires) }
 // beginSend notes the values that a reply in a ticket may change. finishSend stores them.
 func (s *state) beginSend(number uint64, status TicketState, typed []string) *sendUndo {
 	u := &sendUndo{Seq: s.meta.Seq, State: draftState(status), Cc: validEmails(typed)}
-	if !s.has(featureWholeDrafts) || s.hostTicket(number) == nil {
+	if s.hostTicket(number) == nil {
 		return u
 	}
 

@@ -137,7 +137,7 @@ func (s *state) updateWaits(t *Ticket, e *TicketEntry) {
 		s.keepTicketOpen(root)
 	}
 	if len(to) > 0 && !e.interim {
-		if e.closes || root.PostponedUntil == 0 || !s.has(featureOpenReasons) {
+		if e.closes || root.PostponedUntil == 0 {
 			s.endPostponement(root)
 		}
 		s.settleReasons(e)
@@ -198,13 +198,7 @@ func (s *state) restoreAnswer(e *TicketEntry) {
 		}
 	}
 
-	t := s.resolveTicket(e.Ticket)
-	if s.has(featureOpenReasons) {
-		s.endReasons(e.Ticket, func(r OpenReason) bool { return r.Kind == ReasonUndelivered && r.causedBy(e) })
-	} else if t != nil && t.LeftAs == TicketOpen && !s.undelivered(t) {
-		s.setRestingState(t, TicketPending)
-		put(s, t)
-	}
+	s.endReasons(e.Ticket, func(r OpenReason) bool { return r.Kind == ReasonUndelivered && r.causedBy(e) })
 	s.updateState(s.loadTicket(e.Ticket))
 }
 
@@ -212,7 +206,7 @@ func (s *state) restoreAnswer(e *TicketEntry) {
 // all). The status that staff chose applies again once it is resent. t must be the merge root. The
 // caller calls updateState.
 func (s *state) replyFailed(t *Ticket, e *TicketEntry, missed []string) {
-	if e == nil || !s.has(featureOpenReasons) {
+	if e == nil {
 		s.revokeAnswer(t, e, missed)
 		return
 	}
@@ -251,7 +245,7 @@ func (s *state) resumeWaits(e *TicketEntry, missed []string) {
 	all := !slices.ContainsFunc(e.Ended, func(w Wait) bool { return containsAddress(missed, address(w)) })
 	for _, w := range e.Ended {
 		t := s.loadTicket(cmp.Or(w.Ticket, e.Ticket))
-		if t == nil || (t.Erased() && s.has(featureEraseAlone)) {
+		if t == nil || t.Erased() {
 			continue
 		}
 		if all || containsAddress(missed, address(w)) {

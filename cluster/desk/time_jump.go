@@ -100,7 +100,7 @@ func (x *ConfirmTime) apply(s *state) (Reply, error) {
 func (s *state) runUnlessPaused() (Reply, error) {
 	switch s.env.Command.(type) {
 	case *Expire, *DisableIdle:
-		if s.has(featureTimeJumps) && ReadTimeStatus(s.tx).Paused(s.now) {
+		if ReadTimeStatus(s.tx).Paused(s.now) {
 			return Reply{}, s.authorize(RunNode, Object{})
 		}
 	}

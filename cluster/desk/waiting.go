@@ -83,7 +83,7 @@ func (s *state) restartWait(chat *Chat) {
 }
 
 // oweAnswer sets Chat.Owed. The caller stores the chat.
-func (s *state) oweAnswer(chat *Chat) { chat.Owed = s.has(featureHandOverOwesAnswer) }
+func (s *state) oweAnswer(chat *Chat) { chat.Owed = true }
 
 // waitTime returns how long the patron of a chat has waited for an answer by now.
 func (s *state) waitTime(chat *Chat) time.Duration {
@@ -134,7 +134,7 @@ func (s *state) leftWaiting(chat *Chat, x exchange) bool {
 
 	// After a reply, the patron's last message is often only a thank-you, so it is left to wrap-up
 	// unless it looks like a question.
-	unhandled := chat.ClosedBy == "" && (!s.has(featureWrapUp) || x.hasQuestionMark())
+	unhandled := chat.ClosedBy == "" && x.hasQuestionMark()
 	return unhandled || !chat.Answered || x.holding || chat.OutOfReach || s.promisedMail(chat) ||
 		get[PendingTicket](s, chatKey(chat.Number)) != nil
 }
@@ -145,7 +145,7 @@ func (c *Chat) Unreachable() bool { return c.OutOfReach && (c.Email == "" || c.M
 
 // markOutOfReach sets Chat.OutOfReach, unless the patron is connected. The caller stores the chat.
 func (s *state) markOutOfReach(chat *Chat) {
-	chat.OutOfReach = s.has(featureLastingWaits) && len(chat.Attached) == 0 && !chat.Practice()
+	chat.OutOfReach = len(chat.Attached) == 0 && !chat.Practice()
 	chat.MailWithheld = chat.OutOfReach && withholdsMail(s.tx, chat)
 }
 
@@ -160,7 +160,7 @@ func (s *state) markReached(chat *Chat) {
 // owesTicket reports whether a chat's patron was promised a ticket that still lacks an address.
 func (s *state) owesTicket(chat *Chat) bool {
 	p := get[PendingTicket](s, chatKey(chat.Number))
-	return s.has(featureLastingWaits) && p != nil && !p.Waived
+	return p != nil && !p.Waived
 }
 
 // promised reports whether a chat's patron expects a reply from this ticket, because staff created

@@ -60,7 +60,7 @@ func (s *state) moveWait(chat *Chat) {
 // resumePurge restarts the purge timer of an ended NoStore chat if it expired while the chat was on
 // the missed list.
 func (s *state) resumePurge(chat *Chat) {
-	if s.has(featureLastingWaits) && chat.NoStore && !chat.Masked && !hasTimer(s.tx, DuePurge, chat.Number) {
+	if chat.NoStore && !chat.Masked && !hasTimer(s.tx, DuePurge, chat.Number) {
 		s.startTimer(DuePurge, chat.Number, s.timeout(ClockResumable))
 	}
 }
@@ -218,17 +218,15 @@ func (s *state) promiseMail(chat *Chat, answer bool) {
 
 // awaitsFollowUp reports whether an ended chat is on the missed list or has to be wrapped up.
 func (s *state) awaitsFollowUp(chat *Chat) bool {
-	return s.has(featureWrapUp) && (chat.List() == Missed || chat.FollowUp == InWrapUp)
+	return chat.List() == Missed || chat.FollowUp == InWrapUp
 }
 
 // settleWait records that the patron's lines so far no longer need a reply in the chat.
 func (s *state) settleWait(chat *Chat) {
 	chat.Settled = chat.PatronSeq
-	if s.has(featureLastingWaits) {
-		chat.Settled = s.meta.Seq // include holding replies
-		chat.OutOfReach = false
-		s.waivePendingTicket(chat)
-	}
+	chat.Settled = s.meta.Seq // include holding replies
+	chat.OutOfReach = false
+	s.waivePendingTicket(chat)
 
 	if chat.Undo.What == undoDismiss { // the chat has been followed up since
 		chat.Undo = Undo{}
@@ -267,7 +265,7 @@ func (s *state) takeFromTicket(chat *Chat) {
 		// Any other ticket may be snoozed or open for a reason unrelated to this chat.
 		forwarded := len(root.Forwards) > 0 && s.has(featureForwardedPlaceholders)
 		onlyPlaceholder := !root.promised() && len(root.Parts) == 0 && !forwarded
-		if onlyPlaceholder || !s.has(featureOpenReasons) {
+		if onlyPlaceholder {
 			s.endPostponement(root)
 			if !root.promised() {
 				s.setRestingState(root, TicketClosed)

@@ -232,9 +232,7 @@ const (
 
 func (w *Webhook) check(s *state) error {
 	kinds := []WebhookKind{WebhookProgram, WebhookTeams, WebhookSlack, WebhookNtfy, WebhookMatrix}
-	if s.has(featureGoogleChat) {
-		kinds = append(kinds, WebhookGoogleChat)
-	}
+	kinds = append(kinds, WebhookGoogleChat)
 	unknownType := func(t WebhookType) bool { return !slices.Contains(WebhookTypes(), t) }
 
 	switch {
