@@ -20,11 +20,7 @@ func Apply(tx Tx, env Envelope) (Reply, []Event, error) {
 	var reply Reply
 	var err error
 	stopOnFailure(tx, func() {
-		if s.has(featureRecoveredPanics) {
-			reply, err = s.applyOrRecover()
-		} else {
-			reply, err = s.apply()
-		}
+		reply, err = s.applyOrRecover()
 	})
 	if failure := tx.Err(); failure != nil {
 		return Reply{}, nil, fmt.Errorf("apply %s: %w", CommandName(env.Command), failure)

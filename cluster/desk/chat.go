@@ -474,7 +474,7 @@ func (x *OpenChat) apply(s *state) (Reply, error) {
 		Invited:    x.Invited,
 
 		EmailFromPatron: x.Email != "",
-		OptedOut:        x.NoStore && s.has(featureUnkeptChatTickets),
+		OptedOut:        x.NoStore,
 	}
 
 	if x.Node != "" {

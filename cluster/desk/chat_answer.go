@@ -118,7 +118,7 @@ func (s *state) mailAnswer(chat *Chat) Reply {
 func (s *state) newAnswerTicket(chat *Chat, by string) *Ticket {
 	t := s.newTicketFrom(chat, "", "", by)
 	t.Acked = true // the reply doubles as the acknowledgement
-	if chat.State == Claimed && chat.MissedAt == 0 && s.has(featureClaimedNotMissed) {
+	if chat.State == Claimed && chat.MissedAt == 0 {
 		t.Missed = false
 	}
 
@@ -132,7 +132,7 @@ func (s *state) mailInNewTicket(chat *Chat, lines []*Line) Reply {
 	by := lines[len(lines)-1].By
 	undecided := chat.Owed || s.awaitsFollowUp(chat) // creating the ticket resets both
 	t := s.newAnswerTicket(chat, by)
-	if !s.mayKeepTicket(by, t) && s.has(featureUnownedReplyWaits) {
+	if !s.mayKeepTicket(by, t) {
 		undecided = true // the author cannot set its status, so the department decides
 	}
 
@@ -180,7 +180,7 @@ func (s *state) sendLines(chat *Chat, t *Ticket, lines []*Line, e TicketEntry) R
 	last := lines[len(lines)-1]
 	e.By = last.By
 	e.Ref = chat.Number
-	e.Holding = s.has(featureAnswerCheck) && last.Holding
+	e.Holding = last.Holding
 	e.interim = e.interim || last.Holding
 	e.LateAnswer = s.hasLateAnswer(chat, lines)
 	if chat.NoStore { // the lines will be deleted

@@ -22,7 +22,7 @@ func (x *DismissChat) apply(s *state) (Reply, error) {
 	}
 
 	me := s.env.Actor.ID
-	undoable := s.has(featureUndoDismiss) && chat.List() == Missed
+	undoable := chat.List() == Missed
 	wait := s.settleUndoably(chat, undoable, func() { s.endChat(chat, Dismissed, me) })
 	if undoable {
 		s.recordUndo(chat, undoDismiss, nil)
@@ -38,7 +38,7 @@ func (x *DismissChat) apply(s *state) (Reply, error) {
 const ResultDismiss = "dismiss"
 
 // HasUndoDismiss reports whether the desk's feature level lets UndoChat reverse DismissChat.
-func (r Reader) HasUndoDismiss() bool { return featureUndoDismiss.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) HasUndoDismiss() bool { return true }
 
 // staysDismissed reports whether a dismissed chat has not been continued, masked or banned since.
 func (c *Chat) staysDismissed() bool {

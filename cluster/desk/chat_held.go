@@ -105,7 +105,7 @@ func (s *state) displaceHeldByLine(l *Line) {
 }
 
 // TracksUnsentText reports whether the desk's feature level has DisplaceHeld and SetDraftOmitted.
-func (r Reader) TracksUnsentText() bool { return featureUnsentText.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) TracksUnsentText() bool { return true }
 
 // DisplaceHeld numbers the actor's current held text in a chat, because they have moved on from it.
 type DisplaceHeld struct{ Chat uint64 }

@@ -105,7 +105,7 @@ func (s *state) deleteOptedOutCopies(forward *Ticket) {
 
 // DeletesOptedOutText reports whether the desk's feature level includes Chat.OptedOut.
 func (r Reader) DeletesOptedOutText() bool {
-	return featureUnkeptChatTickets.enabledAt(FeatureLevel(r.src))
+	return true
 }
 
 // InheritsOptOut reports whether the desk's feature level includes Ticket.Origin.

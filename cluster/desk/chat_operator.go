@@ -55,7 +55,7 @@ func (s *state) operatorLeaves(account string) (reply Reply) {
 	}
 
 	for _, chat := range s.ownedBy(account) {
-		if chat.LostAt == 0 && s.has(featureRequeueOfflineClaims) { // no session has ended since the claim
+		if chat.LostAt == 0 { // no session has ended since the claim
 			chat.LostAt = s.now
 			put(s, chat)
 		}

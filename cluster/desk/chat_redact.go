@@ -134,7 +134,7 @@ func (s *state) redactFile(l *Line, name string) {
 	case f == nil, f.Gone():
 	case name == "":
 		s.removeFile(f)
-	case name == redactedMask && s.has(featureExactRedaction):
+	case name == redactedMask:
 		if t := ticketOf(s.tx, l.Chat); t != nil {
 			s.removeCopiedFiles(t.Number, FileSource{Hash: f.Hash})
 		}

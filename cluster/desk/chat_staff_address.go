@@ -11,10 +11,8 @@ package desk
 func (s *state) noteStaffAddress(chat *Chat) {
 	switch {
 	case chat.Email == "" || chat.EmailFromPatron || chat.HadStaffEmail:
-	case s.has(featureGuardedAddresses):
+	default:
 		chat.HadStaffEmail = !containsAddress(givenAddresses(s.tx, chat), chat.Email)
-	case s.has(featureStaffAddresses):
-		chat.HadStaffEmail = !legacyPatronWroteAddress(s.tx, chat)
 	}
 }
 

@@ -179,7 +179,7 @@ func (s *state) endOffer(chat *Chat, kind EventKind, value string) Reply {
 	}
 
 	e := Event{Kind: kind, Staff: o.By, To: o.To, Value: value, Audience: toStaff(o.To)}
-	if !o.Late && s.has(featureFailedTransferOwed) {
+	if !o.Late {
 		e.N = manualOffer
 		s.oweAfterFailedTransfer(chat, o.At)
 	}

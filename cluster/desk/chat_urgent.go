@@ -56,7 +56,7 @@ func withFallbackAdmins(src Source, contacts []string) []string {
 // canRespond reports whether a call for help can rely on an account. Viewers are notified if they are
 // contacts, but cannot open chats.
 func canRespond(src Source, account string) bool {
-	return !featureViewerContacts.enabledAt(FeatureLevel(src)) || load[Staff](src, staffKey(account)).worksAs(RoleTrainee)
+	return load[Staff](src, staffKey(account)).worksAs(RoleTrainee)
 }
 
 // administrators returns the accounts of the administrators who aren't disabled.
@@ -160,7 +160,7 @@ func (s *state) urgent(chat uint64) *UrgentChat { return get[UrgentChat](s, chat
 // lockedOut reports whether an account could not read a ticket even as its assignee, because the ticket's
 // chat is urgent.
 func (s *state) lockedOut(account string, t *Ticket) bool {
-	if account == "" || t.Chat == 0 || !s.has(featureUrgentAssignees) || s.urgent(t.Chat) == nil {
+	if account == "" || t.Chat == 0 || s.urgent(t.Chat) == nil {
 		return false
 	}
 	return !s.mayAnswer(&Staff{Account: account}, t)

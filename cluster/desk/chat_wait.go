@@ -56,7 +56,7 @@ func (s *state) countWait(chat *Chat) {
 		return
 	}
 
-	if chat.MissedAt != 0 && s.has(featureMissedWaitStays) { // it was counted then
+	if chat.MissedAt != 0 { // it was counted then
 		return
 	}
 

@@ -87,7 +87,7 @@ func (s *state) hasWaitingTicket(chat *Chat) bool {
 	}
 
 	onlyHeldMail := !s.hasWaits(root) && root.LeftAs != TicketOpen && len(openReasons(s.tx, s.withMerged(root))) == 0
-	return !onlyHeldMail || !s.has(featureWrapUpDespiteHeldMail)
+	return !onlyHeldMail
 }
 
 // leaveWrapUp takes a chat off its owner's list. The caller stores the chat.

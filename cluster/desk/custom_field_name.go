@@ -41,10 +41,6 @@ func (d *Department) namesIn(values []Field) (names []string) {
 
 // withNames returns the span with NameLines set for a new question.
 func (a AnswerSpan) withNames(d *Department, text string, level uint64) AnswerSpan {
-	if !featureAnyAnswerLabel.enabledAt(level) {
-		return a.legacyWithNames(d, text)
-	}
-
 	for i, line := range a.lines(text) {
 		if parseLabelled(d, line).choice == NameYes {
 			a.NameLines |= 1 << i
@@ -58,9 +54,6 @@ func (a AnswerSpan) withNames(d *Department, text string, level uint64) AnswerSp
 func (a AnswerSpan) parse(src Source, d *Department, text string) (fields []Field, names []string) {
 	if a.Count == 0 {
 		return nil, nil
-	}
-	if !featureAnyAnswerLabel.enabledAt(FeatureLevel(src)) {
-		return a.legacyFields(text), a.legacyNames(d, text)
 	}
 
 	isName := false

@@ -21,7 +21,7 @@ func (p AskPlace) Valid() bool { return p == AskEverywhere || p == AskInWidget |
 func (p AskPlace) Includes(place AskPlace) bool { return p == AskEverywhere || p == place }
 
 // HasAskPlaces reports whether the desk's feature level includes ClosingField.Ask.
-func (r Reader) HasAskPlaces() bool { return featureAskPlaces.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) HasAskPlaces() bool { return true }
 
 // keepAskPlaces gives those of d's fields that have no place the stored one, because clients that do
 // not know it send back whole departments. Only SetCustomField can clear it.

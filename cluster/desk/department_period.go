@@ -66,4 +66,4 @@ func (d *Department) checkPeriods() error {
 }
 
 // HasPeriods reports whether the desk's feature level includes Department.Periods.
-func (r Reader) HasPeriods() bool { return featurePeriods.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) HasPeriods() bool { return true }

@@ -10,7 +10,7 @@ const (
 
 // HasDepartmentStaffNotices reports whether the desk's feature level includes Department.StaffNotice.
 func (r Reader) HasDepartmentStaffNotices() bool {
-	return featureDepartmentStaffNotice.enabledAt(FeatureLevel(r.src))
+	return true
 }
 
 // settleStaffNotice validates d.StaffNotice, which needs an end in the future. The stored end can be in
@@ -39,9 +39,7 @@ func (s *state) settleStaffNotice(d *Department) error {
 // scheduleStaffNoticeEnd sets the timer that deletes a department's notice for staff, or stops it if at
 // is 0.
 func (s *state) scheduleStaffNoticeEnd(department string, at Time) {
-	if s.has(featureDepartmentStaffNotice) {
-		putOrRemove(s, &Due{Kind: DueStaffNoticeEnd, Name: department, At: at}, at != 0)
-	}
+	putOrRemove(s, &Due{Kind: DueStaffNoticeEnd, Name: department, At: at}, at != 0)
 }
 
 // staffNoticeEndDue deletes a notice for staff whose end has come.

@@ -56,7 +56,7 @@ func (r Reader) HasOutageNotices() bool { return true }
 
 // HasPatronTexts reports whether the desk's feature level includes Library.PrivacyURL and the fields
 // of Department that NeedsPatronTexts looks at.
-func (r Reader) HasPatronTexts() bool { return featurePatronTexts.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) HasPatronTexts() bool { return true }
 
 // NeedsPatronTexts reports whether d has a setting that is lost unless Reader.HasPatronTexts.
 func (d *Department) NeedsPatronTexts() bool {
@@ -94,9 +94,7 @@ func (s *state) settleOutageEnd(d *Department) error {
 
 // scheduleOutageEnd sets the timer that removes a department's outage notice, or stops it if at is 0.
 func (s *state) scheduleOutageEnd(department string, at Time) {
-	if s.has(featurePatronTexts) {
-		putOrRemove(s, &Due{Kind: DueOutage, Name: department, At: at}, at != 0)
-	}
+	putOrRemove(s, &Due{Kind: DueOutage, Name: department, At: at}, at != 0)
 }
 
 // outageDue removes an outage notice whose end has come, so that no reader has to compare times.

@@ -116,7 +116,7 @@ func (r *eraser) emptyChat(chat *Chat) {
 // endErased ends a chat that is still open or on the list of missed chats.
 func (r *eraser) endErased(chat *Chat) {
 	// Otherwise moveWait would record in the ticket that staff had dismissed the chat.
-	waitsInTicket := chat.FollowUp == InTicket && r.has(featureExactErasure)
+	waitsInTicket := chat.FollowUp == InTicket
 	if chat.State == Closed || waitsInTicket {
 		chat.FollowUp = ""
 	}

@@ -26,10 +26,6 @@ func (p Person) inSlug(slug string) bool {
 
 // inFAQSlug reports whether an FAQ's slug may identify the person.
 func (p Person) inFAQSlug(faq *FAQ, level uint64) bool {
-	if !featureExactErasure.enabledAt(level) {
-		return false
-	}
-
 	rest := faq.Question
 	if !p.redactFrom(&rest, level) {
 		return p.inSlug(faq.Slug) && p.matcher(level).LongerName(rest) == ""

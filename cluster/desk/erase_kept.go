@@ -24,7 +24,7 @@ const keptAuditLog = "audit"
 
 // KeptNumbers returns the value for Erase.Kept. It plans the erasure, which is too slow for Apply.
 func (r Reader) KeptNumbers(x *Erase) (string, error) {
-	if err := r.authorize(EraseRecords, Object{}); err != nil || !featureExactErasure.enabledAt(FeatureLevel(r.src)) {
+	if err := r.authorize(EraseRecords, Object{}); err != nil {
 		return "", err
 	}
 	plan, err := r.PlanErasure(x)

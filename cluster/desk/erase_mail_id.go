@@ -31,9 +31,7 @@ func messageIDDigest(id string) string {
 }
 
 func (r *eraser) recordErasedMail(messageID string) {
-	if r.has(featureExactErasure) {
-		put(r.state, &erasedMail{Digest: messageIDDigest(messageID), Expires: r.now.Add(erasedMailTTL)})
-	}
+	put(r.state, &erasedMail{Digest: messageIDDigest(messageID), Expires: r.now.Add(erasedMailTTL)})
 }
 
 func isErasedMail(src Source, messageID string) bool {

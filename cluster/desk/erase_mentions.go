@@ -99,20 +99,14 @@ func searches(level uint64) []tableSearch {
 
 	all = append(all,
 		searchEach(200, true, (*eraser).scrubWording),
-		searchEach(100, featureExactErasure.enabledAt(level), (*eraser).scrubDraftFAQ),
+		searchEach(100, true, (*eraser).scrubDraftFAQ),
 	)
 
-	if featureQuestionText.enabledAt(level) {
-		all = append(all, redactingSearch[QuestionText](500))
-	}
+	all = append(all, redactingSearch[QuestionText](500))
 
-	if featureExactErasure.enabledAt(level) {
-		all = append(all, slugSearches()...)
-	}
+	all = append(all, slugSearches()...)
 
-	if featureFAQHistory.enabledAt(level) {
-		all = append(all, faqHistorySearches()...)
-	}
+	all = append(all, faqHistorySearches()...)
 
 	if featureEraseStaffNotices.enabledAt(level) {
 		all = append(all, searchEach(100, false, (*eraser).scrubStaffNotice))

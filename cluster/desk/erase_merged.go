@@ -156,7 +156,7 @@ func (r *eraser) copyEntry(e TicketEntry, to *Ticket) uint64 {
 	if e.Mail == OutQueued || e.Mail == OutDeferred {
 		e.Mail = OutWanted
 	}
-	if needsStaff && r.has(featureExactErasure) {
+	if needsStaff {
 		if e.Mail == OutUnsure { // no sender can settle it without its email
 			e.Mail = OutDoubtful
 		}

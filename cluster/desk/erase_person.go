@@ -83,8 +83,8 @@ func (p Person) matcher(level uint64) mask.Person {
 		Others:    p.Except,
 		Phones:    PhoneSpellings(p.Phone),
 		ExactName: false,
-		Inverted:  featureExactErasure.enabledAt(level),
-		WholeName: featureExactErasure.enabledAt(level),
+		Inverted:  true,
+		WholeName: true,
 		Decoded:   featureEraseDecoded.enabledAt(level),
 	}
 }

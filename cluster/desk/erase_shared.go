@@ -25,7 +25,7 @@ func (p Person) sparesChatTicket(src Source, t *Ticket) bool {
 
 // sparesTicketChat reports whether the chat of an erased ticket stays, because it may be another person's.
 func (p Person) sparesTicketChat(src Source, t *Ticket) bool {
-	return p != Person{} && featureExactErasure.enabledAt(FeatureLevel(src)) && p.inheritedChat(src, t)
+	return p != Person{} && p.inheritedChat(src, t)
 }
 
 // detachChat unlinks a ticket that is being erased from a chat that stays. That chat may go on, and then

@@ -27,7 +27,7 @@ func (e *TicketEntry) Erased() bool { return e.Text == erasedMask && e.Email == 
 // markIfNotErased is called by put. It keeps an anonymised ticket with the subject "[erased]" from
 // passing for an earlier erasure, whose text would never expire.
 func (s *state) markIfNotErased(t *Ticket) {
-	if t.Erasure == "" && t.Erased() && s.has(featureErasureState) && !isErased(s.tx, t.Number) {
+	if t.Erasure == "" && t.Erased() && !isErased(s.tx, t.Number) {
 		t.Erasure = ticketNotErased
 	}
 }
@@ -140,9 +140,7 @@ func (r *eraser) emptyTicket(t *Ticket) {
 	t.Subject = erasedMask
 	t.Waiting = nil
 	t.LeftAs = TicketClosed
-	if r.has(featureErasureState) {
-		t.Erasure = ticketErased
-	}
+	t.Erasure = ticketErased
 	put(r.state, t)
 	r.updateState(t) // updates the merge target, if any
 
@@ -178,9 +176,7 @@ func (r *eraser) eraseEntry(e *TicketEntry) {
 	case OutWanted, OutQueued, OutDeferred:
 		e.Mail = OutUndone
 	case OutUnsure: // its email is deleted too, so no sender would settle it
-		if r.has(featureExactErasure) {
-			e.Mail = OutUndone
-		}
+		e.Mail = OutUndone
 	}
 
 	*e = TicketEntry{

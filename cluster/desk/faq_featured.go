@@ -20,4 +20,4 @@ func (x *FeatureFAQ) apply(s *state) (Reply, error) {
 }
 
 // HasFeaturedFAQs reports whether the feature level allows FeatureFAQ.
-func (r Reader) HasFeaturedFAQs() bool { return featureFeaturedFAQs.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) HasFeaturedFAQs() bool { return true }

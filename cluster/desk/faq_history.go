@@ -49,7 +49,7 @@ func (h faqHistory) versions() Range { return Range{Prefix: string(h.prefix()), 
 // draft that was started from a suggestion is a patron's, so it is not kept.
 func keepsFAQText(level uint64, faq *FAQ) bool {
 	unwritten := faq.State != FAQPublished && faq.Answer == unwrittenAnswer
-	return featureFAQHistory.enabledAt(level) && !unwritten
+	return !unwritten
 }
 
 func sameFAQText(a, b *FAQ) bool { return a.Question == b.Question && a.Answer == b.Answer }
@@ -151,7 +151,7 @@ func (s *state) auditRemoval(of string) {
 }
 
 // HasFAQHistory reports whether the feature level keeps old versions and deleted FAQs.
-func (r Reader) HasFAQHistory() bool { return featureFAQHistory.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) HasFAQHistory() bool { return true }
 
 // KeepsFAQText reports whether replacing the question or answer of faq, or deleting it, keeps a copy.
 func (r Reader) KeepsFAQText(faq *FAQ) bool { return keepsFAQText(FeatureLevel(r.src), faq) }

@@ -84,7 +84,7 @@ func (x *ImportConversation) apply(s *state) (Reply, error) {
 	if x.After > 0 && isErased(s.tx, number) {
 		return Reply{}, nil // it was erased after its first lines were imported
 	}
-	if x.After == 0 && s.has(featureErasedImports) {
+	if x.After == 0 {
 		if erased := erasedImport(s.tx, i.Kind, &x.Conversation); erased != 0 && erased != number {
 			return Reply{}, refuseErased()
 		}

@@ -85,7 +85,7 @@ func (r Reader) ErasedMessageTimes(number uint64) (times []Time) {
 
 // markImportRedacted keeps a chat or ticket from being imported again, if it was imported.
 func (s *state) markImportRedacted(number uint64) {
-	if o := get[importOrigin](s, chatKey(number)); o != nil && s.has(featureExactRedaction) {
+	if o := get[importOrigin](s, chatKey(number)); o != nil {
 		o.Redacted = true
 		put(s, o)
 	}

@@ -36,10 +36,8 @@ func mayJoinIn(src Source, who Subject, department string) bool {
 func (s *state) recordImported(i *Import, number uint64, c *Conversation, last bool) {
 	counts := last
 	hasOrigin := last && len(c.Refs) > 0
-	if s.has(featureErasedImports) {
-		counts = get[importOrigin](s, chatKey(number)) == nil
-		hasOrigin = true
-	}
+	counts = get[importOrigin](s, chatKey(number)) == nil
+	hasOrigin = true
 
 	if counts {
 		i.Done++

@@ -47,7 +47,7 @@ func (x *ContinueUndo) apply(s *state) (Reply, error) {
 	for n := 0; n < undoConversationBatchSize && i.Passed < i.Count; n++ {
 		number := i.First + i.Passed
 		switch {
-		case s.has(featureErasedImports) && isErased(s.tx, number): // see erasedImport
+		case isErased(s.tx, number): // see erasedImport
 		case loadOr(s.tx, &importOrigin{Number: number}).isRedacted():
 		case i.Kind == ImportedTickets:
 			s.removeImportedTicket(i, number)
@@ -92,7 +92,7 @@ func (s *state) removeImportedChat(i *Import, number uint64) {
 	if t != nil || s.urgent(number) != nil || len(lines) == 0 || lines[len(lines)-1].At > i.At {
 		return
 	}
-	if s.has(featureUndoKeepsPendingTickets) && get[PendingTicket](s, chatKey(number)) != nil {
+	if get[PendingTicket](s, chatKey(number)) != nil {
 		return
 	}
 

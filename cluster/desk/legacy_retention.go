@@ -89,7 +89,7 @@ func (s *state) sweepOldTicketText() int {
 // legacyDeleteOptedOutText is deleteOptedOutText before featureInheritedOptOut. It covers only the chat's
 // own ticket and its forwards, and not while that ticket is merged.
 func (s *state) legacyDeleteOptedOutText(t *Ticket) {
-	if !s.has(featureUnkeptChatTickets) || t.Entries == 0 {
+	if t.Entries == 0 {
 		return
 	}
 

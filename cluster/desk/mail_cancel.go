@@ -50,7 +50,7 @@ func (s *state) failUnsentReply(e *TicketEntry, address, why string) {
 
 // cancelMailTo stops the emails to t's former address, also in the patron's tickets that were merged into t.
 func (s *state) cancelMailTo(t *Ticket, old string) (reply Reply) {
-	if !s.has(featureGuardedAddresses) || sameAddress(t.Email, old) {
+	if sameAddress(t.Email, old) {
 		return reply
 	}
 
@@ -77,7 +77,7 @@ func (s *state) cancelMailTo(t *Ticket, old string) (reply Reply) {
 // cancelLettersTo stops a chat's unsent letters to an address. They are deleted, because a stored letter
 // would keep the patron from requesting the same one again.
 func (s *state) cancelLettersTo(chat uint64, address string) {
-	if !s.has(featureCorrectionStopsLetters) || chat == 0 {
+	if chat == 0 {
 		return
 	}
 

@@ -14,10 +14,6 @@ const ResultCcCancelled = "cc-cancelled"
 // cancelRemovedCc stops the unsent copies of replies to those of t's former Cc addresses that are no
 // longer participants. It reports whether there were any.
 func (s *state) cancelRemovedCc(t *Ticket, former []string) (cancelled bool) {
-	if !s.has(featureRemovedCcStopsReplies) {
-		return false
-	}
-
 	for _, address := range slices.DeleteFunc(slices.Clone(former), t.HasParticipant) {
 		for _, part := range s.withOwnMerged(t) {
 			for _, e := range find[TicketEntry](s, Range{Prefix: string(part.key())}) {

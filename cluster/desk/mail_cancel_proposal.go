@@ -10,7 +10,7 @@ import (
 // stopRepliesForProposal fails the unsent emails to t's patron that accepting its proposal would resend.
 // Only a ticket's first proposal may do that, or a guest could keep suppressing another person's email.
 func (s *state) stopRepliesForProposal(t *Ticket) {
-	if !s.has(featureProposalStopsReplies) || proposedAddress(s.tx, t) == "" {
+	if proposedAddress(s.tx, t) == "" {
 		return
 	}
 
@@ -30,10 +30,6 @@ func (s *state) stopRepliesForProposal(t *Ticket) {
 // stopsChatReplies reports whether a chat's ticket has a proposal, and accepting it would resend the chat's
 // replies. Those were written for the guest who corrected the address, so any proposal stops them.
 func stopsChatReplies(src Source, chat *Chat) bool {
-	if !featureProposalStopsChatReplies.enabledAt(FeatureLevel(src)) {
-		return false
-	}
-
 	t := ticketOf(src, chat.Number)
 	return t != nil && proposedAddress(src, t) != "" && chatControls(src, t, t.Email)
 }

@@ -42,7 +42,7 @@ func (s *state) firstCopy(x *IngestMail) *TicketEntry {
 			continue
 		}
 
-		if s.has(featureRepeatAudience) && x.namesOtherPatron(e) {
+		if x.namesOtherPatron(e) {
 			continue
 		}
 
@@ -95,10 +95,8 @@ func (s *state) addCopy(x *IngestMail, e *TicketEntry) Reply {
 	}
 
 	elsewhere := x.Department != own.Department
-	if s.has(featureRepeatAudience) {
-		cameHereBefore := get[mailID](s, mailIDKey(x.MessageID, x.Group)) != nil
-		elsewhere = !cameHereBefore && !s.isInDepartment(e.Ticket, x.Department)
-	}
+	cameHereBefore := get[mailID](s, mailIDKey(x.MessageID, x.Group)) != nil
+	elsewhere = !cameHereBefore && !s.isInDepartment(e.Ticket, x.Department)
 
 	s.rememberMail(x, e.Ticket, e.N)
 	s.upgradeFromCopy(x, own, e)
@@ -170,10 +168,6 @@ func (s *state) repeatedQuestion(x *IngestMail) *TicketEntry {
 // hasSameAudience reports whether x asks the department that now has the question e, for the same patron
 // and Cc recipients.
 func (s *state) hasSameAudience(x *IngestMail, e *TicketEntry) bool {
-	if !s.has(featureRepeatAudience) {
-		return true
-	}
-
 	sameEmail := x.Blob != "" && x.Blob == e.Blob // it went to two departments, and has no Message-ID
 	samePeople := SameAddresses(e.Cc, x.Cc) && SameAddresses(suggestedAddresses(e.Others), suggestedAddresses(x.Others))
 	return samePeople && (sameEmail || s.isInDepartment(e.Ticket, x.Department))

@@ -61,7 +61,7 @@ func (x *ConfirmMail) apply(s *state) (Reply, error) {
 	}
 
 	m := s.mailOut(e.MailID)
-	copiedByErasure := s.has(featureExactErasure) && e.MailID == 0 && len(e.Recipients) > 0
+	copiedByErasure := e.MailID == 0 && len(e.Recipients) > 0
 	if e.Mail != OutDoubtful || (m == nil && !copiedByErasure) {
 		return Reply{}, refuseField(Conflict, FieldEntry)
 	}

@@ -70,7 +70,7 @@ func (x *QueueNotice) apply(s *state) (Reply, error) {
 
 // HandlesReturnedNotices reports whether the desk's feature level keeps bounced notices out of tickets.
 func (r Reader) HandlesReturnedNotices() bool {
-	return featureReturnedNotices.enabledAt(FeatureLevel(r.src))
+	return true
 }
 
 // notificationByID returns the notice or staff notification with a Message-ID, or nil.

@@ -146,7 +146,7 @@ func (x *ComposeMail) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Conflict, FieldEntry)
 	}
 
-	if x.Seq != 0 && s.has(featureRemovedCcStopsReplies) && changedSince(s.tx, x.Ticket, x.Seq, ValueRequester) {
+	if x.Seq != 0 && changedSince(s.tx, x.Ticket, x.Seq, ValueRequester) {
 		return Reply{}, refuseField(Conflict, FieldEntry)
 	}
 

@@ -14,7 +14,7 @@ import (
 // sentElsewhere reports whether a patron has forwarded one of t's emails to another department, or has
 // readdressed a reply to one.
 func (s *state) sentElsewhere(x *IngestMail, t *Ticket) bool {
-	if !s.has(featureRepeatAudience) || x.Kind != MailHuman || t.Parent != 0 {
+	if x.Kind != MailHuman || t.Parent != 0 {
 		return false
 	}
 

@@ -98,7 +98,7 @@ func (s *state) receiveColleague(x *IngestMail, m ticketMatch) Reply {
 		if t == m.ticket && !own.HasParticipant(addr) {
 			own = s.ownTicketIn(m, addr)
 		}
-		if own.HasParticipant(addr) && s.has(featureColleagueMailPart) {
+		if own.HasParticipant(addr) {
 			break
 		}
 	}

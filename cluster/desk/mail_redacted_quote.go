@@ -69,7 +69,7 @@ func (x *Removals) add(t *Ticket, entries []*TicketEntry) {
 // If that would lose something, or would not be enough, it flags the entry. before is the last event
 // before the email was filed.
 func (s *state) settleRedactedQuote(x *IngestMail, before uint64) {
-	if !s.has(featureTrimmedText) || !isHexHash(x.Blob) {
+	if !isHexHash(x.Blob) {
 		return
 	}
 

@@ -40,7 +40,7 @@ func (s *state) receiveReport(x *IngestMail) Reply {
 	}
 
 	// A report may return the notice with its secret link, so it must not become a ticket.
-	if m.isDigest() || (m.Purpose == MailNotice && s.has(featureReturnedNotices)) {
+	if m.isDigest() || m.Purpose == MailNotice {
 		if x.Kind == MailBounce {
 			s.setMailState(m, OutFailed)
 			s.revokeLink(s.linkIn(m), x.Kind)
@@ -73,9 +73,6 @@ func (s *state) receiveReport(x *IngestMail) Reply {
 				hard = append(hard, r.Address)
 			}
 		}
-		if len(hard) > 0 && !s.has(featureBouncePerAddress) {
-			hard = all
-		}
 
 		if len(all) == 0 {
 			all = s.possiblyBounced(m)
@@ -102,10 +99,6 @@ func (s *state) receiveReport(x *IngestMail) Reply {
 // complainants returns the recipients who reported an email as spam. Providers often redact the address
 // (RFC 6590), which leaves it unknown unless there was only one.
 func (s *state) complainants(m *MailOut, reports []MailReport) []string {
-	if !s.has(featureComplaintPerAddress) {
-		return m.To
-	}
-
 	to := m.To
 	if e := get[TicketEntry](s, entryKey(m.Ticket, m.Entry)); e != nil && e.MailID == m.ID {
 		to = e.Recipients // after a partial delivery, m.To has only the rest
@@ -159,7 +152,7 @@ func (s *state) reportedMail(x *IngestMail) *MailOut {
 		}
 	}
 
-	if s.has(featureReturnedNotices) && x.ReportedID != "" {
+	if x.ReportedID != "" {
 		if m := notificationByID(s.tx, x.ReportedID); m != nil {
 			return m
 		}

@@ -136,7 +136,7 @@ func (x *MailSent) apply(s *state) (Reply, error) {
 
 	outcome := OutSent
 	missedPatron := m.Purpose == MailAnswer && len(x.Refused) > 0 && !s.missedOnlyCc(m, x.Refused)
-	if missedPatron && s.has(featureRefusedRequester) {
+	if missedPatron {
 		outcome = OutFailed
 		m.LastError = x.Why
 	}

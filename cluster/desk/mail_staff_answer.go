@@ -142,7 +142,7 @@ func (x *IngestStaffMail) receive(s *state, files []*File) Reply {
 func (x *IngestStaffMail) checkSender(s *state, t *Ticket, p *Staff) NotSentReason {
 	flood, _ := s.countMail(&x.Mail)
 	fromOwner := p != nil && x.Proven && sameAddress(p.Email, x.Mail.From)
-	tellsOfFlood := fromOwner && s.has(featureHeldMailNotices)
+	tellsOfFlood := fromOwner
 
 	switch {
 	case x.Mail.Kind != MailHuman || (flood && !tellsOfFlood):
@@ -214,7 +214,7 @@ func (x *IngestStaffMail) answer(s *state, t *Ticket, p *Staff, files []*File) R
 		d := s.draft(t, p.Account)
 		mixed := s.mixedAudience(t, d, &Draft{Lines: []string{x.Mail.Text}, To: named})
 		choseOthers := !d.HasReply() && d.Options.Chosen && !SameAddresses(d.To, named)
-		if choseOthers && s.has(featureHeldReplyKeepsChoice) {
+		if choseOthers {
 			mixed = slices.Concat(d.To, named)
 		}
 
@@ -359,7 +359,7 @@ func (x *IngestStaffMail) fileAsNote(s *state, t *Ticket, why NotSentReason) Rep
 		n.AtLimit = s.atNotSentLimit(x.Mail.From)
 		put(s, n)
 	}
-	if author == "" && s.has(featureUnsentReplyNotices) {
+	if author == "" {
 		x.notifyOwner(s, t, reply.Entry, why)
 	}
 
@@ -393,7 +393,7 @@ func (x *IngestStaffMail) notifyOwner(s *state, t *Ticket, note uint64, why NotS
 
 // atNotSentLimit returns StaffNotice.AtLimit for the notice that was just counted against an address.
 func (s *state) atNotSentLimit(email string) bool {
-	return s.has(featureHeldMailNotices) && s.sender(email).atLimit(s.now, maxNotSentPerHour, maxNotSentPerDay)
+	return s.sender(email).atLimit(s.now, maxNotSentPerHour, maxNotSentPerDay)
 }
 
 // Hourly and daily limits on "not sent" notifications per address.

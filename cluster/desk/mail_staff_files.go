@@ -7,10 +7,6 @@ import "slices"
 // addEmailedFiles adds the attachments of a refused email reply to its author's draft, as their uploads.
 // The caller stores the draft.
 func (s *state) addEmailedFiles(d *Draft, files []*File) {
-	if !s.has(featureMailDraftFiles) {
-		return
-	}
-
 	for _, f := range files {
 		repeated := slices.ContainsFunc(d.Options.Files, func(id string) bool {
 			known := get[File](s, fileKey(id))
@@ -35,10 +31,6 @@ func (s *state) addEmailedFiles(d *Draft, files []*File) {
 // takeEmailedFiles takes the attachments of a refused email out of a draft, and returns their IDs. They
 // are matched by size, because the email's entry has no hashes and cleans names differently.
 func (s *state) takeEmailedFiles(d *Draft, refused *TicketEntry) (taken []string) {
-	if !s.has(featureMailDraftFiles) {
-		return nil
-	}
-
 	var kept []string
 	for _, id := range d.Options.Files {
 		f := get[File](s, fileKey(id))

@@ -68,7 +68,7 @@ func (s *state) notifyAssignee(t *Ticket, kind StaffNoticeKind, entry uint64) {
 
 // notifyOfBounce tells the assignee if m is a reply that has failed. Callers report each email once.
 func (s *state) notifyOfBounce(m *MailOut) {
-	if !s.has(featureBounceNotices) || m.Purpose != MailAnswer || m.State != OutFailed {
+	if m.Purpose != MailAnswer || m.State != OutFailed {
 		return
 	}
 	if t := s.loadTicket(m.Ticket); t != nil && t.Parent == 0 {
@@ -78,7 +78,7 @@ func (s *state) notifyOfBounce(m *MailOut) {
 
 // notifyOfHeldMail tells the assignee that x is held in a ticket, unless it is automatic or may be forged.
 func (s *state) notifyOfHeldMail(x *IngestMail, ticket uint64) {
-	if s.has(featureHeldMailNotices) && x.Kind.byPerson() && !x.Auth.suspect() {
+	if x.Kind.byPerson() && !x.Auth.suspect() {
 		s.notifyAssignee(s.loadTicket(ticket), StaffHeld, 0)
 	}
 }

@@ -12,7 +12,7 @@ const ProblemText = "text"
 
 // StoresTrimmedText reports whether the desk's feature level includes IngestMail.Trimmed and the fields
 // that follow it.
-func (r Reader) StoresTrimmedText() bool { return featureTrimmedText.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) StoresTrimmedText() bool { return true }
 
 // FullText returns Text followed by Trimmed. It must not be quoted, forwarded or indexed.
 func (e *TicketEntry) FullText() string {

@@ -114,15 +114,11 @@ func (x *ReachPatron) createTicket(s *state, chat *Chat) (Reply, error) {
 		return Reply{}, err
 	}
 
-	undo.Reach = s.settleUndoably(chat, s.has(featureUndoReach), func() { s.endMissed(chat, me) })
-	if s.has(featureUndoReach) {
-		s.finishSend(undo, mail)
-	}
-	if s.has(featureUnlinkLookUp) {
-		link := get[TicketEntry](s, entryKey(t.Number, 1))
-		link.Reach = undo.Reach
-		put(s, link)
-	}
+	undo.Reach = s.settleUndoably(chat, true, func() { s.endMissed(chat, me) })
+	s.finishSend(undo, mail)
+	link := get[TicketEntry](s, entryKey(t.Number, 1))
+	link.Reach = undo.Reach
+	put(s, link)
 
 	name := x.Name
 	name = "A patron" // retention can mask only the name that was given in the chat

@@ -70,7 +70,7 @@ func (s *state) waitBeforeReach(link *TicketEntry) settledWait {
 
 // lookUpLinks returns the entries that link a ticket, or those merged into it, to the chats of ReachPatron.
 func lookUpLinks(src Source, t *Ticket) (links []*TicketEntry) {
-	if !featureUnlinkLookUp.enabledAt(FeatureLevel(src)) || t.Erased() {
+	if t.Erased() {
 		return nil
 	}
 

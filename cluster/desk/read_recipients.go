@@ -190,6 +190,6 @@ func (p ReplyPerson) Warning() string {
 // select them.
 func (r Reader) UntickedOnceAdmitted(e *TicketEntry) bool {
 	t := loadOr(r.src, &Ticket{Number: e.Ticket})
-	staysUnticked := t.Parent == 0 && featureOmittedCc.enabledAt(FeatureLevel(r.src)) && isUnticked([]*Ticket{t}, e.Email)
+	staysUnticked := t.Parent == 0 && isUnticked([]*Ticket{t}, e.Email)
 	return staysUnticked || e.JoinsUnticked()
 }

@@ -707,7 +707,7 @@ var recordTypes = []recordType{
 	{
 		zero:    &QuestionText{},
 		indexes: []Index{byDepartment},
-		expire:  ifEnabled(featureQuestionText, (*state).expireQuestionTexts),
+		expire:  (*state).expireQuestionTexts,
 		holds:   "the text of recorded questions, if the department stores it",
 		until:   "90 days after the question, or the department's retention period",
 		why:     "staff can look up what was asked",

@@ -89,7 +89,7 @@ func (s *state) expireQuestionTexts() (n int) {
 }
 
 // HasQuestionText reports whether the desk's feature level includes QuestionText.
-func (r Reader) HasQuestionText() bool { return featureQuestionText.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) HasQuestionText() bool { return true }
 
 // StoresQuestionText reports whether a department stores the text of recorded questions, or still has
 // some from when it did. It is public information.

@@ -75,7 +75,7 @@ func (r Reader) PreviewRedaction(number uint64, word string) (*RedactionPreview,
 
 	p := s.preview.result
 	p.Word = word
-	p.CanKeepWords = s.has(featureExactRedaction)
+	p.CanKeepWords = true
 	return &p, nil
 }
 

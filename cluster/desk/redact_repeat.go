@@ -17,10 +17,6 @@ const (
 // flagRepeats sets MayRepeat on the entries that still share words with messages removed from a ticket, and
 // reports whether there are any. Their text stays, because an inexact quote may be mixed with new text.
 func (s *state) flagRepeats(ticket uint64, messages ...string) (found bool) {
-	if !s.has(featureTrimmedText) {
-		return false
-	}
-
 	runs := mask.NewRuns(messages...)
 	for _, t := range s.copyHolders(ticket) {
 		changed := false
@@ -46,7 +42,7 @@ func (s *state) flagRepeats(ticket uint64, messages ...string) (found bool) {
 // flagRepeatsOf calls flagRepeats for the messages that are about to be erased with t. That flags entries
 // of t too, some of which move to another patron's ticket.
 func (r *eraser) flagRepeatsOf(t *Ticket) {
-	if !r.has(featureTrimmedText) || len(relatedTickets(r.tx, t)) == 1 {
+	if len(relatedTickets(r.tx, t)) == 1 {
 		return
 	}
 

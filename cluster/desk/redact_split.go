@@ -15,7 +15,7 @@ import (
 // discardSplitOriginals discards the original emails of the ticket to which an entry was moved, if it was.
 // The entry follows removed content.
 func (s *state) discardSplitOriginals(e *TicketEntry) {
-	if e.What != split || !s.has(featureExactRedaction) {
+	if e.What != split {
 		return
 	}
 	if t := s.loadTicket(e.Ref); t != nil && !t.Erased() && s.removalReaches(e.Ref) {
@@ -26,7 +26,7 @@ func (s *state) discardSplitOriginals(e *TicketEntry) {
 // discardOriginalsAfterSplit discards the original emails that followed a message before it was split
 // off into t, if it was. The message has lost text.
 func (s *state) discardOriginalsAfterSplit(t *Ticket, message *TicketEntry) {
-	if t.SplitFrom == 0 || message.N != 1 || !s.has(featureExactRedaction) {
+	if t.SplitFrom == 0 || message.N != 1 {
 		return
 	}
 
@@ -38,7 +38,7 @@ func (s *state) discardOriginalsAfterSplit(t *Ticket, message *TicketEntry) {
 // withdrawFromSplits removes the quotes of t, which is about to be erased, from the tickets that were
 // split from it and stay.
 func (r *eraser) withdrawFromSplits(t *Ticket) {
-	if !r.has(featureExactErasure) || len(t.Links) == 0 {
+	if len(t.Links) == 0 {
 		return
 	}
 

@@ -11,10 +11,6 @@ import (
 // redactText removes a phrase from a text of a record, and reports whether it occurred. Redacting a word
 // always goes through it, so that a preview finds exactly what the command removes.
 func (s *state) redactText(in record, text string, p mask.Phrase) (string, bool) {
-	if !s.has(featureExactRedaction) {
-		return s.legacyRedactText(in, text, p)
-	}
-
 	matches := p.Find(text)
 	s.preview.add(in, text, matches)
 	return mask.RedactMatches(text, matches), len(matches) > 0
@@ -35,7 +31,7 @@ func (s *state) redactNames(in record, names []string, p mask.Phrase) (found boo
 // its lines. rewrite must keep the line breaks.
 func (s *state) rewriteDraft(d *Draft, rewrite func(string) string) bool {
 	lines := d.Lines
-	if !s.has(featureExactRedaction) || len(lines) < 2 {
+	if len(lines) < 2 {
 		return s.rewriteWords(d, rewrite)
 	}
 
@@ -56,10 +52,6 @@ func (s *state) rewriteDraft(d *Draft, rewrite func(string) string) bool {
 // redactRemarks removes a phrase from what staff wrote in a chat outside its lines: held texts, and the
 // reasons for a transfer and for urgency. It reports whether any had it.
 func (s *state) redactRemarks(chat *Chat, p mask.Phrase) (found bool) {
-	if !s.has(featureExactRedaction) {
-		return false
-	}
-
 	redact := func(in record, text *string) {
 		if redacted, ok := s.redactText(in, *text, p); ok {
 			*text = redacted
@@ -82,7 +74,5 @@ func (s *state) redactRemarks(chat *Chat, p mask.Phrase) (found bool) {
 
 // auditRedaction records who redacted in a chat or ticket.
 func (s *state) auditRedaction(kind string, number uint64) {
-	if s.has(featureExactRedaction) {
-		s.audit(AuditEntry{By: s.staffActor(), What: AuditRedacted, Of: kind, Ref: number})
-	}
+	s.audit(AuditEntry{By: s.staffActor(), What: AuditRedacted, Of: kind, Ref: number})
 }

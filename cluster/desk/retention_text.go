@@ -59,7 +59,7 @@ func (s *state) forgetThread(e *TicketEntry) (n int) {
 
 	for _, m := range find[mailID](s, Range{Prefix: string(key("").word(e.MessageID))}) {
 		// Another library may have received the same email, and still be answering it.
-		if m.Ticket == e.Ticket || !s.has(featureOwnThreadRetention) {
+		if m.Ticket == e.Ticket {
 			remove(s, m)
 			n++
 		}

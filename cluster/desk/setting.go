@@ -61,7 +61,7 @@ func (x *SetSetting) apply(s *state) (Reply, error) {
 	s.autoOfflineChanged(v.Name)
 
 	isMailboxCursor := strings.HasPrefix(v.Name, MailboxSetting)
-	isHealthState := strings.HasPrefix(v.Name, HealthPrefix) && s.has(featureHealthState)
+	isHealthState := strings.HasPrefix(v.Name, HealthPrefix)
 	isBookkeeping := s.env.Actor.Kind == NodeKind && (isMailboxCursor || isHealthState)
 	if !isBookkeeping {
 		s.auditChange("setting " + v.Name)

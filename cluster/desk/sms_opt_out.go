@@ -96,7 +96,7 @@ func (s *state) optIn(t *Ticket, at Time) {
 // gatewayConfirms reports whether a number's gateway answers a STOP by itself. Twilio can be relied on
 // only for the bare keyword.
 func (s *state) gatewayConfirms(n *SMSNumber, stop string) bool {
-	loose := s.has(featureConfirmLooseStops) && exactSMSKeyword(strings.ToUpper(stop)) != smsStop
+	loose := exactSMSKeyword(strings.ToUpper(stop)) != smsStop
 	return n.Settings.Gateway != SMSKannel && !loose
 }
 

@@ -157,7 +157,7 @@ func (x *ClaimSMS) apply(s *state) (Reply, error) {
 func (s *state) countSMS(n *SMSNumber, m *SMSOut) bool {
 	sent := n.SentToday(s.now)
 	limit := n.Settings.DailyCap / 2
-	if m.ConfirmsOptOut && s.has(featureStopConfirmationCap) {
+	if m.ConfirmsOptOut {
 		limit = n.Settings.DailyCap * 9 / 10
 	}
 
@@ -224,7 +224,7 @@ func (x *ReportSMS) apply(s *state) (Reply, error) {
 	}
 
 	m.GatewayID = cmp.Or(x.GatewayID, m.GatewayID)
-	if x.OptedOut && m.ConfirmsOptOut && s.has(featureConfirmLooseStops) {
+	if x.OptedOut && m.ConfirmsOptOut {
 		m.Redundant = true
 		return s.setSMSState(m, OutUndone), nil
 	}

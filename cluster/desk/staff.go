@@ -144,7 +144,7 @@ func (s *state) saveStaff(p Staff, old *Staff) Reply {
 	}
 
 	// An account that was disabled at an earlier level may still have its links.
-	wasDisabled := old != nil && old.Disabled && s.has(featureDisableDropsLinks)
+	wasDisabled := old != nil && old.Disabled
 	if old != nil && (p.Disabled || wasDisabled) {
 		s.dropLinks(p.Account, "")
 	}
@@ -201,9 +201,7 @@ func (s *state) disableStaff(p *Staff) Reply {
 	p.Disabled = true
 	put(s, p)
 	s.auditChange("staff " + p.Account)
-	if s.has(featureDisableDropsLinks) {
-		s.dropLinks(p.Account, "")
-	}
+	s.dropLinks(p.Account, "")
 	s.recheckLinks(p.Account)
 
 	reply := s.emitStaff(StaffDisabled, p)

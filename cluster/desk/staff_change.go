@@ -54,12 +54,8 @@ func (s *state) accountChanged(account string, kind ChangeKind, value, keep stri
 
 		reply = reply.and(s.endSessions(account, ValueDisabled))
 		s.operatorLeaves(account)
-		if s.has(featureResetRevokesLinks) {
-			s.dropLinksCreatedBy(account)
-		}
-		if s.has(featureResetRevokesLinks) || kind == AccountDisowned {
-			removeAll[AccountData](s, Range{Prefix: string(staffKey(account).word(CalendarNamespace))})
-		}
+		s.dropLinksCreatedBy(account)
+		removeAll[AccountData](s, Range{Prefix: string(staffKey(account).word(CalendarNamespace))})
 	case SecondStepOn, SecondStepNew, SecondStepOff:
 		reply = s.endOtherWebSessions(account, keep)
 	case EmailSet: // links were sent to the old address

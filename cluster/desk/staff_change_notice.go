@@ -140,9 +140,7 @@ func (x *DisownChanges) apply(s *state) (Reply, error) {
 		linksIssuer := func(c AccountChange) bool { return c.Kind == IdentityJoined && c.Value == id.Issuer }
 		linkedRecently := id.Linked != 0 && s.now.Sub(id.Linked) < DisownLife // unused accounts get no notice
 		if linkedRecently || slices.ContainsFunc(recent, linksIssuer) {
-			if s.has(featureDisownAnyLink) {
-				s.barIdentity(id, p)
-			}
+			s.barIdentity(id, p)
 			remove(s, id)
 			s.auditIdentity(id, true)
 		}

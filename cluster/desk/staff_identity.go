@@ -33,9 +33,7 @@ type Identity struct {
 
 // markLinked records that id is being linked to an existing account.
 func (s *state) markLinked(id *Identity) {
-	if s.has(featureDisownAnyLink) {
-		id.Linked = s.now
-	}
+	id.Linked = s.now
 }
 
 func identityKey(issuer, subject string) key { return key("").word(issuer).word(subject) }

@@ -60,10 +60,6 @@ func maxIdlePeriod(src Source) time.Duration {
 // cancelledPeriods returns the identities whose idle period no longer applies, with its start cleared.
 // No period runs while the directory lists an account, so removing the directory starts a whole one.
 func (x *DisableIdle) cancelledPeriods(src Source) (changed []*Identity) {
-	if !featureFormerDirectories.enabledAt(FeatureLevel(src)) {
-		return nil
-	}
-
 	for _, id := range scan[Identity](src, Range{}) {
 		next := *id
 		listed := x.inDirectory(src, id.Account)
@@ -85,7 +81,7 @@ func (x *DisableIdle) cancelledPeriods(src Source) (changed []*Identity) {
 func (x *DisableIdle) find(src Source, now Time, tenths time.Duration) (found []*Identity, maxIdle time.Duration) {
 	maxIdle = maxIdlePeriod(src)
 	level := FeatureLevel(src)
-	if maxIdle == 0 || (x.Issuer == "" && featureFormerDirectories.enabledAt(level)) {
+	if maxIdle == 0 || x.Issuer == "" {
 		return nil, 0
 	}
 
@@ -112,11 +108,10 @@ func (x *DisableIdle) identities(src Source) []*Identity {
 		covered[id.Account] = true
 	}
 
-	directories := featureFormerDirectories.enabledAt(FeatureLevel(src))
 	all := scan[Identity](src, Range{})
 	slices.SortStableFunc(all, func(a, b *Identity) int { return cmp.Compare(b.Came, a.Came) })
 	for _, id := range all {
-		former := !IsDirectory(id.Issuer) || (directories && id.Issuer != x.Directory)
+		former := !IsDirectory(id.Issuer) || id.Issuer != x.Directory
 		if former && !covered[id.Account] {
 			covered[id.Account] = true
 			found = append(found, id)
@@ -181,7 +176,7 @@ func (r Reader) OrphanedAccounts(issuers []string) (orphans []*Staff) {
 	}
 
 	hasProvider := slices.ContainsFunc(issuers, func(issuer string) bool { return !IsDirectory(issuer) })
-	if hasProvider && maxIdlePeriod(r.src) > 0 && featureFormerDirectories.enabledAt(FeatureLevel(r.src)) {
+	if hasProvider && maxIdlePeriod(r.src) > 0 {
 		return nil
 	}
 

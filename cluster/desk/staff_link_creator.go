@@ -5,7 +5,7 @@ package desk
 // exceedsCreator reports whether l opens an account that its creator may no longer manage. The
 // creator may have kept a copy, even of a link that was emailed.
 func (s *state) exceedsCreator(l *Link) bool {
-	if !s.has(featureLinksFollowCreator) || l.Used != 0 || l.By == "" || l.By == l.Account {
+	if l.Used != 0 || l.By == "" || l.By == l.Account {
 		return false
 	}
 

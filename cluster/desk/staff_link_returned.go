@@ -62,7 +62,7 @@ func (s *state) revokeLink(l *Link, cause MailKind) {
 // revokeAnsweredLinks revokes the links in the notices that a person has replied to. The token need not
 // be recognisable in the reply, because mail filters rewrite URLs to redirects of their own.
 func (s *state) revokeAnsweredLinks(x *IngestMail) {
-	if !s.has(featureReturnedNotices) || !x.Kind.byPerson() {
+	if !x.Kind.byPerson() {
 		return
 	}
 
@@ -83,7 +83,7 @@ func (s *state) markLinkRejected(m *MailOut) {
 // linkIn returns the one-time link in a notice, or nil. It reads the stored message, so that it also
 // finds links that were sent before featureReturnedNotices.
 func (s *state) linkIn(m *MailOut) *Link {
-	if !s.has(featureReturnedNotices) || m == nil || m.Purpose != MailNotice {
+	if m == nil || m.Purpose != MailNotice {
 		return nil
 	}
 

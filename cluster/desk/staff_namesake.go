@@ -26,7 +26,7 @@ func (x *AdmitIdentity) mayLink(src Source, p *Staff) bool {
 	links := scan[Link](src, Range{Index: byAccount, Prefix: string(staffKey(p.Account)), Limit: 1})
 
 	sameAddress := p.Email != "" && strings.EqualFold(p.Email, x.Email)
-	disputed := featureWrongPerson.enabledAt(FeatureLevel(src)) && hasBarredUser(src, p.Account)
+	disputed := hasBarredUser(src, p.Account)
 	forAnother := !sameAddress && (disputed || len(links) > 0 || (p.Email != "" && x.Role >= RoleAdmin))
 	byName := !used && !forAnother && p.Role < RoleAdmin && (namesake == nil || !namesake.Separated)
 	return len(joined) > 0 || byName

@@ -62,17 +62,14 @@ func (s *state) addAnswerAsNote(m *Message) {
 	s.addLine(chat, Line{From: FromStaff, By: m.From, Kind: NoteLine, Text: m.Body})
 	put(s, chat)
 
-	if s.has(featureSingleAnswer) {
-		body := fmt.Sprintf("Automatic reply: your message was saved as a note in chat %d. Further messages stay private.", chat.Number)
-		s.addStaffMessage(&Message{From: m.To, To: m.From, ID: fmt.Sprint("noted-", m.Number), Body: body}, "")
-	}
+	body := fmt.Sprintf("Automatic reply: your message was saved as a note in chat %d. Further messages stay private.", chat.Number)
+	s.addStaffMessage(&Message{From: m.To, To: m.From, ID: fmt.Sprint("noted-", m.Number), Body: body}, "")
 }
 
 // answeredBy returns the last message from m's recipient to its author, if it is among the newest
 // between them and m is the first text written since; otherwise nil.
 func (s *state) answeredBy(m *Message) *Message {
-	single := s.has(featureSingleAnswer)
-	if single && !m.isWritten() {
+	if !m.isWritten() {
 		return nil
 	}
 
@@ -82,7 +79,7 @@ func (s *state) answeredBy(m *Message) *Message {
 		switch {
 		case earlier.From == m.To:
 			return earlier
-		case single && earlier.Number != m.Number && earlier.isWritten():
+		case earlier.Number != m.Number && earlier.isWritten():
 			return nil
 		}
 	}
@@ -96,5 +93,5 @@ func (m *Message) isWritten() bool {
 
 // NotesSingleAnswer reports whether only the first answer to a question about a chat becomes a note.
 func (r Reader) NotesSingleAnswer() bool {
-	return featureSingleAnswer.enabledAt(FeatureLevel(r.src))
+	return true
 }

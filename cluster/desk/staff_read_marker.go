@@ -90,5 +90,5 @@ func (r Reader) ReadMarker(scope ReadScope) uint64 {
 // if its feature level has none yet.
 func (r Reader) ReadMarkersSince() (seq uint64, stored bool) {
 	m := loadMeta(r.src)
-	return m.ReadMarkersSince, featureReadMarkers.enabledAt(m.Level)
+	return m.ReadMarkersSince, true
 }

@@ -55,7 +55,7 @@ func (x *RemoveIdentity) apply(s *state) (Reply, error) {
 func (s *state) barIdentity(id *Identity, p *Staff) {
 	n := s.namesakeOf(id, p)
 	n.Separated = true
-	if s.has(featureWrongPerson) && IsDirectory(id.Issuer) {
+	if IsDirectory(id.Issuer) {
 		n.Joined = 0
 	}
 	put(s, n)
@@ -118,7 +118,7 @@ func hasBarredUser(src Source, account string) bool {
 }
 
 // HasWrongPerson reports whether the feature level has RemoveIdentity.WrongPerson and Former.
-func (r Reader) HasWrongPerson() bool { return featureWrongPerson.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) HasWrongPerson() bool { return true }
 
 // CanSignIn reports whether an account can sign in to the staff pages with a local password, or at one
 // of the issuers. It requires ManageStaff.

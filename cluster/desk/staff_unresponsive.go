@@ -22,7 +22,7 @@ const DepartmentUnstaffed EventKind = "department-unstaffed"
 const minIgnoredGap = 5 * time.Minute
 
 func autoOffline(src Source) bool {
-	return settingOf(src, AutoOfflineSetting) != "" && featureAutoOffline.enabledAt(FeatureLevel(src))
+	return settingOf(src, AutoOfflineSetting) != ""
 }
 
 // effectiveOverride is like override, but treats an unresponsive account as if it had typed !off.
@@ -138,7 +138,7 @@ func (s *state) shiftBeganSince(p *Staff, t Time) bool {
 
 // autoOfflineChanged gives all accounts a fresh start if the named setting is AutoOfflineSetting.
 func (s *state) autoOfflineChanged(name string) {
-	if name != AutoOfflineSetting || !s.has(featureAutoOffline) {
+	if name != AutoOfflineSetting {
 		return
 	}
 	for _, duty := range find[Duty](s, Range{}) {

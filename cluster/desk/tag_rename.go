@@ -17,7 +17,7 @@ const (
 )
 
 // HasTagRenames reports whether the desk's feature level includes RenameTag and SeparateTag.
-func (r Reader) HasTagRenames() bool { return featureTagRenames.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) HasTagRenames() bool { return true }
 
 // RenameTag makes a department's records with one tag count under another name. If that is the name
 // of another tag, it merges the two. A listed tag is replaced on the list.

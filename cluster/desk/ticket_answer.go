@@ -91,7 +91,7 @@ func (x *ReplyTicket) send(s *state, to []string) (Reply, error) {
 
 	answer := TicketEntry{By: me, Text: x.Text, Quote: x.Quote, HoldUntil: s.now.Add(s.timeout(ClockMailHold))}
 	answer.Formatted = x.Formatted
-	answer.Holding = s.has(featureAnswerCheck) && (x.Holding || containsHoldingReply(s.tx, t, me, x.Text))
+	answer.Holding = x.Holding || containsHoldingReply(s.tx, t, me, x.Text)
 	answer.closes = x.State == TicketClosed && t.Parent == 0
 	reply, err := s.sendAnswer(t, answer, to)
 	if err != nil {
@@ -105,21 +105,7 @@ func (x *ReplyTicket) send(s *state, to []string) (Reply, error) {
 
 // answerCopies returns an answer and its copies to other patrons, given any of them.
 func (s *state) answerCopies(e *TicketEntry) []*TicketEntry {
-	if s.has(featureRemainingCopies) {
-		return remainingCopies(s.tx, e)
-	}
-
-	if first := get[TicketEntry](s, entryKey(e.CopyOf.Ticket, e.CopyOf.Entry)); first != nil {
-		e = first
-	}
-
-	all := []*TicketEntry{e}
-	for _, ref := range e.Copies {
-		if c := get[TicketEntry](s, entryKey(ref.Ticket, ref.Entry)); c != nil {
-			all = append(all, c)
-		}
-	}
-	return all
+	return remainingCopies(s.tx, e)
 }
 
 // withState returns the command with State defaulted to TicketPending.
@@ -153,12 +139,12 @@ func (x *UndoReply) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
-	if e.IsCcCopy() && s.has(featureProposalStopsReplies) { // the original may have been resent
+	if e.IsCcCopy() { // the original may have been resent
 		e = s.answerCopies(e)[0]
 	}
 
 	m := s.mailOut(e.MailID)
-	cancelled := m != nil && m.WasCancelled() && s.has(featureGuardedAddresses)
+	cancelled := m != nil && m.WasCancelled()
 	if e.Purpose != MailAnswer || (e.Mail != OutWanted && e.Mail != OutQueued && !cancelled) {
 		return Reply{}, refuseField(Over, FieldEntry)
 	}

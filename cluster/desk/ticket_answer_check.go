@@ -37,10 +37,6 @@ func (s *state) startAnswerCheck(t *Ticket, due Time) {
 // mayOweAnswer reports whether a team has replied to a forward of a merge root, or the last reply to one
 // of its patrons was a holding reply.
 func (s *state) mayOweAnswer(t *Ticket) bool {
-	if !s.has(featureAnswerCheck) {
-		return false
-	}
-
 	for _, forward := range forwardsOf(s.tx, s.withMerged(t)...) {
 		for e := range each[TicketEntry](s.tx, Range{Prefix: string(forward.key())}) {
 			if forwardEventFor(e) == ForwardReplied && e.Held == NotHeld {

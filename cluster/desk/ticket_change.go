@@ -341,7 +341,7 @@ func (x *SetTicketRequester) apply(s *state) (Reply, error) {
 	formerCc := t.Cc
 	t.Cc = slices.DeleteFunc(slices.Clone(t.Cc), func(a string) bool { return containsAddress(x.RemoveCc, a) })
 	for _, address := range x.AddCc {
-		if !s.has(featureDistinctCc) || !containsAddress(t.Cc, address) {
+		if !containsAddress(t.Cc, address) {
 			t.addCc([]string{address})
 		}
 	}
@@ -370,9 +370,8 @@ func (s *state) setRequester(t *Ticket, name, email string) Reply {
 	if !sameAddress(t.Email, email) {
 		t.Verified = false
 		t.Cc = withoutAddress(t.Cc, email)
-		if s.has(featureGuardedAddresses) { // otherwise resendTo would keep the old address
-			t.Listed = withoutAddress(t.Listed, t.Email)
-		}
+		// otherwise resendTo would keep the old address
+		t.Listed = withoutAddress(t.Listed, t.Email)
 	}
 	s.correctMerged(t, t.Email, email)
 

@@ -154,7 +154,7 @@ func (s *state) keepsChat(chat *Chat, d *Department) bool {
 // earlier levels, and stored copies of sent emails.
 func (s *state) redactTicket(chat *Chat, line *Line, word mask.Phrase) {
 	inSubject := word
-	inSubject.Shortened = s.has(featureExactRedaction)
+	inSubject.Shortened = true
 	redact := func(in record, text string, word mask.Phrase) (string, bool) {
 		switch {
 		case line == nil:

@@ -135,11 +135,11 @@ func (s *state) removeCopiesOf(message *TicketEntry, replacement string, pasted 
 	body := messageBody(s.tx, message)
 	sections := forwardedTexts(s.tx, message)
 	own := s.loadTicket(message.Ticket)
-	if own.Parent != 0 && s.has(featureExactErasure) {
+	if own.Parent != 0 {
 		sections = nil // a forward's messages are never copied, so equal lines belong to another message
 	}
 
-	wasSplit := s.has(featureExactErasure) && message.N == 1 && own.SplitFrom != 0
+	wasSplit := message.N == 1 && own.SplitFrom != 0
 	rewrite := func(text string) string {
 		if pasted {
 			text = mask.ReplaceCopies(text, body, replacement)

@@ -95,8 +95,6 @@ func maySetAbsence(src Source, who Subject, p *Staff) bool {
 		return false
 	case who.Kind == StaffKind && who.ID == p.Account:
 		return true
-	case !featureColleagueAbsences.enabledAt(FeatureLevel(src)):
-		return false
 	case Can(who, ManageStaff, Object{}):
 		return true
 	case !Can(who, RunDepartment, Object{Departments: p.Departments}):

@@ -474,7 +474,7 @@ func (x *DiscardDraft) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(NotFound, FieldDraft)
 	}
 
-	keepsFiles := len(d.Options.Files) > 0 && s.has(featureXMPPDraftFiles)
+	keepsFiles := len(d.Options.Files) > 0
 	switch {
 	case x.File != "" && !slices.Contains(d.Options.Files, x.File):
 		return Reply{}, refuseField(NotFound, FieldFile)

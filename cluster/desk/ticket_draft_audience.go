@@ -14,7 +14,7 @@ import (
 // withAudience returns a stored draft of t as it applies now, without changing the record. Checking on
 // every use covers all the ways in which a ticket's patrons or default recipients can change.
 func withAudience(src Source, t *Ticket, stored *Draft) *Draft {
-	if !stored.HasReply() || t.BySMS() || !featureDraftAudience.enabledAt(FeatureLevel(src)) {
+	if !stored.HasReply() || t.BySMS() {
 		return stored
 	}
 
@@ -32,7 +32,7 @@ func withAudience(src Source, t *Ticket, stored *Draft) *Draft {
 		return stored
 	default:
 		// Pinning the former defaults must not select a Cc who has been omitted since.
-		if !d.Options.Chosen && includesRequester(d.To, parts) && featureUndoKeepsOmittedCc.enabledAt(FeatureLevel(src)) {
+		if !d.Options.Chosen && includesRequester(d.To, parts) {
 			d.To = slices.DeleteFunc(slices.Clone(d.To), func(a string) bool { return isUnticked(parts, a) })
 		}
 		d.Options.Chosen = true
@@ -49,7 +49,7 @@ func (r Reader) NeedsRecipients(t *Ticket, d *Draft) bool { return needsRecipien
 
 func needsRecipients(src Source, t *Ticket, d *Draft) bool {
 	noneTicked := d.Options.Chosen && len(d.To)+len(d.Options.Cc) == 0
-	return (len(d.WrittenFor) > 0 || noneTicked) && d.HasReply() && !t.BySMS() && featureDraftAudience.enabledAt(FeatureLevel(src))
+	return (len(d.WrittenFor) > 0 || noneTicked) && d.HasReply() && !t.BySMS()
 }
 
 // unaddress clears the recipients, and records for whom the reply was written. It does nothing if
@@ -71,7 +71,7 @@ func (d *Draft) unaddress(writtenFor []string) {
 // result can keep its recipients.
 func (s *state) mixedAudience(t *Ticket, d, other *Draft) []string {
 	switch {
-	case !s.has(featureDraftAudience) || t.BySMS() || !other.HasReply():
+	case t.BySMS() || !other.HasReply():
 		return nil
 	case !d.HasReply():
 		return other.WrittenFor
@@ -90,7 +90,7 @@ func (s *state) joinReplies(t *Ticket, d, other *Draft) {
 
 // recordAudience ties the replies that have no recipients to t's patrons, before those change.
 func (s *state) recordAudience(t *Ticket) {
-	if !s.has(featureDraftAudience) || t.BySMS() {
+	if t.BySMS() {
 		return
 	}
 
@@ -108,7 +108,7 @@ func (s *state) recordAudience(t *Ticket) {
 
 // returnDrafts moves the replies that are only for t's patrons out of root, from which t was unmerged.
 func (s *state) returnDrafts(t, root *Ticket) {
-	if !s.has(featureDraftAudience) || t.Masked() {
+	if t.Masked() {
 		return
 	}
 

@@ -110,7 +110,7 @@ func draftFilesOf(r record) []string {
 func (s *state) trackDraftFiles(before, after record) {
 	was := draftFilesOf(before)
 	now := draftFilesOf(after)
-	if !slices.Equal(was, now) && s.has(featureDiscardedFiles) {
+	if !slices.Equal(was, now) {
 		s.movedFiles = slices.Concat(s.movedFiles, was, now)
 	}
 }

@@ -63,11 +63,9 @@ func (x *KeepNewTicketDraft) apply(s *state) (Reply, error) {
 
 	d := &NewTicketDraft{Account: me, Fields: x.Fields, Files: s.ownUploads(x.Files), Expires: s.now.Add(newTicketDraftTTL)}
 	var reply Reply
-	if s.has(featureCurrentDrafts) {
-		d.Page = x.Page
-		d.Expires = max(d.Expires, stored.Expires+1)
-		reply.Line = d.Version()
-	}
+	d.Page = x.Page
+	d.Expires = max(d.Expires, stored.Expires+1)
+	reply.Line = d.Version()
 
 	putOrRemove(s, d, len(d.Fields) > 0 || len(d.Files) > 0)
 	return reply, nil

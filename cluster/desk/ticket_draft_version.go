@@ -5,7 +5,7 @@ package desk
 // checkDraftVersion returns Conflict (Field "draft") if a message comes from a version of a draft that
 // has since been changed, sent or discarded. Version 0 means that it comes from no draft.
 func (s *state) checkDraftVersion(version, current uint64) error {
-	if version != 0 && version != current && s.has(featureCurrentDrafts) {
+	if version != 0 && version != current {
 		return refuseField(Conflict, FieldDraft)
 	}
 	return nil
@@ -16,5 +16,5 @@ func (s *state) checkDraftVersion(version, current uint64) error {
 // would bring back what has been removed.
 func (s *state) mayExtendDraft(version, page, savedBy uint64) bool {
 	unversioned := version == 0 && page == 0
-	return unversioned || (page != 0 && page == savedBy) || !s.has(featureCurrentDrafts)
+	return unversioned || (page != 0 && page == savedBy)
 }

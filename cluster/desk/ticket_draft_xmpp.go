@@ -12,7 +12,7 @@ type DraftUpload struct {
 }
 
 // RemovesDraftFiles reports whether the desk's feature level has DiscardDraft.File.
-func (r Reader) RemovesDraftFiles() bool { return featureXMPPDraftFiles.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) RemovesDraftFiles() bool { return true }
 
 // Attachable reports whether an upload is still free to become an attachment of any reply.
 func (f *File) Attachable() bool { return f.unsent() }

@@ -152,10 +152,6 @@ func (s *state) removeAttached(e *TicketEntry) uint64 {
 // attachedOutside reports whether an entry of another ticket has a file. This finds the copies made by
 // an erasure, which answerCopies does not know.
 func (s *state) attachedOutside(ticket uint64, f *File) bool {
-	if !s.has(featureExactErasure) {
-		return false
-	}
-
 	holders := find[attachments](s, Range{Index: byFile, Prefix: string(f.key())})
 	return slices.ContainsFunc(holders, func(a *attachments) bool { return a.Ticket != ticket })
 }

@@ -202,7 +202,7 @@ func (x *AbandonForward) apply(s *state) (Reply, error) {
 
 // HandlesMisaddressedMail reports whether the feature level has AbandonForward and AddToDraft.Formatted.
 func (r Reader) HandlesMisaddressedMail() bool {
-	return featureMisaddressedMail.enabledAt(FeatureLevel(r.src))
+	return true
 }
 
 // IsForwardEvent reports whether an entry of a parent refers to the forward in Ref.

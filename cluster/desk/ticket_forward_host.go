@@ -121,16 +121,15 @@ func (m *masker) learnHost(src Source, forward *Ticket) {
 // redactForwards applies a chat's redaction, of a whole line or else of a word, to what the forwards
 // of its ticket have copied. It deletes the stored emails that carried the copy.
 func (s *state) redactForwards(t *Ticket, line *Line, word mask.Phrase) {
-	exact := s.has(featureExactRedaction)
 	shortened := word
-	shortened.Shortened = exact
+	shortened.Shortened = true
 	redact := func(in record, text string, word mask.Phrase) (string, bool) {
 		switch {
 		case line == nil:
 			return s.redactText(in, text, word)
 		case line.hasExcerpt(strings.TrimPrefix(text, "Fwd: ")), text == "Fwd: "+firstWords(line.Text):
 			return redactedMask, true
-		case exact:
+		default:
 			return line.redactCopies(text)
 		}
 		return mask.RedactWord(text, line.Body())
@@ -145,7 +144,7 @@ func (s *state) redactForwards(t *Ticket, line *Line, word mask.Phrase) {
 
 		hashes := copied.blobHashes()
 		files := slices.DeleteFunc(slices.Clone(copied.Copied), func(f CopiedFile) bool {
-			if exact && line != nil {
+			if line != nil {
 				own := fileOf(s.tx, line.Chat, line.Line)
 				return own != nil && own.Hash == f.Hash
 			}

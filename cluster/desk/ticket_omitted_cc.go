@@ -8,7 +8,7 @@ import "slices"
 // from Ticket.Cc to Ticket.Listed. Only staff, or the patron's authenticated email, move it back.
 
 // tracksOmittedCc reports whether that rule applies to t. In a forward, the requester is not the patron.
-func (s *state) tracksOmittedCc(t *Ticket) bool { return s.has(featureOmittedCc) && t.Parent == 0 }
+func (s *state) tracksOmittedCc(t *Ticket) bool { return t.Parent == 0 }
 
 // mayBeFromRequester reports whether t's requester wrote e, or may have: the desk cannot tell a new
 // sender from the requester's second address.
@@ -61,7 +61,7 @@ func isUnticked(parts []*Ticket, address string) bool {
 // deselected since it was written. The ticket must have been restored.
 func (s *state) withoutOmittedCc(t *Ticket, u *sendUndo, reply *TicketEntry, to []string) []string {
 	parts := s.withMerged(t)
-	if !s.has(featureUndoKeepsOmittedCc) || t.Parent != 0 || !includesRequester(to, parts) {
+	if t.Parent != 0 || !includesRequester(to, parts) {
 		return to
 	}
 

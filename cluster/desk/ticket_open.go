@@ -105,7 +105,7 @@ func (x *OpenTicket) apply(s *state) (Reply, error) {
 
 		reply, err := x.fromChat(s)
 		answered := err == nil && reply.Ticket != 0 && x.Answer != "" && !x.Holding
-		if answered && s.has(featureEmailEndsLateOffer) {
+		if answered {
 			if chat = get[Chat](s, chatKey(x.Chat)); chat.Offer.Late && chat.Owner == s.staffActor() {
 				s.withdrawLateOffer(chat)
 				put(s, chat)
@@ -193,7 +193,7 @@ func (s *state) checkAssigneeRole(account string) error {
 	switch p := get[Staff](s, staffKey(account)); {
 	case account == "" || p.worksAs(RoleOperator):
 		return nil
-	case p.enabled() && s.has(featureTraineeTickets):
+	case p.enabled():
 		return &Error{Code: NotFound, Field: FieldTo, Staff: account}
 	}
 	return refuseField(NotFound, FieldTo)
@@ -260,7 +260,7 @@ func (x *OpenTicket) answer(s *state, t *Ticket, original uint64, snooze snoozeV
 	}
 
 	woken := snooze.Until != 0 && t.PostponedUntil == 0 && x.State != TicketClosed
-	if woken && s.has(featureChatReplyKeepsSnooze) && s.loadTicket(original).requesterWait() == nil {
+	if woken && s.loadTicket(original).requesterWait() == nil {
 		s.setSnooze(t, snooze)
 		put(s, t)
 	}
@@ -324,7 +324,7 @@ func (x *OpenTicket) fromChat(s *state) (Reply, error) {
 	switch {
 	case t != nil && !t.canTakeOver(chat):
 		reply.Value = ResultExists
-		if x.Email != "" && s.has(featureRepeatCorrectsAddress) {
+		if x.Email != "" {
 			s.correctAddress(t, chat, previous)
 		}
 

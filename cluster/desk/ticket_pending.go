@@ -125,7 +125,7 @@ func (s *state) addressOverdue(chat *Chat) Reply {
 	if p == nil {
 		return Reply{}
 	}
-	if s.has(featureUndoDismiss) && p.Lapsed && p.Waived { // see settleUndoably
+	if p.Lapsed && p.Waived { // see settleUndoably
 		remove(s, p)
 		return Reply{}
 	}

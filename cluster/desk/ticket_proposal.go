@@ -10,19 +10,18 @@ import "slices"
 
 // mayRedirect reports whether the current command may give t its chat's new address.
 func (s *state) mayRedirect(t *Ticket, chat *Chat, previous string) bool {
-	guarded := s.has(featureGuardedAddresses)
-	if guarded && !s.mayReadTicket(t) && hasStaffReply(s.tx, t) {
+	if !s.mayReadTicket(t) && hasStaffReply(s.tx, t) {
 		return false
 	}
 
-	if s.has(featureStaffAddresses) && s.env.Actor.Kind == PatronKind {
+	if s.env.Actor.Kind == PatronKind {
 		setOnTicket := lastEntryAbout(s.tx, t, RequesterChanged) != 0
 		return !chat.HadStaffEmail && !setOnTicket && chatControls(s.tx, t, previous)
 	}
 
 	// A ticket form that only repeats the chat's address does not approve it.
 	_, explicit := s.env.Command.(*SetContact)
-	if (guarded || chat.HadStaffEmail) && (explicit || !sameAddress(previous, chat.Email)) {
+	if explicit || !sameAddress(previous, chat.Email) {
 		previous = t.Email
 	}
 	return chatControls(s.tx, t, previous)
@@ -47,10 +46,8 @@ func hasStaffReply(src Source, t *Ticket) bool {
 
 // openForProposal puts a ticket on the lists, unless the actor can decide on the proposal there.
 func (s *state) openForProposal(t *Ticket) {
-	opens := s.has(featureStaffAddresses) && s.env.Actor.Kind == PatronKind
-	if s.has(featureGuardedAddresses) {
-		opens = !s.mayReadTicket(t)
-	}
+	opens := s.env.Actor.Kind == PatronKind
+	opens = !s.mayReadTicket(t)
 	if !opens {
 		return
 	}
@@ -155,7 +152,7 @@ func (r Reader) AddressProposals(t *Ticket) (proposals []AddressProposal) {
 
 // AcceptsProposals reports whether the desk's feature level includes SetTicketRequester.Accept.
 func (r Reader) AcceptsProposals() bool {
-	return featureGuardedAddresses.enabledAt(FeatureLevel(r.src))
+	return true
 }
 
 // AddressAwaitsStaff reports whether a chat's patron gave an address that its ticket did not take. It is

@@ -159,7 +159,7 @@ func (t *Ticket) resendTo(e *TicketEntry, level uint64) (out []string) {
 		to = append([]string{t.Email}, to[min(1, len(to)):]...)
 	}
 
-	omitsRemoved := featureRemovedCcStopsReplies.enabledAt(level) && slices.ContainsFunc(to, t.HasParticipant)
+	omitsRemoved := slices.ContainsFunc(to, t.HasParticipant)
 	for _, a := range to {
 		if !containsAddress(out, a) && (!omitsRemoved || t.HasParticipant(a)) {
 			out = append(out, a)

@@ -285,10 +285,6 @@ func (s *state) redactUndoneVersions(message *TicketEntry) {
 
 // redactRefusedVersions empties the notes whose text their author went on to send as a part of message.
 func (s *state) redactRefusedVersions(message *TicketEntry) {
-	if !s.has(featureRedactRefusedReplies) {
-		return
-	}
-
 	asLines := func(text string) string { return "\n" + strings.TrimSpace(text) + "\n" }
 	for _, t := range s.copyHolders(message.Ticket) {
 		s.removeFromThread(t, func(e *TicketEntry) bool {
@@ -308,7 +304,7 @@ func (s *state) redactRefusedVersions(message *TicketEntry) {
 func (s *state) redactDerivedSubjects(message *TicketEntry) {
 	subject := firstWords(messageBody(s.tx, message))
 	current := s.loadTicket(message.Ticket).Subject == subject
-	if !current && (subject == "" || !s.has(featureExactErasure)) {
+	if !current && subject == "" {
 		return
 	}
 

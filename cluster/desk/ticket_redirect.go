@@ -23,9 +23,7 @@ const correctionsPerDay = 3
 func (s *state) redirectTicket(t *Ticket, chat *Chat) {
 	old := t.Email
 	s.setRequester(t, t.Name, chat.Email)
-	if s.has(featureHeldRedirects) {
-		s.recordOldAddress(t, old)
-	}
+	s.recordOldAddress(t, old)
 	if s.allowStaffMail(fmt.Sprintf("chat %d", chat.Number), correctionsPerDay) {
 		s.resendToRequester(t)
 	}
@@ -48,7 +46,7 @@ func (s *state) resendToRequester(t *Ticket) {
 			continue
 		}
 
-		if e.Purpose == MailAnswer && s.staffActor() != "" && s.has(featureHeldRedirects) {
+		if e.Purpose == MailAnswer && s.staffActor() != "" {
 			s.holdRedirected(e)
 		}
 		if m := s.mailOut(e.MailID); m != nil && (m.State == OutQueued || m.State == OutDeferred) {
@@ -68,7 +66,7 @@ func (s *state) hasLeftQueue(e *TicketEntry) bool {
 func (s *state) recordOldAddress(t *Ticket, address string) {
 	for _, e := range find[TicketEntry](s, Range{Prefix: string(ticketKey(t.Number))}) {
 		sent := e.Purpose == MailAnswer && e.Mail != OutUndone && e.Mail != OutFailed && s.hasLeftQueue(e)
-		if m := s.mailOut(e.MailID); m != nil && m.Purpose == MailAnswer && m.isUnsent() && s.has(featureGuardedAddresses) {
+		if m := s.mailOut(e.MailID); m != nil && m.Purpose == MailAnswer && m.isUnsent() {
 			sent = !containsAddress(m.To, address) // an earlier attempt reached it
 		}
 		if sent && containsAddress(e.Recipients, address) {
@@ -105,7 +103,7 @@ func (s *state) undoRedirect(t *Ticket, e *TicketEntry, earlier earlierMail) Rep
 	e.HoldUntil = 0
 	if m := s.mailOut(e.MailID); m != nil {
 		e.MessageID = m.MessageID
-		doubtful := m.State == OutDoubtful && s.has(featureGuardedAddresses)
+		doubtful := m.State == OutDoubtful
 		if m.isFinal() || doubtful { // it may have been delivered or bounced since
 			e.Mail = m.State
 		}

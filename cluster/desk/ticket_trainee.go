@@ -12,7 +12,7 @@ func mayOpenTicket(src Source, who Subject, chat *Chat) bool {
 	if Can(who, OpenTickets, Object{}) {
 		return true
 	}
-	if chat == nil || !featureTraineeTickets.enabledAt(FeatureLevel(src)) {
+	if chat == nil {
 		return false
 	}
 	return Can(who, HandleChat, Object{Owner: cmp.Or(chat.Owner, passedOnBy(src, chat))})
@@ -22,7 +22,7 @@ func mayOpenTicket(src Source, who Subject, chat *Chat) bool {
 // ending as missed. A trainee keeps access to such a chat, to add or correct the patron's address.
 func passedOnBy(src Source, chat *Chat) string {
 	lostOwner := chat.Owner == "" && chat.ClaimedAt != 0 && chat.State != Waiting
-	if !lostOwner || !featureTraineeTickets.enabledAt(FeatureLevel(src)) {
+	if !lostOwner {
 		return ""
 	}
 
@@ -42,7 +42,7 @@ func (r Reader) CanOpenTicket(chat *Chat) bool {
 }
 
 // HasTraineeTickets reports whether the desk's feature level lets trainees create their chats' tickets.
-func (r Reader) HasTraineeTickets() bool { return featureTraineeTickets.enabledAt(FeatureLevel(r.src)) }
+func (r Reader) HasTraineeTickets() bool { return true }
 
 // TicketNumberOf returns the number of the ticket that was created from a chat, or 0. Staff need only
 // have access to the chat.

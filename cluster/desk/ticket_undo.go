@@ -160,9 +160,7 @@ func (s *state) restoreTickets(t *Ticket, u *sendUndo, copies []*TicketEntry) (u
 	}
 
 	var stillWaiting []string
-	if s.has(featureUndoKeepsWaits) {
-		stillWaiting = s.waitingAddresses(host)
-	}
+	stillWaiting = s.waitingAddresses(host)
 	for _, c := range copies {
 		s.resumeWaits(c, nil)
 	}
@@ -231,7 +229,7 @@ func (s *state) laterMessages(host *Ticket, seq uint64) (later []*TicketEntry) {
 		for _, e := range newestEntries(s.tx, part) {
 			counts := e.affectsReply("", true) || e.Purpose == MailAnswer || e.What == noAnswer
 			toDeskOnly := e.Kind == EntryMailIn && e.From == FromStaff && e.Held == NotHeld && len(e.Cc) == 0
-			if toDeskOnly && part.Parent == 0 && s.has(featureUndoKeepsWaits) {
+			if toDeskOnly && part.Parent == 0 {
 				continue // like a note, it answers no one
 			}
 			if counts && e.Seq > seq && e.Kind != EntryNote && e.Mail != OutUndone {

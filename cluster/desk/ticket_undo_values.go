@@ -105,7 +105,7 @@ func (s *state) revertHandling(v *ticketValues, effect sendEffect, later []*Tick
 	closedByReply := after.Status.LeftAs == TicketClosed && before.Status.LeftAs != TicketClosed
 	losesSnooze := !undisturbed && before.Snooze.Until != 0 && after.Snooze.Until == 0 && v.Snooze.Until == 0 && !v.Spam
 	switch {
-	case losesSnooze && v.Status == after.Status && s.has(featureUndoWakesTicket):
+	case losesSnooze && v.Status == after.Status:
 		v.Status.LeftAs = TicketOpen
 	case undisturbed || closedByReply || before.Status.LeftAs == TicketOpen:
 		revert(&v.Status, before.Status, after.Status)

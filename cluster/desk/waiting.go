@@ -74,7 +74,7 @@ func (r Reader) Waiter(chat *Chat) Waiter { return waiterOf(r.src, chat) }
 // restartWait restarts the wait when a chat changes owner. Unanswered and urgent chats keep their
 // wait, and so their queue position. The caller stores the chat.
 func (s *state) restartWait(chat *Chat) {
-	if chat.Unreachable() && s.has(featureMissedWaitStays) { // no reply has reached them
+	if chat.Unreachable() { // no reply has reached them
 		return
 	}
 	if !lastExchange(s.tx, chat).unanswered(chat) && s.urgent(chat.Number) == nil {

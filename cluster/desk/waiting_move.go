@@ -263,7 +263,7 @@ func (s *state) takeFromTicket(chat *Chat) {
 		root.markAnswered()
 
 		// Any other ticket may be snoozed or open for a reason unrelated to this chat.
-		forwarded := len(root.Forwards) > 0 && s.has(featureForwardedPlaceholders)
+		forwarded := len(root.Forwards) > 0
 		onlyPlaceholder := !root.promised() && len(root.Parts) == 0 && !forwarded
 		if onlyPlaceholder {
 			s.endPostponement(root)
