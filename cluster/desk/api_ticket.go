@@ -80,7 +80,7 @@ func (x *SubmitTicket) check(s *state, d *Department) error {
 	switch {
 	case d == nil:
 		return refuseField(NotFound, FieldDepartment)
-	case !takesQuestions(s.tx, s.meta.Level, d.ID):
+	case !takesQuestions(s.tx, d.ID):
 		return refuseField(Invalid, FieldArchived)
 	case x.Assignee != "" && !s.mayKeepTicket(x.Assignee, &Ticket{Department: d.ID}):
 		return refuseField(Invalid, FieldTo)

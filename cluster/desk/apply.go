@@ -10,8 +10,8 @@ import "fmt"
 // its idempotency key. Any other error means that the state is corrupt or that the command is from
 // a newer version; the node must stop.
 //
-// From level 10, a command that panics is rolled back and refused with Internal, which is not
-// recorded; see PanicReporter. A panic in tx or during a rollback is not recovered.
+// A command that panics is rolled back and refused with Internal, which is not recorded;
+// see PanicReporter. A panic in tx or during a rollback is not recovered.
 //
 // The events are already stored; they are returned for callers that count them.
 func Apply(tx Tx, env Envelope) (Reply, []Event, error) {
@@ -19,9 +19,7 @@ func Apply(tx Tx, env Envelope) (Reply, []Event, error) {
 
 	var reply Reply
 	var err error
-	stopOnFailure(tx, func() {
-		reply, err = s.applyOrRecover()
-	})
+	stopOnFailure(tx, func() { reply, err = s.applyOrRecover() })
 	if failure := tx.Err(); failure != nil {
 		return Reply{}, nil, fmt.Errorf("apply %s: %w", CommandName(env.Command), failure)
 	}

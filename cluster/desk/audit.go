@@ -111,14 +111,9 @@ func (s *state) auditSignIn(account, method string) {
 	}
 }
 
-// auditChange records a change to permissions or settings, if featureAuditLog is enabled.
+// auditChange records a change to permissions or settings.
 func (s *state) auditChange(of string) {
 	s.audit(AuditEntry{By: s.staffActor(), What: AuditChanged, Of: of})
-}
-
-// auditAccessChange records a change that affects access to patron data, if featureAuditAccess is enabled.
-func (s *state) auditAccessChange(of string) {
-	s.auditChange(of)
 }
 
 // Values of AuditEntry.Of for AuditRead.
@@ -131,9 +126,8 @@ const (
 // ReadAgain is the window in which repeated reads by the same account share one audit entry.
 const ReadAgain = 12 * time.Hour
 
-// NoteAccess records that a staff member read a colleague's chat or ticket, or exported data. From
-// level 4 on, it skips reads of the actor's own conversations, reads of waiting chats, and repeats
-// within ReadAgain.
+// NoteAccess records that a staff member read a colleague's chat or ticket, or exported data. It
+// skips reads of the actor's own conversations, reads of waiting chats, and repeats within ReadAgain.
 type NoteAccess struct {
 	What string // AuditRead or AuditExported
 	Of   string // AuditChat, AuditTicket, AuditDirectory; "figures", "audit log"

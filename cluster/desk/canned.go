@@ -166,6 +166,3 @@ func (x *UseCanned) apply(s *state) (Reply, error) {
 	}
 	return Reply{}, refuseField(NotFound, FieldName)
 }
-
-// HasHoldingReplies reports whether the desk's feature level includes Canned.Holding.
-func (r Reader) HasHoldingReplies() bool { return true }

@@ -120,7 +120,3 @@ func (r Reader) CertificateItems(path string) []*CertificateItem {
 	}
 	return scanAuthorized[CertificateItem](r, RunNode, Range{Prefix: path})
 }
-
-// FollowersOrderCertificates reports whether a node other than the leader may place ACME orders at
-// a feature level. The leaders of older releases always order, and would compete with it.
-func FollowersOrderCertificates(level uint64) bool { return true }

@@ -49,7 +49,7 @@ type Chat struct {
 	Locale     string
 	PageURL    string   `text:"name"`
 	PageTitle  string   `text:"name"`
-	Tags       []string `text:"item,4"`
+	Tags       []string `text:"item"`
 	Offer      Offer    // the pending transfer, if any
 	Opened     Time
 	Queued     Time // queue sort key, earliest first: Since, unless a transfer changed it
@@ -75,7 +75,7 @@ type Chat struct {
 	Declined     []string `departure:"history"` // accounts in Rung that declined
 	Silent       uint64   // stage of the patron's silence; the chat counts against the owner's limit only at 0
 	Ending       Ending
-	ToTag        bool // closed without a tag before featureWrapUp; see NeedsWrapUp
+	ToTag        bool // closed without a tag before level 7; see NeedsWrapUp
 	Fields       []Field
 	ContactUntil Time // the widget asks for an email address until then; 0 = not asking
 	Promise      Promise

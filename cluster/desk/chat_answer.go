@@ -22,7 +22,7 @@ func answerTicket(src Source, chat *Chat) *Ticket {
 		return nil
 	}
 
-	t := followMerges(src, own.Number)
+	t := mergeRoot(src, own.Number)
 	if t == nil || !t.HasParticipant(own.Email) {
 		return nil
 	}
@@ -119,7 +119,7 @@ func (s *state) newAnswerTicket(chat *Chat, by string) *Ticket {
 	t := s.newTicketFrom(chat, "", "", by)
 	t.Acked = true // the reply doubles as the acknowledgement
 	if chat.State == Claimed && chat.MissedAt == 0 {
-		t.Missed = false
+		t.Missed = false // the chat was claimed in time
 	}
 
 	s.endMissed(chat, by)
@@ -130,7 +130,7 @@ func (s *state) newAnswerTicket(chat *Chat, by string) *Ticket {
 // replaces the chat on a list.
 func (s *state) mailInNewTicket(chat *Chat, lines []*Line) Reply {
 	by := lines[len(lines)-1].By
-	undecided := chat.Owed || s.awaitsFollowUp(chat) // creating the ticket resets both
+	undecided := chat.Owed || chat.awaitsFollowUp() // creating the ticket resets both
 	t := s.newAnswerTicket(chat, by)
 	if !s.mayKeepTicket(by, t) {
 		undecided = true // the author cannot set its status, so the department decides
@@ -171,8 +171,7 @@ func (s *state) answerWithLines(chat *Chat, t *Ticket, lines []*Line, e TicketEn
 		s.setRestingState(t, TicketPending)
 	}
 
-	reply := s.sendLines(chat, t, lines, e)
-	return reply
+	return s.sendLines(chat, t, lines, e)
 }
 
 // sendLines completes e as the entry that shows lines, adds it to the chat's ticket and emails it.
@@ -184,12 +183,10 @@ func (s *state) sendLines(chat *Chat, t *Ticket, lines []*Line, e TicketEntry) R
 	e.interim = e.interim || last.Holding
 	e.LateAnswer = s.hasLateAnswer(chat, lines)
 	if chat.NoStore { // the lines will be deleted
-		e.Text = bodyOf(s.tx, lines)
+		e.Text = bodyOf(lines)
 	}
 
-	to := t.Recipients()
-	// send only to the chat's patron, not to the ticket's Cc list
-	to = []string{patronReplyAddress(s.tx, chat)}
+	to := []string{patronReplyAddress(s.tx, chat)} // not the ticket's Cc list
 
 	m := &entryLines{Chat: chat.Number, Ticket: t.Number, Entry: t.Entries + 1}
 	for _, l := range lines {

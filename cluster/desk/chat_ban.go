@@ -78,17 +78,16 @@ func (x *BanPatron) apply(s *state) (Reply, error) {
 	if err := firstError(checkShort(x.Why, FieldWhy, 500), chat.checkNotPractice()); err != nil {
 		return Reply{}, err
 	}
-
-	me := s.env.Actor.ID
-	b := &Ban{Mark: chat.Token, Chat: chat.Number, By: me, Until: s.now.Add(banDuration)}
-	b.BrowserOnly = s.has(featureBrowserBans) && !x.Address
 	if err := s.authorize(BanPatrons, s.chatObject(chat)); err != nil {
 		return Reply{}, err
 	}
-	b.Department = chat.Department
-	s.audit(AuditEntry{By: me, What: AuditChanged, Of: AuditBan, How: AuditAdded, Ref: chat.Number})
 
+	me := s.env.Actor.ID
+	b := &Ban{Mark: chat.Token, Chat: chat.Number, By: me, Until: s.now.Add(banDuration), Department: chat.Department}
+	b.BrowserOnly = s.has(featureBrowserBans) && !x.Address
+	s.audit(AuditEntry{By: me, What: AuditChanged, Of: AuditBan, How: AuditAdded, Ref: chat.Number})
 	put(s, b)
+
 	if x.Why != "" {
 		s.addLine(chat, Line{From: FromStaff, By: me, Kind: NoteLine, Text: x.Why})
 	}
@@ -105,8 +104,8 @@ func (x *BanPatron) apply(s *state) (Reply, error) {
 // proposes it.
 type BanNetwork struct {
 	Chat uint64
-	// Mark is the hash of the IP address, or of the network before level 5. It is empty if many
-	// people share the address, which is then not banned.
+	// Mark is the hash of the IP address. It is empty if many people share the address, which is
+	// then not banned.
 	Mark string
 }
 
@@ -117,7 +116,7 @@ const (
 )
 
 func (x *BanNetwork) apply(s *state) (Reply, error) {
-	if !isPlainText(x.Mark, 64) && x.Mark != "" {
+	if x.Mark != "" && !isPlainText(x.Mark, 64) {
 		return Reply{}, refuseField(Invalid, "mark")
 	}
 
@@ -180,9 +179,7 @@ func (s *state) authorizeLifting(chat uint64, bans []*Ban) error {
 		return nil
 	}
 
-	action := BanPatrons
-
-	_, err := s.chat(chat, action)
+	_, err := s.chat(chat, BanPatrons)
 	return err
 }
 

@@ -58,7 +58,7 @@ func (s *state) setOwner(chat *Chat, account, value string) Reply {
 	}
 	if chat.State == Claimed {
 		s.restartWait(chat)
-		s.oweAnswer(chat)
+		chat.Owed = true
 	}
 	if chat.State == Waiting && chat.Owed && lastExchange(s.tx, chat).writer == account {
 		chat.Owed = false // it is back with the account that wrote last, so nothing was handed over

@@ -99,7 +99,7 @@ func (s *state) endChat(chat *Chat, to ChatState, by string) {
 		chat.ClosedAt = s.now
 		chat.ClosedBy = by
 		chat.Undecided = to == Closed && by == ""
-		s.updateToTag(chat)
+		chat.ToTag = false
 	}
 
 	if chat.NoStore {

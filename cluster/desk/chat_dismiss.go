@@ -37,9 +37,6 @@ func (x *DismissChat) apply(s *state) (Reply, error) {
 // ResultDismiss is the Value of a reply if UndoChat returned a chat to the missed list.
 const ResultDismiss = "dismiss"
 
-// HasUndoDismiss reports whether the desk's feature level lets UndoChat reverse DismissChat.
-func (r Reader) HasUndoDismiss() bool { return true }
-
 // staysDismissed reports whether a dismissed chat has not been continued, masked or banned since.
 func (c *Chat) staysDismissed() bool {
 	settled := (c.State == Dismissed || c.State == Closed) && c.FollowUp == "" && c.PatronSeq <= c.Settled

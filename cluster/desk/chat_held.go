@@ -104,9 +104,6 @@ func (s *state) displaceHeldByLine(l *Line) {
 	s.emitTo(l.By, Event{Kind: TextHeld, Chat: l.Chat, Staff: l.By, Value: ValueReplaced})
 }
 
-// TracksUnsentText reports whether the desk's feature level has DisplaceHeld and SetDraftOmitted.
-func (r Reader) TracksUnsentText() bool { return true }
-
 // DisplaceHeld numbers the actor's current held text in a chat, because they have moved on from it.
 type DisplaceHeld struct{ Chat uint64 }
 
@@ -144,8 +141,7 @@ func (x *HoldText) apply(s *state) (Reply, error) {
 		return Reply{}, err
 	}
 
-	held := &HeldText{Account: s.env.Actor.ID, Chat: x.Chat, ID: x.ID, Text: x.Text, At: s.now}
-	held.Why = x.Why
+	held := &HeldText{Account: s.env.Actor.ID, Chat: x.Chat, ID: x.ID, Text: x.Text, At: s.now, Why: x.Why}
 	s.displaceHeld(held)
 	put(s, held)
 

@@ -78,9 +78,7 @@ func (s *state) addLine(chat *Chat, l Line) Reply {
 		}
 
 		chat.Answered = chat.Answered || !l.Holding
-		fulfilled := l.By == chat.Promise.By
-		fulfilled = l.answers()
-		if fulfilled {
+		if l.answers() {
 			chat.Owed = false
 			chat.Promise.Replied = chat.Promise.Until != 0
 			if !chat.Promise.Replied {
@@ -194,10 +192,9 @@ func (s *state) addPatronLine(chat *Chat, l Line) (Reply, error) {
 		return Reply{}, &Error{Code: Over, At: chat.ClosedAt, Chat: chat.Number}
 	}
 
-	resumesClosed := chat.State == Closed
 	requeue := chat.State == Missed ||
-		(resumesClosed && (chat.EndedWaiting() || len(sessionsOf(s.tx, chat.Owner)) == 0))
-	if resumesClosed && chat.Ending != EndedAway {
+		(chat.State == Closed && (chat.EndedWaiting() || len(sessionsOf(s.tx, chat.Owner)) == 0))
+	if chat.State == Closed && chat.Ending != EndedAway {
 		chat.Since = s.now // a new question starts a new wait
 	}
 	if chat.State == Closed && !requeue {

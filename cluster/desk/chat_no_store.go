@@ -103,10 +103,23 @@ func (s *state) deleteOptedOutCopies(forward *Ticket) {
 	s.emitTicket(forward, Event{Kind: TicketChanged, Value: ValueMasked})
 }
 
-// DeletesOptedOutText reports whether the desk's feature level includes Chat.OptedOut.
-func (r Reader) DeletesOptedOutText() bool {
-	return true
-}
-
 // InheritsOptOut reports whether the desk's feature level includes Ticket.Origin.
 func (r Reader) InheritsOptOut() bool { return featureInheritedOptOut.enabledAt(FeatureLevel(r.src)) }
+
+// legacyDeleteOptedOutText is deleteOptedOutText before featureInheritedOptOut. It covers only the chat's
+// own ticket and its forwards, and not while that ticket is merged.
+func (s *state) legacyDeleteOptedOutText(t *Ticket) {
+	if t.Entries == 0 {
+		return
+	}
+
+	own := t
+	if t.Parent != 0 {
+		own = loadOr(s.tx, &Ticket{Number: t.Parent})
+	}
+
+	merged := own.Merged != 0 || len(own.Parts) > 0
+	if own.Chat != 0 && !merged && loadOr(s.tx, &Chat{Number: own.Chat}).OptedOut {
+		removeText(s, t, entrySeq, clearTicketText)
+	}
+}

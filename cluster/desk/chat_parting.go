@@ -120,7 +120,7 @@ func (s *state) handOverByMail(chat *Chat) (Reply, error) {
 	default:
 		s.promiseMail(chat, false)
 		if !s.hasWaitingTicket(chat) {
-			s.oweAnswer(chat)
+			chat.Owed = true
 		}
 	}
 

@@ -196,7 +196,7 @@ func (x *SetContact) apply(s *state) (Reply, error) {
 
 	same := (x.Name == "" || x.Name == chat.Name) && (x.Email == "" || x.Email == chat.Email)
 	previous := chat.Email
-	s.renamePatron(chat, cmp.Or(x.Name, chat.Name))
+	renamePatron(chat, cmp.Or(x.Name, chat.Name))
 	if x.Email != "" {
 		byPatron := s.env.Actor.Kind == PatronKind
 		if byPatron {
@@ -212,9 +212,7 @@ func (x *SetContact) apply(s *state) (Reply, error) {
 	put(s, chat)
 	reply := Reply{Chat: chat.Number}
 	if !same { // the widget sends an address twice: when typed and when confirmed
-		e := Event{Kind: ContactChanged}
-		e.Staff = s.staffActor()
-		reply = s.emitChat(chat, false, e)
+		reply = s.emitChat(chat, false, Event{Kind: ContactChanged, Staff: s.staffActor()})
 	}
 
 	if x.Email != "" {

@@ -71,7 +71,7 @@ func (x *PromiseWait) apply(s *state) (Reply, error) {
 	chat.Promise = Promise{By: me, Until: s.now.Add(wait)}
 	s.stopTimers(chat.Number, DueRing, DueRingAck)
 	s.stopSilenceTimer(chat)
-	s.oweAnswer(chat)
+	chat.Owed = true
 	if x.Text != "" {
 		s.addLine(chat, Line{From: FromSystem, Kind: TextLine, Text: x.Text})
 	}
@@ -151,15 +151,14 @@ func (s *state) promiseDue(chat *Chat) Reply {
 
 	chat.Promise.Reminded = true
 	put(s, chat)
-	e := Event{Kind: WaitDue, Chat: chat.Number, Department: chat.Department, Staff: p.By}
-	left := s.timeout(ClockClaimDeadline)
-	left = max(0, p.Until.Sub(s.now))
-	e.N = uint64(left / time.Second)
 
+	left := max(0, p.Until.Sub(s.now))
 	s.startTimer(DuePromise, chat.Number, left)
 	if p.By == "" {
 		return Reply{}
 	}
+
+	e := Event{Kind: WaitDue, Chat: chat.Number, Department: chat.Department, Staff: p.By, N: uint64(left / time.Second)}
 	return s.emitTo(p.By, e)
 }
 

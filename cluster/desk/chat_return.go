@@ -19,7 +19,7 @@ func (s *state) requeue(chat *Chat, why, first string) Reply {
 	ends := left && why != released
 	s.releaseFromOwner(chat)
 	if !ends {
-		s.oweAnswer(chat)
+		chat.Owed = true
 	}
 
 	put(s, chat)
@@ -60,8 +60,7 @@ func (s *state) releaseFromOwner(chat *Chat) {
 // enqueue sets a chat to Waiting, with the wait counted from the start of the patron's last turn.
 // The caller stores the chat.
 func (s *state) enqueue(chat *Chat) {
-	since := s.now
-	since = lastExchange(s.tx, chat).since
+	since := lastExchange(s.tx, chat).since
 	chat.State = Waiting
 	chat.Since = since
 	chat.Queued = since
@@ -77,9 +76,8 @@ func (c *Chat) EndedWaiting() bool {
 // endAnswered closes a waiting chat that was answered earlier and whose patron is gone. The author
 // of the last reply becomes its owner, to wrap it up.
 func (s *state) endAnswered(chat *Chat) Reply {
-	x := lastExchange(s.tx, chat)
 	outsiders := s.rungBackups(chat)
-	chat.Owner = x.writer
+	chat.Owner = lastExchange(s.tx, chat).writer
 	if !chat.Left() {
 		chat.Ending = EndedAway
 	}
@@ -97,12 +95,10 @@ func (s *state) endAnswered(chat *Chat) Reply {
 
 // requeueEnded returns an ended chat to the queue because its patron is back.
 func (s *state) requeueEnded(chat *Chat) Reply {
-	var reply Reply
 	s.enqueue(chat)
-	s.oweAnswer(chat)
+	chat.Owed = true
 	chat.MissedAt = 0
 	chat.Helped = false
-
 	chat.Owner = ""
 	chat.ClosedAt = 0
 	chat.ClosedBy = ""
@@ -111,9 +107,8 @@ func (s *state) requeueEnded(chat *Chat) Reply {
 	chat.Undo = Undo{}
 	s.stopTimers(chat.Number, DuePurge)
 	put(s, chat)
-	reply = s.emitChat(chat, true, Event{Kind: ChatReleased, Value: patronBack})
+	reply := s.emitChat(chat, true, Event{Kind: ChatReleased, Value: patronBack})
 
-	put(s, chat)
 	if len(chat.Attached) == 0 { // the widget has not attached yet
 		s.startTimer(DueGone, chat.Number, s.timeout(ClockGone))
 	}

@@ -85,8 +85,9 @@ func (s *state) askStillThere(chat *Chat) Reply {
 // other ended chat.
 func (s *state) endSilent(chat *Chat) Reply {
 	owner := chat.Owner
-	practice := chat.Practice()
-	if !s.answered(chat) && chat.MissedAt == 0 && !practice {
+
+	// A practice chat is closed instead. As a missed chat, it would never be purged.
+	if !s.answered(chat) && chat.MissedAt == 0 && !chat.Practice() {
 		return s.markUnanswered(chat, "")
 	}
 

@@ -9,9 +9,7 @@ package desk
 // noteStaffAddress sets HadStaffEmail unless the patron has given the chat's address by now. The caller
 // stores the chat.
 func (s *state) noteStaffAddress(chat *Chat) {
-	switch {
-	case chat.Email == "" || chat.EmailFromPatron || chat.HadStaffEmail:
-	default:
+	if chat.Email != "" && !chat.EmailFromPatron && !chat.HadStaffEmail {
 		chat.HadStaffEmail = !containsAddress(givenAddresses(s.tx, chat), chat.Email)
 	}
 }
@@ -19,7 +17,7 @@ func (s *state) noteStaffAddress(chat *Chat) {
 // keepStaffAddress is called before a patron sets a chat's address. If that replaces one from staff, it
 // makes sure that a ticket has the old one, so that replies go there until staff decide.
 func (s *state) keepStaffAddress(chat *Chat, email string) {
-	s.noteStaffAddress(chat) // it may date from before featureStaffAddresses
+	s.noteStaffAddress(chat) // it may date from before level 9
 
 	replaces := chat.HadStaffEmail && chat.Email != "" && !sameAddress(chat.Email, email)
 	if replaces && !chat.Masked && chat.checkNotPractice() == nil && ticketOf(s.tx, chat.Number) == nil {

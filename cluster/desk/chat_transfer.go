@@ -88,7 +88,7 @@ func (s *state) transferToDepartment(chat *Chat, id, why string) (Reply, error) 
 	before := Audience{Staff: []string{chat.Owner}, Departments: s.answeringDepartments(chat.Department)}
 	owner := chat.Owner
 	s.releaseFromOwner(chat)
-	s.oweAnswer(chat)
+	chat.Owed = true
 
 	if toPartner {
 		chat.With = id
@@ -159,7 +159,7 @@ const answeredByOwner = "answered"
 const manualOffer = 1
 
 // IsFailedTransfer reports whether a transfer that staff offered was declined or not answered. It is
-// false for automatic offers, and below feature level 12.
+// false for automatic offers.
 func (e *Event) IsFailedTransfer() bool {
 	return (e.Kind == TransferDeclined || e.Kind == TransferLapsed) && e.N == manualOffer
 }
@@ -202,7 +202,7 @@ func (s *state) oweAfterFailedTransfer(chat *Chat, offered Time) {
 	}
 
 	s.restartWait(chat)
-	s.oweAnswer(chat)
+	chat.Owed = true
 	if chat.Silent == silentNotified { // a patron who was asked whether they are there must still answer
 		s.restartSilence(chat)
 	}

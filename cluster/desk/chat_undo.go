@@ -21,7 +21,7 @@ type Undo struct {
 	By   string `departure:"history"`
 	What string
 	At   Time
-	Tags []string `text:"item,4"` // the tags that it added
+	Tags []string `text:"item"` // the tags that it added
 
 	Wait settledWait `since:"9"` // for a dismissal
 }
@@ -117,7 +117,7 @@ func (x *UndoChat) apply(s *state) (Reply, error) {
 		}
 	default:
 		reply = s.untag(chat, u.Tags)
-		s.updateToTag(chat)
+		chat.ToTag = false
 	}
 
 	put(s, chat)

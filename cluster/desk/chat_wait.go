@@ -55,7 +55,6 @@ func (s *state) countWait(chat *Chat) {
 	if (chat.ClaimedAt != 0 && chat.Answered) || chat.Practice() {
 		return
 	}
-
 	if chat.MissedAt != 0 { // it was counted then
 		return
 	}

@@ -29,8 +29,6 @@ func (r Reader) ChatsToWrapUp(account string) []*Chat {
 	return slices.DeleteFunc(chatsToWrapUp(r.src, account), func(chat *Chat) bool { return !r.readable(chat) })
 }
 
-// HasWrapUp reports whether the desk's feature level includes wrapping up.
-func (r Reader) HasWrapUp() bool { return true }
 
 func chatsToWrapUp(src Source, account string) []*Chat {
 	return scan[Chat](src, Range{Index: byToTag, Prefix: string(key("").word(account))})
@@ -193,13 +191,10 @@ func (x *FollowUpChat) apply(s *state) (Reply, error) {
 // Deserted reports whether a chat is still claimed although its patron is not connected.
 func (c *Chat) Deserted() bool { return c.State == Claimed && len(c.Attached) == 0 && !c.Practice() }
 
-// HasEarlyFollowUp reports whether the desk's feature level allows FollowUpChat in a Deserted chat.
-func (r Reader) HasEarlyFollowUp() bool { return true }
-
 // closeForFollowUp ends a claimed chat with an answer owed, which moves its question to a ticket or to
 // the missed list.
 func (s *state) closeForFollowUp(chat *Chat) Reply {
-	s.oweAnswer(chat)
+	chat.Owed = true
 	reply := s.closeChat(chat)
 	s.moveWait(chat) // now, so that the reply can name the ticket
 

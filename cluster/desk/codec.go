@@ -32,7 +32,7 @@ var errEncoding = errors.New("desk: corrupt encoding")
 const firstLayout = 1
 
 // minSinceLevel is the lowest level allowed in a since tag.
-const minSinceLevel = level4
+const minSinceLevel = 4
 
 // encode appends the encoding of what v points to.
 func encode(dst []byte, v any) []byte {
@@ -81,13 +81,8 @@ func dropLater(v any, level uint64) {
 }
 
 // DropLaterFields clears the fields of a command that were added after a feature level, because
-// older nodes can't read them. It also replaces values that they would misread.
-func DropLaterFields(x Command, level uint64) {
-	dropLater(x, level)
-
-	// Below level 3, release 0.1.0 applies MailColleague as an automatic reply and later releases
-	// apply it as MailHuman, so their replicas would diverge.
-}
+// older nodes can't read them.
+func DropLaterFields(x Command, level uint64) { dropLater(x, level) }
 
 // shape describes how to encode the values of a type.
 type shape struct {

@@ -22,7 +22,7 @@ var ErrUnknownCommand = errors.New("desk: the log contains an unknown command; u
 
 // commandGroup groups the commands that share a feature level and a required permission.
 type commandGroup struct {
-	level      uint64 // 0 = available at every level
+	level      uint64 // 0 = available at Floor
 	permission Action // a desk-wide node or admin permission, checked by state.run
 	commands   []Command
 }
@@ -36,110 +36,63 @@ const varies Action = 0
 func commandList() []commandGroup {
 	return []commandGroup{
 		{0, varies, []Command{
-			&SetDepartment{}, &SetStaff{}, &DisableStaff{}, &AddDevice{}, &RevokeDevice{}, &SetSetting{},
-			&OpenSession{}, &SetShow{}, &SendMessage{}, &SetAccountData{}, &OpenChat{}, &PostLine{},
-			&AttachPatron{}, &DetachPatron{}, &LeaveChat{}, &SetContact{}, &MarkSeen{}, &ClaimChat{},
-			&ReleaseChat{}, &JoinChat{}, &PartChat{}, &TagChat{}, &UntagChat{}, &TransferChat{},
-			&AcceptTransfer{}, &DeclineTransfer{}, &CloseChat{}, &DismissChat{}, &HoldText{}, &SendHeld{},
-			&RingReceived{}, &DeclineRing{}, &SetDuty{}, &PatronIsHere{}, &AskStillThere{},
-			&RequestContact{}, &PromiseWait{}, &RateChat{}, &ReopenChat{}, &UndoChat{}, &RedactLine{},
-			&OpenTicket{}, &AskQuestion{}, &ReplyTicket{}, &UndoReply{}, &NoteTicket{}, &AdmitEntry{},
-			&ResendEntry{}, &AddDraftLine{}, &SendDraft{}, &DiscardDraft{}, &AssignTicket{},
-			&SetTicketState{}, &TagTicket{}, &SetTicketSubject{}, &SetTicketRequester{}, &MarkTicketRead{},
-			&LinkTickets{}, &MergeTickets{}, &MailDot{}, &MailSent{}, &MailDeferred{}, &MailFailed{},
-			&MailUnsure{}, &SetFAQ{}, &DeleteFAQ{}, &VoteFAQ{}, &SetCanned{}, &DeleteCanned{}, &MakeLink{},
-			&SetWebPassword{}, &CloseWebSession{},
+			&AbandonForward{}, &AcceptTransfer{}, &AddDevice{}, &AddDraftLine{}, &AddFile{}, &AddToDraft{},
+			&AddWording{}, &AdmitEntry{}, &AnswerShift{}, &AnswerUrgent{}, &AnswerWithFiles{}, &AskQuestion{},
+			&AskStillThere{}, &AssignTicket{}, &AttachPatron{}, &BanPatron{}, &BeginImport{},
+			&ChangeDraftLine{}, &ChangeSites{}, &ClaimChat{}, &ClearChat{}, &CloseChat{}, &CloseWebSession{},
+			&ConfirmCard{}, &ConfirmMail{}, &CorrectLine{}, &DeclineRing{}, &DeclineTransfer{},
+			&DeleteCanned{}, &DeleteFAQHistory{}, &DeleteFAQ{}, &DeleteQuestion{}, &DetachPatron{},
+			&DisableStaff{}, &DiscardDraft{}, &DiscardFAQProposal{}, &DismissChat{}, &DismissEntry{},
+			&DismissOverlooked{}, &DismissWording{}, &DisplaceHeld{}, &DropHeld{}, &EndPromise{}, &EndShift{},
+			&FeatureFAQ{}, &FollowUpChat{}, &ForwardTicket{}, &HoldText{}, &ImportCanned{}, &ImportFAQ{},
+			&ImportQuestions{}, &ImportStaff{}, &JoinChat{}, &JoinRoom{}, &KeepDraft{}, &KeepForwardDraft{},
+			&KeepNewTicketDraft{}, &LeaveChat{}, &LeaveRoom{}, &LiftBan{}, &LinkTickets{}, &MailDeferred{},
+			&MailDot{}, &MailFailed{}, &MailSent{}, &MailUnsure{}, &MakeLink{}, &MarkEntryChecked{},
+			&MarkSeen{}, &MarkSpam{}, &MarkTicketRead{}, &MarkUrgent{}, &MarkWrongPerson{}, &MergeTickets{},
+			&MoveCustomField{}, &MoveReadMarker{}, &NoteAccess{}, &NoteActivity{}, &NoteTicket{},
+			&NoteWithFiles{}, &OfferShift{}, &OpenChat{}, &OpenSession{}, &OpenTicket{}, &PartChat{},
+			&PatronIsHere{}, &PostFile{}, &PostLine{}, &PostponeTicket{}, &PromiseWait{}, &ProposeFAQ{},
+			&PurgeFAQ{}, &RateChat{}, &ReachPatron{}, &RecordQuestion{}, &RedactLine{}, &RedactTicket{},
+			&ReleaseChat{}, &RemoveCustomField{}, &RemoveSecondFactor{}, &RenameTag{}, &ReopenChat{},
+			&ReplaceMessage{}, &ReplyTicket{}, &RequestContact{}, &ResendEntry{}, &RestoreFAQ{},
+			&RestoreWording{}, &RevokeDevice{}, &RingReceived{}, &SayInRoom{}, &SendAddressCode{},
+			&SendDraft{}, &SendHeld{}, &SendMessage{}, &SendStanza{}, &SeparateTag{}, &SetAbsence{},
+			&SetAccountData{}, &SetCanned{}, &SetContact{}, &SetCustomField{}, &SetDepartment{},
+			&SetDraftOmitted{}, &SetDuty{}, &SetFAQReview{}, &SetFAQ{}, &SetImport{}, &SetLibrary{},
+			&SetLineMode{}, &SetPatrons{}, &SetPresence{}, &SetProfile{}, &SetQuestionDetails{},
+			&SetQueueSubscriptions{}, &SetRoomSubject{}, &SetRota{}, &SetSecondFactor{}, &SetSetting{},
+			&SetShow{}, &SetSpecialHours{}, &SetStaffMail{}, &SetStaff{}, &SetSynonyms{}, &SetTicketFields{},
+			&SetTicketPolicy{}, &SetTicketRequester{}, &SetTicketState{}, &SetTicketSubject{},
+			&SetWebPassword{}, &SetWidget{}, &SetWriting{}, &SettleUrgent{}, &ShareFile{}, &SplitTicket{},
+			&StartFAQScan{}, &StartPractice{}, &SubmitTicket{}, &TagChat{}, &TagTicket{}, &TransferChat{},
+			&UndoChat{}, &UndoFAQImport{}, &UndoImportItems{}, &UndoImport{}, &UndoQuestionImport{},
+			&UndoReply{}, &UnmergeTicket{}, &UntagChat{}, &UseAPIKey{}, &UseCanned{}, &VoteFAQ{},
 		}},
-		{0, ManageDesk, []Command{&MakeJoinToken{}, &RemoveNode{}, &SetAuthority{}}},
+		{0, ManageDesk, []Command{
+			&AddAPIKey{}, &AddWebhook{}, &ArchiveDepartment{}, &ConfirmMailbox{}, &ConfirmTime{},
+			&DeleteDepartment{}, &MakeJoinToken{}, &RemoveLibrary{}, &RemoveMailAccount{}, &RemoveNode{},
+			&RemoveSMSNumber{}, &RemoveWebhook{}, &ReplaceDeskKey{}, &RevokeAPIKey{}, &SetAuthority{},
+			&SetMailAccount{}, &SetMailSecret{}, &SetSMSNumber{}, &TryWebhook{},
+		}},
+		{0, ManageStaff, []Command{&DecideNamesake{}, &RemoveIdentity{}, &SetStaffAddress{}}},
+		{0, EraseRecords, []Command{&Erase{}}},
 		{0, RunNode, []Command{
-			&SetCalendar{}, &CloseSession{}, &MovePosition{}, &QueueNotice{}, &ComposeMail{}, &ClaimMail{},
-			&IngestMail{}, &CountFAQViews{}, &CountFAQMiss{}, &UseLink{}, &OpenWebSession{},
-			&TouchWebSession{}, &FireTimer{}, &NodeUp{}, &NodeDown{}, &CheckDigest{}, &Expire{},
-			&AdmitNode{}, &RaiseLevel{}, &RecoverDesk{},
-		}},
-
-		{level2, varies, []Command{&AddFile{}, &ShareFile{}, &PostFile{}, &SetPatrons{}, &ReachPatron{}, &SetRota{}}},
-		{level2, EraseRecords, []Command{&Erase{}}},
-		{level2, RunNode, []Command{&ForgetFiles{}, &ContinueErasure{}, &ConfirmErasure{}}},
-
-		{level3, varies, []Command{
-			&SetSpecialHours{}, &SendStanza{}, &SetPresence{}, &DismissEntry{}, &AddWording{},
-			&DismissWording{}, &RestoreWording{}, &OfferShift{}, &AnswerShift{}, &SetSynonyms{},
-			&MarkUrgent{}, &SettleUrgent{}, &ConfirmMail{}, &AnswerWithFiles{}, &StartPractice{},
-			&SetStaffMail{}, &SetSecondFactor{}, &RemoveSecondFactor{}, &NoteAccess{}, &BanPatron{},
-			&LiftBan{}, &CorrectLine{}, &JoinRoom{}, &LeaveRoom{}, &SetRoomSubject{}, &SayInRoom{},
-			&SetLineMode{}, &ImportFAQ{}, &UndoFAQImport{}, &ImportStaff{}, &ImportCanned{},
-			&UndoImportItems{}, &SetImport{}, &BeginImport{}, &UndoImport{},
-		}},
-		{level3, ManageStaff, []Command{&SetStaffAddress{}}},
-		{level3, ManageDesk, []Command{&SetMailAccount{}, &RemoveMailAccount{}, &SetMailSecret{}, &ReplaceDeskKey{}}},
-		{level3, RunNode, []Command{
-			&LoseSession{}, &ProposeWording{}, &ReportMailAccount{}, &SetMailFindings{},
-			&NoteSubscription{}, &NameBrowser{}, &QueueStaffNotice{}, &IngestStaffMail{},
-			&UseSecondFactor{}, &AdmitIdentity{}, &DisableIdentity{}, &BanNetwork{}, &SetMailObservations{},
-			&ConfirmDeskKey{}, &ReserveImport{}, &ImportConversation{}, &EndImport{}, &ContinueUndo{},
-			&BeginBackup{}, &ReportBackup{}, &SetCertificateItem{}, &LockCertificate{},
-			&UnlockCertificate{},
-		}},
-
-		{level4, varies, []Command{
-			&AnswerUrgent{}, &SetTicketPolicy{}, &DismissOverlooked{}, &UnmergeTicket{}, &KeepDraft{},
-			&PostponeTicket{}, &MarkSpam{}, &SetWriting{}, &SendAddressCode{}, &UseCanned{}, &ChangeSites{},
-			&SetLibrary{}, &ConfirmCard{},
-		}},
-		{level4, ManageStaff, []Command{&RemoveIdentity{}}},
-		{level4, ManageDesk, []Command{&ConfirmMailbox{}, &AddWebhook{}, &RemoveWebhook{}, &TryWebhook{}, &RemoveLibrary{}}},
-		{level4, RunNode, []Command{
-			&DisableIdle{}, &ReportHelp{}, &ReportSignIn{}, &AwaitAddress{}, &SetPushKey{},
-			&SetPushBrowser{}, &RemovePushBrowser{}, &BeginLines{}, &NoteLineRequest{}, &OpenLibraryLink{},
-			&CloseLibraryLink{}, &ConfigureWebhooks{}, &ReportWebhook{}, &MovePositions{},
-		}},
-
-		{level5, varies, []Command{
-			&SetAbsence{}, &EndShift{}, &ReplaceMessage{}, &DropHeld{}, &SplitTicket{}, &ChangeDraftLine{},
-		}},
-		{level5, ManageStaff, []Command{&DecideNamesake{}}},
-		{level5, RunNode, []Command{&AddAuditCounts{}, &QueueChangeNotice{}, &DisownChanges{}, &NoteNamesake{}}},
-
-		{level6, ManageDesk, []Command{&ArchiveDepartment{}, &DeleteDepartment{}}},
-		{level6, varies, []Command{
-			&SetCustomField{}, &RemoveCustomField{}, &MoveCustomField{}, &SetTicketFields{},
-			&RecordQuestion{}, &SetQuestionDetails{}, &DeleteQuestion{}, &ImportQuestions{},
-			&UndoQuestionImport{},
-		}},
-		{level6, varies, []Command{&SetWidget{}}},
-		{level6, RunNode, []Command{&ResealSecret{}, &SetAlertTargets{}}},
-
-		{level7, ManageDesk, []Command{&AddAPIKey{}, &RevokeAPIKey{}}},
-		{level7, varies, []Command{&UseAPIKey{}, &SubmitTicket{}}},
-		{level7, varies, []Command{&SetProfile{}, &FollowUpChat{}, &EndPromise{}}},
-		{level7, varies, []Command{&SetFAQReview{}, &ProposeFAQ{}, &DiscardFAQProposal{}}},
-		{level7, varies, []Command{&ForwardTicket{}, &NoteWithFiles{}}},
-		{level7, ManageDesk, []Command{&SetSMSNumber{}, &RemoveSMSNumber{}}},
-		{level7, RunNode, []Command{&IngestSMS{}, &ClaimSMS{}, &ReportSMS{}}},
-		{level7, varies, []Command{&SetQueueSubscriptions{}}},
-		{level7, RunNode, []Command{&ReportOverdue{}, &SendDigest{}}},
-		{level7, varies, []Command{&StartFAQScan{}}},
-		{level7, RunNode, []Command{&ReportFAQScan{}}},
-		{level7, ManageDesk, []Command{&ConfirmTime{}}},
-		{level7, RunNode, []Command{&JumpTime{}, &SetPushDevice{}, &RemovePushDevice{}}},
-		{level7, RunNode, []Command{&FailComposition{}}},
-
-		{level8, varies, []Command{&AddToDraft{}, &KeepForwardDraft{}, &KeepNewTicketDraft{}}},
-		{level8, varies, []Command{&RedactTicket{}}},
-		{level8, RunNode, []Command{&SaveAttachments{}}},
-
-		{level9, varies, []Command{&MoveReadMarker{}}},
-		{level9, varies, []Command{&MarkEntryChecked{}}},
-		{level9, varies, []Command{&MarkWrongPerson{}, &AbandonForward{}}},
-		{level9, RunNode, []Command{&MoveWebPosition{}}},
-		{level9, varies, []Command{&NoteActivity{}, &DisplaceHeld{}, &SetDraftOmitted{}}},
-
-		{level10, RunNode, []Command{&RevokeLink{}, &ReplaceLink{}}},
-
-		{level16, varies, []Command{
-			&ClearChat{}, &RenameTag{}, &SeparateTag{},
-			&DeleteFAQHistory{}, &RestoreFAQ{}, &PurgeFAQ{}, &FeatureFAQ{},
+			&AddAuditCounts{}, &AdmitIdentity{}, &AdmitNode{}, &AwaitAddress{}, &BanNetwork{}, &BeginBackup{},
+			&BeginLines{}, &CheckDigest{}, &ClaimMail{}, &ClaimSMS{}, &CloseLibraryLink{}, &CloseSession{},
+			&ComposeMail{}, &ConfigureWebhooks{}, &ConfirmDeskKey{}, &ConfirmErasure{}, &ContinueErasure{},
+			&ContinueUndo{}, &CountFAQMiss{}, &CountFAQViews{}, &DisableIdentity{}, &DisableIdle{},
+			&DisownChanges{}, &EndImport{}, &Expire{}, &FailComposition{}, &FireTimer{}, &ForgetFiles{},
+			&ImportConversation{}, &IngestMail{}, &IngestSMS{}, &IngestStaffMail{}, &JumpTime{},
+			&LockCertificate{}, &LoseSession{}, &MovePositions{}, &MovePosition{}, &MoveWebPosition{},
+			&NameBrowser{}, &NodeDown{}, &NodeUp{}, &NoteLineRequest{}, &NoteNamesake{}, &NoteSubscription{},
+			&OpenLibraryLink{}, &OpenWebSession{}, &ProposeWording{}, &QueueChangeNotice{}, &QueueNotice{},
+			&QueueStaffNotice{}, &RaiseLevel{}, &RecoverDesk{}, &RemovePushBrowser{}, &RemovePushDevice{},
+			&ReplaceLink{}, &ReportBackup{}, &ReportFAQScan{}, &ReportHelp{}, &ReportMailAccount{},
+			&ReportOverdue{}, &ReportSMS{}, &ReportSignIn{}, &ReportWebhook{}, &ResealSecret{},
+			&ReserveImport{}, &RevokeLink{}, &SaveAttachments{}, &SendDigest{}, &SetAlertTargets{},
+			&SetCalendar{}, &SetCertificateItem{}, &SetMailFindings{}, &SetMailObservations{},
+			&SetPushBrowser{}, &SetPushDevice{}, &SetPushKey{}, &TouchWebSession{}, &UnlockCertificate{},
+			&UseLink{}, &UseSecondFactor{},
 		}},
 
 		{level17, varies, []Command{&SetTranscriptAddress{}, &RenameFAQTopic{}}},
@@ -149,7 +102,7 @@ func commandList() []commandGroup {
 // knownCommand is a type of command that the log can hold.
 type knownCommand struct {
 	kind       reflect.Type // the struct
-	level      uint64       // the feature level that introduced it
+	level      uint64       // see commandGroup
 	permission Action
 }
 
@@ -176,7 +129,7 @@ func CommandName(x Command) string {
 }
 
 // RequiredLevel returns the feature level that a desk needs before a command may be proposed. Older
-// nodes couldn't apply it and would have to stop.
+// nodes couldn't apply it and would have to stop. It is 0 for the commands that exist at Floor.
 func RequiredLevel(x Command) uint64 { return knownCommands()[CommandName(x)].level }
 
 // run checks the permission that commandList gives for the current command, then applies it.

@@ -9,9 +9,8 @@ import (
 
 // Limits on a department's custom fields.
 const (
-	MaxFields           = 3   // staff fields below feature level 6
-	MaxStaffFields      = 10  // staff fields from feature level 6
-	MaxPreChatQuestions = 5   // below feature level 7; see MaxFormQuestions
+	MaxStaffFields      = 10  // fields that staff fill in
+	MaxPreChatQuestions = 5   // length of OpenChat.Answers; see MaxFormQuestions
 	MaxChoices          = 50  // per field
 	MaxLabel            = 100 // bytes of a label, an option or a location
 	MaxFieldValue       = 200 // bytes of free text
@@ -123,10 +122,6 @@ func (d *Department) ForeignValues(values []Field) []Field {
 	return slices.DeleteFunc(slices.Clone(values), func(v Field) bool { return v.Value == "" || d.CustomField(v.Name) != nil })
 }
 
-// HasCustomFields reports whether the desk's feature level includes SetCustomField, fields on
-// tickets and recorded questions.
-func (r Reader) HasCustomFields() bool { return true }
-
 func fieldIndex(fields []ClosingField, name string) int {
 	return slices.IndexFunc(fields, func(f ClosingField) bool { return f.Name == name })
 }
@@ -142,9 +137,7 @@ func invalidLabel(s string) bool { return !isPlainText(s, MaxLabel) }
 
 // checkFields refuses custom fields that are malformed or too many.
 func (s *state) checkFields(d *Department) error {
-	limit := MaxFields
-	limit = MaxStaffFields
-	if len(d.Fields) > limit || len(d.Questions) > questionLimit(s.meta.Level) || len(d.RetiredFields) > maxRetiredFields {
+	if len(d.Fields) > MaxStaffFields || len(d.Questions) > MaxFormQuestions || len(d.RetiredFields) > maxRetiredFields {
 		return refuseField(Invalid, "fields")
 	}
 

@@ -25,9 +25,6 @@ func (c NameChoice) valid() bool { return c == NameByLabel || c == NameYes || c 
 // nameField matches the usual names and labels of fields that hold a person's name.
 var nameField = regexp.MustCompile(`(?i)^(?:your|patron|full|first|last|given|family|preferred|sur)?[ _-]?name$`)
 
-// HasNameFields reports whether the desk's feature level includes ClosingField.HoldsName.
-func (r Reader) HasNameFields() bool { return true }
-
 // namesIn returns those values of custom fields that are names. d may be nil.
 func (d *Department) namesIn(values []Field) (names []string) {
 	for _, v := range values {
@@ -40,7 +37,7 @@ func (d *Department) namesIn(values []Field) (names []string) {
 }
 
 // withNames returns the span with NameLines set for a new question.
-func (a AnswerSpan) withNames(d *Department, text string, level uint64) AnswerSpan {
+func (a AnswerSpan) withNames(d *Department, text string) AnswerSpan {
 	for i, line := range a.lines(text) {
 		if parseLabelled(d, line).choice == NameYes {
 			a.NameLines |= 1 << i

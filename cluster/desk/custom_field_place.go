@@ -20,9 +20,6 @@ func (p AskPlace) Valid() bool { return p == AskEverywhere || p == AskInWidget |
 // Includes reports whether a question with this setting is asked in the given place.
 func (p AskPlace) Includes(place AskPlace) bool { return p == AskEverywhere || p == place }
 
-// HasAskPlaces reports whether the desk's feature level includes ClosingField.Ask.
-func (r Reader) HasAskPlaces() bool { return true }
-
 // keepAskPlaces gives those of d's fields that have no place the stored one, because clients that do
 // not know it send back whole departments. Only SetCustomField can clear it.
 func (s *state) keepAskPlaces(d *Department) {

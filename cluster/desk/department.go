@@ -360,7 +360,7 @@ func (st *staffing) add(src Source, m *Staff, calendar *Calendar, clocks *timeou
 	}
 
 	onlyAsleep := !slices.ContainsFunc(sessions, (*Session).receivesRings)
-	if onlyAsleep && !duty.allowsStandby(src, calendar, now) { // the shift is in another department
+	if onlyAsleep && !duty.allowsStandby(calendar, now) { // the shift is in another department
 		return
 	}
 

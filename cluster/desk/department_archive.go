@@ -44,7 +44,7 @@ func (x *ArchiveDepartment) apply(s *state) (Reply, error) {
 	case !x.Archived: // unarchiving has no preconditions
 	case d.Default:
 		return Reply{}, refuseField(Conflict, DepartmentIsDefault)
-	case successorOf(s.tx, d.ID) == d.ID && takesQuestions(s.tx, s.meta.Level, d.ID):
+	case successorOf(s.tx, d.ID) == d.ID && takesQuestions(s.tx, d.ID):
 		return Reply{}, refuseField(Conflict, DepartmentIsLast)
 	case hasOpenWork(s.tx, d.ID):
 		return Reply{}, refuseField(Conflict, DepartmentHasOpenWork)

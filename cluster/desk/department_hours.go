@@ -11,8 +11,7 @@ const MaxSpecialHours = 16 << 10
 type SetSpecialHours struct{ Department, Text string }
 
 func (x *SetSpecialHours) apply(s *state) (Reply, error) {
-	right := RunDepartment
-	if err := s.authorize(right, Object{Departments: []string{x.Department}}); err != nil {
+	if err := s.authorize(RunDepartment, Object{Departments: []string{x.Department}}); err != nil {
 		return Reply{}, err
 	}
 

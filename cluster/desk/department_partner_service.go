@@ -13,12 +13,6 @@ const (
 // maxPartnerURL is the longest Department.PartnerURL, in bytes.
 const maxPartnerURL = 2000
 
-// HasPartnerServices reports whether the desk's feature level includes Department.PartnerLabel and
-// PartnerURL.
-func (r Reader) HasPartnerServices() bool {
-	return true
-}
-
 func (d *Department) checkPartnerService() error {
 	switch {
 	case d.PartnerLabel == "" && d.PartnerURL == "":

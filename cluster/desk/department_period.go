@@ -64,6 +64,3 @@ func (d *Department) checkPeriods() error {
 	}
 	return nil
 }
-
-// HasPeriods reports whether the desk's feature level includes Department.Periods.
-func (r Reader) HasPeriods() bool { return true }

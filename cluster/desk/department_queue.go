@@ -19,15 +19,6 @@ func validPatronLabel(label string) bool {
 	return checkShort(label, "", utf8.UTFMax*maxPatronLabel) == nil && utf8.RuneCountInString(label) <= maxPatronLabel
 }
 
-// HasQueueSettings reports whether d uses a setting that requires Reader.HasTicketQueues.
-func (d *Department) HasQueueSettings() bool {
-	return d.TicketsOnly || d.EmailOptional || d.TeamEmail != "" || d.FormTitle != "" || d.FormPrompt != ""
-}
-
-// HasFormSwitches reports whether the desk's feature level includes Department.NoForm and
-// NoUnverifiedAck.
-func (r Reader) HasFormSwitches() bool { return true }
-
 func (s *state) checkQueueSettings(d *Department) error {
 	hasChats := func(state ChatState) bool { return scanFirst[Chat](s.tx, chatsIn(state, d.ID)) != nil }
 	endsChat := d.TicketsOnly && !loadOr(s.tx, &Department{ID: d.ID}).TicketsOnly

@@ -8,11 +8,6 @@ const (
 	FieldStaffNoticeUntil = "staff_notice_until"
 )
 
-// HasDepartmentStaffNotices reports whether the desk's feature level includes Department.StaffNotice.
-func (r Reader) HasDepartmentStaffNotices() bool {
-	return true
-}
-
 // settleStaffNotice validates d.StaffNotice, which needs an end in the future. The stored end can be in
 // the past until its timer fires, and an erasure can lengthen the text, so an unchanged notice is always
 // accepted.

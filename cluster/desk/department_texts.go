@@ -51,19 +51,6 @@ func validNotice(text string) bool {
 	return text == cleanText(text) && utf8.RuneCountInString(text) <= MaxNotice
 }
 
-// HasOutageNotices reports whether the desk's feature level includes Department.OutageNotice.
-func (r Reader) HasOutageNotices() bool { return true }
-
-// HasPatronTexts reports whether the desk's feature level includes Library.PrivacyURL and the fields
-// of Department that NeedsPatronTexts looks at.
-func (r Reader) HasPatronTexts() bool { return true }
-
-// NeedsPatronTexts reports whether d has a setting that is lost unless Reader.HasPatronTexts.
-func (d *Department) NeedsPatronTexts() bool {
-	texts := d.UnansweredText + d.AfterChatText + d.FormIntro + d.ReceiptText + d.EmailFooter
-	return texts != "" || d.OutageUntil != 0 || d.ShowsDayNames
-}
-
 // withOutageNotice puts the department's outage notice on a line before another notice.
 func (d *Department) withOutageNotice(notice string) string {
 	if d.OutageNotice == "" || notice == "" {

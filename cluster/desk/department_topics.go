@@ -20,9 +20,6 @@ const (
 // MaxClassifiedTopics limits the topics that a department can classify.
 const MaxClassifiedTopics = 400
 
-// ClassifiesTopics reports whether the desk's feature level includes classified topics.
-func (r Reader) ClassifiesTopics() bool { return true }
-
 // TopicClass returns the class of a tag or topic, ignoring case. d may be nil.
 func (d *Department) TopicClass(topic string) TopicClass {
 	matches := func(t string) bool { return strings.EqualFold(t, topic) }

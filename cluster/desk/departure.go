@@ -92,13 +92,13 @@ func inRemovedLibrary(src Source, department string) bool {
 
 // takesQuestions reports whether forms and the API accept questions for a department or its
 // successor. Email and texts are always filed, because their senders would not see a refusal.
-func takesQuestions(src Source, level uint64, department string) bool {
+func takesQuestions(src Source, department string) bool {
 	return !inRemovedLibrary(src, department) && !isArchived(src, intakeDepartment(src, department))
 }
 
 // TakesQuestions reports whether forms accept questions for a department or its successor.
 func (r Reader) TakesQuestions(department string) bool {
-	return takesQuestions(r.src, FeatureLevel(r.src), department)
+	return takesQuestions(r.src, department)
 }
 
 // rotaPaused reports whether a department is archived, and answers for no active one.

@@ -31,13 +31,8 @@ func (t Time) Sub(u Time) time.Duration { return time.Duration(t-u) * time.Milli
 // MaxText is the longest line, note or question, in Unicode code points.
 const MaxText = 4000
 
-// Size limits of an encoded command, in bytes. Larger ones don't enter the log.
+// Sizes of an encoded command, in bytes.
 const (
-	MaxCommand      = 64 << 10  // fits at every feature level
-	MaxLargeCommand = 128 << 10 // from level 8; older nodes can't read frames of this size
+	MaxCommand      = 64 << 10  // the budget of ordinary commands and of batches
+	MaxLargeCommand = 128 << 10 // larger ones don't enter the log
 )
-
-// CommandLimit returns the size limit of an encoded command at a feature level.
-func CommandLimit(level uint64) int {
-	return MaxLargeCommand
-}

@@ -72,7 +72,7 @@ func (x *ReplaceDeskKey) apply(s *state) (Reply, error) {
 	s.putSetting(KeySavedSetting, "")
 
 	put(s, &DeskKey{Hash: x.Hash, Cert: x.Cert, Authority: x.Authority, Older: x.Older, Last: x.Last})
-	s.auditAccessChange("desk key")
+	s.auditChange("desk key")
 	return s.emit(Event{Kind: DeskKeyChanged}), nil
 }
 

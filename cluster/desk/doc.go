@@ -30,6 +30,8 @@
 // once every node supports it. The same is true of a new field: it is tagged with its level and empty
 // below it. Fixing a panic is such a change too, because older nodes refuse the command ([Internal]).
 //
+// Apply has no rules for a level below [Floor], the previous release's. [Migrate] converts older records.
+//
 // # Hooks
 //
 // Some rules run for every command, so its apply method does not show them. They are listed in order.
@@ -94,7 +96,5 @@
 //	clock, timer, time             timeouts, deadlines and clock jumps
 //	node, desk, backup, restore    the installation and its nodes
 //	level, feature                 feature levels
-//	legacy                         rules of earlier feature levels, and migrations from them
-//
-// The legacy files must keep their behaviour, because nodes still apply log entries of those levels.
+//	migrate                        converting the records of earlier releases
 package desk

@@ -116,14 +116,14 @@ type Erase struct {
 }
 
 // kind checks that exactly one thing is to be erased and returns its kind.
-func (x *Erase) kind(level uint64) (ErasureKind, error) {
+func (x *Erase) kind() (ErasureKind, error) {
 	switch person := x.Person != (Person{}); {
 	case x.Chat != 0 && x.Ticket == 0 && !person:
 		return EraseChat, nil
 	case x.Ticket != 0 && x.Chat == 0 && !person:
 		return EraseTicket, nil
 	case person && x.Chat == 0 && x.Ticket == 0:
-		return ErasePerson, x.Person.check(level)
+		return ErasePerson, x.Person.check()
 	}
 	return "", refuseField(Invalid, "what")
 }
@@ -139,7 +139,7 @@ func (x *Erase) target(src Source) (uint64, error) {
 	}
 
 	if x.Ticket != 0 {
-		if t := followMerges(src, x.Ticket); t != nil {
+		if t := mergeRoot(src, x.Ticket); t != nil {
 			return t.Number, nil
 		}
 		return 0, refuseField(NotFound, FieldTicket)
@@ -162,7 +162,7 @@ func (t *Ticket) number() uint64 {
 }
 
 func (x *Erase) apply(s *state) (Reply, error) {
-	kind, err := x.kind(s.meta.Level)
+	kind, err := x.kind()
 	if err != nil {
 		return Reply{}, err
 	}

@@ -5,11 +5,11 @@ package desk
 // Erased reports whether the content of a chat was erased. Numbers, times, tags and who answered stay.
 func (c *Chat) Erased() bool { return c.Masked && c.ID == "" && c.Name == "" && c.Email == "" }
 
-// chatIsEmpty reports whether nothing of a chat is left to erase. Before featureOwnership, notes
-// could be added to an erased chat.
+// chatIsEmpty reports whether nothing of a chat is left to erase. An erased chat may have notes
+// that were added below level 6.
 func chatIsEmpty(src Source, chat *Chat) bool {
 	if !chat.Erased() {
-		return chat.Erased()
+		return false
 	}
 
 	last := scanFirst[Line](src, Range{Prefix: string(chatKey(chat.Number)), Desc: true})
@@ -69,7 +69,7 @@ func (r *eraser) emptyChat(chat *Chat) {
 
 	r.endErased(chat)
 	r.forgetSender(chat.Email)
-	choices := r.choiceFields(chat)
+	choices := r.choiceValues(chat.Department, chat.Fields)
 	r.clearTexts(chat)
 
 	chat.ID = ""
@@ -116,8 +116,7 @@ func (r *eraser) emptyChat(chat *Chat) {
 // endErased ends a chat that is still open or on the list of missed chats.
 func (r *eraser) endErased(chat *Chat) {
 	// Otherwise moveWait would record in the ticket that staff had dismissed the chat.
-	waitsInTicket := chat.FollowUp == InTicket
-	if chat.State == Closed || waitsInTicket {
+	if chat.State == Closed || chat.FollowUp == InTicket {
 		chat.FollowUp = ""
 	}
 	switch owner := chat.Owner; chat.State {
@@ -129,12 +128,6 @@ func (r *eraser) endErased(chat *Chat) {
 		r.endChat(chat, Dismissed, "")
 		r.emitChat(chat, true, Event{Kind: ChatDismissed})
 	}
-}
-
-// choiceFields returns the closing fields whose value was chosen from a list. They are used in
-// statistics and hold no personal data.
-func (r *eraser) choiceFields(chat *Chat) []Field {
-	return r.choiceValues(chat.Department, chat.Fields)
 }
 
 // forgetSender removes the rate-limit and spam records of an email address.

@@ -14,17 +14,15 @@ import (
 // An erasure keeps the notes and forwards that may be about another patron (see jointEntry). They
 // lose what they repeat of its patron, and move to a remaining patron's ticket.
 
-// keepsShared reports whether a feature that keeps entries for other patrons applies to the erasure of p.
-// An erasure by number that began below featureEraseKeepsShared knows no patron, and keeps none.
-func (p patron) keepsShared(src Source, f feature) bool {
-	return len(p.contacts)+len(p.tickets) > 0 && f.enabledAt(FeatureLevel(src))
-}
+// keepsShared reports whether the erasure of p keeps entries for other patrons. An erasure by number
+// that began below featureEraseKeepsShared knows no patron, and keeps none.
+func (p patron) keepsShared() bool { return len(p.contacts)+len(p.tickets) > 0 }
 
 // successor returns the ticket that takes over an entry when the patron's ticket that stores it is
 // erased, or 0 if the entry is erased too. It prefers a ticket that is still merged.
 func (p patron) successor(src Source, j jointEntry) (number uint64) {
 	holder := loadOr(src, &Ticket{Number: j.Ticket})
-	if !p.keepsShared(src, featureJointEntries) || wasUrgent(src, loadOr(src, &Chat{Number: holder.Chat})) {
+	if !p.keepsShared() || wasUrgent(src, loadOr(src, &Chat{Number: holder.Chat})) {
 		return 0 // more staff may read the other ticket than that of an urgent chat
 	}
 
@@ -44,7 +42,7 @@ func (p patron) successor(src Source, j jointEntry) (number uint64) {
 // patron's other tickets that are closed with it. It also prepares the rescue of other patrons' entries.
 func (r *eraser) keepSharedEntries(t *Ticket) {
 	p := r.work.patron()
-	if !p.keepsShared(r.tx, featureJointEntries) || t.Erased() {
+	if !p.keepsShared() || t.Erased() {
 		return
 	}
 
@@ -110,7 +108,7 @@ func (r *eraser) mentionRemover(t *Ticket, pasted bool) func(string) string {
 			}
 			text = mask.ReplaceQuotations(text, message, erasedMask)
 		}
-		if isFullName(t.Name, r.meta.Level) {
+		if isFullName(t.Name) {
 			text, _ = matcher.Redact(text)
 		}
 		for _, contact := range r.work.Contacts {
@@ -132,8 +130,8 @@ func (r *eraser) ownMessages(t *Ticket) (messages []*TicketEntry) {
 }
 
 // isFullName reports whether a name is more than one word, which could be an ordinary one.
-func isFullName(name string, level uint64) bool {
-	length := searchTermLen(name, false, level)
+func isFullName(name string) bool {
+	length := searchTermLen(name, false)
 	unspaced := length > utf8.RuneCountInString(name) // Chinese, Japanese or Korean
 	return length >= minSearchTermLen && (unspaced || len(strings.Fields(name)) > 1)
 }

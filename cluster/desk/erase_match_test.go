@@ -18,7 +18,7 @@ func TestErasureIgnoresSpacing(t *testing.T) {
 		{Name: "Ann Lee"}:      "«ANN\nLEE», not Joann Leeds or annlee",
 		{Email: "a@b.example"}: "请写信到«A@b.example»谢谢",
 	} {
-		if err := p.check(Level); err != nil {
+		if err := p.check(); err != nil {
 			t.Errorf("%v: got %v, want it accepted", p, err)
 		}
 
@@ -35,7 +35,7 @@ func TestErasureIgnoresSpacing(t *testing.T) {
 	}
 
 	for _, p := range []Person{{Name: "王"}, {Name: "Ann"}, {Card: "1 - 2"}, {Card: "----"}} {
-		if p.check(Level) == nil {
+		if p.check() == nil {
 			t.Errorf("%v was accepted, want it refused as too short", p)
 		}
 	}

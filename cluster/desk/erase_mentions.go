@@ -65,18 +65,12 @@ func searches(level uint64) []tableSearch {
 		searchEach(1000, false, (*eraser).scrubMailID),
 		searchEach(1000, false, func(r *eraser, f *sender) { remove(r.state, f) }),
 		searchEach(1000, false, func(r *eraser, m *FAQMiss) { remove(r.state, m) }),
-	}
-
-	all = append(all,
 		searchEach(100, false, (*eraser).scrubFAQ),
 		searchEach(1000, false, (*eraser).removeWording),
 		redactingSearch[Stanza](200),
 		redactingSearch[Presence](200),
 		redactingSearch[RoomMessage](200),
 		redactingSearch[Room](200),
-	)
-
-	all = append(all,
 		searchEach(200, false, (*eraser).scrubUrgent),
 		redactingSearch[PendingTicket](200),
 		redactingSearch[faqBefore](100),
@@ -89,24 +83,15 @@ func searches(level uint64) []tableSearch {
 		redactingSearch[RoomMessage](200).xmlEscaped(),
 		redactingSearch[AccountData](100).xmlEscaped(),
 		searchEach(1000, false, func(r *eraser, m *spammer) { remove(r.state, m) }),
-	)
-
-	all = append(all, redactingSearch[RecordedQuestion](1000)) // an import may have brought in a name
-
-	all = append(all, searchEach(100, true, (*eraser).scrubFAQProposal))
-
-	all = append(all, searchEach(100, true, (*eraser).scrubSendUndo), searchEach(100, false, (*eraser).scrubNewTicketDraft))
-
-	all = append(all,
+		redactingSearch[RecordedQuestion](1000), // an import may have brought in a name
+		searchEach(100, true, (*eraser).scrubFAQProposal),
+		searchEach(100, true, (*eraser).scrubSendUndo),
+		searchEach(100, false, (*eraser).scrubNewTicketDraft),
 		searchEach(200, true, (*eraser).scrubWording),
 		searchEach(100, true, (*eraser).scrubDraftFAQ),
-	)
-
-	all = append(all, redactingSearch[QuestionText](500))
-
-	all = append(all, slugSearches()...)
-
-	all = append(all, faqHistorySearches()...)
+		redactingSearch[QuestionText](500),
+	}
+	all = slices.Concat(all, slugSearches(), faqHistorySearches())
 
 	if featureEraseStaffNotices.enabledAt(level) {
 		all = append(all, searchEach(100, false, (*eraser).scrubStaffNotice))
@@ -177,7 +162,7 @@ func (r *eraser) scrubChat(chat *Chat) {
 }
 
 func (r *eraser) scrubTicket(t *Ticket) {
-	if r.person.selectsTicket(r.tx, t) && !t.Erased() {
+	if r.person.selectsTicket(t) && !t.Erased() {
 		r.enqueue(t.Number)
 		return
 	}
@@ -237,13 +222,6 @@ func (r *eraser) scrubMail(m *MailOut) {
 	m.To = slices.DeleteFunc(m.To, r.person.hasAddress)
 	if len(m.To) == n || len(m.To) > 0 {
 		r.scrubUnsentMail(m, len(m.To) < n)
-		return
-	}
-	if len(m.To) == n {
-		return
-	}
-	if len(m.To) > 0 {
-		putRedacted(r, m)
 		return
 	}
 
@@ -323,7 +301,7 @@ func (r *eraser) scrubDraft(d *Draft) {
 	})
 	onlyToPerson := len(audience) > 0 && !toOthers
 	if onlyToPerson {
-		r.clearReply(d)
+		d.clearReply()
 		r.storeDraft(loadOr(r.tx, &Ticket{Number: d.Ticket}), d)
 	}
 

@@ -69,7 +69,7 @@ func (r *eraser) closeThread(t *Ticket) {
 // before they are erased from t.
 func (r *eraser) rescueEntries(t *Ticket, entries []*TicketEntry) {
 	p := r.work.patron()
-	if !p.keepsShared(r.tx, featureOwnership) {
+	if !p.keepsShared() {
 		return
 	}
 

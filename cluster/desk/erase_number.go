@@ -130,7 +130,7 @@ func contactsOf(src Source, tickets []uint64) (contacts []Person) {
 		formerNames := slices.DeleteFunc(slices.Clone(t.OtherNames), func(name string) bool { return slices.Contains(others, name) })
 		for _, name := range append(formerNames, t.Name, chat.Name) {
 			contact.Name = ""
-			if isFullName(name, FeatureLevel(src)) {
+			if isFullName(name) {
 				contact.Name = name
 			}
 			if len(contact.Words()) > 0 && !slices.Contains(contacts, contact) {

@@ -24,9 +24,9 @@ type Person struct {
 // minSearchTermLen is the minimum length of a name or card number. Shorter ones would match too much.
 const minSearchTermLen = 4
 
-func (p Person) check(level uint64) error {
+func (p Person) check() error {
 	for _, w := range []struct{ text, field string }{{p.Name, "name"}, {p.Card, "card"}} {
-		if w.text != "" && (!isPlainText(w.text, 200) || searchTermLen(w.text, w.field == "card", level) < minSearchTermLen) {
+		if w.text != "" && (!isPlainText(w.text, 200) || searchTermLen(w.text, w.field == "card") < minSearchTermLen) {
 			return refuseField(Invalid, w.field)
 		}
 	}
@@ -38,10 +38,8 @@ func (p Person) check(level uint64) error {
 
 // searchTermLen returns the length of a name or card number. Chinese, Japanese and Korean characters
 // are whole syllables and count twice. A card number's separators don't count.
-func searchTermLen(term string, isCard bool, level uint64) (n int) {
-	term = strings.TrimSpace(term)
-
-	for _, r := range term {
+func searchTermLen(term string, isCard bool) (n int) {
+	for _, r := range strings.TrimSpace(term) {
 		switch {
 		case unicode.In(r, unicode.Han, unicode.Hangul, unicode.Hiragana, unicode.Katakana):
 			n += 2
@@ -82,7 +80,6 @@ func (p Person) matcher(level uint64) mask.Person {
 		Card:      p.Card,
 		Others:    p.Except,
 		Phones:    PhoneSpellings(p.Phone),
-		ExactName: false,
 		Inverted:  true,
 		WholeName: true,
 		Decoded:   featureEraseDecoded.enabledAt(level),
@@ -97,10 +94,7 @@ func (p Person) recordFilter(level uint64) func(data []byte) bool {
 // redactFrom removes the person's address, number and name from a text, and reports whether it
 // contained any of them.
 func (p Person) redactFrom(text *string, level uint64) (found bool) {
-	switch {
-	default:
-		*text, found = p.matcher(level).Redact(*text)
-	}
+	*text, found = p.matcher(level).Redact(*text)
 	return found
 }
 

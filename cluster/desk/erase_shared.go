@@ -13,14 +13,13 @@ import (
 // what those others sent. ownership.go defines what is whose.
 
 // selectsTicket reports whether a search for the person erases all of t.
-func (p Person) selectsTicket(src Source, t *Ticket) bool {
+func (p Person) selectsTicket(t *Ticket) bool {
 	return p.owns(t.Name, t.Address()) && t.Parent == 0
 }
 
 // sparesChatTicket reports whether the ticket of an erased chat stays, because it is another person's.
 func (p Person) sparesChatTicket(src Source, t *Ticket) bool {
-	isAnothers := p != Person{} && t.Email != "" && !p.ownsTicket(src, t)
-	return isAnothers
+	return p != Person{} && t.Email != "" && !p.ownsTicket(src, t)
 }
 
 // sparesTicketChat reports whether the chat of an erased ticket stays, because it may be another person's.

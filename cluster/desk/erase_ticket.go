@@ -5,7 +5,7 @@ package desk
 import "slices"
 
 // ErasureState records whether a ticket was erased. It is empty for an ordinary ticket, and for one that
-// was erased before featureErasureState.
+// was erased before level 9.
 type ErasureState string
 
 const (
@@ -40,11 +40,11 @@ func isErased(src Source, number uint64) bool {
 // refuseErased returns the error for changing an erased chat or ticket.
 func refuseErased() error { return refuseField(Over, FieldErased) }
 
-// ticketIsEmpty reports whether nothing of a ticket is left to erase. Before featureOwnership,
-// entries could be added to an erased ticket.
+// ticketIsEmpty reports whether nothing of a ticket is left to erase. An erased ticket may have
+// entries that were added below level 6.
 func ticketIsEmpty(src Source, t *Ticket) bool {
 	if !t.Erased() {
-		return t.Erased()
+		return false
 	}
 
 	for e := range each[TicketEntry](src, Range{Prefix: string(ticketKey(t.Number))}) {

@@ -93,7 +93,6 @@ func (x *SetFAQ) save(s *state, reason DraftReason) (Reply, error) {
 		return len(words) > n || slices.ContainsFunc(words, func(w string) bool { return !isPlainText(w, maxFAQItem) })
 	}
 
-	staffOnly := faq.State == FAQStaffOnly
 	switch {
 	case !validName(faq.Slug):
 		return Reply{}, refuseField(Invalid, FieldSlug)
@@ -103,7 +102,7 @@ func (x *SetFAQ) save(s *state, reason DraftReason) (Reply, error) {
 		return Reply{}, refuseField(Invalid, FieldAlso)
 	case bad(faq.Topics, 20):
 		return Reply{}, refuseField(Invalid, FieldTopics)
-	case faq.State != FAQDraft && faq.State != FAQPublished && !staffOnly:
+	case faq.State != FAQDraft && faq.State != FAQPublished && faq.State != FAQStaffOnly:
 		return Reply{}, refuseField(Invalid, FieldState)
 	case len(faq.OldID) > MaxOldFAQID || len(faq.OldURL) > MaxOldFAQURL:
 		return Reply{}, refuseField(Invalid, "url")
@@ -142,7 +141,7 @@ func (x *SetFAQ) save(s *state, reason DraftReason) (Reply, error) {
 	s.keepFAQVersion(old, &faq)
 	s.scheduleFAQReview(old, &faq)
 	faq.keepOrigin(old)
-	faq.DraftReason = s.draftReason(old, faq.State, reason)
+	faq.DraftReason = draftReason(old, faq.State, reason)
 	faq.Up = old.Up
 	faq.Down = old.Down
 	faq.Views = old.Views
@@ -283,8 +282,7 @@ func (x *CountFAQMiss) apply(s *state) (Reply, error) {
 	}
 
 	m := get[FAQMiss](s, missKey(query))
-	switch {
-	case m == nil:
+	if m == nil {
 		m = &FAQMiss{Query: query}
 		if x.Library != "" {
 			m.Libraries = []string{x.Library}
@@ -292,7 +290,7 @@ func (x *CountFAQMiss) apply(s *state) (Reply, error) {
 		if all := find[FAQMiss](s, Range{Index: byTime, Limit: maxMisses}); len(all) >= maxMisses {
 			remove(s, all[0])
 		}
-	default:
+	} else {
 		m.Libraries = unique(append(missScopes(m.Libraries), x.Library))
 	}
 

@@ -22,7 +22,7 @@ func (d *DeletedFAQ) history() faqHistory { return faqHistory{deleted: d.ID} }
 
 // keepDeletedFAQ copies an FAQ that is about to be removed, and moves its versions to the copy.
 func (s *state) keepDeletedFAQ(faq *FAQ) {
-	if !keepsFAQText(s.meta.Level, faq) {
+	if !keepsFAQText(faq) {
 		return
 	}
 
@@ -78,7 +78,7 @@ func (x *RestoreFAQ) apply(s *state) (Reply, error) {
 	if faq.State != FAQStaffOnly {
 		faq.State = FAQDraft
 	}
-	faq.DraftReason = s.draftReason(&d.FAQ, faq.State, draftWithdrawn)
+	faq.DraftReason = draftReason(&d.FAQ, faq.State, draftWithdrawn)
 	if x.DropOrigin {
 		faq.OldID = ""
 		faq.OldURL = ""

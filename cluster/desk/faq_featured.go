@@ -18,6 +18,3 @@ func (x *FeatureFAQ) apply(s *state) (Reply, error) {
 	put(s, faq)
 	return s.faqChanged(faq.Slug), nil
 }
-
-// HasFeaturedFAQs reports whether the feature level allows FeatureFAQ.
-func (r Reader) HasFeaturedFAQs() bool { return true }

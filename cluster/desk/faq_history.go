@@ -47,16 +47,15 @@ func (h faqHistory) versions() Range { return Range{Prefix: string(h.prefix()), 
 
 // keepsFAQText reports whether editing or deleting faq keeps a copy of its text. The question of a
 // draft that was started from a suggestion is a patron's, so it is not kept.
-func keepsFAQText(level uint64, faq *FAQ) bool {
-	unwritten := faq.State != FAQPublished && faq.Answer == unwrittenAnswer
-	return !unwritten
+func keepsFAQText(faq *FAQ) bool {
+	return faq.State == FAQPublished || faq.Answer != unwrittenAnswer
 }
 
 func sameFAQText(a, b *FAQ) bool { return a.Question == b.Question && a.Answer == b.Answer }
 
 // keepFAQVersion stores the text of old if faq replaces it. old has no slug if faq is new.
 func (s *state) keepFAQVersion(old, faq *FAQ) {
-	if old.Slug == "" || sameFAQText(old, faq) || !keepsFAQText(s.meta.Level, old) {
+	if old.Slug == "" || sameFAQText(old, faq) || !keepsFAQText(old) {
 		return
 	}
 
@@ -150,11 +149,8 @@ func (s *state) auditRemoval(of string) {
 	s.audit(AuditEntry{By: s.staffActor(), What: AuditChanged, Of: of, How: AuditRemoved})
 }
 
-// HasFAQHistory reports whether the feature level keeps old versions and deleted FAQs.
-func (r Reader) HasFAQHistory() bool { return true }
-
 // KeepsFAQText reports whether replacing the question or answer of faq, or deleting it, keeps a copy.
-func (r Reader) KeepsFAQText(faq *FAQ) bool { return keepsFAQText(FeatureLevel(r.src), faq) }
+func (r Reader) KeepsFAQText(faq *FAQ) bool { return keepsFAQText(faq) }
 
 // FAQVersions lists the old versions of an FAQ, newest first. The actor must be allowed to edit both
 // the FAQ and those of the library that a version was in.

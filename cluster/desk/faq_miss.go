@@ -60,12 +60,12 @@ func (periods missRetention) of(libraries []string) time.Duration {
 // FAQMissDays returns for how many days a search without a result on a department's pages is kept.
 // It is public information.
 func (r Reader) FAQMissDays(department string) int {
-	period := faqMissTTL
 	var libraries []string
 	if l := libraryOf(r.src, department); l != nil {
 		libraries = []string{l.ID}
 	}
-	period = loadMissRetention(r.src).of(libraries)
+
+	period := loadMissRetention(r.src).of(libraries)
 	return int(period / (24 * time.Hour))
 }
 

@@ -127,7 +127,7 @@ func (r *eraser) scrubFAQProposal(p *FAQProposal) {
 func (s *state) redactFAQProposals(chat *Chat, line *Line, word mask.Phrase) (reply Reply) {
 	sources := []uint64{chat.Number}
 	if t := ticketOf(s.tx, chat.Number); t != nil {
-		sources = append(sources, t.Number, cmp.Or(followMerges(s.tx, t.Number), t).Number)
+		sources = append(sources, t.Number, cmp.Or(mergeRoot(s.tx, t.Number), t).Number)
 	}
 
 	for _, number := range slices.Compact(sources) {
@@ -181,11 +181,11 @@ func (r Reader) FAQProposal(number uint64) (p *FAQProposal, library string) {
 // MaskPatron masks a text as retention would in the given chat or ticket: the patron's names, email
 // addresses and long numbers.
 func (r Reader) MaskPatron(number uint64, text string) string {
-	m := &masker{level: FeatureLevel(r.src)}
+	m := &masker{}
 	if chat, err := r.Chat(number); err == nil {
 		m.learnChat(r.src, chat)
 	} else if t, err := r.Ticket(number); err == nil {
 		m.learnTicket(r.src, t)
 	}
-	return m.maskText(text)
+	return m.Mask(text)
 }

@@ -46,10 +46,6 @@ func (r Reader) RunningFAQScans() []*FAQScan {
 	return slices.DeleteFunc(scanAuthorized[FAQScan](r, RunNode, Range{}), func(x *FAQScan) bool { return !x.Running() })
 }
 
-// HasFAQScans reports whether the desk's feature level allows StartFAQScan and all fields of
-// AddWording.
-func (r Reader) HasFAQScans() bool { return true }
-
 // StartFAQScan requests a scan, unless one is running.
 type StartFAQScan struct{ Library string }
 

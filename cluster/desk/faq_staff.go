@@ -63,10 +63,6 @@ func (r Reader) StaffFAQs() []*FAQ {
 	return slices.DeleteFunc(scan[FAQ](r.src, Range{Index: byState}), func(faq *FAQ) bool { return !r.canReadFAQ(faq) })
 }
 
-// HasFAQWorkflow reports whether the feature level allows staff-only FAQs, owners, review dates,
-// proposals, redirects and the help centre's contact details.
-func (r Reader) HasFAQWorkflow() bool { return true }
-
 // updatePictureAccess sets File.StaffOnly on the images in two versions of an answer. The flag is set
 // when a staff-only FAQ uses the image, and is cleared only while a published one does.
 func (s *state) updatePictureAccess(before, after string) {

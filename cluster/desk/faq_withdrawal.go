@@ -2,8 +2,7 @@
 
 package desk
 
-// DraftReason says why an FAQ is a draft. It is empty for a draft that was last saved before
-// featureFAQWithdrawals.
+// DraftReason says why an FAQ is a draft. It is empty for a draft that was last saved before level 8.
 type DraftReason string
 
 const (
@@ -22,7 +21,7 @@ func (f *FAQ) Withdrawn() bool {
 
 // draftReason returns the DraftReason of an FAQ that is saved in state to. old has no slug if the FAQ
 // is new.
-func (s *state) draftReason(old *FAQ, to FAQState, ifChanged DraftReason) DraftReason {
+func draftReason(old *FAQ, to FAQState, ifChanged DraftReason) DraftReason {
 	switch {
 	case to != FAQDraft:
 		return ""
@@ -32,9 +31,4 @@ func (s *state) draftReason(old *FAQ, to FAQState, ifChanged DraftReason) DraftR
 		return draftUnpublished
 	}
 	return ifChanged
-}
-
-// RecordsFAQWithdrawals reports whether the feature level stores FAQ.DraftReason.
-func (r Reader) RecordsFAQWithdrawals() bool {
-	return true
 }

@@ -152,10 +152,8 @@ func (s *state) wordingToSettle(x WordingSource) (*Wording, error) {
 	case m == nil || !s.mayHandleMiss(m.Libraries):
 		return nil, refuseField(NotFound, "query")
 	default:
-		w = &Wording{Slug: x.Slug, Query: x.Query, At: s.now}
-		// it expires with the search
-		w.Last = m.Last
-		w.Libraries = s.editableLibraries(m.Libraries)
+		w = &Wording{Slug: x.Slug, Query: x.Query, At: s.now, Libraries: s.editableLibraries(m.Libraries)}
+		w.Last = m.Last // it expires with the search
 	}
 
 	w.By = s.staffActor()
@@ -185,8 +183,7 @@ func (s *state) editableLibraries(libraries []string) []string {
 	})
 }
 
-// mayHandleMiss reports whether the actor may handle a FAQMiss with these libraries. Before
-// featurePrivateSearches, every lead may handle a desk-wide one.
+// mayHandleMiss reports whether the actor may handle a FAQMiss with these libraries.
 func (s *state) mayHandleMiss(libraries []string) bool {
 	return mayReadMiss(s.tx, s.actor(), libraries)
 }
@@ -217,10 +214,9 @@ func (s *state) takeMiss(w *Wording) {
 // restoreMiss undoes takeMiss.
 func (s *state) restoreMiss(w *Wording) {
 	m := get[FAQMiss](s, missKey(w.Query)) // the search may have occurred again
-	switch {
-	case m == nil:
+	if m == nil {
 		m = &FAQMiss{Query: w.Query, Libraries: w.Libraries}
-	default:
+	} else {
 		m.Libraries = unique(append(missScopes(m.Libraries), missScopes(w.Libraries)...))
 	}
 

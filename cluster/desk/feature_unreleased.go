@@ -2,6 +2,15 @@
 
 package desk
 
+// feature names a change in what Apply does. Its value is the feature level that enables it.
+type feature uint64
+
+// has reports whether the desk's feature level enables f.
+func (s *state) has(f feature) bool { return f.enabledAt(s.meta.Level) }
+
+// enabledAt reports whether f is enabled at a feature level.
+func (f feature) enabledAt(level uint64) bool { return level >= uint64(f) }
+
 // Level 17 is not released yet, so new features go here.
 const (
 	// featureUnseenLines emails the staff lines that the widget has received but not displayed, and adds

@@ -18,7 +18,7 @@ func (r Reader) PublicFile(id string) (*File, error) {
 	case !r.isPublic(f):
 		return nil, refuseField(NotFound, FieldFile)
 	case f.Chat != 0 && loadOr(r.src, &Line{Chat: f.Chat, Line: f.Line}).Removed():
-		return &File{ID: id}, nil // before featureExactRedaction, redacting its name left it stored
+		return &File{ID: id}, nil // before level 9, redacting its name left it stored
 	}
 	return f, nil
 }

@@ -119,11 +119,10 @@ type SetImport struct {
 
 func (x *SetImport) fileHashes() []string { return []string{x.File} }
 
-func (x *SetImport) check(s *state) error {
+func (x *SetImport) check() error {
 	kinds := []ImportKind{
-		ImportedChats, ImportedTickets, ImportedFAQs, ImportedPatrons, ImportedStaff, ImportedReplies,
+		ImportedChats, ImportedTickets, ImportedFAQs, ImportedPatrons, ImportedStaff, ImportedReplies, ImportedQuestions,
 	}
-	kinds = append(kinds, ImportedQuestions)
 
 	switch {
 	case !isPlainText(x.ID, 64):
@@ -148,7 +147,7 @@ func (x *SetImport) apply(s *state) (Reply, error) {
 	if err := s.authorize(ImportRecords, Object{}); err != nil {
 		return Reply{}, err
 	}
-	if err := x.check(s); err != nil {
+	if err := x.check(); err != nil {
 		return Reply{}, err
 	}
 	if err := s.checkImportTargets(x.Departments); err != nil {

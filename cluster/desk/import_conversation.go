@@ -185,11 +185,11 @@ func (x *ImportConversation) masked(d *Department, level uint64) *ImportConversa
 	m.Email = ""
 	m.Cc = nil
 	m.PageURL = ""
-	m.Subject = mask.maskText(x.Subject)
-	m.Comment = mask.maskText(x.Comment)
+	m.Subject = mask.Mask(x.Subject)
+	m.Comment = mask.Mask(x.Comment)
 	m.Said = make([]ImportedLine, len(x.Said))
 	for i, l := range x.Said {
-		l.Text = mask.maskText(l.Text)
+		l.Text = mask.Mask(l.Text)
 		m.Said[i] = l
 	}
 

@@ -178,7 +178,7 @@ func (s *state) removeImportedStaff(i *importItem, named []string) Reply {
 	}
 
 	reply := s.disableStaff(p)
-	s.dropLinks(p.Account, "")
+	s.dropLinks(p.Account)
 	remove(s, p)
 	return reply
 }

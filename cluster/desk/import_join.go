@@ -34,17 +34,9 @@ func mayJoinIn(src Source, who Subject, department string) bool {
 // recordImported counts a conversation whose lines have just been stored, and records its origin. After
 // the last lines, it joins it.
 func (s *state) recordImported(i *Import, number uint64, c *Conversation, last bool) {
-	counts := last
-	hasOrigin := last && len(c.Refs) > 0
-	counts = get[importOrigin](s, chatKey(number)) == nil
-	hasOrigin = true
-
-	if counts {
+	if get[importOrigin](s, chatKey(number)) == nil { // these are its first lines
 		i.Done++
 		put(s, i)
-	}
-	if !hasOrigin {
-		return
 	}
 
 	o := &importOrigin{

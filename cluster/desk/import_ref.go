@@ -44,9 +44,6 @@ func AppendSourceRefs(refs []SourceRef, kind ImportKind, cell string) []SourceRe
 	return refs
 }
 
-// JoinsImports reports whether the desk's feature level stores source refs.
-func (r Reader) JoinsImports() bool { return true }
-
 // importOrigin holds the refs of an imported chat or ticket.
 type importOrigin struct {
 	Number     uint64

@@ -6,8 +6,7 @@ import "slices"
 
 // Level is the highest feature level that this binary supports. A change to what Apply does with
 // an existing command takes effect only once the desk has reached its level, so that all nodes
-// apply a log entry identically. Level 1 is the first version that could be upgraded; feature*.go
-// list what each later level changed.
+// apply a log entry identically. feature_unreleased.go lists what changes above Floor.
 const Level = level17
 
 // Floor is the lowest feature level at which this binary runs, which is that of the previous
@@ -16,20 +15,6 @@ const Floor = level16
 
 // The feature levels. Features can be added to a level until it is released.
 const (
-	level2  = 2
-	level3  = 3
-	level4  = 4
-	level5  = 5
-	level6  = 6
-	level7  = 7
-	level8  = 8
-	level9  = 9
-	level10 = 10
-	level11 = 11
-	level12 = 12
-	level13 = 13
-	level14 = 14
-	level15 = 15
 	level16 = 16
 	level17 = 17
 )

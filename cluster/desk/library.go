@@ -255,7 +255,7 @@ func (s *state) checkTenantScope(d *Department, changed *Library) error {
 }
 
 func (s *state) libraryChanged(l *Library) Reply {
-	s.auditAccessChange("library " + l.ID)
+	s.auditChange("library " + l.ID)
 	return s.emit(Event{
 		Kind:     LibraryChanged,
 		Staff:    s.staffActor(),

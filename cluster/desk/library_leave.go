@@ -126,7 +126,7 @@ type Holdings struct {
 }
 
 // Holdings counts a library's data or, for "", the desk-wide FAQs, saved replies and patrons.
-// Admins only. It returns Conflict below feature level 5, which can't keep these apart.
+// Admins only.
 func (r Reader) Holdings(library string) (h Holdings, err error) {
 	if err := r.authorize(ManageDesk, Object{}); err != nil {
 		return h, err

@@ -2,17 +2,7 @@
 
 package desk
 
-import (
-	"cmp"
-	"time"
-)
-
-// Thresholds for legacyChatActive.
-const (
-	legacyActiveWindow     = 2 * time.Minute  // since the last line
-	legacyUnansweredWindow = 15 * time.Minute // since the patron's unanswered line
-	legacySameBreakWindow  = time.Minute      // breaks within this time count as one
-)
+import "cmp"
 
 // libraryLink is the state of the XEP-0114 component link to the library's XMPP server, where staff
 // have accounts. The Raft leader holds the link.
@@ -31,8 +21,8 @@ func (x *libraryLink) key() key     { return "link" }
 // later. A stale Term is a Conflict.
 type OpenLibraryLink struct {
 	Node  string
-	Lost  Time     // below level 5: when the link went down, as far as the node knows
-	Typed []Typing // below level 5: staff typing activity shortly before that
+	Lost  Time     // ignored; old logs contain it
+	Typed []Typing // likewise
 	Term  uint64   `since:"5"` // the node's Raft term as leader
 }
 
@@ -56,7 +46,7 @@ func (x *OpenLibraryLink) apply(s *state) (reply Reply, err error) {
 	if was.Node != "" || skipped {
 		link.Restored = s.now
 		for _, chat := range find[Chat](s, chatsIn(Claimed, "")) {
-			reply = reply.and(s.emitLinkRestored(chat, x, was.Restored))
+			reply = reply.and(s.emitLinkRestored(chat))
 		}
 	}
 
@@ -64,8 +54,8 @@ func (x *OpenLibraryLink) apply(s *state) (reply Reply, err error) {
 	return reply, nil
 }
 
-// emitLinkRestored emits LinkRestored for a chat. restored is when the event was last emitted.
-func (s *state) emitLinkRestored(chat *Chat, x *OpenLibraryLink, restored Time) Reply {
+// emitLinkRestored emits LinkRestored for a chat.
+func (s *state) emitLinkRestored(chat *Chat) Reply {
 	newest, answer := lastLines(s.tx, chat.Number)
 	if newest == nil {
 		return Reply{}

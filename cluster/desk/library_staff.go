@@ -42,10 +42,9 @@ func (s *state) colleagueObject(me *Staff, departments []string) Object {
 // mayDisable reports whether who may disable p. That requires an admin, or a lead of the only
 // library that p works for.
 func mayDisable(src Source, who Subject, p *Staff) bool {
-	all := scan[Library](src, Range{})
 	o := Object{Elsewhere: true}
 	if p != nil {
-		all = slices.DeleteFunc(all, func(l *Library) bool { return !l.Employs(p) })
+		all := slices.DeleteFunc(scan[Library](src, Range{}), func(l *Library) bool { return !l.Employs(p) })
 		if len(all) == 1 {
 			o = Object{Departments: all[0].Departments, Role: p.Role, Elsewhere: p.Account == who.ID}
 		}

@@ -57,9 +57,6 @@ type MailAccount struct {
 	RelayUser string `since:"8" json:",omitempty"` // "" = the relay needs no authentication
 }
 
-// HasMailRelays reports whether the feature level allows MailAccount.Relay.
-func (r Reader) HasMailRelays() bool { return true }
-
 // MailboxUser returns the IMAP login name. For Microsoft this is always Address: it opens the named
 // mailbox regardless of who owns the access token, so a delegate's name would open their private
 // one.
@@ -170,7 +167,7 @@ const (
 func (a *MailAccount) check(s *state) error {
 	configured := a.ID == ConfiguredMail
 	switch {
-	case !validName(a.ID) || (a.ID == ConfiguredMail && !configured):
+	case !validName(a.ID):
 		return refuseField(Invalid, FieldID)
 	case a.Address == "" && !configured, a.Address != "" && checkEmail(a.Address) != nil:
 		return refuseField(Invalid, "address")
@@ -261,7 +258,7 @@ func (x *SetMailAccount) apply(s *state) (Reply, error) {
 	a.Typed = s.typedServers(&a)
 	a.Confirmed = was != nil && was.Confirmed && a.sameMailbox(was)
 	put(s, &a)
-	s.auditAccessChange("mail account " + a.ID)
+	s.auditChange("mail account " + a.ID)
 	if len(x.Secret) > 0 || (was != nil && a.SendsSecretElsewhere(was)) {
 		s.putMailSecret(a.ID, x.Secret)
 	}
@@ -299,7 +296,7 @@ func (x *ConfirmMailbox) apply(s *state) (Reply, error) {
 	a.Confirmed = true
 	a.Version++
 	put(s, a)
-	s.auditAccessChange("mail account " + a.ID)
+	s.auditChange("mail account " + a.ID)
 	return s.mailAccountChanged(a.ID), nil
 }
 
@@ -313,7 +310,7 @@ func (x *RemoveMailAccount) apply(s *state) (Reply, error) {
 	}
 
 	remove(s, a)
-	s.auditAccessChange("mail account " + a.ID)
+	s.auditChange("mail account " + a.ID)
 	remove(s, &MailSecret{Account: x.ID})
 	remove(s, &MailAccountStatus{Account: x.ID})
 	remove(s, &MailFindings{Account: x.ID})
@@ -342,7 +339,7 @@ func (x *SetMailSecret) apply(s *state) (Reply, error) {
 
 	s.putMailSecret(x.Account, x.Secret)
 	if s.env.Actor.Kind != NodeKind { // nodes renew tokens every hour
-		s.auditAccessChange("mail account " + x.Account)
+		s.auditChange("mail account " + x.Account)
 	}
 	return s.mailAccountChanged(x.Account), nil
 }

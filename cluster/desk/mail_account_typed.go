@@ -19,11 +19,11 @@ func (a *MailAccount) servers() []string {
 // typedServers returns the servers of a new or changed account that are restricted to public
 // addresses, for MailAccount.Typed.
 func (s *state) typedServers(a *MailAccount) []string {
-	if s.staffActor() == "" && len(a.Typed) > 0 {
+	if s.staffActor() == "" { // a change from the CLI lifts no restriction on a server that stays
+		if len(a.Typed) == 0 {
+			return nil
+		}
 		return slices.DeleteFunc(a.servers(), func(server string) bool { return !slices.Contains(a.Typed, server) })
-	}
-	if s.staffActor() == "" {
-		return nil
 	}
 
 	typed := a.servers()

@@ -22,8 +22,7 @@ func (s *state) missedOnlyCc(m *MailOut, missed []string) bool {
 	}
 
 	cc := withoutAddress(e.Recipients, t.Email)
-	// the requester may have changed since it was sent
-	cc = withoutAddress(cc, e.Recipients[0])
+	cc = withoutAddress(cc, e.Recipients[0]) // the requester may have changed since it was sent
 	for _, w := range e.Ended {
 		if w.Email != "" {
 			cc = withoutAddress(cc, w.Email)

@@ -10,8 +10,7 @@ import (
 )
 
 // The same email can arrive more than once: through a list as well as directly, through a
-// forwarding rule, or at several of the library's addresses. With featureMailCopies all copies
-// share one entry. Before that, only copies within one mailbox group did.
+// forwarding rule, or at several of the library's addresses. All copies share one entry.
 
 // SentToOtherDepartment is the What of a system entry about an email that made no ticket in a department to
 // which it was sent. Its Text is that department's ID.
@@ -94,9 +93,8 @@ func (s *state) addCopy(x *IngestMail, e *TicketEntry) Reply {
 		return reply
 	}
 
-	elsewhere := x.Department != own.Department
 	cameHereBefore := get[mailID](s, mailIDKey(x.MessageID, x.Group)) != nil
-	elsewhere = !cameHereBefore && !s.isInDepartment(e.Ticket, x.Department)
+	elsewhere := !cameHereBefore && !s.isInDepartment(e.Ticket, x.Department)
 
 	s.rememberMail(x, e.Ticket, e.N)
 	s.upgradeFromCopy(x, own, e)

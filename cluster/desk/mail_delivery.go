@@ -67,16 +67,14 @@ func deliveryOf(src Source, e *TicketEntry) MailState {
 }
 
 // CanResend reports whether the state of an entry's message allows ResendEntry.
-func (r Reader) CanResend(e *TicketEntry) bool { return canResend(r.src, e, FeatureLevel(r.src)) }
+func (r Reader) CanResend(e *TicketEntry) bool { return canResend(r.src, e) }
 
-func canResend(src Source, e *TicketEntry, level uint64) bool {
+// canResend is false for an undone reply, whose files have returned to the draft.
+func canResend(src Source, e *TicketEntry) bool {
 	if e.Mail == OutUndone {
-		return false // its files have returned to the draft
+		return false
 	}
-	if e.Mail == OutFailed || e.Mail == OutDoubtful {
-		return true
-	}
-	return deliveryOf(src, e) == OutCaptured
+	return e.Mail == OutFailed || e.Mail == OutDoubtful || deliveryOf(src, e) == OutCaptured
 }
 
 // clearFailedAddresses removes the recipients that a server has accepted from Ticket.Failed. A

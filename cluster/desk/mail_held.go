@@ -77,13 +77,10 @@ func (x *DismissEntry) apply(s *state) (Reply, error) {
 	e.Held = HeldDismissed
 	put(s, e)
 	s.releaseMail(e)
-	switch {
-	default:
-		if s.hasOnlyHeldMail(t) {
-			s.setRestingState(t, TicketClosed)
-		}
-		s.updateState(t)
+	if s.hasOnlyHeldMail(t) {
+		s.setRestingState(t, TicketClosed)
 	}
+	s.updateState(t)
 
 	reply := s.saveTicket(t, ValueDismissed, "")
 	reply.Entry = e.N
@@ -128,7 +125,7 @@ const maxHeldListed = 1000
 func (r Reader) HeldMail() map[uint64]int {
 	count := map[uint64]int{}
 	for m := range each[heldMail](r.src, Range{}) {
-		if t := hostOf(r.src, followMerges(r.src, m.Ticket)); t != nil && r.canReadTicket(t) {
+		if t := hostOf(r.src, mergeRoot(r.src, m.Ticket)); t != nil && r.canReadTicket(t) {
 			count[t.Number]++
 		}
 	}
@@ -146,7 +143,7 @@ func (r Reader) HeldIn(t *Ticket) (n int) {
 		if len(held) == 0 {
 			continue
 		}
-		if followMerges(r.src, number).number() == t.Number {
+		if mergeRoot(r.src, number).number() == t.Number {
 			n += len(held)
 		}
 	}

@@ -135,7 +135,7 @@ type IngestMail struct {
 	CharsetAssumed bool `since:"17"` // its charset label was missing or wrong, so characters may be wrong
 }
 
-// The bounds of an IngestMail; together they keep it within CommandLimit.
+// The bounds of an IngestMail; together they keep it within MaxLargeCommand.
 const (
 	maxMessageID  = 300
 	maxCandidates = 24

@@ -68,11 +68,6 @@ func (x *QueueNotice) apply(s *state) (Reply, error) {
 	return m.reply().and(s.emit(Event{Kind: MailQueued, Ref: m.ID})), nil
 }
 
-// HandlesReturnedNotices reports whether the desk's feature level keeps bounced notices out of tickets.
-func (r Reader) HandlesReturnedNotices() bool {
-	return true
-}
-
 // notificationByID returns the notice or staff notification with a Message-ID, or nil.
 func notificationByID(src Source, messageID string) *MailOut {
 	m := scanFirst[MailOut](src, Range{Index: byMessage, Prefix: string(key("").word(messageID))})

@@ -57,10 +57,7 @@ func (s *state) receiveMail(x *IngestMail) Reply {
 // mayCollect reports whether an email to a department may be filed in an existing ticket, as a copy, as
 // a repeat or as part of a flood.
 func (s *state) mayCollect(ticket uint64, department string) bool {
-	if s.inDifferentLibraries(s.loadTicket(ticket).Department, department) {
-		return false
-	}
-	return !s.isSpamElsewhere(ticket, department)
+	return !s.inDifferentLibraries(s.loadTicket(ticket).Department, department) && !s.isSpamElsewhere(ticket, department)
 }
 
 // receiveColleague files an email that staff sent to a patron from one of the desk's mailboxes with
@@ -103,14 +100,12 @@ func (s *state) receiveColleague(x *IngestMail, m ticketMatch) Reply {
 		}
 	}
 
-	before := t.State
-	if before != TicketClosed && slices.ContainsFunc(x.Cc, own.HasParticipant) {
+	if t.State != TicketClosed && slices.ContainsFunc(x.Cc, own.HasParticipant) {
 		s.setRestingState(t, TicketPending)
 		t.markAnswered()
 	}
 
-	reply := s.addMailEntry(x, own, e, ResultAnswer)
-	return reply
+	return s.addMailEntry(x, own, e, ResultAnswer)
 }
 
 // joinTicket adds an email to its matched ticket: as a colleague's note, held for review, or as a
@@ -125,7 +120,7 @@ func (s *state) joinTicket(x *IngestMail, m ticketMatch, flood bool) (reply Repl
 	stranger := !participant && colleague == ""
 
 	switch {
-	case stranger && !m.kind.strong() && (flood || !s.joinsThread(x, m)):
+	case stranger && !m.kind.strong() && (flood || !joinsThread(x, m)):
 		return Reply{}, false
 	case x.Auth.suspect():
 		e.Held = HeldUnverified
@@ -170,8 +165,6 @@ func (s *state) addParticipantsMail(x *IngestMail, m ticketMatch, e TicketEntry,
 
 	s.addMailParticipants(own, x, &e)
 	own.updateReplyTo(x)
-
-	// With featureTicketWaits, the state is derived from who is waiting instead.
 
 	reply := s.addMailEntry(x, own, e, ResultEntry)
 	if !flood {

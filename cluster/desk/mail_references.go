@@ -53,7 +53,7 @@ func sharedThread(src Source, x *IngestMail) (t *Ticket, trusted bool) {
 			if known == nil || known.Ticket != e.Ticket {
 				continue // it arrived in another mailbox group
 			}
-			if t := followMerges(src, e.Ticket); t != nil {
+			if t := mergeRoot(src, e.Ticket); t != nil {
 				return t, samePerson && !t.Verified
 			}
 		}
@@ -64,7 +64,7 @@ func sharedThread(src Source, x *IngestMail) (t *Ticket, trusted bool) {
 
 // joinsThread reports whether a non-participant's email belongs to the matched ticket's thread.
 // Such an email is held, and its sender receives nothing until staff admit it.
-func (s *state) joinsThread(x *IngestMail, m ticketMatch) bool {
+func joinsThread(x *IngestMail, m ticketMatch) bool {
 	return m.kind == ByForeignID && m.ticket.State != TicketClosed &&
 		x.Kind == MailHuman && x.From != "" && !x.Auth.suspect()
 }

@@ -161,8 +161,7 @@ func (r Reader) AutomaticMailLimited(now Time) bool {
 // there was any left. Per-address limits don't stop forged senders, who are all different.
 func (s *state) takeAutomaticMailBudget() bool {
 	_, staffByEmail := s.env.Command.(*IngestStaffMail)
-	causedByStaff := staffByEmail || s.staffActor() != ""
-	if causedByStaff {
+	if staffByEmail || s.staffActor() != "" { // what staff send is not limited
 		return true
 	}
 

@@ -44,7 +44,7 @@ func (x *SetStaffMail) apply(s *state) (Reply, error) {
 		return Reply{}, refuse(NeedsEmail)
 	}
 
-	s.auditAccessChange("tickets by e-mail of " + x.Account)
+	s.auditChange("tickets by e-mail of " + x.Account)
 	reply := s.emitTo(p.Account, Event{Kind: StaffChanged, Staff: p.Account})
 	if x.On {
 		put(s, &StaffMail{Account: p.Account, Number: reply.Seq, At: s.now})

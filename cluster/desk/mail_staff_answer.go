@@ -128,7 +128,7 @@ func (x *IngestStaffMail) receive(s *state, files []*File) Reply {
 	p := s.staffByMailNumber(x.Number)
 	why := x.checkSender(s, t, p)
 	if why == "" && !x.Note {
-		why = x.checkAnswer(s, t)
+		why = x.checkAnswer(s)
 		if why == "" {
 			return x.answer(s, t, p, files)
 		}
@@ -142,10 +142,9 @@ func (x *IngestStaffMail) receive(s *state, files []*File) Reply {
 func (x *IngestStaffMail) checkSender(s *state, t *Ticket, p *Staff) NotSentReason {
 	flood, _ := s.countMail(&x.Mail)
 	fromOwner := p != nil && x.Proven && sameAddress(p.Email, x.Mail.From)
-	tellsOfFlood := fromOwner
 
 	switch {
-	case x.Mail.Kind != MailHuman || (flood && !tellsOfFlood):
+	case x.Mail.Kind != MailHuman || (flood && !fromOwner): // the owner is told of a flood
 		return NotSentAuto
 	case p == nil || p.Disabled:
 		return NotSentToken
@@ -165,21 +164,16 @@ func (x *IngestStaffMail) checkSender(s *state, t *Ticket, p *Staff) NotSentReas
 }
 
 // checkAnswer returns the reason why an authenticated staff reply can't go to the patron, or "".
-func (x *IngestStaffMail) checkAnswer(s *state, t *Ticket) NotSentReason {
+func (x *IngestStaffMail) checkAnswer(s *state) NotSentReason {
 	own := s.loadTicket(x.Ticket)
 	switch {
 	case own.Parent != 0:
 		return NotSentForward
 	case own.BySMS():
 		return NotSentSMS
-	default:
-		t = own
-	}
-
-	switch {
-	case t.Email == "":
+	case own.Email == "":
 		return NotSentAddress
-	case t.Doubtful(find[TicketEntry](s, Range{Prefix: string(ticketKey(t.Number))})):
+	case own.Doubtful(find[TicketEntry](s, Range{Prefix: string(own.key())})):
 		return NotSentDoubtful
 	case x.Mail.Truncated:
 		return NotSentLong
@@ -206,15 +200,15 @@ func (x *IngestStaffMail) answer(s *state, t *Ticket, p *Staff, files []*File) R
 	switch {
 	case s.checkSeen(t, seen) != nil:
 		why = NotSentNewer
-	case s.checkRecipientsSeen(named, to) != nil || isGroup(own.Email, own.Others):
+	case checkRecipientsSeen(named, to) != nil || isGroup(own.Email, own.Others):
 		why = NotSentRecipients
 	}
 
 	if why != "" {
 		d := s.draft(t, p.Account)
-		mixed := s.mixedAudience(t, d, &Draft{Lines: []string{x.Mail.Text}, To: named})
+		mixed := mixedAudience(t, d, &Draft{Lines: []string{x.Mail.Text}, To: named})
 		choseOthers := !d.HasReply() && d.Options.Chosen && !SameAddresses(d.To, named)
-		if choseOthers {
+		if choseOthers { // so the author is asked for the recipients again
 			mixed = slices.Concat(d.To, named)
 		}
 
@@ -227,9 +221,7 @@ func (x *IngestStaffMail) answer(s *state, t *Ticket, p *Staff, files []*File) R
 		return x.fileAsNote(s, t, why)
 	}
 
-	answer := &ReplyTicket{Ticket: t.Number, Text: x.Mail.Text, State: TicketPending}
-	answer.To = to
-
+	answer := &ReplyTicket{Ticket: t.Number, Text: x.Mail.Text, State: TicketPending, To: to}
 	reply, err := answer.apply(s)
 	if err != nil { // the web form would refuse it too
 		return x.fileAsNote(s, t, NotSentRights)
@@ -350,9 +342,8 @@ func (x *IngestStaffMail) fileAsNote(s *state, t *Ticket, why NotSentReason) Rep
 	}
 
 	if why != "" && !e.Auto && author != "" && s.allowAutomaticMail(x.Mail.From, maxNotSentPerHour, maxNotSentPerDay) {
-		n := &StaffNotice{Ticket: t.Number, Account: author, Kind: StaffNotSent, Entry: reply.Entry, Why: why, At: s.now}
 		// Use the original ticket, so that a retry reaches the same people even after a merge.
-		n.Ticket = x.Ticket
+		n := &StaffNotice{Ticket: x.Ticket, Account: author, Kind: StaffNotSent, Entry: reply.Entry, Why: why, At: s.now}
 		if why == NotSentNewer {
 			n.Seen, _ = x.notifiedState(s, x.Mail.From)
 		}

@@ -62,8 +62,7 @@ func (s *state) matchTicket(x *IngestMail) ticketMatch {
 func (s *state) wroteOrReceived(known *mailID, from string) bool {
 	e := get[TicketEntry](s, entryKey(known.Ticket, known.Entry))
 	wrote := known.From == lower(from) && from != ""
-	received := e != nil && e.Held == NotHeld &&
-		(e.From == FromStaff || containsAddress(e.Cc, from))
+	received := e != nil && e.Held == NotHeld && (e.From == FromStaff || containsAddress(e.Cc, from))
 	return wrote || received
 }
 
@@ -89,8 +88,7 @@ func staffWithAddress(src Source, addr string) string {
 }
 
 // ownTicketIn returns the ticket in which from is a participant: the referenced ticket or one
-// merged with it. For a non-participant it returns the referenced ticket. Before featureTicketParts
-// it always returns the merge target.
+// merged with it. For a non-participant it returns the referenced ticket.
 func (s *state) ownTicketIn(m ticketMatch, from string) *Ticket {
 	named := s.loadTicket(cmp.Or(m.number, m.ticket.Number))
 	if named.HasParticipant(from) {

@@ -10,10 +10,6 @@ import (
 // ProblemText in [TicketEntry.Problems] means that some text is only in the original email.
 const ProblemText = "text"
 
-// StoresTrimmedText reports whether the desk's feature level includes IngestMail.Trimmed and the fields
-// that follow it.
-func (r Reader) StoresTrimmedText() bool { return true }
-
 // FullText returns Text followed by Trimmed. It must not be quoted, forwarded or indexed.
 func (e *TicketEntry) FullText() string {
 	if e.Trimmed == "" {

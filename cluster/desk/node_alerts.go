@@ -27,11 +27,6 @@ func (x *SetAlertTargets) apply(s *state) (Reply, error) {
 	return Reply{}, nil
 }
 
-// CanShareAlertTargets reports whether the feature level allows SetAlertTargets.
-func (r Reader) CanShareAlertTargets() bool {
-	return FeatureLevel(r.src) >= RequiredLevel(&SetAlertTargets{})
-}
-
 // AlertTargets lists the alert targets of all nodes that have not been removed. Nodes only.
 func (r Reader) AlertTargets() []*AlertTargets {
 	return slices.DeleteFunc(scanAuthorized[AlertTargets](r, RunNode, Range{}), func(a *AlertTargets) bool {

@@ -35,7 +35,7 @@ func (x *MakeJoinToken) apply(s *state) (Reply, error) {
 	}
 
 	put(s, &joinToken{Hash: x.Hash, Expires: x.Expires})
-	s.auditAccessChange("token for a new node")
+	s.auditChange("token for a new node")
 	return Reply{}, nil
 }
 
@@ -94,7 +94,7 @@ func (x *AdmitNode) apply(s *state) (Reply, error) {
 	n.URL = x.URL
 	n.Level = x.Level
 	put(s, n)
-	s.auditAccessChange("node " + x.Node)
+	s.auditChange("node " + x.Node)
 	return s.emit(Event{Kind: NodeAdmitted, Node: x.Node}), nil
 }
 
@@ -109,7 +109,7 @@ func (x *RemoveNode) apply(s *state) (Reply, error) {
 	if len(withoutString(nodeIDs(s.tx), x.Node)) == 0 {
 		return Reply{}, refuseField(Conflict, FieldNode)
 	}
-	s.auditAccessChange("node " + x.Node)
+	s.auditChange("node " + x.Node)
 	return s.dropNode(x.Node), nil
 }
 
@@ -176,7 +176,7 @@ func (x *RecoverDesk) apply(s *state) (Reply, error) {
 	s.meta.Epoch++
 	s.meta.Seq += recoverySeqGap
 	s.meta.Number += restoreNumberGap
-	s.auditAccessChange("node " + x.Keep)
+	s.auditChange("node " + x.Keep)
 
 	for _, n := range find[Node](s, Range{}) {
 		if n.ID != x.Keep {

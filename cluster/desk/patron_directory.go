@@ -132,25 +132,22 @@ func patronDirectoryFor(src Source, account, named string) (library string, l *P
 	}
 
 	l = load[PatronList](src, patronListKey(library))
-	o = patronsObject(src, library, l)
+	o = patronsObject(src, library)
 	if library == "" && isolated {
 		o = sharedObject(src)
 	}
 	return library, l, o
 }
 
-// patronsObject returns the Object for a library's directory l. The desk-wide directory is shared
+// patronsObject returns the Object for a library's directory. The desk-wide directory is shared
 // by all staff until there is a second library. Then, like the shared FAQs, it belongs to the
 // departments that are in no library.
-func patronsObject(src Source, library string, l *PatronList) Object {
+func patronsObject(src Source, library string) Object {
 	all := librariesWithDepartments(src)
-	switch {
-	case len(all) == 0:
+	if len(all) == 0 || (library == "" && len(all) == 1) {
 		return Object{}
-	case library != "" || len(all) > 1:
-		return faqObject(src, library)
 	}
-	return Object{}
+	return faqObject(src, library)
 }
 
 // PatronLists returns the patron directories in which the actor may look people up; NotFound if
@@ -161,7 +158,7 @@ func (r Reader) PatronLists() ([]*PatronList, error) {
 	}
 
 	all := slices.DeleteFunc(scan[PatronList](r.src, Range{}), func(l *PatronList) bool {
-		return !Can(*r.who, LookUpPatrons, patronsObject(r.src, l.Library, l))
+		return !Can(*r.who, LookUpPatrons, patronsObject(r.src, l.Library))
 	})
 	if len(all) == 0 {
 		return nil, refuseField(NotFound, FieldDirectory)

@@ -11,8 +11,8 @@ import (
 // maxReachMailsPerDay limits the ReachPatron emails to one address per day.
 const maxReachMailsPerDay = 3
 
-// ReachText returns the default text of a ReachPatron email, which is the only one below level 4.
-// It must not change, because Apply has to write the same bytes on every node.
+// ReachText returns the default text of a ReachPatron email. It must not change, because Apply has to
+// write the same bytes on every node.
 func ReachText(locale string) string {
 	language, _, _ := strings.Cut(strings.ToLower(locale), "-")
 	switch language {
@@ -39,9 +39,6 @@ type ReachPatron struct {
 
 	Subject string `since:"6"` // "" = Text, which must then be one short line
 }
-
-// SendsFullFollowUps reports whether the desk's feature level includes ReachPatron.Subject.
-func (r Reader) SendsFullFollowUps() bool { return true }
 
 // checkContent validates the subject and body.
 func (x *ReachPatron) checkContent() error {
@@ -116,13 +113,13 @@ func (x *ReachPatron) createTicket(s *state, chat *Chat) (Reply, error) {
 
 	undo.Reach = s.settleUndoably(chat, true, func() { s.endMissed(chat, me) })
 	s.finishSend(undo, mail)
+
 	link := get[TicketEntry](s, entryKey(t.Number, 1))
 	link.Reach = undo.Reach
 	put(s, link)
 
-	name := x.Name
-	name = "A patron" // retention can mask only the name that was given in the chat
-	note := fmt.Sprintf("%s was found by name and asked by mail whether this was them: ticket %d.", name, t.Number)
+	// The note has no name, because retention can mask only the one that was given in the chat.
+	note := fmt.Sprintf("A patron was found by name and asked by mail whether this was them: ticket %d.", t.Number)
 	reply := mail.and(s.addLine(chat, Line{From: FromStaff, By: me, Kind: NoteLine, Text: note}))
 	reply.Line = 0 // the note is only a side effect
 	put(s, chat)

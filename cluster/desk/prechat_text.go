@@ -33,7 +33,7 @@ func (s *state) locateAnswers(department, text string, fieldLines, extraLines ui
 	d := loadOr(s.tx, &Department{ID: department})
 	lines := strings.Split(text, "\n")
 	if total := uint64(len(lines)); fieldLines != 0 && fieldLines < total-1 && lines[total-fieldLines-1] == "" {
-		return AnswerSpan{Line: total - fieldLines, Count: fieldLines, Extra: min(extraLines, fieldLines)}.withNames(d, text, s.meta.Level)
+		return AnswerSpan{Line: total - fieldLines, Count: fieldLines, Extra: min(extraLines, fieldLines)}.withNames(d, text)
 	}
 
 	isAnswer := func(line string) bool {
@@ -49,7 +49,7 @@ func (s *state) locateAnswers(department, text string, fieldLines, extraLines ui
 		for end < len(lines) && isAnswer(lines[end]) {
 			end++
 		}
-		return AnswerSpan{Line: uint64(first), Count: uint64(end - first)}.withNames(d, text, s.meta.Level)
+		return AnswerSpan{Line: uint64(first), Count: uint64(end - first)}.withNames(d, text)
 	}
 	return AnswerSpan{}
 }
@@ -112,7 +112,7 @@ func (e *TicketEntry) Body() string { return e.Answers.removeFrom(e.Text) }
 
 // bodyOf is like textOf, but leaves out the appended fields and the names of files, which retention
 // could not recognise in a copy.
-func bodyOf(src Source, lines []*Line) string {
+func bodyOf(lines []*Line) string {
 	bodies := make([]string, len(lines))
 	for i, l := range lines {
 		bodies[i] = l.Body()
@@ -133,6 +133,6 @@ func (e *TicketEntry) dropAnswers(src Source) {
 	e.Text = e.Body()
 	e.Answers = AnswerSpan{}
 	if lines := linesOfEntry(src, e); len(lines) > 0 {
-		e.Text = bodyOf(src, lines)
+		e.Text = bodyOf(lines)
 	}
 }

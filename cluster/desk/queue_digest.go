@@ -64,12 +64,9 @@ func (s *state) recomposeDigest(m *MailOut) {
 		t := loadOr(s.tx, &Ticket{Number: number})
 		reason := QueueWaiting
 		recipients := queueRecipients(s.tx, t.Queue())
-		switch {
-		case t.Assignee != "":
+		if t.Assignee != "" {
 			reason = QueueOwnWaiting
 			recipients = []QueueRecipient{{Account: t.Assignee}}
-		case t.Assignee != "":
-			reason = QueueAssigned
 		}
 
 		for _, to := range recipients {

@@ -64,7 +64,7 @@ type QueueChoice struct {
 // QueueChoices lists the departments to whose queues an account can subscribe.
 func (r Reader) QueueChoices(account string) (choices []QueueChoice) {
 	p := load[Staff](r.src, staffKey(account))
-	if !r.requireAccount(account) || p == nil || !r.HasTicketQueues() {
+	if !r.requireAccount(account) || p == nil {
 		return nil
 	}
 

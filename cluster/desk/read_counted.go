@@ -68,7 +68,7 @@ func (c *countedChat) setTicket(src Source, created []*Ticket) {
 	if c.ticket == nil || c.ticket.Merged == 0 {
 		return
 	}
-	if root := walkMerges(c.ticket.Merged, Level, func(n uint64) *Ticket { return load[Ticket](src, ticketKey(n)) }); root != nil {
+	if root := mergeRoot(src, c.ticket.Merged); root != nil {
 		c.root = root
 	}
 }

@@ -72,7 +72,7 @@ func (r Reader) PlanErasure(x *Erase) (ErasurePlan, error) {
 	if err := r.authorize(EraseRecords, Object{}); err != nil {
 		return ErasurePlan{}, err
 	}
-	if _, err := x.kind(FeatureLevel(r.src)); err != nil {
+	if _, err := x.kind(); err != nil {
 		return ErasurePlan{}, err
 	}
 
@@ -217,7 +217,7 @@ func (c *erasureCounter) addTicket(t *Ticket) {
 		switch {
 		case slices.ContainsFunc(joint, func(j jointEntry) bool { return j.key() == e.key() && c.movesTo(j) != 0 }):
 			c.addMovedEntry(e)
-		case len(merges.rescuers(t, e)) > 0 && c.patron.keepsShared(c.src, featureOwnership):
+		case len(merges.rescuers(t, e)) > 0 && c.patron.keepsShared():
 			c.addRescuedEntry(e)
 		default:
 			c.addEntry(e)
@@ -300,7 +300,7 @@ func (c *erasureCounter) addPerson() {
 	}
 
 	for t := range each[Ticket](c.src, Range{}) {
-		if c.person.selectsTicket(c.src, t) {
+		if c.person.selectsTicket(t) {
 			c.add(t.Number)
 		} else if matcher.NearlyNamed(t.Name) {
 			near = append(near, NearMatch{EraseTicket, t.Number, t.Name})
@@ -395,12 +395,10 @@ func (c *erasureCounter) addMentions() {
 	countMentions(c, func(x *Presence) (uint64, record) { return 0, x })
 	countMentions(c, func(m *RoomMessage) (uint64, record) { return 0, m })
 	countMentions(c, func(x *Room) (uint64, record) { return 0, x })
-
 	countMentions(c, func(u *UrgentChat) (uint64, record) { return u.Chat, u })
 	countMentions(c, func(p *PendingTicket) (uint64, record) { return p.Chat, p })
 	countMentions(c, func(b *faqBefore) (uint64, record) { return 0, &FAQ{Also: b.Was.Also} })
 	countMentions(c, func(i *Import) (uint64, record) { return 0, i })
-
 	countMentions(c, func(t *QuestionText) (uint64, record) { return 0, t })
 	if featureEraseStaffNotices.enabledAt(level) {
 		countMentions(c, func(d *Department) (uint64, record) { return 0, &Department{StaffNotice: d.StaffNotice} })

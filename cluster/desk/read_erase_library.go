@@ -15,7 +15,7 @@ import (
 func (c *erasureCounter) reviewAuditLog() {
 	patrons := map[Person]bool{c.person: true}
 	note := func(name, email string) {
-		if !isFullName(name, Level) {
+		if !isFullName(name) {
 			name = ""
 		}
 		patrons[Person{Name: name, Email: email}] = true

@@ -2,9 +2,6 @@
 
 package desk
 
-// BindsMailTokens reports whether new tokens are bound to the creation time of their ticket or email.
-func (r Reader) BindsMailTokens() bool { return true }
-
 // MailQueuedAt returns when an outgoing email was queued, or 0 if it does not exist. deleted means
 // that it did exist. Nodes only.
 func (r Reader) MailQueuedAt(id uint64) (at Time, deleted bool) {

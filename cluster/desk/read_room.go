@@ -4,8 +4,7 @@ package desk
 
 import "slices"
 
-// Rooms lists the departments whose rooms the actor may enter, sorted by id. Below feature level 3
-// there are none.
+// Rooms lists the departments whose rooms the actor may enter, sorted by id.
 func (r Reader) Rooms() []DepartmentView {
 	all := r.DepartmentNames()
 	return slices.DeleteFunc(all, func(d DepartmentView) bool { return r.authorize(UseRoom, roomObject(d.ID)) != nil })

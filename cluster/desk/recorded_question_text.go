@@ -79,17 +79,14 @@ func (s *state) removeQuestionText(q *RecordedQuestion) {
 // expireQuestionTexts removes a batch of texts whose retention period is over.
 func (s *state) expireQuestionTexts() (n int) {
 	for _, d := range find[Department](s, Range{}) {
-		oldest := Range{Index: byDepartment, Prefix: string(d.key()), Limit: s.expireBatchSize() - n}
+		oldest := Range{Index: byDepartment, Prefix: string(d.key()), Limit: batchRecords - n}
 		n += removeExpired(s, oldest, func(t *QuestionText) bool { return s.now.Sub(t.At) >= d.RetentionPeriod() })
-		if n >= s.expireBatchSize() {
+		if n >= batchRecords {
 			break
 		}
 	}
 	return n
 }
-
-// HasQuestionText reports whether the desk's feature level includes QuestionText.
-func (r Reader) HasQuestionText() bool { return true }
 
 // StoresQuestionText reports whether a department stores the text of recorded questions, or still has
 // some from when it did. It is public information.

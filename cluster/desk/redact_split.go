@@ -52,7 +52,7 @@ func (r *eraser) withdrawFromSplits(t *Ticket) {
 			continue
 		}
 
-		if other := r.loadTicket(e.Ref); other != nil && !other.Erased() && !r.work.Person.selectsTicket(r.tx, other) {
+		if other := r.loadTicket(e.Ref); other != nil && !other.Erased() && !r.work.Person.selectsTicket(other) {
 			r.removeFromThread(other, func(later *TicketEntry) bool {
 				later.Text = mask.ReplaceQuotations(later.Text, earlier.String(), erasedMask)
 				later.Trimmed = mask.ReplaceQuotations(later.Trimmed, earlier.String(), erasedMask)

@@ -11,22 +11,11 @@ import (
 // eventTTL is how long events are stored; older cursors are TooOld.
 const eventTTL = 7 * 24 * time.Hour
 
-// Batch sizes. Long work is split into several commands so that it does not block others. Before
-// featureSmallBatches, batches are four or five times as large.
+// Batch sizes. Long work is split into several commands so that it does not block others.
 const (
 	batchRecords = 100 // records that one command changes, approximately
 	batchChats   = 10  // chats and tickets of a department that one command reads
 )
-
-// expireBatchSize returns how many records of a table one Expire can remove.
-func (s *state) expireBatchSize() int {
-	return batchRecords
-}
-
-// maskBatchSize returns how many chats of a department one Expire can mask.
-func (s *state) maskBatchSize() int {
-	return batchChats
-}
 
 // Expire removes expired records, and masks personal data in chats and tickets whose retention
 // period is over. The leader proposes it hourly, and repeats it immediately while the reply's Value
@@ -41,7 +30,7 @@ func (x *Expire) apply(s *state) (Reply, error) {
 		}
 	}
 
-	if n >= s.expireBatchSize() {
+	if n >= batchRecords {
 		return Reply{Value: ResultMore}, nil
 	}
 	return Reply{}, nil
@@ -60,7 +49,7 @@ func expireWith[T any, P recordPointer[T]](index Index, end func(*state, P) Time
 			return 0 // fast path: nothing has expired
 		}
 
-		for _, r := range find[T, P](s, Range{Index: index, Limit: s.expireBatchSize()}) {
+		for _, r := range find[T, P](s, Range{Index: index, Limit: batchRecords}) {
 			if end(s, r) > s.now {
 				break
 			}
@@ -75,22 +64,12 @@ func expireWith[T any, P recordPointer[T]](index Index, end func(*state, P) Time
 // range, so it suits only tables with a size limit.
 func removeExpired[T any, P recordPointer[T]](s *state, r Range, expired func(P) bool) (n int) {
 	for _, x := range find[T, P](s, r) {
-		if n < s.expireBatchSize() && expired(x) {
+		if n < batchRecords && expired(x) {
 			remove(s, x)
 			n++
 		}
 	}
 	return n
-}
-
-// ifEnabled wraps expire so that it does nothing until f is enabled.
-func ifEnabled(f feature, expire func(*state) int) func(*state) int {
-	return func(s *state) int {
-		if !s.has(f) {
-			return 0
-		}
-		return expire(s)
-	}
 }
 
 // DefaultRetentionDays is a department's default retention period for personal data.
@@ -108,10 +87,10 @@ func (d *Department) RetentionPeriod() time.Duration {
 // over, and removes the texts of those that ended years ago.
 func (s *state) expireConversations() int {
 	if s.summarizeOldTickets() { // finish this before any of their entries are removed
-		return s.expireBatchSize()
+		return batchRecords
 	}
 	if s.closeAnswered() {
-		return s.expireBatchSize()
+		return batchRecords
 	}
 	return s.maskExpired() + s.expireTexts() + s.sweepOld() + s.sweepOldTicketText() + s.sweepOldOptOuts()
 }
@@ -121,13 +100,13 @@ func (s *state) maskExpired() (n int) {
 	for _, d := range find[Department](s, Range{}) {
 		keepChat := func(chat *Chat) bool { return s.keepsChat(chat, d) }
 		if maskEnded(s, d, &n, (*Chat).EndTime, keepChat, s.maskChat) {
-			return s.expireBatchSize()
+			return batchRecords
 		}
 
 		closedAt := func(t *Ticket) Time { return t.ClosedAt }
 		keepTicket := func(t *Ticket) bool { return s.keepsTicket(t, d) }
 		if maskEnded(s, d, &n, closedAt, keepTicket, s.maskTicket) {
-			return s.expireBatchSize()
+			return batchRecords
 		}
 	}
 	return n
@@ -141,19 +120,18 @@ func maskEnded[T any, P recordPointer[T]](
 ) bool {
 	expired := nextExpired(s, d, end, needed)
 	for _, r := range expired {
-		if *n >= s.expireBatchSize() {
+		if *n >= batchRecords {
 			return false
 		}
 		*n += mask(r)
 	}
-	return len(expired) == s.maskBatchSize()
+	return len(expired) == batchChats
 }
 
 // nextExpired returns the next batch of chats or tickets for maskEnded.
 func nextExpired[T any, P recordPointer[T]](s *state, d *Department, end func(P) Time, needed func(P) bool) (out []P) {
-	limit := s.maskBatchSize()
-	for x := range each[T, P](s.tx, Range{Index: byEnd, Prefix: string(key("").word(d.ID)), Limit: limit}) {
-		if s.now.Sub(end(x)) < d.RetentionPeriod() || len(out) == limit {
+	for x := range each[T, P](s.tx, Range{Index: byEnd, Prefix: string(key("").word(d.ID)), Limit: batchChats}) {
+		if s.now.Sub(end(x)) < d.RetentionPeriod() || len(out) == batchChats {
 			break
 		}
 		if !needed(x) {
@@ -312,7 +290,6 @@ func (s *state) anonymise(chat *Chat, how string) Reply {
 	chat.Fields = s.choiceValues(chat.Department, fields)
 
 	s.waivePendingTicket(chat)
-
 	put(s, chat)
 	return s.emitChat(chat, false, Event{Kind: ChatMasked, Value: how})
 }

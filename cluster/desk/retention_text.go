@@ -92,13 +92,13 @@ func (s *state) expireTexts() int {
 		return Event{Chat: chat.Number, Department: chat.Department}
 	})
 	if more {
-		return s.expireBatchSize()
+		return batchRecords
 	}
 
 	updatedAt := func(t *Ticket) Time { return t.Updated }
 	entries, more := removeTexts(s, updatedAt, entrySeq, clearTicketText)
 	if more {
-		return s.expireBatchSize()
+		return batchRecords
 	}
 
 	return lines + entries
@@ -111,7 +111,7 @@ func removeTexts[C, L any, PC recordPointer[C], PL recordPointer[L]](
 	s *state, end func(PC) Time, seq func(PL) uint64, clear func(PC) Event,
 ) (n int, more bool) {
 	before := s.now.Add(-s.textRetention())
-	found := find[C, PC](s, Range{Index: byTexts, Limit: s.maskBatchSize()})
+	found := find[C, PC](s, Range{Index: byTexts, Limit: batchChats})
 	for _, c := range found {
 		if end(c) > before {
 			return n, false
@@ -120,7 +120,7 @@ func removeTexts[C, L any, PC recordPointer[C], PL recordPointer[L]](
 		n += removeText(s, c, seq, clear)
 	}
 
-	return n, len(found) == s.maskBatchSize()
+	return n, len(found) == batchChats
 }
 
 // removeText is removeTexts for one chat or ticket.

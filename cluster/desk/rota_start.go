@@ -101,8 +101,7 @@ func (d *Duty) absent(clocks *timeoutTable, now Time) bool {
 // changeCalendar stores a new calendar and its grace period, and sets the timer for the rota's
 // first shift.
 func (s *state) changeCalendar(calendar Calendar) {
-	transition := CalendarTransition{Calendar: calendar}
-	transition = planTransition(s.tx, calendar, s.timeoutTable(), s.now)
+	transition := planTransition(s.tx, calendar, s.timeoutTable(), s.now)
 	putOrRemove(s, cmp.Or(transition.Grace, &RotaGrace{Department: calendar.Department}), transition.Grace != nil)
 	putOrRemove(s, &Due{
 		Kind: DueRota,
@@ -232,15 +231,13 @@ func (r Reader) RotaGrace(department string, now Time) (*RotaGrace, error) {
 
 // PreviewCalendar returns the transition to a calendar at now, without applying it.
 func (r Reader) PreviewCalendar(calendar Calendar, now Time) (CalendarTransition, error) {
-	transition := CalendarTransition{Calendar: calendar}
 	d, err := r.Department(calendar.Department)
 	if err = firstError(r.authorize(ReadDirectory, Object{}), err); err != nil {
-		return transition, err
+		return CalendarTransition{Calendar: calendar}, err
 	}
 
 	clocks := loadTimeouts(r.src)
-	transition = planTransition(r.src, calendar, clocks, now)
-
+	transition := planTransition(r.src, calendar, clocks, now)
 	transition.On = departmentStaffAt(calendarOverlay{r.src, &transition.Calendar}, d, clocks, now).onShift
 	transition.Calendar = r.withoutSkippedShifts(transition.Calendar)
 	return transition, nil

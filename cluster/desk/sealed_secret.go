@@ -80,12 +80,6 @@ func (r Reader) SealedSecrets() []SealedSecret {
 	return secrets
 }
 
-// CanReseal reports whether the feature level allows ResealSecret. Below that level a node may run
-// a release that opens secrets only with the desk's first key.
-func (r Reader) CanReseal() bool {
-	return FeatureLevel(r.src) >= RequiredLevel(&ResealSecret{})
-}
-
 // ResealSecret replaces a ciphertext with another encryption of the same plaintext. It is a
 // compare-and-swap: it does nothing if the secret was changed or removed since Old was read.
 // Versions and timestamps stay as they are, and no event is emitted.

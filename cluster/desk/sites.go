@@ -19,8 +19,7 @@ const (
 type ChangeSites struct{ Add, Remove []string }
 
 func (x *ChangeSites) apply(s *state) (Reply, error) {
-	action := WriteSites
-	if err := s.authorizeShared(action); err != nil {
+	if err := s.authorizeShared(WriteSites); err != nil {
 		return Reply{}, err
 	}
 	if slices.ContainsFunc(x.Add, func(site string) bool { return site == "" || CleanSite(site) != site }) {

@@ -110,9 +110,9 @@ func (x *IngestSMS) apply(s *state) (Reply, error) {
 	reply := s.addEntry(t, e)
 	s.notifyAssignee(t, StaffReplied, reply.Entry)
 
-	switch sent := cmp.Or(x.Sent, s.now); parseSMSKeyword(e.Text, s.meta.Level) {
+	switch sent := cmp.Or(x.Sent, s.now); parseSMSKeyword(e.Text) {
 	case smsStop:
-		if s.optOut(t, sent) && !s.gatewayConfirms(n, e.Text) {
+		if s.optOut(t, sent) && !gatewayConfirms(n, e.Text) {
 			s.confirmOptOut(t, x.Confirmation)
 		}
 	case smsStart:
@@ -286,6 +286,3 @@ func (r Reader) TextsFrom(number, phone string) []*TicketEntry {
 	}
 	return textsFrom(r.src, number, phone)
 }
-
-// HasPhoneAliases reports whether the desk's feature level includes IngestSMS.Aliases.
-func (r Reader) HasPhoneAliases() bool { return true }

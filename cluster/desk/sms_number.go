@@ -194,9 +194,6 @@ func (s *state) smsNumberChanged(n *SMSNumber) Reply {
 	return s.emit(Event{Kind: SMSNumberChanged, Staff: s.staffActor()})
 }
 
-// HasSMS reports whether the desk's feature level includes SMS.
-func (r Reader) HasSMS() bool { return true }
-
 // SMSNumbers lists the connected numbers. It requires ManageDesk.
 func (r Reader) SMSNumbers() []*SMSNumber { return scanAuthorized[SMSNumber](r, ManageDesk, Range{}) }
 

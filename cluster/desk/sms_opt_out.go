@@ -37,7 +37,7 @@ const (
 	smsStart
 )
 
-func parseSMSKeyword(text string, level uint64) smsKeyword {
+func parseSMSKeyword(text string) smsKeyword {
 	text = strings.TrimFunc(text, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
 
 	word := strings.ToUpper(strings.Map(func(r rune) rune {
@@ -61,7 +61,7 @@ func exactSMSKeyword(word string) smsKeyword {
 }
 
 // IsSMSStop reports whether a text asks to opt out.
-func IsSMSStop(text string) bool { return parseSMSKeyword(cleanText(text), Level) == smsStop }
+func IsSMSStop(text string) bool { return parseSMSKeyword(cleanText(text)) == smsStop }
 
 // optOut applies a STOP that was sent at a time, unless a later START has overtaken it. It reports
 // whether the patron could be texted until now.
@@ -74,7 +74,7 @@ func (s *state) optOut(t *Ticket, at Time) bool {
 
 	// Only the gateway's times are comparable, and in doubt the STOP wins.
 	isLaterStart := func(e *TicketEntry) bool {
-		return e.Sent > at && parseSMSKeyword(e.Text, s.meta.Level) == smsStart
+		return e.Sent > at && parseSMSKeyword(e.Text) == smsStart
 	}
 	if slices.ContainsFunc(textsFrom(s.tx, t.Via.Number, t.Phone), isLaterStart) {
 		return false
@@ -95,7 +95,7 @@ func (s *state) optIn(t *Ticket, at Time) {
 
 // gatewayConfirms reports whether a number's gateway answers a STOP by itself. Twilio can be relied on
 // only for the bare keyword.
-func (s *state) gatewayConfirms(n *SMSNumber, stop string) bool {
+func gatewayConfirms(n *SMSNumber, stop string) bool {
 	loose := exactSMSKeyword(strings.ToUpper(stop)) != smsStop
 	return n.Settings.Gateway != SMSKannel && !loose
 }

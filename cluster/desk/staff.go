@@ -143,10 +143,9 @@ func (s *state) saveStaff(p Staff, old *Staff) Reply {
 		reply = reply.and(s.endSessions(p.Account, ValueDisabled))
 	}
 
-	// An account that was disabled at an earlier level may still have its links.
-	wasDisabled := old != nil && old.Disabled
-	if old != nil && (p.Disabled || wasDisabled) {
-		s.dropLinks(p.Account, "")
+	// An account that was disabled below level 9 may still have its links.
+	if old != nil && (p.Disabled || old.Disabled) {
+		s.dropLinks(p.Account)
 	}
 
 	if old != nil && (newRole || p.Disabled || !slices.Equal(old.Departments, p.Departments)) {
@@ -201,7 +200,7 @@ func (s *state) disableStaff(p *Staff) Reply {
 	p.Disabled = true
 	put(s, p)
 	s.auditChange("staff " + p.Account)
-	s.dropLinks(p.Account, "")
+	s.dropLinks(p.Account)
 	s.recheckLinks(p.Account)
 
 	reply := s.emitStaff(StaffDisabled, p)

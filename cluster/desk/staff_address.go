@@ -92,7 +92,7 @@ func (x *SetStaffAddress) apply(s *state) (Reply, error) {
 	}
 
 	put(s, &StaffAddress{Account: x.Account, Address: x.Address, State: state})
-	s.auditAccessChange("XMPP address of " + x.Account)
+	s.auditChange("XMPP address of " + x.Account)
 	return s.emitStaff(StaffChanged, p), nil
 }
 

@@ -43,10 +43,10 @@ func (s *state) accountChanged(account string, kind ChangeKind, value, keep stri
 
 	switch kind {
 	case PasswordSet:
-		s.dropLinks(account, LinkReset)
+		s.dropLinks(account)
 		reply = s.endOtherWebSessions(account, keep)
 	case PasswordReset, AccountDisowned:
-		s.dropLinks(account, LinkReset)
+		s.dropLinks(account)
 		for _, d := range find[Device](s, Range{Prefix: string(staffKey(account))}) {
 			remove(s, d)
 			reply = s.deviceChanged(d)
@@ -59,7 +59,7 @@ func (s *state) accountChanged(account string, kind ChangeKind, value, keep stri
 	case SecondStepOn, SecondStepNew, SecondStepOff:
 		reply = s.endOtherWebSessions(account, keep)
 	case EmailSet: // links were sent to the old address
-		s.dropLinks(account, "")
+		s.dropLinks(account)
 	case RoleSet:
 		reply = s.endSessions(account, ValueDisabled)
 	case IdentitySeparated:

@@ -31,11 +31,6 @@ type Identity struct {
 	Linked Time `since:"9"`
 }
 
-// markLinked records that id is being linked to an existing account.
-func (s *state) markLinked(id *Identity) {
-	id.Linked = s.now
-}
-
 func identityKey(issuer, subject string) key { return key("").word(issuer).word(subject) }
 
 func (i *Identity) table() Table { return "identity" }
@@ -66,7 +61,7 @@ type AdmitIdentity struct {
 	Name, Email     string // "" = don't change
 	Role            Role   // 0 = don't change; a new account then fails with NotAllowed
 	Departments     []string
-	Owner           bool // allows linking to an existing account; replaced by mayLink from level 5
+	Owner           bool // ignored, see mayLink; old logs contain it
 	Managed         bool // the issuer determines role and departments; no role means no access
 
 	SignIn bool        `since:"4"` // they are signing in now; see signIn
@@ -125,7 +120,7 @@ func (x *AdmitIdentity) admit(s *state) (Reply, error) {
 	id.Missing = false
 	if old != nil && !s.hasUsedAccount(id.Account) {
 		// The account's previous email address may have been another person's.
-		s.dropLinks(id.Account, "")
+		s.dropLinks(id.Account)
 		defer removeAll[ChangeNotice](s, Range{Prefix: string(staffKey(id.Account))})
 	}
 
@@ -136,7 +131,7 @@ func (x *AdmitIdentity) admit(s *state) (Reply, error) {
 		moved := directoryIdentities(s.tx, id.Account, id.Subject)
 		if len(moved) == 0 || !IsDirectory(id.Issuer) { // don't notify if only the directory's URL changed
 			s.accountChanged(id.Account, IdentityJoined, id.Issuer, "")
-			s.markLinked(id)
+			id.Linked = s.now
 		} else {
 			id.Linked = moved[0].Linked
 		}

@@ -86,11 +86,11 @@ func (x *AdmitIdentity) possibleAccounts(src Source) (accounts []string) {
 
 // Conflicts returns the conflicts to record for a user who could not be given an account. Nodes only.
 func (r Reader) Conflicts(x *AdmitIdentity) (conflicts []Namesake) {
-	provider := !IsDirectory(x.Issuer)
-	if !r.require(RunNode) || (provider && !r.HasAccountMatching()) {
+	if !r.require(RunNode) {
 		return nil
 	}
 
+	provider := !IsDirectory(x.Issuer)
 	accounts := x.possibleAccounts(r.src)
 	if load[Staff](r.src, staffKey(x.Account)) != nil {
 		accounts = append(accounts, x.Account)
@@ -108,11 +108,6 @@ func (r Reader) Conflicts(x *AdmitIdentity) (conflicts []Namesake) {
 		})
 	}
 	return conflicts
-}
-
-// HasAccountMatching reports whether the feature level allows linking by email address or invitation.
-func (r Reader) HasAccountMatching() bool {
-	return true
 }
 
 // dropSettledConflicts removes the conflicts that linking an identity settles.
@@ -158,5 +153,5 @@ func (l *Link) linksIdentity(src Source) bool {
 
 // LinksIdentity reports whether l is valid as AdmitIdentity.Invitation. Nodes only.
 func (r Reader) LinksIdentity(l *Link) bool {
-	return r.require(RunNode) && r.HasAccountMatching() && l.linksIdentity(r.src)
+	return r.require(RunNode) && l.linksIdentity(r.src)
 }

@@ -34,7 +34,7 @@ func (x *DisableIdle) apply(s *state) (Reply, error) {
 	idle, _ := x.find(s.tx, s.now, 10)
 	var reply Reply
 	for _, id := range idle[:min(len(idle), idleBatchSize)] {
-		if start := x.idleStart(id, s.meta.Level); *start == 0 {
+		if start := x.idleStart(id); *start == 0 {
 			*start = s.now
 			put(s, id)
 		} else if p := get[Staff](s, staffKey(id.Account)); !isLastAdmin(s.tx, p) { // always keep one admin
@@ -80,13 +80,12 @@ func (x *DisableIdle) cancelledPeriods(src Source) (changed []*Identity) {
 // period, and that period.
 func (x *DisableIdle) find(src Source, now Time, tenths time.Duration) (found []*Identity, maxIdle time.Duration) {
 	maxIdle = maxIdlePeriod(src)
-	level := FeatureLevel(src)
 	if maxIdle == 0 || x.Issuer == "" {
 		return nil, 0
 	}
 
 	for _, id := range x.identities(src) {
-		start := *x.idleStart(id, level)
+		start := *x.idleStart(id)
 		if start != 0 && now.Sub(start) < maxIdle/10*tenths {
 			continue
 		}
@@ -120,11 +119,10 @@ func (x *DisableIdle) identities(src Source) []*Identity {
 	return found
 }
 
-// idleStart returns the field that holds the start of an identity's idle period at a feature level.
+// idleStart returns the field that holds the start of an identity's idle period.
 // A change of provider starts a whole new period, so that no account is disabled without warning.
-func (x *DisableIdle) idleStart(id *Identity, level uint64) *Time {
-	switch {
-	case id.Issuer != x.Issuer:
+func (x *DisableIdle) idleStart(id *Identity) *Time {
+	if id.Issuer != x.Issuer {
 		return &id.ReplacedFrom
 	}
 	return &id.IdleFrom
@@ -160,7 +158,7 @@ func (r Reader) IdleSoon(x *DisableIdle, now Time) (out []IdleSoon) {
 	found, maxIdle := x.find(r.src, now, 9)
 	for _, id := range found {
 		p := load[Staff](r.src, staffKey(id.Account))
-		start := *x.idleStart(id, FeatureLevel(r.src))
+		start := *x.idleStart(id)
 		if start != 0 && now.Sub(start) < maxIdle {
 			out = append(out, IdleSoon{p, start.Add(maxIdle)})
 		}

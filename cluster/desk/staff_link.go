@@ -87,15 +87,14 @@ func (x *MakeLink) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Invalid, "expires")
 	}
 
-	s.dropLinks(x.Account, x.Kind)
+	s.dropLinks(x.Account)
 	put(s, l)
-	s.auditAccessChange("link to sign in of " + x.Account)
+	s.auditChange("link to sign in of " + x.Account)
 	return Reply{}, nil
 }
 
-// dropLinks removes an account's unused links (before featureSingleAccountLink, only those of one
-// kind). Used links are kept so that they can be reported as used.
-func (s *state) dropLinks(account string, kind LinkKind) {
+// dropLinks removes an account's unused links. Used links are kept so that they can be reported as used.
+func (s *state) dropLinks(account string) {
 	for _, l := range linksOf(s.tx, account) {
 		if l.Used == 0 {
 			remove(s, l)
@@ -140,7 +139,7 @@ func (x *UseLink) apply(s *state) (reply Reply, err error) {
 
 	l.Used = s.now
 	put(s, l)
-	s.dropLinks(l.Account, l.Kind)
+	s.dropLinks(l.Account)
 
 	reply.Staff = l.Account
 	reply.Value = string(l.Kind)

@@ -19,11 +19,8 @@ func (l *Link) outstanding(now Time) bool {
 }
 
 // OutstandingLinks lists the invitation and reset links that are neither used nor expired, including
-// revoked ones. It lists none below the feature level of RevokeLink. Nodes only.
+// revoked ones. Nodes only.
 func (r Reader) OutstandingLinks(now Time) []*Link {
-	if !r.HandlesReturnedNotices() {
-		return nil
-	}
 	return slices.DeleteFunc(scanAuthorized[Link](r, RunNode, Range{}), func(l *Link) bool { return !l.outstanding(now) })
 }
 
@@ -81,7 +78,7 @@ func (s *state) markLinkRejected(m *MailOut) {
 }
 
 // linkIn returns the one-time link in a notice, or nil. It reads the stored message, so that it also
-// finds links that were sent before featureReturnedNotices.
+// finds links that were sent below level 10.
 func (s *state) linkIn(m *MailOut) *Link {
 	if m == nil || m.Purpose != MailNotice {
 		return nil

@@ -156,10 +156,10 @@ func (x *DecideNamesake) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Exists, FieldAccount)
 	default:
 		if !s.hasUsedAccount(n.Account) {
-			s.dropLinks(n.Account, "") // the invitation may have gone to another person
+			s.dropLinks(n.Account) // the invitation may have gone to another person
 		}
 		s.accountChanged(n.Account, IdentityJoined, n.Issuer, "")
-		s.markLinked(id)
+		id.Linked = s.now
 		s.dropSettledConflicts(id)
 		put(s, id)
 	}
@@ -196,7 +196,7 @@ func (s *state) unlinkNamesake(n *Namesake, p *Staff) Reply {
 		}
 	}
 
-	s.dropLinks(n.Account, "")
+	s.dropLinks(n.Account)
 	removeAll[ChangeNotice](s, Range{Prefix: string(accountKey.word(p.Email))})
 	p.Email = "" // before anything can be mailed there
 	return s.saveStaff(*p, p).and(s.accountChanged(n.Account, AccountDisowned, "", ""))
@@ -228,13 +228,12 @@ func (r Reader) Namesakes(account string) []*Namesake {
 }
 
 // JoinedForCertain reports whether an account is linked to a directory entry that is known to be
-// its owner's. It is always false below level 5. Nodes only.
+// its owner's. Nodes only.
 func (r Reader) JoinedForCertain(directory, account string) bool {
 	if !r.require(RunNode) {
 		return false
 	}
 
 	joined := identitiesAt(r.src, account, directory)
-	return len(joined) > 0 &&
-		load[Namesake](r.src, namesakeKey(account, joined[0].Subject)) == nil
+	return len(joined) > 0 && load[Namesake](r.src, namesakeKey(account, joined[0].Subject)) == nil
 }

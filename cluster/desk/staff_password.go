@@ -43,6 +43,7 @@ func (s *state) setPassword(account, phc string, kind ChangeKind, keep string) (
 
 	reply := s.accountChanged(account, kind, "", keep)
 	put(s, &WebPassword{Account: account, PHC: phc, Changed: s.now})
+
 	by := s.staffActor()
 	if s.env.Actor.Kind == NodeKind { // its owner has used a link
 		by = account

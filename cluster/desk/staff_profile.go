@@ -62,6 +62,3 @@ func (r Reader) Signature(account string) string {
 	}
 	return loadOr(r.src, &staffSignature{Account: account}).Text
 }
-
-// HasProfiles reports whether the desk's feature level includes SetProfile.
-func (r Reader) HasProfiles() bool { return true }

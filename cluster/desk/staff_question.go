@@ -90,8 +90,3 @@ func (s *state) answeredBy(m *Message) *Message {
 func (m *Message) isWritten() bool {
 	return m.Body != "" && !strings.HasPrefix(m.ID, MentionIDPrefix)
 }
-
-// NotesSingleAnswer reports whether only the first answer to a question about a chat becomes a note.
-func (r Reader) NotesSingleAnswer() bool {
-	return true
-}

@@ -86,9 +86,8 @@ func (r Reader) ReadMarker(scope ReadScope) uint64 {
 	return loadOr(r.src, &readMarker{Account: r.who.ID, Scope: scope}).Seq
 }
 
-// ReadMarkersSince returns the last seq before the desk began to store read markers. stored is false
-// if its feature level has none yet.
+// ReadMarkersSince returns the last seq before the desk began to store read markers. stored is
+// always true.
 func (r Reader) ReadMarkersSince() (seq uint64, stored bool) {
-	m := loadMeta(r.src)
-	return m.ReadMarkersSince, true
+	return loadMeta(r.src).ReadMarkersSince, true
 }

@@ -84,7 +84,7 @@ type RequiredCodes uint8
 const (
 	OneCode      RequiredCodes = iota
 	TwoCodes                   // two consecutive TOTP codes, or two recovery codes
-	OneUncounted               // some nodes don't count wrong codes yet
+	OneUncounted               // like OneCode, but a wrong one is not counted
 )
 
 const (

@@ -101,7 +101,7 @@ func availabilityOf(src Source, account string, clocks *timeoutTable, now Time) 
 // sleeping devices. A client with push connects by itself, so its session neither ends a lapse nor
 // overrules "do not disturb".
 func (d *Duty) availability(src Source, sessions []*Session, clocks *timeoutTable, now Time) Availability {
-	declines := slices.ContainsFunc(sessions, (*Session).declinesChats) && hasStrictStandby(src)
+	declines := slices.ContainsFunc(sessions, (*Session).declinesChats)
 
 	best := Unavailable
 	for _, x := range sessions {
@@ -115,7 +115,7 @@ func (d *Duty) availability(src Source, sessions []*Session, clocks *timeoutTabl
 		best = max(best, availability)
 	}
 
-	if best == Available || (best == Away && hasStrictStandby(src)) {
+	if best == Available || best == Away {
 		return best
 	}
 	return max(best, d.standbyAt(src, now))

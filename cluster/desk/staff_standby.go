@@ -91,21 +91,19 @@ func (d *Duty) standbyAt(src Source, now Time) Availability {
 
 	for _, id := range p.Departments {
 		calendar := dutyCalendar(src, id)
-		if d.on(calendar, now) && d.allowsStandby(src, calendar, now) {
+		if d.on(calendar, now) && d.allowsStandby(calendar, now) {
 			return d.Standby
 		}
 	}
 	return Unavailable
 }
 
-func hasStrictStandby(src Source) bool { return true }
-
 // allowsStandby reports whether sleeping devices may count in the department with this calendar, which
 // may be nil. Opening hours are not enough, because they do not say who is working.
-func (d *Duty) allowsStandby(src Source, calendar *Calendar, now Time) bool {
+func (d *Duty) allowsStandby(calendar *Calendar, now Time) bool {
 	timed := d.Timed && d.override(now) == DutyOn
 	onRota := calendar != nil && calendar.hasShift(d.Account, Interval{From: now, To: now + 1})
-	return timed || onRota || !hasStrictStandby(src)
+	return timed || onRota
 }
 
 // refreshStandby updates the account's duty state and chats after its registrations have changed.

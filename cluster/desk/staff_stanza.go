@@ -76,11 +76,6 @@ func (r Reader) Stanza(number uint64) (*Stanza, error) {
 	return load[Stanza](r.src, key("").num(number)), nil
 }
 
-// KeepsStanzas reports whether the desk's feature level includes SendStanza and SetPresence.
-func (r Reader) KeepsStanzas() bool {
-	return true
-}
-
 // Presence is the payload of a session's XMPP presence, which is relayed to colleagues. It is
 // removed with the session.
 type Presence struct {

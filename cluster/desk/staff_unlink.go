@@ -117,9 +117,6 @@ func hasBarredUser(src Source, account string) bool {
 	return slices.ContainsFunc(conflicts, func(n *Namesake) bool { return n.Separated })
 }
 
-// HasWrongPerson reports whether the feature level has RemoveIdentity.WrongPerson and Former.
-func (r Reader) HasWrongPerson() bool { return true }
-
 // CanSignIn reports whether an account can sign in to the staff pages with a local password, or at one
 // of the issuers. It requires ManageStaff.
 func (r Reader) CanSignIn(account string, issuers []string) bool {

@@ -16,9 +16,6 @@ const (
 	FieldFormerTags = "former_tags" // Busy: see MaxFormerTags
 )
 
-// HasTagRenames reports whether the desk's feature level includes RenameTag and SeparateTag.
-func (r Reader) HasTagRenames() bool { return true }
-
 // RenameTag makes a department's records with one tag count under another name. If that is the name
 // of another tag, it merges the two. A listed tag is replaced on the list.
 type RenameTag struct {

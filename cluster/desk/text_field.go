@@ -16,8 +16,11 @@ import (
 //	Comment string   `text:"words"`    // free text that may mention anyone
 //	Name    string   `text:"name"`     // identifies the patron
 //	Email   string   `text:"address"`  // the patron's address, or a list that includes others
-//	Tags    []string `text:"item,4"`   // items are removed whole; searched from feature level 4
+//	Tags    []string `text:"item"`     // items are removed whole
 //	MsgID   string   `text:"id"`       // may be derived from a name
+//
+// A tag that is new on an existing field names the feature level from which it applies, as in
+// "words,17".
 //
 // Erasure removes mentions of a person from all of these except single addresses, which identify
 // the record's owner. Retention clears names and addresses, and masks personal data in free text.
@@ -143,7 +146,7 @@ func (m *masker) maskRecord(r record) {
 		case kind == textName, kind == textAddress:
 			v.SetZero()
 		case kind == textWords && v.Kind() == reflect.String:
-			v.SetString(m.maskText(v.String()))
+			v.SetString(m.Mask(v.String()))
 		}
 	})
 }

@@ -18,21 +18,12 @@ const (
 // HasRedaction reports whether a redaction or an erasure has removed a part of text.
 func HasRedaction(text string) bool { return strings.Contains(text, redactedMask) }
 
-// masker masks the texts of one chat or ticket by the rules of a feature level. text_patron.go
-// teaches it about the patron.
+// masker masks the texts of one chat or ticket. text_patron.go teaches it about the patron.
 type masker struct {
 	mask.Masker
-	level       uint64
+	level       uint64   // decides which text tags apply
 	fieldNames  []string // the names that were found in fields
 	senderNames []string // the names that were found on emails
-}
-
-func (m *masker) maskText(text string) string {
-	switch {
-	default:
-		return m.Mask(text)
-	}
-	return mask.LegacyNumbers(text)
 }
 
 // maskLiveCards masks payment card numbers in a text that is about to be stored, unless an admin

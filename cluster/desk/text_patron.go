@@ -64,7 +64,7 @@ func (s *state) exchangeNames(m *masker, t *Ticket) {
 
 // mergedWith returns the other tickets of t's thread.
 func mergedWith(src Source, t *Ticket) (others []*Ticket) {
-	root := followMerges(src, t.Number)
+	root := mergeRoot(src, t.Number)
 	if root == nil {
 		return nil
 	}
@@ -82,7 +82,7 @@ const maxOtherNames = 20
 
 // rememberNames adds to others the names that differ from the current one. When the list is full,
 // the oldest are dropped.
-func (s *state) rememberNames(others *[]string, current string, names ...string) {
+func rememberNames(others *[]string, current string, names ...string) {
 	for _, name := range names {
 		if name != "" && name != current && !slices.Contains(*others, name) {
 			*others = append(*others, name)
@@ -92,8 +92,8 @@ func (s *state) rememberNames(others *[]string, current string, names ...string)
 }
 
 // renamePatron sets the name of a chat's patron. The caller stores the chat.
-func (s *state) renamePatron(chat *Chat, name string) {
-	s.rememberNames(&chat.OtherNames, name, chat.Name)
+func renamePatron(chat *Chat, name string) {
+	rememberNames(&chat.OtherNames, name, chat.Name)
 	chat.Name = name
 }
 
@@ -102,7 +102,7 @@ func (s *state) renamePatron(chat *Chat, name string) {
 func (s *state) passOnNames(related []*Ticket, name string, others []string) {
 	for _, r := range related {
 		if t := get[Ticket](s, r.key()); t != nil && !t.Masked() && !t.Erased() {
-			s.rememberNames(&t.OtherNames, t.Name, append([]string{name}, others...)...)
+			rememberNames(&t.OtherNames, t.Name, append([]string{name}, others...)...)
 			put(s, t)
 		}
 	}
@@ -167,9 +167,6 @@ func (m *masker) learnValues(values []Field, names []string) {
 }
 
 func (m *masker) learnNumbers(text string, from From) { m.LearnNumbers(text, from == FromPatron) }
-
-// MasksNames reports whether the desk's feature level lets retention mask names in text.
-func (r Reader) MasksNames() bool { return true }
 
 // AlwaysMaskedNames reports whether retention has masked names since the desk's first conversation. It
 // is false for a desk that had conversations before feature level 8, because that was not recorded.

@@ -40,7 +40,7 @@ type Ticket struct {
 	Locale     string
 	Assignee   string   `departure:"release"` // account
 	Chat       uint64   // the chat it came from
-	Tags       []string `text:"item,4"`
+	Tags       []string `text:"item"`
 	Merged     uint64   // the ticket that this one was merged into
 	Links      []uint64 // related tickets
 	Failed     []string `text:"address"`      // addresses that mail could not be delivered to
@@ -89,7 +89,7 @@ type Ticket struct {
 	OtherNames []string `text:"name" since:"7"`
 
 	// What this ticket added to the one that it was merged into; see carryValues.
-	CarriedTags   []string `text:"item,4" since:"7"`
+	CarriedTags   []string `text:"item" since:"7"`
 	CarriedFields []string `since:"7"` // field names
 
 	// Set instead of Email if the patron texted the library; see ticket_contact.go.
@@ -127,10 +127,9 @@ type Ticket struct {
 
 // Limits of a ticket.
 const (
-	MaxBody             = 32 << 10 // bytes of text that an entry holds; the rest is in a blob
-	MaxCc               = 20       // addresses
-	maxLinks            = 50
-	legacyMaxMergeDepth = 8
+	MaxBody  = 32 << 10 // bytes of text that an entry holds; the rest is in a blob
+	MaxCc    = 20       // addresses
+	maxLinks = 50
 )
 
 // How long a patron's email can reopen a closed ticket, and how long a ticket number in a subject
@@ -284,7 +283,7 @@ func (t *Ticket) link(n uint64) {
 	}
 }
 
-// setState changes the state and the fields that depend on it. From level 4 on only updateState calls it.
+// setState changes the state and the fields that depend on it. See updateState.
 func (t *Ticket) setState(to TicketState, now Time) {
 	t.State = to
 	t.ClosedAt = 0
@@ -323,23 +322,18 @@ func ticketObjectAndDepartment(src Source, t *Ticket) (Object, *Department) {
 
 // mergeRoot loads a ticket, or the one at the end of its chain of merges, however long that is.
 func mergeRoot(src Source, number uint64) *Ticket {
-	return walkMerges(number, Level, func(n uint64) *Ticket { return load[Ticket](src, ticketKey(n)) })
+	return walkMerges(number, func(n uint64) *Ticket { return load[Ticket](src, ticketKey(n)) })
 }
 
-// followMerges is mergeRoot for code that Apply runs, where the feature level limits the chain.
-func followMerges(src Source, number uint64) *Ticket {
-	return walkMerges(number, FeatureLevel(src), func(n uint64) *Ticket { return load[Ticket](src, ticketKey(n)) })
-}
-
-// resolveTicket is like followMerges, but uses the command's ticket cache, so the caller may modify
+// resolveTicket is like mergeRoot, but uses the command's ticket cache, so the caller may modify
 // the result.
 func (s *state) resolveTicket(number uint64) *Ticket {
-	return walkMerges(number, s.meta.Level, s.loadTicket)
+	return walkMerges(number, s.loadTicket)
 }
 
 // walkMerges follows a chain of merges to its end. It returns nil for a cycle, which only damaged
-// data has, and before featureOwnership for a chain longer than legacyMaxMergeDepth.
-func walkMerges(number, level uint64, load func(uint64) *Ticket) *Ticket {
+// data has.
+func walkMerges(number uint64, load func(uint64) *Ticket) *Ticket {
 	var visited []uint64
 	for !slices.Contains(visited, number) {
 		t := load(number)
@@ -354,8 +348,8 @@ func walkMerges(number, level uint64, load func(uint64) *Ticket) *Ticket {
 	return nil
 }
 
-// loadTicket loads a ticket without following merges. With featureTicketWaits, tickets are cached
-// per command, so that all its steps modify the same value.
+// loadTicket loads a ticket without following merges. Tickets are cached per command, so that all
+// its steps modify the same value.
 func (s *state) loadTicket(number uint64) *Ticket {
 	t := s.tickets[number]
 	if t == nil {

@@ -61,7 +61,7 @@ func (x *ReplyTicket) send(s *state, to []string) (Reply, error) {
 		return Reply{}, err
 	}
 
-	if err := s.checkDraftVersion(x.Draft, s.draft(t, s.staffActor()).Version); err != nil {
+	if err := checkDraftVersion(x.Draft, s.draft(t, s.staffActor()).Version); err != nil {
 		return Reply{}, err
 	}
 
@@ -98,14 +98,9 @@ func (x *ReplyTicket) send(s *state, to []string) (Reply, error) {
 		return Reply{}, err
 	}
 
-	s.dropSent(t, x.Draft, s.clearReply)
+	s.dropSent(t, x.Draft, (*Draft).clearReply)
 	s.recordResend(x.Resend, reply)
 	return reply, nil
-}
-
-// answerCopies returns an answer and its copies to other patrons, given any of them.
-func (s *state) answerCopies(e *TicketEntry) []*TicketEntry {
-	return remainingCopies(s.tx, e)
 }
 
 // withState returns the command with State defaulted to TicketPending.
@@ -140,7 +135,7 @@ func (x *UndoReply) apply(s *state) (Reply, error) {
 	}
 
 	if e.IsCcCopy() { // the original may have been resent
-		e = s.answerCopies(e)[0]
+		e = remainingCopies(s.tx, e)[0]
 	}
 
 	m := s.mailOut(e.MailID)
@@ -205,7 +200,7 @@ func (x *NoteTicket) apply(s *state) (Reply, error) {
 	if reply, ok := s.resentReply(x.Resend); ok {
 		return reply, nil
 	}
-	if err := s.checkDraftVersion(x.Draft, s.draft(t, s.staffActor()).Version); err != nil {
+	if err := checkDraftVersion(x.Draft, s.draft(t, s.staffActor()).Version); err != nil {
 		return Reply{}, err
 	}
 
@@ -250,12 +245,12 @@ func (s *state) admitHeldEntry(t *Ticket, e *TicketEntry) (Reply, error) {
 		if isGroup(e.Email, e.Others) && !isGroup(e.Email, own.Others) {
 			own.Others = append(slices.Clone(own.Others), OtherAddress{Kind: AddressGroup, Email: e.Email})
 		}
-	case s.tracksOmittedCc(own) && own.HasParticipant(e.Email): // accepting an email does not select its sender again
+	case own.tracksOmittedCc() && own.HasParticipant(e.Email): // accepting an email does not select its sender again
 	case !containsAddress(own.Recipients(), e.Email) && len(own.Cc) >= MaxCc:
 		return Reply{}, refuseField(Busy, FieldCc)
 	default:
 		own.addCc([]string{e.Email})
-		e.NewSender = s.has(featureNewSenderOmitsCc) && s.tracksOmittedCc(own)
+		e.NewSender = s.has(featureNewSenderOmitsCc) && own.tracksOmittedCc()
 	}
 
 	e.Held = NotHeld
@@ -290,7 +285,7 @@ func (x *ResendEntry) apply(s *state) (Reply, error) {
 	}
 
 	switch {
-	case !canResend(s.tx, e, s.meta.Level):
+	case !canResend(s.tx, e):
 		return Reply{}, refuseField(Conflict, FieldEntry)
 	case len(s.resendTo(t, e)) == 0:
 		return Reply{}, refuse(NeedsEmail)
@@ -304,7 +299,7 @@ func (x *ResendEntry) apply(s *state) (Reply, error) {
 	if err := s.checkForwardRecipients(t, s.resendTo(t, e)); err != nil {
 		return Reply{}, err
 	}
-	if err := s.checkRecipientsSeen(x.To, s.resendTo(t, e)); err != nil && len(x.To) > 0 {
+	if err := checkRecipientsSeen(x.To, s.resendTo(t, e)); err != nil && len(x.To) > 0 {
 		return Reply{}, err
 	}
 

@@ -33,9 +33,6 @@ func (d *Department) SetCloseAfter(days uint64) {
 // the departments of an upgraded desk until an admin decides.
 func (d *Department) HasClosePolicy() bool { return d.CloseAfter != 0 || d.NeverClose }
 
-// ClosesAnsweredTickets reports whether the desk's feature level includes Department.CloseAfter.
-func (r Reader) ClosesAnsweredTickets() bool { return true }
-
 // completeClosePolicy prepares the policy of a department that is about to be saved. Without one, an
 // existing department keeps its own, and a new department gets the default.
 func (s *state) completeClosePolicy(d *Department) {
@@ -218,7 +215,7 @@ type UnclosedTickets struct {
 // UnclosedTickets lists the departments whose answered tickets never expire, because no admin has
 // chosen a closing policy since the upgrade. It is empty unless the actor may manage the desk.
 func (r Reader) UnclosedTickets() (out []UnclosedTickets) {
-	if !r.ClosesAnsweredTickets() || !Can(*r.who, ManageDesk, Object{}) {
+	if !Can(*r.who, ManageDesk, Object{}) {
 		return nil
 	}
 

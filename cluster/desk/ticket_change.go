@@ -141,8 +141,8 @@ func (s *state) unassign(account string) (reply Reply) {
 // SetTicketState sets a ticket's state. TicketNew and TicketOpen keep it with staff even if no one
 // is waiting.
 //
-// From level 4, TicketPending and TicketClosed fail with Conflict while an email is held (Field
-// "held") or, unless NoAnswer is set, a participant is waiting for a reply (Field "unanswered").
+// TicketPending and TicketClosed fail with Conflict while an email is held (Field "held")
+// or, unless NoAnswer is set, a participant is waiting for a reply (Field "unanswered").
 // Any change fails with NewerLine if the ticket has entries that the actor hasn't seen.
 type SetTicketState struct {
 	Ticket   uint64
@@ -162,11 +162,7 @@ func (x *SetTicketState) apply(s *state) (Reply, error) {
 	if err != nil {
 		return Reply{}, err
 	}
-	return x.applyWithWaits(s, t)
-}
 
-// applyWithWaits updates the ticket's waits and resting state, from which its state is derived.
-func (x *SetTicketState) applyWithWaits(s *state, t *Ticket) (Reply, error) {
 	if t.State == x.State {
 		return Reply{Ticket: t.Number}, nil
 	}
@@ -370,8 +366,7 @@ func (s *state) setRequester(t *Ticket, name, email string) Reply {
 	if !sameAddress(t.Email, email) {
 		t.Verified = false
 		t.Cc = withoutAddress(t.Cc, email)
-		// otherwise resendTo would keep the old address
-		t.Listed = withoutAddress(t.Listed, t.Email)
+		t.Listed = withoutAddress(t.Listed, t.Email) // otherwise resendTo would keep the old address
 	}
 	s.correctMerged(t, t.Email, email)
 

@@ -132,11 +132,6 @@ func (r Reader) Absence(account string, now Time) Absence {
 	return duty.Absence
 }
 
-// KnowsAbsences reports whether the desk's feature level includes SetAbsence.
-func (r Reader) KnowsAbsences() bool {
-	return true
-}
-
 // isOutOfOffice reports whether p is out of office: either until a date that they set, or because a rota
 // gives them the day off, no other rota gives them a shift, and they are not at work anyway.
 func (s *state) isOutOfOffice(p *Staff, duty *Duty) bool {
@@ -195,24 +190,10 @@ func (s *state) cover(t *Ticket) {
 	s.reassign(t, to, "", TicketCovered)
 }
 
-// reassignOrphaned unassigns a waiting ticket whose assignee can no longer answer it. Before
-// featureArchivedTicketsStay, it also moves the ticket out of an archived department, except on a
-// staff action, because the actor could lose access.
-func (s *state) reassignOrphaned(t *Ticket) {
-	if t.Spam {
-		return
-	}
-
-	assignee := t.Assignee
-	if s.assigneeDeparted(t) {
-		assignee = ""
-	}
-
-	mayMove := s.staffActor() == "" && !s.staysArchived(t)
-	if department := intakeDepartment(s.tx, t.Department); department != t.Department && mayMove {
-		s.assign(t, assignee, department)
-	} else if assignee != t.Assignee {
-		s.assign(t, assignee, "")
+// unassignOrphaned unassigns a waiting ticket whose assignee can no longer answer it.
+func (s *state) unassignOrphaned(t *Ticket) {
+	if !t.Spam && t.Assignee != "" && s.assigneeDeparted(t) {
+		s.assign(t, "", "")
 	}
 }
 

@@ -214,7 +214,7 @@ func (x *AddDraftLine) apply(s *state) (Reply, error) {
 	if reply, ok := s.resentReply(x.Resend); ok {
 		return reply, nil
 	}
-	s.startReply(d)
+	d.startReply()
 	if !d.add(x.Text) {
 		return Reply{}, refuseField(Busy, FieldDraft)
 	}
@@ -313,7 +313,7 @@ func (x *KeepDraft) apply(s *state) (Reply, error) {
 
 	extendsStored := !d.boxesEmpty() && strings.Contains(x.Text, d.Text()) && strings.Contains(x.Note, d.Note) &&
 		includesFiles(options.Files, d.Options.Files) && includesFiles(noteFiles, d.NoteFiles) &&
-		s.mayExtendDraft(x.Version, x.Page, d.Page)
+		mayExtendDraft(x.Version, x.Page, d.Page)
 	sameContent := d.Text() == x.Text && d.Note == x.Note && d.Options.equal(options) && slices.Equal(d.NoteFiles, noteFiles) &&
 		d.NoteMissingFile == x.NoteMissingFile
 	sameHeader := SameAddresses(d.To, to) && d.Also == also && d.Formatted == x.Formatted
@@ -372,7 +372,7 @@ func (s *state) confirmDraft(t *Ticket, to []string, version uint64) {
 
 	d = withAudience(s.tx, t, d)
 	current := version != 0 && version == d.Version
-	undecided := needsRecipients(s.tx, t, d)
+	undecided := needsRecipients(t, d)
 	switch {
 	case undecided != (len(to) == 0): // only a draft that needs recipients is shown without any
 	case current && (undecided || SameAddresses(to, d.recipients(s.withMerged(t)))):
@@ -414,7 +414,7 @@ func (x *SendDraft) apply(s *state) (Reply, error) {
 	}
 
 	chosen := strings.Fields(x.To)
-	if needsRecipients(s.tx, t, d) != (len(chosen) > 0) {
+	if needsRecipients(t, d) != (len(chosen) > 0) {
 		return Reply{}, refuseField(Conflict, FieldRecipients)
 	}
 	if len(chosen) > 0 {
@@ -424,7 +424,7 @@ func (x *SendDraft) apply(s *state) (Reply, error) {
 
 	emailed := t.Email != "" || (!t.BySMS() && hasOtherRecipients(s.tx, t))
 	if emailed {
-		if err := s.checkRecipientsSeen(d.To, d.recipients(s.withMerged(t))); err != nil {
+		if err := checkRecipientsSeen(d.To, d.recipients(s.withMerged(t))); err != nil {
 			return Reply{}, err
 		}
 	}
@@ -446,7 +446,7 @@ func (x *SendDraft) apply(s *state) (Reply, error) {
 		send.Answer.To = d.To
 	}
 
-	s.clearReply(d)
+	d.clearReply()
 	s.saveDraft(t, d)
 	return send.apply(s)
 }
@@ -474,19 +474,18 @@ func (x *DiscardDraft) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(NotFound, FieldDraft)
 	}
 
-	keepsFiles := len(d.Options.Files) > 0
 	switch {
 	case x.File != "" && !slices.Contains(d.Options.Files, x.File):
 		return Reply{}, refuseField(NotFound, FieldFile)
 	case x.File != "":
 		d.Options.Files = withoutString(d.Options.Files, x.File)
-	case x.Last && (len(d.Lines) > 1 || (len(d.Lines) == 1 && keepsFiles)):
+	case x.Last && (len(d.Lines) > 1 || (len(d.Lines) == 1 && len(d.Options.Files) > 0)):
 		d.Lines = d.Lines[:len(d.Lines)-1]
 	case x.Last:
 		d.Lines = nil // first, so that Omitted is kept
-		s.clearReply(d)
+		d.clearReply()
 	default:
-		s.clearReply(d)
+		d.clearReply()
 	}
 	return s.saveDraft(t, d), nil
 }

@@ -45,9 +45,9 @@ func includesRequester(addresses []string, parts []*Ticket) bool {
 }
 
 // NeedsRecipients reports whether SendDraft requires To for a draft in t.
-func (r Reader) NeedsRecipients(t *Ticket, d *Draft) bool { return needsRecipients(r.src, t, d) }
+func (r Reader) NeedsRecipients(t *Ticket, d *Draft) bool { return needsRecipients(t, d) }
 
-func needsRecipients(src Source, t *Ticket, d *Draft) bool {
+func needsRecipients(t *Ticket, d *Draft) bool {
 	noneTicked := d.Options.Chosen && len(d.To)+len(d.Options.Cc) == 0
 	return (len(d.WrittenFor) > 0 || noneTicked) && d.HasReply() && !t.BySMS()
 }
@@ -69,7 +69,7 @@ func (d *Draft) unaddress(writtenFor []string) {
 
 // mixedAudience returns the argument for unaddress after other is added to d in t. It is empty if the
 // result can keep its recipients.
-func (s *state) mixedAudience(t *Ticket, d, other *Draft) []string {
+func mixedAudience(t *Ticket, d, other *Draft) []string {
 	switch {
 	case t.BySMS() || !other.HasReply():
 		return nil
@@ -82,8 +82,8 @@ func (s *state) mixedAudience(t *Ticket, d, other *Draft) []string {
 }
 
 // joinReplies appends other's reply to d, which is a draft in t.
-func (s *state) joinReplies(t *Ticket, d, other *Draft) {
-	mixed := s.mixedAudience(t, d, other)
+func joinReplies(t *Ticket, d, other *Draft) {
+	mixed := mixedAudience(t, d, other)
 	d.joinReply(other)
 	d.unaddress(mixed)
 }
@@ -119,11 +119,11 @@ func (s *state) returnDrafts(t, root *Ticket) {
 		}
 
 		to := s.draft(t, d.Account)
-		s.joinReplies(t, to, d)
+		joinReplies(t, to, d)
 		to.Seen = min(to.Seen, d.Seen)
 		s.storeDraft(t, to)
 
-		s.clearReply(d)
+		d.clearReply()
 		s.storeDraft(root, d)
 	}
 }

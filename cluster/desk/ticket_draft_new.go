@@ -32,7 +32,7 @@ func (d *NewTicketDraft) key() key         { return staffKey(d.Account) }
 func (d *NewTicketDraft) entries() []Entry { return expiry(d.Expires) }
 
 // KeepNewTicketDraft replaces the actor's NewTicketDraft. Without fields and files it discards it.
-// From level 9, the reply's Line is the new version.
+// The reply's Line is the new version.
 type KeepNewTicketDraft struct {
 	Fields []Field
 	Files  []string
@@ -61,14 +61,10 @@ func (x *KeepNewTicketDraft) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Conflict, FieldDraft)
 	}
 
-	d := &NewTicketDraft{Account: me, Fields: x.Fields, Files: s.ownUploads(x.Files), Expires: s.now.Add(newTicketDraftTTL)}
-	var reply Reply
-	d.Page = x.Page
-	d.Expires = max(d.Expires, stored.Expires+1)
-	reply.Line = d.Version()
-
+	d := &NewTicketDraft{Account: me, Fields: x.Fields, Files: s.ownUploads(x.Files), Page: x.Page}
+	d.Expires = max(s.now.Add(newTicketDraftTTL), stored.Expires+1) // it doubles as the version
 	putOrRemove(s, d, len(d.Fields) > 0 || len(d.Files) > 0)
-	return reply, nil
+	return Reply{Line: d.Version()}, nil
 }
 
 // NewTicketDraft returns the actor's unfinished Create ticket form, or nil.

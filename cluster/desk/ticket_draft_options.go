@@ -48,10 +48,6 @@ func draftState(status TicketState) TicketState {
 	return ""
 }
 
-// HasWholeDrafts reports whether the desk's feature level stores ReplyOptions, ForwardDraft and
-// NewTicketDraft.
-func (r Reader) HasWholeDrafts() bool { return true }
-
 // HasReply reports whether the reply has text or files.
 func (d *Draft) HasReply() bool {
 	return len(d.Lines) > 0 || len(d.Options.Files) > 0 || d.Options.MissingFile
@@ -101,7 +97,7 @@ func isSelectable(parts []*Ticket, address string) bool {
 }
 
 // clearReply empties the reply box.
-func (s *state) clearReply(d *Draft) {
+func (d *Draft) clearReply() {
 	if d.HasReply() {
 		d.Omitted = 0
 	}
@@ -123,9 +119,9 @@ func (d *Draft) clearNote() {
 
 // startReply prepares a draft for text from an XMPP client. A new reply does not inherit the choices
 // that were left in an empty reply box.
-func (s *state) startReply(d *Draft) {
+func (d *Draft) startReply() {
 	if !d.HasReply() {
-		s.clearReply(d)
+		d.clearReply()
 	}
 }
 

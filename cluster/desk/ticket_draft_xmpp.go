@@ -11,9 +11,6 @@ type DraftUpload struct {
 	Lines uint64 // the draft's line count after that message
 }
 
-// RemovesDraftFiles reports whether the desk's feature level has DiscardDraft.File.
-func (r Reader) RemovesDraftFiles() bool { return true }
-
 // Attachable reports whether an upload is still free to become an attachment of any reply.
 func (f *File) Attachable() bool { return f.unsent() }
 

@@ -75,7 +75,7 @@ func (s *state) attachFiles(ticket, entry uint64, files []*File) {
 	for _, f := range files {
 		ids = append(ids, f.ID)
 	}
-	for _, e := range s.answerCopies(get[TicketEntry](s, entryKey(ticket, entry))) {
+	for _, e := range remainingCopies(s.tx, get[TicketEntry](s, entryKey(ticket, entry))) {
 		put(s, &attachments{Ticket: e.Ticket, Entry: e.N, Files: ids})
 	}
 }
@@ -130,7 +130,7 @@ func (s *state) removeAttached(e *TicketEntry) uint64 {
 		return 0
 	}
 
-	for _, c := range s.answerCopies(e) {
+	for _, c := range remainingCopies(s.tx, e) {
 		if c.key() != e.key() && get[attachments](s, c.key()) != nil {
 			remove(s, a)
 			return 0
@@ -150,7 +150,7 @@ func (s *state) removeAttached(e *TicketEntry) uint64 {
 }
 
 // attachedOutside reports whether an entry of another ticket has a file. This finds the copies made by
-// an erasure, which answerCopies does not know.
+// an erasure, which remainingCopies does not know.
 func (s *state) attachedOutside(ticket uint64, f *File) bool {
 	holders := find[attachments](s, Range{Index: byFile, Prefix: string(f.key())})
 	return slices.ContainsFunc(holders, func(a *attachments) bool { return a.Ticket != ticket })

@@ -60,7 +60,7 @@ func ForwardSubject(t *Ticket) string {
 	return CutBytes("Fwd: "+strings.TrimPrefix(t.Subject, "Fwd: "), maxSubject)
 }
 
-// CanForward reports whether ForwardTicket accepts a ticket at the desk's feature level.
+// CanForward reports whether ForwardTicket accepts a ticket.
 func (r Reader) CanForward(t *Ticket) bool {
 	return t.Parent == 0 && !t.Masked()
 }
@@ -93,7 +93,7 @@ func (x *ForwardTicket) apply(s *state) (Reply, error) {
 	if reply, ok := s.resentReply(x.Resend); ok {
 		return reply, nil
 	}
-	if err := s.checkDraftVersion(x.Draft, s.draft(host, s.staffActor()).Forward.Version); err != nil {
+	if err := checkDraftVersion(x.Draft, s.draft(host, s.staffActor()).Forward.Version); err != nil {
 		return Reply{}, err
 	}
 
@@ -198,11 +198,6 @@ func (x *AbandonForward) apply(s *state) (Reply, error) {
 		return r.Cause.Ticket == forward.Number && (r.Kind == ReasonAwaitsTeam || r.Kind == ReasonUndelivered)
 	})
 	return s.addSystemEntry(s.loadTicket(forward.Number), ForwardAbandoned, "", 0), nil
-}
-
-// HandlesMisaddressedMail reports whether the feature level has AbandonForward and AddToDraft.Formatted.
-func (r Reader) HandlesMisaddressedMail() bool {
-	return true
 }
 
 // IsForwardEvent reports whether an entry of a parent refers to the forward in Ref.

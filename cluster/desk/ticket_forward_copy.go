@@ -85,7 +85,6 @@ func forwardItems(src Source, host *Ticket) (items []ForwardItem) {
 // forwardableEntries returns a ticket's newest entries, newest first, and its question however old.
 func forwardableEntries(src Source, t *Ticket) []*TicketEntry {
 	entries := newestEntries(src, t)
-
 	if question := load[TicketEntry](src, entryKey(t.Number, 1)); question != nil && entries[len(entries)-1].N > 1 {
 		entries = append(entries, question)
 	}
@@ -144,10 +143,10 @@ func answerItems(src Source, t *Ticket, e *TicketEntry, message ForwardItem) (it
 		item.InChat = false
 		item.Text = answer
 		if link, ok := strings.CutPrefix(answer, formLinkPrefix); ok {
-			m := &masker{level: FeatureLevel(src)}
+			m := &masker{}
 			m.learnTicket(src, t)
 			item.Kind = ItemLink
-			item.Text = formLinkPrefix + m.maskText(link)
+			item.Text = formLinkPrefix + m.Mask(link)
 		}
 		items = append(items, item)
 	}

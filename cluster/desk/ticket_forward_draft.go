@@ -73,7 +73,7 @@ func (x *KeepForwardDraft) apply(s *state) (Reply, error) {
 	if t.Parent != 0 {
 		return Reply{}, refuseField(Conflict, FieldForward)
 	}
-	if err := s.checkDraftVersion(x.ReplyVersion, d.Version); err != nil {
+	if err := checkDraftVersion(x.ReplyVersion, d.Version); err != nil {
 		return Reply{}, err
 	}
 
@@ -88,7 +88,7 @@ func (x *KeepForwardDraft) apply(s *state) (Reply, error) {
 
 	stored := d.Forward
 	extendsStored := !stored.Empty() && strings.Contains(f.Text, stored.Text) && includesFiles(f.Files, stored.Files) &&
-		s.mayExtendDraft(f.Version, f.Page, stored.Page)
+		mayExtendDraft(f.Version, f.Page, stored.Page)
 	switch {
 	case x.FromReply:
 		d.Forward.join(f)
@@ -99,7 +99,7 @@ func (x *KeepForwardDraft) apply(s *state) (Reply, error) {
 	}
 
 	s.storeForwardDraft(t, d)
-	s.dropSent(t, x.ReplyVersion, s.clearReply)
+	s.dropSent(t, x.ReplyVersion, (*Draft).clearReply)
 	return Reply{Seq: d.Forward.Version, Ticket: t.Number}, nil
 }
 

@@ -129,10 +129,8 @@ func (s *state) redactForwards(t *Ticket, line *Line, word mask.Phrase) {
 			return s.redactText(in, text, word)
 		case line.hasExcerpt(strings.TrimPrefix(text, "Fwd: ")), text == "Fwd: "+firstWords(line.Text):
 			return redactedMask, true
-		default:
-			return line.redactCopies(text)
 		}
-		return mask.RedactWord(text, line.Body())
+		return line.redactCopies(text)
 	}
 
 	for _, number := range t.Forwards {

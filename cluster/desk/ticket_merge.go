@@ -51,8 +51,7 @@ const maxParts = 50
 // resolve to the target. UnmergeTicket undoes it.
 //
 // Each patron's emails and replies stay in their own ticket (see Reader.Correspondents), so that
-// neither learns of the other. Below level 4, the merged ticket's requester gets replies only if
-// both tickets have the same address. Otherwise their next email is held for staff to admit.
+// neither learns of the other.
 type MergeTickets struct{ Ticket, Into uint64 }
 
 func (x *MergeTickets) apply(s *state) (Reply, error) {
@@ -164,7 +163,7 @@ func (s *state) carryOwner(t, into *Ticket) {
 func (s *state) moveDrafts(t, into *Ticket) {
 	for _, d := range find[Draft](s, Range{Index: byChat, Prefix: string(ticketKey(t.Number))}) {
 		to := s.draft(into, d.Account)
-		s.joinReplies(into, to, d)
+		joinReplies(into, to, d)
 
 		to.Forward.join(d.Forward)
 		to.NoteFiles = joinFiles(to.NoteFiles, d.NoteFiles)

@@ -26,9 +26,6 @@ func (x *NoteWithFiles) apply(s *state) (Reply, error) {
 	return reply, err
 }
 
-// HasRichMessages reports whether the desk's feature level allows formatted replies and NoteWithFiles.
-func (r Reader) HasRichMessages() bool { return true }
-
 // IsNoteFile reports whether a file is attached to an internal note and was never sent. Knowing its ID
 // is then not enough: it is for those who may read the ticket, through Attached.
 func (r Reader) IsNoteFile(f *File) (inNote bool) {

@@ -8,7 +8,7 @@ import "slices"
 // from Ticket.Cc to Ticket.Listed. Only staff, or the patron's authenticated email, move it back.
 
 // tracksOmittedCc reports whether that rule applies to t. In a forward, the requester is not the patron.
-func (s *state) tracksOmittedCc(t *Ticket) bool { return t.Parent == 0 }
+func (t *Ticket) tracksOmittedCc() bool { return t.Parent == 0 }
 
 // mayBeFromRequester reports whether t's requester wrote e, or may have: the desk cannot tell a new
 // sender from the requester's second address.
@@ -19,7 +19,7 @@ func (e *TicketEntry) mayBeFromRequester(t *Ticket) bool {
 // deselectOmittedCc deselects each Cc that e omits, if t's requester may have written it. That includes
 // their other tickets in the thread, since one reply answers them all.
 func (s *state) deselectOmittedCc(t *Ticket, e *TicketEntry) {
-	if !s.tracksOmittedCc(t) || !e.mayBeFromRequester(t) {
+	if !t.tracksOmittedCc() || !e.mayBeFromRequester(t) {
 		return
 	}
 
@@ -86,7 +86,7 @@ func (s *state) newSendersSince(t *Ticket, effect sendEffect) []*TicketEntry {
 
 // selectNamed adds the addresses on a recipient's authenticated email to Cc.
 func (s *state) selectNamed(t *Ticket, from string, named []string) {
-	if !s.tracksOmittedCc(t) {
+	if !t.tracksOmittedCc() {
 		t.addCc(named)
 		return
 	}

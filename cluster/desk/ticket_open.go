@@ -69,7 +69,7 @@ const (
 )
 
 func (x *OpenTicket) apply(s *state) (Reply, error) {
-	if err := s.checkDraftVersion(x.Draft, s.newTicketDraft().Version()); err != nil {
+	if err := checkDraftVersion(x.Draft, s.newTicketDraft().Version()); err != nil {
 		return Reply{}, err
 	}
 
@@ -235,9 +235,8 @@ func (x *OpenTicket) answer(s *state, t *Ticket, original uint64, snooze snoozeV
 	}
 
 	undo := s.beginSend(t.Number, x.State, append([]string{x.Email}, x.Cc...))
-	var to []string
 	own := s.loadTicket(original)
-	to = []string{cmp.Or(x.Email, own.Email)}
+	to := []string{cmp.Or(x.Email, own.Email)}
 	own.addListed(to)
 	own.addCc(x.Cc)
 	if !allParticipate([]*Ticket{own}, x.Cc) {
@@ -270,24 +269,6 @@ func (x *OpenTicket) answer(s *state, t *Ticket, original uint64, snooze snoozeV
 		s.attachUploads(reply, files)
 	}
 	return nil
-}
-
-// TakesFullFirstReply reports whether the desk's feature level includes OpenTicket.Cc and Files.
-func (r Reader) TakesFullFirstReply() bool {
-	return true
-}
-
-// AnswersNewTickets reports whether the desk's feature level includes OpenTicket.Answer and For.
-func (r Reader) AnswersNewTickets() bool {
-	return true
-}
-
-// AssignsNewTickets reports whether the desk's feature level includes OpenTicket.Assignee.
-func (r Reader) AssignsNewTickets() bool { return true }
-
-// SetsNewTicketState reports whether the desk's feature level includes OpenTicket.State.
-func (r Reader) SetsNewTicketState() bool {
-	return true
 }
 
 func (x *OpenTicket) fromChat(s *state) (Reply, error) {
@@ -408,7 +389,7 @@ func (x *OpenTicket) updateContact(s *state, chat *Chat) {
 		return
 	}
 
-	s.renamePatron(chat, cmp.Or(x.Name, chat.Name))
+	renamePatron(chat, cmp.Or(x.Name, chat.Name))
 	if x.Email != "" {
 		s.setChatEmail(chat, x.Email)
 		s.noteStaffAddress(chat)
@@ -552,7 +533,7 @@ func (x *AskQuestion) apply(s *state) (Reply, error) {
 		return Reply{}, refuseField(Invalid, FieldID)
 	case x.Email == "" && !form.EmailOptional:
 		return Reply{}, refuseField(NeedsEmail, FieldEmail)
-	case get[Department](s, departmentKey(x.Department)) == nil, !takesQuestions(s.tx, s.meta.Level, x.Department):
+	case get[Department](s, departmentKey(x.Department)) == nil, !takesQuestions(s.tx, x.Department):
 		return Reply{}, refuseField(NotFound, FieldDepartment)
 	case x.Blob != "" && !isHexHash(x.Blob), (x.Blob == "") != (len(x.Files) == 0), len(x.Files) > maxFiles,
 		slices.ContainsFunc(x.Files, invalidFile):
@@ -614,11 +595,6 @@ func (x *AskQuestion) entry(s *state, form *Department) TicketEntry {
 		BlobSize: x.BlobSize,
 		Files:    x.Files,
 	}
-}
-
-// TakesQuestionFiles reports whether the desk's feature level includes AskQuestion.Files.
-func (r Reader) TakesQuestionFiles() bool {
-	return true
 }
 
 // KeyQuestion is the Key.Kind of AskQuestion. The principal is "form", and the client chooses the

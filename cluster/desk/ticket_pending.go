@@ -93,8 +93,6 @@ func (s *state) addressGiven(chat *Chat, previous string) Reply {
 			}
 			s.endMissed(chat, "")
 		}
-	case t != nil:
-		s.replaceFailedAddress(t, chat.Email)
 	case p != nil:
 		t = s.ticketFrom(chat, s.pendingDepartment(p), p.Subject, p.By)
 		if p.Assignee != "" {

@@ -46,9 +46,7 @@ func hasStaffReply(src Source, t *Ticket) bool {
 
 // openForProposal puts a ticket on the lists, unless the actor can decide on the proposal there.
 func (s *state) openForProposal(t *Ticket) {
-	opens := s.env.Actor.Kind == PatronKind
-	opens = !s.mayReadTicket(t)
-	if !opens {
+	if s.mayReadTicket(t) {
 		return
 	}
 
@@ -148,11 +146,6 @@ func (r Reader) AddressProposals(t *Ticket) (proposals []AddressProposal) {
 		}
 	}
 	return proposals
-}
-
-// AcceptsProposals reports whether the desk's feature level includes SetTicketRequester.Accept.
-func (r Reader) AcceptsProposals() bool {
-	return true
 }
 
 // AddressAwaitsStaff reports whether a chat's patron gave an address that its ticket did not take. It is

@@ -24,7 +24,7 @@ func (s *state) needsOnlyEmail(chat *Chat, lines []*Line) bool {
 
 	promised := chat.Owed || chat.Promise.Until != 0 || s.owesTicket(chat)
 	unanswered := lines[len(lines)-1].Holding || lastExchange(s.tx, chat).unanswered(chat)
-	return !promised && !unanswered && !s.awaitsFollowUp(chat)
+	return !promised && !unanswered && !chat.awaitsFollowUp()
 }
 
 // mailInQuietTicket creates a quiet ticket for a chat, and emails lines in it.

@@ -39,9 +39,6 @@ type Quote struct {
 	Caution QuoteCaution // "" = it is quoted by default
 }
 
-// ChoosesQuotes reports whether the desk's feature level includes ReplyTicket.Quote.
-func (r Reader) ChoosesQuotes() bool { return true }
-
 // ProposeQuote returns the quote for the next reply to some participants of t, or nil if there is
 // nothing to quote. It does not follow merges.
 func (r Reader) ProposeQuote(t *Ticket, to []string) *Quote {
@@ -130,7 +127,7 @@ func withoutLinks(text string) string {
 func messageBody(src Source, e *TicketEntry) string {
 	text := e.Body()
 	if lines := linesOfEntry(src, e); len(lines) > 0 {
-		text = bodyOf(src, lines)
+		text = bodyOf(lines)
 	}
 	if e.Truncated {
 		text += " […]"

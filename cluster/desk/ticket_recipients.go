@@ -67,7 +67,7 @@ func (s *state) sendAnswer(t *Ticket, answer TicketEntry, to []string) (Reply, e
 
 // checkRecipientsSeen returns Conflict (Field "recipients") if the actual recipients differ from those shown
 // to the author.
-func (s *state) checkRecipientsSeen(named, to []string) error {
+func checkRecipientsSeen(named, to []string) error {
 	if !SameAddresses(named, to) {
 		return refuseField(Conflict, FieldRecipients)
 	}
@@ -147,12 +147,12 @@ func (s *state) resendTo(t *Ticket, e *TicketEntry) []string {
 			t = &Ticket{}
 		}
 	}
-	return t.resendTo(e, s.meta.Level)
+	return t.resendTo(e)
 }
 
 // resendTo returns the original recipients of one of t's own entries, with the requester's address
 // replaced if it has since been corrected. It omits removed Cc addresses, unless there are no others.
-func (t *Ticket) resendTo(e *TicketEntry, level uint64) (out []string) {
+func (t *Ticket) resendTo(e *TicketEntry) (out []string) {
 	to := e.Recipients
 	corrected := !e.Aside && (len(to) == 0 || !t.HasParticipant(to[0]))
 	if t.Email != "" && corrected {
@@ -174,5 +174,5 @@ func (r Reader) ResendGoesTo(e *TicketEntry) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	return t.resendTo(e, FeatureLevel(r.src)), nil
+	return t.resendTo(e), nil
 }

@@ -26,9 +26,6 @@ type RedactTicket struct {
 	ThisTicket bool `since:"9"` // keep Word in the tickets that were merged with Ticket or split from it
 }
 
-// RedactsTickets reports whether the desk's feature level includes RedactTicket.
-func (r Reader) RedactsTickets() bool { return true }
-
 // Redactable reports whether an entry is a message that has not been removed as a whole.
 func (e *TicketEntry) Redactable() bool {
 	isMessage := e.N != 0 && e.Kind != EntrySystem && e.Kind != EntryMailOut
@@ -187,7 +184,7 @@ func (x *RedactTicket) redactEntry(s *state) (reply Reply, err error) {
 		}
 	}
 
-	for _, c := range s.answerCopies(e) {
+	for _, c := range remainingCopies(s.tx, e) {
 		s.contentChanged(s.loadTicket(c.Ticket))
 	}
 	return reply, err
@@ -251,7 +248,7 @@ func (s *state) redactMessage(e *TicketEntry) error {
 		}
 	}
 
-	for _, c := range s.answerCopies(get[TicketEntry](s, e.key())) {
+	for _, c := range remainingCopies(s.tx, get[TicketEntry](s, e.key())) {
 		for _, f := range entryFiles(s.tx, c) {
 			s.redactAttachment(c, f)
 		}

@@ -103,8 +103,7 @@ func (s *state) undoRedirect(t *Ticket, e *TicketEntry, earlier earlierMail) Rep
 	e.HoldUntil = 0
 	if m := s.mailOut(e.MailID); m != nil {
 		e.MessageID = m.MessageID
-		doubtful := m.State == OutDoubtful
-		if m.isFinal() || doubtful { // it may have been delivered or bounced since
+		if m.isFinal() || m.State == OutDoubtful { // it may have been delivered or bounced since
 			e.Mail = m.State
 		}
 	}

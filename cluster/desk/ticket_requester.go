@@ -23,7 +23,7 @@ const (
 
 // recordRequester adds a thread entry if the requester of t differs from the given former one.
 func (s *state) recordRequester(t *Ticket, oldName, oldEmail string) {
-	s.rememberNames(&t.OtherNames, t.Name, oldName)
+	rememberNames(&t.OtherNames, t.Name, oldName)
 	switch {
 	case !strings.EqualFold(oldEmail, t.Email):
 		what := RequesterChanged

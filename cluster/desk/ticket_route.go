@@ -7,7 +7,7 @@ import (
 	"slices"
 )
 
-// MaxFormQuestions replaces MaxPreChatQuestions from feature level 7.
+// MaxFormQuestions is how many questions for patrons a department can have.
 const MaxFormQuestions = 10
 
 // The values of [Error.Field] for an OptionRoute that cannot be followed.
@@ -38,17 +38,6 @@ func (f ClosingField) Route(option string) OptionRoute {
 		}
 	}
 	return OptionRoute{Option: option}
-}
-
-// HasTicketQueues reports whether the desk's feature level includes tickets-only departments, queue
-// notifications, routes and the settings of the hosted form.
-func (r Reader) HasTicketQueues() bool { return true }
-
-// QuestionLimit returns how many questions for patrons a department can have.
-func (r Reader) QuestionLimit() int { return questionLimit(FeatureLevel(r.src)) }
-
-func questionLimit(level uint64) int {
-	return MaxFormQuestions
 }
 
 // checkRoutes validates the new and changed routes of d. A stored route may have gone stale, which

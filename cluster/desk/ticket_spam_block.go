@@ -70,9 +70,14 @@ func (s *state) spamSender(t *Ticket) *spammer {
 		return nil
 	}
 
-	m := &spammer{Email: id, Checked: e.Auth == AuthPass && id == lower(e.Email), Ticket: t.Number, Last: s.now}
-	m.Department = t.Department
-	m.Form = t.Channel == ChannelForm
+	m := &spammer{
+		Email:      id,
+		Checked:    e.Auth == AuthPass && id == lower(e.Email),
+		Ticket:     t.Number,
+		Last:       s.now,
+		Department: t.Department,
+		Form:       t.Channel == ChannelForm,
+	}
 
 	if m.Form {
 		m.Last = s.now.Add(formBlockTTL - spammerTTL) // both kinds expire through one index
@@ -139,9 +144,7 @@ func libraryHasAnswered(src Source, address, department string) bool {
 // spamTicket returns the spam ticket for an email from a blocked sender, or nil if the email is not
 // spam.
 func (s *state) spamTicket(x *IngestMail) *Ticket {
-	department := x.Department
-	department = intakeDepartment(s.tx, department)
-
+	department := intakeDepartment(s.tx, x.Department)
 	id := authorAddress(x.From, x.Others)
 	m := findBlock(s.tx, id, department, false)
 	if m == nil || x.PassedOn || s.isSpamElsewhere(m.Ticket, department) {

@@ -41,9 +41,6 @@ func (r Reader) CanOpenTicket(chat *Chat) bool {
 	return mayOpenTicket(r.src, *r.who, chat) && (chat == nil || (!chat.Practice() && r.CanInChat(chat, AnnotateChat)))
 }
 
-// HasTraineeTickets reports whether the desk's feature level lets trainees create their chats' tickets.
-func (r Reader) HasTraineeTickets() bool { return true }
-
 // TicketNumberOf returns the number of the ticket that was created from a chat, or 0. Staff need only
 // have access to the chat.
 func (r Reader) TicketNumberOf(chat *Chat) uint64 {

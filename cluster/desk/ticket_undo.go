@@ -81,7 +81,7 @@ func (s *state) finishSend(u *sendUndo, sent Reply) {
 
 // undoSend withdraws a reply in t, which is a merge root or a forward.
 func (s *state) undoSend(t *Ticket, e *TicketEntry) Reply {
-	copies := s.answerCopies(e)
+	copies := remainingCopies(s.tx, e)
 	u := loadOr(s.tx, &sendUndo{Ticket: copies[0].Ticket, Entry: copies[0].N})
 	remove(s, u)
 	if u.Earlier.Mail != OutNone {
@@ -105,7 +105,7 @@ func (s *state) undoSend(t *Ticket, e *TicketEntry) Reply {
 		} else {
 			d.Seen = copies[0].Seq
 		}
-		s.joinReplies(t, d, s.draftFrom(t, u, copies))
+		joinReplies(t, d, s.draftFrom(t, u, copies))
 		reply.Line = s.saveDraft(t, d).Line
 	}
 
@@ -159,8 +159,7 @@ func (s *state) restoreTickets(t *Ticket, u *sendUndo, copies []*TicketEntry) (u
 		untouched = untouched && current[i].equal(effect.After)
 	}
 
-	var stillWaiting []string
-	stillWaiting = s.waitingAddresses(host)
+	stillWaiting := s.waitingAddresses(host)
 	for _, c := range copies {
 		s.resumeWaits(c, nil)
 	}
@@ -174,7 +173,7 @@ func (s *state) restoreTickets(t *Ticket, u *sendUndo, copies []*TicketEntry) (u
 		values := current[i]
 		values.revertAddresses(effect, later)
 		if !regrouped {
-			s.revertHandling(&values, effect, later)
+			revertHandling(&values, effect, later)
 		}
 		s.setTicketValues(part, values)
 
@@ -266,7 +265,7 @@ func (s *state) passOnToLaterReplies(undone *sendUndo, later []*TicketEntry, sti
 			for _, effect := range undone.Tickets {
 				if next := &u.Tickets[i]; next.Number == effect.Number {
 					next.Before.revertAddresses(effect, between)
-					s.revertHandling(&next.Before, effect, between)
+					revertHandling(&next.Before, effect, between)
 					next.After.revertAddresses(effect, later)
 				}
 			}

@@ -81,7 +81,7 @@ func revert[T comparable](value *T, before, after T) {
 }
 
 // revertHandling undoes a reply's effect on a ticket's assignee and list. later are the messages since.
-func (s *state) revertHandling(v *ticketValues, effect sendEffect, later []*TicketEntry) {
+func revertHandling(v *ticketValues, effect sendEffect, later []*TicketEntry) {
 	before, after := effect.Before, effect.After
 	staffWrote := slices.ContainsFunc(later, func(e *TicketEntry) bool { return e.From == FromStaff })
 	answered := slices.ContainsFunc(later, func(e *TicketEntry) bool { return e.From == FromStaff && e.Ticket == effect.Number })
@@ -106,7 +106,7 @@ func (s *state) revertHandling(v *ticketValues, effect sendEffect, later []*Tick
 	losesSnooze := !undisturbed && before.Snooze.Until != 0 && after.Snooze.Until == 0 && v.Snooze.Until == 0 && !v.Spam
 	switch {
 	case losesSnooze && v.Status == after.Status:
-		v.Status.LeftAs = TicketOpen
+		v.Status.LeftAs = TicketOpen // the snooze cannot be restored
 	case undisturbed || closedByReply || before.Status.LeftAs == TicketOpen:
 		revert(&v.Status, before.Status, after.Status)
 	}

@@ -17,8 +17,6 @@ import (
 //
 // A participant's message starts a wait, and a reply to them ends it. If the reply is withdrawn or
 // not delivered, the wait resumes. "No answer needed" counts as a reply.
-//
-// Before featureTicketWaits, each command sets the state itself.
 
 // Wait records that a participant is waiting for a reply.
 type Wait struct {
@@ -65,10 +63,11 @@ func (t *Ticket) requesterWait() *Wait {
 // returnToStaff makes sure that available staff see a ticket that needs a reply: it ends any snooze,
 // and arranges cover if the assignee is out of office. t must be the merge root.
 func (s *state) returnToStaff(t *Ticket) {
-	switch {
-	case t.Parent != 0:
+	if t.Parent != 0 {
 		return // reportToParent returns its host
-	case t.PostponedUntil != 0:
+	}
+
+	if t.PostponedUntil != 0 {
 		s.unsnooze(t)
 	}
 	s.recallTicket(t)
@@ -76,7 +75,7 @@ func (s *state) returnToStaff(t *Ticket) {
 }
 
 // setRestingState sets the state that a ticket has while no one is waiting. The caller must then call
-// updateState or add an entry. Before featureTicketWaits it sets the state directly.
+// updateState or add an entry.
 func (s *state) setRestingState(t *Ticket, resting TicketState) {
 	t.LeftAs = resting
 	t.LeftAt = s.now
@@ -335,7 +334,7 @@ func (s *state) updateState(t *Ticket) Reply {
 		t.HandedOverBy = ""
 		s.endCover(t)
 	} else {
-		s.reassignOrphaned(t)
+		s.unassignOrphaned(t)
 	}
 
 	wasAnswered := func(part *Ticket) bool { return part.AnsweredAt != 0 }

@@ -82,9 +82,6 @@ func (s *state) restartWait(chat *Chat) {
 	}
 }
 
-// oweAnswer sets Chat.Owed. The caller stores the chat.
-func (s *state) oweAnswer(chat *Chat) { chat.Owed = true }
-
 // waitTime returns how long the patron of a chat has waited for an answer by now.
 func (s *state) waitTime(chat *Chat) time.Duration {
 	w := waiterOf(s.tx, chat)

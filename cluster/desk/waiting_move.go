@@ -155,7 +155,7 @@ func (s *state) addUnansweredLines(chat *Chat, t *Ticket, x exchange) {
 
 	e := TicketEntry{Kind: EntryPublic, From: FromPatron, Ref: chat.Number}
 	if chat.NoStore { // its lines will be purged
-		e.Text = CutBytes(bodyOf(s.tx, lines), MaxBody)
+		e.Text = CutBytes(bodyOf(lines), MaxBody)
 	}
 
 	put(s, m)
@@ -202,7 +202,7 @@ func (s *state) promiseMail(chat *Chat, answer bool) {
 	t := s.ownTicket(chat)
 	x := lastExchange(s.tx, chat)
 	hasNewLines := answer && x.waits && chat.FollowUp != InTicket
-	if t == nil || (t.promised() && !hasNewLines && !s.awaitsFollowUp(chat)) {
+	if t == nil || (t.promised() && !hasNewLines && !chat.awaitsFollowUp()) {
 		return
 	}
 
@@ -217,13 +217,12 @@ func (s *state) promiseMail(chat *Chat, answer bool) {
 }
 
 // awaitsFollowUp reports whether an ended chat is on the missed list or has to be wrapped up.
-func (s *state) awaitsFollowUp(chat *Chat) bool {
-	return chat.List() == Missed || chat.FollowUp == InWrapUp
+func (c *Chat) awaitsFollowUp() bool {
+	return c.List() == Missed || c.FollowUp == InWrapUp
 }
 
 // settleWait records that the patron's lines so far no longer need a reply in the chat.
 func (s *state) settleWait(chat *Chat) {
-	chat.Settled = chat.PatronSeq
 	chat.Settled = s.meta.Seq // include holding replies
 	chat.OutOfReach = false
 	s.waivePendingTicket(chat)
@@ -263,8 +262,7 @@ func (s *state) takeFromTicket(chat *Chat) {
 		root.markAnswered()
 
 		// Any other ticket may be snoozed or open for a reason unrelated to this chat.
-		forwarded := len(root.Forwards) > 0
-		onlyPlaceholder := !root.promised() && len(root.Parts) == 0 && !forwarded
+		onlyPlaceholder := !root.promised() && len(root.Parts) == 0 && len(root.Forwards) == 0
 		if onlyPlaceholder {
 			s.endPostponement(root)
 			if !root.promised() {

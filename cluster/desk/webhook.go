@@ -231,8 +231,7 @@ const (
 )
 
 func (w *Webhook) check(s *state) error {
-	kinds := []WebhookKind{WebhookProgram, WebhookTeams, WebhookSlack, WebhookNtfy, WebhookMatrix}
-	kinds = append(kinds, WebhookGoogleChat)
+	kinds := []WebhookKind{WebhookProgram, WebhookTeams, WebhookSlack, WebhookNtfy, WebhookMatrix, WebhookGoogleChat}
 	unknownType := func(t WebhookType) bool { return !slices.Contains(WebhookTypes(), t) }
 
 	switch {
@@ -276,7 +275,7 @@ func (s *state) addWebhook(w *Webhook) Reply {
 	reply := s.emit(Event{Kind: WebhookChanged, Staff: s.staffActor(), Value: w.ID})
 	w.Made = reply.Seq
 	put(s, w)
-	s.auditAccessChange("webhook " + w.ID)
+	s.auditChange("webhook " + w.ID)
 	return reply
 }
 
@@ -298,7 +297,7 @@ func (x *RemoveWebhook) apply(s *state) (Reply, error) {
 func (s *state) removeWebhook(w *Webhook) Reply {
 	remove(s, w)
 	remove(s, &WebhookStatus{ID: w.ID})
-	s.auditAccessChange("webhook " + w.ID)
+	s.auditChange("webhook " + w.ID)
 	return s.emit(Event{Kind: WebhookChanged, Staff: s.staffActor(), Value: w.ID})
 }
 

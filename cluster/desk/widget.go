@@ -137,8 +137,7 @@ func (r Reader) WidgetLogo(department string) []byte {
 	return loadOr(r.src, &widgetLogo{Department: department}).Image
 }
 
-// CanSetWidget reports whether the actor's permissions and the feature level allow SetWidget.
+// CanSetWidget reports whether the actor may use SetWidget.
 func (r Reader) CanSetWidget(department string) bool {
-	return FeatureLevel(r.src) >= RequiredLevel(&SetWidget{}) &&
-		Can(*r.who, RunDepartment, Object{Departments: []string{department}})
+	return Can(*r.who, RunDepartment, Object{Departments: []string{department}})
 }

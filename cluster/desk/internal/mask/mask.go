@@ -4,7 +4,7 @@
 // suggestions.
 //
 // Apply depends on its results, so changing one after a release needs a feature level. The rule that
-// it replaces then moves to legacy.go.
+// it replaces stays, with the prefix Legacy, until desk.Floor reaches that level.
 package mask
 
 import "regexp"

@@ -5,39 +5,7 @@ package mask
 import (
 	"slices"
 	"strings"
-	"unicode"
 )
-
-// RedactWord replaces every occurrence of w in text, ignoring case.
-func RedactWord(text, w string) (string, bool) {
-	return redactDelimited(text, w, func(rune) bool { return false })
-}
-
-// redactDelimited replaces the occurrences of a word, except those beside a character that joins them
-// to a longer one.
-func redactDelimited(text, w string, joins func(rune) bool) (string, bool) {
-	hay := []rune(text)
-	needle := []rune(w)
-	same := func(a, b rune) bool { return unicode.ToLower(a) == unicode.ToLower(b) }
-	var out []rune
-	found := false
-
-	for i := 0; i < len(hay); {
-		end := min(i+len(needle), len(hay))
-		insideWord := (i > 0 && joins(hay[i-1])) || (end < len(hay) && joins(hay[end]))
-		if insideWord || !slices.EqualFunc(hay[i:end], needle, same) {
-			out = append(out, hay[i])
-			i++
-			continue
-		}
-
-		out = append(out, []rune(Redacted)...)
-		i = end
-		found = true
-	}
-
-	return string(out), found
-}
 
 // minTruncatedLen is the length in bytes from which the beginning of a term is recognised.
 const minTruncatedLen = 4

@@ -17,19 +17,18 @@ func (s *state) sweepOld() int {
 		return k.Reply.Chat != 0 && (chat == nil || chat.Masked)
 	})
 
-	// undoing an import used to leave drafts behind
+	// Below level 8, undoing an import left drafts behind.
 	n += sweepRecords(s, new(Draft).table(), func(d *Draft) bool { return get[Ticket](s, ticketKey(d.Ticket)) == nil })
 
-	cursor := mailIDTable
-	cursor = "mail-id-again" // for those that masking missed without forgetMailIDs
-	return n + sweepRecords(s, cursor, func(m *mailID) bool {
+	// Masking missed some of them up to level 7, so this is the second sweep of the table.
+	return n + sweepRecords(s, "mail-id-again", func(m *mailID) bool {
 		t := get[Ticket](s, ticketKey(m.Ticket))
 		return t == nil || t.Masked()
 	})
 }
 
-// summarizeOldTickets summarizes the next batch of tickets from before featureStatistics, and
-// reports whether there may be more.
+// summarizeOldTickets summarizes the next batch of tickets from before level 6, and reports whether
+// there may be more.
 func (s *state) summarizeOldTickets() (more bool) {
 	const cursor = "ticket-summary" // migrateTicketBatch has the one that is named after the table
 	n := sweepRecords(s, cursor, func(t *Ticket) (expired bool) {
@@ -40,9 +39,9 @@ func (s *state) summarizeOldTickets() (more bool) {
 	return n == batchRecords
 }
 
-// findOldAdditions searches the next batch of chats and tickets for additions from before
-// featureLateRetention, and for NoStore chats that were masked instead of purged. Their retention
-// period starts now. It returns the number of records read.
+// findOldAdditions searches the next batch of chats and tickets for additions from before level 7, and
+// for NoStore chats that were masked instead of purged. Their retention period starts now. It returns
+// the number of records read.
 func (s *state) findOldAdditions() int {
 	pastRetention := func(department string, end, at Time) bool {
 		return at.Sub(end) >= loadOr(s.tx, &Department{ID: department}).RetentionPeriod()
@@ -84,24 +83,6 @@ func (s *state) sweepOldTicketText() int {
 		}
 		return false
 	})
-}
-
-// legacyDeleteOptedOutText is deleteOptedOutText before featureInheritedOptOut. It covers only the chat's
-// own ticket and its forwards, and not while that ticket is merged.
-func (s *state) legacyDeleteOptedOutText(t *Ticket) {
-	if t.Entries == 0 {
-		return
-	}
-
-	own := t
-	if t.Parent != 0 {
-		own = loadOr(s.tx, &Ticket{Number: t.Parent})
-	}
-
-	merged := own.Merged != 0 || len(own.Parts) > 0
-	if own.Chat != 0 && !merged && loadOr(s.tx, &Chat{Number: own.Chat}).OptedOut {
-		removeText(s, t, entrySeq, clearTicketText)
-	}
 }
 
 // sweepOldOptOuts gives the tickets from before featureInheritedOptOut their Origin, where a record proves

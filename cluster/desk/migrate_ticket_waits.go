@@ -2,61 +2,12 @@
 
 package desk
 
-import (
-	"slices"
-	"time"
-)
+import "time"
 
 // Tickets from before level 4 have no recorded waits. inferWaits derives them from the entries when
 // a command first loads the ticket, and a timer migrates the rest in batches so that lists are
 // complete. No ticket changes state. Recently closed tickets whose patron wrote last are listed as
 // overlooked.
-
-// inferWaits fills in the waits of a ticket from before level 4.
-func (s *state) inferWaits(t *Ticket) {
-	if t.LeftAs != "" {
-		return
-	}
-
-	t.LeftAs = t.State
-	t.LeftAt = t.Updated
-	if t.State != TicketNew {
-		t.AnsweredAt = t.Updated
-	}
-	if (t.State != TicketNew && t.State != TicketOpen) || t.Merged != 0 {
-		return
-	}
-
-	t.LeftAs = TicketOpen // stay open even if no wait is found
-	t.Waiting, _ = s.unanswered(t)
-	t.WaitingSince = t.Updated
-	for _, w := range t.Waiting {
-		t.WaitingSince = min(t.WaitingSince, w.Since)
-	}
-}
-
-// unanswered returns the waits for messages since the last staff reply, and the time of the newest
-// such message, or 0.
-func (s *state) unanswered(t *Ticket) (waits []Wait, last Time) {
-	found := &Ticket{Email: t.Email}
-	for _, e := range find[TicketEntry](s, Range{Prefix: string(ticketKey(t.Number)), Limit: maxPastEntries, Desc: true}) {
-		if e.isAnswer() {
-			break
-		}
-		if e.needsAnswer() {
-			last = max(last, e.At)
-			found.addWait(Wait{Email: found.waitKey(e.Email), Entry: e.N, Last: e.Seq, Since: e.At})
-		}
-	}
-
-	return found.Waiting, last
-}
-
-// isAnswer reports whether an entry is an answer by staff that hasn't failed.
-func (e *TicketEntry) isAnswer() bool {
-	return e.From == FromStaff && e.Held == NotHeld && (e.Kind == EntryPublic || e.Kind == EntryMailIn) &&
-		!slices.Contains([]MailState{OutUndone, OutFailed, OutDoubtful}, e.Mail)
-}
 
 // recentlyClosed is the maximum age of the last message of a ticket that is listed as overlooked.
 const recentlyClosed = 30 * 24 * time.Hour
