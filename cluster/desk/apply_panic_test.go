@@ -68,9 +68,9 @@ func (x *fragileTx) Scan(t desk.Table, r desk.Range) iter.Seq2[string, []byte] {
 	return x.use().Scan(t, r)
 }
 
-func newFragileTx(t *testing.T, level uint64) *fragileTx {
+func newFragileTx(t *testing.T) *fragileTx {
 	tx := &fragileTx{Memory: desktest.NewMemory()}
-	_, _, err := desk.Apply(tx, nodeEnvelope(&desk.RaiseLevel{Level: level}, desktest.Start))
+	_, _, err := desk.Apply(tx, nodeEnvelope(&desk.RaiseLevel{Level: desk.Level}, desktest.Start))
 	must(t, err)
 	return tx
 }
@@ -121,7 +121,7 @@ func TestPanicChangesNothing(t *testing.T) {
 }
 
 func TestPanicUndoesClockRewind(t *testing.T) {
-	tx := newFragileTx(t, desk.Level)
+	tx := newFragileTx(t)
 	future := desktest.Start.Add(48 * time.Hour)
 	for _, c := range []desk.Command{&desk.JumpTime{From: desktest.Start}, nodeUpEnvelope.Command} {
 		_, _, err := desk.Apply(tx, nodeEnvelope(c, future))
@@ -143,7 +143,7 @@ func TestPanicReportOmitsText(t *testing.T) {
 			}
 		},
 	} {
-		tx := newFragileTx(t, desk.Level)
+		tx := newFragileTx(t)
 		_, err := applyWithBug(tx, nodeUpEnvelope, bug)
 		assertErrorCode(t, want, err, desk.Internal)
 
@@ -166,7 +166,7 @@ func TestStorePanicIsNotRecovered(t *testing.T) {
 			tx.Delete("node", "x", nil)
 		},
 	} {
-		store := newFragileTx(t, desk.Level)
+		store := newFragileTx(t)
 		escaped, err := applyWithBug(store, nodeUpEnvelope, func(tx desk.Tx) {
 			store.broken = true
 			use(tx)
@@ -177,15 +177,8 @@ func TestStorePanicIsNotRecovered(t *testing.T) {
 	}
 }
 
-func TestPanicIsNotRecoveredAtLevel9(t *testing.T) {
-	raise := nodeEnvelope(&desk.RaiseLevel{Level: desk.Level}, desktest.Start)
-	if escaped, err := applyWithBug(newFragileTx(t, 9), raise, panicWithText); escaped != patronText {
-		t.Errorf("got error %v and panic %v, want the planted panic", err, escaped)
-	}
-}
-
 func TestRecoveredPanicFailsTests(t *testing.T) {
-	if escaped, err := applyWithBug(newFragileTx(t, desk.Level).Memory, nodeUpEnvelope, panicWithText); escaped == nil {
+	if escaped, err := applyWithBug(newFragileTx(t).Memory, nodeUpEnvelope, panicWithText); escaped == nil {
 		t.Errorf("got error %v, want desktest.Memory to panic", err)
 	}
 }

@@ -11,9 +11,9 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// TestRecordLimits: what is read whole has a bound, from feature level 3 on.
+// TestRecordLimits: what is read whole has a bound.
 func TestRecordLimits(t *testing.T) {
-	s := desktest.NewStoreAt(2)
+	s := desktest.NewCurrentStore()
 	if err := s.Library(); err != nil {
 		t.Fatal(err)
 	}
@@ -36,14 +36,11 @@ func TestRecordLimits(t *testing.T) {
 		add  func(i int) desk.Command
 		most int // with what the library has
 	}{"device": {device, desk.MaxDevices}, "department": {department, desk.MaxDepartments - 2}} {
-		for i := range x.most + 1 { // a desk of the level before takes one more, and keeps it
+		for i := range x.most {
 			if err := s.Admin(x.add(i)); err != nil {
 				t.Fatalf("adding %s %d: %v", what, i, err)
 			}
 		}
-	}
-	if err := s.Admin(&desk.RaiseLevel{Level: desk.Level}); err != nil {
-		t.Fatal(err)
 	}
 	for what, c := range map[string]desk.Command{"device": device(1000), "department": department(1000)} {
 		if err := s.Admin(c); !errors.Is(err, &desk.Error{Code: desk.Busy, Field: what}) {

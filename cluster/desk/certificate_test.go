@@ -18,9 +18,6 @@ func TestSharedCertificateStorage(t *testing.T) {
 	node := desk.NodeActor("n0")
 	do := func(by desk.Actor, c desk.Command) error {
 		t.Helper()
-		if desk.RequiredLevel(c) != 3 {
-			t.Errorf("an older node would have to stop at %s", desk.CommandName(c))
-		}
 		_, err := s.Do(t.Context(), desk.Request{Actor: by, Command: c})
 		return err
 	}

@@ -85,26 +85,6 @@ func TestBanIsScopedToLibrary(t *testing.T) {
 	}
 }
 
-// A ban from before level 5 counts everywhere until its day is over, and its library's leads see it.
-func TestLegacyBanExpires(t *testing.T) {
-	s := newStoreAtLevel(t, 4)
-	s.do(byAdmin, &desk.SetLibrary{Library: desk.Library{ID: "ours", Name: "Ours", Departments: []string{"reference"}}})
-	connect(t, s, "ana")
-	lifted := s.ban(ana, "reference", "p1", "first network")
-	s.ban(ana, "reference", "p2", "network")
-	s.do(byAdmin, &desk.RaiseLevel{Level: desk.Level})
-	s.do(lena, &desk.LiftBan{Chat: lifted})
-	s.assertBannedAt("first network")
-	must(t, s.Advance(23*time.Hour))
-	s.assertBannedAt("network", "digital", "reference")
-	if got := s.bans(lena); len(got) != 1 || got[0].Department != "" || !got[0].Address {
-		t.Errorf("the lead sees %+v", got)
-	}
-
-	must(t, s.Advance(time.Hour))
-	s.assertBannedAt("network")
-}
-
 // A ban from level 16 covers the IP address without a request, even if that is added after the upgrade.
 func TestBanFromLevel16CoversAddress(t *testing.T) {
 	s := newStoreAtLevel(t, 16)

@@ -49,18 +49,15 @@ func TestUndeliveredAnswerInNoStoreChatStaysListed(t *testing.T) {
 }
 
 func TestMissedNoStoreChatIsDeletedDespiteRetention(t *testing.T) {
-	for _, level := range []uint64{6, desk.Level} { // when retention reaches the chat
-		s := newStoreAtLevel(t, level)
-		must(t, s.Connect("ana"))
-		patron, chat := s.openNoStoreChat()
-		s.do(patron, &desk.LeaveChat{Chat: chat})
-		s.expireAfterDays(91)
-		s.assertWordsStored(level == 6, "insolvency")
+	s := newTestStore(t)
+	must(t, s.Connect("ana"))
+	patron, chat := s.openNoStoreChat()
+	s.do(patron, &desk.LeaveChat{Chat: chat})
+	s.expireAfterDays(91)
+	s.assertWordsStored(false, "insolvency")
 
-		s.do(ana, &desk.DismissChat{Chat: chat, Why: "asked about debts"})
-		s.do(byAdmin, &desk.RaiseLevel{Level: desk.Level})
-		s.expireAfterDays(0)
-		s.expireAfterDays(1)
-		s.assertWordsStored(false, "insolvency", "debts")
-	}
+	s.do(ana, &desk.DismissChat{Chat: chat, Why: "asked about debts"})
+	s.expireAfterDays(0)
+	s.expireAfterDays(1)
+	s.assertWordsStored(false, "insolvency", "debts")
 }

@@ -112,9 +112,9 @@ func (e *decisionSim) listed() bool {
 }
 
 // firstLostQuestion returns the steps after which a question left every list undecided, or "".
-func firstLostQuestion(t *testing.T, level, seeds uint64) string {
+func firstLostQuestion(t *testing.T, seeds uint64) string {
 	for seed := range seeds {
-		e := &decisionSim{waitSim: newWaitSim(t, level, seed), open: true}
+		e := &decisionSim{waitSim: newWaitSim(t, seed), open: true}
 		opening := &desk.OpenChat{ID: "1", Department: "reference", Question: e.text(), Node: "n0", NoStore: seed%5 == 0}
 		if seed%2 == 0 {
 			opening.Email = miaAddress
@@ -133,10 +133,7 @@ func firstLostQuestion(t *testing.T, level, seeds uint64) string {
 }
 
 func TestQuestionStaysListedUntilAPersonDecides(t *testing.T) {
-	if steps := firstLostQuestion(t, desk.Level, testenv.Size[uint64](40, 400)); steps != "" {
+	if steps := firstLostQuestion(t, testenv.Size[uint64](40, 400)); steps != "" {
 		t.Fatalf("the question is on no list after\n%s", steps)
-	}
-	if firstLostQuestion(t, 6, 400) == "" {
-		t.Error("the simulation loses no question at level 6, so it proves nothing")
 	}
 }

@@ -94,21 +94,6 @@ func TestUndecidedChatMovesToMissedAfterADay(t *testing.T) {
 	})
 }
 
-func TestChatsThatEndedBeforeLevel7StayAsTheyAre(t *testing.T) {
-	s := newStoreAtLevel(t, 6)
-	must(t, s.Connect("ana"))
-	chat := s.greetedChat("")
-	s.advance(time.Hour)
-
-	must(t, s.Admin(&desk.RaiseLevel{Level: 7}))
-	s.do(ana, &desk.EndShift{})
-	s.advance(2 * day)
-	s.expectMissed()
-	s.expectWrapUps(chat) // it still needs a tag
-	s.closeChat(ana, chat)
-	s.expectWrapUps()
-}
-
 func TestPatronWhoLeavesAfterHandOverIsMissed(t *testing.T) {
 	for _, handOver := range []desk.Command{
 		&desk.ReleaseChat{Chat: 1}, &desk.TransferChat{Chat: 1, Department: "digital"}, &desk.TransferChat{Chat: 1, To: "ben"},

@@ -146,19 +146,19 @@ func TestCodecSinceTags(t *testing.T) {
 	} {
 		data := encode(nil, &full)
 		var back grown
-		if err := decode(data, &back); err != nil || !reflect.DeepEqual(back, full) || data[0] != level4 {
+		if err := decode(data, &back); err != nil || !reflect.DeepEqual(back, full) || data[0] != 4 {
 			t.Errorf("%+v reads back as %+v, %v, from layout %d", full, back, err, data[0])
 		}
 		if got := encodeFirst(nil, &full); !bytes.Equal(got, before) {
 			t.Errorf("%+v hashes as %x, before %x", full, got, before)
 		}
 
-		dropLater(&full, level4)
+		dropLater(&full, 4)
 		if !reflect.DeepEqual(full, back) {
 			t.Errorf("at its own level %+v became %+v", back, full)
 		}
 
-		dropLater(&full, level3)
+		dropLater(&full, 3)
 		if !reflect.DeepEqual(full, plain) {
 			t.Errorf("below its level it is still %+v", full)
 		}

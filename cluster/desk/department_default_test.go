@@ -45,18 +45,6 @@ func TestOneDepartmentIsTheDefault(t *testing.T) {
 	is(s, "another", "reference")
 	set(s, "archive", true)
 	is(s, "another that is chosen", "archive")
-
-	// Desks that have departments already.
-	one := desktest.NewStoreAt(3)
-	two := desktest.NewStoreAt(3)
-	set(one, "reference", false)
-	set(two, "reference", false)
-	set(two, "archive", false)
-	is(one, "below the level")
-	must(t, one.Admin(&desk.RaiseLevel{Level: desk.Level}))
-	must(t, two.Admin(&desk.RaiseLevel{Level: desk.Level}))
-	is(one, "an only one, with the level", "reference")
-	is(two, "two, with the level: somebody has to choose")
 }
 
 // TestProviderStaffWithoutDepartments lets somebody in whose groups say nothing of departments.

@@ -40,8 +40,4 @@ func TestSetSpecialHours(t *testing.T) {
 			return nil
 		}))
 	}
-
-	if desk.RequiredLevel(&desk.SetSpecialHours{}) != 3 {
-		t.Error("an older node would have to stop at the command")
-	}
 }

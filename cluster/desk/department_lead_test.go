@@ -12,7 +12,7 @@ import (
 // Leads change how their own departments work. Who else answers, how long things are kept, and all
 // other departments are up to admins.
 func TestLeadsRunTheirDepartments(t *testing.T) {
-	s := newStoreAtLevel(t, 3)
+	s := newTestStore(t)
 	read := func(id string) desk.Department {
 		var d *desk.Department
 		s.view(node, func(r desk.Reader) { d = must1(r.Department(id)) })
@@ -28,9 +28,6 @@ func TestLeadsRunTheirDepartments(t *testing.T) {
 		d.Tags = []string{"loans"}
 		d.Hours = []desk.Opening{{Weekday: 1, From: 540, To: 1020}}
 	})
-	s.assertRefused(lena, hours, desk.NotAllowed)
-	s.assertRefused(lena, &desk.SetSpecialHours{Department: "reference", Text: "25 Dec"}, desk.NotAllowed)
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 
 	s.do(lena, hours)
 	s.do(lena, change("reference", func(d *desk.Department) { d.Notice, d.ClosedNotice = "Ask us.", "Renew in your account." }))

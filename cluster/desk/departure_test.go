@@ -4,7 +4,6 @@ package desk_test
 
 import (
 	"slices"
-	"strconv"
 	"testing"
 	"time"
 
@@ -123,32 +122,27 @@ func TestRemovedLibraryTakesNoFormQuestions(t *testing.T) {
 }
 
 func TestImportedOpenTicketNeedsActiveOwner(t *testing.T) {
-	for _, level := range []uint64{7, desk.Level} {
-		s := &testStore{Store: desktest.NewStoreAt(level), t: t}
-		if err := s.ConsortiumAt(level); err != nil {
-			t.Fatal(err)
-		}
+	s := &testStore{Store: desktest.NewCurrentStore(), t: t}
+	must(t, s.Consortium())
 
-		s.do(byAdmin, &desk.DisableStaff{Account: "nils"})
-		s.do(byAdmin, &desk.SetImport{ID: "1", Kind: desk.ImportedTickets, File: desktest.FileHash("tickets")})
-		s.do(byAdmin, &desk.BeginImport{ID: "1"})
-		s.do(node, &desk.ReserveImport{ID: "1", Count: 3})
+	s.do(byAdmin, &desk.DisableStaff{Account: "nils"})
+	s.do(byAdmin, &desk.SetImport{ID: "1", Kind: desk.ImportedTickets, File: desktest.FileHash("tickets")})
+	s.do(byAdmin, &desk.BeginImport{ID: "1"})
+	s.do(node, &desk.ReserveImport{ID: "1", Count: 3})
 
-		opened := s.Now().Add(-time.Hour)
-		for i, owner := range []string{"Pat Gone", "nils", "nora"} {
-			s.do(node, &desk.ImportConversation{
-				Import:       "1",
-				At:           uint64(i),
-				Last:         true,
-				Said:         []desk.ImportedLine{{At: opened, From: desk.FromPatron, Text: "Hello?"}},
-				Conversation: desk.Conversation{Department: "north", Opened: opened, State: desk.TicketOpen, Staff: owner},
-			})
-		}
+	opened := s.Now().Add(-time.Hour)
+	for i, owner := range []string{"Pat Gone", "nils", "nora"} {
+		s.do(node, &desk.ImportConversation{
+			Import:       "1",
+			At:           uint64(i),
+			Last:         true,
+			Said:         []desk.ImportedLine{{At: opened, From: desk.FromPatron, Text: "Hello?"}},
+			Conversation: desk.Conversation{Department: "north", Opened: opened, State: desk.TicketOpen, Staff: owner},
+		})
+	}
 
-		s.do(node, &desk.RaiseLevel{Level: desk.Level})
-		for i, want := range []string{"", "", "nora"} {
-			s.assertAssignee("imported at level "+strconv.FormatUint(level, 10), uint64(i+1), want)
-		}
+	for i, want := range []string{"", "", "nora"} {
+		s.assertAssignee("imported", uint64(i+1), want)
 	}
 }
 

@@ -79,7 +79,7 @@ func TestJointEntriesStayWithRemainingPatron(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			level := uint64(desk.Level)
 			if strings.HasPrefix(name, "upgraded") {
-				level = 8
+				level = desk.Floor
 			}
 			s := newJointThread(t, level)
 			s.do(byAdmin, &desk.RaiseLevel{Level: desk.Level})
@@ -128,20 +128,17 @@ func TestJointEntriesAreListedOnlyIfKept(t *testing.T) {
 		return n
 	}
 
-	old := newJointThread(t, 8)
 	previous := newJointThread(t, 16)
 	previous.do(ana, &desk.UnmergeTicket{Ticket: previous.tutor})
 	s := newJointThread(t, desk.Level)
 	s.do(ana, &desk.UnmergeTicket{Ticket: s.tutor})
 	got := []int{
-		listed(old, desk.Erase{Person: desk.Person{Email: miaAddress}}),
-		listed(old, desk.Erase{Person: desk.Person{Email: tutorAddress}}),
 		listed(previous, desk.Erase{Ticket: previous.mia}),
 		listed(s, desk.Erase{Ticket: s.mia}),
 		listed(s, desk.Erase{Ticket: s.tutor}),
 	}
-	if want := []int{0, 2, 0, 2, 2}; !slices.Equal(got, want) {
-		t.Errorf("entries listed at level 8, and by number at level 16 and now, = %v, want %v", got, want)
+	if want := []int{0, 2, 2}; !slices.Equal(got, want) {
+		t.Errorf("entries listed by number at level 16 and now = %v, want %v", got, want)
 	}
 }
 
@@ -158,10 +155,9 @@ func TestNotesOfUrgentChatDoNotMove(t *testing.T) {
 }
 
 func TestSubjectDoesNotMakeTicketErased(t *testing.T) {
-	s := newStoreAtLevel(t, 8)
+	s := newTestStore(t)
 	earlier := s.receiveWithFile(0, tutorAddress, "", "grades").Ticket
 	s.erasePersonFully(desk.Person{Email: tutorAddress})
-	s.do(byAdmin, &desk.RaiseLevel{Level: desk.Level})
 
 	ticket := s.receiveWithFile(0, miaAddress, "", "thesis").Ticket
 	s.do(ana, &desk.SetTicketSubject{Ticket: ticket, Subject: "[erased]"})

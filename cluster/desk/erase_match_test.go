@@ -23,7 +23,7 @@ func TestErasureIgnoresSpacing(t *testing.T) {
 		}
 
 		marks := regexp.MustCompile(`(?s)«(.*?)»`)
-		for _, level := range []uint64{level7, Level} {
+		for _, level := range []uint64{Floor, Level} {
 			got := marks.ReplaceAllString(marked, "$1")
 			if p.recordFilter(level)(encode(nil, &Line{Text: got})) {
 				p.redactFrom(&got, level)

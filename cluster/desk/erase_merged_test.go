@@ -11,26 +11,24 @@ import (
 
 func TestCopiedReplyKeepsFileUntilLastPatronIsErased(t *testing.T) {
 	const friendAddress = "friend@patron.example"
-	for level, want := range map[uint64]int{8: 0, desk.Level: 1} {
-		s := newStoreAtLevel(t, level)
-		mia := s.receiveWithFile(0, miaAddress, "", "thesis", tutorAddress, friendAddress).Ticket
-		tutor := s.ingest(tutorAddress, "reference")
-		friend := s.ingest(friendAddress, "reference")
-		s.do(ana, &desk.MergeTickets{Ticket: tutor, Into: mia})
-		s.do(ana, &desk.MergeTickets{Ticket: friend, Into: mia})
-		file := s.upload(ana, "handout.pdf", 100)
-		s.deliver(s.do(ana, &desk.AnswerWithFiles{Answer: desk.ReplyTicket{Ticket: mia, Text: "Here."}, Files: []string{file}}))
+	s := newTestStore(t)
+	mia := s.receiveWithFile(0, miaAddress, "", "thesis", tutorAddress, friendAddress).Ticket
+	tutor := s.ingest(tutorAddress, "reference")
+	friend := s.ingest(friendAddress, "reference")
+	s.do(ana, &desk.MergeTickets{Ticket: tutor, Into: mia})
+	s.do(ana, &desk.MergeTickets{Ticket: friend, Into: mia})
+	file := s.upload(ana, "handout.pdf", 100)
+	s.deliver(s.do(ana, &desk.AnswerWithFiles{Answer: desk.ReplyTicket{Ticket: mia, Text: "Here."}, Files: []string{file}}))
 
-		s.erasePersonFully(desk.Person{Email: miaAddress})
-		copied := s.ticketNumber(friend).Entries
-		s.erasePersonFully(desk.Person{Email: tutorAddress})
-		if got := s.attached(friend, copied); len(got) != want {
-			t.Errorf("level %d: got files %q for the last patron, want %d", level, got, want)
-		}
-
-		s.erasePersonFully(desk.Person{Email: friendAddress})
-		s.assertKept(false, "handout")
+	s.erasePersonFully(desk.Person{Email: miaAddress})
+	copied := s.ticketNumber(friend).Entries
+	s.erasePersonFully(desk.Person{Email: tutorAddress})
+	if got := s.attached(friend, copied); len(got) != 1 {
+		t.Errorf("got files %q for the last patron, want one", got)
 	}
+
+	s.erasePersonFully(desk.Person{Email: friendAddress})
+	s.assertKept(false, "handout")
 }
 
 func TestCopiedUnsureReplyWaitsForConfirmation(t *testing.T) {

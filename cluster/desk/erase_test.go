@@ -282,7 +282,7 @@ func TestErasedNameInMarkup(t *testing.T) {
 // An erasure that is under way when the desk reaches another level goes on where it was, and looks
 // at what came with the level.
 func TestErasureResumesAfterLevelRaise(t *testing.T) {
-	s := desktest.NewStoreAt(3)
+	s := desktest.NewStoreAt(desk.Floor)
 	must(t, s.Library())
 	must(t, s.Connect("ana"))
 	ana := desk.StaffActor("ana", desktest.SessionID("ana"))
@@ -301,6 +301,10 @@ func TestErasureResumesAfterLevelRaise(t *testing.T) {
 			must(t, err)
 		}
 	}
+
+	must(t, s.Admin(&desk.SetDepartment{Department: desk.Department{
+		ID: "maps", Name: "Maps", StaffNotice: "Xyzzy Smith is barred", StaffNoticeUntil: s.Now().Add(24 * time.Hour),
+	}}))
 
 	must(t, s.Admin(&desk.Erase{Person: xyzzy}))
 	reply, err := do(t, s, desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.ContinueErasure{}})

@@ -118,3 +118,53 @@ func Commands() (all []Command) {
 	}
 	return all
 }
+
+// Rewind stores an earlier feature level, and clears the fields of later ones. It spares the audit log,
+// whose entries are chained by their hashes.
+func Rewind(tx Tx, level uint64) {
+	Rewrite(tx, func(_ Table, r any) bool {
+		if _, chained := r.(*AuditEntry); !chained {
+			dropLater(r, level)
+		}
+		return true
+	})
+
+	s := &state{tx: tx, meta: loadMeta(tx)}
+	s.meta.Level = level
+	dropLater(s.meta, level)
+	s.finish()
+}
+
+// Rewrite calls f for every record. It stores the record as f leaves it, or deletes it if f returns
+// false. No rule runs.
+func Rewrite(tx Tx, f func(table Table, r any) (keep bool)) {
+	s := &state{tx: tx, meta: loadMeta(tx)}
+
+	var all []record
+	for _, kind := range recordTypes {
+		for _, data := range tx.Scan(kind.zero.table(), Range{}) {
+			if r := newRecordLike(kind.zero); r.table() != metaTable && decodeRecord(tx, data, r) {
+				all = append(all, r)
+			}
+		}
+	}
+
+	for _, r := range all { // first, because f may change keys
+		remove(s, r)
+	}
+	for _, r := range all {
+		if f(r.table(), r) {
+			add(s, r)
+		}
+	}
+	s.finish()
+}
+
+// Insert stores new records. No rule runs.
+func Insert(tx Tx, records ...any) {
+	s := &state{tx: tx, meta: loadMeta(tx)}
+	for _, r := range records {
+		add(s, r.(record))
+	}
+	s.finish()
+}

@@ -12,10 +12,9 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// TestSetFAQRejectsStaleVersion: from level 3 on nobody overwrites a change that they
-// haven't seen.
+// Nobody overwrites a change that they haven't seen.
 func TestSetFAQRejectsStaleVersion(t *testing.T) {
-	s := newStoreAtLevel(t, 2)
+	s := newTestStore(t)
 	version := func() (at desk.Time) {
 		s.view(ana, func(r desk.Reader) {
 			faq, err := r.FAQ("a")
@@ -36,8 +35,6 @@ func TestSetFAQRejectsStaleVersion(t *testing.T) {
 	must(t, set("One.", 0))
 	first := version()
 	must(t, set("Two.", first))
-	must(t, set("Three.", first)) // all nodes have to know the rule
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	second := version()
 	var refused *desk.Error
 	if err := set("Four.", first); !errors.As(err, &refused) || refused.Code != desk.Conflict || refused.Staff != "lena" || refused.At != second {

@@ -10,31 +10,29 @@ import (
 )
 
 func TestDraftFileIsPrivateUntilSent(t *testing.T) {
-	for _, level := range []uint64{8, desk.Level} {
-		s := newStoreAtLevel(t, level)
-		ticket := s.receiveWithFile(0, miaAddress, "", "Hello").Ticket
-		id := markerHash("id")
-		assertOpens := func(who desk.Actor, open func(desk.Reader, string) (*desk.File, error), want bool) {
-			t.Helper()
-			_, err := desk.Read(t.Context(), s, who, func(r desk.Reader) (*desk.File, error) { return open(r, id) })
-			if (err == nil) != want {
-				t.Errorf("level %d, %s: got error %v, want access = %t", level, who.ID, err, want)
-			}
+	s := newTestStore(t)
+	ticket := s.receiveWithFile(0, miaAddress, "", "Hello").Ticket
+	id := markerHash("id")
+	assertOpens := func(who desk.Actor, open func(desk.Reader, string) (*desk.File, error), want bool) {
+		t.Helper()
+		_, err := desk.Read(t.Context(), s, who, func(r desk.Reader) (*desk.File, error) { return open(r, id) })
+		if (err == nil) != want {
+			t.Errorf("%s: got error %v, want access = %t", who.ID, err, want)
 		}
-
-		s.do(ana, &desk.AddFile{File: id, Hash: markerHash("map"), Name: "map.pdf", Size: 9}) // as over XMPP
-		assertOpens(node, desk.Reader.PublicFile, true)
-
-		s.do(ana, &desk.AddToDraft{Ticket: ticket, Files: []string{id}})
-		assertOpens(node, desk.Reader.PublicFile, false)
-		assertOpens(byBen, desk.Reader.DraftFile, false)
-		assertOpens(ana, desk.Reader.DraftFile, true)
-
-		s.do(ana, &desk.AnswerWithFiles{Answer: desk.ReplyTicket{Ticket: ticket, Text: "Here"}, Files: []string{id}})
-		s.do(ana, &desk.DiscardDraft{Ticket: ticket})
-		assertOpens(node, desk.Reader.PublicFile, true)
-		s.assertKept(true, "map.pdf")
 	}
+
+	s.do(ana, &desk.AddFile{File: id, Hash: markerHash("map"), Name: "map.pdf", Size: 9}) // as over XMPP
+	assertOpens(node, desk.Reader.PublicFile, true)
+
+	s.do(ana, &desk.AddToDraft{Ticket: ticket, Files: []string{id}})
+	assertOpens(node, desk.Reader.PublicFile, false)
+	assertOpens(byBen, desk.Reader.DraftFile, false)
+	assertOpens(ana, desk.Reader.DraftFile, true)
+
+	s.do(ana, &desk.AnswerWithFiles{Answer: desk.ReplyTicket{Ticket: ticket, Text: "Here"}, Files: []string{id}})
+	s.do(ana, &desk.DiscardDraft{Ticket: ticket})
+	assertOpens(node, desk.Reader.PublicFile, true)
+	s.assertKept(true, "map.pdf")
 }
 
 func TestDiscardedFilesFreeTheQuota(t *testing.T) {
@@ -50,18 +48,4 @@ func TestDiscardedFilesFreeTheQuota(t *testing.T) {
 	s.assertRefused(ana, upload(100), desk.Busy)
 	s.do(ana, &desk.KeepNewTicketDraft{})
 	s.do(ana, upload(100))
-}
-
-func TestFileWithRedactedNameIsNotServedAtLevel8(t *testing.T) {
-	s := newStoreAtLevel(t, 8)
-	must(t, s.Connect("ana"))
-	chat := s.claimNewChat(miaAddress)
-	id := markerHash("id")
-	s.do(ana, &desk.PostFile{Chat: chat, File: id, Hash: markerHash("map"), Name: "map.pdf", Size: 9})
-	s.do(ana, &desk.RedactLine{Chat: chat, Word: "map.pdf"})
-
-	f, err := desk.Read(t.Context(), s, node, func(r desk.Reader) (*desk.File, error) { return r.PublicFile(id) })
-	if err != nil || !f.Gone() {
-		t.Errorf("got %+v, %v, want a deleted file", f, err)
-	}
 }

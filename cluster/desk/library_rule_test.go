@@ -4,7 +4,6 @@ package desk_test
 
 import (
 	"errors"
-	"fmt"
 	"slices"
 	"testing"
 	"time"
@@ -12,7 +11,6 @@ import (
 	"pgregory.net/rapid"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/desktest"
 )
 
 func (s *testStore) chatNow(number uint64) (chat *desk.Chat) {
@@ -228,28 +226,6 @@ func TestALibraryChoosesWhatPatronsRead(t *testing.T) {
 	north.NamesPartners = true
 	s.do(staffOf("nora"), &desk.SetLibrary{Library: north})
 	assertStrings(t, "by choice", names(), "Sam (South Library)", "Nils")
-}
-
-// At level 4 a transfer moves a chat and a removal shares the replies, as in the logs of the
-// releases. When the level rises, the directory becomes that of its importer's library.
-func TestTenantIsolationRequiresLevel5(t *testing.T) {
-	s := &testStore{Store: desktest.NewStoreAt(4), t: t}
-	must(t, s.ConsortiumAt(4))
-	connect(t, s, "nils", "eve")
-	chat := s.openNorthChat("p1")
-	s.do(staffOf("nils"), &desk.ClaimChat{Chat: chat})
-	s.do(staffOf("nils"), &desk.TransferChat{Chat: chat, Department: "east"})
-	s.do(staffOf("emil"), &desk.SetCanned{Canned: desk.Canned{Name: "fees", Text: lateFee}})
-	s.do(staffOf("nora"), &desk.SetPatrons{Hash: hash("a"), Count: 1, Size: 1})
-	s.assertRefused(staffOf("sue"), &desk.SetPatrons{Hash: hash("b"), Count: 1, Size: 1}, desk.NotAllowed)
-	s.assertRefused(staffOf("nora"), &desk.DisableStaff{Account: "nils"}, desk.NotAllowed)
-	s.do(byAdmin, &desk.RemoveLibrary{ID: "east"})
-	s.do(node, &desk.RaiseLevel{Level: desk.Level})
-	department := s.chatNow(chat).Department
-	s.view(staffOf("nils"), func(r desk.Reader) {
-		got := fmt.Sprintf("%s %d %s", department, len(must1(r.Canned(""))), must1(r.PatronLists())[0].Library)
-		assertStrings(t, "the chat's department, everybody's replies and the directory's library", []string{got}, "east 1 north")
-	})
 }
 
 // What a desk had before stays in everybody's reach beside one library, and is given to one on purpose.

@@ -66,14 +66,10 @@ func TestUndoImportIsScopedToLibrary(t *testing.T) {
 // The leads of a library that has the desk to itself keep the synonyms and the websites, until a
 // department outside it is added.
 func TestSoleLibraryManagesSharedData(t *testing.T) {
-	s := newStoreAtLevel(t, 4)
+	s := newTestStore(t)
 	s.do(byAdmin, &desk.SetLibrary{Library: desk.Library{ID: "ours", Name: "Ours", Departments: []string{"reference"}}})
 	shared := []desk.Command{&desk.SetSynonyms{Text: "fee = fine"}, &desk.ChangeSites{Add: []string{"https://library.example"}}}
-	for _, c := range shared {
-		s.do(lena, c) // old logs replay as they did
-	}
 
-	s.do(byAdmin, &desk.RaiseLevel{Level: desk.Level})
 	for _, c := range shared {
 		s.assertRefused(lena, c, desk.NotAllowed)
 	}

@@ -24,9 +24,6 @@ func TestMailAccounts(t *testing.T) {
 	node := desk.NodeActor("n0")
 	do := func(by desk.Actor, c desk.Command) error {
 		t.Helper()
-		if desk.RequiredLevel(c) != 3 {
-			t.Errorf("an older node would have to stop at %s", desk.CommandName(c))
-		}
 		_, err := s.Do(t.Context(), desk.Request{Actor: by, Command: c})
 		return err
 	}
@@ -261,7 +258,7 @@ func TestConfirmMailbox(t *testing.T) {
 // The account of the nodes' configuration is made by a node, and changed like the others. Its
 // departments write from their own addresses.
 func TestConfiguredMailAccount(t *testing.T) {
-	s := desktest.NewStoreAt(3)
+	s := desktest.NewCurrentStore()
 	own := desk.MailAccount{
 		ID:       desk.ConfiguredMail,
 		Server:   "127.0.0.1:25",
@@ -283,8 +280,6 @@ func TestConfiguredMailAccount(t *testing.T) {
 		}
 	}
 
-	invalid(do(node, &desk.SetMailAccount{Account: own}), "id", "on a desk with older nodes")
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	must(t, s.Admin(&desk.SetStaff{New: true, Staff: desk.Staff{
 		Account:    "rosa",
 		Name:       "Rosa",

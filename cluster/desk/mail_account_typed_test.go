@@ -11,7 +11,7 @@ import (
 )
 
 func TestTypedMailServers(t *testing.T) {
-	l := &auditLog{t, desktest.NewStoreAt(4)}
+	l := &auditLog{t, desktest.NewCurrentStore()}
 	must(t, l.s.Admin(&desk.SetStaff{Staff: desk.Staff{
 		Account:    "rosa",
 		Name:       "Rosa",
@@ -43,8 +43,7 @@ func TestTypedMailServers(t *testing.T) {
 		}))
 	}
 
-	set(page, "old", "old.test:2525", "", "[]")
-	must(t, l.s.Admin(&desk.RaiseLevel{Level: desk.Level}))
+	set(byAdmin, "old", "old.test:2525", "", "[]")
 	set(page, "old", "old.test:2525", "old.test:5432", "[old.test:5432]")
 	set(page, "old", "old.test:2525", "old.test:5432", "[old.test:5432]") // saving again changes nothing
 	set(page, "new", "old.test:5432", "mail.test:993", "[old.test:5432 mail.test:993]")

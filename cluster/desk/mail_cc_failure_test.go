@@ -24,21 +24,19 @@ func TestFailedCcKeepsPatronAnswered(t *testing.T) {
 	deferCc := &desk.MailDeferred{ID: 1, Term: 7, To: []string{cc}}
 
 	for name, tc := range map[string]struct {
-		level    uint64
 		commands []desk.Command
 		waits    bool
 	}{
-		"Cc refused":                 {7, []desk.Command{sent(cc)}, false},
-		"Cc bounced":                 {7, []desk.Command{sent(), bounce("Dee@Patron.test")}, false},
-		"Cc deferred, then failed":   {7, []desk.Command{deferCc, claim, &desk.MailFailed{ID: 1, Term: 7, Why: "no"}}, false},
-		"patron refused":             {7, []desk.Command{sent(patron)}, true},
-		"Cc refused, patron bounced": {7, []desk.Command{sent(cc), bounce(patron)}, true},
-		"unknown address bounced":    {7, []desk.Command{sent(), bounce("bea@home.test")}, true},
-		"bounce without address":     {7, []desk.Command{deferCc, claim, sent(), bounce("")}, true},
-		"Cc refused at level 6":      {6, []desk.Command{sent(cc)}, true},
+		"Cc refused":                 {[]desk.Command{sent(cc)}, false},
+		"Cc bounced":                 {[]desk.Command{sent(), bounce("Dee@Patron.test")}, false},
+		"Cc deferred, then failed":   {[]desk.Command{deferCc, claim, &desk.MailFailed{ID: 1, Term: 7, Why: "no"}}, false},
+		"patron refused":             {[]desk.Command{sent(patron)}, true},
+		"Cc refused, patron bounced": {[]desk.Command{sent(cc), bounce(patron)}, true},
+		"unknown address bounced":    {[]desk.Command{sent(), bounce("bea@home.test")}, true},
+		"bounce without address":     {[]desk.Command{deferCc, claim, sent(), bounce("")}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newStoreAtLevel(t, tc.level)
+			s := newTestStore(t)
 			s.Term = 7
 			node := desk.NodeActor("n0")
 			n := s.ingest(patron, "reference")

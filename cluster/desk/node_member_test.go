@@ -70,19 +70,18 @@ func TestRemovingNodes(t *testing.T) {
 }
 
 func TestTheLevelRisesOnlyWhenEveryNodeKnowsIt(t *testing.T) {
-	s := desktest.NewStoreAt(0)
+	s := desktest.NewStoreAt(desk.Floor)
 	must(t, s.Library())
-	must(t, s.Admin(nodeUp("n0", 2)))
-	must(t, s.Admin(nodeUp("n1", 1)))
-	assertErrorCode(t, "n1 knows 1", s.Admin(&desk.RaiseLevel{Level: 2}), desk.Conflict)
-	must(t, s.Admin(&desk.RaiseLevel{Level: 1}))
+	must(t, s.Admin(nodeUp("n0", desk.Level)))
+	must(t, s.Admin(nodeUp("n1", desk.Floor)))
+	assertErrorCode(t, "n1 is older", s.Admin(&desk.RaiseLevel{Level: desk.Level}), desk.Conflict)
 	must(t, s.Admin(&desk.RemoveNode{Node: "n1"}))
-	must(t, s.Admin(&desk.RaiseLevel{Level: 2}))
-	must(t, s.Admin(&desk.RaiseLevel{Level: 1})) // late: nothing
+	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
+	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Floor})) // late: nothing
 
 	must(t, s.Read(func(src desk.Source) error {
 		level := desk.FeatureLevel(src)
-		if level != 2 {
+		if level != desk.Level {
 			t.Errorf("the level is %d", level)
 		}
 		return nil
@@ -90,7 +89,7 @@ func TestTheLevelRisesOnlyWhenEveryNodeKnowsIt(t *testing.T) {
 
 	token := strings.Repeat("a", 64)
 	must(t, s.Admin(&desk.MakeJoinToken{Hash: token, Expires: s.Now() + 60_000}))
-	admit := &desk.AdmitNode{Token: token, Node: "n2", Address: "n2:1", Key: token, Level: 1}
+	admit := &desk.AdmitNode{Token: token, Node: "n2", Address: "n2:1", Key: token, Level: desk.Floor}
 	assertErrorCode(t, "an older program joins", s.Admin(admit), desk.Invalid)
 }
 

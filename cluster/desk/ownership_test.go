@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
@@ -315,7 +314,7 @@ func (h *patronHistory) assertErasure(person string) {
 func TestOwnershipInRandomHistories(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		h := &patronHistory{
-			patronDesk: newPatronDesk(t, rapid.Uint64Range(2, desk.Level).Draw(t, "first level")),
+			patronDesk: newPatronDesk(t, rapid.Uint64Range(desk.Floor, desk.Level).Draw(t, "first level")),
 			people:     []string{alicePatron, brunoPatron, "carla@patron.test"},
 			authors:    map[string]string{},
 			questions:  map[string]uint64{},
@@ -351,19 +350,13 @@ func TestChatCannotRedirectAnotherPatronsAnswers(t *testing.T) {
 		"other requester":  {&desk.SetTicketRequester{Ticket: 3, Email: brunoPatron}, answer},
 	} {
 		t.Run(name, func(t *testing.T) {
-			d := newPatronDesk(t, 5)
+			d := newPatronDesk(t, desk.Level)
 			d.do(ana, &desk.OpenTicket{Department: "reference", Text: "My fines?", Email: alicePatron})
 			c := d.abandonChat(alicePatron, "Me again.")
 			for _, command := range history {
 				d.do(ana, command)
 			}
 
-			err := d.View(t.Context(), c.token, func(r desk.Reader) error { return r.CheckChatAddress(c.chat, impostor) })
-			if !errors.Is(err, &desk.Error{Code: desk.Conflict}) {
-				t.Errorf("CheckChatAddress at level 5 = %v, want a conflict", err)
-			}
-
-			d.raise(desk.Level)
 			d.do(c.token, &desk.SetContact{Chat: c.chat, Email: impostor})
 
 			for _, n := range []uint64{1, c.ticket} {
@@ -424,29 +417,19 @@ func TestErasureRemovesTranscriptMail(t *testing.T) {
 }
 
 func TestErasedConversationIsReadOnly(t *testing.T) {
-	d := newPatronDesk(t, 5)
+	d := newPatronDesk(t, desk.Level)
 	c := d.abandonChat(alicePatron, "Hello?")
 	other := d.mail(brunoPatron, "Hello.", 0).Ticket
+	d.erase(desk.Erase{Ticket: c.ticket})
+
 	writes := []desk.Command{
 		&desk.NoteTicket{Ticket: c.ticket, Text: "afterthought"},
 		&desk.PostLine{Chat: c.chat, Kind: desk.NoteLine, Text: "afterthought"},
-	}
-
-	// Notes that an earlier release accepted can be erased.
-	d.erase(desk.Erase{Ticket: c.ticket})
-	for _, command := range writes {
-		d.do(lena, command)
-	}
-	d.raise(desk.Level)
-	d.erase(desk.Erase{Ticket: c.ticket})
-	d.assertGone("afterthought")
-
-	writes = append(writes,
 		&desk.SetTicketSubject{Ticket: c.ticket, Subject: "Alice"},
 		&desk.SetTicketRequester{Ticket: c.ticket, Email: alicePatron},
 		&desk.MergeTickets{Ticket: other, Into: c.ticket},
 		&desk.OpenTicket{Chat: c.chat, Text: "afterthought"},
-	)
+	}
 	for _, command := range writes {
 		if _, ok := d.try(lena, command); ok {
 			t.Errorf("%s was accepted, want it refused", desk.CommandName(command))
@@ -454,94 +437,5 @@ func TestErasedConversationIsReadOnly(t *testing.T) {
 	}
 	if got := d.mail(alicePatron, "Again.", c.ticket).Ticket; got == c.ticket {
 		t.Error("a reply joined the erased ticket, want a new ticket")
-	}
-}
-
-func TestLongMergeChain(t *testing.T) {
-	const length = 12
-	for _, level := range []uint64{3, 5, desk.Level} {
-		d := newPatronDesk(t, level)
-		for n := uint64(1); n <= length; n++ {
-			d.mail(fmt.Sprintf("p%d@patron.test", n), "confidential", 0)
-			if n > 1 {
-				d.do(ana, &desk.MergeTickets{Ticket: n - 1, Into: n})
-			}
-		}
-
-		d.view(func(r desk.Reader) error {
-			last, err := r.Ticket(1)
-			d.check(err)
-			thread := r.Thread(last, desk.PageRequest{Limit: 100}).Rows
-			if got := thread[len(thread)-1].Ticket; got != 1 {
-				t.Errorf("level %d: thread starts in ticket %d, want 1", level, got)
-			}
-			return nil
-		})
-
-		d.raise(desk.Level)
-		if _, ok := d.try(byAdmin, &desk.Erase{Ticket: 1}); ok {
-			t.Errorf("level %d: the tickets of %d patrons were erased, want a refusal", level, length)
-		}
-	}
-}
-
-func TestLongMergeChainOfOnePatronIsErased(t *testing.T) {
-	const length = 12
-	for _, level := range []uint64{3, 5, desk.Level} {
-		d := newPatronDesk(t, level)
-		for n := uint64(1); n <= length; n++ {
-			d.mail(alicePatron, fmt.Sprint("confidential ", n), 0)
-			if n > 1 {
-				d.do(ana, &desk.MergeTickets{Ticket: n - 1, Into: n})
-			}
-		}
-
-		d.raise(desk.Level)
-		d.erase(desk.Erase{Ticket: 1})
-		d.assertGone("confidential")
-		if last, _ := d.ticket(length); !last.Erased() {
-			t.Errorf("level %d: last ticket is %s, want it erased", level, last.State)
-		}
-	}
-}
-
-func TestErasureSeparatesOtherPatronsTicket(t *testing.T) {
-	for _, level := range []uint64{3, 5, desk.Level} {
-		d := newPatronDesk(t, level)
-		hers := d.mail(alicePatron, "Hers.", 0).Ticket
-		his := d.mail(brunoPatron, "His.", 0).Ticket
-		d.do(ana, &desk.MergeTickets{Ticket: his, Into: hers})
-		d.mail(brunoPatron, "Any news?", his)
-		d.raise(desk.Level)
-		d.check(d.Advance(time.Second))
-
-		d.erase(desk.Erase{Person: desk.Person{Email: alicePatron}})
-
-		ticket, entries := d.ticket(his)
-		if ticket.Merged != 0 || ticket.WaitingSince == 0 || !hasEntryText(entries, "Any news?") {
-			t.Errorf("level %d: got %+v, want a separate, waiting ticket with his follow-up", level, ticket)
-		}
-		if ticket, _ := d.ticket(hers); !ticket.Erased() {
-			t.Errorf("level %d: her ticket is %s, want it erased", level, ticket.State)
-		}
-		d.do(ana, &desk.ReplyTicket{Ticket: his, Text: "Yes."})
-	}
-}
-
-// Loading a ticket from before feature level 4 migrates it, which copies senders' addresses into
-// Ticket.Waiting. That can happen after an erasure has searched the tickets.
-func TestErasureRemovesInferredWait(t *testing.T) {
-	d := newPatronDesk(t, 3)
-	first := d.mail(brunoPatron, "My question.", 0).Ticket
-	second := d.mail(brunoPatron, "And one for Alice.", first)
-	n := d.do(ana, &desk.SplitTicket{Ticket: first, Entry: second.Entry}).Ticket
-	d.do(ana, &desk.SetTicketRequester{Ticket: n, Email: alicePatron})
-	d.raise(desk.Level)
-
-	d.erase(desk.Erase{Person: desk.Person{Email: brunoPatron}})
-
-	d.assertGone(brunoPatron)
-	if ticket, _ := d.ticket(n); ticket.State != desk.TicketNew || ticket.Email != alicePatron {
-		t.Errorf("got a %s ticket of %q, want Alice's new ticket", ticket.State, ticket.Email)
 	}
 }

@@ -23,7 +23,6 @@ func newQueueStore(t *testing.T) *testStore {
 }
 
 func (s *testStore) followReference() {
-	s.do(byAdmin, &desk.RaiseLevel{Level: desk.Level})
 	s.moveAna("reference")
 	s.do(ana, &desk.SetQueueSubscriptions{Account: "ana", Departments: []string{"reference"}})
 	s.do(byAdmin, s.departmentChange("reference", func(d *desk.Department) { d.TeamEmail = teamAddress }))
@@ -113,21 +112,6 @@ func (s *testStore) importOpenTicket() {
 	x.Staff = ""
 	f.node(x)
 	s.expectOn(desk.TicketOpen, f.imported("a").First)
-}
-
-func TestUpgradeWatchesQueuedTickets(t *testing.T) {
-	s := newStoreAtLevel(t, 6)
-	s.ingest("restored@patron.test", "reference")
-	must(t, s.Read(func(src desk.Source) error { return desk.ResetAfterRestore(src.(desk.Tx), "new") }))
-
-	s.ingest("mia@patron.test", "reference")
-	s.do(byBen, &desk.AssignTicket{Ticket: s.ingest("noor@patron.test", "reference"), To: "ben"})
-	s.importOpenTicket()
-
-	s.followReference()
-	s.expectDigests()
-	s.reportAllOverdue()
-	s.expectDigests("ana 10002 overdue", "reference 10002 overdue")
 }
 
 func TestQueueCombinesBursts(t *testing.T) {

@@ -36,21 +36,19 @@ func TestRemovedLineLeavesOtherLinesOfForward(t *testing.T) {
 }
 
 func TestRedactionPreviewCountsPrivateDraftsWithoutShowingThem(t *testing.T) {
-	for _, level := range []uint64{8, desk.Level} {
-		s := newStoreAtLevel(t, level)
-		ticket := s.receiveWithFile(0, miaAddress, "", "Hello").Ticket
-		s.do(ana, &desk.NoteTicket{Ticket: ticket, Text: "Oz has a dozen"})
-		s.do(byBen, &desk.AddDraftLine{Ticket: ticket, Text: "Oz again"})
+	s := newTestStore(t)
+	ticket := s.receiveWithFile(0, miaAddress, "", "Hello").Ticket
+	s.do(ana, &desk.NoteTicket{Ticket: ticket, Text: "Oz has a dozen"})
+	s.do(byBen, &desk.AddDraftLine{Ticket: ticket, Text: "Oz again"})
 
-		p, err := desk.Read(t.Context(), s, ana, func(r desk.Reader) (*desk.RedactionPreview, error) {
-			return r.PreviewRedaction(ticket, "oz")
-		})
-		must(t, err)
-		if p.Whole != 2 || p.InWords != 1 || len(p.Matches) != 2 || p.CanKeepWords != (level > 8) {
-			t.Errorf("level %d: got %+v, want 2 whole words, 1 inside a word, and only the note's context", level, p)
-		}
-		s.assertKept(true, "Oz has a dozen", "Oz again")
+	p, err := desk.Read(t.Context(), s, ana, func(r desk.Reader) (*desk.RedactionPreview, error) {
+		return r.PreviewRedaction(ticket, "oz")
+	})
+	must(t, err)
+	if p.Whole != 2 || p.InWords != 1 || len(p.Matches) != 2 {
+		t.Errorf("got %+v, want 2 whole words, 1 inside a word, and only the note's context", p)
 	}
+	s.assertKept(true, "Oz has a dozen", "Oz again")
 }
 
 func TestRedactionDiscardsOriginalsAcrossSplit(t *testing.T) {

@@ -23,33 +23,6 @@ func (s *testStore) assertWordsStored(want bool, words ...string) {
 	}
 }
 
-func TestAdditionsAfterRetentionExpire(t *testing.T) {
-	for _, level := range []uint64{6, desk.Level} { // when the additions are made
-		s := newStoreAtLevel(t, level)
-		must(t, s.Connect("ana"))
-		chat := s.claimNewChat("")
-		s.postLine(ana, chat, "Online.")
-		s.closeChat(ana, chat)
-		ticket := s.newAnsweredTicket()
-		s.do(ana, &desk.SetTicketState{Ticket: ticket, State: desk.TicketClosed})
-		s.expireAfterDays(91)
-
-		s.do(ana, &desk.SetContact{Chat: chat, Name: "Quillon", Email: "late1@patron.test"})
-		s.do(ana, &desk.PostLine{Chat: chat, Kind: desk.NoteLine, Text: "Try late2@patron.test"})
-		s.do(ana, &desk.SetTicketRequester{Ticket: ticket, Name: "Zebulon", Email: "late3@patron.test"})
-		s.do(ana, &desk.NoteTicket{Ticket: ticket, Text: "Try late4@patron.test"})
-		s.do(ana, &desk.SetTicketSubject{Ticket: ticket, Subject: "For late5@patron.test"})
-		words := []string{"Quillon", "Zebulon", "late1", "late2", "late3", "late4", "late5"}
-
-		s.do(byAdmin, &desk.RaiseLevel{Level: desk.Level})
-		s.expireAfterDays(0)
-		s.expireAfterDays(89)
-		s.assertWordsStored(true, words...)
-		s.expireAfterDays(1)
-		s.assertWordsStored(false, words...)
-	}
-}
-
 func TestSearchesExpireWithTheirLibrarysRetention(t *testing.T) {
 	s := newConsortium(t)
 	s.do(byAdmin, s.departmentChange("north", func(d *desk.Department) { d.Retention = 30 }))

@@ -16,7 +16,7 @@ import (
 // Each Expire masks a bounded number; the leader goes on while there are more, and nothing is forgotten.
 func TestChatsAreMaskedInBatches(t *testing.T) {
 	const many = 120
-	s := desktest.NewStoreAt(2)
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	must(t, s.Connect("ana"))
 
@@ -28,7 +28,6 @@ func TestChatsAreMaskedInBatches(t *testing.T) {
 			Department: "reference",
 			Question:   "Write to ada@example.org",
 			Name:       "Ada",
-			Email:      "ada@example.org",
 			Node:       "n0",
 		}})
 
@@ -38,6 +37,11 @@ func TestChatsAreMaskedInBatches(t *testing.T) {
 		_, err = do(t, s, desk.Request{
 			Actor: desk.StaffActor("ana", "x"), Command: &desk.DismissChat{Chat: reply.Chat, Why: "an exercise"},
 		})
+		must(t, err)
+
+		// An address that was known before the dismissal would have made the chat a ticket.
+		contact := &desk.SetContact{Chat: reply.Chat, Email: "ada@example.org"}
+		_, err = do(t, s, desk.Request{Actor: desk.StaffActor("ana", "x"), Command: contact})
 		must(t, err)
 	}
 
@@ -87,7 +91,6 @@ func TestChatsAreMaskedInBatches(t *testing.T) {
 		t.Errorf("%d chats are still whole", n)
 	}
 
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	must(t, s.Advance(11*366*24*time.Hour))
 	expire()
 	must(t, s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
@@ -101,21 +104,16 @@ func TestChatsAreMaskedInBatches(t *testing.T) {
 }
 
 func TestADateOfBirthThatWasAskedForIsMasked(t *testing.T) {
-	for level, want := range map[uint64]string{
-		4: "It was due on [masked]. What is your date of birth? One moment. [masked] ISBN [masked]",
-		5: "It was due on 14.04.2026. What is your date of birth? One moment. [masked] ISBN 9781853260414",
-	} {
-		if got := maskedAt(t, level); !strings.Contains(got, want) {
-			t.Errorf("level %d leaves %q", level, got)
-		}
+	const want = "It was due on 14.04.2026. What is your date of birth? One moment. [masked] ISBN 9781853260414"
+	if got := maskedBirthChat(t); !strings.Contains(got, want) {
+		t.Errorf("got %q, want %q in it", got, want)
 	}
 }
 
-// maskedAt returns the text of a chat that contains a date of birth, after retention has masked it
-// at a feature level.
-func maskedAt(t *testing.T, level uint64) (said string) {
+// maskedBirthChat returns the text of a chat that contains a date of birth, after retention has masked it.
+func maskedBirthChat(t *testing.T) (said string) {
 	t.Helper()
-	s := claimedAt(t, level)
+	s := claimed(t)
 	ana := desk.StaffActor("ana", "x")
 	for _, text := range []string{"It was due on 14.04.2026.", "What is your date of birth?", "One moment.", "14.03.1999", "ISBN 9781853260414"} {
 		_, err := do(t, s, desk.Request{Actor: ana, Command: &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: text}})

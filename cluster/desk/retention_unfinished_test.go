@@ -74,18 +74,6 @@ func TestRetentionDeletesSubjectOfTicketWithoutMessages(t *testing.T) {
 	s.assertWordsStored(false, "Quillwort")
 }
 
-func TestUpgradeDeletesSubjectOfMaskedTicketWithoutMessages(t *testing.T) {
-	s := newStoreAtLevel(t, 7)
-	n := s.do(ana, &desk.OpenTicket{Department: "reference", Subject: "Quillwort atlas"}).Ticket
-	s.do(ana, &desk.SetTicketState{Ticket: n, State: desk.TicketClosed, NoAnswer: true})
-	s.expireAfterDays(100)
-	s.assertWordsStored(true, "Quillwort")
-
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
-	s.expireAfterDays(1)
-	s.assertWordsStored(false, "Quillwort")
-}
-
 func TestAbandonedPracticeChatIsPurged(t *testing.T) {
 	s := newShift(t)
 	chat := s.do(ana, &desk.StartPractice{Name: "Robin", Question: "Quillwort atlas?"}).Chat

@@ -63,10 +63,14 @@ type setupCommand struct {
 // newRightsDesk sets up three libraries, or for library "" the same departments without any.
 func newRightsDesk(t *testing.T, library string) *rightsDesk {
 	t.Helper()
-	s := &testStore{Store: desktest.NewStoreAt(4), t: t}
-	must(t, s.ConsortiumAt(4)) // where a removal leaves nothing behind
+	s := &testStore{Store: desktest.NewCurrentStore(), t: t}
+	must(t, s.Consortium())
 	s.do(byAdmin, &desk.SetDepartment{Department: desk.Department{ID: "maps", Name: "Maps"}})
-	s.do(byAdmin, &desk.SetLibrary{Library: northLibrary()})
+	if library == "" {
+		s = withoutLibraries(s)
+	} else {
+		s.do(byAdmin, &desk.SetLibrary{Library: northLibrary()})
+	}
 
 	for _, p := range []desk.Staff{
 		employee("olga", desk.RoleOperator, "north"), employee("nina", desk.RoleOperator, "north"), employee("tom", desk.RoleTrainee, "north"),
@@ -75,13 +79,6 @@ func newRightsDesk(t *testing.T, library string) *rightsDesk {
 		s.do(byAdmin, &desk.SetStaff{Staff: p, New: true})
 	}
 
-	if library == "" {
-		for _, id := range []string{"north", "south", "east"} {
-			s.do(byAdmin, &desk.RemoveLibrary{ID: id})
-		}
-	}
-
-	s.do(node, &desk.RaiseLevel{Level: desk.Level})
 	connect(t, s, "olga", "nina")
 	for _, patron := range []string{"p1", "p2", "p3"} {
 		s.openNorthChat(patron)
@@ -414,4 +411,36 @@ func TestCommandsNameWhatTheyTouch(t *testing.T) {
 			t.Errorf("%s can leave the list objectless", name)
 		}
 	}
+}
+
+// withoutLibraries returns a new desk with the departments, calendars and staff of another. Removing the
+// libraries would not do, because a removed one stays closed to the others.
+func withoutLibraries(from *testStore) *testStore {
+	s := &testStore{Store: desktest.NewCurrentStore(), t: from.t}
+	departments := stored[desk.Department](from.Store, "department")
+	for _, d := range departments { // first without their references to each other
+		s.do(byAdmin, &desk.SetDepartment{Department: desk.Department{ID: d.ID, Name: d.Name}})
+	}
+	for _, d := range departments {
+		s.do(byAdmin, &desk.SetDepartment{Department: *d})
+	}
+
+	for _, c := range stored[desk.Calendar](from.Store, "calendar") {
+		s.do(node, &desk.SetCalendar{Calendar: *c})
+	}
+	for _, p := range stored[desk.Staff](from.Store, "staff") {
+		s.do(byAdmin, &desk.SetStaff{Staff: *p, New: true})
+	}
+	return s
+}
+
+// stored returns the records of a table.
+func stored[T any](s *desktest.Store, table desk.Table) (all []*T) {
+	_ = s.Read(func(src desk.Source) error { // the function returns no error
+		for _, data := range src.Scan(table, desk.Range{}) {
+			all = append(all, must1(desk.Decode(table, data)).(*T))
+		}
+		return nil
+	})
+	return all
 }

@@ -58,8 +58,4 @@ func TestSetRota(t *testing.T) {
 		}
 		return err
 	}))
-
-	if desk.RequiredLevel(&desk.SetRota{}) != 2 {
-		t.Error("an older node would have to stop at the command")
-	}
 }

@@ -69,17 +69,13 @@ func TestStaffAddresses(t *testing.T) {
 			return nil
 		}))
 
-		if desk.RequiredLevel(tc.do) != 3 {
-			t.Errorf("%s: an older node would have to stop at the command", tc.name)
-		}
 	}
 }
 
-// TestAdminsLinkStaffJIDs: who had their chats on the library's server before goes on to get
-// them; a new name is somebody's only once an admin says so.
+// A name on the library's server belongs to an account only once an admin says so.
 func TestAdminsLinkStaffJIDs(t *testing.T) {
 	const domain = "library.example"
-	s := desktest.NewStoreAt(3)
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	admin := desk.Actor{Kind: desk.AdminKind, ID: "local"}
 	node := desk.NodeActor("n0")
@@ -98,9 +94,8 @@ func TestAdminsLinkStaffJIDs(t *testing.T) {
 			return nil
 		}))
 	}
-	state("ben", desk.AddressConnected)
+	do(admin, &desk.SetStaffAddress{Account: "ana"})
 	do(node, &desk.NoteSubscription{Account: "ana", Subscription: desk.Subscribed})
-	do(admin, &desk.RaiseLevel{Level: desk.Level})
 	state("ana", desk.AddressConnected)
 	state("ben", desk.AddressNew)
 

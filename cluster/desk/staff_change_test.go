@@ -29,8 +29,8 @@ type accountDesk struct {
 
 const anaMail = "ana@library.example"
 
-func newAccountDesk(t rapid.TB, level uint64) *accountDesk {
-	o := &accountDesk{t: t, s: desktest.NewStoreAt(level)}
+func newAccountDesk(t rapid.TB) *accountDesk {
+	o := &accountDesk{t: t, s: desktest.NewCurrentStore()}
 	o.must(o.s.Library())
 	o.must(o.s.Admin(&desk.SetStaff{New: true, Staff: desk.Staff{
 		Account:    "rosa",
@@ -294,7 +294,7 @@ func accountChanges() map[string]accountChange {
 func TestAccountChangeSideEffects(t *testing.T) {
 	for name, c := range accountChanges() {
 		t.Run(name, func(t *testing.T) {
-			o := newAccountDesk(t, desk.Level)
+			o := newAccountDesk(t)
 			o.addCredentials()
 			o.must(c.do(o))
 			if left := o.remaining(); left != c.left {
@@ -323,7 +323,7 @@ func TestAccountOwnerIsNotified(t *testing.T) {
 	changes := accountChanges()
 	names := slices.Sorted(maps.Keys(changes))
 	rapid.Check(t, func(t *rapid.T) {
-		o := newAccountDesk(t, desk.Level)
+		o := newAccountDesk(t)
 		o.addCredentials()
 		want := map[string]int{}
 		got := map[string]int{}
@@ -366,7 +366,7 @@ func TestAccountOwnerIsNotified(t *testing.T) {
 // TestAccountSetupLimitsNotices: people who are added and invited hear nothing, and get one mail about what
 // they set up then.
 func TestAccountSetupLimitsNotices(t *testing.T) {
-	o := newAccountDesk(t, desk.Level)
+	o := newAccountDesk(t)
 	o.must(o.s.Admin(o.edit(func(p *desk.Staff) { p.Role = desk.RoleLead })))
 	o.must(o.node(&desk.AdmitIdentity{Issuer: "ldap://d", Subject: "2", Account: "nia", Email: "nia@library.example", Role: desk.RoleOperator}))
 	o.must(o.byLink(desk.LinkInvite))
@@ -384,20 +384,10 @@ func TestAccountSetupLimitsNotices(t *testing.T) {
 	}
 }
 
-// TestChangesBelowLevel5: while older programs take part, a link ends browsers only, and nobody is told.
-func TestChangesBelowLevel5(t *testing.T) {
-	o := newAccountDesk(t, 4)
-	o.addCredentials()
-	o.must(o.byLink(desk.LinkReset))
-	if left, mails := o.remaining(), o.mails(); left != "device stream" || len(mails) > 0 {
-		t.Errorf("left %q, told %+v", left, mails)
-	}
-}
-
 // TestDisown: whatever somebody did to keep an account, the link in the owner's mail leaves them
 // nothing, even if they used theirs first.
 func TestDisown(t *testing.T) {
-	o := newAccountDesk(t, desk.Level)
+	o := newAccountDesk(t)
 	o.addCredentials()
 	disown := func(hash string) error { return o.node(&desk.DisownChanges{Hash: hash}) }
 	o.must(o.s.Admin(o.edit(func(p *desk.Staff) { p.Email = "thief@x.example" })))
@@ -430,7 +420,7 @@ func TestDisown(t *testing.T) {
 
 // TestEmailChangeNoticeIsImmediate, however many mails somebody has caused before.
 func TestEmailChangeNoticeIsImmediate(t *testing.T) {
-	o := newAccountDesk(t, desk.Level)
+	o := newAccountDesk(t)
 	o.addCredentials()
 	for i := range 6 {
 		o.must(o.s.Admin(o.device(fmt.Sprint("laptop ", i))))
@@ -456,7 +446,7 @@ func TestDisownRevokesIntrudersLinks(t *testing.T) {
 		{"thief@x.example", anaMail},
 		{"thief@x.example", anaMail, "Thief@x.example"},
 	} {
-		o := newAccountDesk(t, desk.Level)
+		o := newAccountDesk(t)
 		o.addCredentials()
 		o.must(o.do(ana, &desk.SetAccountData{
 			Namespace: desk.CalendarNamespace,

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/desktest"
 )
 
 func importedStaff(account string, role desk.Role) *desk.SetStaff {
@@ -182,29 +181,6 @@ func (p *provider) expireIdleAfter(days time.Duration) {
 	p.t.Helper()
 	must(p.t, p.s.Advance(days*24*time.Hour))
 	must(p.t, p.s.Admin(&desk.DisableIdle{Issuer: university}))
-}
-
-func TestIdleExemptionEndsWithUpgrade(t *testing.T) {
-	p := &provider{t: t, s: desktest.NewStoreAt(7)}
-	must(t, p.s.Library())
-	must(t, p.s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.IdleDaysSetting, Value: "90"}}))
-	p.assertAdmitted("ana", 0, func(x *desk.AdmitIdentity) { x.Join, x.Managed = true, false })
-	p.expireIdleAfter(200)
-	p.assertAdmitted("maya", operator)
-	p.expireIdleAfter(50)
-
-	must(t, p.s.Admin(&desk.RaiseLevel{Level: desk.Level}))
-	p.expireIdleAfter(0)
-	p.expireIdleAfter(85)
-	p.assertAccounts("85 days after the upgrade", "ana operator, maya disabled, ", "ana", "maya")
-	p.read(func(r desk.Reader) {
-		if got := r.IdleSoon(&desk.DisableIdle{Issuer: university}, p.s.Now()); len(got) != 1 || got[0].Account != "ana" {
-			t.Errorf("staff to warn = %v, want ana", got)
-		}
-	})
-
-	p.expireIdleAfter(6)
-	p.assertAccounts("91 days after the upgrade", "ana disabled, ben operator, ", "ana", "ben")
 }
 
 func TestIdleExpiryAfterProviderChange(t *testing.T) {

@@ -21,28 +21,25 @@ func TestLinksFollowTheirCreator(t *testing.T) {
 
 	// Ana invites Kim, an operator in her library.
 	for name, c := range map[string]struct {
-		level   uint64
 		role    desk.Role
 		changes commands
 		works   bool
 	}{
-		"admin moves":                 {desk.Level, admin, commands{set("ana", admin, "digital")}, true},
-		"admin becomes Kim's lead":    {desk.Level, admin, commands{set("ana", lead, "reference")}, true},
-		"lead":                        {desk.Level, lead, nil, true},
-		"disabled":                    {desk.Level, admin, commands{disable}, false},
-		"saved as disabled":           {desk.Level, admin, commands{savedDisabled}, false},
-		"enabled again":               {desk.Level, admin, commands{disable, set("ana", admin)}, false},
-		"demoted":                     {desk.Level, admin, commands{set("ana", desk.RoleViewer, "reference")}, false},
-		"promoted again":              {desk.Level, admin, commands{set("ana", operator), set("ana", admin)}, false},
-		"demoted by groups":           {desk.Level, admin, commands{demotedByGroups}, false},
-		"wrong person":                {desk.Level, admin, commands{&desk.RemoveIdentity{Account: "ana", WrongPerson: true}}, false},
-		"lead moves":                  {desk.Level, lead, commands{set("ana", lead, "digital")}, false},
-		"Kim outranks the lead":       {desk.Level, lead, commands{set("kim", admin, "reference")}, false},
-		"level 8":                     {8, admin, commands{disable}, true},
-		"disabled before the upgrade": {8, admin, commands{disable, &desk.RaiseLevel{Level: desk.Level}}, false},
+		"admin moves":              {admin, commands{set("ana", admin, "digital")}, true},
+		"admin becomes Kim's lead": {admin, commands{set("ana", lead, "reference")}, true},
+		"lead":                     {lead, nil, true},
+		"disabled":                 {admin, commands{disable}, false},
+		"saved as disabled":        {admin, commands{savedDisabled}, false},
+		"enabled again":            {admin, commands{disable, set("ana", admin)}, false},
+		"demoted":                  {admin, commands{set("ana", desk.RoleViewer, "reference")}, false},
+		"promoted again":           {admin, commands{set("ana", operator), set("ana", admin)}, false},
+		"demoted by groups":        {admin, commands{demotedByGroups}, false},
+		"wrong person":             {admin, commands{&desk.RemoveIdentity{Account: "ana", WrongPerson: true}}, false},
+		"lead moves":               {lead, commands{set("ana", lead, "digital")}, false},
+		"Kim outranks the lead":    {lead, commands{set("kim", admin, "reference")}, false},
 	} {
 		for _, issuer := range []string{"", anaProvider, anaDirectory} {
-			o := newAccountDesk(t, c.level)
+			o := newAccountDesk(t)
 			o.must(o.s.Admin(&desk.SetWebPassword{Account: "rosa", PHC: o.phc()}))
 			o.must(o.s.Admin(&desk.SetLibrary{Library: desk.Library{ID: "ours", Name: "Ours", Departments: []string{"reference"}}}))
 			o.must(o.s.Admin(set("ana", c.role, "reference")))

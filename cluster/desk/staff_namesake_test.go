@@ -4,7 +4,6 @@ package desk_test
 
 import (
 	"errors"
-	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -18,7 +17,7 @@ const (
 	anyPassword     = "$argon2id$v=19$x"
 )
 
-// listedAs returns the command that a level 4 node sends for a directory entry.
+// listedAs returns the command that a node sends for a directory entry.
 func listedAs(account string) *desk.AdmitIdentity {
 	return &desk.AdmitIdentity{
 		Issuer:         campusDirectory,
@@ -28,7 +27,6 @@ func listedAs(account string) *desk.AdmitIdentity {
 		Email:          account + "@u.example",
 		Role:           operator,
 		Managed:        true,
-		Owner:          true,
 		OwnDepartments: true,
 	}
 }
@@ -54,63 +52,6 @@ func assertNamesakes(t *testing.T, s *desktest.Store, want string) {
 		}
 		return nil
 	}))
-}
-
-// TestAccountsThatADirectoryTookOver are found when the level rises, go on working, and are
-// confirmed or separated.
-func TestAccountsThatADirectoryTookOver(t *testing.T) {
-	s := desktest.NewStoreAt(4)
-	must(t, s.Library())
-	run := func(commands ...desk.Command) {
-		t.Helper()
-		for _, c := range commands {
-			must(t, errors.Join(s.Advance(time.Minute), s.Admin(c)))
-		}
-	}
-	moved := listedAs("maya")
-	moved.Issuer = "ldaps://dc2.u.example"
-	run(&desk.RaiseLevel{Level: 4},
-		&desk.SetWebPassword{Account: "ana", PHC: anyPassword}, listedAs("ana"), deviceFor("ana"),
-		deviceFor("ben"), listedAs("ben"), &desk.SetWebPassword{Account: "ben", PHC: anyPassword},
-		&desk.AdmitIdentity{Issuer: university, Subject: "1", Account: "nia", Role: operator}, listedAs("nia"),
-		listedAs("dora"), deviceFor("dora"), // imported, and never used before
-		listedAs("maya"), deviceFor("maya"), moved, // made by the directory
-		&desk.RaiseLevel{Level: desk.Level})
-	assertNamesakes(t, s, "ana joined, ben joined, nia joined")
-	run(listedAs("ana"), &desk.NoteNamesake{Namesake: desk.Namesake{
-		Account: "ana",
-		Subject: "id of ana",
-		Issuer:  campusDirectory,
-	}, Gone: true})
-	assertNamesakes(t, s, "ana joined, ben joined, nia joined")
-
-	if _, err := do(t, s, desk.Request{Actor: desk.StaffActor("lena", ""), Command: &desk.DecideNamesake{Account: "ana", Subject: "id of ana", Same: true}}); !errors.Is(err, &desk.Error{Code: desk.NotAllowed}) {
-		t.Errorf("a lead decides: %v", err)
-	}
-	run(&desk.OpenWebSession{Account: "ana", Hash: strings.Repeat("a", 64)},
-		&desk.DecideNamesake{Account: "ana", Subject: "id of ana"}, &desk.DecideNamesake{Account: "ben", Subject: "id of ben"},
-		&desk.DecideNamesake{Account: "nia", Subject: "id of nia", Same: true}, listedAs("nia"),
-		&desk.RemoveIdentity{Issuer: campusDirectory, Subject: "id of maya"})
-	assertNamesakes(t, s, "ana separated, ben separated, maya separated")
-	must(t, s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
-		for account, want := range map[string]string{"ana": `true 0 0 0 ""`, "ben": `false 0 0 0 ""`, "maya": `false 0 0 0 ""`, "nia": `false 0 0 2 "nia@u.example"`} {
-			_, noPassword := r.WebPassword(account)
-			devices := r.Devices(account)
-			sessions := r.WebSessions(account)
-			joined := r.IdentitiesOf(account)
-			p, err := r.StaffMember(account)
-			must(t, err)
-			if got := fmt.Sprintf("%v %d %d %d %q", noPassword == nil, len(devices), len(sessions), len(joined), p.Email); got != want {
-				t.Errorf("%s: password, devices, sessions, identities and address are %s, want %s", account, got, want)
-			}
-		}
-		return nil
-	}))
-	if err := s.Admin(listedAs("ben")); !errors.Is(err, &desk.Error{Code: desk.Exists}) {
-		t.Errorf("nothing shows that the account was used, and the directory lists the name again: %v", err)
-	}
-	run(&desk.DecideNamesake{Account: "ben", Subject: "id of ben", Same: true}, listedAs("ben")) // it was a mistake
-	assertNamesakes(t, s, "ana separated, maya separated")
 }
 
 // TestDirectoryURLChange: its people keep their accounts, and those who were missing come back.

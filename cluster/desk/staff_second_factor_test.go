@@ -3,7 +3,6 @@
 package desk_test
 
 import (
-	"errors"
 	"strings"
 	"testing"
 	"time"
@@ -92,18 +91,4 @@ func TestWrongCodes(t *testing.T) {
 	if got := use(desk.UseSecondFactor{Recovery: recovery("b")}); got != "" {
 		t.Errorf("a recovery code the day after: %q", got)
 	}
-}
-
-// TestWrongCodesBelowLevel4: nodes of the earlier release refuse a wrong one.
-func TestWrongCodesBelowLevel4(t *testing.T) {
-	s := desktest.NewStoreAt(3)
-	must(t, s.Library())
-	must(t, s.Admin(&desk.SetSecondFactor{Account: "ana", Secret: []byte("x"), Step: 10}))
-
-	for range 7 {
-		if err := s.Admin(&desk.UseSecondFactor{Account: "ana", Step: 10, Count: true}); !errors.Is(err, &desk.Error{Code: desk.Over, Field: "code"}) {
-			t.Errorf("a code that was used: %v", err)
-		}
-	}
-	must(t, s.Admin(&desk.UseSecondFactor{Account: "ana", Step: 11, Count: true}))
 }

@@ -32,12 +32,7 @@ func must(t *testing.T, err error) {
 // claimed is a library with ana connected and chat 1 claimed by her.
 func claimed(t *testing.T) *desktest.Store {
 	t.Helper()
-	return claimedAt(t, desk.Level)
-}
-
-func claimedAt(t *testing.T, level uint64) *desktest.Store {
-	t.Helper()
-	s := desktest.NewStoreAt(level)
+	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	must(t, s.Connect("ana"))
 	_, err := do(t, s, desk.Request{

@@ -106,7 +106,7 @@ func TestCredentialsAfterAccessEnds(t *testing.T) {
 		}, blocked},
 	} {
 		t.Run(name, func(t *testing.T) {
-			o := newAccountDesk(t, desk.Level)
+			o := newAccountDesk(t)
 			notice := o.addEveryCredential()
 			c.end(o, notice)
 
@@ -146,7 +146,7 @@ func TestDisownUnlinksFirstIdentity(t *testing.T) {
 	} {
 		for _, age := range []time.Duration{time.Hour, desk.DisownLife} {
 			t.Run(name+"/"+age.String(), func(t *testing.T) {
-				o := newAccountDesk(t, desk.Level)
+				o := newAccountDesk(t)
 				user := c.user
 				c.link(o, user)
 				o.must(o.s.Advance(age))
@@ -178,7 +178,7 @@ func TestDisownUnlinksFirstIdentity(t *testing.T) {
 }
 
 func TestWrongPersonSparesActorAndLastAdmin(t *testing.T) {
-	o := newAccountDesk(t, desk.Level)
+	o := newAccountDesk(t)
 	o.addEveryCredential()
 	x := &desk.RemoveIdentity{Issuer: anaProvider, Subject: "1", WrongPerson: true}
 	conflict := &desk.Error{Code: desk.Conflict}
@@ -194,7 +194,7 @@ func TestWrongPersonSparesActorAndLastAdmin(t *testing.T) {
 
 // An emptied account counts as unused again, which must not let the same person in through the directory.
 func TestWrongPersonIsNotLinkedByUsername(t *testing.T) {
-	o := newAccountDesk(t, desk.Level)
+	o := newAccountDesk(t)
 	o.must(o.node(&desk.AdmitIdentity{Issuer: anaProvider, Subject: "1", Account: "kate", Role: operator}))
 	o.must(o.s.Admin(&desk.RemoveIdentity{Issuer: anaProvider, Subject: "1", WrongPerson: true}))
 
@@ -253,22 +253,8 @@ func TestIdleExpiryAfterDirectoryIsRemoved(t *testing.T) {
 	}
 }
 
-func TestEnablingRevokesLinksFromBeforeUpgrade(t *testing.T) {
-	o := newAccountDesk(t, 8)
-	hash := o.hash()
-	o.must(o.s.Admin(&desk.MakeLink{Hash: hash, Kind: desk.LinkInvite, Account: "ana"}))
-	o.must(o.s.Admin(&desk.DisableStaff{Account: "ana"}))
-	o.must(o.s.Admin(&desk.RaiseLevel{Level: desk.Level}))
-	o.must(o.s.Admin(o.edit(func(p *desk.Staff) { p.Disabled = false })))
-
-	err := o.node(&desk.UseLink{Hash: hash, Kind: desk.LinkInvite})
-	if e, ok := errors.AsType[*desk.Error](err); !ok || e.Code != desk.NotFound {
-		t.Errorf("using the invitation: got %v, want not-found", err)
-	}
-}
-
 func TestWrongPersonLosesSignature(t *testing.T) {
-	o := newAccountDesk(t, desk.Level)
+	o := newAccountDesk(t)
 	o.must(o.do(desk.StaffActor("ana", ""), &desk.SetProfile{Account: "ana", PublicName: "Ana", Signature: "Write to x@u.example"}))
 	o.must(o.s.Admin(&desk.RemoveIdentity{Account: "ana", WrongPerson: true}))
 
@@ -278,35 +264,4 @@ func TestWrongPersonLosesSignature(t *testing.T) {
 		}
 		return nil
 	})
-}
-
-func TestUpgradeRevokesLinksOfFormerAdmins(t *testing.T) {
-	admin := desk.Staff{Account: "max", Name: "Max", PublicName: "Max", Role: desk.RoleAdmin}
-	demoted := admin
-	demoted.Role = desk.RoleOperator
-
-	for _, tc := range []struct {
-		name    string
-		change  desk.Command
-		revoked bool
-	}{
-		{"disabled", &desk.DisableStaff{Account: "max"}, true},
-		{"demoted", &desk.SetStaff{Staff: demoted}, true},
-		{"unchanged", &desk.SetStaff{Staff: admin}, false},
-	} {
-		t.Run(tc.name, func(t *testing.T) {
-			o := newAccountDesk(t, 8)
-			hash := o.hash()
-			o.must(o.s.Admin(&desk.SetStaff{New: true, Staff: admin}))
-			o.must(o.do(desk.StaffActor("max", ""), &desk.MakeLink{Hash: hash, Kind: desk.LinkInvite, Account: "ana"}))
-			o.must(o.s.Admin(tc.change))
-			o.must(o.s.Admin(&desk.RaiseLevel{Level: desk.Level}))
-			o.must(o.s.Admin(&desk.SetStaff{Staff: admin}))
-
-			err := o.node(&desk.UseLink{Hash: hash, Kind: desk.LinkInvite})
-			if got := errors.Is(err, &desk.Error{Code: desk.NotFound}); got != tc.revoked {
-				t.Errorf("invitation revoked = %t (%v), want %t", got, err, tc.revoked)
-			}
-		})
-	}
 }

@@ -44,8 +44,4 @@ func TestSetSynonyms(t *testing.T) {
 			return nil
 		}))
 	}
-
-	if desk.RequiredLevel(&desk.SetSynonyms{}) != 3 {
-		t.Error("an older node would have to stop at the command")
-	}
 }

@@ -100,13 +100,6 @@ func TestAnswerCheckIsCoveredAndResumed(t *testing.T) {
 	s.expectOn(desk.TicketOpen, n)
 }
 
-func TestNoAnswerCheckAtLevel8(t *testing.T) {
-	s := newStoreAtLevel(t, 8)
-	n := s.newPromisedTicket()
-	s.expireAfterDays(14)
-	s.expectOn(desk.TicketClosed, n)
-}
-
 func TestContainsHoldingReply(t *testing.T) {
 	s := newStoreAtLevel(t, desk.Level)
 	ticket := s.ticketNumber(s.newPromisedTicket())

@@ -3,7 +3,6 @@
 package desk_test
 
 import (
-	"slices"
 	"testing"
 	"time"
 
@@ -129,45 +128,4 @@ func TestAutoCloseCountsFromDelivery(t *testing.T) {
 	s.expectOn(desk.TicketPending, n)
 	s.expireAfterDays(1)
 	s.expectOn(desk.TicketClosed, n)
-}
-
-func TestUpgradedDeskOptsInToAutoClose(t *testing.T) {
-	const tickets = 25 // several batches
-	s := newStoreAtLevel(t, 6)
-	var last uint64
-	for range tickets {
-		last = s.newAnsweredTicket()
-	}
-	assertUnclosed := func(want ...desk.UnclosedTickets) {
-		t.Helper()
-		s.view(byAdmin, func(r desk.Reader) {
-			if got := r.UnclosedTickets(); !slices.Equal(got, want) {
-				t.Errorf("got unclosed tickets %v, want %v", got, want)
-			}
-		})
-	}
-
-	s.do(byAdmin, &desk.RaiseLevel{Level: desk.Level})
-	s.do(byAdmin, s.departmentChange("reference", func(d *desk.Department) { d.Notice = "An unrelated change" }))
-	s.expireAfterDays(200)
-	assertUnclosed(desk.UnclosedTickets{Department: "reference", Name: "Reference", Count: tickets})
-
-	s.do(byAdmin, s.departmentChange("reference", func(d *desk.Department) { d.SetCloseAfter(0) }))
-	s.expireAfterDays(1)
-	assertUnclosed()
-	s.expectOn(desk.TicketClosed)
-
-	optIn := s.departmentChange("reference", func(d *desk.Department) { d.SetCloseAfter(14) })
-	s.assertRefused(staffOf("lena"), optIn, desk.NotAllowed)
-	s.do(byAdmin, optIn)
-	s.expireAfterDays(89)
-	s.expectOn(desk.TicketPending)
-	if s.ticketNumber(last).Masked() {
-		t.Error("got a masked ticket 89 days after opting in, want a full retention period")
-	}
-
-	s.expireAfterDays(1)
-	if got := s.ticketNumber(last).Email; got != "" {
-		t.Errorf("got address %q after 90 days, want none", got)
-	}
 }

@@ -231,19 +231,3 @@ func TestChatQuoteCautions(t *testing.T) {
 		})
 	}
 }
-
-func TestUpgradeKeepsSubjectNumbers(t *testing.T) {
-	for _, used := range []bool{false, true} {
-		s := newStoreAtLevel(t, 6)
-		if used {
-			s.receiveMail(miaAddress, desk.AuthPass, nil)
-		}
-		s.do(byAdmin, &desk.RaiseLevel{Level: desk.Level})
-
-		s.view(node, func(r desk.Reader) {
-			if got := r.NumbersSubjects(); got != used {
-				t.Errorf("got numbered subjects %v, want %v", got, used)
-			}
-		})
-	}
-}

@@ -18,22 +18,20 @@ func TestMergeCarriesTagsAndFields(t *testing.T) {
 	setCard := &desk.SetTicketFields{Ticket: 2, Fields: []desk.Field{{Name: "card", Value: "B2"}}}
 
 	for name, tc := range map[string]struct {
-		level    uint64
 		target   string // the patron of tickets 2 and 3
 		commands []desk.Command
 		want     string // tags and fields of the ticket that 2 leads to
 	}{
-		"same patron":           {7, bea, []desk.Command{merge}, "[fees maps] [{group Student} {card A1}]"},
-		"other patron":          {7, "col@patron.test", []desk.Command{merge}, "[fees maps] [{group Student}]"},
-		"own value wins":        {7, bea, []desk.Command{setCard, merge}, "[fees maps] [{card B2} {group Student}]"},
-		"unmerged":              {7, bea, []desk.Command{merge, unmerge}, "[fees] []"},
-		"edited, then unmerged": {7, bea, []desk.Command{merge, setCard, unmerge}, "[fees] [{card B2}]"},
-		"chain":                 {7, bea, []desk.Command{merge, mergeOn}, "[fees maps] [{group Student} {card A1}]"},
-		"unmerged from a chain": {7, bea, []desk.Command{merge, mergeOn, unmerge}, "[fees] []"},
-		"level 6":               {6, bea, []desk.Command{merge}, "[fees] []"},
+		"same patron":           {bea, []desk.Command{merge}, "[fees maps] [{group Student} {card A1}]"},
+		"other patron":          {"col@patron.test", []desk.Command{merge}, "[fees maps] [{group Student}]"},
+		"own value wins":        {bea, []desk.Command{setCard, merge}, "[fees maps] [{card B2} {group Student}]"},
+		"unmerged":              {bea, []desk.Command{merge, unmerge}, "[fees] []"},
+		"edited, then unmerged": {bea, []desk.Command{merge, setCard, unmerge}, "[fees] [{card B2}]"},
+		"chain":                 {bea, []desk.Command{merge, mergeOn}, "[fees maps] [{group Student} {card A1}]"},
+		"unmerged from a chain": {bea, []desk.Command{merge, mergeOn, unmerge}, "[fees] []"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newStoreAtLevel(t, tc.level)
+			s := newTestStore(t)
 			must(t, s.Admin(&desk.SetDepartment{Department: desk.Department{
 				ID: "reference", Name: "Reference", Default: true,
 				Fields: []desk.ClosingField{{Name: "group", Choices: []string{"Student", "Staff"}}, {Name: "card"}},

@@ -26,25 +26,6 @@ func (s *testStore) assertSpam(what string, ticket uint64, want bool) {
 	}
 }
 
-func TestSpamBlockIsPerDepartment(t *testing.T) {
-	for _, markedAt := range []uint64{7, desk.Level} {
-		s := newStoreAtLevel(t, markedAt)
-		reference := s.ingest(seller, "reference")
-		s.do(ana, &desk.MarkSpam{Ticket: reference})
-		s.do(byAdmin, &desk.RaiseLevel{Level: desk.Level})
-
-		digital := s.ingest(seller, "digital")
-		s.assertSpam("email to another department", digital, false)
-		s.assertSpam("form post", s.postQuestionForm(seller, "reference"), false)
-
-		s.do(byAdmin, &desk.MarkSpam{Ticket: digital})
-		s.assertSpam("first block after a second", s.ingest(seller, "reference"), true)
-		s.do(ana, &desk.MarkSpam{Ticket: reference, Not: true})
-		s.assertSpam("lifted block", s.ingest(seller, "reference"), false)
-		s.assertSpam("remaining block", s.ingest(seller, "digital"), true)
-	}
-}
-
 func TestSpamTicketTakesNoEmailOfOtherDepartments(t *testing.T) {
 	for name, x := range map[string]desk.IngestMail{
 		"same Message-ID": {MessageID: "<1@toner.test>"},
@@ -116,21 +97,17 @@ func TestFormBlockSparesAnsweredAddresses(t *testing.T) {
 }
 
 func TestRetentionDeletesSpamText(t *testing.T) {
-	for _, maskedAt := range []uint64{7, desk.Level} {
-		s := newStoreAtLevel(t, maskedAt)
-		n := s.postQuestionForm(seller, "reference")
-		s.do(ana, &desk.MergeTickets{Ticket: s.postQuestionForm(seller, "reference"), Into: n})
-		s.do(ana, &desk.MarkSpam{Ticket: n})
-		s.do(ana, &desk.SetTicketState{Ticket: s.ingest("mia@patron.test", "reference"), State: desk.TicketClosed, NoAnswer: true})
-		s.expireAfterDays(89)
-		s.assertWordsStored(true, "cartridges")
+	s := newTestStore(t)
+	n := s.postQuestionForm(seller, "reference")
+	s.do(ana, &desk.MergeTickets{Ticket: s.postQuestionForm(seller, "reference"), Into: n})
+	s.do(ana, &desk.MarkSpam{Ticket: n})
+	s.do(ana, &desk.SetTicketState{Ticket: s.ingest("mia@patron.test", "reference"), State: desk.TicketClosed, NoAnswer: true})
+	s.expireAfterDays(89)
+	s.assertWordsStored(true, "cartridges")
 
-		s.expireAfterDays(2)
-		s.do(byAdmin, &desk.RaiseLevel{Level: desk.Level})
-		s.expireAfterDays(0)
-		s.assertWordsStored(false, "cartridges", seller)
-		s.assertWordsStored(true, "How?")
-	}
+	s.expireAfterDays(2)
+	s.assertWordsStored(false, "cartridges", seller)
+	s.assertWordsStored(true, "How?")
 }
 
 func TestSpamExpiresWhileItsSenderContinues(t *testing.T) {

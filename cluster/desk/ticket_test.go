@@ -31,7 +31,7 @@ func newTestStore(t *testing.T) *testStore {
 	return newStoreAtLevel(t, desk.Level)
 }
 
-// newStoreAtLevel is like newTestStore, for tests of an old release or an upgrade.
+// newStoreAtLevel is like newTestStore, for tests of the previous release or an upgrade.
 func newStoreAtLevel(t *testing.T, level uint64) *testStore {
 	t.Helper()
 	s := &testStore{Store: desktest.NewStoreAt(level), t: t}

@@ -51,21 +51,6 @@ func TestEmailedHoldingReplyLeavesTicketWaiting(t *testing.T) {
 	}
 }
 
-func TestUpgradeFlagsSuppliedHoldingReplies(t *testing.T) {
-	s := newStoreAtLevel(t, 5)
-	must(t, s.Admin(&desk.SetCanned{Canned: desk.Canned{Name: "moment", Text: "One moment, please. I’ll have a look."}}))
-	must(t, s.Admin(&desk.SetCanned{Canned: desk.Canned{Name: "team", Text: "Our team is on floor 2."}}))
-	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
-
-	s.view(ana, func(r desk.Reader) {
-		for _, canned := range must1(r.Canned("ana")) {
-			if want := canned.Name == "moment"; canned.Holding != want {
-				t.Errorf("%s: Holding = %v, want %v", canned.Name, canned.Holding, want)
-			}
-		}
-	})
-}
-
 func TestTypingRestartsSilenceTimeout(t *testing.T) {
 	s := newShift(t)
 	chat := s.claimNewChat("")

@@ -51,8 +51,8 @@ type waitSim struct {
 	log  []string
 }
 
-func newWaitSim(t *testing.T, level, seed uint64) *waitSim {
-	e := &waitSim{testStore: newStoreAtLevel(t, level), r: rand.New(rand.NewPCG(seed, 45)), away: map[string]desk.Time{}}
+func newWaitSim(t *testing.T, seed uint64) *waitSim {
+	e := &waitSim{testStore: newTestStore(t), r: rand.New(rand.NewPCG(seed, 45)), away: map[string]desk.Time{}}
 	both := []string{"reference", "digital"}
 	must(t, e.Admin(&desk.SetStaff{Staff: desk.Staff{
 		Account:     "lena",
@@ -429,8 +429,8 @@ func (e *waitSim) violation() string {
 }
 
 // firstViolation runs a random simulation and describes its first violation of the invariant.
-func firstViolation(t *testing.T, level, seed uint64) string {
-	e := newWaitSim(t, level, seed)
+func firstViolation(t *testing.T, seed uint64) string {
+	e := newWaitSim(t, seed)
 	for range 80 {
 		e.step()
 		if why := e.violation(); why != "" {
@@ -444,32 +444,8 @@ func firstViolation(t *testing.T, level, seed uint64) string {
 // who has the last word is on one list, since that word, and on no second.
 func TestUnansweredPatronWaitsInOnePlace(t *testing.T) {
 	for seed := range testenv.Size[uint64](20, 200) {
-		if why := firstViolation(t, desk.Level, seed); why != "" {
+		if why := firstViolation(t, seed); why != "" {
 			t.Fatalf("seed %d: %s", seed, why)
 		}
-	}
-}
-
-// The same evenings lose patrons on a desk whose feature level doesn't have the rule, so the test
-// above can fail.
-func TestPatronsGetLostBelowLevel5(t *testing.T) {
-	for seed := range uint64(200) {
-		if why := firstViolation(t, 4, seed); strings.Contains(why, "waits nowhere") {
-			t.Logf("seed %d: %s", seed, why)
-			return
-		}
-	}
-	t.Error("nobody got lost")
-}
-
-// The simulation finds each of the losses that level 6 prevents.
-func TestPatronsGetLostBelowLevel6(t *testing.T) {
-	want := []string{"waits nowhere", "has not seen the reply", "was promised a ticket"}
-	for seed := uint64(0); seed < 200 && len(want) > 0; seed++ {
-		got := firstViolation(t, 5, seed)
-		want = slices.DeleteFunc(want, func(loss string) bool { return strings.Contains(got, loss) })
-	}
-	if len(want) > 0 {
-		t.Errorf("no simulation at level 5 reported %q", want)
 	}
 }

@@ -275,21 +275,6 @@ func TestMissedChatWithAnAddressWaitsInATicket(t *testing.T) {
 	}
 }
 
-func TestWaitsSurviveUpgradeToLevel5(t *testing.T) {
-	s := newStoreAtLevel(t, 4)
-	must(t, s.Connect("ana"))
-	urgent := s.openPatronChat(mia, "")
-	s.do(ana, &desk.ClaimChat{Chat: urgent})
-	s.do(ana, &desk.MarkUrgent{Chat: urgent})
-	ticket := s.receiveMail(miaAddress, desk.AuthPass, nil).Ticket
-	s.do(ana, &desk.AddDraftLine{Ticket: ticket, Text: "Dear Mia"})
-	must(t, s.Admin(&desk.RaiseLevel{Level: 5}))
-	s.do(ana, &desk.SendDraft{Ticket: ticket})
-	if rung := s.chatNumber(s.openPatronChat(desk.PatronActor("next"), "")).Rung; !slices.Contains(rung, "ana") {
-		t.Errorf("the next chat has rung for %v", rung)
-	}
-}
-
 func TestNoStoreChatGetsNoAutomaticTicket(t *testing.T) {
 	s := newShift(t)
 	open := func(who desk.Actor) uint64 {

@@ -29,7 +29,7 @@ import (
 //
 // The output shows each reply and the events that it caused. "look N" prints a ticket, and "term N"
 // sets the Raft term. The "library" directive resets the store to the Store.Library fixture.
-// "library level=N" starts at an old feature level, and "desk: level N" upgrades from there.
+// "library level=N" starts at the previous release's level, and "desk: level N" upgrades from there.
 // Run go test -rewrite to update the expected output.
 func RunScenariosAt(t *testing.T, dir string, level uint64) {
 	datadriven.Walk(t, dir, func(t *testing.T, path string) {

@@ -47,13 +47,17 @@ func (s *Store) BeginTerm() desk.Term {
 // NewCurrentStore returns an empty store at the current feature level, with a fake clock set to Start.
 func NewCurrentStore() *Store { return NewStoreAt(desk.Level) }
 
-// NewStoreAt is like NewCurrentStore, for tests of an old release or an upgrade. The store refuses
-// RaiseLevel with a lower level, which would leave a test running other rules than it names.
+// NewStoreAt is like NewCurrentStore, for tests of the previous release (desk.Floor) or an upgrade.
+// Level 0 is a blank desk, and any other below desk.Floor panics. The store refuses RaiseLevel with a
+// lower level, which would leave a test running other rules than it names.
 func NewStoreAt(level uint64) *Store {
 	s := &Store{state: NewMemory(), changed: make(chan struct{}), minLevel: level}
 	s.now.Store(int64(Start))
 	if level == 0 {
 		return s
+	}
+	if level < desk.Floor {
+		panic(fmt.Sprintf("desktest: there are no rules for level %d, which is below desk.Floor", level))
 	}
 
 	if err := s.Admin(&desk.RaiseLevel{Level: level}); err != nil {

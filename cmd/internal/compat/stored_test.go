@@ -23,7 +23,7 @@ type storedRecord struct {
 }
 
 // TestStoredRecords has each release store records of every type. The current code must read all
-// their fields, find them through every index, compute the same digest and raise the level.
+// their fields, find them through every index, compute the same digest and convert them.
 func TestStoredRecords(t *testing.T) {
 	forEachRelease(t, func(t *testing.T, release Release, p probe) {
 		dir := t.TempDir()
@@ -194,13 +194,17 @@ func compareDigest(src desk.Source) error {
 	return nil
 }
 
-// raiseLevel does what the leader does once every node has been upgraded.
+// raiseLevel converts the records, and does what the leader does once every node has been upgraded.
 func raiseLevel(s *store.Store) error {
 	tx, err := s.Begin()
 	if err != nil {
 		return err
 	}
 	defer tx.Rollback()
+
+	if _, err := desk.Migrate(tx, nil); err != nil {
+		return err
+	}
 
 	request := desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.RaiseLevel{Level: desk.Level}}
 	if _, _, err := desk.Apply(tx, desk.Envelope{Request: request}); err != nil {

@@ -15,7 +15,7 @@ import (
 
 // lateNoteLog returns a log that adds a note to a purged chat after its text retention period.
 func lateNoteLog(t *testing.T) []Entry {
-	s := newScript(t, desk.Level)
+	s := newScript(t)
 	chat := s.must(ana, &desk.StartPractice{Question: s.text()}).Chat
 	s.must(ana, &desk.ClaimChat{Chat: chat})
 	s.must(ana, &desk.CloseChat{Chat: chat})

@@ -22,7 +22,7 @@ type history struct {
 	steps     []step // set by generate
 }
 
-// newHistory returns the history of a seed. Every fifth begins at the previous level.
+// newHistory returns the history of a seed. Every fifth begins at desk.Floor.
 func newHistory(seed, level uint64) *history {
 	h := &history{seed: seed, level: level}
 	if seed%5 == 4 {
@@ -84,7 +84,7 @@ func (h *history) begin() (*simulation, []*generator) {
 	if h.upgradeAt == 0 {
 		s.setUp(h.level)
 	} else {
-		s.setUp(h.level - 1)
+		s.setUp(desk.Floor)
 	}
 	if s.chance(25) {
 		s.addLibraries()

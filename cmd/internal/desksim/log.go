@@ -17,7 +17,6 @@ import (
 type Entry struct {
 	Data     []byte // the encoded envelope
 	Envelope desk.Envelope
-	Level    uint64 // the feature level before it was applied
 
 	Reply     desk.Reply
 	Refusal   *desk.Error

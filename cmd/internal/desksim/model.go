@@ -222,8 +222,6 @@ func (m *model) decide(o outcome) {
 		m.settle(func(d *debt) bool { return d.from != "" && d.from == x.Person.Email })
 	case *desk.ContinueErasure, *desk.ContinueUndo:
 		m.settle(m.erased)
-	case *desk.RaiseLevel: // the previous level did not keep these apart
-		m.settle(func(d *debt) bool { return d.kind == teamReply || d.kind == keptOpen })
 	}
 
 	// A snoozed ticket that has come back is like one that staff keep open.

@@ -4,7 +4,6 @@ package desksim
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 
 	"refdesk/cluster/desk"
@@ -131,8 +130,6 @@ func (m *model) updateDelivery(o outcome) {
 		m.answerEarlierQuestions(r)
 	case *desk.ComposeMail:
 		m.mails[o.reply.Mail] = m.replyAt(entryRef(x.Ticket, x.Entry))
-	case *desk.RaiseLevel: // the previous level erased envelopes too, so their bounces open new tickets
-		maps.DeleteFunc(m.mails, func(id uint64, _ *reply) bool { return m.s.storedMail(id).ID == 0 })
 	case *desk.FailComposition:
 		r := m.replyAt(entryRef(x.Ticket, x.Entry))
 		r.missed = slices.Clone(r.to)

@@ -29,10 +29,6 @@ func (p *draftAudience) before(request desk.Request) {
 }
 
 func (p *draftAudience) after(o outcome) {
-	if p.s.level() < 9 {
-		return
-	}
-
 	for _, t := range written[desk.Ticket](o) {
 		for _, stored := range matching(p.s, func(d *desk.Draft) bool { return d.Ticket == t.Number && d.HasReply() }) {
 			rd := p.s.state.Reader(desk.StaffActor(stored.Account, ""))

@@ -15,21 +15,12 @@ import (
 type expires struct {
 	noHooks
 	s *simulation
-
-	// Level 7 copied the names of files from unstored chats into tickets, where they count as text.
-	copiedNames []string
 }
 
 // libraryTables hold the library's own writing, which it keeps for as long as it likes.
 var libraryTables = []desk.Table{"faq", "faq-wording", "canned", "room"}
 
 func (p *expires) after(o outcome) {
-	if x, ok := o.Command.(*desk.RaiseLevel); ok && x.Level == 8 {
-		for _, e := range matching(p.s, func(e *desk.TicketEntry) bool { return p.s.storedChat(e.Ref).NoStore }) {
-			p.copiedNames = append(p.copiedNames, markersIn(e.Text)...)
-		}
-	}
-
 	if _, ok := o.Command.(*desk.Expire); !ok {
 		return
 	}
@@ -83,13 +74,8 @@ func (p *expires) assertGone(words []string) {
 		}
 
 		for _, data := range p.s.state.Scan(info.Table, desk.Range{}) {
-			rest := data
-			for _, name := range p.copiedNames {
-				rest = bytes.ReplaceAll(rest, []byte(name), []byte(textMarker))
-			}
-
 			for _, word := range words {
-				if bytes.Contains(rest, []byte(word)) {
+				if bytes.Contains(data, []byte(word)) {
 					record, _ := desk.Decode(info.Table, data) // the desk has just stored it
 					p.s.fail("Expires", "%q is still in table "+string(info.Table)+": %s", word, describe(reflect.ValueOf(record).Elem()))
 				}

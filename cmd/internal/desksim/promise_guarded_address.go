@@ -40,10 +40,6 @@ func (p *guardedAddress) before(request desk.Request) {
 }
 
 func (p *guardedAddress) after(o outcome) {
-	if p.s.level() < 10 {
-		return
-	}
-
 	for _, number := range slices.Sorted(maps.Keys(p.guarded)) {
 		p.s.reached[guardedAddressPromise]++
 		t, err := p.s.reader().TicketItself(number)
@@ -56,7 +52,7 @@ func (p *guardedAddress) after(o outcome) {
 		if isCorrection(o.Command) && !desk.SameAddress(before.Email, t.Email) {
 			p.checkOutbox(t.Number, before.Email)
 		}
-		if _, edits := o.Command.(*desk.SetTicketRequester); edits && p.s.level() >= 11 {
+		if _, edits := o.Command.(*desk.SetTicketRequester); edits {
 			for _, removed := range slices.DeleteFunc(slices.Clone(before.Cc), t.HasParticipant) {
 				p.checkNoReplyTo(t.Number, removed)
 			}
@@ -64,7 +60,7 @@ func (p *guardedAddress) after(o outcome) {
 	}
 
 	for before, e := range written[desk.TicketEntry](o) {
-		if before.N == 0 && e.What == desk.RequesterKept && p.s.level() >= 11 {
+		if before.N == 0 && e.What == desk.RequesterKept {
 			p.checkFirstProposal(p.s.storedTicket(e.Ticket), e.N)
 		}
 	}

@@ -26,10 +26,6 @@ type omission struct {
 }
 
 func (p *omittedCc) after(o outcome) {
-	if p.s.level() < 13 {
-		return
-	}
-
 	p.omitted = slices.DeleteFunc(p.omitted, func(x omission) bool { return hasAddress(chosenBy(o.Command, x.requester), x.cc) })
 	for before, e := range written[desk.TicketEntry](o) {
 		arrived := e.Held == desk.NotHeld && (before.N == 0 || before.Held != desk.NotHeld)

@@ -10,7 +10,7 @@ import (
 
 // Random histories seldom answer after accepting a new sender who has omitted a Cc.
 func TestOmittedCcCoversNewSender(t *testing.T) {
-	s := newScript(t, desk.Level)
+	s := newScript(t)
 	n := s.ask(ada, teams[0])
 	held := s.must(nodeActor, s.plainMail(zoe, n))
 	s.must(ana, &desk.AdmitEntry{Ticket: n, Entry: held.Entry})

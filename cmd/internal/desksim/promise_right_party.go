@@ -18,8 +18,6 @@ type rightParty struct {
 	notes    map[string]bool     // markers
 	included map[uint64]string   // by forward: what staff chose to include
 
-	staffAddress map[uint64]bool // by chat: staff have entered an address
-
 	// What the current command allows, if it is accepted.
 	pending    grant
 	correction grant
@@ -33,11 +31,10 @@ type grant struct {
 
 func newRightParty(s *simulation) promise {
 	return &rightParty{
-		s:            s,
-		audience:     map[string][]string{},
-		notes:        map[string]bool{},
-		included:     map[uint64]string{},
-		staffAddress: map[uint64]bool{},
+		s:        s,
+		audience: map[string][]string{},
+		notes:    map[string]bool{},
+		included: map[uint64]string{},
 	}
 }
 
@@ -89,7 +86,7 @@ func (p *rightParty) before(request desk.Request) {
 	case *desk.CorrectLine: // the line's email may not have been composed yet
 		p.pending = grant{x.Text, p.chatGrant(x.Chat).to}
 	case *desk.SetContact:
-		if request.Actor.Kind != desk.PatronKind || (s.level() < 10 && !p.staffAddress[x.Chat]) {
+		if request.Actor.Kind != desk.PatronKind {
 			p.correction = p.correctionGrant(x.Chat, x.Email)
 		}
 	case *desk.SetTicketRequester:
@@ -154,13 +151,6 @@ func (p *rightParty) after(o outcome) {
 	}
 	for _, marker := range markersIn(p.noteIn(o)) {
 		p.notes[marker] = true
-	}
-
-	for before, chat := range written[desk.Chat](o) {
-		entered := o.Actor.Kind == desk.StaffKind && chat.Email != "" && !desk.SameAddress(before.Email, chat.Email)
-		if entered && s.level() >= 9 {
-			p.staffAddress[chat.Number] = true
-		}
 	}
 
 	switch x := o.Command.(type) {

@@ -20,9 +20,6 @@ func newNoStaleReference(s *simulation) promise {
 }
 
 func (p *noStaleReference) after(o outcome) {
-	if _, upgraded := o.Command.(*desk.RaiseLevel); upgraded {
-		clear(p.former) // the previous level did not record them
-	}
 	for before, member := range written[desk.Staff](o) {
 		p.former[member.Account] = append(p.former[member.Account], before.Departments...)
 	}

@@ -44,10 +44,6 @@ func (p *staysErased) after(o outcome) {
 		}
 		p.track(t.Number, before.Erased() || t.Erased(), t.Erased() && t.Masked())
 	}
-
-	if x, ok := o.Command.(*desk.RaiseLevel); ok && x.Level == 9 {
-		p.imported = nil // level 8 forgot unfinished and undone imports
-	}
 }
 
 func (p *staysErased) add(row *importedRow) {

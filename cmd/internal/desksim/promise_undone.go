@@ -95,7 +95,6 @@ func withoutHistory(t desk.Ticket) desk.Ticket {
 	isRequester := func(address string) bool { return address == t.Email }
 	t.Listed = slices.DeleteFunc(slices.Clone(t.Listed), isRequester)
 	t.Cc = slices.DeleteFunc(slices.Clone(t.Cc), isRequester)
-	t.Cc = slices.Compact(t.Cc) // level 8 could add an address twice
 
 	// These are derived from the entries on first use.
 	t.Channel = ""

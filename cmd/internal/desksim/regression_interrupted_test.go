@@ -221,7 +221,7 @@ var interruptions = map[string]func(s script){
 func TestInterruptions(t *testing.T) {
 	for name, play := range interruptions {
 		t.Run(name, func(t *testing.T) {
-			s := newScript(t, desk.Level)
+			s := newScript(t)
 			play(s)
 			s.finish()
 			if s.failure != nil {
@@ -231,33 +231,12 @@ func TestInterruptions(t *testing.T) {
 	}
 }
 
-func TestUpgradeFailsTextsOfRemovedNumber(t *testing.T) {
-	s := newScript(t, 7)
-	fixedAtLevel8["remove the SMS number, then resend"](s)
-	s.must(nodeActor, &desk.RaiseLevel{Level: desk.Level})
-	s.finish()
-	if s.failure != nil {
-		t.Error(s.report())
-	}
-}
-
-func TestUndoAfterUpgradeWithRepeatedCc(t *testing.T) {
-	s := newScript(t, 8)
-	n := s.must(ana, &desk.OpenTicket{Department: "reference", Text: s.text()}).Ticket
-	s.must(ana, &desk.SetTicketRequester{Ticket: n, Email: ada.email, AddCc: []string{zoe.email, zoe.email}})
-	s.must(nodeActor, &desk.RaiseLevel{Level: desk.Level})
-	s.undo(s.queueReply(n))
-	if s.failure != nil {
-		t.Error(s.report())
-	}
-}
-
 // An erasure deletes the email of a reply that it copies to another patron's ticket, so staff must settle it.
 func TestErasureLeavesUnconfirmedReplyToStaff(t *testing.T) {
 	for _, state := range []desk.MailState{desk.OutUnsure, desk.OutDoubtful} {
 		for _, action := range []string{"confirm", "resend"} {
 			t.Run(string(state)+"/"+action, func(t *testing.T) {
-				s := newScript(t, desk.Level)
+				s := newScript(t)
 				kept, erased := s.ask(zoe), s.ask(ada, zoe.email)
 				s.must(ana, &desk.MergeTickets{Ticket: kept, Into: erased})
 				e := s.queueReply(erased)

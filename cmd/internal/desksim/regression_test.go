@@ -19,10 +19,10 @@ type script struct {
 
 var ana = desk.StaffActor("ana", "")
 
-// newScript returns a desk at a feature level, whose promises are checked after each command.
-func newScript(t *testing.T, level uint64) script {
+// newScript returns a desk whose promises are checked after each command.
+func newScript(t *testing.T) script {
 	s := newSimulation(0, desk.Level)
-	s.setUp(level)
+	s.setUp(desk.Level)
 	s.watchPromises()
 	return script{s, t}
 }
@@ -71,8 +71,8 @@ func (s script) expect(what string, got, want any) {
 
 var ada, zoe = people[0], people[1]
 
-// fixedAtLevel8 are sequences that break a promise at level 7.
-var fixedAtLevel8 = map[string]func(s script){
+// regressions are sequences that once broke a promise.
+var regressions = map[string]func(s script){
 	"forward to a silent team": func(s script) {
 		n := s.ask(ada)
 		s.askTeam(n)
@@ -261,23 +261,14 @@ func (s script) dissolveMusic() {
 	s.must(cliActor, s.changeStaff("dora", func(p *desk.Staff) { p.Departments = departments[:1] }))
 }
 
-// TestRegressions also runs each sequence at the level that has the defect, which shows that the
-// promises detect it.
 func TestRegressions(t *testing.T) {
-	for name, play := range fixedAtLevel8 {
+	for name, play := range regressions {
 		t.Run(name, func(t *testing.T) {
-			run := func(level uint64) script {
-				s := newScript(t, level)
-				play(s)
-				s.finish()
-				return s
-			}
-
-			if s := run(desk.Level); s.failure != nil {
+			s := newScript(t)
+			play(s)
+			s.finish()
+			if s.failure != nil {
 				t.Error(s.report())
-			}
-			if s := run(7); s.failure == nil {
-				t.Error("got no failure at level 7, want one")
 			}
 		})
 	}
@@ -285,7 +276,7 @@ func TestRegressions(t *testing.T) {
 
 // An archived department's tickets are not shown to its successor, so admins have to be told.
 func TestBounceInDissolvedDepartmentWarnsAdmins(t *testing.T) {
-	s := newScript(t, desk.Level)
+	s := newScript(t)
 	mail := s.plainMail(ada, 0)
 	mail.Department = "music"
 	n := s.must(nodeActor, mail).Ticket
@@ -300,20 +291,8 @@ func TestBounceInDissolvedDepartmentWarnsAdmins(t *testing.T) {
 	}
 }
 
-func TestSilentForwardFromBeforeUpgradeComesBack(t *testing.T) {
-	s := newScript(t, 7)
-	n := s.ask(ada)
-	s.askTeam(n)
-	s.answer(n, desk.TicketPending)
-	s.must(nodeActor, &desk.RaiseLevel{Level: desk.Level})
-
-	if got := s.thread(n); got.State != desk.TicketOpen || len(s.reader().AwaitedForwards(got)) != 1 {
-		t.Errorf("got status %q, want an open ticket that waits for its forward", got.State)
-	}
-}
-
 func TestRedactionCoversUndoneVersions(t *testing.T) {
-	s := newScript(t, desk.Level)
+	s := newScript(t)
 	reply := &desk.ReplyTicket{Ticket: s.ask(ada), Text: s.text()}
 	s.must(ana, &desk.UndoReply{Ticket: reply.Ticket, Entry: s.must(ana, reply).Entry})
 	s.must(cliActor, &desk.RedactTicket{Ticket: reply.Ticket, Entry: s.must(ana, reply).Entry})
@@ -332,7 +311,7 @@ func (s script) assertVerifies() *desk.VerifyReport {
 }
 
 func TestVerifyAcceptsRecoveriesWithoutEvents(t *testing.T) {
-	s := newScript(t, desk.Level)
+	s := newScript(t)
 	recovery := &desk.RecoverDesk{Keep: "n0"}
 	for _, command := range []desk.Command{recovery, recovery, s.plainMail(ada, 0)} {
 		s.must(nodeActor, command)
@@ -341,7 +320,7 @@ func TestVerifyAcceptsRecoveriesWithoutEvents(t *testing.T) {
 }
 
 func TestVerifyAcceptsIdleDesk(t *testing.T) {
-	s := newScript(t, desk.Level)
+	s := newScript(t)
 	s.pass(8 * day)
 	s.pass(8 * day)
 	if report := s.assertVerifies(); report.Events != 0 {
@@ -350,7 +329,7 @@ func TestVerifyAcceptsIdleDesk(t *testing.T) {
 }
 
 func TestVerifyAcceptsSignOutDuringPractice(t *testing.T) {
-	s := newScript(t, desk.Level)
+	s := newScript(t)
 	chat := s.must(ana, &desk.StartPractice{Name: "Pat", Question: "Can I renew?"}).Chat
 	s.must(ana, &desk.ClaimChat{Chat: chat})
 

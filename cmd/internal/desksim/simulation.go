@@ -72,9 +72,6 @@ func (s *simulation) reader() desk.Reader { return s.state.Reader(nodeActor) }
 // setUp creates an open library with staff of every role online.
 func (s *simulation) setUp(level uint64) {
 	do := func(command desk.Command) {
-		if desk.RequiredLevel(command) > level {
-			return
-		}
 		if _, refusal := s.do(cliActor, command); refusal != nil {
 			panic(fmt.Sprintf("set up: %T: %v", command, refusal))
 		}
@@ -138,7 +135,6 @@ func (s *simulation) apply(request desk.Request) (desk.Reply, *desk.Error) {
 
 	tx := &recorder{Memory: s.state}
 	entry := s.execute(tx, request)
-	entry.Level = level
 
 	var changes []change
 	if entry.Refusal == nil {

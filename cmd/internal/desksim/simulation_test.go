@@ -63,7 +63,7 @@ const searchLimit = 1000
 
 // exemptCommands need not take effect in a history, because they cannot affect a promise.
 var exemptCommands = map[string]string{
-	"DismissOverlooked": "it clears a list that only an upgrade from level 3 fills",
+	"DismissOverlooked": "it clears a list that only the conversion of a desk below level 4 fills",
 }
 
 // commandNames returns the type names of all commands, which package desk does not export.
