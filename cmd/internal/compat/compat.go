@@ -12,8 +12,6 @@
 // values that no generator in package desksim produces. If new behaviour depends on a particular
 // value, add it to a generator.
 //
-// The release_*_test.go files of package e2e run scripts against the released binaries and this build.
-//
 // After a release, add it to Releases, check that the generators set its new fields, and add
 // its documented routes to cmd/internal/node/testdata/released_routes.txt.
 package compat

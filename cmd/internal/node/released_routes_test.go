@@ -21,8 +21,8 @@ import (
 //go:embed testdata/released_routes.txt
 var releasedRoutes string
 
-// TestReleasedRoutesAreServed checks that every route of every release still has a handler of its
-// own. The status is not enough: POST /departments/{id} would also answer POST /departments/clock.
+// TestReleasedRoutesAreServed checks that every documented or emailed route has a handler of its own.
+// The status is not enough: GET /mail-accounts/{id} would also answer GET /mail-accounts/signed-in.
 func TestReleasedRoutesAreServed(t *testing.T) {
 	wildcard := regexp.MustCompile(`\{[\w.]+\}`)
 	examplePath := func(pattern string) string {
