@@ -54,7 +54,7 @@ func serveWebPush(t *testing.T) *atomic.Int64 {
 	return &received
 }
 
-// visitChats opens the Chats page with a status, and closes it once it has loaded.
+// visitChats opens Ana's Chats page with a status, and closes it once it has loaded.
 func (s *webClient) visitChats(origin, show string) {
 	s.t.Helper()
 	ctx, cancel := context.WithTimeout(s.t.Context(), testenv.Patience)
@@ -68,7 +68,7 @@ func (s *webClient) visitChats(origin, show string) {
 	}
 	defer conn.Close(websocket.StatusGoingAway, "")
 
-	err = conn.Write(ctx, websocket.MessageText, []byte(`{"type":"hello","page":"page-of-phone","show":"`+show+`"}`))
+	err = conn.Write(ctx, websocket.MessageText, []byte(`{"type":"hello","page":"page-of-phone","account":"ana","holds":true,"show":"`+show+`"}`))
 	for frame := []byte(nil); err == nil && !strings.HasPrefix(string(frame), `{"type":"board"`); {
 		_, frame, err = conn.Read(ctx)
 	}

@@ -88,7 +88,7 @@ func (d *filledDesk) post(path string, pairs ...string) {
 func (d *filledDesk) addPeriods() {
 	for n := range 20 {
 		day := time.Now().AddDate(0, n, 0).Format(time.DateOnly)
-		pairs := []string{"name", fmt.Sprint("Break ", n), "first", day, "last", day}
+		pairs := []string{"seen", "", "name", fmt.Sprint("Break ", n), "first", day, "last", day}
 		for weekday := range 7 {
 			pairs = append(pairs, fmt.Sprint("from", weekday), "10:00", fmt.Sprint("to", weekday), "16:00")
 		}

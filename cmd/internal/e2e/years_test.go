@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"refdesk/cluster/testenv"
+	"refdesk/gateway/web/webtest"
 )
 
 // filledDesk is a desk of one node that has taken in what a library of some size kept, and a patron who chats there.
@@ -94,12 +95,13 @@ func (d *filledDesk) command(args ...string) {
 // keepNames sets for how many days the department that everything was imported to keeps names and addresses.
 func (d *filledDesk) keepNames(days int) {
 	d.b.Helper()
-	values := url.Values{"name": {"Reference"}, "zone": {"UTC"}, "retention": {fmt.Sprint(days)}}
+	const path = "/departments/reference"
+	values := webtest.ReadForm(d.b, string(d.page(path)), path).With(url.Values{"zone": {"UTC"}, "retention": {fmt.Sprint(days)}})
 	for weekday := range 7 {
 		values.Set(fmt.Sprint("from", weekday), "0:00")
 		values.Set(fmt.Sprint("to", weekday), "24:00")
 	}
-	res, err := d.admin.client.PostForm(nodeURL(d.Nodes[0], "staff.localhost", "/departments/reference"), values)
+	res, err := d.admin.client.PostForm(nodeURL(d.Nodes[0], "staff.localhost", path), values)
 	if err != nil {
 		d.b.Fatal(err)
 	}

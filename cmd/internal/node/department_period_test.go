@@ -29,7 +29,7 @@ func TestPeriodAndStaffNoticeOnARealNode(t *testing.T) {
 	})
 
 	today := d.now().Std().UTC()
-	d.staffPage(page+"/period", url.Values{
+	d.saveForm(page+"/period", url.Values{
 		"name":  {"Refurbishment"},
 		"first": {today.AddDate(0, 0, -1).Format(time.DateOnly)},
 		"last":  {today.AddDate(0, 0, 20).Format(time.DateOnly)},

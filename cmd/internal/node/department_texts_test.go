@@ -29,7 +29,7 @@ func TestOwnTextsReachPatrons(t *testing.T) {
 		d.awaitPublicText("/form/maps", want)
 	}
 
-	d.staffPage("/details", url.Values{desk.PrivacySetting: {"library.example/privacy"}})
+	d.saveForm("/details", url.Values{desk.PrivacySetting: {"library.example/privacy"}})
 	d.awaitPublicText("/privacy", `"https://library.example/privacy"`)
 
 	d.advance(2 * time.Hour)

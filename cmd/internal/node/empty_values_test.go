@@ -47,7 +47,7 @@ func TestSMSPageNamesIgnoredEmptyFields(t *testing.T) {
 		return r
 	}
 
-	form := url.Values{"gateway": {"twilio"}, "user": {" "}, "url": {""}, "cap": {"20"}}
+	form := d.fillForm(path, url.Values{"user": {" "}, "cap": {"20"}})
 	_, flash := d.send(asAdmin(d.newRequest(path, "application/x-www-form-urlencoded", []byte(form.Encode()))))
 	d.cookies = append(d.cookies, flash...)
 	d.assertText(d.staffPage(path, nil), "Saved. Account SID can’t be empty", twilioSID)

@@ -33,7 +33,7 @@ func TestSavingUnwrapsSafeLinks(t *testing.T) {
 	d.staffPage("/faqs/new", form)
 	d.importFAQs("question,answer\nPlain?,"+link+"\nMarkup?,"+markup, adminapi.ImportArgs{})
 
-	d.staffPage("/replies", url.Values{"name": {"typed"}, "text": {link}, "text.es": {"Vea " + link}})
+	d.saveForm("/replies", url.Values{"name": {"typed"}, "text": {link}, "text.es": {"Vea " + link}})
 	d.admin("canned set", desk.Canned{Name: "command", Text: link})
 	args := adminapi.ImportArgs{}
 	args.Kind = desk.ImportedReplies

@@ -90,13 +90,13 @@ func TestFAQPictureIsPublicOnlyWhilePublished(t *testing.T) {
 
 	d.staffPage("/faqs/new", faqForm(picture, "draft"))
 	for _, state := range []string{"draft", "published", "staff-only", "published", "draft", "published"} {
-		d.staffPage("/faqs/map", faqForm(picture, state))
+		d.saveForm("/faqs/map", faqForm(picture, state))
 		d.assertPublic(id, state == "published")
 		d.assertStaffSeePicture(d.staffPage("/faqs/map", nil), id)
 	}
 
 	d.as("admin", &desk.SetFAQ{FAQ: desk.FAQ{Slug: "copy", Question: "Copy?", Answer: picture, State: desk.FAQPublished}})
-	d.staffPage("/faqs/map", faqForm("Ask us.", "published"))
+	d.saveForm("/faqs/map", faqForm("Ask us.", "published"))
 	d.assertPublic(id, true)
 
 	d.staffPage("/faqs/copy/delete", url.Values{})
@@ -169,18 +169,17 @@ func TestSaveDoesNotUndoDeletionOfFAQ(t *testing.T) {
 	}
 
 	d.staffPage("/deleted-faqs/1/restore", url.Values{})
-	d.staffPage("/faqs/map", faqForm("Downstairs.", "published"))
+	d.saveForm("/faqs/map", faqForm("Downstairs.", "published"))
 	d.awaitPublicText("/faq/map", "Downstairs.")
 	d.staffPage("/faqs/map/delete", url.Values{})
 
 	// Whichever request wins, the FAQ stays deleted.
-	form := faqForm("In the annex.", "published")
-	form.Set("old", "map")
 	for range 10 {
 		if got := d.importFAQs(table, adminapi.ImportArgs{}).Changes; got != 1 {
 			t.Fatalf("importing the deleted FAQ made %d changes, want 1", got)
 		}
 
+		form := d.fillForm("/faqs/map", faqForm("In the annex.", "published"))
 		var deletion sync.WaitGroup
 		deletion.Go(func() {
 			if err := d.tryCommand("admin", &desk.DeleteFAQ{Slug: "map"}); err != nil {
@@ -211,7 +210,7 @@ func TestAuditLogOmitsFAQSlugs(t *testing.T) {
 	d.setUpLibrary()
 	d.importFAQs("Question,Answer\nIs Quill in?,No.\nWho is Quill?,A poet.\nWhere is Quill?,Away.\n", adminapi.ImportArgs{})
 
-	d.staffPage("/faqs/is-quill-in", faqForm("Yes.", "published"))
+	d.saveForm("/faqs/is-quill-in", faqForm("Yes.", "published"))
 	d.staffPage("/faqs/is-quill-in/delete-history", url.Values{})
 	d.staffPage("/faqs/is-quill-in/delete", url.Values{})
 	d.staffPage("/deleted-faqs/1/restore", url.Values{})

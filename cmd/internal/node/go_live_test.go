@@ -37,9 +37,9 @@ func TestOAuthAccountSendsThroughRelay(t *testing.T) {
 	}
 
 	assertSends(true)
-	d.staffPage("/mail-accounts/help", url.Values{"relay": {relay}})
+	d.saveForm("/mail-accounts/help", url.Values{"relay": {relay}})
 	assertSends(true)
-	d.staffPage("/mail-accounts/help", url.Values{"relay": {""}})
+	d.saveForm("/mail-accounts/help", url.Values{"relay": {""}})
 	assertSends(false)
 }
 

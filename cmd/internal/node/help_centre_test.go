@@ -154,7 +154,7 @@ Choose a day, see OLD/faq/102.",Studio,OLD/faq/101
 	d.assertText(d.staffPage("/faqs/export/redirects.csv", nil), row)
 
 	// One FAQ is edited, so it stays. Both lose their redirects.
-	d.staffPage("/faqs/what-does-clay-cost", url.Values{"question": {"Clay?"}, "answer": {"Free."}, "state": {"published"}})
+	d.saveForm("/faqs/what-does-clay-cost", url.Values{"question": {"Clay?"}, "answer": {"Free."}, "state": {"published"}})
 	for _, m := range regexp.MustCompile(`action="(/import/faqs/[^"]+/undo)"`).FindAllStringSubmatch(d.staffPage("/import/faqs", nil), -1) {
 		d.staffPage(m[1], url.Values{})
 	}
@@ -221,7 +221,7 @@ func TestStaffOnlyFAQReachesNoPatron(t *testing.T) {
 		t.Errorf("got %s, want the FAQ without text to insert", suggestions)
 	}
 
-	d.staffPage("/faqs/"+slug, url.Values{"question": {"Panel?"}, "answer": {"![Panel](picture:" + picture[3:] + ")"}, "state": {"published"}})
+	d.saveForm("/faqs/"+slug, url.Values{"question": {"Panel?"}, "answer": {"![Panel](picture:" + picture[3:] + ")"}, "state": {"published"}})
 	if status, _, _ := d.fetchPublic(d.cfg.HTTP.FilesHost, picture); status != http.StatusOK {
 		t.Errorf("the picture once published: got %d, want 200", status)
 	}
@@ -278,7 +278,7 @@ func TestFAQReviewReminderIsSentOnce(t *testing.T) {
 		t.Error("the reminder names a staff-only FAQ")
 	}
 
-	d.staffPage("/faqs/umbrellas", form) // an edit that keeps the date
+	d.saveForm("/faqs/umbrellas", form) // an edit that keeps the date
 	d.advance(time.Hour)
 	if pending, sent := len(recordsOf[desk.StaffNotice](d)), len(reminders()); pending != 0 || sent != 1 {
 		t.Errorf("got %d pending and %d sent reminders, want 0 and 1", pending, sent)

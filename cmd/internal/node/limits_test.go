@@ -223,7 +223,7 @@ func TestStaffSizeLimits(t *testing.T) {
 
 	assertLimits(t, []sizeLimit{
 		{"logo", 100 << 10, func(n int) error {
-			return d.tryAsAdmin(d.multipartRequest("/widget", url.Values{"department": {department}}, "GIF89a"+letters(n-6)))
+			return d.tryAsAdmin(d.multipartRequest("/widget", d.fillForm("/widget?department="+department, nil), "GIF89a"+letters(n-6)))
 		}},
 		{"signature", 1000, func(n int) error {
 			return d.tryStaffForm("/devices/profile", url.Values{"public_name": {"Rosa"}, "signature": {wideLetters(n)}})

@@ -63,7 +63,7 @@ func TestNewClientSecretClearsExpiryDate(t *testing.T) {
 	}
 	onPage := func(secret string, ends time.Time) func() {
 		return func() {
-			d.staffPage("/mail-accounts/maps", url.Values{"client_secret": {secret}, "ends": {ends.Format(time.DateOnly)}})
+			d.saveForm("/mail-accounts/maps", url.Values{"client_secret": {secret}, "ends": {ends.Format(time.DateOnly)}})
 		}
 	}
 

@@ -18,6 +18,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/testenv"
 	"refdesk/gateway/console"
+	"refdesk/gateway/web/webtest"
 )
 
 func (d *agingDesk) assertShows(got string, want ...string) {
@@ -46,7 +47,7 @@ func (d *agingDesk) botAt(place console.Place) func(text, want string) {
 // previewAndRedact submits a redaction form, checks its preview, and confirms that with the defaults.
 func (d *agingDesk) previewAndRedact(path, field, word string, want ...string) {
 	d.t.Helper()
-	form := url.Values{field: {word}, "preview": {"1"}}
+	form := url.Values{field: {word}}
 	page := d.staffPage(path, form)
 	d.assertShows(page, want...)
 
@@ -139,7 +140,7 @@ func (p *patron) redactInTicket(secret func() string) {
 
 	page := fmt.Sprint("/tickets/", p.ticket)
 	p.previewAndRedact(page+"/redact", "word", "oz", "<mark>Oz</mark> and", "d<mark>oz</mark>en")
-	p.staffPage(page+"/redact", url.Values{"word": {strings.Join(wrapped, " ")}})
+	p.previewAndRedact(page+"/redact", "word", strings.Join(wrapped, " "))
 	bot("!redact dact", "no message contains")
 	p.assertShows(p.staffPage(page, nil), afterRedaction, "Call back")
 }
@@ -190,7 +191,9 @@ func (p *patron) redactInChat(secret func() string) {
 		p.assertDownload(p.cfg.HTTP.FilesHost, "/f/"+f.File, http.StatusGone)
 	}
 
-	p.staffPage(page+"/do/redact", url.Values{"text": {"roz"}}) // a script asks for no preview
+	preview := p.staffPage(page+"/do/redact", url.Values{"text": {"roz"}})
+	p.assertShows(p.staffPage(page, nil), "froze")
+	p.staffPage(page+"/do/redact", webtest.ReadForm(p.t, preview, page+"/do/redact").With(url.Values{"in-words": {"1"}}))
 	p.assertShows(p.staffPage(page, nil), "f[redacted]e")
 }
 

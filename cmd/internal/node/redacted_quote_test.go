@@ -69,7 +69,7 @@ func TestQuotesDoNotRestoreRemovedText(t *testing.T) {
 		})
 	}
 	redact := func(ticket uint64, secret string) {
-		d.staffPage(fmt.Sprintf("/tickets/%d/redact", ticket), url.Values{"word": {secret}})
+		d.previewAndRedact(fmt.Sprintf("/tickets/%d/redact", ticket), "word", secret)
 	}
 	deliver := func() {
 		d.advance(time.Hour)
@@ -160,7 +160,7 @@ func TestReplyToErasedEmailIsFlagged(t *testing.T) {
 
 	page := fmt.Sprint("/tickets/", e.Ticket)
 	action := fmt.Sprintf("%s/entries/%d/checked", page, e.N)
-	d.staffPage(page+"/redact", url.Values{"word": {"locked out"}})
+	d.previewAndRedact(page+"/redact", "word", "locked out")
 	if !strings.Contains(d.staffPage(page, nil), action) {
 		t.Error("after a redaction, the page does not offer to mark the message as checked")
 	}

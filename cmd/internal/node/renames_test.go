@@ -15,6 +15,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cmd/internal/node/adminapi"
+	"refdesk/gateway/web/webtest"
 )
 
 var (
@@ -69,7 +70,7 @@ func TestDepartmentFormKeepsRenamedTags(t *testing.T) {
 	d.setUpLibrary()
 	d.admin("department add", desk.Department{ID: "maps", Name: "Maps", Tags: []string{"overdue", "atlases", "fines"}})
 
-	read := func(page string) url.Values { return formOn(page, "seen", "name", "tags") }
+	read := func(page string) url.Values { return webtest.ReadForm(t, page, path).With(nil) }
 	open := func() url.Values { return read(d.staffPage(path, nil)) }
 	rename := func(was, now string) {
 		d.staffPage(path+"/tags", url.Values{desk.FieldTag: {was}, desk.FieldNewTag: {now}})
@@ -93,7 +94,9 @@ func TestDepartmentFormKeepsRenamedTags(t *testing.T) {
 	rename("atlases", "globes")
 	form.Set("tags", "atlases\nfines\nscans")
 	form.Set("within", "soon")
-	d.staffPage(path, read(d.postRefused(path, form, http.StatusUnprocessableEntity)))
+	form = read(d.postRefused(path, form, http.StatusUnprocessableEntity))
+	form.Set("within", "")
+	d.staffPage(path, form)
 	assertSaved("Map Room", "globes", "fines", "scans")
 
 	for _, edit := range [][2]string{{"name", "Charts"}, {"tags", "globes\nfees\nscans\nplans"}} {
@@ -124,7 +127,7 @@ func TestFAQFormKeepsRenamedTopics(t *testing.T) {
 		Slug: "kiln", Question: "Kiln?", Answer: "Ask.", Topics: []string{"Studio", "Rooms"}, State: desk.FAQDraft,
 	}})
 
-	read := func(page string) url.Values { return formOn(page, "old", "updated", "question", "answer", "topics") }
+	read := func(page string) url.Values { return webtest.ReadForm(t, page, path).With(nil) }
 	open := func() url.Values { return read(d.staffPage(path, nil)) }
 	assertSaved := func(want ...string) {
 		t.Helper()

@@ -99,7 +99,7 @@ func TestRedactionAndErasureLeaveOnlyOthersMarkers(t *testing.T) {
 	if item == nil {
 		t.Fatal("the Redact page does not offer the attachment")
 	}
-	d.staffPage(redact, url.Values{"word": {password}})
+	d.previewAndRedact(redact, "word", password)
 	d.staffPage(redact, url.Values{"item": {item[1]}})
 
 	if preview := d.staffPage("/erase", url.Values{"email": {tutor}}); !strings.Contains(preview, "file-1.txt") {

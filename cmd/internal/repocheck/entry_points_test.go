@@ -52,8 +52,6 @@ var allowedDuplicates = map[string]string{
 	"cmd/refdesk/rota.go SetRota":                                "it carries the shifts to the node, which gives them to Manager.SetRota",
 	"gateway/web/staff/admin/figures_feed.go SetSetting":         "a secret that only this page generates",
 	"cmd/internal/node/replica/health_state.go SetSetting":       "state of the health checks; not reachable from the CLI",
-
-	"gateway/web/staff/admin/department.go SetTicketPolicy": "it changes a department, not a ticket",
 }
 
 // commandBuilders maps each log command to the entry point files that construct it.

@@ -16,7 +16,7 @@ import (
 
 // The form fields of a preview and its confirmation.
 const (
-	FieldPreview    = "preview"     // asks for a preview; a page's form without it takes effect at once
+	FieldPreview    = "preview"     // without it, a node of 0.15.0 redacts at once
 	FieldMatches    = "match-count" // Choice.Matches
 	FieldInWords    = "in-words"    // Choice.InWords
 	FieldThisTicket = "this-ticket" // Choice.ThisTicket

@@ -214,7 +214,7 @@ func (c *consortium) pagesOf(account, method string) string {
 			if v := c.As(account); method == http.MethodGet {
 				p = v.Get(path + "?chat=" + stafftest.Decimal(c.chat))
 			} else {
-				p = v.Post(path, form...)
+				p = v.PostBlank(path, form...)
 			}
 
 			shown.WriteString(p.Body)

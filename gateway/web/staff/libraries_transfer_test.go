@@ -50,7 +50,7 @@ func TestLeadsManageTheirStaff(t *testing.T) {
 	nora := c.As("nora")
 	path := "/libraries/north/people/nils"
 	nora.Get(path).AssertContains(t, http.StatusOK, "Edit nils", "Disable this account")
-	nora.PostAndFollow(path, "key", "k1", "name", "Nils Berg", "role", "lead", "departments", "north").AssertContains(t, http.StatusOK, "Nils Berg was updated")
+	nora.SaveAndFollow(path, "key", "k1", "name", "Nils Berg", "role", "lead", "departments", "north").AssertContains(t, http.StatusOK, "Nils Berg was updated")
 	nora.Get("/libraries/north/people/sam").AssertContains(t, http.StatusNotFound)
 	nora.PostAndFollow(path+"/disable", "key", "k2").AssertContains(t, http.StatusOK, "Nils Berg is signed out everywhere")
 }

@@ -43,9 +43,6 @@ func uploadLimits() map[string]web.BodyLimit {
 
 	for _, kind := range admin.ImportKinds() {
 		limits[kind.Path] = web.UploadBody(kind.MaxForm()-web.MaxBody, kind.MaxForm())
-		if alias := legacyImportPaths[kind.Path].upload; alias != "" {
-			limits[alias] = limits[kind.Path]
-		}
 	}
 	return limits
 }

@@ -131,7 +131,7 @@ func TestHostileValuesAreInert(t *testing.T) {
 				pairs = append(pairs, f, value)
 			}
 
-			p := v.Post(path, pairs...)
+			p := v.PostBlank(path, pairs...)
 			if p.Status == http.StatusSeeOther {
 				p = v.Get(p.Location()) // the sentence that tells what was done
 			}

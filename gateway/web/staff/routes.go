@@ -74,12 +74,13 @@ func (p *Pages) publicRoutes() []publicRoute {
 
 // signedInRoutes lists all other pages. A test walks both tables with every role.
 func (p *Pages) signedInRoutes() []Route {
-	return slices.Concat(p.accountRoutes(), p.questionRoutes(), p.adminRoutes(), p.importRoutes(), p.legacyRoutes())
+	return slices.Concat(p.accountRoutes(), p.questionRoutes(), p.adminRoutes(), p.importRoutes())
 }
 
 // accountRoutes lists the session, help and account pages.
 func (p *Pages) accountRoutes() []Route {
 	form := session.ParsedForm
+	complete := session.Complete
 	s := p.service
 	a := p.admin
 	b := p.board
@@ -104,7 +105,7 @@ func (p *Pages) accountRoutes() []Route {
 		{get, "/devices", viewer, a.DevicesPage},
 		{post, "/devices", viewer, s.Proved(a.AddDevice)},
 		{post, "/devices/revoke", viewer, form(a.RevokeDevice)},
-		{post, "/devices/profile", trainee, form(a.SetProfile)},
+		{post, "/devices/profile", trainee, form(complete(profileFields, a.SetProfile))},
 		{post, "/devices/queues", operator, form(a.SetQueues)},
 		{post, "/devices/mail", operator, form(a.SetOwnMail)},
 		{get, session.JoinPath, viewer, s.StartJoin},
@@ -119,7 +120,7 @@ func (p *Pages) accountRoutes() []Route {
 		{post, session.SecondStepPath + "/off", viewer, form(a.EndSecondStep)},
 		{post, "/sessions/end", viewer, form(a.EndSessions)},
 		{get, "/replies", trainee, a.CannedPage},
-		{post, "/replies", trainee, form(a.SetCanned)},
+		{post, "/replies", trainee, form(complete(replyFields, a.SetCanned))},
 		{post, "/replies/delete", trainee, form(a.DeleteCanned)},
 		{get, "/replies.csv", trainee, a.CannedFile},
 	}
@@ -238,6 +239,7 @@ func (p *Pages) adminRoutes() []Route {
 	const admin = desk.RoleAdmin
 	form := session.ParsedForm
 	proved := p.service.Proved
+	complete := session.Complete
 	a := p.admin
 
 	return []Route{
@@ -272,15 +274,14 @@ func (p *Pages) adminRoutes() []Route {
 		{post, "/faq-proposals/{chat}", trainee, form(a.ProposeFAQ)},
 		{get, "/faqs/new", lead, a.NewFAQPage},
 		{post, "/faqs/new", lead, form(a.AddFAQ)},
-		{post, "/faqs/preview", lead, form(a.PreviewFAQ)},
+		{post, "/faqs/preview", lead, form(complete(faqFields, a.PreviewFAQ))},
 		{post, "/faqs/preview/answer", lead, form(a.PreviewAnswer)},
 		{post, "/faqs/editor/html", lead, form(a.AnswerToHTML)},
 		{post, "/faqs/editor/markdown", lead, form(a.AnswerToMarkdown)},
 		{get, "/faqs/links/find", lead, a.FindLinkTargets},
-		{get, "/patrons", lead, redirectToPatronImport},
 		{post, "/patrons/clear", lead, form(a.ClearPatrons)},
 		{get, "/faqs/{slug}", viewer, session.With(a.FAQ, a.FaqPage)},
-		{post, "/faqs/{slug}", lead, form(a.SaveFAQ)},
+		{post, "/faqs/{slug}", lead, form(complete(faqFields, a.SaveFAQ))},
 		{post, "/faqs/{slug}/delete", lead, a.DeleteFAQ},
 		{post, "/faqs/wordings/add", lead, form(a.AddWording)},
 		{post, "/faqs/wordings/dismiss", lead, form(a.DismissWording)},
@@ -290,7 +291,7 @@ func (p *Pages) adminRoutes() []Route {
 		{post, "/faq-suggestions/undo", lead, form(a.UndoSuggestion)},
 		{post, "/faq-suggestions/scan", lead, form(a.ScanPastChats)},
 		{get, "/synonyms", lead, a.SynonymsPage},
-		{post, "/synonyms", lead, form(a.SetSynonyms)},
+		{post, "/synonyms", lead, form(complete(synonymFields, a.SetSynonyms))},
 		{get, "/search-model", lead, a.SearchModelPage},
 		{get, "/departments", lead, a.DepartmentsPage},
 		{post, "/departments", admin, form(a.AddDepartment)},
@@ -298,29 +299,28 @@ func (p *Pages) adminRoutes() []Route {
 		{get, "/libraries", lead, a.LibrariesPage},
 		{post, "/libraries", admin, form(a.AddLibrary)},
 		{get, "/libraries/{id}", lead, session.With(a.OwnLibrary, a.LibraryPage)},
-		{post, "/libraries/{id}", lead, form(session.With(a.OwnLibrary, a.SetLibrary))},
+		{post, "/libraries/{id}", lead, form(complete(libraryFields, session.With(a.OwnLibrary, a.SetLibrary)))},
 		{get, "/libraries/{id}/export.zip", lead, session.With(a.OwnLibrary, a.LibraryFile)},
 		{post, "/libraries/unowned/adopt", admin, form(a.Adopt)},
 		{get, "/libraries/{id}/remove", admin, session.With(a.OwnLibrary, a.RemovalPage)},
 		{post, "/libraries/{id}/remove", admin, form(a.RemoveLibrary)},
 		{get, "/departments/{id}", lead, session.With(a.Department, a.DepartmentPage)},
-		{post, "/departments/{id}", lead, form(session.With(a.Department, a.SetDepartment))},
+		{post, "/departments/{id}", lead, form(complete(departmentFields, session.With(a.Department, a.SetDepartment)))},
 		{post, "/departments/{id}/archive", admin, form(session.With(a.Department, a.ArchiveDepartment))},
 		{post, "/departments/{id}/unarchive", admin, form(session.With(a.Department, a.UnarchiveDepartment))},
 		{post, "/departments/{id}/delete", admin, form(session.With(a.Department, a.DeleteDepartment))},
 		{get, "/departments/{id}/period", lead, session.With(a.Department, a.PeriodPage)},
-		{post, "/departments/{id}/period", lead, form(session.With(a.Department, a.SetPeriod))},
+		{post, "/departments/{id}/period", lead, form(complete(periodFields, session.With(a.Department, a.SetPeriod)))},
 		{get, "/departments/{id}/members", lead, session.With(a.Department, a.MembersPage)},
 		{post, "/departments/{id}/members", admin, form(a.SetMembers)},
 		{get, "/departments/{id}/fields", lead, session.With(a.Department, a.FieldsPage)},
-		{post, "/departments/{id}/fields", lead, form(session.With(a.Department, a.ChangeField))},
+		{post, "/departments/{id}/fields", lead, form(complete(customFieldFields, session.With(a.Department, a.ChangeField)))},
 		{get, "/departments/{id}/tags", lead, session.With(a.Department, a.TagsPage)},
 		{post, "/departments/{id}/tags", lead, form(session.With(a.Department, a.ChangeTags))},
-		{post, "/departments/{id}/tickets", lead, form(session.With(a.Department, a.SetTicketPolicy))},
 		{get, "/libraries/{id}/people", lead, session.With(a.OwnLibrary, a.ColleaguesPage)},
 		{post, "/libraries/{id}/people", lead, proved(session.With(a.OwnLibrary, a.AddColleague))},
 		{get, "/libraries/{id}/people/{account}", lead, session.With(a.OwnLibrary, a.ColleaguesPage)},
-		{post, "/libraries/{id}/people/{account}", lead, proved(session.With(a.OwnLibrary, a.SetColleague))},
+		{post, "/libraries/{id}/people/{account}", lead, proved(complete(colleagueFields, session.With(a.OwnLibrary, a.SetColleague)))},
 		{post, "/libraries/{id}/people/{account}/disable", lead, session.With(a.OwnLibrary, a.DisableColleague)},
 		{post, "/calendar", trainee, form(a.SetFeed)},
 		{get, "/rota", viewer, a.RotaPage},
@@ -333,7 +333,7 @@ func (p *Pages) adminRoutes() []Route {
 		{post, "/people", admin, proved(a.AddPerson)},
 		{post, "/default-department/people", admin, form(a.JoinDefault)},
 		{get, "/people/{account}", admin, a.PersonPage},
-		{post, "/people/{account}", admin, proved(session.With(a.Person, a.SetPerson))},
+		{post, "/people/{account}", admin, proved(complete(personFields, session.With(a.Person, a.SetPerson)))},
 		{post, "/people/{account}/address", admin, proved(session.With(a.Person, a.SetAddress))},
 		{post, "/people/{account}/queues", admin, form(session.With(a.Person, a.SetPersonQueues))},
 		{post, "/people/{account}/invite", admin, proved(a.InvitePerson)},
@@ -347,7 +347,7 @@ func (p *Pages) adminRoutes() []Route {
 		{post, "/mail-accounts/new", admin, proved(a.AddMailAccount)},
 		{get, "/mail-accounts/signed-in", admin, a.MailSignedIn},
 		{get, "/mail-accounts/{id}", admin, a.MailAccountPage},
-		{post, "/mail-accounts/{id}", admin, proved(a.SetMailAccount)},
+		{post, "/mail-accounts/{id}", admin, proved(complete(mailAccountFields, a.SetMailAccount))},
 		{post, "/mail-accounts/{id}/sign-in", admin, form(a.SignMailAccountIn)},
 		{post, "/mail-accounts/{id}/mailbox", admin, form(a.ConfirmMailbox)},
 		{post, "/mail-accounts/{id}/skipped", admin, form(a.DecideSkippedMail)},
@@ -363,19 +363,19 @@ func (p *Pages) adminRoutes() []Route {
 		{get, "/sms", admin, a.SMSPage},
 		{post, "/sms", admin, proved(a.SaveSMSNumber)},
 		{get, "/sms/{id}", admin, a.SMSNumberPage},
-		{post, "/sms/{id}", admin, proved(a.SaveSMSNumber)},
+		{post, "/sms/{id}", admin, proved(complete(smsNumberFields, a.SaveSMSNumber))},
 		{post, "/sms/{id}/test", admin, a.TestSMSNumber},
 		{post, "/sms/{id}/remove", admin, a.RemoveSMSNumber},
 		{get, "/audit", admin, a.AuditPage},
 		{get, "/audit.csv", admin, a.AuditFile},
 		{get, "/nodes", admin, a.NodesPage},
 		{get, session.ProblemsPath, admin, a.ListProblems},
-		{post, "/settings/{name}", admin, form(a.SetSetting)},
+		{post, "/settings/{name}", admin, form(complete(settingFields, a.SetSetting))},
 		{get, "/details", admin, a.DetailsPage},
-		{post, "/details", admin, form(a.SetDetails)},
+		{post, "/details", admin, form(complete(detailsFields, a.SetDetails))},
 		{get, "/setup", admin, a.SetupPage},
 		{get, "/widget", lead, a.WidgetPage},
-		{post, "/widget", lead, form(a.SaveWidget)},
+		{post, "/widget", lead, form(complete(widgetFields, a.SaveWidget))},
 		{post, "/widget/sites", lead, form(a.ChangeSites)},
 		{get, "/erase", admin, a.ErasePage},
 		{post, "/erase", admin, form(a.PreviewErase)},
@@ -413,11 +413,6 @@ func home(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 		return session.Redirect(w, r, "/figures")
 	}
 	return session.Redirect(w, r, "/board")
-}
-
-// redirectToPatronImport handles GET /patrons, which users may have bookmarked.
-func redirectToPatronImport(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
-	return session.Redirect(w, r, "/import/patrons")
 }
 
 // notFound answers all unknown paths.

@@ -43,7 +43,7 @@ func routeForm(f *stafftest.DepartmentData, pattern string) []string {
 	return []string{
 		"name", "x", "text", "x", "question", "x?", "answer", "x", "account", "new", "role", "admin", "state", "closed", "subject", "x", "why", "x",
 		"email", "x@patron.test", "ticket", stafftest.Decimal(f.Question), "chat", stafftest.Decimal(f.Missed), "into", stafftest.Decimal(f.Question), "date", "2026-09-21",
-		"tag", "printing", "no-answer", "1", "label", "x", "field.read", "3", "new_tag", "copies",
+		"tag", "printing", "no-answer", "1", "label", "x", "field.read", "3", "new_tag", "copies", "side", "right",
 	}
 }
 
@@ -52,7 +52,7 @@ func requestRoute(f *stafftest.DepartmentData, v *stafftest.Visitor, rt staff.Ro
 	if rt.Method == http.MethodGet {
 		return v.Get(routePath(f, rt.Path))
 	}
-	return v.Post(routePath(f, rt.Path), routeForm(f, rt.Path)...)
+	return v.PostBlank(routePath(f, rt.Path), routeForm(f, rt.Path)...)
 }
 
 // departmentState serialises a department with its chats and tickets, to detect changes.

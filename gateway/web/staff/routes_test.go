@@ -199,7 +199,6 @@ var pageRights = []pageRight{
 	{route: "POST /faqs/editor/html", least: lead, does: nothing},
 	{route: "POST /faqs/editor/markdown", least: lead, does: nothing},
 	{route: "GET /faqs/links/find", least: lead, does: nothing},
-	{route: "GET /patrons", least: lead, does: nothing},
 	{route: "POST /patrons/clear", least: lead, does: nothing},
 	{route: "GET /faqs/{slug}", least: viewer, does: nothing},
 	{route: "POST /faqs/{slug}", least: lead, does: nothing},
@@ -247,7 +246,6 @@ var pageRights = []pageRight{
 	{route: "POST /record/{question}", least: trainee, does: nothing},
 	{route: "POST /record/{question}/undo", least: trainee, does: nothing},
 	{route: "GET /record/export.csv", least: lead, does: nothing},
-	{route: "POST /departments/{id}/tickets", least: lead, does: changes},
 	{route: "GET /libraries/{id}/people", least: lead, does: nothing},
 	{route: "POST /libraries/{id}/people", least: lead, does: nothing},
 	{route: "GET /calendar/{account}/{token}/shifts.ics", least: anybody, does: nothing},
@@ -332,7 +330,7 @@ func importRights() (out []pageRight) {
 // Every route is requested with every role, for records inside and outside the user's department. An
 // insufficient role gets 403 or a redirect to sign in.
 func TestEachRouteForEachRole(t *testing.T) {
-	rights := slices.Concat(pageRights, importRights(), legacyRights)
+	rights := slices.Concat(pageRights, importRights())
 	for _, rt := range stafftest.NewLibrary(t).Pages.Routes() {
 		name := rt.Method + " " + rt.Path
 		i := slices.IndexFunc(rights, func(r pageRight) bool { return r.route == name })

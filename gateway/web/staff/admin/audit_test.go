@@ -23,7 +23,7 @@ func TestAuditLog(t *testing.T) {
 
 	rosa := l.As("rosa")
 	rosa.Get("/figures.csv")
-	rosa.PostAndFollow("/people/ben", "name", "Ben Ito", "public_name", "Ben", "role", "lead", "departments", "reference")
+	rosa.SaveAndFollow("/people/ben", "name", "Ben Ito", "public_name", "Ben", "role", "lead", "departments", "reference")
 	p := rosa.Get("/audit?what=read")
 	p.AssertContains(t, http.StatusOK, "ben read chat 1 (assigned to ana)")
 	if n := strings.Count(p.Text(), "read chat 1"); n != 1 {

@@ -35,9 +35,6 @@ func readReplyForm(r *http.Request) *savedReply {
 		Holding:   r.PostFormValue("holding") != "",
 		MayChange: true,
 	}
-	if language := form.Field(r, "language"); language != "" { // the form of 0.5.0
-		typed.Name += "." + language
-	}
 
 	for _, field := range slices.Sorted(maps.Keys(r.PostForm)) {
 		if base, tag := console.SplitReplyName(field); base == "text" && len(typed.Translations) <= desk.MaxCanned {

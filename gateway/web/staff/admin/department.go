@@ -53,8 +53,6 @@ type departmentData struct {
 	warnings        []string // see doneWithWarnings
 }
 
-const invalidResponseTarget = "The response target must be a whole number of hours, up to 1,000."
-
 // Department loads the department named in the request path.
 func (p *Pages) Department(r *http.Request, who *session.Identity) (*desk.Department, error) {
 	return session.Read(p.Service, r, who, desk.Reader.Department, r.PathValue("id"))
@@ -146,15 +144,12 @@ func (p *Pages) SetDepartment(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, dept *desk.Department,
 ) error {
 	data := departmentData{
-		Department:     dept,
-		Tags:           form.Text(r.PostFormValue("tags")),
-		Special:        form.Text(r.PostFormValue("special")),
-		Retention:      formatNonZero(dept.Retention),
-		Deadline:       strings.TrimSpace(r.PostFormValue("deadline")),
-		ResponseTarget: formatNonZero(dept.AnswerWithin),
-		CloseDays:      formatCloseAfter(dept),
-		OutageEnd:      manage.OutageEnd(dept),
-		NoticeForm:     staffNoticeForm{End: manage.StaffNoticeEnd(dept)},
+		Department: dept,
+		Tags:       form.Text(r.PostFormValue("tags")),
+		Special:    form.Text(r.PostFormValue("special")),
+		Retention:  formatNonZero(dept.Retention),
+		Deadline:   strings.TrimSpace(r.PostFormValue("deadline")),
+		CloseDays:  formatCloseAfter(dept),
 	}
 	stored := *dept
 	if err := p.changeDepartment(r, who, &data); err != nil {
@@ -174,16 +169,10 @@ func (p *Pages) changeDepartment(r *http.Request, who *session.Identity, data *d
 	dept.TimeZone = form.Field(r, "zone")
 	dept.Tags = form.Lines(data.Tags)
 	dept.Untagged = r.PostFormValue("untagged") != ""
-	if r.PostForm.Has(desk.FieldPartnerURL) {
-		dept.PartnerLabel = r.PostFormValue(desk.FieldPartnerLabel)
-		dept.PartnerURL = r.PostFormValue(desk.FieldPartnerURL)
-	}
-	if r.PostForm.Has("record_text_shown") {
-		dept.RecordsText = r.PostFormValue("record_text") != ""
-	}
-	if r.PostForm.Has("locations") {
-		dept.Locations = form.Lines(r.PostFormValue("locations"))
-	}
+	dept.PartnerLabel = r.PostFormValue(desk.FieldPartnerLabel)
+	dept.PartnerURL = r.PostFormValue(desk.FieldPartnerURL)
+	dept.RecordsText = r.PostFormValue("record_text") != ""
+	dept.Locations = form.Lines(r.PostFormValue("locations"))
 
 	parseQueueSettings(r, dept)
 	formErr = parseOpeningHours(r, data)
@@ -214,19 +203,14 @@ func (p *Pages) changeDepartment(r *http.Request, who *session.Identity, data *d
 	return err
 }
 
-// parseTicketPolicy reads the Tickets section. Forms of earlier releases lack it, and leave the
-// policy unchanged.
+// parseTicketPolicy reads the Tickets section.
 func parseTicketPolicy(r *http.Request, d *departmentData) error {
-	if !r.PostForm.Has("within") {
-		return nil
-	}
-
 	d.ResponseTarget = form.Field(r, "within")
 	d.NoQuote = r.PostFormValue("quote") == ""
 
 	hours, ok := form.Number(d.ResponseTarget, desk.MaxAnswerWithin)
 	if !ok {
-		return form.Wrong(invalidResponseTarget, "within").Err()
+		return form.Wrong("The response target must be a whole number of hours, up to 1,000.", "within").Err()
 	}
 	d.AnswerWithin = hours
 	return nil
@@ -242,10 +226,6 @@ func formatCloseAfter(dept *desk.Department) string {
 // parseCloseAfter reads after how many days answered tickets are closed. On an upgraded desk the field
 // starts empty, and saving it that way decides nothing.
 func parseCloseAfter(r *http.Request, data *departmentData) error {
-	if !r.PostForm.Has(desk.FieldCloseAfter) {
-		return nil
-	}
-
 	data.CloseDays = form.Field(r, desk.FieldCloseAfter)
 	if data.CloseDays == "" && !data.HasClosePolicy() {
 		return nil
@@ -284,23 +264,4 @@ func (p *Pages) parseAdminFields(r *http.Request, who *session.Identity, data *d
 // managesDepartment reports whether the user is an admin or a lead of the department.
 func managesDepartment(who *session.Identity, department string) bool {
 	return who.Admin() || (who.Lead() && who.Serves(department))
-}
-
-// SetTicketPolicy handles POST /departments/{id}/tickets, the separate form of earlier releases.
-func (p *Pages) SetTicketPolicy(
-	w http.ResponseWriter, r *http.Request, who *session.Identity, dept *desk.Department,
-) error {
-	typed := strings.TrimSpace(r.PostFormValue("within"))
-	page := "/departments/" + dept.ID
-	within, ok := form.Number(typed, desk.MaxAnswerWithin)
-	if !ok {
-		return p.NotDone(w, r, page, "Nothing was changed. "+invalidResponseTarget)
-	}
-
-	cmd := &desk.SetTicketPolicy{
-		Department:   dept.ID,
-		AnswerWithin: within,
-		NoQuote:      r.PostFormValue("quote") == "",
-	}
-	return p.Perform(w, r, who, cmd, page, "Ticket settings for "+dept.Name+" were saved.")
 }

@@ -26,7 +26,7 @@ func TestDefaultDepartment(t *testing.T) {
 	rosa.Get("/people").AssertContains(t, http.StatusOK, "Some staff are not in a department", "Add them to Reference")
 
 	rosa.Get("/departments/reference").AssertContains(t, http.StatusOK, "This is the default department")
-	rosa.PostAndFollow("/departments/digital", "name", "Digital Learning", "zone", "UTC", "default", "1").AssertContains(t, http.StatusOK, "This is the default department")
+	rosa.SaveAndFollow("/departments/digital", "name", "Digital Learning", "zone", "UTC", "default", "1").AssertContains(t, http.StatusOK, "This is the default department")
 	rosa.Get("/departments").AssertContains(t, http.StatusOK, "Digital Learning default")
 	rosa.PostAndFollow("/default-department/people").AssertContains(t, http.StatusOK, "1 person was added to Digital Learning.")
 	l.Read(func(rd desk.Reader) error {

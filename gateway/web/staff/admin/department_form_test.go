@@ -16,20 +16,20 @@ func TestDepartmentSavesAllSections(t *testing.T) {
 	lena := stafftest.NewLibrary(t).As("lena")
 	fields := []string{"name", "Reference", "zone", "UTC", "special", "2 Feb Stocktaking"}
 
-	rejected := lena.Post(path, append(fields, "within", "soon")...)
+	rejected := lena.Save(path, append(fields, "within", "soon")...)
 	rejected.AssertContains(t, http.StatusUnprocessableEntity, "whole number of hours", "2 Feb Stocktaking")
 	if got := rejected.Value("within"); got != "soon" {
 		t.Errorf("rejected response target = %q, want soon", got)
 	}
 
-	saved := lena.PostAndFollow(path, append(fields, "within", "6")...)
+	saved := lena.SaveAndFollow(path, append(fields, "within", "6")...)
 	saved.AssertContains(t, http.StatusOK, "2 Feb Stocktaking")
 	if got := saved.Value("within"); got != "6" {
 		t.Errorf("saved response target = %q, want 6", got)
 	}
 
-	if got := lena.PostAndFollow(path, fields...).Value("within"); got != "6" {
-		t.Errorf("response target after a form without that field = %q, want 6", got)
+	if got := lena.SaveAndFollow(path, fields...).Value("within"); got != "6" {
+		t.Errorf("response target after saving again = %q, want 6", got)
 	}
 }
 
@@ -37,10 +37,10 @@ func TestDepartmentConflictPrecedesValidation(t *testing.T) {
 	const path = "/departments/reference"
 	rosa := stafftest.NewLibrary(t).As("rosa")
 	stale := rosa.Get(path).Value("seen")
-	rosa.PostAndFollow(path, "name", "Enquiries", "zone", "UTC")
+	rosa.SaveAndFollow(path, "name", "Enquiries", "zone", "UTC")
 
 	for _, field := range []string{"colleague", "within", "deadline", "retention", "zone"} {
-		p := rosa.Post(path, "seen", stale, "name", "Reference", field, "typo")
+		p := rosa.Save(path, "seen", stale, "name", "Reference", field, "typo")
 		p.AssertContains(t, http.StatusConflict, "in the meantime")
 		if got := p.Value(field); got != "typo" {
 			t.Errorf("%s = %q, want typo", field, got)

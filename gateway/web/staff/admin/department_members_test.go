@@ -68,7 +68,7 @@ func TestMembersPageSaysWhoCannotBeEmailed(t *testing.T) {
 		AssertContains(t, http.StatusOK, "Dora Nagy is now a member", "for Dora Nagy were not changed: the account has no email address")
 
 	rosa.PostAndFollow(membersPath, "add", "eli", "email_added", "1")
-	rosa.PostAndFollow("/people/eli", "name", "Eli Marsh", "email", "eli@library.example", "role", "operator", "departments", "digital")
+	rosa.SaveAndFollow("/people/eli", "name", "Eli Marsh", "email", "eli@library.example", "role", "operator", "departments", "digital")
 	l.DoAsAdmin(&desk.DisableStaff{Account: "ben"})
 	rosa.Get(membersPath).InOrder(t, "Dora Nagy", "no email address", "Vera Kay", "their role can’t read tickets",
 		"Eli Marsh Not a member", "can’t read this department’s tickets", "Ben Okoro", "the account is disabled")

@@ -20,7 +20,7 @@ func TestDepartmentPublicName(t *testing.T) {
 		{strings.Repeat("x", 201), "The name for patrons can have at most 200 characters.", "Ask the library"},
 		{"", "", "Reference"},
 	} {
-		if page := rosa.Post("/departments/reference", "name", "Reference", "zone", "UTC", "public_name", c.typed); !strings.Contains(page.Text(), c.says) {
+		if page := rosa.Save("/departments/reference", "name", "Reference", "zone", "UTC", "public_name", c.typed); !strings.Contains(page.Text(), c.says) {
 			t.Errorf("public name %q: page = %s, want it to contain %q", c.typed, page.Text(), c.says)
 		}
 		l.Read(func(rd desk.Reader) error {

@@ -50,41 +50,41 @@ func TestLeadAddsChangesAndRemovesAPeriod(t *testing.T) {
 	}
 
 	assertOmits(t, lena.Get(referencePath), periodPath)
-	lena.Post(periodPath, autumnBreak()...).AssertContains(t, http.StatusUnprocessableEntity, "no opening hours")
+	lena.PostBlank(periodPath, autumnBreak()...).AssertContains(t, http.StatusUnprocessableEntity, "no opening hours")
 
-	before := lena.PostAndFollow(referencePath, mondaysAndFridays("special", "25 Sep 2026 closed Stocktake")...)
+	before := lena.PostBlankAndFollow(referencePath, mondaysAndFridays("special", "25 Sep 2026 closed Stocktake")...)
 	if got := lena.Get(before.LinkTo("Add period")).Value("to5"); got != "17:00" {
 		t.Errorf("a new period closes on Friday at %q, want the regular 17:00", got)
 	}
 	assertOpenOnMonday(true)
 
-	lena.PostAndFollow(periodPath, autumnBreak("key", "period-001")...)
-	lena.PostAndFollow(periodPath, autumnBreak("key", "period-001")...).InOrder(t, "Autumn break was saved for 14 to 27 Sep 2026.",
+	lena.PostBlankAndFollow(periodPath, autumnBreak("key", "period-001")...)
+	lena.PostBlankAndFollow(periodPath, autumnBreak("key", "period-001")...).InOrder(t, "Autumn break was saved for 14 to 27 Sep 2026.",
 		"11 Sep 9:00–17:00 12 Sep", "14 Sep Closed Autumn break", "18 Sep 9:00–13:00 Autumn break", "25 Sep Closed Stocktake", "28 Sep 9:00–17:00")
 	lena.Get(periodPath+"?number=2").AssertContains(t, http.StatusNotFound)
 	assertOpenOnMonday(false)
 
 	// The department's form, opened earlier, neither conflicts with the period nor removes it.
-	lena.PostAndFollow(referencePath, mondaysAndFridays("seen", before.Value("seen"))...)
+	lena.PostBlankAndFollow(referencePath, mondaysAndFridays("seen", before.Value("seen"))...)
 	assertOpenOnMonday(false)
 
 	const first = periodPath + "?number=1"
 	seen := lena.Get(first).Value("seen")
-	lena.PostAndFollow(first, autumnBreak("seen", seen, "first", "2025-09-14", "last", "2025-09-27")...).
+	lena.PostBlankAndFollow(first, autumnBreak("seen", seen, "first", "2025-09-14", "last", "2025-09-27")...).
 		AssertContains(t, http.StatusOK, "already ended", "14 to 27 Sep 2025, ended")
 	assertOpenOnMonday(true)
-	lena.Post(first, autumnBreak("seen", seen)...).AssertContains(t, http.StatusConflict, "Someone else has changed this period")
-	lena.PostAndFollow(first, "seen", seen, "do", "remove").AssertContains(t, http.StatusOK, "Nothing was removed")
+	lena.PostBlank(first, autumnBreak("seen", seen)...).AssertContains(t, http.StatusConflict, "Someone else has changed this period")
+	lena.PostBlankAndFollow(first, "seen", seen, "do", "remove").AssertContains(t, http.StatusOK, "Nothing was removed")
 
-	lena.PostAndFollow(first, autumnBreak()...)
-	lena.PostAndFollow(first, "do", "remove").AssertContains(t, http.StatusOK, "Autumn break was removed.")
+	lena.PostBlankAndFollow(first, autumnBreak()...)
+	lena.PostBlankAndFollow(first, "do", "remove").AssertContains(t, http.StatusOK, "Autumn break was removed.")
 	assertOpenOnMonday(true)
-	lena.Post(first, autumnBreak()...).AssertContains(t, http.StatusConflict, "removed in the meantime")
+	lena.PostBlank(first, autumnBreak()...).AssertContains(t, http.StatusConflict, "removed in the meantime")
 }
 
 func TestPeriodFormRefusals(t *testing.T) {
 	lena := stafftest.NewLibrary(t).As("lena")
-	lena.PostAndFollow(referencePath, mondaysAndFridays()...)
+	lena.PostBlankAndFollow(referencePath, mondaysAndFridays()...)
 	for want, pairs := range map[string][]string{
 		"Enter a name":             {"name", " "},
 		"Enter the first day":      {"first", "0026-09-14"},
@@ -92,7 +92,7 @@ func TestPeriodFormRefusals(t *testing.T) {
 		"before the first day":     {"last", "2026-09-13"},
 		"Monday: enter hours such": {"from1", "soon", "to1", "late"},
 	} {
-		p := lena.Post(periodPath, autumnBreak(pairs...)...)
+		p := lena.PostBlank(periodPath, autumnBreak(pairs...)...)
 		p.AssertContains(t, http.StatusUnprocessableEntity, want)
 		if got := p.Value("to5"); got != "1pm" {
 			t.Errorf("%s: Friday closes at %q, want the typed 1pm", want, got)
@@ -100,35 +100,35 @@ func TestPeriodFormRefusals(t *testing.T) {
 	}
 
 	for range desk.MaxPeriods {
-		lena.PostAndFollow(periodPath, autumnBreak()...)
+		lena.PostBlankAndFollow(periodPath, autumnBreak()...)
 	}
 	lena.Get(referencePath).AssertContains(t, http.StatusOK, "up to 20 periods")
-	lena.Post(periodPath, autumnBreak()...).AssertContains(t, http.StatusUnprocessableEntity, "up to 20 periods")
+	lena.PostBlank(periodPath, autumnBreak()...).AssertContains(t, http.StatusUnprocessableEntity, "up to 20 periods")
 
-	lena.Post("/departments/digital/period", autumnBreak()...).AssertContains(t, http.StatusForbidden)
+	lena.PostBlank("/departments/digital/period", autumnBreak()...).AssertContains(t, http.StatusForbidden)
 }
 
 func TestTicketsOnlyPeriodStartsFromWorkingHours(t *testing.T) {
 	lena := stafftest.NewLibrary(t).As("lena")
-	lena.PostAndFollow(referencePath, referenceForm("tickets_only", "1", "team_email", "")...).AssertContains(t, http.StatusOK, "Add period")
+	lena.PostBlankAndFollow(referencePath, referenceForm("tickets_only", "1", "team_email", "")...).AssertContains(t, http.StatusOK, "Add period")
 	if p := lena.Get(periodPath); p.Value("from1") != "9:00" || p.Value("from6") != "" {
 		t.Errorf("got Monday from %q and Saturday from %q, want 9:00 and closed", p.Value("from1"), p.Value("from6"))
 	}
-	lena.PostAndFollow(periodPath, autumnBreak()...).InOrder(t, "11 Sep 9:00–17:00", "14 Sep Closed Autumn break")
+	lena.PostBlankAndFollow(periodPath, autumnBreak()...).InOrder(t, "11 Sep 9:00–17:00", "14 Sep Closed Autumn break")
 }
 
 func TestHolidaysRefuseNewRangeThatOpensClosedDays(t *testing.T) {
 	lena := stafftest.NewLibrary(t).As("lena")
 	const line = "11-14 Sep 2026 10am-4pm Reading week"
-	lena.Post(referencePath, mondaysAndFridays("special", line)...).
+	lena.PostBlank(referencePath, mondaysAndFridays("special", line)...).
 		AssertContains(t, http.StatusUnprocessableEntity, "normally closed, such as Saturday 12 September 2026", "Add period")
-	lena.Post(referencePath, mondaysAndFridays("special", "31 May Memorial Day")...).
+	lena.PostBlank(referencePath, mondaysAndFridays("special", "31 May Memorial Day")...).
 		AssertContains(t, http.StatusUnprocessableEntity, "add the year")
 
 	// A stored line only gets a warning once the weekend is closed.
 	weekend := []string{"from6", "9:00", "to6", "17:00", "from0", "9:00", "to0", "17:00", "special", line}
-	lena.PostAndFollow(referencePath, mondaysAndFridays(weekend...)...).AssertContains(t, http.StatusOK, "Reference was saved")
-	lena.PostAndFollow(referencePath, mondaysAndFridays("special", line+"\n25 Dec")...).InOrder(t, "Reference was saved",
+	lena.PostBlankAndFollow(referencePath, mondaysAndFridays(weekend...)...).AssertContains(t, http.StatusOK, "Reference was saved")
+	lena.PostBlankAndFollow(referencePath, mondaysAndFridays("special", line+"\n25 Dec")...).InOrder(t, "Reference was saved",
 		"Your saved hours", "11-14 Sep 2026 10am-4pm Reading week", "also opens days that are normally closed, starting with Saturday 12 September",
 		"11 Sep 10:00–16:00 Reading week", "12 Sep 10:00–16:00 Normally closed", "1 Sep 2027", "5 Sep Closed")
 
@@ -139,7 +139,7 @@ func TestHolidaysRefuseNewRangeThatOpensClosedDays(t *testing.T) {
 
 func TestBrowserAddsPeriod(t *testing.T) {
 	v := stafftest.NewLive(t)
-	v.As("lena").PostAndFollow(referencePath, mondaysAndFridays()...)
+	v.As("lena").PostBlankAndFollow(referencePath, mondaysAndFridays()...)
 	s := stafftest.NewScreen(t, v)
 	s.SignIn("lena")
 	s.Open(periodPath)
@@ -158,8 +158,8 @@ func TestBrowserAddsPeriod(t *testing.T) {
 func TestBrowserKeepsCalendarCompactWithLongPeriodName(t *testing.T) {
 	v := stafftest.NewLive(t)
 	lena := v.As("lena")
-	lena.PostAndFollow(referencePath, mondaysAndFridays()...)
-	lena.PostAndFollow(periodPath, autumnBreak("name", "Autumn break, with fewer staff while the second floor is being refurbished")...)
+	lena.PostBlankAndFollow(referencePath, mondaysAndFridays()...)
+	lena.PostBlankAndFollow(periodPath, autumnBreak("name", "Autumn break, with fewer staff while the second floor is being refurbished")...)
 
 	s := stafftest.NewScreen(t, v)
 	s.SignIn("lena")
@@ -170,7 +170,7 @@ func TestBrowserKeepsCalendarCompactWithLongPeriodName(t *testing.T) {
 
 func TestBrowserScrollsCalendarToSavedPeriod(t *testing.T) {
 	v := stafftest.NewLive(t)
-	v.As("lena").PostAndFollow(referencePath, mondaysAndFridays()...)
+	v.As("lena").PostBlankAndFollow(referencePath, mondaysAndFridays()...)
 	s := stafftest.NewScreen(t, v)
 	s.SignIn("lena")
 	s.Open(periodPath)
@@ -186,7 +186,7 @@ func TestBrowserScrollsCalendarToSavedPeriod(t *testing.T) {
 
 func TestBrowserShowsHowHolidaysWereRead(t *testing.T) {
 	v := stafftest.NewLive(t)
-	v.As("lena").PostAndFollow(referencePath, mondaysAndFridays("special", "Jul 5 Staff day")...)
+	v.As("lena").PostBlankAndFollow(referencePath, mondaysAndFridays("special", "Jul 5 Staff day")...)
 	s := stafftest.NewScreen(t, v)
 	s.SignIn("lena")
 	s.Open(referencePath + "#section-holidays")

@@ -21,16 +21,9 @@ func (data *departmentData) readStaffNotice(rd desk.Reader) {
 	data.NoticeForm.NoReaders = len(readers) == 0 && !more
 }
 
-// parseStaffNotice reads the notice for staff, unless the form lacks it. The department's time zone must
-// have been read already.
+// parseStaffNotice reads the notice for staff. The department's time zone must have been read already.
 func parseStaffNotice(r *http.Request, data *departmentData) error {
-	if r.PostForm.Has(desk.FieldStaffNotice) {
-		data.StaffNotice = form.Text(r.PostFormValue(desk.FieldStaffNotice))
-	}
-
-	if !r.PostForm.Has(desk.FieldStaffNoticeUntil) {
-		return nil
-	}
+	data.StaffNotice = form.Text(r.PostFormValue(desk.FieldStaffNotice))
 	data.NoticeForm.End = form.Field(r, desk.FieldStaffNoticeUntil)
 	return manage.SetStaffNoticeEnd(data.Department, data.NoticeForm.End)
 }

@@ -20,17 +20,17 @@ func TestStaffNoticeReachesOnlyMembers(t *testing.T) {
 		return referenceForm("notice", "Welcome", "staff_notice", text, "staff_notice_until", until)
 	}
 
-	lena.Post(referencePath, notice("")...).AssertContains(t, http.StatusUnprocessableEntity, "needs an end. Under", text)
-	lena.Post(referencePath, notice("2026-09-07T18:00")...).AssertContains(t, http.StatusUnprocessableEntity, "in the future")
-	lena.PostAndFollow(referencePath, notice("2026-09-07T19:10")...) // in ten minutes, in Tokyo
-	if got := lena.PostAndFollow(referencePath, referenceForm()...).Value("staff_notice_until"); got != "2026-09-07T19:10" {
+	lena.Save(referencePath, notice("")...).AssertContains(t, http.StatusUnprocessableEntity, "needs an end. Under", text)
+	lena.Save(referencePath, notice("2026-09-07T18:00")...).AssertContains(t, http.StatusUnprocessableEntity, "in the future")
+	lena.SaveAndFollow(referencePath, notice("2026-09-07T19:10")...) // in ten minutes, in Tokyo
+	if got := lena.SaveAndFollow(referencePath, referenceForm()...).Value("staff_notice_until"); got != "2026-09-07T19:10" {
 		t.Errorf("Show to staff until = %q after a form without it, want it unchanged", got)
 	}
 
 	tia := l.As("tia")
 	tia.Get("/board/shift").InOrder(t, "Notice for staff", text, "Notice shown to patrons", "Welcome")
 	dora := l.As("dora")
-	for _, p := range []stafftest.Page{dora.Get("/board/shift"), dora.Get(referencePath), dora.Post(referencePath, referenceForm("within", "x")...)} {
+	for _, p := range []stafftest.Page{dora.Get("/board/shift"), dora.Get(referencePath), dora.PostBlank(referencePath, referenceForm("within", "x")...)} {
 		assertOmits(t, p, "Fire drill")
 	}
 

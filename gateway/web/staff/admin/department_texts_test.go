@@ -38,14 +38,14 @@ func TestLeadWritesTexts(t *testing.T) {
 	if strings.Contains(lena.Get(referencePath).Body, ticked) {
 		t.Error("the names of holidays are shown by default")
 	}
-	assertSaved(lena.PostAndFollow(referencePath, referenceForm(append(texts, "day_names_shown", "1", "day_names", "1")...)...))
-	assertSaved(lena.PostAndFollow(referencePath, referenceForm()...)) // a form that lacks the fields
+	assertSaved(lena.SaveAndFollow(referencePath, referenceForm(append(texts, "day_names", "1")...)...))
+	assertSaved(lena.SaveAndFollow(referencePath, referenceForm()...)) // saving again keeps them
 
-	if strings.Contains(lena.PostAndFollow(referencePath, referenceForm("day_names_shown", "1")...).Body, ticked) {
+	if strings.Contains(lena.SaveAndFollow(referencePath, referenceForm("day_names", "")...).Body, ticked) {
 		t.Error("the names of holidays are still shown after the box was unticked")
 	}
 
-	lena.Post(referencePath, referenceForm("email_footer", strings.Repeat("x", desk.MaxNotice+1))...).
+	lena.Save(referencePath, referenceForm("email_footer", strings.Repeat("x", desk.MaxNotice+1))...).
 		AssertContains(t, http.StatusUnprocessableEntity, "at most 1,000 characters")
 }
 
@@ -59,14 +59,14 @@ func TestOutageNoticeEndsInDepartmentZone(t *testing.T) {
 		return referenceForm("outage_notice", "Printers jammed", "outage_until", until)
 	}
 
-	lena.Post(referencePath, outage(inTokyo(-time.Hour))...).AssertContains(t, http.StatusUnprocessableEntity, "already passed", "Printers jammed")
-	lena.Post(referencePath, outage("1970-01-01T09:00")...).AssertContains(t, http.StatusUnprocessableEntity, "already passed")
-	lena.Post(referencePath, outage("soon")...).AssertContains(t, http.StatusUnprocessableEntity, "as a date and time")
+	lena.Save(referencePath, outage(inTokyo(-time.Hour))...).AssertContains(t, http.StatusUnprocessableEntity, "already passed", "Printers jammed")
+	lena.Save(referencePath, outage("1970-01-01T09:00")...).AssertContains(t, http.StatusUnprocessableEntity, "already passed")
+	lena.Save(referencePath, outage("soon")...).AssertContains(t, http.StatusUnprocessableEntity, "as a date and time")
 
 	end := inTokyo(10 * time.Minute)
-	lena.PostAndFollow(referencePath, outage(end)...).AssertContains(t, http.StatusOK, "Reference was saved")
+	lena.SaveAndFollow(referencePath, outage(end)...).AssertContains(t, http.StatusOK, "Reference was saved")
 	l.AdvanceClock(8 * time.Minute)
-	if got := lena.PostAndFollow(referencePath, referenceForm()...).Value("outage_until"); got != end {
+	if got := lena.SaveAndFollow(referencePath, referenceForm()...).Value("outage_until"); got != end {
 		t.Errorf("Show until = %q after a form without it, want %q", got, end)
 	}
 

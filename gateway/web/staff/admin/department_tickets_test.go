@@ -15,11 +15,11 @@ func TestLeadsSetTheTicketPolicy(t *testing.T) {
 	lena := l.As("lena")
 	const at = "/departments/reference"
 	lena.Get(at).AssertContains(t, http.StatusOK, "Response target")
-	lena.PostAndFollow(at+"/tickets", "within", "soon").AssertContains(t, http.StatusOK, "Nothing was changed. The response target must be a whole number of hours")
-	lena.PostAndFollow(at+"/tickets", "within", " 6 ").AssertContains(t, http.StatusOK, "Ticket settings for Reference were saved.")
+	lena.Save(at, "within", "soon").AssertContains(t, http.StatusUnprocessableEntity, "The response target must be a whole number of hours")
+	lena.SaveAndFollow(at, "within", " 6 ").AssertContains(t, http.StatusOK, "Reference was saved.")
 	if p := lena.Get(at); p.Value("within") != "6" || p.Value("quote") != "1" {
 		t.Errorf("response target = %q hours, want 6, with quoting enabled", p.Value("within"))
 	}
 
-	l.As("ana").Post(at+"/tickets", "within", "1").AssertContains(t, http.StatusForbidden)
+	l.As("ana").PostBlank(at, "within", "1").AssertContains(t, http.StatusForbidden)
 }

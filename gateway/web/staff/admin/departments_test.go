@@ -18,10 +18,10 @@ func TestDepartments(t *testing.T) {
 	lead := l.As("lena")
 	lead.Get("/departments").AssertContains(t, http.StatusOK, "Reference", "Digital Learning", "60 seconds", "Ask an admin to change")
 	lead.Get("/departments/digital").AssertContains(t, http.StatusOK, "Ask an admin or one of this department’s leads")
-	lead.Post("/departments/digital", "name", "Mine", "zone", "Europe/Dublin").AssertContains(t, http.StatusForbidden)
-	l.As("ana").Post("/departments/reference", "name", "Mine", "zone", "Europe/Dublin").AssertContains(t, http.StatusForbidden)
+	lead.PostBlank("/departments/digital", "name", "Mine", "zone", "Europe/Dublin").AssertContains(t, http.StatusForbidden)
+	l.As("ana").PostBlank("/departments/reference", "name", "Mine", "zone", "Europe/Dublin").AssertContains(t, http.StatusForbidden)
 	lead.Get("/departments/reference").AssertContains(t, http.StatusOK, "renewals", "Ask an admin to change these settings")
-	lead.PostAndFollow("/departments/reference", "name", "Reference", "tags", "renewals", "zone", "Europe/Dublin", "from1", "9", "to1", "17",
+	lead.PostBlankAndFollow("/departments/reference", "name", "Reference", "tags", "renewals", "zone", "Europe/Dublin", "from1", "9", "to1", "17",
 		"special", "25 Dec", "notice", "Renew in your <b>account</b>.", "no_store", "1", "retention", "1", "backups", "ana").
 		AssertContains(t, http.StatusOK, "Reference was saved", "Renew in your <b>account</b>.")
 	l.Read(func(rd desk.Reader) error {
@@ -41,7 +41,7 @@ func TestDepartments(t *testing.T) {
 	v.Post("/departments", "name", "", "id", "x").AssertContains(t, http.StatusUnprocessableEntity, "Enter a name")
 	v.Post("/departments", "name", "X", "id", "Über uns").AssertContains(t, http.StatusUnprocessableEntity, "A short name must be")
 
-	v.PostAndFollow("/departments/maps-atlases", "name", "Maps", "tags", "old maps\r\n\r\n  copies ", "untagged", "1", "zone", "Europe/Dublin",
+	v.SaveAndFollow("/departments/maps-atlases", "name", "Maps", "tags", "old maps\r\n\r\n  copies ", "untagged", "1", "zone", "Europe/Dublin",
 		"from1", "9:00", "to1", "12.30", "from1", "14", "to1", "24:00", "from6", "10:00", "to6", "11:00",
 		"answered_by", "reference", "backups", "ana", "backups", "#digital", "retention", "30", "deadline", "90", "no_store", "1", "close_after", " 21").
 		AssertContains(t, http.StatusOK, "Maps was saved")
@@ -103,7 +103,7 @@ func TestDepartments(t *testing.T) {
 		if c[0] != "zone" {
 			pairs = append(pairs, "zone", "UTC")
 		}
-		v.Post("/departments/maps-atlases", pairs...).AssertContains(t, http.StatusUnprocessableEntity, name)
+		v.Save("/departments/maps-atlases", pairs...).AssertContains(t, http.StatusUnprocessableEntity, name)
 	}
 }
 
@@ -131,7 +131,7 @@ func TestSpecialDays(t *testing.T) {
 	today := l.Store.Now().Std().Format("2 Jan")
 	week := []string{"name", "Reference", "zone", "UTC", "from1", "0:00", "to1", "24:00"}
 	at := "/departments/reference"
-	v.PostAndFollow(at, append(week, "special", today+" Inventory")...).AssertContains(t, http.StatusOK, "Reference was saved", "closed (Inventory)")
+	v.SaveAndFollow(at, append(week, "special", today+" Inventory")...).AssertContains(t, http.StatusOK, "Reference was saved", "closed (Inventory)")
 
 	l.Read(func(rd desk.Reader) error {
 		calendar, err := rd.Calendar("reference")
@@ -141,12 +141,12 @@ func TestSpecialDays(t *testing.T) {
 		return err
 	})
 
-	v.Post(at, append(week, "special", "Christmas")...).AssertContains(t, http.StatusUnprocessableEntity, "line 1", "write 25 Dec 2026")
+	v.Save(at, append(week, "special", "Christmas")...).AssertContains(t, http.StatusUnprocessableEntity, "line 1", "write 25 Dec 2026")
 	if p := v.Get(at); !strings.Contains(p.Body, today+" Inventory</textarea>") {
 		t.Error("invalid input replaced the saved special days")
 	}
 
-	v.PostAndFollow(at, week...).AssertContains(t, http.StatusOK, "Reference was saved")
+	v.SaveAndFollow(at, append(week, "special", "")...).AssertContains(t, http.StatusOK, "Reference was saved")
 	if p := v.Get(at); strings.Contains(p.Body, "Inventory") {
 		t.Error("the deleted special day is still listed")
 	}

@@ -70,9 +70,6 @@ func (p *Pages) showDetails(w http.ResponseWriter, r *http.Request, who *session
 
 // SetDetails handles POST /details.
 func (p *Pages) SetDetails(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	if err := r.ParseForm(); err != nil {
-		return err
-	}
 	return p.setDetails(w, r, who, r.PostForm)
 }
 

@@ -21,21 +21,21 @@ func assertDetail(t *testing.T, v *stafftest.Visitor, name, want string) {
 func TestLibraryDetails(t *testing.T) {
 	rosa := stafftest.NewLibrary(t).As("rosa")
 	seen := rosa.Get("/details").Value("seen")
-	refused := rosa.Post("/details", desk.NameSetting, "Harbour", desk.PrivacySetting, "our policy")
+	refused := rosa.Save("/details", desk.NameSetting, "Harbour", desk.PrivacySetting, "our policy")
 	refused.AssertContains(t, http.StatusUnprocessableEntity, "Enter a URL")
 	if got := refused.Value(desk.PrivacySetting); got != "our policy" {
 		t.Errorf("the refused form has %q, want what was typed", got)
 	}
 	assertDetail(t, rosa, desk.NameSetting, "")
 
-	rosa.PostAndFollow("/details", desk.NameSetting, "Harbour", desk.WebsiteSetting, "harbour.example", desk.PrivacySetting, " harbour.example/legal#privacy").
+	rosa.SaveAndFollow("/details", desk.NameSetting, "Harbour", desk.WebsiteSetting, "harbour.example", desk.PrivacySetting, " harbour.example/legal#privacy").
 		AssertContains(t, http.StatusOK, "details were saved")
 	assertDetail(t, rosa, desk.WebsiteSetting, "https://harbour.example")
 	assertDetail(t, rosa, desk.PrivacySetting, "https://harbour.example/legal#privacy")
 
-	rosa.Post("/details", desk.NameSetting, " ").AssertContains(t, http.StatusUnprocessableEntity, "Enter the library’s name")
-	rosa.Post("/details", desk.NameSetting, "Quay", "seen", seen).AssertContains(t, http.StatusConflict, "Someone else has changed")
-	rosa.PostAndFollow("/details", desk.WebsiteSetting, "")
+	rosa.Save("/details", desk.NameSetting, " ").AssertContains(t, http.StatusUnprocessableEntity, "Enter the library’s name")
+	rosa.Save("/details", desk.NameSetting, "Quay", "seen", seen).AssertContains(t, http.StatusConflict, "Someone else has changed")
+	rosa.SaveAndFollow("/details", desk.WebsiteSetting, "")
 	assertDetail(t, rosa, desk.WebsiteSetting, "")
 	assertDetail(t, rosa, desk.NameSetting, "Harbour")
 }
@@ -49,12 +49,12 @@ func TestLibraryDetailsAcceptInternationalHostNames(t *testing.T) {
 			" BÜCHEREI.example:8443/über?a=1": "https://xn--bcherei-n2a.example:8443/über?a=1",
 			"http://old_name.example/a":       "http://old_name.example/a",
 		} {
-			rosa.PostAndFollow("/details", name, typed)
+			rosa.SaveAndFollow("/details", name, typed)
 			assertDetail(t, rosa, name, want)
 		}
 
 		for _, typed := range []string{"unsere bücherei", "https://ü@bücherei.example", "https://bücherei..example", "ftp://bücherei.example"} {
-			refused := rosa.Post("/details", name, typed)
+			refused := rosa.Save("/details", name, typed)
 			refused.AssertContains(t, http.StatusUnprocessableEntity, "Enter a URL, such as")
 			if strings.Contains(refused.Body, "or off") {
 				t.Errorf("%s: the error offers the command line's \"off\"", typed)
@@ -63,14 +63,14 @@ func TestLibraryDetailsAcceptInternationalHostNames(t *testing.T) {
 	}
 
 	l.MakeConsortium()
-	page := l.As("nora").PostAndFollow("/libraries/north", "url", "bücherei.example", "privacy_url", "bücherei.example")
+	page := l.As("nora").SaveAndFollow("/libraries/north", "url", "bücherei.example", "privacy_url", "bücherei.example")
 	for _, field := range []string{"url", "privacy_url"} {
 		if got, want := page.Value(field), "https://xn--bcherei-n2a.example"; got != want {
 			t.Errorf("a library's %s = %q, want %q", field, got, want)
 		}
 	}
 
-	refused := l.As("nora").Post("/libraries/north", "privacy_url", "our statement")
+	refused := l.As("nora").Save("/libraries/north", "privacy_url", "our statement")
 	refused.AssertContains(t, http.StatusUnprocessableEntity, "Enter a URL, such as")
 	assertBodyLacks(t, refused, "or off")
 }
@@ -82,32 +82,28 @@ func TestShorterTranscriptPeriodIsConfirmed(t *testing.T) {
 	assertAsks := func(n int, path string, pairs ...string) {
 		t.Helper()
 		date := l.Store.Now().Add(-desk.TextRetention(n)).Std().Format("2 January 2006")
-		rosa.Post(path, pairs...).AssertContains(t, http.StatusOK, "Delete older transcripts?", date)
+		rosa.PostBlank(path, pairs...).AssertContains(t, http.StatusOK, "Delete older transcripts?", date)
 		assertDetail(t, rosa, years, "20")
 	}
 
-	rosa.PostAndFollow("/details", years, "20").AssertContains(t, http.StatusOK, "details were saved")
+	rosa.SaveAndFollow("/details", years, "20").AssertContains(t, http.StatusOK, "details were saved")
 	assertAsks(3, "/details", years, "3", desk.NameSetting, "Harbour")
 	assertDetail(t, rosa, desk.NameSetting, "")
 	assertAsks(10, "/details", years, "")
 	assertAsks(2, "/details", years, "2", "confirmed", "3")
 	assertAsks(3, "/settings/"+years, "value", "3")
-	assertAsks(10, "/settings/"+years, "usual", "1")
-	rosa.Post("/details", years, "0").AssertContains(t, http.StatusUnprocessableEntity, "from 1 to 100")
+	assertAsks(10, "/settings/"+years, "value", "20", "usual", "1")
+	rosa.Save("/details", years, "0").AssertContains(t, http.StatusUnprocessableEntity, "from 1 to 100")
 
-	question := rosa.Post("/details", years, "3", desk.NameSetting, "Harbour")
+	question := rosa.Save("/details", years, "3", desk.NameSetting, "Harbour")
 	if !strings.Contains(question.Body, `name="confirmed" value="3"`) {
 		t.Errorf("got %s, want a button that confirms 3 years", question.Body)
 	}
 
-	answer := []string{"confirmed", "3"}
-	for _, field := range []string{"seen", years, desk.NameSetting} {
-		answer = append(answer, field, question.Value(field))
-	}
-	rosa.PostAndFollow("/details", answer...)
+	rosa.PostAndFollow("/details", rosa.Fill(question, "/details", "confirmed", "3")...)
 	assertDetail(t, rosa, years, "3")
 	assertDetail(t, rosa, desk.NameSetting, "Harbour")
-	rosa.PostAndFollow("/details", years, "")
+	rosa.SaveAndFollow("/details", years, "")
 	assertDetail(t, rosa, years, "10")
 }
 
@@ -116,9 +112,9 @@ func TestLeadEntersPrivacyStatement(t *testing.T) {
 	l.MakeConsortium()
 	nora := l.As("nora")
 
-	nora.Post("/libraries/north", "privacy_url", "javascript:alert(1)").AssertContains(t, http.StatusUnprocessableEntity, "Enter a URL")
-	nora.PostAndFollow("/libraries/north", "privacy_url", "north.example/privacy")
-	if got := nora.PostAndFollow("/libraries/north", "url", "north.example").Value("privacy_url"); got != "https://north.example/privacy" {
+	nora.Save("/libraries/north", "privacy_url", "javascript:alert(1)").AssertContains(t, http.StatusUnprocessableEntity, "Enter a URL")
+	nora.SaveAndFollow("/libraries/north", "privacy_url", "north.example/privacy")
+	if got := nora.SaveAndFollow("/libraries/north", "url", "north.example").Value("privacy_url"); got != "https://north.example/privacy" {
 		t.Errorf("privacy statement after a form without it = %q, want it kept", got)
 	}
 }

@@ -227,9 +227,9 @@ func TestSavingADeletedFAQStoresNothing(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	lena := l.As("lena")
 
-	for was, asks := range map[string]bool{"published": false, "staff-only": true, "": true} {
+	for was, asks := range map[string]bool{"published": false, "staff-only": true} {
 		for _, path := range []string{"/faqs/gone", "/faqs/preview"} {
-			p := lena.Post(path, "old", "gone", "was", was, "question", "Whom?", "answer", "My text", "state", "published")
+			p := lena.PostBlank(path, "old", "gone", "was", was, "question", "Whom?", "answer", "My text", "state", "published")
 			p.AssertContains(t, http.StatusConflict, "was deleted or moved", "My text")
 			if got := strings.Contains(p.Body, "Publish this staff-only FAQ?"); got != asks || p.HasField("old") {
 				t.Errorf("%s, was %q: asks before publishing = %t, want %t, in a form for a new FAQ", path, was, got, asks)
@@ -237,7 +237,6 @@ func TestSavingADeletedFAQStoresNothing(t *testing.T) {
 		}
 	}
 
-	lena.Post("/faqs/gone", "question", "Whom?", "answer", "A script's text").AssertContains(t, http.StatusNotFound)
 	lena.Get("/faqs/gone").AssertContains(t, http.StatusNotFound)
 }
 

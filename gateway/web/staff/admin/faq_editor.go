@@ -3,7 +3,6 @@
 package admin
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -46,8 +45,7 @@ func (data *faqData) BlocksEnter() bool {
 // SaveFAQ handles POST /faqs/{slug}.
 func (p *Pages) SaveFAQ(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	q, err := p.FAQ(r, who)
-	fromEditor := r.PostFormValue("old") != ""
-	if fromEditor && session.Refusal(err, desk.NotFound) != nil {
+	if session.Refusal(err, desk.NotFound) != nil {
 		return p.showDeletedFAQ(w, r, who, r.PathValue("slug"))
 	}
 	if err != nil {
@@ -80,7 +78,6 @@ func (p *Pages) showDeletedFAQ(w http.ResponseWriter, r *http.Request, who *sess
 	f := parseFAQForm(r)
 	f.Slug = slug
 	f.Deleted = slug
-	f.Was = cmp.Or(f.Was, desk.FAQStaffOnly) // a page of an earlier release does not say
 
 	const text = "Not saved: this FAQ was deleted or moved while you were editing it. Your text is below, and you can save it as a new FAQ."
 	return p.showFAQ(w, r, who, faqData{Form: f}, form.Conflict(text, "").Err())

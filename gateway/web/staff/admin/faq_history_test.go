@@ -47,7 +47,7 @@ func TestSavingAnFAQWarnsOfADeletedPicture(t *testing.T) {
 
 	lena := l.As("lena")
 	save := func(answer string) stafftest.Page {
-		return lena.PostAndFollow("/faqs/where", "question", "where?", "answer", answer, "state", "published")
+		return lena.SaveAndFollow("/faqs/where", "question", "where?", "answer", answer, "state", "published")
 	}
 
 	assertBodyLacks(t, save(answer), warning)
@@ -61,7 +61,7 @@ func TestSavingAnFAQThatMovedToAnotherLibraryIsRefused(t *testing.T) {
 	l.MakeConsortium()
 	saveTestFAQ(l, desk.FAQ{Slug: "wifi", Library: "south"})
 
-	page := l.As("nora").Post("/faqs/wifi", "old", "wifi", "updated", "1", "question", "wifi?", "answer", "My text", "library", "north")
+	page := l.As("nora").PostBlank("/faqs/wifi", "old", "wifi", "updated", "1", "question", "wifi?", "answer", "My text", "library", "north")
 	page.AssertContains(t, http.StatusForbidden)
 	assertBodyLacks(t, page, "My text")
 }
@@ -73,7 +73,7 @@ func TestFAQHistoryIsOnlyForEditors(t *testing.T) {
 
 	nora := l.As("nora")
 	save := func(answer string) stafftest.Page {
-		return nora.PostAndFollow("/faqs/wifi", "question", "wifi?", "answer", answer, "library", "north", "state", "published")
+		return nora.SaveAndFollow("/faqs/wifi", "question", "wifi?", "answer", answer, "library", "north", "state", "published")
 	}
 
 	page := save("The password is <secret> today.")

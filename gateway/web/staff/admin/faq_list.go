@@ -36,9 +36,6 @@ func parseFAQFilter(query url.Values) faqFilter {
 
 	switch f["show"] {
 	case showDue, string(desk.FAQPublished), string(desk.FAQDraft), string(desk.FAQStaffOnly):
-	case "unhelpful": // links from earlier releases
-		f["show"] = ""
-		f["sort"] = "unhelpful"
 	default:
 		f["show"] = ""
 	}

@@ -22,7 +22,7 @@ func TestTooComplexAnswer(t *testing.T) {
 	// An earlier release stored it. It can be read and withdrawn, but not extended.
 	l.Do("lena", &desk.SetFAQ{FAQ: desk.FAQ{Slug: "maps", Question: "Maps?", Answer: answer, State: desk.FAQPublished}, New: true})
 	l.As("ana").Get("/faqs/maps").AssertContains(t, http.StatusOK, "On the third floor")
-	lena.Post("/faqs/maps", "question", "Maps?", "answer", answer+".").
+	lena.Save("/faqs/maps", "question", "Maps?", "answer", answer+".").
 		AssertContains(t, http.StatusUnprocessableEntity, "formatting is too complex")
-	lena.PostAndFollow("/faqs/maps", "question", "Maps?", "answer", answer).AssertContains(t, http.StatusOK, "saved as a draft")
+	lena.SaveAndFollow("/faqs/maps", "question", "Maps?", "answer", answer).AssertContains(t, http.StatusOK, "saved as a draft")
 }

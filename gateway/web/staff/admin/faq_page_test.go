@@ -146,13 +146,13 @@ func TestFAQEditConflict(t *testing.T) {
 
 	first.Answer = "Five weeks."
 	l.Do("rosa", &desk.SetFAQ{FAQ: first})
-	p := submitFAQ(v, "/faqs/borrow", "updated", updated, "question", "How long?", "answer", "Six weeks.", "state", "published")
+	p := v.Save("/faqs/borrow", "updated", updated, "question", "How long?", "answer", "Six weeks.", "state", "published")
 	p.AssertContains(t, http.StatusConflict, "rosa has changed this FAQ in the meantime", "Six weeks.")
 	if readFAQ(l, "borrow").Answer != "Five weeks." {
 		t.Error("a conflicting edit overwrote the answer")
 	}
 
-	p = submitFAQ(v, "/faqs/borrow", "updated", p.Value("updated"), "question", "How long?", "answer", "Six weeks.", "state", "published")
+	p = v.Save("/faqs/borrow", "updated", p.Value("updated"), "question", "How long?", "answer", "Six weeks.", "state", "published")
 	if p.Status != http.StatusSeeOther || readFAQ(l, "borrow").Answer != "Six weeks." {
 		t.Errorf("resubmitting after the conflict: status = %d, want 303 and the new answer stored", p.Status)
 	}

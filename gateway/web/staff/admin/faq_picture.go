@@ -5,8 +5,6 @@ package admin
 import (
 	"html/template"
 	"net/http"
-	"path"
-	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/web"
@@ -17,8 +15,8 @@ import (
 // PicturesPath is the route for uploading FAQ images.
 const PicturesPath = "/faqs/pictures/add"
 
-// AddPicture handles POST /faqs/pictures/add and responds with the image's Markdown and URL. The
-// upload expires after a day unless an FAQ references it.
+// AddPicture handles POST /faqs/pictures/add and responds with the image's URL. The upload
+// expires after a day unless an FAQ references it.
 func (p *Pages) AddPicture(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	up, err := p.deps.Uploads.Receive(r, who.Account)
 	if err != nil {
@@ -33,22 +31,7 @@ func (p *Pages) AddPicture(w http.ResponseWriter, r *http.Request, who *session.
 		return files.UploadProblem(err)
 	}
 
-	url := desk.PictureScheme + keep.File
-	return session.WriteJSON(w, struct {
-		Text string `json:"text"` // only pages of 0.13.0 and earlier use it
-		URL  string `json:"url"`
-	}{"![" + altText(up.Name) + "](" + url + ")", url})
-}
-
-// altText derives default alt text from a file name.
-func altText(name string) string {
-	words := strings.Map(func(c rune) rune {
-		if strings.ContainsRune("_-[]()!\\`*", c) {
-			return ' '
-		}
-		return c
-	}, strings.TrimSuffix(name, path.Ext(name)))
-	return strings.Join(strings.Fields(words), " ")
+	return session.WriteJSON(w, map[string]string{"url": desk.PictureScheme + keep.File})
 }
 
 // renderAnswer converts an answer to HTML for staff.

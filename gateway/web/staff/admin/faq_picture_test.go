@@ -19,12 +19,12 @@ func TestPictureInAnAnswer(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	lena := l.As("lena")
 	p := lena.Upload("/faqs/pictures/add", "picture-key-1", "Floor_plan [1].png", string(webtest.Picture(20)))
-	var got struct{ Text string }
-	if err := json.Unmarshal([]byte(p.Body), &got); err != nil || !strings.HasPrefix(got.Text, "![Floor plan 1](picture:") {
-		t.Fatalf("got %d %s, want the image's Markdown", p.Status, p.Body)
+	var got struct{ URL string }
+	if err := json.Unmarshal([]byte(p.Body), &got); err != nil || !strings.HasPrefix(got.URL, "picture:") {
+		t.Fatalf("got %d %s, want the image's URL", p.Status, p.Body)
 	}
 
-	lena.PostAndFollow("/faqs/new", "question", "Where are the maps?", "answer", "Here:\n\n"+got.Text, "state", "published").AssertContains(t, http.StatusOK, "Where are the maps?")
+	lena.PostAndFollow("/faqs/new", "question", "Where are the maps?", "answer", "Here:\n\n![Floor plan 1]("+got.URL+")", "state", "published").AssertContains(t, http.StatusOK, "Where are the maps?")
 	if p := l.As("ana").Get("/faqs/where-are-the-maps"); !strings.Contains(p.Body, `alt="Floor plan 1"`) || !strings.Contains(p.Body, "/f/") {
 		t.Errorf("the FAQ page lacks the picture: %s", p.Body)
 	}

@@ -103,15 +103,15 @@ func (data *proposalData) editorForm(rd desk.Reader, who *session.Identity) *faq
 	return &faqForm{Question: data.Question, Answer: data.Answer, Library: library, Owner: who.Account, Source: data.Number}
 }
 
-// checkFAQSource refuses a new FAQ from a conversation until the user has confirmed its text. It also
-// refuses one whose conversation was excluded while the form was open, as SetFAQ does for a proposal.
-// Only the browser requires the confirmation for a proposal, because scripts post those without it.
+// checkFAQSource refuses a new FAQ from a conversation or a proposal until the user has confirmed its
+// text. It also refuses one whose conversation was excluded while the form was open, as SetFAQ does for
+// a proposal.
 func (p *Pages) checkFAQSource(r *http.Request, who *session.Identity, f faqForm) error {
+	if (f.Source != 0 || f.Proposal != 0) && !f.Confirmed {
+		return form.Wrong("Confirm that the question and answer hold no personal details.", "confirmed").Err()
+	}
 	if f.Source == 0 {
 		return nil
-	}
-	if !f.Confirmed {
-		return form.Wrong("Confirm that the question and answer hold no personal details.", "confirmed").Err()
 	}
 
 	err := p.View(r.Context(), who.Actor, func(rd desk.Reader) error { return rd.CheckFAQSource(f.Source) })

@@ -24,7 +24,8 @@ func TestSavingFAQKeepsAnswer(t *testing.T) {
 	l.Do("lena", &desk.SetFAQ{FAQ: desk.FAQ{Slug: "a", Question: "A?", Answer: answer, State: desk.FAQPublished}})
 
 	posted := strings.ReplaceAll(answer[1:], "\n", "\r\n") // a textarea drops its first newline
-	submitFAQ(l.As("lena"), "/faqs/a", "question", "B?", "answer", posted, "state", "published")
+	lena := l.As("lena")
+	submitFAQ(lena, "/faqs/a", lena.Fill(lena.Get("/faqs/a"), "/faqs/a", "question", "B?", "answer", posted, "state", "published")...)
 	if got := readFAQ(l, "a"); got.Question != "B?" || got.Answer != answer {
 		t.Errorf("got %q and %q, want B? and %q", got.Question, got.Answer, answer)
 	}
@@ -170,7 +171,7 @@ func TestSaveRacingWithDeletionKeepsText(t *testing.T) {
 	lena := l.As("lena")
 
 	fields := []string{"slug", "map", "question", "Map?", "answer", "In the annex.", "state", "published"}
-	lena.Post("/faqs/map", append(fields, "old", "map")...).
+	lena.Save("/faqs/map", append(fields, "old", "map")...).
 		AssertContains(t, http.StatusConflict, "Not saved: this FAQ was deleted", "In the annex.")
 	lena.Get("/faqs/map").AssertContains(t, http.StatusNotFound)
 

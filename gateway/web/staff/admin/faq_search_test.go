@@ -52,15 +52,15 @@ func TestSynonyms(t *testing.T) {
 
 	p := v.Get("/synonyms")
 	was := p.Value("seen")
-	v.Post("/synonyms", "seen", was, "text", "ILL = document delivery\n\nlonely\n# note\nalone").
+	v.Save("/synonyms", "seen", was, "text", "ILL = document delivery\n\nlonely\n# note\nalone").
 		AssertContains(t, http.StatusUnprocessableEntity, "line 3 (“lonely”) and line 5 (“alone”)", "ILL = document delivery")
 	kept("")
-	v.PostAndFollow("/synonyms", "seen", was, "text", "ILL = document delivery\r\n").AssertContains(t, http.StatusOK, "The synonyms were saved", "ILL = document delivery")
+	v.SaveAndFollow("/synonyms", "seen", was, "text", "ILL = document delivery\r\n").AssertContains(t, http.StatusOK, "The synonyms were saved", "ILL = document delivery")
 	kept("ILL = document delivery")
-	v.Post("/synonyms", "seen", was, "text", "a = b").AssertContains(t, http.StatusConflict, "changed the synonyms in the meantime", "a = b")
+	v.Save("/synonyms", "seen", was, "text", "a = b").AssertContains(t, http.StatusConflict, "changed the synonyms in the meantime", "a = b")
 	v.Post("/synonyms", "text", strings.Repeat("a = b\n", desk.MaxSynonyms/6+1)).AssertContains(t, http.StatusRequestEntityTooLarge, "too long")
 	kept("ILL = document delivery")
-	v.PostAndFollow("/synonyms", "text", "").AssertContains(t, http.StatusOK, "The synonyms were saved")
+	v.SaveAndFollow("/synonyms", "text", "").AssertContains(t, http.StatusOK, "The synonyms were saved")
 	kept("")
 }
 
@@ -110,7 +110,7 @@ func TestAlternativePhrasings(t *testing.T) {
 	l.Do("lena", &desk.SetFAQ{FAQ: faq})
 	v.Get("/faqs/renew").AssertContains(t, http.StatusOK, "the maximum number of phrasings")
 	v.PostAndFollow("/faqs/wordings/add", append(here, "number", stafftest.Decimal(chat), "text", "x")...).AssertContains(t, http.StatusOK, "already has 10 alternative phrasings")
-	submitFAQ(v, "/faqs/renew", "question", "How do I renew?", "answer", "Online.", "state", "published", "also", strings.Join(faq.Also, "\n")+"\nx").
+	v.Save("/faqs/renew", "question", "How do I renew?", "answer", "Online.", "state", "published", "also", strings.Join(faq.Also, "\n")+"\nx").
 		AssertContains(t, http.StatusUnprocessableEntity, "can have up to 10 alternative phrasings")
 }
 

@@ -74,7 +74,7 @@ func TestWithdrawingNamesFAQsWhoseLinksBroke(t *testing.T) {
 		"delete": func() stafftest.Page { return lena.PostAndFollow("/faqs/fees/delete") },
 		"bulk":   func() stafftest.Page { return lena.PostAndFollow(bulkFAQPath, "do", "state:draft", "faq", "fees") },
 		"save": func() stafftest.Page {
-			return lena.PostAndFollow("/faqs/fees", "question", "Fees?", "answer", "No.", "state", "staff-only")
+			return lena.SaveAndFollow("/faqs/fees", "question", "Fees?", "answer", "No.", "state", "staff-only")
 		},
 	} {
 		saveTestFAQ(l, desk.FAQ{Slug: "fees", OldID: "7"})

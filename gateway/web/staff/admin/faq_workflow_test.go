@@ -22,14 +22,14 @@ func TestStaffOnlyFAQIsHiddenFromPartners(t *testing.T) {
 	nora := l.As("nora")
 	sue := l.As("sue")
 
-	var picture struct{ Text string }
+	var picture struct{ URL string }
 	if err := json.Unmarshal([]byte(nora.Upload("/faqs/pictures/add", "picture-key-1", "a.png", string(webtest.Picture(20))).Body), &picture); err != nil {
 		t.Fatal(err)
 	}
-	nora.PostAndFollow("/faqs/new", "slug", "safe", "question", "Zanzibar?", "answer", picture.Text, "topics", "Zanzibar",
+	nora.PostAndFollow("/faqs/new", "slug", "safe", "question", "Zanzibar?", "answer", "![]("+picture.URL+")", "topics", "Zanzibar",
 		"library", "north", "state", "staff-only").AssertContains(t, http.StatusOK, "saved for staff only")
 
-	picturePath := "/faqs/pictures/f/" + desk.Pictures(picture.Text)[0]
+	picturePath := "/faqs/pictures/f/" + strings.TrimPrefix(picture.URL, desk.PictureScheme)
 	l.As("nils").Get(picturePath).AssertContains(t, http.StatusOK)
 	l.As("ana").Get("/faqs/older").AssertContains(t, http.StatusOK, "Zanzibar")
 	l.As("rosa").Get("/faqs?show=staff-only").AssertContains(t, http.StatusOK, "Staff only 2")
@@ -124,7 +124,9 @@ func TestProposeFAQFromChat(t *testing.T) {
 	lena := l.As("lena")
 	lena.Post(path, "question", "Oven?", "answer", "x").AssertContains(t, http.StatusUnprocessableEntity, "already proposed")
 	editor := lena.Get("/faqs/new?proposal=" + stafftest.Decimal(chat))
-	lena.Post("/faqs/new", "proposal", editor.Value("proposal"), "question", editor.Value("question"), "answer", "x", "state", "published")
+	accept := lena.Fill(editor, "/faqs/new", "answer", "x", "state", "published")
+	lena.Post("/faqs/new", accept...).AssertContains(t, http.StatusUnprocessableEntity, "Confirm that the question and answer")
+	lena.Post("/faqs/new", append(accept, "confirmed", "1")...)
 	lena.Get("/faqs").AssertContains(t, http.StatusOK, "Published 1 Staff only 0 Drafts 0", "Kiln?")
 
 	l.Do("ana", &desk.MarkUrgent{Chat: chat, Why: "Help"})

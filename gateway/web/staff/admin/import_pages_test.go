@@ -171,7 +171,6 @@ func TestPatronDirectory(t *testing.T) {
 		AssertContains(t, http.StatusOK, "1 new, 1 changed, 1 unchanged, 1 removed.", "Ada Quill changed", "Dov Lee dov@")
 	lena.PreviewImport("/import/patrons", "x.csv", "colour,size\nred,9\n").AssertContains(t, http.StatusUnprocessableEntity, "Nothing was changed: no name or last name column was found")
 	lena.PreviewImport("/import/patrons", "x.csv", "name,email\n").AssertContains(t, http.StatusUnprocessableEntity, "Nothing was changed: the file has no people to import")
-	lena.Get("/patrons").AssertContains(t, http.StatusSeeOther)
 	lena.Get("/import/patrons").AssertContains(t, http.StatusOK, "3 people are in it")
 	lena.PostAndFollow("/patrons/clear").AssertContains(t, http.StatusOK, "The patron directory is empty.", "The directory is empty")
 }

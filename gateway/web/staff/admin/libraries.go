@@ -174,9 +174,7 @@ func (p *Pages) SetLibrary(w http.ResponseWriter, r *http.Request, who *session.
 	l.Card = form.Text(r.PostFormValue("card"))
 	l.Color = r.PostFormValue("color")
 	l.URL = form.Field(r, "url")
-	if r.PostForm.Has(desk.FieldPrivacyURL) {
-		l.PrivacyURL = form.Field(r, desk.FieldPrivacyURL)
-	}
+	l.PrivacyURL = form.Field(r, desk.FieldPrivacyURL)
 	l.Helpline = form.Field(r, "helpline")
 	l.RingBackup = desk.Seconds(data.Ring)
 	l.Contacts = r.PostForm["contacts"]

@@ -202,9 +202,9 @@ func TestLibrariesPage(t *testing.T) {
 	if p := lena.Get("/widget"); !strings.Contains(p.Body, "ask an admin to add or remove one") || strings.Contains(p.Body, button) {
 		t.Error("Lena is offered to remove a website that may belong to another library")
 	}
-	change := []string{"card", "Fees: none.", "url", "WWW.harbour.example", "ring", "30", "color", "#7A1F3D", "name", "Mine", "key"}
-	lena.Post("/libraries/harbour-library", "ring", "soon", "key", "k3").AssertContains(t, http.StatusUnprocessableEntity, "a number of seconds")
-	lena.PostAndFollow("/libraries/harbour-library", append(change, "k4")...).AssertContains(t, http.StatusOK, "Harbour Library was saved")
+	change := []string{"card", "Fees: none.", "url", "WWW.harbour.example", "ring", "30", "color", "#7A1F3D", "own", "", "name", "Mine", "key"}
+	lena.Save("/libraries/harbour-library", "ring", "soon", "key", "k3").AssertContains(t, http.StatusUnprocessableEntity, "a number of seconds")
+	lena.SaveAndFollow("/libraries/harbour-library", append(change, "k4")...).AssertContains(t, http.StatusOK, "Harbour Library was saved")
 	l.Read(func(r desk.Reader) error {
 		x, err := r.Library("harbour-library")
 		if err == nil && (x.Name != "Harbour Library" || x.Card != "Fees: none." || x.URL != "https://www.harbour.example" || x.RingBackup != 30 || x.Color != "#7a1f3d") {
@@ -212,7 +212,7 @@ func TestLibrariesPage(t *testing.T) {
 		}
 		return err
 	})
-	if p := lena.Post("/libraries/north", append(change, "k5")...); p.Status != http.StatusForbidden {
+	if p := lena.PostBlank("/libraries/north", append(change, "k5")...); p.Status != http.StatusForbidden {
 		t.Errorf("editing another library: status = %d, want 403", p.Status)
 	}
 	if p := lena.Get("/widget?department=reference"); p.Value("color") != "#7a1f3d" {

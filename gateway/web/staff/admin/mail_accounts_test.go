@@ -83,7 +83,7 @@ func TestMailAccounts(t *testing.T) {
 		TLS:     "none",
 		SignIn:  desk.MailPassword,
 	}})
-	rosa.PostAndFollow("/mail-accounts/own", "address", "own@library.example", "server", "127.0.0.1:2525", "user", "desk").AssertContains(t, http.StatusOK, "The account was saved.")
+	rosa.SaveAndFollow("/mail-accounts/own", "address", "own@library.example", "server", "127.0.0.1:2525", "user", "desk").AssertContains(t, http.StatusOK, "The account was saved.")
 	l.Read(func(rd desk.Reader) error {
 		a, err := rd.MailAccount("own")
 		if err == nil && (a.TLS != "none" || a.User != "desk") {
@@ -94,11 +94,11 @@ func TestMailAccounts(t *testing.T) {
 
 	// Another server asks for the password again, and keeps what was typed.
 	moved := []string{"address", "own@library.example", "server", "mail.elsewhere.example:587"}
-	rosa.Post("/mail-accounts/own", moved...).AssertContains(t, http.StatusUnprocessableEntity, "please type the password again")
-	if page := rosa.Post("/mail-accounts/own", moved...); !strings.Contains(page.Body, `value="mail.elsewhere.example:587"`) {
+	rosa.Save("/mail-accounts/own", moved...).AssertContains(t, http.StatusUnprocessableEntity, "please type the password again")
+	if page := rosa.Save("/mail-accounts/own", moved...); !strings.Contains(page.Body, `value="mail.elsewhere.example:587"`) {
 		t.Error("the rejected form lost the server name")
 	}
-	rosa.PostAndFollow("/mail-accounts/own", append(moved, "password", "new")...).AssertContains(t, http.StatusOK, "The account was saved.")
+	rosa.SaveAndFollow("/mail-accounts/own", append(moved, "password", "new")...).AssertContains(t, http.StatusOK, "The account was saved.")
 }
 
 // The account from the configuration becomes editable once it has been replicated.
@@ -108,7 +108,7 @@ func TestConfiguredMailAccount(t *testing.T) {
 	l = stafftest.NewLibrary(t, withProvider(p))
 	rosa := l.As("rosa")
 	rosa.Get("/mail-accounts/config").AssertContains(t, http.StatusOK, "Edit this account in the [mail] section")
-	rosa.Post("/mail-accounts/config", "server", "relay.library.example:25").AssertContains(t, http.StatusForbidden)
+	rosa.PostBlank("/mail-accounts/config", "server", "relay.library.example:25").AssertContains(t, http.StatusForbidden)
 	l.DoAsAdmin(&desk.RaiseLevel{Level: desk.Level})
 
 	l.DoAsAdmin(&desk.SetMailAccount{Account: desk.MailAccount{
@@ -121,7 +121,7 @@ func TestConfiguredMailAccount(t *testing.T) {
 	}})
 
 	rosa.Get("/mail-accounts/config").AssertContains(t, http.StatusOK, "Each department then writes from its own address", "IMAP username")
-	rosa.PostAndFollow("/mail-accounts/config", "address", "", "server", "127.0.0.1:25", "imap", "127.0.0.1:143", "imap_user", "desk", "imap_password", "x").AssertContains(t, http.StatusOK, "The account was saved.")
+	rosa.SaveAndFollow("/mail-accounts/config", "address", "", "server", "127.0.0.1:25", "imap", "127.0.0.1:143", "imap_user", "desk", "imap_password", "x").AssertContains(t, http.StatusOK, "The account was saved.")
 	l.Read(func(rd desk.Reader) error {
 		a, err := rd.MailAccount(desk.ConfiguredMail)
 		if err == nil && (a.IMAPUser != "desk" || a.TLS != "none") {

@@ -74,17 +74,17 @@ func TestSetPerson(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	v := l.As("rosa")
 	v.Get("/people/ana").AssertContains(t, http.StatusOK, "Ana Lima", "Operator", "Disable account")
-	v.PostAndFollow("/people/ana", "name", "Ana Lima-Roe", "public_name", "Ana", "role", "lead", "email", "ana@library.example").
+	v.SaveAndFollow("/people/ana", "name", "Ana Lima-Roe", "public_name", "Ana", "role", "lead", "email", "ana@library.example", "departments", "").
 		AssertContains(t, http.StatusOK, "Ana Lima-Roe was updated")
-	v.Post("/people/ana", "name", "", "role", "lead").AssertContains(t, http.StatusUnprocessableEntity, "Enter a name")
+	v.Save("/people/ana", "name", "", "role", "lead").AssertContains(t, http.StatusUnprocessableEntity, "Enter a name")
 	v.Get("/people").AssertContains(t, http.StatusOK, "Ana Lima-Roe ana lead none")
 
-	v.Post("/people/rosa", "name", "Rosa", "role", "operator").AssertContains(t, http.StatusUnprocessableEntity, "can't remove your own admin role")
+	v.Save("/people/rosa", "name", "Rosa", "role", "operator").AssertContains(t, http.StatusUnprocessableEntity, "can't remove your own admin role")
 	v.PostAndFollow("/people/rosa/disable").AssertContains(t, http.StatusOK, "can't disable your own account")
 
 	v.PostAndFollow("/people/ana/disable").AssertContains(t, http.StatusOK, "can't sign in", "disabled", "Enable account")
 	v.PostAndFollow("/people/ana/invite", "kind", "invite").AssertContains(t, http.StatusOK, "Enable the account first")
-	v.PostAndFollow("/people/ana", "name", "Ana Lima", "role", "operator").AssertContains(t, http.StatusOK, "can sign in again")
+	v.SaveAndFollow("/people/ana", "name", "Ana Lima", "role", "operator").AssertContains(t, http.StatusOK, "can sign in again")
 	l.Read(func(rd desk.Reader) error {
 		p, err := rd.StaffMember("ana")
 		if p.Disabled || p.Role != desk.RoleOperator {

@@ -29,22 +29,15 @@ func (p *Pages) SetPersonQueues(w http.ResponseWriter, r *http.Request, who *ses
 	return p.Done(w, r, "/people/"+member.Account, "Email notifications saved for "+member.Name+".")
 }
 
-// parseQueueSettings reads a department's queue and form settings, if the form has them.
+// parseQueueSettings reads a department's queue and form settings.
 func parseQueueSettings(r *http.Request, d *desk.Department) {
-	if !r.PostForm.Has(desk.FieldTeamEmail) {
-		return
-	}
-
 	d.TicketsOnly = r.PostFormValue(desk.FieldTicketsOnly) != ""
 	d.EmailOptional = r.PostFormValue("email_optional") != ""
 	d.TeamEmail = form.Field(r, desk.FieldTeamEmail)
 	d.FormTitle = form.Field(r, desk.FieldFormTitle)
 	d.FormPrompt = form.Field(r, desk.FieldFormPrompt)
-
-	if r.PostForm.Has("form_switches") {
-		d.NoForm = r.PostFormValue("form") == ""
-		d.NoUnverifiedAck = r.PostFormValue("acknowledge_unverified") == ""
-	}
+	d.NoForm = r.PostFormValue("form") == ""
+	d.NoUnverifiedAck = r.PostFormValue("acknowledge_unverified") == ""
 }
 
 // routeTargets are the departments and staff to which a department's questions can route tickets.

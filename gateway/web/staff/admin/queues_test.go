@@ -20,12 +20,12 @@ func TestRouteEditor(t *testing.T) {
 			"department.Login", "digital", "assignee.Login", assignee, "tag.Login", "access",
 		}
 	}
-	rejected := lena.Post(stafftest.ReferenceFields, edit("nobody")...)
+	rejected := lena.PostBlank(stafftest.ReferenceFields, edit("nobody")...)
 	rejected.AssertContains(t, http.StatusUnprocessableEntity, "must be the username")
 	if got := rejected.Value("tag.Login"); got != "access" {
 		t.Errorf("got tag %q after an error, want access", got)
 	}
-	if got := lena.PostAndFollow(stafftest.ReferenceFields, edit(" Ana")...).Value("assignee.Password"); got != "ana" {
+	if got := lena.PostBlankAndFollow(stafftest.ReferenceFields, edit(" Ana")...).Value("assignee.Password"); got != "ana" {
 		t.Errorf("got assignee %q for the renamed option, want ana", got)
 	}
 }

@@ -29,19 +29,19 @@ func TestReplyAndTranslationsChangeTogether(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	ana := l.As("ana")
 	for range 2 {
-		ana.PostAndFollow("/replies", "key", "k", "new", "1", "name", "hi", "text", "Hello", "text.es", "Hola", "text.fr", "Salut", "text.de", "").
+		ana.PostBlankAndFollow("/replies", "key", "k", "new", "1", "name", "hi", "text", "Hello", "text.es", "Hola", "text.fr", "Salut", "text.de", "").
 			AssertContains(t, http.StatusOK, "All 1 Shared 0 Personal 1", "ES FR")
 	}
-	ana.Post("/replies", "name", "hi", "text", "Changed", "text.es", "", "text.fr", strings.Repeat("x", desk.MaxText+1)).
+	ana.PostBlank("/replies", "name", "hi", "text", "Changed", "text.es", "", "text.fr", strings.Repeat("x", desk.MaxText+1)).
 		AssertContains(t, http.StatusUnprocessableEntity, "up to 4,000", "Changed")
-	ana.Post("/replies", "new", "1", "name", "hi", "text", "Other").AssertContains(t, http.StatusUnprocessableEntity, "already exists")
-	ana.Post("/replies", "name", strings.Repeat("x", 64), "text", "a", "text.es", "b").AssertContains(t, http.StatusUnprocessableEntity, "too long")
+	ana.PostBlank("/replies", "new", "1", "name", "hi", "text", "Other").AssertContains(t, http.StatusUnprocessableEntity, "already exists")
+	ana.PostBlank("/replies", "name", strings.Repeat("x", 64), "text", "a", "text.es", "b").AssertContains(t, http.StatusUnprocessableEntity, "too long")
 	assertReplies(l, "ana", "hi=Hello hi.es=Hola hi.fr=Salut")
 
-	l.As("lena").PostAndFollow("/replies", "shared", "1", "name", "bye", "text", "Bye", "text.es", "Adiós")
+	l.As("lena").PostBlankAndFollow("/replies", "shared", "1", "name", "bye", "text", "Bye", "text.es", "Adiós")
 	ana.Get("/replies?q=ADIOS").AssertContains(t, http.StatusOK, "All 1 Shared 1 Personal 0")
 	ana.Post("/replies/delete", "shared", "1", "name", "bye").AssertContains(t, http.StatusForbidden)
-	ana.PostAndFollow("/replies", "name", "hi", "text", "Hey", "text.es", "")
+	ana.PostBlankAndFollow("/replies", "name", "hi", "text", "Hey", "text.es", "")
 	assertReplies(l, "ana", "bye=Bye bye.es=Adiós hi=Hey hi.fr=Salut")
 
 	ana.PostAndFollow("/replies/delete", "name", "hi")
@@ -53,14 +53,14 @@ func TestReplyOverTheLimitSavesNothing(t *testing.T) {
 	for i := range desk.MaxCanned - 1 {
 		l.Do("ana", &desk.SetCanned{Canned: desk.Canned{Owner: "ana", Name: fmt.Sprint("r", i), Text: "Text"}})
 	}
-	l.As("ana").Post("/replies", "name", "hi", "text", "Hello", "text.es", "Hola").
+	l.As("ana").PostBlank("/replies", "name", "hi", "text", "Hello", "text.es", "Hola").
 		AssertContains(t, http.StatusUnprocessableEntity, "The limit is 500 replies", "All 499")
 }
 
 func TestBrowserReplyEditor(t *testing.T) {
 	v := stafftest.NewLive(t)
-	v.As("lena").PostAndFollow("/replies", "shared", "1", "name", "bye", "text", "Goodbye!")
-	v.As("lena").PostAndFollow("/replies", "name", "hello", "text", "Hi {name|there}!", "text.fr", "Bonjour !")
+	v.As("lena").PostBlankAndFollow("/replies", "shared", "1", "name", "bye", "text", "Goodbye!")
+	v.As("lena").PostBlankAndFollow("/replies", "name", "hello", "text", "Hi {name|there}!", "text.fr", "Bonjour !")
 	s := stafftest.NewScreen(t, v)
 	s.Inject(webtest.Axe(t))
 	s.SignIn("lena")
@@ -87,7 +87,7 @@ func TestBrowserReplyEditor(t *testing.T) {
 func TestReplyNameIgnoresCaseAndLeadingSlash(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	ana := l.As("ana")
-	ana.PostAndFollow("/replies", "new", "1", "name", " /Parking ", "text", "Free")
-	ana.Post("/replies", "new", "1", "name", "PARKING", "text", "Paid").AssertContains(t, http.StatusUnprocessableEntity, "already exists")
+	ana.PostBlankAndFollow("/replies", "new", "1", "name", " /Parking ", "text", "Free")
+	ana.PostBlank("/replies", "new", "1", "name", "PARKING", "text", "Paid").AssertContains(t, http.StatusUnprocessableEntity, "already exists")
 	assertReplies(l, "ana", "parking=Free")
 }

@@ -17,7 +17,7 @@ func TestUpgradedDeskIsAskedToCloseAnsweredTickets(t *testing.T) {
 	const warning = "in 1 answered ticket indefinitely"
 	v := stafftest.UpgradedLibrary(t, olddesktest.Open(t, "tickets")).As("rosa")
 	save := func(days string) stafftest.Page {
-		return v.Post("/departments/reference", "name", "Reference", "zone", "UTC", "close_after", days)
+		return v.Save("/departments/reference", "name", "Reference", "zone", "UTC", "close_after", days)
 	}
 
 	save("").AssertContains(t, http.StatusSeeOther)

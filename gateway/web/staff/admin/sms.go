@@ -145,7 +145,7 @@ func describeEmptyFields(r *http.Request, x manage.SMSChange, gateway desk.SMSGa
 		{"user", "Account SID", gateway == desk.SMSTwilio},
 		{"cap", "Daily cap", true},
 	} {
-		if field.shown && r.PostForm.Has(field.name) && form.Field(r, field.name) == "" {
+		if field.shown && form.Field(r, field.name) == "" {
 			labels = append(labels, field.label)
 		}
 	}

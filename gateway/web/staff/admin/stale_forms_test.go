@@ -23,9 +23,9 @@ func TestStalePersonForm(t *testing.T) {
 		Role:       desk.RoleViewer,
 	}})
 
-	late := v.Post("/people/ana", "seen", seen, "name", "Ana Costa", "role", "operator")
+	late := v.Save("/people/ana", "seen", seen, "name", "Ana Costa", "role", "operator")
 	late.AssertContains(t, http.StatusConflict, "has been changed since")
-	v.PostAndFollow("/people/ana", "seen", late.Value("seen"), "name", "Ana Costa", "role", "viewer").AssertContains(t, http.StatusOK, "Ana Costa was updated")
+	v.SaveAndFollow("/people/ana", "seen", late.Value("seen"), "name", "Ana Costa", "role", "viewer").AssertContains(t, http.StatusOK, "Ana Costa was updated")
 }
 
 // Stale department and library forms warn before overwriting a newer change, and keep the typed text.
@@ -43,7 +43,7 @@ func TestStaleForms(t *testing.T) {
 		{"/libraries/harbour", "card", []string{"name", "Harbour", "departments", "digital"}},
 	} {
 		save := func(from stafftest.Page, text string) stafftest.Page {
-			return v.Post(c.path, append([]string{"key", from.Value("key"), "seen", from.Value("seen"), c.field, text}, c.rest...)...)
+			return v.Save(c.path, append([]string{"key", from.Value("key"), "seen", from.Value("seen"), c.field, text}, c.rest...)...)
 		}
 
 		const first, second = "2030-12-24 closed", "2030-12-31 closed"

@@ -59,7 +59,7 @@ func TestRenameMergeAndSeparateTags(t *testing.T) {
 	lena.Get("/figures").AssertContains(t, http.StatusOK, "Loans 2", "printing 1")
 
 	seen := lena.Get("/departments/reference").Value("seen")
-	lena.PostAndFollow("/departments/reference", "seen", seen, "name", "Reference", "tags", "Loans\nrenewals").
+	lena.SaveAndFollow("/departments/reference", "seen", seen, "name", "Reference", "tags", "Loans\nrenewals").
 		AssertContains(t, http.StatusOK, "was saved", "“renewals” no longer counts as “Loans”")
 	lena.Get("/figures").AssertContains(t, http.StatusOK, "renewals 2")
 }
@@ -82,7 +82,7 @@ func TestOtherDepartmentsLeadCannotRenameTags(t *testing.T) {
 func TestWhereToAsk(t *testing.T) {
 	lena := stafftest.NewLibrary(t).As("lena")
 	edit := func(more ...string) stafftest.Page {
-		return lena.PostAndFollow(stafftest.ReferenceFields, append([]string{"label", "Why", "pre_chat", "1"}, more...)...)
+		return lena.PostBlankAndFollow(stafftest.ReferenceFields, append([]string{"label", "Why", "pre_chat", "1"}, more...)...)
 	}
 
 	const badge = `<span class="badge">Form only</span>`

@@ -37,16 +37,16 @@ func TestOpeningHoursOnTwelveHourClock(t *testing.T) {
 		{"noon", "midnight", "12:00-24:00", ""},
 		{"Closed", "", "-", ""},
 	} {
-		p := lena.PostAndFollow("/departments/reference", "name", "Reference", "from0", tt.from, "to0", tt.to)
+		p := lena.PostBlankAndFollow("/departments/reference", "name", "Reference", "from0", tt.from, "to0", tt.to)
 		assertWarning(t, p, tt.warning)
 		if got := p.Value("from0") + "-" + p.Value("to0"); got != tt.want {
 			t.Errorf("%s to %s = %s, want %s", tt.from, tt.to, got, tt.want)
 		}
 	}
 
-	lena.Post("/departments/reference", "name", "Reference", "from0", "9:00", "to0", "5:00").
+	lena.PostBlank("/departments/reference", "name", "Reference", "from0", "9:00", "to0", "5:00").
 		AssertContains(t, http.StatusUnprocessableEntity, "9am-5pm or 9:00-17:00", "9am to 5:30pm")
-	lena.Post("/departments/reference", "name", "Reference", "from0", "1:00", "to0", "4:00").
+	lena.PostBlank("/departments/reference", "name", "Reference", "from0", "1:00", "to0", "4:00").
 		AssertContains(t, http.StatusUnprocessableEntity, "Sunday: 1:00-4:00", "1pm-4pm or 13:00-16:00", "1am-4am or 01:00-04:00")
 }
 
@@ -110,7 +110,7 @@ func TestFormsWarnOfLikelyMistakes(t *testing.T) {
 		{"/replies", "name=b=text=Hi=text.fr=Salut {prénom}", "{prénom} is not a placeholder"},
 		{"/replies", `name=c=text=Hi {name|dear reader}, use \emph{et al} by {date}`, ""},
 	} {
-		assertWarning(t, lena.PostAndFollow(tt.path, strings.Split(tt.fields, "=")...), tt.warning)
+		assertWarning(t, lena.PostBlankAndFollow(tt.path, strings.Split(tt.fields, "=")...), tt.warning)
 	}
 
 	lena.Get("/figures?from=0026-01-01&to=0026-02-01").AssertContains(t, http.StatusOK, "four digits")
@@ -119,7 +119,7 @@ func TestFormsWarnOfLikelyMistakes(t *testing.T) {
 func TestRefusedWidgetKeepsInput(t *testing.T) {
 	rosa := stafftest.NewLibrary(t).As("rosa")
 	for field, typed := range map[string]string{"phone": "ask at the desk", "email": "ask", "text": strings.Repeat("a", 41)} {
-		p := rosa.Post("/widget", "department", "reference", field, typed)
+		p := rosa.Save("/widget?department=reference", field, typed)
 		if got := p.Value(field); got != typed {
 			t.Errorf("%s = %q, want %q", field, got, typed)
 		}

@@ -36,7 +36,7 @@ func TestWidgetCodeWithAttributes(t *testing.T) {
 		}
 	}
 
-	l.As("rosa").PostAndFollow("/widget", "department", "digital", "text", ` Ask  "us" `, "color", "#7A1F3D", "invite", "30")
+	l.As("rosa").SaveAndFollow("/widget?department=digital", "text", ` Ask  "us" `, "color", "#7A1F3D", "invite", "30")
 	p := l.As("lena").Get("/widget?department=digital")
 	p.AssertContains(t, http.StatusOK, "don’t follow the saved settings",
 		`data-color="#7a1f3d" data-invite="30" async`,
@@ -76,7 +76,7 @@ func TestWidgetLeadsToTexts(t *testing.T) {
 func TestSaveWidget(t *testing.T) {
 	l := onSite(t)
 	lena := l.As("lena")
-	lena.PostAndFollow("/widget", "department", "reference", "text", ` Ask  us `, "color", "#7A1F3D", "invite", "30").
+	lena.SaveAndFollow("/widget?department=reference", "text", ` Ask  us `, "color", "#7A1F3D", "invite", "30").
 		AssertContains(t, http.StatusOK, "Saved.")
 
 	p := l.As("rosa").Get("/widget")
@@ -88,25 +88,25 @@ func TestSaveWidget(t *testing.T) {
 	}
 	lena.Get("/widget?department=digital").AssertContains(t, http.StatusOK, `widget.js" data-department="digital" async`)
 
-	p = lena.Post("/widget", "department", "reference", "text", "Help", "invite", "soon")
+	p = lena.Save("/widget?department=reference", "text", "Help", "invite", "soon")
 	p.AssertContains(t, http.StatusUnprocessableEntity, "Enter up to 3600 seconds", ">Ask us</a></noscript>")
 	assertSavedCodes(t, p, http.StatusUnprocessableEntity)
 	if got := p.Value("text"); got != "Help" {
 		t.Errorf("the refused form's text = %q, want Help", got)
 	}
 	for field, typed := range map[string]string{"invite": "30s", "offset": "9999"} {
-		page := lena.Post("/widget", "department", "reference", field, typed)
+		page := lena.Save("/widget?department=reference", field, typed)
 		if want := `name="` + field + `" value="` + typed + `"`; !strings.Contains(page.Body, want) {
 			t.Errorf("the refused form lacks %s", want)
 		}
 	}
-	l.As("ana").Post("/widget", "department", "reference").AssertContains(t, http.StatusForbidden)
+	l.As("ana").PostBlank("/widget", "department", "reference").AssertContains(t, http.StatusForbidden)
 }
 
 func TestWidgetLogo(t *testing.T) {
 	lena := onSite(t).As("lena")
 	upload := func(content string) stafftest.Page {
-		return lena.Upload("/widget", "", "logo.gif", content, "department", "reference")
+		return lena.Upload("/widget", "", "logo.gif", content, lena.Fill(lena.Get("/widget?department=reference"), "/widget")...)
 	}
 	assertLogo := func(want bool) {
 		t.Helper()
@@ -120,7 +120,7 @@ func TestWidgetLogo(t *testing.T) {
 	assertLogo(false)
 	upload("GIF89a…").AssertContains(t, http.StatusSeeOther)
 	assertLogo(true)
-	lena.Post("/widget", "department", "reference", "remove_logo", "1")
+	lena.Save("/widget?department=reference", "remove_logo", "1")
 	assertLogo(false)
 }
 

@@ -56,10 +56,6 @@ func (c *noticeCache) reset() {
 // and then the Team chat count.
 func (feed *eventFeed) sendBell(ctx context.Context, recall []uint64) error {
 	feed.bellStale = false
-	if !feed.client.hasBell {
-		return nil
-	}
-
 	me := feed.client.who.Account
 	cache := &feed.client.session.notices
 	readRows := int(min(max(feed.readRows.Load(), minReadRows), maxReadRows))
@@ -125,10 +121,6 @@ func (c *client) handleOlder(_ context.Context, f clientFrame) error {
 // sendTeamCount tells the page that Team chat has changed, and how much of it is unread. If the change
 // is in a room, only those who may use that room are told.
 func (feed *eventFeed) sendTeamCount(ctx context.Context, room string) error {
-	if !feed.client.hasBell {
-		return nil
-	}
-
 	count, err := read(ctx, feed, func(r desk.Reader) (int, error) {
 		if room != "" {
 			if _, err := r.Room(room); err != nil {

@@ -137,7 +137,7 @@ func TestBellLinksToRemainingTicket(t *testing.T) {
 	v.Do("lena", &desk.NoteTicket{Ticket: 1, Text: "The atlas is on my desk"})
 	v.Do("ben", &desk.MergeTickets{Ticket: 1, Into: 2})
 
-	board := v.OpenBoard(v.Session("ben"), stafftest.Object{"bell": true})
+	board := v.OpenBoard(v.Session("ben"), nil)
 	notices, _ := board.WaitFor("bell")["notices"].([]any)
 	if len(notices) != 1 {
 		t.Fatalf("bell = %v, want one row", notices)

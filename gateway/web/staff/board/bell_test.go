@@ -18,7 +18,7 @@ import (
 
 // bellOf returns the texts in the bell of a newly opened page.
 func bellOf(v *stafftest.Live, account string, recall ...uint64) (texts []string) {
-	b := v.OpenBoard(v.Session(account), stafftest.Object{"bell": true, "recall": recall})
+	b := v.OpenBoard(v.Session(account), stafftest.Object{"recall": recall})
 	notices, _ := b.WaitFor("bell")["notices"].([]any)
 	for _, n := range notices {
 		texts = append(texts, n.(stafftest.Object)["text"].(string))

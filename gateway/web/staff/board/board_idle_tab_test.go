@@ -96,7 +96,7 @@ func TestIdlePageLosesItsSession(t *testing.T) {
 		v := stafftest.NewLiveOn(t, &httptest.Server{Listener: p, Config: &http.Server{}}, p.dial, func(_ *session.Config, d *staff.Deps) { d.Board.SessionGrace = 0 })
 		chat := v.OpenChat("p1", "Mia", "Hello?")
 		token := v.Session("ana")
-		page := openIdleBoard(v, token, stafftest.Object{"show": "online", "answers": true})
+		page := openIdleBoard(v, token, stafftest.Object{"show": "online"})
 		v.Do("ana", &desk.ClaimChat{Chat: chat})
 		v.Do("ana", &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: "One moment."})
 		there := func() bool {
@@ -119,7 +119,7 @@ func TestIdlePageLosesItsSession(t *testing.T) {
 
 		for range page.came { // what the browser has taken is there when the page wakes up, and then that the connection is over
 		}
-		openIdleBoard(v, token, stafftest.Object{"show": "online", "answers": true})
+		openIdleBoard(v, token, stafftest.Object{"show": "online"})
 		if !there() || v.Chat(chat).Owner != "ana" {
 			t.Error("Ana did not regain her session and chat")
 		}
@@ -128,12 +128,6 @@ func TestIdlePageLosesItsSession(t *testing.T) {
 		}
 		if !there() || v.Chat(chat).Owner != "ana" {
 			t.Error("the disconnection timeouts kept running after Ana returned")
-		}
-
-		openIdleBoard(v, v.Session("lena"), stafftest.Object{"show": "online"}) // of an earlier release: it has no reason to speak while it hears something
-		time.Sleep(time.Hour)
-		if len(v.SessionsOf("lena")) != 1 {
-			t.Error("a page without heartbeat support lost its session")
 		}
 	})
 }

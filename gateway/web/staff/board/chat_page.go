@@ -14,7 +14,6 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
-	"refdesk/gateway/internal/redaction"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
@@ -188,7 +187,7 @@ func (b *Board) RunCommand(w http.ResponseWriter, r *http.Request, who *session.
 		return err
 	}
 
-	values := confirmUnlessPreviewed(r.PathValue("command"), maps.Clone(r.PostForm))
+	values := maps.Clone(r.PostForm)
 	values.Del("key")
 	values.Del("got")
 	a, err := b.callConsole(r, n, who, func(ctx context.Context, in console.Input) (console.Answer, error) {
@@ -223,7 +222,7 @@ func (b *Board) callConsole(
 ) (console.Answer, error) {
 	got, _ := strconv.ParseUint(r.PostFormValue("got"), 10, 53)
 	return b.Ask(r, who, consolePlace(chat), func(ctx context.Context, in console.Input) (console.Answer, error) {
-		in.Previews = r.PostForm.Has(redaction.FieldPreview)
+		in.Previews = true
 		in.Got = func(c uint64) uint64 {
 			if c == chat {
 				return got

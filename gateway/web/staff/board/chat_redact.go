@@ -4,9 +4,7 @@ package board
 
 import (
 	"cmp"
-	"math"
 	"net/http"
-	"net/url"
 	"strconv"
 	"strings"
 
@@ -23,16 +21,6 @@ const matchField console.FieldType = "match"
 
 func hiddenField(name, value string) console.Field {
 	return console.Field{Var: name, Type: console.Hidden, Values: []string{value}}
-}
-
-// confirmUnlessPreviewed makes a redact form that asks for no preview remove every match at once, as
-// scripts expect.
-func confirmUnlessPreviewed(command string, values url.Values) url.Values {
-	if command == redactCommand && values != nil && !values.Has(redaction.FieldPreview) {
-		values.Set(redaction.FieldMatches, strconv.Itoa(math.MaxInt))
-		values.Set(redaction.FieldInWords, "1")
-	}
-	return values
 }
 
 // previewForm returns the form that shows an answer's matches and confirms them.

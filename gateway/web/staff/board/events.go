@@ -90,7 +90,7 @@ func newEventFeed(c *client) *eventFeed {
 		ringing:    map[uint64]bool{},
 
 		failedTransfers: map[uint64]bool{},
-		heldStale:       c.tracksHeld,
+		heldStale:       true,
 	}
 }
 

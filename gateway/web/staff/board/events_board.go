@@ -66,7 +66,7 @@ func (feed *eventFeed) sendBoard(ctx context.Context) error {
 		return err
 	}
 
-	if previous == nil || !feed.client.acceptsDiffs {
+	if previous == nil {
 		return feed.client.conn.Write(ctx, serverFrame{Type: "board", Board: b})
 	}
 	if c := diffBoards(previous, b); c != nil {

@@ -265,7 +265,7 @@ func (feed *eventFeed) sendMessage(ctx context.Context, e desk.Event, replayed b
 // isNews reports whether a replayed notification should be announced. The bell lists those that were
 // read elsewhere.
 func (feed *eventFeed) isNews(r desk.Reader, e desk.Event) bool {
-	return !feed.client.hasBell || notice.Open(r, feed.client.who.Account).Unread(e)
+	return notice.Open(r, feed.client.who.Account).Unread(e)
 }
 
 // sendEventText sends a notification for the event, if the console has one for this user.

@@ -15,12 +15,9 @@ type clientFrame struct {
 	Type    string              `json:"type"`
 	ID      string              `json:"id"`      // say, run, form, duty, tell: for matching the answer
 	Page    string              `json:"page"`    // hello: the page's own id
-	Account string              `json:"account"` // hello: the account that the page names; older pages omit it
-	Changes bool                `json:"changes"` // hello: the page accepts board diffs
-	Answers bool                `json:"answers"` // hello: the page's script sends a frame at least once a minute
+	Account string              `json:"account"` // hello: the account that the page names
 	Tickets uint64              `json:"tickets"` // hello: seq at which the page read its tickets; 0 if it shows none
-	Bell    bool                `json:"bell"`    // hello: the page accepts "bell" and "team" frames
-	Holds   bool                `json:"holds"`   // hello: the page accepts "held" and "dropped" frames
+	Holds   bool                `json:"holds"`   // hello: the page accepts all frames, of which "held" is the newest
 	Recall  []uint64            `json:"recall"`  // hello: seqs of the notifications in the tab's bell that do not wait
 	Rows    int64               `json:"rows"`    // hello, older: read rows of each kind that the bell should list
 	Epoch   uint64              `json:"epoch"`   // hello

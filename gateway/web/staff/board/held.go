@@ -22,7 +22,7 @@ type heldText struct {
 // handleTextHeld schedules a "held" frame, and reports a discarded text. A page that was disconnected
 // when the text would have expired could not otherwise tell the two apart.
 func (feed *eventFeed) handleTextHeld(ctx context.Context, e desk.Event) error {
-	if !feed.client.tracksHeld || !feed.inAudience(e) {
+	if !feed.inAudience(e) {
 		return nil
 	}
 

@@ -36,7 +36,7 @@ func TestHeldFrameListsOwnTextsUntilTheyExpire(t *testing.T) {
 	v.Do("ben", &desk.HoldText{Chat: chat, Text: "Ben's remark", Why: "slip"})
 	isEmpty := stafftest.Has("held", nil)
 
-	page := v.OpenBoard(v.Session("ana"), stafftest.Object{"holds": true})
+	page := v.OpenBoard(v.Session("ana"), nil)
 	if first := page.WaitFor("held"); !isEmpty(first) {
 		t.Errorf("first list = %v, want it empty", first)
 	}

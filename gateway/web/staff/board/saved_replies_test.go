@@ -19,9 +19,9 @@ func TestBrowserSavedReplies(t *testing.T) {
 	for _, r := range [][]string{
 		{"name", "bye", "text", "Goodbye!", "shared", "1"},
 		{"name", "morning", "text", "Good morning, this is {me}.", "shared", "1"},
-		{"name", "morning", "text", "Buenos días, soy {me}.", "shared", "1", "language", "es"},
+		{"name", "morning", "text", "Good morning, this is {me}.", "text.es", "Buenos días, soy {me}.", "shared", "1"},
 	} {
-		lena.PostAndFollow("/replies", r...).AssertContains(t, http.StatusOK, "is saved")
+		lena.PostBlankAndFollow("/replies", r...).AssertContains(t, http.StatusOK, "is saved")
 	}
 
 	v.Do("ana", &desk.UseCanned{Name: "morning"})

@@ -6,7 +6,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"math"
 	"net/http"
 	"net/url"
 	"strings"
@@ -38,6 +37,9 @@ const statusSignInAgain websocket.StatusCode = 4401
 // another. The page then leaves.
 var errOtherAccount = web.NewProblem(http.StatusForbidden, "other-account", "Another user has signed in to this browser.")
 
+// errOutdatedPage refuses a page of an earlier release, which would not understand all frames.
+var errOutdatedPage = web.NewProblem(http.StatusConflict, "outdated-page", "The desk was upgraded. Please reload this page.")
+
 // protocol describes the frames of the boards' sockets.
 var protocol = socket.Protocol[clientFrame]{
 	Name:     "refdesk.board.v1",
@@ -55,15 +57,12 @@ func decodeFrame(kind websocket.MessageType, data []byte) (f clientFrame, err er
 
 // client is the connection of one open page.
 type client struct {
-	board        *Board
-	who          *session.Identity
-	conn         *socket.Conn[clientFrame]
-	session      *pageSession
-	feed         *eventFeed
-	acceptsDiffs bool   // the page can apply board diffs
-	hasBell      bool   // clientFrame.Bell
-	tracksHeld   bool   // clientFrame.Holds
-	ticketsSeen  uint64 // clientFrame.Tickets
+	board       *Board
+	who         *session.Identity
+	conn        *socket.Conn[clientFrame]
+	session     *pageSession
+	feed        *eventFeed
+	ticketsSeen uint64 // clientFrame.Tickets
 }
 
 // Socket handles GET /board/socket for an authenticated user. It rejects cross-site requests by
@@ -125,9 +124,6 @@ func (c *client) serve(ctx context.Context) {
 	}
 
 	idleTimeout := c.board.deps.AnswerWithin
-	if !hello.Answers {
-		idleTimeout = math.MaxInt64
-	}
 
 	// A page suspended by a phone keeps its connection, and the browser still answers WebSocket
 	// pings. Only frames from the page's script prove that it can ring.
@@ -140,9 +136,6 @@ func (c *client) serve(ctx context.Context) {
 		c.board.presence.disconnect(c.session, lastActive)
 	}()
 
-	c.acceptsDiffs = hello.Changes
-	c.hasBell = hello.Bell
-	c.tracksHeld = hello.Holds
 	c.ticketsSeen = hello.Tickets
 	ctx, cancel := context.WithCancel(ctx)
 	c.feed = newEventFeed(c)
@@ -180,7 +173,9 @@ func (c *client) readHello(ctx context.Context) (clientFrame, error) {
 	case err != nil:
 	case f.Type != "hello" || !validID(f.Page):
 		err = web.BadRequest("The first frame must be hello, with the page's id.")
-	case f.Account != "" && f.Account != c.who.Account:
+	case !f.Holds:
+		err = errOutdatedPage
+	case f.Account != c.who.Account:
 		err = errOtherAccount
 	}
 	return f, err
@@ -250,7 +245,7 @@ func (c *client) execute(ctx context.Context, f clientFrame) (*answer, error) {
 		in.Body = f.Text
 		a, err = c.board.Console.Handle(ctx, in)
 	case "run":
-		a, err = c.board.Console.Submit(ctx, in, f.Command, confirmUnlessPreviewed(f.Command, f.Values))
+		a, err = c.board.Console.Submit(ctx, in, f.Command, f.Values)
 	case "duty":
 		cmd := &desk.SetDuty{On: f.On, For: time.Duration(min(f.Seconds, maxDutySeconds)) * time.Second}
 		return c.commit(ctx, key, cmd)

@@ -377,26 +377,32 @@ func TestTwoPagesOfOnePerson(t *testing.T) {
 	})
 }
 
-// A page from an earlier release, which cannot apply diffs, receives full snapshots.
-func TestLegacyPageGetsFullBoards(t *testing.T) {
+func TestOutdatedPageIsRefused(t *testing.T) {
 	v := stafftest.NewLive(t)
-	old := v.OpenBoard(v.Session("ana"), stafftest.Object{"changes": false})
-	current := v.OpenBoard(v.Session("lena"), nil)
-	old.WaitFor("board")
-	current.WaitFor("board")
+	page := v.OpenBoard(v.Session("ana"), stafftest.Object{"holds": false, "show": "online"})
+
+	page.WaitFor("error", stafftest.Has("code", "outdated-page"))
+	if got := v.SessionsOf("ana"); len(got) != 0 {
+		t.Errorf("got sessions %v, want none", got)
+	}
+}
+
+func TestChangesFollowTheFirstBoard(t *testing.T) {
+	v := stafftest.NewLive(t)
+	page := v.OpenBoard(v.Session("lena"), nil)
+	page.WaitFor("board")
 	v.OpenChat("p1", "Mia", "Hello?")
 
-	for b, want := range map[*stafftest.BoardClient]string{old: "board", current: "changes"} {
-		for got := ""; !strings.Contains(got, "Mia"); {
-			_, data, err := b.Conn.Read(t.Context())
-			if err != nil {
-				t.Fatal(err)
-			}
-			got = string(data)
-			if strings.Contains(got, "Mia") && !strings.HasPrefix(got, `{"type":"`+want+`"`) {
-				t.Errorf("want %s, got %s", want, got)
-			}
+	var got string
+	for !strings.Contains(got, "Mia") {
+		_, data, err := page.Conn.Read(t.Context())
+		if err != nil {
+			t.Fatal(err)
 		}
+		got = string(data)
+	}
+	if !strings.HasPrefix(got, `{"type":"changes"`) {
+		t.Errorf("got %s, want changes", got)
 	}
 }
 

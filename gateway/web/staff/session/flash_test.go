@@ -13,7 +13,7 @@ import (
 func TestFlash(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	v := l.As("lena")
-	v.PostAndFollow("/replies", "name", "hello", "text", "Hello!").AssertContains(t, http.StatusOK, "“hello” is saved")
+	v.PostBlankAndFollow("/replies", "name", "hello", "text", "Hello!").AssertContains(t, http.StatusOK, "“hello” is saved")
 	if p := v.Get("/replies"); strings.Contains(p.Text(), "” is saved.") {
 		t.Error("the flash message is shown twice")
 	}

@@ -3,6 +3,7 @@
 package session
 
 import (
+	"maps"
 	"net/http"
 	"slices"
 	"strings"
@@ -39,19 +40,11 @@ func unsentFormOf(r *http.Request, p *web.Problem) *unsentForm {
 
 	unsent := &unsentForm{Action: r.URL.RequestURI(), TooLong: p.Code == web.CodeTooLarge}
 	for name, values := range r.PostForm {
-		for _, secret := range []string{"password", "secret", "code", "token"} {
-			if strings.Contains(strings.ToLower(name), secret) {
-				return nil
-			}
+		if isSecret(name) {
+			return nil
 		}
 		for _, v := range values {
-			written := strings.TrimSpace(v)
-			unsent.Fields = append(unsent.Fields, unsentField{
-				Name:    name,
-				Value:   v,
-				Written: strings.ContainsAny(written, " \n"),
-				Long:    strings.Contains(written, "\n") || len(written) > 200,
-			})
+			unsent.Fields = append(unsent.Fields, newUnsentField(name, v))
 		}
 	}
 
@@ -61,4 +54,34 @@ func unsentFormOf(r *http.Request, p *web.Problem) *unsentForm {
 
 	slices.SortStableFunc(unsent.Fields, func(a, b unsentField) int { return strings.Compare(a.Name, b.Name) })
 	return unsent
+}
+
+// typedTexts returns the free text of a form that Complete has refused, for the user to copy.
+func typedTexts(r *http.Request, p *web.Problem) (texts []unsentField) {
+	if p.Code != codeOutdatedForm || len(r.PostForm) > maxUnsentFields {
+		return nil
+	}
+
+	for _, name := range slices.Sorted(maps.Keys(r.PostForm)) {
+		if f := newUnsentField(name, r.PostForm.Get(name)); (f.Written || f.Long) && !isSecret(name) {
+			texts = append(texts, f)
+		}
+	}
+	return texts
+}
+
+func newUnsentField(name, value string) unsentField {
+	written := strings.TrimSpace(value)
+	return unsentField{
+		Name:    name,
+		Value:   value,
+		Written: strings.ContainsAny(written, " \n"),
+		Long:    strings.Contains(written, "\n") || len(written) > 200,
+	}
+}
+
+func isSecret(field string) bool {
+	return slices.ContainsFunc([]string{"password", "secret", "code", "token"}, func(word string) bool {
+		return strings.Contains(strings.ToLower(field), word)
+	})
 }

@@ -167,6 +167,7 @@ func (s *Service) showProblem(w http.ResponseWriter, r *http.Request, who *Ident
 		web.CodeUnavailable: "One moment",
 		web.CodeThrottled:   "One moment",
 		web.CodeOrigin:      "That wasn’t accepted",
+		codeOutdatedForm:    "Please reload the page",
 	}[p.Code]
 
 	switch {
@@ -177,9 +178,10 @@ func (s *Service) showProblem(w http.ResponseWriter, r *http.Request, who *Ident
 	}
 
 	data := struct {
-		Text string
-		Kept *unsentForm
-	}{p.Detail, unsentFormOf(r, p)}
+		Text  string
+		Kept  *unsentForm
+		Typed []unsentField
+	}{p.Detail, unsentFormOf(r, p), typedTexts(r, p)}
 	if err := s.Render(w, r, who, "trouble", Page{Title: title, Status: p.Status, Data: data}); err != nil {
 		s.Log.ErrorContext(r.Context(), "failed to render error page", "err", err)
 		http.Error(w, p.Title, p.Status)

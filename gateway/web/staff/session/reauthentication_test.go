@@ -70,12 +70,12 @@ func TestSensitiveChangesNeedReauthentication(t *testing.T) {
 
 			for i, proof := range [][]string{nil, typed, code, slices.Concat([]string{"confirm", "wrong", "old", "wrong"}, code)} {
 				before := storeDigest(l)
-				if p := v.Post(path, slices.Concat(form, proof)...); p.Status < http.StatusForbidden || storeDigest(l) != before {
+				if p := v.PostBlank(path, slices.Concat(form, proof)...); p.Status < http.StatusForbidden || storeDigest(l) != before {
 					t.Errorf("insufficient credentials %d were accepted: %d %s", i, p.Status, p.Text())
 				}
 			}
 
-			if p := v.Post(path, slices.Concat(form, typed, code)...); p.Status >= http.StatusBadRequest {
+			if p := v.PostBlank(path, slices.Concat(form, typed, code)...); p.Status >= http.StatusBadRequest {
 				t.Errorf("complete credentials were rejected: %d %s", p.Status, p.Text())
 			}
 		})

@@ -309,9 +309,9 @@ func TestFormsAreIdempotent(t *testing.T) {
 	}
 
 	for range 2 {
-		v.PostAndFollow("/replies", "key", key, "name", "hello", "text", "Hello!").AssertContains(t, http.StatusOK, "“hello” is saved")
+		v.PostAndFollow("/replies", "key", key, "view", "", "name", "hello", "text", "Hello!").AssertContains(t, http.StatusOK, "“hello” is saved")
 	}
-	v.Post("/replies", "key", key, "name", "hello", "text", "Goodbye!").AssertContains(t, http.StatusConflict, "This has already been dealt with")
+	v.Post("/replies", "key", key, "view", "", "name", "hello", "text", "Goodbye!").AssertContains(t, http.StatusConflict, "This has already been dealt with")
 }
 
 func TestBadForms(t *testing.T) {
@@ -331,7 +331,7 @@ func TestBadForms(t *testing.T) {
 			body:   "text=" + strings.Repeat("a", 70<<10),
 			status: http.StatusRequestEntityTooLarge,
 		},
-		"a form without fields": {kind: "application/x-www-form-urlencoded", status: http.StatusUnprocessableEntity},
+		"a form without fields": {kind: "application/x-www-form-urlencoded", status: http.StatusConflict},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := httptest.NewRequest(http.MethodPost, v.Base+"/replies", strings.NewReader(c.body))

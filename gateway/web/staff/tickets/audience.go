@@ -23,22 +23,17 @@ func (c audienceCheck) mustAsk() bool { return c.Question() != "" && !c.Confirme
 // checkAudience looks for text for colleagues, placeholders and a forgotten file in a posted reply. ticket
 // is 0 for a new one.
 func (p *Pages) checkAudience(r *http.Request, who *session.Identity, ticket uint64, text string) (audienceCheck, error) {
-	choice := r.PostFormValue(audience.Field)
-	if choice == "" {
+	if text == "" {
 		return audienceCheck{}, nil
 	}
 
 	return desk.Get(r.Context(), p.Store, who.Actor, func(rd desk.Reader) audienceCheck {
 		doubts := console.MissingFromReply(rd, ticket, text, r.PostForm["file"])
-		if !r.PostForm.Has("check-placeholders") { // older pages and scripts do not expect this question
-			doubts.Placeholders = ""
-		}
-
 		doubts.Passage = audience.ForColleagues(text, func() audience.Conversation {
 			c := audience.Read(rd, who.Account, ticket)
 			c.Patron = cmp.Or(c.Patron, r.PostFormValue("name"))
 			return c
 		})
-		return audienceCheck{Doubts: doubts, Confirmed: choice == "1"}
+		return audienceCheck{Doubts: doubts, Confirmed: r.PostFormValue(audience.Field) == "1"}
 	})
 }

@@ -52,7 +52,7 @@ func TestReplyForColleaguesAsksFirst(t *testing.T) {
 			asked := post(0, "anyway", ana.Get(tc.page).Value("anyway"))
 			asked.AssertContains(t, http.StatusUnprocessableEntity, "is “@ben?” for a colleague?", "The fee is 5.", "Send it anyway")
 			post(1, "anyway", "1", "anyway", "0")
-			post(2) // a script
+			post(1).AssertContains(t, http.StatusUnprocessableEntity, "Send it anyway") // omitting the field skips nothing
 		})
 	}
 }
@@ -67,16 +67,14 @@ func TestReplyWithPlaceholderAsksFirst(t *testing.T) {
 
 	page := ana.Get("/tickets/1")
 	page.AssertContains(t, http.StatusOK, "Your signature is added")
-	check := []string{"check-placeholders", page.Value("check-placeholders")}
 
 	for action, fields := range map[string][]string{
-		"/tickets/1/reply": {"text", text, "anyway", "0"},
-		"/tickets/new":     append([]string{"answer", text, "anyway", "0"}, ticket...),
+		"/tickets/1/reply": {"text", text},
+		"/tickets/new":     append([]string{"answer", text}, ticket...),
 	} {
-		asked := ana.Post(action, slices.Concat(fields, check)...)
+		asked := ana.Post(action, fields...)
 		asked.AssertContains(t, http.StatusUnprocessableEntity, "please fill in {name}, {date} first", "Send it anyway")
-		ana.Post(action, slices.Concat([]string{"anyway", "1"}, fields, check)...).AssertContains(t, http.StatusSeeOther)
-		ana.Post(action, fields...).AssertContains(t, http.StatusSeeOther) // an older page
+		ana.Post(action, slices.Concat([]string{"anyway", "1"}, fields)...).AssertContains(t, http.StatusSeeOther)
 	}
 }
 

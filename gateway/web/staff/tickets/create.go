@@ -112,7 +112,7 @@ func (p *Pages) Create(w http.ResponseWriter, r *http.Request, who *session.Iden
 	switch {
 	case err != nil:
 		return p.showNewTicket(w, r, who, cmd, err)
-	case to == unassignedValue || r.PostFormValue("shared") != "": // older pages send "shared"
+	case to == unassignedValue:
 		cmd.For = desk.ForDepartment
 	case to != who.Account:
 		cmd.Assignee = to

@@ -104,7 +104,7 @@ func (p *Pages) forwardTarget(r *http.Request, who *session.Identity, n uint64) 
 func (p *Pages) readForwards(
 	rd desk.Reader, r *http.Request, who *session.Identity, t *ticketData, requested uint64, typed replyForm,
 ) error {
-	page, err := url.Parse(returnURLWithFiles(r, t.Number, nil))
+	page, err := url.Parse(returnURL(r, t.Number))
 	if err != nil {
 		return err
 	}

@@ -112,13 +112,12 @@ func querySuffix(query string) string {
 	return "?" + query
 }
 
-// returnURL returns the ticket URL to redirect to after a form submission. It preserves the
-// attachments that pages of earlier releases submit as "attached".
+// returnURL returns the ticket URL to redirect to after a form submission.
 func returnURL(r *http.Request, n uint64) string {
-	return returnURLWithFiles(r, n, r.PostForm["attached"])
+	return returnURLWithFiles(r, n, nil)
 }
 
-// returnURLWithFiles is like returnURL, with explicit attachment IDs.
+// returnURLWithFiles is like returnURL, and keeps the attachments of an unsent reply.
 func returnURLWithFiles(r *http.Request, n uint64, attached []string) string {
 	q := originQuery(r)
 	q["file"] = attached

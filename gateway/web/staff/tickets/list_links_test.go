@@ -75,6 +75,7 @@ func TestChangeKeepsListAndPosition(t *testing.T) {
 		"redact": func(t *testing.T, b *tab) {
 			b.open(b.page.LinkTo("Redact"))
 			b.submit(t, "redact", url.Values{"word": {"4711"}})
+			b.submit(t, "redact", url.Values{"word": {"4711"}, "match-count": {b.page.Value("match-count")}})
 		},
 	} {
 		for _, list := range []string{"/tickets?state=pending&tag=renewals", "/tickets?state=all"} {

@@ -27,7 +27,7 @@ func TestFieldEditor(t *testing.T) {
 	receipt := recordAtDesk(t, lena)
 	lena.PostAndFollow(receipt, "field.patron-type", "Student").AssertContains(t, http.StatusOK, "Details saved.")
 
-	rename := []string{"name", "patron-type", "label", "Who", "was", "Student", "option", "Learner", "seen", seen}
+	rename := []string{"name", "patron-type", "label", "Who", "was", "Student", "option", "Learner", "options", "", "seen", seen}
 	lena.PostAndFollow(stafftest.ReferenceFields, rename...).AssertContains(t, http.StatusOK, "Field saved.")
 	lena.PostAndFollow(stafftest.ReferenceFields, rename...).AssertContains(t, http.StatusOK, "Nothing was changed")
 	lena.PostAndFollow(stafftest.ReferenceFields, "name", "patron-type", "do", "remove").AssertContains(t, http.StatusOK, "0 of 10")

@@ -64,8 +64,8 @@ func (p *Pages) showRedact(w http.ResponseWriter, r *http.Request, who *session.
 	return p.Render(w, r, who, "redact", session.Page{Title: "Redact", Section: "/tickets", Data: data, Err: formErr})
 }
 
-// Redact handles POST /tickets/{ticket}/redact. If the form asks for a preview, it shows the matches of
-// a word until the user has confirmed them.
+// Redact handles POST /tickets/{ticket}/redact. It shows the matches of a word until the user has
+// confirmed them.
 func (p *Pages) Redact(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	word := wordToRedact(r)
 	preview, err := desk.Get(r.Context(), p.Store, who.Actor, func(rd desk.Reader) *desk.RedactionPreview {
@@ -76,8 +76,7 @@ func (p *Pages) Redact(w http.ResponseWriter, r *http.Request, who *session.Iden
 	}
 
 	choice := redaction.ReadChoice(r.PostForm)
-	asks := r.PostForm.Has(redaction.FieldPreview)
-	if asks && preview != nil {
+	if preview != nil {
 		switch problem, ok := choice.Check(preview); {
 		case problem != "":
 			return p.showRedact(w, r, who, n, form.Wrong(problem, "").Err())
@@ -86,7 +85,6 @@ func (p *Pages) Redact(w http.ResponseWriter, r *http.Request, who *session.Iden
 		}
 	}
 
-	choice.InWords = choice.InWords || !asks
 	reply, err := p.ops(r, who).Redact(r.Context(), n, word, r.PostFormValue("item"), choice)
 	if problem, ok := errors.AsType[ticketops.RedactionProblem](err); ok {
 		return p.showRedact(w, r, who, n, form.Wrong(problem.Error(), "word").Err())
@@ -96,14 +94,8 @@ func (p *Pages) Redact(w http.ResponseWriter, r *http.Request, who *session.Iden
 	return p.finish(w, r, cmp.Or(reply.Ticket, n), done, err)
 }
 
-// wordToRedact returns the submitted word. Without a preview, it is taken literally.
-func wordToRedact(r *http.Request) string {
-	word := r.PostFormValue("word")
-	if r.PostForm.Has(redaction.FieldPreview) {
-		return redaction.Unquote(word)
-	}
-	return word
-}
+// wordToRedact returns the submitted word, without the quotes around it.
+func wordToRedact(r *http.Request) string { return redaction.Unquote(r.PostFormValue("word")) }
 
 // markChecked clears a message's flag. If the form asks to delete the original email, that comes first,
 // so that a failure leaves the message flagged.

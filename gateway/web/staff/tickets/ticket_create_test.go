@@ -22,7 +22,7 @@ func TestNewTicketWithItsAnswer(t *testing.T) {
 	p := ana.Post("/tickets/new", fields...)
 	p.AssertContains(t, http.StatusUnprocessableEntity, "Add the patron’s email address", "Yes, on the first floor.")
 	ana.PostAndFollow("/tickets/new", append(fields, "email", "mia@example.org")...).AssertContains(t, http.StatusOK, "Your answer is on its way.", "Yes, on the first floor.")
-	ana.PostAndFollow("/tickets/new", "text", "Is there a map?", "department", "reference", "shared", "1").AssertContains(t, http.StatusOK, "Ticket 2 created.")
+	ana.PostAndFollow("/tickets/new", "text", "Is there a map?", "department", "reference", "to", "-").AssertContains(t, http.StatusOK, "Ticket 2 created.")
 
 	l.Read(func(rd desk.Reader) error {
 		all := rd.Tickets(desk.TicketFilter{})

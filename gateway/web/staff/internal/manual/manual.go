@@ -6,7 +6,6 @@ package manual
 import (
 	"io/fs"
 	"net/http"
-	"net/url"
 	"path"
 	"strings"
 	"sync"
@@ -45,12 +44,6 @@ func Handler(s *session.Service) session.Handler {
 		}
 
 		file := r.PathValue("file")
-		if target := movedTo(urlOf(file)); target != "" {
-			moved := url.URL{Path: target, RawQuery: r.URL.RawQuery}
-			http.Redirect(w, r, moved.String(), http.StatusFound)
-			return nil
-		}
-
 		p, ok := pages[urlOf(file)]
 		if !ok {
 			return serveFile(w, file)

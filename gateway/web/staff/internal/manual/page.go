@@ -212,3 +212,8 @@ func textOf(n *html.Node) string {
 	}
 	return text.String()
 }
+
+// sourceOnly reports whether a path relative to docs is in the repository but not in Help.
+func sourceOnly(file string) bool {
+	return strings.HasPrefix(file, "../") || strings.HasPrefix(file, "development/")
+}

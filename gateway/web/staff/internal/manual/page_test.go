@@ -37,29 +37,3 @@ func TestManualPages(t *testing.T) {
 		}
 	}
 }
-
-func TestFormerPagesRedirect(t *testing.T) {
-	v := stafftest.NewLibrary(t).As("vera")
-	for want, former := range map[string][]string{
-		"/help":                       {"development/architecture"},
-		"/help/SECURITY":              {"operations/threat-model"},
-		"/help/admin/help-centre":     {"admin/faq-suggestions"},
-		"/help/admin/permissions":     {"reference/permissions"},
-		"/help/operations/monitoring": {"operations/alerts", "reference/jobs", "reference/problems"},
-		"/help/operations/upgrade":    {"reference/earlier-releases"},
-		"/help/staff/chats":           {"reference/chats", "reference/chats.md"},
-		"/help/staff/clients":         {"staff/phones"},
-		"/help/staff/signing-in":      {"reference/accounts"},
-		"/help/staff/team-chat":       {"reference/notifications"},
-		"/help/staff/tickets":         {"staff/mail", "staff/texts", "staff/forwarding", "reference/email", "reference/tickets"},
-	} {
-		for _, page := range former {
-			if got := v.Get("/help/" + page).Location(); got != want {
-				t.Errorf("GET /help/%s: got Location %q, want %q", page, got, want)
-			}
-		}
-		if got := v.Get(want).Status; got != http.StatusOK {
-			t.Errorf("GET %s: got status %d, want 200", want, got)
-		}
-	}
-}

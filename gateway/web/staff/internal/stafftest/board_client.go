@@ -13,7 +13,9 @@ import (
 
 	"github.com/coder/websocket"
 
+	"refdesk/cluster/desk"
 	"refdesk/cluster/testenv"
+	"refdesk/gateway/account"
 )
 
 // BoardClient is a WebSocket client that behaves like the board's script.
@@ -54,7 +56,7 @@ func (v *Live) OpenBoard(token string, hello Object) *BoardClient {
 	conn.SetReadLimit(1 << 20)
 	b := &BoardClient{T: v.T, Conn: conn}
 	v.T.Cleanup(func() { _ = conn.CloseNow() })
-	frame := Object{"type": "hello", "page": "page-0123456789", "changes": true}
+	frame := Object{"type": "hello", "page": "page-0123456789", "account": v.accountOf(token), "holds": true}
 	for k, x := range hello {
 		frame[k] = x
 	}
@@ -70,6 +72,17 @@ func (v *Live) OpenBoard(token string, hello Object) *BoardClient {
 			return b
 		}
 	}
+}
+
+func (v *Live) accountOf(token string) (name string) {
+	v.Read(func(rd desk.Reader) error {
+		s, err := rd.WebSession(account.HashToken(token), v.Store.Now())
+		if err == nil {
+			name = s.Account
+		}
+		return err
+	})
+	return name
 }
 
 // Send writes a frame.

@@ -4,15 +4,18 @@ package stafftest
 
 import (
 	"bytes"
+	"encoding/json"
 	"io"
 	"mime/multipart"
 	"net/http"
 	"net/http/httptest"
 	"net/url"
+	"slices"
 	"strings"
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/account"
+	"refdesk/gateway/web/webtest"
 )
 
 // Visitor is an in-process HTTP client with a cookie jar.
@@ -58,7 +61,71 @@ func (v *Visitor) Post(path string, pairs ...string) Page {
 // PostAndFollow posts a form and follows the redirect.
 func (v *Visitor) PostAndFollow(path string, pairs ...string) Page {
 	v.Library.T.Helper()
-	p := v.Post(path, pairs...)
+	return v.follow(path, v.Post(path, pairs...))
+}
+
+// Fill returns what a page's form submits after the user has changed some fields, as pairs of name and
+// value. An empty value unticks a checkbox.
+func (v *Visitor) Fill(page Page, action string, pairs ...string) (filled []string) {
+	v.Library.T.Helper()
+	form := webtest.ReadForm(v.Library.T, page.Body, action)
+	changes := url.Values{}
+	for pair := range slices.Chunk(pairs, 2) {
+		if name := pair[0]; pair[1] == "" && form.Ticked.Has(name) {
+			changes[name] = nil
+		} else {
+			changes.Add(name, pair[1])
+		}
+	}
+
+	for name, values := range form.With(changes) {
+		for _, value := range values {
+			filled = append(filled, name, value)
+		}
+	}
+	return filled
+}
+
+// Save opens the page at path, changes some fields of the form that posts to it, and submits the form.
+func (v *Visitor) Save(path string, pairs ...string) Page {
+	v.Library.T.Helper()
+	action, _, _ := strings.Cut(path, "?")
+	return v.Post(action, v.Fill(v.Get(path), action, pairs...)...)
+}
+
+// SaveAndFollow is like Save, and follows the redirect.
+func (v *Visitor) SaveAndFollow(path string, pairs ...string) Page {
+	v.Library.T.Helper()
+	return v.follow(path, v.Save(path, pairs...))
+}
+
+// PostBlank is like Post, and leaves every other field of the route's form empty. It is for forms that the
+// user can't open, and for tests that give a whole record.
+func (v *Visitor) PostBlank(path string, pairs ...string) Page {
+	for {
+		p := v.Post(path, pairs...)
+		if p.Status != http.StatusConflict || !strings.Contains(p.Body, "Please reload the page") {
+			return p
+		}
+
+		script := *v
+		script.Accept = "application/json"
+		var problem struct{ Field string }
+		if err := json.Unmarshal([]byte(script.Post(path, pairs...).Body), &problem); err != nil || problem.Field == "" {
+			v.Library.T.Fatalf("POST %s: the refusal names no field: %v", path, err)
+		}
+		pairs = append(slices.Clip(pairs), problem.Field, "")
+	}
+}
+
+// PostBlankAndFollow is like PostBlank, and follows the redirect.
+func (v *Visitor) PostBlankAndFollow(path string, pairs ...string) Page {
+	v.Library.T.Helper()
+	return v.follow(path, v.PostBlank(path, pairs...))
+}
+
+func (v *Visitor) follow(path string, p Page) Page {
+	v.Library.T.Helper()
 	if p.Status != http.StatusSeeOther {
 		v.Library.T.Fatalf("POST %s: status = %d, want 303\n%s", path, p.Status, p.Text())
 	}
