@@ -122,7 +122,7 @@ func (n *Node) correctClock(l *Leadership, skew time.Duration) (jumped bool, err
 		return false, err
 	}
 
-	recordable := n.level.Load() >= desk.RequiredLevel(&desk.JumpTime{})
+	recordable := n.level.Load() >= desk.Floor // a new desk must begin with RaiseLevel
 	allowed := skew > 0 || status.AllowsRewind(l.Now().Add(skew))
 	if skew.Abs() > MaxSkew && recordable && allowed {
 		return true, n.jumpClock(l, skew)

@@ -34,8 +34,6 @@ type RedactionPreview struct {
 	RenamedFiles int // other files whose name matches; their content stays
 
 	SoleOriginals []SoleOriginal // those that would be deleted
-
-	CanKeepWords bool // the desk's feature level has the commands' WholeWords and ThisTicket
 }
 
 // SoleOriginal is an original email that may have text or files which are stored nowhere else.
@@ -75,7 +73,6 @@ func (r Reader) PreviewRedaction(number uint64, word string) (*RedactionPreview,
 
 	p := s.preview.result
 	p.Word = word
-	p.CanKeepWords = true
 	return &p, nil
 }
 

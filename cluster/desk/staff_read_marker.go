@@ -86,8 +86,7 @@ func (r Reader) ReadMarker(scope ReadScope) uint64 {
 	return loadOr(r.src, &readMarker{Account: r.who.ID, Scope: scope}).Seq
 }
 
-// ReadMarkersSince returns the last seq before the desk began to store read markers. stored is
-// always true.
-func (r Reader) ReadMarkersSince() (seq uint64, stored bool) {
-	return loadMeta(r.src).ReadMarkersSince, true
+// ReadMarkersSince returns the last seq before the desk began to store read markers.
+func (r Reader) ReadMarkersSince() uint64 {
+	return loadMeta(r.src).ReadMarkersSince
 }

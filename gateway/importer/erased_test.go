@@ -78,7 +78,7 @@ func TestErasedRowIsNotImportedAgain(t *testing.T) {
 	}{
 		"unchanged":          {level: desk.Level, rows: row},
 		"changed":            {level: desk.Level, rows: changed},
-		"held":               {level: desk.Level - 1, rows: changed},
+		"held":               {level: desk.Floor, rows: changed},
 		"after an undo":      {level: desk.Level, rows: changed, undo: true},
 		"outside the sample": {level: desk.Level, rows: changed + many, added: 151},
 		"same ID or time only": {

@@ -30,9 +30,7 @@ func (p *undone) after(o outcome) {
 
 	switch x := o.Command.(type) {
 	case *desk.ReplyTicket, *desk.AnswerWithFiles, *desk.SendDraft, *desk.ForwardTicket:
-		if p.s.reader().HasWholeDrafts() {
-			p.send = &o
-		}
+		p.send = &o
 	case *desk.RedactTicket: // Undo must not bring the text back
 		p.send = nil
 	case *desk.UndoReply:

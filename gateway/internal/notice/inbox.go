@@ -33,7 +33,7 @@ type Inbox struct {
 // Open returns the inbox of me, who must be r's actor.
 func Open(r desk.Reader, me string) *Inbox {
 	in := &Inbox{r: r, me: me, delivered: r.XMPPPosition(), markers: map[desk.ReadScope]uint64{}}
-	in.since, _ = r.ReadMarkersSince()
+	in.since = r.ReadMarkersSince()
 	return in
 }
 

@@ -24,11 +24,11 @@ func TestBan(t *testing.T) {
 		from       string
 		out, spare []string
 	}{
-		"IPv4":                              {desk.Level - 1, "198.51.100.7", []string{"198.51.100.7"}, []string{"198.51.100.8"}},
-		"IPv6":                              {desk.Level - 1, "2001:db8:1:2::7", []string{"2001:db8:1:2:a:b:c:d"}, []string{"2001:db8:1:3::7"}},
-		"NAT64":                             {desk.Level - 1, "64:ff9b::198.51.100.7", []string{"64:ff9b::198.51.100.7"}, []string{"64:ff9b::198.51.100.8"}},
-		"a campus":                          {desk.Level - 1, "192.0.2.7", nil, []string{"192.0.2.7"}},
-		"a proxy that doesn't say for whom": {desk.Level - 1, "", nil, []string{""}},
+		"IPv4":                              {desk.Floor, "198.51.100.7", []string{"198.51.100.7"}, []string{"198.51.100.8"}},
+		"IPv6":                              {desk.Floor, "2001:db8:1:2::7", []string{"2001:db8:1:2:a:b:c:d"}, []string{"2001:db8:1:3::7"}},
+		"NAT64":                             {desk.Floor, "64:ff9b::198.51.100.7", []string{"64:ff9b::198.51.100.7"}, []string{"64:ff9b::198.51.100.8"}},
+		"a campus":                          {desk.Floor, "192.0.2.7", nil, []string{"192.0.2.7"}},
+		"a proxy that doesn't say for whom": {desk.Floor, "", nil, []string{""}},
 		"by default":                        {desk.Level, "198.51.100.7", nil, []string{"198.51.100.7"}},
 		"on request":                        {desk.Level, "198.51.100.7", []string{"198.51.100.7"}, []string{"198.51.100.8"}},
 		"on request at a campus":            {desk.Level, "192.0.2.7", nil, []string{"192.0.2.7"}},
@@ -92,7 +92,7 @@ func TestBan(t *testing.T) {
 
 // Bans from before feature level 5 cover the patron's network.
 func TestNetworkBanStillApplies(t *testing.T) {
-	h := newTestDesk(t, options{level: desk.Level - 1})
+	h := newTestDesk(t, options{level: desk.Floor})
 	s := h.services[0]
 	from := func(ip string) *http.Request {
 		r := httptest.NewRequestWithContext(t.Context(), post, "/api/v1/chats", nil)

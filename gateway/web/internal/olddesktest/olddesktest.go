@@ -30,7 +30,7 @@ func Open(t testing.TB, name string, oldnew ...string) *desktest.Store {
 		t.Fatal(err)
 	}
 
-	store := desktest.NewStoreAt(desk.Level - 1)
+	store := desktest.NewStoreAt(desk.Floor)
 	for line := range strings.Lines(strings.NewReplacer(oldnew...).Replace(string(dump))) {
 		if err := load(store, line); err != nil {
 			t.Fatalf("%s: %.60s: %v", name, line, err)
