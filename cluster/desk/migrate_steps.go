@@ -56,10 +56,11 @@ func (s *state) migrateBatch() (more bool) {
 		return true
 	}
 
-	// Summaries come before any entry is deleted, and sweepOldTicketText spares the additions.
+	// The order is that of Expire. Summaries need the entries, and an addition would postpone the
+	// deletion of a ticket's text.
 	return s.summarizeOldTickets() ||
-		s.findOldAdditions() >= batchRecords ||
-		s.sweepOld()+s.sweepOldTicketText() >= batchRecords
+		s.sweepOld()+s.sweepOldTicketText() >= batchRecords ||
+		s.findOldAdditions() >= batchRecords
 }
 
 // makeOnlyDepartmentDefault makes a department the default if it is the only one and there is no default yet.
