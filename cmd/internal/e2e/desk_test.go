@@ -352,6 +352,12 @@ func (l *lockedFile) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
+func (l *lockedFile) String() string {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return string(l.b)
+}
+
 func (l *lockedFile) tail() string {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -22,8 +22,8 @@ import (
 func changeFaults() []fault {
 	return []fault{
 		{
-			name: "upgrade from the first program", nodes: 3, proof: true, lacking: missingHistory, program: (*variants).first,
-			round: func(x *trial) { x.upgradeFromEarliest() },
+			name: "upgrade from the last release", nodes: 3, everyday: true, program: (*variants).lastRelease,
+			round: func(x *trial) { x.upgradeFromLastRelease() },
 		},
 		joinFault(),
 		{name: "rolling upgrade", nodes: 3, round: func(x *trial) { x.upgrade() }},

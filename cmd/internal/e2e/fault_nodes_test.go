@@ -75,16 +75,7 @@ func newRig(t testing.TB, n int, program string, hosts bool, prepare func(*rig),
 	if prepare != nil {
 		prepare(g)
 	}
-	t.Cleanup(func() {
-		for i := range g.nodes {
-			g.kill(i)
-		}
-		if t.Failed() {
-			for _, p := range g.nodes {
-				t.Logf("log of %s:\n%s", p.id, p.log.tail())
-			}
-		}
-	})
+	t.Cleanup(g.cleanUp)
 	for i := range g.nodes {
 		g.start(i)
 	}
@@ -92,6 +83,18 @@ func newRig(t testing.TB, n int, program string, hosts bool, prepare func(*rig),
 		g.waitReady(i)
 	}
 	return g
+}
+
+// cleanUp kills all nodes, and shows their logs if the test has failed.
+func (g *rig) cleanUp() {
+	for i := range g.nodes {
+		g.kill(i)
+	}
+	if g.t.Failed() {
+		for _, p := range g.nodes {
+			g.t.Logf("log of %s:\n%s", p.id, p.log.tail())
+		}
+	}
 }
 
 // move makes the nodes reach each other at their hosts' addresses.

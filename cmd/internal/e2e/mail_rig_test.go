@@ -26,8 +26,12 @@ func newMailRig(t *testing.T, nodes int, program string) *mailRig {
 	t.Helper()
 	box := mailtest.StartDovecot(t)
 	server := mailtest.Loopback(mailtest.StartPostfix(t, box, "").MX)
-	return &mailRig{box: box, rig: newRig(t, nodes, program, false, nil,
-		"--set", "mail.domain=desk.test", "--set", "mail.tls=none", "--set", "mail.server="+server, "--set", "clocks.mail_hold=1s")}
+	return &mailRig{box: box, rig: newRig(t, nodes, program, false, nil, mailFlags(server)...)}
+}
+
+// mailFlags returns the flags of a demo that sends its email through server.
+func mailFlags(server string) []string {
+	return []string{"--set", "mail.domain=desk.test", "--set", "mail.tls=none", "--set", "mail.server=" + server, "--set", "clocks.mail_hold=1s"}
 }
 
 // waitStatus waits until `refdesk status` on node i exits with code and prints text.

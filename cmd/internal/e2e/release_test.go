@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"net/smtp"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -17,8 +18,8 @@ import (
 	"refdesk/gateway/web/webtest"
 )
 
-// Upgrading from each release preserves open chats, files, tickets and sessions. An earlier backup
-// still verifies, and a new one restores.
+// Upgrading from each release preserves open chats, files, tickets and sessions. The release's
+// backup still verifies and restores.
 func TestUpgradeFromRelease(t *testing.T) {
 	t.Parallel()
 	testenv.Integration(t)
@@ -64,6 +65,9 @@ func TestUpgradeFromRelease(t *testing.T) {
 				t.Fatalf("backup: %v, %s", err, out)
 			}
 
+			backedUp := *p
+			answersBackedUp := phone.acked
+
 			phone.close() // or the node would wait for it to say goodbye
 			r.stop()
 			r.program = binary(t)
@@ -81,13 +85,16 @@ func TestUpgradeFromRelease(t *testing.T) {
 			if err := hasTicket(); err != nil {
 				t.Error(err)
 			}
-			whole := func(url string) {
+			whole := func(url string, p *patron, answers []string) {
 				t.Helper()
 				events, err := p.history(t.Context(), url)
 				if err != nil {
 					t.Fatal(err)
 				}
-				wrong := append(checkHistory(p.acked, events), checkAnswers(phone.acked, events)...)
+				wrong := append(checkHistory(p.acked, events), checkAnswers(answers, events)...)
+				if !slices.ContainsFunc(events, func(e event) bool { return e.Kind == "file" }) {
+					wrong = append(wrong, "the file is missing")
+				}
 				for _, e := range events {
 					if e.Kind == "file" && !bytes.Equal(s.get(e.File), picture) {
 						wrong = append(wrong, "the file has other bytes")
@@ -97,18 +104,27 @@ func TestUpgradeFromRelease(t *testing.T) {
 					t.Errorf("the chat at %s: %s", url, strings.Join(wrong, "; "))
 				}
 			}
-			whole(r.Nodes[0].HTTP)
+			whole(r.Nodes[0].HTTP, p, phone.acked)
 			key := filepath.Join(r.data(0), "desk.key")
 			assertVerifies(t, "--dir", r.data(0))
 			assertVerifies(t, saved, "--key", key)
+
+			url, home := restored(t, r, saved, key)
+			whole(url, &backedUp, answersBackedUp)
+			assertVerifies(t, "--dir", home)
 
 			again := filepath.Join(t.TempDir(), "again")
 			if code, out, errs := refdesk(t, "backup", again, "--dir", r.data(0)); code != 0 {
 				t.Fatalf("backup: exit %d, %s%s", code, out, errs)
 			}
-			url, home := restored(t, r, again, key)
-			whole(url)
-			assertVerifies(t, "--dir", home)
+			assertVerifies(t, again, "--key", key)
+
+			// Once upgraded, the desks of all releases have the same kind of backup.
+			if release.Commit == compat.FirstRelease || release.Commit == compat.LastRelease {
+				url, home := restored(t, r, again, key)
+				whole(url, p, phone.acked)
+				assertVerifies(t, "--dir", home)
+			}
 		})
 	}
 }

@@ -70,7 +70,7 @@ func assertLevel16Samples(t *testing.T, r *runningDemo, want level16Samples) {
 	})
 }
 
-// A sample demo of 0.14.0 opens while level 15 is held, and gets the newer sample data afterwards.
+// A sample demo of 0.14.0 is refused while it is on hold. Once converted, it gets the newer sample data.
 func TestDemoSampleDataAfterUpgrade(t *testing.T) {
 	t.Parallel()
 	r := startProgram(t, releaseBinary(t, compat.FourteenthRelease), 1, "--time-zone", "UTC", "--sample-data")
@@ -83,9 +83,9 @@ func TestDemoSampleDataAfterUpgrade(t *testing.T) {
 	if err := os.WriteFile(hold, nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
+	r.stop()
 	r.program = binary(t)
-	reopen()
-	assertLevel16Samples(t, r, level16Samples{})
+	assertExit(t, 1, "hold", r.flags...)
 
 	if err := os.Remove(hold); err != nil {
 		t.Fatal(err)
