@@ -41,7 +41,6 @@ func (s *state) startCampusOnly() error {
 
 // CampusSignIn describes how ready a desk is for CampusOnlySetting.
 type CampusSignIn struct {
-	Supported bool     // the feature level has the setting
 	On        bool     // it is in force
 	HasAdmin  bool     // an admin has signed in at one of the issuers
 	LockedOut []*Staff // enabled accounts that can sign in only with a local password
@@ -55,9 +54,8 @@ func (r Reader) CampusSignIn(issuers []string) CampusSignIn {
 
 	usable := func(i *Identity) bool { return i.admits() && slices.Contains(issuers, i.Issuer) }
 	c := CampusSignIn{
-		Supported: true,
-		On:        campusOnly(r.src),
-		HasAdmin:  slices.ContainsFunc(campusAdmins(r.src), usable),
+		On:       campusOnly(r.src),
+		HasAdmin: slices.ContainsFunc(campusAdmins(r.src), usable),
 	}
 
 	for _, password := range scan[WebPassword](r.src, Range{}) {

@@ -4,7 +4,6 @@ package files
 
 import (
 	"bytes"
-	"context"
 	"io"
 	"mime"
 	"mime/multipart"
@@ -329,11 +328,6 @@ func TestReceiveErrors(t *testing.T) {
 		if _, err := s.receive(form(t, "file:a", "x")); code(err) != want {
 			t.Errorf("upload with store error %v returned %v, want code %v", e, err, want)
 		}
-	}
-
-	s.service.cfg.Ready = func(context.Context) bool { return false }
-	if _, err := s.receive(form(t, "file:a", "x")); code(err) != web.CodeUnavailable {
-		t.Errorf("on a desk of older programs: %v", err)
 	}
 }
 
