@@ -6,8 +6,6 @@ package desk
 // ClockAddress, even if the chat ends. The answer arrives as SetContact.
 type RequestContact struct{ Chat uint64 }
 
-func (*RequestContact) loggedAs() string { return "WantContact" }
-
 func (x *RequestContact) apply(s *state) (Reply, error) {
 	chat, err := s.chat(x.Chat, AnnotateChat)
 	if err != nil {

@@ -162,8 +162,6 @@ func (s *state) resumeLeftChat(chat *Chat) Reply {
 // answer the chat ends by silence, so the command is refused in an urgent chat.
 type AskStillThere struct{ Chat uint64 }
 
-func (*AskStillThere) loggedAs() string { return "AskStill" }
-
 func (x *AskStillThere) apply(s *state) (Reply, error) {
 	chat, err := s.ownedChat(x.Chat)
 	if err != nil {

@@ -24,79 +24,310 @@ var ErrUnknownCommand = errors.New("desk: the log contains an unknown command; u
 type commandGroup struct {
 	level      uint64 // 0 = available at Floor
 	permission Action // a desk-wide node or admin permission, checked by state.run
-	commands   []Command
+	commands   []namedCommand
+}
+
+// namedCommand is a zero command and its name in the log. The name is also hashed into idempotency
+// keys, so it must never change, even if the type is renamed.
+type namedCommand struct {
+	name string
+	zero Command
 }
 
 // varies marks commands that do their own authorization, because it depends on the actor or the
 // target.
 const varies Action = 0
 
-// commandList returns new zero values of all commands. Their names are stored in the log and must
-// never change; to rename a type, give it a loggedAs method.
-func commandList() []commandGroup {
-	return []commandGroup{
-		{0, varies, []Command{
-			&AbandonForward{}, &AcceptTransfer{}, &AddDevice{}, &AddDraftLine{}, &AddFile{}, &AddToDraft{},
-			&AddWording{}, &AdmitEntry{}, &AnswerShift{}, &AnswerUrgent{}, &AnswerWithFiles{}, &AskQuestion{},
-			&AskStillThere{}, &AssignTicket{}, &AttachPatron{}, &BanPatron{}, &BeginImport{},
-			&ChangeDraftLine{}, &ChangeSites{}, &ClaimChat{}, &ClearChat{}, &CloseChat{}, &CloseWebSession{},
-			&ConfirmCard{}, &ConfirmMail{}, &CorrectLine{}, &DeclineRing{}, &DeclineTransfer{},
-			&DeleteCanned{}, &DeleteFAQHistory{}, &DeleteFAQ{}, &DeleteQuestion{}, &DetachPatron{},
-			&DisableStaff{}, &DiscardDraft{}, &DiscardFAQProposal{}, &DismissChat{}, &DismissEntry{},
-			&DismissOverlooked{}, &DismissWording{}, &DisplaceHeld{}, &DropHeld{}, &EndPromise{}, &EndShift{},
-			&FeatureFAQ{}, &FollowUpChat{}, &ForwardTicket{}, &HoldText{}, &ImportCanned{}, &ImportFAQ{},
-			&ImportQuestions{}, &ImportStaff{}, &JoinChat{}, &JoinRoom{}, &KeepDraft{}, &KeepForwardDraft{},
-			&KeepNewTicketDraft{}, &LeaveChat{}, &LeaveRoom{}, &LiftBan{}, &LinkTickets{}, &MailDeferred{},
-			&MailDot{}, &MailFailed{}, &MailSent{}, &MailUnsure{}, &MakeLink{}, &MarkEntryChecked{},
-			&MarkSeen{}, &MarkSpam{}, &MarkTicketRead{}, &MarkUrgent{}, &MarkWrongPerson{}, &MergeTickets{},
-			&MoveCustomField{}, &MoveReadMarker{}, &NoteAccess{}, &NoteActivity{}, &NoteTicket{},
-			&NoteWithFiles{}, &OfferShift{}, &OpenChat{}, &OpenSession{}, &OpenTicket{}, &PartChat{},
-			&PatronIsHere{}, &PostFile{}, &PostLine{}, &PostponeTicket{}, &PromiseWait{}, &ProposeFAQ{},
-			&PurgeFAQ{}, &RateChat{}, &ReachPatron{}, &RecordQuestion{}, &RedactLine{}, &RedactTicket{},
-			&ReleaseChat{}, &RemoveCustomField{}, &RemoveSecondFactor{}, &RenameTag{}, &ReopenChat{},
-			&ReplaceMessage{}, &ReplyTicket{}, &RequestContact{}, &ResendEntry{}, &RestoreFAQ{},
-			&RestoreWording{}, &RevokeDevice{}, &RingReceived{}, &SayInRoom{}, &SendAddressCode{},
-			&SendDraft{}, &SendHeld{}, &SendMessage{}, &SendStanza{}, &SeparateTag{}, &SetAbsence{},
-			&SetAccountData{}, &SetCanned{}, &SetContact{}, &SetCustomField{}, &SetDepartment{},
-			&SetDraftOmitted{}, &SetDuty{}, &SetFAQReview{}, &SetFAQ{}, &SetImport{}, &SetLibrary{},
-			&SetLineMode{}, &SetPatrons{}, &SetPresence{}, &SetProfile{}, &SetQuestionDetails{},
-			&SetQueueSubscriptions{}, &SetRoomSubject{}, &SetRota{}, &SetSecondFactor{}, &SetSetting{},
-			&SetShow{}, &SetSpecialHours{}, &SetStaffMail{}, &SetStaff{}, &SetSynonyms{}, &SetTicketFields{},
-			&SetTicketPolicy{}, &SetTicketRequester{}, &SetTicketState{}, &SetTicketSubject{},
-			&SetWebPassword{}, &SetWidget{}, &SetWriting{}, &SettleUrgent{}, &ShareFile{}, &SplitTicket{},
-			&StartFAQScan{}, &StartPractice{}, &SubmitTicket{}, &TagChat{}, &TagTicket{}, &TransferChat{},
-			&UndoChat{}, &UndoFAQImport{}, &UndoImportItems{}, &UndoImport{}, &UndoQuestionImport{},
-			&UndoReply{}, &UnmergeTicket{}, &UntagChat{}, &UseAPIKey{}, &UseCanned{}, &VoteFAQ{},
-		}},
-		{0, ManageDesk, []Command{
-			&AddAPIKey{}, &AddWebhook{}, &ArchiveDepartment{}, &ConfirmMailbox{}, &ConfirmTime{},
-			&DeleteDepartment{}, &MakeJoinToken{}, &RemoveLibrary{}, &RemoveMailAccount{}, &RemoveNode{},
-			&RemoveSMSNumber{}, &RemoveWebhook{}, &ReplaceDeskKey{}, &RevokeAPIKey{}, &SetAuthority{},
-			&SetMailAccount{}, &SetMailSecret{}, &SetSMSNumber{}, &TryWebhook{},
-		}},
-		{0, ManageStaff, []Command{&DecideNamesake{}, &RemoveIdentity{}, &SetStaffAddress{}}},
-		{0, EraseRecords, []Command{&Erase{}}},
-		{0, RunNode, []Command{
-			&AddAuditCounts{}, &AdmitIdentity{}, &AdmitNode{}, &AwaitAddress{}, &BanNetwork{}, &BeginBackup{},
-			&BeginLines{}, &CheckDigest{}, &ClaimMail{}, &ClaimSMS{}, &CloseLibraryLink{}, &CloseSession{},
-			&ComposeMail{}, &ConfigureWebhooks{}, &ConfirmDeskKey{}, &ConfirmErasure{}, &ContinueErasure{},
-			&ContinueUndo{}, &CountFAQMiss{}, &CountFAQViews{}, &DisableIdentity{}, &DisableIdle{},
-			&DisownChanges{}, &EndImport{}, &Expire{}, &FailComposition{}, &FireTimer{}, &ForgetFiles{},
-			&ImportConversation{}, &IngestMail{}, &IngestSMS{}, &IngestStaffMail{}, &JumpTime{},
-			&LockCertificate{}, &LoseSession{}, &MovePositions{}, &MovePosition{}, &MoveWebPosition{},
-			&NameBrowser{}, &NodeDown{}, &NodeUp{}, &NoteLineRequest{}, &NoteNamesake{}, &NoteSubscription{},
-			&OpenLibraryLink{}, &OpenWebSession{}, &ProposeWording{}, &QueueChangeNotice{}, &QueueNotice{},
-			&QueueStaffNotice{}, &RaiseLevel{}, &RecoverDesk{}, &RemovePushBrowser{}, &RemovePushDevice{},
-			&ReplaceLink{}, &ReportBackup{}, &ReportFAQScan{}, &ReportHelp{}, &ReportMailAccount{},
-			&ReportOverdue{}, &ReportSMS{}, &ReportSignIn{}, &ReportWebhook{}, &ResealSecret{},
-			&ReserveImport{}, &RevokeLink{}, &SaveAttachments{}, &SendDigest{}, &SetAlertTargets{},
-			&SetCalendar{}, &SetCertificateItem{}, &SetMailFindings{}, &SetMailObservations{},
-			&SetPushBrowser{}, &SetPushDevice{}, &SetPushKey{}, &TouchWebSession{}, &UnlockCertificate{},
-			&UseLink{}, &UseSecondFactor{},
-		}},
+// commandList lists all commands, with their names in the log.
+var commandList = []commandGroup{
+	{0, varies, []namedCommand{
+		{"AbandonForward", &AbandonForward{}},
+		{"AcceptTransfer", &AcceptTransfer{}},
+		{"AddDevice", &AddDevice{}},
+		{"DraftLine", &AddDraftLine{}},
+		{"AddFile", &AddFile{}},
+		{"AddToDraft", &AddToDraft{}},
+		{"AddWording", &AddWording{}},
+		{"AdmitEntry", &AdmitEntry{}},
+		{"AnswerShift", &AnswerShift{}},
+		{"AnswerUrgent", &AnswerUrgent{}},
+		{"AnswerWithFiles", &AnswerWithFiles{}},
+		{"AskQuestion", &AskQuestion{}},
+		{"AskStill", &AskStillThere{}},
+		{"AssignTicket", &AssignTicket{}},
+		{"AttachPatron", &AttachPatron{}},
+		{"BanPatron", &BanPatron{}},
+		{"BeginImport", &BeginImport{}},
+		{"ChangeDraftLine", &ChangeDraftLine{}},
+		{"ChangeSites", &ChangeSites{}},
+		{"ClaimChat", &ClaimChat{}},
+		{"ClearChat", &ClearChat{}},
+		{"CloseChat", &CloseChat{}},
+		{"CloseWebSession", &CloseWebSession{}},
+		{"ConfirmCard", &ConfirmCard{}},
+		{"ConfirmMail", &ConfirmMail{}},
+		{"CorrectLine", &CorrectLine{}},
+		{"DeclineRing", &DeclineRing{}},
+		{"DeclineTransfer", &DeclineTransfer{}},
+		{"DeleteCanned", &DeleteCanned{}},
+		{"DeleteFAQHistory", &DeleteFAQHistory{}},
+		{"DeleteFAQ", &DeleteFAQ{}},
+		{"DeleteQuestion", &DeleteQuestion{}},
+		{"DetachPatron", &DetachPatron{}},
+		{"DisableStaff", &DisableStaff{}},
+		{"DraftDrop", &DiscardDraft{}},
+		{"DiscardFAQProposal", &DiscardFAQProposal{}},
+		{"DismissChat", &DismissChat{}},
+		{"DismissEntry", &DismissEntry{}},
+		{"DismissOverlooked", &DismissOverlooked{}},
+		{"DismissWording", &DismissWording{}},
+		{"DisplaceHeld", &DisplaceHeld{}},
+		{"DropHeld", &DropHeld{}},
+		{"EndPromise", &EndPromise{}},
+		{"EndShift", &EndShift{}},
+		{"FeatureFAQ", &FeatureFAQ{}},
+		{"FollowUpChat", &FollowUpChat{}},
+		{"ForwardTicket", &ForwardTicket{}},
+		{"HoldText", &HoldText{}},
+		{"ImportCanned", &ImportCanned{}},
+		{"ImportFAQ", &ImportFAQ{}},
+		{"ImportQuestions", &ImportQuestions{}},
+		{"ImportStaff", &ImportStaff{}},
+		{"JoinChat", &JoinChat{}},
+		{"JoinRoom", &JoinRoom{}},
+		{"KeepDraft", &KeepDraft{}},
+		{"KeepForwardDraft", &KeepForwardDraft{}},
+		{"KeepNewTicketDraft", &KeepNewTicketDraft{}},
+		{"LeaveChat", &LeaveChat{}},
+		{"LeaveRoom", &LeaveRoom{}},
+		{"LiftBan", &LiftBan{}},
+		{"LinkTickets", &LinkTickets{}},
+		{"MailDeferred", &MailDeferred{}},
+		{"MailDot", &MailDot{}},
+		{"MailFailed", &MailFailed{}},
+		{"MailSent", &MailSent{}},
+		{"MailUnsure", &MailUnsure{}},
+		{"MakeLink", &MakeLink{}},
+		{"MarkEntryChecked", &MarkEntryChecked{}},
+		{"MarkSeen", &MarkSeen{}},
+		{"MarkSpam", &MarkSpam{}},
+		{"SeeTicket", &MarkTicketRead{}},
+		{"MarkUrgent", &MarkUrgent{}},
+		{"MarkWrongPerson", &MarkWrongPerson{}},
+		{"MergeTickets", &MergeTickets{}},
+		{"MoveCustomField", &MoveCustomField{}},
+		{"MoveReadMarker", &MoveReadMarker{}},
+		{"NoteAccess", &NoteAccess{}},
+		{"NoteActivity", &NoteActivity{}},
+		{"NoteTicket", &NoteTicket{}},
+		{"NoteWithFiles", &NoteWithFiles{}},
+		{"OfferShift", &OfferShift{}},
+		{"OpenChat", &OpenChat{}},
+		{"OpenSession", &OpenSession{}},
+		{"OpenTicket", &OpenTicket{}},
+		{"PartChat", &PartChat{}},
+		{"PatronIsHere", &PatronIsHere{}},
+		{"PostFile", &PostFile{}},
+		{"PostLine", &PostLine{}},
+		{"PostponeTicket", &PostponeTicket{}},
+		{"PromiseWait", &PromiseWait{}},
+		{"ProposeFAQ", &ProposeFAQ{}},
+		{"PurgeFAQ", &PurgeFAQ{}},
+		{"RateChat", &RateChat{}},
+		{"ReachPatron", &ReachPatron{}},
+		{"RecordQuestion", &RecordQuestion{}},
+		{"RedactLine", &RedactLine{}},
+		{"RedactTicket", &RedactTicket{}},
+		{"ReleaseChat", &ReleaseChat{}},
+		{"RemoveCustomField", &RemoveCustomField{}},
+		{"RemoveSecondFactor", &RemoveSecondFactor{}},
+		{"RenameTag", &RenameTag{}},
+		{"ReopenChat", &ReopenChat{}},
+		{"ReplaceMessage", &ReplaceMessage{}},
+		{"ReplyTicket", &ReplyTicket{}},
+		{"WantContact", &RequestContact{}},
+		{"ResendEntry", &ResendEntry{}},
+		{"RestoreFAQ", &RestoreFAQ{}},
+		{"RestoreWording", &RestoreWording{}},
+		{"RevokeDevice", &RevokeDevice{}},
+		{"RingReceived", &RingReceived{}},
+		{"SayInRoom", &SayInRoom{}},
+		{"SendAddressCode", &SendAddressCode{}},
+		{"DraftSend", &SendDraft{}},
+		{"SendHeld", &SendHeld{}},
+		{"SendMessage", &SendMessage{}},
+		{"SendStanza", &SendStanza{}},
+		{"SeparateTag", &SeparateTag{}},
+		{"SetAbsence", &SetAbsence{}},
+		{"SetAccountData", &SetAccountData{}},
+		{"SetCanned", &SetCanned{}},
+		{"SetContact", &SetContact{}},
+		{"SetCustomField", &SetCustomField{}},
+		{"SetDepartment", &SetDepartment{}},
+		{"SetDraftOmitted", &SetDraftOmitted{}},
+		{"SetDuty", &SetDuty{}},
+		{"SetFAQReview", &SetFAQReview{}},
+		{"SetFAQ", &SetFAQ{}},
+		{"SetImport", &SetImport{}},
+		{"SetLibrary", &SetLibrary{}},
+		{"SetLineMode", &SetLineMode{}},
+		{"SetPatrons", &SetPatrons{}},
+		{"SetPresence", &SetPresence{}},
+		{"SetProfile", &SetProfile{}},
+		{"SetQuestionDetails", &SetQuestionDetails{}},
+		{"SetQueueSubscriptions", &SetQueueSubscriptions{}},
+		{"SetRoomSubject", &SetRoomSubject{}},
+		{"SetRota", &SetRota{}},
+		{"SetSecondFactor", &SetSecondFactor{}},
+		{"SetSetting", &SetSetting{}},
+		{"SetShow", &SetShow{}},
+		{"SetSpecialHours", &SetSpecialHours{}},
+		{"SetStaffMail", &SetStaffMail{}},
+		{"SetStaff", &SetStaff{}},
+		{"SetSynonyms", &SetSynonyms{}},
+		{"SetTicketFields", &SetTicketFields{}},
+		{"SetTicketPolicy", &SetTicketPolicy{}},
+		{"SetTicketRequester", &SetTicketRequester{}},
+		{"SetTicketState", &SetTicketState{}},
+		{"SetTicketSubject", &SetTicketSubject{}},
+		{"SetWebPassword", &SetWebPassword{}},
+		{"SetWidget", &SetWidget{}},
+		{"SetWriting", &SetWriting{}},
+		{"SettleUrgent", &SettleUrgent{}},
+		{"ShareFile", &ShareFile{}},
+		{"SplitTicket", &SplitTicket{}},
+		{"StartFAQScan", &StartFAQScan{}},
+		{"StartPractice", &StartPractice{}},
+		{"SubmitTicket", &SubmitTicket{}},
+		{"TagChat", &TagChat{}},
+		{"TagTicket", &TagTicket{}},
+		{"TransferChat", &TransferChat{}},
+		{"UndoChat", &UndoChat{}},
+		{"UndoFAQImport", &UndoFAQImport{}},
+		{"UndoImportItems", &UndoImportItems{}},
+		{"UndoImport", &UndoImport{}},
+		{"UndoQuestionImport", &UndoQuestionImport{}},
+		{"UndoReply", &UndoReply{}},
+		{"UnmergeTicket", &UnmergeTicket{}},
+		{"UntagChat", &UntagChat{}},
+		{"UseAPIKey", &UseAPIKey{}},
+		{"UseCanned", &UseCanned{}},
+		{"VoteFAQ", &VoteFAQ{}},
+	}},
+	{0, ManageDesk, []namedCommand{
+		{"AddAPIKey", &AddAPIKey{}},
+		{"AddWebhook", &AddWebhook{}},
+		{"ArchiveDepartment", &ArchiveDepartment{}},
+		{"ConfirmMailbox", &ConfirmMailbox{}},
+		{"ConfirmTime", &ConfirmTime{}},
+		{"DeleteDepartment", &DeleteDepartment{}},
+		{"MakeJoinToken", &MakeJoinToken{}},
+		{"RemoveLibrary", &RemoveLibrary{}},
+		{"RemoveMailAccount", &RemoveMailAccount{}},
+		{"RemoveNode", &RemoveNode{}},
+		{"RemoveSMSNumber", &RemoveSMSNumber{}},
+		{"RemoveWebhook", &RemoveWebhook{}},
+		{"ReplaceDeskKey", &ReplaceDeskKey{}},
+		{"RevokeAPIKey", &RevokeAPIKey{}},
+		{"SetAuthority", &SetAuthority{}},
+		{"SetMailAccount", &SetMailAccount{}},
+		{"SetMailSecret", &SetMailSecret{}},
+		{"SetSMSNumber", &SetSMSNumber{}},
+		{"TryWebhook", &TryWebhook{}},
+	}},
+	{0, ManageStaff, []namedCommand{
+		{"DecideNamesake", &DecideNamesake{}},
+		{"RemoveIdentity", &RemoveIdentity{}},
+		{"SetStaffAddress", &SetStaffAddress{}},
+	}},
+	{0, EraseRecords, []namedCommand{{"Erase", &Erase{}}}},
+	{0, RunNode, []namedCommand{
+		{"AddAuditCounts", &AddAuditCounts{}},
+		{"AdmitIdentity", &AdmitIdentity{}},
+		{"AdmitNode", &AdmitNode{}},
+		{"AwaitAddress", &AwaitAddress{}},
+		{"BanNetwork", &BanNetwork{}},
+		{"BeginBackup", &BeginBackup{}},
+		{"BeginLines", &BeginLines{}},
+		{"CheckDigest", &CheckDigest{}},
+		{"ClaimMail", &ClaimMail{}},
+		{"ClaimSMS", &ClaimSMS{}},
+		{"CloseLibraryLink", &CloseLibraryLink{}},
+		{"CloseSession", &CloseSession{}},
+		{"ComposeMail", &ComposeMail{}},
+		{"ConfigureWebhooks", &ConfigureWebhooks{}},
+		{"ConfirmDeskKey", &ConfirmDeskKey{}},
+		{"ConfirmErasure", &ConfirmErasure{}},
+		{"ContinueErasure", &ContinueErasure{}},
+		{"ContinueUndo", &ContinueUndo{}},
+		{"CountFAQMiss", &CountFAQMiss{}},
+		{"CountFAQViews", &CountFAQViews{}},
+		{"IdentityGone", &DisableIdentity{}},
+		{"DisableIdle", &DisableIdle{}},
+		{"DisownChanges", &DisownChanges{}},
+		{"EndImport", &EndImport{}},
+		{"Expire", &Expire{}},
+		{"FailComposition", &FailComposition{}},
+		{"Fire", &FireTimer{}},
+		{"ForgetFiles", &ForgetFiles{}},
+		{"ImportConversation", &ImportConversation{}},
+		{"IngestMail", &IngestMail{}},
+		{"IngestSMS", &IngestSMS{}},
+		{"IngestStaffMail", &IngestStaffMail{}},
+		{"JumpTime", &JumpTime{}},
+		{"LockCertificate", &LockCertificate{}},
+		{"LoseSession", &LoseSession{}},
+		{"MovePositions", &MovePositions{}},
+		{"MovePosition", &MovePosition{}},
+		{"MoveWebPosition", &MoveWebPosition{}},
+		{"NameBrowser", &NameBrowser{}},
+		{"NodeDown", &NodeDown{}},
+		{"NodeUp", &NodeUp{}},
+		{"NoteLineRequest", &NoteLineRequest{}},
+		{"NoteNamesake", &NoteNamesake{}},
+		{"NoteSubscription", &NoteSubscription{}},
+		{"OpenLibraryLink", &OpenLibraryLink{}},
+		{"OpenWebSession", &OpenWebSession{}},
+		{"ProposeWording", &ProposeWording{}},
+		{"QueueChangeNotice", &QueueChangeNotice{}},
+		{"QueueNotice", &QueueNotice{}},
+		{"QueueStaffNotice", &QueueStaffNotice{}},
+		{"RaiseLevel", &RaiseLevel{}},
+		{"RecoverDesk", &RecoverDesk{}},
+		{"RemovePushBrowser", &RemovePushBrowser{}},
+		{"RemovePushDevice", &RemovePushDevice{}},
+		{"ReplaceLink", &ReplaceLink{}},
+		{"ReportBackup", &ReportBackup{}},
+		{"ReportFAQScan", &ReportFAQScan{}},
+		{"ReportHelp", &ReportHelp{}},
+		{"ReportMailAccount", &ReportMailAccount{}},
+		{"ReportOverdue", &ReportOverdue{}},
+		{"ReportSMS", &ReportSMS{}},
+		{"ReportSignIn", &ReportSignIn{}},
+		{"ReportWebhook", &ReportWebhook{}},
+		{"ResealSecret", &ResealSecret{}},
+		{"ReserveImport", &ReserveImport{}},
+		{"RevokeLink", &RevokeLink{}},
+		{"SaveAttachments", &SaveAttachments{}},
+		{"SendDigest", &SendDigest{}},
+		{"SetAlertTargets", &SetAlertTargets{}},
+		{"SetCalendar", &SetCalendar{}},
+		{"SetCertificateItem", &SetCertificateItem{}},
+		{"SetMailFindings", &SetMailFindings{}},
+		{"SetMailLearnt", &SetMailObservations{}},
+		{"SetPushBrowser", &SetPushBrowser{}},
+		{"SetPushDevice", &SetPushDevice{}},
+		{"SetPushKey", &SetPushKey{}},
+		{"TouchWebSession", &TouchWebSession{}},
+		{"UnlockCertificate", &UnlockCertificate{}},
+		{"UseLink", &UseLink{}},
+		{"UseSecondFactor", &UseSecondFactor{}},
+	}},
 
-		{level17, varies, []Command{&SetTranscriptAddress{}, &RenameFAQTopic{}}},
-	}
+	{level17, varies, []namedCommand{
+		{"SetTranscriptAddress", &SetTranscriptAddress{}},
+		{"RenameFAQTopic", &RenameFAQTopic{}},
+	}},
 }
 
 // knownCommand is a type of command that the log can hold.
@@ -109,23 +340,40 @@ type knownCommand struct {
 // knownCommands maps names in the log to commands.
 var knownCommands = sync.OnceValue(func() map[string]knownCommand {
 	known := map[string]knownCommand{}
-	for _, of := range commandList() {
+	for _, of := range commandList {
 		for _, c := range of.commands {
-			known[CommandName(c)] = knownCommand{reflect.TypeOf(c).Elem(), of.level, of.permission}
+			known[c.name] = knownCommand{reflect.TypeOf(c.zero).Elem(), of.level, of.permission}
 		}
 	}
 	return known
 })
 
-// renamedCommand is implemented by commands whose type name differs from their name in the log.
-type renamedCommand interface{ loggedAs() string }
-
-// CommandName returns the name of a command in the log: that of its type, unless the type was renamed.
-func CommandName(x Command) string {
-	if r, ok := x.(renamedCommand); ok {
-		return r.loggedAs()
+// commandNames maps the types of commands to their names in the log.
+var commandNames = sync.OnceValue(func() map[reflect.Type]string {
+	names := map[reflect.Type]string{}
+	for name, known := range knownCommands() {
+		names[known.kind] = name
 	}
-	return reflect.TypeOf(x).Elem().Name()
+	return names
+})
+
+// CommandName returns the name of a command in the log, which can differ from that of its type.
+func CommandName(x Command) string {
+	kind := reflect.TypeOf(x).Elem()
+	if name, ok := commandNames()[kind]; ok {
+		return name
+	}
+	return kind.Name() // a test's own command
+}
+
+// Commands returns a new zero value of every command.
+func Commands() (all []Command) {
+	for _, of := range commandList {
+		for _, c := range of.commands {
+			all = append(all, newCommand(c.name))
+		}
+	}
+	return all
 }
 
 // RequiredLevel returns the feature level that a desk needs before a command may be proposed. Older

@@ -29,12 +29,13 @@ func listedCommands(t *testing.T) map[string]string {
 			continue
 		}
 		commands, ok := row.Elts[2].(*ast.CompositeLit)
-		if !ok || types.ExprString(commands.Type) != "[]Command" {
+		if !ok || types.ExprString(commands.Type) != "[]namedCommand" {
 			continue
 		}
 
 		for _, command := range commands.Elts {
-			name := types.ExprString(command.(*ast.UnaryExpr).X.(*ast.CompositeLit).Type)
+			zero := command.(*ast.CompositeLit).Elts[1]
+			name := types.ExprString(zero.(*ast.UnaryExpr).X.(*ast.CompositeLit).Type)
 			permissions[name] = types.ExprString(row.Elts[1])
 		}
 	}

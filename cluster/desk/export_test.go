@@ -111,14 +111,6 @@ func texts(v reflect.Value, field string, f func(field string, text *string)) {
 	}
 }
 
-// Commands returns a new zero value of every command.
-func Commands() (all []Command) {
-	for _, of := range commandList() {
-		all = append(all, of.commands...)
-	}
-	return all
-}
-
 // Rewind stores an earlier feature level, and clears the fields of later ones. It spares the audit log,
 // whose entries are chained by their hashes.
 func Rewind(tx Tx, level uint64) {

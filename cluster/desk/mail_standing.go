@@ -190,8 +190,6 @@ func (x *MailObservations) key() key     { return key(x.Account) }
 // SetMailObservations stores an account's MailObservations.
 type SetMailObservations struct{ Observations MailObservations }
 
-func (*SetMailObservations) loggedAs() string { return "SetMailLearnt" }
-
 func (x *SetMailObservations) apply(s *state) (Reply, error) {
 	v := x.Observations
 	if !s.isMailAccount(v.Account) {

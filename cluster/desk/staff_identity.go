@@ -266,8 +266,6 @@ func sameStaff(a, b *Staff) bool {
 // allowed groups. It fails with Conflict for the last admin.
 type DisableIdentity struct{ Issuer, Subject string }
 
-func (*DisableIdentity) loggedAs() string { return "IdentityGone" }
-
 func (x *DisableIdentity) apply(s *state) (Reply, error) {
 	id := get[Identity](s, identityKey(x.Issuer, x.Subject))
 	if id == nil {

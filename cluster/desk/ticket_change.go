@@ -385,8 +385,6 @@ type MarkTicketRead struct {
 	Draft  uint64   `since:"8"` // the Draft.Version whose files and choices were shown with them
 }
 
-func (*MarkTicketRead) loggedAs() string { return "SeeTicket" }
-
 func (x *MarkTicketRead) apply(s *state) (Reply, error) {
 	t, err := s.ticketOrErased(x.Ticket)
 	if err != nil {

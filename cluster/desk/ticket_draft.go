@@ -199,8 +199,6 @@ type AddDraftLine struct {
 	ID     string `since:"5"` // XMPP message ID, for ChangeDraftLine
 }
 
-func (*AddDraftLine) loggedAs() string { return "DraftLine" }
-
 func (x *AddDraftLine) apply(s *state) (Reply, error) {
 	err := firstError(checkText(x.Text, FieldText), checkShort(x.Resend, "resend", 64), checkShort(x.ID, FieldID, 256))
 	if err != nil {
@@ -399,8 +397,6 @@ type SendDraft struct {
 	To     string      `since:"9"` // space-separated addresses; set if and only if Reader.NeedsRecipients
 }
 
-func (*SendDraft) loggedAs() string { return "DraftSend" }
-
 func (x *SendDraft) apply(s *state) (Reply, error) {
 	t, d, err := s.actorDraft(x.Ticket)
 	if err != nil {
@@ -458,8 +454,6 @@ type DiscardDraft struct {
 	Last   bool
 	File   string `since:"9"` // remove only this file
 }
-
-func (*DiscardDraft) loggedAs() string { return "DraftDrop" }
 
 func (x *DiscardDraft) apply(s *state) (Reply, error) {
 	t, d, err := s.actorDraft(x.Ticket)

@@ -86,8 +86,6 @@ func (s *state) stopTimers(chat uint64, kinds ...DueKind) {
 // FireTimer runs a timer if it is still set to the same time.
 type FireTimer struct{ Due Due }
 
-func (*FireTimer) loggedAs() string { return "Fire" }
-
 func (x *FireTimer) apply(s *state) (Reply, error) {
 	d := get[Due](s, x.Due.key())
 	if d == nil || d.At != x.Due.At || d.At > s.now {

@@ -9,7 +9,6 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
-	"regexp"
 	"runtime"
 	"slices"
 	"sync"
@@ -66,18 +65,10 @@ var exemptCommands = map[string]string{
 	"DismissOverlooked": "it clears a list that only the conversion of a desk below level 4 fills",
 }
 
-// commandNames returns the type names of all commands, which package desk does not export.
-func commandNames(t *testing.T) (names []string) {
-	source, err := os.ReadFile("../../../cluster/desk/command.go")
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	for _, match := range regexp.MustCompile(`&([A-Z]\w*)\{\}`).FindAllSubmatch(source, -1) {
-		names = append(names, string(match[1]))
-	}
-	if !slices.Contains(names, "OpenChat") {
-		t.Fatalf("got commands %v, want those of commandList", names)
+// commandNames returns the type names of all commands.
+func commandNames() (names []string) {
+	for _, c := range desk.Commands() {
+		names = append(names, typeName(c))
 	}
 	return names
 }
@@ -94,7 +85,7 @@ func requireGenerators(t *testing.T) {
 		source = append(source, text...)
 	}
 
-	missing := slices.DeleteFunc(commandNames(t), func(name string) bool {
+	missing := slices.DeleteFunc(commandNames(), func(name string) bool {
 		return exemptCommands[name] != "" || bytes.Contains(source, []byte("desk."+name))
 	})
 	if len(missing) > 0 {
@@ -108,7 +99,7 @@ func TestEverythingIsReached(t *testing.T) {
 	requireGenerators(t)
 	testenv.Long(t)
 
-	missing := slices.AppendSeq(commandNames(t), maps.Keys(promises))
+	missing := slices.AppendSeq(commandNames(), maps.Keys(promises))
 	attempts := map[string]Entry{}
 
 	seed := uint64(0)

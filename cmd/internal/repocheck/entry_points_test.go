@@ -8,8 +8,8 @@ import (
 	"go/parser"
 	"go/token"
 	"maps"
-	"os"
 	"path/filepath"
+	"reflect"
 	"regexp"
 	"slices"
 	"strings"
@@ -57,13 +57,8 @@ var allowedDuplicates = map[string]string{
 // commandBuilders maps each log command to the entry point files that construct it.
 func commandBuilders(t *testing.T) map[string][]string {
 	commands := map[string]bool{}
-	list, err := os.ReadFile(filepath.Join(root(t), "cluster/desk/command.go"))
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	for _, found := range regexp.MustCompile(`&(\w+)\{\}`).FindAllStringSubmatch(string(list), -1) {
-		commands[found[1]] = true
+	for _, c := range desk.Commands() {
+		commands[reflect.TypeOf(c).Elem().Name()] = true
 	}
 
 	builders := map[string][]string{}

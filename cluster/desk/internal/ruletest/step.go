@@ -9,6 +9,7 @@ import (
 	"reflect"
 	"strconv"
 	"strings"
+	"sync"
 
 	"refdesk/cluster/desk"
 )
@@ -50,23 +51,22 @@ func (w *world) command(name string, args []string) desk.Command {
 
 // newCommand returns an empty command, given the name of its Go type.
 func newCommand(name string) desk.Command {
-	renamed := []desk.Command{
-		&desk.AddDraftLine{}, &desk.AskStillThere{}, &desk.DisableIdentity{}, &desk.DiscardDraft{}, &desk.FireTimer{},
-		&desk.MarkTicketRead{}, &desk.RequestContact{}, &desk.SendDraft{}, &desk.SetMailObservations{},
-	}
-	for _, c := range renamed {
-		if reflect.TypeOf(c).Elem().Name() == name {
-			return c
-		}
-	}
-
-	// The others have the same name in the log. DecodeCommand finds the type even if the fields are missing.
-	c, _ := desk.DecodeCommand(append([]byte{desk.Level, byte(len(name))}, name...))
-	if c == nil {
+	kind, ok := commandTypes()[name]
+	if !ok {
 		panic("unknown command " + name)
 	}
-	return reflect.New(reflect.TypeOf(c).Elem()).Interface().(desk.Command)
+	return reflect.New(kind).Interface().(desk.Command)
 }
+
+// commandTypes maps the names of the commands' Go types to those types.
+var commandTypes = sync.OnceValue(func() map[string]reflect.Type {
+	kinds := map[string]reflect.Type{}
+	for _, c := range desk.Commands() {
+		kind := reflect.TypeOf(c).Elem()
+		kinds[kind.Name()] = kind
+	}
+	return kinds
+})
 
 // runBuiltin runs a step that is not a command.
 func (w *world) runBuiltin(keyword string, args []string) string {
