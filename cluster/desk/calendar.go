@@ -5,7 +5,9 @@ package desk
 import "slices"
 
 // Interval is a span of time that excludes its end.
-type Interval struct{ From, To Time }
+type Interval struct {
+	From, To Time `rewind:"keep"`
+}
 
 // Contains reports whether t is within the interval.
 func (i Interval) Contains(t Time) bool { return i.From <= t && t < i.To }

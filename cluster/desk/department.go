@@ -70,8 +70,8 @@ type Department struct {
 
 	RecordsText bool `since:"9"` // its recorded questions may have a QuestionText
 
-	OutageUntil   Time `since:"15"` // when OutageNotice is removed; 0 = never
-	ShowsDayNames bool `since:"15"` // patrons see the names of its holidays and special days
+	OutageUntil   Time `since:"15" rewind:"keep"` // when OutageNotice is removed; 0 = never
+	ShowsDayNames bool `since:"15"`               // patrons see the names of its holidays and special days
 
 	// The library's own words for patrons, as plain text without placeholders.
 	UnansweredText string `since:"15"` // in a chat that no one has answered in time
@@ -84,7 +84,7 @@ type Department struct {
 
 	// The lead's notice for the department's members. Patrons never get it.
 	StaffNotice      string `since:"16" text:"words,17"`
-	StaffNoticeUntil Time   `since:"16"` // when StaffNotice is deleted
+	StaffNoticeUntil Time   `since:"16" rewind:"keep"` // when StaffNotice is deleted
 }
 
 // PatronName returns the name shown to patrons: PublicName, or Name if that is empty.

@@ -42,7 +42,7 @@ type MailAccount struct {
 	AuthURL     string // OAuth endpoint; "" = the provider's default
 	TokenURL    string
 	DeviceURL   string
-	SecretEnds  Time   // when the client secret expires, 0 = not known
+	SecretEnds  Time   `rewind:"keep"` // when the client secret expires, 0 = not known
 	Off         bool   // disabled: neither sends nor reads
 	Version     uint64 // incremented on every change
 	Confirmed   bool   `since:"4"` // an admin confirmed that the mailbox is the library's; see Unconfirmed

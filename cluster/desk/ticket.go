@@ -63,7 +63,7 @@ type Ticket struct {
 
 	Check AnswerCheck `since:"9"`
 
-	PostponedUntil Time   `since:"4"`                  // end of the snooze; 0 = not snoozed
+	PostponedUntil Time   `since:"4" rewind:"keep"`    // end of the snooze; 0 = not snoozed
 	PostponedBy    string `since:"4" departure:"skip"` // account
 	Back           bool   `since:"4"`                  // returned from a snooze and not handled since
 	Spam           bool   `since:"4"`

@@ -26,7 +26,7 @@ const MaxAbsence = 366 * 24 * time.Hour
 
 // Absence holds a staff member's out-of-office settings.
 type Absence struct {
-	Until  Time   // return date; 0 = not set
+	Until  Time   `rewind:"keep"`    // return date; 0 = not set
 	Deputy string `departure:"skip"` // account that covers for them, also on rota days off; "" = their department
 }
 

@@ -100,12 +100,6 @@ func (d *Due) followsCalendar() bool {
 	return d.Kind == DuePostponed || d.Kind == DueRota || d.Kind == DueDuty || d.Kind == DueOutage || d.Kind == DueStaffNoticeEnd
 }
 
-// calendarFields names the types and fields that hold dates chosen by people. These do not depend
-// on the clock, so a rewind leaves them alone.
-var calendarFields = []string{
-	"Interval", "Absence", "Ticket.PostponedUntil", "MailAccount.SecretEnds", "Department.OutageUntil", "Department.StaffNoticeUntil",
-}
-
 func (m timeShift) of(t Time) Time {
 	if t < m.first {
 		return t
@@ -113,7 +107,8 @@ func (m timeShift) of(t Time) Time {
 	return max(m.floor, t.Add(m.by))
 }
 
-// apply shifts every Time within v, and reports whether it changed any.
+// apply shifts every Time within v, and reports whether it changed any. It skips the fields tagged
+// `rewind:"keep"`, which hold dates that people chose and so do not depend on the clock.
 func (m timeShift) apply(v reflect.Value) (changed bool) {
 	t := v.Type()
 	switch {
@@ -125,9 +120,9 @@ func (m timeShift) apply(v reflect.Value) (changed bool) {
 		for i := range v.Len() {
 			changed = m.apply(v.Index(i)) || changed
 		}
-	case t.Kind() == reflect.Struct && !slices.Contains(calendarFields, t.Name()):
+	case t.Kind() == reflect.Struct:
 		for i := range t.NumField() {
-			if v.Field(i).CanSet() && !slices.Contains(calendarFields, t.Name()+"."+t.Field(i).Name) {
+			if v.Field(i).CanSet() && t.Field(i).Tag.Get("rewind") != "keep" {
 				changed = m.apply(v.Field(i)) || changed
 			}
 		}
