@@ -18,8 +18,8 @@ import (
 // sweepIndex spares the sweeper from downloading an email that stays more than once per node. It holds
 // only hashes. Nothing is deleted on its word, so it may be stale, damaged or lost.
 type sweepIndex struct {
-	Scope   string                           // what the entries depend on, apart from the email
-	Folders map[string]map[string]filedEmail // by full name and indexKey
+	Scope   string                           `json:"Scope"`   // what the entries depend on, apart from the email
+	Folders map[string]map[string]filedEmail `json:"Folders"` // by full name and indexKey
 
 	unsaved bool
 }

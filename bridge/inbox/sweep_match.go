@@ -15,12 +15,15 @@ import (
 
 // filedEmail leads from an email in one of our folders to its desk.MailIn records.
 type filedEmail struct {
-	Department string // that would receive it now
-	Keys       []recordKey
+	Department string      `json:"Department"` // that would receive it now
+	Keys       []recordKey `json:"Keys"`
 }
 
 // recordKey identifies a desk.MailIn record, which need not exist.
-type recordKey struct{ Group, Dedupe string }
+type recordKey struct {
+	Group  string `json:"Group"`
+	Dedupe string `json:"Dedupe"`
+}
 
 // identify downloads an email of the selected folder and indexes it. It returns false if it is gone.
 func (p *sweepPass) identify(ctx context.Context, x messageInfo) (bool, error) {

@@ -21,7 +21,7 @@ import (
 type interruption struct {
 	// Last is the log's last index, or nil if the log has not been read yet. Once the log ends
 	// elsewhere, the node has run again, and the record is obsolete.
-	Last *uint64
+	Last *uint64 `json:"Last"`
 }
 
 func interruptionFile(dir string) string { return filepath.Join(dir, "interrupted.json") }

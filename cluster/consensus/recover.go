@@ -26,7 +26,7 @@ import (
 // recoveryMarker is the content of recover.json, which exists from a forced recovery until
 // finishRecovery has committed it.
 type recoveryMarker struct {
-	ID string // idempotency key
+	ID string `json:"ID"` // idempotency key
 }
 
 func recoveryFile(dir string) string { return filepath.Join(dir, "recover.json") }

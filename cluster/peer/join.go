@@ -44,16 +44,17 @@ type JoinRequest struct {
 
 // JoinReply contains what a new node needs.
 type JoinReply struct {
-	CA, Cert []byte            // PEM
-	Server   []byte            `json:"Door"` // PEM certificate for HTTPS and XMPP, with the same key
-	DeskKey  []byte            // the secret that all nodes share
-	Members  map[string]string // host:port by id, the new node included
-	Shared   string            // the configuration that all nodes share, TOML
+	CA      []byte            `json:"CA"`
+	Cert    []byte            `json:"Cert"`    // PEM
+	Server  []byte            `json:"Door"`    // PEM certificate for HTTPS and XMPP, with the same key
+	DeskKey []byte            `json:"DeskKey"` // the secret that all nodes share
+	Members map[string]string `json:"Members"` // host:port by id, the new node included
+	Shared  string            `json:"Shared"`  // the configuration that all nodes share, TOML
 }
 
 type joinAnswer struct {
 	JoinReply
-	Refusal string `json:",omitempty"`
+	Refusal string `json:"Refusal,omitempty"`
 }
 
 // ErrJoinRefused means that the cluster rejected the request. Trying another node will not help.

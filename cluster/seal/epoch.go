@@ -32,16 +32,17 @@ const (
 
 // state is written once, when the log is first opened with keys.
 type state struct {
-	Version int
-	Plain   uint64 // entries below this index predate encryption
+	Version int    `json:"Version"`
+	Plain   uint64 `json:"Plain"` // entries below this index predate encryption
 }
 
 // closeRecord is written when the log is closed cleanly, so that the next process doesn't have to
 // read the whole log.
 type closeRecord struct {
-	Version     int
-	First, Last uint64
-	High        map[uint64]uint64 // by epoch: the highest index sealed under it
+	Version int               `json:"Version"`
+	First   uint64            `json:"First"`
+	Last    uint64            `json:"Last"`
+	High    map[uint64]uint64 `json:"High"` // by epoch: the highest index sealed under it
 }
 
 const fileVersion = 1

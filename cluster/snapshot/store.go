@@ -26,13 +26,14 @@ import (
 // Marker says that the database durably contains everything up to a log entry. Raft treats it as a
 // snapshot.
 type Marker struct {
-	Version     int
-	ID          string
-	Index, Term uint64             // Raft's position, including entries that change no records
-	Applied     uint64             // the last entry that the database must contain
-	Config      raft.Configuration // as of ConfigIndex
-	ConfigIndex uint64
-	Copy        string `json:",omitempty"` // name of a received database that will replace ours
+	Version     int                `json:"Version"`
+	ID          string             `json:"ID"`
+	Index       uint64             `json:"Index"`
+	Term        uint64             `json:"Term"`    // Raft's position, including entries that change no records
+	Applied     uint64             `json:"Applied"` // the last entry that the database must contain
+	Config      raft.Configuration `json:"Config"`  // as of ConfigIndex
+	ConfigIndex uint64             `json:"ConfigIndex"`
+	Copy        string             `json:"Copy,omitempty"` // name of a received database that will replace ours
 }
 
 // Version is the newest layout of markers.

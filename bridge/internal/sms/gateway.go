@@ -57,8 +57,8 @@ var errUnsigned = errors.New("the signature or secret is missing or wrong")
 
 // secrets is the plaintext of desk.SMSNumber.Sealed.
 type secrets struct {
-	Password string // Twilio's auth token, or Kannel's sendsms password
-	Inbound  string // authenticates Kannel's requests
+	Password string `json:"Password"` // Twilio's auth token, or Kannel's sendsms password
+	Inbound  string `json:"Inbound"`  // authenticates Kannel's requests
 }
 
 // account is what a gateway needs to know about its number.

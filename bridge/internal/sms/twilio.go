@@ -98,7 +98,12 @@ func (t twilio) Fetch(ctx context.Context, id string) (message, error) {
 
 // twilioMessage is a Message resource.
 type twilioMessage struct {
-	SID, From, To, Body, Status, Direction string
+	SID       string `json:"SID"`
+	From      string `json:"From"`
+	To        string `json:"To"`
+	Body      string `json:"Body"`
+	Status    string `json:"Status"`
+	Direction string `json:"Direction"`
 
 	Created   string `json:"date_created"`
 	Media     string `json:"num_media"`

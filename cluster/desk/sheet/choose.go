@@ -13,13 +13,13 @@ import (
 
 // sheetChoice records which sheet of a workbook was read. The child process sends it as JSON.
 type sheetChoice struct {
-	Sheet string
-	First bool     // it is the workbook's first sheet
-	Alike []string // unread sheets with equally many recognised headings
-	Other []string // further unread sheets with data
+	Sheet string   `json:"Sheet"`
+	First bool     `json:"First"` // it is the workbook's first sheet
+	Alike []string `json:"Alike"` // unread sheets with equally many recognised headings
+	Other []string `json:"Other"` // further unread sheets with data
 
-	Hidden  []string           `json:",omitempty"` // the names of all hidden sheets
-	Serials map[cellID]float64 // read only for grids
+	Hidden  []string           `json:"Hidden,omitempty"` // the names of all hidden sheets
+	Serials map[cellID]float64 `json:"Serials"`          // read only for grids
 	layout
 }
 

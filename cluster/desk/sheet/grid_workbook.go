@@ -21,7 +21,10 @@ type cellID int
 func cellAt(line, column int) cellID { return cellID(line*maxColumns + column) }
 
 // span is the number of further columns and rows that a merged cell covers.
-type span struct{ Across, Down int }
+type span struct {
+	Across int `json:"Across"`
+	Down   int `json:"Down"`
+}
 
 // readDetails records what k needs from the chosen sheet beyond the text of its cells.
 func (c *sheetChoice) readDetails(book *excelize.File, k Kind) (err error) {

@@ -18,11 +18,11 @@ import (
 
 // layout is what a sheet shows beyond the text of its cells.
 type layout struct {
-	Merged map[cellID]span `json:",omitempty"` // only those among the headings, unless the Kind fills merged cells
+	Merged map[cellID]span `json:"Merged,omitempty"` // only those among the headings, unless the Kind fills merged cells
 
-	HiddenLines   intervals       `json:",omitempty"`
-	HiddenColumns intervals       `json:",omitempty"`
-	Struck        map[cellID]bool `json:",omitempty"` // all or part of the text is struck out
+	HiddenLines   intervals       `json:"HiddenLines,omitempty"`
+	HiddenColumns intervals       `json:"HiddenColumns,omitempty"`
+	Struck        map[cellID]bool `json:"Struck,omitempty"` // all or part of the text is struck out
 }
 
 func newLayout() layout {

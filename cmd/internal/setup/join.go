@@ -42,7 +42,10 @@ type JoinOptions struct {
 }
 
 // joinAttempt is what a machine stores about joining, so that it can continue after a crash.
-type joinAttempt struct{ ID, Address string }
+type joinAttempt struct {
+	ID      string `json:"ID"`
+	Address string `json:"Address"`
+}
 
 // Joined is the result of Join.
 type Joined struct {

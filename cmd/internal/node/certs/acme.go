@@ -54,20 +54,20 @@ const (
 
 // storedCert is the stored form of the certificate that all nodes share.
 type storedCert struct {
-	Directory string // ACME directory URL
-	Chain     []byte // PEM
-	Key       []byte // PEM
-	DeskKey   string // desk key hash; a rekey forces a new order, as former nodes know Key
+	Directory string `json:"Directory"` // ACME directory URL
+	Chain     []byte `json:"Chain"`     // PEM
+	Key       []byte `json:"Key"`       // PEM
+	DeskKey   string `json:"DeskKey"`   // desk key hash; a rekey forces a new order, as former nodes know Key
 }
 
 // attempt is the result of the last order.
 type attempt struct {
-	Directory string
-	Account   string `json:",omitempty"` // external account binding (EAB) key ID
-	Names     []string
-	Failed    int       // consecutive failures
+	Directory string    `json:"Directory"`
+	Account   string    `json:"Account,omitempty"` // external account binding (EAB) key ID
+	Names     []string  `json:"Names"`
+	Failed    int       `json:"Failed"`  // consecutive failures
 	Problem   string    `json:"Trouble"` // empty on success
-	Again     time.Time // earliest time for another order with the same names
+	Again     time.Time `json:"Again"`   // earliest time for another order with the same names
 }
 
 // acmeManager obtains one ACME certificate for the whole cluster. One node places the orders. The

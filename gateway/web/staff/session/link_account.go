@@ -27,7 +27,7 @@ const linkOfferTTL = 10 * time.Minute
 // linkOffer is a freshly authenticated OIDC identity. The confirmation form carries it sealed, to
 // prevent tampering.
 type linkOffer struct {
-	Command *desk.AdmitIdentity
+	Command *desk.AdmitIdentity `json:"Command"`
 }
 
 // linkAccountData is the template data for the confirmation form.

@@ -35,14 +35,14 @@ const (
 // oidcState is the state of an OIDC flow in progress.
 type oidcState struct {
 	signon.Attempt
-	Next   string
-	Join   string // local account to link; "" for a sign-in
-	Choose bool   // the provider was asked to prompt
+	Next   string `json:"Next"`
+	Join   string `json:"Join"`   // local account to link; "" for a sign-in
+	Choose bool   `json:"Choose"` // the provider was asked to prompt
 
-	Invitation string // token of the invitation that the user is accepting
+	Invitation string `json:"Invitation"` // token of the invitation that the user is accepting
 
-	Anew    bool   // the flow is a reauthentication
-	Waiting string // sealed pendingForm to resume afterwards
+	Anew    bool   `json:"Anew"`    // the flow is a reauthentication
+	Waiting string `json:"Waiting"` // sealed pendingForm to resume afterwards
 }
 
 // StartProviderSignIn handles GET /sign-in/provider and redirects to the provider's page.

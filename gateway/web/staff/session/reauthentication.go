@@ -140,8 +140,9 @@ func (s *Service) Open(who *Identity, purpose, sealed string) string {
 
 // pendingForm is a submitted form that is deferred until the user reauthenticates.
 type pendingForm struct {
-	Action, Back string
-	Values       url.Values
+	Action string     `json:"Action"`
+	Back   string     `json:"Back"`
+	Values url.Values `json:"Values"`
 }
 
 // confirmData is the template data for the reauthentication page.
