@@ -9,6 +9,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/sheet"
+	"refdesk/cluster/lib/textutil"
 	"refdesk/cmd/internal/shell"
 )
 
@@ -97,7 +98,7 @@ func valueFlags(c *sheet.ValueColumn, v *sheet.Value) string {
 
 // quoteChoice quotes a flag's argument for a shell, in the manual's double quotes where they are safe.
 func quoteChoice(choice string) string {
-	choice = sheet.Clean(choice)
+	choice = textutil.Clean(choice)
 	if strings.ContainsAny(choice, "\"$`\\!") {
 		return shell.Quote(choice)
 	}

@@ -14,6 +14,7 @@ import (
 	"text/tabwriter"
 
 	"refdesk/cluster/desk/sheet"
+	"refdesk/cluster/lib/textutil"
 	"refdesk/cmd/internal/ctl"
 )
 
@@ -83,9 +84,9 @@ func (m *importMapping) setValue(heading, text, choice string) {
 		m.Values[heading] = map[string]string{}
 	}
 
-	text = sheet.Clean(text)
-	folded := sheet.Fold(text)
-	maps.DeleteFunc(m.Values[heading], func(other, _ string) bool { return sheet.Fold(other) == folded })
+	text = textutil.Clean(text)
+	folded := textutil.Fold(text)
+	maps.DeleteFunc(m.Values[heading], func(other, _ string) bool { return textutil.Fold(other) == folded })
 	m.Values[heading][text] = strings.TrimSpace(choice)
 }
 

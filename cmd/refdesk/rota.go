@@ -14,6 +14,7 @@ import (
 	"refdesk/cluster/desk/rota"
 	"refdesk/cluster/desk/sheet"
 	"refdesk/cmd/internal/node/adminapi"
+	"refdesk/gateway/format/rotafile"
 )
 
 // rotaFlag defines --department, which selects the rota.
@@ -73,7 +74,7 @@ func (in *invocation) printDays(days []rota.OutlookDay) {
 func rotaImport(ctx context.Context, in *invocation) error {
 	department := in.rotaFlag()
 	dates := in.datesFlag()
-	f, err := in.importFlags(rota.Names(), "a calendar (.ics), a spreadsheet (.csv, .xlsx)")
+	f, err := in.importFlags(rotafile.Names(), "a calendar (.ics), a spreadsheet (.csv, .xlsx)")
 	if err != nil {
 		return err
 	}
@@ -81,8 +82,8 @@ func rotaImport(ctx context.Context, in *invocation) error {
 		return err
 	}
 
-	data, err := readUpTo(f.name, rota.MaxFile+1)
-	if err == nil && len(data) <= rota.MaxFile { // a larger file is cut off, and refused below
+	data, err := readUpTo(f.name, rotafile.MaxFile+1)
+	if err == nil && len(data) <= rotafile.MaxFile { // a larger file is cut off, and refused below
 		err = in.importPrompter(f).settleEncoding(ctx, f.name, data, &f.mapping.Encoding)
 	}
 	if err != nil {
@@ -95,10 +96,10 @@ func rotaImport(ctx context.Context, in *invocation) error {
 	}
 
 	order := map[string]rota.DateOrder{"": rota.Unsure, "day": rota.DayFirst, "month": rota.MonthFirst}[*dates]
-	var parsed rota.Imported
+	var parsed rotafile.Imported
 	read := func(given sheet.Given) (_ sheet.Report, err error) {
-		options := rota.ImportOptions{Order: order, Given: given, Current: current.Rota.Shifts, Special: current.Special}
-		parsed, err = rota.Import(data, current.Department, current.Staff, time.Now(), options)
+		options := rotafile.ImportOptions{Order: order, Given: given, Current: current.Rota.Shifts, Special: current.Special}
+		parsed, err = rotafile.Import(data, current.Department, current.Staff, time.Now(), options)
 		if _, ok := errors.AsType[*rota.AmbiguousDates](err); ok {
 			err = fmt.Errorf("%w; specify --dates day or --dates month", err)
 		}

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/sheet"
+	"refdesk/cluster/lib/textutil"
 )
 
 const (
@@ -75,7 +75,7 @@ func openingNames(text string) (names []string) {
 		}
 
 		end += len(word)
-		name := sheet.Fold(opening[:end])
+		name := textutil.Fold(opening[:end])
 		rest := strings.ToLower(moreNamesRE.ReplaceAllString(opening[end:], ""))
 
 		endsGreeting := greeting != nil && sentenceEndRE.MatchString(rest)

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/sheet"
+	"refdesk/cluster/lib/textutil"
 	"refdesk/gateway/internal/colleague"
 )
 
@@ -82,8 +82,8 @@ func hasAllWords(name string, texts ...string) bool {
 
 // matchesAllWords is like hasAllWords, but compares words with match.
 func matchesAllWords(name string, texts []string, match func(word, want string) bool) bool {
-	words := strings.FieldsFunc(sheet.Fold(strings.Join(texts, " ")), notLetter)
-	for want := range strings.FieldsFuncSeq(sheet.Fold(name), notLetter) {
+	words := strings.FieldsFunc(textutil.Fold(strings.Join(texts, " ")), notLetter)
+	for want := range strings.FieldsFuncSeq(textutil.Fold(name), notLetter) {
 		if !slices.ContainsFunc(words, func(word string) bool { return match(word, want) }) {
 			return false
 		}

@@ -17,6 +17,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/sheet"
+	"refdesk/cluster/lib/textutil"
 	"refdesk/cluster/lifetime"
 	"refdesk/gateway/limit"
 )
@@ -113,7 +114,7 @@ func (d *Directory) LookUp(ctx context.Context, actor desk.Actor, text string) (
 		return nil, 0, err
 	}
 
-	text = sheet.Clean(text)
+	text = textutil.Clean(text)
 	if utf8.RuneCountInString(sheet.Key(text)) < 2 || len(text) > maxCell {
 		return nil, 0, &desk.Error{Code: desk.Invalid, Field: desk.FieldName}
 	}

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/sheet"
+	"refdesk/cluster/lib/textutil"
 )
 
 // fileHeader is the first line of a stored directory. Each following line holds one patron as six
@@ -17,7 +17,7 @@ import (
 const fileHeader = "refdesk patrons 1\n"
 
 // aliasSeparator precedes the preferred name in the first name field, and the other ID in the ID
-// field. sheet.Clean removes it from values. Releases without aliases display it as a space, so
+// field. textutil.Clean removes it from values. Releases without aliases display it as a space, so
 // they can still read and search the file.
 const aliasSeparator = "\u00a0"
 
@@ -27,8 +27,8 @@ func Encode(people []desk.Patron) []byte {
 	people = slices.Clone(people)
 	slices.SortStableFunc(people, func(a, b desk.Patron) int {
 		return cmp.Or(
-			strings.Compare(sheet.Fold(a.Last), sheet.Fold(b.Last)),
-			strings.Compare(sheet.Fold(a.First), sheet.Fold(b.First)),
+			strings.Compare(textutil.Fold(a.Last), textutil.Fold(b.Last)),
+			strings.Compare(textutil.Fold(a.First), textutil.Fold(b.First)),
 			strings.Compare(a.ID, b.ID),
 			strings.Compare(a.Email, b.Email),
 		)
@@ -41,9 +41,9 @@ func Encode(people []desk.Patron) []byte {
 			if i > 0 {
 				out = append(out, '\t')
 			}
-			out = append(out, sheet.Clean(f)...)
+			out = append(out, textutil.Clean(f)...)
 			if aliases[i] != "" {
-				out = append(out, aliasSeparator+sheet.Clean(aliases[i])...)
+				out = append(out, aliasSeparator+textutil.Clean(aliases[i])...)
 			}
 		}
 		out = append(out, '\n')

@@ -13,6 +13,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/sheet"
+	"refdesk/cluster/lib/textutil"
 	"refdesk/gateway/wording"
 )
 
@@ -281,5 +282,5 @@ func nameWords(name string) []string {
 		}
 		return ' '
 	}, name)
-	return strings.Fields(sheet.Fold(name))
+	return strings.Fields(textutil.Fold(name))
 }

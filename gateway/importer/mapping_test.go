@@ -10,6 +10,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
 	"refdesk/cluster/desk/sheet"
+	"refdesk/cluster/lib/textutil"
 )
 
 // planMapped plans an import with choices of the form "heading=field" or "heading=value=option".
@@ -83,7 +84,7 @@ func TestMapping(t *testing.T) {
 		for _, row := range p.Rows {
 			got += strings.Join(row.Cells, "|") + " "
 		}
-		if !strings.Contains(sheet.Fold(got), sheet.Fold(tc.want)) {
+		if !strings.Contains(textutil.Fold(got), textutil.Fold(tc.want)) {
 			t.Errorf("%.100q with %q: got %q, want %q", tc.file, tc.choices, got, tc.want)
 		}
 	}

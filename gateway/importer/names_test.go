@@ -7,13 +7,13 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/rota"
 	"refdesk/cluster/desk/sheet"
+	"refdesk/gateway/format/rotafile"
 )
 
 // A heading says one thing in each kind of table, so that the same file is always read in the same way.
 func TestHeadingsAreUnambiguous(t *testing.T) {
-	all := map[string]sheet.Names{"shifts": rota.Names()}
+	all := map[string]sheet.Names{"shifts": rotafile.Names()}
 	for _, kind := range []desk.ImportKind{desk.ImportedFAQs, desk.ImportedReplies, desk.ImportedStaff, desk.ImportedPatrons, desk.ImportedChats} {
 		all[string(kind)] = KindOf(kind).Names
 	}

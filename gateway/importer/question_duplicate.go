@@ -9,6 +9,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/sheet"
+	"refdesk/cluster/lib/textutil"
 )
 
 // newQuestions returns the file's questions that the department doesn't have, either from an earlier
@@ -100,7 +101,7 @@ func (f *questionFile) noteDuplicate(old, q *desk.RecordedQuestion) {
 }
 
 func mappedValues(q *desk.RecordedQuestion) string {
-	return fmt.Sprintf("%q", []string{string(q.Channel), sheet.Fold(q.Tag), sheet.Fold(q.Location)})
+	return fmt.Sprintf("%q", []string{string(q.Channel), textutil.Fold(q.Tag), textutil.Fold(q.Location)})
 }
 
 // comparison says how to compare the file's rows with those of one earlier file.

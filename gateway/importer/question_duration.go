@@ -12,6 +12,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/sheet"
+	"refdesk/cluster/lib/textutil"
 )
 
 var (
@@ -25,7 +26,7 @@ var (
 
 // hasTimeUnit reports whether a cell ends with an amount of time.
 func hasTimeUnit(cell string) bool {
-	all := spentAmount.FindAllStringSubmatch(sheet.Fold(cell), -1)
+	all := spentAmount.FindAllStringSubmatch(textutil.Fold(cell), -1)
 	if len(all) == 0 || len(sheet.Words(cell)) > 4 {
 		return false
 	}
@@ -45,7 +46,7 @@ func isAmbiguousClock(text, heading string) bool {
 // number is in minutes unless the heading names a unit, and a range counts as its midpoint. It
 // returns 0 if the text has no number or an unknown unit.
 func parseTimeSpent(text, heading string) desk.TimeSpent {
-	text = thousands.ReplaceAllString(sheet.Fold(text), "$1$2")
+	text = thousands.ReplaceAllString(textutil.Fold(text), "$1$2")
 	unit := sheet.HeadingUnit(heading, 0)
 	if m := spentClock.FindStringSubmatch(text); m != nil {
 		format := strings.ToLower(heading)

@@ -15,6 +15,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
 	"refdesk/cluster/desk/sheet"
+	"refdesk/gateway/format/rotafile"
 )
 
 const (
@@ -154,7 +155,7 @@ func (f *questionFile) open(body io.Reader, given sheet.Given) (*sheet.Table, er
 		}
 	}
 
-	if err := t.PrepareGrid(&f.Report, rota.GridDays(t, false)); err != nil {
+	if err := t.PrepareGrid(&f.Report, rotafile.GridDays(t, false)); err != nil {
 		return nil, err
 	}
 	if err := f.checkDateColumn(t); err != nil {
@@ -253,7 +254,7 @@ func (f *questionFile) scan(t *sheet.Table) (rows []sheet.Place, err error) {
 			continue
 		}
 		dates = append(dates, cmp.Or(row.Cell("date"), row.Cell("time")), row.Cell(sheet.DayHeading))
-		f.uses24Hour = f.uses24Hour || rota.Uses24HourClock(desk.CutBytes(row.Cell("time"), sheet.MaxDate))
+		f.uses24Hour = f.uses24Hour || rotafile.Uses24HourClock(desk.CutBytes(row.Cell("time"), rota.MaxDate))
 	}
 
 	if f.dates == rota.Unsure {

@@ -57,7 +57,7 @@ func isChannelName(cell string) bool {
 
 func firstTimestamp(t *sheet.Table, field string) (date, clock string) {
 	for row := range t.Peek() {
-		return rota.SplitTimestamp(row, field)
+		return sheet.SplitTimestamp(row, field)
 	}
 	return "", ""
 }

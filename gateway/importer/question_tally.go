@@ -12,6 +12,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
 	"refdesk/cluster/desk/sheet"
+	"refdesk/gateway/format/rotafile"
 )
 
 // tally holds what is known about a file whose rows or cells are numbers of questions.
@@ -185,10 +186,10 @@ func (f *questionFile) timestamp(row sheet.Row) (string, error) {
 
 	const maxListed = 24
 
-	date, _ := rota.SplitTimestamp(row, "date")
+	date, _ := sheet.SplitTimestamp(row, "date")
 	label := row.Cell("time")
 	if f.grid == sheet.DayHeading {
-		day, warning, err := rota.GridDate(row.Cell(sheet.DayHeading), date, f.dates)
+		day, warning, err := rotafile.GridDate(row.Cell(sheet.DayHeading), date, f.dates)
 		if err != nil {
 			return "", err
 		}
@@ -203,7 +204,7 @@ func (f *questionFile) timestamp(row sheet.Row) (string, error) {
 		return date, nil
 	}
 
-	minute, doubtful, err := rota.GridStart(desk.CutBytes(label, sheet.MaxDate), f.uses24Hour)
+	minute, doubtful, err := rotafile.GridStart(desk.CutBytes(label, rota.MaxDate), f.uses24Hour)
 	reading := fmt.Sprintf("«%.40s» at %s", label, rota.Clock(minute))
 	if doubtful && len(f.doubtful) < maxListed && !slices.Contains(f.doubtful, reading) {
 		f.doubtful = append(f.doubtful, reading)

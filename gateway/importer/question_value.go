@@ -10,12 +10,13 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/sheet"
+	"refdesk/cluster/lib/textutil"
 )
 
 // category returns a row's topic or location, in the department's spelling or else the file's first.
 func (f *questionFile) category(row sheet.Row, column string, known []string) string {
 	cell := row.Cell(column)
-	folded := sheet.Fold(cell)
+	folded := textutil.Fold(cell)
 	seen := f.categories[column]
 	if _, ok := seen[folded]; !ok {
 		seen[folded] = cmp.Or(sheet.MatchOption(known, cell), desk.CutBytes(cell, 64))
@@ -59,7 +60,7 @@ func (f *questionFile) isConsultation(row sheet.Row) bool {
 	}
 
 	for _, field := range []string{"topic", "channel"} {
-		described := sheet.Fold(desk.CutBytes(row.Cell(field), 200))
+		described := textutil.Fold(desk.CutBytes(row.Cell(field), 200))
 		if consultation.MatchString(described) && !noConsultation.MatchString(described) {
 			f.noteOnce(row, "«%.60s» counts as a consultation; if that is wrong, add a column Consultation with yes or no", row.Cell(field))
 			return true

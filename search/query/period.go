@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk/rota"
-	"refdesk/cluster/desk/sheet"
+	"refdesk/cluster/lib/textutil"
 )
 
 // period is the half-open time interval [from, to).
@@ -52,7 +52,7 @@ func parsePeriod(text string, now time.Time) (p period, ok bool) {
 		return period{p.from, end.to}, ok && p.from.Before(end.to)
 	}
 
-	words := strings.Fields(sheet.Fold(strings.ReplaceAll(text, ",", " ")))
+	words := strings.Fields(textutil.Fold(strings.ReplaceAll(text, ",", " ")))
 	words = slices.DeleteFunc(words, func(w string) bool { return w == "of" })
 	today := time.Date(now.Year(), now.Month(), now.Day(), 0, 0, 0, 0, now.Location())
 	switch {

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk/rota"
-	"refdesk/cluster/desk/sheet"
+	"refdesk/cluster/lib/textutil"
 )
 
 // keyAliases and valueAliases list the names that other help desks use for our filter keys and
@@ -210,7 +210,7 @@ func impliesDateFilter(text string, preposition bool) bool {
 		return true
 	}
 
-	_, length := parseMonthOrSeason(sheet.Fold(last))
+	_, length := parseMonthOrSeason(textutil.Fold(last))
 	_, year := parseYear(last)
 	return preposition && (length == 1 || year)
 }

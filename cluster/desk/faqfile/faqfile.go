@@ -20,6 +20,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/safelink"
 	"refdesk/cluster/desk/sheet"
+	"refdesk/cluster/lib/textutil"
 )
 
 // MaxFile is the maximum file size in bytes.
@@ -118,7 +119,7 @@ func (t *Table) readText(text string) error {
 				return err
 			}
 			if line[1] != ' ' { // a pasted no-break space; normalize the rest of the line too
-				line = sheet.Clean(line)
+				line = textutil.Clean(line)
 			}
 
 			faq = &desk.FAQ{Question: strings.TrimSpace(line[1:]), State: desk.FAQPublished}

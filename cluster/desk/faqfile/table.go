@@ -16,6 +16,7 @@ import (
 	"refdesk/cluster/desk/internal/htmltext"
 	"refdesk/cluster/desk/safelink"
 	"refdesk/cluster/desk/sheet"
+	"refdesk/cluster/lib/textutil"
 )
 
 // tableKind returns the sheet options for FAQ tables.
@@ -213,7 +214,7 @@ func (t *Table) parseRow(row sheet.Row, shortcodes bool) desk.FAQ {
 	}
 
 	faq := desk.FAQ{
-		Question: sheet.Clean(question),
+		Question: textutil.Clean(question),
 		Answer:   answer,
 		Also:     splitList(row.Text("also"), ";|\n"),
 		Topics:   splitList(row.Text("topics"), ";|\n"),

@@ -12,7 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/sheet"
+	"refdesk/cluster/lib/textutil"
 )
 
 // formatResult formats a parsed table, one line per item.
@@ -108,7 +108,7 @@ func TestTableRoundTrip(t *testing.T) {
 		var faqs []desk.FAQ
 		for i := range rapid.IntRange(0, 4).Draw(t, "faqs") {
 			faq := desk.FAQ{
-				Question: sheet.Clean(text.Draw(t, "question") + "x"),
+				Question: textutil.Clean(text.Draw(t, "question") + "x"),
 				Answer:   strings.TrimSpace(text.Draw(t, "answer") + "x"),
 				Slug:     fmt.Sprint("q", i),
 				Topics:   []string{"loans", "=1+1"},

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk/sheet"
+	"refdesk/cluster/lib/textutil"
 )
 
 // isWordPressExport reports whether a table has headings that WordPress exports.
@@ -40,7 +41,7 @@ func withoutShortcodes(text string) (plain string, warnings []string) {
 		}
 
 		if m[3] != "" {
-			warnings = append(warnings, fmt.Sprintf("the WordPress shortcode «%s» was removed", sheet.Clean(tag)))
+			warnings = append(warnings, fmt.Sprintf("the WordPress shortcode «%s» was removed", textutil.Clean(tag)))
 		}
 		if target := shortcodeURL.FindString(m[3]); target != "" {
 			return " " + target + " "

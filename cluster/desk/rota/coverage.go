@@ -43,7 +43,7 @@ func Coverage(rd desk.Reader, d desk.Department, first, last desk.Day, now desk.
 
 	var out []DayCoverage
 	for day := first; day <= last; day++ {
-		span := desk.Interval{From: desk.At(wallTime(Zone(&d), day, 0)), To: desk.At(wallTime(Zone(&d), day+1, 0))}
+		span := desk.Interval{From: desk.At(WallTime(Zone(&d), day, 0)), To: desk.At(WallTime(Zone(&d), day+1, 0))}
 		out = append(out, DayCoverage{
 			Open:     hoursWithin(&d, span, own.Open),
 			AllStaff: hoursWithin(&d, span, allStaff),

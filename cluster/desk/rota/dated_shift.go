@@ -14,7 +14,7 @@ import (
 func UpcomingShifts(
 	d *desk.Department, calendar *desk.Calendar, all *desk.Rota, account string, others bool, now desk.Time,
 ) []desk.DatedShift {
-	zone, err := zoneOf(*d)
+	zone, err := LoadZone(*d)
 	if err != nil {
 		return nil
 	}

@@ -13,7 +13,7 @@ import (
 	"unicode"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/sheet"
+	"refdesk/cluster/lib/textutil"
 )
 
 // DateOrder is the order of day and month in numeric dates such as 3/2/2027.
@@ -34,7 +34,7 @@ type AmbiguousDates struct {
 }
 
 func (e *AmbiguousDates) Error() string {
-	return fmt.Sprintf("%s%s may be %s or %s", linePrefix(e.Line), e.Text, formatLongDate(e.Day), formatLongDate(e.Month))
+	return fmt.Sprintf("%s%s may be %s or %s", linePrefix(e.Line), e.Text, FormatLongDate(e.Day), FormatLongDate(e.Month))
 }
 
 func linePrefix(line int) string {
@@ -44,16 +44,18 @@ func linePrefix(line int) string {
 	return fmt.Sprintf("line %d: ", line)
 }
 
-func formatLongDate(d desk.Day) string { return DateOf(d).Format("2 January 2006") }
+// FormatLongDate formats a day as "31 January 2027".
+func FormatLongDate(d desk.Day) string { return DateOf(d).Format("2 January 2006") }
 
 // ParseDate parses common date formats, such as 2026-12-24, 24.12.2026 and 24 December 2026. It
 // returns an *AmbiguousDates error if the day/month order is unclear.
-func ParseDate(text string) (desk.Day, error) { return parseDateInOrder(text, Unsure) }
+func ParseDate(text string) (desk.Day, error) { return ParseDateInOrder(text, Unsure) }
 
 // trailingTime matches a time of day after a date.
 var trailingTime = regexp.MustCompile(`[t ]\d{1,2}:\d{2}.*$`)
 
-func parseDateInOrder(text string, order DateOrder) (desk.Day, error) {
+// ParseDateInOrder parses a date whose order of day and month is known.
+func ParseDateInOrder(text string, order DateOrder) (desk.Day, error) {
 	day, month := parseBothOrders(text)
 	switch {
 	case month.err != nil, day.err == nil && (order == DayFirst || day.date == month.date):
@@ -61,7 +63,7 @@ func parseDateInOrder(text string, order DateOrder) (desk.Day, error) {
 	case day.err != nil, order == MonthFirst:
 		return month.date, month.err
 	}
-	return 0, &AmbiguousDates{Text: sheet.Clean(text), Day: day.date, Month: month.date}
+	return 0, &AmbiguousDates{Text: textutil.Clean(text), Day: day.date, Month: month.date}
 }
 
 // dateResult is the result of parsing a date in one DateOrder.
@@ -77,7 +79,7 @@ func parseBothOrders(text string) (day, month dateResult) {
 		return day, day
 	}
 
-	normalized := sheet.Fold(strings.TrimSpace(timeOfDay.ReplaceAllString(normalizeClock(text), " ")))
+	normalized := textutil.Fold(strings.TrimSpace(timeOfDay.ReplaceAllString(normalizeClock(text), " ")))
 	normalized = trailingTime.ReplaceAllString(normalized, "")
 	var numbers []int
 	namedMonth, first := 0, ""
@@ -130,7 +132,7 @@ func isPlausibleYear(year int) bool { return year > 1970 && year <= 2200 }
 
 // checkDateText rejects what cannot be a date before any regular expression runs on it.
 func checkDateText(text string) error {
-	if len(text) > sheet.MaxDate {
+	if len(text) > MaxDate {
 		return notADate(desk.CutBytes(text, 40) + "…")
 	}
 	if !strings.ContainsFunc(text, unicode.IsDigit) {
@@ -147,7 +149,7 @@ func notADate(text string) error {
 var dateTokens = regexp.MustCompile(`\pL+|\p{Nd}+`)
 
 // MonthNamed returns the number of an English, French, Spanish or German month name, or 0. word
-// must be normalized with sheet.Fold, and may be abbreviated to three letters.
+// must be normalized with textutil.Fold, and may be abbreviated to three letters.
 func MonthNamed(word string) int {
 	for i, names := range [12]string{
 		"january janvier enero januar janner",
@@ -210,7 +212,7 @@ func (s *DateSamples) Order() (DateOrder, error) {
 			continue
 		case day.err == nil && month.err == nil:
 			if ambiguity == nil {
-				ambiguity = &AmbiguousDates{Line: sample.line, Text: sheet.Clean(text), Day: day.date, Month: month.date}
+				ambiguity = &AmbiguousDates{Line: sample.line, Text: textutil.Clean(text), Day: day.date, Month: month.date}
 			}
 			continue
 		case day.err != nil:
@@ -219,7 +221,7 @@ func (s *DateSamples) Order() (DateOrder, error) {
 
 		if order != Unsure && found != order {
 			return Unsure, fmt.Errorf("%ssome dates have the day first and others the month, such as %s; write them all as 2026-12-24",
-				linePrefix(sample.line), sheet.Clean(text))
+				linePrefix(sample.line), textutil.Clean(text))
 		}
 		order = found
 	}
@@ -283,7 +285,7 @@ func ParseMoment(text string, order DateOrder, zone *time.Location) (time.Time, 
 		case "z", "utc", "gmt":
 			zone = time.UTC
 		default:
-			if seconds, ok := parseUTCOffset((strings.Replace(offset, ":", "", 1) + "00")[:len("+0100")]); ok {
+			if seconds, ok := ParseUTCOffset((strings.Replace(offset, ":", "", 1) + "00")[:len("+0100")]); ok {
 				zone = time.FixedZone("", seconds)
 			}
 		}
@@ -291,7 +293,7 @@ func ParseMoment(text string, order DateOrder, zone *time.Location) (time.Time, 
 		normalized = normalized[:m[0]] + " " + normalized[m[1]:]
 	}
 
-	day, err := parseDateInOrder(normalized, order)
+	day, err := ParseDateInOrder(normalized, order)
 	if err != nil {
 		return time.Time{}, err
 	}
@@ -299,3 +301,23 @@ func ParseMoment(text string, order DateOrder, zone *time.Location) (time.Time, 
 	on := DateOf(day)
 	return time.Date(on.Year(), on.Month(), on.Day(), 0, minute, second, 0, zone), nil
 }
+
+// ParseUTCOffset parses an offset such as -0500.
+func ParseUTCOffset(s string) (seconds int, ok bool) {
+	n, err := strconv.Atoi(strings.TrimLeft(s, "+-"))
+	if err != nil || len(s) < 5 {
+		return 0, false
+	}
+	if len(s) < 7 { // +hhmm rather than +hhmmss
+		n *= 100
+	}
+
+	seconds = n/10000*3600 + n/100%100*60 + n%100
+	if strings.HasPrefix(s, "-") {
+		seconds = -seconds
+	}
+	return seconds, seconds > -24*3600 && seconds < 24*3600
+}
+
+// MaxDate is the length in bytes above which a text is not parsed as a date or time.
+const MaxDate = 100

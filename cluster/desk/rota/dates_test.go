@@ -20,7 +20,7 @@ func TestParseDate(t *testing.T) {
 		"16 janvier 2027", "Samstag, 16. Januar 2027", "16 de enero de 2027", "2027-01-16T00:00:00Z", "46403", "2027-01-16 00:00:00", "16/01/2027 09:30", " 2027 January 16 ",
 	} {
 		if got, err := ParseDate(text); err != nil || got != want {
-			t.Errorf("ParseDate(%q) = %s, %v, want %s", text, isoDate(got), err, isoDate(want))
+			t.Errorf("ParseDate(%q) = %s, %v, want %s", text, FormatISODate(got), err, FormatISODate(want))
 		}
 	}
 
@@ -29,7 +29,7 @@ func TestParseDate(t *testing.T) {
 		"03/02/2027": "03/02/2027 may be 3 February 2027 or 2 March 2027",
 	} {
 		if got, err := ParseDate(text); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("ParseDate(%q) = %s, %v, want error %q", text, isoDate(got), err, want)
+			t.Errorf("ParseDate(%q) = %s, %v, want error %q", text, FormatISODate(got), err, want)
 		}
 	}
 }
@@ -63,7 +63,7 @@ func TestDatesInAnySpelling(t *testing.T) {
 		text := at.Format(format)
 		got, err := ParseDate(text)
 		if ambiguous := (*AmbiguousDates)(nil); (err == nil && got != desk.DayOf(at)) || (err != nil && (!errors.As(err, &ambiguous) || at.Day() > 12)) {
-			t.Fatalf("%q: got %s, %v, want %s", text, isoDate(got), err, at.Format(time.DateOnly))
+			t.Fatalf("%q: got %s, %v, want %s", text, FormatISODate(got), err, at.Format(time.DateOnly))
 		}
 		if !strings.ContainsAny(format, "/") {
 			return
@@ -74,8 +74,8 @@ func TestDatesInAnySpelling(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got, err := parseDateInOrder(text, order); err != nil || got != desk.DayOf(at) {
-			t.Fatalf("%q beside %q: %s, %v", text, sure, isoDate(got), err)
+		if got, err := ParseDateInOrder(text, order); err != nil || got != desk.DayOf(at) {
+			t.Fatalf("%q beside %q: %s, %v", text, sure, FormatISODate(got), err)
 		}
 	})
 }

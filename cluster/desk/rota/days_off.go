@@ -55,7 +55,7 @@ func daysOff(
 
 	// Yesterday's hours may run past midnight.
 	for day := desk.DayOf(now) - 1; day <= desk.DayOf(now)+7*Weeks && len(days) < maxRotaDays; day++ {
-		closes := desk.At(wallTime(now.Location(), day+1, 0))
+		closes := desk.At(WallTime(now.Location(), day+1, 0))
 		if open := merge(openOn(d, special, DateOf(day), now.Location())); len(open) > 0 {
 			closes = open[len(open)-1].To
 		}

@@ -16,17 +16,17 @@ import (
 func Describe(shift *desk.Shift) string {
 	out := describeDays(shift) + " " + Clock(shift.From) + "-" + Clock(shift.To)
 	if single := shift.First == shift.Last; !single && shift.First != 0 {
-		out += " from " + isoDate(shift.First)
+		out += " from " + FormatISODate(shift.First)
 	}
 	if shift.Last != 0 && shift.Last != shift.First {
-		out += " until " + isoDate(shift.Last)
+		out += " until " + FormatISODate(shift.Last)
 	}
 	if len(shift.Except) > 0 {
 		out += ", not on"
 	}
 
 	for _, d := range shift.Except {
-		out += " " + isoDate(d)
+		out += " " + FormatISODate(d)
 	}
 	return out
 }
@@ -34,7 +34,7 @@ func Describe(shift *desk.Shift) string {
 func describeDays(shift *desk.Shift) string {
 	switch {
 	case shift.First == shift.Last && shift.First != 0:
-		return dayNames()[shift.First.Weekday()] + " " + isoDate(shift.First)
+		return dayNames()[shift.First.Weekday()] + " " + FormatISODate(shift.First)
 	case (shift.Days == 0 && shift.Every == 1) || (shift.Days == 127 && shift.Every == 1):
 		return "every day"
 	case shift.Days == 0:
@@ -110,7 +110,8 @@ func ParseTimes(from, to string) (start, end uint16, err error) {
 	return times.From, times.To, err
 }
 
-func isoDate(d desk.Day) string { return DateOf(d).Format(time.DateOnly) }
+// FormatISODate formats a day as "2027-01-31".
+func FormatISODate(d desk.Day) string { return DateOf(d).Format(time.DateOnly) }
 
 // Summary formats a shift's account, schedule and location on one line.
 func Summary(shift *desk.Shift) string {

@@ -12,7 +12,7 @@ import (
 	"unicode"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/sheet"
+	"refdesk/cluster/lib/textutil"
 )
 
 // dayNames returns the canonical weekday abbreviations, indexed by time.Weekday.
@@ -102,15 +102,15 @@ func isStored(stored []desk.Opening, days []int, times TimeRange) bool {
 	return true
 }
 
-// dash matches any Unicode dash with its surrounding spaces.
-var dash = regexp.MustCompile(`[\s\p{Zs}]*[\p{Pd}−][\s\p{Zs}]*`)
+// DashPattern matches any Unicode dash with its surrounding spaces.
+var DashPattern = regexp.MustCompile(`[\s\p{Zs}]*[\p{Pd}−][\s\p{Zs}]*`)
 
 // spacedMeridiem matches the end of "9:00 am".
 var spacedMeridiem = regexp.MustCompile(`(\d)[\s\p{Zs}]+([ap]\.?m\b)`)
 
 // scheduleTokens splits text into lowercase days, times and ranges, normalizing dashes to "-".
 func scheduleTokens(text string) iter.Seq[string] {
-	text = dash.ReplaceAllString(strings.ToLower(text), "-")
+	text = DashPattern.ReplaceAllString(strings.ToLower(text), "-")
 	text = spacedMeridiem.ReplaceAllString(strings.ReplaceAll(text, " to ", "-"), "$1$2")
 	return strings.FieldsFuncSeq(text, func(r rune) bool { return unicode.IsSpace(r) || r == ',' || r == ';' })
 }
@@ -129,12 +129,12 @@ func splitAtMidnight(day, from, to int) []desk.Opening {
 // parseDays parses "mon", "monday" or "mon-fri".
 func parseDays(word string) ([]int, error) {
 	first, last, isRange := strings.Cut(word, "-")
-	from, err := parseDay(first)
+	from, err := ParseWeekday(first)
 	if err != nil || !isRange {
 		return []int{from}, err
 	}
 
-	to, err := parseDay(last)
+	to, err := ParseWeekday(last)
 	if err != nil {
 		return nil, err
 	}
@@ -147,8 +147,9 @@ func parseDays(word string) ([]int, error) {
 	return out, nil
 }
 
-func parseDay(word string) (int, error) {
-	word = sheet.Fold(strings.Trim(word, "."))
+// ParseWeekday parses the name of a weekday.
+func ParseWeekday(word string) (int, error) {
+	word = textutil.Fold(strings.Trim(word, "."))
 	for i, names := range dayAliases() {
 		for name := range strings.FieldsSeq(names) {
 			if word == name || (len(word) >= 3 && strings.HasPrefix(name, word)) {

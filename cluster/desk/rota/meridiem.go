@@ -9,23 +9,24 @@ import (
 )
 
 const (
-	halfDay = 12 * 60 // minutes
-	// earliestStart is the earliest time that is taken to be in the morning if it lacks am or pm.
-	earliestStart = 7 * 60
+	MinutesPerHalfDay = 12 * 60 // minutes
+	// EarliestShiftStart is the earliest time that is taken to be in the morning if it lacks am or pm.
+	EarliestShiftStart = 7 * 60
 )
 
-// clockTime is a time of day as written in a table.
-type clockTime struct {
-	minute   int
-	valid    bool
-	meridiem bool // it has am or pm
-	padded   bool // it has a leading zero
+// ClockTime is a time of day as written in a table.
+type ClockTime struct {
+	Minute      int
+	Valid       bool
+	HasMeridiem bool // it has am or pm
+	padded      bool // it has a leading zero
 }
 
-func parseClockTime(text string) clockTime {
+// ParseClockTime parses a time of day as written in a table.
+func ParseClockTime(text string) ClockTime {
 	minute, valid := parseMinute(text)
 	_, offset := cutAMPM(strings.ToLower(strings.Join(strings.Fields(text), "")))
-	return clockTime{minute: minute, valid: valid, meridiem: offset >= 0, padded: strings.HasPrefix(text, "0")}
+	return ClockTime{Minute: minute, Valid: valid, HasMeridiem: offset >= 0, padded: strings.HasPrefix(text, "0")}
 }
 
 var (
@@ -33,15 +34,15 @@ var (
 	shortMeridiem = regexp.MustCompile(`(?i)\d ?[ap]$`)
 )
 
-// splitTimeRange splits "9-13" or "from 9 to 1".
-func splitTimeRange(text string) (from, to string) {
-	text = wordedRange.ReplaceAllString(dash.ReplaceAllString(text, "-"), "$1-$2")
+// SplitTimeRange splits "9-13" or "from 9 to 1".
+func SplitTimeRange(text string) (from, to string) {
+	text = wordedRange.ReplaceAllString(DashPattern.ReplaceAllString(text, "-"), "$1-$2")
 	from, to, _ = strings.Cut(text, "-")
 	return from, to
 }
 
-// expandClock rewrites "noon", "9a" and "0930" for parseMinute.
-func expandClock(text string) string {
+// ExpandClock rewrites "noon", "9a" and "0930" for parseMinute.
+func ExpandClock(text string) string {
 	switch strings.TrimPrefix(strings.ToLower(text), "12 ") {
 	case "noon", "midday", "midi", "mittag", "mediodía":
 		return "12pm"
@@ -56,44 +57,44 @@ func expandClock(text string) string {
 }
 
 // ambiguous reports whether the time could be on either side of noon.
-func (c clockTime) ambiguous() bool {
-	return c.valid && !c.meridiem && c.minute >= 60 && c.minute < 13*60
+func (c ClockTime) ambiguous() bool {
+	return c.Valid && !c.HasMeridiem && c.Minute >= 60 && c.Minute < 13*60
 }
 
-func (c clockTime) is24Hour() bool { return c.valid && !c.meridiem && !c.ambiguous() }
+func (c ClockTime) Is24Hour() bool { return c.Valid && !c.HasMeridiem && !c.ambiguous() }
 
-// resolveMeridiem interprets hours without am or pm, such as 9:00-1:00, as a daytime shift. If the
+// ResolveMeridiem interprets hours without am or pm, such as 9:00-1:00, as a daytime shift. If the
 // file uses the 24-hour clock elsewhere, they are taken literally. Either way, doubtful hours
 // produce a warning.
-func resolveMeridiem(from, to string, uses24Hour bool) (newFrom, newTo, warning string) {
-	a := parseClockTime(from)
-	b := parseClockTime(to)
-	if !a.valid || !b.valid || a.minute == b.minute || a.is24Hour() {
+func ResolveMeridiem(from, to string, uses24Hour bool) (newFrom, newTo, warning string) {
+	a := ParseClockTime(from)
+	b := ParseClockTime(to)
+	if !a.Valid || !b.Valid || a.Minute == b.Minute || a.Is24Hour() {
 		return from, to, ""
 	}
 
-	start := a.minute
-	end := b.minute
-	early := start < earliestStart && b.ambiguous()
-	if a.ambiguous() && (early || (b.meridiem && start+halfDay < end)) {
-		start += halfDay
+	start := a.Minute
+	end := b.Minute
+	early := start < EarliestShiftStart && b.ambiguous()
+	if a.ambiguous() && (early || (b.HasMeridiem && start+MinutesPerHalfDay < end)) {
+		start += MinutesPerHalfDay
 	}
-	if a.ambiguous() && b.meridiem && end == 0 && start < halfDay { // "8 to midnight"
-		start += halfDay
+	if a.ambiguous() && b.HasMeridiem && end == 0 && start < MinutesPerHalfDay { // "8 to midnight"
+		start += MinutesPerHalfDay
 	}
-	if b.ambiguous() && end < start && end+halfDay > start {
-		end += halfDay
+	if b.ambiguous() && end < start && end+MinutesPerHalfDay > start {
+		end += MinutesPerHalfDay
 	}
 
-	switch unchanged := start == a.minute && end == b.minute; {
+	switch unchanged := start == a.Minute && end == b.Minute; {
 	case unchanged:
 		couldBeEvening := !uses24Hour && a.ambiguous() && b.ambiguous() && !a.padded && start < 9*60 && end <= 10*60
 		if !couldBeEvening {
 			return from, to, ""
 		}
-	case uses24Hour && !a.meridiem && !b.meridiem:
-		start = a.minute
-		end = b.minute
+	case uses24Hour && !a.HasMeridiem && !b.HasMeridiem:
+		start = a.Minute
+		end = b.Minute
 	}
 
 	newFrom = fmt.Sprintf("%d:%02d", start/60, start%60)

@@ -25,7 +25,7 @@ type Occurrence struct {
 func OpenOccurrences(
 	d desk.Department, special []Special, shifts []desk.Shift, first, last desk.Day,
 ) ([]Occurrence, error) {
-	zone, err := zoneOf(d)
+	zone, err := LoadZone(d)
 	if err != nil {
 		return nil, err
 	}
@@ -42,8 +42,8 @@ func OpenOccurrences(
 				Shift: shift,
 				Index: i,
 				Day:   day,
-				From:  wallTime(zone, day, shift.From),
-				To:    wallTime(zone, day, shift.To),
+				From:  WallTime(zone, day, shift.From),
+				To:    WallTime(zone, day, shift.To),
 			}
 			if t.From.Before(t.To) {
 				out = append(out, t)
@@ -67,7 +67,8 @@ func endsPreviousNight(d desk.Department, special []Special, day desk.Day, shift
 	return slices.ContainsFunc(ScheduleOn(d, special, day-1).Hours, func(h Hours) bool { return h.To > minutesPerDay+shift.From })
 }
 
-func zoneOf(d desk.Department) (*time.Location, error) {
+// LoadZone returns a department's time zone.
+func LoadZone(d desk.Department) (*time.Location, error) {
 	zone, err := loadLocation(d.TimeZone)
 	if err != nil {
 		return nil, fmt.Errorf("department %s: time zone %q: %w", d.ID, d.TimeZone, err)
@@ -79,7 +80,7 @@ func zoneOf(d desk.Department) (*time.Location, error) {
 // embeds the tz database.
 func Zone(d *desk.Department) *time.Location {
 	if d != nil {
-		if zone, err := zoneOf(*d); err == nil {
+		if zone, err := LoadZone(*d); err == nil {
 			return zone
 		}
 	}
@@ -92,16 +93,16 @@ func Today(d desk.Department, now time.Time) desk.Day { return desk.DayOf(now.In
 // DateOf returns midnight UTC on d.
 func DateOf(d desk.Day) time.Time { return time.Unix(int64(d)*86400, 0).UTC() }
 
-// wallTime converts a wall-clock time, given as a day and minutes since midnight, to an instant. An
+// WallTime converts a wall-clock time, given as a day and minutes since midnight, to an instant. An
 // ambiguous time resolves to its first occurrence (RFC 5545 §3.3.5), and a time in a DST gap to the
 // transition. Consecutive shifts therefore always meet.
-func wallTime(zone *time.Location, day desk.Day, minutes uint16) time.Time {
+func WallTime(zone *time.Location, day desk.Day, minutes uint16) time.Time {
 	want := DateOf(day).Add(time.Duration(minutes) * time.Minute)
 	y, m, d := want.Date()
 	t := time.Date(y, m, d, want.Hour(), want.Minute(), 0, 0, zone)
 	start, end := t.ZoneBounds()
 
-	switch shown := t.Add(utcOffsetOf(t)).UTC(); {
+	switch shown := t.Add(UTCOffsetOf(t)).UTC(); {
 	case shown.After(want): // in a gap, and time.Date chose the later side
 		return start
 	case shown.Before(want):
@@ -109,15 +110,15 @@ func wallTime(zone *time.Location, day desk.Day, minutes uint16) time.Time {
 	}
 
 	if !start.IsZero() {
-		if before := want.Add(-utcOffsetOf(start.Add(-time.Second))); before.Before(start) {
+		if before := want.Add(-UTCOffsetOf(start.Add(-time.Second))); before.Before(start) {
 			return before.In(zone)
 		}
 	}
 	return t
 }
 
-// utcOffsetOf returns t's offset east of UTC.
-func utcOffsetOf(t time.Time) time.Duration {
+// UTCOffsetOf returns t's offset east of UTC.
+func UTCOffsetOf(t time.Time) time.Duration {
 	_, seconds := t.Zone()
 	return time.Duration(seconds) * time.Second
 }

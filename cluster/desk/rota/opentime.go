@@ -33,7 +33,7 @@ func WorkingHours(d desk.Department) (week []desk.Opening) {
 // OpenTimeUntil returns an OpenTime for the period between from and now, capped at one year. It
 // fails if the time zone is unknown.
 func OpenTimeUntil(now time.Time, d desk.Department, special []Special, from time.Time) (*OpenTime, error) {
-	zone, err := zoneOf(d)
+	zone, err := LoadZone(d)
 	if err != nil {
 		return nil, err
 	}
@@ -52,7 +52,7 @@ func OpenTimeUntil(now time.Time, d desk.Department, special []Special, from tim
 
 	x := &OpenTime{}
 	for _, i := range merge(open) {
-		i.From = max(i.From, desk.At(wallTime(zone, first, 0)))
+		i.From = max(i.From, desk.At(WallTime(zone, first, 0)))
 		i.To = min(i.To, desk.At(now))
 		if i.From < i.To {
 			x.open = append(x.open, i)

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package rota expands a department's weekly opening hours and shifts, which are stored in local
-// time, into the UTC intervals that package desk uses. It also parses, imports and formats
-// schedules.
+// time, into the UTC intervals that package desk uses. It also parses and formats
+// schedules, dates and times.
 package rota
 
 import (
@@ -33,7 +33,7 @@ func Always() []desk.Opening {
 // An opening time in a DST gap moves by an hour, and an ambiguous time resolves to its first
 // occurrence. An empty time zone means UTC, and an unknown one is an error.
 func Expand(d desk.Department, special []Special, shifts []desk.Shift, now time.Time) (desk.Calendar, error) {
-	zone, err := zoneOf(d)
+	zone, err := LoadZone(d)
 	if err != nil {
 		return desk.Calendar{}, err
 	}
@@ -103,10 +103,10 @@ func shiftIntervals(occurrences []Occurrence, all []desk.ShiftInterval, now desk
 // which all staff are on duty.
 func hoursOutsideRota(shifts []desk.Shift, zone *time.Location, open []desk.Interval) []desk.ShiftInterval {
 	first, last := Span(shifts)
-	from := desk.At(wallTime(zone, first, 0))
+	from := desk.At(WallTime(zone, first, 0))
 	until := desk.Time(math.MaxInt64)
 	if last != 0 {
-		until = desk.At(wallTime(zone, last+1, 0))
+		until = desk.At(WallTime(zone, last+1, 0))
 	}
 
 	var out []desk.ShiftInterval

@@ -35,7 +35,7 @@ func summerDepartment(t *testing.T) desk.Department {
 
 func TestLinesOverridePeriodsWhichOverrideRegularHours(t *testing.T) {
 	d := summerDepartment(t)
-	special := parseStoredSpecial("2 Jul 2027 closed\n10 Jul 2027 11:00-12:00\n7 Aug 2027 11:00-12:00")
+	special := ParseStoredSpecial("2 Jul 2027 closed\n10 Jul 2027 11:00-12:00\n7 Aug 2027 11:00-12:00")
 	for day, want := range map[desk.Day]string{
 		dayIn2027(5, 31): "[{540 1020}] false",
 		dayIn2027(6, 1):  "[{600 960}] false",
@@ -50,7 +50,7 @@ func TestLinesOverridePeriodsWhichOverrideRegularHours(t *testing.T) {
 		for range 2 {
 			slices.Reverse(d.Periods)
 			if x := ScheduleOn(d, special, day); fmt.Sprint(x.Hours, x.NormallyClosed) != want {
-				t.Errorf("%s: got hours %v, normally closed %v; want %s", isoDate(day), x.Hours, x.NormallyClosed, want)
+				t.Errorf("%s: got hours %v, normally closed %v; want %s", FormatISODate(day), x.Hours, x.NormallyClosed, want)
 			}
 		}
 	}
@@ -68,7 +68,7 @@ func TestPeriodsApplyToShiftsSnoozingAndReplyTimes(t *testing.T) {
 	for _, hours := range [][]desk.Opening{d.Hours, nil} {
 		d.Hours = hours
 		if got := desk.DayOf(OpenDay(d, nil, DateOf(dayIn2027(6, 5)))); got != dayIn2027(6, 8) {
-			t.Errorf("got next open day %s, want 8 June", isoDate(got))
+			t.Errorf("got next open day %s, want 8 June", FormatISODate(got))
 		}
 
 		// A working day is still 8 hours: 3 on Friday and 5 on Tuesday.
@@ -107,7 +107,7 @@ func TestMixedRanges(t *testing.T) {
 
 		got := ""
 		for _, mixed := range MixedRanges(summerDepartment(t), text, dayIn2027(1, 4)) {
-			got += isoDate(mixed.First)
+			got += FormatISODate(mixed.First)
 			if !strings.HasSuffix(text, mixed.Line) {
 				t.Errorf("%q: got line %q, want the last", text, mixed.Line)
 			}

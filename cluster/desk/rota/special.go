@@ -58,7 +58,7 @@ func hoursOn(d desk.Department, special []Special, date time.Time) []Hours {
 
 // SpecialOf returns a department's special days.
 func SpecialOf(rd desk.Reader, department string) []Special {
-	return parseStoredSpecial(rd.SpecialHours(department))
+	return ParseStoredSpecial(rd.SpecialHours(department))
 }
 
 // Dates formats the dates, such as "24 Dec to 26 Dec, every year" or "Thu 24 Dec 2026".

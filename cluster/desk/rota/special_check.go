@@ -43,7 +43,7 @@ func checkSpecialLine(line string, days []Special) string {
 	}
 
 	for _, word := range weekdayWord.FindAllString(strings.Join(dates, " "), -1) {
-		weekday, _ := parseDay(word)
+		weekday, _ := ParseWeekday(word)
 		fallsOn := func(s Special) bool { return int(s.First.Weekday()) == weekday || int(s.Last.Weekday()) == weekday }
 		if !slices.ContainsFunc(days, fallsOn) {
 			return fmt.Sprintf("%q doesn't match the date (%s); check the day and the year", word, days[0].Dates())

@@ -24,7 +24,7 @@ func TestMisleadingSpecialDaysAreRejected(t *testing.T) {
 		if _, err := ParseSpecial(text); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: got error %v, want one with %q", text, err, want)
 		}
-		if got, want := len(parseStoredSpecial(text)), 1+strings.Count(text, "\n"); got != want {
+		if got, want := len(ParseStoredSpecial(text)), 1+strings.Count(text, "\n"); got != want {
 			t.Errorf("%q, already stored: got %d entries, want %d", text, got, want)
 		}
 	}

@@ -175,7 +175,7 @@ func normalizeDate(words []string) string {
 	var out []string
 	for _, w := range words {
 		w = strings.TrimRight(w, ",:")
-		if _, err := parseDay(strings.ToLower(strings.TrimSuffix(w, "."))); err == nil && !isMarch(w, words) {
+		if _, err := ParseWeekday(strings.ToLower(strings.TrimSuffix(w, "."))); err == nil && !isMarch(w, words) {
 			continue
 		}
 

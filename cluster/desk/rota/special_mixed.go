@@ -21,7 +21,7 @@ func MixedRanges(d desk.Department, text string, today desk.Day) (out []MixedRan
 	var special []Special
 	var lines []string // the source of each of special
 	for _, line := range specialLines(text) {
-		for _, s := range parseStoredSpecial(line) {
+		for _, s := range ParseStoredSpecial(line) {
 			special = append(special, s)
 			lines = append(lines, line)
 		}

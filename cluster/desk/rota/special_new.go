@@ -85,7 +85,7 @@ var mondayHolidays = []mondayHoliday{
 
 // checkYearly returns a problem if a valid line has no year, but names a day whose date changes.
 func checkYearly(line string) string {
-	days := parseStoredSpecial(line)
+	days := ParseStoredSpecial(line)
 	if len(days) == 0 || days[0].First.Year() != 0 {
 		return ""
 	}
@@ -105,7 +105,7 @@ func checkYearly(line string) string {
 // isWeekday reports whether a word of a date names a weekday, in any accepted language.
 func isWeekday(word string) bool {
 	word = strings.TrimRight(word, ",:")
-	_, err := parseDay(strings.ToLower(word))
+	_, err := ParseWeekday(strings.ToLower(word))
 	return err == nil && !monthWord.MatchString(word)
 }
 

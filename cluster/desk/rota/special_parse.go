@@ -41,9 +41,9 @@ func parseNewSpecialLine(line string, earlier []Special) (days []Special, proble
 	return days, cmp.Or(checkSpecialLine(line, days), checkOverrides(earlier, days))
 }
 
-// parseStoredSpecial parses text that has already been saved. Releases up to 0.4.0 accepted lines
+// ParseStoredSpecial parses text that has already been saved. Releases up to 0.4.0 accepted lines
 // that ParseSpecial rejects, and these keep their meaning until a lead corrects them.
-func parseStoredSpecial(text string) (out []Special) {
+func ParseStoredSpecial(text string) (out []Special) {
 	for _, line := range specialLines(text) {
 		rewritten, problem := rewritePasted(line)
 		if problem != "" {
@@ -75,7 +75,7 @@ const timePattern = `\d\d?(?:[:.h]\d\d){0,2}(?: ?(?:[ap]\.m\.?|[ap]m\b|uhr\b|h\b
 
 var (
 	longDash     = regexp.MustCompile(`([\d.]|[ap]m|\s)[–—−]|[–—−](\d)`)
-	hoursPattern = regexp.MustCompile(`(?i)\b(?:(?:open|from|and) )*(` + timePattern + `)(?: ?- ?| to | until )(` + timePattern + `)`)
+	HoursPattern = regexp.MustCompile(`(?i)\b(?:(?:open|from|and) )*(` + timePattern + `)(?: ?- ?| to | until )(` + timePattern + `)`)
 	closedWord   = regexp.MustCompile(`(?i)\b(?:closed(?: all day)?|geschlossen|cerrad[oa]|gesloten|chius[oa])\b|\bfermée?`)
 
 	// These find what a name must not hide: other dates, parts of a day, and being open.
@@ -103,7 +103,7 @@ func parseSpecialLine(line string) (days []Special, problem string) {
 	}
 
 	var hours []Hours
-	for _, m := range hoursPattern.FindAllStringSubmatch(rest, -1) {
+	for _, m := range HoursPattern.FindAllStringSubmatch(rest, -1) {
 		h, problem := parseSpecialHours(m[1], m[2])
 		if problem != "" {
 			return nil, problem
@@ -158,7 +158,7 @@ func parseSpecialHours(opens, closes string) (h Hours, problem string) {
 
 // specialName returns text without its hours and the word "closed".
 func specialName(text string) string {
-	text = hoursPattern.ReplaceAllString(text, "")
+	text = HoursPattern.ReplaceAllString(text, "")
 	text = closedWord.ReplaceAllString(text, "")
 	text = strings.Trim(strings.Join(strings.Fields(text), " "), "-:,;& ")
 	text = strings.TrimSuffix(text, " ()")
@@ -191,7 +191,7 @@ func parseLegacySpecial(line string) []Special {
 	}
 
 	s.Name = strings.Join(words, " ")
-	for _, m := range hoursPattern.FindAllStringSubmatch(s.Name, -1) {
+	for _, m := range HoursPattern.FindAllStringSubmatch(s.Name, -1) {
 		from, to, err := parseSpan(m[1] + "-" + m[2])
 		if err != nil || to < from || !strings.HasPrefix(s.Name, m[1]) {
 			break

@@ -71,7 +71,7 @@ func TestUnclearSpecialLinesAreRejected(t *testing.T) {
 }
 
 func TestStoredSpecialDaysSurviveUnclearLines(t *testing.T) {
-	got := describeSpecial(parseStoredSpecial("23 Dec 9-12, 14-16 floor 2 only\n24 Dec half day\n25 Dec"))
+	got := describeSpecial(ParseStoredSpecial("23 Dec 9-12, 14-16 floor 2 only\n24 Dec half day\n25 Dec"))
 	want := "23 Dec: 9:00–12:00, 14:00–16:00 (floor 2 only); 24 Dec: closed (half day); 25 Dec: closed"
 	if got != want {
 		t.Errorf("got %q, want %q", got, want)

@@ -24,7 +24,7 @@ func TestPastedClosures(t *testing.T) {
 	} {
 		want, _ := ParseSpecial(plain)
 		got, err := ParseSpecial(line)
-		if stored := parseStoredSpecial(line); err != nil || !reflect.DeepEqual(got, want) || !reflect.DeepEqual(stored, want) {
+		if stored := ParseStoredSpecial(line); err != nil || !reflect.DeepEqual(got, want) || !reflect.DeepEqual(stored, want) {
 			t.Errorf("%q: got %v, %v, and %v once stored, want %v", line, got, err, stored, want)
 		}
 	}
@@ -53,7 +53,7 @@ func TestRefusedClosuresGetAnExample(t *testing.T) {
 }
 
 func TestStoredShortYearStaysPartOfTheName(t *testing.T) {
-	if got := parseStoredSpecial("24 Dec 2027 - 12/26/27"); len(got) != 1 || !got[0].Last.Equal(got[0].First) {
+	if got := ParseStoredSpecial("24 Dec 2027 - 12/26/27"); len(got) != 1 || !got[0].Last.Equal(got[0].First) {
 		t.Errorf("got %v, want one day", got)
 	}
 }

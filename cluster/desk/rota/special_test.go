@@ -112,7 +112,7 @@ func checkSpecial(t interface{ Errorf(string, ...any) }, text string) {
 		t.Errorf("%q: got error %v, want one with a line number", text, err)
 	}
 
-	for _, s := range append(all, parseStoredSpecial(text)...) {
+	for _, s := range append(all, ParseStoredSpecial(text)...) {
 		date := s.First
 		if date.Year() == 0 {
 			date = time.Date(2028, date.Month(), date.Day(), 0, 0, 0, 0, time.UTC)

@@ -49,26 +49,26 @@ func ParseShiftTimes(from, to string) (TimeRange, error) { return parseTimeRange
 func ParseOpeningTimes(from, to string) (TimeRange, error) { return parseTimeRange(from, to, true) }
 
 func parseTimeRange(from, to string, longDay bool) (TimeRange, error) {
-	from = expandClock(strings.TrimSpace(from))
-	to = expandClock(strings.TrimSpace(to))
+	from = ExpandClock(strings.TrimSpace(from))
+	to = ExpandClock(strings.TrimSpace(to))
 	start, end, err := parseSpan(from + "-" + to)
 	if err != nil {
 		return TimeRange{}, err
 	}
 
-	a := parseClockTime(from)
-	b := parseClockTime(to)
+	a := ParseClockTime(from)
+	b := ParseClockTime(to)
 	likelyStart, likelyEnd := likelyTimes(a, b, longDay)
-	if b.meridiem && (start < earliestStart || !longDay) {
+	if b.HasMeridiem && (start < EarliestShiftStart || !longDay) {
 		start = likelyStart
 	}
 	// Opening hours of 8-9 may also be meant differently, but are not at night.
-	atNight := !b.meridiem && (likelyStart != start || (end < start && likelyEnd != cmp.Or(end, 2*halfDay)))
-	if longDay && start != a.minute && a.minute >= dawn { // the library may also open that early
-		likelyStart = a.minute
+	atNight := !b.HasMeridiem && (likelyStart != start || (end < start && likelyEnd != cmp.Or(end, 2*MinutesPerHalfDay)))
+	if longDay && start != a.Minute && a.Minute >= dawn { // the library may also open that early
+		likelyStart = a.Minute
 	}
 	if end < start {
-		end += 2 * halfDay
+		end += 2 * MinutesPerHalfDay
 	}
 
 	out := TimeRange{From: uint16(start), To: uint16(end)}
@@ -89,33 +89,33 @@ func nightSpellings(start, end int) string {
 	const firstUnpadded = 10 * 60
 
 	out := twelveHourRange(start, end)
-	if end <= 2*halfDay || end-2*halfDay < firstUnpadded {
+	if end <= 2*MinutesPerHalfDay || end-2*MinutesPerHalfDay < firstUnpadded {
 		out += fmt.Sprintf(" or %05s-%05s", Clock(uint16(start)), Clock(uint16(end)))
 	}
 	return out
 }
 
-// couldBePM reports whether the time may be an afternoon one that lacks its pm.
-func (c clockTime) couldBePM() bool { return c.ambiguous() && !c.padded }
+// CouldBePM reports whether the time may be an afternoon one that lacks its pm.
+func (c ClockTime) CouldBePM() bool { return c.ambiguous() && !c.padded }
 
 // likelyTimes returns what a user of the 12-hour clock would mean by a range.
-func likelyTimes(a, b clockTime, longDay bool) (start, end int) {
+func likelyTimes(a, b ClockTime, longDay bool) (start, end int) {
 	const midMorning = 10 * 60
-	start = a.minute
-	end = cmp.Or(b.minute, 2*halfDay)
+	start = a.Minute
+	end = cmp.Or(b.Minute, 2*MinutesPerHalfDay)
 
 	switch {
-	case a.is24Hour():
-	case a.couldBePM() && start+halfDay < end && (b.meridiem || start < dawn): // 1-5pm, 1:00-17:00
-		start += halfDay
-	case !b.couldBePM():
-	case end < start && start < end+halfDay: // 9-5
-		end += halfDay
-	case a.couldBePM() && start < earliestStart && end <= halfDay: // 1-5
-		start += halfDay
-		end += halfDay
+	case a.Is24Hour():
+	case a.CouldBePM() && start+MinutesPerHalfDay < end && (b.HasMeridiem || start < dawn): // 1-5pm, 1:00-17:00
+		start += MinutesPerHalfDay
+	case !b.CouldBePM():
+	case end < start && start < end+MinutesPerHalfDay: // 9-5
+		end += MinutesPerHalfDay
+	case a.CouldBePM() && start < EarliestShiftStart && end <= MinutesPerHalfDay: // 1-5
+		start += MinutesPerHalfDay
+		end += MinutesPerHalfDay
 	case longDay && !a.padded && start < end && end <= midMorning: // 8-9
-		end += halfDay
+		end += MinutesPerHalfDay
 	}
 	return start, end
 }

@@ -9,10 +9,9 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/rota"
+	"refdesk/cluster/lib/textutil"
 )
-
-// MaxDate is the length in bytes above which a text is not parsed as a date or time.
-const MaxDate = 100
 
 // Limits on the leading rows that show what a column holds.
 const (
@@ -64,7 +63,7 @@ func (t *Table) columnsWith(fits func(row Row, cell string) bool) (columns []int
 				continue
 			}
 			filled++
-			if len(cell) <= MaxDate && fits(row, Clean(cell)) {
+			if len(cell) <= rota.MaxDate && fits(row, textutil.Clean(cell)) {
 				fitting++
 			}
 		}
@@ -111,7 +110,7 @@ func (t *Table) DetectCategory(field string, names, mentions func(cell string) b
 	certain := slices.DeleteFunc(slices.Clone(possible), func(i int) bool {
 		named := 0
 		for _, row := range rows {
-			if cell := row.textAt(i); len(cell) <= maxLabel && names(Clean(cell)) {
+			if cell := row.textAt(i); len(cell) <= maxLabel && names(textutil.Clean(cell)) {
 				named++
 			}
 		}
@@ -164,7 +163,7 @@ func (t *Table) DetectEmail() bool {
 // ownsAddress reports whether an email address has a part of the row's name, or its initials. Without
 // a name, the best evidence is the row's other short cells.
 func (r Row) ownsAddress(address string) bool {
-	local, _, ok := strings.Cut(Fold(address), "@")
+	local, _, ok := strings.Cut(textutil.Fold(address), "@")
 	if !ok {
 		return false
 	}
@@ -216,7 +215,7 @@ func (t *Table) CheckDateColumns(fields ...string) error {
 	for rows := t.rows; len(columns) > 0 && rows.text != ""; {
 		cells, _, _ := rows.readRow()
 		for _, i := range columns {
-			if i < len(cells) && len(strings.TrimSpace(cells[i])) > MaxDate {
+			if i < len(cells) && len(strings.TrimSpace(cells[i])) > rota.MaxDate {
 				excess += len(cells[i])
 			}
 			if excess > maxExcess {
@@ -243,7 +242,7 @@ func (t *Table) examples() map[string]string {
 
 		var values []string
 		for _, row := range rows {
-			v := strings.Clone(Clean(desk.CutBytes(row.textAt(i), maxLabel)))
+			v := strings.Clone(textutil.Clean(desk.CutBytes(row.textAt(i), maxLabel)))
 			if v != "" && !slices.Contains(values, v) {
 				values = append(values, v)
 			}

@@ -12,6 +12,8 @@ import (
 
 	"golang.org/x/text/encoding/htmlindex"
 	utf "golang.org/x/text/encoding/unicode"
+
+	"refdesk/cluster/lib/textutil"
 )
 
 // Decode converts a file to UTF-8 with LF line endings. It never guesses: the named encoding applies
@@ -67,7 +69,7 @@ func decodeLegacy(raw, named string) (string, Decoding, error) {
 	e, name, err := FindEncoding(named)
 	q.Choice = name
 	q.Excerpt, _ = q.excerptEncoding().NewDecoder().String(lineAround(raw, at)) // decoders replace what they can't read
-	q.Excerpt = Clean(q.Excerpt)
+	q.Excerpt = textutil.Clean(q.Excerpt)
 
 	cause := fmt.Sprintf("line %d is not UTF-8", q.Line)
 	if q.mixed {
@@ -108,7 +110,7 @@ func decodeUTF16(data []byte, named string) (string, Decoding, error) {
 		return "", Decoding{}, refusal
 	}
 
-	q.Excerpt = Clean(lineAround(text, 0))
+	q.Excerpt = textutil.Clean(lineAround(text, 0))
 	return text, Decoding{Name: name, Question: &q, legacy: true}, nil
 }
 

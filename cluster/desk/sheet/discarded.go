@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"refdesk/cluster/desk/rota"
 )
 
 // timeOfDay matches a cell that completes a date in another column.
@@ -72,7 +74,7 @@ func (r Row) countConflicts(columns []int, conflicts map[int]*columnConflict) {
 		case kept == "":
 			best = column
 			kept = text
-		case len(text) <= MaxDate && len(kept) <= MaxDate && timeOfDay.MatchString(text) != timeOfDay.MatchString(kept):
+		case len(text) <= rota.MaxDate && len(kept) <= rota.MaxDate && timeOfDay.MatchString(text) != timeOfDay.MatchString(kept):
 		case conflicts[column] == nil:
 			conflicts[column] = &columnConflict{rows: 1, firstLine: r.Line, better: best}
 		default:

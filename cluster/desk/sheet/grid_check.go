@@ -10,6 +10,8 @@ import (
 	"strconv"
 	"strings"
 	"unicode"
+
+	"refdesk/cluster/lib/textutil"
 )
 
 // GridDays tells PrepareGrid how the importer reads days.
@@ -180,7 +182,7 @@ func (r Row) otherDates(filled []int, days GridDays) (other []string) {
 		dates++
 		datedByRow := days.RowDates && !days.IsDate(t.grid.headings[column])
 		if !datedByRow && !r.hasHeadingDate(column, days) {
-			other = append(other, Clean(date))
+			other = append(other, textutil.Clean(date))
 		}
 	}
 
@@ -199,7 +201,7 @@ func (r Row) otherDates(filled []int, days GridDays) (other []string) {
 // since there may be 9 questions at 9 o'clock.
 func (r Row) repeatsHeadings(filled []int, days GridDays) bool {
 	heads := r.table.Heads
-	equal := func(column int) bool { return strings.EqualFold(Clean(r.textAt(column)), heads[column]) }
+	equal := func(column int) bool { return strings.EqualFold(textutil.Clean(r.textAt(column)), heads[column]) }
 	if slices.ContainsFunc(filled, func(column int) bool { return !equal(column) && !r.hasHeadingDate(column, days) }) {
 		return false
 	}
@@ -231,7 +233,7 @@ func (t *Table) noteTitles(r *Report, days GridDays) {
 			pending = nil
 			started = true
 		case started && row.hasOneValue() && days.IsTitle(label) && !t.namesStaff([]string{label}):
-			pending = append(pending, fmt.Sprintf("«%.40s» on line %d", Clean(label), row.Line))
+			pending = append(pending, fmt.Sprintf("«%.40s» on line %d", textutil.Clean(label), row.Line))
 		}
 	}
 
@@ -264,7 +266,7 @@ func (t *Table) NoteWeeklyTitle(r *Report) {
 
 		for _, cell := range cells {
 			if strings.ContainsFunc(cell, unicode.IsDigit) {
-				titles = append(titles, fmt.Sprintf("«%.60s»", Clean(cell)))
+				titles = append(titles, fmt.Sprintf("«%.60s»", textutil.Clean(cell)))
 			}
 		}
 	}

@@ -8,6 +8,9 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"refdesk/cluster/desk/rota"
+	"refdesk/cluster/lib/textutil"
 )
 
 // headerCandidate is a leading row, split at one separator.
@@ -49,7 +52,7 @@ func findHeader(start csvReader, separators []byte, k Kind) (*Table, error) {
 	}
 
 	for i, h := range best.Heads {
-		best.Heads[i] = strings.Clone(Clean(h)) // a substring would keep the whole file in memory
+		best.Heads[i] = strings.Clone(textutil.Clean(h)) // a substring would keep the whole file in memory
 	}
 	return best.Table, nil
 }
@@ -72,7 +75,7 @@ func leadingRows(rows csvReader, k Kind) (all []headerCandidate) {
 			if cell != "" {
 				c.filled++
 			}
-			if len(cell) <= MaxDate && (numericDate.MatchString(cell) || emailCell.MatchString(cell)) {
+			if len(cell) <= rota.MaxDate && (numericDate.MatchString(cell) || emailCell.MatchString(cell)) {
 				c.hasData = true
 			}
 		}

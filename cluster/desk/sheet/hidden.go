@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"slices"
 	"sort"
+
+	"refdesk/cluster/lib/textutil"
 )
 
 // intervals is a set of numbers, as ascending ranges that include both ends.
@@ -67,13 +69,13 @@ func (t *Table) hiddenCauses(row Row) (causes []hiddenCause) {
 	l := &t.choice.layout
 	checkStruck := func(line, column int, text string) {
 		if text != "" && l.Struck[cellAt(line, column)] {
-			cause := fmt.Sprintf("%s%d («%.40s») has struck-out text", columnLetters(column), line, Clean(text))
+			cause := fmt.Sprintf("%s%d («%.40s») has struck-out text", columnLetters(column), line, textutil.Clean(text))
 			causes = append(causes, hiddenCause{StruckDoubt, cause})
 		}
 	}
 
 	if l.HiddenLines.has(row.Line) {
-		causes = append(causes, hiddenCause{HiddenDoubt, fmt.Sprintf("line %d («%.40s») is hidden", row.Line, Clean(row.label()))})
+		causes = append(causes, hiddenCause{HiddenDoubt, fmt.Sprintf("line %d («%.40s») is hidden", row.Line, textutil.Clean(row.label()))})
 	}
 
 	for column := range row.cells {

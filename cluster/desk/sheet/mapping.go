@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lib/textutil"
 )
 
 // Option is one meaning that a value can have. ID is used in forms, flags and mapping files.
@@ -93,7 +94,7 @@ const (
 // ValueKey returns the key in Given for a value of a column. It is a hash, so that stored choices
 // are short and hold nothing from the file.
 func ValueKey(heading, text string) string {
-	return fmt.Sprintf("value-%.8x", sha256.Sum256([]byte(Key(heading)+"="+Fold(valueText(text)))))
+	return fmt.Sprintf("value-%.8x", sha256.Sum256([]byte(Key(heading)+"="+textutil.Fold(valueText(text)))))
 }
 
 var valueKey = regexp.MustCompile(`^value-[0-9a-f]{16}$`)
@@ -118,7 +119,7 @@ func valueText(text string) string {
 	if len(text) > maxValueText {
 		text = fmt.Sprintf("%s… %.4x", desk.CutBytes(text, maxValueText-20), sha256.Sum256([]byte(text)))
 	}
-	return strings.Clone(Clean(text))
+	return strings.Clone(textutil.Clean(text))
 }
 
 // Mapper decides what the values in a file mean: the user's choice, or else a preselection, or else
@@ -152,7 +153,7 @@ func (m *Mapper) StartRow(line int, label string) {
 func (m *Mapper) Map(target Target, heading, text string, guess func() Guess) *Value {
 	c := m.column(target, heading)
 	text = valueText(text)
-	v := c.byText[Fold(text)]
+	v := c.byText[textutil.Fold(text)]
 	if v == nil {
 		v = m.decide(c, text, guess())
 		m.list(c, v)
@@ -224,6 +225,6 @@ func (m *Mapper) list(c *mappedColumn, v *Value) {
 		m.listed++
 	}
 
-	c.byText[Fold(v.Text)] = v
+	c.byText[textutil.Fold(v.Text)] = v
 	c.Values = append(c.Values, v)
 }

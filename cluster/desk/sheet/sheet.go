@@ -16,6 +16,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lib/textutil"
 )
 
 // Names maps each field to its accepted headings, normalized with Key and separated by spaces.
@@ -382,7 +383,7 @@ func (r Row) Cells(field string) iter.Seq2[string, string] {
 			if isFiller(text) {
 				text = ""
 			}
-			if !yield(heading, Clean(text)) {
+			if !yield(heading, textutil.Clean(text)) {
 				return
 			}
 		}

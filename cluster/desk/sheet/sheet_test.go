@@ -15,6 +15,8 @@ import (
 	"golang.org/x/text/encoding/charmap"
 	utf "golang.org/x/text/encoding/unicode"
 	"pgregory.net/rapid"
+
+	"refdesk/cluster/lib/textutil"
 )
 
 func kind() Kind {
@@ -102,7 +104,7 @@ func TestReadAcceptsFormatVariants(t *testing.T) {
 		for i := range rapid.IntRange(1, 5).Draw(t, "rows") {
 			r := [3]string{"x" + cell.Draw(t, "name"), "x" + cell.Draw(t, "note"), fmt.Sprint(i)}
 			rows = append(rows, r)
-			want += fmt.Sprintf("true %q %q %q\n", Clean(r[0]), strings.TrimSpace(r[1]), r[2])
+			want += fmt.Sprintf("true %q %q %q\n", textutil.Clean(r[0]), strings.TrimSpace(r[1]), r[2])
 		}
 
 		separator := rapid.SampledFrom([]string{",", ";", "\t", "|"}).Draw(t, "separator")

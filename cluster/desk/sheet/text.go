@@ -5,49 +5,9 @@ package sheet
 import (
 	"strings"
 	"unicode"
-	"unicode/utf8"
 
-	"golang.org/x/text/unicode/norm"
+	"refdesk/cluster/lib/textutil"
 )
-
-// Clean collapses a cell to a single line and removes control, zero-width and bidi characters.
-func Clean(cell string) string {
-	cell = strings.Map(func(r rune) rune {
-		switch {
-		case unicode.IsSpace(r), r < ' ', r >= 0x7f && r < 0xa0:
-			return ' '
-		case r == 0x061c, r == 0x200b, r == 0x200e, r == 0x200f,
-			r >= 0x202a && r <= 0x202e, r >= 0x2060 && r <= 0x206f, r == 0xfeff:
-			return -1
-		}
-		return r
-	}, cell)
-	return strings.Join(strings.Fields(cell), " ")
-}
-
-// plainLetters replaces letters that have no Unicode decomposition with their usual ASCII spelling.
-var plainLetters = strings.NewReplacer(
-	"ß", "ss", "æ", "ae", "œ", "oe", "ø", "o", "đ", "d", "ð", "d", "ł", "l", "þ", "th", "ı", "i")
-
-// Fold normalises a text for comparison: lower case, without accents.
-func Fold(s string) string {
-	ascii := true
-	for i := 0; i < len(s) && ascii; i++ {
-		ascii = s[i] < utf8.RuneSelf
-	}
-
-	s = strings.ToLower(s)
-	if ascii {
-		return s
-	}
-
-	return plainLetters.Replace(strings.Map(func(r rune) rune {
-		if unicode.Is(unicode.Mn, r) {
-			return -1
-		}
-		return r
-	}, norm.NFKD.String(s)))
-}
 
 // Key normalizes a heading or ID for comparison, keeping only its folded letters and digits.
 func Key(s string) string {
@@ -56,5 +16,5 @@ func Key(s string) string {
 			return r
 		}
 		return -1
-	}, Fold(s))
+	}, textutil.Fold(s))
 }

@@ -6,6 +6,8 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+
+	"refdesk/cluster/lib/textutil"
 )
 
 // Titles holds the text around a table's rows that may say what they are about.
@@ -61,7 +63,7 @@ func (t *Table) Titles(imported []int) (out Titles) {
 // titleCells returns the cells that are not empty, with a workbook's stored dates.
 func (t *Table) titleCells(line int, cells []string) (texts []string) {
 	for column, cell := range cells {
-		if text := Clean(cell); text != "" {
+		if text := textutil.Clean(cell); text != "" {
 			texts = append(texts, cmp.Or(t.storedDate(line, column, text), text))
 		}
 	}
@@ -74,7 +76,7 @@ func (t *Table) isRepeatedHeader(line int, cells []string) bool {
 	}
 
 	for column, heading := range t.Heads {
-		if t.fieldAt(column) != "" && (column >= len(cells) || !strings.EqualFold(Clean(cells[column]), heading)) {
+		if t.fieldAt(column) != "" && (column >= len(cells) || !strings.EqualFold(textutil.Clean(cells[column]), heading)) {
 			return false
 		}
 	}

@@ -5,6 +5,8 @@ package sheet
 import (
 	"slices"
 	"strings"
+
+	"refdesk/cluster/lib/textutil"
 )
 
 var (
@@ -65,5 +67,5 @@ func (r Row) totalLabel() string {
 	if label == "" || r.table.namesStaff(r.cells) {
 		return ""
 	}
-	return Clean(label)
+	return textutil.Clean(label)
 }

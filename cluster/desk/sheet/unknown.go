@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 	"unicode"
+
+	"refdesk/cluster/lib/textutil"
 )
 
 const (
@@ -148,7 +150,7 @@ func categoryOf(cell string) (category string, ok bool) {
 	case identifier.MatchString(cell):
 		return otherValue, true
 	}
-	return Clean(cell), true
+	return textutil.Clean(cell), true
 }
 
 // isWord reports whether a category is neither a flag nor a code.

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"refdesk/cluster/lib/textutil"
 )
 
 // isNull reports whether a cell is a database's null marker or a spreadsheet's error value. Case
@@ -53,12 +55,12 @@ func (v Vocabulary) HasWord(text string) bool {
 
 // Words returns the folded runs of letters and digits in text.
 func Words(text string) []string {
-	return strings.FieldsFunc(Fold(text), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+	return strings.FieldsFunc(textutil.Fold(text), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
 }
 
 // Bool parses a yes or no in English, French, German or Spanish.
 func Bool(cell string) (value, ok bool) {
-	switch Fold(strings.TrimSpace(cell)) {
+	switch textutil.Fold(strings.TrimSpace(cell)) {
 	case "true", "t", "yes", "y", "1", "1.0", "x", "on", "checked", "✓", "✔",
 		"wahr", "ja", "j", "ein", "vrai", "oui", "verdadero", "si":
 		return true, true
@@ -82,10 +84,10 @@ func MatchOption(options []string, text string) string {
 		return text
 	}
 
-	for _, fold := range []func(string) string{strings.ToLower, Fold} {
-		want := fold(Clean(text))
+	for _, fold := range []func(string) string{strings.ToLower, textutil.Fold} {
+		want := fold(textutil.Clean(text))
 		for _, option := range options {
-			if strings.EqualFold(fold(Clean(option)), want) {
+			if strings.EqualFold(fold(textutil.Clean(option)), want) {
 				return option
 			}
 		}

@@ -12,6 +12,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
 	"refdesk/cluster/desk/sheet"
+	"refdesk/cluster/lib/textutil"
 )
 
 var (
@@ -71,7 +72,7 @@ func detectAccessColumn(heading, cell string) string {
 		return "status"
 	case customerRoles.Has(cell), formerRoles.Has(cell):
 		return "role"
-	case deniedLabel.MatchString(sheet.Fold(cell)):
+	case deniedLabel.MatchString(textutil.Fold(cell)):
 		return "label"
 	case leavingHeading.MatchString(heading) && isFlag:
 		return "blocked"
@@ -94,7 +95,7 @@ func describesStaff(cell string) bool {
 
 func isDeniedLabel(label string) bool {
 	known := formerStates.Has(label) || formerUnits.Has(label) || formerRoles.Has(label) || customerRoles.Has(label)
-	return known || deniedLabel.MatchString(sheet.Fold(label))
+	return known || deniedLabel.MatchString(textutil.Fold(label))
 }
 
 func allowsAccess(field, heading, cell string) bool {

@@ -16,6 +16,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/faqfile"
 	"refdesk/cluster/desk/sheet"
+	"refdesk/cluster/lib/textutil"
 )
 
 // Per-file limits.
@@ -191,11 +192,11 @@ func Read(r io.Reader, o Options) (*Table, error) {
 			t.People = append(t.People, p)
 			imported = append(imported, row.Place)
 			if cell := row.Text("departments"); cell != "" && len(p.Departments) == 0 {
-				t.Note(row.Line, "%s was not added to a department: «%.60s» does not exist", p.Name, sheet.Clean(cell))
+				t.Note(row.Line, "%s was not added to a department: «%.60s» does not exist", p.Name, textutil.Clean(cell))
 			} else if !warnedOfDefault && m.joinsUnnamedDepartment(row) {
 				warnedOfDefault = true
 				t.Note(row.Line, "%s is listed under «%.60s», but everyone joins the desk's only department; "+
-					"to keep them apart, create the other departments before you import", p.Name, sheet.Clean(cell))
+					"to keep them apart, create the other departments before you import", p.Name, textutil.Clean(cell))
 			}
 		}
 	}

@@ -15,6 +15,7 @@ import (
 	"refdesk/cluster/desk/internal/htmltext"
 	"refdesk/cluster/desk/rota"
 	"refdesk/cluster/desk/sheet"
+	"refdesk/cluster/lib/textutil"
 )
 
 // conversation is a parsed chat or ticket whose authors are not yet classified as patron or staff.
@@ -118,7 +119,7 @@ func (f *File) parseConversation(g rowGroup) *conversation {
 	notes := append([]string{contact}, c.texts(row, "note")...)
 	if c.ticket {
 		notes = append(notes, c.Comment) // tickets have no rating comment
-		c.Subject = desk.CutBytes(sheet.Clean(cmp.Or(subject, c.messages[0].text)), maxSubject)
+		c.Subject = desk.CutBytes(textutil.Clean(cmp.Or(subject, c.messages[0].text)), maxSubject)
 		c.State = f.stateOf(c, row)
 		c.inDoubt = f.isInDoubt(c, row)
 		if c.inDoubt {
@@ -204,8 +205,8 @@ func repeats(message, text string) bool {
 		return true
 	}
 
-	message = sheet.Clean(message)
-	text = sheet.Clean(text)
+	message = textutil.Clean(message)
+	text = textutil.Clean(text)
 	return strings.EqualFold(message, text) || (len(text) >= minTruncated && strings.HasPrefix(message, strings.TrimRight(text, ".…")))
 }
 
@@ -219,7 +220,7 @@ func (c *conversation) hasAnswer(text string) bool {
 // endTime returns the later of the row's end time and the last message. It returns opened if that
 // is implausible.
 func (c *conversation) endTime(row sheet.Row, o Options, opened time.Time) time.Time {
-	date, clock := rota.SplitTimestamp(row, "ended")
+	date, clock := sheet.SplitTimestamp(row, "ended")
 	ended, err := rota.ParseMoment(date+" "+clock, o.Dates, o.Zone)
 	switch {
 	case date == "" && clock != "":
@@ -263,7 +264,7 @@ func (c *conversation) readWait(row sheet.Row, now, opened, ended time.Time) tim
 
 func parseTags(cell string) (out []string) {
 	for tag := range strings.FieldsFuncSeq(cell, func(r rune) bool { return strings.ContainsRune(",;|\n", r) }) {
-		tag = desk.CutBytes(sheet.Clean(tag), 64)
+		tag = desk.CutBytes(textutil.Clean(tag), 64)
 		if tag != "" {
 			out = append(out, tag)
 		}

@@ -10,7 +10,6 @@ import (
 	"unicode"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/rota"
 	"refdesk/cluster/desk/sheet"
 )
 
@@ -299,8 +298,8 @@ func (s *layoutSample) isConversation(id sheet.SampledColumn) bool {
 	const maxRowsPerRepeat = 5
 
 	day := func(row int) string {
-		opened, _ := rota.SplitTimestamp(s.rows[row], "opened")
-		sent, _ := rota.SplitTimestamp(s.rows[row], "sent")
+		opened, _ := sheet.SplitTimestamp(s.rows[row], "opened")
+		sent, _ := sheet.SplitTimestamp(s.rows[row], "sent")
 		return opened + sent
 	}
 

@@ -30,7 +30,7 @@ func textColumn(t *sheet.Table) string {
 
 // sentAt returns a message's timestamp. ok is false if it is missing, invalid or in the future.
 func (f *File) sentAt(row sheet.Row) (at time.Time, ok bool) {
-	at, err := rota.ParseMoment(cmp.Or(rota.Timestamp(row, "sent"), openedAt(row)), f.opts.Dates, f.opts.Zone)
+	at, err := rota.ParseMoment(cmp.Or(sheet.Timestamp(row, "sent"), openedAt(row)), f.opts.Dates, f.opts.Zone)
 	return at, err == nil && !at.After(f.opts.Now)
 }
 
@@ -74,7 +74,7 @@ func (c *conversation) parseMessageRows(f *File, g rowGroup) (out []message) {
 		author, note := cutNoteSuffix(cmp.Or(row.Cell("author"), row.Cell("author id")))
 		note = note || isInternal(row)
 		msg := message{at: last, author: author, email: row.Cell("email"), note: note, text: text}
-		msg.exact = hasSeconds(rota.Timestamp(row, "sent"))
+		msg.exact = hasSeconds(sheet.Timestamp(row, "sent"))
 		if !note {
 			msg.from = sideNamed(row.Cell("author role"))
 		}

@@ -12,6 +12,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/sheet"
+	"refdesk/cluster/lib/textutil"
 )
 
 // Names that other systems give to speakers by their role.
@@ -186,7 +187,7 @@ func (c *conversation) inferPatron(f *File, unknown []*speaker, staffSpoke bool)
 	count := func(x *speaker) int { return f.authorCounts[sheet.Key(x.name)] }
 
 	candidates := slices.DeleteFunc(slices.Clone(unknown), func(x *speaker) bool {
-		return staffGreeting.MatchString(sheet.Fold(x.first))
+		return staffGreeting.MatchString(textutil.Fold(x.first))
 	})
 	if len(candidates) == 0 {
 		return nil, !named

@@ -14,6 +14,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
 	"refdesk/cluster/desk/sheet"
+	"refdesk/cluster/lib/textutil"
 )
 
 // timedPrefix matches the start of a transcript message, such as "10:02:33 - Mia: " or "[3/14/2026
@@ -157,7 +158,7 @@ func unindent(text string) string {
 // cutNoteSuffix removes a suffix such as "(note)" from an author name, and reports whether there
 // was one.
 func cutNoteSuffix(name string) (author string, note bool) {
-	name = sheet.Clean(name)
+	name = textutil.Clean(name)
 	for _, suffix := range []string{"(note)", "(internal note)", "(internal)"} {
 		if start := len(name) - len(suffix); start >= 0 && strings.EqualFold(name[start:], suffix) {
 			return strings.TrimSpace(name[:start]), true

@@ -8,6 +8,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/sheet"
+	"refdesk/cluster/lib/textutil"
 )
 
 // staffIndex lists accounts by the sheet.Key of their username, email address and names.
@@ -85,7 +86,7 @@ func displayName(name string) string {
 		return ""
 	}
 
-	name = desk.CutBytes(sheet.Clean(name), 150)
+	name = desk.CutBytes(textutil.Clean(name), 150)
 	if strings.Trim(name, "abcdefghijklmnopqrstuvwxyz0123456789.-_") == "" {
 		return name + " (earlier)"
 	}

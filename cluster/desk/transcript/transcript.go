@@ -283,7 +283,7 @@ func (f *File) scan(rows []rowGroup) error {
 		for _, g := range rows[:min(len(rows), maxDateSamples)] {
 			row := f.table.At(g.rows[0])
 			dates.Add(row.Line, openedAt(row))
-			dates.Add(row.Line, rota.Timestamp(row, "ended"))
+			dates.Add(row.Line, sheet.Timestamp(row, "ended"))
 		}
 
 		order, err := dates.Order()
@@ -407,7 +407,7 @@ func isMidnight(at time.Time) bool { return at.Format(time.TimeOnly) == "00:00:0
 
 // openedAt returns the unparsed start time of a row.
 func openedAt(row sheet.Row) string {
-	return cmp.Or(rota.Timestamp(row, "opened"), rota.Timestamp(row, "sent"), row.Cell("opened"))
+	return cmp.Or(sheet.Timestamp(row, "opened"), sheet.Timestamp(row, "sent"), row.Cell("opened"))
 }
 
 // maxSimilarWarnings keeps a problem that affects every row from crowding out the other warnings.

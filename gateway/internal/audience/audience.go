@@ -10,7 +10,7 @@ import (
 	"unicode"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/sheet"
+	"refdesk/cluster/lib/textutil"
 	"refdesk/gateway/internal/mention"
 	"refdesk/gateway/wording"
 )
@@ -66,7 +66,7 @@ func (c Conversation) meansPatron(name string) bool {
 }
 
 func nameWords(name string) []string {
-	return strings.FieldsFunc(sheet.Fold(name), func(r rune) bool { return unicode.IsSpace(r) || r == ',' })
+	return strings.FieldsFunc(textutil.Fold(name), func(r rune) bool { return unicode.IsSpace(r) || r == ',' })
 }
 
 func passage(text string) string {

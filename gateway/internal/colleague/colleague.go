@@ -10,7 +10,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/sheet"
+	"refdesk/cluster/lib/textutil"
 )
 
 // Quality is how well a name matches. A better match hides all worse ones.
@@ -53,7 +53,7 @@ type spelling struct{ exact, unaccented string }
 
 func newSpelling(name string) spelling {
 	name = strings.ReplaceAll(strings.Join(strings.Fields(name), " "), "’", "'")
-	return spelling{exact: strings.ToLower(norm.NFC.String(name)), unaccented: sheet.Fold(name)}
+	return spelling{exact: strings.ToLower(norm.NFC.String(name)), unaccented: textutil.Fold(name)}
 }
 
 func (s spelling) quality(p *desk.Staff) (best Quality) {

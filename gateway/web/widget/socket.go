@@ -12,7 +12,7 @@ import (
 	"github.com/coder/websocket"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway"
+	"refdesk/cluster/lifetime"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/socket"
 )
@@ -69,7 +69,7 @@ type chatConn struct {
 	service *Service
 	conn    *socket.Conn[clientFrame]
 	patron  patron
-	sender  *gateway.Worker
+	sender  *lifetime.Worker
 
 	mu        sync.Mutex
 	ready     bool        // "ready" and the first page of events were sent
@@ -148,7 +148,7 @@ func (c *chatConn) serve(ctx context.Context, after desk.Cursor) {
 	defer leave()
 
 	c.sent = after
-	c.sender = gateway.NewWorker(func() {
+	c.sender = lifetime.NewWorker(func() {
 		if ctx.Err() == nil && !c.sendPending(ctx) {
 			cancel()
 		}

@@ -8,7 +8,6 @@ import (
 	"sync/atomic"
 
 	"refdesk/cluster/lifetime"
-	"refdesk/gateway"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
 )
@@ -28,7 +27,7 @@ const (
 
 // inbox is the queue between reader and worker. The worker takes one stanza at a time, in order.
 type inbox struct {
-	worker     *gateway.Worker
+	worker     *lifetime.Worker
 	spaceFreed lifetime.Flag // set when a stanza has been processed
 	dropMode   atomic.Int32
 	lookahead  xmpp.Lookahead
@@ -54,7 +53,7 @@ func (b *inbox) drops(in inbound) bool {
 // open sets the function that processes the stanzas.
 func (b *inbox) open(handle func(inbound)) {
 	b.spaceFreed = lifetime.NewFlag()
-	b.worker = gateway.NewWorker(func() {
+	b.worker = lifetime.NewWorker(func() {
 		for in, ok := b.take(); ok; in, ok = b.take() {
 			b.lookahead.Take(in.el)
 			if !b.drops(in) {

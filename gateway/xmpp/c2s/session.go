@@ -12,7 +12,7 @@ import (
 	"mellium.im/xmpp/stream"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway"
+	"refdesk/cluster/lifetime"
 	"refdesk/gateway/account"
 	"refdesk/gateway/xmpp"
 )
@@ -30,7 +30,7 @@ type Session struct {
 	jid        atomic.Pointer[string]
 	bindResult []byte // written before the queue
 
-	writer     *gateway.Worker
+	writer     *lifetime.Worker
 	serving    atomic.Bool // bindResult has been written
 	inactive   atomic.Bool
 	writerDone bool        // the stream is closed; only the writer uses it
@@ -68,7 +68,7 @@ func newSession(st *xmlStream, resource string) *Session {
 	}
 
 	s.st.Store(st)
-	s.writer = gateway.NewWorker(s.write)
+	s.writer = lifetime.NewWorker(s.write)
 	s.reading, s.stopReading = context.WithCancel(context.Background())
 	s.Grant(resource)
 	return s

@@ -13,7 +13,6 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lifetime"
-	"refdesk/gateway"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/element"
 )
@@ -31,7 +30,7 @@ type person struct {
 	account       string
 	address       string // bare JID
 	storedAddress string // the JID in the staff record; "" for the default
-	worker        *gateway.Worker
+	worker        *lifetime.Worker
 	lookahead     xmpp.Lookahead // queued inbound stanzas
 
 	mu       sync.Mutex
@@ -58,7 +57,7 @@ func newPerson(t *term, x desk.StaffAddress, address string) *person {
 		devices:       map[string]*device{},
 	}
 
-	p.worker = gateway.NewWorker(p.run)
+	p.worker = lifetime.NewWorker(p.run)
 	return p
 }
 

@@ -20,6 +20,7 @@ import (
 	"mellium.im/xmpp/stanza"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lifetime"
 	"refdesk/gateway"
 	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/c2s"
@@ -59,9 +60,9 @@ type Client struct {
 type Service struct {
 	cfg    Config
 	node   desk.Actor
-	worker *gateway.Worker // runs the jobs, one at a time, in order
-	ready  chan struct{}   // closed once subscribed to events
-	done   chan struct{}   // closed when Run stops
+	worker *lifetime.Worker // runs the jobs, one at a time, in order
+	ready  chan struct{}    // closed once subscribed to events
+	done   chan struct{}    // closed when Run stops
 
 	mu      sync.Mutex
 	ctx     context.Context // passed to jobs
@@ -107,7 +108,7 @@ func New(cfg Config) *Service {
 		rooms:   map[string]*room{},
 	}
 
-	s.worker = gateway.NewWorker(s.work)
+	s.worker = lifetime.NewWorker(s.work)
 	return s
 }
 

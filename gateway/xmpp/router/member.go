@@ -25,7 +25,7 @@ type member struct {
 	account string
 	actor   desk.Actor
 	ids     *xmpp.ArchiveIDs
-	worker  *gateway.Worker // runs the jobs
+	worker  *lifetime.Worker // runs the jobs
 
 	startMu     sync.Mutex // held while the member subscribes to its events
 	unsubscribe func()     // nil until subscribed
@@ -74,7 +74,7 @@ func (r *Router) acquireMember(ctx context.Context, account string) (*member, er
 			lost:      map[uint64]desk.Event{},
 		}
 
-		m.worker = gateway.NewWorker(m.work)
+		m.worker = lifetime.NewWorker(m.work)
 		r.members[account] = m
 	}
 

@@ -13,7 +13,7 @@ import (
 	"refdesk/cluster/desk/cannedfile"
 	"refdesk/cluster/desk/locale"
 	"refdesk/cluster/desk/safelink"
-	"refdesk/cluster/desk/sheet"
+	"refdesk/cluster/lib/textutil"
 	"refdesk/gateway/console"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
@@ -97,9 +97,9 @@ func (s *savedReply) matches(query string) bool {
 		texts = append(texts, t.Text)
 	}
 
-	all := sheet.Fold(strings.Join(texts, " "))
+	all := textutil.Fold(strings.Join(texts, " "))
 	missing := func(word string) bool { return !strings.Contains(all, word) }
-	return !slices.ContainsFunc(strings.Fields(sheet.Fold(query)), missing)
+	return !slices.ContainsFunc(strings.Fields(textutil.Fold(query)), missing)
 }
 
 // Tags returns the labels of the first three languages, and the number of others.

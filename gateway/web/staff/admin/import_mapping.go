@@ -251,7 +251,7 @@ func (v *importReview) selectRows(data *importData, outcome, valueKey string) {
 	v.Items = items[:min(len(items), sheet.MaxListedRows)]
 }
 
-// rotaFields alternates the keys and labels of the fields in rota.Names.
+// rotaFields alternates the keys and labels of the fields in rotafile.Names.
 var rotaFields = []string{
 	"who", "Person or title", "given name", "First name", "family name", "Last name", "email", "Email",
 	"date", "Date", "days", "Weekdays", "from", "Start", "to", "End", "times", "Start and end", "end date", "End date",

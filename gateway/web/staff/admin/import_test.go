@@ -8,7 +8,7 @@ import (
 	"slices"
 	"testing"
 
-	"refdesk/cluster/desk/rota"
+	"refdesk/gateway/format/rotafile"
 	"refdesk/gateway/importer"
 )
 
@@ -32,7 +32,7 @@ func TestColumnNames(t *testing.T) {
 }
 
 func TestRotaFields(t *testing.T) {
-	for field := range rota.Names() {
+	for field := range rotafile.Names() {
 		if !slices.Contains(rotaFields, field) {
 			t.Errorf("%q is not offered", field)
 		}

@@ -15,6 +15,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
+	"refdesk/gateway/format/rotafile"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
@@ -306,7 +307,7 @@ func (p *Pages) ImportRota(w http.ResponseWriter, r *http.Request, who *session.
 }
 
 // formatRotaWarnings describes the first three lines that could not be parsed, and counts the rest.
-func formatRotaWarnings(in rota.Imported) string {
+func formatRotaWarnings(in rotafile.Imported) string {
 	out := ""
 	for i, m := range in.Remarks {
 		if i == 3 {

@@ -13,6 +13,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
 	"refdesk/cluster/desk/sheet"
+	"refdesk/gateway/format/rotafile"
 	"refdesk/gateway/manage"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
@@ -55,7 +56,7 @@ func (p *rotaPreview) describeFile(report sheet.Report, ignored []string) {
 }
 
 // MaxRotaFile is the maximum size of a rota upload form, in bytes.
-const MaxRotaFile = rota.MaxFile + 64<<10
+const MaxRotaFile = rotafile.MaxFile + 64<<10
 
 // PreviewRota handles POST /rota/{id}/preview, which shows the effect of a shift or an uploaded
 // file without saving. The page's script requests it as JSON while the user edits the form.
@@ -67,7 +68,7 @@ func (p *Pages) PreviewRota(w http.ResponseWriter, r *http.Request, who *session
 
 	if _, _, fileErr := r.FormFile("file"); fileErr == nil {
 		data.View = importView
-		var imported rota.Imported
+		var imported rotafile.Imported
 		imported, err = p.readRotaFile(r, who, schedule)
 		shifts = imported.Rota()
 		out.Note = summarizeRotaImport(imported)
@@ -168,7 +169,7 @@ func (f *shiftForm) savedIn(r *http.Request, schedule *desk.Rota) (shift desk.Sh
 // error.
 func (p *Pages) readRotaFile(
 	r *http.Request, who *session.Identity, schedule *desk.Rota,
-) (imported rota.Imported, err error) {
+) (imported rotafile.Imported, err error) {
 	data, err := readUpload(r, "file")
 	if err != nil {
 		return imported, form.Wrong("Please choose a calendar (.ics) or a spreadsheet (.csv).", "file").Err()
@@ -181,17 +182,17 @@ func (p *Pages) readRotaFile(
 		if err != nil {
 			return err
 		}
-		o := rota.ImportOptions{
+		o := rotafile.ImportOptions{
 			Order:   order,
 			Given:   sheet.GivenFrom(readMapping(r)),
 			Review:  r.PostFormValue("review") != "",
 			Current: schedule.Shifts,
 			Special: rota.SpecialOf(rd, dept.ID),
 		}
-		imported, parseErr = rota.Import(data, *dept, rd.StaffList(), p.Config.Now(), o)
+		imported, parseErr = rotafile.Import(data, *dept, rd.StaffList(), p.Config.Now(), o)
 		if choices, added := withPresetEncoding(readMapping(r), parseErr); added {
 			o.Given = sheet.GivenFrom(choices)
-			imported, parseErr = rota.Import(data, *dept, rd.StaffList(), p.Config.Now(), o)
+			imported, parseErr = rotafile.Import(data, *dept, rd.StaffList(), p.Config.Now(), o)
 		}
 
 		offerEncodings(&imported.Report, parseErr)
@@ -218,7 +219,7 @@ func (p *Pages) readRotaFile(
 }
 
 // summarizeRotaImport describes what an imported file changes, and what stays.
-func summarizeRotaImport(imported rota.Imported) string {
+func summarizeRotaImport(imported rotafile.Imported) string {
 	added, gone := imported.Changes()
 	counts := fmt.Sprintf("%d added, %d removed, %d unchanged.", len(added), len(gone), len(imported.Shifts)-len(added))
 	return strings.TrimSpace(counts + " " + imported.Stays)

@@ -13,6 +13,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
+	"refdesk/gateway/format/rotafile"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
@@ -106,7 +107,7 @@ func (f *shiftForm) shift() (shift desk.Shift, err error) {
 		return shift, form.Wrong("Enter the repeat interval as a number of weeks, up to 52.", "every").Err()
 	}
 
-	shift, err = rota.ParseShift(f.Date+strings.Join(days, " "), f.From, f.To, f.First, f.Last, f.Except)
+	shift, err = rotafile.ParseShift(f.Date+strings.Join(days, " "), f.From, f.To, f.First, f.Last, f.Except)
 	if err != nil {
 		return shift, form.Wrong("Enter dates like 2026-12-24. The last day can't be before the first. A shift on one date has neither.", "first").Err()
 	}
