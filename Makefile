@@ -80,8 +80,8 @@ DESTDIR  ?=
 ARCH     ?= $(shell $(GO) env GOARCH)
 ENGINE   ?= $(firstword $(foreach e,podman docker buildah,$(shell command -v $(e) 2>/dev/null)))
 KEY_FILE := $(abspath $(call expand_home,$(SIGN_KEY)))
-RACE     ?= ./cluster/peer ./cluster/blob ./gateway ./gateway/account ./gateway/web/staff/board ./gateway/xmpp/c2s \
-            ./gateway/xmpp/router ./bridge ./bridge/inbox ./bridge/outbox ./cmd/internal/ctl
+RACE     ?= ./cluster/peer ./cluster/blob ./gateway/notify/dispatch ./gateway/auth ./gateway/web/staff/board ./gateway/xmpp/c2s \
+            ./gateway/xmpp/router ./bridge ./bridge/inbox ./bridge/smtpclient ./cmd/internal/ctl
 
 # The binary needs no C library and does not depend on the build directory. The compiler skips the debug information that the linker
 # would strip. Tests, tools and linters use the same settings, so that every package is compiled once for all of them.
@@ -103,7 +103,7 @@ TEST_TIMEOUT ?= 2h
 export RAPID_SEED ?= 1
 
 # In the whole suite, these start first because they take longest. make test keeps the plain order, in which go test prints its results.
-LONGEST := $(if $(filter ./...,$(PACKAGES)),./cmd/internal/e2e ./cmd/internal/node ./cluster ./gateway/web/staff/board)
+LONGEST := $(if $(filter ./...,$(PACKAGES)),./cmd/internal/test/e2e ./cmd/internal/node ./cluster ./gateway/web/staff/board)
 
 # Every target opts in to the tests that need more than Go. Only -short still skips them.
 export REFDESK_INTEGRATION := 1
@@ -166,7 +166,7 @@ image: engine package
 	@$(PACKAGING)/image.sh "$(ENGINE)" $(firstword $(ARCH)) dist
 
 image-test: package
-	REFDESK_DIST="$(abspath dist)" $(GO) test -count=1 -v -timeout 20m -run 'TestImage' ./cmd/internal/e2e
+	REFDESK_DIST="$(abspath dist)" $(GO) test -count=1 -v -timeout 20m -run 'TestImage' ./cmd/internal/test/e2e
 
 engine:
 	@[ -n "$(ENGINE)" ] || { echo "make image needs podman, Docker or buildah" >&2; exit 1; }
@@ -175,7 +175,7 @@ engine:
 package-test: package
 	@command -v mmdebstrap >/dev/null && command -v systemd-nspawn >/dev/null && command -v curl >/dev/null || \
 		apt-get install -y -qq --no-install-recommends mmdebstrap systemd-container curl >/dev/null
-	REFDESK_PACKAGE=$$(ls "$(abspath dist)"/*_$$($(GO) env GOHOSTARCH).deb) $(GO) test -count=1 -v -timeout 60m -run 'TestPackage' ./cmd/internal/e2e
+	REFDESK_PACKAGE=$$(ls "$(abspath dist)"/*_$$($(GO) env GOHOSTARCH).deb) $(GO) test -count=1 -v -timeout 60m -run 'TestPackage' ./cmd/internal/test/e2e
 
 test: go
 	@echo "Compiling and running the quick tests. make test-integration runs those that are skipped here."
@@ -220,7 +220,7 @@ vulns: go
 
 # See docs/development/simulation.md. The heap is tiny, so collecting it less often saves much of the time.
 simulate: go
-	GOGC=1000 $(GO) test -count=1 -v -timeout 0 -run 'TestPromises$$' ./cmd/internal/desksim -histories $(HISTORIES) -seed $(SEED)
+	GOGC=1000 $(GO) test -count=1 -v -timeout 0 -run 'TestPromises$$' ./cmd/internal/test/desksim -histories $(HISTORIES) -seed $(SEED)
 
 # Every fuzz target, for FUZZTIME each. The corpora in testdata run with the ordinary tests.
 fuzz: go
@@ -231,19 +231,19 @@ fuzz: go
 	done
 
 e2e: go clients
-	$(GO) test -count=1 -v ./cmd/internal/e2e ./gateway/xmpp/xmpptest
+	$(GO) test -count=1 -v ./cmd/internal/test/e2e ./gateway/xmpp/xmpptest
 
 e2e-clients: go
 	@.ci/clients nodejs poezio finch dbus-daemon libglib2.0-bin python3-nbxmpp python3-gi gir1.2-soup-3.0 glib-networking
 	@cd gateway/xmpp/xmpptest/testdata/npm && npm ci --ignore-scripts --no-audit --no-fund --silent
-	REFDESK_CLIENTS="$(CLIENTS)" $(GO) test -count=1 -v -timeout 20m -parallel 4 -run 'TestClients$$|TestClientsOfALibrary|InConverse' ./cmd/internal/e2e
+	REFDESK_CLIENTS="$(CLIENTS)" $(GO) test -count=1 -v -timeout 20m -parallel 4 -run 'TestClients$$|TestClientsOfALibrary|InConverse' ./cmd/internal/test/e2e
 
 e2e-desktop: go
 	@.ci/clients gajim dino-im pidgin psi-plus xvfb openbox xdotool xclip imagemagick
-	REFDESK_CLIENTS=desktop $(GO) test -count=1 -v -timeout 20m -parallel 3 -run 'TestClients$$|TestGajimFailover' ./cmd/internal/e2e
+	REFDESK_CLIENTS=desktop $(GO) test -count=1 -v -timeout 20m -parallel 3 -run 'TestClients$$|TestGajimFailover' ./cmd/internal/test/e2e
 
 e2e-sso: go bin/keycloak-$(KEYCLOAK)
-	REFDESK_KEYCLOAK=$(abspath bin/keycloak-$(KEYCLOAK)) $(GO) test -count=1 -v -timeout 30m -run 'TestCampusSignIn' ./cmd/internal/e2e
+	REFDESK_KEYCLOAK=$(abspath bin/keycloak-$(KEYCLOAK)) $(GO) test -count=1 -v -timeout 30m -run 'TestCampusSignIn' ./cmd/internal/test/e2e
 
 bin/keycloak-$(KEYCLOAK):
 	@command -v mvn >/dev/null || { echo "make e2e-sso needs Java 17 or newer, and Maven: apt-get install maven" >&2; exit 1; }
@@ -259,23 +259,23 @@ proof: go clients
 	REFDESK_PROOF=1 $(GO) test -count=1 -v -timeout 60m -p 1 -parallel 2 -run 'TestLooks|TestBrowser' ./gateway/web/staff/...
 	REFDESK_PROOF=1 $(GO) test -count=1 -v -timeout 60m -parallel 2 -run 'TestLooks|TestBrowserAccessible' ./gateway/web/widget
 	REFDESK_PROOF=1 $(GO) test -count=1 -v -timeout 60m -run 'TestImportSizeLimits' ./cmd/internal/node
-	REFDESK_PROOF=1 $(GO) test -count=1 -v -timeout 60m -parallel 2 ./cmd/internal/e2e
+	REFDESK_PROOF=1 $(GO) test -count=1 -v -timeout 60m -parallel 2 ./cmd/internal/test/e2e
 
 # Real processes first, then several nodes in one process. Whatever this machine can't do is skipped, by name.
 faults: go clients
 	@out=$$(mktemp); failed=0; \
-	REFDESK_FAULTS="$(FAULTS)" REFDESK_FAULTS_TABLE=$$out $(GO) test -count=1 -v -timeout 120m -parallel 1 -run 'TestFaults$$|TestFaulty' ./cmd/internal/e2e || failed=1; \
+	REFDESK_FAULTS="$(FAULTS)" REFDESK_FAULTS_TABLE=$$out $(GO) test -count=1 -v -timeout 120m -parallel 1 -run 'TestFaults$$|TestFaulty' ./cmd/internal/test/e2e || failed=1; \
 	REFDESK_SIM=60s $(GO) test -count=1 -v -timeout 20m ./cluster/sim || failed=1; \
 	echo; cat $$out; rm -f $$out; exit $$failed
 
 # About 12 minutes. docs/reference/performance.md describes the method and the flags.
 bench: go
 	@.ci/peers
-	$(GO) run ./cmd/internal/bench $(BENCH)
+	$(GO) run ./cmd/internal/test/bench $(BENCH)
 
 # Compares a desk after ten busy years with one after its first, in about a quarter of an hour.
 bench-years: go
-	$(GO) test -timeout 60m -run '^$$' -bench Years -benchtime 20x ./cmd/internal/e2e
+	$(GO) test -timeout 60m -run '^$$' -bench Years -benchtime 20x ./cmd/internal/test/e2e
 
 # The benchmarks of single packages.
 microbench: go
@@ -289,7 +289,7 @@ table:
 
 # Takes the pictures in the documentation again, from a demo.
 pictures: go
-	REFDESK_PICTURES="$(CURDIR)/docs/images" $(GO) test -count=1 -run 'TestPictures|TestBrowserSignsIn' ./cmd/internal/e2e
+	REFDESK_PICTURES="$(CURDIR)/docs/images" $(GO) test -count=1 -run 'TestPictures|TestBrowserSignsIn' ./cmd/internal/test/e2e
 
 generate: go
 	$(GO) generate ./...

@@ -15,11 +15,11 @@ import (
 
 	"refdesk/bridge/inbox"
 	"refdesk/bridge/mail"
-	"refdesk/bridge/mailserver"
+	"refdesk/bridge/maildial"
 	"refdesk/bridge/oauth"
-	"refdesk/bridge/outbox"
+	"refdesk/bridge/smtpclient"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 // mailAccounts caches the mail accounts on this node. Every node loads them in order to send
@@ -49,7 +49,7 @@ type mailAccount struct {
 	local    *Local // set if the account comes from the configuration file
 	findings desk.MailFindings
 	owner    *mailAccounts
-	route    outbox.Route
+	route    smtpclient.Route
 	authState
 
 	changed     atomic.Int64 // when its secret last changed: a desk.Time
@@ -169,11 +169,11 @@ func (a *mailAccount) user() string { return cmp.Or(a.User, a.Address) }
 func (a *mailAccount) changedAt() time.Time { return desk.Time(a.changed.Load()).Std() }
 
 // server returns the connection settings for one of the account's servers.
-func (a *mailAccount) server(address, mode string) mailserver.Server {
+func (a *mailAccount) server(address, mode string) maildial.Server {
 	b := a.owner.b
-	return mailserver.Server{
+	return maildial.Server{
 		Address: address,
-		TLS:     mailserver.Mode(mode, address),
+		TLS:     maildial.Mode(mode, address),
 		Trust:   b.cfg.TLS,
 		Dial:    b.guardedDialer(&a.MailAccount, address),
 	}
@@ -181,9 +181,9 @@ func (a *mailAccount) server(address, mode string) mailserver.Server {
 
 // smtp returns the account's SMTP configuration. An account without an address sends from the
 // desk's own domain, and may need DKIM signing.
-func (a *mailAccount) smtp() outbox.Config {
+func (a *mailAccount) smtp() smtpclient.Config {
 	b := a.owner.b
-	c := outbox.Config{
+	c := smtpclient.Config{
 		Server: a.server(a.Server, a.TLS), Hello: b.cfg.Domain,
 		EnvelopeFrom: cmp.Or(a.findings.Envelope, a.Address), From: cmp.Or(a.Address, a.findings.From),
 	}
@@ -283,7 +283,7 @@ const (
 )
 
 // credentials returns a SASL client factory for one of the account's servers. It works on any node.
-func (a *mailAccount) credentials(server protocol, user string) mailserver.Auth {
+func (a *mailAccount) credentials(server protocol, user string) maildial.Auth {
 	return func(ctx context.Context, offers func(string) bool) (sasl.Client, error) {
 		x, _, err := a.secret(ctx)
 		switch {

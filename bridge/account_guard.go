@@ -10,9 +10,9 @@ import (
 	"net/netip"
 	"slices"
 
-	"refdesk/bridge/mailserver"
+	"refdesk/bridge/maildial"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/egress"
+	"refdesk/cluster/lib/egress"
 )
 
 // allowsPrivate reports whether a is in one of the private networks that InnerNetworks allows.
@@ -29,9 +29,9 @@ func (b *Bridge) guardedDialer(
 		return nil
 	}
 	return func(ctx context.Context, network, address string) (net.Conn, error) {
-		conn, err := egress.NewDialer(mailserver.ConnectTime, b.cfg.allowsPrivate).DialContext(ctx, network, address)
+		conn, err := egress.NewDialer(maildial.ConnectTime, b.cfg.allowsPrivate).DialContext(ctx, network, address)
 		if errors.Is(err, egress.ErrNotPublic) {
-			err = &mailserver.NotTriedError{Err: fmt.Errorf("%s is a local or private address; to allow it, add the server's IP address "+
+			err = &maildial.NotTriedError{Err: fmt.Errorf("%s is a local or private address; to allow it, add the server's IP address "+
 				"to alarm.networks in each node's refdesk.toml, run refdesk reload, and click Test", address)}
 		}
 		return conn, err

@@ -14,7 +14,7 @@ import (
 
 	"refdesk/bridge/inbox"
 	"refdesk/bridge/oauth"
-	"refdesk/bridge/outbox"
+	"refdesk/bridge/smtpclient"
 	"refdesk/cluster/desk"
 )
 
@@ -82,11 +82,11 @@ func TestWebEnteredServersHaveSSRFProtection(t *testing.T) {
 			way := a.route.Connection()
 			defer way.Close()
 
-			_, sending := way.Send(t.Context(), outbox.Mail{
+			_, sending := way.Send(t.Context(), smtpclient.Mail{
 				From: x.Address,
 				To:   []string{x.Address},
 				Body: []byte("Subject: x\r\n\r\nx\r\n"),
-			}, outbox.Hooks{})
+			}, smtpclient.Hooks{})
 
 			_, reading := inbox.Newest(t.Context(), a.imap(), 1)
 			_, token := a.owner.b.oauthClient(a.MailAccount, mailSecret{Client: "secret"}).Renewed(t.Context(), oauth.Tokens{})

@@ -10,16 +10,16 @@ import (
 	"time"
 
 	"refdesk/bridge/inbox"
-	"refdesk/bridge/mailserver"
+	"refdesk/bridge/maildial"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 // problemNoticeDelay is how long a transient problem must last before it raises an alert.
 const problemNoticeDelay = 30 * time.Second
 
 // startupGrace is how long a new leader needs to find out whether a server is still unreachable.
-const startupGrace = mailserver.ConnectTime + 10*time.Second
+const startupGrace = maildial.ConnectTime + 10*time.Second
 
 // accountWorker holds the goroutines that the leader runs for one account.
 type accountWorker struct {
@@ -140,7 +140,7 @@ func (w *accountWorker) status(last desk.ReportMailAccount, now time.Time) desk.
 func firstReportable(id string, all []accountProblem) desk.ReportMailAccount {
 	for _, t := range all {
 		if t.reason != "" && (t.permanent || time.Since(t.since) > problemNoticeDelay) {
-			return desk.ReportMailAccount{Account: id, Problem: mailserver.OneLine(t.reason), Lasting: t.permanent}
+			return desk.ReportMailAccount{Account: id, Problem: maildial.OneLine(t.reason), Lasting: t.permanent}
 		}
 	}
 	return desk.ReportMailAccount{Account: id}

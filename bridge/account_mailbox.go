@@ -6,7 +6,7 @@ import (
 	"context"
 
 	"refdesk/bridge/inbox"
-	"refdesk/bridge/mailserver"
+	"refdesk/bridge/maildial"
 	"refdesk/bridge/oauth"
 	"refdesk/cluster/desk"
 )
@@ -33,7 +33,7 @@ func (b *Bridge) ViewMailbox(ctx context.Context, by desk.Actor, id string) (des
 	v := desk.MailboxView{Address: a.MailboxUser(), Version: a.Version}
 	v.Newest, err = inbox.Newest(ctx, a.mailbox(), previewSize)
 	if err != nil {
-		return desk.MailboxView{}, &oauth.Error{Why: "the mailbox " + v.Address + " can't be opened: " + mailserver.OneLine(err.Error())}
+		return desk.MailboxView{}, &oauth.Error{Why: "the mailbox " + v.Address + " can't be opened: " + maildial.OneLine(err.Error())}
 	}
 	return v, nil
 }

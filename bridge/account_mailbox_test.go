@@ -12,7 +12,7 @@ import (
 
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // rejectingIMAP is an IMAP server that rejects every login and reports the requested user.

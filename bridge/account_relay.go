@@ -8,7 +8,7 @@ import (
 
 	"github.com/emersion/go-sasl"
 
-	"refdesk/bridge/mailserver"
+	"refdesk/bridge/maildial"
 	"refdesk/bridge/oauth"
 	"refdesk/cluster/desk"
 )
@@ -22,7 +22,7 @@ type relaySecret struct {
 
 // isFor reports whether the password may be sent to the account's relay.
 func (x relaySecret) isFor(a *desk.MailAccount) bool {
-	return strings.EqualFold(x.Server, a.Relay) && (x.Plaintext || a.RelayTLS != mailserver.NoTLS)
+	return strings.EqualFold(x.Server, a.Relay) && (x.Plaintext || a.RelayTLS != maildial.NoTLS)
 }
 
 // update returns the secret to store for a changed account. typed is a new password, or "".
@@ -31,14 +31,14 @@ func (x relaySecret) update(a *desk.MailAccount, typed string) (relaySecret, err
 	case a.Relay == "" || a.RelayUser == "":
 		return relaySecret{}, nil
 	case typed != "":
-		return relaySecret{Password: typed, Server: a.Relay, Plaintext: a.RelayTLS == mailserver.NoTLS}, nil
+		return relaySecret{Password: typed, Server: a.Relay, Plaintext: a.RelayTLS == maildial.NoTLS}, nil
 	case x.isFor(a):
 		return x, nil
 	}
 	return relaySecret{}, &desk.Error{Code: desk.Invalid, Field: "relay_password"}
 }
 
-// relayCredentials is the mailserver.Auth for the relay. It never uses the mailbox's password or token.
+// relayCredentials is the maildial.Auth for the relay. It never uses the mailbox's password or token.
 func (a *mailAccount) relayCredentials(ctx context.Context, offers func(string) bool) (sasl.Client, error) {
 	x, _, err := a.secret(ctx)
 	if err != nil {

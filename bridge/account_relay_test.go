@@ -7,10 +7,10 @@ import (
 	"strings"
 	"testing"
 
-	"refdesk/bridge/mailserver"
+	"refdesk/bridge/maildial"
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 func (o *office) setRelay(server, mode, password string) error {
@@ -39,13 +39,13 @@ func TestRelayGetsOnlyItsOwnPassword(t *testing.T) {
 	})
 
 	relay := mailtest.Loopback(o.exchange.SMTP)
-	if err := o.setRelay(relay, mailserver.StartTLS, "for the relay"); err != nil {
+	if err := o.setRelay(relay, maildial.StartTLS, "for the relay"); err != nil {
 		t.Fatal(err)
 	}
-	if err := o.setRelay(relay, mailserver.StartTLS, ""); err != nil {
+	if err := o.setRelay(relay, maildial.StartTLS, ""); err != nil {
 		t.Errorf("saving the same relay without a password = %v, want nil", err)
 	}
-	for server, mode := range map[string]string{testenv.FreeAddr(t): mailserver.StartTLS, relay: mailserver.NoTLS} {
+	for server, mode := range map[string]string{testenv.FreeAddr(t): maildial.StartTLS, relay: maildial.NoTLS} {
 		if err := o.setRelay(server, mode, ""); !errors.Is(err, &desk.Error{Code: desk.Invalid, Field: "relay_password"}) {
 			t.Errorf("moving the relay to %s (%s) = %v, want a request for the password", server, mode, err)
 		}

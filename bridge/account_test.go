@@ -11,13 +11,13 @@ import (
 	"testing"
 	"time"
 
-	"refdesk/bridge/mailserver"
+	"refdesk/bridge/maildial"
 	"refdesk/bridge/mailtest"
 	"refdesk/bridge/oauth"
-	"refdesk/bridge/outbox"
+	"refdesk/bridge/smtpclient"
 	"refdesk/bridge/webhook/target"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 var boss = desk.Actor{Kind: desk.AdminKind, ID: "local"}
@@ -38,9 +38,9 @@ func newOAuthRig(t *testing.T) (*serverRig, *mailtest.Provider) {
 		ID:        "help",
 		Address:   "help@desk.test",
 		Server:    mailtest.Loopback(r.post.Submission),
-		TLS:       mailserver.StartTLS,
+		TLS:       maildial.StartTLS,
 		IMAP:      mailtest.Loopback(r.box.IMAP),
-		IMAPTLS:   mailserver.StartTLS,
+		IMAPTLS:   maildial.StartTLS,
 		User:      "desk",
 		SignIn:    desk.MailOAuth,
 		Client:    "refdesk",
@@ -176,7 +176,7 @@ func TestNoAccountsDisablesStoredAccounts(t *testing.T) {
 	r.run()
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
 	r.waitForState(ticket, 2, desk.OutSent)
-	if id := r.desk.Mails(ticket)[0].QueueID; id != outbox.CaptureID || p.Asked("client_credentials") != 0 || r.accountStatus("help").Problem != "" {
+	if id := r.desk.Mails(ticket)[0].QueueID; id != smtpclient.CaptureID || p.Asked("client_credentials") != 0 || r.accountStatus("help").Problem != "" {
 		t.Errorf("the mail went as %s; %d tokens were asked for", id, p.Asked("client_credentials"))
 	}
 }
@@ -273,7 +273,7 @@ func TestChangedAddressAsksForTheSecret(t *testing.T) {
 		ID:      "own",
 		Address: "own@desk.test",
 		Server:  "mail.desk.test:587",
-		TLS:     mailserver.StartTLS,
+		TLS:     maildial.StartTLS,
 		SignIn:  desk.MailPassword,
 	}
 	if err := set(own, desk.MailSecrets{Password: "for the first"}); err != nil {

@@ -12,7 +12,7 @@ import (
 
 	"refdesk/bridge/oauth"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 // Retry delays and timeouts for token refreshes.

@@ -9,10 +9,10 @@ import (
 	"slices"
 	"strings"
 
-	"refdesk/bridge/outbox"
+	"refdesk/bridge/smtpclient"
 	"refdesk/bridge/webhook/target"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 // HasProblemTarget reports whether system problems reach an alert target or a webhook. A failing
@@ -87,8 +87,8 @@ func (b *Bridge) sendByAnyAccount(ctx context.Context, l desk.Letter) error {
 	var first error
 	for _, from := range senders {
 		err := b.sendFrom(ctx, from, l)
-		failure, ok := errors.AsType[*outbox.Error](err)
-		if err == nil || (ok && failure.Kind == outbox.Unsure) {
+		failure, ok := errors.AsType[*smtpclient.Error](err)
+		if err == nil || (ok && failure.Kind == smtpclient.Unsure) {
 			return nil
 		}
 		first = cmp.Or(first, err)

@@ -7,30 +7,30 @@ import (
 	"slices"
 	"testing"
 
-	"refdesk/bridge/outbox"
+	"refdesk/bridge/smtpclient"
 	"refdesk/cluster/desk"
 )
 
 // failOnceTransport records the senders that were tried, and fails for the first.
 type failOnceTransport struct {
-	kind    outbox.Kind
+	kind    smtpclient.Kind
 	senders []string
 }
 
 func (f *failOnceTransport) Close() error { return nil }
 
-func (f *failOnceTransport) Send(_ context.Context, m outbox.Mail, _ outbox.Hooks) (outbox.Result, error) {
+func (f *failOnceTransport) Send(_ context.Context, m smtpclient.Mail, _ smtpclient.Hooks) (smtpclient.Result, error) {
 	f.senders = append(f.senders, m.From)
 	if len(f.senders) == 1 {
-		return outbox.Result{}, &outbox.Error{Kind: f.kind, Why: "failed"}
+		return smtpclient.Result{}, &smtpclient.Error{Kind: f.kind, Why: "failed"}
 	}
-	return outbox.Result{}, nil
+	return smtpclient.Result{}, nil
 }
 
 func TestEmailAdminsFallsBackOnAnotherAccount(t *testing.T) {
-	for kind, want := range map[outbox.Kind][]string{
-		outbox.Account: {"reference@desk.test", "digital@desk.test"},
-		outbox.Unsure:  {"reference@desk.test"}, // it may have arrived
+	for kind, want := range map[smtpclient.Kind][]string{
+		smtpclient.Account: {"reference@desk.test", "digital@desk.test"},
+		smtpclient.Unsure:  {"reference@desk.test"}, // it may have arrived
 	} {
 		r := newRig(t)
 		for _, id := range []string{"reference", "digital"} {
@@ -43,7 +43,7 @@ func TestEmailAdminsFallsBackOnAnotherAccount(t *testing.T) {
 		}
 
 		transport := &failOnceTransport{kind: kind}
-		r.b.testTransport = func() outbox.Transport { return transport }
+		r.b.testTransport = func() smtpclient.Transport { return transport }
 		err := r.b.EmailAdmins(t.Context(), []string{"it@campus.test"}, "Subject", "Text")
 		if err != nil || !slices.Equal(transport.senders, want) {
 			t.Errorf("got senders %q and error %v, want %q", transport.senders, err, want)

@@ -10,7 +10,7 @@ import (
 
 	"refdesk/bridge/webhook/target"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 // alertTargets keeps the notifier supplied with the union of all nodes' configured targets, so that

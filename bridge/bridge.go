@@ -27,13 +27,13 @@ import (
 	"time"
 
 	"refdesk/bridge/inbox"
-	"refdesk/bridge/internal/sms"
 	"refdesk/bridge/mail"
-	"refdesk/bridge/outbox"
+	"refdesk/bridge/sms"
+	"refdesk/bridge/smtpclient"
 	"refdesk/bridge/webhook"
 	"refdesk/bridge/webhook/target"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 // Config configures a Bridge.
@@ -118,7 +118,7 @@ type Bridge struct {
 	local         atomic.Pointer[Local]
 	shared        atomic.Bool // see Config
 	accounts      *mailAccounts
-	testTransport func() outbox.Transport // replaces the SMTP client in tests
+	testTransport func() smtpclient.Transport // replaces the SMTP client in tests
 
 	extractor mail.Extractor // for attachments of stored emails
 }

@@ -19,7 +19,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/locale"
 	"refdesk/cluster/desk/rota"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 // composeBatchSize is the maximum number of messages composed per pass.

@@ -11,10 +11,10 @@ import (
 	"testing"
 	"time"
 
-	"refdesk/bridge/mailserver"
+	"refdesk/bridge/maildial"
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // forwardPort makes a server on loopback reachable on another port, and returns the new address.
@@ -172,8 +172,8 @@ func runIncomingHistory(t *testing.T, random *rand.Rand) {
 
 	h := &incomingHistory{rig: newRig(t), account: desk.MailAccount{
 		ID: "help", Address: address, SignIn: desk.MailPassword,
-		Server: mailtest.Loopback(server.SMTP), TLS: mailserver.StartTLS,
-		IMAP: endpoints[0], IMAPTLS: mailserver.TLS,
+		Server: mailtest.Loopback(server.SMTP), TLS: maildial.StartTLS,
+		IMAP: endpoints[0], IMAPTLS: maildial.TLS,
 	}}
 	h.cfg.TLS = server.Trust
 	h.cfg.Poll = 20 * time.Millisecond
@@ -230,8 +230,8 @@ func TestRepairedAccountCatchesUpWithPostfixAndDovecot(t *testing.T) {
 
 	h := &incomingHistory{rig: newRig(t), account: desk.MailAccount{
 		ID: "help", Address: "desk@desk.test", SignIn: desk.MailPassword,
-		Server: mailtest.Loopback(postfix.Submission), TLS: mailserver.StartTLS,
-		IMAP: mailtest.Loopback(dovecot.IMAP), IMAPTLS: mailserver.StartTLS,
+		Server: mailtest.Loopback(postfix.Submission), TLS: maildial.StartTLS,
+		IMAP: mailtest.Loopback(dovecot.IMAP), IMAPTLS: maildial.StartTLS,
 	}}
 	h.cfg.TLS = dovecot.Trust
 

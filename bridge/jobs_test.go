@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/lifetime"
+	"refdesk/cluster/lib/testenv"
 )
 
 func TestCompositionFailureIsReported(t *testing.T) {

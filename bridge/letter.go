@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"refdesk/bridge/mail"
-	"refdesk/bridge/mailserver"
-	"refdesk/bridge/outbox"
+	"refdesk/bridge/maildial"
+	"refdesk/bridge/smtpclient"
 	"refdesk/cluster/desk"
 )
 
@@ -47,7 +47,7 @@ func (b *Bridge) sendFrom(ctx context.Context, from string, l desk.Letter) error
 	transport := acct.connection()
 	defer func() { _ = transport.Close() }()
 
-	r, err := transport.Send(ctx, outbox.Mail{From: m.From, To: []string{l.To}, Body: m.Body}, outbox.Hooks{})
+	r, err := transport.Send(ctx, smtpclient.Mail{From: m.From, To: []string{l.To}, Body: m.Body}, smtpclient.Hooks{})
 	if err == nil && len(r.Later) > 0 {
 		err = errors.New(r.Later[0].Why)
 	}
@@ -149,7 +149,7 @@ func (b *Bridge) MailProblem(ctx context.Context) (why string, captured bool, er
 
 	acct.mu.Lock()
 	defer acct.mu.Unlock()
-	return cmp.Or(why, mailserver.OneLine(acct.sendProblem.reason)), false, nil // the stored status omits brief failures
+	return cmp.Or(why, maildial.OneLine(acct.sendProblem.reason)), false, nil // the stored status omits brief failures
 }
 
 // letterTimeout limits Send, for which a user is waiting.

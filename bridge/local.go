@@ -11,7 +11,7 @@ import (
 	"reflect"
 	"slices"
 
-	"refdesk/bridge/outbox"
+	"refdesk/bridge/smtpclient"
 	"refdesk/cluster/desk"
 )
 
@@ -20,7 +20,7 @@ type Local struct {
 	// FromName is the display name in From. It defaults to the desk's name.
 	FromName string
 	// DKIM holds the signing keys for the desk's domain. Leave it empty if the mail server signs.
-	DKIM []outbox.DKIMKey
+	DKIM []smtpclient.DKIMKey
 	// Account is the account in the configuration file, if any. ShareLocal replicates it.
 	Account LocalAccount
 }

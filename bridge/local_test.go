@@ -8,9 +8,9 @@ import (
 	"testing"
 
 	"refdesk/bridge/mail"
-	"refdesk/bridge/mailserver"
+	"refdesk/bridge/maildial"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // SMTP and IMAP servers can be added to the configuration and removed without a restart.
@@ -33,9 +33,9 @@ func TestTheConfiguredAccountChanges(t *testing.T) {
 
 	now := Local{FromName: "Town Library", Account: LocalAccount{MailAccount: desk.MailAccount{
 		Server:   l.Addr().String(),
-		TLS:      mailserver.NoTLS,
+		TLS:      maildial.NoTLS,
 		IMAP:     testenv.FreeAddr(t),
-		IMAPTLS:  mailserver.NoTLS,
+		IMAPTLS:  maildial.NoTLS,
 		IMAPUser: "desk",
 	}}}
 	if err := a.b.Change(t.Context(), now); err != nil {
@@ -67,7 +67,7 @@ func TestConfiguredAccountIsShared(t *testing.T) {
 	r := newRig(t)
 	r.cfg.Account = LocalAccount{Password: "one", MailAccount: desk.MailAccount{
 		Server: "127.0.0.1:9",
-		TLS:    mailserver.NoTLS,
+		TLS:    maildial.NoTLS,
 		User:   "desk",
 	}}
 

@@ -12,9 +12,9 @@ import (
 
 	"refdesk/bridge/inbox"
 	"refdesk/bridge/mail"
-	"refdesk/bridge/mailserver"
+	"refdesk/bridge/maildial"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // Two desks that email each other do not start a loop of acknowledgements.
@@ -36,7 +36,7 @@ func TestTwoDesks(t *testing.T) {
 	for i, r := range []*rig{a, b} {
 		r.cfg.Listen = sockets[i]
 		r.cfg.Account.Server = sockets[1-i].Addr().String()
-		r.cfg.Account.TLS = mailserver.NoTLS
+		r.cfg.Account.TLS = maildial.NoTLS
 		r.desk.After(func(c desk.Command) error {
 			if _, ok := c.(*desk.MailSent); ok {
 				mails.Add(1)

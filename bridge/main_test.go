@@ -13,10 +13,10 @@ import (
 
 	"refdesk/bridge/mail"
 	"refdesk/bridge/mailtest"
-	"refdesk/bridge/outbox"
+	"refdesk/bridge/smtpclient"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -121,7 +121,7 @@ func (r *rig) parsed(ticket, n uint64) (*mail.Message, []byte) {
 type scripted struct {
 	mu    sync.Mutex
 	steps []step
-	sent  []outbox.Mail // with their dot
+	sent  []smtpclient.Mail // with their dot
 	tries int
 }
 
@@ -129,13 +129,13 @@ type step struct {
 	ask  bool // the questions are asked
 	took bool // the dot is sent
 	late time.Duration
-	r    outbox.Result
+	r    smtpclient.Result
 	err  error
 }
 
-func (s *scripted) Send(ctx context.Context, m outbox.Mail, hooks outbox.Hooks) (outbox.Result, error) {
+func (s *scripted) Send(ctx context.Context, m smtpclient.Mail, hooks smtpclient.Hooks) (smtpclient.Result, error) {
 	s.mu.Lock()
-	now := step{ask: true, took: true, r: outbox.Result{QueueID: "q1"}}
+	now := step{ask: true, took: true, r: smtpclient.Result{QueueID: "q1"}}
 	s.tries++
 	if len(s.steps) > 0 {
 		now = s.steps[0]
@@ -145,10 +145,10 @@ func (s *scripted) Send(ctx context.Context, m outbox.Mail, hooks outbox.Hooks) 
 
 	if now.ask {
 		if err := hooks.BeforeData(ctx); err != nil {
-			return outbox.Result{}, err
+			return smtpclient.Result{}, err
 		}
 		if err := hooks.BeforeDot(ctx); err != nil {
-			return outbox.Result{}, err
+			return smtpclient.Result{}, err
 		}
 	}
 
@@ -156,7 +156,7 @@ func (s *scripted) Send(ctx context.Context, m outbox.Mail, hooks outbox.Hooks) 
 		select {
 		case <-time.After(now.late):
 		case <-ctx.Done():
-			return outbox.Result{}, &outbox.Error{Kind: outbox.Unsure, Why: "closed"}
+			return smtpclient.Result{}, &smtpclient.Error{Kind: smtpclient.Unsure, Why: "closed"}
 		}
 	}
 
@@ -170,10 +170,10 @@ func (s *scripted) Send(ctx context.Context, m outbox.Mail, hooks outbox.Hooks) 
 
 func (s *scripted) Close() error { return nil }
 
-func (s *scripted) all() []outbox.Mail {
+func (s *scripted) all() []smtpclient.Mail {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return append([]outbox.Mail{}, s.sent...)
+	return append([]smtpclient.Mail{}, s.sent...)
 }
 
 // heal drops the remaining steps, so that every message is accepted.
@@ -197,7 +197,7 @@ func (r *rig) useTransport(s *scripted) {
 	if err := r.b.Change(r.t.Context(), r.cfg.Local); err != nil {
 		r.t.Fatal(err)
 	}
-	r.b.testTransport = func() outbox.Transport { return s }
+	r.b.testTransport = func() smtpclient.Transport { return s }
 }
 
 // sendProblem returns why the desk cannot send.
@@ -210,6 +210,6 @@ func (r *rig) sendProblem() accountProblem {
 
 func (r *rig) script(steps ...step) *scripted {
 	s := &scripted{steps: steps}
-	r.b.testTransport = func() outbox.Transport { return s }
+	r.b.testTransport = func() smtpclient.Transport { return s }
 	return s
 }

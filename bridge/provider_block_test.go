@@ -8,7 +8,7 @@ import (
 
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 func TestBlockedMailboxKeepsItsQueue(t *testing.T) {

@@ -7,11 +7,11 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"refdesk/bridge/mailserver"
+	"refdesk/bridge/maildial"
 	"refdesk/bridge/mailtest"
 	"refdesk/bridge/selftest"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // office is a desk with a shared mailbox on a fake Microsoft 365. Ana has signed in by device code.
@@ -38,9 +38,9 @@ func newOffice(t *testing.T) *office {
 		User:      "ana@desk.test",
 		Client:    mailtest.ClientID,
 		Server:    mailtest.Loopback(o.exchange.SMTP),
-		TLS:       mailserver.StartTLS,
+		TLS:       maildial.StartTLS,
 		IMAP:      mailtest.Loopback(o.exchange.IMAP),
-		IMAPTLS:   mailserver.TLS,
+		IMAPTLS:   maildial.TLS,
 		TokenURL:  o.identity.URL("token"),
 		AuthURL:   o.identity.URL("authorize"),
 		DeviceURL: o.identity.URL("devicecode"),
@@ -180,9 +180,9 @@ func TestWaysToSignInAtGoogle(t *testing.T) {
 				Provider: desk.ProviderGoogle,
 				SignIn:   tc.signIn,
 				Server:   mailtest.Loopback(gmail.SMTP),
-				TLS:      mailserver.StartTLS,
+				TLS:      maildial.StartTLS,
 				IMAP:     mailtest.Loopback(gmail.IMAP),
-				IMAPTLS:  mailserver.TLS,
+				IMAPTLS:  maildial.TLS,
 			}
 
 			if tc.signIn != desk.MailPassword {

@@ -13,7 +13,7 @@ import (
 
 	"refdesk/bridge/mail"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 var digestJob = lifetime.Job{

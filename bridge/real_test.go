@@ -12,11 +12,11 @@ import (
 	"time"
 
 	"refdesk/bridge/mail"
-	"refdesk/bridge/mailserver"
+	"refdesk/bridge/maildial"
 	"refdesk/bridge/mailtest"
-	"refdesk/bridge/outbox"
+	"refdesk/bridge/smtpclient"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // serverRig is a desk that sends through a real Postfix, with STARTTLS and a password, and reads
@@ -36,9 +36,9 @@ func newReal(t *testing.T, settings ...string) *serverRig {
 
 	r.cfg.Account = LocalAccount{Password: "deskpw", MailAccount: desk.MailAccount{
 		Server:  mailtest.Loopback(r.post.Submission),
-		TLS:     mailserver.StartTLS,
+		TLS:     maildial.StartTLS,
 		IMAP:    mailtest.Loopback(r.box.IMAP),
-		IMAPTLS: mailserver.StartTLS,
+		IMAPTLS: maildial.StartTLS,
 		User:    "desk",
 	}}
 
@@ -190,7 +190,7 @@ func TestListenerBehindPostfix(t *testing.T) {
 			r.cfg.Listen = l
 			r.cfg.LMTP = lmtp
 			r.cfg.Account.Server = mailtest.Loopback(r.post.MX)
-			r.cfg.Account.TLS = mailserver.NoTLS
+			r.cfg.Account.TLS = maildial.NoTLS
 			r.newBridge()
 			r.run()
 
@@ -244,7 +244,7 @@ func TestLargeMailThroughPostfix(t *testing.T) {
 // If the connection drops at the end of DATA, a copy in Sent proves delivery and prevents a resend.
 func TestOwnCopyConfirmsDelivery(t *testing.T) {
 	r := newReal(t)
-	s := r.script(step{ask: true, took: true, err: &outbox.Error{Kind: outbox.Unsure, Why: "EOF"}})
+	s := r.script(step{ask: true, took: true, err: &smtpclient.Error{Kind: smtpclient.Unsure, Why: "EOF"}})
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
 	r.b.composePending(t.Context())
 	_, body := r.parsed(ticket, 2)

@@ -11,7 +11,7 @@ import (
 	"refdesk/bridge/mail"
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // receiveFromMara delivers an email with further header fields, and returns its entry.

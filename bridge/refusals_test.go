@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"refdesk/bridge/mailtest"
-	"refdesk/bridge/outbox"
+	"refdesk/bridge/smtpclient"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 func TestRefusalsAreJudgedByOutcome(t *testing.T) {
@@ -75,7 +75,7 @@ func TestRefusalProblemQuotesLatestReply(t *testing.T) {
 
 func TestLoneRefusalFailsOnceOtherMailIsAccepted(t *testing.T) {
 	r := newRig(t)
-	spam := step{err: &outbox.Error{Kind: outbox.Never, Why: "554 spam", Unexplained: true}}
+	spam := step{err: &smtpclient.Error{Kind: smtpclient.Never, Why: "554 spam", Unexplained: true}}
 	r.script(spam, took("q"), spam)
 	refused := r.desk.Ask("Alice", "alice@patron.test", "?")
 	accepted := r.desk.Ask("Bob", "bob@patron.test", "?")

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"refdesk/bridge/inbox"
-	"refdesk/bridge/outbox"
+	"refdesk/bridge/smtpclient"
 	"refdesk/cluster/desk"
 )
 
@@ -20,7 +20,7 @@ func TestReplyAsThePatron(t *testing.T) {
 	ticket := r.desk.Ask("Ålice \"A.\" Moor, BA", "alice@patron.test", "May I renew a book?")
 	r.run()
 	ack := r.waitForState(ticket, 2, desk.OutSent)
-	if m := r.desk.Mails(ticket)[0]; m.QueueID != outbox.CaptureID {
+	if m := r.desk.Mails(ticket)[0]; m.QueueID != smtpclient.CaptureID {
 		t.Errorf("the queue id is %q", m.QueueID)
 	}
 

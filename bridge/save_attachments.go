@@ -8,7 +8,7 @@ import (
 	"fmt"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 var saveAttachmentsJob = lifetime.Job{

@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"refdesk/bridge/mail"
-	"refdesk/bridge/outbox"
+	"refdesk/bridge/smtpclient"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 // The sender's limits.
@@ -215,10 +215,10 @@ func (s *sender) searchSent(ctx context.Context, m routedMail) {
 }
 
 // withoutOwn filters out the desk's own addresses, which would cause a mail loop.
-func (b *Bridge) withoutOwn(ctx context.Context, all []string) (to []string, own []outbox.Refusal) {
+func (b *Bridge) withoutOwn(ctx context.Context, all []string) (to []string, own []smtpclient.Refusal) {
 	for _, a := range all {
 		if b.inbox.IsOwn(ctx, a) {
-			own = append(own, outbox.Refusal{Address: a, Why: "this is one of the desk's own addresses", Hard: true})
+			own = append(own, smtpclient.Refusal{Address: a, Why: "this is one of the desk's own addresses", Hard: true})
 			continue
 		}
 		to = append(to, a)

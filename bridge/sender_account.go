@@ -9,7 +9,7 @@ import (
 	"slices"
 	"time"
 
-	"refdesk/bridge/outbox"
+	"refdesk/bridge/smtpclient"
 	"refdesk/cluster/desk"
 )
 
@@ -26,7 +26,7 @@ const (
 // it.
 type sendAccount struct {
 	*mailAccount
-	idle []outbox.Transport
+	idle []smtpclient.Transport
 	busy int
 
 	failures         int // consecutive failures
@@ -43,12 +43,12 @@ func (b *Bridge) savesSent(from string) bool {
 }
 
 // connection returns a new transport for the account.
-func (a *mailAccount) connection() outbox.Transport {
+func (a *mailAccount) connection() smtpclient.Transport {
 	switch b := a.owner.b; {
 	case b.testTransport != nil:
 		return b.testTransport()
 	case a.Server == "" && b.cfg.Capture:
-		return outbox.Capture{}
+		return smtpclient.Capture{}
 	}
 	return a.route.Connection()
 }
@@ -119,9 +119,9 @@ func (s *sender) send(ctx context.Context, routed routedMail) {
 		return
 	}
 
-	var out outbox.Mail
+	var out smtpclient.Mail
 	if err == nil {
-		out, err = desk.Get(ctx, s.b.store, s.b.node(), func(r desk.Reader) outbox.Mail { return s.b.envelope(r, a.mailAccount, m) })
+		out, err = desk.Get(ctx, s.b.store, s.b.node(), func(r desk.Reader) smtpclient.Mail { return s.b.envelope(r, a.mailAccount, m) })
 	}
 	if err != nil {
 		s.report(ctx, m.ID, &desk.MailDeferred{
@@ -146,7 +146,7 @@ func (s *sender) send(ctx context.Context, routed routedMail) {
 	out.Body = body
 
 	s.background(m.ID, func() func(context.Context) {
-		result, err := conn.Send(ctx, out, outbox.Hooks{
+		result, err := conn.Send(ctx, out, smtpclient.Hooks{
 			BeforeData: func(ctx context.Context) error { return s.checkClaim(ctx, m) },
 			BeforeDot: func(ctx context.Context) error {
 				_, err := s.b.propose(ctx, &desk.MailDot{ID: m.ID, Term: s.term})
@@ -169,7 +169,7 @@ func (s *sender) send(ctx context.Context, routed routedMail) {
 }
 
 // acquire returns an idle connection or a new one.
-func (a *sendAccount) acquire() outbox.Transport {
+func (a *sendAccount) acquire() smtpclient.Transport {
 	a.busy++
 	if last := len(a.idle) - 1; last >= 0 {
 		conn := a.idle[last]
@@ -196,14 +196,14 @@ func (s *sender) await(ctx context.Context, id uint64) {
 
 // envelope chooses the envelope sender. If the desk has its own listener, this is a VERP address,
 // with the plain address as a fallback for servers that reject it.
-func (b *Bridge) envelope(r desk.Reader, a *mailAccount, m *desk.MailOut) outbox.Mail {
+func (b *Bridge) envelope(r desk.Reader, a *mailAccount, m *desk.MailOut) smtpclient.Mail {
 	switch only := a.route.Config.EnvelopeFrom; {
 	case only != "":
-		return outbox.Mail{From: only}
+		return smtpclient.Mail{From: only}
 	case b.cfg.Listen != nil:
-		return outbox.Mail{From: b.keys.BoundTo(m.QueuedAt).BounceAddress(m.ID, b.cfg.Domain), Plain: m.From}
+		return smtpclient.Mail{From: b.keys.BoundTo(m.QueuedAt).BounceAddress(m.ID, b.cfg.Domain), Plain: m.From}
 	}
-	return outbox.Mail{From: m.From}
+	return smtpclient.Mail{From: m.From}
 }
 
 // recordPlainSender persists that the server rejects VERP senders, so that it is not retried after
@@ -217,9 +217,9 @@ func (b *Bridge) recordPlainSender(ctx context.Context, a *mailAccount, from str
 // handleResult commits the result of an SMTP transaction. secretTime is the timestamp of the
 // credentials that were used.
 func (s *sender) handleResult(
-	ctx context.Context, a *sendAccount, m *desk.MailOut, result outbox.Result, err error, secretTime time.Time,
+	ctx context.Context, a *sendAccount, m *desk.MailOut, result smtpclient.Result, err error, secretTime time.Time,
 ) {
-	var failed *outbox.Error
+	var failed *smtpclient.Error
 	switch {
 	case err == nil:
 		a.markHealthy()

@@ -6,9 +6,9 @@ import (
 	"context"
 	"time"
 
-	"refdesk/bridge/mailserver"
+	"refdesk/bridge/maildial"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 // copyRetryDelays are the delays between attempts to save a message in the Sent folder.
@@ -32,7 +32,7 @@ func (s *sender) saveSent(ctx context.Context, m *desk.MailOut) {
 		return func(ctx context.Context) {
 			why := ""
 			if err != nil {
-				why = mailserver.OneLine(err.Error())
+				why = maildial.OneLine(err.Error())
 				s.b.warn(ctx, "save a copy of a sent message", err, "mail", m.ID)
 			}
 			if !s.stopping {

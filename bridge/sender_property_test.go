@@ -10,10 +10,10 @@ import (
 	"testing"
 	"time"
 
-	"refdesk/bridge/mailserver"
+	"refdesk/bridge/maildial"
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // TestSentMeansAccepted mixes incoming and outgoing mail with account changes. After every step,
@@ -128,7 +128,7 @@ func (w *sendingWorld) setAccount(password string, off bool) {
 
 	account := desk.MailAccount{
 		ID: "help", Address: w.addresses[0], SignIn: desk.MailPassword, Off: off, Version: w.version(),
-		Server: mailtest.Loopback(w.servers[0].SMTP), TLS: mailserver.StartTLS,
+		Server: mailtest.Loopback(w.servers[0].SMTP), TLS: maildial.StartTLS,
 		IMAP: mailtest.Loopback(w.servers[0].IMAP), IMAPTLS: "tls",
 	}
 	if err := w.b.SetAccount(w.t.Context(), boss, account, desk.MailSecrets{Password: password}); err != nil {

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"refdesk/bridge/mail"
-	"refdesk/bridge/outbox"
+	"refdesk/bridge/smtpclient"
 	"refdesk/cluster/desk"
 )
 
@@ -151,7 +151,7 @@ func TestUndeliverableClearsWhenMailGoesThrough(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			r := newRig(t)
 			pass := r.manualSender(false)
-			rejected := step{err: &outbox.Error{Kind: outbox.Never, Why: "no such user", Hard: true}}
+			rejected := step{err: &smtpclient.Error{Kind: smtpclient.Never, Why: "no such user", Hard: true}}
 			r.useTransport(&scripted{steps: []step{rejected, rejected}})
 			ticket := r.desk.Ask("Alice", "alcie@patron.test", "May I renew?")
 			n := r.answer(ticket, "Yes.")

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"refdesk/bridge/outbox"
+	"refdesk/bridge/smtpclient"
 	"refdesk/cluster/desk"
 )
 
@@ -33,7 +33,7 @@ func (s *sender) trackRefusal(m *desk.MailOut, to, why string, unexplained bool)
 }
 
 // trackResult records the outcome for each recipient of a message that the server accepted.
-func (s *sender) trackResult(m *desk.MailOut, result outbox.Result) {
+func (s *sender) trackResult(m *desk.MailOut, result smtpclient.Result) {
 	rejected := slices.Concat(result.Refused, result.Later)
 	for _, r := range rejected {
 		if slices.Contains(result.Unexplained, r.Address) {

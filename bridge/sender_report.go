@@ -8,12 +8,12 @@ import (
 	"slices"
 	"time"
 
-	"refdesk/bridge/outbox"
+	"refdesk/bridge/smtpclient"
 	"refdesk/cluster/desk"
 )
 
 // successReport returns the command for a message that was accepted for at least one recipient.
-func (s *sender) successReport(m *desk.MailOut, r outbox.Result) desk.Command {
+func (s *sender) successReport(m *desk.MailOut, r smtpclient.Result) desk.Command {
 	s.trackResult(m, r)
 
 	remaining := slices.Concat(r.Later, r.Refused)
@@ -37,11 +37,11 @@ func (s *sender) successReport(m *desk.MailOut, r outbox.Result) desk.Command {
 }
 
 // failureReport returns the command for a failed attempt, and updates the account's backoff.
-func (s *sender) failureReport(a *sendAccount, m *desk.MailOut, e *outbox.Error, secretTime time.Time) desk.Command {
+func (s *sender) failureReport(a *sendAccount, m *desk.MailOut, e *smtpclient.Error, secretTime time.Time) desk.Command {
 	switch e.Kind {
-	case outbox.Unsure:
+	case smtpclient.Unsure:
 		return &desk.MailUnsure{ID: m.ID, Term: s.term, Why: e.Why}
-	case outbox.Account:
+	case smtpclient.Account:
 		a.failures++
 		if e.Lasting {
 			a.refusals++
@@ -58,7 +58,7 @@ func (s *sender) failureReport(a *sendAccount, m *desk.MailOut, e *outbox.Error,
 
 	a.markHealthy() // the connection and the credentials work
 
-	permanent := e.Kind == outbox.Never
+	permanent := e.Kind == smtpclient.Never
 	if e.Unexplained || !permanent {
 		s.trackRefusal(m, m.To[0], e.Why, e.Unexplained)
 	}
@@ -68,7 +68,7 @@ func (s *sender) failureReport(a *sendAccount, m *desk.MailOut, e *outbox.Error,
 	return &desk.MailDeferred{ID: m.ID, Term: s.term, At: s.nextRetry(m), Why: e.Why}
 }
 
-func addresses(rs []outbox.Refusal) []string {
+func addresses(rs []smtpclient.Refusal) []string {
 	var out []string
 	for _, r := range rs {
 		out = append(out, r.Address)

@@ -12,17 +12,17 @@ import (
 	"testing/synctest"
 	"time"
 
-	"refdesk/bridge/outbox"
+	"refdesk/bridge/smtpclient"
 	"refdesk/bridge/webhook/target"
 	"refdesk/cluster/desk"
 )
 
 func took(id string) step {
-	return step{ask: true, took: true, r: outbox.Result{QueueID: id}}
+	return step{ask: true, took: true, r: smtpclient.Result{QueueID: id}}
 }
 
-func failing(k outbox.Kind, why string) step {
-	return step{err: &outbox.Error{Kind: k, Why: why}}
+func failing(k smtpclient.Kind, why string) step {
+	return step{err: &smtpclient.Error{Kind: k, Why: why}}
 }
 
 func TestSent(t *testing.T) {
@@ -64,7 +64,7 @@ func TestAnswersAreHeld(t *testing.T) {
 func TestFailures(t *testing.T) {
 	t.Run("later: it is tried again after a while", func(t *testing.T) {
 		r := newRig(t)
-		s := r.script(failing(outbox.Later, "450 greylisted"))
+		s := r.script(failing(smtpclient.Later, "450 greylisted"))
 		ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
 		began := r.desk.Now()
 		r.run()
@@ -82,7 +82,7 @@ func TestFailures(t *testing.T) {
 
 	t.Run("later, for three days: staff are told", func(t *testing.T) {
 		r := newRig(t)
-		full := failing(outbox.Later, "450 full")
+		full := failing(smtpclient.Later, "450 full")
 		r.script(full, full, full)
 		ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
 		n := r.answer(ticket, "Yes.")
@@ -96,7 +96,7 @@ func TestFailures(t *testing.T) {
 
 	t.Run("never: staff are told, the address is noted", func(t *testing.T) {
 		r := newRig(t)
-		r.script(step{err: &outbox.Error{Kind: outbox.Never, Why: "550 5.1.1 no such user", Hard: true}})
+		r.script(step{err: &smtpclient.Error{Kind: smtpclient.Never, Why: "550 5.1.1 no such user", Hard: true}})
 		ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
 		r.run()
 		r.waitForState(ticket, 2, desk.OutFailed)
@@ -111,7 +111,7 @@ func TestFailures(t *testing.T) {
 		r.script(took("q0"), step{
 			ask:  true,
 			took: true,
-			r:    outbox.Result{QueueID: "q1", Refused: []outbox.Refusal{{Address: "bob@patron.test", Why: "550 unknown"}}},
+			r:    smtpclient.Result{QueueID: "q1", Refused: []smtpclient.Refusal{{Address: "bob@patron.test", Why: "550 unknown"}}},
 		})
 
 		ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
@@ -127,7 +127,7 @@ func TestFailures(t *testing.T) {
 		s := r.script(took("q0"), step{
 			ask:  true,
 			took: true,
-			r:    outbox.Result{QueueID: "q1", Later: []outbox.Refusal{{Address: "bob@patron.test", Why: "450 busy"}}},
+			r:    smtpclient.Result{QueueID: "q1", Later: []smtpclient.Refusal{{Address: "bob@patron.test", Why: "450 busy"}}},
 		})
 
 		ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
@@ -144,7 +144,7 @@ func TestFailures(t *testing.T) {
 
 	t.Run("the account: no mail is at fault, all go when it heals", func(t *testing.T) {
 		r := newRig(t)
-		s := r.script(slices.Repeat([]step{failing(outbox.Account, "connection refused")}, 100)...)
+		s := r.script(slices.Repeat([]step{failing(smtpclient.Account, "connection refused")}, 100)...)
 		one := r.desk.Ask("Alice", "alice@patron.test", "?")
 		two := r.desk.Ask("Bob", "bob@patron.test", "?")
 		r.run()
@@ -167,7 +167,7 @@ func TestFailures(t *testing.T) {
 
 	t.Run("a wrong password: a long rest, unless a new one comes", func(t *testing.T) {
 		r := newRig(t)
-		s := &scripted{steps: []step{{err: &outbox.Error{Kind: outbox.Account, Why: "535 no", Lasting: true}}}}
+		s := &scripted{steps: []step{{err: &smtpclient.Error{Kind: smtpclient.Account, Why: "535 no", Lasting: true}}}}
 		r.useTransport(s)
 		ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
 		r.run()
@@ -270,7 +270,7 @@ func TestLeaderDies(t *testing.T) {
 			r.desk.Before(nil)
 			r.desk.After(nil)
 			r.newBridge()
-			r.b.testTransport = func() outbox.Transport { return s }
+			r.b.testTransport = func() smtpclient.Transport { return s }
 			r.run()
 			r.waitForState(ticket, 2, desk.OutSent)
 			got := s.all()
@@ -337,7 +337,7 @@ func lead(t *testing.T, r *rig, f func(term desk.Term)) {
 // If the connection drops at the end of DATA and there is no mailbox to check, the message is resent.
 func TestUnsure(t *testing.T) {
 	r := newRig(t)
-	s := r.script(step{ask: true, took: true, err: &outbox.Error{Kind: outbox.Unsure, Why: "EOF"}})
+	s := r.script(step{ask: true, took: true, err: &smtpclient.Error{Kind: smtpclient.Unsure, Why: "EOF"}})
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
 	r.run()
 	r.waitForState(ticket, 2, desk.OutSent)
@@ -353,7 +353,7 @@ func TestUnsureWaitsForTheMailbox(t *testing.T) {
 		r := newRig(t)
 		r.cfg.Account.Server, r.cfg.Account.IMAP = "127.0.0.1:1", "127.0.0.1:1" // neither is dialled
 		r.newBridge()
-		s := r.script(step{ask: true, took: true, err: &outbox.Error{Kind: outbox.Unsure, Why: "EOF"}})
+		s := r.script(step{ask: true, took: true, err: &smtpclient.Error{Kind: smtpclient.Unsure, Why: "EOF"}})
 		r.desk.Ask("Alice", "alice@patron.test", "?")
 		ctx, stop := context.WithCancel(t.Context())
 		defer stop()
@@ -422,7 +422,7 @@ func TestBackoff(t *testing.T) {
 func TestFirstRefusal(t *testing.T) {
 	s := &sender{b: newRig(t).b}
 	a := &sendAccount{mailAccount: s.b.accounts.forAddress("")}
-	refusal := &outbox.Error{Kind: outbox.Account, Why: "535: no", Lasting: true}
+	refusal := &smtpclient.Error{Kind: smtpclient.Account, Why: "535: no", Lasting: true}
 	for n, limit := range []time.Duration{10 * time.Second, 10 * time.Minute, 10 * time.Minute} {
 		s.failureReport(a, &desk.MailOut{QueuedAt: desk.At(s.b.cfg.Now())}, refusal, time.Time{})
 		if left := time.Until(a.pausedUntil); left > limit || left < limit/20 {

@@ -8,7 +8,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"refdesk/bridge/outbox"
+	"refdesk/bridge/smtpclient"
 	"refdesk/cluster/desk"
 )
 
@@ -17,7 +17,7 @@ import (
 func TestSlowServer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := newRig(t)
-		s := r.script(step{ask: true, took: true, late: 9 * time.Minute, r: outbox.Result{QueueID: "slow"}})
+		s := r.script(step{ask: true, took: true, late: 9 * time.Minute, r: smtpclient.Result{QueueID: "slow"}})
 		slow := r.desk.Ask("Alice", "alice@patron.test", "?")
 		end := r.run()
 		time.Sleep(10 * time.Second)
@@ -59,7 +59,7 @@ func TestShutdownDoesNotWaitForServer(t *testing.T) {
 func TestMailsThatNobodyAnswersFor(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := newRig(t)
-		never := step{ask: true, took: true, err: &outbox.Error{Kind: outbox.Unsure, Why: "no answer"}}
+		never := step{ask: true, took: true, err: &smtpclient.Error{Kind: smtpclient.Unsure, Why: "no answer"}}
 		s := r.script(slices.Repeat([]step{never}, 20)...)
 		ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
 		end := r.run()

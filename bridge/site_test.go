@@ -12,10 +12,10 @@ import (
 	"github.com/emersion/go-imap/v2/imapclient"
 
 	"refdesk/bridge/mail"
-	"refdesk/bridge/mailserver"
+	"refdesk/bridge/maildial"
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 const deskAddress = "desk@desk.test"
@@ -68,7 +68,7 @@ func newDovecotSite(t *testing.T) *site {
 		account: desk.MailAccount{
 			Server:  mailtest.Loopback(post.Submission),
 			IMAP:    mailtest.Loopback(box.IMAP),
-			IMAPTLS: mailserver.StartTLS,
+			IMAPTLS: maildial.StartTLS,
 			User:    "desk",
 			SignIn:  desk.MailPassword,
 		},
@@ -112,7 +112,7 @@ func passwordSite(s *mailtest.FakeServer, sent string) *site {
 		account: desk.MailAccount{
 			Server:  mailtest.Loopback(s.SMTP),
 			IMAP:    mailtest.Loopback(s.IMAP),
-			IMAPTLS: mailserver.TLS,
+			IMAPTLS: maildial.TLS,
 			SignIn:  desk.MailPassword,
 		},
 		secrets:      desk.MailSecrets{Password: "deskpw"},
@@ -214,7 +214,7 @@ func newWay(t *testing.T, s *site) *siteRig {
 	w.newBridge()
 	w.account.ID = "help"
 	w.account.Address = deskAddress
-	w.account.TLS = mailserver.StartTLS
+	w.account.TLS = maildial.StartTLS
 	if err := w.b.SetAccount(t.Context(), boss, w.account, s.secrets); err != nil {
 		t.Fatal(err)
 	}

@@ -5,8 +5,8 @@ package bridge
 import (
 	"context"
 
-	"refdesk/bridge/internal/sms"
 	"refdesk/bridge/mail"
+	"refdesk/bridge/sms"
 	"refdesk/cluster/desk"
 )
 

@@ -14,7 +14,7 @@ import (
 	"refdesk/bridge/mail"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 // writeStaffNotices queues the emails that notify staff about their tickets.

@@ -12,7 +12,7 @@ import (
 	"refdesk/bridge/mail"
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // staffByMail enables email notifications for ana.

@@ -14,7 +14,7 @@ import (
 
 	"refdesk/bridge/mail"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 func (r *rig) forwardItems(ticket uint64) (items []desk.ForwardItem) {

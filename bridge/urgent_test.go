@@ -17,7 +17,7 @@ import (
 	"refdesk/bridge/webhook/target"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // A call for help goes to the contacts and alert targets without its reason, and deliveries are

@@ -16,8 +16,8 @@ import (
 
 	"refdesk/bridge/webhook/target"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/egress"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/egress"
+	"refdesk/cluster/lib/lifetime"
 )
 
 // secretBytes is the length of a signing key, within the range that Standard Webhooks specifies.

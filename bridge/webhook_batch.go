@@ -11,7 +11,7 @@ import (
 	"sync"
 	"time"
 
-	"refdesk/bridge/mailserver"
+	"refdesk/bridge/maildial"
 	"refdesk/bridge/webhook"
 	"refdesk/cluster/desk"
 )
@@ -136,7 +136,7 @@ func (wb *webhookBatch) record(ctx context.Context, response webhookResponse) bo
 
 	answer := "It was delivered."
 	if err != nil {
-		answer = mailserver.OneLine(err.Error())
+		answer = maildial.OneLine(err.Error())
 	} else if response.status == http.StatusAccepted {
 		answer = desk.WebhookAccepted
 	}

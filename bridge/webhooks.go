@@ -15,7 +15,7 @@ import (
 	"refdesk/bridge/webhook"
 	"refdesk/bridge/webhook/target"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 // Timing of webhook deliveries.

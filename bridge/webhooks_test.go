@@ -20,7 +20,7 @@ import (
 
 	"refdesk/bridge/webhook/target"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // listener is a webhook endpoint. It verifies signatures with the Standard Webhooks reference

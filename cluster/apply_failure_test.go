@@ -17,7 +17,7 @@ import (
 
 	"refdesk/cluster/consensus"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 //go:linkname testHookApplied refdesk/cluster/desk.testHookApplied

@@ -20,7 +20,7 @@ import (
 	"refdesk/cluster/blob"
 	"refdesk/cluster/consensus"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // random is content that takes no memory.

@@ -20,8 +20,8 @@ import (
 	"refdesk/cluster/consensus"
 	"refdesk/cluster/convert"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/files"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/internal/blobsync"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/cluster/membership"
 	"refdesk/cluster/peer"
 	"refdesk/cluster/raftlog"
@@ -43,7 +43,7 @@ type Cluster struct {
 	wal   *raftlog.Log
 
 	Consensus *consensus.Node // Raft log and state machine
-	Files     *files.Files    // implements desk.Blobs
+	Files     *blobsync.Files // implements desk.Blobs
 	Members   *membership.Members
 	port      *peer.Port // nil if Config.Listener is nil
 
@@ -94,7 +94,7 @@ func Open(cfg Config) (_ *Cluster, err error) {
 	raftConfig.ClocksAgree = func() bool { return c.Members.ClocksAgree() }
 	c.Consensus = consensus.New(raftConfig, c.life, c.store, c.wal, host{c})
 	c.Store = c.Consensus
-	c.Files = files.New(cfg.ID, cfg.Log, c.life, c.Consensus, c.blobs)
+	c.Files = blobsync.New(cfg.ID, cfg.Log, c.life, c.Consensus, c.blobs)
 	c.Members = membership.New(cfg.membership(level, c.beforeReady), c.life, c.Consensus, c.Files)
 	if err := c.Consensus.Prepare(); err != nil {
 		return nil, err

@@ -17,7 +17,7 @@ import (
 	"refdesk/cluster/consensus"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 func TestOneNode(t *testing.T) {

@@ -19,7 +19,7 @@ import (
 	"refdesk/cluster/blob"
 	"refdesk/cluster/consensus"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/disk"
+	"refdesk/cluster/lib/disk"
 	"refdesk/cluster/membership"
 	"refdesk/cluster/peer"
 	"refdesk/cluster/raftlog"

@@ -18,10 +18,10 @@ import (
 
 	"refdesk/cluster/consensus"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/internal/snapshot"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cluster/raftlog"
-	"refdesk/cluster/snapshot"
 	"refdesk/cluster/store"
-	"refdesk/cluster/testenv"
 	"refdesk/cluster/wire"
 )
 

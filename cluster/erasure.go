@@ -10,7 +10,7 @@ import (
 
 	"refdesk/cluster/consensus"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 const (

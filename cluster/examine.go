@@ -18,7 +18,7 @@ import (
 
 	"refdesk/cluster/blob"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/disk"
+	"refdesk/cluster/lib/disk"
 	"refdesk/cluster/store"
 )
 

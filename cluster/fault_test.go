@@ -21,8 +21,8 @@ import (
 
 	"refdesk/cluster/consensus"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/internal/snapshot"
 	"refdesk/cluster/peer"
-	"refdesk/cluster/snapshot"
 	"refdesk/cluster/store"
 )
 

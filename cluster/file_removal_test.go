@@ -13,7 +13,7 @@ import (
 	"refdesk/cluster/blob"
 	"refdesk/cluster/consensus"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // testChat is a claimed chat on a desk.

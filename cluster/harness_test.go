@@ -19,9 +19,9 @@ import (
 	"go.uber.org/goleak"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cluster/peer"
 	"refdesk/cluster/store"
-	"refdesk/cluster/testenv"
 )
 
 func TestMain(m *testing.M) {

@@ -12,9 +12,9 @@ import (
 
 	wal "github.com/hashicorp/raft-wal"
 
-	"refdesk/cluster/snapshot"
+	"refdesk/cluster/internal/snapshot"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cluster/store"
-	"refdesk/cluster/testenv"
 )
 
 // installing is a node's directory while a copy is being installed, and what stands around it.

@@ -2,7 +2,7 @@
 
 package cluster
 
-import "refdesk/cluster/lifetime"
+import "refdesk/cluster/lib/lifetime"
 
 var erasureJob = lifetime.Job{
 	Name:   "erasure",

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 func TestPurgeFailureIsReported(t *testing.T) {

@@ -17,8 +17,8 @@ import (
 
 	"refdesk/cluster/consensus"
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cluster/membership"
-	"refdesk/cluster/testenv"
 )
 
 // startGrowable starts n0 alone with a peer port, with certificates for more.

@@ -13,7 +13,7 @@ import (
 	"sync"
 	"testing"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // processEnv makes this test's program a desk of one node that writes and says what was

@@ -17,8 +17,8 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cluster/store"
-	"refdesk/cluster/testenv"
 )
 
 // What is redacted stands on no node's disk soon after, and the desk goes on.

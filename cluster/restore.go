@@ -17,7 +17,7 @@ import (
 	"refdesk/cluster/backup"
 	"refdesk/cluster/blob"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/disk"
+	"refdesk/cluster/lib/disk"
 	"refdesk/cluster/store"
 )
 

@@ -22,8 +22,8 @@ import (
 	"refdesk/cluster/blob"
 	"refdesk/cluster/consensus"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/lifetime"
+	"refdesk/cluster/lib/testenv"
 )
 
 func deskKey() []byte { return bytes.Repeat([]byte{7}, 32) }

@@ -18,9 +18,9 @@ import (
 
 	"refdesk/cluster/consensus"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/seal"
+	"refdesk/cluster/internal/seal"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cluster/store"
-	"refdesk/cluster/testenv"
 )
 
 // sealedMagic is how a sealed entry begins.

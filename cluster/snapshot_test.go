@@ -12,7 +12,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"refdesk/cluster/snapshot"
+	"refdesk/cluster/internal/snapshot"
 )
 
 // A marker that lies before the log's first entry, as an earlier program may have left it, is made

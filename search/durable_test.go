@@ -20,7 +20,7 @@ import (
 
 	index "github.com/blevesearch/bleve_index_api"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/search/query"
 )
 

@@ -10,8 +10,8 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/locale"
-	"refdesk/cluster/desk/safelink"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
+	"refdesk/cluster/lib/safelink"
 	"refdesk/search/analysis"
 	"refdesk/search/faq"
 	"refdesk/search/internal/minilm"

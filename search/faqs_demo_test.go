@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"refdesk/cluster/desk/faqfile"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
+	"refdesk/gateway/format/faqfile"
 	"refdesk/search/faq"
 )
 

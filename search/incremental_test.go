@@ -16,7 +16,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // dumpIndex returns the stored values and the terms of every document, by ID. It omits the documents

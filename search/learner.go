@@ -13,7 +13,7 @@ import (
 	"unicode"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 // Learner detects when staff answer with an FAQ, from any client, and proposes the patron's

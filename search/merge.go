@@ -14,7 +14,7 @@ import (
 	segment "github.com/blevesearch/scorch_segment_api/v2"
 	zap "github.com/blevesearch/zapx/v17"
 
-	"refdesk/cluster/disk"
+	"refdesk/cluster/lib/disk"
 )
 
 // segmentPlugin adjusts how zap writes segments. It does not change their format.

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/search/faq"
 	"refdesk/search/internal/minilm"
 )

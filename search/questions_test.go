@@ -16,7 +16,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/faqfile"
+	"refdesk/gateway/format/faqfile"
 	"refdesk/search/faq"
 )
 

@@ -13,7 +13,7 @@ import (
 	index "github.com/blevesearch/bleve_index_api"
 	"github.com/google/go-cmp/cmp"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/search/analysis"
 	"refdesk/search/query"
 )

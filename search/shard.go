@@ -20,7 +20,7 @@ import (
 	index "github.com/blevesearch/bleve_index_api"
 	"go.etcd.io/bbolt"
 
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 // shard is a scorch index with the documents of one year.

@@ -10,7 +10,7 @@ import (
 
 	"github.com/blevesearch/bleve/v2/index/scorch"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 func TestWriteErrorIsReportedUntilRecovery(t *testing.T) {

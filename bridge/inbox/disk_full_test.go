@@ -12,8 +12,8 @@ import (
 
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/disk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/disk"
+	"refdesk/cluster/lib/testenv"
 )
 
 // lowDisk refuses files above a size.

@@ -15,8 +15,8 @@ import (
 	"github.com/emersion/go-imap/v2/imapclient"
 	"github.com/emersion/go-sasl"
 
-	"refdesk/bridge/mailserver"
-	"refdesk/cluster/lifetime"
+	"refdesk/bridge/maildial"
+	"refdesk/cluster/lib/lifetime"
 )
 
 // errSignIn means that the server rejected the credentials. Quick retries could lock the account.
@@ -165,7 +165,7 @@ func (b *Mailbox) signIn(ctx context.Context, c *imapConn) error {
 	switch {
 	case err == nil, diagnose(err).reason != "":
 		return err
-	case isNo(err) && !hasCode(err, imap.ResponseCodeLimit), mailserver.Lasting(err):
+	case isNo(err) && !hasCode(err, imap.ResponseCodeLimit), maildial.Lasting(err):
 		return fmt.Errorf("%w: %w", errSignIn, err)
 	}
 	return fmt.Errorf("sign in to the mailbox: %w", err)
@@ -188,8 +188,8 @@ func (b *Mailbox) authenticate(ctx context.Context, c *imapConn) error {
 		return c.client.Authenticate(client)
 	}
 
-	refused := func(err error) bool { return isServerError(err) || mailserver.Lasting(err) }
-	return b.cfg.SignIn(ctx, b.cfg.TLS != mailserver.NoTLS, offers, authenticate, refused)
+	refused := func(err error) bool { return isServerError(err) || maildial.Lasting(err) }
+	return b.cfg.SignIn(ctx, b.cfg.TLS != maildial.NoTLS, offers, authenticate, refused)
 }
 
 // discover reads the server's capabilities and hierarchy delimiter.

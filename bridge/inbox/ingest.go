@@ -13,7 +13,7 @@ import (
 
 	"refdesk/bridge/mail"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/safelink"
+	"refdesk/cluster/lib/safelink"
 )
 
 // Limits against mail loops.

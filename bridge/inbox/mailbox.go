@@ -12,17 +12,17 @@ import (
 
 	"github.com/emersion/go-imap/v2"
 
-	"refdesk/bridge/mailserver"
+	"refdesk/bridge/maildial"
 )
 
 // IMAPConfig configures a Mailbox.
 type IMAPConfig struct {
-	mailserver.Server               // without an Address there is no mailbox
-	User              string        // owner of the mailbox
-	Folder            string        // "" = INBOX
-	Poll              time.Duration // poll interval, in addition to IDLE; 0 = 30 s
-	Watchdog          time.Duration // command timeout; 0 = 30 s
-	MostPause         time.Duration // caps the reconnect delay in tests; 0 = no cap
+	maildial.Server               // without an Address there is no mailbox
+	User            string        // owner of the mailbox
+	Folder          string        // "" = INBOX
+	Poll            time.Duration // poll interval, in addition to IDLE; 0 = 30 s
+	Watchdog        time.Duration // command timeout; 0 = 30 s
+	MostPause       time.Duration // caps the reconnect delay in tests; 0 = no cap
 	// Changed, if not nil, returns when the credentials last changed. A change ends the reconnect
 	// delay.
 	Changed func() time.Time

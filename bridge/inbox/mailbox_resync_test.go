@@ -14,7 +14,7 @@ import (
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 func stateOf(t *testing.T, m *Mailbox) desk.MailboxState {

@@ -16,10 +16,10 @@ import (
 
 	"github.com/emersion/go-sasl"
 
-	"refdesk/bridge/mailserver"
+	"refdesk/bridge/maildial"
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // box is a mailbox in a real Dovecot.
@@ -40,7 +40,7 @@ func newBox(t *testing.T, settings ...string) *box {
 	t.Helper()
 	b := &box{rig: newRig(t), server: mailtest.StartDovecot(t, settings...)}
 	b.cfg = IMAPConfig{
-		Server: mailserver.Server{Address: mailtest.Loopback(b.server.IMAP), TLS: "starttls", Trust: b.server.Trust},
+		Server: maildial.Server{Address: mailtest.Loopback(b.server.IMAP), TLS: "starttls", Trust: b.server.Trust},
 		User:   "desk", Poll: time.Second, Watchdog: 5 * time.Second,
 	}
 	b.password("deskpw")
@@ -287,7 +287,7 @@ func TestSilentServer(t *testing.T) {
 	defer func() { _ = l.Close() }()
 
 	r := newRig(t)
-	m := NewMailbox(IMAPConfig{Server: mailserver.Server{Address: l.Addr().String(), TLS: "none"}, Watchdog: 100 * time.Millisecond}, r.inbox)
+	m := NewMailbox(IMAPConfig{Server: maildial.Server{Address: l.Addr().String(), TLS: "none"}, Watchdog: 100 * time.Millisecond}, r.inbox)
 	if err := m.serve(t.Context()); !errors.Is(err, errTimeout) || err.Error() != errTimeout.Error() {
 		t.Errorf("got %v, want the watchdog", err)
 	}

@@ -13,11 +13,11 @@ import (
 	"github.com/emersion/go-imap/v2"
 	"github.com/emersion/go-imap/v2/imapclient"
 
-	"refdesk/bridge/mailserver"
+	"refdesk/bridge/maildial"
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/lifetime"
+	"refdesk/cluster/lib/testenv"
 )
 
 const hostedAddress = "desk@desk.test"
@@ -32,7 +32,7 @@ func newHosted(t *testing.T, start func(testing.TB) *mailtest.FakeServer) *hoste
 	t.Helper()
 	h := &hosted{&box{rig: newRig(t)}, start(t)}
 	h.cfg = IMAPConfig{
-		Server: mailserver.Server{Address: mailtest.Loopback(h.site.IMAP), TLS: "tls", Trust: h.site.Trust},
+		Server: maildial.Server{Address: mailtest.Loopback(h.site.IMAP), TLS: "tls", Trust: h.site.Trust},
 		User:   hostedAddress,
 		Poll:   100 * time.Millisecond,
 	}

@@ -16,7 +16,7 @@ import (
 
 	"refdesk/bridge/mail"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 func (r *rig) take(m string) desk.Reply {

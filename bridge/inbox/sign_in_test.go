@@ -12,7 +12,7 @@ import (
 
 	"github.com/emersion/go-sasl"
 
-	"refdesk/bridge/mailserver"
+	"refdesk/bridge/maildial"
 	"refdesk/bridge/oauth"
 )
 
@@ -45,7 +45,7 @@ func TestLoginCommand(t *testing.T) {
 			}
 		}()
 
-		m := NewMailbox(IMAPConfig{Server: mailserver.Server{
+		m := NewMailbox(IMAPConfig{Server: maildial.Server{
 			Address: l.Addr().String(),
 			TLS:     "none",
 			Auth: func(_ context.Context, offers func(string) bool) (sasl.Client, error) {

@@ -14,7 +14,7 @@ import (
 	"github.com/emersion/go-imap/v2"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 const (

@@ -19,8 +19,8 @@ import (
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
-	"refdesk/cluster/lifetime"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/lifetime"
+	"refdesk/cluster/lib/testenv"
 )
 
 const tooLargePath = "Refdesk/Too large"

@@ -17,7 +17,7 @@ import (
 	"golang.org/x/text/encoding/simplifiedchinese"
 	"golang.org/x/text/encoding/unicode/utf32"
 
-	"refdesk/cluster/desk/unlabelled"
+	"refdesk/cluster/lib/unlabelled"
 )
 
 // decodeCharset converts b to UTF-8. assumed reports that the label is missing, unknown or wrong and

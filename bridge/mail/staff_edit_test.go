@@ -14,7 +14,7 @@ import (
 
 	"refdesk/bridge/mail"
 	"refdesk/bridge/mailtest"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 const (

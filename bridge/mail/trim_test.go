@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // Lines above a quote, as clients in many languages write them.

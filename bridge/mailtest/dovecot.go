@@ -18,7 +18,7 @@ import (
 	"testing"
 	"time"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // Dovecot is a running Dovecot with the mailboxes desk, alice and bob. Each password is the name

@@ -20,7 +20,7 @@ import (
 	"testing"
 	"time"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // Need skips the test unless all programs are there; with CI=true it fails.

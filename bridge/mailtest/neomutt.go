@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // Neomutt runs NeoMutt to reply to the newest message in a Dovecot mailbox, with line above the

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // Postfix is a running Postfix for the domains desk.test and patron.test (alice and bob). Email to

@@ -20,7 +20,7 @@ import (
 	"golang.org/x/oauth2"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/egress"
+	"refdesk/cluster/lib/egress"
 )
 
 // Client is the desk's OAuth client registration.

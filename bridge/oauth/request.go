@@ -17,9 +17,9 @@ import (
 
 	"golang.org/x/oauth2"
 
-	"refdesk/bridge/mailserver"
+	"refdesk/bridge/maildial"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/egress"
+	"refdesk/cluster/lib/egress"
 )
 
 // requestTimeout bounds one request.
@@ -120,7 +120,7 @@ func classifyError(err error) error {
 		if urlErr, ok := errors.AsType[*url.Error](err); ok {
 			err = urlErr.Err
 		}
-		return &Error{Why: "the provider's sign-in service can't be reached: " + mailserver.OneLine(err.Error())}
+		return &Error{Why: "the provider's sign-in service can't be reached: " + maildial.OneLine(err.Error())}
 	}
 
 	transient := slices.ContainsFunc(response.Codes, func(code int) bool { return slices.Contains(transientCodes, code) })
@@ -145,7 +145,7 @@ func classifyError(err error) error {
 // RedirectError returns the error that an authorization response carries (RFC 6749 §4.1.2.1), or
 // nil if it has none.
 func RedirectError(query url.Values) error {
-	response := errorResponse{Error: mailserver.OneLine(query.Get("error")), Description: query.Get("error_description")}
+	response := errorResponse{Error: maildial.OneLine(query.Get("error")), Description: query.Get("error_description")}
 	if response.Error == "" {
 		return nil
 	}
@@ -157,7 +157,7 @@ func (r errorResponse) message() string {
 	first, _, _ := strings.Cut(strings.TrimSpace(r.Description), "\n")
 	first, _, _ = strings.Cut(first, " Trace ID:")
 	why := cmp.Or(r.Error, strconv.Itoa(r.Status)+" "+http.StatusText(r.Status))
-	first = mailserver.OneLine(first)
+	first = maildial.OneLine(first)
 	if first != "" {
 		why += " (" + first + ")"
 	}

@@ -62,7 +62,7 @@ func (b Bearer) Next(challenge []byte) ([]byte, error) {
 	return nil, &Error{Why: why, Final: true}
 }
 
-// Settle implements mailserver.Settler by calling Judged.
+// Settle implements maildial.Settler by calling Judged.
 func (b Bearer) Settle(accepted bool) {
 	if b.Judged != nil {
 		b.Judged(accepted)

@@ -21,10 +21,10 @@ import (
 
 	"refdesk/bridge/inbox"
 	"refdesk/bridge/mail"
-	"refdesk/bridge/mailserver"
-	"refdesk/bridge/outbox"
+	"refdesk/bridge/maildial"
+	"refdesk/bridge/smtpclient"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 // Account is the account under test.
@@ -35,7 +35,7 @@ type Account struct {
 	Other    string // alternative From address to try; optional
 	Instance string // value for inbox.TestHeader
 	Provider string // as in desk.MailAccount
-	SMTP     outbox.Config
+	SMTP     smtpclient.Config
 	IMAP     inbox.IMAPConfig // without an Address, delivery is not checked
 	DNS      Resolver         // nil = the domain's records are not looked up
 }
@@ -65,16 +65,16 @@ type probe struct {
 // Run tests the account. Errors are reported in the findings.
 func Run(ctx context.Context, a Account) desk.MailFindings {
 	f := desk.MailFindings{Account: a.ID}
-	transport := (&outbox.Route{Config: a.SMTP}).Connection()
+	transport := (&smtpclient.Route{Config: a.SMTP}).Connection()
 	defer func() { _ = transport.Close() }()
 
 	send := func(envelope, from, to string) *probe {
 		p := &probe{id: a.newMessageID()}
-		r, err := transport.Send(ctx, outbox.Mail{
+		r, err := transport.Send(ctx, smtpclient.Mail{
 			From: envelope,
 			To:   []string{to},
 			Body: a.probeMessage(p.id, from, to),
-		}, outbox.Hooks{})
+		}, smtpclient.Hooks{})
 
 		p.accepted = err == nil && len(r.Refused)+len(r.Later) == 0
 		p.err = err
@@ -106,7 +106,7 @@ func Run(ctx context.Context, a Account) desk.MailFindings {
 	if a.IMAP.Address == "" {
 		f.Why = "this account has no mailbox to read, so delivery can't be checked"
 	} else if err := a.checkMailbox(ctx, all, &mailboxAdvice); err != nil {
-		f.Why = mailserver.OneLine(err.Error())
+		f.Why = maildial.OneLine(err.Error())
 	} else if plain.mail == nil {
 		f.Why = "the email was accepted, but has not arrived in the mailbox"
 	}
@@ -137,15 +137,15 @@ func Run(ctx context.Context, a Account) desk.MailFindings {
 // SendTo sends one test message to another address. A server that denies relaying passes Run,
 // because it accepts mail for its own mailboxes.
 func SendTo(ctx context.Context, a Account, to string) error {
-	transport := (&outbox.Route{Config: a.SMTP}).Connection()
+	transport := (&smtpclient.Route{Config: a.SMTP}).Connection()
 	defer func() { _ = transport.Close() }()
 
 	from := cmp.Or(a.SMTP.From, a.Address)
-	_, err := transport.Send(ctx, outbox.Mail{
+	_, err := transport.Send(ctx, smtpclient.Mail{
 		From: cmp.Or(a.SMTP.EnvelopeFrom, from),
 		To:   []string{to},
 		Body: a.probeMessage(a.newMessageID(), from, mail.WireAddress(to)),
-	}, outbox.Hooks{})
+	}, smtpclient.Hooks{})
 	if err != nil {
 		return errors.New(failureReason(err))
 	}
@@ -196,7 +196,7 @@ func (a Account) checkReadable(ctx context.Context, f *desk.MailFindings) {
 
 	f.Readable = fact(err == nil)
 	if err != nil {
-		f.Advice = append(f.Advice, "The mailbox can't be read either: "+mailserver.OneLine(err.Error())+".")
+		f.Advice = append(f.Advice, "The mailbox can't be read either: "+maildial.OneLine(err.Error())+".")
 	}
 }
 
@@ -222,7 +222,7 @@ func (a Account) checkMailbox(ctx context.Context, all []*probe, advice *[]strin
 
 	if all[0].mail != nil {
 		if err := box.File(all[0].id); err != nil {
-			*advice = append(*advice, "The desk can't move mail to the folder Refdesk/Done, so mail that it has read stays where it arrives: "+mailserver.OneLine(err.Error())+".")
+			*advice = append(*advice, "The desk can't move mail to the folder Refdesk/Done, so mail that it has read stays where it arrives: "+maildial.OneLine(err.Error())+".")
 		}
 	}
 
@@ -230,7 +230,7 @@ func (a Account) checkMailbox(ctx context.Context, all []*probe, advice *[]strin
 	_ = box.Remove(ids)
 	if folder, n, err := box.Junk(); err == nil && n > 0 {
 		*advice = append(*advice, fmt.Sprintf("Emails in the folder %.100s, which the desk doesn't read: %d. If patrons' questions are among them, move "+
-			"those to the inbox, and they become tickets.", mailserver.OneLine(folder), n))
+			"those to the inbox, and they become tickets.", maildial.OneLine(folder), n))
 	}
 	return nil
 }
@@ -297,13 +297,13 @@ func detectAuthServer(m *mail.Message) (name string, hosts []string) {
 }
 
 func failureReason(err error) string {
-	if e, ok := errors.AsType[*outbox.Error](err); ok {
+	if e, ok := errors.AsType[*smtpclient.Error](err); ok {
 		return e.Why
 	}
 	if err == nil {
 		return "the server refuses the account's own address"
 	}
-	return mailserver.OneLine(err.Error())
+	return maildial.OneLine(err.Error())
 }
 
 func domain(address string) string {

@@ -16,9 +16,9 @@ import (
 
 	"refdesk/bridge/inbox"
 	"refdesk/bridge/mail"
-	"refdesk/bridge/mailserver"
+	"refdesk/bridge/maildial"
 	"refdesk/bridge/mailtest"
-	"refdesk/bridge/outbox"
+	"refdesk/bridge/smtpclient"
 	"refdesk/cluster/desk"
 )
 
@@ -39,15 +39,15 @@ func TestRun(t *testing.T) {
 		Bounce:   "bounce+selftest@desk.test",
 		Other:    "digital@desk.test",
 		Instance: "x",
-		SMTP: outbox.Config{Server: mailserver.Server{
+		SMTP: smtpclient.Config{Server: maildial.Server{
 			Address: mailtest.Loopback(post.Submission),
-			TLS:     mailserver.StartTLS,
+			TLS:     maildial.StartTLS,
 			Auth:    auth,
 			Trust:   box.Trust,
 		}, User: "desk"},
-		IMAP: inbox.IMAPConfig{Server: mailserver.Server{
+		IMAP: inbox.IMAPConfig{Server: maildial.Server{
 			Address: mailtest.Loopback(box.IMAP),
-			TLS:     mailserver.StartTLS,
+			TLS:     maildial.StartTLS,
 			Auth:    auth,
 			Trust:   box.Trust,
 		}, User: "desk"},

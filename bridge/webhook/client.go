@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"refdesk/bridge/webhook/target"
-	"refdesk/cluster/egress"
+	"refdesk/cluster/lib/egress"
 )
 
 // sendTimeout limits one request. Standard Webhooks recommends 15 to 30 seconds.

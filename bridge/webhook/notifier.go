@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"refdesk/bridge/webhook/target"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 // maxQueued limits the pending alerts per target.

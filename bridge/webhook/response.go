@@ -7,7 +7,7 @@ import (
 	"net/url"
 	"strings"
 
-	"refdesk/bridge/mailserver"
+	"refdesk/bridge/maildial"
 )
 
 const (
@@ -40,5 +40,5 @@ func responseExcerpt(r *http.Request, m Message, body string) string {
 			}
 		}
 	}
-	return shorten(mailserver.OneLine(body), maxExcerpt)
+	return shorten(maildial.OneLine(body), maxExcerpt)
 }

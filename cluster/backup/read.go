@@ -16,7 +16,7 @@ import (
 	"path/filepath"
 
 	"refdesk/cluster/blob"
-	"refdesk/cluster/disk"
+	"refdesk/cluster/lib/disk"
 )
 
 // Backup is an existing backup.

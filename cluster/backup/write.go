@@ -22,7 +22,7 @@ import (
 	"syscall"
 
 	"refdesk/cluster/blob"
-	"refdesk/cluster/disk"
+	"refdesk/cluster/lib/disk"
 )
 
 // Source is the input of a backup: an immutable copy of the database, and its files.

@@ -23,7 +23,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"go.uber.org/goleak"
 
-	"refdesk/cluster/disk"
+	"refdesk/cluster/lib/disk"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }

@@ -11,7 +11,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"refdesk/cluster/disk"
+	"refdesk/cluster/lib/disk"
 )
 
 // PinTime is how long a file is kept that no record refers to yet. A command that refers to it must

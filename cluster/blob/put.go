@@ -12,7 +12,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"refdesk/cluster/disk"
+	"refdesk/cluster/lib/disk"
 )
 
 const (

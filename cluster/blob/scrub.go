@@ -14,8 +14,8 @@ import (
 	"path/filepath"
 	"time"
 
-	"refdesk/cluster/disk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/disk"
+	"refdesk/cluster/lib/lifetime"
 )
 
 // Verify returns ErrDamaged if a file is unreadable or does not match its hash.

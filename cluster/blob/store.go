@@ -14,7 +14,7 @@ import (
 	"syscall"
 	"time"
 
-	"refdesk/cluster/disk"
+	"refdesk/cluster/lib/disk"
 )
 
 // MaxSize is the hard limit on a file's size, in bytes.

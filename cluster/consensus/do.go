@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/cluster/peer"
 	"refdesk/cluster/wire"
 )

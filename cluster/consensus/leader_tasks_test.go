@@ -8,7 +8,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 func TestRetentionFailureIsReported(t *testing.T) {

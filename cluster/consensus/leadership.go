@@ -11,7 +11,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 // Leadership is a term in which this node leads and accepts commands.

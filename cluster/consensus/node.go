@@ -23,10 +23,10 @@ import (
 	"github.com/hashicorp/raft"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/internal/snapshot"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/cluster/peer"
 	"refdesk/cluster/raftlog"
-	"refdesk/cluster/snapshot"
 	"refdesk/cluster/store"
 	"refdesk/cluster/wire"
 )

@@ -11,7 +11,7 @@ import (
 	"path/filepath"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/disk"
+	"refdesk/cluster/lib/disk"
 	"refdesk/cluster/store"
 )
 

@@ -13,7 +13,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/cluster/wire"
 )
 

@@ -11,7 +11,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 // purgeTimeout is the time limit of a purge whose context has no deadline.

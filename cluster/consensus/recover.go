@@ -18,7 +18,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/disk"
+	"refdesk/cluster/lib/disk"
 	"refdesk/cluster/raftlog"
 	"refdesk/cluster/store"
 )

@@ -11,8 +11,8 @@ import (
 	"github.com/hashicorp/raft"
 
 	"refdesk/cluster/desk"
+	"refdesk/cluster/internal/snapshot"
 	"refdesk/cluster/raftlog"
-	"refdesk/cluster/snapshot"
 	"refdesk/cluster/wire"
 )
 

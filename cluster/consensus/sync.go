@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/cluster/wire"
 )
 

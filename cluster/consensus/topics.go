@@ -6,7 +6,7 @@ import (
 	"sync"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 // topicHub wakes subscribers when events of their topic are applied. They then read the events

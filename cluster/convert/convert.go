@@ -24,11 +24,11 @@ import (
 
 	"refdesk/cluster/consensus"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/internal/snapshot"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/cluster/membership"
 	"refdesk/cluster/peer"
 	"refdesk/cluster/raftlog"
-	"refdesk/cluster/snapshot"
 	"refdesk/cluster/store"
 )
 

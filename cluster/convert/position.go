@@ -8,7 +8,7 @@ import (
 
 	"refdesk/cluster/consensus"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/snapshot"
+	"refdesk/cluster/internal/snapshot"
 )
 
 // Position is what a node tells the others about its data. It is sent as JSON.

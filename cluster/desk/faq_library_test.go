@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 func renewal(slug, library string) *desk.SetFAQ {

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // TestAnswerToAColleagueAlone: the patron gets nothing of it, not when it is sent again either, and

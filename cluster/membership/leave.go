@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 // CanLeave returns an error if the cluster has no quorum, or would have none without the node. It

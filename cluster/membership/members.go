@@ -17,9 +17,9 @@ import (
 
 	"refdesk/cluster/consensus"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/disk"
-	"refdesk/cluster/files"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/internal/blobsync"
+	"refdesk/cluster/lib/disk"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/cluster/peer"
 )
 
@@ -65,7 +65,7 @@ type Members struct {
 	life     *lifetime.Lifetime
 	ctx      context.Context // ends with the node
 	node     *consensus.Node
-	files    *files.Files
+	files    *blobsync.Files
 	port     *peer.Port // nil on a standalone node
 	tracker  *peerTracker
 	progress progressTracker
@@ -77,7 +77,7 @@ type Members struct {
 }
 
 // New returns the Members of a node. Call Connect next if there can be other nodes, then Run.
-func New(cfg Config, life *lifetime.Lifetime, node *consensus.Node, files *files.Files) *Members {
+func New(cfg Config, life *lifetime.Lifetime, node *consensus.Node, files *blobsync.Files) *Members {
 	return &Members{
 		cfg: cfg, log: cfg.Log, life: life, ctx: life.Context(), node: node, files: files, tracker: newPeerTracker(),
 		changed: lifetime.NewFlag(), down: lifetime.NewFlag(), up: make(chan struct{}),

@@ -12,7 +12,7 @@ import (
 	"refdesk/cluster/blob"
 	"refdesk/cluster/consensus"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 const (

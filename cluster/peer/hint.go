@@ -7,7 +7,7 @@ import (
 	"net"
 	"time"
 
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/cluster/wire"
 )
 

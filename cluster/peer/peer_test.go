@@ -20,7 +20,7 @@ import (
 	"go.uber.org/goleak"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cluster/wire"
 )
 

@@ -27,7 +27,7 @@ import (
 	"golang.org/x/time/rate"
 
 	"refdesk/cluster/blob"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/cluster/wire"
 )
 

@@ -23,9 +23,9 @@ import (
 	"github.com/hashicorp/raft-wal/segment"
 	"github.com/hashicorp/raft-wal/types"
 
-	"refdesk/cluster/disk"
-	"refdesk/cluster/lifetime"
-	"refdesk/cluster/seal"
+	"refdesk/cluster/internal/seal"
+	"refdesk/cluster/lib/disk"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/cluster/wire"
 )
 

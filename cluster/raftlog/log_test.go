@@ -16,7 +16,7 @@ import (
 	"github.com/hashicorp/raft"
 	wal "github.com/hashicorp/raft-wal"
 
-	"refdesk/cluster/seal"
+	"refdesk/cluster/internal/seal"
 )
 
 // raft-wal v0.4.0 can't be opened again after an uncommitted end of the log was cut off, which

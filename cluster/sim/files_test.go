@@ -16,8 +16,8 @@ import (
 	"refdesk/cluster/blob"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cluster/store"
-	"refdesk/cluster/testenv"
 )
 
 // contents is how many files there are in a run: few, so that the same one is sent while it is

@@ -16,7 +16,7 @@ import (
 	"go.uber.org/goleak"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 var seedFlag = flag.Uint64("sim.seed", 0, "draw the faults from this seed instead of a new one")

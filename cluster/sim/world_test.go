@@ -22,9 +22,9 @@ import (
 	"refdesk/cluster"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cluster/peer"
 	"refdesk/cluster/store"
-	"refdesk/cluster/testenv"
 )
 
 // patient is how long anything may take once all faults are over.

@@ -14,8 +14,8 @@ import (
 	"modernc.org/sqlite"
 	sqlite3 "modernc.org/sqlite/lib"
 
-	"refdesk/cluster/disk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/disk"
+	"refdesk/cluster/lib/lifetime"
 )
 
 // SQLite's automatic checkpoint runs inside a commit and syncs everything at once, which stalls

@@ -15,7 +15,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // During a checkpoint a power cut can leave the log as it was synced, and any of the pages written

@@ -14,7 +14,7 @@ import (
 	"path/filepath"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/disk"
+	"refdesk/cluster/lib/disk"
 )
 
 // Copy writes a consistent copy of the database to path, which must not exist, and returns its log

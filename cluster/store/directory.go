@@ -12,10 +12,10 @@ import (
 	"strings"
 	"syscall"
 
-	"refdesk/cluster/disk"
-
 	"modernc.org/sqlite"
 	sqlite3 "modernc.org/sqlite/lib"
+
+	"refdesk/cluster/lib/disk"
 )
 
 // The files that show whether the database is in use.

@@ -23,8 +23,8 @@ import (
 	"sync"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/disk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/disk"
+	"refdesk/cluster/lib/lifetime"
 )
 
 // File is the name of the database within the data directory.

@@ -11,7 +11,7 @@ import (
 	"os"
 	"time"
 
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node/adminapi"
 )

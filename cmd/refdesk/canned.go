@@ -8,8 +8,8 @@ import (
 	"fmt"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/cannedfile"
 	"refdesk/cmd/internal/node/adminapi"
+	"refdesk/gateway/format/savedreplyfile"
 	"refdesk/gateway/wording"
 )
 
@@ -34,7 +34,7 @@ func cannedExport(ctx context.Context, in *invocation, name string) error {
 	}
 
 	var b bytes.Buffer
-	if err := cannedfile.Write(&b, all); err != nil {
+	if err := savedreplyfile.Write(&b, all); err != nil {
 		return err
 	}
 	return in.save(name, b.Bytes(), fmt.Sprintf("%s: %s.", name, wording.CountPlain(len(all), "reply")))

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/node/nodetest"
 )
 

@@ -12,8 +12,8 @@ import (
 	"github.com/google/renameio/v2"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/faqfile"
 	"refdesk/cmd/internal/node/adminapi"
+	"refdesk/gateway/format/faqfile"
 )
 
 func faqImport() importCommand {

@@ -14,7 +14,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 func everyCommand() (all []command) {

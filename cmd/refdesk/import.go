@@ -12,8 +12,8 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/sheet"
 	"refdesk/cmd/internal/node/adminapi"
+	"refdesk/gateway/format/sheet"
 )
 
 // importCommand describes one kind of import. The import subcommands share their other flags and

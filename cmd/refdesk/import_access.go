@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/sheet"
 	"refdesk/cluster/lib/textutil"
 	"refdesk/cmd/internal/shell"
+	"refdesk/gateway/format/sheet"
 )
 
 // grantsAccess reports whether the import publishes rows or creates accounts.

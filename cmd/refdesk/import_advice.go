@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/sheet"
 	"refdesk/cmd/internal/node/adminapi"
+	"refdesk/gateway/format/sheet"
 )
 
 // printColumnAdvice says how to import the columns that were ignored without the user's choice.

@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"strings"
 
-	"refdesk/cluster/desk/sheet"
+	"refdesk/gateway/format/sheet"
 	"refdesk/gateway/wording"
 )
 

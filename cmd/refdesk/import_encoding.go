@@ -7,7 +7,7 @@ import (
 	"errors"
 	"fmt"
 
-	"refdesk/cluster/desk/sheet"
+	"refdesk/gateway/format/sheet"
 )
 
 // encodingFlag defines --encoding, which stores a known encoding's preferred name in name.

@@ -13,9 +13,9 @@ import (
 	"strings"
 	"text/tabwriter"
 
-	"refdesk/cluster/desk/sheet"
 	"refdesk/cluster/lib/textutil"
 	"refdesk/cmd/internal/ctl"
+	"refdesk/gateway/format/sheet"
 )
 
 // importMapping holds the user's choices for an import, in the form of a mapping file.

@@ -11,8 +11,8 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/faqfile"
-	"refdesk/cluster/desk/sheet"
+	"refdesk/gateway/format/faqfile"
+	"refdesk/gateway/format/sheet"
 )
 
 func TestMappingPromptAndFile(t *testing.T) {

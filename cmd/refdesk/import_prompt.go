@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"refdesk/cluster/desk/sheet"
+	"refdesk/gateway/format/sheet"
 )
 
 // previewFunc reads a file without importing it. The report is also valid with an error.

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/sheet"
 	"refdesk/cmd/internal/node/adminapi"
+	"refdesk/gateway/format/sheet"
 	"refdesk/gateway/wording"
 )
 

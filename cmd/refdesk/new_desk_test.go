@@ -10,7 +10,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/node/health"
 	"refdesk/cmd/internal/node/nodetest"
 )

@@ -12,9 +12,9 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
-	"refdesk/cluster/desk/sheet"
 	"refdesk/cmd/internal/node/adminapi"
 	"refdesk/gateway/format/rotafile"
+	"refdesk/gateway/format/sheet"
 )
 
 // rotaFlag defines --department, which selects the rota.

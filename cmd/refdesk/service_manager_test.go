@@ -14,7 +14,7 @@ import (
 	"syscall"
 	"testing"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/ctl"
 )
 

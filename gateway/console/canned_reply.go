@@ -11,7 +11,7 @@ import (
 	"unicode"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/safelink"
+	"refdesk/cluster/lib/safelink"
 )
 
 // translationNameRE splits the name of a translated saved reply, such as greeting.es or

@@ -10,7 +10,7 @@ import (
 	"unicode"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/audience"
+	"refdesk/gateway/ops/audience"
 	"refdesk/gateway/wording"
 )
 

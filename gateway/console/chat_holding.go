@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/safelink"
-	"refdesk/gateway/internal/triage"
+	"refdesk/cluster/lib/safelink"
+	"refdesk/gateway/ops/triage"
 )
 
 // textLine returns the command that sends text to a chat's patron.

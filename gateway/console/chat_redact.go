@@ -12,7 +12,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
-	"refdesk/gateway/internal/redaction"
+	"refdesk/gateway/ops/redaction"
 	"refdesk/gateway/wording"
 )
 

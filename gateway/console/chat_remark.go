@@ -8,7 +8,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lib/textutil"
-	"refdesk/gateway/internal/colleague"
+	"refdesk/gateway/ops/colleague"
 )
 
 // isRemarkToColleague reports whether text, typed in a chat, starts by addressing a colleague of the

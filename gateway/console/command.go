@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/redaction"
+	"refdesk/gateway/ops/redaction"
 	"refdesk/gateway/wording"
 )
 

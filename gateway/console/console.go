@@ -11,8 +11,8 @@ import (
 	lru "github.com/hashicorp/golang-lru/v2"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/readaudit"
-	"refdesk/gateway/internal/ticketops"
+	"refdesk/gateway/ops/readaudit"
+	"refdesk/gateway/ops/ticketops"
 )
 
 // Options are the console's settings; the zero value is usable.

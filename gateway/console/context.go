@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/activity"
+	"refdesk/gateway/ops/activity"
 )
 
 // maxLiveDelay is the longest delay (XEP-0203) at which a message is still treated as live.

@@ -6,8 +6,8 @@ import (
 	"fmt"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/danger"
-	"refdesk/gateway/internal/triage"
+	"refdesk/gateway/ops/danger"
+	"refdesk/gateway/ops/triage"
 )
 
 // LineWarning returns the warning that follows a patron's message if it suggests that they are in

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/practice"
+	"refdesk/gateway/ops/practice"
 	"refdesk/gateway/wording"
 )
 

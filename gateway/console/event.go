@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/danger"
+	"refdesk/gateway/ops/danger"
 )
 
 // LineText formats a chat line for the account me. Colleagues' lines, notes and system lines start

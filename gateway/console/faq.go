@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/markdown"
+	"refdesk/gateway/format/markdown"
 	"refdesk/gateway/wording"
 )
 

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/markdown"
+	"refdesk/gateway/format/markdown"
 	"refdesk/gateway/wording"
 )
 

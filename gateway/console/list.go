@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/redaction"
+	"refdesk/gateway/ops/redaction"
 )
 
 // listKind identifies the contents of a numbered list.

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/danger"
+	"refdesk/gateway/ops/danger"
 	"refdesk/gateway/wording"
 )
 

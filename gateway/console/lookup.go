@@ -10,12 +10,12 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/ticketops"
-	"refdesk/gateway/internal/triage"
+	"refdesk/gateway/ops/ticketops"
+	"refdesk/gateway/ops/triage"
 	"refdesk/gateway/wording"
 )
 
-// Directory looks patrons up in the library's own records; gateway/directory implements it.
+// Directory looks patrons up in the library's own records; gateway/ops/directory implements it.
 type Directory interface {
 	// LookUp finds patrons by name, email address or library ID, and returns the best matches and
 	// the total count. It fails with Invalid "name" if text is too short, Busy "lookups" if the

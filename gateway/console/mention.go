@@ -6,7 +6,7 @@ import (
 	"context"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/mention"
+	"refdesk/gateway/ops/mention"
 )
 
 // NotifyMentions sends a direct message to each colleague who is named as @name in a note and may

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/triage"
+	"refdesk/gateway/ops/triage"
 	"refdesk/gateway/wording"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/locale"
-	"refdesk/gateway/internal/ticketops"
+	"refdesk/gateway/ops/ticketops"
 	"refdesk/gateway/wording"
 )
 

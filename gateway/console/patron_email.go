@@ -4,7 +4,7 @@ package console
 
 import (
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/triage"
+	"refdesk/gateway/ops/triage"
 )
 
 // EmailOffer tells the staff in a chat how to use the email addresses that its patron has typed. It

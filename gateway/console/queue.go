@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/triage"
+	"refdesk/gateway/ops/triage"
 	"refdesk/gateway/wording"
 )
 

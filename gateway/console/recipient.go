@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/colleague"
+	"refdesk/gateway/ops/colleague"
 	"refdesk/gateway/wording"
 )
 

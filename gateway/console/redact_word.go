@@ -9,7 +9,7 @@ import (
 	"unicode/utf8"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/redaction"
+	"refdesk/gateway/ops/redaction"
 	"refdesk/gateway/wording"
 )
 

@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/searchtext"
 	"refdesk/gateway/wording"
+	"refdesk/gateway/wording/searchtext"
 )
 
 // Finder is the node's search.

@@ -8,8 +8,8 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/danger"
-	"refdesk/gateway/internal/triage"
+	"refdesk/gateway/ops/danger"
+	"refdesk/gateway/ops/triage"
 	"refdesk/gateway/wording"
 )
 

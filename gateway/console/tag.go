@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/ticketops"
+	"refdesk/gateway/ops/ticketops"
 	"refdesk/gateway/wording"
 )
 

@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/audience"
-	"refdesk/gateway/internal/ticketops"
-	"refdesk/gateway/internal/triage"
+	"refdesk/gateway/ops/audience"
+	"refdesk/gateway/ops/ticketops"
+	"refdesk/gateway/ops/triage"
 	"refdesk/gateway/wording"
 )
 

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/ticketops"
+	"refdesk/gateway/ops/ticketops"
 	"refdesk/gateway/wording"
 )
 

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/ticketops"
+	"refdesk/gateway/ops/ticketops"
 )
 
 // closeTicket tags and closes a ticket. In a forward that was never sent, it discards the draft.

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/audience"
+	"refdesk/gateway/ops/audience"
 	"refdesk/gateway/wording"
 )
 

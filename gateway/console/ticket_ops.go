@@ -9,8 +9,8 @@ import (
 	"unicode/utf8"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/ticketops"
-	"refdesk/gateway/internal/triage"
+	"refdesk/gateway/ops/ticketops"
+	"refdesk/gateway/ops/triage"
 )
 
 // Tickets returns the ticket operations, which the node's other entry points share with the console.

@@ -10,8 +10,8 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
-	"refdesk/gateway/internal/redaction"
-	"refdesk/gateway/internal/ticketops"
+	"refdesk/gateway/ops/redaction"
+	"refdesk/gateway/ops/ticketops"
 	"refdesk/gateway/wording"
 )
 

@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/ticketops"
+	"refdesk/gateway/ops/ticketops"
 )
 
 // resumeTicketForm fills a chat's Create ticket form with what was submitted before, so that correcting

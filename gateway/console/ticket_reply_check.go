@@ -4,7 +4,7 @@ package console
 
 import (
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/audience"
+	"refdesk/gateway/ops/audience"
 	"refdesk/gateway/wording"
 )
 

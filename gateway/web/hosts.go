@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"refdesk/cluster/egress"
+	"refdesk/cluster/lib/egress"
 )
 
 // hostKind identifies one of the server's three virtual hosts.

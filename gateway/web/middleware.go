@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 // Handler returns the handler of all requests.

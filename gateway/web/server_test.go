@@ -15,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // running is a server that listens on a loopback port.

@@ -5,7 +5,7 @@
 // Text works on bytes in memory. Files are untrusted, and the PDF library can panic, loop or
 // allocate without bound, so a node never calls Text directly. It uses a Process, which runs Serve
 // in a child process with a timeout and, on Linux, with limits on memory and file access (see
-// refdesk/cluster/confined).
+// refdesk/cluster/lib/sandbox).
 package extract
 
 import (

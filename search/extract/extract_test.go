@@ -12,13 +12,13 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"refdesk/cluster/confined"
+	"refdesk/cluster/lib/sandbox"
 )
 
 // TestMain is the program that Process starts, too.
 func TestMain(m *testing.M) {
 	if len(os.Args) > 1 && os.Args[1] == Subcommand {
-		os.Exit(confined.Serve(os.Args, Serve))
+		os.Exit(sandbox.Serve(os.Args, Serve))
 	}
 	os.Exit(m.Run())
 }

@@ -6,7 +6,7 @@ import (
 	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/unicode"
 
-	"refdesk/cluster/desk/unlabelled"
+	"refdesk/cluster/lib/unlabelled"
 )
 
 func readPlain(out *writer, file []byte) error {

@@ -12,7 +12,7 @@ import (
 	"io"
 	"time"
 
-	"refdesk/cluster/confined"
+	"refdesk/cluster/lib/sandbox"
 )
 
 // Subcommand is the argument that makes the sandboxed child process call Serve.
@@ -46,12 +46,12 @@ func (p Process) Text(ctx context.Context, name, mediaType string, file []byte) 
 	}
 
 	var out bytes.Buffer
-	task := confined.Task{Program: p.Program, Subcommand: Subcommand, Memory: maxMemory, Time: maxTime}
+	task := sandbox.Task{Program: p.Program, Subcommand: Subcommand, Memory: maxMemory, Time: maxTime}
 	err = task.Run(ctx, io.MultiReader(bytes.NewReader(append(headerLine, '\n')), bytes.NewReader(file)), &out)
 
-	refused := confined.Refusal("")
+	refused := sandbox.Refusal("")
 	switch {
-	case errors.Is(err, confined.ErrFailed), errors.As(err, &refused), out.Len() > MaxText:
+	case errors.Is(err, sandbox.ErrFailed), errors.As(err, &refused), out.Len() > MaxText:
 		return "", nil
 	case err != nil:
 		return "", err

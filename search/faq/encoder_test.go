@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/search/internal/minilm"
 )
 

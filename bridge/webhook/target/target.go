@@ -13,7 +13,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"refdesk/cluster/egress"
+	"refdesk/cluster/lib/egress"
 )
 
 // Kind is the type of a target.

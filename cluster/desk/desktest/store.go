@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 // Store is an in-memory desk.Store that applies commands synchronously. It serves front-end tests

@@ -2,7 +2,7 @@
 
 package locale
 
-import "refdesk/cluster/desk/internal/richtext"
+import "refdesk/cluster/lib/richtext"
 
 // MessageHTML renders an untrusted ticket message for a page or an email, in either text direction.
 // Formatted text (see desk.TicketEntry) becomes paragraphs and lists, and literal text becomes inline

@@ -14,7 +14,7 @@ import (
 	"strconv"
 	"strings"
 
-	"refdesk/cluster/egress"
+	"refdesk/cluster/lib/egress"
 )
 
 // check validates c. The problems it returns have no line numbers.

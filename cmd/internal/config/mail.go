@@ -6,7 +6,7 @@ import (
 	"cmp"
 	"strings"
 
-	"refdesk/cluster/egress"
+	"refdesk/cluster/lib/egress"
 )
 
 // Mail configures incoming and outgoing email.

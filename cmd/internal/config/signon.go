@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/egress"
+	"refdesk/cluster/lib/egress"
 )
 
 // OIDC configures an OpenID Connect provider at which staff sign in.

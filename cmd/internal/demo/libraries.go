@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/faqfile"
 	"refdesk/cluster/desk/rota"
 	"refdesk/cmd/internal/node/adminapi"
+	"refdesk/gateway/format/faqfile"
 )
 
 // maxLibraries is the number of fictional libraries available.

@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/faqfile"
 	"refdesk/cluster/desk/rota"
 	"refdesk/cmd/internal/node/adminapi"
+	"refdesk/gateway/format/faqfile"
 )
 
 // deskName is the name of the made-up library.

@@ -12,7 +12,7 @@ import (
 	"strconv"
 	"strings"
 
-	"refdesk/cluster/egress"
+	"refdesk/cluster/lib/egress"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node/datadir"

@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/faqfile"
 	"refdesk/cmd/internal/demo/sample"
 	"refdesk/cmd/internal/node/adminapi"
+	"refdesk/gateway/format/faqfile"
 )
 
 // sampleFAQText holds the staff-only FAQs and the drafts.

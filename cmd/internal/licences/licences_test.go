@@ -17,7 +17,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 var update = flag.Bool("update", false, "write licences.txt")

@@ -21,13 +21,13 @@ import (
 	"github.com/zitadel/oidc/v3/example/server/storage"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/node/adminapi"
 	"refdesk/cmd/internal/node/health"
 	"refdesk/cmd/internal/node/nodetest"
-	"refdesk/gateway/signon/signontest"
+	"refdesk/gateway/auth/signon/signontest"
+	"refdesk/gateway/format/xmpp"
 	"refdesk/gateway/web/staff/session"
-	"refdesk/gateway/xmpp"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 

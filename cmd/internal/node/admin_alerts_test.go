@@ -18,10 +18,10 @@ import (
 	"github.com/emersion/go-imap/v2/imapserver/imapmemserver"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/disk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/disk"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/node/nodetest"
-	"refdesk/gateway/signon/signontest"
+	"refdesk/gateway/auth/signon/signontest"
 )
 
 // fault is a failure that a test can cause and repair.

@@ -12,12 +12,12 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node/adminapi"
 	"refdesk/cmd/internal/node/replica"
-	"refdesk/gateway/directory"
+	"refdesk/gateway/ops/directory"
 )
 
 // TestCommandLineDoesAsThePages: it tidies what the pages tidy, and refuses what they refuse, with

@@ -13,7 +13,7 @@ import (
 	"github.com/emersion/go-smtp"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 //go:linkname testHookApplied refdesk/cluster/desk.testHookApplied

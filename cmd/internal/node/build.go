@@ -26,9 +26,9 @@ import (
 	"refdesk/cmd/internal/node/verify"
 	"refdesk/cmd/internal/node/xmpplink"
 	"refdesk/cmd/internal/node/xmppws"
-	"refdesk/gateway"
 	"refdesk/gateway/console"
-	"refdesk/gateway/directory"
+	"refdesk/gateway/notify/dispatch"
+	"refdesk/gateway/ops/directory"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/widget"
 	"refdesk/gateway/xmpp/c2s"
@@ -102,7 +102,7 @@ func (n *Node) buildChat() error {
 		return err
 	}
 
-	n.events = gateway.New(n.cfg.Cluster.ID, n.store, n.log)
+	n.events = dispatch.New(n.cfg.Cluster.ID, n.store, n.log)
 	n.xmppPush = n.newXMPPPush()
 	n.router, err = router.New(router.Config{
 		Domain:  n.cfg.Desk.Domain,

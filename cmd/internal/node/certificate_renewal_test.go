@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/node/clusterca"
 	"refdesk/cmd/internal/node/keyring"
 	"refdesk/cmd/internal/node/nodetest"

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // mayChat reports whether a new browser at the tests' IP address can start a chat.

@@ -14,7 +14,7 @@ import (
 	"refdesk/cluster/consensus"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/cluster/peer"
 	"refdesk/cluster/wire"
 	"refdesk/cmd/internal/buildinfo"

@@ -11,10 +11,10 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node/xmpplink"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/format/xmpp/element"
 )
 
 // startExclusiveServer is like startFakeXMPPServer, but answers as Openfire does while busy is set. It

@@ -13,12 +13,12 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cluster/wire"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node/xmpplink"
+	"refdesk/gateway/format/xmpp/element"
 	"refdesk/gateway/xmpp/component"
-	"refdesk/gateway/xmpp/element"
 )
 
 // startFakeXMPPServer accepts a component with the secret "right" for the domain desk.library.example,

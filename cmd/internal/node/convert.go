@@ -13,7 +13,7 @@ import (
 
 	"refdesk/cluster"
 	"refdesk/cluster/convert"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/cmd/internal/buildinfo"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"

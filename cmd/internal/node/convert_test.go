@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node/health"

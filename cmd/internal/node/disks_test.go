@@ -13,8 +13,8 @@ import (
 	"strings"
 	"testing"
 
-	"refdesk/cluster/disk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/disk"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node/health"

@@ -20,13 +20,13 @@ import (
 	"github.com/go-ldap/ldap/v3"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node/adminapi"
 	"refdesk/cmd/internal/node/health"
 	"refdesk/cmd/internal/node/nodetest"
-	"refdesk/gateway/signon/signontest"
-	"refdesk/gateway/xmpp"
+	"refdesk/gateway/auth/signon/signontest"
+	"refdesk/gateway/format/xmpp"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 

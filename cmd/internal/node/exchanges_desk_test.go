@@ -20,7 +20,7 @@ import (
 
 	"refdesk/bridge/mail"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/node/adminapi"
 	"refdesk/gateway/console"
 )

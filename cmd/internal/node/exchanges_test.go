@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // The people of an exchange. Ana and Ben are staff, and Jon is the requester.

@@ -12,7 +12,7 @@ import (
 
 	"refdesk/cluster"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node/adminapi"
 	"refdesk/cmd/internal/node/health"

@@ -9,9 +9,9 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/faqfile"
 	"refdesk/cmd/internal/node/adminapi"
 	"refdesk/gateway/console"
+	"refdesk/gateway/format/faqfile"
 )
 
 const hoursPage = "https://lib.example/hours"

@@ -10,10 +10,10 @@ import (
 	"github.com/go-ldap/ldap/v3"
 	"github.com/prometheus/client_golang/prometheus"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node/nodetest"
-	"refdesk/gateway/signon/signontest"
+	"refdesk/gateway/auth/signon/signontest"
 )
 
 // failingJobMetrics returns the names of the jobs for which refdesk_job_failing is 1.

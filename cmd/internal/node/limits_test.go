@@ -16,7 +16,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // sizeLimit is a limit of docs/reference/limits.md. The value is the manual's, not the code's constant.

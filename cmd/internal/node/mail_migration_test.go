@@ -17,7 +17,7 @@ import (
 	"github.com/emersion/go-imap/v2/imapserver/imapmemserver"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/node/adminapi"
 	"refdesk/cmd/internal/node/jobs"
 	"refdesk/cmd/internal/node/nodetest"

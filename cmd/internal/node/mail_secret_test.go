@@ -13,7 +13,7 @@ import (
 
 	"refdesk/bridge/mailtest"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node/adminapi"
 )

@@ -6,7 +6,7 @@ import (
 	"context"
 	"time"
 
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 // idlePeriod is how long a node must apply no commands before it returns unused memory to the

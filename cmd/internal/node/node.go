@@ -18,7 +18,7 @@ import (
 	"time"
 
 	"refdesk/bridge"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node/adminapi"
@@ -39,9 +39,9 @@ import (
 	"refdesk/cmd/internal/node/searcher"
 	"refdesk/cmd/internal/node/sso"
 	"refdesk/cmd/internal/node/xmpplink"
-	"refdesk/gateway"
-	"refdesk/gateway/directory"
-	"refdesk/gateway/push"
+	"refdesk/gateway/notify/dispatch"
+	"refdesk/gateway/notify/push"
+	"refdesk/gateway/ops/directory"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/staff"
@@ -85,7 +85,7 @@ type Node struct {
 	xmpp        *c2s.Server // nil without an XMPP listener
 	link        *xmpplink.Link
 	mail        *bridge.Bridge
-	events      *gateway.Dispatcher
+	events      *dispatch.Dispatcher
 	hub         *relay.Hub
 	search      *searcher.Service
 	auditCounts *auditcount.Counter

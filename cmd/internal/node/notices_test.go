@@ -20,9 +20,9 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/node/adminapi"
-	"refdesk/gateway/xmpp"
+	"refdesk/gateway/format/xmpp"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 

@@ -7,7 +7,7 @@ import (
 	"net/netip"
 
 	"refdesk/cmd/internal/node/configsync"
-	"refdesk/gateway/importer"
+	"refdesk/gateway/ops/importer"
 )
 
 // pictureClient returns the client with which imports copy FAQ images, under the rules for webhooks.

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node/nodetest"
 	"refdesk/cmd/internal/node/replica"

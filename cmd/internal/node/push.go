@@ -10,7 +10,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cmd/internal/node/configsync"
-	"refdesk/gateway/push"
+	"refdesk/gateway/notify/push"
 )
 
 // newXMPPPush creates the sender of XMPP push notifications.

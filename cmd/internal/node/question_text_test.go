@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 func TestQuestionTextIsSearchableUntilItExpires(t *testing.T) {

@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/gateway/console"
 	"refdesk/gateway/web/webtest"
 )

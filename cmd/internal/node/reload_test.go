@@ -14,8 +14,8 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/lifetime"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node/adminapi"

@@ -10,7 +10,7 @@ import (
 
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node/replica"
-	"refdesk/gateway/signon"
+	"refdesk/gateway/auth/signon"
 )
 
 // The retention test is in an external package, because it needs setup, which imports this one.

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/node/adminapi"
 )
 

@@ -15,7 +15,7 @@ import (
 	"github.com/emersion/go-smtp"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // sendWithFiles delivers an email that continues the patron's thread. Its attachments are named

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // scenario brings a chat or ticket into a state in which it can rest.

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // phoneMarker starts every patron's number, which cannot hold a marker word.

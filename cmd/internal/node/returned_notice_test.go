@@ -14,7 +14,7 @@ import (
 
 	"refdesk/bridge/mail"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/node/adminapi"
 )
 

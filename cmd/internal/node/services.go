@@ -23,13 +23,13 @@ import (
 	"refdesk/cmd/internal/node/listeners"
 	"refdesk/cmd/internal/node/mailadapter"
 	"refdesk/gateway/console"
-	"refdesk/gateway/danger"
+	"refdesk/gateway/format/xmpp/element"
+	"refdesk/gateway/ops/danger"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/upload"
 	"refdesk/gateway/web/widget"
 	"refdesk/gateway/xmpp/c2s"
-	"refdesk/gateway/xmpp/element"
 	"refdesk/search/extract"
 )
 

@@ -16,9 +16,9 @@ import (
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node/adminapi"
 	"refdesk/cmd/internal/node/nodetest"
-	"refdesk/gateway/account"
-	"refdesk/gateway/signon"
-	"refdesk/gateway/signon/signontest"
+	"refdesk/gateway/auth"
+	"refdesk/gateway/auth/signon"
+	"refdesk/gateway/auth/signon/signontest"
 )
 
 // TestDocumentedLDAPConfig runs a node with the example in docs/operations/ldap.md. Only the
@@ -75,7 +75,7 @@ func TestDocumentedLDAPConfig(t *testing.T) {
 			t.Fatal(err)
 		}
 		status("their username or email address is already taken: rosa.")
-		signIn("rosa", account.ErrTaken)
+		signIn("rosa", auth.ErrTaken)
 		var outcome string
 		if err := ctl.Call(ctx, cfg.Desk.Dir, "staff decide", adminapi.NamesakeArgs{Account: "Rosa", Same: true}, &outcome); err != nil || !strings.Contains(outcome, "is now linked to the account rosa") {
 			t.Errorf("confirmed: %q, %v", outcome, err)
@@ -87,14 +87,14 @@ func TestDocumentedLDAPConfig(t *testing.T) {
 			t.Fatal(err)
 		}
 		status("ldap.password_file can’t be read")
-		signIn("maya", account.ErrNoAnswer)
+		signIn("maya", auth.ErrNoAnswer)
 		nodetest.WriteFile(t, secret, []byte("an old one"))
 		status("rejected the desk’s bind credentials")
-		signIn("maya", account.ErrNoAnswer)
+		signIn("maya", auth.ErrNoAnswer)
 		nodetest.WriteFile(t, secret, []byte("the desk's"))
 		status("")
 		d.Stop()
-		signIn("maya", account.ErrNoAnswer)
+		signIn("maya", auth.ErrNoAnswer)
 		status("the server isn’t responding (connect to the directory")
 	})
 }

@@ -15,12 +15,12 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node/adminapi"
 	"refdesk/cmd/internal/node/jobs"
 	"refdesk/gateway/console"
-	"refdesk/gateway/manage"
+	"refdesk/gateway/ops/adminops"
 )
 
 const patronPhone = "+" + phoneMarker + "1"
@@ -114,10 +114,10 @@ func TestTwilioConversation(t *testing.T) {
 	d.waitOnStaffPage("/tickets/1", "Not delivered: the library")
 	d.waitInStatus("not registered for A2P 10DLC")
 
-	d.admin("sms set", manage.SMSChange{Number: libraryPhone, Secret: "wrong"})
+	d.admin("sms set", adminops.SMSChange{Number: libraryPhone, Secret: "wrong"})
 	d.staffPage("/tickets/1/entries/2/resend", url.Values{})
 	d.waitInStatus("the gateway rejected the credentials")
-	d.admin("sms set", manage.SMSChange{Number: libraryPhone, Secret: twilioToken})
+	d.admin("sms set", adminops.SMSChange{Number: libraryPhone, Secret: twilioToken})
 	d.waitOnStaffPage("/tickets/1", ">Sent<")
 	d.send(d.twilioRequest(d.twilio.withBody(reply)[0].callback, url.Values{"MessageStatus": {"delivered"}}))
 	d.waitOnStaffPage("/tickets/1", ">Delivered<")
@@ -231,9 +231,9 @@ func TestSMSRejectsBadRequests(t *testing.T) {
 		want    string
 	}{
 		{"sms test", adminapi.ByID{ID: "72345"}, "alarm.networks"},
-		{"sms set", manage.SMSChange{Number: libraryPhone, URL: private.URL}, "needed again"},
-		{"sms set", manage.SMSChange{Number: libraryPhone, DailyCap: "0"}, "daily cap"},
-		{"sms set", manage.SMSChange{New: true, Number: "(202) 555-0101"}, "country code"},
+		{"sms set", adminops.SMSChange{Number: libraryPhone, URL: private.URL}, "needed again"},
+		{"sms set", adminops.SMSChange{Number: libraryPhone, DailyCap: "0"}, "daily cap"},
+		{"sms set", adminops.SMSChange{New: true, Number: "(202) 555-0101"}, "country code"},
 	} {
 		if err := ctl.Call(t.Context(), d.cfg.Desk.Dir, c.command, c.args, nil); !strings.Contains(fmt.Sprint(err), c.want) {
 			t.Errorf("%s %+v: got %v, want %q", c.command, c.args, err, c.want)

@@ -22,9 +22,9 @@ import (
 	"testing"
 	"time"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/ctl"
-	"refdesk/gateway/manage"
+	"refdesk/gateway/ops/adminops"
 )
 
 const (
@@ -67,7 +67,7 @@ func (d *agingDesk) connectTwilio() {
 	d.t.Cleanup(server.Close)
 
 	var instructions string
-	d.must(ctl.Call(d.t.Context(), d.cfg.Desk.Dir, "sms set", manage.SMSChange{
+	d.must(ctl.Call(d.t.Context(), d.cfg.Desk.Dir, "sms set", adminops.SMSChange{
 		New: true, Number: "+1 202 555 0100", Gateway: "Twilio", Department: department, URL: server.URL,
 		User: twilioSID, Secret: twilioToken, AutoReply: new(""),
 	}, &instructions))

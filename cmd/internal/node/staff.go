@@ -16,8 +16,8 @@ import (
 	"refdesk/cmd/internal/node/mailadapter"
 	"refdesk/cmd/internal/node/replica"
 	"refdesk/cmd/internal/node/searcher"
-	"refdesk/gateway/account"
-	"refdesk/gateway/push"
+	"refdesk/gateway/auth"
+	"refdesk/gateway/notify/push"
 	"refdesk/gateway/web/staff"
 	"refdesk/gateway/web/staff/admin"
 	"refdesk/gateway/web/staff/board"
@@ -26,8 +26,8 @@ import (
 )
 
 // newAccounts creates the service that authenticates staff.
-func (n *Node) newAccounts() (*account.Service, error) {
-	c := account.Config{
+func (n *Node) newAccounts() (*auth.Service, error) {
+	c := auth.Config{
 		Domain:    n.cfg.Desk.Domain,
 		PlainOnly: n.cfg.LDAP.XMPP,
 		Log:       n.log,
@@ -43,13 +43,13 @@ func (n *Node) newAccounts() (*account.Service, error) {
 		c.Directory = n.sso.Gate()
 	}
 
-	return account.New(c, deviceStore{n.store})
+	return auth.New(c, deviceStore{n.store})
 }
 
 // deviceStore gives the account service access to device passwords.
 type deviceStore struct{ store *replica.Store }
 
-// Devices implements account.Store.
+// Devices implements auth.Store.
 func (d deviceStore) Devices(ctx context.Context, name string) (out []*desk.Device, ok bool, err error) {
 	err = d.store.View(ctx, d.store.Actor(), func(r desk.Reader) error {
 		p, err := r.StaffMember(name)
@@ -63,7 +63,7 @@ func (d deviceStore) Devices(ctx context.Context, name string) (out []*desk.Devi
 }
 
 // newPages creates the staff pages.
-func (n *Node) newPages(accounts *account.Service) (*staff.Pages, error) {
+func (n *Node) newPages(accounts *auth.Service) (*staff.Pages, error) {
 	deps := staff.Deps{
 		Frame:     n.web,
 		Store:     n.store,

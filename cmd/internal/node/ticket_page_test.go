@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 func TestTicketPageAsksBeforeChangingRecipients(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // triageDesk is a desk whose admin changes tickets on the staff pages.

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 func TestNewDeskSetsUnresponsiveStaffOffline(t *testing.T) {

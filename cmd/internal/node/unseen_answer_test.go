@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // leaveAnswerUnseen plays a chat whose patron reads the greeting, receives the answer without seeing it,

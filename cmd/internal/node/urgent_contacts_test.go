@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/gateway/console"
 )
 

@@ -6,8 +6,8 @@ import (
 	"crypto/tls"
 	"testing"
 
-	"refdesk/cluster/testenv"
-	"refdesk/gateway/xmpp"
+	"refdesk/cluster/lib/testenv"
+	"refdesk/gateway/format/xmpp"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // Behind a reverse proxy, XMPP clients get the self-issued certificate until the admin sets another.

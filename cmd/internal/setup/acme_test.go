@@ -21,14 +21,14 @@ import (
 	"testing"
 	"time"
 
-	"refdesk/cluster/testenv"
+	"golang.org/x/net/dns/dnsmessage"
+
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node/clusterca"
 	"refdesk/cmd/internal/node/health"
 	"refdesk/cmd/internal/node/peers"
-
-	"golang.org/x/net/dns/dnsmessage"
 )
 
 // serveNames answers questions for names on loopback, over TCP: all lead to this machine, but none

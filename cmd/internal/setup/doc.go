@@ -19,7 +19,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"refdesk/cluster/disk"
+	"refdesk/cluster/lib/disk"
 	"refdesk/cmd/internal/shell"
 )
 

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node/peers"
 )

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node/backups"
 	"refdesk/cmd/internal/node/keyring"

@@ -9,7 +9,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"refdesk/cluster/disk"
+	"refdesk/cluster/lib/disk"
 )
 
 // stagingName is the name, or name prefix, of the directory in which a new desk is assembled.

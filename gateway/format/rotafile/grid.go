@@ -11,8 +11,8 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
-	"refdesk/cluster/desk/sheet"
 	"refdesk/cluster/lib/textutil"
+	"refdesk/gateway/format/sheet"
 )
 
 // unpivot prepares a grid, if the user says that the table is one. Its cells hold whichever of the

@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk/rota"
-	"refdesk/cluster/desk/sheet"
 	"refdesk/cluster/lib/textutil"
+	"refdesk/gateway/format/sheet"
 )
 
 // GridDays returns the rules for the days of a grid. weekly means that a weekday needs no date, as in a rota.

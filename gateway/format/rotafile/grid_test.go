@@ -10,7 +10,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"refdesk/cluster/desk/sheet"
+	"refdesk/gateway/format/sheet"
 )
 
 // importGrid maps all headings but the first to kind.

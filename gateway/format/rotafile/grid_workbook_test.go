@@ -14,7 +14,7 @@ import (
 	"pgregory.net/rapid"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/sheet"
+	"refdesk/gateway/format/sheet"
 )
 
 // gridWorkbook makes a sheet of each table, and merges ranges such as "B2:B3" in the first. It stores a

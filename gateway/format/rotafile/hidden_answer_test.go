@@ -5,7 +5,7 @@ package rotafile
 import (
 	"testing"
 
-	"refdesk/cluster/desk/sheet"
+	"refdesk/gateway/format/sheet"
 )
 
 func TestHiddenAndStruckShiftsAreLeftOut(t *testing.T) {

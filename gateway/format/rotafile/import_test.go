@@ -11,7 +11,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
 	"refdesk/cluster/desk/rota"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // sampleStaff returns Ana, two Bens and Zoë Ní Bhriain in the reference department, Dora in

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/sheet"
+	"refdesk/gateway/format/sheet"
 )
 
 // Options for titles and shift kinds. Those for titles have a space, unlike usernames.

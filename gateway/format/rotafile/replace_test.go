@@ -14,7 +14,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
-	"refdesk/cluster/desk/sheet"
+	"refdesk/gateway/format/sheet"
 )
 
 // importOver imports rows of "who,days,first,last" into a department that is open on weekdays.

@@ -9,7 +9,7 @@ import (
 	"unicode"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/sheet"
+	"refdesk/gateway/format/sheet"
 )
 
 // staffMatcher resolves the names and email addresses in an imported file to accounts.

@@ -14,8 +14,8 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
-	"refdesk/cluster/desk/sheet"
 	"refdesk/cluster/lib/textutil"
+	"refdesk/gateway/format/sheet"
 )
 
 // canonicalColumns lists refdesk's own headings for a shift table. The first four are required.

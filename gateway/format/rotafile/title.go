@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/sheet"
 	"refdesk/cluster/lib/textutil"
+	"refdesk/gateway/format/sheet"
 )
 
 // phrases compiles alternatives that match whole, folded words.

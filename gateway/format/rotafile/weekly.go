@@ -10,7 +10,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
-	"refdesk/cluster/desk/sheet"
+	"refdesk/gateway/format/sheet"
 )
 
 // Options of the doubt about a table that may be meant for one week.

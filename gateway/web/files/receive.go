@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/photo"
+	"refdesk/gateway/format/photo"
 	"refdesk/gateway/web"
 )
 

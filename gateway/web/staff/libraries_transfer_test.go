@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/transcript"
-	"refdesk/gateway/importer"
+	"refdesk/gateway/format/conversationfile"
+	"refdesk/gateway/ops/importer"
 	"refdesk/gateway/web/staff/internal/stafftest"
 )
 
@@ -117,7 +117,7 @@ func TestLibraryExport(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if f, err := transcript.Read(tickets, transcript.Options{Zone: time.UTC, Now: c.Store.Now().Std()}); err != nil || f.Kind != desk.ImportedTickets {
+	if f, err := conversationfile.Read(tickets, conversationfile.Options{Zone: time.UTC, Now: c.Store.Now().Std()}); err != nil || f.Kind != desk.ImportedTickets {
 		t.Errorf("the exported tickets cannot be imported as tickets: %v", err)
 	}
 

@@ -11,9 +11,9 @@ import (
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/admin"
 	"refdesk/gateway/web/staff/board"
-	"refdesk/gateway/web/staff/internal/manual"
-	"refdesk/gateway/web/staff/internal/team"
+	"refdesk/gateway/web/staff/manual"
 	"refdesk/gateway/web/staff/session"
+	"refdesk/gateway/web/staff/team"
 	"refdesk/gateway/web/staff/tickets"
 )
 

@@ -14,13 +14,13 @@ import (
 	"sync"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/account"
+	"refdesk/gateway/auth"
+	"refdesk/gateway/auth/signon"
 	"refdesk/gateway/console"
-	"refdesk/gateway/signon"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/admin"
+	"refdesk/gateway/web/staff/api"
 	"refdesk/gateway/web/staff/board"
-	"refdesk/gateway/web/staff/internal/api"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/web/staff/tickets"
 )
@@ -29,7 +29,7 @@ import (
 type Deps struct {
 	Frame    *web.Server
 	Store    desk.Store
-	Accounts *account.Service
+	Accounts *auth.Service
 	Provider func() *signon.OIDC // returns the OIDC provider, or nil; optional
 	Rules    func() signon.Rules // maps groups to roles; optional
 	// Directory returns the issuer of LDAP identities, or "". It is optional.

@@ -7,7 +7,7 @@ package ui
 import (
 	"testing"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // TestSourceTree runs TestDevelopment, which needs the dev build tag.

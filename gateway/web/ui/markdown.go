@@ -10,7 +10,7 @@ import (
 	"golang.org/x/net/html"
 
 	"refdesk/cluster/desk/locale"
-	"refdesk/gateway/internal/markdown"
+	"refdesk/gateway/format/markdown"
 )
 
 // Markdown converts the answer of an FAQ to HTML that is safe to show. The source is untrusted.

@@ -3,7 +3,7 @@
 // Package ui holds the page templates, texts, styles and scripts that browsers get.
 //
 // Scripts and styles are written in src and built by esbuild, which runs as a Go tool. The output
-// in dist is committed and must equal a fresh build, which cmd/internal/repocheck checks. Pages
+// in dist is committed and must equal a fresh build, which cmd/internal/test/repocheck checks. Pages
 // have no inline scripts or styles. Package locale holds every sentence that patrons read. A page
 // gets only the texts of its own language.
 //

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/photo"
+	"refdesk/gateway/format/photo"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
 )

@@ -21,7 +21,7 @@ import (
 	cdpage "github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // evaluateTimeout limits the wait for a script's result. A page that navigates away may never answer.

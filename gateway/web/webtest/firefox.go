@@ -15,7 +15,7 @@ import (
 	"github.com/coder/websocket"
 	"github.com/coder/websocket/wsjson"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // Firefox is a headless Firefox, driven by WebDriver BiDi (https://w3c.github.io/webdriver-bidi/).

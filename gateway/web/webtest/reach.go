@@ -5,7 +5,7 @@ package webtest
 import (
 	_ "embed"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // The viewports of the layout checks, in CSS pixels: a maximised browser on a Full HD Windows

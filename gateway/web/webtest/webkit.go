@@ -16,7 +16,7 @@ import (
 	"testing"
 	"time"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // WebKit is a window of WebKitGTK, which shares its engine with Safari, driven by WebDriver

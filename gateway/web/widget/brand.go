@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/egress"
+	"refdesk/cluster/lib/egress"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/ui"

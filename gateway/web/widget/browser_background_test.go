@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // reply posts a staff message to the chat as Ana, and returns its seq.

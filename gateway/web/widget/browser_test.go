@@ -11,7 +11,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/webtest"
 )

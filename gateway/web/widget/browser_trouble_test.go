@@ -10,7 +10,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 const plainPage = `<!doctype html><html lang="en"><meta name="viewport" content="width=device-width"><meta name="color-scheme" content="light dark"><title>A library</title><main><h1>A library</h1></main>`

@@ -17,7 +17,7 @@ import (
 	"github.com/coder/websocket"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/internal/input"
 )

@@ -11,7 +11,7 @@ import (
 	"unicode/utf8"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/danger"
+	"refdesk/gateway/ops/danger"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/ui"
 	"refdesk/gateway/wording"

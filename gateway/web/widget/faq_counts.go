@@ -12,7 +12,7 @@ import (
 	"unicode/utf8"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 // faqCounts counts views of FAQs and searches without a result. They are committed once a minute,

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/safelink"
+	"refdesk/cluster/lib/safelink"
 	"refdesk/gateway/web"
 )
 

@@ -14,7 +14,7 @@ import (
 	"golang.org/x/text/language"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/faqops"
+	"refdesk/gateway/ops/faqops"
 	"refdesk/gateway/web/ui"
 	"refdesk/gateway/wording"
 )

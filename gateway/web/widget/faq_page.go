@@ -12,7 +12,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/locale"
 	"refdesk/cluster/desk/rota"
-	"refdesk/gateway/internal/faqops"
+	"refdesk/gateway/ops/faqops"
 	"refdesk/gateway/web/ui"
 	"refdesk/gateway/wording"
 )

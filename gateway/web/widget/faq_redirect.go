@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/faqfile"
-	"refdesk/gateway/internal/faqops"
+	"refdesk/gateway/format/faqfile"
+	"refdesk/gateway/ops/faqops"
 )
 
 // dropTrailingSlash redirects URLs such as /faq/fines/, which is how WordPress writes them.

@@ -8,7 +8,7 @@ import (
 	"net/url"
 	"strings"
 
-	"refdesk/cluster/desk/sheet"
+	"refdesk/gateway/format/sheet"
 )
 
 // parseFormLink parses the query of a link to the hosted form. Catalogue templates often fail to

@@ -15,7 +15,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/photo"
+	"refdesk/gateway/format/photo"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
 )

@@ -12,7 +12,7 @@ import (
 	"github.com/coder/websocket"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/socket"
 )

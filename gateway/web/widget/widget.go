@@ -23,8 +23,8 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/danger"
 	"refdesk/gateway/limit"
+	"refdesk/gateway/ops/danger"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
 )

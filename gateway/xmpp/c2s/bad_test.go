@@ -9,7 +9,7 @@ import (
 
 	"mellium.im/xmpp/stream"
 
-	"refdesk/gateway/xmpp"
+	"refdesk/gateway/format/xmpp"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 

@@ -8,8 +8,8 @@ import (
 
 	"mellium.im/xmpp/stanza"
 
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 )
 
 // maxResource is the longest resource that a client may choose, in bytes; a longer one is replaced

@@ -21,10 +21,10 @@ import (
 	"golang.org/x/time/rate"
 	"mellium.im/xmpp/stream"
 
-	"refdesk/gateway/account"
+	"refdesk/gateway/auth"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 	"refdesk/gateway/limit"
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
 )
 
 // Handler processes the stanzas of all streams. Its methods are called from the goroutines of the
@@ -75,12 +75,12 @@ type Stream interface {
 	Done() <-chan struct{}
 }
 
-// Authenticator checks sign-ins; account.Service implements it.
+// Authenticator checks sign-ins; auth.Service implements it.
 type Authenticator interface {
 	// Mechanisms lists the names of SASL mechanisms to offer, the best first.
 	Mechanisms() []string
-	// Begin starts an exchange. Its errors, and those of the exchange, are *account.Failure.
-	Begin(mechanism string, remote netip.Addr) (account.Exchange, error)
+	// Begin starts an exchange. Its errors, and those of the exchange, are *auth.Failure.
+	Begin(mechanism string, remote netip.Addr) (auth.Exchange, error)
 }
 
 // Timeouts and limits for all streams.

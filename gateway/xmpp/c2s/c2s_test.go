@@ -13,10 +13,10 @@ import (
 	"go.uber.org/goleak"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
-	"refdesk/gateway/account"
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/cluster/lib/testenv"
+	"refdesk/gateway/auth"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
@@ -38,7 +38,7 @@ func (d devices) Devices(_ context.Context, account string) ([]*desk.Device, boo
 func newDevices(t testing.TB, accounts ...string) devices {
 	d := devices{}
 	for _, a := range accounts {
-		dev, err := account.Derive(a, "laptop", password, []byte("salt of "+a), account.Iterations)
+		dev, err := auth.Derive(a, "laptop", password, []byte("salt of "+a), auth.Iterations)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -159,7 +159,7 @@ type testServer struct {
 	client  *tls.Config
 	plain   string // address with STARTTLS
 	direct  string // address with TLS
-	auth    *account.Service
+	auth    *auth.Service
 	stop    func()
 	stopped chan error
 }
@@ -169,7 +169,7 @@ func start(t testing.TB, h *fakeHandler, change func(*Config)) *testServer {
 	return startWithDirectory(t, h, change, nil)
 }
 
-func startWithDirectory(t testing.TB, h *fakeHandler, change func(*Config), directory account.Directory) *testServer {
+func startWithDirectory(t testing.TB, h *fakeHandler, change func(*Config), directory auth.Directory) *testServer {
 	t.Helper()
 	cert := testenv.NewCertificate(t, domain)
 	server := cert.Server
@@ -179,8 +179,8 @@ func startWithDirectory(t testing.TB, h *fakeHandler, change func(*Config), dire
 		change(&cfg)
 	}
 
-	accounts := account.Config{Domain: domain, Secret: []byte("0123456789abcdef"), Directory: directory, PlainOnly: directory != nil}
-	auth, err := account.New(accounts, newDevices(t, "ana", "ben"))
+	accounts := auth.Config{Domain: domain, Secret: []byte("0123456789abcdef"), Directory: directory, PlainOnly: directory != nil}
+	auth, err := auth.New(accounts, newDevices(t, "ana", "ben"))
 	if err != nil {
 		t.Fatal(err)
 	}

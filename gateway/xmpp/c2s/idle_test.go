@@ -7,7 +7,7 @@ import (
 	"runtime"
 	"testing"
 
-	"refdesk/gateway/xmpp"
+	"refdesk/gateway/format/xmpp"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 

@@ -7,9 +7,9 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"refdesk/cluster/lifetime"
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/cluster/lib/lifetime"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 )
 
 // inbound is a stanza on its way from the reader to the worker.

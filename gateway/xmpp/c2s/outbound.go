@@ -10,8 +10,8 @@ import (
 
 	"mellium.im/xmpp/stream"
 
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 )
 
 // outbound is a session's send queue: the serialised stanzas and their metadata. The writer takes

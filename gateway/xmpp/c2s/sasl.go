@@ -9,9 +9,9 @@ import (
 
 	"mellium.im/xmpp/stream"
 
-	"refdesk/gateway/account"
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/auth"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 )
 
 // maxFailedLogins is how often a client may fail to sign in on one stream (RFC 6120 §6.4.5).
@@ -21,7 +21,7 @@ const maxFailedLogins = 5
 // client can try again on the same stream.
 func (st *xmlStream) signIn(ctx context.Context, el *element.Element) error {
 	if !st.maySignIn() {
-		return st.saslFailed(account.EncryptionNeeded)
+		return st.saslFailed(auth.EncryptionNeeded)
 	}
 
 	x, err := st.srv.auth.Begin(el.Attr("mechanism"), st.remote)
@@ -32,7 +32,7 @@ func (st *xmlStream) signIn(ctx context.Context, el *element.Element) error {
 	for {
 		response, err := decodeSASL(el)
 		if err != nil {
-			return st.saslFailed(account.IncorrectEncoding)
+			return st.saslFailed(auth.IncorrectEncoding)
 		}
 
 		data, done, err := x.Next(ctx, response)
@@ -54,9 +54,9 @@ func (st *xmlStream) signIn(ctx context.Context, el *element.Element) error {
 		switch {
 		case el.Is(xmpp.NSSASL, "response"):
 		case el.Is(xmpp.NSSASL, "abort"):
-			return st.saslFailed(account.Aborted)
+			return st.saslFailed(auth.Aborted)
 		case el.Space == xmpp.NSSASL:
-			return st.saslFailed(account.MalformedRequest)
+			return st.saslFailed(auth.MalformedRequest)
 		default:
 			return withText(stream.NotAuthorized, "sign in first")
 		}
@@ -64,7 +64,7 @@ func (st *xmlStream) signIn(ctx context.Context, el *element.Element) error {
 }
 
 // signedIn sends <success/> and restarts the stream.
-func (st *xmlStream) signedIn(login account.Login, data []byte) error {
+func (st *xmlStream) signedIn(login auth.Login, data []byte) error {
 	st.login = login
 	if err := st.send(encodeSASL("success", data)); err != nil {
 		return err
@@ -76,14 +76,14 @@ func (st *xmlStream) signedIn(login account.Login, data []byte) error {
 
 // saslError tells the client why its sign-in failed. Internal causes only go to the log.
 func (st *xmlStream) saslError(err error) error {
-	f, ok := errors.AsType[*account.Failure](err)
+	f, ok := errors.AsType[*auth.Failure](err)
 	if !ok {
-		f = &account.Failure{Condition: account.TemporaryFailure, Err: err}
+		f = &auth.Failure{Condition: auth.TemporaryFailure, Err: err}
 	}
 	if f.Err != nil {
 		st.srv.log.Warn("xmpp sign-in not possible", "err", f.Err)
 	}
-	if errors.Is(err, account.ErrNoAnswer) { // clients stop reconnecting after any SASL failure, even a temporary one
+	if errors.Is(err, auth.ErrNoAnswer) { // clients stop reconnecting after any SASL failure, even a temporary one
 		return withText(stream.InternalServerError, "the directory is unavailable; try again later")
 	}
 	return st.saslFailed(f.Condition)
@@ -92,11 +92,11 @@ func (st *xmlStream) saslError(err error) error {
 // passwordHint accompanies every <not-authorized/>, so it reveals nothing about the account.
 const passwordHint = "Authentication failed. Use a client password from Your account on the staff pages, not your web password."
 
-func (st *xmlStream) saslFailed(c account.Condition) error {
+func (st *xmlStream) saslFailed(c auth.Condition) error {
 	st.failedLogins++
 
 	failure := element.New(xmpp.NSSASL, "failure").Add(element.New(xmpp.NSSASL, string(c)))
-	if c == account.NotAuthorized {
+	if c == auth.NotAuthorized {
 		failure.Add(element.Text(xmpp.NSSASL, "text", passwordHint))
 	}
 	if err := st.send(failure); err != nil {

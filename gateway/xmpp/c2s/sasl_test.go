@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"refdesk/gateway/account"
-	"refdesk/gateway/xmpp"
+	"refdesk/gateway/auth"
+	"refdesk/gateway/format/xmpp"
 )
 
 type failingDirectory struct{ err error }
@@ -23,8 +23,8 @@ func (failingDirectory) Opens(context.Context, string) (bool, error) { return tr
 
 func TestOnlyDirectoryOutageEndsStream(t *testing.T) {
 	for want, err := range map[string]error{
-		"internal-server-error":  fmt.Errorf("%w: connection refused", account.ErrNoAnswer),
-		"not-authorized":         account.ErrCredentials,
+		"internal-server-error":  fmt.Errorf("%w: connection refused", auth.ErrNoAnswer),
+		"not-authorized":         auth.ErrCredentials,
 		"temporary-auth-failure": errors.New("no quorum"),
 	} {
 		r := startWithDirectory(t, newFakeHandler(), nil, failingDirectory{err})

@@ -12,7 +12,7 @@ import (
 	"sync"
 	"time"
 
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/gateway/limit"
 )
 

@@ -12,9 +12,9 @@ import (
 	"mellium.im/xmpp/stream"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
-	"refdesk/gateway/account"
-	"refdesk/gateway/xmpp"
+	"refdesk/cluster/lib/lifetime"
+	"refdesk/gateway/auth"
+	"refdesk/gateway/format/xmpp"
 )
 
 // Session is a bound stream of a member of staff. Its methods may be called concurrently, even
@@ -24,7 +24,7 @@ type Session struct {
 	resumes    chan resumeRequest // read by the reader while detached
 	srv        *Server
 	id         string
-	login      account.Login
+	login      auth.Login
 	requested  string // resource that the client asked for
 	generated  bool   // the server chose the resource
 	jid        atomic.Pointer[string]

@@ -19,9 +19,9 @@ import (
 	"mellium.im/xmpp/stanza"
 	"mellium.im/xmpp/stream"
 
-	"refdesk/gateway/account"
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/auth"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
@@ -311,7 +311,7 @@ func pipe(t *testing.T, h Handler, change func(*Config)) *xmpptest.Client {
 		change(&cfg)
 	}
 
-	auth, err := account.New(account.Config{Domain: domain, Secret: []byte("0123456789abcdef")}, newDevices(t, "ana"))
+	auth, err := auth.New(auth.Config{Domain: domain, Secret: []byte("0123456789abcdef")}, newDevices(t, "ana"))
 	if err != nil {
 		t.Fatal(err)
 	}

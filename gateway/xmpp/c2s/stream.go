@@ -14,10 +14,10 @@ import (
 
 	"mellium.im/xmpp/stream"
 
-	"refdesk/cluster/lifetime"
-	"refdesk/gateway/account"
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/cluster/lib/lifetime"
+	"refdesk/gateway/auth"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 )
 
 // xmlStream is a client connection, across stream restarts. Until a session is bound, one goroutine
@@ -33,7 +33,7 @@ type xmlStream struct {
 	failedLogins int
 	lastRead     atomic.Int64 // time of the last read, in nanoseconds since the epoch
 
-	login   account.Login
+	login   auth.Login
 	session *Session // passed to the handler, which may have refused it
 
 	clientState string // "active" or "inactive", if the client said so before binding

@@ -9,8 +9,8 @@ import (
 
 	"mellium.im/xmpp/stream"
 
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 )
 
 // withText returns e with an English description.

@@ -12,8 +12,8 @@ import (
 
 	"github.com/coder/websocket"
 
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 )
 
 // Subprotocol is the WebSocket subprotocol of XMPP (RFC 7395 §3.1).

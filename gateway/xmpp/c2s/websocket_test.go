@@ -11,8 +11,8 @@ import (
 
 	"github.com/coder/websocket"
 
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 

@@ -5,8 +5,8 @@ package component
 import (
 	"time"
 
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 )
 
 // A sleeping phone still appears online to its server, so every ring is followed by a ping to each

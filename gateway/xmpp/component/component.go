@@ -15,8 +15,8 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
-	"refdesk/gateway/xmpp"
+	"refdesk/cluster/lib/lifetime"
+	"refdesk/gateway/format/xmpp"
 	"refdesk/gateway/xmpp/c2s"
 )
 

@@ -17,8 +17,8 @@ import (
 
 	"mellium.im/xmpp/stream"
 
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 )
 
 // nsComponent is the default namespace of the link.

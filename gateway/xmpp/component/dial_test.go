@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 )
 
 func TestHandshakeRefusals(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/gateway/xmpp/component"
 	"refdesk/gateway/xmpp/xmpptest"
 )

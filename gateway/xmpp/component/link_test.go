@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/xmpp"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 	"refdesk/gateway/xmpp/component"
-	"refdesk/gateway/xmpp/element"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 

@@ -12,7 +12,7 @@ import (
 	mellium "mellium.im/xmpp/component"
 	"mellium.im/xmpp/jid"
 
-	"refdesk/gateway/xmpp"
+	"refdesk/gateway/format/xmpp"
 )
 
 // replayConn plays back a server's output and discards what is written to it.

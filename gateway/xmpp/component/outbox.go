@@ -8,10 +8,10 @@ import (
 	"sync"
 	"time"
 
-	"refdesk/cluster/lifetime"
-	"refdesk/gateway/xmpp"
+	"refdesk/cluster/lib/lifetime"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 	"refdesk/gateway/xmpp/c2s"
-	"refdesk/gateway/xmpp/element"
 )
 
 // Limits on unsent and unconfirmed stanzas.

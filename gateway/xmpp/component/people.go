@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
-	"refdesk/gateway/xmpp"
+	"refdesk/cluster/lib/lifetime"
+	"refdesk/gateway/format/xmpp"
 )
 
 // Address returns a staff member's JID on the library's server. It defaults to ACCOUNT@staffDomain.

@@ -8,9 +8,9 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/cluster/lib/testenv"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 

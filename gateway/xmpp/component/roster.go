@@ -5,8 +5,8 @@ package component
 import (
 	"strings"
 
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 )
 
 // If the server grants roster access (XEP-0356), refdesk keeps the waiting chats and the user's own

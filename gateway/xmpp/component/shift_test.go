@@ -19,11 +19,11 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
-	"refdesk/cluster/testenv"
-	"refdesk/gateway"
-	"refdesk/gateway/xmpp"
+	"refdesk/cluster/lib/testenv"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
+	"refdesk/gateway/notify/dispatch"
 	"refdesk/gateway/xmpp/component"
-	"refdesk/gateway/xmpp/element"
 	"refdesk/gateway/xmpp/router"
 	"refdesk/gateway/xmpp/xmpptest"
 )
@@ -80,7 +80,7 @@ func newLinked(t testing.TB, lib *xmpptest.Library) *linkedDesk {
 // startNode starts a node, which runs until the test ends. stop ends its link before.
 func (h *linkedDesk) startNode(id string, store desk.Store, leader desk.Leader, change ...func(*component.Config)) (l *component.Link, stop func()) {
 	h.t.Helper()
-	events := gateway.New(id, store, nil)
+	events := dispatch.New(id, store, nil)
 	r, err := router.New(router.Config{
 		Domain:  "desk.example",
 		Chat:    xmpptest.ComponentDomain,

@@ -8,9 +8,9 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 	"refdesk/gateway/wording"
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
 )
 
 // Chat slots are contacts that a user approves once. Their subscription requests are sent one at a

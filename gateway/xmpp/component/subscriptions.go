@@ -8,8 +8,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 )
 
 // ejabberd rate-limits subscription stanzas. With Debian's configuration (mod_pres_counter) it

@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 	"refdesk/gateway/wording"
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
 )
 
 // A user on the library's server may share a username with a staff account without being the same

@@ -10,8 +10,8 @@ import (
 	"mellium.im/xmpp/jid"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 )
 
 // ids returns the archive ids of a room's messages (XEP-0359).

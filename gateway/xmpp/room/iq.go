@@ -14,8 +14,8 @@ import (
 	"mellium.im/xmpp/stanza"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 )
 
 // IQ handles a request to the MUC service, a room or an occupant. It reveals nothing about rooms

@@ -11,9 +11,9 @@ import (
 	"mellium.im/xmpp/stanza"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/mention"
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
+	"refdesk/gateway/ops/mention"
 )
 
 // groupchat is the type of messages in rooms.

@@ -10,8 +10,8 @@ import (
 	"mellium.im/xmpp/stanza"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 )
 
 // Presence handles presence sent to a room: a join, a leave or a status update.

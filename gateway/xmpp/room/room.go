@@ -20,11 +20,11 @@ import (
 	"mellium.im/xmpp/stanza"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
-	"refdesk/gateway"
-	"refdesk/gateway/xmpp"
+	"refdesk/cluster/lib/lifetime"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
+	"refdesk/gateway/notify/dispatch"
 	"refdesk/gateway/xmpp/c2s"
-	"refdesk/gateway/xmpp/element"
 )
 
 // Config configures a Service.
@@ -42,9 +42,9 @@ type Config struct {
 	Broadcast func(el *element.Element)
 }
 
-// Events delivers all events of the desk; gateway.Dispatcher implements it.
+// Events delivers all events of the desk; dispatch.Dispatcher implements it.
 type Events interface {
-	SubscribeAll(ctx context.Context, s gateway.Subscriber) (at desk.Cursor, err error)
+	SubscribeAll(ctx context.Context, s dispatch.Subscriber) (at desk.Cursor, err error)
 }
 
 // Client is a session that sends stanzas to rooms.
@@ -75,7 +75,7 @@ type Service struct {
 	nicksSeq uint64            // the last event that nicks reflects
 }
 
-var _ gateway.Subscriber = (*Service)(nil)
+var _ dispatch.Subscriber = (*Service)(nil)
 
 // room is this node's view of a department's room.
 type room struct {
@@ -169,7 +169,7 @@ func (s *Service) wait(ctx context.Context, done <-chan struct{}) bool {
 	return false
 }
 
-// HandleEvents implements gateway.Subscriber.
+// HandleEvents implements dispatch.Subscriber.
 func (s *Service) HandleEvents(events []desk.Event) {
 	var relevant []desk.Event
 	for i := range events {

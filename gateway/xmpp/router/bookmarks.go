@@ -5,8 +5,8 @@ package router
 import (
 	"context"
 
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 )
 
 // Legacy clients keep bookmarks in private XML storage (XEP-0048), newer ones in a PEP node. The

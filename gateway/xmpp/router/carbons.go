@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 )
 
 // setCarbons enables or disables message carbons (XEP-0280 §4, §5).

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 )
 
 // Typing sends a patron's typing state to the chat's participants (XEP-0085).

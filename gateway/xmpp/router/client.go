@@ -12,9 +12,9 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
-	"refdesk/gateway/xmpp"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 	"refdesk/gateway/xmpp/c2s"
-	"refdesk/gateway/xmpp/element"
 )
 
 // client is one session of a member.

@@ -11,10 +11,10 @@ import (
 	"mellium.im/xmpp/stanza"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/mention"
-	"refdesk/gateway/internal/notice"
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
+	"refdesk/gateway/notify/notice"
+	"refdesk/gateway/ops/mention"
 )
 
 // messageToColleague routes a direct message between staff (RFC 6121 §8.5). Messages with content

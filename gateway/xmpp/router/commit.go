@@ -10,9 +10,9 @@ import (
 	"mellium.im/xmpp/stanza"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/cluster/lib/lifetime"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 )
 
 const (

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway"
 	"refdesk/gateway/console"
+	"refdesk/gateway/notify/dispatch"
 )
 
 // Config configures a Router.
@@ -34,10 +34,10 @@ type Config struct {
 	AdminNotice func(context.Context) string
 }
 
-// Events delivers the events of the desk; gateway.Dispatcher implements it.
+// Events delivers the events of the desk; dispatch.Dispatcher implements it.
 type Events interface {
-	Subscribe(ctx context.Context, account string, s gateway.Subscriber) (at desk.Cursor, unsubscribe func(), err error)
-	SubscribeAll(ctx context.Context, s gateway.Subscriber) (at desk.Cursor, err error)
+	Subscribe(ctx context.Context, account string, s dispatch.Subscriber) (at desk.Cursor, unsubscribe func(), err error)
+	SubscribeAll(ctx context.Context, s dispatch.Subscriber) (at desk.Cursor, err error)
 }
 
 // StaffTyping is called when a member of staff starts typing in a chat, and when they stop. It must

@@ -9,8 +9,8 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 )
 
 // Roster groups. Clients sort them by name, so the numbers put ringing chats at the top.

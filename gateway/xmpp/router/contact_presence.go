@@ -7,8 +7,8 @@ import (
 	"strconv"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 )
 
 // sendContactsPresence sends a client the presence of every roster item, or just that of the JID

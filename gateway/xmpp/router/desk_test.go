@@ -19,12 +19,12 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
-	"refdesk/cluster/testenv"
-	"refdesk/gateway"
-	"refdesk/gateway/account"
-	"refdesk/gateway/xmpp"
+	"refdesk/cluster/lib/testenv"
+	"refdesk/gateway/auth"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
+	"refdesk/gateway/notify/dispatch"
 	"refdesk/gateway/xmpp/c2s"
-	"refdesk/gateway/xmpp/element"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
@@ -48,7 +48,7 @@ func (d *devices) Devices(ctx context.Context, name string) (found []*desk.Devic
 	defer d.mu.Unlock()
 
 	if !d.made[name] {
-		laptop, err := account.Derive(name, "laptop", password, []byte("salt of "+name), 4096)
+		laptop, err := auth.Derive(name, "laptop", password, []byte("salt of "+name), 4096)
 		if err != nil {
 			return nil, false, err
 		}
@@ -87,7 +87,7 @@ type testDesk struct {
 	*desktest.Store
 	t       testing.TB
 	routers []*Router
-	events  []*gateway.Dispatcher
+	events  []*dispatch.Dispatcher
 	servers []*c2s.Server
 	ctx     context.Context
 	client  *tls.Config
@@ -118,7 +118,7 @@ func newTestDesk(t testing.TB, nodes int) *testDesk {
 
 	for i := range nodes {
 		node := "n" + string(rune('0'+i))
-		events := gateway.New(node, h.Store, nil)
+		events := dispatch.New(node, h.Store, nil)
 		r, err := New(Config{
 			Domain:  domain,
 			Node:    node,
@@ -132,7 +132,7 @@ func newTestDesk(t testing.TB, nodes int) *testDesk {
 			t.Fatal(err)
 		}
 
-		auth, err := account.New(account.Config{Domain: domain, Secret: make([]byte, 32)}, laptops)
+		auth, err := auth.New(auth.Config{Domain: domain, Secret: make([]byte, 32)}, laptops)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -10,9 +10,9 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
-	"refdesk/gateway/xmpp"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 	"refdesk/gateway/xmpp/c2s"
-	"refdesk/gateway/xmpp/element"
 )
 
 // On the built-in server each device has its own stream. Over the component link all of a user's

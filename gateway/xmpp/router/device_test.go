@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/account"
+	"refdesk/gateway/auth"
 )
 
 // TestRevokedDeviceIsSignedOut: on every node, at once, also when another device gets its name;
@@ -16,7 +16,7 @@ func TestRevokedDeviceIsSignedOut(t *testing.T) {
 	here := h.online("ana", 0)
 	there := h.online("ana", 1)
 	ben := h.online("ben", 0)
-	phone, err := account.Derive("ana", "phone", "another password", []byte("salt of ana"), 4096)
+	phone, err := auth.Derive("ana", "phone", "another password", []byte("salt of ana"), 4096)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,7 +8,7 @@ import (
 	"fmt"
 	"strings"
 
-	"refdesk/gateway/xmpp"
+	"refdesk/gateway/format/xmpp"
 )
 
 // encryptionHelp tells the user of one XMPP client how to turn off encryption.

@@ -10,10 +10,10 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
-	"refdesk/gateway/xmpp"
+	"refdesk/gateway/format/xmpp"
 )
 
-// HandleEvents implements gateway.Subscriber. It ignores SessionOpened, because colleagues only
+// HandleEvents implements dispatch.Subscriber. It ignores SessionOpened, because colleagues only
 // appear once they send presence.
 func (m *member) HandleEvents(events []desk.Event) {
 	events = slices.DeleteFunc(slices.Clone(events), func(e desk.Event) bool { return e.Kind == desk.SessionOpened })

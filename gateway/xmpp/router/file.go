@@ -14,8 +14,8 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 )
 
 // fileURL returns the URL of a file, or "".

@@ -10,7 +10,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
-	"refdesk/gateway/xmpp"
+	"refdesk/gateway/format/xmpp"
 	"refdesk/gateway/xmpp/xmpptest"
 )
 

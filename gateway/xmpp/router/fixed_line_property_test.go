@@ -16,9 +16,9 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
-	"refdesk/gateway"
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
+	"refdesk/gateway/notify/dispatch"
 )
 
 // lineWorld is a desk where ana has her chats on fixed lines, on devices that read what comes when
@@ -27,7 +27,7 @@ type lineWorld struct {
 	*desktest.Store
 	t       *rapid.T
 	r       *Router
-	member  gateway.Subscriber
+	member  dispatch.Subscriber
 	at      desk.Cursor
 	devices []*lineDevice
 	typed   int
@@ -74,12 +74,12 @@ func (d *lineDevice) Send(el *element.Element, token any) error {
 }
 
 // Subscribe and SubscribeAll make the world the source of its router's events; settle hands them on.
-func (w *lineWorld) Subscribe(_ context.Context, _ string, s gateway.Subscriber) (desk.Cursor, func(), error) {
+func (w *lineWorld) Subscribe(_ context.Context, _ string, s dispatch.Subscriber) (desk.Cursor, func(), error) {
 	w.member = s
 	return w.at, func() {}, nil
 }
 
-func (w *lineWorld) SubscribeAll(context.Context, gateway.Subscriber) (desk.Cursor, error) {
+func (w *lineWorld) SubscribeAll(context.Context, dispatch.Subscriber) (desk.Cursor, error) {
 	return w.at, nil
 }
 

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/xmpp"
+	"refdesk/gateway/format/xmpp"
 )
 
 // TestACallForHelpRingsUntilSomebodyAnswers has the one contact not answer, and a colleague on duty

@@ -10,9 +10,9 @@ import (
 	"mellium.im/xmpp/stream"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
-	"refdesk/gateway"
-	"refdesk/gateway/xmpp"
+	"refdesk/cluster/lib/lifetime"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/notify/dispatch"
 )
 
 // maxJobs limits a member's job queue. On overflow its sessions are closed, and the clients catch
@@ -53,7 +53,7 @@ type member struct {
 	lost map[uint64]desk.Event // by chat, see noteLost
 }
 
-var _ gateway.Subscriber = (*member)(nil)
+var _ dispatch.Subscriber = (*member)(nil)
 
 // acquireMember returns the account's member, creating it if necessary. The caller must call
 // releaseMember.

@@ -6,7 +6,7 @@ import (
 	"context"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/notice"
+	"refdesk/gateway/notify/notice"
 )
 
 // trackOffer tells the account when a chat that was offered to it ends or moves on before it answers.

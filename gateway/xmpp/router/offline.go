@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/notice"
+	"refdesk/gateway/notify/notice"
 )
 
 // handleInitialPresence sends a newly available client its contacts' presence, its offline messages

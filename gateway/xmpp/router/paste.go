@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"refdesk/gateway/console"
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 )
 
 // Some clients send pasted text as one message per line. After pasteLines messages less than

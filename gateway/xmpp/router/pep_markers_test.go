@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/xmpp"
+	"refdesk/gateway/format/xmpp"
 )
 
 // fillNode gives ana items in a PEP node, whose IDs are format with the numbers from 1 to count.

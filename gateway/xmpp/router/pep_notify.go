@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 )
 
 // nodeEvent builds a PEP notification (XEP-0163 §4.3), which is routed as a transient message.

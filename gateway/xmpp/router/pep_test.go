@@ -8,8 +8,8 @@ import (
 
 	"mellium.im/xmpp/stanza"
 
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 )
 
 // subscribePEP makes a client known that wants to be told of some nodes.

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"refdesk/gateway/console"
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 )
 
 // notePrefix starts the IDs of notices that repeat an internal note. Notices are not stored, so a

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/xmpp"
+	"refdesk/gateway/format/xmpp"
 )
 
 func replyTo(id, text string) string {

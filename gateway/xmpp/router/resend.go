@@ -14,9 +14,9 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
-	"refdesk/gateway/xmpp"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 	"refdesk/gateway/xmpp/c2s"
-	"refdesk/gateway/xmpp/element"
 )
 
 // After a lost connection, Pidgin resends its unacknowledged messages in a new session. The desk

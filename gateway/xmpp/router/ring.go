@@ -12,8 +12,8 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
-	"refdesk/gateway/danger"
-	"refdesk/gateway/xmpp"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/ops/danger"
 )
 
 const (

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/xmpp"
+	"refdesk/gateway/format/xmpp"
 )
 
 func (h *testDesk) setOperator(account, name string) {

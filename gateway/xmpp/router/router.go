@@ -20,9 +20,9 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/gateway/console"
-	"refdesk/gateway/xmpp"
+	"refdesk/gateway/format/xmpp"
 	"refdesk/gateway/xmpp/c2s"
 	"refdesk/gateway/xmpp/room"
 )

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/xmpp"
+	"refdesk/gateway/format/xmpp"
 )
 
 // bodiesSoFar returns the unread messages that the client has been sent and that contain part.

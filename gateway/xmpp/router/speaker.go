@@ -7,8 +7,8 @@ import (
 	"sync"
 
 	"refdesk/gateway/console"
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 )
 
 // maxSpeakers limits the conversations that a speakerTracker remembers.

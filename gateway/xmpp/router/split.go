@@ -10,8 +10,8 @@ import (
 	"unicode/utf16"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 )
 
 // maxBody is how much of a message Conversations displays, in UTF-16 code units.

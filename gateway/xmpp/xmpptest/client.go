@@ -14,9 +14,9 @@ import (
 	"testing"
 	"time"
 
-	"refdesk/cluster/testenv"
-	"refdesk/gateway/xmpp"
-	"refdesk/gateway/xmpp/element"
+	"refdesk/cluster/lib/testenv"
+	"refdesk/gateway/format/xmpp"
+	"refdesk/gateway/format/xmpp/element"
 )
 
 // Timeout bounds every wait. It is generous, so that it only fires on a hang, even on a slow

@@ -14,7 +14,7 @@ import (
 
 	_ "modernc.org/sqlite" // several clients keep their messages in it
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // Desktop is a virtual X display for graphical clients, with a window manager, a session bus, a

@@ -9,7 +9,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // inNetNamespace calls start in a new, loopback-only network namespace. ports maps local ports to

@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/gateway/web/webtest"
 )
 

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/gateway/web/webtest"
 )
 

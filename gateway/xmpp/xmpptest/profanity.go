@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // Profanity drives a signed-in Profanity in its own terminal.

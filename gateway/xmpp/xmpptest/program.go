@@ -15,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // requireInstalled skips the test if installed is false, or fails it if CI=true.

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // Purple drives a signed-in libpurple client (Pidgin or Finch) over D-Bus.

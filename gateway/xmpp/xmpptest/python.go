@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 //go:embed testdata/slixmpp_client.py

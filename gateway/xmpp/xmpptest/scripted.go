@@ -14,8 +14,8 @@ import (
 	"testing"
 	"time"
 
-	"refdesk/cluster/lifetime"
-	"refdesk/gateway/xmpp"
+	"refdesk/cluster/lib/lifetime"
+	"refdesk/gateway/format/xmpp"
 )
 
 // Event is something that has happened in a Scripted client. Which fields are set depends on Event:

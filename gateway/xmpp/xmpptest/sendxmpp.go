@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // Sendxmpp drives go-sendxmpp, with one listening process and a new login for each message sent.

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // Terminal is a terminal program running in its own tmux server.

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 // Everything that staff type has to reach the program as it is, or the tests that drive real

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"testing"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 )
 
 var kernels = map[string]kernel{"fastest": fastestKernel(), "portable": portableKernel}

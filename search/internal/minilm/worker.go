@@ -6,7 +6,7 @@ import (
 	"context"
 	"time"
 
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 const (

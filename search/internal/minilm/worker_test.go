@@ -10,7 +10,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 const encodeTime = 20 * time.Millisecond

@@ -29,10 +29,10 @@ import (
 	"refdesk/cmd/internal/node/replica"
 	"refdesk/cmd/internal/node/verify"
 	"refdesk/cmd/internal/node/xmpplink"
-	"refdesk/gateway/directory"
-	"refdesk/gateway/manage"
-	"refdesk/gateway/push"
-	"refdesk/gateway/signon"
+	"refdesk/gateway/auth/signon"
+	"refdesk/gateway/notify/push"
+	"refdesk/gateway/ops/adminops"
+	"refdesk/gateway/ops/directory"
 	"refdesk/gateway/web"
 	"refdesk/gateway/xmpp/component"
 )
@@ -54,7 +54,7 @@ type Server struct {
 	Rotator     *rekey.Rotator
 	CA          *clusterca.Keeper
 	Peers       *peers.Service
-	Issuers     func() []string // see manage.Manager.Issuers
+	Issuers     func() []string // see adminops.Manager.Issuers
 	Groups      func() signon.Rules
 	Reload      func(context.Context) (Reloaded, error)
 	ReloadModel func() error // see search.Model.Reload
@@ -90,15 +90,15 @@ func (s *Server) Handlers() map[string]ctl.Handler {
 		"authority set":    handle(s.CA.Set),
 		"key change":       withoutArgs(s.Rotator.Start),
 		"key change state": handle(s.Rotator.State),
-		"department add":   viaManager(s, manage.Manager.AddDepartment),
+		"department add":   viaManager(s, adminops.Manager.AddDepartment),
 		"department set":   handle(s.setDepartment),
-		"department field": viaManager(s, manage.Manager.ChangeField),
-		"department get":   viaManager(s, manage.Manager.Department),
+		"department field": viaManager(s, adminops.Manager.ChangeField),
+		"department get":   viaManager(s, adminops.Manager.Department),
 		"department list":  view(s, s.listDepartments),
-		"library set":      viaManager(s, manage.Manager.SetLibrary),
+		"library set":      viaManager(s, adminops.Manager.SetLibrary),
 		"library list":     handle(s.listLibraries),
 		"library unowned":  handle(s.listUnowned),
-		"library adopt":    viaManager(s, manage.Manager.Adopt),
+		"library adopt":    viaManager(s, adminops.Manager.Adopt),
 		"library plan":     handle(s.planRemoval),
 		"library remove":   handle(s.removeLibrary),
 		"sample faq":       handle(s.sampleFAQUsage),
@@ -123,11 +123,11 @@ func (s *Server) Handlers() map[string]ctl.Handler {
 		"patrons remove":   asJob(s, s.removePatron),
 		"patrons clear":    handle(s.clearPatrons),
 
-		"department rename tag": viaManager(s, manage.Manager.RenameTag),
+		"department rename tag": viaManager(s, adminops.Manager.RenameTag),
 
-		"department archive":   viaManager(s, manage.Manager.ArchiveDepartment),
-		"department unarchive": viaManager(s, manage.Manager.UnarchiveDepartment),
-		"department delete":    viaManager(s, manage.Manager.DeleteDepartment),
+		"department archive":   viaManager(s, adminops.Manager.ArchiveDepartment),
+		"department unarchive": viaManager(s, adminops.Manager.UnarchiveDepartment),
+		"department delete":    viaManager(s, adminops.Manager.DeleteDepartment),
 
 		"canned list":     handle(s.listCanned),
 		"canned set":      handle(s.setCanned),
@@ -207,8 +207,8 @@ func (s *Server) componentStatus(context.Context) (component.Status, error) {
 
 func (s *Server) reloadModel(context.Context) (struct{}, error) { return struct{}{}, s.ReloadModel() }
 
-// viaManager returns a handler that passes its arguments straight to a method of manage.Manager.
-func viaManager[A, R any](s *Server, method func(manage.Manager, context.Context, A) (R, error)) ctl.Handler {
+// viaManager returns a handler that passes its arguments straight to a method of adminops.Manager.
+func viaManager[A, R any](s *Server, method func(adminops.Manager, context.Context, A) (R, error)) ctl.Handler {
 	return handle(func(ctx context.Context, args A) (R, error) { return method(s.manager(), ctx, args) })
 }
 
@@ -229,9 +229,9 @@ func view[A, R any](s *Server, f func(desk.Reader, A) (R, error)) ctl.Handler {
 	})
 }
 
-// manager returns a manage.Manager that acts as the local admin.
-func (s *Server) manager() manage.Manager {
-	return manage.Manager{
+// manager returns a adminops.Manager that acts as the local admin.
+func (s *Server) manager() adminops.Manager {
+	return adminops.Manager{
 		Store:      s.Store,
 		Actor:      replica.Admin(),
 		Node:       s.Store.Actor(),

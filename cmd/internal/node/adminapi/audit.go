@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node/replica"
 )

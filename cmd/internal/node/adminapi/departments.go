@@ -7,7 +7,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cmd/internal/node/replica"
-	"refdesk/gateway/manage"
+	"refdesk/gateway/ops/adminops"
 )
 
 // DepartmentResult is a row of "department list".
@@ -19,13 +19,13 @@ type DepartmentResult struct {
 }
 
 // FieldArgs are the arguments of the command that changes a custom field.
-type FieldArgs = manage.FieldChange
+type FieldArgs = adminops.FieldChange
 
 // TagRenameArgs are the arguments of the command that renames or merges a tag.
-type TagRenameArgs = manage.TagRename
+type TagRenameArgs = adminops.TagRename
 
-// SetOutageEnd is manage.SetOutageEnd, for the CLI to prepare the arguments of "department set".
-func SetOutageEnd(d *desk.Department, input string) error { return manage.SetOutageEnd(d, input) }
+// SetOutageEnd is adminops.SetOutageEnd, for the CLI to prepare the arguments of "department set".
+func SetOutageEnd(d *desk.Department, input string) error { return adminops.SetOutageEnd(d, input) }
 
 func (s *Server) setDepartment(ctx context.Context, d desk.Department) (*desk.Department, error) {
 	return s.manager().SetDepartment(ctx, d, nil)

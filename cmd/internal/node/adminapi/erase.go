@@ -9,10 +9,10 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/cmd/internal/node/jobs"
 	"refdesk/cmd/internal/node/replica"
-	"refdesk/gateway/manage"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/wording"
 )
 
@@ -26,8 +26,8 @@ type EraseArgs struct {
 	Wait   bool   `json:",omitempty"` // also wait for nodes that are down
 }
 
-func (a EraseArgs) erasure() manage.Erasure {
-	return manage.Erasure{
+func (a EraseArgs) erasure() adminops.Erasure {
+	return adminops.Erasure{
 		Chat:   a.Chat,
 		Ticket: a.Ticket,
 		Person: desk.Person{Email: a.Email, Name: a.Name, Card: a.Card},
@@ -125,7 +125,7 @@ func (s *Server) countErasure(ctx context.Context, a EraseArgs, report jobs.Repo
 	report("scan the records", 0, 0)
 	p, kept, err := s.manager().ReviewErasure(ctx, a.erasure(), s.Store.LogHolds)
 
-	preview := ErasePreview{EraseTally: EraseTally(p.Tally), InLog: p.InLog, Uploads: manage.DescribeErasedUploads(p.Uploads)}
+	preview := ErasePreview{EraseTally: EraseTally(p.Tally), InLog: p.InLog, Uploads: adminops.DescribeErasedUploads(p.Uploads)}
 	preview.Warning = p.Warning
 	preview.InAuditLog = p.InAuditLog
 	for _, item := range kept {

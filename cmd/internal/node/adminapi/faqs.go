@@ -9,11 +9,11 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/faqfile"
-	"refdesk/cluster/desk/safelink"
+	"refdesk/cluster/lib/safelink"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node/replica"
-	"refdesk/gateway/importer"
+	"refdesk/gateway/format/faqfile"
+	"refdesk/gateway/ops/importer"
 )
 
 // PageArgs are the arguments of "faq list" and "canned list".

@@ -14,12 +14,12 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
-	"refdesk/cluster/desk/sheet"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node/jobs"
 	"refdesk/cmd/internal/node/replica"
-	"refdesk/gateway/importer"
+	"refdesk/gateway/format/sheet"
+	"refdesk/gateway/ops/importer"
 )
 
 // ImportArgs are the arguments of "import": the file, and how to read it.

@@ -12,7 +12,6 @@ import (
 
 	"refdesk/cluster/convert"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/sheet"
 	"refdesk/cluster/peer"
 	"refdesk/cmd/internal/node/adminapi"
 	"refdesk/cmd/internal/node/backups"
@@ -21,8 +20,9 @@ import (
 	"refdesk/cmd/internal/node/peers"
 	"refdesk/cmd/internal/node/rekey"
 	"refdesk/cmd/internal/node/verify"
-	"refdesk/gateway/manage"
-	"refdesk/gateway/signon"
+	"refdesk/gateway/auth/signon"
+	"refdesk/gateway/format/sheet"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/xmpp/component"
 )
 
@@ -95,11 +95,11 @@ var marshalledTypes = []reflect.Type{
 	reflect.TypeFor[jobs.Args](),
 	reflect.TypeFor[jobs.State](),
 	reflect.TypeFor[keyring.Pending](),
-	reflect.TypeFor[manage.FieldChange](),
-	reflect.TypeFor[manage.Invitation](),
-	reflect.TypeFor[manage.SMSChange](),
-	reflect.TypeFor[manage.TagRename](),
-	reflect.TypeFor[manage.Unlink](),
+	reflect.TypeFor[adminops.FieldChange](),
+	reflect.TypeFor[adminops.Invitation](),
+	reflect.TypeFor[adminops.SMSChange](),
+	reflect.TypeFor[adminops.TagRename](),
+	reflect.TypeFor[adminops.Unlink](),
 	reflect.TypeFor[peer.JoinRequest](),
 	reflect.TypeFor[peer.Pair](),
 	reflect.TypeFor[peers.LeaveArgs](),

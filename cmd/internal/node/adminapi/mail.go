@@ -12,7 +12,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node/replica"
-	"refdesk/gateway/manage"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/wording"
 )
 
@@ -116,12 +116,12 @@ type MailTestResult struct {
 
 func (s *Server) testMail(ctx context.Context, a MailTestArgs) (any, error) {
 	if a.To == "" {
-		return nil, manage.ExplainMail(s.Mail.TestAccount(ctx, replica.Admin(), a.ID))
+		return nil, adminops.ExplainMail(s.Mail.TestAccount(ctx, replica.Admin(), a.ID))
 	}
 
 	failure, err := s.Mail.SendTestMail(ctx, replica.Admin(), a.ID, a.To)
 	if err != nil {
-		return nil, manage.ExplainMail(err)
+		return nil, adminops.ExplainMail(err)
 	}
 	return MailTestResult{Accepted: failure == "", Failure: failure}, nil
 }
@@ -139,16 +139,16 @@ func (s *Server) beginMailSignIn(ctx context.Context, args MailSignInArgs) (desk
 		return r.MailAccount(args.ID)
 	})
 	if err != nil {
-		return desk.MailCode{}, manage.ExplainMail(err)
+		return desk.MailCode{}, adminops.ExplainMail(err)
 	}
 
 	if args.DeviceCode || prefersDeviceCode(account, args.CanPaste) {
 		code, err := s.Mail.BeginDevice(ctx, replica.Admin(), args.ID)
-		return code, manage.ExplainMail(err)
+		return code, adminops.ExplainMail(err)
 	}
 
 	page, err := s.Mail.SignInURL(ctx, replica.Admin(), args.ID, desk.PastedRedirect)
-	return desk.MailCode{URL: page}, manage.ExplainMail(err)
+	return desk.MailCode{URL: page}, adminops.ExplainMail(err)
 }
 
 // prefersDeviceCode reports whether an account signs in with a device code by default. Entra's
@@ -190,12 +190,12 @@ func (s *Server) finishMailSignIn(ctx context.Context, a desk.MailCode) (MailSig
 
 func (s *Server) mailSignedIn(ctx context.Context, id string, err error) (MailSignedIn, error) {
 	if err != nil {
-		return MailSignedIn{}, manage.ExplainMail(err)
+		return MailSignedIn{}, adminops.ExplainMail(err)
 	}
 	a, err := desk.Read(ctx, s.Store, replica.Admin(), func(r desk.Reader) (*desk.MailAccount, error) {
 		return r.MailAccount(id)
 	})
-	return MailSignedIn{Done: true, Unconfirmed: err == nil && a.Unconfirmed()}, manage.ExplainMail(err)
+	return MailSignedIn{Done: true, Unconfirmed: err == nil && a.Unconfirmed()}, adminops.ExplainMail(err)
 }
 
 // MailboxResult is a preview that lets an admin recognize a mailbox.
@@ -211,7 +211,7 @@ func (s *Server) viewMailbox(ctx context.Context, a ByID) (MailboxResult, error)
 	for _, m := range v.Newest {
 		x.Newest = append(x.Newest, m.Subject)
 	}
-	return x, manage.ExplainMail(err)
+	return x, adminops.ExplainMail(err)
 }
 
 // MailboxConfirmed holds the arguments of "mail confirm", which accepts a previewed mailbox.

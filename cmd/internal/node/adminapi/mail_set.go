@@ -11,12 +11,12 @@ import (
 	"strings"
 
 	"refdesk/bridge"
-	"refdesk/bridge/mailserver"
+	"refdesk/bridge/maildial"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/egress"
+	"refdesk/cluster/lib/egress"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node/replica"
-	"refdesk/gateway/manage"
+	"refdesk/gateway/ops/adminops"
 )
 
 // MailChange holds the arguments of "mail set". Zero values leave their field unchanged.
@@ -49,7 +49,7 @@ func (s *Server) setMail(ctx context.Context, c MailChange) (MailChanged, error)
 	readAccount := func(r desk.Reader) (*desk.MailAccount, error) { return r.MailAccount(c.ID) }
 	old, err := desk.Read(ctx, s.Store, replica.Admin(), readAccount)
 	if err != nil {
-		return MailChanged{}, manage.ExplainMail(err)
+		return MailChanged{}, adminops.ExplainMail(err)
 	}
 	if err := c.checkSecrets(old.SignIn); err != nil {
 		return MailChanged{}, err
@@ -131,7 +131,7 @@ func tlsAfterMove(mode, from, to string) string {
 
 	host, port, _ := net.SplitHostPort(to) // SetMailAccount rejects a malformed address
 	keep := !slices.Contains([]string{"25", "143", "465", "587", "993"}, port)
-	if mode == mailserver.NoTLS {
+	if mode == maildial.NoTLS {
 		keep = egress.IsLoopback(host)
 	}
 	if keep {

@@ -7,7 +7,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cmd/internal/ctl"
-	"refdesk/gateway/push"
+	"refdesk/gateway/notify/push"
 )
 
 // PushProbe is a row of the result of "push test".

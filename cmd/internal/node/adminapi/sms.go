@@ -9,12 +9,12 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/manage"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/wording"
 )
 
 // SMSArgs are the arguments of "sms set", which also adds numbers.
-type SMSArgs = manage.SMSChange
+type SMSArgs = adminops.SMSChange
 
 // SMSResult is a row of "sms list".
 type SMSResult struct {

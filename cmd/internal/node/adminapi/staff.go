@@ -11,8 +11,8 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node/replica"
-	"refdesk/gateway/account"
-	"refdesk/gateway/manage"
+	"refdesk/gateway/auth"
+	"refdesk/gateway/ops/adminops"
 )
 
 // StaffArgs are the arguments of "staff add", "staff set" and "staff disable". For "staff set",
@@ -62,7 +62,7 @@ type DeviceResult struct {
 }
 
 // NewPassword returns a random password that is easy to type.
-func NewPassword() string { return account.NewPassword() }
+func NewPassword() string { return auth.NewPassword() }
 
 func (s *Server) addStaff(ctx context.Context, a StaffArgs) (d DeviceResult, err error) {
 	if a.Departments == nil {
@@ -72,7 +72,7 @@ func (s *Server) addStaff(ctx context.Context, a StaffArgs) (d DeviceResult, err
 		}
 	}
 
-	p, err := s.manager().AddStaff(ctx, manage.Person{
+	p, err := s.manager().AddStaff(ctx, adminops.Person{
 		Account:     a.Account,
 		Name:        cmp.Or(a.Name, a.Account),
 		PublicName:  a.PublicName,
@@ -132,7 +132,7 @@ func (s *Server) listStaff(r desk.Reader, _ struct{}) ([]StaffResult, error) {
 
 // setStaff updates an account with the non-empty fields of a.
 func (s *Server) setStaff(ctx context.Context, a StaffArgs) (StaffResult, error) {
-	p, effects, err := s.manager().ChangeStaff(ctx, a.Account, func(p *manage.Person) {
+	p, effects, err := s.manager().ChangeStaff(ctx, a.Account, func(p *adminops.Person) {
 		p.Name = cmp.Or(a.Name, p.Name)
 		p.PublicName = cmp.Or(a.PublicName, p.PublicName)
 		p.Email = cmp.Or(a.Email, p.Email)
@@ -180,7 +180,7 @@ func (s *Server) setPassword(ctx context.Context, a PasswordArgs) (any, error) {
 		return nil, err
 	}
 
-	hash, err := account.HashWebPassword(a.Password)
+	hash, err := auth.HashWebPassword(a.Password)
 	if err != nil {
 		return nil, &ctl.Error{Code: "invalid", Text: strings.TrimPrefix(err.Error(), "account: ")}
 	}
@@ -196,7 +196,7 @@ type InviteArgs struct {
 }
 
 // InviteResult is the result of "staff invite".
-type InviteResult = manage.Invitation
+type InviteResult = adminops.Invitation
 
 // invite creates a one-time sign-in link and emails it if the account has an email address.
 func (s *Server) invite(ctx context.Context, a InviteArgs) (InviteResult, error) {
@@ -205,7 +205,7 @@ func (s *Server) invite(ctx context.Context, a InviteArgs) (InviteResult, error)
 	var warning string
 	p, err := m.Staff(ctx, a.Account)
 	if err == nil && a.Email != "" && a.Email != p.Email {
-		_, warning, err = m.ChangeStaff(ctx, p.Account, func(p *manage.Person) { p.Email = a.Email })
+		_, warning, err = m.ChangeStaff(ctx, p.Account, func(p *adminops.Person) { p.Email = a.Email })
 	}
 	if err != nil {
 		return InviteResult{}, err
@@ -230,7 +230,7 @@ func (s *Server) device(ctx context.Context, a DeviceArgs) (DeviceResult, error)
 		return DeviceResult{}, m.RevokeDevice(ctx, p.Account, a.Name)
 	}
 
-	d, err := m.AddDevice(ctx, p.Account, manage.Device{Name: a.Name, Password: a.Password})
+	d, err := m.AddDevice(ctx, p.Account, adminops.Device{Name: a.Name, Password: a.Password})
 	return DeviceResult{
 		JID:       p.Account + "@" + s.Config.Desk.Domain,
 		Device:    d.Name,
@@ -257,7 +257,7 @@ func (s *Server) decideNamesake(ctx context.Context, a NamesakeArgs) (string, er
 	}
 
 	hint := s.stillLinkedHint(ctx, a.Account)
-	if refusal, ok := errors.AsType[*manage.ValidationError](err); ok && refusal.Code == desk.NotFound {
+	if refusal, ok := errors.AsType[*adminops.ValidationError](err); ok && refusal.Code == desk.NotFound {
 		refusal.Text += hint
 	}
 	return outcome + hint, err
@@ -279,7 +279,7 @@ func (s *Server) stillLinkedHint(ctx context.Context, input string) string {
 }
 
 // UnlinkArgs are the arguments of "staff unlink".
-type UnlinkArgs = manage.Unlink
+type UnlinkArgs = adminops.Unlink
 
 func (s *Server) unlink(ctx context.Context, a UnlinkArgs) (string, error) {
 	return s.manager().Unlink(ctx, a)

@@ -12,7 +12,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 // Counter aggregates events by hour or day and commits at most one command a minute. It resolves

@@ -10,7 +10,7 @@ import (
 	"sync"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 )
 
 // entry is a read or an export that is not in the audit log yet.

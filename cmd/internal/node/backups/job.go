@@ -19,7 +19,7 @@ import (
 	"refdesk/cluster"
 	"refdesk/cluster/backup"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/disk"
+	"refdesk/cluster/lib/disk"
 	"refdesk/cluster/store"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node/datadir"

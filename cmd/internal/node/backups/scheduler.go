@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/cluster/membership"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node/message"

@@ -17,7 +17,7 @@ import (
 	"github.com/caddyserver/certmagic"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/cmd/internal/node/keyring"
 )
 

@@ -16,7 +16,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/cmd/internal/config"
 )
 

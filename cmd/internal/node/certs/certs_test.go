@@ -11,8 +11,8 @@ import (
 	"testing"
 	"time"
 
-	"refdesk/cluster/lifetime"
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/lifetime"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node/nodetest"
 )

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/egress"
+	"refdesk/cluster/lib/egress"
 	"refdesk/cluster/peer"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"

@@ -20,8 +20,8 @@ import (
 
 	"refdesk/bridge"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/disk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/disk"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node/datadir"
 	"refdesk/cmd/internal/node/replica"

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cluster/store"
-	"refdesk/cluster/testenv"
 	"refdesk/cmd/internal/node/nodetest"
 )
 

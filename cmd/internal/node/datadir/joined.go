@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"path/filepath"
 
-	"refdesk/cluster/disk"
+	"refdesk/cluster/lib/disk"
 )
 
 // joinedFile lists the peers of the cluster that the node joined. Its presence keeps the node from

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"refdesk/cluster/egress"
+	"refdesk/cluster/lib/egress"
 	"refdesk/cluster/membership"
 	"refdesk/cmd/internal/node/certs"
 	"refdesk/gateway/web"

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"refdesk/cluster/testenv"
+	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/node/nodetest"
 	"refdesk/gateway/web"
 )

@@ -13,7 +13,7 @@ import (
 	"net/url"
 	"slices"
 
-	"refdesk/cluster/egress"
+	"refdesk/cluster/lib/egress"
 	"refdesk/cmd/internal/config"
 )
 

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"sync"
 
-	"refdesk/cluster/egress"
+	"refdesk/cluster/lib/egress"
 	"refdesk/cmd/internal/config"
 	"refdesk/gateway/wording"
 )

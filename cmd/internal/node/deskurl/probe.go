@@ -15,7 +15,7 @@ import (
 	"syscall"
 	"time"
 
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/cluster/membership"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node/certs"

@@ -11,7 +11,7 @@ import (
 
 	"refdesk/cluster/consensus"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/egress"
+	"refdesk/cluster/lib/egress"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node/replica"
 	"refdesk/gateway/web"

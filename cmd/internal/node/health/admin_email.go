@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/disk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/disk"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/cmd/internal/node/datadir"
 	"refdesk/gateway/web/staff/admin"
 )

@@ -7,7 +7,7 @@ import (
 	"maps"
 	"time"
 
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/cluster/membership"
 )
 

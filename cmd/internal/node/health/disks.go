@@ -7,7 +7,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"refdesk/cluster/disk"
+	"refdesk/cluster/lib/disk"
 	"refdesk/cluster/membership"
 	"refdesk/gateway/wording"
 )

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/gateway/wording"
 )
 

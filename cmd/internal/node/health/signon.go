@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/cluster/membership"
 	"refdesk/gateway/wording"
 )

@@ -21,7 +21,7 @@ import (
 
 	"refdesk/bridge"
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/cmd/internal/buildinfo"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/ctl"

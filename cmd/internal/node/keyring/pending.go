@@ -13,7 +13,7 @@ import (
 	"slices"
 	"time"
 
-	"refdesk/cluster/disk"
+	"refdesk/cluster/lib/disk"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node/datadir"
 )

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/account"
+	"refdesk/gateway/auth"
 	"refdesk/gateway/web/widget"
 )
 
@@ -111,7 +111,7 @@ func secretCipher(key []byte, kind desk.SecretKind) cipher.AEAD {
 	case desk.SecretMailAccount, desk.SecretWebhook, desk.SecretSMS:
 		return NewCipher(key, "refdesk mail accounts")
 	case desk.SecretSecondFactor:
-		return account.NewCipher(Derive(key, AccountPurpose))
+		return auth.NewCipher(Derive(key, AccountPurpose))
 	case desk.SecretCertificate:
 		return NewCipher(key, "refdesk certificate of the desk")
 	case desk.SecretPushKey, desk.SecretPushBrowser, desk.SecretPushDevice:

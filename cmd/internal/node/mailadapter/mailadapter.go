@@ -13,11 +13,11 @@ import (
 
 	"refdesk/bridge"
 	"refdesk/bridge/mail"
-	"refdesk/bridge/mailserver"
-	"refdesk/bridge/outbox"
+	"refdesk/bridge/maildial"
+	"refdesk/bridge/smtpclient"
 	"refdesk/cluster/desk"
 	"refdesk/cmd/internal/config"
-	"refdesk/gateway/manage"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web/widget"
 )
 
@@ -32,11 +32,11 @@ func LoadConfig(cfg config.Config) (l bridge.Local, err error) {
 	a.Password, errP = config.ReadSecret("mail.password_file", m.PasswordFile)
 	a.IMAPPassword, errI = config.ReadSecret("mail.imap_password_file", m.IMAPPasswordFile)
 	a.Server = m.Server
-	a.TLS = mailserver.Mode(m.TLS, m.Server)
+	a.TLS = maildial.Mode(m.TLS, m.Server)
 	a.User = m.User
 	if m.IMAP != "" {
 		a.IMAP = m.IMAP
-		a.IMAPTLS = mailserver.Mode(m.TLS, m.IMAP)
+		a.IMAPTLS = maildial.Mode(m.TLS, m.IMAP)
 		a.IMAPUser = m.IMAPUser
 		a.Folder = m.IMAPFolder
 	}
@@ -55,9 +55,9 @@ func PasswordsModTime(m config.Mail) (last time.Time) {
 }
 
 // dkimKeys reads the configured DKIM signing keys.
-func dkimKeys(m config.Mail) (keys []outbox.DKIMKey, err error) {
+func dkimKeys(m config.Mail) (keys []smtpclient.DKIMKey, err error) {
 	for _, file := range m.DKIMKeys {
-		k, err := outbox.ReadDKIMKey(file)
+		k, err := smtpclient.ReadDKIMKey(file)
 		if err != nil {
 			return nil, fmt.Errorf("mail.dkim_keys: %w", err)
 		}
@@ -69,7 +69,7 @@ func dkimKeys(m config.Mail) (keys []outbox.DKIMKey, err error) {
 // Mailer adapts the mail service to the interfaces of the web front ends.
 type Mailer struct{ Bridge *bridge.Bridge }
 
-// Notify implements manage.Mailer.
+// Notify implements adminops.Mailer.
 func (m Mailer) Notify(ctx context.Context, l desk.Letter) error {
 	if l.ID != "" {
 		return m.Bridge.QueueOnce(ctx, l)
@@ -78,9 +78,9 @@ func (m Mailer) Notify(ctx context.Context, l desk.Letter) error {
 }
 
 // Status reports whether outgoing email works.
-func (m Mailer) Status(ctx context.Context) (manage.MailStatus, error) {
+func (m Mailer) Status(ctx context.Context) (adminops.MailStatus, error) {
 	why, captured, err := m.Bridge.MailProblem(ctx)
-	return manage.MailStatus{None: captured, Problem: why}, err
+	return adminops.MailStatus{None: captured, Problem: why}, err
 }
 
 // Keep implements widget.FileKeeper. It stores the files attached to a question form.

@@ -10,7 +10,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cmd/internal/ctl"
-	"refdesk/gateway/manage"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/wording"
 )
 
@@ -36,7 +36,7 @@ func Explain(err error) error {
 	}
 
 	text := wording.Refusal(e, nil)
-	if mistake, ok := errors.AsType[*manage.ValidationError](err); ok {
+	if mistake, ok := errors.AsType[*adminops.ValidationError](err); ok {
 		text = mistake.Text
 	}
 	if command := listCommands[e.Field]; command != "" && e.Code == desk.NotFound {

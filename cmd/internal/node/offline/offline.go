@@ -5,11 +5,11 @@
 package offline
 
 import (
-	"refdesk/cluster/confined"
 	"refdesk/cluster/consensus"
-	"refdesk/cluster/desk/sheet"
+	"refdesk/cluster/lib/sandbox"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node/keyring"
+	"refdesk/gateway/format/sheet"
 	"refdesk/search/extract"
 )
 
@@ -32,9 +32,9 @@ func RunConfined(args []string) (code int, ok bool) {
 
 	switch args[1] {
 	case extract.Subcommand:
-		return confined.Serve(args, extract.Serve), true
+		return sandbox.Serve(args, extract.Serve), true
 	case sheet.Subcommand:
-		return confined.Serve(args, sheet.Serve), true
+		return sandbox.Serve(args, sheet.Serve), true
 	}
 	return 0, false
 }

@@ -16,7 +16,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"refdesk/cluster/disk"
+	"refdesk/cluster/lib/disk"
 	"refdesk/cluster/store"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node/datadir"

@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node/jobs"
 	"refdesk/cmd/internal/node/keyring"

@@ -23,7 +23,7 @@ type Store struct {
 	Hold   bool // the configuration holds the desk at its current feature level
 }
 
-// DoAsAdmin commits a command as the local admin. It bypasses manage.Manager, so it is meant for
+// DoAsAdmin commits a command as the local admin. It bypasses adminops.Manager, so it is meant for
 // commands that are not user input, such as those derived from the configuration.
 func (s *Store) DoAsAdmin(ctx context.Context, c desk.Command) error {
 	_, err := s.Do(ctx, IdempotentRequest(Admin(), c))

@@ -6,7 +6,7 @@ import (
 	"log/slog"
 
 	"refdesk/cmd/internal/node/replica"
-	"refdesk/gateway/danger"
+	"refdesk/gateway/ops/danger"
 	"refdesk/search"
 )
 

@@ -17,7 +17,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
 	"refdesk/cluster/store"
-	"refdesk/gateway/danger"
+	"refdesk/gateway/ops/danger"
 	"refdesk/search"
 )
 

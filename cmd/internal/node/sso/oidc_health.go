@@ -10,7 +10,7 @@ import (
 	"fmt"
 
 	"refdesk/cmd/internal/config"
-	"refdesk/gateway/signon"
+	"refdesk/gateway/auth/signon"
 )
 
 // failureState names the replicated oidcFailure.

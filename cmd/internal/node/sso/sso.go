@@ -14,10 +14,10 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/cmd/internal/config"
 	"refdesk/cmd/internal/node/replica"
-	"refdesk/gateway/signon"
+	"refdesk/gateway/auth/signon"
 	"refdesk/gateway/web/staff/session"
 )
 

@@ -12,7 +12,7 @@ import (
 	"syscall"
 	"time"
 
-	"refdesk/cluster/disk"
+	"refdesk/cluster/lib/disk"
 )
 
 // tempPrefix starts the names of the directories into which backups are extracted.

@@ -13,8 +13,8 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/account"
-	"refdesk/gateway/manage"
+	"refdesk/gateway/auth"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web/staff"
 	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/staff/session"
@@ -114,7 +114,7 @@ func TestInvalidOneTimeLinks(t *testing.T) {
 
 func TestBoardLink(t *testing.T) {
 	l := stafftest.NewLibrary(t)
-	token, hash := account.NewToken()
+	token, hash := auth.NewToken()
 	l.Do("", &desk.MakeLink{Hash: hash, Kind: desk.LinkBoard, Account: "ana"})
 	v := l.Visit()
 	v.Get("/link/"+token).AssertContains(t, http.StatusOK, "sign in as Ana Lima", "Open Chats")
@@ -142,9 +142,9 @@ func TestInvitationWithoutMail(t *testing.T) {
 // If mail is disabled or failing, the admin is told and gets the link directly. The password reset
 // page explains the problem without revealing whether an account exists.
 func TestInvitationWhenMailIsStalled(t *testing.T) {
-	var post manage.MailStatus
+	var post adminops.MailStatus
 	l := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) {
-		d.Admin.MailStatus = func(context.Context) (manage.MailStatus, error) { return post, nil }
+		d.Admin.MailStatus = func(context.Context) (adminops.MailStatus, error) { return post, nil }
 	})
 	v := l.As("rosa")
 	v.Get("/people/rosa").AssertContains(t, http.StatusOK, "Links are sent to their email address", "Show the link here instead")
@@ -171,7 +171,7 @@ func TestInvitationWhenMailIsStalled(t *testing.T) {
 		t.Errorf("emails = %+v, want none", l.Mails)
 	}
 
-	post = manage.MailStatus{Problem: "the mail server refuses the password"}
+	post = adminops.MailStatus{Problem: "the mail server refuses the password"}
 	p = v.Post("/people/rosa/invite", "kind", "reset")
 	p.AssertContains(t, http.StatusOK, "is waiting to be emailed to rosa@library.example", "the mail server refuses the password")
 	if len(l.Mails) != 1 || linkIn(t, l.Mails[0].Text) != linkIn(t, p.Text()) {

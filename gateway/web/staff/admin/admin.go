@@ -14,7 +14,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/limit"
-	"refdesk/gateway/manage"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
@@ -22,13 +22,13 @@ import (
 
 // Deps are the services that the administration pages get from the node.
 type Deps struct {
-	Connect  Connect       // how XMPP clients connect
-	ChatURL  string        // base URL of the patron pages, without a trailing slash
-	Mailer   manage.Mailer // sends invitations; nil: the page shows the link instead
-	Captured func() bool   // reports whether email is captured instead of sent, as in the demo
+	Connect  Connect         // how XMPP clients connect
+	ChatURL  string          // base URL of the patron pages, without a trailing slash
+	Mailer   adminops.Mailer // sends invitations; nil: the page shows the link instead
+	Captured func() bool     // reports whether email is captured instead of sent, as in the demo
 	Cluster  Cluster
 
-	MailStatus func(context.Context) (manage.MailStatus, error) // whether email to staff can be sent; nil means yes
+	MailStatus func(context.Context) (adminops.MailStatus, error) // whether email to staff can be sent; nil means yes
 
 	FiguresFetched func() // called for each request served by the statistics feed
 
@@ -40,8 +40,8 @@ type Deps struct {
 	Files     desk.Blobs
 	Uploads   *files.Service // handles image uploads for FAQs
 	Push      Push
-	Webhooks  manage.Webhooks
-	SMS       manage.SMSGateways
+	Webhooks  adminops.Webhooks
+	SMS       adminops.SMSGateways
 }
 
 // Pages holds the handlers of the administration and account pages.
@@ -67,8 +67,8 @@ func New(s *session.Service, deps Deps) *Pages {
 	}
 }
 
-// Manager returns a manage.Manager for admin operations as actor, without an idempotency key.
-func (p *Pages) Manager(actor desk.Actor) manage.Manager {
+// Manager returns a adminops.Manager for admin operations as actor, without an idempotency key.
+func (p *Pages) Manager(actor desk.Actor) adminops.Manager {
 	m := p.Service.Manager(actor, desk.Key{})
 	m.URL = p.URL()
 	m.Mailer = p.deps.Mailer
@@ -80,7 +80,7 @@ func (p *Pages) Manager(actor desk.Actor) manage.Manager {
 }
 
 // formManager is like Manager, but uses the submitted form's idempotency key.
-func (p *Pages) formManager(r *http.Request, who *session.Identity) manage.Manager {
+func (p *Pages) formManager(r *http.Request, who *session.Identity) adminops.Manager {
 	m := p.Manager(who.Actor)
 	m.Key = cmp.Or(who.Key(r.PostFormValue("key")), m.Key)
 	return m
@@ -117,7 +117,7 @@ func (p *Pages) finishDelete(w http.ResponseWriter, r *http.Request, page, messa
 	return p.Done(w, r, page, message)
 }
 
-func (p *Pages) mailStatus(ctx context.Context) (manage.MailStatus, error) {
+func (p *Pages) mailStatus(ctx context.Context) (adminops.MailStatus, error) {
 	return p.Manager(p.Node()).CheckMail(ctx)
 }
 

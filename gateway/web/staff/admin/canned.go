@@ -10,11 +10,11 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/cannedfile"
 	"refdesk/cluster/desk/locale"
-	"refdesk/cluster/desk/safelink"
+	"refdesk/cluster/lib/safelink"
 	"refdesk/cluster/lib/textutil"
 	"refdesk/gateway/console"
+	"refdesk/gateway/format/savedreplyfile"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
@@ -226,5 +226,5 @@ func (p *Pages) CannedFile(w http.ResponseWriter, r *http.Request, who *session.
 		return err
 	}
 	setDownloadHeaders(w, "replies.csv", csvType)
-	return cannedfile.Write(w, all)
+	return savedreplyfile.Write(w, all)
 }

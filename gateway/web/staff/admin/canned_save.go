@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/safelink"
+	"refdesk/cluster/lib/safelink"
 	"refdesk/gateway/console"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/manage"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
@@ -18,13 +18,13 @@ type colleaguesData struct {
 	form.Mistake
 	ID, Link    string // Link is an invitation to pass on manually, if no email was sent
 	People      []*desk.Staff
-	Form        manage.Person
+	Form        adminops.Person
 	Roles       []form.Choice
 	Departments []form.Choice
 	Edit        string // account being edited; "" when adding one
 	MayDisable  bool   // the user may disable that account
 
-	GroupsWarning string // see manage.Manager.GroupsWarning
+	GroupsWarning string // see adminops.Manager.GroupsWarning
 }
 
 // colleaguesOf returns a library's staff, sorted by account.
@@ -35,7 +35,7 @@ func colleaguesOf(rd desk.Reader, l *desk.Library) []*desk.Staff {
 // ColleaguesPage handles GET /libraries/{id}/people. With a trailing /{account}, it loads that
 // staff member into the form.
 func (p *Pages) ColleaguesPage(w http.ResponseWriter, r *http.Request, who *session.Identity, l *desk.Library) error {
-	return p.showColleagues(w, r, who, l, colleaguesData{Form: manage.Person{Role: desk.RoleOperator.String()}}, nil)
+	return p.showColleagues(w, r, who, l, colleaguesData{Form: adminops.Person{Role: desk.RoleOperator.String()}}, nil)
 }
 
 func (p *Pages) showColleagues(
@@ -63,7 +63,7 @@ func (p *Pages) showColleagues(
 				return session.PageNotFound()
 			}
 			if formErr == nil {
-				data.Form = manage.PersonOf(data.People[i])
+				data.Form = adminops.PersonOf(data.People[i])
 			}
 
 			data.Form.Disabled = data.People[i].Disabled
@@ -89,7 +89,7 @@ func (p *Pages) showColleagues(
 // SetColleague handles POST /libraries/{id}/people/{account}.
 func (p *Pages) SetColleague(w http.ResponseWriter, r *http.Request, who *session.Identity, l *desk.Library) error {
 	f := parsePersonForm(r)
-	member, effects, err := p.formManager(r, who).ChangeStaff(r.Context(), r.PathValue("account"), func(x *manage.Person) {
+	member, effects, err := p.formManager(r, who).ChangeStaff(r.Context(), r.PathValue("account"), func(x *adminops.Person) {
 		f.Disabled = x.Disabled
 		*x = f
 	})
@@ -123,7 +123,7 @@ func (p *Pages) AddColleague(w http.ResponseWriter, r *http.Request, who *sessio
 	case x.Link == "":
 		return err
 	case !x.OnItsWay():
-		return p.showColleagues(w, r, who, l, colleaguesData{Link: x.Link, Form: manage.Person{Role: f.Role}}, nil)
+		return p.showColleagues(w, r, who, l, colleaguesData{Link: x.Link, Form: adminops.Person{Role: f.Role}}, nil)
 	}
 	message := member.Name + " was added. An invitation is on its way to " + x.Sent + "."
 	return p.Done(w, r, "/libraries/"+l.ID+"/people", message)

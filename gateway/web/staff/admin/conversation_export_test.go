@@ -15,7 +15,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
 	"refdesk/gateway/console"
-	"refdesk/gateway/directory"
+	"refdesk/gateway/ops/directory"
 	"refdesk/gateway/web/staff/admin"
 	"refdesk/gateway/web/staff/internal/stafftest"
 )

@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/manage"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
@@ -110,7 +110,7 @@ func (p *Pages) ChangeField(w http.ResponseWriter, r *http.Request, who *session
 	}
 
 	page := "/departments/" + d.ID + "/fields"
-	change := manage.FieldChange{Department: d.ID, Name: form.Field(r, "name")}
+	change := adminops.FieldChange{Department: d.ID, Name: form.Field(r, "name")}
 	if change.Name != "" && p.isStaleForm(r, who, activeFieldFingerprint(d, change.Name)) {
 		return p.NotDone(w, r, page, "Nothing was changed, because a colleague has just edited this field. Please try again.")
 	}
@@ -148,7 +148,7 @@ func activeFieldFingerprint(d *desk.Department, name string) string {
 }
 
 // parseFieldForm fills in change, and returns the form to show if the change is rejected.
-func parseFieldForm(r *http.Request, change *manage.FieldChange) fieldForm {
+func parseFieldForm(r *http.Request, change *adminops.FieldChange) fieldForm {
 	typed := fieldForm{
 		ClosingField: desk.ClosingField{Name: change.Name, Required: r.PostFormValue("required") != ""},
 		PreChat:      r.PostFormValue("pre_chat") != "",

@@ -10,7 +10,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
-	"refdesk/gateway/manage"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
@@ -71,8 +71,8 @@ func (p *Pages) DepartmentPage(
 		Deadline:       formatNonZero(dept.Deadline),
 		ResponseTarget: formatNonZero(dept.AnswerWithin),
 		CloseDays:      formatCloseAfter(dept),
-		OutageEnd:      manage.OutageEnd(dept),
-		NoticeForm:     staffNoticeForm{End: manage.StaffNoticeEnd(dept)},
+		OutageEnd:      adminops.OutageEnd(dept),
+		NoticeForm:     staffNoticeForm{End: adminops.StaffNoticeEnd(dept)},
 	}
 	return p.showDepartment(w, r, who, data, nil)
 }
@@ -233,7 +233,7 @@ func parseCloseAfter(r *http.Request, data *departmentData) error {
 
 	days, ok := form.Number(data.CloseDays, desk.MaxCloseAfter)
 	if !ok || data.CloseDays == "" {
-		return form.Wrong(manage.BadCloseAfter, desk.FieldCloseAfter).Err()
+		return form.Wrong(adminops.BadCloseAfter, desk.FieldCloseAfter).Err()
 	}
 	data.SetCloseAfter(days)
 	return nil

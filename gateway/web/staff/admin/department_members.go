@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/manage"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
@@ -197,7 +197,7 @@ func (p *Pages) saveMembers(w http.ResponseWriter, r *http.Request, who *session
 }
 
 // setSubscription changes whether an account is emailed about d. If that is refused, problem says why.
-func setSubscription(ctx context.Context, m manage.Manager, d *desk.Department, account string, subscribe bool) (problem string, err error) {
+func setSubscription(ctx context.Context, m adminops.Manager, d *desk.Department, account string, subscribe bool) (problem string, err error) {
 	var refusal form.Mistake
 	if err := refusal.Take(m.SetQueueSubscription(ctx, account, d.ID, subscribe)); err != nil || refusal.Error == "" {
 		return "", err

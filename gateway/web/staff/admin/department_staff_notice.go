@@ -6,7 +6,7 @@ import (
 	"net/http"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/manage"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web/staff/form"
 )
 
@@ -25,5 +25,5 @@ func (data *departmentData) readStaffNotice(rd desk.Reader) {
 func parseStaffNotice(r *http.Request, data *departmentData) error {
 	data.StaffNotice = form.Text(r.PostFormValue(desk.FieldStaffNotice))
 	data.NoticeForm.End = form.Field(r, desk.FieldStaffNoticeUntil)
-	return manage.SetStaffNoticeEnd(data.Department, data.NoticeForm.End)
+	return adminops.SetStaffNoticeEnd(data.Department, data.NoticeForm.End)
 }

@@ -6,7 +6,7 @@ import (
 	"net/http"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/manage"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web/staff/form"
 )
 
@@ -19,5 +19,5 @@ func parseTexts(r *http.Request, data *departmentData) error {
 	dept.ShowsDayNames = r.PostFormValue("day_names") != ""
 
 	data.OutageEnd = form.Field(r, desk.FieldOutageUntil)
-	return manage.SetOutageEnd(dept, data.OutageEnd)
+	return adminops.SetOutageEnd(dept, data.OutageEnd)
 }

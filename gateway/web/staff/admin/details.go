@@ -10,7 +10,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
-	"refdesk/gateway/manage"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
@@ -81,15 +81,15 @@ func (p *Pages) setDetails(w http.ResponseWriter, r *http.Request, who *session.
 		return err
 	}
 
-	var changes []manage.SettingChange
+	var changes []adminops.SettingChange
 	for i, f := range data.Fields {
 		if input := form.Line(typed.Get(f.Name)); typed.Has(f.Name) && input != f.Value {
 			data.Fields[i].Value = input
-			changes = append(changes, manage.SettingChange{Setting: f.SettingInfo, Input: input})
+			changes = append(changes, adminops.SettingChange{Setting: f.SettingInfo, Input: input})
 		}
 	}
 
-	settings, err := manage.ParseSettings(changes)
+	settings, err := adminops.ParseSettings(changes)
 	switch {
 	case len(changes) > 0 && p.isStaleForm(r, who, data.Seen):
 		err = form.Stale("these details")

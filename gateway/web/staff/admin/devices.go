@@ -8,8 +8,8 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/account"
-	"refdesk/gateway/manage"
+	"refdesk/gateway/auth"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
@@ -137,7 +137,7 @@ func (p *Pages) browsers(rd desk.Reader, who *session.Identity) (out []browserRo
 func (p *Pages) AddDevice(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	c := xmppClientByID(r.PostFormValue("client"))
 	name := cmp.Or(form.Field(r, "name"), c.Name)
-	device, err := p.formManager(r, who).AddDevice(r.Context(), who.Account, manage.Device{Name: name})
+	device, err := p.formManager(r, who).AddDevice(r.Context(), who.Account, adminops.Device{Name: name})
 	if err != nil {
 		return p.showDevices(w, r, who, devicesData{Form: "device", Device: name, Client: c.ID}, err)
 	}
@@ -161,7 +161,7 @@ func (p *Pages) RevokeDevice(w http.ResponseWriter, r *http.Request, who *sessio
 
 // ChangePassword handles POST /password.
 func (p *Pages) ChangePassword(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	proof, err := p.ProofForm(r, who, account.OwnSignIn, "old")
+	proof, err := p.ProofForm(r, who, auth.OwnSignIn, "old")
 	if err != nil {
 		return err
 	}
@@ -171,7 +171,7 @@ func (p *Pages) ChangePassword(w http.ResponseWriter, r *http.Request, who *sess
 
 	phc, err := session.NewPassword(r)
 	if err == nil {
-		err = p.Prove(w, r, who, account.OwnSignIn, "old")
+		err = p.Prove(w, r, who, auth.OwnSignIn, "old")
 	}
 	if err != nil {
 		return p.showDevices(w, r, who, devicesData{Form: "password"}, err)

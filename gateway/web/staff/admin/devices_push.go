@@ -7,7 +7,7 @@ import (
 	"errors"
 	"net/http"
 
-	"refdesk/gateway/push"
+	"refdesk/gateway/notify/push"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/session"
 )

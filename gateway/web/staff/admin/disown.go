@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/account"
+	"refdesk/gateway/auth"
 	"refdesk/gateway/web/staff/session"
 )
 
@@ -24,7 +24,7 @@ type disownData struct {
 // for confirmation, because email clients may prefetch links. POST ends all sessions and explains
 // how to regain access.
 func (p *Pages) Disown(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
-	hash := account.HashToken(r.PathValue("token"))
+	hash := auth.HashToken(r.PathValue("token"))
 	data := disownData{Done: r.Method == http.MethodPost}
 	err := p.View(r.Context(), p.Node(), func(rd desk.Reader) error {
 		n, member, err := rd.ChangeNotice(hash, p.Now())

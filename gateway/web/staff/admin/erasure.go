@@ -11,8 +11,8 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/account"
-	"refdesk/gateway/manage"
+	"refdesk/gateway/auth"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
@@ -38,7 +38,7 @@ type confirmEraseData struct {
 	Records uint64 // 0 if the data remains only in the Raft log or in uploads
 	InLog   bool
 	Uploads string
-	Kept    []manage.KeptItem
+	Kept    []adminops.KeptItem
 	Warning string
 	Server  string // domain of the library's own XMPP server, if any
 
@@ -49,9 +49,9 @@ type confirmEraseData struct {
 // eraseRequest is a parsed erasure form with the number of matching records.
 type eraseRequest struct {
 	Form eraseForm
-	What manage.Erasure
-	Kept []manage.KeptItem
-	manage.ErasurePreview
+	What adminops.Erasure
+	Kept []adminops.KeptItem
+	adminops.ErasurePreview
 }
 
 // erasureRow describes an erasure without identifying the patron.
@@ -110,10 +110,10 @@ func (p *Pages) parseEraseRequest(r *http.Request, who *session.Identity) (e era
 	}
 
 	m := p.formManager(r, who)
-	e.What = manage.Erasure{Chat: n, Person: desk.Person{Email: e.Form.Email, Name: e.Form.Name, Card: e.Form.Card}}
+	e.What = adminops.Erasure{Chat: n, Person: desk.Person{Email: e.Form.Email, Name: e.Form.Name, Card: e.Form.Card}}
 	e.ErasurePreview, e.Kept, err = m.ReviewErasure(r.Context(), e.What, p.deps.Cluster.LogHolds)
 	if session.Refusal(err, desk.NotFound) != nil {
-		e.What = manage.Erasure{Ticket: n}
+		e.What = adminops.Erasure{Ticket: n}
 		e.ErasurePreview, e.Kept, err = m.ReviewErasure(r.Context(), e.What, p.deps.Cluster.LogHolds)
 	}
 
@@ -147,7 +147,7 @@ func (p *Pages) showConfirmErase(
 		Warning:  e.Warning,
 		Mentions: e.Mentions,
 		Unshown:  e.UnshownMentions(),
-		Uploads:  manage.DescribeErasedUploads(e.Uploads),
+		Uploads:  adminops.DescribeErasedUploads(e.Uploads),
 		Server:   p.deps.Connect.Library,
 	}
 
@@ -184,7 +184,7 @@ func (p *Pages) Erase(w http.ResponseWriter, r *http.Request, who *session.Ident
 		message := fmt.Sprintf("There are %d records now. Please type that number.", e.Tally.Records())
 		err = form.Wrong(message, "records").Err()
 	} else {
-		err = p.Prove(w, r, who, account.OwnSignIn, "password")
+		err = p.Prove(w, r, who, auth.OwnSignIn, "password")
 	}
 
 	if err != nil {

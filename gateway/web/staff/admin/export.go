@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/export"
+	"refdesk/gateway/ops/export"
 	"refdesk/gateway/web/staff/session"
 )
 

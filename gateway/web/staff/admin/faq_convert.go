@@ -8,8 +8,8 @@ import (
 	"html/template"
 	"net/http"
 
-	"refdesk/cluster/desk/htmlparse"
-	"refdesk/gateway/internal/markdown"
+	"refdesk/gateway/format/htmlparse"
+	"refdesk/gateway/format/markdown"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/staff/form"

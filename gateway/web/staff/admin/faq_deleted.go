@@ -6,7 +6,7 @@ import (
 	"net/http"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/faqops"
+	"refdesk/gateway/ops/faqops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )

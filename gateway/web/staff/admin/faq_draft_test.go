@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/markdown"
+	"refdesk/gateway/format/markdown"
 	"refdesk/gateway/web/staff/internal/stafftest"
 )
 

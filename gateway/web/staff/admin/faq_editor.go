@@ -10,7 +10,7 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/faqfile"
+	"refdesk/gateway/format/faqfile"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )

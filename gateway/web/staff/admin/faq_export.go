@@ -8,9 +8,9 @@ import (
 	"net/http"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/faqfile"
-	"refdesk/gateway/importer"
-	"refdesk/gateway/internal/export"
+	"refdesk/gateway/format/faqfile"
+	"refdesk/gateway/ops/export"
+	"refdesk/gateway/ops/importer"
 	"refdesk/gateway/web/staff/session"
 )
 

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"testing"
 
-	"refdesk/gateway/internal/markdown"
+	"refdesk/gateway/format/markdown"
 	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/webtest"
 )

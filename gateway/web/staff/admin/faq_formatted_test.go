@@ -16,8 +16,8 @@ import (
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
 
-	"refdesk/cluster/testenv"
-	"refdesk/gateway/internal/markdown"
+	"refdesk/cluster/lib/testenv"
+	"refdesk/gateway/format/markdown"
 	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/webtest"
 )

@@ -13,7 +13,7 @@ import (
 
 	"golang.org/x/net/html"
 
-	"refdesk/gateway/internal/markdown"
+	"refdesk/gateway/format/markdown"
 	"refdesk/gateway/web/staff/internal/stafftest"
 )
 

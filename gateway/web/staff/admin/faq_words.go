@@ -8,7 +8,7 @@ import (
 	"unicode"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/markdown"
+	"refdesk/gateway/format/markdown"
 )
 
 // faqHasWords reports whether an FAQ contains all words of a query, ignoring case. The answer counts

@@ -9,10 +9,10 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/faqfile"
-	"refdesk/gateway/internal/faqops"
-	"refdesk/gateway/internal/markdown"
-	"refdesk/gateway/manage"
+	"refdesk/gateway/format/faqfile"
+	"refdesk/gateway/format/markdown"
+	"refdesk/gateway/ops/adminops"
+	"refdesk/gateway/ops/faqops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/web/ui"
@@ -368,7 +368,7 @@ func faqFormError(e *desk.Error) form.Mistake {
 	}
 
 	messages := map[string]string{
-		"slug":     manage.BadShortName,
+		"slug":     adminops.BadShortName,
 		"question": "Please enter a question of up to 500 characters.",
 		"answer":   "Please enter an answer of up to 32,000 characters.",
 		"also":     "Each phrasing can have at most 500 characters.",

@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/account"
-	"refdesk/gateway/manage"
-	"refdesk/gateway/signon"
+	"refdesk/gateway/auth"
+	"refdesk/gateway/auth/signon"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
@@ -41,7 +41,7 @@ type linkRequest struct {
 
 // forgotData is the template data for the "Forgot your password?" page.
 type forgotData struct {
-	manage.MailStatus
+	adminops.MailStatus
 	Asked          bool
 	Wait           bool   // see linkRequest.bypassThrottle
 	Holds          string // how long the link is valid
@@ -66,10 +66,10 @@ func (p *Pages) ForgotPage(w http.ResponseWriter, r *http.Request, _ *session.Id
 	}
 
 	title := "Reset your password"
-	ttl := manage.ResetLife
+	ttl := adminops.ResetLife
 	if q.Has("wait") {
 		title = "Sign in without waiting"
-		ttl = account.WaitLinkLife
+		ttl = auth.WaitLinkLife
 	}
 
 	return p.Render(w, r, nil, "forgot", session.Page{Title: title, Data: forgotData{

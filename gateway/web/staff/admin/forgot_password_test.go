@@ -10,7 +10,7 @@ import (
 	"testing/synctest"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/account"
+	"refdesk/gateway/auth"
 	"refdesk/gateway/web/staff"
 	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/staff/session"
@@ -93,7 +93,7 @@ func TestThrottleBypassLink(t *testing.T) {
 			t.Errorf("sign-in with another account's link: status = %d, want 429", status)
 		}
 
-		l.AdvanceClock(account.WaitLinkLife)
+		l.AdvanceClock(auth.WaitLinkLife)
 		v.Get(link).AssertContains(t, http.StatusUnprocessableEntity, "This link has expired")
 	})
 }

@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/manage"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web/staff/session"
 )
 
@@ -51,7 +51,7 @@ func (p *Pages) readIdentities(rd desk.Reader, member *desk.Staff, data *personD
 func (p *Pages) SeparateIdentity(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, member *desk.Staff,
 ) error {
-	x := manage.Unlink{
+	x := adminops.Unlink{
 		Account:     member.Account,
 		Issuer:      r.PostFormValue("issuer"),
 		ID:          r.PostFormValue("id"),

@@ -13,9 +13,9 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
-	"refdesk/cluster/desk/sheet"
-	"refdesk/gateway/account"
-	"refdesk/gateway/importer"
+	"refdesk/gateway/auth"
+	"refdesk/gateway/format/sheet"
+	"refdesk/gateway/ops/importer"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
@@ -289,7 +289,7 @@ func (p *Pages) maySkipPreview(r *http.Request, who *session.Identity, k ImportK
 		return k.kind != desk.ImportedChats
 	}
 
-	needed, err := p.ProofForm(r, who, account.NewAccess, "confirm")
+	needed, err := p.ProofForm(r, who, auth.NewAccess, "confirm")
 	return err == nil && !needed.SignIn && !needed.Code
 }
 

@@ -11,8 +11,8 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
-	"refdesk/cluster/testenv"
-	"refdesk/gateway/importer"
+	"refdesk/cluster/lib/testenv"
+	"refdesk/gateway/ops/importer"
 	"refdesk/gateway/web/staff"
 	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/staff/session"

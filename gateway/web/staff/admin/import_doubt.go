@@ -3,7 +3,7 @@
 package admin
 
 import (
-	"refdesk/cluster/desk/sheet"
+	"refdesk/gateway/format/sheet"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/wording"
 )

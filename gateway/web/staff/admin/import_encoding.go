@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/sheet"
+	"refdesk/gateway/format/sheet"
 	"refdesk/gateway/web/staff/form"
 )
 

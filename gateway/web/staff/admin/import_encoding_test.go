@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk/desktest"
-	"refdesk/cluster/desk/sheet"
+	"refdesk/gateway/format/sheet"
 	"refdesk/gateway/web/staff"
 	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/staff/session"

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/sheet"
-	"refdesk/gateway/importer"
+	"refdesk/gateway/format/sheet"
+	"refdesk/gateway/ops/importer"
 )
 
 // ImportKind describes the pages for one kind of import.

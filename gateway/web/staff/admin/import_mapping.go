@@ -11,8 +11,8 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/sheet"
-	"refdesk/gateway/importer"
+	"refdesk/gateway/format/sheet"
+	"refdesk/gateway/ops/importer"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/wording"
 )

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"refdesk/gateway/format/rotafile"
-	"refdesk/gateway/importer"
+	"refdesk/gateway/ops/importer"
 )
 
 // Each import page offers every column type of its importer exactly once.

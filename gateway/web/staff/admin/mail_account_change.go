@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/manage"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
@@ -202,7 +202,7 @@ func (p *Pages) MailSignedIn(w http.ResponseWriter, r *http.Request, who *sessio
 
 	id, err := p.deps.Accounts.FinishSignIn(r.Context(), who.Actor, p.mailRedirect(), q.Get("state"), q.Get("code"))
 	if err != nil {
-		return p.NothingChanged(w, r, mailAccountsPath, manage.ExplainMail(err))
+		return p.NothingChanged(w, r, mailAccountsPath, adminops.ExplainMail(err))
 	}
 	return p.finishMailSignIn(w, r, who, id)
 }

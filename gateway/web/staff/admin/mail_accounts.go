@@ -11,16 +11,16 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/manage"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
 )
 
-// MailAccounts is the part of the node's mail service that the pages use. manage.ExplainMail
+// MailAccounts is the part of the node's mail service that the pages use. adminops.ExplainMail
 // explains its errors.
 type MailAccounts interface {
-	manage.MailAccounts
+	adminops.MailAccounts
 	// Accounts returns the effective mail accounts, starting with the one from the configuration
 	// file.
 	Accounts(r desk.Reader) []*desk.MailAccount
@@ -269,7 +269,7 @@ func (p *Pages) showStoredAccount(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, data mailAccountData, stepErr error,
 ) error {
 	var refusal form.Mistake
-	if err := refusal.Take(manage.ExplainMail(stepErr)); err != nil {
+	if err := refusal.Take(adminops.ExplainMail(stepErr)); err != nil {
 		return err
 	}
 	if stepErr != nil {

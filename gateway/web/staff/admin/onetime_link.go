@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/account"
+	"refdesk/gateway/auth"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
@@ -79,7 +79,7 @@ func (p *Pages) linkedUsernames(rd desk.Reader, owner string) (names []string) {
 // readLink validates the one-time link in the request path. The error explains why a link is
 // unusable.
 func (p *Pages) readLink(r *http.Request) (*linkData, error) {
-	hash := account.HashToken(r.PathValue("token"))
+	hash := auth.HashToken(r.PathValue("token"))
 	if hash == "" {
 		return nil, session.NotFound("This link is incomplete. Please copy it from the email again, from https to the last letter.")
 	}
@@ -155,7 +155,7 @@ func (p *Pages) UseLink(w http.ResponseWriter, r *http.Request, who *session.Ide
 		return err
 	}
 
-	c := &desk.UseLink{Hash: account.HashToken(r.PathValue("token")), Kind: data.Kind}
+	c := &desk.UseLink{Hash: auth.HashToken(r.PathValue("token")), Kind: data.Kind}
 	if data.Kind != desk.LinkBoard {
 		c.Password, err = session.NewPassword(r)
 		if err != nil {

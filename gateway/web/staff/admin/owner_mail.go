@@ -13,8 +13,8 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
-	"refdesk/gateway/account"
+	"refdesk/cluster/lib/lifetime"
+	"refdesk/gateway/auth"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
 )
@@ -43,7 +43,7 @@ func (p *Pages) reportSignInMail(ctx context.Context, err error) {
 }
 
 // MailOwners sends the email triggered by unauthenticated requests, until ctx is done: requested
-// links, and warnings about guessed passwords or two-factor codes (account.Service.Guessed and
+// links, and warnings about guessed passwords or two-factor codes (auth.Service.Guessed and
 // CodesGuessed).
 func (p *Pages) MailOwners(ctx context.Context) {
 	for {
@@ -95,14 +95,14 @@ func (p *Pages) mailOwner(ctx context.Context, owner string, letter desk.Letter)
 
 	token := p.Accounts.NewWaitLink(owner, p.Config.Now())
 	if strings.Contains(letter.Text, "{link}") {
-		letter.Deadline = desk.At(p.Config.Now().Add(account.WaitLinkLife))
+		letter.Deadline = desk.At(p.Config.Now().Add(auth.WaitLinkLife))
 	}
 
 	letter.Name = member.Name
 	letter.To = member.Email
 	letter.Text = "Hello " + member.Name + ",\n\n" + strings.NewReplacer(
 		"{account}", "your help desk account "+owner+" at "+library, "{page}", p.URL()+"/devices",
-		"{link}", p.URL()+session.WaitLinkPath+token, "{life}", wording.InWords(account.WaitLinkLife),
+		"{link}", p.URL()+session.WaitLinkPath+token, "{life}", wording.InWords(auth.WaitLinkLife),
 	).Replace(letter.Text)
 	return p.deps.Mailer.Notify(ctx, letter)
 }

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/gateway/web/staff/session"
 )
 

@@ -7,7 +7,7 @@ import (
 	"net/http"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/importer"
+	"refdesk/gateway/ops/importer"
 	"refdesk/gateway/web/staff/session"
 )
 

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/manage"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
@@ -24,7 +24,7 @@ type peopleData struct {
 	People         []personRow
 	Find           string // name or account prefix to search for
 	Paging         session.Paging
-	Form           manage.Person
+	Form           adminops.Person
 	Invite         bool // state of the invitation checkbox
 	Roles          []form.Choice
 	Departments    []form.Choice
@@ -37,7 +37,7 @@ type peopleData struct {
 	Library        externalXMPPSection
 	Campus         desk.CampusSignIn
 	Orphaned       []*desk.Staff // see desk.Reader.OrphanedAccounts
-	GroupsWarning  string        // see manage.Manager.GroupsWarning
+	GroupsWarning  string        // see adminops.Manager.GroupsWarning
 
 	Namesakes     []usernameConflictRow // unresolved username conflicts, up to maxUsernameConflicts
 	MoreNamesakes int
@@ -64,11 +64,11 @@ func departmentChoices(departments []desk.DepartmentView, selected ...string) (o
 
 // PeoplePage handles GET /people.
 func (p *Pages) PeoplePage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	return p.showPeople(w, r, who, manage.Person{Role: desk.RoleOperator.String()}, nil)
+	return p.showPeople(w, r, who, adminops.Person{Role: desk.RoleOperator.String()}, nil)
 }
 
 func (p *Pages) showPeople(
-	w http.ResponseWriter, r *http.Request, who *session.Identity, f manage.Person, formErr error,
+	w http.ResponseWriter, r *http.Request, who *session.Identity, f adminops.Person, formErr error,
 ) error {
 	mailStatus, err := p.mailStatus(r.Context())
 	if err != nil {
@@ -114,7 +114,7 @@ func (p *Pages) showPeople(
 		}
 
 		data.Library = p.externalXMPPSection(rd)
-		data.Nowhere = slices.ContainsFunc(people.Rows, manage.LacksDepartment)
+		data.Nowhere = slices.ContainsFunc(people.Rows, adminops.LacksDepartment)
 		data.Paging = session.NewPaging(r, "/people", people, "Previous", "Next")
 		for _, member := range people.Rows {
 			row := personRow{Staff: member}
@@ -155,8 +155,8 @@ func (p *Pages) accountState(rd desk.Reader, member *desk.Staff) string {
 }
 
 // parsePersonForm parses the form for adding or editing a staff member.
-func parsePersonForm(r *http.Request) manage.Person {
-	return manage.Person{
+func parsePersonForm(r *http.Request) adminops.Person {
+	return adminops.Person{
 		Account:     form.Field(r, "account"),
 		Name:        form.Field(r, "name"),
 		PublicName:  form.Field(r, "public_name"),

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/manage"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
@@ -16,9 +16,9 @@ import (
 
 type personData struct {
 	form.Mistake
-	*desk.Staff                // as stored
-	Seen        string         // see form.Fingerprint
-	Form        *manage.Person // submitted values; nil to show the stored ones
+	*desk.Staff                  // as stored
+	Seen        string           // see form.Fingerprint
+	Form        *adminops.Person // submitted values; nil to show the stored ones
 	Roles       []form.Choice
 	Departments []form.Choice
 	Queues      []desk.QueueChoice
@@ -36,7 +36,7 @@ type personData struct {
 	Returns     bool // disabled only until OIDC or LDAP grants access again
 
 	NeedsInvitation bool   // the owner has no way to sign in
-	GroupsWarning   string // see manage.Manager.GroupsWarning
+	GroupsWarning   string // see adminops.Manager.GroupsWarning
 }
 
 // PersonPage handles GET /people/{account}.
@@ -66,7 +66,7 @@ func (p *Pages) showPerson(
 	data.Self = member.Account == who.Account
 	data.Mails = !mailStatus.None
 	if data.Form == nil {
-		data.Form = new(manage.PersonOf(member))
+		data.Form = new(adminops.PersonOf(member))
 	}
 
 	data.Roles = roleChoices(data.Form.Role)
@@ -99,7 +99,7 @@ func (p *Pages) SetPerson(w http.ResponseWriter, r *http.Request, who *session.I
 		return p.showPerson(w, r, who, member.Account, personData{}, formErr)
 	}
 
-	changed, effects, err := p.formManager(r, who).ChangeStaff(r.Context(), member.Account, func(x *manage.Person) { *x = f })
+	changed, effects, err := p.formManager(r, who).ChangeStaff(r.Context(), member.Account, func(x *adminops.Person) { *x = f })
 	if err != nil {
 		return p.showPerson(w, r, who, member.Account, personData{Form: &f}, err)
 	}

@@ -12,9 +12,9 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
-	"refdesk/cluster/desk/sheet"
 	"refdesk/gateway/format/rotafile"
-	"refdesk/gateway/manage"
+	"refdesk/gateway/format/sheet"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
@@ -125,7 +125,7 @@ func (f *shiftForm) apply(r *http.Request, schedule *desk.Rota) (shifts []desk.S
 	badIndex := f.Index != "" && (!known || len(shifts) == 0)
 	stale := r.PostFormValue("edition") != fmt.Sprint(schedule.Version)
 	if badIndex || stale {
-		return nil, "", form.Conflict(manage.RotaChanged, "rota").Err()
+		return nil, "", form.Conflict(adminops.RotaChanged, "rota").Err()
 	}
 	if r.PostFormValue("do") == "remove" && f.Index != "" {
 		return slices.Delete(shifts, int(index), int(index)+1), "Shift removed.", nil

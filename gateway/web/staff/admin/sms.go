@@ -8,7 +8,7 @@ import (
 	"strconv"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/manage"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
@@ -26,7 +26,7 @@ type smsRow struct {
 type smsData struct {
 	form.Mistake
 	Rows                  []smsRow
-	Typed                 manage.SMSChange
+	Typed                 adminops.SMSChange
 	Gateways, Departments []form.Choice
 	Action                string
 	Instructions          string
@@ -36,7 +36,7 @@ func smsURL(number string) string { return smsPath + "/" + desk.PhoneDigits(numb
 
 // SMSPage handles GET /sms.
 func (p *Pages) SMSPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	return p.showSMS(w, r, who, manage.SMSChange{
+	return p.showSMS(w, r, who, adminops.SMSChange{
 		New:       true,
 		Gateway:   string(desk.SMSTwilio),
 		DailyCap:  strconv.Itoa(desk.DefaultSMSDailyCap),
@@ -52,7 +52,7 @@ func (p *Pages) SMSNumberPage(w http.ResponseWriter, r *http.Request, who *sessi
 	}
 
 	s := n.Settings
-	return p.showSMS(w, r, who, manage.SMSChange{
+	return p.showSMS(w, r, who, adminops.SMSChange{
 		Number:     s.Number,
 		Display:    s.Display,
 		Gateway:    string(s.Gateway),
@@ -64,7 +64,7 @@ func (p *Pages) SMSNumberPage(w http.ResponseWriter, r *http.Request, who *sessi
 	}, nil)
 }
 
-func (p *Pages) showSMS(w http.ResponseWriter, r *http.Request, who *session.Identity, typed manage.SMSChange, formErr error) error {
+func (p *Pages) showSMS(w http.ResponseWriter, r *http.Request, who *session.Identity, typed adminops.SMSChange, formErr error) error {
 	data := smsData{Typed: typed, Action: smsPath}
 	data.Gateways = form.Choices(typed.Gateway, string(desk.SMSTwilio), "Twilio", string(desk.SMSKannel), "Kannel")
 
@@ -104,7 +104,7 @@ func (p *Pages) showSMS(w http.ResponseWriter, r *http.Request, who *session.Ide
 
 // SaveSMSNumber handles POST /sms and POST /sms/{id}.
 func (p *Pages) SaveSMSNumber(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	x := manage.SMSChange{
+	x := adminops.SMSChange{
 		Number:     r.PathValue("id"),
 		Display:    form.Field(r, desk.FieldSMSNumber),
 		Gateway:    form.Field(r, "gateway"),
@@ -133,7 +133,7 @@ func (p *Pages) SaveSMSNumber(w http.ResponseWriter, r *http.Request, who *sessi
 
 // describeEmptyFields names the fields of an edited number that were emptied, but still have a
 // value. It returns "" if there are none.
-func describeEmptyFields(r *http.Request, x manage.SMSChange, gateway desk.SMSGateway) string {
+func describeEmptyFields(r *http.Request, x adminops.SMSChange, gateway desk.SMSGateway) string {
 	var labels []string
 	for _, field := range []struct {
 		name, label string

@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/stats"
+	"refdesk/gateway/ops/stats"
 	"refdesk/gateway/web/staff/session"
 )
 

@@ -14,8 +14,8 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/sheet"
-	"refdesk/gateway/internal/stats"
+	"refdesk/gateway/format/sheet"
+	"refdesk/gateway/ops/stats"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/session"
 )

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/sheet"
+	"refdesk/gateway/format/sheet"
 	"refdesk/gateway/web/staff/session"
 )
 

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/stats"
+	"refdesk/gateway/ops/stats"
 )
 
 // statsMenu is a filter in the toolbar of the Statistics page.

@@ -11,7 +11,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
-	"refdesk/gateway/internal/stats"
+	"refdesk/gateway/ops/stats"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/form"
 )

@@ -9,8 +9,8 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/stats"
-	"refdesk/gateway/manage"
+	"refdesk/gateway/ops/adminops"
+	"refdesk/gateway/ops/stats"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
@@ -66,7 +66,7 @@ func (p *Pages) ClassifyTopics(w http.ResponseWriter, r *http.Request, who *sess
 	page := "/figures/annual?" + query.Encode()
 
 	_, err := p.formManager(r, who).SetDepartment(r.Context(), *d, nil)
-	if invalid, ok := errors.AsType[*manage.ValidationError](err); ok {
+	if invalid, ok := errors.AsType[*adminops.ValidationError](err); ok {
 		return p.NotDone(w, r, page, invalid.Text)
 	}
 	if err != nil {

@@ -6,8 +6,8 @@ import (
 	"net/http"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/faqfile"
-	"refdesk/gateway/internal/faqops"
+	"refdesk/gateway/format/faqfile"
+	"refdesk/gateway/ops/faqops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )

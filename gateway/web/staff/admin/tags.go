@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/manage"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
@@ -31,11 +31,11 @@ type earlierTag struct {
 
 // TagsPage handles GET /departments/{id}/tags.
 func (p *Pages) TagsPage(w http.ResponseWriter, r *http.Request, who *session.Identity, d *desk.Department) error {
-	return p.showTags(w, r, who, d, manage.TagRename{}, nil)
+	return p.showTags(w, r, who, d, adminops.TagRename{}, nil)
 }
 
 func (p *Pages) showTags(
-	w http.ResponseWriter, r *http.Request, who *session.Identity, d *desk.Department, typed manage.TagRename, formErr error,
+	w http.ResponseWriter, r *http.Request, who *session.Identity, d *desk.Department, typed adminops.TagRename, formErr error,
 ) error {
 	data := &tagsData{Department: d, MayChange: managesDepartment(who, d.ID), NewName: typed.Now}
 	for _, f := range slices.Backward(d.FormerTags) {
@@ -87,7 +87,7 @@ func (p *Pages) ChangeTags(w http.ResponseWriter, r *http.Request, who *session.
 
 	var message string
 	var err error
-	rename := manage.TagRename{Department: d.ID, Was: form.Field(r, desk.FieldTag), Now: form.Field(r, desk.FieldNewTag)}
+	rename := adminops.TagRename{Department: d.ID, Was: form.Field(r, desk.FieldTag), Now: form.Field(r, desk.FieldNewTag)}
 	if r.PostForm.Has("separate") {
 		message, err = p.formManager(r, who).SeparateTag(r.Context(), d.ID, r.PostFormValue("separate"))
 	} else {

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/account"
+	"refdesk/gateway/auth"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
@@ -19,7 +19,7 @@ type twoFactorData struct {
 	form.Mistake
 	On       *desk.SecondFactor // nil if not enabled
 	Recovery []string           // recovery codes, shown once
-	New      account.Enrolment
+	New      auth.Enrolment
 	Form     string       // the sealed secret of New; "" hides the form
 	QR       template.URL // QR code of New; safe because it is generated locally
 	Needed   bool         // two-factor authentication is mandatory for the user
@@ -74,7 +74,7 @@ func (p *Pages) SetSecondStep(w http.ResponseWriter, r *http.Request, who *sessi
 	case !ok:
 		err = form.Wrong("That code isn’t right. Please try the next one that the app shows, and check your phone’s clock.", "code").Err()
 	default:
-		err = p.Prove(w, r, who, account.OwnSignIn, "confirm")
+		err = p.Prove(w, r, who, auth.OwnSignIn, "confirm")
 	}
 
 	if err != nil {
@@ -87,7 +87,7 @@ func (p *Pages) SetSecondStep(w http.ResponseWriter, r *http.Request, who *sessi
 
 // EndSecondStep handles POST /second-step/off, which disables the user's two-factor authentication.
 func (p *Pages) EndSecondStep(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	err := p.Prove(w, r, who, account.OwnSignIn, "confirm")
+	err := p.Prove(w, r, who, auth.OwnSignIn, "confirm")
 	if err == nil {
 		_, err = p.Do(r.Context(), who.Actor, desk.Key{}, &desk.RemoveSecondFactor{Account: who.Account})
 	}

@@ -15,7 +15,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/locale"
-	"refdesk/cluster/desk/photo"
+	"refdesk/gateway/format/photo"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/staff/form"

@@ -8,7 +8,7 @@ import (
 	"sync"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/notice"
+	"refdesk/gateway/notify/notice"
 )
 
 const (

@@ -11,7 +11,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
-	"refdesk/gateway/internal/notice"
+	"refdesk/gateway/notify/notice"
 	"refdesk/gateway/web/staff/internal/stafftest"
 )
 

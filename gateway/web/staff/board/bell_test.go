@@ -11,7 +11,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
-	"refdesk/gateway/internal/notice"
+	"refdesk/gateway/notify/notice"
 	"refdesk/gateway/web/internal/olddesktest"
 	"refdesk/gateway/web/staff/internal/stafftest"
 )

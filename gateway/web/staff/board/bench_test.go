@@ -22,8 +22,8 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
 	"refdesk/cluster/store"
-	"refdesk/gateway"
-	"refdesk/gateway/account"
+	"refdesk/gateway/auth"
+	"refdesk/gateway/notify/dispatch"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/staff"
@@ -317,12 +317,12 @@ func (d *durableStore) serve() (url string) {
 		d.Fatal(err)
 	}
 
-	accounts, err := account.New(account.Config{Domain: "desk.example", Secret: []byte("0123456789abcdef")}, noDevices{})
+	accounts, err := auth.New(auth.Config{Domain: "desk.example", Secret: []byte("0123456789abcdef")}, noDevices{})
 	if err != nil {
 		d.Fatal(err)
 	}
 
-	events := gateway.New("n0", d, nil)
+	events := dispatch.New("n0", d, nil)
 	deps := staff.Deps{Frame: frame, Store: d, Accounts: accounts}
 	deps.Board.Files = files.New(files.Config{Node: "n0", URL: "http://files.localhost"}, frame, d, new(desktest.Blobs))
 	deps.Board.Events = events
@@ -362,7 +362,7 @@ func (noDevices) Devices(context.Context, string) ([]*desk.Device, bool, error) 
 // page opens somebody's board and waits until it has come.
 func (d *durableStore) page(address, name string) *websocket.Conn {
 	d.Helper()
-	token, hash := account.NewToken()
+	token, hash := auth.NewToken()
 	d.do(desk.NodeActor("n0"), &desk.OpenWebSession{Hash: hash, Account: name})
 	client := &http.Client{Transport: &http.Transport{DialContext: func(ctx context.Context, network, _ string) (net.Conn, error) {
 		return (&net.Dialer{}).DialContext(ctx, network, address)

@@ -18,8 +18,8 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway"
 	"refdesk/gateway/limit"
+	"refdesk/gateway/notify/dispatch"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/staff/session"
@@ -239,11 +239,11 @@ func webURL(raw string) string {
 	return u.String()
 }
 
-// Events is the source of desk events, implemented by gateway.Dispatcher. Without it, the board has
+// Events is the source of desk events, implemented by dispatch.Dispatcher. Without it, the board has
 // no live updates.
 type Events interface {
-	Subscribe(ctx context.Context, account string, a gateway.Subscriber) (at desk.Cursor, unsubscribe func(), err error)
-	SubscribeAll(ctx context.Context, a gateway.Subscriber) (at desk.Cursor, err error)
+	Subscribe(ctx context.Context, account string, a dispatch.Subscriber) (at desk.Cursor, unsubscribe func(), err error)
+	SubscribeAll(ctx context.Context, a dispatch.Subscriber) (at desk.Cursor, err error)
 }
 
 // Hints carries typing notifications and read markers between front ends and nodes. Delivery is

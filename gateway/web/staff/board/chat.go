@@ -10,7 +10,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
 	"refdesk/gateway/console"
-	"refdesk/gateway/internal/triage"
+	"refdesk/gateway/ops/triage"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
 )

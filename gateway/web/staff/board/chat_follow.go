@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/gateway/web"
 	"refdesk/gateway/wording"
 )

@@ -10,7 +10,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
-	"refdesk/gateway/internal/redaction"
+	"refdesk/gateway/ops/redaction"
 	"refdesk/gateway/web/staff/session"
 )
 

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/danger"
-	"refdesk/gateway/internal/triage"
+	"refdesk/gateway/ops/danger"
+	"refdesk/gateway/ops/triage"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )

@@ -12,9 +12,9 @@ import (
 	"github.com/coder/websocket"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
-	"refdesk/gateway"
+	"refdesk/cluster/lib/lifetime"
 	"refdesk/gateway/console"
+	"refdesk/gateway/notify/dispatch"
 )
 
 // Per-connection limits.
@@ -75,7 +75,7 @@ type eventFeed struct {
 	heldStale bool       // held must be sent, even if it is empty
 }
 
-var _ gateway.Subscriber = (*eventFeed)(nil)
+var _ dispatch.Subscriber = (*eventFeed)(nil)
 
 func newEventFeed(c *client) *eventFeed {
 	return &eventFeed{
@@ -94,7 +94,7 @@ func newEventFeed(c *client) *eventFeed {
 	}
 }
 
-// HandleEvents implements gateway.Subscriber by queueing the events for run.
+// HandleEvents implements dispatch.Subscriber by queueing the events for run.
 func (feed *eventFeed) HandleEvents(events []desk.Event) {
 	feed.mu.Lock()
 	if len(feed.events)+len(events) > maxEvents {

@@ -9,7 +9,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
-	"refdesk/gateway/internal/notice"
+	"refdesk/gateway/notify/notice"
 )
 
 // handle translates an event into frames. replayed is true for events that the page missed while

@@ -10,7 +10,7 @@ import (
 	"github.com/coder/websocket"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/activity"
+	"refdesk/gateway/ops/activity"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/session"
 )

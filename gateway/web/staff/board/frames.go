@@ -7,7 +7,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
-	"refdesk/gateway/internal/redaction"
+	"refdesk/gateway/ops/redaction"
 )
 
 // clientFrame is a frame sent by the page. Type determines which other fields are used.

@@ -11,7 +11,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/locale"
 	"refdesk/gateway/console"
-	"refdesk/gateway/danger"
+	"refdesk/gateway/ops/danger"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
 )

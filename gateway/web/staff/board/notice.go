@@ -8,8 +8,8 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
-	"refdesk/gateway/danger"
-	"refdesk/gateway/internal/notice"
+	"refdesk/gateway/notify/notice"
+	"refdesk/gateway/ops/danger"
 	"refdesk/gateway/web/staff/session"
 )
 

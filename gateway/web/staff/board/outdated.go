@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/notice"
+	"refdesk/gateway/notify/notice"
 )
 
 // anyChat reads a chat with the node's permissions, because the user may lose access when it ends. It

@@ -7,8 +7,8 @@ import (
 	"sync"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
-	"refdesk/gateway"
+	"refdesk/cluster/lib/lifetime"
+	"refdesk/gateway/notify/dispatch"
 )
 
 // maxChanged is the number of stale chats above which the whole overview is reloaded.
@@ -34,11 +34,11 @@ type changeTracker struct {
 	tickets ticketChanges
 }
 
-var _ gateway.Subscriber = (*changeTracker)(nil)
+var _ dispatch.Subscriber = (*changeTracker)(nil)
 
 func newChangeTracker() *changeTracker { return &changeTracker{stale: staleSet{all: true}} }
 
-// HandleEvents implements gateway.Subscriber by marking the affected records as stale.
+// HandleEvents implements dispatch.Subscriber by marking the affected records as stale.
 func (t *changeTracker) HandleEvents(events []desk.Event) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -49,7 +49,7 @@ func (t *changeTracker) HandleEvents(events []desk.Event) {
 	t.advance(events[len(events)-1].Seq)
 }
 
-// HandleGap implements gateway.Subscriber by marking everything as stale.
+// HandleGap implements dispatch.Subscriber by marking everything as stale.
 func (t *changeTracker) HandleGap(at desk.Cursor) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

@@ -15,7 +15,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
-	"refdesk/gateway"
+	"refdesk/gateway/notify/dispatch"
 )
 
 // After random commands, the incrementally updated overview equals a fresh one for every sample
@@ -90,11 +90,11 @@ func TestOverviewKeepsUp(t *testing.T) {
 // scriptedEvents hands out the events of a store when it is told to.
 type scriptedEvents struct {
 	store *desktest.Store
-	to    gateway.Subscriber
+	to    dispatch.Subscriber
 	at    desk.Cursor
 }
 
-func (s *scriptedEvents) SubscribeAll(_ context.Context, to gateway.Subscriber) (at desk.Cursor, err error) {
+func (s *scriptedEvents) SubscribeAll(_ context.Context, to dispatch.Subscriber) (at desk.Cursor, err error) {
 	s.to = to
 	err = s.store.Read(func(src desk.Source) error {
 		s.at = desk.CurrentCursor(src)
@@ -103,7 +103,7 @@ func (s *scriptedEvents) SubscribeAll(_ context.Context, to gateway.Subscriber) 
 	return s.at, err
 }
 
-func (*scriptedEvents) Subscribe(context.Context, string, gateway.Subscriber) (desk.Cursor, func(), error) {
+func (*scriptedEvents) Subscribe(context.Context, string, dispatch.Subscriber) (desk.Cursor, func(), error) {
 	return desk.Cursor{}, nil, errors.New("nobody subscribes to an account here")
 }
 

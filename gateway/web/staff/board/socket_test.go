@@ -16,8 +16,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
-	"refdesk/gateway/account"
+	"refdesk/cluster/lib/testenv"
+	"refdesk/gateway/auth"
 	"refdesk/gateway/web/staff"
 	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/staff/session"
@@ -485,7 +485,7 @@ func TestSigningOutEndsTheBoard(t *testing.T) {
 		token := v.Session("ana")
 		b := v.OpenBoard(token, stafftest.Object{"show": "online"})
 		b.WaitFor("ready")
-		end(account.HashToken(token))
+		end(auth.HashToken(token))
 		if got := b.WaitForClose(); got != 4401 {
 			t.Errorf("%s: close code = %v, want 4401", name, got)
 		}

@@ -6,7 +6,7 @@ import (
 	"errors"
 	"net/http"
 
-	"refdesk/gateway/manage"
+	"refdesk/gateway/ops/adminops"
 )
 
 // Mistake is a validation error: a message and the field it refers to. The template data of every
@@ -56,7 +56,7 @@ func (m Mistake) Err() error {
 // unchanged.
 func (m *Mistake) Take(err error) error {
 	var x validationError
-	var manageErr *manage.ValidationError
+	var manageErr *adminops.ValidationError
 	switch {
 	case errors.As(err, &x):
 		*m = x.mistake

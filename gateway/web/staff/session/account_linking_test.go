@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/signon"
-	"refdesk/gateway/signon/signontest"
+	"refdesk/gateway/auth/signon"
+	"refdesk/gateway/auth/signon/signontest"
 	"refdesk/gateway/web/staff"
 	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/staff/session"

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/colleague"
+	"refdesk/gateway/ops/colleague"
 	"refdesk/gateway/web/staff/form"
 )
 

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/account"
+	"refdesk/gateway/auth"
 	"refdesk/gateway/web/staff/form"
 )
 
@@ -47,13 +47,13 @@ func (s *Service) showLinkDirectory(
 
 // JoinDirectory handles POST /devices/directory. Linking requires the passwords of both accounts.
 func (s *Service) JoinDirectory(w http.ResponseWriter, r *http.Request, who *Identity) error {
-	attempt := account.WebAttempt{
+	attempt := auth.WebAttempt{
 		Username: form.Field(r, "login"),
 		Password: r.PostFormValue("theirs"),
 		From:     s.Frame.Address(r),
 	}
 
-	if err := s.Prove(w, r, who, account.OwnSignIn, "confirm"); err != nil {
+	if err := s.Prove(w, r, who, auth.OwnSignIn, "confirm"); err != nil {
 		return s.showLinkDirectory(w, r, who, attempt.Username, err)
 	}
 
@@ -61,7 +61,7 @@ func (s *Service) JoinDirectory(w http.ResponseWriter, r *http.Request, who *Ide
 	if err == nil {
 		return s.Done(w, r, "/devices", "Accounts linked. You can now sign in with your "+DirectoryAccount+" as well.")
 	}
-	if e := account.Refused(err); e != nil {
+	if e := auth.Refused(err); e != nil {
 		return s.NotDone(w, r, "/devices", linkRefusalText(e, DirectoryAccount))
 	}
 

@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/activity"
 	"refdesk/gateway/limit"
+	"refdesk/gateway/ops/activity"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/form"
 )

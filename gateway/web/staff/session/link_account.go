@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/account"
-	"refdesk/gateway/signon"
+	"refdesk/gateway/auth"
+	"refdesk/gateway/auth/signon"
 	"refdesk/gateway/web/staff/form"
 )
 
@@ -122,7 +122,7 @@ func (s *Service) Join(w http.ResponseWriter, r *http.Request, who *Identity) er
 	if json.Unmarshal([]byte(s.Open(who, "join", r.PostFormValue("offer"))), &offer) != nil || offer.Command == nil {
 		return s.NotDone(w, r, "/devices", "That took too long. Nothing was linked; please start again.")
 	}
-	if err := s.Prove(w, r, who, account.OwnSignIn, "confirm"); err != nil {
+	if err := s.Prove(w, r, who, auth.OwnSignIn, "confirm"); err != nil {
 		return s.showLinkAccount(w, r, who, offer, err)
 	}
 
@@ -130,7 +130,7 @@ func (s *Service) Join(w http.ResponseWriter, r *http.Request, who *Identity) er
 	defer cancel()
 
 	err := s.identities().Join(ctx, offer.Command, who.Account)
-	if e := account.Refused(err); e != nil {
+	if e := auth.Refused(err); e != nil {
 		return s.NotDone(w, r, "/devices", linkRefusalText(e, provider.Name()))
 	}
 	if err != nil {
@@ -143,7 +143,7 @@ func (s *Service) Join(w http.ResponseWriter, r *http.Request, who *Identity) er
 // linkRefusalText explains why an OIDC or LDAP identity could not be linked.
 func linkRefusalText(e *desk.Error, provider string) string {
 	switch {
-	case errors.Is(e, account.ErrTaken):
+	case errors.Is(e, auth.ErrTaken):
 		return "Nothing was linked: another " + provider + " is already linked to your account. An admin can unlink it."
 	case e.Code == desk.Exists:
 		return "Nothing was linked: this " + provider + " is linked to another account here. If both are yours, ask an admin to unlink that one first."

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/signon"
+	"refdesk/gateway/auth/signon"
 )
 
 func TestAddingAMemberWarnsOfCampusGroups(t *testing.T) {

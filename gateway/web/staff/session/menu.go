@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/notice"
+	"refdesk/gateway/notify/notice"
 )
 
 type navLink struct {

@@ -11,7 +11,7 @@ import (
 	"strconv"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/account"
+	"refdesk/gateway/auth"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/internal/topic"
 )
@@ -25,7 +25,7 @@ type Page struct {
 	Status  int       // 0 means 200
 	Wide    bool      // use the wide layout
 	Undo    *Undo     // shown with the flash message
-	Confirm string    // password field name, if the form needs reauthentication (account.OwnSignIn)
+	Confirm string    // password field name, if the form needs reauthentication (auth.OwnSignIn)
 	Proof   ProofForm // data for the "proof" template; filled in if Confirm is set
 	Data    any
 	// Err is the reason a form was rejected. A validation error is displayed if Data embeds
@@ -93,7 +93,7 @@ type settingForm struct {
 func (s *Service) Render(w http.ResponseWriter, r *http.Request, who *Identity, name string, p Page) error {
 	err := p.takeFormError()
 	if err == nil && p.Confirm != "" {
-		p.Proof, err = s.ProofForm(r, who, account.OwnSignIn, p.Confirm)
+		p.Proof, err = s.ProofForm(r, who, auth.OwnSignIn, p.Confirm)
 	}
 	if err != nil {
 		return err

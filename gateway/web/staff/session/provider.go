@@ -11,8 +11,8 @@ import (
 	"net/http"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/account"
-	"refdesk/gateway/signon"
+	"refdesk/gateway/auth"
+	"refdesk/gateway/auth/signon"
 	"refdesk/gateway/web/staff/form"
 )
 
@@ -139,14 +139,14 @@ func (s *Service) admitPerson(
 	defer cancel()
 
 	claims := s.Rules().SignIn(provider.Issuer(), person)
-	claims.Invitation = account.HashToken(state.Invitation)
+	claims.Invitation = auth.HashToken(state.Invitation)
 	name, err := s.identities().Admit(ctx, claims)
 	// Best-effort: the report only feeds a list shown to admins.
 	if err := signon.Report(r.Context(), s.Store, s.Config.Node, provider.Issuer(), name, person); err != nil {
 		s.Log.DebugContext(r.Context(), "failed to record sign-in groups", "err", err)
 	}
 
-	if e := account.Refused(err); e != nil {
+	if e := auth.Refused(err); e != nil {
 		s.Log.InfoContext(r.Context(), "OIDC user denied access", "err", e)
 		s.Accounts.CountRefusal(claims.Account)
 		if state.Invitation != "" {
@@ -175,7 +175,7 @@ func (s *Service) admitPerson(
 		return err
 	}
 	if person.Asked == signon.AskedNow {
-		s.recordProof(w, r, &Identity{Session: x.Hash}, account.ShownSignIn)
+		s.recordProof(w, r, &Identity{Session: x.Hash}, auth.ShownSignIn)
 	}
 	if errors.Is(person.Withheld, signon.ErrTooManyGroups) && len(s.Rules().Roles) > 0 {
 		s.Say(w, r, "Your "+provider.Name()+" is in so many groups that it sends none, so your permissions are unchanged. Please tell an admin: "+signon.ManyGroupsRemedy)
@@ -184,8 +184,8 @@ func (s *Service) admitPerson(
 	return Redirect(w, r, state.Next)
 }
 
-func (s *Service) identities() account.Identities {
-	return account.Identities{Store: s.Store, Node: s.Config.Node}
+func (s *Service) identities() auth.Identities {
+	return auth.Identities{Store: s.Store, Node: s.Config.Node}
 }
 
 // takeOIDCState reads and deletes providerCookie. It returns the zero value if there is none.
@@ -200,7 +200,7 @@ func (s *Service) takeOIDCState(w http.ResponseWriter, r *http.Request) (state o
 // accessDeniedText explains why a user authenticated by OIDC or LDAP was denied access.
 func accessDeniedText(e *desk.Error, provider string, person signon.Person) string {
 	switch {
-	case errors.Is(e, account.ErrLeftGroups):
+	case errors.Is(e, auth.ErrLeftGroups):
 		return "Your " + provider + " works, but none of its groups has access to this desk. Please ask an admin."
 	case e.Code == desk.NotAllowed && e.Field == desk.FieldRole && errors.Is(person.Withheld, signon.ErrTooManyGroups):
 		return "Your " + provider + " is in so many groups that it sends none, so the desk can’t see whether you work here. Please tell an admin: " + signon.ManyGroupsRemedy
@@ -236,7 +236,7 @@ func (s *Service) denyAccess(w http.ResponseWriter, r *http.Request, state oidcS
 // showOIDCError shows text on the sign-in page or, for invitations, linking and reauthentication,
 // on the page where the flow started.
 func (s *Service) showOIDCError(w http.ResponseWriter, r *http.Request, state oidcState, text string) error {
-	if account.HashToken(state.Invitation) != "" {
+	if auth.HashToken(state.Invitation) != "" {
 		return s.NotDone(w, r, "/link/"+state.Invitation, text)
 	}
 	if state.Join != "" || state.Anew {

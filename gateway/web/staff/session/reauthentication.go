@@ -11,20 +11,20 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/account"
-	"refdesk/gateway/signon"
+	"refdesk/gateway/auth"
+	"refdesk/gateway/auth/signon"
 	"refdesk/gateway/web/staff/form"
 )
 
 // ProofPath starts reauthentication at the OIDC provider.
 const ProofPath = "/confirm/provider"
 
-// proofCookie records a recent reauthentication (account.Shown), sealed to the web session.
+// proofCookie records a recent reauthentication (auth.Shown), sealed to the web session.
 const proofCookie = "refdesk-proof"
 
 // ProofForm is the data for the "proof" template, which asks the user to reauthenticate.
 type ProofForm struct {
-	account.Proof
+	auth.Proof
 	Field    string // name of the password field; "" if the account has no password
 	Own      bool   // the password is local rather than LDAP
 	Two      bool   // two consecutive TOTP codes are required
@@ -34,7 +34,7 @@ type ProofForm struct {
 
 // ProofForm returns the credentials that the user must supply for change c. field is the name of
 // the password field.
-func (s *Service) ProofForm(r *http.Request, who *Identity, c account.Change, field string) (f ProofForm, err error) {
+func (s *Service) ProofForm(r *http.Request, who *Identity, c auth.Change, field string) (f ProofForm, err error) {
 	factor, wanted, err := s.Accounts.CodesWanted(r.Context(), secondFactors{s}, who.Account, s.browser(r))
 	if err != nil {
 		return f, err
@@ -42,11 +42,11 @@ func (s *Service) ProofForm(r *http.Request, who *Identity, c account.Change, fi
 
 	shown := s.recentProof(r, who)
 	// A recent sign-in counts, except through OIDC, where the provider may not have prompted.
-	if !who.Provider && s.Now().Sub(who.Since) <= account.ProofLife {
-		shown = cmp.Or(shown, account.ShownSignIn)
+	if !who.Provider && s.Now().Sub(who.Since) <= auth.ProofLife {
+		shown = cmp.Or(shown, auth.ShownSignIn)
 	}
 
-	f.Proof = account.ProofFor(c, shown, factor != nil)
+	f.Proof = auth.ProofFor(c, shown, factor != nil)
 	f.Two = wanted == desk.TwoCodes
 	f.Link = ProofPath + "?next=" + url.QueryEscape(currentPage(r))
 	err = s.View(r.Context(), s.Node(), func(rd desk.Reader) error {
@@ -73,9 +73,9 @@ func currentPage(r *http.Request) string {
 
 // Prove verifies that the form has the credentials required for change c. Missing or wrong
 // credentials yield a form.Mistake.
-func (s *Service) Prove(w http.ResponseWriter, r *http.Request, who *Identity, c account.Change, field string) error {
+func (s *Service) Prove(w http.ResponseWriter, r *http.Request, who *Identity, c auth.Change, field string) error {
 	password := r.PostFormValue(field)
-	codes := account.Codes{Code: r.PostFormValue("present"), Next: r.PostFormValue("present2")}
+	codes := auth.Codes{Code: r.PostFormValue("present"), Next: r.PostFormValue("present2")}
 	for _, secret := range []string{field, "present", "present2"} {
 		r.PostForm.Del(secret) // never echo credentials in a page
 	}
@@ -102,28 +102,28 @@ func (s *Service) Prove(w http.ResponseWriter, r *http.Request, who *Identity, c
 	}
 
 	if f.Code {
-		attempt := account.WebAttempt{From: s.Frame.Address(r), Browser: s.browser(r)}
+		attempt := auth.WebAttempt{From: s.Frame.Address(r), Browser: s.browser(r)}
 		if err := s.Accounts.SecondStep(r.Context(), secondFactors{s}, who.Account, codes, attempt, s.Config.Now()); err != nil {
 			return s.authError(w, r, err, form.Wrong("That code isn’t right, or it was used before. Please try the next one that your app shows.", "present"))
 		}
 	}
 
 	// Only fresh credentials renew the cookie. Making further changes does not.
-	if f.SignIn || f.Code || s.recentProof(r, who) == account.ShownAtProvider {
-		s.recordProof(w, r, who, account.ShownSignIn)
+	if f.SignIn || f.Code || s.recentProof(r, who) == auth.ShownAtProvider {
+		s.recordProof(w, r, who, auth.ShownSignIn)
 	}
 	return nil
 }
 
 // recentProof returns the reauthentication recorded in the proof cookie, if it is still valid.
-func (s *Service) recentProof(r *http.Request, who *Identity) account.Shown {
-	return account.Shown(s.Open(who, proofCookie, s.cookie(r, proofCookie)))
+func (s *Service) recentProof(r *http.Request, who *Identity) auth.Shown {
+	return auth.Shown(s.Open(who, proofCookie, s.cookie(r, proofCookie)))
 }
 
 // recordProof records a successful reauthentication in the proof cookie.
-func (s *Service) recordProof(w http.ResponseWriter, r *http.Request, who *Identity, shown account.Shown) {
-	sealed := s.Seal(who, proofCookie, string(shown), account.ProofLife)
-	s.setCookie(w, r, proofCookie, sealed, int(account.ProofLife/time.Second))
+func (s *Service) recordProof(w http.ResponseWriter, r *http.Request, who *Identity, shown auth.Shown) {
+	sealed := s.Seal(who, proofCookie, string(shown), auth.ProofLife)
+	s.setCookie(w, r, proofCookie, sealed, int(auth.ProofLife/time.Second))
 }
 
 // Seal encrypts text for a form or cookie. The result is bound to purpose and to the web session,
@@ -155,7 +155,7 @@ type confirmData struct {
 // maxPendingFormBytes is the size of the largest sealed form that fits in providerCookie.
 const maxPendingFormBytes = 2200
 
-// Proved is like ParsedForm, for forms that grant access (account.NewAccess). If the user must
+// Proved is like ParsedForm, for forms that grant access (auth.NewAccess). If the user must
 // reauthenticate, it prompts for credentials and then replays the form.
 func (s *Service) Proved(h Handler) Handler {
 	return ParsedForm(func(w http.ResponseWriter, r *http.Request, who *Identity) error {
@@ -168,7 +168,7 @@ func (s *Service) Proved(h Handler) Handler {
 			}
 		}
 
-		err := s.Prove(w, r, who, account.NewAccess, "confirm")
+		err := s.Prove(w, r, who, auth.NewAccess, "confirm")
 		if err == nil {
 			r.PostForm = pending.Values
 			return h(w, r, who)
@@ -190,8 +190,8 @@ func (s *Service) openPendingForm(who *Identity, sealed string) (f pendingForm) 
 
 func (s *Service) showConfirm(w http.ResponseWriter, r *http.Request, who *Identity, f pendingForm, page Page) error {
 	raw, errForm := json.Marshal(f)
-	sealed := s.Seal(who, "waiting", string(raw), account.ProofLife)
-	proof, errProof := s.ProofForm(r, who, account.NewAccess, "confirm")
+	sealed := s.Seal(who, "waiting", string(raw), auth.ProofLife)
+	proof, errProof := s.ProofForm(r, who, auth.NewAccess, "confirm")
 	if err := errors.Join(errForm, errProof); err != nil {
 		return err
 	}
@@ -201,7 +201,7 @@ func (s *Service) showConfirm(w http.ResponseWriter, r *http.Request, who *Ident
 		proof.Link += "&waiting=" + sealed
 	}
 	if r.Method == http.MethodGet { // the user has just reauthenticated at the provider
-		proof.Proof = account.Proof{}
+		proof.Proof = auth.Proof{}
 	}
 
 	page.Title = "Confirm that it’s you"
@@ -242,7 +242,7 @@ func (s *Service) finishProof(
 		return s.NotDone(w, r, state.Next, message)
 	}
 
-	s.recordProof(w, r, who, account.ShownAtProvider)
+	s.recordProof(w, r, who, auth.ShownAtProvider)
 	if f := s.openPendingForm(who, state.Waiting); f.Action != "" {
 		return s.showConfirm(w, r, who, f, Page{})
 	}

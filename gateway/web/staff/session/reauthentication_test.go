@@ -13,8 +13,8 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/account"
-	"refdesk/gateway/signon"
+	"refdesk/gateway/auth"
+	"refdesk/gateway/auth/signon"
 	"refdesk/gateway/web/staff/internal/stafftest"
 	"refdesk/gateway/web/staff/session"
 )
@@ -40,27 +40,27 @@ func TestSensitiveChangesNeedReauthentication(t *testing.T) {
 		return func(*stafftest.Visitor) []string { return pairs }
 	}
 	for path, c := range map[string]struct {
-		change account.Change
+		change auth.Change
 		fields func(*stafftest.Visitor) []string
 	}{
-		"/password":                       {account.OwnSignIn, fields("password", next, "again", next)},
-		"/second-step":                    {account.OwnSignIn, newKey},
-		"/second-step/off":                {account.OwnSignIn, fields()},
-		"/devices":                        {account.NewAccess, fields("client", "gajim")},
-		"/people":                         {account.NewAccess, fields("account", "eve", "name", "Eve", "role", "admin")},
-		"/people/rosa":                    {account.NewAccess, fields("name", "Rosa Diaz", "role", "admin", "email", "eve@x.example")},
-		"/people/rosa/invite":             {account.NewAccess, fields("kind", "reset", "show", "1")},
-		"/people/rosa/address":            {account.NewAccess, fields("address", "eve@x.example")},
-		"/people/ana/second-step":         {account.NewAccess, fields()},
-		"/settings/sign-in.second-factor": {account.NewAccess, fields("value", desk.FactorOfAdmins)},
+		"/password":                       {auth.OwnSignIn, fields("password", next, "again", next)},
+		"/second-step":                    {auth.OwnSignIn, newKey},
+		"/second-step/off":                {auth.OwnSignIn, fields()},
+		"/devices":                        {auth.NewAccess, fields("client", "gajim")},
+		"/people":                         {auth.NewAccess, fields("account", "eve", "name", "Eve", "role", "admin")},
+		"/people/rosa":                    {auth.NewAccess, fields("name", "Rosa Diaz", "role", "admin", "email", "eve@x.example")},
+		"/people/rosa/invite":             {auth.NewAccess, fields("kind", "reset", "show", "1")},
+		"/people/rosa/address":            {auth.NewAccess, fields("address", "eve@x.example")},
+		"/people/ana/second-step":         {auth.NewAccess, fields()},
+		"/settings/sign-in.second-factor": {auth.NewAccess, fields("value", desk.FactorOfAdmins)},
 	} {
 		t.Run(path, func(t *testing.T) {
 			l := stafftest.NewLibrary(t)
 			l.DoAsAdmin(&desk.SetSecondFactor{Account: "ana", Secret: []byte("x")})
 			secret, _ := enrol(l.As("rosa"))
 			v := l.As("rosa")
-			if c.change == account.NewAccess {
-				l.AdvanceClock(account.ProofLife)
+			if c.change == auth.NewAccess {
+				l.AdvanceClock(auth.ProofLife)
 			}
 
 			l.AdvanceClock(time.Minute)
@@ -86,7 +86,7 @@ func TestSensitiveChangesNeedReauthentication(t *testing.T) {
 func TestRoutesRequiringReauthentication(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	v := l.As("rosa")
-	l.AdvanceClock(account.ProofLife + time.Second)
+	l.AdvanceClock(auth.ProofLife + time.Second)
 	for _, path := range []string{"/people/ana/separate", "/settings/staff.xmpp-domain", "/libraries/x/people", "/import/people/1", "/mail-accounts/new", "/mail-accounts/x", "/sms", "/sms/1", "/webhooks", "/api-keys", "/api-keys/x/revoke"} {
 		v.Post(path).AssertContains(t, http.StatusForbidden, "Confirm that it’s you")
 	}
@@ -95,7 +95,7 @@ func TestRoutesRequiringReauthentication(t *testing.T) {
 func TestStaffImportNeedsReauthentication(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	v := l.As("rosa")
-	l.AdvanceClock(account.ProofLife + time.Second)
+	l.AdvanceClock(auth.ProofLife + time.Second)
 
 	v.Upload("/import/people", "", "users.csv", "Name,Email\nNia Moss,nia@library.example\n", "do", "import").AssertContains(t, http.StatusSeeOther)
 	v.Get("/people/nia").AssertContains(t, http.StatusNotFound)
@@ -119,7 +119,7 @@ func TestFormResumesAfterReauthentication(t *testing.T) {
 	p := v.Post("/devices", "waiting", waiting, "confirm", "wrong")
 	p.AssertContains(t, http.StatusUnprocessableEntity, "That isn’t your password")
 	v.Post("/devices", "waiting", p.Value("waiting"), "confirm", stafftest.Password).AssertContains(t, http.StatusOK, "Password for Laptop")
-	l.AdvanceClock(account.ProofLife - time.Minute)
+	l.AdvanceClock(auth.ProofLife - time.Minute)
 	v.Post("/devices", "client", "gajim").AssertContains(t, http.StatusOK, "shown only once")
 	l.AdvanceClock(time.Minute)
 	ask()
@@ -192,7 +192,7 @@ func TestNewPasswordByLink(t *testing.T) {
 	ana := l.As("ana")
 	secret := regexp.MustCompile(`(?:[a-z2-9]{4}-){3}[a-z2-9]{4}`).FindString(ana.Post("/devices", "client", "gajim").Text())
 	ana.Post("/devices", "client", "dino")
-	token, hash := account.NewToken()
+	token, hash := auth.NewToken()
 	l.Do("", &desk.MakeLink{Hash: hash, Kind: desk.LinkReset, Account: "ana"})
 	v := l.Visit()
 	v.Get("/link/"+token).AssertContains(t, http.StatusOK, "removes the passwords of your XMPP clients: “Dino” and “Gajim”")
@@ -208,7 +208,7 @@ func TestThatWasNotMe(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	thief := l.As("rosa")
 	secret := regexp.MustCompile(`(?:[a-z2-9]{4}-){3}[a-z2-9]{4}`).FindString(thief.Post("/devices", "client", "gajim").Text())
-	token, hash := account.NewToken()
+	token, hash := auth.NewToken()
 	link := "/link/not-me/" + token
 	mail := l.Do("", &desk.QueueChangeNotice{Account: "rosa", Changes: 1, Hash: hash, Mail: desk.QueueNotice{
 		To: "rosa@library.example", MessageID: "<1@x>", Body: []byte("Subject: A change\r\n\r\nhttps://staff.desk.example" + link + "\r\n"),

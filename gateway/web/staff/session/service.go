@@ -19,10 +19,10 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/account"
+	"refdesk/gateway/auth"
+	"refdesk/gateway/auth/signon"
 	"refdesk/gateway/console"
-	"refdesk/gateway/manage"
-	"refdesk/gateway/signon"
+	"refdesk/gateway/ops/adminops"
 	"refdesk/gateway/web"
 )
 
@@ -48,7 +48,7 @@ type Service struct {
 	Config   Config
 	Frame    *web.Server
 	Store    desk.Store
-	Accounts *account.Service
+	Accounts *auth.Service
 	Log      *slog.Logger
 	Console  *console.Console // runs staff commands, from typed input and from forms
 	// Dock adds the bar at the bottom of each page that shows the user's chats. The live board sets it.
@@ -65,7 +65,7 @@ type Service struct {
 }
 
 // New creates a Service, applying defaults to unset Config fields.
-func New(cfg Config, frame *web.Server, store desk.Store, accounts *account.Service) *Service {
+func New(cfg Config, frame *web.Server, store desk.Store, accounts *auth.Service) *Service {
 	if cfg.Now == nil {
 		cfg.Now = time.Now
 	}
@@ -113,10 +113,10 @@ func (s *Service) Setting(ctx context.Context, name string) (string, error) {
 	return desk.Get(ctx, s, s.Node(), func(rd desk.Reader) string { return rd.Setting(name) })
 }
 
-// Manager returns a manage.Manager that acts as actor. The idempotency key may be zero.
-func (s *Service) Manager(actor desk.Actor, key desk.Key) manage.Manager {
+// Manager returns a adminops.Manager that acts as actor. The idempotency key may be zero.
+func (s *Service) Manager(actor desk.Actor, key desk.Key) adminops.Manager {
 	key = cmp.Or(key, desk.Key{Kind: desk.KeyWeb, Principal: "page"})
-	return manage.Manager{
+	return adminops.Manager{
 		Store:  s.Store,
 		Actor:  actor,
 		Node:   s.Node(),

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/lifetime"
-	"refdesk/gateway/account"
+	"refdesk/cluster/lib/lifetime"
+	"refdesk/gateway/auth"
 	"refdesk/gateway/web"
 )
 
@@ -118,7 +118,7 @@ func (s *Service) plainLoopback(r *http.Request) bool {
 
 // authenticate returns the request's user, or nil if it has no valid session.
 func (s *Service) authenticate(r *http.Request) (*Identity, error) {
-	hash := account.HashToken(s.cookie(r, sessionCookie))
+	hash := auth.HashToken(s.cookie(r, sessionCookie))
 	if hash == "" {
 		return nil, nil
 	}
@@ -166,7 +166,7 @@ func (s *Service) authenticate(r *http.Request) (*Identity, error) {
 // startSession generates a token, commits cmd with its hash and sets the session cookie.
 func (s *Service) startSession(w http.ResponseWriter, r *http.Request, cmd *desk.OpenWebSession) error {
 	ctx := r.Context()
-	token, hash := account.NewToken()
+	token, hash := auth.NewToken()
 	cmd.Hash = hash
 	if _, err := s.Do(ctx, s.Node(), desk.Key{}, cmd); err != nil {
 		return err

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/sheet"
+	"refdesk/gateway/format/sheet"
 	"refdesk/gateway/wording"
 )
 

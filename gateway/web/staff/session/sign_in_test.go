@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/account"
+	"refdesk/gateway/auth"
 	"refdesk/gateway/web/staff/internal/stafftest"
 )
 
@@ -45,7 +45,7 @@ func TestSignIn(t *testing.T) {
 
 	l.Read(func(rd desk.Reader) error {
 		s := rd.WebSessions("ana")
-		if len(s) != 1 || s[0].Hash == c.Value || s[0].Hash != account.HashToken(c.Value) {
+		if len(s) != 1 || s[0].Hash == c.Value || s[0].Hash != auth.HashToken(c.Value) {
 			t.Errorf("sessions = %+v, want one, stored under the token's hash", s)
 		}
 		return nil

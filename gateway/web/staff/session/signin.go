@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/account"
-	"refdesk/gateway/signon"
+	"refdesk/gateway/auth"
+	"refdesk/gateway/auth/signon"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/wording"
 )
@@ -145,19 +145,19 @@ func (s *Service) SignIn(w http.ResponseWriter, r *http.Request, who *Identity) 
 // authError converts an authentication failure to a form error: wrong for bad credentials, or a
 // message about denied access, an LDAP outage or throttling.
 func (s *Service) authError(w http.ResponseWriter, r *http.Request, err error, wrong form.Mistake) error {
-	var f *account.Failure
+	var f *auth.Failure
 	switch {
 	case !errors.As(err, &f):
 		return err
-	case account.Refused(f.Err) != nil && f.Condition == account.NotAuthorized:
-		return form.Wrong(accessDeniedText(account.Refused(f.Err), DirectoryAccount, signon.Person{}), "").Err()
-	case f.Condition == account.NotAuthorized:
+	case auth.Refused(f.Err) != nil && f.Condition == auth.NotAuthorized:
+		return form.Wrong(accessDeniedText(auth.Refused(f.Err), DirectoryAccount, signon.Person{}), "").Err()
+	case f.Condition == auth.NotAuthorized:
 		return wrong.Err()
 	case Refusal(f.Err, desk.NoQuorum, desk.Stopping) != nil:
 		return f.Err
 	case r.Context().Err() != nil:
 		return r.Context().Err()
-	case errors.Is(err, account.ErrNoAnswer):
+	case errors.Is(err, auth.ErrNoAnswer):
 		s.Log.WarnContext(r.Context(), "LDAP sign-in failed", "err", err) // also shown in the status
 		return form.Unavailable("The directory that checks your password doesn’t answer at the moment. Please try again in a few minutes, and tell an admin if it goes on.").Err()
 	}
@@ -175,7 +175,7 @@ func (s *Service) authError(w http.ResponseWriter, r *http.Request, err error, w
 // checkPassword verifies a web password and returns the account and the sign-in method. Failures
 // are counted per account and IP address.
 func (s *Service) checkPassword(r *http.Request, name, password string) (accountName, method string, err error) {
-	return s.Accounts.WebLogin(r.Context(), passwords{s}, account.WebAttempt{
+	return s.Accounts.WebLogin(r.Context(), passwords{s}, auth.WebAttempt{
 		Username: name,
 		Password: password,
 		From:     s.Frame.Address(r),
@@ -190,10 +190,10 @@ func (s *Service) checkPassword(r *http.Request, name, password string) (account
 // merely has the same username.
 const unusableHash = "unusable"
 
-// passwords implements account.WebStore.
+// passwords implements auth.WebStore.
 type passwords struct{ s *Service }
 
-// WebPassword implements account.WebStore.
+// WebPassword implements auth.WebStore.
 func (p passwords) WebPassword(ctx context.Context, name string) (hash string, err error) {
 	x, err := desk.Read(ctx, p.s, p.s.Node(), func(rd desk.Reader) (*desk.WebPassword, error) {
 		x, err := rd.WebPassword(name)
@@ -219,16 +219,16 @@ func NewPassword(r *http.Request) (phc string, err error) {
 		return "", form.Wrong("The passwords don’t match. Please enter them again.", "again").Err()
 	}
 
-	phc, err = account.HashWebPassword(first)
+	phc, err = auth.HashWebPassword(first)
 	why := ""
 	switch {
 	case err == nil:
 		return phc, nil
-	case errors.Is(err, account.ErrTooShort):
+	case errors.Is(err, auth.ErrTooShort):
 		why = "A password must have at least 10 characters. A few words in a row are easy to remember."
-	case errors.Is(err, account.ErrTooLong):
+	case errors.Is(err, auth.ErrTooLong):
 		why = "A password must have at most 200 characters."
-	case errors.Is(err, account.ErrCommon):
+	case errors.Is(err, auth.ErrCommon):
 		why = "That password is too common. Please choose another."
 	default:
 		why = "A password can't have control characters such as a line break."

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/account"
+	"refdesk/gateway/auth"
 	"refdesk/gateway/web/staff/form"
 )
 
@@ -18,7 +18,7 @@ const SecondStepPath = "/second-step"
 // codeData is the template data for the two-factor prompt.
 type codeData struct {
 	form.Mistake
-	Pass string // proof of the first factor, from account.Service.NewPass
+	Pass string // proof of the first factor, from auth.Service.NewPass
 	Next string
 	Two  bool // two consecutive TOTP codes are required
 }
@@ -65,8 +65,8 @@ func (s *Service) SignInCode(w http.ResponseWriter, r *http.Request, _ *Identity
 		return s.showSignIn(w, r, signInData{Next: data.Next}, formErr)
 	}
 
-	codes := account.Codes{Code: r.PostFormValue("code"), Next: r.PostFormValue("code2")}
-	attempt := account.WebAttempt{From: s.Frame.Address(r), Browser: s.browser(r)}
+	codes := auth.Codes{Code: r.PostFormValue("code"), Next: r.PostFormValue("code2")}
+	attempt := auth.WebAttempt{From: s.Frame.Address(r), Browser: s.browser(r)}
 	if err := s.Accounts.SecondStep(r.Context(), secondFactors{s}, name, codes, attempt, s.Config.Now()); err != nil {
 		wrong := form.Wrong("That code isn’t right, or it was used before. Please try the next one that your app shows.", "code")
 		if codes.Next != "" {
@@ -79,10 +79,10 @@ func (s *Service) SignInCode(w http.ResponseWriter, r *http.Request, _ *Identity
 	return s.signInAndRedirect(w, r, name, method, data.Next)
 }
 
-// secondFactors implements account.SecondFactors with the node's permissions.
+// secondFactors implements auth.SecondFactors with the node's permissions.
 type secondFactors struct{ s *Service }
 
-// SecondFactor implements account.SecondFactors.
+// SecondFactor implements auth.SecondFactors.
 func (x secondFactors) SecondFactor(
 	ctx context.Context, name string, known bool,
 ) (f *desk.SecondFactor, wanted desk.RequiredCodes, err error) {
@@ -96,7 +96,7 @@ func (x secondFactors) SecondFactor(
 	return f, wanted, err
 }
 
-// Use implements account.SecondFactors.
+// Use implements auth.SecondFactors.
 func (x secondFactors) Use(ctx context.Context, c *desk.UseSecondFactor) (desk.Reply, error) {
 	return x.s.Do(ctx, x.s.Node(), desk.Key{}, c)
 }

@@ -12,9 +12,9 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
-	"refdesk/gateway/account"
-	"refdesk/gateway/signon"
-	"refdesk/gateway/signon/signontest"
+	"refdesk/gateway/auth"
+	"refdesk/gateway/auth/signon"
+	"refdesk/gateway/auth/signon/signontest"
 	"refdesk/gateway/web/internal/olddesktest"
 	"refdesk/gateway/web/staff"
 	"refdesk/gateway/web/staff/internal/stafftest"
@@ -46,7 +46,7 @@ func newCampus(t *testing.T, store *desktest.Store, rules signon.Rules, people .
 
 func (c campus) library(t *testing.T, store *desktest.Store) *stafftest.Library {
 	t.Helper()
-	accounts, err := account.New(account.Config{
+	accounts, err := auth.New(auth.Config{
 		Domain:    "desk.example",
 		Secret:    []byte("0123456789abcdef"),
 		Directory: c.Gate,

@@ -8,7 +8,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
-	"refdesk/gateway/internal/audience"
+	"refdesk/gateway/ops/audience"
 	"refdesk/gateway/web/staff/session"
 )
 

@@ -9,8 +9,8 @@ import (
 	"strconv"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/danger"
-	"refdesk/gateway/internal/ticketops"
+	"refdesk/gateway/ops/danger"
+	"refdesk/gateway/ops/ticketops"
 	"refdesk/gateway/web/staff/session"
 )
 

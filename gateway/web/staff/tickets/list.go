@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/ticketops"
-	"refdesk/gateway/internal/triage"
+	"refdesk/gateway/ops/ticketops"
+	"refdesk/gateway/ops/triage"
 	"refdesk/gateway/web/staff/session"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"refdesk/gateway/internal/ticketops"
+	"refdesk/gateway/ops/ticketops"
 )
 
 // countTags returns how many of the rows a filter for each of their tags, or for the selected one, would

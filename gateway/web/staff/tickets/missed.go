@@ -10,8 +10,8 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
-	"refdesk/gateway/internal/ticketops"
-	"refdesk/gateway/internal/triage"
+	"refdesk/gateway/ops/ticketops"
+	"refdesk/gateway/ops/triage"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"

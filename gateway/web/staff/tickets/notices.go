@@ -7,7 +7,7 @@ import (
 	"net/http"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/notice"
+	"refdesk/gateway/notify/notice"
 	"refdesk/gateway/web/staff/session"
 )
 

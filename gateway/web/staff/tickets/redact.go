@@ -9,8 +9,8 @@ import (
 	"strconv"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/redaction"
-	"refdesk/gateway/internal/ticketops"
+	"refdesk/gateway/ops/redaction"
+	"refdesk/gateway/ops/ticketops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"

@@ -15,9 +15,9 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
-	"refdesk/gateway/internal/searchtext"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
+	"refdesk/gateway/wording/searchtext"
 )
 
 // Limits of the Transcripts page.

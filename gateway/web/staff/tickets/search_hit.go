@@ -10,9 +10,9 @@ import (
 	"unicode/utf8"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/internal/searchtext"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
+	"refdesk/gateway/wording/searchtext"
 )
 
 // questionRunes is how much of a chat's question the list shows.

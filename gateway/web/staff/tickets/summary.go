@@ -9,8 +9,8 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/locale"
 	"refdesk/gateway/console"
-	"refdesk/gateway/internal/ticketops"
-	"refdesk/gateway/internal/triage"
+	"refdesk/gateway/ops/ticketops"
+	"refdesk/gateway/ops/triage"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
 )

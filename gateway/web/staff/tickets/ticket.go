@@ -12,8 +12,8 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/danger"
-	"refdesk/gateway/internal/ticketops"
+	"refdesk/gateway/ops/danger"
+	"refdesk/gateway/ops/ticketops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"

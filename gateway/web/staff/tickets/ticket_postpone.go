@@ -10,7 +10,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
-	"refdesk/gateway/internal/ticketops"
+	"refdesk/gateway/ops/ticketops"
 	"refdesk/gateway/web/staff/session"
 )
 

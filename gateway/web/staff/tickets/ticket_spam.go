@@ -5,7 +5,7 @@ package tickets
 import (
 	"net/http"
 
-	"refdesk/gateway/internal/ticketops"
+	"refdesk/gateway/ops/ticketops"
 	"refdesk/gateway/web/staff/session"
 )
 

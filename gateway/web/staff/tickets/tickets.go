@@ -13,8 +13,8 @@ import (
 	"strconv"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/danger"
-	"refdesk/gateway/internal/triage"
+	"refdesk/gateway/ops/danger"
+	"refdesk/gateway/ops/triage"
 	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"

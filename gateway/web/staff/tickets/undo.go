@@ -7,7 +7,7 @@ import (
 	"net/url"
 	"strconv"
 
-	"refdesk/gateway/internal/ticketops"
+	"refdesk/gateway/ops/ticketops"
 	"refdesk/gateway/web/staff/session"
 )
 

@@ -14,8 +14,8 @@ import (
 	"github.com/coder/websocket"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/testenv"
-	"refdesk/gateway/account"
+	"refdesk/cluster/lib/testenv"
+	"refdesk/gateway/auth"
 )
 
 // BoardClient is a WebSocket client that behaves like the board's script.
@@ -76,7 +76,7 @@ func (v *Live) OpenBoard(token string, hello Object) *BoardClient {
 
 func (v *Live) accountOf(token string) (name string) {
 	v.Read(func(rd desk.Reader) error {
-		s, err := rd.WebSession(account.HashToken(token), v.Store.Now())
+		s, err := rd.WebSession(auth.HashToken(token), v.Store.Now())
 		if err == nil {
 			name = s.Account
 		}

@@ -11,7 +11,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/gateway/console"
-	"refdesk/gateway/push"
+	"refdesk/gateway/notify/push"
 	"refdesk/gateway/web/staff"
 	"refdesk/gateway/web/staff/admin"
 	"refdesk/gateway/web/staff/session"

@@ -13,8 +13,8 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
-	"refdesk/gateway/account"
-	"refdesk/gateway/directory"
+	"refdesk/gateway/auth"
+	"refdesk/gateway/ops/directory"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/staff"
@@ -26,7 +26,7 @@ import (
 const Password = "seven quiet reading rooms"
 
 // Hashed returns the cached hash of Password.
-var Hashed = sync.OnceValues(func() (string, error) { return account.HashWebPassword(Password) })
+var Hashed = sync.OnceValues(func() (string, error) { return auth.HashWebPassword(Password) })
 
 // Library is the test fixture: desktest's desk with the staff pages, plus a trainee, a viewer and
 // an admin.
@@ -108,7 +108,7 @@ func LibraryAtLevel(t testing.TB, store *desktest.Store, level uint64, edit ...f
 		t.Fatal(err)
 	}
 
-	accounts, err := account.New(account.Config{Domain: "desk.example", Secret: []byte("0123456789abcdef")}, DeviceStore{l.Store})
+	accounts, err := auth.New(auth.Config{Domain: "desk.example", Secret: []byte("0123456789abcdef")}, DeviceStore{l.Store})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -205,7 +205,7 @@ func (l *Library) Invite(by desk.Actor, account string, kind desk.LinkKind) (str
 // CanAuthenticate reports whether a device password is accepted for XMPP.
 func (l *Library) CanAuthenticate(name, password string) bool {
 	l.T.Helper()
-	x, err := NewAccountService(l.T, l).Begin(account.Plain, netip.MustParseAddr("192.0.2.7"))
+	x, err := NewAccountService(l.T, l).Begin(auth.Plain, netip.MustParseAddr("192.0.2.7"))
 	if err != nil {
 		l.T.Fatal(err)
 	}
@@ -249,9 +249,9 @@ func (l *Library) AdvanceClock(d time.Duration) {
 }
 
 // NewAccountService returns an account service without recorded failures.
-func NewAccountService(t testing.TB, l *Library) *account.Service {
+func NewAccountService(t testing.TB, l *Library) *auth.Service {
 	t.Helper()
-	s, err := account.New(account.Config{Domain: "desk.example", Secret: []byte("0123456789abcdef")}, DeviceStore{l.Store})
+	s, err := auth.New(auth.Config{Domain: "desk.example", Secret: []byte("0123456789abcdef")}, DeviceStore{l.Store})
 	if err != nil {
 		t.Fatal(err)
 	}

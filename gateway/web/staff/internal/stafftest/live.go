@@ -14,9 +14,9 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
-	"refdesk/cluster/testenv"
-	"refdesk/gateway"
-	"refdesk/gateway/account"
+	"refdesk/cluster/lib/testenv"
+	"refdesk/gateway/auth"
+	"refdesk/gateway/notify/dispatch"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/files"
 	"refdesk/gateway/web/staff"
@@ -47,10 +47,10 @@ func NewLiveOn(t testing.TB, srv *httptest.Server, dial func(context.Context) (n
 	t.Helper()
 	v := &Live{Server: srv, Blobs: new(desktest.Blobs), Hints: &fakeHints{subs: map[chan bool]uint64{}}}
 	_, port, _ := net.SplitHostPort(v.Server.Listener.Addr().String())
-	var dispatcher *gateway.Dispatcher
+	var dispatcher *dispatch.Dispatcher
 
 	v.Library = NewLibrary(t, append([]func(*session.Config, *staff.Deps){func(c *session.Config, d *staff.Deps) {
-		dispatcher = gateway.New("n0", d.Store, slog.New(slog.DiscardHandler))
+		dispatcher = dispatch.New("n0", d.Store, slog.New(slog.DiscardHandler))
 		d.Board.Events = dispatcher
 		d.Board.Hints = v.Hints
 		d.Board.SessionGrace = 150 * time.Millisecond
@@ -93,7 +93,7 @@ func NewLiveOn(t testing.TB, srv *httptest.Server, dial func(context.Context) (n
 // Session opens a web session and returns its cookie value.
 func (v *Live) Session(name string) string {
 	v.T.Helper()
-	token, hash := account.NewToken()
+	token, hash := auth.NewToken()
 	v.Do("", &desk.OpenWebSession{Hash: hash, Account: name})
 	return token
 }

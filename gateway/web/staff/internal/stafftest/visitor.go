@@ -14,7 +14,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/gateway/account"
+	"refdesk/gateway/auth"
 	"refdesk/gateway/web/webtest"
 )
 
@@ -36,7 +36,7 @@ func (l *Library) Visit() *Visitor {
 func (l *Library) As(name string) *Visitor {
 	l.T.Helper()
 	v := l.Visit()
-	token, hash := account.NewToken()
+	token, hash := auth.NewToken()
 	l.Do("", &desk.OpenWebSession{Hash: hash, Account: name})
 	v.Cookies["__Host-refdesk"] = &http.Cookie{Name: "__Host-refdesk", Value: token}
 	return v

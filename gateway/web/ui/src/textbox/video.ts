@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Links for pasted videos and other embedded pages. A reply is sent as it is written, so this repeats the
-// rules for YouTube with which gateway/internal/markdown/video.go renders an FAQ.
+// rules for YouTube with which gateway/format/markdown/video.go renders an FAQ.
 
 export const embeds = "iframe, video, audio, embed";
 

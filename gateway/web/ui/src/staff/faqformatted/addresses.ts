@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Links whose words show their own web address, email address or phone number, however it is spelled.
-// gateway/internal/markdown/text_link.go recognises the same links in an FAQ that is sent as text.
+// gateway/format/markdown/text_link.go recognises the same links in an FAQ that is sent as text.
 
 import { toURL } from "../faqaddress";
 import { decode, keepDialCodes, keepMailQuery, keepWebPrefix } from "./hiddenparts";

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// Shows lines as the editor's HTML, which gateway/internal/markdown converts.
+// Shows lines as the editor's HTML, which gateway/format/markdown converts.
 
 import { type Box, type Line, type Lines, type Span, sharedDepth } from "./model";
 import { itemNumbers } from "./structure";

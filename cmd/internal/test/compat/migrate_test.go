@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package compat
+
+import (
+	"bytes"
+	"crypto/sha256"
+	_ "embed"
+	"flag"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/desktest"
+	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/desksim"
+)
+
+var (
+	//go:embed testdata/history.go.txt
+	historyMain string
+
+	deskCount = flag.Uint64("desks", 6, "number of random old desks for each feature level that the tests of Migrate convert")
+)
+
+// These types have copies in testdata/history.go.txt.
+type (
+	historyRequest struct {
+		Seed, Level uint64
+		Length      int
+	}
+
+	history struct {
+		Rows, Raised map[desksim.Row][]byte
+		Rest         []logEntry
+	}
+
+	digestOutcome struct{ Reply, Digest []byte }
+)
+
+// TestMigrateAgreesWithOldUpgrade compares Migrate with the RaiseLevel of 0.15.0, on random desks of
+// every lower level. Migration steps call today's rules, so a change of those can alter their results.
+func TestMigrateAgreesWithOldUpgrade(t *testing.T) {
+	p := historyProbe(t)
+
+	for level := uint64(1); level < desk.Floor; level++ {
+		t.Run(fmt.Sprint("level ", level), func(t *testing.T) {
+			t.Parallel()
+			for i := range *deskCount {
+				seed := level*1000 + i
+				var h history
+				p.call(t, "raise", historyRequest{Seed: seed, Level: level, Length: logLength}, &h)
+
+				state := loadRows(t, h.Rows)
+				if got := desk.FeatureLevel(state); got != level {
+					t.Fatalf("seed %d: level of the old desk: got %d, want %d", seed, got, level)
+				}
+
+				migrate(t, state)
+				expireAll(t, state)
+				if diff := diffRows(t, h.Raised, dumpRows(state)); diff != "" {
+					t.Fatalf("seed %d (-0.15.0 +Migrate):\n%s", seed, diff)
+				}
+				if err := compareDigest(state); err != nil {
+					t.Fatalf("seed %d: %v", seed, err)
+				}
+			}
+		})
+	}
+}
+
+// TestMixedNodesAgreeOnConvertedData is like TestMixedNodesAgree, but starts from converted desks,
+// whose records have shapes that no command at desk.Floor produces.
+func TestMixedNodesAgreeOnConvertedData(t *testing.T) {
+	p := historyProbe(t)
+
+	for i := range *deskCount * 5 {
+		seed := 3*i + 1 // these logs begin below the release's level
+		var h history
+		p.call(t, "split", historyRequest{Seed: seed, Length: logLength}, &h)
+
+		state := loadRows(t, h.Rows)
+		if level := desk.FeatureLevel(state); level == 0 || level >= desk.Floor || len(h.Rest) == 0 {
+			t.Fatalf("seed %d: got a desk at level %d and %d further commands, want an old desk and a log", seed, level, len(h.Rest))
+		}
+		migrate(t, state)
+
+		var want []digestOutcome
+		p.call(t, "continue", history{Rows: dumpRows(state), Rest: h.Rest}, &want)
+
+		for n, entry := range h.Rest {
+			envelope, err := desk.DecodeEnvelope(entry.Data)
+			if err != nil {
+				t.Fatal(err)
+			}
+			envelope.Term = entry.Term
+
+			reply, _, err := desk.Apply(state, envelope)
+			refusal, refused := err.(*desk.Error)
+			if err != nil && !refused {
+				t.Fatalf("seed %d, entry %d: %v", seed, n, err)
+			}
+
+			name := desk.CommandName(envelope.Command)
+			if got := desk.EncodeReply(nil, reply, refusal); !bytes.Equal(got, want[n].Reply) {
+				t.Fatalf("seed %d, entry %d: reply to %s (-release +current):\n%s",
+					seed, n, name, cmp.Diff(decodeOutcome(t, want[n].Reply), decodeOutcome(t, got)))
+			}
+			if !bytes.Equal(desk.Digest(state), want[n].Digest) {
+				t.Fatalf("seed %d, entry %d: the records differ after %s%+v", seed, n, name, envelope.Command)
+			}
+		}
+	}
+}
+
+// historyProbe builds testdata/history.go.txt, or finds it in the cache.
+func historyProbe(t *testing.T) probe {
+	testenv.Integration(t)
+	if !HasCommit(repository, FifteenthRelease) {
+		t.Skipf("needs commit %.7s in the git history", FifteenthRelease)
+	}
+
+	hash := sha256.Sum256([]byte(historyMain))
+	path, err := cached(fmt.Sprintf("%s-history-%x", FifteenthRelease, hash[:8]), func(workDir, binary string) error {
+		source, err := Unpack(repository, FifteenthRelease, workDir)
+		if err != nil {
+			return err
+		}
+		if err := os.WriteFile(filepath.Join(source, "cmd/history.go"), []byte(historyMain), 0o600); err != nil {
+			return err
+		}
+		return Compile(source, "cmd/history.go", binary)
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return probe(path)
+}
+
+func migrate(t *testing.T, state *desktest.Memory) {
+	t.Helper()
+	if _, err := desk.Migrate(state, nil); err != nil {
+		t.Fatal(err)
+	}
+	if got := desk.FeatureLevel(state); got != desk.Floor {
+		t.Fatalf("level after Migrate: got %d, want %d", got, desk.Floor)
+	}
+}
+
+// expireAll applies today's retention rules. 0.15.0 can't run its sweeps without them.
+func expireAll(t *testing.T, state *desktest.Memory) {
+	t.Helper()
+	request := desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.Expire{}}
+	for {
+		reply, _, err := desk.Apply(state, desk.Envelope{Request: request, Stamp: desk.LastStamp(state)})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if reply.Value != desk.ResultMore {
+			return
+		}
+	}
+}
+
+func loadRows(t *testing.T, rows map[desksim.Row][]byte) *desktest.Memory {
+	t.Helper()
+	state := desktest.NewMemory()
+	for row, data := range rows {
+		entries, err := desk.Entries(row.Table, data)
+		if err != nil {
+			t.Fatal(err)
+		}
+		state.Put(row.Table, row.Key, data, nil, entries)
+	}
+	return state
+}
+
+func dumpRows(src desk.Source) map[desksim.Row][]byte {
+	rows := map[desksim.Row][]byte{}
+	for _, x := range desk.Tables() {
+		for key, data := range src.Scan(x.Table, desk.Range{}) {
+			rows[desksim.Row{Table: x.Table, Key: key}] = data
+		}
+	}
+	return rows
+}
+
+// diffRows compares two desks' records. It leaves out the events, whose order depends on when the
+// sweeps run, and the digest, which includes them.
+func diffRows(t *testing.T, want, got map[desksim.Row][]byte) (diff string) {
+	ignoreDigest := cmp.FilterPath(func(p cmp.Path) bool { return p.String() == "Sum" }, cmp.Ignore())
+
+	rows := maps.Clone(want)
+	maps.Copy(rows, got)
+	for _, row := range slices.DeleteFunc(sortedRows(rows), func(r desksim.Row) bool { return r.Table == "event" }) {
+		// Migrate looks for late additions before Expire has removed some of them. Masking a record
+		// once more is harmless.
+		extraAddition := row.Table == "late-addition" && want[row] == nil
+		if bytes.Equal(want[row], got[row]) || extraAddition {
+			continue
+		}
+		if d := cmp.Diff(result{Writes: want}.record(t, row), result{Writes: got}.record(t, row), compareUnexported, ignoreDigest); d != "" {
+			diff += fmt.Sprintf("%s %q:\n%s", row.Table, row.Key, d)
+		}
+	}
+	return diff
+}

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package e2e
+
+import (
+	"errors"
+	"net/http"
+	"strings"
+	"testing"
+
+	"refdesk/cluster/lib/testenv"
+	"refdesk/gateway/xmpp/xmpptest"
+)
+
+// An unanswered call for help keeps ringing after the leader is killed, and the caller is told who
+// responds. The contact, the demo's admin, is offline.
+func TestCallForHelpOutlivesTheLeader(t *testing.T) {
+	testenv.Integration(t)
+	t.Parallel()
+	r := start(t, 3)
+	for i := range r.Nodes {
+		r.waitReady(i)
+	}
+	leader := r.leader()
+	ana, ben := xmpptest.StartSlixmpp(t, r.login("ana", leader+1)), xmpptest.StartSlixmpp(t, r.login("ben", leader+2))
+	r.until("the department is online", func() error { return checkOnline(http.DefaultClient, r.Nodes[(leader+1)%3].HTTP) })
+	p := newPatron([]string{r.Nodes[(leader+1)%3].HTTP}, 0)
+	if err := p.open(t.Context(), "reference", "I can't go on."); err != nil {
+		t.Fatal(err)
+	}
+	bot, chat := "desk@"+r.ChatDomain, "c"+p.chat+"@"+r.ChatDomain
+	ana.WaitMessage(bot, "can't go on")
+	ana.Say(bot, p.chat)
+	ana.WaitMessage(chat, "can't go on")
+	ana.Say(chat, "!urgent")
+	t.Log(ana.WaitMessage(chat, "None of your contacts is signed in").Text)
+	call := "URGENT in chat " + p.chat + ": Ana needs your help."
+	t.Log(ben.WaitMessage(bot, call).Text)
+	t.Log(ana.WaitMessage(chat, "the call has reached Ben (XMPP client)").Text)
+	calls := func() (n int) {
+		for _, text := range ben.Received(bot) {
+			if strings.Contains(text, call) {
+				n++
+			}
+		}
+		return n
+	}
+	r.kill(leader)
+	before := calls()
+	r.until("another call", func() error {
+		if calls() == before {
+			return errors.New("there is none")
+		}
+		return nil
+	})
+	ben.Say(bot, p.chat)
+	ben.WaitMessage(chat, "can't go on")
+	t.Log(ana.WaitMessage(chat, "Ben has answered your call for help").Text)
+}

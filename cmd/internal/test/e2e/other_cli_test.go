@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package e2e
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"refdesk/cluster/lib/testenv"
+	"refdesk/cmd/internal/test/compat"
+)
+
+// socketCLI runs a refdesk binary against the first node of a demo, which may be of another release.
+type socketCLI struct {
+	t       *testing.T
+	program string
+	dir     string
+}
+
+func (c socketCLI) run(args ...string) (string, error) {
+	out, err := testenv.Command(c.program, append(args, "--dir", c.dir)...).CombinedOutput()
+	return string(out), err
+}
+
+func (c socketCLI) assertSucceeds(want string, args ...string) {
+	c.t.Helper()
+	if out, err := c.run(args...); err != nil || !strings.Contains(out, want) {
+		c.t.Errorf("refdesk %q: got %q, %v; want success with %q", args, out, err, want)
+	}
+}
+
+func (c socketCLI) assertRefused(want string, args ...string) {
+	c.t.Helper()
+	if out, err := c.run(args...); err == nil || !strings.Contains(out, want) {
+		c.t.Errorf("refdesk %q: got %q, %v; want a failure with %q", args, out, err, want)
+	}
+}
+
+// assertStatusAndBackup checks what monitoring and the nightly timer run. The node's own program must
+// accept the backup, and so must this build.
+func (c socketCLI) assertStatusAndBackup(r *runningDemo) {
+	c.t.Helper()
+	c.assertSucceeds(r.Nodes[0].ID, "status")
+	c.assertSucceeds(`"quorum":true`, "status", "--json")
+
+	saved := filepath.Join(c.t.TempDir(), "saved")
+	c.assertSucceeds("", "backup", saved)
+	for _, program := range []string{r.program, binary(c.t)} {
+		verify := testenv.Command(program, "verify", saved, "--key", filepath.Join(c.dir, "desk.key"))
+		if out, err := verify.CombinedOutput(); err != nil {
+			c.t.Errorf("%s verify: %v, %s", program, err, out)
+		}
+	}
+}
+
+func TestOlderCLI(t *testing.T) {
+	t.Parallel()
+	for _, commit := range []string{compat.FirstRelease, compat.LastRelease} {
+		t.Run(commit[:7], func(t *testing.T) {
+			t.Parallel()
+			program := releaseBinary(t, commit)
+			r := start(t, 1)
+			older := socketCLI{t, program, r.data(0)}
+			current := socketCLI{t, r.program, r.data(0)}
+			older.assertStatusAndBackup(r)
+
+			const refusal = "this refdesk program is older than the node"
+			current.assertSucceeds("", "dept", "add", "maps", "--name", "Map Room")
+			older.assertRefused(refusal, "dept", "set", "maps", "--name", "Atlases")
+			if commit != compat.FirstRelease { // which had no libraries
+				older.assertRefused(refusal, "library", "set", "north", "--departments", "maps")
+			}
+			older.assertRefused(refusal, "rota", "clear", "--department", "maps")
+			older.assertSucceeds("Map Room", "dept", "list")
+		})
+	}
+}
+
+// Installing a package replaces the CLI, but does not restart the node.
+func TestOlderNode(t *testing.T) {
+	t.Parallel()
+	for _, commit := range []string{compat.FirstRelease, compat.FourteenthRelease, compat.LastRelease} {
+		t.Run(commit[:7], func(t *testing.T) {
+			t.Parallel()
+			r := startProgram(t, releaseBinary(t, commit), 1)
+			current := socketCLI{t, binary(t), r.data(0)}
+			current.assertStatusAndBackup(r)
+
+			table := filepath.Join(t.TempDir(), "replies.csv")
+			if err := os.WriteFile(table, []byte("name,text\ncoffee,The cafe is open.\n"), 0o600); err != nil {
+				t.Fatal(err)
+			}
+
+			const refusal = "runs an older release"
+			current.assertRefused(refusal, "replies", "import", table, "--encoding", "macintosh")
+			current.assertRefused(refusal, "replies", "import", table, "--answer", "hidden=skip")
+			if commit != compat.LastRelease {
+				current.assertRefused(refusal, "dept", "add", "enquiries", "--name", "Enquiries")
+				current.assertRefused(refusal, "dept", "set", "reference", "--name", "Enquiries")
+				if out, err := current.run("dept", "list"); err != nil || strings.Contains(out, "Enquiries") {
+					t.Errorf("dept list: got %q, %v; want the old name", out, err)
+				}
+				return
+			}
+
+			current.assertSucceeds("1 new", "replies", "import", table)
+			current.assertSucceeds("Enquiries", "dept", "set", "reference", "--name", "Enquiries")
+		})
+	}
+}

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package e2e
+
+import (
+	"encoding/json"
+	"fmt"
+	"html"
+	"net/http"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"refdesk/cluster/lib/testenv"
+)
+
+var (
+	letterRow  = regexp.MustCompile(`href="(/outbox/\d+)">Your chat with `)
+	letterLink = regexp.MustCompile(`https?://\S+/transcript/[\w-]+`)
+)
+
+// Transcript emails are deduplicated across nodes and limited to three per address per day. Their
+// links work on every node, until a request for another address replaces them.
+func TestTranscriptsByMail(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	r := start(t, 3)
+	phone := newWriter(t, r.desk, "ana", "1", 0)
+	phone.signIn(t)
+	r.until("the department is online", func() error { return checkOnline(http.DefaultClient, r.Nodes[0].HTTP) })
+	ask := func(p *patron, node int, email string) int {
+		status, answer, err := p.call(t.Context(), http.MethodPost, r.Nodes[node].HTTP+"/api/v1/chats/"+p.chat+"/transcript", []byte(`{"email":"`+email+`"}`))
+		if err != nil {
+			t.Fatalf("requesting the transcript: %v\n%s", err, answer)
+		}
+		return status
+	}
+	var patrons []*patron
+	for i, want := range []int{http.StatusNoContent, http.StatusNoContent, http.StatusNoContent, http.StatusTooManyRequests} {
+		p := newPatron([]string{r.Nodes[i%3].HTTP}, 0)
+		if err := p.open(t.Context(), "reference", fmt.Sprintf("Question %d, with a secret", i)); err != nil {
+			t.Fatal(err)
+		}
+		patrons = append(patrons, p)
+		for node := range 3 {
+			r.until("the node knows the chat", func() error { _, err := p.history(t.Context(), r.Nodes[node].HTTP); return err })
+			if got := ask(p, node, "noor@example.org"); got != want {
+				t.Errorf("chat %d at node %d: %d, want %d", i, node, got, want)
+			}
+		}
+	}
+
+	s := newWebClient(t)
+	last := r.Nodes[2]
+	var saved struct{ Admin operator }
+	if data, err := os.ReadFile(filepath.Join(r.Dir, "demo.json")); err != nil {
+		t.Fatal(err)
+	} else if err := json.Unmarshal(data, &saved); err != nil {
+		t.Fatal(err)
+	}
+	s.signIn(last, saved.Admin) // others see no mail that belongs to no ticket
+	var rows [][]string
+	r.until("three letters stand in the outbox", func() error {
+		res, page := s.do(http.NewRequestWithContext(t.Context(), http.MethodGet, nodeURL(last, "staff.localhost", "/outbox"), nil))
+		if rows = letterRow.FindAllStringSubmatch(string(page), -1); len(rows) != 3 {
+			return fmt.Errorf("%s, %d letters", res.Status, len(rows))
+		}
+		return nil
+	})
+	letter := html.UnescapeString(string(s.get(nodeURL(last, "staff.localhost", rows[2][1]))))
+	link := letterLink.FindString(letter)
+	if link == "" || strings.Contains(letter, "secret") {
+		t.Fatalf("the letter: %s", letter)
+	}
+	for node := range 3 {
+		if status, page := r.fetch(t, node, link); status != http.StatusOK || !strings.Contains(page, "You: Question 0, with a secret") {
+			t.Errorf("%s at node %d: %d %s", link, node, status, page)
+		}
+	}
+
+	awaitLink := func(email, want string) {
+		r.until("the request is accepted", func() error {
+			if status := ask(patrons[0], 1, email); status != http.StatusNoContent {
+				return fmt.Errorf("got %d, want 204", status)
+			}
+			return nil
+		})
+		r.kill(2)
+		r.restart(2)
+		for node := range 3 {
+			r.until("the link's page says "+want, func() error {
+				if status, page := r.fetch(t, node, link); !strings.Contains(page, want) {
+					return fmt.Errorf("node %d: %d %s", node, status, page)
+				}
+				return nil
+			})
+		}
+	}
+	awaitLink("noor@other.example", "a newer request has replaced it")
+	awaitLink("noor@example.org", "with a secret")
+}

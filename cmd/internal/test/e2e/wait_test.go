@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package e2e
+
+import (
+	"errors"
+	"net/http"
+	"time"
+
+	"refdesk/cluster/lib/testenv"
+)
+
+var (
+	patience = testenv.Patience
+	poll     = testenv.Poll
+)
+
+// attempt is how long a client waits for one answer before it asks again or elsewhere.
+const attempt = 10 * time.Second
+
+// readyAt waits until the node at an HTTP address is ready.
+func readyAt(address string) error {
+	return poll(func() error {
+		res, err := http.Get("http://" + address + "/readyz")
+		if err != nil {
+			return err
+		}
+		res.Body.Close()
+		if res.StatusCode != http.StatusOK {
+			return errors.New(res.Status)
+		}
+		return nil
+	})
+}

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package auth
+
+import (
+	"sync"
+	"time"
+
+	"github.com/hashicorp/golang-lru/v2/simplelru"
+)
+
+// An account's owner is alerted after guessAlertThreshold wrong passwords from unknown browsers
+// within guessWindow, at most once per window.
+const (
+	guessAlertThreshold = 8
+	guessWindow         = 24 * time.Hour
+	maxGuessAccounts    = 4096
+	guessAlertQueue     = 16 // if full, the next guess retries the alert
+)
+
+// guessCounter counts wrong passwords or codes per account, across all sources.
+type guessCounter struct {
+	alerts chan string
+
+	mu     sync.Mutex
+	counts *simplelru.LRU[string, guessCount]
+}
+
+type guessCount struct {
+	n       int
+	since   time.Time
+	alerted bool
+}
+
+func newGuessCounter() *guessCounter {
+	return &guessCounter{alerts: make(chan string, guessAlertQueue), counts: newLRU[string, guessCount](maxGuessAccounts)}
+}
+
+// Guessed yields the accounts whose owners should be alerted to password guessing.
+func (s *Service) Guessed() <-chan string { return s.guesses.alerts }
+
+// CodesGuessed yields the accounts whose owners should be alerted to repeated wrong two-factor
+// codes after a correct password.
+func (s *Service) CodesGuessed() <-chan string { return s.codeGuesses.alerts }
+
+// add counts n wrong guesses and queues an alert once the threshold is reached.
+func (g *guessCounter) add(account string, n int) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+
+	x, ok := g.counts.Get(account)
+	if !ok || time.Since(x.since) > guessWindow {
+		x = guessCount{since: time.Now()}
+	}
+
+	x.n += n
+	if x.n >= guessAlertThreshold && !x.alerted {
+		select {
+		case g.alerts <- account:
+			x.alerted = true
+		default:
+		}
+	}
+
+	g.counts.Add(account, x)
+}

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package auth
+
+import (
+	"strconv"
+	"strings"
+	"time"
+)
+
+// Change is a kind of sensitive change that requires re-authentication.
+type Change uint8
+
+// The kinds of change.
+const (
+	// OwnSignIn changes the user's own password, two-factor setup or single sign-on link. Erasure,
+	// which is irreversible, requires the same proof.
+	OwnSignIn Change = iota
+	// NewAccess grants access that outlasts the web session. That covers device passwords, and
+	// admin actions that give access to an account, raise its role, or redirect its email or chats.
+	NewAccess
+)
+
+// Shown is the authentication that a web session has completed within ProofLife.
+type Shown string
+
+// The kinds of recent authentication.
+const (
+	ShownNothing    Shown = ""
+	ShownSignIn     Shown = "sign-in"  // a full sign-in
+	ShownAtProvider Shown = "provider" // re-authenticated at the identity provider, with no change made since
+)
+
+// ProofLife is how long an authentication counts as recent.
+const ProofLife = 15 * time.Minute
+
+// Proof lists the credentials that must accompany a change.
+type Proof struct {
+	SignIn bool // the password, or re-authentication at the identity provider
+	Code   bool // a two-factor code
+}
+
+// ProofFor returns the credentials that a change requires. These are the same as for signing in,
+// except that NewAccess accepts a recent authentication instead.
+func ProofFor(c Change, shown Shown, twoFactor bool) Proof {
+	if c == NewAccess && shown != ShownNothing {
+		return Proof{}
+	}
+	return Proof{SignIn: shown != ShownAtProvider, Code: twoFactor}
+}
+
+// Seal encrypts state for a form or cookie. The result is bound to holder, such as a web session,
+// and expires at until.
+func (s *Service) Seal(holder, text string, until time.Time) string {
+	return sealText(s.cfg.FormBox, "form of "+holder, strconv.FormatInt(until.Unix(), 10)+" "+text)
+}
+
+// Open decrypts the result of Seal. It returns "" if that has expired, is corrupt or belongs to
+// another holder.
+func (s *Service) Open(holder, sealed string, now time.Time) string {
+	opened, _ := openText(s.cfg.FormBox, "form of "+holder, sealed)
+	end, text, _ := strings.Cut(opened, " ")
+	if until, err := strconv.ParseInt(end, 10, 64); err != nil || now.Unix() >= until {
+		return ""
+	}
+	return text
+}

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package signon
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/auth"
+)
+
+// Gate authenticates staff against an LDAP directory and provisions their accounts. It implements
+// auth.Directory.
+type Gate struct {
+	Directory func() *LDAP // returns the currently configured directory
+	Rules     func() Rules
+	Store     desk.Store
+	Node      string
+	Log       *slog.Logger
+}
+
+func (g *Gate) identities() auth.Identities {
+	return auth.Identities{Store: g.Store, Node: g.Node}
+}
+
+// SignIn verifies an LDAP password, creates or updates the user's desk account, and returns its
+// name. If owner is set, the LDAP user is linked to that existing account.
+func (g *Gate) SignIn(ctx context.Context, username, password, owner string) (name string, err error) {
+	directory := g.Directory()
+	p, err := directory.Check(ctx, username, password)
+	if errors.Is(err, auth.ErrCredentials) {
+		return "", err
+	}
+	if err != nil {
+		return "", fmt.Errorf("%w: %w", auth.ErrNoAnswer, err)
+	}
+
+	x := g.Rules().SignIn(directory.Issuer(), p)
+	if owner == "" {
+		name, err = g.identities().Admit(ctx, x)
+	} else {
+		err = g.identities().Join(ctx, x, owner)
+		if err == nil {
+			name = owner
+		}
+	}
+
+	if e := auth.Refused(err); e != nil {
+		g.Log.Info("LDAP user denied access", "err", e)
+	}
+	if err := Report(ctx, g.Store, g.Node, directory.Issuer(), name, p); err != nil {
+		g.Log.Debug("failed to record sign-in groups", "err", err)
+	}
+	return name, err
+}
+
+// Opens reports whether the account is linked to an LDAP user, with no unresolved username
+// conflict.
+func (g *Gate) Opens(ctx context.Context, name string) (bool, error) {
+	return g.identities().Joined(ctx, g.Directory().Issuer(), name)
+}

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package push
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/lib/lifetime"
+)
+
+// ackTimeout is how long a connected device has to acknowledge an event before it is notified
+// anyway. A phone that falls asleep often leaves its connection open.
+const ackTimeout = 5 * time.Second
+
+// staysUnacknowledged waits for ackTimeout, and reports whether the account still lacks the event.
+func staysUnacknowledged(ctx context.Context, store desk.Store, node desk.Actor, account string, e desk.Event) bool {
+	if !lifetime.Sleep(ctx, ackTimeout) {
+		return false
+	}
+	lacks, err := desk.Get(ctx, store, node, func(r desk.Reader) bool { return r.Unacknowledged(account, e) })
+	return err == nil && lacks
+}
+
+// mayBeFromPatron reports whether e is a chat message for staff that staff did not write.
+func mayBeFromPatron(e desk.Event) bool {
+	return e.Kind == desk.LinePosted && e.Staff == "" && len(e.Audience.Staff) > 0
+}
+
+// directMessage returns the Web Push payload for an event that addresses particular staff.
+func directMessage(e desk.Event) (m message, ok bool) {
+	m.Tag = fmt.Sprintf("refdesk-%d", e.Chat)
+	switch {
+	case mayBeFromPatron(e):
+		m.Title = fmt.Sprintf("New message in chat %d", e.Chat)
+	case e.Kind == desk.TransferOffered:
+		m.Title = fmt.Sprintf("Chat %d is offered to you", e.Chat)
+	case e.Kind == desk.WakeMissed:
+		m.Title = "You are now offline"
+		m.Body = fmt.Sprintf("You missed chat %d. Open Chats to go online again.", e.Ref)
+		m.Tag = "refdesk-offline"
+	}
+	return m, m.Title != ""
+}
+
+// pushDirect sends m to the browsers of the staff whom e addresses.
+func (s *Sender) pushDirect(ctx context.Context, e desk.Event, m message) {
+	s.push(ctx, e, func(r desk.Reader, _ uint64, _ desk.Time) []*desk.PushBrowser {
+		asleep, awake := r.PushBrowsersFor(e)
+		s.pushIfUnacknowledged(ctx, e, awake, m)
+		return asleep
+	}, m)
+}
+
+// pushIfUnacknowledged asynchronously sends m to the browsers whose users do not acknowledge e.
+func (s *Sender) pushIfUnacknowledged(ctx context.Context, e desk.Event, browsers []*desk.PushBrowser, m message) {
+	for _, b := range browsers {
+		s.wg.Go(func() {
+			if staysUnacknowledged(ctx, s.store, s.node, b.Account, e) {
+				s.push(ctx, e, func(desk.Reader, uint64, desk.Time) []*desk.PushBrowser { return []*desk.PushBrowser{b} }, m)
+			}
+		})
+	}
+}

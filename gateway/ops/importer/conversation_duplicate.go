@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package importer
+
+import (
+	"crypto/sha256"
+	"encoding/binary"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/format/conversationfile"
+	"refdesk/gateway/format/sheet"
+)
+
+// contentRef identifies a conversation by its IDs, start time, patron and messages. Refs outlast
+// retention, so the patron and the text contribute only their lengths and a 16-bit checksum.
+func contentRef(kind desk.ImportKind, c *desk.Conversation, lines []desk.ImportedLine) desk.SourceRef {
+	texts := []string{c.Name, c.Email, c.Subject}
+	for _, l := range lines {
+		texts = append(texts, l.Text)
+	}
+
+	content := strings.Join(texts, "\n")
+	checksum := sha256.Sum256([]byte(content))
+	sum := sha256.Sum256(fmt.Appendln(nil, kind, int64(c.Opened), c.Refs, len(content), checksum[:2]))
+	return desk.SourceRef(binary.BigEndian.Uint64(sum[:]))
+}
+
+// withContentRef returns conversation n of a file, with its contentRef as the first of its refs.
+func withContentRef(f *conversationfile.File, n int) (desk.Conversation, []desk.ImportedLine) {
+	c, lines := f.At(n)
+	c.Refs = append([]desk.SourceRef{contentRef(f.Kind, &c, lines)}, c.Refs...)
+	if id := f.IdentityAt(n); id.Letters { // the contentRef of earlier releases doesn't cover this ref
+		c.Refs = append(c.Refs, id.Refs...)
+	}
+	return c, lines
+}
+
+// withLegacyRef is like withContentRef, with the ref that releases up to 0.7.0 stored. It returns nil if
+// that is the current one.
+func withLegacyRef(f *conversationfile.File, n int, current desk.SourceRef) *desk.Conversation {
+	c, lines, ok := f.LegacyAt(n)
+	if !ok {
+		return nil
+	}
+
+	c.Refs = append([]desk.SourceRef{contentRef(f.Kind, &c, lines)}, c.Refs...)
+	if c.Refs[0] == current {
+		return nil
+	}
+	return &c
+}
+
+// repeat says why a conversation of a file is not imported.
+type repeat int
+
+const (
+	notRepeated     repeat = iota
+	repeatErased           // it was imported, and then erased or redacted
+	repeatSame             // it was imported into this department with the same content
+	repeatPartial          // likewise, but it matches only withLegacyRef
+	repeatRounded          // like repeatSame, but its start time has lost or gained its seconds
+	repeatExported         // its row is from this desk's own export
+	repeatChanged          // only its ID and start time match
+	repeatOtherZone        // its ID and content match, and its start time would in another time zone
+	repeatOtherKind        // its ID and content match, but it was imported as a chat and is now a ticket, or the reverse
+)
+
+// differences describes the repeats that the user is asked about.
+var differences = map[repeat]string{
+	repeatChanged:   "with the same ID and start time, but with other content or into another department",
+	repeatOtherZone: "with the same ID and content, but with times in another time zone",
+	repeatOtherKind: "as the other kind (chats or tickets), with the same ID and content",
+}
+
+// repeats describes the conversations of a file that the desk already has. The Worker skips them.
+type repeats struct {
+	of            []repeat // by conversation
+	count         map[repeat]int
+	open, pending int // the unfinished ones, and of those the ones that wait for the patron
+}
+
+// findRepeats checks every conversation of a file.
+func findRepeats(r desk.Reader, f *conversationfile.File, erased erasedRows) repeats {
+	all := repeats{of: make([]repeat, f.Len()), count: map[repeat]int{}}
+	for n := range f.Len() {
+		id := f.IdentityAt(n)
+		byID := matchID(r, f, n, id).repeat
+		if byID == notRepeated && len(id.Refs) > 0 && !id.Letters && len(erased) == 0 {
+			continue // a new ID has new content, which saves parsing it
+		}
+
+		c, _ := withContentRef(f, n)
+		legacy := withLegacyRef(f, n, c.Refs[0])
+		switch {
+		case erased.contains(f, n), r.ErasedImport(f.Kind, &c) != 0:
+			all.of[n] = repeatErased
+		case r.FirstImportedWith(&c, c.Refs[0]) != 0:
+			all.of[n] = repeatSame
+		case legacy != nil && r.FirstImportedWith(legacy, legacy.Refs[0]) != 0:
+			all.of[n] = repeatPartial
+		case byID == notRepeated:
+			continue
+		default:
+			all.of[n] = byID
+		}
+
+		all.count[all.of[n]]++
+		if c.Ended == 0 {
+			all.open++
+		}
+		if c.State == desk.TicketPending {
+			all.pending++
+		}
+	}
+	return all
+}
+
+// changed returns the number of conversations that the user is asked about.
+func (x repeats) changed() (n int) {
+	for why := range differences {
+		n += x.count[why]
+	}
+	return n
+}
+
+func (x repeats) isNew(n int) bool { return x.of[n] == notRepeated }
+
+// mayPreview is false for the rows that may have text that staff have removed.
+func (x repeats) mayPreview(n int) bool { return x.of[n] != repeatErased && x.of[n] != repeatExported }
+
+// askAboutChanged adds a doubt if the file has changed conversations, since their changes are not imported.
+func (x repeats) askAboutChanged(report *sheet.Report, given sheet.Given, f *conversationfile.File) {
+	first := slices.IndexFunc(x.of, func(why repeat) bool { return differences[why] != "" })
+	if first < 0 {
+		return
+	}
+
+	var found []string
+	for _, why := range slices.Sorted(maps.Keys(differences)) {
+		if x.count[why] > 0 {
+			found = append(found, differences[why])
+		}
+	}
+
+	difference := "imported before " + strings.Join(found, ", or ")
+	line := f.Lines(first)[0]
+	cause := fmt.Sprintf("the %s on line %d was %s", strings.TrimSuffix(string(f.Kind), "s"), line, difference)
+	if n := x.changed(); n > 1 {
+		cause = fmt.Sprintf("%d %s, such as the one on line %d, were %s", n, f.Kind, line, difference)
+	}
+
+	report.Ask(given, sheet.Doubt{
+		ID:      "changed",
+		Cause:   cause,
+		Options: []sheet.Option{{ID: "skip", Label: "Leave out these rows, and keep what the desk has"}},
+	})
+}

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+
+// Package importer imports FAQs, saved replies, staff, the patron directory, recorded questions,
+// and chats and tickets exported from another system.
+//
+// The web UI and the CLI use the same steps for all of them. Desk.Read turns a file into a Plan,
+// which shows how the file was parsed, what would change and which rows are skipped. Plan.Apply
+// makes the changes, and Desk.Undo reverts them within a day. Each kind of import has its own
+// source file and an entry in KindOf.
+//
+// Chats and tickets are imported in the background by a Worker on the leader, so an import survives
+// the loss of the browser or node that started it.
+package importer
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"fmt"
+	"io"
+	"net/http"
+	"time"
+
+	"refdesk/cluster/desk"
+	"refdesk/gateway/format/conversationfile"
+	"refdesk/gateway/format/faqfile"
+	"refdesk/gateway/format/savedreplyfile"
+	"refdesk/gateway/format/sheet"
+	"refdesk/gateway/format/stafffile"
+	"refdesk/gateway/ops/directory"
+	"refdesk/gateway/ops/faqops"
+)
+
+// Kind describes one kind of import.
+type Kind struct {
+	Noun    string      // singular name of an imported item
+	Names   sheet.Names // recognised columns and their headings
+	MaxFile int64       // bytes
+	Heads   []string    // column headings for Plan.Rows
+
+	plan func(ctx context.Context, d *Desk, f *File) (*Plan, error)
+	undo func(id string) desk.Command // repeated while the reply's Value is "more"
+}
+
+// KindOf returns the description of k. Chats and tickets share one Kind.
+func KindOf(k desk.ImportKind) Kind {
+	undoItems := func(id string) desk.Command { return &desk.UndoImportItems{Import: id} }
+
+	switch k {
+	case desk.ImportedFAQs:
+		return Kind{
+			Noun:    "FAQ",
+			Names:   faqfile.Names(),
+			MaxFile: faqfile.MaxFile,
+			Heads:   []string{"Question", "Answer", "Status"},
+			plan:    planFAQs,
+			undo:    faqops.UndoImportCommand,
+		}
+	case desk.ImportedReplies:
+		return Kind{
+			Noun:    "reply",
+			Names:   savedreplyfile.Names(),
+			MaxFile: savedreplyfile.MaxFile,
+			Heads:   []string{"Name", "Reply"},
+			plan:    planReplies,
+			undo:    undoItems,
+		}
+	case desk.ImportedStaff:
+		return Kind{
+			Noun:    "person",
+			Names:   stafffile.Names(),
+			MaxFile: stafffile.MaxFile,
+			Heads:   []string{"Username", "Name", "Email", "Role", "Departments"},
+			plan:    planStaff,
+			undo:    undoItems,
+		}
+	case desk.ImportedQuestions:
+		return questionsKind()
+	case desk.ImportedPatrons:
+		return Kind{
+			Noun:    "person",
+			Names:   directory.Names(),
+			MaxFile: directory.MaxFile,
+			Heads:   []string{"Name", "Email", "Phone", "Library card", "Group"},
+			plan:    planPatrons,
+		}
+	}
+
+	return Kind{
+		Noun:    "chat",
+		Names:   conversationfile.Names(),
+		MaxFile: conversationfile.MaxFile,
+		Heads:   []string{"Started", "Patron", "Department", "Messages"},
+		plan:    planConversations,
+		undo:    func(id string) desk.Command { return &desk.UndoImport{ID: id} },
+	}
+}
+
+// Desk gives an import access to the desk, with the permissions of Actor.
+type Desk struct {
+	Store   desk.Store
+	Actor   desk.Actor
+	Do      func(context.Context, desk.Command) (desk.Reply, error) // commits a command as Actor
+	Patrons Patrons                                                 // nil if there is no directory
+	Files   desk.Blobs                                              // stores FAQ images and import files
+	Web     *http.Client                                            // downloads FAQ images; see NewPictureClient
+}
+
+// Patrons is the patron directory.
+type Patrons interface {
+	File(ctx context.Context, actor desk.Actor, library string) (string, error)
+	Replace(ctx context.Context, actor desk.Actor, library string, file []byte) error
+}
+
+func (d *Desk) view(ctx context.Context, f func(desk.Reader) error) error {
+	return d.Store.View(ctx, d.Actor, f)
+}
+
+// File is a file to import. The embedded Import holds the parsing options and need not be stored.
+type File struct {
+	desk.Import
+	Body  io.Reader // ideally a *Body or *bytes.Buffer, whose length is known; a buffer is consumed
+	Owner string    // saved replies only: the owning account, or "" for shared replies
+	Table bool      // FAQs only: parse as a table instead of detecting the format
+
+	Review bool // the user sees the mapping first, so uncertain values are not preselected
+
+	Library string // patrons only: the target library, or "" for the actor's
+
+	CopyPictures bool // FAQs only: download the images that are on other sites
+}
+
+// columnOverrides returns the choices that the user made for columns and values.
+func columnOverrides(i *desk.Import) sheet.Given { return sheet.GivenFrom(i.Columns) }
+
+// Body is a file of known size, which lets parsers allocate exactly the memory needed.
+type Body struct {
+	io.ReadSeekCloser
+	Size int64
+}
+
+// Len returns the length in bytes.
+func (b *Body) Len() int { return int(b.Size) }
+
+// Open opens an import's stored file.
+func Open(ctx context.Context, files desk.Blobs, i *desk.Import) (*Body, error) {
+	f, size, err := files.Open(ctx, i.File)
+	if err != nil {
+		return nil, fmt.Errorf("open the file of an import: %w", err)
+	}
+	return &Body{f, size}, nil
+}
+
+// NewID returns a unique import ID. IDs sort chronologically.
+func NewID(now time.Time) string {
+	return now.UTC().Format("20060102T150405.000") + "-" + rand.Text()[:6]
+}
+
+// FileError reports a problem with the file's contents, as opposed to a failure of the desk.
+type FileError struct{ err error }
+
+func (e *FileError) Error() string { return e.err.Error() }
+func (e *FileError) Unwrap() error { return e.err }
+
+// Read plans an import without changing anything. On a *FileError that mapping the columns could
+// fix, the returned Plan lists the columns.
+func (d *Desk) Read(ctx context.Context, kind desk.ImportKind, f *File) (*Plan, error) {
+	f.ID = cmp.Or(f.ID, NewID(time.Now()))
+	return KindOf(kind).plan(ctx, d, f)
+}

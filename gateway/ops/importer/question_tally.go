@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package importer
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"refdesk/cluster/desk"
+	"refdesk/cluster/desk/rota"
+	"refdesk/gateway/format/rotafile"
+	"refdesk/gateway/format/sheet"
+)
+
+// tally holds what is known about a file whose rows or cells are numbers of questions.
+type tally struct {
+	counted    bool     // the file is a tally sheet
+	grid       string   // see sheet.Table.GridKind
+	uses24Hour bool     // one of the grid's times is on the 24-hour clock
+	doubtful   []string // how the grid's times without am or pm were read
+
+	wrongTotals []wrongTotal
+}
+
+// wrongTotal is a column of counts that is headed as a total, but is not the sum of the others.
+type wrongTotal struct {
+	sheet.Column
+	line int // the first on which it differs
+}
+
+// gridFields maps each kind of heading to the field that receives it. A day keeps a field of its own,
+// because a weekday also needs the row's date.
+var gridFields = map[string]string{
+	sheet.DayHeading:     sheet.DayHeading,
+	sheet.TimeHeading:    "time",
+	sheet.TopicHeading:   "topic",
+	sheet.ChannelHeading: "channel",
+}
+
+// totalColumnDoubt is about the columns in tally.wrongTotals.
+var totalColumnDoubt = sheet.Doubt{ID: "total-column", Options: []sheet.Option{
+	{ID: "ignore", Label: "Count only the other columns"},
+	{ID: answerCount, Label: "Count it as further questions"},
+}}
+
+// answerCount is the option that counts what may be a sum.
+const answerCount = "count"
+
+// prepare unpivots a grid, and keeps a total from being added to its parts. It returns remarks on the
+// columns that are counted.
+func (y *tally) prepare(t *sheet.Table, given sheet.Given) (remarks []string, err error) {
+	y.grid, err = t.GridKind()
+	if err != nil {
+		return nil, err
+	}
+
+	_, columns := t.Sample()
+	columns = slices.DeleteFunc(columns, func(c sheet.SampledColumn) bool { return c.Holds != cmp.Or(y.grid, "count") })
+	parts := slices.DeleteFunc(slices.Clone(columns), func(c sheet.SampledColumn) bool { return isTotalHeading(c.Heading) })
+	totals := slices.DeleteFunc(slices.Clone(columns), func(c sheet.SampledColumn) bool { return len(parts) == 0 || !isTotalHeading(c.Heading) })
+
+	var added []string
+	for _, c := range columns {
+		if len(parts) == 0 || !isTotalHeading(c.Heading) {
+			added = append(added, c.Heading)
+		}
+	}
+
+	for i, line := range firstWrongSums(t, totals, parts) {
+		c := totals[i]
+		if line == 0 {
+			t.Remap(c, "")
+			remarks = append(remarks, fmt.Sprintf("«%.60s» is not counted, because it is the total of the other columns", c.Heading))
+			continue
+		}
+
+		y.wrongTotals = append(y.wrongTotals, wrongTotal{c.Column, line})
+		if given.Answer(totalColumnDoubt) == answerCount {
+			added = append(added, c.Heading)
+		} else {
+			t.Remap(c, "")
+		}
+	}
+
+	y.counted = len(added) > 0
+	if y.grid != "" {
+		t.Unpivot(y.grid, gridFields[y.grid], "count")
+	} else if len(added) > 1 {
+		remarks = append(remarks, fmt.Sprintf("the numbers under «%.300s» are added up; ignore any column that includes another", strings.Join(added, "», «")))
+	}
+	return remarks, nil
+}
+
+// askAboutTotals adds a doubt if a counted total is not the sum of the other columns.
+func (f *questionFile) askAboutTotals(given sheet.Given) {
+	if len(f.wrongTotals) == 0 {
+		return
+	}
+
+	// The page posts the report's columns as the user's choices. As ignored ones, they would end the doubt.
+	var headings []string
+	for _, total := range f.wrongTotals {
+		headings = append(headings, total.Heading)
+		f.Unread = slices.DeleteFunc(f.Unread, func(heading string) bool { return heading == total.Heading })
+		if i := slices.Index(f.Columns, sheet.Column{Heading: total.Heading}); i >= 0 {
+			f.Columns[i] = total.Column
+		}
+	}
+
+	d := totalColumnDoubt
+	d.Cause = fmt.Sprintf("«%.300s» differs from the sum of the other columns, first on line %d", strings.Join(headings, "», «"), f.wrongTotals[0].line)
+	f.Ask(given, d)
+}
+
+// isTotalHeading reports whether a column is headed as a total. "Morning subtotal" is not, since it is often
+// the only count of its questions.
+func isTotalHeading(heading string) bool {
+	return sheet.NamesTotal(heading) || sheet.Key(heading) == "subtotal"
+}
+
+// firstWrongSums returns, for each total, the first line on which it is not the sum of the parts, or 0.
+func firstWrongSums(t *sheet.Table, totals, parts []sheet.SampledColumn) []int {
+	if len(totals) == 0 {
+		return nil
+	}
+
+	lines := make([]int, len(totals))
+	for row := range t.Peek() {
+		sum := 0
+		for _, part := range parts {
+			sum += countIn(part.In(row))
+		}
+
+		for i, total := range totals {
+			if lines[i] == 0 && countIn(total.In(row)) != sum {
+				lines[i] = row.Line
+			}
+		}
+	}
+	return lines
+}
+
+// countIn returns the number of questions in a cell, or 0 if it holds anything else.
+func countIn(cell string) int {
+	m := wholeNumber.FindStringSubmatch(cell)
+	if m == nil {
+		return 0
+	}
+
+	n, _ := strconv.Atoi(m[1]) // the pattern guarantees the syntax
+	return n
+}
+
+// adviseOnCounts says how to count the unmapped columns of numbers.
+func (f *questionFile) adviseOnCounts(headings []string) {
+	if len(headings) == 0 {
+		return
+	}
+	if len(headings) == 1 {
+		f.Note(0, "each row counts as one question; if «%.60s» is a number of questions, map it to count", headings[0])
+		return
+	}
+
+	parts := slices.DeleteFunc(slices.Clone(headings), isTotalHeading)
+	totals := "totals"
+	if len(parts) == 0 {
+		parts = headings
+	} else if i := slices.IndexFunc(headings, isTotalHeading); i >= 0 {
+		totals = fmt.Sprintf("«%s»", headings[i])
+	}
+
+	f.Note(0, "each row counts as one question; if this is a tally sheet, map each column of counts («%.600s») to %q, %q, %q or %q, "+
+		"whichever its heading is, and leave %s ignored",
+		strings.Join(parts, "», «"), sheet.TopicHeading, sheet.ChannelHeading, sheet.TimeHeading, sheet.DayHeading, totals)
+}
+
+// timestamp returns when a row's questions were asked, for rota.ParseMoment. In a grid, a time range
+// stands for its start.
+func (f *questionFile) timestamp(row sheet.Row) (string, error) {
+	if f.grid == "" {
+		return askedAt(row), nil
+	}
+
+	const maxListed = 24
+
+	date, _ := sheet.SplitTimestamp(row, "date")
+	label := row.Cell("time")
+	if f.grid == sheet.DayHeading {
+		day, warning, err := rotafile.GridDate(row.Cell(sheet.DayHeading), date, f.dates)
+		if err != nil {
+			return "", err
+		}
+		if warning != "" {
+			f.noteOnce(sheet.Row{}, "%s", warning)
+		}
+		date = day
+	} else if label == "" || rota.IsDate(label) {
+		return askedAt(row), nil
+	}
+	if date == "" || label == "" {
+		return date, nil
+	}
+
+	minute, doubtful, err := rotafile.GridStart(desk.CutBytes(label, rota.MaxDate), f.uses24Hour)
+	reading := fmt.Sprintf("«%.40s» at %s", label, rota.Clock(minute))
+	if doubtful && len(f.doubtful) < maxListed && !slices.Contains(f.doubtful, reading) {
+		f.doubtful = append(f.doubtful, reading)
+	}
+	return date + " " + rota.Clock(minute), err
+}
