@@ -10,6 +10,7 @@ import (
 	"refdesk/bridge/mail"
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/locale"
+	"refdesk/cluster/lib/richtext"
 )
 
 // emailBody is the content of a ticket's email, in both alternatives.
@@ -52,7 +53,7 @@ func (t *thread) writeBody(d *mail.Draft, lang *locale.Language) {
 // answerBody returns a staff member's text and signature.
 func (t *thread) answerBody(picture func(name string) string) emailBody {
 	e := t.entry
-	body := emailBody{locale.MessageText(e.Text, e.Formatted), asHTML(e.Text, e.Formatted, picture)}
+	body := emailBody{richtext.Text(e.Text, e.Formatted), asHTML(e.Text, e.Formatted, picture)}
 	if t.author == "" {
 		return body
 	}

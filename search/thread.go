@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/locale"
+	"refdesk/cluster/lib/richtext"
 )
 
 // Keys of a ticket's documents.
@@ -146,7 +146,7 @@ func (t *thread) authorOf(e *desk.TicketEntry, role string) author {
 	return a
 }
 
-func plainText(e *desk.TicketEntry) string { return locale.MessageText(e.Text, e.Formatted) }
+func plainText(e *desk.TicketEntry) string { return richtext.Text(e.Text, e.Formatted) }
 
 // ticketDoc is like chatDoc for a thread.
 func (t *thread) ticketDoc() Doc {

@@ -11,23 +11,3 @@ import "refdesk/cluster/lib/richtext"
 func MessageHTML(text string, formatted bool, picture func(name string) string) string {
 	return IsolatePhones(richtext.HTML(richtext.Message{Text: text, Formatted: formatted, Picture: picture}))
 }
-
-// MessageText returns a ticket message as plain text, without the markup of a formatted one.
-func MessageText(text string, formatted bool) string {
-	if formatted {
-		return richtext.Plain(text)
-	}
-	return text
-}
-
-// MessageMarkdown returns a message as Markdown for an FAQ, escaped so that it reads the same.
-func MessageMarkdown(text string, formatted bool) string {
-	return richtext.Markdown(richtext.Message{Text: text, Formatted: formatted})
-}
-
-// TextPart is a run of plain text or a URL.
-type TextPart = richtext.Part
-
-// SplitLinks splits plain text into URLs and the text between them. It recognises the punctuation of
-// all patron languages.
-func SplitLinks(text string) []TextPart { return richtext.SplitLinks(text) }

@@ -48,6 +48,14 @@ func HTML(m Message) string {
 	return out.String()
 }
 
+// Text returns a message as plain text, without the markup of a formatted one.
+func Text(text string, formatted bool) string {
+	if formatted {
+		return Plain(text)
+	}
+	return text
+}
+
 // Plain returns formatted text without its markup. Links become "text <url>".
 func Plain(formatted string) string {
 	lines := strings.Split(formatted, "\n")

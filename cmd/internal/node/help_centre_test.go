@@ -25,7 +25,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/lib/testenv"
 	"refdesk/cmd/internal/node/adminapi"
-	"refdesk/gateway/web/staff/admin"
+	"refdesk/gateway/ops/export"
 )
 
 // fetchPublic gets a path from a host without signing in. It follows no redirects.
@@ -301,8 +301,8 @@ func TestFAQProposalIsExportedAndErased(t *testing.T) {
 
 	var archive bytes.Buffer
 	store := d.node.ReplicatedStore()
-	export := admin.Export{Store: store, Files: store.Files, Patrons: emptyDirectory{}}
-	_, err := export.Write(t.Context(), desk.StaffActor("admin", ""), email, &archive)
+	exporter := export.Exporter{Store: store, Files: store.Files, Patrons: emptyDirectory{}}
+	_, err := exporter.WritePerson(t.Context(), desk.StaffActor("admin", ""), email, &archive)
 	d.must(err)
 	z, err := zip.NewReader(bytes.NewReader(archive.Bytes()), int64(archive.Len()))
 	d.must(err)

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/locale"
+	"refdesk/cluster/lib/richtext"
 )
 
 var (
@@ -42,7 +42,7 @@ func FromCell(cell string) (source string, doubtful bool) {
 // addWatchURLs follows each video player's URL in plain text with that of its page, as Text does.
 func addWatchURLs(plain string) string {
 	var b strings.Builder
-	for _, part := range locale.SplitLinks(plain) {
+	for _, part := range richtext.SplitLinks(plain) {
 		b.WriteString(part.Text)
 		if page := watchURL(addressTarget(part.Text)); page != "" {
 			b.WriteString(" (" + page + ")")

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"refdesk/cluster/desk/locale"
+	"refdesk/cluster/lib/richtext"
 )
 
 // The editor shows bare web and email addresses as text, and the renderer links them. An escape within
@@ -84,7 +84,7 @@ func markAddresses(l line) {
 	}
 
 	offset := 0
-	for _, part := range locale.SplitLinks(l.text()) {
+	for _, part := range richtext.SplitLinks(l.text()) {
 		if part.Link && addressTarget(part.Text) != "" {
 			mark(offset, part.Text)
 		} else {

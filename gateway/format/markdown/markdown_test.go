@@ -12,7 +12,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"refdesk/cluster/desk/locale"
+	"refdesk/cluster/lib/richtext"
 )
 
 func TestSearchSyntaxSurvives(t *testing.T) {
@@ -97,7 +97,7 @@ func TestMessageReadsTheSameAsFAQ(t *testing.T) {
 
 	rapid.Check(t, func(t *rapid.T) {
 		message := strings.Join(rapid.SliceOfN(piece, 1, 15).Draw(t, "pieces"), "")
-		source := locale.MessageMarkdown(message, false)
+		source := richtext.Markdown(richtext.Message{Text: message, Formatted: false})
 		if got := Text(source, ""); !slices.Equal(strings.Fields(got), strings.Fields(message)) {
 			t.Fatalf("%q reads %q, want %q", source, got, message)
 		}

@@ -12,10 +12,10 @@ import (
 	"github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/text"
 
-	"refdesk/cluster/desk/locale"
+	"refdesk/cluster/lib/richtext"
 )
 
-// bareURLs links the URLs that locale.SplitLinks finds, so that nothing within them is taken for
+// bareURLs links the URLs that richtext.SplitLinks finds, so that nothing within them is taken for
 // markup.
 type bareURLs struct{}
 
@@ -76,7 +76,7 @@ func findURLs(source string) (urls []text.Segment) {
 	source = urlTerminator.ReplaceAllStringFunc(source, func(s string) string { return strings.Repeat(" ", len(s)) })
 
 	start := 0
-	for _, part := range locale.SplitLinks(source) {
+	for _, part := range richtext.SplitLinks(source) {
 		if part.Link {
 			urls = append(urls, text.NewSegment(start, start+len(part.Text)))
 		}

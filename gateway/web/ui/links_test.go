@@ -15,6 +15,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"refdesk/cluster/desk/locale"
+	"refdesk/cluster/lib/richtext"
 	"refdesk/cluster/lib/testenv"
 )
 
@@ -67,7 +68,7 @@ func TestMessagesLinkWWW(t *testing.T) {
 func TestSplitLinks(t *testing.T) {
 	for text, want := range linkCases {
 		var links, all []string
-		for _, part := range locale.SplitLinks(text) {
+		for _, part := range richtext.SplitLinks(text) {
 			all = append(all, part.Text)
 			if part.Link {
 				links = append(links, part.Text)

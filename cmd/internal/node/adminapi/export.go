@@ -17,7 +17,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cmd/internal/node/jobs"
 	"refdesk/cmd/internal/node/replica"
-	"refdesk/gateway/web/staff/admin"
+	"refdesk/gateway/ops/export"
 )
 
 // PersonArgs identifies a patron by email address.
@@ -25,23 +25,23 @@ type PersonArgs struct{ Email string }
 
 // ExportResult counts the records exported for a person or a library.
 type ExportResult struct {
-	admin.ExportTally
+	export.Tally
 	File string // path of the archive, valid until the job ends
 }
 
 func (s *Server) exportPerson(_ context.Context, a PersonArgs) (jobs.State, error) {
-	return s.export("person", strings.TrimSpace(a.Email), admin.Export.Write)
+	return s.export("person", strings.TrimSpace(a.Email), export.Exporter.WritePerson)
 }
 
 func (s *Server) exportLibrary(_ context.Context, id string) (jobs.State, error) {
-	return s.export("library", strings.ToLower(id), admin.Export.WriteLibrary)
+	return s.export("library", strings.ToLower(id), export.Exporter.WriteLibrary)
 }
 
 // export starts a job that writes an archive for the client to copy. The archive is in
 // cluster.SavingDir, which is emptied at startup and which erasures wait on.
 func (s *Server) export(
 	of, name string,
-	write func(admin.Export, context.Context, desk.Actor, string, io.Writer) (admin.ExportTally, error),
+	write func(export.Exporter, context.Context, desk.Actor, string, io.Writer) (export.Tally, error),
 ) (jobs.State, error) {
 	return s.jobs.Start(func(ctx context.Context, report jobs.Reporter) (any, func(), error) {
 		report("collect the records", 0, 0)
@@ -56,7 +56,7 @@ func (s *Server) export(
 		}
 
 		drop := func() { _ = os.Remove(f.Name()) }
-		x := admin.Export{Store: s.Store, Files: s.Store.Files, Patrons: s.Directory}
+		x := export.Exporter{Store: s.Store, Files: s.Store.Files, Patrons: s.Directory}
 		t, err := write(x, ctx, replica.Admin(), name, f)
 		if err = errors.Join(err, f.Close()); err == nil {
 			err = s.Store.DoAsAdmin(ctx, &desk.NoteAccess{What: desk.AuditExported, Of: of})

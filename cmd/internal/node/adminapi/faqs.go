@@ -13,6 +13,7 @@ import (
 	"refdesk/cmd/internal/ctl"
 	"refdesk/cmd/internal/node/replica"
 	"refdesk/gateway/format/faqfile"
+	"refdesk/gateway/ops/faqops"
 	"refdesk/gateway/ops/importer"
 )
 
@@ -31,7 +32,7 @@ const maxPageBytes = 256 << 10
 
 // addFAQ creates an FAQ.
 func (s *Server) addFAQ(ctx context.Context, q desk.FAQ) (any, error) {
-	return nil, s.manager().AddFAQ(ctx, q)
+	return nil, faqops.Ops{Commit: s.manager().Submit}.Create(ctx, q, 0)
 }
 
 // listFAQs returns a page of the FAQs.

@@ -7,6 +7,7 @@ import (
 	"errors"
 
 	"refdesk/cluster/desk"
+	"refdesk/gateway/ops/faqops"
 )
 
 var errDemoOnly = errors.New("sample data is only for the demo")
@@ -27,7 +28,7 @@ func (s *Server) sampleFAQUsage(ctx context.Context, q desk.FAQ) (any, error) {
 			return nil, err
 		}
 	}
-	return nil, s.manager().SetFAQReview(ctx, q.Slug, q.Owner, q.ReviewDue)
+	return nil, faqops.Ops{Commit: s.manager().Do}.SetReview(ctx, q.Slug, q.Owner, q.ReviewDue)
 }
 
 // featureSampleFAQ features an FAQ on the help centre's home page.

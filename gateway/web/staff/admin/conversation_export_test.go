@@ -16,7 +16,7 @@ import (
 	"refdesk/cluster/desk/desktest"
 	"refdesk/gateway/console"
 	"refdesk/gateway/ops/directory"
-	"refdesk/gateway/web/staff/admin"
+	"refdesk/gateway/ops/export"
 	"refdesk/gateway/web/staff/internal/stafftest"
 )
 
@@ -146,13 +146,13 @@ func TestExportOmitsNoStoreChats(t *testing.T) {
 			return err
 		})
 
-		x := admin.Export{
+		x := export.Exporter{
 			Store:   l.Store,
 			Files:   new(desktest.Blobs),
 			Patrons: directory.New("n0", l.Store, new(desktest.Blobs)),
 		}
 
-		if tally, err := x.Write(t.Context(), desk.StaffActor("rosa", ""), "zyta@patron.test", io.Discard); err != nil || tally.Chats != 2 {
+		if tally, err := x.WritePerson(t.Context(), desk.StaffActor("rosa", ""), "zyta@patron.test", io.Discard); err != nil || tally.Chats != 2 {
 			t.Errorf("%s: patron export = %+v, %v; want 2 chats", when, tally, err)
 		}
 	}

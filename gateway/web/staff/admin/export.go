@@ -3,8 +3,6 @@
 package admin
 
 import (
-	"context"
-	"io"
 	"net/http"
 	"path"
 	"time"
@@ -13,24 +11,6 @@ import (
 	"refdesk/gateway/ops/export"
 	"refdesk/gateway/web/staff/session"
 )
-
-// Export gives callers outside gateway, such as the CLI, access to the exporter's archives.
-type Export export.Exporter
-
-// ExportTally summarizes the contents of an archive.
-type ExportTally export.Tally
-
-// Write writes a ZIP archive of the records that belong to the person with an email address.
-func (x Export) Write(ctx context.Context, actor desk.Actor, email string, w io.Writer) (ExportTally, error) {
-	tally, err := export.Exporter(x).WritePerson(ctx, actor, email, w)
-	return ExportTally(tally), err
-}
-
-// WriteLibrary writes a ZIP archive of the library's data that actor may read.
-func (x Export) WriteLibrary(ctx context.Context, actor desk.Actor, id string, w io.Writer) (ExportTally, error) {
-	tally, err := export.Exporter(x).WriteLibrary(ctx, actor, id, w)
-	return ExportTally(tally), err
-}
 
 // ChatsFile handles GET /chats.csv and /chats.json: the chats of a period with their messages.
 func (p *Pages) ChatsFile(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
@@ -91,7 +71,7 @@ func (p *Pages) LibraryFile(w http.ResponseWriter, r *http.Request, who *session
 	p.NoteExport(r.Context(), who, "library")
 	setDownloadHeaders(w, l.ID+".zip", "application/zip")
 	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(time.Hour)) // unsupported by test recorders
-	if _, err := (Export{Store: p.Store, Files: p.deps.Files}).WriteLibrary(r.Context(), who.Actor, l.ID, w); err != nil {
+	if _, err := (export.Exporter{Store: p.Store, Files: p.deps.Files}).WriteLibrary(r.Context(), who.Actor, l.ID, w); err != nil {
 		p.abortExport(r, who, "library", err)
 	}
 	return nil

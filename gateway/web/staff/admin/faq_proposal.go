@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/locale"
+	"refdesk/cluster/lib/richtext"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 	"refdesk/gateway/wording"
@@ -137,7 +137,7 @@ func (data *proposalData) prefill(rd desk.Reader) error {
 
 // replyMarkdown converts a reply to part of an answer. It masks first, since escapes could hide a name.
 func (data *proposalData) replyMarkdown(rd desk.Reader, text string, formatted bool) string {
-	return locale.MessageMarkdown(rd.MaskPatron(data.Number, text), formatted)
+	return richtext.Markdown(richtext.Message{Text: rd.MaskPatron(data.Number, text), Formatted: formatted})
 }
 
 func (data *proposalData) readChat(rd desk.Reader) (question string, replies []string, err error) {

@@ -10,6 +10,7 @@ import (
 
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/rota"
+	"refdesk/gateway/ops/faqops"
 	"refdesk/gateway/web/staff/form"
 	"refdesk/gateway/web/staff/session"
 )
@@ -93,7 +94,7 @@ func (p *Pages) MarkFAQReviewed(w http.ResponseWriter, r *http.Request, who *ses
 	}
 
 	next := p.nextReview(zone)
-	err = p.Manager(who.Actor).SetFAQReview(r.Context(), q.Slug, q.Owner, desk.At(next))
+	err = faqops.Ops{Commit: p.Manager(who.Actor).Do}.SetReview(r.Context(), q.Slug, q.Owner, desk.At(next))
 	if session.Refusal(err, desk.NotAllowed) != nil {
 		return p.Done(w, r, "/faqs/"+q.Slug, "Nothing was changed. Only the FAQ’s owner or a lead of its library can mark it as reviewed.")
 	}

@@ -13,7 +13,7 @@ import (
 	"refdesk/cluster/desk"
 	"refdesk/cluster/desk/desktest"
 	"refdesk/gateway/ops/directory"
-	"refdesk/gateway/web/staff/admin"
+	"refdesk/gateway/ops/export"
 	"refdesk/gateway/web/staff/internal/stafftest"
 )
 
@@ -56,7 +56,7 @@ func TestPersonExport(t *testing.T) {
 	}
 
 	var archive bytes.Buffer
-	tally, err := admin.Export{Store: l.Store, Files: files, Patrons: people}.Write(t.Context(), admins, "ADA@patron.test", &archive)
+	tally, err := export.Exporter{Store: l.Store, Files: files, Patrons: people}.WritePerson(t.Context(), admins, "ADA@patron.test", &archive)
 	if err != nil || tally.Chats != 1 || tally.Tickets != 1 || tally.Files != 1 || tally.Directory != 1 || len(tally.Missing) > 0 {
 		t.Fatalf("export = %+v, %v; want one chat, ticket, file and directory entry", tally, err)
 	}
@@ -96,7 +96,7 @@ func TestPersonExport(t *testing.T) {
 		t.Error("the export includes another patron's data")
 	}
 
-	_, err = admin.Export{Store: l.Store, Files: files, Patrons: people}.Write(t.Context(), desk.StaffActor("lena", ""), "ada@patron.test", io.Discard)
+	_, err = export.Exporter{Store: l.Store, Files: files, Patrons: people}.WritePerson(t.Context(), desk.StaffActor("lena", ""), "ada@patron.test", io.Discard)
 	if err == nil {
 		t.Error("a lead can export a patron's data")
 	}

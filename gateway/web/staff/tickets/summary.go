@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/locale"
+	"refdesk/cluster/lib/richtext"
 	"refdesk/gateway/console"
 	"refdesk/gateway/ops/ticketops"
 	"refdesk/gateway/ops/triage"
@@ -51,7 +51,7 @@ func readPreview(rd desk.Reader, t *desk.Ticket) string {
 			continue
 		}
 
-		text := wording.FirstWords(locale.MessageText(e.Body(), e.Formatted), previewRunes)
+		text := wording.FirstWords(richtext.Text(e.Body(), e.Formatted), previewRunes)
 		switch {
 		case text == "" || text == t.Subject || e.MayRepeat:
 			return ""

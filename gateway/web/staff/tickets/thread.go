@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/locale"
+	"refdesk/cluster/lib/richtext"
 	"refdesk/gateway/wording"
 )
 
@@ -58,5 +58,5 @@ func (x *entryView) needsAction() bool {
 
 func (x *entryView) fold() {
 	x.Folded = true
-	x.Summary = wording.FirstWords(locale.MessageText(x.Text, x.Formatted), summaryRunes)
+	x.Summary = wording.FirstWords(richtext.Text(x.Text, x.Formatted), summaryRunes)
 }

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"refdesk/cluster/desk"
-	"refdesk/cluster/desk/locale"
+	"refdesk/cluster/lib/richtext"
 	"refdesk/gateway/ops/ticketops"
 	"refdesk/gateway/web"
 	"refdesk/gateway/web/staff/form"
@@ -146,7 +146,7 @@ func (p *Pages) readNewEntries(rd desk.Reader, t *ticketData) {
 	}
 
 	for _, e := range rd.News(t.Ticket, since) {
-		e.Text = wording.Cut(locale.MessageText(e.Text, e.Formatted), newEntryRunes) // the thread has all of it
+		e.Text = wording.Cut(richtext.Text(e.Text, e.Formatted), newEntryRunes) // the thread has all of it
 		t.News = append(t.News, p.entryView(rd, t, e))
 	}
 }
