@@ -13,56 +13,32 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the generated parts of the documentation")
 
-// layer is one row of the layer diagram. A pattern ending in /** includes subpackages.
+// layer is one row of the layer diagram. A package belongs to the layer with the longest prefix that
+// covers its path.
 type layer struct {
+	column      string // layers of different columns never import each other; "" spans all columns
 	description string
-	patterns    []string
+	prefixes    []string
 }
 
 // layers returns the layers, lowest first. Both the import check and the diagram use it.
 func layers() []layer {
 	return []layer{
-		{"the domain; standard library only", []string{"cluster/desk", "cluster/desk/internal/mask"}},
-		{"system utilities: disk, goroutines, child processes, outbound requests", []string{
-			"cluster/lib/disk", "cluster/lib/lifetime", "cluster/lib/sandbox", "cluster/lib/egress",
-		}},
-		{"opening hours and shifts, import formats, locales, photos, the manual", []string{
-			"cluster/desk/locale", "gateway/format/photo", "cluster/desk/rota", "cluster/lib/safelink", "gateway/format/sheet",
-			"gateway/format/faqfile", "gateway/format/savedreplyfile", "gateway/format/stafffile",
-			"gateway/format/conversationfile", "gateway/format/internal/htmltext",
-			"cluster/lib/richtext", "gateway/format/htmlparse", "cluster/lib/unlabelled", "docs",
-		}},
-		{"pure helpers for the domain and the front ends", []string{
-			"gateway/ops/faqops", "gateway/ops/colleague", "gateway/format/markdown",
-			"cluster/desk/desktest", "cluster/lib/testenv", "cluster/wire", "gateway/wording", "gateway/console",
-			"cluster/desk/internal/ruletest",
-			"gateway/ops/practice", "gateway/ops/danger", "gateway/auth/kdf", "gateway/format/xmpp/element", "bridge/mail",
-			"bridge/webhook/target", "search/query", "gateway/ops/triage", "gateway/ops/ticketops", "gateway/wording/searchtext",
-			"gateway/ops/stats", "gateway/ops/mention", "gateway/ops/readaudit", "gateway/ops/redaction",
-			"gateway/ops/activity", "gateway/ops/audience",
-		}},
-		{"replication and storage; code shared by front ends", []string{
-			"cluster", "cluster/membership", "cluster/internal/blobsync", "cluster/consensus", "cluster/raftlog",
-			"cluster/internal/snapshot", "cluster/store", "cluster/peer", "cluster/blob", "cluster/backup",
-			"cluster/convert", "cluster/internal/seal", "cluster/sim", "gateway/xmpp", "search/analysis", "search/faq", "search/meaning",
-			"search/extract", "search/internal/minilm", "bridge/maildial", "gateway/notify/notice",
-		}},
-		{"the front ends", []string{
-			"gateway", "gateway/limit", "gateway/auth", "gateway/ops/directory", "gateway/ops/importer",
-			"gateway/ops/adminops", "gateway/notify/push/**", "gateway/auth/signon/**", "gateway/web/**", "gateway/xmpp/c2s",
-			"gateway/xmpp/room", "gateway/xmpp/router", "gateway/xmpp/component", "gateway/xmpp/xmpptest",
-			"bridge", "bridge/inbox", "bridge/smtpclient", "bridge/oauth", "bridge/selftest", "bridge/webhook",
-			"bridge/sms", "bridge/mailtest", "search", "gateway/ops/export",
-		}},
-		{"assembly, tools and end-to-end tests", []string{"cmd/internal/**"}},
-		{"main", []string{"cmd/refdesk"}},
+		{"", "the domain; standard library only", []string{"cluster/desk"}},
+		{"", "shared by everyone", []string{"cluster/lib", "cluster/desk/locale", "cluster/desk/rota", "cluster/desk/desktest", "docs"}},
+		{"cluster", "replication and storage", []string{"cluster"}},
+		{"search", "the search index", []string{"search"}},
+		{"bridge", "email, SMS and webhooks", []string{"bridge"}},
+		{"gateway", "files, text and limits", []string{"gateway/format", "gateway/wording", "gateway/limit"}},
+		{"gateway", "who is asking", []string{"gateway/auth"}},
+		{"gateway", "shared operations", []string{"gateway/ops"}},
+		{"gateway", "what staff type and read", []string{"gateway/console"}},
+		{"gateway", "delivers events", []string{"gateway/notify"}},
+		{"gateway", "protocols and pages", []string{"gateway/web", "gateway/xmpp"}},
+		{"", "assembles a node; tools and end-to-end tests", []string{"cmd/internal"}},
+		{"", "the CLI", []string{"cmd/refdesk"}},
 	}
 }
-
-const (
-	maxSharedLayer = 2 // the highest layer that every front end may import
-	frontEndLayer  = 5
-)
 
 // testOnly names the packages that only tests import.
 func testOnly() []string {
@@ -75,51 +51,64 @@ func testOnly() []string {
 	}
 }
 
-// matchesPattern reports whether a package path matches a pattern from the layer table.
-func matchesPattern(pattern, path string) bool {
-	base, recursive := strings.CutSuffix(pattern, "/**")
-	return path == base || (recursive && strings.HasPrefix(path, base+"/"))
+// isUnder reports whether a package is one of the folders, or lies below one.
+func isUnder(path string, folders ...string) bool {
+	return slices.ContainsFunc(folders, func(folder string) bool { return strings.HasPrefix(path+"/", folder+"/") })
 }
 
 // layerOf returns a package's layer, or -1 if it has none.
 func layerOf(path string) int {
+	found := -1
+	longest := 0
 	for n, l := range layers() {
-		for _, r := range l.patterns {
-			if matchesPattern(r, path) {
-				return n
+		for _, prefix := range l.prefixes {
+			if isUnder(path, prefix) && len(prefix) > longest {
+				found = n
+				longest = len(prefix)
 			}
 		}
 	}
-	return -1
+	return found
 }
 
-func topFolder(path string) string {
-	t, _, _ := strings.Cut(path, "/")
-	return t
+// staffPageOf returns the package of staff pages that path belongs to, or "".
+func staffPageOf(path string) string {
+	rest, ok := strings.CutPrefix(path, "gateway/web/staff/")
+	if !ok || isUnder(rest, "session", "form", "internal") {
+		return ""
+	}
+	page, _, _ := strings.Cut(rest, "/")
+	return page
 }
 
 // importViolation returns why package from may not import package to, or "" if it may.
 func importViolation(from, to string, inTest bool) string {
-	lf := layerOf(from)
-	lt := layerOf(to)
+	if layerOf(to) < 0 {
+		return "it is in no layer"
+	}
+
+	source := layers()[layerOf(from)]
+	target := layers()[layerOf(to)]
+	forTests := inTest || slices.Contains(testOnly(), from)
+	needsNoNode := target.column == "" || isUnder(to, "gateway/format", "gateway/wording", "bridge/webhook/target")
 
 	switch {
 	case slices.Contains(testOnly(), to):
-		if inTest || slices.Contains(testOnly(), from) {
+		if forTests {
 			return ""
 		}
 		return "only tests import it"
-	case inTest && (to == "cluster/store" || topFolder(from) == "cmd"):
+	case inTest && (to == "cluster/store" || isUnder(to, "gateway/format") || isUnder(from, "cmd")):
 		return ""
-	case lt > lf:
-		return fmt.Sprintf("it is in layer %d, above %d", lt, lf)
-	case lt == lf && topFolder(from) != topFolder(to):
-		return fmt.Sprintf("both are in layer %d, in different folders", lf)
-	case topFolder(from) != "cmd" && topFolder(from) != "cluster" && topFolder(to) != topFolder(from) && lt > maxSharedLayer:
-		return "front ends may only import layers 0 to 2 and their own top-level folder"
+	case source.column != "" && target.column != "" && source.column != target.column:
+		return "the columns meet only through desk.Store"
+	case layerOf(to) > layerOf(from):
+		return fmt.Sprintf("its layer (%s) is above the importer's (%s)", target.description, source.description)
+	case !forTests && staffPageOf(from) != "" && staffPageOf(to) != "" && staffPageOf(from) != staffPageOf(to):
+		return "packages of staff pages never import each other"
 	case strings.HasPrefix(from, nodeFolder) && to+"/" == nodeFolder:
 		return "the parts of a node declare their own dependencies"
-	case topFolder(from) == "cmd" && !strings.HasPrefix(from+"/", nodeFolder) && lt > maxSharedLayer+1 && lt <= frontEndLayer:
+	case isUnder(from, "cmd") && !strings.HasPrefix(from+"/", nodeFolder) && !needsNoNode:
 		return "only cmd/internal/node and its subpackages may import it"
 	}
 
@@ -128,8 +117,11 @@ func importViolation(from, to string, inTest bool) string {
 
 func TestImports(t *testing.T) {
 	for _, p := range packages(t) {
+		if p.path() == "gateway" && slices.Equal(p.GoFiles, []string{"doc.go"}) {
+			continue
+		}
 		if layerOf(p.path()) < 0 {
-			t.Errorf("%s is in no layer; add it to the table here, and say why in the commit", p.path())
+			t.Errorf("%s is in no layer; move it below one of the prefixes in layers", p.path())
 			continue
 		}
 
@@ -138,7 +130,8 @@ func TestImports(t *testing.T) {
 				to, own := strings.CutPrefix(i, module)
 				if !own {
 					domain, _, _ := strings.Cut(i, "/")
-					if layerOf(p.path()) == 0 && !inTest && strings.Contains(domain, ".") {
+					isDomain := layerOf(p.path()) == 0 && !slices.Contains(testOnly(), p.path())
+					if isDomain && !inTest && strings.Contains(domain, ".") {
 						t.Errorf("%s imports %s; the domain is standard library only", p.path(), i)
 					}
 					continue
@@ -169,14 +162,23 @@ func TestImportViolation(t *testing.T) {
 		{"gateway/web/widget", "cluster", false, false},
 		{"gateway/web/widget", "cluster/store", false, false},
 		{"gateway/web/widget", "cluster/store", true, true},
-		{"gateway", "cluster/wire", false, false},
+		{"gateway/notify/dispatch", "cluster/wire", false, false},
 		{"gateway/xmpp/c2s", "gateway/format/xmpp/element", false, true},
 		{"gateway/xmpp/c2s", "gateway/xmpp/xmpptest", false, false},
 		{"gateway/xmpp/c2s", "gateway/xmpp/xmpptest", true, true},
-		{"gateway", "bridge", false, false},
+		{"gateway/notify/dispatch", "bridge", false, false},
+		{"gateway/ops/stats", "gateway/console", false, false},
+		{"gateway/console", "gateway/ops/stats", false, true},
+		{"search/query", "gateway/format/sheet", false, false},
+		{"search/query", "gateway/format/sheet", true, true},
+		{"search/query", "cluster/lib/textutil", false, true},
+		{"cluster/lib/disk", "cluster/store", false, false},
+		{"gateway/web/staff/board", "gateway/web/staff/tickets", false, false},
+		{"gateway/web/staff/board", "gateway/web/staff/session", false, true},
+		{"gateway/web/staff", "gateway/web/staff/board", false, true},
 		{"cluster/desk", "cluster/desk/rota", false, false},
 		{"cluster", "cluster/store", false, true},
-		{"cluster", "gateway", false, false},
+		{"cluster", "gateway/wording", false, false},
 		{"cmd/internal/node", "gateway/xmpp/c2s", false, true},
 		{"cmd/internal/node/health", "cluster", false, true},
 		{"cmd/internal/node/health", "cmd/internal/node", false, false},
@@ -191,29 +193,14 @@ func TestImportViolation(t *testing.T) {
 	}
 }
 
-// drawLayers renders the diagram from the top down, omitting patterns that match no package.
-func drawLayers(built []pkg) string {
+// drawLayers renders the layers as a table, from the top down.
+func drawLayers() string {
 	var b strings.Builder
-	b.WriteString("```\n")
-	for n, l := range slices.Backward(layers()) {
-		var patterns []string
-		for _, r := range l.patterns {
-			if slices.ContainsFunc(built, func(p pkg) bool { return matchesPattern(r, p.path()) }) {
-				patterns = append(patterns, r)
-			}
-		}
-
-		fmt.Fprintf(&b, "%d  %s\n", n, l.description)
-		for line := range slices.Chunk(patterns, 4) {
-			fmt.Fprintf(&b, "     %s\n", strings.Join(line, "   "))
-		}
-
-		if n > 0 {
-			b.WriteString("        ↓\n")
-		}
+	b.WriteString("| Column | Packages under | Job |\n| --- | --- | --- |\n")
+	for _, l := range slices.Backward(layers()) {
+		fmt.Fprintf(&b, "| %s | `%s` | %s |\n", l.column, strings.Join(l.prefixes, "`, `"), l.description)
 	}
-
-	return b.String() + "```\n"
+	return b.String()
 }
 
 const (
@@ -223,5 +210,5 @@ const (
 
 func TestLayerDiagram(t *testing.T) {
 	file := filepath.Join(root(t), "docs/reference/code-map.md")
-	assertGenerated(t, file, diagramStart, diagramEnd, drawLayers(packages(t)))
+	assertGenerated(t, file, diagramStart, diagramEnd, drawLayers())
 }
