@@ -102,46 +102,87 @@ func compareRecords(t *testing.T, src desk.Source, records []storedRecord, renam
 	t.Logf("%d records of %d tables", len(last), len(tables))
 }
 
-// fieldNames maps the current field names of each record type to those in a release.
-type fieldNames map[reflect.Type]map[string]string
+// fieldNames maps the name of a struct in package desk, and the current name of one of its fields,
+// to the field's name in a release.
+type fieldNames map[string]map[string]string
+
+func (n fieldNames) add(kind, field, was string) {
+	if n[kind] == nil {
+		n[kind] = map[string]string{}
+	}
+	n[kind][field] = was
+}
 
 // renamedSince returns the fields that a release knows by other names.
 func renamedSince(commit string) fieldNames {
-	if commit != FirstRelease && commit != SecondRelease {
-		return nil
+	// These were renamed after 0.15.0.
+	names := fieldNames{}
+
+	if commit == FirstRelease || commit == SecondRelease {
+		names.add("Session", "FrontEnd", "Door")
+		names.add("MailAccount", "Version", "Edition")
+		names.add("MailSecret", "Version", "Edition")
+		names.add("Rota", "Version", "Edition")
+		names.add("MailAccountStatus", "Problem", "Trouble")
+		names.add("BackupStatus", "Problem", "Trouble")
+		names.add("MailFindings", "Sent", "Out")
+		names.add("MailFindings", "Arrived", "Back")
+		names.add("MailFindings", "AuthServID", "Verdicts")
 	}
-	return fieldNames{
-		reflect.TypeFor[desk.Session]():           {"FrontEnd": "Door"},
-		reflect.TypeFor[desk.MailAccount]():       {"Version": "Edition"},
-		reflect.TypeFor[desk.MailSecret]():        {"Version": "Edition"},
-		reflect.TypeFor[desk.Rota]():              {"Version": "Edition"},
-		reflect.TypeFor[desk.MailAccountStatus](): {"Problem": "Trouble"},
-		reflect.TypeFor[desk.BackupStatus]():      {"Problem": "Trouble"},
-		reflect.TypeFor[desk.MailFindings]():      {"Sent": "Out", "Arrived": "Back", "AuthServID": "Verdicts"},
-	}
+	return names
 }
 
 // decodeFields decodes the gob encoding of a release's record into the current record type.
 func decodeFields(data []byte, record reflect.Type, renamed fieldNames) (any, error) {
-	x := reflect.New(record)
-	names, ok := renamed[record]
-	if !ok {
-		return x.Interface(), gob.NewDecoder(bytes.NewReader(data)).Decode(x.Interface())
-	}
+	old := reflect.New(renamed.typeInRelease(record))
+	err := gob.NewDecoder(bytes.NewReader(data)).Decode(old.Interface())
 
-	fields := reflect.VisibleFields(record)
-	for i := range fields {
-		if name, ok := names[fields[i].Name]; ok {
-			fields[i].Name = name
+	x := reflect.New(record)
+	copyByPosition(x.Elem(), old.Elem())
+	return x.Interface(), err
+}
+
+// typeInRelease returns a type like kind whose fields, at any depth, have their earlier names.
+func (n fieldNames) typeInRelease(kind reflect.Type) reflect.Type {
+	switch kind.Kind() {
+	case reflect.Slice:
+		if elem := n.typeInRelease(kind.Elem()); elem != kind.Elem() {
+			return reflect.SliceOf(elem)
+		}
+	case reflect.Struct:
+		var fields []reflect.StructField
+		differs := false
+		for field := range kind.Fields() {
+			old := reflect.StructField{Name: field.Name, PkgPath: field.PkgPath, Type: n.typeInRelease(field.Type)}
+			if name, ok := n[kind.Name()][field.Name]; ok {
+				old.Name = name
+			}
+			differs = differs || old.Name != field.Name || old.Type != field.Type
+			fields = append(fields, old)
+		}
+		if differs {
+			return reflect.StructOf(fields)
 		}
 	}
+	return kind
+}
 
-	old := reflect.New(reflect.StructOf(fields))
-	err := gob.NewDecoder(bytes.NewReader(data)).Decode(old.Interface())
-	for i := range fields {
-		x.Elem().Field(i).Set(old.Elem().Field(i))
+// copyByPosition copies a value of the type that typeInRelease returns into one of the current type.
+func copyByPosition(to, from reflect.Value) {
+	switch {
+	case !to.CanSet(): // unexported, so gob has skipped it
+	case to.Type() == from.Type():
+		to.Set(from)
+	case to.Kind() == reflect.Struct:
+		for i := range to.NumField() {
+			copyByPosition(to.Field(i), from.Field(i))
+		}
+	case !from.IsNil():
+		to.Set(reflect.MakeSlice(to.Type(), from.Len(), from.Len()))
+		for i := range to.Len() {
+			copyByPosition(to.Index(i), from.Index(i))
+		}
 	}
-	return x.Interface(), err
 }
 
 // isTransient reports whether p is a field that the codec skips.
