@@ -144,7 +144,7 @@ func TestChatLetterLeavesFromItsLibrary(t *testing.T) {
 	r.setAccount("north", false, "reference")
 	r.setAccount("south", true, "digital")
 
-	now := desk.At(r.desk.Now())
+	now := desk.TimeOf(r.desk.Now())
 	open := []desk.Interval{{From: now.Add(-time.Hour), To: now.Add(time.Hour)}}
 	r.desk.Admin(&desk.SetCalendar{Calendar: desk.Calendar{Department: "digital", Open: open}})
 	r.desk.Admin(&desk.SetStaff{Staff: desk.Staff{Account: "sol", Name: "Sol", PublicName: "Sol", Role: desk.RoleOperator, Departments: []string{"digital"}}})

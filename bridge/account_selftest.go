@@ -183,7 +183,7 @@ func (s *mailAccounts) byID(id string) *mailAccount {
 func (s *mailAccounts) departmentAddresses(ctx context.Context) (address, other string, err error) {
 	err = s.b.view(ctx, func(r desk.Reader) error {
 		address = s.b.addressOf(r, nil, s.b.defaultDepartment(r))
-		for _, v := range r.Departments(desk.At(s.b.cfg.Now())) {
+		for _, v := range r.Departments(desk.TimeOf(s.b.cfg.Now())) {
 			if s.within(nil).forDepartment(v.ID).Address == "" && !v.Default {
 				other = v.ID + "@" + s.b.cfg.Domain
 			}

@@ -184,7 +184,7 @@ func TestNoAccountsDisablesStoredAccounts(t *testing.T) {
 func TestClientSecretExpiry(t *testing.T) {
 	now := time.Date(2026, 12, 19, 12, 0, 0, 0, time.UTC)
 	for days, want := range map[int]uint64{31: 0, 30: 30, 8: 30, 7: 7, 2: 7, 1: 1, 0: 1, -3: 1} {
-		if got := daysLeft(desk.At(now.AddDate(0, 0, days)), now); got != want {
+		if got := daysLeft(desk.TimeOf(now.AddDate(0, 0, days)), now); got != want {
 			t.Errorf("%d days before the end: %d, want %d", days, got, want)
 		}
 	}
@@ -349,7 +349,7 @@ func TestAccountProblemRaisesAlert(t *testing.T) {
 	defer end()
 
 	if err := r.b.SetAccount(t.Context(), boss, desk.MailAccount{
-		ID: "help", Address: "help@desk.test", Server: "127.0.0.1:9", SignIn: desk.MailOAuth, Client: "refdesk", TokenURL: hook.URL, SecretEnds: desk.At(r.desk.Now().Add(3 * 24 * time.Hour)),
+		ID: "help", Address: "help@desk.test", Server: "127.0.0.1:9", SignIn: desk.MailOAuth, Client: "refdesk", TokenURL: hook.URL, SecretEnds: desk.TimeOf(r.desk.Now().Add(3 * 24 * time.Hour)),
 	}, desk.MailSecrets{}); err != nil {
 		t.Fatal(err)
 	}

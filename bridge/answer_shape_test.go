@@ -37,12 +37,12 @@ func outgoingSamples(t *testing.T) map[string]mailtest.Sent {
 	date := time.Date(2026, 12, 18, 9, 14, 0, 0, time.UTC)
 
 	take := func(id, text, head string) uint64 {
-		reply, err := r.b.inbox.Receive(t.Context(), envelope(), strings.NewReader("From: Mara Test <mara@patron.test>\r\nSubject: Copies\r\nDate: "+
+		result, err := r.b.inbox.Receive(t.Context(), envelope(), strings.NewReader("From: Mara Test <mara@patron.test>\r\nSubject: Copies\r\nDate: "+
 			r.desk.Now().Format(time.RFC1123Z)+"\r\nMessage-ID: <"+id+"@patron.test>\r\n"+head+"\r\n"+text+"\r\n"))
 		if err != nil {
 			t.Fatal(err)
 		}
-		return reply.Ticket
+		return result.Ticket
 	}
 
 	add := func(name string, ticket, n uint64) string {

@@ -242,7 +242,7 @@ func (b *Bridge) Captured() bool { return b.accounts.forAddress("") == b.account
 // node returns the actor for this node's commands and reads.
 func (b *Bridge) node() desk.Actor { return desk.NodeActor(b.cfg.Node) }
 
-func (b *Bridge) propose(ctx context.Context, c desk.Command) (desk.Reply, error) {
+func (b *Bridge) propose(ctx context.Context, c desk.Command) (desk.Result, error) {
 	return b.store.Do(ctx, desk.Request{Actor: b.node(), Command: c})
 }
 

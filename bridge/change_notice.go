@@ -17,11 +17,11 @@ import (
 // writeChangeNotices queues the emails that notify staff of changes to their accounts.
 func (b *Bridge) writeChangeNotices(ctx context.Context) {
 	due := func(r desk.Reader, limit int) []*desk.ChangeNotice {
-		return r.ChangeNoticesDue(desk.At(b.cfg.Now()), limit)
+		return r.ChangeNoticesDue(desk.TimeOf(b.cfg.Now()), limit)
 	}
 	composeBatch(ctx, b, changeNoticeJob, due, func(n *desk.ChangeNotice) error {
 		err := b.writeChangeNotice(ctx, n)
-		if errors.Is(err, &desk.Error{Code: desk.Over}) {
+		if errors.Is(err, &desk.Error{Code: desk.Ended}) {
 			return nil // more changes were added meanwhile, and the next pass includes them
 		}
 		return lifetime.ItemError("account", n.Account, err)

@@ -45,7 +45,7 @@ func TestChangeNotices(t *testing.T) {
 	}
 
 	err := r.b.view(t.Context(), func(rd desk.Reader) error {
-		now := desk.At(r.cfg.Now())
+		now := desk.TimeOf(r.cfg.Now())
 		_, body, _ := strings.Cut(string(rd.MailsDue(now, 1)[0].Body), "\r\n\r\n")
 		raw, err := io.ReadAll(quotedprintable.NewReader(strings.NewReader(body)))
 		text := strings.ReplaceAll(string(raw), "\r\n", "")

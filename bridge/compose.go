@@ -85,7 +85,7 @@ func (b *Bridge) composeThread(ctx context.Context, t *thread) (err error) {
 		Ticket:    e.Ticket,
 		Entry:     e.N,
 		MessageID: t.keys.MessageID(e.Ticket, e.N, b.cfg.Domain),
-		Date:      desk.At(b.cfg.Now()),
+		Date:      desk.TimeOf(b.cfg.Now()),
 		From:      t.address,
 		Seq:       t.seq,
 	}
@@ -237,7 +237,7 @@ func (b *Bridge) addressOf(r desk.Reader, scope desk.MailScope, department strin
 	}
 
 	local := department
-	for _, v := range r.Departments(desk.At(b.cfg.Now())) {
+	for _, v := range r.Departments(desk.TimeOf(b.cfg.Now())) {
 		switch {
 		case v.Default && v.ID == department && local != "":
 			local = "help"

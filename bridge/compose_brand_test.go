@@ -27,17 +27,17 @@ func (r *rig) setTexts(receipt, footer string) {
 func (r *rig) exchange() (ticket uint64, ack, answer *mail.Message) {
 	r.t.Helper()
 	question := "From: Mara Test <mara@patron.test>\r\nSubject: Copies\r\nMessage-ID: <q@patron.test>\r\n\r\nWhat does a copy cost?\r\n"
-	reply, err := r.b.inbox.Receive(r.t.Context(), envelope(), strings.NewReader(question))
+	result, err := r.b.inbox.Receive(r.t.Context(), envelope(), strings.NewReader(question))
 	if err != nil {
 		r.t.Fatal(err)
 	}
 
 	r.b.composePending(r.t.Context())
-	n := r.answer(reply.Ticket, "Ten cents a page.")
+	n := r.answer(result.Ticket, "Ten cents a page.")
 	r.b.composePending(r.t.Context())
-	ack, _ = r.parsed(reply.Ticket, 2)
-	answer, _ = r.parsed(reply.Ticket, n)
-	return reply.Ticket, ack, answer
+	ack, _ = r.parsed(result.Ticket, 2)
+	answer, _ = r.parsed(result.Ticket, n)
+	return result.Ticket, ack, answer
 }
 
 func assertInOrder(t *testing.T, text string, want ...string) {
@@ -119,12 +119,12 @@ func TestRepliesHideBrand(t *testing.T) {
 				t.Fatal(err)
 			}
 
-			reply, err := r.b.inbox.Receive(t.Context(), envelope(), strings.NewReader(string(raw)))
-			if err != nil || reply.Ticket != ticket {
-				t.Fatalf("%s: got ticket %d, %v, want %d", c.Name, reply.Ticket, err, ticket)
+			result, err := r.b.inbox.Receive(t.Context(), envelope(), strings.NewReader(string(raw)))
+			if err != nil || result.Ticket != ticket {
+				t.Fatalf("%s: got ticket %d, %v, want %d", c.Name, result.Ticket, err, ticket)
 			}
 
-			e := r.entry(ticket, reply.Entry)
+			e := r.entry(ticket, result.Entry)
 			for line := range strings.Lines(e.FullText()) {
 				if line = strings.Trim(line, "> \n"); line != "" && strings.Contains(sent.Text, line) {
 					t.Errorf("%s: got %q with %q trimmed, want no line of our email", c.Name, e.Text, e.Trimmed)

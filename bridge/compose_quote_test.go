@@ -34,14 +34,14 @@ func TestADepartmentMayLeaveTheQuestionOut(t *testing.T) {
 func TestChatQuestionKeepsLinksOnlyForVerifiedAddress(t *testing.T) {
 	for code, want := range map[string]string{"123456": "> May I renew https://cat.example/1?", "654321": "> May I renew [link]?"} {
 		r := newRig(t)
-		asPatron := func(c desk.Command) desk.Reply {
-			reply, err := r.desk.Do(t.Context(), desk.Request{Actor: desk.PatronActor("p1"), Command: c})
+		asPatron := func(c desk.Command) desk.Result {
+			result, err := r.desk.Do(t.Context(), desk.Request{Actor: desk.PatronActor("p1"), Command: c})
 			if err != nil {
 				t.Fatal(err)
 			}
-			return reply
+			return result
 		}
-		now := desk.At(r.desk.Now())
+		now := desk.TimeOf(r.desk.Now())
 		open := []desk.Interval{{From: now.Add(-time.Hour), To: now.Add(time.Hour)}}
 		r.desk.Admin(&desk.SetCalendar{Calendar: desk.Calendar{Department: "reference", Open: open}})
 		if err := r.desk.Connect("ana"); err != nil {

@@ -17,7 +17,7 @@ type interruptedStore struct {
 	interrupt func()
 }
 
-func (s interruptedStore) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
+func (s interruptedStore) Do(ctx context.Context, r desk.Request) (desk.Result, error) {
 	s.interrupt()
 	return s.Store.Do(ctx, r)
 }

@@ -71,11 +71,11 @@ func TestAnswerInTheThread(t *testing.T) {
 			"From: Alice <alice@patron.test>", "Subject: Renewals", "Date: " + r.desk.Now().Format("Mon, 02 Jan 2006 15:04:05 -0700"), "Message-ID: " + id,
 		}, more...), "\r\n")
 
-		reply, err := r.b.inbox.Receive(t.Context(), envelope(), strings.NewReader(head+"\r\n\r\n"+text+"\r\n"))
+		result, err := r.b.inbox.Receive(t.Context(), envelope(), strings.NewReader(head+"\r\n\r\n"+text+"\r\n"))
 		if err != nil {
 			t.Fatal(err)
 		}
-		return reply.Ticket
+		return result.Ticket
 	}
 
 	ticket := in("<first@patron.test>", "May I renew <b>a book</b>?")
@@ -313,7 +313,7 @@ func TestAnswerWrittenInAChat(t *testing.T) {
 
 	gita := desk.PatronActor("gita")
 	ana := desk.StaffActor("ana", "session")
-	now := desk.At(r.desk.Now())
+	now := desk.TimeOf(r.desk.Now())
 	r.desk.Admin(&desk.SetCalendar{Calendar: desk.Calendar{Department: "reference", Open: []desk.Interval{{From: now.Add(-time.Hour), To: now.Add(time.Hour)}}}})
 	if err := r.desk.Connect("ana"); err != nil {
 		t.Fatal(err)

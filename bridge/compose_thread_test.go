@@ -49,13 +49,13 @@ func (r *rig) encode(d mail.Draft) []byte {
 	return raw
 }
 
-func (r *rig) ingestDraft(d mail.Draft) desk.Reply {
+func (r *rig) ingestDraft(d mail.Draft) desk.Result {
 	r.t.Helper()
-	reply, err := r.b.inbox.Receive(r.t.Context(), envelope(), bytes.NewReader(r.encode(d)))
+	result, err := r.b.inbox.Receive(r.t.Context(), envelope(), bytes.NewReader(r.encode(d)))
 	if err != nil {
 		r.t.Fatal(err)
 	}
-	return reply
+	return result
 }
 
 // composed composes the pending emails, and returns that of an entry.
@@ -69,8 +69,8 @@ func (r *rig) composed(ticket, entry uint64) *mail.Message {
 // emailFor applies a command as ana, and returns the email that it sends.
 func (r *rig) emailFor(c desk.Command) *mail.Message {
 	r.t.Helper()
-	reply := r.desk.Staff("ana", c)
-	return r.composed(reply.Ticket, reply.Entry)
+	result := r.desk.Staff("ana", c)
+	return r.composed(result.Ticket, result.Entry)
 }
 
 func assertSubject(t *testing.T, m *mail.Message, want string) {

@@ -15,9 +15,9 @@ type laggingStore struct {
 	pending desk.Request
 }
 
-func (s *laggingStore) Do(_ context.Context, r desk.Request) (desk.Reply, error) {
+func (s *laggingStore) Do(_ context.Context, r desk.Request) (desk.Result, error) {
 	s.pending = r
-	return desk.Reply{Seq: 1}, nil
+	return desk.Result{Seq: 1}, nil
 }
 
 func (s *laggingStore) WaitApplied(ctx context.Context, _ uint64) error {

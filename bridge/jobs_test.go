@@ -34,8 +34,8 @@ func TestCompositionFailureIsReported(t *testing.T) {
 // unwritableStore fails every command.
 type unwritableStore struct{ desk.Store }
 
-func (unwritableStore) Do(context.Context, desk.Request) (desk.Reply, error) {
-	return desk.Reply{}, errors.New("the disk is full")
+func (unwritableStore) Do(context.Context, desk.Request) (desk.Result, error) {
+	return desk.Result{}, errors.New("the disk is full")
 }
 
 func TestQueueJobFailuresAreReported(t *testing.T) {

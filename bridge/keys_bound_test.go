@@ -36,14 +36,14 @@ func (r *rig) sendAnswer(ticket uint64) *mail.Message {
 	return m
 }
 
-func (r *rig) receiveRaw(header, body string) desk.Reply {
+func (r *rig) receiveRaw(header, body string) desk.Result {
 	r.t.Helper()
 	raw := header + "\nMessage-ID: <" + rand.Text() + "@patron.test>\n\n" + body
-	reply, err := r.b.inbox.Receive(r.t.Context(), envelope(), strings.NewReader(raw))
+	result, err := r.b.inbox.Receive(r.t.Context(), envelope(), strings.NewReader(raw))
 	if err != nil {
 		r.t.Fatal(err)
 	}
-	return reply
+	return result
 }
 
 // assertThreads checks for each token in sent whether a reply with only that token reaches a ticket.
@@ -126,7 +126,7 @@ func TestRevertedDeskRejectsLostBounces(t *testing.T) {
 		status := "--b\nContent-Type: message/delivery-status\n\nReporting-MTA: dns; patron.test\n\n" +
 			"Final-Recipient: rfc822; " + sent.To[0] + "\nAction: failed\nStatus: 5.1.1\n\n"
 		returned := "--b\nContent-Type: text/rfc822-headers\n\nMessage-ID: " + sent.MessageID + "\n\n"
-		for by, got := range map[string]desk.Reply{
+		for by, got := range map[string]desk.Result{
 			"VERP":       reverted.receiveRaw(report+"To: "+verp, status+"--b--\n"),
 			"Message-ID": reverted.receiveRaw(report+"To: help@desk.test", status+returned+"--b--\n"),
 		} {

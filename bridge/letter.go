@@ -64,7 +64,7 @@ func (b *Bridge) Queue(ctx context.Context, l desk.Letter) error {
 	if err != nil {
 		return err
 	}
-	key := desk.Key{Kind: desk.KeyAdmin, Principal: "letter", ID: m.MessageID[:min(len(m.MessageID), 64)]}
+	key := desk.IdempotencyKey{Kind: desk.KeyAdmin, Principal: "letter", ID: m.MessageID[:min(len(m.MessageID), 64)]}
 	_, err = b.store.Do(ctx, desk.Request{Actor: b.node(), Key: key, Command: m})
 	return err
 }
@@ -107,7 +107,7 @@ func (b *Bridge) composeLetterFrom(ctx context.Context, from string, l desk.Lett
 		To:        l.To,
 		From:      from,
 		MessageID: "<" + id + "@" + b.cfg.Domain + ">",
-		Date:      desk.At(now),
+		Date:      desk.TimeOf(now),
 	}
 
 	m.Deadline = l.Deadline
@@ -160,7 +160,7 @@ var ErrCaptured = errors.New("no mail server is configured (mail.server)")
 
 // defaultDepartment returns the default department's ID, or "help" if there is none yet.
 func (b *Bridge) defaultDepartment(r desk.Reader) string {
-	for _, v := range r.Departments(desk.At(b.cfg.Now())) {
+	for _, v := range r.Departments(desk.TimeOf(b.cfg.Now())) {
 		if v.Default {
 			return v.ID
 		}

@@ -30,12 +30,12 @@ func (b *Bridge) QueueOnce(ctx context.Context, l desk.Letter) error {
 	}
 
 	box := b.mailboxID(l.To)
-	if known, err := b.queued(ctx, m.MessageID, desk.Key{}); known || err != nil {
+	if known, err := b.queued(ctx, m.MessageID, desk.IdempotencyKey{}); known || err != nil {
 		return err
 	}
 
 	for n := range maxLettersPerDay {
-		key := desk.Key{Kind: desk.KeyAdmin, Principal: "letters to " + box, ID: strconv.Itoa(n + 1)}
+		key := desk.IdempotencyKey{Kind: desk.KeyAdmin, Principal: "letters to " + box, ID: strconv.Itoa(n + 1)}
 		_, err = b.store.Do(ctx, desk.Request{Actor: b.node(), Key: key, Command: m})
 		if !errors.Is(err, &desk.Error{Code: desk.Conflict, Field: desk.FieldKey}) {
 			return err
@@ -51,14 +51,14 @@ func (b *Bridge) QueueOnce(ctx context.Context, l desk.Letter) error {
 // queued reports whether a letter with the Message-ID exists. If key is set, it first waits until
 // this node has applied the command that used the key, which may be the same letter queued through
 // another node.
-func (b *Bridge) queued(ctx context.Context, messageID string, key desk.Key) (known bool, err error) {
+func (b *Bridge) queued(ctx context.Context, messageID string, key desk.IdempotencyKey) (known bool, err error) {
 	for {
 		var at desk.Cursor
 		var applied bool
 		err := b.view(ctx, func(r desk.Reader) error {
 			_, err := r.Notice(messageID)
 			at = r.Cursor()
-			applied = key == desk.Key{} || r.Applied(key)
+			applied = key == desk.IdempotencyKey{} || r.Applied(key)
 			known = err == nil
 			return desk.IgnoreNotFound(err)
 		})

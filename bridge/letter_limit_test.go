@@ -18,7 +18,7 @@ func (r *rig) letters() map[string]int {
 	r.t.Helper()
 	out := map[string]int{}
 	err := r.b.view(r.t.Context(), func(rd desk.Reader) error {
-		for _, m := range rd.MailsDue(desk.At(r.cfg.Now()), 100) {
+		for _, m := range rd.MailsDue(desk.TimeOf(r.cfg.Now()), 100) {
 			out[m.To[0]]++
 		}
 		return nil
@@ -101,7 +101,7 @@ func TestLetterRateLimitConcurrent(t *testing.T) {
 	wg.Wait()
 	ids := map[string]bool{}
 	err := r.b.view(t.Context(), func(rd desk.Reader) error {
-		due := rd.MailsDue(desk.At(r.cfg.Now()), 100)
+		due := rd.MailsDue(desk.TimeOf(r.cfg.Now()), 100)
 		for _, m := range due {
 			ids[m.MessageID] = true
 		}

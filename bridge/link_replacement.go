@@ -37,7 +37,7 @@ Please don't reply to this email: that would cancel this link too, and no other 
 // replaceLinks emails a new link for each one that a person's email has revoked.
 func (b *Bridge) replaceLinks(ctx context.Context) {
 	due := func(r desk.Reader, limit int) []*desk.Link {
-		links := slices.DeleteFunc(r.OutstandingLinks(desk.At(b.cfg.Now())), func(l *desk.Link) bool { return !l.ReplaceDue })
+		links := slices.DeleteFunc(r.OutstandingLinks(desk.TimeOf(b.cfg.Now())), func(l *desk.Link) bool { return !l.ReplaceDue })
 		return links[:min(len(links), limit)]
 	}
 	composeBatch(ctx, b, linkReplacementJob, due, func(l *desk.Link) error {
@@ -60,7 +60,7 @@ func (b *Bridge) replaceLink(ctx context.Context, old *desk.Link) error {
 	}
 
 	_, err = b.propose(ctx, &desk.ReplaceLink{Revoked: old.Hash, Hash: hash, Mail: *m})
-	if errors.Is(err, &desk.Error{Code: desk.Over}) {
+	if errors.Is(err, &desk.Error{Code: desk.Ended}) {
 		return nil // the link has expired or was removed meanwhile
 	}
 	return err

@@ -31,11 +31,11 @@ func TestFileOfAQuestion(t *testing.T) {
 		t.Fatalf("%q, %d bytes, %+v, %v", hash, size, files, err)
 	}
 
-	reply, err := r.desk.Do(t.Context(), desk.Request{Command: q})
+	result, err := r.desk.Do(t.Context(), desk.Request{Command: q})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if e := r.entry(reply.Ticket, 1); e.Blob != hash || len(e.Files) != 1 {
+	if e := r.entry(result.Ticket, 1); e.Blob != hash || len(e.Files) != 1 {
 		t.Errorf("got entry %+v, want blob %s and one file", e, hash)
 	}
 

@@ -54,13 +54,13 @@ var digestHeadings = map[desk.QueueReason]string{
 
 // writeDigests queues the emails for queue subscribers and team addresses.
 func (b *Bridge) writeDigests(ctx context.Context) {
-	due := func(r desk.Reader, limit int) []desk.DueDigest { return r.DigestsDue(desk.At(b.cfg.Now()), limit) }
+	due := func(r desk.Reader, limit int) []desk.DueDigest { return r.DigestsDue(desk.TimeOf(b.cfg.Now()), limit) }
 	composeBatch(ctx, b, digestJob, due, func(d desk.DueDigest) error {
 		x, err := read(ctx, b, func(r desk.Reader) (*desk.SendDigest, error) { return b.composeDigest(r, d) })
 		if err == nil {
 			_, err = b.propose(ctx, x)
 		}
-		if errors.Is(err, &desk.Error{Code: desk.Over}) {
+		if errors.Is(err, &desk.Error{Code: desk.Ended}) {
 			return nil // a ticket has changed meanwhile, and the next pass composes the email again
 		}
 		return lifetime.ItemError("recipient", cmp.Or(d.To.Account, "team of "+d.To.Team), err)
@@ -94,7 +94,7 @@ func (b *Bridge) composeDigest(r desk.Reader, d desk.DueDigest) (x *desk.SendDig
 		To:        d.Address,
 		From:      b.fromAddress(r, department),
 		MessageID: fmt.Sprintf("%s%s@%s>", digestIDPrefix, strings.ToLower(rand.Text()), b.cfg.Domain),
-		Date:      desk.At(b.cfg.Now()),
+		Date:      desk.TimeOf(b.cfg.Now()),
 	}
 	x.Mail.Body, err = mail.Compose(mail.Draft{
 		From:      mail.Address{Name: b.libraryName(r, department), Addr: x.Mail.From},

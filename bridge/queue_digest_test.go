@@ -72,9 +72,9 @@ func TestNoDigestForOwnOrImportedMail(t *testing.T) {
 		"From: a@patron.test\r\n\r\nSkipped":                 {Imported: true},
 		"From: b@patron.test\r\n\r\nLost in a restore":       {Replayed: true},
 	} {
-		reply, err := r.b.inbox.Receive(t.Context(), e, strings.NewReader(raw))
-		if err != nil || (raw == digest) != (reply.Ticket == 0) {
-			t.Errorf("got %+v, %v for %q; want a ticket for all but the desk's own email", reply, err, raw)
+		result, err := r.b.inbox.Receive(t.Context(), e, strings.NewReader(raw))
+		if err != nil || (raw == digest) != (result.Ticket == 0) {
+			t.Errorf("got %+v, %v for %q; want a ticket for all but the desk's own email", result, err, raw)
 		}
 	}
 	r.expectDigests(48*time.Hour, 1)

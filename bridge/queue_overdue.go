@@ -53,7 +53,7 @@ func (s *sender) reportOverdue(ctx context.Context) {
 // the response target of its own department.
 func overdueTickets(r desk.Reader, queue string, now time.Time) (reports []*desk.ReportOverdue, err error) {
 	byDepartment := map[string][]*desk.Ticket{}
-	oldest := desk.At(now)
+	oldest := desk.TimeOf(now)
 	for _, t := range r.WatchedTickets(queue) {
 		byDepartment[t.Department] = append(byDepartment[t.Department], t)
 		oldest = min(oldest, t.Since())

@@ -18,11 +18,11 @@ import (
 func (r *rig) receiveFromMara(header, body string) *desk.TicketEntry {
 	r.t.Helper()
 	raw := "From: Mara Test <mara@patron.test>\nSubject: Locked out\nMessage-ID: <" + rand.Text() + "@patron.test>\n" + header + "\n" + body
-	reply, err := r.b.inbox.Receive(r.t.Context(), envelope(), strings.NewReader(raw))
+	result, err := r.b.inbox.Receive(r.t.Context(), envelope(), strings.NewReader(raw))
 	if err != nil {
 		r.t.Fatal(err)
 	}
-	return r.entry(reply.Ticket, reply.Entry)
+	return r.entry(result.Ticket, result.Entry)
 }
 
 // answerAndRedact returns the acknowledgement and a reply that were composed before a PIN was redacted.
@@ -114,11 +114,11 @@ func TestStaffReplyQuotingRedactedText(t *testing.T) {
 	r.desk.Staff("ana", &desk.RedactTicket{Ticket: ticket, Word: "48213"})
 
 	raw := "From: ana@staff.example\nSubject: Re: " + notice.Subject + "\nIn-Reply-To: " + notice.MessageID + "\n\n" + replyQuoting(notice)
-	reply, err := r.b.inbox.Receive(t.Context(), envelope(), strings.NewReader(raw))
+	result, err := r.b.inbox.Receive(t.Context(), envelope(), strings.NewReader(raw))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if e := r.entry(ticket, reply.Entry); e.Text != "Any news?" || strings.Contains(e.Subject+e.Trimmed, "48213") || e.MayRepeat || e.Blob != "" {
+	if e := r.entry(ticket, result.Entry); e.Text != "Any news?" || strings.Contains(e.Subject+e.Trimmed, "48213") || e.MayRepeat || e.Blob != "" {
 		t.Errorf("got %+v, want the reply without the PIN or the original", e)
 	}
 }
@@ -176,11 +176,11 @@ func TestFlaggedSubjectIsNotSentUntilChecked(t *testing.T) {
 		_, m := r.answerAndRedact()
 		receive := func(body string) *desk.TicketEntry {
 			raw := "From: mara@patron.test\nSubject: About 48213\nMessage-ID: <" + rand.Text() + "@patron.test>\nIn-Reply-To: " + m.MessageID
-			reply, err := r.b.inbox.Receive(t.Context(), envelope(), strings.NewReader(raw+"\n\n"+body))
+			result, err := r.b.inbox.Receive(t.Context(), envelope(), strings.NewReader(raw+"\n\n"+body))
 			if err != nil {
 				t.Fatal(err)
 			}
-			return r.entry(reply.Ticket, reply.Entry)
+			return r.entry(result.Ticket, result.Entry)
 		}
 
 		e := receive("See this.\n\n> PIN: 48213")

@@ -117,8 +117,8 @@ func TestPostfixDeniesRelaying(t *testing.T) {
 			}
 
 			// The server takes this reply for its local recipient only.
-			reply := r.desk.Staff("ana", &desk.ReplyTicket{Ticket: tickets[0], Text: "Yes.", Cc: []string{"bob@patron.test"}})
-			r.waitForState(tickets[0], reply.Entry, desk.OutDeferred)
+			result := r.desk.Staff("ana", &desk.ReplyTicket{Ticket: tickets[0], Text: "Yes.", Cc: []string{"bob@patron.test"}})
+			r.waitForState(tickets[0], result.Entry, desk.OutDeferred)
 			if got := r.desk.Mails(tickets[0])[1].To; !slices.Equal(got, []string{"a@one.test"}) {
 				t.Errorf("remaining recipients: got %q, want the patron", got)
 			}
@@ -135,7 +135,7 @@ func TestPostfixDeniesRelaying(t *testing.T) {
 			for _, ticket := range tickets {
 				r.waitForState(ticket, 2, desk.OutSent)
 			}
-			r.waitForState(tickets[0], reply.Entry, desk.OutSent)
+			r.waitForState(tickets[0], result.Entry, desk.OutSent)
 			testenv.Eventually(t, "the problem is over", func() bool { return r.storedProblem() == "" })
 		})
 	}

@@ -61,7 +61,7 @@ func TestReplyIsRefused(t *testing.T) {
 	for name, tc := range map[string]struct {
 		id   uint64
 		text string
-		code desk.Code
+		code desk.ErrorCode
 	}{
 		"a mail that isn't out": {id, "x", desk.Conflict},
 		"no mail":               {id + 1, "x", desk.NotFound},
@@ -137,7 +137,7 @@ func TestALetterIsQueuedOnce(t *testing.T) {
 
 	var due []*desk.MailOut
 	if err := r.b.view(t.Context(), func(rd desk.Reader) error {
-		due = rd.MailsDue(desk.At(r.b.cfg.Now()), 10)
+		due = rd.MailsDue(desk.TimeOf(r.b.cfg.Now()), 10)
 		return nil
 	}); err != nil {
 		t.Fatal(err)

@@ -136,14 +136,14 @@ func (s *sender) ready(m routedMail) bool {
 
 // claim claims a message for this term and returns its new state, or "" on failure.
 func (s *sender) claim(ctx context.Context, id uint64, again bool) desk.MailState {
-	reply, err := s.b.propose(ctx, &desk.ClaimMail{ID: id, Term: s.term, Again: again})
+	result, err := s.b.propose(ctx, &desk.ClaimMail{ID: id, Term: s.term, Again: again})
 	if err != nil {
 		if !errors.Is(err, &desk.Error{Code: desk.Conflict}) { // Conflict: no longer due, or claimed by another term
 			s.b.warn(ctx, "claim outgoing message", err, "mail", id)
 		}
 		return ""
 	}
-	return desk.MailState(reply.Value)
+	return desk.MailState(result.Value)
 }
 
 // resumeClaimed resumes messages that were claimed but not finished, in this or an earlier term. A

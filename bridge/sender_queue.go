@@ -33,7 +33,7 @@ func (b *Bridge) SuspendedMail(r desk.Reader) map[string]int {
 		return counts
 	}
 
-	for _, m := range b.rerouted(r, r.MailsDue(desk.At(b.cfg.Now()), desk.MaxCountedMails)) {
+	for _, m := range b.rerouted(r, r.MailsDue(desk.TimeOf(b.cfg.Now()), desk.MaxCountedMails)) {
 		if a := b.senderOf(m); b.suspends(a) {
 			counts[a.ID]++
 		}
@@ -72,7 +72,7 @@ func (s *sender) batchSize() int {
 
 // holdBack returns the report for a message that must not be sent now, or nil if it may be.
 func (s *sender) holdBack(a *sendAccount, m *desk.MailOut) desk.Command {
-	now := desk.At(s.b.cfg.Now())
+	now := desk.TimeOf(s.b.cfg.Now())
 	switch {
 	case m.Stale(now):
 		return &desk.MailFailed{ID: m.ID, Term: s.term, Why: desk.MailExpiredReason}
@@ -90,7 +90,7 @@ func (s *sender) mustReport(m routedMail) bool {
 	}
 
 	a := s.b.senderOf(m)
-	return m.Stale(desk.At(s.b.cfg.Now())) || (!a.canSend() && m.LastError != s.b.waitReason(a))
+	return m.Stale(desk.TimeOf(s.b.cfg.Now())) || (!a.canSend() && m.LastError != s.b.waitReason(a))
 }
 
 // routedMail is a queued message, with the scope of the accounts that may send it.
@@ -152,7 +152,7 @@ func (s *sender) sendDue(ctx context.Context) {
 	limit := s.batchSize() + s.suspended // those stay at the head of the queue, and must not block the rest
 	s.suspended = 0
 	due := func(r desk.Reader) []routedMail {
-		return s.b.rerouted(r, r.MailsDue(desk.At(s.b.cfg.Now()), limit))
+		return s.b.rerouted(r, r.MailsDue(desk.TimeOf(s.b.cfg.Now()), limit))
 	}
 
 	for m := range pending(ctx, s.b, "read due messages", due) {

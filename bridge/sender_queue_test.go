@@ -40,7 +40,7 @@ func TestQueuedMailExpiresExceptReplies(t *testing.T) {
 	const link, notice, ack, reply = 1, 2, 3, 4
 	r := newRig(t)
 	pass := r.manualSender(false)
-	for _, deadline := range []desk.Time{desk.At(r.desk.Now().Add(time.Hour)), 0} {
+	for _, deadline := range []desk.Time{desk.TimeOf(r.desk.Now().Add(time.Hour)), 0} {
 		l := desk.Letter{To: "ben@staff.example", Subject: "Hello", Text: "Hello", Deadline: deadline}
 		if err := r.b.Queue(t.Context(), l); err != nil {
 			t.Fatal(err)

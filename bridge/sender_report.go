@@ -81,12 +81,12 @@ func (s *sender) nextRetry(m *desk.MailOut) desk.Time {
 	if known := s.b.accounts.refusals.get(m.ID); known.account != "" && !known.explained {
 		delay = min(delay, maxRefusedBackoff)
 	}
-	return desk.At(s.b.cfg.Now().Add(delay))
+	return desk.TimeOf(s.b.cfg.Now().Add(delay))
 }
 
 // soon returns the retry time after a failure that is not specific to the message. The account's
 // pause provides the backoff.
-func (s *sender) soon() desk.Time { return desk.At(s.b.cfg.Now().Add(time.Second)) }
+func (s *sender) soon() desk.Time { return desk.TimeOf(s.b.cfg.Now().Add(time.Second)) }
 
 // report commits a delivery result. Without a quorum it is retried later, and the message counts as
 // in flight until then.

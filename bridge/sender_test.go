@@ -424,7 +424,7 @@ func TestFirstRefusal(t *testing.T) {
 	a := &sendAccount{mailAccount: s.b.accounts.forAddress("")}
 	refusal := &smtpclient.Error{Kind: smtpclient.Account, Why: "535: no", Lasting: true}
 	for n, limit := range []time.Duration{10 * time.Second, 10 * time.Minute, 10 * time.Minute} {
-		s.failureReport(a, &desk.MailOut{QueuedAt: desk.At(s.b.cfg.Now())}, refusal, time.Time{})
+		s.failureReport(a, &desk.MailOut{QueuedAt: desk.TimeOf(s.b.cfg.Now())}, refusal, time.Time{})
 		if left := time.Until(a.pausedUntil); left > limit || left < limit/20 {
 			t.Errorf("after refusal %d the account rests for %s", n+1, left)
 		}

@@ -21,7 +21,7 @@ import (
 func (b *Bridge) writeStaffNotices(ctx context.Context) {
 	composeBatch(ctx, b, staffNoticeJob, desk.Reader.StaffNotices, func(n *desk.StaffNotice) error {
 		err := b.writeStaffNotice(ctx, n)
-		if errors.Is(err, &desk.Error{Code: desk.Over}) {
+		if errors.Is(err, &desk.Error{Code: desk.Ended}) {
 			return nil // the notice was replaced or withdrawn meanwhile
 		}
 		return lifetime.ItemError("ticket", n.Ticket, err)
@@ -29,7 +29,7 @@ func (b *Bridge) writeStaffNotices(ctx context.Context) {
 }
 
 func (b *Bridge) writeStaffNotice(ctx context.Context, n *desk.StaffNotice) error {
-	x := &desk.QueueStaffNotice{Notice: *n, Date: desk.At(b.cfg.Now())}
+	x := &desk.QueueStaffNotice{Notice: *n, Date: desk.TimeOf(b.cfg.Now())}
 	err := b.view(ctx, func(r desk.Reader) error {
 		d, named, err := b.staffDraft(r, n)
 		if err != nil {
@@ -99,7 +99,7 @@ func (b *Bridge) staffDraft(r desk.Reader, n *desk.StaffNotice) (d mail.Draft, n
 	}
 
 	// Do not disclose the recipients to a sender who may have no access to the ticket.
-	authorised := n.Why != desk.NotSentRights && n.Why != desk.NotSentSender && n.Why != desk.NotSentToken && !hasUnknownAuthor(n)
+	authorised := n.Why != desk.NotSentPermission && n.Why != desk.NotSentSender && n.Why != desk.NotSentToken && !hasUnknownAuthor(n)
 	relayed := false
 	if authorised {
 		to := ""
@@ -462,7 +462,7 @@ func notSentText(why desk.NotSentReason) string {
 		desk.NotSentOff:        "the library has turned off replying by email.",
 		desk.NotSentToken:      "the notification you replied to has expired. Please answer in the ticket.",
 		desk.NotSentSender:     "the notification you replied to was sent to a colleague. Please answer in the ticket.",
-		desk.NotSentRights:     "you no longer have permission to answer this ticket.",
+		desk.NotSentPermission: "you no longer have permission to answer this ticket.",
 		desk.NotSentNewer:      "a new message arrived after the notification you replied to. Your reply is saved as a draft in the ticket. If it still applies, send it from there, or send it again as a reply to this email, with any attachments.",
 		desk.NotSentRecipients: "the recipients have changed since the notification you replied to. Your reply is saved as a draft in the ticket. If it is meant for the people below, send it from there, or send it again as a reply to this email, with any attachments.",
 		desk.NotSentMerged:     "the ticket was merged into another patron’s. Please answer there.",

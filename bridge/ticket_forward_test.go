@@ -114,7 +114,7 @@ func encodedContent(name string) string { return base64.StdEncoding.EncodeToStri
 
 // receive ingests an email from one side. It may copy another side or use that side's token, and is
 // admitted if it is held.
-func (w *leakWorld) receive(from *audience) desk.Reply {
+func (w *leakWorld) receive(from *audience) desk.Result {
 	d := w.incoming(from.address, w.newText(from), from.last)
 	w.give(from, d.MessageID)
 	for range w.random.IntN(3) {
@@ -135,9 +135,9 @@ func (w *leakWorld) receive(from *audience) desk.Reply {
 		}
 	}
 
-	reply := w.ingestDraft(d)
-	w.desk.Staff("ana", &desk.AdmitEntry{Ticket: reply.Ticket, Entry: reply.Entry})
-	return reply
+	result := w.ingestDraft(d)
+	w.desk.Staff("ana", &desk.AdmitEntry{Ticket: result.Ticket, Entry: result.Entry})
+	return result
 }
 
 // forward sends a random selection to a new team, and checks that all of it arrives.

@@ -106,7 +106,7 @@ func TestACallForHelpAtTheStartOfATerm(t *testing.T) {
 func (r *rig) sendUrgentAlerts() {
 	r.t.Helper()
 	var b desk.Batch
-	err := r.desk.Store.Read(func(src desk.Source) (err error) {
+	err := r.desk.Store.Read(func(src desk.ReadTx) (err error) {
 		b, err = desk.EventsAfter(src, desk.NodeActor("n0"), desk.TopicAll(), desk.Cursor{Seq: r.told}, 0)
 		return err
 	})
@@ -136,7 +136,7 @@ func (r *rig) claimed() uint64 {
 	})
 
 	r.desk.Admin(&desk.SetShow{ID: desktest.SessionID("ana"), Show: desk.ShowOnline})
-	reply, err := r.desk.Do(r.t.Context(), desk.Request{Actor: desk.PatronActor("p1"), Command: &desk.OpenChat{
+	result, err := r.desk.Do(r.t.Context(), desk.Request{Actor: desk.PatronActor("p1"), Command: &desk.OpenChat{
 		ID:         "p1",
 		Department: "reference",
 		Question:   "Help",
@@ -146,8 +146,8 @@ func (r *rig) claimed() uint64 {
 		r.t.Fatal(err)
 	}
 
-	r.desk.Staff("ana", &desk.ClaimChat{Chat: reply.Chat})
-	return reply.Chat
+	r.desk.Staff("ana", &desk.ClaimChat{Chat: result.Chat})
+	return result.Chat
 }
 
 // call returns the state of a chat's call for help.
@@ -164,7 +164,7 @@ func (r *rig) call(chat uint64) (c desk.HelpCall) {
 func (r *rig) fire() {
 	r.t.Helper()
 	var due []desk.Due
-	err := r.desk.Store.Read(func(src desk.Source) error {
+	err := r.desk.Store.Read(func(src desk.ReadTx) error {
 		due = desk.NextDue(src, 100)
 		return nil
 	})
@@ -173,7 +173,7 @@ func (r *rig) fire() {
 	}
 
 	for _, d := range due {
-		if d.At <= desk.At(r.desk.Now()) {
+		if d.At <= desk.TimeOf(r.desk.Now()) {
 			r.desk.Admin(&desk.FireTimer{Due: d})
 		}
 	}

@@ -96,7 +96,7 @@ const webhookTestTimeout = 15 * time.Second
 
 // TryWebhook sends a test message and returns the resulting status, or the zero value on timeout.
 func (b *Bridge) TryWebhook(ctx context.Context, by desk.Actor, id string) (desk.WebhookStatus, error) {
-	reply, err := b.store.Do(ctx, desk.Request{Actor: by, Command: &desk.TryWebhook{ID: id}})
+	result, err := b.store.Do(ctx, desk.Request{Actor: by, Command: &desk.TryWebhook{ID: id}})
 	if err != nil {
 		return desk.WebhookStatus{}, err
 	}
@@ -106,7 +106,7 @@ func (b *Bridge) TryWebhook(ctx context.Context, by desk.Actor, id string) (desk
 
 	for ctx.Err() == nil {
 		x, err := desk.Read(ctx, b.store, by, func(r desk.Reader) (desk.WebhookView, error) { return r.Webhook(id) })
-		if err != nil || x.Status.Tested >= reply.Seq {
+		if err != nil || x.Status.Tested >= result.Seq {
 			return x.Status, err
 		}
 		lifetime.Sleep(ctx, 100*time.Millisecond)

@@ -112,7 +112,7 @@ func (wb *webhookBatch) load(ctx context.Context) (due *desk.WebhookMessage, pay
 	var later desk.Time
 	err = wb.b.view(ctx, func(r desk.Reader) (err error) {
 		var event *desk.Event
-		due, event, later, err = r.WebhookMessage(wb.hook, desk.At(wb.b.cfg.Now()), wb.inFlight)
+		due, event, later, err = r.WebhookMessage(wb.hook, desk.TimeOf(wb.b.cfg.Now()), wb.inFlight)
 		if due != nil && err == nil && (!wb.gone || due.Type == desk.WebhookTest) {
 			payload, err = wb.b.webhookMessage(r, wb.hook, due, event)
 		}
@@ -121,7 +121,7 @@ func (wb *webhookBatch) load(ctx context.Context) (due *desk.WebhookMessage, pay
 
 	wb.result.nextDue = time.Time{}
 	if later != 0 {
-		wb.result.nextDue = time.Now().Add(later.Sub(desk.At(wb.b.cfg.Now())))
+		wb.result.nextDue = time.Now().Add(later.Sub(desk.TimeOf(wb.b.cfg.Now())))
 	}
 	return due, payload, err
 }

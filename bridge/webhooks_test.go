@@ -236,7 +236,7 @@ func TestTargetsComeBeforeAlarms(t *testing.T) {
 			ID:         "help",
 			Address:    "help@desk.test",
 			Server:     "127.0.0.1:9",
-			SecretEnds: desk.At(r.desk.Now().Add(time.Hour)),
+			SecretEnds: desk.TimeOf(r.desk.Now().Add(time.Hour)),
 			SignIn:     desk.MailPassword,
 		}
 
@@ -376,12 +376,12 @@ func TestMissedWebhookSaysWhetherAnFAQHelped(t *testing.T) {
 	r.run()
 
 	for patron, helped := range map[string]bool{"p2": false, "p3": true} {
-		do := func(c desk.Command) desk.Reply {
-			reply, err := r.desk.Do(t.Context(), desk.Request{Actor: desk.PatronActor(patron), Command: c})
+		do := func(c desk.Command) desk.Result {
+			result, err := r.desk.Do(t.Context(), desk.Request{Actor: desk.PatronActor(patron), Command: c})
 			if err != nil {
 				t.Fatal(err)
 			}
-			return reply
+			return result
 		}
 		chat := do(&desk.OpenChat{ID: patron, Department: "reference", Question: "How?", Node: "n0"}).Chat
 		do(&desk.LeaveChat{Chat: chat, Helped: helped})

@@ -150,8 +150,8 @@ func TestPanicOnOneNodeStopsOnlyThatNode(t *testing.T) {
 				t.Fatalf("Run = %v, want ErrDiverged", err)
 			}
 
-			if reply := d.do(d.leader(), setting("bad", "x")); !reply.Again {
-				t.Errorf("retry = %+v, want the result that the other nodes recorded", reply)
+			if result := d.do(d.leader(), setting("bad", "x")); !result.Replayed {
+				t.Errorf("retry = %+v, want the result that the other nodes recorded", result)
 			}
 			d.waitConverged()
 		})

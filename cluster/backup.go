@@ -90,7 +90,7 @@ func (c *Cluster) Save(ctx context.Context, progress func(what string, done, tot
 
 // ensureDeskID assigns the desk an ID if it has none. Without a quorum it only logs a warning.
 func (c *Cluster) ensureDeskID(ctx context.Context) error {
-	id, err := consensus.Get(ctx, c.Consensus, desk.ID)
+	id, err := consensus.Get(ctx, c.Consensus, desk.DeskID)
 	if err != nil || id != "" {
 		return err
 	}
@@ -99,9 +99,9 @@ func (c *Cluster) ensureDeskID(ctx context.Context) error {
 	defer cancel()
 
 	admin := desk.Actor{Kind: desk.AdminKind, ID: c.cfg.ID}
-	reply, err := c.Do(ctx, desk.Request{Actor: admin, Command: desk.SetDeskID(rand.Text())})
+	result, err := c.Do(ctx, desk.Request{Actor: admin, Command: desk.SetDeskID(rand.Text())})
 	if err == nil {
-		err = c.WaitApplied(ctx, reply.Seq)
+		err = c.WaitApplied(ctx, result.Seq)
 	}
 	if err != nil {
 		c.log.Warn("failed to assign the desk an ID", "err", err)
@@ -111,11 +111,11 @@ func (c *Cluster) ensureDeskID(ctx context.Context) error {
 
 // readMetadata fills in s from the copied database and returns the hashes of its files.
 func (s *Saved) readMetadata() (hashes []blob.Hash, err error) {
-	err = store.Read(s.Database, func(src desk.Source) (err error) {
+	err = store.Read(s.Database, func(src desk.ReadTx) (err error) {
 		at := desk.CurrentCursor(src)
 		s.Seq = at.Seq
 		s.Epoch = at.Epoch
-		s.Desk = desk.ID(src)
+		s.Desk = desk.DeskID(src)
 		s.Digest = desk.Digest(src)
 		hashes, _, err = referencedFiles(src) // a malformed hash has no file to save
 		return err

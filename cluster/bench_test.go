@@ -27,7 +27,7 @@ func prepare(b *testing.B, do func(desk.Request)) {
 	for _, env := range desktest.LibraryLog() {
 		r := env.Request
 		if k, ok := r.Command.(*desk.SetCalendar); ok {
-			k.Calendar.Open = []desk.Interval{{From: 0, To: desk.At(time.Now().Add(time.Hour))}}
+			k.Calendar.Open = []desk.Interval{{From: 0, To: desk.TimeOf(time.Now().Add(time.Hour))}}
 		}
 		do(r)
 	}
@@ -54,7 +54,7 @@ func post(n int64) desk.Request {
 	id := fmt.Sprint("m", n)
 	return desk.Request{
 		Actor: desk.PatronActor("p1"),
-		Key:   desk.Key{Kind: desk.KeyPatron, Principal: "p1", ID: id},
+		Key:   desk.IdempotencyKey{Kind: desk.KeyPatron, Principal: "p1", ID: id},
 		Command: &desk.PostLine{
 			Chat: 1,
 			ID:   id,
@@ -135,7 +135,7 @@ func benchBare(b *testing.B) {
 		if err != nil {
 			b.Fatal(err)
 		}
-		if _, _, err := desk.Apply(tx, desk.Envelope{Request: r, Stamp: desk.At(time.Now())}); err != nil {
+		if _, _, err := desk.Apply(tx, desk.Envelope{Request: r, Stamp: desk.TimeOf(time.Now())}); err != nil {
 			b.Fatal(err)
 		}
 		if err := tx.Commit(); err != nil {
@@ -166,13 +166,13 @@ func BenchmarkCommitTimeout(b *testing.B) {
 			var late []time.Duration
 
 			for n := range int64(300) {
-				reply, err := leader.Do(context.Background(), setting(fmt.Sprint("s", n), "x"))
+				result, err := leader.Do(context.Background(), setting(fmt.Sprint("s", n), "x"))
 				if err != nil {
 					b.Fatal(err)
 				}
 
 				began := time.Now()
-				if err := follower.WaitApplied(context.Background(), reply.Seq); err != nil {
+				if err := follower.WaitApplied(context.Background(), result.Seq); err != nil {
 					b.Fatal(err)
 				}
 

@@ -36,7 +36,7 @@ func (d *clockDesk) restartAt(ahead time.Duration) {
 	d.waitReady()
 }
 
-func (d *clockDesk) asAdmin(c desk.Command) desk.Reply {
+func (d *clockDesk) asAdmin(c desk.Command) desk.Result {
 	return d.do("n0", desk.Request{Actor: admin(), Command: c})
 }
 
@@ -72,7 +72,7 @@ func TestDeletionPausesAfterLongJump(t *testing.T) {
 	t.Parallel()
 	const day = 24 * time.Hour
 	for name, resume := range map[string]func(*clockDesk){
-		"until confirmed": func(d *clockDesk) { d.asAdmin(&desk.ConfirmTime{Time: desk.At(d.systemTime())}) },
+		"until confirmed": func(d *clockDesk) { d.asAdmin(&desk.ConfirmTime{Time: desk.TimeOf(d.systemTime())}) },
 		"for a week, which long weekends do not extend": func(d *clockDesk) {
 			d.restartAt(oneYear + 4*day)
 			d.restartAt(oneYear + 8*day)
@@ -112,7 +112,7 @@ func TestCorrectedClockRewindsRecords(t *testing.T) {
 	if got := d.afterExpiry(before.Number).ClosedAt; got != before.ClosedAt {
 		t.Errorf("the earlier ticket was closed at %v, want %v", got.Std(), before.ClosedAt.Std())
 	}
-	if got := d.afterExpiry(during).ClosedAt; got < before.ClosedAt || got > desk.At(time.Now()) {
+	if got := d.afterExpiry(during).ClosedAt; got < before.ClosedAt || got > desk.TimeOf(time.Now()) {
 		t.Errorf("the later ticket was closed at %v, want between %v and now", got.Std(), before.ClosedAt.Std())
 	}
 }
@@ -122,13 +122,13 @@ func TestClockBehindHistoryNeedsConfirmation(t *testing.T) {
 	d := startClockDesk(t, 1)
 	ticket := d.afterExpiry(d.addClosedTicket("ada"))
 	d.restartAt(-oneYear)
-	if got := desk.At(d.nodes["n0"].Now()); got < ticket.ClosedAt {
+	if got := desk.TimeOf(d.nodes["n0"].Now()); got < ticket.ClosedAt {
 		t.Fatalf("desk time went back to %v without confirmation", got.Std())
 	}
 
-	d.asAdmin(&desk.ConfirmTime{Time: desk.At(d.systemTime())})
+	d.asAdmin(&desk.ConfirmTime{Time: desk.TimeOf(d.systemTime())})
 	d.waitInStep()
-	if got := d.afterExpiry(ticket.Number).ClosedAt; got == 0 || got > desk.At(d.systemTime()) {
+	if got := d.afterExpiry(ticket.Number).ClosedAt; got == 0 || got > desk.TimeOf(d.systemTime()) {
 		t.Errorf("the ticket was closed at %v, want shortly before %v", got.Std(), d.systemTime())
 	}
 }

@@ -125,7 +125,7 @@ func (c *Cluster) advertisedLevel() (level uint64, err error) {
 		return c.cfg.maxLevel(), nil
 	}
 
-	err = c.store.View(context.Background(), func(src desk.Source) error {
+	err = c.store.View(context.Background(), func(src desk.ReadTx) error {
 		level = desk.FeatureLevel(src)
 		return nil
 	})

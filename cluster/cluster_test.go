@@ -23,11 +23,11 @@ import (
 func TestOneNode(t *testing.T) {
 	t.Parallel()
 	d := startDesk(t, 1, nil)
-	reply := d.do("n0", setting("desk.name", "Library"))
-	if reply.Seq == 0 || reply.Again {
-		t.Errorf("reply %+v", reply)
+	result := d.do("n0", setting("desk.name", "Library"))
+	if result.Seq == 0 || result.Replayed {
+		t.Errorf("reply %+v", result)
 	}
-	if err := d.nodes["n0"].WaitApplied(context.Background(), reply.Seq); err != nil {
+	if err := d.nodes["n0"].WaitApplied(context.Background(), result.Seq); err != nil {
 		t.Fatal(err)
 	}
 
@@ -41,7 +41,7 @@ func TestOneNode(t *testing.T) {
 	}
 
 	again := d.do("n0", setting("desk.name", "Library"))
-	if !again.Again || again.Seq != reply.Seq {
+	if !again.Replayed || again.Seq != result.Seq {
 		t.Errorf("a repeat was answered with %+v", again)
 	}
 
@@ -58,7 +58,7 @@ func TestOneNode(t *testing.T) {
 	if after.Seq <= before.Seq || after.Epoch != before.Epoch || !after.Ready {
 		t.Errorf("before the restart %+v, after it %+v", before, after)
 	}
-	if again := d.do("n0", setting("desk.name", "Library")); !again.Again {
+	if again := d.do("n0", setting("desk.name", "Library")); !again.Replayed {
 		t.Errorf("a repeat after the restart was answered with %+v", again)
 	}
 }
@@ -115,8 +115,8 @@ func TestThreeNodesForward(t *testing.T) {
 	}
 
 	follower := d.other(d.leader())
-	reply := d.do(follower, setting("own", "write"))
-	if err := d.nodes[follower].WaitApplied(context.Background(), reply.Seq); err != nil {
+	result := d.do(follower, setting("own", "write"))
+	if err := d.nodes[follower].WaitApplied(context.Background(), result.Seq); err != nil {
 		t.Fatal(err)
 	}
 
@@ -357,7 +357,7 @@ func TestFollowResumesOnAnotherNode(t *testing.T) {
 	for hop := 0; len(seen) < total; hop++ {
 		ctx, cancel := context.WithTimeout(context.Background(), stepTimeout)
 		c := d.nodes[d.ids[hop%3]]
-		for b, err := range c.Follow(ctx, c.Consensus.Self(), desk.TopicAll(), at) {
+		for b, err := range c.Subscribe(ctx, c.Consensus.Self(), desk.TopicAll(), at) {
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -403,7 +403,7 @@ func TestFollowResumesOnAnotherNode(t *testing.T) {
 func first(c *Cluster, at desk.Cursor) (desk.Batch, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), stepTimeout)
 	defer cancel()
-	for b, err := range c.Follow(ctx, c.Consensus.Self(), desk.TopicAll(), at) {
+	for b, err := range c.Subscribe(ctx, c.Consensus.Self(), desk.TopicAll(), at) {
 		return b, err
 	}
 	return desk.Batch{}, errors.New("nothing")

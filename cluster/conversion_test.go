@@ -52,7 +52,7 @@ func newOldLog(d *testDesk, settings int) *oldLog {
 func (l *oldLog) last() uint64 { return uint64(len(l.entries)) }
 
 func (l *oldLog) add(r desk.Request) {
-	data := wire.AppendEnvelope(nil, desk.Envelope{Request: r, Stamp: desk.At(l.now)})
+	data := wire.AppendEnvelope(nil, desk.Envelope{Request: r, Stamp: desk.TimeOf(l.now)})
 	l.entries = append(l.entries, &raft.Log{Index: l.last() + 1, Term: 2, Type: raft.LogCommand, Data: data})
 }
 
@@ -101,7 +101,7 @@ func (d *testDesk) cutPower(id string) {
 // storedLevel returns the feature level of a node's database.
 func (d *testDesk) storedLevel(id string) (level uint64) {
 	d.t.Helper()
-	d.must(store.Peek(filepath.Join(d.dir, id, store.File), func(src desk.Source) error {
+	d.must(store.Peek(filepath.Join(d.dir, id, store.File), func(src desk.ReadTx) error {
 		level = desk.FeatureLevel(src)
 		return nil
 	}))

@@ -44,8 +44,8 @@ func (c *Cluster) eraseBatch(ctx context.Context) (more bool, err error) {
 		return false, err
 	}
 
-	reply, err := c.Do(ctx, desk.Request{Actor: c.Consensus.Self(), Command: &desk.ContinueErasure{}})
-	return reply.Value == desk.ResultMore, err
+	result, err := c.Do(ctx, desk.Request{Actor: c.Consensus.Self(), Command: &desk.ContinueErasure{}})
+	return result.Value == desk.ResultMore, err
 }
 
 // purgeAndConfirm removes erased data from this node's disk and confirms the pending erasure, if
@@ -76,7 +76,7 @@ func (c *Cluster) purgeAndConfirm(ctx context.Context, interrupt lifetime.Flag) 
 
 // pendingErasure returns the newest erasure that this node hasn't confirmed.
 func (c *Cluster) pendingErasure(ctx context.Context) (uint64, error) {
-	return consensus.Get(ctx, c.Consensus, func(src desk.Source) uint64 { return desk.PendingErasure(src, c.cfg.ID) })
+	return consensus.Get(ctx, c.Consensus, func(src desk.ReadTx) uint64 { return desk.PendingErasure(src, c.cfg.ID) })
 }
 
 // finishErasures purges data that was erased while this node was down. It must finish before the

@@ -24,7 +24,7 @@ import (
 
 // Verify checks all records of this node; see desk.Verify.
 func (c *Cluster) Verify(ctx context.Context) (p *desk.VerifyReport, err error) {
-	err = c.Consensus.Read(ctx, func(src desk.Source) (err error) {
+	err = c.Consensus.Read(ctx, func(src desk.ReadTx) (err error) {
 		p, err = desk.Verify(src)
 		return err
 	})
@@ -35,7 +35,7 @@ func (c *Cluster) Verify(ctx context.Context) (p *desk.VerifyReport, err error) 
 // It returns how many there are and what problems it found.
 func (c *Cluster) ReadFiles(ctx context.Context, progress func(done, total int)) (n int, problems []string, err error) {
 	var all []blob.Hash
-	err = c.Consensus.Read(ctx, func(src desk.Source) (err error) {
+	err = c.Consensus.Read(ctx, func(src desk.ReadTx) (err error) {
 		all, problems, err = referencedFiles(src)
 		return err
 	})
@@ -60,7 +60,7 @@ func (c *Cluster) ReadFiles(ctx context.Context, progress func(done, total int))
 
 // referencedFiles returns the distinct files that the records reference, and a problem for each
 // malformed hash.
-func referencedFiles(src desk.Source) (all []blob.Hash, problems []string, err error) {
+func referencedFiles(src desk.ReadTx) (all []blob.Hash, problems []string, err error) {
 	seen := map[blob.Hash]bool{}
 	err = desk.EachFile(src, func(hash string) error {
 		h, err := blob.ParseHash(hash)
@@ -88,7 +88,7 @@ func (c *Cluster) Holds(ctx context.Context, word string) (locations []string, e
 		}
 	}
 
-	err = c.Consensus.Read(ctx, func(src desk.Source) error {
+	err = c.Consensus.Read(ctx, func(src desk.ReadTx) error {
 		desk.RecordsContaining(src, word, func(t desk.Table) { add("records of the table " + string(t)) })
 		return nil
 	})

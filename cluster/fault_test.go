@@ -336,7 +336,7 @@ func TestDivergedNodeStops(t *testing.T) {
 
 	for range 2 { // each node notes its digest at the first check, and the second carries the leader's
 		var check *desk.CheckDigest
-		err := d.nodes[leader].Consensus.Read(context.Background(), func(src desk.Source) error {
+		err := d.nodes[leader].Consensus.Read(context.Background(), func(src desk.ReadTx) error {
 			check = desk.NextDigestCheck(src)
 			return nil
 		})

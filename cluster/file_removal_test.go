@@ -32,7 +32,7 @@ func startChat(t *testing.T, n int) *testChat {
 		Account: "ana", Name: "Ana", PublicName: "Ana", Role: desk.RoleLead, Departments: []string{"reference"},
 	}}})
 
-	open := []desk.Interval{{From: desk.At(time.Now().Add(-time.Hour)), To: desk.At(time.Now().Add(time.Hour))}}
+	open := []desk.Interval{{From: desk.TimeOf(time.Now().Add(-time.Hour)), To: desk.TimeOf(time.Now().Add(time.Hour))}}
 	k.do(on, desk.Request{Actor: admin(), Command: &desk.SetCalendar{Calendar: desk.Calendar{Department: "reference", Open: open}}})
 	session := "session-of-ana-0123456789"
 	k.do(on, desk.Request{Actor: k.nodes[on].Consensus.Self(), Command: &desk.OpenSession{

@@ -124,7 +124,7 @@ func startDesk(t testing.TB, n int, tune func(*Config)) *testDesk {
 // level is the feature level that a node has read.
 func (d *testDesk) level(id string) (level uint64) {
 	d.t.Helper()
-	err := d.nodes[id].Consensus.Read(context.Background(), func(src desk.Source) error {
+	err := d.nodes[id].Consensus.Read(context.Background(), func(src desk.ReadTx) error {
 		level = desk.FeatureLevel(src)
 		return nil
 	})
@@ -239,27 +239,27 @@ func admin() desk.Actor { return desk.Actor{Kind: desk.AdminKind, ID: "test"} }
 // setting is a keyed command that each application of would show: it adds an event.
 func setting(name, value string) desk.Request {
 	return desk.Request{
-		Actor: admin(), Key: desk.Key{Kind: desk.KeyAdmin, Principal: "test", ID: name},
+		Actor: admin(), Key: desk.IdempotencyKey{Kind: desk.KeyAdmin, Principal: "test", ID: name},
 		Command: &desk.SetSetting{Setting: desk.Setting{Name: name, Value: value}},
 	}
 }
 
 // do does a command that has to succeed. It has a key, so that it may be repeated when the leader
 // changes.
-func (d *testDesk) do(id string, r desk.Request) desk.Reply {
+func (d *testDesk) do(id string, r desk.Request) desk.Result {
 	d.t.Helper()
-	if r.Key == (desk.Key{}) {
-		r.Key = desk.Key{Kind: desk.KeyAdmin, Principal: "test", ID: rand.Text()}
+	if r.Key == (desk.IdempotencyKey{}) {
+		r.Key = desk.IdempotencyKey{Kind: desk.KeyAdmin, Principal: "test", ID: rand.Text()}
 	}
 
 	ctx, cancel := context.WithTimeout(context.Background(), stepTimeout)
 	defer cancel()
 
-	reply, err := d.nodes[id].Do(ctx, r)
+	result, err := d.nodes[id].Do(ctx, r)
 	if err != nil {
 		d.t.Fatalf("%s on %s: %v", desk.CommandName(r.Command), id, err)
 	}
-	return reply
+	return result
 }
 
 func (d *testDesk) status(id string) Status {
@@ -304,7 +304,7 @@ func (d *testDesk) countSettingChanges(id string) map[string]int {
 	defer cancel()
 
 	end := d.status(id).Seq
-	for b, err := range d.nodes[id].Follow(ctx, d.nodes[id].Consensus.Self(), desk.TopicAll(), desk.Cursor{}) {
+	for b, err := range d.nodes[id].Subscribe(ctx, d.nodes[id].Consensus.Self(), desk.TopicAll(), desk.Cursor{}) {
 		if err != nil {
 			d.t.Fatal(err)
 		}

@@ -64,7 +64,7 @@ func TestTimerFailureIsReported(t *testing.T) {
 	// The department opens or closes every second, which keeps setting Ana's duty timer.
 	calendar := desk.Calendar{Department: "reference"}
 	for i := range time.Duration(100) {
-		from := desk.At(time.Now()).Add(2 * i * time.Second)
+		from := desk.TimeOf(time.Now()).Add(2 * i * time.Second)
 		calendar.Open = append(calendar.Open, desk.Interval{From: from, To: from.Add(time.Second)})
 	}
 	session := strings.Repeat("s", 30)

@@ -48,7 +48,7 @@ func hash(s string) string { return strings.Repeat("0", 64-len(s)) + s }
 func (d *testDesk) admit(id string) error {
 	by := d.leader()
 	token := hash(fmt.Sprintf("%x", time.Now().UnixNano()))
-	d.do(by, desk.Request{Actor: admin(), Command: &desk.MakeJoinToken{Hash: token, Expires: desk.At(time.Now().Add(time.Hour))}})
+	d.do(by, desk.Request{Actor: admin(), Command: &desk.MakeJoinToken{Hash: token, Expires: desk.TimeOf(time.Now().Add(time.Hour))}})
 	_, err := d.nodes[by].Do(context.Background(), desk.Request{Actor: d.nodes[by].Consensus.Self(), Command: &desk.AdmitNode{
 		Token: token, Node: id, Address: d.addrs[id], Key: hash("aa"), Level: desk.Level,
 	}})
@@ -204,7 +204,7 @@ func TestADeadNodeIsTakenOutAndReplaced(t *testing.T) {
 	if err := d.nodes[leader].Members.WaitRemoved(t.Context(), dead); err != nil {
 		t.Fatal(err)
 	}
-	if err := d.admit(dead); !consensus.HasCode(err, desk.Over) {
+	if err := d.admit(dead); !consensus.HasCode(err, desk.Ended) {
 		t.Errorf("the id of a removed node comes back: %v", err)
 	}
 
@@ -277,7 +277,7 @@ func TestJoinTokens(t *testing.T) {
 
 	token := func(name string, life time.Duration) {
 		t.Helper()
-		d.do("n0", desk.Request{Actor: admin(), Command: &desk.MakeJoinToken{Hash: hash(name), Expires: desk.At(time.Now().Add(life))}})
+		d.do("n0", desk.Request{Actor: admin(), Command: &desk.MakeJoinToken{Hash: hash(name), Expires: desk.TimeOf(time.Now().Add(life))}})
 	}
 
 	token("1", time.Hour)
@@ -287,7 +287,7 @@ func TestJoinTokens(t *testing.T) {
 		rule             string
 		token, node, key string
 		level            uint64
-		want             desk.Code
+		want             desk.ErrorCode
 	}{
 		{"a token that nobody made opens nothing", "9", "n1", "a", desk.Level, desk.NotFound},
 		{"a program of an older level may not come in", "1", "n1", "a", desk.Level - 1, desk.Invalid},
@@ -306,7 +306,7 @@ func TestJoinTokens(t *testing.T) {
 		})
 	}
 
-	d.waitUntil("an expired token is over", func() bool { return consensus.HasCode(admit("3", "n6", "a", desk.Level), desk.Over) })
+	d.waitUntil("an expired token is over", func() bool { return consensus.HasCode(admit("3", "n6", "a", desk.Level), desk.Ended) })
 	if m := d.member("n0", "n1"); m.Voter || m.Up {
 		t.Errorf("a node that never came up: %+v", m)
 	}

@@ -107,7 +107,7 @@ func TestTimersAndCalendars(t *testing.T) {
 	for _, env := range desktest.LibraryLog() {
 		r := env.Request
 		if k, ok := r.Command.(*desk.SetCalendar); ok {
-			k.Calendar.Open = []desk.Interval{{From: 0, To: desk.At(time.Now().Add(time.Hour))}}
+			k.Calendar.Open = []desk.Interval{{From: 0, To: desk.TimeOf(time.Now().Add(time.Hour))}}
 		}
 		d.do("n0", r)
 	}
@@ -133,7 +133,7 @@ func TestTimersAndCalendars(t *testing.T) {
 	ctx, cancel := context.WithTimeout(context.Background(), stepTimeout)
 	defer cancel()
 
-	for b, err := range c.Follow(ctx, c.Consensus.Self(), desk.TopicAll(), desk.Cursor{}) {
+	for b, err := range c.Subscribe(ctx, c.Consensus.Self(), desk.TopicAll(), desk.Cursor{}) {
 		if err != nil {
 			t.Fatalf("after %d rings: %v", rings, err)
 		}
@@ -239,7 +239,7 @@ func TestStampsNeverGoBack(t *testing.T) {
 	if !slices.IsSorted(stamps) {
 		t.Errorf("stamps: %v", stamps)
 	}
-	if ahead := stamps[len(stamps)-1].Sub(desk.At(time.Now())); ahead.Abs() > 50*time.Minute && ahead < 0 {
+	if ahead := stamps[len(stamps)-1].Sub(desk.TimeOf(time.Now())); ahead.Abs() > 50*time.Minute && ahead < 0 {
 		t.Errorf("the desk's clock is %s off", ahead)
 	}
 }

@@ -78,7 +78,7 @@ func erasedWordIsGone(t *testing.T, oneIsAway bool) {
 		Account: "ana", Name: "Ana", PublicName: "Ana", Role: desk.RoleLead, Departments: []string{"reference"},
 	}}})
 
-	open := []desk.Interval{{From: desk.At(time.Now().Add(-time.Hour)), To: desk.At(time.Now().Add(time.Hour))}}
+	open := []desk.Interval{{From: desk.TimeOf(time.Now().Add(-time.Hour)), To: desk.TimeOf(time.Now().Add(time.Hour))}}
 	d.do(leader, desk.Request{Actor: admin(), Command: &desk.SetCalendar{Calendar: desk.Calendar{Department: "reference", Open: open}}})
 	session := "session-of-ana-0123456789"
 	d.do(leader, desk.Request{Actor: d.nodes[leader].Consensus.Self(), Command: &desk.OpenSession{
@@ -217,7 +217,7 @@ func TestExpiredDataIsPurgedFromLog(t *testing.T) {
 	ahead.Store(int64(100 * 24 * time.Hour))
 	d.open(id)
 	d.waitReady()
-	d.do(id, desk.Request{Actor: admin(), Command: &desk.ConfirmTime{Time: desk.At(d.nodes[id].Now())}})
+	d.do(id, desk.Request{Actor: admin(), Command: &desk.ConfirmTime{Time: desk.TimeOf(d.nodes[id].Now())}})
 	d.do(d.leader(), desk.Request{Actor: d.nodes[id].Consensus.Self(), Command: &desk.Expire{}})
 	d.waitUntil("the log has forgotten it", func() bool { return len(holds()) == 0 })
 }

@@ -48,7 +48,7 @@ type restore struct {
 // RestoreOptions adds steps to a restore. They run again if an interrupted restore is repeated.
 type RestoreOptions struct {
 	Commands []desk.Command    // applied as an admin before the desk first starts
-	Inspect  func(desk.Source) // reads the restored records, before Beside; optional
+	Inspect  func(desk.ReadTx) // reads the restored records, before Beside; optional
 	Beside   func() error      // writes accompanying files, such as the configuration; optional
 }
 

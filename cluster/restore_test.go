@@ -210,7 +210,7 @@ func TestBackupWhileWritingIsRestored(t *testing.T) {
 // assertVerifies runs Verify on a node.
 func (d *testDesk) assertVerifies(id string) {
 	d.t.Helper()
-	err := d.nodes[id].Consensus.Read(context.Background(), func(src desk.Source) error {
+	err := d.nodes[id].Consensus.Read(context.Background(), func(src desk.ReadTx) error {
 		p, err := desk.Verify(src)
 		if err == nil && len(p.Problems) > 0 {
 			err = errors.New(strings.Join(p.Problems, "; "))

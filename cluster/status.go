@@ -53,7 +53,7 @@ func (c *Cluster) Status(ctx context.Context) (Status, error) {
 		s.Contacted = raft.LastContact()
 	}
 
-	err := c.Consensus.Read(ctx, func(src desk.Source) error {
+	err := c.Consensus.Read(ctx, func(src desk.ReadTx) error {
 		at := desk.CurrentCursor(src)
 		s.Seq = at.Seq
 		s.Epoch = at.Epoch

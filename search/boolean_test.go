@@ -14,7 +14,7 @@ import (
 func (x *testIndex) addChats(chats ...[]string) {
 	var docs []Doc
 	for i, texts := range chats {
-		chat := &desk.Chat{Number: uint64(i + 1), Opened: desk.At(day)}
+		chat := &desk.Chat{Number: uint64(i + 1), Opened: desk.TimeOf(day)}
 		var lines []*desk.Line
 		for _, text := range texts {
 			l := &desk.Line{Seq: uint64(len(docs)), At: chat.Opened, Text: text}

@@ -305,10 +305,10 @@ func searchableDepartments(r desk.Reader, actor desk.Actor) (out []string, membe
 
 // resolveHit loads the chat or ticket behind a hit, subject to r's permissions.
 func resolveHit(r desk.Reader, h Hit) (desk.FindHit, error) {
-	x := desk.FindHit{Number: h.Chat, At: desk.At(h.Time), Title: h.Title, Text: h.Text, Details: h.Details}
+	x := desk.FindHit{Number: h.Chat, At: desk.TimeOf(h.Time), Title: h.Title, Text: h.Text, Details: h.Details}
 	for _, l := range h.Lines {
 		x.Lines = append(x.Lines, desk.FindLine{
-			At: desk.At(l.Time), Text: l.Text, Role: l.Role, By: l.By, Name: l.Name,
+			At: desk.TimeOf(l.Time), Text: l.Text, Role: l.Role, By: l.By, Name: l.Name,
 		})
 	}
 

@@ -280,7 +280,7 @@ func (f *Follower) readEvents(ctx context.Context, q *eventQueue) (more bool, er
 	}
 
 	size := 0
-	for b, err := range f.store.Follow(ctx, f.node, desk.TopicAll(), q.cursor) { // the first batch never blocks
+	for b, err := range f.store.Subscribe(ctx, f.node, desk.TopicAll(), q.cursor) { // the first batch never blocks
 		if err != nil {
 			return false, err
 		}
@@ -319,7 +319,7 @@ func (f *Follower) pause(ctx context.Context, q *eventQueue, deadline time.Time)
 
 	ctx, cancel := context.WithDeadline(ctx, deadline)
 	defer cancel()
-	for b, err := range f.store.Follow(ctx, f.node, desk.TopicAll(), q.cursor) {
+	for b, err := range f.store.Subscribe(ctx, f.node, desk.TopicAll(), q.cursor) {
 		if err != nil || len(b.Events) > 0 { // readEvents gets the same
 			break
 		}

@@ -81,13 +81,13 @@ func (td *testDesk) start() {
 	}
 }
 
-func (td *testDesk) do(who desk.Actor, c desk.Command) desk.Reply {
+func (td *testDesk) do(who desk.Actor, c desk.Command) desk.Result {
 	td.t.Helper()
-	reply, err := td.Do(context.Background(), desk.Request{Actor: who, Command: c})
+	result, err := td.Do(context.Background(), desk.Request{Actor: who, Command: c})
 	if err != nil {
 		td.t.Fatalf("command %s failed: %v", desk.CommandName(c), err)
 	}
-	return reply
+	return result
 }
 
 // waitIndexed waits until all events are indexed.

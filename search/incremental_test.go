@@ -122,9 +122,9 @@ func mailTo(ticket uint64, from, text string) *desk.IngestMail {
 type randomDesk struct {
 	*testDesk
 	rand     *rand.Rand
-	chats    []desk.Reply // Value is the patron's token
+	chats    []desk.Result // Value is the patron's token
 	tickets  []uint64
-	last     desk.Reply     // of the last command that added an entry
+	last     desk.Result    // of the last command that added an entry
 	accepted map[string]int // by command; every command that was tried has a key
 }
 
@@ -133,21 +133,21 @@ func (d *randomDesk) word() string {
 }
 
 func (d *randomDesk) try(who desk.Actor, c desk.Command) {
-	reply, err := d.Do(d.t.Context(), desk.Request{Actor: who, Command: c})
+	result, err := d.Do(d.t.Context(), desk.Request{Actor: who, Command: c})
 	d.accepted[desk.CommandName(c)] += 0
 	if err != nil {
 		return
 	}
 
 	d.accepted[desk.CommandName(c)]++
-	if reply.Opened {
-		d.chats = append(d.chats, desk.Reply{Chat: reply.Chat, Value: who.ID})
+	if result.Opened {
+		d.chats = append(d.chats, desk.Result{Chat: result.Chat, Value: who.ID})
 	}
-	if reply.Ticket != 0 && !slices.Contains(d.tickets, reply.Ticket) {
-		d.tickets = append(d.tickets, reply.Ticket)
+	if result.Ticket != 0 && !slices.Contains(d.tickets, result.Ticket) {
+		d.tickets = append(d.tickets, result.Ticket)
 	}
-	if reply.Entry != 0 {
-		d.last = reply
+	if result.Entry != 0 {
+		d.last = result
 	}
 }
 

@@ -74,7 +74,7 @@ func (l *Learner) Run(ctx context.Context) {
 // follow processes the events after from.
 func (l *Learner) follow(ctx context.Context, from desk.Cursor) error {
 	var newest desk.Cursor // the store's cursor at the end of the last pause
-	for b, err := range l.store.Follow(ctx, l.node, desk.TopicAll(), from) {
+	for b, err := range l.store.Subscribe(ctx, l.node, desk.TopicAll(), from) {
 		if err == nil {
 			err = l.processEvents(ctx, b.Events)
 		}

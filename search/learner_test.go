@@ -19,13 +19,13 @@ import (
 // question before it is proposed.
 func TestLearnerProposesPhrasings(t *testing.T) {
 	store := desktest.NewCurrentStore()
-	do := func(a desk.Actor, c desk.Command) desk.Reply {
+	do := func(a desk.Actor, c desk.Command) desk.Result {
 		t.Helper()
-		reply, err := store.Do(t.Context(), desk.Request{Actor: a, Command: c})
+		result, err := store.Do(t.Context(), desk.Request{Actor: a, Command: c})
 		if err != nil {
 			t.Fatalf("command %s failed: %v", desk.CommandName(c), err)
 		}
-		return reply
+		return result
 	}
 	if err := store.Library(); err != nil {
 		t.Fatal(err)
@@ -114,12 +114,12 @@ func TestLearnerProposesPhrasings(t *testing.T) {
 func TestLearnerKeepsUp(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		store := desktest.NewCurrentStore()
-		do := func(a desk.Actor, c desk.Command) desk.Reply {
-			reply, err := store.Do(t.Context(), desk.Request{Actor: a, Command: c})
+		do := func(a desk.Actor, c desk.Command) desk.Result {
+			result, err := store.Do(t.Context(), desk.Request{Actor: a, Command: c})
 			if err != nil {
 				t.Fatalf("command %s failed: %v", desk.CommandName(c), err)
 			}
-			return reply
+			return result
 		}
 		if err := errors.Join(store.Library(), store.Connect("ana")); err != nil {
 			t.Fatal(err)

@@ -98,10 +98,10 @@ func questionSpan(filters []query.Filter, opts Options) (from, to desk.Time) {
 			start, end = end, start
 		}
 		if !start.IsZero() {
-			from = max(from, desk.At(start))
+			from = max(from, desk.TimeOf(start))
 		}
-		if !end.IsZero() && (to == 0 || desk.At(end) < to) {
-			to = desk.At(end)
+		if !end.IsZero() && (to == 0 || desk.TimeOf(end) < to) {
+			to = desk.TimeOf(end)
 		}
 	}
 	return from, to

@@ -14,13 +14,13 @@ import (
 
 func TestFindRecordedQuestions(t *testing.T) {
 	td := newTestDesk(t)
-	do := func(actor desk.Actor, c desk.Command) desk.Reply {
+	do := func(actor desk.Actor, c desk.Command) desk.Result {
 		t.Helper()
-		reply, err := td.finder.store.Do(t.Context(), desk.Request{Actor: actor, Command: c})
+		result, err := td.finder.store.Do(t.Context(), desk.Request{Actor: actor, Command: c})
 		if err != nil {
 			t.Fatal(err)
 		}
-		return reply
+		return result
 	}
 
 	admin := desk.Actor{Kind: desk.AdminKind}

@@ -129,9 +129,9 @@ func TestRemovedTextLeavesIndex(t *testing.T) {
 		Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: forward}},
 	})
 	td.do(ana, &desk.NoteWithFiles{Note: desk.NoteTicket{Ticket: root, Text: "A form"}, Files: td.upload("Bo Zqlind.txt", "Bo Zqlind")})
-	reply := td.do(ana, &desk.ReplyTicket{Ticket: root, Text: "zqunsent"})
+	result := td.do(ana, &desk.ReplyTicket{Ticket: root, Text: "zqunsent"})
 
-	td.assertRemoves(func() { td.do(ana, &desk.UndoReply{Ticket: reply.Ticket, Entry: reply.Entry}) }, "zqunsent")
+	td.assertRemoves(func() { td.do(ana, &desk.UndoReply{Ticket: result.Ticket, Entry: result.Entry}) }, "zqunsent")
 	td.assertRemoves(erase(desk.Person{Name: "Bo Zqlind"}), "zqlind")
 	td.assertRemoves(func() { td.do(ana, &desk.RedactLine{Chat: 1, Word: "zqsecret"}) }, "zqsecret")
 	td.assertRemoves(erase(desk.Person{Email: "zqerased@example.org"}), "zqerased", "zqglobe")

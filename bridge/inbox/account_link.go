@@ -18,7 +18,7 @@ import (
 // message. It searches the original too, since staff can download that.
 func (ib *Inbox) findLinks(ctx context.Context, m *mail.Message, s *spool) (found []string, err error) {
 	links, err := desk.Get(ctx, ib.store, desk.NodeActor(ib.cfg.Node), func(r desk.Reader) []*desk.Link {
-		return r.OutstandingLinks(desk.At(ib.cfg.Now()))
+		return r.OutstandingLinks(desk.TimeOf(ib.cfg.Now()))
 	})
 	if err != nil || len(links) == 0 {
 		return nil, err

@@ -36,7 +36,7 @@ func receiveAfterInvitation(t *testing.T, message string) (outcome string, l *de
 
 	blobs := &countingBlobs{}
 	ib := inbox.New(inbox.Config{Node: "n0", Domain: "desk.test", Dir: t.TempDir(), Now: d.Now}, d, blobs)
-	reply, err := ib.Receive(t.Context(), inbox.Envelope{Mailbox: "smtp"}, strings.NewReader(strings.ReplaceAll(message, "\n", "\r\n")))
+	result, err := ib.Receive(t.Context(), inbox.Envelope{Mailbox: "smtp"}, strings.NewReader(strings.ReplaceAll(message, "\n", "\r\n")))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -48,7 +48,7 @@ func receiveAfterInvitation(t *testing.T, message string) (outcome string, l *de
 	if !l.Revoked && blobs.puts > 0 && strings.Contains(message, token) {
 		t.Error("got a stored original with a valid link")
 	}
-	return reply.Value, l
+	return result.Value, l
 }
 
 type countingBlobs struct {

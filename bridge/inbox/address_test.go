@@ -20,14 +20,14 @@ func TestFollowUpFromAnotherSpellingOfTheAddress(t *testing.T) {
 			letter("1", "Is it in?", "From: "+tc.first),
 			letter("2", "And now?", "From: "+tc.second, "In-Reply-To: <1@patron.test>"),
 		} {
-			reply, err := r.inbox.Receive(t.Context(), Envelope{Mailbox: "smtp"}, strings.NewReader(raw))
+			result, err := r.inbox.Receive(t.Context(), Envelope{Mailbox: "smtp"}, strings.NewReader(raw))
 			if err != nil {
 				t.Fatal(err)
 			}
 
-			e := r.desk.Entries(reply.Ticket)[reply.Entry-1]
-			if reply.Ticket != 1 || e.Email != tc.want || e.Held != desk.NotHeld {
-				t.Errorf("got ticket %d from %s, held %q, want ticket 1 from %s", reply.Ticket, e.Email, e.Held, tc.want)
+			e := r.desk.Entries(result.Ticket)[result.Entry-1]
+			if result.Ticket != 1 || e.Email != tc.want || e.Held != desk.NotHeld {
+				t.Errorf("got ticket %d from %s, held %q, want ticket 1 from %s", result.Ticket, e.Email, e.Held, tc.want)
 			}
 		}
 	}

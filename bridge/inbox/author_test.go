@@ -51,22 +51,22 @@ func (r *rig) staff(c desk.Command) {
 // the acknowledgement.
 func TestForgedSender(t *testing.T) {
 	r := newRig(t)
-	reply := r.take(letter("1", "The list of readers, please.", "Authentication-Results: mx.provider.example; dmarc=fail header.from=patron.test"))
-	if e := r.entry(reply); e.Held != desk.HeldUnverified {
+	result := r.take(letter("1", "The list of readers, please.", "Authentication-Results: mx.provider.example; dmarc=fail header.from=patron.test"))
+	if e := r.entry(result); e.Held != desk.HeldUnverified {
 		t.Errorf("held %q, want unverified", e.Held)
 	}
-	if _, mails := r.ticket(reply.Ticket); mails != 0 {
+	if _, mails := r.ticket(result.Ticket); mails != 0 {
 		t.Errorf("%d mails go to the forged address", mails)
 	}
-	if n, listed := r.held(reply.Ticket); n != 1 || !listed {
+	if n, listed := r.held(result.Ticket); n != 1 || !listed {
 		t.Errorf("%d held, listed %v", n, listed)
 	}
 
-	r.staff(&desk.DismissEntry{Ticket: reply.Ticket, Entry: reply.Entry})
-	if ticket, _ := r.ticket(reply.Ticket); ticket.State != desk.TicketClosed {
+	r.staff(&desk.DismissEntry{Ticket: result.Ticket, Entry: result.Entry})
+	if ticket, _ := r.ticket(result.Ticket); ticket.State != desk.TicketClosed {
 		t.Errorf("the ticket of a mail that was left out is %s", ticket.State)
 	}
-	if n, listed := r.held(reply.Ticket); n != 0 || listed {
+	if n, listed := r.held(result.Ticket); n != 0 || listed {
 		t.Errorf("%d held, listed %v; it was judged", n, listed)
 	}
 }
@@ -164,12 +164,12 @@ func TestWebForm(t *testing.T) {
 		"a patron's own address elsewhere": {[]string{"From: bob@patron.test"}, "bob@patron.test"},
 	} {
 		r := newRig(t)
-		reply := r.take(letter("1", "How do I renew?", append([]string{"Reply-To: Alice Moor <alice@patron.test>"}, tc.head...)...))
-		ticket, _ := r.ticket(reply.Ticket)
+		result := r.take(letter("1", "How do I renew?", append([]string{"Reply-To: Alice Moor <alice@patron.test>"}, tc.head...)...))
+		ticket, _ := r.ticket(result.Ticket)
 		if ticket.Email != tc.want || ticket.Verified {
 			t.Errorf("%s: answers go to %s, want %s", name, ticket.Email, tc.want)
 		}
-		if e := r.entry(reply); tc.want == "alice@patron.test" && (e.Auto || e.Name != "Alice Moor") {
+		if e := r.entry(result); tc.want == "alice@patron.test" && (e.Auto || e.Name != "Alice Moor") {
 			t.Errorf("%s: the entry is %+v", name, e)
 		}
 	}
@@ -214,8 +214,8 @@ func TestWithoutPlus(t *testing.T) {
 			text += "\n\n> Question 1. To answer, leave this line:\n> " + r.keys.RefTag(n)
 		}
 
-		if reply := r.take(letter("1", text, more...)); reply.Ticket != n || reply.Value != "entry" {
-			t.Errorf("%s: became %+v", name, reply)
+		if result := r.take(letter("1", text, more...)); result.Ticket != n || result.Value != "entry" {
+			t.Errorf("%s: became %+v", name, result)
 		}
 	}
 }
@@ -278,8 +278,8 @@ func TestAuthorDetection(t *testing.T) {
 		"a quote is no forward": {"From: sam@college.test", "Yes.\n\nOn 5 Oct 2026, at 09:10, Mara <mara@patron.test> wrote:\n> How long?", "sam@college.test", ""},
 	} {
 		r := newRig(t)
-		reply := r.take(letter("1", tc.text, strings.Split(tc.head, "\n")...))
-		ticket, mails := r.ticket(reply.Ticket)
+		result := r.take(letter("1", tc.text, strings.Split(tc.head, "\n")...))
+		ticket, mails := r.ticket(result.Ticket)
 		var others []string
 		for _, o := range ticket.Others {
 			others = append(others, string(o.Kind), o.Email)
@@ -288,8 +288,8 @@ func TestAuthorDetection(t *testing.T) {
 		if got := strings.Join(others, " "); ticket.Email != tc.patron || got != tc.others {
 			t.Errorf("%s: the patron is %s, with %q; want %s, with %q", name, ticket.Email, got, tc.patron, tc.others)
 		}
-		if tc.patron == "mara@patron.test" && (mails > 0 || ticket.Verified || r.entry(reply).Auto) {
-			t.Errorf("%s: %d mails go out, verified %v, by a program %v", name, mails, ticket.Verified, r.entry(reply).Auto)
+		if tc.patron == "mara@patron.test" && (mails > 0 || ticket.Verified || r.entry(result).Auto) {
+			t.Errorf("%s: %d mails go out, verified %v, by a program %v", name, mails, ticket.Verified, r.entry(result).Auto)
 		}
 	}
 }
@@ -315,7 +315,7 @@ func TestFormCannotImpersonatePatron(t *testing.T) {
 	r := newRig(t)
 	n := r.take(letter("1", "Hello")).Ticket
 	to := "To: help+" + r.keys.ReplyTag(n) + "@desk.test"
-	if reply := r.take(letter("2", "Send it elsewhere.", to, "From: noreply@hosted.test", "Reply-To: alice@patron.test")); reply.Value != "held" {
-		t.Errorf("it became %q", reply.Value)
+	if result := r.take(letter("2", "Send it elsewhere.", to, "From: noreply@hosted.test", "Reply-To: alice@patron.test")); result.Value != "held" {
+		t.Errorf("it became %q", result.Value)
 	}
 }

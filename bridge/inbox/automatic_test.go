@@ -35,10 +35,10 @@ func TestOnlyFirmEvidenceLeavesTicketAlone(t *testing.T) {
 			ticket := r.take(letter("1", "May I renew?")).Ticket
 			r.desk.Staff("ana", &desk.ReplyTicket{Ticket: ticket, Text: "Yes."})
 
-			reply := r.take(letter("2", "And the atlas?", append(fields, "In-Reply-To: <1@patron.test>")...))
+			result := r.take(letter("2", "And the atlas?", append(fields, "In-Reply-To: <1@patron.test>")...))
 			state := r.desk.Tickets()[0].State
-			if reply.Ticket != ticket || (state == desk.TicketOpen) != wantOpen {
-				t.Errorf("follow-up: got ticket %d, %s; want ticket %d, open = %t", reply.Ticket, state, ticket, wantOpen)
+			if result.Ticket != ticket || (state == desk.TicketOpen) != wantOpen {
+				t.Errorf("follow-up: got ticket %d, %s; want ticket %d, open = %t", result.Ticket, state, ticket, wantOpen)
 			}
 
 			r = newRig(t)

@@ -88,7 +88,7 @@ func Newest(ctx context.Context, cfg IMAPConfig, n uint32) ([]desk.Headline, err
 		got, err := c.client.Fetch(last, options).Collect()
 		for _, m := range slices.Backward(got) {
 			header := mail.Parse(ctx, bytes.NewReader(m.FindBodySection(subject)))
-			all = append(all, desk.Headline{Subject: header.Subject, Received: desk.At(m.InternalDate)})
+			all = append(all, desk.Headline{Subject: header.Subject, Received: desk.TimeOf(m.InternalDate)})
 		}
 		return err
 	})

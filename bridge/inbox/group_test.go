@@ -38,15 +38,15 @@ func TestMailingListPost(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := newRig(t)
-			reply := r.take(letter("1", "What do I owe?", strings.Split(tc.head, "\n")...))
-			ticket, mails := r.ticket(reply.Ticket)
+			result := r.take(letter("1", "What do I owe?", strings.Split(tc.head, "\n")...))
+			ticket, mails := r.ticket(result.Ticket)
 			if waits := len(ticket.Waiting) > 0; waits != tc.waits || (ticket.Unread > 0) != tc.waits || mails > 0 {
 				t.Errorf("waits %v, %d unread, %d mails go out", waits, ticket.Unread, mails)
 			}
 
 			goesTo := func(when string) {
 				r.desk.Read(func(rd desk.Reader) error {
-					now, errTicket := rd.Ticket(reply.Ticket)
+					now, errTicket := rd.Ticket(result.Ticket)
 					to := rd.AnswerGoesTo(now)
 					if got := strings.Join(to, " "); got != tc.to {
 						t.Errorf("%s an answer goes to %q, want %q", when, got, tc.to)
@@ -58,7 +58,7 @@ func TestMailingListPost(t *testing.T) {
 			goesTo("at first")
 			if tc.waits {
 				r.staff(&desk.ReplyTicket{
-					Ticket: reply.Ticket,
+					Ticket: result.Ticket,
 					Text:   "For all.",
 					To:     strings.Fields(tc.to + " hist@groups.test"),
 				})

@@ -99,49 +99,49 @@ var errNoDepartment = errors.New("the desk has no department for new tickets; ad
 // Receive ingests one message and returns once it is committed. A duplicate creates no entry and
 // sets Again in the reply. After any error but ErrLoop the outcome is unknown, and the caller must
 // retry.
-func (ib *Inbox) Receive(ctx context.Context, e Envelope, r io.Reader) (desk.Reply, error) {
+func (ib *Inbox) Receive(ctx context.Context, e Envelope, r io.Reader) (desk.Result, error) {
 	s, err := ib.newSpool(trace(e, ib.cfg.Domain, ib.cfg.Now()), r)
 	if err != nil {
-		return desk.Reply{}, err
+		return desk.Result{}, err
 	}
 	defer s.close()
 	return ib.receiveSpooled(ctx, e, s)
 }
 
 // receiveSpooled is like Receive for a message that is already spooled.
-func (ib *Inbox) receiveSpooled(ctx context.Context, e Envelope, s *spool) (desk.Reply, error) {
+func (ib *Inbox) receiveSpooled(ctx context.Context, e Envelope, s *spool) (desk.Result, error) {
 	x, err := ib.analyse(ctx, e, s)
 	if errors.Is(err, errSelfTest) {
-		return desk.Reply{}, nil
+		return desk.Result{}, nil
 	}
 	if err != nil {
-		return desk.Reply{}, err
+		return desk.Result{}, err
 	}
 
-	if reply, ok := ib.receivedBefore(ctx, x.Group, x.DedupeKey); ok {
-		return reply, nil
+	if result, ok := ib.receivedBefore(ctx, x.Group, x.DedupeKey); ok {
+		return result, nil
 	}
 	if warning := ib.bareDelayWarning(ctx, x); warning != nil {
 		return ib.propose(ctx, warning)
 	}
 	if err := ib.revokeLinks(ctx, x); err != nil {
-		return desk.Reply{}, err
+		return desk.Result{}, err
 	}
 	if err := ib.storeOriginal(ctx, x, s); err != nil {
-		return desk.Reply{}, err
+		return desk.Result{}, err
 	}
 
-	reply, err := ib.propose(ctx, x.command())
+	result, err := ib.propose(ctx, x.command())
 	if errors.Is(err, &desk.Error{Code: desk.Invalid}) || errors.Is(err, &desk.Error{Code: desk.Internal}) {
 		// Content that is invalid or causes a panic must not block the mailbox. Retry with only the
 		// stored original.
 		ib.cfg.Log.Warn("message rejected by the desk; original kept", "err", err)
-		reply, err = ib.propose(ctx, x.stripped())
+		result, err = ib.propose(ctx, x.stripped())
 	}
 	if err != nil {
-		return desk.Reply{}, fmt.Errorf("ingest message: %w", err)
+		return desk.Result{}, fmt.Errorf("ingest message: %w", err)
 	}
-	return reply, nil
+	return result, nil
 }
 
 // errSelfTest means that a message belongs to the test of a mail account, and becomes no ticket.
@@ -205,16 +205,16 @@ func (ib *Inbox) storeOriginal(ctx context.Context, x *ingest, s *spool) error {
 }
 
 // receivedBefore returns the original reply for a duplicate, which avoids storing its blob again.
-func (ib *Inbox) receivedBefore(ctx context.Context, group, key string) (desk.Reply, bool) {
+func (ib *Inbox) receivedBefore(ctx context.Context, group, key string) (desk.Result, bool) {
 	in, err := desk.Read(ctx, ib.store, desk.NodeActor(ib.cfg.Node), func(r desk.Reader) (*desk.MailIn, error) {
 		return r.MailIn(group, key)
 	})
 	if err != nil {
-		return desk.Reply{}, false // not found or unreadable; Apply deduplicates too
+		return desk.Result{}, false // not found or unreadable; Apply deduplicates too
 	}
-	return desk.Reply{Ticket: in.Ticket, Entry: in.Entry, Value: in.Outcome, Again: true}, true
+	return desk.Result{Ticket: in.Ticket, Entry: in.Entry, Value: in.Outcome, Replayed: true}, true
 }
 
-func (ib *Inbox) propose(ctx context.Context, c desk.Command) (desk.Reply, error) {
+func (ib *Inbox) propose(ctx context.Context, c desk.Command) (desk.Result, error) {
 	return ib.store.Do(ctx, desk.Request{Actor: desk.NodeActor(ib.cfg.Node), Command: c})
 }

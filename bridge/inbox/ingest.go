@@ -103,7 +103,7 @@ func (ib *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *
 	x.Text = m.Body()
 	x.CharsetAssumed = m.CharsetAssumed()
 	if m.Date.Year() > 1970 && m.Date.Before(ib.cfg.Now()) { // otherwise the sender's clock is wrong
-		x.Date = desk.At(m.Date)
+		x.Date = desk.TimeOf(m.Date)
 	}
 
 	for _, a := range m.Files() {

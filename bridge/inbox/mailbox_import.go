@@ -58,7 +58,7 @@ func (b *Mailbox) importUnknown(ctx context.Context, c *imapConn, m *cursor, sta
 	if err != nil {
 		return left, err
 	}
-	all = slices.DeleteFunc(all, func(x messageInfo) bool { return !state.Unknown.Covers(desk.At(x.received)) })
+	all = slices.DeleteFunc(all, func(x messageInfo) bool { return !state.Unknown.Covers(desk.TimeOf(x.received)) })
 	unknown, err := b.findUnknown(ctx, c, m, all, state)
 	if err != nil {
 		return left, err
@@ -76,7 +76,7 @@ func (b *Mailbox) importUnknown(ctx context.Context, c *imapConn, m *cursor, sta
 		}
 
 		if folder == folderFailed {
-			left.Add(desk.At(x.received))
+			left.Add(desk.TimeOf(x.received))
 		} else if err := b.archive(ctx, c, m, x.uid, folder); err != nil {
 			return left, err
 		}
@@ -87,7 +87,7 @@ func (b *Mailbox) importUnknown(ctx context.Context, c *imapConn, m *cursor, sta
 // importRestored ingests the emails that checkRestored reported. It returns those that failed.
 func (b *Mailbox) importRestored(ctx context.Context, c *imapConn, m *cursor, state desk.MailboxState) (desk.SkippedMail, error) {
 	return b.importFiled(ctx, c, m, ownFolders, state.Restored, func(x messageInfo) (bool, error) {
-		if state.Done.Handled(desk.At(x.received)) {
+		if state.Done.Handled(desk.TimeOf(x.received)) {
 			return true, nil
 		}
 		return b.isInBackup(ctx, c, x)
@@ -115,7 +115,7 @@ func (b *Mailbox) importFiled(
 
 	err = c.eachOwnFolder(folders, func(all []messageInfo) error {
 		for _, x := range all {
-			if !report.Covers(desk.At(x.received)) {
+			if !report.Covers(desk.TimeOf(x.received)) {
 				continue
 			}
 
@@ -128,7 +128,7 @@ func (b *Mailbox) importFiled(
 				return err
 			}
 			if folder == folderFailed {
-				left.Add(desk.At(x.received))
+				left.Add(desk.TimeOf(x.received))
 			}
 		}
 		return nil

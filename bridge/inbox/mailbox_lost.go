@@ -119,7 +119,7 @@ func (b *Mailbox) continueCheck(ctx context.Context, c *imapConn, f checkedFolde
 	recent := now.Add(-2 * lostCheckInterval) // the previous reader may not have checked these
 	search := missingSearch{
 		required: func(x messageInfo) bool {
-			return !first || x.received.After(recent) || state.Lost.Covers(desk.At(x.received))
+			return !first || x.received.After(recent) || state.Lost.Covers(desk.TimeOf(x.received))
 		},
 		isKnown: func(x messageInfo) (bool, error) { return b.isRecorded(ctx, c, x, state) },
 	}
@@ -131,7 +131,7 @@ func (b *Mailbox) continueCheck(ctx context.Context, c *imapConn, f checkedFolde
 
 // mayBeLost reports whether an email in Done is the concern of checkLost.
 func (c *imapConn) mayBeLost(x messageInfo, state desk.MailboxState) bool {
-	arrived := desk.At(x.received)
+	arrived := desk.TimeOf(x.received)
 	switch {
 	case x.received.Before(state.Since.Std().Truncate(time.Second)), x.handled(state), state.Restored.Covers(arrived):
 		return false
@@ -149,7 +149,7 @@ func (c *imapConn) mayBeLost(x messageInfo, state desk.MailboxState) bool {
 func (b *Mailbox) isRecorded(ctx context.Context, c *imapConn, x messageInfo, state desk.MailboxState) (bool, error) {
 	in, err := b.fetch(c, x.uid)
 	if errors.Is(err, errUnreadable) {
-		return !state.Lost.Covers(desk.At(x.received)), nil
+		return !state.Lost.Covers(desk.TimeOf(x.received)), nil
 	}
 	if err != nil || in == nil {
 		return true, err
@@ -176,7 +176,7 @@ func (b *Mailbox) reportLost(ctx context.Context) error {
 		state.Done.Checked = max(state.Done.Checked, f.newest)
 		for _, x := range f.missing {
 			if !x.dismissed(state) {
-				state.Lost.Add(desk.At(x.received))
+				state.Lost.Add(desk.TimeOf(x.received))
 			}
 		}
 	}

@@ -50,14 +50,14 @@ func (b *Mailbox) detectMigration(ctx context.Context, c *imapConn) (desk.Mailbo
 
 // handled reports whether a filed email must be neither reported nor imported, whatever it contains.
 func (x messageInfo) handled(state desk.MailboxState) bool {
-	return x.dismissed(state) || state.Done.Handled(desk.At(x.received))
+	return x.dismissed(state) || state.Done.Handled(desk.TimeOf(x.received))
 }
 
 // newestArrival returns the newest arrival time in all that no email can get after now.
 func newestArrival(all []messageInfo, now time.Time) (newest desk.Time) {
 	for _, x := range all {
 		if x.received.Before(now.Truncate(time.Second)) { // the precision of INTERNALDATE
-			newest = max(newest, desk.At(x.received))
+			newest = max(newest, desk.TimeOf(x.received))
 		}
 	}
 	return newest
@@ -90,6 +90,6 @@ func hasEntryFor(r desk.Reader, group string, m *mail.Message) bool {
 
 	entries, _ := r.Entries(ticket, 0, 0) // a storage error fails the View
 	return slices.ContainsFunc(entries, func(e *desk.TicketEntry) bool {
-		return e.MessageID == m.MessageID && (e.Date == 0 || e.Date == desk.At(m.Date))
+		return e.MessageID == m.MessageID && (e.Date == 0 || e.Date == desk.TimeOf(m.Date))
 	})
 }

@@ -95,7 +95,7 @@ func TestCheckpointIsWrittenOnlyWhenItChanges(t *testing.T) {
 	before := stateOf(t, m)
 
 	checked := h.fileChecked(0, 0)
-	if got := stateOf(t, m); got.Done.Checked != desk.At(checked.Truncate(time.Second)) || got.Revision != before.Revision {
+	if got := stateOf(t, m); got.Done.Checked != desk.TimeOf(checked.Truncate(time.Second)) || got.Revision != before.Revision {
 		t.Errorf("got %+v, want a checkpoint at %s and revision %d", got, checked, before.Revision)
 	}
 

@@ -28,7 +28,7 @@ func (b *Mailbox) previousCursor(ctx context.Context, box *imap.SelectData, stat
 
 // skipOld reports an email from before the account as skipped, and leaves it in the folder.
 func (b *Mailbox) skipOld(ctx context.Context, cur *cursor, uid imap.UID, received time.Time) error {
-	if err := b.updateState(ctx, func(s *desk.MailboxState) { s.Unknown.Add(desk.At(received)) }); err != nil {
+	if err := b.updateState(ctx, func(s *desk.MailboxState) { s.Unknown.Add(desk.TimeOf(received)) }); err != nil {
 		return err
 	}
 

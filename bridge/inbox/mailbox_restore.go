@@ -35,14 +35,14 @@ func (b *Mailbox) checkRestored(ctx context.Context, c *imapConn, state desk.Mai
 	var missing desk.SkippedMail
 	search := missingSearch{
 		required: func(x messageInfo) bool { // reported before
-			return state.Restored.Covers(desk.At(x.received)) || state.Lost.Covers(desk.At(x.received))
+			return state.Restored.Covers(desk.TimeOf(x.received)) || state.Lost.Covers(desk.TimeOf(x.received))
 		},
 		isKnown: func(x messageInfo) (bool, error) { return b.isInBackup(ctx, c, x) },
 	}
 	err = c.eachOwnFolder(ownFolders, func(all []messageInfo) error {
 		found, err := search.run(slices.DeleteFunc(all, func(x messageInfo) bool { return x.handled(state) }))
 		for _, x := range found {
-			missing.Add(desk.At(x.received))
+			missing.Add(desk.TimeOf(x.received))
 		}
 		return err
 	})

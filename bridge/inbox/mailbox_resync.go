@@ -64,7 +64,7 @@ func (b *Mailbox) resync(ctx context.Context, c *imapConn, box *imap.SelectData,
 		for _, x := range oldMail(all, unknown, m.Since) {
 			movedIn := x.uid >= previous.From && !previous.Handled.Contains(x.uid)
 			if movedIn {
-				skipped.Add(desk.At(x.received))
+				skipped.Add(desk.TimeOf(x.received))
 			}
 		}
 	}
@@ -128,8 +128,8 @@ func (b *Mailbox) triage(unknown []messageInfo, state desk.MailboxState) (wanted
 
 	var recent []messageInfo
 	for _, x := range unknown {
-		if x.received.Before(earliest) || state.Unknown.Covers(desk.At(x.received)) {
-			skipped.Add(desk.At(x.received))
+		if x.received.Before(earliest) || state.Unknown.Covers(desk.TimeOf(x.received)) {
+			skipped.Add(desk.TimeOf(x.received))
 		} else {
 			recent = append(recent, x)
 		}
@@ -139,7 +139,7 @@ func (b *Mailbox) triage(unknown []messageInfo, state desk.MailboxState) (wanted
 	otherFolder := state.Folder != "" && state.Folder != b.folderID()
 	for _, x := range recent {
 		if otherFolder || len(recent) > maxUnknown {
-			skipped.Add(desk.At(x.received))
+			skipped.Add(desk.TimeOf(x.received))
 		} else {
 			wanted = append(wanted, x.uid)
 		}
@@ -154,7 +154,7 @@ func predates(received, date, since time.Time) bool {
 }
 
 func (x messageInfo) dismissed(state desk.MailboxState) bool {
-	return state.Dismissed != 0 && desk.At(x.received) <= state.Dismissed
+	return state.Dismissed != 0 && desk.TimeOf(x.received) <= state.Dismissed
 }
 
 // inspect fetches an email and returns whether it needs no ingesting, and its Date header. An email

@@ -39,7 +39,7 @@ func (b *Mailbox) updateState(ctx context.Context, change func(*desk.MailboxStat
 }
 
 func (b *Mailbox) nextRevision(state desk.MailboxState) desk.Time {
-	return max(state.Revision+1, desk.At(b.inbox.cfg.Now()))
+	return max(state.Revision+1, desk.TimeOf(b.inbox.cfg.Now()))
 }
 
 // writeState commits state. Unless its revision is new, an admin's decision still applies to it.
@@ -68,7 +68,7 @@ func (b *Mailbox) Register(ctx context.Context) error {
 
 	state.Epoch = firstEpoch
 	if cursor != nil { // stored by a release that kept no state
-		state.Since = desk.At(cursor.Since)
+		state.Since = desk.TimeOf(cursor.Since)
 		state.Cursor = b.cursorSetting()
 		state.Folder = b.folderID()
 	} else {
@@ -84,7 +84,7 @@ func (b *Mailbox) Register(ctx context.Context) error {
 // addedAt returns when an account with neither state nor cursor was added. Accounts have no
 // creation time, but their secret is stored along with them.
 func (b *Mailbox) addedAt(r desk.Reader) desk.Time {
-	added := desk.At(b.inbox.cfg.Now())
+	added := desk.TimeOf(b.inbox.cfg.Now())
 	secret, err := r.MailSecret(b.cfg.AccountID)
 	if err != nil {
 		return added

@@ -34,7 +34,7 @@ func TestReceiveWaitsForAParseSlot(t *testing.T) {
 	}
 
 	release()
-	if reply, err := r.inbox.Receive(t.Context(), Envelope{Mailbox: "smtp"}, message()); err != nil || reply.Again {
-		t.Fatalf("got %+v, %v, want a new ticket", reply, err)
+	if result, err := r.inbox.Receive(t.Context(), Envelope{Mailbox: "smtp"}, message()); err != nil || result.Replayed {
+		t.Fatalf("got %+v, %v, want a new ticket", result, err)
 	}
 }

@@ -19,52 +19,52 @@ import (
 	"refdesk/cluster/lib/testenv"
 )
 
-func (r *rig) take(m string) desk.Reply {
+func (r *rig) take(m string) desk.Result {
 	r.t.Helper()
-	reply, err := r.inbox.Receive(r.t.Context(), Envelope{Mailbox: "smtp"}, strings.NewReader(m))
+	result, err := r.inbox.Receive(r.t.Context(), Envelope{Mailbox: "smtp"}, strings.NewReader(m))
 	if err != nil {
 		r.t.Fatal(err)
 	}
-	return reply
+	return result
 }
 
 // entry returns the ticket entry created for a message.
-func (r *rig) entry(reply desk.Reply) *desk.TicketEntry {
+func (r *rig) entry(result desk.Result) *desk.TicketEntry {
 	r.t.Helper()
-	for _, e := range r.desk.Entries(reply.Ticket) {
-		if e.N == reply.Entry {
+	for _, e := range r.desk.Entries(result.Ticket) {
+		if e.N == result.Entry {
 			return e
 		}
 	}
-	r.t.Fatalf("no entry %d in ticket %d", reply.Entry, reply.Ticket)
+	r.t.Fatalf("no entry %d in ticket %d", result.Entry, result.Ticket)
 	return nil
 }
 
 func TestFirstMail(t *testing.T) {
 	r := newRig(t)
 	raw := letter("1", "May I renew a book?\n\n-- \nAlice")
-	reply := r.take(raw)
-	if reply.Value != "new" || reply.Again {
-		t.Fatalf("got %+v, want a new ticket", reply)
+	result := r.take(raw)
+	if result.Value != "new" || result.Replayed {
+		t.Fatalf("got %+v, want a new ticket", result)
 	}
 
-	e := r.entry(reply)
+	e := r.entry(result)
 	if !strings.Contains(e.Text, "May I renew a book?") || e.Email != "alice@patron.test" || e.Name != "Alice Moor" || e.Auto || e.Held != "" {
 		t.Errorf("the entry is %+v", e)
 	}
 	if got := string(r.blobs.Get(e.Blob)); got != raw || e.BlobSize != uint64(len(raw)) {
 		t.Errorf("the original is %q (%d bytes), want the mail as it came", got, e.BlobSize)
 	}
-	if all := r.desk.Entries(reply.Ticket); len(all) != 2 || all[1].Purpose != desk.MailAck {
+	if all := r.desk.Entries(result.Ticket); len(all) != 2 || all[1].Purpose != desk.MailAck {
 		t.Errorf("%d entries; the mail is acknowledged once", len(all))
 	}
 
-	if again := r.take(raw); !again.Again || again.Ticket != reply.Ticket || again.Entry != reply.Entry {
+	if again := r.take(raw); !again.Replayed || again.Ticket != result.Ticket || again.Entry != result.Entry {
 		t.Errorf("the same mail again: %+v, want the same entry", again)
 	}
 
 	over := "Received: by other.example; now\r\nX-Spam: no\r\n" + raw
-	if again := r.take(over); !again.Again {
+	if again := r.take(over); !again.Replayed {
 		t.Errorf("the same mail by another way: %+v, want the same entry", again)
 	}
 	if n := len(r.desk.Tickets()); n != 1 {
@@ -99,12 +99,12 @@ func TestAnswers(t *testing.T) {
 		"staff's address without proof is no colleague": {[]string{"From: ana@staff.example", "To: help+" + r.keys.ReplyTag(ticket) + "@desk.test"}, "held", desk.HeldUnverified},
 	} {
 		t.Run(name, func(t *testing.T) {
-			reply := r.take(letter(strings.ReplaceAll(name, " ", "-"), quote, tc.head...))
-			if reply.Value != tc.want {
-				t.Fatalf("became %q in ticket %d, want %q", reply.Value, reply.Ticket, tc.want)
+			result := r.take(letter(strings.ReplaceAll(name, " ", "-"), quote, tc.head...))
+			if result.Value != tc.want {
+				t.Fatalf("became %q in ticket %d, want %q", result.Value, result.Ticket, tc.want)
 			}
 
-			if e := r.entry(reply); e.Held != tc.held {
+			if e := r.entry(result); e.Held != tc.held {
 				t.Errorf("held %q, want %q", e.Held, tc.held)
 			} else if tc.want == "entry" && e.Text != "Yes, twice more." {
 				t.Errorf("the text is %q, want what its writer wrote", e.Text)
@@ -130,14 +130,14 @@ func TestWhatIsNotAcknowledged(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := newRig(t)
-			reply := r.take(letter("1", "Good day", head...))
-			for _, e := range r.desk.Entries(reply.Ticket) {
+			result := r.take(letter("1", "Good day", head...))
+			for _, e := range r.desk.Entries(result.Ticket) {
 				if e.Mail != desk.OutNone {
 					t.Errorf("a mail goes out: %+v", e)
 				}
 			}
 
-			if e := r.entry(reply); e.Text == "" {
+			if e := r.entry(result); e.Text == "" {
 				t.Errorf("the entry is %+v; it is kept all the same", e)
 			}
 		})
@@ -176,16 +176,16 @@ func TestMailLoop(t *testing.T) {
 func TestMailToSeveralDepartments(t *testing.T) {
 	r := newRig(t)
 	for department, to := range map[string]string{"reference": "reference@desk.test", "digital": "digital@desk.test"} {
-		reply := r.take(letter(department, "For "+department, "To: Somebody <"+to+">, x@y.example"))
+		result := r.take(letter(department, "For "+department, "To: Somebody <"+to+">, x@y.example"))
 		r.desk.Read(func(rd desk.Reader) error {
-			ticket, err := rd.Ticket(reply.Ticket)
+			ticket, err := rd.Ticket(result.Ticket)
 			if err == nil && ticket.Department != department {
 				t.Errorf("a mail to %s is in %s", to, ticket.Department)
 			}
 			return err
 		})
 
-		if e := r.entry(reply); len(e.Cc) != 1 || e.Cc[0] != "x@y.example" {
+		if e := r.entry(result); len(e.Cc) != 1 || e.Cc[0] != "x@y.example" {
 			t.Errorf("the others are %q, want x@y.example alone", e.Cc)
 		}
 	}
@@ -220,8 +220,8 @@ func TestTorture(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := newRig(t)
-			reply := r.take(m)
-			e := r.entry(reply)
+			result := r.take(m)
+			e := r.entry(result)
 			if e.Blob == "" || string(r.blobs.Get(e.Blob)) != m {
 				t.Error("its original is not kept as it came")
 			}
@@ -238,7 +238,7 @@ func TestTorture(t *testing.T) {
 				}
 			}
 
-			if again := r.take(m); !again.Again {
+			if again := r.take(m); !again.Replayed {
 				t.Errorf("the same bytes again became %+v", again)
 			}
 		})
@@ -269,8 +269,8 @@ func TestNothingIsKnownWithoutCommit(t *testing.T) {
 	}
 
 	r.desk.After(nil)
-	if reply := r.take(m); !reply.Again {
-		t.Errorf("got %+v; the first one was committed, though nobody learned of it", reply)
+	if result := r.take(m); !result.Replayed {
+		t.Errorf("got %+v; the first one was committed, though nobody learned of it", result)
 	}
 	if n := len(r.desk.Tickets()); n != 1 {
 		t.Errorf("%d tickets, want 1", n)
@@ -298,12 +298,12 @@ func TestTruncatedAttachment(t *testing.T) {
 	r := newRig(t)
 	m := letter("1", "--a\n\nTwo scans.\n--a\nContent-Disposition: attachment; filename=one.pdf\n\nwhole\n--a\nContent-Disposition: attachment; filename=two.pdf\n\na piece",
 		"Content-Type: multipart/mixed; boundary=a")
-	reply, err := r.inbox.Receive(t.Context(), Envelope{Mailbox: "desk", Cut: true, Size: 61_000_000}, strings.NewReader(m))
+	result, err := r.inbox.Receive(t.Context(), Envelope{Mailbox: "desk", Cut: true, Size: 61_000_000}, strings.NewReader(m))
 	if err != nil {
 		t.Fatal(err)
 	}
 
-	e := r.entry(reply)
+	e := r.entry(result)
 	if len(e.Files) != 2 || e.Files[0].Size != 5 || e.Files[1].Size != 0 || len(e.Problems) != 1 || e.Problems[0] != "too large: 61 MB" {
 		t.Errorf("files %+v, problems %q", e.Files, e.Problems)
 	}
@@ -323,11 +323,11 @@ func TestEnvelopeIsTraced(t *testing.T) {
 	r := newRig(t)
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "May I?")
 	from := "alice@patron.test"
-	reply, err := r.inbox.Receive(t.Context(), Envelope{
+	result, err := r.inbox.Receive(t.Context(), Envelope{
 		Mailbox: "lmtp", From: &from, To: []string{"help+" + r.keys.ReplyTag(ticket) + "@desk.test"},
 	}, strings.NewReader(letter("1", "Yes", "To: undisclosed-recipients:;")))
-	if err != nil || reply.Ticket != ticket {
-		t.Errorf("got %+v, %v; the token stands in the envelope alone", reply, err)
+	if err != nil || result.Ticket != ticket {
+		t.Errorf("got %+v, %v; the token stands in the envelope alone", result, err)
 	}
 }
 
@@ -371,7 +371,7 @@ func TestLargeMail(t *testing.T) {
 		"--a\r\n\r\nSee the scan.\r\n--a\r\nContent-Type: application/pdf\r\nContent-Transfer-Encoding: base64\r\nContent-Disposition: attachment; filename=scan.pdf\r\n\r\n" + body + "--a--\r\n"
 	g.look()
 	before := g.most
-	reply, err := r.inbox.Receive(t.Context(), Envelope{Mailbox: "smtp"}, io.MultiReader(strings.NewReader(m), g))
+	result, err := r.inbox.Receive(t.Context(), Envelope{Mailbox: "smtp"}, io.MultiReader(strings.NewReader(m), g))
 	runtime.KeepAlive(m)
 	if err != nil {
 		t.Fatal(err)
@@ -381,7 +381,7 @@ func TestLargeMail(t *testing.T) {
 		t.Errorf("%d MiB more were in use, want 16 at most", grown)
 	}
 
-	e := r.entry(reply)
+	e := r.entry(result)
 	if len(e.Files) != 1 || e.Files[0].Name != "scan.pdf" || e.Files[0].Size < 29_000_000 || !strings.Contains(e.Text, "See the scan.") {
 		t.Errorf("got %q and %+v", e.Text, e.Files)
 	}

@@ -84,7 +84,7 @@ func (ib *Inbox) readOwn(ctx context.Context) (mail.Own, departments, error) {
 	var accounts []*desk.MailAccount
 	err := ib.store.View(ctx, desk.NodeActor(ib.cfg.Node), func(r desk.Reader) error {
 		accounts = r.MailAccounts()
-		for _, v := range r.Departments(desk.At(ib.cfg.Now())) {
+		for _, v := range r.Departments(desk.TimeOf(ib.cfg.Now())) {
 			if v.Default {
 				ds = slices.Insert(ds, 0, v.ID)
 			} else {

@@ -60,7 +60,7 @@ func TestExhaustedAcknowledgementBudget(t *testing.T) {
 	assertLimited := func(want bool) {
 		t.Helper()
 		r.desk.Read(func(rd desk.Reader) error {
-			if got := rd.AutomaticMailLimited(desk.At(r.desk.Now())); got != want {
+			if got := rd.AutomaticMailLimited(desk.TimeOf(r.desk.Now())); got != want {
 				t.Errorf("AutomaticMailLimited: got %t, want %t", got, want)
 			}
 			return nil

@@ -253,11 +253,11 @@ func TestSweepWeighsEveryRecordOfAnEmail(t *testing.T) {
 	s := sweptAt(newHosted(t, mailtest.StartExchange))
 	s.inbox.cfg.Department = "reference"
 	receiveElsewhere := func(raw string) uint64 {
-		reply, err := s.inbox.Receive(t.Context(), Envelope{Mailbox: "digital@desk.test", Department: "digital"}, strings.NewReader(raw))
+		result, err := s.inbox.Receive(t.Context(), Envelope{Mailbox: "digital@desk.test", Department: "digital"}, strings.NewReader(raw))
 		if err != nil {
 			t.Fatal(err)
 		}
-		return reply.Ticket
+		return result.Ticket
 	}
 
 	// Only the other mailbox's copy has a record, so a clone has filed this one.

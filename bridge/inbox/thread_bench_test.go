@@ -32,9 +32,9 @@ func receiveThread(b *testing.B, count int, quotes bool) {
 	for i := range count {
 		text := strings.Repeat(fmt.Sprintf("Is volume %d of the atlas on the shelf, and may I take photos of it?\n", i), 8)
 		message := letter(fmt.Sprint(i), text+"\n-- \nAlice Moor\n"+quote, "In-Reply-To: <0@patron.test>")
-		reply, err := ib.Receive(b.Context(), Envelope{Mailbox: "smtp"}, strings.NewReader(message))
-		if err != nil || reply.Ticket != 1 {
-			b.Fatalf("got ticket %d, %v, want ticket 1", reply.Ticket, err)
+		result, err := ib.Receive(b.Context(), Envelope{Mailbox: "smtp"}, strings.NewReader(message))
+		if err != nil || result.Ticket != 1 {
+			b.Fatalf("got ticket %d, %v, want ticket 1", result.Ticket, err)
 		}
 
 		if quotes {

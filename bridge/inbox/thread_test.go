@@ -47,8 +47,8 @@ func TestReplies(t *testing.T) {
 	}
 
 	r := newRig(t)
-	reply := r.take(letter("1", photo+"--b--", parts, "Subject:"))
-	if ticket, _ := r.ticket(reply.Ticket); r.entry(reply).Text != "" || ticket.Subject != "card.jpg" {
-		t.Errorf("a first mail with a photo alone says %q, under %q", r.entry(reply).Text, ticket.Subject)
+	result := r.take(letter("1", photo+"--b--", parts, "Subject:"))
+	if ticket, _ := r.ticket(result.Ticket); r.entry(result).Text != "" || ticket.Subject != "card.jpg" {
+		t.Errorf("a first mail with a photo alone says %q, under %q", r.entry(result).Text, ticket.Subject)
 	}
 }

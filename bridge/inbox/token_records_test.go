@@ -36,7 +36,7 @@ func TestFailedTokenLookupRetriesEmail(t *testing.T) {
 	if !errors.Is(err, &desk.Error{Code: desk.NoQuorum}) {
 		t.Errorf("got error %v, want the lookup's", err)
 	}
-	if got := r.take(followUp); got.Ticket != ticket || got.Again {
+	if got := r.take(followUp); got.Ticket != ticket || got.Replayed {
 		t.Errorf("retry: got %+v, want a new entry in ticket %d", got, ticket)
 	}
 }
@@ -45,7 +45,7 @@ func TestListenerVerifiesBoundBounceAddress(t *testing.T) {
 	r := newRig(t)
 	ticket := r.take(letter("1", "A question.")).Ticket
 	r.desk.Admin(&desk.ComposeMail{
-		Ticket: ticket, Entry: 2, MessageID: "<ack@desk.test>", Date: desk.At(r.desk.Now()), From: "help@desk.test", Body: []byte("Thanks."),
+		Ticket: ticket, Entry: 2, MessageID: "<ack@desk.test>", Date: desk.TimeOf(r.desk.Now()), From: "help@desk.test", Body: []byte("Thanks."),
 	})
 	sent := r.desk.Mails(ticket)[0]
 

@@ -88,7 +88,7 @@ func (d *Desk) Lead(ctx context.Context, f func(context.Context, desk.Term) erro
 }
 
 // Do applies a command in the present term.
-func (d *Desk) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
+func (d *Desk) Do(ctx context.Context, r desk.Request) (desk.Result, error) {
 	d.mu.Lock()
 	before := d.before
 	after := d.after
@@ -96,36 +96,36 @@ func (d *Desk) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
 
 	if before != nil {
 		if err := before(r.Command); err != nil {
-			return desk.Reply{}, err
+			return desk.Result{}, err
 		}
 	}
 
-	reply, err := d.Store.Do(ctx, r)
+	result, err := d.Store.Do(ctx, r)
 	if after != nil && err == nil {
 		err = after(r.Command)
 	}
-	return reply, err
+	return result, err
 }
 
 // Admin applies a command as an admin, and fails the test on error.
-func (d *Desk) Admin(c desk.Command) desk.Reply {
+func (d *Desk) Admin(c desk.Command) desk.Result {
 	d.t.Helper()
 	return d.must(desk.Actor{Kind: desk.AdminKind, ID: "test"}, c)
 }
 
 // Staff applies a command as a staff member, and fails the test on error.
-func (d *Desk) Staff(account string, c desk.Command) desk.Reply {
+func (d *Desk) Staff(account string, c desk.Command) desk.Result {
 	d.t.Helper()
 	return d.must(desk.StaffActor(account, "session"), c)
 }
 
-func (d *Desk) must(by desk.Actor, c desk.Command) desk.Reply {
+func (d *Desk) must(by desk.Actor, c desk.Command) desk.Result {
 	d.t.Helper()
-	reply, err := d.Do(context.Background(), desk.Request{Actor: by, Command: c})
+	result, err := d.Do(context.Background(), desk.Request{Actor: by, Command: c})
 	if err != nil {
 		d.t.Fatalf("command %s failed: %v", desk.CommandName(c), err)
 	}
-	return reply
+	return result
 }
 
 // Read runs f with a node's permissions, and fails the test on error.

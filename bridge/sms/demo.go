@@ -34,11 +34,11 @@ func (s *Service) Simulate(ctx context.Context, from, text string) error {
 		return err
 	}
 
-	reply, err := s.ingest(ctx, n, demo{}, message{ID: rand.Text(), From: from, Text: text})
+	result, err := s.ingest(ctx, n, demo{}, message{ID: rand.Text(), From: from, Text: text})
 	if err != nil {
 		return err
 	}
-	return s.store.WaitApplied(ctx, reply.Seq)
+	return s.store.WaitApplied(ctx, result.Seq)
 }
 
 func (s *Service) connectDemo(ctx context.Context) (*desk.SMSNumber, error) {

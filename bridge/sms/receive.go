@@ -102,7 +102,7 @@ func (s *Service) receiveReport(ctx context.Context, n *desk.SMSNumber, ref stri
 }
 
 // ingest commits an incoming text, unless that has been done before.
-func (s *Service) ingest(ctx context.Context, n *desk.SMSNumber, g gateway, m message) (desk.Reply, error) {
+func (s *Service) ingest(ctx context.Context, n *desk.SMSNumber, g gateway, m message) (desk.Result, error) {
 	x := &desk.IngestSMS{Number: n.Settings.Number, ID: m.ID, Phone: senderOf(m.From), Text: m.Text}
 	known, err := desk.Get(ctx, s.store, s.actor, func(r desk.Reader) bool {
 		if r.SMSIngested(x.Number, x.ID) {
@@ -116,7 +116,7 @@ func (s *Service) ingest(ctx context.Context, n *desk.SMSNumber, g gateway, m me
 		return false
 	})
 	if err != nil || known {
-		return desk.Reply{}, err
+		return desk.Result{}, err
 	}
 
 	x.PhoneHash = s.phoneHash(x.Phone, x.Number)
@@ -126,7 +126,7 @@ func (s *Service) ingest(ctx context.Context, n *desk.SMSNumber, g gateway, m me
 	x.Incomplete = len(files) < m.Media
 	if len(files) > 0 {
 		if err := s.cfg.KeepFiles(ctx, x, files); err != nil {
-			return desk.Reply{}, err
+			return desk.Result{}, err
 		}
 	}
 	return s.commit(ctx, x)
@@ -143,7 +143,7 @@ func sentAt(ctx context.Context, g gateway, m message) desk.Time {
 	if m.At.IsZero() {
 		return 0
 	}
-	return desk.At(m.At)
+	return desk.TimeOf(m.At)
 }
 
 // optOutConfirmation returns the answer to a STOP, in the language of the sender's earlier texts.

@@ -52,7 +52,7 @@ func (s *Service) sendQueue(ctx context.Context, number string) error {
 
 	_, g, err := s.connect(ctx, number)
 	for _, m := range queue {
-		switch now := desk.At(s.cfg.Now()); {
+		switch now := desk.TimeOf(s.cfg.Now()); {
 		case ctx.Err() != nil:
 			return nil
 		case m.Expired(now): // the claim fails it, whatever the state of the gateway
@@ -101,7 +101,7 @@ func (s *Service) send(term context.Context, g gateway, m *desk.SMSOut) error {
 
 	claim, err := s.doUntilDecided(ctx, desk.Request{
 		Actor:   s.actor,
-		Key:     desk.Key{Kind: "sms", Principal: s.cfg.Node, ID: rand.Text()}, // a retry must not lose the claim
+		Key:     desk.IdempotencyKey{Kind: "sms", Principal: s.cfg.Node, ID: rand.Text()}, // a retry must not lose the claim
 		Command: &desk.ClaimSMS{Ref: m.Ref, Tries: m.Tries},
 	})
 	if errors.Is(err, &desk.Error{Code: desk.Conflict}) { // unsent or erased meanwhile
@@ -135,11 +135,11 @@ func (s *Service) report(ctx context.Context, m *desk.SMSOut, outcome desk.Repor
 }
 
 // doUntilDecided commits a request, and retries while there is no quorum.
-func (s *Service) doUntilDecided(ctx context.Context, r desk.Request) (desk.Reply, error) {
+func (s *Service) doUntilDecided(ctx context.Context, r desk.Request) (desk.Result, error) {
 	for {
-		reply, err := s.store.Do(ctx, r)
+		result, err := s.store.Do(ctx, r)
 		if !errors.Is(err, &desk.Error{Code: desk.NoQuorum}) || !lifetime.Sleep(ctx, sendInterval) {
-			return reply, err
+			return result, err
 		}
 	}
 }

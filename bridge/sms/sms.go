@@ -58,7 +58,7 @@ func New(cfg Config, store desk.Store) *Service {
 	}
 }
 
-func (s *Service) commit(ctx context.Context, c desk.Command) (desk.Reply, error) {
+func (s *Service) commit(ctx context.Context, c desk.Command) (desk.Result, error) {
 	return s.store.Do(ctx, desk.Request{Actor: s.actor, Command: c})
 }
 

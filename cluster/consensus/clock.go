@@ -77,7 +77,7 @@ func (n *Node) Now() time.Time {
 		now = l.Now()
 	}
 
-	skew := now.Sub(desk.At(system))
+	skew := now.Sub(desk.TimeOf(system))
 	if now == 0 || skew.Abs() <= clockNoise {
 		return system
 	}
@@ -93,7 +93,7 @@ func (n *Node) receiveClock(from string, data []byte) {
 // SystemTime returns the median of the nodes' system clocks, and whether a majority agrees with it.
 func (n *Node) SystemTime() (now desk.Time, agreed bool) {
 	agreed = n.cfg.ClocksAgree == nil || n.cfg.ClocksAgree()
-	return desk.At(n.cfg.Now()).Add(n.host.ClockOffset()), agreed
+	return desk.TimeOf(n.cfg.Now()).Add(n.host.ClockOffset()), agreed
 }
 
 // startClock sets a new leader's clock. last is the stamp of the last command.

@@ -11,7 +11,7 @@ import (
 
 func TestClockLosesTimeWithoutRunningBackwards(t *testing.T) {
 	var c clock
-	c.set(desk.At(time.Now()))
+	c.set(desk.TimeOf(time.Now()))
 	c.adjust(-time.Minute)
 
 	for elapsed, want := range map[time.Duration]time.Duration{

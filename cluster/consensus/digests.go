@@ -63,7 +63,7 @@ func (n *Node) reportDigest(wanted []byte) {
 // ownDigest returns this node's digest at the last check.
 func (n *Node) ownDigest(ctx context.Context) (NodeDigest, error) {
 	d := NodeDigest{ID: n.cfg.ID, Applied: n.store.Applied().Index}
-	err := n.Read(ctx, func(src desk.Source) error {
+	err := n.Read(ctx, func(src desk.ReadTx) error {
 		d.Check, d.Digest = desk.LastDigestCheck(src)
 		return nil
 	})

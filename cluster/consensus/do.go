@@ -28,9 +28,9 @@ const (
 // done. One whose outcome is unknown is retried only if it has an idempotency key. Do returns
 // NoQuorum if the deadline passes or an unkeyed command's outcome is unknown, and NotFound (Field
 // "file") if the command references a file that no node has.
-func (n *Node) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
+func (n *Node) Do(ctx context.Context, r desk.Request) (desk.Result, error) {
 	if r.Command == nil || len(desk.EncodeCommand(nil, r.Command)) > desk.MaxLargeCommand {
-		return desk.Reply{}, &desk.Error{Code: desk.Invalid, Field: desk.FieldCommand}
+		return desk.Result{}, &desk.Error{Code: desk.Invalid, Field: desk.FieldCommand}
 	}
 
 	if files := desk.CommandFiles(r.Command); len(files) > 0 {
@@ -38,7 +38,7 @@ func (n *Node) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
 		ctx, cancel = context.WithTimeout(ctx, DoTimeout)
 		defer cancel()
 		if err := n.host.Secure(ctx, files); err != nil {
-			return desk.Reply{}, err
+			return desk.Result{}, err
 		}
 	}
 
@@ -54,13 +54,13 @@ func (n *Node) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
 		case outcome == wire.Done:
 			return res.reply, nil
 		case outcome == wire.Unreadable:
-			return desk.Reply{}, olderNodes() // the leader runs an older release
-		case outcome == wire.Unknown && r.Key == (desk.Key{}) && ctx.Err() == nil && n.ctx.Err() == nil:
-			return desk.Reply{}, NoQuorum()
+			return desk.Result{}, olderNodes() // the leader runs an older release
+		case outcome == wire.Unknown && r.Key == (desk.IdempotencyKey{}) && ctx.Err() == nil && n.ctx.Err() == nil:
+			return desk.Result{}, NoQuorum()
 		}
 
 		if err := n.awaitRetry(ctx, changed, pause); err != nil {
-			return desk.Reply{}, err
+			return desk.Result{}, err
 		}
 	}
 }

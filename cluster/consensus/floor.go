@@ -67,7 +67,7 @@ func BeginsBelowFloor(w *raftlog.Log) (bool, error) {
 // BelowFloor reports whether the data must be converted before Raft can run.
 func (s *Stopped) BelowFloor() (below bool, err error) {
 	blank := false
-	err = s.Store.View(context.Background(), func(src desk.Source) error {
+	err = s.Store.View(context.Background(), func(src desk.ReadTx) error {
 		blank = desk.IsBlank(src)
 		below = desk.FeatureLevel(src) < desk.Floor
 		return nil

@@ -20,11 +20,11 @@ const cursorRefreshInterval = time.Hour
 
 // View calls f with a consistent snapshot of the local records. f must not call View.
 func (n *Node) View(ctx context.Context, actor desk.Actor, f func(desk.Reader) error) error {
-	return n.Read(ctx, func(src desk.Source) error { return desk.View(src, actor, f) })
+	return n.Read(ctx, func(src desk.ReadTx) error { return desk.View(src, actor, f) })
 }
 
 // Read calls f with the store's records. If the store is closed, the error is Stopping.
-func (n *Node) Read(ctx context.Context, f func(desk.Source) error) error {
+func (n *Node) Read(ctx context.Context, f func(desk.ReadTx) error) error {
 	if n.ctx.Err() != nil {
 		return Stopping()
 	}
@@ -32,17 +32,17 @@ func (n *Node) Read(ctx context.Context, f func(desk.Source) error) error {
 }
 
 // Get runs get in a read transaction and returns its result.
-func Get[T any](ctx context.Context, n *Node, get func(desk.Source) T) (found T, err error) {
-	err = n.Read(ctx, func(src desk.Source) error {
+func Get[T any](ctx context.Context, n *Node, get func(desk.ReadTx) T) (found T, err error) {
+	err = n.Read(ctx, func(src desk.ReadTx) error {
 		found = get(src)
 		return nil
 	})
 	return found, err
 }
 
-// Follow yields a topic's events after the cursor as this node applies them. The first batch is
+// Subscribe yields a topic's events after the cursor as this node applies them. The first batch is
 // yielded immediately, even if it is empty. The sequence ends with ctx's error, TooOld or Stopping.
-func (n *Node) Follow(ctx context.Context, actor desk.Actor, topic desk.Topic, after desk.Cursor) iter.Seq2[desk.Batch, error] {
+func (n *Node) Subscribe(ctx context.Context, actor desk.Actor, topic desk.Topic, after desk.Cursor) iter.Seq2[desk.Batch, error] {
 	return func(yield func(desk.Batch, error) bool) {
 		var wake lifetime.Flag // subscribed lazily, since many callers only read the backlog
 		var tick *time.Ticker
@@ -90,14 +90,14 @@ func (n *Node) batch(ctx context.Context, actor desk.Actor, topic desk.Topic, af
 		if actor.Kind == desk.NodeKind && topic.Kind == desk.AllTopic {
 			return b, full, nil
 		}
-		err = n.Read(ctx, func(src desk.Source) (err error) {
-			b.Events, err = desk.Permitted(src, actor, topic, b.Events)
+		err = n.Read(ctx, func(src desk.ReadTx) (err error) {
+			b.Events, err = desk.PermittedEvents(src, actor, topic, b.Events)
 			return err
 		})
 		return b, full, err
 	}
 
-	err = n.Read(ctx, func(src desk.Source) (err error) {
+	err = n.Read(ctx, func(src desk.ReadTx) (err error) {
 		b, err = desk.EventsAfter(src, actor, topic, after, batchSize)
 		if err != nil {
 			return err

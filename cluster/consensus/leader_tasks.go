@@ -42,12 +42,12 @@ var calendarsJob = lifetime.Job{
 func (n *Node) Self() desk.Actor { return desk.NodeActor(n.cfg.ID) }
 
 // DoOwn proposes a command as this node. It reports whether the command was accepted, and logs refusals.
-func (n *Node) DoOwn(ctx context.Context, command desk.Command) (desk.Reply, bool) {
-	reply, err := n.Do(ctx, desk.Request{Actor: n.Self(), Command: command})
+func (n *Node) DoOwn(ctx context.Context, command desk.Command) (desk.Result, bool) {
+	result, err := n.Do(ctx, desk.Request{Actor: n.Self(), Command: command})
 	if err != nil && ctx.Err() == nil && !HasCode(err, desk.NoQuorum) && !HasCode(err, desk.Stopping) {
 		n.log.Warn("internal command rejected", "command", desk.CommandName(command), "err", err)
 	}
-	return reply, err == nil
+	return result, err == nil
 }
 
 // fireTimers proposes FireTimer for each timer that is due.
@@ -82,7 +82,7 @@ func (n *Node) fireTimers(l *Leadership) {
 func (n *Node) fireDue(l *Leadership, panicked map[desk.Due]time.Time) (time.Duration, error) {
 	sleep := time.Minute
 	listDue := func(limit int) ([]desk.Due, error) {
-		timers, err := Get(l.ctx, n, func(src desk.Source) []desk.Due { return desk.NextDue(src, limit) })
+		timers, err := Get(l.ctx, n, func(src desk.ReadTx) []desk.Due { return desk.NextDue(src, limit) })
 		for i, d := range timers {
 			if wait := d.At.Sub(l.Now()); wait > 0 {
 				sleep = min(wait, time.Minute)
@@ -151,8 +151,8 @@ func (n *Node) expire(l *Leadership) {
 // expireAll proposes Expire until no expired records are left.
 func (n *Node) expireAll(l *Leadership) error {
 	for lifetime.Sleep(l.ctx, expirePause) {
-		reply, err := n.Do(l.ctx, desk.Request{Actor: n.Self(), Command: &desk.Expire{}})
-		if err != nil || reply.Value != desk.ResultMore {
+		result, err := n.Do(l.ctx, desk.Request{Actor: n.Self(), Command: &desk.Expire{}})
+		if err != nil || result.Value != desk.ResultMore {
 			return err
 		}
 	}

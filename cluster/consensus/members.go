@@ -97,7 +97,7 @@ func (c *Config) CheckMember(members []string) error {
 
 // checkLevel loads the desk's feature level and fails if this binary does not support it.
 func (n *Node) checkLevel() error {
-	return n.Read(n.ctx, func(src desk.Source) error {
+	return n.Read(n.ctx, func(src desk.ReadTx) error {
 		level := desk.FeatureLevel(src)
 		n.level.Store(level)
 		if level < desk.Floor && !desk.IsBlank(src) {

@@ -212,8 +212,8 @@ func (n *Node) transport(conf *raft.Config) raft.Transport {
 func (n *Node) Commands() uint64 { return n.entries.Load() }
 
 // loadCursor initializes seq and the event cache from the database.
-func (n *Node) loadCursor(view func(context.Context, func(desk.Source) error) error) error {
-	return view(context.Background(), func(src desk.Source) error {
+func (n *Node) loadCursor(view func(context.Context, func(desk.ReadTx) error) error) error {
+	return view(context.Background(), func(src desk.ReadTx) error {
 		at := desk.CurrentCursor(src)
 		n.seq.Store(at.Seq)
 		n.recent.reset(at)

@@ -103,7 +103,7 @@ func bootstrapRestored(cfg *Config, db *store.Store, w *raftlog.Log, snaps *snap
 	}
 
 	var at desk.Cursor
-	err = db.View(context.Background(), func(src desk.Source) error {
+	err = db.View(context.Background(), func(src desk.ReadTx) error {
 		at = desk.CurrentCursor(src)
 		return nil
 	})

@@ -103,7 +103,7 @@ func checkDatabase(s *store.Store) error {
 		return err
 	}
 
-	return s.View(context.Background(), func(src desk.Source) error {
+	return s.View(context.Background(), func(src desk.ReadTx) error {
 		report, err := desk.Verify(src)
 		if err == nil && len(report.Problems) > 0 {
 			return errors.New(report.Problems[0])
@@ -189,7 +189,7 @@ func (n *Node) finishRecovery(l *Leadership) error {
 
 // commitRecovery commits the fork and RecoverDesk. It is idempotent.
 func (n *Node) commitRecovery(l *Leadership, id string) error {
-	fork, err := Get(n.ctx, n, func(src desk.Source) desk.Command { return desk.RecordFork(src, id) })
+	fork, err := Get(n.ctx, n, func(src desk.ReadTx) desk.Command { return desk.RecordFork(src, id) })
 	if err != nil {
 		return err
 	}
@@ -199,7 +199,7 @@ func (n *Node) commitRecovery(l *Leadership, id string) error {
 
 	return n.commitDirectly(desk.Request{
 		Actor:   n.Self(),
-		Key:     desk.Key{Kind: desk.KeyAdmin, Principal: "recover", ID: id},
+		Key:     desk.IdempotencyKey{Kind: desk.KeyAdmin, Principal: "recover", ID: id},
 		Command: &desk.RecoverDesk{Keep: n.cfg.ID},
 	}, l.Now())
 }

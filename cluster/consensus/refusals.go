@@ -32,7 +32,7 @@ func GaveUp(ctx context.Context) error {
 }
 
 // HasCode reports whether err is a *desk.Error with the given code.
-func HasCode(err error, code desk.Code) bool {
+func HasCode(err error, code desk.ErrorCode) bool {
 	e, ok := errors.AsType[*desk.Error](err)
 	return ok && e.Code == code
 }

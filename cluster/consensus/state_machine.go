@@ -23,7 +23,7 @@ var _ raft.BatchingFSM = (*stateMachine)(nil)
 
 // result is the outcome of applying a command on this node.
 type result struct {
-	reply   desk.Reply
+	reply   desk.Result
 	refusal *desk.Error
 	term    uint64
 }
@@ -118,12 +118,12 @@ func applyOne(tx desk.Tx, l *raft.Log, mayBeBlank bool) (result, []desk.Event, e
 	}
 
 	env.Term = l.Term
-	reply, events, err := desk.Apply(tx, env)
+	res, events, err := desk.Apply(tx, env)
 	refusal, refused := err.(*desk.Error) // not errors.As: a wrapped one means that the transaction failed
 	if err != nil && !refused {
 		return result{}, nil, err
 	}
-	return result{reply: reply, refusal: refusal, term: l.Term}, events, nil
+	return result{reply: res, refusal: refusal, term: l.Term}, events, nil
 }
 
 // publish passes the events to the host and wakes the subscribers.

@@ -155,7 +155,7 @@ func (s *Stopped) State() (r RaftState, err error) {
 }
 
 func (s *Stopped) level() (level uint64, err error) {
-	err = s.Store.View(context.Background(), func(src desk.Source) error {
+	err = s.Store.View(context.Background(), func(src desk.ReadTx) error {
 		level = desk.FeatureLevel(src)
 		return nil
 	})

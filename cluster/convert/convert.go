@@ -67,7 +67,7 @@ type Config struct {
 // Needed reports whether Run may have anything to do in a data directory. It changes nothing.
 func Needed(dir string) bool {
 	var level uint64
-	err := store.Peek(filepath.Join(dir, store.File), func(src desk.Source) error {
+	err := store.Peek(filepath.Join(dir, store.File), func(src desk.ReadTx) error {
 		level = desk.FeatureLevel(src)
 		return nil
 	})
@@ -197,7 +197,7 @@ func (n *node) openPort() error {
 
 // addresses returns the members' addresses by ID, and the nodes that were removed.
 func (n *node) addresses() (peers map[string]string, removed []string, err error) {
-	err = n.data.Store.View(context.Background(), func(src desk.Source) error {
+	err = n.data.Store.View(context.Background(), func(src desk.ReadTx) error {
 		return desk.View(src, desk.NodeActor(n.cfg.Node.ID), func(r desk.Reader) error {
 			peers, removed = n.cfg.Members.Addresses(r.Nodes(), r.RemovedNodes(), n.state.Servers())
 			return nil

@@ -156,7 +156,7 @@ func (n *node) download(ctx context.Context, from string, copies int64) (p Posit
 	}
 
 	p.Applied = consensus.EntryID{Term: applied.Term, Index: applied.Index}
-	err = store.Peek(n.workFile(), func(src desk.Source) error {
+	err = store.Peek(n.workFile(), func(src desk.ReadTx) error {
 		p.Level = desk.FeatureLevel(src)
 		return nil
 	})

@@ -52,9 +52,9 @@ type APIKey struct {
 	LastUsed    Time // 0 = never
 }
 
-func (k *APIKey) table() Table     { return "api-key" }
-func (k *APIKey) key() key         { return key("").word(k.Name) }
-func (k *APIKey) entries() []Entry { return []Entry{{byToken, string(key("").word(k.Hash))}} }
+func (k *APIKey) table() Table          { return "api-key" }
+func (k *APIKey) key() key              { return key("").word(k.Name) }
+func (k *APIKey) entries() []IndexEntry { return []IndexEntry{{byToken, string(key("").word(k.Hash))}} }
 
 // HashAPIKey returns the APIKey.Hash of a secret. Secrets are random, so a fast hash is enough.
 func HashAPIKey(secret string) string { return fmt.Sprintf("%x", sha256.Sum256([]byte(secret))) }
@@ -66,7 +66,7 @@ const apiActorPrefix = "api:"
 func (k *APIKey) Actor() Actor { return Actor{Kind: APIKeyKind, ID: apiActorPrefix + k.Name} }
 
 // apiKeyOf returns the key with an actor ID, or nil.
-func apiKeyOf(src Source, actorID string) *APIKey {
+func apiKeyOf(src ReadTx, actorID string) *APIKey {
 	name, ok := strings.CutPrefix(actorID, apiActorPrefix)
 	if !ok {
 		return nil
@@ -112,7 +112,7 @@ func (x *AddAPIKey) Key(now Time) APIKey {
 	}
 }
 
-func (x *AddAPIKey) apply(s *state) (Reply, error) {
+func (x *AddAPIKey) apply(s *state) (Result, error) {
 	k := new(x.Key(s.now))
 	unknownScope := func(scope string) bool { return !slices.Contains(APIScopes(), scope) }
 	unknownDepartment := func(id string) bool { return get[Department](s, departmentKey(id)) == nil }
@@ -121,19 +121,19 @@ func (x *AddAPIKey) apply(s *state) (Reply, error) {
 
 	switch {
 	case !validName(k.Name):
-		return Reply{}, refuseField(Invalid, FieldName)
+		return Result{}, refuseField(Invalid, FieldName)
 	case !isHexHash(k.Hash):
-		return Reply{}, refuseField(Invalid, FieldAPIKey)
+		return Result{}, refuseField(Invalid, FieldAPIKey)
 	case len(k.Scopes) == 0, slices.ContainsFunc(k.Scopes, unknownScope), nothingToRead:
-		return Reply{}, refuseField(Invalid, FieldScopes)
+		return Result{}, refuseField(Invalid, FieldScopes)
 	case slices.ContainsFunc(k.Departments, unknownDepartment):
-		return Reply{}, refuseField(NotFound, FieldDepartment)
+		return Result{}, refuseField(NotFound, FieldDepartment)
 	case k.Expired(s.now), k.Expires > latest:
-		return Reply{}, refuseField(Invalid, FieldExpires)
+		return Result{}, refuseField(Invalid, FieldExpires)
 	case get[APIKey](s, k.key()) != nil:
-		return Reply{}, refuseField(Exists, FieldName)
+		return Result{}, refuseField(Exists, FieldName)
 	case len(find[APIKey](s, Range{})) >= MaxAPIKeys:
-		return Reply{}, refuseField(Busy, FieldAPIKey)
+		return Result{}, refuseField(Busy, FieldAPIKey)
 	}
 
 	put(s, k)
@@ -143,10 +143,10 @@ func (x *AddAPIKey) apply(s *state) (Reply, error) {
 // RevokeAPIKey deletes an API key.
 type RevokeAPIKey struct{ Name string }
 
-func (x *RevokeAPIKey) apply(s *state) (Reply, error) {
+func (x *RevokeAPIKey) apply(s *state) (Result, error) {
 	k := get[APIKey](s, key("").word(x.Name))
 	if k == nil {
-		return Reply{}, refuseField(NotFound, FieldAPIKey)
+		return Result{}, refuseField(NotFound, FieldAPIKey)
 	}
 
 	remove(s, k)
@@ -154,7 +154,7 @@ func (x *RevokeAPIKey) apply(s *state) (Reply, error) {
 }
 
 // apiKeyChanged audits a change. Its event lets the caller wait until a follower has applied it.
-func (s *state) apiKeyChanged(k *APIKey) Reply {
+func (s *state) apiKeyChanged(k *APIKey) Result {
 	s.auditChange(k.auditName())
 	return s.emit(Event{Kind: SettingChanged, Value: k.auditName()})
 }
@@ -166,13 +166,13 @@ type UseAPIKey struct {
 	Numbers []uint64
 }
 
-func (x *UseAPIKey) apply(s *state) (Reply, error) {
+func (x *UseAPIKey) apply(s *state) (Result, error) {
 	k := s.actor().apiKey
 	if k == nil {
-		return Reply{}, refuse(NotAllowed)
+		return Result{}, refuse(NotAllowed)
 	}
 	if len(x.Numbers) > MaxAPIPage || (len(x.Numbers) > 0 && x.Of != AuditChat && x.Of != AuditTicket) {
-		return Reply{}, refuseField(Invalid, "what")
+		return Result{}, refuseField(Invalid, "what")
 	}
 
 	k.LastUsed = s.now
@@ -185,7 +185,7 @@ func (x *UseAPIKey) apply(s *state) (Reply, error) {
 			s.audit(a)
 		}
 	}
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // APIKeys lists the keys by name, including expired ones. It requires ManageDesk.
@@ -193,7 +193,7 @@ func (r Reader) APIKeys() []*APIKey { return scanAuthorized[APIKey](r, ManageDes
 
 // APIKeyByHash returns the key whose secret has a hash, even if it has expired, or nil. Nodes only.
 func (r Reader) APIKeyByHash(hash string) *APIKey {
-	if !r.require(RunNode) {
+	if !r.require(NodeOperations) {
 		return nil
 	}
 	return scanFirst[APIKey](r.src, Range{Index: byToken, Prefix: string(key("").word(hash))})

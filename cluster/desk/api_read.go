@@ -12,8 +12,8 @@ import (
 const MaxAPIPage = 100
 
 // keyCan is Can for an API key. Reads are decided by chatAccess and readsTicket instead, because
-// they depend on more than an Object holds.
-func keyCan(k *APIKey, action Action, o Object) bool {
+// they depend on more than an AccessObject holds.
+func keyCan(k *APIKey, action Action, o AccessObject) bool {
 	if action == RecordQuestions && len(o.Departments) > 0 {
 		return k.Allows(ScopeCreateQuestions, o.Departments[0]) // the others only help to answer it
 	}
@@ -21,7 +21,7 @@ func keyCan(k *APIKey, action Action, o Object) bool {
 }
 
 // chatAccess is Reader.access for an API key, which may be nil.
-func (k *APIKey) chatAccess(src Source, chat *Chat) (ok, lines bool) {
+func (k *APIKey) chatAccess(src ReadTx, chat *Chat) (ok, lines bool) {
 	ok = k.Allows(ScopeReadChats, chat.Department) && !chat.NoStore && !chat.Practice() &&
 		load[UrgentChat](src, chat.key()) == nil
 	return ok, ok && k.Has(ScopeReadText)
@@ -29,7 +29,7 @@ func (k *APIKey) chatAccess(src Source, chat *Chat) (ok, lines bool) {
 
 // readsTicket reports whether an API key, which may be nil, can read a ticket. It cannot if any
 // part of the ticket came from an urgent chat.
-func (k *APIKey) readsTicket(src Source, t *Ticket) bool {
+func (k *APIKey) readsTicket(src ReadTx, t *Ticket) bool {
 	t = hostOf(src, t)
 	fromUrgentChat := func(number uint64) bool {
 		part := t
@@ -48,8 +48,8 @@ func openedKey(at Time, number uint64) string {
 	return string(key("").num(uint64(max(at, 0))).num(number))
 }
 
-func openedEntry(department string, at Time, number uint64) Entry {
-	return Entry{byOpened, string(departmentKey(department)) + openedKey(at, number)}
+func openedEntry(department string, at Time, number uint64) IndexEntry {
+	return IndexEntry{byOpened, string(departmentKey(department)) + openedKey(at, number)}
 }
 
 // OpenedFilter selects the chats or tickets of some departments that were opened in [From, To).
@@ -92,7 +92,7 @@ func (r Reader) NewestTickets(f OpenedFilter, cursor string, limit int) (Page[*T
 }
 
 func newestPage[T any, P recordPointer[T]](
-	src Source, f OpenedFilter, cursor string, limit int, timeAndNumber func(P) (Time, uint64), readable func(P) bool,
+	src ReadTx, f OpenedFilter, cursor string, limit int, timeAndNumber func(P) (Time, uint64), readable func(P) bool,
 ) (Page[P], error) {
 	end := openedKey(f.To, 0)
 	if cursor != "" && len(cursor) != len(end) {

@@ -33,7 +33,7 @@ func BenchmarkAPIPage(b *testing.B) {
 				}
 
 				for b.Loop() {
-					err := s.View(b.Context(), func(src desk.Source) error { return desk.View(src, byCatalogue, read) })
+					err := s.View(b.Context(), func(src desk.ReadTx) error { return desk.View(src, byCatalogue, read) })
 					if err != nil || len(page.Rows) != 50 {
 						b.Fatalf("got %d chats, %v; want 50", len(page.Rows), err)
 					}

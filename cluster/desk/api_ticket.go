@@ -37,15 +37,15 @@ type SubmitTicket struct {
 func (x *SubmitTicket) fileHashes() []string { return x.Form.fileHashes() }
 func (x *SubmitTicket) asSent() Command      { return &SubmitTicket{Digest: x.Digest} }
 
-func (x *SubmitTicket) apply(s *state) (Reply, error) {
+func (x *SubmitTicket) apply(s *state) (Result, error) {
 	k := s.actor().apiKey
 	if !k.Allows(ScopeCreateTickets, x.Form.Department) || k.Expired(s.now) {
-		return Reply{}, refuse(NotAllowed)
+		return Result{}, refuse(NotAllowed)
 	}
 
 	d := get[Department](s, departmentKey(x.Form.Department))
 	if err := x.check(s, d); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	t := x.Form.open(s, x.Assignee)
@@ -54,10 +54,10 @@ func (x *SubmitTicket) apply(s *state) (Reply, error) {
 		t.Subject, _ = s.maskLiveCards(x.Subject)
 	}
 	if err := s.addTags(t, d, x.Tags); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if refusal := s.setValues(d, &t.Fields, x.Fields); refusal != nil {
-		return Reply{}, refusal
+		return Result{}, refusal
 	}
 	put(s, t)
 
@@ -66,11 +66,11 @@ func (x *SubmitTicket) apply(s *state) (Reply, error) {
 	}
 	s.audit(AuditEntry{By: s.env.Actor.ID, What: AuditCreated, Of: AuditTicket, Ref: t.Number})
 
-	reply := Reply{Seq: s.meta.Seq, Ticket: t.Number, Entry: t.Entries}
+	result := Result{Seq: s.meta.Seq, Ticket: t.Number, Entry: t.Entries}
 	if t.Acked {
-		reply.Value = ResultAcknowledged
+		result.Value = ResultAcknowledged
 	}
-	return reply, nil
+	return result, nil
 }
 
 func (x *SubmitTicket) check(s *state, d *Department) error {

@@ -14,50 +14,50 @@ import "fmt"
 // see PanicReporter. A panic in tx or during a rollback is not recovered.
 //
 // The events are already stored; they are returned for callers that count them.
-func Apply(tx Tx, env Envelope) (Reply, []Event, error) {
+func Apply(tx Tx, env Envelope) (Result, []Event, error) {
 	s := &state{tx: tx, env: env, now: env.Stamp, meta: loadMeta(tx)}
 
-	var reply Reply
+	var result Result
 	var err error
-	stopOnFailure(tx, func() { reply, err = s.applyOrRecover() })
+	stopOnFailure(tx, func() { result, err = s.applyOrRecover() })
 	if failure := tx.Err(); failure != nil {
-		return Reply{}, nil, fmt.Errorf("apply %s: %w", CommandName(env.Command), failure)
+		return Result{}, nil, fmt.Errorf("apply %s: %w", CommandName(env.Command), failure)
 	}
-	return reply, s.events, err
+	return result, s.events, err
 }
 
-func (s *state) apply() (Reply, error) {
+func (s *state) apply() (Result, error) {
 	dropLater(&s.env.Command, s.meta.Level)
-	if reply, err, known := s.recordedReply(); known {
-		return reply, err
+	if result, err, known := s.recordedResult(); known {
+		return result, err
 	}
 	if s.sessionOver() {
-		return Reply{}, refuseField(Over, "session")
+		return Result{}, refuseField(Ended, "session")
 	}
 	// Front ends treat a lost component link like a stopping node: they report to the sender that
 	// the message is unconfirmed.
 	if s.linkLost() {
-		return Reply{}, refuseField(Stopping, "link")
+		return Result{}, refuseField(Stopping, "link")
 	}
 
-	reply, err := s.runUnlessPaused()
+	result, err := s.runUnlessPaused()
 	if err == nil {
-		reply.CardMasked = s.cardMasked
+		result.CardMasked = s.cardMasked
 		s.settle()
 	} else {
 		s.undo()
-		reply = Reply{}
+		result = Result{}
 	}
 
-	reply.At = s.now
-	dropLater(&reply, s.meta.Level)
-	s.recordReply(reply, err)
+	result.At = s.now
+	dropLater(&result, s.meta.Level)
+	s.recordResult(result, err)
 	if hook := testHookApplied.Load(); hook != nil {
 		(*hook)(s.tx, s.env.Command)
 	}
 
 	s.finish()
-	return reply, err
+	return result, err
 }
 
 // settle runs the rules that follow from whatever an accepted command has changed.

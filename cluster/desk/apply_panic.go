@@ -24,7 +24,7 @@ var testHookApplied atomic.Pointer[func(Tx, Command)]
 //
 // That refusal is the command's result on every node, so fixing the panic changes what Apply does,
 // and needs a feature level.
-func (s *state) applyOrRecover() (reply Reply, err error) {
+func (s *state) applyOrRecover() (result Result, err error) {
 	tx := s.tx
 	s.guard.Tx = tx
 	s.tx = &s.guard
@@ -88,13 +88,13 @@ func (g *guardedTx) Get(t Table, key string) ([]byte, bool) {
 	return data, ok
 }
 
-func (g *guardedTx) Put(t Table, key string, data []byte, drop, add []Entry) {
+func (g *guardedTx) Put(t Table, key string, data []byte, drop, add []IndexEntry) {
 	g.unfinished++
 	g.Tx.Put(t, key, data, drop, add)
 	g.unfinished--
 }
 
-func (g *guardedTx) Delete(t Table, key string, drop []Entry) {
+func (g *guardedTx) Delete(t Table, key string, drop []IndexEntry) {
 	g.unfinished++
 	g.Tx.Delete(t, key, drop)
 	g.unfinished--

@@ -28,9 +28,9 @@ func applyWithBug(tx desk.Tx, env desk.Envelope, bug func(desk.Tx)) (escaped any
 	defer testHookApplied.Store(nil)
 	defer func() { escaped = recover() }()
 
-	reply, events, err := desk.Apply(tx, env)
-	if reply != (desk.Reply{}) || len(events) > 0 {
-		return nil, fmt.Errorf("reply %+v with %d events", reply, len(events))
+	result, events, err := desk.Apply(tx, env)
+	if result != (desk.Result{}) || len(events) > 0 {
+		return nil, fmt.Errorf("reply %+v with %d events", result, len(events))
 	}
 	return nil, err
 }
@@ -58,9 +58,11 @@ func (x *fragileTx) use() *desktest.Memory {
 
 func (x *fragileTx) Get(t desk.Table, key string) ([]byte, bool) { return x.use().Get(t, key) }
 
-func (x *fragileTx) Delete(t desk.Table, key string, drop []desk.Entry) { x.use().Delete(t, key, drop) }
+func (x *fragileTx) Delete(t desk.Table, key string, drop []desk.IndexEntry) {
+	x.use().Delete(t, key, drop)
+}
 
-func (x *fragileTx) Put(t desk.Table, key string, data []byte, drop, add []desk.Entry) {
+func (x *fragileTx) Put(t desk.Table, key string, data []byte, drop, add []desk.IndexEntry) {
 	x.use().Put(t, key, data, drop, add)
 }
 
@@ -82,7 +84,7 @@ func nodeEnvelope(c desk.Command, at desk.Time) desk.Envelope {
 var nodeUpEnvelope = nodeEnvelope(&desk.NodeUp{Node: "n0", Incarnation: "1"}, desktest.Start)
 
 // dumpRows returns every record and index row, including the counters and idempotency keys.
-func dumpRows(src desk.Source) (rows []string) {
+func dumpRows(src desk.ReadTx) (rows []string) {
 	for _, table := range desk.Tables() {
 		for _, index := range append([]desk.Index{desk.ByKey}, table.Indexes...) {
 			for value, data := range src.Scan(table.Table, desk.Range{Index: index}) {
@@ -95,7 +97,7 @@ func dumpRows(src desk.Source) (rows []string) {
 
 func assertRolledBack(t rapid.TB, m *desktest.Memory, env desk.Envelope) {
 	t.Helper()
-	env.Key = desk.Key{Kind: desk.KeyAdmin, Principal: "test", ID: "panic"}
+	env.Key = desk.IdempotencyKey{Kind: desk.KeyAdmin, Principal: "test", ID: "panic"}
 	before := dumpRows(m)
 
 	escaped, err := applyWithBug(&fragileTx{Memory: m}, env, panicWithText)

@@ -36,10 +36,10 @@ const auditRetention = 2 * 365 * 24 * time.Hour
 func (a *AuditEntry) table() Table { return "audit" }
 func (a *AuditEntry) key() key     { return key("").num(a.N) }
 
-func (a *AuditEntry) entries() []Entry {
-	out := []Entry{{byAccount, string(key("").word(a.By).num(a.N))}}
+func (a *AuditEntry) entries() []IndexEntry {
+	out := []IndexEntry{{byAccount, string(key("").word(a.By).num(a.N))}}
 	if a.What == AuditRead || a.What == AuditAnswered || a.What == AuditRedacted {
-		out = append(out, Entry{byChat, string(key("").num(a.Ref).num(a.N))})
+		out = append(out, IndexEntry{byChat, string(key("").num(a.Ref).num(a.N))})
 	}
 	return out
 }
@@ -134,20 +134,20 @@ type NoteAccess struct {
 	Ref  uint64
 }
 
-func (x *NoteAccess) apply(s *state) (Reply, error) {
-	if err := s.authorize(ReadDirectory, Object{}); err != nil {
-		return Reply{}, err
+func (x *NoteAccess) apply(s *state) (Result, error) {
+	if err := s.authorize(ReadDirectory, AccessObject{}); err != nil {
+		return Result{}, err
 	}
 	if (x.What != AuditRead && x.What != AuditExported) || !isPlainText(x.Of, 100) {
-		return Reply{}, refuseField(Invalid, "what")
+		return Result{}, refuseField(Invalid, "what")
 	}
 	if x.What == AuditRead {
 		s.auditRead(x.Of, x.Ref)
-		return Reply{}, nil
+		return Result{}, nil
 	}
 
 	s.audit(AuditEntry{By: s.staffActor(), What: x.What, Of: x.Of, Ref: x.Ref})
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // auditRead records a read by the actor, unless it is routine or was recorded recently.
@@ -245,7 +245,7 @@ func (r Reader) AuditEntries(after uint64, limit int) (found []*AuditEntry, newe
 }
 
 // checkAuditChain verifies the hash chain of the audit log.
-func (p *VerifyReport) checkAuditChain(src Source, m *meta) {
+func (p *VerifyReport) checkAuditChain(src ReadTx, m *meta) {
 	var last *AuditEntry
 	for a := range each[AuditEntry](src, Range{}) {
 		switch {

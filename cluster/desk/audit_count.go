@@ -26,10 +26,10 @@ func (c *AuditCount) due() Time { return c.Until.Add(2 * AuditCountEvery) }
 // unknown accounts are dropped.
 type AddAuditCounts struct{ Counts []AuditCount }
 
-func (x *AddAuditCounts) apply(s *state) (Reply, error) {
+func (x *AddAuditCounts) apply(s *state) (Result, error) {
 	for _, c := range x.Counts {
 		if (c.What != AuditRefused && c.What != AuditSearched && c.What != AuditFetched) || c.Count == 0 {
-			return Reply{}, refuseField(Invalid, "counts")
+			return Result{}, refuseField(Invalid, "counts")
 		}
 		if c.Account != "" && get[Staff](s, staffKey(c.Account)) == nil && apiKeyOf(s.tx, c.Account) == nil {
 			continue
@@ -42,7 +42,7 @@ func (x *AddAuditCounts) apply(s *state) (Reply, error) {
 	}
 
 	s.flushAuditCounts()
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // flushAuditCounts turns the counts of periods that are over into entries, and returns how many.
@@ -55,6 +55,6 @@ func (s *state) flushAuditCounts() int {
 
 // AuditCountsDue reports whether a period is over and has no entry yet.
 func (r Reader) AuditCountsDue(now Time) bool {
-	first := scanAuthorized[AuditCount](r, RunNode, Range{Limit: 1})
+	first := scanAuthorized[AuditCount](r, NodeOperations, Range{Limit: 1})
 	return len(first) > 0 && first[0].due() <= now
 }

@@ -430,7 +430,7 @@ func TestAuditLogRetention(t *testing.T) {
 
 func (l *auditLog) verify() {
 	l.Helper()
-	must(l.T, l.s.Read(func(src desk.Source) error {
+	must(l.T, l.s.Read(func(src desk.ReadTx) error {
 		report, err := desk.Verify(src)
 		if err == nil && len(report.Problems) > 0 {
 			l.Error(report.Problems)

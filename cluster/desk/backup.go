@@ -24,21 +24,21 @@ type BeginBackup struct {
 	Last Time
 }
 
-func (x *BeginBackup) apply(s *state) (Reply, error) {
+func (x *BeginBackup) apply(s *state) (Result, error) {
 	if !isPlainText(x.Node, 64) {
-		return Reply{}, refuseField(Invalid, FieldNode)
+		return Result{}, refuseField(Invalid, FieldNode)
 	}
 
 	b := loadOr(s.tx, &BackupStatus{})
 	if b.Begun != x.Last {
-		return Reply{}, refuseField(Conflict, "backup")
+		return Result{}, refuseField(Conflict, "backup")
 	}
 
 	b.Node = x.Node
 	b.Begun = s.now
 	b.Ended = 0
 	put(s, b)
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // ReportBackup records the result of the backup that began at Begun, or that the last one is too
@@ -50,19 +50,19 @@ type ReportBackup struct {
 	Problem string
 }
 
-func (x *ReportBackup) apply(s *state) (Reply, error) {
+func (x *ReportBackup) apply(s *state) (Result, error) {
 	if err := firstError(checkShort(x.Place, "place", 4096), checkShort(x.Problem, "trouble", 1000)); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	b := loadOr(s.tx, &BackupStatus{})
 	if b.Begun == 0 || b.Begun != x.Begun {
-		return Reply{}, refuseField(Conflict, "backup")
+		return Result{}, refuseField(Conflict, "backup")
 	}
 
-	var reply Reply
+	var result Result
 	if x.Problem != "" && b.Problem == "" {
-		reply = s.emit(Event{Kind: BackupProblem, Node: b.Node, Audience: Audience{Staff: administrators(s.tx)}})
+		result = s.emit(Event{Kind: BackupProblem, Node: b.Node, Audience: Audience{Staff: administrators(s.tx)}})
 	}
 
 	b.Ended = s.now
@@ -75,13 +75,13 @@ func (x *ReportBackup) apply(s *state) (Reply, error) {
 	}
 
 	put(s, b)
-	return reply, nil
+	return result, nil
 }
 
 // BackupStatus returns the state of the nightly backups, or the zero value before the first one. It
 // requires ManageDesk.
 func (r Reader) BackupStatus() (BackupStatus, error) {
-	if err := r.authorize(ManageDesk, Object{}); err != nil {
+	if err := r.authorize(ManageDesk, AccessObject{}); err != nil {
 		return BackupStatus{}, err
 	}
 	return *loadOr(r.src, &BackupStatus{}), nil

@@ -36,7 +36,7 @@ func TestNightlyBackups(t *testing.T) {
 		}))
 		return b
 	}
-	refused := func(err error, code desk.Code) {
+	refused := func(err error, code desk.ErrorCode) {
 		t.Helper()
 		if !errors.Is(err, &desk.Error{Code: code}) {
 			t.Errorf("got %v, want %s", err, code)
@@ -64,7 +64,7 @@ func TestNightlyBackups(t *testing.T) {
 		t.Errorf("after failures: %+v", b)
 	}
 	told := 0
-	for b, err := range s.Follow(t.Context(), node, desk.TopicAccount("rosa"), desk.Cursor{}) {
+	for b, err := range s.Subscribe(t.Context(), node, desk.TopicAccount("rosa"), desk.Cursor{}) {
 		must(t, err)
 		for _, e := range b.Events {
 			if e.Kind == desk.BackupProblem {

@@ -86,17 +86,17 @@ func (c *Calendar) NextOpen(t Time) Time {
 // When a department gets its first rota, people on duty may stay on; see RotaGrace.
 type SetCalendar struct{ Calendar Calendar }
 
-func (x *SetCalendar) apply(s *state) (Reply, error) {
+func (x *SetCalendar) apply(s *state) (Result, error) {
 	d := get[Department](s, departmentKey(x.Calendar.Department))
 	if d == nil {
-		return Reply{}, refuseField(NotFound, FieldDepartment)
+		return Result{}, refuseField(NotFound, FieldDepartment)
 	}
 	if slices.ContainsFunc(x.Calendar.Open, func(i Interval) bool { return i.From >= i.To }) {
-		return Reply{}, refuseField(Invalid, "open")
+		return Result{}, refuseField(Invalid, "open")
 	}
 
 	s.changeCalendar(x.Calendar)
-	reply := s.emit(Event{
+	result := s.emit(Event{
 		Kind:       CalendarSet,
 		Department: d.ID,
 		Audience:   Audience{Departments: d.AnsweringDepartments()},
@@ -104,7 +104,7 @@ func (x *SetCalendar) apply(s *state) (Reply, error) {
 
 	s.updateDutyOf(d.ID)
 	s.checkRepliesOf(d.ID)
-	return reply, nil
+	return result, nil
 }
 
 // nextChange returns when an account next goes on or off shift; 0 if never.

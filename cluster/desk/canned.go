@@ -29,11 +29,11 @@ func (c *Canned) key() key     { return key("").word(c.Owner).word(c.Name) }
 // byHolding is an index of the owners of holding replies.
 const byHolding Index = "holding"
 
-func (c *Canned) entries() []Entry {
+func (c *Canned) entries() []IndexEntry {
 	if !c.Holding {
 		return nil
 	}
-	return []Entry{{byHolding, string(c.key())}}
+	return []IndexEntry{{byHolding, string(c.key())}}
 }
 
 // Validate returns the error with which SetCanned would reject the reply's name or text.
@@ -47,21 +47,21 @@ func (c *Canned) Validate() error {
 // SetCanned creates or updates a saved reply: the actor's own or, for leads, a shared one.
 type SetCanned struct{ Canned Canned }
 
-func (x *SetCanned) apply(s *state) (Reply, error) {
+func (x *SetCanned) apply(s *state) (Result, error) {
 	canned := x.Canned
 	canned.Owner = s.cannedOwner(canned.Owner)
 	if err := s.authorize(WriteCanned, cannedObject(s.tx, canned.Owner)); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if err := canned.Validate(); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	if canned.personal() && get[Staff](s, staffKey(canned.Owner)) == nil {
-		return Reply{}, refuseField(NotFound, "owner")
+		return Result{}, refuseField(NotFound, "owner")
 	}
 	if exceedsLimit(s, &canned, key("").word(canned.Owner), MaxCanned) {
-		return Reply{}, refuseField(Busy, FieldName)
+		return Result{}, refuseField(Busy, FieldName)
 	}
 
 	canned.Uses = 0
@@ -73,7 +73,7 @@ func (x *SetCanned) apply(s *state) (Reply, error) {
 	return s.cannedChanged(&canned), nil
 }
 
-func (s *state) cannedChanged(canned *Canned) Reply {
+func (s *state) cannedChanged(canned *Canned) Result {
 	e := Event{Kind: CannedChanged, Value: canned.Name}
 	if canned.personal() {
 		e.Staff = canned.Owner
@@ -87,7 +87,7 @@ func (c *Canned) personal() bool { return c.Owner != "" && !strings.HasPrefix(c.
 
 // cannedOwner returns the Owner under which a reply is stored. On a desk with libraries, a shared
 // reply belongs to the account's library. For desk-wide replies, see sharedObject.
-func cannedOwner(src Source, account, owner string) string {
+func cannedOwner(src ReadTx, account, owner string) string {
 	return cmp.Or(owner, sharedCannedOwner(homeLibraryOf(src, account)))
 }
 
@@ -102,7 +102,7 @@ func (r Reader) SharesCanned(name string) bool {
 }
 
 // cannedObject returns the authorization object for an owner's saved replies.
-func cannedObject(src Source, owner string) Object {
+func cannedObject(src ReadTx, owner string) AccessObject {
 	id, ok := strings.CutPrefix(owner, "#")
 	switch {
 	case ok:
@@ -110,12 +110,12 @@ func cannedObject(src Source, owner string) Object {
 			return l.object()
 		}
 	case owner != "":
-		return Object{Owner: owner}
+		return AccessObject{Owner: owner}
 	default:
 		return sharedObject(src)
 	}
 
-	return Object{Departments: []string{}}
+	return AccessObject{Departments: []string{}}
 }
 
 // sharedCannedOwner returns the Canned.Owner of a library's shared replies, or of desk-wide ones for "".
@@ -129,19 +129,19 @@ func sharedCannedOwner(library string) string {
 // DeleteCanned removes a saved reply.
 type DeleteCanned struct{ Owner, Name string }
 
-func (x *DeleteCanned) apply(s *state) (Reply, error) {
+func (x *DeleteCanned) apply(s *state) (Result, error) {
 	owner := s.cannedOwner(x.Owner)
 	if err := s.authorize(WriteCanned, cannedObject(s.tx, owner)); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	canned := get[Canned](s, (&Canned{Owner: owner, Name: x.Name}).key())
 	switch {
 	case canned != nil:
 	case owner != x.Owner && get[Canned](s, (&Canned{Name: x.Name}).key()) != nil: // a desk-wide reply
-		return Reply{}, refuse(NotAllowed)
+		return Result{}, refuse(NotAllowed)
 	default:
-		return Reply{}, refuseField(NotFound, FieldName)
+		return Result{}, refuseField(NotFound, FieldName)
 	}
 
 	remove(s, canned)
@@ -152,17 +152,17 @@ func (x *DeleteCanned) apply(s *state) (Reply, error) {
 // own reply takes precedence over a shared one with the same name.
 type UseCanned struct{ Name string }
 
-func (x *UseCanned) apply(s *state) (Reply, error) {
-	if err := s.authorize(MessageStaff, Object{}); err != nil {
-		return Reply{}, err
+func (x *UseCanned) apply(s *state) (Result, error) {
+	if err := s.authorize(MessageStaff, AccessObject{}); err != nil {
+		return Result{}, err
 	}
 
 	for _, owner := range []string{s.env.Actor.ID, s.cannedOwner(""), ""} {
 		if canned := get[Canned](s, (&Canned{Owner: owner, Name: x.Name}).key()); canned != nil {
 			canned.Uses++
 			put(s, canned)
-			return Reply{}, nil
+			return Result{}, nil
 		}
 	}
-	return Reply{}, refuseField(NotFound, FieldName)
+	return Result{}, refuseField(NotFound, FieldName)
 }

@@ -44,12 +44,12 @@ type SetCertificateItem struct {
 	Sealed []byte
 }
 
-func (x *SetCertificateItem) apply(s *state) (Reply, error) {
+func (x *SetCertificateItem) apply(s *state) (Result, error) {
 	if !isPlainText(x.Name, maxCertificateName) {
-		return Reply{}, refuseField(Invalid, FieldName)
+		return Result{}, refuseField(Invalid, FieldName)
 	}
 	if len(x.Sealed) > maxCertificateItemSize {
-		return Reply{}, refuseField(Invalid, "item")
+		return Result{}, refuseField(Invalid, "item")
 	}
 
 	item := &CertificateItem{Name: x.Name, Sealed: x.Sealed, At: s.now}
@@ -60,15 +60,15 @@ func (x *SetCertificateItem) apply(s *state) (Reply, error) {
 				remove(s, other)
 			}
 		}
-		return Reply{}, nil
+		return Result{}, nil
 	}
 
 	if len(all) >= maxCertificateItems && get[CertificateItem](s, item.key()) == nil {
-		return Reply{}, refuseField(Busy, "item")
+		return Result{}, refuseField(Busy, "item")
 	}
 
 	put(s, item)
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // LockCertificate acquires a lock for Holder. It is a Conflict while another holder has it.
@@ -77,9 +77,9 @@ type LockCertificate struct {
 	Holder string
 }
 
-func (x *LockCertificate) apply(s *state) (Reply, error) {
+func (x *LockCertificate) apply(s *state) (Result, error) {
 	if !isPlainText(x.Name, maxCertificateName) || !isPlainText(x.Holder, 100) {
-		return Reply{}, refuseField(Invalid, FieldName)
+		return Result{}, refuseField(Invalid, FieldName)
 	}
 
 	for _, old := range find[certificateLock](s, Range{}) {
@@ -87,12 +87,12 @@ func (x *LockCertificate) apply(s *state) (Reply, error) {
 		case old.Until <= s.now:
 			remove(s, old)
 		case old.Name == x.Name && old.Holder != x.Holder:
-			return Reply{}, refuseField(Conflict, "lock")
+			return Result{}, refuseField(Conflict, "lock")
 		}
 	}
 
 	put(s, &certificateLock{Name: x.Name, Holder: x.Holder, Until: s.now.Add(CertificateLockTime)})
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // UnlockCertificate releases a lock. It does nothing unless Holder still holds the lock.
@@ -101,16 +101,16 @@ type UnlockCertificate struct {
 	Holder string
 }
 
-func (x *UnlockCertificate) apply(s *state) (Reply, error) {
+func (x *UnlockCertificate) apply(s *state) (Result, error) {
 	if old := get[certificateLock](s, (&certificateLock{Name: x.Name}).key()); old != nil && old.Holder == x.Holder {
 		remove(s, old)
 	}
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // CertificateItem returns the item with a name, or NotFound. Nodes only.
 func (r Reader) CertificateItem(name string) (*CertificateItem, error) {
-	return readOneAuthorized[CertificateItem](r, RunNode, (&CertificateItem{Name: name}).key(), "item")
+	return readOneAuthorized[CertificateItem](r, NodeOperations, (&CertificateItem{Name: name}).key(), "item")
 }
 
 // CertificateItems returns all items below a path, sorted by name. Nodes only.
@@ -118,5 +118,5 @@ func (r Reader) CertificateItems(path string) []*CertificateItem {
 	if path != "" {
 		path = strings.TrimSuffix(path, "/") + "/"
 	}
-	return scanAuthorized[CertificateItem](r, RunNode, Range{Prefix: path})
+	return scanAuthorized[CertificateItem](r, NodeOperations, Range{Prefix: path})
 }

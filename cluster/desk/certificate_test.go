@@ -21,7 +21,7 @@ func TestSharedCertificateStorage(t *testing.T) {
 		_, err := s.Do(t.Context(), desk.Request{Actor: by, Command: c})
 		return err
 	}
-	refused := func(err error, code desk.Code) {
+	refused := func(err error, code desk.ErrorCode) {
 		t.Helper()
 		if !errors.Is(err, &desk.Error{Code: code}) {
 			t.Errorf("got %v, want %s", err, code)

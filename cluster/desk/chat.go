@@ -161,8 +161,8 @@ func (c *Chat) table() Table { return chatTable }
 func (c *Chat) key() key     { return chatKey(c.Number) }
 func chatKey(n uint64) key   { return key("").num(n) }
 
-func (c *Chat) entries() []Entry {
-	out := []Entry{
+func (c *Chat) entries() []IndexEntry {
+	out := []IndexEntry{
 		{byToken, string(key("").word(c.Token).num(c.Number))},
 		{byState, string(key("").word(string(c.List())).word(c.Department).num(uint64(c.Queued)))},
 	}
@@ -170,12 +170,12 @@ func (c *Chat) entries() []Entry {
 	if c.State == Claimed {
 		writers := append([]string{c.Owner}, c.Joined...)
 		for _, a := range writers {
-			out = append(out, Entry{byOwner, string(key("").word(a).num(c.Number))})
+			out = append(out, IndexEntry{byOwner, string(key("").word(a).num(c.Number))})
 		}
 
 		for _, a := range unique(append([]string{c.Offer.To}, c.Watching...)) {
 			if a != "" && !slices.Contains(writers, a) {
-				out = append(out, Entry{byGuest, string(key("").word(a).num(c.Number))})
+				out = append(out, IndexEntry{byGuest, string(key("").word(a).num(c.Number))})
 			}
 		}
 	}
@@ -184,23 +184,23 @@ func (c *Chat) entries() []Entry {
 		out = append(out, openedEntry(c.Department, c.Opened, c.Number))
 	}
 	if c.NeedsWrapUp() {
-		out = append(out, Entry{byToTag, string(key("").word(c.Owner).num(c.Number))})
+		out = append(out, IndexEntry{byToTag, string(key("").word(c.Owner).num(c.Number))})
 	}
 	if at, over := c.ended(); over && !c.Masked {
-		out = append(out, Entry{byEnd, string(key("").word(c.Department).num(uint64(at)))})
+		out = append(out, IndexEntry{byEnd, string(key("").word(c.Department).num(uint64(at)))})
 	}
 	if at, over := c.ended(); over && c.Masked && c.Lines > 0 && !c.Erased() {
-		out = append(out, Entry{byTexts, string(key("").num(uint64(at)).num(c.Number))})
+		out = append(out, IndexEntry{byTexts, string(key("").num(uint64(at)).num(c.Number))})
 	}
 	if c.Undo.What == undoDismiss {
-		out = append(out, Entry{byTime, string(key("").num(uint64(c.Undo.At)).num(c.Number))})
+		out = append(out, IndexEntry{byTime, string(key("").num(uint64(c.Undo.At)).num(c.Number))})
 	}
 	if c.Email != "" {
-		out = append(out, Entry{byEmail, string(key("").word(lower(c.Email)).num(c.Number))})
+		out = append(out, IndexEntry{byEmail, string(key("").word(lower(c.Email)).num(c.Number))})
 	}
 
 	for _, n := range c.Attached {
-		out = append(out, Entry{byNode, string(key("").word(n))})
+		out = append(out, IndexEntry{byNode, string(key("").word(n))})
 	}
 	return out
 }
@@ -238,8 +238,8 @@ func (c *Chat) ForeignTo(account string) bool {
 }
 
 // chatObject returns the authorization object for a chat.
-func (s *state) chatObject(chat *Chat) Object {
-	o := Object{Token: chat.Token, Owner: chat.Owner, Joined: chat.Joined, To: chat.Offer.To, Rung: chat.Rung}
+func (s *state) chatObject(chat *Chat) AccessObject {
+	o := AccessObject{Token: chat.Token, Owner: chat.Owner, Joined: chat.Joined, To: chat.Offer.To, Rung: chat.Rung}
 	if s.env.Actor.Kind != StaffKind {
 		return o // departments matter only for staff
 	}
@@ -302,9 +302,9 @@ func (s *state) ownedChat(number uint64) (*Chat, error) { return s.claimedChat(n
 // writableChat loads a chat in which the actor, a member of staff, can write to the patron now.
 func (s *state) writableChat(number uint64) (*Chat, error) { return s.claimedChat(number, WriteInChat) }
 
-// refuseOver returns an Over error with who closed the chat, and when.
+// refuseOver returns an Ended error with who closed the chat, and when.
 func (c *Chat) refuseOver() *Error {
-	return &Error{Code: Over, Staff: c.ClosedBy, At: c.ClosedAt, Chat: c.Number}
+	return &Error{Code: Ended, Staff: c.ClosedBy, At: c.ClosedAt, Chat: c.Number}
 }
 
 // refuseTaken returns a Conflict error with who claimed the chat, and when.
@@ -323,7 +323,7 @@ func (c *Chat) refuseUnclaimed() *Error {
 // emitChat emits an event about a chat to its parties, to the departments that answer it and, if
 // patron is set, to the patron. Lines of a claimed chat go only to its parties, and events of an
 // urgent one to its parties and the contacts.
-func (s *state) emitChat(chat *Chat, patron bool, e Event) Reply {
+func (s *state) emitChat(chat *Chat, patron bool, e Event) Result {
 	e.Chat = chat.Number
 	e.Department = chat.Department
 	e.Audience.Patron = patron
@@ -342,12 +342,12 @@ func (s *state) emitChat(chat *Chat, patron bool, e Event) Reply {
 
 	e.Audience.Staff = unique(e.Audience.Staff)
 	e.Audience.Departments = unique(e.Audience.Departments)
-	reply := s.emit(e)
-	reply.Chat = chat.Number
+	result := s.emit(e)
+	result.Chat = chat.Number
 
 	switch e.Kind {
 	case ChatClaimed, ChatReleased, ChatTransferred, ChatMissed, ChatClosed, ChatReopened:
-		s.updateChatSlots(chat, reply.Seq)
+		s.updateChatSlots(chat, result.Seq)
 		s.markWaitMoved(chat)
 	case ChatDismissed:
 		s.markWaitMoved(chat)
@@ -357,7 +357,7 @@ func (s *state) emitChat(chat *Chat, patron bool, e Event) Reply {
 		}
 	}
 
-	return reply
+	return result
 }
 
 func unique(words []string) []string {
@@ -366,7 +366,7 @@ func unique(words []string) []string {
 }
 
 // chatsOf lists the claimed chats that an account owns or has joined.
-func chatsOf(src Source, account string) []*Chat {
+func chatsOf(src ReadTx, account string) []*Chat {
 	return scan[Chat](src, Range{Index: byOwner, Prefix: string(staffKey(account))})
 }
 
@@ -430,13 +430,13 @@ func (x *OpenChat) check() error {
 	)
 }
 
-func (x *OpenChat) apply(s *state) (Reply, error) {
+func (x *OpenChat) apply(s *state) (Result, error) {
 	token := s.env.Actor.ID
 	if s.env.Actor.Kind != PatronKind || !isPlainText(token, 64) {
-		return Reply{}, refuse(NotAllowed)
+		return Result{}, refuse(NotAllowed)
 	}
 	if err := x.check(); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	question := Line{From: FromPatron, Kind: TextLine, ID: x.ID, Text: x.Question}
@@ -448,10 +448,10 @@ func (x *OpenChat) apply(s *state) (Reply, error) {
 
 	d := get[Department](s, departmentKey(x.Department))
 	if d == nil {
-		return Reply{}, refuseField(NotFound, FieldDepartment)
+		return Result{}, refuseField(NotFound, FieldDepartment)
 	}
 	if s.staffOf(d).state() == StateClosed {
-		return Reply{}, refuseField(Offline, FieldDepartment)
+		return Result{}, refuseField(Offline, FieldDepartment)
 	}
 
 	s.meta.Number++
@@ -486,11 +486,11 @@ func (x *OpenChat) apply(s *state) (Reply, error) {
 
 	put(s, chat)
 	s.emitChat(chat, true, Event{Kind: ChatOpened})
-	reply := s.addLine(chat, question)
-	reply.Opened = true
+	result := s.addLine(chat, question)
+	result.Opened = true
 	put(s, chat)
 	s.ring(chat)
-	return reply, nil
+	return result, nil
 }
 
 // resumableChat returns the patron's latest chat if it is open or can be resumed, or else nil.
@@ -506,7 +506,7 @@ func (s *state) resumableChat(token string) *Chat {
 }
 
 // lastChatOf returns the newest chat of a patron; nil if there is none.
-func lastChatOf(src Source, token string) *Chat {
+func lastChatOf(src ReadTx, token string) *Chat {
 	return scanFirst[Chat](src, Range{Index: byToken, Prefix: string(key("").word(token)), Desc: true})
 }
 

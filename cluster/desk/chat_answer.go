@@ -10,13 +10,13 @@ import (
 
 // hasLeft reports whether the patron of a claimed chat has left: they ended it, or were away for
 // ClockGone. A connection that drops for a moment doesn't count.
-func hasLeft(src Source, chat *Chat) bool {
+func hasLeft(src ReadTx, chat *Chat) bool {
 	return chat.State == Claimed && len(chat.Attached) == 0 && !hasTimer(src, DueGone, chat.Number)
 }
 
 // answerTicket returns the ticket in which a chat continues by email. It returns nil if there is
 // none, or if it was merged into another patron's ticket.
-func answerTicket(src Source, chat *Chat) *Ticket {
+func answerTicket(src ReadTx, chat *Chat) *Ticket {
 	own := ticketOf(src, chat.Number)
 	if own == nil {
 		return nil
@@ -31,7 +31,7 @@ func answerTicket(src Source, chat *Chat) *Ticket {
 
 // patronReplyAddress returns the email address for replies to a chat's patron, or "" if none is known
 // or may be used.
-func patronReplyAddress(src Source, chat *Chat) string {
+func patronReplyAddress(src ReadTx, chat *Chat) string {
 	if withholdsMail(src, chat) {
 		return ""
 	}
@@ -46,15 +46,15 @@ func patronReplyAddress(src Source, chat *Chat) string {
 // scheduleAnswerMail schedules an email with the unread lines of a patron who has left, if their address is
 // known. Each new line restarts the ClockMailHold delay, so that all go in one email. A patron
 // whose connection dropped gets ClockGone to come back.
-func (s *state) scheduleAnswerMail(chat *Chat) Reply {
+func (s *state) scheduleAnswerMail(chat *Chat) Result {
 	if len(chat.Attached) > 0 || chat.Masked || hasTimer(s.tx, DueGone, chat.Number) {
-		return Reply{}
+		return Result{}
 	}
 
 	to := patronReplyAddress(s.tx, chat)
 	lines := s.unreadLines(chat)
 	if to == "" || len(lines) == 0 {
-		return Reply{}
+		return Result{}
 	}
 
 	held := hasTimer(s.tx, DueAnswer, chat.Number)
@@ -68,7 +68,7 @@ func (s *state) scheduleAnswerMail(chat *Chat) Reply {
 	// Staff are done with an ended chat, and need not hear that its patron has now closed the page.
 	routine := chat.EndTime() != 0 && s.staffActor() == "" && s.writtenBeforeLeaving(chat, lines)
 	if held || routine {
-		return Reply{}
+		return Result{}
 	}
 
 	return s.emitChat(chat, false, Event{
@@ -91,27 +91,27 @@ func (s *state) mailIfPatronLeft(chat *Chat) {
 }
 
 // mailAnswer emails the patron's unread lines as a reply in the chat's ticket.
-func (s *state) mailAnswer(chat *Chat) Reply {
+func (s *state) mailAnswer(chat *Chat) Result {
 	lines := s.unreadLines(chat)
 	t := answerTicket(s.tx, chat)
 	if len(chat.Attached) > 0 || chat.Masked || len(lines) == 0 || (t == nil && patronReplyAddress(s.tx, chat) == "") {
-		return Reply{}
+		return Result{}
 	}
 
-	var reply Reply
+	var result Result
 	switch {
 	case t == nil && s.needsOnlyEmail(chat, lines):
-		reply = s.mailInQuietTicket(chat, lines)
+		result = s.mailInQuietTicket(chat, lines)
 	case t == nil:
-		reply = s.mailInNewTicket(chat, lines)
+		result = s.mailInNewTicket(chat, lines)
 	default:
-		reply = s.mailInTicket(chat, s.resolveTicket(t.Number), lines)
+		result = s.mailInTicket(chat, s.resolveTicket(t.Number), lines)
 	}
 
 	if stopsChatReplies(s.tx, chat) {
-		s.stopChatReply(reply)
+		s.stopChatReply(result)
 	}
-	return reply
+	return result
 }
 
 // newAnswerTicket creates a chat's ticket, for emailing lines whose last author is by.
@@ -128,7 +128,7 @@ func (s *state) newAnswerTicket(chat *Chat, by string) *Ticket {
 
 // mailInNewTicket creates the chat's ticket and emails lines in it. The patron waits there if the ticket
 // replaces the chat on a list.
-func (s *state) mailInNewTicket(chat *Chat, lines []*Line) Reply {
+func (s *state) mailInNewTicket(chat *Chat, lines []*Line) Result {
 	by := lines[len(lines)-1].By
 	undecided := chat.Owed || chat.awaitsFollowUp() // creating the ticket resets both
 	t := s.newAnswerTicket(chat, by)
@@ -141,15 +141,15 @@ func (s *state) mailInNewTicket(chat *Chat, lines []*Line) Reply {
 
 // mailInTicket emails lines in the merge root t of a chat's existing ticket. They may only announce a
 // later email, so they end no wait there.
-func (s *state) mailInTicket(chat *Chat, t *Ticket, lines []*Line) (reply Reply) {
+func (s *state) mailInTicket(chat *Chat, t *Ticket, lines []*Line) (result Result) {
 	e := TicketEntry{interim: true, Unseen: s.writtenBeforeLeaving(chat, lines)}
 	staysClosed := s.tracksDisplay(chat) && t.LeftAs == TicketClosed && t.promised()
 
 	switch {
 	case t.Quiet:
 		e.MayExpire = e.Unseen
-		s.silently(func() { reply = s.sendLines(chat, t, lines, e) })
-		return reply.and(s.emitAnswerMailed(chat))
+		s.silently(func() { result = s.sendLines(chat, t, lines, e) })
+		return result.and(s.emitAnswerMailed(chat))
 	case e.Unseen || staysClosed:
 		return s.sendLines(chat, t, lines, e)
 	}
@@ -160,7 +160,7 @@ func (s *state) mailInTicket(chat *Chat, t *Ticket, lines []*Line) (reply Reply)
 
 // answerWithLines is sendLines for lines that count as a reply in the ticket. An unassigned ticket is
 // assigned to the author of the last line. If setPending is true, it then waits for the patron.
-func (s *state) answerWithLines(chat *Chat, t *Ticket, lines []*Line, e TicketEntry, setPending bool) Reply {
+func (s *state) answerWithLines(chat *Chat, t *Ticket, lines []*Line, e TicketEntry, setPending bool) Result {
 	by := lines[len(lines)-1].By
 	if t.Assignee == "" && s.mayKeepTicket(by, t) && !t.StaysOpenAfterReply(by) {
 		s.assign(t, by, "")
@@ -175,7 +175,7 @@ func (s *state) answerWithLines(chat *Chat, t *Ticket, lines []*Line, e TicketEn
 }
 
 // sendLines completes e as the entry that shows lines, adds it to the chat's ticket and emails it.
-func (s *state) sendLines(chat *Chat, t *Ticket, lines []*Line, e TicketEntry) Reply {
+func (s *state) sendLines(chat *Chat, t *Ticket, lines []*Line, e TicketEntry) Result {
 	last := lines[len(lines)-1]
 	e.By = last.By
 	e.Ref = chat.Number
@@ -194,24 +194,24 @@ func (s *state) sendLines(chat *Chat, t *Ticket, lines []*Line, e TicketEntry) R
 	}
 	put(s, m)
 
-	reply, _ := s.sendAnswer(t, e, to) // answerTicket checked that the patron is a participant
-	return reply
+	result, _ := s.sendAnswer(t, e, to) // answerTicket checked that the patron is a participant
+	return result
 }
 
 // undoHeldAnswer withdraws the actor's lines to a patron who has left, if they have not been
 // emailed yet. They become the actor's HeldText, which can still be sent. Lines that have reached the
 // patron's browser are withdrawn only if there are no others. It returns false if there is nothing to
 // withdraw.
-func (s *state) undoHeldAnswer(chat *Chat) (Reply, bool) {
+func (s *state) undoHeldAnswer(chat *Chat) (Result, bool) {
 	if !hasTimer(s.tx, DueAnswer, chat.Number) {
-		return Reply{}, false
+		return Result{}, false
 	}
 
 	me := s.env.Actor.ID
 	all := s.unreadLines(chat)
 	own := slices.DeleteFunc(slices.Clone(all), func(l *Line) bool { return l.By != me })
 	if len(own) == 0 {
-		return Reply{}, false
+		return Result{}, false
 	}
 	if i := slices.IndexFunc(own, func(l *Line) bool { return l.Seq > chat.Received }); i > 0 {
 		own = own[i:]
@@ -227,9 +227,9 @@ func (s *state) undoHeldAnswer(chat *Chat) (Reply, bool) {
 	}
 
 	put(s, held)
-	reply := Reply{Chat: chat.Number}
+	result := Result{Chat: chat.Number}
 	for _, l := range own {
-		reply = reply.and(s.redact(chat, l, redactedMask))
+		result = result.and(s.redact(chat, l, redactedMask))
 		s.redactFile(l, "")
 	}
 
@@ -239,7 +239,7 @@ func (s *state) undoHeldAnswer(chat *Chat) (Reply, bool) {
 	if chat.State == Closed && chat.FollowUp == "" { // the patron's line may now be unanswered again
 		s.markWaitMoved(chat)
 	}
-	return reply.and(s.emitTo(me, Event{Kind: TextHeld, Chat: chat.Number, Staff: me, Value: undoAnswer})), true
+	return result.and(s.emitTo(me, Event{Kind: TextHeld, Chat: chat.Number, Staff: me, Value: undoAnswer})), true
 }
 
 // textOf joins the texts of lines with newlines.

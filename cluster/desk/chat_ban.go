@@ -33,9 +33,9 @@ const AuditBan = "ban"
 // banDuration is how long a ban lasts.
 const banDuration = 24 * time.Hour
 
-func banKey(mark string) key    { return key("").word(mark) }
-func (b *Ban) table() Table     { return "ban" }
-func (b *Ban) entries() []Entry { return expiry(b.Until) }
+func banKey(mark string) key         { return key("").word(mark) }
+func (b *Ban) table() Table          { return "ban" }
+func (b *Ban) entries() []IndexEntry { return expiry(b.Until) }
 
 func (b *Ban) key() key {
 	if b.Department == "" {
@@ -46,15 +46,15 @@ func (b *Ban) key() key {
 
 // banObject returns the authorization object for a department's bans. They apply to all departments
 // of its library or, if it has none, to all departments outside libraries.
-func banObject(src Source, department string) Object {
+func banObject(src ReadTx, department string) AccessObject {
 	if l := libraryOf(src, department); l != nil {
 		return l.object()
 	}
-	return Object{Departments: departmentsOutside(src, scan[Library](src, Range{}))}
+	return AccessObject{Departments: departmentsOutside(src, scan[Library](src, Range{}))}
 }
 
 // bansOf returns the records of a chat's ban.
-func bansOf(src Source, chat uint64) []*Ban {
+func bansOf(src ReadTx, chat uint64) []*Ban {
 	all := scan[Ban](src, Range{}) // there are few, since they expire after a day
 	return slices.DeleteFunc(all, func(b *Ban) bool { return b.Chat != chat })
 }
@@ -70,16 +70,16 @@ type BanPatron struct {
 // HasBrowserBans reports whether the feature level allows BanPatron.Address.
 func (r Reader) HasBrowserBans() bool { return featureBrowserBans.enabledAt(FeatureLevel(r.src)) }
 
-func (x *BanPatron) apply(s *state) (Reply, error) {
+func (x *BanPatron) apply(s *state) (Result, error) {
 	chat, err := s.ownedChat(x.Chat)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if err := firstError(checkShort(x.Why, FieldWhy, 500), chat.checkNotPractice()); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if err := s.authorize(BanPatrons, s.chatObject(chat)); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	me := s.env.Actor.ID
@@ -94,9 +94,9 @@ func (x *BanPatron) apply(s *state) (Reply, error) {
 
 	chat.Ending = EndedBanned
 	s.endChat(chat, Closed, me)
-	reply := s.emitChat(chat, true, Event{Kind: ChatClosed, Staff: me, Value: string(EndedBanned)})
+	result := s.emitChat(chat, true, Event{Kind: ChatClosed, Staff: me, Value: string(EndedBanned)})
 	s.ringIfFreed(chat.Owner)
-	return reply, nil
+	return result, nil
 }
 
 // BanNetwork extends the ban of a chat's patron to their IP address, unless it is BrowserOnly, and
@@ -115,19 +115,19 @@ const (
 	BanReachesAddress = "address"
 )
 
-func (x *BanNetwork) apply(s *state) (Reply, error) {
+func (x *BanNetwork) apply(s *state) (Result, error) {
 	if x.Mark != "" && !isPlainText(x.Mark, 64) {
-		return Reply{}, refuseField(Invalid, "mark")
+		return Result{}, refuseField(Invalid, "mark")
 	}
 
 	chat := get[Chat](s, chatKey(x.Chat))
 	if chat == nil {
-		return Reply{}, refuseField(NotFound, FieldChat)
+		return Result{}, refuseField(NotFound, FieldChat)
 	}
 
 	b := cmp.Or(get[Ban](s, banKey(chat.Token).num(chat.Number)), get[Ban](s, banKey(chat.Token)))
 	if b == nil || b.BrowserOnly || s.now >= b.Until {
-		return Reply{}, nil
+		return Result{}, nil
 	}
 
 	reach := BanReachesBrowser
@@ -136,7 +136,7 @@ func (x *BanNetwork) apply(s *state) (Reply, error) {
 		put(s, &Ban{Mark: x.Mark, Chat: x.Chat, By: b.By, Until: b.Until, Department: b.Department})
 	}
 	if b.Department == "" || b.Reach == reach || b.Reach == BanReachesAddress {
-		return Reply{}, nil
+		return Result{}, nil
 	}
 
 	b.Reach = reach
@@ -154,10 +154,10 @@ func (x *BanNetwork) apply(s *state) (Reply, error) {
 // read the chat and for leads of its library.
 type LiftBan struct{ Chat uint64 }
 
-func (x *LiftBan) apply(s *state) (Reply, error) {
+func (x *LiftBan) apply(s *state) (Result, error) {
 	bans := bansOf(s.tx, x.Chat)
 	if err := s.authorizeLifting(x.Chat, bans); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	for _, b := range bans {
@@ -171,7 +171,7 @@ func (x *LiftBan) apply(s *state) (Reply, error) {
 		chat.Ending = ""
 		put(s, chat)
 	}
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 func (s *state) authorizeLifting(chat uint64, bans []*Ban) error {
@@ -184,24 +184,24 @@ func (s *state) authorizeLifting(chat uint64, bans []*Ban) error {
 }
 
 // isManagedBy reports whether who is a lead of the library that the ban applies to.
-func (b *Ban) isManagedBy(src Source, who Subject) bool {
+func (b *Ban) isManagedBy(src ReadTx, who AccessSubject) bool {
 	department := b.Department
 	if department == "" {
 		chat := load[Chat](src, chatKey(b.Chat))
 		if chat == nil {
-			return Can(who, ManageDesk, Object{})
+			return Can(who, ManageDesk, AccessObject{})
 		}
 		department = chat.Department
 	}
 
-	return Can(who, RunDepartment, banObject(src, department))
+	return Can(who, ManageDepartment, banObject(src, department))
 }
 
 // Banned reports whether any of the identifiers in marks is banned from the department at now.
 // Nodes only.
 func (r Reader) Banned(marks []string, department string, now Time) bool {
 	for _, mark := range marks {
-		for _, b := range scanAuthorized[Ban](r, RunNode, Range{Prefix: string(banKey(mark))}) {
+		for _, b := range scanAuthorized[Ban](r, NodeOperations, Range{Prefix: string(banKey(mark))}) {
 			o := banObject(r.src, b.Department)
 			if now < b.Until && (b.Department == "" || slices.Contains(o.Departments, department)) {
 				return true

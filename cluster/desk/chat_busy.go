@@ -10,7 +10,7 @@ import "slices"
 // isBusy reports whether an urgent chat keeps the account busy. It runs for all staff on every
 // ring, so it scans the urgent chats, which are few. Chats marked urgent before level 5 have no
 // Involved list and make no one busy.
-func isBusy(src Source, account string) bool {
+func isBusy(src ReadTx, account string) bool {
 	urgent := scan[UrgentChat](src, Range{Index: byAccount, Prefix: string(key("").word(account))})
 	return slices.ContainsFunc(urgent, func(u *UrgentChat) bool {
 		chat := load[Chat](src, chatKey(u.Chat))

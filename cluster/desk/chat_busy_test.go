@@ -31,13 +31,13 @@ func TestOpeningAChatReadsNoOtherChats(t *testing.T) {
 	var reads []int
 	for i := range 20 {
 		counted := &corruptStore{m, math.MaxInt}
-		reply := mustApply(t, counted, desk.PatronActor(fmt.Sprint("token", i)), &desk.OpenChat{
+		result := mustApply(t, counted, desk.PatronActor(fmt.Sprint("token", i)), &desk.OpenChat{
 			Department: "reference",
 			ID:         "1",
 			Question:   "Hello?",
 		})
 		reads = append(reads, math.MaxInt-counted.sound)
-		mustApply(t, m, desk.StaffActor("ana", "the-session-of-ana"), &desk.ClaimChat{Chat: reply.Chat})
+		mustApply(t, m, desk.StaffActor("ana", "the-session-of-ana"), &desk.ClaimChat{Chat: result.Chat})
 	}
 
 	if reads[19] > reads[1] {
@@ -45,9 +45,9 @@ func TestOpeningAChatReadsNoOtherChats(t *testing.T) {
 	}
 }
 
-func mustApply(t *testing.T, tx desk.Tx, actor desk.Actor, c desk.Command) desk.Reply {
+func mustApply(t *testing.T, tx desk.Tx, actor desk.Actor, c desk.Command) desk.Result {
 	t.Helper()
-	reply, _, err := desk.Apply(tx, desk.Envelope{Request: desk.Request{Actor: actor, Command: c}, Stamp: desktest.Start})
+	result, _, err := desk.Apply(tx, desk.Envelope{Request: desk.Request{Actor: actor, Command: c}, Stamp: desktest.Start})
 	must(t, err)
-	return reply
+	return result
 }

@@ -13,10 +13,10 @@ type ClaimChat struct {
 	Force bool
 }
 
-func (x *ClaimChat) apply(s *state) (Reply, error) {
+func (x *ClaimChat) apply(s *state) (Result, error) {
 	chat, err := s.chat(x.Chat, ClaimWaiting)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	me := s.env.Actor.ID
@@ -36,21 +36,21 @@ func (x *ClaimChat) apply(s *state) (Reply, error) {
 	switch chat.State {
 	case Claimed:
 		if chat.Owner == me {
-			return Reply{Chat: chat.Number, Staff: me}, nil
+			return Result{Chat: chat.Number, Staff: me}, nil
 		}
-		return Reply{}, chat.refuseTaken()
+		return Result{}, chat.refuseTaken()
 	case Closed, Dismissed, Ticketed:
-		return Reply{}, chat.refuseOver()
+		return Result{}, chat.refuseOver()
 	}
 
 	if by := chat.Promise.By; chat.State == Waiting && by != "" && by != me && !x.Force {
-		return Reply{}, &Error{Code: Conflict, Field: FieldPromise, Staff: by, At: chat.Promise.Until, Chat: chat.Number}
+		return Result{}, &Error{Code: Conflict, Field: FieldPromise, Staff: by, At: chat.Promise.Until, Chat: chat.Number}
 	}
 	return s.setOwner(chat, me, ""), nil
 }
 
 // setOwner makes account the only owner of a chat.
-func (s *state) setOwner(chat *Chat, account, value string) Reply {
+func (s *state) setOwner(chat *Chat, account, value string) Result {
 	before := chat.Owner
 	promised := chat.Promise.By
 	if chat.State == Waiting && value != ValueUndo {
@@ -86,7 +86,7 @@ func (s *state) setOwner(chat *Chat, account, value string) Reply {
 	put(s, chat)
 	concerned := withoutString(append(s.rungBackups(chat), before, promised), "")
 
-	reply := s.emitChat(chat, true, Event{
+	result := s.emitChat(chat, true, Event{
 		Kind:     ChatClaimed,
 		Staff:    account,
 		To:       before,
@@ -94,12 +94,12 @@ func (s *state) setOwner(chat *Chat, account, value string) Reply {
 		Audience: toStaff(concerned...),
 	})
 
-	reply.Staff = account
+	result.Staff = account
 	s.helpAnswered(chat, account)
 	if before != "" && before != account {
 		s.ringIfFreed(before)
 	}
-	return reply
+	return result
 }
 
 func withoutString(words []string, w string) []string {
@@ -109,10 +109,10 @@ func withoutString(words []string, w string) []string {
 // ReleaseChat returns a chat to the queue.
 type ReleaseChat struct{ Chat uint64 }
 
-func (x *ReleaseChat) apply(s *state) (Reply, error) {
+func (x *ReleaseChat) apply(s *state) (Result, error) {
 	chat, err := s.ownedChat(x.Chat)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	s.recordUndo(chat, undoRelease, nil)
 	return s.requeue(chat, released, ""), nil
@@ -124,20 +124,20 @@ type JoinChat struct {
 	Watch bool
 }
 
-func (x *JoinChat) apply(s *state) (Reply, error) {
+func (x *JoinChat) apply(s *state) (Result, error) {
 	chat, err := s.chat(x.Chat, AnnotateChat)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	me := s.env.Actor.ID
 	switch {
 	case s.env.Actor.Kind != StaffKind:
-		return Reply{}, refuse(NotAllowed)
+		return Result{}, refuse(NotAllowed)
 	case chat.State != Claimed:
-		return Reply{}, chat.refuseUnclaimed()
+		return Result{}, chat.refuseUnclaimed()
 	case chat.Owner == me || (slices.Contains(chat.Joined, me) && !x.Watch):
-		return Reply{Chat: chat.Number}, nil
+		return Result{Chat: chat.Number}, nil
 	}
 
 	s.auditRead(AuditChat, chat.Number)
@@ -151,28 +151,28 @@ func (x *JoinChat) apply(s *state) (Reply, error) {
 	}
 
 	put(s, chat)
-	reply := s.emitChat(chat, true, Event{Kind: StaffJoined, Staff: me})
+	result := s.emitChat(chat, true, Event{Kind: StaffJoined, Staff: me})
 	s.helpAnswered(chat, me)
-	return reply, nil
+	return result, nil
 }
 
 // PartChat undoes JoinChat.
 type PartChat struct{ Chat uint64 }
 
-func (x *PartChat) apply(s *state) (Reply, error) {
+func (x *PartChat) apply(s *state) (Result, error) {
 	chat, err := s.chat(x.Chat, AnnotateChat)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if !slices.Contains(chat.Helpers(), s.env.Actor.ID) {
-		return Reply{}, refuseField(NotFound, FieldJoined)
+		return Result{}, refuseField(NotFound, FieldJoined)
 	}
 	return s.partChat(chat, ""), nil
 }
 
 // partChat removes the actor from a colleague's chat. In an urgent chat, the patron is not notified
 // when a watcher leaves.
-func (s *state) partChat(chat *Chat, value string) Reply {
+func (s *state) partChat(chat *Chat, value string) Result {
 	me := s.env.Actor.ID
 	notifyPatron := slices.Contains(chat.Joined, me) || s.urgent(chat.Number) == nil
 	chat.Joined = withoutString(chat.Joined, me)

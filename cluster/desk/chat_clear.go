@@ -9,17 +9,17 @@ package desk
 // for later lines are ignored, so those lines are emailed.
 type ClearChat struct{ Chat uint64 }
 
-func (x *ClearChat) apply(s *state) (Reply, error) {
+func (x *ClearChat) apply(s *state) (Result, error) {
 	chat, err := s.chat(x.Chat, WriteOwnChat)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	if !chat.Cleared() {
 		chat.ClearedSeq = s.meta.Seq
 		put(s, chat)
 	}
-	return Reply{Chat: chat.Number}, nil
+	return Result{Chat: chat.Number}, nil
 }
 
 // Cleared reports whether the patron has removed the chat from their browser.

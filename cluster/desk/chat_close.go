@@ -21,32 +21,32 @@ type CloseChat struct {
 	Typing bool
 }
 
-func (x *CloseChat) apply(s *state) (Reply, error) {
+func (x *CloseChat) apply(s *state) (Result, error) {
 	chat, err := s.closableChat(x.Chat)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if x.Got != 0 && chat.PatronSeq > x.Got && !x.Force {
-		return Reply{}, &Error{Code: NewerLine, Chat: chat.Number, Line: s.lineNumber(chat, chat.PatronSeq)}
+		return Result{}, &Error{Code: NewerLine, Chat: chat.Number, Line: s.lineNumber(chat, chat.PatronSeq)}
 	}
 	if x.Typing && !x.Force {
-		return Reply{}, &Error{Code: NewerLine, Field: FieldTyping, Chat: chat.Number}
+		return Result{}, &Error{Code: NewerLine, Field: FieldTyping, Chat: chat.Number}
 	}
 
 	added, _, err := s.tag(chat, x.Tags)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if err := s.setFields(chat, x.Fields); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	d := s.closingRules(chat)
 	if len(chat.Tags) == 0 && (d == nil || !d.Untagged) {
-		return Reply{}, &Error{Code: NeedsTag, Chat: chat.Number}
+		return Result{}, &Error{Code: NeedsTag, Chat: chat.Number}
 	}
 	if err := checkRequired(d, chat); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	if chat.State == Closed {
@@ -58,17 +58,17 @@ func (x *CloseChat) apply(s *state) (Reply, error) {
 }
 
 // closeChat ends a claimed chat on the actor's request.
-func (s *state) closeChat(chat *Chat) Reply {
+func (s *state) closeChat(chat *Chat) Result {
 	me := s.env.Actor.ID
 	if !s.answered(chat) && chat.MissedAt == 0 && !chat.Practice() { // closed without an answer counts as missed
 		return s.markUnanswered(chat, me)
 	}
 
 	s.endChat(chat, Closed, me)
-	reply := s.emitChat(chat, true, Event{Kind: ChatClosed, Staff: me})
+	result := s.emitChat(chat, true, Event{Kind: ChatClosed, Staff: me})
 	s.scheduleAnswerMail(chat)
 	s.ringIfFreed(chat.Owner)
-	return reply
+	return result
 }
 
 // closableChat loads a chat that the actor owns or has to wrap up.

@@ -6,17 +6,17 @@ package desk
 // ClockAddress, even if the chat ends. The answer arrives as SetContact.
 type RequestContact struct{ Chat uint64 }
 
-func (x *RequestContact) apply(s *state) (Reply, error) {
+func (x *RequestContact) apply(s *state) (Result, error) {
 	chat, err := s.chat(x.Chat, AnnotateChat)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	switch {
 	case s.env.Actor.Kind == PatronKind:
-		return Reply{}, refuse(NotAllowed)
+		return Result{}, refuse(NotAllowed)
 	case chat.Masked:
-		return Reply{}, chat.refuseOver()
+		return Result{}, chat.refuseOver()
 	}
 
 	s.askContact(chat)

@@ -21,23 +21,23 @@ type CorrectLine struct {
 	Holding bool `since:"6"` // as PostLine.Holding
 }
 
-func (x *CorrectLine) apply(s *state) (Reply, error) {
+func (x *CorrectLine) apply(s *state) (Result, error) {
 	if err := checkText(x.Text, FieldText); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	chat, err := s.writableChat(x.Chat)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	l := get[Line](s, lineKey(chat.Number, x.Line))
 	if l == nil || l.By != s.env.Actor.ID || l.From != FromStaff || l.Kind != TextLine {
-		return Reply{}, refuseField(NotFound, FieldLine)
+		return Result{}, refuseField(NotFound, FieldLine)
 	}
 
 	text, masked := s.maskLiveCards(x.Text)
-	reply := Reply{Chat: chat.Number, Line: l.Line}
+	result := Result{Chat: chat.Number, Line: l.Line}
 	if l.Text != text {
 		becomesAnswer := l.Holding && !x.Holding
 		l.Text = text
@@ -51,15 +51,15 @@ func (x *CorrectLine) apply(s *state) (Reply, error) {
 			put(s, chat)
 		}
 
-		reply = reply.and(s.emitChat(chat, true, Event{
+		result = result.and(s.emitChat(chat, true, Event{
 			Kind: LineRedacted, Line: l.Line, Staff: l.By, Ref: l.Seq, Value: Corrected, Session: s.env.Actor.Session,
 		}))
 	}
 
 	if masked {
-		reply.Value = ResultMasked
+		result.Value = ResultMasked
 	}
-	return reply, nil
+	return result, nil
 }
 
 // Correction maps the ID of an XEP-0308 correction to that of the original message. In a later
@@ -74,9 +74,11 @@ type Correction struct {
 
 const correctionTTL = 24 * time.Hour
 
-func (c *Correction) table() Table     { return "correction" }
-func (c *Correction) key() key         { return heldKey(c.Account, c.Chat).word(c.Hash) }
-func (c *Correction) entries() []Entry { return []Entry{{byTime, string(key("").num(uint64(c.At)))}} }
+func (c *Correction) table() Table { return "correction" }
+func (c *Correction) key() key     { return heldKey(c.Account, c.Chat).word(c.Hash) }
+func (c *Correction) entries() []IndexEntry {
+	return []IndexEntry{{byTime, string(key("").num(uint64(c.At)))}}
+}
 
 // idHash hashes a message ID, which may contain any characters, for use in a key.
 func idHash(id string) string {
@@ -96,13 +98,13 @@ type ReplaceMessage struct {
 	ID, Of string
 }
 
-func (x *ReplaceMessage) apply(s *state) (Reply, error) {
+func (x *ReplaceMessage) apply(s *state) (Result, error) {
 	me := s.env.Actor.ID
 	if s.env.Actor.Kind != StaffKind {
-		return Reply{}, refuse(NotAllowed)
+		return Result{}, refuse(NotAllowed)
 	}
 	if err := firstError(checkShort(x.ID, FieldID, 256), checkShort(x.Of, "of", 256)); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if x.ID != "" {
 		put(s, &Correction{Account: me, Chat: x.Chat, Hash: idHash(x.ID), ID: x.Of, At: s.now})
@@ -114,5 +116,5 @@ func (x *ReplaceMessage) apply(s *state) (Reply, error) {
 			return s.emitTo(me, Event{Kind: TextHeld, Chat: x.Chat, Staff: me, Value: ValueReplaced}), nil
 		}
 	}
-	return Reply{}, nil
+	return Result{}, nil
 }

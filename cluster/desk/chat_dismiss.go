@@ -8,17 +8,17 @@ type DismissChat struct {
 	Why  string
 }
 
-func (x *DismissChat) apply(s *state) (Reply, error) {
+func (x *DismissChat) apply(s *state) (Result, error) {
 	chat, err := s.chat(x.Chat, AnnotateChat)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	switch {
 	case !isPlainText(x.Why, 500):
-		return Reply{}, refuseField(Invalid, FieldWhy)
+		return Result{}, refuseField(Invalid, FieldWhy)
 	case chat.State != Missed && chat.List() != Missed:
-		return Reply{}, &Error{Code: NotAllowed, Field: FieldMissed, Chat: chat.Number}
+		return Result{}, &Error{Code: NotAllowed, Field: FieldMissed, Chat: chat.Number}
 	}
 
 	me := s.env.Actor.ID
@@ -29,9 +29,9 @@ func (x *DismissChat) apply(s *state) (Reply, error) {
 		chat.Undo.Wait = wait
 	}
 
-	reply := s.addLine(chat, Line{From: FromStaff, By: me, Kind: NoteLine, Text: x.Why})
+	result := s.addLine(chat, Line{From: FromStaff, By: me, Kind: NoteLine, Text: x.Why})
 	put(s, chat)
-	return reply.and(s.emitChat(chat, false, Event{Kind: ChatDismissed, Staff: me})), nil
+	return result.and(s.emitChat(chat, false, Event{Kind: ChatDismissed, Staff: me})), nil
 }
 
 // ResultDismiss is the Value of a reply if UndoChat returned a chat to the missed list.
@@ -61,13 +61,13 @@ func (r Reader) DismissedChats(department string, limit int, now Time) (out []*C
 }
 
 // restoreMissed returns a dismissed chat to its place on the missed list.
-func (s *state) restoreMissed(chat *Chat, wait settledWait) (Reply, error) {
+func (s *state) restoreMissed(chat *Chat, wait settledWait) (Result, error) {
 	if err := s.authorize(AnnotateChat, s.chatObject(chat)); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	if !chat.staysDismissed() {
-		return Reply{}, refuseField(NotFound, FieldUndo)
+		return Result{}, refuseField(NotFound, FieldUndo)
 	}
 
 	s.resumeChatWait(chat, wait)

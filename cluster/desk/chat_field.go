@@ -129,19 +129,19 @@ type SetTicketFields struct {
 	Fields []Field
 }
 
-func (x *SetTicketFields) apply(s *state) (Reply, error) {
+func (x *SetTicketFields) apply(s *state) (Result, error) {
 	t, err := s.ticket(x.Ticket)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	d := get[Department](s, departmentKey(t.Department))
 	if refusal := s.setValues(d, &t.Fields, x.Fields); refusal != nil {
-		return Reply{}, refusal
+		return Result{}, refusal
 	}
 	if t.Masked() {
 		if err := checkNoFreeText(d, x.Fields); err != nil {
-			return Reply{}, err
+			return Result{}, err
 		}
 	}
 

@@ -43,7 +43,7 @@ func foldAddressRune(r rune) rune {
 
 // givenAddresses returns the addresses that a chat's patron has entered, verified or mentioned, in
 // lower case.
-func givenAddresses(src Source, chat *Chat) (given []string) {
+func givenAddresses(src ReadTx, chat *Chat) (given []string) {
 	if chat.EmailFromPatron || chat.Verified {
 		given = append(given, lower(chat.Email))
 	}
@@ -57,7 +57,7 @@ func givenAddresses(src Source, chat *Chat) (given []string) {
 }
 
 // patronGaveAddress reports whether the patron of a ticket's chat gave the ticket's address.
-func patronGaveAddress(src Source, t *Ticket) bool {
+func patronGaveAddress(src ReadTx, t *Ticket) bool {
 	return containsAddress(givenAddresses(src, loadOr(src, &Chat{Number: t.Chat})), t.Email)
 }
 

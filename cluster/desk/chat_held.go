@@ -26,7 +26,9 @@ const maxEarlierHeld = 20
 
 func heldKey(account string, chat uint64) key { return key("").word(account).num(chat) }
 func (t *HeldText) table() Table              { return "held" }
-func (t *HeldText) entries() []Entry          { return []Entry{{byTime, string(key("").num(uint64(t.At)))}} }
+func (t *HeldText) entries() []IndexEntry {
+	return []IndexEntry{{byTime, string(key("").num(uint64(t.At)))}}
+}
 
 func (t *HeldText) key() key {
 	if t.N == 0 {
@@ -107,14 +109,14 @@ func (s *state) displaceHeldByLine(l *Line) {
 // DisplaceHeld numbers the actor's current held text in a chat, because they have moved on from it.
 type DisplaceHeld struct{ Chat uint64 }
 
-func (x *DisplaceHeld) apply(s *state) (Reply, error) {
+func (x *DisplaceHeld) apply(s *state) (Result, error) {
 	if s.env.Actor.Kind != StaffKind {
-		return Reply{}, refuse(NotAllowed)
+		return Result{}, refuse(NotAllowed)
 	}
 
 	t := s.heldText(x.Chat, 0)
 	if t == nil {
-		return Reply{}, nil
+		return Result{}, nil
 	}
 
 	s.displaceHeld(&HeldText{Account: t.Account, Chat: x.Chat})
@@ -130,24 +132,24 @@ type HoldText struct {
 	Why  string // the reason in a word: "slip", "unknown", "late", "long", …
 }
 
-func (x *HoldText) apply(s *state) (Reply, error) {
+func (x *HoldText) apply(s *state) (Result, error) {
 	if s.env.Actor.Kind != StaffKind {
-		return Reply{}, refuse(NotAllowed)
+		return Result{}, refuse(NotAllowed)
 	}
 	if len(x.Text) == 0 || len(x.Text) > 32<<10 || !isPlainText(x.Why, 32) {
-		return Reply{}, refuseField(Invalid, FieldText)
+		return Result{}, refuseField(Invalid, FieldText)
 	}
 	if err := checkShort(x.ID, FieldID, 256); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	held := &HeldText{Account: s.env.Actor.ID, Chat: x.Chat, ID: x.ID, Text: x.Text, At: s.now, Why: x.Why}
 	s.displaceHeld(held)
 	put(s, held)
 
-	reply := s.emitTo(s.env.Actor.ID, Event{Kind: TextHeld, Chat: x.Chat, Staff: s.env.Actor.ID, Value: x.Why})
-	reply.Chat = x.Chat
-	return reply, nil
+	result := s.emitTo(s.env.Actor.ID, Event{Kind: TextHeld, Chat: x.Chat, Staff: s.env.Actor.ID, Value: x.Why})
+	result.Chat = x.Chat
+	return result, nil
 }
 
 // SendHeld sends the text that was held back for a chat.
@@ -164,13 +166,13 @@ func (x *SendHeld) asSent() Command {
 	return &sent
 }
 
-func (x *SendHeld) apply(s *state) (Reply, error) {
+func (x *SendHeld) apply(s *state) (Result, error) {
 	t := s.heldText(x.Chat, x.N)
 	if t == nil || s.now.Sub(t.At) > s.timeout(ClockHeld) {
-		return Reply{}, refuseField(NotFound, FieldHeld)
+		return Result{}, refuseField(NotFound, FieldHeld)
 	}
 	if err := checkText(t.Text, FieldText); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	remove(s, t)
@@ -186,14 +188,14 @@ type DropHeld struct {
 	N    uint64 `since:"6"` // as HeldText.N
 }
 
-func (x *DropHeld) apply(s *state) (Reply, error) {
+func (x *DropHeld) apply(s *state) (Result, error) {
 	if s.env.Actor.Kind != StaffKind {
-		return Reply{}, refuse(NotAllowed)
+		return Result{}, refuse(NotAllowed)
 	}
 
 	t := s.heldText(x.Chat, x.N)
 	if t == nil {
-		return Reply{}, nil
+		return Result{}, nil
 	}
 
 	remove(s, t)

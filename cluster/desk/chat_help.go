@@ -48,7 +48,7 @@ type HelpCall struct {
 }
 
 // helpCall returns the state of the call in an urgent chat, leaving Reached and Connected empty.
-func helpCall(src Source, u *UrgentChat) HelpCall {
+func helpCall(src ReadTx, u *UrgentChat) HelpCall {
 	all := hasTimer(src, DueHelpAll, u.Chat)
 	return HelpCall{
 		Chat:     u.Chat,
@@ -61,7 +61,7 @@ func helpCall(src Source, u *UrgentChat) HelpCall {
 }
 
 // helpRecipients scans the chat's events for the accounts that were called and the confirmed deliveries.
-func helpRecipients(src Source, u *UrgentChat) (notified []string, reached []HelpRecipient) {
+func helpRecipients(src ReadTx, u *UrgentChat) (notified []string, reached []HelpRecipient) {
 	for e := range each[Event](src, Range{Index: byChat, Prefix: string(chatKey(u.Chat)), Desc: true}) {
 		if e.At < u.At {
 			break
@@ -107,7 +107,7 @@ func (s *state) callForHelp(chat *Chat, u *UrgentChat, contacts []string) {
 func (s *state) endCall(chat uint64) { s.stopTimers(chat, DueHelp, DueHelpAll, DueHelpTold) }
 
 // canBeCalled reports whether a call for help can reach an account now.
-func canBeCalled(src Source, account string) bool {
+func canBeCalled(src ReadTx, account string) bool {
 	return slices.ContainsFunc(sessionsOf(src, account), (*Session).canBeCalled)
 }
 
@@ -118,7 +118,7 @@ func (x *Session) canBeCalled() bool {
 }
 
 // callEverybody escalates or repeats a call to all staff on duty; see callable.
-func (s *state) callEverybody(chat *Chat, u *UrgentChat, first bool) Reply {
+func (s *state) callEverybody(chat *Chat, u *UrgentChat, first bool) Result {
 	contacts := contactsFor(s.tx, chat.Department)
 	to := s.callableStaff(u.By, chat.Department)
 	waited := s.now.Sub(u.At)
@@ -208,10 +208,10 @@ func (s *state) callableStaff(except, department string) []string {
 }
 
 // helpDue handles an expired timer of a call for help.
-func (s *state) helpDue(kind DueKind, chat *Chat) Reply {
+func (s *state) helpDue(kind DueKind, chat *Chat) Result {
 	u := s.urgent(chat.Number)
 	if u == nil {
-		return Reply{}
+		return Result{}
 	}
 	if kind != DueHelpTold {
 		return s.callEverybody(chat, u, kind == DueHelp)
@@ -234,15 +234,15 @@ func (s *state) helpDue(kind DueKind, chat *Chat) Reply {
 }
 
 // helpReached records a delivery of a call, once per recipient and channel.
-func (s *state) helpReached(chat *Chat, x HelpRecipient) Reply {
+func (s *state) helpReached(chat *Chat, x HelpRecipient) Result {
 	u := s.urgent(chat.Number)
 	if u == nil || x.Staff == u.By {
-		return Reply{}
+		return Result{}
 	}
 
 	c, _ := s.helpCall(u)
 	if !c.Open || slices.Contains(c.Reached, x) {
-		return Reply{}
+		return Result{}
 	}
 	if !hasTimer(s.tx, DueHelpTold, chat.Number) {
 		s.startTimer(DueHelpTold, chat.Number, s.timeout(ClockRingAck))
@@ -270,7 +270,7 @@ func (s *state) helpAnswered(chat *Chat, by string) {
 	}
 }
 
-func (s *state) answerHelp(chat *Chat, u *UrgentChat, by string, notified []string) Reply {
+func (s *state) answerHelp(chat *Chat, u *UrgentChat, by string, notified []string) Result {
 	s.endCall(chat.Number)
 	u.Answered = append(withoutString(u.Answered, by), by)
 	put(s, u)
@@ -285,12 +285,12 @@ func (s *state) answerHelp(chat *Chat, u *UrgentChat, by string, notified []stri
 // Conflict that says who answered.
 type AnswerUrgent struct{ Chat uint64 }
 
-func (x *AnswerUrgent) apply(s *state) (Reply, error) {
+func (x *AnswerUrgent) apply(s *state) (Result, error) {
 	me := s.env.Actor.ID
 	u := s.urgent(x.Chat)
 	chat := get[Chat](s, chatKey(x.Chat))
 	if u == nil || chat == nil || s.env.Actor.Kind != StaffKind {
-		return Reply{}, &Error{Code: NotFound, Field: FieldCall, Chat: x.Chat}
+		return Result{}, &Error{Code: NotFound, Field: FieldCall, Chat: x.Chat}
 	}
 
 	c, notified := s.helpCall(u)
@@ -299,14 +299,14 @@ func (x *AnswerUrgent) apply(s *state) (Reply, error) {
 	called := slices.Contains(notified, me) || (c.All && s.answersFor(me, chat.Department))
 
 	switch {
-	case s.authorize(AnswerHelp, Object{Contacts: contacts, Answered: u.Answered, Called: called}) != nil:
-		return Reply{}, &Error{Code: NotFound, Field: FieldCall, Chat: x.Chat}
+	case s.authorize(AnswerHelp, AccessObject{Contacts: contacts, Answered: u.Answered, Called: called}) != nil:
+		return Result{}, &Error{Code: NotFound, Field: FieldCall, Chat: x.Chat}
 	case me == u.By:
-		return Reply{}, &Error{Code: NotAllowed, Field: FieldCall, Chat: chat.Number}
+		return Result{}, &Error{Code: NotAllowed, Field: FieldCall, Chat: chat.Number}
 	case !c.Open && slices.Contains(u.Answered, me):
-		return Reply{Chat: chat.Number}, nil
+		return Result{Chat: chat.Number}, nil
 	case !c.Open && last >= 0:
-		return Reply{}, &Error{Code: Conflict, Field: FieldCall, Staff: u.Answered[last], Chat: chat.Number}
+		return Result{}, &Error{Code: Conflict, Field: FieldCall, Staff: u.Answered[last], Chat: chat.Number}
 	}
 
 	if chat.State == Claimed && !slices.Contains(chat.parties(), me) {
@@ -324,13 +324,13 @@ type ReportHelp struct {
 	Recipient HelpRecipient
 }
 
-func (x *ReportHelp) apply(s *state) (Reply, error) {
+func (x *ReportHelp) apply(s *state) (Result, error) {
 	chat := get[Chat](s, chatKey(x.Chat))
 	switch {
 	case chat == nil:
-		return Reply{}, refuseField(NotFound, FieldChat)
+		return Result{}, refuseField(NotFound, FieldChat)
 	case !isPlainText(x.Recipient.By, 20) || (x.Recipient.Staff != "" && get[Staff](s, staffKey(x.Recipient.Staff)) == nil):
-		return Reply{}, refuseField(Invalid, "reach")
+		return Result{}, refuseField(Invalid, "reach")
 	}
 	return s.helpReached(chat, x.Recipient), nil
 }

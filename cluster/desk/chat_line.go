@@ -49,7 +49,7 @@ func lineKey(chat, line uint64) key { return key("").num(chat).num(line) }
 
 // addLine appends a line to a chat and emits LinePosted. It masks card numbers; the reply's Value
 // is "masked" then. The caller stores the chat.
-func (s *state) addLine(chat *Chat, l Line) Reply {
+func (s *state) addLine(chat *Chat, l Line) Result {
 	chat.Lines++
 	l.Chat = chat.Number
 	l.Line = chat.Lines
@@ -59,12 +59,12 @@ func (s *state) addLine(chat *Chat, l Line) Reply {
 	text, masked := s.maskLiveCards(l.Text)
 	l.Text = text
 	l.CardMasked = masked
-	reply := s.emitChat(chat, l.Kind != NoteLine, Event{
+	result := s.emitChat(chat, l.Kind != NoteLine, Event{
 		Kind: LinePosted, Line: l.Line, Staff: l.By, Value: string(l.Kind), Session: s.env.Actor.Session,
 	})
 
-	l.Seq = reply.Seq
-	reply.Line = l.Line
+	l.Seq = result.Seq
+	result.Line = l.Line
 	add(s, &l)
 	switch {
 	case l.From == FromPatron:
@@ -96,9 +96,9 @@ func (s *state) addLine(chat *Chat, l Line) Reply {
 	}
 
 	if masked {
-		reply.Value = ResultMasked
+		result.Value = ResultMasked
 	}
-	return reply
+	return result
 }
 
 // PostLine adds a line to a chat: a patron's, a line by staff who own or have joined the chat, or a
@@ -123,27 +123,27 @@ func (x *PostLine) asSent() Command {
 	return &sent
 }
 
-func (x *PostLine) apply(s *state) (Reply, error) {
+func (x *PostLine) apply(s *state) (Result, error) {
 	if err := firstError(checkText(x.Text, FieldText), checkIDs(x.ID, x.Resend)); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	if s.env.Actor.Kind == PatronKind {
 		chat, err := s.chat(x.Chat, WriteOwnChat)
 		if err != nil {
-			return Reply{}, err
+			return Result{}, err
 		}
 		return s.addPatronText(chat, x.ID, x.Text)
 	}
 
-	if reply, ok := s.resentReply(x.Resend); ok {
-		return reply, nil
+	if result, ok := s.resentReply(x.Resend); ok {
+		return result, nil
 	}
 	return s.addStaffLine(x)
 }
 
 // addStaffLine adds a staff note or a staff message to the patron.
-func (s *state) addStaffLine(x *PostLine) (Reply, error) {
+func (s *state) addStaffLine(x *PostLine) (Result, error) {
 	var chat *Chat
 	var err error
 	kind := TextLine
@@ -155,10 +155,10 @@ func (s *state) addStaffLine(x *PostLine) (Reply, error) {
 	}
 
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
-	reply := s.addLine(chat, Line{
+	result := s.addLine(chat, Line{
 		From:    FromStaff,
 		By:      s.env.Actor.ID,
 		Kind:    kind,
@@ -167,29 +167,29 @@ func (s *state) addStaffLine(x *PostLine) (Reply, error) {
 		Holding: x.Holding && kind == TextLine,
 	})
 	put(s, chat)
-	s.recordResend(x.Resend, reply)
-	return reply, nil
+	s.recordResend(x.Resend, result)
+	return result, nil
 }
 
 // addPatronText adds a text line from the patron.
-func (s *state) addPatronText(chat *Chat, id, text string) (Reply, error) {
+func (s *state) addPatronText(chat *Chat, id, text string) (Result, error) {
 	return s.addPatronLine(chat, Line{Kind: TextLine, ID: id, Text: text})
 }
 
 // addPatronLine adds a line by the patron. It reopens a chat that was missed or closed recently.
-func (s *state) addPatronLine(chat *Chat, l Line) (Reply, error) {
+func (s *state) addPatronLine(chat *Chat, l Line) (Result, error) {
 	if chat.State == Closed {
 		window := s.timeout(ClockReopen)
 		if _, opens := s.env.Command.(*OpenChat); opens || chat.Ending == EndedSilent || chat.EndedWaiting() {
 			window = s.timeout(ClockResumable)
 		}
 		if chat.Masked || chat.Ending == EndedBanned || s.now.Sub(chat.ClosedAt) >= window {
-			return Reply{}, chat.refuseOver()
+			return Result{}, chat.refuseOver()
 		}
 	}
 
 	if chat.State == Dismissed || chat.State == Ticketed || chat.Masked {
-		return Reply{}, &Error{Code: Over, At: chat.ClosedAt, Chat: chat.Number}
+		return Result{}, &Error{Code: Ended, At: chat.ClosedAt, Chat: chat.Number}
 	}
 
 	requeue := chat.State == Missed ||
@@ -207,14 +207,14 @@ func (s *state) addPatronLine(chat *Chat, l Line) (Reply, error) {
 	}
 
 	l.From = FromPatron
-	reply := s.addLine(chat, l)
+	result := s.addLine(chat, l)
 	s.checkAddressCode(chat, l.Text)
 	put(s, chat)
-	return reply, nil
+	return result, nil
 }
 
 // reopenChat returns an ended chat to its owner.
-func (s *state) reopenChat(chat *Chat) Reply {
+func (s *state) reopenChat(chat *Chat) Result {
 	chat.ClosedAt = 0
 	chat.ClosedBy = ""
 	chat.State = Claimed
@@ -226,12 +226,12 @@ func (s *state) reopenChat(chat *Chat) Reply {
 
 	s.stopTimers(chat.Number, DuePurge)
 	put(s, chat)
-	reply := s.emitChat(chat, true, Event{Kind: ChatReopened, Staff: chat.Owner})
+	result := s.emitChat(chat, true, Event{Kind: ChatReopened, Staff: chat.Owner})
 	if chat.Owner == "" || !s.connected(chat.Owner) {
 		s.startOperatorTimers(chat)
 		put(s, chat)
 	}
-	return reply
+	return result
 }
 
 // resend remembers a line by its content, so that a client that repeats it after a broken
@@ -240,14 +240,16 @@ type resend struct {
 	Account string `departure:"own"`
 	Hash    string
 	Session string
-	Reply   Reply
+	Reply   Result
 	At      Time
 }
 
 func resendKey(account, hash string) key { return key("").word(account).word(hash) }
 func (r *resend) table() Table           { return "resend" }
 func (r *resend) key() key               { return resendKey(r.Account, r.Hash) }
-func (r *resend) entries() []Entry       { return []Entry{{byTime, string(key("").num(uint64(r.At)))}} }
+func (r *resend) entries() []IndexEntry {
+	return []IndexEntry{{byTime, string(key("").num(uint64(r.At)))}}
+}
 
 // checkIDs validates a message's client-generated ID and Resend hash. Both may be empty.
 func checkIDs(id, resend string) error {
@@ -255,23 +257,23 @@ func checkIDs(id, resend string) error {
 }
 
 // resentReply returns the reply to the same line if it was posted in a session that has ended.
-func (s *state) resentReply(hash string) (Reply, bool) {
+func (s *state) resentReply(hash string) (Result, bool) {
 	if hash == "" {
-		return Reply{}, false
+		return Result{}, false
 	}
 
 	r := get[resend](s, resendKey(s.env.Actor.ID, hash))
 	if r == nil || r.Session == s.env.Actor.Session || s.now.Sub(r.At) > s.timeout(ClockHeld) {
-		return Reply{}, false
+		return Result{}, false
 	}
 	if o := get[Session](s, key("").word(r.Session)); o != nil && o.Live() {
-		return Reply{}, false
+		return Result{}, false
 	}
 	return r.Reply, true
 }
 
-func (s *state) recordResend(hash string, reply Reply) {
+func (s *state) recordResend(hash string, result Result) {
 	if hash != "" {
-		put(s, &resend{Account: s.env.Actor.ID, Hash: hash, Session: s.env.Actor.Session, Reply: reply, At: s.now})
+		put(s, &resend{Account: s.env.Actor.ID, Hash: hash, Session: s.env.Actor.Session, Reply: result, At: s.now})
 	}
 }

@@ -25,7 +25,7 @@ type MissedChat struct {
 const firstLineRunes = 120
 
 // markMissed marks a waiting chat as missed, and counts how long it waited.
-func (s *state) markMissed(chat *Chat) Reply {
+func (s *state) markMissed(chat *Chat) Result {
 	waiting := *chat
 	defer s.countIgnored(&waiting)
 
@@ -36,7 +36,7 @@ func (s *state) markMissed(chat *Chat) Reply {
 }
 
 // markUnanswered ends a claimed chat as missed because staff never replied.
-func (s *state) markUnanswered(chat *Chat, by string) Reply {
+func (s *state) markUnanswered(chat *Chat, by string) Result {
 	owner := chat.Owner
 	chat.Owner = ""
 	s.endChat(chat, Missed, by)
@@ -45,14 +45,14 @@ func (s *state) markUnanswered(chat *Chat, by string) Reply {
 		e.Audience.Staff = []string{owner}
 	}
 
-	reply := s.emitChat(chat, true, e)
+	result := s.emitChat(chat, true, e)
 	s.ringIfFreed(owner)
-	return reply
+	return result
 }
 
 // countMissed counts the missed chats of the departments that serves selects, up to limit (0 = no
 // limit). There may be thousands, so it does not decode them.
-func countMissed(src Source, serves func(department string) bool, limit int) (n int) {
+func countMissed(src ReadTx, serves func(department string) bool, limit int) (n int) {
 	served := map[string]bool{}
 	for _, d := range scan[Department](src, Range{}) {
 		if slices.ContainsFunc(d.AnsweringDepartments(), serves) {
@@ -85,15 +85,15 @@ func (r Reader) CountMissed(limit int) int {
 	if !r.require(ReadMissed) {
 		return 0
 	}
-	readable := func(id string) bool { return Can(*r.who, ReadChat, Object{Departments: []string{id}}) }
+	readable := func(id string) bool { return Can(*r.who, ReadChat, AccessObject{Departments: []string{id}}) }
 	return countMissed(r.src, readable, limit)
 }
 
 // remindOfMissedChats sends a staff member the numbers of missed chats and of unassigned tickets
 // created from them, and schedules the next reminder.
-func (s *state) remindOfMissedChats(p *Staff) Reply {
+func (s *state) remindOfMissedChats(p *Staff) Result {
 	if p.Role < RoleOperator {
-		return Reply{}
+		return Result{}
 	}
 
 	put(s, &Due{Kind: DueMissedList, Name: p.Account, At: s.now.Add(s.timeout(ClockMissedAgain))})
@@ -101,7 +101,7 @@ func (s *state) remindOfMissedChats(p *Staff) Reply {
 	missed := countMissed(s.tx, serves, 0)
 	tickets := s.countMissedTickets(serves)
 	if missed == 0 && tickets == 0 {
-		return Reply{}
+		return Result{}
 	}
 	return s.emitTo(p.Account, Event{Kind: MissedListSent, Staff: p.Account, N: uint64(missed), Ref: tickets})
 }
@@ -126,10 +126,10 @@ func (s *state) countMissedTickets(serves func(department string) bool) (n uint6
 
 // missedListDue repeats the reminder if the account is still on duty or away. Otherwise the next
 // one is sent when it comes on duty.
-func (s *state) missedListDue(account string) Reply {
+func (s *state) missedListDue(account string) Result {
 	p := get[Staff](s, staffKey(account))
 	if !p.enabled() || !onDuty(loadDuty(s.tx, account).State) {
-		return Reply{}
+		return Result{}
 	}
 	return s.remindOfMissedChats(p)
 }

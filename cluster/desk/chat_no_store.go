@@ -10,7 +10,7 @@ import (
 // withholdsMail reports whether replies to a patron who has left are not emailed, even if their
 // address is known. Emailing them would create a ticket, which stores a NoStore chat's question, name
 // and address. Only a person's request creates such a ticket.
-func withholdsMail(src Source, chat *Chat) bool {
+func withholdsMail(src ReadTx, chat *Chat) bool {
 	return chat.NoStore && answerTicket(src, chat) == nil
 }
 
@@ -20,7 +20,7 @@ func (r Reader) WithholdsMail(chat *Chat) bool { return withholdsMail(r.src, cha
 
 // optedOut reports whether t originates in a chat that its patron asked not to keep. A merge passes
 // nothing on.
-func optedOut(src Source, t *Ticket) bool {
+func optedOut(src ReadTx, t *Ticket) bool {
 	for t != nil {
 		origin := cmp.Or(t.Parent, t.Origin, t.Chat)
 		if chat := load[Chat](src, chatKey(origin)); chat != nil {

@@ -49,9 +49,9 @@ const offlineGrace = 10 * time.Second
 
 // operatorLeaves is like operatorOffline, for an operator who went offline deliberately. Patrons
 // are notified at once, and the chats ring again after offlineGrace.
-func (s *state) operatorLeaves(account string) (reply Reply) {
+func (s *state) operatorLeaves(account string) (result Result) {
 	if s.connected(account) || s.standbyOf(account) != Unavailable { // some apps close the stream to sleep
-		return Reply{}
+		return Result{}
 	}
 
 	for _, chat := range s.ownedBy(account) {
@@ -62,24 +62,24 @@ func (s *state) operatorLeaves(account string) (reply Reply) {
 
 		s.stopTimers(chat.Number, DueGrace)
 		s.startTimer(DueRering, chat.Number, min(offlineGrace, s.timeout(ClockRering)))
-		reply = reply.and(s.announceOperatorLost(chat))
+		result = result.and(s.announceOperatorLost(chat))
 	}
-	return reply
+	return result
 }
 
 // requeueChatsOf requeues all chats that the account owns, and gives up those that it has to wrap up.
-func (s *state) requeueChatsOf(account string) (reply Reply) {
+func (s *state) requeueChatsOf(account string) (result Result) {
 	s.endWrapUps(account)
 	for _, chat := range s.ownedBy(account) {
-		reply = reply.and(s.requeue(chat, operatorLost, ""))
+		result = result.and(s.requeue(chat, operatorLost, ""))
 	}
-	return reply
+	return result
 }
 
 // operatorOnline stops the timers of operatorOffline when the person is connected again.
-func (s *state) operatorOnline(account string) (reply Reply) {
+func (s *state) operatorOnline(account string) (result Result) {
 	if !s.connected(account) {
-		return Reply{}
+		return Result{}
 	}
 
 	for _, chat := range s.ownedBy(account) {
@@ -93,24 +93,24 @@ func (s *state) operatorOnline(account string) (reply Reply) {
 		s.stopTimers(chat.Number, DueGrace, DueRering)
 		put(s, chat)
 		if told {
-			reply = s.emitChat(chat, true, Event{Kind: OperatorBack, Staff: account})
+			result = s.emitChat(chat, true, Event{Kind: OperatorBack, Staff: account})
 		}
 	}
 
-	return reply
+	return result
 }
 
 // announceOperatorLost tells the patron that the operator has lost their connection and should be
 // back soon.
-func (s *state) announceOperatorLost(chat *Chat) Reply {
+func (s *state) announceOperatorLost(chat *Chat) Result {
 	if chat.State != Claimed || chat.LostAt == 0 || chat.Told {
-		return Reply{}
+		return Result{}
 	}
 	if s.ownerMaySleep(chat) { // their last acknowledgement was committed after they disconnected
 		chat.LostAt = 0
 		s.stopTimers(chat.Number, DueRering)
 		put(s, chat)
-		return Reply{}
+		return Result{}
 	}
 
 	chat.Told = true
@@ -119,9 +119,9 @@ func (s *state) announceOperatorLost(chat *Chat) Reply {
 }
 
 // requeueLostOperator requeues a chat whose owner has not reconnected.
-func (s *state) requeueLostOperator(chat *Chat) Reply {
+func (s *state) requeueLostOperator(chat *Chat) Result {
 	if chat.State != Claimed || chat.LostAt == 0 {
-		return Reply{}
+		return Result{}
 	}
 	return s.requeue(chat, operatorLost, "")
 }

@@ -19,39 +19,39 @@ type EndShift struct {
 	Tickets []TicketHandover
 }
 
-func (x *EndShift) apply(s *state) (Reply, error) {
-	if err := s.authorize(OwnAccount, Object{Owner: s.staffActor()}); err != nil {
-		return Reply{}, err
+func (x *EndShift) apply(s *state) (Result, error) {
+	if err := s.authorize(OwnAccount, AccessObject{Owner: s.staffActor()}); err != nil {
+		return Result{}, err
 	}
 
-	reply, err := s.handOverTickets(x.Tickets)
+	result, err := s.handOverTickets(x.Tickets)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	more, err := s.handOverChats(x.Chats)
-	return reply.and(more), err
+	return result.and(more), err
 }
 
 // handOver ends the actor's live web sessions, takes them off duty and hands over their chats.
-func (s *state) handOver(chats []Handover) (reply Reply, err error) {
+func (s *state) handOver(chats []Handover) (result Result, err error) {
 	me := s.env.Actor.ID
 	// End the sessions so that nothing rings on the closing page. Pages in other browsers
 	// reconnect.
 	for _, o := range sessionsOf(s.tx, me) {
 		if o.FrontEnd == WebFrontEnd {
-			reply = reply.and(s.endSession(o, ValueClosed))
+			result = result.and(s.endSession(o, ValueClosed))
 		}
 	}
 
 	s.endStandby(me)
 	s.signedOff(me)
 	more, err := s.handOverChats(chats)
-	return reply.and(more), err
+	return result.and(more), err
 }
 
 // handOverChats applies the handovers, skipping chats that the actor no longer owns.
-func (s *state) handOverChats(chats []Handover) (reply Reply, err error) {
+func (s *state) handOverChats(chats []Handover) (result Result, err error) {
 	for _, p := range chats {
 		chat := get[Chat](s, chatKey(p.Chat))
 		if chat == nil || chat.State != Claimed || chat.Owner != s.env.Actor.ID {
@@ -60,13 +60,13 @@ func (s *state) handOverChats(chats []Handover) (reply Reply, err error) {
 
 		more, err := s.handOverChat(chat, p)
 		if err != nil {
-			return Reply{}, err
+			return Result{}, err
 		}
-		reply = reply.and(more)
+		result = result.and(more)
 	}
 
 	s.endWrapUps(s.env.Actor.ID)
-	return reply.and(s.stopHelping()), nil
+	return result.and(s.stopHelping()), nil
 }
 
 // HelperWent is the Value of the StaffLeft event for a helper in an urgent chat whose shift ended.
@@ -74,17 +74,17 @@ const HelperWent = "shift"
 
 // stopHelping removes the actor from colleagues' urgent chats, so that they don't rely on a helper
 // who has left.
-func (s *state) stopHelping() (reply Reply) {
+func (s *state) stopHelping() (result Result) {
 	for _, u := range find[UrgentChat](s, Range{}) {
 		chat := get[Chat](s, chatKey(u.Chat))
 		if chat != nil && chat.State == Claimed && slices.Contains(chat.Helpers(), s.env.Actor.ID) {
-			reply = reply.and(s.partChat(chat, HelperWent))
+			result = result.and(s.partChat(chat, HelperWent))
 		}
 	}
-	return reply
+	return result
 }
 
-func (s *state) handOverChat(chat *Chat, p Handover) (Reply, error) {
+func (s *state) handOverChat(chat *Chat, p Handover) (Result, error) {
 	switch {
 	case chat.Practice():
 		s.endChat(chat, Dismissed, chat.Owner)
@@ -97,24 +97,24 @@ func (s *state) handOverChat(chat *Chat, p Handover) (Reply, error) {
 
 	colleague := get[Staff](s, staffKey(p.To))
 	if !colleague.worksAs(RoleTrainee) || p.To == chat.Owner || s.checkTransferTarget(chat.Department, p.To, "") != nil {
-		return Reply{}, &Error{Code: NotFound, Field: FieldTo, Chat: chat.Number}
+		return Result{}, &Error{Code: NotFound, Field: FieldTo, Chat: chat.Number}
 	}
 	if err := s.checkFree(chat, p.To); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	return s.requeue(chat, signedOut, p.To), nil
 }
 
 // handOverByMail ends a chat and continues it in its ticket.
-func (s *state) handOverByMail(chat *Chat) (Reply, error) {
+func (s *state) handOverByMail(chat *Chat) (Result, error) {
 	if !mayOpenTicket(s.tx, s.actor(), chat) {
-		return Reply{}, refuse(NotAllowed)
+		return Result{}, refuse(NotAllowed)
 	}
 
 	t := ticketOf(s.tx, chat.Number)
 	switch {
 	case t == nil && chat.Email == "":
-		return Reply{}, &Error{Code: NeedsEmail, Field: FieldEmail, Chat: chat.Number}
+		return Result{}, &Error{Code: NeedsEmail, Field: FieldEmail, Chat: chat.Number}
 	case t == nil:
 		s.ticketFrom(chat, "", "", chat.Owner)
 	default:
@@ -125,7 +125,7 @@ func (s *state) handOverByMail(chat *Chat) (Reply, error) {
 	}
 
 	s.endChat(chat, Closed, chat.Owner)
-	reply := s.emitChat(chat, true, Event{Kind: ChatClosed, Staff: chat.Owner})
+	result := s.emitChat(chat, true, Event{Kind: ChatClosed, Staff: chat.Owner})
 	s.scheduleAnswerMail(chat)
-	return reply, nil
+	return result, nil
 }

@@ -15,31 +15,31 @@ type AttachPatron struct {
 	Node string
 }
 
-func (x *AttachPatron) apply(s *state) (Reply, error) {
+func (x *AttachPatron) apply(s *state) (Result, error) {
 	chat, err := s.chat(x.Chat, WriteOwnChat)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if !isPlainText(x.Node, 64) {
-		return Reply{}, refuseField(Invalid, FieldNode)
+		return Result{}, refuseField(Invalid, FieldNode)
 	}
 
 	at, over := chat.ended()
 	if chat.Left() || chat.Cleared() {
-		return Reply{}, &Error{Code: Over, Field: FieldLeft, At: at, Chat: chat.Number}
+		return Result{}, &Error{Code: Ended, Field: FieldLeft, At: at, Chat: chat.Number}
 	}
 
-	reply := s.attach(chat, x.Node)
+	result := s.attach(chat, x.Node)
 	if over && chat.EndedWaiting() && s.now.Sub(at) < s.timeout(ClockResumable) {
-		reply = reply.and(s.requeueEnded(chat))
+		result = result.and(s.requeueEnded(chat))
 	}
-	return reply, nil
+	return result, nil
 }
 
 // attach records that the patron is connected to a node.
-func (s *state) attach(chat *Chat, node string) Reply {
+func (s *state) attach(chat *Chat, node string) Result {
 	if node == "" || slices.Contains(chat.Attached, node) {
-		return Reply{}
+		return Result{}
 	}
 
 	connections := len(chat.Attached)
@@ -50,7 +50,7 @@ func (s *state) attach(chat *Chat, node string) Reply {
 	s.stopTimers(chat.Number, DueGone, DueAnswer) // the widget delivers the unread lines instead
 	put(s, chat)
 	if connections > 0 {
-		return Reply{}
+		return Result{}
 	}
 
 	e := Event{Kind: PatronAttached}
@@ -58,14 +58,14 @@ func (s *state) attach(chat *Chat, node string) Reply {
 		e.Value = ValueBack
 	}
 
-	reply := s.emitChat(chat, false, e)
+	result := s.emitChat(chat, false, e)
 	switch {
 	case chat.State == Waiting && chat.Rings == 0:
-		reply = reply.and(s.ring(chat))
+		result = result.and(s.ring(chat))
 	case chat.State == Waiting && !hasTimer(s.tx, DueRing, chat.Number):
-		reply = reply.and(s.escalate(chat))
+		result = result.and(s.escalate(chat))
 	}
-	return reply
+	return result
 }
 
 // DetachPatron undoes AttachPatron.
@@ -74,34 +74,34 @@ type DetachPatron struct {
 	Node string
 }
 
-func (x *DetachPatron) apply(s *state) (Reply, error) {
+func (x *DetachPatron) apply(s *state) (Result, error) {
 	chat, err := s.chat(x.Chat, WriteOwnChat)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	return s.detach(chat, x.Node), nil
 }
 
-func (s *state) detach(chat *Chat, node string) Reply {
+func (s *state) detach(chat *Chat, node string) Result {
 	i := slices.Index(chat.Attached, node)
 	if i < 0 {
-		return Reply{}
+		return Result{}
 	}
 
 	chat.Attached = slices.Delete(chat.Attached, i, i+1)
 	if len(chat.Attached) > 0 {
 		put(s, chat)
-		return Reply{}
+		return Result{}
 	}
 
 	chat.Detached = s.now
 	put(s, chat)
-	reply := s.emitChat(chat, false, Event{Kind: PatronDetached})
+	result := s.emitChat(chat, false, Event{Kind: PatronDetached})
 	if chat.State == Waiting || chat.State == Claimed {
 		s.startTimer(DueGone, chat.Number, s.timeout(ClockGone))
-		return reply
+		return result
 	}
-	return reply.and(s.scheduleAnswerMail(chat))
+	return result.and(s.scheduleAnswerMail(chat))
 }
 
 // LeaveChat records that the patron ended the chat. An unclaimed chat becomes missed; otherwise the
@@ -111,10 +111,10 @@ type LeaveChat struct {
 	Helped bool `since:"5"` // the patron found the answer, so a waiting chat needs no follow-up
 }
 
-func (x *LeaveChat) apply(s *state) (Reply, error) {
+func (x *LeaveChat) apply(s *state) (Result, error) {
 	chat, err := s.chat(x.Chat, WriteOwnChat)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if _, over := chat.ended(); !over || chat.State == Missed {
 		chat.Ending = EndedLeft
@@ -143,13 +143,13 @@ func (x *LeaveChat) apply(s *state) (Reply, error) {
 
 // patronGone handles a patron's departure. A waiting chat ends, as missed if it was unanswered. The
 // owner of a claimed chat is notified.
-func (s *state) patronGone(chat *Chat, why string) Reply {
+func (s *state) patronGone(chat *Chat, why string) Result {
 	if chat.Practice() && chat.State == Waiting {
 		s.endChat(chat, Dismissed, "")
 		return s.emitChat(chat, true, Event{Kind: ChatDismissed, Audience: Audience{Staff: chat.Rung}})
 	}
 	if len(chat.Attached) > 0 {
-		return Reply{}
+		return Result{}
 	}
 
 	s.stopTimers(chat.Number, DueGone)
@@ -160,15 +160,15 @@ func (s *state) patronGone(chat *Chat, why string) Reply {
 		}
 		return s.markMissed(chat)
 	case Claimed:
-		reply := s.emitChat(chat, false, Event{Kind: PatronGone, Value: why})
+		result := s.emitChat(chat, false, Event{Kind: PatronGone, Value: why})
 		if chat.Silent == notSilent && !hasTimer(s.tx, DueSilent, chat.Number) {
 			s.startSilenceTimer(chat)
 		}
 		s.freeHelpers(chat)
-		return reply.and(s.scheduleAnswerMail(chat))
+		return result.and(s.scheduleAnswerMail(chat))
 	}
 
-	return Reply{}
+	return Result{}
 }
 
 // SetContact sets the patron's name and address as they gave them. Empty fields change nothing.
@@ -177,7 +177,7 @@ type SetContact struct {
 	Name, Email string
 }
 
-func (x *SetContact) apply(s *state) (Reply, error) {
+func (x *SetContact) apply(s *state) (Result, error) {
 	action := WriteOwnChat
 	if s.env.Actor.Kind == StaffKind {
 		action = AnnotateChat
@@ -185,13 +185,13 @@ func (x *SetContact) apply(s *state) (Reply, error) {
 
 	chat, err := s.chat(x.Chat, action)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if err := firstError(checkShort(x.Name, FieldName, 200), checkEmail(x.Email)); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if chat.Erased() {
-		return Reply{}, &Error{Code: Over, At: chat.ClosedAt, Chat: chat.Number}
+		return Result{}, &Error{Code: Ended, At: chat.ClosedAt, Chat: chat.Number}
 	}
 
 	same := (x.Name == "" || x.Name == chat.Name) && (x.Email == "" || x.Email == chat.Email)
@@ -210,16 +210,16 @@ func (x *SetContact) apply(s *state) (Reply, error) {
 	}
 
 	put(s, chat)
-	reply := Reply{Chat: chat.Number}
+	result := Result{Chat: chat.Number}
 	if !same { // the widget sends an address twice: when typed and when confirmed
-		reply = s.emitChat(chat, false, Event{Kind: ContactChanged, Staff: s.staffActor()})
+		result = s.emitChat(chat, false, Event{Kind: ContactChanged, Staff: s.staffActor()})
 	}
 
 	if x.Email != "" {
-		reply = reply.and(s.addressGiven(chat, previous))
+		result = result.and(s.addressGiven(chat, previous))
 		s.scheduleAnswerMail(chat)
 	}
-	return reply, nil
+	return result, nil
 }
 
 // MarkSeen records the seq up to which the widget has received lines or, with Shown, displayed
@@ -230,13 +230,13 @@ type MarkSeen struct {
 	Shown bool
 }
 
-func (x *MarkSeen) apply(s *state) (Reply, error) {
+func (x *MarkSeen) apply(s *state) (Result, error) {
 	chat, err := s.chat(x.Chat, WriteOwnChat)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if x.Seq > s.meta.Seq {
-		return Reply{}, refuseField(Invalid, "seq")
+		return Result{}, refuseField(Invalid, "seq")
 	}
 
 	seq := chat.receivable(x.Seq)
@@ -250,7 +250,7 @@ func (x *MarkSeen) apply(s *state) (Reply, error) {
 		value = ValueShown
 	}
 	if value == "" {
-		return Reply{}, nil
+		return Result{}, nil
 	}
 
 	if chat.OutOfReach {

@@ -26,17 +26,17 @@ func (c *Chat) Practice() bool { return c.Department == PracticeDepartment }
 // already has an open practice chat, the reply returns that one.
 type StartPractice struct{ Name, Question string }
 
-func (x *StartPractice) apply(s *state) (Reply, error) {
-	if err := s.authorize(ReadDirectory, Object{}); err != nil || s.env.Actor.Kind != StaffKind {
-		return Reply{}, refuse(NotAllowed)
+func (x *StartPractice) apply(s *state) (Result, error) {
+	if err := s.authorize(ReadDirectory, AccessObject{}); err != nil || s.env.Actor.Kind != StaffKind {
+		return Result{}, refuse(NotAllowed)
 	}
 	if err := firstError(checkText(x.Question, "question"), checkShort(x.Name, FieldName, 200)); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	token := practiceTokenPrefix + s.env.Actor.ID
 	if chat := s.resumableChat(token); chat != nil && (chat.State == Waiting || chat.State == Claimed) {
-		return Reply{Chat: chat.Number, Value: ResultExists}, nil
+		return Result{Chat: chat.Number, Value: ResultExists}, nil
 	}
 
 	s.meta.Number++
@@ -56,9 +56,9 @@ func (x *StartPractice) apply(s *state) (Reply, error) {
 
 	put(s, chat)
 	s.emitChat(chat, true, Event{Kind: ChatOpened, Audience: toStaff(s.env.Actor.ID)})
-	reply := s.addLine(chat, Line{From: FromPatron, Kind: TextLine, ID: practiceTokenPrefix, Text: x.Question})
+	result := s.addLine(chat, Line{From: FromPatron, Kind: TextLine, ID: practiceTokenPrefix, Text: x.Question})
 	s.ring(chat)
-	return reply, nil
+	return result, nil
 }
 
 // closingRules returns the department whose tags and closing fields apply to a chat, or nil. A
@@ -73,7 +73,7 @@ func (s *state) closingRules(chat *Chat) *Department {
 
 // practiceDepartment returns the synthetic department for who's practice chats, with the tags and
 // closing fields of their first department.
-func practiceDepartment(src Source, who Subject) *Department {
+func practiceDepartment(src ReadTx, who AccessSubject) *Department {
 	d := &Department{ID: PracticeDepartment, Name: PracticeDepartment}
 	if len(who.Departments) == 0 {
 		return d
@@ -89,7 +89,7 @@ func practiceDepartment(src Source, who Subject) *Department {
 }
 
 // ringPractice rings a practice chat for the person who practises.
-func (s *state) ringPractice(chat *Chat) Reply {
+func (s *state) ringPractice(chat *Chat) Result {
 	account := strings.TrimPrefix(chat.Token, practiceTokenPrefix)
 	chat.Rings = 1
 	chat.Rung = []string{account}

@@ -34,7 +34,7 @@ type PromiseWait struct {
 	Text    string `since:"7"` // announces the wait in the conversation, in the patron's language
 }
 
-func (x *PromiseWait) apply(s *state) (Reply, error) {
+func (x *PromiseWait) apply(s *state) (Result, error) {
 	me := s.env.Actor.ID
 	action := ClaimWaiting
 	if chat := get[Chat](s, chatKey(x.Chat)); chat != nil && chat.Owner == me {
@@ -43,22 +43,22 @@ func (x *PromiseWait) apply(s *state) (Reply, error) {
 
 	chat, err := s.chat(x.Chat, action)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	switch at, over := chat.ended(); {
 	case s.env.Actor.Kind != StaffKind:
-		return Reply{}, refuse(NotAllowed)
+		return Result{}, refuse(NotAllowed)
 	case x.Minutes == 0 || x.Minutes > MaxPromise:
-		return Reply{}, refuseField(Invalid, FieldMinutes)
+		return Result{}, refuseField(Invalid, FieldMinutes)
 	case checkShort(x.Text, FieldText, 500) != nil:
-		return Reply{}, refuseField(Invalid, FieldText)
+		return Result{}, refuseField(Invalid, FieldText)
 	case over:
-		return Reply{}, &Error{Code: Over, Staff: chat.ClosedBy, At: at, Chat: chat.Number}
+		return Result{}, &Error{Code: Ended, Staff: chat.ClosedBy, At: at, Chat: chat.Number}
 	case chat.State == Claimed && chat.Owner != me:
-		return Reply{}, chat.refuseTaken()
+		return Result{}, chat.refuseTaken()
 	case chat.State == Waiting && chat.Promise.By != "" && chat.Promise.By != me:
-		return Reply{}, &Error{
+		return Result{}, &Error{
 			Code:  Conflict,
 			Field: FieldPromise,
 			Staff: chat.Promise.By,
@@ -90,19 +90,19 @@ func (x *PromiseWait) apply(s *state) (Reply, error) {
 // EndPromise ends the promised wait in the actor's chat before its deadline.
 type EndPromise struct{ Chat uint64 }
 
-func (x *EndPromise) apply(s *state) (Reply, error) {
+func (x *EndPromise) apply(s *state) (Result, error) {
 	chat, err := s.ownedChat(x.Chat)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if chat.Promise.Until == 0 {
-		return Reply{Chat: chat.Number}, nil
+		return Result{Chat: chat.Number}, nil
 	}
 	return s.endPromise(chat), nil
 }
 
 // endPromise ends a promise that was kept.
-func (s *state) endPromise(chat *Chat) Reply {
+func (s *state) endPromise(chat *Chat) Result {
 	s.clearPromise(chat)
 	s.restartSilence(chat)
 	put(s, chat)
@@ -138,11 +138,11 @@ func (s *state) passPromise(chat *Chat, to string) {
 
 // promiseDue handles the promise timer. The first expiry reminds the holder, and the second lapses
 // the promise.
-func (s *state) promiseDue(chat *Chat) Reply {
+func (s *state) promiseDue(chat *Chat) Result {
 	p := chat.Promise
 	switch {
 	case p.Until == 0 || (chat.State != Waiting && chat.State != Claimed):
-		return Reply{}
+		return Result{}
 	case p.Reminded && p.Replied && !chat.Owed:
 		return s.endPromise(chat)
 	case p.Reminded:
@@ -155,7 +155,7 @@ func (s *state) promiseDue(chat *Chat) Reply {
 	left := max(0, p.Until.Sub(s.now))
 	s.startTimer(DuePromise, chat.Number, left)
 	if p.By == "" {
-		return Reply{}
+		return Result{}
 	}
 
 	e := Event{Kind: WaitDue, Chat: chat.Number, Department: chat.Department, Staff: p.By, N: uint64(left / time.Second)}
@@ -164,7 +164,7 @@ func (s *state) promiseDue(chat *Chat) Reply {
 
 // lapsePromise ends a broken promise and notifies the patron and the holder. A waiting chat rings
 // again, and a claimed one is offered to a colleague.
-func (s *state) lapsePromise(chat *Chat) Reply {
+func (s *state) lapsePromise(chat *Chat) Result {
 	by := chat.Promise.By
 	s.clearPromise(chat)
 	if chat.State == Claimed {
@@ -177,31 +177,31 @@ func (s *state) lapsePromise(chat *Chat) Reply {
 		e.Audience = toStaff(by)
 	}
 
-	reply := s.emitChat(chat, true, e)
+	result := s.emitChat(chat, true, e)
 	switch {
 	case chat.State == Claimed:
 		chat.Declined = nil
-		reply = reply.and(s.offerToFree(chat))
+		result = result.and(s.offerToFree(chat))
 	case chat.State == Waiting && by != "": // else it is ringing already
-		reply = reply.and(s.ring(chat))
+		result = result.and(s.ring(chat))
 	}
 
-	return reply
+	return result
 }
 
 // offerToFree offers a claimed chat whose promise has lapsed to the free colleague with the fewest
 // chats. No colleague gets the offer twice.
-func (s *state) offerToFree(chat *Chat) Reply {
+func (s *state) offerToFree(chat *Chat) Result {
 	d := get[Department](s, departmentKey(chat.Department))
 	if d == nil || chat.Offer.To != "" || chat.Practice() || s.urgent(chat.Number) != nil || len(chat.Attached) == 0 {
-		return Reply{}
+		return Result{}
 	}
 
 	free := slices.DeleteFunc(s.staffOf(d).free, func(a string) bool {
 		return slices.Contains(chat.parties(), a) || slices.Contains(chat.Declined, a)
 	})
 	if len(free) == 0 {
-		return Reply{}
+		return Result{}
 	}
 
 	to := slices.MinFunc(free, func(a, b string) int {

@@ -36,7 +36,7 @@ func TestRedactionRemovesSentEmailWithQuotation(t *testing.T) {
 
 	var answer *desk.TicketEntry
 	s.view(node, func(r desk.Reader) { answer = r.MailsWanted(1)[0] })
-	s.deliver(desk.Reply{Ticket: answer.Ticket, Entry: answer.N})
+	s.deliver(desk.Result{Ticket: answer.Ticket, Entry: answer.N})
 	s.do(ana, &desk.RedactLine{Chat: chat, Line: 2})
 
 	s.view(node, func(r desk.Reader) {

@@ -10,20 +10,20 @@ type RateChat struct {
 	Comment string
 }
 
-func (x *RateChat) apply(s *state) (Reply, error) {
+func (x *RateChat) apply(s *state) (Result, error) {
 	chat, err := s.chat(x.Chat, WriteOwnChat)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	endedByPatron := chat.Answered && chat.Left()
 	switch {
 	case x.Score < 1 || x.Score > 5:
-		return Reply{}, refuseField(Invalid, "score")
+		return Result{}, refuseField(Invalid, "score")
 	case x.Comment != "" && checkText(x.Comment, "comment") != nil:
-		return Reply{}, refuseField(Invalid, "comment")
+		return Result{}, refuseField(Invalid, "comment")
 	case chat.Masked || (chat.State != Closed && !endedByPatron):
-		return Reply{}, &Error{Code: NotAllowed, Field: FieldClosed, Chat: chat.Number}
+		return Result{}, &Error{Code: NotAllowed, Field: FieldClosed, Chat: chat.Number}
 	}
 
 	chat.Score = x.Score

@@ -24,46 +24,46 @@ type RedactLine struct {
 	WholeWords bool `since:"9"` // keep Word where it is a part of a longer word
 }
 
-func (x *RedactLine) apply(s *state) (Reply, error) {
+func (x *RedactLine) apply(s *state) (Result, error) {
 	chat, err := s.chat(x.Chat, AnnotateChat)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	switch {
 	case s.env.Actor.Kind == PatronKind:
-		return Reply{}, refuse(NotAllowed)
+		return Result{}, refuse(NotAllowed)
 	case (x.Line == 0) == (x.Word == ""):
-		return Reply{}, refuseField(Invalid, FieldLine)
+		return Result{}, refuseField(Invalid, FieldLine)
 	case x.Word != "" && !isPlainText(x.Word, 200):
-		return Reply{}, refuseField(Invalid, FieldWord)
+		return Result{}, refuseField(Invalid, FieldWord)
 	}
 
 	s.markImportRedacted(chat.Number)
 	s.auditRedaction(AuditChat, chat.Number)
 
 	body := loadOr(s.tx, &Line{Chat: chat.Number, Line: x.Line}).Body()
-	reply, err := x.redactIn(s, chat)
+	result, err := x.redactIn(s, chat)
 	if t := ticketOf(s.tx, chat.Number); err == nil && t != nil && x.Line != 0 {
 		s.flagRepeats(t.Number, body)
 	}
-	return reply, err
+	return result, err
 }
 
 // redactIn runs a valid and authorized command.
-func (x *RedactLine) redactIn(s *state, chat *Chat) (Reply, error) {
-	reply := Reply{Chat: chat.Number}
+func (x *RedactLine) redactIn(s *state, chat *Chat) (Result, error) {
+	result := Result{Chat: chat.Number}
 	if x.Line != 0 {
 		l := get[Line](s, lineKey(chat.Number, x.Line))
 		if l == nil {
-			return Reply{}, refuseField(NotFound, FieldLine)
+			return Result{}, refuseField(NotFound, FieldLine)
 		}
 		s.redactTicket(chat, l, mask.Phrase{})
 		s.redactQuotations(chat, l)
-		reply = reply.and(s.redactFAQProposals(chat, l, mask.Phrase{}))
-		reply = reply.and(s.redact(chat, l, redactedMask))
+		result = result.and(s.redactFAQProposals(chat, l, mask.Phrase{}))
+		result = result.and(s.redact(chat, l, redactedMask))
 		s.redactFile(l, "")
-		return reply, nil
+		return result, nil
 	}
 
 	word := mask.Phrase{Text: x.Word, WholeWords: x.WholeWords}
@@ -72,12 +72,12 @@ func (x *RedactLine) redactIn(s *state, chat *Chat) (Reply, error) {
 
 	found := s.redactRemarks(chat, word)
 	if found {
-		reply.Seq = s.emit(Event{Kind: ContentRemoved}).Seq
+		result.Seq = s.emit(Event{Kind: ContentRemoved}).Seq
 	}
 
 	for _, l := range find[Line](s, Range{Prefix: string(chatKey(chat.Number))}) {
 		if text, ok := s.redactText(l, l.Text, word); ok {
-			reply = reply.and(s.redact(chat, l, text))
+			result = result.and(s.redact(chat, l, text))
 			s.redactFile(l, text)
 			found = true
 		}
@@ -88,20 +88,20 @@ func (x *RedactLine) redactIn(s *state, chat *Chat) (Reply, error) {
 	chat.Comment, comment = s.redactText(chat, chat.Comment, word)
 	if s.redactNames(chat, chat.OtherNames, word) || name || comment {
 		put(s, chat)
-		reply = s.emitChat(chat, false, Event{Kind: ContactChanged})
+		result = s.emitChat(chat, false, Event{Kind: ContactChanged})
 		found = true
 	}
 
 	if s.redactFields(chat, chat.Department, chat.Fields, word) {
 		put(s, chat)
-		reply = s.emitChat(chat, false, Event{Kind: ChatFieldsChanged, Staff: s.staffActor()})
+		result = s.emitChat(chat, false, Event{Kind: ChatFieldsChanged, Staff: s.staffActor()})
 		found = true
 	}
 
 	if !found {
-		return Reply{}, refuseField(NotFound, FieldWord)
+		return Result{}, refuseField(NotFound, FieldWord)
 	}
-	return reply, nil
+	return result, nil
 }
 
 // Redacted reports whether a word was removed from the patron's name or comment. Lines have a field
@@ -147,9 +147,9 @@ func (s *state) redactFile(l *Line, name string) {
 
 // redact replaces the text of a line and emits LineRedacted, to the patron too unless the line is a
 // note.
-func (s *state) redact(chat *Chat, l *Line, text string) Reply {
+func (s *state) redact(chat *Chat, l *Line, text string) Result {
 	if l.Text == text {
-		return Reply{}
+		return Result{}
 	}
 
 	l.Text = text

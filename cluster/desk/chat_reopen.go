@@ -21,21 +21,21 @@ func (c *Chat) patronReturns(now Time) {
 // ReopenChat continues a chat that ended recently, with the actor as its owner (!reopen).
 type ReopenChat struct{ Chat uint64 }
 
-func (x *ReopenChat) apply(s *state) (Reply, error) {
+func (x *ReopenChat) apply(s *state) (Result, error) {
 	chat, err := s.chat(x.Chat, AnnotateChat)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	switch {
 	case s.env.Actor.Kind != StaffKind || s.actor().Role < RoleTrainee:
-		return Reply{}, refuse(NotAllowed)
+		return Result{}, refuse(NotAllowed)
 	case chat.State == Claimed:
-		return Reply{}, chat.refuseTaken()
+		return Result{}, chat.refuseTaken()
 	case chat.State != Closed:
-		return Reply{}, &Error{Code: NotAllowed, Field: FieldClosed, Chat: chat.Number}
+		return Result{}, &Error{Code: NotAllowed, Field: FieldClosed, Chat: chat.Number}
 	case chat.Masked || s.now.Sub(chat.ClosedAt) >= s.timeout(ClockResumable):
-		return Reply{}, chat.refuseOver()
+		return Result{}, chat.refuseOver()
 	}
 
 	if chat.List() == Missed {

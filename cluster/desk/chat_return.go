@@ -13,7 +13,7 @@ const (
 // requeue returns a claimed chat to the queue, positioned by its age. If first is set, the chat
 // rings only for that account until the next escalation step. If both the owner and the patron are
 // gone, the chat ends instead.
-func (s *state) requeue(chat *Chat, why, first string) Reply {
+func (s *state) requeue(chat *Chat, why, first string) Result {
 	before := chat.Owner
 	left := hasLeft(s.tx, chat)
 	ends := left && why != released
@@ -29,9 +29,9 @@ func (s *state) requeue(chat *Chat, why, first string) Reply {
 		e.Audience.Staff = append(e.Audience.Staff, first)
 	}
 
-	reply := s.emitChat(chat, true, e)
+	result := s.emitChat(chat, true, e)
 	if ends {
-		reply = reply.and(s.patronGone(chat, ""))
+		result = result.and(s.patronGone(chat, ""))
 	} else {
 		s.ringFirst(chat, first)
 		s.alarmIfUnstaffed(chat)
@@ -41,7 +41,7 @@ func (s *state) requeue(chat *Chat, why, first string) Reply {
 	}
 
 	s.ringIfFreed(before)
-	return reply
+	return result
 }
 
 // releaseFromOwner removes a chat's owner and sets it to Waiting. The caller stores the chat.
@@ -75,7 +75,7 @@ func (c *Chat) EndedWaiting() bool {
 
 // endAnswered closes a waiting chat that was answered earlier and whose patron is gone. The author
 // of the last reply becomes its owner, to wrap it up.
-func (s *state) endAnswered(chat *Chat) Reply {
+func (s *state) endAnswered(chat *Chat) Result {
 	outsiders := s.rungBackups(chat)
 	chat.Owner = lastExchange(s.tx, chat).writer
 	if !chat.Left() {
@@ -83,18 +83,18 @@ func (s *state) endAnswered(chat *Chat) Reply {
 	}
 
 	s.endChat(chat, Closed, "")
-	reply := s.emitChat(chat, true, Event{
+	result := s.emitChat(chat, true, Event{
 		Kind:     ChatClosed,
 		Value:    string(chat.Ending),
 		Audience: toStaff(outsiders...),
 	})
 
 	s.scheduleAnswerMail(chat)
-	return reply
+	return result
 }
 
 // requeueEnded returns an ended chat to the queue because its patron is back.
-func (s *state) requeueEnded(chat *Chat) Reply {
+func (s *state) requeueEnded(chat *Chat) Result {
 	s.enqueue(chat)
 	chat.Owed = true
 	chat.MissedAt = 0
@@ -107,10 +107,10 @@ func (s *state) requeueEnded(chat *Chat) Reply {
 	chat.Undo = Undo{}
 	s.stopTimers(chat.Number, DuePurge)
 	put(s, chat)
-	reply := s.emitChat(chat, true, Event{Kind: ChatReleased, Value: patronBack})
+	result := s.emitChat(chat, true, Event{Kind: ChatReleased, Value: patronBack})
 
 	if len(chat.Attached) == 0 { // the widget has not attached yet
 		s.startTimer(DueGone, chat.Number, s.timeout(ClockGone))
 	}
-	return reply.and(s.ring(chat))
+	return result.and(s.ring(chat))
 }

@@ -44,10 +44,10 @@ func (s *state) escalation(d *Department) []escalationStep {
 }
 
 // ring makes a waiting chat ring for everyone who is on duty and free, and starts its escalation.
-func (s *state) ring(chat *Chat) Reply { return s.ringFirst(chat, "") }
+func (s *state) ring(chat *Chat) Result { return s.ringFirst(chat, "") }
 
 // ringFirst is like ring, but if account is set, it rings only that account until the next step.
-func (s *state) ringFirst(chat *Chat, account string) Reply {
+func (s *state) ringFirst(chat *Chat, account string) Result {
 	chat.Rings = 0
 	chat.Step = 0
 	chat.Rung = nil
@@ -68,7 +68,7 @@ func (s *state) ringFirst(chat *Chat, account string) Reply {
 
 	d := s.ringableDepartment(chat)
 	if d == nil {
-		return Reply{}
+		return Result{}
 	}
 
 	to := []string{account}
@@ -76,9 +76,9 @@ func (s *state) ringFirst(chat *Chat, account string) Reply {
 		to = s.staffOf(d).free
 	}
 
-	reply := s.ringAccounts(chat, to)
+	result := s.ringAccounts(chat, to)
 	s.scheduleEscalation(chat, d)
-	return reply
+	return result
 }
 
 // alarmIfUnstaffed raises the alert for a requeued chat at once if no staff can claim it, so that the
@@ -95,7 +95,7 @@ func (s *state) alarmIfUnstaffed(chat *Chat) {
 	s.raiseAlarm(chat)
 }
 
-func (s *state) raiseAlarm(chat *Chat) Reply {
+func (s *state) raiseAlarm(chat *Chat) Result {
 	return s.emitChat(chat, true, Event{Kind: AlarmRaised, N: uint64(s.waitTime(chat) / time.Second)})
 }
 
@@ -125,10 +125,10 @@ func (s *state) scheduleEscalation(chat *Chat, d *Department) {
 }
 
 // escalate runs the next escalation step.
-func (s *state) escalate(chat *Chat) (reply Reply) {
+func (s *state) escalate(chat *Chat) (result Result) {
 	d := s.ringableDepartment(chat)
 	if d == nil {
-		return Reply{}
+		return Result{}
 	}
 
 	steps := s.escalation(d)
@@ -144,13 +144,13 @@ func (s *state) escalate(chat *Chat) (reply Reply) {
 	var unresponsive []string
 	switch step {
 	case stepRepeat:
-		reply = s.ringAccounts(chat, slices.Concat(staff.free, stillRung))
+		result = s.ringAccounts(chat, slices.Concat(staff.free, stillRung))
 	case stepBackup:
-		reply = s.ringAccounts(chat, slices.Concat(staff.free, stillRung, s.nextBackups(chat)))
+		result = s.ringAccounts(chat, slices.Concat(staff.free, stillRung, s.nextBackups(chat)))
 	case stepDeadline:
 		unresponsive = chat.withoutDeclined(chat.Rung)
 		s.ringAccounts(chat, slices.Concat(slices.DeleteFunc(staff.onShift, s.busy), stillRung, s.backups(chat)))
-		reply = s.raiseAlarm(chat)
+		result = s.raiseAlarm(chat)
 	}
 
 	s.scheduleEscalation(chat, d)
@@ -162,14 +162,14 @@ func (s *state) escalate(chat *Chat) (reply Reply) {
 		}
 		*chat = *get[Chat](s, chat.key()) // it may have become unattended
 	}
-	return reply
+	return result
 }
 
 // remind rings the free staff and backups again after the escalation has ended. Reminders stop in an
 // unattended chat, whose escalation restarts when staff return, unless it still rings for unresponsive staff.
-func (s *state) remind(chat *Chat, d *Department) Reply {
+func (s *state) remind(chat *Chat, d *Department) Result {
 	if chat.Practice() {
-		return Reply{}
+		return Result{}
 	}
 
 	s.countIgnored(chat)
@@ -178,7 +178,7 @@ func (s *state) remind(chat *Chat, d *Department) Reply {
 	staff := s.staffOf(d)
 	stillRung := s.stillRung(chat, staff)
 	if chat.Unattended && len(stillRung) == 0 {
-		return Reply{}
+		return Result{}
 	}
 
 	chat.Step++
@@ -187,7 +187,7 @@ func (s *state) remind(chat *Chat, d *Department) Reply {
 
 	to := chat.withoutDeclined(slices.Concat(staff.free, stillRung, s.backups(chat)))
 	if len(to) == 0 {
-		return Reply{}
+		return Result{}
 	}
 	return s.ringAccounts(chat, to)
 }
@@ -199,38 +199,38 @@ func (c *Chat) withoutDeclined(accounts []string) []string {
 
 // ringAccounts rings the accounts that haven't declined. If there are none, or no client
 // acknowledges the ring, the backups are rung early.
-func (s *state) ringAccounts(chat *Chat, accounts []string) Reply {
+func (s *state) ringAccounts(chat *Chat, accounts []string) Result {
 	to := unique(chat.withoutDeclined(accounts))
 	chat.Rings++
 	chat.Heard = nil
 	chat.Rung = unique(append(chat.Rung, to...))
 	put(s, chat)
-	reply := s.emitChat(chat, false, Event{Kind: ChatRang, N: chat.Rings, Audience: Audience{Staff: to}})
+	result := s.emitChat(chat, false, Event{Kind: ChatRang, N: chat.Rings, Audience: Audience{Staff: to}})
 	if len(to) == 0 {
-		return reply.and(s.ringBackups(chat))
+		return result.and(s.ringBackups(chat))
 	}
 
 	s.startTimer(DueRingAck, chat.Number, s.timeout(ClockRingAck))
-	return reply
+	return result
 }
 
 // ringBackups rings the backups that haven't been rung yet.
-func (s *state) ringBackups(chat *Chat) Reply {
+func (s *state) ringBackups(chat *Chat) Result {
 	if s.ringableDepartment(chat) == nil {
-		return Reply{}
+		return Result{}
 	}
 	next := slices.DeleteFunc(s.nextBackups(chat), chat.hasRungFor)
 	if len(next) == 0 {
-		return Reply{}
+		return Result{}
 	}
 	return s.ringAccounts(chat, next)
 }
 
 // ringUnacknowledged handles the ring acknowledgement timeout. If no client has acknowledged, it
 // rings the backups.
-func (s *state) ringUnacknowledged(chat *Chat) Reply {
+func (s *state) ringUnacknowledged(chat *Chat) Result {
 	if len(chat.Heard) > 0 {
-		return Reply{}
+		return Result{}
 	}
 	return s.ringBackups(chat)
 }
@@ -294,7 +294,7 @@ func (s *state) freeAmong(backups []string) []string {
 
 // ringWaitingChats rings the waiting chats for an account that has just become free. With onlyNew,
 // it skips chats that already rang for it.
-func (s *state) ringWaitingChats(account string, onlyNew bool) (reply Reply) {
+func (s *state) ringWaitingChats(account string, onlyNew bool) (result Result) {
 	free := map[string]bool{} // caches whether the account is free, by department
 	for _, chat := range find[Chat](s, chatsIn(Waiting, "")) {
 		d := s.ringableDepartment(chat)
@@ -312,10 +312,10 @@ func (s *state) ringWaitingChats(account string, onlyNew bool) (reply Reply) {
 			chat.Rung = unique(append(chat.Rung, account))
 			put(s, chat)
 		}
-		reply = s.emitTo(account, Event{Kind: ChatRang, Chat: chat.Number, Department: chat.Department, N: chat.Rings})
+		result = s.emitTo(account, Event{Kind: ChatRang, Chat: chat.Number, Department: chat.Department, N: chat.Rings})
 	}
 
-	return reply
+	return result
 }
 
 // ringsBackups reports whether a library's waiting chat should ring for backups who become free: it
@@ -349,59 +349,59 @@ type RingReceived struct {
 	Session string
 }
 
-func (x *RingReceived) apply(s *state) (Reply, error) {
+func (x *RingReceived) apply(s *state) (Result, error) {
 	if !isPlainText(x.Session, 64) {
-		return Reply{}, refuseField(Invalid, "session")
+		return Result{}, refuseField(Invalid, "session")
 	}
 
 	o := get[Session](s, key("").word(x.Session))
 	chat := get[Chat](s, chatKey(x.Chat))
 	if o == nil || chat == nil {
-		return Reply{}, refuseField(NotFound, "ring")
+		return Result{}, refuseField(NotFound, "ring")
 	}
-	if err := s.authorize(OwnAccount, Object{Owner: o.Account}); err != nil {
-		return Reply{}, err
+	if err := s.authorize(OwnAccount, AccessObject{Owner: o.Account}); err != nil {
+		return Result{}, err
 	}
 	s.helpReached(chat, HelpRecipient{o.Account, o.FrontEnd})
 
 	if chat.State != Waiting || !slices.Contains(chat.Rung, o.Account) || slices.Contains(chat.Heard, o.Account) {
-		return Reply{}, nil
+		return Result{}, nil
 	}
 
 	chat.Heard = unique(append(chat.Heard, o.Account))
 	put(s, chat)
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // DeclineRing declines a waiting chat, which doesn't ring for the actor again. If all rung accounts
 // have declined, the backups are rung at once.
 type DeclineRing struct{ Chat uint64 }
 
-func (x *DeclineRing) apply(s *state) (Reply, error) {
+func (x *DeclineRing) apply(s *state) (Result, error) {
 	chat, err := s.chat(x.Chat, ClaimWaiting)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	me := s.env.Actor.ID
 	switch {
 	case s.env.Actor.Kind != StaffKind:
-		return Reply{}, refuse(NotAllowed)
+		return Result{}, refuse(NotAllowed)
 	case chat.State == Claimed:
-		return Reply{}, chat.refuseTaken()
+		return Result{}, chat.refuseTaken()
 	case chat.State != Waiting:
-		return Reply{}, &Error{Code: NotAllowed, Field: FieldWaiting, Chat: chat.Number}
+		return Result{}, &Error{Code: NotAllowed, Field: FieldWaiting, Chat: chat.Number}
 	}
 
 	if slices.Contains(chat.Declined, me) {
-		return Reply{Chat: chat.Number}, nil
+		return Result{Chat: chat.Number}, nil
 	}
 
 	chat.Declined = unique(append(chat.Declined, me))
 	put(s, chat)
-	reply := s.emitChat(chat, false, Event{Kind: RingDeclined, Staff: me, Audience: toStaff(me)})
+	result := s.emitChat(chat, false, Event{Kind: RingDeclined, Staff: me, Audience: toStaff(me)})
 	if len(chat.withoutDeclined(chat.Rung)) == 0 {
 		s.ringBackups(chat)
 	}
-	return reply, nil
+	return result, nil
 }

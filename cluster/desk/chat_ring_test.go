@@ -33,7 +33,7 @@ func ringTimes(t *testing.T, clocks map[string]string) (at []time.Duration, alar
 
 	must(t, err)
 	must(t, s.Advance(time.Minute)) // reminders follow later
-	for b, err := range s.Follow(t.Context(), desk.NodeActor("n0"), desk.TopicChat(1), desk.Cursor{}) {
+	for b, err := range s.Subscribe(t.Context(), desk.NodeActor("n0"), desk.TopicChat(1), desk.Cursor{}) {
 		must(t, err)
 		for _, e := range b.Events {
 			switch e.Kind {

@@ -41,22 +41,22 @@ func (s *state) stopSilenceTimer(chat *Chat) {
 }
 
 // silenceDue moves on to the next stage of a patron's silence.
-func (s *state) silenceDue(chat *Chat) Reply {
+func (s *state) silenceDue(chat *Chat) Result {
 	if chat.State != Claimed {
-		return Reply{}
+		return Result{}
 	}
 
 	if !s.silenceCounts(chat) {
 		s.stopSilenceTimer(chat)
 		put(s, chat)
-		return Reply{}
+		return Result{}
 	}
 
 	switch chat.Silent {
 	case notSilent:
 		chat.Silent = silentNotified
 		put(s, chat)
-		reply := s.emitChat(chat, false, Event{
+		result := s.emitChat(chat, false, Event{
 			Kind:  PatronSilent,
 			Staff: chat.Owner,
 			N:     uint64(s.timeout(ClockSilentTold) / time.Second),
@@ -64,7 +64,7 @@ func (s *state) silenceDue(chat *Chat) Reply {
 
 		s.startTimer(DueSilent, chat.Number, max(0, s.timeout(ClockSilentWarned)-s.timeout(ClockSilentTold)))
 		s.ringIfFreed(chat.Owner)
-		return reply
+		return result
 	case silentNotified:
 		return s.askStillThere(chat)
 	}
@@ -73,7 +73,7 @@ func (s *state) silenceDue(chat *Chat) Reply {
 }
 
 // askStillThere makes the widget ask whether the patron is still there.
-func (s *state) askStillThere(chat *Chat) Reply {
+func (s *state) askStillThere(chat *Chat) Result {
 	chat.Silent = silentWarned
 	put(s, chat)
 	left := max(0, s.timeout(ClockSilentEnded)-s.timeout(ClockSilentWarned))
@@ -83,7 +83,7 @@ func (s *state) askStillThere(chat *Chat) Reply {
 
 // endSilent ends a chat whose patron has stopped writing. They can continue it for as long as any
 // other ended chat.
-func (s *state) endSilent(chat *Chat) Reply {
+func (s *state) endSilent(chat *Chat) Result {
 	owner := chat.Owner
 
 	// A practice chat is closed instead. As a missed chat, it would never be purged.
@@ -93,10 +93,10 @@ func (s *state) endSilent(chat *Chat) Reply {
 
 	chat.Ending = EndedSilent
 	s.endChat(chat, Closed, "")
-	reply := s.emitChat(chat, true, Event{Kind: ChatClosed, Value: string(EndedSilent)})
+	result := s.emitChat(chat, true, Event{Kind: ChatClosed, Value: string(EndedSilent)})
 	s.scheduleAnswerMail(chat)
 	s.ringIfFreed(owner)
-	return reply
+	return result
 }
 
 // SilenceNear reports whether a chat's patron counts as silent, or is at least halfway there. Only
@@ -117,10 +117,10 @@ func (r Reader) SilenceNear(chat *Chat, now Time) bool {
 // return to a chat that they had ended.
 type PatronIsHere struct{ Chat uint64 }
 
-func (x *PatronIsHere) apply(s *state) (Reply, error) {
+func (x *PatronIsHere) apply(s *state) (Result, error) {
 	chat, err := s.chat(x.Chat, WriteOwnChat)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	at, over := chat.ended()
@@ -128,13 +128,13 @@ func (x *PatronIsHere) apply(s *state) (Reply, error) {
 		return s.resumeLeftChat(chat), nil
 	}
 	if over {
-		return Reply{}, &Error{Code: Over, Staff: chat.ClosedBy, At: at, Chat: chat.Number}
+		return Result{}, &Error{Code: Ended, Staff: chat.ClosedBy, At: at, Chat: chat.Number}
 	}
 	if chat.State != Claimed || chat.Silent == notSilent {
 		if hasTimer(s.tx, DueSilent, chat.Number) {
 			s.startSilenceTimer(chat)
 		}
-		return Reply{Chat: chat.Number}, nil
+		return Result{Chat: chat.Number}, nil
 	}
 
 	s.startSilenceTimer(chat)
@@ -144,7 +144,7 @@ func (x *PatronIsHere) apply(s *state) (Reply, error) {
 
 // resumeLeftChat resumes a chat that its patron had ended. It is requeued if it ended in the queue;
 // otherwise the owner is notified.
-func (s *state) resumeLeftChat(chat *Chat) Reply {
+func (s *state) resumeLeftChat(chat *Chat) Result {
 	queue := chat.EndedWaiting()
 	chat.patronReturns(s.now)
 	if queue {
@@ -162,16 +162,16 @@ func (s *state) resumeLeftChat(chat *Chat) Reply {
 // answer the chat ends by silence, so the command is refused in an urgent chat.
 type AskStillThere struct{ Chat uint64 }
 
-func (x *AskStillThere) apply(s *state) (Reply, error) {
+func (x *AskStillThere) apply(s *state) (Result, error) {
 	chat, err := s.ownedChat(x.Chat)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if s.urgent(chat.Number) != nil {
-		return Reply{}, &Error{Code: NotAllowed, Field: FieldStill, Chat: chat.Number}
+		return Result{}, &Error{Code: NotAllowed, Field: FieldStill, Chat: chat.Number}
 	}
 
-	reply := s.askStillThere(chat)
+	result := s.askStillThere(chat)
 	s.ringIfFreed(chat.Owner)
-	return reply, nil
+	return result, nil
 }

@@ -16,56 +16,56 @@ type TagChat struct {
 	Fields []Field
 }
 
-func (x *TagChat) apply(s *state) (Reply, error) {
+func (x *TagChat) apply(s *state) (Result, error) {
 	chat, err := s.chat(x.Chat, AnnotateChat)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	if err := s.setFields(chat, x.Fields); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	wrapsUp := len(x.Tags) > 0 && s.actorWrapsUp(chat)
-	added, reply, err := s.tag(chat, x.Tags)
+	added, result, err := s.tag(chat, x.Tags)
 	if err == nil && len(added) > 0 {
 		s.recordUndo(chat, undoTag, added)
 		put(s, chat)
 	}
 	if err == nil && len(x.Fields) > 0 {
-		reply = s.emitChat(chat, false, Event{Kind: ChatFieldsChanged, Staff: s.staffActor()})
+		result = s.emitChat(chat, false, Event{Kind: ChatFieldsChanged, Staff: s.staffActor()})
 	}
 	if err == nil && wrapsUp {
-		reply = s.wrapUpAsAnswered(chat, added)
+		result = s.wrapUpAsAnswered(chat, added)
 	}
-	return reply, err
+	return result, err
 }
 
 // tag adds tags to a chat, stores it, and returns the tags that are new.
-func (s *state) tag(chat *Chat, tags []string) (added []string, reply Reply, err error) {
-	reply.Chat = chat.Number
+func (s *state) tag(chat *Chat, tags []string) (added []string, result Result, err error) {
+	result.Chat = chat.Number
 	d := s.closingRules(chat)
 	for _, t := range tags {
 		if !d.allowsTag(t) {
-			return nil, Reply{}, &Error{Code: Invalid, Field: FieldTag, Chat: chat.Number}
+			return nil, Result{}, &Error{Code: Invalid, Field: FieldTag, Chat: chat.Number}
 		}
 		if s.repeatsTag(d, chat.Tags, t) {
 			continue
 		}
 		if len(chat.Tags) >= MaxTags {
-			return nil, Reply{}, &Error{Code: Busy, Field: FieldTag, Chat: chat.Number}
+			return nil, Result{}, &Error{Code: Busy, Field: FieldTag, Chat: chat.Number}
 		}
 
 		t = d.CurrentTag(t)
 		chat.Tags = append(chat.Tags, t)
 		added = append(added, t)
 		chat.ToTag = false
-		reply = s.emitChat(chat, false, Event{Kind: ChatTagged, Staff: s.env.Actor.ID, Value: t})
+		result = s.emitChat(chat, false, Event{Kind: ChatTagged, Staff: s.env.Actor.ID, Value: t})
 	}
 
 	put(s, chat)
 	s.retagTicket(chat, added, nil)
-	return added, reply, nil
+	return added, result, nil
 }
 
 // retagTicket applies a change of a chat's tags to its ticket. It removes none from a merge target,
@@ -102,16 +102,16 @@ type UntagChat struct {
 	Tag  string
 }
 
-func (x *UntagChat) apply(s *state) (Reply, error) {
+func (x *UntagChat) apply(s *state) (Result, error) {
 	chat, err := s.chat(x.Chat, AnnotateChat)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if !s.closingRules(chat).carriesTag(chat.Tags, x.Tag) {
-		return Reply{}, refuseField(NotFound, FieldTag)
+		return Result{}, refuseField(NotFound, FieldTag)
 	}
 
-	reply := s.untag(chat, []string{x.Tag})
+	result := s.untag(chat, []string{x.Tag})
 	put(s, chat)
-	return reply, nil
+	return result, nil
 }

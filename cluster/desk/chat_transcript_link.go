@@ -30,20 +30,20 @@ type SetTranscriptAddress struct {
 	Email string
 }
 
-func (x *SetTranscriptAddress) apply(s *state) (Reply, error) {
+func (x *SetTranscriptAddress) apply(s *state) (Result, error) {
 	chat, err := s.chat(x.Chat, WriteOwnChat)
 	switch {
 	case err != nil:
-		return Reply{}, err
+		return Result{}, err
 	case !isPlainText(x.Email, 254):
-		return Reply{}, refuseField(Invalid, FieldEmail)
+		return Result{}, refuseField(Invalid, FieldEmail)
 	case chat.Masked:
-		return Reply{}, chat.refuseOver()
+		return Result{}, chat.refuseOver()
 	}
 
 	chat.TranscriptLink = TranscriptLinkID(chat, x.Email)
 	put(s, chat)
-	return Reply{Chat: chat.Number}, nil
+	return Result{Chat: chat.Number}, nil
 }
 
 // moveTranscriptLink ends the link to an address that is being replaced. An earlier link to the new

@@ -14,22 +14,22 @@ type TransferChat struct {
 	Why        string // added as a note for the recipient; at most 500 bytes
 }
 
-func (x *TransferChat) apply(s *state) (Reply, error) {
+func (x *TransferChat) apply(s *state) (Result, error) {
 	chat, err := s.ownedChat(x.Chat)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if err := firstError(checkShort(x.Why, FieldWhy, 500), chat.checkNotPractice()); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if (x.To == "") == (x.Department == "") {
-		return Reply{}, refuseField(Invalid, FieldTo)
+		return Result{}, refuseField(Invalid, FieldTo)
 	}
 
 	// A colleague who is already in the chat may take it over, whatever their library.
 	inChat := slices.Contains(chat.parties(), x.To)
 	if err := s.checkTransferTarget(chat.Department, x.To, x.Department); err != nil && !inChat {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if x.Department != "" {
 		return s.transferToDepartment(chat, x.Department, x.Why)
@@ -38,13 +38,13 @@ func (x *TransferChat) apply(s *state) (Reply, error) {
 	p := get[Staff](s, staffKey(x.To))
 	switch {
 	case !p.worksAs(RoleTrainee):
-		return Reply{}, refuseField(NotFound, FieldTo)
+		return Result{}, refuseField(NotFound, FieldTo)
 	case x.To == chat.Owner:
-		return Reply{}, refuseField(Invalid, FieldTo)
+		return Result{}, refuseField(Invalid, FieldTo)
 	}
 
 	if err := s.checkFree(chat, x.To); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	s.addTransferNote(chat, p.PublicName, x.Why)
@@ -52,13 +52,13 @@ func (x *TransferChat) apply(s *state) (Reply, error) {
 }
 
 // offer offers a chat to a colleague.
-func (s *state) offer(chat *Chat, o Offer) Reply {
+func (s *state) offer(chat *Chat, o Offer) Result {
 	chat.Offer = o
 	put(s, chat)
 	s.startTimer(DueTransfer, chat.Number, s.timeout(ClockTransfer))
-	reply := s.emitChat(chat, false, Event{Kind: TransferOffered, Staff: o.By, To: o.To, Audience: toStaff(o.To)})
-	reply.Staff = o.To
-	return reply
+	result := s.emitChat(chat, false, Event{Kind: TransferOffered, Staff: o.By, To: o.To, Audience: toStaff(o.To)})
+	result.Staff = o.To
+	return result
 }
 
 // addTransferNote adds a note with the recipient and reason of a transfer. The caller stores the chat.
@@ -70,18 +70,18 @@ func (s *state) addTransferNote(chat *Chat, to, why string) {
 
 // transferToDepartment moves a chat to the front of a department's queue. It refuses a department
 // without staff online.
-func (s *state) transferToDepartment(chat *Chat, id, why string) (Reply, error) {
+func (s *state) transferToDepartment(chat *Chat, id, why string) (Result, error) {
 	d := get[Department](s, departmentKey(id))
 	toPartner := s.leavesLibrary(chat.Department, id)
 	switch {
 	case d == nil:
-		return Reply{}, refuseField(NotFound, FieldDepartment)
+		return Result{}, refuseField(NotFound, FieldDepartment)
 	case id == chat.Department:
-		return Reply{}, refuseField(Invalid, FieldDepartment)
+		return Result{}, refuseField(Invalid, FieldDepartment)
 	case d.TicketsOnly:
-		return Reply{}, refuseField(Offline, FieldTicketsOnly)
+		return Result{}, refuseField(Offline, FieldTicketsOnly)
 	case s.staffOf(d).state() == StateClosed, toPartner && s.ownStaffOf(d).state() == StateClosed:
-		return Reply{}, &Error{Code: Offline, Field: FieldDepartment, Chat: chat.Number}
+		return Result{}, &Error{Code: Offline, Field: FieldDepartment, Chat: chat.Number}
 	}
 
 	s.addTransferNote(chat, d.Name, why)
@@ -101,14 +101,14 @@ func (s *state) transferToDepartment(chat *Chat, id, why string) (Reply, error) 
 	chat.Queued = s.frontOfQueue(chat.Department, chat.Queued)
 	chat.Undo = Undo{}
 	put(s, chat)
-	reply := s.emitChat(chat, true, Event{Kind: ChatTransferred, Staff: owner, Value: chat.With, Audience: before})
+	result := s.emitChat(chat, true, Event{Kind: ChatTransferred, Staff: owner, Value: chat.With, Audience: before})
 	s.ring(chat)
 	if len(chat.Attached) == 0 {
 		s.startTimer(DueGone, chat.Number, s.timeout(ClockGone))
 	}
 
 	s.ringIfFreed(owner)
-	return reply, nil
+	return result, nil
 }
 
 // frontOfQueue returns a Chat.Queued value, no later than since, that sorts first in a department's
@@ -123,10 +123,10 @@ func (s *state) frontOfQueue(department string, since Time) Time {
 // AcceptTransfer accepts a chat that a colleague offered.
 type AcceptTransfer struct{ Chat uint64 }
 
-func (x *AcceptTransfer) apply(s *state) (Reply, error) {
+func (x *AcceptTransfer) apply(s *state) (Result, error) {
 	chat, err := s.offeredChat(x.Chat)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	return s.setOwner(chat, s.env.Actor.ID, ValueTransfer), nil
 }
@@ -134,10 +134,10 @@ func (x *AcceptTransfer) apply(s *state) (Reply, error) {
 // DeclineTransfer gives an offered chat back to its owner.
 type DeclineTransfer struct{ Chat uint64 }
 
-func (x *DeclineTransfer) apply(s *state) (Reply, error) {
+func (x *DeclineTransfer) apply(s *state) (Result, error) {
 	chat, err := s.offeredChat(x.Chat)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	return s.endOffer(chat, TransferDeclined, ""), nil
 }
@@ -166,10 +166,10 @@ func (e *Event) IsFailedTransfer() bool {
 
 // endOffer ends a chat's transfer offer. An automatic offer moves on to the next free colleague,
 // unless the owner has replied.
-func (s *state) endOffer(chat *Chat, kind EventKind, value string) Reply {
+func (s *state) endOffer(chat *Chat, kind EventKind, value string) Result {
 	o := chat.Offer
 	if o.To == "" {
-		return Reply{}
+		return Result{}
 	}
 
 	s.stopTimers(chat.Number, DueTransfer)
@@ -185,11 +185,11 @@ func (s *state) endOffer(chat *Chat, kind EventKind, value string) Reply {
 	}
 
 	put(s, chat)
-	reply := s.emitChat(chat, false, e)
+	result := s.emitChat(chat, false, e)
 	if o.Late && value != answeredByOwner {
-		reply = reply.and(s.offerToFree(chat))
+		result = result.and(s.offerToFree(chat))
 	}
-	return reply
+	return result
 }
 
 // oweAfterFailedTransfer makes the patron wait for the owner, whose last reply before the offer may

@@ -87,7 +87,7 @@ func TestUnattended(t *testing.T) {
 			for _, step := range c.steps {
 				step(t, s)
 				news := "-"
-				for b, err := range s.Follow(t.Context(), desk.PatronActor("p1"), desk.TopicChat(1), desk.Cursor{}) {
+				for b, err := range s.Subscribe(t.Context(), desk.PatronActor("p1"), desk.TopicChat(1), desk.Cursor{}) {
 					must(t, err)
 					for _, e := range b.Events {
 						if e.Seq > seen && (e.Kind == desk.ChatUnattended || e.Kind == desk.ChatAttended) {

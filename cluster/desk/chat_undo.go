@@ -53,14 +53,14 @@ func (r Reader) UndoDeadline(chat *Chat) Time {
 // has claimed the chat. Colleagues can undo a dismissal too.
 type UndoChat struct{ Chat uint64 }
 
-func (x *UndoChat) apply(s *state) (Reply, error) {
-	if err := s.authorize(MessageStaff, Object{}); err != nil {
-		return Reply{}, err
+func (x *UndoChat) apply(s *state) (Result, error) {
+	if err := s.authorize(MessageStaff, AccessObject{}); err != nil {
+		return Result{}, err
 	}
 
 	chat := get[Chat](s, chatKey(x.Chat))
 	if chat == nil || s.env.Actor.Kind != StaffKind {
-		return Reply{}, refuseField(NotFound, FieldUndo)
+		return Result{}, refuseField(NotFound, FieldUndo)
 	}
 
 	mayUndo := chat.Undo.By == s.env.Actor.ID
@@ -69,65 +69,65 @@ func (x *UndoChat) apply(s *state) (Reply, error) {
 	}
 
 	if !mayUndo || chat.Undo.What == undoAnswer || s.now.Sub(chat.Undo.At) > undoTimeout(chat.Undo.What, s.timeout) {
-		reply, ok := s.undoHeldAnswer(chat)
+		result, ok := s.undoHeldAnswer(chat)
 		if !ok {
-			return Reply{}, refuseField(NotFound, FieldUndo)
+			return Result{}, refuseField(NotFound, FieldUndo)
 		}
 		if chat.Undo.What == undoAnswer {
 			chat.Undo = Undo{}
 			put(s, chat)
 		}
 
-		reply.Chat = chat.Number
-		reply.Value = undoAnswer
-		return reply, nil
+		result.Chat = chat.Number
+		result.Value = undoAnswer
+		return result, nil
 	}
 
-	var reply Reply
+	var result Result
 	u := chat.Undo
 	chat.Undo = Undo{}
 	switch u.What {
 	case undoRelease:
 		if chat.State != Waiting {
-			return Reply{}, chat.refuseTaken()
+			return Result{}, chat.refuseTaken()
 		}
-		reply = s.setOwner(chat, u.By, ValueUndo)
+		result = s.setOwner(chat, u.By, ValueUndo)
 	case undoClose:
 		switch chat.State {
 		case Missed:
 			chat.MissedAt = 0
 		case Closed:
 		case Waiting, Claimed:
-			return Reply{}, chat.refuseTaken()
+			return Result{}, chat.refuseTaken()
 		default:
-			return Reply{}, chat.refuseOver()
+			return Result{}, chat.refuseOver()
 		}
 
 		chat.Owner = u.By
 		s.restoreWaitAfterClose(chat)
-		reply = s.reopenChat(chat)
-		reply = reply.and(s.untag(chat, u.Tags))
+		result = s.reopenChat(chat)
+		result = result.and(s.untag(chat, u.Tags))
 	case undoWrapUp:
 		s.untag(chat, u.Tags)
-		reply = s.restoreWrapUp(chat)
+		result = s.restoreWrapUp(chat)
 	case undoDismiss:
 		var err error
-		if reply, err = s.restoreMissed(chat, u.Wait); err != nil {
-			return Reply{}, err
+		if result, err = s.restoreMissed(chat, u.Wait); err != nil {
+			return Result{}, err
 		}
 	default:
-		reply = s.untag(chat, u.Tags)
+		result = s.untag(chat, u.Tags)
 		chat.ToTag = false
 	}
 
 	put(s, chat)
-	reply.Chat = chat.Number
-	reply.Value = u.What
-	return reply, nil
+	result.Chat = chat.Number
+	result.Value = u.What
+	return result, nil
 }
 
 // untag removes tags, under all their names. The caller stores the chat.
-func (s *state) untag(chat *Chat, tags []string) (reply Reply) {
+func (s *state) untag(chat *Chat, tags []string) (result Result) {
 	d := s.closingRules(chat)
 	var names []string // the ticket may be in a department that does not know them as one tag
 	for _, t := range tags {
@@ -138,8 +138,8 @@ func (s *state) untag(chat *Chat, tags []string) (reply Reply) {
 	for _, t := range d.CurrentTags(tags) {
 		if d.carriesTag(chat.Tags, t) {
 			chat.Tags = d.withoutTag(chat.Tags, t)
-			reply = s.emitChat(chat, false, Event{Kind: ChatUntagged, Staff: s.env.Actor.ID, Value: t})
+			result = s.emitChat(chat, false, Event{Kind: ChatUntagged, Staff: s.env.Actor.ID, Value: t})
 		}
 	}
-	return reply
+	return result
 }

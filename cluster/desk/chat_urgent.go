@@ -26,16 +26,16 @@ type UrgentChat struct {
 func (u *UrgentChat) table() Table { return "urgent" }
 func (u *UrgentChat) key() key     { return chatKey(u.Chat) }
 
-func (u *UrgentChat) entries() (out []Entry) {
+func (u *UrgentChat) entries() (out []IndexEntry) {
 	for _, account := range u.Involved {
-		out = append(out, Entry{byAccount, string(key("").word(account).num(u.Chat))})
+		out = append(out, IndexEntry{byAccount, string(key("").word(account).num(u.Chat))})
 	}
 	return out
 }
 
 // urgentContacts returns the contacts for urgent chats. There is always one if the desk has an
 // administrator.
-func urgentContacts(src Source) []string {
+func urgentContacts(src ReadTx) []string {
 	named := slices.DeleteFunc(unique(strings.Fields(settingOf(src, UrgentContactsSetting))), func(account string) bool {
 		return !load[Staff](src, staffKey(account)).enabled()
 	})
@@ -43,7 +43,7 @@ func urgentContacts(src Source) []string {
 }
 
 // withFallbackAdmins adds the admins to a list of contacts if none of those can respond.
-func withFallbackAdmins(src Source, contacts []string) []string {
+func withFallbackAdmins(src ReadTx, contacts []string) []string {
 	if len(contacts) == 0 {
 		return administrators(src)
 	}
@@ -55,12 +55,12 @@ func withFallbackAdmins(src Source, contacts []string) []string {
 
 // canRespond reports whether a call for help can rely on an account. Viewers are notified if they are
 // contacts, but cannot open chats.
-func canRespond(src Source, account string) bool {
+func canRespond(src ReadTx, account string) bool {
 	return load[Staff](src, staffKey(account)).worksAs(RoleTrainee)
 }
 
 // administrators returns the accounts of the administrators who aren't disabled.
-func administrators(src Source) (admins []string) {
+func administrators(src ReadTx) (admins []string) {
 	for _, p := range scan[Staff](src, Range{}) {
 		if p.Role == RoleAdmin && !p.Disabled {
 			admins = append(admins, p.Account)
@@ -72,7 +72,7 @@ func administrators(src Source) (admins []string) {
 // contactsFor returns the contacts for a department's urgent chats: its library's contacts, plus
 // the desk's contacts who don't work for another library. If the library has named none of its own
 // staff who can respond, its leads are added. The admins are the fallback.
-func contactsFor(src Source, department string) []string {
+func contactsFor(src ReadTx, department string) []string {
 	all := urgentContacts(src)
 	l := libraryOf(src, department)
 	scoped := hasTenantIsolation(src)
@@ -109,7 +109,7 @@ func contactsFor(src Source, department string) []string {
 }
 
 // leads returns the accounts of a library's leads.
-func (l *Library) leads(src Source) (out []string) {
+func (l *Library) leads(src ReadTx) (out []string) {
 	for _, id := range l.Departments {
 		for _, p := range membersOf(src, id) {
 			if p.worksAs(RoleLead) {
@@ -122,7 +122,7 @@ func (l *Library) leads(src Source) (out []string) {
 
 // withChatRestrictions adds to a chat's authorization object the restrictions for urgent chats, and for a
 // library's ringing or missed chats.
-func withChatRestrictions(src Source, o Object, chat *Chat) Object {
+func withChatRestrictions(src ReadTx, o AccessObject, chat *Chat) AccessObject {
 	if len(o.Rung) > 0 && chat.State == Waiting {
 		_, o.Home = homeOfDepartment(src, chat.Department)
 	}
@@ -173,23 +173,23 @@ type MarkUrgent struct {
 	Why  string
 }
 
-func (x *MarkUrgent) apply(s *state) (Reply, error) {
+func (x *MarkUrgent) apply(s *state) (Result, error) {
 	if s.env.Actor.Kind != StaffKind {
-		return Reply{}, refuse(NotAllowed)
+		return Result{}, refuse(NotAllowed)
 	}
 	if err := checkShort(x.Why, FieldWhy, 500); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	chat, err := s.chat(x.Chat, AnnotateChat)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if chat.Masked {
-		return Reply{}, &Error{Code: Over, Chat: chat.Number}
+		return Result{}, &Error{Code: Ended, Chat: chat.Number}
 	}
 	if err := chat.checkNotPractice(); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	contacts := contactsFor(s.tx, chat.Department)
@@ -201,7 +201,7 @@ func (x *MarkUrgent) apply(s *state) (Reply, error) {
 
 	e := Event{Kind: UrgencyChanged, Staff: s.env.Actor.ID, Value: ValueMarked}
 	e.Audience.Staff = slices.Concat(contacts, u.Answered)
-	reply := s.emitChat(chat, false, e) // before the restriction applies, so the department hears of it
+	result := s.emitChat(chat, false, e) // before the restriction applies, so the department hears of it
 	s.involve(u, append(chat.parties(), u.By)...)
 	if t := ticketOf(s.tx, chat.Number); t != nil && s.lockedOut(t.Assignee, t) {
 		s.assign(s.loadTicket(t.Number), "", "")
@@ -209,7 +209,7 @@ func (x *MarkUrgent) apply(s *state) (Reply, error) {
 	s.keepOpen(chat)
 	s.callForHelp(chat, u, slices.Concat(contacts, u.Answered))
 
-	return reply, nil
+	return result, nil
 }
 
 // keepOpen stops a chat that has become urgent from ending by silence, and from asking for a rating.
@@ -226,16 +226,16 @@ func (s *state) keepOpen(chat *Chat) {
 // SettleUrgent ends the urgency of a chat, which is then read and kept like any other.
 type SettleUrgent struct{ Chat uint64 }
 
-func (x *SettleUrgent) apply(s *state) (Reply, error) {
+func (x *SettleUrgent) apply(s *state) (Result, error) {
 	u := s.urgent(x.Chat)
 	chat := get[Chat](s, chatKey(x.Chat))
 	if u == nil || chat == nil {
-		return Reply{}, &Error{Code: NotFound, Field: FieldUrgent, Chat: x.Chat}
+		return Result{}, &Error{Code: NotFound, Field: FieldUrgent, Chat: x.Chat}
 	}
 
 	contacts := contactsFor(s.tx, chat.Department)
-	if !slices.Contains(contacts, s.env.Actor.ID) && s.authorize(ManageDesk, Object{}) != nil {
-		return Reply{}, refuseField(NotAllowed, FieldUrgent)
+	if !slices.Contains(contacts, s.env.Actor.ID) && s.authorize(ManageDesk, AccessObject{}) != nil {
+		return Result{}, refuseField(NotAllowed, FieldUrgent)
 	}
 
 	c, notified := s.helpCall(u)
@@ -293,7 +293,7 @@ func (r Reader) Urgent(chat uint64) (*UrgentChat, error) {
 
 // CanSettle reports whether the actor may settle urgent chats: a contact or an administrator.
 func (r Reader) CanSettle() bool {
-	return Can(*r.who, ManageDesk, Object{}) || slices.Contains(r.UrgentContacts(), r.who.ID)
+	return Can(*r.who, ManageDesk, AccessObject{}) || slices.Contains(r.UrgentContacts(), r.who.ID)
 }
 
 // UrgentChats lists the urgent chats, newest first, for those who may settle them.
@@ -306,7 +306,7 @@ func (r Reader) UrgentChats() []*UrgentChat {
 
 // maySettle reports whether the actor may settle an urgent chat.
 func (r Reader) maySettle(u *UrgentChat) bool {
-	return Can(*r.who, ManageDesk, Object{}) || slices.Contains(r.contactsIn(u), r.who.ID)
+	return Can(*r.who, ManageDesk, AccessObject{}) || slices.Contains(r.contactsIn(u), r.who.ID)
 }
 
 // UrgentPage returns a page of what UrgentChats lists.
@@ -318,6 +318,6 @@ func (r Reader) UrgentPage(p PageRequest) Page[*UrgentChat] {
 }
 
 // ObjectOf returns the authorization object for a chat in department d, which may be nil.
-func (r Reader) ObjectOf(chat *Chat, d *Department) Object {
+func (r Reader) ObjectOf(chat *Chat, d *Department) AccessObject {
 	return withChatRestrictions(r.src, objectOf(chat, d), chat)
 }

@@ -56,29 +56,29 @@ type SendAddressCode struct {
 	Text  string // the system line, in the patron's language
 }
 
-func (x *SendAddressCode) apply(s *state) (Reply, error) {
+func (x *SendAddressCode) apply(s *state) (Result, error) {
 	chat, err := s.chat(x.Chat, AnnotateChat)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if err := firstError(checkText(x.Text, FieldText), checkShort(x.Hash, FieldHash, 2*sha256.Size)); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if s.env.Actor.Kind != StaffKind {
-		return Reply{}, refuse(NotAllowed)
+		return Result{}, refuse(NotAllowed)
 	}
 
 	if err := chat.TakesCode(); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if chat.Email != x.Email {
-		return Reply{}, &Error{Code: Conflict, Field: FieldEmail, Chat: chat.Number}
+		return Result{}, &Error{Code: Conflict, Field: FieldEmail, Chat: chat.Number}
 	}
 
 	chat.Code = AddressCode{Hash: x.Hash, Until: s.now.Add(CodeLife), Sent: chat.Code.Sent + 1}
-	reply := s.addLine(chat, Line{From: FromSystem, Kind: TextLine, Text: x.Text})
+	result := s.addLine(chat, Line{From: FromSystem, Kind: TextLine, Text: x.Text})
 	put(s, chat)
-	return reply, nil
+	return result, nil
 }
 
 // TakesCode returns an error if a verification code can't be sent to the chat's patron.
@@ -86,7 +86,7 @@ func (c *Chat) TakesCode() error {
 	at, over := c.ended()
 	switch {
 	case over:
-		return &Error{Code: Over, Staff: c.ClosedBy, At: at, Chat: c.Number}
+		return &Error{Code: Ended, Staff: c.ClosedBy, At: at, Chat: c.Number}
 	case c.Email == "":
 		return &Error{Code: NeedsEmail, Field: FieldEmail, Chat: c.Number}
 	case c.Verified:

@@ -24,12 +24,12 @@ func startVerifying(t *testing.T) *verificationFixture {
 	v := &verificationFixture{t: t, s: desktest.NewCurrentStore(), patron: desk.PatronActor("p1"), ana: desk.StaffActor("ana", "x")}
 	must(t, v.s.Library())
 	must(t, v.s.Connect("ana"))
-	reply, err := do(t, v.s, desk.Request{Actor: v.patron, Command: &desk.OpenChat{
+	result, err := do(t, v.s, desk.Request{Actor: v.patron, Command: &desk.OpenChat{
 		ID: "1", Department: "reference", Question: "Hello?", Email: "mia@example.org", Node: "n0",
 	}})
 
 	must(t, err)
-	v.chat = reply.Chat
+	v.chat = result.Chat
 	v.must(v.ana, &desk.ClaimChat{Chat: v.chat})
 	return v
 }

@@ -106,7 +106,7 @@ func (s *state) pruneWaits(department string) {
 
 // waitHours returns the hours of a department's last waitDays open days, and the older ones, newest
 // first.
-func waitHours(src Source, department string) (recent, old []*waitHour) {
+func waitHours(src ReadTx, department string) (recent, old []*waitHour) {
 	all := scan[waitHour](src, Range{Prefix: string(departmentKey(department)), Desc: true})
 	days := 0
 	for i, w := range all {

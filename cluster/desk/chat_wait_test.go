@@ -16,16 +16,16 @@ func simulateWait(t *testing.T, s *desktest.Store, n int, wait time.Duration, mi
 	t.Helper()
 	token := fmt.Sprintf("token-%d", n)
 	patron := desk.PatronActor(token)
-	reply, err := do(t, s, desk.Request{
+	result, err := do(t, s, desk.Request{
 		Actor: patron, Command: &desk.OpenChat{ID: token, Department: "reference", Question: "Hello?", Node: "n0"},
 	})
 
 	must(t, err)
 	must(t, s.Advance(wait))
 	if missed {
-		_, err = do(t, s, desk.Request{Actor: patron, Command: &desk.LeaveChat{Chat: reply.Chat}})
+		_, err = do(t, s, desk.Request{Actor: patron, Command: &desk.LeaveChat{Chat: result.Chat}})
 	} else {
-		_, err = do(t, s, desk.Request{Actor: desk.StaffActor("ana", "x"), Command: &desk.ClaimChat{Chat: reply.Chat}})
+		_, err = do(t, s, desk.Request{Actor: desk.StaffActor("ana", "x"), Command: &desk.ClaimChat{Chat: result.Chat}})
 	}
 	must(t, err)
 }

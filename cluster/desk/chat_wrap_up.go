@@ -29,8 +29,7 @@ func (r Reader) ChatsToWrapUp(account string) []*Chat {
 	return slices.DeleteFunc(chatsToWrapUp(r.src, account), func(chat *Chat) bool { return !r.readable(chat) })
 }
 
-
-func chatsToWrapUp(src Source, account string) []*Chat {
+func chatsToWrapUp(src ReadTx, account string) []*Chat {
 	return scan[Chat](src, Range{Index: byToTag, Prefix: string(key("").word(account))})
 }
 
@@ -103,20 +102,20 @@ func (s *state) actorWrapsUp(chat *Chat) bool {
 
 // wrapUpAsAnswered records the owner's decision that a chat was answered. added lists the tags that
 // came with it.
-func (s *state) wrapUpAsAnswered(chat *Chat, added []string) Reply {
+func (s *state) wrapUpAsAnswered(chat *Chat, added []string) Result {
 	chat.ToTag = false
 	s.recordUndo(chat, undoWrapUp, added)
 	if chat.FollowUp == InWrapUp {
 		s.settleWait(chat)
 	}
 
-	reply := s.saveWrapUp(chat, chat.Owner)
-	reply.Value = ResultWrapUp
-	return reply
+	result := s.saveWrapUp(chat, chat.Owner)
+	result.Value = ResultWrapUp
+	return result
 }
 
 // restoreWrapUp undoes wrapUpAsAnswered.
-func (s *state) restoreWrapUp(chat *Chat) Reply {
+func (s *state) restoreWrapUp(chat *Chat) Result {
 	if chat.State == Closed && chat.FollowUp == "" {
 		chat.Undecided = true
 		s.startWrapUp(chat)
@@ -125,7 +124,7 @@ func (s *state) restoreWrapUp(chat *Chat) Reply {
 }
 
 // saveWrapUp stores a chat and emits WrapUpChanged. by is "" if no person decided.
-func (s *state) saveWrapUp(chat *Chat, by string) Reply {
+func (s *state) saveWrapUp(chat *Chat, by string) Result {
 	put(s, chat)
 	return s.emitChat(chat, false, Event{Kind: WrapUpChanged, Staff: by, Value: string(chat.FollowUp)})
 }
@@ -140,9 +139,9 @@ func (s *state) moveToMissed(chat *Chat) {
 }
 
 // abandonWrapUp stops waiting for the owner's decision.
-func (s *state) abandonWrapUp(chat *Chat) Reply {
+func (s *state) abandonWrapUp(chat *Chat) Result {
 	if chat.FollowUp != InWrapUp {
-		return Reply{}
+		return Result{}
 	}
 	s.decideWithoutOwner(chat)
 	return s.saveWrapUp(chat, "")
@@ -162,18 +161,18 @@ type FollowUpChat struct {
 	Tags []string
 }
 
-func (x *FollowUpChat) apply(s *state) (Reply, error) {
+func (x *FollowUpChat) apply(s *state) (Result, error) {
 	chat, err := s.chat(x.Chat, AnnotateChat)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	early := chat.Deserted() && chat.Owner == s.staffActor()
 	if !early && !s.actorWrapsUp(chat) {
-		return Reply{}, &Error{Code: NotAllowed, Field: FieldWrapUp, Chat: chat.Number}
+		return Result{}, &Error{Code: NotAllowed, Field: FieldWrapUp, Chat: chat.Number}
 	}
 	if _, _, err := s.tag(chat, x.Tags); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	if early {
@@ -183,9 +182,9 @@ func (x *FollowUpChat) apply(s *state) (Reply, error) {
 	s.moveToMissed(chat)
 	s.promiseMail(chat, false)
 
-	reply := s.saveWrapUp(chat, chat.Owner)
-	reply.Ticket = s.ownTicket(chat).number()
-	return reply, nil
+	result := s.saveWrapUp(chat, chat.Owner)
+	result.Ticket = s.ownTicket(chat).number()
+	return result, nil
 }
 
 // Deserted reports whether a chat is still claimed although its patron is not connected.
@@ -193,12 +192,12 @@ func (c *Chat) Deserted() bool { return c.State == Claimed && len(c.Attached) ==
 
 // closeForFollowUp ends a claimed chat with an answer owed, which moves its question to a ticket or to
 // the missed list.
-func (s *state) closeForFollowUp(chat *Chat) Reply {
+func (s *state) closeForFollowUp(chat *Chat) Result {
 	chat.Owed = true
-	reply := s.closeChat(chat)
+	result := s.closeChat(chat)
 	s.moveWait(chat) // now, so that the reply can name the ticket
 
-	reply.Seq = s.meta.Seq
-	reply.Ticket = s.ownTicket(chat).number()
-	return reply
+	result.Seq = s.meta.Seq
+	result.Ticket = s.ownTicket(chat).number()
+	return result
 }

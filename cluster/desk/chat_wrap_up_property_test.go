@@ -119,8 +119,8 @@ func firstLostQuestion(t *testing.T, seeds uint64) string {
 		if seed%2 == 0 {
 			opening.Email = miaAddress
 		}
-		reply, _ := e.try(mia, opening)
-		e.chat = reply.Chat
+		result, _ := e.try(mia, opening)
+		e.chat = result.Chat
 
 		for range 50 {
 			e.step()

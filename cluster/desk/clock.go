@@ -83,7 +83,7 @@ func Clocks() []ClockInfo {
 type timeoutTable [clockCount]time.Duration
 
 // loadTimeouts returns the timeouts with the desk's settings applied.
-func loadTimeouts(src Source) *timeoutTable {
+func loadTimeouts(src ReadTx) *timeoutTable {
 	var t timeoutTable
 	for _, i := range Clocks() {
 		t[i.Clock] = i.Default

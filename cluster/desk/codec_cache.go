@@ -36,7 +36,7 @@ func cacheSlot(k key) (slot int) {
 
 // decodeCached is like decodeRecord, but decodes each version of a chat or department only once. Scans do
 // not use it, because they would evict the open chats.
-func decodeCached(src Source, k key, data []byte, r record) bool {
+func decodeCached(src ReadTx, k key, data []byte, r record) bool {
 	switch r := r.(type) {
 	case *Chat:
 		return decodedChats.decode(src, k, data, r)
@@ -47,7 +47,7 @@ func decodeCached(src Source, k key, data []byte, r record) bool {
 }
 
 // decode sets r to a deep copy of the cached record, which it first replaces unless it has the same data.
-func (c *recordCache[T, P]) decode(src Source, k key, data []byte, r P) bool {
+func (c *recordCache[T, P]) decode(src ReadTx, k key, data []byte, r P) bool {
 	slot := &c[cacheSlot(k)]
 	cached := slot.Load()
 	if cached == nil || cached.data != string(data) {

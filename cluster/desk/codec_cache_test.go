@@ -53,8 +53,8 @@ func BenchmarkDecodeChat(b *testing.B) {
 		Number: 1, ID: "client-id", Token: "token-hash", Department: "reference", State: Claimed, Owner: "ana", Locale: "en",
 		Opened: 1e12, Queued: 1e12, Since: 1e12, ClaimedAt: 1e12, Lines: 9, Attached: []string{"n0"}, Rung: []string{"ana", "ben"},
 	})
-	cached := func(src Source, data []byte, r record) bool { return decodeCached(src, "key", data, r) }
-	for name, decode := range map[string]func(Source, []byte, record) bool{"plain": decodeRecord, "cached": cached} {
+	cached := func(src ReadTx, data []byte, r record) bool { return decodeCached(src, "key", data, r) }
+	for name, decode := range map[string]func(ReadTx, []byte, record) bool{"plain": decodeRecord, "cached": cached} {
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
 				decode(nil, data, &Chat{})

@@ -13,7 +13,7 @@ type Command interface {
 	// apply applies the command. It must not modify the command, which is hashed for its
 	// idempotency key afterwards. On error, the reply is ignored. The permission in commandList has
 	// already been checked, unless the caller is another command.
-	apply(s *state) (Reply, error)
+	apply(s *state) (Result, error)
 }
 
 // ErrUnknownCommand means that a newer version wrote the command. The node must stop rather than
@@ -241,7 +241,7 @@ var commandList = []commandGroup{
 		{"SetStaffAddress", &SetStaffAddress{}},
 	}},
 	{0, EraseRecords, []namedCommand{{"Erase", &Erase{}}}},
-	{0, RunNode, []namedCommand{
+	{0, NodeOperations, []namedCommand{
 		{"AddAuditCounts", &AddAuditCounts{}},
 		{"AdmitIdentity", &AdmitIdentity{}},
 		{"AdmitNode", &AdmitNode{}},
@@ -381,10 +381,10 @@ func Commands() (all []Command) {
 func RequiredLevel(x Command) uint64 { return knownCommands()[CommandName(x)].level }
 
 // run checks the permission that commandList gives for the current command, then applies it.
-func (s *state) run() (Reply, error) {
+func (s *state) run() (Result, error) {
 	if right := knownCommands()[CommandName(s.env.Command)].permission; right != varies {
-		if err := s.authorize(right, Object{}); err != nil {
-			return Reply{}, err
+		if err := s.authorize(right, AccessObject{}); err != nil {
+			return Result{}, err
 		}
 	}
 	return s.env.Command.apply(s)
@@ -417,7 +417,7 @@ func DecodeCommand(data []byte) (Command, error) {
 // encodedEnvelope is the stored form of an Envelope. The Raft log entry supplies the Term.
 type encodedEnvelope struct {
 	Actor   Actor
-	Key     Key
+	Key     IdempotencyKey
 	Stamp   Time
 	Command Command
 }
@@ -436,30 +436,30 @@ func DecodeEnvelope(data []byte) (Envelope, error) {
 
 // outcome is the encoded form of a command's result: a reply or a refusal.
 type outcome struct {
-	Reply   Reply
-	Again   bool
-	Refusal Error // Code "" = accepted
+	Result   Result
+	Replayed bool
+	Refusal  Error // Code "" = accepted
 }
 
-// EncodeReply appends the encoding of a reply and, if there is one, a refusal.
-func EncodeReply(dst []byte, r Reply, refusal *Error) []byte {
-	o := outcome{Reply: r, Again: r.Again}
+// EncodeResult appends the encoding of a reply and, if there is one, a refusal.
+func EncodeResult(dst []byte, r Result, refusal *Error) []byte {
+	o := outcome{Result: r, Replayed: r.Replayed}
 	if refusal != nil {
 		o.Refusal = *refusal
 	}
 	return encode(dst, &o)
 }
 
-// DecodeReply decodes a reply and its refusal, nil if there was none.
-func DecodeReply(data []byte) (Reply, *Error, error) {
+// DecodeResult decodes a reply and its refusal, nil if there was none.
+func DecodeResult(data []byte) (Result, *Error, error) {
 	var o outcome
 	if err := decode(data, &o); err != nil {
-		return Reply{}, nil, err
+		return Result{}, nil, err
 	}
 
-	o.Reply.Again = o.Again
+	o.Result.Replayed = o.Replayed
 	if o.Refusal.Code == "" {
-		return o.Reply, nil, nil
+		return o.Result, nil, nil
 	}
-	return o.Reply, &o.Refusal, nil
+	return o.Result, &o.Refusal, nil
 }

@@ -154,20 +154,20 @@ func (s *state) checkFields(d *Department) error {
 }
 
 // changeFields applies change to a department that the actor runs, then validates and stores it.
-func (s *state) changeFields(department string, change func(*Department) error) (Reply, error) {
+func (s *state) changeFields(department string, change func(*Department) error) (Result, error) {
 	d := get[Department](s, departmentKey(department))
 	if d == nil {
-		return Reply{}, refuseField(NotFound, FieldDepartment)
+		return Result{}, refuseField(NotFound, FieldDepartment)
 	}
-	if err := s.authorize(RunDepartment, Object{Departments: []string{d.ID}}); err != nil {
-		return Reply{}, err
+	if err := s.authorize(ManageDepartment, AccessObject{Departments: []string{d.ID}}); err != nil {
+		return Result{}, err
 	}
 
 	if err := change(d); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if err := s.checkFields(d); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	put(s, d)
@@ -183,7 +183,7 @@ type SetCustomField struct {
 	Renamed    []FormerChoice // options whose past values count under a new name
 }
 
-func (x *SetCustomField) apply(s *state) (Reply, error) {
+func (x *SetCustomField) apply(s *state) (Result, error) {
 	return s.changeFields(x.Department, func(d *Department) error {
 		f := x.Field
 		f.Former = nil
@@ -234,7 +234,7 @@ type RemoveCustomField struct {
 	Name       string
 }
 
-func (x *RemoveCustomField) apply(s *state) (Reply, error) {
+func (x *RemoveCustomField) apply(s *state) (Result, error) {
 	return s.changeFields(x.Department, func(d *Department) error {
 		list, i, err := d.locateField(x.Name)
 		if err != nil {
@@ -255,7 +255,7 @@ type MoveCustomField struct {
 	Index      uint64 // from 0; past the end = last
 }
 
-func (x *MoveCustomField) apply(s *state) (Reply, error) {
+func (x *MoveCustomField) apply(s *state) (Result, error) {
 	return s.changeFields(x.Department, func(d *Department) error {
 		list, i, err := d.locateField(x.Name)
 		if err != nil {

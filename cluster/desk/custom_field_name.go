@@ -48,7 +48,7 @@ func (a AnswerSpan) withNames(d *Department, text string) AnswerSpan {
 
 // parse returns the appended fields of text, named by their labels, and those values that are names.
 // d may be nil.
-func (a AnswerSpan) parse(src Source, d *Department, text string) (fields []Field, names []string) {
+func (a AnswerSpan) parse(src ReadTx, d *Department, text string) (fields []Field, names []string) {
 	if a.Count == 0 {
 		return nil, nil
 	}
@@ -84,13 +84,13 @@ func (a AnswerSpan) parse(src Source, d *Department, text string) (fields []Fiel
 
 // asksForNameElsewhere reports whether a line answers any department's question for a name. Level 8 left
 // some lines out of NameLines, and the conversation may have been transferred since.
-func asksForNameElsewhere(src Source, line string) bool {
+func asksForNameElsewhere(src ReadTx, line string) bool {
 	asks := func(d *Department) bool { return parseLabelled(d, line).choice == NameYes }
 	return slices.ContainsFunc(scan[Department](src, Range{}), asks)
 }
 
 // names returns the answers in text that are names. d may be nil.
-func (a AnswerSpan) names(src Source, d *Department, text string) []string {
+func (a AnswerSpan) names(src ReadTx, d *Department, text string) []string {
 	_, names := a.parse(src, d, text)
 	return names
 }

@@ -136,11 +136,11 @@ func (s *state) answeringDepartments(id string) []string {
 // SetDepartment creates or changes a department.
 type SetDepartment struct{ Department Department }
 
-func (x *SetDepartment) apply(s *state) (Reply, error) {
+func (x *SetDepartment) apply(s *state) (Result, error) {
 	d := x.Department
 	s.completeClosePolicy(&d)
 	if err := s.authorizeDepartment(&d); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	s.keepFormerTags(&d)
@@ -148,63 +148,63 @@ func (x *SetDepartment) apply(s *state) (Reply, error) {
 	d.Archived = isArchived(s.tx, d.ID)
 	switch {
 	case d.Archived && d.Default:
-		return Reply{}, refuseField(Invalid, FieldArchived)
+		return Result{}, refuseField(Invalid, FieldArchived)
 	case !validName(d.ID):
-		return Reply{}, refuseField(Invalid, FieldID)
+		return Result{}, refuseField(Invalid, FieldID)
 	case !isPlainText(d.Name, 200):
-		return Reply{}, refuseField(Invalid, FieldName)
+		return Result{}, refuseField(Invalid, FieldName)
 	case d.PublicName != "" && !isPlainText(d.PublicName, 200):
-		return Reply{}, refuseField(Invalid, FieldPublicName)
+		return Result{}, refuseField(Invalid, FieldPublicName)
 	case slices.ContainsFunc(d.Tags, func(t string) bool { return !isPlainText(t, 64) }):
-		return Reply{}, refuseField(Invalid, FieldTags)
+		return Result{}, refuseField(Invalid, FieldTags)
 	case !validWeek(d.Hours):
-		return Reply{}, refuseField(Invalid, FieldHours)
+		return Result{}, refuseField(Invalid, FieldHours)
 	}
 
 	for _, id := range d.AnsweredBy {
 		if id == d.ID || get[Department](s, departmentKey(id)) == nil {
-			return Reply{}, refuseField(NotFound, FieldAnsweredBy)
+			return Result{}, refuseField(NotFound, FieldAnsweredBy)
 		}
 	}
 
 	for _, b := range d.Backups {
 		id, isDepartment := strings.CutPrefix(b, "#")
 		if isDepartment && get[Department](s, departmentKey(id)) == nil {
-			return Reply{}, refuseField(NotFound, FieldBackups)
+			return Result{}, refuseField(NotFound, FieldBackups)
 		}
 		if !isDepartment && get[Staff](s, staffKey(b)) == nil {
-			return Reply{}, refuseField(NotFound, FieldBackups)
+			return Result{}, refuseField(NotFound, FieldBackups)
 		}
 	}
 
 	if err := firstError(s.checkFields(&d), s.checkQueueSettings(&d), d.checkPartnerService()); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	switch {
 	case len(d.Locations) > MaxLocations || slices.ContainsFunc(d.Locations, invalidLabel):
-		return Reply{}, refuseField(Invalid, "locations")
+		return Result{}, refuseField(Invalid, "locations")
 	case !d.validTopicClasses():
-		return Reply{}, refuseField(Invalid, "topics")
+		return Result{}, refuseField(Invalid, "topics")
 	case d.Retention > MaxRetentionDays:
-		return Reply{}, refuseField(Invalid, FieldRetention)
+		return Result{}, refuseField(Invalid, FieldRetention)
 	case d.CloseAfter > MaxCloseAfter:
-		return Reply{}, refuseField(Invalid, FieldCloseAfter)
+		return Result{}, refuseField(Invalid, FieldCloseAfter)
 	case d.Deadline != 0 && (d.Deadline < minDeadline || d.Deadline > maxDeadline):
-		return Reply{}, refuseField(Invalid, "deadline")
+		return Result{}, refuseField(Invalid, "deadline")
 	case d.AnswerWithin > MaxAnswerWithin:
-		return Reply{}, refuseField(Invalid, "answer_within")
+		return Result{}, refuseField(Invalid, "answer_within")
 	}
 
 	if err := firstError(d.checkTexts(), s.settleOutageEnd(&d), d.checkPeriods(), s.settleStaffNotice(&d)); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if exceedsLimit(s, &d, "", MaxDepartments) {
-		return Reply{}, refuseField(Busy, FieldDepartment)
+		return Result{}, refuseField(Busy, FieldDepartment)
 	}
 
 	if err := s.checkTenantScope(&d, nil); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	s.ensureOneDefault(&d)
 
@@ -247,9 +247,9 @@ func (s *state) authorizeDepartment(d *Department) error {
 		!slices.Equal(d.AnsweredBy, was.AnsweredBy) ||
 		!slices.Equal(d.Backups, was.Backups)
 	if adminOnly {
-		return s.authorize(ManageDesk, Object{})
+		return s.authorize(ManageDesk, AccessObject{})
 	}
-	return s.authorize(RunDepartment, Object{Departments: []string{d.ID}})
+	return s.authorize(ManageDepartment, AccessObject{Departments: []string{d.ID}})
 }
 
 // DepartmentState is a department's availability to patrons.
@@ -305,7 +305,7 @@ func StateOf(open bool, connected, available int) DepartmentState {
 }
 
 // departmentStaffAt returns who answers a department's chats at now.
-func departmentStaffAt(src Source, d *Department, clocks *timeoutTable, now Time) staffing {
+func departmentStaffAt(src ReadTx, d *Department, clocks *timeoutTable, now Time) staffing {
 	staff := ownStaffAt(src, d, clocks, now)
 	if !staff.hasCalendar {
 		return staff
@@ -322,7 +322,7 @@ func departmentStaffAt(src Source, d *Department, clocks *timeoutTable, now Time
 }
 
 // ownStaffAt is departmentStaffAt without the department's backups.
-func ownStaffAt(src Source, d *Department, clocks *timeoutTable, now Time) staffing {
+func ownStaffAt(src ReadTx, d *Department, clocks *timeoutTable, now Time) staffing {
 	own := load[Calendar](src, departmentKey(d.ID))
 	if own == nil || d.Archived || d.TicketsOnly {
 		return staffing{}
@@ -343,7 +343,7 @@ func ownStaffAt(src Source, d *Department, clocks *timeoutTable, now Time) staff
 }
 
 // add adds a staff member to the lists that they qualify for, given their department's calendar.
-func (st *staffing) add(src Source, m *Staff, calendar *Calendar, clocks *timeoutTable, now Time) {
+func (st *staffing) add(src ReadTx, m *Staff, calendar *Calendar, clocks *timeoutTable, now Time) {
 	if !m.worksAs(RoleTrainee) {
 		return
 	}
@@ -382,7 +382,7 @@ func (st *staffing) add(src Source, m *Staff, calendar *Calendar, clocks *timeou
 
 // atChatLimit reports whether p has reached their chat limit. Practice chats and chats with silent
 // patrons don't count.
-func atChatLimit(src Source, p *Staff) bool {
+func atChatLimit(src ReadTx, p *Staff) bool {
 	if p.Limit == 0 {
 		return false
 	}

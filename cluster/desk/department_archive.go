@@ -34,20 +34,20 @@ type ArchiveDepartment struct {
 	Archived bool
 }
 
-func (x *ArchiveDepartment) apply(s *state) (Reply, error) {
+func (x *ArchiveDepartment) apply(s *state) (Result, error) {
 	d := get[Department](s, departmentKey(x.ID))
 	switch {
 	case d == nil:
-		return Reply{}, refuseField(NotFound, FieldDepartment)
+		return Result{}, refuseField(NotFound, FieldDepartment)
 	case d.Archived == x.Archived:
-		return Reply{}, nil
+		return Result{}, nil
 	case !x.Archived: // unarchiving has no preconditions
 	case d.Default:
-		return Reply{}, refuseField(Conflict, DepartmentIsDefault)
+		return Result{}, refuseField(Conflict, DepartmentIsDefault)
 	case successorOf(s.tx, d.ID) == d.ID && takesQuestions(s.tx, d.ID):
-		return Reply{}, refuseField(Conflict, DepartmentIsLast)
+		return Result{}, refuseField(Conflict, DepartmentIsLast)
 	case hasOpenWork(s.tx, d.ID):
-		return Reply{}, refuseField(Conflict, DepartmentHasOpenWork)
+		return Result{}, refuseField(Conflict, DepartmentHasOpenWork)
 	}
 
 	d.Archived = x.Archived
@@ -59,7 +59,7 @@ func (x *ArchiveDepartment) apply(s *state) (Reply, error) {
 }
 
 // hasOpenWork reports whether a department has unfinished chats or tickets.
-func hasOpenWork(src Source, id string) bool {
+func hasOpenWork(src ReadTx, id string) bool {
 	for _, list := range []ChatState{Waiting, Claimed, Missed} {
 		if scanFirst[Chat](src, chatsIn(list, id)) != nil {
 			return true
@@ -81,7 +81,7 @@ func hasOpenWork(src Source, id string) bool {
 	return false
 }
 
-func isArchived(src Source, department string) bool {
+func isArchived(src ReadTx, department string) bool {
 	d := load[Department](src, departmentKey(department))
 	return d != nil && d.Archived
 }
@@ -96,7 +96,7 @@ func (s *state) staysArchived(t *Ticket) bool {
 func (s *state) needsNewTicket(t *Ticket) bool { return t.endedLongAgo(s.now) || s.staysArchived(t) }
 
 // intakeDepartment returns the department that receives new questions addressed to id.
-func intakeDepartment(src Source, id string) string {
+func intakeDepartment(src ReadTx, id string) string {
 	if isArchived(src, id) {
 		return successorOf(src, id)
 	}
@@ -109,7 +109,7 @@ func (r Reader) IntakeDepartment(id string) string { return intakeDepartment(r.s
 
 // successorOf returns another active department of the same library, preferring the default one.
 // If there is none it returns id, because questions must never move to another library.
-func successorOf(src Source, id string) string {
+func successorOf(src ReadTx, id string) string {
 	var siblings []string
 	if l := libraryOf(src, id); l != nil {
 		siblings = l.Departments
@@ -130,13 +130,13 @@ func successorOf(src Source, id string) string {
 // DeleteDepartment deletes an unused department, along with its hours, rota and room.
 type DeleteDepartment struct{ ID string }
 
-func (x *DeleteDepartment) apply(s *state) (Reply, error) {
+func (x *DeleteDepartment) apply(s *state) (Result, error) {
 	d := get[Department](s, departmentKey(x.ID))
 	if d == nil {
-		return Reply{}, refuseField(NotFound, FieldDepartment)
+		return Result{}, refuseField(NotFound, FieldDepartment)
 	}
 	if use := departmentUse(s.tx, d); use != "" {
-		return Reply{}, refuseField(Conflict, use)
+		return Result{}, refuseField(Conflict, use)
 	}
 
 	owned := Range{Prefix: string(d.key())}
@@ -164,7 +164,7 @@ func (x *DeleteDepartment) apply(s *state) (Reply, error) {
 }
 
 // departmentUse returns the reason why d cannot be deleted, or "".
-func departmentUse(src Source, d *Department) string {
+func departmentUse(src ReadTx, d *Department) string {
 	id := d.ID
 	helped := func(other *Department) bool {
 		listed := slices.Contains(other.AnsweredBy, id) || slices.Contains(other.Backups, "#"+id)
@@ -196,7 +196,7 @@ func departmentUse(src Source, d *Department) string {
 
 // hasHistory reports whether any conversation refers to a department. Events count too, because
 // clients that catch up look up the departments that a chat has passed through.
-func hasHistory(src Source, id string) bool {
+func hasHistory(src ReadTx, id string) bool {
 	passedThrough := func(e *Event) bool {
 		transferred := e.Kind == ChatTransferred && e.Value == id
 		return transferred || (e.Department == id && max(e.Chat, e.Ticket) != 0)
@@ -211,7 +211,7 @@ func hasHistory(src Source, id string) bool {
 
 // anyMention reports whether any record of a table matches. It decodes only the records whose
 // encoding contains word.
-func anyMention[T any, P recordPointer[T]](src Source, word string, match func(P) bool) bool {
+func anyMention[T any, P recordPointer[T]](src ReadTx, word string, match func(P) bool) bool {
 	for _, data := range eachRow(src, P(new(T)).table(), Range{}) {
 		if !bytes.Contains(data, []byte(word)) {
 			continue

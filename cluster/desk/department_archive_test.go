@@ -24,7 +24,7 @@ func newAnnexStore(t *testing.T) *desktest.Store {
 	return s
 }
 
-func assertAdminRefused(t *testing.T, s *desktest.Store, c desk.Command, code desk.Code, field string) {
+func assertAdminRefused(t *testing.T, s *desktest.Store, c desk.Command, code desk.ErrorCode, field string) {
 	t.Helper()
 	want := &desk.Error{Code: code, Field: field}
 	if err := s.Admin(c); !errors.Is(err, want) {
@@ -115,8 +115,8 @@ func TestNewTicketsAvoidArchivedDepartment(t *testing.T) {
 		ID: "1", Department: "digital", Question: "?", Email: "joe@patron.test", Answers: fieldValues("year", "First"),
 	})
 
-	for name, reply := range map[string]desk.Reply{"promised": promised, "outgoing": outgoing, "form": form} {
-		if got := s.ticketNumber(reply.Ticket).Department; got != "reference" {
+	for name, result := range map[string]desk.Result{"promised": promised, "outgoing": outgoing, "form": form} {
+		if got := s.ticketNumber(result.Ticket).Department; got != "reference" {
 			t.Errorf("%s: got department %q, want reference", name, got)
 		}
 	}

@@ -25,7 +25,7 @@ func (s *state) ensureOneDefault(d *Department) {
 	d.Default = d.Default || alone
 }
 
-func (s *state) emitDepartment(d *Department) Reply {
+func (s *state) emitDepartment(d *Department) Result {
 	return s.emit(Event{
 		Kind:       DepartmentChanged,
 		Department: d.ID,

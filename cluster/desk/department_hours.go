@@ -10,17 +10,17 @@ const MaxSpecialHours = 16 << 10
 // rota defines the format and applies them to the calendar.
 type SetSpecialHours struct{ Department, Text string }
 
-func (x *SetSpecialHours) apply(s *state) (Reply, error) {
-	if err := s.authorize(RunDepartment, Object{Departments: []string{x.Department}}); err != nil {
-		return Reply{}, err
+func (x *SetSpecialHours) apply(s *state) (Result, error) {
+	if err := s.authorize(ManageDepartment, AccessObject{Departments: []string{x.Department}}); err != nil {
+		return Result{}, err
 	}
 
 	d := get[Department](s, departmentKey(x.Department))
 	switch {
 	case d == nil:
-		return Reply{}, refuseField(NotFound, FieldDepartment)
+		return Result{}, refuseField(NotFound, FieldDepartment)
 	case len(x.Text) > MaxSpecialHours || cleanText(x.Text) != x.Text:
-		return Reply{}, refuseField(Invalid, "special")
+		return Result{}, refuseField(Invalid, "special")
 	}
 
 	s.putSetting(SpecialHoursSetting+d.ID, x.Text)

@@ -38,10 +38,10 @@ func (s *state) scheduleStaffNoticeEnd(department string, at Time) {
 }
 
 // staffNoticeEndDue deletes a notice for staff whose end has come.
-func (s *state) staffNoticeEndDue(department string) Reply {
+func (s *state) staffNoticeEndDue(department string) Result {
 	d := get[Department](s, departmentKey(department))
 	if d == nil {
-		return Reply{}
+		return Result{}
 	}
 
 	d.StaffNotice = ""

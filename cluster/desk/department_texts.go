@@ -85,10 +85,10 @@ func (s *state) scheduleOutageEnd(department string, at Time) {
 }
 
 // outageDue removes an outage notice whose end has come, so that no reader has to compare times.
-func (s *state) outageDue(department string) Reply {
+func (s *state) outageDue(department string) Result {
 	d := get[Department](s, departmentKey(department))
 	if d == nil {
-		return Reply{}
+		return Result{}
 	}
 
 	d.OutageNotice = ""

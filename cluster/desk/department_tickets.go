@@ -12,16 +12,16 @@ type SetTicketPolicy struct {
 	NoQuote      bool   // as in Department
 }
 
-func (x *SetTicketPolicy) apply(s *state) (Reply, error) {
+func (x *SetTicketPolicy) apply(s *state) (Result, error) {
 	d := get[Department](s, departmentKey(x.Department))
 	if d == nil {
-		return Reply{}, refuseField(NotFound, FieldDepartment)
+		return Result{}, refuseField(NotFound, FieldDepartment)
 	}
-	if err := s.authorize(RunDepartment, Object{Departments: []string{d.ID}}); err != nil {
-		return Reply{}, err
+	if err := s.authorize(ManageDepartment, AccessObject{Departments: []string{d.ID}}); err != nil {
+		return Result{}, err
 	}
 	if x.AnswerWithin > MaxAnswerWithin {
-		return Reply{}, refuseField(Invalid, "answer_within")
+		return Result{}, refuseField(Invalid, "answer_within")
 	}
 
 	d.AnswerWithin = x.AnswerWithin

@@ -6,7 +6,7 @@ import "slices"
 
 // queueStaff returns the accounts that attend to a department's tickets: operators in the departments
 // that answer for it, and admins who have subscribed to its queue.
-func queueStaff(src Source, d *Department) (accounts []string) {
+func queueStaff(src ReadTx, d *Department) (accounts []string) {
 	for _, id := range d.AnsweringDepartments() {
 		for _, p := range membersOf(src, id) {
 			if p.worksAs(RoleOperator) {
@@ -38,7 +38,7 @@ type UnstaffedQueue struct {
 // questions although their staff have left. A new, unused department is not listed. The result is empty
 // unless the actor is an admin or a node.
 func (r Reader) UnstaffedQueues() (out []UnstaffedQueue) {
-	if r.authorize(ManageDesk, Object{}) != nil {
+	if r.authorize(ManageDesk, AccessObject{}) != nil {
 		return nil
 	}
 
@@ -61,7 +61,7 @@ func (r Reader) UnstaffedQueues() (out []UnstaffedQueue) {
 }
 
 // countUnowned counts a department's missed chats, and its unassigned tickets that wait for staff.
-func countUnowned(src Source, department string) int {
+func countUnowned(src ReadTx, department string) int {
 	n := len(scan[Chat](src, chatsIn(Missed, department)))
 	for _, list := range []TicketState{TicketNew, TicketOpen} {
 		prefix := key("").word(string(list)).word(department)

@@ -85,14 +85,14 @@ func (s *state) unassignDeparted(index Index, prefix key) {
 }
 
 // inRemovedLibrary reports whether a department's library was removed without a successor.
-func inRemovedLibrary(src Source, department string) bool {
+func inRemovedLibrary(src ReadTx, department string) bool {
 	l := libraryOf(src, department)
 	return l != nil && l.Left != 0
 }
 
 // takesQuestions reports whether forms and the API accept questions for a department or its
 // successor. Email and texts are always filed, because their senders would not see a refusal.
-func takesQuestions(src Source, department string) bool {
+func takesQuestions(src ReadTx, department string) bool {
 	return !inRemovedLibrary(src, department) && !isArchived(src, intakeDepartment(src, department))
 }
 
@@ -102,7 +102,7 @@ func (r Reader) TakesQuestions(department string) bool {
 }
 
 // rotaPaused reports whether a department is archived, and answers for no active one.
-func rotaPaused(src Source, department string) bool {
+func rotaPaused(src ReadTx, department string) bool {
 	if !isArchived(src, department) {
 		return false
 	}
@@ -114,7 +114,7 @@ func rotaPaused(src Source, department string) bool {
 
 // dutyCalendar returns the calendar that puts a department's members on duty, or nil if it has none
 // yet. It is empty while the rota is paused.
-func dutyCalendar(src Source, department string) *Calendar {
+func dutyCalendar(src ReadTx, department string) *Calendar {
 	if rotaPaused(src, department) {
 		return &Calendar{Department: department}
 	}

@@ -8,8 +8,8 @@ import "time"
 // and Apply knows no other time. Zero means "never" or "not yet".
 type Time int64
 
-// At converts a time.Time.
-func At(t time.Time) Time { return Time(t.UnixMilli()) }
+// TimeOf converts a time.Time.
+func TimeOf(t time.Time) Time { return Time(t.UnixMilli()) }
 
 // Std converts t to a time.Time in UTC.
 func (t Time) Std() time.Time { return time.UnixMilli(int64(t)).UTC() }

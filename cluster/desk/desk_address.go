@@ -51,7 +51,7 @@ const formerURLsSetting = "desk.former-urls"
 
 // PublicURLs returns the URLs of all nodes, including removed ones and those from before a restore.
 // Embed code and links in emails may use any of them. The founding nodes' URLs come first.
-func PublicURLs(src Source) []string {
+func PublicURLs(src ReadTx) []string {
 	var founding, joined, urls []string
 	for _, n := range scan[Node](src, Range{}) {
 		if n.Key == "" {

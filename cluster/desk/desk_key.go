@@ -55,18 +55,18 @@ type ReplaceDeskKey struct {
 	Last      string
 }
 
-func (x *ReplaceDeskKey) apply(s *state) (Reply, error) {
+func (x *ReplaceDeskKey) apply(s *state) (Result, error) {
 	switch {
 	case !isHexHash(x.Hash):
-		return Reply{}, refuseField(Invalid, FieldHash)
+		return Result{}, refuseField(Invalid, FieldHash)
 	case len(x.Cert) > maxKeyPart || len(x.Authority) > maxKeyPart || (len(x.Cert) == 0) != (len(x.Authority) == 0):
-		return Reply{}, refuseField(Invalid, "authority")
+		return Result{}, refuseField(Invalid, "authority")
 	case len(x.Older) == 0 || len(x.Older) > maxKeyPart:
-		return Reply{}, refuseField(Invalid, "older")
+		return Result{}, refuseField(Invalid, "older")
 	case get[DeskKey](s, key("").word(x.Hash)) != nil:
-		return Reply{}, nil
+		return Result{}, nil
 	case keyChange(s.tx) != nil:
-		return Reply{}, refuseField(Conflict, FieldKey)
+		return Result{}, refuseField(Conflict, FieldKey)
 	}
 
 	s.putSetting(KeySavedSetting, "")
@@ -77,7 +77,7 @@ func (x *ReplaceDeskKey) apply(s *state) (Reply, error) {
 }
 
 // keyChange returns the new key of the rotation in progress, or nil.
-func keyChange(src Source) *DeskKey {
+func keyChange(src ReadTx) *DeskKey {
 	for _, k := range scan[DeskKey](src, Range{}) {
 		if k.Done == 0 {
 			return k
@@ -93,18 +93,18 @@ type ConfirmDeskKey struct {
 	Using bool
 }
 
-func (x *ConfirmDeskKey) apply(s *state) (Reply, error) {
+func (x *ConfirmDeskKey) apply(s *state) (Result, error) {
 	n := get[Node](s, nodeKey(x.Node))
 	if n == nil || n.Gone {
-		return Reply{}, refuseField(NotFound, FieldNode)
+		return Result{}, refuseField(NotFound, FieldNode)
 	}
 
 	k := get[DeskKey](s, key("").word(x.Hash))
 	if k == nil {
-		return Reply{}, refuseField(NotFound, FieldKey)
+		return Result{}, refuseField(NotFound, FieldKey)
 	}
 	if k.Done != 0 {
-		return Reply{}, nil
+		return Result{}, nil
 	}
 	if !slices.Contains(k.Have, x.Node) {
 		k.Have = append(k.Have, x.Node)
@@ -119,10 +119,10 @@ func (x *ConfirmDeskKey) apply(s *state) (Reply, error) {
 }
 
 // endKeyChange completes the rotation and installs the new CA once every node uses the new key.
-func (s *state) endKeyChange() Reply {
+func (s *state) endKeyChange() Result {
 	k := keyChange(s.tx)
 	if k == nil {
-		return Reply{}
+		return Result{}
 	}
 
 	if !slices.ContainsFunc(nodeIDs(s.tx), func(id string) bool { return !slices.Contains(k.Using, id) }) {
@@ -137,7 +137,7 @@ func (s *state) endKeyChange() Reply {
 
 // KeyChange returns the key rotation in progress, or nil. Nodes only.
 func (r Reader) KeyChange() *KeyChange {
-	if !r.require(RunNode) {
+	if !r.require(NodeOperations) {
 		return nil
 	}
 
@@ -153,5 +153,5 @@ func (r Reader) KeyChange() *KeyChange {
 // DeskKey returns the DeskKey with a hash, or NotFound for the key that the desk started with.
 // Nodes only.
 func (r Reader) DeskKey(hash string) (*DeskKey, error) {
-	return readOneAuthorized[DeskKey](r, RunNode, key("").word(hash), FieldKey)
+	return readOneAuthorized[DeskKey](r, NodeOperations, key("").word(hash), FieldKey)
 }

@@ -6,7 +6,7 @@ import "errors"
 
 // Digest returns the set hash of all records, 32 bytes. Nodes that have applied the same log have
 // the same digest.
-func Digest(src Source) []byte {
+func Digest(src ReadTx) []byte {
 	return loadMeta(src).Sum.bytes()
 }
 
@@ -21,22 +21,22 @@ type CheckDigest struct {
 	Digest []byte // 32 bytes; empty when Mark is 0
 }
 
-func (x *CheckDigest) apply(s *state) (Reply, error) {
+func (x *CheckDigest) apply(s *state) (Result, error) {
 	if x.Mark != s.meta.Mark {
-		return Reply{}, refuseField(Conflict, "mark")
+		return Result{}, refuseField(Conflict, "mark")
 	}
 	if x.Mark > 0 && string(x.Digest) != string(s.meta.MarkSum.bytes()) {
 		s.tx.Fail(ErrDiverged)
-		return Reply{}, nil
+		return Result{}, nil
 	}
 
 	s.meta.Mark++
 	s.meta.MarkSum = s.meta.Sum
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // NextDigestCheck returns the CheckDigest for the leader to propose next.
-func NextDigestCheck(src Source) *CheckDigest {
+func NextDigestCheck(src ReadTx) *CheckDigest {
 	m := loadMeta(src)
 	x := &CheckDigest{Mark: m.Mark}
 	if m.Mark > 0 {
@@ -47,7 +47,7 @@ func NextDigestCheck(src Source) *CheckDigest {
 
 // LastDigestCheck returns the number of the last digest check in this state, and the digest at that
 // time. All nodes take theirs at the same log entry.
-func LastDigestCheck(src Source) (mark uint64, digest []byte) {
+func LastDigestCheck(src ReadTx) (mark uint64, digest []byte) {
 	m := loadMeta(src)
 	return m.Mark, m.MarkSum.bytes()
 }

@@ -7,7 +7,7 @@
 // A [Command] is a proposed change, such as ClaimChat. The cluster appends it to its replicated
 // log, in an [Envelope] that names the [Actor] and carries the leader's time. Every node then calls
 // [Apply] for every entry of the log, in the same order. Apply checks the actor's permissions ([Can]),
-// changes records, and returns a [Reply] or a refusal, which is an *[Error].
+// changes records, and returns a [Result] or a refusal, which is an *[Error].
 //
 // The desk's data are records: a [Chat], a [Line], a [Ticket], a member of [Staff]. [Tables] lists
 // their types and indexes. An [Event] is a record too: it describes a change and its audience, but
@@ -15,7 +15,7 @@
 // node's store.
 //
 // Other packages don't see transactions. They use a [Store]: Do proposes a command, View
-// reads, Follow yields the events of a [Topic] as they are applied. Within View, a [Reader] answers
+// reads, Subscribe yields the events of a [Topic] as they are applied. Within View, a [Reader] answers
 // queries on one consistent state, limited to what its actor may read.
 //
 // # Determinism
@@ -54,7 +54,7 @@
 // state.apply runs these before the command:
 //
 //	dropLater            clears the command's fields of later feature levels
-//	recordedReply        answers a repeated idempotency key
+//	recordedResult        answers a repeated idempotency key
 //	sessionOver          refuses a stanza of a session that has ended
 //	linkLost             refuses a stanza from a lost component link
 //	runUnlessPaused      skips Expire and DisableIdle after a clock jump
@@ -69,7 +69,7 @@
 //	settleDraftFiles     keeps or releases the files of changed drafts
 //	flushAuditChanges    writes the audit entries for changed fields
 //
-// In both cases, recordReply then stores the result and finish stores the counters.
+// In both cases, recordResult then stores the result and finish stores the counters.
 //
 // # Files
 //

@@ -130,7 +130,7 @@ func (x *Erase) kind() (ErasureKind, error) {
 
 // target returns the number of the chat or ticket to erase; 0 for a person. It refuses the address
 // of a member of staff, which would be removed from their own records too.
-func (x *Erase) target(src Source) (uint64, error) {
+func (x *Erase) target(src ReadTx) (uint64, error) {
 	if x.Chat != 0 {
 		if load[Chat](src, chatKey(x.Chat)) != nil {
 			return x.Chat, nil
@@ -161,22 +161,22 @@ func (t *Ticket) number() uint64 {
 	return t.Number
 }
 
-func (x *Erase) apply(s *state) (Reply, error) {
+func (x *Erase) apply(s *state) (Result, error) {
 	kind, err := x.kind()
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	number, err := x.target(s.tx)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	var tickets []uint64
 	if s.has(featureEraseOnePatron) {
 		var refusal *OtherPatronsError
 		if tickets, refusal = x.ownTickets(s.tx); refusal != nil {
-			return Reply{}, refusal.Unwrap()
+			return Result{}, refusal.Unwrap()
 		}
 	}
 
@@ -200,7 +200,7 @@ func (x *Erase) apply(s *state) (Reply, error) {
 	}
 
 	s.audit(AuditEntry{By: e.By, What: string(ErasureBegun), Of: string(kind), Ref: e.ID})
-	reply := s.emit(Event{Kind: ErasureBegun, Ref: e.ID})
-	reply.Value = strconv.FormatUint(e.ID, 10)
-	return reply, nil
+	result := s.emit(Event{Kind: ErasureBegun, Ref: e.ID})
+	result.Value = strconv.FormatUint(e.ID, 10)
+	return result, nil
 }

@@ -7,7 +7,7 @@ func (c *Chat) Erased() bool { return c.Masked && c.ID == "" && c.Name == "" && 
 
 // chatIsEmpty reports whether nothing of a chat is left to erase. An erased chat may have notes
 // that were added below level 6.
-func chatIsEmpty(src Source, chat *Chat) bool {
+func chatIsEmpty(src ReadTx, chat *Chat) bool {
 	if !chat.Erased() {
 		return false
 	}
@@ -33,7 +33,7 @@ func (r *eraser) eraseChat(chat *Chat) bool {
 
 	for _, l := range lines {
 		// The line's idempotency record holds a hash of its text.
-		remove(r.state, &keyRecord{Key: Key{Kind: KeyPatron, Principal: chat.Token, ID: l.ID}})
+		remove(r.state, &keyRecord{Key: IdempotencyKey{Kind: KeyPatron, Principal: chat.Token, ID: l.ID}})
 		l.ID = ""
 		l.Text = erasedMask
 		l.Redacted = true

@@ -40,16 +40,16 @@ func (w *erasing) key() key     { return erasureKey(w.ID) }
 // long as the reply's Value is "more". Progress is replicated, so a new leader can resume.
 type ContinueErasure struct{}
 
-func (*ContinueErasure) apply(s *state) (Reply, error) {
+func (*ContinueErasure) apply(s *state) (Result, error) {
 	pending := find[erasing](s, Range{Limit: 2})
 	if len(pending) == 0 {
-		return Reply{}, nil
+		return Result{}, nil
 	}
 
 	r := &eraser{state: s, work: pending[0], erasure: get[Erasure](s, erasureKey(pending[0].ID)), budget: batchRecords}
 	if r.erasure == nil {
 		remove(s, r.work)
-		return Reply{}, nil
+		return Result{}, nil
 	}
 
 	more := true
@@ -66,15 +66,15 @@ func (*ContinueErasure) apply(s *state) (Reply, error) {
 		s.finishErasure(r.erasure)
 	}
 
-	reply := Reply{Seq: s.meta.Seq}
+	result := Result{Seq: s.meta.Seq}
 	if more || len(pending) > 1 {
-		reply.Value = ResultMore
+		result.Value = ResultMore
 	}
-	return reply, nil
+	return result, nil
 }
 
 // Erasing reports whether an erasure is in progress.
-func Erasing(src Source) bool { return scanFirst[erasing](src, Range{}) != nil }
+func Erasing(src ReadTx) bool { return scanFirst[erasing](src, Range{}) != nil }
 
 // finishErasure marks an erasure as done in the records. The nodes still have to clear their disks.
 func (s *state) finishErasure(e *Erasure) {
@@ -135,8 +135,8 @@ type ConfirmErasure struct {
 	Erasure uint64
 }
 
-func (x *ConfirmErasure) apply(s *state) (Reply, error) {
-	var reply Reply
+func (x *ConfirmErasure) apply(s *state) (Result, error) {
+	var result Result
 	for _, e := range find[Erasure](s, Range{}) {
 		if e.ID > x.Erasure || !e.PendingOn(x.Node) {
 			continue
@@ -144,15 +144,15 @@ func (x *ConfirmErasure) apply(s *state) (Reply, error) {
 		i := slices.IndexFunc(e.Nodes, func(n ErasedNode) bool { return n.ID == x.Node })
 		e.Nodes[i].At = s.now
 		put(s, e)
-		reply = s.emit(Event{Kind: ErasureConfirmed, Ref: e.ID, Node: x.Node})
+		result = s.emit(Event{Kind: ErasureConfirmed, Ref: e.ID, Node: x.Node})
 	}
 
-	return reply, nil
+	return result, nil
 }
 
 // PendingErasure returns the newest erasure for which a node still has to clear its disk; 0 if
 // there is none, or if original emails cannot be deleted yet because they await SaveAttachments.
-func PendingErasure(src Source, node string) (newest uint64) {
+func PendingErasure(src ReadTx, node string) (newest uint64) {
 	if scanFirst[discardedMail](src, Range{}) != nil {
 		return 0
 	}

@@ -53,13 +53,13 @@ func (c *erasureCounter) addFAQHistory(level uint64) {
 }
 
 // countRecords counts a deleted FAQ and its versions.
-func (d *DeletedFAQ) countRecords(src Source) uint64 {
+func (d *DeletedFAQ) countRecords(src ReadTx) uint64 {
 	return 1 + uint64(len(scan[FAQVersion](src, d.history().versions())))
 }
 
 // inFAQVersion reports whether a version mentions the person. A draft's slug does not count, because
 // the erasure replaces it.
-func (p Person) inFAQVersion(src Source, v *FAQVersion, level uint64) bool {
+func (p Person) inFAQVersion(src ReadTx, v *FAQVersion, level uint64) bool {
 	old := FAQ{Question: v.Question, Answer: v.Answer}
 	if current := load[FAQ](src, faqKey(v.Slug)); current != nil && current.State != FAQDraft {
 		old.Slug = v.Slug

@@ -71,12 +71,12 @@ func TestErasureLeavesNoMentions(t *testing.T) {
 		apply(t, m, log)
 		now := log[len(log)-1].Stamp
 		fillWithMentions(t, m, now)
-		do := func(who desk.Actor, c desk.Command) desk.Reply {
-			reply, err := step(t, m, desk.Envelope{Request: desk.Request{Actor: who, Command: c}, Stamp: now})
+		do := func(who desk.Actor, c desk.Command) desk.Result {
+			result, err := step(t, m, desk.Envelope{Request: desk.Request{Actor: who, Command: c}, Stamp: now})
 			if err != nil {
 				t.Fatalf("command %s failed: %v", desk.CommandName(c), err)
 			}
-			return reply
+			return result
 		}
 
 		do(desk.Actor{Kind: desk.AdminKind, ID: "test"}, &desk.Erase{Person: xyzzy})

@@ -20,7 +20,7 @@ func (p patron) keepsShared() bool { return len(p.contacts)+len(p.tickets) > 0 }
 
 // successor returns the ticket that takes over an entry when the patron's ticket that stores it is
 // erased, or 0 if the entry is erased too. It prefers a ticket that is still merged.
-func (p patron) successor(src Source, j jointEntry) (number uint64) {
+func (p patron) successor(src ReadTx, j jointEntry) (number uint64) {
 	holder := loadOr(src, &Ticket{Number: j.Ticket})
 	if !p.keepsShared() || wasUrgent(src, loadOr(src, &Chat{Number: holder.Chat})) {
 		return 0 // more staff may read the other ticket than that of an urgent chat

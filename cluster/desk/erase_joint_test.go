@@ -168,7 +168,7 @@ func TestSubjectDoesNotMakeTicketErased(t *testing.T) {
 			t.Errorf("got masked %t and erased %t, want only masked", got.Masked(), got.Erased())
 		}
 	})
-	s.assertRefused(ana, &desk.NoteTicket{Ticket: earlier, Text: "Hello"}, desk.Over)
+	s.assertRefused(ana, &desk.NoteTicket{Ticket: earlier, Text: "Hello"}, desk.Ended)
 
 	s.expireAfterDays((desk.DefaultTextYears + 1) * 366)
 	s.assertKept(false, "thesis")

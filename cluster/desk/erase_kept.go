@@ -24,7 +24,7 @@ const keptAuditLog = "audit"
 
 // KeptNumbers returns the value for Erase.Kept. It plans the erasure, which is too slow for Apply.
 func (r Reader) KeptNumbers(x *Erase) (string, error) {
-	if err := r.authorize(EraseRecords, Object{}); err != nil {
+	if err := r.authorize(EraseRecords, AccessObject{}); err != nil {
 		return "", err
 	}
 	plan, err := r.PlanErasure(x)
@@ -56,7 +56,7 @@ func (r Reader) KeptNumbers(x *Erase) (string, error) {
 }
 
 // kept parses x.Kept. It skips any other word that is not the number of a stored chat or ticket.
-func (x *Erase) kept(src Source) (kept ErasureKept) {
+func (x *Erase) kept(src ReadTx) (kept ErasureKept) {
 	words := strings.Fields(x.Kept)
 	if len(words) > 0 && words[0] == keptAuditLog && featureErasureNamesAudit.enabledAt(FeatureLevel(src)) {
 		kept.AuditLog = true

@@ -20,9 +20,9 @@ type erasedMail struct {
 	Expires Time
 }
 
-func (m *erasedMail) table() Table     { return "erased-mail" }
-func (m *erasedMail) key() key         { return key("").word(m.Digest) }
-func (m *erasedMail) entries() []Entry { return expiry(m.Expires) }
+func (m *erasedMail) table() Table          { return "erased-mail" }
+func (m *erasedMail) key() key              { return key("").word(m.Digest) }
+func (m *erasedMail) entries() []IndexEntry { return expiry(m.Expires) }
 
 // messageIDDigest hides a Message-ID, which may have its sender's name or domain.
 func messageIDDigest(id string) string {
@@ -34,13 +34,13 @@ func (r *eraser) recordErasedMail(messageID string) {
 	put(r.state, &erasedMail{Digest: messageIDDigest(messageID), Expires: r.now.Add(erasedMailTTL)})
 }
 
-func isErasedMail(src Source, messageID string) bool {
+func isErasedMail(src ReadTx, messageID string) bool {
 	return load[erasedMail](src, key("").word(messageIDDigest(messageID))) != nil
 }
 
 // IsErasedMail reports whether an email with this Message-ID was erased in the last year. Nodes only.
 func (r Reader) IsErasedMail(messageID string) bool {
-	return r.authorize(RunNode, Object{}) == nil && isErasedMail(r.src, messageID)
+	return r.authorize(NodeOperations, AccessObject{}) == nil && isErasedMail(r.src, messageID)
 }
 
 // scrubMailID deletes a threading record that mentions the person.
@@ -50,7 +50,7 @@ func (r *eraser) scrubMailID(m *mailID) {
 }
 
 // repliesToErased reports whether an email refers to an erased email or ticket.
-func (x *IngestMail) repliesToErased(src Source) bool {
+func (x *IngestMail) repliesToErased(src ReadTx) bool {
 	return slices.ContainsFunc(x.Candidates, func(c MailCandidate) bool {
 		if c.Kind == ByForeignID {
 			return isErasedMail(src, c.MessageID)
@@ -61,7 +61,7 @@ func (x *IngestMail) repliesToErased(src Source) bool {
 
 // mayRestoreErased reports whether e, the entry of a new email, may bring erased text into a ticket that
 // has no placeholders to compare it with. A ticket's first message is stored with its subject and quotes.
-func (x *IngestMail) mayRestoreErased(src Source, e *TicketEntry) bool {
+func (x *IngestMail) mayRestoreErased(src ReadTx, e *TicketEntry) bool {
 	hasQuote := e.Inline || e.Trimmed != "" || strings.Contains("\n"+e.Text, "\n>")
 	return (e.N == 1 || (hasQuote && !x.QuotesRedacted)) && x.repliesToErased(src)
 }

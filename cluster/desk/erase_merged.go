@@ -5,7 +5,7 @@ package desk
 import "slices"
 
 // mergedInto lists the tickets merged into t, directly or transitively.
-func mergedInto(src Source, t *Ticket) []*Ticket {
+func mergedInto(src ReadTx, t *Ticket) []*Ticket {
 	candidates := loadMergeHistory(src, t).tickets
 
 	found := []*Ticket{t}
@@ -21,7 +21,7 @@ func mergedInto(src Source, t *Ticket) []*Ticket {
 
 // erasedWith lists the merged tickets that are erased together with t. There are none when a person
 // is erased: their tickets are found one by one.
-func erasedWith(src Source, t *Ticket, person Person) (numbers []uint64) {
+func erasedWith(src ReadTx, t *Ticket, person Person) (numbers []uint64) {
 	if person != (Person{}) {
 		return nil
 	}

@@ -26,7 +26,7 @@ func (e *OtherPatronsError) Unwrap() error { return refuseField(Conflict, FieldM
 // patronTickets finds the tickets that have the same patron as a chat or ticket: those that a chain of
 // equal addresses and chats leads to, within the threads that the erasure reaches.
 type patronTickets struct {
-	src     Source
+	src     ReadTx
 	threads map[uint64]*Ticket // every ticket of those threads, by number
 	own     map[uint64]bool
 
@@ -34,7 +34,7 @@ type patronTickets struct {
 }
 
 // ownTickets returns the tickets that x may erase, apart from forwards. It returns none for a person.
-func (x *Erase) ownTickets(src Source) ([]uint64, *OtherPatronsError) {
+func (x *Erase) ownTickets(src ReadTx) ([]uint64, *OtherPatronsError) {
 	p := &patronTickets{src: src, threads: map[uint64]*Ticket{}, own: map[uint64]bool{}, addresses: map[string]bool{}}
 	given := load[Ticket](src, ticketKey(x.Ticket))
 	if given != nil {
@@ -112,7 +112,7 @@ func (p *patronTickets) isOwn(t *Ticket) bool {
 
 // contactsOf returns the addresses and full names that a patron's tickets have. They stand in for a Person
 // where an erasure by number keeps something.
-func contactsOf(src Source, tickets []uint64) (contacts []Person) {
+func contactsOf(src ReadTx, tickets []uint64) (contacts []Person) {
 	for _, number := range tickets {
 		t := loadOr(src, &Ticket{Number: number})
 		chat := loadOr(src, &Chat{Number: t.Chat})

@@ -106,7 +106,7 @@ func (p Person) redactFromEnd(text *string) (found bool) {
 }
 
 // redactMentions removes the person from a record, and reports whether it mentioned them.
-func (p Person) redactMentions(src Source, x record, level uint64) bool {
+func (p Person) redactMentions(src ReadTx, x record, level uint64) bool {
 	matcher := p.matcherFor(src, x, level)
 	return p.redactWith(x, level, nil, func(text *string) (found bool) {
 		*text, found = matcher.Redact(*text)
@@ -116,7 +116,7 @@ func (p Person) redactMentions(src Source, x record, level uint64) bool {
 
 // matcherFor returns the matcher for a record. Where the patron's or sender's name differs from the
 // person's only in accents, it keeps that spelling: Hùng and Hưng are different people.
-func (p Person) matcherFor(src Source, x record, level uint64) mask.Person {
+func (p Person) matcherFor(src ReadTx, x record, level uint64) mask.Person {
 	matcher := p.matcher(level)
 	if p.Name != "" && slices.ContainsFunc(namesOn(src, x), matcher.NearlyNamed) {
 		matcher.ExactName = true
@@ -125,7 +125,7 @@ func (p Person) matcherFor(src Source, x record, level uint64) mask.Person {
 }
 
 // namesOn returns the names of a record's sender and of its conversation's patron, if it has them.
-func namesOn(src Source, x record) []string {
+func namesOn(src ReadTx, x record) []string {
 	switch x := x.(type) {
 	case *Chat:
 		return []string{x.Name}

@@ -18,12 +18,12 @@ func (p Person) selectsTicket(t *Ticket) bool {
 }
 
 // sparesChatTicket reports whether the ticket of an erased chat stays, because it is another person's.
-func (p Person) sparesChatTicket(src Source, t *Ticket) bool {
+func (p Person) sparesChatTicket(src ReadTx, t *Ticket) bool {
 	return p != Person{} && t.Email != "" && !p.ownsTicket(src, t)
 }
 
 // sparesTicketChat reports whether the chat of an erased ticket stays, because it may be another person's.
-func (p Person) sparesTicketChat(src Source, t *Ticket) bool {
+func (p Person) sparesTicketChat(src ReadTx, t *Ticket) bool {
 	return p != Person{} && p.inheritedChat(src, t)
 }
 
@@ -39,7 +39,7 @@ func (r *eraser) detachChat(t *Ticket) {
 }
 
 // erasedForwards lists the forwards that are erased together with t.
-func erasedForwards(src Source, t *Ticket) (numbers []uint64) {
+func erasedForwards(src ReadTx, t *Ticket) (numbers []uint64) {
 	for _, forward := range forwardsOf(src, t) {
 		numbers = append(numbers, forward.Number)
 	}
@@ -154,7 +154,7 @@ func (p Person) leaveOthers(others *[]OtherAddress) bool {
 }
 
 // leaveEntry removes the person from another's entry, and reports whether it mentioned them.
-func (p Person) leaveEntry(src Source, e *TicketEntry, level uint64) bool {
+func (p Person) leaveEntry(src ReadTx, e *TicketEntry, level uint64) bool {
 	listed := p.leaveOthers(&e.Others)
 	return p.redactMentions(src, e, level) || listed
 }

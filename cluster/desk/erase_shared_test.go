@@ -16,7 +16,7 @@ const tutorAddress = "tutor@uni.test"
 func markerHash(marker string) string { return fmt.Sprintf("%x", sha256.Sum256([]byte(marker))) }
 
 // receiveWithFile receives an email whose text is marker, with the attachment marker.pdf.
-func (s *testStore) receiveWithFile(ticket uint64, from, name, marker string, cc ...string) desk.Reply {
+func (s *testStore) receiveWithFile(ticket uint64, from, name, marker string, cc ...string) desk.Result {
 	s.t.Helper()
 	x := &desk.IngestMail{
 		Group: "help", Department: "reference", DedupeKey: markerHash("key" + marker), Kind: desk.MailHuman, Auth: desk.AuthPass,
@@ -42,7 +42,7 @@ func (s *testStore) assertKept(want bool, items ...string) {
 		}
 
 		var got bool
-		must(s.t, s.Read(func(src desk.Source) error {
+		must(s.t, s.Read(func(src desk.ReadTx) error {
 			got = desk.FileReferenced(src, item)
 			return nil
 		}))
@@ -99,7 +99,7 @@ func TestErasureWaitsForAttachmentsToBeSaved(t *testing.T) {
 	s.assertRefused(node, &desk.SaveAttachments{Mail: markerHash("thesis")}, desk.Conflict)
 
 	for _, want := range []uint64{0, 1} {
-		must(t, s.Read(func(src desk.Source) error {
+		must(t, s.Read(func(src desk.ReadTx) error {
 			if got := desk.PendingErasure(src, "n0"); got != want {
 				t.Errorf("erasure to confirm = %d, want %d", got, want)
 			}

@@ -166,14 +166,14 @@ func TestErasureRunsInBatches(t *testing.T) {
 			email = "other@b.example"
 		}
 
-		reply, err := do(t, s, desk.Request{Actor: patron, Command: &desk.OpenChat{
+		result, err := do(t, s, desk.Request{Actor: patron, Command: &desk.OpenChat{
 			ID: token, Department: "reference", Question: "A question", Email: email, Node: "n0",
 		}})
 
 		must(t, err)
-		_, err = do(t, s, desk.Request{Actor: patron, Command: &desk.LeaveChat{Chat: reply.Chat}})
+		_, err = do(t, s, desk.Request{Actor: patron, Command: &desk.LeaveChat{Chat: result.Chat}})
 		must(t, err)
-		_, err = do(t, s, desk.Request{Actor: ana, Command: &desk.DismissChat{Chat: reply.Chat, Why: "resolved"}})
+		_, err = do(t, s, desk.Request{Actor: ana, Command: &desk.DismissChat{Chat: result.Chat, Why: "resolved"}})
 		must(t, err)
 	}
 
@@ -194,9 +194,9 @@ func TestErasureRunsInBatches(t *testing.T) {
 	must(t, s.Admin(what))
 	steps := 1
 	for {
-		reply, err := do(t, s, desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.ContinueErasure{}})
+		result, err := do(t, s, desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.ContinueErasure{}})
 		must(t, err)
-		if reply.Value != "more" {
+		if result.Value != "more" {
 			break
 		}
 		steps++
@@ -219,14 +219,14 @@ func TestErasureRunsInBatches(t *testing.T) {
 func finishErasures(t *testing.T, s *desktest.Store, word string) {
 	t.Helper()
 	for {
-		reply, err := do(t, s, desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.ContinueErasure{}})
+		result, err := do(t, s, desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.ContinueErasure{}})
 		must(t, err)
-		if reply.Value != "more" {
+		if result.Value != "more" {
 			break
 		}
 	}
 
-	must(t, s.Read(func(src desk.Source) error {
+	must(t, s.Read(func(src desk.ReadTx) error {
 		desk.RecordsContaining(src, word, func(where desk.Table) { t.Errorf("%q stands in %s", word, where) })
 		return nil
 	}))
@@ -289,15 +289,15 @@ func TestErasureResumesAfterLevelRaise(t *testing.T) {
 
 	for i := range 300 {
 		token := fmt.Sprint(i)
-		reply, err := do(t, s, desk.Request{Actor: desk.PatronActor(token), Command: &desk.OpenChat{
+		result, err := do(t, s, desk.Request{Actor: desk.PatronActor(token), Command: &desk.OpenChat{
 			ID: token, Department: "reference", Question: "Is Xyzzy Smith there?", Node: "n0",
 		}})
 
 		must(t, err)
 		if i == 0 {
-			_, err = do(t, s, desk.Request{Actor: ana, Command: &desk.ClaimChat{Chat: reply.Chat}})
+			_, err = do(t, s, desk.Request{Actor: ana, Command: &desk.ClaimChat{Chat: result.Chat}})
 			must(t, err)
-			_, err = do(t, s, desk.Request{Actor: ana, Command: &desk.MarkUrgent{Chat: reply.Chat, Why: "Xyzzy Smith threatens them"}})
+			_, err = do(t, s, desk.Request{Actor: ana, Command: &desk.MarkUrgent{Chat: result.Chat, Why: "Xyzzy Smith threatens them"}})
 			must(t, err)
 		}
 	}
@@ -307,9 +307,9 @@ func TestErasureResumesAfterLevelRaise(t *testing.T) {
 	}}))
 
 	must(t, s.Admin(&desk.Erase{Person: xyzzy}))
-	reply, err := do(t, s, desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.ContinueErasure{}})
+	result, err := do(t, s, desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.ContinueErasure{}})
 	must(t, err)
-	if reply.Value != "more" {
+	if result.Value != "more" {
 		t.Fatal("the erasure is over already")
 	}
 

@@ -33,16 +33,16 @@ func (s *state) markIfNotErased(t *Ticket) {
 }
 
 // isErased reports whether the chat or ticket with a number was erased.
-func isErased(src Source, number uint64) bool {
+func isErased(src ReadTx, number uint64) bool {
 	return loadOr(src, &Chat{Number: number}).Erased() || loadOr(src, &Ticket{Number: number}).Erased()
 }
 
 // refuseErased returns the error for changing an erased chat or ticket.
-func refuseErased() error { return refuseField(Over, FieldErased) }
+func refuseErased() error { return refuseField(Ended, FieldErased) }
 
 // ticketIsEmpty reports whether nothing of a ticket is left to erase. An erased ticket may have
 // entries that were added below level 6.
-func ticketIsEmpty(src Source, t *Ticket) bool {
+func ticketIsEmpty(src ReadTx, t *Ticket) bool {
 	if !t.Erased() {
 		return false
 	}
@@ -122,7 +122,7 @@ func (r *eraser) emptyTicket(t *Ticket) {
 	for _, a := range t.participants() {
 		r.forgetSender(a)
 	}
-	r.forgetSpammer(t) // the blocked address may be a Reply-To, which is not a participant
+	r.forgetSpammer(t) // the blocked address may be a Result-To, which is not a participant
 	for _, m := range scan[mailID](r.tx, Range{Index: byChat, Prefix: string(t.key())}) {
 		r.recordErasedMail(m.MessageID)
 	}

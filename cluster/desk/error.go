@@ -4,36 +4,36 @@ package desk
 
 import "errors"
 
-// Code is the kind of a refusal. Front ends turn it into a sentence in the reader's language.
-type Code string
+// ErrorCode is the kind of a refusal. Front ends turn it into a sentence in the reader's language.
+type ErrorCode string
 
 // The codes. Refusals before NoQuorum are recorded with the command's idempotency key; the others
 // say nothing about its outcome.
 const (
-	NotFound   Code = "not-found"   // it doesn't exist, or the actor may not know that it does
-	Conflict   Code = "conflict"    // a colleague was first (Staff, At), or an idempotency key was reused (Field "key")
-	NotAllowed Code = "not-allowed" // the actor may not do this
-	Invalid    Code = "invalid"     // Field is malformed, too long or missing
-	NeedsEmail Code = "needs-email" // a ticket needs an email address first
-	NeedsTag   Code = "needs-tag"   // the chat can't be closed untagged
-	NewerLine  Code = "newer-line"  // the actor has not received the patron's latest line; see Line
-	Over       Code = "closed"      // the chat has ended; Staff and At say who closed it and when, if known
-	Offline    Code = "offline"     // the department is closed, or the colleague is not connected
-	Busy       Code = "busy"        // a limit has been reached; try again later
-	Exists     Code = "exists"      // the name is taken
+	NotFound   ErrorCode = "not-found"   // it doesn't exist, or the actor may not know that it does
+	Conflict   ErrorCode = "conflict"    // a colleague was first (Staff, At), or an idempotency key was reused (Field "key")
+	NotAllowed ErrorCode = "not-allowed" // the actor may not do this
+	Invalid    ErrorCode = "invalid"     // Field is malformed, too long or missing
+	NeedsEmail ErrorCode = "needs-email" // a ticket needs an email address first
+	NeedsTag   ErrorCode = "needs-tag"   // the chat can't be closed untagged
+	NewerLine  ErrorCode = "newer-line"  // the actor has not received the patron's latest line; see Line
+	Ended      ErrorCode = "closed"      // the chat has ended; Staff and At say who closed it and when, if known
+	Offline    ErrorCode = "offline"     // the department is closed, or the colleague is not connected
+	Busy       ErrorCode = "busy"        // a limit has been reached; try again later
+	Exists     ErrorCode = "exists"      // the name is taken
 
-	NoQuorum Code = "no-quorum" // no quorum; the outcome is unknown, so retry only with the same key
-	TooOld   Code = "too-old"   // the cursor is of another epoch, or older than the stored events
-	Stopping Code = "stopping"  // this node is shutting down; try another one
+	NoQuorum ErrorCode = "no-quorum" // no quorum; the outcome is unknown, so retry only with the same key
+	TooOld   ErrorCode = "too-old"   // the cursor is of another epoch, or older than the stored events
+	Stopping ErrorCode = "stopping"  // this node is shutting down; try another one
 )
 
 // Internal refuses a command that panicked and was rolled back. It is not recorded with the
 // idempotency key, so the command can succeed once the records or the program have changed.
-const Internal Code = "internal"
+const Internal ErrorCode = "internal"
 
 // Error is a refusal of a command or query. Fields that don't apply are zero.
 type Error struct {
-	Code  Code
+	Code  ErrorCode
 	Field string // the part of the command that is wrong
 	Staff string `departure:"history"` // account of a colleague who is involved
 	At    Time   // time of the conflicting action
@@ -82,5 +82,5 @@ func IgnoreHidden(err error) error {
 	return IgnoreNotFound(err)
 }
 
-func refuse(code Code) *Error                 { return &Error{Code: code} }
-func refuseField(c Code, field string) *Error { return &Error{Code: c, Field: field} }
+func refuse(code ErrorCode) *Error                 { return &Error{Code: code} }
+func refuseField(c ErrorCode, field string) *Error { return &Error{Code: c, Field: field} }

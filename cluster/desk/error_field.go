@@ -33,7 +33,7 @@ const (
 	FieldDirectory      = "directory"
 	FieldDisk           = "disk"
 	FieldDraft          = "draft"
-	FieldEdition        = "edition"
+	FieldStaleVersion   = "edition"
 	FieldEmail          = "email"
 	FieldEntry          = "entry"
 	FieldErased         = "erased"

@@ -157,21 +157,21 @@ const eventTable Table = "event"
 func (e *Event) table() Table { return eventTable }
 func (e *Event) key() key     { return key("").num(e.Seq) }
 
-func (e *Event) entries() []Entry {
-	out := []Entry{{byTime, string(key("").num(uint64(e.At)))}}
+func (e *Event) entries() []IndexEntry {
+	out := []IndexEntry{{byTime, string(key("").num(uint64(e.At)))}}
 	if e.Chat != 0 {
-		out = append(out, Entry{byChat, string(key("").num(e.Chat).num(e.Seq))})
+		out = append(out, IndexEntry{byChat, string(key("").num(e.Chat).num(e.Seq))})
 	}
 	if e.Ticket != 0 { // chats and tickets share one number sequence, so they can share the index
-		out = append(out, Entry{byChat, string(key("").num(e.Ticket).num(e.Seq))})
+		out = append(out, IndexEntry{byChat, string(key("").num(e.Ticket).num(e.Seq))})
 	}
 
 	for _, a := range e.Audience.Staff {
-		out = append(out, Entry{byAccount, string(key("").word(a).num(e.Seq))})
+		out = append(out, IndexEntry{byAccount, string(key("").word(a).num(e.Seq))})
 	}
 
 	for _, d := range e.Audience.Departments {
-		out = append(out, Entry{byDepartment, string(key("").word(d).num(e.Seq))})
+		out = append(out, IndexEntry{byDepartment, string(key("").word(d).num(e.Seq))})
 	}
 	return out
 }

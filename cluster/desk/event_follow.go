@@ -11,7 +11,7 @@ import (
 // the last one or, if there are fewer than limit, of the newest event of the desk. A cursor of
 // another epoch, or older than the stored events, is TooOld; a topic that the actor may not follow
 // is NotFound.
-func EventsAfter(src Source, actor Actor, topic Topic, after Cursor, limit int) (Batch, error) {
+func EventsAfter(src ReadTx, actor Actor, topic Topic, after Cursor, limit int) (Batch, error) {
 	return eventsAfter(src, subjectOf(src, actor), topic, after, limit)
 }
 
@@ -22,7 +22,7 @@ func (r Reader) EventsAfter(after Cursor) ([]Event, error) {
 	return batch.Events, err
 }
 
-func eventsAfter(src Source, who Subject, topic Topic, after Cursor, limit int) (Batch, error) {
+func eventsAfter(src ReadTx, who AccessSubject, topic Topic, after Cursor, limit int) (Batch, error) {
 	m := loadMeta(src)
 	if after.Epoch != 0 && after.Epoch != m.Epoch {
 		return Batch{}, refuse(TooOld)
@@ -51,9 +51,9 @@ func eventsAfter(src Source, who Subject, topic Topic, after Cursor, limit int) 
 	return b, nil
 }
 
-// Permitted returns those of a topic's events that the actor may see. It refuses the same topics as
+// PermittedEvents returns those of a topic's events that the actor may see. It refuses the same topics as
 // EventsAfter.
-func Permitted(src Source, actor Actor, topic Topic, events []Event) ([]Event, error) {
+func PermittedEvents(src ReadTx, actor Actor, topic Topic, events []Event) ([]Event, error) {
 	who := subjectOf(src, actor)
 	if _, _, err := topicIndex(src, who, topic); err != nil {
 		return nil, err
@@ -62,10 +62,10 @@ func Permitted(src Source, actor Actor, topic Topic, events []Event) ([]Event, e
 }
 
 // maySee reports whether a subscriber may see an event of its topic.
-func (s *Subject) maySee(e *Event) bool { return s.Kind != PatronKind || e.Audience.Patron }
+func (s *AccessSubject) maySee(e *Event) bool { return s.Kind != PatronKind || e.Audience.Patron }
 
 // checkCursorRetained refuses a cursor that is older than the stored events.
-func checkCursorRetained(src Source, m *meta, seq uint64) error {
+func checkCursorRetained(src ReadTx, m *meta, seq uint64) error {
 	if seq == m.Seq {
 		return nil
 	}
@@ -83,7 +83,7 @@ func checkCursorRetained(src Source, m *meta, seq uint64) error {
 }
 
 // topicIndex returns the index and prefix that select a topic's events, if the actor may follow it.
-func topicIndex(src Source, who Subject, topic Topic) (Index, key, error) {
+func topicIndex(src ReadTx, who AccessSubject, topic Topic) (Index, key, error) {
 	switch topic.Kind {
 	case ChatTopic:
 		n, err := strconv.ParseUint(topic.ID, 10, 64)
@@ -97,18 +97,18 @@ func topicIndex(src Source, who Subject, topic Topic) (Index, key, error) {
 		}
 		return byChat, key("").num(n), nil
 	case AccountTopic:
-		if !Can(who, OwnAccount, Object{Owner: topic.ID}) {
+		if !Can(who, OwnAccount, AccessObject{Owner: topic.ID}) {
 			return "", "", refuseField(NotFound, FieldAccount)
 		}
 		return byAccount, key("").word(topic.ID), nil
 	case DepartmentTopic:
-		if !Can(who, ReadChat, Object{Departments: []string{topic.ID}}) {
+		if !Can(who, ReadChat, AccessObject{Departments: []string{topic.ID}}) {
 			return "", "", refuseField(NotFound, FieldDepartment)
 		}
 		return byDepartment, key("").word(topic.ID), nil
 	}
 
-	if !Can(who, ReadAll, Object{}) {
+	if !Can(who, ReadAll, AccessObject{}) {
 		return "", "", refuse(NotAllowed)
 	}
 	return ByKey, "", nil

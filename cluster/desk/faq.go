@@ -74,10 +74,10 @@ type SetFAQ struct {
 	Proposal uint64 `since:"7"` // FAQProposal.Number of the proposal that the FAQ replaces
 }
 
-func (x *SetFAQ) apply(s *state) (Reply, error) { return x.save(s, draftWithdrawn) }
+func (x *SetFAQ) apply(s *state) (Result, error) { return x.save(s, draftWithdrawn) }
 
 // save stores the FAQ. reason is recorded if that turns an existing FAQ into a draft.
-func (x *SetFAQ) save(s *state, reason DraftReason) (Reply, error) {
+func (x *SetFAQ) save(s *state, reason DraftReason) (Result, error) {
 	faq := x.FAQ
 	old := s.visibleFAQ(faq.Slug)
 	libraries := []string{faq.Library}
@@ -86,7 +86,7 @@ func (x *SetFAQ) save(s *state, reason DraftReason) (Reply, error) {
 		libraries = append(libraries, old.Library)
 	}
 	if err := s.authorizeFAQs(libraries...); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	bad := func(words []string, n int) bool {
@@ -95,43 +95,43 @@ func (x *SetFAQ) save(s *state, reason DraftReason) (Reply, error) {
 
 	switch {
 	case !validName(faq.Slug):
-		return Reply{}, refuseField(Invalid, FieldSlug)
+		return Result{}, refuseField(Invalid, FieldSlug)
 	case !isPlainText(faq.Question, MaxFAQQuestion):
-		return Reply{}, refuseField(Invalid, "question")
+		return Result{}, refuseField(Invalid, "question")
 	case bad(faq.Also, 20):
-		return Reply{}, refuseField(Invalid, FieldAlso)
+		return Result{}, refuseField(Invalid, FieldAlso)
 	case bad(faq.Topics, 20):
-		return Reply{}, refuseField(Invalid, FieldTopics)
+		return Result{}, refuseField(Invalid, FieldTopics)
 	case faq.State != FAQDraft && faq.State != FAQPublished && faq.State != FAQStaffOnly:
-		return Reply{}, refuseField(Invalid, FieldState)
+		return Result{}, refuseField(Invalid, FieldState)
 	case len(faq.OldID) > MaxOldFAQID || len(faq.OldURL) > MaxOldFAQURL:
-		return Reply{}, refuseField(Invalid, "url")
+		return Result{}, refuseField(Invalid, "url")
 	case moved && faq.Library != "" && get[Library](s, libraryKey(faq.Library)) == nil:
-		return Reply{}, refuseField(NotFound, FieldLibrary)
+		return Result{}, refuseField(NotFound, FieldLibrary)
 	}
 
 	if err := firstError(checkBody(faq.Answer, "answer", false), checkShort(faq.Language, "language", 35)); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if x.New && old != nil {
-		return Reply{}, refuseField(Exists, FieldSlug)
+		return Result{}, refuseField(Exists, FieldSlug)
 	}
 	if old == nil && faq.Updated != 0 && !x.New && s.has(featureDeletedFAQsStay) {
-		return Reply{}, refuseField(NotFound, FieldFAQ)
+		return Result{}, refuseField(NotFound, FieldFAQ)
 	}
 
 	stale := old != nil && faq.Updated != 0 && (faq.Updated != old.Updated || faq.LastRename() != old.LastRename())
 	if stale {
-		return Reply{}, &Error{Code: Conflict, Field: FieldUpdated, Staff: old.By, At: old.Updated}
+		return Result{}, &Error{Code: Conflict, Field: FieldUpdated, Staff: old.By, At: old.Updated}
 	}
 
 	old = cmp.Or(old, &FAQ{Made: s.now})
 	if err := s.checkFAQReview(old, &faq); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if x.Proposal != 0 { // fails after an erasure, so that an open form cannot restore the text
 		if _, err := (&DiscardFAQProposal{Number: x.Proposal}).apply(s); err != nil {
-			return Reply{}, err
+			return Result{}, err
 		}
 	}
 	if old.Slug == "" {
@@ -156,19 +156,19 @@ func (x *SetFAQ) save(s *state, reason DraftReason) (Reply, error) {
 }
 
 // faqChanged emits the event that an FAQ was changed or deleted.
-func (s *state) faqChanged(slug string) Reply {
-	reply := s.emit(Event{Kind: FAQChanged, Staff: s.staffActor(), Value: slug})
-	reply.Value = slug
-	return reply
+func (s *state) faqChanged(slug string) Result {
+	result := s.emit(Event{Kind: FAQChanged, Staff: s.staffActor(), Value: slug})
+	result.Value = slug
+	return result
 }
 
 // DeleteFAQ removes an FAQ and frees its slug. It leaves a DeletedFAQ; see Reader.KeepsFAQText.
 type DeleteFAQ struct{ Slug string }
 
-func (x *DeleteFAQ) apply(s *state) (Reply, error) {
+func (x *DeleteFAQ) apply(s *state) (Result, error) {
 	faq, err := s.editableFAQ(x.Slug)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	s.keepDeletedFAQ(faq)
@@ -213,10 +213,10 @@ type VoteFAQ struct {
 	Up   bool
 }
 
-func (x *VoteFAQ) apply(s *state) (Reply, error) {
+func (x *VoteFAQ) apply(s *state) (Result, error) {
 	faq := get[FAQ](s, faqKey(x.Slug))
 	if faq == nil || faq.State != FAQPublished {
-		return Reply{}, refuseField(NotFound, FieldSlug)
+		return Result{}, refuseField(NotFound, FieldSlug)
 	}
 
 	if x.Up {
@@ -226,7 +226,7 @@ func (x *VoteFAQ) apply(s *state) (Reply, error) {
 	}
 
 	put(s, faq)
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // CountFAQViews adds the views that a node has counted since its last report.
@@ -235,14 +235,14 @@ type CountFAQViews struct {
 	Views uint64
 }
 
-func (x *CountFAQViews) apply(s *state) (Reply, error) {
+func (x *CountFAQViews) apply(s *state) (Result, error) {
 	faq := get[FAQ](s, faqKey(x.Slug))
 	if faq == nil {
-		return Reply{}, refuseField(NotFound, FieldSlug)
+		return Result{}, refuseField(NotFound, FieldSlug)
 	}
 	faq.Views += min(x.Views, 1<<20)
 	put(s, faq)
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // FAQMiss is a search that found no good FAQ.
@@ -260,10 +260,12 @@ const (
 	maxMisses    = 1000 // queries; the oldest is dropped first
 )
 
-func missKey(query string) key      { return key("").word(query) }
-func (m *FAQMiss) table() Table     { return "faq-miss" }
-func (m *FAQMiss) key() key         { return missKey(m.Query) }
-func (m *FAQMiss) entries() []Entry { return []Entry{{byTime, string(key("").num(uint64(m.Last)))}} }
+func missKey(query string) key  { return key("").word(query) }
+func (m *FAQMiss) table() Table { return "faq-miss" }
+func (m *FAQMiss) key() key     { return missKey(m.Query) }
+func (m *FAQMiss) entries() []IndexEntry {
+	return []IndexEntry{{byTime, string(key("").num(uint64(m.Last)))}}
+}
 
 // CountFAQMiss counts a search that found no good FAQ. Nodes propose it, so the searcher stays
 // anonymous.
@@ -272,13 +274,13 @@ type CountFAQMiss struct {
 	Library string `since:"4"` // the library whose pages were searched; "" = desk-wide
 }
 
-func (x *CountFAQMiss) apply(s *state) (Reply, error) {
+func (x *CountFAQMiss) apply(s *state) (Result, error) {
 	query := strings.Join(strings.Fields(strings.ToLower(x.Query)), " ")
 	if !isPlainText(query, 4*maxMissRunes) || utf8.RuneCountInString(query) > maxMissRunes {
-		return Reply{}, refuseField(Invalid, "query")
+		return Result{}, refuseField(Invalid, "query")
 	}
 	if x.Library != "" && !validName(x.Library) {
-		return Reply{}, refuseField(Invalid, FieldLibrary)
+		return Result{}, refuseField(Invalid, FieldLibrary)
 	}
 
 	m := get[FAQMiss](s, missKey(query))
@@ -297,5 +299,5 @@ func (x *CountFAQMiss) apply(s *state) (Reply, error) {
 	m.Count++
 	m.Last = s.now
 	put(s, m)
-	return Reply{}, nil
+	return Result{}, nil
 }

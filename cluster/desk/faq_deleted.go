@@ -12,11 +12,11 @@ type DeletedFAQ struct {
 	At  Time
 }
 
-func deletedFAQKey(id uint64) key      { return key("").num(id) }
-func (d *DeletedFAQ) table() Table     { return "faq-deleted" }
-func (d *DeletedFAQ) key() key         { return deletedFAQKey(d.ID) }
-func (d *DeletedFAQ) entries() []Entry { return expiry(d.expires()) }
-func (d *DeletedFAQ) expires() Time    { return d.At.Add(FAQHistoryTTL) }
+func deletedFAQKey(id uint64) key           { return key("").num(id) }
+func (d *DeletedFAQ) table() Table          { return "faq-deleted" }
+func (d *DeletedFAQ) key() key              { return deletedFAQKey(d.ID) }
+func (d *DeletedFAQ) entries() []IndexEntry { return expiry(d.expires()) }
+func (d *DeletedFAQ) expires() Time         { return d.At.Add(FAQHistoryTTL) }
 
 func (d *DeletedFAQ) history() faqHistory { return faqHistory{deleted: d.ID} }
 
@@ -60,15 +60,15 @@ type RestoreFAQ struct {
 	DropOrigin bool // restore it without its old ID and URL
 }
 
-func (x *RestoreFAQ) apply(s *state) (Reply, error) {
+func (x *RestoreFAQ) apply(s *state) (Result, error) {
 	d, err := s.editableDeletedFAQ(x.ID)
 	switch {
 	case err != nil:
-		return Reply{}, err
+		return Result{}, err
 	case !validName(x.Slug):
-		return Reply{}, refuseField(Invalid, FieldSlug)
+		return Result{}, refuseField(Invalid, FieldSlug)
 	case s.visibleFAQ(x.Slug) != nil:
-		return Reply{}, refuseField(Exists, FieldSlug)
+		return Result{}, refuseField(Exists, FieldSlug)
 	}
 
 	faq := d.FAQ
@@ -98,10 +98,10 @@ func (x *RestoreFAQ) apply(s *state) (Reply, error) {
 // PurgeFAQ removes a deleted FAQ, its versions and the pictures that only they use for good.
 type PurgeFAQ struct{ ID uint64 }
 
-func (x *PurgeFAQ) apply(s *state) (Reply, error) {
+func (x *PurgeFAQ) apply(s *state) (Result, error) {
 	d, err := s.editableDeletedFAQ(x.ID)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	answers := append(s.oldAnswers(d.history()), d.FAQ.Answer)
@@ -113,7 +113,7 @@ func (x *PurgeFAQ) apply(s *state) (Reply, error) {
 
 // DeletedFAQs lists the deleted FAQs that the actor could edit, most recently deleted first.
 func (r Reader) DeletedFAQs() []*DeletedFAQ {
-	if !Can(*r.who, WriteFAQ, Object{}) {
+	if !Can(*r.who, WriteFAQ, AccessObject{}) {
 		return nil
 	}
 

@@ -8,10 +8,10 @@ type FeatureFAQ struct {
 	Featured bool
 }
 
-func (x *FeatureFAQ) apply(s *state) (Reply, error) {
+func (x *FeatureFAQ) apply(s *state) (Result, error) {
 	faq, err := s.editableFAQ(x.Slug)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	faq.Featured = x.Featured

@@ -29,10 +29,10 @@ type FAQVersion struct {
 	At Time   // when it was replaced
 }
 
-func (v *FAQVersion) table() Table     { return "faq-version" }
-func (v *FAQVersion) key() key         { return faqHistory{v.Deleted, v.Slug}.prefix().num(v.N) }
-func (v *FAQVersion) entries() []Entry { return expiry(v.expires()) }
-func (v *FAQVersion) expires() Time    { return v.At.Add(FAQHistoryTTL) }
+func (v *FAQVersion) table() Table          { return "faq-version" }
+func (v *FAQVersion) key() key              { return faqHistory{v.Deleted, v.Slug}.prefix().num(v.N) }
+func (v *FAQVersion) entries() []IndexEntry { return expiry(v.expires()) }
+func (v *FAQVersion) expires() Time         { return v.At.Add(FAQHistoryTTL) }
 
 // faqHistory identifies the versions of one FAQ. Exactly one field is set.
 type faqHistory struct {
@@ -119,16 +119,16 @@ func (s *state) oldAnswers(h faqHistory) (answers []string) {
 // pictures that only they use, and the text that undoing an import would bring back.
 type DeleteFAQHistory struct{ Slug string }
 
-func (x *DeleteFAQHistory) apply(s *state) (Reply, error) {
+func (x *DeleteFAQHistory) apply(s *state) (Result, error) {
 	faq, err := s.editableFAQ(x.Slug)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	history := faqHistory{slug: faq.Slug}
 	answers := s.oldAnswers(history)
 	if len(answers) == 0 {
-		return Reply{}, nil
+		return Result{}, nil
 	}
 
 	removeAll[FAQVersion](s, history.versions())
@@ -165,7 +165,7 @@ func (r Reader) FAQVersions(slug string) []*FAQVersion {
 
 // versionUsesPicture reports whether an image is in an old version that the actor may read.
 func (r Reader) versionUsesPicture(id string) bool {
-	if !Can(*r.who, WriteFAQ, Object{}) {
+	if !Can(*r.who, WriteFAQ, AccessObject{}) {
 		return false
 	}
 

@@ -21,9 +21,9 @@ type faqBefore struct {
 	Expires Time
 }
 
-func (b *faqBefore) table() Table     { return "faq-before" }
-func (b *faqBefore) key() key         { return key("").word(b.Import).word(b.Slug) }
-func (b *faqBefore) entries() []Entry { return expiry(b.Expires) }
+func (b *faqBefore) table() Table          { return "faq-before" }
+func (b *faqBefore) key() key              { return key("").word(b.Import).word(b.Slug) }
+func (b *faqBefore) entries() []IndexEntry { return expiry(b.Expires) }
 
 // forgetText drops the question and answer that the import replaced, so that undoing it cannot bring
 // them back. The record stays, because it lists the FAQ as part of the import. It does nothing if
@@ -48,9 +48,9 @@ type ImportFAQ struct {
 	FAQ    FAQ
 }
 
-func (x *ImportFAQ) apply(s *state) (Reply, error) {
+func (x *ImportFAQ) apply(s *state) (Result, error) {
 	if !isPlainText(x.Import, 64) {
-		return Reply{}, refuseField(Invalid, FieldImport)
+		return Result{}, refuseField(Invalid, FieldImport)
 	}
 
 	b := &faqBefore{Import: x.Import, Slug: x.FAQ.Slug, Left: s.now, By: s.staffActor(), Expires: s.now.Add(ImportUndo)}
@@ -58,9 +58,9 @@ func (x *ImportFAQ) apply(s *state) (Reply, error) {
 		b.Was = *old
 	}
 
-	reply, err := (&SetFAQ{FAQ: x.FAQ}).save(s, draftUnpublished)
+	result, err := (&SetFAQ{FAQ: x.FAQ}).save(s, draftUnpublished)
 	if err != nil {
-		return reply, err
+		return result, err
 	}
 	// Carry over the view count from the previous system.
 	if faq := get[FAQ](s, faqKey(x.FAQ.Slug)); faq != nil && b.Was.Slug == "" && x.FAQ.Views > 0 {
@@ -75,7 +75,7 @@ func (x *ImportFAQ) apply(s *state) (Reply, error) {
 	}
 
 	put(s, b)
-	return reply, nil
+	return result, nil
 }
 
 // hasFAQImport reports whether an import has FAQs that can be undone.
@@ -88,20 +88,20 @@ func (s *state) hasFAQImport(id string) bool {
 // whose old text was deleted or erased, only lose their redirect.
 type UndoFAQImport struct{ Import string }
 
-func (x *UndoFAQImport) apply(s *state) (Reply, error) {
+func (x *UndoFAQImport) apply(s *state) (Result, error) {
 	if err := s.authorizeFAQs(); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	all := find[faqBefore](s, Range{Prefix: string(key("").word(x.Import)), Limit: undoBatchSize})
 	if len(all) == 0 || !s.actor().ownsImport(all[0].By) {
-		return Reply{}, refuseField(NotFound, FieldImport)
+		return Result{}, refuseField(NotFound, FieldImport)
 	}
 
-	var reply Reply
+	var result Result
 	for _, b := range all {
 		if !s.actor().ownsImport(b.By) {
-			return Reply{}, refuseField(NotFound, FieldImport)
+			return Result{}, refuseField(NotFound, FieldImport)
 		}
 
 		remove(s, b)
@@ -113,7 +113,7 @@ func (x *UndoFAQImport) apply(s *state) (Reply, error) {
 			s.undoOrigin(faq, &b.Was)
 			continue
 		case s.authorizeFAQs(faq.Library) != nil: // the actor has left that library
-			return Reply{}, refuseField(NotAllowed, FieldLibrary)
+			return Result{}, refuseField(NotAllowed, FieldLibrary)
 		case b.Was.Slug == "" && s.has(featureAuditFAQImports):
 			s.discardFAQ(faq)
 		case b.Was.Slug == "":
@@ -131,14 +131,14 @@ func (x *UndoFAQImport) apply(s *state) (Reply, error) {
 			s.updatePictureExpiry(faq.Answer, was.Answer)
 		}
 
-		reply = reply.and(s.faqChanged(b.Slug))
+		result = result.and(s.faqChanged(b.Slug))
 	}
 
-	reply.Value = ""
+	result.Value = ""
 	if s.hasFAQImport(x.Import) {
-		reply.Value = ResultMore
+		result.Value = ResultMore
 	} else if s.has(featureAuditFAQImports) {
 		s.auditRemoval(auditFAQImport)
 	}
-	return reply, nil
+	return result, nil
 }

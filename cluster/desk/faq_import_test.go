@@ -18,7 +18,7 @@ func TestAnImportOfFAQsCanBeUndone(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	lena := desk.StaffActor("lena", "")
-	as := func(who desk.Actor, c desk.Command) (desk.Reply, error) {
+	as := func(who desk.Actor, c desk.Command) (desk.Result, error) {
 		return do(t, s, desk.Request{Actor: who, Command: c})
 	}
 	faq := func(slug, answer string) desk.FAQ {

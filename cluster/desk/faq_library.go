@@ -12,7 +12,7 @@ func (f *FAQ) For(libraries []string) bool {
 // faqObject returns the authorization object for a library's FAQs, or the shared ones for "". On a
 // desk with libraries, shared FAQs are managed by admins and by leads of departments outside any
 // library.
-func faqObject(src Source, library string) (o Object) {
+func faqObject(src ReadTx, library string) (o AccessObject) {
 	all := scan[Library](src, Range{})
 	switch i := slices.IndexFunc(all, func(l *Library) bool { return l.ID == library }); {
 	case len(all) == 0:
@@ -30,7 +30,7 @@ func faqObject(src Source, library string) (o Object) {
 // authorizeFAQs checks that the actor may edit FAQs in general, and those of each given library. ""
 // means the shared FAQs.
 func (s *state) authorizeFAQs(libraries ...string) error {
-	if err := s.authorize(WriteFAQ, Object{}); err != nil {
+	if err := s.authorize(WriteFAQ, AccessObject{}); err != nil {
 		return err
 	}
 

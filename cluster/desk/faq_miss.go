@@ -20,7 +20,7 @@ func missScopes(libraries []string) []string {
 }
 
 // mayReadMiss reports whether who may read a search that occurred in the given libraries.
-func mayReadMiss(src Source, who Subject, libraries []string) bool {
+func mayReadMiss(src ReadTx, who AccessSubject, libraries []string) bool {
 	return slices.ContainsFunc(missScopes(libraries), func(library string) bool {
 		if library == "" {
 			return Can(who, WriteFAQ, sharedObject(src))
@@ -33,7 +33,7 @@ func mayReadMiss(src Source, who Subject, libraries []string) bool {
 // retention period of its active departments, so that the privacy page of each one holds.
 type missRetention map[string]time.Duration
 
-func loadMissRetention(src Source) missRetention {
+func loadMissRetention(src ReadTx) missRetention {
 	periods := missRetention{"": faqMissTTL}
 	for _, d := range scan[Department](src, Range{}) {
 		if d.Archived {

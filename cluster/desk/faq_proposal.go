@@ -37,7 +37,7 @@ func (p *FAQProposal) key() key     { return key("").num(p.Number) }
 
 // proposalLibrary returns the library of a chat or ticket. ok is false if it must not be quoted: it
 // is missing, anonymised, erased, urgent, unstored or a practice chat.
-func proposalLibrary(src Source, number uint64) (library string, ok bool) {
+func proposalLibrary(src ReadTx, number uint64) (library string, ok bool) {
 	var department string
 	if chat := load[Chat](src, chatKey(number)); chat != nil {
 		department = chat.Department
@@ -54,9 +54,9 @@ func proposalLibrary(src Source, number uint64) (library string, ok bool) {
 }
 
 // visibleTo reports whether who wrote the proposal or may turn it into an FAQ.
-func (p *FAQProposal) visibleTo(src Source, who Subject) bool {
+func (p *FAQProposal) visibleTo(src ReadTx, who AccessSubject) bool {
 	library, ok := proposalLibrary(src, p.Number)
-	isAuthor := who.Kind == StaffKind && who.ID == p.By && Can(who, ReadDirectory, Object{})
+	isAuthor := who.Kind == StaffKind && who.ID == p.By && Can(who, ReadDirectory, AccessObject{})
 	return ok && (isAuthor || Can(who, WriteFAQ, faqObject(src, library)))
 }
 
@@ -66,45 +66,45 @@ type ProposeFAQ struct {
 	Question, Answer string
 }
 
-func (x *ProposeFAQ) apply(s *state) (Reply, error) {
+func (x *ProposeFAQ) apply(s *state) (Result, error) {
 	who := s.actor()
 	if err := (Reader{src: s.tx, who: &who}).CheckFAQSource(x.Number); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if !isPlainText(x.Question, 500) {
-		return Reply{}, refuseField(Invalid, "question")
+		return Result{}, refuseField(Invalid, "question")
 	}
 	if err := checkBody(x.Answer, "answer", false); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	pending := 0
 	for _, other := range find[FAQProposal](s, Range{}) {
 		switch {
 		case other.Number == x.Number && other.By != who.ID:
-			return Reply{}, refuseField(Exists, FieldFAQ)
+			return Result{}, refuseField(Exists, FieldFAQ)
 		case other.Number != x.Number && other.By == who.ID:
 			pending++
 		}
 	}
 	if pending >= MaxFAQProposals {
-		return Reply{}, refuseField(Busy, FieldFAQ)
+		return Result{}, refuseField(Busy, FieldFAQ)
 	}
 
 	put(s, &FAQProposal{Number: x.Number, Question: x.Question, Answer: x.Answer, By: who.ID, At: s.now})
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // DiscardFAQProposal deletes a proposal. Its author and the library's leads may do so.
 type DiscardFAQProposal struct{ Number uint64 }
 
-func (x *DiscardFAQProposal) apply(s *state) (Reply, error) {
+func (x *DiscardFAQProposal) apply(s *state) (Result, error) {
 	p := get[FAQProposal](s, key("").num(x.Number))
 	if p == nil || !p.visibleTo(s.tx, s.actor()) {
-		return Reply{}, refuseField(NotFound, FieldFAQ)
+		return Result{}, refuseField(NotFound, FieldFAQ)
 	}
 	remove(s, p)
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 func (s *state) expireFAQProposals() int {
@@ -124,7 +124,7 @@ func (r *eraser) scrubFAQProposal(p *FAQProposal) {
 
 // redactFAQProposals removes a word, or a line if it is not nil, from the proposals of a chat and its
 // ticket. An edited copy of a line cannot be recognised, so a proposal that may have one is deleted.
-func (s *state) redactFAQProposals(chat *Chat, line *Line, word mask.Phrase) (reply Reply) {
+func (s *state) redactFAQProposals(chat *Chat, line *Line, word mask.Phrase) (result Result) {
 	sources := []uint64{chat.Number}
 	if t := ticketOf(s.tx, chat.Number); t != nil {
 		sources = append(sources, t.Number, cmp.Or(mergeRoot(s.tx, t.Number), t).Number)
@@ -139,13 +139,13 @@ func (s *state) redactFAQProposals(chat *Chat, line *Line, word mask.Phrase) (re
 			put(s, p)
 		case line.Kind == TextLine && line.At <= p.At:
 			remove(s, p)
-			reply = Reply{Value: ResultProposalDeleted, Staff: p.By}
+			result = Result{Value: ResultProposalDeleted, Staff: p.By}
 		}
 	}
-	return reply
+	return result
 }
 
-// CheckFAQSource returns nil if the actor may propose an FAQ from a chat or ticket. The error is Over
+// CheckFAQSource returns nil if the actor may propose an FAQ from a chat or ticket. The error is Ended
 // if the conversation must not be quoted.
 func (r Reader) CheckFAQSource(number uint64) error {
 	if r.who.Kind != StaffKind || r.who.Role < RoleTrainee {
@@ -155,7 +155,7 @@ func (r Reader) CheckFAQSource(number uint64) error {
 		return refuseField(NotFound, FieldChat)
 	}
 	if _, ok := proposalLibrary(r.src, number); !ok {
-		return refuseField(Over, FieldChat)
+		return refuseField(Ended, FieldChat)
 	}
 	return nil
 }

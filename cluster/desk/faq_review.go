@@ -25,27 +25,27 @@ type SetFAQReview struct {
 	Due   Time
 }
 
-func (x *SetFAQReview) apply(s *state) (Reply, error) {
+func (x *SetFAQReview) apply(s *state) (Result, error) {
 	old := s.visibleFAQ(x.Slug)
 	if old == nil {
-		return Reply{}, refuseField(NotFound, FieldSlug)
+		return Result{}, refuseField(NotFound, FieldSlug)
 	}
 
 	byOwner := old.Owner != "" && old.Owner == s.staffActor() && x.Owner == old.Owner && mayOwnFAQ(s.tx, old.Owner, old)
 	if err := s.authorizeFAQs(old.Library); err != nil && !byOwner {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	faq := *old
 	faq.Owner = x.Owner
 	faq.ReviewDue = x.Due
 	if err := s.checkFAQReview(old, &faq); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	s.scheduleFAQReview(old, &faq)
 	put(s, &faq)
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 func (s *state) checkFAQReview(old, faq *FAQ) error {
@@ -59,9 +59,9 @@ func (s *state) checkFAQReview(old, faq *FAQ) error {
 }
 
 // mayOwnFAQ reports whether an account is enabled, can read the FAQ and works for its library.
-func mayOwnFAQ(src Source, account string, faq *FAQ) bool {
+func mayOwnFAQ(src ReadTx, account string, faq *FAQ) bool {
 	who := subjectOf(src, StaffActor(account, ""))
-	if !Can(who, ReadDirectory, Object{}) || faq.hiddenFrom(src, who) {
+	if !Can(who, ReadDirectory, AccessObject{}) || faq.hiddenFrom(src, who) {
 		return false
 	}
 	return faq.Library == "" || Can(who, UseRoom, faqObject(src, faq.Library))
@@ -96,7 +96,7 @@ func (s *state) faqReviewDue() {
 
 // faqReviewers returns the accounts to remind: the owner, or else the leads who may edit the FAQ, or
 // else the admins. Only those with an email address count.
-func faqReviewers(src Source, faq *FAQ) []string {
+func faqReviewers(src ReadTx, faq *FAQ) []string {
 	if p := load[Staff](src, staffKey(faq.Owner)); p != nil && p.Email != "" && mayOwnFAQ(src, p.Account, faq) {
 		return []string{p.Account}
 	}
@@ -121,7 +121,7 @@ func faqReviewers(src Source, faq *FAQ) []string {
 
 // FAQsToReview lists the due FAQs that an account is reminded of. Nodes only.
 func (r Reader) FAQsToReview(account string, now Time) []*FAQ {
-	return slices.DeleteFunc(scanAuthorized[FAQ](r, RunNode, Range{}), func(faq *FAQ) bool {
+	return slices.DeleteFunc(scanAuthorized[FAQ](r, NodeOperations, Range{}), func(faq *FAQ) bool {
 		return !faq.DueForReview(now) || !slices.Contains(faqReviewers(r.src, faq), account)
 	})
 }

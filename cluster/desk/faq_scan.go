@@ -23,7 +23,7 @@ func (x *FAQScan) key() key     { return key("").word(x.Library) }
 // Running reports whether the scan has been requested and has not finished.
 func (x FAQScan) Running() bool { return x.Number != 0 && x.Finished == 0 }
 
-func latestFAQScan(src Source, library string) FAQScan {
+func latestFAQScan(src ReadTx, library string) FAQScan {
 	none := &FAQScan{Library: library}
 	return *cmp.Or(load[FAQScan](src, none.key()), none)
 }
@@ -43,21 +43,21 @@ func (r Reader) writableFAQLibraries() []string {
 
 // RunningFAQScans lists the unfinished scans. Nodes only.
 func (r Reader) RunningFAQScans() []*FAQScan {
-	return slices.DeleteFunc(scanAuthorized[FAQScan](r, RunNode, Range{}), func(x *FAQScan) bool { return !x.Running() })
+	return slices.DeleteFunc(scanAuthorized[FAQScan](r, NodeOperations, Range{}), func(x *FAQScan) bool { return !x.Running() })
 }
 
 // StartFAQScan requests a scan, unless one is running.
 type StartFAQScan struct{ Library string }
 
-func (x *StartFAQScan) apply(s *state) (Reply, error) {
+func (x *StartFAQScan) apply(s *state) (Result, error) {
 	if err := s.authorizeFAQs(x.Library); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	if latest := latestFAQScan(s.tx, x.Library); !latest.Running() {
 		put(s, &FAQScan{Library: x.Library, Number: latest.Number + 1})
 	}
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // MinedQuestion refers to one example of a question that a scan found.
@@ -79,14 +79,14 @@ type ReportFAQScan struct {
 	Truncated bool
 }
 
-func (x *ReportFAQScan) apply(s *state) (Reply, error) {
+func (x *ReportFAQScan) apply(s *state) (Result, error) {
 	if x.Percent > 100 || len(x.Questions) > MaxMinedQuestions {
-		return Reply{}, refuse(Invalid)
+		return Result{}, refuse(Invalid)
 	}
 
 	latest := latestFAQScan(s.tx, x.Library)
 	if !latest.Running() || latest.Number != x.Number {
-		return Reply{}, nil
+		return Result{}, nil
 	}
 
 	latest.Percent = x.Percent
@@ -97,7 +97,7 @@ func (x *ReportFAQScan) apply(s *state) (Reply, error) {
 	}
 
 	put(s, &latest)
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 func (s *state) replaceMinedWordings(library string, questions []MinedQuestion) {

@@ -8,21 +8,21 @@ import (
 )
 
 // entries indexes only staff-only FAQs, which every staff search reads.
-func (f *FAQ) entries() []Entry {
+func (f *FAQ) entries() []IndexEntry {
 	if f.State != FAQStaffOnly {
 		return nil
 	}
-	return []Entry{{byState, string(key("").word(string(f.State)))}}
+	return []IndexEntry{{byState, string(key("").word(string(f.State)))}}
 }
 
 // hiddenFrom reports whether f is a staff-only FAQ whose existence must be kept from who. Such FAQs
 // are never shared between libraries: one without a library is for the departments without one, so
 // a library that joins the desk later does not get it.
-func (f *FAQ) hiddenFrom(src Source, who Subject) bool {
+func (f *FAQ) hiddenFrom(src ReadTx, who AccessSubject) bool {
 	switch {
 	case f.State != FAQStaffOnly, who.Kind == NodeKind, who.Kind == AdminKind:
 		return false
-	case who.Kind != StaffKind, !Can(who, ReadDirectory, Object{}):
+	case who.Kind != StaffKind, !Can(who, ReadDirectory, AccessObject{}):
 		return true
 	case scanFirst[Library](src, Range{}) == nil:
 		return false
@@ -89,7 +89,7 @@ func (s *state) updatePictureAccess(before, after string) {
 // MayViewPicture reports whether the actor may view an image. Staff need only its ID, unless it is
 // restricted, as by File.StaffOnly. Otherwise it must be in an FAQ or old text that the actor may read.
 func (r Reader) MayViewPicture(f *File) bool {
-	if Can(*r.who, ReadDirectory, Object{}) && r.isPublic(f) {
+	if Can(*r.who, ReadDirectory, AccessObject{}) && r.isPublic(f) {
 		return true
 	}
 

@@ -64,19 +64,19 @@ type RenameFAQTopic struct {
 	Now  string
 }
 
-func (x *RenameFAQTopic) apply(s *state) (Reply, error) {
+func (x *RenameFAQTopic) apply(s *state) (Result, error) {
 	faq, err := s.editableFAQ(x.Slug)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if !isPlainText(x.Now, maxFAQItem) {
-		return Reply{}, refuseField(Invalid, FieldTopics)
+		return Result{}, refuseField(Invalid, FieldTopics)
 	}
 
 	rename := TopicRename{N: faq.LastRename() + 1, Was: x.Was, Now: x.Now}
 	topics := rename.Apply(faq.Topics)
 	if slices.Equal(topics, faq.Topics) {
-		return Reply{}, nil
+		return Result{}, nil
 	}
 
 	faq.Topics = topics

@@ -56,9 +56,9 @@ func (w *Wording) pending() bool { return w.State == WordingProposed || w.State 
 func (w *Wording) table() Table { return "faq-wording" }
 func (w *Wording) key() key     { return w.Source().key() }
 
-func (w *Wording) entries() []Entry {
+func (w *Wording) entries() []IndexEntry {
 	k := key("").word(string(w.State))
-	return []Entry{
+	return []IndexEntry{
 		{byTime, string(k.num(uint64(max(w.At, w.Settled))).num(w.Number))},
 		{byState, string(k.word(w.Slug).num(uint64(w.At)).num(w.Number))},
 	}
@@ -90,22 +90,22 @@ type ProposeWording struct {
 	Entry  uint64 // line or entry
 }
 
-func (x *ProposeWording) apply(s *state) (Reply, error) {
+func (x *ProposeWording) apply(s *state) (Result, error) {
 	if get[FAQ](s, faqKey(x.Slug)) == nil {
-		return Reply{}, refuseField(NotFound, FieldSlug)
+		return Result{}, refuseField(NotFound, FieldSlug)
 	}
 
 	chat := get[Chat](s, chatKey(x.Number))
 	textGone := chat != nil && (chat.NoStore || chat.Masked)
 	if textGone || (chat == nil && get[Ticket](s, ticketKey(x.Number)) == nil) {
-		return Reply{}, refuseField(NotFound, "number")
+		return Result{}, refuseField(NotFound, "number")
 	}
 
 	w := &Wording{Slug: x.Slug, Number: x.Number, Entry: x.Entry, State: WordingProposed, At: s.now}
 	if get[Wording](s, w.key()) == nil {
 		s.saveWording(w)
 	}
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // WordingSource identifies a Wording: by the chat or ticket in which it was asked, or by the search.
@@ -231,7 +231,7 @@ type AddWording struct {
 	Source WordingSource
 	Text   string
 
-	To      string `since:"7"` // the FAQ, if it isn't Source.Slug
+	To      string `since:"7"` // the FAQ, if it isn't ReadTx.Slug
 	Replace string `since:"7"` // a phrasing to remove if the FAQ is full
 
 	// Draft creates To instead, as a draft of Library with Text as its question.
@@ -239,10 +239,10 @@ type AddWording struct {
 	Library string `since:"7"`
 }
 
-func (x *AddWording) apply(s *state) (Reply, error) {
+func (x *AddWording) apply(s *state) (Result, error) {
 	w, err := s.wordingToSettle(x.Source)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	w.To = x.To
@@ -251,45 +251,45 @@ func (x *AddWording) apply(s *state) (Reply, error) {
 	if x.Draft {
 		change = x.startDraft
 	}
-	reply, err := change(s, w)
+	result, err := change(s, w)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	w.State = WordingAdded
 	s.takeMiss(w)
 	s.saveWording(w)
-	return reply, nil
+	return result, nil
 }
 
 // unwrittenAnswer is the answer of a draft that was started from a suggestion.
 const unwrittenAnswer = "To be written."
 
-func (x *AddWording) startDraft(s *state, w *Wording) (Reply, error) {
+func (x *AddWording) startDraft(s *state, w *Wording) (Result, error) {
 	draft := FAQ{Slug: w.Target(), Question: x.Text, Answer: unwrittenAnswer, State: FAQDraft, Library: x.Library}
 	return (&SetFAQ{FAQ: draft, New: true}).apply(s)
 }
 
-func (x *AddWording) addPhrasing(s *state, w *Wording) (Reply, error) {
+func (x *AddWording) addPhrasing(s *state, w *Wording) (Result, error) {
 	faq := s.visibleFAQ(w.Target())
 	if faq == nil {
-		return Reply{}, refuseField(NotFound, FieldSlug)
+		return Result{}, refuseField(NotFound, FieldSlug)
 	}
 	if err := s.authorizeFAQs(faq.Library); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	same := func(other string) bool { return strings.EqualFold(other, x.Text) }
 	replaced := slices.Index(faq.Also, x.Replace)
 	switch {
 	case !isPlainText(x.Text, 500):
-		return Reply{}, refuseField(Invalid, FieldText)
+		return Result{}, refuseField(Invalid, FieldText)
 	case same(faq.Question) || slices.ContainsFunc(faq.Also, same):
 		return s.faqChanged(faq.Slug), nil
 	case len(faq.Also) < MaxWordings:
 		faq.Also = append(faq.Also, x.Text)
 	case x.Replace == "" || replaced < 0:
-		return Reply{}, refuseField(Busy, FieldAlso)
+		return Result{}, refuseField(Busy, FieldAlso)
 	default:
 		w.Replaced = x.Replace
 		faq.Also[replaced] = x.Text
@@ -300,7 +300,7 @@ func (x *AddWording) addPhrasing(s *state, w *Wording) (Reply, error) {
 }
 
 // savePhrasings stores an FAQ whose phrasings the actor has changed.
-func (s *state) savePhrasings(faq *FAQ) Reply {
+func (s *state) savePhrasings(faq *FAQ) Result {
 	faq.By = s.staffActor()
 	faq.Updated = s.now
 	put(s, faq)
@@ -311,10 +311,10 @@ func (s *state) savePhrasings(faq *FAQ) Reply {
 // list of searches without results, unless the slug is empty: then no FAQ needs to answer it.
 type DismissWording struct{ Source WordingSource }
 
-func (x *DismissWording) apply(s *state) (Reply, error) {
+func (x *DismissWording) apply(s *state) (Result, error) {
 	w, err := s.wordingToSettle(x.Source)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	w.State = WordingDismissed
@@ -323,58 +323,58 @@ func (x *DismissWording) apply(s *state) (Reply, error) {
 	}
 
 	s.saveWording(w)
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // RestoreWording undoes AddWording and DismissWording.
 type RestoreWording struct{ Source WordingSource }
 
-func (x *RestoreWording) apply(s *state) (Reply, error) {
+func (x *RestoreWording) apply(s *state) (Result, error) {
 	if err := s.authorizeFAQs(); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	w := get[Wording](s, x.Source.key())
 	if w == nil || w.pending() || !s.mayHandleMined(x.Source) || (w.Query != "" && !s.mayHandleMiss(w.Libraries)) {
-		return Reply{}, refuseField(NotFound, FieldUndo)
+		return Result{}, refuseField(NotFound, FieldUndo)
 	}
 
 	faq := s.visibleFAQ(w.Target())
 	if faq != nil && s.authorizeFAQs(faq.Library) != nil {
-		return Reply{}, refuseField(NotFound, FieldUndo)
+		return Result{}, refuseField(NotFound, FieldUndo)
 	}
 
-	reply := s.revertFAQ(faq, w)
+	result := s.revertFAQ(faq, w)
 	if w.Query != "" {
 		if w.Count > 0 {
 			s.restoreMiss(w)
 		}
 		remove(s, w)
-		return reply, nil
+		return result, nil
 	}
 
 	w = &Wording{Slug: w.Slug, Number: w.Number, Entry: w.Entry, Count: w.Count, At: w.At, Libraries: w.Libraries}
 	if x.Source.Mined() { // these are limited per library
 		w.State = WordingMined
 		put(s, w)
-		return reply, nil
+		return result, nil
 	}
 
 	w.State = WordingProposed
 	s.saveWording(w)
-	return reply, nil
+	return result, nil
 }
 
 // revertFAQ undoes what adding w did to faq, which may be nil. A draft that has been edited is kept.
-func (s *state) revertFAQ(faq *FAQ, w *Wording) Reply {
+func (s *state) revertFAQ(faq *FAQ, w *Wording) Result {
 	switch {
 	case faq == nil:
-		return Reply{}
+		return Result{}
 	case w.Draft && faq.State == FAQDraft && faq.Updated == w.Settled:
 		s.removeFAQ(faq)
 		return s.faqChanged(faq.Slug)
 	case w.Text == "" || !slices.Contains(faq.Also, w.Text):
-		return Reply{}
+		return Result{}
 	case w.Replaced != "":
 		faq.Also[slices.Index(faq.Also, w.Text)] = w.Replaced
 	default:

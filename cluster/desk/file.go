@@ -49,21 +49,21 @@ type File struct {
 
 const fileTable Table = "file"
 
-func fileKey(id string) key    { return key("").word(id) }
-func (f *File) table() Table   { return fileTable }
-func (f *File) key() key       { return fileKey(f.ID) }
-func hashEntry(h string) Entry { return Entry{byHash, string(key("").word(h))} }
+func fileKey(id string) key         { return key("").word(id) }
+func (f *File) table() Table        { return fileTable }
+func (f *File) key() key            { return fileKey(f.ID) }
+func hashEntry(h string) IndexEntry { return IndexEntry{byHash, string(key("").word(h))} }
 
-func (f *File) entries() []Entry {
+func (f *File) entries() []IndexEntry {
 	out := expiry(f.Expires)
 	if f.Chat != 0 {
-		out = append(out, Entry{byChat, string(key("").num(f.Chat).num(f.Line))})
+		out = append(out, IndexEntry{byChat, string(key("").num(f.Chat).num(f.Line))})
 	}
 	if f.Hash == "" {
 		return out
 	}
 	if f.unsent() && !f.Discarded {
-		out = append(out, Entry{byAccount, string(key("").word(f.Owner))})
+		out = append(out, IndexEntry{byAccount, string(key("").word(f.Owner))})
 	}
 
 	return append(out, hashEntry(f.Hash))
@@ -130,12 +130,12 @@ func (s *state) removeFiles(chat uint64) int {
 	return len(found)
 }
 
-func filesOf(src Source, chat uint64) []*File {
+func filesOf(src ReadTx, chat uint64) []*File {
 	return scan[File](src, Range{Index: byChat, Prefix: string(chatKey(chat))})
 }
 
 // fileOf returns the file of a line; nil if there is none.
-func fileOf(src Source, chat, line uint64) *File {
+func fileOf(src ReadTx, chat, line uint64) *File {
 	return scanFirst[File](src, Range{Index: byChat, Prefix: string(lineKey(chat, line))})
 }
 

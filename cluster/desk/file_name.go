@@ -41,7 +41,7 @@ func flattenFileName(name string) string {
 }
 
 // storedFileName is FileName for Apply, whose names a front end has flattened.
-func storedFileName(src Source, name string) string {
+func storedFileName(src ReadTx, name string) string {
 	level := FeatureLevel(src)
 	return cleanFileName(name, func(name string) (string, bool) { return maskCardsAt(level, "", name) })
 }

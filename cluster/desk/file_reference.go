@@ -15,12 +15,12 @@ const MaxForgetFiles = 100
 // whose FileGone it missed.
 type ForgetFiles struct{ Hashes []string }
 
-func (x *ForgetFiles) apply(s *state) (Reply, error) {
+func (x *ForgetFiles) apply(s *state) (Result, error) {
 	if len(x.Hashes) > MaxForgetFiles || slices.ContainsFunc(x.Hashes, func(h string) bool { return !isHexHash(h) }) {
-		return Reply{}, refuseField(Invalid, "hashes")
+		return Result{}, refuseField(Invalid, "hashes")
 	}
 	s.releaseFiles(x.Hashes...)
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // releaseFiles emits FileGone for files to which no record refers any more. It must be called after
@@ -39,7 +39,7 @@ func fileTables() []Table {
 }
 
 // FileReferenced reports whether any record refers to the file with this hash.
-func FileReferenced(src Source, hash string) bool {
+func FileReferenced(src ReadTx, hash string) bool {
 	for _, t := range fileTables() {
 		for range src.Scan(t, Range{Index: byHash, Prefix: hashEntry(hash).Value, Limit: 1}) {
 			return true
@@ -50,7 +50,7 @@ func FileReferenced(src Source, hash string) bool {
 
 // ReferencedFiles returns the hashes of up to n files that records refer to, sorted, starting after
 // a hash; "" = from the beginning.
-func ReferencedFiles(src Source, after string, n int) []string {
+func ReferencedFiles(src ReadTx, after string, n int) []string {
 	var out []string
 	for _, t := range fileTables() {
 		out = append(out, referencedFilesIn(src, t, after, n)...)
@@ -61,7 +61,7 @@ func ReferencedFiles(src Source, after string, n int) []string {
 
 // referencedFilesIn returns at least n distinct hashes from one table, or all that remain. Records can
 // share a file, so that may take several scans.
-func referencedFilesIn(src Source, t Table, after string, n int) (hashes []string) {
+func referencedFilesIn(src ReadTx, t Table, after string, n int) (hashes []string) {
 	r := Range{Index: byHash, Limit: n}
 	if after != "" {
 		r.After = hashEntry(after).Value
@@ -83,10 +83,10 @@ func referencedFilesIn(src Source, t Table, after string, n int) (hashes []strin
 
 // EachFile calls f with the hash of every file that a record refers to, until f returns an error. A
 // hash can occur more than once. It reads the records themselves, not their index.
-func EachFile(src Source, f func(hash string) error) error {
+func EachFile(src ReadTx, f func(hash string) error) error {
 	for _, t := range fileTables() {
 		for _, data := range eachRow(src, t, Range{}) {
-			entries, err := Entries(t, data)
+			entries, err := IndexEntries(t, data)
 			if err != nil {
 				return err
 			}

@@ -16,30 +16,30 @@ type AddFile struct {
 
 func (x *AddFile) fileHashes() []string { return []string{x.Hash} }
 
-func (x *AddFile) apply(s *state) (Reply, error) {
+func (x *AddFile) apply(s *state) (Result, error) {
 	importsPicture := s.env.Actor.Kind == AdminKind
 	if s.env.Actor.Kind != StaffKind && !importsPicture {
-		return Reply{}, refuse(NotAllowed)
+		return Result{}, refuse(NotAllowed)
 	}
-	if err := s.authorize(MessageStaff, Object{}); err != nil {
-		return Reply{}, err
+	if err := s.authorize(MessageStaff, AccessObject{}); err != nil {
+		return Result{}, err
 	}
 
 	f, err := s.newFile(x.File, x.Hash, x.Name, x.Type, x.Size)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	me := s.env.Actor.ID
 	if known := get[File](s, f.key()); known != nil {
 		if known.Owner == me && known.Hash == f.Hash {
-			return Reply{}, nil
+			return Result{}, nil
 		}
-		return Reply{}, refuseField(Exists, FieldFile)
+		return Result{}, refuseField(Exists, FieldFile)
 	}
 
 	if s.atUploadLimit(me) {
-		return Reply{}, refuseField(Busy, FieldFiles)
+		return Result{}, refuseField(Busy, FieldFiles)
 	}
 
 	f.Owner = me
@@ -47,7 +47,7 @@ func (x *AddFile) apply(s *state) (Reply, error) {
 	f.At = s.now
 	f.Expires = s.now.Add(unsentFileTTL)
 	put(s, f)
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // atUploadLimit reports whether an account has as many unsent uploads as it may.
@@ -59,17 +59,17 @@ func (s *state) atUploadLimit(account string) bool {
 // was sent to a colleague.
 type ShareFile struct{ File string }
 
-func (x *ShareFile) apply(s *state) (Reply, error) {
+func (x *ShareFile) apply(s *state) (Result, error) {
 	f, err := s.ownUpload(x.File)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if f.Chat == 0 && f.Expires != 0 { // an attachment is already kept as long as its email reply
 		f.Expires = s.now.Add(sharedFileTTL)
 		put(s, f)
 	}
 
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // ownUpload returns a file that the actor uploaded.
@@ -77,7 +77,7 @@ func (s *state) ownUpload(id string) (*File, error) {
 	if !validFileID(id) || s.env.Actor.Kind != StaffKind {
 		return nil, refuseField(NotFound, FieldFile)
 	}
-	if err := s.authorize(MessageStaff, Object{}); err != nil {
+	if err := s.authorize(MessageStaff, AccessObject{}); err != nil {
 		return nil, err
 	}
 
@@ -116,74 +116,74 @@ func (x *PostFile) asSent() Command {
 	return &sent
 }
 
-func (x *PostFile) apply(s *state) (Reply, error) {
+func (x *PostFile) apply(s *state) (Result, error) {
 	if err := firstError(checkShort(x.ID, FieldID, 256), checkShort(x.Resend, "resend", 64)); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	if x.Text != "" {
 		if err := checkText(x.Text, FieldText); err != nil {
-			return Reply{}, err
+			return Result{}, err
 		}
 	}
 
 	if s.env.Actor.Kind == PatronKind {
 		chat, err := s.chat(x.Chat, WriteOwnChat)
 		if err != nil {
-			return Reply{}, err
+			return Result{}, err
 		}
 		if x.Text != "" {
-			return Reply{}, refuseField(Invalid, FieldText)
+			return Result{}, refuseField(Invalid, FieldText)
 		}
-		return s.sendFile(chat, x, func(l Line) (Reply, error) { return s.addPatronLine(chat, l) })
+		return s.sendFile(chat, x, func(l Line) (Result, error) { return s.addPatronLine(chat, l) })
 	}
 
-	if reply, ok := s.resentReply(x.Resend); ok {
-		return reply, nil
+	if result, ok := s.resentReply(x.Resend); ok {
+		return result, nil
 	}
 
 	chat, err := s.writableChat(x.Chat)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
-	reply, err := s.sendFile(chat, x, func(l Line) (reply Reply, _ error) {
+	result, err := s.sendFile(chat, x, func(l Line) (result Result, _ error) {
 		if x.Text != "" {
-			reply = s.addLine(chat, Line{From: FromStaff, By: s.env.Actor.ID, Kind: TextLine, Text: x.Text})
+			result = s.addLine(chat, Line{From: FromStaff, By: s.env.Actor.ID, Kind: TextLine, Text: x.Text})
 		}
 		l.From = FromStaff
 		l.By = s.env.Actor.ID
-		reply = reply.and(s.addLine(chat, l))
+		result = result.and(s.addLine(chat, l))
 		put(s, chat)
-		return reply, nil
+		return result, nil
 	})
 	if err == nil {
-		s.recordResend(x.Resend, reply)
+		s.recordResend(x.Resend, result)
 	}
 
-	return reply, err
+	return result, err
 }
 
 // sendFile calls addLine to post the line for a file, and links the file to that line.
-func (s *state) sendFile(chat *Chat, x *PostFile, addLine func(Line) (Reply, error)) (Reply, error) {
+func (s *state) sendFile(chat *Chat, x *PostFile, addLine func(Line) (Result, error)) (Result, error) {
 	f, err := s.fileToSend(x)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if err := s.checkFileLimits(chat, f); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
-	reply, err := addLine(Line{Kind: FileLine, ID: x.ID, Text: f.Name})
+	result, err := addLine(Line{Kind: FileLine, ID: x.ID, Text: f.Name})
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	f.Chat = chat.Number
 	f.Line = chat.Lines
 	f.Expires = 0
 	put(s, f)
-	return reply, nil
+	return result, nil
 }
 
 // fileToSend returns the File record for a new line. An upload that was already sent gets a new record.

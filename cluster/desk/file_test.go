@@ -126,13 +126,13 @@ func TestPostFileIsIdempotent(t *testing.T) {
 	s := claimed(t)
 	patron := desk.PatronActor("p1")
 	first := newPostFile(1, nil)
-	r := desk.Request{Actor: patron, Key: desk.Key{Kind: desk.KeyPatron, Principal: "p1", ID: "1"}, Command: first}
+	r := desk.Request{Actor: patron, Key: desk.IdempotencyKey{Kind: desk.KeyPatron, Principal: "p1", ID: "1"}, Command: first}
 	one, err := do(t, s, r)
 	must(t, err)
 	r.Command = newPostFile(1, func(x *desk.PostFile) { x.File = desktest.FileID("p1", "another node") })
 	again, err := do(t, s, r)
 	must(t, err)
-	if !again.Again || again.Line != one.Line {
+	if !again.Replayed || again.Line != one.Line {
 		t.Errorf("the repeat answers %+v, at first %+v", again, one)
 	}
 
@@ -206,7 +206,7 @@ func TestFilesAfter(t *testing.T) {
 		must(t, err)
 	}
 
-	must(t, s.Read(func(src desk.Source) error {
+	must(t, s.Read(func(src desk.ReadTx) error {
 		last := ""
 		for found := desk.ReferencedFiles(src, "", 3); len(found) > 0; found = desk.ReferencedFiles(src, last, 3) {
 			for _, h := range found {

@@ -22,7 +22,7 @@ func TestAFileComesWithItsText(t *testing.T) {
 
 	r := desk.Request{
 		Actor:   ana,
-		Key:     desk.Key{Kind: desk.KeyStanza, Principal: "x", ID: desk.StanzaID(1)},
+		Key:     desk.IdempotencyKey{Kind: desk.KeyStanza, Principal: "x", ID: desk.StanzaID(1)},
 		Command: with("The form:", 1),
 	}
 

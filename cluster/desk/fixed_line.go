@@ -40,10 +40,10 @@ func (u *LineUse) Free(now Time) bool {
 func (x *FixedLines) table() Table { return "fixed-lines" }
 func (x *FixedLines) key() key     { return staffKey(x.Account) }
 
-func (x *FixedLines) entries() (out []Entry) {
+func (x *FixedLines) entries() (out []IndexEntry) {
 	for _, u := range x.Uses {
 		if u.Ended == 0 {
-			out = append(out, Entry{byChat, string(key("").num(u.Chat))})
+			out = append(out, IndexEntry{byChat, string(key("").num(u.Chat))})
 		}
 	}
 	return out
@@ -170,15 +170,15 @@ func (s *state) updateChatSlots(chat *Chat, seq uint64) {
 // each.
 type SetLineMode struct{ Fixed bool }
 
-func (x *SetLineMode) apply(s *state) (Reply, error) {
+func (x *SetLineMode) apply(s *state) (Result, error) {
 	me, err := s.ownAccount()
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	l := loadOr(s.tx, &FixedLines{Account: me})
 	if l.On == x.Fixed {
-		return Reply{}, nil
+		return Result{}, nil
 	}
 
 	l.On = x.Fixed

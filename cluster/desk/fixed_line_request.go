@@ -16,27 +16,27 @@ type BeginLines struct {
 	Session string // the account's session on the library's server, if any
 }
 
-func (x *BeginLines) apply(s *state) (Reply, error) {
+func (x *BeginLines) apply(s *state) (Result, error) {
 	if get[Staff](s, staffKey(x.Account)) == nil {
-		return Reply{}, refuseField(NotFound, FieldAccount)
+		return Result{}, refuseField(NotFound, FieldAccount)
 	}
 
 	if l := get[FixedLines](s, staffKey(x.Account)); l != nil {
 		if l.On {
-			return Reply{Value: ResultLines}, nil
+			return Result{Value: ResultLines}, nil
 		}
-		return Reply{}, nil
+		return Result{}, nil
 	}
 
 	otherClient := func(o *Session) bool { return o.FrontEnd == "xmpp" && o.ID != x.Session }
 	if slices.ContainsFunc(sessionsOf(s.tx, x.Account), otherClient) {
-		return Reply{}, nil
+		return Result{}, nil
 	}
 
 	put(s, &FixedLines{Account: x.Account, On: true, Asks: 1})
-	reply := s.emitTo(x.Account, Event{Kind: LineModeChanged, Staff: x.Account, Value: ValueLines})
-	reply.Value = ResultLines
-	return reply, nil
+	result := s.emitTo(x.Account, Event{Kind: LineModeChanged, Staff: x.Account, Value: ValueLines})
+	result.Value = ResultLines
+	return result, nil
 }
 
 // NoteLineRequest records which of an account's slots has a pending subscription request; 0 = none.
@@ -45,13 +45,13 @@ type NoteLineRequest struct {
 	Line    uint64
 }
 
-func (x *NoteLineRequest) apply(s *state) (Reply, error) {
+func (x *NoteLineRequest) apply(s *state) (Result, error) {
 	if x.Line > FixedLineCount {
-		return Reply{}, refuseField(Invalid, FieldLine)
+		return Result{}, refuseField(Invalid, FieldLine)
 	}
 	if l := get[FixedLines](s, staffKey(x.Account)); l != nil && l.Asks != x.Line {
 		l.Asks = x.Line
 		put(s, l)
 	}
-	return Reply{}, nil
+	return Result{}, nil
 }

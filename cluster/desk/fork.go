@@ -23,7 +23,7 @@ type Fork struct {
 }
 
 // Forks returns the desk's forks, oldest first.
-func Forks(src Source) []Fork {
+func Forks(src ReadTx) []Fork {
 	var forks []Fork
 	for _, x := range scan[Setting](src, Range{Prefix: forkPrefix}) {
 		f := Fork{ID: strings.TrimPrefix(x.Name, forkPrefix)}
@@ -39,7 +39,7 @@ func Forks(src Source) []Fork {
 
 // RecordFork returns the command that records a fork at the current state. A fork that is already
 // recorded under id stays where it is.
-func RecordFork(src Source, id string) *SetSetting {
+func RecordFork(src ReadTx, id string) *SetSetting {
 	m := loadMeta(src)
 	fork := &Setting{Name: forkPrefix + id, Value: fmt.Sprint(m.Epoch, m.Number, m.Mail)}
 	return &SetSetting{Setting: *loadOr(src, fork)}

@@ -74,11 +74,11 @@ func (i *Import) key() key               { return importKey(i.ID) }
 func importKey(id string) key            { return key("").word(id) }
 func (i *Import) contains(n uint64) bool { return i.Count > 0 && n >= i.First && n-i.First < i.Count }
 
-func (i *Import) entries() []Entry {
+func (i *Import) entries() []IndexEntry {
 	if i.File == "" {
 		return nil
 	}
-	return []Entry{hashEntry(i.File)}
+	return []IndexEntry{hashEntry(i.File)}
 }
 
 // importsSubscriber is the reserved account name whose topic carries import events for the nodes.
@@ -88,20 +88,20 @@ const importsSubscriber = "!imports"
 func TopicImports() Topic { return TopicAccount(importsSubscriber) }
 
 // saveImport stores an import and notifies the node that runs it.
-func (s *state) saveImport(i *Import) Reply {
+func (s *state) saveImport(i *Import) Result {
 	put(s, i)
 	return s.emitTo(importsSubscriber, Event{Kind: ImportChanged, Staff: i.By, Value: i.ID})
 }
 
 // endImport ends an import and releases its file.
-func (s *state) endImport(i *Import) Reply {
+func (s *state) endImport(i *Import) Result {
 	file := i.File
 	i.File = ""
 	i.Columns = nil
 	i.Departments = nil
-	reply := s.saveImport(i)
+	result := s.saveImport(i)
 	s.releaseFiles(file)
-	return reply
+	return result
 }
 
 // SetImport prepares an import with its file and mappings, without starting it. A majority of the
@@ -143,25 +143,25 @@ func invalidMapping(f Field) bool {
 	return firstError(checkShort(f.Name, "", 300), checkShort(f.Value, "", 64)) != nil
 }
 
-func (x *SetImport) apply(s *state) (Reply, error) {
-	if err := s.authorize(ImportRecords, Object{}); err != nil {
-		return Reply{}, err
+func (x *SetImport) apply(s *state) (Result, error) {
+	if err := s.authorize(ImportRecords, AccessObject{}); err != nil {
+		return Result{}, err
 	}
 	if err := x.check(); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if err := s.checkImportTargets(x.Departments); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	i := get[Import](s, importKey(x.ID))
 	switch {
 	case i != nil && s.ownImport(x.ID) == nil:
-		return Reply{}, refuseField(NotFound, FieldImport)
+		return Result{}, refuseField(NotFound, FieldImport)
 	case i != nil && i.State != ImportReady:
-		return Reply{}, refuseField(Conflict, FieldImport)
+		return Result{}, refuseField(Conflict, FieldImport)
 	case i == nil && s.unfinishedImports() >= maxUnfinishedImports:
-		return Reply{}, refuseField(Busy, FieldImports)
+		return Result{}, refuseField(Busy, FieldImports)
 	case i == nil:
 		i = &Import{ID: x.ID, State: ImportReady, By: s.staffActor()}
 	}
@@ -176,11 +176,11 @@ func (x *SetImport) apply(s *state) (Reply, error) {
 	i.MonthFirst = x.MonthFirst
 	i.At = s.now
 	i.Until = s.now.Add(importTTL)
-	reply := s.saveImport(i)
+	result := s.saveImport(i)
 	if was != i.File {
 		s.releaseFiles(was)
 	}
-	return reply, nil
+	return result, nil
 }
 
 // unfinishedImports counts the imports of the actor's library that still hold their files. Staff
@@ -198,23 +198,23 @@ func (s *state) unfinishedImports() (n int) {
 // BeginImport makes the leader import the file.
 type BeginImport struct{ ID string }
 
-func (x *BeginImport) apply(s *state) (Reply, error) {
-	if err := s.authorize(ImportRecords, Object{}); err != nil {
-		return Reply{}, err
+func (x *BeginImport) apply(s *state) (Result, error) {
+	if err := s.authorize(ImportRecords, AccessObject{}); err != nil {
+		return Result{}, err
 	}
 
 	i := s.ownImport(x.ID)
 	switch {
 	case i == nil:
-		return Reply{}, refuseField(NotFound, FieldImport)
+		return Result{}, refuseField(NotFound, FieldImport)
 	case i.Kind != ImportedChats && i.Kind != ImportedTickets:
-		return Reply{}, refuseField(Invalid, "kind")
+		return Result{}, refuseField(Invalid, "kind")
 	case i.State != ImportReady:
-		return Reply{}, nil // already started
+		return Result{}, nil // already started
 	}
 
 	if err := s.checkImportTargets(i.Departments); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	s.auditChange("earlier " + string(i.Kind))
@@ -233,15 +233,15 @@ type ReserveImport struct {
 	Left  uint64 // rows skipped
 }
 
-func (x *ReserveImport) apply(s *state) (Reply, error) {
+func (x *ReserveImport) apply(s *state) (Result, error) {
 	i, err := s.runningImport(x.ID)
 	switch {
 	case err != nil:
-		return Reply{}, err
+		return Result{}, err
 	case x.Count == 0 || x.Count > MaxImported:
-		return Reply{}, refuseField(Invalid, "count")
+		return Result{}, refuseField(Invalid, "count")
 	case i.Count != 0:
-		return Reply{}, nil
+		return Result{}, nil
 	}
 
 	i.First = s.meta.Number + 1
@@ -267,14 +267,14 @@ type EndImport struct {
 	Failed string // why it ended early
 }
 
-func (x *EndImport) apply(s *state) (Reply, error) {
+func (x *EndImport) apply(s *state) (Result, error) {
 	if err := checkShort(x.Failed, "failed", 1000); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	i, err := s.runningImport(x.ID)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	i.State = ImportDone

@@ -46,7 +46,7 @@ type ImportedLine struct {
 
 // ImportConversation imports a conversation, or more of its lines. It doesn't ring or send mail,
 // but the search indexes it. Everything that identifies the patron is left out if the department's
-// retention period is over. A conversation that was imported before and then erased is Over (Field
+// retention period is over. A conversation that was imported before and then erased is Ended (Field
 // "erased").
 type ImportConversation struct {
 	Import string
@@ -57,22 +57,22 @@ type ImportConversation struct {
 	Said []ImportedLine
 }
 
-func (x *ImportConversation) apply(s *state) (Reply, error) {
+func (x *ImportConversation) apply(s *state) (Result, error) {
 	i, err := s.runningImport(x.Import)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	d := get[Department](s, departmentKey(x.Department))
 	switch {
 	case x.At >= i.Count || len(x.Said) == 0:
-		return Reply{}, refuseField(Invalid, "at")
+		return Result{}, refuseField(Invalid, "at")
 	case d == nil || d.NoStore || d.ID == PracticeDepartment || !s.mayImportInto(i, d):
-		return Reply{}, refuseField(Invalid, FieldDepartment)
+		return Result{}, refuseField(Invalid, FieldDepartment)
 	}
 
 	if err := x.check(s, i); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	ended := x.Ended
@@ -82,11 +82,11 @@ func (x *ImportConversation) apply(s *state) (Reply, error) {
 
 	number := i.First + x.At
 	if x.After > 0 && isErased(s.tx, number) {
-		return Reply{}, nil // it was erased after its first lines were imported
+		return Result{}, nil // it was erased after its first lines were imported
 	}
 	if x.After == 0 {
 		if erased := erasedImport(s.tx, i.Kind, &x.Conversation); erased != 0 && erased != number {
-			return Reply{}, refuseErased()
+			return Result{}, refuseErased()
 		}
 	}
 
@@ -101,13 +101,13 @@ func (x *ImportConversation) apply(s *state) (Reply, error) {
 	}
 
 	if !stored {
-		return Reply{}, nil // a duplicate command
+		return Result{}, nil // a duplicate command
 	}
 
 	s.meta.Seq += e.N // reserve a seq per line; one event announces them all
-	reply := s.emit(e)
+	result := s.emit(e)
 	s.recordImported(i, number, &x.Conversation, x.Last)
-	return reply, nil
+	return result, nil
 }
 
 func (x *ImportConversation) isClosed(kind ImportKind) bool {

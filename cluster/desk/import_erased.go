@@ -10,11 +10,11 @@ import "slices"
 
 // erasedImport returns the number of an erased conversation of c's library that has c's start time and
 // one of its refs, or 0.
-func erasedImport(src Source, kind ImportKind, c *Conversation) uint64 {
+func erasedImport(src ReadTx, kind ImportKind, c *Conversation) uint64 {
 	return firstErased(src, kind, c, sharingRef[importOrigin](src, c.Refs, c.Opened))
 }
 
-func firstErased(src Source, kind ImportKind, c *Conversation, candidates []*importOrigin) uint64 {
+func firstErased(src ReadTx, kind ImportKind, c *Conversation, candidates []*importOrigin) uint64 {
 	for _, o := range candidates {
 		if o.matches(kind, c) && o.inLibraryOf(src, c.Department) && (o.isRedacted() || isErased(src, o.Number)) {
 			return o.Number
@@ -33,7 +33,7 @@ func (r Reader) ErasedImport(kind ImportKind, c *Conversation) uint64 {
 		return 0
 	}
 
-	// sharingRef stops at maxJoinsPerRef, which an ID that is reused every day exceeds.
+	// sharingRef stops at maxJoinsPerRef, which a DeskID that is reused every day exceeds.
 	var candidates []*importOrigin
 	for _, e := range sourceEntries(c.Refs, c.Opened) {
 		candidates = append(candidates, scan[importOrigin](r.src, Range{Index: bySource, Prefix: e.Value})...)

@@ -24,8 +24,8 @@ func (i *importItem) table() Table { return "import-item" }
 func (i *importItem) key() key {
 	return importItemPrefix(i.Import).word(string(i.Kind)).word(i.Owner).word(i.Name)
 }
-func (i *importItem) entries() []Entry { return expiry(i.Expires) }
-func importItemPrefix(id string) key   { return key("").word(id) }
+func (i *importItem) entries() []IndexEntry { return expiry(i.Expires) }
+func importItemPrefix(id string) key        { return key("").word(id) }
 
 // recordHash returns the hash of a record.
 func recordHash(r record) []byte {
@@ -52,22 +52,22 @@ type ImportStaff struct {
 	Staff  Staff
 }
 
-func (x *ImportStaff) apply(s *state) (Reply, error) {
+func (x *ImportStaff) apply(s *state) (Result, error) {
 	if !isPlainText(x.Import, 64) {
-		return Reply{}, refuseField(Invalid, FieldImport)
+		return Result{}, refuseField(Invalid, FieldImport)
 	}
 
 	i := &importItem{Import: x.Import, Kind: ImportedStaff, Name: x.Staff.Account}
 	existing := get[importItem](s, i.key())
 	if existing != nil && string(existing.Left) == string(recordHash(&x.Staff)) {
-		return Reply{}, s.authorize(i.action(s.tx))
+		return Result{}, s.authorize(i.action(s.tx))
 	}
 
-	reply, err := (&SetStaff{Staff: x.Staff, New: true}).apply(s)
+	result, err := (&SetStaff{Staff: x.Staff, New: true}).apply(s)
 	if err == nil {
 		s.saveImportItem(i, &x.Staff)
 	}
-	return reply, err
+	return result, err
 }
 
 // ImportCanned creates or changes a saved reply like SetCanned, but so that the whole import can
@@ -77,9 +77,9 @@ type ImportCanned struct {
 	Canned Canned
 }
 
-func (x *ImportCanned) apply(s *state) (Reply, error) {
+func (x *ImportCanned) apply(s *state) (Result, error) {
 	if !isPlainText(x.Import, 64) {
-		return Reply{}, refuseField(Invalid, FieldImport)
+		return Result{}, refuseField(Invalid, FieldImport)
 	}
 
 	canned := x.Canned
@@ -90,16 +90,16 @@ func (x *ImportCanned) apply(s *state) (Reply, error) {
 		canned.Holding = canned.Holding || old.Holding // import files have no such column
 	}
 
-	reply, err := (&SetCanned{Canned: canned}).apply(s)
+	result, err := (&SetCanned{Canned: canned}).apply(s)
 	if err != nil {
-		return reply, err
+		return result, err
 	}
 	if !canned.personal() && scanFirst[importItem](s.tx, Range{Prefix: string(importItemPrefix(x.Import))}) == nil {
 		s.auditChange(auditReplies)
 	}
 
 	s.saveImportItem(i, get[Canned](s, canned.key()))
-	return reply, nil
+	return result, nil
 }
 
 // auditReplies is the AuditEntry.Of for shared saved replies. Each import is logged once.
@@ -109,22 +109,22 @@ const auditReplies = "canned replies"
 // "more" if others remain. Items changed or used since the import are skipped.
 type UndoImportItems struct{ Import string }
 
-func (x *UndoImportItems) apply(s *state) (Reply, error) {
+func (x *UndoImportItems) apply(s *state) (Result, error) {
 	all := find[importItem](s, Range{Prefix: string(importItemPrefix(x.Import)), Limit: undoBatchSize})
 	if len(all) == 0 {
-		return Reply{}, refuseField(NotFound, FieldImport)
+		return Result{}, refuseField(NotFound, FieldImport)
 	}
 
 	for _, i := range all {
 		if err := s.authorize(i.action(s.tx)); err != nil {
-			return Reply{}, err
+			return Result{}, err
 		}
 		if !s.actor().ownsImport(i.By) {
-			return Reply{}, refuseField(NotFound, FieldImport)
+			return Result{}, refuseField(NotFound, FieldImport)
 		}
 	}
 
-	var reply Reply
+	var result Result
 	var named []string
 	if all[0].Kind == ImportedStaff {
 		named = s.referencedStaff()
@@ -133,33 +133,33 @@ func (x *UndoImportItems) apply(s *state) (Reply, error) {
 	for _, i := range all {
 		remove(s, i)
 		if i.Kind == ImportedStaff {
-			reply = reply.and(s.removeImportedStaff(i, named))
+			result = result.and(s.removeImportedStaff(i, named))
 		} else {
-			reply = reply.and(s.undoImportedReply(i))
+			result = result.and(s.undoImportedReply(i))
 		}
 	}
 
-	reply.Value = ""
+	result.Value = ""
 	if scanFirst[importItem](s.tx, Range{Prefix: string(importItemPrefix(x.Import))}) != nil {
-		reply.Value = ResultMore
+		result.Value = ResultMore
 	} else if last := all[len(all)-1]; last.Kind == ImportedReplies && !(&Canned{Owner: last.Owner}).personal() {
 		s.auditChange(auditReplies)
 	}
-	return reply, nil
+	return result, nil
 }
 
 // action returns the permission needed to undo the item.
-func (i *importItem) action(src Source) (Action, Object) {
+func (i *importItem) action(src ReadTx) (Action, AccessObject) {
 	if i.Kind == ImportedStaff {
-		return ManageStaff, Object{}
+		return ManageStaff, AccessObject{}
 	}
 	return WriteCanned, cannedObject(src, i.Owner)
 }
 
-func (s *state) undoImportedReply(i *importItem) Reply {
+func (s *state) undoImportedReply(i *importItem) Result {
 	canned := get[Canned](s, (&Canned{Owner: i.Owner, Name: i.Name}).key())
 	if canned == nil || string(recordHash(canned)) != string(i.Left) {
-		return Reply{}
+		return Result{}
 	}
 	canned.Text = i.Was
 	putOrRemove(s, canned, i.Was != "")
@@ -168,19 +168,19 @@ func (s *state) undoImportedReply(i *importItem) Reply {
 
 // removeImportedStaff removes a member of staff whose record hasn't changed, who has never signed
 // in, and to whom nothing refers.
-func (s *state) removeImportedStaff(i *importItem, named []string) Reply {
+func (s *state) removeImportedStaff(i *importItem, named []string) Result {
 	p := get[Staff](s, staffKey(i.Name))
 	if p == nil || string(recordHash(p)) != string(i.Left) {
-		return Reply{}
+		return Result{}
 	}
 	if slices.Contains(named, p.Account) || s.hasUsedAccount(p.Account) {
-		return Reply{}
+		return Result{}
 	}
 
-	reply := s.disableStaff(p)
+	result := s.disableStaff(p)
 	s.dropLinks(p.Account)
 	remove(s, p)
-	return reply
+	return result
 }
 
 // hasUsedAccount reports whether an account has, or had, a way to sign in, or owns anything.
@@ -188,7 +188,7 @@ func (s *state) hasUsedAccount(account string) bool {
 	return hasUsedAccount(s.tx, account)
 }
 
-func hasUsedAccount(src Source, account string) bool {
+func hasUsedAccount(src ReadTx, account string) bool {
 	own := staffKey(account)
 	keyed := Range{Prefix: string(own)}
 	indexed := Range{Index: byAccount, Prefix: string(own)}

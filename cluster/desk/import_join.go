@@ -24,10 +24,10 @@ type QuestionJoin struct {
 // joiner derives joins for an import or its undo.
 type joiner struct {
 	*state
-	who Subject // only departments into which they may import are changed
+	who AccessSubject // only departments into which they may import are changed
 }
 
-func mayJoinIn(src Source, who Subject, department string) bool {
+func mayJoinIn(src ReadTx, who AccessSubject, department string) bool {
 	return Can(who, ImportInto, loadOr(src, &Department{ID: department}).importObject())
 }
 
@@ -59,7 +59,7 @@ func (s *state) recordImported(i *Import, number uint64, c *Conversation, last b
 func (s *state) removeOrigin(number uint64) {
 	if o := get[importOrigin](s, chatKey(number)); o != nil {
 		remove(s, o)
-		joiner{s, Subject{Actor: Actor{Kind: AdminKind}}}.rejoin(o)
+		joiner{s, AccessSubject{Actor: Actor{Kind: AdminKind}}}.rejoin(o)
 	}
 }
 
@@ -82,7 +82,7 @@ func (j joiner) rejoin(o *importOrigin) {
 
 // joinableOrigins returns the conversations that a record with these refs, time and department can
 // join: those of the same library, in departments into which who may import.
-func joinableOrigins(src Source, who Subject, refs []SourceRef, at Time, department string) []*importOrigin {
+func joinableOrigins(src ReadTx, who AccessSubject, refs []SourceRef, at Time, department string) []*importOrigin {
 	return slices.DeleteFunc(sharingRef[importOrigin](src, refs, at), func(o *importOrigin) bool {
 		return o.Partial || !o.inLibraryOf(src, department) || !mayJoinIn(src, who, o.Department)
 	})

@@ -55,31 +55,31 @@ type importOrigin struct {
 	Redacted   bool `since:"9"` // redaction or erasure has removed text that its row still has
 }
 
-func (o *importOrigin) table() Table     { return "import-origin" }
-func (o *importOrigin) key() key         { return chatKey(o.Number) }
-func (o *importOrigin) entries() []Entry { return sourceEntries(o.Refs, o.Opened) }
+func (o *importOrigin) table() Table          { return "import-origin" }
+func (o *importOrigin) key() key              { return chatKey(o.Number) }
+func (o *importOrigin) entries() []IndexEntry { return sourceEntries(o.Refs, o.Opened) }
 
 // matches reports whether o, which shares a ref with c, is the same conversation.
 func (o *importOrigin) matches(kind ImportKind, c *Conversation) bool {
 	return o.Opened == c.Opened && o.Ticket == (kind == ImportedTickets)
 }
 
-func (o *importOrigin) inLibraryOf(src Source, department string) bool {
+func (o *importOrigin) inLibraryOf(src ReadTx, department string) bool {
 	library := func(department string) string { return cmp.Or(libraryOf(src, department), &Library{}).ID }
 	return o.Department == department || library(o.Department) == library(department)
 }
 
-func sourceEntries(refs []SourceRef, at Time) (out []Entry) {
+func sourceEntries(refs []SourceRef, at Time) (out []IndexEntry) {
 	for i, ref := range refs {
 		if !slices.Contains(refs[:i], ref) {
-			out = append(out, Entry{bySource, string(key("").num(uint64(ref)).num(uint64(at)))})
+			out = append(out, IndexEntry{bySource, string(key("").num(uint64(ref)).num(uint64(at)))})
 		}
 	}
 	return out
 }
 
 // sharingRef returns the records within joinWindow of a time that have any of the refs, each once.
-func sharingRef[T any, P recordPointer[T]](src Source, refs []SourceRef, at Time) (found []P) {
+func sharingRef[T any, P recordPointer[T]](src ReadTx, refs []SourceRef, at Time) (found []P) {
 	for _, ref := range refs {
 		prefix := key("").num(uint64(ref))
 		from := string(prefix.num(uint64(max(0, at.Add(-joinWindow)-1))))

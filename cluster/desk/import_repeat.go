@@ -9,7 +9,7 @@ import (
 )
 
 // FirstImportedAs returns the lowest number of a chat or ticket of c's library that was imported with
-// c's start time and all the refs of an ID, or 0. It requires the permission to import into c's department.
+// c's start time and all the refs of a DeskID, or 0. It requires the permission to import into c's department.
 func (r Reader) FirstImportedAs(kind ImportKind, c *Conversation, id []SourceRef) uint64 {
 	if len(id) == 0 || !mayJoinIn(r.src, *r.who, c.Department) {
 		return 0
@@ -30,14 +30,14 @@ func (r Reader) FirstImportedAs(kind ImportKind, c *Conversation, id []SourceRef
 }
 
 // ImportedStarts returns the start times, within a window around c's, of the chats and tickets of c's
-// library that may have an ID, in ascending order. If very many have it, it returns the first ones and those
+// library that may have a DeskID, in ascending order. If very many have it, it returns the first ones and those
 // of c's minute. It requires the permission to import into c's department.
 func (r Reader) ImportedStarts(c *Conversation, id []SourceRef, window time.Duration) (starts []Time) {
 	if len(id) == 0 || !mayJoinIn(r.src, *r.who, c.Department) {
 		return nil
 	}
 
-	prefix := key("").num(uint64(id[len(id)-1])) // the first part of an ID is often common to all
+	prefix := key("").num(uint64(id[len(id)-1])) // the first part of a DeskID is often common to all
 	collect := func(from, to Time) (complete bool) {
 		seen := 0
 		after := string(prefix.num(uint64(max(0, from-1))))
@@ -55,7 +55,7 @@ func (r Reader) ImportedStarts(c *Conversation, id []SourceRef, window time.Dura
 	}
 
 	if !collect(c.Opened.Add(-window), c.Opened.Add(window)) {
-		minute := At(c.Opened.Std().Truncate(time.Minute))
+		minute := TimeOf(c.Opened.Std().Truncate(time.Minute))
 		collect(minute, minute.Add(time.Minute))
 	}
 

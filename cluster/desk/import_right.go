@@ -8,23 +8,25 @@ import "slices"
 // departments for which the person who started it has ImportInto, such as a lead's own.
 
 // importObject returns a department's authorization object for ImportInto.
-func (d *Department) importObject() Object { return Object{Departments: d.AnsweringDepartments()} }
+func (d *Department) importObject() AccessObject {
+	return AccessObject{Departments: d.AnsweringDepartments()}
+}
 
 // ownsImport reports whether the subject may manage an import uploaded by the given account.
-func (who Subject) ownsImport(by string) bool {
-	return (by != "" && who.Kind == StaffKind && who.ID == by) || Can(who, ManageDesk, Object{})
+func (who AccessSubject) ownsImport(by string) bool {
+	return (by != "" && who.Kind == StaffKind && who.ID == by) || Can(who, ManageDesk, AccessObject{})
 }
 
 // startedBy returns the subject whose permissions limit the departments of an import.
-func (i *Import) startedBy(src Source) Subject {
+func (i *Import) startedBy(src ReadTx) AccessSubject {
 	if i.Whole || i.By == "" {
-		return Subject{Actor: Actor{Kind: AdminKind}}
+		return AccessSubject{Actor: Actor{Kind: AdminKind}}
 	}
 	return subjectOf(src, StaffActor(i.By, ""))
 }
 
 // actor returns the command's actor with their current role and departments.
-func (s *state) actor() Subject {
+func (s *state) actor() AccessSubject {
 	return subjectOf(s.tx, s.env.Actor)
 }
 
@@ -39,7 +41,7 @@ func (s *state) ownImport(id string) *Import {
 
 // recordImportStarter records whether an administrator has started an import or its undo.
 func (s *state) recordImportStarter(i *Import) {
-	i.Whole = Can(s.actor(), ManageDesk, Object{})
+	i.Whole = Can(s.actor(), ManageDesk, AccessObject{})
 }
 
 // mayImportInto reports whether an import may change conversations in a department.

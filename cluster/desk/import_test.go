@@ -20,16 +20,16 @@ type importFixture struct {
 	s *desktest.Store
 }
 
-func (f *importFixture) as(who desk.Actor, c desk.Command) (desk.Reply, error) {
+func (f *importFixture) as(who desk.Actor, c desk.Command) (desk.Result, error) {
 	f.Helper()
 	return do(f.T, f.s, desk.Request{Actor: who, Command: c})
 }
 
-func (f *importFixture) node(c desk.Command) desk.Reply {
+func (f *importFixture) node(c desk.Command) desk.Result {
 	f.Helper()
-	reply, err := f.as(desk.NodeActor("n1"), c)
+	result, err := f.as(desk.NodeActor("n1"), c)
 	must(f.T, err)
-	return reply
+	return result
 }
 
 var lead = desk.StaffActor("lena", "")
@@ -178,7 +178,7 @@ func TestImportChats(t *testing.T) {
 		t.Errorf("staff were told %q", told)
 	}
 
-	must(t, f.s.Read(func(src desk.Source) error {
+	must(t, f.s.Read(func(src desk.ReadTx) error {
 		report, err := desk.Verify(src)
 		if err == nil && len(report.Problems) > 0 {
 			t.Errorf("verify: got problems %q, want none", report.Problems)
@@ -360,7 +360,7 @@ func TestImportPermissions(t *testing.T) {
 			Departments: []desk.Field{{Name: "Maps", Value: to}},
 		}
 	}
-	refuses := func(who desk.Actor, c desk.Command, code desk.Code, field string) {
+	refuses := func(who desk.Actor, c desk.Command, code desk.ErrorCode, field string) {
 		t.Helper()
 		if _, err := f.as(who, c); !errors.Is(err, &desk.Error{Code: code, Field: field}) {
 			t.Errorf("%s by %s: %v", desk.CommandName(c), who.ID, err)

@@ -9,21 +9,21 @@ const undoConversationBatchSize = 25
 // deleted.
 type UndoImport struct{ ID string }
 
-func (x *UndoImport) apply(s *state) (Reply, error) {
-	if err := s.authorize(ImportRecords, Object{}); err != nil {
-		return Reply{}, err
+func (x *UndoImport) apply(s *state) (Result, error) {
+	if err := s.authorize(ImportRecords, AccessObject{}); err != nil {
+		return Result{}, err
 	}
 
 	i := s.ownImport(x.ID)
 	switch {
 	case i == nil, i.State == ImportDone && i.Until <= s.now:
-		return Reply{}, refuseField(NotFound, FieldImport)
+		return Result{}, refuseField(NotFound, FieldImport)
 	case i.State == ImportUndoing:
-		return Reply{}, nil
+		return Result{}, nil
 	case i.Count == 0:
 		remove(s, i)
 		s.releaseFiles(i.File)
-		return Reply{}, nil
+		return Result{}, nil
 	}
 
 	s.auditChange("earlier " + string(i.Kind))
@@ -38,10 +38,10 @@ func (x *UndoImport) apply(s *state) (Reply, error) {
 // for which the person who started the undo lacks permission.
 type ContinueUndo struct{ ID string }
 
-func (x *ContinueUndo) apply(s *state) (Reply, error) {
+func (x *ContinueUndo) apply(s *state) (Result, error) {
 	i := get[Import](s, importKey(x.ID))
 	if i == nil || i.State != ImportUndoing {
-		return Reply{}, refuseField(NotFound, FieldImport)
+		return Result{}, refuseField(NotFound, FieldImport)
 	}
 
 	for n := 0; n < undoConversationBatchSize && i.Passed < i.Count; n++ {
@@ -59,7 +59,7 @@ func (x *ContinueUndo) apply(s *state) (Reply, error) {
 
 	if i.Passed < i.Count {
 		put(s, i)
-		return Reply{Value: ResultMore}, nil
+		return Result{Value: ResultMore}, nil
 	}
 
 	if i.Done == 0 {

@@ -30,13 +30,13 @@ type RaiseLevel struct{ Level uint64 }
 // raiseBatches is how many batches of background migrations one RaiseLevel runs at most.
 const raiseBatches = 20
 
-func (x *RaiseLevel) apply(s *state) (Reply, error) {
+func (x *RaiseLevel) apply(s *state) (Result, error) {
 	from := s.meta.Level
 	if x.Level <= from {
-		return Reply{}, nil
+		return Result{}, nil
 	}
 	if !nodesSupport(s.tx, x.Level) { // one joined or was rolled back after the leader checked
-		return Reply{}, refuseField(Conflict, FieldLevel)
+		return Result{}, refuseField(Conflict, FieldLevel)
 	}
 
 	if from < Floor {
@@ -47,7 +47,7 @@ func (x *RaiseLevel) apply(s *state) (Reply, error) {
 	if from == Floor {
 		for batches := 1; s.migrateBatch(); batches++ {
 			if batches == raiseBatches {
-				return Reply{Value: ResultMore}, nil
+				return Result{Value: ResultMore}, nil
 			}
 		}
 	}
@@ -57,12 +57,12 @@ func (x *RaiseLevel) apply(s *state) (Reply, error) {
 }
 
 // nodesSupport reports whether every node has announced a feature level.
-func nodesSupport(src Source, level uint64) bool {
+func nodesSupport(src ReadTx, level uint64) bool {
 	return !slices.ContainsFunc(scan[Node](src, Range{}), func(n *Node) bool { return !n.Gone && n.Level < level })
 }
 
 // FeatureLevel returns the desk's feature level. A binary with a lower Level must not open the
 // desk.
-func FeatureLevel(src Source) uint64 {
+func FeatureLevel(src ReadTx) uint64 {
 	return loadMeta(src).Level
 }

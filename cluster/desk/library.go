@@ -46,15 +46,17 @@ const (
 // CardLife is how long after the last confirmation leads are reminded to review a library profile.
 const CardLife = 182 * 24 * time.Hour
 
-func (l *Library) table() Table   { return "library" }
-func (l *Library) key() key       { return libraryKey(l.ID) }
-func libraryKey(id string) key    { return key("").word(id) }
-func (l *Library) object() Object { return Object{Departments: append([]string{}, l.Departments...)} }
+func (l *Library) table() Table { return "library" }
+func (l *Library) key() key     { return libraryKey(l.ID) }
+func libraryKey(id string) key  { return key("").word(id) }
+func (l *Library) object() AccessObject {
+	return AccessObject{Departments: append([]string{}, l.Departments...)}
+}
 
-func (l *Library) entries() []Entry {
-	out := make([]Entry, len(l.Departments))
+func (l *Library) entries() []IndexEntry {
+	out := make([]IndexEntry, len(l.Departments))
 	for i, d := range l.Departments {
-		out[i] = Entry{byDepartment, string(key("").word(d))}
+		out[i] = IndexEntry{byDepartment, string(key("").word(d))}
 	}
 	return out
 }
@@ -62,7 +64,7 @@ func (l *Library) entries() []Entry {
 // partnersOf returns the backup departments of a library's department. They cover it while it is
 // closed and ring for its unclaimed chats, with their own staff only. Departments outside a library
 // have no partners.
-func partnersOf(src Source, d *Department) (out []*Department) {
+func partnersOf(src ReadTx, d *Department) (out []*Department) {
 	backups := backupsOf(src, d)
 	if len(backups) == 0 || libraryOf(src, d.ID) == nil {
 		return nil
@@ -110,7 +112,7 @@ func (s *state) mayKeepTicket(account string, t *Ticket) bool {
 
 // backupDepartment resolves a "#id" backup to its department, with AnsweredBy and Backups cleared.
 // It returns nil if the backup is an account.
-func backupDepartment(src Source, backup string) *Department {
+func backupDepartment(src ReadTx, backup string) *Department {
 	id, ok := strings.CutPrefix(backup, "#")
 	if !ok {
 		return nil
@@ -133,24 +135,24 @@ type SetLibrary struct {
 	Adopt   bool `since:"5"` // take over the desk-wide FAQs, saved replies and patron directory
 }
 
-func (x *SetLibrary) apply(s *state) (Reply, error) {
+func (x *SetLibrary) apply(s *state) (Result, error) {
 	l := x.Library
 	was := get[Library](s, l.key())
 	action := ManageDesk
 	if was == nil || l.Left != was.Left { // created or restored
 		l.Left = 0
 	} else if l.Name == was.Name && slices.Equal(l.Departments, was.Departments) && !x.Adopt {
-		action = RunDepartment
+		action = ManageDepartment
 	}
 
 	if err := s.authorize(action, l.object()); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if err := l.check(s); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if exceedsLimit(s, &l, "", MaxLibraries) {
-		return Reply{}, refuseField(Busy, FieldLibrary)
+		return Result{}, refuseField(Busy, FieldLibrary)
 	}
 
 	switch {
@@ -254,7 +256,7 @@ func (s *state) checkTenantScope(d *Department, changed *Library) error {
 	return nil
 }
 
-func (s *state) libraryChanged(l *Library) Reply {
+func (s *state) libraryChanged(l *Library) Result {
 	s.auditChange("library " + l.ID)
 	return s.emit(Event{
 		Kind:     LibraryChanged,
@@ -267,13 +269,13 @@ func (s *state) libraryChanged(l *Library) Reply {
 // ConfirmCard confirms that a library's profile is up to date.
 type ConfirmCard struct{ Library string }
 
-func (x *ConfirmCard) apply(s *state) (Reply, error) {
+func (x *ConfirmCard) apply(s *state) (Result, error) {
 	l := get[Library](s, libraryKey(x.Library))
 	if l == nil || l.Card == "" {
-		return Reply{}, refuseField(NotFound, FieldCard)
+		return Result{}, refuseField(NotFound, FieldCard)
 	}
-	if err := s.authorize(RunDepartment, l.object()); err != nil {
-		return Reply{}, err
+	if err := s.authorize(ManageDepartment, l.object()); err != nil {
+		return Result{}, err
 	}
 
 	l.CardConfirmed = s.now
@@ -348,7 +350,7 @@ func (r Reader) LibrariesOf(account string) ([]*Library, error) {
 
 // answeringObject returns an authorization object that covers everyone who may answer the library's
 // chats: its own staff and its backups.
-func (l *Library) answeringObject(src Source) Object {
+func (l *Library) answeringObject(src ReadTx) AccessObject {
 	o := l.object()
 	for _, id := range l.Departments {
 		d := load[Department](src, departmentKey(id))
@@ -375,7 +377,7 @@ func (r Reader) hideCard(l *Library) {
 		return
 	}
 
-	var o Object
+	var o AccessObject
 	if r.who.Kind == StaffKind { // backups matter only for staff
 		o = l.answeringObject(r.src)
 	}
@@ -386,7 +388,7 @@ func (r Reader) hideCard(l *Library) {
 
 // answersFor reports whether p may answer the chats of a department's library. It is always true
 // for a department outside any library.
-func answersFor(src Source, p *Staff, department string) bool {
+func answersFor(src ReadTx, p *Staff, department string) bool {
 	l := libraryOf(src, department)
 	return l == nil || Can(p.subject(), ReadCard, l.answeringObject(src))
 }
@@ -429,7 +431,7 @@ const maxHelpline = maxSettingLen
 // desk's; "" if there is none.
 func (r Reader) Helpline(department string) string { return helplineOf(r.src, department) }
 
-func helplineOf(src Source, department string) string {
+func helplineOf(src ReadTx, department string) string {
 	if l := libraryOf(src, department); l != nil && l.Helpline != "" {
 		return l.Helpline
 	}

@@ -22,7 +22,7 @@ func (r Reader) AnsweringLibraries(department string) (readers, partners []strin
 	}
 
 	answering := scope.answeringObject(r.src)
-	reading := withStaffDepartments(r.src, own, Object{Departments: d.AnsweringDepartments()})
+	reading := withStaffDepartments(r.src, own, AccessObject{Departments: d.AnsweringDepartments()})
 	helping := withStaffDepartments(r.src, own, answering)
 
 	for _, l := range scan[Library](r.src, Range{}) {
@@ -39,7 +39,7 @@ func (r Reader) AnsweringLibraries(department string) (readers, partners []strin
 
 // withStaffDepartments returns o.Departments, and the departments of the staff who are in o.Rung or
 // answer in a shared one of o.Departments. It skips the staff of own, which may be nil.
-func withStaffDepartments(src Source, own *Library, o Object) []string {
+func withStaffDepartments(src ReadTx, own *Library, o AccessObject) []string {
 	var staff []*Staff
 	for _, account := range o.Rung {
 		staff = append(staff, load[Staff](src, staffKey(account)))

@@ -16,7 +16,7 @@ import (
 
 // libraryOf returns the library of a department and of its chats and tickets, or nil if it has
 // none.
-func libraryOf(src Source, department string) *Library {
+func libraryOf(src ReadTx, department string) *Library {
 	return scanFirst[Library](src, Range{Index: byDepartment, Prefix: string(departmentKey(department))})
 }
 
@@ -41,7 +41,7 @@ type Border struct {
 }
 
 // borderOf returns the tenant scope of a department's patrons.
-func borderOf(src Source, department string) (b Border) {
+func borderOf(src ReadTx, department string) (b Border) {
 	b.library, b.home = homeOfDepartment(src, department)
 	if b.library == nil {
 		return b
@@ -104,7 +104,7 @@ func overlap(a, b []string) bool {
 
 // homeOfDepartment returns a department's library and the departments that are AtHome in it: its
 // own, and those in their AnsweredBy.
-func homeOfDepartment(src Source, department string) (l *Library, home []string) {
+func homeOfDepartment(src ReadTx, department string) (l *Library, home []string) {
 	l = libraryOf(src, department)
 	if l == nil {
 		return nil, nil
@@ -120,7 +120,7 @@ func homeOfDepartment(src Source, department string) (l *Library, home []string)
 
 // isPartner reports whether p is not AtHome in a department's library. Follow-up of such a person's
 // chats goes to the patron's library.
-func isPartner(src Source, p *Staff, department string) bool {
+func isPartner(src ReadTx, p *Staff, department string) bool {
 	l, home := homeOfDepartment(src, department)
 	return p != nil && Border{library: l, home: home}.OfStaff(p) != AtHome
 }
@@ -173,7 +173,7 @@ func (s *state) partnerOf(chat *Chat, account string) string {
 
 // helpingLibrary returns the library on whose behalf p helps a department's patrons. It returns nil
 // if p works for the patrons' library or for none.
-func helpingLibrary(src Source, department string, p *Staff) *Library {
+func helpingLibrary(src ReadTx, department string, p *Staff) *Library {
 	home := libraryOf(src, department)
 	if home == nil || p == nil || home.Employs(p) {
 		return nil
@@ -189,7 +189,7 @@ func helpingLibrary(src Source, department string, p *Staff) *Library {
 
 // groupOf returns the other libraries' departments in GroupSetting, in order and in the format of
 // Department.Backups. It returns nil unless the department's library is in the group itself.
-func groupOf(src Source, department string) (out []string) {
+func groupOf(src ReadTx, department string) (out []string) {
 	group := strings.Fields(settingOf(src, GroupSetting))
 	if len(group) == 0 {
 		return nil
@@ -209,13 +209,13 @@ func groupOf(src Source, department string) (out []string) {
 }
 
 // backupsOf returns a department's own backups, and those of the group after them.
-func backupsOf(src Source, d *Department) []string {
+func backupsOf(src ReadTx, d *Department) []string {
 	return slices.Concat(d.Backups, groupOf(src, d.ID))
 }
 
 // OnlyRung reports whether who's only access to a chat is being rung as another library's backup.
 // Until they claim it, they see only its department, language and wait time.
-func OnlyRung(who Subject, o Object) bool {
+func OnlyRung(who AccessSubject, o AccessObject) bool {
 	return who.Kind == StaffKind && o.Home != nil && !overlap(o.Home, who.Departments) && !Can(who, ReadChat, o)
 }
 

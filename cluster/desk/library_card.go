@@ -16,10 +16,10 @@ func (s *state) scheduleCardReminder(l *Library) {
 
 // cardDue sends the review reminder for an outdated profile and schedules the next one. It goes to
 // the library's leads or, if none has an email address, to the admins.
-func (s *state) cardDue(id string) Reply {
+func (s *state) cardDue(id string) Result {
 	l := get[Library](s, libraryKey(id))
 	if l == nil || !l.cardOutdated(s.now) {
-		return Reply{}
+		return Result{}
 	}
 
 	put(s, &Due{Kind: DueCard, Name: id, At: s.now.Add(CardLife)})

@@ -15,14 +15,14 @@ type RemoveLibrary struct {
 	To string `since:"5"` // the successor, which inherits the library's departments and data
 }
 
-func (x *RemoveLibrary) apply(s *state) (Reply, error) {
+func (x *RemoveLibrary) apply(s *state) (Result, error) {
 	l := get[Library](s, libraryKey(x.ID))
 	successor := get[Library](s, libraryKey(x.To))
 	switch {
 	case l == nil || (l.Left != 0 && x.To == ""):
-		return Reply{}, refuseField(NotFound, FieldLibrary)
+		return Result{}, refuseField(NotFound, FieldLibrary)
 	case x.To != "" && (successor == nil || successor.Left != 0 || successor.ID == l.ID):
-		return Reply{}, refuseField(Invalid, FieldTo)
+		return Result{}, refuseField(Invalid, FieldTo)
 	}
 
 	remove(s, &Due{Kind: DueCard, Name: l.ID})
@@ -128,7 +128,7 @@ type Holdings struct {
 // Holdings counts a library's data or, for "", the desk-wide FAQs, saved replies and patrons.
 // Admins only.
 func (r Reader) Holdings(library string) (h Holdings, err error) {
-	if err := r.authorize(ManageDesk, Object{}); err != nil {
+	if err := r.authorize(ManageDesk, AccessObject{}); err != nil {
 		return h, err
 	}
 

@@ -32,12 +32,12 @@ type Typing struct {
 	At   Time
 }
 
-func (x *OpenLibraryLink) apply(s *state) (reply Reply, err error) {
+func (x *OpenLibraryLink) apply(s *state) (result Result, err error) {
 	if !isPlainText(x.Node, 64) {
-		return Reply{}, refuseField(Invalid, FieldNode)
+		return Result{}, refuseField(Invalid, FieldNode)
 	}
 	if x.Term != 0 && x.Term < s.env.Term {
-		return Reply{}, refuseField(Conflict, FieldTerm)
+		return Result{}, refuseField(Conflict, FieldTerm)
 	}
 
 	was := loadOr(s.tx, &libraryLink{})
@@ -46,19 +46,19 @@ func (x *OpenLibraryLink) apply(s *state) (reply Reply, err error) {
 	if was.Node != "" || skipped {
 		link.Restored = s.now
 		for _, chat := range find[Chat](s, chatsIn(Claimed, "")) {
-			reply = reply.and(s.emitLinkRestored(chat))
+			result = result.and(s.emitLinkRestored(chat))
 		}
 	}
 
 	put(s, link)
-	return reply, nil
+	return result, nil
 }
 
 // emitLinkRestored emits LinkRestored for a chat.
-func (s *state) emitLinkRestored(chat *Chat) Reply {
+func (s *state) emitLinkRestored(chat *Chat) Result {
 	newest, answer := lastLines(s.tx, chat.Number)
 	if newest == nil {
-		return Reply{}
+		return Result{}
 	}
 
 	e := Event{Kind: LinkRestored, Chat: chat.Number, Department: chat.Department}
@@ -94,7 +94,7 @@ func (r Reader) BrokeAgain(e Event) bool {
 
 // lastLines returns a chat's newest line and newest staff line, ignoring notes and system lines.
 // Either may be nil.
-func lastLines(src Source, chat uint64) (newest, staff *Line) {
+func lastLines(src ReadTx, chat uint64) (newest, staff *Line) {
 	for l := range linesBack(src, chat) {
 		if l.Kind == NoteLine || l.From == FromSystem {
 			continue
@@ -114,10 +114,10 @@ type CloseLibraryLink struct {
 	Term uint64 `since:"5"` // as in OpenLibraryLink
 }
 
-func (x *CloseLibraryLink) apply(s *state) (Reply, error) {
+func (x *CloseLibraryLink) apply(s *state) (Result, error) {
 	l := get[libraryLink](s, (&libraryLink{}).key())
 	if l != nil && l.Node == x.Node && (l.Term == 0 || l.Term == x.Term) {
 		put(s, &libraryLink{Restored: l.Restored, Term: l.Term})
 	}
-	return Reply{}, nil
+	return Result{}, nil
 }

@@ -21,11 +21,11 @@ func TestLibraryLink(t *testing.T) {
 	ana := desk.StaffActor("ana", desktest.SessionID("ana"))
 	n0 := desk.NodeActor("n0")
 	n1 := desk.NodeActor("n1")
-	do := func(by desk.Actor, c desk.Command) desk.Reply {
+	do := func(by desk.Actor, c desk.Command) desk.Result {
 		t.Helper()
-		reply, err := s.Do(t.Context(), desk.Request{Actor: by, Command: c})
+		result, err := s.Do(t.Context(), desk.Request{Actor: by, Command: c})
 		must(t, err)
-		return reply
+		return result
 	}
 	says := func(by desk.Actor, chat uint64, text string) uint64 {
 		t.Helper()
@@ -35,7 +35,7 @@ func TestLibraryLink(t *testing.T) {
 	// told returns the lines that staff were told of since the last call, as chat:line.
 	told := func() (out []string) {
 		t.Helper()
-		must(t, s.Read(func(src desk.Source) error {
+		must(t, s.Read(func(src desk.ReadTx) error {
 			b, err := desk.EventsAfter(src, ana, desk.TopicAccount("ana"), desk.Cursor{Seq: seen}, 100)
 			for _, e := range b.Events {
 				seen = e.Seq
@@ -105,12 +105,12 @@ func TestBeginLines(t *testing.T) {
 		account, session string
 		on               bool
 	}{{"ana", "", true}, {"ana", "", true}, {"ben", "", false}, {"ben", desktest.SessionID("ben"), true}, {"lena", "", false}} {
-		reply, err := s.Do(t.Context(), desk.Request{Actor: node, Command: &desk.BeginLines{Account: tc.account, Session: tc.session}})
+		result, err := s.Do(t.Context(), desk.Request{Actor: node, Command: &desk.BeginLines{Account: tc.account, Session: tc.session}})
 		must(t, err)
 		must(t, s.View(t.Context(), desk.StaffActor(tc.account, ""), func(r desk.Reader) error {
 			l := r.FixedLines()
-			if on := l != nil && l.On; on != tc.on || (reply.Value == "lines") != on || (on && l.Asks != 1) {
-				t.Errorf("%+v: got %+v, %+v", tc, l, reply)
+			if on := l != nil && l.On; on != tc.on || (result.Value == "lines") != on || (on && l.Asks != 1) {
+				t.Errorf("%+v: got %+v, %+v", tc, l, result)
 			}
 			return nil
 		}))

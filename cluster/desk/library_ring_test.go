@@ -25,7 +25,7 @@ func (s *testStore) openNorthChat(token string) uint64 {
 // eventKindsFor lists the kinds of the chat events that an account received.
 func (s *testStore) eventKindsFor(account string) (kinds []desk.EventKind) {
 	s.t.Helper()
-	for b, err := range s.Follow(s.t.Context(), node, desk.TopicAccount(account), desk.Cursor{}) {
+	for b, err := range s.Subscribe(s.t.Context(), node, desk.TopicAccount(account), desk.Cursor{}) {
 		must(s.t, err)
 		for _, e := range b.Events {
 			if e.Chat != 0 {

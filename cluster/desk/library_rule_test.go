@@ -48,15 +48,15 @@ func TestNothingLeavesItsLibrary(t *testing.T) {
 				who = owner
 			}
 
-			reply, _ := do(t, s.Store, desk.Request{Actor: staffOf(who), Command: rapid.SampledFrom([]desk.Command{
+			result, _ := do(t, s.Store, desk.Request{Actor: staffOf(who), Command: rapid.SampledFrom([]desk.Command{
 				&desk.ClaimChat{Chat: chat}, &desk.ReleaseChat{Chat: chat}, &desk.AcceptTransfer{Chat: chat}, &desk.JoinChat{Chat: chat},
 				&desk.TransferChat{Chat: chat, To: to}, &desk.TransferChat{Chat: chat, Department: where},
 				&desk.OpenTicket{Chat: chat, Department: where, Email: "zita@patron.example"},
 				&desk.AssignTicket{Ticket: ticket, To: to}, &desk.AssignTicket{Ticket: ticket, Department: where},
 				&desk.MergeTickets{Ticket: ticket, Into: theirs}, &desk.MergeTickets{Ticket: theirs, Into: ticket},
 			}).Draw(rt, "command")})
-			if reply.Chat == chat && reply.Ticket != 0 {
-				tickets = append(tickets, reply.Ticket)
+			if result.Chat == chat && result.Ticket != 0 {
+				tickets = append(tickets, result.Ticket)
 			}
 
 			s.view(staffOf("nora"), func(r desk.Reader) {

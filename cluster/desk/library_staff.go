@@ -25,8 +25,8 @@ func (s *state) authorizeStaff(p, old *Staff) error {
 
 // colleagueObject returns the ManageColleague authorization object for a staff member in the given
 // departments. me is the acting staff member, or nil.
-func (s *state) colleagueObject(me *Staff, departments []string) Object {
-	o := Object{Elsewhere: len(departments) == 0}
+func (s *state) colleagueObject(me *Staff, departments []string) AccessObject {
+	o := AccessObject{Elsewhere: len(departments) == 0}
 	for _, l := range find[Library](s, Range{}) {
 		if me != nil && l.Employs(me) {
 			o.Departments = append(o.Departments, l.Departments...)
@@ -41,12 +41,12 @@ func (s *state) colleagueObject(me *Staff, departments []string) Object {
 
 // mayDisable reports whether who may disable p. That requires an admin, or a lead of the only
 // library that p works for.
-func mayDisable(src Source, who Subject, p *Staff) bool {
-	o := Object{Elsewhere: true}
+func mayDisable(src ReadTx, who AccessSubject, p *Staff) bool {
+	o := AccessObject{Elsewhere: true}
 	if p != nil {
 		all := slices.DeleteFunc(scan[Library](src, Range{}), func(l *Library) bool { return !l.Employs(p) })
 		if len(all) == 1 {
-			o = Object{Departments: all[0].Departments, Role: p.Role, Elsewhere: p.Account == who.ID}
+			o = AccessObject{Departments: all[0].Departments, Role: p.Role, Elsewhere: p.Account == who.ID}
 		}
 	}
 

@@ -230,28 +230,28 @@ type SetMailAccount struct {
 	Secret  []byte // sealed; empty keeps the secret, or clears it if SendsSecretElsewhere
 }
 
-func (x *SetMailAccount) apply(s *state) (Reply, error) {
+func (x *SetMailAccount) apply(s *state) (Result, error) {
 	a := x.Account
 	if err := a.check(s); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	was := get[MailAccount](s, a.key())
-	if was == nil && a.ID == ConfiguredMail && s.authorize(RunNode, Object{}) != nil {
-		return Reply{}, refuseField(Invalid, FieldID)
+	if was == nil && a.ID == ConfiguredMail && s.authorize(NodeOperations, AccessObject{}) != nil {
+		return Result{}, refuseField(Invalid, FieldID)
 	}
 
 	switch {
 	case len(x.Secret) > maxMailSecret:
-		return Reply{}, refuseField(Invalid, "secret")
+		return Result{}, refuseField(Invalid, "secret")
 	case was == nil && a.Version != 0:
-		return Reply{}, refuseField(NotFound, FieldAccount)
+		return Result{}, refuseField(NotFound, FieldAccount)
 	case was != nil && a.Version == 0:
-		return Reply{}, refuseField(Exists, FieldID)
+		return Result{}, refuseField(Exists, FieldID)
 	case was != nil && was.Version != a.Version:
-		return Reply{}, refuseField(Conflict, FieldAccount)
+		return Result{}, refuseField(Conflict, FieldAccount)
 	case was == nil && len(find[MailAccount](s, Range{})) >= MaxMailAccounts:
-		return Reply{}, refuseField(Busy, FieldAccount)
+		return Result{}, refuseField(Busy, FieldAccount)
 	}
 
 	a.Version++
@@ -271,7 +271,7 @@ func (s *state) putMailSecret(account string, sealed []byte) {
 	put(s, &MailSecret{Account: account, Sealed: sealed, At: s.now, Version: was.Version + 1})
 }
 
-func (s *state) mailAccountChanged(id string) Reply {
+func (s *state) mailAccountChanged(id string) Result {
 	return s.emit(Event{Kind: MailAccountChanged, Staff: s.staffActor(), Value: id})
 }
 
@@ -282,15 +282,15 @@ type ConfirmMailbox struct {
 	Version uint64
 }
 
-func (x *ConfirmMailbox) apply(s *state) (Reply, error) {
+func (x *ConfirmMailbox) apply(s *state) (Result, error) {
 	a := get[MailAccount](s, key(x.Account))
 	switch {
 	case a == nil:
-		return Reply{}, refuseField(NotFound, FieldAccount)
+		return Result{}, refuseField(NotFound, FieldAccount)
 	case a.Version != x.Version:
-		return Reply{}, refuseField(Conflict, FieldAccount)
+		return Result{}, refuseField(Conflict, FieldAccount)
 	case !a.Unconfirmed():
-		return Reply{}, nil
+		return Result{}, nil
 	}
 
 	a.Confirmed = true
@@ -303,10 +303,10 @@ func (x *ConfirmMailbox) apply(s *state) (Reply, error) {
 // RemoveMailAccount removes a mail account and its secret. Its queued emails use another account.
 type RemoveMailAccount struct{ ID string }
 
-func (x *RemoveMailAccount) apply(s *state) (Reply, error) {
+func (x *RemoveMailAccount) apply(s *state) (Result, error) {
 	a := get[MailAccount](s, key(x.ID))
 	if a == nil {
-		return Reply{}, refuseField(NotFound, FieldAccount)
+		return Result{}, refuseField(NotFound, FieldAccount)
 	}
 
 	remove(s, a)
@@ -326,15 +326,15 @@ type SetMailSecret struct {
 	Secret   []byte // sealed
 }
 
-func (x *SetMailSecret) apply(s *state) (Reply, error) {
+func (x *SetMailSecret) apply(s *state) (Result, error) {
 	if get[MailAccount](s, key(x.Account)) == nil {
-		return Reply{}, refuseField(NotFound, FieldAccount)
+		return Result{}, refuseField(NotFound, FieldAccount)
 	}
 	if len(x.Secret) == 0 || len(x.Secret) > maxMailSecret {
-		return Reply{}, refuseField(Invalid, "secret")
+		return Result{}, refuseField(Invalid, "secret")
 	}
 	if was := get[MailSecret](s, key(x.Account)); x.Replaces != 0 && (was == nil || was.Version != x.Replaces) {
-		return Reply{}, refuseField(Conflict, "secret")
+		return Result{}, refuseField(Conflict, "secret")
 	}
 
 	s.putMailSecret(x.Account, x.Secret)
@@ -357,7 +357,7 @@ func (r Reader) MailAccount(id string) (*MailAccount, error) {
 // MailSecret returns the password or the tokens of an account, sealed; NotFound if it has none yet.
 // Nodes only.
 func (r Reader) MailSecret(account string) (*MailSecret, error) {
-	return readOneAuthorized[MailSecret](r, RunNode, key(account), "secret")
+	return readOneAuthorized[MailSecret](r, NodeOperations, key(account), "secret")
 }
 
 // MailProvider is an email provider whose servers are known.

@@ -10,7 +10,7 @@ type MailScope []string
 
 // mailScope returns the scope of a department's email to patrons. The departments outside all libraries
 // count as one library.
-func mailScope(src Source, department string) MailScope {
+func mailScope(src ReadTx, department string) MailScope {
 	libraries := librariesWithDepartments(src)
 	if len(libraries) < 2 {
 		return nil

@@ -27,7 +27,7 @@ func TestMailAccounts(t *testing.T) {
 		_, err := s.Do(t.Context(), desk.Request{Actor: by, Command: c})
 		return err
 	}
-	refused := func(err error, code desk.Code, field string) {
+	refused := func(err error, code desk.ErrorCode, field string) {
 		t.Helper()
 		if !errors.Is(err, &desk.Error{Code: code, Field: field}) {
 			t.Errorf("got %v, want %s: %s", err, code, field)
@@ -94,7 +94,7 @@ func TestMailAccounts(t *testing.T) {
 		must(t, do(node, &x))
 	}
 	var told []uint64
-	for b, err := range s.Follow(t.Context(), node, desk.TopicAccount("rosa"), desk.Cursor{}) {
+	for b, err := range s.Subscribe(t.Context(), node, desk.TopicAccount("rosa"), desk.Cursor{}) {
 		must(t, err)
 		for _, e := range b.Events {
 			if e.Kind == desk.MailAccountProblem && slices.Equal(e.Audience.Staff, []string{"rosa"}) {

@@ -11,7 +11,7 @@ import (
 )
 
 // writeWith ingests an email that has an OtherAddress.
-func (s *testStore) writeWith(from string, other desk.OtherAddress) desk.Reply {
+func (s *testStore) writeWith(from string, other desk.OtherAddress) desk.Result {
 	s.t.Helper()
 	s.mail++
 	return s.do(node, &desk.IngestMail{

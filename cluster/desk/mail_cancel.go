@@ -4,7 +4,7 @@ package desk
 
 import "slices"
 
-// ResultMailCancelled is the Reply.Value of SetTicketRequester if it stopped a reply to the old address.
+// ResultMailCancelled is the Result.Value of SetTicketRequester if it stopped a reply to the old address.
 const ResultMailCancelled = "mail-cancelled"
 
 // Values of MailOut.LastError for a cancelled email. They are stored, so they must not change.
@@ -49,9 +49,9 @@ func (s *state) failUnsentReply(e *TicketEntry, address, why string) {
 }
 
 // cancelMailTo stops the emails to t's former address, also in the patron's tickets that were merged into t.
-func (s *state) cancelMailTo(t *Ticket, old string) (reply Reply) {
+func (s *state) cancelMailTo(t *Ticket, old string) (result Result) {
 	if sameAddress(t.Email, old) {
-		return reply
+		return result
 	}
 
 	for _, part := range s.withOwnMerged(t) {
@@ -67,11 +67,11 @@ func (s *state) cancelMailTo(t *Ticket, old string) (reply Reply) {
 		for _, m := range find[MailOut](s, Range{Index: byChat, Prefix: string(part.key())}) {
 			forPatron := m.Purpose == MailAnswer || m.Purpose == MailAck
 			if forPatron && containsAddress(m.To, old) && !m.isFinal() && m.State != OutDoubtful {
-				reply = reply.and(s.cancelMail(m, addressChangedReason))
+				result = result.and(s.cancelMail(m, addressChangedReason))
 			}
 		}
 	}
-	return reply
+	return result
 }
 
 // cancelLettersTo stops a chat's unsent letters to an address. They are deleted, because a stored letter
@@ -101,7 +101,7 @@ func (s *state) withOwnMerged(t *Ticket) []*Ticket {
 }
 
 // cancelMail ends the delivery of an email. It fails, or becomes doubtful if the server may have it.
-func (s *state) cancelMail(m *MailOut, why string) Reply {
+func (s *state) cancelMail(m *MailOut, why string) Result {
 	outcome := OutDoubtful
 	what := mailDoubtful
 	if m.isUnsent() {
@@ -115,14 +115,14 @@ func (s *state) cancelMail(m *MailOut, why string) Reply {
 		m.State = outcome
 		s.putMail(m)
 		s.clearResendCount(m.ID)
-		return Reply{}
+		return Result{}
 	}
 
 	s.setMailState(m, outcome)
 	if m.Purpose != MailAnswer {
-		return Reply{Seq: s.meta.Seq}
+		return Result{Seq: s.meta.Seq}
 	}
 
 	s.mailUndelivered(m, what, m.LastError, m.To, nil)
-	return Reply{Seq: s.meta.Seq, Value: ResultMailCancelled}
+	return Result{Seq: s.meta.Seq, Value: ResultMailCancelled}
 }

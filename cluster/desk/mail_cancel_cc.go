@@ -7,7 +7,7 @@ import (
 	"slices"
 )
 
-// ResultCcCancelled is the Reply.Value of SetTicketRequester if all that it stopped were copies to
+// ResultCcCancelled is the Result.Value of SetTicketRequester if all that it stopped were copies to
 // addresses that it removed from Cc.
 const ResultCcCancelled = "cc-cancelled"
 

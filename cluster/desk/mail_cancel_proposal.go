@@ -29,13 +29,13 @@ func (s *state) stopRepliesForProposal(t *Ticket) {
 
 // stopsChatReplies reports whether a chat's ticket has a proposal, and accepting it would resend the chat's
 // replies. Those were written for the guest who corrected the address, so any proposal stops them.
-func stopsChatReplies(src Source, chat *Chat) bool {
+func stopsChatReplies(src ReadTx, chat *Chat) bool {
 	t := ticketOf(src, chat.Number)
 	return t != nil && proposedAddress(src, t) != "" && chatControls(src, t, t.Email)
 }
 
 // stopChatReply fails the email of a chat reply that was just added to its ticket.
-func (s *state) stopChatReply(added Reply) {
+func (s *state) stopChatReply(added Result) {
 	if e := get[TicketEntry](s, entryKey(added.Ticket, added.Entry)); e != nil && e.followsRequester() {
 		s.failUnsentReply(e, e.Recipients[0], addressProposedReason)
 	}

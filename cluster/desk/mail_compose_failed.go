@@ -12,26 +12,26 @@ type FailComposition struct {
 	Why    string
 }
 
-func (x *FailComposition) apply(s *state) (Reply, error) {
+func (x *FailComposition) apply(s *state) (Result, error) {
 	if err := firstError(checkShort(x.From, "from", 320), checkShort(x.Why, FieldWhy, maxMailErrorLen)); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	e := get[TicketEntry](s, entryKey(x.Ticket, x.Entry))
 	if e == nil {
-		return Reply{}, refuseField(NotFound, FieldEntry)
+		return Result{}, refuseField(NotFound, FieldEntry)
 	}
 	if m := mailToRevise(s.tx, e); m != nil {
 		return s.failMail(m, x.Why, false), nil
 	}
 	if e.Mail != OutWanted {
-		return Reply{}, refuseField(Over, FieldEntry)
+		return Result{}, refuseField(Ended, FieldEntry)
 	}
 
 	m := s.queueEnvelope(e, x.From, x.Why)
-	reply := s.setMailState(m, OutFailed)
+	result := s.setMailState(m, OutFailed)
 	s.mailUndelivered(m, mailFailed, x.Why, m.To, nil)
-	return reply, nil
+	return result, nil
 }
 
 // queueEnvelope gives an entry an email without content, which the caller must then fail.

@@ -81,16 +81,16 @@ func (x *IngestMail) namesOtherPatron(e *TicketEntry) bool {
 
 // addCopy stores a duplicate email with the first copy's entry. If the first came through a list or
 // was unauthenticated, a more trustworthy copy upgrades the entry.
-func (s *state) addCopy(x *IngestMail, e *TicketEntry) Reply {
+func (s *state) addCopy(x *IngestMail, e *TicketEntry) Result {
 	if x.Blob != "" && !e.OriginalGone && len(e.Variants) < maxVariants {
 		e.Variants = append(e.Variants, x.Blob)
 		put(s, e)
 	}
 
-	reply := Reply{Ticket: e.Ticket, Entry: e.N, Value: ResultVariant}
+	result := Result{Ticket: e.Ticket, Entry: e.N, Value: ResultVariant}
 	own := s.loadTicket(e.Ticket)
 	if own == nil {
-		return reply
+		return result
 	}
 
 	cameHereBefore := get[mailID](s, mailIDKey(x.MessageID, x.Group)) != nil
@@ -101,7 +101,7 @@ func (s *state) addCopy(x *IngestMail, e *TicketEntry) Reply {
 	if elsewhere {
 		s.addSystemEntry(own, SentToOtherDepartment, x.Department, 0)
 	}
-	return reply
+	return result
 }
 
 // isInDepartment reports whether a ticket is now in the department that receives the email addressed to

@@ -52,7 +52,7 @@ func TestCopiesAreOneTicket(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newTestStore(t)
-			var got [2]desk.Reply
+			var got [2]desk.Result
 			for i, x := range []desk.IngestMail{tc.first, tc.second} {
 				x.Department, x.BodyHash, x.DedupeKey = x.Group, strings.ReplaceAll(x.Text, "\n", " "), fmt.Sprint(i)
 				got[i] = s.do(node, &x)
@@ -145,8 +145,8 @@ func TestCopyOfHeldMailInAFullTicket(t *testing.T) {
 	proven := doubted
 	proven.DedupeKey = "3"
 	proven.Auth = desk.AuthPass
-	if reply := s.do(node, &proven); reply.Value != "variant" {
-		t.Errorf("the copy is taken as %q", reply.Value)
+	if result := s.do(node, &proven); result.Value != "variant" {
+		t.Errorf("the copy is taken as %q", result.Value)
 	}
 	s.view(node, func(r desk.Reader) {
 		if e := must1(r.Entry(ticket, entry)); e.Held != desk.HeldUnverified {

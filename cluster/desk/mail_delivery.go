@@ -56,7 +56,7 @@ func (m *MailOut) Delivery() MailState {
 // Delivery is MailOut.Delivery for the message of a ticket entry.
 func (r Reader) Delivery(e *TicketEntry) MailState { return deliveryOf(r.src, e) }
 
-func deliveryOf(src Source, e *TicketEntry) MailState {
+func deliveryOf(src ReadTx, e *TicketEntry) MailState {
 	if e.Mail != OutSent && e.Mail != OutFailed {
 		return e.Mail
 	}
@@ -70,7 +70,7 @@ func deliveryOf(src Source, e *TicketEntry) MailState {
 func (r Reader) CanResend(e *TicketEntry) bool { return canResend(r.src, e) }
 
 // canResend is false for an undone reply, whose files have returned to the draft.
-func canResend(src Source, e *TicketEntry) bool {
+func canResend(src ReadTx, e *TicketEntry) bool {
 	if e.Mail == OutUndone {
 		return false
 	}
@@ -109,7 +109,7 @@ func (r Reader) Undeliverable(t *Ticket) []string {
 // MailFailures counts the messages queued since a time that were given up or captured and not
 // resent, among the newest MaxCountedMails. Nodes only.
 func (r Reader) MailFailures(since Time) (n int) {
-	for _, m := range scanAuthorized[MailOut](r, RunNode, Range{Desc: true, Limit: MaxCountedMails}) {
+	for _, m := range scanAuthorized[MailOut](r, NodeOperations, Range{Desc: true, Limit: MaxCountedMails}) {
 		failed := m.State == OutFailed || m.State == OutDoubtful || m.Delivery() == OutCaptured
 		expected := m.expiresQuietly() && m.Delivery() == OutExpired
 		if !failed || expected || m.QueuedAt < since {

@@ -41,19 +41,19 @@ func (s *state) countDoubtfulSend(m *MailOut) bool {
 func (s *state) clearResendCount(mail uint64) { remove(s, &mailDoubt{Mail: mail}) }
 
 // markDoubtful sets an email to OutDoubtful and reports that in its ticket.
-func (s *state) markDoubtful(m *MailOut) Reply {
-	reply := s.setMailState(m, OutDoubtful)
+func (s *state) markDoubtful(m *MailOut) Result {
+	result := s.setMailState(m, OutDoubtful)
 	s.mailUndelivered(m, mailDoubtful, m.LastError, m.To, nil)
-	return reply
+	return result
 }
 
 // ConfirmMail records that an OutDoubtful email did arrive. The alternative is ResendEntry.
 type ConfirmMail struct{ Ticket, Entry uint64 }
 
-func (x *ConfirmMail) apply(s *state) (Reply, error) {
+func (x *ConfirmMail) apply(s *state) (Result, error) {
 	t, e, err := s.entry(x.Ticket, x.Entry)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	if text := get[SMSOut](s, e.key()); text != nil && text.State == OutDoubtful {
@@ -63,7 +63,7 @@ func (x *ConfirmMail) apply(s *state) (Reply, error) {
 	m := s.mailOut(e.MailID)
 	copiedByErasure := e.MailID == 0 && len(e.Recipients) > 0
 	if e.Mail != OutDoubtful || (m == nil && !copiedByErasure) {
-		return Reply{}, refuseField(Conflict, FieldEntry)
+		return Result{}, refuseField(Conflict, FieldEntry)
 	}
 
 	if copiedByErasure {
@@ -78,7 +78,7 @@ func (x *ConfirmMail) apply(s *state) (Reply, error) {
 		s.restoreAnswer(e)
 	}
 
-	reply := s.addSystemEntry(t, "mail-arrived", "", e.MailID)
-	reply.Entry = e.N
-	return reply, nil
+	result := s.addSystemEntry(t, "mail-arrived", "", e.MailID)
+	result.Entry = e.N
+	return result, nil
 }

@@ -62,16 +62,16 @@ func (s *state) releaseAllMail(t *Ticket) {
 // nothing else in it is closed.
 type DismissEntry struct{ Ticket, Entry uint64 }
 
-func (x *DismissEntry) apply(s *state) (Reply, error) {
+func (x *DismissEntry) apply(s *state) (Result, error) {
 	t, e, err := s.entry(x.Ticket, x.Entry)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if e.Held == HeldDismissed {
-		return Reply{Ticket: t.Number, Entry: e.N}, nil
+		return Result{Ticket: t.Number, Entry: e.N}, nil
 	}
 	if e.Held == NotHeld {
-		return Reply{}, refuseField(Conflict, FieldEntry)
+		return Result{}, refuseField(Conflict, FieldEntry)
 	}
 
 	e.Held = HeldDismissed
@@ -82,9 +82,9 @@ func (x *DismissEntry) apply(s *state) (Reply, error) {
 	}
 	s.updateState(t)
 
-	reply := s.saveTicket(t, ValueDismissed, "")
-	reply.Entry = e.N
-	return reply, nil
+	result := s.saveTicket(t, ValueDismissed, "")
+	result.Entry = e.N
+	return result, nil
 }
 
 // hasOnlyHeldMail reports whether a ticket was opened by a held email, and has no question or reply.

@@ -250,8 +250,8 @@ func (x *IngestMail) check() error {
 	)
 }
 
-func (x *IngestMail) apply(s *state) (Reply, error) {
-	return x.receiveOnce(s, func() Reply {
+func (x *IngestMail) apply(s *state) (Result, error) {
+	return x.receiveOnce(s, func() Result {
 		switch {
 		case x.Kind == MailOwn, isDigestID(s.tx, x.MessageID): // a team alias may include the desk
 			return s.receiveOwnCopy(x)
@@ -263,17 +263,17 @@ func (x *IngestMail) apply(s *state) (Reply, error) {
 }
 
 // receiveOnce calls receive unless the mail was received before, and records the outcome.
-func (x *IngestMail) receiveOnce(s *state, receive func() Reply) (Reply, error) {
+func (x *IngestMail) receiveOnce(s *state, receive func() Result) (Result, error) {
 	if err := x.check(); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	in := &MailIn{Group: x.Group, Dedupe: x.DedupeKey}
 	if known := get[MailIn](s, in.key()); known != nil {
-		return Reply{Ticket: known.Ticket, Entry: known.Entry, Value: known.Outcome, Again: true}, nil
+		return Result{Ticket: known.Ticket, Entry: known.Entry, Value: known.Outcome, Replayed: true}, nil
 	}
 	if get[Department](s, departmentKey(x.Department)) == nil {
-		return Reply{}, refuseField(NotFound, FieldDepartment)
+		return Result{}, refuseField(NotFound, FieldDepartment)
 	}
 
 	in.Mailbox = x.Mailbox
@@ -284,15 +284,15 @@ func (x *IngestMail) receiveOnce(s *state, receive func() Reply) (Reply, error) 
 	s.revokeAnsweredLinks(x)
 	s.queuePolicy = x.queuePolicy(s.tx)
 	before := s.meta.Seq
-	reply := receive()
+	result := receive()
 	s.settleRedactedQuote(x, before)
 
-	in.Ticket = reply.Ticket
-	in.Entry = reply.Entry
-	in.Outcome = reply.Value
+	in.Ticket = result.Ticket
+	in.Entry = result.Entry
+	in.Outcome = result.Value
 	put(s, in)
 	s.recordMailActivity(true)
-	return reply, nil
+	return result, nil
 }
 
 // MailIn is the permanent deduplication record of a received email, with its outcome. It holds none
@@ -328,4 +328,4 @@ func mailIDKey(id, group string) key { return key("").word(id).word(group) }
 func (m *mailID) table() Table       { return mailIDTable }
 func (m *mailID) key() key           { return mailIDKey(m.MessageID, m.Group) }
 
-func (m *mailID) entries() []Entry { return []Entry{{byChat, string(ticketKey(m.Ticket))}} }
+func (m *mailID) entries() []IndexEntry { return []IndexEntry{{byChat, string(ticketKey(m.Ticket))}} }

@@ -46,19 +46,19 @@ type QueueNotice struct {
 	Deadline  Time   `since:"6"` // see Letter.Deadline
 }
 
-func (x *QueueNotice) apply(s *state) (Reply, error) {
+func (x *QueueNotice) apply(s *state) (Result, error) {
 	switch {
 	case !isPlainText(x.To, 254):
-		return Reply{}, refuseField(Invalid, FieldTo)
+		return Result{}, refuseField(Invalid, FieldTo)
 	case checkShort(x.From, "from", 320) != nil:
-		return Reply{}, refuseField(Invalid, "from")
+		return Result{}, refuseField(Invalid, "from")
 	case !isPlainText(x.MessageID, maxMessageID):
-		return Reply{}, refuseField(Invalid, "message_id")
+		return Result{}, refuseField(Invalid, "message_id")
 	case len(x.Body) == 0 || len(x.Body) > MaxMail:
-		return Reply{}, refuseField(Invalid, "body")
+		return Result{}, refuseField(Invalid, "body")
 	}
 	if chat := get[Chat](s, chatKey(x.Chat)); chat != nil && chat.Erased() {
-		return Reply{}, refuseErased()
+		return Result{}, refuseErased()
 	}
 
 	m := s.queueMail(MailOut{
@@ -69,7 +69,7 @@ func (x *QueueNotice) apply(s *state) (Reply, error) {
 }
 
 // notificationByID returns the notice or staff notification with a Message-ID, or nil.
-func notificationByID(src Source, messageID string) *MailOut {
+func notificationByID(src ReadTx, messageID string) *MailOut {
 	m := scanFirst[MailOut](src, Range{Index: byMessage, Prefix: string(key("").word(messageID))})
 	if m == nil || (m.Purpose != MailNotice && m.Purpose != MailStaff) {
 		return nil
@@ -78,7 +78,7 @@ func notificationByID(src Source, messageID string) *MailOut {
 }
 
 // lettersOf lists the transcript links and verification codes that were mailed for a chat.
-func lettersOf(src Source, chat uint64) []*MailOut {
+func lettersOf(src ReadTx, chat uint64) []*MailOut {
 	return scan[MailOut](src, Range{Index: byChat, Prefix: string(chatKey(chat))})
 }
 
@@ -86,7 +86,7 @@ func lettersOf(src Source, chat uint64) []*MailOut {
 // ticket or, for a notice, ManageStaff.
 func (r Reader) mayReadMail(m *MailOut) bool {
 	if m.Purpose == MailNotice {
-		return Can(*r.who, ManageStaff, Object{})
+		return Can(*r.who, ManageStaff, AccessObject{})
 	}
 	t := load[Ticket](r.src, ticketKey(m.Ticket))
 	return t != nil && r.canReadTicket(t)

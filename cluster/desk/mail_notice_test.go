@@ -30,7 +30,7 @@ func TestNotice(t *testing.T) {
 	}
 
 	node := desk.NodeActor("n0")
-	do := func(by desk.Actor, c desk.Command) (desk.Reply, error) {
+	do := func(by desk.Actor, c desk.Command) (desk.Result, error) {
 		return s.Do(t.Context(), desk.Request{Actor: by, Command: c})
 	}
 
@@ -38,7 +38,7 @@ func TestNotice(t *testing.T) {
 		t.Errorf("a notice by a member of staff: %v", err)
 	}
 
-	key := desk.Key{Kind: desk.KeyAdmin, Principal: "letters", ID: "1"}
+	key := desk.IdempotencyKey{Kind: desk.KeyAdmin, Principal: "letters", ID: "1"}
 	answered := func(by desk.Actor) (known bool, err error) {
 		err = s.View(t.Context(), by, func(rd desk.Reader) error {
 			known = rd.Applied(key)

@@ -42,32 +42,32 @@ const mailOutTable Table = "mail-out"
 func (m *MailOut) table() Table { return mailOutTable }
 func (m *MailOut) key() key     { return key("").num(m.ID) }
 
-func (m *MailOut) entries() []Entry {
-	out := []Entry{{byChat, string(key("").num(m.Ticket).num(m.ID))}}
+func (m *MailOut) entries() []IndexEntry {
+	out := []IndexEntry{{byChat, string(key("").num(m.Ticket).num(m.ID))}}
 	if m.Chat != 0 { // chats and tickets share one sequence of numbers
-		out = append(out, Entry{byChat, string(chatKey(m.Chat).num(m.ID))})
+		out = append(out, IndexEntry{byChat, string(chatKey(m.Chat).num(m.ID))})
 	}
 	for _, n := range m.Tickets {
-		out = append(out, Entry{byChat, string(ticketKey(n).num(m.ID))})
+		out = append(out, IndexEntry{byChat, string(ticketKey(n).num(m.ID))})
 	}
 
 	switch {
 	case m.State == OutClaimed, m.State == OutDot, m.State == OutUnsure, m.awaitsRevision():
-		out = append(out, Entry{byState, string(key("").num(m.ID))})
+		out = append(out, IndexEntry{byState, string(key("").num(m.ID))})
 	case m.State == OutQueued, m.State == OutDeferred:
-		out = append(out, Entry{byTime, string(key("").num(uint64(max(m.HoldUntil, m.NotBefore))).num(m.ID))})
+		out = append(out, IndexEntry{byTime, string(key("").num(uint64(max(m.HoldUntil, m.NotBefore))).num(m.ID))})
 	}
 
 	out = append(out, expiry(m.expires())...)
 	if m.Blob != "" {
 		out = append(out, hashEntry(m.Blob))
 	}
-	return append(out, Entry{byMessage, string(key("").word(m.MessageID))})
+	return append(out, IndexEntry{byMessage, string(key("").word(m.MessageID))})
 }
 
 // reply is the reply to a command about the mail: its Value is the mail's state.
-func (m *MailOut) reply() Reply {
-	return Reply{Ticket: m.Ticket, Entry: m.Entry, Mail: m.ID, Value: string(m.State)}
+func (m *MailOut) reply() Result {
+	return Result{Ticket: m.Ticket, Entry: m.Entry, Mail: m.ID, Value: string(m.State)}
 }
 
 func (s *state) mailOut(id uint64) *MailOut {
@@ -82,7 +82,7 @@ func (m *MailOut) isFinal() bool {
 	return m.State == OutSent || m.State == OutFailed || m.State == OutUndone
 }
 
-// queueMail assigns an ID to a new email and adds it to the outbox.
+// queueMail assigns a DeskID to a new email and adds it to the outbox.
 func (s *state) queueMail(m MailOut) *MailOut {
 	s.meta.Mail++
 	m.ID = s.meta.Mail
@@ -100,7 +100,7 @@ func (s *state) removeMail(m *MailOut) {
 
 // ComposeMail queues the rendered email for an entry in state OutWanted. The leader's bridge
 // proposes it separately, because the email contains the entry's number, which is known only after
-// commit. It is idempotent: a repeat returns the same Reply.Mail. It also supplies the new content of an
+// commit. It is idempotent: a repeat returns the same Result.Mail. It also supplies the new content of an
 // email that was redacted before it had reached all its recipients.
 type ComposeMail struct {
 	Ticket    uint64
@@ -118,36 +118,36 @@ type ComposeMail struct {
 
 func (x *ComposeMail) fileHashes() []string { return []string{x.Blob} }
 
-func (x *ComposeMail) apply(s *state) (Reply, error) {
+func (x *ComposeMail) apply(s *state) (Result, error) {
 	switch {
 	case !isPlainText(x.MessageID, maxMessageID):
-		return Reply{}, refuseField(Invalid, "message_id")
+		return Result{}, refuseField(Invalid, "message_id")
 	case len(x.Body) > MaxMail || (len(x.Body) == 0) == (x.Blob == "") || checkShort(x.Blob, "blob", 64) != nil:
-		return Reply{}, refuseField(Invalid, "body")
+		return Result{}, refuseField(Invalid, "body")
 	case checkShort(x.From, "from", 320) != nil:
-		return Reply{}, refuseField(Invalid, "from")
+		return Result{}, refuseField(Invalid, "from")
 	}
 
 	t := get[Ticket](s, ticketKey(x.Ticket))
 	e := get[TicketEntry](s, entryKey(x.Ticket, x.Entry))
 	if t == nil || e == nil {
-		return Reply{}, refuseField(NotFound, FieldEntry)
+		return Result{}, refuseField(NotFound, FieldEntry)
 	}
 
 	m := mailToRevise(s.tx, e)
 	if e.Mail != OutWanted && m == nil {
 		if e.MailID == 0 {
-			return Reply{}, refuseField(Over, FieldEntry)
+			return Result{}, refuseField(Ended, FieldEntry)
 		}
-		return Reply{Ticket: x.Ticket, Entry: x.Entry, Mail: e.MailID, Value: string(e.Mail)}, nil
+		return Result{Ticket: x.Ticket, Entry: x.Entry, Mail: e.MailID, Value: string(e.Mail)}, nil
 	}
 
 	if x.Seq != 0 && redactedSince(s.tx, x.Ticket, x.Seq) {
-		return Reply{}, refuseField(Conflict, FieldEntry)
+		return Result{}, refuseField(Conflict, FieldEntry)
 	}
 
 	if x.Seq != 0 && changedSince(s.tx, x.Ticket, x.Seq, ValueRequester) {
-		return Reply{}, refuseField(Conflict, FieldEntry)
+		return Result{}, refuseField(Conflict, FieldEntry)
 	}
 
 	if m != nil {

@@ -12,7 +12,7 @@ func TestReaddressedReplyHasNoRemarkAtLevel16(t *testing.T) {
 	for level, want := range map[uint64]uint64{16: 0, 17: 1} {
 		s := newStoreAtLevel(t, level)
 		n := s.receiveMail("bea@patron.test", desk.AuthPass, nil).Ticket
-		reply := s.do(node, &desk.IngestMail{
+		result := s.do(node, &desk.IngestMail{
 			Group: "digital", Department: "digital", DedupeKey: "reply", From: "bea@patron.test", Text: "More",
 			Kind: desk.MailHuman, Auth: desk.AuthPass, Candidates: []desk.MailCandidate{{Kind: desk.ByOwnID, Ticket: n}},
 		})
@@ -20,7 +20,7 @@ func TestReaddressedReplyHasNoRemarkAtLevel16(t *testing.T) {
 
 		s.view(byAdmin, func(r desk.Reader) {
 			var remarks uint64
-			for _, e := range must1(r.Entries(n, reply.Entry, 0)) {
+			for _, e := range must1(r.Entries(n, result.Entry, 0)) {
 				if e.What == desk.SentToOtherDepartment {
 					remarks++
 				}
@@ -38,9 +38,9 @@ func TestReplyToDepartmentLeftBeforeLevel17HasNoRemark(t *testing.T) {
 	s.do(byAdmin, &desk.AssignTicket{Ticket: n, Department: "digital"})
 	s.do(byAdmin, &desk.RaiseLevel{Level: desk.Level})
 
-	reply := s.receiveMail("bea@patron.test", desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByOwnID, Ticket: n})
+	result := s.receiveMail("bea@patron.test", desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByOwnID, Ticket: n})
 	s.view(byAdmin, func(r desk.Reader) {
-		if got := must1(r.Entries(n, reply.Entry, 0)); len(got) > 0 {
+		if got := must1(r.Entries(n, result.Entry, 0)); len(got) > 0 {
 			t.Errorf("got %+v after the reply, want nothing", got[0])
 		}
 	})

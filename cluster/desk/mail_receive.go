@@ -10,7 +10,7 @@ import (
 
 // receiveMail files an ordinary email as the first of these that applies: a duplicate, a
 // colleague's reply, a message in an existing ticket, a repeated question, or a new ticket.
-func (s *state) receiveMail(x *IngestMail) Reply {
+func (s *state) receiveMail(x *IngestMail) Result {
 	if first := s.firstCopy(x); first != nil {
 		return s.addCopy(x, first)
 	}
@@ -27,19 +27,19 @@ func (s *state) receiveMail(x *IngestMail) Reply {
 
 	if m.ticket != nil {
 		elsewhere := s.sentElsewhere(x, m.ticket)
-		reply, filed := s.holdOnParent(x, m.ticket)
+		result, filed := s.holdOnParent(x, m.ticket)
 		if !filed {
-			reply, filed = s.joinTicket(x, m, flood)
+			result, filed = s.joinTicket(x, m, flood)
 		}
 
 		if filed {
-			if reply.Value == ResultHeld && !flood {
-				s.notifyOfHeldMail(x, reply.Ticket)
+			if result.Value == ResultHeld && !flood {
+				s.notifyOfHeldMail(x, result.Ticket)
 			}
-			if elsewhere && reply.Value != ResultNote {
-				reply.Seq = s.addSystemEntry(s.loadTicket(reply.Ticket), SentToOtherDepartment, x.Department, 0).Seq
+			if elsewhere && result.Value != ResultNote {
+				result.Seq = s.addSystemEntry(s.loadTicket(result.Ticket), SentToOtherDepartment, x.Department, 0).Seq
 			}
-			return reply
+			return result
 		}
 		m.links = append(m.links, m.ticket.Number)
 		if s.staysArchived(m.ticket) { // the new ticket goes to that department's successor
@@ -63,7 +63,7 @@ func (s *state) mayCollect(ticket uint64, department string) bool {
 // receiveColleague files an email that staff sent to a patron from one of the desk's mailboxes with
 // a mail client. It counts as a reply, so the ticket becomes pending. If it matches no ticket, one
 // is opened for its recipient.
-func (s *state) receiveColleague(x *IngestMail, m ticketMatch) Reply {
+func (s *state) receiveColleague(x *IngestMail, m ticketMatch) Result {
 	e := x.entry()
 	e.From = FromStaff
 	if x.Auth.suspect() {
@@ -111,7 +111,7 @@ func (s *state) receiveColleague(x *IngestMail, m ticketMatch) Reply {
 // joinTicket adds an email to its matched ticket: as a colleague's note, held for review, or as a
 // participant's message. It returns false for an unknown sender with only a weak match, and for a
 // person's email to a ticket that cannot be reopened.
-func (s *state) joinTicket(x *IngestMail, m ticketMatch, flood bool) (reply Reply, joined bool) {
+func (s *state) joinTicket(x *IngestMail, m ticketMatch, flood bool) (result Result, joined bool) {
 	t := m.ticket
 	own := s.ownTicketIn(m, x.From)
 	e := x.entry()
@@ -121,7 +121,7 @@ func (s *state) joinTicket(x *IngestMail, m ticketMatch, flood bool) (reply Repl
 
 	switch {
 	case stranger && !m.kind.strong() && (flood || !joinsThread(x, m)):
-		return Reply{}, false
+		return Result{}, false
 	case x.Auth.suspect():
 		e.Held = HeldUnverified
 	case stranger:
@@ -131,7 +131,7 @@ func (s *state) joinTicket(x *IngestMail, m ticketMatch, flood bool) (reply Repl
 	}
 
 	if e.Held != NotHeld && s.needsNewTicket(t) {
-		return Reply{}, false
+		return Result{}, false
 	}
 
 	s.linkAll(t, m.links)
@@ -145,7 +145,7 @@ func (s *state) joinTicket(x *IngestMail, m ticketMatch, flood bool) (reply Repl
 		e.By = colleague
 		return s.addMailEntry(x, own, e, ResultNote), true
 	case !e.Auto && s.needsNewTicket(t):
-		return Reply{}, false
+		return Result{}, false
 	}
 
 	return s.addParticipantsMail(x, m, e, flood), true
@@ -153,7 +153,7 @@ func (s *state) joinTicket(x *IngestMail, m ticketMatch, flood bool) (reply Repl
 
 // addParticipantsMail adds an email to its sender's own ticket. Unless it is automatic, it reopens
 // a closed ticket and notifies the assignee.
-func (s *state) addParticipantsMail(x *IngestMail, m ticketMatch, e TicketEntry, flood bool) Reply {
+func (s *state) addParticipantsMail(x *IngestMail, m ticketMatch, e TicketEntry, flood bool) Result {
 	own := s.ownTicketIn(m, x.From) // reload to pick up the new links
 	if e.Auto {
 		return s.addMailEntry(x, own, e, ResultEntry)
@@ -166,16 +166,16 @@ func (s *state) addParticipantsMail(x *IngestMail, m ticketMatch, e TicketEntry,
 	s.addMailParticipants(own, x, &e)
 	own.updateReplyTo(x)
 
-	reply := s.addMailEntry(x, own, e, ResultEntry)
+	result := s.addMailEntry(x, own, e, ResultEntry)
 	if !flood {
-		s.notifyAssignee(own, StaffReplied, reply.Entry)
+		s.notifyAssignee(own, StaffReplied, result.Entry)
 	}
-	return reply
+	return result
 }
 
 // openFromMail opens a ticket for an email, and acknowledges it. Spam, and a sender's flood, are
 // collected in one ticket instead.
-func (s *state) openFromMail(x *IngestMail, m ticketMatch, flood, noLoop bool) Reply {
+func (s *state) openFromMail(x *IngestMail, m ticketMatch, flood, noLoop bool) Result {
 	e := x.entry()
 	if x.Auth.suspect() {
 		e.Held = HeldUnverified
@@ -205,17 +205,17 @@ func (s *state) openFromMail(x *IngestMail, m ticketMatch, flood, noLoop bool) R
 	}
 
 	s.linkAll(t, append(m.links, s.ticketsOfSameMail(x)...))
-	reply := s.addMailEntry(x, t, e, ResultNew)
+	result := s.addMailEntry(x, t, e, ResultNew)
 	s.recordSenderTicket(x, t)
 	if len(t.Links) > 0 {
-		reply.Value = ResultLinked
+		result.Value = ResultLinked
 	}
 	if noLoop && !flood && !e.Auto && e.Held == NotHeld && !x.Silent {
 		s.acknowledge(t, cmp.Or(x.ReturnPath, x.From), mailAcksPerHour, mailAcksPerDay)
 	}
 
-	reply.Seq = s.meta.Seq // the acknowledgement's, if there is one
-	return reply
+	result.Seq = s.meta.Seq // the acknowledgement's, if there is one
+	return result
 }
 
 // endedLongAgo reports whether a ticket was closed so long ago that new mail opens another one.
@@ -256,7 +256,7 @@ func (x *IngestMail) entry() TicketEntry {
 }
 
 // addMailEntry appends an email's entry and remembers its Message-ID.
-func (s *state) addMailEntry(x *IngestMail, t *Ticket, e TicketEntry, outcome string) Reply {
+func (s *state) addMailEntry(x *IngestMail, t *Ticket, e TicketEntry, outcome string) Result {
 	if !e.Auto && (e.From != FromStaff || e.Held != NotHeld) {
 		if t.Merged == 0 {
 			t.Unread++
@@ -265,11 +265,11 @@ func (s *state) addMailEntry(x *IngestMail, t *Ticket, e TicketEntry, outcome st
 		}
 	}
 
-	reply := s.addEntry(t, e)
-	reply.Ticket = t.Number
-	reply.Value = outcome
-	s.rememberMail(x, t.Number, reply.Entry)
-	return reply
+	result := s.addEntry(t, e)
+	result.Ticket = t.Number
+	result.Value = outcome
+	s.rememberMail(x, t.Number, result.Entry)
+	return result
 }
 
 // sameMessageID lists the emails with the Message-ID of a new one, in whichever mailboxes they arrived.

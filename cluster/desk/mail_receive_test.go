@@ -40,7 +40,7 @@ func TestRepeatedQuestionReachesEachLibrary(t *testing.T) {
 
 func TestOneEmailReachesEachLibrary(t *testing.T) {
 	s := newConsortium(t)
-	deliver := func(id, department string, about ...desk.MailCandidate) desk.Reply {
+	deliver := func(id, department string, about ...desk.MailCandidate) desk.Result {
 		return s.do(node, &desk.IngestMail{
 			Group: department, Department: department, DedupeKey: id, Kind: desk.MailHuman, Auth: desk.AuthPass,
 			From: miaAddress, Subject: "Atlas", Text: id, BodyHash: id, MessageID: id, Candidates: about,

@@ -46,7 +46,7 @@ func (m *MailOut) awaitsRevision() bool {
 }
 
 // mailToRevise returns an entry's email if that awaits revision, and otherwise nil.
-func mailToRevise(src Source, e *TicketEntry) *MailOut {
+func mailToRevise(src ReadTx, e *TicketEntry) *MailOut {
 	if m := load[MailOut](src, key("").num(e.MailID)); m != nil && m.awaitsRevision() {
 		return m
 	}
@@ -81,12 +81,12 @@ func (s *state) putMail(m *MailOut) {
 }
 
 // redactedSince reports whether a ticket has lost text since the event with a sequence number.
-func redactedSince(src Source, ticket, seq uint64) bool {
+func redactedSince(src ReadTx, ticket, seq uint64) bool {
 	return changedSince(src, ticket, seq, ValueRedacted)
 }
 
 // changedSince reports whether a ticket has a TicketChanged event with a value after a sequence number.
-func changedSince(src Source, ticket, seq uint64, value string) bool {
+func changedSince(src ReadTx, ticket, seq uint64, value string) bool {
 	prefix := ticketKey(ticket)
 	for e := range each[Event](src, Range{Index: byChat, Prefix: string(prefix), After: string(prefix.num(seq))}) {
 		if e.Seq > seq && e.Kind == TicketChanged && e.Value == value {

@@ -28,13 +28,13 @@ func lacksPlaceholder(text string) bool {
 
 // Removals returns the removals from the given tickets. Only nodes may call it.
 func (r Reader) Removals(tickets ...*Ticket) (out Removals, err error) {
-	if err := r.authorize(RunNode, Object{}); err != nil {
+	if err := r.authorize(NodeOperations, AccessObject{}); err != nil {
 		return out, err
 	}
 	return removalsFrom(r.src, tickets...), nil
 }
 
-func removalsFrom(src Source, tickets ...*Ticket) (out Removals) {
+func removalsFrom(src ReadTx, tickets ...*Ticket) (out Removals) {
 	for _, t := range tickets {
 		for _, related := range relatedTickets(src, t) {
 			out.add(related, withText(src, scan[TicketEntry](src, Range{Prefix: string(related.key())})))

@@ -26,7 +26,7 @@ func (x *IngestMail) references() []string {
 //
 // trusted reports whether x may count as that sender's without authentication. Many people may know
 // the Message-ID, so this holds only if the ticket's address is unverified too.
-func sharedThread(src Source, x *IngestMail) (t *Ticket, trusted bool) {
+func sharedThread(src ReadTx, x *IngestMail) (t *Ticket, trusted bool) {
 	if x.From == "" || (x.Auth != AuthPass && x.Auth != AuthUnknown) {
 		return nil, false
 	}
@@ -71,7 +71,7 @@ func joinsThread(x *IngestMail, m ticketMatch) bool {
 
 // TicketOfThread returns the ticket with other emails of the same thread, or 0. Nodes only.
 func (r Reader) TicketOfThread(x *IngestMail) uint64 {
-	if r.authorize(RunNode, Object{}) != nil {
+	if r.authorize(NodeOperations, AccessObject{}) != nil {
 		return 0
 	}
 	t, _ := sharedThread(r.src, x)

@@ -14,26 +14,26 @@ import (
 const bounceAskWindow = 10 * time.Minute
 
 // receiveOwnCopy handles a copy of an email that the desk sent: it proves that the mail went out.
-func (s *state) receiveOwnCopy(x *IngestMail) Reply {
-	reply := Reply{Value: ResultOwn}
+func (s *state) receiveOwnCopy(x *IngestMail) Result {
+	result := Result{Value: ResultOwn}
 	if x.MessageID == "" {
-		return reply
+		return result
 	}
 
 	for _, m := range find[MailOut](s, Range{Index: byMessage, Prefix: string(key("").word(x.MessageID)), Limit: 5}) {
-		reply.Ticket = m.Ticket
-		reply.Entry = m.Entry
+		result.Ticket = m.Ticket
+		result.Entry = m.Entry
 		if m.State == OutDot || m.State == OutUnsure {
 			m.SentAt = s.now
-			reply.Seq = cmp.Or(s.setMailState(m, OutSent).Seq, reply.Seq)
+			result.Seq = cmp.Or(s.setMailState(m, OutSent).Seq, result.Seq)
 		}
 	}
 
-	return reply
+	return result
 }
 
 // receiveReport handles a report about another mail. It is never answered or acknowledged.
-func (s *state) receiveReport(x *IngestMail) Reply {
+func (s *state) receiveReport(x *IngestMail) Result {
 	m := s.reportedMail(x)
 	if m == nil {
 		return s.receiveUnmatchedReport(x)
@@ -45,7 +45,7 @@ func (s *state) receiveReport(x *IngestMail) Reply {
 			s.setMailState(m, OutFailed)
 			s.revokeLink(s.linkIn(m), x.Kind)
 		}
-		return Reply{Value: ResultReport}
+		return Result{Value: ResultReport}
 	}
 
 	t := s.resolveTicket(m.Ticket)
@@ -57,10 +57,10 @@ func (s *state) receiveReport(x *IngestMail) Reply {
 		if x.Kind == MailBounce {
 			s.setMailState(m, OutFailed)
 		}
-		return Reply{Ticket: t.Number, Value: ResultReport}
+		return Result{Ticket: t.Number, Value: ResultReport}
 	}
 
-	var reply Reply
+	var result Result
 	switch x.Kind {
 	case MailBounce:
 		var all, hard []string
@@ -81,19 +81,19 @@ func (s *state) receiveReport(x *IngestMail) Reply {
 		if fails {
 			s.setMailState(m, OutFailed)
 		}
-		reply = s.mailUndelivered(m, bounced, reportText(x), all, hard)
+		result = s.mailUndelivered(m, bounced, reportText(x), all, hard)
 		if fails {
 			s.notifyOfBounce(m)
 		}
 	case MailComplaint:
 		s.noteFailedAddresses(t, s.complainants(m, x.Reports))
-		reply = s.addSystemEntry(t, string(x.Kind), reportText(x), m.ID)
+		result = s.addSystemEntry(t, string(x.Kind), reportText(x), m.ID)
 	default:
-		reply = s.addSystemEntry(t, string(x.Kind), reportText(x), m.ID)
+		result = s.addSystemEntry(t, string(x.Kind), reportText(x), m.ID)
 	}
 
-	reply.Value = ResultReport
-	return reply
+	result.Value = ResultReport
+	return result
 }
 
 // complainants returns the recipients who reported an email as spam. Providers often redact the address
@@ -114,7 +114,7 @@ func (s *state) complainants(m *MailOut, reports []MailReport) []string {
 
 // receiveUnmatchedReport files a report as ordinary email. It may be about a queue notification, so it
 // must not cause another.
-func (s *state) receiveUnmatchedReport(x *IngestMail) Reply {
+func (s *state) receiveUnmatchedReport(x *IngestMail) Result {
 	s.queuePolicy = queueSilent
 	return s.receiveMail(x)
 }
@@ -211,14 +211,14 @@ func (s *state) lastMailed(c MailCandidate, reports []MailReport) (newest *MailO
 // mailUndelivered adds a delivery problem to an email's ticket, and reopens the ticket if the email
 // was a reply (but see missedOnlyCc). hard lists those addresses in to that are invalid. They are
 // recorded, and a widget that is still open asks for another.
-func (s *state) mailUndelivered(m *MailOut, what, why string, to, hard []string) Reply {
+func (s *state) mailUndelivered(m *MailOut, what, why string, to, hard []string) Result {
 	if what == mailFailed {
 		s.markLinkRejected(m)
 	}
 
 	t := s.resolveTicket(m.Ticket)
 	if t == nil || m.Purpose == MailStaff {
-		return Reply{}
+		return Result{}
 	}
 	if hard != nil {
 		s.noteFailedAddresses(t, hard)
@@ -235,7 +235,7 @@ func (s *state) mailUndelivered(m *MailOut, what, why string, to, hard []string)
 		s.replyFailed(t, get[TicketEntry](s, entryKey(m.Ticket, m.Entry)), to)
 	}
 
-	reply := s.addEntry(t, TicketEntry{
+	result := s.addEntry(t, TicketEntry{
 		Kind: EntrySystem,
 		From: FromSystem,
 		What: what,
@@ -246,9 +246,9 @@ func (s *state) mailUndelivered(m *MailOut, what, why string, to, hard []string)
 	chat := get[Chat](s, chatKey(t.Chat))
 	if hard != nil && chat != nil && containsAddress(t.Failed, t.Email) && s.now.Sub(m.QueuedAt) < bounceAskWindow {
 		s.askContact(chat)
-		reply.Seq = s.emitChat(chat, true, Event{Kind: ContactWanted, Staff: t.Assignee}).Seq
+		result.Seq = s.emitChat(chat, true, Event{Kind: ContactWanted, Staff: t.Assignee}).Seq
 	}
-	return reply
+	return result
 }
 
 // NotDelivered reports whether a ticket is open because a reply failed, and has been neither resent

@@ -12,7 +12,7 @@ import (
 )
 
 // deliver sends the mail of an answer, and returns its number.
-func (s *testStore) deliver(answer desk.Reply) uint64 {
+func (s *testStore) deliver(answer desk.Result) uint64 {
 	s.t.Helper()
 	s.mail++
 	id := s.do(node, &desk.ComposeMail{

@@ -7,7 +7,7 @@ import "slices"
 // claimedMail loads an email that was claimed in the current Raft term and is in one of the states.
 // The term fences off commands from a former leader without relying on clocks.
 func (s *state) claimedMail(id, term uint64, states ...MailState) (*MailOut, error) {
-	if err := s.authorize(RunNode, Object{}); err != nil {
+	if err := s.authorize(NodeOperations, AccessObject{}); err != nil {
 		return nil, err
 	}
 
@@ -26,7 +26,7 @@ func (s *state) claimedMail(id, term uint64, states ...MailState) (*MailOut, err
 
 // setMailState changes the state of an email, also in its ticket entry. An outdated email is deferred
 // instead of claimed.
-func (s *state) setMailState(m *MailOut, state MailState) Reply {
+func (s *state) setMailState(m *MailOut, state MailState) Result {
 	if state == OutClaimed && s.isOutdated(m) {
 		state = OutDeferred
 	}
@@ -64,13 +64,13 @@ type ClaimMail struct {
 	Again bool // not in the Sent folder: resend it or, at the limit, set OutDoubtful
 }
 
-func (x *ClaimMail) apply(s *state) (Reply, error) {
+func (x *ClaimMail) apply(s *state) (Result, error) {
 	m := s.mailOut(x.ID)
 	switch {
 	case m == nil:
-		return Reply{}, refuseField(NotFound, FieldMail)
+		return Result{}, refuseField(NotFound, FieldMail)
 	case x.Term != s.env.Term || m.ClaimTerm > x.Term:
-		return Reply{}, refuseField(Conflict, FieldTerm)
+		return Result{}, refuseField(Conflict, FieldTerm)
 	}
 
 	mine := m.ClaimTerm == x.Term
@@ -82,11 +82,11 @@ func (x *ClaimMail) apply(s *state) (Reply, error) {
 		return s.markDoubtful(m), nil
 	case m.State == OutUnsure && mine && x.Again:
 		m.Resent = true
-		reply := s.setMailState(m, OutClaimed)
+		result := s.setMailState(m, OutClaimed)
 		if t := s.resolveTicket(m.Ticket); t != nil {
 			s.addSystemEntry(t, "sent-again", "", m.ID)
 		}
-		return reply, nil
+		return result, nil
 	case (m.State == OutDot || m.State == OutUnsure) && !mine:
 		m.ClaimTerm = x.Term
 		return s.setMailState(m, OutUnsure), nil
@@ -94,17 +94,17 @@ func (x *ClaimMail) apply(s *state) (Reply, error) {
 		return m.reply(), nil
 	}
 
-	return Reply{}, refuseField(Conflict, FieldState)
+	return Result{}, refuseField(Conflict, FieldState)
 }
 
 // MailDot records that an email was transmitted up to the dot that ends SMTP DATA. From here on it
 // may be delivered.
 type MailDot struct{ ID, Term uint64 }
 
-func (x *MailDot) apply(s *state) (Reply, error) {
+func (x *MailDot) apply(s *state) (Result, error) {
 	m, err := s.claimedMail(x.ID, x.Term, OutClaimed, OutDot)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	return s.setMailState(m, OutDot), nil
 }
@@ -119,13 +119,13 @@ type MailSent struct {
 	Why     string
 }
 
-func (x *MailSent) apply(s *state) (Reply, error) {
+func (x *MailSent) apply(s *state) (Result, error) {
 	m, err := s.claimedMail(x.ID, x.Term, OutClaimed, OutDot, OutUnsure)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if err := firstError(checkShort(x.QueueID, "queue_id", 500), checkShort(x.Why, FieldWhy, maxMailErrorLen)); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	m.QueueID = x.QueueID
@@ -141,12 +141,12 @@ func (x *MailSent) apply(s *state) (Reply, error) {
 		m.LastError = x.Why
 	}
 
-	reply := s.setMailState(m, outcome)
+	result := s.setMailState(m, outcome)
 	if len(x.Refused) > 0 {
 		s.mailUndelivered(m, mailFailed, x.Why, x.Refused, nil)
 		s.notifyOfBounce(m)
 	}
-	return reply, nil
+	return result, nil
 }
 
 // maxMailErrorLen is the size limit of a mail server's error message, in bytes.
@@ -162,16 +162,16 @@ type MailDeferred struct {
 	To   []string // remaining recipients; empty = unchanged
 }
 
-func (x *MailDeferred) apply(s *state) (Reply, error) {
+func (x *MailDeferred) apply(s *state) (Result, error) {
 	m, err := s.claimedMail(x.ID, x.Term, OutClaimed, OutDot, OutUnsure)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if err := checkShort(x.Why, FieldWhy, maxMailErrorLen); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if slices.ContainsFunc(x.To, func(a string) bool { return !containsAddress(m.To, a) }) {
-		return Reply{}, refuseField(Invalid, FieldTo)
+		return Result{}, refuseField(Invalid, FieldTo)
 	}
 
 	if len(x.To) > 0 {
@@ -194,20 +194,20 @@ type MailFailed struct {
 	Hard bool // the address was rejected, not the message
 }
 
-func (x *MailFailed) apply(s *state) (Reply, error) {
+func (x *MailFailed) apply(s *state) (Result, error) {
 	m, err := s.claimedMail(x.ID, x.Term, OutClaimed, OutDot, OutUnsure)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if err := checkShort(x.Why, FieldWhy, maxMailErrorLen); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	return s.failMail(m, x.Why, x.Hard), nil
 }
 
 // failMail gives up on an email's remaining recipients, and reports that in its ticket.
-func (s *state) failMail(m *MailOut, why string, badAddress bool) Reply {
+func (s *state) failMail(m *MailOut, why string, badAddress bool) Result {
 	m.LastError = why
 	m.Tries++
 	outcome := OutFailed
@@ -216,9 +216,9 @@ func (s *state) failMail(m *MailOut, why string, badAddress bool) Reply {
 		m.SentAt = s.now
 	}
 
-	reply := s.setMailState(m, outcome)
+	result := s.setMailState(m, outcome)
 	if m.Delivery() == OutExpired {
-		return reply // the entry shows it, and staff have nothing to do
+		return result // the entry shows it, and staff have nothing to do
 	}
 
 	var hard []string
@@ -227,7 +227,7 @@ func (s *state) failMail(m *MailOut, why string, badAddress bool) Reply {
 	}
 	s.mailUndelivered(m, mailFailed, why, m.To, hard)
 	s.notifyOfBounce(m)
-	return reply
+	return result
 }
 
 // MailUnsure records that the connection broke at the end of SMTP DATA, so it is unknown whether
@@ -238,13 +238,13 @@ type MailUnsure struct {
 	Why  string
 }
 
-func (x *MailUnsure) apply(s *state) (Reply, error) {
+func (x *MailUnsure) apply(s *state) (Result, error) {
 	m, err := s.claimedMail(x.ID, x.Term, OutDot, OutUnsure)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if err := checkShort(x.Why, FieldWhy, maxMailErrorLen); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	m.LastError = x.Why

@@ -36,9 +36,11 @@ type sentMail struct {
 	Ticket uint64 `since:"4"` // the ticket that it opened; 0 = none
 }
 
-func (rec *sender) table() Table     { return "sender" }
-func (rec *sender) key() key         { return key("").word(rec.Email) }
-func (rec *sender) entries() []Entry { return []Entry{{byTime, string(key("").num(uint64(rec.Last)))}} }
+func (rec *sender) table() Table { return "sender" }
+func (rec *sender) key() key     { return key("").word(rec.Email) }
+func (rec *sender) entries() []IndexEntry {
+	return []IndexEntry{{byTime, string(key("").num(uint64(rec.Last)))}}
+}
 
 func (s *state) sender(email string) *sender {
 	rec := loadOr(s.tx, &sender{Email: lower(email)})

@@ -22,34 +22,34 @@ type SetStaffMail struct {
 	On      bool
 }
 
-func (x *SetStaffMail) apply(s *state) (Reply, error) {
-	if err := s.authorize(OwnAccount, Object{Owner: x.Account}); err != nil {
-		return Reply{}, err
+func (x *SetStaffMail) apply(s *state) (Result, error) {
+	if err := s.authorize(OwnAccount, AccessObject{Owner: x.Account}); err != nil {
+		return Result{}, err
 	}
 
 	p := get[Staff](s, staffKey(x.Account))
 	was := get[StaffMail](s, staffKey(x.Account))
 	switch {
 	case p == nil:
-		return Reply{}, refuseField(NotFound, FieldAccount)
+		return Result{}, refuseField(NotFound, FieldAccount)
 	case x.On == (was != nil):
-		return Reply{}, nil
+		return Result{}, nil
 	case !x.On:
 		remove(s, was)
 	case !s.staffMailOn():
-		return Reply{}, refuseField(Conflict, FieldSetting)
+		return Result{}, refuseField(Conflict, FieldSetting)
 	case p.Disabled || p.Role < RoleOperator:
-		return Reply{}, refuse(NotAllowed)
+		return Result{}, refuse(NotAllowed)
 	case p.Email == "":
-		return Reply{}, refuse(NeedsEmail)
+		return Result{}, refuse(NeedsEmail)
 	}
 
 	s.auditChange("tickets by e-mail of " + x.Account)
-	reply := s.emitTo(p.Account, Event{Kind: StaffChanged, Staff: p.Account})
+	result := s.emitTo(p.Account, Event{Kind: StaffChanged, Staff: p.Account})
 	if x.On {
-		put(s, &StaffMail{Account: p.Account, Number: reply.Seq, At: s.now})
+		put(s, &StaffMail{Account: p.Account, Number: result.Seq, At: s.now})
 	}
-	return reply, nil
+	return result, nil
 }
 
 func (s *state) staffMailOn() bool { return settingOf(s.tx, StaffMailSetting) == SettingOn }

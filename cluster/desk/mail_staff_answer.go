@@ -8,14 +8,14 @@ import "slices"
 // the What field of the resulting note.
 type NotSentReason string
 
-// The reasons. Those up to NotSentRights also apply to emailed notes.
+// The reasons. Those up to NotSentPermission also apply to emailed notes.
 const (
 	NotSentAuto       NotSentReason = "staff-auto"       // it is an automatic message
 	NotSentOff        NotSentReason = "staff-off"        // replying by email is disabled
 	NotSentToken      NotSentReason = "staff-token"      // the reply address is no longer valid
 	NotSentSender     NotSentReason = "staff-sender"     // From is not the owner of the reply address
 	NotSentUnverified NotSentReason = "staff-unverified" // the sender is not authenticated
-	NotSentRights     NotSentReason = "staff-rights"     // the sender may not reply to the ticket
+	NotSentPermission NotSentReason = "staff-rights"     // the sender may not reply to the ticket
 	NotSentNewer      NotSentReason = "staff-newer"      // the ticket has unseen messages; saved as a draft
 	NotSentRecipients NotSentReason = "staff-recipients" // the recipients have changed; saved as a draft
 	NotSentMerged     NotSentReason = "staff-merged"     // the ticket was merged into another patron's
@@ -81,15 +81,15 @@ func (x *IngestStaffMail) fileHashes() []string {
 	return all
 }
 
-func (x *IngestStaffMail) apply(s *state) (Reply, error) {
+func (x *IngestStaffMail) apply(s *state) (Result, error) {
 	if err := checkShort(string(x.Wrong), "wrong", 32); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	files, err := x.files(s)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
-	return x.Mail.receiveOnce(s, func() Reply { return x.receive(s, files) })
+	return x.Mail.receiveOnce(s, func() Result { return x.receive(s, files) })
 }
 
 // files validates the attachments and returns their File records.
@@ -113,7 +113,7 @@ func (x *IngestStaffMail) files(s *state) ([]*File, error) {
 	return out, nil
 }
 
-func (x *IngestStaffMail) receive(s *state, files []*File) Reply {
+func (x *IngestStaffMail) receive(s *state, files []*File) Result {
 	t := s.ticketForMail(x.Ticket)
 	if t == nil {
 		return s.receiveMail(&x.Mail)
@@ -121,7 +121,7 @@ func (x *IngestStaffMail) receive(s *state, files []*File) Reply {
 
 	for _, m := range s.sameMessageID(&x.Mail) { // don't send a duplicate on to the patron
 		if m.From == lower(x.Mail.From) && s.now.Sub(m.At) < duplicateWindow {
-			return Reply{Ticket: m.Ticket, Entry: m.Entry, Value: ResultVariant}
+			return Result{Ticket: m.Ticket, Entry: m.Entry, Value: ResultVariant}
 		}
 	}
 
@@ -155,7 +155,7 @@ func (x *IngestStaffMail) checkSender(s *state, t *Ticket, p *Staff) NotSentReas
 	case !s.staffMailOn():
 		return NotSentOff
 	case !s.mayAnswer(p, t):
-		return NotSentRights
+		return NotSentPermission
 	case flood && !x.Note:
 		return NotSentFlood
 	}
@@ -187,7 +187,7 @@ func (x *IngestStaffMail) checkAnswer(s *state) NotSentReason {
 }
 
 // answer sends the mail's text to the patron, as if it had been written on the ticket's page.
-func (x *IngestStaffMail) answer(s *state, t *Ticket, p *Staff, files []*File) Reply {
+func (x *IngestStaffMail) answer(s *state, t *Ticket, p *Staff, files []*File) Result {
 	node := s.env.Actor
 	defer func() { s.env.Actor = node }()
 
@@ -222,13 +222,13 @@ func (x *IngestStaffMail) answer(s *state, t *Ticket, p *Staff, files []*File) R
 	}
 
 	answer := &ReplyTicket{Ticket: t.Number, Text: x.Mail.Text, State: TicketPending, To: to}
-	reply, err := answer.apply(s)
+	result, err := answer.apply(s)
 	if err != nil { // the web form would refuse it too
-		return x.fileAsNote(s, t, NotSentRights)
+		return x.fileAsNote(s, t, NotSentPermission)
 	}
 
 	s.dropRefusedDraft(t, p.Account)
-	e := get[TicketEntry](s, entryKey(reply.Ticket, reply.Entry))
+	e := get[TicketEntry](s, entryKey(result.Ticket, result.Entry))
 	e.Email = x.Mail.From
 	e.Auth = x.Mail.Auth
 	e.Blob = x.Mail.Blob
@@ -249,8 +249,8 @@ func (x *IngestStaffMail) answer(s *state, t *Ticket, p *Staff, files []*File) R
 	}
 
 	s.rememberMail(&x.Mail, e.Ticket, e.N)
-	reply.Value = ResultAnswer
-	return reply
+	result.Value = ResultAnswer
+	return result
 }
 
 // dropRefusedDraft discards the draft saved from an account's refused email reply, now that they have
@@ -314,7 +314,7 @@ func (x *IngestStaffMail) notifiedState(s *state, author string) (seen uint64, n
 
 // fileAsNote files the email as an internal note. If it was a refused reply, the ticket is marked unread,
 // and its author may be notified.
-func (x *IngestStaffMail) fileAsNote(s *state, t *Ticket, why NotSentReason) Reply {
+func (x *IngestStaffMail) fileAsNote(s *state, t *Ticket, why NotSentReason) Result {
 	e := x.Mail.entry()
 	e.Kind = EntryNote
 	e.From = FromStaff
@@ -328,9 +328,9 @@ func (x *IngestStaffMail) fileAsNote(s *state, t *Ticket, why NotSentReason) Rep
 		t.Unread++
 	}
 
-	reply := s.addEntry(t, e)
-	reply.Value = ResultNote
-	s.rememberMail(&x.Mail, t.Number, reply.Entry)
+	result := s.addEntry(t, e)
+	result.Value = ResultNote
+	s.rememberMail(&x.Mail, t.Number, result.Entry)
 
 	author := e.By
 	if why == NotSentUnverified && t.BySMS() && !x.Note {
@@ -343,7 +343,7 @@ func (x *IngestStaffMail) fileAsNote(s *state, t *Ticket, why NotSentReason) Rep
 
 	if why != "" && !e.Auto && author != "" && s.allowAutomaticMail(x.Mail.From, maxNotSentPerHour, maxNotSentPerDay) {
 		// Use the original ticket, so that a retry reaches the same people even after a merge.
-		n := &StaffNotice{Ticket: x.Ticket, Account: author, Kind: StaffNotSent, Entry: reply.Entry, Why: why, At: s.now}
+		n := &StaffNotice{Ticket: x.Ticket, Account: author, Kind: StaffNotSent, Entry: result.Entry, Why: why, At: s.now}
 		if why == NotSentNewer {
 			n.Seen, _ = x.notifiedState(s, x.Mail.From)
 		}
@@ -351,10 +351,10 @@ func (x *IngestStaffMail) fileAsNote(s *state, t *Ticket, why NotSentReason) Rep
 		put(s, n)
 	}
 	if author == "" {
-		x.notifyOwner(s, t, reply.Entry, why)
+		x.notifyOwner(s, t, result.Entry, why)
 	}
 
-	return reply
+	return result
 }
 
 // notifyOwner tells the owner of the reply address that an email whose author is unknown became a note.

@@ -114,13 +114,13 @@ func (s *state) answersByEmail(account string) bool {
 
 // StaffNotices lists the staff notifications that have yet to be composed. Nodes only.
 func (r Reader) StaffNotices(limit int) []*StaffNotice {
-	return scanAuthorized[StaffNotice](r, RunNode, Range{Limit: limit})
+	return scanAuthorized[StaffNotice](r, NodeOperations, Range{Limit: limit})
 }
 
 // NotificationBody returns the stored notification with a Message-ID, or nil if it has expired or its
 // ticket has lost text since. Nodes only.
 func (r Reader) NotificationBody(messageID string) []byte {
-	if r.authorize(RunNode, Object{}) != nil {
+	if r.authorize(NodeOperations, AccessObject{}) != nil {
 		return nil
 	}
 
@@ -144,25 +144,25 @@ type QueueStaffNotice struct {
 	Named     []string `since:"5"` // MailOut.Named
 }
 
-func (x *QueueStaffNotice) apply(s *state) (Reply, error) {
+func (x *QueueStaffNotice) apply(s *state) (Result, error) {
 	n := get[StaffNotice](s, x.Notice.key())
 	if n == nil || n.At != x.Notice.At || n.Entry != x.Notice.Entry {
-		return Reply{}, refuseField(Over, "notice")
+		return Result{}, refuseField(Ended, "notice")
 	}
 	if len(x.Body) == 0 || !s.noticeApplies(n) {
 		remove(s, n)
-		return Reply{Ticket: n.Ticket}, nil
+		return Result{Ticket: n.Ticket}, nil
 	}
 
 	switch p := get[Staff](s, staffKey(n.Account)); {
 	case p.Email != x.To:
-		return Reply{}, refuseField(Conflict, FieldTo)
+		return Result{}, refuseField(Conflict, FieldTo)
 	case checkShort(x.From, "from", 320) != nil:
-		return Reply{}, refuseField(Invalid, "from")
+		return Result{}, refuseField(Invalid, "from")
 	case !isPlainText(x.MessageID, maxMessageID):
-		return Reply{}, refuseField(Invalid, "message_id")
+		return Result{}, refuseField(Invalid, "message_id")
 	case len(x.Body) > MaxMail:
-		return Reply{}, refuseField(Invalid, "body")
+		return Result{}, refuseField(Invalid, "body")
 	}
 
 	remove(s, n)

@@ -121,11 +121,11 @@ func TestStaffAnswerByMail(t *testing.T) {
 		Type: "application/pdf",
 		Size: 100,
 	}}
-	reply := s.do(node, x)
+	result := s.do(node, x)
 	e := s.last(n)
-	if reply.Value != "answer" || e.Kind != desk.EntryPublic || e.By != "ana" || e.Text != "Until nine." || e.Mail != desk.OutWanted || e.HoldUntil <= s.Now() ||
+	if result.Value != "answer" || e.Kind != desk.EntryPublic || e.By != "ana" || e.Text != "Until nine." || e.Mail != desk.OutWanted || e.HoldUntil <= s.Now() ||
 		!slices.Equal(e.Recipients, []string{"p@patron.test"}) || e.Email != anasAddress || e.Blob != x.Mail.Blob {
-		t.Errorf("it became %q: %+v", reply.Value, e)
+		t.Errorf("it became %q: %+v", result.Value, e)
 	}
 	if got := s.attached(n, e.N); !slices.Equal(got, []string{"plan.pdf"}) {
 		t.Errorf("attached: %v", got)
@@ -192,7 +192,7 @@ func TestStaffMailNotSent(t *testing.T) {
 		{"too many files", func(_ uint64, x *desk.IngestStaffMail) { x.Wrong = desk.NotSentFiles }, desk.NotSentFiles, true},
 		{"of another department by now", func(n uint64, _ *desk.IngestStaffMail) {
 			s.do(lena, &desk.AssignTicket{Ticket: n, To: "dora", Department: "digital"})
-		}, desk.NotSentRights, true},
+		}, desk.NotSentPermission, true},
 		{"the token was revoked", func(uint64, *desk.IngestStaffMail) {
 			s.do(ana, &desk.SetStaffMail{Account: "ana"})
 			s.switchOn()
@@ -207,10 +207,10 @@ func TestStaffMailNotSent(t *testing.T) {
 		x := s.answerTo(n)
 		tc.do(n, x)
 		s.notices()
-		reply := s.do(node, x)
-		e := s.last(reply.Ticket)
-		if reply.Value != "note" || e.Kind != desk.EntryNote || e.What != string(tc.why) || e.Mail != desk.OutNone {
-			t.Errorf("%s: became %q: %+v", tc.name, reply.Value, e)
+		result := s.do(node, x)
+		e := s.last(result.Ticket)
+		if result.Value != "note" || e.Kind != desk.EntryNote || e.What != string(tc.why) || e.Mail != desk.OutNone {
+			t.Errorf("%s: became %q: %+v", tc.name, result.Value, e)
 		}
 
 		want := []string(nil)
@@ -234,9 +234,9 @@ func TestStaffMailOfMergedTicket(t *testing.T) {
 	other := s.ingest("other@patron.test", "reference")
 	x := s.answerTo(n)
 	s.do(ana, &desk.MergeTickets{Ticket: n, Into: other})
-	reply := s.do(node, x)
-	if e := s.last(reply.Ticket); reply.Value != "answer" || !slices.Equal(e.Recipients, []string{"p@patron.test"}) {
-		t.Errorf("became %q: %+v", reply.Value, e)
+	result := s.do(node, x)
+	if e := s.last(result.Ticket); result.Value != "answer" || !slices.Equal(e.Recipients, []string{"p@patron.test"}) {
+		t.Errorf("became %q: %+v", result.Value, e)
 	}
 
 	s.view(ana, func(r desk.Reader) {
@@ -252,8 +252,8 @@ func TestStaffMailOfClosedTicket(t *testing.T) {
 	s := newStaffShop(t)
 	n := s.ingest("p@patron.test", "reference")
 	s.do(ana, &desk.SetTicketState{Ticket: n, State: desk.TicketClosed, NoAnswer: true})
-	if reply := s.do(node, s.answerTo(n)); reply.Value != "answer" {
-		t.Errorf("became %q", reply.Value)
+	if result := s.do(node, s.answerTo(n)); result.Value != "answer" {
+		t.Errorf("became %q", result.Value)
 	}
 	if _, err := s.Do(t.Context(), desk.Request{Actor: ana, Command: s.answerTo(n)}); !errors.Is(err, &desk.Error{Code: desk.NotAllowed}) {
 		t.Errorf("a person may say that a mail came: %v", err)

@@ -28,18 +28,18 @@ type ReportMailAccount struct {
 	Days    uint64 // days until the secret expires; 0 = no warning
 }
 
-func (x *ReportMailAccount) apply(s *state) (Reply, error) {
+func (x *ReportMailAccount) apply(s *state) (Result, error) {
 	if checkShort(x.Problem, "trouble", 1000) != nil {
-		return Reply{}, refuseField(Invalid, "trouble")
+		return Result{}, refuseField(Invalid, "trouble")
 	}
 	if !s.isMailAccount(x.Account) {
-		return Reply{}, refuseField(NotFound, FieldAccount)
+		return Result{}, refuseField(NotFound, FieldAccount)
 	}
 
 	status := loadOr(s.tx, &MailAccountStatus{Account: x.Account})
-	var reply Reply
+	var result Result
 	notify := func(days uint64) {
-		reply = s.emit(Event{
+		result = s.emit(Event{
 			Kind:     MailAccountProblem,
 			Value:    x.Account,
 			N:        days,
@@ -53,7 +53,7 @@ func (x *ReportMailAccount) apply(s *state) (Reply, error) {
 	}
 	if x.Problem == "" && status.Problem != "" {
 		status.Since = s.now
-		reply = s.mailAccountChanged(x.Account)
+		result = s.mailAccountChanged(x.Account)
 	}
 	if x.Days != status.Told && x.Days != 0 {
 		notify(x.Days)
@@ -63,7 +63,7 @@ func (x *ReportMailAccount) apply(s *state) (Reply, error) {
 	status.Lasting = x.Lasting
 	status.Told = x.Days
 	put(s, status)
-	return reply, nil
+	return result, nil
 }
 
 func (s *state) isMailAccount(id string) bool {
@@ -126,10 +126,10 @@ func (x *MailFindings) key() key     { return key(x.Account) }
 // SetMailFindings stores the result of a mail account's test.
 type SetMailFindings struct{ Findings MailFindings }
 
-func (x *SetMailFindings) apply(s *state) (Reply, error) {
+func (x *SetMailFindings) apply(s *state) (Result, error) {
 	f := x.Findings
 	if !s.isMailAccount(f.Account) {
-		return Reply{}, refuseField(NotFound, FieldAccount)
+		return Result{}, refuseField(NotFound, FieldAccount)
 	}
 
 	err := firstError(
@@ -139,13 +139,13 @@ func (x *SetMailFindings) apply(s *state) (Reply, error) {
 		checkShort(f.AuthServID, "verdicts", 300),
 	)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	badItem := func(a string) bool { return checkShort(a, "advice", 1000) != nil }
 	badList := func(list []string) bool { return len(list) > 20 || slices.ContainsFunc(list, badItem) }
 	if badList(f.Advice) || badList(f.Hosts) || f.Plus > MailFactNo || f.Copies > MailFactNo || f.Readable > MailFactNo {
-		return Reply{}, refuseField(Invalid, "advice")
+		return Result{}, refuseField(Invalid, "advice")
 	}
 
 	f.At = s.now
@@ -190,13 +190,13 @@ func (x *MailObservations) key() key     { return key(x.Account) }
 // SetMailObservations stores an account's MailObservations.
 type SetMailObservations struct{ Observations MailObservations }
 
-func (x *SetMailObservations) apply(s *state) (Reply, error) {
+func (x *SetMailObservations) apply(s *state) (Result, error) {
 	v := x.Observations
 	if !s.isMailAccount(v.Account) {
-		return Reply{}, refuseField(NotFound, FieldAccount)
+		return Result{}, refuseField(NotFound, FieldAccount)
 	}
 	if err := checkShort(v.Copies, "copies", 1000); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	v.At = s.now

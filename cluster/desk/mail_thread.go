@@ -74,7 +74,7 @@ func (s *state) trustsSubject(x *IngestMail, t *Ticket) bool {
 // staffWithAddress returns the account of the member of staff with an address, or "".
 func (s *state) staffWithAddress(addr string) string { return staffWithAddress(s.tx, addr) }
 
-func staffWithAddress(src Source, addr string) string {
+func staffWithAddress(src ReadTx, addr string) string {
 	if addr == "" {
 		return ""
 	}

@@ -15,7 +15,7 @@ func (r Reader) SweepsMailboxes() bool { return featureMailboxSweep.enabledAt(Fe
 // LastErasure returns the ID of the newest erasure whose records are gone, or 0. Erasures finish in the
 // order of their IDs. Nodes only.
 func (r Reader) LastErasure() uint64 {
-	if !r.require(RunNode) {
+	if !r.require(NodeOperations) {
 		return 0
 	}
 

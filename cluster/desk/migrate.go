@@ -46,7 +46,7 @@ func Migrate(tx Tx, tail []Envelope) (Replay, error) {
 }
 
 // IsBlank reports whether no command has been applied yet.
-func IsBlank(src Source) bool {
+func IsBlank(src ReadTx) bool {
 	_, exists := src.Get(metaTable, string(new(meta).key()))
 	return !exists
 }
@@ -81,12 +81,12 @@ func (m *migration) replay(env Envelope) error {
 		}
 	}
 
-	reply, _, err := Apply(m.tx, env)
+	result, _, err := Apply(m.tx, env)
 	if _, refused := err.(*Error); !refused { // not errors.As: a wrapped one means that tx failed
 		return err
 	}
 
-	if !reply.Again { // otherwise the refusal was recorded earlier
+	if !result.Replayed { // otherwise the refusal was recorded earlier
 		m.refused = append(m.refused, CommandName(env.Command))
 	}
 	return nil

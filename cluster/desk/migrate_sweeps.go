@@ -109,7 +109,7 @@ func (s *state) sweepOldOptOuts() int {
 
 // recordedOrigin returns the Origin of an older ticket, or 0 if there is no proof. There is none for a
 // late reply, because staff and subject lines make links too.
-func recordedOrigin(src Source, t *Ticket) uint64 {
+func recordedOrigin(src ReadTx, t *Ticket) uint64 {
 	if t.SplitFrom != 0 {
 		return splitOrigin(src, t)
 	}
@@ -122,7 +122,7 @@ func recordedOrigin(src Source, t *Ticket) uint64 {
 // splitOrigin finds the ticket whose message t began with. SplitFrom names only the root of that thread,
 // and the entry that replaced the message may have been deleted with its ticket's text. In that case t
 // inherits only if every ticket that can have lost the entry is opted out.
-func splitOrigin(src Source, t *Ticket) uint64 {
+func splitOrigin(src ReadTx, t *Ticket) uint64 {
 	var emptied []*Ticket
 	numbers := []uint64{t.SplitFrom}
 

@@ -90,9 +90,9 @@ func TestLeavingFloorFinishesSweepsInBatches(t *testing.T) {
 	commands := 0
 	for desk.FeatureLevel(records) == desk.Floor {
 		commands++
-		reply, _, err := desk.Apply(records, adminEnvelope(&desk.RaiseLevel{Level: desk.Floor + 1}))
-		if more := desk.FeatureLevel(records) == desk.Floor; err != nil || more != (reply.Value == desk.ResultMore) || commands > 10 {
-			t.Fatalf("command %d: got %+v, %v at level %d", commands, reply, err, desk.FeatureLevel(records))
+		result, _, err := desk.Apply(records, adminEnvelope(&desk.RaiseLevel{Level: desk.Floor + 1}))
+		if more := desk.FeatureLevel(records) == desk.Floor; err != nil || more != (result.Value == desk.ResultMore) || commands > 10 {
+			t.Fatalf("command %d: got %+v, %v at level %d", commands, result, err, desk.FeatureLevel(records))
 		}
 	}
 

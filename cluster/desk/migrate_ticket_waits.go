@@ -52,9 +52,9 @@ func (s *state) migrateTicketBatch() {
 // DismissOverlooked clears the actor's list of Reader.Overlooked.
 type DismissOverlooked struct{}
 
-func (x *DismissOverlooked) apply(s *state) (Reply, error) {
+func (x *DismissOverlooked) apply(s *state) (Result, error) {
 	if s.env.Actor.Kind != StaffKind {
-		return Reply{}, refuse(NotAllowed)
+		return Result{}, refuse(NotAllowed)
 	}
 
 	for _, o := range find[overlooked](s, Range{}) {
@@ -62,7 +62,7 @@ func (x *DismissOverlooked) apply(s *state) (Reply, error) {
 			remove(s, o)
 		}
 	}
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // Overlooked lists the tickets that were closed before an upgrade although their patrons had

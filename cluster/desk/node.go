@@ -23,7 +23,7 @@ func (n *Node) key() key     { return nodeKey(n.ID) }
 func nodeKey(id string) key { return key("").word(id) }
 
 // nodeIDs returns the ids of the desk's nodes, except removed ones.
-func nodeIDs(src Source) (ids []string) {
+func nodeIDs(src ReadTx) (ids []string) {
 	for _, n := range scan[Node](src, Range{}) {
 		if !n.Gone {
 			ids = append(ids, n.ID)
@@ -48,17 +48,17 @@ type NodeUp struct {
 	Level       uint64   // highest feature level that its binary supports
 }
 
-func (x *NodeUp) apply(s *state) (Reply, error) {
+func (x *NodeUp) apply(s *state) (Result, error) {
 	if !isPlainText(x.Node, 64) || !isPlainText(x.Incarnation, 64) {
-		return Reply{}, refuseField(Invalid, FieldNode)
+		return Result{}, refuseField(Invalid, FieldNode)
 	}
 	if (x.Address != "" && !isPlainText(x.Address, maxNodeAddressLen)) || (x.URL != "" && !isPlainText(x.URL, maxNodeAddressLen)) {
-		return Reply{}, refuseField(Invalid, "address")
+		return Result{}, refuseField(Invalid, "address")
 	}
 
 	n := loadOr(s.tx, &Node{ID: x.Node})
 	if n.Gone {
-		return Reply{}, refuseField(Over, FieldNode)
+		return Result{}, refuseField(Ended, FieldNode)
 	}
 
 	n.Incarnation = x.Incarnation
@@ -68,33 +68,33 @@ func (x *NodeUp) apply(s *state) (Reply, error) {
 	n.URL = x.URL
 	n.Level = x.Level
 	put(s, n)
-	reply := s.emit(Event{Kind: NodeIsUp, Node: x.Node})
+	result := s.emit(Event{Kind: NodeIsUp, Node: x.Node})
 
 	for _, session := range s.sessionsOn(x.Node) {
 		switch live := slices.Contains(x.Sessions, session.ID); {
 		case !live:
-			reply = reply.and(s.endSession(session, ValueLost))
+			result = result.and(s.endSession(session, ValueLost))
 		case session.Lost:
 			session.Lost = false
 			put(s, session)
-			reply = reply.and(s.emitSession(SessionOpened, session, ""))
+			result = result.and(s.emitSession(SessionOpened, session, ""))
 			s.updateDuty(session.Account)
-			reply = reply.and(s.operatorOnline(session.Account))
+			result = result.and(s.operatorOnline(session.Account))
 		}
 	}
 
 	for _, chat := range s.chatsAttachedTo(x.Node) {
 		if !slices.Contains(x.Chats, chat.Number) {
-			reply = reply.and(s.detach(chat, x.Node))
+			result = result.and(s.detach(chat, x.Node))
 		}
 	}
 
 	for _, number := range x.Chats {
 		if chat := get[Chat](s, chatKey(number)); chat != nil {
-			reply = reply.and(s.attach(chat, x.Node))
+			result = result.and(s.attach(chat, x.Node))
 		}
 	}
-	return reply, nil
+	return result, nil
 }
 
 // NodeDown declares a node down because the leader hasn't heard from it for too long. Its sessions
@@ -104,10 +104,10 @@ type NodeDown struct {
 	Incarnation string // of the process that went silent; ignored if another one is already up
 }
 
-func (x *NodeDown) apply(s *state) (Reply, error) {
+func (x *NodeDown) apply(s *state) (Result, error) {
 	n := get[Node](s, nodeKey(x.Node))
 	if n == nil || n.Down || n.Incarnation != x.Incarnation {
-		return Reply{}, nil
+		return Result{}, nil
 	}
 	n.Down = true
 	n.Since = s.now
@@ -116,17 +116,17 @@ func (x *NodeDown) apply(s *state) (Reply, error) {
 }
 
 // disconnectNode marks a node's staff sessions as lost and detaches its patrons.
-func (s *state) disconnectNode(id string) (reply Reply) {
+func (s *state) disconnectNode(id string) (result Result) {
 	for _, session := range s.sessionsOn(id) {
 		if !session.Lost {
-			reply = reply.and(s.loseSession(session, s.operatorNodeDown))
+			result = result.and(s.loseSession(session, s.operatorNodeDown))
 		}
 	}
 
 	for _, chat := range s.chatsAttachedTo(id) {
-		reply = reply.and(s.detach(chat, id))
+		result = result.and(s.detach(chat, id))
 	}
-	return reply
+	return result
 }
 
 func (s *state) sessionsOn(node string) []*Session {

@@ -17,19 +17,19 @@ func (a *AlertTargets) key() key     { return nodeKey(a.Node) }
 // SetAlertTargets replaces a node's alert targets. An empty Sealed removes them.
 type SetAlertTargets struct{ Targets AlertTargets }
 
-func (x *SetAlertTargets) apply(s *state) (Reply, error) {
+func (x *SetAlertTargets) apply(s *state) (Result, error) {
 	targets := x.Targets
 	if !isPlainText(targets.Node, 64) || len(targets.Sealed) > MaxWebhooks*maxWebhookSealed {
-		return Reply{}, refuse(Invalid)
+		return Result{}, refuse(Invalid)
 	}
 
 	putOrRemove(s, &targets, len(targets.Sealed) > 0)
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // AlertTargets lists the alert targets of all nodes that have not been removed. Nodes only.
 func (r Reader) AlertTargets() []*AlertTargets {
-	return slices.DeleteFunc(scanAuthorized[AlertTargets](r, RunNode, Range{}), func(a *AlertTargets) bool {
+	return slices.DeleteFunc(scanAuthorized[AlertTargets](r, NodeOperations, Range{}), func(a *AlertTargets) bool {
 		node := load[Node](r.src, a.key())
 		return node != nil && node.Gone
 	})

@@ -11,9 +11,9 @@ type joinToken struct {
 	Node    string // the node that used it
 }
 
-func (j *joinToken) table() Table     { return "join" }
-func (j *joinToken) key() key         { return key("").word(j.Hash) }
-func (j *joinToken) entries() []Entry { return expiry(j.Expires) }
+func (j *joinToken) table() Table          { return "join" }
+func (j *joinToken) key() key              { return key("").word(j.Hash) }
+func (j *joinToken) entries() []IndexEntry { return expiry(j.Expires) }
 
 // maxJoinTokenTTL is the maximum lifetime of a join token.
 const maxJoinTokenTTL = 24 * time.Hour
@@ -24,19 +24,19 @@ type MakeJoinToken struct {
 	Expires Time
 }
 
-func (x *MakeJoinToken) apply(s *state) (Reply, error) {
+func (x *MakeJoinToken) apply(s *state) (Result, error) {
 	switch {
 	case !isHexHash(x.Hash):
-		return Reply{}, refuseField(Invalid, FieldHash)
+		return Result{}, refuseField(Invalid, FieldHash)
 	case x.Expires <= s.now || x.Expires.Sub(s.now) > maxJoinTokenTTL:
-		return Reply{}, refuseField(Invalid, "expires")
+		return Result{}, refuseField(Invalid, "expires")
 	case get[joinToken](s, key("").word(x.Hash)) != nil:
-		return Reply{}, refuseField(Exists, FieldHash)
+		return Result{}, refuseField(Exists, FieldHash)
 	}
 
 	put(s, &joinToken{Hash: x.Hash, Expires: x.Expires})
 	s.auditChange("token for a new node")
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // AdmitNode redeems a join token and adds the node to the desk. After a crash, the node can retry
@@ -50,20 +50,20 @@ type AdmitNode struct {
 	Level   uint64 // highest feature level that its binary supports
 }
 
-func (x *AdmitNode) apply(s *state) (Reply, error) {
+func (x *AdmitNode) apply(s *state) (Result, error) {
 	switch {
 	case !isHexHash(x.Token):
-		return Reply{}, refuseField(Invalid, FieldToken)
+		return Result{}, refuseField(Invalid, FieldToken)
 	case !isPlainText(x.Node, 64):
-		return Reply{}, refuseField(Invalid, FieldNode)
+		return Result{}, refuseField(Invalid, FieldNode)
 	case !isPlainText(x.Address, maxNodeAddressLen):
-		return Reply{}, refuseField(Invalid, "address")
+		return Result{}, refuseField(Invalid, "address")
 	case x.URL != "" && !isPlainText(x.URL, maxNodeAddressLen):
-		return Reply{}, refuseField(Invalid, "url")
+		return Result{}, refuseField(Invalid, "url")
 	case !isHexHash(x.Key):
-		return Reply{}, refuseField(Invalid, FieldKey)
+		return Result{}, refuseField(Invalid, FieldKey)
 	case x.Level < s.meta.Level:
-		return Reply{}, refuseField(Invalid, FieldLevel)
+		return Result{}, refuseField(Invalid, FieldLevel)
 	}
 
 	token := get[joinToken](s, key("").word(x.Token))
@@ -71,17 +71,17 @@ func (x *AdmitNode) apply(s *state) (Reply, error) {
 	isRetry := n != nil && !n.Gone && n.Key == x.Key
 	switch {
 	case token == nil:
-		return Reply{}, refuseField(NotFound, FieldToken)
+		return Result{}, refuseField(NotFound, FieldToken)
 	case s.now >= token.Expires:
-		return Reply{}, &Error{Code: Over, Field: FieldToken, At: token.Expires}
+		return Result{}, &Error{Code: Ended, Field: FieldToken, At: token.Expires}
 	case token.Node != "" && (token.Node != x.Node || !isRetry):
-		return Reply{}, refuseField(Conflict, FieldToken)
+		return Result{}, refuseField(Conflict, FieldToken)
 	case n != nil && n.Gone:
-		return Reply{}, refuseField(Over, FieldNode)
+		return Result{}, refuseField(Ended, FieldNode)
 	case n != nil && !isRetry:
-		return Reply{}, refuseField(Exists, FieldNode)
+		return Result{}, refuseField(Exists, FieldNode)
 	case keyChange(s.tx) != nil: // during key rotation, the node would receive the old key
-		return Reply{}, refuseField(Conflict, FieldKey)
+		return Result{}, refuseField(Conflict, FieldKey)
 	}
 
 	token.Node = x.Node
@@ -102,12 +102,12 @@ func (x *AdmitNode) apply(s *state) (Reply, error) {
 // with stale data. The leader then removes it from the Raft configuration.
 type RemoveNode struct{ Node string }
 
-func (x *RemoveNode) apply(s *state) (Reply, error) {
+func (x *RemoveNode) apply(s *state) (Result, error) {
 	if !isPlainText(x.Node, 64) {
-		return Reply{}, refuseField(Invalid, FieldNode)
+		return Result{}, refuseField(Invalid, FieldNode)
 	}
 	if len(withoutString(nodeIDs(s.tx), x.Node)) == 0 {
-		return Reply{}, refuseField(Conflict, FieldNode)
+		return Result{}, refuseField(Conflict, FieldNode)
 	}
 	s.auditChange("node " + x.Node)
 	return s.dropNode(x.Node), nil
@@ -115,10 +115,10 @@ func (x *RemoveNode) apply(s *state) (Reply, error) {
 
 // dropNode marks a node as removed and disconnects its clients. It creates the record if the node
 // never came up.
-func (s *state) dropNode(id string) Reply {
+func (s *state) dropNode(id string) Result {
 	n := loadOr(s.tx, &Node{ID: id})
 	if n.Gone {
-		return Reply{}
+		return Result{}
 	}
 
 	n.Gone = true
@@ -143,20 +143,20 @@ type SetAuthority struct {
 	Key  []byte // sealed with the desk's key
 }
 
-func (x *SetAuthority) apply(s *state) (Reply, error) {
+func (x *SetAuthority) apply(s *state) (Result, error) {
 	if len(x.Cert) == 0 || len(x.Cert) > 8<<10 || len(x.Key) == 0 || len(x.Key) > 8<<10 {
-		return Reply{}, refuseField(Invalid, "authority")
+		return Result{}, refuseField(Invalid, "authority")
 	}
 
 	if a := get[authority](s, "desk"); a != nil {
 		if string(a.Cert) == string(x.Cert) {
-			return Reply{}, nil
+			return Result{}, nil
 		}
-		return Reply{}, refuseField(Exists, "authority")
+		return Result{}, refuseField(Exists, "authority")
 	}
 
 	put(s, &authority{Cert: x.Cert, Key: x.Key})
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // recoverySeqGap is how many event sequence numbers a recovery skips, because the lost majority may
@@ -167,12 +167,12 @@ const recoverySeqGap = RestoreGap
 // Data that only they had is lost, so event subscribers start over in a new epoch.
 type RecoverDesk struct{ Keep string }
 
-func (x *RecoverDesk) apply(s *state) (Reply, error) {
+func (x *RecoverDesk) apply(s *state) (Result, error) {
 	if !isPlainText(x.Keep, 64) {
-		return Reply{}, refuseField(Invalid, FieldNode)
+		return Result{}, refuseField(Invalid, FieldNode)
 	}
 
-	var reply Reply
+	var result Result
 	s.meta.Epoch++
 	s.meta.Seq += recoverySeqGap
 	s.meta.Number += restoreNumberGap
@@ -180,8 +180,8 @@ func (x *RecoverDesk) apply(s *state) (Reply, error) {
 
 	for _, n := range find[Node](s, Range{}) {
 		if n.ID != x.Keep {
-			reply = reply.and(s.dropNode(n.ID))
+			result = result.and(s.dropNode(n.ID))
 		}
 	}
-	return reply, nil
+	return result, nil
 }

@@ -14,7 +14,7 @@ import (
 )
 
 // assertErrorCode asserts that err has the given code, or is nil if the code is empty.
-func assertErrorCode(t *testing.T, rule string, err error, want desk.Code) {
+func assertErrorCode(t *testing.T, rule string, err error, want desk.ErrorCode) {
 	t.Helper()
 	if (want == "" && err != nil) || (want != "" && !errors.Is(err, &desk.Error{Code: want})) {
 		t.Errorf("%s: got %v, want %q", rule, err, want)
@@ -43,7 +43,7 @@ func TestRemovingNodes(t *testing.T) {
 	must(t, err)
 	must(t, s.Admin(&desk.RemoveNode{Node: "n1"}))
 	must(t, s.Admin(&desk.RemoveNode{Node: "n1"}))
-	assertErrorCode(t, "a removed node doesn't come up", s.Admin(nodeUp("n1", 1)), desk.Over)
+	assertErrorCode(t, "a removed node doesn't come up", s.Admin(nodeUp("n1", 1)), desk.Ended)
 	must(t, s.Admin(&desk.RemoveNode{Node: "n2"})) // one that never came up
 
 	must(t, s.View(context.Background(), desk.NodeActor("n0"), func(r desk.Reader) error {
@@ -79,7 +79,7 @@ func TestTheLevelRisesOnlyWhenEveryNodeKnowsIt(t *testing.T) {
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Level}))
 	must(t, s.Admin(&desk.RaiseLevel{Level: desk.Floor})) // late: nothing
 
-	must(t, s.Read(func(src desk.Source) error {
+	must(t, s.Read(func(src desk.ReadTx) error {
 		level := desk.FeatureLevel(src)
 		if level != desk.Level {
 			t.Errorf("the level is %d", level)
@@ -125,7 +125,7 @@ func TestRecoveringRaisesTheEpoch(t *testing.T) {
 
 	var before, after desk.Cursor
 	read := func(to *desk.Cursor) {
-		must(t, s.Read(func(src desk.Source) error {
+		must(t, s.Read(func(src desk.ReadTx) error {
 			*to = desk.CurrentCursor(src)
 			return nil
 		}))

@@ -61,7 +61,7 @@ func insert(s *desktest.Store, records ...any) {
 
 // write calls f with a store's records, and panics if they cannot be read or written.
 func write(s *desktest.Store, f func(desk.Tx)) {
-	err := s.Read(func(src desk.Source) error {
+	err := s.Read(func(src desk.ReadTx) error {
 		tx := src.(desk.Tx)
 		f(tx)
 		return tx.Err()

@@ -198,7 +198,7 @@ func TestTicketErasedBeforeLevel9StaysReadOnly(t *testing.T) {
 
 	upgradeFrom(t, s.Store, 8)
 	s.expireAfterDays(desk.DefaultRetentionDays + 1)
-	s.assertRefused(ana, &desk.NoteTicket{Ticket: ticket, Text: "Hello"}, desk.Over)
+	s.assertRefused(ana, &desk.NoteTicket{Ticket: ticket, Text: "Hello"}, desk.Ended)
 }
 
 func TestUpgradeUnassignsTicketsOfDepartedStaff(t *testing.T) {
@@ -277,12 +277,12 @@ func TestUpgradeFailsTextsOfRemovedNumber(t *testing.T) {
 	s.do(byAdmin, &desk.SetSMSNumber{Settings: settings, Sealed: []byte("sealed"), New: true})
 	text := &desk.IngestSMS{Number: settings.Number, ID: "1", Phone: "+15552223333", PhoneHash: markerHash("phone"), Text: "Hi"}
 	n := s.do(node, text).Ticket
-	reply := s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "Hello", State: desk.TicketPending})
+	result := s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "Hello", State: desk.TicketPending})
 	deleteAll(s.Store, "sms-number") // level 7 still queued texts afterwards
 
 	upgradeFrom(t, s.Store, 7)
 	s.view(ana, func(r desk.Reader) {
-		got := must1(r.Entry(n, reply.Entry)).Mail
+		got := must1(r.Entry(n, result.Entry)).Mail
 		if state := must1(r.Ticket(n)).State; got != desk.OutFailed || state != desk.TicketOpen {
 			t.Errorf("got a %s reply in a %s ticket, want a failed one in an open ticket", got, state)
 		}
@@ -292,7 +292,7 @@ func TestUpgradeFailsTextsOfRemovedNumber(t *testing.T) {
 func TestUpgradeWatchesQueuedTickets(t *testing.T) {
 	s := newTestStore(t)
 	s.ingest("restored@patron.test", "reference")
-	must(t, s.Read(func(src desk.Source) error { return desk.ResetAfterRestore(src.(desk.Tx), "new") }))
+	must(t, s.Read(func(src desk.ReadTx) error { return desk.ResetAfterRestore(src.(desk.Tx), "new") }))
 
 	s.ingest("mia@patron.test", "reference")
 	s.do(byBen, &desk.AssignTicket{Ticket: s.ingest("noor@patron.test", "reference"), To: "ben"})

@@ -36,7 +36,7 @@ func (p Person) owns(name, email string) bool {
 
 // ownsTicket reports whether the person is the requester of t. A ticket without an email address
 // belongs to the patron of its chat.
-func (p Person) ownsTicket(src Source, t *Ticket) bool {
+func (p Person) ownsTicket(src ReadTx, t *Ticket) bool {
 	if p.owns(t.Name, t.Address()) {
 		return t.Parent == 0
 	}
@@ -50,7 +50,7 @@ func (p Person) ownsTicket(src Source, t *Ticket) bool {
 
 // replacedRequester reports whether t, which is the person's, had another address until staff changed it.
 // The desk cannot tell a corrected address from another patron.
-func (p Person) replacedRequester(src Source, t *Ticket) bool {
+func (p Person) replacedRequester(src ReadTx, t *Ticket) bool {
 	for e := range each[TicketEntry](src, Range{Prefix: string(t.key())}) {
 		if e.What == RequesterChanged && e.requesterAddresses()[0] != noAddress {
 			return !p.hasAddress(e.requesterAddresses()[0])
@@ -60,7 +60,7 @@ func (p Person) replacedRequester(src Source, t *Ticket) bool {
 }
 
 // inheritedChat reports whether t, which is the person's, was created from a chat that may be another's.
-func (p Person) inheritedChat(src Source, t *Ticket) bool {
+func (p Person) inheritedChat(src ReadTx, t *Ticket) bool {
 	chat := load[Chat](src, chatKey(t.Chat))
 	if chat == nil || chat.Erased() || p.owns(chat.Name, chat.Email) {
 		return false
@@ -92,7 +92,7 @@ type patron struct {
 
 func (p Person) patron() patron { return patron{contacts: []Person{p}} }
 
-func (p patron) ownsTicket(src Source, t *Ticket) bool {
+func (p patron) ownsTicket(src ReadTx, t *Ticket) bool {
 	return slices.Contains(p.tickets, t.Number) || slices.ContainsFunc(p.contacts, func(c Person) bool { return c.ownsTicket(src, t) })
 }
 
@@ -108,7 +108,7 @@ type mergeHistory struct {
 
 // loadMergeHistory reads the history from the system entries. They are the only complete record:
 // Ticket.Parts lacks merges from before level 4, and Ticket.Links has a size limit.
-func loadMergeHistory(src Source, t *Ticket) (h mergeHistory) {
+func loadMergeHistory(src ReadTx, t *Ticket) (h mergeHistory) {
 	if len(t.Links) == 0 {
 		return h
 	}
@@ -135,7 +135,7 @@ func loadMergeHistory(src Source, t *Ticket) (h mergeHistory) {
 }
 
 // mergesWithOthers returns the merge history of t without the patron's own tickets.
-func (p patron) mergesWithOthers(src Source, t *Ticket) mergeHistory {
+func (p patron) mergesWithOthers(src ReadTx, t *Ticket) mergeHistory {
 	h := loadMergeHistory(src, t)
 	h.tickets = slices.DeleteFunc(h.tickets, func(other *Ticket) bool { return p.ownsTicket(src, other) })
 	return h
@@ -180,7 +180,7 @@ func (e *TicketEntry) correspondents() []string {
 
 // concernsOthers reports whether an entry of a shared thread belongs to the correspondence with
 // another patron.
-func (p Person) concernsOthers(src Source, e *TicketEntry) bool {
+func (p Person) concernsOthers(src ReadTx, e *TicketEntry) bool {
 	if isDeliveryReport := e.Kind == EntrySystem && e.Ref != 0 && e.Text != ""; isDeliveryReport {
 		m := load[MailOut](src, key("").num(e.Ref))
 		if m == nil {
@@ -201,7 +201,7 @@ func (p Person) concernsOthers(src Source, e *TicketEntry) bool {
 // text meant for the address's real owner: after a merge, after staff changed the requester, or
 // after mail from that address. A hard bounce lifts the last two, as the page then asks for another.
 // mayRedirect restricts patrons further.
-func chatControls(src Source, t *Ticket, previous string) bool {
+func chatControls(src ReadTx, t *Ticket, previous string) bool {
 	switch {
 	case t.Masked(), loadMergeHistory(src, t).firstEntry != 0:
 		return false

@@ -37,7 +37,7 @@ func (j jointEntry) forward() uint64 {
 }
 
 // jointEntries returns the entries that t, a ticket of the patron's, shares with other patrons.
-func (p patron) jointEntries(src Source, t *Ticket) (joint []jointEntry) {
+func (p patron) jointEntries(src ReadTx, t *Ticket) (joint []jointEntry) {
 	related := append(loadMergeHistory(src, t).tickets, t)
 	if len(related) == 1 {
 		return nil
@@ -73,7 +73,7 @@ func (p patron) jointEntries(src Source, t *Ticket) (joint []jointEntry) {
 }
 
 // isNoteOrForward reports whether an entry is a note or starts a forward, and that still has content.
-func isNoteOrForward(src Source, e *TicketEntry) bool {
+func isNoteOrForward(src ReadTx, e *TicketEntry) bool {
 	if e.What == ForwardStarted {
 		forward := loadOr(src, &Ticket{Number: e.Ref})
 		return forward.Entries > 0 && !forward.Erased()

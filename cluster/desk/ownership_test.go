@@ -47,20 +47,20 @@ func (d *patronDesk) check(err error) {
 func (d *patronDesk) raise(level uint64) { d.check(d.Admin(&desk.RaiseLevel{Level: level})) }
 
 // try applies a command that may be refused.
-func (d *patronDesk) try(actor desk.Actor, c desk.Command) (desk.Reply, bool) {
+func (d *patronDesk) try(actor desk.Actor, c desk.Command) (desk.Result, bool) {
 	d.t.Helper()
-	reply, err := d.Do(context.Background(), desk.Request{Actor: actor, Command: c})
+	result, err := d.Do(context.Background(), desk.Request{Actor: actor, Command: c})
 	if !errors.As(err, new(*desk.Error)) {
 		d.check(err)
 	}
-	return reply, err == nil
+	return result, err == nil
 }
 
-func (d *patronDesk) do(actor desk.Actor, c desk.Command) desk.Reply {
+func (d *patronDesk) do(actor desk.Actor, c desk.Command) desk.Result {
 	d.t.Helper()
-	reply, err := d.Do(context.Background(), desk.Request{Actor: actor, Command: c})
+	result, err := d.Do(context.Background(), desk.Request{Actor: actor, Command: c})
 	d.check(err)
-	return reply
+	return result
 }
 
 func (d *patronDesk) view(f func(desk.Reader) error) {
@@ -75,7 +75,7 @@ func (d *patronDesk) uniqueText() string {
 }
 
 // mail receives an email that replies to a ticket or, for 0, opens one.
-func (d *patronDesk) mail(from, text string, ticket uint64, cc ...string) desk.Reply {
+func (d *patronDesk) mail(from, text string, ticket uint64, cc ...string) desk.Result {
 	x := &desk.IngestMail{
 		Group: "reference", Department: "reference", DedupeKey: fmt.Sprint(d.serial), BodyHash: fmt.Sprint(d.serial),
 		From: from, Cc: cc, Subject: "Question", Text: text, Kind: desk.MailHuman, Auth: desk.AuthPass,
@@ -151,7 +151,7 @@ func (d *patronDesk) erase(x desk.Erase) {
 		more = d.do(node, &desk.ContinueErasure{}).Value == "more"
 	}
 
-	d.check(d.Read(func(src desk.Source) error {
+	d.check(d.Read(func(src desk.ReadTx) error {
 		result, err := desk.Verify(src)
 		if len(result.Problems) > 0 {
 			d.t.Errorf("Verify after erasure: %v", result.Problems)
@@ -162,7 +162,7 @@ func (d *patronDesk) erase(x desk.Erase) {
 
 func (d *patronDesk) assertGone(text string) {
 	d.t.Helper()
-	d.check(d.Read(func(src desk.Source) error {
+	d.check(d.Read(func(src desk.ReadTx) error {
 		desk.RecordsContaining(src, text, func(table desk.Table) { d.t.Errorf("%q is still in table %s", text, table) })
 		return nil
 	}))
@@ -174,7 +174,7 @@ type patronHistory struct {
 	people    []string
 	tickets   []uint64
 	chats     []abandonedChat
-	replies   []desk.Reply
+	replies   []desk.Result
 	authors   map[string]string // by text
 	questions map[string]uint64 // the ticket that a text opened
 	followUps map[string]uint64 // the ticket whose requester wrote a text in reply to it
@@ -221,8 +221,8 @@ func (h *patronHistory) step(t *rapid.T) {
 			return
 		}
 		e := rapid.SampledFrom(h.replies).Draw(t, "entry")
-		if reply, ok := h.try(ana, &desk.SplitTicket{Ticket: e.Ticket, Entry: e.Entry}); ok {
-			h.tickets = append(h.tickets, reply.Ticket)
+		if result, ok := h.try(ana, &desk.SplitTicket{Ticket: e.Ticket, Entry: e.Entry}); ok {
+			h.tickets = append(h.tickets, result.Ticket)
 		}
 	case "unmerge":
 		h.try(ana, &desk.UnmergeTicket{Ticket: n})

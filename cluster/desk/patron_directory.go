@@ -46,10 +46,10 @@ type PatronList struct {
 
 const patronListTable Table = "patron-list"
 
-func (*PatronList) table() Table       { return patronListTable }
-func (l *PatronList) key() key         { return patronListKey(l.Library) }
-func patronListKey(library string) key { return key("patrons" + sharedCannedOwner(library)) }
-func (l *PatronList) entries() []Entry { return []Entry{hashEntry(l.Hash)} }
+func (*PatronList) table() Table            { return patronListTable }
+func (l *PatronList) key() key              { return patronListKey(l.Library) }
+func patronListKey(library string) key      { return key("patrons" + sharedCannedOwner(library)) }
+func (l *PatronList) entries() []IndexEntry { return []IndexEntry{hashEntry(l.Hash)} }
 
 // SetPatrons replaces the patron directory by another file, which a majority of the nodes must
 // have. Without a hash it removes the directory. The previous file is deleted.
@@ -64,36 +64,36 @@ type SetPatrons struct {
 
 func (x *SetPatrons) fileHashes() []string { return []string{x.Hash} }
 
-func (x *SetPatrons) apply(s *state) (Reply, error) {
+func (x *SetPatrons) apply(s *state) (Result, error) {
 	library, previous, o := patronDirectoryFor(s.tx, s.staffActor(), x.Library)
 	if err := s.authorize(WritePatrons, o); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	list := &PatronList{Hash: x.Hash, Count: x.Count, Size: x.Size, At: s.now, By: s.env.Actor.ID, Library: library}
 	switch {
 	case x.Hash != "" && !isHexHash(x.Hash):
-		return Reply{}, refuseField(Invalid, FieldHash)
+		return Result{}, refuseField(Invalid, FieldHash)
 	case x.Count > MaxPatrons:
-		return Reply{}, refuseField(Invalid, "count")
+		return Result{}, refuseField(Invalid, "count")
 	case library != "" && get[Library](s, libraryKey(library)) == nil:
-		return Reply{}, refuseField(NotFound, FieldLibrary)
+		return Result{}, refuseField(NotFound, FieldLibrary)
 	case x.Was != "" && (previous == nil || previous.Hash != x.Was):
-		return Reply{}, refuseField(Conflict, FieldDirectory)
+		return Result{}, refuseField(Conflict, FieldDirectory)
 	case x.Hash != "":
 		put(s, list)
 	case previous == nil:
-		return Reply{}, nil
+		return Result{}, nil
 	default:
 		remove(s, previous)
 	}
 
 	s.auditChange(list.auditName())
-	reply := s.emit(Event{Kind: PatronsChanged, Staff: s.staffActor(), N: x.Count})
+	result := s.emit(Event{Kind: PatronsChanged, Staff: s.staffActor(), N: x.Count})
 	if previous != nil {
 		s.releaseFiles(previous.Hash)
 	}
-	return reply, nil
+	return result, nil
 }
 
 func (l *PatronList) auditName() string {
@@ -120,9 +120,9 @@ func (s *state) movePatrons(l *PatronList, to string) {
 }
 
 // patronDirectoryFor returns the library whose directory an account would replace, that directory (or
-// nil), and its Object for Can. If named is empty, the default is the account's own library. For
+// nil), and its AccessObject for Can. If named is empty, the default is the account's own library. For
 // admins, and on a desk without tenant isolation, it is the desk-wide directory.
-func patronDirectoryFor(src Source, account, named string) (library string, l *PatronList, o Object) {
+func patronDirectoryFor(src ReadTx, account, named string) (library string, l *PatronList, o AccessObject) {
 	home := homeLibraryOf(src, account)
 	own := load[PatronList](src, patronListKey(home))
 	isolated := hasTenantIsolation(src)
@@ -139,13 +139,13 @@ func patronDirectoryFor(src Source, account, named string) (library string, l *P
 	return library, l, o
 }
 
-// patronsObject returns the Object for a library's directory. The desk-wide directory is shared
+// patronsObject returns the AccessObject for a library's directory. The desk-wide directory is shared
 // by all staff until there is a second library. Then, like the shared FAQs, it belongs to the
 // departments that are in no library.
-func patronsObject(src Source, library string) Object {
+func patronsObject(src ReadTx, library string) AccessObject {
 	all := librariesWithDepartments(src)
 	if len(all) == 0 || (library == "" && len(all) == 1) {
-		return Object{}
+		return AccessObject{}
 	}
 	return faqObject(src, library)
 }
@@ -153,7 +153,7 @@ func patronsObject(src Source, library string) Object {
 // PatronLists returns the patron directories in which the actor may look people up; NotFound if
 // there is none.
 func (r Reader) PatronLists() ([]*PatronList, error) {
-	if err := r.authorize(LookUpPatrons, Object{}); err != nil {
+	if err := r.authorize(LookUpPatrons, AccessObject{}); err != nil {
 		return nil, err
 	}
 

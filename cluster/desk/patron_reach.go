@@ -48,31 +48,31 @@ func (x *ReachPatron) checkContent() error {
 	return firstError(checkShort(x.Subject, FieldSubject, maxSubject), checkText(x.Text, FieldText))
 }
 
-func (x *ReachPatron) apply(s *state) (Reply, error) {
+func (x *ReachPatron) apply(s *state) (Result, error) {
 	if err := firstError(
-		s.authorize(OpenTickets, Object{}),
-		s.authorize(LookUpPatrons, Object{}),
+		s.authorize(OpenTickets, AccessObject{}),
+		s.authorize(LookUpPatrons, AccessObject{}),
 		checkShort(x.Name, FieldName, 200),
 		x.checkContent(),
 		checkEmail(x.Email),
 	); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	chat, err := s.chat(x.Chat, AnnotateChat)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	switch {
 	case x.Email == "":
-		return Reply{}, refuse(NeedsEmail)
+		return Result{}, refuse(NeedsEmail)
 	case !chat.Unreached():
-		return Reply{}, &Error{Code: NotAllowed, Field: FieldMissed, Chat: chat.Number}
+		return Result{}, &Error{Code: NotAllowed, Field: FieldMissed, Chat: chat.Number}
 	case chat.Email != "":
-		return Reply{}, refuseField(Exists, FieldEmail)
+		return Result{}, refuseField(Exists, FieldEmail)
 	case !s.allowStaffMail(x.Email, maxReachMailsPerDay):
-		return Reply{}, refuseField(Busy, FieldEmail)
+		return Result{}, refuseField(Busy, FieldEmail)
 	}
 
 	return x.createTicket(s, chat)
@@ -84,7 +84,7 @@ func (c *Chat) Unreached() bool {
 }
 
 // createTicket creates the ticket and queues its email.
-func (x *ReachPatron) createTicket(s *state, chat *Chat) (Reply, error) {
+func (x *ReachPatron) createTicket(s *state, chat *Chat) (Result, error) {
 	me := s.staffActor()
 	text := cmp.Or(x.Text, ReachText(chat.Locale))
 	t := s.newTicket(Ticket{
@@ -108,7 +108,7 @@ func (x *ReachPatron) createTicket(s *state, chat *Chat) (Reply, error) {
 		HoldUntil: s.now.Add(s.timeout(ClockMailHold)),
 	}, []string{x.Email})
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	undo.Reach = s.settleUndoably(chat, true, func() { s.endMissed(chat, me) })
@@ -120,8 +120,8 @@ func (x *ReachPatron) createTicket(s *state, chat *Chat) (Reply, error) {
 
 	// The note has no name, because retention can mask only the one that was given in the chat.
 	note := fmt.Sprintf("A patron was found by name and asked by mail whether this was them: ticket %d.", t.Number)
-	reply := mail.and(s.addLine(chat, Line{From: FromStaff, By: me, Kind: NoteLine, Text: note}))
-	reply.Line = 0 // the note is only a side effect
+	result := mail.and(s.addLine(chat, Line{From: FromStaff, By: me, Kind: NoteLine, Text: note}))
+	result.Line = 0 // the note is only a side effect
 	put(s, chat)
-	return reply, nil
+	return result, nil
 }

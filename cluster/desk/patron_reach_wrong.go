@@ -20,19 +20,19 @@ type MarkWrongPerson struct {
 	Chat   uint64
 }
 
-func (x *MarkWrongPerson) apply(s *state) (Reply, error) {
-	if err := s.authorize(LookUpPatrons, Object{}); err != nil {
-		return Reply{}, err
+func (x *MarkWrongPerson) apply(s *state) (Result, error) {
+	if err := s.authorize(LookUpPatrons, AccessObject{}); err != nil {
+		return Result{}, err
 	}
 	t, err := s.ticket(x.Ticket)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	links := lookUpLinks(s.tx, t)
 	i := slices.IndexFunc(links, func(e *TicketEntry) bool { return e.Ref == x.Chat })
 	if i < 0 {
-		return Reply{}, refuseField(NotFound, FieldChat)
+		return Result{}, refuseField(NotFound, FieldChat)
 	}
 	link := get[TicketEntry](s, links[i].key())
 
@@ -52,9 +52,9 @@ func (x *MarkWrongPerson) apply(s *state) (Reply, error) {
 		put(s, own)
 	}
 
-	reply := s.addSystemEntry(t, WrongPerson, "", 0)
-	reply.Chat = returned
-	return reply, nil
+	result := s.addSystemEntry(t, WrongPerson, "", 0)
+	result.Chat = returned
+	return result, nil
 }
 
 // waitBeforeReach returns the wait that ReachPatron settled. Below level 9 it was not stored, so the
@@ -69,7 +69,7 @@ func (s *state) waitBeforeReach(link *TicketEntry) settledWait {
 }
 
 // lookUpLinks returns the entries that link a ticket, or those merged into it, to the chats of ReachPatron.
-func lookUpLinks(src Source, t *Ticket) (links []*TicketEntry) {
+func lookUpLinks(src ReadTx, t *Ticket) (links []*TicketEntry) {
 	if t.Erased() {
 		return nil
 	}

@@ -129,7 +129,7 @@ func (l *Line) dropAnswers() {
 }
 
 // dropAnswers also gives an entry that refers to chat lines its own copy of their text.
-func (e *TicketEntry) dropAnswers(src Source) {
+func (e *TicketEntry) dropAnswers(src ReadTx) {
 	e.Text = e.Body()
 	e.Answers = AnswerSpan{}
 	if lines := linesOfEntry(src, e); len(lines) > 0 {

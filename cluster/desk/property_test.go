@@ -34,7 +34,7 @@ func envelopes(t *rapid.T) []desk.Envelope {
 		now = now.Add(time.Duration(rapid.IntRange(0, 40).Draw(t, "seconds")) * time.Second)
 		r := desktest.DrawRequest(t)
 		if rapid.Bool().Draw(t, "keyed") {
-			r.Key = desk.Key{Kind: desk.KeyStanza, Principal: r.Actor.ID, ID: fmt.Sprint(i)}
+			r.Key = desk.IdempotencyKey{Kind: desk.KeyStanza, Principal: r.Actor.ID, ID: fmt.Sprint(i)}
 		}
 
 		log = append(log, desk.Envelope{Request: r, Stamp: now})
@@ -67,14 +67,14 @@ func apply(t *rapid.T, m *desktest.Memory, log []desk.Envelope) {
 }
 
 // step applies a command as a node does, decoding it from its log encoding each time.
-func step(t *rapid.T, m *desktest.Memory, env desk.Envelope) (desk.Reply, error) {
+func step(t *rapid.T, m *desktest.Memory, env desk.Envelope) (desk.Result, error) {
 	data := desk.EncodeEnvelope(nil, env)
 	entry, err := desk.DecodeEnvelope(data)
 	if err != nil {
 		t.Fatalf("decoding the envelope of %s: %v", desk.CommandName(env.Command), err)
 	}
 
-	reply, _, err := desk.Apply(m, entry)
+	result, _, err := desk.Apply(m, entry)
 	var refusal *desk.Error
 	if err != nil && !errors.As(err, &refusal) {
 		t.Fatalf("command %s returned %v, want nil or a *desk.Error", desk.CommandName(env.Command), err)
@@ -83,7 +83,7 @@ func step(t *rapid.T, m *desktest.Memory, env desk.Envelope) (desk.Reply, error)
 		t.Fatalf("%s changes itself when it is applied", desk.CommandName(env.Command))
 	}
 
-	return reply, err
+	return result, err
 }
 
 func digest(t *rapid.T, m *desktest.Memory) []byte {

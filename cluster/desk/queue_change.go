@@ -127,7 +127,7 @@ const (
 
 // queuePolicy prevents mail loops: a response to a notification must not cause the next one. An
 // automatic email may be such a response even if it does not refer to the notification.
-func (x *IngestMail) queuePolicy(src Source) queuePolicy {
+func (x *IngestMail) queuePolicy(src ReadTx) queuePolicy {
 	refersToDigest := func(c MailCandidate) bool { return isDigestID(src, c.MessageID) }
 	switch {
 	case x.NoQueueNotice, slices.ContainsFunc(x.Candidates, refersToDigest):
@@ -150,7 +150,7 @@ func (w *overdueWatch) key() key     { return departmentKey(w.Department).num(w.
 // WatchedTickets lists the tickets in a department's queue that have not been reported as overdue.
 // It is empty if the department has no one to notify. Nodes only.
 func (r Reader) WatchedTickets(department string) (tickets []*Ticket) {
-	if !r.require(RunNode) || len(queueRecipients(r.src, department)) == 0 {
+	if !r.require(NodeOperations) || len(queueRecipients(r.src, department)) == 0 {
 		return nil
 	}
 
@@ -171,12 +171,12 @@ type ReportOverdue struct {
 	Since      Time   // its Since
 }
 
-func (x *ReportOverdue) apply(s *state) (Reply, error) {
+func (x *ReportOverdue) apply(s *state) (Result, error) {
 	w := &overdueWatch{Department: x.Department, Ticket: x.Ticket}
 	t := get[Ticket](s, ticketKey(x.Ticket))
 	if t != nil && t.Since() == x.Since && get[overdueWatch](s, w.key()) != nil {
 		remove(s, w)
 		s.notifyQueue(t, QueueOverdue)
 	}
-	return Reply{}, nil
+	return Result{}, nil
 }

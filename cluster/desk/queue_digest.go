@@ -33,11 +33,11 @@ type digestItem struct {
 func (d *queueDigest) table() Table { return "queue-digest" }
 func (d *queueDigest) key() key     { return d.To.key() }
 
-func (d *queueDigest) entries() []Entry {
+func (d *queueDigest) entries() []IndexEntry {
 	if len(d.Items) == 0 {
 		return nil
 	}
-	return []Entry{{byTime, string(key("").num(uint64(d.NotBefore)))}}
+	return []IndexEntry{{byTime, string(key("").num(uint64(d.NotBefore)))}}
 }
 
 // notifyQueue adds a ticket to the digests of its queue's recipients, except the actor's.
@@ -98,7 +98,7 @@ func (s *state) addToDigest(to QueueRecipient, t *Ticket, reason QueueReason) {
 }
 
 // needsNotice reports whether a notification about t, which may be nil, applies now.
-func (to QueueRecipient) needsNotice(src Source, t *Ticket, reason QueueReason) bool {
+func (to QueueRecipient) needsNotice(src ReadTx, t *Ticket, reason QueueReason) bool {
 	if !t.needsStaff() || t.Erased() || to.address(src) == "" || !to.follows(src, t) {
 		return false
 	}
@@ -125,7 +125,7 @@ type DigestTicket struct {
 	Subject    string // "" for a team address, for the ticket of an urgent chat, and if SubjectMayRepeat
 }
 
-func (d *queueDigest) content(src Source) DueDigest {
+func (d *queueDigest) content(src ReadTx) DueDigest {
 	due := DueDigest{To: d.To, Address: d.To.address(src), Version: d.Version, Overflow: d.Overflow}
 	for _, item := range d.Items {
 		t := load[Ticket](src, ticketKey(item.Ticket))
@@ -144,7 +144,7 @@ func (d *queueDigest) content(src Source) DueDigest {
 
 // DigestsDue lists the queue notifications that are ready to be composed. Nodes only.
 func (r Reader) DigestsDue(now Time, limit int) (due []DueDigest) {
-	for _, d := range scanAuthorized[queueDigest](r, RunNode, Range{Index: byTime, Limit: limit}) {
+	for _, d := range scanAuthorized[queueDigest](r, NodeOperations, Range{Index: byTime, Limit: limit}) {
 		if d.NotBefore <= now {
 			due = append(due, d.content(r.src))
 		}
@@ -153,7 +153,7 @@ func (r Reader) DigestsDue(now Time, limit int) (due []DueDigest) {
 }
 
 // SendDigest adds the email for a DueDigest to the outbox, or discards the digest if Tickets is
-// empty. It fails with Over if the digest was sent already, or the email no longer applies.
+// empty. It fails with Ended if the digest was sent already, or the email no longer applies.
 type SendDigest struct {
 	To      QueueRecipient
 	Version uint64
@@ -161,32 +161,32 @@ type SendDigest struct {
 	Mail    QueueNotice
 }
 
-func (x *SendDigest) apply(s *state) (Reply, error) {
+func (x *SendDigest) apply(s *state) (Result, error) {
 	covered := func(i digestItem) bool { return i.Version <= x.Version }
 	d := get[queueDigest](s, x.To.key())
 	if d == nil || !slices.ContainsFunc(d.Items, covered) || !x.matches(d.content(s.tx)) {
-		return Reply{}, refuseField(Over, "notice")
+		return Result{}, refuseField(Ended, "notice")
 	}
 
 	d.Items = slices.DeleteFunc(d.Items, covered)
 	d.Overflow = false
 	if len(x.Tickets) == 0 {
 		put(s, d)
-		return Reply{}, nil
+		return Result{}, nil
 	}
 
-	reply, err := x.Mail.apply(s)
+	result, err := x.Mail.apply(s)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
-	if m := s.mailOut(reply.Mail); m != nil {
+	if m := s.mailOut(result.Mail); m != nil {
 		m.Tickets = x.Tickets
 		put(s, m)
 	}
 
 	d.NotBefore = s.now.Add(digestInterval)
 	put(s, d)
-	return reply, nil
+	return result, nil
 }
 
 func (x *SendDigest) matches(current DueDigest) bool {
@@ -203,7 +203,7 @@ func (x *SendDigest) matches(current DueDigest) bool {
 func (m *MailOut) isDigest() bool { return len(m.Tickets) > 0 }
 
 // isDigestID reports whether a Message-ID is that of a queue notification.
-func isDigestID(src Source, messageID string) bool {
+func isDigestID(src ReadTx, messageID string) bool {
 	m := scanFirst[MailOut](src, Range{Index: byMessage, Prefix: string(key("").word(messageID))})
 	return m != nil && m.isDigest()
 }

@@ -21,21 +21,21 @@ type SetQueueSubscriptions struct {
 	Departments []string
 }
 
-func (x *SetQueueSubscriptions) apply(s *state) (Reply, error) {
-	if err := s.authorize(OwnAccount, Object{Owner: x.Account}); err != nil {
-		return Reply{}, err
+func (x *SetQueueSubscriptions) apply(s *state) (Result, error) {
+	if err := s.authorize(OwnAccount, AccessObject{Owner: x.Account}); err != nil {
+		return Result{}, err
 	}
 
 	p := get[Staff](s, staffKey(x.Account))
 	if p == nil {
-		return Reply{}, refuseField(NotFound, FieldAccount)
+		return Result{}, refuseField(NotFound, FieldAccount)
 	}
 	if p.Email == "" && len(x.Departments) > 0 {
-		return Reply{}, refuseField(NeedsEmail, FieldEmail)
+		return Result{}, refuseField(NeedsEmail, FieldEmail)
 	}
 	for _, id := range x.Departments {
 		if !p.maySubscribe(get[Department](s, departmentKey(id))) {
-			return Reply{}, refuseField(Invalid, FieldDepartment)
+			return Result{}, refuseField(Invalid, FieldDepartment)
 		}
 	}
 
@@ -47,10 +47,10 @@ func (x *SetQueueSubscriptions) apply(s *state) (Reply, error) {
 }
 
 func (p *Staff) maySubscribe(d *Department) bool {
-	return d != nil && !d.Archived && Can(p.subject(), ReadTicket, Object{Departments: d.AnsweringDepartments()})
+	return d != nil && !d.Archived && Can(p.subject(), ReadTicket, AccessObject{Departments: d.AnsweringDepartments()})
 }
 
-func isSubscribed(src Source, department, account string) bool {
+func isSubscribed(src ReadTx, department, account string) bool {
 	q := queueSubscription{Department: department, Account: account}
 	return load[queueSubscription](src, q.key()) != nil
 }
@@ -94,7 +94,7 @@ type QueueRecipient struct {
 func (to QueueRecipient) key() key { return departmentKey(to.Team).word(to.Account) }
 
 // address returns the recipient's current email address, or "".
-func (to QueueRecipient) address(src Source) string {
+func (to QueueRecipient) address(src ReadTx) string {
 	if to.Team != "" {
 		return loadOr(src, &Department{ID: to.Team}).TeamEmail
 	}
@@ -102,7 +102,7 @@ func (to QueueRecipient) address(src Source) string {
 }
 
 // follows reports whether the recipient wants to be notified of a ticket, and may know about it.
-func (to QueueRecipient) follows(src Source, t *Ticket) bool {
+func (to QueueRecipient) follows(src ReadTx, t *Ticket) bool {
 	if to.Team != "" {
 		return to.Team == t.Queue() && !ticketObject(src, t).Urgent
 	}
@@ -118,7 +118,7 @@ func (to QueueRecipient) follows(src Source, t *Ticket) bool {
 }
 
 // queueRecipients lists a department's subscribers and its team address.
-func queueRecipients(src Source, department string) (all []QueueRecipient) {
+func queueRecipients(src ReadTx, department string) (all []QueueRecipient) {
 	for _, q := range scan[queueSubscription](src, Range{Prefix: string(departmentKey(department))}) {
 		all = append(all, QueueRecipient{Account: q.Account})
 	}

@@ -123,7 +123,7 @@ func TestQueueCombinesBursts(t *testing.T) {
 		if i == 0 {
 			s.do(node, sendDigest(composed[0]))
 			s.do(node, sendDigest(composed[1]))
-			s.assertRefused(node, sendDigest(composed[0]), desk.Over)
+			s.assertRefused(node, sendDigest(composed[0]), desk.Ended)
 		}
 	}
 
@@ -142,7 +142,7 @@ func TestQueueRechecksAccess(t *testing.T) {
 	composed := s.digestsAfter(time.Minute)
 
 	s.moveAna("digital")
-	s.assertRefused(node, sendDigest(composed[0]), desk.Over)
+	s.assertRefused(node, sendDigest(composed[0]), desk.Ended)
 	s.expectDigests("reference 1 new")
 }
 
@@ -169,7 +169,7 @@ func TestQueueIsSilent(t *testing.T) {
 		"imported ticket": (*testStore).importOpenTicket,
 		"restore": func(s *testStore) {
 			s.ingest("noor@patron.test", "reference")
-			must(s.t, s.Read(func(src desk.Source) error { return desk.ResetAfterRestore(src.(desk.Tx), "new") }))
+			must(s.t, s.Read(func(src desk.ReadTx) error { return desk.ResetAfterRestore(src.(desk.Tx), "new") }))
 			s.assertWordsStored(false, "Digest: ")
 		},
 		"imported email": receive(desk.IngestMail{Kind: desk.MailHuman, NoQueueNotice: true}),

@@ -52,14 +52,14 @@ type ChatFilter struct {
 // Methods return only errors that a caller may want to handle. Storage errors (see Source), and
 // queries that this kind of actor may never make, fail the whole View instead.
 type Reader struct {
-	src     Source
-	who     *Subject
+	src     ReadTx
+	who     *AccessSubject
 	refused *error // first permission error, which View returns
 }
 
 // View calls f with a Reader for actor. A storage error or a recorded permission error takes
 // precedence over f's result, since f saw only empty results.
-func View(src Source, actor Actor, f func(Reader) error) error {
+func View(src ReadTx, actor Actor, f func(Reader) error) error {
 	r := Reader{src: src, who: new(subjectOf(src, actor)), refused: new(error)}
 
 	var err error
@@ -68,11 +68,11 @@ func View(src Source, actor Actor, f func(Reader) error) error {
 }
 
 // require reports whether the actor may perform an action, and fails the View if not.
-func (r Reader) require(a Action) bool { return r.recordRefusal(r.authorize(a, Object{})) }
+func (r Reader) require(a Action) bool { return r.recordRefusal(r.authorize(a, AccessObject{})) }
 
 // requireAccount reports whether the actor may read an account's own data, and fails the View if not.
 func (r Reader) requireAccount(account string) bool {
-	return r.recordRefusal(r.authorize(OwnAccount, Object{Owner: account}))
+	return r.recordRefusal(r.authorize(OwnAccount, AccessObject{Owner: account}))
 }
 
 func (r Reader) recordRefusal(err error) bool {
@@ -80,7 +80,7 @@ func (r Reader) recordRefusal(err error) bool {
 	return err == nil
 }
 
-func (r Reader) authorize(a Action, o Object) error {
+func (r Reader) authorize(a Action, o AccessObject) error {
 	if !Can(*r.who, a, o) {
 		return refuse(NotAllowed)
 	}
@@ -98,7 +98,7 @@ func readOne[T any, P recordPointer[T]](r Reader, k key, field string) (P, error
 
 // readOneAuthorized loads a record if the actor may perform the action. It returns NotAllowed or NotFound.
 func readOneAuthorized[T any, P recordPointer[T]](r Reader, a Action, k key, field string) (P, error) {
-	if err := r.authorize(a, Object{}); err != nil {
+	if err := r.authorize(a, AccessObject{}); err != nil {
 		return nil, err
 	}
 	return readOne[T, P](r, k, field)
@@ -117,8 +117,8 @@ func (r Reader) Cursor() Cursor { return CurrentCursor(r.src) }
 
 // Applied reports whether a command with this idempotency key has been applied. Keys expire. Nodes
 // only.
-func (r Reader) Applied(k Key) bool {
-	return r.require(RunNode) && load[keyRecord](r.src, keyOf(k)) != nil
+func (r Reader) Applied(k IdempotencyKey) bool {
+	return r.require(NodeOperations) && load[keyRecord](r.src, keyOf(k)) != nil
 }
 
 // Clock returns the configured value of a timeout.
@@ -170,7 +170,7 @@ func (r Reader) departmentView(d *Department, clocks *timeoutTable, now Time) De
 	}
 
 	if v.State == StateAway && len(staff.onShift) == 0 {
-		s := &state{tx: &dryRunTx{Source: r.src}, now: now, clocks: clocks}
+		s := &state{tx: &dryRunTx{ReadTx: r.src}, now: now, clocks: clocks}
 		v.Unattended = !s.staffed(&Chat{Department: d.ID}, d)
 	}
 	if v.State == StateClosed || v.Unattended {
@@ -492,7 +492,7 @@ func (r Reader) Availability(account string, now Time) Availability {
 
 // AvailableStaff lists who is available for a department's chats at now, and who is connected.
 func (r Reader) AvailableStaff(department string, now Time) (available, connected []string, err error) {
-	if err := r.authorize(ReadDirectory, Object{}); err != nil {
+	if err := r.authorize(ReadDirectory, AccessObject{}); err != nil {
 		return nil, nil, err
 	}
 
@@ -561,7 +561,7 @@ func (r Reader) Position(account string) uint64 {
 // Handled returns the highest stanza count that the log has for a stream management ID (XEP-0198),
 // and the stream's account.
 func (r Reader) Handled(smID string) (uint32, string, error) {
-	if err := r.authorize(RunNode, Object{}); err != nil || smID == "" || strings.ContainsRune(smID, 0) {
+	if err := r.authorize(NodeOperations, AccessObject{}); err != nil || smID == "" || strings.ContainsRune(smID, 0) {
 		return 0, "", err
 	}
 
@@ -589,12 +589,12 @@ func (r Reader) Nodes() []*Node {
 
 // RemovedNodes lists the nodes that were removed from the desk. Nodes only.
 func (r Reader) RemovedNodes() []*Node {
-	return slices.DeleteFunc(scanAuthorized[Node](r, RunNode, Range{}), func(n *Node) bool { return !n.Gone })
+	return slices.DeleteFunc(scanAuthorized[Node](r, NodeOperations, Range{}), func(n *Node) bool { return !n.Gone })
 }
 
 // Authority returns the cluster CA's PEM certificate and sealed key, or NotFound. Nodes only.
 func (r Reader) Authority() (cert, sealed []byte, err error) {
-	a, err := readOneAuthorized[authority](r, RunNode, "desk", "authority")
+	a, err := readOneAuthorized[authority](r, NodeOperations, "desk", "authority")
 	if err != nil {
 		return nil, nil, err
 	}

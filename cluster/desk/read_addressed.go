@@ -9,7 +9,7 @@ import (
 
 // isActiveStaff reports whether the actor is a member of staff who may use their account.
 func (r Reader) isActiveStaff() bool {
-	return r.who.Kind == StaffKind && Can(*r.who, OwnAccount, Object{Owner: r.who.ID})
+	return r.who.Kind == StaffKind && Can(*r.who, OwnAccount, AccessObject{Owner: r.who.ID})
 }
 
 // OwnEvents returns the stored events after a seq whose audience names the actor, oldest first.

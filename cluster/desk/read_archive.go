@@ -43,7 +43,7 @@ func (r Reader) Archive(f ArchiveFilter) (found []Event, more bool, err error) {
 	if r.who.Kind != StaffKind {
 		return nil, false, refuse(NotAllowed)
 	}
-	if err := r.authorize(OwnAccount, Object{Owner: r.who.ID}); err != nil {
+	if err := r.authorize(OwnAccount, AccessObject{Owner: r.who.ID}); err != nil {
 		return nil, false, err
 	}
 

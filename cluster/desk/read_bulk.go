@@ -8,19 +8,19 @@ import (
 	"strings"
 )
 
-// BulkSource is a Source that can read many records for less than the cost of a Scan.
-type BulkSource interface {
-	Source
+// BulkReadTx is a ReadTx that can read many records for less than the cost of a Scan.
+type BulkReadTx interface {
+	ReadTx
 
 	// Concat returns the concatenated encodings of the records with after < key <= last, by key.
 	Concat(t Table, after, last string) string
 }
 
-// concat reads the records numbered after+1 to last, with BulkSource.Concat if src has it.
-func concat(src Source, t Table, after, last uint64) string {
+// concat reads the records numbered after+1 to last, with BulkReadTx.Concat if src has it.
+func concat(src ReadTx, t Table, after, last uint64) string {
 	from := string(key("").num(after))
 	to := string(key("").num(last))
-	if bulk, ok := src.(BulkSource); ok {
+	if bulk, ok := src.(BulkReadTx); ok {
 		return bulk.Concat(t, from, to)
 	}
 
@@ -35,7 +35,7 @@ func concat(src Source, t Table, after, last uint64) string {
 }
 
 // eachProjected yields the records numbered after+1 to last. Each overwrites the one before.
-func eachProjected[T any, P recordPointer[T]](src Source, p *projection[T], after, last uint64) iter.Seq[P] {
+func eachProjected[T any, P recordPointer[T]](src ReadTx, p *projection[T], after, last uint64) iter.Seq[P] {
 	return func(yield func(P) bool) {
 		record := P(&p.record)
 		for rest := concat(src, record.table(), after, last); rest != ""; {
@@ -54,7 +54,7 @@ func eachProjected[T any, P recordPointer[T]](src Source, p *projection[T], afte
 
 // openedSpans yields ranges (after, last] of at most pageSize numbers, in ascending order. Together
 // they hold the records that were opened in a filter's period.
-func openedSpans[T any, P recordPointer[T]](src Source, f FiguresFilter, timeAndNumber func(P) (Time, uint64)) iter.Seq2[uint64, uint64] {
+func openedSpans[T any, P recordPointer[T]](src ReadTx, f FiguresFilter, timeAndNumber func(P) (Time, uint64)) iter.Seq2[uint64, uint64] {
 	return func(yield func(after, last uint64) bool) {
 		for r, ok := runOf(src, 1); ok; r, ok = runOf(src, r.last+1) {
 			end := beforeOpened(src, r, f.To, timeAndNumber)
@@ -70,7 +70,7 @@ func openedSpans[T any, P recordPointer[T]](src Source, f FiguresFilter, timeAnd
 // lookahead finds records in the byChat index for ascending numbers. It reads the index page by page,
 // instead of once for each number.
 type lookahead[T any, P recordPointer[T]] struct {
-	src    Source
+	src    ReadTx
 	number func(P) uint64
 	page   []P
 	done   bool // page reaches the end of the index

@@ -28,7 +28,7 @@ type countedChat struct {
 
 // countedChats yields the chats of a filter's period, except practice chats and spam. Each is valid
 // only until the next.
-func countedChats(src Source, f FiguresFilter) iter.Seq[countedChat] {
+func countedChats(src ReadTx, f FiguresFilter) iter.Seq[countedChat] {
 	return func(yield func(countedChat) bool) {
 		chatDecoder := newProjection[Chat](countedChatFields...)
 		waitDecoder := newProjection[firstWait]("Chat", "Wait", "At")
@@ -57,7 +57,7 @@ func countedChats(src Source, f FiguresFilter) iter.Seq[countedChat] {
 }
 
 // setTicket sets ticket and root, given the tickets that were created from the chat.
-func (c *countedChat) setTicket(src Source, created []*Ticket) {
+func (c *countedChat) setTicket(src ReadTx, created []*Ticket) {
 	if len(created) > 0 {
 		c.ticket = created[len(created)-1]
 	} else if c.ImportedTicket != 0 {
@@ -75,7 +75,7 @@ func (c *countedChat) setTicket(src Source, created []*Ticket) {
 
 // countedTickets yields the tickets of a filter's period, except merged and quiet tickets, forwards and
 // spam. Each is valid only until the next.
-func countedTickets(src Source, f FiguresFilter) iter.Seq[*Ticket] {
+func countedTickets(src ReadTx, f FiguresFilter) iter.Seq[*Ticket] {
 	return func(yield func(*Ticket) bool) {
 		decoder := newProjection[Ticket](countedTicketFields...)
 		for after, last := range openedSpans(src, f, ticketOpened) {

@@ -92,7 +92,7 @@ func (r Reader) DepartmentDeparture(archived *Department) (x Departure) {
 	return x
 }
 
-func activeDepartments(src Source) []*Department {
+func activeDepartments(src ReadTx) []*Department {
 	return slices.DeleteFunc(scan[Department](src, Range{}), func(d *Department) bool { return d.Archived })
 }
 

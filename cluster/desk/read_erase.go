@@ -69,7 +69,7 @@ type NearMatch struct {
 // PlanErasure returns what an erasure would remove and keep. For a person, it reads all records. At
 // every feature level, it returns an *OtherPatronsError for a number that is not one patron's alone.
 func (r Reader) PlanErasure(x *Erase) (ErasurePlan, error) {
-	if err := r.authorize(EraseRecords, Object{}); err != nil {
+	if err := r.authorize(EraseRecords, AccessObject{}); err != nil {
 		return ErasurePlan{}, err
 	}
 	if _, err := x.kind(); err != nil {
@@ -117,7 +117,7 @@ func (r Reader) PlanErasure(x *Erase) (ErasurePlan, error) {
 // CountErasedUploads returns how many files an erasure would discard that were uploaded for an
 // import but not imported yet. They aren't searched, so erasing a person discards them all.
 func (r Reader) CountErasedUploads(x *Erase) (n int, err error) {
-	if err := r.authorize(EraseRecords, Object{}); err != nil {
+	if err := r.authorize(EraseRecords, AccessObject{}); err != nil {
 		return 0, err
 	}
 	if x.Person == (Person{}) {
@@ -135,7 +135,7 @@ func (r Reader) CountErasedUploads(x *Erase) (n int, err error) {
 // erasureCounter counts what an eraser would remove, by the same rules.
 type erasureCounter struct {
 	reader Reader
-	src    Source
+	src    ReadTx
 	person Person
 	patron patron
 	seen   map[uint64]bool // chats and tickets already counted

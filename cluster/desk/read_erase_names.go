@@ -12,7 +12,7 @@ import (
 // that contain the person's. It reads all chats and tickets, which is too slow for Apply.
 func (r Reader) LongerNames(p Person) (string, error) {
 	level := FeatureLevel(r.src)
-	if err := r.authorize(EraseRecords, Object{}); err != nil || p.Name == "" {
+	if err := r.authorize(EraseRecords, AccessObject{}); err != nil || p.Name == "" {
 		return "", err
 	}
 

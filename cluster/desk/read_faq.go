@@ -16,7 +16,7 @@ func (r Reader) canReadFAQ(faq *FAQ) bool {
 		return true
 	case faq.State == FAQStaffOnly:
 		return !faq.hiddenFrom(r.src, *r.who)
-	case !Can(*r.who, ReadDirectory, Object{}):
+	case !Can(*r.who, ReadDirectory, AccessObject{}):
 		return false
 	case faq.Library == "", r.who.Kind != StaffKind:
 		return true
@@ -81,7 +81,7 @@ func (r Reader) Canned(account string) ([]*Canned, error) {
 	if account == "" {
 		action = ReadDirectory
 	}
-	if err := r.authorize(action, Object{Owner: account}); err != nil {
+	if err := r.authorize(action, AccessObject{Owner: account}); err != nil {
 		return nil, err
 	}
 	if account == "" {
@@ -106,7 +106,7 @@ func (r Reader) CannedFor(number uint64) ([]*Canned, error) {
 	if department := r.departmentOf(number); department == "" || department == PracticeDepartment {
 		return r.Canned(r.who.ID)
 	}
-	if err := r.authorize(ReadDirectory, Object{}); err != nil {
+	if err := r.authorize(ReadDirectory, AccessObject{}); err != nil {
 		return nil, err
 	}
 	return r.canned(r.who.ID, r.FAQLibraries(number), ""), nil
@@ -116,7 +116,7 @@ func (r Reader) CannedFor(number uint64) ([]*Canned, error) {
 // a holding reply, which includes its translations. It runs for every staff message, so its cost
 // does not depend on the number of other replies.
 func (r Reader) HoldingCandidates(number uint64) ([]*Canned, error) {
-	if err := r.authorize(ReadDirectory, Object{}); err != nil {
+	if err := r.authorize(ReadDirectory, AccessObject{}); err != nil {
 		return nil, err
 	}
 	if r.departmentOf(number) == PracticeDepartment {

@@ -319,7 +319,7 @@ func (r Reader) EachTicketFigure(f FiguresFilter, do func(TicketFigure) error) e
 }
 
 func eachFigure[R, F any](r Reader, figures iter.Seq2[R, F], do func(F) error) error {
-	if err := r.authorize(ReadDirectory, Object{}); err != nil {
+	if err := r.authorize(ReadDirectory, AccessObject{}); err != nil {
 		return err
 	}
 

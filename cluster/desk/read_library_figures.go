@@ -32,7 +32,7 @@ func (r Reader) LibraryFigures(f FiguresFilter) []LibraryFigures {
 	own := map[string]bool{}
 	home := map[string]string{} // department ID to library ID
 	for _, l := range all {
-		own[l.ID] = Can(*r.who, RunDepartment, l.object())
+		own[l.ID] = Can(*r.who, ManageDepartment, l.object())
 		for _, d := range l.Departments {
 			home[d] = l.ID
 		}

@@ -43,7 +43,7 @@ func tableListing[T any, P recordPointer[T]](desc bool, keep func(P) bool) *list
 
 // page reads a page of the list. A page that would start after the end of the list is the last
 // page; one before the beginning is the first.
-func (l *listing[T, P]) page(src Source, p PageRequest) Page[P] {
+func (l *listing[T, P]) page(src ReadTx, p PageRequest) Page[P] {
 	if p.Limit <= 0 {
 		p.Limit = 50
 	}
@@ -78,7 +78,7 @@ func (l *listing[T, P]) page(src Source, p PageRequest) Page[P] {
 
 // read returns the records after the sort key from (before it, if back is set), nearest first. next
 // is the key to resume from, or "" at the end.
-func (l *listing[T, P]) read(src Source, from string, back bool, limit int) (out []P, next string) {
+func (l *listing[T, P]) read(src ReadTx, from string, back bool, limit int) (out []P, next string) {
 	var cursors []*rangeCursor[T, P]
 	for _, run := range l.ranges {
 		run.Desc = run.Desc != back
@@ -157,7 +157,7 @@ func (x *rangeCursor[T, P]) afterLast(r P) bool {
 }
 
 // fill reads more records if none are left.
-func (x *rangeCursor[T, P]) fill(src Source) {
+func (x *rangeCursor[T, P]) fill(src ReadTx) {
 	for len(x.rows) == 0 && !x.done {
 		if x.last != "" {
 			x.keyRange.After = x.keyRange.Prefix + x.last

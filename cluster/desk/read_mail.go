@@ -6,8 +6,8 @@ import "slices"
 
 // MailsWanted lists the entries whose email has yet to be composed, oldest first. Nodes only.
 func (r Reader) MailsWanted(limit int) []*TicketEntry {
-	entries := scanAuthorized[TicketEntry](r, RunNode, Range{Index: byTime, Limit: limit})
-	for _, m := range scanAuthorized[MailOut](r, RunNode, Range{Index: byState}) {
+	entries := scanAuthorized[TicketEntry](r, NodeOperations, Range{Index: byTime, Limit: limit})
+	for _, m := range scanAuthorized[MailOut](r, NodeOperations, Range{Index: byState}) {
 		if !m.awaitsRevision() || (limit > 0 && len(entries) == limit) {
 			continue
 		}
@@ -25,7 +25,7 @@ func (r Reader) WantsMail(e *TicketEntry) bool {
 
 // MailsDue lists the emails that can be claimed for sending at now, most overdue first. Nodes only.
 func (r Reader) MailsDue(now Time, limit int) []*MailOut {
-	found := scanAuthorized[MailOut](r, RunNode, Range{Index: byTime, Limit: limit})
+	found := scanAuthorized[MailOut](r, NodeOperations, Range{Index: byTime, Limit: limit})
 	later := slices.IndexFunc(found, func(m *MailOut) bool { return max(m.HoldUntil, m.NotBefore) > now })
 	if later >= 0 {
 		found = found[:later]
@@ -36,7 +36,7 @@ func (r Reader) MailsDue(now Time, limit int) []*MailOut {
 // MailsClaimed lists the emails that a leader claimed without reporting a result, so that a new
 // leader can take them over. Nodes only.
 func (r Reader) MailsClaimed() []*MailOut {
-	return slices.DeleteFunc(scanAuthorized[MailOut](r, RunNode, Range{Index: byState}), (*MailOut).awaitsRevision)
+	return slices.DeleteFunc(scanAuthorized[MailOut](r, NodeOperations, Range{Index: byState}), (*MailOut).awaitsRevision)
 }
 
 // MailOut returns an outgoing email, including its content.
@@ -50,7 +50,7 @@ func (r Reader) MailOut(id uint64) (*MailOut, error) {
 
 // Notice returns the notification email queued under a Message-ID, or NotFound. Nodes only.
 func (r Reader) Notice(messageID string) (*MailOut, error) {
-	if err := r.authorize(RunNode, Object{}); err != nil {
+	if err := r.authorize(NodeOperations, AccessObject{}); err != nil {
 		return nil, err
 	}
 
@@ -74,7 +74,7 @@ func (r Reader) TicketMails(ticket uint64) ([]*MailOut, error) {
 // TicketOfMail returns the ticket that contains the received email with a Message-ID, or 0. Nodes
 // only.
 func (r Reader) TicketOfMail(messageID, group string) uint64 {
-	if r.authorize(RunNode, Object{}) != nil {
+	if r.authorize(NodeOperations, AccessObject{}) != nil {
 		return 0
 	}
 	return loadOr(r.src, &mailID{MessageID: messageID, Group: group}).Ticket
@@ -87,5 +87,5 @@ func (r Reader) Outbox(p PageRequest) Page[*MailOut] {
 
 // MailIn returns the outcome recorded for a received email, or NotFound. Nodes only.
 func (r Reader) MailIn(group, dedupe string) (*MailIn, error) {
-	return readOneAuthorized[MailIn](r, RunNode, (&MailIn{Group: group, Dedupe: dedupe}).key(), FieldMail)
+	return readOneAuthorized[MailIn](r, NodeOperations, (&MailIn{Group: group, Dedupe: dedupe}).key(), FieldMail)
 }

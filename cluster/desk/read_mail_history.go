@@ -5,7 +5,7 @@ package desk
 // MailQueuedAt returns when an outgoing email was queued, or 0 if it does not exist. deleted means
 // that it did exist. Nodes only.
 func (r Reader) MailQueuedAt(id uint64) (at Time, deleted bool) {
-	if !r.require(RunNode) {
+	if !r.require(NodeOperations) {
 		return 0, false
 	}
 

@@ -11,7 +11,7 @@ import (
 // mailbox's copy must go too. Below featureMailboxSweep, and in doubt, it reports false. Nodes only.
 func (r Reader) RemovedMail(records []*MailIn) []bool {
 	removed := make([]bool, len(records))
-	if !r.require(RunNode) || !r.SweepsMailboxes() {
+	if !r.require(NodeOperations) || !r.SweepsMailboxes() {
 		return removed
 	}
 
@@ -23,7 +23,7 @@ func (r Reader) RemovedMail(records []*MailIn) []bool {
 }
 
 // removed is RemovedMail for one record. kept returns keptMessageTimes.
-func (in *MailIn) removed(src Source, kept func() []Time) bool {
+func (in *MailIn) removed(src ReadTx, kept func() []Time) bool {
 	if in.Ticket == 0 {
 		return in.expired(src, in.Group)
 	}
@@ -61,7 +61,7 @@ func (in *MailIn) removed(src Source, kept func() []Time) bool {
 
 // expired reports whether a department's retention period has passed since the email was received. It
 // uses the last command's time, because a jump of the clock is recorded before any command is stamped.
-func (in *MailIn) expired(src Source, department string) bool {
+func (in *MailIn) expired(src ReadTx, department string) bool {
 	now := LastStamp(src)
 	period := loadOr(src, &Department{ID: department}).RetentionPeriod()
 	return now.Sub(in.At) >= period && !ReadTimeStatus(src).Paused(now)
@@ -69,7 +69,7 @@ func (in *MailIn) expired(src Source, department string) bool {
 
 // keepsMessage reports whether an entry of t has been neither erased, anonymised nor split off. A
 // redacted entry is kept.
-func (t *Ticket) keepsMessage(src Source, e *TicketEntry) bool {
+func (t *Ticket) keepsMessage(src ReadTx, e *TicketEntry) bool {
 	switch {
 	case e.Email != "", len(e.Recipients) > 0, len(e.blobHashes()) > 0:
 		return true
@@ -82,14 +82,14 @@ func (t *Ticket) keepsMessage(src Source, e *TicketEntry) bool {
 }
 
 // whollyMasked reports whether retention has masked t, and nothing was added since.
-func (t *Ticket) whollyMasked(src Source) bool {
+func (t *Ticket) whollyMasked(src ReadTx) bool {
 	return t.Masked() && !t.Erased() && load[lateAddition](src, (&lateAddition{Number: t.Number}).key()) == nil
 }
 
 // keptMessageTimes returns the sorted times of the kept messages in all linked tickets. A split or an
 // erasure moves a message to such a ticket, and it keeps its time. Nothing else reliably leads to it:
 // retention may delete the split's marker, Ticket.Links has a size limit, and a copy has no origin.
-func keptMessageTimes(src Source) (times []Time) {
+func keptMessageTimes(src ReadTx) (times []Time) {
 	for t := range each[Ticket](src, Range{}) {
 		if len(t.Links) == 0 || t.whollyMasked(src) {
 			continue
@@ -110,7 +110,7 @@ func keptMessageTimes(src Source) (times []Time) {
 func (r Reader) MailGroups() (groups []string) {
 	next := Range{Limit: 1}
 	for {
-		found := scanAuthorized[MailIn](r, RunNode, next)
+		found := scanAuthorized[MailIn](r, NodeOperations, next)
 		if len(found) == 0 {
 			return groups
 		}

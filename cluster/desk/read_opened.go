@@ -27,7 +27,7 @@ func (r Reader) OpenedTickets(f FiguresFilter, after uint64) (numbers []uint64, 
 
 // openedNumbers reads a page like openedAfter and returns the numbers of those records that keep accepts.
 func openedNumbers[T any, P recordPointer[T]](
-	src Source, f FiguresFilter, after uint64, timeAndNumber func(P) (Time, uint64), keep func(P) bool,
+	src ReadTx, f FiguresFilter, after uint64, timeAndNumber func(P) (Time, uint64), keep func(P) bool,
 ) (numbers []uint64, next uint64) {
 	found, next := openedAfter(src, f, after, timeAndNumber)
 	for _, x := range found {
@@ -47,7 +47,7 @@ func ticketOpened(t *Ticket) (Time, uint64) { return t.Opened, t.Number }
 type numberRun struct{ first, last uint64 }
 
 // runOf returns the run that contains a number; ok is false after the last one.
-func runOf(src Source, number uint64) (r numberRun, ok bool) {
+func runOf(src ReadTx, number uint64) (r numberRun, ok bool) {
 	m := loadMeta(src)
 	if number > m.Number {
 		return numberRun{}, false
@@ -73,7 +73,7 @@ func runOf(src Source, number uint64) (r numberRun, ok bool) {
 // number, or from the beginning of the period if it is 0. next is the number to continue after, 0
 // at the end. A page may be empty although there is a next one.
 func openedAfter[T any, P recordPointer[T]](
-	src Source, f FiguresFilter, after uint64, timeAndNumber func(P) (Time, uint64),
+	src ReadTx, f FiguresFilter, after uint64, timeAndNumber func(P) (Time, uint64),
 ) (found []P, next uint64) {
 	r, ok := runOf(src, after+1)
 	if !ok {
@@ -102,7 +102,7 @@ func openedAfter[T any, P recordPointer[T]](
 
 // beforeOpened binary-searches a run for the number just before its first record opened at or after
 // from.
-func beforeOpened[T any, P recordPointer[T]](src Source, r numberRun, from Time, timeAndNumber func(P) (Time, uint64)) (after uint64) {
+func beforeOpened[T any, P recordPointer[T]](src ReadTx, r numberRun, from Time, timeAndNumber func(P) (Time, uint64)) (after uint64) {
 	first := sort.Search(int(r.last-r.first)+1, func(n int) bool {
 		found := scanFirst[T, P](src, Range{After: string(key("").num(r.first - 1 + uint64(n)))})
 		if found == nil {

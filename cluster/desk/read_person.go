@@ -8,7 +8,7 @@ import "slices"
 // address or phone number, in ascending order. It scans all ticket entries and requires the right to
 // erase. Some of the tickets may be other patrons', so read them with PersonTicket.
 func (r Reader) NumbersByEmail(email string) (chats, tickets []uint64, err error) {
-	if err := r.authorize(EraseRecords, Object{}); err != nil {
+	if err := r.authorize(EraseRecords, AccessObject{}); err != nil {
 		return nil, nil, err
 	}
 	if !ValidEmail(email) && !isPersonalPhone(PersonAt(email).Phone) {
@@ -51,7 +51,7 @@ func (r Reader) NumbersByEmail(email string) (chats, tickets []uint64, err error
 // and opening time, with the person's own entries. It leaves out their JointEntries, and requires the
 // right to erase.
 func (r Reader) PersonTicket(email string, number uint64) (*Ticket, []*TicketEntry, error) {
-	if err := r.authorize(EraseRecords, Object{}); err != nil {
+	if err := r.authorize(EraseRecords, AccessObject{}); err != nil {
 		return nil, nil, err
 	}
 	t, err := r.TicketItself(number)
@@ -90,7 +90,7 @@ func (r Reader) PersonTicket(email string, number uint64) (*Ticket, []*TicketEnt
 }
 
 // withoutChat removes what t and its entries have taken from another patron's chat.
-func (p Person) withoutChat(src Source, t *Ticket, entries []*TicketEntry) []*TicketEntry {
+func (p Person) withoutChat(src ReadTx, t *Ticket, entries []*TicketEntry) []*TicketEntry {
 	t.Subject = "" // by default, the chat's question
 	t.OtherNames = nil
 	if t.Name == loadOr(src, &Chat{Number: t.Chat}).Name {
@@ -114,7 +114,7 @@ type InheritedTicket struct {
 // InheritedTickets lists the tickets whose earlier messages may be another patron's. tickets is the
 // result of NumbersByEmail. It requires the right to erase.
 func (r Reader) InheritedTickets(email string, tickets []uint64) (out []InheritedTicket, err error) {
-	if err := r.authorize(EraseRecords, Object{}); err != nil {
+	if err := r.authorize(EraseRecords, AccessObject{}); err != nil {
 		return nil, err
 	}
 
@@ -134,7 +134,7 @@ func (r Reader) InheritedTickets(email string, tickets []uint64) (out []Inherite
 // JointEntries lists the notes and forwards that may be about either the person with an email address
 // or another patron, oldest first. tickets is the result of NumbersByEmail. It requires the right to erase.
 func (r Reader) JointEntries(email string, tickets []uint64) ([]JointEntry, error) {
-	if err := r.authorize(EraseRecords, Object{}); err != nil {
+	if err := r.authorize(EraseRecords, AccessObject{}); err != nil {
 		return nil, err
 	}
 

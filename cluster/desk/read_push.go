@@ -30,7 +30,7 @@ func (r Reader) pushRecipients(e Event) []string {
 // PushDevicesFor returns the XMPP devices to notify of an event. Those that seem awake need it
 // only if the event remains Unacknowledged. Nodes only.
 func (r Reader) PushDevicesFor(e Event) (asleep, awake []*PushDevice) {
-	if !r.require(RunNode) || len(pushDomains(r.src)) == 0 {
+	if !r.require(NodeOperations) || len(pushDomains(r.src)) == 0 {
 		return nil, nil
 	}
 
@@ -60,7 +60,7 @@ func (r Reader) PushDevicesFor(e Event) (asleep, awake []*PushDevice) {
 
 // PushBrowsersFor is like PushDevicesFor, for the browsers of the staff whom e addresses directly.
 func (r Reader) PushBrowsersFor(e Event) (asleep, awake []*PushBrowser) {
-	if !r.require(RunNode) || r.Setting(PushSetting) == "" {
+	if !r.require(NodeOperations) || r.Setting(PushSetting) == "" {
 		return nil, nil
 	}
 
@@ -77,7 +77,7 @@ func (r Reader) PushBrowsersFor(e Event) (asleep, awake []*PushBrowser) {
 // Unacknowledged reports whether an event is still relevant, and none of the account's clients has
 // confirmed it. Nodes only.
 func (r Reader) Unacknowledged(account string, e Event) bool {
-	if !r.require(RunNode) {
+	if !r.require(NodeOperations) {
 		return false
 	}
 

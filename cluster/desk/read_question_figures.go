@@ -42,12 +42,12 @@ type QuestionFigure struct {
 // must lead it, and an admin must have enabled StaffFiguresSetting.
 func (r Reader) SeesStaffFigures(department string) bool {
 	return r.who.Kind == StaffKind && r.Setting(StaffFiguresSetting) != "" &&
-		Can(*r.who, RunDepartment, Object{Departments: []string{department}})
+		Can(*r.who, ManageDepartment, AccessObject{Departments: []string{department}})
 }
 
 // ReadsTranscripts reports whether the actor may read all chats of a department.
 func (r Reader) ReadsTranscripts(d *Department) bool {
-	return Can(*r.who, ReadChat, Object{Departments: d.AnsweringDepartments()})
+	return Can(*r.who, ReadChat, AccessObject{Departments: d.AnsweringDepartments()})
 }
 
 // ClaimDeadline returns the time within which a department aims to claim its chats.
@@ -80,7 +80,7 @@ type questionScan struct {
 }
 
 func (r Reader) eachQuestion(f FiguresFilter, do func(QuestionFigure) error, sources ...func(*questionScan) error) error {
-	if err := r.authorize(ReadDirectory, Object{}); err != nil {
+	if err := r.authorize(ReadDirectory, AccessObject{}); err != nil {
 		return err
 	}
 

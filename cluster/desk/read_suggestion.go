@@ -24,7 +24,7 @@ type Suggestion struct {
 // first, and then failed searches and questions from past chats, most frequent first. It is empty
 // without WriteFAQ. faqs is the result of Reader.FAQs.
 func (r Reader) Suggestions(faqs []*FAQ) (out []Suggestion) {
-	if !Can(*r.who, WriteFAQ, Object{}) {
+	if !Can(*r.who, WriteFAQ, AccessObject{}) {
 		return nil
 	}
 
@@ -85,7 +85,7 @@ func withoutKnownPhrasings(all []Suggestion, faqs []*FAQ) []Suggestion {
 func (r Reader) ReviewedChats() map[uint64]bool {
 	numbers := map[uint64]bool{}
 	for _, state := range []WordingState{WordingAdded, WordingDismissed} {
-		for _, w := range scanAuthorized[Wording](r, RunNode, wordingsIn(state)) {
+		for _, w := range scanAuthorized[Wording](r, NodeOperations, wordingsIn(state)) {
 			numbers[w.Number] = true
 		}
 	}
@@ -99,7 +99,7 @@ func (r Reader) ChatsBefore(number uint64, limit int) []*Chat {
 	if number != 0 {
 		x.After = string(chatKey(number))
 	}
-	return scanAuthorized[Chat](r, RunNode, x)
+	return scanAuthorized[Chat](r, NodeOperations, x)
 }
 
 // openingLines is how far into a chat OpeningQuestions looks.

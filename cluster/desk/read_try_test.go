@@ -22,7 +22,7 @@ func TestTry(t *testing.T) {
 	for _, tc := range []struct {
 		who  desk.Actor
 		x    desk.Command
-		want desk.Code
+		want desk.ErrorCode
 	}{
 		{lena, &desk.SetFAQ{FAQ: faq("new"), New: true}, ""},
 		{lena, &desk.SetFAQ{FAQ: faq("new"), New: true}, ""}, // the first trial is forgotten
@@ -32,7 +32,7 @@ func TestTry(t *testing.T) {
 		{ana, &desk.SetFAQ{FAQ: faq("new")}, desk.NotAllowed},
 	} {
 		must(t, s.View(t.Context(), tc.who, func(r desk.Reader) error {
-			if err := r.Try(tc.x, s.Now()); tc.want == "" {
+			if err := r.DryRun(tc.x, s.Now()); tc.want == "" {
 				must(t, err)
 			} else {
 				assertErrorCode(t, desk.CommandName(tc.x), err, tc.want)

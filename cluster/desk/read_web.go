@@ -4,7 +4,7 @@ package desk
 
 // WebPassword returns an account's password hash, or NotFound if it has none or is disabled. Nodes only.
 func (r Reader) WebPassword(account string) (*WebPassword, error) {
-	w, err := readOneAuthorized[WebPassword](r, RunNode, staffKey(account), FieldPassword)
+	w, err := readOneAuthorized[WebPassword](r, NodeOperations, staffKey(account), FieldPassword)
 	if err == nil && !load[Staff](r.src, staffKey(account)).enabled() {
 		return nil, refuseField(NotFound, FieldPassword)
 	}
@@ -14,7 +14,7 @@ func (r Reader) WebPassword(account string) (*WebPassword, error) {
 // WebSession returns the session that belongs to a cookie's hash and is valid at now, or NotFound.
 // Nodes only.
 func (r Reader) WebSession(hash string, now Time) (*WebSession, error) {
-	w, err := readOneAuthorized[WebSession](r, RunNode, webKey(hash), "session")
+	w, err := readOneAuthorized[WebSession](r, NodeOperations, webKey(hash), "session")
 	if err == nil && (now >= w.Expires || !load[Staff](r.src, staffKey(w.Account)).enabled()) {
 		return nil, refuseField(NotFound, "session")
 	}
@@ -32,7 +32,7 @@ func (r Reader) WebSessions(account string) []*WebSession {
 
 // Link returns a one-time link by its hash, even if it was used or has expired. Nodes only.
 func (r Reader) Link(hash string) (*Link, error) {
-	return readOneAuthorized[Link](r, RunNode, linkKey(hash), "link")
+	return readOneAuthorized[Link](r, NodeOperations, linkKey(hash), "link")
 }
 
 // Links lists an account's one-time links. It requires ManageStaff.

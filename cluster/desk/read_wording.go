@@ -116,7 +116,7 @@ func (r Reader) mayQuote(chat *Chat) bool {
 }
 
 // wasUrgent reports whether a chat is or ever was urgent.
-func wasUrgent(src Source, chat *Chat) bool {
+func wasUrgent(src ReadTx, chat *Chat) bool {
 	return chat.Unrated || load[UrgentChat](src, chat.key()) != nil
 }
 

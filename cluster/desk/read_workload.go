@@ -24,7 +24,7 @@ const MaxCountedMails = 1000
 // Workload counts waiting chats and unsent emails. Nodes only.
 func (r Reader) Workload() Workload {
 	var w Workload
-	if !r.require(RunNode) {
+	if !r.require(NodeOperations) {
 		return w
 	}
 

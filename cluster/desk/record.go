@@ -20,8 +20,8 @@ type record interface {
 
 // indexEntries returns a record's index rows. Only records of indexed tables have an entries
 // method.
-func indexEntries(r any) []Entry {
-	if indexed, ok := r.(interface{ entries() []Entry }); ok {
+func indexEntries(r any) []IndexEntry {
+	if indexed, ok := r.(interface{ entries() []IndexEntry }); ok {
 		return indexed.entries()
 	}
 	return nil
@@ -75,7 +75,7 @@ const (
 )
 
 // decodeRecord decodes a stored record and reports success. A corrupt record fails the transaction.
-func decodeRecord(src Source, data []byte, r record) bool {
+func decodeRecord(src ReadTx, data []byte, r record) bool {
 	err := decode(data, r)
 	if err != nil {
 		src.Fail(fmt.Errorf("record in table %s: %w", r.table(), err))
@@ -84,7 +84,7 @@ func decodeRecord(src Source, data []byte, r record) bool {
 }
 
 // load reads one record, nil if there is none.
-func load[T any, P recordPointer[T]](src Source, k key) P {
+func load[T any, P recordPointer[T]](src ReadTx, k key) P {
 	r := P(new(T))
 	if data, ok := src.Get(r.table(), string(k)); !ok || !decodeCached(src, k, data, r) {
 		return nil
@@ -93,12 +93,12 @@ func load[T any, P recordPointer[T]](src Source, k key) P {
 }
 
 // loadOr reads the record that has the key of blank, and returns blank if there is none.
-func loadOr[T any, P recordPointer[T]](src Source, blank P) P {
+func loadOr[T any, P recordPointer[T]](src ReadTx, blank P) P {
 	return cmp.Or(load[T, P](src, blank.key()), blank)
 }
 
 // scanFirst reads the first record of a range, nil if there is none.
-func scanFirst[T any, P recordPointer[T]](src Source, r Range) P {
+func scanFirst[T any, P recordPointer[T]](src ReadTx, r Range) P {
 	r.Limit = 1
 	if found := scan[T, P](src, r); len(found) > 0 {
 		return found[0]
@@ -107,7 +107,7 @@ func scanFirst[T any, P recordPointer[T]](src Source, r Range) P {
 }
 
 // scan reads all records of a range into a slice, so the caller can write while iterating.
-func scan[T any, P recordPointer[T]](src Source, r Range) []P {
+func scan[T any, P recordPointer[T]](src ReadTx, r Range) []P {
 	var found []P
 	for _, data := range src.Scan(P(new(T)).table(), r) {
 		rec := P(new(T))
@@ -123,9 +123,9 @@ func scan[T any, P recordPointer[T]](src Source, r Range) []P {
 // pageSize is how many records are read at once when a whole table is read.
 const pageSize = 500
 
-// eachRow is like Source.Scan, but reads in pages of r.Limit rows (0 = pageSize). In an index, it
+// eachRow is like ReadTx.Scan, but reads in pages of r.Limit rows (0 = pageSize). In an index, it
 // may skip records with duplicate index values.
-func eachRow(src Source, t Table, r Range) iter.Seq2[string, []byte] {
+func eachRow(src ReadTx, t Table, r Range) iter.Seq2[string, []byte] {
 	return func(yield func(string, []byte) bool) {
 		r.Limit = cmp.Or(r.Limit, pageSize)
 		for n := r.Limit; n == r.Limit; {
@@ -142,7 +142,7 @@ func eachRow(src Source, t Table, r Range) iter.Seq2[string, []byte] {
 }
 
 // each is like eachRow, but yields decoded records.
-func each[T any, P recordPointer[T]](src Source, r Range) iter.Seq[P] {
+func each[T any, P recordPointer[T]](src ReadTx, r Range) iter.Seq[P] {
 	return func(yield func(P) bool) {
 		for _, data := range eachRow(src, P(new(T)).table(), r) {
 			rec := P(new(T))
@@ -196,8 +196,8 @@ func (s setHash) bytes() []byte {
 }
 
 // withoutEntries returns the entries of a that aren't in b.
-func withoutEntries(a, b []Entry) []Entry {
-	var out []Entry
+func withoutEntries(a, b []IndexEntry) []IndexEntry {
+	var out []IndexEntry
 	for _, e := range a {
 		if !slices.Contains(b, e) {
 			out = append(out, e)

@@ -31,9 +31,9 @@ func Decode(t Table, data []byte) (any, error) {
 	return r, nil
 }
 
-// Entries returns the index rows of an encoded record. Stores need it only to fill an index that is
+// IndexEntries returns the index rows of an encoded record. Stores need it only to fill an index that is
 // newer than the record; otherwise Apply tells them which rows change.
-func Entries(t Table, data []byte) ([]Entry, error) {
+func IndexEntries(t Table, data []byte) ([]IndexEntry, error) {
 	r, err := Decode(t, data)
 	if err != nil {
 		return nil, err

@@ -14,7 +14,7 @@ import (
 func TestRecordsHaveRowsInDeclaredIndexesOnly(t *testing.T) {
 	for _, kind := range recordTypes {
 
-		rows, err := Entries(kind.zero.table(), encode(nil, fullRecord(kind)))
+		rows, err := IndexEntries(kind.zero.table(), encode(nil, fullRecord(kind)))
 		if err != nil {
 			t.Errorf("computing the index entries of %s: %v", kind.zero.table(), err)
 		}
@@ -25,14 +25,14 @@ func TestRecordsHaveRowsInDeclaredIndexesOnly(t *testing.T) {
 			}
 		}
 	}
-	if _, err := Entries("no such table", nil); err == nil {
+	if _, err := IndexEntries("no such table", nil); err == nil {
 		t.Error("a table that nobody declares has entries")
 	}
 }
 
 func TestRecordsWithIndexesHaveEntries(t *testing.T) {
 	for _, kind := range recordTypes {
-		if _, has := kind.zero.(interface{ entries() []Entry }); has != (len(kind.indexes) > 0) {
+		if _, has := kind.zero.(interface{ entries() []IndexEntry }); has != (len(kind.indexes) > 0) {
 			t.Errorf("the table %s has %d indexes; its records have the method entries: %t", kind.zero.table(), len(kind.indexes), has)
 		}
 	}

@@ -112,20 +112,20 @@ func (q *RecordedQuestion) table() Table { return "recorded-question" }
 func (q *RecordedQuestion) key() key     { return recordedKey(q.ID) }
 func recordedKey(id string) key          { return key("").word(id) }
 
-func (q *RecordedQuestion) entries() []Entry {
+func (q *RecordedQuestion) entries() []IndexEntry {
 	out := sourceEntries(q.Refs, q.At)
 	if q.Join.Number != 0 {
-		out = append(out, Entry{byChat, string(chatKey(q.Join.Number))})
+		out = append(out, IndexEntry{byChat, string(chatKey(q.Join.Number))})
 	} else if !q.Linked {
-		out = append(out, Entry{byDepartment, string(departmentKey(q.Department).num(uint64(q.At)).word(q.ID))})
+		out = append(out, IndexEntry{byDepartment, string(departmentKey(q.Department).num(uint64(q.At)).word(q.ID))})
 	}
 
 	if q.Import != "" {
-		return append(out, Entry{byImport, string(importKey(q.Import).word(q.ID))})
+		return append(out, IndexEntry{byImport, string(importKey(q.Import).word(q.ID))})
 	}
 
 	// The ID is a seq in decimal, so its length and digits give the order of recording.
-	return append(out, Entry{byAccount, string(staffKey(q.By).num(uint64(len(q.ID))).word(q.ID))})
+	return append(out, IndexEntry{byAccount, string(staffKey(q.By).num(uint64(len(q.ID))).word(q.ID))})
 }
 
 // Topics returns the topics of recorded questions: the department's tags, or a default list if it
@@ -169,28 +169,28 @@ type RecordQuestion struct {
 	Text string `since:"9"` // see QuestionText
 }
 
-func (x *RecordQuestion) apply(s *state) (Reply, error) {
+func (x *RecordQuestion) apply(s *state) (Result, error) {
 	d := get[Department](s, departmentKey(x.Department))
 	if d == nil {
-		return Reply{}, refuseField(NotFound, FieldDepartment)
+		return Result{}, refuseField(NotFound, FieldDepartment)
 	}
 	if err := s.authorize(RecordQuestions, d.recordingObject("")); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	at := cmp.Or(x.At, s.now)
 	tag := d.CurrentTag(x.Tag)
 	switch {
 	case at > s.now.Add(time.Minute) || at < s.now.Add(-maxBackdating): // allow for clock skew
-		return Reply{}, refuseField(Invalid, FieldAsked)
+		return Result{}, refuseField(Invalid, FieldAsked)
 	case d.Archived:
-		return Reply{}, refuseField(Invalid, FieldArchived)
+		return Result{}, refuseField(Invalid, FieldArchived)
 	case x.Channel.Label() == "":
-		return Reply{}, refuseField(Invalid, "channel")
+		return Result{}, refuseField(Invalid, "channel")
 	case tag != "" && !slices.Contains(d.Topics(), tag):
-		return Reply{}, refuseField(Invalid, FieldTag)
+		return Result{}, refuseField(Invalid, FieldTag)
 	case x.Location != "" && !slices.Contains(d.Locations, x.Location):
-		return Reply{}, refuseField(Invalid, FieldLocation)
+		return Result{}, refuseField(Invalid, FieldLocation)
 	}
 
 	q := &RecordedQuestion{
@@ -203,32 +203,32 @@ func (x *RecordQuestion) apply(s *state) (Reply, error) {
 		Recorded:   s.now,
 	}
 	if err := s.setDetails(d, q, x.QuestionDetails); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
-	reply := s.emitQuestions(d.ID)
-	q.ID = strconv.FormatUint(reply.Seq, 10)
+	result := s.emitQuestions(d.ID)
+	q.ID = strconv.FormatUint(result.Seq, 10)
 	put(s, q)
 	if err := s.setQuestionText(d, q, x.Text); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
-	reply.Value = q.ID
-	return reply, nil
+	result.Value = q.ID
+	return result, nil
 }
 
-func (s *state) emitQuestions(department string) Reply {
+func (s *state) emitQuestions(department string) Result {
 	return s.emit(Event{Kind: QuestionsChanged, Department: department})
 }
 
 // recordingObject returns the authorization object for a question that author recorded in d.
-func (d *Department) recordingObject(author string) Object {
-	return Object{Departments: d.AnsweringDepartments(), Owner: author}
+func (d *Department) recordingObject(author string) AccessObject {
+	return AccessObject{Departments: d.AnsweringDepartments(), Owner: author}
 }
 
 // recordedQuestion loads a question and its department, and authorizes an action on it. The
 // questions of other departments are NotFound.
-func recordedQuestion(src Source, who Subject, action Action, id string) (*RecordedQuestion, *Department, error) {
+func recordedQuestion(src ReadTx, who AccessSubject, action Action, id string) (*RecordedQuestion, *Department, error) {
 	q := load[RecordedQuestion](src, recordedKey(id))
 	if q == nil {
 		return nil, nil, refuseField(NotFound, FieldRecorded)
@@ -253,17 +253,17 @@ type SetQuestionDetails struct {
 	Text    string `since:"9"` // "" removes it
 }
 
-func (x *SetQuestionDetails) apply(s *state) (Reply, error) {
+func (x *SetQuestionDetails) apply(s *state) (Result, error) {
 	q, d, err := recordedQuestion(s.tx, s.actor(), ChangeQuestion, x.ID)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if err := s.setDetails(d, q, x.QuestionDetails); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if x.SetText {
 		if err := s.setQuestionText(d, q, x.Text); err != nil {
-			return Reply{}, err
+			return Result{}, err
 		}
 	}
 
@@ -275,10 +275,10 @@ func (x *SetQuestionDetails) apply(s *state) (Reply, error) {
 // DeleteQuestion deletes a recorded question. Its ticket, if any, then counts as a question itself.
 type DeleteQuestion struct{ ID string }
 
-func (x *DeleteQuestion) apply(s *state) (Reply, error) {
+func (x *DeleteQuestion) apply(s *state) (Result, error) {
 	q, _, err := recordedQuestion(s.tx, s.actor(), ChangeQuestion, x.ID)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	s.removeQuestion(q)
@@ -320,7 +320,7 @@ func (s *state) linkQuestion(t *Ticket, id string) {
 }
 
 // questionsIn yields a department's recorded questions that were asked in [from, to), oldest first.
-func questionsIn(src Source, department string, from, to Time) iter.Seq[*RecordedQuestion] {
+func questionsIn(src ReadTx, department string, from, to Time) iter.Seq[*RecordedQuestion] {
 	prefix := departmentKey(department)
 	in := Range{Index: byDepartment, Prefix: string(prefix), After: string(prefix.num(uint64(max(from, 0))))}
 

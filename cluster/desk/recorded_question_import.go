@@ -26,9 +26,9 @@ type QuestionImport struct {
 	Expires    Time
 }
 
-func (i *QuestionImport) table() Table     { return "question-import" }
-func (i *QuestionImport) key() key         { return importKey(i.ID) }
-func (i *QuestionImport) entries() []Entry { return expiry(i.Expires) }
+func (i *QuestionImport) table() Table          { return "question-import" }
+func (i *QuestionImport) key() key              { return importKey(i.ID) }
+func (i *QuestionImport) entries() []IndexEntry { return expiry(i.Expires) }
 
 // ImportedQuestionID returns the ID of an imported question, given its identifier in the source.
 func ImportedQuestionID(department, source string) string { return department + ":" + source }
@@ -44,16 +44,16 @@ type ImportQuestions struct {
 	Questions []RecordedQuestion
 }
 
-func (x *ImportQuestions) apply(s *state) (Reply, error) {
+func (x *ImportQuestions) apply(s *state) (Result, error) {
 	d := get[Department](s, departmentKey(x.Department))
 	if d == nil {
-		return Reply{}, refuseField(NotFound, FieldDepartment)
+		return Result{}, refuseField(NotFound, FieldDepartment)
 	}
 	if err := s.authorize(ImportInto, d.importObject()); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if !isPlainText(x.Import, 64) || len(x.Questions) > QuestionBatchSize {
-		return Reply{}, refuseField(Invalid, FieldImport)
+		return Result{}, refuseField(Invalid, FieldImport)
 	}
 
 	i := get[QuestionImport](s, importKey(x.Import))
@@ -62,12 +62,12 @@ func (x *ImportQuestions) apply(s *state) (Reply, error) {
 		s.auditChange(auditQuestions)
 	}
 	if i.Department != d.ID || !s.actor().ownsImport(i.By) {
-		return Reply{}, refuseField(NotFound, FieldImport)
+		return Result{}, refuseField(NotFound, FieldImport)
 	}
 
 	for _, q := range x.Questions {
 		if err := s.checkImportedQuestion(d, &q); err != nil {
-			return Reply{}, err
+			return Result{}, err
 		}
 
 		q.ID = ImportedQuestionID(d.ID, q.ID)
@@ -113,10 +113,10 @@ func (s *state) checkImportedQuestion(d *Department, q *RecordedQuestion) error 
 // others may remain.
 type UndoQuestionImport struct{ Import string }
 
-func (x *UndoQuestionImport) apply(s *state) (Reply, error) {
+func (x *UndoQuestionImport) apply(s *state) (Result, error) {
 	i := get[QuestionImport](s, importKey(x.Import))
 	if i == nil || i.Expires <= s.now || !i.undoableBy(s.tx, s.actor()) {
-		return Reply{}, refuseField(NotFound, FieldImport)
+		return Result{}, refuseField(NotFound, FieldImport)
 	}
 
 	batch := find[RecordedQuestion](s, Range{Index: byImport, Prefix: string(i.key()), Limit: QuestionBatchSize})
@@ -124,18 +124,18 @@ func (x *UndoQuestionImport) apply(s *state) (Reply, error) {
 		s.removeQuestion(loadOr(s.tx, q)) // removing an earlier one may have changed its Join
 	}
 
-	reply := s.emitQuestions(i.Department)
+	result := s.emitQuestions(i.Department)
 	if len(batch) == QuestionBatchSize {
-		reply.Value = ResultMore
-		return reply, nil
+		result.Value = ResultMore
+		return result, nil
 	}
 
 	remove(s, i)
 	s.auditChange(auditQuestions)
-	return reply, nil
+	return result, nil
 }
 
-func (i *QuestionImport) undoableBy(src Source, who Subject) bool {
+func (i *QuestionImport) undoableBy(src ReadTx, who AccessSubject) bool {
 	d := loadOr(src, &Department{ID: i.Department})
 	return who.ownsImport(i.By) && Can(who, ImportInto, d.importObject())
 }

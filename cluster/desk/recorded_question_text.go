@@ -32,8 +32,8 @@ type QuestionText struct {
 func (t *QuestionText) table() Table { return "question-text" }
 func (t *QuestionText) key() key     { return recordedKey(t.ID) }
 
-func (t *QuestionText) entries() []Entry {
-	return []Entry{{byDepartment, string(departmentKey(t.Department).num(uint64(t.At)).word(t.ID))}}
+func (t *QuestionText) entries() []IndexEntry {
+	return []IndexEntry{{byDepartment, string(departmentKey(t.Department).num(uint64(t.At)).word(t.ID))}}
 }
 
 // CheckQuestionText returns the reason why a question of this department cannot be given a text at

@@ -8,7 +8,7 @@ import (
 	"refdesk/cluster/desk/internal/mask"
 )
 
-// The values of Reply.Value for a RedactTicket that leaves messages with MayRepeat.
+// The values of Result.Value for a RedactTicket that leaves messages with MayRepeat.
 const (
 	ResultFlagged                = "flagged"
 	ResultFlaggedProposalDeleted = "flagged-proposal-deleted" // ResultProposalDeleted applies too
@@ -68,7 +68,7 @@ func (r *eraser) flagErasedRepeats(ticket uint64, messages ...string) {
 }
 
 // flaggedHosts returns the tickets whose pages show the flagged entries of some tickets and forwards.
-func flaggedHosts(src Source, numbers []uint64) (hosts []uint64) {
+func flaggedHosts(src ReadTx, numbers []uint64) (hosts []uint64) {
 	for _, n := range numbers {
 		if host := hostOf(src, mergeRoot(src, n)); host != nil && firstFlagged(src, host) != nil {
 			hosts = append(hosts, host.Number)
@@ -82,7 +82,7 @@ func flaggedHosts(src Source, numbers []uint64) (hosts []uint64) {
 const byFlagged Index = "flagged"
 
 // firstFlagged returns a flagged entry of a merge root, its merged tickets or their forwards, or nil.
-func firstFlagged(src Source, t *Ticket) *TicketEntry {
+func firstFlagged(src ReadTx, t *Ticket) *TicketEntry {
 	parts := withMerged(src, t)
 	for _, part := range append(parts, forwardsOf(src, parts...)...) {
 		if e := scanFirst[TicketEntry](src, Range{Index: byFlagged, Prefix: string(part.key())}); e != nil {
@@ -107,18 +107,18 @@ type MarkEntryChecked struct {
 	Entry  uint64 // of Ticket itself, even if that was merged
 }
 
-func (x *MarkEntryChecked) apply(s *state) (Reply, error) {
+func (x *MarkEntryChecked) apply(s *state) (Result, error) {
 	root, err := s.ticketOrErased(x.Ticket)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	e := get[TicketEntry](s, entryKey(x.Ticket, x.Entry))
 	if e == nil {
-		return Reply{}, refuseField(NotFound, FieldEntry)
+		return Result{}, refuseField(NotFound, FieldEntry)
 	}
 
 	host := hostOf(s.tx, root)
-	reply := Reply{Ticket: host.Number}
+	result := Result{Ticket: host.Number}
 	if e.MayRepeat {
 		e.MayRepeat = false
 		put(s, e)
@@ -128,9 +128,9 @@ func (x *MarkEntryChecked) apply(s *state) (Reply, error) {
 		if firstFlagged(s.tx, host) == nil && len(s.endReasons(host.Number, unchecked)) > 0 {
 			s.updateState(host)
 		}
-		reply.Seq = s.emitTicket(s.loadTicket(e.Ticket), Event{Kind: TicketChanged, Staff: s.staffActor(), Value: ValueChecked}).Seq
+		result.Seq = s.emitTicket(s.loadTicket(e.Ticket), Event{Kind: TicketChanged, Staff: s.staffActor(), Value: ValueChecked}).Seq
 	}
-	return reply, nil
+	return result, nil
 }
 
 // SubjectMayRepeat reports whether t began with a message that is flagged with MayRepeat. Its subject
@@ -140,6 +140,6 @@ func (r Reader) SubjectMayRepeat(t *Ticket) bool {
 	return err == nil && subjectMayRepeat(r.src, t)
 }
 
-func subjectMayRepeat(src Source, t *Ticket) bool {
+func subjectMayRepeat(src ReadTx, t *Ticket) bool {
 	return loadOr(src, &TicketEntry{Ticket: t.Number, N: 1}).MayRepeat
 }

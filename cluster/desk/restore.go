@@ -12,8 +12,8 @@ const RestoreGap = 1_000_000
 // patrons still quote the numbers of lost tickets. Tokens do not rely on it; see Fork.
 const restoreNumberGap = 10_000
 
-// ID returns the desk's id; "" if it has none yet. A restored desk gets another id.
-func ID(src Source) string { return settingOf(src, idSetting) }
+// DeskID returns the desk's id; "" if it has none yet. A restored desk gets another id.
+func DeskID(src ReadTx) string { return settingOf(src, idSetting) }
 
 // SetDeskID returns the command that sets the desk's id.
 func SetDeskID(id string) *SetSetting {

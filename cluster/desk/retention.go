@@ -22,7 +22,7 @@ const (
 // is "more".
 type Expire struct{}
 
-func (x *Expire) apply(s *state) (Reply, error) {
+func (x *Expire) apply(s *state) (Result, error) {
 	n := 0
 	for _, t := range recordTypes {
 		if t.expire != nil {
@@ -31,9 +31,9 @@ func (x *Expire) apply(s *state) (Reply, error) {
 	}
 
 	if n >= batchRecords {
-		return Reply{Value: ResultMore}, nil
+		return Result{Value: ResultMore}, nil
 	}
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // expireBy returns a function that removes expired records, oldest first. The index has to sort
@@ -255,23 +255,23 @@ func (s *state) maskChat(chat *Chat) int {
 }
 
 // purge deletes the content of an ended chat that has NoStore set.
-func (s *state) purge(chat *Chat) Reply {
+func (s *state) purge(chat *Chat) Result {
 	ended := slices.Contains([]ChatState{Closed, Dismissed, Ticketed}, chat.List()) && chat.FollowUp != InWrapUp
 	if !chat.NoStore || chat.Masked || s.urgent(chat.Number) != nil || !ended {
-		return Reply{}
+		return Result{}
 	}
 	return s.deleteContent(chat)
 }
 
 // deleteContent deletes a chat's lines and files, and anonymises it.
-func (s *state) deleteContent(chat *Chat) Reply {
+func (s *state) deleteContent(chat *Chat) Result {
 	removeAll[Line](s, Range{Prefix: string(chatKey(chat.Number))})
 	s.removeFiles(chat.Number)
 	s.forgetKeys(chat)
 	return s.anonymise(chat, ValuePurged)
 }
 
-func (s *state) anonymise(chat *Chat, how string) Reply {
+func (s *state) anonymise(chat *Chat, how string) Result {
 	for _, m := range lettersOf(s.tx, chat.Number) {
 		s.clearResendCount(m.ID)
 		s.removeMail(m)

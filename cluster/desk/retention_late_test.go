@@ -13,7 +13,7 @@ func (s *testStore) assertWordsStored(want bool, words ...string) {
 	s.t.Helper()
 	for _, word := range words {
 		var tables []desk.Table
-		must(s.t, s.Read(func(src desk.Source) error {
+		must(s.t, s.Read(func(src desk.ReadTx) error {
 			desk.RecordsContaining(src, word, func(t desk.Table) { tables = append(tables, t) })
 			return nil
 		}))

@@ -15,7 +15,7 @@ type optOutDesk struct {
 	own uint64
 }
 
-func (s optOutDesk) write(ticket uint64, text string) desk.Reply {
+func (s optOutDesk) write(ticket uint64, text string) desk.Result {
 	s.mail++
 	id := fmt.Sprint(s.mail)
 	x := &desk.IngestMail{

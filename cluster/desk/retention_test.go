@@ -23,7 +23,7 @@ func TestChatsAreMaskedInBatches(t *testing.T) {
 	for i := range many {
 		token := fmt.Sprintf("token-%d", i)
 		patron := desk.PatronActor(token)
-		reply, err := do(t, s, desk.Request{Actor: patron, Command: &desk.OpenChat{
+		result, err := do(t, s, desk.Request{Actor: patron, Command: &desk.OpenChat{
 			ID:         token,
 			Department: "reference",
 			Question:   "Write to ada@example.org",
@@ -32,25 +32,25 @@ func TestChatsAreMaskedInBatches(t *testing.T) {
 		}})
 
 		must(t, err)
-		_, err = do(t, s, desk.Request{Actor: patron, Command: &desk.LeaveChat{Chat: reply.Chat}})
+		_, err = do(t, s, desk.Request{Actor: patron, Command: &desk.LeaveChat{Chat: result.Chat}})
 		must(t, err)
 		_, err = do(t, s, desk.Request{
-			Actor: desk.StaffActor("ana", "x"), Command: &desk.DismissChat{Chat: reply.Chat, Why: "an exercise"},
+			Actor: desk.StaffActor("ana", "x"), Command: &desk.DismissChat{Chat: result.Chat, Why: "an exercise"},
 		})
 		must(t, err)
 
 		// An address that was known before the dismissal would have made the chat a ticket.
-		contact := &desk.SetContact{Chat: reply.Chat, Email: "ada@example.org"}
+		contact := &desk.SetContact{Chat: result.Chat, Email: "ada@example.org"}
 		_, err = do(t, s, desk.Request{Actor: desk.StaffActor("ana", "x"), Command: contact})
 		must(t, err)
 	}
 
 	expire := func() (turns int) {
 		for {
-			reply, err := do(t, s, desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.Expire{}})
+			result, err := do(t, s, desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.Expire{}})
 			must(t, err)
 			turns++
-			if reply.Value != "more" {
+			if result.Value != "more" {
 				return turns
 			}
 		}

@@ -22,7 +22,7 @@ func (s *state) textRetention() time.Duration { return TextRetention(textYears(s
 // TextRetention returns the period that a value of TextYearsSetting stands for.
 func TextRetention(years int) time.Duration { return time.Duration(years) * 8766 * time.Hour }
 
-func textYears(src Source) int {
+func textYears(src ReadTx) int {
 	years, err := strconv.Atoi(settingOf(src, TextYearsSetting))
 	if err != nil || years <= 0 || years > MaxTextYears {
 		return DefaultTextYears

@@ -24,15 +24,15 @@ func TestRetentionRemovesAllPatronData(t *testing.T) {
 	ana := desk.StaffActor("ana", desktest.SessionID("ana"))
 	node := desk.NodeActor("n0")
 
-	as := func(who desk.Actor, c desk.Command) desk.Reply {
+	as := func(who desk.Actor, c desk.Command) desk.Result {
 		t.Helper()
 		r := desk.Request{Actor: who, Command: c}
 		if who == ada {
-			r.Key = desk.Key{Kind: desk.KeyPatron, Principal: ada.ID, ID: fmt.Sprint(s.Now(), desk.CommandName(c))}
+			r.Key = desk.IdempotencyKey{Kind: desk.KeyPatron, Principal: ada.ID, ID: fmt.Sprint(s.Now(), desk.CommandName(c))}
 		}
-		reply, err := do(t, s, r)
+		result, err := do(t, s, r)
 		must(t, err)
-		return reply
+		return result
 	}
 
 	const address, name = "ada.quill@patron.test", "Quillington"
@@ -82,7 +82,7 @@ func TestRetentionRemovesAllPatronData(t *testing.T) {
 	}
 
 	holds := func(word string) (in []desk.Table) {
-		must(t, s.Read(func(src desk.Source) error {
+		must(t, s.Read(func(src desk.ReadTx) error {
 			desk.RecordsContaining(src, word, func(table desk.Table) { in = append(in, table) })
 			return nil
 		}))
@@ -123,7 +123,7 @@ func TestRetentionRemovesAllPatronData(t *testing.T) {
 		t.Errorf("figures: %d chats and %d tickets, before %d and %d", c, k, chats, tickets)
 	}
 
-	must(t, s.Read(func(src desk.Source) error {
+	must(t, s.Read(func(src desk.ReadTx) error {
 		report, err := desk.Verify(src)
 		if err == nil && len(report.Problems) > 0 {
 			t.Errorf("Verify found %q, want no problems", report.Problems)

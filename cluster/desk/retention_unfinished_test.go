@@ -49,14 +49,14 @@ func TestRetentionKeepsChatWhileItsTicketHasAnUnsentReply(t *testing.T) {
 	chat := s.claimNewChat(miaAddress)
 	ticket := s.do(ana, &desk.OpenTicket{Chat: chat}).Ticket
 	s.closeChat(ana, chat)
-	reply := s.do(ana, &desk.ReplyTicket{Ticket: ticket, Text: "Yes.", State: desk.TicketClosed})
+	result := s.do(ana, &desk.ReplyTicket{Ticket: ticket, Text: "Yes.", State: desk.TicketClosed})
 
 	s.expireAfterDays(100)
 	if s.chatNumber(chat).Masked {
 		t.Fatal("got a masked chat, want it kept until the reply has left")
 	}
 
-	s.deliver(reply)
+	s.deliver(result)
 	s.expireAfterDays(100)
 	if !s.chatNumber(chat).Masked {
 		t.Error("got an unmasked chat, want it masked once the reply has left")

@@ -22,9 +22,9 @@ const (
 	ReadTicket                         // read entries, notes and emails
 	HandleTicket                       // answer, assign, tag, merge
 	OpenTickets                        // create a ticket for a patron, from a chat or manually
-	WriteFAQ                           // create, edit, publish; for leads of Object.Departments (nil = all)
+	WriteFAQ                           // create, edit, publish; for leads of AccessObject.Departments (nil = all)
 	WriteRota                          // change the shifts of a department
-	RunDepartment                      // change its hours, tags and texts, and how it answers tickets
+	ManageDepartment                   // change its hours, tags and texts, and how it answers tickets
 	WriteSites                         // set the websites that may embed the widget; see sharedObject
 	WriteCanned                        // edit a saved reply; without Owner it is shared, within Departments if set
 	MessageStaff                       // write to a colleague
@@ -40,7 +40,7 @@ const (
 	ImportRecords                      // chats and tickets from another system
 	ReadCard                           // read a library's profile; for staff who may answer its chats
 	ImportInto                         // import chats and tickets into a department
-	RunNode                            // internal operations of nodes
+	NodeOperations                     // internal operations of nodes
 	ReadAll                            // everything: nodes and the administrator
 	AnswerHelp                         // answer the call for help in an urgent chat
 	BanPatrons                         // ban the patron of a chat, or lift that ban
@@ -49,8 +49,8 @@ const (
 	ReadQuestionText                   // read the text of a recorded question: its author, or an operator
 )
 
-// Object describes the target of an action. Only the fields relevant to the action need to be set.
-type Object struct {
+// AccessObject describes the target of an action. Only the fields relevant to the action need to be set.
+type AccessObject struct {
 	Token       string   // a chat's token hash
 	Departments []string // the departments whose staff answer the chat
 	Owner       string   // account that owns the chat, session or data
@@ -68,8 +68,8 @@ type Object struct {
 	PassedOnBy  string   // account that asked for the ticket of a chat that has ended without an owner
 }
 
-// Subject is an actor together with their stored role and departments.
-type Subject struct {
+// AccessSubject is an actor together with their stored role and departments.
+type AccessSubject struct {
 	Actor
 	Role        Role
 	Departments []string
@@ -80,7 +80,7 @@ type Subject struct {
 
 // Can reports whether a subject may perform an action on an object. All permissions are decided
 // here, for commands and queries alike.
-func Can(who Subject, action Action, object Object) bool {
+func Can(who AccessSubject, action Action, object AccessObject) bool {
 	switch who.Kind {
 	case NodeKind, AdminKind:
 		return true
@@ -95,7 +95,7 @@ func Can(who Subject, action Action, object Object) bool {
 	return action == ReadPublic
 }
 
-func staffCan(who Subject, action Action, o Object) bool {
+func staffCan(who AccessSubject, action Action, o AccessObject) bool {
 	owns := o.Owner == who.ID
 	serves := who.Role >= RoleAdmin || (!o.Urgent && overlap(o.Departments, who.Departments))
 	participates := owns || slices.Contains(o.Joined, who.ID) || (o.To == who.ID && o.To != "")
@@ -143,7 +143,7 @@ func staffCan(who Subject, action Action, o Object) bool {
 		return who.Role >= RoleOperator && (owns || serves || slices.Contains(o.Contacts, who.ID))
 	case LookUpPatrons:
 		return who.Role >= RoleOperator && (o.Departments == nil || serves)
-	case WriteRota, RunDepartment, ImportInto:
+	case WriteRota, ManageDepartment, ImportInto:
 		return who.Role >= RoleLead && serves
 	case WritePatrons, WriteFAQ:
 		return who.Role >= RoleLead && (o.Departments == nil || serves)
@@ -159,9 +159,9 @@ func staffCan(who Subject, action Action, o Object) bool {
 	return false
 }
 
-// objectOf returns the Object for a chat, ignoring whether it is urgent.
-func objectOf(chat *Chat, d *Department) Object {
-	o := Object{Token: chat.Token, Owner: chat.Owner, Joined: chat.Helpers(), To: chat.Offer.To, Rung: chat.Rung}
+// objectOf returns the AccessObject for a chat, ignoring whether it is urgent.
+func objectOf(chat *Chat, d *Department) AccessObject {
+	o := AccessObject{Token: chat.Token, Owner: chat.Owner, Joined: chat.Helpers(), To: chat.Offer.To, Rung: chat.Rung}
 	if d != nil {
 		o.Departments = d.AnsweringDepartments()
 	}
@@ -170,7 +170,7 @@ func objectOf(chat *Chat, d *Department) Object {
 
 // CanRead reports whether a subject may read a chat in this state. Trainees can read waiting chats,
 // to claim them.
-func CanRead(who Subject, state ChatState, o Object) bool {
+func CanRead(who AccessSubject, state ChatState, o AccessObject) bool {
 	if who.Kind == PatronKind {
 		return Can(who, ReadOwnChat, o)
 	}
@@ -184,8 +184,8 @@ func (r Reader) CanInChat(chat *Chat, action Action) bool {
 }
 
 // subjectOf loads an actor's role and departments.
-func subjectOf(src Source, a Actor) Subject {
-	who := Subject{Actor: a}
+func subjectOf(src ReadTx, a Actor) AccessSubject {
+	who := AccessSubject{Actor: a}
 	if a.Kind == APIKeyKind {
 		who.apiKey = apiKeyOf(src, a.ID)
 	}
@@ -202,7 +202,7 @@ func subjectOf(src Source, a Actor) Subject {
 }
 
 // authorize returns NotAllowed unless the command's actor may perform the action.
-func (s *state) authorize(action Action, object Object) error {
+func (s *state) authorize(action Action, object AccessObject) error {
 	if !Can(subjectOf(s.tx, s.env.Actor), action, object) {
 		return refuse(NotAllowed)
 	}
@@ -215,5 +215,5 @@ func (s *state) ownAccount() (string, error) {
 	if s.env.Actor.Kind != StaffKind {
 		return "", refuse(NotAllowed)
 	}
-	return s.env.Actor.ID, s.authorize(OwnAccount, Object{Owner: s.env.Actor.ID})
+	return s.env.Actor.ID, s.authorize(OwnAccount, AccessObject{Owner: s.env.Actor.ID})
 }

@@ -95,7 +95,7 @@ func newRightsDesk(t *testing.T, library string) *rightsDesk {
 	s.do(byAdmin, &desk.SetFAQ{FAQ: feesFAQ(library)})
 	s.do(node, &desk.CountFAQMiss{Query: "fines", Library: library})
 	out := &rightsDesk{t: t, now: s.Now()}
-	must(t, s.Read(func(src desk.Source) error { out.state = src.(*desktest.Memory); return nil }))
+	must(t, s.Read(func(src desk.ReadTx) error { out.state = src.(*desktest.Memory); return nil }))
 	return out
 }
 
@@ -136,7 +136,7 @@ func tryAll(t *testing.T, library string) map[string][]bool {
 				}
 
 				err := s.attempt(staffOf(a.account), d)
-				if err != nil && !slices.ContainsFunc([]desk.Code{desk.NotAllowed, desk.NotFound, desk.Conflict}, func(c desk.Code) bool { return errors.Is(err, &desk.Error{Code: c}) }) {
+				if err != nil && !slices.ContainsFunc([]desk.ErrorCode{desk.NotAllowed, desk.NotFound, desk.Conflict}, func(c desk.ErrorCode) bool { return errors.Is(err, &desk.Error{Code: c}) }) {
 					t.Errorf("%q as %s: %v. Give it values that the desk accepts.", d.words, a.heading, err)
 				}
 
@@ -356,7 +356,7 @@ var objectless = map[string][]string{
 // TestCommandsNameWhatTheyTouch: an empty object is for the rights of nodes and administrators,
 // which know no borders.
 func TestCommandsNameWhatTheyTouch(t *testing.T) {
-	borderless := []string{"RunNode", "ManageDesk", "ManageStaff", "EraseRecords", "cmp.Or(row.May, ManageDesk)"} // settings are the whole desk's
+	borderless := []string{"NodeOperations", "ManageDesk", "ManageStaff", "EraseRecords", "cmp.Or(row.May, ManageDesk)"} // settings are the whole desk's
 	for name, permission := range listedCommands(t) {
 		if permission != "varies" && !slices.Contains(borderless, permission) {
 			t.Errorf("command.go: %s is listed with a right that has borders. Its apply has to authorize, and name what it touches.", name)
@@ -436,7 +436,7 @@ func withoutLibraries(from *testStore) *testStore {
 
 // stored returns the records of a table.
 func stored[T any](s *desktest.Store, table desk.Table) (all []*T) {
-	_ = s.Read(func(src desk.Source) error { // the function returns no error
+	_ = s.Read(func(src desk.ReadTx) error { // the function returns no error
 		for _, data := range src.Scan(table, desk.Range{}) {
 			all = append(all, must1(desk.Decode(table, data)).(*T))
 		}

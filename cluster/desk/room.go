@@ -31,8 +31,8 @@ type Occupant struct {
 
 func (x *Occupant) table() Table { return "occupant" }
 func (x *Occupant) key() key     { return key("").word(x.Department).word(x.Session) }
-func (x *Occupant) entries() []Entry {
-	return []Entry{{byAccount, string(key("").word(x.Account).word(x.Session))}}
+func (x *Occupant) entries() []IndexEntry {
+	return []IndexEntry{{byAccount, string(key("").word(x.Account).word(x.Session))}}
 }
 
 // authorizeRoom returns a refusal if the actor may not enter the room of a department.
@@ -43,7 +43,9 @@ func (s *state) authorizeRoom(department string) error {
 	return s.authorize(UseRoom, roomObject(department))
 }
 
-func roomObject(department string) Object { return Object{Departments: []string{department}} }
+func roomObject(department string) AccessObject {
+	return AccessObject{Departments: []string{department}}
+}
 
 // JoinRoom adds the actor's session to a department's room. Joining again emits RoomEntered again.
 type JoinRoom struct {
@@ -51,22 +53,22 @@ type JoinRoom struct {
 	Secret     []byte // random; becomes Room.Secret if the room has none yet
 }
 
-func (x *JoinRoom) apply(s *state) (Reply, error) {
+func (x *JoinRoom) apply(s *state) (Result, error) {
 	if err := s.authorizeRoom(x.Department); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if len(x.Secret) != roomSecretSize {
-		return Reply{}, refuseField(Invalid, "secret")
+		return Result{}, refuseField(Invalid, "secret")
 	}
 
 	session := get[Session](s, key("").word(s.env.Actor.Session))
 	if session == nil || session.Ended != 0 || session.Account != s.env.Actor.ID {
-		return Reply{}, refuseField(NotFound, "session")
+		return Result{}, refuseField(NotFound, "session")
 	}
 
 	occupant := &Occupant{Department: x.Department, Session: session.ID, Account: session.Account}
 	if exceedsLimit(s, occupant, departmentKey(x.Department), MaxOccupants) {
-		return Reply{}, refuseField(Busy, FieldRoom)
+		return Result{}, refuseField(Busy, FieldRoom)
 	}
 
 	put(s, occupant)
@@ -77,17 +79,17 @@ func (x *JoinRoom) apply(s *state) (Reply, error) {
 }
 
 // emitRoom emits a room event. It has no audience: each node delivers it to its own occupants.
-func (s *state) emitRoom(kind EventKind, department string) Reply {
+func (s *state) emitRoom(kind EventKind, department string) Result {
 	return s.emit(Event{Kind: kind, Department: department, Staff: s.env.Actor.ID, Session: s.env.Actor.Session})
 }
 
 // LeaveRoom removes the actor's session from a room, if it is an occupant.
 type LeaveRoom struct{ Department string }
 
-func (x *LeaveRoom) apply(s *state) (Reply, error) {
+func (x *LeaveRoom) apply(s *state) (Result, error) {
 	o := get[Occupant](s, (&Occupant{Department: x.Department, Session: s.env.Actor.Session}).key())
 	if o == nil || o.Account != s.env.Actor.ID {
-		return Reply{}, nil
+		return Result{}, nil
 	}
 	remove(s, o)
 	return s.emitRoom(RoomLeft, x.Department), nil
@@ -113,17 +115,17 @@ type SetRoomSubject struct {
 	Subject    string // "" clears it
 }
 
-func (x *SetRoomSubject) apply(s *state) (Reply, error) {
+func (x *SetRoomSubject) apply(s *state) (Result, error) {
 	if err := s.authorizeRoom(x.Department); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	r := get[Room](s, departmentKey(x.Department))
 	if r == nil {
-		return Reply{}, refuseField(NotFound, FieldRoom)
+		return Result{}, refuseField(NotFound, FieldRoom)
 	}
 	if !utf8.ValidString(x.Subject) || utf8.RuneCountInString(x.Subject) > MaxSubject {
-		return Reply{}, refuseField(Invalid, FieldSubject)
+		return Result{}, refuseField(Invalid, FieldSubject)
 	}
 
 	r.Subject = x.Subject

@@ -15,8 +15,8 @@ type RoomMessage struct {
 
 func (m *RoomMessage) table() Table { return "room-message" }
 func (m *RoomMessage) key() key     { return key("").word(m.Department).num(m.Seq) }
-func (m *RoomMessage) entries() []Entry {
-	return []Entry{{byTime, string(key("").num(uint64(m.At)))}}
+func (m *RoomMessage) entries() []IndexEntry {
+	return []IndexEntry{{byTime, string(key("").num(uint64(m.At)))}}
 }
 
 // SayInRoom posts a message in the room of a department. It is kept as long as messages between staff.
@@ -28,22 +28,22 @@ type SayInRoom struct {
 	Resend     string // as PostLine.Resend
 }
 
-func (x *SayInRoom) apply(s *state) (Reply, error) {
+func (x *SayInRoom) apply(s *state) (Result, error) {
 	if err := s.authorizeRoom(x.Department); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if err := firstError(checkStanza(x.Body, x.XML), checkIDs(x.ID, x.Resend)); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
-	if reply, ok := s.resentReply(x.Resend); ok {
-		return reply, nil
+	if result, ok := s.resentReply(x.Resend); ok {
+		return result, nil
 	}
 
-	reply := s.emitRoom(RoomMessagePosted, x.Department)
+	result := s.emitRoom(RoomMessagePosted, x.Department)
 	put(s, &RoomMessage{
-		Department: x.Department, Seq: reply.Seq, At: s.now, From: s.env.Actor.ID, ID: x.ID, Body: x.Body, XML: x.XML,
+		Department: x.Department, Seq: result.Seq, At: s.now, From: s.env.Actor.ID, ID: x.ID, Body: x.Body, XML: x.XML,
 	})
 
-	s.recordResend(x.Resend, reply)
-	return reply, nil
+	s.recordResend(x.Resend, result)
+	return result, nil
 }

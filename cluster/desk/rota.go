@@ -95,27 +95,27 @@ type SetRota struct {
 	Shifts     []Shift
 }
 
-func (x *SetRota) apply(s *state) (Reply, error) {
-	if err := s.authorize(WriteRota, Object{Departments: []string{x.Department}}); err != nil {
-		return Reply{}, err
+func (x *SetRota) apply(s *state) (Result, error) {
+	if err := s.authorize(WriteRota, AccessObject{Departments: []string{x.Department}}); err != nil {
+		return Result{}, err
 	}
 
 	d := get[Department](s, departmentKey(x.Department))
 	if d == nil {
-		return Reply{}, refuseField(NotFound, FieldDepartment)
+		return Result{}, refuseField(NotFound, FieldDepartment)
 	}
 
 	old := loadOr(s.tx, &Rota{Department: d.ID})
 	if old.Version != x.Version {
-		return Reply{}, &Error{Code: Conflict, Field: FieldEdition, Staff: old.By, At: old.At}
+		return Result{}, &Error{Code: Conflict, Field: FieldStaleVersion, Staff: old.By, At: old.At}
 	}
 	if err := s.checkShifts(x.Shifts); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	r := &Rota{Department: d.ID, Version: old.Version + 1, By: s.staffActor(), At: s.now, Shifts: x.Shifts}
 	if !r.Fits() {
-		return Reply{}, refuseField(Busy, FieldShifts)
+		return Result{}, refuseField(Busy, FieldShifts)
 	}
 
 	put(s, r)
@@ -174,7 +174,7 @@ func (r Reader) Rota(department string) (*Rota, error) {
 
 // readDepartmentRecord reads a per-department record, or returns fallback if there is none.
 func readDepartmentRecord[T any, P recordPointer[T]](r Reader, department string, fallback P) (P, error) {
-	if err := r.authorize(ReadDirectory, Object{}); err != nil {
+	if err := r.authorize(ReadDirectory, AccessObject{}); err != nil {
 		return nil, err
 	}
 	if _, err := r.Department(department); err != nil {

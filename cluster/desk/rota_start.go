@@ -40,7 +40,7 @@ type CalendarTransition struct {
 }
 
 // planTransition computes the transition to a calendar at now.
-func planTransition(src Source, calendar Calendar, clocks *timeoutTable, now Time) CalendarTransition {
+func planTransition(src ReadTx, calendar Calendar, clocks *timeoutTable, now Time) CalendarTransition {
 	out := CalendarTransition{Calendar: calendar}
 	old := load[Calendar](src, departmentKey(calendar.Department))
 	grace := load[RotaGrace](src, departmentKey(calendar.Department))
@@ -67,7 +67,7 @@ func planTransition(src Source, calendar Calendar, clocks *timeoutTable, now Tim
 
 // newRotaGrace returns a grace period, starting at begins, for the staff on duty at now. It returns nil
 // if there are none or the department is closed.
-func newRotaGrace(src Source, old *Calendar, clocks *timeoutTable, begins, now Time) *RotaGrace {
+func newRotaGrace(src ReadTx, old *Calendar, clocks *timeoutTable, begins, now Time) *RotaGrace {
 	end := old.closingTime(begins)
 	if end == 0 {
 		return nil
@@ -114,22 +114,22 @@ func (s *state) changeCalendar(calendar Calendar) {
 
 // rotaDue starts the grace period of a department's first rota. It fires just before staff without
 // a shift would go off duty.
-func (s *state) rotaDue(department string, at Time) Reply {
+func (s *state) rotaDue(department string, at Time) Result {
 	calendar := get[Calendar](s, departmentKey(department))
 	if calendar == nil || !calendar.OpenAt(at) {
-		return Reply{}
+		return Result{}
 	}
 
 	grace := newRotaGrace(s.tx, calendar, s.timeoutTable(), at.Add(graceLeadTime), s.now)
 	if grace == nil {
-		return Reply{}
+		return Result{}
 	}
 
 	put(s, grace)
 	calendar.addGrace(grace)
-	reply := s.putCalendar(calendar)
+	result := s.putCalendar(calendar)
 	s.updateDutyOf(department)
-	return reply
+	return result
 }
 
 // endGrace ends p's grace period in all their departments.
@@ -151,7 +151,7 @@ func (s *state) endGrace(p *Staff) {
 }
 
 // putCalendar stores a calendar that Apply itself has changed, and emits CalendarSet.
-func (s *state) putCalendar(calendar *Calendar) Reply {
+func (s *state) putCalendar(calendar *Calendar) Result {
 	put(s, calendar)
 	return s.emit(Event{
 		Kind:       CalendarSet,
@@ -232,7 +232,7 @@ func (r Reader) RotaGrace(department string, now Time) (*RotaGrace, error) {
 // PreviewCalendar returns the transition to a calendar at now, without applying it.
 func (r Reader) PreviewCalendar(calendar Calendar, now Time) (CalendarTransition, error) {
 	d, err := r.Department(calendar.Department)
-	if err = firstError(r.authorize(ReadDirectory, Object{}), err); err != nil {
+	if err = firstError(r.authorize(ReadDirectory, AccessObject{}), err); err != nil {
 		return CalendarTransition{Calendar: calendar}, err
 	}
 
@@ -243,9 +243,9 @@ func (r Reader) PreviewCalendar(calendar Calendar, now Time) (CalendarTransition
 	return transition, nil
 }
 
-// calendarOverlay is a Source that overrides one department's calendar.
+// calendarOverlay is a ReadTx that overrides one department's calendar.
 type calendarOverlay struct {
-	Source
+	ReadTx
 	calendar *Calendar
 }
 
@@ -253,5 +253,5 @@ func (src calendarOverlay) Get(t Table, k string) ([]byte, bool) {
 	if t == calendarTable && k == string(src.calendar.key()) {
 		return encode(nil, src.calendar), true
 	}
-	return src.Source.Get(t, k)
+	return src.ReadTx.Get(t, k)
 }

@@ -28,8 +28,8 @@ func shiftOfferKey(department string, t DatedShift) key {
 	return key("").word(department).word(t.Staff).num(uint64(t.Day)).num(uint64(t.From))
 }
 
-func (o *ShiftOffer) entries() []Entry {
-	return []Entry{
+func (o *ShiftOffer) entries() []IndexEntry {
+	return []IndexEntry{
 		{byTime, string(key("").num(uint64(o.Give.Interval.From)))},
 		{byAccount, string(key("").word(o.Give.Staff).num(uint64(o.Give.Interval.From)))},
 		{byAccount, string(key("").word(o.To).num(uint64(o.Give.Interval.From)))},
@@ -41,21 +41,21 @@ func (o *ShiftOffer) entries() []Entry {
 // shift replaces the earlier one.
 type OfferShift struct{ Offer ShiftOffer }
 
-func (x *OfferShift) apply(s *state) (Reply, error) {
+func (x *OfferShift) apply(s *state) (Result, error) {
 	o := x.Offer
 	if s.env.Actor.Kind != StaffKind || o.Give.Staff != s.env.Actor.ID {
-		return Reply{}, refuse(NotAllowed)
+		return Result{}, refuse(NotAllowed)
 	}
 
 	p := get[Staff](s, staffKey(o.To))
 	if !p.worksIn(o.Department, RoleTrainee) || o.To == o.Give.Staff {
-		return Reply{}, refuseField(NotFound, FieldTo)
+		return Result{}, refuseField(NotFound, FieldTo)
 	}
 	if o.Want != (DatedShift{}) && o.Want.Staff != o.To {
-		return Reply{}, refuseField(Invalid, "want")
+		return Result{}, refuseField(Invalid, "want")
 	}
 	if _, err := s.rotaAfterSwap(&o); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	if was := get[ShiftOffer](s, o.key()); was != nil && was.To != o.To {
@@ -73,14 +73,14 @@ type AnswerShift struct {
 	Take       bool
 }
 
-func (x *AnswerShift) apply(s *state) (Reply, error) {
+func (x *AnswerShift) apply(s *state) (Result, error) {
 	o := get[ShiftOffer](s, shiftOfferKey(x.Department, x.Give))
 	me := s.env.Actor.ID
 	switch {
 	case s.env.Actor.Kind != StaffKind:
-		return Reply{}, refuse(NotAllowed)
+		return Result{}, refuse(NotAllowed)
 	case o == nil || (me != o.To && (me != o.Give.Staff || x.Take)):
-		return Reply{}, refuseField(NotFound, FieldOffer)
+		return Result{}, refuseField(NotFound, FieldOffer)
 	case !x.Take:
 		remove(s, o)
 		if me == o.To {
@@ -91,7 +91,7 @@ func (x *AnswerShift) apply(s *state) (Reply, error) {
 
 	r, err := s.rotaAfterSwap(o)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	remove(s, o)
@@ -113,13 +113,13 @@ func (x *AnswerShift) apply(s *state) (Reply, error) {
 		Audience:   Audience{Departments: s.answeringDepartments(o.Department)},
 	})
 
-	reply := s.emitShift(o, ShiftAnswered, ValueTaken)
+	result := s.emitShift(o, ShiftAnswered, ValueTaken)
 	s.updateDutyOf(o.Department)
-	return reply, nil
+	return result, nil
 }
 
 // emitShift emits an event for both sides of an offer.
-func (s *state) emitShift(o *ShiftOffer, kind EventKind, value string) Reply {
+func (s *state) emitShift(o *ShiftOffer, kind EventKind, value string) Result {
 	return s.emit(Event{
 		Kind:       kind,
 		Department: o.Department,
@@ -160,7 +160,7 @@ func (s *state) rotaAfterSwap(o *ShiftOffer) (*Rota, error) {
 		case !r.reassign(m.shift, m.to) || !moved.reassign(m.shift, m.to):
 			return nil, refuseField(NotFound, FieldShift)
 		case m.shift.Interval.From <= s.now:
-			return nil, refuseField(Over, FieldShift)
+			return nil, refuseField(Ended, FieldShift)
 		}
 	}
 

@@ -52,28 +52,28 @@ func (r Reader) SealedSecrets() []SealedSecret {
 		}
 	}
 
-	for _, x := range scanAuthorized[MailSecret](r, RunNode, Range{}) {
+	for _, x := range scanAuthorized[MailSecret](r, NodeOperations, Range{}) {
 		collect(SecretMailAccount, x.Account, x.Sealed)
 	}
-	for _, x := range scanAuthorized[Webhook](r, RunNode, Range{}) {
+	for _, x := range scanAuthorized[Webhook](r, NodeOperations, Range{}) {
 		collect(SecretWebhook, x.ID, x.Sealed)
 	}
 	for _, x := range r.SMSNumbers() {
 		collect(SecretSMS, x.Settings.Number, x.Sealed)
 	}
-	for _, x := range scanAuthorized[SecondFactor](r, RunNode, Range{}) {
+	for _, x := range scanAuthorized[SecondFactor](r, NodeOperations, Range{}) {
 		collect(SecretSecondFactor, x.Account, x.Secret)
 	}
-	for _, x := range scanAuthorized[CertificateItem](r, RunNode, Range{}) {
+	for _, x := range scanAuthorized[CertificateItem](r, NodeOperations, Range{}) {
 		collect(SecretCertificate, x.Name, x.Sealed)
 	}
-	for _, x := range scanAuthorized[PushKey](r, RunNode, Range{}) {
+	for _, x := range scanAuthorized[PushKey](r, NodeOperations, Range{}) {
 		collect(SecretPushKey, "", x.Sealed)
 	}
-	for _, x := range scanAuthorized[PushBrowser](r, RunNode, Range{}) {
+	for _, x := range scanAuthorized[PushBrowser](r, NodeOperations, Range{}) {
 		collect(SecretPushBrowser, x.ID, x.Sealed)
 	}
-	for _, x := range scanAuthorized[PushDevice](r, RunNode, Range{}) {
+	for _, x := range scanAuthorized[PushDevice](r, NodeOperations, Range{}) {
 		collect(SecretPushDevice, x.ID(), x.Sealed)
 	}
 
@@ -90,10 +90,10 @@ type ResealSecret struct {
 	New  []byte
 }
 
-func (x *ResealSecret) apply(s *state) (Reply, error) {
+func (x *ResealSecret) apply(s *state) (Result, error) {
 	// An equal length keeps the ciphertext within its record's size limit.
 	if len(x.New) != len(x.Old) {
-		return Reply{}, refuseField(Invalid, "secret")
+		return Result{}, refuseField(Invalid, "secret")
 	}
 
 	switch x.Kind {
@@ -114,10 +114,10 @@ func (x *ResealSecret) apply(s *state) (Reply, error) {
 	case SecretPushDevice:
 		swapSealed(s, x, pushDeviceWithID(x.ID), func(r *PushDevice) *[]byte { return &r.Sealed })
 	default:
-		return Reply{}, refuseField(Invalid, "kind")
+		return Result{}, refuseField(Invalid, "kind")
 	}
 
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // swapSealed applies x to one field of the stored record that has the same key as probe.

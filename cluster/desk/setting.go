@@ -19,7 +19,7 @@ func (x *Setting) table() Table { return "setting" }
 func (x *Setting) key() key     { return key(x.Name) }
 
 // settingOf returns the value of a setting; "" if it isn't set.
-func settingOf(src Source, name string) string { return loadOr(src, &Setting{Name: name}).Value }
+func settingOf(src ReadTx, name string) string { return loadOr(src, &Setting{Name: name}).Value }
 
 // putSetting stores the value of a setting, or removes the setting if the value is empty.
 func (s *state) putSetting(name, value string) {
@@ -29,30 +29,30 @@ func (s *state) putSetting(name, value string) {
 // SetSetting changes a setting. An empty value resets it to its default.
 type SetSetting struct{ Setting Setting }
 
-func (x *SetSetting) apply(s *state) (Reply, error) {
+func (x *SetSetting) apply(s *state) (Result, error) {
 	v := x.Setting
 	row, _ := SettingNamed(v.Name)
-	if err := s.authorize(cmp.Or(row.May, ManageDesk), Object{}); err != nil {
-		return Reply{}, err
+	if err := s.authorize(cmp.Or(row.May, ManageDesk), AccessObject{}); err != nil {
+		return Result{}, err
 	}
 	if !isPlainText(v.Name, 64) || checkShort(v.Value, "value", maxSettingLen) != nil {
-		return Reply{}, refuseField(Invalid, FieldSetting)
+		return Result{}, refuseField(Invalid, FieldSetting)
 	}
 
 	if clock, ok := strings.CutPrefix(v.Name, ClockPrefix); ok && v.Value != "" {
 		known := slices.ContainsFunc(Clocks(), func(i ClockInfo) bool { return i.Name == clock })
 		if d, err := time.ParseDuration(v.Value); err != nil || d <= 0 || !known {
-			return Reply{}, refuseField(Invalid, v.Name)
+			return Result{}, refuseField(Invalid, v.Name)
 		}
 	}
 
 	if v.Name == AddressSetting && v.Value != "" && !ValidAddress(v.Value) {
-		return Reply{}, refuseField(Invalid, v.Name)
+		return Result{}, refuseField(Invalid, v.Name)
 	}
 
 	if v.Name == CampusOnlySetting && v.Value == SettingOn && !campusOnly(s.tx) {
 		if err := s.startCampusOnly(); err != nil {
-			return Reply{}, err
+			return Result{}, err
 		}
 	}
 
@@ -76,12 +76,12 @@ const MaxSynonyms = 32 << 10
 // format of a line.
 type SetSynonyms struct{ Text string }
 
-func (x *SetSynonyms) apply(s *state) (Reply, error) {
+func (x *SetSynonyms) apply(s *state) (Result, error) {
 	if err := s.authorizeShared(WriteFAQ); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if len(x.Text) > MaxSynonyms || cleanText(x.Text) != x.Text {
-		return Reply{}, refuseField(Invalid, FieldText)
+		return Result{}, refuseField(Invalid, FieldText)
 	}
 	s.putSetting(SynonymsSetting, x.Text)
 	return s.emit(Event{Kind: SettingChanged, Staff: s.staffActor(), Value: SynonymsSetting}), nil

@@ -18,18 +18,18 @@ const (
 // CleanSite. Adding an existing site or removing an unknown one has no effect.
 type ChangeSites struct{ Add, Remove []string }
 
-func (x *ChangeSites) apply(s *state) (Reply, error) {
+func (x *ChangeSites) apply(s *state) (Result, error) {
 	if err := s.authorizeShared(WriteSites); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if slices.ContainsFunc(x.Add, func(site string) bool { return site == "" || CleanSite(site) != site }) {
-		return Reply{}, refuseField(Invalid, "sites")
+		return Result{}, refuseField(Invalid, "sites")
 	}
 
 	updated := unique(append(loadSites(s.tx), x.Add...))
 	updated = slices.DeleteFunc(updated, func(site string) bool { return slices.Contains(x.Remove, site) })
 	if len(updated) > MaxSites {
-		return Reply{}, refuseField(Busy, "sites")
+		return Result{}, refuseField(Busy, "sites")
 	}
 
 	s.putSetting(sitesSetting, strings.Join(updated, "\n"))
@@ -37,7 +37,7 @@ func (x *ChangeSites) apply(s *state) (Reply, error) {
 	return s.emit(Event{Kind: SettingChanged, Value: sitesSetting}), nil
 }
 
-func loadSites(src Source) []string {
+func loadSites(src ReadTx) []string {
 	x := load[Setting](src, key(sitesSetting))
 	if x == nil {
 		return nil

@@ -28,9 +28,9 @@ type smsReceipt struct {
 	Expires    Time
 }
 
-func (m *smsReceipt) table() Table     { return "sms-receipt" }
-func (m *smsReceipt) key() key         { return smsNumberKey(m.Number).word(m.ID) }
-func (m *smsReceipt) entries() []Entry { return expiry(m.Expires) }
+func (m *smsReceipt) table() Table          { return "sms-receipt" }
+func (m *smsReceipt) key() key              { return smsNumberKey(m.Number).word(m.ID) }
+func (m *smsReceipt) entries() []IndexEntry { return expiry(m.Expires) }
 
 // IngestSMS files an incoming text. A repeated ID changes nothing, and has the Value ResultExists.
 type IngestSMS struct {
@@ -69,19 +69,19 @@ func (x *IngestSMS) check() error {
 	return checkBody(cleanText(x.Text), FieldText, true)
 }
 
-func (x *IngestSMS) apply(s *state) (Reply, error) {
+func (x *IngestSMS) apply(s *state) (Result, error) {
 	if err := x.check(); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	n := get[SMSNumber](s, smsNumberKey(x.Number))
 	if n == nil {
-		return Reply{}, refuseField(NotFound, FieldSMSNumber)
+		return Result{}, refuseField(NotFound, FieldSMSNumber)
 	}
 
 	receipt := &smsReceipt{Number: x.Number, ID: x.ID, Expires: s.now.Add(smsReceiptTTL)}
 	if get[smsReceipt](s, receipt.key()) != nil {
-		return Reply{Value: ResultExists}, nil
+		return Result{Value: ResultExists}, nil
 	}
 	put(s, receipt)
 	n.LastReceived = s.now
@@ -107,8 +107,8 @@ func (x *IngestSMS) apply(s *state) (Reply, error) {
 		t.ClosedAt = s.now // restart the retention period
 	}
 	t.Unread++
-	reply := s.addEntry(t, e)
-	s.notifyAssignee(t, StaffReplied, reply.Entry)
+	result := s.addEntry(t, e)
+	s.notifyAssignee(t, StaffReplied, result.Entry)
 
 	switch sent := cmp.Or(x.Sent, s.now); parseSMSKeyword(e.Text) {
 	case smsStop:
@@ -120,8 +120,8 @@ func (x *IngestSMS) apply(s *state) (Reply, error) {
 	}
 
 	s.sendClosedReply(t, n)
-	reply.Seq = s.meta.Seq
-	return reply, nil
+	result.Seq = s.meta.Seq
+	return result, nil
 }
 
 func (x *IngestSMS) entry() TicketEntry {
@@ -191,7 +191,7 @@ func ticketsOfPhone(phone string) Range {
 }
 
 // lastSMSTime returns when a ticket's last text was received or queued, or after if that is later.
-func lastSMSTime(src Source, t *Ticket, after Time) Time {
+func lastSMSTime(src ReadTx, t *Ticket, after Time) Time {
 	if t.Updated <= after {
 		return after
 	}
@@ -208,7 +208,7 @@ func lastSMSTime(src Source, t *Ticket, after Time) Time {
 }
 
 // textsFrom returns a phone's recent texts to one of the library's numbers.
-func textsFrom(src Source, number, phone string) (texts []*TicketEntry) {
+func textsFrom(src ReadTx, number, phone string) (texts []*TicketEntry) {
 	for _, t := range scan[Ticket](src, ticketsOfPhone(phone)) {
 		if t.Via.Number == number {
 			texts = append(texts, newestEntries(src, t)...)
@@ -254,7 +254,7 @@ func (s *state) sendClosedReply(t *Ticket, n *SMSNumber) {
 	s.sendAutomaticSMS(t, text)
 }
 
-func (s *state) sendAutomaticSMS(t *Ticket, text string) Reply {
+func (s *state) sendAutomaticSMS(t *Ticket, text string) Result {
 	return s.addEntry(t, TicketEntry{
 		Kind: EntryMailOut, From: FromSystem, Text: text, Recipients: t.Recipients(), Mail: OutWanted, Purpose: MailAck,
 	})
@@ -276,12 +276,12 @@ func closedReplyText(reply, helpline string) string {
 
 // SMSIngested reports whether a text with the gateway's ID was filed. Nodes only.
 func (r Reader) SMSIngested(number, id string) bool {
-	return r.require(RunNode) && load[smsReceipt](r.src, smsNumberKey(number).word(id)) != nil
+	return r.require(NodeOperations) && load[smsReceipt](r.src, smsNumberKey(number).word(id)) != nil
 }
 
 // TextsFrom returns a phone's recent texts to one of the library's numbers. Nodes only.
 func (r Reader) TextsFrom(number, phone string) []*TicketEntry {
-	if !r.require(RunNode) {
+	if !r.require(NodeOperations) {
 		return nil
 	}
 	return textsFrom(r.src, number, phone)

@@ -98,7 +98,7 @@ type SMSRoute struct {
 
 // smsNumberOf returns the number that carries a ticket's texts. It returns nil if the number was
 // removed or now belongs to another library, which would get the patron's answers.
-func smsNumberOf(src Source, t *Ticket) *SMSNumber {
+func smsNumberOf(src ReadTx, t *Ticket) *SMSNumber {
 	n := load[SMSNumber](src, smsNumberKey(t.Via.Number))
 	if n == nil {
 		return nil
@@ -138,21 +138,21 @@ func (x *SetSMSNumber) check() error {
 	return firstError(checkShort(set.URL, "url", 2000), checkShort(set.User, "user", 200), checkBody(set.AutoReply, "reply", true))
 }
 
-func (x *SetSMSNumber) apply(s *state) (Reply, error) {
+func (x *SetSMSNumber) apply(s *state) (Result, error) {
 	if err := x.check(); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	n := get[SMSNumber](s, smsNumberKey(x.Settings.Number))
 	switch {
 	case get[Department](s, departmentKey(x.Settings.Department)) == nil:
-		return Reply{}, refuseField(NotFound, FieldDepartment)
+		return Result{}, refuseField(NotFound, FieldDepartment)
 	case n != nil && x.New:
-		return Reply{}, refuseField(Exists, FieldSMSNumber)
+		return Result{}, refuseField(Exists, FieldSMSNumber)
 	case n == nil && !x.New:
-		return Reply{}, refuseField(NotFound, FieldSMSNumber)
+		return Result{}, refuseField(NotFound, FieldSMSNumber)
 	case exceedsLimit(s, &SMSNumber{Settings: x.Settings}, "", MaxSMSNumbers):
-		return Reply{}, refuseField(Busy, FieldSMSNumber)
+		return Result{}, refuseField(Busy, FieldSMSNumber)
 	case n == nil:
 		n = &SMSNumber{Added: s.now}
 	}
@@ -171,10 +171,10 @@ func (x *SetSMSNumber) apply(s *state) (Reply, error) {
 // RemoveSMSNumber disconnects a number. Its queued texts fail, and its opt-outs are kept.
 type RemoveSMSNumber struct{ Number string }
 
-func (x *RemoveSMSNumber) apply(s *state) (Reply, error) {
+func (x *RemoveSMSNumber) apply(s *state) (Result, error) {
 	n := get[SMSNumber](s, smsNumberKey(x.Number))
 	if n == nil {
-		return Reply{}, refuseField(NotFound, FieldSMSNumber)
+		return Result{}, refuseField(NotFound, FieldSMSNumber)
 	}
 
 	for _, m := range find[SMSOut](s, Range{Index: byState, Prefix: string(n.key())}) {
@@ -189,7 +189,7 @@ func (x *RemoveSMSNumber) apply(s *state) (Reply, error) {
 	return s.smsNumberChanged(n), nil
 }
 
-func (s *state) smsNumberChanged(n *SMSNumber) Reply {
+func (s *state) smsNumberChanged(n *SMSNumber) Result {
 	s.auditChange("SMS number " + n.Settings.Number)
 	return s.emit(Event{Kind: SMSNumberChanged, Staff: s.staffActor()})
 }

@@ -23,7 +23,7 @@ type smsOptOut struct {
 func (o *smsOptOut) table() Table { return "sms-opt-out" }
 func (o *smsOptOut) key() key     { return key("").word(o.PhoneHash) }
 
-func optOutOf(src Source, t *Ticket) *smsOptOut {
+func optOutOf(src ReadTx, t *Ticket) *smsOptOut {
 	return load[smsOptOut](src, key("").word(t.PhoneHash))
 }
 
@@ -115,5 +115,5 @@ func (s *state) confirmOptOut(t *Ticket, text string) {
 
 // HasOptedOut reports whether there is an opt-out with an IngestSMS.PhoneHash. Nodes only.
 func (r Reader) HasOptedOut(phoneHash string) bool {
-	return r.require(RunNode) && load[smsOptOut](r.src, key("").word(phoneHash)) != nil
+	return r.require(NodeOperations) && load[smsOptOut](r.src, key("").word(phoneHash)) != nil
 }

@@ -40,12 +40,12 @@ type SMSOut struct {
 func (m *SMSOut) table() Table { return "sms-out" }
 func (m *SMSOut) key() key     { return entryKey(m.Ref.Ticket, m.Ref.Entry) }
 
-func (m *SMSOut) entries() (out []Entry) {
+func (m *SMSOut) entries() (out []IndexEntry) {
 	if m.unsent() || m.State == OutClaimed {
-		out = append(out, Entry{byState, string(smsNumberKey(m.Number).num(m.Ref.Seq))})
+		out = append(out, IndexEntry{byState, string(smsNumberKey(m.Number).num(m.Ref.Seq))})
 	}
 	if m.GatewayID != "" {
-		out = append(out, Entry{byMessage, string(smsNumberKey(m.Number).word(m.GatewayID))})
+		out = append(out, IndexEntry{byMessage, string(smsNumberKey(m.Number).word(m.GatewayID))})
 	}
 	return out
 }
@@ -64,7 +64,7 @@ func (m *SMSOut) WaitsAtGateway(now Time) bool {
 func SMSLength(text string) int { return len(utf16.Encode([]rune(text))) }
 
 // checkSMS returns the reason why a text cannot be sent in a ticket, or nil.
-func checkSMS(src Source, t *Ticket, text string) *Error {
+func checkSMS(src ReadTx, t *Ticket, text string) *Error {
 	switch n := smsNumberOf(src, t); {
 	case !isPersonalPhone(t.Phone):
 		return refuseField(Invalid, FieldSMSNoPhone)
@@ -124,10 +124,10 @@ type ClaimSMS struct {
 	Tries uint64 // SMSOut.Tries as read, which makes the claim a compare-and-swap
 }
 
-func (x *ClaimSMS) apply(s *state) (Reply, error) {
+func (x *ClaimSMS) apply(s *state) (Result, error) {
 	m := s.smsOut(x.Ref)
 	if m == nil || !m.unsent() || m.Tries != x.Tries || s.now < m.QueuedAt {
-		return Reply{}, refuseField(Conflict, FieldState)
+		return Result{}, refuseField(Conflict, FieldState)
 	}
 
 	t := s.loadTicket(m.Ref.Ticket)
@@ -149,7 +149,7 @@ func (x *ClaimSMS) apply(s *state) (Reply, error) {
 	m.ClaimedAt = s.now
 	m.Tries++
 	put(s, m)
-	return Reply{Value: string(OutClaimed)}, nil
+	return Result{Value: string(OutClaimed)}, nil
 }
 
 // countSMS counts a text against the daily cap, and reports whether it fits. Automatic replies stop
@@ -205,14 +205,14 @@ func (x *ReportSMS) Changes(m *SMSOut) bool {
 	return false
 }
 
-func (x *ReportSMS) apply(s *state) (Reply, error) {
+func (x *ReportSMS) apply(s *state) (Result, error) {
 	if err := firstError(checkShort(x.GatewayID, FieldID, 64), checkShort(x.Why, FieldWhy, maxMailErrorLen)); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	m := s.smsOut(x.Ref)
 	if m == nil || m.Number != x.Number || !x.Changes(m) {
-		return Reply{}, nil
+		return Result{}, nil
 	}
 
 	if t := s.loadTicket(m.Ref.Ticket); x.OptedOut && t.PhoneHash != "" {
@@ -240,11 +240,11 @@ func (x *ReportSMS) apply(s *state) (Reply, error) {
 }
 
 // emitSMSDelay tells the author of a text that it has not left the gateway.
-func (s *state) emitSMSDelay(m *SMSOut) Reply {
+func (s *state) emitSMSDelay(m *SMSOut) Result {
 	t := s.resolveTicket(m.Ref.Ticket)
 	e := get[TicketEntry](s, m.key())
 	if t == nil || e == nil {
-		return Reply{}
+		return Result{}
 	}
 
 	e.Mail = OutDeferred
@@ -252,23 +252,23 @@ func (s *state) emitSMSDelay(m *SMSOut) Reply {
 	return s.emitMailState(t, e)
 }
 
-func (s *state) refuseSMS(m *SMSOut, field string) Reply {
+func (s *state) refuseSMS(m *SMSOut, field string) Result {
 	m.Refusal = field
 	return s.setSMSState(m, OutFailed)
 }
 
 // setSMSState changes the state of a text and its entry. A reply that failed or is in doubt reopens
 // the ticket.
-func (s *state) setSMSState(m *SMSOut, to MailState) Reply {
+func (s *state) setSMSState(m *SMSOut, to MailState) Result {
 	m.State = to
 	m.AtGateway = false
 	put(s, m)
 
-	reply := Reply{Value: string(to)}
+	result := Result{Value: string(to)}
 	t := s.resolveTicket(m.Ref.Ticket)
 	e := get[TicketEntry](s, m.key())
 	if t == nil || e == nil || e.Mail == to {
-		return reply
+		return result
 	}
 
 	wasInDoubt := e.Mail == OutDoubtful
@@ -287,7 +287,7 @@ func (s *state) setSMSState(m *SMSOut, to MailState) Reply {
 	case wasInDoubt:
 		s.restoreAnswer(e)
 	}
-	return reply.and(s.emitMailState(t, e))
+	return result.and(s.emitMailState(t, e))
 }
 
 // doubtQueuedSMS treats the texts queued in a backup as claimed, since the old desk may have sent them.
@@ -301,7 +301,7 @@ func (s *state) doubtQueuedSMS() {
 
 // SMSQueue lists a number's queued and claimed texts, oldest first. Nodes only.
 func (r Reader) SMSQueue(number string) []*SMSOut {
-	return scanAuthorized[SMSOut](r, RunNode, Range{Index: byState, Prefix: string(smsNumberKey(number)), Limit: pageSize})
+	return scanAuthorized[SMSOut](r, NodeOperations, Range{Index: byState, Prefix: string(smsNumberKey(number)), Limit: pageSize})
 }
 
 // SMSDelay returns the gateway's reason for not taking a number's queued texts, or "". It requires
@@ -318,7 +318,7 @@ func (r Reader) SMSDelay(number string) string {
 
 // SMSByGatewayID returns the outgoing text with a gateway's ID, or nil. Nodes only.
 func (r Reader) SMSByGatewayID(number, id string) *SMSOut {
-	if !r.require(RunNode) {
+	if !r.require(NodeOperations) {
 		return nil
 	}
 	return scanFirst[SMSOut](r.src, Range{Index: byMessage, Prefix: string(smsNumberKey(number).word(id))})

@@ -16,7 +16,7 @@ func (s *state) markSMSGap() {
 }
 
 // mayHaveLostStop reports whether a phone's last text may have been a STOP that a restore has lost.
-func (n *SMSNumber) mayHaveLostStop(src Source, phone string) bool {
+func (n *SMSNumber) mayHaveLostStop(src ReadTx, phone string) bool {
 	if n.LostAfter == 0 {
 		return false
 	}

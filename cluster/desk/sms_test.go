@@ -38,11 +38,11 @@ func newSMSDesk(t *testing.T) smsDesk {
 	return d
 }
 
-func (d smsDesk) do(c desk.Command) desk.Reply {
+func (d smsDesk) do(c desk.Command) desk.Result {
 	d.Helper()
-	reply, err := d.store.Do(d.Context(), desk.Request{Actor: byAdmin, Command: c})
+	result, err := d.store.Do(d.Context(), desk.Request{Actor: byAdmin, Command: c})
 	must(d.T, err)
-	return reply
+	return result
 }
 
 func (d smsDesk) assertRefused(c desk.Command, field string) {
@@ -170,7 +170,7 @@ func TestSMSDeliveryStates(t *testing.T) {
 func TestRestoreDoesNotResendQueuedSMS(t *testing.T) {
 	d := newSMSDesk(t)
 	ref := d.reply(d.receive("Open today?"))
-	must(t, d.store.Read(func(src desk.Source) error { return desk.ResetAfterRestore(src.(desk.Tx), "new") }))
+	must(t, d.store.Read(func(src desk.ReadTx) error { return desk.ResetAfterRestore(src.(desk.Tx), "new") }))
 	d.assertRefused(&desk.ClaimSMS{Ref: ref}, desk.FieldState)
 
 	d.do(&desk.ReportSMS{Ref: ref, Number: libraryPhone, Tries: d.queue()[0].Tries, State: desk.OutDoubtful})
@@ -181,7 +181,7 @@ func TestRestoreDoesNotResendQueuedSMS(t *testing.T) {
 func TestRestoreBlocksKannelTextsUntilPatronWrites(t *testing.T) {
 	d := newSMSDesk(t)
 	old := d.receive("Open today?")
-	must(t, d.store.Read(func(src desk.Source) error { return desk.ResetAfterRestore(src.(desk.Tx), "new") }))
+	must(t, d.store.Read(func(src desk.ReadTx) error { return desk.ResetAfterRestore(src.(desk.Tx), "new") }))
 	must(t, d.store.Advance(48*time.Hour))
 
 	other := d.do(incomingSMS("+447700900372", "Hello")).Ticket
@@ -195,7 +195,7 @@ func TestRestoreBlocksKannelTextsUntilPatronWrites(t *testing.T) {
 func TestRestoreBlockEndsWhenNumberIsAddedAgain(t *testing.T) {
 	d := newSMSDesk(t)
 	old := d.receive("Open today?")
-	must(t, d.store.Read(func(src desk.Source) error { return desk.ResetAfterRestore(src.(desk.Tx), "new") }))
+	must(t, d.store.Read(func(src desk.ReadTx) error { return desk.ResetAfterRestore(src.(desk.Tx), "new") }))
 
 	d.do(&desk.RemoveSMSNumber{Number: libraryPhone})
 	d.do(addSMSNumber("north"))

@@ -50,10 +50,10 @@ func (p *Staff) table() Table { return "staff" }
 func (p *Staff) key() key     { return staffKey(p.Account) }
 func staffKey(a string) key   { return key("").word(a) }
 
-func (p *Staff) entries() []Entry {
-	var out []Entry
+func (p *Staff) entries() []IndexEntry {
+	var out []IndexEntry
 	for _, d := range p.Departments {
-		out = append(out, Entry{byDepartment, string(key("").word(d))})
+		out = append(out, IndexEntry{byDepartment, string(key("").word(d))})
 	}
 	return out
 }
@@ -64,18 +64,18 @@ func (p *Staff) enabled() bool { return p != nil && !p.Disabled }
 // worksAs reports whether p is enabled and has at least minRole.
 func (p *Staff) worksAs(minRole Role) bool { return p.enabled() && p.Role >= minRole }
 
-// subject returns p as a Subject for Can.
-func (p *Staff) subject() Subject {
-	return Subject{Actor: StaffActor(p.Account, ""), Role: p.Role, Departments: p.Departments, Disabled: p.Disabled}
+// subject returns p as an AccessSubject for Can.
+func (p *Staff) subject() AccessSubject {
+	return AccessSubject{Actor: StaffActor(p.Account, ""), Role: p.Role, Departments: p.Departments, Disabled: p.Disabled}
 }
 
 // membersOf lists the staff of a department, sorted by account.
-func membersOf(src Source, department string) []*Staff {
+func membersOf(src ReadTx, department string) []*Staff {
 	return scan[Staff](src, Range{Index: byDepartment, Prefix: string(departmentKey(department))})
 }
 
 // emitStaff emits an event about a member of staff to them and their departments.
-func (s *state) emitStaff(kind EventKind, p *Staff) Reply {
+func (s *state) emitStaff(kind EventKind, p *Staff) Result {
 	return s.emit(Event{
 		Kind:     kind,
 		Staff:    p.Account,
@@ -89,33 +89,33 @@ type SetStaff struct {
 	New   bool
 }
 
-func (x *SetStaff) apply(s *state) (Reply, error) {
+func (x *SetStaff) apply(s *state) (Result, error) {
 	p := x.Staff
 	old := get[Staff](s, staffKey(p.Account))
 	if err := s.authorizeStaff(&p, old); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	switch {
 	case !validName(p.Account):
-		return Reply{}, refuseField(Invalid, FieldAccount)
+		return Result{}, refuseField(Invalid, FieldAccount)
 	case !isPlainText(p.Name, 100):
-		return Reply{}, refuseField(Invalid, FieldName)
+		return Result{}, refuseField(Invalid, FieldName)
 	case !isPlainText(p.PublicName, 100):
-		return Reply{}, refuseField(Invalid, FieldPublicName)
+		return Result{}, refuseField(Invalid, FieldPublicName)
 	case p.Role < RoleViewer || p.Role > RoleAdmin:
-		return Reply{}, refuseField(Invalid, FieldRole)
+		return Result{}, refuseField(Invalid, FieldRole)
 	case x.New && old != nil:
-		return Reply{}, refuseField(Exists, FieldAccount)
+		return Result{}, refuseField(Exists, FieldAccount)
 	}
 
 	if err := checkShort(p.Email, FieldEmail, 254); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	for _, d := range p.Departments {
 		if get[Department](s, departmentKey(d)) == nil {
-			return Reply{}, refuseField(NotFound, FieldDepartment)
+			return Result{}, refuseField(NotFound, FieldDepartment)
 		}
 	}
 	return s.saveStaff(p, old), nil
@@ -123,11 +123,11 @@ func (x *SetStaff) apply(s *state) (Reply, error) {
 
 // saveStaff stores a staff member and applies the side effects of the change. old is the previous
 // record, or nil for a new account.
-func (s *state) saveStaff(p Staff, old *Staff) Reply {
+func (s *state) saveStaff(p Staff, old *Staff) Result {
 	put(s, &p)
 	s.leaveForeignRooms(&p)
 	s.auditChange("staff " + p.Account)
-	reply := s.emitStaff(StaffChanged, &p)
+	result := s.emitStaff(StaffChanged, &p)
 
 	if old != nil && old.Email != p.Email {
 		if !strings.EqualFold(old.Email, p.Email) {
@@ -138,9 +138,9 @@ func (s *state) saveStaff(p Staff, old *Staff) Reply {
 
 	newRole := old != nil && old.Role != p.Role
 	if newRole {
-		reply = reply.and(s.accountChanged(p.Account, RoleSet, p.Role.String(), ""))
+		result = result.and(s.accountChanged(p.Account, RoleSet, p.Role.String(), ""))
 	} else if p.Disabled {
-		reply = reply.and(s.endSessions(p.Account, ValueDisabled))
+		result = result.and(s.endSessions(p.Account, ValueDisabled))
 	}
 
 	// An account that was disabled below level 9 may still have its links.
@@ -153,33 +153,33 @@ func (s *state) saveStaff(p Staff, old *Staff) Reply {
 	}
 
 	if !p.worksAs(RoleOperator) {
-		reply = reply.and(s.unassign(p.Account))
+		result = result.and(s.unassign(p.Account))
 	}
 
 	s.membershipsChanged(&p, old)
 
 	switch {
 	case p.Disabled || (newRole && p.Role < RoleTrainee):
-		reply = reply.and(s.requeueChatsOf(p.Account))
+		result = result.and(s.requeueChatsOf(p.Account))
 	case newRole: // they have to sign in again
 		s.operatorLeaves(p.Account)
 	}
 
 	s.updateDuty(p.Account)
-	return reply
+	return result
 }
 
 // DisableStaff disables an account: it ends the person's sessions and refuses new ones. Their chats
 // return to the queue. The account stays disabled whatever a provider or a directory says later.
 type DisableStaff struct{ Account string }
 
-func (x *DisableStaff) apply(s *state) (Reply, error) {
+func (x *DisableStaff) apply(s *state) (Result, error) {
 	p := get[Staff](s, staffKey(x.Account))
 	if !mayDisable(s.tx, s.actor(), p) {
-		return Reply{}, refuse(NotAllowed)
+		return Result{}, refuse(NotAllowed)
 	}
 	if p == nil {
-		return Reply{}, refuseField(NotFound, FieldAccount)
+		return Result{}, refuseField(NotFound, FieldAccount)
 	}
 	s.keepDisabled(p.Account)
 
@@ -196,17 +196,17 @@ func (s *state) keepDisabled(account string) {
 	}
 }
 
-func (s *state) disableStaff(p *Staff) Reply {
+func (s *state) disableStaff(p *Staff) Result {
 	p.Disabled = true
 	put(s, p)
 	s.auditChange("staff " + p.Account)
 	s.dropLinks(p.Account)
 	s.recheckLinks(p.Account)
 
-	reply := s.emitStaff(StaffDisabled, p)
-	reply = reply.and(s.endSessions(p.Account, ValueDisabled))
-	reply = reply.and(s.unassign(p.Account))
-	return reply.and(s.requeueChatsOf(p.Account))
+	result := s.emitStaff(StaffDisabled, p)
+	result = result.and(s.endSessions(p.Account, ValueDisabled))
+	result = result.and(s.unassign(p.Account))
+	return result.and(s.requeueChatsOf(p.Account))
 }
 
 // Device is a device password. It holds the keys that SCRAM needs (RFC 5802), never the password itself.
@@ -228,24 +228,24 @@ func (d *Device) key() key     { return staffKey(d.Account).word(d.Name) }
 // AddDevice gives an account a device password. The name must be new.
 type AddDevice struct{ Device Device }
 
-func (x *AddDevice) apply(s *state) (Reply, error) {
+func (x *AddDevice) apply(s *state) (Result, error) {
 	d := x.Device
-	if err := s.authorize(OwnAccount, Object{Owner: d.Account}); err != nil {
-		return Reply{}, err
+	if err := s.authorize(OwnAccount, AccessObject{Owner: d.Account}); err != nil {
+		return Result{}, err
 	}
 
 	switch {
 	case get[Staff](s, staffKey(d.Account)) == nil:
-		return Reply{}, refuseField(NotFound, FieldAccount)
+		return Result{}, refuseField(NotFound, FieldAccount)
 	case !isPlainText(d.Name, 64):
-		return Reply{}, refuseField(Invalid, FieldName)
+		return Result{}, refuseField(Invalid, FieldName)
 	case len(d.Salt) < 8 || len(d.Salt) > 64 || d.Iterations < 4096 || d.Iterations > 1_000_000,
 		len(d.Stored1) != 20, len(d.Server1) != 20, len(d.Stored256) != 32, len(d.Server256) != 32:
-		return Reply{}, refuseField(Invalid, "keys")
+		return Result{}, refuseField(Invalid, "keys")
 	case get[Device](s, d.key()) != nil:
-		return Reply{}, refuseField(Exists, FieldName)
+		return Result{}, refuseField(Exists, FieldName)
 	case len(find[Device](s, Range{Prefix: string(staffKey(d.Account)), Limit: MaxDevices})) == MaxDevices:
-		return Reply{}, refuseField(Busy, FieldDevice)
+		return Result{}, refuseField(Busy, FieldDevice)
 	}
 
 	s.accountChanged(d.Account, DeviceAdded, d.Name, "")
@@ -257,14 +257,14 @@ func (x *AddDevice) apply(s *state) (Reply, error) {
 // RevokeDevice deletes a device password.
 type RevokeDevice struct{ Account, Device string }
 
-func (x *RevokeDevice) apply(s *state) (Reply, error) {
-	if err := s.authorize(OwnAccount, Object{Owner: x.Account}); err != nil {
-		return Reply{}, err
+func (x *RevokeDevice) apply(s *state) (Result, error) {
+	if err := s.authorize(OwnAccount, AccessObject{Owner: x.Account}); err != nil {
+		return Result{}, err
 	}
 
 	d := get[Device](s, staffKey(x.Account).word(x.Device))
 	if d == nil {
-		return Reply{}, refuseField(NotFound, FieldDevice)
+		return Result{}, refuseField(NotFound, FieldDevice)
 	}
 
 	s.accountChanged(d.Account, DeviceRevoked, d.Name, "")
@@ -273,7 +273,7 @@ func (x *RevokeDevice) apply(s *state) (Reply, error) {
 }
 
 // deviceChanged follows the creation or removal of a device password.
-func (s *state) deviceChanged(d *Device) Reply {
+func (s *state) deviceChanged(d *Device) Result {
 	remove(s, &PushRefusal{Account: d.Account, Device: d.Name})
 	s.removePushDevice(&PushDevice{Account: d.Account, Device: d.Name})
 	s.auditChange("device of " + d.Account)

@@ -57,33 +57,33 @@ type SetStaffAddress struct {
 	Refuse bool `since:"4"` // the JID with this username is another person's; Address must be ""
 }
 
-func (x *SetStaffAddress) apply(s *state) (Reply, error) {
+func (x *SetStaffAddress) apply(s *state) (Result, error) {
 	p := get[Staff](s, staffKey(x.Account))
 	if p == nil {
-		return Reply{}, refuseField(NotFound, FieldAccount)
+		return Result{}, refuseField(NotFound, FieldAccount)
 	}
 
 	local, domain, ok := strings.Cut(x.Address, "@")
 	isBareJID := ok && local != "" && domain != "" && !strings.ContainsAny(domain, "@/ ")
 	if x.Address != "" && (!isBareJID || !isPlainText(x.Address, maxBareJIDLen)) {
-		return Reply{}, refuseField(Invalid, "address")
+		return Result{}, refuseField(Invalid, "address")
 	}
 
 	state := AddressConnected
 	if x.Refuse {
 		state = AddressRefused
 		if x.Address != "" {
-			return Reply{}, refuseField(Invalid, "address")
+			return Result{}, refuseField(Invalid, "address")
 		}
 	}
 
 	for _, other := range find[StaffAddress](s, Range{}) {
 		if other.Account == x.Account {
 			if other.Address == x.Address && other.State == state {
-				return Reply{}, nil
+				return Result{}, nil
 			}
 		} else if x.Address != "" && other.Address == x.Address {
-			return Reply{}, refuseField(Exists, "address")
+			return Result{}, refuseField(Exists, "address")
 		}
 	}
 
@@ -100,14 +100,14 @@ func (x *SetStaffAddress) apply(s *state) (Reply, error) {
 // waiting for an admin to link it. It does nothing if an admin has already decided.
 type AwaitAddress struct{ Account string }
 
-func (x *AwaitAddress) apply(s *state) (Reply, error) {
+func (x *AwaitAddress) apply(s *state) (Result, error) {
 	if !get[Staff](s, staffKey(x.Account)).enabled() {
-		return Reply{}, refuseField(NotFound, FieldAccount)
+		return Result{}, refuseField(NotFound, FieldAccount)
 	}
 	if get[StaffAddress](s, staffKey(x.Account)) == nil {
 		put(s, &StaffAddress{Account: x.Account, State: AddressWaiting, Since: s.now})
 	}
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // NoteSubscription records the response to a presence subscription request. It does nothing if the
@@ -118,12 +118,12 @@ type NoteSubscription struct {
 	Subscription Subscription
 }
 
-func (x *NoteSubscription) apply(s *state) (Reply, error) {
+func (x *NoteSubscription) apply(s *state) (Result, error) {
 	if !slices.Contains([]Subscription{NotAsked, Asked, Subscribed, Declined}, x.Subscription) {
-		return Reply{}, refuseField(Invalid, "subscription")
+		return Result{}, refuseField(Invalid, "subscription")
 	}
 	if get[Staff](s, staffKey(x.Account)) == nil {
-		return Reply{}, refuseField(NotFound, FieldAccount)
+		return Result{}, refuseField(NotFound, FieldAccount)
 	}
 
 	stored := loadOr(s.tx, &StaffAddress{Account: x.Account})
@@ -133,7 +133,7 @@ func (x *NoteSubscription) apply(s *state) (Reply, error) {
 		stored.Since = 0
 		put(s, stored)
 	}
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // StaffAddresses lists the JIDs of enabled staff on the library's XMPP server at domain, sorted by

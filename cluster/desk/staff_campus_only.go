@@ -5,7 +5,7 @@ package desk
 import "slices"
 
 // campusOnly reports whether the staff pages accept only sign-ins through a provider or a directory.
-func campusOnly(src Source) bool {
+func campusOnly(src ReadTx) bool {
 	return settingOf(src, CampusOnlySetting) == SettingOn
 }
 
@@ -16,7 +16,7 @@ func (r Reader) CampusOnly() bool { return campusOnly(r.src) }
 func (i *Identity) admits() bool { return !i.Missing && !i.Refused }
 
 // campusAdmins returns the identities with which enabled admins have signed in.
-func campusAdmins(src Source) (found []*Identity) {
+func campusAdmins(src ReadTx) (found []*Identity) {
 	for _, account := range administrators(src) {
 		found = append(found, identitiesOf(src, account)...)
 	}

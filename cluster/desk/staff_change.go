@@ -38,39 +38,39 @@ type AccountChange struct {
 // it revokes access obtained under the old credentials and notifies the owner. The web session with
 // the hash keep stays open. Call it before storing a first password, device or identity, so that
 // those cause no notification.
-func (s *state) accountChanged(account string, kind ChangeKind, value, keep string) (reply Reply) {
+func (s *state) accountChanged(account string, kind ChangeKind, value, keep string) (result Result) {
 	s.notifyAccountOwner(get[Staff](s, staffKey(account)), kind, value)
 
 	switch kind {
 	case PasswordSet:
 		s.dropLinks(account)
-		reply = s.endOtherWebSessions(account, keep)
+		result = s.endOtherWebSessions(account, keep)
 	case PasswordReset, AccountDisowned:
 		s.dropLinks(account)
 		for _, d := range find[Device](s, Range{Prefix: string(staffKey(account))}) {
 			remove(s, d)
-			reply = s.deviceChanged(d)
+			result = s.deviceChanged(d)
 		}
 
-		reply = reply.and(s.endSessions(account, ValueDisabled))
+		result = result.and(s.endSessions(account, ValueDisabled))
 		s.operatorLeaves(account)
 		s.dropLinksCreatedBy(account)
 		removeAll[AccountData](s, Range{Prefix: string(staffKey(account).word(CalendarNamespace))})
 	case SecondStepOn, SecondStepNew, SecondStepOff:
-		reply = s.endOtherWebSessions(account, keep)
+		result = s.endOtherWebSessions(account, keep)
 	case EmailSet: // links were sent to the old address
 		s.dropLinks(account)
 	case RoleSet:
-		reply = s.endSessions(account, ValueDisabled)
+		result = s.endSessions(account, ValueDisabled)
 	case IdentitySeparated:
-		reply = s.endWebSessions(account)
+		result = s.endWebSessions(account)
 	}
 
-	return reply
+	return result
 }
 
 // endOtherWebSessions signs an account out of all browsers but the one whose session has the hash keep.
-func (s *state) endOtherWebSessions(account, keep string) Reply {
+func (s *state) endOtherWebSessions(account, keep string) Result {
 	if w := get[WebSession](s, webKey(keep)); w != nil && w.Account == account {
 		remove(s, w)
 		defer put(s, w)

@@ -36,11 +36,11 @@ func (n *ChangeNotice) key() key     { return staffKey(n.Account).word(n.To).wor
 // Expires returns when the notice and its link expire.
 func (n *ChangeNotice) Expires() Time { return n.Due.Add(DisownLife) }
 
-func (n *ChangeNotice) entries() []Entry {
+func (n *ChangeNotice) entries() []IndexEntry {
 	if n.Hash == "" {
-		return append(expiry(n.Expires()), Entry{byTime, string(key("").num(uint64(n.Due)))})
+		return append(expiry(n.Expires()), IndexEntry{byTime, string(key("").num(uint64(n.Due)))})
 	}
-	return append(expiry(n.Expires()), Entry{byToken, string(key("").word(n.Hash))})
+	return append(expiry(n.Expires()), IndexEntry{byToken, string(key("").word(n.Hash))})
 }
 
 // notifyAccountOwner schedules an email about an account change. Accounts that were never used are skipped,
@@ -86,7 +86,7 @@ func (s *state) noticeDue(p *Staff, kind ChangeKind) Time {
 	return due
 }
 
-// QueueChangeNotice puts a ChangeNotice's email into the outbox. It fails with Over if the email
+// QueueChangeNotice puts a ChangeNotice's email into the outbox. It fails with Ended if the email
 // was already queued, or if changes were added since the notice was read.
 type QueueChangeNotice struct {
 	Account string
@@ -95,18 +95,18 @@ type QueueChangeNotice struct {
 	Mail    QueueNotice // an empty Body drops a notice that cannot be emailed
 }
 
-func (x *QueueChangeNotice) apply(s *state) (Reply, error) {
+func (x *QueueChangeNotice) apply(s *state) (Result, error) {
 	n := get[ChangeNotice](s, (&ChangeNotice{Account: x.Account, To: x.Mail.To}).key())
 	switch {
 	case n == nil || uint64(len(n.Changes)) != x.Changes:
-		return Reply{}, refuseField(Over, "notice")
+		return Result{}, refuseField(Ended, "notice")
 	case !isHexHash(x.Hash):
-		return Reply{}, refuseField(Invalid, FieldHash)
+		return Result{}, refuseField(Invalid, FieldHash)
 	}
 
 	remove(s, n)
 	if len(x.Mail.Body) == 0 {
-		return Reply{}, nil
+		return Result{}, nil
 	}
 
 	n.Hash = x.Hash
@@ -125,10 +125,10 @@ const lockedPassword = "locked"
 // address has changed since, it is cleared, so that no reset link goes there.
 type DisownChanges struct{ Hash string }
 
-func (x *DisownChanges) apply(s *state) (Reply, error) {
+func (x *DisownChanges) apply(s *state) (Result, error) {
 	n, p := findChangeNotice(s.tx, x.Hash, s.now)
 	if n == nil {
-		return Reply{}, refuseField(NotFound, "link")
+		return Result{}, refuseField(NotFound, "link")
 	}
 
 	var recent []AccountChange
@@ -200,7 +200,7 @@ func addressSince(notices []*ChangeNotice, address string) Time {
 
 // findChangeNotice looks up a notice and its account by link hash. It returns nil if the link is
 // unknown or has expired.
-func findChangeNotice(src Source, hash string, now Time) (*ChangeNotice, *Staff) {
+func findChangeNotice(src ReadTx, hash string, now Time) (*ChangeNotice, *Staff) {
 	n := scanFirst[ChangeNotice](src, Range{Index: byToken, Prefix: string(key("").word(hash))})
 	if n == nil || now >= n.Expires() {
 		return nil, nil
@@ -214,7 +214,7 @@ func findChangeNotice(src Source, hash string, now Time) (*ChangeNotice, *Staff)
 // ChangeNotice looks up a notice and its account by link hash. It returns NotFound if the link is
 // unknown or has expired. Nodes only.
 func (r Reader) ChangeNotice(hash string, now Time) (*ChangeNotice, *Staff, error) {
-	if err := r.authorize(RunNode, Object{}); err != nil {
+	if err := r.authorize(NodeOperations, AccessObject{}); err != nil {
 		return nil, nil, err
 	}
 	n, p := findChangeNotice(r.src, hash, now)
@@ -226,6 +226,6 @@ func (r Reader) ChangeNotice(hash string, now Time) (*ChangeNotice, *Staff, erro
 
 // ChangeNoticesDue lists the pending notices that are due at now. Nodes only.
 func (r Reader) ChangeNoticesDue(now Time, limit int) []*ChangeNotice {
-	found := scanAuthorized[ChangeNotice](r, RunNode, Range{Index: byTime, Limit: limit})
+	found := scanAuthorized[ChangeNotice](r, NodeOperations, Range{Index: byTime, Limit: limit})
 	return slices.DeleteFunc(found, func(n *ChangeNotice) bool { return n.Due > now })
 }

@@ -118,7 +118,7 @@ func (o *accountDesk) mails() (due []*desk.ChangeNotice) {
 		}
 
 		o.must(o.node(x))
-		if err := o.node(x); !errors.Is(err, &desk.Error{Code: desk.Over}) {
+		if err := o.node(x); !errors.Is(err, &desk.Error{Code: desk.Ended}) {
 			o.t.Fatalf("another leader writes the same mail: %v", err)
 		}
 	}

@@ -67,7 +67,7 @@ func (d *Duty) on(calendar *Calendar, now Time) bool {
 }
 
 // loadDuty reads an account's Duty. The default follows the calendar.
-func loadDuty(src Source, account string) *Duty {
+func loadDuty(src ReadTx, account string) *Duty {
 	return loadOr(src, &Duty{Account: account})
 }
 
@@ -85,14 +85,14 @@ type SetDuty struct {
 	For time.Duration
 }
 
-func (x *SetDuty) apply(s *state) (Reply, error) {
+func (x *SetDuty) apply(s *state) (Result, error) {
 	me := s.env.Actor.ID
 	p := get[Staff](s, staffKey(me))
 	switch {
 	case s.env.Actor.Kind != StaffKind || !p.worksAs(RoleTrainee):
-		return Reply{}, refuse(NotAllowed)
+		return Result{}, refuse(NotAllowed)
 	case x.For < 0 || x.For > maxDutyOverride || (x.For > 0 && x.For < time.Millisecond):
-		return Reply{}, refuseField(Invalid, FieldFor)
+		return Result{}, refuseField(Invalid, FieldFor)
 	}
 
 	duty := loadDuty(s.tx, me)
@@ -120,12 +120,12 @@ func (x *SetDuty) apply(s *state) (Reply, error) {
 	}
 
 	put(s, duty)
-	return Reply{Staff: me, Value: string(s.updateDuty(me))}, nil
+	return Result{Staff: me, Value: string(s.updateDuty(me))}, nil
 }
 
 // onShift reports whether p works for any of their departments at now, and when the calendars next
 // change that.
-func onShift(src Source, p *Staff, duty *Duty, now Time) (on bool, next Time) {
+func onShift(src ReadTx, p *Staff, duty *Duty, now Time) (on bool, next Time) {
 	for _, id := range p.Departments {
 		calendar := dutyCalendar(src, id)
 		on = on || duty.on(calendar, now)
@@ -137,7 +137,7 @@ func onShift(src Source, p *Staff, duty *Duty, now Time) (on bool, next Time) {
 }
 
 // shiftDepartments returns the departments in which p is on shift at now.
-func shiftDepartments(src Source, p *Staff, now Time) (on []string) {
+func shiftDepartments(src ReadTx, p *Staff, now Time) (on []string) {
 	duty := loadDuty(src, p.Account)
 	for _, id := range p.Departments {
 		if duty.on(dutyCalendar(src, id), now) {
@@ -149,7 +149,7 @@ func shiftDepartments(src Source, p *Staff, now Time) (on []string) {
 
 // dutyAt returns the duty state of a member of staff at now, and when it may change just because
 // time passes.
-func dutyAt(src Source, p *Staff, duty *Duty, clocks *timeoutTable, now Time) (DutyState, Time) {
+func dutyAt(src ReadTx, p *Staff, duty *Duty, clocks *timeoutTable, now Time) (DutyState, Time) {
 	sessions := sessionsOf(src, p.Account)
 	best := duty.availability(src, sessions, clocks, now)
 	next := earliestAfter(0, duty.Until, now)
@@ -259,15 +259,15 @@ func (s *state) updateDutyOf(department string) {
 
 // dutyDue handles the DueDuty timer. Another of the account's shifts may have begun, so it also
 // rings the waiting chats that have not rung for them yet.
-func (s *state) dutyDue(account string, at Time) (reply Reply) {
+func (s *state) dutyDue(account string, at Time) (result Result) {
 	before := s.meta.Seq
 	if s.updateDuty(account) != DutyOn {
-		return Reply{}
+		return Result{}
 	}
 	if s.meta.Seq == before && s.shiftBegins(account, at) {
-		reply = s.emitTo(account, Event{Kind: DutyChanged, Staff: account, Value: string(DutyOn)})
+		result = s.emitTo(account, Event{Kind: DutyChanged, Staff: account, Value: string(DutyOn)})
 	}
-	return reply.and(s.ringWaitingChats(account, true))
+	return result.and(s.ringWaitingChats(account, true))
 }
 
 // ringIfFreed rings waiting chats for an account with a chat limit, after it has given up a chat.

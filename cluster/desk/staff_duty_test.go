@@ -18,7 +18,7 @@ import (
 func eventsSentTo(t *testing.T, s *desktest.Store, account string, kinds ...desk.EventKind) []string {
 	t.Helper()
 	var out []string
-	for b, err := range s.Follow(t.Context(), desk.NodeActor("n0"), desk.TopicAccount(account), desk.Cursor{}) {
+	for b, err := range s.Subscribe(t.Context(), desk.NodeActor("n0"), desk.TopicAccount(account), desk.Cursor{}) {
 		must(t, err)
 		for _, e := range b.Events {
 			if slices.Contains(kinds, e.Kind) {
@@ -104,7 +104,7 @@ func TestSetDutyValidation(t *testing.T) {
 		rule  string
 		actor desk.Actor
 		x     desk.SetDuty
-		code  desk.Code
+		code  desk.ErrorCode
 	}{
 		{"a day at most", desk.StaffActor("ana", ""), desk.SetDuty{For: 25 * time.Hour}, desk.Invalid},
 		{"not backwards", desk.StaffActor("ana", ""), desk.SetDuty{For: -1}, desk.Invalid},

@@ -36,16 +36,16 @@ func identityKey(issuer, subject string) key { return key("").word(issuer).word(
 func (i *Identity) table() Table { return "identity" }
 func (i *Identity) key() key     { return identityKey(i.Issuer, i.Subject) }
 
-func (i *Identity) entries() []Entry {
-	return []Entry{{byAccount, string(key("").word(i.Account).word(i.Issuer))}}
+func (i *Identity) entries() []IndexEntry {
+	return []IndexEntry{{byAccount, string(key("").word(i.Account).word(i.Issuer))}}
 }
 
-func identitiesOf(src Source, account string) []*Identity {
+func identitiesOf(src ReadTx, account string) []*Identity {
 	return scan[Identity](src, Range{Index: byAccount, Prefix: string(staffKey(account))})
 }
 
 // identitiesAt lists an account's identities at one issuer.
-func identitiesAt(src Source, account, issuer string) []*Identity {
+func identitiesAt(src ReadTx, account, issuer string) []*Identity {
 	return scan[Identity](src, Range{Index: byAccount, Prefix: string(staffKey(account).word(issuer))})
 }
 
@@ -83,9 +83,9 @@ type AdmitIdentity struct {
 	Invitation string `since:"8"`
 }
 
-func (x *AdmitIdentity) apply(s *state) (Reply, error) {
+func (x *AdmitIdentity) apply(s *state) (Result, error) {
 	if err := x.check(); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if x.Invitation != "" {
 		return x.acceptInvitation(s)
@@ -97,10 +97,10 @@ func (x *AdmitIdentity) apply(s *state) (Reply, error) {
 }
 
 // admit stores the issuer's claims. It writes nothing if it returns an error.
-func (x *AdmitIdentity) admit(s *state) (Reply, error) {
+func (x *AdmitIdentity) admit(s *state) (Result, error) {
 	id, old, err := x.find(s)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	p := Staff{Account: id.Account}
@@ -111,9 +111,9 @@ func (x *AdmitIdentity) admit(s *state) (Reply, error) {
 	x.updateStaff(s, &p, old == nil)
 	switch {
 	case p.Role == 0 || (x.outsideGroups() && !s.isProtectedAdmin(old)):
-		return Reply{}, refuseField(NotAllowed, FieldRole)
+		return Result{}, refuseField(NotAllowed, FieldRole)
 	case p.Disabled && !id.Missing: // disabled by an admin
-		return Reply{}, refuse(NotAllowed)
+		return Result{}, refuse(NotAllowed)
 	}
 
 	p.Disabled = false
@@ -147,13 +147,13 @@ func (x *AdmitIdentity) admit(s *state) (Reply, error) {
 		remove(s, n)
 	}
 
-	reply := Reply{Seq: s.meta.Seq}
+	result := Result{Seq: s.meta.Seq}
 	if old == nil || !sameStaff(&p, old) {
-		reply = s.saveStaff(p, old)
+		result = s.saveStaff(p, old)
 	}
 
-	reply.Staff = p.Account
-	return reply, nil
+	result.Staff = p.Account
+	return result, nil
 }
 
 // outsideGroups reports whether the issuer controls access and grants this person no role.
@@ -243,7 +243,7 @@ func (s *state) isProtectedAdmin(p *Staff) bool {
 // isLastAdmin reports whether p is the only admin who can sign in to the staff pages. Admins who were
 // only invited, or have only a device password, don't count. Nor do local passwords while
 // CampusOnlySetting is on.
-func isLastAdmin(src Source, p *Staff) bool {
+func isLastAdmin(src ReadTx, p *Staff) bool {
 	if p.Role < RoleAdmin {
 		return false
 	}
@@ -266,24 +266,24 @@ func sameStaff(a, b *Staff) bool {
 // allowed groups. It fails with Conflict for the last admin.
 type DisableIdentity struct{ Issuer, Subject string }
 
-func (x *DisableIdentity) apply(s *state) (Reply, error) {
+func (x *DisableIdentity) apply(s *state) (Result, error) {
 	id := get[Identity](s, identityKey(x.Issuer, x.Subject))
 	if id == nil {
-		return Reply{}, refuseField(NotFound, FieldSubject)
+		return Result{}, refuseField(NotFound, FieldSubject)
 	}
 
 	p := get[Staff](s, staffKey(id.Account))
 	if !p.enabled() {
-		return Reply{}, nil
+		return Result{}, nil
 	}
 	if isLastAdmin(s.tx, p) {
-		return Reply{}, refuseField(Conflict, FieldRole)
+		return Result{}, refuseField(Conflict, FieldRole)
 	}
 	return s.disableMissingIdentity(id, p), nil
 }
 
 // disableMissingIdentity disables an account whose issuer no longer lists or admits its owner.
-func (s *state) disableMissingIdentity(id *Identity, p *Staff) Reply {
+func (s *state) disableMissingIdentity(id *Identity, p *Staff) Result {
 	id.Missing = true
 	id.IdleFrom = 0 // if an admin enables the account, a new idle period starts
 	id.ReplacedFrom = 0
@@ -319,7 +319,7 @@ func (r Reader) IdentitiesOf(account string) []*Identity {
 
 // Admitted reports whether an AdmitIdentity would change nothing. Nodes only.
 func (r Reader) Admitted(x *AdmitIdentity) bool {
-	if !r.require(RunNode) {
+	if !r.require(NodeOperations) {
 		return false
 	}
 

@@ -15,7 +15,7 @@ const providerConflictTTL = 30 * 24 * time.Hour
 // match chooses the account for an identity that has none, and reports whether the identity may
 // create it or be linked to it. A user who may own an existing account gets no second one until an
 // admin has decided.
-func (x *AdmitIdentity) match(src Source) (account string, allowed bool) {
+func (x *AdmitIdentity) match(src ReadTx) (account string, allowed bool) {
 	if p := x.accountByEmail(src); p != nil {
 		return p.Account, true
 	}
@@ -27,7 +27,7 @@ func (x *AdmitIdentity) match(src Source) (account string, allowed bool) {
 
 // accountByEmail returns the only account with the user's verified email address, provided that it
 // is enabled, has never been used and is not an admin's. Otherwise it returns nil.
-func (x *AdmitIdentity) accountByEmail(src Source) *Staff {
+func (x *AdmitIdentity) accountByEmail(src ReadTx) *Staff {
 	if !x.EmailVerified || x.Join {
 		return nil
 	}
@@ -51,14 +51,14 @@ func (p *Staff) hasEmail(address string) bool {
 }
 
 // unlinkedFrom reports whether an admin has decided that the account is not this user's.
-func (x *AdmitIdentity) unlinkedFrom(src Source, account string) bool {
+func (x *AdmitIdentity) unlinkedFrom(src ReadTx, account string) bool {
 	n := load[Namesake](src, namesakeKey(account, x.Subject))
 	return n != nil && n.Separated
 }
 
 // possibleAccounts lists the accounts with another username that may be the user's: those with their
 // email address, and those that were linked to the same subject under another issuer URL.
-func (x *AdmitIdentity) possibleAccounts(src Source) (accounts []string) {
+func (x *AdmitIdentity) possibleAccounts(src ReadTx) (accounts []string) {
 	if x.Join || x.outsideGroups() {
 		return nil
 	}
@@ -86,7 +86,7 @@ func (x *AdmitIdentity) possibleAccounts(src Source) (accounts []string) {
 
 // Conflicts returns the conflicts to record for a user who could not be given an account. Nodes only.
 func (r Reader) Conflicts(x *AdmitIdentity) (conflicts []Namesake) {
-	if !r.require(RunNode) {
+	if !r.require(NodeOperations) {
 		return nil
 	}
 
@@ -126,17 +126,17 @@ func expireConflicts(s *state) int {
 
 // acceptInvitation redeems an invitation, links the identity to its account and signs the user in.
 // If it fails, the invitation stays valid.
-func (x *AdmitIdentity) acceptInvitation(s *state) (Reply, error) {
+func (x *AdmitIdentity) acceptInvitation(s *state) (Result, error) {
 	if x.outsideGroups() {
-		return Reply{}, refuseField(NotAllowed, FieldRole)
+		return Result{}, refuseField(NotAllowed, FieldRole)
 	}
 	if l := get[Link](s, linkKey(x.Invitation)); l == nil || !l.linksIdentity(s.tx) {
-		return Reply{}, refuseField(NotFound, "link")
+		return Result{}, refuseField(NotFound, "link")
 	}
 
 	used, err := (&UseLink{Hash: x.Invitation, Kind: LinkInvite}).apply(s)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	invited := *x
@@ -147,11 +147,11 @@ func (x *AdmitIdentity) acceptInvitation(s *state) (Reply, error) {
 
 // linksIdentity reports whether the link's holder may link an identity to its account. That must not
 // be a way around the account's second factor.
-func (l *Link) linksIdentity(src Source) bool {
+func (l *Link) linksIdentity(src ReadTx) bool {
 	return l.Kind == LinkInvite && load[SecondFactor](src, staffKey(l.Account)) == nil
 }
 
 // LinksIdentity reports whether l is valid as AdmitIdentity.Invitation. Nodes only.
 func (r Reader) LinksIdentity(l *Link) bool {
-	return r.require(RunNode) && l.linksIdentity(r.src)
+	return r.require(NodeOperations) && l.linksIdentity(r.src)
 }

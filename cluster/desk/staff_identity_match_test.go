@@ -74,8 +74,8 @@ func TestFirstSignInFindsAccount(t *testing.T) {
 			}
 
 			var conflicts []desk.Namesake
-			reply, err := do(t, p.s, desk.Request{Actor: desk.NodeActor("n0"), Command: x})
-			got := reply.Staff
+			result, err := do(t, p.s, desk.Request{Actor: desk.NodeActor("n0"), Command: x})
+			got := result.Staff
 			if errors.Is(err, &desk.Error{Code: desk.Exists}) {
 				got = "conflict"
 				p.read(func(r desk.Reader) { conflicts = r.Conflicts(x) })
@@ -95,9 +95,9 @@ func TestFirstSignInFindsAccount(t *testing.T) {
 
 			must(t, p.s.Admin(&desk.DecideNamesake{Account: "kim", Subject: "k7", Same: true}))
 			assertNamesakes(t, p.s, "")
-			reply, err = do(t, p.s, desk.Request{Actor: desk.NodeActor("n0"), Command: x})
-			if want := name != "disabled"; (reply.Staff == "kim") != want {
-				t.Errorf("sign-in after linking = %q, %v, want admitted = %t", reply.Staff, err, want)
+			result, err = do(t, p.s, desk.Request{Actor: desk.NodeActor("n0"), Command: x})
+			if want := name != "disabled"; (result.Staff == "kim") != want {
+				t.Errorf("sign-in after linking = %q, %v, want admitted = %t", result.Staff, err, want)
 			}
 		})
 	}
@@ -124,7 +124,7 @@ func TestInvitationLinksIdentityOnce(t *testing.T) {
 	p := newProvider(t)
 	hash := strings.Repeat("a", 64)
 	invited := func(x *desk.AdmitIdentity) { x.Invitation = hash }
-	assertRefused := func(who string, role desk.Role, want desk.Code) {
+	assertRefused := func(who string, role desk.Role, want desk.ErrorCode) {
 		t.Helper()
 		if _, err := p.signIn(who, role, desk.GroupsListed, invited); !errors.Is(err, &desk.Error{Code: want}) {
 			t.Errorf("invitation accepted by %s = %v, want %s", who, err, want)
@@ -142,7 +142,7 @@ func TestInvitationLinksIdentityOnce(t *testing.T) {
 	must(t, p.s.Admin(&desk.RemoveSecondFactor{Account: "kim"}))
 
 	p.assertAdmitted("k7", desk.RoleAdmin, invited)
-	assertRefused("otto", desk.RoleAdmin, desk.Over)
+	assertRefused("otto", desk.RoleAdmin, desk.Ended)
 }
 
 func TestRefusalKeepsIdlePeriod(t *testing.T) {
@@ -212,7 +212,7 @@ func TestIdleExpiryAfterProviderChange(t *testing.T) {
 
 func TestCampusOnly(t *testing.T) {
 	p := newProvider(t, "rosa")
-	assertRefused := func(c desk.Command, code desk.Code, field string) {
+	assertRefused := func(c desk.Command, code desk.ErrorCode, field string) {
 		t.Helper()
 		if err := p.s.Admin(c); !errors.Is(err, &desk.Error{Code: code, Field: field}) {
 			t.Errorf("%+v = %v, want %s %s", c, err, code, field)

@@ -47,38 +47,38 @@ const (
 
 // signIn decides whether to admit a user who has authenticated at an issuer. A user who has left
 // the allowed groups is disabled. If the issuer may have stopped sending groups, they are only refused.
-func (x *AdmitIdentity) signIn(s *state) (Reply, error) {
+func (x *AdmitIdentity) signIn(s *state) (Result, error) {
 	others := recentSignIns(s.tx, x.Issuer, s.now)
 	others = slices.DeleteFunc(others, func(i *Identity) bool { return i.Subject == x.Subject })
-	var reply Reply
+	var res Result
 	var result SignInResult
 	var err error
 
 	if id := get[Identity](s, identityKey(x.Issuer, x.Subject)); id == nil {
-		reply, err = x.admit(s) // a new user cannot have left a group
+		res, err = x.admit(s) // a new user cannot have left a group
 		if x.Managed && x.Groups == GroupsListed {
 			result = SignInListed
 		}
 	} else {
 		result = x.signInResult(s, id, others)
-		reply, err = x.signInAgain(s, id, result, others)
+		res, err = x.signInAgain(s, id, result, others)
 	}
 
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	id := get[Identity](s, identityKey(x.Issuer, x.Subject))
 	id.Came = s.now
 	id.Ended = result
-	id.Refused = reply.Value == NotVouched
+	id.Refused = res.Value == NotVouched
 	if !id.Refused {
 		id.IdleFrom = s.now
 		id.ReplacedFrom = 0
 	}
 
 	put(s, id)
-	return reply, nil
+	return res, nil
 }
 
 // signInResult classifies the sign-in of a known user.
@@ -102,41 +102,41 @@ func (x *AdmitIdentity) signInResult(s *state, id *Identity, others []*Identity)
 	return SignInDoubted
 }
 
-func (x *AdmitIdentity) signInAgain(s *state, id *Identity, result SignInResult, others []*Identity) (Reply, error) {
+func (x *AdmitIdentity) signInAgain(s *state, id *Identity, result SignInResult, others []*Identity) (Result, error) {
 	p := get[Staff](s, staffKey(id.Account))
 	if p != nil && (x.Groups == GroupsWithheld || result == SignInDoubted) {
 		switch {
 		case p.Disabled && id.Missing: // no evidence that they have rejoined a group
-			return Reply{}, refuseField(NotAllowed, FieldRole)
+			return Result{}, refuseField(NotAllowed, FieldRole)
 		case p.Disabled:
-			return Reply{}, refuse(NotAllowed)
+			return Result{}, refuse(NotAllowed)
 		case result == SignInDoubted && x.outsideGroups() && !s.isProtectedAdmin(p):
-			return Reply{Value: NotVouched}, nil
+			return Result{Value: NotVouched}, nil
 		}
-		return Reply{Seq: s.meta.Seq, Staff: id.Account}, nil
+		return Result{Seq: s.meta.Seq, Staff: id.Account}, nil
 	}
 
-	reply, err := x.admit(s)
+	res, err := x.admit(s)
 	if errors.Is(err, refuseField(NotAllowed, FieldRole)) {
-		reply = s.leftGroups(id, p, result, others)
+		res = s.leftGroups(id, p, result, others)
 		err = nil
-		reply.Value = NotVouched
+		res.Value = NotVouched
 	}
-	return reply, err
+	return res, err
 }
 
 // leftGroups disables a user who was admitted through groups and has left them all. It doesn't
 // affect accounts that an admin added.
-func (s *state) leftGroups(id *Identity, p *Staff, result SignInResult, others []*Identity) Reply {
+func (s *state) leftGroups(id *Identity, p *Staff, result SignInResult, others []*Identity) Result {
 	likelyRenamed := result == SignInOutside && countStreak(others, SignInOutside) >= maxConsecutiveDisables
 	if !p.enabled() || id.ByHand || id.Missing || likelyRenamed {
-		return Reply{}
+		return Result{}
 	}
 	return s.disableMissingIdentity(id, p)
 }
 
 // recentSignIns lists an issuer's recent sign-ins, except SignInUnclear ones, newest first.
-func recentSignIns(src Source, issuer string, now Time) []*Identity {
+func recentSignIns(src ReadTx, issuer string, now Time) []*Identity {
 	found := scan[Identity](src, Range{Prefix: string(key("").word(issuer))})
 	found = slices.DeleteFunc(found, func(i *Identity) bool {
 		return i.Ended == SignInUnclear || now.Sub(i.Came) > recentSignInWindow

@@ -51,8 +51,8 @@ func (p *provider) signIn(who string, role desk.Role, said desk.GroupsClaim, edi
 		f(x)
 	}
 
-	reply, err := do(p.t, p.s, desk.Request{Actor: desk.NodeActor("n0"), Command: x})
-	return reply.Staff != "" && reply.Value != desk.NotVouched, err
+	result, err := do(p.t, p.s, desk.Request{Actor: desk.NodeActor("n0"), Command: x})
+	return result.Staff != "" && result.Value != desk.NotVouched, err
 }
 
 // describe describes accounts, as in "ana operator, ben disabled".

@@ -29,8 +29,8 @@ func TestIdentities(t *testing.T) {
 	admit := func(x desk.AdmitIdentity) (string, error) {
 		t.Helper()
 		x.Issuer = university
-		reply, err := do(t, s, desk.Request{Actor: desk.NodeActor("n0"), Command: &x})
-		return reply.Staff, err
+		result, err := do(t, s, desk.Request{Actor: desk.NodeActor("n0"), Command: &x})
+		return result.Staff, err
 	}
 	wants := func(what, account string, err, want error) {
 		t.Helper()
@@ -150,7 +150,7 @@ func TestLinkingIdentities(t *testing.T) {
 	p := newProvider(t, "rosa")
 	join := func(account, subject string) error {
 		t.Helper()
-		reply, err := do(t, p.s, desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.AdmitIdentity{
+		result, err := do(t, p.s, desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.AdmitIdentity{
 			Issuer:         university,
 			Subject:        subject,
 			Account:        account,
@@ -159,8 +159,8 @@ func TestLinkingIdentities(t *testing.T) {
 			SignIn:         true,
 			OwnDepartments: true,
 		}})
-		if err == nil && reply.Staff != account {
-			t.Errorf("joined to %q", reply.Staff)
+		if err == nil && result.Staff != account {
+			t.Errorf("joined to %q", result.Staff)
 		}
 
 		return err

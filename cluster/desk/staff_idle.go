@@ -26,30 +26,30 @@ type DisableIdle struct {
 // idleBatchSize is how many accounts one DisableIdle can change, because each may have chats and tickets.
 const idleBatchSize = 10
 
-func (x *DisableIdle) apply(s *state) (Reply, error) {
+func (x *DisableIdle) apply(s *state) (Result, error) {
 	for _, id := range x.cancelledPeriods(s.tx) {
 		put(s, id)
 	}
 
 	idle, _ := x.find(s.tx, s.now, 10)
-	var reply Reply
+	var result Result
 	for _, id := range idle[:min(len(idle), idleBatchSize)] {
 		if start := x.idleStart(id); *start == 0 {
 			*start = s.now
 			put(s, id)
 		} else if p := get[Staff](s, staffKey(id.Account)); !isLastAdmin(s.tx, p) { // always keep one admin
-			reply = reply.and(s.disableMissingIdentity(id, p))
+			result = result.and(s.disableMissingIdentity(id, p))
 		}
 	}
 
 	if len(idle) > idleBatchSize {
-		reply.Value = ResultMore
+		result.Value = ResultMore
 	}
-	return reply, nil
+	return result, nil
 }
 
 // maxIdlePeriod returns the period in IdleDaysSetting, or 0 if the setting is off.
-func maxIdlePeriod(src Source) time.Duration {
+func maxIdlePeriod(src ReadTx) time.Duration {
 	days, err := strconv.Atoi(settingOf(src, IdleDaysSetting))
 	if err != nil || days < 1 || days > MaxIdleDays {
 		return 0
@@ -59,7 +59,7 @@ func maxIdlePeriod(src Source) time.Duration {
 
 // cancelledPeriods returns the identities whose idle period no longer applies, with its start cleared.
 // No period runs while the directory lists an account, so removing the directory starts a whole one.
-func (x *DisableIdle) cancelledPeriods(src Source) (changed []*Identity) {
+func (x *DisableIdle) cancelledPeriods(src ReadTx) (changed []*Identity) {
 	for _, id := range scan[Identity](src, Range{}) {
 		next := *id
 		listed := x.inDirectory(src, id.Account)
@@ -78,7 +78,7 @@ func (x *DisableIdle) cancelledPeriods(src Source) (changed []*Identity) {
 
 // find returns the identities that have been idle for at least tenths/10 of the maximum idle
 // period, and that period.
-func (x *DisableIdle) find(src Source, now Time, tenths time.Duration) (found []*Identity, maxIdle time.Duration) {
+func (x *DisableIdle) find(src ReadTx, now Time, tenths time.Duration) (found []*Identity, maxIdle time.Duration) {
 	maxIdle = maxIdlePeriod(src)
 	if maxIdle == 0 || x.Issuer == "" {
 		return nil, 0
@@ -99,7 +99,7 @@ func (x *DisableIdle) find(src Source, now Time, tenths time.Duration) (found []
 
 // identities lists the identities that can expire: those at the provider and, for an account that has
 // none there, the most recently used one at a former provider or directory.
-func (x *DisableIdle) identities(src Source) []*Identity {
+func (x *DisableIdle) identities(src ReadTx) []*Identity {
 	found := scan[Identity](src, Range{Prefix: string(key("").word(x.Issuer))})
 
 	covered := map[string]bool{}
@@ -129,14 +129,14 @@ func (x *DisableIdle) idleStart(id *Identity) *Time {
 }
 
 // inDirectory reports whether the directory still lists an account.
-func (x *DisableIdle) inDirectory(src Source, account string) bool {
+func (x *DisableIdle) inDirectory(src ReadTx, account string) bool {
 	present := func(i *Identity) bool { return !i.Missing }
 	return x.Directory != "" && slices.ContainsFunc(identitiesAt(src, account, x.Directory), present)
 }
 
 // Idle reports whether a DisableIdle would change any account now. Nodes only.
 func (r Reader) Idle(x *DisableIdle, now Time) bool {
-	if !r.require(RunNode) {
+	if !r.require(NodeOperations) {
 		return false
 	}
 	found, _ := x.find(r.src, now, 10)
@@ -151,7 +151,7 @@ type IdleSoon struct {
 
 // IdleSoon lists the staff who have less than a tenth of the idle period left. Nodes only.
 func (r Reader) IdleSoon(x *DisableIdle, now Time) (out []IdleSoon) {
-	if !r.require(RunNode) || x.Issuer == "" {
+	if !r.require(NodeOperations) || x.Issuer == "" {
 		return nil
 	}
 

@@ -42,11 +42,11 @@ func linkKey(hash string) key { return key("").word(hash) }
 func (l *Link) table() Table  { return "link" }
 func (l *Link) key() key      { return linkKey(l.Hash) }
 
-func (l *Link) entries() []Entry {
-	return append(expiry(l.Expires.Add(keyTTL)), Entry{byAccount, string(key("").word(l.Account))})
+func (l *Link) entries() []IndexEntry {
+	return append(expiry(l.Expires.Add(keyTTL)), IndexEntry{byAccount, string(key("").word(l.Account))})
 }
 
-func linksOf(src Source, account string) []*Link {
+func linksOf(src ReadTx, account string) []*Link {
 	return scan[Link](src, Range{Index: byAccount, Prefix: string(staffKey(account))})
 }
 
@@ -59,24 +59,24 @@ type MakeLink struct {
 	Expires Time // 0 = after ClockInvite
 }
 
-func (x *MakeLink) apply(s *state) (Reply, error) {
+func (x *MakeLink) apply(s *state) (Result, error) {
 	p := get[Staff](s, staffKey(x.Account))
-	if err := s.authorize(ManageStaff, Object{}); err != nil {
+	if err := s.authorize(ManageStaff, AccessObject{}); err != nil {
 		leadInvites := p != nil && x.Kind == LinkInvite && !s.hasUsedAccount(p.Account) && s.authorizeStaff(p, p) == nil
 		if !leadInvites {
-			return Reply{}, err
+			return Result{}, err
 		}
 	}
 
 	switch {
 	case !p.enabled():
-		return Reply{}, refuseField(NotFound, FieldAccount)
+		return Result{}, refuseField(NotFound, FieldAccount)
 	case !isHexHash(x.Hash):
-		return Reply{}, refuseField(Invalid, FieldHash)
+		return Result{}, refuseField(Invalid, FieldHash)
 	case !slices.Contains([]LinkKind{LinkInvite, LinkReset, LinkBoard, LinkEnrol}, x.Kind):
-		return Reply{}, refuseField(Invalid, "kind")
+		return Result{}, refuseField(Invalid, "kind")
 	case get[Link](s, linkKey(x.Hash)) != nil:
-		return Reply{}, refuseField(Exists, FieldHash)
+		return Result{}, refuseField(Exists, FieldHash)
 	}
 
 	l := &Link{Hash: x.Hash, Kind: x.Kind, Account: x.Account, By: s.staffActor(), Made: s.now, Expires: x.Expires}
@@ -84,13 +84,13 @@ func (x *MakeLink) apply(s *state) (Reply, error) {
 		l.Expires = s.now.Add(s.timeout(ClockInvite))
 	}
 	if l.Expires <= s.now || l.Expires.Sub(s.now) > maxLinkTTL {
-		return Reply{}, refuseField(Invalid, "expires")
+		return Result{}, refuseField(Invalid, "expires")
 	}
 
 	s.dropLinks(x.Account)
 	put(s, l)
 	s.auditChange("link to sign in of " + x.Account)
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // dropLinks removes an account's unused links. Used links are kept so that they can be reported as used.
@@ -103,7 +103,7 @@ func (s *state) dropLinks(account string) {
 }
 
 // UseLink redeems a link and, if Password is set, sets the account's web password atomically. The
-// reply's Staff is the account. If the link was used or has expired, it fails with Over, and
+// reply's Staff is the account. If the link was used or has expired, it fails with Ended, and
 // Error.At is the time.
 type UseLink struct {
 	Hash     string
@@ -111,29 +111,29 @@ type UseLink struct {
 	Password string // argon2id, in PHC format; "" = don't change
 }
 
-func (x *UseLink) apply(s *state) (reply Reply, err error) {
+func (x *UseLink) apply(s *state) (result Result, err error) {
 	if !isHexHash(x.Hash) {
-		return Reply{}, refuseField(Invalid, FieldHash)
+		return Result{}, refuseField(Invalid, FieldHash)
 	}
 
 	l := get[Link](s, linkKey(x.Hash))
 	if l == nil || l.Kind != x.Kind || l.Revoked {
-		return Reply{}, refuseField(NotFound, "link")
+		return Result{}, refuseField(NotFound, "link")
 	}
 
 	switch p := get[Staff](s, staffKey(l.Account)); {
 	case !p.enabled() || s.exceedsCreator(l):
-		return Reply{}, refuseField(NotFound, "link")
+		return Result{}, refuseField(NotFound, "link")
 	case l.Used != 0:
-		return Reply{}, &Error{Code: Over, Field: "link", At: l.Used}
+		return Result{}, &Error{Code: Ended, Field: "link", At: l.Used}
 	case s.now >= l.Expires:
-		return Reply{}, &Error{Code: Over, Field: "link", At: l.Expires}
+		return Result{}, &Error{Code: Ended, Field: "link", At: l.Expires}
 	}
 
 	if x.Password != "" {
-		reply, err = s.setPassword(l.Account, x.Password, l.changeKind(s.tx), "")
+		result, err = s.setPassword(l.Account, x.Password, l.changeKind(s.tx), "")
 		if err != nil {
-			return Reply{}, err
+			return Result{}, err
 		}
 	}
 
@@ -141,14 +141,14 @@ func (x *UseLink) apply(s *state) (reply Reply, err error) {
 	put(s, l)
 	s.dropLinks(l.Account)
 
-	reply.Staff = l.Account
-	reply.Value = string(l.Kind)
-	return reply, nil
+	result.Staff = l.Account
+	result.Value = string(l.Kind)
+	return result, nil
 }
 
 // changeKind classifies setting a password through the link: it is a reset, unless it is an invited
 // user's first password.
-func (l *Link) changeKind(src Source) ChangeKind {
+func (l *Link) changeKind(src ReadTx) ChangeKind {
 	if load[WebPassword](src, staffKey(l.Account)) != nil || l.Kind == LinkReset {
 		return PasswordReset
 	}

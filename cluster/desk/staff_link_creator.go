@@ -14,7 +14,7 @@ func (s *state) exceedsCreator(l *Link) bool {
 	if !creator.enabled() || owner == nil {
 		return true
 	}
-	if Can(creator.subject(), ManageStaff, Object{}) {
+	if Can(creator.subject(), ManageStaff, AccessObject{}) {
 		return false
 	}
 

@@ -21,7 +21,7 @@ func (l *Link) outstanding(now Time) bool {
 // OutstandingLinks lists the invitation and reset links that are neither used nor expired, including
 // revoked ones. Nodes only.
 func (r Reader) OutstandingLinks(now Time) []*Link {
-	return slices.DeleteFunc(scanAuthorized[Link](r, RunNode, Range{}), func(l *Link) bool { return !l.outstanding(now) })
+	return slices.DeleteFunc(scanAuthorized[Link](r, NodeOperations, Range{}), func(l *Link) bool { return !l.outstanding(now) })
 }
 
 // RevokeLink revokes an invitation or reset link whose token is in an incoming email. It ignores other
@@ -31,13 +31,13 @@ type RevokeLink struct {
 	Cause MailKind // of that email
 }
 
-func (x *RevokeLink) apply(s *state) (Reply, error) {
+func (x *RevokeLink) apply(s *state) (Result, error) {
 	if !isHexHash(x.Hash) {
-		return Reply{}, refuseField(Invalid, FieldHash)
+		return Result{}, refuseField(Invalid, FieldHash)
 	}
 
 	s.revokeLink(get[Link](s, linkKey(x.Hash)), x.Cause)
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // revokeLink revokes l, which may be nil, because of an incoming email. A replacement is never replaced,
@@ -95,28 +95,28 @@ func (s *state) linkIn(m *MailOut) *Link {
 }
 
 // ReplaceLink replaces a revoked link by one with the same creator and expiry, and queues its email to
-// the account's address. It fails with Over if no replacement is due.
+// the account's address. It fails with Ended if no replacement is due.
 type ReplaceLink struct {
 	Revoked string // the old link's hash
 	Hash    string
 	Mail    QueueNotice
 }
 
-func (x *ReplaceLink) apply(s *state) (Reply, error) {
+func (x *ReplaceLink) apply(s *state) (Result, error) {
 	if !isHexHash(x.Revoked) || !isHexHash(x.Hash) {
-		return Reply{}, refuseField(Invalid, FieldHash)
+		return Result{}, refuseField(Invalid, FieldHash)
 	}
 
 	old := get[Link](s, linkKey(x.Revoked))
 	if !old.outstanding(s.now) || !old.ReplaceDue {
-		return Reply{}, refuseField(Over, "link")
+		return Result{}, refuseField(Ended, "link")
 	}
 
 	switch owner := get[Staff](s, staffKey(old.Account)); {
 	case !owner.enabled() || owner.Email != x.Mail.To:
-		return Reply{}, refuseField(Conflict, FieldTo)
+		return Result{}, refuseField(Conflict, FieldTo)
 	case get[Link](s, linkKey(x.Hash)) != nil:
-		return Reply{}, refuseField(Exists, FieldHash)
+		return Result{}, refuseField(Exists, FieldHash)
 	}
 
 	remove(s, old)

@@ -16,16 +16,16 @@ type Message struct {
 func (m *Message) table() Table { return "message" }
 func (m *Message) key() key     { return key("").num(m.Number) }
 
-func (m *Message) entries() []Entry {
-	out := []Entry{
+func (m *Message) entries() []IndexEntry {
+	out := []IndexEntry{
 		{byAccount, string(key("").word(m.From).num(m.Seq))},
 		{byPair, string(key("").word(m.From).word(m.To).num(m.Seq))},
 	}
 
 	if m.To != m.From {
 		out = append(out,
-			Entry{byAccount, string(key("").word(m.To).num(m.Seq))},
-			Entry{byPair, string(key("").word(m.To).word(m.From).num(m.Seq))})
+			IndexEntry{byAccount, string(key("").word(m.To).num(m.Seq))},
+			IndexEntry{byPair, string(key("").word(m.To).word(m.From).num(m.Seq))})
 	}
 	return out
 }
@@ -38,54 +38,54 @@ type SendMessage struct {
 	Resend string // as PostLine.Resend
 }
 
-func (x *SendMessage) apply(s *state) (Reply, error) {
-	if err := s.authorize(MessageStaff, Object{}); err != nil {
-		return Reply{}, err
+func (x *SendMessage) apply(s *state) (Result, error) {
+	if err := s.authorize(MessageStaff, AccessObject{}); err != nil {
+		return Result{}, err
 	}
 	if err := checkText(x.Body, "body"); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	return x.send(s, nil)
 }
 
 // send stores the message, and its stanza unless that is nil, and emits an event for both sides.
 // The caller checks the body.
-func (x *SendMessage) send(s *state, stanza *Stanza) (Reply, error) {
+func (x *SendMessage) send(s *state, stanza *Stanza) (Result, error) {
 	if err := checkIDs(x.ID, x.Resend); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if !get[Staff](s, staffKey(x.To)).enabled() {
-		return Reply{}, refuseField(NotFound, FieldTo)
+		return Result{}, refuseField(NotFound, FieldTo)
 	}
-	if reply, ok := s.resentReply(x.Resend); ok {
-		return reply, nil
+	if result, ok := s.resentReply(x.Resend); ok {
+		return result, nil
 	}
 
 	m := &Message{From: s.env.Actor.ID, To: x.To, ID: x.ID, Body: x.Body}
-	reply := s.addStaffMessage(m, s.env.Actor.Session)
+	result := s.addStaffMessage(m, s.env.Actor.Session)
 	if stanza != nil {
 		stanza.Number = m.Number
 		put(s, stanza)
 	}
 
-	s.recordResend(x.Resend, reply)
+	s.recordResend(x.Resend, result)
 	s.addAnswerAsNote(m)
-	return reply, nil
+	return result, nil
 }
 
 // addStaffMessage numbers, stores and announces a message. session is the client that wrote it, if any.
-func (s *state) addStaffMessage(m *Message, session string) Reply {
+func (s *state) addStaffMessage(m *Message, session string) Result {
 	s.meta.Message++
 	m.Number = s.meta.Message
 	m.At = s.now
-	reply := s.emit(Event{
+	result := s.emit(Event{
 		Kind: MessageSent, Staff: m.From, To: m.To, Ref: m.Number, Session: session,
 		Audience: Audience{Staff: unique([]string{m.From, m.To})},
 	})
 
-	m.Seq = reply.Seq
+	m.Seq = result.Seq
 	put(s, m)
-	return reply
+	return result
 }
 
 // AccountData is something that an XMPP client stores on its server: roster, private XML, vCard,
@@ -115,21 +115,21 @@ type SetAccountData struct {
 	Data      []byte
 }
 
-func (x *SetAccountData) apply(s *state) (Reply, error) {
+func (x *SetAccountData) apply(s *state) (Result, error) {
 	me, err := s.ownAccount()
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if !isPlainText(x.Namespace, 300) || !isPlainText(x.Item, 1100) {
-		return Reply{}, refuseField(Invalid, "item")
+		return Result{}, refuseField(Invalid, "item")
 	}
 	if len(x.Data) > MaxAccountData {
-		return Reply{}, refuseField(Invalid, "data")
+		return Result{}, refuseField(Invalid, "data")
 	}
 
 	d := &AccountData{Account: me, Namespace: x.Namespace, Item: x.Item, Data: x.Data}
 	if len(x.Data) > 0 && exceedsLimit(s, d, staffKey(me), MaxAccountItems) {
-		return Reply{}, refuseField(Busy, "item")
+		return Result{}, refuseField(Busy, "item")
 	}
 
 	putOrRemove(s, d, len(x.Data) > 0)
@@ -161,11 +161,11 @@ type MovePosition struct {
 	Seq     uint64
 }
 
-func (x *MovePosition) apply(s *state) (Reply, error) {
+func (x *MovePosition) apply(s *state) (Result, error) {
 	if !s.movePosition(x.Account, x.Seq, x.Seq) {
-		return Reply{}, refuseField(Invalid, "seq")
+		return Result{}, refuseField(Invalid, "seq")
 	}
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // MoveWebPosition is MovePosition for a staff page. It leaves Reader.XMPPPosition unchanged, because a
@@ -175,11 +175,11 @@ type MoveWebPosition struct {
 	Seq     uint64
 }
 
-func (x *MoveWebPosition) apply(s *state) (Reply, error) {
+func (x *MoveWebPosition) apply(s *state) (Result, error) {
 	if !s.movePosition(x.Account, x.Seq, 0) {
-		return Reply{}, refuseField(Invalid, "seq")
+		return Result{}, refuseField(Invalid, "seq")
 	}
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // movePosition moves an account's position forward to seq, and that of its XMPP clients to xmppSeq,
@@ -205,9 +205,9 @@ func (s *state) movePosition(account string, seq, xmppSeq uint64) bool {
 // MovePositions is a batch of MovePosition commands. It skips invalid ones.
 type MovePositions struct{ Positions []MovePosition }
 
-func (x *MovePositions) apply(s *state) (Reply, error) {
+func (x *MovePositions) apply(s *state) (Result, error) {
 	for _, p := range x.Positions {
 		s.movePosition(p.Account, p.Seq, p.Seq)
 	}
-	return Reply{}, nil
+	return Result{}, nil
 }

@@ -15,7 +15,7 @@ import (
 // A matching username is not enough if the email addresses differ and the account has an invitation,
 // would become an admin or was claimed by the wrong user before, or if an admin has unlinked this
 // entry. Existing links survive a change of the directory's URL.
-func (x *AdmitIdentity) mayLink(src Source, p *Staff) bool {
+func (x *AdmitIdentity) mayLink(src ReadTx, p *Staff) bool {
 	if x.Join || !IsDirectory(x.Issuer) {
 		return x.Join
 	}
@@ -35,7 +35,7 @@ func (x *AdmitIdentity) mayLink(src Source, p *Staff) bool {
 // MayJoin reports whether x's identity already has an account, or may create or link to one. Nodes
 // only.
 func (r Reader) MayJoin(x *AdmitIdentity) bool {
-	if !r.require(RunNode) {
+	if !r.require(NodeOperations) {
 		return false
 	}
 	if x.Invitation != "" || load[Identity](r.src, identityKey(x.Issuer, x.Subject)) != nil {
@@ -52,7 +52,7 @@ func IsDirectory(issuer string) bool { return strings.HasPrefix(strings.ToLower(
 
 // directoryIdentities returns the identities that link an account to a directory entry: one for
 // each URL that the directory has had.
-func directoryIdentities(src Source, account, subject string) []*Identity {
+func directoryIdentities(src ReadTx, account, subject string) []*Identity {
 	return slices.DeleteFunc(identitiesOf(src, account), func(i *Identity) bool {
 		return i.Subject != subject || !IsDirectory(i.Issuer)
 	})
@@ -95,7 +95,7 @@ type NoteNamesake struct {
 	Gone     bool
 }
 
-func (x *NoteNamesake) apply(s *state) (Reply, error) {
+func (x *NoteNamesake) apply(s *state) (Result, error) {
 	n := x.Namesake
 	admit := AdmitIdentity{
 		Issuer:  n.Issuer,
@@ -107,12 +107,12 @@ func (x *NoteNamesake) apply(s *state) (Reply, error) {
 	}
 
 	if err := admit.check(); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	switch old := get[Namesake](s, n.key()); {
 	case !n.Waits():
-		return Reply{}, refuseField(Invalid, "namesake")
+		return Result{}, refuseField(Invalid, "namesake")
 	case old != nil && old.Separated && !IsDirectory(old.Issuer) && !IsDirectory(n.Issuer):
 		old.Issuer = n.Issuer // if the admin reconsiders, the link must be to the current issuer
 		put(s, old)
@@ -126,7 +126,7 @@ func (x *NoteNamesake) apply(s *state) (Reply, error) {
 		put(s, &n)
 	}
 
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // DecideNamesake is an admin's resolution of a username conflict: it links the entry to the account
@@ -137,11 +137,11 @@ type DecideNamesake struct {
 	Same             bool
 }
 
-func (x *DecideNamesake) apply(s *state) (Reply, error) {
+func (x *DecideNamesake) apply(s *state) (Result, error) {
 	n := get[Namesake](s, namesakeKey(x.Account, x.Subject))
 	p := get[Staff](s, staffKey(x.Account))
 	if n == nil || p == nil {
-		return Reply{}, refuseField(NotFound, "namesake")
+		return Result{}, refuseField(NotFound, "namesake")
 	}
 
 	id := &Identity{Issuer: n.Issuer, Subject: n.Subject, Account: n.Account, ByHand: true, Login: n.Login}
@@ -151,9 +151,9 @@ func (x *DecideNamesake) apply(s *state) (Reply, error) {
 		return s.unlinkNamesake(n, p), nil
 	case n.Joined != 0:
 	case get[Identity](s, id.key()) != nil:
-		return Reply{}, refuseField(Exists, FieldIdentity)
+		return Result{}, refuseField(Exists, FieldIdentity)
 	case len(identitiesAt(s.tx, n.Account, n.Issuer)) > 0:
-		return Reply{}, refuseField(Exists, FieldAccount)
+		return Result{}, refuseField(Exists, FieldAccount)
 	default:
 		if !s.hasUsedAccount(n.Account) {
 			s.dropLinks(n.Account) // the invitation may have gone to another person
@@ -165,14 +165,14 @@ func (x *DecideNamesake) apply(s *state) (Reply, error) {
 	}
 
 	remove(s, n)
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // unlinkNamesake bars a directory entry from an account. If the two were linked, it also revokes
 // sessions, links and device passwords, and clears the email address, which came from the
 // directory. A password or second factor set since an unconfirmed link is removed too, except for
 // admins who unlink their own account: there may be no one left to send them a reset link.
-func (s *state) unlinkNamesake(n *Namesake, p *Staff) Reply {
+func (s *state) unlinkNamesake(n *Namesake, p *Staff) Result {
 	joined := directoryIdentities(s.tx, n.Account, n.Subject)
 	since := n.Joined
 	accountKey := staffKey(n.Account)
@@ -180,7 +180,7 @@ func (s *state) unlinkNamesake(n *Namesake, p *Staff) Reply {
 	n.Separated = true
 	put(s, n)
 	if len(joined) == 0 || !IsDirectory(n.Issuer) {
-		return Reply{}
+		return Result{}
 	}
 
 	for _, id := range joined {
@@ -230,7 +230,7 @@ func (r Reader) Namesakes(account string) []*Namesake {
 // JoinedForCertain reports whether an account is linked to a directory entry that is known to be
 // its owner's. Nodes only.
 func (r Reader) JoinedForCertain(directory, account string) bool {
-	if !r.require(RunNode) {
+	if !r.require(NodeOperations) {
 		return false
 	}
 

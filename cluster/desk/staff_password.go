@@ -22,26 +22,26 @@ type SetWebPassword struct {
 	Keep    string // hash of the session that stays open
 }
 
-func (x *SetWebPassword) apply(s *state) (Reply, error) {
-	if err := s.authorize(OwnAccount, Object{Owner: x.Account}); err != nil {
-		return Reply{}, err
+func (x *SetWebPassword) apply(s *state) (Result, error) {
+	if err := s.authorize(OwnAccount, AccessObject{Owner: x.Account}); err != nil {
+		return Result{}, err
 	}
 	if get[Staff](s, staffKey(x.Account)) == nil {
-		return Reply{}, refuseField(NotFound, FieldAccount)
+		return Result{}, refuseField(NotFound, FieldAccount)
 	}
 	return s.setPassword(x.Account, x.PHC, PasswordSet, x.Keep)
 }
 
 // setPassword stores a password hash. kind and keep are passed to accountChanged.
-func (s *state) setPassword(account, phc string, kind ChangeKind, keep string) (Reply, error) {
+func (s *state) setPassword(account, phc string, kind ChangeKind, keep string) (Result, error) {
 	if campusOnly(s.tx) {
-		return Reply{}, refuseField(NotAllowed, FieldCampusOnly)
+		return Result{}, refuseField(NotAllowed, FieldCampusOnly)
 	}
 	if !isPlainText(phc, 255) || !strings.HasPrefix(phc, "$argon2id$v=") {
-		return Reply{}, refuseField(Invalid, FieldPassword)
+		return Result{}, refuseField(Invalid, FieldPassword)
 	}
 
-	reply := s.accountChanged(account, kind, "", keep)
+	result := s.accountChanged(account, kind, "", keep)
 	put(s, &WebPassword{Account: account, PHC: phc, Changed: s.now})
 
 	by := s.staffActor()
@@ -50,5 +50,5 @@ func (s *state) setPassword(account, phc string, kind ChangeKind, keep string) (
 	}
 	s.audit(AuditEntry{By: by, What: AuditChanged, Of: "password of " + account})
 
-	return reply, nil
+	return result, nil
 }

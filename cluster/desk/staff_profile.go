@@ -27,19 +27,19 @@ type SetProfile struct {
 	Signature  string // "" = the default: PublicName and the library's name
 }
 
-func (x *SetProfile) apply(s *state) (Reply, error) {
-	if err := s.authorize(OwnAccount, Object{Owner: x.Account}); err != nil {
-		return Reply{}, err
+func (x *SetProfile) apply(s *state) (Result, error) {
+	if err := s.authorize(OwnAccount, AccessObject{Owner: x.Account}); err != nil {
+		return Result{}, err
 	}
 
 	p := get[Staff](s, staffKey(x.Account))
 	switch {
 	case p == nil:
-		return Reply{}, refuseField(NotFound, FieldAccount)
+		return Result{}, refuseField(NotFound, FieldAccount)
 	case !isPlainText(x.PublicName, 100):
-		return Reply{}, refuseField(Invalid, FieldPublicName)
+		return Result{}, refuseField(Invalid, FieldPublicName)
 	case utf8.RuneCountInString(x.Signature) > MaxSignature || cleanText(x.Signature) != x.Signature:
-		return Reply{}, refuseField(Invalid, FieldSignature)
+		return Result{}, refuseField(Invalid, FieldSignature)
 	}
 
 	signature := &staffSignature{Account: x.Account, Text: x.Signature}

@@ -39,8 +39,8 @@ const (
 func (b *PushBrowser) table() Table { return "pushbrowser" }
 func (b *PushBrowser) key() key     { return key("").word(b.ID) }
 
-func (b *PushBrowser) entries() []Entry {
-	return append(expiry(b.Expires), Entry{byAccount, string(key("").word(b.Account))})
+func (b *PushBrowser) entries() []IndexEntry {
+	return append(expiry(b.Expires), IndexEntry{byAccount, string(key("").word(b.Account))})
 }
 
 // SetPushKey stores the VAPID key pair. Nodes may generate one concurrently, so the first wins.
@@ -49,14 +49,14 @@ type SetPushKey struct {
 	Sealed []byte
 }
 
-func (x *SetPushKey) apply(s *state) (Reply, error) {
+func (x *SetPushKey) apply(s *state) (Result, error) {
 	if !isPlainText(x.Public, 200) || len(x.Sealed) == 0 || len(x.Sealed) > maxPushSealed {
-		return Reply{}, refuseField(Invalid, FieldKey)
+		return Result{}, refuseField(Invalid, FieldKey)
 	}
 	if get[PushKey](s, key("")) == nil {
 		put(s, &PushKey{Public: x.Public, Sealed: x.Sealed})
 	}
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // SetPushBrowser creates or refreshes a push subscription. It belongs to the account that last
@@ -68,13 +68,13 @@ type SetPushBrowser struct {
 	Sealed  []byte
 }
 
-func (x *SetPushBrowser) apply(s *state) (Reply, error) {
+func (x *SetPushBrowser) apply(s *state) (Result, error) {
 	w := get[WebSession](s, webKey(x.Session))
 	switch {
 	case w == nil || w.Account != x.Account:
-		return Reply{}, refuseField(NotFound, "session")
+		return Result{}, refuseField(NotFound, "session")
 	case !isHexHash(x.ID) || len(x.Sealed) == 0 || len(x.Sealed) > maxPushSealed:
-		return Reply{}, refuseField(Invalid, "browser")
+		return Result{}, refuseField(Invalid, "browser")
 	}
 
 	previous := loadOr(s.tx, &PushBrowser{ID: x.ID, Account: x.Account})
@@ -102,18 +102,18 @@ func (x *SetPushBrowser) apply(s *state) (Reply, error) {
 	for _, b := range own[min(len(own), maxPushBrowsers):] {
 		s.removePushBrowser(b)
 	}
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // RemovePushBrowser deletes a push subscription: on request, when the push service no longer knows
 // it, or when another user takes over the browser.
 type RemovePushBrowser struct{ ID string }
 
-func (x *RemovePushBrowser) apply(s *state) (Reply, error) {
+func (x *RemovePushBrowser) apply(s *state) (Result, error) {
 	if b := get[PushBrowser](s, key("").word(x.ID)); b != nil {
 		s.removePushBrowser(b)
 	}
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 func (s *state) removePushBrowser(b *PushBrowser) {
@@ -121,24 +121,24 @@ func (s *state) removePushBrowser(b *PushBrowser) {
 	s.refreshStandby(b.Account)
 }
 
-func pushBrowsersOf(src Source, account string) []*PushBrowser {
+func pushBrowsersOf(src ReadTx, account string) []*PushBrowser {
 	return scan[PushBrowser](src, Range{Index: byAccount, Prefix: string(key("").word(account))})
 }
 
 // PushKey returns the VAPID key pair, or NotFound if there is none yet. Nodes only.
 func (r Reader) PushKey() (*PushKey, error) {
-	return readOneAuthorized[PushKey](r, RunNode, key(""), FieldKey)
+	return readOneAuthorized[PushKey](r, NodeOperations, key(""), FieldKey)
 }
 
 // PushBrowser returns a push subscription by ID, or NotFound. Nodes only.
 func (r Reader) PushBrowser(id string) (*PushBrowser, error) {
-	return readOneAuthorized[PushBrowser](r, RunNode, (&PushBrowser{ID: id}).key(), "browser")
+	return readOneAuthorized[PushBrowser](r, NodeOperations, (&PushBrowser{ID: id}).key(), "browser")
 }
 
 // PushesFor returns the subscriptions to notify about a waiting chat: those of disconnected staff
 // who were rung, or are on shift for its department by rota or override. Nodes only.
 func (r Reader) PushesFor(number uint64, now Time) []*PushBrowser {
-	if !r.require(RunNode) {
+	if !r.require(NodeOperations) {
 		return nil
 	}
 	return r.pushTargets(now, r.answersChat(number, now))
@@ -166,7 +166,7 @@ func (r Reader) answersChat(number uint64, now Time) func(*Staff) bool {
 // and, once the call has escalated, of all staff on shift. Connected staff are skipped, as their
 // sessions get the call. Nodes only.
 func (r Reader) PushesForHelp(number uint64, now Time) []*PushBrowser {
-	if !r.require(RunNode) {
+	if !r.require(NodeOperations) {
 		return nil
 	}
 	return r.pushTargets(now, r.calledForHelp(number, now))

@@ -30,7 +30,7 @@ type PushDevice struct {
 
 func (d *PushDevice) table() Table             { return "pushdevice" }
 func (d *PushDevice) key() key                 { return pushDeviceKey(d.Account, d.Device) }
-func (d *PushDevice) entries() []Entry         { return expiry(d.Expires) }
+func (d *PushDevice) entries() []IndexEntry    { return expiry(d.Expires) }
 func pushDeviceKey(account, device string) key { return staffKey(account).word(device) }
 
 // ID identifies the registration, and is the additional data of Sealed.
@@ -43,19 +43,19 @@ func pushDeviceWithID(id string) *PushDevice {
 }
 
 // enabled reports whether the settings allow notifications to the device's push service.
-func (d *PushDevice) enabled(src Source) bool { return slices.Contains(pushDomains(src), d.Domain) }
+func (d *PushDevice) enabled(src ReadTx) bool { return slices.Contains(pushDomains(src), d.Domain) }
 
-func (d *PushDevice) awake(src Source) bool {
+func (d *PushDevice) awake(src ReadTx) bool {
 	return slices.ContainsFunc(sessionsOf(src, d.Account), func(x *Session) bool {
 		return x.Device == d.Device && x.receivesRings()
 	})
 }
 
-func pushDevicesOf(src Source, account string) []*PushDevice {
+func pushDevicesOf(src ReadTx, account string) []*PushDevice {
 	return scan[PushDevice](src, Range{Prefix: string(staffKey(account))})
 }
 
-func pushDomains(src Source) []string {
+func pushDomains(src ReadTx) []string {
 	if settingOf(src, XMPPPushSetting) == "" {
 		return nil
 	}
@@ -81,15 +81,15 @@ type SetPushDevice struct {
 	Sealed  []byte
 }
 
-func (x *SetPushDevice) apply(s *state) (Reply, error) {
+func (x *SetPushDevice) apply(s *state) (Result, error) {
 	session := get[Session](s, key("").word(x.Session))
 	switch {
 	case session == nil || session.Ended != 0:
-		return Reply{}, refuseField(NotFound, "session")
+		return Result{}, refuseField(NotFound, "session")
 	case get[Device](s, staffKey(session.Account).word(session.Device)) == nil:
-		return Reply{}, refuseField(NotFound, FieldDevice)
+		return Result{}, refuseField(NotFound, FieldDevice)
 	case len(x.Sealed) == 0 || len(x.Sealed) > maxPushSealed:
-		return Reply{}, refuseField(Invalid, FieldDevice)
+		return Result{}, refuseField(Invalid, FieldDevice)
 	}
 
 	d := loadOr(s.tx, &PushDevice{Account: session.Account, Device: session.Device})
@@ -100,7 +100,7 @@ func (x *SetPushDevice) apply(s *state) (Reply, error) {
 	refusal := &PushRefusal{Account: d.Account, Device: d.Device, Domain: d.Domain, Expires: s.now.Add(pushRefusalTTL)}
 	if !d.enabled(s.tx) {
 		put(s, refusal)
-		return Reply{Value: ResultUnlisted}, nil
+		return Result{Value: ResultUnlisted}, nil
 	}
 
 	remove(s, refusal)
@@ -119,12 +119,12 @@ type RemovePushDevice struct {
 	Sealed  []byte
 }
 
-func (x *RemovePushDevice) apply(s *state) (Reply, error) {
+func (x *RemovePushDevice) apply(s *state) (Result, error) {
 	d := get[PushDevice](s, pushDeviceKey(x.Account, x.Device))
 	if d != nil && bytes.Equal(d.Sealed, x.Sealed) {
 		s.removePushDevice(d)
 	}
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 func (s *state) removePushDevice(d *PushDevice) {
@@ -139,7 +139,7 @@ func (r Reader) PushDomains() []string {
 
 // PushDevices returns an account's XMPP push registrations. Nodes only.
 func (r Reader) PushDevices(account string) []*PushDevice {
-	if !r.require(RunNode) {
+	if !r.require(NodeOperations) {
 		return nil
 	}
 	return pushDevicesOf(r.src, account)

@@ -20,14 +20,14 @@ type PushRefusal struct {
 	Expires Time
 }
 
-func (p *PushRefusal) table() Table     { return "push-refusal" }
-func (p *PushRefusal) key() key         { return pushDeviceKey(p.Account, p.Device) }
-func (p *PushRefusal) entries() []Entry { return expiry(p.Expires) }
+func (p *PushRefusal) table() Table          { return "push-refusal" }
+func (p *PushRefusal) key() key              { return pushDeviceKey(p.Account, p.Device) }
+func (p *PushRefusal) entries() []IndexEntry { return expiry(p.Expires) }
 
 // PushRefusals lists the recent requests for services that are still not allowed. It is empty while
 // XMPP push is off. Nodes only.
 func (r Reader) PushRefusals() []*PushRefusal {
-	all := scanAuthorized[PushRefusal](r, RunNode, Range{})
+	all := scanAuthorized[PushRefusal](r, NodeOperations, Range{})
 	allowed := r.PushDomains()
 	return slices.DeleteFunc(all, func(p *PushRefusal) bool { return allowed == nil || slices.Contains(allowed, p.Domain) })
 }

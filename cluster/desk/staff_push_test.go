@@ -51,7 +51,7 @@ func (p *pushDesk) signIn(account, session string) {
 
 func (p *pushDesk) openChat() uint64 {
 	p.t.Helper()
-	reply, err := do(p.t, p.s, desk.Request{Actor: desk.PatronActor("p1"), Command: &desk.OpenChat{
+	result, err := do(p.t, p.s, desk.Request{Actor: desk.PatronActor("p1"), Command: &desk.OpenChat{
 		ID:         "1",
 		Department: "reference",
 		Question:   "Hello?",
@@ -59,7 +59,7 @@ func (p *pushDesk) openChat() uint64 {
 	}})
 
 	must(p.t, err)
-	return reply.Chat
+	return result.Chat
 }
 
 // assertPushes asserts which accounts get a push notification for a chat.

@@ -29,7 +29,7 @@ func (m *readMarker) key() key {
 	return staffKey(m.Account).word(m.Scope.Room).word(m.Scope.Colleague).num(m.Scope.Chat)
 }
 
-func (m *readMarker) entries() []Entry { return expiry(m.At.Add(readMarkerTTL)) }
+func (m *readMarker) entries() []IndexEntry { return expiry(m.At.Add(readMarkerTTL)) }
 
 // MoveReadMarker records that the actor has read a scope up to Seq. A marker never moves back.
 type MoveReadMarker struct {
@@ -37,21 +37,21 @@ type MoveReadMarker struct {
 	Scope ReadScope
 }
 
-func (x *MoveReadMarker) apply(s *state) (Reply, error) {
+func (x *MoveReadMarker) apply(s *state) (Result, error) {
 	me, err := s.ownAccount()
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if err := s.checkReadScope(x.Scope); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if x.Seq > s.meta.Seq {
-		return Reply{}, refuseField(Invalid, "seq")
+		return Result{}, refuseField(Invalid, "seq")
 	}
 
 	marker := &readMarker{Account: me, Scope: x.Scope, Seq: x.Seq, At: s.now}
 	if old := get[readMarker](s, marker.key()); old != nil && old.Seq >= x.Seq {
-		return Reply{}, nil
+		return Result{}, nil
 	}
 
 	put(s, marker)

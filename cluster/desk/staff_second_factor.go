@@ -36,18 +36,18 @@ type SetSecondFactor struct {
 	Step     uint64
 }
 
-func (x *SetSecondFactor) apply(s *state) (Reply, error) {
-	if err := s.authorize(OwnAccount, Object{Owner: x.Account}); err != nil {
-		return Reply{}, err
+func (x *SetSecondFactor) apply(s *state) (Result, error) {
+	if err := s.authorize(OwnAccount, AccessObject{Owner: x.Account}); err != nil {
+		return Result{}, err
 	}
 
 	switch {
 	case get[Staff](s, staffKey(x.Account)) == nil:
-		return Reply{}, refuseField(NotFound, FieldAccount)
+		return Result{}, refuseField(NotFound, FieldAccount)
 	case len(x.Secret) == 0 || len(x.Secret) > maxFactorSecret:
-		return Reply{}, refuseField(Invalid, "secret")
+		return Result{}, refuseField(Invalid, "secret")
 	case len(x.Recovery) > maxRecoveryCodes || slices.ContainsFunc(x.Recovery, func(h string) bool { return !isHexHash(h) }):
-		return Reply{}, refuseField(Invalid, "recovery")
+		return Result{}, refuseField(Invalid, "recovery")
 	}
 
 	s.auditChange("second step of " + x.Account)
@@ -63,9 +63,9 @@ func (x *SetSecondFactor) apply(s *state) (Reply, error) {
 // RemoveSecondFactor turns off an account's second factor. It does nothing if there is none.
 type RemoveSecondFactor struct{ Account string }
 
-func (x *RemoveSecondFactor) apply(s *state) (Reply, error) {
-	if err := s.authorize(OwnAccount, Object{Owner: x.Account}); err != nil {
-		return Reply{}, err
+func (x *RemoveSecondFactor) apply(s *state) (Result, error) {
+	if err := s.authorize(OwnAccount, AccessObject{Owner: x.Account}); err != nil {
+		return Result{}, err
 	}
 
 	if f := get[SecondFactor](s, staffKey(x.Account)); f != nil {
@@ -73,7 +73,7 @@ func (x *RemoveSecondFactor) apply(s *state) (Reply, error) {
 		s.auditChange("second step of " + x.Account)
 		return s.accountChanged(x.Account, SecondStepOff, "", s.env.Actor.Session), nil
 	}
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // RequiredCodes is how many codes an account's next sign-in requires.
@@ -117,7 +117,7 @@ func (f *SecondFactor) requiredCodes(known bool, now Time) RequiredCodes {
 }
 
 // UseSecondFactor consumes a code that a front end has checked: a TOTP time step, or the hash of a
-// recovery code. It fails with Over if the code was already used or the recovery code is unknown.
+// recovery code. It fails with Ended if the code was already used or the recovery code is unknown.
 type UseSecondFactor struct {
 	Account  string
 	Step     uint64
@@ -136,10 +136,10 @@ const (
 	LastWrongCode = "last"
 )
 
-func (x *UseSecondFactor) apply(s *state) (Reply, error) {
+func (x *UseSecondFactor) apply(s *state) (Result, error) {
 	f := get[SecondFactor](s, staffKey(x.Account))
 	if f == nil {
-		return Reply{}, refuseField(NotFound, FieldAccount)
+		return Result{}, refuseField(NotFound, FieldAccount)
 	}
 
 	wanted := OneCode
@@ -150,9 +150,9 @@ func (x *UseSecondFactor) apply(s *state) (Reply, error) {
 	accepted := x.consume(f, wanted)
 	switch {
 	case !accepted && !x.Count:
-		return Reply{}, refuseField(Over, FieldCode)
+		return Result{}, refuseField(Ended, FieldCode)
 	case !accepted && wanted == TwoCodes: // not counted: guessing two codes is infeasible
-		return Reply{Value: WrongCode}, nil
+		return Result{Value: WrongCode}, nil
 	case !accepted:
 		return x.countWrong(s, f), nil
 	case x.Known:
@@ -164,17 +164,17 @@ func (x *UseSecondFactor) apply(s *state) (Reply, error) {
 	}
 
 	put(s, f)
-	return Reply{}, nil
+	return Result{}, nil
 }
 
-func (x *UseSecondFactor) countWrong(s *state, f *SecondFactor) Reply {
+func (x *UseSecondFactor) countWrong(s *state, f *SecondFactor) Result {
 	times := f.failures(x.Known)
 	*times = append(slices.DeleteFunc(*times, func(at Time) bool { return s.now.Sub(at) >= wrongCodeWindow }), s.now)
 	put(s, f)
 	if f.requiredCodes(x.Known, s.now) == TwoCodes {
-		return Reply{Value: LastWrongCode}
+		return Result{Value: LastWrongCode}
 	}
-	return Reply{Value: WrongCode}
+	return Result{Value: WrongCode}
 }
 
 // consume reports whether the codes are accepted, and if so marks them as used in f.
@@ -204,7 +204,7 @@ func (x *UseSecondFactor) consume(f *SecondFactor, wanted RequiredCodes) bool {
 // RequiredCodes returns how many codes are required to sign in with a browser. A browser is known
 // if a correct code was typed there before. Nodes only.
 func (r Reader) RequiredCodes(f *SecondFactor, known bool, now Time) RequiredCodes {
-	if !r.require(RunNode) {
+	if !r.require(NodeOperations) {
 		return OneCode
 	}
 	return f.requiredCodes(known, now)

@@ -29,9 +29,9 @@ func TestWrongCodes(t *testing.T) {
 		t.Helper()
 		x.Account = "ana"
 		x.Count = true
-		reply, err := do(t, s, desk.Request{Actor: desk.NodeActor("n0"), Command: &x})
+		result, err := do(t, s, desk.Request{Actor: desk.NodeActor("n0"), Command: &x})
 		must(t, err)
-		return reply.Value
+		return result.Value
 	}
 
 	wants := func(known bool, want desk.RequiredCodes) {

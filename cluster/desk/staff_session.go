@@ -51,11 +51,11 @@ func (x *Session) receivesRings() bool { return x.Live() && x.Show != NoShow && 
 func (x *Session) table() Table { return "session" }
 func (x *Session) key() key     { return key("").word(x.ID) }
 
-func (x *Session) entries() []Entry {
+func (x *Session) entries() []IndexEntry {
 	if x.Ended != 0 {
 		return expiry(x.Ended.Add(keyTTL))
 	}
-	return []Entry{{byAccount, string(key("").word(x.Account))}, {byNode, string(key("").word(x.Node))}}
+	return []IndexEntry{{byAccount, string(key("").word(x.Account))}, {byNode, string(key("").word(x.Node))}}
 }
 
 // Availability is a staff member's readiness for chats, derived from presence.
@@ -82,7 +82,7 @@ func (x *Session) availability(autoAway time.Duration, now Time) Availability {
 	return Away
 }
 
-func sessionsOf(src Source, account string) []*Session {
+func sessionsOf(src ReadTx, account string) []*Session {
 	return scan[Session](src, Range{Index: byAccount, Prefix: string(key("").word(account))})
 }
 
@@ -93,14 +93,14 @@ func (x *Session) declinesChats() bool {
 }
 
 // availabilityOf returns an account's availability at now.
-func availabilityOf(src Source, account string, clocks *timeoutTable, now Time) Availability {
+func availabilityOf(src ReadTx, account string, clocks *timeoutTable, now Time) Availability {
 	return loadDuty(src, account).availability(src, sessionsOf(src, account), clocks, now)
 }
 
 // availability returns the highest availability among the account's sessions or, if it has none, its
 // sleeping devices. A client with push connects by itself, so its session neither ends a lapse nor
 // overrules "do not disturb".
-func (d *Duty) availability(src Source, sessions []*Session, clocks *timeoutTable, now Time) Availability {
+func (d *Duty) availability(src ReadTx, sessions []*Session, clocks *timeoutTable, now Time) Availability {
 	declines := slices.ContainsFunc(sessions, (*Session).declinesChats)
 
 	best := Unavailable
@@ -134,22 +134,22 @@ type OpenSession struct {
 	Device   string `since:"7"` // see Session
 }
 
-func (x *OpenSession) apply(s *state) (Reply, error) {
+func (x *OpenSession) apply(s *state) (Result, error) {
 	p := get[Staff](s, staffKey(x.Account))
 	switch {
 	case !p.enabled():
-		return Reply{}, refuse(NotAllowed)
+		return Result{}, refuse(NotAllowed)
 	case !isPlainText(x.ID, 64) || len(x.ID) < 16:
-		return Reply{}, refuseField(Invalid, FieldID)
+		return Result{}, refuseField(Invalid, FieldID)
 	case !isPlainText(x.Resource, 200):
-		return Reply{}, refuseField(Invalid, "resource")
+		return Result{}, refuseField(Invalid, "resource")
 	}
 
-	if err := s.authorize(RunNode, Object{}); err != nil {
-		return Reply{}, err
+	if err := s.authorize(NodeOperations, AccessObject{}); err != nil {
+		return Result{}, err
 	}
 	if get[Session](s, key("").word(x.ID)) != nil {
-		return Reply{}, refuseField(Exists, FieldID)
+		return Result{}, refuseField(Exists, FieldID)
 	}
 
 	resource := x.Resource
@@ -183,9 +183,9 @@ func (x *OpenSession) apply(s *state) (Reply, error) {
 		s.auditSignIn(x.Account, ByProgram)
 	}
 
-	reply := s.emitSession(SessionOpened, session, "")
-	reply.Value = resource
-	return reply, nil
+	result := s.emitSession(SessionOpened, session, "")
+	result.Value = resource
+	return result, nil
 }
 
 // CloseSession ends a session, unless it has already ended.
@@ -196,21 +196,21 @@ type CloseSession struct {
 	SignedOff bool `since:"4"`
 }
 
-func (x *CloseSession) apply(s *state) (Reply, error) {
+func (x *CloseSession) apply(s *state) (Result, error) {
 	session := get[Session](s, key("").word(x.ID))
 	if session == nil {
-		return Reply{}, refuseField(NotFound, FieldID)
+		return Result{}, refuseField(NotFound, FieldID)
 	}
 	if session.Ended != 0 {
-		return Reply{}, nil
+		return Result{}, nil
 	}
 
-	reply := s.endSession(session, ValueClosed)
+	result := s.endSession(session, ValueClosed)
 	if x.SignedOff {
-		reply = reply.and(s.operatorLeaves(session.Account))
+		result = result.and(s.operatorLeaves(session.Account))
 		s.signedOff(session.Account)
 	}
-	return reply, nil
+	return result, nil
 }
 
 // SetShow sets the presence of a session.
@@ -221,17 +221,17 @@ type SetShow struct {
 	Priority int64
 }
 
-func (x *SetShow) apply(s *state) (Reply, error) {
+func (x *SetShow) apply(s *state) (Result, error) {
 	session := get[Session](s, key("").word(x.ID))
 	switch {
 	case session == nil || session.Ended != 0:
-		return Reply{}, refuseField(NotFound, FieldID)
+		return Result{}, refuseField(NotFound, FieldID)
 	case !slices.Contains([]Show{NoShow, ShowOnline, ShowChat, ShowAway, ShowXA, ShowDND}, x.Show):
-		return Reply{}, refuseField(Invalid, "show")
+		return Result{}, refuseField(Invalid, "show")
 	}
 
-	if err := s.authorize(OwnAccount, Object{Owner: session.Account}); err != nil {
-		return Reply{}, err
+	if err := s.authorize(OwnAccount, AccessObject{Owner: session.Account}); err != nil {
+		return Result{}, err
 	}
 
 	if session.Show != x.Show {
@@ -254,46 +254,46 @@ func (x *SetShow) apply(s *state) (Reply, error) {
 		s.leaveRooms(session)
 	}
 
-	reply := s.emitSession(ShowChanged, session, string(x.Show))
+	result := s.emitSession(ShowChanged, session, string(x.Show))
 	s.updateDuty(session.Account)
 	s.operatorOnline(session.Account)
-	return reply, nil
+	return result, nil
 }
 
 // endSession ends a session permanently.
-func (s *state) endSession(session *Session, why string) Reply {
+func (s *state) endSession(session *Session, why string) Result {
 	session.Ended = s.now
 	session.Lost = false
 	put(s, session)
 	remove(s, &Presence{Session: session.ID})
 	s.leaveRooms(session)
-	reply := s.emitSession(SessionClosed, session, why)
+	result := s.emitSession(SessionClosed, session, why)
 	s.operatorOffline(session.Account)
 	s.updateDuty(session.Account)
-	return reply
+	return result
 }
 
 // loseSession marks a session as lost because its connection or node is gone. If it was the
 // person's last one, offline handles their chats.
-func (s *state) loseSession(session *Session, offline func(account string)) Reply {
+func (s *state) loseSession(session *Session, offline func(account string)) Result {
 	session.Lost = true
 	put(s, session)
-	reply := s.emitSession(SessionClosed, session, ValueLost)
+	result := s.emitSession(SessionClosed, session, ValueLost)
 	offline(session.Account)
 	s.updateDuty(session.Account)
-	return reply
+	return result
 }
 
-func (s *state) endSessions(account, why string) (reply Reply) {
+func (s *state) endSessions(account, why string) (result Result) {
 	for _, session := range sessionsOf(s.tx, account) {
-		reply = s.endSession(session, why)
+		result = s.endSession(session, why)
 	}
 	s.endStandby(account)
-	return reply.and(s.endWebSessions(account))
+	return result.and(s.endWebSessions(account))
 }
 
 // emitSession emits an event about a session to the person and their departments.
-func (s *state) emitSession(kind EventKind, session *Session, value string) Reply {
+func (s *state) emitSession(kind EventKind, session *Session, value string) Result {
 	a := Audience{Staff: []string{session.Account}}
 	if p := get[Staff](s, staffKey(session.Account)); p != nil {
 		a.Departments = p.Departments

@@ -12,14 +12,14 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-func do(t *testing.T, s *desktest.Store, r desk.Request) (desk.Reply, error) {
+func do(t *testing.T, s *desktest.Store, r desk.Request) (desk.Result, error) {
 	t.Helper()
-	reply, err := s.Do(context.Background(), r)
+	result, err := s.Do(context.Background(), r)
 	var refusal *desk.Error
 	if err != nil && !errors.As(err, &refusal) {
 		t.Fatal(err)
 	}
-	return reply, err
+	return result, err
 }
 
 func must(t *testing.T, err error) {
@@ -50,32 +50,32 @@ func TestOpenIsIdempotentAcrossNodes(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	must(t, s.Connect("ana"))
-	open := func(node string) desk.Reply {
-		reply, err := do(t, s, desk.Request{
+	open := func(node string) desk.Result {
+		result, err := do(t, s, desk.Request{
 			Actor:   desk.PatronActor("p1"),
-			Key:     desk.Key{Kind: desk.KeyPatron, Principal: "p1", ID: "id"},
+			Key:     desk.IdempotencyKey{Kind: desk.KeyPatron, Principal: "p1", ID: "id"},
 			Command: &desk.OpenChat{ID: "id", Department: "reference", Question: "Hello?", Node: node},
 		})
 		must(t, err)
-		return reply
+		return result
 	}
 
 	one := open("n0")
 	two := open("n1")
-	if two.Seq != one.Seq || !two.Again || !two.Opened {
+	if two.Seq != one.Seq || !two.Replayed || !two.Opened {
 		t.Errorf("opened %+v, repeated elsewhere %+v", one, two)
 	}
 }
 
 func TestALineResentInANewSessionIsNotDoubled(t *testing.T) {
 	s := claimed(t)
-	say := func(session string) desk.Reply {
-		reply, err := do(t, s, desk.Request{
+	say := func(session string) desk.Result {
+		result, err := do(t, s, desk.Request{
 			Actor:   desk.StaffActor("ana", session),
 			Command: &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "yes", Resend: "hash"},
 		})
 		must(t, err)
-		return reply
+		return result
 	}
 
 	first := desktest.SessionID("ana")
@@ -103,12 +103,12 @@ func TestResourceOfALivingSessionIsKept(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	open := func(id, node string) string {
-		reply, err := do(t, s, desk.Request{
+		result, err := do(t, s, desk.Request{
 			Actor:   desk.NodeActor(node),
 			Command: &desk.OpenSession{ID: id, Account: "ana", FrontEnd: "xmpp", Node: node, Resource: "desk"},
 		})
 		must(t, err)
-		return reply.Value
+		return result.Value
 	}
 
 	must(t, s.Admin(&desk.NodeUp{Node: "n1", Incarnation: "one"}))
@@ -218,7 +218,7 @@ func TestStanzaOfEndedSessionIsRefused(t *testing.T) {
 	line := func(n uint32) error {
 		_, err := do(t, s, desk.Request{
 			Actor:   desk.StaffActor("ana", desktest.SessionID("ana")),
-			Key:     desk.Key{Kind: desk.KeyStanza, Principal: desktest.SessionID("ana"), ID: desk.StanzaID(n)},
+			Key:     desk.IdempotencyKey{Kind: desk.KeyStanza, Principal: desktest.SessionID("ana"), ID: desk.StanzaID(n)},
 			Command: &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "One moment."},
 		})
 		return err
@@ -229,7 +229,7 @@ func TestStanzaOfEndedSessionIsRefused(t *testing.T) {
 	if err := line(1); err != nil {
 		t.Errorf("the repeat of a stanza that was handled: %v", err)
 	}
-	if err := line(2); !errors.Is(err, &desk.Error{Code: desk.Over, Field: "session"}) {
+	if err := line(2); !errors.Is(err, &desk.Error{Code: desk.Ended, Field: "session"}) {
 		t.Errorf("a stanza that came too late: %v", err)
 	}
 

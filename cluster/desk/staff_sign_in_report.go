@@ -22,8 +22,8 @@ type SignInReport struct {
 
 func (a *SignInReport) table() Table { return "sign-in-report" }
 func (a *SignInReport) key() key     { return identityKey(a.Issuer, a.Subject) }
-func (a *SignInReport) entries() []Entry {
-	return []Entry{{byTime, string(key("").num(uint64(a.At)))}}
+func (a *SignInReport) entries() []IndexEntry {
+	return []IndexEntry{{byTime, string(key("").num(uint64(a.At)))}}
 }
 
 // Limits on sign-in reports. Anyone with an account at the issuer can cause one, including
@@ -40,20 +40,20 @@ const (
 // ReportSignIn stores a SignInReport, replacing the user's previous one.
 type ReportSignIn struct{ Report SignInReport }
 
-func (x *ReportSignIn) apply(s *state) (Reply, error) {
+func (x *ReportSignIn) apply(s *state) (Result, error) {
 	a := x.Report
 	invalid := func(text string) bool { return !isPlainText(text, MaxReportedText) }
 	switch {
 	case !isPlainText(a.Issuer, maxIdentityLen):
-		return Reply{}, refuseField(Invalid, "issuer")
+		return Result{}, refuseField(Invalid, "issuer")
 	case !isPlainText(a.Subject, maxIdentityLen):
-		return Reply{}, refuseField(Invalid, FieldSubject)
+		return Result{}, refuseField(Invalid, FieldSubject)
 	case a.Account != "" && get[Staff](s, staffKey(a.Account)) == nil:
-		return Reply{}, refuseField(NotFound, FieldAccount)
+		return Result{}, refuseField(NotFound, FieldAccount)
 	case len(a.Claims) > MaxReportedClaims || slices.ContainsFunc(a.Claims, invalid):
-		return Reply{}, refuseField(Invalid, "claims")
+		return Result{}, refuseField(Invalid, "claims")
 	case len(a.Groups) > MaxReportedGroups || slices.ContainsFunc(a.Groups, invalid):
-		return Reply{}, refuseField(Invalid, FieldGroups)
+		return Result{}, refuseField(Invalid, FieldGroups)
 	}
 
 	a.At = s.now
@@ -63,7 +63,7 @@ func (x *ReportSignIn) apply(s *state) (Reply, error) {
 	if len(newest) > maxSignInReports {
 		remove(s, newest[maxSignInReports])
 	}
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // SignInReports lists the sign-in reports, newest first. It requires ManageStaff.

@@ -35,7 +35,7 @@ type registration struct {
 	save    func(*state) // stores the record that contains Standby
 }
 
-func registrationsOf(src Source, account string) (out []registration) {
+func registrationsOf(src ReadTx, account string) (out []registration) {
 	for _, d := range pushDevicesOf(src, account) {
 		out = append(out, registration{
 			Standby: &d.Standby,
@@ -56,12 +56,12 @@ func registrationsOf(src Source, account string) (out []registration) {
 	return out
 }
 
-func sleepersOf(src Source, account string) []registration {
+func sleepersOf(src ReadTx, account string) []registration {
 	return slices.DeleteFunc(registrationsOf(src, account), func(x registration) bool { return !x.asleep })
 }
 
 // receivesRings reports whether the account has a session in which chats can ring.
-func receivesRings(src Source, account string) bool {
+func receivesRings(src ReadTx, account string) bool {
 	return slices.ContainsFunc(sessionsOf(src, account), (*Session).receivesRings)
 }
 
@@ -78,7 +78,7 @@ func (s *state) standbyOf(account string) Availability {
 }
 
 // standbyAt returns the availability that the account's sleeping devices give it at now.
-func (d *Duty) standbyAt(src Source, now Time) Availability {
+func (d *Duty) standbyAt(src ReadTx, now Time) Availability {
 	outOfOffice := d.Absence.Until > now && d.override(now) != DutyOn
 	if d.Standby == Unavailable || d.Lapsed || outOfOffice {
 		return Unavailable
@@ -193,7 +193,7 @@ func (s *state) scheduleWake(account string) {
 }
 
 // wakeDue takes the devices that have missed their deadline off standby.
-func (s *state) wakeDue(account string) Reply {
+func (s *state) wakeDue(account string) Result {
 	var missedChat uint64
 	for _, x := range registrationsOf(s.tx, account) {
 		if x.Deadline == 0 || x.Deadline > s.now {
@@ -217,7 +217,7 @@ func (s *state) wakeDue(account string) Reply {
 	s.refreshStandby(account)
 	alreadyTold := loadDuty(s.tx, account).Lapsed
 	if missedChat == 0 || alreadyTold || availabilityOf(s.tx, account, s.timeoutTable(), s.now) != Unavailable {
-		return Reply{}
+		return Result{}
 	}
 	return s.emitTo(account, Event{Kind: WakeMissed, Staff: account, Ref: missedChat})
 }

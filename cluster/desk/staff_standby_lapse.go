@@ -9,7 +9,7 @@ import "slices"
 // push stop counting, asleep or connected, until the owner does something that a client cannot.
 
 // hasPush reports whether the session belongs to an XMPP client that push notifications can wake.
-func (x *Session) hasPush(src Source) bool {
+func (x *Session) hasPush(src ReadTx) bool {
 	if x.Device == "" {
 		return false
 	}

@@ -35,12 +35,12 @@ type SendStanza struct {
 	XML      string // without the body
 }
 
-func (x *SendStanza) apply(s *state) (Reply, error) {
-	if err := s.authorize(MessageStaff, Object{}); err != nil {
-		return Reply{}, err
+func (x *SendStanza) apply(s *state) (Result, error) {
+	if err := s.authorize(MessageStaff, AccessObject{}); err != nil {
+		return Result{}, err
 	}
 	if err := checkStanza(x.Body, x.XML); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	stanza := &Stanza{XML: x.XML}
@@ -96,31 +96,31 @@ type SetPresence struct {
 	XML      string
 }
 
-func (x *SetPresence) apply(s *state) (Reply, error) {
+func (x *SetPresence) apply(s *state) (Result, error) {
 	if !utf8.ValidString(x.XML) || len(x.XML) > MaxPresence {
-		return Reply{}, refuseField(Invalid, "xml")
+		return Result{}, refuseField(Invalid, "xml")
 	}
 
-	reply, err := (&SetShow{ID: x.ID, Show: x.Show, Status: x.Status, Priority: x.Priority}).apply(s)
+	result, err := (&SetShow{ID: x.ID, Show: x.Show, Status: x.Status, Priority: x.Priority}).apply(s)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	putOrRemove(s, &Presence{Session: x.ID, XML: x.XML}, x.XML != "")
-	return reply, nil
+	return result, nil
 }
 
 // LoseSession records that a session's client is gone but may come back. SetShow and SetPresence
 // undo this.
 type LoseSession struct{ ID string }
 
-func (x *LoseSession) apply(s *state) (Reply, error) {
+func (x *LoseSession) apply(s *state) (Result, error) {
 	session := get[Session](s, key("").word(x.ID))
 	if session == nil || session.Ended != 0 {
-		return Reply{}, refuseField(NotFound, FieldID)
+		return Result{}, refuseField(NotFound, FieldID)
 	}
 	if session.Lost {
-		return Reply{}, nil
+		return Result{}, nil
 	}
 	return s.loseSession(session, s.operatorOffline), nil
 }

@@ -19,14 +19,14 @@ type RemoveIdentity struct {
 	Account string `since:"9"`
 }
 
-func (x *RemoveIdentity) apply(s *state) (Reply, error) {
+func (x *RemoveIdentity) apply(s *state) (Result, error) {
 	if x.WrongPerson && x.Account != "" {
 		return s.evict(x.Account)
 	}
 
 	id := get[Identity](s, identityKey(x.Issuer, x.Subject))
 	if id == nil {
-		return Reply{}, refuseField(NotFound, FieldIdentity)
+		return Result{}, refuseField(NotFound, FieldIdentity)
 	}
 
 	p := get[Staff](s, staffKey(id.Account))
@@ -34,7 +34,7 @@ func (x *RemoveIdentity) apply(s *state) (Reply, error) {
 	case x.WrongPerson:
 		return s.evict(id.Account)
 	case campusOnly(s.tx) && p.enabled() && isLastAdmin(s.tx, p):
-		return Reply{}, refuseField(Conflict, FieldCampusAdmin)
+		return Result{}, refuseField(Conflict, FieldCampusAdmin)
 	}
 
 	s.auditIdentity(id, false)
@@ -46,9 +46,9 @@ func (x *RemoveIdentity) apply(s *state) (Reply, error) {
 		s.barIdentity(id, p)
 	}
 
-	reply := s.accountChanged(id.Account, IdentitySeparated, id.Issuer, "")
+	result := s.accountChanged(id.Account, IdentitySeparated, id.Issuer, "")
 	remove(s, id)
-	return reply, nil
+	return result, nil
 }
 
 // barIdentity keeps a username or email address from linking an identity to p again.
@@ -63,13 +63,13 @@ func (s *state) barIdentity(id *Identity, p *Staff) {
 
 // evict removes every credential, address and identity of an account that the wrong person has used,
 // because any of them may be theirs. The owner needs a new invitation.
-func (s *state) evict(account string) (Reply, error) {
+func (s *state) evict(account string) (Result, error) {
 	p := get[Staff](s, staffKey(account))
 	switch {
 	case p == nil:
-		return Reply{}, refuseField(NotFound, FieldAccount)
+		return Result{}, refuseField(NotFound, FieldAccount)
 	case s.staffActor() == account || (p.enabled() && isLastAdmin(s.tx, p)):
-		return Reply{}, refuseField(Conflict, FieldAccount)
+		return Result{}, refuseField(Conflict, FieldAccount)
 	}
 
 	for _, id := range identitiesOf(s.tx, p.Account) {
@@ -91,13 +91,13 @@ func (s *state) evict(account string) (Reply, error) {
 
 	s.dropQueuedNotifications(p.Email)
 	p.Email = ""
-	reply := s.saveStaff(*p, p)
+	result := s.saveStaff(*p, p)
 	s.audit(AuditEntry{
 		By:   s.staffActor(),
 		What: AuditChanged,
 		Of:   "sign-ins of " + p.Account + ": all removed, because the wrong person had access",
 	})
-	return reply.and(s.accountChanged(p.Account, AccountDisowned, "", "")), nil
+	return result.and(s.accountChanged(p.Account, AccountDisowned, "", "")), nil
 }
 
 // dropQueuedNotifications removes the staff notifications about tickets that wait to be sent to an
@@ -112,7 +112,7 @@ func (s *state) dropQueuedNotifications(address string) {
 }
 
 // hasBarredUser reports whether an admin has marked any campus user as not being the account's owner.
-func hasBarredUser(src Source, account string) bool {
+func hasBarredUser(src ReadTx, account string) bool {
 	conflicts := scan[Namesake](src, Range{Prefix: string(staffKey(account))})
 	return slices.ContainsFunc(conflicts, func(n *Namesake) bool { return n.Separated })
 }

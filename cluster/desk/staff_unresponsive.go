@@ -21,7 +21,7 @@ const DepartmentUnstaffed EventKind = "department-unstaffed"
 // minIgnoredGap is the time between two unclaimed chats that rules out one short absence.
 const minIgnoredGap = 5 * time.Minute
 
-func autoOffline(src Source) bool {
+func autoOffline(src ReadTx) bool {
 	return settingOf(src, AutoOfflineSetting) != ""
 }
 
@@ -176,13 +176,13 @@ func (s *state) recordActivity() {
 // NoteActivity reports a deliberate action that causes no other command, such as opening a page.
 type NoteActivity struct{}
 
-func (*NoteActivity) apply(s *state) (Reply, error) {
+func (*NoteActivity) apply(s *state) (Result, error) {
 	if _, err := s.ownAccount(); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	s.recordActivity()
-	return Reply{Seq: s.meta.Seq}, nil
+	return Result{Seq: s.meta.Seq}, nil
 }
 
 // AwaitsActivity reports whether a chat counts against the actor, or may soon. Otherwise NoteActivity

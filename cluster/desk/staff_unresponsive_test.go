@@ -30,11 +30,11 @@ func newIgnoredDesk(t *testing.T, frontEnd string) *ignoredDesk {
 func (p *ignoredDesk) ask() uint64 {
 	patron := desk.PatronActor(fmt.Sprint("p", len(p.patrons)))
 	open := &desk.OpenChat{ID: "1", Department: "reference", Question: "Hello?", Node: "n0"}
-	reply, err := do(p.t, p.s, desk.Request{Actor: patron, Command: open})
+	result, err := do(p.t, p.s, desk.Request{Actor: patron, Command: open})
 	must(p.t, err)
 
-	p.patrons[reply.Chat] = patron
-	return reply.Chat
+	p.patrons[result.Chat] = patron
+	return result.Chat
 }
 
 // miss has a patron ask, wait and leave.

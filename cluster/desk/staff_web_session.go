@@ -28,11 +28,11 @@ func webKey(hash string) key       { return key("").word(hash) }
 func (w *WebSession) table() Table { return "web-session" }
 func (w *WebSession) key() key     { return webKey(w.Hash) }
 
-func (w *WebSession) entries() []Entry {
-	return append(expiry(w.Expires), Entry{byAccount, string(key("").word(w.Account))})
+func (w *WebSession) entries() []IndexEntry {
+	return append(expiry(w.Expires), IndexEntry{byAccount, string(key("").word(w.Account))})
 }
 
-func webSessionsOf(src Source, account string) []*WebSession {
+func webSessionsOf(src ReadTx, account string) []*WebSession {
 	return scan[WebSession](src, Range{Index: byAccount, Prefix: string(staffKey(account))})
 }
 
@@ -43,17 +43,17 @@ type OpenWebSession struct {
 	Way           string `since:"5"` // sign-in method unless Provider is set: ByPassword, ByLink or ByDirectory
 }
 
-func (x *OpenWebSession) apply(s *state) (Reply, error) {
+func (x *OpenWebSession) apply(s *state) (Result, error) {
 	p := get[Staff](s, staffKey(x.Account))
 	switch {
 	case !p.enabled():
-		return Reply{}, refuse(NotAllowed)
+		return Result{}, refuse(NotAllowed)
 	case !x.Provider && x.Way != ByDirectory && campusOnly(s.tx):
-		return Reply{}, refuseField(NotAllowed, FieldCampusOnly)
+		return Result{}, refuseField(NotAllowed, FieldCampusOnly)
 	case !isHexHash(x.Hash):
-		return Reply{}, refuseField(Invalid, FieldHash)
+		return Result{}, refuseField(Invalid, FieldHash)
 	case get[WebSession](s, webKey(x.Hash)) != nil:
-		return Reply{}, refuseField(Exists, FieldHash)
+		return Result{}, refuseField(Exists, FieldHash)
 	}
 
 	put(s, &WebSession{
@@ -74,10 +74,10 @@ func (x *OpenWebSession) apply(s *state) (Reply, error) {
 }
 
 // endOldSessions ends the least recently used web sessions of an account that has too many.
-func (s *state) endOldSessions(account string) Reply {
+func (s *state) endOldSessions(account string) Result {
 	found := webSessionsOf(s.tx, account)
 	if len(found) <= maxWebSessions {
-		return Reply{}
+		return Result{}
 	}
 
 	slices.SortStableFunc(found, func(a, b *WebSession) int { return cmp.Compare(a.Expires, b.Expires) })
@@ -91,14 +91,14 @@ func (s *state) endOldSessions(account string) Reply {
 // passed, not with every page.
 type TouchWebSession struct{ Hash string }
 
-func (x *TouchWebSession) apply(s *state) (Reply, error) {
+func (x *TouchWebSession) apply(s *state) (Result, error) {
 	w := get[WebSession](s, webKey(x.Hash))
 	if w == nil || s.now >= w.Expires {
-		return Reply{}, refuseField(NotFound, "session")
+		return Result{}, refuseField(NotFound, "session")
 	}
 	w.Expires = min(s.now.Add(webSessionIdleTimeout), w.Opened.Add(webSessionMaxAge))
 	put(s, w)
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // CloseWebSession signs a user out. It does nothing if the session has ended.
@@ -111,33 +111,33 @@ type CloseWebSession struct {
 	Leaves  bool             `since:"5"` // take the actor's pages off duty immediately, even if Chats is empty
 }
 
-func (x *CloseWebSession) apply(s *state) (Reply, error) {
+func (x *CloseWebSession) apply(s *state) (Result, error) {
 	w := get[WebSession](s, webKey(x.Hash))
 	if w == nil {
-		return Reply{}, nil
+		return Result{}, nil
 	}
-	if err := s.authorize(OwnAccount, Object{Owner: w.Account}); err != nil {
-		return Reply{}, refuseField(NotFound, "session")
+	if err := s.authorize(OwnAccount, AccessObject{Owner: w.Account}); err != nil {
+		return Result{}, refuseField(NotFound, "session")
 	}
 
 	s.dropWebSession(w)
-	reply := s.webSessionsEnded(w.Account)
+	result := s.webSessionsEnded(w.Account)
 	if s.staffActor() != w.Account {
-		return reply, nil
+		return result, nil
 	}
 
 	more, err := s.handOverTickets(x.Tickets)
-	reply = reply.and(more)
+	result = result.and(more)
 	if err != nil || (len(x.Chats) == 0 && !x.Leaves) {
-		return reply, err
+		return result, err
 	}
 
 	more, err = s.handOver(x.Chats)
-	return reply.and(more), err
+	return result.and(more), err
 }
 
 // endWebSessions signs an account out of all browsers.
-func (s *state) endWebSessions(account string) Reply {
+func (s *state) endWebSessions(account string) Result {
 	found := webSessionsOf(s.tx, account)
 	for _, w := range found {
 		s.dropWebSession(w)
@@ -148,13 +148,13 @@ func (s *state) endWebSessions(account string) Reply {
 	}
 
 	if len(found) == 0 {
-		return Reply{}
+		return Result{}
 	}
 	return s.webSessionsEnded(account)
 }
 
 // webSessionsEnded makes the nodes check whether an account's open pages are still signed in.
-func (s *state) webSessionsEnded(account string) Reply {
+func (s *state) webSessionsEnded(account string) Result {
 	return s.emitTo(account, Event{Kind: WebSessionEnded, Staff: account})
 }
 
@@ -166,24 +166,24 @@ type webBrowser struct {
 	Expires Time
 }
 
-func (b *webBrowser) table() Table     { return "web-browser" }
-func (b *webBrowser) key() key         { return webKey(b.Hash) }
-func (b *webBrowser) entries() []Entry { return expiry(b.Expires) }
+func (b *webBrowser) table() Table          { return "web-browser" }
+func (b *webBrowser) key() key              { return webKey(b.Hash) }
+func (b *webBrowser) entries() []IndexEntry { return expiry(b.Expires) }
 
 // NameBrowser records the name of a web session's browser.
 type NameBrowser struct{ Hash, Name string }
 
-func (x *NameBrowser) apply(s *state) (Reply, error) {
+func (x *NameBrowser) apply(s *state) (Result, error) {
 	w := get[WebSession](s, webKey(x.Hash))
 	switch {
 	case w == nil:
-		return Reply{}, refuseField(NotFound, "session")
+		return Result{}, refuseField(NotFound, "session")
 	case !isPlainText(x.Name, 100):
-		return Reply{}, refuseField(Invalid, FieldName)
+		return Result{}, refuseField(Invalid, FieldName)
 	}
 
 	put(s, &webBrowser{Hash: w.Hash, Name: x.Name, Expires: w.Opened.Add(webSessionMaxAge)})
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // dropWebSession removes a web session with its browser name and push subscriptions.

@@ -27,7 +27,7 @@ type state struct {
 	events     []Event
 	undoLog    []func()
 
-	cardMasked bool   // see Reply.CardMasked
+	cardMasked bool   // see Result.CardMasked
 	silent     bool   // see silently
 	reclosing  uint64 // a ticket that webhooks already know as closed; see UnmergeTicket
 
@@ -66,19 +66,19 @@ const metaTable Table = "meta"
 func (m *meta) table() Table { return metaTable }
 func (m *meta) key() key     { return "desk" }
 
-func loadMeta(src Source) *meta {
+func loadMeta(src ReadTx) *meta {
 	return loadOr(src, &meta{Epoch: 1})
 }
 
 // CurrentCursor returns the seq of the last event and the desk's epoch.
-func CurrentCursor(src Source) Cursor {
+func CurrentCursor(src ReadTx) Cursor {
 	m := loadMeta(src)
 	return Cursor{Epoch: m.Epoch, Seq: m.Seq}
 }
 
 // LastStamp returns the time of the last command applied. A new leader must not stamp commands earlier,
 // except after a JumpTime.
-func LastStamp(src Source) Time {
+func LastStamp(src ReadTx) Time {
 	return loadMeta(src).Last
 }
 
@@ -132,7 +132,7 @@ func put(s *state, r record) {
 }
 
 // overwrite replaces a record's encoding and index rows, without put's hooks. It retains old.
-func (s *state) overwrite(t Table, k string, old, data []byte, before, after []Entry) {
+func (s *state) overwrite(t Table, k string, old, data []byte, before, after []IndexEntry) {
 	drop := withoutEntries(before, after)
 	fresh := withoutEntries(after, before)
 
@@ -224,7 +224,7 @@ func (s *state) undo() {
 // emit appends an event to the history and returns a reply with its sequence number. Commands
 // return the reply of their main effect, and discard those of side effects such as ringing the next
 // chat.
-func (s *state) emit(e Event) Reply {
+func (s *state) emit(e Event) Result {
 	s.meta.Seq++
 	e.Seq = s.meta.Seq
 	e.At = s.now
@@ -232,11 +232,11 @@ func (s *state) emit(e Event) Reply {
 	s.events = append(s.events, e)
 	s.notifyWebhooks(&e)
 	s.expectWake(&e)
-	return Reply{Seq: e.Seq}
+	return Result{Seq: e.Seq}
 }
 
 // emitTo emits an event to a member of staff.
-func (s *state) emitTo(account string, e Event) Reply {
+func (s *state) emitTo(account string, e Event) Result {
 	e.Audience = toStaff(account)
 	return s.emit(e)
 }
@@ -246,9 +246,9 @@ func toStaff(accounts ...string) Audience { return Audience{Staff: accounts} }
 
 // keyRecord stores a command's result under its idempotency key.
 type keyRecord struct {
-	Key     Key
+	Key     IdempotencyKey
 	Payload []byte // sha-256 of the command
-	Reply   Reply
+	Reply   Result
 	Refusal Error // Code "" = accepted
 	Expires Time  // 0 = removed with its chat
 }
@@ -258,51 +258,51 @@ const keyTable Table = "key"
 // keyTTL is how long idempotency keys are kept, except those of patrons.
 const keyTTL = 24 * time.Hour
 
-func keyOf(k Key) key                 { return key("").word(k.Kind).word(k.Principal).word(k.ID) }
-func (k *keyRecord) table() Table     { return keyTable }
-func (k *keyRecord) key() key         { return keyOf(k.Key) }
-func (k *keyRecord) entries() []Entry { return expiry(k.Expires) }
+func keyOf(k IdempotencyKey) key           { return key("").word(k.Kind).word(k.Principal).word(k.ID) }
+func (k *keyRecord) table() Table          { return keyTable }
+func (k *keyRecord) key() key              { return keyOf(k.Key) }
+func (k *keyRecord) entries() []IndexEntry { return expiry(k.Expires) }
 
-func expiry(t Time) []Entry {
+func expiry(t Time) []IndexEntry {
 	if t == 0 {
 		return nil
 	}
-	return []Entry{{byExpiry, string(key("").num(uint64(t)))}}
+	return []IndexEntry{{byExpiry, string(key("").num(uint64(t)))}}
 }
 
-// recordedReply returns the stored result if the command's idempotency key was used before.
-func (s *state) recordedReply() (Reply, error, bool) {
+// recordedResult returns the stored result if the command's idempotency key was used before.
+func (s *state) recordedResult() (Result, error, bool) {
 	k := s.env.Key
-	if k == (Key{}) {
-		return Reply{}, nil, false
+	if k == (IdempotencyKey{}) {
+		return Result{}, nil, false
 	}
 	if !validKey(k) {
-		return Reply{}, refuseField(Invalid, FieldKey), true
+		return Result{}, refuseField(Invalid, FieldKey), true
 	}
 
 	r := get[keyRecord](s, keyOf(k))
 	if r == nil {
-		return Reply{}, nil, false
+		return Result{}, nil, false
 	}
 	if string(r.Payload) != string(payloadHash(s.env)) {
-		return Reply{}, refuseField(Conflict, FieldKey), true
+		return Result{}, refuseField(Conflict, FieldKey), true
 	}
 
-	reply := r.Reply
-	reply.Again = true
+	result := r.Reply
+	result.Replayed = true
 	if r.Refusal.Code != "" {
-		return reply, &r.Refusal, true
+		return result, &r.Refusal, true
 	}
-	return reply, nil, true
+	return result, nil, true
 }
 
-// recordReply stores the command's result under its idempotency key.
-func (s *state) recordReply(reply Reply, err error) {
-	if s.env.Key == (Key{}) {
+// recordResult stores the command's result under its idempotency key.
+func (s *state) recordResult(result Result, err error) {
+	if s.env.Key == (IdempotencyKey{}) {
 		return
 	}
 
-	r := &keyRecord{Key: s.env.Key, Payload: payloadHash(s.env), Reply: reply}
+	r := &keyRecord{Key: s.env.Key, Payload: payloadHash(s.env), Reply: result}
 	if refusal, ok := err.(*Error); ok {
 		r.Refusal = *refusal
 	} else if err != nil {
@@ -326,7 +326,7 @@ const (
 	KeyAdmin   = "admin"   // principal: one invocation of the CLI
 )
 
-func validKey(k Key) bool {
+func validKey(k IdempotencyKey) bool {
 	return isPlainText(k.Kind, 16) && isPlainText(k.Principal, 128) && isPlainText(k.ID, 64)
 }
 

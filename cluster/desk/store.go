@@ -40,10 +40,10 @@ func StaffActor(account, session string) Actor {
 // NodeActor returns a node as an actor.
 func NodeActor(id string) Actor { return Actor{Kind: NodeKind, ID: id} }
 
-// Key makes a command idempotent: repeating the same key and command gives the same answer on any
+// IdempotencyKey makes a command idempotent: repeating the same key and command gives the same answer on any
 // node, even after a failover. The same key with another command is a Conflict (Field "key").
 // Commands with the zero Key aren't recorded.
-type Key struct {
+type IdempotencyKey struct {
 	Kind      string // "patron", "stanza", "web", "mail", "admin"
 	Principal string `departure:"history"` // token hash; stream-management id; web session; mailbox group; admin run
 	ID        string // the sender's own id, at most 64 bytes; for stanzas StanzaID(n)
@@ -52,7 +52,7 @@ type Key struct {
 // Request is a proposed change.
 type Request struct {
 	Actor   Actor
-	Key     Key
+	Key     IdempotencyKey
 	Command Command
 }
 
@@ -72,28 +72,28 @@ type Envelope struct {
 	Term  uint64 // the raft term of the log entry, filled in at Apply
 }
 
-// Reply is the result of an accepted command. It encodes to at most 1 KiB and never contains a
+// Result is the result of an accepted command. It encodes to at most 1 KiB and never contains a
 // secret.
-type Reply struct {
-	Seq    uint64 // seq of the event that the command caused, such as a line's; 0 if nothing changed
-	Chat   uint64 // the chat concerned
-	Line   uint64 // number of the line within its chat
-	At     Time   // when the command was first applied
-	Value  string `departure:"history"` // command-specific, e.g. a session's resource, or "masked" for a removed card number
-	Staff  string `departure:"history"` // the colleague concerned, such as the one a transfer was offered to
-	Again  bool   `desk:"-"`            // replayed for a repeated idempotency key; nothing was applied
-	Opened bool   // OpenChat only: a new chat was opened instead of continuing one
-	Ticket uint64 // the ticket concerned
-	Entry  uint64 // number of the entry within its ticket
-	Mail   uint64 // the outgoing mail concerned
+type Result struct {
+	Seq      uint64 // seq of the event that the command caused, such as a line's; 0 if nothing changed
+	Chat     uint64 // the chat concerned
+	Line     uint64 // number of the line within its chat
+	At       Time   // when the command was first applied
+	Value    string `departure:"history"`   // command-specific, e.g. a session's resource, or "masked" for a removed card number
+	Staff    string `departure:"history"`   // the colleague concerned, such as the one a transfer was offered to
+	Replayed bool   `desk:"-" json:"Again"` // replayed for a repeated idempotency key; nothing was applied
+	Opened   bool   // OpenChat only: a new chat was opened instead of continuing one
+	Ticket   uint64 // the ticket concerned
+	Entry    uint64 // number of the entry within its ticket
+	Mail     uint64 // the outgoing mail concerned
 
 	// CardMasked is set if a payment card number was removed from the command's text.
 	CardMasked bool `since:"7"`
 }
 
 // and merges two replies. Non-zero fields of later take precedence.
-func (r Reply) and(later Reply) Reply {
-	return Reply{
+func (r Result) and(later Result) Result {
+	return Result{
 		Seq:    cmp.Or(later.Seq, r.Seq),
 		Chat:   cmp.Or(later.Chat, r.Chat),
 		Line:   cmp.Or(later.Line, r.Line),
@@ -123,13 +123,13 @@ type Store interface {
 	// Do proposes a command and returns after a majority has committed it and the leader has
 	// applied it. A refusal is a *Error. With NoQuorum the outcome may be unknown: repeat the
 	// command with the same key, on any node.
-	Do(ctx context.Context, r Request) (Reply, error)
+	Do(ctx context.Context, r Request) (Result, error)
 	Viewer
-	// Follow yields the events of a topic after the cursor as they are applied on this node, until
+	// Subscribe yields the events of a topic after the cursor as they are applied on this node, until
 	// ctx ends (its error is the last element) or the cursor is TooOld. It reads from the store, so
 	// a slow subscriber blocks nothing. The first batch comes immediately, even if empty, so that
 	// the subscriber learns its cursor.
-	Follow(ctx context.Context, actor Actor, topic Topic, after Cursor) iter.Seq2[Batch, error]
+	Subscribe(ctx context.Context, actor Actor, topic Topic, after Cursor) iter.Seq2[Batch, error]
 	// WaitApplied returns when this node has applied the event with the given seq, or ctx has ended.
 	WaitApplied(ctx context.Context, seq uint64) error
 	// Sync waits until this node has applied every command that was acknowledged before the call.

@@ -200,11 +200,11 @@ func (d *Department) listedTagParts(parts []string) int {
 
 // departmentCache loads each department once. It returns nil for one that does not exist.
 type departmentCache struct {
-	src  Source
+	src  ReadTx
 	byID map[string]*Department
 }
 
-func newDepartmentCache(src Source) departmentCache {
+func newDepartmentCache(src ReadTx) departmentCache {
 	return departmentCache{src, map[string]*Department{}}
 }
 

@@ -13,7 +13,7 @@ import (
 
 // departmentCounter counts how often a department is loaded.
 type departmentCounter struct {
-	desk.Source
+	desk.ReadTx
 	loads int
 }
 
@@ -21,15 +21,15 @@ func (c *departmentCounter) Get(t desk.Table, key string) ([]byte, bool) {
 	if t == "department" {
 		c.loads++
 	}
-	return c.Source.Get(t, key)
+	return c.ReadTx.Get(t, key)
 }
 
 // countDepartmentLoads returns how often read loads a department for lena.
 func (s *testStore) countDepartmentLoads(read func(desk.Reader)) int {
 	s.t.Helper()
 	counter := &departmentCounter{}
-	err := s.Read(func(src desk.Source) error {
-		counter.Source = src
+	err := s.Read(func(src desk.ReadTx) error {
+		counter.ReadTx = src
 		return desk.View(counter, lena, func(r desk.Reader) error { read(r); return nil })
 	})
 	if err != nil {

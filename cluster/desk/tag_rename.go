@@ -28,7 +28,7 @@ type RenameTag struct {
 	InUse bool
 }
 
-func (x *RenameTag) apply(s *state) (Reply, error) {
+func (x *RenameTag) apply(s *state) (Result, error) {
 	return s.changeFields(x.Department, func(d *Department) error {
 		if err := x.check(d); err != nil {
 			return err
@@ -103,7 +103,7 @@ type SeparateTag struct {
 	Name       string
 }
 
-func (x *SeparateTag) apply(s *state) (Reply, error) {
+func (x *SeparateTag) apply(s *state) (Result, error) {
 	return s.changeFields(x.Department, func(d *Department) error {
 		i := d.formerTagIndex(x.Name)
 		if i < 0 {

@@ -27,7 +27,7 @@ type masker struct {
 }
 
 // maskLiveCards masks payment card numbers in a text that is about to be stored, unless an admin
-// has turned that off. It reports whether it masked any, and so does the command's Reply.CardMasked.
+// has turned that off. It reports whether it masked any, and so does the command's Result.CardMasked.
 func (s *state) maskLiveCards(text string) (string, bool) { return s.maskLiveField("", text) }
 
 // maskLiveField is like maskLiveCards for the value of a field with the given label.

@@ -63,7 +63,7 @@ func (s *state) exchangeNames(m *masker, t *Ticket) {
 }
 
 // mergedWith returns the other tickets of t's thread.
-func mergedWith(src Source, t *Ticket) (others []*Ticket) {
+func mergedWith(src ReadTx, t *Ticket) (others []*Ticket) {
 	root := mergeRoot(src, t.Number)
 	if root == nil {
 		return nil
@@ -113,7 +113,7 @@ func (m *masker) learnNames(name string, others []string) {
 	m.LearnNames(others...)
 }
 
-func (m *masker) learnChat(src Source, chat *Chat) {
+func (m *masker) learnChat(src ReadTx, chat *Chat) {
 	m.learnNames(chat.Name, chat.OtherNames)
 	d := load[Department](src, departmentKey(chat.Department))
 	m.learnFields(d, chat.Fields)
@@ -123,7 +123,7 @@ func (m *masker) learnChat(src Source, chat *Chat) {
 	}
 }
 
-func (m *masker) learnTicket(src Source, t *Ticket) {
+func (m *masker) learnTicket(src ReadTx, t *Ticket) {
 	m.learnNames(t.Name, t.OtherNames)
 	d := load[Department](src, departmentKey(t.Department))
 	m.learnFields(d, t.Fields)
@@ -154,7 +154,7 @@ func (m *masker) learnFields(d *Department, values []Field) {
 }
 
 // learnAnswers learns from the fields that are appended to a question.
-func (m *masker) learnAnswers(src Source, d *Department, answers AnswerSpan, text string) {
+func (m *masker) learnAnswers(src ReadTx, d *Department, answers AnswerSpan, text string) {
 	m.learnValues(answers.parse(src, d, text))
 }
 

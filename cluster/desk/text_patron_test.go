@@ -16,7 +16,7 @@ func assertWordsStored(t *testing.T, s *testStore, want bool, words ...string) {
 	t.Helper()
 	for _, word := range words {
 		var tables []desk.Table
-		must(t, s.Read(func(src desk.Source) error {
+		must(t, s.Read(func(src desk.ReadTx) error {
 			desk.RecordsContaining(src, word, func(table desk.Table) { tables = append(tables, table) })
 			return nil
 		}))

@@ -145,53 +145,53 @@ func (t *Ticket) table() Table { return ticketTable }
 func (t *Ticket) key() key     { return ticketKey(t.Number) }
 func ticketKey(n uint64) key   { return key("").num(n) }
 
-func (t *Ticket) entries() []Entry {
+func (t *Ticket) entries() []IndexEntry {
 	if t.Parent != 0 {
 		return t.textEntries() // a forward is on no list
 	}
 
-	var out []Entry
+	var out []IndexEntry
 	at := func(k key) string { return string(k) + t.sortKey() }
 	if t.Merged == 0 {
-		out = append(out, Entry{byTurn, at(key("").word(string(t.List())).word(t.Department))})
+		out = append(out, IndexEntry{byTurn, at(key("").word(string(t.List())).word(t.Department))})
 		out = append(out, openedEntry(t.Department, t.Opened, t.Number))
 	}
 	if t.Merged == 0 && t.Assignee != "" {
-		out = append(out, Entry{byAssignee, at(key("").word(t.Assignee).word(string(t.List())))})
+		out = append(out, IndexEntry{byAssignee, at(key("").word(t.Assignee).word(string(t.List())))})
 	}
 	if t.Merged == 0 && t.KeptFor != "" {
-		out = append(out, Entry{byAssignee, at(coveredKey(t.KeptFor))})
+		out = append(out, IndexEntry{byAssignee, at(coveredKey(t.KeptFor))})
 	}
 
 	if t.AsksIfAnswered() {
-		out = append(out, Entry{byTurn, at(key("").word(string(ListAnswerCheck)).word(t.Department))})
+		out = append(out, IndexEntry{byTurn, at(key("").word(string(ListAnswerCheck)).word(t.Department))})
 	}
 	if t.AsksIfAnswered() && t.Assignee != "" {
-		out = append(out, Entry{byAssignee, at(key("").word(t.Assignee).word(string(ListAnswerCheck)))})
+		out = append(out, IndexEntry{byAssignee, at(key("").word(t.Assignee).word(string(ListAnswerCheck)))})
 	}
 
 	if t.Merged == 0 && t.Unread > 0 && t.List() == t.State {
-		out = append(out, Entry{byUnread, string(t.unreadEntry())})
+		out = append(out, IndexEntry{byUnread, string(t.unreadEntry())})
 	}
 	if t.Chat != 0 {
-		out = append(out, Entry{byChat, string(key("").num(t.Chat))})
+		out = append(out, IndexEntry{byChat, string(key("").num(t.Chat))})
 	}
 	if t.Address() != "" {
-		out = append(out, Entry{byEmail, string(key("").word(lower(t.Address())).num(t.Number))})
+		out = append(out, IndexEntry{byEmail, string(key("").word(lower(t.Address())).num(t.Number))})
 	}
 	if t.State == TicketClosed && t.ClosedAt != 0 {
-		out = append(out, Entry{byEnd, string(key("").word(t.Department).num(uint64(t.ClosedAt)).num(t.Number))})
+		out = append(out, IndexEntry{byEnd, string(key("").word(t.Department).num(uint64(t.ClosedAt)).num(t.Number))})
 	}
 
 	return append(out, t.textEntries()...)
 }
 
 // textEntries returns the index entry by which the texts of a masked ticket expire.
-func (t *Ticket) textEntries() []Entry {
+func (t *Ticket) textEntries() []IndexEntry {
 	if !t.Masked() || t.Entries == 0 || t.Erased() {
 		return nil
 	}
-	return []Entry{{byTexts, string(key("").num(uint64(t.Updated)).num(t.Number))}}
+	return []IndexEntry{{byTexts, string(key("").num(uint64(t.Updated)).num(t.Number))}}
 }
 
 // Since returns when the ticket entered its current state: when it began to wait for staff, or when
@@ -293,17 +293,17 @@ func (t *Ticket) setState(to TicketState, now Time) {
 	}
 }
 
-// ticketObject returns the Object that Can needs for a ticket.
-func ticketObject(src Source, t *Ticket) Object {
+// ticketObject returns the AccessObject that Can needs for a ticket.
+func ticketObject(src ReadTx, t *Ticket) AccessObject {
 	o, _ := ticketObjectAndDepartment(src, t)
 	return o
 }
 
 // ticketObjectAndDepartment is like ticketObject, but also returns the department that it loaded: the
 // ticket's, or for a forward its host's. That is nil if it no longer exists.
-func ticketObjectAndDepartment(src Source, t *Ticket) (Object, *Department) {
+func ticketObjectAndDepartment(src ReadTx, t *Ticket) (AccessObject, *Department) {
 	t = hostOf(src, t)
-	o := Object{Owner: t.Assignee}
+	o := AccessObject{Owner: t.Assignee}
 	d := load[Department](src, departmentKey(t.Department))
 	if d != nil {
 		o.Departments = d.AnsweringDepartments()
@@ -321,7 +321,7 @@ func ticketObjectAndDepartment(src Source, t *Ticket) (Object, *Department) {
 }
 
 // mergeRoot loads a ticket, or the one at the end of its chain of merges, however long that is.
-func mergeRoot(src Source, number uint64) *Ticket {
+func mergeRoot(src ReadTx, number uint64) *Ticket {
 	return walkMerges(number, func(n uint64) *Ticket { return load[Ticket](src, ticketKey(n)) })
 }
 
@@ -374,7 +374,7 @@ func (s *state) shareTicket(t *Ticket) {
 }
 
 // ticket loads a ticket that the actor may change, following merges. One that they may not read is
-// NotFound, an erased one is Over, and a forward is a Conflict.
+// NotFound, an erased one is Ended, and a forward is a Conflict.
 func (s *state) ticket(number uint64) (*Ticket, error) {
 	t, err := s.conversation(number)
 	if err == nil && t.Parent != 0 {
@@ -390,7 +390,7 @@ func (s *state) conversation(number uint64) (*Ticket, error) {
 		return nil, refuseErased()
 	}
 	if err == nil && s.forwardExpired(t) {
-		return nil, refuseField(Over, FieldTicket)
+		return nil, refuseField(Ended, FieldTicket)
 	}
 	return t, err
 }
@@ -414,7 +414,7 @@ func (s *state) ticketOrErased(number uint64) (*Ticket, error) {
 }
 
 // emitTicket emits an event about a ticket to its assignee and to the departments that answer it.
-func (s *state) emitTicket(t *Ticket, e Event) Reply {
+func (s *state) emitTicket(t *Ticket, e Event) Result {
 	t.followHost(s.tx)
 	e.Ticket = t.Number
 	e.Department = t.Department
@@ -443,13 +443,13 @@ func (s *state) emitTicket(t *Ticket, e Event) Reply {
 		e.Audience = Audience{}
 	}
 
-	reply := s.emit(e)
-	reply.Ticket = t.Number
-	return reply
+	result := s.emit(e)
+	result.Ticket = t.Number
+	return result
 }
 
 // saveTicket stores a ticket and emits TicketChanged with the given Value and To.
-func (s *state) saveTicket(t *Ticket, what, to string) Reply {
+func (s *state) saveTicket(t *Ticket, what, to string) Result {
 	t.Updated = s.now
 	put(s, t)
 	return s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: what, To: to})
@@ -501,7 +501,7 @@ func (s *state) emitTicketOpened(t *Ticket, toPatron bool) {
 }
 
 // ticketOf returns the ticket that was made from a chat.
-func ticketOf(src Source, chat uint64) *Ticket {
+func ticketOf(src ReadTx, chat uint64) *Ticket {
 	return scanFirst[Ticket](src, Range{Index: byChat, Prefix: string(chatKey(chat))})
 }
 

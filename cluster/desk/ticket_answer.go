@@ -22,53 +22,53 @@ type ReplyTicket struct {
 	Holding   bool `since:"9"` // as ReplyOptions.Holding
 }
 
-func (x *ReplyTicket) apply(s *state) (Reply, error) {
+func (x *ReplyTicket) apply(s *state) (Result, error) {
 	undo := s.beginSend(x.Ticket, x.State, x.Cc)
-	reply, err := x.send(s, nil)
-	s.finishSend(undo, reply)
-	return reply, err
+	result, err := x.send(s, nil)
+	s.finishSend(undo, result)
+	return result, err
 }
 
 // send applies the command. A non-nil to overrides the selected recipients.
-func (x *ReplyTicket) send(s *state, to []string) (Reply, error) {
+func (x *ReplyTicket) send(s *state, to []string) (Result, error) {
 	if err := firstError(checkBody(x.Text, FieldText, false), checkShort(x.Resend, "resend", 64)); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	x = x.withState(s)
 	if !slices.Contains(ticketStates(), x.State) || x.State == TicketNew {
-		return Reply{}, refuseField(Invalid, FieldState)
+		return Result{}, refuseField(Invalid, FieldState)
 	}
 	if err := checkCc(x.Cc); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	t, err := s.ticketToAnswer(x.Ticket)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if err := checkReachable(s.tx, t, x.Text); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if err := t.checkNewAddresses(x.Cc...); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
-	if reply, ok := s.resentReply(x.Resend); ok {
-		return reply, nil
+	if result, ok := s.resentReply(x.Resend); ok {
+		return result, nil
 	}
 
 	if err := s.checkNoUnseenEntries(t, x.Seen, true); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	if err := checkDraftVersion(x.Draft, s.draft(t, s.staffActor()).Version); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	if to == nil {
 		to, err = x.recipients(s, t)
 		if err != nil {
-			return Reply{}, err
+			return Result{}, err
 		}
 	}
 
@@ -93,14 +93,14 @@ func (x *ReplyTicket) send(s *state, to []string) (Reply, error) {
 	answer.Formatted = x.Formatted
 	answer.Holding = x.Holding || containsHoldingReply(s.tx, t, me, x.Text)
 	answer.closes = x.State == TicketClosed && t.Parent == 0
-	reply, err := s.sendAnswer(t, answer, to)
+	result, err := s.sendAnswer(t, answer, to)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	s.dropSent(t, x.Draft, (*Draft).clearReply)
-	s.recordResend(x.Resend, reply)
-	return reply, nil
+	s.recordResend(x.Resend, result)
+	return result, nil
 }
 
 // withState returns the command with State defaulted to TicketPending.
@@ -128,10 +128,10 @@ func (x *ReplyTicket) withState(s *state) *ReplyTicket {
 // that needs follow-up again.
 type UndoReply struct{ Ticket, Entry uint64 }
 
-func (x *UndoReply) apply(s *state) (Reply, error) {
+func (x *UndoReply) apply(s *state) (Result, error) {
 	t, e, err := s.entry(x.Ticket, x.Entry)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	if e.IsCcCopy() { // the original may have been resent
@@ -141,11 +141,11 @@ func (x *UndoReply) apply(s *state) (Reply, error) {
 	m := s.mailOut(e.MailID)
 	cancelled := m != nil && m.WasCancelled()
 	if e.Purpose != MailAnswer || (e.Mail != OutWanted && e.Mail != OutQueued && !cancelled) {
-		return Reply{}, refuseField(Over, FieldEntry)
+		return Result{}, refuseField(Ended, FieldEntry)
 	}
 
 	if s.now >= e.HoldUntil || (m != nil && m.State != OutQueued && !cancelled) {
-		return Reply{}, &Error{Code: Over, Field: FieldEntry, At: e.HoldUntil}
+		return Result{}, &Error{Code: Ended, Field: FieldEntry, At: e.HoldUntil}
 	}
 
 	return s.undoSend(t, e), nil
@@ -188,47 +188,47 @@ type NoteTicket struct {
 	Draft  uint64 `since:"4"` // as ReplyTicket.Draft
 }
 
-func (x *NoteTicket) apply(s *state) (Reply, error) {
+func (x *NoteTicket) apply(s *state) (Result, error) {
 	if err := firstError(checkBody(x.Text, FieldText, false), checkShort(x.Resend, "resend", 64)); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	t, err := s.ticket(x.Ticket)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
-	if reply, ok := s.resentReply(x.Resend); ok {
-		return reply, nil
+	if result, ok := s.resentReply(x.Resend); ok {
+		return result, nil
 	}
 	if err := checkDraftVersion(x.Draft, s.draft(t, s.staffActor()).Version); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
-	reply := s.addEntry(t, TicketEntry{Kind: EntryNote, From: FromStaff, By: s.staffActor(), Text: x.Text})
+	result := s.addEntry(t, TicketEntry{Kind: EntryNote, From: FromStaff, By: s.staffActor(), Text: x.Text})
 	s.dropSent(t, x.Draft, (*Draft).clearNote)
-	s.recordResend(x.Resend, reply)
-	return reply, nil
+	s.recordResend(x.Resend, result)
+	return result, nil
 }
 
 // AdmitEntry accepts a held email: its sender becomes a participant, and the ticket waits for
 // staff.
 type AdmitEntry struct{ Ticket, Entry uint64 }
 
-func (x *AdmitEntry) apply(s *state) (Reply, error) {
+func (x *AdmitEntry) apply(s *state) (Result, error) {
 	t, e, err := s.entry(x.Ticket, x.Entry)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if e.Held == NotHeld {
-		return Reply{Ticket: t.Number, Entry: e.N}, nil
+		return Result{Ticket: t.Number, Entry: e.N}, nil
 	}
 	return s.admitHeldEntry(t, e)
 }
 
 // admitHeldEntry processes a held email as if it had never been held.
-func (s *state) admitHeldEntry(t *Ticket, e *TicketEntry) (Reply, error) {
+func (s *state) admitHeldEntry(t *Ticket, e *TicketEntry) (Result, error) {
 	if err := t.checkNewAddresses(e.Email); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	own := s.loadTicket(e.Ticket)
@@ -240,14 +240,14 @@ func (s *state) admitHeldEntry(t *Ticket, e *TicketEntry) (Reply, error) {
 	case e.JoinsUnticked():
 		own.addListed([]string{e.Email})
 		if !own.HasParticipant(e.Email) {
-			return Reply{}, refuseField(Busy, FieldCc)
+			return Result{}, refuseField(Busy, FieldCc)
 		}
 		if isGroup(e.Email, e.Others) && !isGroup(e.Email, own.Others) {
 			own.Others = append(slices.Clone(own.Others), OtherAddress{Kind: AddressGroup, Email: e.Email})
 		}
 	case own.tracksOmittedCc() && own.HasParticipant(e.Email): // accepting an email does not select its sender again
 	case !containsAddress(own.Recipients(), e.Email) && len(own.Cc) >= MaxCc:
-		return Reply{}, refuseField(Busy, FieldCc)
+		return Result{}, refuseField(Busy, FieldCc)
 	default:
 		own.addCc([]string{e.Email})
 		e.NewSender = s.has(featureNewSenderOmitsCc) && own.tracksOmittedCc()
@@ -265,10 +265,10 @@ func (s *state) admitHeldEntry(t *Ticket, e *TicketEntry) (Reply, error) {
 	put(s, e)
 	put(s, own)
 
-	reply := s.updateState(t).and(s.saveTicket(t, ValueAdmitted, ""))
+	result := s.updateState(t).and(s.saveTicket(t, ValueAdmitted, ""))
 	s.notifyAssignee(own, StaffReplied, e.N)
-	reply.Entry = e.N
-	return reply, nil
+	result.Entry = e.N
+	return result, nil
 }
 
 // ResendEntry resends an email that failed or may not have arrived, to its original recipients (see
@@ -278,42 +278,42 @@ type ResendEntry struct {
 	To            []string `since:"5"` // recipients shown to the actor, see checkRecipientsSeen; empty = no check
 }
 
-func (x *ResendEntry) apply(s *state) (Reply, error) {
+func (x *ResendEntry) apply(s *state) (Result, error) {
 	t, e, err := s.entry(x.Ticket, x.Entry)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	switch {
 	case !canResend(s.tx, e):
-		return Reply{}, refuseField(Conflict, FieldEntry)
+		return Result{}, refuseField(Conflict, FieldEntry)
 	case len(s.resendTo(t, e)) == 0:
-		return Reply{}, refuse(NeedsEmail)
+		return Result{}, refuse(NeedsEmail)
 	}
 
 	if t.BySMS() {
 		if err := checkSMS(s.tx, t, ""); err != nil {
-			return Reply{}, err
+			return Result{}, err
 		}
 	}
 	if err := s.checkForwardRecipients(t, s.resendTo(t, e)); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if err := checkRecipientsSeen(x.To, s.resendTo(t, e)); err != nil && len(x.To) > 0 {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	if t.Parent != 0 {
 		s.addReason(ReasonAwaitsTeam, e)
 	}
 
-	reply := s.sendAgain(t, e)
-	reply.Entry = e.N
-	return reply, nil
+	result := s.sendAgain(t, e)
+	result.Entry = e.N
+	return result, nil
 }
 
 // sendAgain requests a new email for an entry.
-func (s *state) sendAgain(t *Ticket, e *TicketEntry) Reply {
+func (s *state) sendAgain(t *Ticket, e *TicketEntry) Result {
 	e.Recipients = s.resendTo(t, e)
 	e.Mail = OutWanted
 	e.MailID = 0

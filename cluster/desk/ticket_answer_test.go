@@ -13,12 +13,12 @@ import (
 // The key of an answer holds the hash of the command with its state, whether it came with one or
 // not: released programs record it so, and refuse a repeat that comes without one.
 func TestAnAnswerIsRecordedWithItsState(t *testing.T) {
-	key := desk.Key{Kind: desk.KeyWeb, Principal: "w", ID: "1"}
+	key := desk.IdempotencyKey{Kind: desk.KeyWeb, Principal: "w", ID: "1"}
 	var digests [2][]byte
 	for i, state := range []desk.TicketState{"", desk.TicketPending} {
 		s := newTestStore(t)
 		n := s.ingest("p@patron.test", "reference")
-		answer := func(state desk.TicketState) (desk.Reply, error) {
+		answer := func(state desk.TicketState) (desk.Result, error) {
 			return s.Do(t.Context(), desk.Request{
 				Actor:   ana,
 				Key:     key,
@@ -31,7 +31,7 @@ func TestAnAnswerIsRecordedWithItsState(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		first.Again = true
+		first.Replayed = true
 		if again, err := answer(desk.TicketPending); err != nil || again != first {
 			t.Errorf("state %q, repeated with its state: %+v, %v; want %+v", state, again, err, first)
 		}

@@ -17,21 +17,21 @@ func (x *AssignTicket) restoredOwner(s *state, t *Ticket) (to, keptFor string) {
 }
 
 // undoAssignment is like assignByStaff, but replaces the ticket's out-of-office owner with keptFor.
-func (s *state) undoAssignment(t *Ticket, to, department, keptFor string) Reply {
+func (s *state) undoAssignment(t *Ticket, to, department, keptFor string) Result {
 	staysWithOwner := keptFor == "" && to == cmp.Or(t.KeptFor, t.Assignee) && department == t.Queue()
 	if staysWithOwner && t.PostponedUntil != 0 { // a snoozed ticket needs no cover
 		s.endCover(t)
-		return Reply{Ticket: t.Number}
+		return Result{Ticket: t.Number}
 	}
 
 	t.KeptFor = ""
-	reply := s.assignByStaff(t, to, department)
+	result := s.assignByStaff(t, to, department)
 	if keptFor == "" {
-		return reply
+		return result
 	}
 
 	t.KeptFor = keptFor
-	return reply.and(s.updateState(t))
+	return result.and(s.updateState(t))
 }
 
 // RestoresCover reports whether the desk's feature level includes AssignTicket.Undo.

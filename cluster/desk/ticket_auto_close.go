@@ -215,7 +215,7 @@ type UnclosedTickets struct {
 // UnclosedTickets lists the departments whose answered tickets never expire, because no admin has
 // chosen a closing policy since the upgrade. It is empty unless the actor may manage the desk.
 func (r Reader) UnclosedTickets() (out []UnclosedTickets) {
-	if !Can(*r.who, ManageDesk, Object{}) {
+	if !Can(*r.who, ManageDesk, AccessObject{}) {
 		return nil
 	}
 

@@ -18,7 +18,7 @@ func (s *testStore) expireAfterDays(days int) {
 	}
 }
 
-func (s *testStore) queueReply(ticket uint64) desk.Reply {
+func (s *testStore) queueReply(ticket uint64) desk.Result {
 	s.t.Helper()
 	return s.do(ana, &desk.ReplyTicket{Ticket: ticket, Text: "Online.", State: desk.TicketPending})
 }
@@ -30,7 +30,7 @@ func (s *testStore) deliverReplies() {
 	s.view(node, func(r desk.Reader) { wanted = r.MailsWanted(0) })
 	for _, e := range wanted {
 		if e.Purpose == desk.MailAnswer {
-			s.deliver(desk.Reply{Ticket: e.Ticket, Entry: e.N})
+			s.deliver(desk.Result{Ticket: e.Ticket, Entry: e.N})
 		}
 	}
 }
@@ -120,9 +120,9 @@ func TestAutoCloseSparesOpenWork(t *testing.T) {
 func TestAutoCloseCountsFromDelivery(t *testing.T) {
 	s := newStoreAtLevel(t, desk.Level)
 	n := s.receiveMail(miaAddress, desk.AuthPass, nil).Ticket
-	reply := s.queueReply(n)
+	result := s.queueReply(n)
 	s.expireAfterDays(200)
-	s.deliver(reply)
+	s.deliver(result)
 
 	s.expireAfterDays(13)
 	s.expectOn(desk.TicketPending, n)

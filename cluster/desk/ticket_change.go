@@ -22,52 +22,52 @@ type AssignTicket struct {
 	KeptFor string `since:"17"`
 }
 
-func (x *AssignTicket) apply(s *state) (Reply, error) {
+func (x *AssignTicket) apply(s *state) (Result, error) {
 	if err := checkBody(x.Why, FieldWhy, true); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	t, err := s.ticket(x.Ticket)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	to, keptFor := x.restoredOwner(s, t)
 	if err := s.checkAssigneeRole(to); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	if x.Department != "" && get[Department](s, departmentKey(x.Department)) == nil {
-		return Reply{}, refuseField(NotFound, FieldDepartment)
+		return Result{}, refuseField(NotFound, FieldDepartment)
 	}
 	if err := s.checkTransferTarget(t.Department, to, x.Department); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	if s.lockedOut(to, t) {
-		return Reply{}, refuseField(NotAllowed, FieldUrgentAssignee)
+		return Result{}, refuseField(NotAllowed, FieldUrgentAssignee)
 	}
 
 	if x.Move {
 		if err := s.moveTicket(t, x.Department); err != nil {
-			return Reply{}, err
+			return Result{}, err
 		}
 	}
 
-	var reply Reply
+	var result Result
 	if x.Why != "" {
-		reply = s.addEntry(t, TicketEntry{Kind: EntryNote, From: FromStaff, By: s.staffActor(), Text: x.Why})
+		result = s.addEntry(t, TicketEntry{Kind: EntryNote, From: FromStaff, By: s.staffActor(), Text: x.Why})
 	}
 	if x.Undo {
-		return reply.and(s.undoAssignment(t, to, x.Department, keptFor)), nil
+		return result.and(s.undoAssignment(t, to, x.Department, keptFor)), nil
 	}
-	return reply.and(s.assignByStaff(t, to, x.Department)), nil
+	return result.and(s.assignByStaff(t, to, x.Department)), nil
 }
 
 // moveTicket gives a ticket, and those merged into it, to another library. The caller must then
 // assign it there, which notifies both libraries.
 func (s *state) moveTicket(t *Ticket, to string) error {
-	isLead := s.authorize(RunDepartment, Object{Departments: []string{t.Department}}) == nil
+	isLead := s.authorize(ManageDepartment, AccessObject{Departments: []string{t.Department}}) == nil
 	switch {
 	case !isLead || (t.Chat != 0 && s.urgent(t.Chat) != nil):
 		return refuseField(NotAllowed, FieldMove)
@@ -89,12 +89,12 @@ func (s *state) moveTicket(t *Ticket, to string) error {
 }
 
 // assign assigns a ticket, and notifies both the previous and the new assignee and department.
-func (s *state) assign(t *Ticket, to, department string) Reply {
+func (s *state) assign(t *Ticket, to, department string) Result {
 	return s.reassign(t, to, department, 0)
 }
 
 // reassign is like assign, with a reason (TicketCovered or TicketReturned) for Event.N.
-func (s *state) reassign(t *Ticket, to, department string, reason uint64) Reply {
+func (s *state) reassign(t *Ticket, to, department string, reason uint64) Result {
 	e := Event{Kind: TicketAssigned, Staff: s.staffActor(), To: to, N: reason}
 	if t.Assignee != "" {
 		e.Audience.Staff = append(e.Audience.Staff, t.Assignee)
@@ -128,14 +128,14 @@ func (s *state) reassign(t *Ticket, to, department string, reason uint64) Reply 
 }
 
 // unassign unassigns an account's tickets, except those on the closed list.
-func (s *state) unassign(account string) (reply Reply) {
+func (s *state) unassign(account string) (result Result) {
 	for _, list := range []TicketState{TicketNew, TicketOpen, TicketPending, ListPostponed, ListSpam} {
 		assigned := Range{Index: byAssignee, Prefix: string(key("").word(account).word(string(list)))}
 		for _, t := range find[Ticket](s, assigned) {
-			reply = s.assign(t, "", "")
+			result = s.assign(t, "", "")
 		}
 	}
-	return reply
+	return result
 }
 
 // SetTicketState sets a ticket's state. TicketNew and TicketOpen keep it with staff even if no one
@@ -153,24 +153,24 @@ type SetTicketState struct {
 	ResumeCheck bool `since:"9"` // with TicketPending: this undoes the change that ended an AnswerCheck
 }
 
-func (x *SetTicketState) apply(s *state) (Reply, error) {
+func (x *SetTicketState) apply(s *state) (Result, error) {
 	if !slices.Contains(ticketStates(), x.State) {
-		return Reply{}, refuseField(Invalid, FieldState)
+		return Result{}, refuseField(Invalid, FieldState)
 	}
 
 	t, err := s.ticket(x.Ticket)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	if t.State == x.State {
-		return Reply{Ticket: t.Number}, nil
+		return Result{Ticket: t.Number}, nil
 	}
 	if err := s.checkSeen(t, x.Seen); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
-	var reply Reply
+	var result Result
 	if x.State == TicketNew || x.State == TicketOpen {
 		s.undoNoAnswer(t, 0)
 		s.setAnswered(t, x.State == TicketOpen)
@@ -179,11 +179,11 @@ func (x *SetTicketState) apply(s *state) (Reply, error) {
 		waits := s.hasWaits(t)
 		switch {
 		case s.hasHeldMail(t):
-			return Reply{}, refuseField(Conflict, FieldHeld)
+			return Result{}, refuseField(Conflict, FieldHeld)
 		case waits && !x.NoAnswer:
-			return Reply{}, refuseField(Conflict, FieldUnanswered)
+			return Result{}, refuseField(Conflict, FieldUnanswered)
 		case waits:
-			reply = s.addSystemEntry(t, noAnswer, "", 0)
+			result = s.addSystemEntry(t, noAnswer, "", 0)
 		}
 
 		t.markAnswered()
@@ -197,9 +197,9 @@ func (x *SetTicketState) apply(s *state) (Reply, error) {
 
 	s.endPostponement(t)
 	s.unmarkSpam(t)
-	reply = reply.and(s.updateState(t))
-	reply.Ticket = t.Number
-	return reply, nil
+	result = result.and(s.updateState(t))
+	result.Ticket = t.Number
+	return result, nil
 }
 
 // undoNoAnswer resumes the waits that "no answer needed" ended, if that was chosen after the event with
@@ -235,22 +235,22 @@ type TagTicket struct {
 	Untag  []string
 }
 
-func (x *TagTicket) apply(s *state) (Reply, error) {
+func (x *TagTicket) apply(s *state) (Result, error) {
 	t, err := s.ticket(x.Ticket)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	d := get[Department](s, departmentKey(t.Department))
 	for _, tag := range x.Untag {
 		if !d.carriesTag(t.Tags, tag) {
-			return Reply{}, refuseField(NotFound, FieldTag)
+			return Result{}, refuseField(NotFound, FieldTag)
 		}
 		t.Tags = d.withoutTag(t.Tags, tag)
 	}
 
 	if err := s.addTags(t, d, x.Tags); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	return s.saveTicket(t, ValueTags, ""), nil
 }
@@ -278,14 +278,14 @@ type SetTicketSubject struct {
 	Subject string
 }
 
-func (x *SetTicketSubject) apply(s *state) (Reply, error) {
+func (x *SetTicketSubject) apply(s *state) (Result, error) {
 	if !isPlainText(x.Subject, maxSubject) {
-		return Reply{}, refuseField(Invalid, FieldSubject)
+		return Result{}, refuseField(Invalid, FieldSubject)
 	}
 
 	t, err := s.ticket(x.Ticket)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	t.Subject = s.maskNewSubject(x.Subject)
@@ -316,18 +316,18 @@ type SetTicketRequester struct {
 	Resend []uint64 `since:"10"` // entry numbers of AddressProposal.Replies
 }
 
-func (x *SetTicketRequester) apply(s *state) (Reply, error) {
+func (x *SetTicketRequester) apply(s *state) (Result, error) {
 	if err := firstError(checkShort(x.Name, FieldName, 200), checkEmail(x.Email), checkCc(x.AddCc)); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	t, err := s.ticket(x.Ticket)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	if err := t.checkNewAddresses(append([]string{x.Email}, x.AddCc...)...); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	if x.Accept {
@@ -344,22 +344,22 @@ func (x *SetTicketRequester) apply(s *state) (Reply, error) {
 
 	dropped := func(a string) bool { return !sameAddress(a, t.Email) && !containsAddress(t.Cc, a) }
 	if slices.ContainsFunc(x.AddCc, dropped) {
-		return Reply{}, refuseField(Busy, FieldCc)
+		return Result{}, refuseField(Busy, FieldCc)
 	}
 
 	old := t.Email
-	reply := s.setRequester(t, cmp.Or(x.Name, t.Name), cmp.Or(x.Email, t.Email))
+	result := s.setRequester(t, cmp.Or(x.Name, t.Name), cmp.Or(x.Email, t.Email))
 	ccCancelled := s.cancelRemovedCc(t, formerCc)
-	reply = reply.and(s.cancelMailTo(t, old))
+	result = result.and(s.cancelMailTo(t, old))
 	if ccCancelled {
-		reply.Seq = s.meta.Seq
-		reply.Value = cmp.Or(reply.Value, ResultCcCancelled)
+		result.Seq = s.meta.Seq
+		result.Value = cmp.Or(result.Value, ResultCcCancelled)
 	}
-	return reply, nil
+	return result, nil
 }
 
 // setRequester changes the requester's name and address. A new address is unverified.
-func (s *state) setRequester(t *Ticket, name, email string) Reply {
+func (s *state) setRequester(t *Ticket, name, email string) Result {
 	if t.Email != "" && !sameAddress(t.Email, email) {
 		s.recordAudience(t)
 	}
@@ -385,10 +385,10 @@ type MarkTicketRead struct {
 	Draft  uint64   `since:"8"` // the Draft.Version whose files and choices were shown with them
 }
 
-func (x *MarkTicketRead) apply(s *state) (Reply, error) {
+func (x *MarkTicketRead) apply(s *state) (Result, error) {
 	t, err := s.ticketOrErased(x.Ticket)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	s.confirmDraft(t, x.Named, x.Draft)
@@ -396,19 +396,19 @@ func (x *MarkTicketRead) apply(s *state) (Reply, error) {
 }
 
 // markRead records how much of a ticket the actor has seen, and notifies their other sessions.
-func (s *state) markRead(t *Ticket, seen uint64) Reply {
+func (s *state) markRead(t *Ticket, seen uint64) Result {
 	me := s.staffActor()
 	if d := get[Draft](s, draftKey(me, t.Number)); d != nil && d.Seen < seen {
 		d.Seen = seen
 		put(s, d)
 	}
 	if me == "" || t.UnreadFor(me) == 0 {
-		return Reply{Ticket: t.Number}
+		return Result{Ticket: t.Number}
 	}
 
 	t.markRead(me)
 	put(s, t)
-	reply := s.emitTo(me, Event{
+	result := s.emitTo(me, Event{
 		Kind:       TicketChanged,
 		Ticket:     t.Number,
 		Department: t.Department,
@@ -416,8 +416,8 @@ func (s *state) markRead(t *Ticket, seen uint64) Reply {
 		Value:      ValueSeen,
 	})
 
-	reply.Ticket = t.Number
-	return reply
+	result.Ticket = t.Number
+	return result
 }
 
 // TicketHandover names a ticket's new assignee when its current one signs out.
@@ -427,7 +427,7 @@ type TicketHandover struct {
 }
 
 // handOverTickets reassigns the actor's tickets. It skips those that are no longer theirs.
-func (s *state) handOverTickets(tickets []TicketHandover) (reply Reply, err error) {
+func (s *state) handOverTickets(tickets []TicketHandover) (result Result, err error) {
 	for _, x := range tickets {
 		t := get[Ticket](s, ticketKey(x.Ticket))
 		if t == nil || t.Assignee != s.staffActor() {
@@ -436,9 +436,9 @@ func (s *state) handOverTickets(tickets []TicketHandover) (reply Reply, err erro
 
 		more, err := (&AssignTicket{Ticket: t.Number, To: x.To}).apply(s)
 		if err != nil {
-			return Reply{}, &Error{Code: NotFound, Field: FieldTicket, Staff: x.To, Chat: t.Number}
+			return Result{}, &Error{Code: NotFound, Field: FieldTicket, Staff: x.To, Chat: t.Number}
 		}
-		reply = reply.and(more)
+		result = result.and(more)
 	}
-	return reply, nil
+	return result, nil
 }

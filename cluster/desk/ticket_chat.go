@@ -24,7 +24,7 @@ func (m *entryLines) key() key                     { return entryLinesKey(m.Chat
 // linesInTicket are all entryLines of a chat.
 type linesInTicket []*entryLines
 
-func entryLinesOf(src Source, chat uint64) linesInTicket {
+func entryLinesOf(src ReadTx, chat uint64) linesInTicket {
 	return scan[entryLines](src, Range{Prefix: string(chatKey(chat))})
 }
 
@@ -34,7 +34,7 @@ func (all linesInTicket) has(l *Line) bool {
 
 // linesOfEntry returns the chat lines that a ticket entry refers to: the opening question or its
 // entryLines. It returns nil for an entry with its own text.
-func linesOfEntry(src Source, e *TicketEntry) []*Line {
+func linesOfEntry(src ReadTx, e *TicketEntry) []*Line {
 	if e.Kind != EntryPublic || e.Ref == 0 || e.Text != "" {
 		return nil
 	}
@@ -64,7 +64,7 @@ func (e *TicketEntry) IsQuestionOf(chat uint64) bool {
 }
 
 // withText fills in the Text of entries that refer to chat lines.
-func withText(src Source, entries []*TicketEntry) []*TicketEntry {
+func withText(src ReadTx, entries []*TicketEntry) []*TicketEntry {
 	for _, e := range entries {
 		if lines := linesOfEntry(src, e); len(lines) > 0 {
 			e.Text = textOf(lines)

@@ -39,7 +39,7 @@ func (t *Ticket) checkNewAddresses(addresses ...string) error {
 }
 
 // checkReachable returns the reason why a reply cannot be sent to the ticket's patron, or nil.
-func checkReachable(src Source, t *Ticket, text string) *Error {
+func checkReachable(src ReadTx, t *Ticket, text string) *Error {
 	switch {
 	case t.BySMS():
 		return checkSMS(src, t, text)
@@ -51,7 +51,7 @@ func checkReachable(src Source, t *Ticket, text string) *Error {
 
 // hasOtherRecipients reports whether a ticket without an address can still be answered, because it
 // has other participants or a merged ticket does.
-func hasOtherRecipients(src Source, t *Ticket) bool {
+func hasOtherRecipients(src ReadTx, t *Ticket) bool {
 	return slices.ContainsFunc(withMerged(src, t), func(part *Ticket) bool { return len(part.participants()) > 0 })
 }
 

@@ -13,7 +13,7 @@ import (
 
 // relatedTickets returns t, followed by the tickets that were ever merged with it or split from it,
 // directly or through others.
-func relatedTickets(src Source, t *Ticket) []*Ticket {
+func relatedTickets(src ReadTx, t *Ticket) []*Ticket {
 	all := []*Ticket{t}
 	for i := 0; i < len(all) && len(t.Links) > 0; i++ {
 		for _, e := range scan[TicketEntry](src, Range{Prefix: string(all[i].key())}) {
@@ -180,7 +180,7 @@ func (s *state) removeCopiesOf(message *TicketEntry, replacement string, pasted 
 }
 
 // forwardedTexts returns the sections that a forward may have copied from a message.
-func forwardedTexts(src Source, message *TicketEntry) (texts []string) {
+func forwardedTexts(src ReadTx, message *TicketEntry) (texts []string) {
 	for _, item := range entryItems(src, loadOr(src, &Ticket{Number: message.Ticket}), message) {
 		texts = append(texts, item.Text)
 	}
@@ -238,7 +238,7 @@ type EntryFile struct {
 // EntryFiles lists the attachments of an entry that are still stored.
 func (r Reader) EntryFiles(e *TicketEntry) []EntryFile { return entryFiles(r.src, e) }
 
-func entryFiles(src Source, e *TicketEntry) (files []EntryFile) {
+func entryFiles(src ReadTx, e *TicketEntry) (files []EntryFile) {
 	ref := EntryRef{e.Ticket, e.N}
 	for i, f := range e.Files {
 		if source := e.FileSource(i); source.Hash != "" {
@@ -260,7 +260,7 @@ func entryFiles(src Source, e *TicketEntry) (files []EntryFile) {
 
 // remainingCopies returns e and the other copies of the same reply that were not erased, oldest first.
 // It searches for them, because an erasure may have moved one or cleared the first one's Copies.
-func remainingCopies(src Source, e *TicketEntry) []*TicketEntry {
+func remainingCopies(src ReadTx, e *TicketEntry) []*TicketEntry {
 	all := []*TicketEntry{e}
 	first := e.firstCopy()
 	if first == (EntryRef{}) {

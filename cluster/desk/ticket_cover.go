@@ -42,17 +42,17 @@ type SetAbsence struct {
 	Account string `since:"15"` // "" = the actor
 }
 
-func (x *SetAbsence) apply(s *state) (Reply, error) {
+func (x *SetAbsence) apply(s *state) (Result, error) {
 	account := cmp.Or(x.Account, s.staffActor())
 	a := x.Absence
 	if !maySetAbsence(s.tx, subjectOf(s.tx, s.env.Actor), get[Staff](s, staffKey(account))) {
-		return Reply{}, refuse(NotAllowed)
+		return Result{}, refuse(NotAllowed)
 	}
 	if a.Until != 0 && (a.Until <= s.now || a.Until.Sub(s.now) > MaxAbsence) {
-		return Reply{}, refuseField(Invalid, FieldUntil)
+		return Result{}, refuseField(Invalid, FieldUntil)
 	}
 	if p := get[Staff](s, staffKey(a.Deputy)); a.Deputy != "" && (!p.worksAs(RoleOperator) || a.Deputy == account) {
-		return Reply{}, refuseField(NotFound, "deputy")
+		return Result{}, refuseField(NotFound, "deputy")
 	}
 
 	duty := loadDuty(s.tx, account)
@@ -75,7 +75,7 @@ func (x *SetAbsence) apply(s *state) (Reply, error) {
 	if a.Until != 0 {
 		s.coverWaiting(account)
 	}
-	return Reply{Seq: s.meta.Seq, Staff: account}, nil
+	return Result{Seq: s.meta.Seq, Staff: account}, nil
 }
 
 // coverWaiting covers an account's tickets that need a reply.
@@ -89,15 +89,15 @@ func (s *state) coverWaiting(account string) {
 
 // maySetAbsence reports whether who may set the absence of p, which may be nil. Besides p, admins
 // may, and so may the leads of p's departments who work for the same library.
-func maySetAbsence(src Source, who Subject, p *Staff) bool {
+func maySetAbsence(src ReadTx, who AccessSubject, p *Staff) bool {
 	switch {
 	case !p.worksAs(RoleOperator):
 		return false
 	case who.Kind == StaffKind && who.ID == p.Account:
 		return true
-	case Can(who, ManageStaff, Object{}):
+	case Can(who, ManageStaff, AccessObject{}):
 		return true
-	case !Can(who, RunDepartment, Object{Departments: p.Departments}):
+	case !Can(who, ManageDepartment, AccessObject{Departments: p.Departments}):
 		return false
 	}
 
@@ -108,7 +108,7 @@ func maySetAbsence(src Source, who Subject, p *Staff) bool {
 }
 
 // employers returns the IDs of the libraries that the departments belong to.
-func employers(src Source, departments []string) (ids []string) {
+func employers(src ReadTx, departments []string) (ids []string) {
 	for _, department := range departments {
 		if l := libraryOf(src, department); l != nil {
 			ids = append(ids, l.ID)
@@ -211,7 +211,7 @@ func (s *state) endCover(t *Ticket) {
 // assignByStaff applies a manual assignment. Claiming an unassigned ticket, or unassigning one, keeps its
 // out-of-office owner. If the new assignee has set an absence and the ticket needs a reply, it is
 // covered immediately.
-func (s *state) assignByStaff(t *Ticket, to, department string) Reply {
+func (s *state) assignByStaff(t *Ticket, to, department string) Result {
 	me := s.staffActor()
 	covers := to == "" || (to == me && t.Assignee == "")
 	changesDepartment := department != "" && department != t.Department
@@ -221,11 +221,11 @@ func (s *state) assignByStaff(t *Ticket, to, department string) Reply {
 
 	assignee := t.Assignee
 	queue := t.Queue()
-	reply := s.assign(t, to, department)
+	result := s.assign(t, to, department)
 	s.recordHandOver(t, assignee, queue)
 
 	if absence, _ := s.absenceOf(to); absence.Until > s.now && t.WaitingSince != 0 && to != me {
 		s.cover(t)
 	}
-	return reply
+	return result
 }

@@ -46,7 +46,7 @@ type Draft struct {
 func draftKey(account string, ticket uint64) key { return key("").word(account).num(ticket) }
 func (d *Draft) table() Table                    { return "draft" }
 func (d *Draft) key() key                        { return draftKey(d.Account, d.Ticket) }
-func (d *Draft) entries() []Entry                { return []Entry{{byChat, string(ticketKey(d.Ticket))}} }
+func (d *Draft) entries() []IndexEntry           { return []IndexEntry{{byChat, string(ticketKey(d.Ticket))}} }
 
 // Text returns the reply as it would be sent.
 func (d *Draft) Text() string { return strings.Join(d.Lines, "\n") }
@@ -107,7 +107,7 @@ func (d *Draft) boxesEmpty() bool {
 }
 
 // saveDraft stores a draft that its owner has edited, and updates the typing indicator.
-func (s *state) saveDraft(t *Ticket, d *Draft) Reply {
+func (s *state) saveDraft(t *Ticket, d *Draft) Result {
 	if !d.HasReply() && !d.HasNote() {
 		s.emitWriting(t, d, 0)
 	} else {
@@ -117,31 +117,31 @@ func (s *state) saveDraft(t *Ticket, d *Draft) Reply {
 }
 
 // storeDraft stores a changed draft, or removes an empty one, and notifies its owner's clients.
-func (s *state) storeDraft(t *Ticket, d *Draft) Reply {
+func (s *state) storeDraft(t *Ticket, d *Draft) Result {
 	if !d.HasReply() {
 		d.WrittenFor = nil
 	}
 
-	reply := s.emitDraftChanged(t, d)
+	result := s.emitDraftChanged(t, d)
 	if d.empty() {
 		remove(s, d)
 	} else {
 		d.At = s.now
 		d.Formatted = d.Formatted && len(d.Lines) > 0
 		d.Page = 0
-		d.Version = reply.Seq
+		d.Version = result.Seq
 		if d.boxesEmpty() {
 			d.Version = 0
 		}
 		put(s, d)
 	}
 
-	reply.Ticket = t.Number
-	reply.Line = uint64(len(d.Lines))
-	return reply
+	result.Ticket = t.Number
+	result.Line = uint64(len(d.Lines))
+	return result
 }
 
-func (s *state) emitDraftChanged(t *Ticket, d *Draft) Reply {
+func (s *state) emitDraftChanged(t *Ticket, d *Draft) Result {
 	return s.emitTo(d.Account, Event{
 		Kind:       DraftChanged,
 		Ticket:     t.Number,
@@ -173,7 +173,7 @@ func (s *state) emitWriting(t *Ticket, d *Draft, duration time.Duration) {
 	s.emitTicket(t, Event{Kind: WritingChanged, Staff: d.Account, N: uint64(duration / time.Second)})
 }
 
-// actorDraft loads a ticket and the acting staff member's draft in it. It fails with Over for a
+// actorDraft loads a ticket and the acting staff member's draft in it. It fails with Ended for a
 // masked ticket.
 func (s *state) actorDraft(ticket uint64) (*Ticket, *Draft, error) {
 	if s.env.Actor.Kind != StaffKind {
@@ -185,7 +185,7 @@ func (s *state) actorDraft(ticket uint64) (*Ticket, *Draft, error) {
 		return nil, nil, err
 	}
 	if t.Masked() { // a stale page could restore removed personal data
-		return nil, nil, refuseField(Over, FieldTicket)
+		return nil, nil, refuseField(Ended, FieldTicket)
 	}
 	return t, withAudience(s.tx, t, s.draft(t, s.env.Actor.ID)), nil
 }
@@ -199,22 +199,22 @@ type AddDraftLine struct {
 	ID     string `since:"5"` // XMPP message ID, for ChangeDraftLine
 }
 
-func (x *AddDraftLine) apply(s *state) (Reply, error) {
+func (x *AddDraftLine) apply(s *state) (Result, error) {
 	err := firstError(checkText(x.Text, FieldText), checkShort(x.Resend, "resend", 64), checkShort(x.ID, FieldID, 256))
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	t, d, err := s.actorDraft(x.Ticket)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
-	if reply, ok := s.resentReply(x.Resend); ok {
-		return reply, nil
+	if result, ok := s.resentReply(x.Resend); ok {
+		return result, nil
 	}
 	d.startReply()
 	if !d.add(x.Text) {
-		return Reply{}, refuseField(Busy, FieldDraft)
+		return Result{}, refuseField(Busy, FieldDraft)
 	}
 
 	if !d.Options.Chosen {
@@ -223,9 +223,9 @@ func (x *AddDraftLine) apply(s *state) (Reply, error) {
 	}
 	d.linkLastLine(x.ID)
 
-	reply := s.saveDraft(t, d)
-	s.recordResend(x.Resend, reply)
-	return reply, nil
+	result := s.saveDraft(t, d)
+	s.recordResend(x.Resend, result)
+	return result, nil
 }
 
 // ChangeDraftLine replaces the draft line that was added with ID, or removes it if Text is empty.
@@ -236,24 +236,24 @@ type ChangeDraftLine struct {
 	Text   string
 }
 
-func (x *ChangeDraftLine) apply(s *state) (Reply, error) {
+func (x *ChangeDraftLine) apply(s *state) (Result, error) {
 	if err := checkText(x.Text, FieldText); err != nil && x.Text != "" {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	t, d, err := s.actorDraft(x.Ticket)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	switch i := d.LineOf(x.ID); {
 	case i < 0:
-		return Reply{}, refuseField(NotFound, FieldLine)
+		return Result{}, refuseField(NotFound, FieldLine)
 	case x.Text == "":
 		d.Lines = slices.Delete(slices.Clone(d.Lines), i, i+1)
 		d.IDs = slices.Delete(slices.Clone(d.IDs), i, i+1)
 	case len(d.Text())-len(d.Lines[i])+len(x.Text) > MaxBody:
-		return Reply{}, refuseField(Busy, FieldDraft)
+		return Result{}, refuseField(Busy, FieldDraft)
 	default:
 		d.Lines = slices.Replace(slices.Clone(d.Lines), i, i+1, x.Text)
 	}
@@ -288,16 +288,16 @@ const (
 	maxDraftAlsoLen    = 2000
 )
 
-func (x *KeepDraft) apply(s *state) (Reply, error) {
+func (x *KeepDraft) apply(s *state) (Result, error) {
 	if err := firstError(checkBody(x.Text, FieldText, true), checkBody(x.Note, "note", true)); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	to := firstN(validEmails(x.To), maxDraftRecipients)
 	also := CutBytes(cleanLine(x.Also), maxDraftAlsoLen)
 	t, d, err := s.actorDraft(x.Ticket)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	options := s.cleanOptions(x.Options)
@@ -317,9 +317,9 @@ func (x *KeepDraft) apply(s *state) (Reply, error) {
 	sameHeader := SameAddresses(d.To, to) && d.Also == also && d.Formatted == x.Formatted
 	switch {
 	case d.Version != x.Version && !extendsStored:
-		return Reply{}, refuseField(Conflict, FieldDraft)
+		return Result{}, refuseField(Conflict, FieldDraft)
 	case sameContent && (sameHeader || (x.Text == "" && !options.Chosen)):
-		return Reply{Seq: d.Version, Ticket: t.Number}, nil
+		return Result{Seq: d.Version, Ticket: t.Number}, nil
 	}
 
 	keepsLines := x.Text != "" && x.Text == d.Text() && s.has(featureKeptDraftLines)
@@ -337,14 +337,14 @@ func (x *KeepDraft) apply(s *state) (Reply, error) {
 	d.NoteMissingFile = x.NoteMissingFile
 
 	d.Seen = cmp.Or(x.Seen, d.Seen)
-	reply := s.saveDraft(t, d)
+	result := s.saveDraft(t, d)
 	if d.boxesEmpty() {
-		reply.Seq = 0
+		result.Seq = 0
 	} else if x.Page != 0 {
 		d.Page = x.Page
 		put(s, d)
 	}
-	return reply, nil
+	return result, nil
 }
 
 // dropSent calls drop to clear the sent part of the actor's draft. It does nothing if the draft no
@@ -397,21 +397,21 @@ type SendDraft struct {
 	To     string      `since:"9"` // space-separated addresses; set if and only if Reader.NeedsRecipients
 }
 
-func (x *SendDraft) apply(s *state) (Reply, error) {
+func (x *SendDraft) apply(s *state) (Result, error) {
 	t, d, err := s.actorDraft(x.Ticket)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if len(d.Lines) == 0 {
-		return Reply{}, refuseField(NotFound, FieldDraft)
+		return Result{}, refuseField(NotFound, FieldDraft)
 	}
 	if err := s.checkSeen(t, d.Seen); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	chosen := strings.Fields(x.To)
 	if needsRecipients(t, d) != (len(chosen) > 0) {
-		return Reply{}, refuseField(Conflict, FieldRecipients)
+		return Result{}, refuseField(Conflict, FieldRecipients)
 	}
 	if len(chosen) > 0 {
 		d.To = chosen
@@ -421,12 +421,12 @@ func (x *SendDraft) apply(s *state) (Reply, error) {
 	emailed := t.Email != "" || (!t.BySMS() && hasOtherRecipients(s.tx, t))
 	if emailed {
 		if err := checkRecipientsSeen(d.To, d.recipients(s.withMerged(t))); err != nil {
-			return Reply{}, err
+			return Result{}, err
 		}
 	}
 
 	if d.NeedsReview(s.env.Actor.Session) {
-		return Reply{}, refuseField(Conflict, FieldRecipients)
+		return Result{}, refuseField(Conflict, FieldRecipients)
 	}
 
 	send := AnswerWithFiles{Files: d.Options.Files, Answer: ReplyTicket{
@@ -455,22 +455,22 @@ type DiscardDraft struct {
 	File   string `since:"9"` // remove only this file
 }
 
-func (x *DiscardDraft) apply(s *state) (Reply, error) {
+func (x *DiscardDraft) apply(s *state) (Result, error) {
 	t, d, err := s.actorDraft(x.Ticket)
 	if lost := get[Draft](s, draftKey(s.staffActor(), x.Ticket)); err != nil && lost != nil {
 		remove(s, lost)
-		return Reply{}, nil
+		return Result{}, nil
 	}
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if !d.HasReply() {
-		return Reply{}, refuseField(NotFound, FieldDraft)
+		return Result{}, refuseField(NotFound, FieldDraft)
 	}
 
 	switch {
 	case x.File != "" && !slices.Contains(d.Options.Files, x.File):
-		return Reply{}, refuseField(NotFound, FieldFile)
+		return Result{}, refuseField(NotFound, FieldFile)
 	case x.File != "":
 		d.Options.Files = withoutString(d.Options.Files, x.File)
 	case x.Last && (len(d.Lines) > 1 || (len(d.Lines) == 1 && len(d.Options.Files) > 0)):
@@ -491,10 +491,10 @@ type SetWriting struct {
 	On     bool
 }
 
-func (x *SetWriting) apply(s *state) (Reply, error) {
+func (x *SetWriting) apply(s *state) (Result, error) {
 	t, d, err := s.actorDraft(x.Ticket)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	duration := time.Duration(0)
@@ -504,7 +504,7 @@ func (x *SetWriting) apply(s *state) (Reply, error) {
 
 	s.emitWriting(t, d, duration)
 	putOrRemove(s, d, x.On || !d.empty())
-	return Reply{Ticket: t.Number}, nil
+	return Result{Ticket: t.Number}, nil
 }
 
 // Writer is a staff member who is typing in a ticket.

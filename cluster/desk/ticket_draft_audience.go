@@ -13,7 +13,7 @@ import (
 
 // withAudience returns a stored draft of t as it applies now, without changing the record. Checking on
 // every use covers all the ways in which a ticket's patrons or default recipients can change.
-func withAudience(src Source, t *Ticket, stored *Draft) *Draft {
+func withAudience(src ReadTx, t *Ticket, stored *Draft) *Draft {
 	if !stored.HasReply() || t.BySMS() {
 		return stored
 	}

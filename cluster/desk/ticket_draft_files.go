@@ -47,7 +47,7 @@ func (s *state) expireFile(f *File) {
 	}
 }
 
-func inDraft(src Source, f *File) bool {
+func inDraft(src ReadTx, f *File) bool {
 	drafts := scan[Draft](src, Range{Prefix: string(staffKey(f.Owner))})
 	return slices.ContainsFunc(drafts, func(d *Draft) bool { return slices.Contains(d.files(), f.ID) }) ||
 		slices.Contains(loadOr(src, &NewTicketDraft{Account: f.Owner}).Files, f.ID)

@@ -27,9 +27,9 @@ func (s *state) newTicketDraft() *NewTicketDraft {
 	return loadOr(s.tx, &NewTicketDraft{Account: s.staffActor()})
 }
 
-func (d *NewTicketDraft) table() Table     { return "new-ticket-draft" }
-func (d *NewTicketDraft) key() key         { return staffKey(d.Account) }
-func (d *NewTicketDraft) entries() []Entry { return expiry(d.Expires) }
+func (d *NewTicketDraft) table() Table          { return "new-ticket-draft" }
+func (d *NewTicketDraft) key() key              { return staffKey(d.Account) }
+func (d *NewTicketDraft) entries() []IndexEntry { return expiry(d.Expires) }
 
 // KeepNewTicketDraft replaces the actor's NewTicketDraft. Without fields and files it discards it.
 // The reply's Line is the new version.
@@ -42,29 +42,29 @@ type KeepNewTicketDraft struct {
 	Page    uint64 `since:"9"` // as in KeepDraft
 }
 
-func (x *KeepNewTicketDraft) apply(s *state) (Reply, error) {
+func (x *KeepNewTicketDraft) apply(s *state) (Result, error) {
 	me := s.staffActor()
-	if me == "" || s.authorize(OpenTickets, Object{}) != nil {
-		return Reply{}, refuse(NotAllowed)
+	if me == "" || s.authorize(OpenTickets, AccessObject{}) != nil {
+		return Result{}, refuse(NotAllowed)
 	}
 	if len(x.Fields) > maxNewTicketFields {
-		return Reply{}, refuseField(Busy, FieldDraft)
+		return Result{}, refuseField(Busy, FieldDraft)
 	}
 	for _, f := range x.Fields {
 		if err := firstError(checkShort(f.Name, FieldName, 64), checkBody(f.Value, FieldText, true)); err != nil {
-			return Reply{}, err
+			return Result{}, err
 		}
 	}
 
 	stored := s.newTicketDraft()
 	if x.Page != 0 && x.Page != stored.Page && x.Version != stored.Version() {
-		return Reply{}, refuseField(Conflict, FieldDraft)
+		return Result{}, refuseField(Conflict, FieldDraft)
 	}
 
 	d := &NewTicketDraft{Account: me, Fields: x.Fields, Files: s.ownUploads(x.Files), Page: x.Page}
 	d.Expires = max(s.now.Add(newTicketDraftTTL), stored.Expires+1) // it doubles as the version
 	putOrRemove(s, d, len(d.Fields) > 0 || len(d.Files) > 0)
-	return Reply{Line: d.Version()}, nil
+	return Result{Line: d.Version()}, nil
 }
 
 // NewTicketDraft returns the actor's unfinished Create ticket form, or nil.

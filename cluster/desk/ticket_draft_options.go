@@ -161,10 +161,10 @@ type AddToDraft struct {
 	Formatted bool `since:"9"` // Text has markup, so the draft becomes formatted
 }
 
-func (x *AddToDraft) apply(s *state) (Reply, error) {
+func (x *AddToDraft) apply(s *state) (Result, error) {
 	t, d, err := s.actorDraft(x.Ticket)
 	if err := firstError(err, checkBody(x.Text, FieldText, len(x.Files) > 0), checkShort(x.ID, FieldID, 256)); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	if !d.HasReply() {
@@ -180,7 +180,7 @@ func (x *AddToDraft) apply(s *state) (Reply, error) {
 	}
 	if strings.TrimSpace(text) != "" {
 		if !d.add(text) {
-			return Reply{}, refuseField(Busy, FieldDraft)
+			return Result{}, refuseField(Busy, FieldDraft)
 		}
 		d.linkLastLine(x.ID)
 		d.Formatted = d.Formatted || x.Formatted
@@ -188,7 +188,7 @@ func (x *AddToDraft) apply(s *state) (Reply, error) {
 
 	d.Options.Files = joinFiles(s.ownUploads(d.Options.Files), x.Files)
 	if _, err := s.filesToAttach(t, d.Options.Files); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if x.ID != "" {
 		d.linkUploads(x.ID, x.Files)

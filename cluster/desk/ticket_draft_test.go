@@ -25,7 +25,7 @@ func TestUnseenEntriesBlockReply(t *testing.T) {
 	bea := "bea@patron.test"
 	for name, tc := range map[string]struct {
 		news func(s *testStore, n uint64)
-		want desk.Code
+		want desk.ErrorCode
 	}{
 		"nothing": {func(*testStore, uint64) {}, ""},
 		"the patron writes": {func(s *testStore, n uint64) {
@@ -119,8 +119,8 @@ func TestUnseenEntriesBlockReplyByEmail(t *testing.T) {
 			news(s, n)
 			x := s.answerTo(n)
 			x.Answers = first
-			if reply := s.do(node, x); reply.Value != "note" || s.last(n).What != string(desk.NotSentNewer) {
-				t.Errorf("became %q: %+v", reply.Value, s.last(n))
+			if result := s.do(node, x); result.Value != "note" || s.last(n).What != string(desk.NotSentNewer) {
+				t.Errorf("became %q: %+v", result.Value, s.last(n))
 			}
 
 			draft := func() (d *desk.Draft) {
@@ -135,8 +135,8 @@ func TestUnseenEntriesBlockReplyByEmail(t *testing.T) {
 			s.notices()
 			x = s.answerTo(n)
 			x.Answers = []string{fmt.Sprintf("<%d@library.example>", s.Now())}
-			if reply := s.do(node, x); reply.Value != "answer" {
-				t.Errorf("the second became %q", reply.Value)
+			if result := s.do(node, x); result.Value != "answer" {
+				t.Errorf("the second became %q", result.Value)
 			}
 			if d := draft(); d != nil {
 				t.Errorf("left of the first: %+v", d)
@@ -284,5 +284,5 @@ func TestWebDraftIsSaved(t *testing.T) {
 	if d := draft(); d != nil {
 		t.Errorf("when the patron's name is gone: %+v", d)
 	}
-	s.assertRefused(ana, &desk.KeepDraft{Ticket: into, Text: "Dear Bea"}, desk.Over) // on a page that is still open
+	s.assertRefused(ana, &desk.KeepDraft{Ticket: into, Text: "Dear Bea"}, desk.Ended) // on a page that is still open
 }

@@ -19,7 +19,7 @@ func (d *Draft) CurrentUploads() []DraftUpload {
 	return slices.DeleteFunc(slices.Clone(d.Uploads), func(u DraftUpload) bool { return !slices.Contains(d.Options.Files, u.File) })
 }
 
-// linkUploads records that the message with an ID has added files.
+// linkUploads records that the message with a DeskID has added files.
 func (d *Draft) linkUploads(id string, files []string) {
 	for _, file := range files {
 		others := slices.DeleteFunc(d.CurrentUploads(), func(u DraftUpload) bool { return u.File == file })
@@ -27,7 +27,7 @@ func (d *Draft) linkUploads(id string, files []string) {
 	}
 }
 
-// linkLastLine records that the message with an ID has added the last line.
+// linkLastLine records that the message with a DeskID has added the last line.
 func (d *Draft) linkLastLine(id string) {
 	if id != "" {
 		d.IDs = slices.Concat(d.IDs, make([]string, len(d.Lines)-1-len(d.IDs)), []string{id})
@@ -40,17 +40,17 @@ type SetDraftOmitted struct {
 	Count  uint64
 }
 
-func (x *SetDraftOmitted) apply(s *state) (Reply, error) {
+func (x *SetDraftOmitted) apply(s *state) (Result, error) {
 	t, d, err := s.actorDraft(x.Ticket)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	d.Omitted = x.Count
 	d.At = s.now
 	putOrRemove(s, d, !d.empty())
 
-	reply := s.emitDraftChanged(t, d)
-	reply.Ticket = t.Number
-	return reply, nil
+	result := s.emitDraftChanged(t, d)
+	result.Ticket = t.Number
+	return result, nil
 }

@@ -180,14 +180,14 @@ func (e *TicketEntry) table() Table { return entryTable }
 func (e *TicketEntry) key() key     { return entryKey(e.Ticket, e.N) }
 func entryKey(ticket, n uint64) key { return key("").num(ticket).num(n) }
 
-func (e *TicketEntry) entries() []Entry {
-	var out []Entry
+func (e *TicketEntry) entries() []IndexEntry {
+	var out []IndexEntry
 	if e.Mail == OutWanted {
-		out = append(out, Entry{byTime, string(key("").num(uint64(e.At)))})
+		out = append(out, IndexEntry{byTime, string(key("").num(uint64(e.At)))})
 	}
 
 	if e.MayRepeat && e.Mail != OutUndone {
-		out = append(out, Entry{byFlagged, string(e.key())})
+		out = append(out, IndexEntry{byFlagged, string(e.key())})
 	}
 
 	for _, h := range e.blobHashes() {
@@ -195,7 +195,7 @@ func (e *TicketEntry) entries() []Entry {
 	}
 
 	for _, id := range e.References {
-		out = append(out, Entry{byReference, string(key("").word(id))})
+		out = append(out, IndexEntry{byReference, string(key("").word(id))})
 	}
 	return out
 }
@@ -218,7 +218,7 @@ func (e *TicketEntry) blobHashes() []string {
 // addEntry appends an entry to a ticket, emits EntryAdded and stores both. An entry moved from
 // another ticket keeps its time. Card numbers are masked in the text, but remain in the raw email's
 // blob.
-func (s *state) addEntry(t *Ticket, e TicketEntry) Reply {
+func (s *state) addEntry(t *Ticket, e TicketEntry) Result {
 	if e.isMessage() && !e.Auto {
 		s.endQuiet(t, false)
 	}
@@ -237,9 +237,9 @@ func (s *state) addEntry(t *Ticket, e TicketEntry) Reply {
 		event.N = 1
 	}
 
-	reply := s.emitTicket(t, event)
-	e.Seq = reply.Seq
-	reply.Entry = e.N
+	result := s.emitTicket(t, event)
+	e.Seq = result.Seq
+	result.Entry = e.N
 	if !e.Unseen {
 		s.updateWaits(t, &e)
 	}
@@ -250,15 +250,15 @@ func (s *state) addEntry(t *Ticket, e TicketEntry) Reply {
 	s.summarizeEntry(t, &e)
 	put(s, t)
 	s.holdMail(&e)
-	reply.Seq = cmp.Or(s.updateState(t).Seq, reply.Seq)
+	result.Seq = cmp.Or(s.updateState(t).Seq, result.Seq)
 	if outgoing {
-		reply = reply.and(s.emitMailState(t, &e))
+		result = result.and(s.emitMailState(t, &e))
 	}
-	return reply
+	return result
 }
 
 // addSystemEntry appends a system entry.
-func (s *state) addSystemEntry(t *Ticket, what, text string, ref uint64) Reply {
+func (s *state) addSystemEntry(t *Ticket, what, text string, ref uint64) Result {
 	return s.addEntry(t, TicketEntry{
 		Kind: EntrySystem,
 		From: FromSystem,
@@ -270,7 +270,7 @@ func (s *state) addSystemEntry(t *Ticket, what, text string, ref uint64) Reply {
 }
 
 // emitMailState emits MailStateChanged for an entry.
-func (s *state) emitMailState(t *Ticket, e *TicketEntry) Reply {
+func (s *state) emitMailState(t *Ticket, e *TicketEntry) Result {
 	of := *t
 	of.Number = e.Ticket // the entry of a merged ticket keeps its number
 	return s.emitTicket(&of, Event{

@@ -19,9 +19,9 @@ type attachments struct {
 func (a *attachments) table() Table { return "attachment" }
 func (a *attachments) key() key     { return entryKey(a.Ticket, a.Entry) }
 
-func (a *attachments) entries() (out []Entry) {
+func (a *attachments) entries() (out []IndexEntry) {
 	for _, id := range unique(slices.Clone(a.Files)) {
-		out = append(out, Entry{byFile, string(fileKey(id))})
+		out = append(out, IndexEntry{byFile, string(fileKey(id))})
 	}
 	return out
 }
@@ -33,15 +33,15 @@ type AnswerWithFiles struct {
 	Files  []string // ids
 }
 
-func (x *AnswerWithFiles) apply(s *state) (Reply, error) {
+func (x *AnswerWithFiles) apply(s *state) (Result, error) {
 	t, err := s.conversation(x.Answer.Ticket)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	files, err := s.filesToAttach(t, x.Files)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	// A reply with a new upload is no duplicate, and must not add its files to an earlier one.
@@ -51,17 +51,17 @@ func (x *AnswerWithFiles) apply(s *state) (Reply, error) {
 		answer.Resend = ""
 	}
 
-	reply, err := answer.apply(s)
+	result, err := answer.apply(s)
 	if err != nil || len(files) == 0 {
-		return reply, err
+		return result, err
 	}
 
-	s.attachUploads(reply, files)
-	return reply, nil
+	s.attachUploads(result, files)
+	return result, nil
 }
 
 // attachUploads attaches uploads to the entry that a command has added, and stops them from expiring.
-func (s *state) attachUploads(added Reply, files []*File) {
+func (s *state) attachUploads(added Result, files []*File) {
 	for _, f := range files {
 		f.Expires = 0
 		put(s, f)

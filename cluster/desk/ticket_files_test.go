@@ -48,11 +48,11 @@ func TestReplyAttachments(t *testing.T) {
 			State:  desk.TicketPending,
 		}, Files: files}
 	}
-	reply := s.do(ana, answer(n, plan, form, plan))
-	if got := s.attached(n, reply.Entry); len(got) != 2 || got[0] != "plan.pdf" || got[1] != "form.pdf" {
+	result := s.do(ana, answer(n, plan, form, plan))
+	if got := s.attached(n, result.Entry); len(got) != 2 || got[0] != "plan.pdf" || got[1] != "form.pdf" {
 		t.Fatalf("attached: %v", got)
 	}
-	s.do(ana, &desk.UndoReply{Ticket: n, Entry: reply.Entry})
+	s.do(ana, &desk.UndoReply{Ticket: n, Entry: result.Entry})
 	again := s.do(ana, answer(n, form))
 	if got := s.attached(n, again.Entry); len(got) != 1 {
 		t.Errorf("attached again: %v", got)

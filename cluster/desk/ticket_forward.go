@@ -82,24 +82,24 @@ func (x *ForwardTicket) check() error {
 	)
 }
 
-func (x *ForwardTicket) apply(s *state) (Reply, error) {
+func (x *ForwardTicket) apply(s *state) (Result, error) {
 	host, err := s.ticket(x.Ticket)
 	if err := firstError(err, x.check()); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if host.Masked() {
-		return Reply{}, refuseField(Over, FieldTicket)
+		return Result{}, refuseField(Ended, FieldTicket)
 	}
-	if reply, ok := s.resentReply(x.Resend); ok {
-		return reply, nil
+	if result, ok := s.resentReply(x.Resend); ok {
+		return result, nil
 	}
 	if err := checkDraftVersion(x.Draft, s.draft(host, s.staffActor()).Forward.Version); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	items, err := selectForwardItems(s.tx, host, x.Include)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	undo := s.beginSend(host.Number, "", nil)
@@ -110,15 +110,15 @@ func (x *ForwardTicket) apply(s *state) (Reply, error) {
 
 	forward, err := x.create(s, host, items)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
-	reply, err := x.write(s, forward)
+	result, err := x.write(s, forward)
 	if err == nil {
-		s.finishSend(undo, reply)
-		s.recordResend(x.Resend, reply)
+		s.finishSend(undo, result)
+		s.recordResend(x.Resend, result)
 	}
-	return reply, err
+	return result, err
 }
 
 // create stores the forward and its copy of the items. Every ticket that an item came from lists the
@@ -162,7 +162,7 @@ func (x *ForwardTicket) create(s *state, host *Ticket, items []ForwardItem) (*Ti
 }
 
 // write sends the actor's text, or saves it as their draft.
-func (x *ForwardTicket) write(s *state, forward *Ticket) (Reply, error) {
+func (x *ForwardTicket) write(s *state, forward *Ticket) (Result, error) {
 	switch {
 	case !x.AsDraft:
 		answer := ReplyTicket{Ticket: forward.Number, Text: x.Text, State: TicketPending, Formatted: x.Formatted}
@@ -170,7 +170,7 @@ func (x *ForwardTicket) write(s *state, forward *Ticket) (Reply, error) {
 	case x.Text != "":
 		return (&AddDraftLine{Ticket: forward.Number, Text: x.Text}).apply(s)
 	}
-	return Reply{Seq: s.meta.Seq, Ticket: forward.Number}, nil
+	return Result{Seq: s.meta.Seq, Ticket: forward.Number}, nil
 }
 
 // ForwardAbandoned is the What of the entry with which a forward records AbandonForward.
@@ -182,16 +182,16 @@ type AbandonForward struct {
 	Ticket uint64 // the forward
 }
 
-func (x *AbandonForward) apply(s *state) (Reply, error) {
+func (x *AbandonForward) apply(s *state) (Result, error) {
 	forward, err := s.conversation(x.Ticket)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if forward.Parent == 0 {
-		return Reply{}, refuseField(NotFound, FieldTicket)
+		return Result{}, refuseField(NotFound, FieldTicket)
 	}
 	if !forward.isOpenFor(ReasonAwaitsTeam) && unansweredMessage(s.tx, forward) == nil {
-		return Reply{Ticket: forward.Number}, nil
+		return Result{Ticket: forward.Number}, nil
 	}
 
 	s.endReasons(forward.Number, func(r OpenReason) bool {
@@ -218,7 +218,7 @@ func (r Reader) Forwards(t *Ticket) (out []*Ticket) {
 }
 
 // forwardsOf loads the children of some tickets.
-func forwardsOf(src Source, parents ...*Ticket) (out []*Ticket) {
+func forwardsOf(src ReadTx, parents ...*Ticket) (out []*Ticket) {
 	for _, parent := range parents {
 		for _, number := range parent.Forwards {
 			if forward := load[Ticket](src, ticketKey(number)); forward != nil && forward.Parent == parent.Number {

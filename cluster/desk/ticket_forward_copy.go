@@ -57,7 +57,7 @@ type ForwardItem struct {
 // and its newest messages in order, each followed by its files.
 func (r Reader) ForwardItems(t *Ticket) []ForwardItem { return forwardItems(r.src, t) }
 
-func forwardItems(src Source, host *Ticket) (items []ForwardItem) {
+func forwardItems(src ReadTx, host *Ticket) (items []ForwardItem) {
 	for _, t := range withMerged(src, host) {
 		if t.Masked() {
 			continue
@@ -83,7 +83,7 @@ func forwardItems(src Source, host *Ticket) (items []ForwardItem) {
 }
 
 // forwardableEntries returns a ticket's newest entries, newest first, and its question however old.
-func forwardableEntries(src Source, t *Ticket) []*TicketEntry {
+func forwardableEntries(src ReadTx, t *Ticket) []*TicketEntry {
 	entries := newestEntries(src, t)
 	if question := load[TicketEntry](src, entryKey(t.Number, 1)); question != nil && entries[len(entries)-1].N > 1 {
 		entries = append(entries, question)
@@ -92,7 +92,7 @@ func forwardableEntries(src Source, t *Ticket) []*TicketEntry {
 }
 
 // entryItems returns the items for a message and its files.
-func entryItems(src Source, t *Ticket, e *TicketEntry) (items []ForwardItem) {
+func entryItems(src ReadTx, t *Ticket, e *TicketEntry) (items []ForwardItem) {
 	message := ForwardItem{
 		ID:     fmt.Sprintf("message-%d-%d", e.Ticket, e.N),
 		Kind:   ItemMessage,
@@ -130,7 +130,7 @@ func entryItems(src Source, t *Ticket, e *TicketEntry) (items []ForwardItem) {
 const formLinkPrefix = "Link: "
 
 // answerItems returns an item for each field that a form appended to a message.
-func answerItems(src Source, t *Ticket, e *TicketEntry, message ForwardItem) (items []ForwardItem) {
+func answerItems(src ReadTx, t *Ticket, e *TicketEntry, message ForwardItem) (items []ForwardItem) {
 	answers := e.Answers.split(e.Text)
 	if question := load[Line](src, lineKey(t.Chat, 1)); question != nil && e.IsQuestionOf(t.Chat) {
 		answers = question.Answers.split(question.Text)
@@ -154,7 +154,7 @@ func answerItems(src Source, t *Ticket, e *TicketEntry, message ForwardItem) (it
 }
 
 // chatItems returns the items for the transcript and the files of a ticket's chat.
-func chatItems(src Source, t *Ticket) []ForwardItem {
+func chatItems(src ReadTx, t *Ticket) []ForwardItem {
 	chat := load[Chat](src, chatKey(t.Chat))
 	if chat == nil || chat.NoStore || chat.Masked {
 		return nil
@@ -208,7 +208,7 @@ func roleName(from From) string {
 }
 
 // selectForwardItems returns the items with the given IDs, in the order of the thread.
-func selectForwardItems(src Source, host *Ticket, ids []string) ([]ForwardItem, error) {
+func selectForwardItems(src ReadTx, host *Ticket, ids []string) ([]ForwardItem, error) {
 	items := slices.DeleteFunc(forwardItems(src, host), func(item ForwardItem) bool { return !slices.Contains(ids, item.ID) })
 	if len(items) != len(unique(slices.Clone(ids))) {
 		return nil, refuseField(NotFound, FieldForwardItem)
@@ -271,7 +271,7 @@ func copyForwardItems(items []ForwardItem, utcOffset time.Duration) (TicketEntry
 // returns nil for any other ticket.
 func (r Reader) UnsentCopy(t *Ticket, n uint64) *TicketEntry { return unsentCopy(r.src, t, n) }
 
-func unsentCopy(src Source, t *Ticket, n uint64) *TicketEntry {
+func unsentCopy(src ReadTx, t *Ticket, n uint64) *TicketEntry {
 	if t.Parent == 0 {
 		return nil
 	}
@@ -285,7 +285,7 @@ func unsentCopy(src Source, t *Ticket, n uint64) *TicketEntry {
 }
 
 // unsentCopySize returns the size of the copied files that a ticket's next email carries.
-func unsentCopySize(src Source, t *Ticket) (size uint64) {
+func unsentCopySize(src ReadTx, t *Ticket) (size uint64) {
 	if copied := unsentCopy(src, t, t.Entries+1); copied != nil {
 		for _, f := range copied.Copied {
 			size += f.Size

@@ -65,21 +65,21 @@ type KeepForwardDraft struct {
 	ReplyVersion uint64
 }
 
-func (x *KeepForwardDraft) apply(s *state) (Reply, error) {
+func (x *KeepForwardDraft) apply(s *state) (Result, error) {
 	t, d, err := s.actorDraft(x.Ticket)
 	if err := firstError(err, checkBody(x.Draft.Text, FieldText, true)); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if t.Parent != 0 {
-		return Reply{}, refuseField(Conflict, FieldForward)
+		return Result{}, refuseField(Conflict, FieldForward)
 	}
 	if err := checkDraftVersion(x.ReplyVersion, d.Version); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	f := x.Draft
 	if len(f.Include) > maxForwardItems || slices.ContainsFunc(f.Include, func(id string) bool { return !isPlainText(id, 100) }) {
-		return Reply{}, refuseField(Invalid, FieldForwardItem)
+		return Result{}, refuseField(Invalid, FieldForwardItem)
 	}
 	f.To = CutBytes(cleanLine(f.To), maxDraftAlsoLen)
 	f.Cc = CutBytes(cleanLine(f.Cc), maxDraftAlsoLen)
@@ -95,12 +95,12 @@ func (x *KeepForwardDraft) apply(s *state) (Reply, error) {
 	case f.Version == stored.Version || extendsStored:
 		d.Forward = f
 	default:
-		return Reply{}, refuseField(Conflict, FieldDraft)
+		return Result{}, refuseField(Conflict, FieldDraft)
 	}
 
 	s.storeForwardDraft(t, d)
 	s.dropSent(t, x.ReplyVersion, (*Draft).clearReply)
-	return Reply{Seq: d.Forward.Version, Ticket: t.Number}, nil
+	return Result{Seq: d.Forward.Version, Ticket: t.Number}, nil
 }
 
 // storeForwardDraft stores a draft whose Forward has changed.

@@ -11,7 +11,7 @@ import (
 
 // hostOf returns the ticket that shows a forward: its parent, after following merges. For any other
 // ticket it returns t.
-func hostOf(src Source, t *Ticket) *Ticket {
+func hostOf(src ReadTx, t *Ticket) *Ticket {
 	if t == nil || t.Parent == 0 {
 		return t
 	}
@@ -23,7 +23,7 @@ func hostOf(src Source, t *Ticket) *Ticket {
 
 // followHost gives a forward its host's department and assignee. The stored values may be stale, and
 // are in no index.
-func (t *Ticket) followHost(src Source) {
+func (t *Ticket) followHost(src ReadTx) {
 	host := hostOf(src, t)
 	t.Department = host.Department
 	t.With = host.With
@@ -32,7 +32,7 @@ func (t *Ticket) followHost(src Source) {
 
 // showHostState is followHost for readers, who also get the host's state. The stored state remains
 // TicketPending until the forward is masked, so that even a late reply finds it.
-func (t *Ticket) showHostState(src Source) {
+func (t *Ticket) showHostState(src ReadTx) {
 	t.followHost(src)
 	if host := hostOf(src, t); !t.Masked() {
 		t.State = host.State
@@ -105,7 +105,7 @@ func (s *state) maskForwards(t *Ticket) (n int) {
 }
 
 // learnHost adds the names from the thread that a forward belongs to.
-func (m *masker) learnHost(src Source, forward *Ticket) {
+func (m *masker) learnHost(src ReadTx, forward *Ticket) {
 	if forward.Parent == 0 {
 		return
 	}

@@ -10,7 +10,7 @@ const ProblemWrongSide = "wrong side"
 
 // patronSide lists the addresses that must not take part in a forward: those that may be a patron's
 // own, and the default Cc recipients.
-func patronSide(src Source, forward *Ticket) (patrons, cc []string) {
+func patronSide(src ReadTx, forward *Ticket) (patrons, cc []string) {
 	for _, part := range withMerged(src, hostOf(src, forward)) {
 		patrons = append(patrons, part.Email)
 		for _, other := range part.Others {
@@ -66,15 +66,15 @@ func (s *state) onOtherSide(t *Ticket, addr string) bool {
 
 // holdOnParent files an email from the patron's side that matched a forward. It is held in the
 // sender's own ticket. held is false for any other email.
-func (s *state) holdOnParent(x *IngestMail, matched *Ticket) (reply Reply, held bool) {
+func (s *state) holdOnParent(x *IngestMail, matched *Ticket) (result Result, held bool) {
 	if matched.Parent == 0 {
-		return Reply{}, false
+		return Result{}, false
 	}
 
 	patrons, _ := patronSide(s.tx, matched)
 	fromHost := s.onOtherSide(matched, x.From) && !matched.HasParticipant(x.From)
 	if !containsAddress(patrons, x.From) && !fromHost {
-		return Reply{}, false
+		return Result{}, false
 	}
 
 	e := x.entry()

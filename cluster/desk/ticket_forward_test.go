@@ -12,7 +12,7 @@ import (
 const serviceDesk = "servicedesk@uni.test"
 
 // forwardAll forwards everything that a ticket offers to serviceDesk.
-func (s *testStore) forwardAll(ticket uint64) desk.Reply {
+func (s *testStore) forwardAll(ticket uint64) desk.Result {
 	s.t.Helper()
 	x := &desk.ForwardTicket{Ticket: ticket, To: []string{serviceDesk}, Text: "Can you check?"}
 	s.view(ana, func(r desk.Reader) {
@@ -85,12 +85,12 @@ func TestForwardFollowsItsParent(t *testing.T) {
 	s := newStoreAtLevel(t, desk.Level)
 	parent := s.newAnsweredTicket()
 	child := s.forwardAll(parent).Ticket
-	reply := s.receiveMail(serviceDesk, desk.AuthPass, nil, tokenOfTicket(child))
+	result := s.receiveMail(serviceDesk, desk.AuthPass, nil, tokenOfTicket(child))
 
 	for _, command := range []desk.Command{
 		&desk.MergeTickets{Ticket: child, Into: parent},
 		&desk.MergeTickets{Ticket: parent, Into: child},
-		&desk.SplitTicket{Ticket: child, Entry: reply.Entry},
+		&desk.SplitTicket{Ticket: child, Entry: result.Entry},
 		&desk.AssignTicket{Ticket: child, To: "ben"},
 		&desk.SetTicketState{Ticket: child, State: desk.TicketClosed},
 		&desk.SetTicketRequester{Ticket: child, Email: miaAddress},
@@ -191,7 +191,7 @@ func TestForwardIsExportedMaskedAndErasedWithItsParent(t *testing.T) {
 
 			remove(s, parent)
 			s.assertWordsStored(false, "Quillfeather", email, serviceDesk)
-			s.assertRefused(ana, &desk.ReplyTicket{Ticket: child, Text: "Hello"}, desk.Over)
+			s.assertRefused(ana, &desk.ReplyTicket{Ticket: child, Text: "Hello"}, desk.Ended)
 			if got := s.receiveMail(serviceDesk, desk.AuthPass, nil, tokenOfTicket(child)); got.Ticket <= child {
 				t.Errorf("a late reply went to ticket %d, want a new ticket", got.Ticket)
 			}

@@ -15,7 +15,7 @@ func (r Reader) ContainsHoldingReply(t *Ticket, text string) bool {
 }
 
 // containsHoldingReply recognises saved replies by their text, for channels that cannot report an insertion.
-func containsHoldingReply(src Source, t *Ticket, account, text string) bool {
+func containsHoldingReply(src ReadTx, t *Ticket, account, text string) bool {
 	owners := []string{"", account, cannedOwner(src, account, "")}
 	if l := libraryOf(src, t.Department); l != nil {
 		owners = append(owners, sharedCannedOwner(l.ID))

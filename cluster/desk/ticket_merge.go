@@ -10,18 +10,18 @@ import (
 // LinkTickets marks two tickets as related.
 type LinkTickets struct{ Ticket, Other uint64 }
 
-func (x *LinkTickets) apply(s *state) (Reply, error) {
+func (x *LinkTickets) apply(s *state) (Result, error) {
 	other, err := s.ticket(x.Other)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	t, err := s.ticket(x.Ticket)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if t.Number == other.Number {
-		return Reply{}, refuseField(Invalid, "other")
+		return Result{}, refuseField(Invalid, "other")
 	}
 
 	s.linkBoth(t, other)
@@ -54,28 +54,28 @@ const maxParts = 50
 // neither learns of the other.
 type MergeTickets struct{ Ticket, Into uint64 }
 
-func (x *MergeTickets) apply(s *state) (Reply, error) {
+func (x *MergeTickets) apply(s *state) (Result, error) {
 	t, err := s.ticket(x.Ticket)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	into, err := s.ticket(x.Into)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if t.Number == into.Number {
-		return Reply{}, refuseField(Conflict, FieldInto)
+		return Result{}, refuseField(Conflict, FieldInto)
 	}
 	if s.inDifferentLibraries(t.Department, into.Department) {
-		return Reply{}, refuseField(Invalid, FieldMerge)
+		return Result{}, refuseField(Invalid, FieldMerge)
 	}
 
 	if !t.sameChannel(into) {
-		return Reply{}, refuseField(Invalid, FieldSMSMerge)
+		return Result{}, refuseField(Invalid, FieldSMSMerge)
 	}
 	if len(into.Parts)+1+len(t.Parts) > maxParts {
-		return Reply{}, refuseField(Busy, FieldParts)
+		return Result{}, refuseField(Busy, FieldParts)
 	}
 
 	effect := s.beginMerge(t, into)
@@ -183,18 +183,18 @@ func (s *state) moveDrafts(t, into *Ticket) {
 // changed, unless they have changed again.
 type UnmergeTicket struct{ Ticket uint64 }
 
-func (x *UnmergeTicket) apply(s *state) (Reply, error) {
+func (x *UnmergeTicket) apply(s *state) (Result, error) {
 	root, err := s.ticketOrErased(x.Ticket)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	t := s.loadTicket(x.Ticket)
 	if t.Merged == 0 {
-		return Reply{}, refuseField(Conflict, FieldTicket)
+		return Result{}, refuseField(Conflict, FieldTicket)
 	}
 	if t.Erased() {
-		return Reply{}, refuseErased()
+		return Result{}, refuseErased()
 	}
 
 	s.recordAudience(root)
@@ -206,9 +206,9 @@ func (x *UnmergeTicket) apply(s *state) (Reply, error) {
 	from := s.detachPart(t, root)
 	undo.restore()
 
-	reply := s.announceUnmerge(t, root, from)
+	result := s.announceUnmerge(t, root, from)
 	s.returnDrafts(t, root)
-	return reply, nil
+	return result, nil
 }
 
 // unmerge separates t from root, the end of its chain of merges, and restores nothing.
@@ -251,15 +251,15 @@ func (s *state) detachPart(t, root *Ticket) (from uint64) {
 }
 
 // announceUnmerge records an unmerge in both threads, which updates their states.
-func (s *state) announceUnmerge(t, root *Ticket, from uint64) Reply {
+func (s *state) announceUnmerge(t, root *Ticket, from uint64) Result {
 	s.addSystemEntry(root, unmergedFrom, "", t.Number)
-	reply := s.addSystemEntry(t, unmerged, "", from)
-	return reply.and(s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: ValueUnmerged, Ref: from}))
+	result := s.addSystemEntry(t, unmerged, "", from)
+	return result.and(s.emitTicket(t, Event{Kind: TicketChanged, Staff: s.staffActor(), Value: ValueUnmerged, Ref: from}))
 }
 
 // threadParts lists the numbers of t and of all tickets that continue in it, in ascending order.
 // Merges from before level 4 are not in Parts, so it follows the links too.
-func threadParts(src Source, t *Ticket) []uint64 {
+func threadParts(src ReadTx, t *Ticket) []uint64 {
 	numbers := []uint64{t.Number}
 	for queue := []*Ticket{t}; len(queue) > 0; queue = queue[1:] {
 		for _, n := range slices.Concat(queue[0].Parts, queue[0].Links) {

@@ -11,14 +11,14 @@ import (
 const maxNewEntries = 100
 
 // newestEntries returns up to maxNewEntries entries of a ticket, newest first.
-func newestEntries(src Source, t *Ticket) []*TicketEntry {
+func newestEntries(src ReadTx, t *Ticket) []*TicketEntry {
 	return scan[TicketEntry](src, Range{Prefix: string(ticketKey(t.Number)), Limit: maxNewEntries, Desc: true})
 }
 
 // unseenEntries lists the entries after sequence number seen that may affect me's reply, oldest first:
 // messages, colleagues' replies and notes, and delivery failures. If own is set, it includes me's
 // own replies.
-func unseenEntries(src Source, parts []*Ticket, me string, seen uint64, own bool) (out []*TicketEntry) {
+func unseenEntries(src ReadTx, parts []*Ticket, me string, seen uint64, own bool) (out []*TicketEntry) {
 	for _, part := range parts {
 		for _, e := range newestEntries(src, part) {
 			if max(e.Seq, e.DeselectedSeq) > seen && e.affectsReply(me, own) {

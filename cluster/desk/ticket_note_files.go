@@ -8,22 +8,22 @@ type NoteWithFiles struct {
 	Files []string // IDs
 }
 
-func (x *NoteWithFiles) apply(s *state) (Reply, error) {
+func (x *NoteWithFiles) apply(s *state) (Result, error) {
 	t, err := s.ticket(x.Note.Ticket)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	files, err := s.filesToAttach(t, x.Files)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
-	reply, err := x.Note.apply(s)
+	result, err := x.Note.apply(s)
 	if err == nil && len(files) > 0 {
-		s.attachUploads(reply, files)
+		s.attachUploads(result, files)
 	}
-	return reply, err
+	return result, err
 }
 
 // IsNoteFile reports whether a file is attached to an internal note and was never sent. Knowing its ID

@@ -68,13 +68,13 @@ const (
 	ForDepartment TicketFor = "department"
 )
 
-func (x *OpenTicket) apply(s *state) (Reply, error) {
+func (x *OpenTicket) apply(s *state) (Result, error) {
 	if err := checkDraftVersion(x.Draft, s.newTicketDraft().Version()); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	if !mayOpenTicket(s.tx, s.actor(), get[Chat](s, chatKey(x.Chat))) {
-		return Reply{}, refuse(NotAllowed)
+		return Result{}, refuse(NotAllowed)
 	}
 
 	if err := firstError(
@@ -85,49 +85,49 @@ func (x *OpenTicket) apply(s *state) (Reply, error) {
 		checkBody(x.Answer, FieldAnswer, len(x.Cc)+len(x.Files) == 0),
 		checkCc(x.Cc),
 	); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	if x.For != "" && x.For != ForMaker && x.For != ForDepartment {
-		return Reply{}, refuseField(Invalid, FieldFor)
+		return Result{}, refuseField(Invalid, FieldFor)
 	}
 	if x.Department != "" && get[Department](s, departmentKey(x.Department)) == nil {
-		return Reply{}, refuseField(NotFound, FieldDepartment)
+		return Result{}, refuseField(NotFound, FieldDepartment)
 	}
 	if isArchived(s.tx, x.Department) {
-		return Reply{}, refuseField(Invalid, FieldArchived)
+		return Result{}, refuseField(Invalid, FieldArchived)
 	}
 	if x.Chat != 0 {
 		chat, allowed := s.visibleChat(x.Chat, AnnotateChat)
 		if allowed && s.lockedOut(x.Assignee, &Ticket{Chat: x.Chat, Department: cmp.Or(x.Department, chat.Department)}) {
-			return Reply{}, refuseField(NotAllowed, FieldUrgentAssignee)
+			return Result{}, refuseField(NotAllowed, FieldUrgentAssignee)
 		}
 
-		reply, err := x.fromChat(s)
-		answered := err == nil && reply.Ticket != 0 && x.Answer != "" && !x.Holding
+		result, err := x.fromChat(s)
+		answered := err == nil && result.Ticket != 0 && x.Answer != "" && !x.Holding
 		if answered {
 			if chat = get[Chat](s, chatKey(x.Chat)); chat.Offer.Late && chat.Owner == s.staffActor() {
 				s.withdrawLateOffer(chat)
 				put(s, chat)
-				reply.Seq = s.meta.Seq
+				result.Seq = s.meta.Seq
 			}
 		}
-		return reply, err
+		return result, err
 	}
 	if x.Department == "" {
-		return Reply{}, refuseField(Invalid, FieldDepartment)
+		return Result{}, refuseField(Invalid, FieldDepartment)
 	}
 
 	if x.Subject == "" && x.Text == "" {
-		return Reply{}, refuseField(Invalid, FieldSubject)
+		return Result{}, refuseField(Invalid, FieldSubject)
 	}
 	if err := s.checkTransferTarget(x.Department, s.staffActor(), ""); err != nil {
-		return Reply{}, refuseField(Invalid, FieldForeign)
+		return Result{}, refuseField(Invalid, FieldForeign)
 	}
 
 	x, err := x.scopedToLibrary(s, x.Department)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	subject := cmp.Or(x.Subject, firstWords(x.Text))
@@ -147,10 +147,10 @@ func (x *OpenTicket) apply(s *state) (Reply, error) {
 		s.acknowledge(t, t.Email, formAcksPerDay, formAcksPerDay)
 	}
 	if err := x.assignAndAnswer(s, t, t.Department); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
-	return Reply{Seq: s.meta.Seq, Ticket: t.Number, Entry: t.Entries}, nil
+	return Result{Seq: s.meta.Seq, Ticket: t.Number, Entry: t.Entries}, nil
 }
 
 // scopedToLibrary returns a copy of the command that keeps the ticket in the patron's library. origin is the
@@ -253,7 +253,7 @@ func (x *OpenTicket) answer(s *state, t *Ticket, original uint64, snooze snoozeV
 
 	answer := &ReplyTicket{Ticket: t.Number, Text: x.Answer, State: cmp.Or(x.State, TicketPending), Formatted: x.Formatted}
 	answer.Holding = x.Holding
-	reply, err := answer.send(s, to)
+	result, err := answer.send(s, to)
 	if err != nil {
 		return err
 	}
@@ -264,47 +264,47 @@ func (x *OpenTicket) answer(s *state, t *Ticket, original uint64, snooze snoozeV
 		put(s, t)
 	}
 
-	s.finishSend(undo, reply)
+	s.finishSend(undo, result)
 	if len(files) > 0 {
-		s.attachUploads(reply, files)
+		s.attachUploads(result, files)
 	}
 	return nil
 }
 
-func (x *OpenTicket) fromChat(s *state) (Reply, error) {
+func (x *OpenTicket) fromChat(s *state) (Result, error) {
 	chat, err := s.chat(x.Chat, AnnotateChat)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if err := chat.checkNotPractice(); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
-	trainee := !Can(s.actor(), OpenTickets, Object{})
+	trainee := !Can(s.actor(), OpenTickets, AccessObject{})
 	if trainee {
 		if x, err = x.leftToDepartment(s); err != nil {
-			return Reply{}, err
+			return Result{}, err
 		}
 	}
 
 	x, err = x.scopedToLibrary(s, chat.Department)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	chat, err = x.closeChat(s, chat)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	x.inheritPending(s) // x is a copy by now
 	previous := chat.Email
 	x.updateContact(s, chat)
 	t := ticketOf(s.tx, chat.Number)
-	reply := Reply{Chat: chat.Number}
+	result := Result{Chat: chat.Number}
 	switch {
 	case t != nil && !t.canTakeOver(chat):
-		reply.Value = ResultExists
+		result.Value = ResultExists
 		if x.Email != "" {
 			s.correctAddress(t, chat, previous)
 		}
@@ -323,14 +323,14 @@ func (x *OpenTicket) fromChat(s *state) (Reply, error) {
 		original := t.Number
 		t = s.resolveTicket(t.Number)
 		if t == nil {
-			return Reply{}, refuseField(NotFound, FieldTicket)
+			return Result{}, refuseField(NotFound, FieldTicket)
 		}
 
-		reply.Ticket = t.Number
+		result.Ticket = t.Number
 		// Staff who can read the chat are not necessarily allowed to change its ticket.
 		if x.Subject != "" || x.Text != "" {
 			if err := s.authorize(HandleTicket, ticketObject(s.tx, t)); err != nil {
-				return Reply{}, err
+				return Result{}, err
 			}
 		}
 
@@ -339,12 +339,12 @@ func (x *OpenTicket) fromChat(s *state) (Reply, error) {
 			s.saveTicket(t, ValueSubject, "")
 		}
 		if err := x.answer(s, t, original, snooze); err != nil {
-			return Reply{}, err
+			return Result{}, err
 		}
 	case chat.Email == "" && x.Answer != "":
-		return Reply{}, &Error{Code: NeedsEmail, Field: FieldEmail, Chat: chat.Number}
+		return Result{}, &Error{Code: NeedsEmail, Field: FieldEmail, Chat: chat.Number}
 	case chat.Email == "":
-		reply.Value = ResultPending
+		result.Value = ResultPending
 		s.awaitAddress(chat, x)
 	default:
 		if t == nil {
@@ -362,16 +362,16 @@ func (x *OpenTicket) fromChat(s *state) (Reply, error) {
 			s.assignToChatOwner(t, chat, s.staffActor())
 		}
 		if err := x.assignAndAnswer(s, t, chat.Department); err != nil {
-			return Reply{}, err
+			return Result{}, err
 		}
 
-		reply.Ticket = t.Number
-		reply.Entry = t.Entries
+		result.Ticket = t.Number
+		result.Entry = t.Entries
 	}
 
 	s.scheduleAnswerMail(chat)
 	if t != nil && x.Text != "" {
-		reply.Entry = s.addEntry(t, TicketEntry{
+		result.Entry = s.addEntry(t, TicketEntry{
 			Kind: EntryNote,
 			From: FromStaff,
 			By:   s.staffActor(),
@@ -379,8 +379,8 @@ func (x *OpenTicket) fromChat(s *state) (Reply, error) {
 		}).Entry
 	}
 
-	reply.Seq = s.meta.Seq
-	return reply, nil
+	result.Seq = s.meta.Seq
+	return result, nil
 }
 
 // updateContact copies the command's name and email address to the chat.
@@ -510,7 +510,7 @@ type AskQuestion struct {
 
 func (x *AskQuestion) fileHashes() []string { return []string{x.Blob} }
 
-func (x *AskQuestion) apply(s *state) (Reply, error) {
+func (x *AskQuestion) apply(s *state) (Result, error) {
 	textErr := checkText(x.Question, "question")
 	if textErr != nil && x.FieldLines > 0 { // fields do not count towards MaxText
 		textErr = checkBody(x.Question, "question", false)
@@ -523,21 +523,21 @@ func (x *AskQuestion) apply(s *state) (Reply, error) {
 		checkEmail(x.Email),
 		checkShort(x.Locale, "locale", 35),
 	); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	form := loadOr(s.tx, &Department{ID: intakeDepartment(s.tx, x.Department)})
 	invalidFile := func(f MailFile) bool { return !isPlainText(f.Name, maxSubject) || checkShort(f.Type, "", 200) != nil }
 	switch {
 	case !isPlainText(x.ID, 64):
-		return Reply{}, refuseField(Invalid, FieldID)
+		return Result{}, refuseField(Invalid, FieldID)
 	case x.Email == "" && !form.EmailOptional:
-		return Reply{}, refuseField(NeedsEmail, FieldEmail)
+		return Result{}, refuseField(NeedsEmail, FieldEmail)
 	case get[Department](s, departmentKey(x.Department)) == nil, !takesQuestions(s.tx, x.Department):
-		return Reply{}, refuseField(NotFound, FieldDepartment)
+		return Result{}, refuseField(NotFound, FieldDepartment)
 	case x.Blob != "" && !isHexHash(x.Blob), (x.Blob == "") != (len(x.Files) == 0), len(x.Files) > maxFiles,
 		slices.ContainsFunc(x.Files, invalidFile):
-		return Reply{}, refuseField(Invalid, FieldFile)
+		return Result{}, refuseField(Invalid, FieldFile)
 	}
 
 	t := s.fileBlockedPost(x, form)
@@ -548,11 +548,11 @@ func (x *AskQuestion) apply(s *state) (Reply, error) {
 		}
 	}
 
-	reply := Reply{Seq: s.meta.Seq, Ticket: t.Number, Entry: t.Entries}
+	result := Result{Seq: s.meta.Seq, Ticket: t.Number, Entry: t.Entries}
 	if t.Department != form.ID {
-		reply.Value = t.Department
+		result.Value = t.Department
 	}
-	return reply, nil
+	return result, nil
 }
 
 // open creates and routes the ticket for a valid question. An assignee overrides the route's.
@@ -597,7 +597,7 @@ func (x *AskQuestion) entry(s *state, form *Department) TicketEntry {
 	}
 }
 
-// KeyQuestion is the Key.Kind of AskQuestion. The principal is "form", and the client chooses the
+// KeyQuestion is the IdempotencyKey.Kind of AskQuestion. The principal is "form", and the client chooses the
 // ID.
 const KeyQuestion = "question"
 

@@ -145,7 +145,7 @@ func (s *state) awaitSilentTeams(t *Ticket) (found bool) {
 
 // unansweredMessage returns the last message of a forward if staff wrote it and still want an answer,
 // and otherwise nil.
-func unansweredMessage(src Source, forward *Ticket) *TicketEntry {
+func unansweredMessage(src ReadTx, forward *Ticket) *TicketEntry {
 	for e := range each[TicketEntry](src, Range{Prefix: string(forward.key()), Desc: true}) {
 		switch what := forwardEventFor(e); {
 		case what == ForwardWritten && e.Mail != OutUndone:
@@ -159,7 +159,7 @@ func unansweredMessage(src Source, forward *Ticket) *TicketEntry {
 
 // openReasons returns the reasons of a thread, given its merge root followed by the merged tickets.
 // Those of erased tickets no longer count.
-func openReasons(src Source, parts []*Ticket) (reasons []OpenReason) {
+func openReasons(src ReadTx, parts []*Ticket) (reasons []OpenReason) {
 	for _, part := range parts {
 		if part.Erased() || parts[0].Erased() {
 			continue

@@ -66,7 +66,7 @@ func TestOpenTicketWithReply(t *testing.T) {
 			must(t, err)
 			_, err = do(t, s, desk.Request{Actor: ana, Command: &desk.ClaimChat{Chat: 1}})
 			must(t, err)
-			reply, err := do(t, s, desk.Request{Actor: ana, Command: &c.open})
+			result, err := do(t, s, desk.Request{Actor: ana, Command: &c.open})
 			if !errors.Is(err, c.answer) {
 				t.Fatalf("%v, want %v", err, c.answer)
 			}
@@ -78,12 +78,12 @@ func TestOpenTicketWithReply(t *testing.T) {
 					return nil
 				}
 
-				ticket, err := r.Ticket(reply.Ticket)
+				ticket, err := r.Ticket(result.Ticket)
 				if err == nil && ticket.Assignee != c.whose {
 					t.Errorf("it is %q's, want %q", ticket.Assignee, c.whose)
 				}
 
-				entries, errEntries := r.Entries(reply.Ticket, 0, 0)
+				entries, errEntries := r.Entries(result.Ticket, 0, 0)
 				var mails []desk.MailPurpose
 				for _, e := range entries {
 					if e.Purpose != "" {

@@ -115,7 +115,7 @@ type DiscardedMail struct {
 
 // DiscardedMails lists up to limit emails that await SaveAttachments. Only nodes may call it.
 func (r Reader) DiscardedMails(limit int) (out []DiscardedMail) {
-	for _, m := range scanAuthorized[discardedMail](r, RunNode, Range{Limit: limit}) {
+	for _, m := range scanAuthorized[discardedMail](r, NodeOperations, Range{Limit: limit}) {
 		var parts []uint64
 		for _, e := range entriesWithFile(r.src, m.Hash) {
 			for _, f := range e.fileReferences() {
@@ -129,7 +129,7 @@ func (r Reader) DiscardedMails(limit int) (out []DiscardedMail) {
 	return out
 }
 
-func entriesWithFile(src Source, hash string) []*TicketEntry {
+func entriesWithFile(src ReadTx, hash string) []*TicketEntry {
 	return scan[TicketEntry](src, Range{Index: byHash, Prefix: hashEntry(hash).Value})
 }
 
@@ -153,15 +153,15 @@ func (x *SaveAttachments) fileHashes() (hashes []string) {
 	return hashes
 }
 
-func (x *SaveAttachments) apply(s *state) (Reply, error) {
+func (x *SaveAttachments) apply(s *state) (Result, error) {
 	malformed := func(p SavedPart) bool { return p.Hash != "" && !isHexHash(p.Hash) }
 	if !isHexHash(x.Mail) || slices.ContainsFunc(x.Parts, malformed) {
-		return Reply{}, refuseField(Invalid, FieldHash)
+		return Result{}, refuseField(Invalid, FieldHash)
 	}
 
 	for _, e := range entriesWithFile(s.tx, x.Mail) {
 		if !x.repoint(e) {
-			return Reply{}, refuseField(Conflict, FieldFiles)
+			return Result{}, refuseField(Conflict, FieldFiles)
 		}
 		put(s, e)
 	}

@@ -76,7 +76,7 @@ func (s *state) waivePendingTicket(chat *Chat) {
 // addressGiven is called by SetContact when a chat gets an email address; previous is the one it
 // replaced. It corrects the address of an existing ticket, or creates the pending ticket or a
 // ticket for a missed chat.
-func (s *state) addressGiven(chat *Chat, previous string) Reply {
+func (s *state) addressGiven(chat *Chat, previous string) Result {
 	p := get[PendingTicket](s, key("").num(chat.Number))
 	t := ticketOf(s.tx, chat.Number)
 	byPatron := s.env.Actor.Kind == PatronKind
@@ -106,7 +106,7 @@ func (s *state) addressGiven(chat *Chat, previous string) Reply {
 		t = s.ticketFrom(chat, "", "", "")
 	}
 
-	return Reply{Seq: s.meta.Seq, Ticket: t.number()}
+	return Result{Seq: s.meta.Seq, Ticket: t.number()}
 }
 
 // correctAddress passes a chat's new address on to its ticket, if that is allowed. It returns the
@@ -118,14 +118,14 @@ func (s *state) correctAddress(own *Ticket, chat *Chat, previous string) *Ticket
 }
 
 // addressOverdue stops asking for an address. A chat that is over goes to the missed list.
-func (s *state) addressOverdue(chat *Chat) Reply {
+func (s *state) addressOverdue(chat *Chat) Result {
 	p := get[PendingTicket](s, key("").num(chat.Number))
 	if p == nil {
-		return Reply{}
+		return Result{}
 	}
 	if p.Lapsed && p.Waived { // see settleUndoably
 		remove(s, p)
-		return Reply{}
+		return Result{}
 	}
 
 	p.Lapsed = true
@@ -135,7 +135,7 @@ func (s *state) addressOverdue(chat *Chat) Reply {
 		e.Audience.Staff = []string{p.By}
 	}
 
-	reply := s.emitChat(chat, true, e)
+	result := s.emitChat(chat, true, e)
 	if chat.State == Closed && chat.Settled == 0 { // a settled chat needs no follow-up
 		chat.State = Missed
 		chat.Owner = ""
@@ -143,8 +143,8 @@ func (s *state) addressOverdue(chat *Chat) Reply {
 		chat.ClosedAt = 0
 		chat.ClosedBy = ""
 		put(s, chat)
-		reply = s.emitChat(chat, true, Event{Kind: ChatMissed})
+		result = s.emitChat(chat, true, Event{Kind: ChatMissed})
 	}
 
-	return reply
+	return result
 }

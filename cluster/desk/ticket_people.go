@@ -186,7 +186,7 @@ func (r Reader) AnswerGoesTo(t *Ticket) []string {
 }
 
 // withMerged returns a ticket and those that were merged into it.
-func withMerged(src Source, t *Ticket) []*Ticket {
+func withMerged(src ReadTx, t *Ticket) []*Ticket {
 	all := []*Ticket{t}
 	for _, n := range t.Parts {
 		if part := load[Ticket](src, ticketKey(n)); part != nil {

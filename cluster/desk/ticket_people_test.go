@@ -13,7 +13,7 @@ import (
 )
 
 // receiveMail ingests a patron's email.
-func (s *testStore) receiveMail(from string, auth desk.AuthState, cc []string, about ...desk.MailCandidate) desk.Reply {
+func (s *testStore) receiveMail(from string, auth desk.AuthState, cc []string, about ...desk.MailCandidate) desk.Result {
 	s.t.Helper()
 	s.mail++
 	return s.do(node, &desk.IngestMail{
@@ -70,8 +70,8 @@ func TestCcParticipants(t *testing.T) {
 	first := desk.MailCandidate{Kind: desk.ByForeignID, MessageID: "<1@patron.test>"}
 	n := s.receiveMail(bea, desk.AuthPass, []string{col}).Ticket
 	s.expectPeople(n, "+"+bea+"?", "+"+col)
-	if reply := s.receiveMail(col, desk.AuthPass, nil, first); reply.Ticket != n || reply.Value != "entry" {
-		t.Errorf("the answer to all became %+v", reply)
+	if result := s.receiveMail(col, desk.AuthPass, nil, first); result.Ticket != n || result.Value != "entry" {
+		t.Errorf("the answer to all became %+v", result)
 	}
 	s.expectPeople(n, "+"+bea+"?", "+"+col+"?")
 	s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "For you alone.", To: []string{bea}})
@@ -86,9 +86,9 @@ func TestCcParticipants(t *testing.T) {
 	// Nobody knows who has named eve: she is heard, and gets nothing unless staff tick her.
 	forged := s.receiveMail(bea, desk.AuthNone, []string{eve})
 	s.expectPeople(forged.Ticket, "+"+bea+"?", eve)
-	reply := s.receiveMail(eve, desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByForeignID, MessageID: fmt.Sprintf("<%d@patron.test>", s.mail)})
-	if reply.Ticket != forged.Ticket {
-		t.Errorf("eve is in ticket %d", reply.Ticket)
+	result := s.receiveMail(eve, desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByForeignID, MessageID: fmt.Sprintf("<%d@patron.test>", s.mail)})
+	if result.Ticket != forged.Ticket {
+		t.Errorf("eve is in ticket %d", result.Ticket)
 	}
 	e := s.do(ana, &desk.ReplyTicket{Ticket: forged.Ticket, Text: "So."})
 	s.view(ana, func(r desk.Reader) {
@@ -136,9 +136,9 @@ func TestMergedPatronsAreAnsweredApart(t *testing.T) {
 	s.do(ana, &desk.ReplyTicket{Ticket: two, Text: "From anywhere."})
 
 	// What one of them asks then is answered to them alone.
-	reply := s.receiveMail(bea, desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: one})
-	if reply.Ticket != one || reply.Value != "entry" {
-		t.Errorf("the reply to the merged number became %+v", reply)
+	result := s.receiveMail(bea, desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: one})
+	if result.Ticket != one || result.Value != "entry" {
+		t.Errorf("the reply to the merged number became %+v", result)
 	}
 	s.expectPeople(two, col, "+"+bea+"?")
 	s.view(ana, func(r desk.Reader) {

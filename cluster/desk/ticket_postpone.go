@@ -19,16 +19,16 @@ type PostponeTicket struct {
 	Seen   uint64 // as SetTicketState.Seen
 }
 
-func (x *PostponeTicket) apply(s *state) (Reply, error) {
+func (x *PostponeTicket) apply(s *state) (Result, error) {
 	t, err := s.ticket(x.Ticket)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if x.Until != 0 && (x.Until <= s.now || x.Until.Sub(s.now) > maxSnooze) {
-		return Reply{}, refuseField(Invalid, FieldUntil)
+		return Result{}, refuseField(Invalid, FieldUntil)
 	}
 	if err := s.checkSeen(t, x.Seen); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	s.endPostponement(t)
@@ -71,11 +71,11 @@ func (s *state) unsnooze(t *Ticket) {
 }
 
 // postponedDue handles the end of a snooze. The ticket reopens regardless of who wrote last.
-func (s *state) postponedDue(name string) Reply {
+func (s *state) postponedDue(name string) Result {
 	number, _ := strconv.ParseUint(name, 10, 64)
 	t := s.loadTicket(number)
 	if t == nil || t.PostponedUntil == 0 || t.PostponedUntil > s.now {
-		return Reply{}
+		return Result{}
 	}
 
 	by := t.PostponedBy

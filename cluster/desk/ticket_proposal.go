@@ -34,7 +34,7 @@ func (s *state) mayReadTicket(t *Ticket) bool {
 }
 
 // hasStaffReply reports whether t has a reply that was not withdrawn, even if it failed or is unsent.
-func hasStaffReply(src Source, t *Ticket) bool {
+func hasStaffReply(src ReadTx, t *Ticket) bool {
 	for e := range each[TicketEntry](src, Range{Prefix: string(t.key())}) {
 		isReply := e.Purpose == MailAnswer || len(e.answerRecipients()) > 0
 		if isReply && e.Mail != OutUndone {
@@ -58,7 +58,7 @@ func (s *state) openForProposal(t *Ticket) {
 }
 
 // lastEntryAbout returns the number of a ticket's last entry with the given What, or 0.
-func lastEntryAbout(src Source, t *Ticket, what string) (n uint64) {
+func lastEntryAbout(src ReadTx, t *Ticket, what string) (n uint64) {
 	for e := range each[TicketEntry](src, Range{Prefix: string(t.key())}) {
 		if e.What == what {
 			n = e.N
@@ -68,7 +68,7 @@ func lastEntryAbout(src Source, t *Ticket, what string) (n uint64) {
 }
 
 // proposedAddress returns the address that is proposed for t, or "".
-func proposedAddress(src Source, t *Ticket) string {
+func proposedAddress(src ReadTx, t *Ticket) string {
 	chat := load[Chat](src, chatKey(t.Chat))
 	if chat == nil || t.Masked() || sameAddress(t.Email, chat.Email) {
 		return ""
@@ -81,7 +81,7 @@ func proposedAddress(src Source, t *Ticket) string {
 
 // emailsToResend returns the entries that accepting a proposal for t sends again. There are none if they
 // may be meant for the owner of the current address; see chatControls.
-func emailsToResend(src Source, t *Ticket) []*TicketEntry {
+func emailsToResend(src ReadTx, t *Ticket) []*TicketEntry {
 	if !chatControls(src, t, t.Email) {
 		return nil
 	}
@@ -92,7 +92,7 @@ func emailsToResend(src Source, t *Ticket) []*TicketEntry {
 }
 
 // repliesToResend is emailsToResend without the acknowledgements.
-func repliesToResend(src Source, t *Ticket) []*TicketEntry {
+func repliesToResend(src ReadTx, t *Ticket) []*TicketEntry {
 	return slices.DeleteFunc(emailsToResend(src, t), func(e *TicketEntry) bool { return e.Purpose != MailAnswer })
 }
 
@@ -100,12 +100,12 @@ func repliesToResend(src Source, t *Ticket) []*TicketEntry {
 const FieldProposal = "proposal"
 
 // acceptProposal applies a command that has Accept set. root is the merge root of its ticket.
-func (x *SetTicketRequester) acceptProposal(s *state, root *Ticket) (Reply, error) {
+func (x *SetTicketRequester) acceptProposal(s *state, root *Ticket) (Result, error) {
 	t := s.loadTicket(x.Ticket)
 	hasNumber := func(e *TicketEntry, n uint64) bool { return e.N == n }
 	sameReplies := slices.EqualFunc(repliesToResend(s.tx, t), x.Resend, hasNumber)
 	if !sameAddress(proposedAddress(s.tx, t), x.Email) || !sameReplies {
-		return Reply{}, refuseField(Conflict, FieldProposal)
+		return Result{}, refuseField(Conflict, FieldProposal)
 	}
 
 	old := t.Email
@@ -117,7 +117,7 @@ func (x *SetTicketRequester) acceptProposal(s *state, root *Ticket) (Reply, erro
 		s.resendToRequester(t)
 	}
 
-	return Reply{Seq: s.meta.Seq, Ticket: root.Number}.and(s.cancelMailTo(t, old)), nil
+	return Result{Seq: s.meta.Seq, Ticket: root.Number}.and(s.cancelMailTo(t, old)), nil
 }
 
 // AddressProposal is an address that was given in a ticket's chat, and awaits a decision by staff.

@@ -28,7 +28,7 @@ func (s *state) needsOnlyEmail(chat *Chat, lines []*Line) bool {
 }
 
 // mailInQuietTicket creates a quiet ticket for a chat, and emails lines in it.
-func (s *state) mailInQuietTicket(chat *Chat, lines []*Line) (reply Reply) {
+func (s *state) mailInQuietTicket(chat *Chat, lines []*Line) (result Result) {
 	by := lines[len(lines)-1].By
 	s.silently(func() {
 		t := s.newAnswerTicket(chat, by)
@@ -38,12 +38,12 @@ func (s *state) mailInQuietTicket(chat *Chat, lines []*Line) (reply Reply) {
 		}
 
 		s.setRestingState(t, TicketClosed)
-		reply = s.sendLines(chat, t, lines, TicketEntry{MayExpire: s.writtenBeforeLeaving(chat, lines)})
+		result = s.sendLines(chat, t, lines, TicketEntry{MayExpire: s.writtenBeforeLeaving(chat, lines)})
 
 		t.Quiet = true
 		put(s, t)
 	})
-	return reply.and(s.emitAnswerMailed(chat))
+	return result.and(s.emitAnswerMailed(chat))
 }
 
 // quietDeadline returns the MailOut.Deadline for an entry's email that is queued now, or 0 if it has none.
@@ -65,7 +65,7 @@ func (s *state) silently(do func()) {
 }
 
 // emitAnswerMailed updates the pages that show a chat, which get no event from a quiet ticket.
-func (s *state) emitAnswerMailed(chat *Chat) Reply {
+func (s *state) emitAnswerMailed(chat *Chat) Result {
 	return s.emitChat(chat, false, Event{Kind: AnswerMailed})
 }
 

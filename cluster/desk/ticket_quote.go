@@ -64,7 +64,7 @@ func (r Reader) QuoteOf(t *Ticket, reply *TicketEntry) *Quote {
 
 // proposeQuote picks the latest message before entry n that one of the recipients wrote and the
 // first one knows. Failing that, it picks the question.
-func proposeQuote(src Source, t *Ticket, to []string, n uint64) *Quote {
+func proposeQuote(src ReadTx, t *Ticket, to []string, n uint64) *Quote {
 	earlier := Range{Prefix: string(t.key()), After: string(entryKey(t.Number, n)), Desc: true, Limit: maxPastEntries}
 	for _, e := range scan[TicketEntry](src, earlier) {
 		q := newQuote(src, t, e)
@@ -87,7 +87,7 @@ func proposeQuote(src Source, t *Ticket, to []string, n uint64) *Quote {
 }
 
 // newQuote returns nil unless e is a patron's message with text. Of a chat, only the question counts.
-func newQuote(src Source, t *Ticket, e *TicketEntry) *Quote {
+func newQuote(src ReadTx, t *Ticket, e *TicketEntry) *Quote {
 	if e == nil || !e.needsAnswer() || (e.Ref != 0 && !e.IsQuestionOf(t.Chat)) {
 		return nil
 	}
@@ -124,7 +124,7 @@ func withoutLinks(text string) string {
 }
 
 // messageBody returns a message's text without the pre-chat answers.
-func messageBody(src Source, e *TicketEntry) string {
+func messageBody(src ReadTx, e *TicketEntry) string {
 	text := e.Body()
 	if lines := linesOfEntry(src, e); len(lines) > 0 {
 		text = bodyOf(lines)
@@ -136,7 +136,7 @@ func messageBody(src Source, e *TicketEntry) string {
 }
 
 // quoteCaution returns the reason not to quote e that holds for all recipients, or "".
-func quoteCaution(src Source, t *Ticket, e *TicketEntry) QuoteCaution {
+func quoteCaution(src ReadTx, t *Ticket, e *TicketEntry) QuoteCaution {
 	switch {
 	case e.MayRepeat:
 		return QuoteMayRepeat
@@ -156,7 +156,7 @@ func quoteCaution(src Source, t *Ticket, e *TicketEntry) QuoteCaution {
 // desk only if staff select it.
 func (r Reader) Confidential(t *Ticket) bool { return isConfidential(r.src, t) }
 
-func isConfidential(src Source, t *Ticket) bool {
+func isConfidential(src ReadTx, t *Ticket) bool {
 	chat := load[Chat](src, chatKey(t.Chat))
 	return chat != nil && (chat.NoStore || load[UrgentChat](src, chat.key()) != nil)
 }

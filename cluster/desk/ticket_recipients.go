@@ -17,9 +17,9 @@ import "slices"
 // sendAnswer emails a reply. It fails with Invalid (Field "recipients") unless all recipients are
 // participants. It adds a separate entry to each recipient's ticket, so that the patrons of merged
 // tickets don't learn of each other, and returns the Reply for the first entry.
-func (s *state) sendAnswer(t *Ticket, answer TicketEntry, to []string) (Reply, error) {
+func (s *state) sendAnswer(t *Ticket, answer TicketEntry, to []string) (Result, error) {
 	if err := s.checkForwardRecipients(t, to); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	answer.Kind = EntryPublic
@@ -29,10 +29,10 @@ func (s *state) sendAnswer(t *Ticket, answer TicketEntry, to []string) (Reply, e
 
 	parts := s.withMerged(t)
 	if len(to) == 0 || !allParticipate(parts, to) {
-		return Reply{}, refuseField(Invalid, FieldRecipients)
+		return Result{}, refuseField(Invalid, FieldRecipients)
 	}
 
-	var first Reply
+	var first Result
 	var copies []EntryRef
 	for _, part := range parts {
 		e := answer
@@ -49,12 +49,12 @@ func (s *state) sendAnswer(t *Ticket, answer TicketEntry, to []string) (Reply, e
 
 		e.CopyOf = EntryRef{first.Ticket, first.Entry}
 		e.Aside = !containsAddress(e.Recipients, part.Address())
-		reply := s.addEntry(part, e)
-		reply.Ticket = part.Number
+		result := s.addEntry(part, e)
+		result.Ticket = part.Number
 		if first.Entry == 0 {
-			first = reply
+			first = result
 		} else {
-			copies = append(copies, EntryRef{part.Number, reply.Entry})
+			copies = append(copies, EntryRef{part.Number, result.Entry})
 		}
 	}
 

@@ -64,7 +64,7 @@ type recipientSim struct {
 func pick[T any](r *rand.Rand, list []T) T { return list[r.IntN(len(list))] }
 
 // try applies a command that may fail.
-func (o *recipientSim) try(a desk.Actor, c desk.Command) (desk.Reply, bool) {
+func (o *recipientSim) try(a desk.Actor, c desk.Command) (desk.Result, bool) {
 	o.t.Helper()
 	got, err := o.Do(o.t.Context(), desk.Request{Actor: a, Command: c})
 	var refused *desk.Error

@@ -39,7 +39,7 @@ func (t *Ticket) Redacted(entries []*TicketEntry) bool {
 	return strings.Contains(t.Subject, redactedMask) || slices.ContainsFunc(entries, inEntry)
 }
 
-func (x *RedactTicket) apply(s *state) (reply Reply, err error) {
+func (x *RedactTicket) apply(s *state) (result Result, err error) {
 	root, err := s.ticketOrErased(x.Ticket)
 	switch {
 	case err != nil:
@@ -48,24 +48,24 @@ func (x *RedactTicket) apply(s *state) (reply Reply, err error) {
 	case (x.Entry == 0) == (x.Word == ""):
 		err = refuseField(Invalid, FieldEntry)
 	case x.Word != "":
-		reply, err = x.redactWord(s)
+		result, err = x.redactWord(s)
 	default:
-		reply, err = x.redactEntry(s)
+		result, err = x.redactEntry(s)
 	}
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	s.markRedactedImports()
-	reply.Ticket = hostOf(s.tx, root).Number
-	s.auditRedaction(AuditTicket, reply.Ticket)
-	reply.Seq = s.emit(Event{Kind: ContentRemoved}).Seq
-	return reply, nil
+	result.Ticket = hostOf(s.tx, root).Number
+	s.auditRedaction(AuditTicket, result.Ticket)
+	result.Seq = s.emit(Event{Kind: ContentRemoved}).Seq
+	return result, nil
 }
 
-func (x *RedactTicket) redactWord(s *state) (Reply, error) {
+func (x *RedactTicket) redactWord(s *state) (Result, error) {
 	if !isPlainText(x.Word, 200) || strings.TrimSpace(x.Word) == "" {
-		return Reply{}, refuseField(Invalid, FieldWord)
+		return Result{}, refuseField(Invalid, FieldWord)
 	}
 
 	word := mask.Phrase{Text: x.Word, WholeWords: x.WholeWords}
@@ -91,9 +91,9 @@ func (x *RedactTicket) redactWord(s *state) (Reply, error) {
 	}
 
 	if !found {
-		return Reply{}, refuseField(NotFound, FieldWord)
+		return Result{}, refuseField(NotFound, FieldWord)
 	}
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // redactionSkips reports whether the command is a redaction that is limited to another ticket. A forward
@@ -103,7 +103,7 @@ func (s *state) redactionSkips(number uint64) bool {
 	return ok && x.ThisTicket && x.Word != "" && parentOrSelf(s.tx, number) != parentOrSelf(s.tx, x.Ticket)
 }
 
-func parentOrSelf(src Source, ticket uint64) uint64 {
+func parentOrSelf(src ReadTx, ticket uint64) uint64 {
 	return cmp.Or(loadOr(src, &Ticket{Number: ticket}).Parent, ticket)
 }
 
@@ -148,10 +148,10 @@ func (s *state) redactWordIn(t *Ticket, word mask.Phrase) (found bool) {
 	return found
 }
 
-func (x *RedactTicket) redactEntry(s *state) (reply Reply, err error) {
+func (x *RedactTicket) redactEntry(s *state) (result Result, err error) {
 	e := get[TicketEntry](s, entryKey(x.Ticket, x.Entry))
 	if e == nil || e.Kind == EntrySystem || e.Kind == EntryMailOut {
-		return Reply{}, refuseField(NotFound, FieldEntry)
+		return Result{}, refuseField(NotFound, FieldEntry)
 	}
 
 	switch {
@@ -159,35 +159,35 @@ func (x *RedactTicket) redactEntry(s *state) (reply Reply, err error) {
 		files := entryFiles(s.tx, e)
 		i := slices.IndexFunc(files, func(f EntryFile) bool { return f.N == x.File })
 		if i < 0 {
-			return Reply{}, refuseField(NotFound, FieldFile)
+			return Result{}, refuseField(NotFound, FieldFile)
 		}
 		s.redactAttachment(e, files[i])
 	case x.Trimmed:
 		if !e.HasTrimmedText() {
-			return Reply{}, refuseField(NotFound, FieldEntry)
+			return Result{}, refuseField(NotFound, FieldEntry)
 		}
 		if s.redactTrimmed(e) {
-			reply.Value = ResultFlagged
+			result.Value = ResultFlagged
 		}
 	case x.Original:
 		s.discardOriginal(e)
 	default:
-		reply = s.dropProposalsAfter(e)
+		result = s.dropProposalsAfter(e)
 		body := messageBody(s.tx, e)
 		err = s.redactMessage(e)
 
 		flagged := err == nil && s.flagRepeats(e.Ticket, body)
-		if flagged && reply.Value == ResultProposalDeleted {
-			reply.Value = ResultFlaggedProposalDeleted
+		if flagged && result.Value == ResultProposalDeleted {
+			result.Value = ResultFlaggedProposalDeleted
 		} else if flagged {
-			reply.Value = ResultFlagged
+			result.Value = ResultFlagged
 		}
 	}
 
 	for _, c := range remainingCopies(s.tx, e) {
 		s.contentChanged(s.loadTicket(c.Ticket))
 	}
-	return reply, err
+	return result, err
 }
 
 // HasTrimmedText reports whether an entry has trimmed text that was not redacted as a whole.
@@ -332,12 +332,12 @@ func (s *state) replaceSubject(t *Ticket, subject string) {
 }
 
 // dropProposalsAfter deletes the FAQ proposals that may have an edited copy of a message.
-func (s *state) dropProposalsAfter(message *TicketEntry) (reply Reply) {
+func (s *state) dropProposalsAfter(message *TicketEntry) (result Result) {
 	for _, t := range s.copyHolders(message.Ticket) {
 		if p := get[FAQProposal](s, t.key()); p != nil && message.At <= p.At {
 			remove(s, p)
-			reply = Reply{Value: ResultProposalDeleted, Staff: p.By}
+			result = Result{Value: ResultProposalDeleted, Staff: p.By}
 		}
 	}
-	return reply
+	return result
 }

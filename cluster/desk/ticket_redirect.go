@@ -92,7 +92,7 @@ func (s *state) holdRedirected(e *TicketEntry) {
 
 // undoRedirect cancels a reply's email to a corrected address. The entry shows its earlier email again,
 // and the ticket reopens because the patron has no answer. t must be the merge root.
-func (s *state) undoRedirect(t *Ticket, e *TicketEntry, earlier earlierMail) Reply {
+func (s *state) undoRedirect(t *Ticket, e *TicketEntry, earlier earlierMail) Result {
 	if m := s.mailOut(e.MailID); m != nil {
 		s.removeMail(m)
 	}
@@ -112,7 +112,7 @@ func (s *state) undoRedirect(t *Ticket, e *TicketEntry, earlier earlierMail) Rep
 	s.emitMailState(t, e)
 	s.replyFailed(t, e, nil)
 	s.updateState(t)
-	return Reply{Seq: s.meta.Seq, Ticket: t.Number, Entry: e.N, Value: UndoneRedirect}
+	return Result{Seq: s.meta.Seq, Ticket: t.Number, Entry: e.N, Value: UndoneRedirect}
 }
 
 // Redirection is what correcting a chat's address did to its ticket's replies.

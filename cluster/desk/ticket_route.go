@@ -65,7 +65,7 @@ func (s *state) checkRoutes(d *Department) error {
 
 // CanRouteTo reports whether the form of one department can route tickets to another.
 func (r Reader) CanRouteTo(from, to string) bool {
-	s := &state{tx: &dryRunTx{Source: r.src}, meta: loadMeta(r.src)}
+	s := &state{tx: &dryRunTx{ReadTx: r.src}, meta: loadMeta(r.src)}
 	return s.canRouteTo(from, to)
 }
 

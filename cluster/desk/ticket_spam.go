@@ -13,16 +13,16 @@ type MarkSpam struct {
 	Seen   uint64 // as SetTicketState.Seen
 }
 
-func (x *MarkSpam) apply(s *state) (Reply, error) {
+func (x *MarkSpam) apply(s *state) (Result, error) {
 	t, err := s.ticket(x.Ticket)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if t.Spam != x.Not {
-		return Reply{Ticket: t.Number}, nil
+		return Result{Ticket: t.Number}, nil
 	}
 	if err := s.checkSeen(t, x.Seen); err != nil && !x.Not {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	closes := !x.Not && t.State != TicketClosed
@@ -32,12 +32,12 @@ func (x *MarkSpam) apply(s *state) (Reply, error) {
 		s.markSpam(t)
 	}
 
-	reply := s.updateState(t)
+	result := s.updateState(t)
 	announced := s.saveTicket(t, ValueSpam, "")
 	if closes {
 		s.notifyClosed(t, announced.Seq)
 	}
-	return reply.and(announced), nil
+	return result.and(announced), nil
 }
 
 // markSpam sets a ticket's spam flag and blocks its sender. The caller calls updateState.

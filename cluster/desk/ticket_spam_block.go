@@ -24,9 +24,11 @@ type spammer struct {
 	Form       bool   `since:"8"`                 // it blocks form posts instead of email
 }
 
-func (m *spammer) table() Table     { return "spammer" }
-func (m *spammer) entries() []Entry { return []Entry{{byTime, string(key("").num(uint64(m.Last)))}} }
-func (m *spammer) ends() Time       { return m.Last.Add(spammerTTL) }
+func (m *spammer) table() Table { return "spammer" }
+func (m *spammer) entries() []IndexEntry {
+	return []IndexEntry{{byTime, string(key("").num(uint64(m.Last)))}}
+}
+func (m *spammer) ends() Time { return m.Last.Add(spammerTTL) }
 
 func (m *spammer) key() key {
 	k := key("").word(m.Email)
@@ -43,7 +45,7 @@ func (m *spammer) key() key {
 func blocksOf(address string) Range { return Range{Prefix: string(key("").word(lower(address)))} }
 
 // findBlock returns the block of an address for a department's email or form, or nil.
-func findBlock(src Source, address, department string, form bool) (found *spammer) {
+func findBlock(src ReadTx, address, department string, form bool) (found *spammer) {
 	for _, m := range scan[spammer](src, blocksOf(address)) {
 		if m.appliesTo(src, department, form) {
 			found = m // an older block without a department sorts first
@@ -52,7 +54,7 @@ func findBlock(src Source, address, department string, form bool) (found *spamme
 	return found
 }
 
-func (m *spammer) appliesTo(src Source, department string, form bool) bool {
+func (m *spammer) appliesTo(src ReadTx, department string, form bool) bool {
 	owner := loadOr(src, &Ticket{Number: m.Ticket}).Department
 	return m.Form == form && owner == department && (m.Department == "" || m.Department == department)
 }
@@ -129,7 +131,7 @@ func (s *state) forgetSpammer(t *Ticket) {
 
 // libraryHasAnswered reports whether staff of a department's library have answered a ticket from an
 // address.
-func libraryHasAnswered(src Source, address, department string) bool {
+func libraryHasAnswered(src ReadTx, address, department string) bool {
 	libraryID := func(department string) string { return cmp.Or(libraryOf(src, department), &Library{}).ID }
 
 	for t := range each[Ticket](src, Range{Index: byEmail, Prefix: string(key("").word(address))}) {
@@ -214,7 +216,7 @@ func (s *state) fileBlockedPost(x *AskQuestion, form *Department) *Ticket {
 }
 
 // blockFiledIn returns the block that files messages in a spam ticket, or nil.
-func blockFiledIn(src Source, t *Ticket) *spammer {
+func blockFiledIn(src ReadTx, t *Ticket) *spammer {
 	e := load[TicketEntry](src, entryKey(t.Number, 1))
 	if e == nil || !t.Spam {
 		return nil

@@ -39,8 +39,8 @@ func TestSpam(t *testing.T) {
 	// Who writes in another thread with the library is heard, whatever their other mails were.
 	other := s.receiveMail("col@patron.test", desk.AuthPass, nil).Ticket
 	s.do(ana, &desk.MarkSpam{Ticket: other})
-	if reply := s.receiveMail("col@patron.test", desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: thread}); reply.Ticket != thread {
-		t.Errorf("their answer is in ticket %d", reply.Ticket)
+	if result := s.receiveMail("col@patron.test", desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: thread}); result.Ticket != thread {
+		t.Errorf("their answer is in ticket %d", result.Ticket)
 	}
 	// Whoever gets an answer is no spammer, and can write back.
 	s.do(ana, &desk.ReplyTicket{Ticket: other, Text: "Sorry, we took you for a robot."})

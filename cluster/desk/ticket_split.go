@@ -19,18 +19,18 @@ const split = "split"
 // splitFrom is the What of the system entry in the new ticket. Its Ref is the old one.
 const splitFrom = "split-from"
 
-func (x *SplitTicket) apply(s *state) (Reply, error) {
+func (x *SplitTicket) apply(s *state) (Result, error) {
 	root, e, err := s.entry(x.Ticket, x.Entry)
 	if err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 	if e.What == split {
-		return Reply{Ticket: e.Ref}, nil
+		return Result{Ticket: e.Ref}, nil
 	}
 
 	own := s.loadTicket(e.Ticket)
 	if !canSplit(s.tx, root, e) {
-		return Reply{}, refuseField(Conflict, split)
+		return Result{}, refuseField(Conflict, split)
 	}
 
 	t := s.newSplitTicket(e, own, root)
@@ -64,20 +64,20 @@ func (x *SplitTicket) apply(s *state) (Reply, error) {
 	s.linkBoth(t, root)
 	s.updateState(root)
 	s.saveTicket(root, split, "")
-	reply := s.addEntry(t, moved)
+	result := s.addEntry(t, moved)
 
 	// Thread future replies to this message into the new ticket.
 	for _, m := range find[mailID](s, Range{Prefix: string(key("").word(e.MessageID))}) {
 		if m.Ticket == e.Ticket && m.Entry == e.N {
 			m.Ticket = t.Number
-			m.Entry = reply.Entry
+			m.Entry = result.Entry
 			put(s, m)
 		}
 	}
 
 	s.addSystemEntry(t, splitFrom, "", root.Number)
-	reply.Seq = s.meta.Seq
-	return reply, nil
+	result.Seq = s.meta.Seq
+	return result, nil
 }
 
 // newSplitTicket creates the ticket for entry e of own, whose merge root is root.
@@ -155,7 +155,7 @@ func (s *state) dropFromWaits(t *Ticket, gone *TicketEntry) {
 
 // canSplit reports whether e is a patron's message that can be split off. t is the merge root. A
 // ticket's only message, chat lines and messages in the ticket of an urgent chat cannot.
-func canSplit(src Source, t *Ticket, e *TicketEntry) bool {
+func canSplit(src ReadTx, t *Ticket, e *TicketEntry) bool {
 	message := func(e *TicketEntry) bool {
 		return e.From == FromPatron && e.Held != HeldDismissed && (e.Kind == EntryMailIn || e.Kind == EntryPublic)
 	}

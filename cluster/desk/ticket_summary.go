@@ -17,7 +17,7 @@ const summaryPageSize = 4
 
 // ticketSummary returns a ticket's channel and the time of its first reply (0 = none). Values that
 // the ticket doesn't store are derived from its entries.
-func ticketSummary(src Source, t *Ticket) (channel Channel, firstReply Time) {
+func ticketSummary(src ReadTx, t *Ticket) (channel Channel, firstReply Time) {
 	channel = t.Channel
 	if channel != "" && (t.FirstReply != 0 || t.AnsweredAt == 0) {
 		return channel, t.FirstReply
@@ -50,7 +50,7 @@ func (r Reader) TicketChannel(t *Ticket) Channel {
 }
 
 // ticketChannel derives a ticket's channel from its first message, which may be nil.
-func ticketChannel(src Source, t *Ticket, first *TicketEntry) Channel {
+func ticketChannel(src ReadTx, t *Ticket, first *TicketEntry) Channel {
 	switch {
 	case t.BySMS():
 		return ChannelSMS

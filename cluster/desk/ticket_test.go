@@ -42,17 +42,17 @@ func newStoreAtLevel(t *testing.T, level uint64) *testStore {
 }
 
 // do applies a command that must succeed.
-func (s *testStore) do(a desk.Actor, c desk.Command) desk.Reply {
+func (s *testStore) do(a desk.Actor, c desk.Command) desk.Result {
 	s.t.Helper()
-	reply, err := s.Do(context.Background(), desk.Request{Actor: a, Command: c})
+	result, err := s.Do(context.Background(), desk.Request{Actor: a, Command: c})
 	if err != nil {
 		s.t.Fatalf("command %s failed: %v", desk.CommandName(c), err)
 	}
-	return reply
+	return result
 }
 
 // assertRefused asserts that a command fails with the given code.
-func (s *testStore) assertRefused(a desk.Actor, c desk.Command, want desk.Code) {
+func (s *testStore) assertRefused(a desk.Actor, c desk.Command, want desk.ErrorCode) {
 	s.t.Helper()
 	_, err := s.Do(context.Background(), desk.Request{Actor: a, Command: c})
 	if !errors.Is(err, &desk.Error{Code: want}) {
@@ -403,7 +403,7 @@ func TestReplyToLongMergeChain(t *testing.T) {
 		s.do(ana, &desk.MergeTickets{Ticket: n, Into: n + 1})
 	}
 
-	reply := func(ticket uint64) desk.Reply {
+	reply := func(ticket uint64) desk.Result {
 		s.mail++
 		return s.do(node, &desk.IngestMail{
 			Group:      "help",

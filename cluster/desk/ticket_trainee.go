@@ -8,19 +8,19 @@ import "cmp"
 // They can create the ticket of their own chat, which is then left to its department.
 
 // mayOpenTicket reports whether who may create a ticket, from a chat unless that is nil.
-func mayOpenTicket(src Source, who Subject, chat *Chat) bool {
-	if Can(who, OpenTickets, Object{}) {
+func mayOpenTicket(src ReadTx, who AccessSubject, chat *Chat) bool {
+	if Can(who, OpenTickets, AccessObject{}) {
 		return true
 	}
 	if chat == nil {
 		return false
 	}
-	return Can(who, HandleChat, Object{Owner: cmp.Or(chat.Owner, passedOnBy(src, chat))})
+	return Can(who, HandleChat, AccessObject{Owner: cmp.Or(chat.Owner, passedOnBy(src, chat))})
 }
 
 // passedOnBy returns the account that asked for a chat's ticket, if the chat has lost its owner by
 // ending as missed. A trainee keeps access to such a chat, to add or correct the patron's address.
-func passedOnBy(src Source, chat *Chat) string {
+func passedOnBy(src ReadTx, chat *Chat) string {
 	lostOwner := chat.Owner == "" && chat.ClaimedAt != 0 && chat.State != Waiting
 	if !lostOwner {
 		return ""

@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// Values of Reply.Value for UndoReply.
+// Values of Result.Value for UndoReply.
 const (
 	UndoneForward  = "forward"  // the forward was removed; the reply's Ticket is its host, which has the form
 	UndoneJoined   = "joined"   // the author had started another draft, which now has both
@@ -41,9 +41,9 @@ type sendEffect struct {
 	Before, After ticketValues
 }
 
-func (u *sendUndo) table() Table     { return "send-undo" }
-func (u *sendUndo) key() key         { return entryKey(u.Ticket, u.Entry) }
-func (u *sendUndo) entries() []Entry { return expiry(u.Expires) }
+func (u *sendUndo) table() Table          { return "send-undo" }
+func (u *sendUndo) key() key              { return entryKey(u.Ticket, u.Entry) }
+func (u *sendUndo) entries() []IndexEntry { return expiry(u.Expires) }
 
 // beginSend notes the values that a reply in a ticket may change. finishSend stores them.
 func (s *state) beginSend(number uint64, status TicketState, typed []string) *sendUndo {
@@ -64,7 +64,7 @@ func (s *state) beginSend(number uint64, status TicketState, typed []string) *se
 }
 
 // finishSend stores the undo record if the command has added a reply that can be withdrawn.
-func (s *state) finishSend(u *sendUndo, sent Reply) {
+func (s *state) finishSend(u *sendUndo, sent Result) {
 	e := get[TicketEntry](s, entryKey(sent.Ticket, sent.Entry))
 	if len(u.Tickets) == 0 || e == nil || e.Seq <= u.Seq || e.HoldUntil <= s.now {
 		return
@@ -80,7 +80,7 @@ func (s *state) finishSend(u *sendUndo, sent Reply) {
 }
 
 // undoSend withdraws a reply in t, which is a merge root or a forward.
-func (s *state) undoSend(t *Ticket, e *TicketEntry) Reply {
+func (s *state) undoSend(t *Ticket, e *TicketEntry) Result {
 	copies := remainingCopies(s.tx, e)
 	u := loadOr(s.tx, &sendUndo{Ticket: copies[0].Ticket, Entry: copies[0].N})
 	remove(s, u)
@@ -93,33 +93,33 @@ func (s *state) undoSend(t *Ticket, e *TicketEntry) Reply {
 		s.emitMailState(t, c)
 	}
 
-	reply := Reply{Ticket: t.Number, Entry: e.N}
+	result := Result{Ticket: t.Number, Entry: e.N}
 	if !s.restoreTickets(t, u, copies) {
-		reply.Value = UndonePartly
+		result.Value = UndonePartly
 	}
 
 	if author := cmp.Or(e.By, s.staffActor()); author != "" && u.Reach.Chat == 0 {
 		d := s.draft(t, author)
 		if d.HasReply() {
-			reply.Value = UndoneJoined
+			result.Value = UndoneJoined
 		} else {
 			d.Seen = copies[0].Seq
 		}
 		joinReplies(t, d, s.draftFrom(t, u, copies))
-		reply.Line = s.saveDraft(t, d).Line
+		result.Line = s.saveDraft(t, d).Line
 	}
 
 	if u.Reach.Chat != 0 {
-		reply.Chat = s.undoReach(u, copies[0])
-		reply.Value = UndoneReach
+		result.Chat = s.undoReach(u, copies[0])
+		result.Value = UndoneReach
 	}
 	if !u.Form.Empty() && s.forwardIsUnused(t) {
 		s.removeForward(t, u.Form)
-		reply = Reply{Ticket: s.hostTicket(t.Number).Number, Value: UndoneForward}
+		result = Result{Ticket: s.hostTicket(t.Number).Number, Value: UndoneForward}
 	}
 
-	reply.Seq = s.meta.Seq
-	return reply
+	result.Seq = s.meta.Seq
+	return result
 }
 
 // draftFrom turns a withdrawn reply into a draft. The ticket must have been restored.

@@ -19,7 +19,7 @@ func (s *testStore) storedDraft(ticket uint64) (d *desk.Draft) {
 	return d
 }
 
-func (s *testStore) unsend(sent desk.Reply) desk.Reply {
+func (s *testStore) unsend(sent desk.Result) desk.Result {
 	s.t.Helper()
 	return s.do(ana, &desk.UndoReply{Ticket: sent.Ticket, Entry: sent.Entry})
 }
@@ -126,7 +126,7 @@ func TestUndoTwoRepliesInEitherOrder(t *testing.T) {
 		s := newStoreAtLevel(t, desk.Level)
 		n := s.receiveMail(miaAddress, desk.AuthPass, nil).Ticket
 		before := s.ticketNumber(n)
-		sent := []desk.Reply{
+		sent := []desk.Result{
 			s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "One", Cc: []string{wrongAddress}}),
 			s.do(ana, &desk.ReplyTicket{Ticket: n, Text: "Two", Cc: []string{serviceDesk}, State: desk.TicketClosed}),
 		}
@@ -148,7 +148,7 @@ func TestUndoRemovesANewForward(t *testing.T) {
 
 	s.unsend(sent)
 	s.assertRestored(before)
-	s.assertRefused(ana, &desk.ReplyTicket{Ticket: sent.Ticket, Text: "Hello"}, desk.Over)
+	s.assertRefused(ana, &desk.ReplyTicket{Ticket: sent.Ticket, Text: "Hello"}, desk.Ended)
 	if f := s.storedDraft(n).Forward; f.To != serviceDesk || f.Text != "Can you check?" || f.Subject == "" || len(f.Include) != 2 {
 		t.Errorf("form = %+v, want it as it was sent", f)
 	}
@@ -158,7 +158,7 @@ func TestUndoRemovesTheCcOfANewTicket(t *testing.T) {
 	s := newStoreAtLevel(t, desk.Level)
 	n := s.do(ana, &desk.OpenTicket{Department: "reference", Email: miaAddress, Text: "May I?", Answer: "Yes.", Cc: []string{wrongAddress}}).Ticket
 
-	s.unsend(desk.Reply{Ticket: n, Entry: s.ticketNumber(n).Entries})
+	s.unsend(desk.Result{Ticket: n, Entry: s.ticketNumber(n).Entries})
 	if s.ticketNumber(n).HasParticipant(wrongAddress) || s.storedDraft(n).Also != wrongAddress {
 		t.Errorf("Cc = %q, want the address only in the draft", s.ticketNumber(n).Cc)
 	}

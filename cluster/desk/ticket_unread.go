@@ -44,8 +44,8 @@ func (t *Ticket) markAnswered() {
 // AwaitsStaff reports whether a ticket is unread for a staff member, and either assigned to them or
 // unassigned in a department that they answer for. departments lists the departments that answer
 // the ticket.
-func (t *Ticket) AwaitsStaff(who Subject, departments []string) bool {
-	object := Object{Owner: t.Assignee, Departments: departments}
+func (t *Ticket) AwaitsStaff(who AccessSubject, departments []string) bool {
+	object := AccessObject{Owner: t.Assignee, Departments: departments}
 	if t.UnreadFor(who.ID) == 0 || t.Merged != 0 || !Can(who, ReadTicket, object) {
 		return false
 	}

@@ -323,10 +323,10 @@ func (s *state) waitingSince(t *Ticket) (since Time) {
 
 // updateState derives and stores the state of t's merge root or host. Call it after changing any
 // field that the state depends on.
-func (s *state) updateState(t *Ticket) Reply {
+func (s *state) updateState(t *Ticket) Result {
 	t = s.resolveTicket(cmp.Or(t.Parent, t.Number))
 	if t == nil {
-		return Reply{}
+		return Result{}
 	}
 
 	t.WaitingSince = s.waitingSince(t)
@@ -353,7 +353,7 @@ func (s *state) updateState(t *Ticket) Reply {
 	}
 	if to == t.State {
 		put(s, t)
-		return Reply{}
+		return Result{}
 	}
 
 	t.setState(to, s.now)

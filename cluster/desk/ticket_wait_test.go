@@ -39,7 +39,7 @@ func TestTicketStateTransitions(t *testing.T) {
 	type step struct {
 		do    desk.Command
 		state desk.TicketState
-		code  desk.Code // of the refusal
+		code  desk.ErrorCode // of the refusal
 	}
 
 	for name, steps := range map[string][]step{

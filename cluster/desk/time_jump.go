@@ -31,7 +31,7 @@ func (t *TimeStatus) table() Table { return "time-status" }
 func (t *TimeStatus) key() key     { return "desk" }
 
 // ReadTimeStatus returns the desk's TimeStatus.
-func ReadTimeStatus(src Source) *TimeStatus { return loadOr(src, &TimeStatus{}) }
+func ReadTimeStatus(src ReadTx) *TimeStatus { return loadOr(src, &TimeStatus{}) }
 
 // Paused reports whether automatic deletion is paused at now.
 func (t *TimeStatus) Paused(now Time) bool { return now < t.PausedUntil }
@@ -52,7 +52,7 @@ func (t *TimeStatus) jumpOver(at Time) int {
 // deletion. A rewind also moves the stored times that would otherwise lie in the future.
 type JumpTime struct{ From Time }
 
-func (x *JumpTime) apply(s *state) (Reply, error) {
+func (x *JumpTime) apply(s *state) (Result, error) {
 	status := ReadTimeStatus(s.tx)
 	from := max(x.From, s.meta.Last)
 	switch {
@@ -61,12 +61,12 @@ func (x *JumpTime) apply(s *state) (Reply, error) {
 	case status.AllowsRewind(s.now):
 		s.rewind(status, from)
 	default:
-		return Reply{}, refuseField(Conflict, "time")
+		return Result{}, refuseField(Conflict, "time")
 	}
 
 	status.Confirmed = 0
 	put(s, status)
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 func (t *TimeStatus) recordJump(jump Interval) {
@@ -83,7 +83,7 @@ func (t *TimeStatus) recordJump(jump Interval) {
 // deletion or, if desk time is ahead, allows the leader to set it back.
 type ConfirmTime struct{ Time Time }
 
-func (x *ConfirmTime) apply(s *state) (Reply, error) {
+func (x *ConfirmTime) apply(s *state) (Result, error) {
 	status := ReadTimeStatus(s.tx)
 	status.Confirmed = x.Time
 	if s.now.Sub(x.Time) <= confirmationTolerance {
@@ -92,16 +92,16 @@ func (x *ConfirmTime) apply(s *state) (Reply, error) {
 
 	put(s, status)
 	s.auditChange("clock confirmed")
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // runUnlessPaused runs the current command, but skips those that remove data or access by age while
 // deletion is paused.
-func (s *state) runUnlessPaused() (Reply, error) {
+func (s *state) runUnlessPaused() (Result, error) {
 	switch s.env.Command.(type) {
 	case *Expire, *DisableIdle:
 		if ReadTimeStatus(s.tx).Paused(s.now) {
-			return Reply{}, s.authorize(RunNode, Object{})
+			return Result{}, s.authorize(NodeOperations, AccessObject{})
 		}
 	}
 	return s.run()

@@ -56,7 +56,7 @@ func (s *state) shiftRecords(zero record, prefix key, shift timeShift) {
 	type change struct {
 		record     record
 		old        []byte
-		oldEntries []Entry
+		oldEntries []IndexEntry
 	}
 	var changes []change
 

@@ -19,9 +19,9 @@ func TestRewindMovesDelaysButNotDates(t *testing.T) {
 
 	jump(8 * time.Hour)
 	ticket := s.receiveMail("bea@patron.test", desk.AuthPass, nil).Ticket
-	reply := s.do(ana, &desk.ReplyTicket{Ticket: ticket, Text: "Which one?"})
+	result := s.do(ana, &desk.ReplyTicket{Ticket: ticket, Text: "Which one?"})
 	s.do(node, &desk.ComposeMail{
-		Ticket: ticket, Entry: reply.Entry, MessageID: "<1@desk.test>", Date: s.Now(), From: "help@desk.test", Body: []byte("x"),
+		Ticket: ticket, Entry: result.Entry, MessageID: "<1@desk.test>", Date: s.Now(), From: "help@desk.test", Body: []byte("x"),
 	})
 	snooze := s.Now().Add(3 * day)
 	s.do(ana, &desk.PostponeTicket{Ticket: ticket, Until: snooze})

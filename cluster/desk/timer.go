@@ -55,10 +55,12 @@ type Due struct {
 func dueKey(kind DueKind, chat uint64) key { return key("").word(string(kind)).num(chat) }
 func (d *Due) table() Table                { return "due" }
 func (d *Due) key() key                    { return dueKey(d.Kind, d.Chat) + key(d.Name) }
-func (d *Due) entries() []Entry            { return []Entry{{byTime, string(key("").num(uint64(d.At)))}} }
+func (d *Due) entries() []IndexEntry {
+	return []IndexEntry{{byTime, string(key("").num(uint64(d.At)))}}
+}
 
 // NextDue returns up to limit timers, earliest first.
-func NextDue(src Source, limit int) []Due {
+func NextDue(src ReadTx, limit int) []Due {
 	found := scan[Due](src, Range{Index: byTime, Limit: limit})
 	out := make([]Due, len(found))
 	for i, d := range found {
@@ -73,7 +75,7 @@ func (s *state) startTimer(kind DueKind, chat uint64, after time.Duration) {
 }
 
 // hasTimer reports whether a chat's timer is set.
-func hasTimer(src Source, kind DueKind, chat uint64) bool {
+func hasTimer(src ReadTx, kind DueKind, chat uint64) bool {
 	return load[Due](src, dueKey(kind, chat)) != nil
 }
 
@@ -86,10 +88,10 @@ func (s *state) stopTimers(chat uint64, kinds ...DueKind) {
 // FireTimer runs a timer if it is still set to the same time.
 type FireTimer struct{ Due Due }
 
-func (x *FireTimer) apply(s *state) (Reply, error) {
+func (x *FireTimer) apply(s *state) (Result, error) {
 	d := get[Due](s, x.Due.key())
 	if d == nil || d.At != x.Due.At || d.At > s.now {
-		return Reply{}, nil
+		return Result{}, nil
 	}
 
 	remove(s, d)
@@ -99,14 +101,14 @@ func (x *FireTimer) apply(s *state) (Reply, error) {
 		return s.dutyDue(d.Name, d.At), nil
 	case DueAbsent:
 		s.updateUnattended()
-		return Reply{}, nil
+		return Result{}, nil
 	case DueWake:
 		return s.wakeDue(d.Name), nil
 	case DueMissedList:
 		return s.missedListDue(d.Name), nil
 	case DueReplies:
 		s.checkReplies(d.Name)
-		return Reply{}, nil
+		return Result{}, nil
 	case DueRota:
 		return s.rotaDue(d.Name, d.At), nil
 	case DueOutage:
@@ -117,17 +119,17 @@ func (x *FireTimer) apply(s *state) (Reply, error) {
 		return s.postponedDue(d.Name), nil
 	case DueFAQReview:
 		s.faqReviewDue()
-		return Reply{}, nil
+		return Result{}, nil
 	case DueCard:
 		return s.cardDue(d.Name), nil
 	case DueTickets:
 		s.migrateTicketBatch()
-		return Reply{}, nil
+		return Result{}, nil
 	}
 
 	chat := get[Chat](s, chatKey(d.Chat))
 	if chat == nil {
-		return Reply{}, nil
+		return Result{}, nil
 	}
 
 	switch d.Kind {
@@ -159,5 +161,5 @@ func (x *FireTimer) apply(s *state) (Reply, error) {
 		return s.helpDue(d.Kind, chat), nil
 	}
 
-	return Reply{}, nil
+	return Result{}, nil
 }

@@ -16,8 +16,8 @@ type Index string
 // ByKey selects by the keys themselves instead of an index.
 const ByKey Index = ""
 
-// Entry is a row of an index: the value under which a record is found.
-type Entry struct {
+// IndexEntry is a row of an index: the value under which a record is found.
+type IndexEntry struct {
 	Index Index
 	Value string
 }
@@ -32,12 +32,12 @@ type Range struct {
 	Desc   bool
 }
 
-// Source is the read-only half of a transaction. Keys and index values are byte strings, sorted
+// ReadTx is the read-only half of a transaction. Keys and index values are byte strings, sorted
 // bytewise.
 //
 // Errors are sticky. The first failed read (I/O error or corrupt record) fails the transaction:
 // later reads find nothing, and the transaction's owner gets the error from Err.
-type Source interface {
+type ReadTx interface {
 	// Get returns the encoding of a record, which the caller must not change.
 	Get(t Table, key string) (data []byte, ok bool)
 	// Scan yields (index value, data) pairs, or (key, data) with ByKey, sorted bytewise. Records
@@ -51,7 +51,7 @@ type Source interface {
 
 // stopOnFailure calls f, and recovers from a runtime panic if src.Err is set. After a storage error,
 // every record loads as nil, which f may dereference. The caller must return src.Err.
-func stopOnFailure(src Source, f func()) {
+func stopOnFailure(src ReadTx, f func()) {
 	defer func() {
 		if src.Err() == nil {
 			return
@@ -68,9 +68,9 @@ func stopOnFailure(src Source, f func()) {
 // Tx is the transaction in which Apply works. If a write fails, so does the whole transaction, and
 // the node stops: Apply never sees a half-written state.
 type Tx interface {
-	Source
+	ReadTx
 	// Put stores a record, removes the drop rows from its indexes and adds the add rows.
-	Put(t Table, key string, data []byte, drop, add []Entry)
+	Put(t Table, key string, data []byte, drop, add []IndexEntry)
 	// Delete removes a record and its index rows. It does nothing if there is no such record.
-	Delete(t Table, key string, drop []Entry)
+	Delete(t Table, key string, drop []IndexEntry)
 }

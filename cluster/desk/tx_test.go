@@ -137,7 +137,7 @@ func TestViewReportsDamageInsteadOfPanicking(t *testing.T) {
 	must(t, s.Library())
 
 	damage := errors.New("damaged")
-	_ = s.Read(func(src desk.Source) error {
+	_ = s.Read(func(src desk.ReadTx) error {
 		err := desk.View(src, node, func(r desk.Reader) error {
 			src.Fail(damage)
 			d, _ := r.Department("reference")

@@ -2,7 +2,7 @@
 
 package desk
 
-// Values of [Reply.Value]. They are stored with idempotency keys, so they must not change.
+// Values of [Result.Value]. They are stored with idempotency keys, so they must not change.
 const (
 	ResultMore    = "more"    // a batch is done; propose the command again to continue
 	ResultExists  = "exists"  // the ticket or practice chat already existed

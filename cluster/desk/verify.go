@@ -32,12 +32,12 @@ func (p *VerifyReport) addProblem(format string, args ...any) {
 // digest that doesn't match the records, missing lines, a file without its record, events out of
 // order, two owners at once, a key whose line is missing or belongs to another key too. It returns
 // an error if damage prevented it from finishing.
-func Verify(src Source) (*VerifyReport, error) {
+func Verify(src ReadTx) (*VerifyReport, error) {
 	p := &VerifyReport{}
 	m := loadMeta(src)
 	p.Seq = m.Seq
 	p.Epoch = m.Epoch
-	for _, check := range []func(Source, *meta){p.checkDigest, p.checkLines, p.checkEvents, p.checkKeys, p.checkAuditChain} {
+	for _, check := range []func(ReadTx, *meta){p.checkDigest, p.checkLines, p.checkEvents, p.checkKeys, p.checkAuditChain} {
 		check(src, m)
 	}
 
@@ -48,7 +48,7 @@ func Verify(src Source) (*VerifyReport, error) {
 }
 
 // checkDigest recomputes the digest from all records.
-func (p *VerifyReport) checkDigest(src Source, m *meta) {
+func (p *VerifyReport) checkDigest(src ReadTx, m *meta) {
 	var total setHash
 	for _, t := range Tables() {
 		if t.Table == metaTable {
@@ -67,7 +67,7 @@ func (p *VerifyReport) checkDigest(src Source, m *meta) {
 }
 
 // checkLines checks that each chat has all its lines.
-func (p *VerifyReport) checkLines(src Source, m *meta) {
+func (p *VerifyReport) checkLines(src ReadTx, m *meta) {
 	var known uint64
 	for chat := range each[Chat](src, Range{}) {
 		p.Chats++
@@ -110,7 +110,7 @@ func (p *VerifyReport) checkLines(src Source, m *meta) {
 }
 
 // checkEvents checks the stored events.
-func (p *VerifyReport) checkEvents(src Source, m *meta) {
+func (p *VerifyReport) checkEvents(src ReadTx, m *meta) {
 	var last uint64
 	gaps := m.Epoch - 1 // one for each restore or recovery
 
@@ -157,7 +157,7 @@ func (p *VerifyReport) checkEvents(src Source, m *meta) {
 }
 
 // checkLinePosted compares a LinePosted event with its line.
-func (p *VerifyReport) checkLinePosted(src Source, e *Event) {
+func (p *VerifyReport) checkLinePosted(src ReadTx, e *Event) {
 	l := load[Line](src, lineKey(e.Chat, e.Line))
 	if l != nil && l.Seq != e.Seq {
 		p.addProblem("chat %d: line %d has seq %d, and its event is %d", e.Chat, e.Line, l.Seq, e.Seq)
@@ -181,7 +181,7 @@ func (p *VerifyReport) checkOwner(owner map[uint64]string, e *Event) {
 }
 
 // checkKeys compares the replies stored under idempotency keys with the records.
-func (p *VerifyReport) checkKeys(src Source, m *meta) {
+func (p *VerifyReport) checkKeys(src ReadTx, m *meta) {
 	lines := map[[2]uint64]bool{}
 	for k := range each[keyRecord](src, Range{}) {
 		p.Keys++
@@ -207,7 +207,7 @@ func (p *VerifyReport) checkKeys(src Source, m *meta) {
 }
 
 // checkAcknowledged checks that a line exists that was acknowledged to a patron.
-func (p *VerifyReport) checkAcknowledged(src Source, r Reply) {
+func (p *VerifyReport) checkAcknowledged(src ReadTx, r Result) {
 	l := load[Line](src, lineKey(r.Chat, r.Line))
 	if l != nil && l.Seq == r.Seq {
 		return
@@ -224,7 +224,7 @@ func (p *VerifyReport) checkAcknowledged(src Source, r Reply) {
 
 // RecordsContaining calls f with the table of every record that contains word, ignoring the case of
 // Latin letters.
-func RecordsContaining(src Source, word string, f func(Table)) {
+func RecordsContaining(src ReadTx, word string, f func(Table)) {
 	want := []byte(strings.ToLower(word))
 	for _, t := range Tables() {
 		for k, data := range eachRow(src, t.Table, Range{}) {

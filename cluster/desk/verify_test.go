@@ -38,7 +38,7 @@ func TestVerifyAcceptsReachableStates(t *testing.T) {
 			if now.Epoch != was.Epoch+1 || now.Seq < was.Seq+desk.RestoreGap {
 				t.Fatalf("renewed from %v to %v", was, now)
 			}
-			if id := desk.ID(m); id != "new" {
+			if id := desk.DeskID(m); id != "new" {
 				t.Fatalf("its id is %q", id)
 			}
 			apply(t, m, envelopes(t))
@@ -90,8 +90,8 @@ func TestRestoreEndsConnections(t *testing.T) {
 
 	// A patron may have an e-mail about ticket 2, which came after the backup.
 	ask := desk.Request{Actor: desk.Actor{Kind: desk.AdminKind}, Command: &desk.OpenTicket{Department: "reference", Subject: "Maps"}}
-	if reply, _, err := desk.Apply(m, desk.Envelope{Request: ask, Stamp: desktest.Start.Add(2)}); err != nil || reply.Ticket != 10_002 {
-		t.Errorf("the next ticket is %d, %v", reply.Ticket, err)
+	if result, _, err := desk.Apply(m, desk.Envelope{Request: ask, Stamp: desktest.Start.Add(2)}); err != nil || result.Ticket != 10_002 {
+		t.Errorf("the next ticket is %d, %v", result.Ticket, err)
 	}
 	if _, err := desk.EventsAfter(m, node, desk.TopicAll(), desk.Cursor{Epoch: 1, Seq: 3}, 0); err == nil {
 		t.Error("a cursor of the old desk is taken")
@@ -142,7 +142,7 @@ func TestVerifyFindsProblems(t *testing.T) {
 			do := func(id string, c desk.Command, actor desk.Actor) {
 				t.Helper()
 				_, _, err := desk.Apply(m, desk.Envelope{Stamp: desktest.Start.Add(1), Request: desk.Request{
-					Actor: actor, Command: c, Key: desk.Key{Kind: desk.KeyPatron, Principal: actor.ID, ID: id},
+					Actor: actor, Command: c, Key: desk.IdempotencyKey{Kind: desk.KeyPatron, Principal: actor.ID, ID: id},
 				}})
 				if err != nil {
 					t.Fatal(err)

@@ -51,7 +51,7 @@ type Waiter struct {
 
 // waiterOf returns where a chat's patron waits. After a transfer they wait for the new owner even
 // if the old one wrote last, since that message may only have announced the transfer.
-func waiterOf(src Source, chat *Chat) Waiter {
+func waiterOf(src ReadTx, chat *Chat) Waiter {
 	switch chat.List() {
 	case Waiting:
 		return Waiter{Place: InQueue, Since: chat.Since}
@@ -215,12 +215,12 @@ const linePageSize = 16
 const maxExchangeLines = 12 * linePageSize
 
 // linesBack yields the lines of a chat, newest first.
-func linesBack(src Source, chat uint64) iter.Seq[*Line] {
+func linesBack(src ReadTx, chat uint64) iter.Seq[*Line] {
 	return each[Line](src, Range{Prefix: string(chatKey(chat)), Limit: linePageSize, Desc: true})
 }
 
 // lastExchange reads a chat backwards to the start of the patron's latest run of messages.
-func lastExchange(src Source, chat *Chat) (x exchange) {
+func lastExchange(src ReadTx, chat *Chat) (x exchange) {
 	n := 0
 	for l := range linesBack(src, chat.Number) {
 		n++

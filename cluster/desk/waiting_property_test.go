@@ -69,7 +69,7 @@ func newWaitSim(t *testing.T, seed uint64) *waitSim {
 	return e
 }
 
-func (e *waitSim) try(a desk.Actor, c desk.Command) (desk.Reply, bool) {
+func (e *waitSim) try(a desk.Actor, c desk.Command) (desk.Result, bool) {
 	got, err := e.Do(e.t.Context(), desk.Request{Actor: a, Command: c})
 	if _, refused := err.(*desk.Error); err != nil && !refused {
 		e.t.Fatalf("command %s returned %v, want nil or a *desk.Error", desk.CommandName(c), err)

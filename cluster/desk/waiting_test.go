@@ -302,7 +302,7 @@ func TestStaffAreRemindedOfMissedChatsInTickets(t *testing.T) {
 	s := newShift(t)
 	reminded := func() (tickets []uint64) {
 		s.advance(time.Hour)
-		for b, err := range s.Follow(t.Context(), node, desk.TopicAccount("ben"), desk.Cursor{}) {
+		for b, err := range s.Subscribe(t.Context(), node, desk.TopicAccount("ben"), desk.Cursor{}) {
 			must(t, err)
 			for _, e := range b.Events {
 				if e.Kind == desk.MissedListSent {

@@ -22,7 +22,7 @@ func Watch(
 
 		if err == nil {
 			begin(from, missed)
-			for b, ferr := range store.Follow(ctx, node, TopicAll(), from) {
+			for b, ferr := range store.Subscribe(ctx, node, TopicAll(), from) {
 				err = ferr
 				if err == nil {
 					next(b)

@@ -117,9 +117,9 @@ type WebhookMessage struct {
 
 const webhookMessageTable Table = "webhook-message"
 
-func (m *WebhookMessage) table() Table     { return webhookMessageTable }
-func (m *WebhookMessage) key() key         { return key("").num(m.Webhook).num(m.Seq) }
-func (m *WebhookMessage) entries() []Entry { return expiry(m.Until) }
+func (m *WebhookMessage) table() Table          { return webhookMessageTable }
+func (m *WebhookMessage) key() key              { return key("").num(m.Webhook).num(m.Seq) }
+func (m *WebhookMessage) entries() []IndexEntry { return expiry(m.Until) }
 
 // WebhookStatus is the result of a webhook's last delivery attempt.
 type WebhookStatus struct {
@@ -253,48 +253,48 @@ func (w *Webhook) check(s *state) error {
 // AddWebhook adds a webhook.
 type AddWebhook struct{ Webhook Webhook }
 
-func (x *AddWebhook) apply(s *state) (Reply, error) {
+func (x *AddWebhook) apply(s *state) (Result, error) {
 	w := x.Webhook
 	w.Types = slices.Compact(slices.Sorted(slices.Values(w.Types)))
 	w.Configured = false
 	if err := w.check(s); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	all := find[Webhook](s, Range{})
 	switch own := slices.DeleteFunc(all, func(o *Webhook) bool { return o.Configured }); {
 	case get[Webhook](s, w.key()) != nil:
-		return Reply{}, refuseField(Exists, FieldID)
+		return Result{}, refuseField(Exists, FieldID)
 	case len(own) >= MaxWebhooks:
-		return Reply{}, refuseField(Busy, "webhook")
+		return Result{}, refuseField(Busy, "webhook")
 	}
 	return s.addWebhook(&w), nil
 }
 
-func (s *state) addWebhook(w *Webhook) Reply {
-	reply := s.emit(Event{Kind: WebhookChanged, Staff: s.staffActor(), Value: w.ID})
-	w.Made = reply.Seq
+func (s *state) addWebhook(w *Webhook) Result {
+	result := s.emit(Event{Kind: WebhookChanged, Staff: s.staffActor(), Value: w.ID})
+	w.Made = result.Seq
 	put(s, w)
 	s.auditChange("webhook " + w.ID)
-	return reply
+	return result
 }
 
 // RemoveWebhook removes a webhook. Its pending messages are not sent.
 type RemoveWebhook struct{ ID string }
 
-func (x *RemoveWebhook) apply(s *state) (Reply, error) {
+func (x *RemoveWebhook) apply(s *state) (Result, error) {
 	w := get[Webhook](s, key("").word(x.ID))
 	switch {
 	case w == nil:
-		return Reply{}, refuseField(NotFound, "webhook")
+		return Result{}, refuseField(NotFound, "webhook")
 	case w.Configured:
-		return Reply{}, refuseField(NotAllowed, FieldConfigured)
+		return Result{}, refuseField(NotAllowed, FieldConfigured)
 	}
 	return s.removeWebhook(w), nil
 }
 
 // removeWebhook leaves the webhook's messages to Expire, because there may be many.
-func (s *state) removeWebhook(w *Webhook) Reply {
+func (s *state) removeWebhook(w *Webhook) Result {
 	remove(s, w)
 	remove(s, &WebhookStatus{ID: w.ID})
 	s.auditChange("webhook " + w.ID)
@@ -305,48 +305,48 @@ func (s *state) removeWebhook(w *Webhook) Reply {
 // known ID are left unchanged.
 type ConfigureWebhooks struct{ Webhooks []Webhook }
 
-func (x *ConfigureWebhooks) apply(s *state) (Reply, error) {
+func (x *ConfigureWebhooks) apply(s *state) (Result, error) {
 	if len(x.Webhooks) > MaxWebhooks {
-		return Reply{}, refuseField(Busy, "webhook")
+		return Result{}, refuseField(Busy, "webhook")
 	}
 
 	for _, w := range x.Webhooks {
 		w.Configured = true
 		if err := w.check(s); err != nil {
-			return Reply{}, err
+			return Result{}, err
 		}
 	}
 
-	var reply Reply
+	var result Result
 	for _, w := range find[Webhook](s, Range{}) {
 		if w.Configured && !slices.ContainsFunc(x.Webhooks, func(o Webhook) bool { return o.ID == w.ID }) {
-			reply = s.removeWebhook(w)
+			result = s.removeWebhook(w)
 		}
 	}
 
 	for _, w := range x.Webhooks {
 		w.Configured = true
 		if get[Webhook](s, w.key()) == nil {
-			reply = s.addWebhook(&w)
+			result = s.addWebhook(&w)
 		}
 	}
-	return reply, nil
+	return result, nil
 }
 
 // TryWebhook sends a test message to a webhook, without retries. The result is in WebhookStatus.
 type TryWebhook struct{ ID string }
 
-func (x *TryWebhook) apply(s *state) (Reply, error) {
+func (x *TryWebhook) apply(s *state) (Result, error) {
 	w := get[Webhook](s, key("").word(x.ID))
 	if w == nil {
-		return Reply{}, refuseField(NotFound, "webhook")
+		return Result{}, refuseField(NotFound, "webhook")
 	}
 
 	e := Event{Kind: WebhookChanged, Staff: s.staffActor(), Value: w.ID}
-	reply := s.emit(e)
-	e.Seq = reply.Seq
+	result := s.emit(e)
+	e.Seq = result.Seq
 	s.queueWebhookMessage(w, &e, WebhookTest)
-	return reply, nil
+	return result, nil
 }
 
 // ReportWebhook records the result of a delivery attempt by the leader of Raft term Term. Skipped
@@ -360,21 +360,21 @@ type ReportWebhook struct {
 	Skipped bool
 }
 
-func (x *ReportWebhook) apply(s *state) (Reply, error) {
+func (x *ReportWebhook) apply(s *state) (Result, error) {
 	if x.Term != s.env.Term {
-		return Reply{}, refuseField(Conflict, FieldTerm)
+		return Result{}, refuseField(Conflict, FieldTerm)
 	}
 	if err := checkShort(x.Answer, "answer", maxMailErrorLen); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	m := get[WebhookMessage](s, (&WebhookMessage{Webhook: x.Webhook, Seq: x.Seq}).key())
 	if m == nil {
-		return Reply{}, refuseField(NotFound, "message")
+		return Result{}, refuseField(NotFound, "message")
 	}
 	if x.Skipped {
 		remove(s, m)
-		return Reply{}, nil
+		return Result{}, nil
 	}
 
 	status := s.webhookStatus(m.Webhook)
@@ -396,18 +396,18 @@ func (x *ReportWebhook) apply(s *state) (Reply, error) {
 
 	if x.Taken || m.Type == WebhookTest {
 		remove(s, m)
-		return Reply{}, nil
+		return Result{}, nil
 	}
 
 	m.Tries++
 	m.Next = s.now.Add(webhookBackoff(m.Tries))
 	if m.Next >= m.Until {
 		s.dropWebhookMessage(m)
-		return Reply{}, nil
+		return Result{}, nil
 	}
 
 	put(s, m)
-	return Reply{}, nil
+	return Result{}, nil
 }
 
 // webhookStatus returns the status of the webhook with this Webhook.Made, or nil if it was removed.
@@ -484,7 +484,7 @@ func (r Reader) webhookTest(w *Webhook) *WebhookMessage {
 func (r Reader) WebhookMessage(
 	w *Webhook, now Time, inFlight []*WebhookMessage,
 ) (due *WebhookMessage, event *Event, next Time, err error) {
-	if err := r.authorize(RunNode, Object{}); err != nil {
+	if err := r.authorize(NodeOperations, AccessObject{}); err != nil {
 		return nil, nil, 0, err
 	}
 

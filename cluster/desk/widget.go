@@ -84,22 +84,22 @@ type SetWidget struct {
 	RemoveLogo bool   // ignored if Logo is set
 }
 
-func (x *SetWidget) apply(s *state) (Reply, error) {
+func (x *SetWidget) apply(s *state) (Result, error) {
 	w := x.Widget
 	d := get[Department](s, departmentKey(w.Department))
 	if d == nil {
-		return Reply{}, refuseField(NotFound, FieldDepartment)
+		return Result{}, refuseField(NotFound, FieldDepartment)
 	}
-	if err := s.authorize(RunDepartment, Object{Departments: []string{d.ID}}); err != nil {
-		return Reply{}, err
+	if err := s.authorize(ManageDepartment, AccessObject{Departments: []string{d.ID}}); err != nil {
+		return Result{}, err
 	}
 	if err := w.Validate(); err != nil {
-		return Reply{}, err
+		return Result{}, err
 	}
 
 	switch {
 	case len(x.Logo) > MaxWidgetLogo:
-		return Reply{}, refuseField(Invalid, "logo")
+		return Result{}, refuseField(Invalid, "logo")
 	case len(x.Logo) > 0:
 		sum := sha256.Sum256(x.Logo)
 		w.Logo = hex.EncodeToString(sum[:])
@@ -139,5 +139,5 @@ func (r Reader) WidgetLogo(department string) []byte {
 
 // CanSetWidget reports whether the actor may use SetWidget.
 func (r Reader) CanSetWidget(department string) bool {
-	return Can(*r.who, RunDepartment, Object{Departments: []string{department}})
+	return Can(*r.who, ManageDepartment, AccessObject{Departments: []string{department}})
 }

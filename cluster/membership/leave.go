@@ -87,7 +87,7 @@ func (m *Members) Leave(ctx context.Context, actor desk.Actor, id string) error 
 	firstRequest := id == m.cfg.ID && !m.leaveRequested.Swap(true)
 	_, err := m.node.Do(ctx, desk.Request{
 		Actor:   actor,
-		Key:     desk.Key{Kind: desk.KeyAdmin, Principal: "leave", ID: rand.Text()},
+		Key:     desk.IdempotencyKey{Kind: desk.KeyAdmin, Principal: "leave", ID: rand.Text()},
 		Command: &desk.RemoveNode{Node: id},
 	})
 

@@ -256,13 +256,13 @@ func (m *Members) proposeUp(incarnation string) bool {
 	for m.ctx.Err() == nil && !m.life.HasFailed() {
 		sessions, chats := m.cfg.Live()
 		ctx, cancel := context.WithTimeout(m.ctx, consensus.DoTimeout)
-		reply, err := m.node.Do(ctx, desk.Request{Actor: m.node.Self(), Command: &desk.NodeUp{
+		result, err := m.node.Do(ctx, desk.Request{Actor: m.node.Self(), Command: &desk.NodeUp{
 			Node: m.cfg.ID, Incarnation: incarnation, Sessions: sessions, Chats: chats,
 			Address: m.cfg.Address, URL: m.cfg.URL, Level: m.cfg.Level,
 		}})
 		switch {
 		case err == nil:
-			err = m.node.WaitApplied(ctx, reply.Seq)
+			err = m.node.WaitApplied(ctx, result.Seq)
 		case consensus.HasCode(err, desk.Internal): // stale sessions are better than a node that never serves
 			err = m.node.Sync(ctx)
 		case !desk.Undecided(err):

@@ -141,8 +141,8 @@ func (m *Members) raiseLevel(l *consensus.Leadership, nodes []*desk.Node) {
 
 	current, err := consensus.Get(l.Context(), m.node, desk.FeatureLevel)
 	if err == nil && level > current {
-		reply, ok := m.node.DoOwn(l.Context(), &desk.RaiseLevel{Level: level})
-		if ok && reply.Value != desk.ResultMore { // otherwise the next round repeats it
+		result, ok := m.node.DoOwn(l.Context(), &desk.RaiseLevel{Level: level})
+		if ok && result.Value != desk.ResultMore { // otherwise the next round repeats it
 			m.log.Info("raising the feature level, which all nodes now support", "level", level)
 		}
 	}

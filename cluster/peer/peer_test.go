@@ -79,7 +79,7 @@ func startWith(t testing.TB, hello time.Duration, set func(*Config)) *net3 {
 
 	n.forwarded = func(_ context.Context, from string, r wire.Request) wire.Reply {
 		line := r.Request.Command.(*desk.PostLine)
-		return wire.Reply{Outcome: wire.Done, Reply: desk.Reply{Line: line.Chat, Value: from + ": " + line.Text}}
+		return wire.Reply{Outcome: wire.Done, Reply: desk.Result{Line: line.Chat, Value: from + ": " + line.Text}}
 	}
 
 	listeners := map[string]net.Listener{}

@@ -40,11 +40,11 @@ func startWorkload(w *world, patrons, contested int) *workload {
 	var fought []uint64
 	for i := range contested {
 		r := rand.New(rand.NewPCG(w.seed, uint64(1000+i)))
-		reply, err := c.doWithRetry(r, c.opening(fmt.Sprintf("f%d", i)))
+		result, err := c.doWithRetry(r, c.opening(fmt.Sprintf("f%d", i)))
 		if err != nil {
 			w.t.Fatal(err)
 		}
-		fought = append(fought, reply.Chat)
+		fought = append(fought, result.Chat)
 	}
 
 	for i := range patrons {
@@ -73,7 +73,7 @@ func (c *workload) reportf(format string, args ...any) {
 }
 
 // doWithRetry does a keyed command on one node after the other until its outcome is known.
-func (c *workload) doWithRetry(r *rand.Rand, q desk.Request) (desk.Reply, error) {
+func (c *workload) doWithRetry(r *rand.Rand, q desk.Request) (desk.Result, error) {
 	var last error
 	for end := time.Now().Add(patient); time.Now().Before(end); {
 		x := c.w.nodes[r.IntN(len(c.w.nodes))].get()
@@ -83,7 +83,7 @@ func (c *workload) doWithRetry(r *rand.Rand, q desk.Request) (desk.Reply, error)
 		}
 
 		ctx, cancel := context.WithTimeout(context.Background(), time.Duration(200+r.IntN(1300))*time.Millisecond) // callers give up, and ask again
-		reply, err := x.Do(ctx, q)
+		result, err := x.Do(ctx, q)
 		cancel()
 		var refusal *desk.Error
 		if (errors.As(err, &refusal) && (refusal.Code == desk.NoQuorum || refusal.Code == desk.Stopping)) || errors.Is(err, context.DeadlineExceeded) {
@@ -91,43 +91,43 @@ func (c *workload) doWithRetry(r *rand.Rand, q desk.Request) (desk.Reply, error)
 			continue
 		}
 
-		return reply, err
+		return result, err
 	}
 
-	return desk.Reply{}, fmt.Errorf("%s is stuck: %w", desk.CommandName(q.Command), last)
+	return desk.Result{}, fmt.Errorf("%s is stuck: %w", desk.CommandName(q.Command), last)
 }
 
 func (c *workload) opening(patron string) desk.Request {
 	return desk.Request{
-		Actor: desk.PatronActor(patron), Key: desk.Key{Kind: desk.KeyPatron, Principal: patron, ID: "open"},
+		Actor: desk.PatronActor(patron), Key: desk.IdempotencyKey{Kind: desk.KeyPatron, Principal: patron, ID: "open"},
 		Command: &desk.OpenChat{ID: "open", Department: "reference", Question: "Is anybody there?", Node: "elsewhere"},
 	}
 }
 
 // write opens a chat and posts line after line.
 func (c *workload) write(ctx context.Context, r *rand.Rand, patron string) {
-	reply, err := c.doWithRetry(r, c.opening(patron))
+	result, err := c.doWithRetry(r, c.opening(patron))
 	if err != nil {
 		c.reportf("%s: %v", patron, err)
 		return
 	}
 
-	chat := reply.Chat
+	chat := result.Chat
 	for n := 0; ctx.Err() == nil; n++ {
 		id := fmt.Sprint("l", n)
 		q := desk.Request{
-			Actor: desk.PatronActor(patron), Key: desk.Key{Kind: desk.KeyPatron, Principal: patron, ID: id},
+			Actor: desk.PatronActor(patron), Key: desk.IdempotencyKey{Kind: desk.KeyPatron, Principal: patron, ID: id},
 			Command: &desk.PostLine{Chat: chat, ID: id, Kind: desk.TextLine, Text: "line " + id + " of " + patron},
 		}
 
-		reply, err := c.doWithRetry(r, q)
+		result, err := c.doWithRetry(r, q)
 		if err != nil {
 			c.reportf("%s: line %s: %v", patron, id, err)
 			return
 		}
 
 		c.mu.Lock()
-		c.acked, c.lines = append(c.acked, Ack{Chat: chat, ID: id, Seq: reply.Seq}), append(c.lines, q)
+		c.acked, c.lines = append(c.acked, Ack{Chat: chat, ID: id, Seq: result.Seq}), append(c.lines, q)
 		c.mu.Unlock()
 	}
 }
@@ -152,7 +152,7 @@ func (c *workload) contend(ctx context.Context, r *rand.Rand, account string, cl
 		t := tussle{chat: chats[r.IntN(len(chats))], account: account, claim: r.IntN(2) == 0}
 		q := desk.Request{
 			Actor:   desk.StaffActor(account, session),
-			Key:     desk.Key{Kind: desk.KeyWeb, Principal: session, ID: fmt.Sprintf("%d-%d", client, n)},
+			Key:     desk.IdempotencyKey{Kind: desk.KeyWeb, Principal: session, ID: fmt.Sprintf("%d-%d", client, n)},
 			Command: &desk.ClaimChat{Chat: t.chat},
 		}
 
@@ -231,7 +231,7 @@ func (c *workload) follow(ctx context.Context, r *rand.Rand) {
 		}
 
 		short, cancel := context.WithTimeout(ctx, time.Duration(20+r.IntN(400))*time.Millisecond) // followers break off, and go on
-		for b, err := range x.Follow(short, desk.NodeActor("follower"), desk.TopicAll(), at) {
+		for b, err := range x.Subscribe(short, desk.NodeActor("follower"), desk.TopicAll(), at) {
 			if err != nil {
 				var refusal *desk.Error
 				if errors.As(err, &refusal) && refusal.Code == desk.TooOld {
@@ -292,9 +292,9 @@ func (c *workload) stopAndVerify() {
 	r := rand.New(rand.NewPCG(w.seed, 4000))
 	for range min(50, len(c.acked)) {
 		i := r.IntN(len(c.acked))
-		reply, err := c.doWithRetry(r, c.lines[i])
-		if err != nil || !reply.Again || reply.Seq != c.acked[i].Seq {
-			c.reportf("line %s of chat %d was acknowledged with seq %d; repeated: seq %d, again %v, %v", c.acked[i].ID, c.acked[i].Chat, c.acked[i].Seq, reply.Seq, reply.Again, err)
+		result, err := c.doWithRetry(r, c.lines[i])
+		if err != nil || !result.Replayed || result.Seq != c.acked[i].Seq {
+			c.reportf("line %s of chat %d was acknowledged with seq %d; repeated: seq %d, again %v, %v", c.acked[i].ID, c.acked[i].Chat, c.acked[i].Seq, result.Seq, result.Replayed, err)
 		}
 	}
 

@@ -98,8 +98,8 @@ func (c *workload) send(ctx context.Context, r *rand.Rand, who int) (kept []stri
 		}
 
 		id := fmt.Sprint("f", n)
-		reply, err := c.doWithRetry(r, desk.Request{
-			Actor: desk.PatronActor(patron), Key: desk.Key{Kind: desk.KeyPatron, Principal: patron, ID: id},
+		result, err := c.doWithRetry(r, desk.Request{
+			Actor: desk.PatronActor(patron), Key: desk.IdempotencyKey{Kind: desk.KeyPatron, Principal: patron, ID: id},
 			Command: &desk.PostFile{
 				Chat: opened.Chat,
 				ID:   id,
@@ -122,7 +122,7 @@ func (c *workload) send(ctx context.Context, r *rand.Rand, who int) (kept []stri
 		}
 
 		if _, err := c.doWithRetry(r, desk.Request{
-			Actor: lena, Key: desk.Key{Kind: desk.KeyWeb, Principal: patron, ID: id}, Command: &desk.RedactLine{Chat: opened.Chat, Line: reply.Line},
+			Actor: lena, Key: desk.IdempotencyKey{Kind: desk.KeyWeb, Principal: patron, ID: id}, Command: &desk.RedactLine{Chat: opened.Chat, Line: result.Line},
 		}); err != nil {
 			c.reportf("%s: take away %s: %v", patron, id, err)
 			return kept
@@ -163,7 +163,7 @@ func (w *world) named() (out []string) {
 		w.t.Fatal(err)
 	}
 
-	err = s.View(context.Background(), func(src desk.Source) error {
+	err = s.View(context.Background(), func(src desk.ReadTx) error {
 		out = desk.ReferencedFiles(src, "", 1000)
 		return nil
 	})

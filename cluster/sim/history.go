@@ -24,7 +24,7 @@ type Ack struct {
 //   - A chat has at most one owner at any seq, and its record agrees with the events.
 //
 // No events may have expired yet.
-func Examine(src desk.Source, acked []Ack) (violations []string) {
+func Examine(src desk.ReadTx, acked []Ack) (violations []string) {
 	node := desk.NodeActor("examiner")
 	err := desk.View(src, node, func(r desk.Reader) error {
 		b, err := desk.EventsAfter(src, node, desk.TopicAll(), desk.Cursor{}, 0)

@@ -13,13 +13,13 @@ import (
 
 // twisted is a source whose lines or events are not as the desk left them.
 type twisted struct {
-	desk.Source
+	desk.ReadTx
 	scan func(t desk.Table, key string, data []byte) bool // false = the record is gone
 }
 
 func (x twisted) Scan(t desk.Table, r desk.Range) iter.Seq2[string, []byte] {
 	return func(yield func(string, []byte) bool) {
-		for k, data := range x.Source.Scan(t, r) {
+		for k, data := range x.ReadTx.Scan(t, r) {
 			if x.scan != nil && !x.scan(t, k, data) {
 				continue
 			}
@@ -33,7 +33,7 @@ func (x twisted) Scan(t desk.Table, r desk.Range) iter.Seq2[string, []byte] {
 // The checker finds what is wrong, and nothing else.
 func TestExamine(t *testing.T) {
 	m := desktest.NewMemory()
-	do := func(a desk.Actor, c desk.Command) desk.Reply {
+	do := func(a desk.Actor, c desk.Command) desk.Result {
 		t.Helper()
 		r, _, err := desk.Apply(m, desk.Envelope{Request: desk.Request{Actor: a, Command: c}, Stamp: desktest.Start})
 		if err != nil {
@@ -89,7 +89,7 @@ func TestExamine(t *testing.T) {
 	}
 
 	for name, tc := range map[string]struct {
-		src   desk.Source
+		src   desk.ReadTx
 		acked []Ack
 		want  string // "" = nothing
 	}{
@@ -98,9 +98,9 @@ func TestExamine(t *testing.T) {
 		"a chat is lost":          {m, []Ack{{Chat: chat + 1, ID: "a", Seq: 5}}, "the chat is lost"},
 		"a line is doubled":       {doubled, acked, "line a of chat 1 is there 2 times"},
 		"another seq":             {m, []Ack{{Chat: chat, ID: "a", Seq: last}}, "and has"},
-		"an event is missing":     {twisted{Source: m, scan: skip("event", 3)}, acked, "event 4 follows event 2"},
-		"a line's record is gone": {twisted{Source: m, scan: skip("line", 2)}, acked, "is there 0 times"},
-		"the claim is gone": {twisted{Source: m, scan: func(tb desk.Table, _ string, data []byte) bool {
+		"an event is missing":     {twisted{ReadTx: m, scan: skip("event", 3)}, acked, "event 4 follows event 2"},
+		"a line's record is gone": {twisted{ReadTx: m, scan: skip("line", 2)}, acked, "is there 0 times"},
+		"the claim is gone": {twisted{ReadTx: m, scan: func(tb desk.Table, _ string, data []byte) bool {
 			if tb != "event" {
 				return true
 			}

@@ -277,15 +277,15 @@ func (w *world) loseLeadership(q desk.Request) (known bool) {
 	ctx, cancel = context.WithTimeout(context.Background(), patient)
 	defer cancel()
 
-	reply, err := w.nodes[(leader+1)%len(w.nodes)].get().Do(ctx, q)
+	result, err := w.nodes[(leader+1)%len(w.nodes)].get().Do(ctx, q)
 	if err != nil {
 		w.t.Fatalf("the repeat: %v", err)
 	}
 
 	w.recover()
 	again, err := w.nodes[leader].get().Do(ctx, q)
-	if err != nil || !again.Again || again.Chat != reply.Chat || again.Seq != reply.Seq {
-		w.t.Errorf("the repeat elsewhere: %+v, %v; want %+v", again, err, reply)
+	if err != nil || !again.Replayed || again.Chat != result.Chat || again.Seq != result.Seq {
+		w.t.Errorf("the repeat elsewhere: %+v, %v; want %+v", again, err, result)
 	}
-	return reply.Again
+	return result.Replayed
 }

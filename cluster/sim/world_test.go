@@ -125,7 +125,7 @@ func (w *world) populate() {
 	w.t.Helper()
 	for _, env := range desktest.LibraryLog() {
 		if k, ok := env.Command.(*desk.SetCalendar); ok {
-			k.Calendar.Open = []desk.Interval{{From: 0, To: desk.At(time.Now().Add(24 * time.Hour))}} // whatever the clocks say
+			k.Calendar.Open = []desk.Interval{{From: 0, To: desk.TimeOf(time.Now().Add(24 * time.Hour))}} // whatever the clocks say
 		}
 		w.do(env.Request)
 	}
@@ -151,7 +151,7 @@ func staff() []string { return []string{"ana", "ben", "lena"} }
 func (w *world) do(r desk.Request) {
 	w.t.Helper()
 	w.given++
-	r.Key = desk.Key{Kind: "admin", Principal: "furnish", ID: strconv.Itoa(w.given)}
+	r.Key = desk.IdempotencyKey{Kind: "admin", Principal: "furnish", ID: strconv.Itoa(w.given)}
 	w.until(desk.CommandName(r.Command), func() error {
 		ctx, cancel := context.WithTimeout(context.Background(), patient)
 		defer cancel()
@@ -346,7 +346,7 @@ func (w *world) examine(acked []Ack) {
 			w.t.Fatal(err)
 		}
 
-		err = s.View(context.Background(), func(src desk.Source) error {
+		err = s.View(context.Background(), func(src desk.ReadTx) error {
 			for n, objection := range Examine(src, acked) {
 				if n < 20 {
 					w.t.Errorf("seed %d: %s: %s", w.seed, x.id, objection)

@@ -52,7 +52,7 @@ func BenchmarkApply(b *testing.B) {
 			for i := range b.N {
 				id := fmt.Sprint(i)
 				_, _, err := desk.Apply(tx, desk.Envelope{Stamp: desktest.Start, Request: desk.Request{
-					Actor: patron, Key: desk.Key{Kind: desk.KeyPatron, Principal: "p1", ID: id},
+					Actor: patron, Key: desk.IdempotencyKey{Kind: desk.KeyPatron, Principal: "p1", ID: id},
 					Command: &desk.PostLine{Chat: 1, ID: id, Kind: desk.TextLine, Text: "How many books can I borrow?"},
 				}})
 				if err != nil {
@@ -93,7 +93,7 @@ func BenchmarkView(b *testing.B) {
 	}
 
 	for b.Loop() {
-		err := s.View(context.Background(), func(src desk.Source) error {
+		err := s.View(context.Background(), func(src desk.ReadTx) error {
 			desk.CurrentCursor(src)
 			return nil
 		})

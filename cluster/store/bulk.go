@@ -13,7 +13,7 @@ import (
 // writes.
 type viewSource struct{ *source }
 
-var _ desk.BulkSource = viewSource{}
+var _ desk.BulkReadTx = viewSource{}
 
 // Concat has SQLite join the records, which avoids the driver's cost per row. group_concat preserves
 // all bytes, and gets the rows in key order because the primary key is the table's only index.

@@ -31,9 +31,9 @@ func TestConcatKeepsBytesAndKeyOrder(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	err = s.View(t.Context(), func(src desk.Source) error {
+	err = s.View(t.Context(), func(src desk.ReadTx) error {
 		for _, span := range [][2]int{{0, 255}, {127, 128}, {9, 9}} {
-			got := src.(desk.BulkSource).Concat("chat", records[span[0]][:1], records[span[1]][:1])
+			got := src.(desk.BulkReadTx).Concat("chat", records[span[0]][:1], records[span[1]][:1])
 			if want := strings.Join(records[span[0]+1:span[1]+1], ""); got != want {
 				t.Errorf("span %v: got %.40q (%d bytes), want %.40q (%d bytes)", span, got, len(got), want, len(want))
 			}

@@ -101,7 +101,7 @@ func TestCheckpointsWhileOthersWrite(t *testing.T) {
 	read := make(chan error, 1)
 	go func() {
 		for ctx.Err() == nil {
-			if err := s.View(ctx, func(src desk.Source) error {
+			if err := s.View(ctx, func(src desk.ReadTx) error {
 				for range src.Scan("setting", desk.Range{Limit: 10}) {
 				}
 				return nil
@@ -177,7 +177,7 @@ func TestLargeWALIsTruncated(t *testing.T) {
 	}
 
 	write()
-	if err := s.View(t.Context(), func(src desk.Source) error {
+	if err := s.View(t.Context(), func(src desk.ReadTx) error {
 		if _, ok := src.Get("setting", "a"); !ok {
 			t.Error("nothing to read")
 		}
@@ -213,7 +213,7 @@ func TestLargeWALIsTruncated(t *testing.T) {
 	}
 
 	s = open(t, s.Dir())
-	if err := s.View(t.Context(), func(src desk.Source) error {
+	if err := s.View(t.Context(), func(src desk.ReadTx) error {
 		if got, _ := src.Get("setting", "a"); !bytes.Equal(got, last) || Index(src) != index {
 			t.Errorf("after reopening: %d bytes of entry %d", len(got), Index(src))
 		}

@@ -65,7 +65,7 @@ func Inspect(path string) (_ Applied, err error) {
 }
 
 // Read calls f with the records in a copy. It first migrates a copy that an older version made.
-func Read(path string, f func(desk.Source) error) error {
+func Read(path string, f func(desk.ReadTx) error) error {
 	return read(path, nil, func(c *conn) error {
 		if err := errors.Join(migrate(c), c.run("PRAGMA query_only=ON")); err != nil {
 			return fmt.Errorf("%s %w", filepath.Base(path), err)
@@ -76,11 +76,11 @@ func Read(path string, f func(desk.Source) error) error {
 
 // Peek calls f with read-only access to a database, which a running node may have open. f must read
 // only by key, because another version's database may lack indexes.
-func Peek(path string, f func(desk.Source) error) error {
+func Peek(path string, f func(desk.ReadTx) error) error {
 	return read(path, readPragmas(), func(*conn) error { return nil }, f)
 }
 
-func read(path string, pragmas []string, prepare func(*conn) error, f func(desk.Source) error) (err error) {
+func read(path string, pragmas []string, prepare func(*conn) error, f func(desk.ReadTx) error) (err error) {
 	if _, err := os.Stat(path); err != nil {
 		return err
 	}

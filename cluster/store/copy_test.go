@@ -105,7 +105,7 @@ func TestCopyAndInstallUnderLoad(t *testing.T) {
 				default:
 				}
 
-				err := to.View(context.Background(), func(src desk.Source) error {
+				err := to.View(context.Background(), func(src desk.ReadTx) error {
 					a, okA := src.Get("setting", "a")
 					b, okB := src.Get("setting", "b")
 					if okA != okB || string(a) != string(b) {
@@ -149,7 +149,7 @@ func TestSyncAndCloseTwice(t *testing.T) {
 	if err := errors.Join(s.Sync(), s.Close(), s.Close()); err != nil {
 		t.Error(err)
 	}
-	if err := s.View(context.Background(), func(desk.Source) error { return nil }); !errors.Is(err, ErrClosed) {
+	if err := s.View(context.Background(), func(desk.ReadTx) error { return nil }); !errors.Is(err, ErrClosed) {
 		t.Errorf("view after close: %v", err)
 	}
 }

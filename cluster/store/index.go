@@ -93,7 +93,7 @@ func fillIndexes(c *conn, t desk.Table, missing map[desk.Index]bool) error {
 	for n := fillBatchSize; n == fillBatchSize; {
 		n = 0
 		for k, data := range src.Scan(t, r) {
-			entries, err := desk.Entries(t, data)
+			entries, err := desk.IndexEntries(t, data)
 			if err != nil {
 				return err
 			}

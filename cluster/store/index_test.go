@@ -68,7 +68,7 @@ func populate(t *testing.T, s *Store) uint64 {
 func indexRows(t *testing.T, s *Store) map[string][]string {
 	t.Helper()
 	out := map[string][]string{}
-	err := s.View(context.Background(), func(src desk.Source) error {
+	err := s.View(context.Background(), func(src desk.ReadTx) error {
 		for _, info := range desk.Tables() {
 			for _, x := range info.Indexes {
 				for value, data := range src.Scan(info.Table, desk.Range{Index: x}) {
@@ -157,7 +157,7 @@ func TestACopyGetsItsIndexes(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	refers := func(src desk.Source) error {
+	refers := func(src desk.ReadTx) error {
 		if !desk.FileReferenced(src, desktest.FileHash("mail")) {
 			t.Error("the mail's file is not found by its hash")
 		}

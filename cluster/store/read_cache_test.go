@@ -45,7 +45,7 @@ func TestReadCacheRespectsSnapshots(t *testing.T) {
 					return
 				default:
 				}
-				if err := s.View(context.Background(), func(src desk.Source) error {
+				if err := s.View(context.Background(), func(src desk.ReadTx) error {
 					got, err := readCommit(src, keys)
 					if err == nil && got != 0 && got < last {
 						err = fmt.Errorf("%d after %d", got, last)
@@ -66,7 +66,7 @@ func TestReadCacheRespectsSnapshots(t *testing.T) {
 
 	close(stop)
 	readers.Wait()
-	if err := s.View(context.Background(), func(src desk.Source) error {
+	if err := s.View(context.Background(), func(src desk.ReadTx) error {
 		if got, err := readCommit(src, keys); err != nil || got != commits {
 			return fmt.Errorf("%d, %w; want %d", got, err, commits)
 		}
@@ -78,7 +78,7 @@ func TestReadCacheRespectsSnapshots(t *testing.T) {
 
 // readCommit reads all keys one by one and at once, and returns the commit that they are of; 0 if they
 // are deleted.
-func readCommit(src desk.Source, keys int) (int, error) {
+func readCommit(src desk.ReadTx, keys int) (int, error) {
 	var one []string
 	for k := range keys {
 		data, ok := src.Get("setting", "k"+strconv.Itoa(k))

@@ -19,7 +19,7 @@ func TestCachedScansFollowTheWrites(t *testing.T) {
 	index := uint64(0)
 	committed := map[string]string{}
 	rapid.Check(t, func(t *rapid.T) {
-		check := func(who string, src desk.Source, want map[string]string) {
+		check := func(who string, src desk.ReadTx, want map[string]string) {
 			for _, prefix := range []string{"", "a", "b"} {
 				want := maps.Clone(want)
 				got := map[string]string{}
@@ -59,7 +59,7 @@ func TestCachedScansFollowTheWrites(t *testing.T) {
 			}
 		}
 
-		if err := s.View(t.Context(), func(src desk.Source) error { check("a reader", src, committed); return nil }); err != nil {
+		if err := s.View(t.Context(), func(src desk.ReadTx) error { check("a reader", src, committed); return nil }); err != nil {
 			t.Fatal(err)
 		}
 	})

@@ -119,7 +119,7 @@ func (s *Store) Applied() Applied {
 }
 
 // View calls f with a consistent snapshot. f must not call View.
-func (s *Store) View(ctx context.Context, f func(desk.Source) error) (err error) {
+func (s *Store) View(ctx context.Context, f func(desk.ReadTx) error) (err error) {
 	s.swap.RLock()
 	defer s.swap.RUnlock()
 
@@ -157,7 +157,7 @@ func (s *Store) View(ctx context.Context, f func(desk.Source) error) (err error)
 }
 
 // Index returns the index of the last log entry in the state that a View reads.
-func Index(src desk.Source) uint64 { return src.(viewSource).index }
+func Index(src desk.ReadTx) uint64 { return src.(viewSource).index }
 
 // Size returns the size of the database file, excluding the WAL.
 func (s *Store) Size() (int64, error) {

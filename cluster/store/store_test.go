@@ -82,7 +82,7 @@ func fill(t *testing.T, s *Store, index uint64, text string) {
 func text(t *testing.T, s *Store) string {
 	t.Helper()
 	var got []byte
-	err := s.View(context.Background(), func(src desk.Source) error {
+	err := s.View(context.Background(), func(src desk.ReadTx) error {
 		got, _ = src.Get("setting", "k")
 		return nil
 	})
@@ -161,7 +161,7 @@ func TestSameDigestAsMemory(t *testing.T) {
 		}
 
 		want := desk.Digest(m)
-		err = s.View(context.Background(), func(src desk.Source) error {
+		err = s.View(context.Background(), func(src desk.ReadTx) error {
 			got := desk.Digest(src)
 			if !bytes.Equal(got, want) {
 				rt.Fatalf("digest %x, in memory %x", got, want)
@@ -178,7 +178,7 @@ func TestErrorsStick(t *testing.T) {
 	s := open(t, t.TempDir())
 	fill(t, s, 1, "one")
 	tx := begin(t, s)
-	tx.Put("setting", "k", []byte("two"), nil, []desk.Entry{{Index: "no such index", Value: "v"}})
+	tx.Put("setting", "k", []byte("two"), nil, []desk.IndexEntry{{Index: "no such index", Value: "v"}})
 	if _, ok := tx.Get("setting", "k"); ok {
 		t.Error("a failed transaction still answers")
 	}
@@ -194,7 +194,7 @@ func TestErrorsStick(t *testing.T) {
 		t.Errorf("it left %q behind", got)
 	}
 
-	err := s.View(context.Background(), func(src desk.Source) error {
+	err := s.View(context.Background(), func(src desk.ReadTx) error {
 		src.Get("no such table", "k")
 		return nil
 	})

@@ -13,7 +13,7 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// source implements desk.Source for one transaction.
+// source implements desk.ReadTx for one transaction.
 type source struct {
 	c   *conn
 	err error
@@ -224,7 +224,7 @@ func (s *Store) Begin() (*Tx, error) {
 }
 
 // Put stores a record and changes its index rows.
-func (t *Tx) Put(tb desk.Table, key string, data []byte, drop, add []desk.Entry) {
+func (t *Tx) Put(tb desk.Table, key string, data []byte, drop, add []desk.IndexEntry) {
 	t.s.cache.write(rowKey{tb, key}, data, true)
 	t.changed = append(t.changed, rowKey{tb, key})
 	t.drop(tb, key, drop)
@@ -234,13 +234,13 @@ func (t *Tx) Put(tb desk.Table, key string, data []byte, drop, add []desk.Entry)
 }
 
 // Delete removes a record and its index rows.
-func (t *Tx) Delete(tb desk.Table, key string, drop []desk.Entry) {
+func (t *Tx) Delete(tb desk.Table, key string, drop []desk.IndexEntry) {
 	t.s.cache.write(rowKey{tb, key}, nil, false)
 	t.changed = append(t.changed, rowKey{tb, key})
 	t.drop(tb, key, drop)
 }
 
-func (t *Tx) drop(tb desk.Table, key string, entries []desk.Entry) {
+func (t *Tx) drop(tb desk.Table, key string, entries []desk.IndexEntry) {
 	for _, e := range entries {
 		t.exec(statement{"DELETE FROM %x WHERE value=? AND key=?", tb, e.Index}, blobArg(1, e.Value), blobArg(2, key))
 	}

@@ -79,7 +79,7 @@ func TestWipeRemovesCopiesLeftByRebalancing(t *testing.T) {
 		if got, err := s.write.queryStrings("PRAGMA integrity_check"); err != nil || !slices.Equal(got, []string{"ok"}) {
 			t.Fatalf("seed %d: integrity check = %q, %v; want ok", seed, got, err)
 		}
-		err := s.View(t.Context(), func(src desk.Source) error {
+		err := s.View(t.Context(), func(src desk.ReadTx) error {
 			for key, want := range values {
 				if got, _ := src.Get("setting", key); !bytes.Equal(got, want) {
 					t.Errorf("seed %d: record %s = %.40q, want %.40q", seed, key, got, want)

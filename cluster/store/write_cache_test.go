@@ -60,7 +60,7 @@ func TestLargeTransactionLimitsItsCache(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	err := s.View(t.Context(), func(src desk.Source) error {
+	err := s.View(t.Context(), func(src desk.ReadTx) error {
 		for i := range records {
 			if data, _ := src.Get(table, string(rune('A'+i))); len(data) != recordSize {
 				t.Errorf("record %d: got %d bytes, want %d", i, len(data), recordSize)

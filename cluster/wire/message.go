@@ -73,7 +73,7 @@ const (
 type Reply struct {
 	ID      uint64
 	Outcome Outcome
-	Reply   desk.Reply
+	Reply   desk.Result
 	Refusal *desk.Error // nil = accepted
 }
 
@@ -82,7 +82,7 @@ func AppendReply(dst []byte, r Reply) []byte {
 	return appendFrame(dst, ReplyKind, func(b []byte) []byte {
 		b = binary.AppendUvarint(b, r.ID)
 		b = append(b, byte(r.Outcome))
-		return desk.EncodeReply(b, r.Reply, r.Refusal)
+		return desk.EncodeResult(b, r.Reply, r.Refusal)
 	})
 }
 
@@ -94,7 +94,7 @@ func ParseReply(payload []byte) (Reply, error) {
 		return Reply{}, ErrDamaged
 	}
 	var err error
-	r.Reply, r.Refusal, err = desk.DecodeReply(d.data)
+	r.Reply, r.Refusal, err = desk.DecodeResult(d.data)
 	return r, err
 }
 

@@ -23,7 +23,7 @@ var update = flag.Bool("update", false, "write the golden files of the newest ve
 func request() desk.Request {
 	return desk.Request{
 		Actor:   desk.PatronActor("0123456789abcdef"),
-		Key:     desk.Key{Kind: desk.KeyPatron, Principal: "0123456789abcdef", ID: "m-1"},
+		Key:     desk.IdempotencyKey{Kind: desk.KeyPatron, Principal: "0123456789abcdef", ID: "m-1"},
 		Command: &desk.PostLine{Chat: 7, ID: "m-1", Kind: desk.TextLine, Text: "كم كتاباً يمكنني أن أستعير؟ 📚"},
 	}
 }
@@ -36,7 +36,7 @@ func samples() map[string][]byte {
 		"reply": AppendReply(nil, Reply{
 			ID:      300,
 			Outcome: Done,
-			Reply:   desk.Reply{Seq: 41, Chat: 7, Line: 3, At: 1788775200123, Again: true},
+			Reply:   desk.Result{Seq: 41, Chat: 7, Line: 3, At: 1788775200123, Replayed: true},
 		}),
 		"refused": AppendReply(nil, Reply{ID: 301, Outcome: Done, Refusal: &desk.Error{
 			Code: desk.Conflict, Field: "chat", Staff: "ana", At: 1788775200000, Chat: 7, Line: 2,

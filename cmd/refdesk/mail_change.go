@@ -117,7 +117,7 @@ func parseSecretEnd(date string) (desk.Time, error) {
 	if err != nil {
 		return 0, usagef("%q isn't a date; use YYYY-MM-DD, such as 2027-06-30", date)
 	}
-	return desk.At(day), nil
+	return desk.TimeOf(day), nil
 }
 
 func mailRemove(ctx context.Context, in *invocation, id string) error {

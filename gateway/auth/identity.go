@@ -42,13 +42,13 @@ func (i Identities) Admit(ctx context.Context, claims *desk.AdmitIdentity) (acco
 	// An idempotency key lets the request survive a leader change. Directory logins get none: some
 	// XMPP clients sign in for every message, which would create too many keys.
 	if !directory {
-		request.Key = desk.Key{Kind: desk.KeyWeb, Principal: "page", ID: rand.Text()}
+		request.Key = desk.IdempotencyKey{Kind: desk.KeyWeb, Principal: "page", ID: rand.Text()}
 	}
 
-	var reply desk.Reply
+	var result desk.Result
 	err = ErrTaken
 	if mayLink {
-		reply, err = i.Store.Do(ctx, request)
+		result, err = i.Store.Do(ctx, request)
 	}
 
 	switch {
@@ -56,13 +56,13 @@ func (i Identities) Admit(ctx context.Context, claims *desk.AdmitIdentity) (acco
 		return "", i.recordConflict(ctx, &cmd)
 	case err != nil:
 		return "", err
-	case reply.Value == desk.NotVouched:
+	case result.Value == desk.NotVouched:
 		return "", ErrLeftGroups
 	}
 
 	// The next page reads from this node. The command is committed even if the wait fails.
-	_ = i.Store.WaitApplied(ctx, reply.Seq)
-	return reply.Staff, nil
+	_ = i.Store.WaitApplied(ctx, result.Seq)
+	return result.Staff, nil
 }
 
 // Join links an identity to account at its owner's request. The caller must have verified the

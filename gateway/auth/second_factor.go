@@ -138,7 +138,7 @@ type SecondFactors interface {
 	// known means that the browser has passed two-factor authentication before.
 	SecondFactor(ctx context.Context, account string, known bool) (*desk.SecondFactor, desk.RequiredCodes, error)
 	// Use marks a code as used, or counts a wrong one.
-	Use(ctx context.Context, x *desk.UseSecondFactor) (desk.Reply, error)
+	Use(ctx context.Context, x *desk.UseSecondFactor) (desk.Result, error)
 }
 
 // Codes holds the TOTP or recovery codes that a user entered. If two are required, Next is the
@@ -236,12 +236,12 @@ func (s *Service) useCodes(
 		cmd.Recovery = s.recoveryHash(f.Account, last)
 	}
 
-	reply, err := store.Use(ctx, cmd)
-	if reply.Value == desk.LastWrongCode {
+	result, err := store.Use(ctx, cmd)
+	if result.Value == desk.LastWrongCode {
 		s.codeGuesses.add(f.Account, guessAlertThreshold)
 	}
 
-	return reply.Value == "", err
+	return result.Value == "", err
 }
 
 // NewPass returns a short-lived token that proves the password was verified, for the two-factor

@@ -32,7 +32,7 @@ func (x factors) SecondFactor(ctx context.Context, account string, known bool) (
 	return f, wanted, err
 }
 
-func (x factors) Use(ctx context.Context, c *desk.UseSecondFactor) (desk.Reply, error) {
+func (x factors) Use(ctx context.Context, c *desk.UseSecondFactor) (desk.Result, error) {
 	return x.Do(ctx, desk.Request{Actor: desk.NodeActor("n0"), Command: c})
 }
 

@@ -78,7 +78,7 @@ func (cc *commandContext) withoutCommandText(inv invocation) string {
 	case chat == nil || !writes || !isActiveParticipant(chat, cc.me()):
 		return ""
 	case cc.atBot():
-		return cc.chatAddressHint(desk.Reply{Chat: chat.Number})
+		return cc.chatAddressHint(desk.Result{Chat: chat.Number})
 	}
 	return " A message for the patron needs no command."
 }

@@ -18,7 +18,7 @@ type countingStore struct {
 	commands, bytes, notes, noteBytes int
 }
 
-func (c *countingStore) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
+func (c *countingStore) Do(ctx context.Context, r desk.Request) (desk.Result, error) {
 	size := len(desk.EncodeEnvelope(nil, desk.Envelope{Request: r, Stamp: c.Now()}))
 	c.commands++
 	c.bytes += size
@@ -41,7 +41,7 @@ func TestReadAuditOnBusyDay(t *testing.T) {
 	}
 
 	c := console.New(s, s.Now, console.Options{})
-	do := func(by desk.Actor, x desk.Command) desk.Reply {
+	do := func(by desk.Actor, x desk.Command) desk.Result {
 		t.Helper()
 		r, err := s.Do(t.Context(), desk.Request{Actor: by, Command: x})
 		if err != nil {

@@ -152,7 +152,7 @@ func (cc *commandContext) onlineSteps() []Step {
 
 // ownWindowText says where the sender writes to the patron of one of their chats.
 func (cc *commandContext) ownWindowText(chat *desk.Chat) string {
-	return wording.Capital(chatWithPatron(chat)) + " has its own window." + cc.chatAddressHint(desk.Reply{Chat: chat.Number})
+	return wording.Capital(chatWithPatron(chat)) + " has its own window." + cc.chatAddressHint(desk.Result{Chat: chat.Number})
 }
 
 func chatWithPatron(chat *desk.Chat) string {

@@ -73,7 +73,7 @@ func (cc *commandContext) otherWindowHint(chat *desk.Chat) string {
 	if !isOwner(chat, cc.me()) {
 		return ""
 	}
-	return cc.addressHintFor(desk.Reply{Chat: chat.Number}, patronInSentence(chat))
+	return cc.addressHintFor(desk.Result{Chat: chat.Number}, patronInSentence(chat))
 }
 
 // passageForColleagues is audience.ForColleagues for the sender's text in a chat or ticket.

@@ -39,7 +39,7 @@ func claimChat(cc *commandContext, inv invocation) Answer {
 
 	answer, ok := cc.try(inv, &desk.ClaimChat{Chat: inv.chat, Force: inv.force}, "Not claimed")
 	if !ok {
-		if inv.bareNumber && answer.Refused != nil && answer.Refused.Code == desk.Over { // perhaps a search result
+		if inv.bareNumber && answer.Refused != nil && answer.Refused.Code == desk.Ended { // perhaps a search result
 			return answer.withSteps(cc.step("Read its transcript", HistoryCommand, inv.chat))
 		}
 		if chat, _ := cc.chat(inv.chat); chat != nil && isOffered(chat, cc.me()) {
@@ -90,23 +90,23 @@ func (cc *commandContext) lastClaimed() (last *desk.Chat) {
 
 // chatAddressHint returns a sentence with the JID of the reply's chat. It returns "" if the sender
 // is already there or doesn't use XMPP.
-func (cc *commandContext) chatAddressHint(reply desk.Reply) string {
-	return cc.addressHintFor(reply, "the patron")
+func (cc *commandContext) chatAddressHint(result desk.Result) string {
+	return cc.addressHintFor(result, "the patron")
 }
 
 // addressHintFor is chatAddressHint with another name for the patron.
-func (cc *commandContext) addressHintFor(reply desk.Reply, patron string) string {
-	if reply.Chat == cc.in.Place.Chat || cc.opts.Address == nil {
+func (cc *commandContext) addressHintFor(result desk.Result, patron string) string {
+	if result.Chat == cc.in.Place.Chat || cc.opts.Address == nil {
 		return ""
 	}
 
 	if cc.slots() != nil {
-		cc.waitApplied(reply) // the command may have assigned the chat a slot
-		if line := cc.slots().LineOf(reply.Chat, 0); line != 0 {
+		cc.waitApplied(result) // the command may have assigned the chat a slot
+		if line := cc.slots().LineOf(result.Chat, 0); line != 0 {
 			return fmt.Sprintf(" Open %s to write to %s on line %d.", jidLink(cc.opts.LineAddress(line)), patron, line)
 		}
 	}
-	return " Open " + jidLink(cc.opts.Address(reply.Chat)) + " to write to " + patron + "."
+	return " Open " + jidLink(cc.opts.Address(result.Chat)) + " to write to " + patron + "."
 }
 
 func joinChat(cc *commandContext, inv invocation) Answer {

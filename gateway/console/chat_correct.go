@@ -280,12 +280,12 @@ func (cc *commandContext) captionOf(file *desk.Line) *desk.Line {
 func (cc *commandContext) changeLine(x desk.Command, failure string) Answer {
 	chat := cc.in.Place.Chat
 	return cc.warnIfEmailed(chat, func() Answer {
-		reply := cc.proposeOrFail(x, cc.in.Key, attempt{chat: chat, failure: failure})
-		return cc.warnIfProposalDeleted(Answer{Chat: chat}, reply)
+		result := cc.proposeOrFail(x, cc.in.Key, attempt{chat: chat, failure: failure})
+		return cc.warnIfProposalDeleted(Answer{Chat: chat}, result)
 	})
 }
 
-func (cc *commandContext) rejectEdit(code desk.Code, why, unsent string) Answer {
+func (cc *commandContext) rejectEdit(code desk.ErrorCode, why, unsent string) Answer {
 	a := cc.answerf("%s", why)
 	a.Unsent = unsent
 	a.Refused = &desk.Error{Code: code, Field: desk.FieldLine}

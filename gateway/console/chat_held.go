@@ -115,8 +115,8 @@ func (cc *commandContext) answerMistypedSend(p parsedInput) (a Answer, handled b
 
 // displaceHeld numbers the sender's current held text in a chat.
 func (cc *commandContext) displaceHeld(chat uint64) {
-	reply, _ := cc.propose(&desk.DisplaceHeld{Chat: chat}, desk.Key{})
-	cc.waitApplied(reply)
+	result, _ := cc.propose(&desk.DisplaceHeld{Chat: chat}, desk.IdempotencyKey{})
+	cc.waitApplied(result)
 }
 
 // browsedSinceHold reports whether the sender has listed possible answers at the bot since their text
@@ -141,7 +141,7 @@ func (cc *commandContext) dropRetypedHeld(p parsedInput, a Answer) {
 		return sameArguments(t.Text, p) && cc.grammar.suspectedCommand(cc.disambiguate(cc.grammar.parse(t.Text, false, false))) == p.cmd
 	})
 	if held != nil {
-		reply, _ := cc.propose(&desk.DropHeld{Chat: a.Chat, N: held.N}, desk.Key{})
-		cc.waitApplied(reply)
+		result, _ := cc.propose(&desk.DropHeld{Chat: a.Chat, N: held.N}, desk.IdempotencyKey{})
+		cc.waitApplied(result)
 	}
 }

@@ -85,15 +85,15 @@ func (cc *commandContext) sendToPatron(text string) Answer {
 // key, because the refused command has consumed the stanza's key.
 func (cc *commandContext) post(text string) Answer {
 	chat := cc.in.Place.Chat
-	reply, refused := cc.propose(cc.postCommand(chat, text), cc.in.Key)
+	result, refused := cc.propose(cc.postCommand(chat, text), cc.in.Key)
 	switch {
 	case refused == nil:
-		return Answer{Posted: true, Chat: reply.Chat, Reply: reply}
+		return Answer{Posted: true, Chat: result.Chat, Reply: result}
 	case isKeyConflict(refused):
 		return cc.explainRefusal(refused, attempt{})
 	}
 
-	_, holdErr := cc.propose(cc.holdCommand(text, holdRefused), desk.Key{})
+	_, holdErr := cc.propose(cc.holdCommand(text, holdRefused), desk.IdempotencyKey{})
 	a := cc.explainRefusal(refused, attempt{chat: chat, text: cc.displayText(text)})
 	a.Held = holdErr == nil
 	return a
@@ -126,7 +126,7 @@ func (cc *commandContext) hold(text, why, sentence string) Answer {
 		return a
 	}
 
-	reply, refused := cc.propose(cc.holdCommand(text, why), cc.in.Key)
+	result, refused := cc.propose(cc.holdCommand(text, why), cc.in.Key)
 	switch {
 	case refused != nil && isKeyConflict(refused):
 		// This is a retransmission that was handled differently the first time. If it was posted
@@ -138,7 +138,7 @@ func (cc *commandContext) hold(text, why, sentence string) Answer {
 	}
 
 	a.Held = true
-	a.Reply = reply
+	a.Reply = result
 	return a
 }
 

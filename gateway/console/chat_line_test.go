@@ -104,7 +104,7 @@ func TestDelayedDuplicateIsNotHeld(t *testing.T) {
 }
 
 func TestUnknownOutcomeIsError(t *testing.T) {
-	for _, code := range []desk.Code{desk.NoQuorum, desk.Stopping} {
+	for _, code := range []desk.ErrorCode{desk.NoQuorum, desk.Stopping} {
 		s, c := newClaimedDesk(t)
 		refusal := &desk.Error{Code: code}
 		s.Refuse(refusal)
@@ -209,8 +209,8 @@ func TestRefusalQuotesUnsentText(t *testing.T) {
 func TestEveryRefusalHasMessage(t *testing.T) {
 	s, _ := newClaimedDesk(t)
 	seen := map[string]bool{}
-	for _, code := range []desk.Code{
-		desk.NotFound, desk.Conflict, desk.NotAllowed, desk.Invalid, desk.NeedsEmail, desk.NeedsTag, desk.NewerLine, desk.Over,
+	for _, code := range []desk.ErrorCode{
+		desk.NotFound, desk.Conflict, desk.NotAllowed, desk.Invalid, desk.NeedsEmail, desk.NeedsTag, desk.NewerLine, desk.Ended,
 		desk.Offline, desk.Busy, desk.Exists, desk.NoQuorum, desk.TooOld, desk.Stopping,
 	} {
 		for _, field := range []string{"", "chat", "held", "offer", "joined", "tag", "to", "department", "claim", "missed", "text", "why", "key"} {

@@ -234,15 +234,15 @@ func (cc *commandContext) redactLine(inv invocation, line uint64, which string) 
 }
 
 // warnIfProposalDeleted adds a warning to a if removing a line also deleted an FAQ proposal.
-func (cc *commandContext) warnIfProposalDeleted(a Answer, reply desk.Reply) Answer {
-	if reply.Value != desk.ResultProposalDeleted {
+func (cc *commandContext) warnIfProposalDeleted(a Answer, result desk.Result) Answer {
+	if result.Value != desk.ResultProposalDeleted {
 		return a
 	}
 
 	author := "you"
 	advice := "You can propose it again."
-	if reply.Staff != cc.me() {
-		author = inline(cc.publicName(reply.Staff), 40)
+	if result.Staff != cc.me() {
+		author = inline(cc.publicName(result.Staff), 40)
 		advice = "Please let them know."
 	}
 

@@ -131,21 +131,21 @@ func (cc *commandContext) undoSendInChat(inv invocation, held []*desk.TicketEntr
 	answer := cc.answerf(noEmailToUndo)
 	var shared, drafted, detail string
 	for _, e := range held {
-		reply, err := cc.ticketOps().UnsendStep(cc.ctx, fmt.Sprint("undo-", e.Seq), e.Ticket, e.N)
-		if refused, ok := cc.outcome(inv, reply, err, "Not cancelled"); !ok {
+		result, err := cc.ticketOps().UnsendStep(cc.ctx, fmt.Sprint("undo-", e.Seq), e.Ticket, e.N)
+		if refused, ok := cc.outcome(inv, result, err, "Not cancelled"); !ok {
 			return refused
 		}
 
-		if reply.Value != desk.UndoneRedirect {
-			drafted = fmt.Sprintf(" The reply is a draft in ticket %d.", reply.Ticket)
+		if result.Value != desk.UndoneRedirect {
+			drafted = fmt.Sprintf(" The reply is a draft in ticket %d.", result.Ticket)
 			if e.CopyOf.Ticket != 0 || len(e.Copies) > 0 {
 				shared = " The merged ticket's other recipients won't get it either."
 			}
 		}
-		if reply.Value != desk.UndonePartly {
-			detail = wording.UndoneDetail(reply)
+		if result.Value != desk.UndonePartly {
+			detail = wording.UndoneDetail(result)
 		}
-		answer.Reply = reply
+		answer.Reply = result
 		answer.Text = "Sending cancelled." + shared + drafted + detail
 	}
 

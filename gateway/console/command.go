@@ -184,8 +184,8 @@ func (inv invocation) attempt(failure string) attempt {
 }
 
 // newAnswer returns an Answer for the invocation, with empty Text.
-func (inv invocation) newAnswer(reply desk.Reply) Answer {
-	return Answer{Chat: inv.chat, Ticket: inv.ticket, Command: inv.cmd.name, Reply: reply}
+func (inv invocation) newAnswer(result desk.Result) Answer {
+	return Answer{Chat: inv.chat, Ticket: inv.ticket, Command: inv.cmd.name, Reply: result}
 }
 
 // chatOrTicket names the target, as in "chat 42".

@@ -180,12 +180,12 @@ func (s *faultyStore) fails() bool {
 	return s.left < 0
 }
 
-func (s *faultyStore) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
+func (s *faultyStore) Do(ctx context.Context, r desk.Request) (desk.Result, error) {
 	if s.left < 0 {
 		s.late = append(s.late, desk.CommandName(r.Command))
 	}
 	if s.fails() {
-		return desk.Reply{}, &desk.Error{Code: desk.NoQuorum}
+		return desk.Result{}, &desk.Error{Code: desk.NoQuorum}
 	}
 	return s.Store.Do(ctx, r)
 }

@@ -155,26 +155,26 @@ func find[T any](cc *commandContext, get func(desk.Reader) (T, error)) T {
 }
 
 // propose commits a desk command and returns its reply or refusal. Other errors are recorded in cc.
-func (cc *commandContext) propose(x desk.Command, key desk.Key) (reply desk.Reply, refused *desk.Error) {
+func (cc *commandContext) propose(x desk.Command, key desk.IdempotencyKey) (result desk.Result, refused *desk.Error) {
 	if cc.err != nil {
-		return desk.Reply{}, nil
+		return desk.Result{}, nil
 	}
 
-	reply, err := cc.store.Do(cc.ctx, desk.Request{Actor: cc.in.Actor, Key: key, Command: x})
+	result, err := cc.store.Do(cc.ctx, desk.Request{Actor: cc.in.Actor, Key: key, Command: x})
 	cc.keyUsed = cc.keyUsed || key == cc.in.Key
-	if reply.At != 0 {
-		cc.now = reply.At
+	if result.At != 0 {
+		cc.now = result.At
 	}
 
 	refused = asRefusal(err)
 	if refused != nil {
-		return desk.Reply{}, refused
+		return desk.Result{}, refused
 	}
 
 	cc.err = err
 	cc.proposed = true
-	cc.cardMasked = cc.cardMasked || reply.CardMasked
-	return reply, nil
+	cc.cardMasked = cc.cardMasked || result.CardMasked
+	return result, nil
 }
 
 // proposeBestEffort commits a desk command and ignores its outcome.
@@ -185,21 +185,21 @@ func (cc *commandContext) proposeBestEffort(x desk.Command) {
 }
 
 // waitApplied blocks until the local node has applied the command that returned reply.
-func (cc *commandContext) waitApplied(reply desk.Reply) {
+func (cc *commandContext) waitApplied(result desk.Result) {
 	if cc.err == nil {
-		cc.err = cc.store.WaitApplied(cc.ctx, reply.Seq)
+		cc.err = cc.store.WaitApplied(cc.ctx, result.Seq)
 	}
 }
 
 // proposeOrFail is like propose, but records a refusal as the sticky error. finish then replaces
 // the caller's answer with an explanation of the failed attempt.
-func (cc *commandContext) proposeOrFail(x desk.Command, key desk.Key, att attempt) desk.Reply {
-	reply, refused := cc.propose(x, key)
+func (cc *commandContext) proposeOrFail(x desk.Command, key desk.IdempotencyKey, att attempt) desk.Result {
+	result, refused := cc.propose(x, key)
 	if refused != nil {
 		cc.err = refused
 		cc.failed = att
 	}
-	return reply
+	return result
 }
 
 // do calls proposeOrFail with the stanza's idempotency key, and returns an Answer with empty Text.
@@ -210,22 +210,22 @@ func (cc *commandContext) do(inv invocation, x desk.Command, failure string) Ans
 
 // try is like do, but lets the caller handle a refusal: ok is false and answer explains it.
 func (cc *commandContext) try(inv invocation, x desk.Command, failure string) (answer Answer, ok bool) {
-	reply, refused := cc.propose(x, cc.in.Key)
+	result, refused := cc.propose(x, cc.in.Key)
 	if refused != nil {
 		return cc.explainRefusal(refused, inv.attempt(failure)), false
 	}
-	return inv.newAnswer(reply), cc.err == nil
+	return inv.newAnswer(result), cc.err == nil
 }
 
 // deriveKey derives an idempotency key from the stanza's, for input that causes several desk
 // commands.
-func (cc *commandContext) deriveKey(purpose, target string) desk.Key {
+func (cc *commandContext) deriveKey(purpose, target string) desk.IdempotencyKey {
 	k := cc.in.Key
-	if k == (desk.Key{}) {
+	if k == (desk.IdempotencyKey{}) {
 		return k
 	}
 	sum := sha256.Sum256([]byte(k.Kind + "\x00" + k.ID + "\x00" + purpose + "\x00" + target))
-	return desk.Key{Kind: desk.KeySession, Principal: k.Principal, ID: hex.EncodeToString(sum[:24])}
+	return desk.IdempotencyKey{Kind: desk.KeySession, Principal: k.Principal, ID: hex.EncodeToString(sum[:24])}
 }
 
 // asRefusal returns err if it is a definite refusal by the desk, and nil if the outcome is unknown.

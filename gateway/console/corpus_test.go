@@ -75,7 +75,7 @@ func (s *deskStore) held(account string, chat uint64) (h *desk.HeldText) {
 func chatInput(account, body string, n int) Input {
 	return Input{
 		Actor: staff(account), Place: Place{Chat: 1}, Body: body, ID: fmt.Sprintf("m%d", n),
-		Key: desk.Key{Kind: desk.KeyStanza, Principal: "sm-" + account, ID: desk.StanzaID(uint32(n))},
+		Key: desk.IdempotencyKey{Kind: desk.KeyStanza, Principal: "sm-" + account, ID: desk.StanzaID(uint32(n))},
 	}
 }
 
@@ -214,7 +214,7 @@ func TestNothingTypedInATicketIsMailedWithoutSend(t *testing.T) {
 	in.Place = Place{Ticket: 3}
 	handle(t, c, in) // asks about the lines that were kept out
 
-	in.Key = desk.Key{}
+	in.Key = desk.IdempotencyKey{}
 	if a := handle(t, c, in); s.countMails(3) != 1 {
 		t.Errorf("!send: %+v", a)
 	}

@@ -353,7 +353,7 @@ func (cc *commandContext) replyToOffer(s *snapshot, o *desk.ShiftOffer, word str
 
 // changeRota proposes a rota command and answers with text, or with the reason for a refusal.
 func (cc *commandContext) changeRota(s *snapshot, x desk.Command, text string) Answer {
-	reply, refused := cc.propose(x, cc.in.Key)
+	result, refused := cc.propose(x, cc.in.Key)
 	if refused != nil {
 		e := *refused
 		e.Staff = s.nameOrYou(e.Staff)
@@ -362,7 +362,7 @@ func (cc *commandContext) changeRota(s *snapshot, x desk.Command, text string) A
 
 	answer := cc.answerf("%s", text)
 	answer.Refused = refused
-	answer.Reply = reply
+	answer.Reply = result
 	return answer
 }
 

@@ -30,7 +30,7 @@ func TestMayTellHasNoFalseNegatives(t *testing.T) {
 			}
 
 			var b desk.Batch
-			err = s.Read(func(src desk.Source) (err error) {
+			err = s.Read(func(src desk.ReadTx) (err error) {
 				b, err = desk.EventsAfter(src, desk.NodeActor("n0"), desk.TopicAll(), at, 0)
 				return err
 			})

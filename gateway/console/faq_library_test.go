@@ -39,7 +39,7 @@ func TestPartnersSendTheRightFAQ(t *testing.T) {
 		}}))
 	}
 
-	reply, errOpen := s.Do(t.Context(), desk.Request{Actor: desk.PatronActor("p1"), Command: &desk.OpenChat{
+	result, errOpen := s.Do(t.Context(), desk.Request{Actor: desk.PatronActor("p1"), Command: &desk.OpenChat{
 		ID:         "p1",
 		Department: "north",
 		Question:   "Renew?",
@@ -48,13 +48,13 @@ func TestPartnersSendTheRightFAQ(t *testing.T) {
 
 	sam := desk.StaffActor("sam", desktest.SessionID("sam"))
 	err = errors.Join(err, errOpen, s.Advance(50*time.Second))
-	_, errClaim := s.Do(t.Context(), desk.Request{Actor: sam, Command: &desk.ClaimChat{Chat: reply.Chat}})
+	_, errClaim := s.Do(t.Context(), desk.Request{Actor: sam, Command: &desk.ClaimChat{Chat: result.Chat}})
 	if err = errors.Join(err, errClaim); err != nil {
 		t.Fatal(err)
 	}
 
 	c := New(s, s.Now, Options{FAQs: perLibraryFAQs{}})
-	at := Place{Chat: reply.Chat}
+	at := Place{Chat: result.Chat}
 	for _, x := range []struct {
 		place      Place
 		body, want string
@@ -72,7 +72,7 @@ func TestPartnersSendTheRightFAQ(t *testing.T) {
 
 	var said []string
 	err = s.View(t.Context(), sam, func(r desk.Reader) error {
-		lines, err := r.Lines(reply.Chat, 0, 0)
+		lines, err := r.Lines(result.Chat, 0, 0)
 		for _, l := range lines {
 			if l.From == desk.FromStaff && l.Kind == desk.TextLine {
 				said = append(said, l.Text)

@@ -26,8 +26,8 @@ func TestStaffOnlyFAQIsShownButNeverSent(t *testing.T) {
 
 	nils := desk.StaffActor("nils", desktest.SessionID("nils"))
 	open := &desk.OpenChat{ID: "p1", Department: "north", Question: "Hello?", Node: "n0"}
-	reply, errOpen := s.Do(t.Context(), desk.Request{Actor: desk.PatronActor("p1"), Command: open})
-	_, errClaim := s.Do(t.Context(), desk.Request{Actor: nils, Command: &desk.ClaimChat{Chat: reply.Chat}})
+	result, errOpen := s.Do(t.Context(), desk.Request{Actor: desk.PatronActor("p1"), Command: open})
+	_, errClaim := s.Do(t.Context(), desk.Request{Actor: nils, Command: &desk.ClaimChat{Chat: result.Chat}})
 	if err := errors.Join(err, errOpen, errClaim); err != nil {
 		t.Fatal(err)
 	}
@@ -39,13 +39,13 @@ func TestStaffOnlyFAQIsShownButNeverSent(t *testing.T) {
 		{"!faq 1 link", "for staff only"},
 		{"!1", "Zanzibar"},
 	} {
-		got, err := c.Handle(t.Context(), Input{Actor: nils, Place: Place{Chat: reply.Chat}, Body: step[0]})
+		got, err := c.Handle(t.Context(), Input{Actor: nils, Place: Place{Chat: result.Chat}, Body: step[0]})
 		if err != nil || !strings.Contains(fmt.Sprint(got), step[1]) {
 			t.Errorf("%s: got %v, %v; want %q", step[0], got, err, step[1])
 		}
 	}
 
-	lines, err := desk.Read(t.Context(), s, nils, func(r desk.Reader) ([]*desk.Line, error) { return r.Lines(reply.Chat, 0, 0) })
+	lines, err := desk.Read(t.Context(), s, nils, func(r desk.Reader) ([]*desk.Line, error) { return r.Lines(result.Chat, 0, 0) })
 	if err != nil {
 		t.Fatal(err)
 	}

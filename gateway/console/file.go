@@ -177,7 +177,7 @@ func showUploadPage(cc *commandContext, inv invocation) Answer {
 	case canClaim(chat, ""):
 		refused = &desk.Error{Code: desk.NotAllowed, Field: desk.FieldClaim, Chat: inv.chat}
 	case chat.State != desk.Claimed:
-		refused = &desk.Error{Code: desk.Over, Staff: chat.ClosedBy, At: chat.ClosedAt, Chat: inv.chat}
+		refused = &desk.Error{Code: desk.Ended, Staff: chat.ClosedBy, At: chat.ClosedAt, Chat: inv.chat}
 	}
 
 	return cc.explainRefusal(refused, inv.attempt(""))

@@ -21,8 +21,8 @@ func (p Place) number() uint64 { return p.Chat + p.Ticket }
 
 // Input is one message from a staff member.
 type Input struct {
-	Actor  desk.Actor // desk.StaffActor(account, session)
-	Key    desk.Key   // the stanza's idempotency key, passed to the resulting desk command
+	Actor  desk.Actor          // desk.StaffActor(account, session)
+	Key    desk.IdempotencyKey // the stanza's idempotency key, passed to the resulting desk command
 	Place  Place
 	Line   uint64 // chat slot in which it was typed, or 0; the slot's chat overrides Place
 	ID     string // stanza ID
@@ -82,7 +82,7 @@ type Answer struct {
 	Refused *desk.Error // the desk's refusal, if any; Text explains it
 	Failed  bool        // the submitted form had no effect; Text explains why
 	Field   string      // Var of the invalid form field, if known
-	Reply   desk.Reply  // the desk's reply, zero if no command was made or it was refused
+	Reply   desk.Result // the desk's reply, zero if no command was made or it was refused
 
 	// Only Written shows these.
 	Headings map[int]string // by index in Choices, the heading of the group that starts there

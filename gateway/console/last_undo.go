@@ -130,7 +130,7 @@ func (cc *commandContext) hasActedSince(cursor desk.Cursor) bool {
 	head := get(cc, desk.Reader.Cursor)
 	isOwn := func(e desk.Event) bool { return e.Staff == cc.me() && slices.Contains(staffActions, e.Kind) }
 	for _, topic := range append(mapSlice(sender.Departments, desk.TopicDepartment), desk.TopicAccount(cc.me())) {
-		for batch, err := range cc.store.Follow(cc.ctx, cc.in.Actor, topic, cursor) {
+		for batch, err := range cc.store.Subscribe(cc.ctx, cc.in.Actor, topic, cursor) {
 			if err != nil || slices.ContainsFunc(batch.Events, isOwn) {
 				return true
 			}

@@ -237,7 +237,7 @@ func (cc *commandContext) followUp(chat *desk.Chat) triage.FollowUp {
 }
 
 // editedFollowUp quotes a cancelled look-up email so that it can be used again, unless it is the standard one.
-func (cc *commandContext) editedFollowUp(undone desk.Reply, e *desk.TicketEntry) string {
+func (cc *commandContext) editedFollowUp(undone desk.Result, e *desk.TicketEntry) string {
 	chat, _ := cc.chat(undone.Chat)
 	if chat == nil || strings.TrimSpace(e.Text) == strings.TrimSpace(cc.followUp(chat).Text) {
 		return ""
@@ -265,12 +265,12 @@ func (cc *commandContext) writeToPatron(inv invocation, n int, text string) Answ
 
 	inv.chat = l.target
 	inv.ticket = 0
-	reply, err := cc.ticketOps().ReachPatron(cc.ctx, ticketops.Outreach{Chat: inv.chat, Name: e.args, Email: e.value, Text: text})
+	result, err := cc.ticketOps().ReachPatron(cc.ctx, ticketops.Outreach{Chat: inv.chat, Name: e.args, Email: e.value, Text: text})
 
 	chat, _ := cc.chat(inv.chat)
 	waitsInTicket := chat != nil && chat.FollowUp == desk.InTicket
 
-	answer, ok := cc.outcome(inv, reply, err, notSent)
+	answer, ok := cc.outcome(inv, result, err, notSent)
 	switch refused := answer.Refused; {
 	case ok:
 		ticket := answer.Reply.Ticket
@@ -323,9 +323,9 @@ func (cc *commandContext) markWrongPerson(inv invocation, which string) Answer {
 		return cc.refusef(notChanged, "the chat's number is missing.").withSteps(cc.wrongPersonSteps(inv.ticket)...)
 	}
 
-	reply, message, err := cc.ticketOps().MarkWrongPerson(cc.ctx, inv.ticket, chats[0])
-	answer := cc.outcomeOrFail(inv, reply, err, notChanged).withText("%s", message)
-	if reply.Chat != 0 {
+	result, message, err := cc.ticketOps().MarkWrongPerson(cc.ctx, inv.ticket, chats[0])
+	answer := cc.outcomeOrFail(inv, result, err, notChanged).withText("%s", message)
+	if result.Chat != 0 {
 		return answer.withSteps(cc.step("See the missed chats", "missed", 0))
 	}
 	return answer

@@ -12,7 +12,7 @@ import (
 // NotifyMentions sends a direct message to each colleague who is named as @name in a note and may
 // read it. saved is the reply to the command that stored the note. It returns a warning for the
 // author if a colleague was not notified, and "" otherwise.
-func (c *Console) NotifyMentions(ctx context.Context, author desk.Actor, saved desk.Reply, note string) string {
+func (c *Console) NotifyMentions(ctx context.Context, author desk.Actor, saved desk.Result, note string) string {
 	return mention.Notify(ctx, c.store, author, saved, note)
 }
 
@@ -26,5 +26,5 @@ func (cc *commandContext) withMentions(a Answer, reason string) Answer {
 	if cc.err != nil || a.Reply.Seq == 0 {
 		return a
 	}
-	return a.withWarning(cc.NotifyMentions(cc.ctx, cc.in.Actor, desk.Reply{Seq: a.Reply.Seq, Chat: a.Chat}, reason))
+	return a.withWarning(cc.NotifyMentions(cc.ctx, cc.in.Actor, desk.Result{Seq: a.Reply.Seq, Chat: a.Chat}, reason))
 }

@@ -45,7 +45,7 @@ type messageRecorder struct {
 	sent []string
 }
 
-func (s *messageRecorder) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
+func (s *messageRecorder) Do(ctx context.Context, r desk.Request) (desk.Result, error) {
 	if m, ok := r.Command.(*desk.SendMessage); ok {
 		s.sent = append(s.sent, m.To+": "+m.Body)
 	}

@@ -106,7 +106,7 @@ func askColleagues(cc *commandContext, inv invocation) Answer {
 		return cc.refusef(notSent, "none of your colleagues is available.")
 	}
 
-	answer := inv.newAnswer(desk.Reply{})
+	answer := inv.newAnswer(desk.Result{})
 	warning := ""
 	if inv.number() != 0 {
 		answer, warning = cc.saveNote(inv, "Asked colleagues: "+question, "", notSent)
@@ -129,7 +129,7 @@ func askColleagues(cc *commandContext, inv invocation) Answer {
 }
 
 // questionID returns the message ID for a question to a colleague. It encodes the chat number.
-func questionID(chat uint64, key desk.Key) string {
+func questionID(chat uint64, key desk.IdempotencyKey) string {
 	if chat == 0 || key.ID == "" {
 		return ""
 	}

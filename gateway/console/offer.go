@@ -63,8 +63,8 @@ func (cc *commandContext) worksIn(name string, chat *desk.Chat) bool {
 // canInOwnDepartment reports whether the sender's role allows an action on a colleague's work.
 func (s *snapshot) canInOwnDepartment(action desk.Action) bool {
 	own := []string{"own"}
-	who := desk.Subject{Actor: desk.StaffActor(s.me, ""), Role: s.role, Departments: own}
-	return desk.Can(who, action, desk.Object{Departments: own})
+	who := desk.AccessSubject{Actor: desk.StaffActor(s.me, ""), Role: s.role, Departments: own}
+	return desk.Can(who, action, desk.AccessObject{Departments: own})
 }
 
 // hiddenInHelp is like cmd.hidden, but false for !history, which is only kept out of menus and forms.

@@ -73,8 +73,8 @@ func (cc *commandContext) setContact(inv invocation, name, address string) Answe
 	linesWaited := cc.linesAwaitEmail(inv.chat)
 	var answer Answer
 	if inv.ticket != 0 {
-		reply, err := cc.ticketOps().SetRequester(cc.ctx, ticketops.Requester{Ticket: inv.ticket, Name: name, Email: address})
-		answer = cc.outcomeOrFail(inv, reply, err, failure)
+		result, err := cc.ticketOps().SetRequester(cc.ctx, ticketops.Requester{Ticket: inv.ticket, Name: name, Email: address})
+		answer = cc.outcomeOrFail(inv, result, err, failure)
 	} else {
 		answer = cc.do(inv, &desk.SetContact{Chat: inv.chat, Name: name, Email: address}, failure)
 	}
@@ -180,8 +180,8 @@ func (cc *commandContext) setField(inv invocation, field, value string) Answer {
 	const failure = "Not set"
 	var answer Answer
 	if inv.ticket != 0 {
-		reply, err := cc.ticketOps().SetFields(cc.ctx, inv.ticket, values)
-		answer = cc.outcomeOrFail(inv, reply, err, failure)
+		result, err := cc.ticketOps().SetFields(cc.ctx, inv.ticket, values)
+		answer = cc.outcomeOrFail(inv, result, err, failure)
 	} else {
 		answer = cc.do(inv, &desk.TagChat{Chat: inv.chat, Fields: values}, failure)
 	}

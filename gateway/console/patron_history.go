@@ -16,7 +16,7 @@ import (
 type AddressCodes interface {
 	// SendCode emails a code to the chat's patron and prompts for it in the chat. If that isn't
 	// possible, the error is a *desk.Error.
-	SendCode(ctx context.Context, actor desk.Actor, chat uint64) (desk.Reply, error)
+	SendCode(ctx context.Context, actor desk.Actor, chat uint64) (desk.Result, error)
 }
 
 // PastConversation is an earlier ticket, with its originating chat if any, or an earlier chat
@@ -154,14 +154,14 @@ func verifyAddress(cc *commandContext, inv invocation) Answer {
 		return cc.answerf("%s is already verified.", inline(chat.Email, 254))
 	}
 
-	reply, err := cc.opts.Codes.SendCode(cc.ctx, cc.in.Actor, inv.chat)
+	result, err := cc.opts.Codes.SendCode(cc.ctx, cc.in.Actor, inv.chat)
 	if r := asRefusal(err); r != nil {
 		return cc.explainRefusal(r, inv.attempt(notSent))
 	}
 
 	cc.err = err
 	cc.proposed = true
-	return inv.newAnswer(reply).
+	return inv.newAnswer(result).
 		withText("A code is on its way to %s, for %s to type in the chat.",
 			inline(chat.Email, 254), patronInSentence(chat))
 }

@@ -212,7 +212,7 @@ func parseAskedAt(text string, now time.Time) (at desk.Time, problem string) {
 
 	for _, candidate := range []string{text, now.Format(time.DateOnly) + " " + clock} {
 		if t, err := rota.ParseMoment(candidate, rota.Unsure, now.Location()); err == nil && endsWithClock.MatchString(text) {
-			return max(desk.At(t), 1), "" // 0 would mean now
+			return max(desk.TimeOf(t), 1), "" // 0 would mean now
 		}
 	}
 	return 0, "give the time as in at=14:30, at=yesterday 14:30 or at=" + now.Format(time.DateOnly) + " 14:30"

@@ -92,7 +92,7 @@ func (a attempt) reason(r desk.Reader, err *desk.Error, now desk.Time) (why stri
 			}
 			return a.ownedReason(r, who, now.Sub(err.At)), next
 		}
-	case desk.Over:
+	case desk.Ended:
 		if err.Field != desk.FieldEntry {
 			return a.endedReason(who, err, now), a.stepsAfterEnd()
 		}

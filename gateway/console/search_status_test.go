@@ -12,11 +12,11 @@ func TestFindSaysThatAnFAQAnswered(t *testing.T) {
 	sr := newScriptRunner(t)
 	sr.addFixtures()
 	asPatron := func(c desk.Command) uint64 {
-		reply, err := sr.s.Do(t.Context(), desk.Request{Actor: desk.PatronActor("helped"), Command: c})
+		result, err := sr.s.Do(t.Context(), desk.Request{Actor: desk.PatronActor("helped"), Command: c})
 		if err != nil {
 			t.Fatal(err)
 		}
-		return reply.Chat
+		return result.Chat
 	}
 	chat := asPatron(&desk.OpenChat{ID: "q", Department: "reference", Question: "Tithes?"})
 	asPatron(&desk.LeaveChat{Chat: chat, Helped: true})

@@ -40,7 +40,7 @@ func (s *deskStore) clone(t *testing.T) (*deskStore, *Console) {
 // fakeCodes implements AddressCodes with a fixed code and sends no email.
 type fakeCodes struct{ s *deskStore }
 
-func (c fakeCodes) SendCode(ctx context.Context, actor desk.Actor, number uint64) (desk.Reply, error) {
+func (c fakeCodes) SendCode(ctx context.Context, actor desk.Actor, number uint64) (desk.Result, error) {
 	var chat *desk.Chat
 	c.s.read(actor, func(r desk.Reader) (err error) {
 		chat, err = r.Chat(number)
@@ -55,7 +55,7 @@ func (c fakeCodes) SendCode(ctx context.Context, actor desk.Actor, number uint64
 	}})
 }
 
-func (s *deskStore) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
+func (s *deskStore) Do(ctx context.Context, r desk.Request) (desk.Result, error) {
 	s.done = append(s.done, r)
 	return s.Store.Do(ctx, r)
 }
@@ -64,7 +64,7 @@ func (s *deskStore) Do(ctx context.Context, r desk.Request) (desk.Reply, error) 
 func (s *deskStore) events(after uint64) []desk.Event {
 	s.t.Helper()
 	var b desk.Batch
-	err := s.Read(func(src desk.Source) (err error) {
+	err := s.Read(func(src desk.ReadTx) (err error) {
 		b, err = desk.EventsAfter(src, desk.NodeActor("n0"), desk.TopicAll(), desk.Cursor{Seq: after}, 1000)
 		return err
 	})
@@ -83,13 +83,13 @@ func (s *deskStore) advance(d time.Duration) {
 }
 
 // mustDo commits a command and fails the test if it is refused.
-func (s *deskStore) mustDo(actor desk.Actor, c desk.Command) desk.Reply {
+func (s *deskStore) mustDo(actor desk.Actor, c desk.Command) desk.Result {
 	s.t.Helper()
-	reply, err := s.Do(context.Background(), desk.Request{Actor: actor, Command: c})
+	result, err := s.Do(context.Background(), desk.Request{Actor: actor, Command: c})
 	if err != nil {
 		s.t.Fatalf("%s by %s: %v", desk.CommandName(c), actor.ID, err)
 	}
-	return reply
+	return result
 }
 
 func (s *deskStore) admin(c desk.Command) {

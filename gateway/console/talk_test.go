@@ -421,7 +421,7 @@ func (sr *scriptRunner) input(account string, at Place, options string) Input {
 	sr.n++
 	in := Input{
 		Actor: staff(account), Place: at, ID: fmt.Sprintf("m%d", sr.n),
-		Key: desk.Key{Kind: desk.KeyStanza, Principal: "sm-" + account, ID: desk.StanzaID(uint32(1000 + sr.n))},
+		Key: desk.IdempotencyKey{Kind: desk.KeyStanza, Principal: "sm-" + account, ID: desk.StanzaID(uint32(1000 + sr.n))},
 	}
 
 	for o := range strings.SplitSeq(options, ", ") {

@@ -253,7 +253,7 @@ func createTicket(cc *commandContext, inv invocation) Answer {
 	earlier := cc.earlierTicket(inv.chat)
 	before := cc.redirection(inv.chat, 0).Entries
 	created, err := cc.ticketOps().Create(cc.ctx, *x)
-	answer, ok := cc.outcome(inv, created.Reply, err, notCreated)
+	answer, ok := cc.outcome(inv, created.Result, err, notCreated)
 	if !ok {
 		answer.Unsent = inv.answer
 		if inv.fromForm && answer.Refused != nil && answer.Refused.Field == desk.FieldEmail {

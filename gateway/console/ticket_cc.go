@@ -47,14 +47,14 @@ func chooseRecipients(cc *commandContext, inv invocation) Answer {
 		return cc.refusef(notChanged, "your draft needs at least one recipient.")
 	}
 
-	answer := inv.newAnswer(desk.Reply{})
+	answer := inv.newAnswer(desk.Result{})
 	if !d.Options.Chosen || !desk.SameAddresses(to, who.To) {
-		reply, err := cc.ticketOps().AddressDraft(cc.ctx, d, to)
+		result, err := cc.ticketOps().AddressDraft(cc.ctx, d, to)
 		var ok bool
-		if answer, ok = cc.outcome(inv, reply, err, notChanged); !ok {
+		if answer, ok = cc.outcome(inv, result, err, notChanged); !ok {
 			return answer
 		}
-		cc.waitApplied(reply)
+		cc.waitApplied(result)
 	}
 
 	cc.takeRefusedCc(ticket)

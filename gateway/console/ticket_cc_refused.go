@@ -20,7 +20,7 @@ type draftKey struct {
 type refusedCc struct {
 	seq     uint64 // of the last event before it
 	asked   bool
-	askedBy desk.Key // a retransmission of that input is not an answer
+	askedBy desk.IdempotencyKey // a retransmission of that input is not an answer
 }
 
 // recordRefusedCc makes the sender's next !send in a ticket ask first.
@@ -61,7 +61,7 @@ func (cc *commandContext) askAboutRefusedInput(inv invocation, ticket *desk.Tick
 // refusedCcWarning returns a space and a warning for the first !send after a refused !cc, or "".
 func (cc *commandContext) refusedCcWarning(ticket *desk.Ticket, d *desk.Draft) string {
 	refused, ok := cc.takeRefusedCc(ticket)
-	retransmitted := cc.in.Key != (desk.Key{}) && cc.in.Key == refused.askedBy
+	retransmitted := cc.in.Key != (desk.IdempotencyKey{}) && cc.in.Key == refused.askedBy
 	answered := refused.asked && !retransmitted
 	if !ok || answered || cc.needsRecipients(ticket, d) || cc.repliedSince(ticket, refused.seq) {
 		return ""

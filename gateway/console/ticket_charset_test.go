@@ -21,7 +21,7 @@ func TestEntryTextMentionsAssumedCharset(t *testing.T) {
 		}
 
 		node := desk.NodeActor("n0")
-		reply, err := s.Do(t.Context(), desk.Request{Actor: node, Command: &desk.IngestMail{
+		result, err := s.Do(t.Context(), desk.Request{Actor: node, Command: &desk.IngestMail{
 			Group: "north", Department: "north", DedupeKey: "a", Kind: desk.MailHuman, Auth: desk.AuthPass,
 			From: "mia@example.org", Subject: "Fee", Text: "£5?", CharsetAssumed: true,
 		}})
@@ -29,7 +29,7 @@ func TestEntryTextMentionsAssumedCharset(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		e, err := desk.Read(t.Context(), s, node, func(r desk.Reader) (*desk.TicketEntry, error) { return r.Entry(reply.Ticket, 1) })
+		e, err := desk.Read(t.Context(), s, node, func(r desk.Reader) (*desk.TicketEntry, error) { return r.Entry(result.Ticket, 1) })
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -21,8 +21,8 @@ const flaggedID = "%d-%d"
 func markChecked(cc *commandContext, inv invocation) Answer {
 	var picked desk.EntryRef
 	if _, err := fmt.Sscanf(strings.Join(inv.items, " "), flaggedID, &picked.Ticket, &picked.Entry); err == nil {
-		reply, err := cc.ticketOps().MarkChecked(cc.ctx, picked)
-		return cc.outcomeOrFail(inv, reply, err, "Not marked").withText("%s", wording.MarkedChecked)
+		result, err := cc.ticketOps().MarkChecked(cc.ctx, picked)
+		return cc.outcomeOrFail(inv, result, err, "Not marked").withText("%s", wording.MarkedChecked)
 	}
 
 	ticket, _ := cc.ticket(inv.ticket)

@@ -183,12 +183,12 @@ func (cc *commandContext) draftLine(ticket uint64, ids []string) (id string, lin
 }
 
 func (cc *commandContext) changeDraft(ticket uint64, id, text string) Answer {
-	reply, err := cc.ticketOps().ChangeDraftLine(cc.ctx, ticket, id, text)
+	result, err := cc.ticketOps().ChangeDraftLine(cc.ctx, ticket, id, text)
 	if refused := asRefusal(err); refused != nil {
 		cc.err = refused
 		cc.failed = attempt{ticket: ticket, failure: notChanged}
 	}
-	return Answer{Ticket: ticket, Reply: reply}
+	return Answer{Ticket: ticket, Reply: result}
 }
 
 // notInDraft answers a correction or retraction of a message that isn't in the draft, because it

@@ -36,8 +36,8 @@ func (cc *commandContext) discardDraft(inv invocation) Answer {
 		text += ", with " + wording.List(mapSlice(d.Options.Files, cc.describeUpload))
 	}
 
-	reply, err := cc.ticketOps().DiscardDraft(cc.ctx, inv.ticket)
-	a, ok := cc.outcome(inv, reply, err, failure)
+	result, err := cc.ticketOps().DiscardDraft(cc.ctx, inv.ticket)
+	a, ok := cc.outcome(inv, result, err, failure)
 	if ok {
 		a.Text = text + "."
 	}

@@ -24,8 +24,8 @@ func (cc *commandContext) addToDraft(ticket uint64, text string) Answer {
 
 	inv := invocation{cmd: cc.grammar.byName["reply"], ticket: ticket}
 	record, before := cc.draft(ticket)
-	reply, attached, err := cc.appendToDraft("", ticket, text)
-	answer, ok := cc.outcome(inv, reply, err, notAdded)
+	result, attached, err := cc.appendToDraft("", ticket, text)
+	answer, ok := cc.outcome(inv, result, err, notAdded)
 	answer.Command = ""
 	if !ok {
 		if answer.Refused != nil && !isKeyConflict(answer.Refused) {
@@ -35,18 +35,18 @@ func (cc *commandContext) addToDraft(ticket uint64, text string) Answer {
 	}
 
 	cc.omitUnknownWords(ticket, before)
-	answer.Ticket = reply.Ticket
+	answer.Ticket = result.Ticket
 	if attached {
 		return cc.attachedAnswer(answer)
 	}
 
 	length := ""
 	if before != nil {
-		length = ", " + wording.Count(int(reply.Line), "line")
+		length = ", " + wording.Count(int(result.Line), "line")
 	}
 
 	answer = cc.withNewRecipients(answer.withText("Draft"), ticket, before, length)
-	if reply.Line == 1 {
+	if result.Line == 1 {
 		answer.Text += signatureNotice(record)
 	}
 
@@ -101,7 +101,7 @@ func draftReply(cc *commandContext, inv invocation) Answer {
 	case d == nil:
 		return cc.answerf("There is no draft in ticket %d yet. Just start typing there.", ticket.Number)
 	case len(d.Lines) == 0:
-		return cc.attachedAnswer(inv.newAnswer(desk.Reply{}))
+		return cc.attachedAnswer(inv.newAnswer(desk.Result{}))
 	case cc.needsRecipients(ticket, d):
 		return cc.askForRecipients(inv, ticket, d)
 	}
@@ -199,7 +199,7 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 	}
 
 	files := cc.attachmentsText(ticket, d) // now, since sending changes what a forward has left to carry
-	reply, err := cc.ticketOps().SendDraft(cc.ctx, inv.ticket, options.noQuote, options.to)
+	result, err := cc.ticketOps().SendDraft(cc.ctx, inv.ticket, options.noQuote, options.to)
 	if own, ok := errors.AsType[*ticketops.OwnAddressError](err); ok {
 		return cc.refusef(notSent, "%s is one of this desk's own addresses. Please remove it on the staff pages.", inline(own.Address, 254))
 	}
@@ -208,7 +208,7 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 			inline(ticket.Email, 254)).withSteps(cc.step("Send your reply to the patron afterwards", "send", inv.ticket))
 	}
 
-	answer, ok := cc.outcome(inv, reply, err, notSent)
+	answer, ok := cc.outcome(inv, result, err, notSent)
 	switch e := answer.Refused; {
 	case ok:
 	case e != nil && e.Code == desk.NewerLine:
@@ -354,20 +354,20 @@ func undoMail(cc *commandContext, inv invocation) Answer {
 
 // unsend cancels a pending reply, which the answer calls noun.
 func (cc *commandContext) unsend(inv invocation, held *desk.TicketEntry, noun string) Answer {
-	reply, err := cc.ticketOps().Unsend(cc.ctx, held.Ticket, held.N)
-	answer := cc.outcomeOrFail(inv, reply, err, "Not undone")
-	if reply.Value == desk.UndoneForward {
-		return answer.withText("Your forward was cancelled. It is a draft again on the staff page of ticket %d.", reply.Ticket)
+	result, err := cc.ticketOps().Unsend(cc.ctx, held.Ticket, held.N)
+	answer := cc.outcomeOrFail(inv, result, err, "Not undone")
+	if result.Value == desk.UndoneForward {
+		return answer.withText("Your forward was cancelled. It is a draft again on the staff page of ticket %d.", result.Ticket)
 	}
-	if reply.Value == desk.UndoneReach || reply.Value == desk.UndoneRedirect {
-		answer = answer.withText("Your email was cancelled.%s", wording.UndoneDetail(reply))
-		if reply.Chat != 0 {
-			answer.Text += cc.editedFollowUp(reply, held)
-			answer = answer.withSteps(cc.step("Look up the patron", "lookup", reply.Chat))
+	if result.Value == desk.UndoneReach || result.Value == desk.UndoneRedirect {
+		answer = answer.withText("Your email was cancelled.%s", wording.UndoneDetail(result))
+		if result.Chat != 0 {
+			answer.Text += cc.editedFollowUp(result, held)
+			answer = answer.withSteps(cc.step("Look up the patron", "lookup", result.Chat))
 		}
 		return answer
 	}
-	return answer.withText("Your %s was cancelled. It is back in your draft.%s", noun, wording.UndoneDetail(reply)).
+	return answer.withText("Your %s was cancelled. It is back in your draft.%s", noun, wording.UndoneDetail(result)).
 		withSteps(cc.step("See it", "reply", inv.ticket))
 }
 
@@ -379,8 +379,8 @@ func (cc *commandContext) undoDraft(inv invocation) Answer {
 		return answer
 	}
 
-	reply, err := cc.ticketOps().RemoveDraftLine(cc.ctx, inv.ticket)
-	answer := cc.outcomeOrFail(inv, reply, err, "Not undone")
+	result, err := cc.ticketOps().RemoveDraftLine(cc.ctx, inv.ticket)
+	answer := cc.outcomeOrFail(inv, result, err, "Not undone")
 	answer.Text = fmt.Sprintf("Last line removed. Your draft now has %s.",
 		wording.Count(int(answer.Reply.Line), "line"))
 	if d != nil && len(d.Lines) > 0 {

@@ -121,7 +121,7 @@ type sendOfferKey struct {
 type sendOffer struct {
 	version uint64 // of the draft
 	to      []string
-	askedBy desk.Key // a retransmission of that input is not an answer
+	askedBy desk.IdempotencyKey // a retransmission of that input is not an answer
 }
 
 // offeredRecipient returns the address that a bare !send chooses for a draft without recipients: the only
@@ -133,7 +133,7 @@ func (cc *commandContext) offeredRecipient(ticket *desk.Ticket, d *desk.Draft) [
 		return nil
 	}
 
-	retransmitted := cc.in.Key != (desk.Key{}) && cc.in.Key == offer.askedBy
+	retransmitted := cc.in.Key != (desk.IdempotencyKey{}) && cc.in.Key == offer.askedBy
 	unchanged := d.Version == offer.version && desk.SameAddresses(offer.to, slices.Concat(cc.recipientChoices(ticket)...))
 	if retransmitted || !unchanged {
 		return nil

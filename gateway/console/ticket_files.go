@@ -13,18 +13,18 @@ import (
 
 // appendToDraft adds a message to the sender's draft. The uploads that it links become attachments,
 // so that they are deleted with the ticket. step is as for Commit.
-func (cc *commandContext) appendToDraft(step string, ticket uint64, text string) (reply desk.Reply, attached bool, err error) {
+func (cc *commandContext) appendToDraft(step string, ticket uint64, text string) (result desk.Result, attached bool, err error) {
 	if caption, files := cc.cutUploads(text); len(files) > 0 {
-		reply, err = cc.ticketOps().AttachToDraft(cc.ctx, step, ticket, cc.lineID(), caption, files)
-		return reply, true, err
+		result, err = cc.ticketOps().AttachToDraft(cc.ctx, step, ticket, cc.lineID(), caption, files)
+		return result, true, err
 	}
 
 	line := ticketops.DraftLine{Ticket: ticket, Text: text, Resend: cc.in.Resend, ID: cc.lineID()}
-	reply, err = cc.ticketOps().AddDraftLine(cc.ctx, step, line)
+	result, err = cc.ticketOps().AddDraftLine(cc.ctx, step, line)
 	if err == nil {
 		cc.keepUpload(text)
 	}
-	return reply, false, err
+	return result, false, err
 }
 
 // cutUploads splits text into a caption and the IDs of the sender's uploads.
@@ -143,8 +143,8 @@ func (cc *commandContext) undoFile(inv invocation, d *desk.Draft) (a Answer, han
 // detachFile takes a file out of the sender's draft. step is as for Commit.
 func (cc *commandContext) detachFile(inv invocation, step, id string) Answer {
 	name := cc.describeUpload(id)
-	reply, err := cc.ticketOps().DetachFromDraft(cc.ctx, step, inv.ticket, id)
-	return cc.outcomeOrFail(inv, reply, err, "Not removed").withText("Removed %s from your draft.", name)
+	result, err := cc.ticketOps().DetachFromDraft(cc.ctx, step, inv.ticket, id)
+	return cc.outcomeOrFail(inv, result, err, "Not removed").withText("Removed %s from your draft.", name)
 }
 
 // draftFiles returns the IDs of the files that the message with one of ids added to the sender's draft.

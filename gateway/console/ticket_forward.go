@@ -91,26 +91,26 @@ func forwardTicket(cc *commandContext, inv invocation) Answer {
 		x.Include = ticketops.SelectedItems(options)
 	}
 
-	reply, err := cc.ticketOps().Forward(cc.ctx, x)
+	result, err := cc.ticketOps().Forward(cc.ctx, x)
 	if own, ok := errors.AsType[*ticketops.OwnAddressError](err); ok {
 		return cc.refusef("Not forwarded", "%s is one of this desk's own addresses.", inline(own.Address, 254)).
 			withSteps(cc.formStep("Transfer the ticket instead", "assign", inv.ticket, "DEPARTMENT"))
 	}
 
-	answer, ok := cc.outcome(inv, reply, err, "Not forwarded")
+	answer, ok := cc.outcome(inv, result, err, "Not forwarded")
 	if !ok {
 		return answer
 	}
 
-	answer.Open = reply.Ticket
+	answer.Open = result.Ticket
 	here := "here"
 	if cc.atBot() {
 		here = fmt.Sprint("in ticket ", ticket.Number)
 	}
 
-	answer.Text = fmt.Sprintf("Forward %d to %s drafted. What you type %s is still for the patron.", reply.Ticket, formatRecipients(to), here)
+	answer.Text = fmt.Sprintf("Forward %d to %s drafted. What you type %s is still for the patron.", result.Ticket, formatRecipients(to), here)
 	if len(files) > 0 {
-		if _, err := cc.ticketOps().AttachToDraft(cc.ctx, "files", reply.Ticket, "", "", files); asRefusal(err) != nil {
+		if _, err := cc.ticketOps().AttachToDraft(cc.ctx, "files", result.Ticket, "", "", files); asRefusal(err) != nil {
 			answer.Text += " Your files were not attached. " + wording.RefusalSentence(asRefusal(err))
 		}
 	}
@@ -119,13 +119,13 @@ func forwardTicket(cc *commandContext, inv invocation) Answer {
 	case cc.opts.TicketAddress == nil: // no conversation opens
 		answer.Text += includedItemsText(options, x.Include)
 		if x.Text == "" {
-			return answer.withSteps(cc.sendOrWriteStep(reply.Ticket))
+			return answer.withSteps(cc.sendOrWriteStep(result.Ticket))
 		}
-		return answer.withSteps(cc.sendStep("Send it", reply.Ticket))
+		return answer.withSteps(cc.sendStep("Send it", result.Ticket))
 	case x.Text == "":
-		return answer.withLink("Write and send it", jidLink(cc.opts.TicketAddress(reply.Ticket)))
+		return answer.withLink("Write and send it", jidLink(cc.opts.TicketAddress(result.Ticket)))
 	}
-	return answer.withLink("Read and send it", jidLink(cc.opts.TicketAddress(reply.Ticket)))
+	return answer.withLink("Read and send it", jidLink(cc.opts.TicketAddress(result.Ticket)))
 }
 
 func forwardOptionLabel(option ticketops.ForwardOption) string {

@@ -39,7 +39,7 @@ func forwardedFiles(r desk.Reader, number uint64) int {
 type incompleteDraft struct {
 	version  uint64
 	question string
-	askedBy  desk.Key // a retransmission of that input is not an answer
+	askedBy  desk.IdempotencyKey // a retransmission of that input is not an answer
 }
 
 // askBeforeSending combines all warnings about a draft into one confirmation prompt. If asked is true,
@@ -52,7 +52,7 @@ func (cc *commandContext) askBeforeSending(inv invocation, ticket *desk.Ticket, 
 	}
 
 	if !asked {
-		a = cc.showNewer(inv, inv.newAnswer(desk.Reply{}))
+		a = cc.showNewer(inv, inv.newAnswer(desk.Result{}))
 	}
 	if a.Text != "" {
 		a.Text += "\n" + wording.Capital(question)
@@ -80,7 +80,7 @@ func (cc *commandContext) incompleteQuestion(ticket *desk.Ticket, d *desk.Draft)
 
 	key := draftKey{cc.me(), ticket.Number}
 	last, _ := cc.incomplete.Get(key)
-	retransmitted := cc.in.Key != (desk.Key{}) && cc.in.Key == last.askedBy
+	retransmitted := cc.in.Key != (desk.IdempotencyKey{}) && cc.in.Key == last.askedBy
 	answered := last.version == d.Version && last.question == question && !retransmitted
 	if question == "" || answered {
 		return ""

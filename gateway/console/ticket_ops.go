@@ -20,34 +20,34 @@ func (c *Console) Tickets() *ticketops.Service { return c.tickets }
 func (cc *commandContext) ticketOps() ticketops.Ops { return cc.tickets.For(cc.in.Actor, cc) }
 
 // Commit implements ticketops.Request.
-func (cc *commandContext) Commit(_ context.Context, step string, c desk.Command) (desk.Reply, error) {
+func (cc *commandContext) Commit(_ context.Context, step string, c desk.Command) (desk.Result, error) {
 	key := cc.in.Key
 	if step != "" {
 		key = cc.deriveKey("ticket", step)
 	}
 
-	reply, refused := cc.propose(c, key)
+	result, refused := cc.propose(c, key)
 	if refused != nil {
-		return reply, refused
+		return result, refused
 	}
-	return reply, cc.err
+	return result, cc.err
 }
 
 // outcome is like try, for the result of a ticket operation.
-func (cc *commandContext) outcome(inv invocation, reply desk.Reply, err error, failure string) (answer Answer, ok bool) {
+func (cc *commandContext) outcome(inv invocation, result desk.Result, err error, failure string) (answer Answer, ok bool) {
 	if refused := asRefusal(err); refused != nil {
 		return cc.explainRefusal(refused, inv.attempt(failure)), false
 	}
-	return cc.outcomeOrFail(inv, reply, err, failure), cc.err == nil
+	return cc.outcomeOrFail(inv, result, err, failure), cc.err == nil
 }
 
 // outcomeOrFail is like do, for the result of a ticket operation.
-func (cc *commandContext) outcomeOrFail(inv invocation, reply desk.Reply, err error, failure string) Answer {
+func (cc *commandContext) outcomeOrFail(inv invocation, result desk.Result, err error, failure string) Answer {
 	if err != nil && cc.err == nil {
 		cc.err = err
 		cc.failed = inv.attempt(failure)
 	}
-	return inv.newAnswer(reply)
+	return inv.newAnswer(result)
 }
 
 // editTicket applies an edit to the invocation's ticket.

@@ -60,11 +60,11 @@ func redactTicket(cc *commandContext, inv invocation) Answer {
 }
 
 func (cc *commandContext) redactInTicket(inv invocation, word, item string) Answer {
-	reply, err := cc.ticketOps().Redact(cc.ctx, inv.ticket, word, item, inv.confirmed)
+	result, err := cc.ticketOps().Redact(cc.ctx, inv.ticket, word, item, inv.confirmed)
 	if problem, ok := errors.AsType[ticketops.RedactionProblem](err); ok {
 		return cc.refusef("Not redacted", "%s", asClause(string(problem)))
 	}
-	return cc.outcomeOrFail(inv, reply, err, "Not redacted").withText("%s", wording.TicketRedacted(reply))
+	return cc.outcomeOrFail(inv, result, err, "Not redacted").withText("%s", wording.TicketRedacted(result))
 }
 
 func (cc *commandContext) askWhatToRedact(inv invocation, items []redactionChoice) Answer {

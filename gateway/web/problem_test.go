@@ -35,7 +35,7 @@ func TestProblems(t *testing.T) {
 		{"a key used before", &desk.Error{Code: desk.Conflict, Field: "key"}, 422, CodeReused, "id", ""},
 		{"somebody else was first", &desk.Error{Code: desk.Conflict}, 409, CodeConflict, "", ""},
 		{"invalid", &desk.Error{Code: desk.Invalid, Field: "name"}, 422, CodeInvalid, "name", ""},
-		{"the chat is over", &desk.Error{Code: desk.Over}, 409, CodeChatClosed, "", ""},
+		{"the chat is over", &desk.Error{Code: desk.Ended}, 409, CodeChatClosed, "", ""},
 		{"nobody is there", &desk.Error{Code: desk.Offline}, 409, CodeDepartmentClosed, "", ""},
 		{"busy", &desk.Error{Code: desk.Busy}, 429, CodeThrottled, "", "30"},
 		{"no quorum", &desk.Error{Code: desk.NoQuorum}, 503, CodeUnavailable, "", "1"},

@@ -32,7 +32,7 @@ func NotSent(e *desk.TicketEntry, who string) string {
 		desk.NotSentToken:      "This came from " + who + ", but the notification it replies to has expired",
 		desk.NotSentSender:     "This came from " + who + ", but it replies to an email sent to someone else",
 		desk.NotSentUnverified: "This came from " + who + ", but the sender couldn’t be verified",
-		desk.NotSentRights:     "This came from " + who + ", who no longer has permission to answer this ticket",
+		desk.NotSentPermission: "This came from " + who + ", who no longer has permission to answer this ticket",
 		desk.NotSentNewer:      "This came from " + who + " by email, but there was a newer message that they hadn’t seen",
 		desk.NotSentRecipients: "This came from " + who + " by email, but the recipients had changed or were unclear",
 		desk.NotSentForward:    "This replies to a notification about a forward",

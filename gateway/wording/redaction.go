@@ -11,14 +11,14 @@ import (
 )
 
 // TicketRedacted confirms a desk.RedactTicket, and says what it could not reach.
-func TicketRedacted(reply desk.Reply) string {
-	text := fmt.Sprintf("Redacted from ticket %d. Copies in mailboxes and on phones remain.", reply.Ticket)
-	both := reply.Value == desk.ResultFlaggedProposalDeleted
-	if both || reply.Value == desk.ResultFlagged {
+func TicketRedacted(result desk.Result) string {
+	text := fmt.Sprintf("Redacted from ticket %d. Copies in mailboxes and on phones remain.", result.Ticket)
+	both := result.Value == desk.ResultFlaggedProposalDeleted
+	if both || result.Value == desk.ResultFlagged {
 		text += fmt.Sprintf(" Other messages still have some of its words. Check those marked %q here, in forwards and in linked tickets.",
 			MayRepeatRedacted)
 	}
-	if both || reply.Value == desk.ResultProposalDeleted {
+	if both || result.Value == desk.ResultProposalDeleted {
 		text += " The FAQ proposed from this ticket was deleted, because it may quote the message."
 	}
 	return text

@@ -19,7 +19,7 @@ type fields []string
 // A refusalTemplate is the message for an error code with one of fields, or with any field if that
 // is nil. text may contain $variables.
 type refusalTemplate struct {
-	code   desk.Code
+	code   desk.ErrorCode
 	fields fields
 	text   string
 }
@@ -93,12 +93,12 @@ var refusals = []refusalTemplate{
 	{desk.Conflict, nil, "$staff got there first"},
 	{desk.Conflict, nil, "that has changed in the meantime; please check it again"},
 
-	{desk.Over, fields{desk.FieldEntry}, "the email has already been sent or cancelled"},
-	{desk.Over, fields{desk.FieldTicket}, "this ticket is past its retention period, so the patron’s name and email address have been removed"},
-	{desk.Over, fields{desk.FieldErased}, "this conversation was erased and can no longer be changed"},
-	{desk.Over, fields{desk.FieldShift}, "that shift has already started"},
-	{desk.Over, nil, "$staff has already closed it"},
-	{desk.Over, nil, "that has already ended"},
+	{desk.Ended, fields{desk.FieldEntry}, "the email has already been sent or cancelled"},
+	{desk.Ended, fields{desk.FieldTicket}, "this ticket is past its retention period, so the patron’s name and email address have been removed"},
+	{desk.Ended, fields{desk.FieldErased}, "this conversation was erased and can no longer be changed"},
+	{desk.Ended, fields{desk.FieldShift}, "that shift has already started"},
+	{desk.Ended, nil, "$staff has already closed it"},
+	{desk.Ended, nil, "that has already ended"},
 	{desk.NewerLine, nil, "there is a new message that you haven't seen yet; please read it first"},
 
 	{desk.NotAllowed, fields{desk.FieldClaim}, "chat $chat is unassigned"},

@@ -62,7 +62,7 @@ func TestEveryTemplateIsReachable(t *testing.T) {
 }
 
 func TestNoRefusalIsShadowed(t *testing.T) {
-	catchAll := map[desk.Code]string{}
+	catchAll := map[desk.ErrorCode]string{}
 	for _, x := range refusals {
 		if got, ok := catchAll[x.code]; ok {
 			t.Errorf("got %q first, want %q to be reachable", got, x.text)

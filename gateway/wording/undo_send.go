@@ -9,7 +9,7 @@ import (
 )
 
 // UndoneDetail returns what staff should check after desk.UndoReply, with a leading space, or "".
-func UndoneDetail(undone desk.Reply) (detail string) {
+func UndoneDetail(undone desk.Result) (detail string) {
 	switch undone.Value {
 	case desk.UndoneJoined:
 		detail = " It was joined with your newer draft, so check the recipients and files."

@@ -17,7 +17,7 @@ func TestTx(t *testing.T, fresh func(t *testing.T) desk.Tx) {
 	info := tables[slices.IndexFunc(tables, func(t desk.TableInfo) bool { return len(t.Indexes) > 0 })]
 	table := info.Table
 	index := info.Indexes[0]
-	entry := func(value string) []desk.Entry { return []desk.Entry{{Index: index, Value: value}} }
+	entry := func(value string) []desk.IndexEntry { return []desk.IndexEntry{{Index: index, Value: value}} }
 
 	assertScan := func(t *testing.T, tx desk.Tx, r desk.Range, want ...string) {
 		t.Helper()

@@ -86,7 +86,7 @@ func (m *Memory) Get(t desk.Table, key string) ([]byte, bool) {
 }
 
 // Put stores a record and changes its index rows.
-func (m *Memory) Put(t desk.Table, key string, data []byte, drop, add []desk.Entry) {
+func (m *Memory) Put(t desk.Table, key string, data []byte, drop, add []desk.IndexEntry) {
 	if _, had := m.rows[t][key]; !had {
 		m.insert(t, desk.ByKey, indexRow{key, key})
 	}
@@ -102,7 +102,7 @@ func (m *Memory) Put(t desk.Table, key string, data []byte, drop, add []desk.Ent
 }
 
 // Delete removes a record and its index rows.
-func (m *Memory) Delete(t desk.Table, key string, drop []desk.Entry) {
+func (m *Memory) Delete(t desk.Table, key string, drop []desk.IndexEntry) {
 	if _, had := m.rows[t][key]; !had {
 		return
 	}

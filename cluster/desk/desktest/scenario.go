@@ -117,17 +117,17 @@ func (s *scenario) runAction(t *testing.T, line string) string {
 		if r.Actor.Kind == desk.PatronKind {
 			kind = desk.KeyPatron
 		}
-		r.Key = desk.Key{Kind: kind, Principal: r.Actor.ID, ID: id}
+		r.Key = desk.IdempotencyKey{Kind: kind, Principal: r.Actor.ID, ID: id}
 	}
 
-	reply, err := s.store.Do(context.Background(), r)
+	result, err := s.store.Do(context.Background(), r)
 	if refusal, ok := errors.AsType[*desk.Error](err); ok {
 		return formatRefusal(refusal)
 	}
 	if err != nil {
 		t.Fatalf("running scenario line %q: %v", line, err)
 	}
-	return formatReply(reply)
+	return formatReply(result)
 }
 
 func formatRefusal(e *desk.Error) string {
@@ -140,7 +140,7 @@ func formatRefusal(e *desk.Error) string {
 	return out
 }
 
-func formatReply(r desk.Reply) string {
+func formatReply(r desk.Result) string {
 	out := "ok"
 	switch {
 	case r.Line > 0 && r.Chat > 0:
@@ -162,7 +162,7 @@ func formatReply(r desk.Reply) string {
 		out += " " + r.Value
 	}
 
-	if r.Again {
+	if r.Replayed {
 		out += " (again)"
 	}
 	return out

@@ -77,7 +77,7 @@ func (s *Store) Clone() *Store {
 }
 
 // Start is the initial time of a Store's fake clock: Monday, 7 September 2026, 10:00 UTC.
-var Start = desk.At(time.Date(2026, 9, 7, 10, 0, 0, 0, time.UTC))
+var Start = desk.TimeOf(time.Date(2026, 9, 7, 10, 0, 0, 0, time.UTC))
 
 // Now returns the store's current time.
 func (s *Store) Now() desk.Time { return desk.Time(s.now.Load()) }
@@ -120,39 +120,39 @@ func (s *Store) Changed() <-chan struct{} {
 }
 
 // Do applies a command.
-func (s *Store) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
+func (s *Store) Do(ctx context.Context, r desk.Request) (desk.Result, error) {
 	if err := ctx.Err(); err != nil {
-		return desk.Reply{}, err
+		return desk.Result{}, err
 	}
 
 	s.mu.Lock()
 	defer s.mu.Unlock()
 
 	if s.refusal != nil {
-		return desk.Reply{}, s.refusal
+		return desk.Result{}, s.refusal
 	}
 	return s.do(r)
 }
 
-func (s *Store) do(r desk.Request) (desk.Reply, error) {
+func (s *Store) do(r desk.Request) (desk.Result, error) {
 	if x, ok := r.Command.(*desk.RaiseLevel); ok && x.Level < s.minLevel {
-		return desk.Reply{}, fmt.Errorf("the store started at level %d; use NewStoreAt(%d)", s.minLevel, x.Level)
+		return desk.Result{}, fmt.Errorf("the store started at level %d; use NewStoreAt(%d)", s.minLevel, x.Level)
 	}
 	if s.wallClock != nil {
-		s.now.Store(int64(max(s.Now()+1, desk.At(s.wallClock()))))
+		s.now.Store(int64(max(s.Now()+1, desk.TimeOf(s.wallClock()))))
 	}
 
 	// Round-trip through the codec, as the Raft log does.
 	env, err := desk.DecodeEnvelope(desk.EncodeEnvelope(nil, desk.Envelope{Request: r, Stamp: s.Now()}))
 	if err != nil {
-		return desk.Reply{}, err
+		return desk.Result{}, err
 	}
 
 	env.Term = s.Term
-	reply, _, err := desk.Apply(s.state, env)
+	result, _, err := desk.Apply(s.state, env)
 	close(s.changed)
 	s.changed = make(chan struct{})
-	return reply, err
+	return result, err
 }
 
 // View implements desk.Store.
@@ -165,8 +165,8 @@ func (s *Store) View(ctx context.Context, actor desk.Actor, f func(desk.Reader) 
 	return desk.View(s.state, actor, f)
 }
 
-// Follow yields batches of at most 100 events.
-func (s *Store) Follow(
+// Subscribe yields batches of at most 100 events.
+func (s *Store) Subscribe(
 	ctx context.Context, actor desk.Actor, topic desk.Topic, after desk.Cursor,
 ) iter.Seq2[desk.Batch, error] {
 	return func(yield func(desk.Batch, error) bool) {
@@ -222,7 +222,7 @@ func (s *Store) Digest() []byte {
 }
 
 // Read calls f with the raw state, bypassing permission checks.
-func (s *Store) Read(f func(desk.Source) error) error {
+func (s *Store) Read(f func(desk.ReadTx) error) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return f(s.state)

@@ -43,7 +43,7 @@ func Coverage(rd desk.Reader, d desk.Department, first, last desk.Day, now desk.
 
 	var out []DayCoverage
 	for day := first; day <= last; day++ {
-		span := desk.Interval{From: desk.At(WallTime(Zone(&d), day, 0)), To: desk.At(WallTime(Zone(&d), day+1, 0))}
+		span := desk.Interval{From: desk.TimeOf(WallTime(Zone(&d), day, 0)), To: desk.TimeOf(WallTime(Zone(&d), day+1, 0))}
 		out = append(out, DayCoverage{
 			Open:     hoursWithin(&d, span, own.Open),
 			AllStaff: hoursWithin(&d, span, allStaff),
@@ -88,7 +88,7 @@ func expandRange(rd desk.Reader, department string, first, last desk.Day) (*desk
 
 	occurrences, err := WorkedOccurrences(rd, d, schedule.Shifts, first, last)
 	for _, o := range occurrences {
-		span := desk.Interval{From: desk.At(o.From), To: desk.At(o.To)}
+		span := desk.Interval{From: desk.TimeOf(o.From), To: desk.TimeOf(o.To)}
 		out.Shifts = append(out.Shifts, desk.ShiftInterval{Staff: o.Staff, Interval: span})
 	}
 	return out, err

@@ -91,7 +91,7 @@ func (s *swapFixture) do(account string, c desk.Command) *desk.Error {
 	return refused
 }
 
-func (s *swapFixture) assertRefused(code desk.Code, account string, c desk.Command) {
+func (s *swapFixture) assertRefused(code desk.ErrorCode, account string, c desk.Command) {
 	s.t.Helper()
 	if e := s.do(account, c); e == nil || e.Code != code {
 		s.t.Errorf("%s by %s: %v, want %s", desk.CommandName(c), account, e, code)
@@ -159,5 +159,5 @@ func TestTwoColleaguesSwapShifts(t *testing.T) {
 	if err := s.Advance(48 * time.Hour); err != nil {
 		t.Fatal(err)
 	}
-	s.assertRefused(desk.Over, "ana", late)
+	s.assertRefused(desk.Ended, "ana", late)
 }

@@ -50,12 +50,12 @@ func daysOff(
 ) (days []desk.RotaDay) {
 	people := rotaStaff(shifts, desk.DayOf(now))
 	first, last := Span(shifts)
-	from := desk.At(now)
+	from := desk.TimeOf(now)
 	size := 0
 
 	// Yesterday's hours may run past midnight.
 	for day := desk.DayOf(now) - 1; day <= desk.DayOf(now)+7*Weeks && len(days) < maxRotaDays; day++ {
-		closes := desk.At(WallTime(now.Location(), day+1, 0))
+		closes := desk.TimeOf(WallTime(now.Location(), day+1, 0))
 		if open := merge(openOn(d, special, DateOf(day), now.Location())); len(open) > 0 {
 			closes = open[len(open)-1].To
 		}

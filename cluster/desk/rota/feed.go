@@ -27,7 +27,7 @@ func Feed(r desk.Reader, account, name, host string, now time.Time) (string, err
 	cal.SetXWRCalName(name)
 	cal.SetRefreshInterval("PT1H")
 
-	for _, v := range r.Departments(desk.At(now)) {
+	for _, v := range r.Departments(desk.TimeOf(now)) {
 		d, err := r.Department(v.ID)
 		if err != nil {
 			return "", err

@@ -135,7 +135,7 @@ func TestRotaAppliesWithinItsDateRange(t *testing.T) {
 		moment, _ := time.Parse(time.RFC3339, at)
 		var on []string
 		for _, who := range []string{"ana", "ben"} {
-			if calendar.On(who, desk.At(moment)) {
+			if calendar.On(who, desk.TimeOf(moment)) {
 				on = append(on, who)
 			}
 		}
@@ -177,7 +177,7 @@ func TestNobodyWorksOnClosedDays(t *testing.T) {
 
 			var on []string
 			for date := 22; date <= 28; date++ {
-				if calendar.On("ana", desk.At(time.Date(2026, 12, date, 9, 30, 0, 0, time.UTC))) {
+				if calendar.On("ana", desk.TimeOf(time.Date(2026, 12, date, 9, 30, 0, 0, time.UTC))) {
 					on = append(on, strconv.Itoa(date))
 				}
 			}
@@ -207,7 +207,7 @@ func TestFullRotaFitsInCommand(t *testing.T) {
 	}
 
 	for _, at := range []time.Time{now, now.Add(25 * time.Hour)} {
-		if !calendar.On("somebody", desk.At(at)) {
+		if !calendar.On("somebody", desk.TimeOf(at)) {
 			t.Errorf("nobody is on at %s", at)
 		}
 	}

@@ -52,8 +52,8 @@ func OpenTimeUntil(now time.Time, d desk.Department, special []Special, from tim
 
 	x := &OpenTime{}
 	for _, i := range merge(open) {
-		i.From = max(i.From, desk.At(WallTime(zone, first, 0)))
-		i.To = min(i.To, desk.At(now))
+		i.From = max(i.From, desk.TimeOf(WallTime(zone, first, 0)))
+		i.To = min(i.To, desk.TimeOf(now))
 		if i.From < i.To {
 			x.open = append(x.open, i)
 		}

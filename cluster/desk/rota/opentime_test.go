@@ -55,7 +55,7 @@ func TestOpenTime(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := x.Since(desk.At(at(tc.since))); got != tc.want {
+		if got := x.Since(desk.TimeOf(at(tc.since))); got != tc.want {
 			t.Errorf("%s: %v, want %v", tc.rule, got, tc.want)
 		}
 	}

@@ -45,27 +45,27 @@ func Preview(rd desk.Reader, d desk.Department, shifts []desk.Shift, now time.Ti
 		return Outlook{}, err
 	}
 
-	transition, err := rd.PreviewCalendar(calendar, desk.At(now))
+	transition, err := rd.PreviewCalendar(calendar, desk.TimeOf(now))
 	if err != nil {
 		return Outlook{}, err
 	}
 
 	v := outlookData{names: rd.StaffNames(), shifts: onDuty(&transition.Calendar), open: transition.Calendar.Open}
-	v.addCover(rd, v.shifts, desk.At(now))
+	v.addCover(rd, v.shifts, desk.TimeOf(now))
 	for _, id := range d.AnsweredBy {
 		other, err := rd.Calendar(id)
 		if err != nil {
 			return Outlook{}, err
 		}
-		v.addCover(rd, onDuty(other), desk.At(now))
+		v.addCover(rd, onDuty(other), desk.TimeOf(now))
 	}
 
-	out := Outlook{Now: v.describeNow(d, transition, desk.At(now)), Gaps: []string{}}
+	out := Outlook{Now: v.describeNow(d, transition, desk.TimeOf(now)), Gaps: []string{}}
 	from := now.In(zone)
 	for range outlookDays {
 		y, m, day := from.Date()
 		next := time.Date(y, m, day+1, 0, 0, 0, 0, zone)
-		span := desk.Interval{From: desk.At(from), To: desk.At(next)}
+		span := desk.Interval{From: desk.TimeOf(from), To: desk.TimeOf(next)}
 		out.Days = append(out.Days, OutlookDay{Day: from.Format("Mon 2 Jan"), On: v.describeShifts(span, zone)})
 
 		for _, gap := range v.gaps(span) {
@@ -99,7 +99,7 @@ func (o *Outlook) addFirstWeek(rd desk.Reader, d desk.Department, shifts []desk.
 	v := outlookData{names: rd.StaffNames(), shifts: calendar.Shifts}
 	o.FirstDay = FormatLongDate(first)
 	for day := first; day < first+outlookDays; day++ {
-		span := desk.Interval{From: desk.At(WallTime(zone, day, 0)), To: desk.At(WallTime(zone, day+1, 0))}
+		span := desk.Interval{From: desk.TimeOf(WallTime(zone, day, 0)), To: desk.TimeOf(WallTime(zone, day+1, 0))}
 		o.FirstWeek = append(o.FirstWeek, OutlookDay{Day: DateOf(day).Format("Mon 2 Jan"), On: v.describeShifts(span, zone)})
 	}
 	return nil

@@ -31,11 +31,11 @@ func Refresh(
 			return err
 		}
 
-		reply, err := store.Do(ctx, desk.Request{Actor: self, Command: &desk.SetCalendar{Calendar: calendar}})
+		result, err := store.Do(ctx, desk.Request{Actor: self, Command: &desk.SetCalendar{Calendar: calendar}})
 		if err != nil {
 			return err
 		}
-		if err := store.WaitApplied(ctx, reply.Seq); err != nil {
+		if err := store.WaitApplied(ctx, result.Seq); err != nil {
 			return err
 		}
 		if _, _, newer, err := loadSchedule(ctx, store, self, department); err != nil || newer.Version == r.Version {

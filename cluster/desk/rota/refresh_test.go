@@ -106,7 +106,7 @@ type racingStore struct {
 	once bool
 }
 
-func (x *racingStore) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
+func (x *racingStore) Do(ctx context.Context, r desk.Request) (desk.Result, error) {
 	if _, ok := r.Command.(*desk.SetCalendar); ok && !x.once {
 		x.once = true
 		setRota(x.t, x.Store, 1, desk.Shift{Staff: "ben", Days: 127, Every: 1, First: 1, To: 1440})
@@ -151,7 +151,7 @@ func TestShiftNotifiesStaffOnDutyElsewhere(t *testing.T) {
 	}
 
 	told := func() (n int) {
-		for b, err := range s.Follow(t.Context(), desk.NodeActor("n0"), desk.TopicAccount("ana"), desk.Cursor{}) {
+		for b, err := range s.Subscribe(t.Context(), desk.NodeActor("n0"), desk.TopicAccount("ana"), desk.Cursor{}) {
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -51,7 +51,7 @@ func Expand(d desk.Department, special []Special, shifts []desk.Shift, now time.
 		if err != nil {
 			return calendar, err
 		}
-		calendar.Shifts = shiftIntervals(occurrences, hoursOutsideRota(shifts, zone, calendar.Open), desk.At(now))
+		calendar.Shifts = shiftIntervals(occurrences, hoursOutsideRota(shifts, zone, calendar.Open), desk.TimeOf(now))
 		calendar.Days = daysOff(d, special, shifts, occurrences, now.In(zone))
 	}
 
@@ -62,7 +62,7 @@ func Expand(d desk.Department, special []Special, shifts []desk.Shift, now time.
 func openOn(d desk.Department, special []Special, date time.Time, zone *time.Location) (open []desk.Interval) {
 	year, month, day := date.Date()
 	at := func(minutes uint16) desk.Time {
-		return desk.At(time.Date(year, month, day, 0, int(minutes), 0, 0, zone))
+		return desk.TimeOf(time.Date(year, month, day, 0, int(minutes), 0, 0, zone))
 	}
 
 	for _, o := range hoursOn(d, special, date) {
@@ -81,7 +81,7 @@ const maxShiftBytes = 48 << 10
 // truncates them to maxShiftBytes.
 func shiftIntervals(occurrences []Occurrence, all []desk.ShiftInterval, now desk.Time) []desk.ShiftInterval {
 	for _, t := range occurrences {
-		interval := desk.Interval{From: desk.At(t.From), To: desk.At(t.To)}
+		interval := desk.Interval{From: desk.TimeOf(t.From), To: desk.TimeOf(t.To)}
 		all = append(all, desk.ShiftInterval{Staff: t.Staff, Interval: interval})
 	}
 
@@ -103,10 +103,10 @@ func shiftIntervals(occurrences []Occurrence, all []desk.ShiftInterval, now desk
 // which all staff are on duty.
 func hoursOutsideRota(shifts []desk.Shift, zone *time.Location, open []desk.Interval) []desk.ShiftInterval {
 	first, last := Span(shifts)
-	from := desk.At(WallTime(zone, first, 0))
+	from := desk.TimeOf(WallTime(zone, first, 0))
 	until := desk.Time(math.MaxInt64)
 	if last != 0 {
-		until = desk.At(WallTime(zone, last+1, 0))
+		until = desk.TimeOf(WallTime(zone, last+1, 0))
 	}
 
 	var out []desk.ShiftInterval

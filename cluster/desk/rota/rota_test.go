@@ -17,7 +17,7 @@ func TestAlwaysIsOneInterval(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if len(calendar.Open) != 1 || !calendar.OpenAt(desk.At(now)) || !calendar.OpenAt(desk.At(now.AddDate(0, 0, 7*Weeks))) {
+		if len(calendar.Open) != 1 || !calendar.OpenAt(desk.TimeOf(now)) || !calendar.OpenAt(desk.TimeOf(now.AddDate(0, 0, 7*Weeks))) {
 			t.Errorf("%q: always open gives %v", zone, calendar.Open)
 		}
 	}
@@ -38,7 +38,7 @@ func TestOpeningHoursAcrossDST(t *testing.T) {
 
 	for _, want := range []string{"2026-10-24T08:00:00Z", "2026-10-25T09:00:00Z"} {
 		at, _ := time.Parse(time.RFC3339, want)
-		if !slices.ContainsFunc(calendar.Open, func(i desk.Interval) bool { return i.From == desk.At(at) }) {
+		if !slices.ContainsFunc(calendar.Open, func(i desk.Interval) bool { return i.From == desk.TimeOf(at) }) {
 			t.Errorf("no opening at %s in %v", want, calendar.Open[:3])
 		}
 	}

@@ -61,7 +61,7 @@ func TestHoursAfterMidnightFollowTheirEvening(t *testing.T) {
 func TestWorkingDayIncludesItsHoursAfterMidnight(t *testing.T) {
 	d := departmentWithHours(t, "mon-fri 9:00-01:00")
 	for start, want := range map[time.Duration]string{12 * time.Hour: "Wed 12:00", 30 * time.Minute: "Wed 00:30"} {
-		due, err := ReplyDue(d, nil, desk.At(DateOf(dayIn2027(3, 9)).Add(start)))
+		due, err := ReplyDue(d, nil, desk.TimeOf(DateOf(dayIn2027(3, 9)).Add(start)))
 		if got := due.Format("Mon 15:04"); err != nil || got != want {
 			t.Errorf("asked %s into Tuesday: got reply due %s, %v; want %s", start, got, err, want)
 		}

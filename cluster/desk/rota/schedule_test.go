@@ -72,7 +72,7 @@ func TestPeriodsApplyToShiftsSnoozingAndReplyTimes(t *testing.T) {
 		}
 
 		// A working day is still 8 hours: 3 on Friday and 5 on Tuesday.
-		due, err := ReplyDue(d, nil, desk.At(DateOf(dayIn2027(6, 4))))
+		due, err := ReplyDue(d, nil, desk.TimeOf(DateOf(dayIn2027(6, 4))))
 		if got := due.Format(time.DateTime); err != nil || got != "2027-06-08 15:00:00" {
 			t.Errorf("got reply due %s, %v; want 8 June, 15:00", got, err)
 		}

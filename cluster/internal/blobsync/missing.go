@@ -71,7 +71,7 @@ func (fs *Files) reconcile(ready <-chan struct{}) {
 func (fs *Files) pullMissing(ctx context.Context, lost *lifetime.ItemErrors) error {
 	var failed lifetime.ItemErrors
 	for after := ""; ; {
-		hashes, err := consensus.Get(ctx, fs.node, func(src desk.Source) []string {
+		hashes, err := consensus.Get(ctx, fs.node, func(src desk.ReadTx) []string {
 			return desk.ReferencedFiles(src, after, reconcilePageSize)
 		})
 		if err != nil {

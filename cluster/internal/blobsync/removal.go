@@ -124,7 +124,7 @@ func (fs *Files) removeOne(h blob.Hash, p *removal, now time.Time) (next time.Ti
 
 // referenced reports whether a record refers to a file, as far as this node has applied the log.
 func (fs *Files) referenced(h blob.Hash) (bool, error) {
-	return consensus.Get(fs.ctx, fs.node, func(src desk.Source) bool { return desk.FileReferenced(src, h.String()) })
+	return consensus.Get(fs.ctx, fs.node, func(src desk.ReadTx) bool { return desk.FileReferenced(src, h.String()) })
 }
 
 // ForgetUnreferenced proposes ForgetFiles for local files that are unreferenced and were not pinned
@@ -135,7 +135,7 @@ func (fs *Files) ForgetUnreferenced(minAge time.Duration) (int, error) {
 	n := 0
 	flush := func() error {
 		lifetime.Sleep(fs.ctx, reconcilePause)
-		err := fs.node.Read(fs.ctx, func(src desk.Source) error {
+		err := fs.node.Read(fs.ctx, func(src desk.ReadTx) error {
 			hashes = slices.DeleteFunc(hashes, func(h string) bool { return desk.FileReferenced(src, h) })
 			return nil
 		})

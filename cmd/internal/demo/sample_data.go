@@ -145,7 +145,7 @@ func addSampleStaffNotice(s *seeder) error {
 
 		year, month, day := time.Now().In(s.zone).Date()
 		d.StaffNotice = "The colour printer on the first floor is out of order. Send patrons to the one by the front desk."
-		d.StaffNoticeUntil = desk.At(time.Date(year, month, day+14, 18, 0, 0, 0, s.zone))
+		d.StaffNoticeUntil = desk.TimeOf(time.Date(year, month, day+14, 18, 0, 0, 0, s.zone))
 		return true
 	})
 }

@@ -30,7 +30,7 @@ func (p *plan) addSampleFAQs(s *seeder) error {
 
 	owners := slices.Sorted(maps.Keys(sample.Staff()))
 	year, month, day := time.Now().In(s.zone).Date()
-	inDays := func(n int) desk.Time { return desk.At(time.Date(year, month, day+n, 0, 0, 0, 0, s.zone)) }
+	inDays := func(n int) desk.Time { return desk.TimeOf(time.Date(year, month, day+n, 0, 0, 0, 0, s.zone)) }
 
 	for i, q := range unpublished {
 		q.Language = "en"

@@ -17,7 +17,7 @@ import (
 )
 
 // receiveEmail opens a ticket or, if ticket is not 0, adds its patron's email to it.
-func (d awayDesk) receiveEmail(ticket uint64, text string) desk.Reply {
+func (d awayDesk) receiveEmail(ticket uint64, text string) desk.Result {
 	from := d.newID() + "@patron.test"
 	for _, t := range recordsOf[desk.Ticket](d.agingDesk) {
 		if t.Number == ticket {
@@ -132,11 +132,11 @@ func TestBellKeepsReplyBesideNote(t *testing.T) {
 	d := awayDesk{newAgingDesk(t)}
 	d.setUpAna()
 	n := d.assignToAna("ana")
-	reply := d.as("ben", &desk.ReplyTicket{Ticket: n, Text: "Yes."})
+	result := d.as("ben", &desk.ReplyTicket{Ticket: n, Text: "Yes."})
 	d.as("ben", &desk.NoteTicket{Ticket: n, Text: "I renewed it."})
 	d.assertRows("ben has", "unread ben has replied", "unread ben has added a note")
 
-	d.as("ben", &desk.UndoReply{Ticket: n, Entry: reply.Entry})
+	d.as("ben", &desk.UndoReply{Ticket: n, Entry: result.Entry})
 	d.assertRows("ben has replied")
 	d.assertRows("a note", "unread ben has added a note")
 }

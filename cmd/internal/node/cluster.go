@@ -131,7 +131,7 @@ func (n *Node) calendars(ctx context.Context, now time.Time) ([]desk.Command, er
 	var out []desk.Command
 	var failed lifetime.ItemErrors
 	err := n.store.View(ctx, replica.Admin(), func(r desk.Reader) error {
-		for _, v := range r.Departments(desk.At(now)) {
+		for _, v := range r.Departments(desk.TimeOf(now)) {
 			d, err := r.Department(v.ID)
 			if err != nil {
 				return err

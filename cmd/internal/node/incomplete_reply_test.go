@@ -79,7 +79,7 @@ func TestBotAsksAboutIncompleteReply(t *testing.T) {
 	bot := console.New(d.node.ReplicatedStore(), d.now, console.Options{})
 	send := func(account, id, want string) {
 		t.Helper()
-		key := desk.Key{Kind: desk.KeyWeb, Principal: account, ID: id}
+		key := desk.IdempotencyKey{Kind: desk.KeyWeb, Principal: account, ID: id}
 		a, err := bot.Handle(t.Context(), console.Input{Actor: desk.StaffActor(account, ""), Key: key, Place: console.Place{Ticket: n}, Body: "!send"})
 		d.must(err)
 		d.assertShows(a.Written(), want)

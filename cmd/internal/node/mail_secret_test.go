@@ -26,7 +26,7 @@ func (d *agingDesk) addAppAccount(ends time.Time) {
 	d.admin("department add", desk.Department{ID: "atlases", Name: "Atlases"})
 	d.admin("mail add", adminapi.MailArgs{ClientSecret: mailtest.ClientSecret, MailAccount: desk.MailAccount{
 		ID: "maps", Address: "maps@campus.test", Departments: []string{"atlases"}, Server: startRelay(d.t), TLS: "none",
-		SignIn: desk.MailApp, Client: mailtest.ClientID, TokenURL: mailtest.StartProvider(d.t).URL("token"), SecretEnds: desk.At(ends),
+		SignIn: desk.MailApp, Client: mailtest.ClientID, TokenURL: mailtest.StartProvider(d.t).URL("token"), SecretEnds: desk.TimeOf(ends),
 	}})
 }
 
@@ -37,14 +37,14 @@ func TestExpiringClientSecretIsAnnounced(t *testing.T) {
 	d.addAppAccount(dateIn(5))
 
 	for days, want := range map[int]bool{-1: false, 0: true, 5: true, 30: true, 32: false} {
-		d.admin("mail set", adminapi.MailChange{ID: "maps", SecretEnds: desk.At(dateIn(days))})
+		d.admin("mail set", adminapi.MailChange{ID: "maps", SecretEnds: desk.TimeOf(dateIn(days))})
 		problems := d.currentStatus().Problems
 		if got := strings.Contains(strings.Join(problems, " "), warning); got != want || (!want && len(problems) > 0) {
 			t.Fatalf("%d days left: got problems %q, want a warning = %t", days, problems, want)
 		}
 	}
 
-	d.admin("mail set", adminapi.MailChange{ID: "maps", SecretEnds: desk.At(dateIn(5))})
+	d.admin("mail set", adminapi.MailChange{ID: "maps", SecretEnds: desk.TimeOf(dateIn(5))})
 	d.waitForEmails(warning, 1)
 	d.waitForBanner(warning, true)
 }
@@ -72,11 +72,11 @@ func TestNewClientSecretClearsExpiryDate(t *testing.T) {
 		change func()
 		want   desk.Time
 	}{
-		{"same secret", byCommand(mailtest.ClientSecret, 0), desk.At(soon)},
-		{"new secret, same date given", byCommand("second", desk.At(soon)), desk.At(soon)},
+		{"same secret", byCommand(mailtest.ClientSecret, 0), desk.TimeOf(soon)},
+		{"new secret, same date given", byCommand("second", desk.TimeOf(soon)), desk.TimeOf(soon)},
 		{"new secret", byCommand("third", 0), 0},
-		{"page, new secret and date", onPage("fourth", later), desk.At(later)},
-		{"page, no secret", onPage("", later), desk.At(later)},
+		{"page, new secret and date", onPage("fourth", later), desk.TimeOf(later)},
+		{"page, no secret", onPage("", later), desk.TimeOf(later)},
 		{"page, new secret", onPage("fifth", later), 0},
 	} {
 		c.change()

@@ -88,8 +88,8 @@ func TestTranscriptsFollowMissedList(t *testing.T) {
 	// The chat stays listed until its ticket is answered.
 	ticket := d.as("ben", &desk.OpenTicket{Chat: n, Email: studentAddress}).Ticket
 	awaitStatus("Missed")
-	reply := d.as("ben", &desk.ReplyTicket{Ticket: ticket, Text: "In the Quenby room."})
+	result := d.as("ben", &desk.ReplyTicket{Ticket: ticket, Text: "In the Quenby room."})
 	awaitStatus("Closed")
-	d.as("ben", &desk.UndoReply{Ticket: ticket, Entry: reply.Entry})
+	d.as("ben", &desk.UndoReply{Ticket: ticket, Entry: result.Entry})
 	awaitStatus("Missed")
 }

@@ -21,10 +21,10 @@ func TestRedactionEmptiesSentQueueNotification(t *testing.T) {
 
 	var chat uint64
 	d.must(testenv.Poll(func() error { // until the department's calendar is open
-		reply, err := d.node.ReplicatedStore().Do(t.Context(), desk.Request{Actor: desk.PatronActor("mia"), Command: &desk.OpenChat{
+		result, err := d.node.ReplicatedStore().Do(t.Context(), desk.Request{Actor: desk.PatronActor("mia"), Command: &desk.OpenChat{
 			ID: d.newID(), Department: department, Question: "Zanzibar loan", Email: "mia@patron.test", Node: d.cfg.Cluster.ID,
 		}})
-		chat = reply.Chat
+		chat = result.Chat
 		return err
 	}))
 	d.as("ana", &desk.ClaimChat{Chat: chat})

@@ -195,7 +195,7 @@ func (d *agingDesk) advance(by time.Duration) {
 	}
 }
 
-func (d *agingDesk) now() desk.Time { return desk.At(time.Now().Add(d.ahead)) }
+func (d *agingDesk) now() desk.Time { return desk.TimeOf(time.Now().Add(d.ahead)) }
 
 func (d *agingDesk) newID() string {
 	d.lastID++
@@ -208,17 +208,17 @@ func (d *agingDesk) admin(command string, args any) {
 	d.must(ctl.Call(d.t.Context(), d.cfg.Desk.Dir, command, args, nil))
 }
 
-func (d *agingDesk) do(actor desk.Actor, c desk.Command) desk.Reply {
+func (d *agingDesk) do(actor desk.Actor, c desk.Command) desk.Result {
 	d.t.Helper()
-	reply, err := d.node.ReplicatedStore().Do(d.t.Context(), desk.Request{Actor: actor, Command: c})
+	result, err := d.node.ReplicatedStore().Do(d.t.Context(), desk.Request{Actor: actor, Command: c})
 	if err != nil {
 		d.t.Fatalf("command %T failed: %v", c, err)
 	}
-	return reply
+	return result
 }
 
 // as commits a command as a staff member.
-func (d *agingDesk) as(account string, c desk.Command) desk.Reply {
+func (d *agingDesk) as(account string, c desk.Command) desk.Result {
 	d.t.Helper()
 	return d.do(desk.StaffActor(account, ""), c)
 }
@@ -237,7 +237,7 @@ func (d *agingDesk) connect(accounts ...string) {
 // eachRecord calls f with every stored record.
 func (d *agingDesk) eachRecord(f func(record any, data []byte)) {
 	d.t.Helper()
-	d.must(d.node.ReplicatedStore().Consensus.Read(d.t.Context(), func(src desk.Source) error {
+	d.must(d.node.ReplicatedStore().Consensus.Read(d.t.Context(), func(src desk.ReadTx) error {
 		for _, info := range desk.Tables() {
 			for _, data := range src.Scan(info.Table, desk.Range{}) {
 				record, err := desk.Decode(info.Table, data)

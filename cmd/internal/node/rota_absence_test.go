@@ -21,8 +21,8 @@ func allDayShift(account string) desk.Shift {
 func (d *agingDesk) setRota(shifts ...desk.Shift) {
 	d.t.Helper()
 	store := d.node.ReplicatedStore()
-	reply := d.as("admin", &desk.SetRota{Department: department, Shifts: shifts})
-	d.must(rota.Refresh(d.t.Context(), store, store.Actor(), department, reply.Seq, d.now().Std()))
+	result := d.as("admin", &desk.SetRota{Department: department, Shifts: shifts})
+	d.must(rota.Refresh(d.t.Context(), store, store.Actor(), department, result.Seq, d.now().Std()))
 }
 
 func TestAbsentStaffAreNoCover(t *testing.T) {

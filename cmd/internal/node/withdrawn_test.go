@@ -23,7 +23,7 @@ import (
 )
 
 // ingest files an authenticated email without acknowledging it. ticket is the one that it replies to, or 0.
-func (d *agingDesk) ingest(ticket uint64, from, text string, cc ...string) desk.Reply {
+func (d *agingDesk) ingest(ticket uint64, from, text string, cc ...string) desk.Result {
 	d.t.Helper()
 	x := &desk.IngestMail{
 		Group: "help", Department: department, DedupeKey: d.newID(), BodyHash: d.newID(), Kind: desk.MailHuman,

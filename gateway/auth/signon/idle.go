@@ -35,7 +35,7 @@ var idleJob = lifetime.Job{
 
 // Run checks every hour until ctx ends. Only one node of the desk may run it at a time.
 func (i *Idle) Run(ctx context.Context) error {
-	idleJob.Repeat(ctx, i.Log, idleCheckInterval, func() error { return i.RunOnce(ctx, desk.At(lifetime.DeskTime(i.Store))) })
+	idleJob.Repeat(ctx, i.Log, idleCheckInterval, func() error { return i.RunOnce(ctx, desk.TimeOf(lifetime.DeskTime(i.Store))) })
 	return nil
 }
 
@@ -64,11 +64,11 @@ func (i *Idle) RunOnce(ctx context.Context, now desk.Time) error {
 	}
 
 	for due {
-		reply, err := i.Store.Do(ctx, desk.Request{Actor: desk.NodeActor(i.Node), Command: x})
+		result, err := i.Store.Do(ctx, desk.Request{Actor: desk.NodeActor(i.Node), Command: x})
 		if err != nil {
 			return fmt.Errorf("disable accounts: %w", err)
 		}
-		due = reply.Value == desk.ResultMore
+		due = result.Value == desk.ResultMore
 	}
 
 	return nil

@@ -72,7 +72,7 @@ type message struct {
 func (f *File) parseConversation(g rowGroup) *conversation {
 	row := f.table.At(g.rows[0])
 	c := &conversation{ticket: f.Kind == desk.ImportedTickets}
-	c.Opened = desk.At(g.opened)
+	c.Opened = desk.TimeOf(g.opened)
 	c.assignee = f.parseAssignee(row.Cell("staff"))
 	c.Staff = f.staff.resolve(c.assignee)
 	c.queue = row.Cell("department")
@@ -134,7 +134,7 @@ func (f *File) parseConversation(g rowGroup) *conversation {
 	}
 
 	if !c.ticket || c.State == desk.TicketClosed {
-		c.Ended = desk.At(ended)
+		c.Ended = desk.TimeOf(ended)
 	}
 	return c
 }

@@ -106,8 +106,8 @@ func (f *File) findStarts(times []desk.Time, order rota.DateOrder) map[int]time.
 }
 
 func anyBetween(sorted []desk.Time, first, last time.Time) bool {
-	i, _ := slices.BinarySearch(sorted, desk.At(first))
-	return i < len(sorted) && sorted[i] <= desk.At(last)
+	i, _ := slices.BinarySearch(sorted, desk.TimeOf(first))
+	return i < len(sorted) && sorted[i] <= desk.TimeOf(last)
 }
 
 // layouts returns f's own layout, and those that other column choices would give.

@@ -70,7 +70,7 @@ func (f *File) IdentityAt(n int) (id Identity) {
 	row := f.table.At(f.groups[n].rows[0])
 	id.Header = desk.Conversation{
 		Department: f.departmentOf(row),
-		Opened:     desk.At(f.groups[n].opened),
+		Opened:     desk.TimeOf(f.groups[n].opened),
 		Email:      row.Cell("email"),
 		Subject:    row.Cell("question"),
 	}

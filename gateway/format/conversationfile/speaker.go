@@ -250,7 +250,7 @@ func (c *conversation) lines(f *File) (out []desk.ImportedLine) {
 
 	speakers := c.identifySpeakers(f)
 	for _, msg := range c.messages {
-		l := desk.ImportedLine{At: desk.At(msg.at), From: msg.from, Note: msg.note}
+		l := desk.ImportedLine{At: desk.TimeOf(msg.at), From: msg.from, Note: msg.note}
 		if msg.note {
 			l.From = desk.FromStaff
 		} else if l.From == "" {

@@ -40,7 +40,7 @@ func (r Reading) Starts(n int) []Start {
 	}
 
 	// Midnight in Honolulu is midnight on Kiritimati too, but of another day.
-	current := desk.At(inZone(opened, r.zone))
+	current := desk.TimeOf(inZone(opened, r.zone))
 	return slices.DeleteFunc(starts, func(s Start) bool { return s.At.Sub(current).Abs() == 24*time.Hour })
 }
 
@@ -74,8 +74,8 @@ func startsInAnyZone(clock time.Time, times []desk.Time, current *time.Location)
 
 // startsAt returns those of the sorted times whose Shift from at is 0, each once.
 func startsAt(at time.Time, times []desk.Time, otherZone bool) (starts []Start) {
-	exact := desk.At(at)
-	minute := desk.At(at.Truncate(time.Minute))
+	exact := desk.TimeOf(at)
+	minute := desk.TimeOf(at.Truncate(time.Minute))
 
 	for from := minute; ; {
 		i, _ := slices.BinarySearch(times, from)
@@ -93,8 +93,8 @@ func startsAt(at time.Time, times []desk.Time, otherZone bool) (starts []Start) 
 // Shift returns the difference between two start times. If either has no seconds it ignores the other's,
 // because a spreadsheet drops them when it saves a file.
 func Shift(a, b desk.Time) time.Duration {
-	minuteA := desk.At(a.Std().Truncate(time.Minute))
-	minuteB := desk.At(b.Std().Truncate(time.Minute))
+	minuteA := desk.TimeOf(a.Std().Truncate(time.Minute))
+	minuteB := desk.TimeOf(b.Std().Truncate(time.Minute))
 	if a == minuteA || b == minuteB {
 		return minuteB.Sub(minuteA)
 	}

@@ -41,7 +41,7 @@ func (t *Table) readReviewDate(row sheet.Row, faq *desk.FAQ) {
 
 	for _, text := range []string{cell, cell + "T10:00:00Z"} {
 		if due, err := time.Parse(time.RFC3339, text); err == nil && due.Year() >= 2000 && due.Year() < 2200 {
-			faq.ReviewDue = desk.At(due)
+			faq.ReviewDue = desk.TimeOf(due)
 			return
 		}
 	}

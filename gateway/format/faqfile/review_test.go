@@ -14,7 +14,7 @@ import (
 
 func TestTableKeepsOwnerAndReviewDate(t *testing.T) {
 	var faqs []desk.FAQ
-	due := desk.At(time.Date(2027, 6, 3, 23, 0, 0, 0, time.UTC))
+	due := desk.TimeOf(time.Date(2027, 6, 3, 23, 0, 0, 0, time.UTC))
 	for i, owner := range []string{"ana", "staff", "ana", "staff", ""} {
 		slug := fmt.Sprint("q", i)
 		faqs = append(faqs, desk.FAQ{Slug: slug, Question: slug, Answer: "Yes.", State: desk.FAQPublished, Owner: owner, ReviewDue: due})

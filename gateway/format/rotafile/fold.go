@@ -17,7 +17,7 @@ const maxFoldedGap = 12 * 7
 // fit folds the kept and imported shifts if they exceed a rota's limits, and fails if they still do. The
 // two are folded separately, kept ones first, so that repeating the import gives the same rota.
 func (imp *importer) fit(department string, staff []*desk.Staff) error {
-	r := desk.Rota{Department: department, Version: math.MaxUint16, At: desk.At(imp.now)}
+	r := desk.Rota{Department: department, Version: math.MaxUint16, At: desk.TimeOf(imp.now)}
 	for _, s := range staff { // any of them may save it
 		if len(s.Account) > len(r.By) {
 			r.By = s.Account

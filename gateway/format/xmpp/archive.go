@@ -117,10 +117,10 @@ func (a Archive) filter(q ArchiveQuery) (f desk.ArchiveFilter, found bool, stanz
 
 	f = desk.ArchiveFilter{After: after, Before: before, Back: q.Last, Limit: q.Max}
 	if !q.Start.IsZero() {
-		f.Start = desk.At(q.Start)
+		f.Start = desk.TimeOf(q.Start)
 	}
 	if !q.End.IsZero() {
-		f.End = desk.At(q.End)
+		f.End = desk.TimeOf(q.End)
 	}
 	if q.With == "" {
 		return f, true, nil

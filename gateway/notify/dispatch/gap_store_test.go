@@ -10,16 +10,16 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// gapStore simulates missed events by treating the first Follow cursor as too old.
+// gapStore simulates missed events by treating the first Subscribe cursor as too old.
 type gapStore struct {
 	*desktest.Store
 	asked  bool
-	remind chan struct{} // lets the first Follow answer
+	remind chan struct{} // lets the first Subscribe answer
 }
 
-func (f *gapStore) Follow(ctx context.Context, who desk.Actor, topic desk.Topic, after desk.Cursor) iter.Seq2[desk.Batch, error] {
+func (f *gapStore) Subscribe(ctx context.Context, who desk.Actor, topic desk.Topic, after desk.Cursor) iter.Seq2[desk.Batch, error] {
 	if f.asked {
-		return f.Store.Follow(ctx, who, topic, after)
+		return f.Store.Subscribe(ctx, who, topic, after)
 	}
 	f.asked = true
 	return func(yield func(desk.Batch, error) bool) {

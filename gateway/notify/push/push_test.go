@@ -182,13 +182,13 @@ func newFixture(t *testing.T, near bool) *fixture {
 	return p
 }
 
-func (p *fixture) do(who desk.Actor, c desk.Command) desk.Reply {
+func (p *fixture) do(who desk.Actor, c desk.Command) desk.Result {
 	p.t.Helper()
-	reply, err := p.Do(p.t.Context(), desk.Request{Actor: who, Command: c})
+	result, err := p.Do(p.t.Context(), desk.Request{Actor: who, Command: c})
 	if err != nil {
 		p.t.Fatal(err)
 	}
-	return reply
+	return result
 }
 
 // enablePush enables push notifications and returns the VAPID public key.

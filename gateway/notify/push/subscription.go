@@ -57,11 +57,11 @@ func (s *Sender) Key(ctx context.Context) (string, error) {
 	}
 
 	sealed := s.seal(desk.SecretPushKey.AdditionalData(""), []byte(private))
-	reply, err := s.store.Do(ctx, desk.Request{Actor: s.node, Command: &desk.SetPushKey{Public: public, Sealed: sealed}})
+	result, err := s.store.Do(ctx, desk.Request{Actor: s.node, Command: &desk.SetPushKey{Public: public, Sealed: sealed}})
 	if err != nil {
 		return "", err
 	}
-	if err := s.store.WaitApplied(ctx, reply.Seq); err != nil {
+	if err := s.store.WaitApplied(ctx, result.Seq); err != nil {
 		return "", err
 	}
 

@@ -31,12 +31,12 @@ func (s *XMPPSender) Enable(ctx context.Context, who desk.Actor, device string, 
 	}
 
 	d := desk.PushDevice{Account: who.ID, Device: device, Domain: service.Domainpart()}
-	reply, err := s.store.Do(ctx, desk.Request{Actor: s.node, Command: &desk.SetPushDevice{
+	result, err := s.store.Do(ctx, desk.Request{Actor: s.node, Command: &desk.SetPushDevice{
 		Session: who.Session,
 		Domain:  d.Domain,
 		Sealed:  s.cfg.Box.Seal(nil, nil, data, []byte(d.ID())),
 	}})
-	if reply.Value == desk.ResultUnlisted {
+	if result.Value == desk.ResultUnlisted {
 		s.cfg.Log.Warn("push service is not listed in "+desk.PushDomainsSetting, "staff", d.Account, "domain", d.Domain)
 		return &xmpp.StanzaError{
 			Condition: stanza.NotAllowed,
@@ -46,7 +46,7 @@ func (s *XMPPSender) Enable(ctx context.Context, who desk.Actor, device string, 
 	if err != nil {
 		return err
 	}
-	return s.store.WaitApplied(ctx, reply.Seq) // Disable reads it from this node
+	return s.store.WaitApplied(ctx, result.Seq) // Disable reads it from this node
 }
 
 // Disable deletes the device's registration if it matches a client's <disable/> (XEP-0357 §6).

@@ -24,7 +24,7 @@ func Note(ctx context.Context, store desk.Store, actor desk.Actor) {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 
-	if reply, err := store.Do(ctx, desk.Request{Actor: actor, Command: &desk.NoteActivity{}}); err == nil {
-		_ = store.WaitApplied(ctx, reply.Seq)
+	if result, err := store.Do(ctx, desk.Request{Actor: actor, Command: &desk.NoteActivity{}}); err == nil {
+		_ = store.WaitApplied(ctx, result.Seq)
 	}
 }

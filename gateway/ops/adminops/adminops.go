@@ -22,9 +22,9 @@ import (
 type Manager struct {
 	Store  desk.Store
 	Actor  desk.Actor
-	Node   desk.Actor    // this node, for follow-up work that doesn't depend on Actor's permissions
-	Key    desk.Key      // idempotency key, such as a form's; if its ID is empty, calls are not deduplicated
-	Within time.Duration // timeout for committing a command
+	Node   desk.Actor          // this node, for follow-up work that doesn't depend on Actor's permissions
+	Key    desk.IdempotencyKey // idempotency key, such as a form's; if its ID is empty, calls are not deduplicated
+	Within time.Duration       // timeout for committing a command
 	Now    func() time.Time
 
 	URL        string                                    // base URL of the web UI, without trailing slash
@@ -37,7 +37,7 @@ type Manager struct {
 }
 
 // Do commits a command and waits until this node has applied it. A timeout is reported as NoQuorum.
-func (m Manager) Do(ctx context.Context, c desk.Command) (desk.Reply, error) {
+func (m Manager) Do(ctx context.Context, c desk.Command) (desk.Result, error) {
 	if m.Key.ID == "" {
 		m.Key.ID = rand.Text() // deduplicates internal retries after a leader change
 	}
@@ -45,13 +45,13 @@ func (m Manager) Do(ctx context.Context, c desk.Command) (desk.Reply, error) {
 	ctx, cancel := context.WithTimeout(ctx, m.Within)
 	defer cancel()
 
-	reply, err := m.Store.Do(ctx, desk.Request{Actor: m.Actor, Key: m.Key, Command: c})
+	result, err := m.Store.Do(ctx, desk.Request{Actor: m.Actor, Key: m.Key, Command: c})
 	if err == nil {
-		_ = m.Store.WaitApplied(ctx, reply.Seq) // the command is committed even if the wait fails
+		_ = m.Store.WaitApplied(ctx, result.Seq) // the command is committed even if the wait fails
 	} else if errors.Is(err, context.DeadlineExceeded) {
 		err = &desk.Error{Code: desk.NoQuorum}
 	}
-	return reply, err
+	return result, err
 }
 
 // maxSubmitAttempts limits the idempotency keys that Submit tries.
@@ -60,12 +60,12 @@ const maxSubmitAttempts = 5
 // Submit is like Do, for a form submission. A repeated idempotency key replays the original reply.
 // If that reply is NotFound, Submit retries with a derived key, because the record may exist by
 // now.
-func (m Manager) Submit(ctx context.Context, c desk.Command) (desk.Reply, error) {
-	reply, err := m.Do(ctx, c)
-	for n := 2; n <= maxSubmitAttempts && reply.Again && hasCode(err, desk.NotFound); n++ {
-		reply, err = m.withSubkey(fmt.Sprint(n)).Do(ctx, c)
+func (m Manager) Submit(ctx context.Context, c desk.Command) (desk.Result, error) {
+	result, err := m.Do(ctx, c)
+	for n := 2; n <= maxSubmitAttempts && result.Replayed && hasCode(err, desk.NotFound); n++ {
+		result, err = m.withSubkey(fmt.Sprint(n)).Do(ctx, c)
 	}
-	return reply, err
+	return result, err
 }
 
 // withSubkey returns a Manager with a derived idempotency key, for an additional command in the

@@ -19,7 +19,7 @@ func newManager(t *testing.T) Manager {
 	}
 	return Manager{
 		Store: store, Actor: desk.Actor{Kind: desk.AdminKind}, Node: desk.NodeActor("test"), Within: testenv.Patience,
-		Key: desk.Key{Kind: desk.KeyAdmin, Principal: "test"}, Now: func() time.Time { return store.Now().Std() },
+		Key: desk.IdempotencyKey{Kind: desk.KeyAdmin, Principal: "test"}, Now: func() time.Time { return store.Now().Std() },
 	}
 }
 

@@ -51,25 +51,25 @@ func (m Manager) AddAPIKey(ctx context.Context, x desk.NewAPIKey) (key desk.APIK
 		return key, "", err
 	}
 
-	reply, err := m.withoutKey().Do(ctx, add)
+	result, err := m.withoutKey().Do(ctx, add)
 	if err != nil {
 		return key, "", apiKeyMessages.explain(err)
 	}
-	return add.Key(reply.At), secret, nil
+	return add.Key(result.At), secret, nil
 }
 
 // parseExpiry parses desk.NewAPIKey.Expires.
 func parseExpiry(text string, now time.Time) (desk.Time, error) {
 	text = cmp.Or(normalizeID(text), strconv.Itoa(desk.DefaultAPIKeyDays))
 	if day, err := time.ParseInLocation(time.DateOnly, text, now.Location()); err == nil {
-		return desk.At(day.AddDate(0, 0, 1).Add(-time.Second)), nil
+		return desk.TimeOf(day.AddDate(0, 0, 1).Add(-time.Second)), nil
 	}
 
 	days, err := strconv.Atoi(strings.TrimSuffix(text, "d"))
 	if err != nil || days < 1 || days > desk.MaxAPIKeyDays {
 		return 0, apiKeyMessages.invalid(desk.FieldExpires)
 	}
-	return desk.At(now.AddDate(0, 0, days)), nil
+	return desk.TimeOf(now.AddDate(0, 0, days)), nil
 }
 
 // RevokeAPIKey revokes an API key with immediate effect.

@@ -176,14 +176,14 @@ func (m Manager) SetDepartment(ctx context.Context, d desk.Department, special *
 	}
 
 	// The special days are valid by now, so a rejected form saves nothing if they go second.
-	reply, err := m.Submit(ctx, &desk.SetDepartment{Department: d})
+	result, err := m.Submit(ctx, &desk.SetDepartment{Department: d})
 	if err == nil && specialChanged {
-		reply, err = m.withSubkey("special").Submit(ctx, &desk.SetSpecialHours{Department: d.ID, Text: *special})
+		result, err = m.withSubkey("special").Submit(ctx, &desk.SetSpecialHours{Department: d.ID, Text: *special})
 	}
 	if err != nil {
 		return nil, departmentMessages.explain(err)
 	}
-	return &d, m.refreshCalendar(ctx, d.ID, reply.Seq)
+	return &d, m.refreshCalendar(ctx, d.ID, result.Seq)
 }
 
 // normalizeZone corrects the case and spacing of an IANA time zone name. Go can't enumerate zones,
@@ -255,7 +255,7 @@ const RotaChanged = "The rota has changed since you opened it. Please check whet
 // SetRota replaces a rota's shifts and recomputes the calendar. It fails with Conflict if the rota
 // has changed since the user loaded seen.
 func (m Manager) SetRota(ctx context.Context, seen *desk.Rota, shifts []desk.Shift) error {
-	reply, err := m.Submit(ctx, &desk.SetRota{Department: seen.Department, Version: seen.Version, Shifts: shifts})
+	result, err := m.Submit(ctx, &desk.SetRota{Department: seen.Department, Version: seen.Version, Shifts: shifts})
 	switch {
 	case hasCode(err, desk.Conflict):
 		return &ValidationError{desk.Conflict, "rota", RotaChanged}
@@ -266,5 +266,5 @@ func (m Manager) SetRota(ctx context.Context, seen *desk.Rota, shifts []desk.Shi
 		return errorMessages{"staff": "Please choose a staff member."}.explain(err)
 	}
 
-	return m.refreshCalendar(ctx, seen.Department, reply.Seq)
+	return m.refreshCalendar(ctx, seen.Department, result.Seq)
 }

@@ -61,7 +61,7 @@ func parseNoticeEnd(d *desk.Department, end *desk.Time, input, field, notice str
 		return departmentMessages.invalid(field)
 	}
 
-	*end = desk.At(parsed)
+	*end = desk.TimeOf(parsed)
 	return nil
 }
 

@@ -270,9 +270,9 @@ func (m Manager) Erase(ctx context.Context, e Erasure) (uint64, error) {
 	}
 
 	// Don't use the form's idempotency key: its record would retain a hash of the email address.
-	reply, err := m.withoutKey().Do(ctx, x)
+	result, err := m.withoutKey().Do(ctx, x)
 	if err != nil {
 		return 0, explainErasure(err)
 	}
-	return strconv.ParseUint(reply.Value, 10, 64)
+	return strconv.ParseUint(result.Value, 10, 64)
 }

@@ -58,7 +58,7 @@ func (m Manager) Invite(ctx context.Context, owner string, kind desk.LinkKind, s
 	c := &desk.MakeLink{Hash: hash, Kind: kind, Account: p.Account}
 	ttl := ResetLife
 	if kind == desk.LinkReset {
-		c.Expires = desk.At(m.Now().Add(ttl))
+		c.Expires = desk.TimeOf(m.Now().Add(ttl))
 	} else {
 		inviteTTL := func(r desk.Reader) time.Duration { return r.Clock(desk.ClockInvite) }
 		ttl, err = desk.Get(ctx, m.Store, m.Actor, inviteTTL)
@@ -78,7 +78,7 @@ func (m Manager) Invite(ctx context.Context, owner string, kind desk.LinkKind, s
 		inv.Unsent = p.Email
 	default:
 		l := linkEmail(kind, p, library, inv.Link, ttl)
-		l.Deadline = desk.At(m.Now().Add(ttl))
+		l.Deadline = desk.TimeOf(m.Now().Add(ttl))
 		if err := m.Mailer.Notify(ctx, l); err != nil {
 			return inv, fmt.Errorf("queue the email with the link: %w", err)
 		}

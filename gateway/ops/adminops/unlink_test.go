@@ -42,7 +42,7 @@ func newCampusManager(t *testing.T, setup ...desk.Command) adminops.Manager {
 		Store:   store,
 		Actor:   desk.Actor{Kind: desk.AdminKind, ID: "root"},
 		Node:    desk.NodeActor("n0"),
-		Key:     desk.Key{Kind: desk.KeyAdmin, Principal: "command"},
+		Key:     desk.IdempotencyKey{Kind: desk.KeyAdmin, Principal: "command"},
 		Within:  time.Minute,
 		Issuers: []string{providerURL, directoryURL},
 	}

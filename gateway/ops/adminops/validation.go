@@ -12,7 +12,7 @@ import (
 
 // ValidationError reports input that the user can correct. All entry points show the same Text.
 type ValidationError struct {
-	Code  desk.Code
+	Code  desk.ErrorCode
 	Field string // name of the form field
 	Text  string
 }
@@ -52,4 +52,4 @@ func (msgs errorMessages) explain(err error) error {
 // invalid returns a ValidationError with the message for field.
 func (msgs errorMessages) invalid(field string) error { return invalid(field, msgs[field]) }
 
-func hasCode(err error, code desk.Code) bool { return errors.Is(err, &desk.Error{Code: code}) }
+func hasCode(err error, code desk.ErrorCode) bool { return errors.Is(err, &desk.Error{Code: code}) }

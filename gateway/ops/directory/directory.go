@@ -241,9 +241,9 @@ func (d *Directory) Clear(ctx context.Context, actor desk.Actor, library string)
 }
 
 func (d *Directory) set(ctx context.Context, actor desk.Actor, x *desk.SetPatrons) error {
-	reply, err := d.store.Do(ctx, desk.Request{Actor: actor, Command: x})
+	result, err := d.store.Do(ctx, desk.Request{Actor: actor, Command: x})
 	if err == nil {
-		err = d.store.WaitApplied(ctx, reply.Seq)
+		err = d.store.WaitApplied(ctx, result.Seq)
 	}
 	if err == nil {
 		d.dropStale(ctx)

@@ -62,7 +62,7 @@ func newDesk(t *testing.T) (*Directory, *memBlobs) {
 
 func staff(account string) desk.Actor { return desk.StaffActor(account, "s") }
 
-func assertRefused(t *testing.T, what string, err error, code desk.Code, field string) {
+func assertRefused(t *testing.T, what string, err error, code desk.ErrorCode, field string) {
 	t.Helper()
 	if !errors.Is(err, &desk.Error{Code: code, Field: field}) {
 		t.Errorf("%s: %v, want %s %s", what, err, code, field)

@@ -31,7 +31,7 @@ var (
 // Ops runs FAQ operations for one request of one actor.
 type Ops struct {
 	// Commit commits a command as the actor, with the request's idempotency key.
-	Commit func(context.Context, desk.Command) (desk.Reply, error)
+	Commit func(context.Context, desk.Command) (desk.Result, error)
 }
 
 func (o Ops) commit(ctx context.Context, c desk.Command) error {

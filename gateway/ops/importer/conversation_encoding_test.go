@@ -83,7 +83,7 @@ func TestErasedRowStaysOutInAnotherEncoding(t *testing.T) {
 			if got := d.lastImport(); p.Conversations.Erased != 1 || got.Done != 1 || got.Left != 1 {
 				t.Errorf("got %d erased, %d added and %d skipped, want 1 of each", p.Conversations.Erased, got.Done, got.Left)
 			}
-			d.check(d.store.Read(func(src desk.Source) error {
+			d.check(d.store.Read(func(src desk.ReadTx) error {
 				desk.RecordsContaining(src, "atlas", func(table desk.Table) { t.Errorf("the erased text is in table %s", table) })
 				return nil
 			}))

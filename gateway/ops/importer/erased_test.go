@@ -52,7 +52,7 @@ func (d *reimportDesk) assertSkipsErased(kind desk.ImportKind, file string, want
 		}
 		return nil
 	}))
-	d.check(d.store.Read(func(src desk.Source) error {
+	d.check(d.store.Read(func(src desk.ReadTx) error {
 		desk.RecordsContaining(src, "atlas", func(table desk.Table) { d.t.Errorf("the erased text is in table %s", table) })
 		return nil
 	}))
@@ -111,7 +111,7 @@ func TestConversationErasedHalfwayThroughImport(t *testing.T) {
 	w.desk.Files = &singleBlob{text: file}
 	do := w.desk.Do
 	chunks := 0
-	w.desk.Do = func(ctx context.Context, c desk.Command) (desk.Reply, error) {
+	w.desk.Do = func(ctx context.Context, c desk.Command) (desk.Result, error) {
 		if x, ok := c.(*desk.ImportConversation); ok && !x.Last {
 			chunks++
 			defer d.eraseIda()
@@ -185,7 +185,7 @@ func TestErasedRowStaysOutUnderAnyReading(t *testing.T) {
 			if got := fmt.Sprint(p.Rows); p.Conversations.Erased == 0 || strings.Contains(got, "atlas") || !strings.Contains(got, "Fees") {
 				t.Errorf("reading %d, then %d: got %s, want only Ida's rows left out", i, j, got)
 			}
-			d.check(d.store.Read(func(src desk.Source) error {
+			d.check(d.store.Read(func(src desk.ReadTx) error {
 				desk.RecordsContaining(src, "atlas", func(table desk.Table) { t.Fatalf("reading %d, then %d: the text is in %s", i, j, table) })
 				return nil
 			}))

@@ -21,7 +21,7 @@ func TestEachLibraryImportsItsOwnFAQs(t *testing.T) {
 	}
 	read := func(who desk.Actor, file string) (p *Plan) {
 		t.Helper()
-		d := &Desk{Store: s, Actor: who, Do: func(ctx context.Context, c desk.Command) (desk.Reply, error) {
+		d := &Desk{Store: s, Actor: who, Do: func(ctx context.Context, c desk.Command) (desk.Result, error) {
 			return s.Do(ctx, desk.Request{Actor: who, Command: c})
 		}}
 

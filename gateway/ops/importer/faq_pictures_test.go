@@ -33,7 +33,7 @@ func TestPicturesSurviveExportAndImport(t *testing.T) {
 	s := newStore(t)
 	blobs := &desktest.Blobs{}
 	admin := desk.Actor{Kind: desk.AdminKind}
-	d := &Desk{Store: s, Actor: admin, Files: blobs, Do: func(ctx context.Context, c desk.Command) (desk.Reply, error) {
+	d := &Desk{Store: s, Actor: admin, Files: blobs, Do: func(ctx context.Context, c desk.Command) (desk.Result, error) {
 		return s.Do(ctx, desk.Request{Actor: admin, Command: c})
 	}}
 	for _, again := range []bool{false, true} {

@@ -100,10 +100,10 @@ func KindOf(k desk.ImportKind) Kind {
 type Desk struct {
 	Store   desk.Store
 	Actor   desk.Actor
-	Do      func(context.Context, desk.Command) (desk.Reply, error) // commits a command as Actor
-	Patrons Patrons                                                 // nil if there is no directory
-	Files   desk.Blobs                                              // stores FAQ images and import files
-	Web     *http.Client                                            // downloads FAQ images; see NewPictureClient
+	Do      func(context.Context, desk.Command) (desk.Result, error) // commits a command as Actor
+	Patrons Patrons                                                  // nil if there is no directory
+	Files   desk.Blobs                                               // stores FAQ images and import files
+	Web     *http.Client                                             // downloads FAQ images; see NewPictureClient
 }
 
 // Patrons is the patron directory.

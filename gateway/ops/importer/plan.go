@@ -64,7 +64,7 @@ type change struct {
 
 // add dry-runs c and appends it to the plan, or reports it as skipped if the desk would refuse it.
 func (p *Plan) add(r desk.Reader, c change, row Row) error {
-	err := r.Try(c.command, desk.At(time.Now()))
+	err := r.DryRun(c.command, desk.TimeOf(time.Now()))
 	if reason, ok := itemRefusal(err); ok {
 		p.skipChange(c, reason)
 		return nil
@@ -97,7 +97,7 @@ func (p *Plan) add(r desk.Reader, c change, row Row) error {
 // is false for any other error.
 func itemRefusal(err error) (reason string, ok bool) {
 	e, ok := errors.AsType[*desk.Error](err)
-	if ok && slices.Contains([]desk.Code{desk.Invalid, desk.Exists, desk.NotFound, desk.Busy, desk.Conflict}, e.Code) {
+	if ok && slices.Contains([]desk.ErrorCode{desk.Invalid, desk.Exists, desk.NotFound, desk.Busy, desk.Conflict}, e.Code) {
 		return wording.Refusal(e, nil), true
 	}
 	return "", false

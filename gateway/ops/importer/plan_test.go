@@ -82,7 +82,7 @@ func assertApplyMatchesPlan(t *rapid.T, kind desk.ImportKind, text string) {
 		Actor:   admin,
 		Files:   &desktest.Blobs{},
 		Patrons: &fakePatrons{},
-		Do: func(ctx context.Context, c desk.Command) (desk.Reply, error) {
+		Do: func(ctx context.Context, c desk.Command) (desk.Result, error) {
 			return s.Do(ctx, desk.Request{Actor: admin, Command: c})
 		},
 	}

@@ -277,13 +277,13 @@ func (f *questionFile) add(row sheet.Row) error {
 		return errors.New("there is no date")
 	case err != nil:
 		return err
-	case at.After(f.now) || desk.At(at) <= 0:
+	case at.After(f.now) || desk.TimeOf(at) <= 0:
 		return fmt.Errorf("%.40s is in the future or before 1970", when)
 	}
 
 	f.startRow(row, at)
 	q := desk.RecordedQuestion{
-		At:           desk.At(at),
+		At:           desk.TimeOf(at),
 		Channel:      f.channel(row),
 		Tag:          f.topic(row),
 		Location:     f.category(row, "location", f.department.Locations),

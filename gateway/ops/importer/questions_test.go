@@ -39,7 +39,7 @@ func newQuestionDesk(t *testing.T) *Desk {
 	}
 
 	nora := desk.StaffActor("nora", "")
-	return &Desk{Store: s, Actor: nora, Do: func(ctx context.Context, c desk.Command) (desk.Reply, error) {
+	return &Desk{Store: s, Actor: nora, Do: func(ctx context.Context, c desk.Command) (desk.Result, error) {
 		return s.Do(ctx, desk.Request{Actor: nora, Command: c})
 	}}
 }

@@ -35,7 +35,7 @@ type reimportDesk struct {
 func newReimportDesk(t rapid.TB, level uint64) *reimportDesk {
 	s := desktest.NewStoreAt(level)
 	d := &reimportDesk{t: t, store: s, Desk: &Desk{Store: s, Actor: desk.Actor{Kind: desk.AdminKind}, Patrons: &fakePatrons{}}}
-	d.Do = func(ctx context.Context, c desk.Command) (desk.Reply, error) {
+	d.Do = func(ctx context.Context, c desk.Command) (desk.Result, error) {
 		return s.Do(ctx, desk.Request{Actor: d.Actor, Command: c})
 	}
 	d.check(s.ConsortiumAt(level))

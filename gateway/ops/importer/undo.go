@@ -86,8 +86,8 @@ func (d *Desk) Undo(ctx context.Context, kind desk.ImportKind, x AppliedImport) 
 // repeat commits c until its reply indicates that no work remains.
 func (d *Desk) repeat(ctx context.Context, c desk.Command) error {
 	for {
-		reply, err := d.Do(ctx, c)
-		if err != nil || reply.Value == "" {
+		result, err := d.Do(ctx, c)
+		if err != nil || result.Value == "" {
 			return err
 		}
 	}

@@ -23,7 +23,7 @@ type Worker struct {
 // NewWorker returns the worker of a node.
 func NewWorker(store desk.Store, files desk.Blobs, node string, log *slog.Logger) *Worker {
 	d := &Desk{Store: store, Actor: desk.NodeActor(node), Files: files}
-	d.Do = func(ctx context.Context, c desk.Command) (desk.Reply, error) {
+	d.Do = func(ctx context.Context, c desk.Command) (desk.Result, error) {
 		return store.Do(ctx, desk.Request{Actor: d.Actor, Command: c})
 	}
 	return &Worker{d, log}
@@ -59,7 +59,7 @@ func (w *Worker) follow(ctx context.Context) error {
 	}
 
 	// Follow yields a first batch immediately.
-	for _, err := range w.desk.Store.Follow(ctx, w.desk.Actor, desk.TopicImports(), from) {
+	for _, err := range w.desk.Store.Subscribe(ctx, w.desk.Actor, desk.TopicImports(), from) {
 		if errors.Is(err, &desk.Error{Code: desk.TooOld}) {
 			return w.follow(ctx)
 		}
@@ -170,7 +170,7 @@ func (w *Worker) importAll(ctx context.Context, i *desk.Import, f *conversationf
 const maxChunkBytes = desk.MaxCommand * 2 / 3
 
 // errErased means that a conversation was imported before and then erased.
-var errErased = &desk.Error{Code: desk.Over, Field: desk.FieldErased}
+var errErased = &desk.Error{Code: desk.Ended, Field: desk.FieldErased}
 
 // isWanted reports whether conversation n is neither erased nor added by an earlier import. c has its
 // content ref. Asking first keeps erased text out of the Raft log, which stores refused commands too.

@@ -33,11 +33,11 @@ type failoverStore struct {
 	stop context.CancelFunc
 }
 
-func (l *failoverStore) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
+func (l *failoverStore) Do(ctx context.Context, r desk.Request) (desk.Result, error) {
 	if _, ok := r.Command.(*desk.ImportConversation); ok {
 		if l.left == 0 {
 			l.stop()
-			return desk.Reply{}, &desk.Error{Code: desk.NoQuorum}
+			return desk.Result{}, &desk.Error{Code: desk.NoQuorum}
 		}
 		l.left--
 	}
@@ -190,7 +190,7 @@ func TestTicketPreview(t *testing.T) {
 
 	const text = "Created,Subject,Status,Requestors,Owner\n2026-01-05 00:30,Atlas,open,\"ida@patron.test, bo@patron.test\",ana\n"
 	d := &Desk{Store: s, Actor: desk.NodeActor("n0")}
-	p, err := d.Read(t.Context(), desk.ImportedChats, &File{Body: strings.NewReader(text), Import: desk.Import{At: desk.At(time.Now())}})
+	p, err := d.Read(t.Context(), desk.ImportedChats, &File{Body: strings.NewReader(text), Import: desk.Import{At: desk.TimeOf(time.Now())}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -54,7 +54,7 @@ var nameRE = regexp.MustCompile(`^[\pL\pM\pN._-]+(?:[ '’][\pL\pM\pN._-]+){0,3}
 // new. It returns a warning for the author if a colleague was not notified, and "" otherwise.
 //
 // The message does not quote the note, because a copy would survive redaction and erasure.
-func Notify(ctx context.Context, store desk.Store, author desk.Actor, saved desk.Reply, note string) string {
+func Notify(ctx context.Context, store desk.Store, author desk.Actor, saved desk.Result, note string) string {
 	if !strings.ContainsAny(note, "@＠") {
 		return ""
 	}
@@ -199,7 +199,7 @@ func Leading(text string, staff []*desk.Staff) (name string, named []*desk.Staff
 	}
 }
 
-func sendForNote(ctx context.Context, store desk.Store, author desk.Actor, to string, saved desk.Reply) error {
+func sendForNote(ctx context.Context, store desk.Store, author desk.Actor, to string, saved desk.Result) error {
 	var place string
 	err := store.View(ctx, desk.StaffActor(to, ""), func(r desk.Reader) (err error) {
 		if saved.Entry != 0 {
@@ -228,7 +228,7 @@ func send(ctx context.Context, store desk.Store, author desk.Actor, to, id, body
 	key, _, _ := strings.Cut(id, roomSeparator) // keys must be short
 	_, err := store.Do(ctx, desk.Request{
 		Actor:   author,
-		Key:     desk.Key{Kind: desk.KeySession, Principal: author.ID, ID: key},
+		Key:     desk.IdempotencyKey{Kind: desk.KeySession, Principal: author.ID, ID: key},
 		Command: &desk.SendMessage{To: to, ID: id, Body: body},
 	})
 	return err

@@ -88,7 +88,7 @@ func (p *Patron) follow(ctx context.Context) error {
 	}
 	practiceJob.Report(ctx, p.log, nil)
 
-	for b, err := range p.store.Follow(ctx, p.node, desk.TopicDepartment(desk.PracticeDepartment), from) {
+	for b, err := range p.store.Subscribe(ctx, p.node, desk.TopicDepartment(desk.PracticeDepartment), from) {
 		if err != nil {
 			return err
 		}
@@ -139,7 +139,7 @@ func (p *Patron) answer(ctx context.Context, number uint64) error {
 	id := fmt.Sprintf("practice-%d-%d", number, sent)
 	_, err = p.store.Do(ctx, desk.Request{
 		Actor:   actor,
-		Key:     desk.Key{Kind: desk.KeyPatron, Principal: actor.ID, ID: id},
+		Key:     desk.IdempotencyKey{Kind: desk.KeyPatron, Principal: actor.ID, ID: id},
 		Command: &desk.PostLine{Chat: number, ID: id, Kind: desk.TextLine, Text: script[sent]},
 	})
 	if desk.Undecided(err) {

@@ -31,13 +31,13 @@ func TestPatronAnswers(t *testing.T) {
 	}
 
 	ana := desk.StaffActor("ana", "")
-	do := func(c desk.Command) desk.Reply {
+	do := func(c desk.Command) desk.Result {
 		t.Helper()
-		reply, err := s.Do(ctx, desk.Request{Actor: ana, Command: c})
+		result, err := s.Do(ctx, desk.Request{Actor: ana, Command: c})
 		if err != nil {
 			t.Fatalf("command %s failed: %v", desk.CommandName(c), err)
 		}
-		return reply
+		return result
 	}
 
 	n := do(&desk.StartPractice{Name: Name, Question: Question()}).Chat
@@ -74,7 +74,7 @@ func TestPatronAnswers(t *testing.T) {
 // waitForPatronLine follows a chat from a cursor until the patron posts a message.
 func waitForPatronLine(t *testing.T, s *desktest.Store, chat uint64, from desk.Cursor, text string) desk.Cursor {
 	t.Helper()
-	for b, err := range s.Follow(t.Context(), desk.NodeActor("n0"), desk.TopicChat(chat), from) {
+	for b, err := range s.Subscribe(t.Context(), desk.NodeActor("n0"), desk.TopicChat(chat), from) {
 		if err != nil {
 			t.Fatal(err)
 		}

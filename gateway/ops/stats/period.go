@@ -40,7 +40,7 @@ func startOfDay(date time.Time, zone *time.Location) desk.Time {
 	if Date(t).Before(date) { // the clocks skipped midnight
 		_, t = t.ZoneBounds()
 	}
-	return desk.At(t)
+	return desk.TimeOf(t)
 }
 
 // Select returns f restricted to the period, in f's time zone.
@@ -115,7 +115,7 @@ func (p Period) SelectBaseline(baseline Period, f desk.FiguresFilter) (_ desk.Fi
 
 	date := baseline.First.Add(today.Sub(p.First))
 	end := time.Date(date.Year(), date.Month(), date.Day(), now.Hour(), now.Minute()+1, 0, 0, f.Zone)
-	f.To = min(f.To, desk.At(end))
+	f.To = min(f.To, desk.TimeOf(end))
 	return f, true
 }
 

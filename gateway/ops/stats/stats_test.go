@@ -54,7 +54,7 @@ func TestBaselinePeriods(t *testing.T) {
 func TestBaselineOfPeriodInProgress(t *testing.T) {
 	p := parsePeriod(t, "2026-11-01", "2026-11-30")
 	now := time.Date(2026, 11, 10, 9, 29, 30, 0, time.UTC)
-	f, cut := p.SelectBaseline(p.Previous(), desk.FiguresFilter{Now: desk.At(now), Zone: time.UTC})
+	f, cut := p.SelectBaseline(p.Previous(), desk.FiguresFilter{Now: desk.TimeOf(now), Zone: time.UTC})
 	if want := time.Date(2026, 10, 10, 9, 30, 0, 0, time.UTC); !cut || !f.To.Std().Equal(want) {
 		t.Errorf("got end %v (cut %v), want %v", f.To.Std(), cut, want)
 	}

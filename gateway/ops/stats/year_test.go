@@ -18,7 +18,7 @@ import (
 type storeViewer struct{ store *store.Store }
 
 func (v storeViewer) View(ctx context.Context, actor desk.Actor, f func(desk.Reader) error) error {
-	return v.store.View(ctx, func(src desk.Source) error { return desk.View(src, actor, f) })
+	return v.store.View(ctx, func(src desk.ReadTx) error { return desk.View(src, actor, f) })
 }
 
 // fillYears imports chats, and 3 tickets for every 10, as densely as make bench-years does.

@@ -11,9 +11,9 @@ import (
 // MarkRead records that the actor has seen a ticket up to the event seq seen. It is idempotent, so
 // it leaves the request's key to other commands.
 func (o Ops) MarkRead(ctx context.Context, number, seen uint64) error {
-	reply, err := o.Store.Do(ctx, desk.Request{Actor: o.Actor, Command: &desk.MarkTicketRead{Ticket: number, Seen: seen}})
+	result, err := o.Store.Do(ctx, desk.Request{Actor: o.Actor, Command: &desk.MarkTicketRead{Ticket: number, Seen: seen}})
 	if err == nil {
-		_ = o.Store.WaitApplied(ctx, reply.Seq) // for the unread counts; it is committed either way
+		_ = o.Store.WaitApplied(ctx, result.Seq) // for the unread counts; it is committed either way
 	}
 	return err
 }
@@ -25,6 +25,6 @@ func (s *Service) SetWriting(ctx context.Context, actor desk.Actor, number uint6
 }
 
 // DismissOverlooked clears the list of tickets that may have been closed without an answer.
-func (o Ops) DismissOverlooked(ctx context.Context) (desk.Reply, error) {
+func (o Ops) DismissOverlooked(ctx context.Context) (desk.Result, error) {
 	return o.Commit(ctx, "", &desk.DismissOverlooked{})
 }

@@ -16,7 +16,7 @@ const MaxBulk = 100
 
 // Result is the result of a change to one ticket.
 type Result struct {
-	Reply  desk.Reply
+	Reply  desk.Result
 	Ticket *desk.Ticket // after the change; nil if the actor can no longer read it
 	Change Change
 
@@ -106,13 +106,13 @@ func (o Ops) ApplyAll(ctx context.Context, numbers []uint64, e Edit) (BulkResult
 
 // commitEdit commits the command for one ticket, and records what is needed to undo it.
 func (o Ops) commitEdit(ctx context.Context, step string, e Edit, before *desk.Ticket, c desk.Command) (Result, error) {
-	reply, err := o.Commit(ctx, step, c)
+	res, err := o.Commit(ctx, step, c)
 	if err != nil {
 		return Result{}, err
 	}
 
 	after, err := o.find(ctx, before.Number)
-	result := Result{Reply: reply, Ticket: after, Warning: mention.Notify(ctx, o.Store, o.Actor, reply, e.note)}
+	result := Result{Reply: res, Ticket: after, Warning: mention.Notify(ctx, o.Store, o.Actor, res, e.note)}
 	if after != nil && e.canUndo(c) {
 		item := changedTicket{number: before.Number, before: valuesOf(before), after: Fingerprint(after)}
 		result.Change = Change{Action: e.action, tag: e.tag, items: []changedTicket{item}}

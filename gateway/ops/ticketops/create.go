@@ -17,7 +17,7 @@ type NewTicket desk.OpenTicket
 // Created is the result of Create. Ticket is 0 while a chat's patron is being asked for an email
 // address.
 type Created struct {
-	desk.Reply
+	desk.Result
 	Assigned    bool        // the requested assignee has the ticket, or gets it once it exists
 	AssignError *desk.Error // why the assignment was refused, if it was
 }
@@ -42,26 +42,26 @@ func (o Ops) Create(ctx context.Context, t NewTicket) (Created, error) {
 	}
 
 	assignee := x.Assignee
-	reply, err := o.Commit(ctx, "", &x)
+	result, err := o.Commit(ctx, "", &x)
 	if e := refusal(err); e != nil && assignee != "" && (e.Field == desk.FieldTo || e.Field == desk.FieldStranger || e.Field == desk.FieldUrgentAssignee) {
 		own := x
 		own.Assignee = ""
-		reply, err = o.Commit(ctx, "own", &own)
-		return Created{Reply: reply, AssignError: e}, err
+		result, err = o.Commit(ctx, "own", &own)
+		return Created{Result: result, AssignError: e}, err
 	}
 
-	created := Created{Reply: reply}
+	created := Created{Result: result}
 	if err != nil || assignee == "" {
 		return created, err
 	}
 
-	created.Assigned = !forPartner && reply.Value != desk.ResultExists
-	if created.Assigned || reply.Ticket == 0 {
+	created.Assigned = !forPartner && result.Value != desk.ResultExists
+	if created.Assigned || result.Ticket == 0 {
 		return created, nil
 	}
 
 	// OpenTicket has ignored the assignee.
-	_, err = o.Reassign(ctx, reply.Ticket, assignee)
+	_, err = o.Reassign(ctx, result.Ticket, assignee)
 	created.Assigned = err == nil
 	created.AssignError = refusal(err)
 	if created.AssignError != nil {
@@ -71,7 +71,7 @@ func (o Ops) Create(ctx context.Context, t NewTicket) (Created, error) {
 }
 
 // Reassign sets the assignee of the ticket that Create returned, under an idempotency key of its own.
-func (o Ops) Reassign(ctx context.Context, ticket uint64, account string) (desk.Reply, error) {
+func (o Ops) Reassign(ctx context.Context, ticket uint64, account string) (desk.Result, error) {
 	return o.Commit(ctx, "assign", &desk.AssignTicket{Ticket: ticket, To: account})
 }
 
@@ -80,9 +80,9 @@ type Outreach desk.ReachPatron
 
 // ReachPatron creates a ticket for a missed chat and queues its email. An empty subject or text is
 // replaced by the standard one.
-func (o Ops) ReachPatron(ctx context.Context, x Outreach) (desk.Reply, error) {
+func (o Ops) ReachPatron(ctx context.Context, x Outreach) (desk.Result, error) {
 	if err := o.checkAddresses(ctx, x.Email); err != nil {
-		return desk.Reply{}, err
+		return desk.Result{}, err
 	}
 
 	standard, err := desk.Read(ctx, o.Store, o.Actor, func(rd desk.Reader) (triage.FollowUp, error) {
@@ -93,7 +93,7 @@ func (o Ops) ReachPatron(ctx context.Context, x Outreach) (desk.Reply, error) {
 		return triage.NewFollowUp(rd, chat), nil
 	})
 	if err != nil {
-		return desk.Reply{}, err
+		return desk.Result{}, err
 	}
 
 	x.Subject = cmp.Or(x.Subject, standard.Subject)
@@ -102,11 +102,11 @@ func (o Ops) ReachPatron(ctx context.Context, x Outreach) (desk.Reply, error) {
 }
 
 // MarkWrongPerson unlinks a ticket of ReachPatron from its chat, and describes the outcome for staff.
-func (o Ops) MarkWrongPerson(ctx context.Context, ticket, chat uint64) (desk.Reply, string, error) {
-	reply, err := o.Commit(ctx, "", &desk.MarkWrongPerson{Ticket: ticket, Chat: chat})
+func (o Ops) MarkWrongPerson(ctx context.Context, ticket, chat uint64) (desk.Result, string, error) {
+	result, err := o.Commit(ctx, "", &desk.MarkWrongPerson{Ticket: ticket, Chat: chat})
 	outcome := "It needs follow-up again."
-	if reply.Chat == 0 {
+	if result.Chat == 0 {
 		outcome = "It was not returned to Missed chats, because it has been continued, dealt with or removed since."
 	}
-	return reply, fmt.Sprintf("Chat %d is no longer linked to this person. %s", chat, outcome), err
+	return result, fmt.Sprintf("Chat %d is no longer linked to this person. %s", chat, outcome), err
 }

@@ -14,7 +14,7 @@ func (o Ops) SetSubject(ctx context.Context, number uint64, subject string) (Res
 }
 
 // SetFields sets custom fields of a ticket.
-func (o Ops) SetFields(ctx context.Context, number uint64, fields []desk.Field) (desk.Reply, error) {
+func (o Ops) SetFields(ctx context.Context, number uint64, fields []desk.Field) (desk.Result, error) {
 	return o.Commit(ctx, "", &desk.SetTicketFields{Ticket: number, Fields: fields})
 }
 
@@ -22,10 +22,10 @@ func (o Ops) SetFields(ctx context.Context, number uint64, fields []desk.Field) 
 type Requester desk.SetTicketRequester
 
 // SetRequester corrects a ticket's patron and Cc list.
-func (o Ops) SetRequester(ctx context.Context, x Requester) (desk.Reply, error) {
+func (o Ops) SetRequester(ctx context.Context, x Requester) (desk.Result, error) {
 	t, err := o.find(ctx, x.Ticket)
 	if err != nil {
-		return desk.Reply{}, err
+		return desk.Result{}, err
 	}
 
 	added := x.AddCc
@@ -33,13 +33,13 @@ func (o Ops) SetRequester(ctx context.Context, x Requester) (desk.Reply, error) 
 		added = append([]string{x.Email}, added...)
 	}
 	if err := o.checkAddresses(ctx, added...); err != nil {
-		return desk.Reply{}, err
+		return desk.Result{}, err
 	}
 	return o.Commit(ctx, "", (*desk.SetTicketRequester)(&x))
 }
 
 // AcceptAddress applies a desk.AddressProposal, given its ticket, and the address and the entry numbers
 // of the replies that the user was shown. Those replies are held again, so Unsend can cancel them.
-func (o Ops) AcceptAddress(ctx context.Context, ticket uint64, email string, replies []uint64) (desk.Reply, error) {
+func (o Ops) AcceptAddress(ctx context.Context, ticket uint64, email string, replies []uint64) (desk.Result, error) {
 	return o.SetRequester(ctx, Requester{Ticket: ticket, Email: email, Accept: true, Resend: replies})
 }

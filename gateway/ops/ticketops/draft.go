@@ -16,12 +16,12 @@ type Draft desk.KeepDraft
 // SaveDraft stores a draft, and returns its new version.
 func (o Ops) SaveDraft(ctx context.Context, d Draft) (version uint64, err error) {
 	d.Options.Cc = SplitAddresses(d.Also)
-	reply, err := o.Commit(ctx, "", (*desk.KeepDraft)(&d))
-	return reply.Seq, err
+	result, err := o.Commit(ctx, "", (*desk.KeepDraft)(&d))
+	return result.Seq, err
 }
 
 // AddressDraft selects the recipients of the actor's draft, as the reply box's checkboxes do.
-func (o Ops) AddressDraft(ctx context.Context, d *desk.Draft, to []string) (desk.Reply, error) {
+func (o Ops) AddressDraft(ctx context.Context, d *desk.Draft, to []string) (desk.Result, error) {
 	options := d.Options
 	options.Chosen = true
 	options.Quote.Entry = desk.EntryRef{} // it was chosen for other recipients
@@ -40,22 +40,22 @@ func (o Ops) AddressDraft(ctx context.Context, d *desk.Draft, to []string) (desk
 type DraftLine desk.AddDraftLine
 
 // AddDraftLine appends a line to the actor's draft. step is as for Commit.
-func (o Ops) AddDraftLine(ctx context.Context, step string, line DraftLine) (desk.Reply, error) {
+func (o Ops) AddDraftLine(ctx context.Context, step string, line DraftLine) (desk.Result, error) {
 	return o.Commit(ctx, step, (*desk.AddDraftLine)(&line))
 }
 
 // ChangeDraftLine replaces the line with a message ID, or removes it if text is empty.
-func (o Ops) ChangeDraftLine(ctx context.Context, number uint64, id, text string) (desk.Reply, error) {
+func (o Ops) ChangeDraftLine(ctx context.Context, number uint64, id, text string) (desk.Result, error) {
 	return o.Commit(ctx, "", &desk.ChangeDraftLine{Ticket: number, ID: id, Text: text})
 }
 
 // RemoveDraftLine removes the last line of the actor's draft.
-func (o Ops) RemoveDraftLine(ctx context.Context, number uint64) (desk.Reply, error) {
+func (o Ops) RemoveDraftLine(ctx context.Context, number uint64) (desk.Result, error) {
 	return o.Commit(ctx, "", &desk.DiscardDraft{Ticket: number, Last: true})
 }
 
 // DiscardDraft deletes the actor's draft reply.
-func (o Ops) DiscardDraft(ctx context.Context, number uint64) (desk.Reply, error) {
+func (o Ops) DiscardDraft(ctx context.Context, number uint64) (desk.Result, error) {
 	return o.Commit(ctx, "draft", &desk.DiscardDraft{Ticket: number})
 }
 
@@ -72,17 +72,17 @@ func (o Ops) CopyToDraft(ctx context.Context, e *desk.TicketEntry, files []strin
 }
 
 // AttachToDraft is like AddToDraft, for the XMPP message with an ID.
-func (o Ops) AttachToDraft(ctx context.Context, step string, number uint64, id, text string, files []string) (desk.Reply, error) {
+func (o Ops) AttachToDraft(ctx context.Context, step string, number uint64, id, text string, files []string) (desk.Result, error) {
 	return o.Commit(ctx, step, &desk.AddToDraft{Ticket: number, Text: text, Files: files, ID: id})
 }
 
 // DetachFromDraft takes a file out of the actor's draft reply.
-func (o Ops) DetachFromDraft(ctx context.Context, step string, number uint64, file string) (desk.Reply, error) {
+func (o Ops) DetachFromDraft(ctx context.Context, step string, number uint64, file string) (desk.Result, error) {
 	return o.Commit(ctx, step, &desk.DiscardDraft{Ticket: number, File: file})
 }
 
 // SetOmitted records how many messages were kept out of the actor's draft.
-func (o Ops) SetOmitted(ctx context.Context, step string, number, count uint64) (desk.Reply, error) {
+func (o Ops) SetOmitted(ctx context.Context, step string, number, count uint64) (desk.Result, error) {
 	return o.Commit(ctx, step, &desk.SetDraftOmitted{Ticket: number, Count: count})
 }
 
@@ -94,8 +94,8 @@ func (o Ops) ConfirmDraft(ctx context.Context, d *desk.Draft, to []string) error
 
 // SaveForward stores the Forward form, and returns its new version.
 func (o Ops) SaveForward(ctx context.Context, number uint64, f desk.ForwardDraft) (version uint64, err error) {
-	reply, err := o.Commit(ctx, "", &desk.KeepForwardDraft{Ticket: number, Draft: f})
-	return reply.Seq, err
+	result, err := o.Commit(ctx, "", &desk.KeepForwardDraft{Ticket: number, Draft: f})
+	return result.Seq, err
 }
 
 // MoveReplyToForward replaces the draft reply that has a version with the Forward form f.
@@ -110,6 +110,6 @@ type NewTicketDraft desk.KeepNewTicketDraft
 // SaveNewTicket stores the Create ticket form, or discards it if there are no fields and files. It
 // returns the new version.
 func (o Ops) SaveNewTicket(ctx context.Context, d NewTicketDraft) (version uint64, err error) {
-	reply, err := o.Commit(ctx, "draft", (*desk.KeepNewTicketDraft)(&d))
-	return reply.Line, err
+	result, err := o.Commit(ctx, "draft", (*desk.KeepNewTicketDraft)(&d))
+	return result.Line, err
 }

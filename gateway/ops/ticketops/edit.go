@@ -130,7 +130,7 @@ func SetSpam(spam bool, seen uint64) Edit {
 // Snooze snoozes each ticket until the SnoozeEnd of its department, or until its patron writes.
 func Snooze(day time.Time, seen uint64) Edit {
 	return Edit{action: Snoozed, plan: func(rd desk.Reader, t *desk.Ticket) (desk.Command, bool) {
-		until := desk.At(SnoozeEnd(rd, t.Department, day))
+		until := desk.TimeOf(SnoozeEnd(rd, t.Department, day))
 		return &desk.PostponeTicket{Ticket: t.Number, Until: until, Seen: seen}, t.PostponedUntil != until
 	}}
 }

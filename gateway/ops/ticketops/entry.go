@@ -15,7 +15,7 @@ type Note desk.NoteTicket
 
 // Note adds an internal note and notifies the colleagues whom it mentions. warning names those who
 // were not notified. files are IDs of the actor's uploads.
-func (o Ops) Note(ctx context.Context, note Note, files ...string) (saved desk.Reply, warning string, err error) {
+func (o Ops) Note(ctx context.Context, note Note, files ...string) (saved desk.Result, warning string, err error) {
 	x := desk.NoteTicket(note)
 	var command desk.Command = &x
 	if len(files) > 0 {
@@ -30,37 +30,37 @@ func (o Ops) Note(ctx context.Context, note Note, files ...string) (saved desk.R
 }
 
 // AcceptEmail releases a held email, and adds its sender to the ticket.
-func (o Ops) AcceptEmail(ctx context.Context, e desk.EntryRef) (desk.Reply, error) {
+func (o Ops) AcceptEmail(ctx context.Context, e desk.EntryRef) (desk.Result, error) {
 	return o.Commit(ctx, "", &desk.AdmitEntry{Ticket: e.Ticket, Entry: e.Entry})
 }
 
 // RejectEmail discards a held email.
-func (o Ops) RejectEmail(ctx context.Context, e desk.EntryRef) (desk.Reply, error) {
+func (o Ops) RejectEmail(ctx context.Context, e desk.EntryRef) (desk.Result, error) {
 	return o.Commit(ctx, "", &desk.DismissEntry{Ticket: e.Ticket, Entry: e.Entry})
 }
 
 // ConfirmDelivery records that a reply has arrived, although its delivery was in doubt.
-func (o Ops) ConfirmDelivery(ctx context.Context, e desk.EntryRef) (desk.Reply, error) {
+func (o Ops) ConfirmDelivery(ctx context.Context, e desk.EntryRef) (desk.Result, error) {
 	return o.Commit(ctx, "", &desk.ConfirmMail{Ticket: e.Ticket, Entry: e.Entry})
 }
 
 // Resend queues a reply again. to is as in desk.ResendEntry.
-func (o Ops) Resend(ctx context.Context, e desk.EntryRef, to []string) (desk.Reply, error) {
+func (o Ops) Resend(ctx context.Context, e desk.EntryRef, to []string) (desk.Result, error) {
 	return o.Commit(ctx, "", &desk.ResendEntry{Ticket: e.Ticket, Entry: e.Entry, To: to})
 }
 
 // Split starts a new ticket from a message. The reply's Ticket is its number.
-func (o Ops) Split(ctx context.Context, e desk.EntryRef) (desk.Reply, error) {
+func (o Ops) Split(ctx context.Context, e desk.EntryRef) (desk.Result, error) {
 	return o.Commit(ctx, "", &desk.SplitTicket{Ticket: e.Ticket, Entry: e.Entry})
 }
 
 // MarkChecked clears a message's "May repeat redacted text" flag.
-func (o Ops) MarkChecked(ctx context.Context, e desk.EntryRef) (desk.Reply, error) {
+func (o Ops) MarkChecked(ctx context.Context, e desk.EntryRef) (desk.Result, error) {
 	return o.Commit(ctx, "", &desk.MarkEntryChecked{Ticket: e.Ticket, Entry: e.Entry})
 }
 
 // DeleteOriginal permanently removes a message's original email. Its text and attachments stay.
-func (o Ops) DeleteOriginal(ctx context.Context, e desk.EntryRef) (desk.Reply, error) {
+func (o Ops) DeleteOriginal(ctx context.Context, e desk.EntryRef) (desk.Result, error) {
 	return o.Commit(ctx, "original", originalDeletion(e))
 }
 

@@ -16,9 +16,9 @@ import (
 type Forward desk.ForwardTicket
 
 // Forward starts a side conversation with a team outside the desk. The reply's Ticket is its number.
-func (o Ops) Forward(ctx context.Context, x Forward) (desk.Reply, error) {
+func (o Ops) Forward(ctx context.Context, x Forward) (desk.Result, error) {
 	if err := o.checkAddresses(ctx, x.To...); err != nil {
-		return desk.Reply{}, err
+		return desk.Result{}, err
 	}
 
 	_, err := o.Get(ctx, x.Ticket, func(rd desk.Reader, t *desk.Ticket) error {
@@ -30,13 +30,13 @@ func (o Ops) Forward(ctx context.Context, x Forward) (desk.Reply, error) {
 		return nil
 	})
 	if err != nil {
-		return desk.Reply{}, err
+		return desk.Result{}, err
 	}
 	return o.Commit(ctx, "", (*desk.ForwardTicket)(&x))
 }
 
 // AbandonForward stops waiting for the answer to a forward.
-func (o Ops) AbandonForward(ctx context.Context, forward uint64) (desk.Reply, error) {
+func (o Ops) AbandonForward(ctx context.Context, forward uint64) (desk.Result, error) {
 	return o.Commit(ctx, "", &desk.AbandonForward{Ticket: forward})
 }
 

@@ -33,6 +33,6 @@ func (o Ops) Merge(ctx context.Context, number, into uint64) (Result, error) {
 }
 
 // Unmerge separates a ticket from the one that it was merged into.
-func (o Ops) Unmerge(ctx context.Context, number uint64) (desk.Reply, error) {
+func (o Ops) Unmerge(ctx context.Context, number uint64) (desk.Result, error) {
 	return o.Commit(ctx, "", &desk.UnmergeTicket{Ticket: number})
 }

@@ -26,13 +26,13 @@ type Reply struct {
 }
 
 // Reply queues an email reply.
-func (o Ops) Reply(ctx context.Context, x Reply) (desk.Reply, error) {
+func (o Ops) Reply(ctx context.Context, x Reply) (desk.Result, error) {
 	if err := o.checkAddresses(ctx, x.Cc...); err != nil {
-		return desk.Reply{}, err
+		return desk.Result{}, err
 	}
 	if !x.Confirmed {
 		if err := o.checkPatron(ctx, x.Ticket); err != nil {
-			return desk.Reply{}, err
+			return desk.Result{}, err
 		}
 	}
 
@@ -45,13 +45,13 @@ func (o Ops) Reply(ctx context.Context, x Reply) (desk.Reply, error) {
 }
 
 // SendDraft is like Reply, for the actor's stored draft. to is as desk.SendDraft.To.
-func (o Ops) SendDraft(ctx context.Context, number uint64, omitQuote bool, to []string) (desk.Reply, error) {
+func (o Ops) SendDraft(ctx context.Context, number uint64, omitQuote bool, to []string) (desk.Result, error) {
 	d, err := desk.Read(ctx, o.Store, o.Actor, func(rd desk.Reader) (*desk.Draft, error) { return rd.Draft(number) })
 	if err == nil {
 		err = o.checkAddresses(ctx, d.Options.Cc...)
 	}
 	if err := cmp.Or(desk.IgnoreHidden(err), o.checkPatron(ctx, number)); err != nil {
-		return desk.Reply{}, err
+		return desk.Result{}, err
 	}
 	return o.Commit(ctx, "", &desk.SendDraft{Ticket: number, Quote: desk.QuoteChoice{Omit: omitQuote}, To: strings.Join(to, " ")})
 }
@@ -69,11 +69,11 @@ func (o Ops) checkPatron(ctx context.Context, number uint64) error {
 }
 
 // Unsend withdraws a reply during its undo period. It returns to its author's draft.
-func (o Ops) Unsend(ctx context.Context, number, entry uint64) (desk.Reply, error) {
+func (o Ops) Unsend(ctx context.Context, number, entry uint64) (desk.Result, error) {
 	return o.UnsendStep(ctx, "", number, entry)
 }
 
 // UnsendStep is like Unsend, for one of several replies. step is as for Commit.
-func (o Ops) UnsendStep(ctx context.Context, step string, number, entry uint64) (desk.Reply, error) {
+func (o Ops) UnsendStep(ctx context.Context, step string, number, entry uint64) (desk.Result, error) {
 	return o.Commit(ctx, step, &desk.UndoReply{Ticket: number, Entry: entry})
 }

@@ -74,18 +74,18 @@ func RedactionWarning(rd desk.Reader, item string) string {
 
 // Redact permanently removes either a word from a ticket, or the RedactionItem with an ID. Mistakes in
 // the input are a RedactionProblem. choice selects the matches of a word.
-func (o Ops) Redact(ctx context.Context, ticket uint64, word, item string, choice redaction.Choice) (desk.Reply, error) {
+func (o Ops) Redact(ctx context.Context, ticket uint64, word, item string, choice redaction.Choice) (desk.Result, error) {
 	x := &desk.RedactTicket{Ticket: ticket, Word: strings.TrimSpace(word), WholeWords: !choice.InWords, ThisTicket: choice.ThisTicket}
 	if (x.Word == "") == (item == "") {
-		return desk.Reply{}, RedactionProblem("Either enter the text to redact, or choose a message or attachment.")
+		return desk.Result{}, RedactionProblem("Either enter the text to redact, or choose a message or attachment.")
 	}
 	if item != "" {
 		if err := selectItem(x, item); err != nil {
-			return desk.Reply{}, RedactionProblem("Choose a message or attachment from the list.")
+			return desk.Result{}, RedactionProblem("Choose a message or attachment from the list.")
 		}
 	}
 
-	reply, err := o.Commit(ctx, "", x)
+	result, err := o.Commit(ctx, "", x)
 	switch {
 	case errors.Is(err, &desk.Error{Code: desk.NotFound, Field: desk.FieldWord}):
 		err = RedactionProblem("No message contains that text. If it is inside an attachment or original email, redact that instead.")
@@ -96,5 +96,5 @@ func (o Ops) Redact(ctx context.Context, ticket uint64, word, item string, choic
 	case x.Trimmed && errors.Is(err, &desk.Error{Code: desk.NotFound, Field: desk.FieldEntry}):
 		err = RedactionProblem("That trimmed text has already been removed.")
 	}
-	return reply, err
+	return result, err
 }

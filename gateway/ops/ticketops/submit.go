@@ -19,16 +19,16 @@ type Submission desk.SubmitTicket
 // references them in the question.
 func (o Ops) Submit(
 	ctx context.Context, d *desk.Department, x Submission, attach func(*desk.AskQuestion) error,
-) (desk.Reply, error) {
+) (desk.Result, error) {
 	if err := o.checkAddresses(ctx, x.Form.Email); err != nil {
-		return desk.Reply{}, err
+		return desk.Result{}, err
 	}
 
 	x.Form.Department = d.ID
 	x.Tags = spellTags(x.Tags, d.Tags)
 	moveAnswersToForm(d, &x)
 	if err := attach(&x.Form); err != nil {
-		return desk.Reply{}, err
+		return desk.Result{}, err
 	}
 	return o.Commit(ctx, "", (*desk.SubmitTicket)(&x))
 }

@@ -35,7 +35,7 @@ func New(store desk.Store, audit *readaudit.Log, isOwnAddress func(context.Conte
 type Request interface {
 	// Commit commits a command as the request's actor. An empty step uses the request's idempotency
 	// key. Further commands have distinct steps, from which Commit derives their keys.
-	Commit(ctx context.Context, step string, c desk.Command) (desk.Reply, error)
+	Commit(ctx context.Context, step string, c desk.Command) (desk.Result, error)
 }
 
 // Ops runs ticket operations for one request of one actor.
@@ -79,7 +79,7 @@ func (o Ops) find(ctx context.Context, number uint64) (*desk.Ticket, error) {
 // refusal returns err if the desk has refused a command for a reason specific to it. It returns nil
 // for failures that would affect any command, such as a lost quorum.
 func refusal(err error) *desk.Error {
-	codes := []desk.Code{desk.Invalid, desk.NotFound, desk.NotAllowed, desk.Conflict, desk.Over, desk.Busy, desk.NewerLine}
+	codes := []desk.ErrorCode{desk.Invalid, desk.NotFound, desk.NotAllowed, desk.Conflict, desk.Ended, desk.Busy, desk.NewerLine}
 	if e, ok := errors.AsType[*desk.Error](err); ok && slices.Contains(codes, e.Code) {
 		return e
 	}

@@ -23,5 +23,5 @@ func ReplyDue(r desk.Reader, t *desk.Ticket) (desk.Time, error) {
 	if err != nil || due.IsZero() {
 		return 0, err
 	}
-	return desk.At(due), nil
+	return desk.TimeOf(due), nil
 }

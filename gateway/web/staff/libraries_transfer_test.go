@@ -91,7 +91,7 @@ func TestLibraryExport(t *testing.T) {
 	d := &importer.Desk{
 		Store: other.Store,
 		Actor: admin,
-		Do: func(ctx context.Context, x desk.Command) (desk.Reply, error) {
+		Do: func(ctx context.Context, x desk.Command) (desk.Result, error) {
 			return other.Store.Do(ctx, desk.Request{Actor: admin, Command: x})
 		},
 	}

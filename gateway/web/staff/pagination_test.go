@@ -30,24 +30,24 @@ type counted struct {
 }
 
 func (c *counted) View(_ context.Context, actor desk.Actor, f func(desk.Reader) error) error {
-	return c.Read(func(src desk.Source) error {
+	return c.Read(func(src desk.ReadTx) error {
 		return desk.View(countedSource{src, &c.reads}, actor, f)
 	})
 }
 
 type countedSource struct {
-	desk.Source
+	desk.ReadTx
 	reads *int
 }
 
 func (c countedSource) Get(t desk.Table, key string) ([]byte, bool) {
 	*c.reads++
-	return c.Source.Get(t, key)
+	return c.ReadTx.Get(t, key)
 }
 
 func (c countedSource) Scan(t desk.Table, r desk.Range) iter.Seq2[string, []byte] {
 	return func(yield func(string, []byte) bool) {
-		for k, data := range c.Source.Scan(t, r) {
+		for k, data := range c.ReadTx.Scan(t, r) {
 			*c.reads++
 			if !yield(k, data) {
 				return

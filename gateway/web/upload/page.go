@@ -80,7 +80,7 @@ func (s *Service) postFile(w http.ResponseWriter, r *http.Request) error {
 	command.ID = token.key
 	_, err = s.store.Do(r.Context(), desk.Request{
 		Actor:   desk.StaffActor(token.account, ""),
-		Key:     desk.Key{Kind: desk.KeyWeb, Principal: "upload", ID: token.key},
+		Key:     desk.IdempotencyKey{Kind: desk.KeyWeb, Principal: "upload", ID: token.key},
 		Command: command,
 	})
 
@@ -105,7 +105,7 @@ func (s *Service) refusalText(r *http.Request, token pageToken, refused *desk.Er
 	}
 
 	text, err := desk.Get(r.Context(), s.store, desk.StaffActor(token.account, ""), func(rd desk.Reader) string {
-		return console.FileRefused(rd, refused, token.account, token.chat, name, desk.At(s.cfg.Now()))
+		return console.FileRefused(rd, refused, token.account, token.chat, name, desk.TimeOf(s.cfg.Now()))
 	})
 	if err != nil {
 		return name + " was not sent."

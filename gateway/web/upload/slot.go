@@ -91,7 +91,7 @@ func (s *Service) put(w http.ResponseWriter, r *http.Request) error {
 	_, err = s.store.Do(r.Context(), desk.Request{
 		Actor: desk.StaffActor(sl.account, ""),
 		// The idempotency key makes it safe to retry after a leader change.
-		Key:     desk.Key{Kind: desk.KeyWeb, Principal: "upload", ID: rand.Text()},
+		Key:     desk.IdempotencyKey{Kind: desk.KeyWeb, Principal: "upload", ID: rand.Text()},
 		Command: &desk.AddFile{File: sl.file, Hash: hash, Name: sl.name, Type: sl.contentType, Size: uint64(size)},
 	})
 	if errors.Is(err, &desk.Error{Code: desk.Busy, Field: desk.FieldFiles}) {

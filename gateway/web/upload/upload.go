@@ -94,7 +94,7 @@ func (s *Service) Slot(account, name, contentType string, size uint64) (put, get
 		return "", "", &desk.Error{Code: desk.Invalid, Field: desk.FieldSize}
 	}
 	if ok, wait := s.slots.Take(account); !ok {
-		return "", "", &desk.Error{Code: desk.Busy, Field: desk.FieldSlots, At: desk.At(now.Add(wait))}
+		return "", "", &desk.Error{Code: desk.Busy, Field: desk.FieldSlots, At: desk.TimeOf(now.Add(wait))}
 	}
 
 	sl := slot{

@@ -202,7 +202,7 @@ func TestSlotsAreLimited(t *testing.T) {
 
 	_, _, err := h.services[0].Slot("ana", "a", "", 1)
 	var refused *desk.Error
-	if !errors.As(err, &refused) || refused.Code != desk.Busy || refused.At <= desk.At(h.now) {
+	if !errors.As(err, &refused) || refused.Code != desk.Busy || refused.At <= desk.TimeOf(h.now) {
 		t.Errorf("one too many: %v", err)
 	}
 	if _, _, err := h.services[0].Slot("ben", "a", "", 1); err != nil {

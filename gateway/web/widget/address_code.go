@@ -14,18 +14,18 @@ import (
 
 // SendCode implements console.AddressCodes. The email contains the verification code but no chat
 // content, since the address is not verified yet.
-func (s *Service) SendCode(ctx context.Context, actor desk.Actor, number uint64) (desk.Reply, error) {
+func (s *Service) SendCode(ctx context.Context, actor desk.Actor, number uint64) (desk.Result, error) {
 	chat, library, err := s.readChatAndLibrary(ctx, actor, number)
 	if err == nil {
 		err = chat.TakesCode()
 	}
 	if err != nil {
-		return desk.Reply{}, err
+		return desk.Result{}, err
 	}
 
 	n, err := rand.Int(rand.Reader, big.NewInt(1_000_000))
 	if err != nil {
-		return desk.Reply{}, fmt.Errorf("generate code: %w", err)
+		return desk.Result{}, fmt.Errorf("generate code: %w", err)
 	}
 
 	code := fmt.Sprintf("%0*d", desk.CodeDigits, n)
@@ -33,13 +33,13 @@ func (s *Service) SendCode(ctx context.Context, actor desk.Actor, number uint64)
 	err = s.cfg.Mailer.QueueOnce(ctx, desk.Letter{
 		ID:       strings.ToLower(rand.Text()),
 		To:       chat.Email,
-		Deadline: desk.At(s.cfg.Now().Add(desk.CodeLife)),
+		Deadline: desk.TimeOf(s.cfg.Now().Add(desk.CodeLife)),
 		Chat:     number,
 		Subject:  language.Mail.Fill("code.subject", "library", library),
 		Text:     language.Mail.Fill("code.text", "library", library, "code", code),
 	})
 	if err != nil {
-		return desk.Reply{}, err
+		return desk.Result{}, err
 	}
 
 	return s.store.Do(ctx, desk.Request{Actor: actor, Command: &desk.SendAddressCode{

@@ -29,8 +29,8 @@ type patron struct {
 func (p patron) actor() desk.Actor { return desk.PatronActor(p.hash) }
 
 // key returns the idempotency key of a command with the client's id.
-func (p patron) key(id string) desk.Key {
-	return desk.Key{Kind: desk.KeyPatron, Principal: p.hash, ID: id}
+func (p patron) key(id string) desk.IdempotencyKey {
+	return desk.IdempotencyKey{Kind: desk.KeyPatron, Principal: p.hash, ID: id}
 }
 
 // hashToken returns the SHA-256 of a token's bytes in hex; ok is false if the token is malformed.

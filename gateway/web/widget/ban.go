@@ -34,7 +34,7 @@ func (s *Service) isBanned(r *http.Request, department string, tokens []string) 
 
 	ip := s.clientIPOf(r)
 	return desk.Get(r.Context(), s.store, desk.NodeActor(s.cfg.Node), func(rd desk.Reader) bool {
-		return rd.Banned(append(tokens, ip.address.String(), ip.network.String()), department, desk.At(s.cfg.Now()))
+		return rd.Banned(append(tokens, ip.address.String(), ip.network.String()), department, desk.TimeOf(s.cfg.Now()))
 	})
 }
 
@@ -43,7 +43,7 @@ func (s *Service) isBanned(r *http.Request, department string, tokens []string) 
 func (s *Service) unbannedChat(ctx context.Context, p patron) (*desk.Chat, error) {
 	chat, err := s.readChat(ctx, p.actor(), p.chat)
 	if err == nil && chat.Ending == desk.EndedBanned {
-		return nil, &desk.Error{Code: desk.Over}
+		return nil, &desk.Error{Code: desk.Ended}
 	}
 	return chat, err
 }
@@ -51,7 +51,7 @@ func (s *Service) unbannedChat(ctx context.Context, p patron) (*desk.Chat, error
 // addBan adds the ban token and its expiry to a "closed" event, if the ban is still active.
 func (s *Service) addBan(rd desk.Reader, chat uint64, out *Event) error {
 	b, err := rd.BrowserBan(chat)
-	if b != nil && desk.At(s.cfg.Now()) < b.Until {
+	if b != nil && desk.TimeOf(s.cfg.Now()) < b.Until {
 		out.Mark = b.Mark
 		out.Ends = new(b.Until.Std())
 	}
@@ -87,6 +87,6 @@ func (s *Service) extendBan(ctx context.Context, chat uint64) error {
 		return nil // the hash must not reach the Raft log either
 	}
 
-	_, err = s.commit(ctx, node, desk.Key{}, &desk.BanNetwork{Chat: chat, Mark: ip.address.String()})
+	_, err = s.commit(ctx, node, desk.IdempotencyKey{}, &desk.BanNetwork{Chat: chat, Mark: ip.address.String()})
 	return err
 }

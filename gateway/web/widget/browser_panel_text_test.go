@@ -144,7 +144,7 @@ func TestBrowserSuggestionsKeepEndOfQuestionInView(t *testing.T) {
 }
 
 // readWhileClaimed opens an FAQ by keyboard while the chat waits, and has Ana claim the chat and reply.
-func readWhileClaimed(t *testing.T, answer string) (*testDesk, *browser, desk.Reply) {
+func readWhileClaimed(t *testing.T, answer string) (*testDesk, *browser, desk.Result) {
 	t.Helper()
 	h := newTestDesk(t, options{})
 	h.changeReference(addTexts)
@@ -161,19 +161,19 @@ func readWhileClaimed(t *testing.T, answer string) (*testDesk, *browser, desk.Re
 
 	n := h.lastChat(desk.Waiting)
 	h.as("ana", &desk.ClaimChat{Chat: n})
-	reply := h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Which book is it?"})
+	result := h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Which book is it?"})
 	b.until(`[...$("#lines").children].map((e) => e.classList[1]).join() === "patron,faq-aside,note,staff"`)
 	b.until(`!$(".faq-vote") && ` + focusOn("#lines [open] > summary") + ` && ` + inSight("[open] > summary"))
-	return h, b, reply
+	return h, b, result
 }
 
 func TestBrowserOpenFAQStaysWhenClaimed(t *testing.T) {
 	t.Parallel()
-	h, b, reply := readWhileClaimed(t, "Open My loans.")
+	h, b, result := readWhileClaimed(t, "Open My loans.")
 	b.until(`$("#newer").hidden && ` + inSight(".answer p, .line.staff .text"))
-	h.until("seen", func(c *desk.Chat) bool { return c.Shown == reply.Seq }, reply.Chat)
+	h.until("seen", func(c *desk.Chat) bool { return c.Shown == result.Seq }, result.Chat)
 
-	h.as("ana", &desk.CloseChat{Chat: reply.Chat, Tags: []string{"printing"}})
+	h.as("ana", &desk.CloseChat{Chat: result.Chat, Tags: []string{"printing"}})
 	b.until(`!$("#rate").hidden && ` + inSight(".line.staff .text, #clear"))
 	b.run(`URL.createObjectURL = (blob) => (blob.text().then((text) => window.saved = text), "#"), HTMLAnchorElement.prototype.click = () => {}, $("#save").click()`)
 	b.until(`window.saved?.includes("Which book") && !saved.includes("My loans")`)
@@ -186,12 +186,12 @@ func TestBrowserOpenFAQStaysWhenClaimed(t *testing.T) {
 
 func TestBrowserReplyBelowLongFAQStaysUnseen(t *testing.T) {
 	t.Parallel()
-	h, b, reply := readWhileClaimed(t, strings.Repeat("Open My loans.\n\n", 60))
-	h.until("received, but not seen", func(c *desk.Chat) bool { return c.Received == reply.Seq && c.Shown < reply.Seq }, reply.Chat)
+	h, b, result := readWhileClaimed(t, strings.Repeat("Open My loans.\n\n", 60))
+	h.until("received, but not seen", func(c *desk.Chat) bool { return c.Received == result.Seq && c.Shown < result.Seq }, result.Chat)
 
 	b.clickAt("#newer")
 	b.until(`$("#newer").hidden && ` + inSight(".line.staff .text"))
-	h.until("seen", func(c *desk.Chat) bool { return c.Shown == reply.Seq }, reply.Chat)
+	h.until("seen", func(c *desk.Chat) bool { return c.Shown == result.Seq }, result.Chat)
 }
 
 func TestBrowserEndedChatShowsAnswerAndActions(t *testing.T) {

@@ -129,42 +129,42 @@ func (s *Service) openChat(w http.ResponseWriter, r *http.Request) error {
 		return web.Throttled(wait, "Too many questions at once; send this one again with the same id.")
 	}
 
-	reply, err := s.commitOpen(r, p, command)
+	result, err := s.commitOpen(r, p, command)
 	if err != nil {
 		return openChatProblem(body.Department, v, err)
 	}
 
-	p.chat = reply.Chat
+	p.chat = result.Chat
 	s.recordClientIP(r, p.chat)
 	s.presence.touch(p)
 	s.presence.messageSent(p) // in case the token already had a chat
 
 	// The client will read the chat from this node next, so wait until it is applied here. A
 	// timeout is harmless, since reads wait as well.
-	_ = s.waitApplied(r.Context(), reply.Seq)
+	_ = s.waitApplied(r.Context(), result.Seq)
 	at, err := desk.Get(r.Context(), s.store, p.actor(), desk.Reader.Cursor)
 	if err != nil {
 		return err
 	}
 
-	return writeJSON(w, createdStatus(reply.Again || !reply.Opened), openResponse{
-		Chat:  strconv.FormatUint(reply.Chat, 10),
-		Seq:   reply.Seq,
+	return writeJSON(w, createdStatus(result.Replayed || !result.Opened), openResponse{
+		Chat:  strconv.FormatUint(result.Chat, 10),
+		Seq:   result.Seq,
 		Epoch: at.Epoch,
 		Nodes: append([]string{}, s.server.Nodes()...),
 	})
 }
 
 // commitOpen commits OpenChat within the limits on chat length and email addresses.
-func (s *Service) commitOpen(r *http.Request, p patron, command *desk.OpenChat) (reply desk.Reply, err error) {
+func (s *Service) commitOpen(r *http.Request, p patron, command *desk.OpenChat) (result desk.Result, err error) {
 	existing, err := desk.Get(r.Context(), s.store, p.actor(), desk.Reader.OwnChat)
 	if err != nil {
-		return reply, err
+		return result, err
 	}
 	if existing != nil {
 		p.chat = existing.Number
 		if err := s.limitLength(r.Context(), p, command.ID); err != nil {
-			return reply, err
+			return result, err
 		}
 	}
 
@@ -172,7 +172,7 @@ func (s *Service) commitOpen(r *http.Request, p patron, command *desk.OpenChat) 
 	if command.Email != "" && !retry {
 		const tooMany = "Too many email addresses come from this network; wait, or open the chat without one."
 		if err := s.limitMail(r, tooMany); err != nil {
-			return reply, err
+			return result, err
 		}
 		defer func() { s.refundMail(r, err) }()
 	}
@@ -269,7 +269,7 @@ func readStatus(rd desk.Reader, number uint64, now time.Time) (chatStatus, error
 		PromiseReplied: chat.Promise.Replied,
 	}
 
-	if chat.ContactUntil > desk.At(now) {
+	if chat.ContactUntil > desk.TimeOf(now) {
 		v.Contact = chat.ContactUntil.OrNil()
 	}
 
@@ -284,7 +284,7 @@ func readStatus(rd desk.Reader, number uint64, now time.Time) (chatStatus, error
 
 	switch chat.State {
 	case desk.Waiting:
-		v.Wait = 60 * rd.WaitMinutes(chat.Department, desk.At(now))
+		v.Wait = 60 * rd.WaitMinutes(chat.Department, desk.TimeOf(now))
 		v.Place, err = rd.QueuePosition(chat.Number)
 	case desk.Claimed:
 		v.By = rd.PublicName(chat.Owner)

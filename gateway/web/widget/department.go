@@ -87,7 +87,7 @@ const departmentsTTL = time.Second
 // departmentViews returns all departments with their state. They are read at most once a second.
 func (s *Service) departmentViews(ctx context.Context) (departmentViews, error) {
 	return s.departmentCache.get(ctx, s.store, departmentsTTL, func(rd desk.Reader) (views []departmentView) {
-		now := desk.At(s.cfg.Now())
+		now := desk.TimeOf(s.cfg.Now())
 		replaced := map[string][]string{}
 		numbers := rd.PublicSMSNumbers()
 		for _, f := range rd.Departments(now) {

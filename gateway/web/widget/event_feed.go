@@ -95,7 +95,7 @@ func (s *Service) follow(
 	ctx context.Context, p patron, after desk.Cursor, head uint64, reset bool, yield func(eventPage, error) bool,
 ) error {
 	first := true
-	for b, err := range s.store.Follow(ctx, p.actor(), desk.TopicChat(p.chat), after) {
+	for b, err := range s.store.Subscribe(ctx, p.actor(), desk.TopicChat(p.chat), after) {
 		if err != nil {
 			return err
 		}

@@ -326,9 +326,9 @@ func TestRedacted(t *testing.T) {
 	h := newTestDesk(t, options{})
 	chat, token, n := h.openIn("", "My pin is 4711")
 	h.as("ana", &desk.ClaimChat{Chat: n})
-	reply := h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Wrong chat"})
+	result := h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Wrong chat"})
 	h.as("ana", &desk.RedactLine{Chat: n, Word: "4711"})
-	h.as("ana", &desk.RedactLine{Chat: n, Line: reply.Line})
+	h.as("ana", &desk.RedactLine{Chat: n, Line: result.Line})
 	events := h.history(chat, token).Events
 	if *events[1].Text != "My pin is [redacted]" {
 		t.Errorf("question: %q", *events[1].Text)
@@ -340,7 +340,7 @@ func TestRedacted(t *testing.T) {
 
 	last := events[len(events)-2:]
 	if last[0].Kind != kindEdited || last[0].Of != events[1].Seq || *last[0].Text != "My pin is [redacted]" ||
-		last[1].Kind != kindRetracted || last[1].Of != reply.Seq || last[1].Text != nil {
+		last[1].Kind != kindRetracted || last[1].Of != result.Seq || last[1].Text != nil {
 		t.Errorf("events: %+v", last)
 	}
 }

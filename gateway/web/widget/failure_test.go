@@ -32,7 +32,7 @@ type blockingStore struct {
 	did  map[string]int
 }
 
-func (g *blockingStore) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
+func (g *blockingStore) Do(ctx context.Context, r desk.Request) (desk.Result, error) {
 	g.mu.Lock()
 	shut := g.shut
 	if g.only != "" && g.only != desk.CommandName(r.Command) {
@@ -48,7 +48,7 @@ func (g *blockingStore) Do(ctx context.Context, r desk.Request) (desk.Reply, err
 		select {
 		case <-shut:
 		case <-ctx.Done():
-			return desk.Reply{}, ctx.Err()
+			return desk.Result{}, ctx.Err()
 		}
 	}
 

@@ -270,9 +270,9 @@ func (s *Service) vote(r *http.Request, slug, id string, up bool) error {
 		return err
 	}
 
-	key := desk.Key{}
+	key := desk.IdempotencyKey{}
 	if id != "" {
-		key = desk.Key{Kind: keyVote, Principal: slug, ID: id}
+		key = desk.IdempotencyKey{Kind: keyVote, Principal: slug, ID: id}
 	}
 
 	_, err := s.commit(r.Context(), desk.Actor{}, key, &desk.VoteFAQ{Slug: slug, Up: up})

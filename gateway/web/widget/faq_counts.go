@@ -120,7 +120,7 @@ func (s *Service) runFAQCounts(ctx context.Context) {
 func (s *Service) commitFAQCounts(ctx context.Context) {
 	var failed lifetime.ItemErrors
 	for _, c := range s.faqCounts.drain() {
-		_, err := s.commit(ctx, desk.NodeActor(s.cfg.Node), desk.Key{}, c)
+		_, err := s.commit(ctx, desk.NodeActor(s.cfg.Node), desk.IdempotencyKey{}, c)
 		if desk.Undecided(err) {
 			failed.Add(err)
 		} else if err != nil {

@@ -31,7 +31,7 @@ func (s *Service) postFile(w http.ResponseWriter, r *http.Request, p patron) err
 		return err
 	}
 
-	var key desk.Key
+	var key desk.IdempotencyKey
 	if up.ID != "" {
 		if err := validateClientID(up.ID); err != nil {
 			return err
@@ -43,20 +43,20 @@ func (s *Service) postFile(w http.ResponseWriter, r *http.Request, p patron) err
 	}
 
 	command := up.Command(p.chat)
-	reply, err := s.commit(r.Context(), p.actor(), key, command)
+	result, err := s.commit(r.Context(), p.actor(), key, command)
 	if err != nil {
 		return files.UploadProblem(err)
 	}
 	s.presence.messageSent(p)
 
 	f := &desk.File{ID: command.File, Name: command.Name}
-	if reply.Again {
-		f, err = s.fileOf(r.Context(), p, reply)
+	if result.Replayed {
+		f, err = s.fileOf(r.Context(), p, result)
 		if err != nil {
 			return err
 		}
 	}
-	return writeJSON(w, createdStatus(reply.Again), fileResponse{reply.Seq, s.cfg.Files.URL(f)})
+	return writeJSON(w, createdStatus(result.Replayed), fileResponse{result.Seq, s.cfg.Files.URL(f)})
 }
 
 // allowUpload applies the rate limits of uploads before the body is read. It returns the key that
@@ -81,11 +81,11 @@ func (s *Service) allowUpload(r *http.Request, p patron) (key string, err error)
 
 // fileOf returns the file created by the first attempt of a retried upload, waiting for this node
 // to apply it.
-func (s *Service) fileOf(ctx context.Context, p patron, reply desk.Reply) (*desk.File, error) {
-	if err := s.waitApplied(ctx, reply.Seq); err != nil {
+func (s *Service) fileOf(ctx context.Context, p patron, result desk.Result) (*desk.File, error) {
+	if err := s.waitApplied(ctx, result.Seq); err != nil {
 		return nil, &desk.Error{Code: desk.NoQuorum}
 	}
 	return desk.ReadLatest(ctx, s.store, p.actor(), func(rd desk.Reader) (*desk.File, error) {
-		return rd.LineFile(p.chat, reply.Line)
+		return rd.LineFile(p.chat, result.Line)
 	})
 }

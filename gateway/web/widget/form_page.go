@@ -171,15 +171,15 @@ func fillInputs(p *ui.FormPage, v departmentView, q *questionRequest) {
 const maxShownFields = 50
 
 // writeFormSent confirms a post from the hosted form.
-func (s *Service) writeFormSent(w http.ResponseWriter, r *http.Request, v departmentView, q *questionRequest, reply desk.Reply) error {
+func (s *Service) writeFormSent(w http.ResponseWriter, r *http.Request, v departmentView, q *questionRequest, result desk.Result) error {
 	p, err := s.newFormPage(r, v, q)
 	if err != nil {
 		return err
 	}
-	p.Number = strconv.FormatUint(max(reply.Ticket, 1), 10)
+	p.Number = strconv.FormatUint(max(result.Ticket, 1), 10)
 
-	if reply.Value != "" { // it was routed, so another department's target applies
-		routed, err := s.department(r.Context(), reply.Value)
+	if result.Value != "" { // it was routed, so another department's target applies
+		routed, err := s.department(r.Context(), result.Value)
 		if desk.IgnoreNotFound(err) != nil {
 			return err
 		}

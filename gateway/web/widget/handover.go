@@ -126,7 +126,7 @@ func (s *Service) clearChat(w http.ResponseWriter, r *http.Request, p patron) er
 	}
 
 	ctx := context.WithoutCancel(r.Context())
-	if _, err := s.commit(ctx, p.actor(), desk.Key{}, &desk.ClearChat{Chat: p.chat}); err != nil {
+	if _, err := s.commit(ctx, p.actor(), desk.IdempotencyKey{}, &desk.ClearChat{Chat: p.chat}); err != nil {
 		return err
 	}
 	return noContent(w)
@@ -158,11 +158,11 @@ func (s *Service) redeemHandover(w http.ResponseWriter, r *http.Request) error {
 
 	// The command is a no-op; its idempotency key makes the code single-use across the cluster. The
 	// key contains a space, so it cannot collide with a message ID.
-	reply, err := s.commit(r.Context(), p.actor(), p.key("handover "+id), &desk.MarkSeen{Chat: p.chat})
+	result, err := s.commit(r.Context(), p.actor(), p.key("handover "+id), &desk.MarkSeen{Chat: p.chat})
 	if err != nil {
 		return err
 	}
-	if reply.Again {
+	if result.Replayed {
 		return refusal
 	}
 

@@ -62,7 +62,7 @@ func (h chatHours) closingTime() *time.Time {
 		return nil
 	}
 
-	now := desk.At(h.now)
+	now := desk.TimeOf(h.now)
 	for _, open := range calendar.Open {
 		if open.From <= now && now < open.To && open.To <= now.Add(24*time.Hour) {
 			return open.To.OrNil()

@@ -81,7 +81,7 @@ func (s *Service) askPanel(rd desk.Reader, f ui.Frame, v departmentView) (ui.Ask
 		return panel, nil
 	}
 
-	due, err := rota.ReplyDue(*d, special, desk.At(now))
+	due, err := rota.ReplyDue(*d, special, desk.TimeOf(now))
 	if err == nil && due.After(now) && !s.cfg.Mailer.Stalled() {
 		panel.ReplyBy = f.Due(due, now)
 	}

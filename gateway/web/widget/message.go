@@ -35,7 +35,7 @@ func (s *Service) post(ctx context.Context, p patron, m messageRequest) (seq uin
 		return 0, false, err
 	}
 
-	reply, err := s.commit(ctx, p.actor(), p.key(m.ID), &desk.PostLine{
+	result, err := s.commit(ctx, p.actor(), p.key(m.ID), &desk.PostLine{
 		Chat: p.chat,
 		ID:   m.ID,
 		Kind: desk.TextLine,
@@ -45,7 +45,7 @@ func (s *Service) post(ctx context.Context, p patron, m messageRequest) (seq uin
 		return 0, false, err
 	}
 	s.presence.messageSent(p)
-	return reply.Seq, reply.Again, nil
+	return result.Seq, result.Replayed, nil
 }
 
 // postMessage handles POST /chats/{chat}/messages.
@@ -104,10 +104,10 @@ func (s *Service) publishHint(ctx context.Context, p patron, hint Typing) error 
 // typing notification tries again.
 func (s *Service) postponeSilence(ctx context.Context, p patron, chat *desk.Chat) {
 	near, _ := desk.Get(ctx, s.store, p.actor(), func(r desk.Reader) bool {
-		return r.SilenceNear(chat, desk.At(s.cfg.Now()))
+		return r.SilenceNear(chat, desk.TimeOf(s.cfg.Now()))
 	})
 	if near {
-		_, _ = s.commit(ctx, p.actor(), desk.Key{}, &desk.PatronIsHere{Chat: p.chat})
+		_, _ = s.commit(ctx, p.actor(), desk.IdempotencyKey{}, &desk.PatronIsHere{Chat: p.chat})
 	}
 }
 
@@ -152,7 +152,7 @@ func (s *Service) leave(ctx context.Context, p patron, helped bool) error {
 
 	ctx = context.WithoutCancel(ctx)
 	return s.presence.leave(ctx, p, func() error {
-		_, err := s.commit(ctx, p.actor(), desk.Key{}, &desk.LeaveChat{Chat: p.chat, Helped: helped})
+		_, err := s.commit(ctx, p.actor(), desk.IdempotencyKey{}, &desk.LeaveChat{Chat: p.chat, Helped: helped})
 		return err
 	})
 }
@@ -199,6 +199,6 @@ func (s *Service) postContact(r *http.Request, p patron, body contactRequest) (e
 		defer func() { s.refundMail(r, err) }()
 	}
 
-	_, err = s.commit(r.Context(), p.actor(), desk.Key{}, &desk.SetContact{Chat: p.chat, Name: name, Email: email})
+	_, err = s.commit(r.Context(), p.actor(), desk.IdempotencyKey{}, &desk.SetContact{Chat: p.chat, Name: name, Email: email})
 	return err
 }

@@ -14,9 +14,9 @@ import (
 // smallBatches is a desk that gives few events at a time, and the next ones only to those who ask anew.
 type smallBatches struct{ desk.Store }
 
-func (s smallBatches) Follow(ctx context.Context, who desk.Actor, topic desk.Topic, after desk.Cursor) iter.Seq2[desk.Batch, error] {
+func (s smallBatches) Subscribe(ctx context.Context, who desk.Actor, topic desk.Topic, after desk.Cursor) iter.Seq2[desk.Batch, error] {
 	return func(yield func(desk.Batch, error) bool) {
-		for b, err := range s.Store.Follow(ctx, who, topic, after) {
+		for b, err := range s.Store.Subscribe(ctx, who, topic, after) {
 			for topic.Kind == desk.ChatTopic && len(b.Events) > 3 {
 				part := b.Events[:3]
 				if !yield(desk.Batch{Events: part, Cursor: desk.Cursor{Epoch: b.Cursor.Epoch, Seq: part[2].Seq}}, nil) {

@@ -333,7 +333,7 @@ func (t *presenceTracker) commit(entry *patronPresence, c desk.Command) {
 	defer t.mu.Unlock()
 
 	switch {
-	case errors.Is(err, &desk.Error{Code: desk.Over, Field: desk.FieldLeft}):
+	case errors.Is(err, &desk.Error{Code: desk.Ended, Field: desk.FieldLeft}):
 		entry.endedUntil = time.Now().Add(leftTTL)
 	case !undecided:
 		entry.committed(c)

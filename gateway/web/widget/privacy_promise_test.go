@@ -208,11 +208,11 @@ func (p *promise) must(err error) {
 	}
 }
 
-func (p *promise) do(actor desk.Actor, c desk.Command) desk.Reply {
+func (p *promise) do(actor desk.Actor, c desk.Command) desk.Result {
 	p.t.Helper()
-	reply, err := p.store.Do(p.t.Context(), desk.Request{Actor: actor, Command: c})
+	result, err := p.store.Do(p.t.Context(), desk.Request{Actor: actor, Command: c})
 	p.must(err)
-	return reply
+	return result
 }
 
 func (p *promise) set(name, value string) {
@@ -238,7 +238,7 @@ func (p *promise) pass(d time.Duration) {
 func (p *promise) assertStored(want bool, words ...string) {
 	p.t.Helper()
 	var all []byte
-	p.must(p.store.Read(func(src desk.Source) error {
+	p.must(p.store.Read(func(src desk.ReadTx) error {
 		for _, info := range desk.Tables() {
 			for _, data := range src.Scan(info.Table, desk.Range{}) {
 				all = append(all, data...)
@@ -273,9 +273,9 @@ func (p *promise) openChat(department string, optOut bool) uint64 {
 
 func (p *promise) answerChat(account string, chat uint64) uint64 {
 	p.as(account, &desk.ClaimChat{Chat: chat})
-	reply := p.as(account, &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: "Upstairs."})
+	result := p.as(account, &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: "Upstairs."})
 	p.do(desk.PatronActor("p1"), &desk.LeaveChat{Chat: chat})
-	p.as(account, &desk.CloseChat{Chat: chat, Tags: []string{"printing"}, Got: reply.Seq})
+	p.as(account, &desk.CloseChat{Chat: chat, Tags: []string{"printing"}, Got: result.Seq})
 	return chat
 }
 
@@ -356,7 +356,7 @@ func checkOptOutAfterMerge(p *promise) {
 // checkOptOutFollowUps covers a split message, a look-up ticket and a late reply.
 func checkOptOutFollowUps(p *promise) {
 	ticket := p.as("ana", &desk.OpenTicket{Chat: p.endedChat(true)}).Ticket
-	reply := func(text string) desk.Reply {
+	reply := func(text string) desk.Result {
 		return p.do(desk.NodeActor("n0"), &desk.IngestMail{
 			Group: "help", Department: "reference", DedupeKey: desktest.FileHash(text), Kind: desk.MailHuman, Auth: desk.AuthPass, Silent: true,
 			From: patronEmail, Text: text, BodyHash: desktest.FileHash(text),

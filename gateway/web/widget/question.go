@@ -99,34 +99,34 @@ func (q *questionRequest) addFields(c *desk.AskQuestion, v departmentView) (err 
 }
 
 // ask commits a question, for the API and for forms.
-func (s *Service) ask(r *http.Request, q *questionRequest, attached []FormFile) (desk.Reply, error) {
+func (s *Service) ask(r *http.Request, q *questionRequest, attached []FormFile) (desk.Result, error) {
 	all, err := s.departmentViews(r.Context())
 	if err != nil {
-		return desk.Reply{}, err
+		return desk.Result{}, err
 	}
 
 	c, err := q.command(all.byID(q.Department))
 	if err != nil {
-		return desk.Reply{}, err
+		return desk.Result{}, err
 	}
 
 	const tooMany = "Too many questions from this network; send this one again with the same id."
 	if err := s.limitMail(r, tooMany); err != nil {
-		return desk.Reply{}, err
+		return desk.Result{}, err
 	}
 
 	if len(attached) > 0 {
 		if err := s.keepFiles(r.Context(), c, attached); err != nil {
-			return desk.Reply{}, err
+			return desk.Result{}, err
 		}
 	}
 
-	key := desk.Key{Kind: desk.KeyQuestion, Principal: "form", ID: c.ID}
-	reply, err := s.commit(r.Context(), desk.Actor{}, key, c)
+	key := desk.IdempotencyKey{Kind: desk.KeyQuestion, Principal: "form", ID: c.ID}
+	result, err := s.commit(r.Context(), desk.Actor{}, key, c)
 	if errors.Is(err, errNoDepartment) {
 		err = web.Invalid("department", "There is no such department.")
 	}
-	return reply, err
+	return result, err
 }
 
 // questionResponse is the response of POST /questions.
@@ -141,11 +141,11 @@ func (s *Service) postQuestion(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 
-	reply, err := s.ask(r, &body, nil)
+	result, err := s.ask(r, &body, nil)
 	if err != nil {
 		return err
 	}
-	return writeJSON(w, createdStatus(reply.Again), questionResponse{Ticket: strconv.FormatUint(reply.Ticket, 10)})
+	return writeJSON(w, createdStatus(result.Replayed), questionResponse{Ticket: strconv.FormatUint(result.Ticket, 10)})
 }
 
 // newForm returns a department's question form, prefilled from q.
@@ -221,10 +221,10 @@ func (s *Service) askPage(w http.ResponseWriter, r *http.Request) error {
 		return s.writeAsk(w, http.StatusUnprocessableEntity, p)
 	}
 
-	reply, err := s.ask(r, q, nil)
+	result, err := s.ask(r, q, nil)
 	if err == nil {
 		p.Email = cleanLine(q.Email)
-		p.Number = reply.Ticket
+		p.Number = result.Ticket
 		return s.writeAsk(w, http.StatusOK, p)
 	}
 

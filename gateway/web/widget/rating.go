@@ -38,7 +38,7 @@ func (s *Service) postRating(r *http.Request, p patron, body ratingRequest) (err
 		return err
 	}
 
-	_, err = s.commit(r.Context(), p.actor(), desk.Key{}, c)
+	_, err = s.commit(r.Context(), p.actor(), desk.IdempotencyKey{}, c)
 	if errors.Is(err, &desk.Error{Code: desk.NotAllowed, Field: desk.FieldClosed}) {
 		return web.NewProblem(http.StatusConflict, web.CodeConflict,
 			"A chat can be rated once it has been answered and has ended.")
@@ -52,7 +52,7 @@ func (s *Service) confirmPresent(ctx context.Context, p patron) error {
 		return err
 	}
 
-	_, err := s.commit(ctx, p.actor(), desk.Key{}, &desk.PatronIsHere{Chat: p.chat})
+	_, err := s.commit(ctx, p.actor(), desk.IdempotencyKey{}, &desk.PatronIsHere{Chat: p.chat})
 	if err == nil {
 		s.presence.messageSent(p)
 	}

@@ -91,9 +91,9 @@ func (s *Service) siteForm(w http.ResponseWriter, r *http.Request) error {
 	q.hosted = (hosted || showsResponse(r)) && !r.URL.Query().Has(warnedParam)
 	q.Locale = cmp.Or(q.Locale, s.server.Locale(r))
 
-	var reply desk.Reply
+	var result desk.Result
 	if err == nil && form.Get(honeypotField) == "" { // bots get the same confirmation, but no ticket
-		reply, err = s.askWithFiles(r, q, &posted)
+		result, err = s.askWithFiles(r, q, &posted)
 	}
 	if err != nil {
 		return s.writeFormError(w, r, v, q, &posted, err)
@@ -106,7 +106,7 @@ func (s *Service) siteForm(w http.ResponseWriter, r *http.Request) error {
 	}
 
 	if hosted || isBlank(q.Email) {
-		return s.writeFormSent(w, r, v, q, reply)
+		return s.writeFormSent(w, r, v, q, result)
 	}
 
 	p, err := s.newAskPage(r.Context(), v, s.server.Pages().Locale(q.Locale))
@@ -114,7 +114,7 @@ func (s *Service) siteForm(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	p.Email = cleanLine(q.Email)
-	p.Number = max(reply.Ticket, 1)
+	p.Number = max(result.Ticket, 1)
 	return s.writeAsk(w, http.StatusOK, p)
 }
 
@@ -123,9 +123,9 @@ func (s *Service) siteForm(w http.ResponseWriter, r *http.Request) error {
 func showsResponse(r *http.Request) bool { return r.Header.Get("Sec-Fetch-Dest") == "document" }
 
 // askWithFiles commits the question of a form, with its files.
-func (s *Service) askWithFiles(r *http.Request, q *questionRequest, posted *postedForm) (desk.Reply, error) {
+func (s *Service) askWithFiles(r *http.Request, q *questionRequest, posted *postedForm) (desk.Result, error) {
 	if posted.fileErr != nil {
-		return desk.Reply{}, posted.fileErr
+		return desk.Result{}, posted.fileErr
 	}
 
 	if posted.spool != nil {
@@ -133,13 +133,13 @@ func (s *Service) askWithFiles(r *http.Request, q *questionRequest, posted *post
 		case s.formFiles <- struct{}{}:
 			defer func() { <-s.formFiles }()
 		case <-r.Context().Done():
-			return desk.Reply{}, r.Context().Err()
+			return desk.Result{}, r.Context().Err()
 		}
 	}
 
 	attached, err := posted.loadFiles()
 	if err != nil {
-		return desk.Reply{}, err
+		return desk.Result{}, err
 	}
 	q.ID = contentID(q, attached)
 	return s.ask(r, q, attached)

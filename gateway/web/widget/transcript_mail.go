@@ -79,7 +79,7 @@ func (s *Service) mailTranscript(r *http.Request, p patron, body transcriptReque
 	}
 
 	// This comes last, so that a refused request ends no link.
-	_, err = s.commit(r.Context(), p.actor(), desk.Key{}, &desk.SetTranscriptAddress{Chat: p.chat, Email: email})
+	_, err = s.commit(r.Context(), p.actor(), desk.IdempotencyKey{}, &desk.SetTranscriptAddress{Chat: p.chat, Email: email})
 	return err
 }
 

@@ -130,7 +130,7 @@ func TestTranscriptPageOffersStaffFiles(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	send := func(id, name string) desk.Reply {
+	send := func(id, name string) desk.Result {
 		return h.as("ana", &desk.PostFile{Chat: n, File: strings.Repeat(id, len(stored.ID)), Hash: stored.Hash, Name: name, Type: stored.Type, Size: stored.Size})
 	}
 	send("a", "maps & plans.txt")

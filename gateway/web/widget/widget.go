@@ -165,14 +165,14 @@ func (s *Service) Change(titles bool, l Limits) {
 
 // commit executes a command. Without a quorum it fails after CommitWithin, so that clients fail
 // over to another node.
-func (s *Service) commit(ctx context.Context, actor desk.Actor, key desk.Key, c desk.Command) (desk.Reply, error) {
+func (s *Service) commit(ctx context.Context, actor desk.Actor, key desk.IdempotencyKey, c desk.Command) (desk.Result, error) {
 	ctx, cancel := context.WithTimeout(ctx, s.limits.CommitWithin)
 	defer cancel()
-	reply, err := s.store.Do(ctx, desk.Request{Actor: actor, Key: key, Command: c})
+	result, err := s.store.Do(ctx, desk.Request{Actor: actor, Key: key, Command: c})
 	if errors.Is(err, context.DeadlineExceeded) {
 		err = &desk.Error{Code: desk.NoQuorum}
 	}
-	return reply, err
+	return result, err
 }
 
 // waitApplied waits up to CatchUpWithin for this node to apply seq.

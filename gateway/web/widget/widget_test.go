@@ -187,7 +187,7 @@ func (h *testDesk) running() bool {
 }
 
 // as does a command of a member of staff in the session that Connect made.
-func (h *testDesk) as(account string, c desk.Command) desk.Reply {
+func (h *testDesk) as(account string, c desk.Command) desk.Result {
 	h.t.Helper()
 	r, err := h.store.Do(context.Background(), desk.Request{
 		Actor: desk.StaffActor(account, desktest.SessionID(account)), Command: c,

@@ -55,7 +55,7 @@ func (n *fakeLeader) Lead(ctx context.Context, f func(context.Context, desk.Term
 }
 
 // Do implements desk.Store.
-func (n *fakeLeader) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
+func (n *fakeLeader) Do(ctx context.Context, r desk.Request) (desk.Result, error) {
 	n.mu.Lock()
 	held := n.command == desk.CommandName(r.Command)
 	reached := n.reached
@@ -189,7 +189,7 @@ func (term *fakeTerm) stepDown(last ...string) {
 func (h *elections) assertNotified(term *fakeTerm) {
 	h.t.Helper()
 	term.answerProbe()
-	reply, err := h.Do(h.t.Context(), desk.Request{Actor: desk.StaffActor("ben", ""), Command: &desk.SendMessage{To: "ana", Body: "Lunch?"}})
+	result, err := h.Do(h.t.Context(), desk.Request{Actor: desk.StaffActor("ben", ""), Command: &desk.SendMessage{To: "ana", Body: "Lunch?"}})
 	if err != nil {
 		h.t.Fatal(err)
 	}
@@ -209,7 +209,7 @@ func (h *elections) assertNotified(term *fakeTerm) {
 
 	term.readUntil("ping", func(el *element.Element) bool { return el.First().Is(xmpp.NSPing, "ping") })
 	h.await("Ana has read it", func(r desk.Reader) (bool, error) {
-		return r.Position("ana") >= reply.Seq, nil
+		return r.Position("ana") >= result.Seq, nil
 	})
 }
 

@@ -45,7 +45,7 @@ func (p *person) enableSlots() {
 	if p.session != nil {
 		x.Session = p.session.id
 	}
-	if reply, err := p.t.do(x); err != nil || reply.Value != desk.ResultLines {
+	if result, err := p.t.do(x); err != nil || result.Value != desk.ResultLines {
 		return
 	}
 

@@ -297,10 +297,10 @@ func (t *term) send(el *element.Element) {
 }
 
 // do proposes a command as this node.
-func (t *term) do(c desk.Command) (desk.Reply, error) {
-	reply, err := t.store.Do(t.work, desk.Request{Actor: t.node, Command: c})
+func (t *term) do(c desk.Command) (desk.Result, error) {
+	result, err := t.store.Do(t.work, desk.Request{Actor: t.node, Command: c})
 	if err != nil && t.work.Err() == nil {
 		t.log.Debug("failed to record component state", "command", desk.CommandName(c), "err", err)
 	}
-	return reply, err
+	return result, err
 }

@@ -143,12 +143,12 @@ func (c *client) sendNotice(from, text string) {
 
 // key returns the idempotency key of a stanza. With stream management a client can repeat a stanza
 // after a failure, on any node; without it the key only serves our own retries.
-func (c *client) key(num uint32) desk.Key {
+func (c *client) key(num uint32) desk.IdempotencyKey {
 	if num != 0 {
-		return desk.Key{Kind: desk.KeyStanza, Principal: c.s.ID(), ID: desk.StanzaID(num)}
+		return desk.IdempotencyKey{Kind: desk.KeyStanza, Principal: c.s.ID(), ID: desk.StanzaID(num)}
 	}
 	c.unnumbered++
-	return desk.Key{Kind: desk.KeySession, Principal: c.s.ID(), ID: fmt.Sprintf("stanza %d", c.unnumbered)}
+	return desk.IdempotencyKey{Kind: desk.KeySession, Principal: c.s.ID(), ID: fmt.Sprintf("stanza %d", c.unnumbered)}
 }
 
 // appendNewest appends x and drops the oldest elements beyond limit.

@@ -45,11 +45,11 @@ func (c *client) retry(ctx context.Context, el *element.Element, try func() erro
 
 // commit proposes cmd on behalf of stanza el and retries until the outcome is known. refused is nil
 // if the command was applied. ok is false if the session ended first.
-func (c *client) commit(ctx context.Context, el *element.Element, key desk.Key, cmd desk.Command) (refused *desk.Error, ok bool) {
+func (c *client) commit(ctx context.Context, el *element.Element, key desk.IdempotencyKey, cmd desk.Command) (refused *desk.Error, ok bool) {
 	_, ok = c.retry(ctx, el, func() error {
-		reply, err := c.r.store.Do(ctx, desk.Request{Actor: c.actor, Key: key, Command: cmd})
+		result, err := c.r.store.Do(ctx, desk.Request{Actor: c.actor, Key: key, Command: cmd})
 		if _, readBack := cmd.(*desk.SetAccountData); readBack && err == nil {
-			return c.r.store.WaitApplied(ctx, reply.Seq) // roster pushes and PEP read it from this node
+			return c.r.store.WaitApplied(ctx, result.Seq) // roster pushes and PEP read it from this node
 		}
 		if desk.Undecided(err) {
 			return err

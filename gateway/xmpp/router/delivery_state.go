@@ -26,9 +26,9 @@ func (m *member) setDeliveryState(ctx context.Context, item, value string) bool 
 // setAccountData commits a change that no client requested, and waits until this node has applied it.
 // It reports success, and does not retry.
 func (m *member) setAccountData(ctx context.Context, cmd *desk.SetAccountData) bool {
-	reply, err := m.r.store.Do(ctx, desk.Request{Actor: m.actor, Command: cmd})
+	result, err := m.r.store.Do(ctx, desk.Request{Actor: m.actor, Command: cmd})
 	if err == nil {
-		err = m.r.store.WaitApplied(ctx, reply.Seq)
+		err = m.r.store.WaitApplied(ctx, result.Seq)
 	}
 	if err != nil {
 		m.r.log.Debug("failed to store account data", "staff", m.account, "err", err)

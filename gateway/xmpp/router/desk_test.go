@@ -417,17 +417,17 @@ func (h *testDesk) confirm(s *staffClient, msg *element.Element) {
 	}
 }
 
-func (h *testDesk) do(who desk.Actor, c desk.Command) desk.Reply {
+func (h *testDesk) do(who desk.Actor, c desk.Command) desk.Result {
 	h.t.Helper()
-	reply, err := h.Do(context.Background(), desk.Request{Actor: who, Command: c})
+	result, err := h.Do(context.Background(), desk.Request{Actor: who, Command: c})
 	if err != nil {
 		h.t.Fatal(err)
 	}
-	return reply
+	return result
 }
 
 // say posts a patron's line.
-func (h *testDesk) say(p desk.Actor, chat uint64, text string) desk.Reply {
+func (h *testDesk) say(p desk.Actor, chat uint64, text string) desk.Result {
 	h.t.Helper()
 	return h.do(p, &desk.PostLine{Chat: chat, ID: text, Kind: desk.TextLine, Text: text})
 }

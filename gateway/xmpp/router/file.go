@@ -81,7 +81,7 @@ func (c *client) shareFiles(ctx context.Context, el *element.Element, body strin
 			continue
 		}
 		// A rejection means that the file doesn't exist; the URL is then plain text.
-		if _, ok := c.commit(ctx, el, desk.Key{}, &desk.ShareFile{File: id}); !ok {
+		if _, ok := c.commit(ctx, el, desk.IdempotencyKey{}, &desk.ShareFile{File: id}); !ok {
 			return false
 		}
 	}

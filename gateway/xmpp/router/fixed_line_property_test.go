@@ -86,7 +86,7 @@ func (w *lineWorld) SubscribeAll(context.Context, dispatch.Subscriber) (desk.Cur
 // settle waits until the devices have been sent all that has happened.
 func (w *lineWorld) settle() {
 	var b desk.Batch
-	err := w.Read(func(src desk.Source) (err error) {
+	err := w.Read(func(src desk.ReadTx) (err error) {
 		b, err = desk.EventsAfter(src, desk.StaffActor("ana", ""), desk.TopicAccount("ana"), w.at, 0)
 		return err
 	})

@@ -79,7 +79,7 @@ func (c *client) handleIQ(ctx context.Context, el *element.Element, j jid.JID, n
 	}
 
 	if target.Place == xmpp.RoomsPlace {
-		c.r.rooms.IQ(ctx, c.roomClient(desk.Key{}), el, j)
+		c.r.rooms.IQ(ctx, c.roomClient(desk.IdempotencyKey{}), el, j)
 		return
 	}
 	if target.Line != 0 {

@@ -152,7 +152,7 @@ func (c *client) runConsole(
 	}
 
 	if at, ok := xmpp.ReadDelay(el); ok {
-		in.Delayed = desk.At(at)
+		in.Delayed = desk.TimeOf(at)
 	}
 
 	notified, ok = c.retry(ctx, el, func() (err error) {
@@ -210,7 +210,7 @@ func errorCondition(refused *desk.Error) stanza.Condition {
 		return stanza.ItemNotFound
 	case desk.Invalid, desk.NewerLine, desk.NeedsTag, desk.NeedsEmail:
 		return stanza.NotAcceptable
-	case desk.Over:
+	case desk.Ended:
 		return stanza.Gone
 	case desk.Offline:
 		return stanza.RecipientUnavailable

@@ -87,7 +87,7 @@ func (m *member) deliverMissed(ctx context.Context, c *client) {
 
 // eventsSince returns the account's events after a cursor, at least up to the last one handled.
 func (m *member) eventsSince(ctx context.Context, from desk.Cursor) (events []desk.Event, err error) {
-	for b, err := range m.r.store.Follow(ctx, m.actor, desk.TopicAccount(m.account), from) {
+	for b, err := range m.r.store.Subscribe(ctx, m.actor, desk.TopicAccount(m.account), from) {
 		if err != nil {
 			return nil, err
 		}

@@ -404,9 +404,9 @@ func TestSignOffReleasesChats(t *testing.T) {
 // olderStore is a desk on which a node's program doesn't know MovePositions yet.
 type olderStore struct{ desk.Store }
 
-func (s olderStore) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
+func (s olderStore) Do(ctx context.Context, r desk.Request) (desk.Result, error) {
 	if _, late := r.Command.(*desk.MovePositions); late {
-		return desk.Reply{}, &desk.Error{Code: desk.NoQuorum, Field: "version"}
+		return desk.Result{}, &desk.Error{Code: desk.NoQuorum, Field: "version"}
 	}
 	return s.Store.Do(ctx, r)
 }

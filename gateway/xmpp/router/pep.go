@@ -112,7 +112,7 @@ func accessModelMatches(node string, model []string) bool {
 // storeItem stores an item, or deletes it if payload is nil. It returns false if it sent an error
 // response or the session ended.
 func (q request) storeItem(ctx context.Context, node, id string, payload *element.Element) bool {
-	return q.store(ctx, desk.Key{}, itemCommand(node, id, payload), invalidItem) // idempotent, so no key
+	return q.store(ctx, desk.IdempotencyKey{}, itemCommand(node, id, payload), invalidItem) // idempotent, so no key
 }
 
 const invalidItem = "an item needs an ID and is limited to 48 KB"
@@ -120,7 +120,7 @@ const invalidItem = "an item needs an ID and is limited to 48 KB"
 // replaceItems is like storeItem, but also deletes the node's other items, unless the new one is invalid.
 func (q request) replaceItems(ctx context.Context, node, id string, payload *element.Element) bool {
 	previous := q.nodeItems(ctx, q.m.account, node)
-	refused, ok := q.commit(ctx, q.iq, desk.Key{}, itemCommand(node, id, payload))
+	refused, ok := q.commit(ctx, q.iq, desk.IdempotencyKey{}, itemCommand(node, id, payload))
 	if !ok {
 		return false
 	}

@@ -64,7 +64,7 @@ func clearNode(ctx context.Context, q request) {
 
 	created := q.nodeConfig(ctx, q.m.account, node) != nil
 	if created && action.Local == "delete" {
-		if !q.store(ctx, desk.Key{}, &desk.SetAccountData{Namespace: nsNodeConfigs, Item: node}, "invalid node name") {
+		if !q.store(ctx, desk.IdempotencyKey{}, &desk.SetAccountData{Namespace: nsNodeConfigs, Item: node}, "invalid node name") {
 			return
 		}
 	}

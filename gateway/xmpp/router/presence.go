@@ -169,7 +169,7 @@ func (c *client) directedPresence(ctx context.Context, el *element.Element, kind
 	place := target.Place
 	switch {
 	case place == xmpp.RoomsPlace:
-		c.r.rooms.Presence(ctx, c.roomClient(desk.Key{}), el, j)
+		c.r.rooms.Presence(ctx, c.roomClient(desk.IdempotencyKey{}), el, j)
 		return
 	case place == xmpp.Elsewhere:
 		if kind == "" || kind == xmpp.Subscribe {

@@ -83,7 +83,7 @@ func (q request) saveData(ctx context.Context, cmd *desk.SetAccountData) bool {
 
 // store commits account data. It returns false if it sent an error response or the session ended.
 // invalidText describes the error if the data is rejected.
-func (q request) store(ctx context.Context, key desk.Key, cmd *desk.SetAccountData, invalidText string) bool {
+func (q request) store(ctx context.Context, key desk.IdempotencyKey, cmd *desk.SetAccountData, invalidText string) bool {
 	refused, ok := q.commit(ctx, q.iq, key, cmd)
 	switch {
 	case !ok || refused == nil:

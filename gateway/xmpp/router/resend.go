@@ -49,7 +49,7 @@ func hasUniqueID(el *element.Element) bool { return strings.HasPrefix(el.Attr("i
 
 // commandKey returns the idempotency key of a command with a unique ID. ok is false for any other message.
 // Those keep the key of their stanza, which stream resumption counts.
-func (c *client) commandKey(el *element.Element, to string) (key desk.Key, ok bool) {
+func (c *client) commandKey(el *element.Element, to string) (key desk.IdempotencyKey, ok bool) {
 	j, err := jid.Parse(to)
 	if err != nil || !hasUniqueID(el) {
 		return key, false
@@ -62,7 +62,7 @@ func (c *client) commandKey(el *element.Element, to string) (key desk.Key, ok bo
 	case xmpp.ChatPlace, xmpp.LinePlace, xmpp.TicketPlace:
 		ok = console.StartsCommand(body)
 	}
-	return desk.Key{Kind: desk.KeySession, Principal: c.m.account, ID: resendID(el, to, body)}, ok
+	return desk.IdempotencyKey{Kind: desk.KeySession, Principal: c.m.account, ID: resendID(el, to, body)}, ok
 }
 
 // useCommandKey gives in the commandKey of el, if it has one.

@@ -14,7 +14,7 @@ import (
 )
 
 // roomClient adapts c for the MUC service. key is the idempotency key of the current stanza.
-func (c *client) roomClient(key desk.Key) room.Client {
+func (c *client) roomClient(key desk.IdempotencyKey) room.Client {
 	return room.Client{
 		Stream: c.s,
 		Actor:  c.actor,

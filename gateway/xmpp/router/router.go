@@ -182,9 +182,9 @@ func (r *Router) allMembers() []*member {
 	return slices.Collect(maps.Values(r.members))
 }
 
-func (r *Router) now() desk.Time { return desk.At(r.cfg.Now()) }
+func (r *Router) now() desk.Time { return desk.TimeOf(r.cfg.Now()) }
 
 // doAsNode proposes a command as this node.
-func (r *Router) doAsNode(ctx context.Context, x desk.Command) (desk.Reply, error) {
+func (r *Router) doAsNode(ctx context.Context, x desk.Command) (desk.Result, error) {
 	return r.store.Do(ctx, desk.Request{Actor: r.node, Command: x})
 }

@@ -50,9 +50,9 @@ func (r *Router) Bind(ctx context.Context, s c2s.Stream) error {
 	}
 
 	_, library := s.(sharedStream)
-	reply, err := r.store.Do(ctx, desk.Request{
+	result, err := r.store.Do(ctx, desk.Request{
 		Actor: r.node,
-		Key:   desk.Key{Kind: desk.KeySession, Principal: s.ID(), ID: "open"},
+		Key:   desk.IdempotencyKey{Kind: desk.KeySession, Principal: s.ID(), ID: "open"},
 		Command: &desk.OpenSession{
 			ID:       s.ID(),
 			Account:  s.Account(),
@@ -69,8 +69,8 @@ func (r *Router) Bind(ctx context.Context, s c2s.Stream) error {
 		return bindError(err)
 	}
 
-	s.Grant(reply.Value)
-	c := newClient(m, s, reply.Seq)
+	s.Grant(result.Value)
+	c := newClient(m, s, result.Seq)
 	r.mu.Lock()
 	r.clients[s.ID()] = c
 	r.mu.Unlock()
@@ -218,8 +218,8 @@ func (r *Router) Resume(ctx context.Context, account, smID string) (h uint32, ok
 		return 0, false
 	}
 
-	reply, err := r.doAsNode(ctx, &desk.CloseSession{ID: smID})
-	if err != nil || r.store.WaitApplied(ctx, reply.Seq) != nil {
+	result, err := r.doAsNode(ctx, &desk.CloseSession{ID: smID})
+	if err != nil || r.store.WaitApplied(ctx, result.Seq) != nil {
 		return 0, false
 	}
 

@@ -114,7 +114,7 @@ func (m *member) lostSessionDuring(ctx context.Context, c *client, chats []chatP
 	}
 
 	reported := m.r.lossesReported.get(c.lossKey())
-	for b, err := range m.r.store.Follow(ctx, m.actor, desk.TopicAccount(m.account), from) {
+	for b, err := range m.r.store.Subscribe(ctx, m.actor, desk.TopicAccount(m.account), from) {
 		if err != nil {
 			return true
 		}

@@ -163,7 +163,7 @@ type probe struct {
 }
 
 // Reply returns the reply to the last command.
-func (p probe) Reply() desk.Reply { return p.w.reply }
+func (p probe) Reply() desk.Result { return p.w.reply }
 
 // Events returns the events of the last step that have a kind, or all of them.
 func (p probe) Events(kind desk.EventKind) []desk.Event {

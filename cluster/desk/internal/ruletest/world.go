@@ -18,7 +18,7 @@ type world struct {
 	now   desk.Time
 	term  uint64
 
-	reply  desk.Reply   // of the last command
+	reply  desk.Result  // of the last command
 	events []desk.Event // of the last step that was not a query
 
 	macros    map[string]string
@@ -68,14 +68,14 @@ func parseActor(name string) desk.Actor {
 }
 
 // apply applies a command after a round trip through the codec, as the Raft log does.
-func (w *world) apply(actor desk.Actor, c desk.Command) (desk.Reply, error) {
+func (w *world) apply(actor desk.Actor, c desk.Command) (desk.Result, error) {
 	env := desk.Envelope{Request: desk.Request{Actor: actor, Command: c}, Stamp: w.now}
 	env = must(desk.DecodeEnvelope(desk.EncodeEnvelope(nil, env)))
 	env.Term = w.term
 
-	reply, events, err := desk.Apply(w.state, env)
+	result, events, err := desk.Apply(w.state, env)
 	w.events = append(w.events, events...)
-	return reply, err
+	return result, err
 }
 
 // advance moves the clock, and fires each timer at its due time.

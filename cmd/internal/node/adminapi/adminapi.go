@@ -235,7 +235,7 @@ func (s *Server) manager() adminops.Manager {
 		Store:      s.Store,
 		Actor:      replica.Admin(),
 		Node:       s.Store.Actor(),
-		Key:        desk.Key{Kind: desk.KeyAdmin, Principal: "command"},
+		Key:        desk.IdempotencyKey{Kind: desk.KeyAdmin, Principal: "command"},
 		Within:     replica.AdminTimeout,
 		Now:        s.Store.Now,
 		Issuers:    s.Issuers(),

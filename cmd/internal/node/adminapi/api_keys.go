@@ -28,7 +28,7 @@ func (s *Server) apiKeyResult(k *desk.APIKey) APIKeyResult {
 		Departments: append([]string{}, k.Departments...),
 		Created:     k.Created.Std(),
 		Expires:     k.Expires.Std(),
-		Expired:     k.Expired(desk.At(s.Store.Now())),
+		Expired:     k.Expired(desk.TimeOf(s.Store.Now())),
 	}
 	if k.LastUsed != 0 {
 		x.LastUsed = k.LastUsed.Std()

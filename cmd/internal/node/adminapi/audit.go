@@ -70,7 +70,7 @@ func (l AuditLine) CheckHash() error {
 	before, err := hex.DecodeString(l.Before)
 	a := desk.AuditEntry{
 		N:      l.N,
-		At:     desk.At(l.At),
+		At:     desk.TimeOf(l.At),
 		By:     l.By,
 		What:   l.What,
 		Of:     l.Of,
@@ -82,7 +82,7 @@ func (l AuditLine) CheckHash() error {
 	}
 
 	if !l.Since.IsZero() {
-		a.Since = desk.At(l.Since)
+		a.Since = desk.TimeOf(l.Since)
 	}
 
 	for _, c := range l.Changes {

@@ -27,7 +27,7 @@ func (s *Server) clockStatus(ctx context.Context) (ClockStatus, error) {
 	r := ClockStatus{System: system.Std(), Desk: s.Store.Now().UTC()}
 
 	status, err := consensus.Get(ctx, s.Store.Consensus, desk.ReadTimeStatus)
-	if err == nil && status.Paused(desk.At(r.Desk)) {
+	if err == nil && status.Paused(desk.TimeOf(r.Desk)) {
 		r.PausedUntil = status.PausedUntil.Std()
 	}
 	return r, err

@@ -34,7 +34,7 @@ func (s *Server) setDepartment(ctx context.Context, d desk.Department) (*desk.De
 // listDepartments reads all departments.
 func (s *Server) listDepartments(r desk.Reader, _ struct{}) ([]DepartmentResult, error) {
 	out := []DepartmentResult{}
-	now := desk.At(s.Store.Now())
+	now := desk.TimeOf(s.Store.Now())
 	for _, v := range r.Departments(now) {
 		d, err := r.Department(v.ID)
 		if err != nil {

@@ -81,7 +81,7 @@ func (a ImportArgs) file(data []byte) *importer.File {
 			Name:       a.Name,
 			DayFirst:   a.DayFirst,
 			MonthFirst: a.MonthFirst,
-			At:         desk.At(time.Now()),
+			At:         desk.TimeOf(time.Now()),
 		},
 	}
 
@@ -234,7 +234,7 @@ type UndoArgs struct{ Kind desk.ImportKind }
 // undoImport undoes the last import of a kind.
 func (s *Server) undoImport(ctx context.Context, a UndoArgs, report jobs.Reporter) (string, error) {
 	all, err := desk.Get(ctx, s.Store, replica.Admin(), func(r desk.Reader) []importer.AppliedImport {
-		return importer.Undoable(r, a.Kind, desk.At(s.Store.Now()))
+		return importer.Undoable(r, a.Kind, desk.TimeOf(s.Store.Now()))
 	})
 	if err == nil && len(all) == 0 {
 		err = errors.New("there is no such import from the last 24 hours to undo")

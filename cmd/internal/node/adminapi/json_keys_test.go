@@ -89,7 +89,7 @@ var marshalledTypes = []reflect.Type{
 	reflect.TypeFor[desk.Namesake](),
 	reflect.TypeFor[desk.NewAPIKey](),
 	reflect.TypeFor[desk.NewWebhook](),
-	reflect.TypeFor[desk.Reply](),
+	reflect.TypeFor[desk.Result](),
 	reflect.TypeFor[desk.Setting](),
 	reflect.TypeFor[desk.Staff](),
 	reflect.TypeFor[jobs.Args](),

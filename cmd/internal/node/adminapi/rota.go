@@ -76,7 +76,7 @@ func (s *Server) tryRota(r desk.Reader, a RotaSetArgs) (out rota.Outlook, err er
 	if err != nil {
 		return out, err
 	}
-	if err := r.Try(x, desk.At(s.Store.Now())); err != nil {
+	if err := r.DryRun(x, desk.TimeOf(s.Store.Now())); err != nil {
 		return out, err
 	}
 	return rota.Preview(r, *d, x.Shifts, s.Store.Now())

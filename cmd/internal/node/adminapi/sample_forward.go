@@ -22,14 +22,14 @@ func (s *Server) isDemo() bool { return s.Mail.Captured() && !s.Mail.Stalled() }
 
 // addSampleForward forwards a patron's newest ticket, and files the team's reply. It acts as a staff
 // member and makes up an email, so only the demo accepts it.
-func (s *Server) addSampleForward(ctx context.Context, a SampleForwardArgs) (desk.Reply, error) {
+func (s *Server) addSampleForward(ctx context.Context, a SampleForwardArgs) (desk.Result, error) {
 	if !s.isDemo() {
-		return desk.Reply{}, errors.New("only a demo without a mail account takes a sample forward")
+		return desk.Result{}, errors.New("only a demo without a mail account takes a sample forward")
 	}
 
 	// A follower may not have applied the patron's email yet.
 	if err := s.Store.Sync(ctx); err != nil {
-		return desk.Reply{}, err
+		return desk.Result{}, err
 	}
 
 	staff := desk.StaffActor(a.Account, "")
@@ -45,13 +45,13 @@ func (s *Server) addSampleForward(ctx context.Context, a SampleForwardArgs) (des
 		return found[0], nil
 	})
 	if err != nil {
-		return desk.Reply{}, err
+		return desk.Result{}, err
 	}
 
 	forward.Ticket = ticket.Number
 	sent, err := s.Store.Do(ctx, desk.Request{Actor: staff, Command: forward})
 	if err != nil {
-		return desk.Reply{}, err
+		return desk.Result{}, err
 	}
 
 	return s.Store.Do(ctx, desk.Request{Actor: s.Store.Actor(), Command: &desk.IngestMail{

@@ -24,14 +24,14 @@ const sampleChatsRead = 300
 
 // addSampleSuggestions fills the FAQs' Suggestions view. It makes up searches, so only the demo
 // accepts it.
-func (s *Server) addSampleSuggestions(ctx context.Context, a SampleSuggestionsArgs) (desk.Reply, error) {
+func (s *Server) addSampleSuggestions(ctx context.Context, a SampleSuggestionsArgs) (desk.Result, error) {
 	if !s.isDemo() {
-		return desk.Reply{}, errors.New("only a demo without a mail account takes sample suggestions")
+		return desk.Result{}, errors.New("only a demo without a mail account takes sample suggestions")
 	}
 
 	commands, err := desk.Get(ctx, s.Store, s.Store.Actor(), a.proposals)
 	if err != nil {
-		return desk.Reply{}, err
+		return desk.Result{}, err
 	}
 	for query, count := range a.Searches {
 		for range count {
@@ -42,11 +42,11 @@ func (s *Server) addSampleSuggestions(ctx context.Context, a SampleSuggestionsAr
 	for _, c := range commands {
 		_, err := s.Store.Do(ctx, desk.Request{Actor: s.Store.Actor(), Command: c})
 		if desk.IgnoreHidden(err) != nil { // the FAQ may have been deleted, or the chat anonymised
-			return desk.Reply{}, err
+			return desk.Result{}, err
 		}
 	}
 
-	return desk.Reply{}, s.reportSampleScan(ctx, a)
+	return desk.Result{}, s.reportSampleScan(ctx, a)
 }
 
 // reportSampleScan starts a scan of past chats and finishes it with a.Frequent. A real scan would

@@ -32,7 +32,7 @@ type SMSResult struct {
 }
 
 func (s *Server) listSMS(r desk.Reader, _ struct{}) ([]SMSResult, error) {
-	now := desk.At(s.Store.Now())
+	now := desk.TimeOf(s.Store.Now())
 	out := []SMSResult{}
 	for _, n := range r.SMSNumbers() {
 		row := SMSResult{

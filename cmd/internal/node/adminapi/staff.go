@@ -105,7 +105,7 @@ func (s *Server) addStaff(ctx context.Context, a StaffArgs) (d DeviceResult, err
 func (s *Server) listStaff(r desk.Reader, _ struct{}) ([]StaffResult, error) {
 	out := []StaffResult{}
 	issuers := s.Issuers()
-	now := desk.At(s.Store.Now())
+	now := desk.TimeOf(s.Store.Now())
 	for _, p := range r.StaffList() {
 		row := StaffResult{Account: p.Account, Name: p.Name, Role: p.Role.String(), Departments: p.Departments}
 		row.CannotSignIn = !r.CanSignIn(p.Account, issuers)

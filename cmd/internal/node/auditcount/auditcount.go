@@ -55,7 +55,7 @@ func New(store desk.Store, node string, log *slog.Logger) *Counter {
 // Add counts one event for a name, which may be unvalidated user input. It never blocks.
 func (c *Counter) Add(what, name string) {
 	select {
-	case c.added <- desk.AuditCount{Since: desk.At(lifetime.DeskTime(c.store)), What: what, Account: name}:
+	case c.added <- desk.AuditCount{Since: desk.TimeOf(lifetime.DeskTime(c.store)), What: what, Account: name}:
 	default:
 	}
 }
@@ -121,11 +121,11 @@ func (c *Counter) count(ctx context.Context, x desk.AuditCount) {
 func period(what string, at time.Time) (since, until desk.Time) {
 	if what == desk.AuditFetched {
 		day := time.Date(at.Year(), at.Month(), at.Day(), 0, 0, 0, 0, at.Location())
-		return desk.At(day), desk.At(day.AddDate(0, 0, 1))
+		return desk.TimeOf(day), desk.TimeOf(day.AddDate(0, 0, 1))
 	}
 
 	hour := at.Truncate(time.Hour)
-	return desk.At(hour), desk.At(hour.Add(time.Hour))
+	return desk.TimeOf(hour), desk.TimeOf(hour.Add(time.Hour))
 }
 
 // flush commits the counts, which also makes the desk write any audit entries that are due.
@@ -144,7 +144,7 @@ func (c *Counter) flush(ctx context.Context) error {
 		x.Counts = append(x.Counts, count)
 	}
 
-	due, err := desk.Get(ctx, c.store, c.self, func(r desk.Reader) bool { return r.AuditCountsDue(desk.At(lifetime.DeskTime(c.store))) })
+	due, err := desk.Get(ctx, c.store, c.self, func(r desk.Reader) bool { return r.AuditCountsDue(desk.TimeOf(lifetime.DeskTime(c.store))) })
 	if err != nil || (!due && len(x.Counts) == 0) {
 		return err
 	}

@@ -18,9 +18,9 @@ type recordingStore struct {
 	commands []*desk.AddAuditCounts
 }
 
-func (s *recordingStore) Do(_ context.Context, r desk.Request) (desk.Reply, error) {
+func (s *recordingStore) Do(_ context.Context, r desk.Request) (desk.Result, error) {
 	s.commands = append(s.commands, r.Command.(*desk.AddAuditCounts))
-	return desk.Reply{}, nil
+	return desk.Result{}, nil
 }
 
 // TestGuessesCostOneCommand: names that are nobody's never reach the log, and all others go in one

@@ -168,7 +168,7 @@ func Restore(
 	var urls []string
 	opts := cluster.RestoreOptions{
 		Commands: append([]desk.Command{setCA}, changes...),
-		Inspect:  func(src desk.Source) { urls = desk.PublicURLs(src) },
+		Inspect:  func(src desk.ReadTx) { urls = desk.PublicURLs(src) },
 		Beside:   func() error { return prepare(a, config, urls) },
 	}
 	r.Desk, err = cluster.Restore(ctx, b, dir, key, opts, func(step string) { report(step, 0, 0) })

@@ -242,7 +242,7 @@ func (s *Scheduler) Status(ctx context.Context, members []membership.Member, now
 
 // backUpNow makes a backup unless another node was first.
 func (s *Scheduler) backUpNow(ctx context.Context, cfg config.Backup, last desk.BackupStatus) error {
-	reply, err := s.Store.DoAsNode(ctx, &desk.BeginBackup{Node: s.Store.NodeID, Last: last.Begun})
+	result, err := s.Store.DoAsNode(ctx, &desk.BeginBackup{Node: s.Store.NodeID, Last: last.Begun})
 	if err != nil {
 		return ignoreConflict(err)
 	}
@@ -259,7 +259,7 @@ func (s *Scheduler) backUpNow(ctx context.Context, cfg config.Backup, last desk.
 		s.Log.Error("the nightly backup needs attention", "trouble", r.Problem)
 	}
 
-	r.Begun = reply.At
+	r.Begun = result.At
 	for {
 		_, err := s.Store.DoAsNode(ctx, &r)
 		err = ignoreConflict(err)

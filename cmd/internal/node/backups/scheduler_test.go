@@ -27,7 +27,7 @@ import (
 // when one fails.
 func TestShouldRun(t *testing.T) {
 	due := nodetest.Noon()
-	at := func(d time.Duration) desk.Time { return desk.At(due.Add(d)) }
+	at := func(d time.Duration) desk.Time { return desk.TimeOf(due.Add(d)) }
 	last := desk.BackupStatus{
 		Node:   "c",
 		Begun:  at(-24 * time.Hour),
@@ -83,7 +83,7 @@ func TestShouldRun(t *testing.T) {
 
 func TestStaleBackup(t *testing.T) {
 	now := nodetest.Noon()
-	old := desk.BackupStatus{Begun: desk.At(now.Add(-40 * time.Hour)), Made: desk.At(now.Add(-40 * time.Hour))}
+	old := desk.BackupStatus{Begun: desk.TimeOf(now.Add(-40 * time.Hour)), Made: desk.TimeOf(now.Add(-40 * time.Hour))}
 	never := desk.BackupStatus{Begun: old.Begun}
 	for name, tc := range map[string]struct {
 		standing desk.BackupStatus

@@ -38,7 +38,7 @@ func ReadJSON(file string, v any) error {
 
 // View runs f on the node's database without opening the cluster.
 func View(cfg config.Config, f func(desk.Reader) error) error {
-	return store.Peek(filepath.Join(cfg.Desk.Dir, store.File), func(src desk.Source) error {
+	return store.Peek(filepath.Join(cfg.Desk.Dir, store.File), func(src desk.ReadTx) error {
 		return desk.View(src, desk.NodeActor(cfg.Cluster.ID), f)
 	})
 }

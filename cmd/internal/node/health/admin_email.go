@@ -108,7 +108,7 @@ func (m *adminMailer) runOnce(ctx context.Context) error {
 	}
 
 	a := m.history.assessment()
-	next, due := m.state.next(a, desk.At(m.Store.Now()))
+	next, due := m.state.next(a, desk.TimeOf(m.Store.Now()))
 	if !due {
 		return nil
 	}

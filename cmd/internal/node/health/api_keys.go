@@ -14,12 +14,12 @@ import (
 func (m *Monitor) apiKeyProblems(ctx context.Context, now time.Time) (out []problem) {
 	keys, _ := desk.Get(ctx, m.Store, m.Store.Actor(), desk.Reader.APIKeys) // other checks report a failing store
 	for _, k := range keys {
-		if !k.NearExpiry(desk.At(now)) {
+		if !k.NearExpiry(desk.TimeOf(now)) {
 			continue
 		}
 
 		verb := "expires"
-		if k.Expired(desk.At(now)) {
+		if k.Expired(desk.TimeOf(now)) {
 			verb = "expired"
 		}
 

@@ -15,7 +15,7 @@ import (
 
 // deskTimeProblems reports desk time that is ahead of the system clocks, and paused deletion.
 func (m *Monitor) deskTimeProblems(ctx context.Context) (out []problem) {
-	now := desk.At(m.Store.Now())
+	now := desk.TimeOf(m.Store.Now())
 	system, agreed := m.Store.Consensus.SystemTime()
 	if ahead := now.Sub(system); agreed && ahead > consensus.MaxSkew {
 		out = append(out, problem{

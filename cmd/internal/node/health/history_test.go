@@ -64,7 +64,7 @@ func TestProblemHistory(t *testing.T) {
 					if h.record(now, DefaultTiming(), list, letter != 'f') != "" {
 						notices++
 					}
-					if next, due := state.next(h.assessment(), desk.At(now)); due {
+					if next, due := state.next(h.assessment(), desk.TimeOf(now)); due {
 						state = next
 						emails = append(emails, fmt.Sprint(map[bool]string{true: "digest@", false: "recovery@"}[next.Open], minute))
 					}

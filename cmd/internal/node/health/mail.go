@@ -33,7 +33,7 @@ func (m *Monitor) StatusWithMailQueue(ctx context.Context) (Status, error) {
 		return s, err
 	}
 
-	since := desk.At(m.Store.Now().AddDate(0, 0, -mailFailureDays))
+	since := desk.TimeOf(m.Store.Now().AddDate(0, 0, -mailFailureDays))
 	q, err := desk.Get(ctx, m.Store, m.Store.Actor(), func(r desk.Reader) MailQueueStatus {
 		if m.Demo && m.Mail.Captured() { // the Outbox page is where the demo delivers
 			return MailQueueStatus{Queued: r.Workload().Mails}
@@ -178,7 +178,7 @@ func (m *Monitor) incomingMailProblems(ctx context.Context, now time.Time) []pro
 			}
 		}
 
-		if r.AutomaticMailLimited(desk.At(now)) {
+		if r.AutomaticMailLimited(desk.TimeOf(now)) {
 			const title = "The hourly limit on automatic emails was reached"
 			out = append(out, problem{topic: admin.TopicMail, userCaused: true, title: title, text: title +
 				". New questions still become tickets and staff replies are sent, but some patrons get no acknowledgement. " +

@@ -22,8 +22,8 @@ func (m *Monitor) oidcProblems(ctx context.Context, now time.Time) (out []proble
 	}
 
 	err := m.Store.View(ctx, m.Store.Actor(), func(r desk.Reader) error {
-		message := provider.GroupsProblem(r, m.SSO.Rules(), desk.At(now))
-		misconfigured := !provider.SendsGroups() || groupsRefuseMany(r, provider.Issuer(), desk.At(now))
+		message := provider.GroupsProblem(r, m.SSO.Rules(), desk.TimeOf(now))
+		misconfigured := !provider.SendsGroups() || groupsRefuseMany(r, provider.Issuer(), desk.TimeOf(now))
 		out = nonEmpty(problem{title: "Single sign-on needs attention", text: message, userCaused: !misconfigured})
 		return nil
 	})

@@ -95,11 +95,11 @@ func explainRejection(err error, q peer.JoinRequest) error {
 	switch {
 	case e.Field == desk.FieldToken && e.Code == desk.NotFound:
 		return errors.New("unknown token; create a new one with refdesk token")
-	case e.Field == desk.FieldToken && e.Code == desk.Over:
+	case e.Field == desk.FieldToken && e.Code == desk.Ended:
 		return errors.New("the token has expired; create a new one with refdesk token")
 	case e.Field == desk.FieldToken && e.Code == desk.Conflict:
 		return errors.New("the token was used by another machine; create a new one with refdesk token")
-	case e.Field == desk.FieldNode && e.Code == desk.Over:
+	case e.Field == desk.FieldNode && e.Code == desk.Ended:
 		return fmt.Errorf("the node ID %s was used before and can't be reused; choose another", q.Node)
 	case e.Field == desk.FieldNode && e.Code == desk.Exists:
 		return fmt.Errorf("node %s already exists; choose another ID (if that node is lost, remove it with refdesk leave --node %s)",

@@ -140,21 +140,21 @@ func (s *Service) unusedID(ctx context.Context, members []membership.Member) (st
 // newSecret registers a secret that expires after tokenTTL in cluster time. If the first reply
 // shows that the local clock is off, it registers a second secret with a corrected expiry.
 func newSecret(ctx context.Context, s desk.Store, now time.Time) (secret string, err error) {
-	at := desk.At(now)
+	at := desk.TimeOf(now)
 	for range 2 {
 		secret = rand.Text()
-		var reply desk.Reply
+		var result desk.Result
 		hash := hashSecret(secret)
-		reply, err = s.Do(ctx, desk.Request{
+		result, err = s.Do(ctx, desk.Request{
 			Actor:   replica.Admin(),
-			Key:     desk.Key{Kind: desk.KeyAdmin, Principal: "token", ID: hash}, // survives a leader change
+			Key:     desk.IdempotencyKey{Kind: desk.KeyAdmin, Principal: "token", ID: hash}, // survives a leader change
 			Command: &desk.MakeJoinToken{Hash: hash, Expires: at.Add(tokenTTL)},
 		})
-		if reply.At == 0 || reply.At.Sub(at).Abs() < time.Minute {
+		if result.At == 0 || result.At.Sub(at).Abs() < time.Minute {
 			break
 		}
 
-		at = reply.At
+		at = result.At
 	}
 
 	return secret, err

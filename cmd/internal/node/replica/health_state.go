@@ -31,9 +31,9 @@ func (s *Store) SaveHealthState(ctx context.Context, name string, v any) error {
 	ctx, cancel := context.WithTimeout(ctx, healthCommitTimeout)
 	defer cancel()
 
-	reply, err := s.DoAsNode(ctx, &desk.SetSetting{Setting: desk.Setting{Name: desk.HealthPrefix + name, Value: string(value)}})
+	result, err := s.DoAsNode(ctx, &desk.SetSetting{Setting: desk.Setting{Name: desk.HealthPrefix + name, Value: string(value)}})
 	if err != nil {
 		return err
 	}
-	return s.WaitApplied(ctx, reply.Seq)
+	return s.WaitApplied(ctx, result.Seq)
 }

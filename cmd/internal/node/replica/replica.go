@@ -31,7 +31,7 @@ func (s *Store) DoAsAdmin(ctx context.Context, c desk.Command) error {
 }
 
 // DoAsNode commits a command as this node.
-func (s *Store) DoAsNode(ctx context.Context, c desk.Command) (desk.Reply, error) {
+func (s *Store) DoAsNode(ctx context.Context, c desk.Command) (desk.Result, error) {
 	return s.Do(ctx, desk.Request{Actor: s.Actor(), Command: c})
 }
 
@@ -46,7 +46,7 @@ func Admin() desk.Actor { return desk.Actor{Kind: desk.AdminKind, ID: "local"} }
 func IdempotentRequest(actor desk.Actor, c desk.Command) desk.Request {
 	return desk.Request{
 		Actor:   actor,
-		Key:     desk.Key{Kind: desk.KeyAdmin, Principal: "command", ID: rand.Text()},
+		Key:     desk.IdempotencyKey{Kind: desk.KeyAdmin, Principal: "command", ID: rand.Text()},
 		Command: c,
 	}
 }

@@ -121,13 +121,13 @@ func (s *unreplicatedStore) apply(requests ...desk.Request) error {
 	return tx.Commit()
 }
 
-func (s *unreplicatedStore) Do(_ context.Context, r desk.Request) (desk.Reply, error) {
+func (s *unreplicatedStore) Do(_ context.Context, r desk.Request) (desk.Result, error) {
 	s.peakHeap = max(s.peakHeap, liveHeap())
-	return desk.Reply{}, s.apply(r)
+	return desk.Result{}, s.apply(r)
 }
 
 func (s *unreplicatedStore) View(ctx context.Context, actor desk.Actor, read func(desk.Reader) error) error {
-	return s.db.View(ctx, func(src desk.Source) error { return desk.View(src, actor, read) })
+	return s.db.View(ctx, func(src desk.ReadTx) error { return desk.View(src, actor, read) })
 }
 
 func liveHeap() float64 {

@@ -84,7 +84,7 @@ func (r *Result) checkContents(ctx context.Context, b *backup.Backup, tmp string
 
 	report("scan the records", 0, 0)
 	lacks := map[string]bool{}
-	err := store.Read(path, func(src desk.Source) error {
+	err := store.Read(path, func(src desk.ReadTx) error {
 		p, err := desk.Verify(src)
 		if err != nil {
 			return err

@@ -54,16 +54,16 @@ func (r result) record(t *testing.T, row desksim.Row) any {
 }
 
 type outcome struct {
-	Reply   desk.Reply
+	Reply   desk.Result
 	Refusal *desk.Error
 }
 
 func decodeOutcome(t *testing.T, data []byte) outcome {
-	reply, refusal, err := desk.DecodeReply(data)
+	result, refusal, err := desk.DecodeResult(data)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return outcome{reply, refusal}
+	return outcome{result, refusal}
 }
 
 func sortedRows(writes map[desksim.Row][]byte) []desksim.Row {

@@ -101,14 +101,14 @@ func TestMixedNodesAgreeOnConvertedData(t *testing.T) {
 			}
 			envelope.Term = entry.Term
 
-			reply, _, err := desk.Apply(state, envelope)
+			result, _, err := desk.Apply(state, envelope)
 			refusal, refused := err.(*desk.Error)
 			if err != nil && !refused {
 				t.Fatalf("seed %d, entry %d: %v", seed, n, err)
 			}
 
 			name := desk.CommandName(envelope.Command)
-			if got := desk.EncodeReply(nil, reply, refusal); !bytes.Equal(got, want[n].Reply) {
+			if got := desk.EncodeResult(nil, result, refusal); !bytes.Equal(got, want[n].Reply) {
 				t.Fatalf("seed %d, entry %d: reply to %s (-release +current):\n%s",
 					seed, n, name, cmp.Diff(decodeOutcome(t, want[n].Reply), decodeOutcome(t, got)))
 			}
@@ -158,11 +158,11 @@ func expireAll(t *testing.T, state *desktest.Memory) {
 	t.Helper()
 	request := desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.Expire{}}
 	for {
-		reply, _, err := desk.Apply(state, desk.Envelope{Request: request, Stamp: desk.LastStamp(state)})
+		result, _, err := desk.Apply(state, desk.Envelope{Request: request, Stamp: desk.LastStamp(state)})
 		if err != nil {
 			t.Fatal(err)
 		}
-		if reply.Value != desk.ResultMore {
+		if result.Value != desk.ResultMore {
 			return
 		}
 	}
@@ -172,7 +172,7 @@ func loadRows(t *testing.T, rows map[desksim.Row][]byte) *desktest.Memory {
 	t.Helper()
 	state := desktest.NewMemory()
 	for row, data := range rows {
-		entries, err := desk.Entries(row.Table, data)
+		entries, err := desk.IndexEntries(row.Table, data)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -181,7 +181,7 @@ func loadRows(t *testing.T, rows map[desksim.Row][]byte) *desktest.Memory {
 	return state
 }
 
-func dumpRows(src desk.Source) map[desksim.Row][]byte {
+func dumpRows(src desk.ReadTx) map[desksim.Row][]byte {
 	rows := map[desksim.Row][]byte{}
 	for _, x := range desk.Tables() {
 		for key, data := range src.Scan(x.Table, desk.Range{}) {

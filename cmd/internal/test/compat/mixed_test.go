@@ -89,7 +89,7 @@ func TestEveryReleasedCommandIsGenerated(t *testing.T) {
 
 // diffResult compares the result of a log entry with a release's. It returns "" if they agree.
 func diffResult(t *testing.T, entry desksim.Entry, want result) string {
-	got := result{desk.EncodeReply(nil, entry.Reply, entry.Refusal), entry.Writes}
+	got := result{desk.EncodeResult(nil, entry.Reply, entry.Refusal), entry.Writes}
 	var diff strings.Builder
 
 	if !bytes.Equal(got.Reply, want.Reply) {

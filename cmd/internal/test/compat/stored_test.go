@@ -36,7 +36,7 @@ func TestStoredRecords(t *testing.T) {
 		}
 		defer s.Close()
 
-		err = s.View(t.Context(), func(src desk.Source) error {
+		err = s.View(t.Context(), func(src desk.ReadTx) error {
 			if got := desk.FeatureLevel(src); got != release.Level {
 				t.Errorf("feature level: got %d, want %d", got, release.Level)
 			}
@@ -60,7 +60,7 @@ func TestStoredRecords(t *testing.T) {
 var compareUnexported = cmp.Exporter(func(reflect.Type) bool { return true })
 
 // compareRecords checks that src contains exactly the given records.
-func compareRecords(t *testing.T, src desk.Source, records []storedRecord, renamed fieldNames) {
+func compareRecords(t *testing.T, src desk.ReadTx, records []storedRecord, renamed fieldNames) {
 	last := map[string]storedRecord{}
 	for _, r := range records {
 		last[r.Table+" "+r.Key] = r // a later record with the same key overwrites an earlier one
@@ -116,7 +116,9 @@ func (n fieldNames) add(kind, field, was string) {
 // renamedSince returns the fields that a release knows by other names.
 func renamedSince(commit string) fieldNames {
 	// These were renamed after 0.15.0.
-	names := fieldNames{}
+	names := fieldNames{
+		"Result": {"Replayed": "Again"},
+	}
 
 	if commit == FirstRelease || commit == SecondRelease {
 		names.add("Session", "FrontEnd", "Door")
@@ -196,11 +198,11 @@ func isTransient(p cmp.Path) bool {
 }
 
 // compareIndexes compares the stored index rows with those that the current code derives.
-func compareIndexes(t *testing.T, src desk.Source) {
+func compareIndexes(t *testing.T, src desk.ReadTx) {
 	for _, x := range desk.Tables() {
 		want := map[desk.Index][]string{}
 		for _, data := range src.Scan(x.Table, desk.Range{}) {
-			rows, err := desk.Entries(x.Table, data)
+			rows, err := desk.IndexEntries(x.Table, data)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -224,7 +226,7 @@ func compareIndexes(t *testing.T, src desk.Source) {
 }
 
 // compareDigest recomputes the digest and compares it with the stored one.
-func compareDigest(src desk.Source) error {
+func compareDigest(src desk.ReadTx) error {
 	report, err := desk.Verify(src)
 	if err != nil {
 		return err

@@ -43,8 +43,8 @@ func TestSameLogSameRecords(t *testing.T) {
 			}
 
 			tx := &recorder{Memory: state}
-			reply, _, _ := desk.Apply(tx, entry.Envelope)
-			if reply != entry.Reply || !maps.EqualFunc(tx.finalValues(), entry.Writes, bytes.Equal) {
+			result, _, _ := desk.Apply(tx, entry.Envelope)
+			if result != entry.Reply || !maps.EqualFunc(tx.finalValues(), entry.Writes, bytes.Equal) {
 				t.Fatalf("seed %d: a second node gets another result for %s", seed, entry)
 			}
 		}
@@ -74,7 +74,7 @@ func TestRepeatsChangeNothing(t *testing.T) {
 				}
 			}
 
-			env.Key = desk.Key{Kind: desk.KeyWeb, Principal: "repeat", ID: strconv.Itoa(i)}
+			env.Key = desk.IdempotencyKey{Kind: desk.KeyWeb, Principal: "repeat", ID: strconv.Itoa(i)}
 			want, _, wantErr := desk.Apply(state, env)
 			if wantErr == nil {
 				accepted++
@@ -82,8 +82,8 @@ func TestRepeatsChangeNothing(t *testing.T) {
 
 			tx := &recorder{Memory: state}
 			got, _, err := desk.Apply(tx, env)
-			want.Again = got.Again
-			if len(tx.writes) > 0 || got != want || fmt.Sprint(err) != fmt.Sprint(wantErr) || (err == nil && !got.Again) {
+			want.Replayed = got.Replayed
+			if len(tx.writes) > 0 || got != want || fmt.Sprint(err) != fmt.Sprint(wantErr) || (err == nil && !got.Replayed) {
 				t.Fatalf("seed %d: repeating %s: got %+v, %v and %d writes; want %+v, %v and none",
 					seed, entry, got, err, len(tx.writes), want, wantErr)
 			}
@@ -164,7 +164,7 @@ func TestKeptEventsAreThoseOfTheTopic(t *testing.T) {
 		for _, topic := range topics {
 			for _, who := range actors {
 				want, refusal := desk.EventsAfter(state, who, topic, after, len(events))
-				got, err := desk.Permitted(state, who, topic, topic.Pick(events[11:], len(events)))
+				got, err := desk.PermittedEvents(state, who, topic, topic.Pick(events[11:], len(events)))
 				if fmt.Sprint(got, err) != fmt.Sprint(want.Events, refusal) {
 					t.Fatalf("%+v, %+v: got %v, %v; want %v, %v", who, topic, got, err, want.Events, refusal)
 				}

@@ -44,7 +44,7 @@ func (s *simulation) tomorrowsShifts() []desk.DatedShift {
 			Staff:    account,
 			Day:      desk.DayOf(start),
 			From:     uint16(offset.Minutes()),
-			Interval: desk.Interval{From: desk.At(start), To: desk.At(start.Add(time.Hour))},
+			Interval: desk.Interval{From: desk.TimeOf(start), To: desk.TimeOf(start.Add(time.Hour))},
 		})
 	}
 	return shifts

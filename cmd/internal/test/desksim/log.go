@@ -18,7 +18,7 @@ type Entry struct {
 	Data     []byte // the encoded envelope
 	Envelope desk.Envelope
 
-	Reply     desk.Reply
+	Reply     desk.Result
 	Refusal   *desk.Error
 	Writes    map[Row][]byte // a deleted row has no data
 	Effective bool           // the command was accepted and changed the state
@@ -112,7 +112,7 @@ func (s *simulation) untidyRequest(from sender, command desk.Command) desk.Reque
 		request.Command = s.mutate(command)
 	}
 	if from != byNode && s.chance(20) {
-		request.Key = desk.Key{Kind: "web", Principal: "browser", ID: s.newID()}
+		request.Key = desk.IdempotencyKey{Kind: "web", Principal: "browser", ID: s.newID()}
 	}
 	return request
 }

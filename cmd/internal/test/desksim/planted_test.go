@@ -57,7 +57,7 @@ var plantedBugs = map[string]func(*simulation, desk.Command) desk.Command{
 	"Undone": func(s *simulation, command desk.Command) desk.Command {
 		if _, ok := command.(*desk.UndoReply); ok {
 			for key, data := range s.state.Scan("send-undo", desk.Range{}) {
-				entries, _ := desk.Entries("send-undo", data) // the desk wrote it
+				entries, _ := desk.IndexEntries("send-undo", data) // the desk wrote it
 				s.state.Delete("send-undo", key, entries)
 				break
 			}

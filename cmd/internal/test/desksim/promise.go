@@ -62,7 +62,7 @@ func (noHooks) check(phase)         {}
 // outcome is a command that took effect.
 type outcome struct {
 	desk.Request
-	reply   desk.Reply
+	reply   desk.Result
 	changes []change
 }
 

@@ -23,7 +23,7 @@ type Row struct {
 type write struct {
 	row       Row
 	old, data []byte
-	drop, add []desk.Entry
+	drop, add []desk.IndexEntry
 }
 
 // recorder is a desk.Tx that notes its writes.
@@ -32,13 +32,13 @@ type recorder struct {
 	writes []write
 }
 
-func (r *recorder) Put(t desk.Table, key string, data []byte, drop, add []desk.Entry) {
+func (r *recorder) Put(t desk.Table, key string, data []byte, drop, add []desk.IndexEntry) {
 	old, _ := r.Get(t, key)
 	r.writes = append(r.writes, write{Row{t, key}, old, data, drop, add})
 	r.Memory.Put(t, key, data, drop, add)
 }
 
-func (r *recorder) Delete(t desk.Table, key string, drop []desk.Entry) {
+func (r *recorder) Delete(t desk.Table, key string, drop []desk.IndexEntry) {
 	old, _ := r.Get(t, key)
 	r.writes = append(r.writes, write{row: Row{t, key}, old: old, drop: drop})
 	r.Memory.Delete(t, key, drop)

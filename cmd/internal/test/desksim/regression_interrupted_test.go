@@ -15,8 +15,8 @@ func (s script) erase(p person) {
 
 // queueReply sends a reply that stays in the outbox.
 func (s script) queueReply(ticket uint64) *desk.TicketEntry {
-	reply := s.must(ana, &desk.ReplyTicket{Ticket: ticket, Text: s.text(), State: desk.TicketPending})
-	return s.storedEntry(entryRef(reply.Ticket, reply.Entry))
+	result := s.must(ana, &desk.ReplyTicket{Ticket: ticket, Text: s.text(), State: desk.TicketPending})
+	return s.storedEntry(entryRef(result.Ticket, result.Entry))
 }
 
 func (s script) undo(e *desk.TicketEntry) { s.must(ana, &desk.UndoReply{Ticket: e.Ticket, Entry: e.N}) }

@@ -27,17 +27,17 @@ func newScript(t *testing.T) script {
 	return script{s, t}
 }
 
-func (s script) must(actor desk.Actor, command desk.Command) desk.Reply {
+func (s script) must(actor desk.Actor, command desk.Command) desk.Result {
 	s.t.Helper()
 	s.step++
-	reply, refusal := s.do(actor, command)
+	result, refusal := s.do(actor, command)
 	if refusal != nil {
 		s.t.Fatalf("%s: %v", typeName(command), refusal)
 	}
 
 	s.wait(time.Second)
 	s.endStep()
-	return reply
+	return result
 }
 
 func (s script) ask(from person, cc ...string) uint64 {
@@ -48,9 +48,9 @@ func (s script) ask(from person, cc ...string) uint64 {
 
 // answer sends and delivers a reply.
 func (s script) answer(ticket uint64, state desk.TicketState) *desk.TicketEntry {
-	reply := s.must(ana, &desk.ReplyTicket{Ticket: ticket, Text: s.text(), State: state})
+	result := s.must(ana, &desk.ReplyTicket{Ticket: ticket, Text: s.text(), State: state})
 	s.deliverAll()
-	return s.storedEntry(entryRef(reply.Ticket, reply.Entry))
+	return s.storedEntry(entryRef(result.Ticket, result.Entry))
 }
 
 func (s script) askTeam(ticket uint64) uint64 {
@@ -250,9 +250,9 @@ var regressions = map[string]func(s script){
 	},
 	"remove the SMS number, then resend": func(s script) {
 		n := s.must(nodeActor, s.incomingSMS(ada, s.text())).Ticket
-		reply := s.must(cliActor, &desk.ReplyTicket{Ticket: n, Text: s.text(), State: desk.TicketPending})
+		result := s.must(cliActor, &desk.ReplyTicket{Ticket: n, Text: s.text(), State: desk.TicketPending})
 		s.must(cliActor, &desk.RemoveSMSNumber{Number: libraryPhone})
-		s.do(cliActor, &desk.ResendEntry{Ticket: n, Entry: reply.Entry})
+		s.do(cliActor, &desk.ResendEntry{Ticket: n, Entry: result.Entry})
 	},
 }
 
@@ -280,11 +280,11 @@ func TestBounceInDissolvedDepartmentWarnsAdmins(t *testing.T) {
 	mail := s.plainMail(ada, 0)
 	mail.Department = "music"
 	n := s.must(nodeActor, mail).Ticket
-	reply := s.must(cliActor, &desk.ReplyTicket{Ticket: n, Text: s.text(), State: desk.TicketClosed})
+	result := s.must(cliActor, &desk.ReplyTicket{Ticket: n, Text: s.text(), State: desk.TicketClosed})
 	s.deliverAll()
 	s.dissolveMusic()
 
-	s.must(nodeActor, s.bounce(s.storedEntry(entryRef(n, reply.Entry)), ada.email))
+	s.must(nodeActor, s.bounce(s.storedEntry(entryRef(n, result.Entry)), ada.email))
 	want := []desk.UnstaffedQueue{{Department: "music", Name: "music", Waiting: 1}}
 	if got := s.reader().UnstaffedQueues(); !slices.Equal(got, want) {
 		t.Errorf("got warnings %v, want %v", got, want)

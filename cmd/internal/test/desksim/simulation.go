@@ -111,21 +111,21 @@ func (s *simulation) addLibraries() {
 }
 
 // do applies a command, unless the desk's feature level lacks it.
-func (s *simulation) do(actor desk.Actor, command desk.Command) (desk.Reply, *desk.Error) {
+func (s *simulation) do(actor desk.Actor, command desk.Command) (desk.Result, *desk.Error) {
 	return s.apply(desk.Request{Actor: actor, Command: command})
 }
 
 // asNode applies one of a node's own commands. The reply is empty if it is refused.
-func (s *simulation) asNode(command desk.Command) desk.Reply {
-	reply, _ := s.do(nodeActor, command)
-	return reply
+func (s *simulation) asNode(command desk.Command) desk.Result {
+	result, _ := s.do(nodeActor, command)
+	return result
 }
 
 // apply appends a request to the log, applies it, and reports the outcome to the promises.
-func (s *simulation) apply(request desk.Request) (desk.Reply, *desk.Error) {
+func (s *simulation) apply(request desk.Request) (desk.Result, *desk.Error) {
 	level := s.level()
 	if desk.RequiredLevel(request.Command) > level {
-		return desk.Reply{}, &desk.Error{Code: desk.Conflict, Field: desk.FieldLevel}
+		return desk.Result{}, &desk.Error{Code: desk.Conflict, Field: desk.FieldLevel}
 	}
 
 	desk.DropLaterFields(request.Command, level)

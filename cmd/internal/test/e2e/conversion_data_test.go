@@ -48,7 +48,7 @@ func (g *rig) inspect(t *testing.T, i int) (s storedState) {
 	var err error
 	s.applied, err = store.Inspect(database)
 	mustSucceed(t, err)
-	mustSucceed(t, store.Peek(database, func(src domain.Source) error {
+	mustSucceed(t, store.Peek(database, func(src domain.ReadTx) error {
 		s.level = domain.FeatureLevel(src)
 		s.lastStamp = domain.LastStamp(src)
 		return nil

@@ -65,7 +65,7 @@ func TestErasureReachesNoticeDraftAndLink(t *testing.T) {
 
 	reference := d.referenceDepartment()
 	reference.StaffNotice = "Call Ada Quillfeather back"
-	reference.StaffNoticeUntil = domain.At(time.Now().Add(24 * time.Hour))
+	reference.StaffNoticeUntil = domain.TimeOf(time.Now().Add(24 * time.Hour))
 	if err := ctl.Call(t.Context(), d.data(0), "department set", reference, nil); err != nil {
 		t.Fatal(err)
 	}

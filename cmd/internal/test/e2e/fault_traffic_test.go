@@ -385,7 +385,7 @@ func (c *traffic) examine(n *process) (wrong []string) {
 			acks = append(acks, sim.Ack{Chat: chat, ID: a.id, Seq: a.seq})
 		}
 	}
-	err = s.View(context.Background(), func(src domain.Source) error {
+	err = s.View(context.Background(), func(src domain.ReadTx) error {
 		wrong = sim.Examine(src, acks)
 		return nil
 	})

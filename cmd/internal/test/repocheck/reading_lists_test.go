@@ -40,7 +40,7 @@ func readingLists() []readingList {
 			{"cluster/desk", "Apply", "", "A repeated idempotency key returns the stored reply. Otherwise the command's `apply` validates it, writes records and emits events."},
 			{"cluster/consensus", "stateMachine.publish", "", "Event subscribers are woken."},
 			{"cluster/consensus", "proposals.answer", "", "The caller gets the reply."},
-			{"cluster/consensus", "Node.Follow", "topics", "This is `Store.Follow`: front ends read the new events."},
+			{"cluster/consensus", "Node.Subscribe", "topics", "This is `Store.Subscribe`: front ends read the new events."},
 		}},
 		{"Delivering a chat message", []step{
 			{"gateway/web/widget", "Service.postMessage Service.post", "-", "The chat has been opened (`chat.go` in `cluster/desk`), has rung (`chat_ring.go`) and has been claimed (`chat_claim.go`). The patron's next message arrives by POST or WebSocket. Its client-generated ID is the idempotency key, so retries are safe."},

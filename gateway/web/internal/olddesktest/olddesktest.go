@@ -61,19 +61,19 @@ func load(store *desktest.Store, line string) error {
 	if _, err := fmt.Sscanf(line, "%s %q %q", &table, &key, &data); err != nil {
 		return err
 	}
-	return store.Read(func(src desk.Source) error { return put(src.(desk.Tx), table, key, data) })
+	return store.Read(func(src desk.ReadTx) error { return put(src.(desk.Tx), table, key, data) })
 }
 
 // put stores a record with its index rows, in place of any that has the same key.
 func put(tx desk.Tx, table desk.Table, key string, data []byte) error {
-	add, err := desk.Entries(table, data)
+	add, err := desk.IndexEntries(table, data)
 	if err != nil {
 		return err
 	}
 
-	var drop []desk.Entry
+	var drop []desk.IndexEntry
 	if old, ok := tx.Get(table, key); ok {
-		drop, err = desk.Entries(table, old)
+		drop, err = desk.IndexEntries(table, old)
 		if err != nil {
 			return err
 		}

@@ -69,7 +69,7 @@ func New(s *session.Service, deps Deps) *Pages {
 
 // Manager returns a adminops.Manager for admin operations as actor, without an idempotency key.
 func (p *Pages) Manager(actor desk.Actor) adminops.Manager {
-	m := p.Service.Manager(actor, desk.Key{})
+	m := p.Service.Manager(actor, desk.IdempotencyKey{})
 	m.URL = p.URL()
 	m.Mailer = p.deps.Mailer
 	m.Issuers = p.issuers()

@@ -40,7 +40,7 @@ func auditFilter(r *http.Request, zone *time.Location) (f desk.AuditFilter, data
 		if err != nil {
 			return 0, ""
 		}
-		return desk.At(t.AddDate(0, 0, plus)), t.Format(time.DateOnly)
+		return desk.TimeOf(t.AddDate(0, 0, plus)), t.Format(time.DateOnly)
 	}
 
 	f.By = strings.ToLower(form.Line(q.Get("by")))

@@ -177,7 +177,7 @@ func (p *Pages) ChangePassword(w http.ResponseWriter, r *http.Request, who *sess
 		return p.showDevices(w, r, who, devicesData{Form: "password"}, err)
 	}
 
-	_, err = p.Do(r.Context(), who.Actor, desk.Key{}, &desk.SetWebPassword{
+	_, err = p.Do(r.Context(), who.Actor, desk.IdempotencyKey{}, &desk.SetWebPassword{
 		Account: who.Account,
 		PHC:     phc,
 		Keep:    who.Session,
@@ -229,7 +229,7 @@ func (p *Pages) EndSessions(w http.ResponseWriter, r *http.Request, who *session
 		if s.Hash == who.Session || (id != "" && s.Hash != id) {
 			continue
 		}
-		if _, err := p.Do(r.Context(), who.Actor, desk.Key{}, &desk.CloseWebSession{Hash: s.Hash}); err != nil {
+		if _, err := p.Do(r.Context(), who.Actor, desk.IdempotencyKey{}, &desk.CloseWebSession{Hash: s.Hash}); err != nil {
 			return err
 		}
 	}

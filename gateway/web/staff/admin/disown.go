@@ -35,7 +35,7 @@ func (p *Pages) Disown(w http.ResponseWriter, r *http.Request, _ *session.Identi
 		return err
 	})
 	if err == nil && data.Done {
-		_, err = p.Do(r.Context(), p.Node(), desk.Key{}, &desk.DisownChanges{Hash: hash})
+		_, err = p.Do(r.Context(), p.Node(), desk.IdempotencyKey{}, &desk.DisownChanges{Hash: hash})
 	}
 
 	if session.Refusal(err, desk.NotFound) != nil {

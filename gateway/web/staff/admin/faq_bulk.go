@@ -43,7 +43,7 @@ func (p *Pages) ChangeFAQs(w http.ResponseWriter, r *http.Request, who *session.
 	}
 
 	result, err := p.changeEachFAQ(r, who, slugs, func(stored *desk.FAQ) error {
-		return p.changeFAQ(r, who, stored, action, value, desk.At(p.nextReview(zone)))
+		return p.changeFAQ(r, who, stored, action, value, desk.TimeOf(p.nextReview(zone)))
 	})
 	if err != nil {
 		return err

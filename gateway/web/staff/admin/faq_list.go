@@ -249,7 +249,7 @@ func (p *Pages) describeFAQs(rd desk.Reader, who *session.Identity, rows []faqRo
 		row.Editable = !row.Proposed && rd.WritesFAQs(row.Library)
 		row.ViewCount = wording.Number(int(row.Views))
 		row.Review = reviewLabel(row.ReviewDue, now)
-		row.Overdue = row.DueForReview(desk.At(now))
+		row.Overdue = row.DueForReview(desk.TimeOf(now))
 
 		if row.State != desk.FAQStaffOnly { // patrons can often see the screen at a desk
 			row.Preview = wording.FirstWords(p.Frame.Pages().PlainText(desk.CutBytes(row.Answer, 2000)), 140)

@@ -27,7 +27,7 @@ func (p *Pages) AddPicture(w http.ResponseWriter, r *http.Request, who *session.
 	}
 
 	keep := up.Keep(who.Session)
-	if _, err := p.Do(r.Context(), who.Actor, desk.Key{}, keep); err != nil {
+	if _, err := p.Do(r.Context(), who.Actor, desk.IdempotencyKey{}, keep); err != nil {
 		return files.UploadProblem(err)
 	}
 

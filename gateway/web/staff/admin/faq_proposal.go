@@ -50,7 +50,7 @@ func (p *Pages) showProposal(w http.ResponseWriter, r *http.Request, who *sessio
 	var editor *faqForm
 	err = p.View(r.Context(), who.Actor, func(rd desk.Reader) error {
 		switch err := rd.CheckFAQSource(number); {
-		case session.Refusal(err, desk.Over) != nil:
+		case session.Refusal(err, desk.Ended) != nil:
 			data.Unavailable = excludedSourceText
 			return nil
 		case err != nil:
@@ -115,7 +115,7 @@ func (p *Pages) checkFAQSource(r *http.Request, who *session.Identity, f faqForm
 	}
 
 	err := p.View(r.Context(), who.Actor, func(rd desk.Reader) error { return rd.CheckFAQSource(f.Source) })
-	if session.Refusal(err, desk.Over, desk.NotFound) != nil {
+	if session.Refusal(err, desk.Ended, desk.NotFound) != nil {
 		return form.Wrong(excludedSourceText, "").Err()
 	}
 	return err
@@ -193,7 +193,7 @@ func (p *Pages) ProposeFAQ(w http.ResponseWriter, r *http.Request, who *session.
 
 	err = p.faqOps(r, who).Propose(r.Context(), number, form.Field(r, "question"), form.Text(r.PostFormValue("answer")))
 	if err != nil {
-		return p.showProposal(w, r, who, session.Explain(err, proposalError, desk.Invalid, desk.Exists, desk.Busy, desk.Over))
+		return p.showProposal(w, r, who, session.Explain(err, proposalError, desk.Invalid, desk.Exists, desk.Busy, desk.Ended))
 	}
 	return p.Done(w, r, draftsPath, "Your draft is waiting here for a lead to review it.")
 }

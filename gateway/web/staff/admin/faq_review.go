@@ -46,7 +46,7 @@ func parseReviewDate(text string, old *desk.FAQ, zone *time.Location) (due desk.
 	}
 
 	date, err := time.ParseInLocation(time.DateOnly, text, zone)
-	return desk.At(date), err == nil && date.Year() >= 2000 && date.Year() < 2200
+	return desk.TimeOf(date), err == nil && date.Year() >= 2000 && date.Year() < 2200
 }
 
 func ownerName(rd desk.Reader, account string) string {
@@ -94,7 +94,7 @@ func (p *Pages) MarkFAQReviewed(w http.ResponseWriter, r *http.Request, who *ses
 	}
 
 	next := p.nextReview(zone)
-	err = faqops.Ops{Commit: p.Manager(who.Actor).Do}.SetReview(r.Context(), q.Slug, q.Owner, desk.At(next))
+	err = faqops.Ops{Commit: p.Manager(who.Actor).Do}.SetReview(r.Context(), q.Slug, q.Owner, desk.TimeOf(next))
 	if session.Refusal(err, desk.NotAllowed) != nil {
 		return p.Done(w, r, "/faqs/"+q.Slug, "Nothing was changed. Only the FAQ’s owner or a lead of its library can mark it as reviewed.")
 	}

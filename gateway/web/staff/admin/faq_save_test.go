@@ -156,10 +156,10 @@ func TestLinkTargetsArePublishedFAQs(t *testing.T) {
 // deletingStore deletes an FAQ just before each edit of it is committed.
 type deletingStore struct{ desk.Store }
 
-func (s deletingStore) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
+func (s deletingStore) Do(ctx context.Context, r desk.Request) (desk.Result, error) {
 	if save, ok := r.Command.(*desk.SetFAQ); ok && !save.New {
 		if _, err := s.Store.Do(ctx, desk.Request{Actor: r.Actor, Command: &desk.DeleteFAQ{Slug: save.FAQ.Slug}}); err != nil {
-			return desk.Reply{}, err
+			return desk.Result{}, err
 		}
 	}
 	return s.Store.Do(ctx, r)

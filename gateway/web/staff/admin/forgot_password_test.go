@@ -27,7 +27,7 @@ func (s *usedStore) View(ctx context.Context, actor desk.Actor, f func(desk.Read
 	return s.Store.View(ctx, actor, f)
 }
 
-func (s *usedStore) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
+func (s *usedStore) Do(ctx context.Context, r desk.Request) (desk.Result, error) {
 	s.uses++
 	return s.Store.Do(ctx, r)
 }

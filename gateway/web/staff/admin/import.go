@@ -57,8 +57,8 @@ func (p *Pages) importDesk(who *session.Identity) *importer.Desk {
 		Patrons: p.deps.Patrons,
 		Files:   p.deps.Files,
 		Web:     p.deps.PictureClient,
-		Do: func(ctx context.Context, c desk.Command) (desk.Reply, error) {
-			return p.Do(ctx, who.Actor, desk.Key{}, c)
+		Do: func(ctx context.Context, c desk.Command) (desk.Result, error) {
+			return p.Do(ctx, who.Actor, desk.IdempotencyKey{}, c)
 		},
 	}
 }

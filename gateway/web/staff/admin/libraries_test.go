@@ -14,7 +14,7 @@ import (
 // askNorth opens a chat with the northern library.
 func askNorth(l *stafftest.Library) uint64 {
 	l.T.Helper()
-	reply, err := l.Store.Do(l.T.Context(), desk.Request{Actor: desk.PatronActor("p1"), Command: &desk.OpenChat{
+	result, err := l.Store.Do(l.T.Context(), desk.Request{Actor: desk.PatronActor("p1"), Command: &desk.OpenChat{
 		ID:         "p1",
 		Department: "north",
 		Question:   "What are the fees?",
@@ -24,7 +24,7 @@ func askNorth(l *stafftest.Library) uint64 {
 		l.T.Fatal(err)
 	}
 
-	return reply.Chat
+	return result.Chat
 }
 
 // The profile of the patron's library is shown beside the chat.

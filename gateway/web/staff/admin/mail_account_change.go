@@ -116,7 +116,7 @@ func (f *mailAccountForm) parse(r *http.Request, isNew bool) error {
 		if err != nil {
 			return form.Wrong("Enter a date such as 2027-06-30.", "ends").Err()
 		}
-		f.SecretEnds = desk.At(day)
+		f.SecretEnds = desk.TimeOf(day)
 	}
 
 	return nil
@@ -214,7 +214,7 @@ func (p *Pages) ConfirmMailbox(w http.ResponseWriter, r *http.Request, who *sess
 	if seen := r.PostFormValue("edition"); seen != "" {
 		version, err := strconv.ParseUint(seen, 10, 64)
 		if err != nil {
-			return &desk.Error{Code: desk.Invalid, Field: desk.FieldEdition}
+			return &desk.Error{Code: desk.Invalid, Field: desk.FieldStaleVersion}
 		}
 
 		const message = "Confirmed. Emails received since the account was added become tickets. Test the account next."

@@ -163,8 +163,8 @@ func (p *Pages) UseLink(w http.ResponseWriter, r *http.Request, who *session.Ide
 		}
 	}
 
-	reply, err := p.Do(r.Context(), p.Node(), desk.Key{}, c)
-	if session.Refusal(err, desk.Over, desk.NotFound) != nil {
+	result, err := p.Do(r.Context(), p.Node(), desk.IdempotencyKey{}, c)
+	if session.Refusal(err, desk.Ended, desk.NotFound) != nil {
 		_, err = p.readLink(r) // for a more specific error
 	}
 	if err != nil {
@@ -182,7 +182,7 @@ func (p *Pages) UseLink(w http.ResponseWriter, r *http.Request, who *session.Ide
 		to = data.landingPage
 	}
 
-	return p.Admit(w, r, reply.Staff, desk.ByLink, to)
+	return p.Admit(w, r, result.Staff, desk.ByLink, to)
 }
 
 // WelcomePage handles GET /welcome, which offers new staff the board or an XMPP client.

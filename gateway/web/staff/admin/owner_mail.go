@@ -95,7 +95,7 @@ func (p *Pages) mailOwner(ctx context.Context, owner string, letter desk.Letter)
 
 	token := p.Accounts.NewWaitLink(owner, p.Config.Now())
 	if strings.Contains(letter.Text, "{link}") {
-		letter.Deadline = desk.At(p.Config.Now().Add(auth.WaitLinkLife))
+		letter.Deadline = desk.TimeOf(p.Config.Now().Add(auth.WaitLinkLife))
 	}
 
 	letter.Name = member.Name

@@ -66,7 +66,7 @@ func (data *rotaData) readWeek(
 	if err != nil {
 		return nil, err
 	}
-	coverage, err := rota.Coverage(rd, dept, monday, monday+6, desk.At(now))
+	coverage, err := rota.Coverage(rd, dept, monday, monday+6, desk.TimeOf(now))
 	if err != nil {
 		return nil, err
 	}
@@ -82,8 +82,8 @@ func (data *rotaData) readWeek(
 	names := rd.StaffNames()
 	for _, o := range occurrences {
 		shift := data.newCalendarShift(o, account, names(o.Staff))
-		span := desk.Interval{From: desk.At(o.From), To: desk.At(o.To)}
-		shift.OutOfOffice = rd.Absence(o.Staff, desk.At(now)).Overlaps(span, desk.At(now))
+		span := desk.Interval{From: desk.TimeOf(o.From), To: desk.TimeOf(o.To)}
+		shift.OutOfOffice = rd.Absence(o.Staff, desk.TimeOf(now)).Overlaps(span, desk.TimeOf(now))
 		week.addShift(o, shift)
 	}
 	week.fitHours(coverage)

@@ -121,8 +121,8 @@ func (m *questionMaker) ticket(variant int) {
 	case unanswered:
 		return
 	case unsent:
-		reply := m.Do("ana", &desk.ReplyTicket{Ticket: ticket, Text: "Wrong.", State: desk.TicketPending})
-		m.Do("ana", &desk.UndoReply{Ticket: ticket, Entry: reply.Entry})
+		result := m.Do("ana", &desk.ReplyTicket{Ticket: ticket, Text: "Wrong.", State: desk.TicketPending})
+		m.Do("ana", &desk.UndoReply{Ticket: ticket, Entry: result.Entry})
 		m.pause(600)
 	}
 

@@ -150,7 +150,7 @@ func TestStatisticsOfInvitedChat(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	l.OpenChat("p1", "Mia", "How?")
 	open := &desk.OpenChat{ID: "2", Department: "reference", Question: "How?", Node: "n0", Invited: true}
-	reply, err := l.Store.Do(t.Context(), desk.Request{Actor: stafftest.PatronActor("p2"), Command: open})
+	result, err := l.Store.Do(t.Context(), desk.Request{Actor: stafftest.PatronActor("p2"), Command: open})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -158,7 +158,7 @@ func TestStatisticsOfInvitedChat(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	l.Do("ana", &desk.ClaimChat{Chat: reply.Chat})
+	l.Do("ana", &desk.ClaimChat{Chat: result.Chat})
 	l.As("vera").Get("/figures").AssertContains(t, http.StatusOK,
 		"Chats started by invitation 1", "waited at most 1 min 25 s", "Chats claimed within 1 min 0% Below 80% target")
 }

@@ -96,7 +96,7 @@ func (p *Pages) parseStatsForm(r *http.Request, actor desk.Actor) (statsQuery, d
 	}
 
 	query.parsePeriod(form.Line(q.Get("from")), form.Line(q.Get("to")))
-	filter := desk.FiguresFilter{Now: desk.At(now), Department: query.Department, Tag: query.Tag, Zone: zone}
+	filter := desk.FiguresFilter{Now: desk.TimeOf(now), Department: query.Department, Tag: query.Tag, Zone: zone}
 	return query, query.Period.Select(filter), nil
 }
 

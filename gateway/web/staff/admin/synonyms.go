@@ -45,7 +45,7 @@ func (p *Pages) showSynonyms(
 	data := synonymsData{Text: text, Seen: form.Fingerprint(stored)}
 	page := session.Page{Title: "Synonyms", Section: "/faqs", Data: &data, Err: formErr}
 	return p.Show(w, r, who, "synonyms", page, func(rd desk.Reader) error {
-		data.May = rd.CanShared(desk.WriteFAQ)
+		data.May = rd.CanOnSharedData(desk.WriteFAQ)
 		return nil
 	})
 }

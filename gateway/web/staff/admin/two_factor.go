@@ -81,7 +81,7 @@ func (p *Pages) SetSecondStep(w http.ResponseWriter, r *http.Request, who *sessi
 		return p.showTwoFactor(w, r, who, data, err)
 	}
 
-	_, err = p.Do(r.Context(), who.Actor, desk.Key{}, cmd)
+	_, err = p.Do(r.Context(), who.Actor, desk.IdempotencyKey{}, cmd)
 	return p.showTwoFactor(w, r, who, twoFactorData{Recovery: recovery}, err)
 }
 
@@ -89,7 +89,7 @@ func (p *Pages) SetSecondStep(w http.ResponseWriter, r *http.Request, who *sessi
 func (p *Pages) EndSecondStep(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	err := p.Prove(w, r, who, auth.OwnSignIn, "confirm")
 	if err == nil {
-		_, err = p.Do(r.Context(), who.Actor, desk.Key{}, &desk.RemoveSecondFactor{Account: who.Account})
+		_, err = p.Do(r.Context(), who.Actor, desk.IdempotencyKey{}, &desk.RemoveSecondFactor{Account: who.Account})
 	}
 	if err != nil {
 		return p.showTwoFactor(w, r, who, twoFactorData{}, err)

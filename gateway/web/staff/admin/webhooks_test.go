@@ -56,7 +56,7 @@ func TestBrowserWebhooks(t *testing.T) {
 	}
 
 	for id, taken := range map[string]bool{"teams": true, "ntfy": false} {
-		reply, err := v.Store.Do(t.Context(), desk.Request{Actor: desk.Actor{Kind: desk.AdminKind, ID: "local"}, Command: &desk.TryWebhook{ID: id}})
+		result, err := v.Store.Do(t.Context(), desk.Request{Actor: desk.Actor{Kind: desk.AdminKind, ID: "local"}, Command: &desk.TryWebhook{ID: id}})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -73,7 +73,7 @@ func TestBrowserWebhooks(t *testing.T) {
 
 		v.Do("", &desk.ReportWebhook{
 			Webhook: made,
-			Seq:     reply.Seq,
+			Seq:     result.Seq,
 			Taken:   taken,
 			Answer:  "the endpoint rejected the request: 404 Not Found",
 		})

@@ -76,7 +76,7 @@ func (p *Pages) WidgetPage(w http.ResponseWriter, r *http.Request, who *session.
 // load reads the desk's settings and the saved widget of a department, or of the default one.
 func (data *widgetData) load(rd desk.Reader, department string) {
 	data.Sites = rd.Sites()
-	data.Changes = rd.CanShared(desk.WriteSites)
+	data.Changes = rd.CanOnSharedData(desk.WriteSites)
 	data.PagesColor = rd.Setting(desk.ColorSetting)
 
 	all := rd.HomeDepartments()
@@ -125,7 +125,7 @@ func (p *Pages) showWidget(
 
 	for _, s := range p.Frame.RefusedSites() {
 		if data.Changes && !slices.Contains(data.Sites, s.Origin) {
-			data.Refused = append(data.Refused, refusedSite{s.Origin, wording.Ago(p.Now(), desk.At(s.At))})
+			data.Refused = append(data.Refused, refusedSite{s.Origin, wording.Ago(p.Now(), desk.TimeOf(s.At))})
 		}
 	}
 

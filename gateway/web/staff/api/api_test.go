@@ -285,7 +285,7 @@ func TestPagingMatchesFilter(t *testing.T) {
 func TestPeriodIncludesLastDate(t *testing.T) {
 	zone := time.FixedZone("", -5*3600)
 	from, to, err := parsePeriod("2026-03-01", "2026-03-01", zone)
-	if want := desk.At(time.Date(2026, 3, 1, 0, 0, 0, 0, zone)); err != nil || from != want || to.Sub(from) != 24*time.Hour {
+	if want := desk.TimeOf(time.Date(2026, 3, 1, 0, 0, 0, 0, zone)); err != nil || from != want || to.Sub(from) != 24*time.Hour {
 		t.Errorf("got %v to %v, %v; want the day from %v", from.Std(), to.Std(), err, want.Std())
 	}
 }

@@ -37,16 +37,16 @@ func (c *call) idempotencyID() (string, error) {
 
 // commit commits a command as the request's key. Without an id, only the cluster's own retries are
 // deduplicated.
-func (c *call) commit(ctx context.Context, id string, command desk.Command) (desk.Reply, error) {
+func (c *call) commit(ctx context.Context, id string, command desk.Command) (desk.Result, error) {
 	ctx, cancel := context.WithTimeout(ctx, commitTimeout)
 	defer cancel()
 
-	key := desk.Key{Kind: "api", Principal: c.key.Hash, ID: cmp.Or(id, rand.Text())}
+	key := desk.IdempotencyKey{Kind: "api", Principal: c.key.Hash, ID: cmp.Or(id, rand.Text())}
 	return c.Store.Do(ctx, desk.Request{Actor: c.key.Actor(), Key: key, Command: command})
 }
 
 // respondCreated responds with 201, which a retry gets too.
-func (c *call) respondCreated(reply desk.Reply, body any) error {
-	c.w.Header().Set("Idempotent-Replayed", strconv.FormatBool(reply.Again))
+func (c *call) respondCreated(result desk.Result, body any) error {
+	c.w.Header().Set("Idempotent-Replayed", strconv.FormatBool(result.Replayed))
 	return c.respond(http.StatusCreated, body)
 }

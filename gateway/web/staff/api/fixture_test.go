@@ -92,11 +92,11 @@ func (f *fixture) assertEqual(what string, got, want any) {
 	}
 }
 
-func (f *fixture) do(actor desk.Actor, c desk.Command) desk.Reply {
+func (f *fixture) do(actor desk.Actor, c desk.Command) desk.Result {
 	f.t.Helper()
-	reply, err := f.store.Do(f.t.Context(), desk.Request{Actor: actor, Command: c})
+	result, err := f.store.Do(f.t.Context(), desk.Request{Actor: actor, Command: c})
 	f.must(err)
-	return reply
+	return result
 }
 
 const keyLifetime = 72 * time.Hour

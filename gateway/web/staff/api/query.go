@@ -107,7 +107,7 @@ func parsePeriod(first, last string, zone *time.Location) (from, to desk.Time, e
 			return unset, nil
 		}
 		if day, err := time.ParseInLocation(time.DateOnly, value, zone); err == nil {
-			return desk.At(day.AddDate(0, 0, addDays)), nil
+			return desk.TimeOf(day.AddDate(0, 0, addDays)), nil
 		}
 
 		// An offset's + arrives as a space unless the client has escaped it.
@@ -115,7 +115,7 @@ func parsePeriod(first, last string, zone *time.Location) (from, to desk.Time, e
 		if err != nil {
 			return 0, web.Invalid(field, "Send a date such as 2026-03-01, or a time such as 2026-03-01T14:30:00Z.")
 		}
-		return desk.At(at), nil
+		return desk.TimeOf(at), nil
 	}
 
 	from, errFrom := parse("from", first, 0, math.MinInt64)

@@ -40,7 +40,7 @@ func (q *questionRequest) command(d *desk.Department) (*desk.RecordQuestion, err
 		if err != nil {
 			return nil, web.Invalid("asked", "Send an RFC 3339 time, such as 2026-03-01T14:30:00Z.")
 		}
-		x.At = max(desk.At(at), 1) // 0 would mean now
+		x.At = max(desk.TimeOf(at), 1) // 0 would mean now
 	}
 
 	if q.Minutes != nil {
@@ -78,9 +78,9 @@ func (c *call) recordQuestion() error {
 		return err
 	}
 
-	reply, err := c.commit(c.r.Context(), id, x)
+	result, err := c.commit(c.r.Context(), id, x)
 	if err != nil {
 		return err
 	}
-	return c.respondCreated(reply, map[string]string{"id": reply.Value})
+	return c.respondCreated(result, map[string]string{"id": result.Value})
 }

@@ -168,7 +168,7 @@ func (k collection[T]) search(c *call, q desk.OpenedSearch, out *page) error {
 
 			x := k.header(rd, row)
 			listed := slices.ContainsFunc(out.Items, func(r record) bool { return r.Number == x.Number }) // through a merge
-			if !listed && q.Matches(x.Department, desk.At(x.Opened)) {
+			if !listed && q.Matches(x.Department, desk.TimeOf(x.Opened)) {
 				out.Items = append(out.Items, c.newRecord(rd, x))
 			}
 		}

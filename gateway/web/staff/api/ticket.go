@@ -52,7 +52,7 @@ type keyedCall struct {
 }
 
 // Commit commits the call's command under its Idempotency-Key.
-func (k keyedCall) Commit(ctx context.Context, _ string, command desk.Command) (desk.Reply, error) {
+func (k keyedCall) Commit(ctx context.Context, _ string, command desk.Command) (desk.Result, error) {
 	return k.call.commit(ctx, k.id, command)
 }
 
@@ -93,16 +93,16 @@ func (c *call) createTicket() error {
 	}
 
 	ops := c.Tickets.For(c.key.Actor(), keyedCall{c, id})
-	reply, err := ops.Submit(c.r.Context(), d, x, func(q *desk.AskQuestion) error { return c.attach(q, uploads) })
+	result, err := ops.Submit(c.r.Context(), d, x, func(q *desk.AskQuestion) error { return c.attach(q, uploads) })
 	if err != nil {
 		return err
 	}
 
-	c.w.Header().Set("Location", fmt.Sprintf("%s/tickets/%d", prefix, reply.Ticket))
-	return c.respondCreated(reply, ticketCreated{
-		Number:       reply.Ticket,
-		URL:          c.staffURL(desk.AuditTicket, reply.Ticket),
-		Acknowledged: reply.Value == desk.ResultAcknowledged,
+	c.w.Header().Set("Location", fmt.Sprintf("%s/tickets/%d", prefix, result.Ticket))
+	return c.respondCreated(result, ticketCreated{
+		Number:       result.Ticket,
+		URL:          c.staffURL(desk.AuditTicket, result.Ticket),
+		Acknowledged: result.Value == desk.ResultAcknowledged,
 	})
 }
 

@@ -138,6 +138,6 @@ func (feed *eventFeed) sendTeamCount(ctx context.Context, room string) error {
 // markNoticesRead handles a "mark" frame.
 func (c *client) markNoticesRead(ctx context.Context, f clientFrame) (*answer, error) {
 	scope := desk.ReadScope{Colleague: f.To, Chat: f.Chat}
-	_, err := c.board.Do(ctx, c.actor(), desk.Key{}, &desk.MoveReadMarker{Seq: f.Seq, Scope: scope})
+	_, err := c.board.Do(ctx, c.actor(), desk.IdempotencyKey{}, &desk.MoveReadMarker{Seq: f.Seq, Scope: scope})
 	return &answer{}, err
 }

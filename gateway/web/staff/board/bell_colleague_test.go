@@ -28,7 +28,7 @@ func TestBellReportsColleaguesActions(t *testing.T) {
 		reply  = &desk.ReplyTicket{Ticket: 1, Text: "We have it."}
 		merge  = &desk.MergeTickets{Ticket: 1, Into: 2}
 		move   = &desk.AssignTicket{Ticket: 1, Department: "digital", Why: "Theirs"}
-		snooze = &desk.PostponeTicket{Ticket: 1, Until: desk.At(time.Now().Add(30 * 24 * time.Hour))}
+		snooze = &desk.PostponeTicket{Ticket: 1, Until: desk.TimeOf(time.Now().Add(30 * 24 * time.Hour))}
 	)
 	type commands = []desk.Command
 

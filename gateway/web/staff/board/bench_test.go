@@ -130,43 +130,43 @@ func newDurable(b *testing.B) *durableStore {
 }
 
 // Do implements desk.Store.
-func (d *durableStore) Do(_ context.Context, r desk.Request) (desk.Reply, error) {
+func (d *durableStore) Do(_ context.Context, r desk.Request) (desk.Result, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 
 	tx, err := d.records.Begin()
 	if err != nil {
-		return desk.Reply{}, err
+		return desk.Result{}, err
 	}
 
 	d.index++
-	reply, _, refusal := desk.Apply(tx, desk.Envelope{Request: r, Stamp: desk.At(time.Now())})
+	result, _, refusal := desk.Apply(tx, desk.Envelope{Request: r, Stamp: desk.TimeOf(time.Now())})
 	tx.SetApplied(d.index, 1)
 	if err := tx.Commit(); err != nil {
-		return desk.Reply{}, err
+		return desk.Result{}, err
 	}
 
 	close(d.changed)
 	d.changed = make(chan struct{})
-	return reply, refusal
+	return result, refusal
 }
 
 // View implements desk.Store.
 func (d *durableStore) View(ctx context.Context, actor desk.Actor, f func(desk.Reader) error) error {
-	return d.records.View(ctx, func(src desk.Source) error {
+	return d.records.View(ctx, func(src desk.ReadTx) error {
 		return desk.View(src, actor, f)
 	})
 }
 
-// Follow implements desk.Store.
-func (d *durableStore) Follow(ctx context.Context, actor desk.Actor, topic desk.Topic, after desk.Cursor) iter.Seq2[desk.Batch, error] {
+// Subscribe implements desk.Store.
+func (d *durableStore) Subscribe(ctx context.Context, actor desk.Actor, topic desk.Topic, after desk.Cursor) iter.Seq2[desk.Batch, error] {
 	return func(yield func(desk.Batch, error) bool) {
 		for first := true; ; first = false {
 			d.mu.Lock()
 			changed := d.changed
 			d.mu.Unlock()
 			var batch desk.Batch
-			err := d.records.View(ctx, func(src desk.Source) (err error) {
+			err := d.records.View(ctx, func(src desk.ReadTx) (err error) {
 				batch, err = desk.EventsAfter(src, actor, topic, after, 256)
 				return err
 			})
@@ -198,13 +198,13 @@ func (d *durableStore) WaitApplied(context.Context, uint64) error { return nil }
 
 func (d *durableStore) Sync(context.Context) error { return nil }
 
-func (d *durableStore) do(actor desk.Actor, c desk.Command) desk.Reply {
+func (d *durableStore) do(actor desk.Actor, c desk.Command) desk.Result {
 	d.Helper()
-	reply, err := d.Do(d.Context(), desk.Request{Actor: actor, Command: c})
+	result, err := d.Do(d.Context(), desk.Request{Actor: actor, Command: c})
 	if err != nil {
 		d.Fatalf("command %s failed: %v", desk.CommandName(c), err)
 	}
-	return reply
+	return result
 }
 
 // library fills the desk: three departments with a rota of four weeks, its people, and missed chats.
@@ -228,7 +228,7 @@ func (d *durableStore) library(size int) {
 		Role:       desk.RoleAdmin,
 	}})
 
-	today := desk.At(time.Now().Truncate(24 * time.Hour))
+	today := desk.TimeOf(time.Now().Truncate(24 * time.Hour))
 	day := func(n int) desk.Interval {
 		return desk.Interval{From: today.Add(time.Duration(n) * 24 * time.Hour), To: today.Add(time.Duration(n+1) * 24 * time.Hour)}
 	}

@@ -358,7 +358,7 @@ func TestBrowserAccessible(t *testing.T) {
 		}
 		t.Run(fmt.Sprint(width), func(t *testing.T) {
 			t.Parallel()
-			at := desk.At(time.Date(2026, 9, 7, 9, 58, 0, 0, time.UTC))
+			at := desk.TimeOf(time.Date(2026, 9, 7, 9, 58, 0, 0, time.UTC))
 			v := stafftest.NewLive(t, stafftest.WithDirectory, func(_ *session.Config, d *staff.Deps) {
 				d.Tickets.Finder = &stafftest.FakeFinder{Found: desk.Findings{
 					Total:  3,

@@ -43,14 +43,14 @@ func (b *Board) SendFile(w http.ResponseWriter, r *http.Request, who *session.Id
 		return err
 	}
 
-	reply, err := b.Do(r.Context(), who.Actor, who.Key(up.ID), up.Command(n))
+	result, err := b.Do(r.Context(), who.Actor, who.Key(up.ID), up.Command(n))
 	if err != nil {
 		return explainUnsentFile(files.UploadProblem(err), up.Name)
 	}
 	if session.WantsPage(r) {
 		return b.Done(w, r, session.ChatURL(n), "Sent: "+up.Name)
 	}
-	return session.WriteJSON(w, answer{Posted: true, Chat: n, Seq: reply.Seq, Line: reply.Line})
+	return session.WriteJSON(w, answer{Posted: true, Chat: n, Seq: result.Seq, Line: result.Line})
 }
 
 // explainUnsentFile rewords the common reasons for rejecting a file. Other errors pass through.
@@ -66,7 +66,7 @@ func explainUnsentFile(err error, name string) error {
 		why = "claim the chat first."
 	case desk.Conflict:
 		why = "a colleague has this chat."
-	case desk.Over:
+	case desk.Ended:
 		why = "the chat has ended."
 	default:
 		return err

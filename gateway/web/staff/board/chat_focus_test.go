@@ -197,7 +197,7 @@ type gatedStore struct {
 }
 
 // Do waits at the gate with commands of the guarded name.
-func (g *gatedStore) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
+func (g *gatedStore) Do(ctx context.Context, r desk.Request) (desk.Result, error) {
 	g.mu.Lock()
 	gate := g.gate
 	if desk.CommandName(r.Command) != g.name {
@@ -213,7 +213,7 @@ func (g *gatedStore) Do(ctx context.Context, r desk.Request) (desk.Reply, error)
 		select {
 		case <-gate:
 		case <-ctx.Done():
-			return desk.Reply{}, ctx.Err()
+			return desk.Result{}, ctx.Err()
 		}
 	}
 

@@ -171,14 +171,14 @@ func TestBrowserPatron(t *testing.T) {
 // codes mails nothing, and has a code that everybody knows.
 type codes struct{ store desk.Store }
 
-func (c codes) SendCode(ctx context.Context, actor desk.Actor, number uint64) (desk.Reply, error) {
+func (c codes) SendCode(ctx context.Context, actor desk.Actor, number uint64) (desk.Result, error) {
 	var chat *desk.Chat
 	err := c.store.View(ctx, actor, func(rd desk.Reader) (err error) {
 		chat, err = rd.Chat(number)
 		return err
 	})
 	if err != nil {
-		return desk.Reply{}, err
+		return desk.Result{}, err
 	}
 
 	return c.store.Do(ctx, desk.Request{Actor: actor, Command: &desk.SendAddressCode{
@@ -192,7 +192,7 @@ func (c codes) SendCode(ctx context.Context, actor desk.Actor, number uint64) (d
 // Earlier questions appear only after the patron verifies their email address with a code.
 func TestBrowserPatronHistory(t *testing.T) {
 	v := stafftest.NewLive(t, func(cfg *session.Config, d *staff.Deps) {
-		d.Console = console.New(d.Store, func() desk.Time { return desk.At(cfg.Now()) }, console.Options{Codes: codes{d.Store}})
+		d.Console = console.New(d.Store, func() desk.Time { return desk.TimeOf(cfg.Now()) }, console.Options{Codes: codes{d.Store}})
 	})
 
 	before := v.OpenChat("p2", "Mia", "Is the café open?")

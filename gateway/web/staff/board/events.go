@@ -210,7 +210,7 @@ func (feed *eventFeed) missedEvents(ctx context.Context, after, at desk.Cursor) 
 	}
 
 	topic := desk.TopicAccount(feed.client.who.Account)
-	for b, err := range feed.client.board.Store.Follow(ctx, feed.client.actor(), topic, after) {
+	for b, err := range feed.client.board.Store.Subscribe(ctx, feed.client.actor(), topic, after) {
 		if err != nil {
 			return nil, false
 		}

@@ -190,7 +190,7 @@ func (feed *eventFeed) sendRing(ctx context.Context, e desk.Event, replayed bool
 
 	feed.wg.Go(func() {
 		receipt := &desk.RingReceived{Chat: e.Chat, Session: feed.client.session.id}
-		_, err := feed.client.board.Do(ctx, feed.client.actor(), desk.Key{}, receipt)
+		_, err := feed.client.board.Do(ctx, feed.client.actor(), desk.IdempotencyKey{}, receipt)
 		if err != nil && ctx.Err() == nil {
 			feed.client.board.Log.DebugContext(ctx, "failed to acknowledge ring", "chat", e.Chat, "err", err)
 		}

@@ -83,7 +83,7 @@ func (feed *eventFeed) confirmHelpCall(ctx context.Context, chat uint64) {
 	recipient := desk.HelpRecipient{Staff: feed.client.who.Account, By: desk.WebFrontEnd}
 	if err == nil && c.Open && !slices.Contains(c.Reached, recipient) {
 		receipt := &desk.RingReceived{Chat: chat, Session: feed.client.session.id}
-		_, err = b.Do(ctx, feed.client.actor(), desk.Key{}, receipt)
+		_, err = b.Do(ctx, feed.client.actor(), desk.IdempotencyKey{}, receipt)
 	}
 	if err != nil && ctx.Err() == nil {
 		b.Log.DebugContext(ctx, "failed to acknowledge call for help", "chat", chat, "err", err)

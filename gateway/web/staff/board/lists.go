@@ -257,7 +257,7 @@ func (o *overview) colleaguesOf(me string, chats map[string]int) (out []*colleag
 // entry is a cached chat with a prebuilt row for each list that it can appear in. It is immutable.
 type entry struct {
 	chat      *desk.Chat
-	object    desk.Object
+	object    desk.AccessObject
 	first     *desk.Line // the question or, if removed, the patron's last message; may be nil
 	base      *row       // default row, showing the question
 	ringing   *row       // for staff being rung; nil if not ringing
@@ -268,7 +268,7 @@ type entry struct {
 }
 
 // shownTo returns the version of the entry that who may see.
-func (e *entry) shownTo(who desk.Subject) *entry {
+func (e *entry) shownTo(who desk.AccessSubject) *entry {
 	if desk.OnlyRung(who, e.object) {
 		return e.anonymous
 	}

@@ -52,8 +52,8 @@ type person struct {
 }
 
 // subject returns the person as a subject for permission checks.
-func (p *person) subject() desk.Subject {
-	return desk.Subject{Actor: desk.StaffActor(p.Account, ""), Role: p.Role, Departments: p.Departments}
+func (p *person) subject() desk.AccessSubject {
+	return desk.AccessSubject{Actor: desk.StaffActor(p.Account, ""), Role: p.Role, Departments: p.Departments}
 }
 
 // departmentStatus is a department with its hours, and how many of its staff are connected.

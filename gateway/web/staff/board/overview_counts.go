@@ -12,12 +12,12 @@ import (
 type missedChats struct {
 	all              map[uint64]string // department by chat number
 	counts           map[string]int    // chats without participants, by department
-	withParticipants map[uint64]desk.Object
+	withParticipants map[uint64]desk.AccessObject
 }
 
-func (m *missedChats) add(chat *desk.Chat, o desk.Object) {
+func (m *missedChats) add(chat *desk.Chat, o desk.AccessObject) {
 	if m.all == nil {
-		*m = missedChats{all: map[uint64]string{}, counts: map[string]int{}, withParticipants: map[uint64]desk.Object{}}
+		*m = missedChats{all: map[uint64]string{}, counts: map[string]int{}, withParticipants: map[uint64]desk.AccessObject{}}
 	}
 
 	m.all[chat.Number] = chat.Department
@@ -43,14 +43,14 @@ func (m *missedChats) remove(chat uint64) {
 }
 
 // count returns the number of missed chats visible to who, or 0 without the ReadMissed permission.
-func (m *missedChats) count(who desk.Subject, departments map[string]*desk.Department) int {
-	if !desk.Can(who, desk.ReadMissed, desk.Object{}) {
+func (m *missedChats) count(who desk.AccessSubject, departments map[string]*desk.Department) int {
+	if !desk.Can(who, desk.ReadMissed, desk.AccessObject{}) {
 		return 0
 	}
 
 	sum := 0
 	for id, n := range m.counts {
-		if n > 0 && desk.CanRead(who, desk.Missed, desk.Object{Departments: answeringDepartments(departments[id])}) {
+		if n > 0 && desk.CanRead(who, desk.Missed, desk.AccessObject{Departments: answeringDepartments(departments[id])}) {
 			sum += n
 		}
 	}
@@ -156,9 +156,9 @@ func (w *waitingTickets) remove(number uint64) {
 }
 
 // count returns the number of waiting tickets that who may read, and how many continue missed chats.
-func (w *waitingTickets) count(who desk.Subject, departments map[string]*desk.Department) (total, missed int) {
+func (w *waitingTickets) count(who desk.AccessSubject, departments map[string]*desk.Department) (total, missed int) {
 	for access, group := range w.groups {
-		o := desk.Object{
+		o := desk.AccessObject{
 			Owner:       access.assignee,
 			Departments: answeringDepartments(departments[access.department]),
 			Urgent:      access.urgent,

@@ -96,7 +96,7 @@ type scriptedEvents struct {
 
 func (s *scriptedEvents) SubscribeAll(_ context.Context, to dispatch.Subscriber) (at desk.Cursor, err error) {
 	s.to = to
-	err = s.store.Read(func(src desk.Source) error {
+	err = s.store.Read(func(src desk.ReadTx) error {
 		s.at = desk.CurrentCursor(src)
 		return nil
 	})
@@ -108,7 +108,7 @@ func (*scriptedEvents) Subscribe(context.Context, string, dispatch.Subscriber) (
 }
 
 func (s *scriptedEvents) deliver(t *rapid.T) {
-	err := s.store.Read(func(src desk.Source) error {
+	err := s.store.Read(func(src desk.ReadTx) error {
 		b, err := desk.EventsAfter(src, desk.NodeActor("n0"), desk.TopicAll(), s.at, 0)
 		if err == nil && len(b.Events) > 0 {
 			s.to.HandleEvents(b.Events)

@@ -115,7 +115,7 @@ func (s *presence) hasEnded(ctx context.Context, p *pageSession) (bool, error) {
 func (s *presence) open(ctx context.Context, p *pageSession, remembered desk.Show) error {
 	_, err := s.store.Do(ctx, desk.Request{
 		Actor: desk.NodeActor(s.node),
-		Key:   desk.Key{Kind: desk.KeySession, Principal: p.id, ID: "open"},
+		Key:   desk.IdempotencyKey{Kind: desk.KeySession, Principal: p.id, ID: "open"},
 		Command: &desk.OpenSession{
 			ID:       p.id,
 			Account:  p.account,
@@ -274,9 +274,9 @@ func (s *presence) setShow(ctx context.Context, p *pageSession, show desk.Show) 
 
 // commitShow commits the availability of one session.
 func (s *presence) commitShow(ctx context.Context, p *pageSession, show desk.Show) error {
-	reply, err := s.store.Do(ctx, desk.Request{Actor: p.actor, Command: showCommand(p.id, show)})
+	result, err := s.store.Do(ctx, desk.Request{Actor: p.actor, Command: showCommand(p.id, show)})
 	if err == nil {
-		p.showChanged(show, reply.Seq)
+		p.showChanged(show, result.Seq)
 	}
 	return err
 }

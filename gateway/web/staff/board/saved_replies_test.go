@@ -29,7 +29,7 @@ func TestBrowserSavedReplies(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	reply, err := v.Store.Do(t.Context(), desk.Request{Actor: stafftest.PatronActor("p1"), Command: &desk.OpenChat{
+	result, err := v.Store.Do(t.Context(), desk.Request{Actor: stafftest.PatronActor("p1"), Command: &desk.OpenChat{
 		ID:         "q1",
 		Department: "reference",
 		Question:   "¿Dónde están los mapas?",
@@ -41,7 +41,7 @@ func TestBrowserSavedReplies(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	v.Do("ana", &desk.ClaimChat{Chat: reply.Chat})
+	v.Do("ana", &desk.ClaimChat{Chat: result.Chat})
 	s := stafftest.NewScreen(t, v)
 	s.SignIn("ana")
 	s.WaitFor(`$("#list-mine .chat-row")`)
@@ -60,7 +60,7 @@ func TestBrowserSavedReplies(t *testing.T) {
 	s.WaitFor(`$("#pane-text").value === "Buenos días, soy Ana."`)
 	s.Enter()
 	s.WaitFor(`all("#pane-lines .mine .tick").length === 1`)
-	if got := v.Transcript(reply.Chat); !slices.Contains(got, "staff: Buenos días, soy Ana.") {
+	if got := v.Transcript(result.Chat); !slices.Contains(got, "staff: Buenos días, soy Ana.") {
 		t.Errorf("lines = %q, want the Spanish reply", got)
 	}
 

@@ -338,7 +338,7 @@ func (b *Board) SignOutWithChats(w http.ResponseWriter, r *http.Request, who *se
 	if r.PostFormValue("stay") == "" {
 		err = b.EndSession(w, r, who, cmd, session.SignedOut)
 	} else {
-		_, err = b.Do(r.Context(), who.Actor, desk.Key{}, &desk.EndShift{Chats: cmd.Chats, Tickets: cmd.Tickets})
+		_, err = b.Do(r.Context(), who.Actor, desk.IdempotencyKey{}, &desk.EndShift{Chats: cmd.Chats, Tickets: cmd.Tickets})
 		if err == nil {
 			return b.Done(w, r, "/board", "Your shift has ended. You are still signed in.")
 		}

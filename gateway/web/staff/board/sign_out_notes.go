@@ -117,6 +117,6 @@ type noteRequest struct {
 }
 
 // Commit commits the note, which is the request's only command.
-func (n noteRequest) Commit(ctx context.Context, _ string, c desk.Command) (desk.Reply, error) {
+func (n noteRequest) Commit(ctx context.Context, _ string, c desk.Command) (desk.Result, error) {
 	return n.board.Do(ctx, n.in.Actor, n.in.Key, c)
 }

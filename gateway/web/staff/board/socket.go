@@ -226,7 +226,7 @@ func (c *client) execute(ctx context.Context, f clientFrame) (*answer, error) {
 	ctx, cancel := context.WithTimeout(ctx, c.board.Config.CommitWithin)
 	defer cancel()
 
-	key := desk.Key{Kind: desk.KeyWeb, Principal: c.who.Session, ID: f.ID}
+	key := desk.IdempotencyKey{Kind: desk.KeyWeb, Principal: c.who.Session, ID: f.ID}
 	in := console.Input{
 		Actor:  c.actor(),
 		Key:    key,
@@ -269,12 +269,12 @@ func (c *client) execute(ctx context.Context, f clientFrame) (*answer, error) {
 const maxDutySeconds = 1 << 20
 
 // commit commits a command that has no console equivalent.
-func (c *client) commit(ctx context.Context, key desk.Key, command desk.Command) (*answer, error) {
-	reply, err := c.board.Do(ctx, c.actor(), key, command)
+func (c *client) commit(ctx context.Context, key desk.IdempotencyKey, command desk.Command) (*answer, error) {
+	result, err := c.board.Do(ctx, c.actor(), key, command)
 	if refused, ok := errors.AsType[*desk.Error](err); ok && !desk.Undecided(err) {
 		return &answer{Refused: string(refused.Code), Text: wording.RefusalSentence(refused)}, nil
 	}
-	return &answer{Seq: reply.Seq, Chat: reply.Chat}, err
+	return &answer{Seq: result.Seq, Chat: result.Chat}, err
 }
 
 // sendError sends an error frame. id identifies the failed request, if any. The page retries after

@@ -48,7 +48,7 @@ func AsProblem(err error) *web.Problem {
 		return newProblem(http.StatusForbidden, web.CodeForbidden)
 	case desk.Invalid, desk.NeedsEmail, desk.NeedsTag:
 		return newProblem(http.StatusUnprocessableEntity, web.CodeInvalid)
-	case desk.Conflict, desk.Exists, desk.Over, desk.NewerLine, desk.Offline:
+	case desk.Conflict, desk.Exists, desk.Ended, desk.NewerLine, desk.Offline:
 		return newProblem(http.StatusConflict, web.CodeConflict)
 	case desk.Busy:
 		return newProblem(http.StatusTooManyRequests, web.CodeThrottled)
@@ -62,7 +62,7 @@ func AsProblem(err error) *web.Problem {
 }
 
 // Refusal returns err as a *desk.Error if it has one of the given codes, and nil otherwise.
-func Refusal(err error, codes ...desk.Code) *desk.Error {
+func Refusal(err error, codes ...desk.ErrorCode) *desk.Error {
 	if e, ok := errors.AsType[*desk.Error](err); ok && slices.Contains(codes, e.Code) {
 		return e
 	}
@@ -77,7 +77,7 @@ func PageNotFound() error { return NotFound("There is no page at this URL.") }
 
 // Explain uses describe to turn a desk.Error with one of the given codes into a form error. It
 // returns err unchanged if it does not match or describe returns an empty Mistake.
-func Explain(err error, describe func(*desk.Error) form.Mistake, codes ...desk.Code) error {
+func Explain(err error, describe func(*desk.Error) form.Mistake, codes ...desk.ErrorCode) error {
 	if e := Refusal(err, codes...); e != nil {
 		return cmp.Or(describe(e).Err(), err)
 	}

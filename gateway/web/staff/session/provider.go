@@ -155,7 +155,7 @@ func (s *Service) admitPerson(
 		return s.denyAccess(w, r, state, accessDeniedText(e, provider.Name(), person))
 	}
 
-	if state.Invitation != "" && Refusal(err, desk.Over, desk.NotFound) != nil {
+	if state.Invitation != "" && Refusal(err, desk.Ended, desk.NotFound) != nil {
 		return s.showOIDCError(w, r, state, "Nothing was linked.") // the invitation's page says why
 	}
 	if err != nil {

@@ -89,7 +89,7 @@ func New(cfg Config, frame *web.Server, store desk.Store, accounts *auth.Service
 func (s *Service) URL() string { return strings.TrimSuffix(s.Frame.StaffURL(s.Config.URL), "/") }
 
 // Now returns the current time as a desk.Time.
-func (s *Service) Now() desk.Time { return desk.At(s.Config.Now()) }
+func (s *Service) Now() desk.Time { return desk.TimeOf(s.Config.Now()) }
 
 // Node returns the node's own actor, for operations without a signed-in user, such as sign-in
 // itself.
@@ -114,8 +114,8 @@ func (s *Service) Setting(ctx context.Context, name string) (string, error) {
 }
 
 // Manager returns a adminops.Manager that acts as actor. The idempotency key may be zero.
-func (s *Service) Manager(actor desk.Actor, key desk.Key) adminops.Manager {
-	key = cmp.Or(key, desk.Key{Kind: desk.KeyWeb, Principal: "page"})
+func (s *Service) Manager(actor desk.Actor, key desk.IdempotencyKey) adminops.Manager {
+	key = cmp.Or(key, desk.IdempotencyKey{Kind: desk.KeyWeb, Principal: "page"})
 	return adminops.Manager{
 		Store:  s.Store,
 		Actor:  actor,
@@ -127,12 +127,12 @@ func (s *Service) Manager(actor desk.Actor, key desk.Key) adminops.Manager {
 }
 
 // Do commits a command as an actor.
-func (s *Service) Do(ctx context.Context, actor desk.Actor, key desk.Key, c desk.Command) (desk.Reply, error) {
+func (s *Service) Do(ctx context.Context, actor desk.Actor, key desk.IdempotencyKey, c desk.Command) (desk.Result, error) {
 	return s.Manager(actor, key).Do(ctx, c)
 }
 
 // Submit commits a command as the user, with the form's idempotency key.
-func (s *Service) Submit(r *http.Request, who *Identity, c desk.Command) (desk.Reply, error) {
+func (s *Service) Submit(r *http.Request, who *Identity, c desk.Command) (desk.Result, error) {
 	return s.Manager(who.Actor, who.Key(r.PostFormValue("key"))).Submit(r.Context(), c)
 }
 

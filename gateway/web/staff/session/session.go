@@ -43,16 +43,16 @@ func (who *Identity) Answers() bool { return who.Role >= desk.RoleTrainee }
 // Admin reports whether the user is an admin.
 func (who *Identity) Admin() bool { return who.Role >= desk.RoleAdmin }
 
-// maxKeyIDLength is the maximum length of desk.Key.ID.
+// maxKeyIDLength is the maximum length of desk.IdempotencyKey.ID.
 const maxKeyIDLength = 64
 
 // Key returns the idempotency key for a form or upload ID. If id is empty or too long, it returns
 // the zero key, which disables deduplication.
-func (who *Identity) Key(id string) desk.Key {
+func (who *Identity) Key(id string) desk.IdempotencyKey {
 	if id == "" || len(id) > maxKeyIDLength {
-		return desk.Key{}
+		return desk.IdempotencyKey{}
 	}
-	return desk.Key{Kind: desk.KeyWeb, Principal: who.Session, ID: id}
+	return desk.IdempotencyKey{Kind: desk.KeyWeb, Principal: who.Session, ID: id}
 }
 
 const (
@@ -148,7 +148,7 @@ func (s *Service) authenticate(r *http.Request) (*Identity, error) {
 	if session.Expires.Sub(s.Now()) < sessionTTL/2 && !background {
 		// Renewal is best-effort. Without a quorum the session stays valid, and a later request
 		// retries.
-		if _, err := s.Do(r.Context(), s.Node(), desk.Key{}, &desk.TouchWebSession{Hash: hash}); err != nil {
+		if _, err := s.Do(r.Context(), s.Node(), desk.IdempotencyKey{}, &desk.TouchWebSession{Hash: hash}); err != nil {
 			s.Log.DebugContext(r.Context(), "failed to refresh web session", "staff", person.Account, "err", err)
 		}
 	}
@@ -168,14 +168,14 @@ func (s *Service) startSession(w http.ResponseWriter, r *http.Request, cmd *desk
 	ctx := r.Context()
 	token, hash := auth.NewToken()
 	cmd.Hash = hash
-	if _, err := s.Do(ctx, s.Node(), desk.Key{}, cmd); err != nil {
+	if _, err := s.Do(ctx, s.Node(), desk.IdempotencyKey{}, cmd); err != nil {
 		return err
 	}
 
 	s.awaitSession(ctx, hash)
 	if name := browserName(r.UserAgent()); name != "" {
 		// Best-effort: the name is only shown in the list of sessions.
-		if _, err := s.Do(ctx, s.Node(), desk.Key{}, &desk.NameBrowser{Hash: hash, Name: name}); err != nil {
+		if _, err := s.Do(ctx, s.Node(), desk.IdempotencyKey{}, &desk.NameBrowser{Hash: hash, Name: name}); err != nil {
 			s.Log.DebugContext(ctx, "failed to record browser name", "staff", cmd.Account, "err", err)
 		}
 	}
@@ -202,7 +202,7 @@ func (s *Service) awaitSession(ctx context.Context, hash string) {
 // closePreviousSession ends the browser's existing session, if any, before a new sign-in.
 func (s *Service) closePreviousSession(r *http.Request, who *Identity) (err error) {
 	if who != nil {
-		_, err = s.Do(r.Context(), s.Node(), desk.Key{}, &desk.CloseWebSession{Hash: who.Session})
+		_, err = s.Do(r.Context(), s.Node(), desk.IdempotencyKey{}, &desk.CloseWebSession{Hash: who.Session})
 	}
 	return err
 }
@@ -223,7 +223,7 @@ const SignedOut = "You are signed out."
 func (s *Service) EndSession(
 	w http.ResponseWriter, r *http.Request, who *Identity, c *desk.CloseWebSession, text string,
 ) error {
-	if _, err := s.Do(r.Context(), who.Actor, desk.Key{}, c); err != nil {
+	if _, err := s.Do(r.Context(), who.Actor, desk.IdempotencyKey{}, c); err != nil {
 		return err
 	}
 	return s.forgetSession(w, r, text)

@@ -22,12 +22,12 @@ type follower struct {
 	behind atomic.Int32
 }
 
-func (f *follower) Do(ctx context.Context, r desk.Request) (desk.Reply, error) {
-	reply, err := f.Store.Do(ctx, r)
+func (f *follower) Do(ctx context.Context, r desk.Request) (desk.Result, error) {
+	result, err := f.Store.Do(ctx, r)
 	if _, ok := r.Command.(*desk.OpenWebSession); ok {
 		f.behind.Store(3)
 	}
-	return reply, err
+	return result, err
 }
 
 func (f *follower) View(ctx context.Context, actor desk.Actor, read func(desk.Reader) error) error {

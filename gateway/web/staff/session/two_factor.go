@@ -97,8 +97,8 @@ func (x secondFactors) SecondFactor(
 }
 
 // Use implements auth.SecondFactors.
-func (x secondFactors) Use(ctx context.Context, c *desk.UseSecondFactor) (desk.Reply, error) {
-	return x.s.Do(ctx, x.s.Node(), desk.Key{}, c)
+func (x secondFactors) Use(ctx context.Context, c *desk.UseSecondFactor) (desk.Result, error) {
+	return x.s.Do(ctx, x.s.Node(), desk.IdempotencyKey{}, c)
 }
 
 // mustEnrol reports whether the user must set up two-factor authentication before doing anything

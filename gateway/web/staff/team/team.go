@@ -79,7 +79,7 @@ func (p Page) show(w http.ResponseWriter, r *http.Request, who *session.Identity
 	if data.Open != nil && data.Open.lastUnread != 0 && !unseen {
 		// Best-effort: without a quorum the page is still shown, and its messages stay unread.
 		cmd := &desk.MoveReadMarker{Seq: data.Open.lastUnread, Scope: scope}
-		if _, err := p.Do(r.Context(), who.Actor, desk.Key{}, cmd); err != nil {
+		if _, err := p.Do(r.Context(), who.Actor, desk.IdempotencyKey{}, cmd); err != nil {
 			p.Log.DebugContext(r.Context(), "failed to move read marker", "staff", who.Account, "err", err)
 		}
 	}
@@ -116,7 +116,7 @@ func (p Page) Send(w http.ResponseWriter, r *http.Request, who *session.Identity
 		cmd = &desk.SayInRoom{Department: scope.Room, ID: id, Body: text}
 	}
 
-	reply, err := p.Submit(r, who, cmd)
+	result, err := p.Submit(r, who, cmd)
 	if refused, ok := errors.AsType[*desk.Error](err); ok && !desk.Undecided(err) && !wantsReceipt {
 		return p.show(w, r, who, form.Wrong("Not sent. "+wording.RefusalSentence(refused), "text").Err())
 	}
@@ -129,7 +129,7 @@ func (p Page) Send(w http.ResponseWriter, r *http.Request, who *session.Identity
 		warning = mention.NotifyInRoom(r.Context(), p.Store, who.Actor, scope.Room, id, text)
 	}
 	if wantsReceipt {
-		return session.WriteJSON(w, receipt{Seq: reply.Seq, Warning: warning})
+		return session.WriteJSON(w, receipt{Seq: result.Seq, Warning: warning})
 	}
 
 	if warning != "" {

@@ -52,12 +52,12 @@ func entryNumbers(list string) (numbers []uint64) {
 func (p *Pages) acceptAddress(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	shown := strings.Join(r.PostForm["resend"], " ")
 	replies := entryNumbers(shown)
-	reply, err := p.ops(r, who).AcceptAddress(r.Context(), n, r.PostFormValue("accept"), replies)
+	result, err := p.ops(r, who).AcceptAddress(r.Context(), n, r.PostFormValue("accept"), replies)
 	if e := session.Refusal(err, desk.Conflict); e != nil && e.Field == desk.FieldProposal {
 		return p.NotDone(w, r, returnURL(r, n), "Nothing was changed: the proposed address or the replies are no longer those that you saw.")
 	}
 
-	text := withCancelledMail("Address changed.", reply)
+	text := withCancelledMail("Address changed.", result)
 	if err != nil || len(replies) == 0 {
 		return p.finish(w, r, n, text, err)
 	}
@@ -67,8 +67,8 @@ func (p *Pages) acceptAddress(w http.ResponseWriter, r *http.Request, who *sessi
 }
 
 // withCancelledMail extends the confirmation of an address change, if that cancelled an unsent reply.
-func withCancelledMail(text string, reply desk.Reply) string {
-	switch reply.Value {
+func withCancelledMail(text string, result desk.Result) string {
+	switch result.Value {
 	case desk.ResultMailCancelled:
 		return text + " " + wording.MailCancelled
 	case desk.ResultCcCancelled:
@@ -96,7 +96,7 @@ func (p *Pages) undoResend(w http.ResponseWriter, r *http.Request, who *session.
 	missed := 0
 	for _, entry := range entryNumbers(r.PostFormValue(resentParam)) {
 		_, err := ops.UnsendStep(r.Context(), fmt.Sprint(entry), n, entry)
-		if session.Refusal(err, desk.Over, desk.Conflict) != nil {
+		if session.Refusal(err, desk.Ended, desk.Conflict) != nil {
 			missed++
 		} else if err != nil {
 			return p.finish(w, r, n, "", err)

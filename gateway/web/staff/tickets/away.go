@@ -157,7 +157,7 @@ func (p *Pages) SetAway(w http.ResponseWriter, r *http.Request, who *session.Ide
 		if !ok {
 			return p.showAway(w, r, who, form.Wrong(wrongDay, "date").Err())
 		}
-		cmd.Absence.Until = desk.At(time.Date(day.Year(), day.Month(), day.Day(), 0, 0, 0, 0, zone))
+		cmd.Absence.Until = desk.TimeOf(time.Date(day.Year(), day.Month(), day.Day(), 0, 0, 0, 0, zone))
 		message = "Saved. " + isBack + " on " + day.Format(longDateLayout) + "."
 	}
 

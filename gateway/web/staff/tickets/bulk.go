@@ -36,12 +36,12 @@ func parseSelection(values []string) (out []uint64) {
 }
 
 // submitOne commits the command for one chat of a bulk action.
-func (p *Pages) submitOne(r *http.Request, who *session.Identity, n uint64, c desk.Command) (reply desk.Reply, refused bool, err error) {
-	reply, err = p.Do(r.Context(), who.Actor, stepKey(r, who, strconv.FormatUint(n, 10)), c)
-	if session.Refusal(err, desk.NotFound, desk.NotAllowed, desk.Conflict, desk.Over, desk.Busy, desk.NewerLine) != nil {
-		return reply, true, nil
+func (p *Pages) submitOne(r *http.Request, who *session.Identity, n uint64, c desk.Command) (result desk.Result, refused bool, err error) {
+	result, err = p.Do(r.Context(), who.Actor, stepKey(r, who, strconv.FormatUint(n, 10)), c)
+	if session.Refusal(err, desk.NotFound, desk.NotAllowed, desk.Conflict, desk.Ended, desk.Busy, desk.NewerLine) != nil {
+		return result, true, nil
 	}
-	return reply, false, err
+	return result, false, err
 }
 
 // finishBulk redirects with a flash message that summarizes a bulk action. why explains the refused
@@ -81,7 +81,7 @@ func (p *Pages) DismissMany(w http.ResponseWriter, r *http.Request, who *session
 	var dismissed []uint64
 	var warning string
 	for _, n := range numbers {
-		reply, rejected, err := p.submitOne(r, who, n, &desk.DismissChat{Chat: n, Why: why})
+		result, rejected, err := p.submitOne(r, who, n, &desk.DismissChat{Chat: n, Why: why})
 		if session.Refusal(err, desk.Invalid) != nil {
 			return p.NotDone(w, r, "/missed", "Nothing was changed: the reason is longer than 500 characters.")
 		}
@@ -90,7 +90,7 @@ func (p *Pages) DismissMany(w http.ResponseWriter, r *http.Request, who *session
 		}
 		if !rejected {
 			dismissed = append(dismissed, n)
-			warning = cmp.Or(p.Console.NotifyMentions(r.Context(), who.Actor, reply, why), warning)
+			warning = cmp.Or(p.Console.NotifyMentions(r.Context(), who.Actor, result, why), warning)
 		}
 	}
 

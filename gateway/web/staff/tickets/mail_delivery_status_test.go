@@ -54,8 +54,8 @@ func TestDeferredCcNamesThePatronsCopy(t *testing.T) {
 	} {
 		l := stafftest.NewLibrary(t)
 		n := l.OpenTicket("May I renew?", "mia@x.test")
-		reply := l.Do("ana", &desk.ReplyTicket{Ticket: n, Text: "Yes.", Cc: []string{"tutor@x.test"}})
-		id := l.Do("", &desk.ComposeMail{Ticket: n, Entry: reply.Entry, MessageID: "<1@x.test>", Body: []byte(stafftest.LetterBody)}).Mail
+		result := l.Do("ana", &desk.ReplyTicket{Ticket: n, Text: "Yes.", Cc: []string{"tutor@x.test"}})
+		id := l.Do("", &desk.ComposeMail{Ticket: n, Entry: result.Entry, MessageID: "<1@x.test>", Body: []byte(stafftest.LetterBody)}).Mail
 		l.ClaimMail(id)
 		l.Do("", &desk.MailDeferred{ID: id, Term: l.Store.Term, To: strings.Fields(deferred)})
 

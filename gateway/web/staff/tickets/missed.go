@@ -212,7 +212,7 @@ func (p *Pages) LookUpPage(w http.ResponseWriter, r *http.Request, who *session.
 			return err
 		}
 		if !chat.Unreached() || chat.Email != "" {
-			return &desk.Error{Code: desk.Over}
+			return &desk.Error{Code: desk.Ended}
 		}
 
 		data.Name = chat.Name
@@ -260,7 +260,7 @@ func (p *Pages) ReachPatron(w http.ResponseWriter, r *http.Request, who *session
 		Text:    form.Text(r.PostFormValue("text")),
 	}
 
-	reply, err := p.ops(r, who).ReachPatron(r.Context(), cmd)
+	result, err := p.ops(r, who).ReachPatron(r.Context(), cmd)
 	if e := session.Refusal(err, desk.Busy, desk.Exists, desk.NotAllowed, desk.Invalid); e != nil && e.Field != "" {
 		reason := wording.Refusal(e, map[string]string{"chat": strconv.FormatUint(n, 10)})
 		return p.NotDone(w, r, "/missed", "Nothing was sent: "+reason+".")
@@ -269,7 +269,7 @@ func (p *Pages) ReachPatron(w http.ResponseWriter, r *http.Request, who *session
 		return err
 	}
 	message := fmt.Sprintf("%s will be asked by email whether they tried to chat. Their reply will appear in this ticket.", cmd.Name)
-	return p.Done(w, r, afterSend(ticketURL(reply.Ticket)), message)
+	return p.Done(w, r, afterSend(ticketURL(result.Ticket)), message)
 }
 
 // WrongPerson handles POST /tickets/{ticket}/wrong-person, for a look-up email that went to a namesake.

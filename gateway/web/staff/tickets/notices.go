@@ -27,9 +27,9 @@ func (p *Pages) markNoticesRead(r *http.Request, who *session.Identity, t *ticke
 	})
 
 	for i := 0; i < len(commands) && err == nil; i++ {
-		var reply desk.Reply
-		if reply, err = p.Store.Do(ctx, desk.Request{Actor: who.Actor, Command: commands[i]}); err == nil {
-			err = p.Store.WaitApplied(ctx, reply.Seq) // for the counts on the page
+		var result desk.Result
+		if result, err = p.Store.Do(ctx, desk.Request{Actor: who.Actor, Command: commands[i]}); err == nil {
+			err = p.Store.WaitApplied(ctx, result.Seq) // for the counts on the page
 		}
 	}
 	if err != nil {

@@ -26,13 +26,13 @@ type formPost struct {
 }
 
 // Commit commits one of the form's commands.
-func (f formPost) Commit(ctx context.Context, step string, c desk.Command) (desk.Reply, error) {
+func (f formPost) Commit(ctx context.Context, step string, c desk.Command) (desk.Result, error) {
 	return f.service.Manager(f.who.Actor, stepKey(f.r, f.who, step)).Submit(ctx, c)
 }
 
 // stepKey derives the idempotency key for one of a form's commands, so that resubmitting the form is
 // safe.
-func stepKey(r *http.Request, who *session.Identity, step string) desk.Key {
+func stepKey(r *http.Request, who *session.Identity, step string) desk.IdempotencyKey {
 	id := r.PostFormValue("key")
 	if id != "" && step != "" {
 		id += "-" + step

@@ -53,14 +53,14 @@ func (p *Pages) Record(w http.ResponseWriter, r *http.Request, who *session.Iden
 		if err != nil {
 			return p.NotDone(w, r, recordURL(d.ID, "", ""), "Not saved: enter both a date and a time.")
 		}
-		cmd.At = max(desk.At(asked), 1) // 0 would mean now
+		cmd.At = max(desk.TimeOf(asked), 1) // 0 would mean now
 	}
 
-	reply, err := p.Submit(r, who, cmd)
+	result, err := p.Submit(r, who, cmd)
 	if err != nil {
 		return p.notRecorded(w, r, recordURL(d.ID, at, ""), err)
 	}
-	return session.Redirect(w, r, recordURL(d.ID, at, reply.Value))
+	return session.Redirect(w, r, recordURL(d.ID, at, result.Value))
 }
 
 // notRecorded redirects to page with the reason for a refusal. It returns other errors.
@@ -109,7 +109,7 @@ func (p *Pages) SetRecordDetails(w http.ResponseWriter, r *http.Request, who *se
 		cmd.Text = note
 	}
 
-	reply, err := p.Submit(r, who, cmd)
+	result, err := p.Submit(r, who, cmd)
 	if err != nil {
 		return p.notRecorded(w, r, recordURL(q.Department, at, q.ID), err)
 	}
@@ -121,7 +121,7 @@ func (p *Pages) SetRecordDetails(w http.ResponseWriter, r *http.Request, who *se
 	if edited && !cmd.SetText {
 		message += " The note was not saved: " + view.whyNot + "."
 	}
-	if reply.CardMasked {
+	if result.CardMasked {
 		message += " A number that looked like a payment card was removed."
 	}
 	return p.Done(w, r, recordURL(q.Department, at, ""), message)

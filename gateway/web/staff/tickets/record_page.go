@@ -87,7 +87,7 @@ func readQuestionText(rd desk.Reader, q *desk.RecordedQuestion, now time.Time) q
 	view.Seen = form.Fingerprint(view.Text)
 
 	d := cmp.Or(session.OrNil(rd.Department(q.Department)), &desk.Department{})
-	if refusal := session.Refusal(d.CheckQuestionText(q, desk.At(now)), desk.Invalid); refusal != nil {
+	if refusal := session.Refusal(d.CheckQuestionText(q, desk.TimeOf(now)), desk.Invalid); refusal != nil {
 		view.StoresText = false
 		view.whyNot = wording.Refusal(refusal, nil)
 	}
@@ -144,7 +144,7 @@ func (data *recordData) read(rd desk.Reader, query url.Values, now time.Time) {
 	}
 
 	midnight := time.Date(shown.Year(), shown.Month(), shown.Day(), 0, 0, 0, 0, data.Zone)
-	questions := slices.Collect(rd.RecordedQuestions(d.ID, desk.At(midnight), desk.At(midnight.AddDate(0, 0, 1))))
+	questions := slices.Collect(rd.RecordedQuestions(d.ID, desk.TimeOf(midnight), desk.TimeOf(midnight.AddDate(0, 0, 1))))
 	for _, q := range questions {
 		q.Tag = d.CurrentTag(q.Tag)
 	}
@@ -154,7 +154,7 @@ func (data *recordData) read(rd desk.Reader, query url.Values, now time.Time) {
 
 	// A backdated page lists the questions up to its time, so that any question can be reached.
 	if data.At != "" {
-		until := desk.At(shown.Add(time.Minute))
+		until := desk.TimeOf(shown.Add(time.Minute))
 		questions = slices.DeleteFunc(questions, func(q *desk.RecordedQuestion) bool { return q.At >= until })
 	}
 	for _, q := range slices.Backward(questions[max(0, len(questions)-maxRecentQuestions):]) {

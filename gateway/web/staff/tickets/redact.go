@@ -85,13 +85,13 @@ func (p *Pages) Redact(w http.ResponseWriter, r *http.Request, who *session.Iden
 		}
 	}
 
-	reply, err := p.ops(r, who).Redact(r.Context(), n, word, r.PostFormValue("item"), choice)
+	result, err := p.ops(r, who).Redact(r.Context(), n, word, r.PostFormValue("item"), choice)
 	if problem, ok := errors.AsType[ticketops.RedactionProblem](err); ok {
 		return p.showRedact(w, r, who, n, form.Wrong(problem.Error(), "word").Err())
 	}
 
-	done := wording.TicketRedacted(reply) + choice.Remains(preview)
-	return p.finish(w, r, cmp.Or(reply.Ticket, n), done, err)
+	done := wording.TicketRedacted(result) + choice.Remains(preview)
+	return p.finish(w, r, cmp.Or(result.Ticket, n), done, err)
 }
 
 // wordToRedact returns the submitted word, without the quotes around it.

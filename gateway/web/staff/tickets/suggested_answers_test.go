@@ -33,7 +33,7 @@ func (p *proposals) Propose(_ context.Context, who desk.Actor, number uint64, qu
 			Text:   "It renews <by> itself.",
 			Number: 7,
 			By:     "ben",
-			At:     desk.At(time.Date(2026, 3, 9, 10, 0, 0, 0, time.UTC)),
+			At:     desk.TimeOf(time.Date(2026, 3, 9, 10, 0, 0, 0, time.UTC)),
 		},
 		{Kind: desk.ProposedReply, Title: "hello", Text: "Hello{name|}, this is {me}."},
 	}, nil
@@ -46,7 +46,7 @@ func (*proposals) ProposeFAQs(context.Context, desk.Actor, uint64) ([]desk.Propo
 func TestSuggestedAnswers(t *testing.T) {
 	p := &proposals{}
 	l := stafftest.NewLibrary(t, func(cfg *session.Config, d *staff.Deps) {
-		d.Console = console.New(d.Store, func() desk.Time { return desk.At(cfg.Now()) }, console.Options{Answers: p})
+		d.Console = console.New(d.Store, func() desk.Time { return desk.TimeOf(cfg.Now()) }, console.Options{Answers: p})
 	})
 
 	ana := l.As("ana")
@@ -75,7 +75,7 @@ func (fillingIndex) Progress() string { return "40% done." }
 func TestSuggestedAnswersShowIndexProgress(t *testing.T) {
 	l := stafftest.NewLibrary(t, func(cfg *session.Config, d *staff.Deps) {
 		opts := console.Options{Answers: &proposals{}, Find: fillingIndex{}}
-		d.Console = console.New(d.Store, func() desk.Time { return desk.At(cfg.Now()) }, opts)
+		d.Console = console.New(d.Store, func() desk.Time { return desk.TimeOf(cfg.Now()) }, opts)
 	})
 
 	ana := l.As("ana")

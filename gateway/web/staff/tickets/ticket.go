@@ -573,7 +573,7 @@ func systemEntryText(rd desk.Reader, e *desk.TicketEntry) string {
 
 // finish redirects to the ticket and flashes text, or the reason why the change was rejected.
 func (p *Pages) finish(w http.ResponseWriter, r *http.Request, n uint64, text string, err error) error {
-	e := session.Refusal(err, desk.Invalid, desk.NeedsEmail, desk.NotFound, desk.Conflict, desk.Over, desk.Busy, desk.NewerLine)
+	e := session.Refusal(err, desk.Invalid, desk.NeedsEmail, desk.NotFound, desk.Conflict, desk.Ended, desk.Busy, desk.NewerLine)
 	if denied := session.Refusal(err, desk.NotAllowed); denied != nil && denied.Field == desk.FieldUrgentAssignee {
 		e = denied
 	}

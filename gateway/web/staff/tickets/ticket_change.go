@@ -237,21 +237,21 @@ func (p *Pages) SetRequester(w http.ResponseWriter, r *http.Request, who *sessio
 		return p.acceptAddress(w, r, who, n)
 	}
 
-	reply, err := p.ops(r, who).SetRequester(r.Context(), ticketops.Requester{
+	result, err := p.ops(r, who).SetRequester(r.Context(), ticketops.Requester{
 		Ticket:   n,
 		Name:     form.Field(r, "name"),
 		Email:    form.Field(r, "email"),
 		AddCc:    ticketops.SplitAddresses(r.PostFormValue("cc")),
 		RemoveCc: r.PostForm["uncc"],
 	})
-	return p.finish(w, r, n, withCancelledMail("Patron details updated.", reply), err)
+	return p.finish(w, r, n, withCancelledMail("Patron details updated.", result), err)
 }
 
 // DropDraft handles POST /tickets/{ticket}/draft, which discards the user's draft.
 func (p *Pages) DropDraft(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	const message = "Draft discarded."
-	reply, err := p.ops(r, who).DiscardDraft(r.Context(), n)
-	if err == nil && reply.Ticket == 0 { // the ticket is another department's
+	result, err := p.ops(r, who).DiscardDraft(r.Context(), n)
+	if err == nil && result.Ticket == 0 { // the ticket is another department's
 		return p.Done(w, r, "/tickets", message)
 	}
 	return p.finish(w, r, n, message, err)
@@ -298,8 +298,8 @@ func (p *Pages) ChangeEntry(w http.ResponseWriter, r *http.Request, who *session
 			text = wording.ReplyQueued(true)
 		}
 	case "split":
-		reply, err := ops.Split(r.Context(), entry)
-		return p.finish(w, r, cmp.Or(reply.Ticket, n), fmt.Sprintf("Message split into ticket %d.", reply.Ticket), err)
+		result, err := ops.Split(r.Context(), entry)
+		return p.finish(w, r, cmp.Or(result.Ticket, n), fmt.Sprintf("Message split into ticket %d.", result.Ticket), err)
 	default:
 		return &desk.Error{Code: desk.NotFound}
 	}

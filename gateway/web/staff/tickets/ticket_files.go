@@ -96,7 +96,7 @@ func (p *Pages) receiveUpload(r *http.Request, who *session.Identity) (*desk.Fil
 func (p *Pages) keepUpload(r *http.Request, who *session.Identity, up files.Upload) (*desk.File, error) {
 	keep := up.Keep(who.Session)
 	keep.ForDraft = true
-	if _, err := p.Do(r.Context(), who.Actor, desk.Key{}, keep); err != nil {
+	if _, err := p.Do(r.Context(), who.Actor, desk.IdempotencyKey{}, keep); err != nil {
 		return nil, files.UploadProblem(err)
 	}
 	return &desk.File{ID: keep.File, Hash: up.Hash, Name: up.Name, Type: up.Type, Size: up.Size}, nil

@@ -18,7 +18,7 @@ import (
 
 const serviceDesk = "servicedesk@uni.example"
 
-func ingestTeamMail(l *stafftest.Library, ticket uint64, text string, cc ...string) desk.Reply {
+func ingestTeamMail(l *stafftest.Library, ticket uint64, text string, cc ...string) desk.Result {
 	l.T.Helper()
 	return l.Do("", &desk.IngestMail{
 		Group:      "reference",
@@ -86,9 +86,9 @@ func TestAlertAboutAForwardNamesItsTicket(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	n := l.IngestPatronMail("1", "I get error 403.")
 	forward := l.Do("ana", &desk.ForwardTicket{Ticket: n, To: []string{serviceDesk}, Text: "Can you check?"}).Ticket
-	reply := ingestTeamMail(l, forward, "Fixed.")
+	result := ingestTeamMail(l, forward, "Fixed.")
 
-	e := desk.Event{Kind: desk.EntryAdded, Ticket: forward, Entry: reply.Entry, Value: string(desk.EntryMailIn)}
+	e := desk.Event{Kind: desk.EntryAdded, Ticket: forward, Entry: result.Entry, Value: string(desk.EntryMailIn)}
 	got, err := desk.Get(t.Context(), l.Store, desk.StaffActor("ana", ""), func(rd desk.Reader) string {
 		text, _ := console.EventOnPage(rd, "ana", e)
 		return text

@@ -24,15 +24,15 @@ func TestWaitingTicketsAreCounted(t *testing.T) {
 		Question:   "How do I renew from abroad?",
 	}
 
-	reply, err := l.Store.Do(t.Context(), desk.Request{Actor: stafftest.PatronActor("bea"), Command: ask})
+	result, err := l.Store.Do(t.Context(), desk.Request{Actor: stafftest.PatronActor("bea"), Command: ask})
 	if err != nil {
 		t.Fatal(err)
 	}
 
 	ana.Get("/rota").AssertContains(t, http.StatusOK, "Tickets 1 Transcripts")
 	l.As("dora").Get("/rota").AssertContains(t, http.StatusOK, "Tickets Transcripts")
-	ana.Get(fmt.Sprintf("/tickets/%d", reply.Ticket)).AssertContains(t, http.StatusOK, "Tickets 1 Transcripts")
-	l.Do("ana", &desk.ReplyTicket{Ticket: reply.Ticket, Text: "Online."})
+	ana.Get(fmt.Sprintf("/tickets/%d", result.Ticket)).AssertContains(t, http.StatusOK, "Tickets 1 Transcripts")
+	l.Do("ana", &desk.ReplyTicket{Ticket: result.Ticket, Text: "Online."})
 	ana.Get("/rota").AssertContains(t, http.StatusOK, "Tickets Transcripts")
 }
 
@@ -51,14 +51,14 @@ func TestBrowserNotifiesOfTicketReply(t *testing.T) {
 		Question:   "How do I renew from abroad?",
 	}
 
-	reply, err := v.Store.Do(t.Context(), desk.Request{Actor: stafftest.PatronActor("bea"), Command: ask})
+	result, err := v.Store.Do(t.Context(), desk.Request{Actor: stafftest.PatronActor("bea"), Command: ask})
 	if err != nil {
 		t.Fatal(err)
 	}
 
 	s.WaitFor(`$("#unread-tickets").textContent === "1"`)
-	v.Do("ana", &desk.AssignTicket{Ticket: reply.Ticket, To: "ana"})
-	v.Do("ana", &desk.ReplyTicket{Ticket: reply.Ticket, Text: "Online."})
+	v.Do("ana", &desk.AssignTicket{Ticket: result.Ticket, To: "ana"})
+	v.Do("ana", &desk.ReplyTicket{Ticket: result.Ticket, Text: "Online."})
 	s.WaitFor(`$("#unread-tickets").textContent === ""`)
 	hash := strings.Repeat("b", 64)
 
@@ -74,7 +74,7 @@ func TestBrowserNotifiesOfTicketReply(t *testing.T) {
 		BodyHash:   hash,
 		Blob:       hash,
 		DedupeKey:  hash,
-		Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: reply.Ticket}},
+		Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: result.Ticket}},
 	}
 
 	if _, err := v.Store.Do(t.Context(), desk.Request{Actor: desk.NodeActor("n0"), Command: mail}); err != nil {

@@ -76,7 +76,7 @@ func TestAnswerToAColleagueAlone(t *testing.T) {
 func TestOtherAddressesAndNewSubjects(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	ana := l.As("ana")
-	take := func(x desk.IngestMail) desk.Reply {
+	take := func(x desk.IngestMail) desk.Result {
 		t.Helper()
 		x.Group, x.Department, x.DedupeKey, x.Kind, x.Auth = "help", "reference", strings.ReplaceAll(x.Subject, " ", ""), desk.MailHuman, desk.AuthPass
 		return l.Do("", &x)

@@ -19,7 +19,7 @@ func TestOwnAddressIsRejectedAtEveryEntryPoint(t *testing.T) {
 	var bot *console.Console
 	l := stafftest.NewLibrary(t, func(cfg *session.Config, d *staff.Deps) {
 		isOwn := func(_ context.Context, address string) bool { return address == own }
-		bot = console.New(d.Store, func() desk.Time { return desk.At(cfg.Now()) }, console.Options{IsOwnAddress: isOwn})
+		bot = console.New(d.Store, func() desk.Time { return desk.TimeOf(cfg.Now()) }, console.Options{IsOwnAddress: isOwn})
 		d.Console = bot
 	})
 	l.IngestPatronMail("1", "May I renew?")
@@ -62,7 +62,7 @@ func TestAssignmentNotifiesMentionsAtEveryEntryPoint(t *testing.T) {
 		}
 
 		messages := 0
-		err := l.Store.Read(func(src desk.Source) error {
+		err := l.Store.Read(func(src desk.ReadTx) error {
 			desk.RecordsContaining(src, "mentioned you in a note on ticket "+stafftest.Decimal(n), func(desk.Table) { messages++ })
 			return nil
 		})

@@ -30,7 +30,7 @@ func TestSearchPage(t *testing.T) {
 				State:      "closed",
 				Department: "reference",
 				Name:       "Mia <b>",
-				At:         desk.At(time.Date(2026, 9, 7, 9, 0, 0, 0, time.UTC)),
+				At:         desk.TimeOf(time.Date(2026, 9, 7, 9, 0, 0, 0, time.UTC)),
 				Lines: []desk.FindLine{{Text: desk.Excerpt{
 					Text:  text,
 					Marks: []desk.Mark{{Start: 0, End: 5}, {Start: 3, End: 4}, {Start: 900, End: 901}},

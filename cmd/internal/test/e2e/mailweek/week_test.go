@@ -514,13 +514,13 @@ func (w *week) later(by time.Duration) {
 	w.desk.Advance(by)
 	for {
 		var due []desk.Due
-		if err := w.desk.Store.Read(func(src desk.Source) error {
+		if err := w.desk.Store.Read(func(src desk.ReadTx) error {
 			due = desk.NextDue(src, 1)
 			return nil
 		}); err != nil {
 			w.t.Fatal(err)
 		}
-		if len(due) == 0 || due[0].At > desk.At(w.desk.Now()) {
+		if len(due) == 0 || due[0].At > desk.TimeOf(w.desk.Now()) {
 			break
 		}
 		if _, err := w.desk.Do(w.t.Context(), desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.FireTimer{Due: due[0]}}); err != nil {

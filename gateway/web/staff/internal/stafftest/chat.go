@@ -31,7 +31,7 @@ func (v *Library) OpenChat(patron, name, question string) uint64 {
 }
 
 // PostAsPatron posts a patron's line.
-func (v *Library) PostAsPatron(patron string, chat uint64, id, text string) desk.Reply {
+func (v *Library) PostAsPatron(patron string, chat uint64, id, text string) desk.Result {
 	v.T.Helper()
 	r, err := v.Store.Do(context.Background(), desk.Request{
 		Actor: PatronActor(patron), Command: &desk.PostLine{Chat: chat, ID: id, Kind: desk.TextLine, Text: text},

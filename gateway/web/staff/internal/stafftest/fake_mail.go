@@ -102,7 +102,7 @@ func (p *FakeMailProvider) ViewMailbox(ctx context.Context, by desk.Actor, id st
 			v = desk.MailboxView{
 				Address: a.MailboxUser(),
 				Version: a.Version,
-				Newest:  []desk.Headline{{Subject: "Renewal <b>please</b>", Received: desk.At(time.Now())}, {}},
+				Newest:  []desk.Headline{{Subject: "Renewal <b>please</b>", Received: desk.TimeOf(time.Now())}, {}},
 			}
 		}
 

@@ -142,7 +142,7 @@ func (r FakeDirectory) LookUp(_ context.Context, _ desk.Actor, text string) (fou
 
 // WithDirectory configures a library with a FakeDirectory.
 func WithDirectory(cfg *session.Config, d *staff.Deps) {
-	d.Console = console.New(d.Store, func() desk.Time { return desk.At(cfg.Now()) }, console.Options{Directory: FakeDirectory{
+	d.Console = console.New(d.Store, func() desk.Time { return desk.TimeOf(cfg.Now()) }, console.Options{Directory: FakeDirectory{
 		{Last: "Lindqvist", First: "Mia", Email: "mia@example.org", Phone: "01 234", ID: "0042", Group: "student"},
 		{Last: "Moss", First: "Mia", Phone: "01 235"},
 		{Last: "<b>Evil</b>", First: "=cmd()", Email: "evil@example.org"},

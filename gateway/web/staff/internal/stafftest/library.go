@@ -174,7 +174,7 @@ func (l *Library) DoAsAdmin(c desk.Command) {
 }
 
 // Do commits a command as account, or as the node if account is "".
-func (l *Library) Do(account string, c desk.Command) desk.Reply {
+func (l *Library) Do(account string, c desk.Command) desk.Result {
 	l.T.Helper()
 	actor := desk.NodeActor("n0")
 	if account != "" {
@@ -214,7 +214,7 @@ func (l *Library) CanAuthenticate(name, password string) bool {
 }
 
 // DoAsPatron commits a command as a patron.
-func (l *Library) DoAsPatron(patron string, c desk.Command) desk.Reply {
+func (l *Library) DoAsPatron(patron string, c desk.Command) desk.Result {
 	l.T.Helper()
 	r, err := l.Store.Do(context.Background(), desk.Request{Actor: PatronActor(patron), Command: c})
 	if err != nil {
