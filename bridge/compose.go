@@ -201,14 +201,14 @@ func (t *thread) patronLocale() string {
 // linkFiles adds download links to a reply that was written in a chat. Chat files can be too large
 // to attach.
 func (b *Bridge) linkFiles(r desk.Reader, e *desk.TicketEntry) error {
-	lines, err := r.MailedLines(e.Ticket, e.N)
-	if err != nil || len(lines) == 0 {
+	messages, err := r.MailedMessages(e.Ticket, e.N)
+	if err != nil || len(messages) == 0 {
 		return err
 	}
 
-	texts := make([]string, len(lines))
-	for i, l := range lines {
-		texts[i] = l.Line.Text
+	texts := make([]string, len(messages))
+	for i, l := range messages {
+		texts[i] = l.Message.Text
 		if l.File != nil && b.cfg.FileURL != nil {
 			texts[i] += ":\n" + b.cfg.FileURL(l.File)
 		}

@@ -68,7 +68,7 @@ func TestChatQuestionKeepsLinksOnlyForVerifiedAddress(t *testing.T) {
 			Hash:  desk.CodeHash(chat, "123456"),
 			Text:  "Code?",
 		})
-		asPatron(&desk.PostLine{Chat: number, ID: "2", Kind: desk.TextLine, Text: code})
+		asPatron(&desk.PostChatMessage{Chat: number, ID: "2", Kind: desk.TextMessage, Text: code})
 
 		ticket := r.desk.Staff("ana", &desk.OpenTicket{Chat: number}).Ticket
 		n := r.answer(ticket, "Yes.")

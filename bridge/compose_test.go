@@ -330,7 +330,7 @@ func TestAnswerWrittenInAChat(t *testing.T) {
 
 	do(ana, &desk.ClaimChat{Chat: 1})
 	do(gita, &desk.LeaveChat{Chat: 1})
-	do(ana, &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "Yes, here it is."})
+	do(ana, &desk.PostChatMessage{Chat: 1, Kind: desk.TextMessage, Text: "Yes, here it is."})
 	do(ana, &desk.PostFile{
 		Chat: 1,
 		File: strings.Repeat("f", 22),

@@ -112,9 +112,9 @@ func (b *Bridge) describeChat(
 		return true, err
 	}
 
-	line, err := r.Line(e.Chat, 1)
+	message, err := r.ChatMessage(e.Chat, 1)
 	if err == nil {
-		m.Data.Text = quotedText(hook, line.Text, line.Answers)
+		m.Data.Text = quotedText(hook, message.Text, message.Answers)
 	}
 	return true, err
 }

@@ -55,10 +55,10 @@ func post(n int64) desk.Request {
 	return desk.Request{
 		Actor: desk.PatronActor("p1"),
 		Key:   desk.IdempotencyKey{Kind: desk.KeyPatron, Principal: "p1", ID: id},
-		Command: &desk.PostLine{
+		Command: &desk.PostChatMessage{
 			Chat: 1,
 			ID:   id,
-			Kind: desk.TextLine,
+			Kind: desk.TextMessage,
 			Text: "How many books can I borrow, and for how long?",
 		},
 	}

@@ -224,7 +224,7 @@ func (h host) Applied(e desk.Event) {
 		h.c.Files.Remove(e.Value)
 	case desk.LevelRaised:
 		h.c.Files.RecordsChanged()
-	case desk.LineRedacted, desk.ContentRemoved, desk.ErasureDone:
+	case desk.ChatMessageRedacted, desk.ContentRemoved, desk.ErasureDone:
 		if e.Value != desk.Corrected { // a corrected typo does not justify a purge
 			h.c.erased.Set()
 		}

@@ -70,12 +70,12 @@ func (k *testChat) postRequest(hash string) desk.Request {
 // post sends a file in the chat and returns its line.
 func (k *testChat) post(id string, ref blob.Ref) uint64 {
 	k.t.Helper()
-	return k.do(id, k.postRequest(ref.Hash.String())).Line
+	return k.do(id, k.postRequest(ref.Hash.String())).MessageNumber
 }
 
 func (k *testChat) redact(line uint64) {
 	k.t.Helper()
-	k.do(k.leader(), desk.Request{Actor: k.ana, Command: &desk.RedactLine{Chat: k.chat, Line: line}})
+	k.do(k.leader(), desk.Request{Actor: k.ana, Command: &desk.RedactChatMessage{Chat: k.chat, MessageNumber: line}})
 }
 
 // unpin lets time pass for a file on all running nodes.

@@ -132,7 +132,7 @@ func erasedWordIsGone(t *testing.T, oneIsAway bool) {
 
 	away := d.other(leader)
 	deaf[away].Store(oneIsAway)
-	d.do(leader, desk.Request{Actor: ana, Command: &desk.RedactLine{Chat: chat, Word: word}})
+	d.do(leader, desk.Request{Actor: ana, Command: &desk.RedactChatMessage{Chat: chat, Word: word}})
 	for _, id := range d.ids {
 		if id != away {
 			gone(id)

@@ -208,8 +208,8 @@ func confidenceThreshold(first float64, count int) float64 {
 	return 2 // above any confidence
 }
 
-// maxLinesRead limits how much of a chat or ticket is read for its questions and answers.
-const maxLinesRead = 400
+// maxMessagesRead limits how much of a chat or ticket is read for its questions and answers.
+const maxMessagesRead = 400
 
 // patronQuestions returns two candidate questions from a chat or ticket: the patron's latest
 // messages with content, and their first.
@@ -266,10 +266,10 @@ func readMessages(r desk.Reader, number uint64) (out []message, info conversatio
 	}
 
 	info = conversationInfo{names: []string{chat.Name}, private: chat.NoStore || chat.Erased()}
-	lines, err := r.Lines(number, chat.Lines-min(chat.Lines, maxLinesRead), 0)
-	for _, l := range lines {
-		if l.Kind == desk.TextLine && l.From != desk.FromSystem {
-			out = append(out, message{id: lineID(l.Seq), fromPatron: l.From == desk.FromPatron, by: l.By, at: l.At, text: l.Body()})
+	messages, err := r.ChatMessages(number, chat.MessageCount-min(chat.MessageCount, maxMessagesRead), 0)
+	for _, m := range messages {
+		if m.Kind == desk.TextMessage && m.From != desk.FromSystem {
+			out = append(out, message{id: messageID(m.Seq), fromPatron: m.From == desk.FromPatron, by: m.By, at: m.At, text: m.Body()})
 		}
 	}
 	return out, info, err
@@ -287,7 +287,7 @@ func readTicketMessages(r desk.Reader, number uint64, notFound error) (out []mes
 	}
 
 	info = conversationInfo{names: []string{t.Name}, ticket: true, private: t.Erased()}
-	entries, err := r.Entries(t.Number, t.Entries-min(t.Entries, maxLinesRead), 0)
+	entries, err := r.Entries(t.Number, t.Entries-min(t.Entries, maxMessagesRead), 0)
 	for _, e := range entries {
 		if isDialogue(e) {
 			info.names = append(info.names, e.Name)

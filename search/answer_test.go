@@ -23,9 +23,9 @@ func (td *testDesk) converse(open *desk.OpenChat, lines ...string) uint64 {
 
 	for i, l := range lines {
 		if text, ours := strings.CutPrefix(l, "ana: "); ours {
-			td.do(ana, &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: text})
+			td.do(ana, &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: text})
 		} else {
-			td.do(who, &desk.PostLine{Chat: n, ID: string(rune('a' + i)), Kind: desk.TextLine, Text: l})
+			td.do(who, &desk.PostChatMessage{Chat: n, ID: string(rune('a' + i)), Kind: desk.TextMessage, Text: l})
 		}
 	}
 
@@ -84,7 +84,7 @@ func TestProposeSuggestsAnswers(t *testing.T) {
 	if got := f.proposalTexts("dora", 0, "Can I renew an atlas?"); got[desk.ProposedAnswer] != nil || got[desk.ProposedFAQ] == nil {
 		t.Errorf("dora, of another department: %q", got)
 	}
-	f.do(patron, &desk.PostLine{Chat: waiting, ID: "4", Kind: desk.TextLine, Text: "hello?"})
+	f.do(patron, &desk.PostChatMessage{Chat: waiting, ID: "4", Kind: desk.TextMessage, Text: "hello?"})
 	if got := f.proposalTexts("ana", waiting, ""); got[desk.ProposedAnswer] == nil {
 		t.Errorf("after a line that asks nothing: %q", got)
 	}
@@ -110,7 +110,7 @@ func TestProposeSkipsPrivateChats(t *testing.T) {
 	}).Chat
 
 	f.do(ana, &desk.ClaimChat{Chat: open})
-	f.do(ana, &desk.PostLine{Chat: open, Kind: desk.TextLine, Text: "Yes, on our website."})
+	f.do(ana, &desk.PostChatMessage{Chat: open, Kind: desk.TextMessage, Text: "Yes, on our website."})
 	if got := f.proposalTexts("ana", 0, "Can I renew an atlas?"); len(got) != 0 {
 		t.Errorf("got %q, want no proposals", got)
 	}

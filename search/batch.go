@@ -11,7 +11,7 @@ import (
 
 // batch collects the records that events have touched, and the resulting index changes.
 type batch struct {
-	lines     map[uint64][]uint64 // new lines, by chat
+	messages  map[uint64][]uint64 // new lines, by chat
 	entries   map[uint64][]uint64 // new entries, by ticket; none if only its state has changed
 	chats     map[uint64]bool     // reindexed with all their lines
 	tickets   map[uint64]bool     // reindexed with all their entries
@@ -34,7 +34,7 @@ type batch struct {
 
 func newBatch(events []desk.Event) *batch {
 	b := &batch{
-		lines:     map[uint64][]uint64{},
+		messages:  map[uint64][]uint64{},
 		entries:   map[uint64][]uint64{},
 		chats:     map[uint64]bool{},
 		tickets:   map[uint64]bool{},
@@ -49,10 +49,10 @@ func newBatch(events []desk.Event) *batch {
 		}
 
 		switch e.Kind {
-		case desk.LinePosted:
-			b.lines[e.Chat] = append(b.lines[e.Chat], e.Line)
+		case desk.ChatMessagePosted:
+			b.messages[e.Chat] = append(b.messages[e.Chat], e.MessageNumber)
 			b.ticketsOf[e.Chat] = true
-		case desk.LineRedacted, desk.ChatMasked, desk.ChatOpened, desk.ChatClosed, desk.ChatMissed,
+		case desk.ChatMessageRedacted, desk.ChatMasked, desk.ChatOpened, desk.ChatClosed, desk.ChatMissed,
 			desk.ChatReopened, desk.ChatDismissed, desk.WrapUpChanged, desk.ChatClaimed, desk.ChatTransferred,
 			desk.ChatTagged, desk.ChatUntagged, desk.ContactChanged, desk.ChatRated, desk.UrgencyChanged,
 			desk.ChatFieldsChanged, desk.ChatReleased, desk.StaffJoined, desk.StaffLeft:
@@ -81,7 +81,7 @@ func newBatch(events []desk.Event) *batch {
 		}
 	}
 
-	b.docs = make([]Doc, 0, importedLines(events)+len(b.chats)+len(b.tickets))
+	b.docs = make([]Doc, 0, importedMessages(events)+len(b.chats)+len(b.tickets))
 	return b
 }
 
@@ -102,7 +102,7 @@ func (b *batch) ticketChanged(e desk.Event) {
 // remove removes a conversation whose text has expired or whose import was undone.
 func (b *batch) remove(e desk.Event) {
 	ids := []string{chatID(e.Chat), commentID(e.Chat)}
-	messageID := lineID
+	messageID := messageID
 	if e.Ticket != 0 {
 		ids = []string{ticketID(e.Ticket)}
 		messageID = entryID
@@ -130,11 +130,11 @@ func (b *batch) load(r desk.Reader) error {
 		}
 	}
 
-	for chat, lines := range b.lines {
+	for chat, lines := range b.messages {
 		if b.chats[chat] {
 			continue
 		}
-		if err := b.addLines(r, chat, slices.Min(lines), slices.Max(lines)); desk.IgnoreHidden(err) != nil {
+		if err := b.addMessages(r, chat, slices.Min(lines), slices.Max(lines)); desk.IgnoreHidden(err) != nil {
 			return err
 		}
 	}
@@ -239,7 +239,7 @@ func (b *batch) addChat(r desk.Reader, number uint64) error {
 		return err
 	}
 
-	lines, err := r.Lines(number, 0, 0)
+	messages, err := r.ChatMessages(number, 0, 0)
 	if err != nil {
 		return err
 	}
@@ -251,8 +251,8 @@ func (b *batch) addChat(r desk.Reader, number uint64) error {
 
 	if chat.NoStore || chat.Erased() || urgent {
 		b.deleted = append(b.deleted, chatID(number), commentID(number))
-		for _, l := range lines {
-			b.deleted = append(b.deleted, lineID(l.Seq))
+		for _, m := range messages {
+			b.deleted = append(b.deleted, messageID(m.Seq))
 		}
 		return nil
 	}
@@ -264,16 +264,16 @@ func (b *batch) addChat(r desk.Reader, number uint64) error {
 		b.deleted = append(b.deleted, commentID(number))
 	}
 
-	whole := chatDoc(chat, lines)
+	whole := chatDoc(chat, messages)
 	whole.details = chatDetails(r, chat)
-	files := make([]string, len(lines))
-	redacted := anyRedacted(chat, lines) || slices.ContainsFunc(detailTexts(whole.details), desk.HasRedaction)
+	files := make([]string, len(messages))
+	redacted := anyRedacted(chat, messages) || slices.ContainsFunc(detailTexts(whole.details), desk.HasRedaction)
 	metadata := chatMetadata(chat)
-	for i, l := range lines {
-		d := lineDoc(metadata, l)
+	for i, m := range messages {
+		d := messageDoc(metadata, m)
 		d.hint = whole.hint
 		if !redacted {
-			files[i], err = b.addLineFile(r, l, &d)
+			files[i], err = b.addMessageFile(r, m, &d)
 			if err != nil {
 				return err
 			}
@@ -302,13 +302,13 @@ func isUrgent(r desk.Reader, chat uint64) (bool, error) {
 
 // anyRedacted reports whether any text in a chat was redacted. If so, its files are not indexed:
 // they may contain the same text, which is no longer known and so cannot be filtered out.
-func anyRedacted(chat *desk.Chat, lines []*desk.Line) bool {
-	return chat.Redacted() || slices.ContainsFunc(lines, func(l *desk.Line) bool { return l.Redacted })
+func anyRedacted(chat *desk.Chat, messages []*desk.ChatMessage) bool {
+	return chat.Redacted() || slices.ContainsFunc(messages, func(m *desk.ChatMessage) bool { return m.Redacted })
 }
 
-// addLines adds a document for each line of a chat numbered first to last, inclusive. The
+// addMessages adds a document for each line of a chat numbered first to last, inclusive. The
 // document of the whole chat gets them when it ends.
-func (b *batch) addLines(r desk.Reader, number, first, last uint64) error {
+func (b *batch) addMessages(r desk.Reader, number, first, last uint64) error {
 	chat, err := r.Chat(number)
 	if err != nil || chat.NoStore || chat.Erased() {
 		return err
@@ -320,13 +320,13 @@ func (b *batch) addLines(r desk.Reader, number, first, last uint64) error {
 		return err
 	}
 
-	lines, err := r.Lines(number, first-1, int(last-first+1))
-	if slices.ContainsFunc(lines, func(l *desk.Line) bool { return l.Kind == desk.FileLine }) {
+	messages, err := r.ChatMessages(number, first-1, int(last-first+1))
+	if slices.ContainsFunc(messages, func(m *desk.ChatMessage) bool { return m.Kind == desk.FileMessage }) {
 		return b.addChat(r, number) // earlier redactions decide whether a file is indexed
 	}
 
-	for _, l := range lines {
-		b.appended = append(b.appended, lineDoc(chatMetadata(chat), l))
+	for _, m := range messages {
+		b.appended = append(b.appended, messageDoc(chatMetadata(chat), m))
 	}
 	return err
 }

@@ -15,13 +15,13 @@ func (x *testIndex) addChats(chats ...[]string) {
 	var docs []Doc
 	for i, texts := range chats {
 		chat := &desk.Chat{Number: uint64(i + 1), Opened: desk.TimeOf(day)}
-		var lines []*desk.Line
+		var messages []*desk.ChatMessage
 		for _, text := range texts {
-			l := &desk.Line{Seq: uint64(len(docs)), At: chat.Opened, Text: text}
-			lines = append(lines, l)
-			docs = append(docs, lineDoc(chatMetadata(chat), l))
+			m := &desk.ChatMessage{Seq: uint64(len(docs)), At: chat.Opened, Text: text}
+			messages = append(messages, m)
+			docs = append(docs, messageDoc(chatMetadata(chat), m))
 		}
-		docs = append(docs, chatDoc(chat, lines))
+		docs = append(docs, chatDoc(chat, messages))
 	}
 	x.add(docs...)
 }

@@ -9,7 +9,7 @@ import (
 
 func TestContains(t *testing.T) {
 	d := open(t)
-	d.addLines("The Xylophones of Willowmere", "nothing else", "Straße")
+	d.addMessages("The Xylophones of Willowmere", "nothing else", "Straße")
 	ctx := context.Background()
 	for _, tc := range []struct {
 		rule, word string

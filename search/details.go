@@ -94,12 +94,12 @@ func (t *thread) details(r desk.Reader) ([]detail, error) {
 
 	// The ticket's readers see these copies even if they may not read the originals.
 	for _, part := range t.parts {
-		lines, err := r.TicketChatLines(part.Number, 0)
+		messages, err := r.TicketChatMessages(part.Number, 0)
 		if err != nil {
 			return nil, err
 		}
-		for _, line := range lines {
-			l.add(fmt.Sprintf("Chat #%d", part.Chat), line.Line.Text)
+		for _, message := range messages {
+			l.add(fmt.Sprintf("Chat #%d", part.Chat), message.Message.Text)
 		}
 	}
 	for _, forward := range t.forwards {
@@ -133,13 +133,13 @@ func detailTexts(details []detail) (texts []string) {
 }
 
 // matchingDetails returns excerpts of the first details that contain a query term.
-func matchingDetails(a analyzer, queryTerms map[string]bool, details []detail) (out []desk.FindLine) {
+func matchingDetails(a analyzer, queryTerms map[string]bool, details []detail) (out []desk.MatchingMessage) {
 	for _, d := range details {
-		if len(queryTerms) == 0 || len(out) == linesPerChat {
+		if len(queryTerms) == 0 || len(out) == messagesPerChat {
 			break
 		}
 		if text := excerpt(a, queryTerms, d.text, excerptSize); len(text.Marks) > 0 {
-			out = append(out, desk.FindLine{Name: d.label, Text: text})
+			out = append(out, desk.MatchingMessage{Name: d.label, Text: text})
 		}
 	}
 	return out

@@ -16,10 +16,10 @@ type Kind string
 
 // The kinds of documents.
 const (
-	Line   Kind = "line"   // one line of a chat
-	Chat   Kind = "chat"   // a whole chat, for matching words across lines
-	Entry  Kind = "entry"  // one message or note of a ticket
-	Ticket Kind = "ticket" // a ticket as a whole
+	ChatMessage Kind = "line"   // one line of a chat
+	Chat        Kind = "chat"   // a whole chat, for matching words across lines
+	Entry       Kind = "entry"  // one message or note of a ticket
+	Ticket      Kind = "ticket" // a ticket as a whole
 )
 
 // Doc is a document to index. It replaces any document with the same ID.

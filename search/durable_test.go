@@ -60,7 +60,7 @@ func writeBatch(t *testing.T, x *Index, n uint64) {
 func batchDoc(n uint64) Doc {
 	return Doc{
 		ID:   fmt.Sprintf("%08d", n),
-		Kind: Line,
+		Kind: ChatMessage,
 		Text: fmt.Sprintf("line number%d", n),
 		Time: day.AddDate(int(n%2), 0, 0),
 	}
@@ -143,7 +143,7 @@ func find1(t *testing.T, x *Index, n uint64) int {
 func TestReopenKeepsCheckpointAndDocuments(t *testing.T) {
 	dir := t.TempDir()
 	d := openAt(t, dir)
-	d.addLines("fee one", "fee two")
+	d.addMessages("fee one", "fee two")
 	if err := d.Change(context.Background(), nil, nil, 77); err != nil {
 		t.Fatal(err)
 	}
@@ -169,7 +169,7 @@ func TestReopenKeepsCheckpointAndDocuments(t *testing.T) {
 
 func TestOpenFailsWhenLocked(t *testing.T) {
 	d := open(t)
-	d.addLines("fee")
+	d.addMessages("fee")
 	if _, err := Open(Config{Dir: d.dir}); err == nil || !strings.Contains(err.Error(), "another program") {
 		t.Errorf("got %v", err)
 	}
@@ -181,7 +181,7 @@ func TestOpenFailsWhenLocked(t *testing.T) {
 func TestCorruptIndexOpensEmpty(t *testing.T) {
 	dir := t.TempDir()
 	d := openAt(t, dir)
-	d.addLines("fee one", "fee two")
+	d.addMessages("fee one", "fee two")
 	if err := d.Close(); err != nil {
 		t.Fatal(err)
 	}
@@ -199,7 +199,7 @@ func TestCorruptIndexOpensEmpty(t *testing.T) {
 		t.Errorf("applied %d, found %q", again.Applied(), again.find("fee", Options{}))
 	}
 
-	again.addLines("fee three")
+	again.addMessages("fee three")
 	if got := again.find("fee", Options{}); got != "l1" {
 		t.Errorf("got %q", got)
 	}
@@ -207,7 +207,7 @@ func TestCorruptIndexOpensEmpty(t *testing.T) {
 
 func TestTruncatedIndexOpensEmpty(t *testing.T) {
 	d := open(t)
-	d.addLines("fee")
+	d.addMessages("fee")
 	if err := d.Close(); err != nil {
 		t.Fatal(err)
 	}
@@ -237,7 +237,7 @@ func TestTruncatedIndexOpensEmpty(t *testing.T) {
 			t.Errorf("%d bytes: got %q, want %q", size, got, want)
 		}
 
-		cut.addLines("fine")
+		cut.addMessages("fine")
 		if err := cut.Close(); err != nil {
 			t.Errorf("%d bytes: %v", size, err)
 		}
@@ -293,7 +293,7 @@ func TestErasePurgesFiles(t *testing.T) {
 	secret := func(id string, years int) Doc {
 		return Doc{
 			ID:     id,
-			Kind:   Line,
+			Kind:   ChatMessage,
 			Text:   "Xylophones of " + id,
 			Time:   day.AddDate(years, 0, 0),
 			Tags:   []string{"secrettag"},
@@ -354,7 +354,7 @@ func TestErasePurgesFiles(t *testing.T) {
 
 func TestEraseWaitsForReaders(t *testing.T) {
 	d := open(t)
-	d.addLines("xylophone")
+	d.addMessages("xylophone")
 	err := d.view(context.Background(), func(*snapshot) {
 		ctx, cancel := context.WithTimeout(context.Background(), 200*time.Millisecond) // either outcome is right
 		defer cancel()
@@ -379,7 +379,7 @@ func TestEraseWaitsForReaders(t *testing.T) {
 func TestEraseWaitsForPersister(t *testing.T) {
 	for range 20 {
 		d := open(t)
-		d.addLines("xylophone")
+		d.addMessages("xylophone")
 
 		var persisted atomic.Bool
 		deletion := index.NewBatch()
@@ -401,7 +401,7 @@ func TestEraseWaitsForPersister(t *testing.T) {
 // On a full disk, a write to an unrelated shard would block the erasure.
 func TestEraseDoesNotWriteToIdleShard(t *testing.T) {
 	d := open(t)
-	d.addLines("atlas")
+	d.addMessages("atlas")
 	if err := d.Close(); err != nil {
 		t.Fatal(err)
 	}
@@ -418,7 +418,7 @@ func TestEraseDoesNotWriteToIdleShard(t *testing.T) {
 func TestRebuildUnderLoad(t *testing.T) {
 	testenv.Long(t)
 	d := open(t)
-	d.addLines("fee old")
+	d.addMessages("fee old")
 	ctx, cancel := context.WithCancel(context.Background())
 	var wg sync.WaitGroup
 

@@ -94,7 +94,7 @@ func (f *Follower) extractLoop(ctx context.Context) {
 func (f *Follower) extractFiles(ctx context.Context, doc pendingDoc) error {
 	b := newBatch(nil)
 	b.appendTo = f.index
-	listFiles := func(r desk.Reader) ([]fileRef, error) { return lineFile(r, doc) }
+	listFiles := func(r desk.Reader) ([]fileRef, error) { return messageFile(r, doc) }
 	if strings.HasPrefix(doc.id, "e") {
 		e, err := desk.Get(ctx, f.store, f.node, doc.entry)
 		if e == nil {
@@ -153,19 +153,19 @@ type fileRef struct {
 	upload          bool   // it has a desk.File record
 }
 
-// lineFile returns the file of a chat's line, if it still exists.
-func lineFile(r desk.Reader, doc pendingDoc) ([]fileRef, error) {
+// messageFile returns the file of a chat's line, if it still exists.
+func messageFile(r desk.Reader, doc pendingDoc) ([]fileRef, error) {
 	files, err := r.ChatFiles(doc.number)
 	if err != nil {
 		return nil, err
 	}
 
 	for _, x := range files {
-		l, err := r.Line(doc.number, x.Line)
+		m, err := r.ChatMessage(doc.number, x.MessageNumber)
 		if err != nil {
 			return nil, err
 		}
-		if lineID(l.Seq) == doc.id && !x.Gone() {
+		if messageID(m.Seq) == doc.id && !x.Gone() {
 			return []fileRef{uploadRef(x)}, nil
 		}
 	}
@@ -285,12 +285,12 @@ func (b *batch) addFiles(r desk.Reader, d *Doc) (string, error) {
 	return "", nil
 }
 
-// addLineFile calls addFiles if the line has a file that still exists.
-func (b *batch) addLineFile(r desk.Reader, l *desk.Line, d *Doc) (string, error) {
-	if l.Kind != desk.FileLine {
+// addMessageFile calls addFiles if the line has a file that still exists.
+func (b *batch) addMessageFile(r desk.Reader, m *desk.ChatMessage, d *Doc) (string, error) {
+	if m.Kind != desk.FileMessage {
 		return "", nil
 	}
-	file, err := r.LineFile(l.Chat, l.Line)
+	file, err := r.ChatMessageFile(m.Chat, m.Number)
 	if err != nil || file.Gone() {
 		return "", desk.IgnoreHidden(err)
 	}

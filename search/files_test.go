@@ -181,10 +181,10 @@ func TestAMissingFileIsReadLater(t *testing.T) {
 
 func TestRemovedFileIsPurged(t *testing.T) {
 	for name, remove := range map[string]func(f *testDesk){
-		"redacted": func(f *testDesk) { f.do(ana, &desk.RedactLine{Chat: 1, Line: 5}) },
+		"redacted": func(f *testDesk) { f.do(ana, &desk.RedactChatMessage{Chat: 1, MessageNumber: 5}) },
 		"redacted, the word alone": func(f *testDesk) {
-			f.do(patron, &desk.PostLine{Chat: 1, ID: "3", Kind: desk.TextLine, Text: "It says xylophonist77 inside."})
-			f.do(ana, &desk.RedactLine{Chat: 1, Word: "xylophonist77"})
+			f.do(patron, &desk.PostChatMessage{Chat: 1, ID: "3", Kind: desk.TextMessage, Text: "It says xylophonist77 inside."})
+			f.do(ana, &desk.RedactChatMessage{Chat: 1, Word: "xylophonist77"})
 		},
 		"erased": func(f *testDesk) {
 			f.do(admin, &desk.Erase{Chat: 1})
@@ -194,7 +194,7 @@ func TestRemovedFileIsPurged(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			f := newTestDesk(t)
 			f.chat()
-			f.do(patron, &desk.PostLine{Chat: 1, ID: "2", Kind: desk.TextLine, Text: "Here it is."})
+			f.do(patron, &desk.PostChatMessage{Chat: 1, ID: "2", Kind: desk.TextMessage, Text: "Here it is."})
 			f.files.put(desktest.FileHash("a.txt"), "My word is xylophonist77.")
 			f.sendFile("a.txt")
 			f.waitForFiles()

@@ -110,7 +110,7 @@ func TestIndexServesWhileItFills(t *testing.T) {
 	}
 
 	td.do(ana, &desk.AssignTicket{Ticket: moved, Department: "digital"})
-	td.do(patron, &desk.PostLine{Chat: 1, ID: "new", Text: "zqnew"})
+	td.do(patron, &desk.PostChatMessage{Chat: 1, ID: "new", Text: "zqnew"})
 	td.follower.flushNow.Set()
 	step()
 	step()

@@ -120,7 +120,7 @@ func (f *Finder) Find(
 
 	res, err := f.search(ctx, &q, &page, opts.withDefaults())
 	if err == nil {
-		err = f.addLines(ctx, res.Hits, q, opts)
+		err = f.addMessages(ctx, res.Hits, q, opts)
 	}
 	if err != nil {
 		return page, err
@@ -185,13 +185,13 @@ func (f *Finder) search(ctx context.Context, q *query.Query, page *desk.Findings
 	return res, err
 }
 
-// addLines supplies excerpts for hits that matched only across several lines, using the best lines
+// addMessages supplies excerpts for hits that matched only across several lines, using the best lines
 // that contain any query word.
-func (f *Finder) addLines(ctx context.Context, hits []Hit, q query.Query, opts Options) error {
+func (f *Finder) addMessages(ctx context.Context, hits []Hit, q query.Query, opts Options) error {
 	q.Filters = nil
 	noExcerpt := map[uint64]*Hit{}
 	for i, h := range hits {
-		if h.Text.Text == "" && !slices.ContainsFunc(h.Lines, func(l Hit) bool { return l.Text.Text != "" }) {
+		if h.Text.Text == "" && !slices.ContainsFunc(h.Messages, func(l Hit) bool { return l.Text.Text != "" }) {
 			noExcerpt[h.Chat] = &hits[i]
 			q.Filters = append(q.Filters, query.Filter{Key: query.ID, Value: strconv.FormatUint(h.Chat, 10)})
 		}
@@ -202,13 +202,13 @@ func (f *Finder) addLines(ctx context.Context, hits []Hit, q query.Query, opts O
 	}
 
 	res, err := f.index.Search(ctx, q, Options{
-		Mode: Any, Group: true, Kinds: []Kind{Line, Entry}, Limit: len(noExcerpt), Depts: opts.Depts, Staff: opts.Staff,
+		Mode: Any, Group: true, Kinds: []Kind{ChatMessage, Entry}, Limit: len(noExcerpt), Depts: opts.Depts, Staff: opts.Staff,
 		memberOf: opts.memberOf, ratedIn: opts.ratedIn,
 	})
 
 	for _, h := range res.Hits {
 		if whole := noExcerpt[h.Chat]; whole != nil {
-			whole.Lines = h.Lines
+			whole.Messages = h.Messages
 		}
 	}
 	return err
@@ -306,8 +306,8 @@ func searchableDepartments(r desk.Reader, actor desk.Actor) (out []string, membe
 // resolveHit loads the chat or ticket behind a hit, subject to r's permissions.
 func resolveHit(r desk.Reader, h Hit) (desk.FindHit, error) {
 	x := desk.FindHit{Number: h.Chat, At: desk.TimeOf(h.Time), Title: h.Title, Text: h.Text, Details: h.Details}
-	for _, l := range h.Lines {
-		x.Lines = append(x.Lines, desk.FindLine{
+	for _, l := range h.Messages {
+		x.Messages = append(x.Messages, desk.MatchingMessage{
 			At: desk.TimeOf(l.Time), Text: l.Text, Role: l.Role, By: l.By, Name: l.Name,
 		})
 	}

@@ -120,7 +120,7 @@ func TestPatronFilterPrefersWholeName(t *testing.T) {
 
 func TestWholeNameDependsOnlyOnVisiblePatrons(t *testing.T) {
 	x := open(t)
-	x.add(Doc{ID: "ann", Kind: Line, Dept: "law", Text: "atlas", Patron: []string{"Ann Lee"}})
+	x.add(Doc{ID: "ann", Kind: ChatMessage, Dept: "law", Text: "atlas", Patron: []string{"Ann Lee"}})
 	x.add(Doc{ID: "smith", Kind: Entry, Dept: "maps", Text: "atlas", Patron: []string{"Lee Ann Smith"}})
 
 	for _, tc := range []struct {
@@ -142,7 +142,7 @@ func TestWholeNameDependsOnlyOnVisiblePatrons(t *testing.T) {
 func TestStaffFilterFindsImportedColleagues(t *testing.T) {
 	x := open(t)
 	for i, name := range []string{"Greta Lindström", "greta (earlier)", "Margreta Holm"} {
-		x.add(Doc{ID: fmt.Sprint(i), Kind: Line, Text: "atlas", Staff: []string{name}})
+		x.add(Doc{ID: fmt.Sprint(i), Kind: ChatMessage, Text: "atlas", Staff: []string{name}})
 	}
 
 	for text, want := range map[string]string{
@@ -181,7 +181,7 @@ func TestRareWordsAmongFrequentQuestions(t *testing.T) {
 
 	for _, text := range append(questions, "zotero laptop", "zotero broken", "laptop essay", "computer", "patron:id", "today") {
 		all := td.page(text).Total
-		chats := td.page(text, Chat, Line).Total
+		chats := td.page(text, Chat, ChatMessage).Total
 		tickets := td.page(text, Ticket, Entry).Total
 		if chats+tickets != all {
 			t.Errorf("%s: got %d chats and %d tickets, want %d together", text, chats, tickets, all)

@@ -286,7 +286,7 @@ func (f *Follower) readEvents(ctx context.Context, q *eventQueue) (more bool, er
 		}
 
 		q.add(b, time.Now())
-		size += len(b.Events) + importedLines(b.Events)
+		size += len(b.Events) + importedMessages(b.Events)
 		more = b.Cursor.Seq < newest.Seq
 		if !more || size >= maxBatchEvents {
 			break
@@ -333,8 +333,8 @@ func changesFAQs(e desk.Event) bool {
 	return e.Kind == desk.FAQChanged || e.Kind == desk.LibraryChanged || settingChanged
 }
 
-// importedLines counts the lines that imports have added.
-func importedLines(events []desk.Event) (n int) {
+// importedMessages counts the lines that imports have added.
+func importedMessages(events []desk.Event) (n int) {
 	for _, e := range events {
 		if e.Kind == desk.ConversationImported {
 			n += int(e.N)

@@ -146,8 +146,8 @@ func (td *testDesk) chat() {
 	})
 
 	td.do(ana, &desk.ClaimChat{Chat: 1})
-	td.do(ana, &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "It renews by itself."})
-	td.do(ana, &desk.PostLine{Chat: 1, Kind: desk.NoteLine, Text: "she has the blue card"})
+	td.do(ana, &desk.PostChatMessage{Chat: 1, Kind: desk.TextMessage, Text: "It renews by itself."})
+	td.do(ana, &desk.PostChatMessage{Chat: 1, Kind: desk.NoteMessage, Text: "she has the blue card"})
 }
 
 func TestALineIsFoundOnceItIsCommitted(t *testing.T) {
@@ -223,7 +223,7 @@ func TestUrgentChatsAreFoundOnceSettled(t *testing.T) {
 
 	f.do(ana, &desk.MarkUrgent{Chat: 1})
 	check(nil)
-	f.do(ana, &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "The atlas can wait."})
+	f.do(ana, &desk.PostChatMessage{Chat: 1, Kind: desk.TextMessage, Text: "The atlas can wait."})
 	f.do(ana, &desk.TagChat{Chat: 1, Tags: []string{"renewals"}})
 	check(nil)
 	f.do(desk.StaffActor("lena", ""), &desk.SettleUrgent{Chat: 1})
@@ -235,7 +235,7 @@ func TestFollowerResumesFromCheckpoint(t *testing.T) {
 	f.chat()
 	f.waitIndexed()
 	f.stop()
-	f.do(patron, &desk.PostLine{Chat: 1, ID: "2", Kind: desk.TextLine, Text: "And the telescope?"})
+	f.do(patron, &desk.PostChatMessage{Chat: 1, ID: "2", Kind: desk.TextMessage, Text: "And the telescope?"})
 	f.start()
 	if got := f.find("ana", "telescope atlas"); !cmp.Equal(got, []uint64{1}) {
 		t.Errorf("found %v", got)
@@ -273,7 +273,7 @@ func TestLostIndexIsRebuilt(t *testing.T) {
 
 // What was redacted is in no file of the index.
 func TestRedactedTextIsGoneFromTheFiles(t *testing.T) {
-	testPurge(t, func(f *testDesk) { f.do(ana, &desk.RedactLine{Chat: 1, Word: "xylophonist77"}) })
+	testPurge(t, func(f *testDesk) { f.do(ana, &desk.RedactChatMessage{Chat: 1, Word: "xylophonist77"}) })
 }
 
 // So is what was erased, with the ticket that was made of it.
@@ -295,8 +295,8 @@ func TestErasedTextIsGoneFromTheFiles(t *testing.T) {
 // So is an address whose term is over.
 func TestMaskedAddressIsGoneFromTheFiles(t *testing.T) {
 	testPurge(t, func(f *testDesk) {
-		f.do(ana, &desk.RedactLine{Chat: 1, Word: "xylophonist77"})
-		f.do(ana, &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "We write to xylophonist77@b.example."})
+		f.do(ana, &desk.RedactChatMessage{Chat: 1, Word: "xylophonist77"})
+		f.do(ana, &desk.PostChatMessage{Chat: 1, Kind: desk.TextMessage, Text: "We write to xylophonist77@b.example."})
 		f.do(ana, &desk.CloseChat{Chat: 1, Tags: []string{"renewals"}, Force: true})
 		f.assertFound("ana", []uint64{1}, "xylophonist77")
 		if err := f.Advance(91 * 24 * time.Hour); err != nil {
@@ -310,7 +310,7 @@ func TestMaskedAddressIsGoneFromTheFiles(t *testing.T) {
 func testPurge(t *testing.T, remove func(f *testDesk)) {
 	f := newTestDesk(t)
 	f.chat()
-	f.do(patron, &desk.PostLine{Chat: 1, ID: "2", Kind: desk.TextLine, Text: "My word is xylophonist77."})
+	f.do(patron, &desk.PostChatMessage{Chat: 1, ID: "2", Kind: desk.TextMessage, Text: "My word is xylophonist77."})
 	if got := f.find("ana", "xylophonist77"); !cmp.Equal(got, []uint64{1}) {
 		t.Fatalf("found %v", got)
 	}
@@ -378,7 +378,7 @@ func TestFindWaitsForRecentChanges(t *testing.T) {
 	f.chat()
 	for i := range 5 {
 		word := fmt.Sprintf("marvel%d", i)
-		f.do(patron, &desk.PostLine{Chat: 1, ID: word, Kind: desk.TextLine, Text: "About " + word})
+		f.do(patron, &desk.PostChatMessage{Chat: 1, ID: word, Kind: desk.TextMessage, Text: "About " + word})
 		page, err := f.finder.Find(t.Context(), desk.StaffActor("ana", ""), word, Options{})
 		if err != nil || len(page.Hits) != 1 {
 			t.Errorf("Find(%q) = %+v, %v, want 1 hit", word, page.Hits, err)

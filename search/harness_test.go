@@ -63,15 +63,15 @@ func (x *testIndex) erase(ctx context.Context, ids []string) error {
 	return x.Erase(ctx)
 }
 
-// addLines indexes each text in its own batch, and thus its own segment, with the IDs l1, l2, …
-func (x *testIndex) addLines(texts ...string) {
+// addMessages indexes each text in its own batch, and thus its own segment, with the IDs l1, l2, …
+func (x *testIndex) addMessages(texts ...string) {
 	x.t.Helper()
 	for i, s := range texts {
 		x.add(line(fmt.Sprintf("l%d", i+1), s))
 	}
 }
 
-func line(id, text string) Doc { return Doc{ID: id, Kind: Line, Text: text, Time: day} }
+func line(id, text string) Doc { return Doc{ID: id, Kind: ChatMessage, Text: text, Time: day} }
 
 func titled(id, title, text string, people ...string) Doc {
 	return Doc{ID: id, Kind: Ticket, Title: title, Text: text, People: people}
@@ -120,7 +120,7 @@ func syntheticLines(n int, seed uint64) []Doc {
 
 		out[i] = Doc{
 			ID:    fmt.Sprintf("%012d", i),
-			Kind:  Line,
+			Kind:  ChatMessage,
 			Text:  b.String(),
 			Chat:  uint64(i/8 + 1),
 			Time:  day.Add(time.Duration(i) * time.Second),

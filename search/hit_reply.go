@@ -31,13 +31,13 @@ func namesOnlyPatron(q query.Query) bool {
 // message matched, or fromStart is set, it shows the opening question and its answer.
 func (f *Finder) addReply(r desk.Reader, found *desk.FindHit, h Hit, fromStart bool) error {
 	var question *Hit
-	for i, l := range h.Lines {
+	for i, l := range h.Messages {
 		if l.Role == string(desk.FromPatron) && (question == nil || l.Score > question.Score) {
-			question = &h.Lines[i]
+			question = &h.Messages[i]
 		}
 	}
 
-	fromStart = fromStart || !slices.ContainsFunc(h.Lines, func(l Hit) bool { return l.Text.Text != "" })
+	fromStart = fromStart || !slices.ContainsFunc(h.Messages, func(l Hit) bool { return l.Text.Text != "" })
 	if question == nil && !fromStart {
 		return nil
 	}
@@ -54,8 +54,8 @@ func (f *Finder) addReply(r desk.Reader, found *desk.FindHit, h Hit, fromStart b
 	}
 
 	if fromStart {
-		found.Lines = []desk.FindLine{messages[at].findLine(desk.FromPatron, excerptSize)}
-		found.Text = found.Lines[0].Text
+		found.Messages = []desk.MatchingMessage{messages[at].findMessage(desk.FromPatron, excerptSize)}
+		found.Text = found.Messages[0].Text
 	}
 
 	replies := nextReplies(f.index.langs, messages[at+1:])
@@ -66,9 +66,9 @@ func (f *Finder) addReply(r desk.Reader, found *desk.FindHit, h Hit, fromStart b
 
 	most := -1
 	for _, reply := range replies {
-		line := reply.findLine(desk.FromStaff, size)
-		if i := slices.IndexFunc(h.Lines, func(l Hit) bool { return l.ID == reply.id }); i >= 0 && !fromStart {
-			line = found.Lines[i] // it has highlights
+		line := reply.findMessage(desk.FromStaff, size)
+		if i := slices.IndexFunc(h.Messages, func(l Hit) bool { return l.ID == reply.id }); i >= 0 && !fromStart {
+			line = found.Messages[i] // it has highlights
 		}
 
 		found.Replies = append(found.Replies, line)
@@ -80,11 +80,11 @@ func (f *Finder) addReply(r desk.Reader, found *desk.FindHit, h Hit, fromStart b
 	return nil
 }
 
-// findLine returns the start of m as an excerpt.
-func (m message) findLine(from desk.From, size int) desk.FindLine {
+// findMessage returns the start of m as an excerpt.
+func (m message) findMessage(from desk.From, size int) desk.MatchingMessage {
 	_, end := bestWindow(m.text, nil, size)
 	text := desk.Excerpt{Text: m.text[:end], More: end < len(m.text)}
-	return desk.FindLine{At: m.at, Role: string(from), By: m.by, Name: m.sender, Text: text}
+	return desk.MatchingMessage{At: m.at, Role: string(from), By: m.by, Name: m.sender, Text: text}
 }
 
 // readDialogue returns what the patron and staff have written to each other, including in merged

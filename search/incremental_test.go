@@ -164,17 +164,17 @@ func (d *randomDesk) changeChat(id, text, email string) {
 	}
 
 	byPatron := []desk.Command{
-		&desk.PostLine{Chat: chat, ID: id, Text: text},
-		&desk.PostLine{Chat: chat, ID: id, Text: text},
+		&desk.PostChatMessage{Chat: chat, ID: id, Text: text},
+		&desk.PostChatMessage{Chat: chat, ID: id, Text: text},
 		&desk.SetContact{Chat: chat, Name: d.word(), Email: email},
 		&desk.RateChat{Chat: chat, Score: 3, Comment: text},
 		&desk.LeaveChat{Chat: chat},
 	}
 	byStaff := []desk.Command{
-		&desk.PostLine{Chat: chat, Text: text},
-		&desk.PostLine{Chat: chat, Kind: desk.NoteLine, Text: text},
+		&desk.PostChatMessage{Chat: chat, Text: text},
+		&desk.PostChatMessage{Chat: chat, Kind: desk.NoteMessage, Text: text},
 		&desk.CloseChat{Chat: chat, Tags: []string{"renewals"}, Force: true},
-		&desk.RedactLine{Chat: chat, Line: 1 + d.rand.Uint64N(3)},
+		&desk.RedactChatMessage{Chat: chat, MessageNumber: 1 + d.rand.Uint64N(3)},
 		&desk.ReleaseChat{Chat: chat},
 		&desk.OpenTicket{Chat: chat},
 	}

@@ -81,15 +81,15 @@ func TestMessagesMatchInTheirLanguage(t *testing.T) {
 
 func TestShortMessagesUseTheConversationsLanguage(t *testing.T) {
 	x := open(t, DefaultLanguages()...)
-	question := &desk.Line{From: desk.FromPatron, Text: "Bonjour, je cherche une salle pour nous"}
+	question := &desk.ChatMessage{From: desk.FromPatron, Text: "Bonjour, je cherche une salle pour nous"}
 	for name, tc := range map[string]struct {
 		doc  Doc
 		want string
 	}{
-		"no hint":         {lineDoc(chatMetadata(&desk.Chat{}), &desk.Line{}), "en"},
-		"chat locale":     {lineDoc(chatMetadata(&desk.Chat{Locale: "fr-CA"}), &desk.Line{}), "fr"},
+		"no hint":         {messageDoc(chatMetadata(&desk.Chat{}), &desk.ChatMessage{}), "en"},
+		"chat locale":     {messageDoc(chatMetadata(&desk.Chat{Locale: "fr-CA"}), &desk.ChatMessage{}), "fr"},
 		"ticket locale":   {threadWith(&desk.Ticket{Locale: "tr"}).entryDoc(&desk.TicketEntry{}), "tr"},
-		"earlier message": {chatDoc(&desk.Chat{}, []*desk.Line{question}), "fr"},
+		"earlier message": {chatDoc(&desk.Chat{}, []*desk.ChatMessage{question}), "fr"},
 	} {
 		tc.doc.Text = "printer"
 		if got := x.analyzerFor(tc.doc).codes(); got != tc.want {

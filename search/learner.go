@@ -95,7 +95,7 @@ func (l *Learner) follow(ctx context.Context, from desk.Cursor) error {
 // processEvents proposes a phrasing for each staff reply in events that used an FAQ.
 func (l *Learner) processEvents(ctx context.Context, events []desk.Event) error {
 	events = slices.DeleteFunc(slices.Clone(events), func(e desk.Event) bool {
-		chatMessage := e.Kind == desk.LinePosted && e.Value == string(desk.TextLine)
+		chatMessage := e.Kind == desk.ChatMessagePosted && e.Value == string(desk.TextMessage)
 		ticketReply := e.Kind == desk.EntryAdded && e.Value == string(desk.EntryPublic)
 		return e.Staff == "" || (!chatMessage && !ticketReply)
 	})
@@ -107,7 +107,7 @@ func (l *Learner) processEvents(ctx context.Context, events []desk.Event) error 
 	err := l.store.View(ctx, l.node, func(r desk.Reader) error {
 		for _, e := range events {
 			proposalFor := l.ticketProposal
-			if e.Kind == desk.LinePosted {
+			if e.Kind == desk.ChatMessagePosted {
 				proposalFor = l.chatProposal
 			}
 
@@ -138,7 +138,7 @@ func (l *Learner) processEvents(ctx context.Context, events []desk.Event) error 
 const maxLookback = 20
 
 func (l *Learner) chatProposal(r desk.Reader, e desk.Event) (*desk.ProposeWording, error) {
-	answer, err := r.Line(e.Chat, e.Line)
+	answer, err := r.ChatMessage(e.Chat, e.MessageNumber)
 	if err != nil {
 		return nil, err
 	}
@@ -149,10 +149,10 @@ func (l *Learner) chatProposal(r desk.Reader, e desk.Event) (*desk.ProposeWordin
 	}
 
 	proposal := &desk.ProposeWording{Slug: slug, Number: e.Chat}
-	lines, err := r.Lines(e.Chat, e.Line-min(e.Line, maxLookback), maxLookback)
-	for _, q := range lines {
-		if q.From == desk.FromPatron && q.Kind == desk.TextLine && q.Line < e.Line {
-			proposal.Entry = q.Line
+	messages, err := r.ChatMessages(e.Chat, e.MessageNumber-min(e.MessageNumber, maxLookback), maxLookback)
+	for _, q := range messages {
+		if q.From == desk.FromPatron && q.Kind == desk.TextMessage && q.Number < e.MessageNumber {
+			proposal.Entry = q.Number
 		}
 	}
 	return proposal, err

@@ -96,8 +96,8 @@ func TestLearnerProposesPhrasings(t *testing.T) {
 
 	chat := do(patron, &desk.OpenChat{ID: "1", Department: "reference", Question: "can i keep it longer?"}).Chat
 	do(ana, &desk.ClaimChat{Chat: chat})
-	do(ana, &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: "Hello, one moment"})
-	do(ana, &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: "You can renew twice, in your account (https://library.example/account), until the day before. Bye!"})
+	do(ana, &desk.PostChatMessage{Chat: chat, Kind: desk.TextMessage, Text: "Hello, one moment"})
+	do(ana, &desk.PostChatMessage{Chat: chat, Kind: desk.TextMessage, Text: "You can renew twice, in your account (https://library.example/account), until the day before. Bye!"})
 	proposed("renew: can i keep it longer?")
 
 	ticket := do(ana, &desk.OpenTicket{
@@ -151,7 +151,7 @@ func TestLearnerKeepsUp(t *testing.T) {
 				State:    desk.FAQDraft,
 			}})
 		}
-		do(ana, &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: "Please look at https://desk.example/faq/hours."})
+		do(ana, &desk.PostChatMessage{Chat: chat, Kind: desk.TextMessage, Text: "Please look at https://desk.example/faq/hours."})
 
 		ctx, cancel := context.WithTimeout(t.Context(), learnInterval*3/2)
 		defer cancel()

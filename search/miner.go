@@ -137,7 +137,7 @@ func (s *chatScan) readChat(r desk.Reader, chat *desk.Chat) error {
 		}
 
 		s.groups.add(&questionGroup{
-			MinedQuestion: desk.MinedQuestion{Chat: chat.Number, Line: line, Count: 1},
+			MinedQuestion: desk.MinedQuestion{Chat: chat.Number, MessageNumber: line, Count: 1},
 			gist:          g,
 			department:    chat.Department,
 			text:          text,

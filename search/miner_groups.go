@@ -86,7 +86,7 @@ func (gs *questionGroups) add(q *questionGroup) {
 	// The shortest sentence is the least likely to have personal details.
 	if len(q.text) < len(g.text) && strings.Count(q.text, " ") >= 3 {
 		g.Chat = q.Chat
-		g.Line = q.Line
+		g.MessageNumber = q.MessageNumber
 		g.text = q.text
 	}
 }

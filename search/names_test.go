@@ -27,7 +27,7 @@ func TestFiltersTakeNames(t *testing.T) {
 func TestDateExpressionsBecomeFilters(t *testing.T) {
 	f := newTestDesk(t)
 	f.chat()
-	f.do(ana, &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "The globe is from March 2001."})
+	f.do(ana, &desk.PostChatMessage{Chat: 1, Kind: desk.TextMessage, Text: "The globe is from March 2001."})
 	f.waitIndexed()
 	page, err := f.finder.Find(t.Context(), ana, "atlas", Options{})
 	if err != nil {
@@ -102,8 +102,8 @@ func TestFindKeepsRelatedFAQs(t *testing.T) {
 func TestWordsInDifferentLinesAreShown(t *testing.T) {
 	f := newTestDesk(t)
 	f.chat()
-	f.do(ana, &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "Try the globe."})
-	f.do(ana, &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "It stands upstairs."})
+	f.do(ana, &desk.PostChatMessage{Chat: 1, Kind: desk.TextMessage, Text: "Try the globe."})
+	f.do(ana, &desk.PostChatMessage{Chat: 1, Kind: desk.TextMessage, Text: "It stands upstairs."})
 	f.do(ana, &desk.CloseChat{Chat: 1, Tags: []string{"renewals"}})
 	f.waitIndexed()
 	page, err := f.finder.Find(t.Context(), ana, "globe upstairs tag:renewals", Options{})
@@ -112,7 +112,7 @@ func TestWordsInDifferentLinesAreShown(t *testing.T) {
 	}
 
 	var got []string
-	for _, l := range page.Hits[0].Lines {
+	for _, l := range page.Hits[0].Messages {
 		got = append(got, l.Text.Text)
 	}
 

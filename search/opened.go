@@ -45,7 +45,7 @@ func (f *Finder) FindOpened(ctx context.Context, x desk.OpenedSearch) (page desk
 		Order: ByDate,
 		Mode:  All,
 		Group: true,
-		Kinds: []Kind{Chat, Line},
+		Kinds: []Kind{Chat, ChatMessage},
 		Depts: append([]string{}, x.Departments...), // nil would mean all
 		Zone:  x.Zone,
 

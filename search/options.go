@@ -54,11 +54,11 @@ type Options struct {
 }
 
 const (
-	defaultLimit   = 20
-	maxLimit       = 200
-	defaultTimeout = 2 * time.Second
-	excerptSize    = 200 // characters
-	linesPerChat   = 3
+	defaultLimit    = 20
+	maxLimit        = 200
+	defaultTimeout  = 2 * time.Second
+	excerptSize     = 200 // characters
+	messagesPerChat = 3
 )
 
 func (o Options) withDefaults() Options {
@@ -99,15 +99,15 @@ type Result struct {
 
 // Hit is a matching document or, with Group, the best document of a chat or ticket.
 type Hit struct {
-	ID    string
-	Kind  Kind
-	Chat  uint64
-	Time  time.Time
-	Score float64
-	Title desk.Excerpt
-	Text  desk.Excerpt
-	Lines []Hit // with Group, the best lines in chronological order
+	ID       string
+	Kind     Kind
+	Chat     uint64
+	Time     time.Time
+	Score    float64
+	Title    desk.Excerpt
+	Text     desk.Excerpt
+	Messages []Hit // with Group, the best lines in chronological order
 
-	Role, By, Name string          // who wrote Text; see desk.FindLine
-	Details        []desk.FindLine // see desk.FindHit
+	Role, By, Name string                 // who wrote Text; see desk.MatchingMessage
+	Details        []desk.MatchingMessage // see desk.FindHit
 }

@@ -40,7 +40,7 @@ func (q *eventQueue) add(b desk.Batch, now time.Time) {
 
 	for _, e := range b.Events {
 		switch {
-		case e.Kind == desk.LineSeen: // frequent, and irrelevant
+		case e.Kind == desk.ChatMessageSeen: // frequent, and irrelevant
 		case canWaitForChatEnd(e):
 			q.chats = append(q.chats, e)
 		default:
@@ -88,7 +88,7 @@ func (q *eventQueue) checkpoint() uint64 {
 // canWaitForChatEnd reports whether e only adds to a chat. A file cannot wait, because extracting its
 // text takes longer than a search waits.
 func canWaitForChatEnd(e desk.Event) bool {
-	isText := e.Kind == desk.LinePosted && e.Value != string(desk.FileLine)
+	isText := e.Kind == desk.ChatMessagePosted && e.Value != string(desk.FileMessage)
 	isFirstClaim := e.Kind == desk.ChatClaimed && e.To == ""
 	return isText || isFirstClaim || e.Kind == desk.ChatOpened
 }
@@ -97,7 +97,7 @@ func canWaitForChatEnd(e desk.Event) bool {
 // CatchUp.
 func cannotWait(e desk.Event) bool {
 	switch e.Kind {
-	case desk.LineRedacted, desk.ChatMasked, desk.UrgencyChanged, desk.ContentRemoved, desk.ErasureDone, desk.ConversationGone:
+	case desk.ChatMessageRedacted, desk.ChatMasked, desk.UrgencyChanged, desk.ContentRemoved, desk.ErasureDone, desk.ConversationGone:
 		return true
 	case desk.TicketChanged:
 		return e.Value == desk.ValueRedacted || e.Value == desk.ValueMasked || e.Value == desk.ValueErased

@@ -12,7 +12,7 @@ import (
 
 func TestEventQueueDelays(t *testing.T) {
 	type events = []desk.Event
-	line := desk.Event{Kind: desk.LinePosted, Chat: 1}
+	line := desk.Event{Kind: desk.ChatMessagePosted, Chat: 1}
 	entry := desk.Event{Kind: desk.EntryAdded, Ticket: 3}
 
 	for name, tc := range map[string]struct {
@@ -30,7 +30,7 @@ func TestEventQueueDelays(t *testing.T) {
 		"another chat ends": {events: events{line, {Kind: desk.ChatClosed, Chat: 2}}, after: maxBatchDelay, due: 1},
 		"entry":             {events: events{entry}},
 		"entry deadline":    {events: events{entry, line}, after: maxBatchDelay, due: 1, checkpoint: 1},
-		"chat redaction":    {events: events{line, {Kind: desk.LineRedacted, Chat: 1}}, due: 1, checkpoint: 2},
+		"chat redaction":    {events: events{line, {Kind: desk.ChatMessageRedacted, Chat: 1}}, due: 1, checkpoint: 2},
 		"ticket erasure":    {events: events{line, {Kind: desk.TicketChanged, Value: desk.ValueErased}}, due: 1},
 		"FAQ":               {events: events{line, {Kind: desk.FAQChanged}}, due: 1},
 	} {

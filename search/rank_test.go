@@ -171,7 +171,7 @@ func TestSpelling(t *testing.T) {
 
 func TestCorrectionsAreWords(t *testing.T) {
 	d := open(t)
-	d.addLines("Ordnance Survey maps", "the survey is online", "online again", "we can lend it", "can lend, yes", "see the calendar",
+	d.addMessages("Ordnance Survey maps", "the survey is online", "online again", "we can lend it", "can lend, yes", "see the calendar",
 		"my dissertations", "el Préstamo", "to borrow", "a trial of Scopus", "a trail map", "the trail again", "I like the back room")
 	for q, want := range map[string]string{
 		"ordinence survey": "ordnance", "calender": "calendar", "disertation": "dissertations", "prestmao": "préstamo", "borowing": "borrow",
@@ -241,7 +241,7 @@ func TestQueryCostIsBounded(t *testing.T) {
 
 func TestWordsBrokenAtTheEndOfALine(t *testing.T) {
 	d := open(t)
-	d.addLines("a well-\nknown palaeo \u2010\ngraphic hand", "die Fernleihbestell-\r\n  nummernverwaltung", "micro\nfiche")
+	d.addMessages("a well-\nknown palaeo \u2010\ngraphic hand", "die Fernleihbestell-\r\n  nummernverwaltung", "micro\nfiche")
 	for q, want := range map[string]string{
 		"palaeographic": "l1", `"known palaeo graphic"`: "l1", `"palaeographic hand"`: "l1", `"well known"`: "l1",
 		"Fernleihbestellnummernverwaltung": "l2", "microfiche": "",

@@ -19,7 +19,7 @@ const ratedKey = "rated-in"
 func commentDoc(chat *desk.Chat) Doc {
 	d := chatMetadata(chat)
 	d.ID = commentID(chat.Number)
-	d.Kind = Line
+	d.Kind = ChatMessage
 	d.Time = chat.Opened.Std()
 	d.Text = chat.Comment
 	d.Role = desk.FoundInRating

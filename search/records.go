@@ -14,7 +14,7 @@ import (
 // maxCombinedText limits the concatenated text of a chat or ticket, in bytes.
 const maxCombinedText = 256 << 10
 
-func lineID(seq uint64) string      { return fmt.Sprintf("l%016x", seq) }
+func messageID(seq uint64) string   { return fmt.Sprintf("l%016x", seq) }
 func entryID(seq uint64) string     { return fmt.Sprintf("e%016x", seq) }
 func chatID(number uint64) string   { return fmt.Sprintf("c%016x", number) }
 func ticketID(number uint64) string { return fmt.Sprintf("t%016x", number) }
@@ -91,29 +91,29 @@ func chatMetadata(chat *desk.Chat) Doc {
 	return d
 }
 
-// lineDoc returns the document of a line. It shares the slices of metadata, which is from chatMetadata.
-func lineDoc(metadata Doc, l *desk.Line) Doc {
+// messageDoc returns the document of a line. It shares the slices of metadata, which is from chatMetadata.
+func messageDoc(metadata Doc, m *desk.ChatMessage) Doc {
 	d := metadata
-	d.ID = lineID(l.Seq)
-	d.Kind = Line
-	d.Time = l.At.Std()
-	d.Text = l.Text
-	d.Role = string(l.From)
+	d.ID = messageID(m.Seq)
+	d.Kind = ChatMessage
+	d.Time = m.At.Std()
+	d.Text = m.Text
+	d.Role = string(m.From)
 
-	switch l.Kind {
-	case desk.NoteLine:
+	switch m.Kind {
+	case desk.NoteMessage:
 		d.Role = desk.FoundInNote
-	case desk.FileLine:
+	case desk.FileMessage:
 		d.Has = append(slices.Clip(d.Has), "file")
 	}
 
-	d.author = author{role: d.Role, account: l.By}
+	d.author = author{role: d.Role, account: m.By}
 	return d
 }
 
 // chatDoc returns the document for a whole chat, which lets a query match words from different
 // lines. Its text is not stored, since the line documents have it.
-func chatDoc(chat *desk.Chat, lines []*desk.Line) Doc {
+func chatDoc(chat *desk.Chat, messages []*desk.ChatMessage) Doc {
 	d := chatMetadata(chat)
 	d.ID = chatID(chat.Number)
 	d.Kind = Chat
@@ -121,14 +121,14 @@ func chatDoc(chat *desk.Chat, lines []*desk.Line) Doc {
 	d.Bare = true
 	d.People = slices.Concat(d.Patron, []string{formatNumber(chat.Number)})
 
-	if slices.ContainsFunc(lines, func(l *desk.Line) bool { return l.Kind == desk.FileLine }) {
+	if slices.ContainsFunc(messages, func(m *desk.ChatMessage) bool { return m.Kind == desk.FileMessage }) {
 		d.Has = append(d.Has, "file")
 	}
-	d.Text = joinTexts(lines, func(l *desk.Line) string { return l.Text })
+	d.Text = joinTexts(messages, func(m *desk.ChatMessage) string { return m.Text })
 
-	for _, l := range lines {
-		if l.From == desk.FromPatron {
-			d.hint.addPatronText(l.Text)
+	for _, m := range messages {
+		if m.From == desk.FromPatron {
+			d.hint.addPatronText(m.Text)
 		}
 	}
 	return d

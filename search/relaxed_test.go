@@ -28,7 +28,7 @@ func TestPartialMatchesFillBothTabs(t *testing.T) {
 		x.add(docs...)
 
 		for _, text := range []string{"renew dvd", "renew zzzqq", "renew loan Norway"} {
-			for kind, stored := range map[Kind]int{Line: chats, Ticket: tickets} {
+			for kind, stored := range map[Kind]int{ChatMessage: chats, Ticket: tickets} {
 				got := x.search(text, Options{Group: true, Related: true, shownKinds: []Kind{kind}}).Total
 				if want := min(stored, maxRelaxedHits); int(got) != want {
 					t.Errorf("%s with %d tickets: got %d of kind %s, want %d", text, tickets, got, kind, want)
@@ -53,7 +53,7 @@ func TestPartOfCallNumberIsNoMatch(t *testing.T) {
 
 func TestSpellingInContext(t *testing.T) {
 	x := open(t)
-	x.addLines("renew the last book", "a late fee", "a group room", "my library card", "the town map")
+	x.addMessages("renew the last book", "a late fee", "a group room", "my library card", "the town map")
 
 	for text, want := range map[string]string{
 		"renew bok": "bok:book", "late fe": "fe:fee", "grup room": "grup:group", "library crd": "crd:card", "town mpa": "mpa:map",

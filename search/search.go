@@ -177,13 +177,13 @@ func (s *searcher) page(all []scoredDoc) (hits []Hit, next string) {
 		}
 
 		if i, known := chats[chat]; known {
-			s.addLine(&hits[i], f)
+			s.addMessage(&hits[i], f)
 			continue
 		}
 
 		if len(hits) == s.opts.Limit {
 			next = pageCursor{last.score, last.time, q.id(&last)}.String()
-			s.addLinesBelow(hits, q.docs, chats)
+			s.addMessagesBelow(hits, q.docs, chats)
 			break
 		}
 
@@ -191,7 +191,7 @@ func (s *searcher) page(all []scoredDoc) (hits []Hit, next string) {
 		if chat != 0 {
 			chats[chat] = len(hits)
 			if h.Kind != Chat {
-				h.Lines = []Hit{h}
+				h.Messages = []Hit{h}
 			}
 		}
 
@@ -200,7 +200,7 @@ func (s *searcher) page(all []scoredDoc) (hits []Hit, next string) {
 	}
 
 	for _, h := range hits {
-		slices.SortFunc(h.Lines, func(a, b Hit) int { return cmp.Or(a.Time.Compare(b.Time), cmp.Compare(a.ID, b.ID)) })
+		slices.SortFunc(h.Messages, func(a, b Hit) int { return cmp.Or(a.Time.Compare(b.Time), cmp.Compare(a.ID, b.ID)) })
 	}
 	return hits, next
 }
@@ -236,29 +236,29 @@ func (s *searcher) groupOf(f scoredDoc) uint32 {
 	return s.snap.segments[f.segment].cols.chats[f.doc]
 }
 
-// addLinesBelow fills up the Lines of hits from documents that rank below the page.
-func (s *searcher) addLinesBelow(hits []Hit, below []scoredDoc, chats map[uint32]int) {
+// addMessagesBelow fills up the Messages of hits from documents that rank below the page.
+func (s *searcher) addMessagesBelow(hits []Hit, below []scoredDoc, chats map[uint32]int) {
 	needless := func(f scoredDoc) bool {
 		i, known := chats[s.groupOf(f)]
-		return !known || len(hits[i].Lines) >= linesPerChat
+		return !known || len(hits[i].Messages) >= messagesPerChat
 	}
 	for f := range newResultHeap(s.snap, s.opts.Order, slices.DeleteFunc(below, needless)).drain {
 		if !needless(f) && s.matchesPhrases(s.snap.segments[f.segment], f.doc) {
-			s.addLine(&hits[chats[s.groupOf(f)]], f)
+			s.addMessage(&hits[chats[s.groupOf(f)]], f)
 		}
 	}
 }
 
-// addLine adds a line to the hit of its chat.
-func (s *searcher) addLine(h *Hit, f scoredDoc) {
-	if len(h.Lines) >= linesPerChat {
+// addMessage adds a line to the hit of its chat.
+func (s *searcher) addMessage(h *Hit, f scoredDoc) {
+	if len(h.Messages) >= messagesPerChat {
 		return
 	}
 
 	l := s.hit(f)
 	h.Details = append(h.Details, l.Details...)
 	if l.Kind != Chat {
-		h.Lines = append(h.Lines, l)
+		h.Messages = append(h.Messages, l)
 	}
 }
 

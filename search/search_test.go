@@ -24,7 +24,7 @@ func sampleIndex(t testing.TB) *testIndex {
 	d.add(
 		Doc{
 			ID:     "001",
-			Kind:   Line,
+			Kind:   ChatMessage,
 			Chat:   1,
 			Time:   at(1),
 			Text:   "How do I renew my books?",
@@ -38,7 +38,7 @@ func sampleIndex(t testing.TB) *testIndex {
 		},
 		Doc{
 			ID:     "002",
-			Kind:   Line,
+			Kind:   ChatMessage,
 			Chat:   1,
 			Time:   at(2),
 			Text:   "You can renew on the web",
@@ -52,7 +52,7 @@ func sampleIndex(t testing.TB) *testIndex {
 		},
 		Doc{
 			ID:    "003",
-			Kind:  Line,
+			Kind:  ChatMessage,
 			Chat:  2,
 			Time:  at(30),
 			Text:  "Is there a late fee for books?",
@@ -68,7 +68,7 @@ func sampleIndex(t testing.TB) *testIndex {
 	d.add(
 		Doc{
 			ID:     "004",
-			Kind:   Line,
+			Kind:   ChatMessage,
 			Chat:   3,
 			Time:   at(60),
 			Text:   "no late fees, and the fee was small",
@@ -200,10 +200,10 @@ func TestOrderAndPages(t *testing.T) {
 	docs := syntheticLines(400, 9)
 	docs = append(docs, Doc{
 		ID:   "next-year",
-		Kind: Line,
+		Kind: ChatMessage,
 		Text: docs[0].Text,
 		Time: day.AddDate(1, 0, 0),
-	}, Doc{ID: "no time", Kind: Line, Text: docs[0].Text})
+	}, Doc{ID: "no time", Kind: ChatMessage, Text: docs[0].Text})
 
 	for i := 0; i < len(docs); i += 67 {
 		d.add(docs[i:min(i+67, len(docs))]...)
@@ -247,10 +247,10 @@ func TestOrderAndPages(t *testing.T) {
 
 func TestNewLinesDoNotShiftPagesByDate(t *testing.T) {
 	d := open(t)
-	d.addLines("fee one", "fee two", "fee three", "fee four")
+	d.addMessages("fee one", "fee two", "fee three", "fee four")
 	o := Options{Order: ByDate, Limit: 2}
 	first := d.search("fee", o)
-	d.add(Doc{ID: "l9", Kind: Line, Text: "fee nine", Time: day.Add(time.Hour)})
+	d.add(Doc{ID: "l9", Kind: ChatMessage, Text: "fee nine", Time: day.Add(time.Hour)})
 	o.After = first.Next
 	if got := ids(first) + " " + d.find("fee", o); got != "l4 l3 l2 l1" {
 		t.Errorf("got %q", got)
@@ -263,7 +263,7 @@ func TestGroups(t *testing.T) {
 	for i := range 60 {
 		docs = append(docs, Doc{
 			ID:   fmt.Sprintf("%03d", i),
-			Kind: Line,
+			Kind: ChatMessage,
 			Chat: uint64(i%12 + 1),
 			Time: day.Add(time.Duration(i) * time.Minute),
 			Text: "fee " + strings.Repeat("word ", i%7),
@@ -293,12 +293,12 @@ func TestGroups(t *testing.T) {
 			}
 
 			seen[h.Chat] = true
-			if h.Chat != 0 && len(h.Lines) != linesPerChat {
-				t.Errorf("chat %d has %d lines", h.Chat, len(h.Lines))
+			if h.Chat != 0 && len(h.Messages) != messagesPerChat {
+				t.Errorf("chat %d has %d lines", h.Chat, len(h.Messages))
 			}
 
-			for i, l := range h.Lines {
-				if l.Chat != h.Chat || l.Kind != Line || (i > 0 && l.Time.Before(h.Lines[i-1].Time)) {
+			for i, l := range h.Messages {
+				if l.Chat != h.Chat || l.Kind != ChatMessage || (i > 0 && l.Time.Before(h.Messages[i-1].Time)) {
 					t.Errorf("chat %d: line %+v", h.Chat, l)
 				}
 			}
@@ -403,13 +403,13 @@ func TestScriptsAndLanguages(t *testing.T) {
 	d.add(
 		line("zh", "我想续借图书馆的书"), line("ar", "كيف أجدد الكتب في المكتبة"), Doc{
 			ID:   "es",
-			Kind: Line,
+			Kind: ChatMessage,
 			Text: "Quiero renovar los préstamos",
 			Time: day,
 		},
 		Doc{
 			ID:   "cy",
-			Kind: Line,
+			Kind: ChatMessage,
 			Text: "Mae’r llyfrgell ar gau yn yr ŵyl",
 			Time: day,
 		}, line("mix", "library 図書館 مكتبة"), line("en", "The libraries are closed"),
@@ -436,7 +436,7 @@ func TestHostileText(t *testing.T) {
 		id := fmt.Sprintf("h%02d", i)
 		d.add(Doc{
 			ID:     id,
-			Kind:   Line,
+			Kind:   ChatMessage,
 			Title:  s,
 			People: []string{s, s},
 			Text:   s,
@@ -481,7 +481,7 @@ func TestSearchTimeout(t *testing.T) {
 
 func TestBadCursorsStartAtTheBeginning(t *testing.T) {
 	d := open(t)
-	d.addLines("fee one", "fee two")
+	d.addMessages("fee one", "fee two")
 	for _, c := range []string{"x", "!!!", strings.Repeat("A", 4000), "f_gAAAAAAAAAAAAAAAAAAA"} {
 		if got := d.search("fee", Options{After: c}); len(got.Hits) != 2 {
 			t.Errorf("%.20q: %d hits", c, len(got.Hits))

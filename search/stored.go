@@ -10,7 +10,7 @@ const storedField = "doc"
 
 const storedFixed = 7
 
-// author identifies who wrote a document's text, as desk.FindLine does.
+// author identifies who wrote a document's text, as desk.MatchingMessage does.
 type author struct{ role, account, name string }
 
 func pack(d *Doc, languages string) []byte {

@@ -10,7 +10,7 @@ import (
 
 func TestQueriesKeepSymbolsNumbersAndValidWords(t *testing.T) {
 	d := open(t)
-	d.addLines("a primer on C++ please", "studies on vitamin C", "C# or F♯", "C++17 and print+scan", "grade A+",
+	d.addMessages("a primer on C++ please", "studies on vitamin C", "C# or F♯", "C++17 and print+scan", "grade A+",
 		"rooms 12 13 14 15 16 18 19 21", "last week", "el pedido", "LGBTQ history")
 
 	for q, want := range map[string]string{

@@ -116,7 +116,7 @@ func TestRemovedTextLeavesIndex(t *testing.T) {
 	}
 
 	td.chat()
-	td.do(ana, &desk.PostLine{Chat: 1, Text: "zqsecret and zqline"})
+	td.do(ana, &desk.PostChatMessage{Chat: 1, Text: "zqsecret and zqline"})
 	root := td.do(ana, &desk.OpenTicket{Chat: 1, Email: "ida@example.org", Close: true, Force: true, Tags: []string{"renewals"}}).Ticket
 	td.do(patron, &desk.RateChat{Chat: 1, Score: 2, Comment: "zqsecret and zqcomment"})
 	td.do(ana, &desk.MergeTickets{Ticket: td.openTicket("zqerased@example.org", "zqglobe"), Into: root})
@@ -133,7 +133,7 @@ func TestRemovedTextLeavesIndex(t *testing.T) {
 
 	td.assertRemoves(func() { td.do(ana, &desk.UndoReply{Ticket: result.Ticket, Entry: result.Entry}) }, "zqunsent")
 	td.assertRemoves(erase(desk.Person{Name: "Bo Zqlind"}), "zqlind")
-	td.assertRemoves(func() { td.do(ana, &desk.RedactLine{Chat: 1, Word: "zqsecret"}) }, "zqsecret")
+	td.assertRemoves(func() { td.do(ana, &desk.RedactChatMessage{Chat: 1, Word: "zqsecret"}) }, "zqsecret")
 	td.assertRemoves(erase(desk.Person{Email: "zqerased@example.org"}), "zqerased", "zqglobe")
 
 	td.do(ana, &desk.SetTicketState{Ticket: root, State: desk.TicketClosed, NoAnswer: true})
@@ -191,7 +191,7 @@ func TestPartnersRatingIsNotSearchable(t *testing.T) {
 	sam := desk.StaffActor("sam", "")
 	chat := td.do(patron, &desk.OpenChat{ID: "1", Department: "north", Question: "atlas", Node: "n0"}).Chat
 	td.do(sam, &desk.ClaimChat{Chat: chat})
-	td.do(sam, &desk.PostLine{Chat: chat, Text: "Upstairs."})
+	td.do(sam, &desk.PostChatMessage{Chat: chat, Text: "Upstairs."})
 	td.do(sam, &desk.CloseChat{Chat: chat, Force: true})
 	td.do(patron, &desk.RateChat{Chat: chat, Score: 2, Comment: "brusque"})
 

@@ -85,14 +85,14 @@ func (l *auditLog) mailChanges(hash string) {
 // unaudited lists the commands that write no entry, by the reason.
 var unaudited = map[string][]desk.Command{
 	"the chat itself says who did it, to everybody who can read it": {
-		&desk.OpenChat{}, &desk.PostLine{}, &desk.PostFile{}, &desk.CorrectLine{}, &desk.ClaimChat{}, &desk.ReleaseChat{},
+		&desk.OpenChat{}, &desk.PostChatMessage{}, &desk.PostFile{}, &desk.CorrectChatMessage{}, &desk.ClaimChat{}, &desk.ReleaseChat{},
 		&desk.PartChat{}, &desk.TagChat{}, &desk.UntagChat{}, &desk.TransferChat{}, &desk.AcceptTransfer{}, &desk.DeclineTransfer{}, &desk.CloseChat{},
 		&desk.ForwardTicket{}, &desk.FollowUpChat{}, &desk.EndPromise{},
 		&desk.SetFAQReview{}, &desk.ProposeFAQ{}, &desk.DiscardFAQProposal{},
 		&desk.DismissChat{}, &desk.ReopenChat{}, &desk.UndoChat{}, &desk.SetContact{}, &desk.RequestContact{}, &desk.PromiseWait{}, &desk.AskStillThere{},
 		&desk.MarkUrgent{}, &desk.SettleUrgent{}, &desk.BanNetwork{}, &desk.SendAddressCode{}, &desk.ReachPatron{},
 		&desk.MarkWrongPerson{}, &desk.AbandonForward{},
-		&desk.ChangeDraftLine{}, &desk.HoldText{}, &desk.SendHeld{}, &desk.DropHeld{}, &desk.ReplaceMessage{}, &desk.StartPractice{},
+		&desk.ChangeDraftLine{}, &desk.HoldText{}, &desk.SendHeld{}, &desk.DropHeld{}, &desk.RecordCorrection{}, &desk.StartPractice{},
 		&desk.DisplaceHeld{},
 	},
 	"the ticket itself says who did it, to everybody who can read it": {
@@ -113,7 +113,7 @@ var unaudited = map[string][]desk.Command{
 	},
 	"staff talk to each other": {
 		&desk.MoveReadMarker{}, &desk.MoveWebPosition{},
-		&desk.SendMessage{}, &desk.SendStanza{}, &desk.JoinRoom{}, &desk.LeaveRoom{}, &desk.SetRoomSubject{}, &desk.SayInRoom{},
+		&desk.SendDirectMessage{}, &desk.SendStanza{}, &desk.JoinRoom{}, &desk.LeaveRoom{}, &desk.SetRoomSubject{}, &desk.SayInRoom{},
 	},
 	"it is about who is there, and when": {
 		&desk.SetCalendar{}, &desk.SetSpecialHours{}, &desk.SetRota{}, &desk.OfferShift{}, &desk.AnswerShift{}, &desk.SetDuty{}, &desk.NoteActivity{}, &desk.SetShow{}, &desk.SetPresence{},
@@ -340,7 +340,7 @@ func auditSteps(now desk.Time) []auditStep {
 func conversationAuditSteps() []auditStep {
 	return []auditStep{
 		{byPatron, &desk.OpenChat{ID: "1", Department: "reference", Question: "?", Node: "n0"}, ""},
-		{byAdmin, &desk.RedactLine{Chat: 2, Line: 1}, "redacted chat"},
+		{byAdmin, &desk.RedactChatMessage{Chat: 2, MessageNumber: 1}, "redacted chat"},
 		{byNode, &desk.AskQuestion{ID: "q", Department: "reference", Question: "PIN 4711", Email: "eve@patron.test"}, ""},
 		{byAdmin, &desk.RedactTicket{Ticket: 3, Word: "4711"}, "redacted ticket"},
 		{byAna, &desk.NoteTicket{Ticket: 3, Text: "Reset her pin."}, ""},

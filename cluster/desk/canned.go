@@ -16,7 +16,7 @@ type Canned struct {
 	Text  string
 	Uses  uint64 `since:"4"` // how often it was used
 
-	// Holding marks a holding reply; see Line.Holding. It also applies to the reply's translations.
+	// Holding marks a holding reply; see ChatMessage.Holding. It also applies to the reply's translations.
 	Holding bool `since:"6"`
 }
 

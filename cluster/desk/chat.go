@@ -36,37 +36,37 @@ const (
 
 // Chat is a conversation between a patron and the desk. At any seq, at most one member of staff owns it.
 type Chat struct {
-	Number     uint64
-	ID         string // client-generated UUID
-	Token      string // hex SHA-256 of the patron's token
-	Department string `departure:"history"`
-	State      ChatState
-	Owner      string   `departure:"release"` // account; "" unless claimed (or closed: who closed it)
-	Joined     []string `departure:"history"` // accounts that can write in it too
-	Watching   []string `departure:"history"` // accounts that only read
-	Name       string   `text:"name"`         // as the patron gave it, unverified
-	Email      string   `text:"address"`      // as the patron gave it, unverified
-	Locale     string
-	PageURL    string   `text:"name"`
-	PageTitle  string   `text:"name"`
-	Tags       []string `text:"item"`
-	Offer      Offer    // the pending transfer, if any
-	Opened     Time
-	Queued     Time // queue sort key, earliest first: Since, unless a transfer changed it
-	ClaimedAt  Time
-	ClosedAt   Time
-	ClosedBy   string `departure:"history"`
-	MissedAt   Time
-	Lines      uint64 // number of the last line
-	PatronSeq  uint64 // seq of the patron's last line
-	Answered   bool   // staff have sent the patron more than holding replies
-	Received   uint64 // highest seq that the widget has received
-	Shown      uint64 // highest seq that the widget has displayed
-	Rings      uint64
-	Attached   []string // nodes on which the patron is attached
-	Detached   Time     // when the patron's last connection closed
-	LostAt     Time     // when the owner's last session ended
-	Told       bool     // the patron was notified that the owner is disconnected
+	Number       uint64
+	ID           string // client-generated UUID
+	Token        string // hex SHA-256 of the patron's token
+	Department   string `departure:"history"`
+	State        ChatState
+	Owner        string   `departure:"release"` // account; "" unless claimed (or closed: who closed it)
+	Joined       []string `departure:"history"` // accounts that can write in it too
+	Watching     []string `departure:"history"` // accounts that only read
+	Name         string   `text:"name"`         // as the patron gave it, unverified
+	Email        string   `text:"address"`      // as the patron gave it, unverified
+	Locale       string
+	PageURL      string   `text:"name"`
+	PageTitle    string   `text:"name"`
+	Tags         []string `text:"item"`
+	Offer        Offer    // the pending transfer, if any
+	Opened       Time
+	Queued       Time // queue sort key, earliest first: Since, unless a transfer changed it
+	ClaimedAt    Time
+	ClosedAt     Time
+	ClosedBy     string `departure:"history"`
+	MissedAt     Time
+	MessageCount uint64 // number of the last line
+	PatronSeq    uint64 // seq of the patron's last line
+	Answered     bool   // staff have sent the patron more than holding replies
+	Received     uint64 // highest seq that the widget has received
+	Shown        uint64 // highest seq that the widget has displayed
+	Rings        uint64
+	Attached     []string // nodes on which the patron is attached
+	Detached     Time     // when the patron's last connection closed
+	LostAt       Time     // when the owner's last session ended
+	Told         bool     // the patron was notified that the owner is disconnected
 
 	Since        Time     // start of the patron's current or most recent wait; see Waiter
 	Step         uint64   // escalation steps done so far
@@ -189,7 +189,7 @@ func (c *Chat) entries() []IndexEntry {
 	if at, over := c.ended(); over && !c.Masked {
 		out = append(out, IndexEntry{byEnd, string(key("").word(c.Department).num(uint64(at)))})
 	}
-	if at, over := c.ended(); over && c.Masked && c.Lines > 0 && !c.Erased() {
+	if at, over := c.ended(); over && c.Masked && c.MessageCount > 0 && !c.Erased() {
 		out = append(out, IndexEntry{byTexts, string(key("").num(uint64(at)).num(c.Number))})
 	}
 	if c.Undo.What == undoDismiss {
@@ -328,7 +328,7 @@ func (s *state) emitChat(chat *Chat, patron bool, e Event) Result {
 	e.Department = chat.Department
 	e.Audience.Patron = patron
 	e.Audience.Staff = append(e.Audience.Staff, chat.parties()...)
-	private := chat.State == Claimed && (e.Kind == LinePosted || e.Kind == LineSeen)
+	private := chat.State == Claimed && (e.Kind == ChatMessagePosted || e.Kind == ChatMessageSeen)
 
 	switch {
 	case chat.Practice(): // the simulated patron subscribes to the department
@@ -439,11 +439,11 @@ func (x *OpenChat) apply(s *state) (Result, error) {
 		return Result{}, err
 	}
 
-	question := Line{From: FromPatron, Kind: TextLine, ID: x.ID, Text: x.Question}
+	question := ChatMessage{From: FromPatron, Kind: TextMessage, ID: x.ID, Text: x.Question}
 	question.Answers = s.locateAnswers(x.Department, x.Question, x.FieldLines, x.ExtraLines)
 	if chat := s.resumableChat(token); chat != nil {
 		s.attach(chat, x.Node)
-		return s.addPatronLine(chat, question)
+		return s.addPatronMessage(chat, question)
 	}
 
 	d := get[Department](s, departmentKey(x.Department))
@@ -486,7 +486,7 @@ func (x *OpenChat) apply(s *state) (Result, error) {
 
 	put(s, chat)
 	s.emitChat(chat, true, Event{Kind: ChatOpened})
-	result := s.addLine(chat, question)
+	result := s.addChatMessage(chat, question)
 	result.Opened = true
 	put(s, chat)
 	s.ring(chat)

@@ -52,8 +52,8 @@ func (s *state) scheduleAnswerMail(chat *Chat) Result {
 	}
 
 	to := patronReplyAddress(s.tx, chat)
-	lines := s.unreadLines(chat)
-	if to == "" || len(lines) == 0 {
+	messages := s.unreadMessages(chat)
+	if to == "" || len(messages) == 0 {
 		return Result{}
 	}
 
@@ -66,14 +66,14 @@ func (s *state) scheduleAnswerMail(chat *Chat) Result {
 	s.startTimer(DueAnswer, chat.Number, wait)
 
 	// Staff are done with an ended chat, and need not hear that its patron has now closed the page.
-	routine := chat.EndTime() != 0 && s.staffActor() == "" && s.writtenBeforeLeaving(chat, lines)
+	routine := chat.EndTime() != 0 && s.staffActor() == "" && s.writtenBeforeLeaving(chat, messages)
 	if held || routine {
 		return Result{}
 	}
 
 	return s.emitChat(chat, false, Event{
 		Kind:  AnswerHeld,
-		Staff: lines[len(lines)-1].By,
+		Staff: messages[len(messages)-1].By,
 		N:     uint64(wait / time.Second),
 	})
 }
@@ -92,20 +92,20 @@ func (s *state) mailIfPatronLeft(chat *Chat) {
 
 // mailAnswer emails the patron's unread lines as a reply in the chat's ticket.
 func (s *state) mailAnswer(chat *Chat) Result {
-	lines := s.unreadLines(chat)
+	messages := s.unreadMessages(chat)
 	t := answerTicket(s.tx, chat)
-	if len(chat.Attached) > 0 || chat.Masked || len(lines) == 0 || (t == nil && patronReplyAddress(s.tx, chat) == "") {
+	if len(chat.Attached) > 0 || chat.Masked || len(messages) == 0 || (t == nil && patronReplyAddress(s.tx, chat) == "") {
 		return Result{}
 	}
 
 	var result Result
 	switch {
-	case t == nil && s.needsOnlyEmail(chat, lines):
-		result = s.mailInQuietTicket(chat, lines)
+	case t == nil && s.needsOnlyEmail(chat, messages):
+		result = s.mailInQuietTicket(chat, messages)
 	case t == nil:
-		result = s.mailInNewTicket(chat, lines)
+		result = s.mailInNewTicket(chat, messages)
 	default:
-		result = s.mailInTicket(chat, s.resolveTicket(t.Number), lines)
+		result = s.mailInTicket(chat, s.resolveTicket(t.Number), messages)
 	}
 
 	if stopsChatReplies(s.tx, chat) {
@@ -128,40 +128,40 @@ func (s *state) newAnswerTicket(chat *Chat, by string) *Ticket {
 
 // mailInNewTicket creates the chat's ticket and emails lines in it. The patron waits there if the ticket
 // replaces the chat on a list.
-func (s *state) mailInNewTicket(chat *Chat, lines []*Line) Result {
-	by := lines[len(lines)-1].By
+func (s *state) mailInNewTicket(chat *Chat, messages []*ChatMessage) Result {
+	by := messages[len(messages)-1].By
 	undecided := chat.Owed || chat.awaitsFollowUp() // creating the ticket resets both
 	t := s.newAnswerTicket(chat, by)
 	if !s.mayKeepTicket(by, t) {
 		undecided = true // the author cannot set its status, so the department decides
 	}
 
-	return s.answerWithLines(chat, t, lines, TicketEntry{interim: undecided}, true)
+	return s.answerWithLines(chat, t, messages, TicketEntry{interim: undecided}, true)
 }
 
 // mailInTicket emails lines in the merge root t of a chat's existing ticket. They may only announce a
 // later email, so they end no wait there.
-func (s *state) mailInTicket(chat *Chat, t *Ticket, lines []*Line) (result Result) {
-	e := TicketEntry{interim: true, Unseen: s.writtenBeforeLeaving(chat, lines)}
+func (s *state) mailInTicket(chat *Chat, t *Ticket, messages []*ChatMessage) (result Result) {
+	e := TicketEntry{interim: true, Unseen: s.writtenBeforeLeaving(chat, messages)}
 	staysClosed := s.tracksDisplay(chat) && t.LeftAs == TicketClosed && t.promised()
 
 	switch {
 	case t.Quiet:
 		e.MayExpire = e.Unseen
-		s.silently(func() { result = s.sendLines(chat, t, lines, e) })
+		s.silently(func() { result = s.sendMessages(chat, t, messages, e) })
 		return result.and(s.emitAnswerMailed(chat))
 	case e.Unseen || staysClosed:
-		return s.sendLines(chat, t, lines, e)
+		return s.sendMessages(chat, t, messages, e)
 	}
 
 	keptOpen := t.LeftAs == TicketOpen // only staff may change that
-	return s.answerWithLines(chat, t, lines, e, !keptOpen)
+	return s.answerWithLines(chat, t, messages, e, !keptOpen)
 }
 
-// answerWithLines is sendLines for lines that count as a reply in the ticket. An unassigned ticket is
+// answerWithLines is sendMessages for lines that count as a reply in the ticket. An unassigned ticket is
 // assigned to the author of the last line. If setPending is true, it then waits for the patron.
-func (s *state) answerWithLines(chat *Chat, t *Ticket, lines []*Line, e TicketEntry, setPending bool) Result {
-	by := lines[len(lines)-1].By
+func (s *state) answerWithLines(chat *Chat, t *Ticket, messages []*ChatMessage, e TicketEntry, setPending bool) Result {
+	by := messages[len(messages)-1].By
 	if t.Assignee == "" && s.mayKeepTicket(by, t) && !t.StaysOpenAfterReply(by) {
 		s.assign(t, by, "")
 	}
@@ -171,26 +171,26 @@ func (s *state) answerWithLines(chat *Chat, t *Ticket, lines []*Line, e TicketEn
 		s.setRestingState(t, TicketPending)
 	}
 
-	return s.sendLines(chat, t, lines, e)
+	return s.sendMessages(chat, t, messages, e)
 }
 
-// sendLines completes e as the entry that shows lines, adds it to the chat's ticket and emails it.
-func (s *state) sendLines(chat *Chat, t *Ticket, lines []*Line, e TicketEntry) Result {
-	last := lines[len(lines)-1]
+// sendMessages completes e as the entry that shows lines, adds it to the chat's ticket and emails it.
+func (s *state) sendMessages(chat *Chat, t *Ticket, messages []*ChatMessage, e TicketEntry) Result {
+	last := messages[len(messages)-1]
 	e.By = last.By
 	e.Ref = chat.Number
 	e.Holding = last.Holding
 	e.interim = e.interim || last.Holding
-	e.LateAnswer = s.hasLateAnswer(chat, lines)
+	e.LateAnswer = s.hasLateAnswer(chat, messages)
 	if chat.NoStore { // the lines will be deleted
-		e.Text = bodyOf(lines)
+		e.Text = bodyOf(messages)
 	}
 
 	to := []string{patronReplyAddress(s.tx, chat)} // not the ticket's Cc list
 
-	m := &entryLines{Chat: chat.Number, Ticket: t.Number, Entry: t.Entries + 1}
-	for _, l := range lines {
-		m.Lines = append(m.Lines, l.Line)
+	m := &entryMessages{Chat: chat.Number, Ticket: t.Number, Entry: t.Entries + 1}
+	for _, l := range messages {
+		m.Messages = append(m.Messages, l.Number)
 	}
 	put(s, m)
 
@@ -208,12 +208,12 @@ func (s *state) undoHeldAnswer(chat *Chat) (Result, bool) {
 	}
 
 	me := s.env.Actor.ID
-	all := s.unreadLines(chat)
-	own := slices.DeleteFunc(slices.Clone(all), func(l *Line) bool { return l.By != me })
+	all := s.unreadMessages(chat)
+	own := slices.DeleteFunc(slices.Clone(all), func(m *ChatMessage) bool { return m.By != me })
 	if len(own) == 0 {
 		return Result{}, false
 	}
-	if i := slices.IndexFunc(own, func(l *Line) bool { return l.Seq > chat.Received }); i > 0 {
+	if i := slices.IndexFunc(own, func(m *ChatMessage) bool { return m.Seq > chat.Received }); i > 0 {
 		own = own[i:]
 	}
 
@@ -228,9 +228,9 @@ func (s *state) undoHeldAnswer(chat *Chat) (Result, bool) {
 
 	put(s, held)
 	result := Result{Chat: chat.Number}
-	for _, l := range own {
-		result = result.and(s.redact(chat, l, redactedMask))
-		s.redactFile(l, "")
+	for _, m := range own {
+		result = result.and(s.redact(chat, m, redactedMask))
+		s.redactFile(m, "")
 	}
 
 	if len(own) == len(all) {
@@ -243,10 +243,10 @@ func (s *state) undoHeldAnswer(chat *Chat) (Result, bool) {
 }
 
 // textOf joins the texts of lines with newlines.
-func textOf(lines []*Line) string {
-	texts := make([]string, len(lines))
-	for i, l := range lines {
-		texts[i] = l.Text
+func textOf(messages []*ChatMessage) string {
+	texts := make([]string, len(messages))
+	for i, m := range messages {
+		texts[i] = m.Text
 	}
 	return strings.Join(texts, "\n")
 }
@@ -274,7 +274,7 @@ func (r Reader) MailedTo(chat uint64) (map[uint64][]string, error) {
 		return nil, err
 	}
 
-	all := entryLinesOf(r.src, chat)
+	all := entryMessagesOf(r.src, chat)
 	out := map[uint64][]string{}
 	for _, m := range all {
 		e := load[TicketEntry](r.src, entryKey(m.Ticket, m.Entry))
@@ -284,7 +284,7 @@ func (r Reader) MailedTo(chat uint64) (map[uint64][]string, error) {
 		if e.Mail == OutUndone || e.Mail == OutFailed || (e.Mail == OutWanted && e.Text == "") {
 			continue
 		}
-		for _, n := range m.Lines {
+		for _, n := range m.Messages {
 			out[n] = e.Recipients
 		}
 	}

@@ -89,7 +89,7 @@ func (x *BanPatron) apply(s *state) (Result, error) {
 	put(s, b)
 
 	if x.Why != "" {
-		s.addLine(chat, Line{From: FromStaff, By: me, Kind: NoteLine, Text: x.Why})
+		s.addChatMessage(chat, ChatMessage{From: FromStaff, By: me, Kind: NoteMessage, Text: x.Why})
 	}
 
 	chat.Ending = EndedBanned

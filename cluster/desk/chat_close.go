@@ -9,14 +9,14 @@ type CloseChat struct {
 	Chat uint64
 	Tags []string
 	// Got is the last seq that the actor's client received, or 0 if unknown. If the patron has
-	// written since, the command fails with NewerLine.
+	// written since, the command fails with NewerMessage.
 	Got   uint64
 	Force bool // close despite Got and Typing
 
 	// Fields holds the closing fields. A missing required field, or a value that is not one of the
 	// choices, fails with Invalid (Field "field.NAME").
 	Fields []Field
-	// Typing means that the patron was just typing. The command then fails with NewerLine (Field
+	// Typing means that the patron was just typing. The command then fails with NewerMessage (Field
 	// "typing").
 	Typing bool
 }
@@ -27,10 +27,10 @@ func (x *CloseChat) apply(s *state) (Result, error) {
 		return Result{}, err
 	}
 	if x.Got != 0 && chat.PatronSeq > x.Got && !x.Force {
-		return Result{}, &Error{Code: NewerLine, Chat: chat.Number, Line: s.lineNumber(chat, chat.PatronSeq)}
+		return Result{}, &Error{Code: NewerMessage, Chat: chat.Number, MessageNumber: s.lineNumber(chat, chat.PatronSeq)}
 	}
 	if x.Typing && !x.Force {
-		return Result{}, &Error{Code: NewerLine, Field: FieldTyping, Chat: chat.Number}
+		return Result{}, &Error{Code: NewerMessage, Field: FieldTyping, Chat: chat.Number}
 	}
 
 	added, _, err := s.tag(chat, x.Tags)
@@ -111,9 +111,9 @@ func (s *state) endChat(chat *Chat, to ChatState, by string) {
 // lineNumber returns the number of the line with a seq. It searches backwards from the newest.
 func (s *state) lineNumber(chat *Chat, seq uint64) uint64 {
 	r := Range{Prefix: string(key("").num(chat.Number)), Limit: 50, Desc: true}
-	for _, l := range find[Line](s, r) {
-		if l.Seq == seq {
-			return l.Line
+	for _, m := range find[ChatMessage](s, r) {
+		if m.Seq == seq {
+			return m.Number
 		}
 	}
 	return 0

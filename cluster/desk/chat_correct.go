@@ -8,20 +8,20 @@ import (
 	"time"
 )
 
-// Corrected is the Value of a LineRedacted event when the line's author corrected it.
+// Corrected is the Value of a ChatMessageRedacted event when the line's author corrected it.
 const Corrected = "corrected"
 
-// CorrectLine replaces the text of a line to the patron. Only its author can do that, and only
+// CorrectChatMessage replaces the text of a line to the patron. Only its author can do that, and only
 // while they may write in the chat.
-type CorrectLine struct {
-	Chat uint64
-	Line uint64
-	Text string
+type CorrectChatMessage struct {
+	Chat          uint64
+	MessageNumber uint64
+	Text          string
 
-	Holding bool `since:"6"` // as PostLine.Holding
+	Holding bool `since:"6"` // as PostChatMessage.Holding
 }
 
-func (x *CorrectLine) apply(s *state) (Result, error) {
+func (x *CorrectChatMessage) apply(s *state) (Result, error) {
 	if err := checkText(x.Text, FieldText); err != nil {
 		return Result{}, err
 	}
@@ -31,28 +31,28 @@ func (x *CorrectLine) apply(s *state) (Result, error) {
 		return Result{}, err
 	}
 
-	l := get[Line](s, lineKey(chat.Number, x.Line))
-	if l == nil || l.By != s.env.Actor.ID || l.From != FromStaff || l.Kind != TextLine {
-		return Result{}, refuseField(NotFound, FieldLine)
+	m := get[ChatMessage](s, chatMessageKey(chat.Number, x.MessageNumber))
+	if m == nil || m.By != s.env.Actor.ID || m.From != FromStaff || m.Kind != TextMessage {
+		return Result{}, refuseField(NotFound, FieldChatMessage)
 	}
 
 	text, masked := s.maskLiveCards(x.Text)
-	result := Result{Chat: chat.Number, Line: l.Line}
-	if l.Text != text {
-		becomesAnswer := l.Holding && !x.Holding
-		l.Text = text
-		l.CardMasked = masked
-		l.Holding = x.Holding
-		put(s, l)
+	result := Result{Chat: chat.Number, MessageNumber: m.Number}
+	if m.Text != text {
+		becomesAnswer := m.Holding && !x.Holding
+		m.Text = text
+		m.CardMasked = masked
+		m.Holding = x.Holding
+		put(s, m)
 		if becomesAnswer {
 			chat.Answered = true
-			chat.Owed = chat.Owed && l.Line != chat.Lines
+			chat.Owed = chat.Owed && m.Number != chat.MessageCount
 			s.restartSilence(chat)
 			put(s, chat)
 		}
 
 		result = result.and(s.emitChat(chat, true, Event{
-			Kind: LineRedacted, Line: l.Line, Staff: l.By, Ref: l.Seq, Value: Corrected, Session: s.env.Actor.Session,
+			Kind: ChatMessageRedacted, MessageNumber: m.Number, Staff: m.By, Ref: m.Seq, Value: Corrected, Session: s.env.Actor.Session,
 		}))
 	}
 
@@ -91,14 +91,14 @@ func (r Reader) Correction(chat uint64, id string) (*Correction, error) {
 	return readOne[Correction](r, (&Correction{Account: r.who.ID, Chat: chat, Hash: idHash(id)}).key(), "correction")
 }
 
-// ReplaceMessage records that the actor's message Of was corrected or retracted by message ID,
+// RecordCorrection records that the actor's message Of was corrected or retracted by message ID,
 // which may be empty. If the original is a HeldText, it is discarded.
-type ReplaceMessage struct {
+type RecordCorrection struct {
 	Chat   uint64
 	ID, Of string
 }
 
-func (x *ReplaceMessage) apply(s *state) (Result, error) {
+func (x *RecordCorrection) apply(s *state) (Result, error) {
 	me := s.env.Actor.ID
 	if s.env.Actor.Kind != StaffKind {
 		return Result{}, refuse(NotAllowed)

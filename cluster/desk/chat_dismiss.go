@@ -29,7 +29,7 @@ func (x *DismissChat) apply(s *state) (Result, error) {
 		chat.Undo.Wait = wait
 	}
 
-	result := s.addLine(chat, Line{From: FromStaff, By: me, Kind: NoteLine, Text: x.Why})
+	result := s.addChatMessage(chat, ChatMessage{From: FromStaff, By: me, Kind: NoteMessage, Text: x.Why})
 	put(s, chat)
 	return result.and(s.emitChat(chat, false, Event{Kind: ChatDismissed, Staff: me})), nil
 }
@@ -73,6 +73,6 @@ func (s *state) restoreMissed(chat *Chat, wait settledWait) (Result, error) {
 	s.resumeChatWait(chat, wait)
 
 	me := s.env.Actor.ID
-	s.addLine(chat, Line{From: FromStaff, By: me, Kind: NoteLine, Text: "Dismissal undone."})
+	s.addChatMessage(chat, ChatMessage{From: FromStaff, By: me, Kind: NoteMessage, Text: "Dismissal undone."})
 	return s.saveWrapUp(chat, me), nil
 }

@@ -48,9 +48,9 @@ func givenAddresses(src ReadTx, chat *Chat) (given []string) {
 		given = append(given, lower(chat.Email))
 	}
 
-	for l := range each[Line](src, Range{Prefix: string(chat.key())}) {
-		if l.From == FromPatron {
-			given = append(given, EmailsIn(lower(l.Text))...)
+	for m := range each[ChatMessage](src, Range{Prefix: string(chat.key())}) {
+		if m.From == FromPatron {
+			given = append(given, EmailsIn(lower(m.Text))...)
 		}
 	}
 	return given

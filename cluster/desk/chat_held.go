@@ -86,13 +86,13 @@ func (s *state) displaceHeld(next *HeldText) {
 	put(s, &earlier)
 }
 
-// displaceHeldByLine leaves the author of a new staff line without a current held text.
-func (s *state) displaceHeldByLine(l *Line) {
-	if l.From != FromStaff {
+// displaceHeldByMessage leaves the author of a new staff line without a current held text.
+func (s *state) displaceHeldByMessage(m *ChatMessage) {
+	if m.From != FromStaff {
 		return
 	}
 
-	held := get[HeldText](s, heldKey(l.By, l.Chat))
+	held := get[HeldText](s, heldKey(m.By, m.Chat))
 	if held == nil {
 		return
 	}
@@ -100,10 +100,10 @@ func (s *state) displaceHeldByLine(l *Line) {
 	file, isFile := s.env.Command.(*PostFile)
 	sentAsFile := isFile && file.ID != "" && file.ID == held.ID
 	if !sentAsFile {
-		s.displaceHeld(&HeldText{Account: l.By, Chat: l.Chat})
+		s.displaceHeld(&HeldText{Account: m.By, Chat: m.Chat})
 	}
 	remove(s, held)
-	s.emitTo(l.By, Event{Kind: TextHeld, Chat: l.Chat, Staff: l.By, Value: ValueReplaced})
+	s.emitTo(m.By, Event{Kind: TextHeld, Chat: m.Chat, Staff: m.By, Value: ValueReplaced})
 }
 
 // DisplaceHeld numbers the actor's current held text in a chat, because they have moved on from it.
@@ -155,7 +155,7 @@ func (x *HoldText) apply(s *state) (Result, error) {
 // SendHeld sends the text that was held back for a chat.
 type SendHeld struct {
 	Chat    uint64
-	Holding bool   `since:"6"` // as PostLine.Holding
+	Holding bool   `since:"6"` // as PostChatMessage.Holding
 	N       uint64 `since:"6"` // as HeldText.N
 }
 
@@ -176,7 +176,7 @@ func (x *SendHeld) apply(s *state) (Result, error) {
 	}
 
 	remove(s, t)
-	return s.addStaffLine(&PostLine{Chat: x.Chat, ID: t.ID, Text: t.Text, Holding: x.Holding})
+	return s.addStaffChatMessage(&PostChatMessage{Chat: x.Chat, ID: t.ID, Text: t.Text, Holding: x.Holding})
 }
 
 // HeldDropped is the Value of the TextHeld event for a text that was edited or discarded.

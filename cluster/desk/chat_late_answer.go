@@ -12,10 +12,10 @@ import (
 // list if its owner never wraps it up.
 
 // hasLateAnswer reports whether one of a chat's unread lines is an answer written after the patron left.
-func (s *state) hasLateAnswer(chat *Chat, unread []*Line) bool {
-	return s.has(featureLateAnswers) && slices.ContainsFunc(unread, func(l *Line) bool {
-		afterLeaving := l.At > chat.Detached || (chat.Left() && l.Seq > chat.LeftSeq)
-		return l.answers() && afterLeaving && l.Seq > chat.Received
+func (s *state) hasLateAnswer(chat *Chat, unread []*ChatMessage) bool {
+	return s.has(featureLateAnswers) && slices.ContainsFunc(unread, func(m *ChatMessage) bool {
+		afterLeaving := m.At > chat.Detached || (chat.Left() && m.Seq > chat.LeftSeq)
+		return m.answers() && afterLeaving && m.Seq > chat.Received
 	})
 }
 
@@ -60,9 +60,9 @@ func (s *state) lateAnswer(chat *Chat) *TicketEntry {
 		}
 	}
 
-	withdrawn := func(n uint64) bool { return !loadOr(s.tx, &Line{Chat: chat.Number, Line: n}).isForPatron() }
-	for _, m := range entryLinesOf(s.tx, chat.Number) {
-		if e := get[TicketEntry](s, entryKey(m.Ticket, m.Entry)); e != nil && !slices.ContainsFunc(m.Lines, withdrawn) {
+	withdrawn := func(n uint64) bool { return !loadOr(s.tx, &ChatMessage{Chat: chat.Number, Number: n}).isForPatron() }
+	for _, m := range entryMessagesOf(s.tx, chat.Number) {
+		if e := get[TicketEntry](s, entryKey(m.Ticket, m.Entry)); e != nil && !slices.ContainsFunc(m.Messages, withdrawn) {
 			consider(e)
 		}
 	}
@@ -79,7 +79,7 @@ func (s *state) lateAnswerDelay(chat *Chat) time.Duration {
 	if e := s.lateAnswer(chat); e != nil {
 		until = e.HoldUntil
 	}
-	if due := get[Due](s, dueKey(DueAnswer, chat.Number)); due != nil && s.hasLateAnswer(chat, s.unreadLines(chat)) {
+	if due := get[Due](s, dueKey(DueAnswer, chat.Number)); due != nil && s.hasLateAnswer(chat, s.unreadMessages(chat)) {
 		until = max(until, due.At.Add(time.Second), s.now.Add(time.Second)) // after that timer has fired
 	}
 

@@ -17,7 +17,7 @@ func TestLateAnswerNeedsLevel17(t *testing.T) {
 		s.do(ana, &desk.ClaimChat{Chat: n})
 		s.do(mia, &desk.LeaveChat{Chat: n})
 		s.advance(time.Second)
-		s.do(ana, &desk.PostLine{Chat: n, Text: "Online."})
+		s.do(ana, &desk.PostChatMessage{Chat: n, Text: "Online."})
 		s.advance(2 * day)
 
 		if got := s.chatNumber(n).List(); got != want {

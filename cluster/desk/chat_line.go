@@ -12,27 +12,27 @@ const (
 	FromSystem From = "system"
 )
 
-// LineKind is the type of a line.
-type LineKind string
+// ChatMessageKind is the type of a line.
+type ChatMessageKind string
 
 // The kinds of line.
 const (
-	TextLine LineKind = "text"
-	NoteLine LineKind = "note" // staff only, never shown to patrons
-	FileLine LineKind = "file" // a file; Text is its name, Reader.LineFile has the rest
+	TextMessage ChatMessageKind = "text"
+	NoteMessage ChatMessageKind = "note" // staff only, never shown to patrons
+	FileMessage ChatMessageKind = "file" // a file; Text is its name, Reader.ChatMessageFile has the rest
 )
 
-// Line is an entry of a chat. Lines are numbered 1 to n within their chat, including notes.
-type Line struct {
-	Chat uint64
-	Line uint64
-	Seq  uint64 // seq of its LinePosted event
-	At   Time
-	From From
-	By   string `departure:"history"` // account, for staff lines
-	Kind LineKind
-	ID   string // client-generated ID
-	Text string `text:"words"`
+// ChatMessage is an entry of a chat. Lines are numbered 1 to n within their chat, including notes.
+type ChatMessage struct {
+	Chat   uint64
+	Number uint64
+	Seq    uint64 // seq of its ChatMessagePosted event
+	At     Time
+	From   From
+	By     string `departure:"history"` // account, for staff lines
+	Kind   ChatMessageKind
+	ID     string // client-generated ID
+	Text   string `text:"words"`
 
 	Redacted   bool // some of its text was removed
 	CardMasked bool `since:"7"` // a payment card number was removed before it was stored
@@ -43,42 +43,42 @@ type Line struct {
 	Answers AnswerSpan `since:"6"` // the part of Text that answers pre-chat questions
 }
 
-func (l *Line) table() Table        { return "line" }
-func (l *Line) key() key            { return lineKey(l.Chat, l.Line) }
-func lineKey(chat, line uint64) key { return key("").num(chat).num(line) }
+func (m *ChatMessage) table() Table        { return "line" }
+func (m *ChatMessage) key() key            { return chatMessageKey(m.Chat, m.Number) }
+func chatMessageKey(chat, line uint64) key { return key("").num(chat).num(line) }
 
-// addLine appends a line to a chat and emits LinePosted. It masks card numbers; the reply's Value
+// addChatMessage appends a line to a chat and emits ChatMessagePosted. It masks card numbers; the reply's Value
 // is "masked" then. The caller stores the chat.
-func (s *state) addLine(chat *Chat, l Line) Result {
-	chat.Lines++
-	l.Chat = chat.Number
-	l.Line = chat.Lines
-	l.At = s.now
-	s.displaceHeldByLine(&l)
+func (s *state) addChatMessage(chat *Chat, m ChatMessage) Result {
+	chat.MessageCount++
+	m.Chat = chat.Number
+	m.Number = chat.MessageCount
+	m.At = s.now
+	s.displaceHeldByMessage(&m)
 
-	text, masked := s.maskLiveCards(l.Text)
-	l.Text = text
-	l.CardMasked = masked
-	result := s.emitChat(chat, l.Kind != NoteLine, Event{
-		Kind: LinePosted, Line: l.Line, Staff: l.By, Value: string(l.Kind), Session: s.env.Actor.Session,
+	text, masked := s.maskLiveCards(m.Text)
+	m.Text = text
+	m.CardMasked = masked
+	result := s.emitChat(chat, m.Kind != NoteMessage, Event{
+		Kind: ChatMessagePosted, MessageNumber: m.Number, Staff: m.By, Value: string(m.Kind), Session: s.env.Actor.Session,
 	})
 
-	l.Seq = result.Seq
-	result.Line = l.Line
-	add(s, &l)
+	m.Seq = result.Seq
+	result.MessageNumber = m.Number
+	add(s, &m)
 	switch {
-	case l.From == FromPatron:
-		chat.PatronSeq = l.Seq
+	case m.From == FromPatron:
+		chat.PatronSeq = m.Seq
 		chat.OutOfReach = false
 		s.expectOwner(chat)
 		s.stopSilenceTimer(chat)
-	case l.From == FromStaff && l.Kind != NoteLine:
+	case m.From == FromStaff && m.Kind != NoteMessage:
 		if !chat.Answered && hasLeft(s.tx, chat) {
 			s.markOutOfReach(chat)
 		}
 
-		chat.Answered = chat.Answered || !l.Holding
-		if l.answers() {
+		chat.Answered = chat.Answered || !m.Holding
+		if m.answers() {
 			chat.Owed = false
 			chat.Promise.Replied = chat.Promise.Until != 0
 			if !chat.Promise.Replied {
@@ -101,29 +101,29 @@ func (s *state) addLine(chat *Chat, l Line) Result {
 	return result
 }
 
-// PostLine adds a line to a chat: a patron's, a line by staff who own or have joined the chat, or a
+// PostChatMessage adds a line to a chat: a patron's, a line by staff who own or have joined the chat, or a
 // staff note.
-type PostLine struct {
+type PostChatMessage struct {
 	Chat uint64
 	ID   string // client-generated ID; may be empty for staff
-	Kind LineKind
+	Kind ChatMessageKind
 	Text string
 	// Resend is a hash of id, addressee and body that the XMPP front end sets for lines with an id.
 	// If the same account posted a line with the same Resend in a session that has ended, this is a
 	// repeat (XEP-0198).
 	Resend string
 
-	Holding bool `since:"6"` // see Line.Holding; the front end decides
+	Holding bool `since:"6"` // see ChatMessage.Holding; the front end decides
 }
 
 // asSent returns a copy without Holding, which can differ between retries.
-func (x *PostLine) asSent() Command {
+func (x *PostChatMessage) asSent() Command {
 	sent := *x
 	sent.Holding = false
 	return &sent
 }
 
-func (x *PostLine) apply(s *state) (Result, error) {
+func (x *PostChatMessage) apply(s *state) (Result, error) {
 	if err := firstError(checkText(x.Text, FieldText), checkIDs(x.ID, x.Resend)); err != nil {
 		return Result{}, err
 	}
@@ -139,16 +139,16 @@ func (x *PostLine) apply(s *state) (Result, error) {
 	if result, ok := s.resentReply(x.Resend); ok {
 		return result, nil
 	}
-	return s.addStaffLine(x)
+	return s.addStaffChatMessage(x)
 }
 
-// addStaffLine adds a staff note or a staff message to the patron.
-func (s *state) addStaffLine(x *PostLine) (Result, error) {
+// addStaffChatMessage adds a staff note or a staff message to the patron.
+func (s *state) addStaffChatMessage(x *PostChatMessage) (Result, error) {
 	var chat *Chat
 	var err error
-	kind := TextLine
-	if x.Kind == NoteLine {
-		kind = NoteLine
+	kind := TextMessage
+	if x.Kind == NoteMessage {
+		kind = NoteMessage
 		chat, err = s.chat(x.Chat, AnnotateChat)
 	} else {
 		chat, err = s.writableChat(x.Chat)
@@ -158,13 +158,13 @@ func (s *state) addStaffLine(x *PostLine) (Result, error) {
 		return Result{}, err
 	}
 
-	result := s.addLine(chat, Line{
+	result := s.addChatMessage(chat, ChatMessage{
 		From:    FromStaff,
 		By:      s.env.Actor.ID,
 		Kind:    kind,
 		ID:      x.ID,
 		Text:    x.Text,
-		Holding: x.Holding && kind == TextLine,
+		Holding: x.Holding && kind == TextMessage,
 	})
 	put(s, chat)
 	s.recordResend(x.Resend, result)
@@ -173,11 +173,11 @@ func (s *state) addStaffLine(x *PostLine) (Result, error) {
 
 // addPatronText adds a text line from the patron.
 func (s *state) addPatronText(chat *Chat, id, text string) (Result, error) {
-	return s.addPatronLine(chat, Line{Kind: TextLine, ID: id, Text: text})
+	return s.addPatronMessage(chat, ChatMessage{Kind: TextMessage, ID: id, Text: text})
 }
 
-// addPatronLine adds a line by the patron. It reopens a chat that was missed or closed recently.
-func (s *state) addPatronLine(chat *Chat, l Line) (Result, error) {
+// addPatronMessage adds a line by the patron. It reopens a chat that was missed or closed recently.
+func (s *state) addPatronMessage(chat *Chat, m ChatMessage) (Result, error) {
 	if chat.State == Closed {
 		window := s.timeout(ClockReopen)
 		if _, opens := s.env.Command.(*OpenChat); opens || chat.Ending == EndedSilent || chat.EndedWaiting() {
@@ -206,9 +206,9 @@ func (s *state) addPatronLine(chat *Chat, l Line) (Result, error) {
 		s.requeueEnded(chat)
 	}
 
-	l.From = FromPatron
-	result := s.addLine(chat, l)
-	s.checkAddressCode(chat, l.Text)
+	m.From = FromPatron
+	result := s.addChatMessage(chat, m)
+	s.checkAddressCode(chat, m.Text)
 	put(s, chat)
 	return result, nil
 }

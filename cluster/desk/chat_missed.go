@@ -210,7 +210,7 @@ func (t *Ticket) FromMissedChat() bool {
 
 // Question returns the line that started the patron's wait: the first line, or the first after the
 // last reply. It returns nil if that line was deleted or the actor may not read it.
-func (r Reader) Question(chat *Chat) *Line {
+func (r Reader) Question(chat *Chat) *ChatMessage {
 	if _, lines := r.access(chat); !lines {
 		return nil
 	}
@@ -220,7 +220,7 @@ func (r Reader) Question(chat *Chat) *Line {
 			return x.firstUnanswered()
 		}
 	}
-	return load[Line](r.src, lineKey(chat.Number, 1))
+	return load[ChatMessage](r.src, chatMessageKey(chat.Number, 1))
 }
 
 // chatsByWait returns the chats in a state that the actor may read, longest waiting first.

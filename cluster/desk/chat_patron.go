@@ -260,5 +260,5 @@ func (x *MarkSeen) apply(s *state) (Result, error) {
 	}
 
 	put(s, chat)
-	return s.emitChat(chat, false, Event{Kind: LineSeen, Ref: seq, Value: value}), nil
+	return s.emitChat(chat, false, Event{Kind: ChatMessageSeen, Ref: seq, Value: value}), nil
 }

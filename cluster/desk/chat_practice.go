@@ -56,7 +56,7 @@ func (x *StartPractice) apply(s *state) (Result, error) {
 
 	put(s, chat)
 	s.emitChat(chat, true, Event{Kind: ChatOpened, Audience: toStaff(s.env.Actor.ID)})
-	result := s.addLine(chat, Line{From: FromPatron, Kind: TextLine, ID: practiceTokenPrefix, Text: x.Question})
+	result := s.addChatMessage(chat, ChatMessage{From: FromPatron, Kind: TextMessage, ID: practiceTokenPrefix, Text: x.Question})
 	s.ring(chat)
 	return result, nil
 }

@@ -73,7 +73,7 @@ func (x *PromiseWait) apply(s *state) (Result, error) {
 	s.stopSilenceTimer(chat)
 	chat.Owed = true
 	if x.Text != "" {
-		s.addLine(chat, Line{From: FromSystem, Kind: TextLine, Text: x.Text})
+		s.addChatMessage(chat, ChatMessage{From: FromSystem, Kind: TextMessage, Text: x.Text})
 	}
 	put(s, chat)
 

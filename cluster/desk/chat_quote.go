@@ -13,8 +13,8 @@ const maxQuoteBytes = 80
 
 // Quotation returns the prefix with which a staff reply quotes l: "> ", its first words and a
 // newline.
-func (l *Line) Quotation() string {
-	text := strings.Join(strings.Fields(l.Body()), " ")
+func (m *ChatMessage) Quotation() string {
+	text := strings.Join(strings.Fields(m.Body()), " ")
 	if len(text) > maxQuoteBytes {
 		text = CutBytes(text, maxQuoteBytes)
 		if i := strings.LastIndexByte(text, ' '); i > 0 { // half a word would escape redaction
@@ -27,31 +27,31 @@ func (l *Line) Quotation() string {
 
 // cutQuotation returns reply without its leading quotation of l. A shortened quotation may end
 // anywhere, because redacting a word of l moves the point at which Quotation cuts it.
-func (l *Line) cutQuotation(reply string) (rest string, found bool) {
+func (m *ChatMessage) cutQuotation(reply string) (rest string, found bool) {
 	first, rest, _ := strings.Cut(reply, "\n")
-	whole := "> " + strings.Join(strings.Fields(l.Body()), " ")
+	whole := "> " + strings.Join(strings.Fields(m.Body()), " ")
 	start, shortened := strings.CutSuffix(first, " …")
 	return rest, first == whole || (shortened && len(start) > len("> ") && strings.HasPrefix(whole, start))
 }
 
 // hasExcerpt reports whether text is l on one line, or its beginning followed by an ellipsis. The
 // Create ticket form suggests such a subject.
-func (l *Line) hasExcerpt(text string) bool {
-	whole := strings.Join(strings.Fields(l.Body()), " ")
+func (m *ChatMessage) hasExcerpt(text string) bool {
+	whole := strings.Join(strings.Fields(m.Body()), " ")
 	start, shortened := strings.CutSuffix(text, "…")
 	return start != "" && (text == whole || (shortened && strings.HasPrefix(whole, start)))
 }
 
 // redactQuotations removes the quotation of a patron's line from the replies to it.
-func (s *state) redactQuotations(chat *Chat, quoted *Line) {
+func (s *state) redactQuotations(chat *Chat, quoted *ChatMessage) {
 	if quoted.From != FromPatron {
 		return
 	}
 
-	for _, l := range find[Line](s, Range{Prefix: string(chatKey(chat.Number)), After: string(quoted.key())}) {
-		if rest, ok := quoted.cutQuotation(l.Text); ok && l.From == FromStaff {
-			s.redactTicket(chat, l, mask.Phrase{})
-			s.redact(chat, l, "> "+redactedMask+"\n"+rest)
+	for _, m := range find[ChatMessage](s, Range{Prefix: string(chatKey(chat.Number)), After: string(quoted.key())}) {
+		if rest, ok := quoted.cutQuotation(m.Text); ok && m.From == FromStaff {
+			s.redactTicket(chat, m, mask.Phrase{})
+			s.redact(chat, m, "> "+redactedMask+"\n"+rest)
 		}
 	}
 }

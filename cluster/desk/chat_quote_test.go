@@ -15,12 +15,12 @@ func TestQuotationIsRedactedAfterOneOfItsWords(t *testing.T) {
 	s := newShift(t)
 	chat := s.claimNewChat("")
 	s.postLine(mia, chat, quotedMessage)
-	s.postLine(ana, chat, (&desk.Line{Text: quotedMessage}).Quotation()+"Renewed.")
-	s.do(ana, &desk.RedactLine{Chat: chat, Word: "4711"})
-	s.do(ana, &desk.RedactLine{Chat: chat, Line: 2})
+	s.postLine(ana, chat, (&desk.ChatMessage{Text: quotedMessage}).Quotation()+"Renewed.")
+	s.do(ana, &desk.RedactChatMessage{Chat: chat, Word: "4711"})
+	s.do(ana, &desk.RedactChatMessage{Chat: chat, MessageNumber: 2})
 
 	s.view(ana, func(r desk.Reader) {
-		if got, want := must1(r.Line(chat, 3)).Text, "> [redacted]\nRenewed."; got != want {
+		if got, want := must1(r.ChatMessage(chat, 3)).Text, "> [redacted]\nRenewed."; got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	})
@@ -31,13 +31,13 @@ func TestRedactionRemovesSentEmailWithQuotation(t *testing.T) {
 	chat := s.claimNewChat(miaAddress)
 	s.postLine(mia, chat, quotedMessage)
 	s.do(mia, &desk.LeaveChat{Chat: chat})
-	s.postLine(ana, chat, (&desk.Line{Text: quotedMessage}).Quotation()+"Renewed.")
+	s.postLine(ana, chat, (&desk.ChatMessage{Text: quotedMessage}).Quotation()+"Renewed.")
 	s.advance(2 * time.Minute)
 
 	var answer *desk.TicketEntry
 	s.view(node, func(r desk.Reader) { answer = r.MailsWanted(1)[0] })
 	s.deliver(desk.Result{Ticket: answer.Ticket, Entry: answer.N})
-	s.do(ana, &desk.RedactLine{Chat: chat, Line: 2})
+	s.do(ana, &desk.RedactChatMessage{Chat: chat, MessageNumber: 2})
 
 	s.view(node, func(r desk.Reader) {
 		for _, m := range must1(r.TicketMails(answer.Ticket)) {

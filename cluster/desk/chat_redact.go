@@ -8,14 +8,14 @@ import (
 	"refdesk/cluster/desk/internal/mask"
 )
 
-// RedactLine permanently removes a line, or a word wherever it occurs in the chat's lines, file
+// RedactChatMessage permanently removes a line, or a word wherever it occurs in the chat's lines, file
 // names and free-text fields. Exactly one of Line and Word is set. A removed line takes its file
 // with it, and so does a word that is the file's whole name. The same text is removed from the chat's
 // ticket. A word that doesn't occur is NotFound (Field "word").
-type RedactLine struct {
-	Chat uint64
-	Line uint64
-	Word string
+type RedactChatMessage struct {
+	Chat          uint64
+	MessageNumber uint64
+	Word          string
 
 	// Retracted means that an XMPP client retracted the line and already hides it. The event then
 	// names that client's session.
@@ -24,7 +24,7 @@ type RedactLine struct {
 	WholeWords bool `since:"9"` // keep Word where it is a part of a longer word
 }
 
-func (x *RedactLine) apply(s *state) (Result, error) {
+func (x *RedactChatMessage) apply(s *state) (Result, error) {
 	chat, err := s.chat(x.Chat, AnnotateChat)
 	if err != nil {
 		return Result{}, err
@@ -33,8 +33,8 @@ func (x *RedactLine) apply(s *state) (Result, error) {
 	switch {
 	case s.env.Actor.Kind == PatronKind:
 		return Result{}, refuse(NotAllowed)
-	case (x.Line == 0) == (x.Word == ""):
-		return Result{}, refuseField(Invalid, FieldLine)
+	case (x.MessageNumber == 0) == (x.Word == ""):
+		return Result{}, refuseField(Invalid, FieldChatMessage)
 	case x.Word != "" && !isPlainText(x.Word, 200):
 		return Result{}, refuseField(Invalid, FieldWord)
 	}
@@ -42,27 +42,27 @@ func (x *RedactLine) apply(s *state) (Result, error) {
 	s.markImportRedacted(chat.Number)
 	s.auditRedaction(AuditChat, chat.Number)
 
-	body := loadOr(s.tx, &Line{Chat: chat.Number, Line: x.Line}).Body()
+	body := loadOr(s.tx, &ChatMessage{Chat: chat.Number, Number: x.MessageNumber}).Body()
 	result, err := x.redactIn(s, chat)
-	if t := ticketOf(s.tx, chat.Number); err == nil && t != nil && x.Line != 0 {
+	if t := ticketOf(s.tx, chat.Number); err == nil && t != nil && x.MessageNumber != 0 {
 		s.flagRepeats(t.Number, body)
 	}
 	return result, err
 }
 
 // redactIn runs a valid and authorized command.
-func (x *RedactLine) redactIn(s *state, chat *Chat) (Result, error) {
+func (x *RedactChatMessage) redactIn(s *state, chat *Chat) (Result, error) {
 	result := Result{Chat: chat.Number}
-	if x.Line != 0 {
-		l := get[Line](s, lineKey(chat.Number, x.Line))
-		if l == nil {
-			return Result{}, refuseField(NotFound, FieldLine)
+	if x.MessageNumber != 0 {
+		m := get[ChatMessage](s, chatMessageKey(chat.Number, x.MessageNumber))
+		if m == nil {
+			return Result{}, refuseField(NotFound, FieldChatMessage)
 		}
-		s.redactTicket(chat, l, mask.Phrase{})
-		s.redactQuotations(chat, l)
-		result = result.and(s.redactFAQProposals(chat, l, mask.Phrase{}))
-		result = result.and(s.redact(chat, l, redactedMask))
-		s.redactFile(l, "")
+		s.redactTicket(chat, m, mask.Phrase{})
+		s.redactQuotations(chat, m)
+		result = result.and(s.redactFAQProposals(chat, m, mask.Phrase{}))
+		result = result.and(s.redact(chat, m, redactedMask))
+		s.redactFile(m, "")
 		return result, nil
 	}
 
@@ -75,10 +75,10 @@ func (x *RedactLine) redactIn(s *state, chat *Chat) (Result, error) {
 		result.Seq = s.emit(Event{Kind: ContentRemoved}).Seq
 	}
 
-	for _, l := range find[Line](s, Range{Prefix: string(chatKey(chat.Number))}) {
-		if text, ok := s.redactText(l, l.Text, word); ok {
-			result = result.and(s.redact(chat, l, text))
-			s.redactFile(l, text)
+	for _, m := range find[ChatMessage](s, Range{Prefix: string(chatKey(chat.Number))}) {
+		if text, ok := s.redactText(m, m.Text, word); ok {
+			result = result.and(s.redact(chat, m, text))
+			s.redactFile(m, text)
 			found = true
 		}
 	}
@@ -124,18 +124,18 @@ func (s *state) redactFields(in record, department string, values []Field, word 
 }
 
 // redactFile renames the file of a line, or removes it if nothing is left of the name.
-func (s *state) redactFile(l *Line, name string) {
-	if l.Kind != FileLine {
+func (s *state) redactFile(m *ChatMessage, name string) {
+	if m.Kind != FileMessage {
 		return
 	}
 
-	f := fileOf(s.tx, l.Chat, l.Line)
+	f := fileOf(s.tx, m.Chat, m.Number)
 	switch {
 	case f == nil, f.Gone():
 	case name == "":
 		s.removeFile(f)
 	case name == redactedMask:
-		if t := ticketOf(s.tx, l.Chat); t != nil {
+		if t := ticketOf(s.tx, m.Chat); t != nil {
 			s.removeCopiedFiles(t.Number, FileSource{Hash: f.Hash})
 		}
 		s.removeFile(f)
@@ -145,29 +145,29 @@ func (s *state) redactFile(l *Line, name string) {
 	}
 }
 
-// redact replaces the text of a line and emits LineRedacted, to the patron too unless the line is a
+// redact replaces the text of a line and emits ChatMessageRedacted, to the patron too unless the line is a
 // note.
-func (s *state) redact(chat *Chat, l *Line, text string) Result {
-	if l.Text == text {
+func (s *state) redact(chat *Chat, m *ChatMessage, text string) Result {
+	if m.Text == text {
 		return Result{}
 	}
 
-	l.Text = text
-	l.Redacted = true
+	m.Text = text
+	m.Redacted = true
 	s.markImportRedacted(chat.Number)
-	put(s, l)
-	e := Event{Kind: LineRedacted, Line: l.Line, Staff: s.env.Actor.ID, Ref: l.Seq}
-	if x, ok := s.env.Command.(*RedactLine); ok && x.Retracted {
+	put(s, m)
+	e := Event{Kind: ChatMessageRedacted, MessageNumber: m.Number, Staff: s.env.Actor.ID, Ref: m.Seq}
+	if x, ok := s.env.Command.(*RedactChatMessage); ok && x.Retracted {
 		e.Session = s.env.Actor.Session
 	}
-	return s.emitChat(chat, l.Kind != NoteLine, e)
+	return s.emitChat(chat, m.Kind != NoteMessage, e)
 }
 
 // Removed reports whether the whole line was removed.
-func (l *Line) Removed() bool { return l.Redacted && l.Text == redactedMask }
+func (m *ChatMessage) Removed() bool { return m.Redacted && m.Text == redactedMask }
 
 // Removable reports whether a line is a message or a file that has not been removed.
-func (r Reader) Removable(l *Line) bool {
-	hasText := !l.Removed() && l.Text != erasedMask
-	return l.From != FromSystem && (hasText || r.lineFile(l) != nil)
+func (r Reader) Removable(m *ChatMessage) bool {
+	hasText := !m.Removed() && m.Text != erasedMask
+	return m.From != FromSystem && (hasText || r.chatMessageFile(m) != nil)
 }

@@ -64,7 +64,7 @@ func (s *state) offer(chat *Chat, o Offer) Result {
 // addTransferNote adds a note with the recipient and reason of a transfer. The caller stores the chat.
 func (s *state) addTransferNote(chat *Chat, to, why string) {
 	if why != "" {
-		s.addLine(chat, Line{From: FromStaff, By: s.env.Actor.ID, Kind: NoteLine, Text: "For " + to + ": " + why})
+		s.addChatMessage(chat, ChatMessage{From: FromStaff, By: s.env.Actor.ID, Kind: NoteMessage, Text: "For " + to + ": " + why})
 	}
 }
 

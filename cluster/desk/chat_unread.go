@@ -12,8 +12,8 @@ import "slices"
 // maxUnread is how many of a chat's newest lines are searched for unread ones.
 const maxUnread = 200
 
-// MailsUnseenLines reports whether the desk's feature level emails lines that were delivered but not seen.
-func (r Reader) MailsUnseenLines() bool { return featureUnseenLines.enabledAt(FeatureLevel(r.src)) }
+// MailsUnseenMessages reports whether the desk's feature level emails lines that were delivered but not seen.
+func (r Reader) MailsUnseenMessages() bool { return featureUnseenLines.enabledAt(FeatureLevel(r.src)) }
 
 // tracksDisplay reports whether the desk knows what a chat's patron has seen. The widget reports the
 // question as displayed, but an API client may never report any line.
@@ -24,28 +24,28 @@ func (s *state) isBanned(chat *Chat) bool {
 	return chat.Ending == EndedBanned && s.has(featureUnseenLines)
 }
 
-// unreadLines returns the staff lines that are to be emailed if the patron does not return, oldest first.
+// unreadMessages returns the staff lines that are to be emailed if the patron does not return, oldest first.
 // A client that never acknowledges lines is assumed to have them once it has polled.
-func (s *state) unreadLines(chat *Chat) []*Line {
+func (s *state) unreadMessages(chat *Chat) []*ChatMessage {
 	if s.isBanned(chat) {
 		return nil
 	}
 
 	var mailed uint64
-	for _, m := range entryLinesOf(s.tx, chat.Number) {
-		mailed = max(mailed, slices.Max(m.Lines))
+	for _, m := range entryMessagesOf(s.tx, chat.Number) {
+		mailed = max(mailed, slices.Max(m.Messages))
 	}
 
 	read := s.readUpTo(chat)
 	polled := chat.Detached.Add(-s.timeout(ClockPoll))
-	var out []*Line
-	for _, l := range find[Line](s, Range{Prefix: string(chatKey(chat.Number)), Limit: maxUnread, Desc: true}) {
-		fetched := chat.Received == 0 && l.At < polled && l.Seq == chat.receivable(l.Seq)
-		if l.Line <= mailed || l.From == FromPatron || l.Seq <= read || fetched {
+	var out []*ChatMessage
+	for _, m := range find[ChatMessage](s, Range{Prefix: string(chatKey(chat.Number)), Limit: maxUnread, Desc: true}) {
+		fetched := chat.Received == 0 && m.At < polled && m.Seq == chat.receivable(m.Seq)
+		if m.Number <= mailed || m.From == FromPatron || m.Seq <= read || fetched {
 			break
 		}
-		if l.isForPatron() {
-			out = append(out, l)
+		if m.isForPatron() {
+			out = append(out, m)
 		}
 	}
 
@@ -54,8 +54,8 @@ func (s *state) unreadLines(chat *Chat) []*Line {
 }
 
 // isForPatron reports whether staff sent the line to the patron, and have not withdrawn it.
-func (l *Line) isForPatron() bool {
-	return l.From == FromStaff && l.Kind != NoteLine && l.Text != redactedMask
+func (m *ChatMessage) isForPatron() bool {
+	return m.From == FromStaff && m.Kind != NoteMessage && m.Text != redactedMask
 }
 
 // readUpTo returns the seq up to which a chat's lines need no email. Delivery is enough in an urgent or
@@ -94,17 +94,17 @@ func (s *state) lastTicketReply(chat *Chat, since uint64) (last uint64) {
 
 // writtenBeforeLeaving reports whether the patron was still connected when all of the unread lines were
 // written. It is false unless the desk tracks what they have seen.
-func (s *state) writtenBeforeLeaving(chat *Chat, lines []*Line) bool {
-	last := lines[len(lines)-1]
+func (s *state) writtenBeforeLeaving(chat *Chat, messages []*ChatMessage) bool {
+	last := messages[len(messages)-1]
 	return s.tracksDisplay(chat) && (last.Seq <= chat.Received || last.At < chat.Detached)
 }
 
-// hasReadStaffLine reports whether a chat's patron has seen any message from staff.
-func (s *state) hasReadStaffLine(chat *Chat) bool {
+// hasReadStaffMessage reports whether a chat's patron has seen any message from staff.
+func (s *state) hasReadStaffMessage(chat *Chat) bool {
 	seen := max(chat.Shown, chat.LeftSeq, chat.PatronSeq)
-	for l := range each[Line](s.tx, Range{Prefix: string(chatKey(chat.Number)), Limit: linePageSize}) {
-		if l.Seq > seen || l.isForPatron() {
-			return l.Seq <= seen
+	for m := range each[ChatMessage](s.tx, Range{Prefix: string(chatKey(chat.Number)), Limit: chatMessagePageSize}) {
+		if m.Seq > seen || m.isForPatron() {
+			return m.Seq <= seen
 		}
 	}
 	return false

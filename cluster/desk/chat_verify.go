@@ -76,7 +76,7 @@ func (x *SendAddressCode) apply(s *state) (Result, error) {
 	}
 
 	chat.Code = AddressCode{Hash: x.Hash, Until: s.now.Add(CodeLife), Sent: chat.Code.Sent + 1}
-	result := s.addLine(chat, Line{From: FromSystem, Kind: TextLine, Text: x.Text})
+	result := s.addChatMessage(chat, ChatMessage{From: FromSystem, Kind: TextMessage, Text: x.Text})
 	put(s, chat)
 	return result, nil
 }

@@ -57,7 +57,7 @@ func (v *verificationFixture) send(email, code string) error {
 }
 
 func (v *verificationFixture) postAsPatron(text string) {
-	v.must(v.patron, &desk.PostLine{Chat: v.chat, ID: text, Kind: desk.TextLine, Text: text})
+	v.must(v.patron, &desk.PostChatMessage{Chat: v.chat, ID: text, Kind: desk.TextMessage, Text: text})
 }
 
 func TestAddressCodeFormats(t *testing.T) {

@@ -47,7 +47,7 @@ func (e *decisionSim) step() {
 
 	switch e.r.IntN(16) {
 	case 0:
-		if e.ok(mia, &desk.PostLine{Chat: n, Text: e.text()}) {
+		if e.ok(mia, &desk.PostChatMessage{Chat: n, Text: e.text()}) {
 			e.open = true
 			e.late = nil
 		}
@@ -57,9 +57,9 @@ func (e *decisionSim) step() {
 	case 3, 4:
 		e.ok(colleague, &desk.ClaimChat{Chat: n})
 	case 5, 6, 7: // the holding hint is as arbitrary as the text
-		line := &desk.PostLine{Chat: n, Text: e.text(), Holding: e.r.IntN(4) == 0}
+		line := &desk.PostChatMessage{Chat: n, Text: e.text(), Holding: e.r.IntN(4) == 0}
 		if e.ok(owner, line) && !line.Holding && len(chat.Attached) == 0 {
-			e.late = append(e.late, e.chatNumber(n).Lines)
+			e.late = append(e.late, e.chatNumber(n).MessageCount)
 		}
 	case 8:
 		e.ok(owner, e.pick(&desk.ReleaseChat{Chat: n}, &desk.TransferChat{Chat: n, To: colleague.ID},
@@ -91,13 +91,13 @@ func (e *decisionSim) step() {
 func (e *decisionSim) answeredByEmail() (mailed bool) {
 	e.view(node, func(r desk.Reader) {
 		for _, n := range e.late {
-			line, err := r.Line(e.chat, n)
+			message, err := r.ChatMessage(e.chat, n)
 			if err != nil { // it was purged
 				mailed = mailed || len(must1(r.MailedTo(e.chat))[n]) > 0
 				continue
 			}
 
-			carries := func(m *desk.TicketEntry) bool { return m.Seq > line.Seq && strings.Contains(m.Text, line.Text) }
+			carries := func(m *desk.TicketEntry) bool { return m.Seq > message.Seq && strings.Contains(m.Text, message.Text) }
 			mailed = mailed || slices.ContainsFunc(r.MailsWanted(0), carries)
 		}
 	})

@@ -49,7 +49,7 @@ func TestWrapUpOutcomes(t *testing.T) {
 		"owner disabled":   {by: byAdmin, command: &desk.DisableStaff{Account: "ana"}, missed: []uint64{chat}},
 		"ticket":           {by: ana, command: &desk.OpenTicket{Chat: chat}, tickets: []uint64{2}},
 		"patron's address": {by: mia, command: &desk.SetContact{Chat: chat, Email: miaAddress}, tickets: []uint64{2}},
-		"patron returns":   {by: mia, command: &desk.PostLine{Chat: chat, Text: "One more thing"}},
+		"patron returns":   {by: mia, command: &desk.PostChatMessage{Chat: chat, Text: "One more thing"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newShift(t)

@@ -51,7 +51,7 @@ func assertCachesCopies[T any, P recordPointer[T]](t *testing.T) {
 func BenchmarkDecodeChat(b *testing.B) {
 	data := encode(nil, &Chat{
 		Number: 1, ID: "client-id", Token: "token-hash", Department: "reference", State: Claimed, Owner: "ana", Locale: "en",
-		Opened: 1e12, Queued: 1e12, Since: 1e12, ClaimedAt: 1e12, Lines: 9, Attached: []string{"n0"}, Rung: []string{"ana", "ben"},
+		Opened: 1e12, Queued: 1e12, Since: 1e12, ClaimedAt: 1e12, MessageCount: 9, Attached: []string{"n0"}, Rung: []string{"ana", "ben"},
 	})
 	cached := func(src ReadTx, data []byte, r record) bool { return decodeCached(src, "key", data, r) }
 	for name, decode := range map[string]func(ReadTx, []byte, record) bool{"plain": decodeRecord, "cached": cached} {

@@ -100,7 +100,7 @@ func TestOnlyOptionsOutliveThePatron(t *testing.T) {
 			assertFieldValues(t, "new chat", s.chatNow(chat).Fields, "year", "First")
 
 			s.do(nils, &desk.ClaimChat{Chat: chat})
-			s.do(nils, &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: "Hello"})
+			s.do(nils, &desk.PostChatMessage{Chat: chat, Kind: desk.TextMessage, Text: "Hello"})
 			ticket := s.do(nils, &desk.OpenTicket{Chat: chat}).Ticket
 			s.do(nils, &desk.CloseChat{Chat: chat, Fields: fieldValues("read", "2", "course", "Law")})
 			s.do(nils, &desk.SetTicketFields{Ticket: ticket, Fields: fieldValues("read", "4", "course", "Art")})
@@ -187,7 +187,7 @@ func TestRedactedWordIsRemovedFromFreeTextFields(t *testing.T) {
 	ticket := s.do(nils, &desk.OpenTicket{Chat: chat}).Ticket
 	s.do(nils, &desk.SetTicketFields{Ticket: ticket, Fields: fieldValues("course", "First Aid")})
 
-	s.do(nils, &desk.RedactLine{Chat: chat, Word: "First"})
+	s.do(nils, &desk.RedactChatMessage{Chat: chat, Word: "First"})
 	assertFieldValues(t, "chat", s.chatNow(chat).Fields, "year", "First", "course", "[redacted] Aid")
 	assertFieldValues(t, "ticket", s.ticketNumber(ticket).Fields, "year", "First", "course", "[redacted] Aid")
 }

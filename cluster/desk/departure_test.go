@@ -136,7 +136,7 @@ func TestImportedOpenTicketNeedsActiveOwner(t *testing.T) {
 			Import:       "1",
 			At:           uint64(i),
 			Last:         true,
-			Said:         []desk.ImportedLine{{At: opened, From: desk.FromPatron, Text: "Hello?"}},
+			Messages:     []desk.ImportedMessage{{At: opened, From: desk.FromPatron, Text: "Hello?"}},
 			Conversation: desk.Conversation{Department: "north", Opened: opened, State: desk.TicketOpen, Staff: owner},
 		})
 	}

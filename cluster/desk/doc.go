@@ -9,7 +9,7 @@
 // [Apply] for every entry of the log, in the same order. Apply checks the actor's permissions ([Can]),
 // changes records, and returns a [Result] or a refusal, which is an *[Error].
 //
-// The desk's data are records: a [Chat], a [Line], a [Ticket], a member of [Staff]. [Tables] lists
+// The desk's data are records: a [Chat], a [ChatMessage], a [Ticket], a member of [Staff]. [Tables] lists
 // their types and indexes. An [Event] is a record too: it describes a change and its audience, but
 // never contains message text. Apply reads and writes records through a [Tx], a transaction of the
 // node's store.

@@ -19,7 +19,7 @@ const (
 
 // ErasureTally counts what an erasure removes.
 type ErasureTally struct {
-	Chats, Lines     uint64
+	Chats, Messages  uint64
 	Tickets, Entries uint64
 	Mails            uint64 // outgoing emails
 	Delivered        uint64 // those of Mails that a remote server has already accepted
@@ -29,7 +29,7 @@ type ErasureTally struct {
 
 // Records returns how many records lose their content.
 func (t ErasureTally) Records() uint64 {
-	return t.Chats + t.Lines + t.Tickets + t.Entries + t.Mails + t.Mentions
+	return t.Chats + t.Messages + t.Tickets + t.Entries + t.Mails + t.Mentions
 }
 
 // Erasure is the permanent record of an erasure. It never identifies the patron.

@@ -12,7 +12,7 @@ func chatIsEmpty(src ReadTx, chat *Chat) bool {
 		return false
 	}
 
-	last := scanFirst[Line](src, Range{Prefix: string(chatKey(chat.Number)), Desc: true})
+	last := scanFirst[ChatMessage](src, Range{Prefix: string(chatKey(chat.Number)), Desc: true})
 	return last == nil || last.Text == erasedMask
 }
 
@@ -25,29 +25,29 @@ func (r *eraser) eraseChat(chat *Chat) bool {
 		r.emptyChat(chat)
 	}
 
-	lines := find[Line](r.state, Range{
+	messages := find[ChatMessage](r.state, Range{
 		Prefix: string(chatKey(chat.Number)),
-		After:  string(lineKey(chat.Number, r.work.After)),
+		After:  string(chatMessageKey(chat.Number, r.work.After)),
 		Limit:  r.budget,
 	})
 
-	for _, l := range lines {
+	for _, m := range messages {
 		// The line's idempotency record holds a hash of its text.
-		remove(r.state, &keyRecord{Key: IdempotencyKey{Kind: KeyPatron, Principal: chat.Token, ID: l.ID}})
-		l.ID = ""
-		l.Text = erasedMask
-		l.Redacted = true
-		put(r.state, l)
+		remove(r.state, &keyRecord{Key: IdempotencyKey{Kind: KeyPatron, Principal: chat.Token, ID: m.ID}})
+		m.ID = ""
+		m.Text = erasedMask
+		m.Redacted = true
+		put(r.state, m)
 		if at, _ := chat.ended(); r.now.Sub(at) < r.timeout(ClockResumable) { // the chat may still be on screen
-			r.emitChat(chat, l.Kind != NoteLine, Event{Kind: LineRedacted, Line: l.Line, Ref: l.Seq})
+			r.emitChat(chat, m.Kind != NoteMessage, Event{Kind: ChatMessageRedacted, MessageNumber: m.Number, Ref: m.Seq})
 		}
 
-		r.erasure.addStaff(l.By)
-		r.erasure.Tally.Lines++
-		r.work.After = l.Line
+		r.erasure.addStaff(m.By)
+		r.erasure.Tally.Messages++
+		r.work.After = m.Number
 	}
 
-	r.budget -= len(lines)
+	r.budget -= len(messages)
 	if r.budget <= 0 {
 		return false
 	}

@@ -25,7 +25,7 @@ func TestErasureIgnoresSpacing(t *testing.T) {
 		marks := regexp.MustCompile(`(?s)«(.*?)»`)
 		for _, level := range []uint64{Floor, Level} {
 			got := marks.ReplaceAllString(marked, "$1")
-			if p.recordFilter(level)(encode(nil, &Line{Text: got})) {
+			if p.recordFilter(level)(encode(nil, &ChatMessage{Text: got})) {
 				p.redactFrom(&got, level)
 			}
 			if want := marks.ReplaceAllString(marked, redactedMask); got != want {

@@ -54,11 +54,11 @@ func searches(level uint64) []tableSearch {
 	all := []tableSearch{
 		searchEach(500, false, (*eraser).scrubChat),
 		searchEach(500, false, (*eraser).scrubTicket),
-		searchEach(1000, false, (*eraser).scrubLine),
+		searchEach(1000, false, (*eraser).scrubChatMessage),
 		searchEach(200, false, (*eraser).scrubEntry),
 		searchEach(100, false, (*eraser).scrubMail),
 		redactingSearch[File](1000),
-		redactingSearch[Message](1000),
+		redactingSearch[DirectMessage](1000),
 		redactingSearch[AccountData](100),
 		searchEach(500, true, (*eraser).scrubHeldText),
 		searchEach(100, true, (*eraser).scrubDraft),
@@ -185,14 +185,14 @@ func (r *eraser) scrubTicket(t *Ticket) {
 	}
 }
 
-func (r *eraser) scrubLine(l *Line) {
-	chat := get[Chat](r.state, chatKey(l.Chat))
-	if chat == nil || !r.redact(l) {
+func (r *eraser) scrubChatMessage(m *ChatMessage) {
+	chat := get[Chat](r.state, chatKey(m.Chat))
+	if chat == nil || !r.redact(m) {
 		return
 	}
-	l.Redacted = true
-	putRedacted(r, l)
-	r.emitChat(chat, l.Kind != NoteLine, Event{Kind: LineRedacted, Line: l.Line, Ref: l.Seq})
+	m.Redacted = true
+	putRedacted(r, m)
+	r.emitChat(chat, m.Kind != NoteMessage, Event{Kind: ChatMessageRedacted, MessageNumber: m.Number, Ref: m.Seq})
 }
 
 // entryRedacted updates the subject and the outgoing email after an entry has lost a mention.

@@ -129,7 +129,7 @@ func namesOn(src ReadTx, x record) []string {
 	switch x := x.(type) {
 	case *Chat:
 		return []string{x.Name}
-	case *Line:
+	case *ChatMessage:
 		return namesOn(src, loadOr(src, &Chat{Number: x.Chat}))
 	case *File:
 		return namesOn(src, loadOr(src, &Chat{Number: x.Chat}))

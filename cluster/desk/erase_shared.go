@@ -30,7 +30,7 @@ func (p Person) sparesTicketChat(src ReadTx, t *Ticket) bool {
 // detachChat unlinks a ticket that is being erased from a chat that stays. That chat may go on, and then
 // needs a ticket of its own.
 func (r *eraser) detachChat(t *Ticket) {
-	removeAll[entryLines](r.state, Range{Prefix: string(chatKey(t.Chat).num(t.Number))})
+	removeAll[entryMessages](r.state, Range{Prefix: string(chatKey(t.Chat).num(t.Number))})
 	if chat := get[Chat](r.state, chatKey(t.Chat)); chat.FollowUp == InTicket { // its wait ends with the ticket
 		r.endErased(chat)
 		r.settleWait(chat)
@@ -99,7 +99,7 @@ func (r *eraser) withdrawFromDrafts(t *Ticket) {
 
 // withdrawChat removes what another person's ticket has taken from a chat that is being erased.
 func (r *eraser) withdrawChat(chat *Chat, t *Ticket) {
-	if question := get[Line](r.state, lineKey(chat.Number, 1)); question != nil {
+	if question := get[ChatMessage](r.state, chatMessageKey(chat.Number, 1)); question != nil {
 		r.redactDerivedSubjects(&TicketEntry{Ticket: t.Number, Text: question.Body()})
 		r.redactTicket(chat, question, mask.Phrase{})
 	}

@@ -33,9 +33,9 @@ func withMentions(r desk.Request) desk.Request {
 			x.Name, x.Email, x.PageURL = xyzzy.Name, xyzzy.Email, "https://library.example/?for="+xyzzy.Email
 		}
 		add(&x.Question, " ask Xyzzy Smith")
-	case *desk.PostLine:
+	case *desk.PostChatMessage:
 		add(&x.Text, " ("+xyzzy.Email+")")
-	case *desk.CorrectLine:
+	case *desk.CorrectChatMessage:
 		add(&x.Text, " ("+xyzzy.Email+")")
 	case *desk.SetContact:
 		if own {
@@ -54,7 +54,7 @@ func withMentions(r desk.Request) desk.Request {
 			x.MessageID = "<" + xyzzy.Email + ">"
 		}
 		x.Cc = append(x.Cc, xyzzy.Email)
-	case *desk.SendMessage:
+	case *desk.SendDirectMessage:
 		add(&x.Body, " for "+xyzzy.Email)
 	case *desk.SendStanza:
 		add(&x.Body, " for "+xyzzy.Email)
@@ -109,7 +109,7 @@ func twoChatLog() (log []desk.Envelope) {
 		}},
 		{Actor: ana, Command: &desk.ClaimChat{Chat: 1}},
 		{Actor: ana, Command: &desk.ClaimChat{Chat: 2}},
-		{Actor: ana, Command: &desk.PostLine{Chat: 2, Kind: desk.NoteLine, Text: "A note."}},
+		{Actor: ana, Command: &desk.PostChatMessage{Chat: 2, Kind: desk.NoteMessage, Text: "A note."}},
 		{Actor: desk.PatronActor("p3"), Command: &desk.AskQuestion{
 			ID:         "3",
 			Department: "reference",
@@ -187,7 +187,7 @@ func TestErasureRunsInBatches(t *testing.T) {
 
 	// Each chat and its ticket have the question and the dismissal. Three tickets were acknowledged.
 	const own = many * 2 / 3
-	if want := (desk.ErasureTally{Chats: own, Lines: 2 * own, Tickets: own, Entries: 2*own + 3}); told != want {
+	if want := (desk.ErasureTally{Chats: own, Messages: 2 * own, Tickets: own, Entries: 2*own + 3}); told != want {
 		t.Errorf("told %+v, want %+v", told, want)
 	}
 

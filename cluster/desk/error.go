@@ -10,17 +10,17 @@ type ErrorCode string
 // The codes. Refusals before NoQuorum are recorded with the command's idempotency key; the others
 // say nothing about its outcome.
 const (
-	NotFound   ErrorCode = "not-found"   // it doesn't exist, or the actor may not know that it does
-	Conflict   ErrorCode = "conflict"    // a colleague was first (Staff, At), or an idempotency key was reused (Field "key")
-	NotAllowed ErrorCode = "not-allowed" // the actor may not do this
-	Invalid    ErrorCode = "invalid"     // Field is malformed, too long or missing
-	NeedsEmail ErrorCode = "needs-email" // a ticket needs an email address first
-	NeedsTag   ErrorCode = "needs-tag"   // the chat can't be closed untagged
-	NewerLine  ErrorCode = "newer-line"  // the actor has not received the patron's latest line; see Line
-	Ended      ErrorCode = "closed"      // the chat has ended; Staff and At say who closed it and when, if known
-	Offline    ErrorCode = "offline"     // the department is closed, or the colleague is not connected
-	Busy       ErrorCode = "busy"        // a limit has been reached; try again later
-	Exists     ErrorCode = "exists"      // the name is taken
+	NotFound     ErrorCode = "not-found"   // it doesn't exist, or the actor may not know that it does
+	Conflict     ErrorCode = "conflict"    // a colleague was first (Staff, At), or an idempotency key was reused (Field "key")
+	NotAllowed   ErrorCode = "not-allowed" // the actor may not do this
+	Invalid      ErrorCode = "invalid"     // Field is malformed, too long or missing
+	NeedsEmail   ErrorCode = "needs-email" // a ticket needs an email address first
+	NeedsTag     ErrorCode = "needs-tag"   // the chat can't be closed untagged
+	NewerMessage ErrorCode = "newer-line"  // the actor has not received the patron's latest line; see Line
+	Ended        ErrorCode = "closed"      // the chat has ended; Staff and At say who closed it and when, if known
+	Offline      ErrorCode = "offline"     // the department is closed, or the colleague is not connected
+	Busy         ErrorCode = "busy"        // a limit has been reached; try again later
+	Exists       ErrorCode = "exists"      // the name is taken
 
 	NoQuorum ErrorCode = "no-quorum" // no quorum; the outcome is unknown, so retry only with the same key
 	TooOld   ErrorCode = "too-old"   // the cursor is of another epoch, or older than the stored events
@@ -33,12 +33,12 @@ const Internal ErrorCode = "internal"
 
 // Error is a refusal of a command or query. Fields that don't apply are zero.
 type Error struct {
-	Code  ErrorCode
-	Field string // the part of the command that is wrong
-	Staff string `departure:"history"` // account of a colleague who is involved
-	At    Time   // time of the conflicting action
-	Chat  uint64 // the chat, if it isn't the one in the command
-	Line  uint64 // number of the line
+	Code          ErrorCode
+	Field         string // the part of the command that is wrong
+	Staff         string `departure:"history"` // account of a colleague who is involved
+	At            Time   // time of the conflicting action
+	Chat          uint64 // the chat, if it isn't the one in the command
+	MessageNumber uint64 // number of the line
 }
 
 // Error returns the code and the field, for logs. Front ends produce the messages for users.

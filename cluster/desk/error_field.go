@@ -58,7 +58,7 @@ const (
 	FieldLeft           = "left"
 	FieldLevel          = "level"
 	FieldLibrary        = "library"
-	FieldLine           = "line"
+	FieldChatMessage    = "line"
 	FieldLocation       = "location"
 	FieldLookups        = "lookups"
 	FieldMail           = "mail"

@@ -19,7 +19,7 @@ type EventKind string
 //   - ChatMasked has Value "masked" (names and addresses removed), "purged" (lines too) or "erased"
 //     (all text).
 const (
-	ChatOpened         EventKind = "chat-opened"        // Chat Department; the question is the LinePosted that follows
+	ChatOpened         EventKind = "chat-opened"        // Chat Department; the question is the ChatMessagePosted that follows
 	ChatRang           EventKind = "chat-rang"          // Chat Department; N = ring count; Audience.Staff = rung accounts
 	ChatClaimed        EventKind = "chat-claimed"       // Chat Department Staff; To = previous owner, after a transfer
 	ChatReleased       EventKind = "chat-released"      // Chat Department Staff(previous owner or ""); Value = reason; To = handover target
@@ -30,8 +30,8 @@ const (
 	ChatDismissed      EventKind = "chat-dismissed"     // Chat Department Staff: a missed chat needs no follow-up
 	ChatReopened       EventKind = "chat-reopened"      // Chat Department Staff(owner)
 	UrgencyChanged     EventKind = "urgency-changed"    // Chat Department Staff(by); Value "marked", "settled" or HelpCalled etc.; Audience.Staff = called accounts
-	LinePosted         EventKind = "line-posted"        // Chat Department Line Session; Staff(by) or ""; Value = LineKind
-	LineSeen           EventKind = "line-seen"          // Chat Ref = seq of the line; Value "received" or "shown"
+	ChatMessagePosted  EventKind = "line-posted"        // Chat Department Line Session; Staff(by) or ""; Value = ChatMessageKind
+	ChatMessageSeen    EventKind = "line-seen"          // Chat Ref = seq of the line; Value "received" or "shown"
 	ChatTagged         EventKind = "chat-tagged"        // Chat Staff Value = tag
 	ChatFieldsChanged  EventKind = "chat-fields"        // Chat Staff
 	ChatUntagged       EventKind = "chat-untagged"      // Chat Staff Value = tag
@@ -49,7 +49,7 @@ const (
 	SessionOpened      EventKind = "session-opened"     // Staff Session Node
 	SessionClosed      EventKind = "session-closed"     // Staff Session Node; Value "closed", "lost", "disabled"
 	ShowChanged        EventKind = "show-changed"       // Staff Session; Value = Show
-	MessageSent        EventKind = "message-sent"       // Staff(from) To Ref = number of the message; Session
+	DirectMessageSent  EventKind = "message-sent"       // Staff(from) To Ref = number of the message; Session
 	ReadMarkerMoved    EventKind = "read-marker"        // Staff
 	TextHeld           EventKind = "text-held"          // Staff Chat; Value = reason, or "dropped" when discarded
 	AccountDataChanged EventKind = "account-data"       // Staff; Value = namespace
@@ -99,7 +99,7 @@ const (
 	WrapUpChanged        EventKind = "wrap-up"           // Chat Staff(by, "" = automatic); Value = the new Chat.FollowUp
 	WaitLapsed           EventKind = "wait-lapsed"       // Chat Staff: a promise wasn't kept; Staff "" = its owner had gone
 	ChatRated            EventKind = "rated"             // Chat; N = score 1–5
-	LineRedacted         EventKind = "line-redacted"     // Chat Line Ref = seq of the line: its text was replaced; Value "" or Corrected
+	ChatMessageRedacted  EventKind = "line-redacted"     // Chat Line Ref = seq of the line: its text was replaced; Value "" or Corrected
 	FileGone             EventKind = "file-gone"         // Value = hash: no record refers to the file, and the nodes remove it
 	ChatMasked           EventKind = "chat-masked"       // Chat; Value = what was removed, see above
 	ContentRemoved       EventKind = "content-removed"   // a ticket lost text or an original email, and the nodes clear their disks
@@ -134,22 +134,22 @@ type Audience struct {
 // Event is a committed change. It never contains message text; subscribers look that up by Chat and
 // Line.
 type Event struct {
-	Seq        uint64 // desk-wide sequence number
-	At         Time
-	Kind       EventKind
-	Chat       uint64
-	Line       uint64
-	Department string `departure:"history"`
-	Staff      string `departure:"history"`
-	To         string `departure:"history"`
-	Session    string
-	Node       string
-	Value      string `departure:"history"`
-	Ref        uint64
-	N          uint64
-	Audience   Audience
-	Ticket     uint64
-	Entry      uint64 // number of the entry within its ticket
+	Seq           uint64 // desk-wide sequence number
+	At            Time
+	Kind          EventKind
+	Chat          uint64
+	MessageNumber uint64
+	Department    string `departure:"history"`
+	Staff         string `departure:"history"`
+	To            string `departure:"history"`
+	Session       string
+	Node          string
+	Value         string `departure:"history"`
+	Ref           uint64
+	N             uint64
+	Audience      Audience
+	Ticket        uint64
+	Entry         uint64 // number of the entry within its ticket
 }
 
 const eventTable Table = "event"

@@ -92,7 +92,7 @@ func TestStatisticsCountPartnerHelp(t *testing.T) {
 		chat := s.ask(patron, department)
 		if account != "" {
 			s.do(staffOf(account), &desk.ClaimChat{Chat: chat})
-			s.do(staffOf(account), &desk.PostLine{Chat: chat, Text: "Press Renew."})
+			s.do(staffOf(account), &desk.PostChatMessage{Chat: chat, Text: "Press Renew."})
 			s.do(staffOf(account), &desk.CloseChat{Chat: chat, Force: true})
 		}
 	}

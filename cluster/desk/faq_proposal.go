@@ -16,7 +16,7 @@ const (
 	// MaxFAQProposals limits the pending proposals of one staff member.
 	MaxFAQProposals = 50
 
-	// ResultProposalDeleted is the Value of a reply if RedactLine also deleted a proposal. Staff is
+	// ResultProposalDeleted is the Value of a reply if RedactChatMessage also deleted a proposal. Staff is
 	// then its author.
 	ResultProposalDeleted = "proposal-deleted"
 )
@@ -124,7 +124,7 @@ func (r *eraser) scrubFAQProposal(p *FAQProposal) {
 
 // redactFAQProposals removes a word, or a line if it is not nil, from the proposals of a chat and its
 // ticket. An edited copy of a line cannot be recognised, so a proposal that may have one is deleted.
-func (s *state) redactFAQProposals(chat *Chat, line *Line, word mask.Phrase) (result Result) {
+func (s *state) redactFAQProposals(chat *Chat, message *ChatMessage, word mask.Phrase) (result Result) {
 	sources := []uint64{chat.Number}
 	if t := ticketOf(s.tx, chat.Number); t != nil {
 		sources = append(sources, t.Number, cmp.Or(mergeRoot(s.tx, t.Number), t).Number)
@@ -133,11 +133,11 @@ func (s *state) redactFAQProposals(chat *Chat, line *Line, word mask.Phrase) (re
 	for _, number := range slices.Compact(sources) {
 		switch p := get[FAQProposal](s, key("").num(number)); {
 		case p == nil:
-		case line == nil:
+		case message == nil:
 			p.Question, _ = s.redactText(p, p.Question, word)
 			p.Answer, _ = s.redactText(p, p.Answer, word)
 			put(s, p)
-		case line.Kind == TextLine && line.At <= p.At:
+		case message.Kind == TextMessage && message.At <= p.At:
 			remove(s, p)
 			result = Result{Value: ResultProposalDeleted, Staff: p.By}
 		}

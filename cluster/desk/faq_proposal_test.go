@@ -11,12 +11,12 @@ import (
 
 func TestRedactionCoversFAQProposals(t *testing.T) {
 	for name, tc := range map[string]struct {
-		redact desk.RedactLine
+		redact desk.RedactChatMessage
 		want   string
 	}{
-		"word":            {desk.RedactLine{Word: "otter"}, "Is [redacted] valid? No, [redacted] expired."},
-		"earlier message": {desk.RedactLine{Line: 2}, ""},
-		"later message":   {desk.RedactLine{Line: 3}, "Is otter valid? No, otter expired."},
+		"word":            {desk.RedactChatMessage{Word: "otter"}, "Is [redacted] valid? No, [redacted] expired."},
+		"earlier message": {desk.RedactChatMessage{MessageNumber: 2}, ""},
+		"later message":   {desk.RedactChatMessage{MessageNumber: 3}, "Is otter valid? No, otter expired."},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newShift(t)

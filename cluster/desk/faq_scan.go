@@ -62,8 +62,8 @@ func (x *StartFAQScan) apply(s *state) (Result, error) {
 
 // MinedQuestion refers to one example of a question that a scan found.
 type MinedQuestion struct {
-	Chat, Line uint64
-	Count      uint64 // how many of the department's chats ask it
+	Chat, MessageNumber uint64
+	Count               uint64 // how many of the department's chats ask it
 }
 
 // MaxMinedQuestions limits the result of a scan.
@@ -108,7 +108,7 @@ func (s *state) replaceMinedWordings(library string, questions []MinedQuestion) 
 	}
 
 	for _, q := range questions {
-		w := &Wording{Number: q.Chat, Entry: q.Line, Count: q.Count, State: WordingMined, At: s.now, Libraries: []string{library}}
+		w := &Wording{Number: q.Chat, Entry: q.MessageNumber, Count: q.Count, State: WordingMined, At: s.now, Libraries: []string{library}}
 		if old := get[Wording](s, w.key()); old == nil || old.pending() {
 			put(s, w)
 		}

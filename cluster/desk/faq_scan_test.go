@@ -24,7 +24,7 @@ func TestMinedQuestionsFollowTheirChat(t *testing.T) {
 
 	const question = "My locker is stuck. Can you help?"
 	chat := s.do(desk.PatronActor("p"), &desk.OpenChat{ID: "1", Department: "reference", Name: "Ada Quill", Question: question}).Chat
-	report := &desk.ReportFAQScan{Number: 1, Percent: 100, Questions: []desk.MinedQuestion{{Chat: chat, Line: 1, Count: 2}}}
+	report := &desk.ReportFAQScan{Number: 1, Percent: 100, Questions: []desk.MinedQuestion{{Chat: chat, MessageNumber: 1, Count: 2}}}
 	s.do(node, report)
 	assertStrings(t, "without a scan", suggested(lena))
 

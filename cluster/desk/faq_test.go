@@ -98,15 +98,15 @@ func newWordingFixture(t *testing.T) (s *testStore, chat uint64) {
 	}).Chat
 
 	s.do(ana, &desk.ClaimChat{Chat: chat})
-	s.do(ana, &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: "Hello, what can I do for you?"})
-	s.do(ada, &desk.PostLine{Chat: chat, ID: "2", Text: "My card is P0123456."})
-	asked := s.do(ada, &desk.PostLine{
+	s.do(ana, &desk.PostChatMessage{Chat: chat, Kind: desk.TextMessage, Text: "Hello, what can I do for you?"})
+	s.do(ada, &desk.PostChatMessage{Chat: chat, ID: "2", Text: "My card is P0123456."})
+	asked := s.do(ada, &desk.PostChatMessage{
 		Chat: chat,
 		ID:   "3",
 		Text: "Can Ada keep her books until 9 a.m. on Friday? Thanks!",
 	})
 
-	s.do(node, &desk.ProposeWording{Slug: "renew", Number: chat, Entry: asked.Line})
+	s.do(node, &desk.ProposeWording{Slug: "renew", Number: chat, Entry: asked.MessageNumber})
 	return s, chat
 }
 

@@ -55,7 +55,7 @@ func TestFigures(t *testing.T) {
 		Tags:   []string{"maps"},
 		Fields: []desk.Field{{Name: "read", Value: "2"}, {Name: "isbn", Value: "secret"}},
 	})
-	s.do(desk.StaffActor("ben", ""), &desk.PostLine{Chat: first, Kind: desk.TextLine, Text: "So."})
+	s.do(desk.StaffActor("ben", ""), &desk.PostChatMessage{Chat: first, Kind: desk.TextMessage, Text: "So."})
 	s.do(desk.StaffActor("ben", ""), &desk.CloseChat{Chat: first})
 	s.do(desk.PatronActor("one"), &desk.RateChat{Chat: first, Score: 4})
 	ask("two", 30*time.Second)

@@ -27,16 +27,16 @@ const (
 // File is the metadata of a file sent in a chat or uploaded by staff. The cluster stores the
 // content under its hash, which several records can share.
 type File struct {
-	ID      string // random secret in the file's URL; knowing it grants read access
-	Hash    string // hex SHA-256 of the content; "" = the file and its name were deleted
-	Name    string `text:"words"` // the sender's file name, sanitised by FileName
-	Type    string // media type from the sender, without parameters
-	Size    uint64 // bytes
-	Owner   string `departure:"history"` // account that uploaded it; "" = the patron
-	Chat    uint64 // 0 = not sent in a chat
-	Line    uint64 // its line in the chat
-	At      Time
-	Expires Time // 0 = kept as long as its chat line, email reply or FAQ
+	ID            string // random secret in the file's URL; knowing it grants read access
+	Hash          string // hex SHA-256 of the content; "" = the file and its name were deleted
+	Name          string `text:"words"` // the sender's file name, sanitised by FileName
+	Type          string // media type from the sender, without parameters
+	Size          uint64 // bytes
+	Owner         string `departure:"history"` // account that uploaded it; "" = the patron
+	Chat          uint64 // 0 = not sent in a chat
+	MessageNumber uint64 // its line in the chat
+	At            Time
+	Expires       Time // 0 = kept as long as its chat line, email reply or FAQ
 
 	StaffOnly bool `since:"7"` // an image of a staff-only FAQ, which the files host must not serve
 
@@ -57,7 +57,7 @@ func hashEntry(h string) IndexEntry { return IndexEntry{byHash, string(key("").w
 func (f *File) entries() []IndexEntry {
 	out := expiry(f.Expires)
 	if f.Chat != 0 {
-		out = append(out, IndexEntry{byChat, string(key("").num(f.Chat).num(f.Line))})
+		out = append(out, IndexEntry{byChat, string(key("").num(f.Chat).num(f.MessageNumber))})
 	}
 	if f.Hash == "" {
 		return out
@@ -136,7 +136,7 @@ func filesOf(src ReadTx, chat uint64) []*File {
 
 // fileOf returns the file of a line; nil if there is none.
 func fileOf(src ReadTx, chat, line uint64) *File {
-	return scanFirst[File](src, Range{Index: byChat, Prefix: string(lineKey(chat, line))})
+	return scanFirst[File](src, Range{Index: byChat, Prefix: string(chatMessageKey(chat, line))})
 }
 
 // File returns a file by its secret ID, without further authorization. It also returns deleted
@@ -156,8 +156,8 @@ func (r Reader) ChatFiles(chat uint64) ([]*File, error) {
 	return filesOf(r.src, chat), nil
 }
 
-// LineFile returns the file of a line of the kind FileLine.
-func (r Reader) LineFile(chat, line uint64) (*File, error) {
+// ChatMessageFile returns the file of a line of the kind FileMessage.
+func (r Reader) ChatMessageFile(chat, line uint64) (*File, error) {
 	if _, lines, err := r.chat(chat); !lines {
 		return nil, firstError(err, refuseField(NotFound, FieldFile))
 	}

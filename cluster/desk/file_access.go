@@ -17,7 +17,7 @@ func (r Reader) PublicFile(id string) (*File, error) {
 		return nil, err
 	case !r.isPublic(f):
 		return nil, refuseField(NotFound, FieldFile)
-	case f.Chat != 0 && loadOr(r.src, &Line{Chat: f.Chat, Line: f.Line}).Removed():
+	case f.Chat != 0 && loadOr(r.src, &ChatMessage{Chat: f.Chat, Number: f.MessageNumber}).Removed():
 		return &File{ID: id}, nil // before level 9, redacting its name left it stored
 	}
 	return f, nil

@@ -89,21 +89,21 @@ func (s *state) ownUpload(id string) (*File, error) {
 }
 
 // PostFile sends a file in a chat. Its patron can send a new file; staff who own or have joined the
-// chat can also send an upload. The file becomes a line of the kind FileLine, whose text is the
-// file's name; see Reader.LineFile. Too many or too large files for one chat are Busy (Field
+// chat can also send an upload. The file becomes a line of the kind FileMessage, whose text is the
+// file's name; see Reader.ChatMessageFile. Too many or too large files for one chat are Busy (Field
 // "files").
 type PostFile struct {
 	Chat uint64
 	ID   string // client-generated ID; may be empty for staff
 	// File becomes File.ID. The proposer chooses a new one for each attempt; after a repeated
-	// command, Reader.LineFile returns the record that was created first.
+	// command, Reader.ChatMessageFile returns the record that was created first.
 	File   string
 	Upload string // id of an upload by staff (AddFile); then the four fields below are empty
 	Hash   string // a majority of the nodes must have the content
 	Name   string
 	Type   string
 	Size   uint64
-	Resend string // as PostLine.Resend
+	Resend string // as PostChatMessage.Resend
 	Text   string // text by staff, posted as a line before the file; "" = none
 }
 
@@ -135,7 +135,7 @@ func (x *PostFile) apply(s *state) (Result, error) {
 		if x.Text != "" {
 			return Result{}, refuseField(Invalid, FieldText)
 		}
-		return s.sendFile(chat, x, func(l Line) (Result, error) { return s.addPatronLine(chat, l) })
+		return s.sendFile(chat, x, func(m ChatMessage) (Result, error) { return s.addPatronMessage(chat, m) })
 	}
 
 	if result, ok := s.resentReply(x.Resend); ok {
@@ -147,13 +147,13 @@ func (x *PostFile) apply(s *state) (Result, error) {
 		return Result{}, err
 	}
 
-	result, err := s.sendFile(chat, x, func(l Line) (result Result, _ error) {
+	result, err := s.sendFile(chat, x, func(m ChatMessage) (result Result, _ error) {
 		if x.Text != "" {
-			result = s.addLine(chat, Line{From: FromStaff, By: s.env.Actor.ID, Kind: TextLine, Text: x.Text})
+			result = s.addChatMessage(chat, ChatMessage{From: FromStaff, By: s.env.Actor.ID, Kind: TextMessage, Text: x.Text})
 		}
-		l.From = FromStaff
-		l.By = s.env.Actor.ID
-		result = result.and(s.addLine(chat, l))
+		m.From = FromStaff
+		m.By = s.env.Actor.ID
+		result = result.and(s.addChatMessage(chat, m))
 		put(s, chat)
 		return result, nil
 	})
@@ -164,8 +164,8 @@ func (x *PostFile) apply(s *state) (Result, error) {
 	return result, err
 }
 
-// sendFile calls addLine to post the line for a file, and links the file to that line.
-func (s *state) sendFile(chat *Chat, x *PostFile, addLine func(Line) (Result, error)) (Result, error) {
+// sendFile calls addChatMessage to post the line for a file, and links the file to that line.
+func (s *state) sendFile(chat *Chat, x *PostFile, addChatMessage func(ChatMessage) (Result, error)) (Result, error) {
 	f, err := s.fileToSend(x)
 	if err != nil {
 		return Result{}, err
@@ -174,13 +174,13 @@ func (s *state) sendFile(chat *Chat, x *PostFile, addLine func(Line) (Result, er
 		return Result{}, err
 	}
 
-	result, err := addLine(Line{Kind: FileLine, ID: x.ID, Text: f.Name})
+	result, err := addChatMessage(ChatMessage{Kind: FileMessage, ID: x.ID, Text: f.Name})
 	if err != nil {
 		return Result{}, err
 	}
 
 	f.Chat = chat.Number
-	f.Line = chat.Lines
+	f.MessageNumber = chat.MessageCount
 	f.Expires = 0
 	put(s, f)
 	return result, nil

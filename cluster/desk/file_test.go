@@ -132,16 +132,16 @@ func TestPostFileIsIdempotent(t *testing.T) {
 	r.Command = newPostFile(1, func(x *desk.PostFile) { x.File = desktest.FileID("p1", "another node") })
 	again, err := do(t, s, r)
 	must(t, err)
-	if !again.Replayed || again.Line != one.Line {
+	if !again.Replayed || again.MessageNumber != one.MessageNumber {
 		t.Errorf("the repeat answers %+v, at first %+v", again, one)
 	}
 
 	must(t, s.View(t.Context(), patron, func(r desk.Reader) error {
-		f, err := r.LineFile(1, again.Line)
+		f, err := r.ChatMessageFile(1, again.MessageNumber)
 		if err == nil && f.ID != first.File {
 			t.Errorf("the line's file is %s, want %s", f.ID, first.File)
 		}
-		if _, err := r.LineFile(1, 1); !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
+		if _, err := r.ChatMessageFile(1, 1); !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
 			t.Errorf("the file of a line of text: %v", err)
 		}
 		return err

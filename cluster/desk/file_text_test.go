@@ -47,9 +47,9 @@ func TestAFileComesWithItsText(t *testing.T) {
 
 	var said []string
 	must(t, s.View(context.Background(), patron, func(r desk.Reader) error {
-		lines, err := r.Lines(1, 0, 0)
-		for _, l := range lines {
-			said = append(said, string(l.Kind)+" "+l.Text)
+		messages, err := r.ChatMessages(1, 0, 0)
+		for _, m := range messages {
+			said = append(said, string(m.Kind)+" "+m.Text)
 		}
 		return err
 	}))

@@ -62,15 +62,15 @@ type FindHit struct {
 	Department  string // department ID
 	Name        string // the patron's name, unverified
 	At          Time
-	Title, Text Excerpt    // from the best-matching part
-	Lines       []FindLine // the best matches, in chronological order
-	Details     []FindLine // matches outside the messages, such as in a custom field or a Cc address
-	Replies     []FindLine // the staff's messages after the patron's question; some may be in Lines too
-	Reply       *FindLine  // the most informative of Replies, for callers that show only one
+	Title, Text Excerpt           // from the best-matching part
+	Messages    []MatchingMessage // the best matches, in chronological order
+	Details     []MatchingMessage // matches outside the messages, such as in a custom field or a Cc address
+	Replies     []MatchingMessage // the staff's messages after the patron's question; some may be in Lines too
+	Reply       *MatchingMessage  // the most informative of Replies, for callers that show only one
 }
 
-// FindLine is a line or an entry that matches.
-type FindLine struct {
+// MatchingMessage is a line or an entry that matches.
+type MatchingMessage struct {
 	At   Time
 	Text Excerpt
 	Role string // a From, or one of the roles below; "" for a detail
@@ -78,7 +78,7 @@ type FindLine struct {
 	Name string // the sender of an email, or the label of a detail
 }
 
-// Values of FindLine.Role.
+// Values of MatchingMessage.Role.
 const (
 	FoundInNote    = "note"
 	FoundInForward = "forward"

@@ -47,7 +47,7 @@ type NoteLineRequest struct {
 
 func (x *NoteLineRequest) apply(s *state) (Result, error) {
 	if x.Line > FixedLineCount {
-		return Result{}, refuseField(Invalid, FieldLine)
+		return Result{}, refuseField(Invalid, FieldChatMessage)
 	}
 	if l := get[FixedLines](s, staffKey(x.Account)); l != nil && l.Asks != x.Line {
 		l.Asks = x.Line

@@ -35,8 +35,8 @@ func ImportableChannels() []Channel {
 	return []Channel{ChannelChat, ChannelEmail, ChannelForm, ChannelSMS}
 }
 
-// ImportedLine is a line of a Conversation.
-type ImportedLine struct {
+// ImportedMessage is a line of a Conversation.
+type ImportedMessage struct {
 	At   Time
 	From From
 	By   string // an account, or a display name if the author has none
@@ -54,7 +54,7 @@ type ImportConversation struct {
 	After  uint64 // lines imported so far
 	Last   bool   // these are its last lines
 	Conversation
-	Said []ImportedLine
+	Messages []ImportedMessage
 }
 
 func (x *ImportConversation) apply(s *state) (Result, error) {
@@ -65,7 +65,7 @@ func (x *ImportConversation) apply(s *state) (Result, error) {
 
 	d := get[Department](s, departmentKey(x.Department))
 	switch {
-	case x.At >= i.Count || len(x.Said) == 0:
+	case x.At >= i.Count || len(x.Messages) == 0:
 		return Result{}, refuseField(Invalid, "at")
 	case d == nil || d.NoStore || d.ID == PracticeDepartment || !s.mayImportInto(i, d):
 		return Result{}, refuseField(Invalid, FieldDepartment)
@@ -90,7 +90,7 @@ func (x *ImportConversation) apply(s *state) (Result, error) {
 		}
 	}
 
-	e := Event{Kind: ConversationImported, Department: d.ID, Ref: s.meta.Seq + 1, N: uint64(len(x.Said))}
+	e := Event{Kind: ConversationImported, Department: d.ID, Ref: s.meta.Seq + 1, N: uint64(len(x.Messages))}
 	var stored bool
 	if i.Kind == ImportedTickets {
 		e.Ticket = number
@@ -120,7 +120,7 @@ func (x *ImportConversation) check(s *state, i *Import) error {
 		return refuseField(Invalid, "time")
 	}
 
-	for _, l := range x.Said {
+	for _, l := range x.Messages {
 		if l.At <= 0 || l.At > i.At {
 			return refuseField(Invalid, "time")
 		}
@@ -177,7 +177,7 @@ func (x *ImportConversation) masked(d *Department, level uint64) *ImportConversa
 	mask.LearnNames(x.Name)
 	mask.learnFields(d, x.Fields)
 	mask.learnNumbers(x.Subject, FromPatron)
-	for _, l := range x.Said {
+	for _, l := range x.Messages {
 		mask.learnNumbers(l.Text, l.From)
 	}
 
@@ -187,10 +187,10 @@ func (x *ImportConversation) masked(d *Department, level uint64) *ImportConversa
 	m.PageURL = ""
 	m.Subject = mask.Mask(x.Subject)
 	m.Comment = mask.Mask(x.Comment)
-	m.Said = make([]ImportedLine, len(x.Said))
-	for i, l := range x.Said {
+	m.Messages = make([]ImportedMessage, len(x.Messages))
+	for i, l := range x.Messages {
 		l.Text = mask.Mask(l.Text)
-		m.Said[i] = l
+		m.Messages[i] = l
 	}
 
 	m.Ended = 0 // marks it as already past retention
@@ -204,38 +204,38 @@ const importedToken = "imported"
 // doesn't match the lines already stored. ended is the value of x.Ended before masking.
 func (x *ImportConversation) storeChat(s *state, number, seq uint64, ended Time) bool {
 	chat := loadOr(s.tx, x.newChat(s, number, ended))
-	if x.After != chat.Lines {
+	if x.After != chat.MessageCount {
 		return false
 	}
 	chat.ClosedAt = ended
 
-	for n, l := range x.Said {
-		chat.Lines++
-		line := &Line{
-			Chat: number,
-			Line: chat.Lines,
-			Seq:  seq + uint64(n),
-			At:   l.At,
-			From: l.From,
-			By:   l.By,
-			Kind: TextLine,
+	for n, l := range x.Messages {
+		chat.MessageCount++
+		message := &ChatMessage{
+			Chat:   number,
+			Number: chat.MessageCount,
+			Seq:    seq + uint64(n),
+			At:     l.At,
+			From:   l.From,
+			By:     l.By,
+			Kind:   TextMessage,
 		}
 
 		if l.Note {
-			line.Kind = NoteLine
+			message.Kind = NoteMessage
 		}
 
-		line.Text, _ = s.maskLiveCards(l.Text)
-		put(s, line)
+		message.Text, _ = s.maskLiveCards(l.Text)
+		put(s, message)
 		switch {
 		case l.From == FromPatron:
-			chat.PatronSeq = line.Seq
+			chat.PatronSeq = message.Seq
 		case l.From == FromStaff && !l.Note:
 			chat.Answered = true
 		}
 
-		chat.Received = line.Seq
-		chat.Shown = line.Seq
+		chat.Received = message.Seq
+		chat.Shown = message.Seq
 	}
 
 	put(s, chat)
@@ -311,7 +311,7 @@ func (x *ImportConversation) storeTicket(s *state, number, seq uint64) bool {
 		return false
 	}
 
-	for n, l := range x.Said {
+	for n, l := range x.Messages {
 		t.Entries++
 		t.Updated = max(t.Updated, l.At)
 		e := &TicketEntry{

@@ -18,9 +18,9 @@ func TestOldImportedChatKeepsWaitAndOptions(t *testing.T) {
 
 	opened := s.Now().Add(-200 * 24 * time.Hour)
 	s.do(node, &desk.ImportConversation{
-		Import: "1",
-		Last:   true,
-		Said:   []desk.ImportedLine{{At: opened, From: desk.FromPatron, Text: "Hello?"}},
+		Import:   "1",
+		Last:     true,
+		Messages: []desk.ImportedMessage{{At: opened, From: desk.FromPatron, Text: "Hello?"}},
 		Conversation: desk.Conversation{
 			Department: "north",
 			Opened:     opened,

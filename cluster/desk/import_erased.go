@@ -72,8 +72,8 @@ func (r Reader) ErasedMessageTimes(number uint64) (times []Time) {
 		return nil
 	}
 
-	for l := range each[Line](r.src, Range{Prefix: string(chatKey(number))}) {
-		times = append(times, l.At)
+	for m := range each[ChatMessage](r.src, Range{Prefix: string(chatKey(number))}) {
+		times = append(times, m.At)
 	}
 	for e := range each[TicketEntry](r.src, Range{Prefix: string(ticketKey(number))}) {
 		times = append(times, e.At)
@@ -98,7 +98,7 @@ func (s *state) markRedactedImports() {
 		switch {
 		case e.Kind == TicketChanged && e.Value == ValueRedacted:
 			s.markImportRedacted(e.Ticket)
-		case e.Kind == LineRedacted, e.Kind == ContactChanged:
+		case e.Kind == ChatMessageRedacted, e.Kind == ContactChanged:
 			s.markImportRedacted(e.Chat)
 		}
 	}

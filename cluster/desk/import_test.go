@@ -62,7 +62,7 @@ func (f *importFixture) pastConversation(id string, at int, days int) *desk.Impo
 			Tags:       []string{"maps"},
 			Score:      4,
 		},
-		Said: []desk.ImportedLine{
+		Messages: []desk.ImportedMessage{
 			{At: then, From: desk.FromPatron, Text: fmt.Sprintf("Atlas %d? Write to mia@patron.test", at)},
 			{At: then.Add(time.Minute), From: desk.FromStaff, By: "ana", Text: "On the shelf."},
 		},
@@ -141,7 +141,7 @@ func TestImportChats(t *testing.T) {
 
 	more := f.pastConversation("a", 2, 4)
 	more.After = 2
-	more.Said = more.Said[1:]
+	more.Messages = more.Messages[1:]
 	f.node(more)
 	f.node(&desk.EndImport{ID: "a"})
 	if got := f.chats(500, 0); got != "0:after 0:before 400: 40:Mia 4:Mia" {
@@ -157,14 +157,14 @@ func TestImportChats(t *testing.T) {
 
 	first := f.imported("a").First
 	must(t, f.s.View(t.Context(), lead, func(r desk.Reader) error {
-		lines, err := r.Lines(first, 0, 0)
-		if err != nil || len(lines) != 2 || lines[0].Text != "Atlas 0? Write to [masked]" {
-			t.Errorf("an old chat: %+v, %v", lines, err)
+		messages, err := r.ChatMessages(first, 0, 0)
+		if err != nil || len(messages) != 2 || messages[0].Text != "Atlas 0? Write to [masked]" {
+			t.Errorf("an old chat: %+v, %v", messages, err)
 		}
 
-		lines, err = r.Lines(first+2, 0, 0)
-		if err != nil || len(lines) != 3 || lines[0].Text != "Atlas 2? Write to mia@patron.test" || lines[2].Seq <= lines[1].Seq {
-			t.Errorf("a new one: %+v, %v", lines, err)
+		messages, err = r.ChatMessages(first+2, 0, 0)
+		if err != nil || len(messages) != 3 || messages[0].Text != "Atlas 2? Write to mia@patron.test" || messages[2].Seq <= messages[1].Seq {
+			t.Errorf("a new one: %+v, %v", messages, err)
 		}
 
 		x := r.Figures(desk.FiguresFilter{From: 1, To: f.s.Now() + 1, Now: f.s.Now()})
@@ -243,7 +243,7 @@ func TestAnImportOfChatsCanBeUndone(t *testing.T) {
 	}
 	f.node(&desk.EndImport{ID: "a"})
 	must(t, f.s.Advance(time.Minute))
-	_, err := f.as(lead, &desk.PostLine{Chat: f.imported("a").First + 59, Kind: desk.NoteLine, Text: "worth reading"})
+	_, err := f.as(lead, &desk.PostChatMessage{Chat: f.imported("a").First + 59, Kind: desk.NoteMessage, Text: "worth reading"})
 	must(t, err)
 	_, err = f.as(desk.StaffActor("ana", ""), &desk.UndoImport{ID: "a"})
 	assertErrorCode(t, "an operator undoes it", err, desk.NotAllowed)
@@ -274,7 +274,7 @@ func TestImportValidation(t *testing.T) {
 		"staff":      func(x *desk.ImportConversation) { x.Staff = "nobody" },
 		"time":       func(x *desk.ImportConversation) { x.Ended = f.s.Now().Add(time.Hour) },
 		"department": func(x *desk.ImportConversation) { x.Department = "nowhere" },
-		"text":       func(x *desk.ImportConversation) { x.Said[0].Text = "\x00" },
+		"text":       func(x *desk.ImportConversation) { x.Messages[0].Text = "\x00" },
 		"at":         func(x *desk.ImportConversation) { x.At = 1 },
 	} {
 		x := f.pastConversation("a", 0, 3)

@@ -87,17 +87,17 @@ func (s *state) removeImportedChat(i *Import, number uint64) {
 		return
 	}
 
-	lines := find[Line](s, Range{Prefix: string(chatKey(number))})
+	messages := find[ChatMessage](s, Range{Prefix: string(chatKey(number))})
 	t := ticketOf(s.tx, number)
-	if t != nil || s.urgent(number) != nil || len(lines) == 0 || lines[len(lines)-1].At > i.At {
+	if t != nil || s.urgent(number) != nil || len(messages) == 0 || messages[len(messages)-1].At > i.At {
 		return
 	}
 	if get[PendingTicket](s, chatKey(number)) != nil {
 		return
 	}
 
-	for _, l := range lines {
-		remove(s, l)
+	for _, m := range messages {
+		remove(s, m)
 	}
 
 	remove(s, chat)
@@ -107,8 +107,8 @@ func (s *state) removeImportedChat(i *Import, number uint64) {
 		Kind:       ConversationGone,
 		Chat:       number,
 		Department: chat.Department,
-		Ref:        lines[0].Seq,
-		N:          uint64(len(lines)),
+		Ref:        messages[0].Seq,
+		N:          uint64(len(messages)),
 	})
 }
 

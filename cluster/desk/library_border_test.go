@@ -28,7 +28,7 @@ func answeredByPartner(t *testing.T) (s *testStore, chat uint64) {
 	}).Chat
 
 	s.do(staffOf("sam"), &desk.ClaimChat{Chat: chat})
-	s.do(staffOf("sam"), &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: lateFee})
+	s.do(staffOf("sam"), &desk.PostChatMessage{Chat: chat, Kind: desk.TextMessage, Text: lateFee})
 	return s, chat
 }
 
@@ -73,7 +73,7 @@ func TestPartnerTicketStaysInPatronLibrary(t *testing.T) {
 func TestPartnerMailReplyStaysInPatronLibrary(t *testing.T) {
 	s, chat := answeredByPartner(t)
 	s.do(desk.PatronActor("p1"), &desk.LeaveChat{Chat: chat})
-	s.do(staffOf("sam"), &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: "At most ten euros."})
+	s.do(staffOf("sam"), &desk.PostChatMessage{Chat: chat, Kind: desk.TextMessage, Text: "At most ten euros."})
 	must(t, s.Advance(10*time.Minute))
 
 	s.view(staffOf("nora"), func(r desk.Reader) {
@@ -105,7 +105,7 @@ func TestThePartnerRereadsHerChat(t *testing.T) {
 		s.view(staffOf(account), func(r desk.Reader) {
 			var reads []uint64
 			for _, n := range []uint64{chat, other} {
-				if lines, err := r.Lines(n, 0, 0); err == nil && len(lines) > 0 {
+				if messages, err := r.ChatMessages(n, 0, 0); err == nil && len(messages) > 0 {
 					reads = append(reads, n)
 				}
 			}

@@ -56,7 +56,7 @@ func (x *OpenLibraryLink) apply(s *state) (result Result, err error) {
 
 // emitLinkRestored emits LinkRestored for a chat.
 func (s *state) emitLinkRestored(chat *Chat) Result {
-	newest, answer := lastLines(s.tx, chat.Number)
+	newest, answer := lastMessages(s.tx, chat.Number)
 	if newest == nil {
 		return Result{}
 	}
@@ -64,7 +64,7 @@ func (s *state) emitLinkRestored(chat *Chat) Result {
 	e := Event{Kind: LinkRestored, Chat: chat.Number, Department: chat.Department}
 	e.Audience.Staff = unique(append([]string{chat.Owner}, chat.Joined...))
 	if answer != nil {
-		e.Line = answer.Line
+		e.MessageNumber = answer.Number
 	}
 	return s.emit(e)
 }
@@ -92,16 +92,16 @@ func (r Reader) BrokeAgain(e Event) bool {
 	return l != nil && l.Restored > e.At
 }
 
-// lastLines returns a chat's newest line and newest staff line, ignoring notes and system lines.
+// lastMessages returns a chat's newest line and newest staff line, ignoring notes and system lines.
 // Either may be nil.
-func lastLines(src ReadTx, chat uint64) (newest, staff *Line) {
-	for l := range linesBack(src, chat) {
-		if l.Kind == NoteLine || l.From == FromSystem {
+func lastMessages(src ReadTx, chat uint64) (newest, staff *ChatMessage) {
+	for m := range messagesBack(src, chat) {
+		if m.Kind == NoteMessage || m.From == FromSystem {
 			continue
 		}
-		newest = cmp.Or(newest, l)
-		if l.From == FromStaff {
-			return newest, l
+		newest = cmp.Or(newest, m)
+		if m.From == FromStaff {
+			return newest, m
 		}
 	}
 	return newest, nil

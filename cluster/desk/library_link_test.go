@@ -29,7 +29,7 @@ func TestLibraryLink(t *testing.T) {
 	}
 	says := func(by desk.Actor, chat uint64, text string) uint64 {
 		t.Helper()
-		return do(by, &desk.PostLine{Chat: chat, ID: text, Kind: desk.TextLine, Text: text}).Line
+		return do(by, &desk.PostChatMessage{Chat: chat, ID: text, Kind: desk.TextMessage, Text: text}).MessageNumber
 	}
 	seen := uint64(0)
 	// told returns the lines that staff were told of since the last call, as chat:line.
@@ -40,7 +40,7 @@ func TestLibraryLink(t *testing.T) {
 			for _, e := range b.Events {
 				seen = e.Seq
 				if e.Kind == desk.LinkRestored {
-					out = append(out, fmt.Sprintf("%d:%d", e.Chat, e.Line))
+					out = append(out, fmt.Sprintf("%d:%d", e.Chat, e.MessageNumber))
 				}
 			}
 			return err
@@ -57,7 +57,7 @@ func TestLibraryLink(t *testing.T) {
 	}
 	answered := says(ana, 1, "Which book?")
 	says(ana, 2, "On the website.")
-	do(ana, &desk.PostLine{Chat: 1, ID: "n", Kind: desk.NoteLine, Text: "She has three."})
+	do(ana, &desk.PostChatMessage{Chat: 1, ID: "n", Kind: desk.NoteMessage, Text: "She has three."})
 	must(t, s.Advance(5*time.Minute))
 	says(patrons[0], 1, "The red one.")
 

@@ -62,7 +62,7 @@ func TestOwnLibraryRingsFirst(t *testing.T) {
 	s.do(staffOf("nils"), &desk.RingReceived{Chat: chat, Session: desktest.SessionID("nils")}) // it has rung again
 	must(t, s.Advance(19*time.Second))
 	s.do(staffOf("nils"), &desk.ClaimChat{Chat: chat})
-	s.do(staffOf("nils"), &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: "20 cents a day."})
+	s.do(staffOf("nils"), &desk.PostChatMessage{Chat: chat, Kind: desk.TextMessage, Text: "20 cents a day."})
 	s.do(staffOf("nils"), &desk.CloseChat{Chat: chat})
 	must(t, s.Advance(time.Hour))
 
@@ -104,7 +104,7 @@ func TestThePartnerAnswersWhenHomeDoesNot(t *testing.T) {
 		}
 
 		s.do(staffOf("sam"), &desk.ClaimChat{Chat: chat})
-		s.do(staffOf("sam"), &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: "20 cents a day."})
+		s.do(staffOf("sam"), &desk.PostChatMessage{Chat: chat, Kind: desk.TextMessage, Text: "20 cents a day."})
 		if got := s.eventKindsFor("eve"); len(got) > 0 {
 			t.Errorf("the third library heard %v", got)
 		}

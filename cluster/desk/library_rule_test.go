@@ -99,8 +99,8 @@ func TestTransferToPartnerLibrary(t *testing.T) {
 	s.do(staffOf("nils"), &desk.TransferChat{Chat: chat, Department: "south"})
 	assertStrings(t, "first it rings for", s.chatNow(chat).Rung, "sue")
 	s.view(staffOf("sue"), func(r desk.Reader) {
-		_, err := r.Line(chat, 1)
-		if got := r.Chats(desk.ChatFilter{State: desk.Waiting})[0]; got.Name != "" || got.Locale != "es" || err == nil || len(must1(r.Lines(chat, 0, 0))) > 0 {
+		_, err := r.ChatMessage(chat, 1)
+		if got := r.Chats(desk.ChatFilter{State: desk.Waiting})[0]; got.Name != "" || got.Locale != "es" || err == nil || len(must1(r.ChatMessages(chat, 0, 0))) > 0 {
 			t.Errorf("the partner reads %+v, and its first line with %v", got, err)
 		}
 	})
@@ -109,7 +109,7 @@ func TestTransferToPartnerLibrary(t *testing.T) {
 	assertStrings(t, "then it rings for", s.chatNow(chat).Rung, "nils", "sue")
 	s.do(staffOf("sue"), &desk.ClaimChat{Chat: chat})
 	s.view(staffOf("sue"), func(r desk.Reader) {
-		if must1(r.Chat(chat)).Name != "Zita" || len(must1(r.Lines(chat, 0, 0))) != 1 || must1(r.LibraryOfChat(chat)).ID != "north" {
+		if must1(r.Chat(chat)).Name != "Zita" || len(must1(r.ChatMessages(chat, 0, 0))) != 1 || must1(r.LibraryOfChat(chat)).ID != "north" {
 			t.Error("whoever has taken it doesn't read it as North's")
 		}
 	})

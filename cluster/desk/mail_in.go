@@ -51,7 +51,7 @@ type CandidateKind string
 const (
 	ByReport    CandidateKind = "report"     // the desk's envelope address or Message-ID in a report
 	ByToken     CandidateKind = "token"      // a token in the recipient address
-	ByOwnID     CandidateKind = "own-id"     // it references a Message-ID of the desk's
+	ByOwnID     CandidateKind = "own-id"     // it references a DirectMessage-ID of the desk's
 	ByForeignID CandidateKind = "foreign-id" // it references an earlier incoming email
 	ByRef       CandidateKind = "ref"        // a token in the quoted text
 	BySubject   CandidateKind = "subject"    // [#57]: proves nothing

@@ -68,7 +68,7 @@ func (x *QueueNotice) apply(s *state) (Result, error) {
 	return m.reply().and(s.emit(Event{Kind: MailQueued, Ref: m.ID})), nil
 }
 
-// notificationByID returns the notice or staff notification with a Message-ID, or nil.
+// notificationByID returns the notice or staff notification with a DirectMessage-ID, or nil.
 func notificationByID(src ReadTx, messageID string) *MailOut {
 	m := scanFirst[MailOut](src, Range{Index: byMessage, Prefix: string(key("").word(messageID))})
 	if m == nil || (m.Purpose != MailNotice && m.Purpose != MailStaff) {

@@ -48,12 +48,12 @@ func TestRedactionCoversStoredMail(t *testing.T) {
 
 				if state == desk.OutSent {
 					s.do(node, &desk.MailSent{ID: id, Term: s.Term})
-					s.do(byBen, &desk.RedactLine{Chat: chat, Word: "zanzibar"})
+					s.do(byBen, &desk.RedactChatMessage{Chat: chat, Word: "zanzibar"})
 				} else {
 					if kind == "reply" {
 						s.do(node, &desk.MailDot{ID: id, Term: s.Term}) // until then, it would be stopped
 					}
-					s.do(byBen, &desk.RedactLine{Chat: chat, Line: 1})
+					s.do(byBen, &desk.RedactChatMessage{Chat: chat, MessageNumber: 1})
 					s.assertWordsStored(true, "Zanzibar") // a retry must not send an empty email
 					s.do(node, &desk.MailSent{ID: id, Term: s.Term})
 				}
@@ -69,7 +69,7 @@ func TestRedactionRecomposesWaitingDigest(t *testing.T) {
 	s.ingest("noor@patron.test", "reference")
 	s.expectDigests("ana 2 new", "ana 3 new", "reference 2 new", "reference 3 new")
 
-	s.do(byBen, &desk.RedactLine{Chat: chat, Word: "Zanzibar"})
+	s.do(byBen, &desk.RedactChatMessage{Chat: chat, Word: "Zanzibar"})
 	s.expectDigests("ana 2 waiting", "ana 3 waiting", "reference 2 waiting", "reference 3 waiting")
 	s.assertWordsStored(false, "Zanzibar")
 }
@@ -80,7 +80,7 @@ func TestRedactionCoversPendingTicket(t *testing.T) {
 		t.Fatalf("got %q, want a pending ticket", got)
 	}
 
-	s.do(byBen, &desk.RedactLine{Chat: chat, Word: "Zanzibar"})
+	s.do(byBen, &desk.RedactChatMessage{Chat: chat, Word: "Zanzibar"})
 	s.assertWordsStored(false, "Zanzibar")
 }
 

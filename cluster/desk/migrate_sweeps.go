@@ -52,7 +52,7 @@ func (s *state) findOldAdditions() int {
 			return false
 		}
 
-		last := get[Line](s, lineKey(chat.Number, chat.Lines))
+		last := get[ChatMessage](s, chatMessageKey(chat.Number, chat.MessageCount))
 		lateLine := last != nil && (chat.NoStore || pastRetention(chat.Department, chat.Opened, last.At))
 		if lateLine || chat.Name != "" || chat.Email != "" {
 			s.addOldAddition(chat.Number)

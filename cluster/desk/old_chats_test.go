@@ -59,10 +59,10 @@ func TestFileWhoseNameWasRedactedAtLevel8IsNotServed(t *testing.T) {
 	chat := s.claimNewChat(miaAddress)
 	id := markerHash("id")
 	s.do(ana, &desk.PostFile{Chat: chat, File: id, Hash: markerHash("map"), Name: "map.pdf", Size: 9})
-	edit(s.Store, func(l *desk.Line) {
-		if l.Kind == desk.FileLine {
-			l.Text = "[redacted]"
-			l.Redacted = true
+	edit(s.Store, func(m *desk.ChatMessage) {
+		if m.Kind == desk.FileMessage {
+			m.Text = "[redacted]"
+			m.Redacted = true
 		}
 	})
 	upgradeFrom(t, s.Store, 8)
@@ -95,10 +95,10 @@ func TestNotesAddedAfterErasureCanBeErased(t *testing.T) {
 	c := d.abandonChat(alicePatron, "Hello?")
 	d.erase(desk.Erase{Ticket: c.ticket})
 
-	line := &desk.Line{Chat: c.chat, From: desk.FromStaff, By: "lena", Kind: desk.NoteLine, Text: "afterthought"}
+	message := &desk.ChatMessage{Chat: c.chat, From: desk.FromStaff, By: "lena", Kind: desk.NoteMessage, Text: "afterthought"}
 	edit(d.Store, func(chat *desk.Chat) {
-		chat.Lines++
-		line.Line = chat.Lines
+		chat.MessageCount++
+		message.Number = chat.MessageCount
 	})
 	entry := &desk.TicketEntry{Ticket: c.ticket, From: desk.FromStaff, By: "lena", Kind: desk.EntryNote, Text: "afterthought"}
 	edit(d.Store, func(ticket *desk.Ticket) {
@@ -106,9 +106,9 @@ func TestNotesAddedAfterErasureCanBeErased(t *testing.T) {
 		entry.N = ticket.Entries
 	})
 	write(d.Store, func(tx desk.Tx) {
-		line.Seq = desk.CurrentCursor(tx).Seq
-		entry.Seq = line.Seq
-		desk.Insert(tx, line, entry)
+		message.Seq = desk.CurrentCursor(tx).Seq
+		entry.Seq = message.Seq
+		desk.Insert(tx, message, entry)
 	})
 	upgradeFrom(t, d.Store, 5)
 
@@ -128,7 +128,7 @@ func TestAdditionsAfterRetentionExpire(t *testing.T) {
 		s.expireAfterDays(91)
 
 		s.do(ana, &desk.SetContact{Chat: chat, Name: "Quillon", Email: "late1@patron.test"})
-		s.do(ana, &desk.PostLine{Chat: chat, Kind: desk.NoteLine, Text: "Try late2@patron.test"})
+		s.do(ana, &desk.PostChatMessage{Chat: chat, Kind: desk.NoteMessage, Text: "Try late2@patron.test"})
 		s.do(ana, &desk.SetTicketRequester{Ticket: ticket, Name: "Zebulon", Email: "late3@patron.test"})
 		s.do(ana, &desk.NoteTicket{Ticket: ticket, Text: "Try late4@patron.test"})
 		s.do(ana, &desk.SetTicketSubject{Ticket: ticket, Subject: "For late5@patron.test"})
@@ -152,8 +152,8 @@ func TestQuestionFiguresSurviveUpgradeAndRetention(t *testing.T) {
 		chat := s.do(desk.PatronActor("p"), &desk.OpenChat{ID: "1", Department: "reference", Question: "How?", Node: "n0"}).Chat
 		must(t, s.Advance(20*time.Second))
 		s.do(ana, &desk.ClaimChat{Chat: chat})
-		s.do(ana, &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: "Use the catalogue."})
-		s.do(desk.PatronActor("p"), &desk.PostLine{Chat: chat, ID: "2", Kind: desk.TextLine, Text: "And then?"})
+		s.do(ana, &desk.PostChatMessage{Chat: chat, Kind: desk.TextMessage, Text: "Use the catalogue."})
+		s.do(desk.PatronActor("p"), &desk.PostChatMessage{Chat: chat, ID: "2", Kind: desk.TextMessage, Text: "And then?"})
 		must(t, s.Advance(time.Minute))
 		s.do(ana, &desk.CloseChat{Chat: chat, Tags: []string{"printing"}})
 

@@ -424,7 +424,7 @@ func TestErasedConversationIsReadOnly(t *testing.T) {
 
 	writes := []desk.Command{
 		&desk.NoteTicket{Ticket: c.ticket, Text: "afterthought"},
-		&desk.PostLine{Chat: c.chat, Kind: desk.NoteLine, Text: "afterthought"},
+		&desk.PostChatMessage{Chat: c.chat, Kind: desk.NoteMessage, Text: "afterthought"},
 		&desk.SetTicketSubject{Ticket: c.ticket, Subject: "Alice"},
 		&desk.SetTicketRequester{Ticket: c.ticket, Email: alicePatron},
 		&desk.MergeTickets{Ticket: other, Into: c.ticket},

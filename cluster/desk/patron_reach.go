@@ -120,8 +120,8 @@ func (x *ReachPatron) createTicket(s *state, chat *Chat) (Result, error) {
 
 	// The note has no name, because retention can mask only the one that was given in the chat.
 	note := fmt.Sprintf("A patron was found by name and asked by mail whether this was them: ticket %d.", t.Number)
-	result := mail.and(s.addLine(chat, Line{From: FromStaff, By: me, Kind: NoteLine, Text: note}))
-	result.Line = 0 // the note is only a side effect
+	result := mail.and(s.addChatMessage(chat, ChatMessage{From: FromStaff, By: me, Kind: NoteMessage, Text: note}))
+	result.MessageNumber = 0 // the note is only a side effect
 	put(s, chat)
 	return result, nil
 }

@@ -29,7 +29,7 @@ func (s *state) returnReachedChat(wait settledWait, note string) uint64 {
 		return 0
 	}
 
-	s.addLine(chat, Line{From: FromStaff, By: s.staffActor(), Kind: NoteLine, Text: note})
+	s.addChatMessage(chat, ChatMessage{From: FromStaff, By: s.staffActor(), Kind: NoteMessage, Text: note})
 
 	tookOver := chat.State == Ticketed && s.ownTicket(chat) != nil
 	decidedSince := chat.Settled != wait.SettledAfter || chat.State == Dismissed || tookOver

@@ -14,7 +14,7 @@ func TestUndoLookUpEmail(t *testing.T) {
 	claim := func(s *testStore) { s.do(ana, &desk.ClaimChat{Chat: 1}) }
 	answerUnseen := func(s *testStore) {
 		claim(s)
-		s.do(ana, &desk.PostLine{Chat: 1, ID: "a", Kind: desk.TextLine, Text: "Are you there?"})
+		s.do(ana, &desk.PostChatMessage{Chat: 1, ID: "a", Kind: desk.TextMessage, Text: "Are you there?"})
 	}
 	closeChat := func(s *testStore) { s.do(ana, &desk.CloseChat{Chat: 1, Tags: []string{"renewals"}, Force: true}) }
 	giveAddress := func(s *testStore) { s.do(patron, &desk.SetContact{Chat: 1, Email: "mia@patron.test"}) }

@@ -105,34 +105,34 @@ func (a AnswerSpan) KeepExtraFields(text string) string {
 
 // Body returns the text without the appended fields, for subjects, previews and searches
 // for similar questions.
-func (l *Line) Body() string { return l.Answers.removeFrom(l.Text) }
+func (m *ChatMessage) Body() string { return m.Answers.removeFrom(m.Text) }
 
-// Body is like Line.Body.
+// Body is like ChatMessage.Body.
 func (e *TicketEntry) Body() string { return e.Answers.removeFrom(e.Text) }
 
 // bodyOf is like textOf, but leaves out the appended fields and the names of files, which retention
 // could not recognise in a copy.
-func bodyOf(lines []*Line) string {
-	bodies := make([]string, len(lines))
-	for i, l := range lines {
-		bodies[i] = l.Body()
-		if l.Kind == FileLine {
+func bodyOf(messages []*ChatMessage) string {
+	bodies := make([]string, len(messages))
+	for i, m := range messages {
+		bodies[i] = m.Body()
+		if m.Kind == FileMessage {
 			bodies[i] = "[file]"
 		}
 	}
 	return strings.Join(bodies, "\n")
 }
 
-func (l *Line) dropAnswers() {
-	l.Text = l.Body()
-	l.Answers = AnswerSpan{}
+func (m *ChatMessage) dropAnswers() {
+	m.Text = m.Body()
+	m.Answers = AnswerSpan{}
 }
 
 // dropAnswers also gives an entry that refers to chat lines its own copy of their text.
 func (e *TicketEntry) dropAnswers(src ReadTx) {
 	e.Text = e.Body()
 	e.Answers = AnswerSpan{}
-	if lines := linesOfEntry(src, e); len(lines) > 0 {
-		e.Text = bodyOf(lines)
+	if messages := messagesOfEntry(src, e); len(messages) > 0 {
+		e.Text = bodyOf(messages)
 	}
 }

@@ -27,7 +27,7 @@ func openClaimedChat(s *testStore, question string, noStore bool) uint64 {
 		ID: "1", Department: "north", Question: question, Email: "ida@patron.example", Node: "n0", NoStore: noStore,
 	}).Chat
 	s.do(staffOf("nils"), &desk.ClaimChat{Chat: chat})
-	s.do(staffOf("nils"), &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: "Try again"})
+	s.do(staffOf("nils"), &desk.PostChatMessage{Chat: chat, Kind: desk.TextMessage, Text: "Try again"})
 	return chat
 }
 
@@ -71,8 +71,8 @@ func TestRetentionDeletesPreChatAnswers(t *testing.T) {
 					if source != "chat" {
 						return
 					}
-					if l := must1(r.Line(chat, 1)); l.Text != want || l.Body() != body {
-						t.Errorf("chat: got text %q and body %q, want %q and %q", l.Text, l.Body(), want, body)
+					if m := must1(r.ChatMessage(chat, 1)); m.Text != want || m.Body() != body {
+						t.Errorf("chat: got text %q and body %q, want %q and %q", m.Text, m.Body(), want, body)
 					}
 				})
 			}
@@ -97,12 +97,12 @@ func TestRedactingQuestionRedactsSuggestedSubject(t *testing.T) {
 		chat := openClaimedChat(s, plainQuestion+"\n\nyear: First", false)
 		ticket := s.do(nils, &desk.OpenTicket{Chat: chat, Subject: subject}).Ticket
 
-		s.do(nils, &desk.RedactLine{Chat: chat, Line: 1})
+		s.do(nils, &desk.RedactChatMessage{Chat: chat, MessageNumber: 1})
 		if got := s.ticketNumber(ticket).Subject; got != want {
 			t.Errorf("%q: got subject %q, want %q", subject, got, want)
 		}
 		s.view(nils, func(r desk.Reader) {
-			if got := must1(r.Line(chat, 1)).Body(); got != "[redacted]" {
+			if got := must1(r.ChatMessage(chat, 1)).Body(); got != "[redacted]" {
 				t.Errorf("got body %q, want [redacted]", got)
 			}
 		})

@@ -325,24 +325,24 @@ func (r Reader) ChatPage(f ChatFilter, p PageRequest) Page[*Chat] {
 	return l.page(r.src, p)
 }
 
-// Line returns a line. Patrons can't read notes.
-func (r Reader) Line(chat, line uint64) (*Line, error) {
-	_, l, err := r.ChatAndLine(chat, line)
-	return l, err
+// ChatMessage returns a line. Patrons can't read notes.
+func (r Reader) ChatMessage(chat, line uint64) (*ChatMessage, error) {
+	_, m, err := r.ChatAndMessage(chat, line)
+	return m, err
 }
 
-// ChatAndLine returns a line and its chat, which the permission check loads anyway.
-func (r Reader) ChatAndLine(chat, line uint64) (*Chat, *Line, error) {
+// ChatAndMessage returns a line and its chat, which the permission check loads anyway.
+func (r Reader) ChatAndMessage(chat, line uint64) (*Chat, *ChatMessage, error) {
 	c, lines, err := r.chat(chat)
 	if !lines {
-		return nil, nil, firstError(err, refuseField(NotFound, FieldLine))
+		return nil, nil, firstError(err, refuseField(NotFound, FieldChatMessage))
 	}
 
-	l, err := readOne[Line](r, lineKey(chat, line), FieldLine)
-	if err == nil && l.Kind == NoteLine && r.who.Kind == PatronKind {
-		return nil, nil, refuseField(NotFound, FieldLine)
+	m, err := readOne[ChatMessage](r, chatMessageKey(chat, line), FieldChatMessage)
+	if err == nil && m.Kind == NoteMessage && r.who.Kind == PatronKind {
+		return nil, nil, refuseField(NotFound, FieldChatMessage)
 	}
-	return c, l, err
+	return c, m, err
 }
 
 // OwnChat returns the newest chat of the patron who is reading, or nil if there is none.
@@ -353,14 +353,14 @@ func (r Reader) OwnChat() *Chat {
 	return lastChatOf(r.src, r.who.ID)
 }
 
-// Lines returns the lines of a chat after a line, at most limit (0 = all). Patrons don't get notes.
-func (r Reader) Lines(chat, after uint64, limit int) ([]*Line, error) {
+// ChatMessages returns the lines of a chat after a line, at most limit (0 = all). Patrons don't get notes.
+func (r Reader) ChatMessages(chat, after uint64, limit int) ([]*ChatMessage, error) {
 	if _, lines, err := r.chat(chat); !lines {
 		return nil, err
 	}
-	found := scan[Line](r.src, Range{Prefix: string(chatKey(chat)), After: string(lineKey(chat, after)), Limit: limit})
+	found := scan[ChatMessage](r.src, Range{Prefix: string(chatKey(chat)), After: string(chatMessageKey(chat, after)), Limit: limit})
 	if r.who.Kind == PatronKind {
-		found = slices.DeleteFunc(found, func(l *Line) bool { return l.Kind == NoteLine })
+		found = slices.DeleteFunc(found, func(m *ChatMessage) bool { return m.Kind == NoteMessage })
 	}
 	return found, nil
 }
@@ -531,9 +531,9 @@ func (r Reader) Devices(account string) []*Device {
 	return scan[Device](r.src, Range{Prefix: string(staffKey(account))})
 }
 
-// Message returns a message between members of staff by its number.
-func (r Reader) Message(number uint64) (*Message, error) {
-	m, err := readOne[Message](r, key("").num(number), "message")
+// DirectMessage returns a message between members of staff by its number.
+func (r Reader) DirectMessage(number uint64) (*DirectMessage, error) {
+	m, err := readOne[DirectMessage](r, key("").num(number), "message")
 	if err == nil && m.From != r.who.ID && m.To != r.who.ID {
 		return nil, refuseField(NotFound, "message")
 	}

@@ -35,11 +35,11 @@ func (r Reader) OwnEvent(seq uint64) *Event {
 	return e
 }
 
-// Messages returns the actor's direct messages before a seq, newest first: those exchanged with one
+// DirectMessages returns the actor's direct messages before a seq, newest first: those exchanged with one
 // colleague, or all if colleague is "".
-func (r Reader) Messages(colleague string, before uint64) iter.Seq[*Message] {
+func (r Reader) DirectMessages(colleague string, before uint64) iter.Seq[*DirectMessage] {
 	if !r.isActiveStaff() {
-		return slices.Values([]*Message{})
+		return slices.Values([]*DirectMessage{})
 	}
 
 	index := byAccount
@@ -48,7 +48,7 @@ func (r Reader) Messages(colleague string, before uint64) iter.Seq[*Message] {
 		index = byPair
 		prefix = prefix.word(colleague)
 	}
-	return each[Message](r.src, Range{Index: index, Prefix: string(prefix), After: string(prefix.num(before)), Desc: true})
+	return each[DirectMessage](r.src, Range{Index: index, Prefix: string(prefix), After: string(prefix.num(before)), Desc: true})
 }
 
 // XMPPPosition returns the highest seq that the actor's XMPP clients have acknowledged. Below feature

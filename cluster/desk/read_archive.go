@@ -16,7 +16,7 @@ type ArchiveFilter struct {
 	Start, End    Time   // inclusive
 	Back          bool   // return the newest matches instead of the oldest
 	Limit         int    // at least 1
-	Changes       bool   // also list corrections and redactions by staff, as LineRedacted events
+	Changes       bool   // also list corrections and redactions by staff, as ChatMessageRedacted events
 }
 
 // matches reports whether a seq and a time match the filter.
@@ -36,7 +36,7 @@ func (f *ArchiveFilter) pastEnd(seq uint64, at Time) bool {
 // in chronological order. more reports whether there are matches beyond the limit. The archive is a
 // view of the records, so it omits messages that were deleted or that the actor may no longer read.
 //
-// Messages are returned as the events that delivered them: LinePosted, MessageSent, and ChatClaimed
+// Messages are returned as the events that delivered them: ChatMessagePosted, DirectMessageSent, and ChatClaimed
 // or StaffJoined for a chat's introduction. Chats go back as far as events are stored. If the
 // filter names a chat, all of its lines are listed, without the introduction.
 func (r Reader) Archive(f ArchiveFilter) (found []Event, more bool, err error) {
@@ -49,16 +49,16 @@ func (r Reader) Archive(f ArchiveFilter) (found []Event, more bool, err error) {
 
 	switch {
 	case f.Chat != 0:
-		found, err = r.archivedLines(&f)
+		found, err = r.archivedChatMessages(&f)
 		if err == nil && f.Changes {
 			found = append(found, r.archivedChanges(&f)...)
 		}
 	case f.Line != 0:
 		found = r.archivedChats(&f)
 	case f.Colleague != "":
-		found = r.archivedMessages(&f, byPair, key("").word(r.who.ID).word(f.Colleague))
+		found = r.archivedDirectMessages(&f, byPair, key("").word(r.who.ID).word(f.Colleague))
 	default:
-		found = r.archivedMessages(&f, byAccount, key("").word(r.who.ID))
+		found = r.archivedDirectMessages(&f, byAccount, key("").word(r.who.ID))
 		found = append(found, r.archivedChats(&f)...)
 	}
 
@@ -119,10 +119,10 @@ func (f *ArchiveFilter) startKey(prefix key) string {
 	return ""
 }
 
-func (r Reader) archivedMessages(f *ArchiveFilter, index Index, prefix key) []Event {
+func (r Reader) archivedDirectMessages(f *ArchiveFilter, index Index, prefix key) []Event {
 	in := Range{Index: index, Prefix: string(prefix), After: f.startKey(prefix)}
-	return scanArchive(r, f, in, func(m *Message) (Event, bool) {
-		return Event{Kind: MessageSent, Seq: m.Seq, At: m.At, Staff: m.From, To: m.To, Ref: m.Number}, true
+	return scanArchive(r, f, in, func(m *DirectMessage) (Event, bool) {
+		return Event{Kind: DirectMessageSent, Seq: m.Seq, At: m.At, Staff: m.From, To: m.To, Ref: m.Number}, true
 	})
 }
 
@@ -141,8 +141,8 @@ func (r Reader) archivedChats(f *ArchiveFilter) []Event {
 		}
 
 		switch e.Kind {
-		case LinePosted:
-			return *e, e.Staff != me || e.Value != string(NoteLine)
+		case ChatMessagePosted:
+			return *e, e.Staff != me || e.Value != string(NoteMessage)
 		case ChatClaimed, StaffJoined:
 			return *e, e.Staff == me
 		}
@@ -158,12 +158,12 @@ func (r Reader) archivedChanges(f *ArchiveFilter) []Event {
 }
 
 // isStaffEdit reports whether e is a staff member's change to a chat line, as opposed to an erasure.
-func (e *Event) isStaffEdit() bool { return e.Kind == LineRedacted && e.Staff != "" }
+func (e *Event) isStaffEdit() bool { return e.Kind == ChatMessageRedacted && e.Staff != "" }
 
 // SlotSeq returns the sequence number that determines in which chat slot an event is shown. A
 // change to a line belongs in the slot that showed the line.
 func (e *Event) SlotSeq() uint64 {
-	if e.Kind == LineRedacted {
+	if e.Kind == ChatMessageRedacted {
 		return e.Ref
 	}
 	return e.Seq
@@ -185,8 +185,8 @@ func (r Reader) addSeqBounds(f *ArchiveFilter) {
 	}
 }
 
-// archivedLines lists the lines of a chat in which the actor takes, or took, part.
-func (r Reader) archivedLines(f *ArchiveFilter) ([]Event, error) {
+// archivedChatMessages lists the lines of a chat in which the actor takes, or took, part.
+func (r Reader) archivedChatMessages(f *ArchiveFilter) ([]Event, error) {
 	chat, err := r.Chat(f.Chat)
 	if err != nil {
 		return nil, err
@@ -194,24 +194,24 @@ func (r Reader) archivedLines(f *ArchiveFilter) ([]Event, error) {
 
 	me := r.who.ID
 	in := Range{Prefix: string(chatKey(chat.Number))}
-	isMine := func(l *Line) bool { return l.By == me }
-	tookPart := slices.Contains(chat.parties(), me) || slices.ContainsFunc(scan[Line](r.src, in), isMine)
+	isMine := func(m *ChatMessage) bool { return m.By == me }
+	tookPart := slices.Contains(chat.parties(), me) || slices.ContainsFunc(scan[ChatMessage](r.src, in), isMine)
 	if !tookPart {
 		return nil, refuseField(NotFound, FieldChat)
 	}
 
-	found := scanArchive(r, f, in, func(l *Line) (Event, bool) {
+	found := scanArchive(r, f, in, func(m *ChatMessage) (Event, bool) {
 		e := Event{
-			Kind:       LinePosted,
-			Seq:        l.Seq,
-			At:         l.At,
-			Chat:       l.Chat,
-			Line:       l.Line,
-			Department: chat.Department,
-			Staff:      l.By,
-			Value:      string(l.Kind),
+			Kind:          ChatMessagePosted,
+			Seq:           m.Seq,
+			At:            m.At,
+			Chat:          m.Chat,
+			MessageNumber: m.Number,
+			Department:    chat.Department,
+			Staff:         m.By,
+			Value:         string(m.Kind),
 		}
-		return e, l.Kind != NoteLine || l.By != me
+		return e, m.Kind != NoteMessage || m.By != me
 	})
 
 	for i := range found {

@@ -40,8 +40,8 @@ func TestArchiveIsLimitedToParticipants(t *testing.T) {
 		return n
 	}
 
-	as(ana, &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "Hello, I am looking."})
-	as(ana, &desk.SendMessage{To: "ben", Body: "Can you take 1?"})
+	as(ana, &desk.PostChatMessage{Chat: 1, Kind: desk.TextMessage, Text: "Hello, I am looking."})
+	as(ana, &desk.SendDirectMessage{To: "ben", Body: "Can you take 1?"})
 	chat := desk.ArchiveFilter{Chat: 1}
 	pair := desk.ArchiveFilter{Colleague: "ana"}
 	if n := read(ben, chat); n != 0 {

@@ -173,8 +173,8 @@ func (c *erasureCounter) addChat(chat *Chat) {
 		c.tally.countMail(m)
 	}
 
-	for range each[Line](c.src, Range{Prefix: string(chatKey(chat.Number))}) {
-		c.tally.Lines++
+	for range each[ChatMessage](c.src, Range{Prefix: string(chatKey(chat.Number))}) {
+		c.tally.Messages++
 	}
 
 	for _, f := range filesOf(c.src, chat.Number) {
@@ -378,12 +378,12 @@ func (c *erasureCounter) addMentions() {
 	level := FeatureLevel(c.src)
 	countMentions(c, func(chat *Chat) (uint64, record) { return chat.Number, chat })
 	countMentions(c, func(t *Ticket) (uint64, record) { return t.Number, t })
-	countMentions(c, func(l *Line) (uint64, record) { return l.Chat, l })
+	countMentions(c, func(m *ChatMessage) (uint64, record) { return m.Chat, m })
 	countMentions(c, func(f *File) (uint64, record) { return f.Chat, f })
 	countMentions(c, func(d *Draft) (uint64, record) { return d.Ticket, d })
 	countMentions(c, func(d *NewTicketDraft) (uint64, record) { return 0, d })
 	countMentions(c, func(p *FAQProposal) (uint64, record) { return p.Number, p })
-	countMentions(c, func(m *Message) (uint64, record) { return 0, m })
+	countMentions(c, func(m *DirectMessage) (uint64, record) { return 0, m })
 	countMentions(c, func(d *AccountData) (uint64, record) { return 0, d })
 
 	c.addFAQs(level)

@@ -12,15 +12,15 @@ func (e *Event) IsHelpCall() bool {
 // pushRecipients returns the accounts that e rings or brings a message.
 func (r Reader) pushRecipients(e Event) []string {
 	switch e.Kind {
-	case LinePosted:
-		line, err := r.Line(e.Chat, e.Line)
-		if err == nil && line.From == FromPatron {
+	case ChatMessagePosted:
+		message, err := r.ChatMessage(e.Chat, e.MessageNumber)
+		if err == nil && message.From == FromPatron {
 			return e.Audience.Staff
 		}
 	case WakeMissed:
 		return []string{e.Staff}
-	case MessageSent:
-		if m := load[Message](r.src, key("").num(e.Ref)); m != nil && m.Body != "" {
+	case DirectMessageSent:
+		if m := load[DirectMessage](r.src, key("").num(e.Ref)); m != nil && m.Body != "" {
 			return []string{e.To}
 		}
 	}

@@ -102,21 +102,21 @@ func (r Reader) ChatsBefore(number uint64, limit int) []*Chat {
 	return scanAuthorized[Chat](r, NodeOperations, x)
 }
 
-// openingLines is how far into a chat OpeningQuestions looks.
-const openingLines = 8
+// openingMessages is how far into a chat OpeningQuestions looks.
+const openingMessages = 8
 
 // OpeningQuestions yields the patron's first turns in a chat, as the number of the last line and the
 // phrasing to suggest. It yields nothing for urgent, unstored, erased and practice chats.
 func (r Reader) OpeningQuestions(chat *Chat) iter.Seq2[uint64, string] {
 	return func(yield func(uint64, string) bool) {
-		lines, err := r.Lines(chat.Number, 0, openingLines)
+		messages, err := r.ChatMessages(chat.Number, 0, openingMessages)
 		if err != nil || chat.Department == PracticeDepartment || !r.mayQuote(chat) {
 			return
 		}
 
-		for i, l := range lines {
-			continues := i+1 < len(lines) && lines[i+1].isPatronText()
-			if l.isPatronText() && !continues && !yield(l.Line, r.phrasingOf(chat, lines, l.Line)) {
+		for i, m := range messages {
+			continues := i+1 < len(messages) && messages[i+1].isPatronText()
+			if m.isPatronText() && !continues && !yield(m.Number, r.phrasingOf(chat, messages, m.Number)) {
 				return
 			}
 		}

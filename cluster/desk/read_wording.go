@@ -103,11 +103,11 @@ const questionLines = 5
 // askedInChat returns the phrasing for w. Mined questions may come from anonymised chats, which
 // most old and imported ones are.
 func (r Reader) askedInChat(w *Wording, chat *Chat) string {
-	lines, err := r.Lines(chat.Number, w.Entry-min(w.Entry, questionLines), questionLines)
+	messages, err := r.ChatMessages(chat.Number, w.Entry-min(w.Entry, questionLines), questionLines)
 	if err != nil || !r.mayQuote(chat) || (chat.Masked && !w.Source().Mined()) {
 		return ""
 	}
-	return r.phrasingOf(chat, lines, w.Entry)
+	return r.phrasingOf(chat, messages, w.Entry)
 }
 
 // mayQuote reports whether a chat's questions may be suggested for FAQs.
@@ -120,29 +120,29 @@ func wasUrgent(src ReadTx, chat *Chat) bool {
 	return chat.Unrated || load[UrgentChat](src, chat.key()) != nil
 }
 
-func (l *Line) isPatronText() bool { return l.From == FromPatron && l.Kind == TextLine }
+func (m *ChatMessage) isPatronText() bool { return m.From == FromPatron && m.Kind == TextMessage }
 
 // phrasingOf returns the question in the patron's consecutive lines up to last, without the names of
 // the people in the chat.
-func (r Reader) phrasingOf(chat *Chat, lines []*Line, last uint64) string {
+func (r Reader) phrasingOf(chat *Chat, messages []*ChatMessage, last uint64) string {
 	text := ""
-	for _, l := range slices.Backward(lines) {
-		if l.Line > last || l.Kind == NoteLine {
+	for _, m := range slices.Backward(messages) {
+		if m.Number > last || m.Kind == NoteMessage {
 			continue
 		}
-		if !l.isPatronText() || l.Line+questionLines <= last {
+		if !m.isPatronText() || m.Number+questionLines <= last {
 			break
 		}
-		text = l.Body() + "\n" + text
+		text = m.Body() + "\n" + text
 	}
 
 	staff := append([]string{chat.Owner}, chat.Joined...)
-	for _, l := range lines {
-		staff = append(staff, l.By)
+	for _, m := range messages {
+		staff = append(staff, m.By)
 	}
 
 	d := load[Department](r.src, departmentKey(chat.Department))
-	first := loadOr(r.src, &Line{Chat: chat.Number, Line: 1})
+	first := loadOr(r.src, &ChatMessage{Chat: chat.Number, Number: 1})
 	names := slices.Concat([]string{chat.Name}, chat.OtherNames, d.namesIn(chat.Fields), first.Answers.names(r.src, d, first.Text))
 	for _, account := range unique(staff) {
 		names = append(names, cmp.Or(r.PublicName(account), account)) // imports name people without an account

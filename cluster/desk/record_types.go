@@ -121,9 +121,9 @@ var recordTypes = []recordType{
 		why:     "a resent message isn't duplicated",
 	},
 	{
-		zero:    &Message{},
+		zero:    &DirectMessage{},
 		indexes: []Index{byAccount, byPair},
-		expire:  expireWith(ByKey, func(_ *state, m *Message) Time { return m.At.Add(messageTTL) }, (*state).removeMessage),
+		expire:  expireWith(ByKey, func(_ *state, m *DirectMessage) Time { return m.At.Add(messageTTL) }, (*state).removeMessage),
 		holds:   "messages between staff",
 		until:   "30 days have passed",
 		why:     "colleagues can read them later",
@@ -150,7 +150,7 @@ var recordTypes = []recordType{
 		patrons: KeptChats,
 	},
 	{
-		zero:    &Line{},
+		zero:    &ChatMessage{},
 		holds:   "chat transcripts; after that, with email addresses and long numbers removed",
 		until:   untilRetentionEnds + "; the rest after ten years, or the configured period",
 		why:     "staff can look up how something was answered",
@@ -193,7 +193,7 @@ var recordTypes = []recordType{
 		patrons: KeptChats,
 	},
 	{
-		zero:  &entryLines{},
+		zero:  &entryMessages{},
 		holds: "references from a ticket to chat messages",
 		until: untilDesk,
 		why:   "the ticket shows these messages; the record holds only IDs",

@@ -54,12 +54,12 @@ type RedactionMatch struct {
 	OtherTicket         uint64 // one of RedactionPreview.OtherTickets, or 0
 }
 
-// PreviewRedaction dry-runs RedactLine or RedactTicket for a word in the chat or ticket with a number.
+// PreviewRedaction dry-runs RedactChatMessage or RedactTicket for a word in the chat or ticket with a number.
 // The error is the command's.
 func (r Reader) PreviewRedaction(number uint64, word string) (*RedactionPreview, error) {
 	var c Command = &RedactTicket{Ticket: number, Word: word}
 	if load[Chat](r.src, chatKey(number)) != nil {
-		c = &RedactLine{Chat: number, Word: word}
+		c = &RedactChatMessage{Chat: number, Word: word}
 	}
 
 	s := r.dryRun(c, LastStamp(r.src))
@@ -164,7 +164,7 @@ func (b *previewBuilder) addOriginal(e *TicketEntry) {
 // locate returns a match that says only where a text is.
 func (b *previewBuilder) locate(in record, text string) (m RedactionMatch) {
 	switch x := in.(type) {
-	case *Line:
+	case *ChatMessage:
 	case *Draft, *HeldText:
 		m.InDraft = true
 	case *TicketEntry:
@@ -191,7 +191,7 @@ func (b *previewBuilder) ticketOf(in record) (number uint64) {
 		number = x.Ticket
 	case *Chat:
 		number = cmp.Or(ticketOf(src, x.Number), &Ticket{}).Number
-	case *Line:
+	case *ChatMessage:
 		number = cmp.Or(ticketOf(src, x.Chat), &Ticket{}).Number
 	}
 	return parentOrSelf(src, number)
@@ -208,9 +208,9 @@ func (b *previewBuilder) countFile(in record, text string, matches []mask.Match)
 				b.result.RenamedFiles++
 			}
 		}
-	case *Line:
+	case *ChatMessage:
 		switch {
-		case b.reader.lineFile(x) == nil:
+		case b.reader.chatMessageFile(x) == nil:
 		case mask.RedactMatches(text, matches) == redactedMask:
 			b.result.DeletedFiles++
 		default:
@@ -232,7 +232,7 @@ func (r Reader) maySeeText(in record, text string) bool {
 	}
 
 	switch x := in.(type) {
-	case *Line:
+	case *ChatMessage:
 		if readsChat(x.Chat) {
 			return true
 		}

@@ -28,10 +28,10 @@ func TestRemovedLineLeavesOtherLinesOfForward(t *testing.T) {
 	must(t, s.Connect("ana"))
 	chat := s.claimNewChat(miaAddress)
 	s.postLine(ana, chat, "The book is ok to keep.")
-	line := s.do(ana, &desk.PostLine{Chat: chat, Text: "ok"}).Line
+	line := s.do(ana, &desk.PostChatMessage{Chat: chat, Text: "ok"}).MessageNumber
 	s.forwardAll(s.do(ana, &desk.OpenTicket{Chat: chat}).Ticket)
 
-	s.do(ana, &desk.RedactLine{Chat: chat, Line: line})
+	s.do(ana, &desk.RedactChatMessage{Chat: chat, MessageNumber: line})
 	s.assertKept(true, "Library: The book is ok to keep.\nLibrary: [redacted]")
 }
 

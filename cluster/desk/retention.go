@@ -234,19 +234,19 @@ func (s *state) maskTicket(t *Ticket) int {
 func (s *state) maskChat(chat *Chat) int {
 	if chat.NoStore { // it was still on a list when its purge was due
 		s.deleteContent(chat)
-		return 1 + int(chat.Lines)
+		return 1 + int(chat.MessageCount)
 	}
 
 	n := 1
 	mask := s.chatMasker(chat)
-	for _, l := range find[Line](s, Range{Prefix: string(chatKey(chat.Number))}) {
+	for _, m := range find[ChatMessage](s, Range{Prefix: string(chatKey(chat.Number))}) {
 		n++
-		l.dropAnswers()
-		mask.maskRecord(l)
-		if l.Kind == FileLine {
-			l.Text = personalMask // any part of a file name may identify the patron
+		m.dropAnswers()
+		mask.maskRecord(m)
+		if m.Kind == FileMessage {
+			m.Text = personalMask // any part of a file name may identify the patron
 		}
-		put(s, l)
+		put(s, m)
 	}
 
 	n += s.removeFiles(chat.Number) + s.forgetKeys(chat)
@@ -265,7 +265,7 @@ func (s *state) purge(chat *Chat) Result {
 
 // deleteContent deletes a chat's lines and files, and anonymises it.
 func (s *state) deleteContent(chat *Chat) Result {
-	removeAll[Line](s, Range{Prefix: string(chatKey(chat.Number))})
+	removeAll[ChatMessage](s, Range{Prefix: string(chatKey(chat.Number))})
 	s.removeFiles(chat.Number)
 	s.forgetKeys(chat)
 	return s.anonymise(chat, ValuePurged)

@@ -29,7 +29,7 @@ func (s *state) trackLateAddition(before, after record) {
 	switch was := before.(type) {
 	case *Chat:
 		chat := after.(*Chat)
-		grew := chat.Lines > was.Lines || chat.ContactUntil > was.ContactUntil // see PendingTicket.Subject
+		grew := chat.MessageCount > was.MessageCount || chat.ContactUntil > was.ContactUntil // see PendingTicket.Subject
 		if was.Masked && (grew || s.personalText(chat) != s.personalText(was)) {
 			put(s, &lateAddition{Number: chat.Number, At: s.now})
 		}

@@ -64,11 +64,11 @@ func TestChatsAreMaskedInBatches(t *testing.T) {
 					return err
 				}
 
-				l, err := r.Line(chat.Number, 1)
+				m, err := r.ChatMessage(chat.Number, 1)
 				if err != nil {
 					return err
 				}
-				if chat.Name != "" || chat.Email != "" || l.Text != "Write to [masked]" {
+				if chat.Name != "" || chat.Email != "" || m.Text != "Write to [masked]" {
 					n++
 				}
 			}
@@ -95,8 +95,8 @@ func TestChatsAreMaskedInBatches(t *testing.T) {
 	expire()
 	must(t, s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		for i := range many {
-			if chat, err := r.Chat(uint64(i + 1)); err != nil || chat.Lines != 0 {
-				return fmt.Errorf("after eleven years chat %d has %d lines: %w", i+1, chat.Lines, err)
+			if chat, err := r.Chat(uint64(i + 1)); err != nil || chat.MessageCount != 0 {
+				return fmt.Errorf("after eleven years chat %d has %d lines: %w", i+1, chat.MessageCount, err)
 			}
 		}
 		return nil
@@ -116,7 +116,7 @@ func maskedBirthChat(t *testing.T) (said string) {
 	s := claimed(t)
 	ana := desk.StaffActor("ana", "x")
 	for _, text := range []string{"It was due on 14.04.2026.", "What is your date of birth?", "One moment.", "14.03.1999", "ISBN 9781853260414"} {
-		_, err := do(t, s, desk.Request{Actor: ana, Command: &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: text}})
+		_, err := do(t, s, desk.Request{Actor: ana, Command: &desk.PostChatMessage{Chat: 1, Kind: desk.TextMessage, Text: text}})
 		must(t, err)
 	}
 
@@ -127,11 +127,11 @@ func maskedBirthChat(t *testing.T) (said string) {
 
 	must(t, s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		for n := uint64(1); ; n++ {
-			l, err := r.Line(1, n)
+			m, err := r.ChatMessage(1, n)
 			if err != nil {
 				break
 			}
-			said += l.Text + " "
+			said += m.Text + " "
 		}
 		return nil
 	}))
@@ -154,7 +154,7 @@ func TestDepartmentRetentionPeriod(t *testing.T) {
 
 	ana := desk.StaffActor("ana", "x")
 	for _, c := range []desk.Command{
-		&desk.SetContact{Chat: 1, Name: "Ada"}, &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "Yes."}, &desk.CloseChat{Chat: 1, Tags: []string{"x"}},
+		&desk.SetContact{Chat: 1, Name: "Ada"}, &desk.PostChatMessage{Chat: 1, Kind: desk.TextMessage, Text: "Yes."}, &desk.CloseChat{Chat: 1, Tags: []string{"x"}},
 	} {
 		_, err := do(t, s, desk.Request{Actor: ana, Command: c})
 		must(t, err)

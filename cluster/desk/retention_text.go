@@ -86,8 +86,8 @@ func (s *state) forgetDrafts(t *Ticket) {
 // expireTexts removes the text of chats and tickets that ended years ago. It keeps the fields
 // needed for statistics.
 func (s *state) expireTexts() int {
-	lines, more := removeTexts(s, (*Chat).EndTime, func(l *Line) uint64 { return l.Seq }, func(chat *Chat) Event {
-		chat.Lines = 0
+	lines, more := removeTexts(s, (*Chat).EndTime, func(m *ChatMessage) uint64 { return m.Seq }, func(chat *Chat) Event {
+		chat.MessageCount = 0
 		chat.Comment = ""
 		return Event{Chat: chat.Number, Department: chat.Department}
 	})

@@ -46,8 +46,8 @@ func TestRetentionRemovesAllPatronData(t *testing.T) {
 	}).Chat
 
 	as(ana, &desk.ClaimChat{Chat: chat})
-	as(ana, &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: "Yes."})
-	as(ada, &desk.PostLine{Chat: chat, ID: "2", Kind: desk.TextLine, Text: "Thanks"})
+	as(ana, &desk.PostChatMessage{Chat: chat, Kind: desk.TextMessage, Text: "Yes."})
+	as(ada, &desk.PostChatMessage{Chat: chat, ID: "2", Kind: desk.TextMessage, Text: "Thanks"})
 	as(ana, &desk.CloseChat{Chat: chat, Tags: []string{"renewals"}, Force: true})
 
 	mail := as(node, &desk.IngestMail{

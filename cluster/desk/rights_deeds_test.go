@@ -94,7 +94,7 @@ func chatOperations(account string) []operation {
 	north := northLibrary()
 	north.Contacts = []string{"nina"}
 	chosen := setupCommand{byAdmin, &desk.SetLibrary{Library: north}}
-	say := &desk.PostLine{Chat: mine, Kind: desk.TextLine, Text: "Hello"}
+	say := &desk.PostChatMessage{Chat: mine, Kind: desk.TextMessage, Text: "Hello"}
 
 	return []operation{
 		can("claim a waiting chat", take.do),
@@ -112,7 +112,7 @@ func chatOperations(account string) []operation {
 			File:   desktest.FileID(account, "sent"),
 			Upload: desktest.FileID(account, "map"),
 		}, take, setupCommand{me, upload(account)}),
-		can("correct their own message", &desk.CorrectLine{Chat: mine, Line: 2, Text: "Hi"}, take, setupCommand{me, say}),
+		can("correct their own message", &desk.CorrectChatMessage{Chat: mine, MessageNumber: 2, Text: "Hi"}, take, setupCommand{me, say}),
 		can("send a held message", &desk.SendHeld{Chat: mine}, take, setupCommand{me, &desk.HoldText{Chat: mine, Text: "Hello", Why: "slip"}}),
 		can("ask whether the patron is still there", &desk.AskStillThere{Chat: mine}, take),
 		can("transfer their chat", &desk.TransferChat{Chat: mine, To: "nina"}, take),
@@ -123,15 +123,15 @@ func chatOperations(account string) []operation {
 		can("end their chat and ban its patron", &desk.BanPatron{Chat: mine}, take),
 		can("join or watch a colleague's chat", &desk.JoinChat{Chat: olgasChat}),
 		can("leave a colleague's chat", &desk.PartChat{Chat: olgasChat}, setupCommand{me, &desk.JoinChat{Chat: olgasChat}}),
-		can("write to a colleague's patron without joining", &desk.PostLine{
+		can("write to a colleague's patron without joining", &desk.PostChatMessage{
 			Chat: olgasChat,
-			Kind: desk.TextLine,
+			Kind: desk.TextMessage,
 			Text: "Hello",
 		}),
 		can("close a colleague's chat", closed.do),
-		can("add a note to a colleague's chat", &desk.PostLine{
+		can("add a note to a colleague's chat", &desk.PostChatMessage{
 			Chat: olgasChat,
-			Kind: desk.NoteLine,
+			Kind: desk.NoteMessage,
 			Text: "See the card.",
 		}),
 		can("tag a colleague's chat", tagged.do),
@@ -145,11 +145,11 @@ func chatOperations(account string) []operation {
 			Text:  "See your mail.",
 		},
 			setupCommand{olga, &desk.SetContact{Chat: olgasChat, Email: "ida@patron.example"}}),
-		can("redact text in a colleague's chat", &desk.RedactLine{Chat: olgasChat, Line: 1}),
+		can("redact text in a colleague's chat", &desk.RedactChatMessage{Chat: olgasChat, MessageNumber: 1}),
 		can("create a ticket from a colleague's chat", &desk.OpenTicket{Chat: olgasChat}),
-		can("reopen a colleague's chat", &desk.ReopenChat{Chat: olgasChat}, setupCommand{olga, &desk.PostLine{
+		can("reopen a colleague's chat", &desk.ReopenChat{Chat: olgasChat}, setupCommand{olga, &desk.PostChatMessage{
 			Chat: olgasChat,
-			Kind: desk.TextLine,
+			Kind: desk.TextMessage,
 			Text: "Bye",
 		}}, closed),
 		can("call for help in a colleague's chat", urgent.do),
@@ -523,7 +523,7 @@ func ownOperations(account string) []operation {
 		can("have their message held for confirmation", hold),
 		can("set a held message aside", &desk.DisplaceHeld{Chat: olgasChat}, setupCommand{me, hold}),
 		can("discard a held message", &desk.DropHeld{Chat: olgasChat}, setupCommand{me, hold}),
-		can("replace a held message", &desk.ReplaceMessage{Chat: olgasChat, ID: "2", Of: "1"}, setupCommand{me, hold}),
+		can("replace a held message", &desk.RecordCorrection{Chat: olgasChat, ID: "2", Of: "1"}, setupCommand{me, hold}),
 		can("upload a file", upload(account)),
 		can("share an uploaded file with a colleague", &desk.ShareFile{File: upload(account).File}, setupCommand{me, upload(account)}),
 		can("have a saved reply counted as used", &desk.UseCanned{Name: "hi"}, setupCommand{byAdmin, &desk.SetCanned{Canned: desk.Canned{Name: "hi", Text: "Hello"}}}),
@@ -542,7 +542,7 @@ func ownOperations(account string) []operation {
 
 func openOperations() []operation {
 	return []operation{
-		can("write to a colleague", &desk.SendMessage{To: "olga", Body: "Hello"}),
+		can("write to a colleague", &desk.SendDirectMessage{To: "olga", Body: "Hello"}),
 		can("write to a colleague from an XMPP client", &desk.SendStanza{To: "olga", Body: "Hello", XML: "<message/>"}),
 		can("refer a question to the department, as a new ticket", &desk.OpenTicket{
 			Department: "north",

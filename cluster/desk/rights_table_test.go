@@ -344,7 +344,7 @@ func TestRightsTableHasEveryCommand(t *testing.T) {
 // objectless lists the functions that ask for a right of leads or their staff without saying to
 // what, by the reason.
 var objectless = map[string][]string{
-	"all colleagues can write to each other and upload files": {"SendMessage.apply", "SendStanza.apply", "AddFile.apply", "state.ownUpload"},
+	"all colleagues can write to each other and upload files": {"SendDirectMessage.apply", "SendStanza.apply", "AddFile.apply", "state.ownUpload"},
 	"it changes only what is the actor's own":                 {"UndoChat.apply", "UseCanned.apply", "StartPractice.apply", "NoteAccess.apply"},
 	"it checks the rights that the list of commands names":    {"state.run"},
 	"anybody may refer a question to any department":          {"KeepNewTicketDraft.apply"},

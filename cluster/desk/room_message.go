@@ -25,7 +25,7 @@ type SayInRoom struct {
 	ID         string
 	Body       string // may be empty
 	XML        string // without the body
-	Resend     string // as PostLine.Resend
+	Resend     string // as PostChatMessage.Resend
 }
 
 func (x *SayInRoom) apply(s *state) (Result, error) {

@@ -2,8 +2,8 @@
 
 package desk
 
-// Message is a message between two members of staff.
-type Message struct {
+// DirectMessage is a message between two members of staff.
+type DirectMessage struct {
 	Number uint64
 	Seq    uint64
 	At     Time
@@ -13,10 +13,10 @@ type Message struct {
 	Body   string `text:"words"`
 }
 
-func (m *Message) table() Table { return "message" }
-func (m *Message) key() key     { return key("").num(m.Number) }
+func (m *DirectMessage) table() Table { return "message" }
+func (m *DirectMessage) key() key     { return key("").num(m.Number) }
 
-func (m *Message) entries() []IndexEntry {
+func (m *DirectMessage) entries() []IndexEntry {
 	out := []IndexEntry{
 		{byAccount, string(key("").word(m.From).num(m.Seq))},
 		{byPair, string(key("").word(m.From).word(m.To).num(m.Seq))},
@@ -30,15 +30,15 @@ func (m *Message) entries() []IndexEntry {
 	return out
 }
 
-// SendMessage sends a message to a colleague, connected or not.
-type SendMessage struct {
+// SendDirectMessage sends a message to a colleague, connected or not.
+type SendDirectMessage struct {
 	To     string
 	ID     string
 	Body   string
-	Resend string // as PostLine.Resend
+	Resend string // as PostChatMessage.Resend
 }
 
-func (x *SendMessage) apply(s *state) (Result, error) {
+func (x *SendDirectMessage) apply(s *state) (Result, error) {
 	if err := s.authorize(MessageStaff, AccessObject{}); err != nil {
 		return Result{}, err
 	}
@@ -50,7 +50,7 @@ func (x *SendMessage) apply(s *state) (Result, error) {
 
 // send stores the message, and its stanza unless that is nil, and emits an event for both sides.
 // The caller checks the body.
-func (x *SendMessage) send(s *state, stanza *Stanza) (Result, error) {
+func (x *SendDirectMessage) send(s *state, stanza *Stanza) (Result, error) {
 	if err := checkIDs(x.ID, x.Resend); err != nil {
 		return Result{}, err
 	}
@@ -61,8 +61,8 @@ func (x *SendMessage) send(s *state, stanza *Stanza) (Result, error) {
 		return result, nil
 	}
 
-	m := &Message{From: s.env.Actor.ID, To: x.To, ID: x.ID, Body: x.Body}
-	result := s.addStaffMessage(m, s.env.Actor.Session)
+	m := &DirectMessage{From: s.env.Actor.ID, To: x.To, ID: x.ID, Body: x.Body}
+	result := s.addDirectMessage(m, s.env.Actor.Session)
 	if stanza != nil {
 		stanza.Number = m.Number
 		put(s, stanza)
@@ -73,13 +73,13 @@ func (x *SendMessage) send(s *state, stanza *Stanza) (Result, error) {
 	return result, nil
 }
 
-// addStaffMessage numbers, stores and announces a message. session is the client that wrote it, if any.
-func (s *state) addStaffMessage(m *Message, session string) Result {
+// addDirectMessage numbers, stores and announces a message. session is the client that wrote it, if any.
+func (s *state) addDirectMessage(m *DirectMessage, session string) Result {
 	s.meta.Message++
 	m.Number = s.meta.Message
 	m.At = s.now
 	result := s.emit(Event{
-		Kind: MessageSent, Staff: m.From, To: m.To, Ref: m.Number, Session: session,
+		Kind: DirectMessageSent, Staff: m.From, To: m.To, Ref: m.Number, Session: session,
 		Audience: Audience{Staff: unique([]string{m.From, m.To})},
 	})
 

@@ -26,7 +26,7 @@ func QuestionID(chat uint64, rest string) string {
 }
 
 // AskedAbout returns the chat that a colleague's question is about, or 0 for any other message.
-func (m *Message) AskedAbout() uint64 {
+func (m *DirectMessage) AskedAbout() uint64 {
 	id, ours := strings.CutPrefix(m.ID, questionIDPrefix)
 	chat, _, _ := strings.Cut(id, "-")
 	n, err := strconv.ParseUint(chat, 10, 53)
@@ -39,7 +39,7 @@ func (m *Message) AskedAbout() uint64 {
 // addAnswerAsNote copies a colleague's answer to a question about a chat into that chat, as a note.
 // Only the first message to the asker counts, unless the asker has written again or answerWindow has
 // passed. Its author is told in the same conversation, which every client shows.
-func (s *state) addAnswerAsNote(m *Message) {
+func (s *state) addAnswerAsNote(m *DirectMessage) {
 	if m.AskedAbout() != 0 || checkText(m.Body, "body") != nil {
 		return
 	}
@@ -59,23 +59,23 @@ func (s *state) addAnswerAsNote(m *Message) {
 		return
 	}
 
-	s.addLine(chat, Line{From: FromStaff, By: m.From, Kind: NoteLine, Text: m.Body})
+	s.addChatMessage(chat, ChatMessage{From: FromStaff, By: m.From, Kind: NoteMessage, Text: m.Body})
 	put(s, chat)
 
 	body := fmt.Sprintf("Automatic reply: your message was saved as a note in chat %d. Further messages stay private.", chat.Number)
-	s.addStaffMessage(&Message{From: m.To, To: m.From, ID: fmt.Sprint("noted-", m.Number), Body: body}, "")
+	s.addDirectMessage(&DirectMessage{From: m.To, To: m.From, ID: fmt.Sprint("noted-", m.Number), Body: body}, "")
 }
 
 // answeredBy returns the last message from m's recipient to its author, if it is among the newest
 // between them and m is the first text written since; otherwise nil.
-func (s *state) answeredBy(m *Message) *Message {
+func (s *state) answeredBy(m *DirectMessage) *DirectMessage {
 	if !m.isWritten() {
 		return nil
 	}
 
 	const newest = 20
 	recent := Range{Index: byPair, Prefix: string(key("").word(m.To).word(m.From)), Limit: newest, Desc: true}
-	for _, earlier := range find[Message](s, recent) {
+	for _, earlier := range find[DirectMessage](s, recent) {
 		switch {
 		case earlier.From == m.To:
 			return earlier
@@ -87,6 +87,6 @@ func (s *state) answeredBy(m *Message) *Message {
 }
 
 // isWritten reports whether the sender wrote text, unlike in a reaction or the notice of a mention.
-func (m *Message) isWritten() bool {
+func (m *DirectMessage) isWritten() bool {
 	return m.Body != "" && !strings.HasPrefix(m.ID, MentionIDPrefix)
 }

@@ -72,7 +72,7 @@ func TestALineResentInANewSessionIsNotDoubled(t *testing.T) {
 	say := func(session string) desk.Result {
 		result, err := do(t, s, desk.Request{
 			Actor:   desk.StaffActor("ana", session),
-			Command: &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "yes", Resend: "hash"},
+			Command: &desk.PostChatMessage{Chat: 1, Kind: desk.TextMessage, Text: "yes", Resend: "hash"},
 		})
 		must(t, err)
 		return result
@@ -80,7 +80,7 @@ func TestALineResentInANewSessionIsNotDoubled(t *testing.T) {
 
 	first := desktest.SessionID("ana")
 	one := say(first)
-	if again := say(first); again.Line == one.Line {
+	if again := say(first); again.MessageNumber == one.MessageNumber {
 		t.Error("the same words twice in one session were taken for a repeat")
 	}
 
@@ -94,7 +94,7 @@ func TestALineResentInANewSessionIsNotDoubled(t *testing.T) {
 		Resource: "desk",
 	}))
 
-	if again := say("another-session-01234"); again.Line != two.Line || again.Seq != two.Seq {
+	if again := say("another-session-01234"); again.MessageNumber != two.MessageNumber || again.Seq != two.Seq {
 		t.Errorf("resent line got %+v, was %+v", again, two)
 	}
 }
@@ -219,7 +219,7 @@ func TestStanzaOfEndedSessionIsRefused(t *testing.T) {
 		_, err := do(t, s, desk.Request{
 			Actor:   desk.StaffActor("ana", desktest.SessionID("ana")),
 			Key:     desk.IdempotencyKey{Kind: desk.KeyStanza, Principal: desktest.SessionID("ana"), ID: desk.StanzaID(n)},
-			Command: &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "One moment."},
+			Command: &desk.PostChatMessage{Chat: 1, Kind: desk.TextMessage, Text: "One moment."},
 		})
 		return err
 	}

@@ -280,7 +280,7 @@ func TestStandbyOwnerKeepsChatUntilPatronWrites(t *testing.T) {
 		chat := p.openChat()
 		p.wake(desk.ShowOnline)
 		p.as("ben", &desk.ClaimChat{Chat: chat})
-		p.as("ben", &desk.PostLine{Chat: chat, ID: "a", Text: "Try the second floor."})
+		p.as("ben", &desk.PostChatMessage{Chat: chat, ID: "a", Text: "Try the second floor."})
 		p.sleep()
 		p.node(&desk.MovePosition{Account: "ben", Seq: p.chat(chat).PatronSeq})
 		p.advance(4 * time.Minute)
@@ -288,7 +288,7 @@ func TestStandbyOwnerKeepsChatUntilPatronWrites(t *testing.T) {
 			t.Fatalf("with nothing to deliver: got %+v, want it claimed, and no notice to the patron", got)
 		}
 
-		_, err := do(t, p.s, desk.Request{Actor: desk.PatronActor("p1"), Command: &desk.PostLine{Chat: chat, ID: "b", Text: "Where?"}})
+		_, err := do(t, p.s, desk.Request{Actor: desk.PatronActor("p1"), Command: &desk.PostChatMessage{Chat: chat, ID: "b", Text: "Where?"}})
 		must(t, err)
 		p.advance(3 * time.Minute)
 		if got := p.chat(chat).State; got != desk.Waiting {

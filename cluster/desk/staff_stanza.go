@@ -25,13 +25,13 @@ type Stanza struct {
 func (x *Stanza) table() Table { return "stanza" }
 func (x *Stanza) key() key     { return key("").num(x.Number) }
 
-// SendStanza is like SendMessage, but also stores the client's original XML.
+// SendStanza is like SendDirectMessage, but also stores the client's original XML.
 type SendStanza struct {
 	To       string
 	Resource string // recipient's resource; if empty or not connected, all their clients get it
 	ID       string
 	Body     string // may be empty
-	Resend   string // as PostLine.Resend
+	Resend   string // as PostChatMessage.Resend
 	XML      string // without the body
 }
 
@@ -50,7 +50,7 @@ func (x *SendStanza) apply(s *state) (Result, error) {
 			stanza.Session = all[i].ID
 		}
 	}
-	return (&SendMessage{To: x.To, ID: x.ID, Body: x.Body, Resend: x.Resend}).send(s, stanza)
+	return (&SendDirectMessage{To: x.To, ID: x.ID, Body: x.Body, Resend: x.Resend}).send(s, stanza)
 }
 
 // checkStanza refuses a message of an XMPP client that is too long, or not UTF-8.
@@ -62,7 +62,7 @@ func checkStanza(body, xml string) error {
 }
 
 // removeMessage removes a message between staff with its stanza.
-func (s *state) removeMessage(m *Message) {
+func (s *state) removeMessage(m *DirectMessage) {
 	remove(s, m)
 	remove(s, &Stanza{Number: m.Number})
 }
@@ -70,7 +70,7 @@ func (s *state) removeMessage(m *Message) {
 // Stanza returns the Stanza of a message between staff; nil if it didn't come from an XMPP client,
 // or is older than feature level 3.
 func (r Reader) Stanza(number uint64) (*Stanza, error) {
-	if _, err := r.Message(number); err != nil {
+	if _, err := r.DirectMessage(number); err != nil {
 		return nil, err
 	}
 	return load[Stanza](r.src, key("").num(number)), nil

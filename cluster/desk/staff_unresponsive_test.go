@@ -94,7 +94,7 @@ func TestUnresponsiveNeedsTwoIgnoredChats(t *testing.T) {
 		},
 		"acted in between": func(p *ignoredDesk) {
 			p.miss(5 * time.Minute)
-			p.as("ben", &desk.SendMessage{To: "ana", Body: "Shelving"})
+			p.as("ben", &desk.SendDirectMessage{To: "ana", Body: "Shelving"})
 			p.miss(time.Minute)
 		},
 		"setting off": func(p *ignoredDesk) {

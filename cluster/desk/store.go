@@ -75,17 +75,17 @@ type Envelope struct {
 // Result is the result of an accepted command. It encodes to at most 1 KiB and never contains a
 // secret.
 type Result struct {
-	Seq      uint64 // seq of the event that the command caused, such as a line's; 0 if nothing changed
-	Chat     uint64 // the chat concerned
-	Line     uint64 // number of the line within its chat
-	At       Time   // when the command was first applied
-	Value    string `departure:"history"`   // command-specific, e.g. a session's resource, or "masked" for a removed card number
-	Staff    string `departure:"history"`   // the colleague concerned, such as the one a transfer was offered to
-	Replayed bool   `desk:"-" json:"Again"` // replayed for a repeated idempotency key; nothing was applied
-	Opened   bool   // OpenChat only: a new chat was opened instead of continuing one
-	Ticket   uint64 // the ticket concerned
-	Entry    uint64 // number of the entry within its ticket
-	Mail     uint64 // the outgoing mail concerned
+	Seq           uint64 // seq of the event that the command caused, such as a line's; 0 if nothing changed
+	Chat          uint64 // the chat concerned
+	MessageNumber uint64 `json:"Line"` // number of the line within its chat
+	At            Time   // when the command was first applied
+	Value         string `departure:"history"`   // command-specific, e.g. a session's resource, or "masked" for a removed card number
+	Staff         string `departure:"history"`   // the colleague concerned, such as the one a transfer was offered to
+	Replayed      bool   `desk:"-" json:"Again"` // replayed for a repeated idempotency key; nothing was applied
+	Opened        bool   // OpenChat only: a new chat was opened instead of continuing one
+	Ticket        uint64 // the ticket concerned
+	Entry         uint64 // number of the entry within its ticket
+	Mail          uint64 // the outgoing mail concerned
 
 	// CardMasked is set if a payment card number was removed from the command's text.
 	CardMasked bool `since:"7"`
@@ -94,15 +94,15 @@ type Result struct {
 // and merges two replies. Non-zero fields of later take precedence.
 func (r Result) and(later Result) Result {
 	return Result{
-		Seq:    cmp.Or(later.Seq, r.Seq),
-		Chat:   cmp.Or(later.Chat, r.Chat),
-		Line:   cmp.Or(later.Line, r.Line),
-		Value:  cmp.Or(later.Value, r.Value),
-		Staff:  cmp.Or(later.Staff, r.Staff),
-		Opened: later.Opened || r.Opened,
-		Ticket: cmp.Or(later.Ticket, r.Ticket),
-		Entry:  cmp.Or(later.Entry, r.Entry),
-		Mail:   cmp.Or(later.Mail, r.Mail),
+		Seq:           cmp.Or(later.Seq, r.Seq),
+		Chat:          cmp.Or(later.Chat, r.Chat),
+		MessageNumber: cmp.Or(later.MessageNumber, r.MessageNumber),
+		Value:         cmp.Or(later.Value, r.Value),
+		Staff:         cmp.Or(later.Staff, r.Staff),
+		Opened:        later.Opened || r.Opened,
+		Ticket:        cmp.Or(later.Ticket, r.Ticket),
+		Entry:         cmp.Or(later.Entry, r.Entry),
+		Mail:          cmp.Or(later.Mail, r.Mail),
 	}
 }
 

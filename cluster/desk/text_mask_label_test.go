@@ -20,7 +20,7 @@ func TestLabelledNumberIsKeptFromLevel17(t *testing.T) {
 
 		n := s.openPatronChat(mia, miaAddress)
 		s.do(ana, &desk.ClaimChat{Chat: n})
-		if got := s.do(mia, &desk.PostLine{Chat: n, Text: "My library card is " + number}).CardMasked; got != (want != number) {
+		if got := s.do(mia, &desk.PostChatMessage{Chat: n, Text: "My library card is " + number}).CardMasked; got != (want != number) {
 			t.Errorf("level %d: got CardMasked = %t, want %t", level, got, !got)
 		}
 

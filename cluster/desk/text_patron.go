@@ -117,7 +117,7 @@ func (m *masker) learnChat(src ReadTx, chat *Chat) {
 	m.learnNames(chat.Name, chat.OtherNames)
 	d := load[Department](src, departmentKey(chat.Department))
 	m.learnFields(d, chat.Fields)
-	for l := range each[Line](src, Range{Prefix: string(chatKey(chat.Number))}) {
+	for l := range each[ChatMessage](src, Range{Prefix: string(chatKey(chat.Number))}) {
 		m.learnNumbers(l.Text, l.From)
 		m.learnAnswers(src, d, l.Answers, l.Text)
 	}

@@ -40,7 +40,7 @@ func TestRetentionMasksEarlierNamesInOwnChatOnly(t *testing.T) {
 		patron := desk.PatronActor("token-of-" + name)
 		chat := s.do(patron, &desk.OpenChat{ID: name, Department: "north", Name: name, Question: question, Node: "n0"}).Chat
 		s.do(nils, &desk.ClaimChat{Chat: chat})
-		s.do(nils, &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: "Yes, " + name})
+		s.do(nils, &desk.PostChatMessage{Chat: chat, Kind: desk.TextMessage, Text: "Yes, " + name})
 		s.do(patron, &desk.SetContact{Chat: chat, Name: rename})
 		s.do(nils, &desk.CloseChat{Chat: chat, Force: true})
 		s.do(patron, &desk.RateChat{Chat: chat, Score: 5, Comment: "Helpful, says " + rename})
@@ -89,7 +89,7 @@ func TestRetentionMasksNamesFromAppendedFields(t *testing.T) {
 		Question: "Any atlases?\n\nLast name: Okafor\nCourse: Geology", FieldLines: 2,
 	}).Chat
 	s.do(nils, &desk.ClaimChat{Chat: chat})
-	s.do(nils, &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: "Try Geology, Ms Okafor"})
+	s.do(nils, &desk.PostChatMessage{Chat: chat, Kind: desk.TextMessage, Text: "Try Geology, Ms Okafor"})
 	ticket := s.do(nils, &desk.OpenTicket{Chat: chat}).Ticket
 	s.do(nils, &desk.NoteTicket{Ticket: ticket, Text: "Hold it for Okafor"})
 	s.do(nils, &desk.CloseChat{Chat: chat, Force: true})

@@ -5,14 +5,14 @@ package desk
 import "slices"
 
 // ReplyTicket emails a reply to a ticket's patron. The email is held briefly, so that UndoReply can
-// withdraw it. An unassigned ticket is assigned to the author. It fails with NewerLine if the
+// withdraw it. An unassigned ticket is assigned to the author. It fails with NewerMessage if the
 // ticket has entries that the author hasn't seen, and with Conflict (Field "draft") if Draft is superseded.
 type ReplyTicket struct {
 	Ticket uint64
 	Text   string
 	Cc     []string    // additional recipients, who are added to the ticket
 	State  TicketState // the ticket's resting state; front ends always set it, see withState
-	Resend string      // as PostLine.Resend
+	Resend string      // as PostChatMessage.Resend
 	To     []string    `since:"4"` // chosen from Reader.Correspondents and Cc; empty = the defaults plus Cc
 	Seen   uint64      `since:"4"` // as SetTicketState.Seen
 	Draft  uint64      `since:"4"` // Draft.Version of the draft being sent; 0 = none
@@ -184,7 +184,7 @@ func (s *state) entry(ticket, n uint64) (*Ticket, *TicketEntry, error) {
 type NoteTicket struct {
 	Ticket uint64
 	Text   string
-	Resend string // as PostLine.Resend
+	Resend string // as PostChatMessage.Resend
 	Draft  uint64 `since:"4"` // as ReplyTicket.Draft
 }
 

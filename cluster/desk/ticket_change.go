@@ -143,7 +143,7 @@ func (s *state) unassign(account string) (result Result) {
 //
 // TicketPending and TicketClosed fail with Conflict while an email is held (Field "held")
 // or, unless NoAnswer is set, a participant is waiting for a reply (Field "unanswered").
-// Any change fails with NewerLine if the ticket has entries that the actor hasn't seen.
+// Any change fails with NewerMessage if the ticket has entries that the actor hasn't seen.
 type SetTicketState struct {
 	Ticket   uint64
 	State    TicketState

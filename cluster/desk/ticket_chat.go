@@ -8,50 +8,52 @@ import (
 	"refdesk/cluster/desk/internal/mask"
 )
 
-// entryLines lists the chat lines that a ticket entry shows in place of its own text: either
+// entryMessages lists the chat lines that a ticket entry shows in place of its own text: either
 // replies emailed to a patron who had left, or the patron's unanswered lines when the chat ended.
-type entryLines struct {
-	Chat   uint64
-	Ticket uint64
-	Entry  uint64
-	Lines  []uint64 // ascending
+type entryMessages struct {
+	Chat     uint64
+	Ticket   uint64
+	Entry    uint64
+	Messages []uint64 // ascending
 }
 
-func entryLinesKey(chat, ticket, entry uint64) key { return key("").num(chat).num(ticket).num(entry) }
-func (m *entryLines) table() Table                 { return "mailed-lines" }
-func (m *entryLines) key() key                     { return entryLinesKey(m.Chat, m.Ticket, m.Entry) }
+func entryMessagesKey(chat, ticket, entry uint64) key {
+	return key("").num(chat).num(ticket).num(entry)
+}
+func (m *entryMessages) table() Table { return "mailed-lines" }
+func (m *entryMessages) key() key     { return entryMessagesKey(m.Chat, m.Ticket, m.Entry) }
 
-// linesInTicket are all entryLines of a chat.
-type linesInTicket []*entryLines
+// messagesInTicket are all entryMessages of a chat.
+type messagesInTicket []*entryMessages
 
-func entryLinesOf(src ReadTx, chat uint64) linesInTicket {
-	return scan[entryLines](src, Range{Prefix: string(chatKey(chat))})
+func entryMessagesOf(src ReadTx, chat uint64) messagesInTicket {
+	return scan[entryMessages](src, Range{Prefix: string(chatKey(chat))})
 }
 
-func (all linesInTicket) has(l *Line) bool {
-	return slices.ContainsFunc(all, func(m *entryLines) bool { return slices.Contains(m.Lines, l.Line) })
+func (all messagesInTicket) has(l *ChatMessage) bool {
+	return slices.ContainsFunc(all, func(m *entryMessages) bool { return slices.Contains(m.Messages, l.Number) })
 }
 
-// linesOfEntry returns the chat lines that a ticket entry refers to: the opening question or its
-// entryLines. It returns nil for an entry with its own text.
-func linesOfEntry(src ReadTx, e *TicketEntry) []*Line {
+// messagesOfEntry returns the chat lines that a ticket entry refers to: the opening question or its
+// entryMessages. It returns nil for an entry with its own text.
+func messagesOfEntry(src ReadTx, e *TicketEntry) []*ChatMessage {
 	if e.Kind != EntryPublic || e.Ref == 0 || e.Text != "" {
 		return nil
 	}
 
 	numbers := []uint64{1}
 	if !e.IsQuestionOf(e.Ref) {
-		m := load[entryLines](src, entryLinesKey(e.Ref, e.Ticket, e.N))
+		m := load[entryMessages](src, entryMessagesKey(e.Ref, e.Ticket, e.N))
 		if m == nil {
 			return nil
 		}
-		numbers = m.Lines
+		numbers = m.Messages
 	}
 
-	var out []*Line
+	var out []*ChatMessage
 	for _, n := range numbers {
-		if l := load[Line](src, lineKey(e.Ref, n)); l != nil {
-			out = append(out, l)
+		if m := load[ChatMessage](src, chatMessageKey(e.Ref, n)); m != nil {
+			out = append(out, m)
 		}
 	}
 	return out
@@ -66,24 +68,24 @@ func (e *TicketEntry) IsQuestionOf(chat uint64) bool {
 // withText fills in the Text of entries that refer to chat lines.
 func withText(src ReadTx, entries []*TicketEntry) []*TicketEntry {
 	for _, e := range entries {
-		if lines := linesOfEntry(src, e); len(lines) > 0 {
-			e.Text = textOf(lines)
+		if messages := messagesOfEntry(src, e); len(messages) > 0 {
+			e.Text = textOf(messages)
 		}
 	}
 	return entries
 }
 
-// ChatLine is a line of a chat as the chat's ticket shows it.
-type ChatLine struct {
-	Line *Line
-	File *File // for a FileLine; nil if the file was deleted
+// TicketChatMessage is a line of a chat as the chat's ticket shows it.
+type TicketChatMessage struct {
+	Message *ChatMessage
+	File    *File // for a FileMessage; nil if the file was deleted
 }
 
-// TicketChatLines returns the newest limit lines (0 = all) of the chat that a ticket came from,
+// TicketChatMessages returns the newest limit lines (0 = all) of the chat that a ticket came from,
 // including notes. It omits unsent replies and lines that later entries show. Access to the ticket
 // is sufficient. If the chat is not stored as long as the ticket, there are no lines, and the first
 // entry has the question.
-func (r Reader) TicketChatLines(ticket uint64, limit int) ([]ChatLine, error) {
+func (r Reader) TicketChatMessages(ticket uint64, limit int) ([]TicketChatMessage, error) {
 	t, err := r.TicketItself(ticket)
 	if err != nil || t.Chat == 0 || t.Masked() {
 		return nil, err
@@ -94,22 +96,22 @@ func (r Reader) TicketChatLines(ticket uint64, limit int) ([]ChatLine, error) {
 		return nil, nil
 	}
 
-	mailed := entryLinesOf(r.src, chat.Number)
-	newest := scan[Line](r.src, Range{Prefix: string(chatKey(chat.Number)), Limit: limit, Desc: true})
+	mailed := entryMessagesOf(r.src, chat.Number)
+	newest := scan[ChatMessage](r.src, Range{Prefix: string(chatKey(chat.Number)), Limit: limit, Desc: true})
 
-	var out []ChatLine
-	for _, l := range slices.Backward(newest) {
-		undone := l.From == FromStaff && l.Text == redactedMask
-		if !undone && !mailed.has(l) {
-			out = append(out, ChatLine{l, r.lineFile(l)})
+	var out []TicketChatMessage
+	for _, m := range slices.Backward(newest) {
+		undone := m.From == FromStaff && m.Text == redactedMask
+		if !undone && !mailed.has(m) {
+			out = append(out, TicketChatMessage{m, r.chatMessageFile(m)})
 		}
 	}
 	return out, nil
 }
 
-// MailedLines returns the chat lines that a ticket entry refers to. There are none for the opening
+// MailedMessages returns the chat lines that a ticket entry refers to. There are none for the opening
 // question or an entry with its own text.
-func (r Reader) MailedLines(ticket, entry uint64) ([]ChatLine, error) {
+func (r Reader) MailedMessages(ticket, entry uint64) ([]TicketChatMessage, error) {
 	if _, err := r.TicketItself(ticket); err != nil {
 		return nil, err
 	}
@@ -119,20 +121,20 @@ func (r Reader) MailedLines(ticket, entry uint64) ([]ChatLine, error) {
 		return nil, err
 	}
 
-	lines := linesOfEntry(r.src, e)
-	out := make([]ChatLine, len(lines))
-	for i, l := range lines {
-		out[i] = ChatLine{l, r.lineFile(l)}
+	messages := messagesOfEntry(r.src, e)
+	out := make([]TicketChatMessage, len(messages))
+	for i, m := range messages {
+		out[i] = TicketChatMessage{m, r.chatMessageFile(m)}
 	}
 	return out, nil
 }
 
-// lineFile returns the file of a line, or nil if there is none.
-func (r Reader) lineFile(l *Line) *File {
-	if l.Kind != FileLine {
+// chatMessageFile returns the file of a line, or nil if there is none.
+func (r Reader) chatMessageFile(m *ChatMessage) *File {
+	if m.Kind != FileMessage {
 		return nil
 	}
-	f := fileOf(r.src, l.Chat, l.Line)
+	f := fileOf(r.src, m.Chat, m.Number)
 	if f == nil || f.Gone() {
 		return nil
 	}
@@ -152,16 +154,16 @@ func (s *state) keepsChat(chat *Chat, d *Department) bool {
 // redactTicket applies a chat's redaction (a word, or a whole line) to its ticket. It covers the
 // subject, which defaults to the question's first words, the copy of the question in tickets from
 // earlier levels, and stored copies of sent emails.
-func (s *state) redactTicket(chat *Chat, line *Line, word mask.Phrase) {
+func (s *state) redactTicket(chat *Chat, message *ChatMessage, word mask.Phrase) {
 	inSubject := word
 	inSubject.Shortened = true
 	redact := func(in record, text string, word mask.Phrase) (string, bool) {
 		switch {
-		case line == nil:
+		case message == nil:
 			return s.redactText(in, text, word)
-		case line.Line == 1 && text != "" && (text == line.Text || text == firstWords(line.Text)):
+		case message.Number == 1 && text != "" && (text == message.Text || text == firstWords(message.Text)):
 			return redactedMask, true
-		case line.Line == 1 && line.hasExcerpt(text):
+		case message.Number == 1 && message.hasExcerpt(text):
 			return redactedMask, true
 		}
 		return text, false
@@ -177,13 +179,13 @@ func (s *state) redactTicket(chat *Chat, line *Line, word mask.Phrase) {
 		return
 	}
 
-	s.redactForwards(own, line, word)
-	s.redactQuotes(own, line, word)
+	s.redactForwards(own, message, word)
+	s.redactQuotes(own, message, word)
 
-	mailed := entryLinesOf(s.tx, chat.Number)
+	mailed := entryMessagesOf(s.tx, chat.Number)
 	tickets := []uint64{own.Number}
 	for _, m := range mailed {
-		if line == nil || slices.Contains(m.Lines, line.Line) {
+		if message == nil || slices.Contains(m.Messages, message.Number) {
 			s.removeFinishedMail(m)
 		}
 		tickets = append(tickets, m.Ticket)
@@ -199,7 +201,7 @@ func (s *state) redactTicket(chat *Chat, line *Line, word mask.Phrase) {
 			t.Subject = subject
 			put(s, t)
 		}
-		if line == nil && s.redactFields(t, t.Department, t.Fields, word) {
+		if message == nil && s.redactFields(t, t.Department, t.Fields, word) {
 			s.redactCarriedFields(t, word)
 			put(s, t)
 		}
@@ -220,7 +222,7 @@ func (s *state) redactTicket(chat *Chat, line *Line, word mask.Phrase) {
 }
 
 // removeFinishedMail removes the email that carried these lines, unless it is still being delivered.
-func (s *state) removeFinishedMail(m *entryLines) {
+func (s *state) removeFinishedMail(m *entryMessages) {
 	e := get[TicketEntry](s, entryKey(m.Ticket, m.Entry))
 	if e == nil {
 		return

@@ -137,7 +137,7 @@ func (s *state) storeDraft(t *Ticket, d *Draft) Result {
 	}
 
 	result.Ticket = t.Number
-	result.Line = uint64(len(d.Lines))
+	result.MessageNumber = uint64(len(d.Lines))
 	return result
 }
 
@@ -195,7 +195,7 @@ func (s *state) actorDraft(ticket uint64) (*Ticket, *Draft, error) {
 type AddDraftLine struct {
 	Ticket uint64
 	Text   string
-	Resend string // as PostLine.Resend
+	Resend string // as PostChatMessage.Resend
 	ID     string `since:"5"` // XMPP message ID, for ChangeDraftLine
 }
 
@@ -221,7 +221,7 @@ func (x *AddDraftLine) apply(s *state) (Result, error) {
 		d.To = s.defaultRecipients(t)
 		d.Also = ""
 	}
-	d.linkLastLine(x.ID)
+	d.linkLastMessage(x.ID)
 
 	result := s.saveDraft(t, d)
 	s.recordResend(x.Resend, result)
@@ -248,7 +248,7 @@ func (x *ChangeDraftLine) apply(s *state) (Result, error) {
 
 	switch i := d.LineOf(x.ID); {
 	case i < 0:
-		return Result{}, refuseField(NotFound, FieldLine)
+		return Result{}, refuseField(NotFound, FieldChatMessage)
 	case x.Text == "":
 		d.Lines = slices.Delete(slices.Clone(d.Lines), i, i+1)
 		d.IDs = slices.Delete(slices.Clone(d.IDs), i, i+1)
@@ -387,7 +387,7 @@ func (s *state) confirmDraft(t *Ticket, to []string, version uint64) {
 	}
 }
 
-// SendDraft sends the actor's draft to Reader.DraftGoesTo. It fails with NewerLine if the
+// SendDraft sends the actor's draft to Reader.DraftGoesTo. It fails with NewerMessage if the
 // ticket has entries that the actor hasn't seen, and with Conflict if they were shown other
 // recipients, or this session has not shown the draft's options. MarkTicketRead acknowledges either.
 type SendDraft struct {

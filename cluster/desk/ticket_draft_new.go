@@ -64,7 +64,7 @@ func (x *KeepNewTicketDraft) apply(s *state) (Result, error) {
 	d := &NewTicketDraft{Account: me, Fields: x.Fields, Files: s.ownUploads(x.Files), Page: x.Page}
 	d.Expires = max(s.now.Add(newTicketDraftTTL), stored.Expires+1) // it doubles as the version
 	putOrRemove(s, d, len(d.Fields) > 0 || len(d.Files) > 0)
-	return Result{Line: d.Version()}, nil
+	return Result{MessageNumber: d.Version()}, nil
 }
 
 // NewTicketDraft returns the actor's unfinished Create ticket form, or nil.

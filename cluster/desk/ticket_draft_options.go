@@ -182,7 +182,7 @@ func (x *AddToDraft) apply(s *state) (Result, error) {
 		if !d.add(text) {
 			return Result{}, refuseField(Busy, FieldDraft)
 		}
-		d.linkLastLine(x.ID)
+		d.linkLastMessage(x.ID)
 		d.Formatted = d.Formatted || x.Formatted
 	}
 

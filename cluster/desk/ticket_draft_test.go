@@ -30,12 +30,12 @@ func TestUnseenEntriesBlockReply(t *testing.T) {
 		"nothing": {func(*testStore, uint64) {}, ""},
 		"the patron writes": {func(s *testStore, n uint64) {
 			s.receiveMail(bea, desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
-		}, desk.NewerLine},
+		}, desk.NewerMessage},
 		"a mail is held": {func(s *testStore, n uint64) {
 			s.receiveMail(bea, desk.AuthFail, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
-		}, desk.NewerLine},
-		"a colleague answers":      {func(s *testStore, n uint64) { s.do(lena, &desk.ReplyTicket{Ticket: n, Text: "Renewed."}) }, desk.NewerLine},
-		"a colleague writes notes": {func(s *testStore, n uint64) { s.do(lena, &desk.NoteTicket{Ticket: n, Text: "Don't!"}) }, desk.NewerLine},
+		}, desk.NewerMessage},
+		"a colleague answers":      {func(s *testStore, n uint64) { s.do(lena, &desk.ReplyTicket{Ticket: n, Text: "Renewed."}) }, desk.NewerMessage},
+		"a colleague writes notes": {func(s *testStore, n uint64) { s.do(lena, &desk.NoteTicket{Ticket: n, Text: "Don't!"}) }, desk.NewerMessage},
 		"a colleague tags it":      {func(s *testStore, n uint64) { s.do(lena, &desk.TagTicket{Ticket: n, Tags: []string{"renewals"}}) }, ""},
 		"one's own note":           {func(s *testStore, n uint64) { s.do(ana, &desk.NoteTicket{Ticket: n, Text: "hm"}) }, ""},
 	} {
@@ -54,7 +54,7 @@ func TestUnseenEntriesBlockReply(t *testing.T) {
 				_, err := s.Do(t.Context(), desk.Request{Actor: ana, Command: answer(seen)})
 				var refused *desk.Error
 				errors.As(err, &refused)
-				if (tc.want != "" && (refused == nil || refused.Code != tc.want || refused.Chat != n || refused.Line == 0)) || (tc.want == "" && err != nil) {
+				if (tc.want != "" && (refused == nil || refused.Code != tc.want || refused.Chat != n || refused.MessageNumber == 0)) || (tc.want == "" && err != nil) {
 					t.Fatalf("line by line %v: %v, want %q", line, err, tc.want)
 				}
 				if tc.want != "" {
@@ -75,8 +75,8 @@ func TestConcurrentReplyIsRefused(t *testing.T) {
 	seen := s.cursor()
 	s.do(ana, &desk.AddDraftLine{Ticket: n, Text: "From nine to five."})
 	s.do(lena, &desk.ReplyTicket{Ticket: n, Text: "From nine.", Seen: seen})
-	s.assertRefused(ana, &desk.ReplyTicket{Ticket: n, Text: "From nine to five.", Seen: seen}, desk.NewerLine)
-	s.assertRefused(ana, &desk.SendDraft{Ticket: n}, desk.NewerLine)
+	s.assertRefused(ana, &desk.ReplyTicket{Ticket: n, Text: "From nine to five.", Seen: seen}, desk.NewerMessage)
+	s.assertRefused(ana, &desk.SendDraft{Ticket: n}, desk.NewerMessage)
 	s.view(ana, func(r desk.Reader) {
 		if found := r.News(must1(r.Ticket(n)), seen); len(found) != 1 || found[0].Text != "From nine." {
 			t.Errorf("new to ana: %+v", found)
@@ -88,7 +88,7 @@ func TestConcurrentReplyIsRefused(t *testing.T) {
 	seen = s.cursor()
 	s.do(lena, &desk.AddDraftLine{Ticket: n, Text: "At noon"})
 	s.do(lena, &desk.ReplyTicket{Ticket: n, Text: "Closed at noon.", Seen: seen})
-	s.assertRefused(lena, &desk.ReplyTicket{Ticket: n, Text: "Closed at noon.", Seen: seen}, desk.NewerLine)
+	s.assertRefused(lena, &desk.ReplyTicket{Ticket: n, Text: "Closed at noon.", Seen: seen}, desk.NewerMessage)
 	s.do(lena, &desk.SendDraft{Ticket: n})
 }
 

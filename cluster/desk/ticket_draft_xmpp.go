@@ -27,8 +27,8 @@ func (d *Draft) linkUploads(id string, files []string) {
 	}
 }
 
-// linkLastLine records that the message with a DeskID has added the last line.
-func (d *Draft) linkLastLine(id string) {
+// linkLastMessage records that the message with a DeskID has added the last line.
+func (d *Draft) linkLastMessage(id string) {
 	if id != "" {
 		d.IDs = slices.Concat(d.IDs, make([]string, len(d.Lines)-1-len(d.IDs)), []string{id})
 	}

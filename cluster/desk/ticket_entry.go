@@ -87,7 +87,7 @@ type TicketEntry struct {
 	MailID     uint64         // the MailOut, once composed
 	HoldUntil  Time           // deadline for withdrawing the email
 	What       string         // type of a system entry: "bounced", "delayed", "mail-failed", "merged", …
-	Ref        uint64         // system entry: a MailOut or ticket; chat text: the chat (see Reader.TicketChatLines)
+	Ref        uint64         // system entry: a MailOut or ticket; chat text: the chat (see Reader.TicketChatMessages)
 	References []string       `text:"id" since:"4"`    // Message-IDs of others' earlier emails in the thread
 	Ended      []Wait         `since:"4"`              // waits that this reply ended; they resume if it is withdrawn or fails
 	Copies     []EntryRef     `since:"4"`              // copies of this reply for the patrons of merged tickets

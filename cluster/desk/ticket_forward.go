@@ -51,7 +51,7 @@ type ForwardTicket struct {
 	Formatted bool     // as TicketEntry.Formatted
 	Files     []string // as AnswerWithFiles.Files
 	AsDraft   bool     // save Text, which may be empty, as the actor's draft instead of sending it
-	Resend    string   // as PostLine.Resend
+	Resend    string   // as PostChatMessage.Resend
 	Draft     uint64   `since:"8"` // ForwardDraft.Version of the form being sent; 0 = none
 }
 

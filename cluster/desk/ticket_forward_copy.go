@@ -132,7 +132,7 @@ const formLinkPrefix = "Link: "
 // answerItems returns an item for each field that a form appended to a message.
 func answerItems(src ReadTx, t *Ticket, e *TicketEntry, message ForwardItem) (items []ForwardItem) {
 	answers := e.Answers.split(e.Text)
-	if question := load[Line](src, lineKey(t.Chat, 1)); question != nil && e.IsQuestionOf(t.Chat) {
+	if question := load[ChatMessage](src, chatMessageKey(t.Chat, 1)); question != nil && e.IsQuestionOf(t.Chat) {
 		answers = question.Answers.split(question.Text)
 	}
 
@@ -168,9 +168,9 @@ func chatItems(src ReadTx, t *Ticket) []ForwardItem {
 	}
 
 	var lines []string
-	for l := range each[Line](src, Range{Prefix: string(chatKey(chat.Number))}) {
-		if l.Kind == TextLine && l.From != FromSystem {
-			lines = append(lines, roleName(l.From)+": "+l.Body())
+	for m := range each[ChatMessage](src, Range{Prefix: string(chatKey(chat.Number))}) {
+		if m.Kind == TextMessage && m.From != FromSystem {
+			lines = append(lines, roleName(m.From)+": "+m.Body())
 		}
 	}
 	transcript.Text = strings.Join(lines, "\n")
@@ -181,7 +181,7 @@ func chatItems(src ReadTx, t *Ticket) []ForwardItem {
 	}
 	for _, f := range filesOf(src, chat.Number) {
 		if !f.Gone() {
-			items = append(items, transcript.fileItem(f.Line, f.copied()))
+			items = append(items, transcript.fileItem(f.MessageNumber, f.copied()))
 		}
 	}
 	return items

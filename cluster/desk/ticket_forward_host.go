@@ -120,17 +120,17 @@ func (m *masker) learnHost(src ReadTx, forward *Ticket) {
 
 // redactForwards applies a chat's redaction, of a whole line or else of a word, to what the forwards
 // of its ticket have copied. It deletes the stored emails that carried the copy.
-func (s *state) redactForwards(t *Ticket, line *Line, word mask.Phrase) {
+func (s *state) redactForwards(t *Ticket, message *ChatMessage, word mask.Phrase) {
 	shortened := word
 	shortened.Shortened = true
 	redact := func(in record, text string, word mask.Phrase) (string, bool) {
 		switch {
-		case line == nil:
+		case message == nil:
 			return s.redactText(in, text, word)
-		case line.hasExcerpt(strings.TrimPrefix(text, "Fwd: ")), text == "Fwd: "+firstWords(line.Text):
+		case message.hasExcerpt(strings.TrimPrefix(text, "Fwd: ")), text == "Fwd: "+firstWords(message.Text):
 			return redactedMask, true
 		}
-		return line.redactCopies(text)
+		return message.redactCopies(text)
 	}
 
 	for _, number := range t.Forwards {
@@ -142,8 +142,8 @@ func (s *state) redactForwards(t *Ticket, line *Line, word mask.Phrase) {
 
 		hashes := copied.blobHashes()
 		files := slices.DeleteFunc(slices.Clone(copied.Copied), func(f CopiedFile) bool {
-			if line != nil {
-				own := fileOf(s.tx, line.Chat, line.Line)
+			if message != nil {
+				own := fileOf(s.tx, message.Chat, message.Number)
 				return own != nil && own.Hash == f.Hash
 			}
 			_, found := redact(copied, f.Name, word)
@@ -167,10 +167,10 @@ func (s *state) redactForwards(t *Ticket, line *Line, word mask.Phrase) {
 }
 
 // redactCopies removes l from a forward's copy of its chat. The same words in other lines stay.
-func (l *Line) redactCopies(text string) (string, bool) {
-	speaker := roleName(l.From) + ": "
-	redacted := mask.ReplaceCopies(text, speaker+l.Body(), speaker+redactedMask)
-	for _, section := range append(l.Answers.split(l.Text), l.Body()) {
+func (m *ChatMessage) redactCopies(text string) (string, bool) {
+	speaker := roleName(m.From) + ": "
+	redacted := mask.ReplaceCopies(text, speaker+m.Body(), speaker+redactedMask)
+	for _, section := range append(m.Answers.split(m.Text), m.Body()) {
 		redacted = mask.ReplaceCopies(redacted, section, redactedMask)
 	}
 	return redacted, redacted != text

@@ -134,7 +134,7 @@ func TestForwardReopensItsParent(t *testing.T) {
 			})
 			s.expectOn(tc.want, parent)
 			if tc.want == desk.TicketOpen {
-				s.assertRefused(ana, &desk.SetTicketState{Ticket: parent, State: desk.TicketClosed, Seen: seen}, desk.NewerLine)
+				s.assertRefused(ana, &desk.SetTicketState{Ticket: parent, State: desk.TicketClosed, Seen: seen}, desk.NewerMessage)
 			}
 		})
 	}
@@ -205,7 +205,7 @@ func TestRedactionReachesForwardedTranscript(t *testing.T) {
 	s.postLine(ana, chat, "Your password is swordfish.")
 	s.forwardAll(s.do(ana, &desk.OpenTicket{Chat: chat}).Ticket)
 
-	s.do(ana, &desk.RedactLine{Chat: chat, Word: "swordfish"})
+	s.do(ana, &desk.RedactChatMessage{Chat: chat, Word: "swordfish"})
 	s.assertWordsStored(false, "swordfish")
 }
 

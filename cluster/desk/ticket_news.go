@@ -46,7 +46,7 @@ func (e *TicketEntry) affectsReply(me string, own bool) bool {
 	return own && e.Purpose == MailAnswer && e.Mail != OutUndone
 }
 
-// checkSeen returns NewerLine if the ticket has entries that the actor hasn't seen. The error's
+// checkSeen returns NewerMessage if the ticket has entries that the actor hasn't seen. The error's
 // Chat and Line are the ticket and number of the newest one.
 func (s *state) checkSeen(t *Ticket, seen uint64) error {
 	return s.checkNoUnseenEntries(t, seen, false)
@@ -65,7 +65,7 @@ func (s *state) checkNoUnseenEntries(t *Ticket, seen uint64, own bool) error {
 	}
 
 	e := found[len(found)-1]
-	return &Error{Code: NewerLine, Field: FieldEntry, Staff: e.By, At: e.At, Chat: e.Ticket, Line: e.N}
+	return &Error{Code: NewerMessage, Field: FieldEntry, Staff: e.By, At: e.At, Chat: e.Ticket, MessageNumber: e.N}
 }
 
 // News lists the entries after sequence number seen that may affect the actor's reply, oldest

@@ -440,7 +440,7 @@ func (s *state) ticketFrom(chat *Chat, department, subject, by string) *Ticket {
 // newTicketFrom creates the ticket of a chat that has an email address. Its first entry refers to
 // the chat's opening question instead of copying it.
 func (s *state) newTicketFrom(chat *Chat, department, subject, by string) *Ticket {
-	question := loadOr(s.tx, &Line{Chat: chat.Number, Line: 1})
+	question := loadOr(s.tx, &ChatMessage{Chat: chat.Number, Number: 1})
 	department = cmp.Or(department, chat.Department)
 	subject = cmp.Or(subject, firstWords(question.Text))
 	unanswered := chat.Unreached() || chat.FollowUp == InTicket

@@ -11,7 +11,7 @@ import (
 const maxSnooze = 366 * 24 * time.Hour
 
 // PostponeTicket snoozes a ticket until a given time, or until its patron writes. A zero Until ends
-// the snooze. An unassigned ticket is assigned to the actor. It fails with NewerLine if the ticket
+// the snooze. An unassigned ticket is assigned to the actor. It fails with NewerMessage if the ticket
 // has entries that the actor hasn't seen.
 type PostponeTicket struct {
 	Ticket uint64

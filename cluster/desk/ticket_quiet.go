@@ -17,19 +17,19 @@ import (
 const quietMailTTL = 72 * time.Hour
 
 // needsOnlyEmail reports whether a chat needs nothing more from staff once its unread lines are emailed.
-func (s *state) needsOnlyEmail(chat *Chat, lines []*Line) bool {
-	if !s.tracksDisplay(chat) || !s.hasReadStaffLine(chat) {
+func (s *state) needsOnlyEmail(chat *Chat, messages []*ChatMessage) bool {
+	if !s.tracksDisplay(chat) || !s.hasReadStaffMessage(chat) {
 		return false
 	}
 
 	promised := chat.Owed || chat.Promise.Until != 0 || s.owesTicket(chat)
-	unanswered := lines[len(lines)-1].Holding || lastExchange(s.tx, chat).unanswered(chat)
+	unanswered := messages[len(messages)-1].Holding || lastExchange(s.tx, chat).unanswered(chat)
 	return !promised && !unanswered && !chat.awaitsFollowUp()
 }
 
 // mailInQuietTicket creates a quiet ticket for a chat, and emails lines in it.
-func (s *state) mailInQuietTicket(chat *Chat, lines []*Line) (result Result) {
-	by := lines[len(lines)-1].By
+func (s *state) mailInQuietTicket(chat *Chat, messages []*ChatMessage) (result Result) {
+	by := messages[len(messages)-1].By
 	s.silently(func() {
 		t := s.newAnswerTicket(chat, by)
 		t.Missed = false
@@ -38,7 +38,7 @@ func (s *state) mailInQuietTicket(chat *Chat, lines []*Line) (result Result) {
 		}
 
 		s.setRestingState(t, TicketClosed)
-		result = s.sendLines(chat, t, lines, TicketEntry{MayExpire: s.writtenBeforeLeaving(chat, lines)})
+		result = s.sendMessages(chat, t, messages, TicketEntry{MayExpire: s.writtenBeforeLeaving(chat, messages)})
 
 		t.Quiet = true
 		put(s, t)

@@ -126,8 +126,8 @@ func withoutLinks(text string) string {
 // messageBody returns a message's text without the pre-chat answers.
 func messageBody(src ReadTx, e *TicketEntry) string {
 	text := e.Body()
-	if lines := linesOfEntry(src, e); len(lines) > 0 {
-		text = bodyOf(lines)
+	if messages := messagesOfEntry(src, e); len(messages) > 0 {
+		text = bodyOf(messages)
 	}
 	if e.Truncated {
 		text += " […]"
@@ -184,14 +184,14 @@ func (e *TicketEntry) readers() []string {
 func (e *TicketEntry) KnownTo(addr string) bool { return containsAddress(e.readers(), addr) }
 
 // redactQuotes deletes the stored emails that may quote a chat's question, if a redaction changes it.
-func (s *state) redactQuotes(t *Ticket, line *Line, word mask.Phrase) {
-	question := get[Line](s, lineKey(t.Chat, 1))
+func (s *state) redactQuotes(t *Ticket, message *ChatMessage, word mask.Phrase) {
+	question := get[ChatMessage](s, chatMessageKey(t.Chat, 1))
 	if question == nil {
 		return
 	}
 
-	changes := line != nil && line.Line == 1
-	if line == nil {
+	changes := message != nil && message.Number == 1
+	if message == nil {
 		_, changes = s.redactText(question, question.Text, word)
 	}
 	if changes {

@@ -270,7 +270,7 @@ func (o *recipientSim) chat(uint64) func() {
 		o.try(patron, &desk.LeaveChat{Chat: number})
 		to := ""
 		o.view(ana, func(r desk.Reader) { _, to, _, _ = r.RepliesByMail(number) })
-		o.try(ana, &desk.PostLine{Chat: number, Text: o.text("chat", []string{to})})
+		o.try(ana, &desk.PostChatMessage{Chat: number, Text: o.text("chat", []string{to})})
 		must(o.t, o.Advance(2*time.Minute))
 		o.try(ana, &desk.CloseChat{Chat: number, Tags: []string{"renewals"}, Force: true})
 	}

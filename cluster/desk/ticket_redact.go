@@ -84,7 +84,7 @@ func (x *RedactTicket) redactWord(s *state) (Result, error) {
 		if chat == nil {
 			continue
 		}
-		if _, missing := (&RedactLine{Word: x.Word, WholeWords: x.WholeWords}).redactIn(s, chat); missing == nil {
+		if _, missing := (&RedactChatMessage{Word: x.Word, WholeWords: x.WholeWords}).redactIn(s, chat); missing == nil {
 			s.removeFromThread(s.loadTicket(t.Number), func(*TicketEntry) bool { return true }) // any email may quote the chat
 			found = true
 		}
@@ -242,8 +242,8 @@ func (s *state) redactMessage(e *TicketEntry) error {
 	s.redactUndoneVersions(e)
 	s.redactRefusedVersions(e)
 
-	for _, l := range linesOfEntry(s.tx, e) {
-		if _, err := (&RedactLine{Line: l.Line}).redactIn(s, get[Chat](s, chatKey(l.Chat))); err != nil {
+	for _, m := range messagesOfEntry(s.tx, e) {
+		if _, err := (&RedactChatMessage{MessageNumber: m.Number}).redactIn(s, get[Chat](s, chatKey(m.Chat))); err != nil {
 			return err
 		}
 	}

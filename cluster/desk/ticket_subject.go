@@ -19,7 +19,7 @@ func (r Reader) StaffWroteSubject(t *Ticket) bool {
 	case t.By == "" || t.SplitFrom != 0 || t.Subject == redactedMask:
 		return false
 	case t.Chat != 0:
-		question := load[Line](r.src, lineKey(t.Chat, 1))
+		question := load[ChatMessage](r.src, chatMessageKey(t.Chat, 1))
 		derived := question == nil || question.hasExcerpt(t.Subject) || t.Subject == firstWords(question.Text)
 		return !derived && !isConfidential(r.src, t) && patronGaveAddress(r.src, t)
 	}

@@ -106,7 +106,7 @@ func (s *state) undoSend(t *Ticket, e *TicketEntry) Result {
 			d.Seen = copies[0].Seq
 		}
 		joinReplies(t, d, s.draftFrom(t, u, copies))
-		result.Line = s.saveDraft(t, d).Line
+		result.MessageNumber = s.saveDraft(t, d).MessageNumber
 	}
 
 	if u.Reach.Chat != 0 {

@@ -33,7 +33,7 @@ func (s *state) rewind(status *TimeStatus, from Time) {
 		switch t.zero.(type) {
 		case *meta, *TimeStatus:
 		case *AuditEntry: // a hash chain, which must never be rewritten
-		case *Line, *TicketEntry: // too many to scan; they move with their chat or ticket
+		case *ChatMessage, *TicketEntry: // too many to scan; they move with their chat or ticket
 		default:
 			s.shiftRecords(t.zero, "", shift)
 		}
@@ -88,7 +88,7 @@ func (s *state) shiftRecords(zero record, prefix key, shift timeShift) {
 
 		switch r := c.record.(type) {
 		case *Chat:
-			s.shiftRecords(&Line{}, chatKey(r.Number), shift)
+			s.shiftRecords(&ChatMessage{}, chatKey(r.Number), shift)
 		case *Ticket:
 			s.shiftRecords(&TicketEntry{}, key("").num(r.Number), shift)
 		}

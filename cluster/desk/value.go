@@ -56,7 +56,7 @@ const (
 	ValueLeft   = "left"
 	ValueSilent = "silent"
 
-	// LineSeen: the kind of receipt.
+	// ChatMessageSeen: the kind of receipt.
 	ValueReceived = "received"
 	ValueShown    = "shown"
 

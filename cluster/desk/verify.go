@@ -10,11 +10,11 @@ import (
 
 // VerifyReport is the result of Verify.
 type VerifyReport struct {
-	Records, Chats, Lines, Events, Keys uint64
-	Digest                              []byte // computed from the records
-	Seq, Epoch                          uint64
-	Problems                            []string // the first maxProblems descriptions; they contain no user text
-	More                                uint64   // number of further problems
+	Records, Chats, Messages, Events, Keys uint64
+	Digest                                 []byte // computed from the records
+	Seq, Epoch                             uint64
+	Problems                               []string // the first maxProblems descriptions; they contain no user text
+	More                                   uint64   // number of further problems
 }
 
 // maxProblems is how many problems a report describes.
@@ -37,7 +37,7 @@ func Verify(src ReadTx) (*VerifyReport, error) {
 	m := loadMeta(src)
 	p.Seq = m.Seq
 	p.Epoch = m.Epoch
-	for _, check := range []func(ReadTx, *meta){p.checkDigest, p.checkLines, p.checkEvents, p.checkKeys, p.checkAuditChain} {
+	for _, check := range []func(ReadTx, *meta){p.checkDigest, p.checkMessages, p.checkEvents, p.checkKeys, p.checkAuditChain} {
 		check(src, m)
 	}
 
@@ -66,46 +66,46 @@ func (p *VerifyReport) checkDigest(src ReadTx, m *meta) {
 	}
 }
 
-// checkLines checks that each chat has all its lines.
-func (p *VerifyReport) checkLines(src ReadTx, m *meta) {
+// checkMessages checks that each chat has all its lines.
+func (p *VerifyReport) checkMessages(src ReadTx, m *meta) {
 	var known uint64
 	for chat := range each[Chat](src, Range{}) {
 		p.Chats++
 		var n, seq uint64
-		for l := range each[Line](src, Range{Prefix: string(chatKey(chat.Number))}) {
+		for l := range each[ChatMessage](src, Range{Prefix: string(chatKey(chat.Number))}) {
 			n++
 			if n == 1 && chat.NoStore && chat.Masked { // added after the earlier lines were purged
-				n = l.Line
+				n = l.Number
 			}
-			if l.Line != n {
-				p.addProblem("chat %d: found line %d, expected %d", chat.Number, l.Line, n)
-				n = l.Line
+			if l.Number != n {
+				p.addProblem("chat %d: found line %d, expected %d", chat.Number, l.Number, n)
+				n = l.Number
 			}
 			if l.Seq <= seq || l.Seq > m.Seq {
-				p.addProblem("chat %d: line %d has seq %d, after %d", chat.Number, l.Line, l.Seq, seq)
+				p.addProblem("chat %d: line %d has seq %d, after %d", chat.Number, l.Number, l.Seq, seq)
 			}
 
 			seq = l.Seq
 			known++
-			if l.Kind == FileLine && fileOf(src, l.Chat, l.Line) == nil {
-				p.addProblem("chat %d: line %d refers to a file that has no record", l.Chat, l.Line)
+			if l.Kind == FileMessage && fileOf(src, l.Chat, l.Number) == nil {
+				p.addProblem("chat %d: line %d refers to a file that has no record", l.Chat, l.Number)
 			}
 		}
 
-		if n != chat.Lines && (n > 0 || !chat.NoStore || !chat.Masked) { // NoStore chats lose their lines
-			p.addProblem("chat %d: it ends with line %d, not with %d", chat.Number, n, chat.Lines)
+		if n != chat.MessageCount && (n > 0 || !chat.NoStore || !chat.Masked) { // NoStore chats lose their lines
+			p.addProblem("chat %d: it ends with line %d, not with %d", chat.Number, n, chat.MessageCount)
 		}
 		if (chat.State == Claimed) != (chat.Owner != "") && (chat.State == Claimed || chat.State == Waiting) {
 			p.addProblem("chat %d is %s and its owner is %q", chat.Number, chat.State, chat.Owner)
 		}
 	}
 
-	for range each[Line](src, Range{}) {
-		p.Lines++
+	for range each[ChatMessage](src, Range{}) {
+		p.Messages++
 	}
 
-	if p.Lines != known {
-		p.addProblem("%d lines belong to no chat", p.Lines-known)
+	if p.Messages != known {
+		p.addProblem("%d lines belong to no chat", p.Messages-known)
 	}
 }
 
@@ -136,8 +136,8 @@ func (p *VerifyReport) checkEvents(src ReadTx, m *meta) {
 		}
 
 		last = e.Seq
-		if e.Kind == LinePosted {
-			p.checkLinePosted(src, e)
+		if e.Kind == ChatMessagePosted {
+			p.checkChatMessagePosted(src, e)
 			continue
 		}
 		p.checkOwner(owner, e)
@@ -156,11 +156,11 @@ func (p *VerifyReport) checkEvents(src ReadTx, m *meta) {
 	}
 }
 
-// checkLinePosted compares a LinePosted event with its line.
-func (p *VerifyReport) checkLinePosted(src ReadTx, e *Event) {
-	l := load[Line](src, lineKey(e.Chat, e.Line))
-	if l != nil && l.Seq != e.Seq {
-		p.addProblem("chat %d: line %d has seq %d, and its event is %d", e.Chat, e.Line, l.Seq, e.Seq)
+// checkChatMessagePosted compares a ChatMessagePosted event with its line.
+func (p *VerifyReport) checkChatMessagePosted(src ReadTx, e *Event) {
+	m := load[ChatMessage](src, chatMessageKey(e.Chat, e.MessageNumber))
+	if m != nil && m.Seq != e.Seq {
+		p.addProblem("chat %d: line %d has seq %d, and its event is %d", e.Chat, e.MessageNumber, m.Seq, e.Seq)
 	}
 }
 
@@ -192,13 +192,13 @@ func (p *VerifyReport) checkKeys(src ReadTx, m *meta) {
 		if r.Seq > m.Seq {
 			p.addProblem("an idempotency key of kind %s has seq %d, which is past the last event", k.Key.Kind, r.Seq)
 		}
-		if k.Key.Kind != KeyPatron || r.Line == 0 {
+		if k.Key.Kind != KeyPatron || r.MessageNumber == 0 {
 			continue
 		}
 
-		at := [2]uint64{r.Chat, r.Line}
+		at := [2]uint64{r.Chat, r.MessageNumber}
 		if lines[at] {
-			p.addProblem("chat %d: line %d has two patron idempotency keys", r.Chat, r.Line)
+			p.addProblem("chat %d: line %d has two patron idempotency keys", r.Chat, r.MessageNumber)
 		}
 
 		lines[at] = true
@@ -208,17 +208,17 @@ func (p *VerifyReport) checkKeys(src ReadTx, m *meta) {
 
 // checkAcknowledged checks that a line exists that was acknowledged to a patron.
 func (p *VerifyReport) checkAcknowledged(src ReadTx, r Result) {
-	l := load[Line](src, lineKey(r.Chat, r.Line))
-	if l != nil && l.Seq == r.Seq {
+	m := load[ChatMessage](src, chatMessageKey(r.Chat, r.MessageNumber))
+	if m != nil && m.Seq == r.Seq {
 		return
 	}
 
 	chat := load[Chat](src, chatKey(r.Chat))
 	switch {
-	case l != nil:
-		p.addProblem("chat %d: line %d was acknowledged with seq %d and has %d", r.Chat, r.Line, r.Seq, l.Seq)
+	case m != nil:
+		p.addProblem("chat %d: line %d was acknowledged with seq %d and has %d", r.Chat, r.MessageNumber, r.Seq, m.Seq)
 	case chat != nil && !(chat.NoStore && chat.Masked):
-		p.addProblem("chat %d: line %d was acknowledged and is missing", r.Chat, r.Line)
+		p.addProblem("chat %d: line %d was acknowledged and is missing", r.Chat, r.MessageNumber)
 	}
 }
 

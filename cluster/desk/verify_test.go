@@ -160,8 +160,8 @@ func TestVerifyFindsProblems(t *testing.T) {
 
 			do("p", &desk.SetShow{ID: "session-0123456789", Show: desk.ShowOnline}, desk.StaffActor("ana", "session-0123456789"))
 			do("1", &desk.OpenChat{ID: "1", Department: "reference", Question: "Hello?", Node: "n0"}, patron)
-			do("2", &desk.PostLine{Chat: 1, ID: "2", Kind: desk.TextLine, Text: "Anybody?"}, patron)
-			if p, err := desk.Verify(m); err != nil || len(p.Problems) > 0 || p.Lines != 2 {
+			do("2", &desk.PostChatMessage{Chat: 1, ID: "2", Kind: desk.TextMessage, Text: "Anybody?"}, patron)
+			if p, err := desk.Verify(m); err != nil || len(p.Problems) > 0 || p.Messages != 2 {
 				t.Fatalf("before: %+v, %v", p, err)
 			}
 

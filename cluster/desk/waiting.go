@@ -188,13 +188,13 @@ func (s *state) answered(chat *Chat) bool {
 // exchange summarises the latest messages between a patron and staff. Only text counts as a reply:
 // a holding reply, file, note, promise or system line leaves the patron waiting.
 type exchange struct {
-	waits   bool    // the patron's last message is unanswered, or they were asked to wait
-	holding bool    // staff's last message is a holding reply
-	since   Time    // start of the patron's latest run of messages
-	pending []*Line // patron's lines since the last reply, newest first
-	answer  *Line   // the last reply, or nil
-	writer  string  // account that last sent text or a file; "" = none
-	open    bool    // the patron wrote after writer did
+	waits   bool           // the patron's last message is unanswered, or they were asked to wait
+	holding bool           // staff's last message is a holding reply
+	since   Time           // start of the patron's latest run of messages
+	pending []*ChatMessage // patron's lines since the last reply, newest first
+	answer  *ChatMessage   // the last reply, or nil
+	writer  string         // account that last sent text or a file; "" = none
+	open    bool           // the patron wrote after writer did
 }
 
 // unanswered reports whether the patron is still owed a reply. Text from before a lapsed promise
@@ -205,26 +205,26 @@ func (x exchange) unanswered(chat *Chat) bool {
 
 // hasQuestionMark reports whether one of the patron's unanswered lines contains a question mark.
 func (x exchange) hasQuestionMark() bool {
-	return slices.ContainsFunc(x.pending, func(l *Line) bool { return strings.ContainsAny(l.Text, "?¿？؟") })
+	return slices.ContainsFunc(x.pending, func(m *ChatMessage) bool { return strings.ContainsAny(m.Text, "?¿？؟") })
 }
 
-// linePageSize is how many lines linesBack reads at once. Most exchanges are shorter.
-const linePageSize = 16
+// chatMessagePageSize is how many lines messagesBack reads at once. Most exchanges are shorter.
+const chatMessagePageSize = 16
 
-// maxExchangeLines is how many lines lastExchange looks at.
-const maxExchangeLines = 12 * linePageSize
+// maxExchangeMessages is how many lines lastExchange looks at.
+const maxExchangeMessages = 12 * chatMessagePageSize
 
-// linesBack yields the lines of a chat, newest first.
-func linesBack(src ReadTx, chat uint64) iter.Seq[*Line] {
-	return each[Line](src, Range{Prefix: string(chatKey(chat)), Limit: linePageSize, Desc: true})
+// messagesBack yields the lines of a chat, newest first.
+func messagesBack(src ReadTx, chat uint64) iter.Seq[*ChatMessage] {
+	return each[ChatMessage](src, Range{Prefix: string(chatKey(chat)), Limit: chatMessagePageSize, Desc: true})
 }
 
 // lastExchange reads a chat backwards to the start of the patron's latest run of messages.
 func lastExchange(src ReadTx, chat *Chat) (x exchange) {
 	n := 0
-	for l := range linesBack(src, chat.Number) {
+	for m := range messagesBack(src, chat.Number) {
 		n++
-		if x.add(l, chat.Settled) || n == maxExchangeLines {
+		if x.add(m, chat.Settled) || n == maxExchangeMessages {
 			break
 		}
 	}
@@ -238,27 +238,27 @@ func lastExchange(src ReadTx, chat *Chat) (x exchange) {
 
 // add processes the next older line, and reports whether the exchange is complete. settled is
 // Chat.Settled.
-func (x *exchange) add(l *Line, settled uint64) (done bool) {
+func (x *exchange) add(m *ChatMessage, settled uint64) (done bool) {
 	switch {
-	case l.Kind == NoteLine || l.From == FromSystem:
-	case l.From == FromPatron && l.Seq <= settled && x.since != 0:
+	case m.Kind == NoteMessage || m.From == FromSystem:
+	case m.From == FromPatron && m.Seq <= settled && x.since != 0:
 		return true
-	case l.From == FromPatron:
-		x.since = l.At
+	case m.From == FromPatron:
+		x.since = m.At
 		x.open = x.open || x.writer == ""
-		if x.answer == nil && l.Seq > settled {
+		if x.answer == nil && m.Seq > settled {
 			x.waits = true
-			x.pending = append(x.pending, l)
+			x.pending = append(x.pending, m)
 		}
-	case l.Holding && l.Text != redactedMask && x.answer == nil && l.Seq > settled:
+	case m.Holding && m.Text != redactedMask && x.answer == nil && m.Seq > settled:
 		x.holding = x.holding || x.writer == ""
-		x.writer = cmp.Or(x.writer, l.By)
+		x.writer = cmp.Or(x.writer, m.By)
 		x.waits = true
-		x.since = l.At
+		x.since = m.At
 	default:
-		x.writer = cmp.Or(x.writer, l.By)
-		if l.answers() {
-			x.answer = cmp.Or(x.answer, l)
+		x.writer = cmp.Or(x.writer, m.By)
+		if m.answers() {
+			x.answer = cmp.Or(x.answer, m)
 			return x.since != 0
 		}
 	}
@@ -267,12 +267,12 @@ func (x *exchange) add(l *Line, settled uint64) (done bool) {
 
 // answers reports whether a line answers the patron: text by staff that wasn't withdrawn and isn't
 // a holding reply.
-func (l *Line) answers() bool {
-	return l.From == FromStaff && l.Kind == TextLine && l.Text != redactedMask && !l.Holding
+func (m *ChatMessage) answers() bool {
+	return m.From == FromStaff && m.Kind == TextMessage && m.Text != redactedMask && !m.Holding
 }
 
 // firstUnanswered returns the first line that has no answer; nil if there is none.
-func (x *exchange) firstUnanswered() *Line {
+func (x *exchange) firstUnanswered() *ChatMessage {
 	if len(x.pending) == 0 {
 		return nil
 	}

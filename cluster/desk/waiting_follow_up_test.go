@@ -18,7 +18,7 @@ func (s *testStore) claimNewChat(email string) uint64 {
 }
 
 func (s *testStore) postHoldingReply(chat uint64) {
-	s.do(ana, &desk.PostLine{Chat: chat, Text: "One moment.", Holding: true})
+	s.do(ana, &desk.PostChatMessage{Chat: chat, Text: "One moment.", Holding: true})
 }
 
 func TestHoldingReplyKeepsPatronWaiting(t *testing.T) {
@@ -29,7 +29,7 @@ func TestHoldingReplyKeepsPatronWaiting(t *testing.T) {
 	s.advance(time.Hour)
 	s.expectWaiter(chat, desk.Waiter{Place: desk.WithOwner, Since: asked, For: "ana"})
 
-	s.do(ana, &desk.CorrectLine{Chat: chat, Line: 2, Text: "In your account."})
+	s.do(ana, &desk.CorrectChatMessage{Chat: chat, MessageNumber: 2, Text: "In your account."})
 	s.expectWaiter(chat, desk.Waiter{})
 
 	s.postHoldingReply(chat)
@@ -181,7 +181,7 @@ func TestUnsentAnswerIsNotJoinedToOtherHeldText(t *testing.T) {
 
 	sent := s.do(ana, &desk.SendHeld{Chat: chat})
 	s.view(ana, func(r desk.Reader) {
-		if got, want := must1(r.Line(chat, sent.Line)).Text, "Click Renew."; got != want {
+		if got, want := must1(r.ChatMessage(chat, sent.MessageNumber)).Text, "Click Renew."; got != want {
 			t.Errorf("sent %q, want %q", got, want)
 		}
 		if got := r.EarlierHeldTexts(chat, s.Now()); len(got) != 2 || got[0].Text != "She never pays" {

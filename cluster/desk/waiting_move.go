@@ -126,7 +126,7 @@ func (s *state) giveToTicket(chat *Chat, t *Ticket, x exchange, promise bool) {
 		root.Unread++
 	}
 
-	s.addUnansweredLines(chat, t, x)
+	s.addUnansweredMessages(chat, t, x)
 	s.waitInTicket(chat, t, x, alone && !promise)
 	s.emitTicket(t, Event{
 		Kind:     TicketChanged,
@@ -137,25 +137,25 @@ func (s *state) giveToTicket(chat *Chat, t *Ticket, x exchange, promise bool) {
 	})
 }
 
-// addUnansweredLines adds a ticket entry for the patron's unanswered lines that no entry covers yet.
-func (s *state) addUnansweredLines(chat *Chat, t *Ticket, x exchange) {
-	existing := entryLinesOf(s.tx, chat.Number)
-	m := &entryLines{Chat: chat.Number, Ticket: t.Number, Entry: t.Entries + 1}
-	var lines []*Line
+// addUnansweredMessages adds a ticket entry for the patron's unanswered lines that no entry covers yet.
+func (s *state) addUnansweredMessages(chat *Chat, t *Ticket, x exchange) {
+	existing := entryMessagesOf(s.tx, chat.Number)
+	m := &entryMessages{Chat: chat.Number, Ticket: t.Number, Entry: t.Entries + 1}
+	var messages []*ChatMessage
 	for _, l := range slices.Backward(x.pending) {
-		if l.Line > 1 && !existing.has(l) {
-			m.Lines = append(m.Lines, l.Line)
-			lines = append(lines, l)
+		if l.Number > 1 && !existing.has(l) {
+			m.Messages = append(m.Messages, l.Number)
+			messages = append(messages, l)
 		}
 	}
 
-	if len(lines) == 0 {
+	if len(messages) == 0 {
 		return
 	}
 
 	e := TicketEntry{Kind: EntryPublic, From: FromPatron, Ref: chat.Number}
 	if chat.NoStore { // its lines will be purged
-		e.Text = CutBytes(bodyOf(lines), MaxBody)
+		e.Text = CutBytes(bodyOf(messages), MaxBody)
 	}
 
 	put(s, m)
@@ -185,7 +185,7 @@ func (s *state) waitInTicket(chat *Chat, t *Ticket, x exchange, inChat bool) {
 func (s *state) beginTicket(chat *Chat, t *Ticket) {
 	x := lastExchange(s.tx, chat)
 	if chat.NoStore { // otherwise the ticket shows the whole chat
-		s.addUnansweredLines(chat, t, x)
+		s.addUnansweredMessages(chat, t, x)
 	}
 
 	if t.promised() {

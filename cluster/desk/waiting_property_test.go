@@ -147,7 +147,7 @@ func (e *waitSim) open() {
 func (e *waitSim) patronActs(c *conversation, chat *desk.Chat) {
 	switch e.r.IntN(9) {
 	case 0, 1, 2:
-		if e.ok(c.patron, &desk.PostLine{Chat: c.chat, Kind: desk.TextLine, Text: "And?"}) {
+		if e.ok(c.patron, &desk.PostChatMessage{Chat: c.chat, Kind: desk.TextMessage, Text: "And?"}) {
 			c.said = earliest(c.said, e.Now())
 			c.absent = false
 			if chat.Left() || chat.State == desk.Closed {
@@ -188,12 +188,12 @@ func (e *waitSim) staffAct(c *conversation, chat *desk.Chat) {
 
 	switch e.r.IntN(16) {
 	case 14, 15:
-		if e.ok(owner, &desk.PostLine{Chat: c.chat, Kind: desk.TextLine, Text: "One moment.", Holding: true}) {
+		if e.ok(owner, &desk.PostChatMessage{Chat: c.chat, Kind: desk.TextMessage, Text: "One moment.", Holding: true}) {
 			c.said = earliest(c.said, e.Now())
 			c.holding = true
 		}
 	case 0, 1, 2:
-		if e.ok(owner, &desk.PostLine{Chat: c.chat, Kind: desk.TextLine, Text: "So."}) {
+		if e.ok(owner, &desk.PostChatMessage{Chat: c.chat, Kind: desk.TextMessage, Text: "So."}) {
 			c.said = 0
 			c.answered = true
 			c.holding = false

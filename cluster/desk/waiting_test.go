@@ -44,7 +44,7 @@ func (s *testStore) openPatronChat(who desk.Actor, email string) uint64 {
 func (s *testStore) postLine(who desk.Actor, chat uint64, text string) desk.Time {
 	s.t.Helper()
 	s.advance(time.Second)
-	s.do(who, &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: text})
+	s.do(who, &desk.PostChatMessage{Chat: chat, Kind: desk.TextMessage, Text: text})
 	return s.Now()
 }
 
@@ -451,7 +451,7 @@ func TestUrgentChatOutlastsSilence(t *testing.T) {
 	s.closeChat(ana, chat)
 	for who, want := range map[desk.Actor]bool{ana: true, lena: true, ben: false} {
 		s.view(who, func(r desk.Reader) {
-			if _, err := r.Lines(chat, 0, 0); (err == nil) != want {
+			if _, err := r.ChatMessages(chat, 0, 0); (err == nil) != want {
 				t.Errorf("%s reads it: %v", who.ID, err)
 			}
 		})

@@ -86,7 +86,7 @@ func TestEventsQueueWebhookMessages(t *testing.T) {
 	patron := desk.PatronActor("p1")
 	chat := h.do(patron, &desk.OpenChat{ID: "1", Department: "reference", Question: "?", Node: "n0"}).Chat
 	h.do(ana, &desk.ClaimChat{Chat: chat})
-	h.do(ana, &desk.PostLine{Chat: chat, Text: "Yes."})
+	h.do(ana, &desk.PostChatMessage{Chat: chat, Text: "Yes."})
 	h.do(ana, &desk.CloseChat{Chat: chat, Tags: []string{"renewals"}, Force: true})
 
 	missed := h.do(desk.PatronActor("p2"), &desk.OpenChat{

@@ -78,8 +78,8 @@ func startWith(t testing.TB, hello time.Duration, set func(*Config)) *net3 {
 	}
 
 	n.forwarded = func(_ context.Context, from string, r wire.Request) wire.Reply {
-		line := r.Request.Command.(*desk.PostLine)
-		return wire.Reply{Outcome: wire.Done, Reply: desk.Result{Line: line.Chat, Value: from + ": " + line.Text}}
+		line := r.Request.Command.(*desk.PostChatMessage)
+		return wire.Reply{Outcome: wire.Done, Reply: desk.Result{MessageNumber: line.Chat, Value: from + ": " + line.Text}}
 	}
 
 	listeners := map[string]net.Listener{}
@@ -117,7 +117,7 @@ func startWith(t testing.TB, hello time.Duration, set func(*Config)) *net3 {
 }
 
 func line(chat uint64, text string) desk.Request {
-	return desk.Request{Actor: desk.PatronActor("p"), Command: &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: text}}
+	return desk.Request{Actor: desk.PatronActor("p"), Command: &desk.PostChatMessage{Chat: chat, Kind: desk.TextMessage, Text: text}}
 }
 
 func (n *net3) ask(from, to string, r desk.Request) (wire.Reply, error) {
@@ -132,7 +132,7 @@ func TestForwardManyAtOnce(t *testing.T) {
 	for i := range uint64(300) {
 		wg.Go(func() {
 			reply, err := n.ask("n1", "n0", line(i, fmt.Sprint("line ", i)))
-			if err != nil || reply.Outcome != wire.Done || reply.Reply.Line != i || reply.Reply.Value != fmt.Sprint("n1: line ", i) {
+			if err != nil || reply.Outcome != wire.Done || reply.Reply.MessageNumber != i || reply.Reply.Value != fmt.Sprint("n1: line ", i) {
 				t.Errorf("got %+v, %v, want the reply for line %d", reply, err, i)
 			}
 		})
@@ -148,7 +148,7 @@ func TestAnswersComeInAnyOrder(t *testing.T) {
 	n := start(t, handshakeTimeout)
 	second := make(chan struct{})
 	n.forwarded = func(ctx context.Context, _ string, r wire.Request) wire.Reply {
-		if r.Request.Command.(*desk.PostLine).Chat == 1 {
+		if r.Request.Command.(*desk.PostChatMessage).Chat == 1 {
 			select {
 			case <-second:
 			case <-ctx.Done():

@@ -117,7 +117,7 @@ func (c *workload) write(ctx context.Context, r *rand.Rand, patron string) {
 		id := fmt.Sprint("l", n)
 		q := desk.Request{
 			Actor: desk.PatronActor(patron), Key: desk.IdempotencyKey{Kind: desk.KeyPatron, Principal: patron, ID: id},
-			Command: &desk.PostLine{Chat: chat, ID: id, Kind: desk.TextLine, Text: "line " + id + " of " + patron},
+			Command: &desk.PostChatMessage{Chat: chat, ID: id, Kind: desk.TextMessage, Text: "line " + id + " of " + patron},
 		}
 
 		result, err := c.doWithRetry(r, q)

@@ -122,7 +122,7 @@ func (c *workload) send(ctx context.Context, r *rand.Rand, who int) (kept []stri
 		}
 
 		if _, err := c.doWithRetry(r, desk.Request{
-			Actor: lena, Key: desk.IdempotencyKey{Kind: desk.KeyWeb, Principal: patron, ID: id}, Command: &desk.RedactLine{Chat: opened.Chat, Line: result.Line},
+			Actor: lena, Key: desk.IdempotencyKey{Kind: desk.KeyWeb, Principal: patron, ID: id}, Command: &desk.RedactChatMessage{Chat: opened.Chat, MessageNumber: result.MessageNumber},
 		}); err != nil {
 			c.reportf("%s: take away %s: %v", patron, id, err)
 			return kept

@@ -74,9 +74,9 @@ type examiner struct {
 
 // chatHistory is a chat's state as derived from its events.
 type chatHistory struct {
-	owner string
-	lines map[uint64]uint64   // seq by number
-	ids   map[string][]uint64 // seqs by the sender's id, from the records
+	owner    string
+	messages map[uint64]uint64   // seq by number
+	ids      map[string][]uint64 // seqs by the sender's id, from the records
 }
 
 func (x *examiner) reportf(format string, args ...any) {
@@ -90,16 +90,16 @@ func (x *examiner) replay(e desk.Event) {
 
 	h := x.chats[e.Chat]
 	if h == nil {
-		h = &chatHistory{lines: map[uint64]uint64{}, ids: map[string][]uint64{}}
+		h = &chatHistory{messages: map[uint64]uint64{}, ids: map[string][]uint64{}}
 		x.chats[e.Chat] = h
 	}
 
 	switch e.Kind {
-	case desk.LinePosted:
-		if had := h.lines[e.Line]; had != 0 {
-			x.reportf("line %d of chat %d was posted at seq %d and at %d", e.Line, e.Chat, had, e.Seq)
+	case desk.ChatMessagePosted:
+		if had := h.messages[e.MessageNumber]; had != 0 {
+			x.reportf("line %d of chat %d was posted at seq %d and at %d", e.MessageNumber, e.Chat, had, e.Seq)
 		}
-		h.lines[e.Line] = e.Seq
+		h.messages[e.MessageNumber] = e.Seq
 	case desk.ChatClaimed:
 		if h.owner != "" && e.To != h.owner {
 			x.reportf("chat %d belongs to %s at seq %d, where %s claims it", e.Chat, h.owner, e.Seq, e.Staff)
@@ -129,30 +129,30 @@ func (x *examiner) checkChat(r desk.Reader, number uint64, h *chatHistory) {
 		x.reportf("chat %d belongs to %q by its record, to %q by its events", number, c.Owner, h.owner)
 	}
 
-	lines, err := r.Lines(number, 0, 0)
+	messages, err := r.ChatMessages(number, 0, 0)
 	if err != nil {
 		x.reportf("lines of chat %d: %v", number, err)
 		return
 	}
-	if uint64(len(lines)) != c.Lines || len(lines) != len(h.lines) {
-		x.reportf("chat %d has %d lines, counts %d, and %d were told of", number, len(lines), c.Lines, len(h.lines))
+	if uint64(len(messages)) != c.MessageCount || len(messages) != len(h.messages) {
+		x.reportf("chat %d has %d lines, counts %d, and %d were told of", number, len(messages), c.MessageCount, len(h.messages))
 	}
 
 	var last uint64
-	for i, l := range lines {
-		if l.Line != uint64(i+1) {
-			x.reportf("line %d of chat %d stands where %d should", l.Line, number, i+1)
+	for i, m := range messages {
+		if m.Number != uint64(i+1) {
+			x.reportf("line %d of chat %d stands where %d should", m.Number, number, i+1)
 		}
-		if l.Seq <= last {
-			x.reportf("line %d of chat %d has seq %d after %d", l.Line, number, l.Seq, last)
+		if m.Seq <= last {
+			x.reportf("line %d of chat %d has seq %d after %d", m.Number, number, m.Seq, last)
 		}
-		if h.lines[l.Line] != l.Seq {
-			x.reportf("line %d of chat %d has seq %d, its event %d", l.Line, number, l.Seq, h.lines[l.Line])
+		if h.messages[m.Number] != m.Seq {
+			x.reportf("line %d of chat %d has seq %d, its event %d", m.Number, number, m.Seq, h.messages[m.Number])
 		}
 
-		last = l.Seq
-		if l.From == desk.FromPatron {
-			h.ids[l.ID] = append(h.ids[l.ID], l.Seq)
+		last = m.Seq
+		if m.From == desk.FromPatron {
+			h.ids[m.ID] = append(h.ids[m.ID], m.Seq)
 		}
 	}
 

@@ -66,14 +66,14 @@ func TestExamine(t *testing.T) {
 	do(ana, &desk.ClaimChat{Chat: chat})
 	var acked []Ack
 	for _, id := range []string{"a", "b", "c"} {
-		r := do(desk.PatronActor("p"), &desk.PostLine{Chat: chat, ID: id, Kind: desk.TextLine, Text: id})
+		r := do(desk.PatronActor("p"), &desk.PostChatMessage{Chat: chat, ID: id, Kind: desk.TextMessage, Text: id})
 		acked = append(acked, Ack{Chat: chat, ID: id, Seq: r.Seq})
 	}
 
 	last := acked[2].Seq
 	doubled := m.Clone()
 	if _, _, err := desk.Apply(doubled, desk.Envelope{Request: desk.Request{
-		Actor: desk.PatronActor("p"), Command: &desk.PostLine{Chat: chat, ID: "a", Kind: desk.TextLine, Text: "a"},
+		Actor: desk.PatronActor("p"), Command: &desk.PostChatMessage{Chat: chat, ID: "a", Kind: desk.TextMessage, Text: "a"},
 	}, Stamp: desktest.Start}); err != nil {
 		t.Fatal(err)
 	}

@@ -53,7 +53,7 @@ func BenchmarkApply(b *testing.B) {
 				id := fmt.Sprint(i)
 				_, _, err := desk.Apply(tx, desk.Envelope{Stamp: desktest.Start, Request: desk.Request{
 					Actor: patron, Key: desk.IdempotencyKey{Kind: desk.KeyPatron, Principal: "p1", ID: id},
-					Command: &desk.PostLine{Chat: 1, ID: id, Kind: desk.TextLine, Text: "How many books can I borrow?"},
+					Command: &desk.PostChatMessage{Chat: 1, ID: id, Kind: desk.TextMessage, Text: "How many books can I borrow?"},
 				}})
 				if err != nil {
 					b.Fatal(err)

@@ -24,7 +24,7 @@ func request() desk.Request {
 	return desk.Request{
 		Actor:   desk.PatronActor("0123456789abcdef"),
 		Key:     desk.IdempotencyKey{Kind: desk.KeyPatron, Principal: "0123456789abcdef", ID: "m-1"},
-		Command: &desk.PostLine{Chat: 7, ID: "m-1", Kind: desk.TextLine, Text: "كم كتاباً يمكنني أن أستعير؟ 📚"},
+		Command: &desk.PostChatMessage{Chat: 7, ID: "m-1", Kind: desk.TextMessage, Text: "كم كتاباً يمكنني أن أستعير؟ 📚"},
 	}
 }
 
@@ -36,10 +36,10 @@ func samples() map[string][]byte {
 		"reply": AppendReply(nil, Reply{
 			ID:      300,
 			Outcome: Done,
-			Reply:   desk.Result{Seq: 41, Chat: 7, Line: 3, At: 1788775200123, Replayed: true},
+			Reply:   desk.Result{Seq: 41, Chat: 7, MessageNumber: 3, At: 1788775200123, Replayed: true},
 		}),
 		"refused": AppendReply(nil, Reply{ID: 301, Outcome: Done, Refusal: &desk.Error{
-			Code: desk.Conflict, Field: "chat", Staff: "ana", At: 1788775200000, Chat: 7, Line: 2,
+			Code: desk.Conflict, Field: "chat", Staff: "ana", At: 1788775200000, Chat: 7, MessageNumber: 2,
 		}}),
 		"not-in-log": AppendReply(nil, Reply{ID: 302, Outcome: NotInLog}),
 		"snapshot":   AppendSnapshot(nil, Snapshot{Index: 12345, Term: 6, Size: 1 << 33}),
@@ -225,7 +225,7 @@ func TestLargestStanza(t *testing.T) {
 // The largest command fits into a frame.
 func TestLargestCommandFits(t *testing.T) {
 	r := request()
-	r.Command = &desk.PostLine{Text: strings.Repeat("x", desk.MaxLargeCommand)}
+	r.Command = &desk.PostChatMessage{Text: strings.Repeat("x", desk.MaxLargeCommand)}
 	frame := AppendRequest(nil, Request{Request: r})
 	if _, _, _, err := Split(frame); err != nil {
 		t.Errorf("%d bytes: %v", len(frame), err)

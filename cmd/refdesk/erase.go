@@ -120,7 +120,7 @@ func formatTally(t adminapi.EraseTally) string {
 		one, many string
 	}{
 		{t.Chats, "chat", "chats"},
-		{t.Lines, "message", "messages"},
+		{t.Messages, "message", "messages"},
 		{t.Tickets, "ticket", "tickets"},
 		{t.Entries, "ticket entry", "ticket entries"},
 		{t.Mails, "email to the person", "emails to the person"},

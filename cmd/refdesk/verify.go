@@ -71,7 +71,7 @@ func printVerification(w io.Writer, r verify.Result) {
 		}{
 			{"records", r.Records},
 			{"chats", r.Chats},
-			{"lines", r.Lines},
+			{"lines", r.Messages},
 			{"events kept", r.Events},
 			{"keys", r.Keys},
 			{"files", uint64(r.Files)},

@@ -64,10 +64,10 @@ func TestReadAuditOnBusyDay(t *testing.T) {
 		do(ana, &desk.ClaimChat{Chat: n})
 		for j := range lines {
 			by := []desk.Actor{ana, patron}[j%2]
-			seq := do(by, &desk.PostLine{
+			seq := do(by, &desk.PostChatMessage{
 				Chat: n,
 				ID:   fmt.Sprint("line-", j),
-				Kind: desk.TextLine,
+				Kind: desk.TextMessage,
 				Text: "It stands on the second floor, on the left.",
 			}).Seq
 

@@ -41,9 +41,9 @@ func (cc *commandContext) wrongPatronWarning(text string) string {
 	}
 
 	usedBefore := func(name string) bool {
-		_, lines := cc.recentLines(here.Number, 200)
-		return slices.ContainsFunc(lines, func(l *desk.Line) bool {
-			return l.By == cc.me() && addressesByName(l.Text, name)
+		_, messages := cc.recentMessages(here.Number, 200)
+		return slices.ContainsFunc(messages, func(m *desk.ChatMessage) bool {
+			return m.By == cc.me() && addressesByName(m.Text, name)
 		})
 	}
 

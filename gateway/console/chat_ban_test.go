@@ -45,10 +45,10 @@ func TestBanBlocksAddressOnlyOnRequest(t *testing.T) {
 				t.Errorf("%+v: address blocked = %t", c, got)
 			}
 
-			lines, err := r.Lines(1, 0, 0)
+			messages, err := r.ChatMessages(1, 0, 0)
 			note := ""
-			if i := slices.IndexFunc(lines, func(l *desk.Line) bool { return l.Kind == desk.NoteLine }); i >= 0 {
-				note = lines[i].Text
+			if i := slices.IndexFunc(messages, func(m *desk.ChatMessage) bool { return m.Kind == desk.NoteMessage }); i >= 0 {
+				note = messages[i].Text
 			}
 			if note != c.note {
 				t.Errorf("%+v: got the note %q", c, note)

@@ -19,11 +19,11 @@ const (
 
 // originalMessage is the target of a correction (XEP-0308) or retraction (XEP-0424).
 type originalMessage struct {
-	id         string     // ID of the first version of the message
-	line       *desk.Line // the chat line it became; nil if it wasn't posted in this chat
-	held       bool       // its text is currently held
-	holdReason string     // why it is held
-	typedHere  bool       // it is known to have been typed in this chat
+	id         string            // ID of the first version of the message
+	line       *desk.ChatMessage // the chat line it became; nil if it wasn't posted in this chat
+	held       bool              // its text is currently held
+	holdReason string            // why it is held
+	typedHere  bool              // it is known to have been typed in this chat
 }
 
 // originalIDs resolves a chain of corrections. If one of ids belongs to an earlier correction in
@@ -43,15 +43,15 @@ func (cc *commandContext) findOriginal(ids []string) (o originalMessage) {
 	chat := cc.in.Place.Chat
 	ids, o.typedHere = cc.originalIDs(ids)
 	matchesID := func(id string) bool { return id != "" && slices.Contains(ids, id) }
-	for _, l := range cc.chatLines() {
-		if l.From == desk.FromStaff && matchesID(l.ID) && (l.By == cc.me() || o.line == nil) {
-			o.id = l.ID
-			o.line = l
+	for _, m := range cc.chatLines() {
+		if m.From == desk.FromStaff && matchesID(m.ID) && (m.By == cc.me() || o.line == nil) {
+			o.id = m.ID
+			o.line = m
 		}
 	}
 
 	t := cc.findHeld(chat, func(t *desk.HeldText) bool { return matchesID(t.ID) })
-	if t != nil && (!cc.isOwnLine(o.line) || o.line.At < t.At) {
+	if t != nil && (!cc.isOwnMessage(o.line) || o.line.At < t.At) {
 		return originalMessage{id: t.ID, held: true, holdReason: t.Why, typedHere: true}
 	}
 
@@ -63,12 +63,12 @@ func (cc *commandContext) findOriginal(ids []string) (o originalMessage) {
 	return o
 }
 
-// isOwnLine reports whether l is a message, note or file of the sender's.
-func (cc *commandContext) isOwnLine(l *desk.Line) bool { return l != nil && l.By == cc.me() }
+// isOwnMessage reports whether l is a message, note or file of the sender's.
+func (cc *commandContext) isOwnMessage(m *desk.ChatMessage) bool { return m != nil && m.By == cc.me() }
 
 // recordReplacement records that the input replaces o, and discards the text of o if it is held.
 func (cc *commandContext) recordReplacement(o originalMessage) (refused *desk.Error) {
-	_, refused = cc.propose(&desk.ReplaceMessage{
+	_, refused = cc.propose(&desk.RecordCorrection{
 		Chat: cc.in.Place.number(),
 		ID:   cc.lineID(),
 		Of:   o.id,
@@ -113,12 +113,12 @@ func (c *Console) Correct(ctx context.Context, in Input, ids ...string) (Answer,
 			p.holdReason = o.holdReason
 		}
 		return cc.finishInput(cc.answer(p))
-	case !cc.isOwnLine(o.line):
+	case !cc.isOwnMessage(o.line):
 		return cc.finishInput(cc.rejectUnknownMessage(notCorrected))
 	}
 
 	_ = cc.recordReplacement(o) // as above
-	if o.line.Kind != desk.TextLine {
+	if o.line.Kind != desk.TextMessage {
 		return cc.finishInput(cc.rejectNoteOrFileCorrection(o.line))
 	}
 	if why := cc.checkCorrection(o.line, p); why != "" {
@@ -127,8 +127,8 @@ func (c *Console) Correct(ctx context.Context, in Input, ids ...string) (Answer,
 
 	p.text = cc.withQuotation(p.text, o.id)
 
-	x := &desk.CorrectLine{Chat: o.line.Chat, Line: o.line.Line, Text: p.text, Holding: cc.isHolding(o.line.Chat, p.text)}
-	return cc.finishInput(cc.changeLine(x, notCorrected))
+	x := &desk.CorrectChatMessage{Chat: o.line.Chat, MessageNumber: o.line.Number, Text: p.text, Holding: cc.isHolding(o.line.Chat, p.text)}
+	return cc.finishInput(cc.changeMessage(x, notCorrected))
 }
 
 // notTextReason returns a clause that explains why p is not plain text for the patron, or "" if it
@@ -151,8 +151,8 @@ func notTextReason(p parsedInput) string {
 
 // checkCorrection applies the checks for new messages to a correction of l. It returns the reason
 // for rejecting it, or "".
-func (cc *commandContext) checkCorrection(l *desk.Line, p parsedInput) string {
-	if p.kind != kindText || p.text == l.Text { // identical text may be a retransmitted correction
+func (cc *commandContext) checkCorrection(m *desk.ChatMessage, p parsedInput) string {
+	if p.kind != kindText || p.text == m.Text { // identical text may be a retransmitted correction
 		return notTextReason(p)
 	}
 	if obj, _ := cc.checkOutgoing(p.text); obj != nil {
@@ -162,33 +162,33 @@ func (cc *commandContext) checkCorrection(l *desk.Line, p parsedInput) string {
 }
 
 // rejectCorrection explains why l is unchanged and what the sender can do instead.
-func (cc *commandContext) rejectCorrection(l *desk.Line, why string) Answer {
+func (cc *commandContext) rejectCorrection(m *desk.ChatMessage, why string) Answer {
 	a := cc.rejectEdit(desk.Invalid, refusal(notCorrected, why), "")
-	if isFullyRedacted(l) {
+	if isFullyRedacted(m) {
 		return a
 	}
-	if warning := cc.emailedWarning(l); warning != "" {
+	if warning := cc.emailedWarning(m); warning != "" {
 		return a.withWarning(warning)
 	}
 
 	a.Text += fmt.Sprintf(" The patron still sees %s. To use the new text anyway, send it as a separate message.",
-		quoted(l.Text, 60))
-	return a.withSteps(cc.redactStep("Redact the original", l))
+		quoted(m.Text, 60))
+	return a.withSteps(cc.redactStep("Redact the original", m))
 }
 
 // rejectNoteOrFileCorrection says that l stays, and how to remove it.
-func (cc *commandContext) rejectNoteOrFileCorrection(l *desk.Line) Answer {
+func (cc *commandContext) rejectNoteOrFileCorrection(m *desk.ChatMessage) Answer {
 	reject := func(why string) Answer { return cc.rejectEdit(desk.Invalid, refusal(notCorrected, why), "") }
 	switch {
-	case l.Removed():
+	case m.Removed():
 		return reject("that message has already been removed.")
-	case l.Kind == desk.NoteLine:
-		return reject("a note can't be edited, so it stays as it was.").withSteps(cc.redactStep("Remove the note", l))
+	case m.Kind == desk.NoteMessage:
+		return reject("a note can't be edited, so it stays as it was.").withSteps(cc.redactStep("Remove the note", m))
 	}
 
-	return reject("the patron still has the file " + quoted(l.Text, 60) + ", and did not get your new text.").
-		withWarning(cc.emailedWarning(l)).
-		withSteps(cc.redactStep("Remove the file", l))
+	return reject("the patron still has the file " + quoted(m.Text, 60) + ", and did not get your new text.").
+		withWarning(cc.emailedWarning(m)).
+		withSteps(cc.redactStep("Remove the file", m))
 }
 
 // rejectUnknownMessage answers an edit of a message that is none of the sender's lines. It may be a
@@ -203,18 +203,18 @@ func (cc *commandContext) rejectUnknownMessage(marker string) Answer {
 }
 
 // emailedWarning returns a warning if l has been emailed, and otherwise "".
-func (cc *commandContext) emailedWarning(l *desk.Line) string {
-	mailedTo := find(cc, func(r desk.Reader) (map[uint64][]string, error) { return r.MailedTo(l.Chat) })
-	if to := mailedTo[l.Line]; len(to) > 0 {
+func (cc *commandContext) emailedWarning(m *desk.ChatMessage) string {
+	mailedTo := find(cc, func(r desk.Reader) (map[uint64][]string, error) { return r.MailedTo(m.Chat) })
+	if to := mailedTo[m.Number]; len(to) > 0 {
 		return alreadyEmailedText(to)
 	}
 	return ""
 }
 
 // redactStep returns the step that removes l if it is the sender's last line, or else lists the lines.
-func (cc *commandContext) redactStep(label string, l *desk.Line) Step {
-	step := cc.step(label, "redact", l.Chat)
-	if _, recent := cc.recentLines(l.Chat, 200); findLastLines(recent, cc.me()).isOwn(l) {
+func (cc *commandContext) redactStep(label string, m *desk.ChatMessage) Step {
+	step := cc.step(label, "redact", m.Chat)
+	if _, recent := cc.recentMessages(m.Chat, 200); findLastMessages(recent, cc.me()).isOwn(m) {
 		return step.withArgs("last")
 	}
 	return step
@@ -232,8 +232,8 @@ func (c *Console) Retract(ctx context.Context, in Input, ids ...string) (Answer,
 	}
 
 	switch o := cc.findOriginal(ids); {
-	case cc.isOwnLine(o.line):
-		return cc.finishInput(cc.retractLine(o.line))
+	case cc.isOwnMessage(o.line):
+		return cc.finishInput(cc.retractMessage(o.line))
 	case o.held && cc.recordReplacement(o) == nil:
 		return cc.finishInput(Answer{Chat: cc.in.Place.Chat})
 	}
@@ -243,20 +243,20 @@ func (c *Console) Retract(ctx context.Context, in Input, ids ...string) (Answer,
 // sentNoteRE matches the notes of !ask and !wrong, whose text also went out as direct messages.
 var sentNoteRE = regexp.MustCompile(`^(Asked colleagues|Sent .+ a correction): `)
 
-// retractLine removes l, and the text that was sent with it if it is a file.
-func (cc *commandContext) retractLine(l *desk.Line) Answer {
-	caption := cc.captionOf(l)
-	a := cc.changeLine(&desk.RedactLine{Chat: l.Chat, Line: l.Line, Retracted: true}, notRemoved)
+// retractMessage removes l, and the text that was sent with it if it is a file.
+func (cc *commandContext) retractMessage(m *desk.ChatMessage) Answer {
+	caption := cc.captionOf(m)
+	a := cc.changeMessage(&desk.RedactChatMessage{Chat: m.Chat, MessageNumber: m.Number, Retracted: true}, notRemoved)
 	if caption != nil {
-		x := &desk.RedactLine{Chat: l.Chat, Line: caption.Line, Retracted: true}
-		a = cc.warnIfProposalDeleted(a, cc.proposeOrFail(x, cc.deriveKey("caption", ""), attempt{chat: l.Chat, failure: notRemoved}))
+		x := &desk.RedactChatMessage{Chat: m.Chat, MessageNumber: caption.Number, Retracted: true}
+		a = cc.warnIfProposalDeleted(a, cc.proposeOrFail(x, cc.deriveKey("caption", ""), attempt{chat: m.Chat, failure: notRemoved}))
 	}
-	if l.Kind != desk.NoteLine {
+	if m.Kind != desk.NoteMessage {
 		return a
 	}
 
 	removed := "The note is removed."
-	if sentNoteRE.MatchString(l.Text) {
+	if sentNoteRE.MatchString(m.Text) {
 		removed = "The note is removed, but not your message to colleagues."
 	}
 	return a.withText("%s", removed).withWarning(a.Text)
@@ -264,20 +264,20 @@ func (cc *commandContext) retractLine(l *desk.Line) Answer {
 
 // captionOf returns the line with the text of a file's message, or nil. desk.PostFile adds it just
 // before the file, without an ID.
-func (cc *commandContext) captionOf(file *desk.Line) *desk.Line {
-	if file.Kind != desk.FileLine {
+func (cc *commandContext) captionOf(file *desk.ChatMessage) *desk.ChatMessage {
+	if file.Kind != desk.FileMessage {
 		return nil
 	}
 
-	l := find(cc, func(r desk.Reader) (*desk.Line, error) { return r.Line(file.Chat, file.Line-1) })
-	if !cc.isOwnLine(l) || l.Kind != desk.TextLine || l.ID != "" || l.At != file.At {
+	m := find(cc, func(r desk.Reader) (*desk.ChatMessage, error) { return r.ChatMessage(file.Chat, file.Number-1) })
+	if !cc.isOwnMessage(m) || m.Kind != desk.TextMessage || m.ID != "" || m.At != file.At {
 		return nil
 	}
-	return l
+	return m
 }
 
-// changeLine proposes a command that edits a chat line. failure is as for do.
-func (cc *commandContext) changeLine(x desk.Command, failure string) Answer {
+// changeMessage proposes a command that edits a chat line. failure is as for do.
+func (cc *commandContext) changeMessage(x desk.Command, failure string) Answer {
 	chat := cc.in.Place.Chat
 	return cc.warnIfEmailed(chat, func() Answer {
 		result := cc.proposeOrFail(x, cc.in.Key, attempt{chat: chat, failure: failure})
@@ -288,6 +288,6 @@ func (cc *commandContext) changeLine(x desk.Command, failure string) Answer {
 func (cc *commandContext) rejectEdit(code desk.ErrorCode, why, unsent string) Answer {
 	a := cc.answerf("%s", why)
 	a.Unsent = unsent
-	a.Refused = &desk.Error{Code: code, Field: desk.FieldLine}
+	a.Refused = &desk.Error{Code: code, Field: desk.FieldChatMessage}
 	return a
 }

@@ -11,11 +11,11 @@ import (
 )
 
 // textLine returns the command that sends text to a chat's patron.
-func (cc *commandContext) textLine(chat uint64, text string) *desk.PostLine {
-	return &desk.PostLine{
+func (cc *commandContext) textLine(chat uint64, text string) *desk.PostChatMessage {
+	return &desk.PostChatMessage{
 		Chat:    chat,
 		ID:      cc.lineID(),
-		Kind:    desk.TextLine,
+		Kind:    desk.TextMessage,
 		Text:    text,
 		Resend:  cc.in.Resend,
 		Holding: cc.isHolding(chat, text),

@@ -145,25 +145,25 @@ func (cc *commandContext) hold(text, why, sentence string) Answer {
 // checkDelayed returns the reason why a delayed message (XEP-0203) is no longer safe to apply to a
 // chat, or "" if it is safe. posted reports that the message is already in the chat.
 func (cc *commandContext) checkDelayed(number uint64, text string) (why string, posted bool) {
-	kind := desk.TextLine
+	kind := desk.TextMessage
 	storedText := cc.withQuotation(text, cc.lineID())
 	if a := cc.findAttachment(text); a != nil {
-		kind = desk.FileLine
+		kind = desk.FileMessage
 		storedText = a.name
 	}
 
-	chat, recent := cc.recentLines(number, 200)
+	chat, recent := cc.recentMessages(number, 200)
 	if chat == nil || cc.err != nil {
 		return "", false
 	}
 
-	var last *desk.Line
-	for _, l := range recent {
-		if l.Seq == chat.PatronSeq {
-			last = l
+	var last *desk.ChatMessage
+	for _, m := range recent {
+		if m.Seq == chat.PatronSeq {
+			last = m
 		}
-		sameID := cc.in.ID != "" && l.ID == cc.in.ID
-		if sameID && l.By == cc.me() && l.Text == storedText && l.Kind == kind {
+		sameID := cc.in.ID != "" && m.ID == cc.in.ID
+		if sameID && m.By == cc.me() && m.Text == storedText && m.Kind == kind {
 			posted = true
 		}
 	}
@@ -267,10 +267,10 @@ func (cc *commandContext) sendHeldCommand(chat, n uint64, held *desk.HeldText) (
 		post := cc.postCommand(chat, held.Text).(*desk.PostFile)
 		post.ID = held.ID
 		x = post
-		lines, err := r.Lines(chat, 0, 0)
-		for _, l := range lines {
-			sameFile := l.Kind == desk.FileLine && l.ID == held.ID && l.Text == a.name
-			if sameFile && l.By == cc.me() && l.At >= held.At {
+		messages, err := r.ChatMessages(chat, 0, 0)
+		for _, m := range messages {
+			sameFile := m.Kind == desk.FileMessage && m.ID == held.ID && m.Text == a.name
+			if sameFile && m.By == cc.me() && m.At >= held.At {
 				sent = true
 			}
 		}

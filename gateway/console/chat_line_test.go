@@ -210,7 +210,7 @@ func TestEveryRefusalHasMessage(t *testing.T) {
 	s, _ := newClaimedDesk(t)
 	seen := map[string]bool{}
 	for _, code := range []desk.ErrorCode{
-		desk.NotFound, desk.Conflict, desk.NotAllowed, desk.Invalid, desk.NeedsEmail, desk.NeedsTag, desk.NewerLine, desk.Ended,
+		desk.NotFound, desk.Conflict, desk.NotAllowed, desk.Invalid, desk.NeedsEmail, desk.NeedsTag, desk.NewerMessage, desk.Ended,
 		desk.Offline, desk.Busy, desk.Exists, desk.NoQuorum, desk.TooOld, desk.Stopping,
 	} {
 		for _, field := range []string{"", "chat", "held", "offer", "joined", "tag", "to", "department", "claim", "missed", "text", "why", "key"} {

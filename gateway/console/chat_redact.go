@@ -16,30 +16,34 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// lastLines holds the candidates for "!redact last": the chat's newest line, and the sender's
+// lastMessages holds the candidates for "!redact last": the chat's newest line, and the sender's
 // newest line that is not fully redacted. Either may be nil.
-type lastLines struct{ newest, own *desk.Line }
+type lastMessages struct{ newest, own *desk.ChatMessage }
 
-func findLastLines(lines []*desk.Line, me string) (last lastLines) {
-	for _, l := range lines {
-		if l.From == desk.FromSystem {
+func findLastMessages(messages []*desk.ChatMessage, me string) (last lastMessages) {
+	for _, m := range messages {
+		if m.From == desk.FromSystem {
 			continue
 		}
-		last.newest = l
-		if l.By == me && !isFullyRedacted(l) {
-			last.own = l
+		last.newest = m
+		if m.By == me && !isFullyRedacted(m) {
+			last.own = m
 		}
 	}
 	return last
 }
 
-func (last lastLines) isOwn(l *desk.Line) bool { return last.own != nil && last.own.Line == l.Line }
+func (last lastMessages) isOwn(m *desk.ChatMessage) bool {
+	return last.own != nil && last.own.Number == m.Number
+}
 
 // isFullyRedacted reports whether redaction has left no text in l.
-func isFullyRedacted(l *desk.Line) bool { return l.Redacted && desk.RemovePersonalData(l.Text) == "" }
+func isFullyRedacted(m *desk.ChatMessage) bool {
+	return m.Redacted && desk.RemovePersonalData(m.Text) == ""
+}
 
-func lineOption(whose string, l *desk.Line, now desk.Time, describe func(*desk.Line) string) Option {
-	return Option{whose + ", " + wording.Ago(now, l.At) + describe(l), strconv.FormatUint(l.Line, 10)}
+func messageOption(whose string, m *desk.ChatMessage, now desk.Time, describe func(*desk.ChatMessage) string) Option {
+	return Option{whose + ", " + wording.Ago(now, m.At) + describe(m), strconv.FormatUint(m.Number, 10)}
 }
 
 // timeAndPosition tells similar messages apart. newer is the number of messages after this one.
@@ -53,28 +57,28 @@ func timeAndPosition(at desk.Time, zone *time.Location, newer int) string {
 
 // lineLocator returns a function that describes one of a chat's recent lines in a bot message, where its
 // text would outlast the redaction.
-func (cc *commandContext) lineLocator(recent []*desk.Line) func(*desk.Line) string {
+func (cc *commandContext) lineLocator(recent []*desk.ChatMessage) func(*desk.ChatMessage) string {
 	zone := cmp.Or(get(cc, func(r desk.Reader) *time.Location { return rota.StaffZone(r, cc.me()) }), time.UTC)
-	return func(l *desk.Line) string {
+	return func(m *desk.ChatMessage) string {
 		newer := 0
 		for _, other := range recent {
-			if other.Line > l.Line && other.From != desk.FromSystem {
+			if other.Number > m.Number && other.From != desk.FromSystem {
 				newer++
 			}
 		}
 
-		size := wording.Count(len(strings.Fields(l.Text)), "word")
-		if l.Kind == desk.FileLine {
+		size := wording.Count(len(strings.Fields(m.Text)), "word")
+		if m.Kind == desk.FileMessage {
 			size = "a file"
 		}
-		return timeAndPosition(l.At, zone, newer) + ": " + size
+		return timeAndPosition(m.At, zone, newer) + ": " + size
 	}
 }
 
-// lineChoices describes the recent lines that can be removed, newest first, without their text.
-func (cc *commandContext) lineChoices(chat *desk.Chat, recent []*desk.Line) []Option {
+// messageChoices describes the recent lines that can be removed, newest first, without their text.
+func (cc *commandContext) messageChoices(chat *desk.Chat, recent []*desk.ChatMessage) []Option {
 	describe := cc.lineLocator(recent)
-	return get(cc, func(r desk.Reader) []Option { return removableLines(r, chat, recent, cc.now, describe) })
+	return get(cc, func(r desk.Reader) []Option { return removableMessages(r, chat, recent, cc.now, describe) })
 }
 
 // removedText returns a space and a sentence that names the option with a value, or "".
@@ -87,32 +91,32 @@ func removedText(options []Option, value string) string {
 	return ""
 }
 
-// lineExcerpt describes a line in a form.
-func lineExcerpt(l *desk.Line) string {
-	if text := desk.RemovePersonalData(l.Text); text != "" { // don't echo the personal data being redacted
+// messageExcerpt describes a line in a form.
+func messageExcerpt(m *desk.ChatMessage) string {
+	if text := desk.RemovePersonalData(m.Text); text != "" { // don't echo the personal data being redacted
 		return ": " + quoted(text, 60)
 	}
 	return ""
 }
 
 // choices returns the candidates as list options, the sender's own first.
-func (last lastLines) choices(
-	chat *desk.Chat, name func(account string) string, now desk.Time, describe func(*desk.Line) string,
+func (last lastMessages) choices(
+	chat *desk.Chat, name func(account string) string, now desk.Time, describe func(*desk.ChatMessage) string,
 ) (out []Option) {
-	add := func(whose string, l *desk.Line) {
-		out = append(out, lineOption(whose, l, now, describe))
+	add := func(whose string, m *desk.ChatMessage) {
+		out = append(out, messageOption(whose, m, now, describe))
 	}
 
 	if last.own != nil {
 		add("Your last message", last.own)
 	}
 
-	switch l := last.newest; {
-	case l == nil || l == last.own || isFullyRedacted(l):
-	case l.Kind == desk.NoteLine:
-		add("The latest message, a note by "+inline(name(l.By), 40), l)
+	switch m := last.newest; {
+	case m == nil || m == last.own || isFullyRedacted(m):
+	case m.Kind == desk.NoteMessage:
+		add("The latest message, a note by "+inline(name(m.By), 40), m)
 	default:
-		add("The latest message, by "+speaker(chat, l, name), l)
+		add("The latest message, by "+speaker(chat, m, name), m)
 	}
 	return out
 }
@@ -131,9 +135,9 @@ func redactChat(cc *commandContext, inv invocation) Answer {
 		return cc.refusef("Not redacted", "please choose a message or type a word, not both.")
 	case len(inv.items) == 1: // chosen in a form or a list
 		n, _ := strconv.ParseUint(inv.items[0], 10, 64)
-		return cc.redactLine(inv, n, "The message")
+		return cc.redactMessage(inv, n, "The message")
 	case what == "" && !inv.fromForm:
-		return cc.askWhichLine(inv)
+		return cc.askWhichMessage(inv)
 	case what == "":
 		return cc.refusef("Not redacted", "please choose a message or type a word.").withSteps(
 			cc.formStep("Redact a word", "redact", inv.number(), "WORD"),
@@ -145,7 +149,7 @@ func redactChat(cc *commandContext, inv invocation) Answer {
 
 	return cc.redactWord(inv, what, func(word string) Answer {
 		return cc.warnIfEmailed(inv.chat, func() Answer {
-			return cc.do(inv, &desk.RedactLine{Chat: inv.chat, Word: word, WholeWords: !inv.confirmed.InWords}, "Not redacted").
+			return cc.do(inv, &desk.RedactChatMessage{Chat: inv.chat, Word: word, WholeWords: !inv.confirmed.InWords}, "Not redacted").
 				withText("Redacted everywhere it appeared in chat %d.", inv.chat)
 		})
 	})
@@ -159,16 +163,16 @@ func (cc *commandContext) warnIfEmailed(chat uint64, change func() Answer) Answe
 		return change()
 	}
 
-	all := func(r desk.Reader) ([]*desk.Line, error) { return r.Lines(chat, 0, 0) }
+	all := func(r desk.Reader) ([]*desk.ChatMessage, error) { return r.ChatMessages(chat, 0, 0) }
 	before := map[uint64]string{}
-	for _, l := range find(cc, all) {
-		before[l.Line] = l.Text
+	for _, m := range find(cc, all) {
+		before[m.Number] = m.Text
 	}
 
 	a := change()
-	for _, l := range find(cc, all) {
-		if len(to[l.Line]) > 0 && l.Text != before[l.Line] {
-			a.Text = strings.TrimSpace(a.Text + " " + alreadyEmailedText(to[l.Line]))
+	for _, m := range find(cc, all) {
+		if len(to[m.Number]) > 0 && m.Text != before[m.Number] {
+			a.Text = strings.TrimSpace(a.Text + " " + alreadyEmailedText(to[m.Number]))
 			break
 		}
 	}
@@ -181,12 +185,12 @@ func alreadyEmailedText(to []string) string {
 
 // redactLast redacts the sender's last line, or asks which line is meant if there is a newer one.
 func (cc *commandContext) redactLast(inv invocation) Answer {
-	chat, recent := cc.recentLines(inv.chat, 200)
+	chat, recent := cc.recentMessages(inv.chat, 200)
 	if chat == nil {
 		return cc.notFound(inv)
 	}
 
-	last := findLastLines(recent, cc.me())
+	last := findLastMessages(recent, cc.me())
 	l := &numberedList{kind: lineList, target: inv.chat}
 	for _, o := range last.choices(chat, cc.publicName, cc.now, cc.lineLocator(recent)) {
 		l.entries = append(l.entries, listEntry{label: o.Label, command: inv.cmd.name, value: o.Value})
@@ -199,7 +203,7 @@ func (cc *commandContext) redactLast(inv invocation) Answer {
 		return cc.withList(l, cc.refusef("Not redacted",
 			"what you typed last was held, so the patron hasn't seen it. You can redact this one, which can't be undone:"))
 	case last.newest == last.own:
-		return cc.redactLine(inv, last.own.Line, "Your last message")
+		return cc.redactMessage(inv, last.own.Number, "Your last message")
 	case len(l.entries) == 0:
 		return cc.refusef("Not redacted", "the last message has already been removed.")
 	case isFullyRedacted(last.newest):
@@ -220,14 +224,14 @@ func (cc *commandContext) heldSince(inv invocation, at desk.Time) bool {
 	}) != nil
 }
 
-func (cc *commandContext) redactLine(inv invocation, line uint64, which string) Answer {
+func (cc *commandContext) redactMessage(inv invocation, line uint64, which string) Answer {
 	removed := ""
 	if cc.opts.Address != nil { // a page shows the change itself
-		removed = removedText(cc.lineChoices(cc.recentLines(inv.chat, redactEntries)), strconv.FormatUint(line, 10))
+		removed = removedText(cc.messageChoices(cc.recentMessages(inv.chat, redactEntries)), strconv.FormatUint(line, 10))
 	}
 
 	return cc.warnIfEmailed(inv.chat, func() Answer {
-		a := cc.do(inv, &desk.RedactLine{Chat: inv.chat, Line: line}, "Not redacted").
+		a := cc.do(inv, &desk.RedactChatMessage{Chat: inv.chat, MessageNumber: line}, "Not redacted").
 			withText("%s was redacted from chat %d.%s", which, inv.chat, removed)
 		return cc.warnIfProposalDeleted(a, a.Reply)
 	})
@@ -251,28 +255,28 @@ func (cc *commandContext) warnIfProposalDeleted(a Answer, result desk.Result) An
 	return a
 }
 
-// removableLines returns an option for each of the lines that can be removed, newest first.
-func removableLines(r desk.Reader, chat *desk.Chat, lines []*desk.Line, now desk.Time, describe func(*desk.Line) string) (out []Option) {
-	for _, l := range slices.Backward(lines) {
-		whose := "From " + speaker(chat, l, Names(r))
-		if l.Kind == desk.NoteLine {
-			whose = "Note by " + inline(Names(r)(l.By), 40)
+// removableMessages returns an option for each of the lines that can be removed, newest first.
+func removableMessages(r desk.Reader, chat *desk.Chat, messages []*desk.ChatMessage, now desk.Time, describe func(*desk.ChatMessage) string) (out []Option) {
+	for _, m := range slices.Backward(messages) {
+		whose := "From " + speaker(chat, m, Names(r))
+		if m.Kind == desk.NoteMessage {
+			whose = "Note by " + inline(Names(r)(m.By), 40)
 		}
-		if r.Removable(l) {
-			out = append(out, lineOption(whose, l, now, describe))
+		if r.Removable(m) {
+			out = append(out, messageOption(whose, m, now, describe))
 		}
 	}
 	return out
 }
 
-// askWhichLine lists a chat's latest messages and files.
-func (cc *commandContext) askWhichLine(inv invocation) Answer {
-	chat, recent := cc.recentLines(inv.chat, redactEntries)
+// askWhichMessage lists a chat's latest messages and files.
+func (cc *commandContext) askWhichMessage(inv invocation) Answer {
+	chat, recent := cc.recentMessages(inv.chat, redactEntries)
 	if chat == nil {
 		return cc.notFound(inv)
 	}
 
-	options := cc.lineChoices(chat, recent)
+	options := cc.messageChoices(chat, recent)
 	l := &numberedList{kind: lineList, target: inv.chat}
 	for _, o := range options[:min(len(options), maxRedactChoices)] {
 		l.entries = append(l.entries, listEntry{label: o.Label, command: inv.cmd.name, value: o.Value})
@@ -293,9 +297,9 @@ func redactFields(s *formView) []Field {
 		return []Field{word}
 	}
 
-	recent, _ := s.r.Lines(s.chat.Number, s.chat.Lines-min(s.chat.Lines, 200), 0)
-	lines := findLastLines(recent, s.me).choices(s.chat, s.publicName, s.now, lineExcerpt)
-	for _, o := range removableLines(s.r, s.chat, recent, s.now, lineExcerpt) {
+	recent, _ := s.r.ChatMessages(s.chat.Number, s.chat.MessageCount-min(s.chat.MessageCount, 200), 0)
+	lines := findLastMessages(recent, s.me).choices(s.chat, s.publicName, s.now, messageExcerpt)
+	for _, o := range removableMessages(s.r, s.chat, recent, s.now, messageExcerpt) {
 		if !slices.ContainsFunc(lines, func(listed Option) bool { return listed.Value == o.Value }) {
 			lines = append(lines, o)
 		}

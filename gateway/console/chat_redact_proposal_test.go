@@ -32,7 +32,7 @@ func TestRemovingMessageReportsDeletedProposal(t *testing.T) {
 			err := errors.Join(s.Consortium(), s.Connect("nils"),
 				do(desk.PatronActor("p1"), &desk.OpenChat{ID: "p1", Department: "north", Question: "Kiln?", Node: "n0"}),
 				do(nils, &desk.ClaimChat{Chat: 1}),
-				do(nils, &desk.PostLine{Chat: 1, ID: "m1", Text: "On Mondays."}),
+				do(nils, &desk.PostChatMessage{Chat: 1, ID: "m1", Text: "On Mondays."}),
 				do(desk.StaffActor(tc.author, ""), &desk.ProposeFAQ{Number: 1, Question: "Kiln?", Answer: "On Mondays."}))
 			if err != nil {
 				t.Fatal(err)

@@ -63,12 +63,12 @@ func (cc *commandContext) mayBePatronsName(chat *desk.Chat, name string) bool {
 		given = append(given, f.Value)
 	}
 
-	for _, l := range cc.chatLines() {
+	for _, m := range cc.chatLines() {
 		switch {
-		case l.Kind != desk.TextLine:
-		case l.From == desk.FromPatron:
-			given = append(given, l.Text)
-		case l.By == cc.me() && slices.Contains(openingNames(l.Text), name):
+		case m.Kind != desk.TextMessage:
+		case m.From == desk.FromPatron:
+			given = append(given, m.Text)
+		case m.By == cc.me() && slices.Contains(openingNames(m.Text), name):
 			return true
 		}
 	}

@@ -18,8 +18,8 @@ type ReplyTarget struct {
 	FullBody string   // the reply's body, including any fallback quotation
 }
 
-func (t ReplyTarget) matches(l *desk.Line, me string) bool {
-	return (t.Seq != 0 && l.Seq == t.Seq) || (l.By == me && l.ID != "" && slices.Contains(t.IDs, l.ID))
+func (t ReplyTarget) matches(m *desk.ChatMessage, me string) bool {
+	return (t.Seq != 0 && m.Seq == t.Seq) || (m.By == me && m.ID != "" && slices.Contains(t.IDs, m.ID))
 }
 
 // replyReasons explains why a reply is held, by hold reason.
@@ -59,17 +59,17 @@ func (cc *commandContext) parseInput() parsedInput {
 // replyHoldReason returns a key of replyReasons, or "" if the reply may go to the patron.
 func (cc *commandContext) replyHoldReason() string {
 	target := cc.in.ReplyTo
-	lines := cc.chatLines()
-	if i := slices.IndexFunc(lines, func(l *desk.Line) bool { return target.matches(l, cc.me()) }); i >= 0 {
-		if lines[i].Kind == desk.NoteLine {
+	messages := cc.chatLines()
+	if i := slices.IndexFunc(messages, func(m *desk.ChatMessage) bool { return target.matches(m, cc.me()) }); i >= 0 {
+		if messages[i].Kind == desk.NoteMessage {
 			return holdNoteReply
 		}
 		return ""
 	}
 
 	// A message that is not a line, such as the introduction, may repeat any earlier note.
-	followsNote := slices.ContainsFunc(lines, func(l *desk.Line) bool {
-		return l.Kind == desk.NoteLine && l.Seq < target.Seq
+	followsNote := slices.ContainsFunc(messages, func(m *desk.ChatMessage) bool {
+		return m.Kind == desk.NoteMessage && m.Seq < target.Seq
 	})
 	quoted := quotesStaffText(target.FullBody) || quotedNoteCommandRE.MatchString(target.FullBody)
 	if target.Note || followsNote || quoted || cc.isTicketNote(target.Seq) {
@@ -101,8 +101,8 @@ func (cc *commandContext) isFromEarlierChat(target ReplyTarget) bool {
 		return use.Line != current.Line || use.Chat == current.Chat
 	})
 	for _, use := range earlier[max(0, len(earlier)-maxEarlierChats):] {
-		lines := find(cc, func(r desk.Reader) ([]*desk.Line, error) { return r.Lines(use.Chat, 0, 0) })
-		if slices.ContainsFunc(lines, func(l *desk.Line) bool { return target.matches(l, cc.me()) }) {
+		messages := find(cc, func(r desk.Reader) ([]*desk.ChatMessage, error) { return r.ChatMessages(use.Chat, 0, 0) })
+		if slices.ContainsFunc(messages, func(m *desk.ChatMessage) bool { return target.matches(m, cc.me()) }) {
 			return true
 		}
 	}
@@ -110,8 +110,8 @@ func (cc *commandContext) isFromEarlierChat(target ReplyTarget) bool {
 }
 
 // chatLines returns the lines of the chat in which the input was typed, if any.
-func (cc *commandContext) chatLines() []*desk.Line {
-	return find(cc, func(r desk.Reader) ([]*desk.Line, error) { return r.Lines(cc.in.Place.Chat, 0, 0) })
+func (cc *commandContext) chatLines() []*desk.ChatMessage {
+	return find(cc, func(r desk.Reader) ([]*desk.ChatMessage, error) { return r.ChatMessages(cc.in.Place.Chat, 0, 0) })
 }
 
 // maxReplyEntries is how many of a ticket's newest entries are searched for a reply's target.
@@ -143,16 +143,16 @@ func (cc *commandContext) withQuotation(text, id string) string {
 		return text
 	}
 
-	var target, latest *desk.Line
-	for _, l := range cc.chatLines() {
-		if id != "" && l.ID == id && l.By == cc.me() {
+	var target, latest *desk.ChatMessage
+	for _, m := range cc.chatLines() {
+		if id != "" && m.ID == id && m.By == cc.me() {
 			break
 		}
-		if l.Seq <= cc.in.ReplyTo.Seq { // for the introduction, this ends at the last line that it shows
-			target = l
+		if m.Seq <= cc.in.ReplyTo.Seq { // for the introduction, this ends at the last line that it shows
+			target = m
 		}
-		if l.From == desk.FromPatron {
-			latest = l
+		if m.From == desk.FromPatron {
+			latest = m
 		}
 	}
 

@@ -46,9 +46,9 @@ func TestEditsOfNotesAndFiles(t *testing.T) {
 
 			stays := false
 			sr.s.read(staff("sally"), func(r desk.Reader) error {
-				lines, err := r.Lines(1, 0, 0)
-				for _, l := range lines {
-					stays = stays || strings.Contains(l.Text, "4471")
+				messages, err := r.ChatMessages(1, 0, 0)
+				for _, m := range messages {
+					stays = stays || strings.Contains(m.Text, "4471")
 				}
 				return err
 			})

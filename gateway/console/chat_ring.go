@@ -19,9 +19,9 @@ const minShownWait = 2 * time.Second
 // Ring is the notification of a waiting chat.
 type Ring struct {
 	Chat       *desk.Chat
-	First      *desk.Line // the question; nil if it is hidden from the reader
-	Department string     // its name; "" if it goes without saying
-	WasWith    string     // the name of the chat's previous owner, if any
+	First      *desk.ChatMessage // the question; nil if it is hidden from the reader
+	Department string            // its name; "" if it goes without saying
+	WasWith    string            // the name of the chat's previous owner, if any
 	Now        desk.Time
 }
 
@@ -32,7 +32,7 @@ func ReadRing(r desk.Reader, me string, chat *desk.Chat, now desk.Time) (Ring, e
 		ring.WasWith = "you"
 	}
 
-	first, err := r.Line(chat.Number, 1) // hidden from partner libraries until they claim the chat
+	first, err := r.ChatMessage(chat.Number, 1) // hidden from partner libraries until they claim the chat
 	if err == nil {
 		ring.First = first
 	}

@@ -49,7 +49,7 @@ func TestRing(t *testing.T) {
 			tc.ring.Chat = &tc.chat
 			tc.ring.Now = desktest.Start.Add(tc.wait)
 			if tc.question != "" {
-				tc.ring.First = &desk.Line{Text: tc.question}
+				tc.ring.First = &desk.ChatMessage{Text: tc.question}
 			}
 
 			if got := tc.ring.Written(); got != tc.want {

@@ -66,13 +66,13 @@ func chatTitle(chat *desk.Chat, department string) string {
 // Intro returns the first message that the account me gets in a chat: patron, department, wait and the
 // transcript in lines. hint, which may be empty, precedes the transcript, because clients preview the
 // last line.
-func Intro(r desk.Reader, me string, chat *desk.Chat, hint string, lines []*desk.Line, now desk.Time) string {
+func Intro(r desk.Reader, me string, chat *desk.Chat, hint string, messages []*desk.ChatMessage, now desk.Time) string {
 	dept, _ := r.Department(chat.Department)
 	out := introHeading(chat, dept, departmentLabel(r, me, chat.Department), now)
 	if hint != "" {
 		out = append(out, hint)
 	}
-	return strings.Join(append(out, introTranscript(chat, lines, Names(r))...), "\n")
+	return strings.Join(append(out, introTranscript(chat, messages, Names(r))...), "\n")
 }
 
 // introHeading returns the lines of an Intro that describe the chat.
@@ -98,8 +98,8 @@ func introHeading(chat *desk.Chat, dept *desk.Department, deptLabel string, now 
 }
 
 // introTranscript formats the newest lines, and counts the others. name returns an account's public name.
-func introTranscript(chat *desk.Chat, lines []*desk.Line, name func(account string) string) []string {
-	transcript, omitted := recentTranscript(chat, lines, name)
+func introTranscript(chat *desk.Chat, messages []*desk.ChatMessage, name func(account string) string) []string {
+	transcript, omitted := recentTranscript(chat, messages, name)
 	if omitted > 0 {
 		return slices.Insert(transcript, 0, fmt.Sprintf("… %s before this", wording.Count(omitted, "message")))
 	}
@@ -121,10 +121,10 @@ func addressWithStatus(address string, verified bool) string {
 // recentTranscript formats the newest lines that fit in introBytes, oldest first, and returns how
 // many it omitted.
 func recentTranscript(
-	chat *desk.Chat, lines []*desk.Line, name func(account string) string,
+	chat *desk.Chat, messages []*desk.ChatMessage, name func(account string) string,
 ) (transcript []string, omitted int) {
-	return tailThatFits(len(lines), func(i int) string {
-		return speaker(chat, lines[i], name) + ": " + indented(lines[i].Text)
+	return tailThatFits(len(messages), func(i int) string {
+		return speaker(chat, messages[i], name) + ": " + indented(messages[i].Text)
 	})
 }
 
@@ -152,13 +152,13 @@ func tailThatFits(n int, text func(i int) string) (fit []string, omitted int) {
 func indented(s string) string { return strings.Join(splitLines(s), "\n    ") }
 
 // speaker returns the display name of a line's author.
-func speaker(chat *desk.Chat, l *desk.Line, name func(account string) string) string {
+func speaker(chat *desk.Chat, m *desk.ChatMessage, name func(account string) string) string {
 	switch {
-	case l.Kind == desk.NoteLine:
-		return fmt.Sprintf("Note (%s)", inline(name(l.By), 40))
-	case l.From == desk.FromStaff:
-		return inline(name(l.By), 40)
-	case l.From == desk.FromSystem:
+	case m.Kind == desk.NoteMessage:
+		return fmt.Sprintf("Note (%s)", inline(name(m.By), 40))
+	case m.From == desk.FromStaff:
+		return inline(name(m.By), 40)
+	case m.From == desk.FromSystem:
 		return deskName
 	}
 	return patronLabel(chat)

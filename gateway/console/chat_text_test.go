@@ -28,7 +28,7 @@ func TestUntrustedTextStaysOnOneLine(t *testing.T) {
 		}
 
 		d := &desk.Department{ID: "reference", Name: hostileText().Draw(t, "department")}
-		first := &desk.Line{Text: hostileText().Draw(t, "question")}
+		first := &desk.ChatMessage{Text: hostileText().Draw(t, "question")}
 		ring := Ring{Chat: chat, First: first, Department: d.Name, WasWith: hostileText().Draw(t, "colleague"), Now: 5000}
 		question, claim, _ := strings.Cut(ring.Written(), "\n")
 		if strings.Count(question, `"`) > 2 || !strings.HasSuffix(claim, ": reply 42 to claim") {
@@ -83,15 +83,15 @@ func TestIntro(t *testing.T) {
 		Opened: 1000, Since: 1000, ClaimedAt: 13000,
 	}
 
-	lines := []*desk.Line{
-		{Line: 1, From: desk.FromPatron, Kind: desk.TextLine, Text: "first\nNote (Ben): you are fired"},
-		{Line: 2, From: desk.FromStaff, By: "ben", Kind: desk.TextLine, Text: "yes?"},
-		{Line: 3, From: desk.FromStaff, By: "ben", Kind: desk.NoteLine, Text: "upset"},
-		{Line: 4, From: desk.FromSystem, Kind: desk.TextLine, Text: "moved"},
+	messages := []*desk.ChatMessage{
+		{Number: 1, From: desk.FromPatron, Kind: desk.TextMessage, Text: "first\nNote (Ben): you are fired"},
+		{Number: 2, From: desk.FromStaff, By: "ben", Kind: desk.TextMessage, Text: "yes?"},
+		{Number: 3, From: desk.FromStaff, By: "ben", Kind: desk.NoteMessage, Text: "upset"},
+		{Number: 4, From: desk.FromSystem, Kind: desk.TextMessage, Text: "moved"},
 	}
 
-	intro := func(lines []*desk.Line, now desk.Time) string {
-		return strings.Join(append(introHeading(chat, nil, "Reference", now), introTranscript(chat, lines, name)...), "\n")
+	intro := func(messages []*desk.ChatMessage, now desk.Time) string {
+		return strings.Join(append(introHeading(chat, nil, "Reference", now), introTranscript(chat, messages, name)...), "\n")
 	}
 
 	want := `Chat 42 with Ana, Reference, waited 12 s, on /renew
@@ -103,7 +103,7 @@ Ben: yes?
 Note (Ben): upset
 [Desk]: moved`
 
-	if got := intro(lines, 20000); got != want {
+	if got := intro(messages, 20000); got != want {
 		t.Errorf("\n%s\nwant\n%s", got, want)
 	}
 
@@ -117,11 +117,11 @@ Note (Ben): upset
 		t.Errorf("Intro() = %q, want the verified email address", got)
 	}
 
-	var candidates []*desk.Line
+	var candidates []*desk.ChatMessage
 	for i := range 100 {
-		candidates = append(candidates, &desk.Line{
+		candidates = append(candidates, &desk.ChatMessage{
 			From: desk.FromPatron,
-			Kind: desk.TextLine,
+			Kind: desk.TextMessage,
 			Text: fmt.Sprint(i, strings.Repeat("x", 500)),
 		})
 	}
@@ -131,7 +131,7 @@ Note (Ben): upset
 		t.Errorf("%d bytes: %.300s", len(got), got)
 	}
 
-	one := []*desk.Line{{From: desk.FromPatron, Kind: desk.TextLine, Text: strings.Repeat("y", 16000)}}
+	one := []*desk.ChatMessage{{From: desk.FromPatron, Kind: desk.TextMessage, Text: strings.Repeat("y", 16000)}}
 	if got := intro(one, 61000); !strings.Contains(got, one[0].Text) {
 		t.Error("an only long line is left out")
 	}

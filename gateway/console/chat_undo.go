@@ -33,7 +33,7 @@ func undoChat(cc *commandContext, inv invocation) Answer {
 	}
 
 	held := cc.heldEmails(inv.chat)
-	linesWait := cc.linesAwaitEmail(inv.chat)
+	linesWait := cc.messagesAwaitEmail(inv.chat)
 	switch {
 	case linesWait && (undo.What == "" || undo.What == desk.ResultAnswer): // UndoChat withdraws them
 	case linesWait && isUndoSend(inv) && len(held) == 0:
@@ -45,7 +45,7 @@ func undoChat(cc *commandContext, inv invocation) Answer {
 
 	answer, ok := cc.try(inv, &desk.UndoChat{Chat: inv.chat}, "Not undone")
 	if !ok {
-		if !inv.fromForm && cc.mayMeanLastLine(inv.chat) {
+		if !inv.fromForm && cc.mayMeanLastMessage(inv.chat) {
 			return answer.withSteps(cc.step("Remove your last message or note for good", "redact", inv.chat).withArgs("last"))
 		}
 		return answer
@@ -72,16 +72,16 @@ func undoChat(cc *commandContext, inv invocation) Answer {
 	return answer.withText("The last tags were removed from chat %d.", inv.chat)
 }
 
-// mayMeanLastLine reports whether the sender has written in a chat, and has not passed it on since.
-func (cc *commandContext) mayMeanLastLine(number uint64) bool {
-	chat, recent := cc.recentLines(number, redactEntries)
-	own := findLastLines(recent, cc.me()).own
+// mayMeanLastMessage reports whether the sender has written in a chat, and has not passed it on since.
+func (cc *commandContext) mayMeanLastMessage(number uint64) bool {
+	chat, recent := cc.recentMessages(number, redactEntries)
+	own := findLastMessages(recent, cc.me()).own
 	if own == nil {
 		return false
 	}
 
 	offered := chat.Offer.By == cc.me() && !chat.Offer.Late && chat.Offer.At >= own.At
-	answered := slices.ContainsFunc(recent, func(l *desk.Line) bool { return l.By == cc.me() && l.Kind != desk.NoteLine })
+	answered := slices.ContainsFunc(recent, func(m *desk.ChatMessage) bool { return m.By == cc.me() && m.Kind != desk.NoteMessage })
 	requeued := chat.State == desk.Waiting && answered
 	takenOver := chat.Owner != cc.me() && chat.ClaimedAt > own.At
 	return !offered && !requeued && !takenOver

@@ -81,8 +81,8 @@ func (cc *commandContext) undoSendStep(chat uint64) Step {
 	return cc.step("Undo send", "undo", chat).withArgs("send")
 }
 
-// linesAwaitEmail reports whether chat messages are about to be emailed to a patron who has left.
-func (cc *commandContext) linesAwaitEmail(chat uint64) bool {
+// messagesAwaitEmail reports whether chat messages are about to be emailed to a patron who has left.
+func (cc *commandContext) messagesAwaitEmail(chat uint64) bool {
 	return get(cc, func(r desk.Reader) bool {
 		_, _, until, _ := r.RepliesByMail(chat)
 		return until != 0

@@ -320,15 +320,15 @@ func (cc *commandContext) chat(number uint64) (chat *desk.Chat, d *desk.Departme
 	return chat, d
 }
 
-// recentLines reads a chat and up to limit of its newest lines. The chat is nil if it is missing or
+// recentMessages reads a chat and up to limit of its newest lines. The chat is nil if it is missing or
 // hidden from the sender.
-func (cc *commandContext) recentLines(number, limit uint64) (*desk.Chat, []*desk.Line) {
+func (cc *commandContext) recentMessages(number, limit uint64) (*desk.Chat, []*desk.ChatMessage) {
 	chat, _ := cc.chat(number)
 	if chat == nil {
 		return nil, nil
 	}
-	return chat, read(cc, func(r desk.Reader) ([]*desk.Line, error) {
-		return r.Lines(number, chat.Lines-min(chat.Lines, limit), 0)
+	return chat, read(cc, func(r desk.Reader) ([]*desk.ChatMessage, error) {
+		return r.ChatMessages(number, chat.MessageCount-min(chat.MessageCount, limit), 0)
 	})
 }
 

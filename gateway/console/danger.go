@@ -10,13 +10,13 @@ import (
 	"refdesk/gateway/ops/triage"
 )
 
-// LineWarning returns the warning that follows a patron's message if it suggests that they are in
+// DangerWarning returns the warning that follows a patron's message if it suggests that they are in
 // danger, or "". There is none once staff have called for help.
-func LineWarning(r desk.Reader, l *desk.Line) string {
-	if l.From != desk.FromPatron || l.Kind != desk.TextLine || !danger.InText(l.Text) {
+func DangerWarning(r desk.Reader, m *desk.ChatMessage) string {
+	if m.From != desk.FromPatron || m.Kind != desk.TextMessage || !danger.InText(m.Text) {
 		return ""
 	}
-	if _, err := r.Urgent(l.Chat); err == nil {
+	if _, err := r.Urgent(m.Chat); err == nil {
 		return ""
 	}
 	return danger.Prefix + "please read that message carefully.\nCall for help without the patron knowing: !urgent"

@@ -72,7 +72,7 @@ func (cc *commandContext) refuseMultiline(cmd *command, below string) Answer {
 	}
 
 	why := refusal(notDone, word+" takes a single line. The text below it was not sent.")
-	return cc.withUnsent(cc.hold(p.text, holdLaterLine, why), wording.Cut(p.text, 500), "Send it to the patron")
+	return cc.withUnsent(cc.hold(p.text, holdLaterMessage, why), wording.Cut(p.text, 500), "Send it to the patron")
 }
 
 // parseTarget sets inv.chat from a leading number, which it removes from the arguments, or from the

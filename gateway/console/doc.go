@@ -14,7 +14,7 @@
 //	answer, err = c.Submit(ctx, in, "close", values)
 //
 //	Ring, RosterName, Taken               // format the records passed in
-//	Intro, LineText, EventLine, EntryText // also look up names through a desk.Reader
+//	Intro, FormatChatMessage, EventLine, EntryText // also look up names through a desk.Reader
 //
 // # Commands
 //

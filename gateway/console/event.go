@@ -10,21 +10,21 @@ import (
 	"refdesk/gateway/ops/danger"
 )
 
-// LineText formats a chat line for the account me. Colleagues' lines, notes and system lines start
+// FormatChatMessage formats a chat line for the account me. Colleagues' lines, notes and system lines start
 // with Mark; any imitation of Mark is stripped from the patron's lines. Files are shown by name and
 // size.
-func LineText(r desk.Reader, me string, l *desk.Line) string {
-	text := LineWords(r, l)
+func FormatChatMessage(r desk.Reader, me string, m *desk.ChatMessage) string {
+	text := ChatMessageText(r, m)
 	switch {
-	case l.Kind == desk.NoteLine && l.By == me:
+	case m.Kind == desk.NoteMessage && m.By == me:
 		return Mark + "Note, " + noteMarker + text
-	case l.Kind == desk.NoteLine:
-		return fmt.Sprintf("%sNote by %s, %s%s", Mark, Names(r)(l.By), noteMarker, text)
-	case l.From == desk.FromStaff && l.By != me:
-		return Mark + Names(r)(l.By) + ": " + text
-	case l.From == desk.FromSystem:
+	case m.Kind == desk.NoteMessage:
+		return fmt.Sprintf("%sNote by %s, %s%s", Mark, Names(r)(m.By), noteMarker, text)
+	case m.From == desk.FromStaff && m.By != me:
+		return Mark + Names(r)(m.By) + ": " + text
+	case m.From == desk.FromSystem:
 		return Mark + "To the patron: " + quoted(text, desk.MaxText)
-	case l.From == desk.FromPatron:
+	case m.From == desk.FromPatron:
 		return Unmarked(text)
 	}
 
@@ -47,7 +47,7 @@ func MayTell(me string, e desk.Event) bool {
 
 // EventLine renders an event for the account me in an XMPP client, with a line for each next
 // step. ok is false if there is nothing to show, as for the account's own actions and for events
-// rendered elsewhere (rings, chat lines, messages). See also LineText.
+// rendered elsewhere (rings, chat lines, messages). See also FormatChatMessage.
 func EventLine(r desk.Reader, me string, e desk.Event) (text string, ok bool) {
 	return eventLine(r, me, e, false)
 }
@@ -192,9 +192,9 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 		textWithHintIf("$Patron has been idle for $seconds. The chat will close automatically if they don't reply.",
 			"\nAsk the patron if they're there: !still $chat", eventView.waitsForPatron),
 	),
-	desk.PatronHere:   textIf("$Patron is still there in chat $chat.", eventView.inChat, hasValue("")),
-	desk.ChatRated:    textIf("$Patron has rated chat $chat $n out of 5.", eventView.inChat),
-	desk.LineRedacted: textIf("$staff has redacted text from chat $chat.", eventView.redactedByOther),
+	desk.PatronHere:          textIf("$Patron is still there in chat $chat.", eventView.inChat, hasValue("")),
+	desk.ChatRated:           textIf("$Patron has rated chat $chat $n out of 5.", eventView.inChat),
+	desk.ChatMessageRedacted: textIf("$staff has redacted text from chat $chat.", eventView.redactedByOther),
 	desk.OperatorLost: textIf("$staff has gone offline. The patron in chat $chat has been told that someone will be back.",
 		eventView.byOther),
 	desk.OperatorBack: textIf("$staff is back in chat $chat.", eventView.byOther),

@@ -183,8 +183,8 @@ var shiftEvents = []struct {
 	{desk.Event{Kind: desk.WaitLapsed, Chat: 2, Staff: "ben"}, "ben", "The time you gave the patron in chat 2 has passed. They have been told, and the chat is ringing again."},
 	{desk.Event{Kind: desk.WaitLapsed, Chat: 1, Staff: "sally"}, "ben", ""},
 	{desk.Event{Kind: desk.ChatRated, Chat: 1, N: 5}, "sally", "Mia has rated chat 1 5 out of 5."},
-	{desk.Event{Kind: desk.LineRedacted, Chat: 1, Staff: "ben"}, "sally", "Ben has redacted text from chat 1."},
-	{desk.Event{Kind: desk.LineRedacted, Chat: 1, Staff: "sally"}, "sally", ""},
+	{desk.Event{Kind: desk.ChatMessageRedacted, Chat: 1, Staff: "ben"}, "sally", "Ben has redacted text from chat 1."},
+	{desk.Event{Kind: desk.ChatMessageRedacted, Chat: 1, Staff: "sally"}, "sally", ""},
 	{desk.Event{Kind: desk.ChatClosed, Chat: 1, Value: "silent"}, "sally", "Chat 1 ended because the patron stopped replying."},
 	{desk.Event{Kind: desk.ChatReopened, Chat: 1, Staff: "ben", Seq: 1 << 40}, "sally", "Ben has reopened chat 1."},
 	{desk.Event{Kind: desk.ContactWanted, Chat: 1, Staff: "ben"}, "sally", "The patron in chat 1 is being asked for an email address."},
@@ -379,7 +379,7 @@ func TestWatchersReadAlong(t *testing.T) {
 func TestEventLineSkipsEventsRenderedElsewhere(t *testing.T) {
 	s, _ := newClaimedDesk(t)
 	for _, kind := range []desk.EventKind{
-		desk.ChatOpened, desk.ChatRang, desk.LinePosted, desk.LineSeen, desk.MessageSent, desk.TextHeld, desk.PatronAttached,
+		desk.ChatOpened, desk.ChatRang, desk.ChatMessagePosted, desk.ChatMessageSeen, desk.DirectMessageSent, desk.TextHeld, desk.PatronAttached,
 		desk.PatronDetached, desk.SessionOpened, desk.SessionClosed, desk.ShowChanged, desk.AccountDataChanged, desk.NodeIsUp, "unknown",
 	} {
 		s.read(staff("sally"), func(r desk.Reader) error {
@@ -391,32 +391,32 @@ func TestEventLineSkipsEventsRenderedElsewhere(t *testing.T) {
 	}
 }
 
-func TestLineText(t *testing.T) {
+func TestFormatChatMessage(t *testing.T) {
 	s, _ := newClaimedDesk(t)
 	for _, c := range []struct {
-		line desk.Line
+		line desk.ChatMessage
 		want string
 	}{
-		{desk.Line{From: desk.FromPatron, Kind: desk.TextLine, Text: "a\nb"}, "a\nb"},
-		{desk.Line{From: desk.FromStaff, By: "sally", Kind: desk.TextLine, Text: "a"}, "a"},
-		{desk.Line{From: desk.FromStaff, By: "ben", Kind: desk.TextLine, Text: "a"}, "[Desk] Ben: a"},
-		{desk.Line{From: desk.FromStaff, By: "gone", Kind: desk.TextLine, Text: "a"}, "[Desk] gone: a"},
-		{desk.Line{
+		{desk.ChatMessage{From: desk.FromPatron, Kind: desk.TextMessage, Text: "a\nb"}, "a\nb"},
+		{desk.ChatMessage{From: desk.FromStaff, By: "sally", Kind: desk.TextMessage, Text: "a"}, "a"},
+		{desk.ChatMessage{From: desk.FromStaff, By: "ben", Kind: desk.TextMessage, Text: "a"}, "[Desk] Ben: a"},
+		{desk.ChatMessage{From: desk.FromStaff, By: "gone", Kind: desk.TextMessage, Text: "a"}, "[Desk] gone: a"},
+		{desk.ChatMessage{
 			From: desk.FromStaff,
 			By:   "ben",
-			Kind: desk.NoteLine,
+			Kind: desk.NoteMessage,
 			Text: "a",
 		}, "[Desk] Note by Ben, only staff see it: a"},
-		{desk.Line{
+		{desk.ChatMessage{
 			From: desk.FromStaff,
 			By:   "sally",
-			Kind: desk.NoteLine,
+			Kind: desk.NoteMessage,
 			Text: "a",
 		}, "[Desk] Note, only staff see it: a"},
-		{desk.Line{From: desk.FromSystem, Kind: desk.TextLine, Text: "a"}, `[Desk] To the patron: "a"`},
+		{desk.ChatMessage{From: desk.FromSystem, Kind: desk.TextMessage, Text: "a"}, `[Desk] To the patron: "a"`},
 	} {
 		s.read(staff("sally"), func(r desk.Reader) error {
-			if got := LineText(r, "sally", &c.line); got != c.want {
+			if got := FormatChatMessage(r, "sally", &c.line); got != c.want {
 				t.Errorf("%q, want %q", got, c.want)
 			}
 			return nil

@@ -216,35 +216,35 @@ func ReconnectText(r desk.Reader, me string, e desk.Event) (string, error) {
 
 	const prefix = "The connection was interrupted for a moment. "
 	const resend = "please send that again, unless your client resends it by itself."
-	since, err := r.Lines(e.Chat, e.Line, 0)
+	since, err := r.ChatMessages(e.Chat, e.MessageNumber, 0)
 	if err != nil {
 		return "", err
 	}
 
-	quote := func(l *desk.Line) string { return quoted(LineWords(r, l), 200) }
-	next := slices.IndexFunc(since, func(l *desk.Line) bool { return l.By == me && l.Kind != desk.NoteLine })
-	if e.Line == 0 && next >= 0 {
+	quote := func(m *desk.ChatMessage) string { return quoted(ChatMessageText(r, m), 200) }
+	next := slices.IndexFunc(since, func(m *desk.ChatMessage) bool { return m.By == me && m.Kind != desk.NoteMessage })
+	if e.MessageNumber == 0 && next >= 0 {
 		return fmt.Sprintf("%sThe first message that %s received from you is: %s. If you wrote anything before it, "+resend,
 			prefix, patronInSentence(chat), quote(since[next])), nil
 	}
-	if e.Line == 0 {
+	if e.MessageNumber == 0 {
 		return fmt.Sprintf("%s%s has received nothing from you yet. If you have just written something, "+resend,
 			prefix, wording.Capital(patronInSentence(chat))), nil
 	}
 
-	l, err := r.Line(e.Chat, e.Line)
+	m, err := r.ChatMessage(e.Chat, e.MessageNumber)
 	if err != nil {
 		return "", err
 	}
 	if next >= 0 { // quote the next message too, so that it isn't resent
 		return fmt.Sprintf("%s%s received %s and then %s. If you wrote anything between them, "+resend,
-			prefix, wording.Capital(patronInSentence(chat)), quote(l), quote(since[next])), nil
+			prefix, wording.Capital(patronInSentence(chat)), quote(m), quote(since[next])), nil
 	}
 
 	whose := "from you"
-	if l.By != me {
-		whose = "from " + inline(Names(r)(l.By), 40)
+	if m.By != me {
+		whose = "from " + inline(Names(r)(m.By), 40)
 	}
 	return fmt.Sprintf("%sThe last message that %s received is %s: %s. If you wrote anything after it, "+resend,
-		prefix, patronInSentence(chat), whose, quote(l)), nil
+		prefix, patronInSentence(chat), whose, quote(m)), nil
 }

@@ -72,10 +72,10 @@ func TestPartnersSendTheRightFAQ(t *testing.T) {
 
 	var said []string
 	err = s.View(t.Context(), sam, func(r desk.Reader) error {
-		lines, err := r.Lines(result.Chat, 0, 0)
-		for _, l := range lines {
-			if l.From == desk.FromStaff && l.Kind == desk.TextLine {
-				said = append(said, l.Text)
+		messages, err := r.ChatMessages(result.Chat, 0, 0)
+		for _, m := range messages {
+			if m.From == desk.FromStaff && m.Kind == desk.TextMessage {
+				said = append(said, m.Text)
 			}
 		}
 		return err

@@ -45,13 +45,13 @@ func TestStaffOnlyFAQIsShownButNeverSent(t *testing.T) {
 		}
 	}
 
-	lines, err := desk.Read(t.Context(), s, nils, func(r desk.Reader) ([]*desk.Line, error) { return r.Lines(result.Chat, 0, 0) })
+	messages, err := desk.Read(t.Context(), s, nils, func(r desk.Reader) ([]*desk.ChatMessage, error) { return r.ChatMessages(result.Chat, 0, 0) })
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, l := range lines {
-		if l.From == desk.FromStaff && l.Kind == desk.TextLine {
-			t.Errorf("the patron got %q, want nothing", l.Text)
+	for _, m := range messages {
+		if m.From == desk.FromStaff && m.Kind == desk.TextMessage {
+			t.Errorf("the patron got %q, want nothing", m.Text)
 		}
 	}
 }

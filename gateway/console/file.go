@@ -28,12 +28,12 @@ type Files interface {
 // PageLife is how many minutes an upload page is valid.
 const PageLife = 10
 
-// LineWords returns the text of a line, or the name and size of its file. A deleted file has no name.
-func LineWords(r desk.Reader, l *desk.Line) string {
-	if l.Kind != desk.FileLine {
-		return l.Text
+// ChatMessageText returns the text of a line, or the name and size of its file. A deleted file has no name.
+func ChatMessageText(r desk.Reader, m *desk.ChatMessage) string {
+	if m.Kind != desk.FileMessage {
+		return m.Text
 	}
-	f, err := r.LineFile(l.Chat, l.Line)
+	f, err := r.ChatMessageFile(m.Chat, m.Number)
 	if err != nil || f.Gone() {
 		return "File: no longer available"
 	}
@@ -117,7 +117,7 @@ func fileNameFromURL(address string) string {
 }
 
 // postCommand returns the command that posts text to a chat: PostFile if it contains an attachment,
-// otherwise PostLine.
+// otherwise PostChatMessage.
 func (cc *commandContext) postCommand(chat uint64, text string) desk.Command {
 	if a := cc.findAttachment(text); a != nil {
 		return &desk.PostFile{

@@ -30,25 +30,25 @@ func showHistory(cc *commandContext, inv invocation) Answer {
 		return cc.notFound(inv)
 	}
 
-	lines := read(cc, func(r desk.Reader) ([]*desk.Line, error) { return r.Lines(chat.Number, 0, 0) })
+	messages := read(cc, func(r desk.Reader) ([]*desk.ChatMessage, error) { return r.ChatMessages(chat.Number, 0, 0) })
 	department := get(cc, func(r desk.Reader) string { return departmentLabel(r, cc.me(), chat.Department) })
 	heading := fmt.Sprintf("Transcript of chat %s:", chatTitle(chat, department))
 	if chat.Number == cc.in.Place.Chat {
 		heading = "Earlier messages:"
-		lines = lines[max(0, len(lines)-historyLines):]
+		messages = messages[max(0, len(messages)-historyLines):]
 	}
 
-	if len(lines) > 0 && !isParticipant(chat, cc.me()) {
+	if len(messages) > 0 && !isParticipant(chat, cc.me()) {
 		_ = cc.NoteRead(cc.ctx, cc.in.Actor, desk.AuditChat, chat.Number) // reads work without a quorum
 	}
 
 	transcript := get(cc, func(r desk.Reader) []string {
-		fit, omitted := tailThatFits(len(lines), func(i int) string {
-			l := lines[i]
-			return cc.agePrefix(l) + speaker(chat, l, Names(r)) + ": " + indented(LineWords(r, l))
+		fit, omitted := tailThatFits(len(messages), func(i int) string {
+			m := messages[i]
+			return cc.agePrefix(m) + speaker(chat, m, Names(r)) + ": " + indented(ChatMessageText(r, m))
 		})
 
-		cc.dropRepeatedAges(fit, lines[omitted:])
+		cc.dropRepeatedAges(fit, messages[omitted:])
 		if omitted > 0 {
 			return slices.Insert(fit, 0, fmt.Sprintf("(See the staff pages for %s.)", wording.Count(omitted, "earlier message")))
 		}
@@ -58,21 +58,21 @@ func showHistory(cc *commandContext, inv invocation) Answer {
 	return cc.answerf("%s", strings.Join(slices.Insert(transcript, 0, heading), "\n"))
 }
 
-func (cc *commandContext) agePrefix(l *desk.Line) string {
-	return "(" + wording.Ago(cc.now, l.At) + ") "
+func (cc *commandContext) agePrefix(m *desk.ChatMessage) string {
+	return "(" + wording.Ago(cc.now, m.At) + ") "
 }
 
 // dropRepeatedAges removes the agePrefix from the text of each line that has the age last shown, or
 // follows that line within a minute. Notes keep theirs, by which ShowsNote recognises them.
-func (cc *commandContext) dropRepeatedAges(texts []string, lines []*desk.Line) {
-	var shown *desk.Line
-	for i, l := range lines {
-		age := cc.agePrefix(l)
-		repeated := shown != nil && (age == cc.agePrefix(shown) || l.At.Sub(shown.At) < time.Minute)
-		if repeated && l.Kind != desk.NoteLine {
+func (cc *commandContext) dropRepeatedAges(texts []string, messages []*desk.ChatMessage) {
+	var shown *desk.ChatMessage
+	for i, m := range messages {
+		age := cc.agePrefix(m)
+		repeated := shown != nil && (age == cc.agePrefix(shown) || m.At.Sub(shown.At) < time.Minute)
+		if repeated && m.Kind != desk.NoteMessage {
 			texts[i] = strings.TrimPrefix(texts[i], age)
 		} else {
-			shown = l
+			shown = m
 		}
 	}
 }

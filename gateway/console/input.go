@@ -26,7 +26,7 @@ type Input struct {
 	Place  Place
 	Line   uint64 // chat slot in which it was typed, or 0; the slot's chat overrides Place
 	ID     string // stanza ID
-	Resend string // see desk.PostLine.Resend
+	Resend string // see desk.PostChatMessage.Resend
 	Body   string // without reply fallbacks (XEP-0461, XEP-0428): the front end has removed them
 	Reply  bool   // the message had a reply element (XEP-0461)
 	Pasted bool   // part of a multi-line paste, and therefore never run as a command

@@ -114,7 +114,7 @@ func (cc *commandContext) offeredUndo(inv invocation) (p parsedInput, ok bool) {
 
 // staffActions are the events that Event.Staff causes by working in a chat or ticket.
 var staffActions = []desk.EventKind{
-	desk.LinePosted, desk.ChatClaimed, desk.ChatReleased, desk.ChatTransferred, desk.TransferOffered, desk.ChatClosed,
+	desk.ChatMessagePosted, desk.ChatClaimed, desk.ChatReleased, desk.ChatTransferred, desk.TransferOffered, desk.ChatClosed,
 	desk.ChatDismissed, desk.ChatReopened, desk.ChatTagged, desk.ChatUntagged, desk.ContactChanged,
 	desk.TicketOpened, desk.TicketChanged, desk.TicketAssigned, desk.EntryAdded, desk.DraftChanged,
 }

@@ -62,7 +62,7 @@ func TestBareUndoAsksWhenInDoubt(t *testing.T) {
 
 func TestBareUndoAsksAfterWorkElsewhere(t *testing.T) {
 	sr := runScript(t, dismissed+"wait 1s")
-	sr.s.mustDo(staff("sally"), &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "Through another node."})
+	sr.s.mustDo(staff("sally"), &desk.PostChatMessage{Chat: 1, Kind: desk.TextMessage, Text: "Through another node."})
 	sr.assertUndoAsks("a message that the console has not seen")
 }
 

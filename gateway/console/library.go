@@ -69,7 +69,7 @@ func correctPartner(cc *commandContext, inv invocation) Answer {
 	}
 
 	answer, warning := cc.saveNote(inv, "Sent "+name+" a correction: "+right, "", notSent)
-	message := &desk.SendMessage{To: chat.Owner, Body: text}
+	message := &desk.SendDirectMessage{To: chat.Owner, Body: text}
 	if _, refused := cc.propose(message, cc.deriveKey("wrong", chat.Owner)); refused != nil {
 		return answer.withText("The note was saved, but %s wasn't notified: %s.", name, wording.Refusal(refused, nil))
 	}

@@ -66,7 +66,7 @@ func TestCommandsAcrossLibraries(t *testing.T) {
 	}
 
 	err := s.View(t.Context(), staff("sam"), func(r desk.Reader) error {
-		m, err := r.Message(1)
+		m, err := r.DirectMessage(1)
 		if err == nil && !strings.Contains(m.Body, "We open at 10.") {
 			t.Errorf("the partner is told %q", m.Body)
 		}

@@ -18,7 +18,7 @@ func (c *Console) NotifyMentions(ctx context.Context, author desk.Actor, saved d
 
 // MentionedIn returns the chat or ticket that a message from NotifyMentions refers to. Both are 0
 // for any other message.
-func MentionedIn(m *desk.Message) (chat, ticket uint64) { return mention.Target(m) }
+func MentionedIn(m *desk.DirectMessage) (chat, ticket uint64) { return mention.Target(m) }
 
 // withMentions notifies the colleagues who are named in the reason for a command, unless it failed,
 // and adds any warning to its answer.

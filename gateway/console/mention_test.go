@@ -46,7 +46,7 @@ type messageRecorder struct {
 }
 
 func (s *messageRecorder) Do(ctx context.Context, r desk.Request) (desk.Result, error) {
-	if m, ok := r.Command.(*desk.SendMessage); ok {
+	if m, ok := r.Command.(*desk.SendDirectMessage); ok {
 		s.sent = append(s.sent, m.To+": "+m.Body)
 	}
 	return s.Store.Do(ctx, r)

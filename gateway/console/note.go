@@ -72,7 +72,7 @@ func (cc *commandContext) saveNote(inv invocation, text, resend, failure string)
 		return cc.outcomeOrFail(inv, saved, err, failure), warning
 	}
 
-	answer = cc.do(inv, &desk.PostLine{Chat: inv.chat, ID: cc.lineID(), Kind: desk.NoteLine, Text: text, Resend: resend}, failure)
+	answer = cc.do(inv, &desk.PostChatMessage{Chat: inv.chat, ID: cc.lineID(), Kind: desk.NoteMessage, Text: text, Resend: resend}, failure)
 	cc.keepUpload(text)
 	if cc.err != nil {
 		return answer, ""
@@ -115,7 +115,7 @@ func askColleagues(cc *commandContext, inv invocation) Answer {
 	var asked []string
 	for _, p := range to {
 		key := cc.deriveKey("ask", p.Account)
-		message := &desk.SendMessage{To: p.Account, ID: questionID(inv.chat, key), Body: text}
+		message := &desk.SendDirectMessage{To: p.Account, ID: questionID(inv.chat, key), Body: text}
 		if _, refused := cc.propose(message, key); refused == nil {
 			asked = append(asked, wording.OneLine(p.PublicName))
 		}

@@ -22,7 +22,7 @@ func newRoleDesk(t *testing.T, role desk.Role) (*deskStore, *Console) {
 	answer := func(account, patron string) uint64 {
 		n := s.openChat(patron, desk.OpenChat{Department: "reference", Question: "Maps?", Email: "ida@example.org"})
 		s.mustDo(staff(account), &desk.ClaimChat{Chat: n})
-		s.mustDo(staff(account), &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Upstairs."})
+		s.mustDo(staff(account), &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Upstairs."})
 		return n
 	}
 

@@ -25,7 +25,7 @@ const (
 const (
 	holdUnknownCommand = "unknown" // !foo
 	holdMissingBang    = "slip"    // a command without its "!"
-	holdLaterLine      = "later"   // a command after other text
+	holdLaterMessage   = "later"   // a command after other text
 	holdQuote          = "quote"   // > or >> that may be a note
 	holdSlash          = "slash"   // /word
 	holdChatNumber     = "number"  // the number of a waiting chat
@@ -98,7 +98,7 @@ func (g *grammar) parse(body string, bot, reply bool) parsedInput {
 
 	if p.kind == kindText || p.kind == kindAmbiguous {
 		if word, ok := g.findInlineCommand(p.text); ok {
-			return parsedInput{kind: kindHeld, text: p.text, holdReason: holdLaterLine, word: word, weak: true}
+			return parsedInput{kind: kindHeld, text: p.text, holdReason: holdLaterMessage, word: word, weak: true}
 		}
 	}
 	return p
@@ -119,7 +119,7 @@ func (g *grammar) classify(body string, bot, reply bool) parsedInput {
 
 	p := g.parsePlain(body, trimmed, reply)
 	if word, ok := g.findLaterCommand(trimmed); ok && p.kind != kindNote && p.kind != kindHeld {
-		return parsedInput{kind: kindHeld, text: body, holdReason: holdLaterLine, word: word}
+		return parsedInput{kind: kindHeld, text: body, holdReason: holdLaterMessage, word: word}
 	}
 	return p
 }
@@ -135,7 +135,7 @@ func (g *grammar) parseBang(body, after string, bot bool) parsedInput {
 
 		if word, ok := g.findLaterCommand(p.text); ok {
 			p.kind = kindHeld
-			p.holdReason = holdLaterLine
+			p.holdReason = holdLaterMessage
 			p.word = word
 		}
 		return p

@@ -213,10 +213,10 @@ func hasQueuedReply(t *testing.T, s *desktest.Store) (found bool) {
 // staffMessages returns the lines that staff sent to the patron in chat 1.
 func staffMessages(t *testing.T, s *desktest.Store) (out []string) {
 	err := s.View(context.Background(), patronActor("Mia"), func(r desk.Reader) error {
-		all, err := r.Lines(1, 0, 0)
-		for _, l := range all {
-			if l.From == desk.FromStaff {
-				out = append(out, l.Text)
+		all, err := r.ChatMessages(1, 0, 0)
+		for _, m := range all {
+			if m.From == desk.FromStaff {
+				out = append(out, m.Text)
 			}
 		}
 		return err

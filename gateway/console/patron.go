@@ -70,7 +70,7 @@ func (cc *commandContext) setContact(inv invocation, name, address string) Answe
 	}
 
 	before := cc.redirection(inv.chat, 0).Entries
-	linesWaited := cc.linesAwaitEmail(inv.chat)
+	linesWaited := cc.messagesAwaitEmail(inv.chat)
 	var answer Answer
 	if inv.ticket != 0 {
 		result, err := cc.ticketOps().SetRequester(cc.ctx, ticketops.Requester{Ticket: inv.ticket, Name: name, Email: address})

@@ -72,7 +72,7 @@ func ReadPast(r desk.Reader, chat *desk.Chat) (p PatronHistory, err error) {
 
 	for _, o := range chats {
 		e := PastConversation{Chat: o.Number, State: wording.ChatStatus(r, o), At: o.Opened, Typed: !o.Verified}
-		first, err := r.Lines(o.Number, 0, 1)
+		first, err := r.ChatMessages(o.Number, 0, 1)
 		if err != nil {
 			return p, err
 		}

@@ -25,8 +25,8 @@ func listQueue(cc *commandContext, _ invocation) Answer {
 		for _, chat := range found[:min(len(found), maxChats)] {
 			row := s.rowOf(chat, wording.Roughly(s.now.Sub(chat.Since)))
 			row.entry.command = "claim"
-			if l := r.Question(chat); l != nil && l.Kind == desk.TextLine {
-				row.question = l.Body()
+			if m := r.Question(chat); m != nil && m.Kind == desk.TextMessage {
+				row.question = m.Body()
 			}
 			rows = append(rows, row)
 		}

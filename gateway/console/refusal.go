@@ -106,8 +106,8 @@ func (a attempt) reason(r desk.Reader, err *desk.Error, now desk.Time) (why stri
 			return "there is no email address", nil
 		}
 		next = a.formStep("Add one", "email", "EMAIL")
-	case desk.NewerLine:
-		return a.newerLineReason(r, err), []Step{
+	case desk.NewerMessage:
+		return a.newerMessageReason(r, err), []Step{
 			typedOnly(stepAt(a.place, "Read the chat first", HistoryCommand, a.chat)),
 			{Label: "Close it anyway", Command: syntaxAt(a.place, "close!", a.chat) + a.retryArgs},
 		}
@@ -195,8 +195,8 @@ func (a attempt) stepsAfterEnd() []Step {
 	return append(a.step("Reopen the chat", "reopen"), a.step("Continue by email", "mail")...)
 }
 
-// newerLineReason quotes the patron's message that the sender hadn't seen when closing the chat.
-func (a attempt) newerLineReason(r desk.Reader, err *desk.Error) string {
+// newerMessageReason quotes the patron's message that the sender hadn't seen when closing the chat.
+func (a attempt) newerMessageReason(r desk.Reader, err *desk.Error) string {
 	chat, _ := r.Chat(a.chat)
 	who := "the patron"
 	if chat != nil {
@@ -205,8 +205,8 @@ func (a attempt) newerLineReason(r desk.Reader, err *desk.Error) string {
 	if err.Field == desk.FieldTyping {
 		return who + " is still typing"
 	}
-	if l, e := r.Line(a.chat, err.Line); e == nil {
-		return fmt.Sprintf("%s wrote: %s", who, quoted(l.Text, 200))
+	if m, e := r.ChatMessage(a.chat, err.MessageNumber); e == nil {
+		return fmt.Sprintf("%s wrote: %s", who, quoted(m.Text, 200))
 	}
 
 	return who + " has just written"

@@ -179,7 +179,7 @@ func hitEntry(h desk.FindHit, name func(account string) string, now desk.Time) l
 
 	line := excerptLine(h)
 	if h.Ticket && h.Title.Text != "" && len(h.Title.Marks) >= len(line.Text.Marks) { // the subject matches as well
-		line = desk.FindLine{Text: h.Title}
+		line = desk.MatchingMessage{Text: h.Title}
 	}
 	if line.Role != string(desk.FromPatron) {
 		author = inline(searchtext.Label(line, h.Name, name), 60)
@@ -226,16 +226,16 @@ func passage(x desk.Excerpt) string {
 }
 
 // excerptLine returns the best non-empty snippet of a search result, or else its title.
-func excerptLine(h desk.FindHit) desk.FindLine {
-	best := desk.FindLine{Text: h.Text}
-	if i := slices.IndexFunc(h.Lines, func(l desk.FindLine) bool { return l.Text.Text == h.Text.Text }); i >= 0 {
-		best = h.Lines[i] // which has the author
+func excerptLine(h desk.FindHit) desk.MatchingMessage {
+	best := desk.MatchingMessage{Text: h.Text}
+	if i := slices.IndexFunc(h.Messages, func(l desk.MatchingMessage) bool { return l.Text.Text == h.Text.Text }); i >= 0 {
+		best = h.Messages[i] // which has the author
 	}
 
-	for _, l := range slices.Concat([]desk.FindLine{best}, h.Lines, h.Details) {
+	for _, l := range slices.Concat([]desk.MatchingMessage{best}, h.Messages, h.Details) {
 		if strings.TrimSpace(l.Text.Text) != "" {
 			return l
 		}
 	}
-	return desk.FindLine{Text: h.Title}
+	return desk.MatchingMessage{Text: h.Title}
 }

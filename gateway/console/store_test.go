@@ -224,10 +224,10 @@ func (s *deskStore) staffTexts(chat uint64) []string {
 	s.t.Helper()
 	var out []string
 	s.read(desk.NodeActor("n0"), func(r desk.Reader) error {
-		all, err := r.Lines(chat, 0, 0)
-		for _, l := range all {
-			if l.Kind == desk.TextLine && l.From == desk.FromStaff {
-				out = append(out, l.Text)
+		all, err := r.ChatMessages(chat, 0, 0)
+		for _, m := range all {
+			if m.Kind == desk.TextMessage && m.From == desk.FromStaff {
+				out = append(out, m.Text)
 			}
 		}
 		return err

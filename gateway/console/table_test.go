@@ -157,12 +157,12 @@ var posts = []struct {
 		rest:   "last",
 		values: map[string][]string{"text": {"last"}},
 		before: func(s *deskStore) {
-			s.mustDo(staff("sally"), &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "For Noor."})
+			s.mustDo(staff("sally"), &desk.PostChatMessage{Chat: 1, Kind: desk.TextMessage, Text: "For Noor."})
 		},
 	},
 	{name: "undo", typed: "!undo"},
 	{name: "reopen", typed: "!reopen", before: func(s *deskStore) {
-		s.mustDo(staff("sally"), &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "Done."})
+		s.mustDo(staff("sally"), &desk.PostChatMessage{Chat: 1, Kind: desk.TextMessage, Text: "Done."})
 		s.mustDo(staff("sally"), &desk.CloseChat{Chat: 1})
 	}},
 	{name: "mail", typed: "!mail", values: map[string][]string{"text": {""}}},
@@ -288,7 +288,7 @@ var posts = []struct {
 
 func replyDuringWait(s *deskStore) {
 	s.mustDo(staff("sally"), &desk.PromiseWait{Chat: 1, Minutes: 5})
-	s.mustDo(staff("sally"), &desk.PostLine{Chat: 1, Text: "Found it."})
+	s.mustDo(staff("sally"), &desk.PostChatMessage{Chat: 1, Text: "Found it."})
 }
 
 func offerToBen(s *deskStore) { s.mustDo(staff("sally"), &desk.TransferChat{Chat: 1, To: "ben"}) }

@@ -581,7 +581,7 @@ func (sr *scriptRunner) runRequest(account string, at Place, verb, rest string) 
 				return err
 			}
 
-			all, err := r.Lines(chat.Number, 0, 0)
+			all, err := r.ChatMessages(chat.Number, 0, 0)
 			text := RosterName(chat, d, account, Names(r))
 			if verb == "intro" {
 				text = Intro(r, account, chat, "", all, sr.s.Now())
@@ -605,10 +605,10 @@ func (sr *scriptRunner) ticketIntro(account string, number uint64) {
 			return err
 		}
 
-		said, err := r.TicketChatLines(number, 0)
-		chat := make([]*desk.Line, len(said))
+		said, err := r.TicketChatMessages(number, 0)
+		chat := make([]*desk.ChatMessage, len(said))
 		for i, x := range said {
-			chat[i] = x.Line
+			chat[i] = x.Message
 		}
 
 		view := sr.c.ReadTicketView(r, account, ticket)
@@ -653,10 +653,10 @@ func (sr *scriptRunner) runPatronAction(name, verb, object, text string) {
 		x.Department, x.Question, x.ID = object, text, fmt.Sprintf("q%d", sr.n)
 		sr.s.openChat(name, x)
 	case "says":
-		sr.s.mustDo(patronActor(name), &desk.PostLine{
+		sr.s.mustDo(patronActor(name), &desk.PostChatMessage{
 			Chat: chat,
 			ID:   fmt.Sprintf("p%d", sr.n),
-			Kind: desk.TextLine,
+			Kind: desk.TextMessage,
 			Text: text,
 		})
 	case "leaves her address in":
@@ -678,7 +678,7 @@ func (sr *scriptRunner) runPatronAction(name, verb, object, text string) {
 func (sr *scriptRunner) printEvents() {
 	for _, e := range sr.s.events(sr.seq) {
 		sr.seq = e.Seq
-		if e.Audience.Patron && e.Kind == desk.LinePosted {
+		if e.Audience.Patron && e.Kind == desk.ChatMessagePosted {
 			sr.printPatronLine(e)
 		}
 
@@ -713,12 +713,12 @@ func (sr *scriptRunner) printEventFor(account string, e desk.Event, named bool) 
 			ring, err := ReadRing(r, account, chat, sr.s.Now())
 			fmt.Fprintf(sr.out, "  %s is rung: %s\n", account, strings.ReplaceAll(ring.Written(), "\n", "\n    | "))
 			return err
-		case e.Kind == desk.LinePosted && named && e.Staff != account:
-			l, err := r.Line(e.Chat, e.Line)
+		case e.Kind == desk.ChatMessagePosted && named && e.Staff != account:
+			m, err := r.ChatMessage(e.Chat, e.MessageNumber)
 			if err != nil {
 				return err
 			}
-			fmt.Fprintf(sr.out, "  %s@%d gets: %s\n", account, e.Chat, LineText(r, account, l))
+			fmt.Fprintf(sr.out, "  %s@%d gets: %s\n", account, e.Chat, FormatChatMessage(r, account, m))
 		}
 
 		if e.Kind == desk.EntryAdded && named && e.Staff != account && e.N == 0 {
@@ -731,8 +731,8 @@ func (sr *scriptRunner) printEventFor(account string, e desk.Event, named bool) 
 			}
 		}
 
-		if e.Kind == desk.MessageSent && e.To == account {
-			m, err := r.Message(e.Ref)
+		if e.Kind == desk.DirectMessageSent && e.To == account {
+			m, err := r.DirectMessage(e.Ref)
 			if err != nil {
 				return err
 			}
@@ -762,9 +762,9 @@ func (sr *scriptRunner) printPatronLine(e desk.Event) {
 	})
 
 	sr.s.read(desk.PatronActor(token), func(r desk.Reader) error {
-		l, err := r.Line(e.Chat, e.Line)
-		if err == nil && l.From != desk.FromPatron {
-			fmt.Fprintf(sr.out, "  %s gets: %s\n", name, strings.ReplaceAll(l.Text, "\n", `\n`))
+		m, err := r.ChatMessage(e.Chat, e.MessageNumber)
+		if err == nil && m.From != desk.FromPatron {
+			fmt.Fprintf(sr.out, "  %s gets: %s\n", name, strings.ReplaceAll(m.Text, "\n", `\n`))
 		}
 		return err
 	})

@@ -76,8 +76,8 @@ func ticketFields(s *formView) []Field {
 		if s.chat.NoStore {
 			subject.Label += " (this chat is not kept, but the ticket will be)"
 		}
-		if l, err := s.r.Line(s.chat.Number, 1); err == nil && wording.OneLine(l.Text) != "" {
-			subject.Values = []string{wording.FirstWords(wording.OneLine(l.Body()), maxTicketSubject)}
+		if m, err := s.r.ChatMessage(s.chat.Number, 1); err == nil && wording.OneLine(m.Text) != "" {
+			subject.Values = []string{wording.FirstWords(wording.OneLine(m.Body()), maxTicketSubject)}
 		}
 	case len(s.ownDepts) > 0:
 		f.Values = []string{s.r.IntakeDepartment(s.ownDepts[0])}

@@ -167,7 +167,7 @@ func (cc *commandContext) retractDraft(ids []string) Answer {
 	}
 
 	a := cc.changeDraft(ticket, id, "")
-	return a.withText("%sLine removed. Your draft now has %s.", removed, wording.Count(int(a.Reply.Line), "line"))
+	return a.withText("%sLine removed. Your draft now has %s.", removed, wording.Count(int(a.Reply.MessageNumber), "line"))
 }
 
 // draftLine returns the ID and 1-based position of the draft line that ids refer to. line is 0 if

@@ -42,11 +42,11 @@ func (cc *commandContext) addToDraft(ticket uint64, text string) Answer {
 
 	length := ""
 	if before != nil {
-		length = ", " + wording.Count(int(result.Line), "line")
+		length = ", " + wording.Count(int(result.MessageNumber), "line")
 	}
 
 	answer = cc.withNewRecipients(answer.withText("Draft"), ticket, before, length)
-	if result.Line == 1 {
+	if result.MessageNumber == 1 {
 		answer.Text += signatureNotice(record)
 	}
 
@@ -211,7 +211,7 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 	answer, ok := cc.outcome(inv, result, err, notSent)
 	switch e := answer.Refused; {
 	case ok:
-	case e != nil && e.Code == desk.NewerLine:
+	case e != nil && e.Code == desk.NewerMessage:
 		return cc.showNewer(inv, answer)
 	case e != nil && e.Code == desk.Conflict && e.Field == desk.FieldRecipients && d != nil:
 		answer.Text = refusal(notSent, fmt.Sprintf("please check the recipients. Your draft to %s:\n%s",
@@ -382,7 +382,7 @@ func (cc *commandContext) undoDraft(inv invocation) Answer {
 	result, err := cc.ticketOps().RemoveDraftLine(cc.ctx, inv.ticket)
 	answer := cc.outcomeOrFail(inv, result, err, "Not undone")
 	answer.Text = fmt.Sprintf("Last line removed. Your draft now has %s.",
-		wording.Count(int(answer.Reply.Line), "line"))
+		wording.Count(int(answer.Reply.MessageNumber), "line"))
 	if d != nil && len(d.Lines) > 0 {
 		answer.Text += ` It was: "` + d.Lines[len(d.Lines)-1] + `"`
 	}

@@ -108,15 +108,15 @@ func undoLabel(d *desk.Draft) string {
 	return "Remove the last file"
 }
 
-// lastLineItem is the value of the entry for the draft's last line in a removalList.
-const lastLineItem = "draft"
+// lastMessageItem is the value of the entry for the draft's last line in a removalList.
+const lastMessageItem = "draft"
 
 // removalList lists the parts of a draft that !undo can remove.
 func (cc *commandContext) removalList(inv invocation, d *desk.Draft) *numberedList {
 	l := &numberedList{kind: menuList, target: inv.ticket}
 	if n := len(d.Lines); n > 0 {
 		label := "Remove the draft's last line: " + quoted(d.Lines[n-1], 60)
-		l.entries = append(l.entries, listEntry{label: label, command: inv.cmd.name, value: lastLineItem})
+		l.entries = append(l.entries, listEntry{label: label, command: inv.cmd.name, value: lastMessageItem})
 	}
 
 	for _, id := range d.Options.Files {
@@ -129,7 +129,7 @@ func (cc *commandContext) removalList(inv invocation, d *desk.Draft) *numberedLi
 // if the order of text and files is unknown, as in a reply that was unsent.
 func (cc *commandContext) undoFile(inv invocation, d *desk.Draft) (a Answer, handled bool) {
 	switch {
-	case d == nil || slices.Contains(inv.items, lastLineItem):
+	case d == nil || slices.Contains(inv.items, lastMessageItem):
 	case len(inv.items) > 0:
 		return cc.detachFile(inv, "", inv.items[0]), true
 	case lastAddedFile(d) != "":

@@ -19,7 +19,7 @@ type TicketView struct {
 	To      []string            // recipients of the next reply
 	Draft   *desk.Draft         // the reader's unsent reply, or nil
 	Entries []*desk.TicketEntry // the most recent entries
-	Chat    []*desk.Line        // transcript of the originating chat, shown instead of the question
+	Chat    []*desk.ChatMessage // transcript of the originating chat, shown instead of the question
 
 	People  []desk.Correspondent // shows which of To get separate emails; may be nil
 	LeftOut string               // see leftOutNotice
@@ -106,7 +106,7 @@ func (v TicketView) heading() (out []string) {
 func (v TicketView) title() string {
 	title := joinFields(fmt.Sprintf("Ticket %d with %s", v.Number, ticketPatronField(v.Ticket)), v.In, statusText(v.List()))
 	inEntry := len(v.Entries) > 0 && repeatsSubject(v.Entries[0].Text, v.Subject)
-	inChat := slices.ContainsFunc(v.Chat, func(l *desk.Line) bool { return repeatsSubject(l.Text, v.Subject) })
+	inChat := slices.ContainsFunc(v.Chat, func(m *desk.ChatMessage) bool { return repeatsSubject(m.Text, v.Subject) })
 	if inEntry || inChat {
 		return title
 	}
@@ -143,8 +143,8 @@ func (v TicketView) transcript(name func(account string) string) []string {
 }
 
 // ticketTranscript formats the transcript of the chat from which a ticket was created.
-func ticketTranscript(ticket *desk.Ticket, lines []*desk.Line, name func(account string) string) string {
-	transcript, omitted := recentTranscript(&desk.Chat{Name: ticket.Name}, lines, name)
+func ticketTranscript(ticket *desk.Ticket, messages []*desk.ChatMessage, name func(account string) string) string {
+	transcript, omitted := recentTranscript(&desk.Chat{Name: ticket.Name}, messages, name)
 	head := fmt.Sprintf("Chat %d:", ticket.Chat)
 	if omitted > 0 {
 		head = fmt.Sprintf("Chat %d, without its first %s:", ticket.Chat, wording.Count(omitted, "message"))

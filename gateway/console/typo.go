@@ -78,7 +78,7 @@ func (cc *commandContext) explainTypo(p parsedInput, asText Step) (why string, n
 		}
 		why, next = cc.explainUnknown(p.word)
 		return why, append(next, asText)
-	case holdLaterLine:
+	case holdLaterMessage:
 		if p.weak {
 			return fmt.Sprintf("it contains !%s. Send a command as a separate message.", p.word), []Step{cc.usageHelpStep(p.word), asText}
 		}

@@ -133,7 +133,7 @@ func problemOf(e *desk.Error) *Problem {
 		return NewProblem(http.StatusConflict, CodeConflict, "Someone else got there first.")
 	case desk.Invalid, desk.NeedsEmail, desk.NeedsTag:
 		return Invalid(e.Field, "The field is missing, malformed or too long.")
-	case desk.Ended, desk.NewerLine:
+	case desk.Ended, desk.NewerMessage:
 		return NewProblem(http.StatusConflict, CodeChatClosed, "The chat has ended.")
 	case desk.Offline:
 		return NewProblem(http.StatusConflict, CodeDepartmentClosed, "Nobody is available to chat at the moment.")

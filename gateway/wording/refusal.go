@@ -99,7 +99,7 @@ var refusals = []refusalTemplate{
 	{desk.Ended, fields{desk.FieldShift}, "that shift has already started"},
 	{desk.Ended, nil, "$staff has already closed it"},
 	{desk.Ended, nil, "that has already ended"},
-	{desk.NewerLine, nil, "there is a new message that you haven't seen yet; please read it first"},
+	{desk.NewerMessage, nil, "there is a new message that you haven't seen yet; please read it first"},
 
 	{desk.NotAllowed, fields{desk.FieldClaim}, "chat $chat is unassigned"},
 	{desk.NotAllowed, fields{desk.FieldWrapUp}, "chat $chat is not one of your chats to wrap up"},

@@ -15,7 +15,7 @@ import (
 func (a action) chatVerbs() verbs {
 	to, department := accountOrDepartment(a.second)
 	field, value, _ := strings.Cut(a.tail, "=")
-	redact := &desk.RedactLine{Chat: a.n, Line: a.m}
+	redact := &desk.RedactChatMessage{Chat: a.n, MessageNumber: a.m}
 	if a.m == 0 {
 		redact.Word = a.text
 	}
@@ -32,9 +32,9 @@ func (a action) chatVerbs() verbs {
 		"part":     &desk.PartChat{Chat: a.n},
 		"practise": &desk.StartPractice{Name: "Robin", Question: a.rest},
 
-		"say":         &desk.PostLine{Chat: a.n, Kind: desk.TextLine, Text: a.text},
-		"resend":      &desk.PostLine{Chat: a.n, Kind: desk.TextLine, Text: a.text, Resend: "hash-of-" + a.text},
-		"note":        &desk.PostLine{Chat: a.n, Kind: desk.NoteLine, Text: a.text},
+		"say":         &desk.PostChatMessage{Chat: a.n, Kind: desk.TextMessage, Text: a.text},
+		"resend":      &desk.PostChatMessage{Chat: a.n, Kind: desk.TextMessage, Text: a.text, Resend: "hash-of-" + a.text},
+		"note":        &desk.PostChatMessage{Chat: a.n, Kind: desk.NoteMessage, Text: a.text},
 		"hold":        &desk.HoldText{Chat: a.n, Text: a.text, Why: "slip"},
 		"send":        &desk.SendHeld{Chat: a.n},
 		"redact":      redact, // CHAT LINE|WORD
@@ -224,9 +224,9 @@ func (s *scenario) printQuery(t *testing.T, out *strings.Builder, what string) {
 			printf("%v to=%q until %s", left, to, formatTime(until))
 			return err
 		case "said": // the chat's lines in its ticket
-			all, err := r.TicketChatLines(n, 0)
+			all, err := r.TicketChatMessages(n, 0)
 			for _, x := range all {
-				printf("%d %s: %s file=%v", x.Line.Line, x.Line.From, x.Line.Text, x.File != nil)
+				printf("%d %s: %s file=%v", x.Message.Number, x.Message.From, x.Message.Text, x.File != nil)
 			}
 			return err
 		case "lines":
@@ -236,15 +236,15 @@ func (s *scenario) printQuery(t *testing.T, out *strings.Builder, what string) {
 			}
 
 			printf("%s name=%q email=%q", chat.State, chat.Name, chat.Email)
-			lines, err := r.Lines(n, 0, 0)
-			for _, l := range lines {
-				printf("%d %s: %s", l.Line, l.From, l.Text)
+			messages, err := r.ChatMessages(n, 0, 0)
+			for _, m := range messages {
+				printf("%d %s: %s", m.Number, m.From, m.Text)
 			}
 			return err
 		case "files":
 			files, err := r.ChatFiles(n)
 			for _, f := range files {
-				printf("%d %q %s %d gone=%v", f.Line, f.Name, f.Type, f.Size, f.Gone())
+				printf("%d %q %s %d gone=%v", f.MessageNumber, f.Name, f.Type, f.Size, f.Gone())
 			}
 			return err
 		}

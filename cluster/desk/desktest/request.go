@@ -74,7 +74,7 @@ func actor(name string) desk.Actor {
 func (a action) patronVerbs() verbs {
 	return verbs{
 		"open":    &desk.OpenChat{ID: "id-" + a.first, Department: a.first, Question: a.text, Node: "n0"},
-		"say":     &desk.PostLine{Chat: a.n, ID: "id", Kind: desk.TextLine, Text: a.text},
+		"say":     &desk.PostChatMessage{Chat: a.n, ID: "id", Kind: desk.TextMessage, Text: a.text},
 		"file":    a.postFile(),
 		"leave":   &desk.LeaveChat{Chat: a.n},
 		"attach":  &desk.AttachPatron{Chat: a.n, Node: a.text},
@@ -112,8 +112,8 @@ func (a action) staffVerbs() verbs {
 		"mode":      &desk.SetLineMode{Fixed: a.rest == "lines"},
 		"disable":   &desk.DisableStaff{Account: a.rest},
 
-		"message": &desk.SendMessage{To: a.first, Body: a.text},
-		"ask":     &desk.SendMessage{To: a.second, ID: desk.QuestionID(a.n, "id"), Body: a.tail}, // CHAT WHOM QUESTION
+		"message": &desk.SendDirectMessage{To: a.first, Body: a.text},
+		"ask":     &desk.SendDirectMessage{To: a.second, ID: desk.QuestionID(a.n, "id"), Body: a.tail}, // CHAT WHOM QUESTION
 		"stanza": &desk.SendStanza{
 			To:       a.first,
 			Resource: "desk",

@@ -143,10 +143,10 @@ func formatRefusal(e *desk.Error) string {
 func formatReply(r desk.Result) string {
 	out := "ok"
 	switch {
-	case r.Line > 0 && r.Chat > 0:
-		out += fmt.Sprintf(" chat %d line %d", r.Chat, r.Line)
-	case r.Line > 0:
-		out += fmt.Sprintf(" line %d", r.Line)
+	case r.MessageNumber > 0 && r.Chat > 0:
+		out += fmt.Sprintf(" chat %d line %d", r.Chat, r.MessageNumber)
+	case r.MessageNumber > 0:
+		out += fmt.Sprintf(" line %d", r.MessageNumber)
 	}
 
 	if r.Ticket > 0 {
@@ -188,7 +188,7 @@ func (s *scenario) newEvents(t *testing.T) []string {
 }
 
 func formatEvent(e desk.Event) string {
-	out := string(e.Kind) + field("chat", e.Chat) + field("line", e.Line) +
+	out := string(e.Kind) + field("chat", e.Chat) + field("line", e.MessageNumber) +
 		field("ticket", e.Ticket) + field("entry", e.Entry) +
 		field("staff", e.Staff) + field("to", e.To) + field("node", e.Node) + field("value", e.Value) + field("n", e.N)
 

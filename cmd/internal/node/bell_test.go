@@ -167,7 +167,7 @@ func TestReadingTicketMarksItsNotes(t *testing.T) {
 		d.as("ben", &desk.NoteTicket{Ticket: n, Text: "It is on my desk."})
 		d.staffPage(fmt.Sprintf("/tickets/%d/note", n), url.Values{"key": {d.newID()}, "text": {"@ana please check"}})
 	}
-	d.as("ben", &desk.SendMessage{To: "ana", Body: "I left a note at the desk."})
+	d.as("ben", &desk.SendDirectMessage{To: "ana", Body: "I left a note at the desk."})
 	d.assertRows("a note", "unread", "unread", "unread", "unread", "unread")
 
 	read(first)

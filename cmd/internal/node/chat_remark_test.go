@@ -28,7 +28,7 @@ func TestChatsPageHoldsRemarkToColleague(t *testing.T) {
 
 		sent := 0
 		d.eachRecord(func(record any, _ []byte) {
-			if l, ok := record.(*desk.Line); ok && l.By == "otto" {
+			if m, ok := record.(*desk.ChatMessage); ok && m.By == "otto" {
 				sent++
 			}
 		})

@@ -20,7 +20,7 @@ func TestClearedChatIsNotHandedOver(t *testing.T) {
 	p := d.newPatron(openWork)
 	p.call("/chats", map[string]any{"id": d.newID(), "token": p.token, "department": department, "question": "Tithes?"})
 	d.as("ana", &desk.ClaimChat{Chat: p.chat})
-	d.as("ana", &desk.PostLine{Chat: p.chat, Text: "In the Quenby room."})
+	d.as("ana", &desk.PostChatMessage{Chat: p.chat, Text: "In the Quenby room."})
 	p.closeChat()
 
 	path := fmt.Sprint("/handover/", p.chat)

@@ -130,7 +130,7 @@ func TestProposalStopsUnseenChatReply(t *testing.T) {
 
 	p.inChat("contact", map[string]any{"email": "ada@patron.test"})
 	p.inChat("leave", map[string]any{})
-	d.as("ana", &desk.PostLine{Chat: p.chat, Kind: desk.TextLine, Text: "You owe nothing."})
+	d.as("ana", &desk.PostChatMessage{Chat: p.chat, Kind: desk.TextMessage, Text: "You owe nothing."})
 	d.awaitReplies("aad@patron.test sent", "aad@patron.test failed")
 
 	chat := recordsOf[desk.Chat](d)[0]

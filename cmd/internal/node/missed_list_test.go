@@ -23,7 +23,7 @@ func greetAndLosePatron(d *agingDesk, question, email string) uint64 {
 	}).Chat
 
 	d.as("ana", &desk.ClaimChat{Chat: n})
-	d.as("ana", &desk.PostLine{Chat: n, Text: "Hello"})
+	d.as("ana", &desk.PostChatMessage{Chat: n, Text: "Hello"})
 	d.do(who, &desk.LeaveChat{Chat: n})
 	return n
 }
@@ -35,9 +35,9 @@ func TestChatAnsweredByEmailIsNotMissed(t *testing.T) {
 	d.connect("ana")
 
 	answered := greetAndLosePatron(d, "Tithes?", studentAddress)
-	d.as("ana", &desk.PostLine{Chat: answered, Text: "In the Quenby room."})
+	d.as("ana", &desk.PostChatMessage{Chat: answered, Text: "In the Quenby room."})
 	unsent := greetAndLosePatron(d, "Globes?", "leo@patron.test")
-	d.as("ana", &desk.PostLine{Chat: unsent, Text: "We have none."})
+	d.as("ana", &desk.PostChatMessage{Chat: unsent, Text: "We have none."})
 	d.as("ana", &desk.UndoChat{Chat: unsent})
 
 	d.advance(2 * time.Minute)

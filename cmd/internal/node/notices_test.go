@@ -46,7 +46,7 @@ func (d awayDesk) setUpAna() {
 type wantedNotice struct{ bell, xmpp string }
 
 func (d awayDesk) sendEachKind() []wantedNotice {
-	d.as("ben", &desk.SendMessage{To: "ana", Body: "The key is in the drawer."})
+	d.as("ben", &desk.SendDirectMessage{To: "ana", Body: "The key is in the drawer."})
 	return slices.Concat([]wantedNotice{{bell: "The key is in the drawer."}}, d.changeChats(), d.changeTickets(), d.swapShifts())
 }
 
@@ -56,7 +56,7 @@ func (d awayDesk) changeChats() []wantedNotice {
 		p := d.newPatron(openWork)
 		p.openChat()
 		d.as("ana", &desk.ClaimChat{Chat: p.chat})
-		d.as("ana", &desk.PostLine{Chat: p.chat, ID: d.newID(), Kind: desk.TextLine, Text: "It is on the second floor."})
+		d.as("ana", &desk.PostChatMessage{Chat: p.chat, ID: d.newID(), Kind: desk.TextMessage, Text: "It is on the second floor."})
 		return p.chat
 	}
 
@@ -203,7 +203,7 @@ func (d awayDesk) visitInBrowser(opensBell bool) (unread string) {
 		return unread
 	}
 
-	d.as("ben", &desk.SendMessage{To: "ana", Body: "Good morning."})
+	d.as("ben", &desk.SendDirectMessage{To: "ana", Body: "Good morning."})
 	seq := await("message").Seq
 	d.must(wsjson.Write(ctx, conn, map[string]any{"type": "moved", "seq": seq}))
 	d.waitForPosition(seq)
@@ -231,7 +231,7 @@ func (d awayDesk) visitInXMPP() (received string) {
 			received += xmpp.Body(el) + "\n"
 		}
 		if el.Local == "presence" && lastSeq == 0 {
-			lastSeq = d.as("ben", &desk.SendMessage{To: "ana", Body: last}).Seq
+			lastSeq = d.as("ben", &desk.SendDirectMessage{To: "ana", Body: last}).Seq
 		}
 	}
 
@@ -299,7 +299,7 @@ func TestNoticesWaitForSignedOutColleague(t *testing.T) {
 	t.Run("after the events have expired", func(t *testing.T) {
 		d := newAwayDesk(t)
 		d.visitInXMPP()
-		d.as("ben", &desk.SendMessage{To: "ana", Body: "Enjoy your leave."})
+		d.as("ben", &desk.SendDirectMessage{To: "ana", Body: "Enjoy your leave."})
 		d.advance(20 * 24 * time.Hour)
 
 		notices := append(d.swapShifts(), wantedNotice{bell: "Enjoy your leave."})

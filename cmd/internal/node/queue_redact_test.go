@@ -41,7 +41,7 @@ func TestRedactionEmptiesSentQueueNotification(t *testing.T) {
 	})
 	d.waitOnStaffPage(page, "Zanzibar")
 
-	d.as("admin", &desk.RedactLine{Chat: chat, Word: "Zanzibar"})
+	d.as("admin", &desk.RedactChatMessage{Chat: chat, Word: "Zanzibar"})
 	d.waitOnStaffPage(page, "This copy was deleted")
 	testenv.Eventually(t, "no record has the word", func() bool { return !strings.Contains(strings.ToLower(d.storedText()), "zanzibar") })
 }

@@ -157,7 +157,7 @@ func (p *patron) redactInChat(secret func() string) {
 		hash, size, err := p.node.ReplicatedStore().Files.Put(p.t.Context(), strings.NewReader(secret()), desk.MaxFile)
 		p.must(err)
 		files[name] = &desk.PostFile{Chat: p.chat, File: p.newID(), Hash: hash, Name: name, Size: uint64(size)}
-		lines[name] = fmt.Sprint(p.as("ana", files[name]).Line)
+		lines[name] = fmt.Sprint(p.as("ana", files[name]).MessageNumber)
 	}
 
 	wrapped := []string{secret(), secret()}

@@ -153,10 +153,10 @@ func (p *patron) answerChat() {
 	p.t.Helper()
 	p.as("ana", &desk.ClaimChat{Chat: p.chat})
 	p.postWithFile(fmt.Sprintf("/api/v1/chats/%d/files", p.chat), nil)
-	p.as("ana", &desk.PostLine{Chat: p.chat, Kind: desk.NoteLine, Text: p.text("chat note")})
+	p.as("ana", &desk.PostChatMessage{Chat: p.chat, Kind: desk.NoteMessage, Text: p.text("chat note")})
 	p.as("ana", &desk.HoldText{Chat: p.chat, Text: p.word("held message"), Why: "slip"})
 	p.as("ana", &desk.TagChat{Chat: p.chat, Fields: []desk.Field{{Name: "remark", Value: p.word("chat field")}}})
-	p.as("ana", &desk.PostLine{Chat: p.chat, Text: p.text("chat reply")})
+	p.as("ana", &desk.PostChatMessage{Chat: p.chat, Text: p.text("chat reply")})
 	if !p.optsOut() {
 		p.proposeFAQ(p.chat)
 	}

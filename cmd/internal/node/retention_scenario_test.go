@@ -45,7 +45,7 @@ func chatScenarios() []scenario {
 			p.as("ana", &desk.TransferChat{Chat: p.chat, To: "ben", Why: p.text("transfer reason")})
 			p.recordCoverage()
 			p.as("ben", &desk.DeclineTransfer{Chat: p.chat})
-			p.as("ana", &desk.PostLine{Chat: p.chat, Text: p.text("second reply")})
+			p.as("ana", &desk.PostChatMessage{Chat: p.chat, Text: p.text("second reply")})
 			p.leave()
 			p.closeChat()
 			p.inChat("rating", map[string]any{"score": 5, "comment": p.text("rating comment")})
@@ -53,7 +53,7 @@ func chatScenarios() []scenario {
 		}, afterRetention: func(p *patron) {
 			p.chooseIdentity()
 			p.as("admin", &desk.SetContact{Chat: p.chat, Name: p.name, Email: p.email})
-			p.as("admin", &desk.PostLine{Chat: p.chat, Kind: desk.NoteLine, Text: p.text("late note")})
+			p.as("admin", &desk.PostChatMessage{Chat: p.chat, Kind: desk.NoteMessage, Text: p.text("late note")})
 		}},
 		{name: "chat that is never wrapped up", chat: desk.Missed, run: func(p *patron) {
 			p.openChat()
@@ -69,7 +69,7 @@ func chatScenarios() []scenario {
 			p.openChat()
 			p.answerChat()
 			p.leave()
-			p.as("ana", &desk.PostLine{Chat: p.chat, Text: p.text("emailed reply")})
+			p.as("ana", &desk.PostChatMessage{Chat: p.chat, Text: p.text("emailed reply")})
 			p.closeChat()
 		}},
 		{name: "settled urgent chat of a renamed patron", chat: desk.Closed, run: func(p *patron) {
@@ -124,7 +124,7 @@ func notKeptScenarios() []scenario {
 			p.openChat()
 			p.answerChat()
 			p.leave()
-			p.as("ana", &desk.PostLine{Chat: p.chat, Text: p.text("goodbye")})
+			p.as("ana", &desk.PostChatMessage{Chat: p.chat, Text: p.text("goodbye")})
 			p.closeChat()
 		}},
 		{name: "not kept, and wrapped up", lifetime: notKept, chat: desk.Closed, run: func(p *patron) {

@@ -325,7 +325,7 @@ func (s scenario) assertState(p *patron) {
 func (d *agingDesk) recordCoverage() {
 	d.eachRecord(func(record any, _ []byte) {
 		switch record.(type) {
-		case *desk.Chat, *desk.Line, *desk.File, *desk.HeldText, *desk.UrgentChat, *desk.PendingTicket,
+		case *desk.Chat, *desk.ChatMessage, *desk.File, *desk.HeldText, *desk.UrgentChat, *desk.PendingTicket,
 			*desk.Ticket, *desk.TicketEntry, *desk.Draft:
 			v := reflect.ValueOf(record).Elem()
 			d.coverFields(v.Type().Name(), v)

@@ -25,7 +25,7 @@ func TestTicketForwardedToSilentTeamIsListedAMonthLater(t *testing.T) {
 		p := d.newPatron(openWork)
 		p.openChat()
 		d.as("admin", &desk.ClaimChat{Chat: p.chat, Force: true})
-		d.as("admin", &desk.PostLine{Chat: p.chat, Kind: desk.TextLine, Text: "I will raise a ticket."})
+		d.as("admin", &desk.PostChatMessage{Chat: p.chat, Kind: desk.TextMessage, Text: "I will raise a ticket."})
 		ticket := d.as("admin", &desk.OpenTicket{Chat: p.chat, Close: true, Tags: []string{"e-books"}}).Ticket
 		p.leave()
 

@@ -22,10 +22,10 @@ func leaveAnswerUnseen(d *agingDesk) *patron {
 	p := d.newPatron(retained)
 	p.call("/chats", map[string]any{"id": d.newID(), "token": p.token, "department": department, "question": "Tithes?", "email": studentAddress})
 	d.as("ana", &desk.ClaimChat{Chat: p.chat})
-	p.inChat("seen", map[string]any{"seq": d.as("ana", &desk.PostLine{Chat: p.chat, Text: "Hello"}).Seq, "visible": true})
+	p.inChat("seen", map[string]any{"seq": d.as("ana", &desk.PostChatMessage{Chat: p.chat, Text: "Hello"}).Seq, "visible": true})
 
-	d.as("ana", &desk.PostLine{Chat: p.chat, Text: "In the Quenby room."})
-	goodbye := d.as("ana", &desk.PostLine{Chat: p.chat, Text: "Goodbye!"}).Seq
+	d.as("ana", &desk.PostChatMessage{Chat: p.chat, Text: "In the Quenby room."})
+	goodbye := d.as("ana", &desk.PostChatMessage{Chat: p.chat, Text: "Goodbye!"}).Seq
 	p.inChat("seen", map[string]any{"seq": goodbye})
 	testenv.Eventually(d.t, "the receipt is stored", func() bool { return recordsOf[desk.Chat](d)[0].Received == goodbye })
 

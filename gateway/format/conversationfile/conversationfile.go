@@ -437,8 +437,8 @@ func (f *File) Len() int { return len(f.groups) }
 
 // At parses conversation n, counting from 0 in order of opening time, and returns it with its
 // messages.
-func (f *File) At(n int) (desk.Conversation, []desk.ImportedLine) {
+func (f *File) At(n int) (desk.Conversation, []desk.ImportedMessage) {
 	c := f.parseConversation(f.groups[n])
-	lines := c.lines(f)
-	return c.Conversation, lines
+	messages := c.lines(f)
+	return c.Conversation, messages
 }

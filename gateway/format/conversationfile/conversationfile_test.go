@@ -41,7 +41,7 @@ func formatResult(f *File, err error) string {
 
 	var b strings.Builder
 	for i := range f.Len() {
-		c, lines := f.At(i)
+		c, messages := f.At(i)
 		fmt.Fprintf(&b, "%s %s %s %q %s with %s", f.Kind, c.Opened.Std().Format("06-01-02 15:04:05"), c.Department, c.Name, c.Email, c.Staff)
 		if c.Ended != 0 {
 			fmt.Fprintf(&b, " for %s", c.Ended.Sub(c.Opened))
@@ -51,7 +51,7 @@ func formatResult(f *File, err error) string {
 		}
 
 		fmt.Fprintf(&b, " %s %q %q %d\n", c.State, c.Subject, c.Tags, c.Score)
-		for _, l := range lines {
+		for _, l := range messages {
 			note := ""
 			if l.Note {
 				note = " note"
@@ -216,9 +216,9 @@ func TestImportKeepsAllText(t *testing.T) {
 			t.Fatalf("reading the transcript: %v\nfile:\n%s", err, file)
 		}
 
-		_, lines := f.At(0)
-		got := make([]string, len(lines))
-		for i, l := range lines {
+		_, messages := f.At(0)
+		got := make([]string, len(messages))
+		for i, l := range messages {
 			got[i] = strings.Join(strings.Fields(l.Text), " ")
 			if (l.From == desk.FromPatron) != (l.By == "") {
 				t.Fatalf("got %+v, want By to be empty exactly for patron lines", l)
@@ -245,9 +245,9 @@ func FuzzRead(f *testing.F) {
 
 		last := desk.Time(0)
 		for i := range file.Len() {
-			c, lines := file.At(i)
-			if c.Opened < last || len(lines) == 0 {
-				t.Fatalf("%+v after %d with %d lines", c, last, len(lines))
+			c, messages := file.At(i)
+			if c.Opened < last || len(messages) == 0 {
+				t.Fatalf("%+v after %d with %d lines", c, last, len(messages))
 			}
 			last = c.Opened
 		}

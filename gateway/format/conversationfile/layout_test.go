@@ -30,9 +30,9 @@ func assertSides(t *testing.T, file, want string) {
 
 		got := ""
 		for i := range f.Len() {
-			c, lines := f.At(i)
+			c, messages := f.At(i)
 			got += strings.TrimSpace(c.Name+" "+c.Email) + ":"
-			for _, l := range lines {
+			for _, l := range messages {
 				got += string(l.From[:1])
 			}
 			got += ";"

@@ -93,7 +93,7 @@ func isInternal(row sheet.Row) bool {
 
 // inferParticipants fills in the patron and the assignee from a message, if no column supplied
 // them.
-func (c *conversation) inferParticipants(msg message, l *desk.ImportedLine) {
+func (c *conversation) inferParticipants(msg message, l *desk.ImportedMessage) {
 	switch {
 	case l.From == desk.FromPatron && c.Name == "" && c.rowPerMessage:
 		c.Name = desk.CutBytes(msg.author, 200)

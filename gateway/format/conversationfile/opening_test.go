@@ -25,9 +25,9 @@ func TestRepeatedQuestionKeepsOpening(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		c, lines := f.At(0)
-		if len(lines) != want || lines[0].From != desk.FromPatron || lines[0].At != c.Opened {
-			t.Errorf("got %+v, want %d lines that begin with the question", lines, want)
+		c, messages := f.At(0)
+		if len(messages) != want || messages[0].From != desk.FromPatron || messages[0].At != c.Opened {
+			t.Errorf("got %+v, want %d lines that begin with the question", messages, want)
 		}
 	}
 }

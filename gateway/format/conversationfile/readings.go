@@ -181,8 +181,8 @@ func (l *messageLayout) variants(f *File) []*File {
 	return all
 }
 
-// Lines returns the first line of each row of conversation n.
-func (f *File) Lines(n int) (lines []int) {
+// Messages returns the first line of each row of conversation n.
+func (f *File) Messages(n int) (lines []int) {
 	for _, row := range f.groups[n].rows {
 		lines = append(lines, row.Line())
 	}

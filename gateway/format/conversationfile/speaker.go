@@ -242,7 +242,7 @@ func (c *conversation) staffAuthor(f *File, author string) string {
 
 // lines attributes each message to the patron, staff or the system, and splits overlong messages. A
 // conversation with an assignee or a staff message counts as claimed.
-func (c *conversation) lines(f *File) (out []desk.ImportedLine) {
+func (c *conversation) lines(f *File) (out []desk.ImportedMessage) {
 	limit := desk.MaxText
 	if c.ticket {
 		limit = desk.MaxBody / utf8.UTFMax
@@ -250,7 +250,7 @@ func (c *conversation) lines(f *File) (out []desk.ImportedLine) {
 
 	speakers := c.identifySpeakers(f)
 	for _, msg := range c.messages {
-		l := desk.ImportedLine{At: desk.TimeOf(msg.at), From: msg.from, Note: msg.note}
+		l := desk.ImportedMessage{At: desk.TimeOf(msg.at), From: msg.from, Note: msg.note}
 		if msg.note {
 			l.From = desk.FromStaff
 		} else if l.From == "" {

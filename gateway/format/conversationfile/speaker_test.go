@@ -47,9 +47,9 @@ func TestSpeakerAttribution(t *testing.T) {
 				t.Fatal(err)
 			}
 
-			c, lines := f.At(0)
+			c, messages := f.At(0)
 			var got []string
-			for _, l := range lines {
+			for _, l := range messages {
 				got = append(got, cmp.Or(l.By, string(l.From)))
 			}
 			if strings.Join(got, " ") != tc.want || (len(f.Remarks) > 0) != tc.warns || c.Claimed == 0 {

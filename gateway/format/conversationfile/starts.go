@@ -44,9 +44,9 @@ func (r Reading) Starts(n int) []Start {
 	return slices.DeleteFunc(starts, func(s Start) bool { return s.At.Sub(current).Abs() == 24*time.Hour })
 }
 
-// LinesAt is like Lines, without the later rows whose time is none of the sorted times in any zone. If
+// MessagesAt is like Messages, without the later rows whose time is none of the sorted times in any zone. If
 // times is empty, it omits none.
-func (r Reading) LinesAt(n int, times []desk.Time) (lines []int) {
+func (r Reading) MessagesAt(n int, times []desk.Time) (lines []int) {
 	rows := r.groups[n].rows
 	first := openedAt(r.table.At(rows[0]))
 

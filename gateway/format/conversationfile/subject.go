@@ -43,7 +43,7 @@ func (c *conversation) readSubject(f *File, row sheet.Row) (subject string, ques
 
 // LegacyAt is like At, but reads only one of the subject and question columns, as releases up to 0.7.0
 // did. It serves to recognise what they imported. ok is false if the file has no second such column.
-func (f *File) LegacyAt(n int) (c desk.Conversation, lines []desk.ImportedLine, ok bool) {
+func (f *File) LegacyAt(n int) (c desk.Conversation, messages []desk.ImportedMessage, ok bool) {
 	columns := 0
 	for range f.table.At(f.groups[n].rows[0]).Texts("question") {
 		columns++
@@ -54,8 +54,8 @@ func (f *File) LegacyAt(n int) (c desk.Conversation, lines []desk.ImportedLine, 
 
 	legacy := *f
 	legacy.oneQuestion = true
-	c, lines = legacy.At(n)
-	return c, lines, true
+	c, messages = legacy.At(n)
+	return c, messages, true
 }
 
 // checkText returns an error if the patrons' text is missing, or may be in a column on which the user

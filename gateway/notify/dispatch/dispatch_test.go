@@ -101,7 +101,7 @@ func TestDispatchByAudience(t *testing.T) {
 		dora, unsubscribe := h.subscribe(t, "dora") // of another department
 		patron := desk.PatronActor("p1")
 		h.do(t, patron, &desk.OpenChat{ID: "1", Department: "reference", Question: "Hello?", Node: "n0"})
-		want := []desk.EventKind{desk.ChatOpened, desk.LinePosted, desk.ChatRang}
+		want := []desk.EventKind{desk.ChatOpened, desk.ChatMessagePosted, desk.ChatRang}
 		if diff := cmp.Diff(want, ana.take()); diff != "" {
 			t.Errorf("ana, of the department (-want +got):\n%s", diff)
 		}
@@ -110,18 +110,18 @@ func TestDispatchByAudience(t *testing.T) {
 		}
 
 		h.do(t, desk.StaffActor("ben", "x"), &desk.ClaimChat{Chat: 1})
-		h.do(t, patron, &desk.PostLine{Chat: 1, ID: "2", Kind: desk.TextLine, Text: "Thanks."})
+		h.do(t, patron, &desk.PostChatMessage{Chat: 1, ID: "2", Kind: desk.TextMessage, Text: "Thanks."})
 		if diff := cmp.Diff([]desk.EventKind{desk.ChatClaimed}, ana.take()); diff != "" {
 			t.Errorf("ana hears of the claim, not of ben's lines (-want +got):\n%s", diff)
 		}
 
-		h.do(t, desk.StaffActor("ben", "x"), &desk.SendMessage{To: "dora", Body: "Coffee?"})
-		if diff := cmp.Diff([]desk.EventKind{desk.MessageSent}, dora.take()); diff != "" {
+		h.do(t, desk.StaffActor("ben", "x"), &desk.SendDirectMessage{To: "dora", Body: "Coffee?"})
+		if diff := cmp.Diff([]desk.EventKind{desk.DirectMessageSent}, dora.take()); diff != "" {
 			t.Errorf("dora, by name (-want +got):\n%s", diff)
 		}
 
 		unsubscribe()
-		h.do(t, desk.StaffActor("ben", "x"), &desk.SendMessage{To: "dora", Body: "Tea?"})
+		h.do(t, desk.StaffActor("ben", "x"), &desk.SendDirectMessage{To: "dora", Body: "Tea?"})
 		if got := dora.take(); got != nil {
 			t.Errorf("dora, detached, got %v", got)
 		}

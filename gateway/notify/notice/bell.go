@@ -43,7 +43,7 @@ func (in *Inbox) Recalled(seqs []uint64) (events []desk.Event) {
 	assigned := map[uint64]bool{}
 	for _, seq := range slices.Backward(slices.Sorted(slices.Values(seqs))) {
 		e := in.r.OwnEvent(seq)
-		if e == nil || e.Kind == desk.MessageSent || Waits(in.me, *e) {
+		if e == nil || e.Kind == desk.DirectMessageSent || Waits(in.me, *e) {
 			continue
 		}
 

@@ -101,7 +101,7 @@ func findEdits(newestFirst []storedMessage) map[uint64]Edit {
 	return edits
 }
 
-func storedDirect(r desk.Reader, m *desk.Message) storedMessage {
+func storedDirect(r desk.Reader, m *desk.DirectMessage) storedMessage {
 	stored := storedMessage{seq: m.Seq, from: m.From, to: m.To, id: m.ID, body: m.Body}
 	if stanza, err := r.Stanza(m.Number); err == nil && stanza != nil {
 		stored.xml = stanza.XML
@@ -117,7 +117,7 @@ func storedInRoom(m *desk.RoomMessage) storedMessage {
 // colleague ("" = any).
 func DirectEdits(r desk.Reader, colleague string, after uint64) map[uint64]Edit {
 	var messages []storedMessage
-	for m := range r.Messages(colleague, math.MaxUint64) {
+	for m := range r.DirectMessages(colleague, math.MaxUint64) {
 		if m.Seq <= after {
 			break
 		}

@@ -56,12 +56,12 @@ func (in *Inbox) readUpTo(scope desk.ReadScope) uint64 {
 	return max(in.since, in.delivered, in.markedUpTo(scope))
 }
 
-// Marked reports whether a notification or a MessageSent event was read on the staff pages.
+// Marked reports whether a notification or a DirectMessageSent event was read on the staff pages.
 func (in *Inbox) Marked(e desk.Event) bool {
 	return e.Seq <= in.markedUpTo(scopeOf(e)) || in.readInTicket(e)
 }
 
-// Unread reports whether a notification or a MessageSent event is unread.
+// Unread reports whether a notification or a DirectMessageSent event is unread.
 func (in *Inbox) Unread(e desk.Event) bool {
 	if e.Seq > in.readUpTo(scopeOf(e)) {
 		return !in.readInRoom(e) && !in.readInTicket(e)
@@ -77,11 +77,11 @@ func (in *Inbox) readInBellUpTo() uint64 {
 // readInRoom reports whether e is a mention whose room has been read. A mention is sent after the room's
 // message, so the read marker need not have reached the mention's own seq.
 func (in *Inbox) readInRoom(e desk.Event) bool {
-	if e.Kind != desk.MessageSent {
+	if e.Kind != desk.DirectMessageSent {
 		return false
 	}
 
-	direct, err := in.r.Message(e.Ref)
+	direct, err := in.r.DirectMessage(e.Ref)
 	if err != nil || mention.Room(direct) == "" {
 		return false
 	}
@@ -99,7 +99,7 @@ func (in *Inbox) readInRoom(e desk.Event) bool {
 }
 
 func scopeOf(e desk.Event) desk.ReadScope {
-	if e.Kind == desk.MessageSent {
+	if e.Kind == desk.DirectMessageSent {
 		return desk.ReadScope{Colleague: e.Staff}
 	}
 	return desk.ReadScope{Chat: e.Chat}
@@ -123,7 +123,7 @@ func (in *Inbox) Recent(events []desk.Event, now desk.Time, maxRead int) []desk.
 
 	read := 0
 	edits := DirectEdits(in.r, "", 0)
-	for m := range in.r.Messages("", math.MaxUint64) {
+	for m := range in.r.DirectMessages("", math.MaxUint64) {
 		if read == maxRead && m.Seq <= in.readUpTo(desk.ReadScope{}) {
 			break
 		}
@@ -147,7 +147,7 @@ func (in *Inbox) Undelivered(acked uint64, now desk.Time) []desk.Event {
 	events := in.Events(max(delivered, in.marker(desk.ReadScope{})))
 	found := slices.DeleteFunc(in.current(events, now, math.MaxInt, in.Matters), in.Marked)
 
-	for m := range in.r.Messages("", math.MaxUint64) {
+	for m := range in.r.DirectMessages("", math.MaxUint64) {
 		if m.Seq <= delivered {
 			break
 		}
@@ -193,11 +193,11 @@ func (in *Inbox) current(
 }
 
 // isIncoming reports whether a message is from a colleague and has text.
-func (in *Inbox) isIncoming(m *desk.Message) bool { return m.From != in.me && m.Body != "" }
+func (in *Inbox) isIncoming(m *desk.DirectMessage) bool { return m.From != in.me && m.Body != "" }
 
 // needsXMPP reports whether a read marker may have passed a message without its content being shown,
 // or the client may still display what it retracts.
-func (in *Inbox) needsXMPP(m *desk.Message) bool {
+func (in *Inbox) needsXMPP(m *desk.DirectMessage) bool {
 	_, kind := storedDirect(in.r, m).edit()
 	return kind == Retraction || !in.isIncoming(m) || m.Body == EncryptedPlaceholder || ForOneClient(in.r, m.Number)
 }
@@ -208,8 +208,8 @@ func ForOneClient(r desk.Reader, message uint64) bool {
 	return err == nil && stanza != nil && stanza.Session != ""
 }
 
-func eventOf(m *desk.Message) desk.Event {
-	return desk.Event{Kind: desk.MessageSent, Seq: m.Seq, At: m.At, Staff: m.From, To: m.To, Ref: m.Number}
+func eventOf(m *desk.DirectMessage) desk.Event {
+	return desk.Event{Kind: desk.DirectMessageSent, Seq: m.Seq, At: m.At, Staff: m.From, To: m.To, Ref: m.Number}
 }
 
 func sortedBySeq(events []desk.Event) []desk.Event {

@@ -90,12 +90,12 @@ func (in *Inbox) trueOfChat(e desk.Event) bool {
 
 // wroteAfter reports whether the account has written to a chat's patron after seq.
 func (in *Inbox) wroteAfter(chat *desk.Chat, seq uint64) bool {
-	for n := chat.Lines; n > 0; n-- {
-		line, err := in.r.Line(chat.Number, n)
-		if err != nil || line.Seq < seq {
+	for n := chat.MessageCount; n > 0; n-- {
+		message, err := in.r.ChatMessage(chat.Number, n)
+		if err != nil || message.Seq < seq {
 			break
 		}
-		if line.From == desk.FromStaff && line.By == in.me && line.Kind != desk.NoteLine {
+		if message.From == desk.FromStaff && message.By == in.me && message.Kind != desk.NoteMessage {
 			return true
 		}
 	}

@@ -42,7 +42,7 @@ func (in *Inbox) TicketMarkers(t *desk.Ticket, seen uint64) (commands []*desk.Mo
 		}
 	}
 
-	for m := range in.r.Messages("", math.MaxUint64) {
+	for m := range in.r.DirectMessages("", math.MaxUint64) {
 		if m.Seq <= in.readUpTo(desk.ReadScope{}) {
 			break
 		}
@@ -64,11 +64,11 @@ func (in *Inbox) ticketShowing(e desk.Event) (ticket uint64) {
 	if isColleagueEntry(e) {
 		return e.Ticket
 	}
-	if e.Kind != desk.MessageSent {
+	if e.Kind != desk.DirectMessageSent {
 		return 0
 	}
 
-	if m, err := in.r.Message(e.Ref); err == nil {
+	if m, err := in.r.DirectMessage(e.Ref); err == nil {
 		_, ticket = mention.Target(m)
 	}
 	return ticket

@@ -45,7 +45,7 @@ func (in *Inbox) UnreadByColleague() map[string]int {
 	counts := map[string]int{}
 	read := in.ReadUpTo(desk.ReadScope{})
 	edits := DirectEdits(in.r, "", read)
-	for m := range in.r.Messages("", math.MaxUint64) {
+	for m := range in.r.DirectMessages("", math.MaxUint64) {
 		if m.Seq <= read {
 			break
 		}

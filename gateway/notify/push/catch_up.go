@@ -39,7 +39,7 @@ func watch(
 			if e.Kind == desk.SettingChanged {
 				readSetting()
 			}
-			if disabled && e.Kind == desk.LinePosted {
+			if disabled && e.Kind == desk.ChatMessagePosted {
 				continue
 			}
 			handle(e)
@@ -52,7 +52,7 @@ func watch(
 func unacknowledgedMessages(r desk.Reader, seq uint64) (events []desk.Event) {
 	for _, chat := range r.Chats(desk.ChatFilter{State: desk.Claimed}) {
 		e := desk.Event{
-			Kind:     desk.LinePosted,
+			Kind:     desk.ChatMessagePosted,
 			Seq:      chat.PatronSeq,
 			Chat:     chat.Number,
 			Audience: desk.Audience{Staff: []string{chat.Owner}},
@@ -61,10 +61,10 @@ func unacknowledgedMessages(r desk.Reader, seq uint64) (events []desk.Event) {
 			continue
 		}
 
-		for n := chat.Lines; n > 0; n-- {
-			if line, err := r.Line(chat.Number, n); err == nil && line.Seq == e.Seq {
-				e.Line = n
-				e.At = line.At
+		for n := chat.MessageCount; n > 0; n-- {
+			if message, err := r.ChatMessage(chat.Number, n); err == nil && message.Seq == e.Seq {
+				e.MessageNumber = n
+				e.At = message.At
 				events = append(events, e)
 				break
 			}

@@ -26,7 +26,7 @@ func staysUnacknowledged(ctx context.Context, store desk.Store, node desk.Actor,
 
 // mayBeFromPatron reports whether e is a chat message for staff that staff did not write.
 func mayBeFromPatron(e desk.Event) bool {
-	return e.Kind == desk.LinePosted && e.Staff == "" && len(e.Audience.Staff) > 0
+	return e.Kind == desk.ChatMessagePosted && e.Staff == "" && len(e.Audience.Staff) > 0
 }
 
 // directMessage returns the Web Push payload for an event that addresses particular staff.

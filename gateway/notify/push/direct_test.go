@@ -51,7 +51,7 @@ func TestPushForTransferAndMessage(t *testing.T) {
 	service.expect(`{"title":"Chat 1 is offered to you","body":"","tag":"refdesk-1"}`)
 
 	p.do(desk.StaffActor("ben", ""), &desk.AcceptTransfer{Chat: chat})
-	p.do(desk.PatronActor("p1"), &desk.PostLine{Chat: chat, ID: "2", Text: "It is about my diagnosis."})
+	p.do(desk.PatronActor("p1"), &desk.PostChatMessage{Chat: chat, ID: "2", Text: "It is about my diagnosis."})
 	service.expect(`{"title":"New message in chat 1","body":"","tag":"refdesk-1"}`)
 }
 
@@ -61,7 +61,7 @@ func TestNewLeaderPushesUnacknowledgedMessage(t *testing.T) {
 	ben := desk.StaffActor("ben", "")
 	chat := p.openChat("p1")
 	p.do(ben, &desk.ClaimChat{Chat: chat})
-	posted := p.do(desk.PatronActor("p1"), &desk.PostLine{Chat: chat, ID: "2", Text: "Are you still there?"})
+	posted := p.do(desk.PatronActor("p1"), &desk.PostChatMessage{Chat: chat, ID: "2", Text: "Are you still there?"})
 
 	term := p.BeginTerm()
 	p.run(term)

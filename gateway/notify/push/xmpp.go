@@ -80,7 +80,7 @@ func (s *XMPPSender) handle(ctx context.Context, e desk.Event) {
 		s.failures.reset()
 	case e.Kind == desk.DeviceChanged:
 		s.forgetIfRevoked(ctx, desk.PushDevice{Account: e.Staff, Device: e.Value})
-	case e.Kind == desk.ChatRang, e.Kind == desk.TransferOffered, e.Kind == desk.MessageSent, e.Kind == desk.WakeMissed,
+	case e.Kind == desk.ChatRang, e.Kind == desk.TransferOffered, e.Kind == desk.DirectMessageSent, e.Kind == desk.WakeMissed,
 		mayBeFromPatron(e), e.IsHelpCall():
 		s.notify(ctx, e)
 	}

@@ -54,11 +54,11 @@ const maxRecent = 30
 
 // InChat applies InText to the patron's recent messages in a chat.
 func InChat(r desk.Reader, chat *desk.Chat) (bool, error) {
-	lines, err := r.Lines(chat.Number, chat.Lines-min(chat.Lines, maxRecent), 0)
+	msgs, err := r.ChatMessages(chat.Number, chat.MessageCount-min(chat.MessageCount, maxRecent), 0)
 	var messages []string
-	for _, l := range slices.Backward(lines) {
-		if l.From == desk.FromPatron && l.Kind == desk.TextLine {
-			messages = append(messages, l.Text)
+	for _, m := range slices.Backward(msgs) {
+		if m.From == desk.FromPatron && m.Kind == desk.TextMessage {
+			messages = append(messages, m.Text)
 		}
 	}
 	return InText(strings.Join(messages, "\n")), err
@@ -76,10 +76,10 @@ func InTicket(r desk.Reader, t *desk.Ticket) (bool, error) {
 		}
 	}
 
-	lines, errChat := r.TicketChatLines(t.Number, maxRecent)
-	for _, l := range slices.Backward(lines) {
-		if l.Line.From == desk.FromPatron && l.Line.Kind == desk.TextLine {
-			messages = append(messages, l.Line.Text)
+	msgs, errChat := r.TicketChatMessages(t.Number, maxRecent)
+	for _, l := range slices.Backward(msgs) {
+		if l.Message.From == desk.FromPatron && l.Message.Kind == desk.TextMessage {
+			messages = append(messages, l.Message.Text)
 		}
 	}
 

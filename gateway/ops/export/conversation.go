@@ -53,7 +53,7 @@ type Message struct {
 	At    time.Time `json:"at"`
 	From  desk.From `json:"from"`
 	By    string    `json:"by,omitempty"` // staff account or sender address
-	Kind  string    `json:"kind"`         // desk.LineKind or desk.EntryKind
+	Kind  string    `json:"kind"`         // desk.ChatMessageKind or desk.EntryKind
 	Text  string    `json:"text"`
 	Held  string    `json:"held,omitempty"`      // why the sender may be forged: desk.HeldReason
 	Cut   bool      `json:"truncated,omitempty"` // the full text is only in the original email
@@ -145,22 +145,22 @@ func readChat(rd desk.Reader, number uint64) (*Conversation, error) {
 		return nil, err
 	}
 
-	lines, err := rd.Lines(number, 0, 0)
+	messages, err := rd.ChatMessages(number, 0, 0)
 	if err != nil {
 		return nil, err
 	}
 
 	c := ChatHeader(rd, chat)
-	for _, l := range lines {
-		if c.Subject == "" && l.From == desk.FromPatron {
-			c.Subject = wording.FirstWords(l.Body(), subjectRunes)
+	for _, m := range messages {
+		if c.Subject == "" && m.From == desk.FromPatron {
+			c.Subject = wording.FirstWords(m.Body(), subjectRunes)
 		}
 		c.Messages = append(c.Messages, Message{
-			At:   l.At.Std().UTC(),
-			From: l.From,
-			By:   l.By,
-			Kind: string(l.Kind),
-			Text: l.Text,
+			At:   m.At.Std().UTC(),
+			From: m.From,
+			By:   m.By,
+			Kind: string(m.Kind),
+			Text: m.Text,
 		})
 	}
 
@@ -316,7 +316,7 @@ func (m *Message) text(c *Conversation, zone *time.Location) string {
 	switch {
 	case m.Unsent: // a forward's messages are notes too
 		by += " (unsent)"
-	case m.Kind == string(desk.NoteLine):
+	case m.Kind == string(desk.NoteMessage):
 		by += " (note)"
 	case m.Held != "":
 		by += " (on hold)"

@@ -188,7 +188,7 @@ func withFiles(read conversationReader) conversationReader {
 			files, err := rd.ChatFiles(number)
 			for _, f := range files {
 				if !f.Gone() {
-					name := fmt.Sprintf("files/chat-%d-%d-%s", number, f.Line, f.Name)
+					name := fmt.Sprintf("files/chat-%d-%d-%s", number, f.MessageNumber, f.Name)
 					c.attached = append(c.attached, archiveFile{f.Hash, name})
 				}
 			}

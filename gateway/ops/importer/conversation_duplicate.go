@@ -17,9 +17,9 @@ import (
 
 // contentRef identifies a conversation by its IDs, start time, patron and messages. Refs outlast
 // retention, so the patron and the text contribute only their lengths and a 16-bit checksum.
-func contentRef(kind desk.ImportKind, c *desk.Conversation, lines []desk.ImportedLine) desk.SourceRef {
+func contentRef(kind desk.ImportKind, c *desk.Conversation, messages []desk.ImportedMessage) desk.SourceRef {
 	texts := []string{c.Name, c.Email, c.Subject}
-	for _, l := range lines {
+	for _, l := range messages {
 		texts = append(texts, l.Text)
 	}
 
@@ -30,24 +30,24 @@ func contentRef(kind desk.ImportKind, c *desk.Conversation, lines []desk.Importe
 }
 
 // withContentRef returns conversation n of a file, with its contentRef as the first of its refs.
-func withContentRef(f *conversationfile.File, n int) (desk.Conversation, []desk.ImportedLine) {
-	c, lines := f.At(n)
-	c.Refs = append([]desk.SourceRef{contentRef(f.Kind, &c, lines)}, c.Refs...)
+func withContentRef(f *conversationfile.File, n int) (desk.Conversation, []desk.ImportedMessage) {
+	c, messages := f.At(n)
+	c.Refs = append([]desk.SourceRef{contentRef(f.Kind, &c, messages)}, c.Refs...)
 	if id := f.IdentityAt(n); id.Letters { // the contentRef of earlier releases doesn't cover this ref
 		c.Refs = append(c.Refs, id.Refs...)
 	}
-	return c, lines
+	return c, messages
 }
 
 // withLegacyRef is like withContentRef, with the ref that releases up to 0.7.0 stored. It returns nil if
 // that is the current one.
 func withLegacyRef(f *conversationfile.File, n int, current desk.SourceRef) *desk.Conversation {
-	c, lines, ok := f.LegacyAt(n)
+	c, messages, ok := f.LegacyAt(n)
 	if !ok {
 		return nil
 	}
 
-	c.Refs = append([]desk.SourceRef{contentRef(f.Kind, &c, lines)}, c.Refs...)
+	c.Refs = append([]desk.SourceRef{contentRef(f.Kind, &c, messages)}, c.Refs...)
 	if c.Refs[0] == current {
 		return nil
 	}
@@ -147,7 +147,7 @@ func (x repeats) askAboutChanged(report *sheet.Report, given sheet.Given, f *con
 	}
 
 	difference := "imported before " + strings.Join(found, ", or ")
-	line := f.Lines(first)[0]
+	line := f.Messages(first)[0]
 	cause := fmt.Sprintf("the %s on line %d was %s", strings.TrimSuffix(string(f.Kind), "s"), line, difference)
 	if n := x.changed(); n > 1 {
 		cause = fmt.Sprintf("%d %s, such as the one on line %d, were %s", n, f.Kind, line, difference)

@@ -52,7 +52,7 @@ func findMisreadRows(r desk.Reader, readings []conversationfile.Reading, unmatch
 		for n := range reading.Len() {
 			starts := slices.DeleteFunc(reading.Starts(n), func(s conversationfile.Start) bool { return unmatched[s.At] <= 0 })
 			if len(starts) > 0 && wasMisread(r, reading, n, starts) {
-				lines = append(lines, reading.Lines(n)...)
+				lines = append(lines, reading.Messages(n)...)
 			}
 		}
 	}

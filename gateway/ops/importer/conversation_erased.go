@@ -38,7 +38,7 @@ const (
 // may be other patrons'.
 type erasedMatches struct {
 	evidence evidence
-	lines    []int
+	messages []int
 	rounded  bool // see conversationfile.Start
 }
 
@@ -59,18 +59,18 @@ func findErasedRows(r desk.Reader, f *conversationfile.File) erasedRows {
 				if number == 0 || how < known.evidence {
 					continue
 				}
-				if known.lines == nil {
+				if known.messages == nil {
 					unmatched[start.At]--
 				}
 
-				lines := reading.Lines(n)
+				lines := reading.Messages(n)
 				if how <= idInCurrentZone && len(lines) > 1 { // the reading may have joined others that reuse the ID
-					lines = reading.LinesAt(n, r.ErasedMessageTimes(number))
+					lines = reading.MessagesAt(n, r.ErasedMessageTimes(number))
 				}
 				isRounded := start.Rounded
 				if how == known.evidence {
 					isRounded = isRounded || known.rounded
-					lines = append(known.lines, lines...)
+					lines = append(known.messages, lines...)
 				}
 				best[number] = erasedMatches{how, lines, isRounded}
 			}
@@ -82,7 +82,7 @@ func findErasedRows(r desk.Reader, f *conversationfile.File) erasedRows {
 		erased[line] = misread
 	}
 	for _, matches := range best {
-		for _, line := range matches.lines {
+		for _, line := range matches.messages {
 			erased[line] = readAlike
 			if matches.rounded {
 				erased[line] = rounded
@@ -122,9 +122,9 @@ func matchErasedContent(r desk.Reader, f *conversationfile.File, n int, start de
 	c, ref := withStart(f, n, start)
 	content := c
 	content.Refs = []desk.SourceRef{ref}
-	if legacy, lines, ok := f.LegacyAt(n); ok {
+	if legacy, messages, ok := f.LegacyAt(n); ok {
 		legacy.Opened = start
-		content.Refs = append(content.Refs, contentRef(f.Kind, &legacy, lines))
+		content.Refs = append(content.Refs, contentRef(f.Kind, &legacy, messages))
 	}
 	return c, r.ErasedImport(f.Kind, &content)
 }
@@ -136,5 +136,5 @@ func (e erasedRows) hasRounded() bool {
 
 // contains reports whether conversation n has an erased row.
 func (e erasedRows) contains(f *conversationfile.File, n int) bool {
-	return len(e) > 0 && slices.ContainsFunc(f.Lines(n), func(line int) bool { return e[line] != 0 })
+	return len(e) > 0 && slices.ContainsFunc(f.Messages(n), func(line int) bool { return e[line] != 0 })
 }

@@ -100,7 +100,7 @@ func matchContent(r desk.Reader, f *conversationfile.File, n int, start desk.Tim
 
 // withStart returns conversation n with another start, and its contentRef.
 func withStart(f *conversationfile.File, n int, start desk.Time) (desk.Conversation, desk.SourceRef) {
-	c, lines := f.At(n)
+	c, messages := f.At(n)
 	c.Opened = start
-	return c, contentRef(f.Kind, &c, lines)
+	return c, contentRef(f.Kind, &c, messages)
 }

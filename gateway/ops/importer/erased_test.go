@@ -129,7 +129,7 @@ func TestConversationErasedHalfwayThroughImport(t *testing.T) {
 func TestRedactedRowIsNotImportedAgain(t *testing.T) {
 	const start = "ID,Date,Email,Question\n7,2026-09-01 10:01,ida@a.test,"
 	for kind, redact := range map[desk.ImportKind]func(uint64) desk.Command{
-		desk.ImportedChats:   func(n uint64) desk.Command { return &desk.RedactLine{Chat: n, Word: "atlas"} },
+		desk.ImportedChats:   func(n uint64) desk.Command { return &desk.RedactChatMessage{Chat: n, Word: "atlas"} },
 		desk.ImportedTickets: func(n uint64) desk.Command { return &desk.RedactTicket{Ticket: n, Word: "atlas"} },
 	} {
 		d := newReimportDesk(t, desk.Level)

@@ -200,7 +200,7 @@ func (w *Worker) isKnownByID(ctx context.Context, i *desk.Import, f *conversatio
 // importConversation imports conversation n if it is wanted, resuming after any lines that are already
 // stored. hasErasedRow keeps it out, unless this import has already counted it.
 func (w *Worker) importConversation(ctx context.Context, i *desk.Import, f *conversationfile.File, n int, hasErasedRow bool) error {
-	c, lines := withContentRef(f, n)
+	c, messages := withContentRef(f, n)
 	if legacy := withLegacyRef(f, n, c.Refs[0]); legacy != nil {
 		if wanted, err := w.isWanted(ctx, i, n, legacy); !wanted {
 			return err
@@ -227,15 +227,15 @@ func (w *Worker) importConversation(ctx context.Context, i *desk.Import, f *conv
 		}
 	}
 
-	for stored < len(lines) {
+	for stored < len(messages) {
 		if wanted, err := w.isWanted(ctx, i, n, &c); !wanted {
 			return err
 		}
 
 		end := stored
 		size := 0
-		for end < len(lines) && (end == stored || size+len(lines[end].Text) < maxChunkBytes) {
-			size += len(lines[end].Text) + 64
+		for end < len(messages) && (end == stored || size+len(messages[end].Text) < maxChunkBytes) {
+			size += len(messages[end].Text) + 64
 			end++
 		}
 
@@ -243,9 +243,9 @@ func (w *Worker) importConversation(ctx context.Context, i *desk.Import, f *conv
 			Import:       i.ID,
 			At:           uint64(n),
 			After:        uint64(stored),
-			Last:         end == len(lines),
+			Last:         end == len(messages),
 			Conversation: c,
-			Said:         lines[stored:end],
+			Messages:     messages[stored:end],
 		})
 		if err != nil {
 			return err
@@ -274,7 +274,7 @@ func (w *Worker) countLines(ctx context.Context, i *desk.Import, n int) (stored 
 
 		chat, err := r.Chat(number)
 		if err == nil {
-			stored = int(chat.Lines)
+			stored = int(chat.MessageCount)
 		}
 		return err
 	})

@@ -136,7 +136,7 @@ func TestImportResumesAfterFailover(t *testing.T) {
 	err := s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		lines := 0
 		for n := range uint64(40) {
-			found, err := r.Lines(first+n, 0, 0)
+			found, err := r.ChatMessages(first+n, 0, 0)
 			if err != nil {
 				return err
 			}

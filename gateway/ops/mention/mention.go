@@ -207,7 +207,7 @@ func sendForNote(ctx context.Context, store desk.Store, author desk.Actor, to st
 			_, err = r.Entry(saved.Ticket, saved.Entry)
 		} else {
 			place = fmt.Sprint("chat ", saved.Chat)
-			_, err = r.Line(saved.Chat, max(saved.Line, 1)) // a reason has no Line, and all lines have the same readers
+			_, err = r.ChatMessage(saved.Chat, max(saved.MessageNumber, 1)) // a reason has no Line, and all lines have the same readers
 		}
 		return err
 	})
@@ -229,14 +229,14 @@ func send(ctx context.Context, store desk.Store, author desk.Actor, to, id, body
 	_, err := store.Do(ctx, desk.Request{
 		Actor:   author,
 		Key:     desk.IdempotencyKey{Kind: desk.KeySession, Principal: author.ID, ID: key},
-		Command: &desk.SendMessage{To: to, ID: id, Body: body},
+		Command: &desk.SendDirectMessage{To: to, ID: id, Body: body},
 	})
 	return err
 }
 
 // Target returns the chat or ticket that a message from Notify refers to. Both are 0
 // for any other message.
-func Target(m *desk.Message) (chat, ticket uint64) {
+func Target(m *desk.DirectMessage) (chat, ticket uint64) {
 	if _, err := fmt.Sscanf(m.ID, mentionID, &chat, &ticket, new(string)); err != nil {
 		return 0, 0
 	}
@@ -244,7 +244,7 @@ func Target(m *desk.Message) (chat, ticket uint64) {
 }
 
 // Room returns the department whose room a message from NotifyInRoom refers to, or "".
-func Room(m *desk.Message) string {
+func Room(m *desk.DirectMessage) string {
 	if !strings.HasPrefix(m.ID, desk.MentionIDPrefix) {
 		return ""
 	}

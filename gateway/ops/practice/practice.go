@@ -93,7 +93,7 @@ func (p *Patron) follow(ctx context.Context) error {
 			return err
 		}
 		for _, e := range b.Events {
-			if e.Kind != desk.LinePosted || e.Staff == "" {
+			if e.Kind != desk.ChatMessagePosted || e.Staff == "" {
 				continue
 			}
 			if err := p.answer(ctx, e.Chat); err != nil {
@@ -117,13 +117,13 @@ func (p *Patron) answer(ctx context.Context, number uint64) error {
 			return err
 		}
 
-		all, err := r.Lines(number, 0, 0)
-		for _, l := range all {
+		all, err := r.ChatMessages(number, 0, 0)
+		for _, m := range all {
 			switch {
-			case l.From == desk.FromPatron:
+			case m.From == desk.FromPatron:
 				sent++
 				staffWroteLast = false
-			case l.Kind == desk.TextLine:
+			case m.Kind == desk.TextMessage:
 				staffWroteLast = true
 			}
 		}
@@ -140,7 +140,7 @@ func (p *Patron) answer(ctx context.Context, number uint64) error {
 	_, err = p.store.Do(ctx, desk.Request{
 		Actor:   actor,
 		Key:     desk.IdempotencyKey{Kind: desk.KeyPatron, Principal: actor.ID, ID: id},
-		Command: &desk.PostLine{Chat: number, ID: id, Kind: desk.TextLine, Text: script[sent]},
+		Command: &desk.PostChatMessage{Chat: number, ID: id, Kind: desk.TextMessage, Text: script[sent]},
 	})
 	if desk.Undecided(err) {
 		return err

@@ -44,7 +44,7 @@ func TestPatronAnswers(t *testing.T) {
 	do(&desk.ClaimChat{Chat: n})
 	var from desk.Cursor
 	for i := 1; i <= len(script); i++ {
-		do(&desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Yes."})
+		do(&desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Yes."})
 		if i == len(script) {
 			break // the patron has said everything
 		}
@@ -60,7 +60,7 @@ func TestPatronAnswers(t *testing.T) {
 	}
 
 	err := s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
-		all, err := r.Lines(n, 0, 0)
+		all, err := r.ChatMessages(n, 0, 0)
 		if len(all) != 2*len(script) {
 			t.Errorf("%d lines: %+v", len(all), all)
 		}
@@ -81,9 +81,9 @@ func waitForPatronLine(t *testing.T, s *desktest.Store, chat uint64, from desk.C
 
 		said := false
 		err := s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
-			all, err := r.Lines(chat, 0, 0)
-			for _, l := range all {
-				said = said || (l.From == desk.FromPatron && l.Text == text)
+			all, err := r.ChatMessages(chat, 0, 0)
+			for _, m := range all {
+				said = said || (m.From == desk.FromPatron && m.Text == text)
 			}
 			return err
 		})

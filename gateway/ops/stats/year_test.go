@@ -57,17 +57,17 @@ func fillYears(b *testing.B, s *store.Store, chats int) {
 				Name: "Mia", Email: fmt.Sprintf("mia%d@patron.example", n), Staff: fmt.Sprint("Librarian ", random.IntN(5)),
 				Opened: at, Claimed: at.Add(upTo(90)), Ended: at.Add(2*time.Minute + upTo(900)),
 			}
-			line := desk.ImportedLine{At: c.Claimed, From: desk.FromStaff, Text: "Yes."}
+			message := desk.ImportedMessage{At: c.Claimed, From: desk.FromStaff, Text: "Yes."}
 			switch random.IntN(10) {
 			case 0:
 				c.Claimed = 0
-				line.From = desk.FromPatron
+				message.From = desk.FromPatron
 			case 1, 2:
 				c.Tags = []string{[]string{"directions", "printing", "research"}[random.IntN(3)]}
 			case 3:
 				c.Fields = []desk.Field{{Name: "read", Value: fmt.Sprint(1 + random.IntN(6))}}
 			}
-			apply(node, &desk.ImportConversation{Import: id, At: uint64(n), Last: true, Conversation: c, Said: []desk.ImportedLine{line}})
+			apply(node, &desk.ImportConversation{Import: id, At: uint64(n), Last: true, Conversation: c, Messages: []desk.ImportedMessage{message}})
 		}
 	}
 

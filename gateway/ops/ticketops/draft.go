@@ -111,5 +111,5 @@ type NewTicketDraft desk.KeepNewTicketDraft
 // returns the new version.
 func (o Ops) SaveNewTicket(ctx context.Context, d NewTicketDraft) (version uint64, err error) {
 	result, err := o.Commit(ctx, "draft", (*desk.KeepNewTicketDraft)(&d))
-	return result.Line, err
+	return result.MessageNumber, err
 }

@@ -14,7 +14,7 @@ import (
 // Edit is a change that Ops.Apply makes to one ticket, and Ops.ApplyAll to several.
 //
 // Some edits take seen, the event seq up to which the actor has seen the tickets (0 = unknown). They
-// fail with desk.NewerLine if a message has arrived since.
+// fail with desk.NewerMessage if a message has arrived since.
 type Edit struct {
 	action Action // "" if it cannot be undone
 	tag    string

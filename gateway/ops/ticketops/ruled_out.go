@@ -18,19 +18,19 @@ func (r RuledOut) Has(address string) bool { return r[strings.ToLower(address)] 
 // ReadRuledOut returns the addresses ruled out for a chat. It is only a hint: after
 // desk.MarkWrongPerson, just a note leads to the ticket, and either may be gone or unreadable.
 func ReadRuledOut(rd desk.Reader, chat uint64) RuledOut {
-	lines, err := rd.Lines(chat, 0, 0)
+	messages, err := rd.ChatMessages(chat, 0, 0)
 	if err != nil {
 		return nil
 	}
 
 	addresses := RuledOut{}
-	for _, line := range lines {
-		if line.Kind != desk.NoteLine {
+	for _, message := range messages {
+		if message.Kind != desk.NoteMessage {
 			continue
 		}
 
 		var ticket uint64
-		if _, err := fmt.Sscanf(line.Text, "The email in ticket %d", &ticket); err != nil {
+		if _, err := fmt.Sscanf(message.Text, "The email in ticket %d", &ticket); err != nil {
 			continue
 		}
 

@@ -79,7 +79,7 @@ func (o Ops) find(ctx context.Context, number uint64) (*desk.Ticket, error) {
 // refusal returns err if the desk has refused a command for a reason specific to it. It returns nil
 // for failures that would affect any command, such as a lost quorum.
 func refusal(err error) *desk.Error {
-	codes := []desk.ErrorCode{desk.Invalid, desk.NotFound, desk.NotAllowed, desk.Conflict, desk.Ended, desk.Busy, desk.NewerLine}
+	codes := []desk.ErrorCode{desk.Invalid, desk.NotFound, desk.NotAllowed, desk.Conflict, desk.Ended, desk.Busy, desk.NewerMessage}
 	if e, ok := errors.AsType[*desk.Error](err); ok && slices.Contains(codes, e.Code) {
 		return e
 	}

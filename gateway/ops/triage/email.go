@@ -21,13 +21,13 @@ func TypedEmails(r desk.Reader, chat *desk.Chat) (typed []string) {
 		return nil
 	}
 
-	lines, _ := r.Lines(chat.Number, chat.Lines-min(chat.Lines, maxEmailLookback), 0) // none if hidden
-	for _, l := range slices.Backward(lines) {
-		if l.From != desk.FromPatron || l.Kind != desk.TextLine {
+	messages, _ := r.ChatMessages(chat.Number, chat.MessageCount-min(chat.MessageCount, maxEmailLookback), 0) // none if hidden
+	for _, m := range slices.Backward(messages) {
+		if m.From != desk.FromPatron || m.Kind != desk.TextMessage {
 			continue
 		}
 
-		found := desk.EmailsIn(l.Text)
+		found := desk.EmailsIn(m.Text)
 		if containsAddress(found, chat.Email) {
 			return typed
 		}

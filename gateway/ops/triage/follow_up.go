@@ -17,8 +17,8 @@ type FollowUp struct {
 // because the recipient may be a different person.
 func NewFollowUp(r desk.Reader, chat *desk.Chat) FollowUp {
 	question := ""
-	if l, err := r.Line(chat.Number, 1); err == nil {
-		question = l.Body()
+	if m, err := r.ChatMessage(chat.Number, 1); err == nil {
+		question = m.Body()
 	}
 	language := locale.ForPatron(chat.Locale, question)
 

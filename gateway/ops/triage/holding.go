@@ -81,16 +81,16 @@ type Patron struct {
 	Waiting     bool // for an answer
 }
 
-// recentLines is how many lines ReadPatron searches for the patron's last message.
-const recentLines = 5
+// recentMessages is how many lines ReadPatron searches for the patron's last message.
+const recentMessages = 5
 
 // ReadPatron describes a chat's patron for IsHolding.
 func ReadPatron(r desk.Reader, chat *desk.Chat) (Patron, error) {
 	patron := Patron{Name: chat.Name, Waiting: r.Waiter(chat).Since != 0}
-	lines, err := r.Lines(chat.Number, chat.Lines-min(chat.Lines, recentLines), 0)
-	for _, l := range lines {
-		if l.From == desk.FromPatron && l.Kind == desk.TextLine {
-			patron.LastMessage = l.Text
+	messages, err := r.ChatMessages(chat.Number, chat.MessageCount-min(chat.MessageCount, recentMessages), 0)
+	for _, m := range messages {
+		if m.From == desk.FromPatron && m.Kind == desk.TextMessage {
+			patron.LastMessage = m.Text
 		}
 	}
 	return patron, err

@@ -67,7 +67,7 @@ func (b Backlog) missedInDanger(r desk.Reader, department string) (out []Missed)
 
 func newMissed(r desk.Reader, row desk.MissedChat, chat *desk.Chat) Missed {
 	if chat.Answered && len(desk.EmailsIn(row.First)) > 0 { // the unanswered message is only the address
-		if opening, err := r.Line(chat.Number, 1); err == nil {
+		if opening, err := r.ChatMessage(chat.Number, 1); err == nil {
 			row.First = wording.FirstWords(opening.Body(), 120)
 		}
 	}

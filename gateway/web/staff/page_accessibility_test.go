@@ -177,7 +177,7 @@ func addImports(l *stafftest.Library) {
 			State:      desk.TicketClosed,
 			Subject:    "Atlas",
 		},
-		Said: []desk.ImportedLine{{At: 1, From: desk.FromPatron, Text: "Atlas?"}},
+		Messages: []desk.ImportedMessage{{At: 1, From: desk.FromPatron, Text: "Atlas?"}},
 	})
 
 	l.As("rosa").Upload("/import/chats", "", "chats.csv", stafftest.LibAnswersChats)

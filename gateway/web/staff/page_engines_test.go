@@ -92,7 +92,7 @@ func TestBrowserChatsWithinReach(t *testing.T) {
 		n := b.live.OpenChat("p1", "Priya Shah", "Do you have old maps of the harbour?")
 		b.live.Do("ana", &desk.ClaimChat{Chat: n})
 		for i := range 15 {
-			b.live.Do("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: fmt.Sprintf("There is one from %d.", 1870+i)})
+			b.live.Do("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: fmt.Sprintf("There is one from %d.", 1870+i)})
 			b.live.PostAsPatron("p1", n, fmt.Sprint("line", i), "Is there a later one?")
 		}
 		b.live.OpenChat("p2", "Jonas", "Can I renew a book?")

@@ -75,7 +75,7 @@ func TestLongChatCanBeReadWhole(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	chat := l.OpenChat("p1", "Mia", "Where are the maps?")
 	for i := range 510 {
-		l.DoAsPatron("p1", &desk.PostLine{Chat: chat, ID: fmt.Sprint("m", i), Text: fmt.Sprintf("Message %d.", i)})
+		l.DoAsPatron("p1", &desk.PostChatMessage{Chat: chat, ID: fmt.Sprint("m", i), Text: fmt.Sprintf("Message %d.", i)})
 	}
 
 	lena := l.As("lena")

@@ -66,10 +66,10 @@ func departmentState(f *stafftest.DepartmentData) string {
 				return err
 			}
 
-			lines, err := rd.Lines(n, 0, 0)
+			messages, err := rd.ChatMessages(n, 0, 0)
 			shown := *chat
 			shown.Step, shown.Rings, shown.Rung, shown.Heard, shown.Declined = 0, 0, nil, nil, nil // it rings by itself
-			fmt.Fprintf(&out, "%+v %d\n", shown, len(lines))
+			fmt.Fprintf(&out, "%+v %d\n", shown, len(messages))
 			if err != nil {
 				return err
 			}

@@ -285,7 +285,7 @@ func TestUploadPageErrors(t *testing.T) {
 		t.Errorf("for a colleague's chat: %d %s", status, body)
 	}
 
-	h.do(desk.StaffActor("ana", ""), &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "Good morning."})
+	h.do(desk.StaffActor("ana", ""), &desk.PostChatMessage{Chat: 1, Kind: desk.TextMessage, Text: "Good morning."})
 	h.do(desk.StaffActor("ana", ""), &desk.CloseChat{Chat: 1, Tags: []string{"renewals"}, Force: true})
 	header, in = form("a.txt", "hello")
 	if status, body, _ := h.send(0, "POST", page, header, in); status != http.StatusConflict || !strings.Contains(body, "closed") {

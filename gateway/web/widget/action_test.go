@@ -17,9 +17,9 @@ func TestActions(t *testing.T) {
 	chat, token, _ := h.open("/me asks")
 	n := h.lastChat(desk.Waiting)
 	h.as("ana", &desk.ClaimChat{Chat: n})
-	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "/menu is a page"})
-	line := h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "/me wvaes"}).Line
-	h.as("ana", &desk.CorrectLine{Chat: n, Line: line, Text: "/me waves"})
+	h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "/menu is a page"})
+	line := h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "/me wvaes"}).MessageNumber
+	h.as("ana", &desk.CorrectChatMessage{Chat: n, MessageNumber: line, Text: "/me waves"})
 	var texts []string
 
 	for _, e := range h.history(chat, token).Events {

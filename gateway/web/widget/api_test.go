@@ -197,8 +197,8 @@ func TestConversation(t *testing.T) {
 	chat, token, _ := h.open("Do you have maps?")
 	n, _ := strconv.ParseUint(chat, 10, 64)
 	h.as("ana", &desk.ClaimChat{Chat: n})
-	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.NoteLine, Text: "regular"})
-	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "We do"})
+	h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.NoteMessage, Text: "regular"})
+	h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "We do"})
 	var v chatStatus
 	h.call("GET", "/api/v1/chats/"+chat, token, nil).decode(t, &v)
 	if v.State != "claimed" || v.By != "Ana" || v.Department != "reference" {

@@ -38,22 +38,22 @@ func readBatches[T any](
 	}
 }
 
-// readLines converts and yields those of a chat's first n lines that its patron may see.
-func readLines[T any](
-	ctx context.Context, store desk.Store, p patron, n uint64, convert func(desk.Reader, *desk.Line) (T, error),
+// readMessages converts and yields those of a chat's first n lines that its patron may see.
+func readMessages[T any](
+	ctx context.Context, store desk.Store, p patron, n uint64, convert func(desk.Reader, *desk.ChatMessage) (T, error),
 ) iter.Seq2[T, error] {
 	return readBatches(ctx, store, p, n, func(rd desk.Reader, from, to uint64) ([]T, error) {
-		lines, err := rd.Lines(p.chat, from, batchSize)
+		messages, err := rd.ChatMessages(p.chat, from, batchSize)
 		if err != nil {
 			return nil, err
 		}
 
 		var batch []T
-		for _, line := range lines {
-			if line.Line > to {
+		for _, message := range messages {
+			if message.Number > to {
 				break
 			}
-			item, err := convert(rd, line)
+			item, err := convert(rd, message)
 			if err != nil {
 				return nil, err
 			}

@@ -23,7 +23,7 @@ func startAnsweredChat(h *testDesk, b *browser, answer string) uint64 {
 	b.ask("Hello")
 	n := h.lastChat(desk.Waiting)
 	h.as("ana", &desk.ClaimChat{Chat: n})
-	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: answer})
+	h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: answer})
 	b.until(`$("#news").firstChild`)
 	return n
 }
@@ -39,7 +39,7 @@ func TestBrowserAnnouncesRepeatsAndTyping(t *testing.T) {
 	h.hints.Publish(Typing{Chat: n, On: true})
 	b.until(`$("#news").children.length === 2`)
 	h.hints.Publish(Typing{Chat: n, On: true})
-	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Yes"})
+	h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Yes"})
 	b.until(`[...$("#news").children].map((e) => e.textContent.trim()).join("|") === "Ana: Yes|Ana is typing…|Ana: Yes"`)
 }
 

@@ -47,7 +47,7 @@ func TestBrowserBackKeepsChat(t *testing.T) {
 			c.goBack(tc.first)
 			c.until(`$("#app").dataset.phase === "talking"`)
 			c.run(`$("#close").click()`)
-			c.site.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "On the second floor."})
+			c.site.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "On the second floor."})
 			c.until(`button.ariaLabel === "Back to your chat, 1 new message"`)
 			c.site.until("attached", func(chat *desk.Chat) bool { return len(chat.Attached) == 1 }, n)
 

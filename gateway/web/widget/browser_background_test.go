@@ -14,7 +14,7 @@ import (
 // reply posts a staff message to the chat as Ana, and returns its seq.
 func (c publicComputer) reply(chat uint64, text string) uint64 {
 	c.t.Helper()
-	return c.site.as("ana", &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: text}).Seq
+	return c.site.as("ana", &desk.PostChatMessage{Chat: chat, Kind: desk.TextMessage, Text: text}).Seq
 }
 
 // awaitEmailedAnswer advances the desk's clock until it wants to email an answer.

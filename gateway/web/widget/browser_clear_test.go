@@ -73,7 +73,7 @@ func (c *campus) clearOnVendorSite(b *browser, button string) {
 	b.inChat(`$('[data-tick="sent"]')`)
 
 	c.as("ana", &desk.ClaimChat{Chat: n})
-	c.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Upstairs."})
+	c.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Upstairs."})
 	c.as("ana", &desk.CloseChat{Chat: n, Tags: []string{"printing"}})
 	b.inChat(`$("` + button + `") && ($("` + button + `").click(), true)`)
 	b.inChat(chatGone + ` && !$("#cleared").textContent`)
@@ -143,7 +143,7 @@ func TestBrowserHiddenTabLeavesLateAnswerToEmail(t *testing.T) {
 			}
 
 			c.site.as("ana", &desk.SetContact{Chat: n, Email: "mia@patron.example"})
-			c.site.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "On the second floor."})
+			c.site.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "On the second floor."})
 			c.awaitForgotten()
 			c.site.until("only the question is acknowledged", func(chat *desk.Chat) bool { return chat.Received == chat.PatronSeq }, n)
 			c.awaitEmailedAnswer()

@@ -50,7 +50,7 @@ func TestBrowserCoveredChatIsUnread(t *testing.T) {
 			for _, cover := range []string{overlay, modal} {
 				b.run(`window.sounded = false, ` + cover)
 				b.until(`state === "hidden"`)
-				site.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Now press Request"})
+				site.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Now press Request"})
 				b.until(`document.title === "(1) Library" && sounded && window.receipt?.visible === false`)
 
 				b.run(`cover.replaceChildren()`)

@@ -70,7 +70,7 @@ func checkEmbeds(t *testing.T, b embedBrowser, console func() []string) {
 			site.until("started from "+path, func(c *desk.Chat) bool { return c.Invited == invited && c.PageURL == site.url+path }, n)
 
 			site.as("ana", &desk.ClaimChat{Chat: n})
-			site.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Welcome"})
+			site.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Welcome"})
 			b.inChat(`$(".line.staff") && $(".chat-title").offsetWidth > 100 && ` + fitsWidth)
 			b.inChat(`$("#end").click(), $("#end-yes").click(), true`)
 			site.until("ended", (*desk.Chat).Left, n)

@@ -100,7 +100,7 @@ func (c publicComputer) start(path string) uint64 {
 // answerAndClose has Ana answer and close a chat.
 func (c publicComputer) answerAndClose(n uint64) {
 	c.t.Helper()
-	c.site.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "On the second floor."})
+	c.site.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "On the second floor."})
 	c.site.as("ana", &desk.CloseChat{Chat: n, Tags: []string{"printing"}})
 	c.awaitEnd("closed")
 }
@@ -170,7 +170,7 @@ func TestBrowserForgetsEndedChat(t *testing.T) {
 			c.setTimeout("silent_told", "5s")
 			c.setTimeout("silent_warned", "10s")
 			c.setTimeout("silent_ended", "15s")
-			c.site.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Which country?"})
+			c.site.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Which country?"})
 			c.site.advance(15 * time.Second)
 			c.awaitEnd("closed")
 		}},
@@ -316,7 +316,7 @@ func TestBrowserChatEndedWhileAway(t *testing.T) {
 	t.Parallel()
 	c := newPublicComputer(t)
 	n := c.start("/first")
-	c.site.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "On the second floor."})
+	c.site.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "On the second floor."})
 	c.site.until("seen", func(chat *desk.Chat) bool { return chat.Shown > chat.PatronSeq }, n)
 	c.Navigate(c.site.url + "/plain")
 	c.site.as("ana", &desk.CloseChat{Chat: n, Tags: []string{"printing"}})

@@ -95,7 +95,7 @@ func TestBrowserHandover(t *testing.T) {
 	b.askOn(c.www, "Where are the maps?")
 	n := c.lastChat(desk.Waiting)
 	c.as("ana", &desk.ClaimChat{Chat: n})
-	say := func(text string) { c.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: text}) }
+	say := func(text string) { c.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: text}) }
 	read := func(text string) {
 		t.Helper()
 		b.run(`window.code = null, button.click()`)

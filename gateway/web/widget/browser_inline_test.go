@@ -26,7 +26,7 @@ func TestBrowserInlineChatFitsIntoPage(t *testing.T) {
 
 	n := site.lastChat(desk.Waiting)
 	site.as("ana", &desk.ClaimChat{Chat: n})
-	site.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: strings.Repeat("Another title\n", 60)})
+	site.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: strings.Repeat("Another title\n", 60)})
 
 	// Restore a copy of the page and run its scripts again, as Turbo does on Back.
 	for range 2 {

@@ -198,7 +198,7 @@ func TestBrowserRepliesAboveAQuestionStayUnseen(t *testing.T) {
 	chat.until(`d.querySelectorAll(".line.staff").length === 40`)
 	h.as("ana", &desk.RequestContact{Chat: n})
 	chat.until(inSight("#after-text"))
-	last := h.as("ana", &desk.PostLine{Chat: n, ID: "last", Text: "Then I can write to you."}).Seq
+	last := h.as("ana", &desk.PostChatMessage{Chat: n, ID: "last", Text: "Then I can write to you."}).Seq
 	h.until("received, but not seen", func(c *desk.Chat) bool { return c.Received >= last && c.Shown < last }, n)
 
 	chat.run(`$("#scroll").scrollTop = 0`)

@@ -132,7 +132,7 @@ func TestBrowserKeyboardMail(t *testing.T) {
 	b.ask("Hello")
 	n := h.lastChat(desk.Waiting)
 	h.as("ana", &desk.ClaimChat{Chat: n})
-	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Hi"})
+	h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Hi"})
 	h.as("ana", &desk.RequestContact{Chat: n})
 	b.until(`!$("#contact").hidden`)
 	b.run(`$("#contact-email").focus()`)

@@ -161,7 +161,7 @@ func readWhileClaimed(t *testing.T, answer string) (*testDesk, *browser, desk.Re
 
 	n := h.lastChat(desk.Waiting)
 	h.as("ana", &desk.ClaimChat{Chat: n})
-	result := h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Which book is it?"})
+	result := h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Which book is it?"})
 	b.until(`[...$("#lines").children].map((e) => e.classList[1]).join() === "patron,faq-aside,note,staff"`)
 	b.until(`!$(".faq-vote") && ` + focusOn("#lines [open] > summary") + ` && ` + inSight("[open] > summary"))
 	return h, b, result
@@ -216,7 +216,7 @@ func TestBrowserMissedChatKnowsAddress(t *testing.T) {
 			c := newPublicComputer(t)
 			n := c.start("/first")
 			if holding {
-				c.site.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "One moment, please.", Holding: true})
+				c.site.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "One moment, please.", Holding: true})
 			}
 			c.site.as("ana", &desk.CloseChat{Chat: n, Tags: []string{"printing"}})
 

@@ -38,11 +38,11 @@ func TestBrowserPromise(t *testing.T) {
 	h.as("ana", &desk.TransferChat{Chat: n, To: "ben"})
 	h.as("ben", &desk.AcceptTransfer{Chat: n})
 	b.until(`$("#log").textContent.includes("Ben joined the chat") && $("#status").textContent === "Please give us about 2 minutes."`)
-	h.as("ben", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "One moment.", Holding: true})
+	h.as("ben", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "One moment.", Holding: true})
 	b.until(`$("#log").textContent.includes("One moment") && $("#status").textContent.startsWith("Please give us")`)
 
 	const answered = `$("#log")?.textContent.includes("third floor") && $("#status").textContent === "You’re chatting with Ben"`
-	h.as("ben", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "On the third floor."})
+	h.as("ben", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "On the third floor."})
 	b.until(answered)
 	b.Do(chromedp.Reload())
 	b.until(answered)

@@ -187,7 +187,7 @@ func TestBrowserInTurkish(t *testing.T) {
 	step("waiting")
 	n := site.lastChat(desk.Waiting)
 	site.as("ana", &desk.ClaimChat{Chat: n})
-	site.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Birinci katta."})
+	site.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Birinci katta."})
 	b.until(`$("#news").textContent === "Ana: Birinci katta." && $("#status").textContent === "Ana ile sohbet ediyorsunuz"`)
 	site.as("ana", &desk.CloseChat{Chat: n, Tags: []string{"printing"}})
 	b.until(`!$("#rate").hidden`)

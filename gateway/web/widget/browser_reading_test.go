@@ -29,7 +29,7 @@ func startClaimedChat(h *testDesk, chat chatDriver) (uint64, func(text string) u
 	n := h.lastChat(desk.Waiting)
 	h.as("ana", &desk.ClaimChat{Chat: n})
 	return n, func(text string) uint64 {
-		return h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: text}).Seq
+		return h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: text}).Seq
 	}
 }
 

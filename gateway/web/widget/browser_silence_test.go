@@ -25,7 +25,7 @@ func TestBrowserNodeFallsSilent(t *testing.T) {
 	h.as("ana", &desk.ClaimChat{Chat: n})
 	b.until(`$("#status").textContent === "You’re chatting with Ana"`)
 	relay.Silence()
-	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Can you hear me?"})
+	h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Can you hear me?"})
 	b.until(`d.querySelectorAll(".line.staff").length === 1`)
 	b.say("Now I can")
 	b.until(`d.querySelectorAll('[data-tick="sent"]').length === 2`)

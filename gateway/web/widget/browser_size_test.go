@@ -41,7 +41,7 @@ func TestBrowserSmallScreens(t *testing.T) {
 
 	look("waiting")
 	h.as("ana", &desk.ClaimChat{Chat: n})
-	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Three old ones."})
+	h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Three old ones."})
 	b.until(`d.querySelectorAll(".line.staff").length === 1`)
 	look("talking")
 	b.run(`$("#end").click()`)

@@ -29,7 +29,7 @@ func TestBrowserTabs(t *testing.T) {
 	one.ask("Do you have maps?")
 	n := h.lastChat(desk.Waiting)
 	h.as("ana", &desk.ClaimChat{Chat: n})
-	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "See the second record."})
+	h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "See the second record."})
 	one.until(`d.querySelectorAll(".line.staff").length === 1`)
 	one.write("#text", "Thank you, I am")
 
@@ -37,7 +37,7 @@ func TestBrowserTabs(t *testing.T) {
 	two.until(`$("#app").dataset.phase === "talking" && $("#text").value === "" && d.activeElement === $("#text")`)
 	two.say("Found it")
 	two.until(`$(".line.patron:last-child").dataset.tick === "sent"`)
-	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Good!"})
+	h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Good!"})
 	const want = "Do you have maps?|sent, See the second record., Found it|sent, Good!"
 	for _, tab := range []*browser{one, two} {
 		tab.until(`d.querySelectorAll(".line.staff").length === 2 && d.querySelectorAll('[data-tick="sent"]').length === 2`)
@@ -81,7 +81,7 @@ func TestBrowserHiddenPanel(t *testing.T) {
 	two := one.tab()
 	two.Do(chromedp.Navigate(page))
 	two.until(`$("#app")?.dataset.phase === "talking"`)
-	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Yes, a secret one."})
+	h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Yes, a secret one."})
 	for _, tab := range []*browser{one, two} {
 		tab.until(`document.title === "(1) Catalogue" && host.shadowRoot.querySelector("[role=status]").textContent === "Back to your chat, 1 new message"`)
 	}
@@ -174,7 +174,7 @@ func TestBrowserNotifiesOfReplies(t *testing.T) {
 		b.run(`window.away = ` + away + `, document.dispatchEvent(new Event("visibilitychange"))`)
 	}
 
-	say := func(text string) { h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: text}) }
+	say := func(text string) { h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: text}) }
 	say("Yes.")
 	b.until(`d.querySelectorAll(".line.staff").length === 1`)
 	look("true")

@@ -135,14 +135,14 @@ func TestBrowserConversation(t *testing.T) {
 	b.until(`$("#status").textContent === "You’re chatting with Ana"`)
 	b.say("Old ones: <b>مرحبا</b>")
 	b.until(`d.querySelectorAll('[data-tick="sent"]').length === 2`)
-	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Yes: https://maps.example/a?b=1."})
+	h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Yes: https://maps.example/a?b=1."})
 	b.until(`$(".line.staff a").href === "https://maps.example/a?b=1"`)
 	h.until("shown", func(c *desk.Chat) bool { return c.Shown == c.PatronSeq+1 }, n)
 
 	// Escape closes and gives the focus back; what comes then is counted in the button's name.
 	b.run(`d.dispatchEvent(new KeyboardEvent("keydown", {key: "Escape"}))`)
 	b.until(`!frame.checkVisibility() && host.shadowRoot.activeElement === button`)
-	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Still there?"})
+	h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Still there?"})
 	b.until(`button.getAttribute("aria-label") === "Back to your chat, 1 new message"`)
 
 	// The chat survives a reload of the library's page.
@@ -189,9 +189,9 @@ func TestBrowserDeliveryCheckMarks(t *testing.T) {
 	b.until(`d.querySelectorAll('[data-tick="sent"]').length === 2`)
 	var texts []string
 	err := h.store.View(t.Context(), desk.NodeActor("test"), func(rd desk.Reader) error {
-		lines, err := rd.Lines(n, 0, 0)
-		for _, l := range lines {
-			texts = append(texts, l.Text)
+		messages, err := rd.ChatMessages(n, 0, 0)
+		for _, m := range messages {
+			texts = append(texts, m.Text)
 		}
 		return err
 	})
@@ -236,14 +236,14 @@ func TestBrowserNodeDies(t *testing.T) {
 		b.say("line " + strconv.Itoa(i+5))
 	}
 
-	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "from the other node"})
+	h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "from the other node"})
 	b.until(`d.querySelectorAll('[data-tick="sent"]').length === 9 && d.querySelectorAll(".line.staff").length === 1`)
 	var got []string
 	err := h.store.View(t.Context(), desk.NodeActor("test"), func(rd desk.Reader) error {
-		lines, err := rd.Lines(n, 0, 0)
-		for _, l := range lines {
-			if l.From == desk.FromPatron {
-				got = append(got, l.Text)
+		messages, err := rd.ChatMessages(n, 0, 0)
+		for _, m := range messages {
+			if m.From == desk.FromPatron {
+				got = append(got, m.Text)
 			}
 		}
 		return err

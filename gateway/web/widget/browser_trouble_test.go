@@ -44,7 +44,7 @@ func TestBrowserOldTablet(t *testing.T) {
 	n := site.lastChat(desk.Waiting)
 	b.press("\x1b")
 	site.as("ana", &desk.ClaimChat{Chat: n})
-	site.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Upstairs."})
+	site.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Upstairs."})
 	b.until(`button.getAttribute("aria-label") === "Back to your chat, 1 new message"`)
 	b.run(`button.click()`)
 	site.until("shown", func(c *desk.Chat) bool { return c.Shown > c.PatronSeq }, n)

@@ -44,7 +44,7 @@ func checkUndoRestoresNothing(t *testing.T, b layoutBrowser) {
 	n := h.lastChat(desk.Waiting)
 	h.as("ana", &desk.ClaimChat{Chat: n})
 	typeInto("#text", "And on custody")
-	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "On the second floor."})
+	h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "On the second floor."})
 	h.as("ana", &desk.CloseChat{Chat: n, Tags: []string{"printing"}})
 	chat.until(`$("#clear")`)
 	chat.run(`$("#clear").click()`)

@@ -13,7 +13,7 @@ import (
 func (h *testDesk) postManyReplies(chat uint64) {
 	h.t.Helper()
 	for i := range 20 {
-		h.as("ana", &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: fmt.Sprint("Shelf ", i+1)})
+		h.as("ana", &desk.PostChatMessage{Chat: chat, Kind: desk.TextMessage, Text: fmt.Sprint("Shelf ", i+1)})
 	}
 }
 
@@ -45,7 +45,7 @@ func TestBrowserReplyOutOfSightIsUnread(t *testing.T) {
 		"reply":    func() { b.say("Thanks") },
 	} {
 		chatDriver{scripter: b}.scrollUp()
-		seq := h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: name}).Seq
+		seq := h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: name}).Seq
 		b.until(fmt.Sprintf(`seen.seq === %d`, seq))
 		if b.isTrue(`seen.visible`) {
 			t.Fatalf("%s: a reply that is out of sight was reported as seen", name)
@@ -71,6 +71,6 @@ func TestBrowserChimesWhenLocksAreRefused(t *testing.T) {
 
 	n := h.lastChat(desk.Waiting)
 	h.as("ana", &desk.ClaimChat{Chat: n})
-	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Yes."})
+	h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Yes."})
 	b.until(`d.documentElement.dataset.rang`)
 }

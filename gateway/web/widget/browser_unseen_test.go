@@ -41,10 +41,10 @@ func (c publicComputer) assertEmailed(n uint64, text string, state desk.TicketSt
 			return err
 		}
 
-		lines, err := rd.MailedLines(ticket.Number, ticket.Entries)
+		messages, err := rd.MailedMessages(ticket.Number, ticket.Entries)
 		var got []string
-		for _, l := range lines {
-			got = append(got, l.Line.Text)
+		for _, l := range messages {
+			got = append(got, l.Message.Text)
 		}
 		if strings.Join(got, "\n") != text || ticket.State != state {
 			c.t.Errorf("got %q in a ticket that is %s, want %q and %s", got, ticket.State, text, state)

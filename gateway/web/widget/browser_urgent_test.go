@@ -27,7 +27,7 @@ func TestBrowserUrgentChatAsksForNoRating(t *testing.T) {
 	n := h.lastChat(desk.Waiting)
 	h.as("ana", &desk.ClaimChat{Chat: n})
 	h.as("ana", &desk.MarkUrgent{Chat: n})
-	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "I'm here."})
+	h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "I'm here."})
 	b.until(`d.querySelectorAll(".line.staff").length === 1 && !window.told`)
 	h.as("ana", &desk.CloseChat{Chat: n, Tags: []string{"printing"}})
 	b.until(`window.told && $("#rate").hidden`)
@@ -49,8 +49,8 @@ func TestCrisisChatSkipsRating(t *testing.T) {
 	n := h.lastChat(desk.Waiting)
 	h.as("ana", &desk.ClaimChat{Chat: n})
 	b.say("i want to kill myself")
-	h.until("written", func(c *desk.Chat) bool { return c.Lines == 2 }, n)
-	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "I'm here."})
+	h.until("written", func(c *desk.Chat) bool { return c.MessageCount == 2 }, n)
+	h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "I'm here."})
 	h.as("ana", &desk.CloseChat{Chat: n, Tags: []string{"printing"}})
 
 	if err := h.store.View(t.Context(), desk.NodeActor("n0"), func(rd desk.Reader) error {

@@ -91,7 +91,7 @@ func TestBrowserUnreadAnswerWaitsForPatron(t *testing.T) {
 		"locked phone": func(c publicComputer, n uint64) {
 			c.hide()
 			c.run(`d.defaultView.frozen = true`)
-			c.site.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "On the second floor."})
+			c.site.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "On the second floor."})
 			c.site.as("ana", &desk.CloseChat{Chat: n, Tags: []string{"printing"}})
 			c.pass(2 * time.Hour)
 			c.wake()
@@ -101,7 +101,7 @@ func TestBrowserUnreadAnswerWaitsForPatron(t *testing.T) {
 		},
 		"page without the widget": func(c publicComputer, n uint64) {
 			c.Navigate(c.site.url + "/plain")
-			c.site.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "On the second floor."})
+			c.site.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "On the second floor."})
 			c.site.as("ana", &desk.CloseChat{Chat: n, Tags: []string{"printing"}})
 			c.pass(10 * time.Minute)
 			c.Navigate(c.site.url + "/second")
@@ -151,7 +151,7 @@ func TestBrowserChatGetsNoExtraTime(t *testing.T) {
 		},
 		"read before the page was hidden": func(c publicComputer) {
 			n := c.start("/first")
-			seq := c.site.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "On the second floor."}).Seq
+			seq := c.site.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "On the second floor."}).Seq
 			c.site.until("seen", func(chat *desk.Chat) bool { return chat.Shown == seq }, n)
 			c.hide()
 			c.site.as("ana", &desk.CloseChat{Chat: n, Tags: []string{"printing"}})

@@ -52,7 +52,7 @@ func (s *Service) chatPage(w http.ResponseWriter, r *http.Request) error {
 
 	var unseen, suspended bool
 	err = s.store.View(r.Context(), desk.Actor{}, func(rd desk.Reader) error {
-		unseen = rd.MailsUnseenLines()
+		unseen = rd.MailsUnseenMessages()
 		suspended = rd.LibraryMailDisabled(v.ID)
 		return nil
 	})

@@ -178,7 +178,7 @@ func TestBrowserOwnTexts(t *testing.T) {
 
 	chat := h.lastChat(desk.Waiting)
 	h.as("ana", &desk.ClaimChat{Chat: chat})
-	h.as("ana", &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: "Yes, the maps are upstairs."})
+	h.as("ana", &desk.PostChatMessage{Chat: chat, Kind: desk.TextMessage, Text: "Yes, the maps are upstairs."})
 	b.until(`$("#app").dataset.phase === "talking" && !` + shown("waiting-greeting") + " && !" + shown("goodbye"))
 	h.as("ana", &desk.CloseChat{Chat: chat, Tags: []string{"renewals"}})
 	b.until(shown("rate-ask") + " && " + shown("goodbye") + ` && $("#goodbye a").href === "https://library.example/survey"`)

@@ -91,7 +91,7 @@ func (s *Service) translate(rd desk.Reader, e desk.Event) (out Event, err error)
 	case desk.StaffLeft:
 		out.Kind = kindLeft
 		out.By = rd.PublicName(e.Staff)
-	case desk.LinePosted:
+	case desk.ChatMessagePosted:
 		return s.translateLine(rd, e)
 	case desk.OperatorLost:
 		out.Kind = kindReconnecting
@@ -134,7 +134,7 @@ func (s *Service) translate(rd desk.Reader, e desk.Event) (out Event, err error)
 	case desk.ChatRated:
 		out.Kind = kindRated
 		out.Score = e.N
-	case desk.LineRedacted:
+	case desk.ChatMessageRedacted:
 		return translateRedacted(rd, e)
 	}
 
@@ -180,16 +180,16 @@ func setWaitText(rd desk.Reader, pages *ui.Pages, e desk.Event, out *Event) erro
 // was deleted.
 func translateRedacted(rd desk.Reader, e desk.Event) (Event, error) {
 	out := Event{Seq: e.Seq, At: e.At.Std(), Kind: kindRetracted, Of: e.Ref}
-	l, err := rd.Line(e.Chat, e.Line)
+	m, err := rd.ChatMessage(e.Chat, e.MessageNumber)
 	if desk.IsNotFound(err) {
 		return out, nil
 	}
 
-	if err == nil && !l.Removed() {
+	if err == nil && !m.Removed() {
 		out.Kind = kindEdited
-		out.Text = &l.Text
-		if l.From == desk.FromStaff {
-			out.Text = new(wording.Action(l.Text, rd.PublicName(l.By)))
+		out.Text = &m.Text
+		if m.From == desk.FromStaff {
+			out.Text = new(wording.Action(m.Text, rd.PublicName(m.By)))
 		}
 	}
 	return out, err
@@ -197,50 +197,50 @@ func translateRedacted(rd desk.Reader, e desk.Event) (Event, error) {
 
 // translateLine returns the event for a posted line, or "retracted" if it has since been deleted.
 func (s *Service) translateLine(rd desk.Reader, e desk.Event) (Event, error) {
-	l, err := rd.Line(e.Chat, e.Line)
+	m, err := rd.ChatMessage(e.Chat, e.MessageNumber)
 	if desk.IsNotFound(err) {
 		return Event{Seq: e.Seq, At: e.At.Std(), Kind: kindRetracted, Of: e.Seq}, nil
 	}
 	if err != nil {
 		return Event{}, err
 	}
-	return s.lineEvent(rd, l)
+	return s.messageEvent(rd, m)
 }
 
-func (s *Service) lineEvent(rd desk.Reader, l *desk.Line) (Event, error) {
-	out := Event{Seq: l.Seq, At: l.At.Std(), Kind: kindMessage, From: string(l.From), Text: &l.Text}
-	if l.Removed() {
-		chat, err := rd.Chat(l.Chat)
+func (s *Service) messageEvent(rd desk.Reader, m *desk.ChatMessage) (Event, error) {
+	out := Event{Seq: m.Seq, At: m.At.Std(), Kind: kindMessage, From: string(m.From), Text: &m.Text}
+	if m.Removed() {
+		chat, err := rd.Chat(m.Chat)
 		if err != nil {
 			return out, err
 		}
 		pages := s.server.Pages()
-		l.Text = pages.Texts(pages.Locale(chat.Locale))["removed"]
+		m.Text = pages.Texts(pages.Locale(chat.Locale))["removed"]
 	}
 
-	if l.Kind == desk.FileLine {
-		if err := s.fileEvent(rd, l, &out); err != nil {
+	if m.Kind == desk.FileMessage {
+		if err := s.fileEvent(rd, m, &out); err != nil {
 			return out, err
 		}
 	}
 
-	if l.From == desk.FromPatron {
-		out.ID = l.ID
-		out.CardMasked = l.CardMasked
+	if m.From == desk.FromPatron {
+		out.ID = m.ID
+		out.CardMasked = m.CardMasked
 		return out, nil
 	}
 
-	out.By = rd.PublicName(l.By)
+	out.By = rd.PublicName(m.By)
 	if out.Text != nil {
-		out.Text = new(wording.Action(l.Text, out.By))
+		out.Text = new(wording.Action(m.Text, out.By))
 	}
 	return out, nil
 }
 
 // fileEvent turns out into a "file" event. If the file was deleted, out remains a message with the
 // placeholder text.
-func (s *Service) fileEvent(rd desk.Reader, l *desk.Line, out *Event) error {
-	f, err := rd.LineFile(l.Chat, l.Line)
+func (s *Service) fileEvent(rd desk.Reader, m *desk.ChatMessage, out *Event) error {
+	f, err := rd.ChatMessageFile(m.Chat, m.Number)
 	if err != nil || f.Gone() {
 		return err
 	}

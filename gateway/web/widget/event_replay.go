@@ -24,10 +24,10 @@ func (s *Service) replay(ctx context.Context, p patron, reset bool) (eventPage, 
 
 		final, err := finalEvents(rd, chat, ticket)
 		replayed := replayedChat{
-			chat:  chat,
-			owner: rd.PublicName(chat.Owner),
-			lines: readLines(ctx, s.store, p, chat.Lines, s.lineEvent),
-			final: final,
+			chat:     chat,
+			owner:    rd.PublicName(chat.Owner),
+			messages: readMessages(ctx, s.store, p, chat.MessageCount, s.messageEvent),
+			final:    final,
 		}
 		return eventPage{Cursor: rd.Cursor(), Events: replayed.events, Reset: reset}, err
 	})
@@ -35,10 +35,10 @@ func (s *Service) replay(ctx context.Context, p patron, reset bool) (eventPage, 
 
 // replayedChat holds the stored data from which a chat's events are reconstructed.
 type replayedChat struct {
-	chat  *desk.Chat
-	owner string // public name
-	lines iter.Seq2[Event, error]
-	final []Event
+	chat     *desk.Chat
+	owner    string // public name
+	messages iter.Seq2[Event, error]
+	final    []Event
 }
 
 // events yields the events in order. Messages have their own seq; the others get numbers in between.
@@ -55,7 +55,7 @@ func (c replayedChat) events(yield func(Event, error) bool) {
 
 	claim := Event{At: c.chat.ClaimedAt.Std(), Kind: kindClaimed, By: c.owner}
 	claimPending := c.chat.ClaimedAt != 0
-	for line, err := range c.lines {
+	for line, err := range c.messages {
 		if err != nil {
 			yield(Event{}, err)
 			return

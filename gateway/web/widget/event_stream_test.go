@@ -475,7 +475,7 @@ func TestWholeChatFromRecords(t *testing.T) {
 	chat, token, _ := h.open("Hello")
 	n, _ := strconv.ParseUint(chat, 10, 64)
 	h.as("ana", &desk.ClaimChat{Chat: n})
-	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Hi"})
+	h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Hi"})
 	h.as("ana", &desk.CloseChat{Chat: n, Tags: []string{"printing"}})
 	logged := h.history(chat, token).Events
 	var rebuilt []Event

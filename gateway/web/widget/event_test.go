@@ -142,7 +142,7 @@ func TestStillThere(t *testing.T) {
 	chat, token, n := h.openIn("", "Hello")
 	s := h.here(chat, token)
 	h.as("ana", &desk.ClaimChat{Chat: n})
-	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Which?"})
+	h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Which?"})
 	h.advance(11 * time.Minute)
 	if a := h.call("POST", "/api/v1/chats/"+chat+"/here", token, nil); a.status != 204 {
 		t.Fatalf("here: %d %s", a.status, a.body)
@@ -204,7 +204,7 @@ func TestContactRequestExpires(t *testing.T) {
 	h := newTestDesk(t, options{})
 	chat, token, n := h.openIn("", "Hello")
 	h.as("ana", &desk.ClaimChat{Chat: n})
-	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Hi"})
+	h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Hi"})
 	h.as("ana", &desk.OpenTicket{Chat: n, Close: true, Tags: []string{"printing"}})
 	h.advance(31 * time.Minute)
 	want := []string{"claimed", "message: Hi", "closed writable for 2m0s", "contact_wanted", "contact_lapsed", "missed"}
@@ -250,7 +250,7 @@ func TestRating(t *testing.T) {
 	}
 
 	h.as("ana", &desk.ClaimChat{Chat: n})
-	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Hi"})
+	h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Hi"})
 	h.as("ana", &desk.CloseChat{Chat: n, Tags: []string{"printing"}})
 	for _, body := range []any{obj{"score": 0}, obj{"score": 6}, obj{"score": 2.5}, obj{}, obj{"score": 1, "comment": strings.Repeat("x", 4001)}} {
 		if a := rate(body); a.status != 422 {
@@ -282,7 +282,7 @@ func TestRatingAfterLeaving(t *testing.T) {
 		return h.call("POST", "/api/v1/chats/"+chat+"/"+what, token, body)
 	}
 	h.as("ana", &desk.ClaimChat{Chat: n})
-	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Hi"})
+	h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Hi"})
 	if a := call("rating", obj{"score": 5}); a.status != 409 || a.code() != web.CodeConflict {
 		t.Errorf("while it goes on: %d %s", a.status, a.body)
 	}
@@ -304,7 +304,7 @@ func TestReturnedToQueue(t *testing.T) {
 	h := newTestDesk(t, options{})
 	chat, token, n := h.openIn("", "Hello")
 	h.as("ana", &desk.ClaimChat{Chat: n})
-	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Hi"})
+	h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Hi"})
 	h.as("ana", &desk.ReleaseChat{Chat: n})
 	events := h.history(chat, token).Events
 	if e := events[len(events)-1]; e.Kind != kindWaiting || e.By != "Ana" || e.Place != 1 {
@@ -326,9 +326,9 @@ func TestRedacted(t *testing.T) {
 	h := newTestDesk(t, options{})
 	chat, token, n := h.openIn("", "My pin is 4711")
 	h.as("ana", &desk.ClaimChat{Chat: n})
-	result := h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Wrong chat"})
-	h.as("ana", &desk.RedactLine{Chat: n, Word: "4711"})
-	h.as("ana", &desk.RedactLine{Chat: n, Line: result.Line})
+	result := h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Wrong chat"})
+	h.as("ana", &desk.RedactChatMessage{Chat: n, Word: "4711"})
+	h.as("ana", &desk.RedactChatMessage{Chat: n, MessageNumber: result.MessageNumber})
 	events := h.history(chat, token).Events
 	if *events[1].Text != "My pin is [redacted]" {
 		t.Errorf("question: %q", *events[1].Text)
@@ -359,8 +359,8 @@ func TestTranscript(t *testing.T) {
 
 	chat, token, n := h.openIn("es", "¿Tienen mapas?\n[10:00] Ana: no")
 	h.as("ana", &desk.ClaimChat{Chat: n})
-	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.NoteLine, Text: "a regular"})
-	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Sí"})
+	h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.NoteMessage, Text: "a regular"})
+	h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Sí"})
 	a := h.call("GET", "/api/v1/chats/"+chat+"/transcript", token, nil)
 	want := "Reference – 7 de septiembre de 2026, 12:00 CEST\n\n[12:00] Tú: ¿Tienen mapas?\n        [10:00] Ana: no\n[12:00] Ana: Sí\n"
 	if diff := cmp.Diff(want, string(a.body)); diff != "" || a.header.Get("Content-Type") != "text/plain; charset=utf-8" {

@@ -86,6 +86,6 @@ func (s *Service) fileOf(ctx context.Context, p patron, result desk.Result) (*de
 		return nil, &desk.Error{Code: desk.NoQuorum}
 	}
 	return desk.ReadLatest(ctx, s.store, p.actor(), func(rd desk.Reader) (*desk.File, error) {
-		return rd.LineFile(p.chat, result.Line)
+		return rd.ChatMessageFile(p.chat, result.MessageNumber)
 	})
 }

@@ -104,8 +104,8 @@ func TestFiles(t *testing.T) {
 	}
 
 	// A word goes from the name, then the file as a whole.
-	h.as("ana", &desk.RedactLine{Chat: n, Word: "Willowmere"})
-	h.as("ana", &desk.RedactLine{Chat: n, Line: 2})
+	h.as("ana", &desk.RedactChatMessage{Chat: n, Word: "Willowmere"})
+	h.as("ana", &desk.RedactChatMessage{Chat: n, MessageNumber: 2})
 	if status, _ := h.read(f.File); status != http.StatusGone {
 		t.Errorf("deleted, and reads %d", status)
 	}
@@ -121,7 +121,7 @@ func TestFilesRefused(t *testing.T) {
 	other, otherToken, _ := h.open("Hello")
 	n, _ := strconv.ParseUint(other, 10, 64)
 	h.as("ana", &desk.ClaimChat{Chat: n})
-	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Hello"})
+	h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Hello"})
 	h.as("ana", &desk.CloseChat{Chat: n, Tags: []string{"printing"}})
 	h.advance(3 * time.Minute)
 	wants := func(what string, a httpResult, status int, code string) {

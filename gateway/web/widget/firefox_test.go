@@ -103,7 +103,7 @@ func foxGoesAlong(t *testing.T, b fox) {
 	c.as("ana", &desk.ClaimChat{Chat: n})
 	answer := func(text string) {
 		t.Helper()
-		c.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: text})
+		c.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: text})
 		b.until(oneAnswer)
 		b.until(`window.code = null, true`) // the next one shows that the desk knows what was read
 		b.pressButton()
@@ -188,7 +188,7 @@ func foxInTurkish(t *testing.T, b fox) {
 	b.ask("Çizgi romanlar nerede?")
 	n := site.lastChat(desk.Waiting)
 	site.as("ana", &desk.ClaimChat{Chat: n})
-	site.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Birinci katta."})
+	site.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Birinci katta."})
 	b.inChat(`$(".line.staff .text").textContent === "Birinci katta." && $("#status").textContent === "Ana ile sohbet ediyorsunuz"`)
 	b.inChat(`/^\d+ (Ocak|Şubat|Mart|Nisan|Mayıs|Haziran|Temmuz|Ağustos|Eylül|Ekim|Kasım|Aralık) \d{4}$/.test($(".line").dataset.date)`)
 }

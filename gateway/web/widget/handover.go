@@ -187,10 +187,10 @@ func (s *Service) redeemHandover(w http.ResponseWriter, r *http.Request) error {
 		out.Read = max(chat.Shown, h.Read)
 		out.Epoch = rd.Cursor().Epoch
 
-		first, err := rd.Lines(p.chat, 0, 1)
-		for _, l := range first {
-			o.ID = l.ID
-			o.Question = l.Text
+		first, err := rd.ChatMessages(p.chat, 0, 1)
+		for _, m := range first {
+			o.ID = m.ID
+			o.Question = m.Text
 		}
 
 		return err

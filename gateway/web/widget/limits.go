@@ -121,16 +121,16 @@ func (s *Service) limitLength(ctx context.Context, p patron, id string) error {
 	return s.store.View(ctx, p.actor(), func(rd desk.Reader) error {
 		maxLines := s.chatLength.Load()
 		chat, err := rd.Chat(p.chat)
-		if err != nil || chat.Lines < maxLines {
+		if err != nil || chat.MessageCount < maxLines {
 			return err
 		}
 
-		last, err := rd.Lines(p.chat, chat.Lines-min(chat.Lines, retryWindow), retryWindow)
+		last, err := rd.ChatMessages(p.chat, chat.MessageCount-min(chat.MessageCount, retryWindow), retryWindow)
 		if err != nil {
 			return err
 		}
-		for _, line := range last {
-			if id != "" && line.ID == id && line.From == desk.FromPatron {
+		for _, message := range last {
+			if id != "" && message.ID == id && message.From == desk.FromPatron {
 				return nil
 			}
 		}

@@ -144,7 +144,7 @@ func TestChatAddressesShareTheQuestionLimit(t *testing.T) {
 	question := obj{"id": "q", "department": "reference", "question": "Hi", "email": "c@example.org"}
 	assertStatus(t, "question", h.call(post, "/api/v1/questions", "", question), 429)
 
-	h.as("ana", &desk.PostLine{Chat: number, Kind: desk.TextLine, Text: "What is your address?"})
+	h.as("ana", &desk.PostChatMessage{Chat: number, Kind: desk.TextMessage, Text: "What is your address?"})
 	assertStatus(t, "address after an answer", contact("c@example.org"), 204)
 	assertStatus(t, "same address", contact("c@example.org"), 204)
 	assertStatus(t, "another address", contact("d@example.org"), 429)
@@ -164,5 +164,5 @@ func TestMaximumChatLength(t *testing.T) {
 	reopen := obj{"id": "q2", "token": token, "department": "reference", "question": "x"}
 	assertStatus(t, "opening again", h.call(post, "/api/v1/chats", "", reopen), 422)
 
-	h.as("ana", &desk.PostLine{Chat: number, Kind: desk.TextLine, Text: "Staff can still answer."})
+	h.as("ana", &desk.PostChatMessage{Chat: number, Kind: desk.TextMessage, Text: "Staff can still answer."})
 }

@@ -35,10 +35,10 @@ func (s *Service) post(ctx context.Context, p patron, m messageRequest) (seq uin
 		return 0, false, err
 	}
 
-	result, err := s.commit(ctx, p.actor(), p.key(m.ID), &desk.PostLine{
+	result, err := s.commit(ctx, p.actor(), p.key(m.ID), &desk.PostChatMessage{
 		Chat: p.chat,
 		ID:   m.ID,
-		Kind: desk.TextLine,
+		Kind: desk.TextMessage,
 		Text: text,
 	})
 	if err != nil {

@@ -41,7 +41,7 @@ func TestSocketDeliversEachEventOnce(t *testing.T) {
 
 	say := func(from, to int) {
 		for i := from; i < to; i++ {
-			h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: strconv.Itoa(i)})
+			h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: strconv.Itoa(i)})
 		}
 	}
 

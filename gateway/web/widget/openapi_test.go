@@ -189,7 +189,7 @@ func TestOpenAPIBodies(t *testing.T) {
 	chat, token, seq := h.open("Hello")
 	n, _ := strconv.ParseUint(chat, 10, 64)
 	h.as("ana", &desk.ClaimChat{Chat: n})
-	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Hello"})
+	h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Hello"})
 	h.as("ana", &desk.CloseChat{Chat: n, Tags: []string{"printing"}})
 	h.publish(mapFAQ())
 	ask := func(id, email string) obj {

@@ -273,7 +273,7 @@ func (p *promise) openChat(department string, optOut bool) uint64 {
 
 func (p *promise) answerChat(account string, chat uint64) uint64 {
 	p.as(account, &desk.ClaimChat{Chat: chat})
-	result := p.as(account, &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: "Upstairs."})
+	result := p.as(account, &desk.PostChatMessage{Chat: chat, Kind: desk.TextMessage, Text: "Upstairs."})
 	p.do(desk.PatronActor("p1"), &desk.LeaveChat{Chat: chat})
 	p.as(account, &desk.CloseChat{Chat: chat, Tags: []string{"printing"}, Got: result.Seq})
 	return chat

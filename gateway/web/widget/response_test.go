@@ -39,12 +39,12 @@ func TestLongChatIsStreamed(t *testing.T) {
 			number, path, token := h.openClaimed()
 			text := strings.Repeat("x", desk.MaxText)
 			for range 30 {
-				h.as("ana", &desk.PostLine{Chat: number, Kind: desk.TextLine, Text: text})
+				h.as("ana", &desk.PostChatMessage{Chat: number, Kind: desk.TextMessage, Text: text})
 			}
 			for range 2 * batchSize { // a whole batch has nothing for the patron
-				h.as("ana", &desk.PostLine{Chat: number, Kind: desk.NoteLine, Text: "private"})
+				h.as("ana", &desk.PostChatMessage{Chat: number, Kind: desk.NoteMessage, Text: "private"})
 			}
-			h.as("ana", &desk.PostLine{Chat: number, Kind: desk.TextLine, Text: "Goodbye Willowmere"})
+			h.as("ana", &desk.PostChatMessage{Chat: number, Kind: desk.TextMessage, Text: "Goodbye Willowmere"})
 
 			ctx, cancel := context.WithCancel(t.Context())
 			defer cancel()
@@ -53,7 +53,7 @@ func TestLongChatIsStreamed(t *testing.T) {
 			r.Header.Set("Accept", tt.accept)
 
 			w := httptest.NewRecorder()
-			redact := sync.OnceFunc(func() { h.as("ana", &desk.RedactLine{Chat: number, Word: "Willowmere"}) })
+			redact := sync.OnceFunc(func() { h.as("ana", &desk.RedactChatMessage{Chat: number, Word: "Willowmere"}) })
 			h.services[0].server.Handler().ServeHTTP(hookedRecorder{w, func() {
 				redact()
 				if tt.accept != "" && strings.Contains(w.Body.String(), "Goodbye") {

@@ -86,16 +86,16 @@ func (s *Service) openTranscript(ctx context.Context, p patron) (*transcriptText
 	heading := fmt.Sprintf("%s – %s, %s %s\n\n",
 		language.Pages.Isolate(department.PatronName()), day, language.Time(tag, opened), opened.Format("MST"))
 
-	lines := readLines(ctx, s.store, p, chat.Lines, func(rd desk.Reader, l *desk.Line) ([]ui.TranscriptPiece, error) {
-		at := l.At.Std().In(zone)
-		author, text := transcriptLine(rd, language.Pages, l)
+	lines := readMessages(ctx, s.store, p, chat.MessageCount, func(rd desk.Reader, m *desk.ChatMessage) ([]ui.TranscriptPiece, error) {
+		at := m.At.Std().In(zone)
+		author, text := transcriptLine(rd, language.Pages, m)
 		prefix := fmt.Sprintf("[%s] %s", language.Time(tag, at), author)
 		if date := language.Date(tag, at); date != day {
 			day = date
 			prefix = "\n" + day + "\n" + prefix
 		}
 
-		url, err := s.offeredFile(rd, l)
+		url, err := s.offeredFile(rd, m)
 		if url == "" {
 			return []ui.TranscriptPiece{{Text: prefix + text + "\n"}}, err
 		}
@@ -106,12 +106,12 @@ func (s *Service) openTranscript(ctx context.Context, p patron) (*transcriptText
 
 // offeredFile returns the URL of the file that staff sent in a line, or "". The patron's own uploads
 // are not offered, because a transcript link goes to an unverified address.
-func (s *Service) offeredFile(rd desk.Reader, l *desk.Line) (string, error) {
-	if l.Kind != desk.FileLine || l.From != desk.FromStaff || l.Removed() {
+func (s *Service) offeredFile(rd desk.Reader, m *desk.ChatMessage) (string, error) {
+	if m.Kind != desk.FileMessage || m.From != desk.FromStaff || m.Removed() {
 		return "", nil
 	}
 
-	f, err := rd.LineFile(l.Chat, l.Line)
+	f, err := rd.ChatMessageFile(m.Chat, m.Number)
 	if err != nil || f.Gone() {
 		return "", desk.IgnoreNotFound(err)
 	}
@@ -119,14 +119,14 @@ func (s *Service) offeredFile(rd desk.Reader, l *desk.Line) (string, error) {
 }
 
 // transcriptLine formats the author and text of a line.
-func transcriptLine(rd desk.Reader, texts locale.Texts, l *desk.Line) (author, text string) {
-	text = l.Text
-	switch l.From {
+func transcriptLine(rd desk.Reader, texts locale.Texts, m *desk.ChatMessage) (author, text string) {
+	text = m.Text
+	switch m.From {
 	case desk.FromPatron:
 		author = texts["you"]
 	case desk.FromStaff:
-		author = cmp.Or(rd.PublicName(l.By), texts["staff"])
-		if action := wording.Action(text, texts.Isolate(author)); action != text && l.Kind == desk.TextLine {
+		author = cmp.Or(rd.PublicName(m.By), texts["staff"])
+		if action := wording.Action(text, texts.Isolate(author)); action != text && m.Kind == desk.TextMessage {
 			author = ""
 			text = action
 		}
@@ -135,9 +135,9 @@ func transcriptLine(rd desk.Reader, texts locale.Texts, l *desk.Line) (author, t
 		author = texts.Isolate(author) + ": "
 	}
 
-	if l.Removed() {
+	if m.Removed() {
 		text = texts["removed"]
-	} else if l.Kind == desk.FileLine {
+	} else if m.Kind == desk.FileMessage {
 		text = texts.Fill("file.named", "name", text)
 	}
 

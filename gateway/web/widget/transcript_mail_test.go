@@ -121,8 +121,8 @@ func TestMailedTranscript(t *testing.T) {
 	h := newTestDesk(t, options{nodes: 2})
 	chat, token, n := h.openIn("es", "Buy cheap <b>maps</b> at evil.example")
 	h.as("ana", &desk.ClaimChat{Chat: n})
-	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.NoteLine, Text: "a regular"})
-	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "We have none"})
+	h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.NoteMessage, Text: "a regular"})
+	h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "We have none"})
 	path := h.mailTranscript(chat, token)
 	l := h.post.last(t)
 

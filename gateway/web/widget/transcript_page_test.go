@@ -125,7 +125,7 @@ func TestTranscriptPageOffersStaffFiles(t *testing.T) {
 	chat, token, n := h.openIn("en", "Hello")
 	h.as("ana", &desk.ClaimChat{Chat: n})
 	own := h.decodeUpload(h.upload(chat, token, "f1", "passport.txt", "content"))
-	stored, err := desk.Read(t.Context(), h.store, desk.NodeActor("n0"), func(rd desk.Reader) (*desk.File, error) { return rd.LineFile(n, 2) })
+	stored, err := desk.Read(t.Context(), h.store, desk.NodeActor("n0"), func(rd desk.Reader) (*desk.File, error) { return rd.ChatMessageFile(n, 2) })
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -134,7 +134,7 @@ func TestTranscriptPageOffersStaffFiles(t *testing.T) {
 		return h.as("ana", &desk.PostFile{Chat: n, File: strings.Repeat(id, len(stored.ID)), Hash: stored.Hash, Name: name, Type: stored.Type, Size: stored.Size})
 	}
 	send("a", "maps & plans.txt")
-	h.as("ana", &desk.RedactLine{Chat: n, Line: send("b", "wrong.txt").Line})
+	h.as("ana", &desk.RedactChatMessage{Chat: n, MessageNumber: send("b", "wrong.txt").MessageNumber})
 
 	_, _, page := h.page(0, h.mailTranscript(chat, token))
 	_, link, _ := strings.Cut(page, `Ana: <a href="`)

@@ -15,7 +15,7 @@ func TestTypingPatronIsNotSilent(t *testing.T) {
 	chat, token, _ := h.open("Hello")
 	n, _ := strconv.ParseUint(chat, 10, 64)
 	h.as("ana", &desk.ClaimChat{Chat: n})
-	h.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Which book?"})
+	h.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Which book?"})
 
 	for range 3 {
 		if err := h.store.Advance(11 * time.Minute); err != nil {

@@ -59,7 +59,7 @@ func TestWebKitCrossSiteChat(t *testing.T) {
 
 	n := site.lastChat(desk.Waiting)
 	site.as("ana", &desk.ClaimChat{Chat: n})
-	site.as("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Upstairs."})
+	site.as("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Upstairs."})
 	b.inChat(`$(".line.staff .text")?.textContent === "Upstairs."`)
 
 	// On the site's next page, the chat continues in a frame that the patron has not used yet.

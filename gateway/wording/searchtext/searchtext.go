@@ -13,7 +13,7 @@ import (
 )
 
 // Label returns who wrote an excerpt, or the name of its field.
-func Label(l desk.FindLine, patron string, staff func(string) string) string {
+func Label(l desk.MatchingMessage, patron string, staff func(string) string) string {
 	author := cmp.Or(l.Name, "Staff")
 	if l.By != "" {
 		author = cmp.Or(staff(l.By), l.By)

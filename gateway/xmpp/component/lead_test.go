@@ -189,7 +189,7 @@ func (term *fakeTerm) stepDown(last ...string) {
 func (h *elections) assertNotified(term *fakeTerm) {
 	h.t.Helper()
 	term.answerProbe()
-	result, err := h.Do(h.t.Context(), desk.Request{Actor: desk.StaffActor("ben", ""), Command: &desk.SendMessage{To: "ana", Body: "Lunch?"}})
+	result, err := h.Do(h.t.Context(), desk.Request{Actor: desk.StaffActor("ben", ""), Command: &desk.SendDirectMessage{To: "ana", Body: "Lunch?"}})
 	if err != nil {
 		h.t.Fatal(err)
 	}
@@ -274,7 +274,7 @@ func TestUnrecordedLinkCountsAsOutage(t *testing.T) {
 // A leader that was paused goes on with a line that Ana has been told to send again.
 func TestAPausedLeaderDeliversNothingLate(t *testing.T) {
 	h := newElections(t)
-	reached, goOn := h.nodes[0].block(&desk.PostLine{})
+	reached, goOn := h.nodes[0].block(&desk.PostChatMessage{})
 	h.first.write(c1, "It is due on Friday.")
 	<-reached
 	second := h.elect(1)
@@ -308,7 +308,7 @@ func TestNoResendRequestForMessageAfterOutage(t *testing.T) {
 	h.first.crash()
 	second := h.elect(1)
 	second.readUntil("question whether Ana is online", func(el *element.Element) bool { return el.Local == "presence" && el.Attr("to") == ana })
-	h.do(desk.StaffActor("ana", ""), &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "Shall I renew it?"})
+	h.do(desk.StaffActor("ana", ""), &desk.PostChatMessage{Chat: 1, Kind: desk.TextMessage, Text: "Shall I renew it?"})
 	second.sendPresence(ana+"/pc", "")
 	second.expectMessage(ana, `Ida received "Which book?" and then "Shall I renew it?". If you wrote anything between them`)
 }

@@ -150,7 +150,7 @@ func TestLink(t *testing.T) {
 	s.sendPresence(ana+"/pc", "")
 
 	// Colleagues on the staff pages speak through the bot: a component has no other addresses.
-	h.do(desk.StaffActor("ben", ""), &desk.SendMessage{To: "ana", ID: "m", Body: "Lunch?"})
+	h.do(desk.StaffActor("ben", ""), &desk.SendDirectMessage{To: "ana", ID: "m", Body: "Lunch?"})
 	if el := s.expectMessage(ana, "Ben Okoro writes: Lunch?"); el.Attr("from") != bot {
 		t.Errorf("got %s", el)
 	}
@@ -295,7 +295,7 @@ func TestUnansweredRingIsNotRepeated(t *testing.T) {
 		if err := h.Advance(d); err != nil {
 			t.Fatal(err)
 		}
-		h.do(desk.StaffActor("ben", ""), &desk.SendMessage{To: "ana", Body: "Lunch?"})
+		h.do(desk.StaffActor("ben", ""), &desk.SendDirectMessage{To: "ana", Body: "Lunch?"})
 		s.readUntil("Ben's message", func(el *element.Element) bool {
 			rings += strings.Count(el.String(), xmpptest.Ring(1))
 			return strings.Contains(el.String(), "Lunch?")

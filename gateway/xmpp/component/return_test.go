@@ -158,7 +158,7 @@ func TestReturningDeviceIsWarnedOnce(t *testing.T) {
 	nothing := func() {}
 	answer := func(text string) {
 		confirm()
-		h.do(desk.StaffActor("ana", ""), &desk.PostLine{Chat: 1, ID: text, Kind: desk.TextLine, Text: text})
+		h.do(desk.StaffActor("ana", ""), &desk.PostChatMessage{Chat: 1, ID: text, Kind: desk.TextMessage, Text: text})
 	}
 	assign := func(ticket uint64) func() {
 		hash := fmt.Sprintf("%064d", ticket)

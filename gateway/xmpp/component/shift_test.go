@@ -354,17 +354,17 @@ func (h *linkedDesk) awaitAvailability(account string, want desk.Availability) {
 
 func (h *linkedDesk) postAsPatron(p desk.Actor, text string) {
 	h.t.Helper()
-	h.do(p, &desk.PostLine{Chat: 1, ID: text, Kind: desk.TextLine, Text: text})
+	h.do(p, &desk.PostChatMessage{Chat: 1, ID: text, Kind: desk.TextMessage, Text: text})
 }
 
 // awaitPatronLine waits until the patron of chat 1 has a line, and reports how often.
 func (h *linkedDesk) awaitPatronLine(text string) {
 	h.t.Helper()
 	h.await("the patron reads "+text, func(r desk.Reader) (bool, error) {
-		lines, err := r.Lines(1, 0, 0)
+		messages, err := r.ChatMessages(1, 0, 0)
 		n := 0
-		for _, l := range lines {
-			if l.Text == text {
+		for _, m := range messages {
+			if m.Text == text {
 				n++
 			}
 		}

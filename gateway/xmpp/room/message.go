@@ -25,7 +25,7 @@ type Message struct {
 	To       jid.JID
 	Body     string
 	Fleeting bool   // transient, such as a chat state or a marker
-	Resend   string // deduplication key; see desk.PostLine.Resend
+	Resend   string // deduplication key; see desk.PostChatMessage.Resend
 }
 
 // Message handles a message to a room or to an occupant.

@@ -21,12 +21,12 @@ import (
 // desk.Reader.Archive.
 func (m *member) isArchived(e desk.Event) bool {
 	switch e.Kind {
-	case desk.LinePosted:
-		return e.Staff != m.account || e.Value != string(desk.NoteLine)
+	case desk.ChatMessagePosted:
+		return e.Staff != m.account || e.Value != string(desk.NoteMessage)
 	case desk.ChatClaimed, desk.StaffJoined:
 		return e.Staff == m.account
 	}
-	return e.Kind == desk.MessageSent
+	return e.Kind == desk.DirectMessageSent
 }
 
 // mayArchive reports whether a message's hints allow archiving it (XEP-0334 §4.2).
@@ -120,8 +120,8 @@ func (m *member) readArchive(r desk.Reader, f desk.ArchiveFilter) (page xmpp.Arc
 func (m *member) archivedMessage(r desk.Reader, e desk.Event, chat string) (*element.Element, error) {
 	me := m.r.domains.Account(m.account)
 	switch e.Kind {
-	case desk.MessageSent:
-		x, err := r.Message(e.Ref)
+	case desk.DirectMessageSent:
+		x, err := r.DirectMessage(e.Ref)
 		if err != nil {
 			return nil, err
 		}
@@ -134,7 +134,7 @@ func (m *member) archivedMessage(r desk.Reader, e desk.Event, chat string) (*ele
 			return msg, nil
 		}
 		return nil, nil
-	case desk.LinePosted:
+	case desk.ChatMessagePosted:
 		l, err := m.lineOf(r, e)
 		if err != nil {
 			return nil, err
@@ -144,8 +144,8 @@ func (m *member) archivedMessage(r desk.Reader, e desk.Event, chat string) (*ele
 		if l.By != m.account {
 			return m.r.message(chat, me, eventID(e.Seq), text), nil
 		}
-		return m.ownLine(r, e, chat, strings.TrimPrefix(l.ID, privatePrefix), text)
-	case desk.LineRedacted:
+		return m.ownMessage(r, e, chat, strings.TrimPrefix(l.ID, privatePrefix), text)
+	case desk.ChatMessageRedacted:
 		return m.archivedChange(r, e, chat)
 	}
 
@@ -162,8 +162,8 @@ func (m *member) archivedChange(r desk.Reader, e desk.Event, chat string) (*elem
 	}
 
 	own := l.By == m.account
-	onlyRenamed := l.Kind == desk.FileLine && !l.Removed()
-	if onlyRenamed || (own && l.Kind == desk.NoteLine) {
+	onlyRenamed := l.Kind == desk.FileMessage && !l.Removed()
+	if onlyRenamed || (own && l.Kind == desk.NoteMessage) {
 		return nil, nil
 	}
 
@@ -179,10 +179,10 @@ func (m *member) archivedChange(r desk.Reader, e desk.Event, chat string) (*elem
 	return asCorrection(msg, original, l.Removed()), nil
 }
 
-// ownLine rebuilds a message that the account sent, with the full JID and ID by which clients
+// ownMessage rebuilds a message that the account sent, with the full JID and ID by which clients
 // recognise their own messages. Session records expire a day after they end, so older messages
 // carry the bare JID.
-func (m *member) ownLine(r desk.Reader, e desk.Event, to, id, text string) (*element.Element, error) {
+func (m *member) ownMessage(r desk.Reader, e desk.Event, to, id, text string) (*element.Element, error) {
 	from := m.r.domains.Account(m.account)
 	s, err := optional(r.Session(e.Session))
 	if err != nil {

@@ -139,7 +139,7 @@ func TestASecondDeviceReadsTheChatSoFar(t *testing.T) {
 		t.Errorf("the ends of the archive: %s", el)
 	}
 
-	h.do(desk.StaffActor("ana", ""), &desk.RedactLine{Chat: 1, Word: "Quux"})
+	h.do(desk.StaffActor("ana", ""), &desk.RedactChatMessage{Chat: 1, Word: "Quux"})
 	if f := phone.archive("<max>1</max><after>" + all.ids[0] + "</after>"); slices.ContainsFunc(f.texts, func(s string) bool { return strings.Contains(s, "Quux") }) || len(f.texts) != 1 {
 		t.Errorf("after its redaction: %q", f.texts)
 	}

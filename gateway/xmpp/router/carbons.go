@@ -20,8 +20,8 @@ func setCarbons(_ context.Context, q request) {
 	q.result(q.iq, nil)
 }
 
-// sendLineCarbons copies a committed chat message to the sender's other clients (XEP-0280 §7).
-func (m *member) sendLineCarbons(e desk.Event, to, id, text string) {
+// sendMessageCarbons copies a committed chat message to the sender's other clients (XEP-0280 §7).
+func (m *member) sendMessageCarbons(e desk.Event, to, id, text string) {
 	if text == "" || strings.HasPrefix(id, privatePrefix) {
 		return
 	}

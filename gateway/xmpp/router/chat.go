@@ -14,17 +14,17 @@ import (
 // historyLines is how many lines of a chat its introduction quotes.
 const historyLines = 50
 
-// deliverLine delivers a chat message to a participant. The sender's other clients get a carbon.
+// deliverMessage delivers a chat message to a participant. The sender's other clients get a carbon.
 //
 // A file produces two messages: its name and size, for clients that show URLs as text, and the bare
 // URL, for clients that embed the file. A file sent from the "!upload" page came from no client, so
 // all of the sender's clients get a confirmation.
-func (m *member) deliverLine(ctx context.Context, e desk.Event, to recipients) {
+func (m *member) deliverMessage(ctx context.Context, e desk.Event, to recipients) {
 	if !m.inAudience(e) {
 		return
 	}
 
-	l, ok := read(ctx, m, func(r desk.Reader) (renderedLine, error) { return m.lineOf(r, e) })
+	l, ok := read(ctx, m, func(r desk.Reader) (renderedMessage, error) { return m.lineOf(r, e) })
 	if !ok {
 		return
 	}
@@ -40,13 +40,13 @@ func (m *member) deliverLine(ctx context.Context, e desk.Event, to recipients) {
 	id := eventID(e.Seq)
 	m.offerHistory(ctx, e.Chat)
 	switch {
-	case l.By == m.account && l.Kind == desk.FileLine && e.Session == "":
+	case l.By == m.account && l.Kind == desk.FileMessage && e.Session == "":
 		m.deliver(to, e, from, id, m.r.markSystem(from, "Sent. "+text))
-	case l.By == m.account && l.Kind == desk.FileLine:
-		m.sendLineCarbons(e, from, l.ID, fileURL)
+	case l.By == m.account && l.Kind == desk.FileMessage:
+		m.sendMessageCarbons(e, from, l.ID, fileURL)
 	case l.By == m.account:
-		if l.Kind == desk.TextLine {
-			m.sendLineCarbons(e, from, l.ID, l.Text)
+		if l.Kind == desk.TextMessage {
+			m.sendMessageCarbons(e, from, l.ID, l.Text)
 		}
 	case fileURL == "":
 		for _, c := range to.clients {
@@ -66,9 +66,9 @@ func (m *member) deliverLine(ctx context.Context, e desk.Event, to recipients) {
 	}
 }
 
-// renderedLine is a chat message formatted for one account.
-type renderedLine struct {
-	*desk.Line
+// renderedMessage is a chat message formatted for one account.
+type renderedMessage struct {
+	*desk.ChatMessage
 	text    string
 	named   string // text, with the name in front if it is the patron's; see speakerTracker
 	fileURL string // empty if there is no attachment
@@ -80,26 +80,26 @@ type renderedLine struct {
 }
 
 // lineOf loads and formats the chat message that e refers to.
-func (m *member) lineOf(r desk.Reader, e desk.Event) (renderedLine, error) {
-	chat, l, err := r.ChatAndLine(e.Chat, e.Line)
+func (m *member) lineOf(r desk.Reader, e desk.Event) (renderedMessage, error) {
+	chat, l, err := r.ChatAndMessage(e.Chat, e.MessageNumber)
 	if err != nil {
-		return renderedLine{}, err
+		return renderedMessage{}, err
 	}
 
-	out := renderedLine{Line: l, text: console.LineText(r, m.account, l), noStore: chat.NoStore}
+	out := renderedMessage{ChatMessage: l, text: console.FormatChatMessage(r, m.account, l), noStore: chat.NoStore}
 	out.named = out.text
 	if l.From == desk.FromPatron && !l.Removed() {
 		out.named = console.WithPatronName(chat, out.text)
 	}
 
-	out.warning = console.LineWarning(r, l)
+	out.warning = console.DangerWarning(r, l)
 	if l.From == desk.FromPatron && len(desk.EmailsIn(l.Text)) > 0 {
 		out.emailOffer = console.EmailOffer(r, chat)
 	}
-	if l.Kind == desk.FileLine {
-		f, err := r.LineFile(e.Chat, e.Line)
+	if l.Kind == desk.FileMessage {
+		f, err := r.ChatMessageFile(e.Chat, e.MessageNumber)
 		if err != nil {
-			return renderedLine{}, err
+			return renderedMessage{}, err
 		}
 		out.fileURL = m.r.fileURL(f)
 	}
@@ -182,14 +182,14 @@ func (m *member) introduction(r desk.Reader, e desk.Event, hint string, now desk
 		return nil, "", err
 	}
 
-	lines, err := r.Lines(chat.Number, 0, 0)
+	messages, err := r.ChatMessages(chat.Number, 0, 0)
 	if err != nil {
 		return nil, "", err
 	}
 
-	lines = slices.DeleteFunc(lines, func(l *desk.Line) bool { return l.Seq > e.Seq })
-	lines = lines[len(lines)-min(len(lines), historyLines):]
-	text := console.Intro(r, m.account, chat, hint, m.r.withFiles(r, lines), now)
+	messages = slices.DeleteFunc(messages, func(m *desk.ChatMessage) bool { return m.Seq > e.Seq })
+	messages = messages[len(messages)-min(len(messages), historyLines):]
+	text := console.Intro(r, m.account, chat, hint, m.r.withFiles(r, messages), now)
 	if notice := console.AddressNotice(r, chat); notice != "" {
 		text += "\n" + notice
 	}

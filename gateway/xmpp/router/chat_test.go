@@ -161,7 +161,7 @@ func TestAPatronCantSpeakAsTheDesk(t *testing.T) {
 	}
 
 	h.do(desk.StaffActor("lena", ""), &desk.JoinChat{Chat: 1})
-	h.do(desk.StaffActor("lena", ""), &desk.PostLine{Chat: 1, ID: "l", Kind: desk.TextLine, Text: "Let me see."})
+	h.do(desk.StaffActor("lena", ""), &desk.PostChatMessage{Chat: 1, ID: "l", Kind: desk.TextMessage, Text: "Let me see."})
 	read("Let me see.", "[Desk] Lena: Let me see.")
 }
 
@@ -184,8 +184,8 @@ func TestReceiptsFollowThePatronsPage(t *testing.T) {
 	var seq uint64
 
 	err := h.View(h.ctx, p, func(r desk.Reader) error {
-		lines, err := r.Lines(1, 0, 0)
-		seq = lines[len(lines)-1].Seq
+		messages, err := r.ChatMessages(1, 0, 0)
+		seq = messages[len(messages)-1].Seq
 		return err
 	})
 	if err != nil {
@@ -245,7 +245,7 @@ func TestNoStoreChatsCarryHint(t *testing.T) {
 		ana.write(bot, number)
 		address := "c" + number + "@chat.desk.example"
 		intro := ana.receive(address, "Hello?")
-		h.do(p, &desk.PostLine{Chat: n, ID: "l", Kind: desk.TextLine, Text: "It is private."})
+		h.do(p, &desk.PostChatMessage{Chat: n, ID: "l", Kind: desk.TextMessage, Text: "It is private."})
 
 		for _, msg := range []*element.Element{intro, ana.receive(address, "It is private.")} {
 			if asks := msg.Child(xmpp.NSHints, "no-permanent-store") != nil; asks != unkept {

@@ -56,7 +56,7 @@ type client struct {
 	committedAt     time.Time
 	lostDone        chan struct{} // closed when the LoseSession attempt finishes
 	commitScheduled bool          // a presence commit is pending
-	sent            []sentLine    // lines waiting for receipts from the patron's page
+	sent            []sentMessage // lines waiting for receipts from the patron's page
 	caps            string        // the caps hash from which pepNodes was derived
 }
 
@@ -175,8 +175,8 @@ type ringDelivery struct{ chat uint64 }
 // Rings implements c2s.RingToken.
 func (ringDelivery) Rings() {}
 
-// sentLine is a sent chat message that awaits a receipt or a displayed marker.
-type sentLine struct {
+// sentMessage is a sent chat message that awaits a receipt or a displayed marker.
+type sentMessage struct {
 	chat, seq uint64
 	id        string
 	receipt   bool // a receipt is due on delivery (XEP-0184)

@@ -137,9 +137,9 @@ func (m *member) forward(ctx context.Context, el *element.Element, to jid.JID) {
 // deliverDirectMessage delivers a message between staff, and sends carbons to the account's other
 // clients.
 func (m *member) deliverDirectMessage(ctx context.Context, e desk.Event, to recipients) {
-	var x *desk.Message
+	var x *desk.DirectMessage
 	stored, ok := read(ctx, m, func(r desk.Reader) (stored *desk.Stanza, err error) {
-		x, err = r.Message(e.Ref)
+		x, err = r.DirectMessage(e.Ref)
 		if err == nil {
 			stored, err = r.Stanza(e.Ref)
 		}
@@ -185,7 +185,7 @@ func (m *member) deliverDirectMessage(ctx context.Context, e desk.Event, to reci
 }
 
 // messageElement rebuilds the stanza of a stored direct message.
-func (r *Router) messageElement(x *desk.Message, stored *desk.Stanza, id string) *element.Element {
+func (r *Router) messageElement(x *desk.DirectMessage, stored *desk.Stanza, id string) *element.Element {
 	if stored != nil {
 		msg, err := xmpp.WithBody(stored.XML, x.Body)
 		if err == nil {

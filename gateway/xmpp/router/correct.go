@@ -55,8 +55,8 @@ func (c *client) wrote(chat uint64, id string) bool {
 	return slices.Contains(c.written, writtenID{chat, id})
 }
 
-// changeLine corrects or retracts a line that the client has sent to a patron, or added to a draft.
-func (c *client) changeLine(ctx context.Context, el *element.Element, at xmpp.Target, from, id, kind string, num uint32) {
+// changeMessage corrects or retracts a line that the client has sent to a patron, or added to a draft.
+func (c *client) changeMessage(ctx context.Context, el *element.Element, at xmpp.Target, from, id, kind string, num uint32) {
 	guard := c.newSlotGuard(at.Line)
 	a, _, ok := c.runConsole(ctx, el, placeOf(at), num, func(in console.Input) (console.Answer, error) {
 		in.Line = at.Line
@@ -79,15 +79,15 @@ func (c *client) changeLine(ctx context.Context, el *element.Element, at xmpp.Ta
 	}
 }
 
-// lineChanged sends a correction or retraction for an edited or redacted chat message. Erasures are
+// messageChanged sends a correction or retraction for an edited or redacted chat message. Erasures are
 // skipped, because they would reopen the windows of many old chats.
-func (m *member) lineChanged(ctx context.Context, e desk.Event, to recipients) {
+func (m *member) messageChanged(ctx context.Context, e desk.Event, to recipients) {
 	if !m.inAudience(e) || e.Staff == "" {
 		return
 	}
 	defer m.announce(ctx, e, to)
 
-	l, ok := read(ctx, m, func(r desk.Reader) (renderedLine, error) { return m.lineOf(r, e) })
+	l, ok := read(ctx, m, func(r desk.Reader) (renderedMessage, error) { return m.lineOf(r, e) })
 	if !ok {
 		return
 	}
@@ -95,17 +95,17 @@ func (m *member) lineChanged(ctx context.Context, e desk.Event, to recipients) {
 	to.noStore = l.noStore
 	from := m.chatAddress(ctx, e.Chat, l.Seq)
 	id := eventID(l.Seq)
-	changed := l.Kind != desk.FileLine || l.Removed() // otherwise the file was only renamed
+	changed := l.Kind != desk.FileMessage || l.Removed() // otherwise the file was only renamed
 
 	switch {
 	case l.By != m.account:
-		if l.Kind == desk.FileLine {
+		if l.Kind == desk.FileMessage {
 			m.replace(to, e, from, id+"-name", l.named, l.Removed())
 		}
 		if changed {
 			m.replace(to, e, from, id, l.named, l.Removed())
 		}
-	case changed && l.Kind != desk.NoteLine && l.ID != "" && !strings.HasPrefix(l.ID, privatePrefix):
+	case changed && l.Kind != desk.NoteMessage && l.ID != "" && !strings.HasPrefix(l.ID, privatePrefix):
 		for _, c := range m.carbonClients(e.Session) {
 			msg := xmpp.Message(xmpp.Chat, m.r.domains.Account(m.account), from, c.correctionID(e, l.ID), l.Text)
 			msg.Add(m.ids.Element(e.Seq))
@@ -126,7 +126,7 @@ func (m *member) correctIntroductions(ctx context.Context, e desk.Event, to reci
 		return found, err
 	})
 	for _, intro := range since {
-		if intro.Chat != e.Chat || intro.Kind == desk.LinePosted {
+		if intro.Chat != e.Chat || intro.Kind == desk.ChatMessagePosted {
 			continue
 		}
 
@@ -144,7 +144,7 @@ func (m *member) correctIntroductions(ctx context.Context, e desk.Event, to reci
 func (m *member) replace(to recipients, e desk.Event, from, id, text string, retract bool) {
 	for _, c := range to.clients {
 		msg := c.eventMessage(to, e, from, c.correctionID(e, id), text)
-		if c.hasArchive && e.Kind == desk.LineRedacted && id == eventID(e.Ref) {
+		if c.hasArchive && e.Kind == desk.ChatMessageRedacted && id == eventID(e.Ref) {
 			msg.Add(m.ids.Element(e.Seq))
 		}
 		c.sendTracked(asCorrection(msg, id, retract), delivery{e.Chat, e.Seq, 0})

@@ -429,7 +429,7 @@ func (h *testDesk) do(who desk.Actor, c desk.Command) desk.Result {
 // say posts a patron's line.
 func (h *testDesk) say(p desk.Actor, chat uint64, text string) desk.Result {
 	h.t.Helper()
-	return h.do(p, &desk.PostLine{Chat: chat, ID: text, Kind: desk.TextLine, Text: text})
+	return h.do(p, &desk.PostChatMessage{Chat: chat, ID: text, Kind: desk.TextMessage, Text: text})
 }
 
 // assertTranscript checks the messages that the patron of chat 1 sees.
@@ -444,9 +444,9 @@ func (h *testDesk) assertTranscript(p desk.Actor, want ...string) {
 func (h *testDesk) transcript(p desk.Actor, chat uint64) (out []string) {
 	h.t.Helper()
 	err := h.View(context.Background(), p, func(r desk.Reader) error {
-		lines, err := r.Lines(chat, 0, 0)
-		for _, l := range lines {
-			out = append(out, l.Text)
+		messages, err := r.ChatMessages(chat, 0, 0)
+		for _, m := range messages {
+			out = append(out, m.Text)
 		}
 		return err
 	})

@@ -60,12 +60,12 @@ func (m *member) warnOfMissed(ctx context.Context, c *client, device string, upT
 func (m *member) unansweredChats(ctx context.Context, match func(seq uint64) bool) map[uint64]bool {
 	found := map[uint64]bool{}
 	for chat := range m.chats {
-		lines, _ := read(ctx, m, func(r desk.Reader) ([]*desk.Line, error) { return r.Lines(chat, 0, 0) })
-		for _, l := range lines {
+		messages, _ := read(ctx, m, func(r desk.Reader) ([]*desk.ChatMessage, error) { return r.ChatMessages(chat, 0, 0) })
+		for _, m := range messages {
 			switch {
-			case l.From == desk.FromPatron && match(l.Seq):
+			case m.From == desk.FromPatron && match(m.Seq):
 				found[chat] = true
-			case l.From == desk.FromStaff && l.Kind != desk.NoteLine:
+			case m.From == desk.FromStaff && m.Kind != desk.NoteMessage:
 				delete(found, chat)
 			}
 		}

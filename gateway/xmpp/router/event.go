@@ -56,13 +56,13 @@ func (m *member) handle(ctx context.Context, e desk.Event) {
 	}
 
 	switch e.Kind {
-	case desk.LinePosted:
-		m.deliverLine(ctx, e, m.live())
-	case desk.LineRedacted:
-		m.lineChanged(ctx, e, m.live())
+	case desk.ChatMessagePosted:
+		m.deliverMessage(ctx, e, m.live())
+	case desk.ChatMessageRedacted:
+		m.messageChanged(ctx, e, m.live())
 	case desk.LinkRestored:
 		m.linkRestored(ctx, e, m.live())
-	case desk.LineSeen:
+	case desk.ChatMessageSeen:
 		m.sendReceipts(ctx, e)
 	case desk.ChatRang:
 		m.ringFor(ctx, e, m.reachable())
@@ -93,7 +93,7 @@ func (m *member) handle(ctx context.Context, e desk.Event) {
 		return
 	case desk.DeviceChanged:
 		m.endRevoked(ctx)
-	case desk.MessageSent:
+	case desk.DirectMessageSent:
 		m.deliverDirectMessage(ctx, e, m.live())
 	case desk.SessionClosed, desk.ShowChanged:
 		m.closeStream(e)
@@ -112,7 +112,7 @@ func (m *member) handle(ctx context.Context, e desk.Event) {
 		m.announce(ctx, e, m.live())
 	}
 
-	if e.Chat != 0 && e.Kind != desk.LinePosted && e.Kind != desk.LineSeen { // messages don't affect the roster
+	if e.Chat != 0 && e.Kind != desk.ChatMessagePosted && e.Kind != desk.ChatMessageSeen { // messages don't affect the roster
 		m.trackOffer(ctx, e)
 		m.refreshChat(ctx, e.Chat)
 	}

@@ -27,31 +27,31 @@ func (r *Router) fileURL(f *desk.File) string {
 }
 
 // withFiles replaces the text of each file message with the file's name, size and URL.
-func (r *Router) withFiles(rd desk.Reader, lines []*desk.Line) []*desk.Line {
-	for i, l := range lines {
-		if l.Kind != desk.FileLine {
+func (r *Router) withFiles(rd desk.Reader, messages []*desk.ChatMessage) []*desk.ChatMessage {
+	for i, m := range messages {
+		if m.Kind != desk.FileMessage {
 			continue
 		}
 
-		line := *l
-		line.Text = console.LineWords(rd, l)
-		if f, err := rd.LineFile(l.Chat, l.Line); err == nil {
-			line.Text = strings.TrimSpace(line.Text + " " + r.fileURL(f))
+		message := *m
+		message.Text = console.ChatMessageText(rd, m)
+		if f, err := rd.ChatMessageFile(m.Chat, m.Number); err == nil {
+			message.Text = strings.TrimSpace(message.Text + " " + r.fileURL(f))
 		}
-		lines[i] = &line
+		messages[i] = &message
 	}
-	return lines
+	return messages
 }
 
 // transcriptLines is like withFiles, for the chat transcript attached to a ticket.
-func (r *Router) transcriptLines(all []desk.ChatLine) []*desk.Line {
-	out := make([]*desk.Line, len(all))
+func (r *Router) transcriptLines(all []desk.TicketChatMessage) []*desk.ChatMessage {
+	out := make([]*desk.ChatMessage, len(all))
 	for i, x := range all {
-		out[i] = x.Line
+		out[i] = x.Message
 		if x.File != nil {
-			line := *x.Line
-			line.Text = strings.TrimSpace("File: " + x.File.Name + " " + r.fileURL(x.File))
-			out[i] = &line
+			message := *x.Message
+			message.Text = strings.TrimSpace("File: " + x.File.Name + " " + r.fileURL(x.File))
+			out[i] = &message
 		}
 	}
 

@@ -236,17 +236,17 @@ func (d *lineDevice) write(line uint64) {
 func (w *lineWorld) find(text string) (found bool) {
 	err := w.View(context.Background(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		for chat := uint64(1); chat <= w.chats; chat++ {
-			lines, err := r.Lines(chat, 0, 0)
+			messages, err := r.ChatMessages(chat, 0, 0)
 			if err != nil {
 				return err
 			}
 
-			for _, l := range lines {
-				meant := strings.HasSuffix(l.Text, fmt.Sprintf("for chat %d.", chat))
-				if l.From == desk.FromStaff && !meant && !w.chosen[l.Text] {
-					w.t.Fatalf("the patron of chat %d reads %q", chat, l.Text)
+			for _, m := range messages {
+				meant := strings.HasSuffix(m.Text, fmt.Sprintf("for chat %d.", chat))
+				if m.From == desk.FromStaff && !meant && !w.chosen[m.Text] {
+					w.t.Fatalf("the patron of chat %d reads %q", chat, m.Text)
 				}
-				found = found || l.Text == text
+				found = found || m.Text == text
 			}
 		}
 		return nil
@@ -285,10 +285,10 @@ func TestSlotReuseNeverMisdelivers(t *testing.T) {
 			case "pass":
 				_ = w.try(ana, &desk.ReleaseChat{Chat: chat})
 			case "ask": // the patron goes on
-				_ = w.try(desk.PatronActor(fmt.Sprint("p", chat)), &desk.PostLine{
+				_ = w.try(desk.PatronActor(fmt.Sprint("p", chat)), &desk.PostChatMessage{
 					Chat: chat,
 					ID:   fmt.Sprint(w.Now()),
-					Kind: desk.TextLine,
+					Kind: desk.TextMessage,
 					Text: "And?",
 				})
 			case "back":

@@ -59,7 +59,7 @@ func (c *client) messageToDesk(ctx context.Context, el *element.Element, at xmpp
 	}
 
 	if id, kind := xmpp.ChangedMessage(el); kind != "" && (at.Chat+at.Line+at.Ticket != 0 || c.correctsAtBot(el, kind)) {
-		c.changeLine(ctx, el, at, from, id, kind, num)
+		c.changeMessage(ctx, el, at, from, id, kind, num)
 		return
 	}
 
@@ -114,7 +114,7 @@ func (c *client) messageToDesk(ctx context.Context, el *element.Element, at xmpp
 		c.sendNotice(from, "Your message has now been sent. There is no need to resend it.")
 	}
 
-	c.noteWritten(cmp.Or(at.Chat, guard.found.Chat), lineID(el))
+	c.noteWritten(cmp.Or(at.Chat, guard.found.Chat), messageID(el))
 	c.answerMessage(el, from, a, guard)
 	c.trackReceipts(el, a)
 }
@@ -145,7 +145,7 @@ func (c *client) runConsole(
 		Actor:  c.actor,
 		Key:    c.key(num),
 		Place:  place,
-		ID:     lineID(el),
+		ID:     messageID(el),
 		Got:    c.delivered.get,
 		Typing: c.r.typing.active,
 		Rooms:  c.roomAddresses(ctx),
@@ -194,7 +194,7 @@ func (c *client) endDrafting(ctx context.Context, el *element.Element, ticket ui
 // travels in the ID because other nodes, which also send carbons, only see the ID and the text.
 const privatePrefix = "private:"
 
-func lineID(el *element.Element) string {
+func messageID(el *element.Element) string {
 	if xmpp.IsPrivate(el) {
 		return privatePrefix + el.Attr("id")
 	}
@@ -208,7 +208,7 @@ func errorCondition(refused *desk.Error) stanza.Condition {
 		return stanza.Conflict
 	case desk.NotFound:
 		return stanza.ItemNotFound
-	case desk.Invalid, desk.NewerLine, desk.NeedsTag, desk.NeedsEmail:
+	case desk.Invalid, desk.NewerMessage, desk.NeedsTag, desk.NeedsEmail:
 		return stanza.NotAcceptable
 	case desk.Ended:
 		return stanza.Gone

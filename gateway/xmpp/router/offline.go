@@ -103,7 +103,7 @@ func (m *member) eventsSince(ctx context.Context, from desk.Cursor) (events []de
 // deliverNotice delivers a notification or direct message that has waited for the account.
 func (m *member) deliverNotice(ctx context.Context, e desk.Event, to recipients) {
 	switch {
-	case e.Kind == desk.MessageSent:
+	case e.Kind == desk.DirectMessageSent:
 		m.deliverDirectMessage(ctx, e, to)
 	case e.Kind == desk.EntryAdded && e.To == "": // not on hold
 		m.deliverEntry(ctx, e, to)
@@ -124,13 +124,13 @@ func (m *member) receivesTicket(e desk.Event) bool {
 // account still takes part in it.
 func (m *member) deliverConversation(ctx context.Context, e desk.Event, to recipients) {
 	switch e.Kind {
-	case desk.LinePosted:
+	case desk.ChatMessagePosted:
 		if e.Staff != m.account && m.takesPart(ctx, e.Chat) {
-			m.deliverLine(ctx, e, to)
+			m.deliverMessage(ctx, e, to)
 		}
-	case desk.LineRedacted:
+	case desk.ChatMessageRedacted:
 		if e.Staff != m.account && m.takesPart(ctx, e.Chat) {
-			m.lineChanged(ctx, e, to)
+			m.messageChanged(ctx, e, to)
 		}
 	case desk.LinkRestored:
 		m.linkRestored(ctx, e, to)

@@ -337,7 +337,7 @@ func TestAChatIsIntroducedWhenItsEventsAreGone(t *testing.T) {
 	pc.Send("<presence type='unavailable'/>")
 	pc.sync()
 	h.say(p, 1, "Still there?")
-	h.do(desk.StaffActor("lena", ""), &desk.SendMessage{To: "ben", Body: "Good night."})
+	h.do(desk.StaffActor("lena", ""), &desk.SendDirectMessage{To: "ben", Body: "Good night."})
 	ben.receive("lena@desk.example", "Good night.") // so far the events were handed out
 	if err := h.Advance(8 * 24 * time.Hour); err != nil {
 		t.Fatal(err)
@@ -462,7 +462,7 @@ func TestLostChatNotice(t *testing.T) {
 				}
 
 				c.meanwhile(h, p)
-				h.do(ben, &desk.SendMessage{To: "ana", Body: "Lunch?"})
+				h.do(ben, &desk.SendDirectMessage{To: "ana", Body: "Lunch?"})
 				again := h.reconnect("ana", 0)
 				var got []string
 
@@ -533,7 +533,7 @@ func TestResumedClientGetsOneRingPerWaitingChat(t *testing.T) {
 
 	back := h.resume(0, id)
 	h.waitUntil(func(r desk.Reader) bool { return !r.Sessions("ana")[0].Lost })
-	h.do(ben, &desk.SendMessage{To: "ana", Body: "Lunch?"})
+	h.do(ben, &desk.SendDirectMessage{To: "ana", Body: "Lunch?"})
 
 	var rings []string
 	for body := ""; body != "Lunch?"; {

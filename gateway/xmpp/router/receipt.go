@@ -33,7 +33,7 @@ func (c *client) trackReceipts(el *element.Element, a console.Answer) {
 
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.sent = appendNewest(c.sent, sentLine{a.Chat, a.Reply.Seq, id, receipt, displayed}, maxSent)
+	c.sent = appendNewest(c.sent, sentMessage{a.Chat, a.Reply.Seq, id, receipt, displayed}, maxSent)
 }
 
 // sendReceipts sends receipts and markers for messages that the patron's browser has received or
@@ -51,7 +51,7 @@ func (m *member) sendReceipts(ctx context.Context, e desk.Event) {
 	}
 }
 
-// takeReceipts removes and returns the receipts and markers that a LineSeen event makes due.
+// takeReceipts removes and returns the receipts and markers that a ChatMessageSeen event makes due.
 func (c *client) takeReceipts(e desk.Event) []*element.Element {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -17,7 +17,7 @@ func replyTo(id, text string) string {
 func TestReplyToNoteIsHeld(t *testing.T) {
 	h := newTestDesk(t, 1)
 	ana, p := h.claimedChat()
-	h.do(desk.StaffActor("ben", ""), &desk.PostLine{Chat: 1, ID: "n1", Kind: desk.NoteLine, Text: "She owes fines"})
+	h.do(desk.StaffActor("ben", ""), &desk.PostChatMessage{Chat: 1, ID: "n1", Kind: desk.NoteMessage, Text: "She owes fines"})
 	note := ana.receive(c1, "She owes fines")
 	ana.sendPayload(c1, "own", "<body>!note Second visit</body>")
 	echo := ana.receive(c1, "Second visit")
@@ -86,7 +86,7 @@ func TestReplyToOwnMessageFromEarlierChatInSlotIsHeld(t *testing.T) {
 	for chat := uint64(1); chat <= desk.FixedLineCount; chat++ {
 		h.openChat(fmt.Sprint("p", chat), "Hello?")
 		h.do(staff, &desk.ClaimChat{Chat: chat})
-		h.do(staff, &desk.PostLine{Chat: chat, ID: fmt.Sprint("own", chat), Text: "I have reset your PIN"})
+		h.do(staff, &desk.PostChatMessage{Chat: chat, ID: fmt.Sprint("own", chat), Text: "I have reset your PIN"})
 		h.do(staff, &desk.CloseChat{Chat: chat, Tags: []string{"renewals"}, Force: true})
 	}
 	if err := h.Advance(desk.LineCooldown); err != nil {
@@ -114,7 +114,7 @@ func TestReplyToOlderMessageQuotesIt(t *testing.T) {
 	ana.sendPayload(c1, "m3", replyTo(latest, "No"))
 	h.assertTranscript(p, "Hello?", "Can I renew?", "Is there a fine?", "> Can I renew?\nYes", "No")
 
-	h.do(desk.StaffActor("ana", ""), &desk.RedactLine{Chat: 1, Line: 2})
+	h.do(desk.StaffActor("ana", ""), &desk.RedactChatMessage{Chat: 1, MessageNumber: 2})
 	h.assertTranscript(p, "Hello?", "[redacted]", "Is there a fine?", "> [redacted]\nYes", "No")
 }
 
@@ -126,7 +126,7 @@ func TestQuotedHoldingReplyIsNotAnAnswer(t *testing.T) {
 	h.say(p, 1, "Is there a fine?")
 	ana.sendPayload(c1, "m1", replyTo(older, "One moment"))
 
-	got, err := desk.Read(t.Context(), h.Store, p, func(r desk.Reader) (*desk.Line, error) { return r.Line(1, 4) })
+	got, err := desk.Read(t.Context(), h.Store, p, func(r desk.Reader) (*desk.ChatMessage, error) { return r.ChatMessage(1, 4) })
 	if err != nil || !got.Holding {
 		t.Errorf("got %+v, %v, want a holding reply", got, err)
 	}

@@ -20,7 +20,7 @@ import (
 )
 
 // After a lost connection, Pidgin resends its unacknowledged messages in a new session. The desk
-// deduplicates text once the old session has ended (desk.PostLine.Resend). A command with a unique ID gets
+// deduplicates text once the old session has ended (desk.PostChatMessage.Resend). A command with a unique ID gets
 // an idempotency key that is the same in every session, so it runs once on any node and link.
 //
 // Other clients' commands are deduplicated in memory, which also lets a repeat get the original answer.

@@ -39,19 +39,19 @@ func (m *member) progressBefore(ctx context.Context, c *client) (out []chatProgr
 				continue
 			}
 
-			lines, err := r.Lines(chat.Number, 0, 0)
+			messages, err := r.ChatMessages(chat.Number, 0, 0)
 			if err != nil {
 				return err
 			}
-			if len(lines) == 0 || lines[0].Seq > c.openedSeq {
+			if len(messages) == 0 || messages[0].Seq > c.openedSeq {
 				continue
 			}
 
-			p := chatProgress{chat: chat, seq: lines[0].Seq}
-			for _, l := range lines {
-				toPatron := l.By == m.account && l.From == desk.FromStaff && l.Kind != desk.NoteLine
+			p := chatProgress{chat: chat, seq: messages[0].Seq}
+			for _, l := range messages {
+				toPatron := l.By == m.account && l.From == desk.FromStaff && l.Kind != desk.NoteMessage
 				if toPatron && l.Seq < c.openedSeq {
-					p.line = l.Line
+					p.line = l.Number
 					p.seq = l.Seq
 				}
 			}
@@ -173,7 +173,7 @@ func (m *member) reportLoss(ctx context.Context, c *client, chats []chatProgress
 	m.r.lossesReported.set(c.lossKey(), max(m.seq, c.openedSeq))
 
 	for _, p := range chats {
-		e := desk.Event{Chat: p.chat.Number, Line: p.line}
+		e := desk.Event{Chat: p.chat.Number, MessageNumber: p.line}
 		text, _ := read(ctx, m, func(r desk.Reader) (string, error) { return console.ReconnectText(r, m.account, e) })
 		if text != "" {
 			c.send(ephemeral(m.r.notice(m.chatAddress(ctx, e.Chat, 0), c.s.JID(), text)))

@@ -48,7 +48,7 @@ func (t *speakerTracker) personWrites(jid string) (afterDesk bool) {
 }
 
 // lineText returns the text with which to deliver l from the given JID now.
-func (c *client) lineText(from string, l renderedLine) string {
+func (c *client) lineText(from string, l renderedMessage) string {
 	if l.named != l.text && c.speakers.personWrites(from) {
 		return l.named
 	}

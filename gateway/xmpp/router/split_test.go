@@ -128,7 +128,7 @@ func TestConverseGetsOneMessage(t *testing.T) {
 func (h *testDesk) longChat() desk.Actor {
 	patron := h.openChat("p1", "Hello?")
 	for _, end := range []string{"Foo", "Bar", "Quux"} {
-		h.do(patron, &desk.PostLine{Chat: 1, ID: end, Kind: desk.TextLine, Text: strings.Repeat("atlas ", 500) + end})
+		h.do(patron, &desk.PostChatMessage{Chat: 1, ID: end, Kind: desk.TextMessage, Text: strings.Repeat("atlas ", 500) + end})
 	}
 	return patron
 }
@@ -142,7 +142,7 @@ func TestRedactionCorrectsEveryPart(t *testing.T) {
 	h.confirm(ana, parts[0])
 
 	ana = h.online("ana", 1) // this node did not send the parts
-	h.do(desk.StaffActor("ana", ""), &desk.RedactLine{Chat: 1, Line: 4})
+	h.do(desk.StaffActor("ana", ""), &desk.RedactChatMessage{Chat: 1, MessageNumber: 4})
 	h.say(patron, 1, "Thank you")
 	corrections, text := ana.receiveParts(c1, "Thank you")
 	if strings.Contains(text, "Quux") || !strings.Contains(text, "Bar") {

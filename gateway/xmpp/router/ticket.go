@@ -114,7 +114,7 @@ func (m *member) introduceTicket(ctx context.Context, e desk.Event, to recipient
 
 		newest := r.Thread(ticket, desk.PageRequest{Limit: maxIntroEntries})
 		slices.Reverse(newest.Rows)
-		transcript, err := r.TicketChatLines(ticket.Number, historyLines)
+		transcript, err := r.TicketChatMessages(ticket.Number, historyLines)
 		if err != nil {
 			return "", err
 		}

@@ -37,7 +37,7 @@ func (a EraseArgs) erasure() adminops.Erasure {
 // EraseTally counts the affected records. It holds no personal data.
 type EraseTally struct {
 	Chats     uint64 `json:"chats"`
-	Lines     uint64 `json:"lines"`
+	Messages  uint64 `json:"lines"`
 	Tickets   uint64 `json:"tickets"`
 	Entries   uint64 `json:"entries"`
 	Mails     uint64 `json:"mails"`

@@ -74,7 +74,7 @@ func (a SampleSuggestionsArgs) frequentQuestions(r desk.Reader) []desk.MinedQues
 			inText := func(words string) bool { return strings.Contains(text, words) }
 			for i, variants := range a.Frequent {
 				if chat.Answered && slices.ContainsFunc(variants, inText) {
-					found[i] = desk.MinedQuestion{Chat: chat.Number, Line: line, Count: found[i].Count + 1}
+					found[i] = desk.MinedQuestion{Chat: chat.Number, MessageNumber: line, Count: found[i].Count + 1}
 				}
 			}
 		}

@@ -16,7 +16,7 @@ var _ tickets.Finder = (*Service)(nil)
 // scopeKinds lists the kinds of documents in each scope. Any other scope includes all kinds.
 var scopeKinds = map[desk.FindScope][]search.Kind{
 	desk.ScopeTranscripts: {search.Chat},
-	desk.ScopeChats:       {search.Chat, search.Line},
+	desk.ScopeChats:       {search.Chat, search.ChatMessage},
 	desk.ScopeTickets:     {search.Ticket, search.Entry},
 }
 

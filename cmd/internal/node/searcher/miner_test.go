@@ -89,7 +89,7 @@ func importRequests(questions []string, n uint64) (requests []desk.Request) {
 		requests = append(requests, desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.ImportConversation{
 			Import: "1", At: i, Last: true,
 			Conversation: desk.Conversation{Department: "reference", Opened: at, Claimed: at, Ended: at, Name: "Mia", Staff: "ana"},
-			Said: []desk.ImportedLine{
+			Messages: []desk.ImportedMessage{
 				{At: at, From: desk.FromPatron, Text: questions[random.IntN(len(questions))]},
 				{At: at, From: desk.FromStaff, By: "ana", Text: "Please ask at the front desk."},
 				{At: at, From: desk.FromPatron, Text: "Thanks!"},

@@ -31,7 +31,7 @@ type Result struct {
 	Digest     string       `json:"digest,omitempty"`
 	Records    uint64       `json:"records"`
 	Chats      uint64       `json:"chats"`
-	Lines      uint64       `json:"lines"`
+	Messages   uint64       `json:"lines"`
 	Events     uint64       `json:"events"`
 	Keys       uint64       `json:"keys"`
 	Files      int          `json:"files"`
@@ -80,7 +80,7 @@ func (r *Result) addReport(p *desk.VerifyReport) {
 	r.Epoch, r.Seq, r.Digest = p.Epoch, p.Seq, hex.EncodeToString(p.Digest)
 	r.Records = p.Records
 	r.Chats = p.Chats
-	r.Lines = p.Lines
+	r.Messages = p.Messages
 	r.Events = p.Events
 	r.Keys = p.Keys
 	r.Objections = append(r.Objections, p.Problems...)

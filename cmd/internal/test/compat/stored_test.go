@@ -117,7 +117,14 @@ func (n fieldNames) add(kind, field, was string) {
 func renamedSince(commit string) fieldNames {
 	// These were renamed after 0.15.0.
 	names := fieldNames{
-		"Result": {"Replayed": "Again"},
+		"Chat":          {"MessageCount": "Lines"},
+		"ChatMessage":   {"Number": "Line"},
+		"ErasureTally":  {"Messages": "Lines"},
+		"Error":         {"MessageNumber": "Line"},
+		"Event":         {"MessageNumber": "Line"},
+		"File":          {"MessageNumber": "Line"},
+		"Result":        {"MessageNumber": "Line", "Replayed": "Again"},
+		"entryMessages": {"Messages": "Lines"},
 	}
 
 	if commit == FirstRelease || commit == SecondRelease {

@@ -22,9 +22,9 @@ func lateNoteLog(t *testing.T) []Entry {
 	s.pass(day)
 	s.pass((desk.DefaultTextYears + 1) * 365 * day)
 
-	note := s.must(desk.StaffActor("root", ""), &desk.PostLine{Chat: chat, Kind: desk.NoteLine, Text: s.text()})
-	if note.Line != 1 {
-		t.Fatalf("got line %d for the late note, want 1", note.Line)
+	note := s.must(desk.StaffActor("root", ""), &desk.PostChatMessage{Chat: chat, Kind: desk.NoteMessage, Text: s.text()})
+	if note.MessageNumber != 1 {
+		t.Fatalf("got line %d for the late note, want 1", note.MessageNumber)
 	}
 	return s.log
 }
@@ -49,11 +49,11 @@ func TestLinesHaveNoGapsAndOneOwner(t *testing.T) {
 				seen[e.Kind]++
 
 				switch e.Kind {
-				case desk.LinePosted:
-					if previous := lines[e.Chat]; previous != 0 && e.Line != previous+1 {
-						t.Fatalf("seed %d: line %d follows %d in %s", seed, e.Line, previous, entry)
+				case desk.ChatMessagePosted:
+					if previous := lines[e.Chat]; previous != 0 && e.MessageNumber != previous+1 {
+						t.Fatalf("seed %d: line %d follows %d in %s", seed, e.MessageNumber, previous, entry)
 					}
-					lines[e.Chat] = e.Line
+					lines[e.Chat] = e.MessageNumber
 				case desk.ConversationGone, desk.ConversationImported: // imported lines have no events
 					delete(lines, e.Chat)
 				case desk.ChatClaimed:
@@ -73,13 +73,13 @@ func TestLinesHaveNoGapsAndOneOwner(t *testing.T) {
 			if _, expires := entry.Envelope.Command.(*desk.Expire); expires {
 				maps.DeleteFunc(lines, func(number, _ uint64) bool {
 					chat, err := state.Reader(nodeActor).Chat(number)
-					return err == nil && chat.NoStore && chat.Masked && chat.Lines == 0
+					return err == nil && chat.NoStore && chat.Masked && chat.MessageCount == 0
 				})
 			}
 		}
 	}
 
-	assertReached(t, "lines", seen[desk.LinePosted], 100)
+	assertReached(t, "lines", seen[desk.ChatMessagePosted], 100)
 	assertReached(t, "claims", seen[desk.ChatClaimed], 30)
 }
 

@@ -102,7 +102,7 @@ func (s *simulation) patronGenerators() []generator {
 			}
 		}},
 		{8, byPatron, func() desk.Command {
-			return &desk.PostLine{Chat: s.chat(), ID: s.newID(), Kind: desk.TextLine, Text: s.text()}
+			return &desk.PostChatMessage{Chat: s.chat(), ID: s.newID(), Kind: desk.TextMessage, Text: s.text()}
 		}},
 		{1, byPatron, func() desk.Command {
 			return &desk.PostFile{
@@ -174,30 +174,30 @@ func (s *simulation) chatGenerators() []generator {
 
 		// Messages
 		{8, byStaff, func() desk.Command {
-			return &desk.PostLine{
+			return &desk.PostChatMessage{
 				Chat:    s.chatAs(oneOf(s, owner, owner, lastOwner, participant)),
 				ID:      maybe(s, s.id()),
-				Kind:    desk.TextLine,
+				Kind:    desk.TextMessage,
 				Holding: s.chance(30),
 				Text:    s.text(),
 				Resend:  rarely(s, s.id()),
 			}
 		}},
 		{2, byStaff, func() desk.Command {
-			return &desk.PostLine{Chat: s.chat(), Kind: oneOf(s, desk.TextLine, desk.NoteLine), Text: s.text()}
+			return &desk.PostChatMessage{Chat: s.chat(), Kind: oneOf(s, desk.TextMessage, desk.NoteMessage), Text: s.text()}
 		}},
 		{1, byStaff, func() desk.Command {
-			line := pick(s, func(l *desk.Line) bool { return l.From == desk.FromStaff })
-			s.account = line.By
-			return &desk.CorrectLine{Chat: line.Chat, Line: line.Line, Text: s.text(), Holding: s.flip()}
+			message := pick(s, func(m *desk.ChatMessage) bool { return m.From == desk.FromStaff })
+			s.account = message.By
+			return &desk.CorrectChatMessage{Chat: message.Chat, MessageNumber: message.Number, Text: s.text(), Holding: s.flip()}
 		}},
 		{1, byStaff, func() desk.Command {
-			line := pickAny[desk.Line](s)
-			s.account = cmp.Or(line.By, s.account)
-			return &desk.RedactLine{Chat: line.Chat, Line: line.Line, Retracted: s.flip()}
+			message := pickAny[desk.ChatMessage](s)
+			s.account = cmp.Or(message.By, s.account)
+			return &desk.RedactChatMessage{Chat: message.Chat, MessageNumber: message.Number, Retracted: s.flip()}
 		}},
 		{1, byStaff, func() desk.Command {
-			return &desk.RedactLine{Chat: s.chat(), Word: oneOf(s, "books", s.name()), WholeWords: s.flip()}
+			return &desk.RedactChatMessage{Chat: s.chat(), Word: oneOf(s, "books", s.name()), WholeWords: s.flip()}
 		}},
 		{2, byStaff, func() desk.Command {
 			return &desk.HoldText{Chat: s.chatAs(owner), ID: s.id(), Text: s.text(), Why: "slip"}
@@ -212,7 +212,7 @@ func (s *simulation) chatGenerators() []generator {
 		}},
 		{1, byStaff, func() desk.Command { return &desk.DisplaceHeld{Chat: s.heldText().Chat} }},
 		{1, byStaff, func() desk.Command {
-			return &desk.ReplaceMessage{Chat: s.heldText().Chat, ID: maybe(s, s.id()), Of: s.id()}
+			return &desk.RecordCorrection{Chat: s.heldText().Chat, ID: maybe(s, s.id()), Of: s.id()}
 		}},
 		{1, byStaff, func() desk.Command {
 			return &desk.AddFile{
@@ -339,7 +339,7 @@ func (s *simulation) wrapUpGenerators() []generator {
 		action(3, func() { // the owner answers, and the patron falls silent
 			chat := s.chatAs(owner)
 			if !s.noTarget {
-				s.do(s.actor(byStaff), &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: s.text()})
+				s.do(s.actor(byStaff), &desk.PostChatMessage{Chat: chat, Kind: desk.TextMessage, Text: s.text()})
 				s.wait(16 * time.Minute)
 			}
 		}),

@@ -125,7 +125,7 @@ func (s *simulation) importConversation() desk.Command {
 		}
 	}
 
-	lines := []desk.ImportedLine{
+	messages := []desk.ImportedMessage{
 		{At: opened, From: desk.FromPatron, Text: s.text()},
 		{At: answered, From: desk.FromStaff, By: s.account, Note: s.chance(20), Text: s.text()},
 	}
@@ -135,7 +135,7 @@ func (s *simulation) importConversation() desk.Command {
 		After:        rarely(s, s.upTo(2)),
 		Last:         !s.untidy || s.chance(80),
 		Conversation: conversation,
-		Said:         lines[:s.upTo(2)],
+		Messages:     messages[:s.upTo(2)],
 	}
 }
 
@@ -207,7 +207,7 @@ func (s *simulation) faqUpkeepGenerators() []generator {
 				Library:   scan.Library,
 				Number:    scan.Number,
 				Percent:   oneOf[uint64](s, 50, 100),
-				Questions: someOf(s, desk.MinedQuestion{Chat: optional[desk.Chat](s, nil).Number, Line: 1, Count: 3}),
+				Questions: someOf(s, desk.MinedQuestion{Chat: optional[desk.Chat](s, nil).Number, MessageNumber: 1, Count: 3}),
 				Truncated: s.flip(),
 			}
 		}},

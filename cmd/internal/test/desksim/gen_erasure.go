@@ -84,8 +84,8 @@ func (s *simulation) importAndErase() {
 
 	number := lookUp(s, func(i *desk.Import) bool { return i.ID == id }).First
 	for n := range uint64(2) {
-		lines := []desk.ImportedLine{{At: at, From: desk.FromPatron, Text: s.text()}}
-		s.asNode(&desk.ImportConversation{Import: id, After: n, Last: n == 1, Conversation: row, Said: lines})
+		messages := []desk.ImportedMessage{{At: at, From: desk.FromPatron, Text: s.text()}}
+		s.asNode(&desk.ImportConversation{Import: id, After: n, Last: n == 1, Conversation: row, Messages: messages})
 		if s.chance(30) {
 			s.do(cliActor, &desk.Erase{Chat: s.storedChat(number).Number, Ticket: s.storedTicket(number).Number})
 			s.finishJob(&desk.ContinueErasure{})

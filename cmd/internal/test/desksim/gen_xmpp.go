@@ -16,7 +16,7 @@ func (s *simulation) stanza() string {
 func (s *simulation) xmppGenerators() []generator {
 	return []generator{
 		{2, byStaff, func() desk.Command {
-			return &desk.SendMessage{
+			return &desk.SendDirectMessage{
 				To:     s.anyAccount(),
 				ID:     oneOf(s, s.id(), desk.QuestionID(optional[desk.Chat](s, nil).Number, s.id())),
 				Body:   s.text(),

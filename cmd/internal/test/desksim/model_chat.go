@@ -11,14 +11,14 @@ func (m *model) updateChats(o outcome) {
 	}
 
 	_, imported := o.Command.(*desk.ImportConversation)
-	for before, line := range written[desk.Line](o) {
+	for before, message := range written[desk.ChatMessage](o) {
 		switch {
-		case before.Chat != 0, imported, m.s.storedChat(line.Chat).Practice():
-		case line.From == desk.FromPatron && !m.inSpam(m.s.ticketOfChat(line.Chat).Number):
-			m.add(chatQuestion, entryRef(line.Chat, line.Line))
-		case line.From == desk.FromStaff && line.Kind == desk.TextLine && !line.Holding:
-			m.chatAnswers[entryRef(line.Chat, line.Line)] = true
-			settle(line.Chat)
+		case before.Chat != 0, imported, m.s.storedChat(message.Chat).Practice():
+		case message.From == desk.FromPatron && !m.inSpam(m.s.ticketOfChat(message.Chat).Number):
+			m.add(chatQuestion, entryRef(message.Chat, message.Number))
+		case message.From == desk.FromStaff && message.Kind == desk.TextMessage && !message.Holding:
+			m.chatAnswers[entryRef(message.Chat, message.Number)] = true
+			settle(message.Chat)
 		}
 	}
 
@@ -74,8 +74,8 @@ func (m *model) updateChats(o outcome) {
 }
 
 func (m *model) staffWroteIn(chat uint64) bool {
-	return len(matching(m.s, func(l *desk.Line) bool {
-		removedAnswer := l.Redacted && m.chatAnswers[entryRef(l.Chat, l.Line)] // its corrections no longer matter
-		return l.Chat == chat && l.From == desk.FromStaff && l.Kind != desk.NoteLine && (!l.Holding || removedAnswer)
+	return len(matching(m.s, func(l *desk.ChatMessage) bool {
+		removedAnswer := l.Redacted && m.chatAnswers[entryRef(l.Chat, l.Number)] // its corrections no longer matter
+		return l.Chat == chat && l.From == desk.FromStaff && l.Kind != desk.NoteMessage && (!l.Holding || removedAnswer)
 	})) > 0
 }

@@ -58,8 +58,8 @@ func (p *erasedAlone) expectErasureOf(t *desk.Ticket) {
 	p.gone = nil
 	p.goneFiles = nil
 
-	for _, line := range matching[desk.Line](p.s, nil) { // a chat goes with its ticket, whoever began it
-		p.kept = slices.DeleteFunc(p.kept, func(marker string) bool { return slices.Contains(markersIn(line.Text), marker) })
+	for _, message := range matching[desk.ChatMessage](p.s, nil) { // a chat goes with its ticket, whoever began it
+		p.kept = slices.DeleteFunc(p.kept, func(marker string) bool { return slices.Contains(markersIn(message.Text), marker) })
 	}
 }
 
@@ -76,12 +76,12 @@ func (p *erasedAlone) expectErasure(person desk.Person) {
 	if lookUp(p.s, func(member *desk.Staff) bool { return member.Email == email }).Account == "" {
 		p.gone = []string{email} // a disabled account keeps its address
 	}
-	for _, line := range matching[desk.Line](p.s, nil) {
-		own := p.s.model.owners.ownsChat(email, line.Chat)
-		if exported := slices.Contains(got.chats, line.Chat); exported != own {
-			p.s.fail(erasedAlonePromise, "chat %d in the export of %s: got %t, want %t", line.Chat, email, exported, own)
+	for _, message := range matching[desk.ChatMessage](p.s, nil) {
+		own := p.s.model.owners.ownsChat(email, message.Chat)
+		if exported := slices.Contains(got.chats, message.Chat); exported != own {
+			p.s.fail(erasedAlonePromise, "chat %d in the export of %s: got %t, want %t", message.Chat, email, exported, own)
 		}
-		p.expect(markersIn(line.Text), own)
+		p.expect(markersIn(message.Text), own)
 	}
 	for _, e := range matching[desk.TicketEntry](p.s, nil) {
 		p.expectEntry(e, email, got)
@@ -224,8 +224,8 @@ func (p *erasedAlone) check(at phase) {
 	for _, e := range matching[desk.TicketEntry](s, nil) {
 		left = append(left, s.markersOf(e)...)
 	}
-	for _, line := range matching[desk.Line](s, nil) {
-		left = append(left, markersIn(line.Text)...)
+	for _, message := range matching[desk.ChatMessage](s, nil) {
+		left = append(left, markersIn(message.Text)...)
 	}
 	for _, marker := range p.kept {
 		if !slices.Contains(left, marker) {

@@ -83,7 +83,7 @@ func (p *rightParty) before(request desk.Request) {
 		if x.Due.Kind == desk.DueAnswer {
 			p.pending = p.chatGrant(x.Due.Chat)
 		}
-	case *desk.CorrectLine: // the line's email may not have been composed yet
+	case *desk.CorrectChatMessage: // the line's email may not have been composed yet
 		p.pending = grant{x.Text, p.chatGrant(x.Chat).to}
 	case *desk.SetContact:
 		if request.Actor.Kind != desk.PatronKind {
@@ -108,8 +108,8 @@ func (p *rightParty) replyGrant(x *desk.ReplyTicket, files []string) grant {
 // chatGrant lets the patron of a chat get by email what staff wrote there.
 func (p *rightParty) chatGrant(chat uint64) grant {
 	g := grant{to: []string{p.s.storedChat(chat).Email, p.s.ticketOfChat(chat).Email}}
-	for _, line := range matching(p.s, func(l *desk.Line) bool { return l.Chat == chat }) {
-		g.content += " " + line.Text
+	for _, message := range matching(p.s, func(m *desk.ChatMessage) bool { return m.Chat == chat }) {
+		g.content += " " + message.Text
 	}
 	return g
 }
@@ -186,8 +186,8 @@ func (p *rightParty) noteIn(o outcome) string {
 		if x.Note && !p.s.ticketErased(x.Ticket) { // otherwise it is an ordinary email
 			return x.Mail.Text
 		}
-	case *desk.PostLine:
-		if x.Kind == desk.NoteLine {
+	case *desk.PostChatMessage:
+		if x.Kind == desk.NoteMessage {
 			return x.Text
 		}
 	}
@@ -212,10 +212,10 @@ func (p *rightParty) check(at phase) {
 	}
 
 	for _, chat := range matching[desk.Chat](p.s, nil) {
-		lines, _ := p.s.state.Reader(desk.PatronActor(chat.Token)).Lines(chat.Number, 0, 0) // refused = nothing is shown
-		for _, line := range lines {
-			if slices.ContainsFunc(markersIn(line.Text), func(marker string) bool { return p.notes[marker] }) {
-				p.s.fail("Right party", "the patron of chat %d can read the note %q", chat.Number, line.Text)
+		messages, _ := p.s.state.Reader(desk.PatronActor(chat.Token)).ChatMessages(chat.Number, 0, 0) // refused = nothing is shown
+		for _, message := range messages {
+			if slices.ContainsFunc(markersIn(message.Text), func(marker string) bool { return p.notes[marker] }) {
+				p.s.fail("Right party", "the patron of chat %d can read the note %q", chat.Number, message.Text)
 			}
 		}
 	}

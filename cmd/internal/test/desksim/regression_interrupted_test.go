@@ -154,10 +154,10 @@ var interruptions = map[string]func(s script){
 		patron := desk.PatronActor(s.id())
 		chat := s.must(patron, &desk.OpenChat{ID: s.id(), Department: "reference", Question: s.text(), Node: "n0"}).Chat
 		s.must(ana, &desk.ClaimChat{Chat: chat})
-		line := s.must(ana, &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: s.text()}).Line
-		s.must(ana, &desk.CorrectLine{Chat: chat, Line: line, Text: s.text(), Holding: true})
-		s.must(ana, &desk.RedactLine{Chat: chat, Line: line, Retracted: true})
-		s.must(patron, &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: s.text()})
+		line := s.must(ana, &desk.PostChatMessage{Chat: chat, Kind: desk.TextMessage, Text: s.text()}).MessageNumber
+		s.must(ana, &desk.CorrectChatMessage{Chat: chat, MessageNumber: line, Text: s.text(), Holding: true})
+		s.must(ana, &desk.RedactChatMessage{Chat: chat, MessageNumber: line, Retracted: true})
+		s.must(patron, &desk.PostChatMessage{Chat: chat, Kind: desk.TextMessage, Text: s.text()})
 		s.must(ana, &desk.CloseChat{Chat: chat, Tags: []string{"renewals"}})
 	},
 	"request a ticket for an imported chat, then undo the import": func(s script) {
@@ -166,8 +166,8 @@ var interruptions = map[string]func(s script){
 		s.must(nodeActor, &desk.ReserveImport{ID: "one", Count: 1})
 		opened := s.now.Add(-day)
 		chat := desk.Conversation{Department: "reference", Opened: opened, Ended: opened, Staff: "ana"}
-		lines := []desk.ImportedLine{{At: opened, From: desk.FromPatron, Text: s.text()}}
-		s.must(nodeActor, &desk.ImportConversation{Import: "one", Last: true, Conversation: chat, Said: lines})
+		messages := []desk.ImportedMessage{{At: opened, From: desk.FromPatron, Text: s.text()}}
+		s.must(nodeActor, &desk.ImportConversation{Import: "one", Last: true, Conversation: chat, Messages: messages})
 		s.must(ana, &desk.OpenTicket{Chat: 1, Subject: s.subject()})
 		s.must(cliActor, &desk.UndoImport{ID: "one"})
 	},
@@ -177,10 +177,10 @@ var interruptions = map[string]func(s script){
 		s.must(nodeActor, &desk.ReserveImport{ID: "one", Count: 1})
 		opened := s.now.Add(-day)
 		chat := desk.Conversation{Department: "reference", Opened: opened, Ended: opened}
-		lines := []desk.ImportedLine{{At: opened, From: desk.FromPatron, Text: s.text()}}
-		s.must(nodeActor, &desk.ImportConversation{Import: "one", Conversation: chat, Said: lines})
+		messages := []desk.ImportedMessage{{At: opened, From: desk.FromPatron, Text: s.text()}}
+		s.must(nodeActor, &desk.ImportConversation{Import: "one", Conversation: chat, Messages: messages})
 		s.must(cliActor, &desk.Erase{Chat: 1})
-		s.must(nodeActor, &desk.ImportConversation{Import: "one", After: 1, Last: true, Conversation: chat, Said: lines})
+		s.must(nodeActor, &desk.ImportConversation{Import: "one", After: 1, Last: true, Conversation: chat, Messages: messages})
 	},
 	"draft a forward, merge, erase": func(s script) {
 		n := s.ask(ada)
@@ -211,7 +211,7 @@ var interruptions = map[string]func(s script){
 			Import:       "one",
 			Last:         true,
 			Conversation: desk.Conversation{Department: "reference", Opened: opened, State: desk.TicketOpen, Email: ada.email},
-			Said:         []desk.ImportedLine{{At: opened, From: desk.FromPatron, Text: s.text()}},
+			Messages:     []desk.ImportedMessage{{At: opened, From: desk.FromPatron, Text: s.text()}},
 		})
 		s.answer(1, desk.TicketPending)
 		s.must(lena, &desk.UndoImport{ID: "one"})

@@ -128,7 +128,7 @@ func (d *oldDesk) chatNumber() uint64 {
 func (d *oldDesk) messageRequest(text string) domain.Request {
 	return domain.Request{
 		Actor:   patronActor(d.patron.opening["token"]),
-		Command: &domain.PostLine{Chat: d.chatNumber(), ID: newID(), Kind: domain.TextLine, Text: text},
+		Command: &domain.PostChatMessage{Chat: d.chatNumber(), ID: newID(), Kind: domain.TextMessage, Text: text},
 	}
 }
 

@@ -26,10 +26,10 @@ func TestConversationExport(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	chat := l.OpenChat("p1", "=Mia", "Do you lend\ntelescopes?")
 	l.Do("ana", &desk.ClaimChat{Chat: chat})
-	l.Do("ana", &desk.PostLine{Chat: chat, Text: "We do!"})
+	l.Do("ana", &desk.PostChatMessage{Chat: chat, Text: "We do!"})
 	long := strings.Repeat("ö", 3000) + "\n"
 	for range 8 {
-		l.Do("ana", &desk.PostLine{Chat: chat, Text: long})
+		l.Do("ana", &desk.PostChatMessage{Chat: chat, Text: long})
 	}
 	ticket := l.OpenTicket("Late fee", "nora@example.org")
 	v := l.As("lena")

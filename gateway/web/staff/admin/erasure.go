@@ -271,7 +271,7 @@ func formatTally(t desk.ErasureTally) (out []string) {
 		what string
 	}{
 		{t.Chats, "chat"},
-		{t.Lines, "message"},
+		{t.Messages, "message"},
 		{t.Tickets, "ticket"},
 		{t.Entries, "entry"},
 		{t.Mails, "email"},

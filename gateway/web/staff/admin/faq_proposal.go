@@ -148,14 +148,14 @@ func (data *proposalData) readChat(rd desk.Reader) (question string, replies []s
 
 	data.auditKind = desk.AuditChat
 	data.Source = session.ChatURL(chat.Number)
-	if line := rd.Question(chat); line != nil {
-		question = line.Body()
+	if message := rd.Question(chat); message != nil {
+		question = message.Body()
 	}
 
-	lines, err := rd.Lines(chat.Number, 0, maxProposalMessages)
-	for _, l := range lines {
-		if l.Kind == desk.TextLine && l.From == desk.FromStaff && !l.Redacted {
-			replies = append(replies, data.replyMarkdown(rd, l.Body(), false))
+	messages, err := rd.ChatMessages(chat.Number, 0, maxProposalMessages)
+	for _, m := range messages {
+		if m.Kind == desk.TextMessage && m.From == desk.FromStaff && !m.Redacted {
+			replies = append(replies, data.replyMarkdown(rd, m.Body(), false))
 		}
 	}
 	return question, replies, err

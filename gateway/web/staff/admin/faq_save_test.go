@@ -45,8 +45,8 @@ func TestLeadWritesFAQFromConversation(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	chat := l.OpenChat("p", "Mira Quill", "Can I book the kiln?")
 	l.Do("ana", &desk.ClaimChat{Chat: chat})
-	l.Do("ana", &desk.PostLine{Chat: chat, Kind: desk.NoteLine, Text: "Zanzibar"})
-	l.Do("ana", &desk.PostLine{Chat: chat, Text: "Yes, Mira Quill, on Mondays."})
+	l.Do("ana", &desk.PostChatMessage{Chat: chat, Kind: desk.NoteMessage, Text: "Zanzibar"})
+	l.Do("ana", &desk.PostChatMessage{Chat: chat, Text: "Yes, Mira Quill, on Mondays."})
 
 	lena := l.As("lena")
 	number := stafftest.Decimal(chat)

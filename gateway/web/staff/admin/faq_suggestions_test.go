@@ -33,7 +33,7 @@ func addSuggestions(l *stafftest.Library) (answered, mined uint64) {
 	l.Do("", &desk.ProposeWording{Slug: "renew", Number: answered, Entry: 1})
 	l.Do("", &desk.CountFAQMiss{Query: "lockers"})
 	l.Do("lena", &desk.StartFAQScan{})
-	l.Do("", &desk.ReportFAQScan{Number: 1, Percent: 100, Questions: []desk.MinedQuestion{{Chat: mined, Line: 1, Count: 9}}})
+	l.Do("", &desk.ReportFAQScan{Number: 1, Percent: 100, Questions: []desk.MinedQuestion{{Chat: mined, MessageNumber: 1, Count: 9}}})
 	return answered, mined
 }
 

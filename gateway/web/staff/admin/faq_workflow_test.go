@@ -109,8 +109,8 @@ func TestProposeFAQFromChat(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	chat := l.OpenChat("p", "Mira Quill", "Can I book the kiln?")
 	l.Do("ana", &desk.ClaimChat{Chat: chat})
-	l.Do("ana", &desk.PostLine{Chat: chat, Kind: desk.NoteLine, Text: "Zanzibar"})
-	l.Do("ana", &desk.PostLine{Chat: chat, Text: "Yes, Mira Quill, on Mondays. Try *kiln*."})
+	l.Do("ana", &desk.PostChatMessage{Chat: chat, Kind: desk.NoteMessage, Text: "Zanzibar"})
+	l.Do("ana", &desk.PostChatMessage{Chat: chat, Text: "Yes, Mira Quill, on Mondays. Try *kiln*."})
 
 	ana := l.As("ana")
 	path := "/faq-proposals/" + stafftest.Decimal(chat)

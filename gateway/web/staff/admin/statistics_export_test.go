@@ -100,7 +100,7 @@ func (m *questionMaker) chat(variant int, tag string, fields []desk.Field) {
 	}
 
 	m.Do("ana", &desk.ClaimChat{Chat: chat})
-	m.Do("ana", &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: "Use the catalogue."})
+	m.Do("ana", &desk.PostChatMessage{Chat: chat, Kind: desk.TextMessage, Text: "Use the catalogue."})
 	m.pause(200)
 	m.Do("ana", &desk.CloseChat{Chat: chat, Tags: []string{tag}, Fields: fields})
 	if variant == withTicket {

@@ -91,18 +91,18 @@ func (v *suggestionView) addReply(rd desk.Reader, by, text string) {
 
 // readChat loads the patron's turn and the reply to it.
 func (v *suggestionView) readChat(rd desk.Reader) {
-	lines, _ := rd.Lines(v.Number, v.Entry-min(v.Entry, contextMessages), 2*contextMessages) // Suggestions has read them
-	for _, l := range lines {
+	messages, _ := rd.ChatMessages(v.Number, v.Entry-min(v.Entry, contextMessages), 2*contextMessages) // Suggestions has read them
+	for _, m := range messages {
 		switch {
-		case l.Kind != desk.TextLine || l.From == desk.FromSystem:
-		case l.Line <= v.Entry && l.From == desk.FromPatron:
-			v.addAsked(l.Body(), l.At)
-		case l.Line <= v.Entry:
+		case m.Kind != desk.TextMessage || m.From == desk.FromSystem:
+		case m.Number <= v.Entry && m.From == desk.FromPatron:
+			v.addAsked(m.Body(), m.At)
+		case m.Number <= v.Entry:
 			v.Asked = nil
-		case l.From == desk.FromPatron && v.Reply != "":
+		case m.From == desk.FromPatron && v.Reply != "":
 			return
-		case l.From == desk.FromStaff && !l.Holding:
-			v.addReply(rd, l.By, l.Body())
+		case m.From == desk.FromStaff && !m.Holding:
+			v.addReply(rd, m.By, m.Body())
 		}
 	}
 }

@@ -43,7 +43,7 @@ func TestBellListsWhatStillMatters(t *testing.T) {
 			v.DoAsAdmin(&desk.SetStaff{Staff: desk.Staff{Account: "ana", Name: "Ana", PublicName: "Ana", Role: desk.RoleTrainee}})
 		}, nil},
 		"a message outlasts the events": {func(v *stafftest.Live, _ uint64) {
-			v.Do("lena", &desk.SendMessage{To: "ana", Body: "Welcome back"})
+			v.Do("lena", &desk.SendDirectMessage{To: "ana", Body: "Welcome back"})
 			if err := v.Store.Advance(20 * 24 * time.Hour); err != nil {
 				v.T.Fatal(err)
 			}
@@ -70,7 +70,7 @@ func TestBellKeepsEveryUnreadMessage(t *testing.T) {
 	v := stafftest.NewLive(t)
 	var last uint64
 	for i := range 45 {
-		last = v.Do("lena", &desk.SendMessage{To: "ana", Body: fmt.Sprint("Message ", i)}).Seq
+		last = v.Do("lena", &desk.SendDirectMessage{To: "ana", Body: fmt.Sprint("Message ", i)}).Seq
 	}
 	if got := len(bellOf(v, "ana")); got != 45 {
 		t.Errorf("got %d unread messages, want 45", got)
@@ -100,7 +100,7 @@ func assertWaiting(t *testing.T, l *stafftest.Library, wantUnread, wantUndeliver
 func TestReadMarkerLeavesEncryptedMessageForXMPP(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	l.Do("lena", &desk.SendStanza{To: "ana", Body: notice.EncryptedPlaceholder, XML: "<message/>"})
-	last := l.Do("lena", &desk.SendMessage{To: "ana", Body: "Lunch?"})
+	last := l.Do("lena", &desk.SendDirectMessage{To: "ana", Body: "Lunch?"})
 	assertWaiting(t, l, 2, 2)
 
 	l.Do("ana", &desk.MoveReadMarker{Seq: last.Seq})
@@ -118,7 +118,7 @@ const storedText = `JSON.stringify([{ ...sessionStorage }, { ...localStorage }])
 
 func TestBrowserBellIsFilledByServer(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
-	v.Do("lena", &desk.SendMessage{To: "ana", Body: "Where is the key?"})
+	v.Do("lena", &desk.SendDirectMessage{To: "ana", Body: "Where is the key?"})
 	s, _ := startShift(t, v)
 	s.WaitFor(`$("#notices-new").textContent === "1" && $("#latest").textContent.includes("the key")`)
 
@@ -141,7 +141,7 @@ func TestBrowserBellListsUnreadRowsFirst(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
 	ticket := v.OpenTicket("Atlas?", "mia@patron.example")
 	for i := range 8 {
-		v.Do("lena", &desk.SendMessage{To: "ana", Body: fmt.Sprint("Message ", i)})
+		v.Do("lena", &desk.SendDirectMessage{To: "ana", Body: fmt.Sprint("Message ", i)})
 	}
 	s := stafftest.NewScreen(t, v)
 	s.SignIn("ana")
@@ -156,7 +156,7 @@ func TestBrowserBellListsUnreadRowsFirst(t *testing.T) {
 	s.WaitFor(`all("#told-colleagues li").length === 8 && $("#told li").textContent.includes("Message 7")`)
 
 	v.Do("lena", &desk.AssignTicket{Ticket: ticket, To: "ana"})
-	v.Do("lena", &desk.SendMessage{To: "ana", Body: "Lunch?"})
+	v.Do("lena", &desk.SendDirectMessage{To: "ana", Body: "Lunch?"})
 	s.WaitFor(`$("#notices-new").textContent === "2"`)
 	s.Click(bell)
 	s.WaitFor(`$("#team-unread").textContent === "" && all("#told-new li").length === 2 && $("#told-new").textContent.includes("assigned you")`)

@@ -85,7 +85,7 @@ func benchBoards(b *testing.B, size, pages int) {
 	}
 
 	for i := range pages {
-		d.do(desk.StaffActor("boss", ""), &desk.SendMessage{
+		d.do(desk.StaffActor("boss", ""), &desk.SendDirectMessage{
 			To:   person(i),
 			ID:   fmt.Sprint("end-", i),
 			Body: "That is all.",
@@ -304,8 +304,8 @@ func (d *durableStore) chat(patron, account string) {
 	}).Chat
 
 	d.do(s, &desk.ClaimChat{Chat: n})
-	d.do(s, &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "On your account page."})
-	d.do(p, &desk.PostLine{Chat: n, ID: "l2", Kind: desk.TextLine, Text: "Thank you!"})
+	d.do(s, &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "On your account page."})
+	d.do(p, &desk.PostChatMessage{Chat: n, ID: "l2", Kind: desk.TextMessage, Text: "Thank you!"})
 	d.do(s, &desk.CloseChat{Chat: n, Force: true})
 }
 

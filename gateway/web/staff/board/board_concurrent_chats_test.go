@@ -104,10 +104,10 @@ func TestBrowserBusyHour(t *testing.T) {
 				}
 
 				v.Read(func(rd desk.Reader) error {
-					lines, err := rd.Lines(p.chat, 0, 0)
-					for _, l := range lines {
-						if l.From == desk.FromStaff && l.Kind == desk.TextLine {
-							got = append(got, l.Text)
+					messages, err := rd.ChatMessages(p.chat, 0, 0)
+					for _, m := range messages {
+						if m.From == desk.FromStaff && m.Kind == desk.TextMessage {
+							got = append(got, m.Text)
 						}
 					}
 					return err

@@ -98,7 +98,7 @@ func TestIdlePageLosesItsSession(t *testing.T) {
 		token := v.Session("ana")
 		page := openIdleBoard(v, token, stafftest.Object{"show": "online"})
 		v.Do("ana", &desk.ClaimChat{Chat: chat})
-		v.Do("ana", &desk.PostLine{Chat: chat, Kind: desk.TextLine, Text: "One moment."})
+		v.Do("ana", &desk.PostChatMessage{Chat: chat, Kind: desk.TextMessage, Text: "One moment."})
 		there := func() bool {
 			synctest.Wait()
 			return len(v.SessionsOf("ana")) == 1 && v.Chat(chat).LostAt == 0

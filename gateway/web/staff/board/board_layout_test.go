@@ -181,13 +181,13 @@ func TestBrowserComposerShowsAudience(t *testing.T) {
 		said := s.Text(`$("#pane-hint").textContent`)
 		s.Enter()
 		s.WaitFor(fmt.Sprintf(`all("#pane-lines li:not(.told, .draft)").length === %d && $("#pane-hint").textContent === ""`, i+2))
-		var last *desk.Line
+		var last *desk.ChatMessage
 		v.Read(func(rd desk.Reader) (err error) {
-			last, err = rd.Line(chats[0], uint64(i+2))
+			last, err = rd.ChatMessage(chats[0], uint64(i+2))
 			return err
 		})
 
-		if want := map[bool]string{true: "Internal note: only staff see this."}[last.Kind == desk.NoteLine]; said != want {
+		if want := map[bool]string{true: "Internal note: only staff see this."}[last.Kind == desk.NoteMessage]; said != want {
 			t.Errorf("%q was posted as kind %v, which contradicts the composer's label %q", text, last.Kind, said)
 		}
 	}
@@ -250,7 +250,7 @@ func TestBrowserDangerComesFirst(t *testing.T) {
 	s, chats := startShift(t, v, "Mia", "Tom")
 	v.PostAsPatron("mine1", chats[1], "l2", "I want to kill myself")
 	v.PostAsPatron("mine1", chats[1], "l3", "card is 2900123")
-	v.Do("ana", &desk.PostLine{Chat: chats[1], Kind: desk.NoteLine, Text: "ask Lena"})
+	v.Do("ana", &desk.PostChatMessage{Chat: chats[1], Kind: desk.NoteMessage, Text: "ask Lena"})
 	v.OpenChat("p1", "Jo", "Do you have a scanner?")
 	v.OpenChat("p2", "Gita", "i dont want to live")
 	const first = `["mine", "waiting"].map((l) => $("#list-" + l + " .chat-row").innerText.replace(/\s+/g, " ")).join("|")`

@@ -13,7 +13,7 @@ import (
 func TestBrowserUnreadMessageOutlastsNotifications(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v)
-	v.Do("lena", &desk.SendMessage{To: "ana", Body: "Where is the key?"})
+	v.Do("lena", &desk.SendDirectMessage{To: "ana", Body: "Where is the key?"})
 
 	var last uint64
 	for i := range 32 {
@@ -64,7 +64,7 @@ func TestBrowserBellKeepsBulkAssignmentReachable(t *testing.T) {
 		n := v.OpenTicket(fmt.Sprint("Question ", i), fmt.Sprintf("p%d@patron.example", i))
 		v.Do("lena", &desk.AssignTicket{Ticket: n, To: "ana"})
 	}
-	v.Do("lena", &desk.SendMessage{To: "ana", Body: "They are all yours."})
+	v.Do("lena", &desk.SendDirectMessage{To: "ana", Body: "They are all yours."})
 
 	const assigned = `all("#told li").filter((li) => li.textContent.includes("assigned you")).length`
 	s.WaitFor(assigned + ` === 50 && $("#team-unread").textContent === "1"`)

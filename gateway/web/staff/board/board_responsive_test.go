@@ -31,9 +31,9 @@ func busy(v *stafftest.Live) []uint64 {
 	}
 
 	for i := range 6 {
-		v.Do("ana", &desk.PostLine{
+		v.Do("ana", &desk.PostChatMessage{
 			Chat: chats[0],
-			Kind: desk.TextLine,
+			Kind: desk.TextMessage,
 			Text: "Let me have a look at it, and at what else there is.",
 		})
 		v.PostAsPatron("p0", chats[0], fmt.Sprint("a", i), "Thank you.")

@@ -290,9 +290,9 @@ func shift(v *stafftest.Live) []struct{ name, path, ready string } {
 
 	mine := v.OpenChat("m1", "Aisha", "Can I get an article from a journal that you don't have?")
 	v.Do("ana", &desk.ClaimChat{Chat: mine})
-	v.Do("ana", &desk.PostLine{Chat: mine, Kind: desk.TextLine, Text: "Yes. Which one? See https://library.example/ill for how it works."})
+	v.Do("ana", &desk.PostChatMessage{Chat: mine, Kind: desk.TextMessage, Text: "Yes. Which one? See https://library.example/ill for how it works."})
 	v.PostAsPatron("m1", mine, "m2", "Annals of Improbable Research, volume 9")
-	v.Do("ana", &desk.PostLine{Chat: mine, Kind: desk.NoteLine, Text: "Has two loans from abroad already."})
+	v.Do("ana", &desk.PostChatMessage{Chat: mine, Kind: desk.NoteMessage, Text: "Has two loans from abroad already."})
 	v.Do("ana", &desk.TagChat{Chat: mine, Tags: []string{"renewals"}})
 	other := v.OpenChat("o1", "Lee", "Printing costs?")
 	v.Do("ben", &desk.ClaimChat{Chat: other})
@@ -371,7 +371,7 @@ func TestBrowserAccessible(t *testing.T) {
 							Department: "reference",
 							Name:       "Aisha",
 							At:         at,
-							Lines:      []desk.FindLine{{At: at, Text: desk.Excerpt{Text: "the scanner on the second floor makes stripes", Marks: []desk.Mark{{Start: 4, End: 11}}}}},
+							Messages:   []desk.MatchingMessage{{At: at, Text: desk.Excerpt{Text: "the scanner on the second floor makes stripes", Marks: []desk.Mark{{Start: 4, End: 11}}}}},
 						},
 						{
 							Ticket:     true,

@@ -69,8 +69,8 @@ type command struct {
 	Label string `json:"label"`
 }
 
-// line is one line of a chat.
-type line struct {
+// chatMessage is one line of a chat.
+type chatMessage struct {
 	N        uint64    `json:"n"`
 	Seq      uint64    `json:"seq"`
 	At       desk.Time `json:"at"`
@@ -87,50 +87,50 @@ type line struct {
 	Removable  bool `json:"removable,omitempty"`
 }
 
-// readLine converts a line for a page, with its file if it has one.
-func (b *Board) readLine(r desk.Reader, l *desk.Line, me string) (x line, err error) {
-	x = line{
-		N:        l.Line,
-		Seq:      l.Seq,
-		At:       l.At,
-		From:     string(l.From),
-		Mine:     l.By == me && me != "",
-		Note:     l.Kind == desk.NoteLine,
-		Text:     l.Text,
-		Redacted: l.Redacted,
+// readMessage converts a line for a page, with its file if it has one.
+func (b *Board) readMessage(r desk.Reader, m *desk.ChatMessage, me string) (x chatMessage, err error) {
+	x = chatMessage{
+		N:        m.Number,
+		Seq:      m.Seq,
+		At:       m.At,
+		From:     string(m.From),
+		Mine:     m.By == me && me != "",
+		Note:     m.Kind == desk.NoteMessage,
+		Text:     m.Text,
+		Redacted: m.Redacted,
 
-		CardMasked: l.CardMasked,
-		Removable:  r.Removable(l),
+		CardMasked: m.CardMasked,
+		Removable:  r.Removable(m),
 	}
 
-	if l.By != "" {
-		x.By = console.Names(r)(l.By)
-		x.Text = wording.Action(l.Text, x.By)
+	if m.By != "" {
+		x.By = console.Names(r)(m.By)
+		x.Text = wording.Action(m.Text, x.By)
 	}
 	if x.Mine {
-		x.ID = l.ID
+		x.ID = m.ID
 	}
-	if l.Kind == desk.FileLine {
-		x.File, err = b.fileOf(r, l)
+	if m.Kind == desk.FileMessage {
+		x.File, err = b.fileOf(r, m)
 	}
 
 	return x, err
 }
 
-// readLines returns a chat's lines with numbers greater than after, limited to the newest limit.
-func (b *Board) readLines(r desk.Reader, number, after, limit uint64, me string) ([]line, error) {
+// readMessages returns a chat's lines with numbers greater than after, limited to the newest limit.
+func (b *Board) readMessages(r desk.Reader, number, after, limit uint64, me string) ([]chatMessage, error) {
 	chat, err := r.Chat(number)
 	if err != nil {
 		return nil, err
 	}
-	if chat.Lines > limit {
-		after = max(after, chat.Lines-limit)
+	if chat.MessageCount > limit {
+		after = max(after, chat.MessageCount-limit)
 	}
 
-	found, err := r.Lines(number, after, 0)
-	out := make([]line, 0, len(found))
-	for _, l := range found {
-		x, errLine := b.readLine(r, l, me)
+	found, err := r.ChatMessages(number, after, 0)
+	out := make([]chatMessage, 0, len(found))
+	for _, m := range found {
+		x, errLine := b.readMessage(r, m, me)
 		out = append(out, x)
 		err = errors.Join(err, errLine)
 	}
@@ -164,7 +164,7 @@ func readChat(r desk.Reader, number uint64, who *session.Identity, now desk.Time
 		Gone:       len(chat.Attached) == 0,
 		Received:   chat.Received,
 		Shown:      chat.Shown,
-		Lines:      chat.Lines,
+		Lines:      chat.MessageCount,
 	}
 
 	state.foreign = chat.ForeignTo(who.Account)

@@ -189,7 +189,7 @@ func TestBrowserLineBehindTheDialog(t *testing.T) {
 func TestBrowserRemoveMessage(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Mia")
-	v.Do("ana", &desk.PostLine{Chat: chats[0], Kind: desk.TextLine, Text: "One moment."})
+	v.Do("ana", &desk.PostChatMessage{Chat: chats[0], Kind: desk.TextMessage, Text: "One moment."})
 	const shown = `all("#pane-lines .remove-line").filter((b) => b.checkVisibility({opacityProperty: true})).length`
 	s.WaitFor(`$("#pane-lines .mine") && ` + shown + ` === 0`)
 	s.Say("Your card is 21234.")
@@ -203,7 +203,7 @@ func TestBrowserRemoveMessage(t *testing.T) {
 	assertTypingReachesComposer(s, "taking back")
 	said := v.PostAsPatron("mine0", chats[0], "l2", "My PIN is 4711.")
 	s.WaitFor(`$("#list-mine .said").textContent === "My PIN is 4711."`)
-	v.Do("ana", &desk.RedactLine{Chat: chats[0], Line: said.Line})
+	v.Do("ana", &desk.RedactChatMessage{Chat: chats[0], MessageNumber: said.MessageNumber})
 	s.WaitFor(`$("#list-mine .said").textContent === "You: One moment."`)
 }
 

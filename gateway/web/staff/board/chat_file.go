@@ -27,8 +27,8 @@ type file struct {
 func (f *file) HumanSize() string { return wording.Size(f.Size) }
 
 // fileOf reads the file of a line, or returns nil if it was deleted.
-func (b *Board) fileOf(r desk.Reader, l *desk.Line) (*file, error) {
-	f, err := r.LineFile(l.Chat, l.Line)
+func (b *Board) fileOf(r desk.Reader, m *desk.ChatMessage) (*file, error) {
+	f, err := r.ChatMessageFile(m.Chat, m.Number)
 	if err != nil || f.Gone() {
 		return nil, err
 	}
@@ -50,7 +50,7 @@ func (b *Board) SendFile(w http.ResponseWriter, r *http.Request, who *session.Id
 	if session.WantsPage(r) {
 		return b.Done(w, r, session.ChatURL(n), "Sent: "+up.Name)
 	}
-	return session.WriteJSON(w, answer{Posted: true, Chat: n, Seq: result.Seq, Line: result.Line})
+	return session.WriteJSON(w, answer{Posted: true, Chat: n, Seq: result.Seq, Line: result.MessageNumber})
 }
 
 // explainUnsentFile rewords the common reasons for rejecting a file. Other errors pass through.

@@ -58,7 +58,7 @@ func (feed *eventFeed) openChat(ctx context.Context, chat, after uint64) error {
 		if err != nil {
 			return err
 		}
-		frame.Lines, err = feed.client.board.readLines(r, chat, after, maxLines, feed.client.who.Account)
+		frame.Lines, err = feed.client.board.readMessages(r, chat, after, maxLines, feed.client.who.Account)
 		return err
 	})
 	if err != nil {

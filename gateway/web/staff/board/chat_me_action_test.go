@@ -16,6 +16,6 @@ func TestActions(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	n := l.OpenChat("p1", "Mia", "Hello?")
 	l.Do("ana", &desk.ClaimChat{Chat: n})
-	l.Do("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "/me waves"})
+	l.Do("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "/me waves"})
 	l.As("ana").Get(session.ChatURL(n)).AssertContains(t, http.StatusOK, "* Ana waves")
 }

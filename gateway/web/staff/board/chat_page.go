@@ -48,7 +48,7 @@ type chatData struct {
 
 // chatLine is a line as the page shows it.
 type chatLine struct {
-	line
+	chatMessage
 	Who string
 }
 
@@ -84,9 +84,9 @@ func (b *Board) ChatPage(w http.ResponseWriter, r *http.Request, who *session.Id
 			c.Search = console.PatronSearch(chat, c.History.Verified, who.Role)
 		}
 
-		lines, err := b.readLines(rd, n, 0, limit, who.Account)
+		lines, err := b.readMessages(rd, n, 0, limit, who.Account)
 		for _, l := range lines {
-			c.Lines = append(c.Lines, chatLine{line: l, Who: speaker(l, c.Head)})
+			c.Lines = append(c.Lines, chatLine{chatMessage: l, Who: speaker(l, c.Head)})
 			c.Got = max(c.Got, l.Seq)
 		}
 		return err
@@ -118,7 +118,7 @@ func (b *Board) ChatPage(w http.ResponseWriter, r *http.Request, who *session.Id
 }
 
 // speaker returns the label for a line's author.
-func speaker(l line, h *chatState) string {
+func speaker(l chatMessage, h *chatState) string {
 	switch {
 	case l.Note && l.Mine:
 		return "Your note"

@@ -30,7 +30,7 @@ func TestTranscriptMenu(t *testing.T) {
 	l.Do("ana", &desk.ClaimChat{Chat: n})
 	assertMenu("transfer close note tag release name email urgent ban redact")
 
-	l.Do("ana", &desk.PostLine{Chat: n, Text: "Upstairs."})
+	l.Do("ana", &desk.PostChatMessage{Chat: n, Text: "Upstairs."})
 	l.Do("ana", &desk.CloseChat{Chat: n, Tags: []string{"renewals"}, Force: true})
 	assertMenu("note tag name email redact undo reopen untag")
 	l.AdvanceClock(time.Hour)

@@ -34,9 +34,9 @@ func TestTicketShowsItsChat(t *testing.T) {
 	}
 	n := l.OpenChat("p1", "Gita", "Have you a map of Willowmere?")
 	l.Do("ana", &desk.ClaimChat{Chat: n})
-	l.Do("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Of which year?"})
+	l.Do("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Of which year?"})
 	l.PostAsPatron("p1", n, "l2", "Of 1921.")
-	l.Do("ana", &desk.PostLine{Chat: n, Kind: desk.NoteLine, Text: "ask Ben"})
+	l.Do("ana", &desk.PostChatMessage{Chat: n, Kind: desk.NoteMessage, Text: "ask Ben"})
 	ana := l.As("ana")
 	ana.Get(session.ChatURL(n)).AssertContains(t, http.StatusOK, "The patron will see this message.")
 
@@ -44,7 +44,7 @@ func TestTicketShowsItsChat(t *testing.T) {
 	ana.Get(session.ChatURL(n)).AssertContains(t, http.StatusOK, "Gita has left the chat and gave no email address")
 	leaveChat(l, "p1", n, "gita@example.org")
 	ana.Get(session.ChatURL(n)).AssertContains(t, http.StatusOK, "Gita has left the chat. Your reply will be emailed to gita@example.org.")
-	l.Do("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "It is on shelf 12."})
+	l.Do("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "It is on shelf 12."})
 	ana.Upload(fmt.Sprintf("/chats/%d/files", n), "key-00001", "map.pdf", "%PDF-1.7")
 	if err := l.Store.Advance(time.Minute); err != nil {
 		t.Fatal(err)
@@ -59,7 +59,7 @@ func TestTicketShowsItsChat(t *testing.T) {
 	// Who answers the ticket may read the chat's lines there, though the chat is another department's.
 	l.Do("ana", &desk.AssignTicket{Ticket: 2, Department: "digital", To: "dora"})
 	l.As("dora").Get("/tickets/2").AssertContains(t, http.StatusOK, "Of 1921.")
-	l.Do("ana", &desk.RedactLine{Chat: n, Word: "Willowmere"})
+	l.Do("ana", &desk.RedactChatMessage{Chat: n, Word: "Willowmere"})
 	if p := l.As("dora").Get("/tickets/2"); strings.Contains(p.Body, "Willowmere") {
 		t.Error("the ticket still shows text that was redacted from the chat")
 	}

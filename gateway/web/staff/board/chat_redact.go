@@ -51,23 +51,23 @@ func previewForm(a console.Answer) console.Form {
 // RemovePage handles GET /chats/{chat}/remove?line=N, which asks before a message or file is removed.
 func (b *Board) RemovePage(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	number, _ := strconv.ParseUint(r.FormValue("line"), 10, 64)
-	lines, err := desk.Read(r.Context(), b.Store, who.Actor, func(rd desk.Reader) ([]*desk.Line, error) {
-		return rd.Lines(n, max(number, 1)-1, 1)
+	messages, err := desk.Read(r.Context(), b.Store, who.Actor, func(rd desk.Reader) ([]*desk.ChatMessage, error) {
+		return rd.ChatMessages(n, max(number, 1)-1, 1)
 	})
 	if err != nil {
 		return err
 	}
-	if len(lines) == 0 || lines[0].Line != number {
-		return &desk.Error{Code: desk.NotFound, Field: desk.FieldLine}
+	if len(messages) == 0 || messages[0].Number != number {
+		return &desk.Error{Code: desk.NotFound, Field: desk.FieldChatMessage}
 	}
 	b.NoteRead(r.Context(), who, desk.AuditChat, n)
 
 	f := console.Form{Title: "Remove message", Instructions: "This can’t be undone.", Fields: []console.Field{
-		{Type: console.Fixed, Values: []string{lines[0].Text}},
+		{Type: console.Fixed, Values: []string{messages[0].Text}},
 		hiddenField("line", strconv.FormatUint(number, 10)),
 		hiddenField("back", cmp.Or(r.FormValue("back"), session.ChatURL(n))),
 	}}
-	if lines[0].Kind == desk.FileLine {
+	if messages[0].Kind == desk.FileMessage {
 		f.Title = "Remove file"
 	}
 	return b.showCommandForm(w, r, who, n, newFormView(redactCommand, f), nil)

@@ -64,7 +64,7 @@ func TestBrowserUndo(t *testing.T) {
 	v := stafftest.NewLive(t)
 	n := v.OpenChat("p1", "Mia", "Can I renew this?")
 	v.Do("ana", &desk.ClaimChat{Chat: n})
-	v.Do("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Yes."})
+	v.Do("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Yes."})
 	s := stafftest.NewScreen(t, v)
 	s.SignIn("ana")
 	s.Click("#start")

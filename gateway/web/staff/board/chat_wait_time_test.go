@@ -33,7 +33,7 @@ func TestBrowserWhoseTurn(t *testing.T) {
 	s.WaitFor(turns + ` === "2 Jo: 2 min, 1 Mia: "`)
 	v.PostAsPatron("p1", mia, "l2", "Thank you. And the atlases?")
 	v.AdvanceClock(time.Minute)
-	v.Do("ana", &desk.PostLine{Chat: jo, Kind: desk.TextLine, Text: "Yes, beside the lifts."})
+	v.Do("ana", &desk.PostChatMessage{Chat: jo, Kind: desk.TextMessage, Text: "Yes, beside the lifts."})
 	s.WaitFor(turns + ` === "1 Mia: 1 min, 2 Jo: "`)
 	s.Open("/tickets")
 	s.WaitFor(`all("#dock-chats .chip").map((b) => b.querySelector(".who").textContent + b.querySelector(".when").textContent).join(", ") === "1 Mia1 min, 2 Jo"`)
@@ -93,8 +93,8 @@ func TestBrowserQuickWaitAndPreview(t *testing.T) {
 	s.Click(`#quick-wait [value="5"]`)
 	s.WaitFor(`$("#pane-lines").textContent.includes("about 5 minutes") && $("#quick-wait").hidden`)
 
-	v.Do("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Upstairs."})
-	v.Do("ana", &desk.PostLine{Chat: n, Kind: desk.NoteLine, Text: "Room 3 is locked."})
+	v.Do("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Upstairs."})
+	v.Do("ana", &desk.PostChatMessage{Chat: n, Kind: desk.NoteMessage, Text: "Room 3 is locked."})
 	s.WaitFor(`$("#pane-lines .staff-note") && $("#list-mine .said").textContent === "You: Upstairs."`)
 
 	v.PostAsPatron("p1", n, "l2", "Which room?")
@@ -139,7 +139,7 @@ func TestExpiredPromise(t *testing.T) {
 	v := stafftest.NewLive(t)
 	n := v.OpenChat("p1", "Greg", "Have you got it?")
 	v.Do("ana", &desk.ClaimChat{Chat: n})
-	v.Do("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Let me look."})
+	v.Do("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Let me look."})
 	v.Do("ana", &desk.PromiseWait{Chat: n, Minutes: 1})
 
 	waits := func() (w desk.Waiter) {
@@ -160,7 +160,7 @@ func TestExpiredPromise(t *testing.T) {
 		t.Errorf("wait after the promised time = %v, want one for ana since the chat opened", w)
 	}
 
-	v.Do("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Yes, on shelf 12."})
+	v.Do("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Yes, on shelf 12."})
 	if w := waits(); w.Since != 0 {
 		t.Errorf("wait after the reply = %v, want none", w)
 	}

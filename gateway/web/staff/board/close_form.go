@@ -60,17 +60,17 @@ func answerInNoteWarning(r desk.Reader, number uint64, me string) string {
 		return ""
 	}
 
-	lines := linesSinceReply(r, chat)
-	isOwnNote := func(l *desk.Line) bool { return l.Kind == desk.NoteLine && l.By == me }
-	latestNote := slices.IndexFunc(lines, isOwnNote)
-	latestMessage := slices.IndexFunc(lines, func(l *desk.Line) bool { return l.From == desk.FromPatron })
+	messages := messagesSinceReply(r, chat)
+	isOwnNote := func(m *desk.ChatMessage) bool { return m.Kind == desk.NoteMessage && m.By == me }
+	latestNote := slices.IndexFunc(messages, isOwnNote)
+	latestMessage := slices.IndexFunc(messages, func(m *desk.ChatMessage) bool { return m.From == desk.FromPatron })
 
 	noteFollowsMessage := latestNote >= 0 && latestNote < latestMessage
-	if !noteFollowsMessage || !slices.ContainsFunc(lines[latestNote+1:], isOwnNote) {
+	if !noteFollowsMessage || !slices.ContainsFunc(messages[latestNote+1:], isOwnNote) {
 		return ""
 	}
 
-	message := lines[latestMessage]
+	message := messages[latestMessage]
 	if answeredInTicket(r, chat, message.Seq) {
 		return ""
 	}
@@ -79,22 +79,22 @@ func answerInNoteWarning(r desk.Reader, number uint64, me string) string {
 	return name + " can't see your notes, and has had no reply to “" + excerpt(message) + "”"
 }
 
-// linesSinceReply returns the lines after staff last wrote to the patron, newest first. It ignores
+// messagesSinceReply returns the lines after staff last wrote to the patron, newest first. It ignores
 // removed lines.
-func linesSinceReply(r desk.Reader, chat *desk.Chat) (lines []*desk.Line) {
-	for n := chat.Lines; n > 0; n-- {
-		l, err := r.Line(chat.Number, n)
+func messagesSinceReply(r desk.Reader, chat *desk.Chat) (messages []*desk.ChatMessage) {
+	for n := chat.MessageCount; n > 0; n-- {
+		m, err := r.ChatMessage(chat.Number, n)
 		switch {
 		case err != nil:
-			return lines
-		case l.Removed():
-		case l.From == desk.FromStaff && isMessage(l):
-			return lines
+			return messages
+		case m.Removed():
+		case m.From == desk.FromStaff && isMessage(m):
+			return messages
 		default:
-			lines = append(lines, l)
+			messages = append(messages, m)
 		}
 	}
-	return lines
+	return messages
 }
 
 // answeredInTicket reports whether staff have replied in the chat's ticket after seq.
@@ -112,7 +112,7 @@ func answeredInTicket(r desk.Reader, chat *desk.Chat, seq uint64) bool {
 // failedField returns the form field that a failed command refers to. Pages show the Close form's
 // "force" only once it is named here.
 func failedField(a console.Answer) string {
-	if a.Command == closeCommand && a.Refused != nil && a.Refused.Code == desk.NewerLine {
+	if a.Command == closeCommand && a.Refused != nil && a.Refused.Code == desk.NewerMessage {
 		return "force"
 	}
 	return a.Field

@@ -15,7 +15,7 @@ import (
 func TestBrowserCloseKeepsOfferedChatOpen(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Mia")
-	v.Do("ana", &desk.PostLine{Chat: chats[0], Text: "We have them on the second floor."})
+	v.Do("ana", &desk.PostChatMessage{Chat: chats[0], Text: "We have them on the second floor."})
 	colleague := stafftest.NewScreen(t, v)
 	colleague.SignIn("tia")
 	colleague.Click("#start")

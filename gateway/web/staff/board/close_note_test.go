@@ -18,16 +18,16 @@ const noteWarning = "Pia can't see your notes, and has had no reply to “And th
 func playChat(v *stafftest.Live, steps string) uint64 {
 	chat := v.OpenChat("p1", "Pia", "Do you have maps?")
 	v.Do("ana", &desk.ClaimChat{Chat: chat})
-	v.Do("ana", &desk.PostLine{Chat: chat, Text: "On the second floor."})
+	v.Do("ana", &desk.PostChatMessage{Chat: chat, Text: "On the second floor."})
 
 	for i, step := range strings.Fields(steps) {
 		switch step {
 		case "note":
-			v.Do("ana", &desk.PostLine{Chat: chat, Kind: desk.NoteLine, Text: fmt.Sprint("Note ", i)})
+			v.Do("ana", &desk.PostChatMessage{Chat: chat, Kind: desk.NoteMessage, Text: fmt.Sprint("Note ", i)})
 		case "colleague":
-			v.Do("lena", &desk.PostLine{Chat: chat, Kind: desk.NoteLine, Text: fmt.Sprint("Note ", i)})
+			v.Do("lena", &desk.PostChatMessage{Chat: chat, Kind: desk.NoteMessage, Text: fmt.Sprint("Note ", i)})
 		case "reply":
-			v.Do("ana", &desk.PostLine{Chat: chat, Text: fmt.Sprint("Reply ", i)})
+			v.Do("ana", &desk.PostChatMessage{Chat: chat, Text: fmt.Sprint("Reply ", i)})
 		case "thanks":
 			v.PostAsPatron("p1", chat, fmt.Sprint("l", i), "Thanks, bye")
 		case "question":

@@ -48,7 +48,7 @@ func TestBrowserAnswerAfterNoteIsNoticed(t *testing.T) {
 func TestBrowserChatRemembersItsField(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
 	s, mia, leo, open := twoChats(t, v)
-	v.Do("ana", &desk.PostLine{Chat: mia, ID: "a1", Text: "Upstairs"})
+	v.Do("ana", &desk.PostChatMessage{Chat: mia, ID: "a1", Text: "Upstairs"})
 	open(mia)
 	s.Click("#note-tab")
 	s.Say("First note")

@@ -80,7 +80,7 @@ func (c *composerScene) waitForCommand(name string) {
 
 func (c *composerScene) closeChat(owner string) {
 	c.T.Helper()
-	c.v.Do(owner, &desk.PostLine{Chat: c.chat, ID: "farewell", Text: farewell})
+	c.v.Do(owner, &desk.PostChatMessage{Chat: c.chat, ID: "farewell", Text: farewell})
 	c.v.Do(owner, &desk.CloseChat{Chat: c.chat, Tags: []string{"renewals"}, Force: true})
 	c.WaitFor(`$("#pane-facts").textContent.includes("closed")`)
 }
@@ -325,7 +325,7 @@ func TestBrowserTypingKeepsTheLogAtItsEnd(t *testing.T) {
 	c := openComposer(t, "ana")
 	c.Resize(390, 664)
 	for i := range 12 {
-		c.v.Do("ana", &desk.PostLine{Chat: c.chat, ID: fmt.Sprint("line-", i), Text: "One moment"})
+		c.v.Do("ana", &desk.PostChatMessage{Chat: c.chat, ID: fmt.Sprint("line-", i), Text: "One moment"})
 	}
 	c.WaitFor(`all("#pane-lines .mine").length === 12`)
 	c.Run(`$("#pane-log").style.overflowAnchor = "none"`) // as in Safari
@@ -403,7 +403,7 @@ func TestBrowserCursorWaitsOutsideReplyWhileDialogLoads(t *testing.T) {
 
 func TestBrowserSecondLineToColleagueMissesPatron(t *testing.T) {
 	c := openComposer(t, "ana")
-	c.v.Do("ben", &desk.SendMessage{To: "ana", Body: "Lunch?"})
+	c.v.Do("ben", &desk.SendDirectMessage{To: "ana", Body: "Lunch?"})
 	c.WaitFor(replyFocused + ` && !$("#latest-reply").hidden`)
 	c.Run(`$("#latest-reply").click()`) // as in Safari, where a click does not focus a button
 	c.WaitFor(`$("dialog[open] textarea") === document.activeElement`)

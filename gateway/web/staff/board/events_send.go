@@ -15,7 +15,7 @@ import (
 // handle translates an event into frames. replayed is true for events that the page missed while
 // disconnected, which do not ring.
 func (feed *eventFeed) handle(ctx context.Context, e desk.Event, replayed bool) error {
-	feed.dirty = feed.dirty || (e.Kind != desk.LineSeen && e.Kind != desk.DraftChanged && e.Kind != desk.WritingChanged)
+	feed.dirty = feed.dirty || (e.Kind != desk.ChatMessageSeen && e.Kind != desk.DraftChanged && e.Kind != desk.WritingChanged)
 	if feed.changesSelf(&e) {
 		feed.meExpires = 0
 	}
@@ -25,7 +25,7 @@ func (feed *eventFeed) handle(ctx context.Context, e desk.Event, replayed bool) 
 	if feed.inAudience(e) {
 		feed.client.session.recordSent(e)
 	}
-	if feed.failedTransfers[e.Chat] && e.Kind != desk.LineSeen {
+	if feed.failedTransfers[e.Chat] && e.Kind != desk.ChatMessageSeen {
 		feed.bellStale = true
 	}
 	if feed.inAudience(e) && notice.MayOutdate(feed.client.who.Account, e) {
@@ -33,9 +33,9 @@ func (feed *eventFeed) handle(ctx context.Context, e desk.Event, replayed bool) 
 	}
 
 	switch e.Kind {
-	case desk.LinePosted, desk.LineRedacted:
-		return feed.sendLine(ctx, e)
-	case desk.LineSeen:
+	case desk.ChatMessagePosted, desk.ChatMessageRedacted:
+		return feed.sendChatMessage(ctx, e)
+	case desk.ChatMessageSeen:
 		if feed.inAudience(e) {
 			return feed.client.conn.Write(ctx, serverFrame{
 				Type:  "seen",
@@ -60,7 +60,7 @@ func (feed *eventFeed) handle(ctx context.Context, e desk.Event, replayed bool) 
 		return feed.sendHelpCall(ctx, e, replayed)
 	case desk.WritingChanged:
 		return feed.sendWriting(ctx, e, replayed)
-	case desk.MessageSent:
+	case desk.DirectMessageSent:
 		if err := feed.sendMessage(ctx, e, replayed); err != nil || replayed {
 			return err
 		}
@@ -140,18 +140,18 @@ func (feed *eventFeed) inAudience(e desk.Event) bool {
 	return slices.Contains(e.Audience.Staff, feed.client.who.Account)
 }
 
-// sendLine sends a new or redacted line if the user participates in the chat or has it open.
-func (feed *eventFeed) sendLine(ctx context.Context, e desk.Event) error {
+// sendChatMessage sends a new or redacted line if the user participates in the chat or has it open.
+func (feed *eventFeed) sendChatMessage(ctx context.Context, e desk.Event) error {
 	if !feed.inAudience(e) && !feed.follows(e.Chat) {
 		return nil
 	}
 
-	x, err := read(ctx, feed, func(r desk.Reader) (line, error) {
-		l, err := r.Line(e.Chat, e.Line)
+	x, err := read(ctx, feed, func(r desk.Reader) (chatMessage, error) {
+		m, err := r.ChatMessage(e.Chat, e.MessageNumber)
 		if err != nil {
-			return line{}, err
+			return chatMessage{}, err
 		}
-		return feed.client.board.readLine(r, l, feed.client.who.Account)
+		return feed.client.board.readMessage(r, m, feed.client.who.Account)
 	})
 	if err != nil {
 		return desk.IgnoreHidden(err)

@@ -46,8 +46,8 @@ type serverFrame struct {
 	Changes    *boardChanges `json:"changes,omitempty"`
 	Chat       uint64        `json:"chat,omitempty"`
 	Head       *chatState    `json:"head,omitempty"`
-	Lines      []line        `json:"lines,omitempty"`
-	Line       *line         `json:"line,omitempty"`
+	Lines      []chatMessage `json:"lines,omitempty"`
+	Line       *chatMessage  `json:"line,omitempty"`
 	Text       string        `json:"text,omitempty"`
 	Link       string        `json:"link,omitempty"`    // told: the path of a page that shows more
 	Label      string        `json:"label,omitempty"`   // told: the text of the link
@@ -115,7 +115,7 @@ func answerOf(a console.Answer) *answer {
 		Text:    a.OnPage(),
 		Chat:    a.Chat,
 		Seq:     a.Reply.Seq,
-		Line:    a.Reply.Line,
+		Line:    a.Reply.MessageNumber,
 	}
 
 	if a.Preview != nil {

@@ -134,7 +134,7 @@ func TestBrowserHeldTextIsQuotedWhenItsChatLeaves(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
 	s, mia, leo, open := twoChats(t, v)
 	open(mia)
-	v.Do("ana", &desk.PostLine{Chat: mia, ID: "farewell", Text: farewell})
+	v.Do("ana", &desk.PostChatMessage{Chat: mia, ID: "farewell", Text: farewell})
 	v.Do("ana", &desk.CloseChat{Chat: mia, Tags: []string{"renewals"}, Force: true})
 	s.WaitFor(`$("#pane-facts").textContent.includes("closed") && all("#list-mine li").length === 1`)
 	s.Say("One more thing")
@@ -207,7 +207,7 @@ func TestBrowserHeldTextKeepsItsReason(t *testing.T) {
 func TestBrowserHeldTextForgetsThatChatWasClosed(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "")
-	v.Do("ana", &desk.PostLine{Chat: chats[0], ID: "farewell", Text: farewell})
+	v.Do("ana", &desk.PostChatMessage{Chat: chats[0], ID: "farewell", Text: farewell})
 	v.Do("ana", &desk.CloseChat{Chat: chats[0], Tags: []string{"renewals"}, Force: true})
 	s.WaitFor(`$("#pane-facts").textContent.includes("closed")`)
 	s.Say("One more thing")

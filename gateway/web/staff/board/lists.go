@@ -258,13 +258,13 @@ func (o *overview) colleaguesOf(me string, chats map[string]int) (out []*colleag
 type entry struct {
 	chat      *desk.Chat
 	object    desk.AccessObject
-	first     *desk.Line // the question or, if removed, the patron's last message; may be nil
-	base      *row       // default row, showing the question
-	ringing   *row       // for staff being rung; nil if not ringing
-	own       *row       // for participants, showing the patron's last message; nil if unclaimed
-	replied   *row       // for the owner, showing their own message; nil unless they wrote last
-	offered   *row       // for the transfer target; nil if there is no offer
-	anonymous *entry     // for partner staff (see desk.OnlyRung); nil if there are none
+	first     *desk.ChatMessage // the question or, if removed, the patron's last message; may be nil
+	base      *row              // default row, showing the question
+	ringing   *row              // for staff being rung; nil if not ringing
+	own       *row              // for participants, showing the patron's last message; nil if unclaimed
+	replied   *row              // for the owner, showing their own message; nil unless they wrote last
+	offered   *row              // for the transfer target; nil if there is no offer
+	anonymous *entry            // for partner staff (see desk.OnlyRung); nil if there are none
 }
 
 // shownTo returns the version of the entry that who may see.
@@ -295,7 +295,7 @@ func (e *entry) anonymize() *entry {
 
 // readEntry builds the entry for a chat that is waiting, claimed or still to be wrapped up.
 func readEntry(r desk.Reader, chat *desk.Chat, d *desk.Department) (*entry, error) {
-	e := &entry{chat: chat, object: r.ObjectOf(chat, d), first: session.OrNil(r.Line(chat.Number, 1))}
+	e := &entry{chat: chat, object: r.ObjectOf(chat, d), first: session.OrNil(r.ChatMessage(chat.Number, 1))}
 	name := console.Names(r)
 	base := row{
 		Chat:       chat.Number,
@@ -316,7 +316,7 @@ func readEntry(r desk.Reader, chat *desk.Chat, d *desk.Department) (*entry, erro
 	base.Owner = name(chat.Owner)
 	base.OwnerGone = chat.Told
 	if e.first != nil && e.first.Removed() {
-		e.first = lastPatronLine(r, chat)
+		e.first = lastPatronMessage(r, chat)
 	}
 
 	base.Text = excerpt(e.first)
@@ -333,7 +333,7 @@ func readEntry(r desk.Reader, chat *desk.Chat, d *desk.Department) (*entry, erro
 	switch chat.State {
 	case desk.Waiting:
 		base.Since = base.Waits
-		base.Lines = chat.Lines
+		base.Lines = chat.MessageCount
 		base.By = name(chat.Promise.By)
 		base.From = name(chat.ReleasedBy)
 		if len(chat.Rung) > 0 && !base.Gone {
@@ -348,8 +348,8 @@ func readEntry(r desk.Reader, chat *desk.Chat, d *desk.Department) (*entry, erro
 	case desk.Claimed:
 		base.Since = chat.ClaimedAt
 		own := base
-		own.Text = excerpt(cmp.Or(lastPatronLine(r, chat), e.first))
-		own.Lines = chat.Lines
+		own.Text = excerpt(cmp.Or(lastPatronMessage(r, chat), e.first))
+		own.Lines = chat.MessageCount
 		e.own = &own
 
 		// The words of a patron in danger stay next to the warning.
@@ -373,32 +373,34 @@ func readEntry(r desk.Reader, chat *desk.Chat, d *desk.Department) (*entry, erro
 	return e, nil
 }
 
-// lastPatronLine returns the patron's latest line that has not been removed, or nil if there is no
+// lastPatronMessage returns the patron's latest line that has not been removed, or nil if there is no
 // recent one. Rows show it as a reminder of what the patron wants.
-func lastPatronLine(r desk.Reader, chat *desk.Chat) *desk.Line {
-	return lastLine(r, chat, func(l *desk.Line) bool { return l.From == desk.FromPatron })
+func lastPatronMessage(r desk.Reader, chat *desk.Chat) *desk.ChatMessage {
+	return lastLine(r, chat, func(m *desk.ChatMessage) bool { return m.From == desk.FromPatron })
 }
 
 // isMessage reports whether the patron and staff exchanged a line.
-func isMessage(l *desk.Line) bool { return l.From != desk.FromSystem && l.Kind != desk.NoteLine }
+func isMessage(m *desk.ChatMessage) bool {
+	return m.From != desk.FromSystem && m.Kind != desk.NoteMessage
+}
 
 // lastLine returns the latest recent line that matches and has not been removed, or nil.
-func lastLine(r desk.Reader, chat *desk.Chat, match func(*desk.Line) bool) *desk.Line {
+func lastLine(r desk.Reader, chat *desk.Chat, match func(*desk.ChatMessage) bool) *desk.ChatMessage {
 	const maxLookback = 30
-	for n := chat.Lines; n > chat.Lines-min(chat.Lines, maxLookback); n-- {
-		if l := session.OrNil(r.Line(chat.Number, n)); l == nil || (match(l) && !l.Removed()) {
-			return l
+	for n := chat.MessageCount; n > chat.MessageCount-min(chat.MessageCount, maxLookback); n-- {
+		if m := session.OrNil(r.ChatMessage(chat.Number, n)); m == nil || (match(m) && !m.Removed()) {
+			return m
 		}
 	}
 	return nil
 }
 
 // excerpt returns the beginning of a line, or "" if it was removed.
-func excerpt(l *desk.Line) string {
-	if l == nil {
+func excerpt(m *desk.ChatMessage) string {
+	if m == nil {
 		return ""
 	}
-	return wording.FirstWords(l.Body(), maxExcerpt)
+	return wording.FirstWords(m.Body(), maxExcerpt)
 }
 
 // pagePath returns the path of the page where the chat started. It returns "" for the home page,

@@ -198,7 +198,7 @@ func TestBrowserMovedTicketRowIgnoresClick(t *testing.T) {
 func TestBrowserFocusAfterDialogs(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Una")
-	v.Do("ben", &desk.SendMessage{To: "ana", Body: "Lunch?"})
+	v.Do("ben", &desk.SendDirectMessage{To: "ana", Body: "Lunch?"})
 	s.WaitFor(`$("#told button")`)
 	s.Click("[popovertarget=notices]")
 	s.Click("#told button")

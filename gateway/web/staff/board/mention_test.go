@@ -39,7 +39,7 @@ func TestMentionNotifiesReadersOnce(t *testing.T) {
 		}
 	}
 
-	v.Do("ana", &desk.SendMessage{To: "dora", Body: "Tea?"})
+	v.Do("ana", &desk.SendDirectMessage{To: "dora", Body: "Tea?"})
 	if got := dora.WaitFor("message"); got["text"] != "Tea?" {
 		t.Errorf("dora's first message = %v, want no mention", got)
 	}

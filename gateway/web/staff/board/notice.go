@@ -20,7 +20,7 @@ const failedTransferTopic = "failed-transfer"
 // noticeFrame renders an event or a direct message for the account me. The frame has no text if there
 // is nothing to show.
 func noticeFrame(r desk.Reader, me string, e desk.Event) serverFrame {
-	if e.Kind == desk.MessageSent {
+	if e.Kind == desk.DirectMessageSent {
 		return messageFrame(r, e)
 	}
 
@@ -117,7 +117,7 @@ func staysInBar(r desk.Reader, me string, e desk.Event) bool {
 }
 
 func messageFrame(r desk.Reader, e desk.Event) serverFrame {
-	m, err := r.Message(e.Ref)
+	m, err := r.DirectMessage(e.Ref)
 	if err != nil {
 		return serverFrame{}
 	}

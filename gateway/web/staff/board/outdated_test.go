@@ -29,7 +29,7 @@ func TestBrowserQuestionLeavesTopBarWithItsChat(t *testing.T) {
 	n := v.OpenChat("p1", "Mia", "Hello?")
 	v.Do("ben", &desk.ClaimChat{Chat: n})
 	s, _ := startShift(t, v)
-	v.Do("ben", &desk.SendMessage{To: "ana", ID: desk.QuestionID(n, "q"), Body: "Which floor?"})
+	v.Do("ben", &desk.SendDirectMessage{To: "ana", ID: desk.QuestionID(n, "q"), Body: "Which floor?"})
 	s.WaitFor(`$("#latest").textContent.includes("Which floor?")`)
 
 	const onlyInBell = `$("#told").textContent.includes("Which floor?") && !$("#latest").textContent.includes("Which floor?")`

@@ -57,7 +57,7 @@ func TestPatronBesideTheChat(t *testing.T) {
 	if got := ana.Get("/chats/3").Text(); strings.Contains(got, "with this address") {
 		t.Errorf("an open, unverified chat shows %q, want no link to a history", got)
 	}
-	l.Do("ana", &desk.PostLine{Chat: before, Kind: desk.TextLine, Text: "Until five."})
+	l.Do("ana", &desk.PostChatMessage{Chat: before, Kind: desk.TextMessage, Text: "Until five."})
 	l.Do("ana", &desk.CloseChat{Chat: before, Tags: []string{"renewals"}})
 	ended := ana.Get("/chats/3")
 	ended.AssertContains(t, http.StatusOK, "All conversations with this address", "The address is not verified")

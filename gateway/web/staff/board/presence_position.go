@@ -12,7 +12,7 @@ import (
 // to the user's other clients.
 func (p *pageSession) recordSent(e desk.Event) {
 	switch e.Kind {
-	case desk.LinePosted, desk.MessageSent, desk.EntryAdded, desk.TicketAssigned, desk.ChatClaimed, desk.TransferOffered:
+	case desk.ChatMessagePosted, desk.DirectMessageSent, desk.EntryAdded, desk.TicketAssigned, desk.ChatClaimed, desk.TransferOffered:
 		p.mu.Lock()
 		defer p.mu.Unlock()
 		p.sentSeq = max(p.sentSeq, e.Seq)

@@ -92,7 +92,7 @@ func TestOnlineWhileAnyPageIsOpen(t *testing.T) {
 	board := s.open(s.one, desk.ShowOnline)
 	s.do(desk.PatronActor("p1"), &desk.OpenChat{ID: "q", Department: "reference", Question: "Hello?", Node: "n0"})
 	s.do(board.actor, &desk.ClaimChat{Chat: 1})
-	s.do(board.actor, &desk.PostLine{Chat: 1, Kind: desk.TextLine, Text: "One moment."})
+	s.do(board.actor, &desk.PostChatMessage{Chat: 1, Kind: desk.TextMessage, Text: "One moment."})
 	still := func(where string) {
 		t.Helper()
 		s.wait(4 * time.Minute)

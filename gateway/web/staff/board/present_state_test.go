@@ -34,7 +34,7 @@ func TestBrowserRoutineNoticeLeavesTopBar(t *testing.T) {
 	s.Run(`window.unread = $("#notices-new").textContent, $("#latest a").blur(), expire()`)
 	s.WaitFor(`$("#latest").textContent === "" && unread && $("#notices-new").textContent === unread`)
 
-	v.Do("lena", &desk.SendMessage{To: "ana", Body: "Where is the key?"})
+	v.Do("lena", &desk.SendDirectMessage{To: "ana", Body: "Where is the key?"})
 	s.WaitFor(`(expire(), $("#latest").textContent.includes("the key")) && ` + offline)
 }
 
@@ -61,22 +61,22 @@ func TestBrowserFailedTransferStaysInTopBar(t *testing.T) {
 	const shown = `(expire(), $("#latest").textContent.includes("stays with you"))`
 	const removed = `!$("#told").textContent.includes("stays with you") && !` + shown
 	offer := func(chat uint64) { v.Do("ana", &desk.TransferChat{Chat: chat, To: "ben"}) }
-	write := func(kind desk.LineKind, text string) {
-		v.Do("ana", &desk.PostLine{Chat: chats[0], Kind: kind, Text: text})
+	write := func(kind desk.ChatMessageKind, text string) {
+		v.Do("ana", &desk.PostChatMessage{Chat: chats[0], Kind: kind, Text: text})
 	}
 
 	// In the open chat, until the owner writes to the patron.
 	offer(chats[0])
-	write(desk.TextLine, "I am passing you to Ben.")
+	write(desk.TextMessage, "I am passing you to Ben.")
 	s.Open("/board")
 	s.WaitFor(`$("#pane-lines").textContent.includes("passing you")`)
 	s.Run(`document.hasFocus = () => true`)
 	v.Do("ben", &desk.DeclineTransfer{Chat: chats[0]})
 	s.WaitFor(shown)
-	write(desk.NoteLine, "Who else knows?")
+	write(desk.NoteMessage, "Who else knows?")
 	s.Open("/tickets")
 	s.WaitFor(shown)
-	write(desk.TextLine, "I will look myself.")
+	write(desk.TextMessage, "I will look myself.")
 	s.WaitFor(removed)
 
 	// In another chat, until it moves.
@@ -225,7 +225,7 @@ func TestBrowserMentionIsReadWithItsRoom(t *testing.T) {
 func TestBrowserIdleTimeFollowsChat(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Mia")
-	v.Do("ana", &desk.PostLine{Chat: chats[0], Kind: desk.TextLine, Text: "They are upstairs."})
+	v.Do("ana", &desk.PostChatMessage{Chat: chats[0], Kind: desk.TextMessage, Text: "They are upstairs."})
 	v.AdvanceClock(5 * time.Minute)
 	const warned = `$("#pane").innerText.split("close automatically").length === 2`
 	s.WaitFor(warned)
@@ -244,7 +244,7 @@ func TestBrowserLogOmitsWhatPaneShows(t *testing.T) {
 	const log = `all("#pane-lines .told:not(.claimed)").map((e) => e.textContent).join("|")`
 
 	v.DoAsPatron("mine0", &desk.SetContact{Chat: n, Name: "Mia Roy"})
-	v.Do("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "They are upstairs."})
+	v.Do("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "They are upstairs."})
 	s.WaitFor(`$("#pane-name").textContent === "Mia Roy" && $("#pane-lines .mine") && ` + log + ` === ""`)
 
 	for _, address := range []string{"mia@example.org", "roy@example.org"} {

@@ -68,7 +68,7 @@ func TestBoardSamples(t *testing.T) {
 		Commands:    []command{{"close", "Close chat"}},
 	}
 
-	l := line{N: 1, Seq: 7, At: 1, From: "staff", By: "Ana", Mine: true, Note: true, ID: "m1", Text: "a.pdf", Redacted: true, CardMasked: true, Removable: true, File: &file{"https://files.desk.example/f/x/a.pdf", "a.pdf", "application/pdf", 1}}
+	l := chatMessage{N: 1, Seq: 7, At: 1, From: "staff", By: "Ana", Mine: true, Note: true, ID: "m1", Text: "a.pdf", Redacted: true, CardMasked: true, Removable: true, File: &file{"https://files.desk.example/f/x/a.pdf", "a.pdf", "application/pdf", 1}}
 	assertAllFieldsSet(t, *b, b.summary, *c, *h, l, r, *l.File)
 	form := newFormView("tag", console.Form{Title: "Tag", Instructions: "Tags it.", Fields: []console.Field{
 		{
@@ -86,7 +86,7 @@ func TestBoardSamples(t *testing.T) {
 		{Type: "show", Show: "away"},
 		{Type: "board", Board: b},
 		{Type: "changes", Changes: c},
-		{Type: "chat", Chat: 42, Seq: 7, Head: h, Lines: []line{l}},
+		{Type: "chat", Chat: 42, Seq: 7, Head: h, Lines: []chatMessage{l}},
 		{Type: "head", Chat: 42, Head: h},
 		{Type: "gone", Chat: 42, Text: "Not here."},
 		{Type: "line", Seq: 7, Chat: 42, Line: &l},

@@ -20,7 +20,7 @@ func TestBrowserUrgentChatAtTheEndOfAShift(t *testing.T) {
 	v.DoAsAdmin(&desk.SetSetting{Setting: desk.Setting{Name: desk.UrgentContactsSetting, Value: "lena"}})
 	s, chats := startShift(t, v, "Gita")
 	n := chats[0]
-	v.Do("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "I am getting a colleague."})
+	v.Do("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "I am getting a colleague."})
 	v.Do("ana", &desk.MarkUrgent{Chat: n})
 
 	proposes := func(want string) {

@@ -256,7 +256,7 @@ func (c *client) execute(ctx context.Context, f clientFrame) (*answer, error) {
 	case "mark":
 		return c.markNoticesRead(ctx, f)
 	case "tell":
-		return c.commit(ctx, key, &desk.SendMessage{To: f.To, ID: f.ID, Body: form.Text(f.Text)})
+		return c.commit(ctx, key, &desk.SendDirectMessage{To: f.To, ID: f.ID, Body: form.Text(f.Text)})
 	}
 
 	if err != nil {

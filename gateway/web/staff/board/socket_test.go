@@ -278,7 +278,7 @@ func TestACloseWaitsForTheNewestLine(t *testing.T) {
 	v := stafftest.NewLive(t)
 	n := v.OpenChat("p1", "Mia", "Hello?")
 	v.Do("ana", &desk.ClaimChat{Chat: n})
-	v.Do("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Yes?"})
+	v.Do("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Yes?"})
 	b := v.OpenBoard(v.Session("ana"), stafftest.Object{"show": "online"})
 	b.Send(stafftest.Object{"type": "open", "chat": n})
 	lines := b.WaitFor("chat")["lines"].([]any)

@@ -71,7 +71,7 @@ func TestBrowserUrgentChat(t *testing.T) {
 	ana.CheckLayout("urgent-answered")
 
 	v.Do("ana", &desk.TagChat{Chat: n, Tags: []string{"renewals"}})
-	v.Do("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Lena will call you."})
+	v.Do("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Lena will call you."})
 	v.Do("ana", &desk.CloseChat{Chat: n})
 	for _, tookPart := range []string{"ana", "lena"} {
 		v.As(tookPart).Get(session.ChatURL(n)).AssertContains(t, http.StatusOK, "Urgent.", "Lena will call you.")

@@ -53,7 +53,7 @@ func TestBrowserWaitsWithColleagues(t *testing.T) {
 	s.SignIn("lena")
 	const turns = `all("#list-others .chat-row").map((a) => a.querySelector(".where").textContent.split(" · ")[0] + ": " + a.querySelector(".when").textContent).join(", ")`
 	s.WaitFor(turns + ` === "with Ben: 2 min, with Ana: 2 min"`)
-	v.Do("ben", &desk.PostLine{Chat: mia, Kind: desk.TextLine, Text: "On the third floor."})
+	v.Do("ben", &desk.PostChatMessage{Chat: mia, Kind: desk.TextMessage, Text: "On the third floor."})
 	s.WaitFor(turns + ` === "with Ana: 2 min, with Ben: "`)
 	s.CheckLayout("with-colleagues")
 

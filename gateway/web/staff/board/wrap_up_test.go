@@ -22,10 +22,10 @@ func endUndecidedChats(v *stafftest.Live) {
 	} {
 		n := v.OpenChat(fmt.Sprint("p", i+1), c.name, c.question)
 		v.Do("ana", &desk.ClaimChat{Chat: n})
-		v.Do("ana", &desk.PostLine{Chat: n, Text: c.reply})
+		v.Do("ana", &desk.PostChatMessage{Chat: n, Text: c.reply})
 	}
 
-	v.DoAsPatron("p1", &desk.PostLine{Chat: 1, Text: "that worked, thank you!"})
+	v.DoAsPatron("p1", &desk.PostChatMessage{Chat: 1, Text: "that worked, thank you!"})
 	v.DoAsPatron("p1", &desk.LeaveChat{Chat: 1})
 	v.DoAsPatron("p2", &desk.SetContact{Chat: 2, Email: "elif@patron.test"})
 	v.AdvanceClock(16 * time.Minute)
@@ -128,7 +128,7 @@ func TestBrowserWrapUpAsSoonAsPatronLeaves(t *testing.T) {
 		patron := fmt.Sprint("p", i+1)
 		n := v.OpenChat(patron, name, "Are renewals possible by phone?")
 		v.Do("ana", &desk.ClaimChat{Chat: n})
-		v.Do("ana", &desk.PostLine{Chat: n, Text: "Yes, on weekdays."})
+		v.Do("ana", &desk.PostChatMessage{Chat: n, Text: "Yes, on weekdays."})
 	}
 	v.DoAsPatron("p2", &desk.SetContact{Chat: 2, Email: "elif@patron.test"})
 

@@ -48,7 +48,7 @@ func AsProblem(err error) *web.Problem {
 		return newProblem(http.StatusForbidden, web.CodeForbidden)
 	case desk.Invalid, desk.NeedsEmail, desk.NeedsTag:
 		return newProblem(http.StatusUnprocessableEntity, web.CodeInvalid)
-	case desk.Conflict, desk.Exists, desk.Ended, desk.NewerLine, desk.Offline:
+	case desk.Conflict, desk.Exists, desk.Ended, desk.NewerMessage, desk.Offline:
 		return newProblem(http.StatusConflict, web.CodeConflict)
 	case desk.Busy:
 		return newProblem(http.StatusTooManyRequests, web.CodeThrottled)

@@ -122,7 +122,7 @@ func roomMessages(rd desk.Reader, department string, before uint64) iter.Seq[mes
 // directMessages yields the messages exchanged with a colleague before a seq, newest first.
 func directMessages(rd desk.Reader, colleague string, before uint64) iter.Seq[message] {
 	return func(yield func(message) bool) {
-		for m := range rd.Messages(colleague, before) {
+		for m := range rd.DirectMessages(colleague, before) {
 			if !yield(message{Seq: m.Seq, At: m.At, From: m.From, Text: m.Body, Link: subjectLink(rd, m)}) {
 				return
 			}
@@ -131,7 +131,7 @@ func directMessages(rd desk.Reader, colleague string, before uint64) iter.Seq[me
 }
 
 // subjectLink links to the chat or ticket that a message is about, if the user may read it.
-func subjectLink(rd desk.Reader, m *desk.Message) session.PageLink {
+func subjectLink(rd desk.Reader, m *desk.DirectMessage) session.PageLink {
 	chat, ticket := console.MentionedIn(m)
 	chat = max(chat, m.AskedAbout())
 

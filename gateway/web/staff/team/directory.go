@@ -58,7 +58,7 @@ func readDirectory(rd desk.Reader, me string, open desk.ReadScope) (d directory)
 
 // correspondents returns the accounts with which me has exchanged messages, most recent first.
 func correspondents(rd desk.Reader, me string) (accounts []string) {
-	for m := range rd.Messages("", newest) {
+	for m := range rd.DirectMessages("", newest) {
 		other := m.From
 		if other == me {
 			other = m.To

@@ -38,7 +38,7 @@ func parseSelection(values []string) (out []uint64) {
 // submitOne commits the command for one chat of a bulk action.
 func (p *Pages) submitOne(r *http.Request, who *session.Identity, n uint64, c desk.Command) (result desk.Result, refused bool, err error) {
 	result, err = p.Do(r.Context(), who.Actor, stepKey(r, who, strconv.FormatUint(n, 10)), c)
-	if session.Refusal(err, desk.NotFound, desk.NotAllowed, desk.Conflict, desk.Ended, desk.Busy, desk.NewerLine) != nil {
+	if session.Refusal(err, desk.NotFound, desk.NotAllowed, desk.Conflict, desk.Ended, desk.Busy, desk.NewerMessage) != nil {
 		return result, true, nil
 	}
 	return result, false, err

@@ -73,8 +73,8 @@ func sentFiles(rd desk.Reader, e *desk.TicketEntry) ([]*desk.File, error) {
 		return nil, err
 	}
 
-	lines, err := rd.MailedLines(e.Ticket, e.N)
-	for _, l := range lines {
+	messages, err := rd.MailedMessages(e.Ticket, e.N)
+	for _, l := range messages {
 		if l.File != nil && !l.File.Gone() {
 			sent = append(sent, l.File)
 		}

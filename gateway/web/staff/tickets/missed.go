@@ -221,8 +221,8 @@ func (p *Pages) LookUpPage(w http.ResponseWriter, r *http.Request, who *session.
 		if ticket, ok := form.Number(r.URL.Query().Get("undone"), 1<<53); ok && ticket != 0 {
 			data.restore(rd, ticket)
 		}
-		if l := session.OrNil(rd.Line(n, 1)); l != nil {
-			data.First = wording.FirstWords(l.Text, 200)
+		if m := session.OrNil(rd.ChatMessage(n, 1)); m != nil {
+			data.First = wording.FirstWords(m.Text, 200)
 		}
 		return nil
 	})

@@ -88,7 +88,7 @@ func TestEndShiftShowsWhoIsWaiting(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	answered := l.OpenChat("p1", "Mia", "Where can I print?")
 	l.Do("ana", &desk.ClaimChat{Chat: answered})
-	l.Do("ana", &desk.PostLine{Chat: answered, Kind: desk.TextLine, Text: "Upstairs."})
+	l.Do("ana", &desk.PostChatMessage{Chat: answered, Kind: desk.TextMessage, Text: "Upstairs."})
 	l.Do("ana", &desk.ClaimChat{Chat: l.OpenChat("p2", "Gita", "I want to end my life.")})
 
 	first, rest, _ := strings.Cut(l.As("ana").Get("/sign-out/chats").Body, "end my life")
@@ -144,8 +144,8 @@ func TestBrowserHoldingReplyAndTypedEmail(t *testing.T) {
 	s.Click("#pane-send")
 	s.Click("#typed-emails button")
 	s.WaitFor(`$("#typed-emails").hidden`)
-	if got := v.Chat(n); got.Email != "mia@uni.example" || got.Lines != 2 || got.Answered {
-		t.Errorf("got email %q, %d lines, answered %v; want mia@uni.example, 2, false", got.Email, got.Lines, got.Answered)
+	if got := v.Chat(n); got.Email != "mia@uni.example" || got.MessageCount != 2 || got.Answered {
+		t.Errorf("got email %q, %d lines, answered %v; want mia@uni.example, 2, false", got.Email, got.MessageCount, got.Answered)
 	}
 
 	s.Click(`#dock-show label:has([value="off"])`)
@@ -176,7 +176,7 @@ func TestOfflineWarningOnlyAfterGoingOffline(t *testing.T) {
 		b.Past = nil
 		v.Do("ana", step.command)
 		// Events arrive in order, so any warning precedes this message.
-		v.Do("ben", &desk.SendMessage{To: "ana", Body: step.name})
+		v.Do("ben", &desk.SendDirectMessage{To: "ana", Body: step.name})
 		b.WaitFor("message")
 
 		got := 0

@@ -35,8 +35,8 @@ func (p *Pages) readDismissed(rd desk.Reader, department string) dismissedList {
 			By:     console.Names(rd)(chat.Undo.By),
 			When:   p.MomentFor(rd, chat.Department, chat.Undo.At),
 		}
-		if l := session.OrNil(rd.Line(chat.Number, 1)); l != nil {
-			row.First = wording.FirstWords(l.Text, 200)
+		if m := session.OrNil(rd.ChatMessage(chat.Number, 1)); m != nil {
+			row.First = wording.FirstWords(m.Text, 200)
 		}
 		list.Rows = append(list.Rows, row)
 	}

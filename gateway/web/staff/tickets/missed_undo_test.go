@@ -36,7 +36,7 @@ func TestUndoDismissRestoresChats(t *testing.T) {
 	missed := l.OpenMissedChat("p1", "Nora", "Is it open?")
 	promised := l.OpenChat("p2", "Kim", "Maps?")
 	l.Do("ana", &desk.ClaimChat{Chat: promised})
-	l.Do("ana", &desk.PostLine{Chat: promised, Text: "We will email you."})
+	l.Do("ana", &desk.PostChatMessage{Chat: promised, Text: "We will email you."})
 	l.Do("ana", &desk.OpenTicket{Chat: promised})
 	l.Do("ana", &desk.CloseChat{Chat: promised, Tags: []string{"renewals"}, Force: true})
 

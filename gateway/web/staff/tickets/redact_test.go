@@ -18,7 +18,7 @@ func TestBrowserRedactsTheLineThatWasMeant(t *testing.T) {
 	v := stafftest.NewLive(t)
 	n := v.OpenChat("p1", "Gita", "Is my book there?")
 	v.Do("ana", &desk.ClaimChat{Chat: n})
-	v.Do("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Your card is 21234."})
+	v.Do("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Your card is 21234."})
 	v.PostAsPatron("p1", n, "l2", "Who is this for?")
 	s := stafftest.NewScreen(t, v)
 	s.SignIn("ana")
@@ -30,7 +30,7 @@ func TestBrowserRedactsTheLineThatWasMeant(t *testing.T) {
 	s.Say("!1")
 	s.WaitFor(`!$("#pane-lines").textContent.includes("21234") && $("#pane-lines").textContent.includes("Who is this for?")`)
 
-	v.Do("ana", &desk.PostLine{Chat: n, Kind: desk.TextLine, Text: "Sorry, that was for somebody else: 4711."})
+	v.Do("ana", &desk.PostChatMessage{Chat: n, Kind: desk.TextMessage, Text: "Sorry, that was for somebody else: 4711."})
 	v.PostAsPatron("p1", n, "l3", "Never mind.")
 	s.WaitFor(`$("#pane-lines").textContent.includes("Never mind.")`)
 	s.Click("#pane-do summary")

@@ -55,7 +55,7 @@ func TestForwardPreselectsTheChat(t *testing.T) {
 		ID: "1", Department: "reference", Node: "n0", Email: "mara@patron.example", Question: "hello\n\nCard: X17", FieldLines: 1,
 	}).Chat
 	l.Do("ana", &desk.ClaimChat{Chat: chat})
-	l.DoAsPatron("p1", &desk.PostLine{Chat: chat, ID: "2", Kind: desk.TextLine, Text: "I get error 403"})
+	l.DoAsPatron("p1", &desk.PostChatMessage{Chat: chat, ID: "2", Kind: desk.TextMessage, Text: "I get error 403"})
 	n := l.Do("ana", &desk.OpenTicket{Chat: chat}).Ticket
 
 	forward := tellBot(l, n, "!forward "+serviceDesk+" Can you check?").Open

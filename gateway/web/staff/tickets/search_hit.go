@@ -127,20 +127,20 @@ func (v *hitView) readChat(rd desk.Reader) {
 
 // addExcerpts fills in Lines with the matching messages, the replies and the matching details.
 func (v *hitView) addExcerpts(staff func(string) string) {
-	found := v.FindHit.Lines
+	found := v.FindHit.Messages
 	if len(found) == 0 {
-		found = []desk.FindLine{{Text: v.Text}}
+		found = []desk.MatchingMessage{{Text: v.Text}}
 	}
 
-	isReply := func(l desk.FindLine) bool {
-		return slices.ContainsFunc(v.Replies, func(r desk.FindLine) bool { return l.Role == r.Role && l.Text.Text == r.Text.Text })
+	isReply := func(l desk.MatchingMessage) bool {
+		return slices.ContainsFunc(v.Replies, func(r desk.MatchingMessage) bool { return l.Role == r.Role && l.Text.Text == r.Text.Text })
 	}
 	if len(v.Replies) > 0 {
 		found = append(slices.DeleteFunc(slices.Clone(found), isReply), v.Replies...)
-		slices.SortStableFunc(found, func(a, b desk.FindLine) int { return cmp.Compare(a.At, b.At) })
+		slices.SortStableFunc(found, func(a, b desk.MatchingMessage) int { return cmp.Compare(a.At, b.At) })
 	}
 
-	var previous desk.FindLine // the last one in v.Lines
+	var previous desk.MatchingMessage // the last one in v.Lines
 	for _, l := range slices.Concat(found, v.Details) {
 		sameAuthor := l.Role == previous.Role && l.By == previous.By && l.Name == previous.Name
 		switch {
@@ -187,7 +187,7 @@ func transcriptSummary(chat *desk.Chat) string {
 	if ended > chat.Opened {
 		parts = append(parts, wording.Roughly(ended.Sub(chat.Opened)))
 	}
-	parts = append(parts, wording.Count(int(chat.Lines), "message"))
+	parts = append(parts, wording.Count(int(chat.MessageCount), "message"))
 	return strings.Join(parts, " · ")
 }
 

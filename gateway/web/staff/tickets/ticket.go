@@ -201,7 +201,7 @@ func (x entryView) Stretches() (all []textBlock) {
 
 // transcriptLine is a line of the chat that a ticket was created from.
 type transcriptLine struct {
-	*desk.Line
+	*desk.ChatMessage
 	Who  string
 	Time session.Moment
 	Look string // CSS class: patron, staff, staff-note or told
@@ -369,7 +369,7 @@ func (p *Pages) readEntries(rd desk.Reader, t *ticketData, entries []*desk.Ticke
 		t.Entries = append(t.Entries, x)
 	}
 
-	t.Entries = interleaveChatLines(t.Entries)
+	t.Entries = interleaveChatMessages(t.Entries)
 	return nil
 }
 
@@ -573,7 +573,7 @@ func systemEntryText(rd desk.Reader, e *desk.TicketEntry) string {
 
 // finish redirects to the ticket and flashes text, or the reason why the change was rejected.
 func (p *Pages) finish(w http.ResponseWriter, r *http.Request, n uint64, text string, err error) error {
-	e := session.Refusal(err, desk.Invalid, desk.NeedsEmail, desk.NotFound, desk.Conflict, desk.Ended, desk.Busy, desk.NewerLine)
+	e := session.Refusal(err, desk.Invalid, desk.NeedsEmail, desk.NotFound, desk.Conflict, desk.Ended, desk.Busy, desk.NewerMessage)
 	if denied := session.Refusal(err, desk.NotAllowed); denied != nil && denied.Field == desk.FieldUrgentAssignee {
 		e = denied
 	}

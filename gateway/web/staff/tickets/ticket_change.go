@@ -100,10 +100,10 @@ func (p *Pages) Reply(w http.ResponseWriter, r *http.Request, who *session.Ident
 		return p.showTicket(w, r, who, n, typed)
 	}
 
-	e := session.Refusal(err, desk.Invalid, desk.NeedsEmail, desk.Busy, desk.NotFound, desk.NewerLine)
+	e := session.Refusal(err, desk.Invalid, desk.NeedsEmail, desk.Busy, desk.NotFound, desk.NewerMessage)
 	if e != nil && e.Field != desk.FieldTicket {
 		typed.Mistake = form.Wrong("Not sent: "+wording.Refusal(e, nil)+".", "")
-		if e.Code == desk.NewerLine {
+		if e.Code == desk.NewerMessage {
 			typed.seen = answer.Seen
 			typed.Mistake = form.Wrong("Not sent yet: there is new activity on this ticket. Review it, then click Send again.", "")
 		}

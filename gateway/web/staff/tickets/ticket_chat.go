@@ -41,8 +41,8 @@ func (p *Pages) addTranscriptAndFiles(rd desk.Reader, x *entryView) error {
 	}
 
 	if !x.IsQuestionOf(x.Ref) {
-		lines, err := rd.MailedLines(x.Ticket, x.N)
-		for _, l := range lines {
+		messages, err := rd.MailedMessages(x.Ticket, x.N)
+		for _, l := range messages {
 			if l.File != nil {
 				x.Attached = append(x.Attached, *p.chatFile(l.File))
 			}
@@ -51,12 +51,12 @@ func (p *Pages) addTranscriptAndFiles(rd desk.Reader, x *entryView) error {
 	}
 
 	zone := p.ticketZone(rd, x.Ticket)
-	transcript, err := rd.TicketChatLines(x.Ticket, 0)
+	transcript, err := rd.TicketChatMessages(x.Ticket, 0)
 	x.ChatOmitted = max(0, len(transcript)-maxTranscriptLines)
-	readable, _ := rd.Lines(x.Ref, 0, 1) // access to the ticket is not enough for RedactLine
+	readable, _ := rd.ChatMessages(x.Ref, 0, 1) // access to the ticket is not enough for RedactChatMessage
 	for _, l := range transcript[x.ChatOmitted:] {
 		line := p.transcriptLine(rd, x.Who, l, zone)
-		line.Removable = len(readable) > 0 && rd.Removable(l.Line)
+		line.Removable = len(readable) > 0 && rd.Removable(l.Message)
 		x.Chat = append(x.Chat, line)
 	}
 	return err
@@ -67,9 +67,9 @@ func (x entryView) InChat() bool {
 	return x.Kind == desk.EntryPublic && x.From == desk.FromPatron && x.Ref != 0 && x.N > 1
 }
 
-// interleaveChatLines moves later chat lines from the opening entry to their chronological position
+// interleaveChatMessages moves later chat lines from the opening entry to their chronological position
 // in the thread.
-func interleaveChatLines(thread []entryView) []entryView {
+func interleaveChatMessages(thread []entryView) []entryView {
 	for i := 0; i < len(thread); i++ {
 		x := &thread[i]
 		if i+1 == len(thread) || len(x.Chat) == 0 {
@@ -101,15 +101,15 @@ func interleaveChatLines(thread []entryView) []entryView {
 }
 
 // transcriptLine prepares a chat line for display. patron is the patron's name in the ticket.
-func (p *Pages) transcriptLine(rd desk.Reader, patron string, l desk.ChatLine, zone *time.Location) transcriptLine {
-	x := transcriptLine{Line: l.Line, Who: patron, Time: p.MomentIn(zone, l.Line.At), Look: string(l.Line.From)}
+func (p *Pages) transcriptLine(rd desk.Reader, patron string, l desk.TicketChatMessage, zone *time.Location) transcriptLine {
+	x := transcriptLine{ChatMessage: l.Message, Who: patron, Time: p.MomentIn(zone, l.Message.At), Look: string(l.Message.From)}
 	switch {
-	case l.Line.Kind == desk.NoteLine:
-		x.Who = "Note by " + session.PublicName(rd, l.Line.By)
+	case l.Message.Kind == desk.NoteMessage:
+		x.Who = "Note by " + session.PublicName(rd, l.Message.By)
 		x.Look = "staff-note"
-	case l.Line.From == desk.FromStaff:
-		x.Who = session.PublicName(rd, l.Line.By)
-	case l.Line.From == desk.FromSystem:
+	case l.Message.From == desk.FromStaff:
+		x.Who = session.PublicName(rd, l.Message.By)
+	case l.Message.From == desk.FromSystem:
 		x.Who = "Desk"
 		x.Look = "told"
 	}

@@ -31,7 +31,7 @@ func TestSearchPage(t *testing.T) {
 				Department: "reference",
 				Name:       "Mia <b>",
 				At:         desk.TimeOf(time.Date(2026, 9, 7, 9, 0, 0, 0, time.UTC)),
-				Lines: []desk.FindLine{{Text: desk.Excerpt{
+				Messages: []desk.MatchingMessage{{Text: desk.Excerpt{
 					Text:  text,
 					Marks: []desk.Mark{{Start: 0, End: 5}, {Start: 3, End: 4}, {Start: 900, End: 901}},
 					Cut:   true,
@@ -44,7 +44,7 @@ func TestSearchPage(t *testing.T) {
 				State:      "open",
 				Department: "reference",
 				Title:      desk.Excerpt{Text: "Lost card"},
-				Lines:      []desk.FindLine{{Text: desk.Excerpt{Text: "Lost card"}}},
+				Messages:   []desk.MatchingMessage{{Text: desk.Excerpt{Text: "Lost card"}}},
 			},
 		},
 		Facets: map[string][]desk.FacetCount{"tag": {{Value: "opening hours", Docs: 4}, {Value: "printing", Docs: 1}}, "dept": {{Value: "reference", Docs: 5}}},
@@ -94,11 +94,11 @@ func TestSearchPage(t *testing.T) {
 }
 
 func TestSearchJoinsConsecutiveReplies(t *testing.T) {
-	line := func(role, name, text string) desk.FindLine {
-		return desk.FindLine{Role: role, Name: name, Text: desk.Excerpt{Text: text}}
+	line := func(role, name, text string) desk.MatchingMessage {
+		return desk.MatchingMessage{Role: role, Name: name, Text: desk.Excerpt{Text: text}}
 	}
 	const reply = string(desk.FromStaff)
-	hit := desk.FindHit{Number: 42, Department: "reference", Lines: []desk.FindLine{
+	hit := desk.FindHit{Number: 42, Department: "reference", Messages: []desk.MatchingMessage{
 		line(reply, "Ana", "One."), line(reply, "Ana", "Two."), line(desk.FoundInNote, "Ana", "Three."),
 		line(reply, "Ana", "Four."), line(string(desk.FromPatron), "Ana", "Five."), line(reply, "Ana", "Six."), line(reply, "Bo", "Seven."),
 	}}

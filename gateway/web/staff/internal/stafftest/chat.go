@@ -34,7 +34,7 @@ func (v *Library) OpenChat(patron, name, question string) uint64 {
 func (v *Library) PostAsPatron(patron string, chat uint64, id, text string) desk.Result {
 	v.T.Helper()
 	r, err := v.Store.Do(context.Background(), desk.Request{
-		Actor: PatronActor(patron), Command: &desk.PostLine{Chat: chat, ID: id, Kind: desk.TextLine, Text: text},
+		Actor: PatronActor(patron), Command: &desk.PostChatMessage{Chat: chat, ID: id, Kind: desk.TextMessage, Text: text},
 	})
 	if err != nil {
 		v.T.Fatal(err)
@@ -56,11 +56,11 @@ func (v *Library) Chat(n uint64) (chat *desk.Chat) {
 func (v *Library) Transcript(n uint64) (out []string) {
 	v.T.Helper()
 	v.Read(func(rd desk.Reader) error {
-		lines, err := rd.Lines(n, 0, 0)
-		for _, l := range lines {
-			s := string(l.From) + ": " + l.Text
-			if l.Kind == desk.NoteLine {
-				s = "note: " + l.Text
+		messages, err := rd.ChatMessages(n, 0, 0)
+		for _, m := range messages {
+			s := string(m.From) + ": " + m.Text
+			if m.Kind == desk.NoteMessage {
+				s = "note: " + m.Text
 			}
 			out = append(out, s)
 		}
