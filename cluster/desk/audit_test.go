@@ -105,7 +105,7 @@ var unaudited = map[string][]desk.Command{
 	"only its author sees it": {
 		&desk.AddToDraft{}, &desk.KeepForwardDraft{}, &desk.KeepNewTicketDraft{},
 		&desk.AddDraftLine{}, &desk.SetDraftOmitted{}, &desk.SendDraft{}, &desk.DiscardDraft{}, &desk.KeepDraft{}, &desk.SetWriting{}, &desk.MarkTicketRead{}, &desk.DismissOverlooked{},
-		&desk.AddFile{}, &desk.SetAccountData{}, &desk.MovePosition{}, &desk.MovePositions{}, &desk.SetLineMode{}, &desk.BeginLines{}, &desk.NoteLineRequest{},
+		&desk.AddFile{}, &desk.SetAccountData{}, &desk.MovePosition{}, &desk.MovePositions{}, &desk.SetSlotMode{}, &desk.EnableSlots{}, &desk.RecordSlotRequest{},
 	},
 	"patrons act in their own chat": {
 		&desk.AttachPatron{}, &desk.DetachPatron{}, &desk.LeaveChat{}, &desk.MarkSeen{}, &desk.PatronIsHere{}, &desk.RateChat{},

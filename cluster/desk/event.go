@@ -112,7 +112,7 @@ const (
 	RoomLeft             EventKind = "room-left"         // Department Staff Session; sessions that end leave without it
 	RoomMessagePosted    EventKind = "room-said"         // Department Staff Session: a RoomMessage was posted with this seq
 	RoomSubjectSet       EventKind = "room-subject"      // Department Staff Session
-	LineModeChanged      EventKind = "line-mode"         // Staff; Value "lines" or "chats": see SetLineMode
+	SlotModeChanged      EventKind = "line-mode"         // Staff; Value "lines" or "chats": see SetSlotMode
 	LinkRestored         EventKind = "link-restored"     // Chat Department Line(the last one by staff, 0 = none): the component link is back after a break
 	ConversationImported EventKind = "imported"          // Chat or Ticket, Department; Ref = seq of its first new line, N = number of lines, whose seqs precede the event's
 	ConversationGone     EventKind = "import-gone"       // Chat or Ticket, Department; Ref = seq of its first line, N = number of lines: its import was undone

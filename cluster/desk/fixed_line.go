@@ -9,38 +9,38 @@ import (
 
 // Limits on chat slots, which the API calls fixed lines.
 const (
-	FixedLineCount = 4                // slots per account
-	LineCooldown   = 15 * time.Minute // delay before a slot is reused
-	maxLineUses    = 500              // history entries per account
+	ChatSlotCount = 4                // slots per account
+	SlotCooldown  = 15 * time.Minute // delay before a slot is reused
+	maxSlotUses   = 500              // history entries per account
 )
 
-// FixedLines holds a staff member's chat slots: a few fixed JIDs that successive chats reuse,
+// ChatSlots holds a staff member's chat slots: a few fixed JIDs that successive chats reuse,
 // instead of one JID per chat.
-type FixedLines struct {
+type ChatSlots struct {
 	Account string    `departure:"own"`
 	On      bool      // newly claimed chats get a slot
-	Uses    []LineUse // in chronological order
+	Uses    []SlotUse // in chronological order
 
 	Asks uint64 `since:"4"` // the slot with a pending subscription request on the library's server; 0 = none
 }
 
-// LineUse is the assignment of a chat to a slot. It lasts until another chat takes the slot.
-type LineUse struct {
-	Line  uint64 // 1 to FixedLineCount
+// SlotUse is the assignment of a chat to a slot. It lasts until another chat takes the slot.
+type SlotUse struct {
+	Slot  uint64 // 1 to ChatSlotCount
 	Chat  uint64
 	Seq   uint64 // seq of the event that assigned the slot
 	Ended Time   // when the chat ended or changed owner; 0 = in progress
 }
 
-// Free reports whether another chat can use the slot at now. A nil LineUse is free.
-func (u *LineUse) Free(now Time) bool {
-	return u == nil || (u.Ended != 0 && now.Sub(u.Ended) >= LineCooldown)
+// Free reports whether another chat can use the slot at now. A nil SlotUse is free.
+func (u *SlotUse) Free(now Time) bool {
+	return u == nil || (u.Ended != 0 && now.Sub(u.Ended) >= SlotCooldown)
 }
 
-func (x *FixedLines) table() Table { return "fixed-lines" }
-func (x *FixedLines) key() key     { return staffKey(x.Account) }
+func (x *ChatSlots) table() Table { return "fixed-lines" }
+func (x *ChatSlots) key() key     { return staffKey(x.Account) }
 
-func (x *FixedLines) entries() (out []IndexEntry) {
+func (x *ChatSlots) entries() (out []IndexEntry) {
 	for _, u := range x.Uses {
 		if u.Ended == 0 {
 			out = append(out, IndexEntry{byChat, string(key("").num(u.Chat))})
@@ -50,13 +50,13 @@ func (x *FixedLines) entries() (out []IndexEntry) {
 }
 
 // Last returns the latest use of a slot, or nil if it was never used.
-func (x *FixedLines) Last(line uint64) *LineUse {
+func (x *ChatSlots) Last(slot uint64) *SlotUse {
 	if x == nil {
 		return nil
 	}
 
 	for i := len(x.Uses) - 1; i >= 0; i-- {
-		if x.Uses[i].Line == line {
+		if x.Uses[i].Slot == slot {
 			return &x.Uses[i]
 		}
 	}
@@ -65,7 +65,7 @@ func (x *FixedLines) Last(line uint64) *LineUse {
 
 // UseOf returns a chat's slot assignment as of event seq, or the current one if seq is 0. It
 // returns nil if the chat had its own JID.
-func (x *FixedLines) UseOf(chat, seq uint64) (found *LineUse) {
+func (x *ChatSlots) UseOf(chat, seq uint64) (found *SlotUse) {
 	if x == nil {
 		return nil
 	}
@@ -77,7 +77,7 @@ func (x *FixedLines) UseOf(chat, seq uint64) (found *LineUse) {
 			return found
 		case u.Chat == chat:
 			found = u
-		case found != nil && u.Line == found.Line:
+		case found != nil && u.Slot == found.Slot:
 			found = nil // another chat has taken it
 		}
 	}
@@ -85,18 +85,18 @@ func (x *FixedLines) UseOf(chat, seq uint64) (found *LineUse) {
 	return found
 }
 
-// LineOf returns the slot number that UseOf finds, or 0.
-func (x *FixedLines) LineOf(chat, seq uint64) uint64 {
+// SlotOf returns the slot number that UseOf finds, or 0.
+func (x *ChatSlots) SlotOf(chat, seq uint64) uint64 {
 	if u := x.UseOf(chat, seq); u != nil {
-		return u.Line
+		return u.Slot
 	}
 	return 0
 }
 
 // freeSlot returns the least recently used free slot, or 0 if all are in use.
-func (x *FixedLines) freeSlot(now Time) (line uint64) {
+func (x *ChatSlots) freeSlot(now Time) (slot uint64) {
 	var since Time
-	for n := uint64(1); n <= FixedLineCount; n++ {
+	for n := uint64(1); n <= ChatSlotCount; n++ {
 		var ended Time
 		u := x.Last(n)
 		if !u.Free(now) {
@@ -105,23 +105,23 @@ func (x *FixedLines) freeSlot(now Time) (line uint64) {
 		if u != nil {
 			ended = u.Ended
 		}
-		if line == 0 || ended < since {
-			line = n
+		if slot == 0 || ended < since {
+			slot = n
 			since = ended
 		}
 	}
 
-	return line
+	return slot
 }
 
-// prune drops uses that are older than the stored events or beyond maxLineUses, except the latest
+// prune drops uses that are older than the stored events or beyond maxSlotUses, except the latest
 // of each slot.
-func (x *FixedLines) prune(now Time) {
-	excess := len(x.Uses) - maxLineUses
-	x.Uses = slices.DeleteFunc(slices.Clone(x.Uses), func(u LineUse) bool {
+func (x *ChatSlots) prune(now Time) {
+	excess := len(x.Uses) - maxSlotUses
+	x.Uses = slices.DeleteFunc(slices.Clone(x.Uses), func(u SlotUse) bool {
 		excess--
 		old := u.Ended != 0 && now.Sub(u.Ended) >= eventTTL
-		return (old || excess >= 0) && x.Last(u.Line).Seq != u.Seq
+		return (old || excess >= 0) && x.Last(u.Slot).Seq != u.Seq
 	})
 }
 
@@ -134,7 +134,7 @@ func (s *state) updateChatSlots(chat *Chat, seq uint64) {
 		owner = chat.Owner
 	}
 
-	for _, x := range find[FixedLines](s, Range{Index: byChat, Prefix: string(key("").num(chat.Number))}) {
+	for _, x := range find[ChatSlots](s, Range{Index: byChat, Prefix: string(key("").num(chat.Number))}) {
 		if x.Account == owner {
 			continue
 		}
@@ -151,7 +151,7 @@ func (s *state) updateChatSlots(chat *Chat, seq uint64) {
 		return
 	}
 
-	x := get[FixedLines](s, staffKey(owner))
+	x := get[ChatSlots](s, staffKey(owner))
 	if x == nil {
 		return
 	}
@@ -159,36 +159,36 @@ func (s *state) updateChatSlots(chat *Chat, seq uint64) {
 	if u := x.UseOf(chat.Number, 0); u != nil { // the slot has not been reused
 		u.Ended = 0
 		put(s, x)
-	} else if line := x.freeSlot(s.now); x.On && line != 0 {
+	} else if slot := x.freeSlot(s.now); x.On && slot != 0 {
 		x.prune(s.now)
-		x.Uses = append(x.Uses, LineUse{Line: line, Chat: chat.Number, Seq: seq})
+		x.Uses = append(x.Uses, SlotUse{Slot: slot, Chat: chat.Number, Seq: seq})
 		put(s, x)
 	}
 }
 
-// SetLineMode chooses whether chats that the actor claims from now on use chat slots or one JID
+// SetSlotMode chooses whether chats that the actor claims from now on use chat slots or one JID
 // each.
-type SetLineMode struct{ Fixed bool }
+type SetSlotMode struct{ Fixed bool }
 
-func (x *SetLineMode) apply(s *state) (Result, error) {
+func (x *SetSlotMode) apply(s *state) (Result, error) {
 	me, err := s.ownAccount()
 	if err != nil {
 		return Result{}, err
 	}
 
-	l := loadOr(s.tx, &FixedLines{Account: me})
+	l := loadOr(s.tx, &ChatSlots{Account: me})
 	if l.On == x.Fixed {
 		return Result{}, nil
 	}
 
 	l.On = x.Fixed
 	put(s, l)
-	e := Event{Kind: LineModeChanged, Staff: me, Value: ValueChats, Audience: toStaff(me)}
+	e := Event{Kind: SlotModeChanged, Staff: me, Value: ValueChats, Audience: toStaff(me)}
 	if x.Fixed {
-		e.Value = ValueLines
+		e.Value = ValueSlots
 	}
 	return s.emit(e), nil
 }
 
-// FixedLines returns the actor's chat slots, or nil if they have never used any.
-func (r Reader) FixedLines() *FixedLines { return load[FixedLines](r.src, staffKey(r.who.ID)) }
+// ChatSlots returns the actor's chat slots, or nil if they have never used any.
+func (r Reader) ChatSlots() *ChatSlots { return load[ChatSlots](r.src, staffKey(r.who.ID)) }

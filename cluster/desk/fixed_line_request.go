@@ -8,22 +8,22 @@ import "slices"
 // clients, such as Converse.js, hide messages from unknown JIDs. The slots send their subscription
 // requests one at a time, since a server may drop simultaneous ones.
 
-// BeginLines enables chat slots for an account that was just linked to the library's XMPP server.
+// EnableSlots enables chat slots for an account that was just linked to the library's XMPP server.
 // It does nothing if the account has already chosen a mode or has a client connected to the
 // built-in server. The reply's Value is "lines" if slots are enabled.
-type BeginLines struct {
+type EnableSlots struct {
 	Account string
 	Session string // the account's session on the library's server, if any
 }
 
-func (x *BeginLines) apply(s *state) (Result, error) {
+func (x *EnableSlots) apply(s *state) (Result, error) {
 	if get[Staff](s, staffKey(x.Account)) == nil {
 		return Result{}, refuseField(NotFound, FieldAccount)
 	}
 
-	if l := get[FixedLines](s, staffKey(x.Account)); l != nil {
+	if l := get[ChatSlots](s, staffKey(x.Account)); l != nil {
 		if l.On {
-			return Result{Value: ResultLines}, nil
+			return Result{Value: ResultSlots}, nil
 		}
 		return Result{}, nil
 	}
@@ -33,24 +33,24 @@ func (x *BeginLines) apply(s *state) (Result, error) {
 		return Result{}, nil
 	}
 
-	put(s, &FixedLines{Account: x.Account, On: true, Asks: 1})
-	result := s.emitTo(x.Account, Event{Kind: LineModeChanged, Staff: x.Account, Value: ValueLines})
-	result.Value = ResultLines
+	put(s, &ChatSlots{Account: x.Account, On: true, Asks: 1})
+	result := s.emitTo(x.Account, Event{Kind: SlotModeChanged, Staff: x.Account, Value: ValueSlots})
+	result.Value = ResultSlots
 	return result, nil
 }
 
-// NoteLineRequest records which of an account's slots has a pending subscription request; 0 = none.
-type NoteLineRequest struct {
+// RecordSlotRequest records which of an account's slots has a pending subscription request; 0 = none.
+type RecordSlotRequest struct {
 	Account string
-	Line    uint64
+	Slot    uint64
 }
 
-func (x *NoteLineRequest) apply(s *state) (Result, error) {
-	if x.Line > FixedLineCount {
+func (x *RecordSlotRequest) apply(s *state) (Result, error) {
+	if x.Slot > ChatSlotCount {
 		return Result{}, refuseField(Invalid, FieldChatMessage)
 	}
-	if l := get[FixedLines](s, staffKey(x.Account)); l != nil && l.Asks != x.Line {
-		l.Asks = x.Line
+	if l := get[ChatSlots](s, staffKey(x.Account)); l != nil && l.Asks != x.Slot {
+		l.Asks = x.Slot
 		put(s, l)
 	}
 	return Result{}, nil

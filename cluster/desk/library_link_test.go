@@ -91,24 +91,24 @@ func TestLibraryLink(t *testing.T) {
 
 // Who is connected with the library's own server gets fixed lines, unless they have chosen, or use
 // the desk's own server.
-func TestBeginLines(t *testing.T) {
+func TestEnableSlots(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	must(t, s.Library())
 	must(t, s.Connect("ben"))
 	node := desk.NodeActor("n0")
-	_, err := s.Do(t.Context(), desk.Request{Actor: desk.StaffActor("lena", ""), Command: &desk.SetLineMode{Fixed: true}})
+	_, err := s.Do(t.Context(), desk.Request{Actor: desk.StaffActor("lena", ""), Command: &desk.SetSlotMode{Fixed: true}})
 	must(t, err)
-	_, err = s.Do(t.Context(), desk.Request{Actor: desk.StaffActor("lena", ""), Command: &desk.SetLineMode{}})
+	_, err = s.Do(t.Context(), desk.Request{Actor: desk.StaffActor("lena", ""), Command: &desk.SetSlotMode{}})
 	must(t, err)
 
 	for _, tc := range []struct {
 		account, session string
 		on               bool
 	}{{"ana", "", true}, {"ana", "", true}, {"ben", "", false}, {"ben", desktest.SessionID("ben"), true}, {"lena", "", false}} {
-		result, err := s.Do(t.Context(), desk.Request{Actor: node, Command: &desk.BeginLines{Account: tc.account, Session: tc.session}})
+		result, err := s.Do(t.Context(), desk.Request{Actor: node, Command: &desk.EnableSlots{Account: tc.account, Session: tc.session}})
 		must(t, err)
 		must(t, s.View(t.Context(), desk.StaffActor(tc.account, ""), func(r desk.Reader) error {
-			l := r.FixedLines()
+			l := r.ChatSlots()
 			if on := l != nil && l.On; on != tc.on || (result.Value == "lines") != on || (on && l.Asks != 1) {
 				t.Errorf("%+v: got %+v, %+v", tc, l, result)
 			}
@@ -116,10 +116,10 @@ func TestBeginLines(t *testing.T) {
 		}))
 	}
 
-	_, err = s.Do(t.Context(), desk.Request{Actor: node, Command: &desk.NoteLineRequest{Account: "ana", Line: 3}})
+	_, err = s.Do(t.Context(), desk.Request{Actor: node, Command: &desk.RecordSlotRequest{Account: "ana", Slot: 3}})
 	must(t, err)
 	must(t, s.View(t.Context(), desk.StaffActor("ana", ""), func(r desk.Reader) error {
-		l := r.FixedLines()
+		l := r.ChatSlots()
 		if l.Asks != 3 {
 			t.Errorf("got %+v", l)
 		}

@@ -10,7 +10,7 @@ import (
 // ArchiveFilter selects messages from a staff member's archive (MAM). Zero fields match everything.
 type ArchiveFilter struct {
 	Chat          uint64 // only the lines of this chat
-	Line          uint64 // only messages in this chat slot of the actor
+	Slot          uint64 // only messages in this chat slot of the actor
 	Colleague     string // only messages exchanged with this account
 	After, Before uint64 // seqs, exclusive
 	Start, End    Time   // inclusive
@@ -53,7 +53,7 @@ func (r Reader) Archive(f ArchiveFilter) (found []Event, more bool, err error) {
 		if err == nil && f.Changes {
 			found = append(found, r.archivedChanges(&f)...)
 		}
-	case f.Line != 0:
+	case f.Slot != 0:
 		found = r.archivedChats(&f)
 	case f.Colleague != "":
 		found = r.archivedDirectMessages(&f, byPair, key("").word(r.who.ID).word(f.Colleague))
@@ -130,13 +130,13 @@ func (r Reader) archivedDirectMessages(f *ArchiveFilter, index Index, prefix key
 func (r Reader) archivedChats(f *ArchiveFilter) []Event {
 	bounded := *f
 	r.addSeqBounds(&bounded)
-	lines := r.FixedLines()
+	lines := r.ChatSlots()
 	me := r.who.ID
 	prefix := key("").word(me)
 	in := Range{Index: byAccount, Prefix: string(prefix), After: bounded.startKey(prefix)}
 
 	return scanArchive(r, &bounded, in, func(e *Event) (Event, bool) {
-		if f.Line != 0 && lines.LineOf(e.Chat, e.SlotSeq()) != f.Line {
+		if f.Slot != 0 && lines.SlotOf(e.Chat, e.SlotSeq()) != f.Slot {
 			return *e, false
 		}
 

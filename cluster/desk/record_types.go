@@ -613,7 +613,7 @@ var recordTypes = []recordType{
 		holds: "nightly backup status", until: untilDesk, why: "admins notice problems",
 	},
 	{
-		zero: &FixedLines{}, indexes: []Index{byChat},
+		zero: &ChatSlots{}, indexes: []Index{byChat},
 		holds: "the chat assigned to each chat slot", until: "the slot is reused",
 		why: "messages reach the right patron",
 	},

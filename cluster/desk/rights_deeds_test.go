@@ -528,7 +528,7 @@ func ownOperations(account string) []operation {
 		can("share an uploaded file with a colleague", &desk.ShareFile{File: upload(account).File}, setupCommand{me, upload(account)}),
 		can("have a saved reply counted as used", &desk.UseCanned{Name: "hi"}, setupCommand{byAdmin, &desk.SetCanned{Canned: desk.Canned{Name: "hi", Text: "Hello"}}}),
 		can("clear the notice about overlooked tickets that they can read", &desk.DismissOverlooked{}),
-		can("choose how chats appear in their XMPP client", &desk.SetLineMode{Fixed: true}),
+		can("choose how chats appear in their XMPP client", &desk.SetSlotMode{Fixed: true}),
 		can("store their XMPP client's settings", &desk.SetAccountData{
 			Namespace: "urn:example",
 			Item:      "1",
@@ -582,7 +582,7 @@ func notForStaff() []reserved {
 			&desk.TouchWebSession{}, &desk.NameBrowser{}, &desk.UseLink{}, &desk.UseSecondFactor{}, &desk.AdmitIdentity{}, &desk.DisableIdentity{},
 			&desk.DisableIdle{}, &desk.ReportSignIn{}, &desk.MovePosition{}, &desk.MovePositions{}, &desk.MoveWebPosition{}, &desk.SetPushKey{}, &desk.SetPushBrowser{},
 			&desk.SetPushDevice{}, &desk.RemovePushDevice{},
-			&desk.RemovePushBrowser{}, &desk.AwaitAddress{}, &desk.NoteSubscription{}, &desk.BeginLines{}, &desk.NoteLineRequest{}, &desk.OpenLibraryLink{},
+			&desk.RemovePushBrowser{}, &desk.AwaitAddress{}, &desk.NoteSubscription{}, &desk.EnableSlots{}, &desk.RecordSlotRequest{}, &desk.OpenLibraryLink{},
 			&desk.CloseLibraryLink{}, &desk.QueueChangeNotice{}, &desk.ReportOverdue{}, &desk.SendDigest{}, &desk.DisownChanges{}, &desk.NoteNamesake{},
 			&desk.RevokeLink{}, &desk.ReplaceLink{},
 		}},

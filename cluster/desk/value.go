@@ -8,7 +8,7 @@ const (
 	ResultExists  = "exists"  // the ticket or practice chat already existed
 	ResultPending = "pending" // the ticket will open once the patron gives an email address
 	ResultMasked  = "masked"  // a card number was removed from the message
-	ResultLines   = "lines"   // the account uses chat slots
+	ResultSlots   = "lines"   // the account uses chat slots
 	ResultClose   = "close"   // UndoChat reopened the chat
 	ResultRelease = "release" // UndoChat claimed the chat back
 	ResultAnswer  = "answer"  // UndoChat withdrew an answer, or an ingested email became one
@@ -75,7 +75,7 @@ const (
 	ValueDeclined  = "declined"
 	ValueWithdrawn = "withdrawn"
 
-	// LineModeChanged: chat slots, or one JID per chat.
-	ValueLines = "lines"
+	// SlotModeChanged: chat slots, or one JID per chat.
+	ValueSlots = "lines"
 	ValueChats = "chats"
 )

@@ -102,8 +102,8 @@ func (cc *commandContext) addressHintFor(result desk.Result, patron string) stri
 
 	if cc.slots() != nil {
 		cc.waitApplied(result) // the command may have assigned the chat a slot
-		if line := cc.slots().LineOf(result.Chat, 0); line != 0 {
-			return fmt.Sprintf(" Open %s to write to %s on line %d.", jidLink(cc.opts.LineAddress(line)), patron, line)
+		if line := cc.slots().SlotOf(result.Chat, 0); line != 0 {
+			return fmt.Sprintf(" Open %s to write to %s on line %d.", jidLink(cc.opts.SlotAddress(line)), patron, line)
 		}
 	}
 	return " Open " + jidLink(cc.opts.Address(result.Chat)) + " to write to " + patron + "."

@@ -76,7 +76,7 @@ func (cc *commandContext) replyHoldReason() string {
 		return holdNoteReply
 	}
 
-	if cc.in.Line != 0 && cc.isFromEarlierChat(target) {
+	if cc.in.Slot != 0 && cc.isFromEarlierChat(target) {
 		return holdStaleReply
 	}
 	return ""
@@ -88,7 +88,7 @@ const maxEarlierChats = 5
 // isFromEarlierChat reports whether target belongs to a previous chat in the input's slot.
 func (cc *commandContext) isFromEarlierChat(target ReplyTarget) bool {
 	slots := cc.slots()
-	current := slots.Last(cc.in.Line)
+	current := slots.Last(cc.in.Slot)
 	if current == nil {
 		return false
 	}
@@ -97,8 +97,8 @@ func (cc *commandContext) isFromEarlierChat(target ReplyTarget) bool {
 	}
 
 	// The sender's own messages have client-generated IDs, which say nothing about their age.
-	earlier := slices.DeleteFunc(slices.Clone(slots.Uses), func(use desk.LineUse) bool {
-		return use.Line != current.Line || use.Chat == current.Chat
+	earlier := slices.DeleteFunc(slices.Clone(slots.Uses), func(use desk.SlotUse) bool {
+		return use.Slot != current.Slot || use.Chat == current.Chat
 	})
 	for _, use := range earlier[max(0, len(earlier)-maxEarlierChats):] {
 		messages := find(cc, func(r desk.Reader) ([]*desk.ChatMessage, error) { return r.ChatMessages(use.Chat, 0, 0) })

@@ -19,7 +19,7 @@ import (
 type Options struct {
 	// These functions build the JIDs and URLs shown in answers. If one is nil, answers omit it.
 	Address       func(chat uint64) string   // chat JID, such as "c42@chat.desk.example"
-	LineAddress   func(line uint64) string   // chat slot JID, such as "line2@chat.desk.example"
+	SlotAddress   func(line uint64) string   // chat slot JID, such as "line2@chat.desk.example"
 	TicketAddress func(ticket uint64) string // ticket JID, such as "t57@chat.desk.example"
 	FAQLink       func(slug string) string   // URL of an FAQ's public page, or ""
 	StaffURL      func() string              // base URL of the staff pages
@@ -96,7 +96,7 @@ func (c *Console) ForPages() *Console {
 	pages := *c
 	pages.onPages = true
 	pages.opts.Address = nil
-	pages.opts.LineAddress = nil
+	pages.opts.SlotAddress = nil
 	pages.opts.TicketAddress = nil
 	return &pages
 }

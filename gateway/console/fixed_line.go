@@ -20,7 +20,7 @@ func parseSlotMode(args string) (fixed, ok bool) {
 	return false, false
 }
 
-// setSlotMode sets whether the sender's new chats use chat slots (desk.FixedLines) or one JID each.
+// setSlotMode sets whether the sender's new chats use chat slots (desk.ChatSlots) or one JID each.
 // Without a valid argument it shows the current mode.
 func setSlotMode(cc *commandContext, inv invocation) Answer {
 	fixed, ok := parseSlotMode(inv.args)
@@ -38,7 +38,7 @@ func setSlotMode(cc *commandContext, inv invocation) Answer {
 		return cc.answerf("%s", current).withSteps(other)
 	}
 
-	answer := cc.do(inv, &desk.SetLineMode{Fixed: fixed}, "Not changed")
+	answer := cc.do(inv, &desk.SetSlotMode{Fixed: fixed}, "Not changed")
 	if fixed {
 		return answer.withText("From now on, the chats you claim appear on %s. Your open chats stay where they are.",
 			cc.slotNames())
@@ -48,28 +48,28 @@ func setSlotMode(cc *commandContext, inv invocation) Answer {
 
 // slotNames lists the chat slots as they appear in the roster.
 func (cc *commandContext) slotNames() string {
-	if cc.opts.LineAddress == nil {
-		return fmt.Sprintf("%d chat slots in your XMPP client", desk.FixedLineCount)
+	if cc.opts.SlotAddress == nil {
+		return fmt.Sprintf("%d chat slots in your XMPP client", desk.ChatSlotCount)
 	}
-	names := make([]string, desk.FixedLineCount)
+	names := make([]string, desk.ChatSlotCount)
 	for i := range names {
-		names[i] = jidLink(cc.opts.LineAddress(uint64(i + 1)))
+		names[i] = jidLink(cc.opts.SlotAddress(uint64(i + 1)))
 	}
 	return strings.Join(names, " ") + " (your chat slots)"
 }
 
 // slots reads the sender's chat slots. It returns nil if they were never enabled.
-func (cc *commandContext) slots() *desk.FixedLines { return get(cc, desk.Reader.FixedLines) }
+func (cc *commandContext) slots() *desk.ChatSlots { return get(cc, desk.Reader.ChatSlots) }
 
 // resolveSlot points the input at the chat that occupies its slot. It returns an explanation if the
 // slot is free or the sender's client hasn't seen the current chat yet, because text meant for one
 // patron must not reach the next.
 func (cc *commandContext) resolveSlot() (why string) {
-	if cc.in.Line == 0 {
+	if cc.in.Slot == 0 {
 		return ""
 	}
 
-	u := cc.slots().Last(cc.in.Line)
+	u := cc.slots().Last(cc.in.Slot)
 	if cc.err != nil || u.Free(cc.now) {
 		return "this chat slot is empty"
 	}
@@ -141,17 +141,17 @@ func (cc *commandContext) worksInFreeSlot() bool {
 	return p.kind == kindCommand && (p.cmd.scope == scopeDesk || isNumber(first))
 }
 
-// LineName returns the roster name of a chat slot. chat is the name of the chat in it, or "".
-func LineName(line uint64, chat string) string {
+// SlotName returns the roster name of a chat slot. chat is the name of the chat in it, or "".
+func SlotName(slot uint64, chat string) string {
 	if chat == "" {
-		return fmt.Sprintf("Line %d", line)
+		return fmt.Sprintf("Line %d", slot)
 	}
-	return fmt.Sprintf("Line %d: %s", line, chat)
+	return fmt.Sprintf("Line %d: %s", slot, chat)
 }
 
-// LineIntro puts a heading above a chat's Intro, so that staff don't confuse a slot's patrons.
-func LineIntro(line uint64, intro string) string {
-	return fmt.Sprintf("NEW CHAT ON LINE %d\n%s", line, intro)
+// SlotIntro puts a heading above a chat's Intro, so that staff don't confuse a slot's patrons.
+func SlotIntro(slot uint64, intro string) string {
+	return fmt.Sprintf("NEW CHAT ON LINE %d\n%s", slot, intro)
 }
 
 // OwnAddressIntro prefixes a chat's Intro with a notice that all chat slots are in use.
@@ -159,8 +159,8 @@ func OwnAddressIntro(intro string) string {
 	return "All your chat slots are in use, so this chat is a separate contact.\n" + intro
 }
 
-// LineReminder returns the message, shown after sign-in, that names the chat in a slot. chat is its
+// SlotReminder returns the message, shown after sign-in, that names the chat in a slot. chat is its
 // roster name.
-func LineReminder(line uint64, chat string) string {
-	return fmt.Sprintf("Line %d is chat %s.", line, chat)
+func SlotReminder(slot uint64, chat string) string {
+	return fmt.Sprintf("Line %d is chat %s.", slot, chat)
 }

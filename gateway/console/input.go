@@ -24,7 +24,7 @@ type Input struct {
 	Actor  desk.Actor          // desk.StaffActor(account, session)
 	Key    desk.IdempotencyKey // the stanza's idempotency key, passed to the resulting desk command
 	Place  Place
-	Line   uint64 // chat slot in which it was typed, or 0; the slot's chat overrides Place
+	Slot   uint64 // chat slot in which it was typed, or 0; the slot's chat overrides Place
 	ID     string // stanza ID
 	Resend string // see desk.PostChatMessage.Resend
 	Body   string // without reply fallbacks (XEP-0461, XEP-0428): the front end has removed them
@@ -42,7 +42,7 @@ type Input struct {
 	Got func(chat uint64) uint64
 	// Saw reports whether the sender's client has seen which chat is in the slot. If nil, it is
 	// assumed to have.
-	Saw     func(desk.LineUse) bool
+	Saw     func(desk.SlotUse) bool
 	Delayed desk.Time // the message's delay stamp (XEP-0203); 0 = live
 	// Wrote reports whether the sender's client recently sent a message with this ID to the chat.
 	// It may be nil.

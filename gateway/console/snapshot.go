@@ -35,7 +35,7 @@ type snapshot struct {
 	chats        []*desk.Chat         // waiting, claimed and missed ones
 	waitingSince map[uint64]desk.Time // by chat number; 0 if the patron isn't waiting for a reply
 	danger       map[uint64]bool      // by chat or ticket number; read for waiting and own chats, and by lists
-	slots        *desk.FixedLines
+	slots        *desk.ChatSlots
 	tickets      []*desk.Ticket // the sender's open tickets, most recently changed first
 
 	chat   *desk.Chat       // the current chat; nil if none or hidden
@@ -106,7 +106,7 @@ func (s *snapshot) read(r desk.Reader) (err error) {
 	}
 	s.chats = triage.DangerFirst(s.chats, s.inDanger)
 
-	s.slots = r.FixedLines()
+	s.slots = r.ChatSlots()
 	if s.role >= desk.RoleOperator {
 		s.tickets = r.Tickets(desk.TicketFilter{Assignee: s.me, Open: true, Limit: 50})
 	}
@@ -254,7 +254,7 @@ func (s *snapshot) chatStatus(chat *desk.Chat) string {
 			if until := chat.Promise.Until; until > s.now {
 				yours += ", expects you in " + wording.Roughly(until.Sub(s.now))
 			}
-			if line := s.slots.LineOf(chat.Number, 0); line != 0 {
+			if line := s.slots.SlotOf(chat.Number, 0); line != 0 {
 				yours += fmt.Sprintf(", on line %d", line)
 			}
 

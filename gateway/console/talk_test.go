@@ -99,7 +99,7 @@ func newScriptRunnerAt(t *testing.T, level uint64) *scriptRunner {
 func (sr *scriptRunner) options() Options {
 	return Options{
 		Address:       func(chat uint64) string { return fmt.Sprintf("c%d@chat.desk.example", chat) },
-		LineAddress:   func(line uint64) string { return fmt.Sprintf("line%d@chat.desk.example", line) },
+		SlotAddress:   func(line uint64) string { return fmt.Sprintf("line%d@chat.desk.example", line) },
 		TicketAddress: func(ticket uint64) string { return fmt.Sprintf("t%d@chat.desk.example", ticket) },
 		StaffURL:      func() string { return "https://staff.desk.example" },
 		Files:         fakeFiles{},
@@ -436,9 +436,9 @@ func (sr *scriptRunner) input(account string, at Place, options string) Input {
 			in.Pasted = true
 		case "buttons", "corrects", "retracts": // see typed
 		case "line":
-			in.Line, _ = strconv.ParseUint(value, 10, 64)
+			in.Slot, _ = strconv.ParseUint(value, 10, 64)
 		case "unseen":
-			in.Saw = func(desk.LineUse) bool { return false }
+			in.Saw = func(desk.SlotUse) bool { return false }
 		case "key":
 			in.Key.ID = value
 		case "id":

@@ -105,7 +105,7 @@ func (cc *commandContext) correctDraftCommand(p parsedInput, o originalMessage, 
 		}
 	}
 
-	sameChat := o.typedHere || cc.in.Line == 0 // a slot may have had another patron
+	sameChat := o.typedHere || cc.in.Slot == 0 // a slot may have had another patron
 	if held, _ := cc.pendingReply(inv.ticket); cc.atBot() || (held != nil && sameChat) {
 		return cc.notInDraft(inv.ticket, notCorrected), true
 	}

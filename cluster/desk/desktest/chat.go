@@ -199,8 +199,8 @@ func (s *scenario) printQuery(t *testing.T, out *strings.Builder, what string) {
 			}
 			return nil
 		case "at": // the chat in each of the account's chat slots
-			x := r.FixedLines()
-			for n := uint64(1); n <= desk.FixedLineCount; n++ {
+			x := r.ChatSlots()
+			for n := uint64(1); n <= desk.ChatSlotCount; n++ {
 				if u := x.Last(n); u != nil {
 					printf("line %d: chat %d free=%v", n, u.Chat, u.Free(s.store.Now()))
 				}

@@ -109,7 +109,7 @@ func (a action) staffVerbs() verbs {
 		"show-page": &desk.SetShow{ID: session + "-page", Show: desk.Show(a.rest)},
 		"on":        &desk.SetDuty{On: true, For: parseDuration(a.rest)},
 		"off":       &desk.SetDuty{For: parseDuration(a.rest)},
-		"mode":      &desk.SetLineMode{Fixed: a.rest == "lines"},
+		"mode":      &desk.SetSlotMode{Fixed: a.rest == "lines"},
 		"disable":   &desk.DisableStaff{Account: a.rest},
 
 		"message": &desk.SendDirectMessage{To: a.first, Body: a.text},

@@ -64,10 +64,10 @@ func (d Domains) ChatAddress(number uint64) string {
 	return "c" + strconv.FormatUint(number, 10) + "@" + d.Chat
 }
 
-// LineAddress returns the bare JID of a chat slot. The same JID leads to a different chat for each
+// SlotAddress returns the bare JID of a chat slot. The same JID leads to a different chat for each
 // staff member.
-func (d Domains) LineAddress(line uint64) string {
-	return "line" + strconv.FormatUint(line, 10) + "@" + d.Chat
+func (d Domains) SlotAddress(slot uint64) string {
+	return "line" + strconv.FormatUint(slot, 10) + "@" + d.Chat
 }
 
 // TicketAddress returns the bare JID of a ticket by its number.
@@ -102,7 +102,7 @@ const (
 	RoomsPlace      // the MUC service or any JID in it
 	TicketPlace     // Ticket is set
 	UploadPlace     // the upload service
-	LinePlace       // a chat slot; Line is set
+	SlotEntity      // a chat slot; Line is set
 )
 
 // Target is the entity that a JID refers to.
@@ -112,7 +112,7 @@ type Target struct {
 	Chat       uint64
 	Department string
 	Ticket     uint64
-	Line       uint64
+	Slot       uint64
 }
 
 // Target resolves j, ignoring its resource.
@@ -152,8 +152,8 @@ func chatTarget(local string) Target {
 	if n, ok := numberAfter(local, "t"); ok {
 		return Target{Place: TicketPlace, Ticket: n}
 	}
-	if n, ok := numberAfter(local, "line"); ok && n <= desk.FixedLineCount {
-		return Target{Place: LinePlace, Line: n}
+	if n, ok := numberAfter(local, "line"); ok && n <= desk.ChatSlotCount {
+		return Target{Place: SlotEntity, Slot: n}
 	}
 
 	return Target{Place: DepartmentPlace, Department: local}
@@ -166,7 +166,7 @@ func (d Domains) Conversation(address string) Target {
 		return Target{}
 	}
 	j, err := ParseJID(address)
-	if at := d.Target(j); err == nil && at.Chat+at.Line+at.Ticket != 0 {
+	if at := d.Target(j); err == nil && at.Chat+at.Slot+at.Ticket != 0 {
 		return at
 	}
 	return Target{}

@@ -154,8 +154,8 @@ func (h *linkedDesk) connect() {
 func (h *linkedDesk) disableSlots(accounts ...string) {
 	h.t.Helper()
 	for _, a := range accounts {
-		h.do(desk.StaffActor(a, ""), &desk.SetLineMode{Fixed: true})
-		h.do(desk.StaffActor(a, ""), &desk.SetLineMode{})
+		h.do(desk.StaffActor(a, ""), &desk.SetSlotMode{Fixed: true})
+		h.do(desk.StaffActor(a, ""), &desk.SetSlotMode{})
 	}
 }
 

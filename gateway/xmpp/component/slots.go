@@ -31,8 +31,8 @@ type slotRequests struct {
 	next     *time.Timer
 }
 
-// RequestLines starts sending subscription requests from the user's chat slots.
-func (s *session) RequestLines() { s.p.post(func() { s.p.requestSlotsFrom(1) }) }
+// RequestSlots starts sending subscription requests from the user's chat slots.
+func (s *session) RequestSlots() { s.p.post(func() { s.p.requestSlotsFrom(1) }) }
 
 // enableSlots turns on chat slots for a newly linked user if the component has no roster access.
 // Some clients, such as Converse.js, hide messages from JIDs outside the roster.
@@ -41,22 +41,22 @@ func (p *person) enableSlots() {
 		return
 	}
 
-	x := &desk.BeginLines{Account: p.account}
+	x := &desk.EnableSlots{Account: p.account}
 	if p.session != nil {
 		x.Session = p.session.id
 	}
-	if result, err := p.t.do(x); err != nil || result.Value != desk.ResultLines {
+	if result, err := p.t.do(x); err != nil || result.Value != desk.ResultSlots {
 		return
 	}
 
 	p.notify(fmt.Sprintf("Thank you! Chats ring here from now on. The ones you claim appear on %d contacts, %s to %s. Please accept their requests too; they arrive one at a time.",
-		desk.FixedLineCount, console.LineName(1, ""), console.LineName(desk.FixedLineCount, "")))
+		desk.ChatSlotCount, console.SlotName(1, ""), console.SlotName(desk.ChatSlotCount, "")))
 	p.requestSlotsFrom(1)
 }
 
 // resumeSlotRequests continues the requests that an earlier session or leader started.
 func (p *person) resumeSlotRequests() {
-	l, _ := desk.Get(p.t.work, p.t.store, desk.StaffActor(p.account, ""), desk.Reader.FixedLines)
+	l, _ := desk.Get(p.t.work, p.t.store, desk.StaffActor(p.account, ""), desk.Reader.ChatSlots)
 	if l != nil && l.On && l.Asks != 0 {
 		p.requestSlotsFrom(l.Asks)
 	}
@@ -67,7 +67,7 @@ func (p *person) requestSlotsFrom(n uint64) {
 	if p.slots.slot == 0 && !p.t.rosterAccess.Load() {
 		p.slots = slotRequests{answered: 1} // they may just have accepted the bot
 		for i := uint64(1); i < n; i++ {    // an earlier session or node got their answers
-			p.slots.accepted = append(p.slots.accepted, console.LineName(i, ""))
+			p.slots.accepted = append(p.slots.accepted, console.SlotName(i, ""))
 		}
 		p.advanceSlot(n)
 	}
@@ -76,13 +76,13 @@ func (p *person) requestSlotsFrom(n uint64) {
 // advanceSlot moves on to the request for slot n. After the last slot it sends a summary.
 func (p *person) advanceSlot(n uint64) {
 	p.stopSlotTimer()
-	if n > desk.FixedLineCount {
+	if n > desk.ChatSlotCount {
 		n = 0
 	}
 
 	p.slots.slot = n
 	p.slots.retries = 0
-	_, _ = p.t.do(&desk.NoteLineRequest{Account: p.account, Line: n})
+	_, _ = p.t.do(&desk.RecordSlotRequest{Account: p.account, Slot: n})
 	switch {
 	case n != 0 && p.slots.answered >= slotReplyBurst && !p.t.subscriptions.unlimited.Load():
 		p.slots.answered = 0
@@ -101,14 +101,14 @@ func (p *person) requestSlot() {
 		return
 	}
 
-	name := console.LineName(n, "")
-	p.t.send(xmpp.Presence(xmpp.Subscribe, p.t.domains.LineAddress(n), p.address).Add(
+	name := console.SlotName(n, "")
+	p.t.send(xmpp.Presence(xmpp.Subscribe, p.t.domains.SlotAddress(n), p.address).Add(
 		element.Text(xmpp.NSClient, "status", "Patrons' chats from the library's desk come here. Please accept, so that you see them."),
 		element.Text(nsNick, "nick", name),
 	))
 
 	if p.slots.retries == 1 {
-		missing := fmt.Sprintf("%s isn't on your contact list yet. Please accept its request, or add %s yourself.", name, p.t.domains.LineAddress(n))
+		missing := fmt.Sprintf("%s isn't on your contact list yet. Please accept its request, or add %s yourself.", name, p.t.domains.SlotAddress(n))
 		if len(p.slots.accepted) > 0 {
 			missing = listWithVerb(p.slots.accepted) + " there. " + missing
 		}
@@ -130,13 +130,13 @@ func (p *person) requestSlot() {
 // slotAnswered handles the user's reply to a slot's request, or their own request to that slot.
 func (p *person) slotAnswered(address string, accepted bool) {
 	n := p.slots.slot
-	if n == 0 || address != p.t.domains.LineAddress(n) {
+	if n == 0 || address != p.t.domains.SlotAddress(n) {
 		return
 	}
 
 	p.slots.answered++
 	if accepted {
-		p.slots.accepted = append(p.slots.accepted, console.LineName(n, ""))
+		p.slots.accepted = append(p.slots.accepted, console.SlotName(n, ""))
 	}
 	p.advanceSlot(n + 1)
 }

@@ -63,9 +63,9 @@ func (c *client) ownArchive(ctx context.Context) xmpp.Archive {
 		Narrow: func(f *desk.ArchiveFilter, with jid.JID) (bool, *xmpp.StanzaError) {
 			target := c.r.domains.Target(with)
 			f.Chat = target.Chat
-			f.Line = target.Line
+			f.Slot = target.Slot
 			f.Colleague = target.Account
-			return f.Chat+f.Line != 0 || f.Colleague != "", nil
+			return f.Chat+f.Slot != 0 || f.Colleague != "", nil
 		},
 		Read: func(f desk.ArchiveFilter) (xmpp.ArchivePage, *xmpp.StanzaError) {
 			page, ok := read(ctx, c.m, func(r desk.Reader) (xmpp.ArchivePage, error) { return c.m.readArchive(r, f) })
@@ -80,7 +80,7 @@ func (c *client) ownArchive(ctx context.Context) xmpp.Archive {
 // readArchive reads one page of the archive, skipping batches that contain no archivable message.
 func (m *member) readArchive(r desk.Reader, f desk.ArchiveFilter) (page xmpp.ArchivePage, err error) {
 	f.Changes = true
-	lines := r.FixedLines()
+	lines := r.ChatSlots()
 	if f.Chat != 0 { // the query names the chat's own JID, so don't map it to a slot
 		lines = nil
 	}

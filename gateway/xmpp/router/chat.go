@@ -132,7 +132,7 @@ func (m *member) introduceChat(ctx context.Context, e desk.Event, to recipients)
 		hint = m.r.console.FAQHint(ctx, desk.StaffActor(m.account, ""), e.Chat)
 	}
 
-	slot := m.chatSlots(ctx).LineOf(e.Chat, e.Seq)
+	slot := m.chatSlots(ctx).SlotOf(e.Chat, e.Seq)
 	text, _ := read(ctx, m, func(r desk.Reader) (string, error) {
 		chat, text, err := m.introduction(r, e, hint, m.r.now())
 		if err != nil {
@@ -195,8 +195,8 @@ func (m *member) introduction(r desk.Reader, e desk.Event, hint string, now desk
 	}
 
 	// Name the slot, unless the chat is returning to the slot that it had before.
-	if u := r.FixedLines().UseOf(chat.Number, e.Seq); u != nil && (u.Seq == e.Seq || e.Kind == "") {
-		text = console.LineIntro(u.Line, text)
+	if u := r.ChatSlots().UseOf(chat.Number, e.Seq); u != nil && (u.Seq == e.Seq || e.Kind == "") {
+		text = console.SlotIntro(u.Slot, text)
 	}
 	return chat, text, nil
 }

@@ -58,13 +58,13 @@ func (c *client) staffTyping(ctx context.Context, at xmpp.Target, el *element.El
 			c.noteDrafting(ctx, at.Ticket, child.Local == "composing")
 			return
 		}
-		if at.Line != 0 {
-			c.trackComposing(at.Line, child.Local)
+		if at.Slot != 0 {
+			c.trackComposing(at.Slot, child.Local)
 		}
 
 		c.m.post(func(ctx context.Context) {
 			chat := at.Chat
-			if u := c.m.chatSlots(ctx).Last(at.Line); u != nil {
+			if u := c.m.chatSlots(ctx).Last(at.Slot); u != nil {
 				chat = u.Chat
 			}
 			if c.m.chats[chat] {

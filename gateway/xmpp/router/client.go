@@ -43,11 +43,11 @@ type client struct {
 	speakers     speakerTracker
 
 	// Only the member's jobs use the following fields.
-	introduced   [desk.FixedLineCount + 1]uint64 // by slot: seq of its last introduction
-	lateDevices  map[string]map[uint64]bool      // by full JID: chats for which !history was suggested
-	rings        map[uint64]string               // by chat: id of the newest ring
-	pepNodes     map[string]bool                 // PEP nodes that the client subscribes to
-	lossReported bool                            // see reportLoss
+	introduced   [desk.ChatSlotCount + 1]uint64 // by slot: seq of its last introduction
+	lateDevices  map[string]map[uint64]bool     // by full JID: chats for which !history was suggested
+	rings        map[uint64]string              // by chat: id of the newest ring
+	pepNodes     map[string]bool                // PEP nodes that the client subscribes to
+	lossReported bool                           // see reportLoss
 
 	mu              sync.Mutex
 	ended           bool

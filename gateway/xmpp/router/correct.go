@@ -57,9 +57,9 @@ func (c *client) wrote(chat uint64, id string) bool {
 
 // changeMessage corrects or retracts a line that the client has sent to a patron, or added to a draft.
 func (c *client) changeMessage(ctx context.Context, el *element.Element, at xmpp.Target, from, id, kind string, num uint32) {
-	guard := c.newSlotGuard(at.Line)
+	guard := c.newSlotGuard(at.Slot)
 	a, _, ok := c.runConsole(ctx, el, placeOf(at), num, func(in console.Input) (console.Answer, error) {
-		in.Line = at.Line
+		in.Slot = at.Slot
 		in.Saw = guard.saw
 		in.Wrote = c.wrote
 		if kind == xmpp.NSRetract {

@@ -95,7 +95,7 @@ func TestTheCorrectionOfWhatWasNotSentIsNewInput(t *testing.T) {
 func TestACorrectionDoesNotReachTheNextPatronOnALine(t *testing.T) {
 	const line = "line1@chat.desk.example"
 	h := newTestDesk(t, 1)
-	h.do(desk.StaffActor("ana", ""), &desk.SetLineMode{Fixed: true})
+	h.do(desk.StaffActor("ana", ""), &desk.SetSlotMode{Fixed: true})
 	ana := h.online("ana", 0)
 	p := h.openChat("p1", "Hello?")
 	ana.receive(bot, xmpptest.Ring(1))

@@ -175,7 +175,7 @@ func (m *member) eventText(ctx context.Context, e desk.Event) (text, from string
 			if err == nil && isParticipant(chat, m.account) {
 				l := m.slotsIn(r)
 				// A closed chat whose slot was reused is no longer in the roster.
-				if l.LineOf(e.Chat, e.Seq) != 0 || l == nil || !shownAsSlot(l, chat, true) {
+				if l.SlotOf(e.Chat, e.Seq) != 0 || l == nil || !shownAsSlot(l, chat, true) {
 					from = m.r.chatAddressAt(l, e.Chat, e.Seq)
 				}
 			}

@@ -26,7 +26,7 @@ func (q request) entityInfo() entityInfo {
 		return q.r.entities.server
 	case xmpp.AccountPlace:
 		return q.r.entities.account
-	case xmpp.ChatPlace, xmpp.LinePlace, xmpp.TicketPlace:
+	case xmpp.ChatPlace, xmpp.SlotEntity, xmpp.TicketPlace:
 		return q.r.entities.chat
 	case xmpp.UploadPlace:
 		return q.r.entities.upload

@@ -73,7 +73,7 @@ func (m *member) handle(ctx context.Context, e desk.Event) {
 		m.chatReopened(ctx, e, m.live())
 	case desk.UrgencyChanged:
 		m.urgencyChanged(ctx, e)
-	case desk.LineModeChanged:
+	case desk.SlotModeChanged:
 		m.slotModeChanged(ctx, e)
 	case desk.ChatMissed, desk.ChatClosed: // an abandoned chat ends as closed if it was answered earlier
 		m.correctRing(e.Chat, console.GaveUp(e.Chat))

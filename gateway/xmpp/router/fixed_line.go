@@ -11,21 +11,21 @@ import (
 	"refdesk/gateway/console"
 )
 
-// chatSlots returns the account's chat slots (desk.FixedLines), or nil if it has never used them.
-func (m *member) chatSlots(ctx context.Context) *desk.FixedLines {
+// chatSlots returns the account's chat slots (desk.ChatSlots), or nil if it has never used them.
+func (m *member) chatSlots(ctx context.Context) *desk.ChatSlots {
 	if !m.slotsLoaded {
-		m.slots, m.slotsLoaded = get(ctx, m, desk.Reader.FixedLines)
+		m.slots, m.slotsLoaded = get(ctx, m, desk.Reader.ChatSlots)
 	}
 	return m.slots
 }
 
 // slotsIn reads the account's slots from r, skipping the read if the account is known to have none.
 // Only jobs may call it.
-func (m *member) slotsIn(r desk.Reader) *desk.FixedLines {
+func (m *member) slotsIn(r desk.Reader) *desk.ChatSlots {
 	if m.slotsLoaded && m.slots == nil {
 		return nil
 	}
-	return r.FixedLines()
+	return r.ChatSlots()
 }
 
 // chatAddress returns the JID under which the account saw a chat at event seq, or sees it now if
@@ -34,16 +34,16 @@ func (m *member) chatAddress(ctx context.Context, chat, seq uint64) string {
 	return m.r.chatAddressAt(m.chatSlots(ctx), chat, seq)
 }
 
-func (r *Router) chatAddressAt(slots *desk.FixedLines, chat, seq uint64) string {
-	if slot := slots.LineOf(chat, seq); slot != 0 {
-		return r.domains.LineAddress(slot)
+func (r *Router) chatAddressAt(slots *desk.ChatSlots, chat, seq uint64) string {
+	if slot := slots.SlotOf(chat, seq); slot != 0 {
+		return r.domains.SlotAddress(slot)
 	}
 	return r.domains.ChatAddress(chat)
 }
 
 // chatInSlot returns the number of the chat that occupies a slot, or 0.
 func (c *client) chatInSlot(ctx context.Context, slot uint64) uint64 {
-	slots, _ := get(ctx, c.m, desk.Reader.FixedLines)
+	slots, _ := get(ctx, c.m, desk.Reader.ChatSlots)
 	if u := slots.Last(slot); !u.Free(c.r.now()) {
 		return u.Chat
 	}
@@ -62,9 +62,9 @@ func (m *member) chatReopened(ctx context.Context, e desk.Event, to recipients) 
 
 // shownAsSlot reports whether the roster represents a chat by a slot instead of its own item: it
 // occupies a slot, will get one when claimed, or had one and is closed.
-func shownAsSlot(slots *desk.FixedLines, chat *desk.Chat, participant bool) bool {
-	hadSlot := slices.ContainsFunc(slots.Uses, func(u desk.LineUse) bool { return u.Chat == chat.Number })
-	return slots.LineOf(chat.Number, 0) != 0 || (slots.On && !participant) || (hadSlot && chat.State == desk.Closed)
+func shownAsSlot(slots *desk.ChatSlots, chat *desk.Chat, participant bool) bool {
+	hadSlot := slices.ContainsFunc(slots.Uses, func(u desk.SlotUse) bool { return u.Chat == chat.Number })
+	return slots.SlotOf(chat.Number, 0) != 0 || (slots.On && !participant) || (hadSlot && chat.State == desk.Closed)
 }
 
 // slotContacts returns the roster items for the account's slots. With slots turned off, it only
@@ -75,15 +75,15 @@ func (m *member) slotContacts(r desk.Reader) (out []contact, err error) {
 		return nil, nil
 	}
 
-	for n := uint64(1); n <= desk.FixedLineCount; n++ {
+	for n := uint64(1); n <= desk.ChatSlotCount; n++ {
 		u := slots.Last(n)
 		if !slots.On && u.Free(m.r.now()) {
 			continue
 		}
 
 		k := contact{
-			jid:          m.r.domains.LineAddress(n),
-			name:         console.LineName(n, ""),
+			jid:          m.r.domains.SlotAddress(n),
+			name:         console.SlotName(n, ""),
 			subscription: conversationSubscription,
 			groups:       []string{groupMine},
 			slot:         n,
@@ -95,7 +95,7 @@ func (m *member) slotContacts(r desk.Reader) (out []contact, err error) {
 			if err != nil {
 				return nil, err
 			}
-			k.name = console.LineName(n, name)
+			k.name = console.SlotName(n, name)
 			k.chat = u.Chat
 			k.closed = false
 		}
@@ -131,8 +131,8 @@ func (m *member) refreshSlots(ctx context.Context) {
 		bySlot[k.slot] = k
 	}
 
-	for n := uint64(1); n <= desk.FixedLineCount; n++ {
-		m.updateContact(m.r.domains.LineAddress(n), bySlot[n])
+	for n := uint64(1); n <= desk.ChatSlotCount; n++ {
+		m.updateContact(m.r.domains.SlotAddress(n), bySlot[n])
 	}
 }
 
@@ -158,15 +158,15 @@ func (m *member) slotModeChanged(ctx context.Context, e desk.Event) {
 	}
 
 	for _, c := range m.allClients() {
-		if c.shared != nil && e.Value == desk.ValueLines {
-			c.shared.RequestLines()
+		if c.shared != nil && e.Value == desk.ValueSlots {
+			c.shared.RequestSlots()
 		}
 	}
 }
 
 // setSlotItem reverts a client's edit of a slot's roster item.
 func (m *member) setSlotItem(ctx context.Context, c *client, slot uint64, remove bool) {
-	m.roster.remove(m.r.domains.LineAddress(slot))
+	m.roster.remove(m.r.domains.SlotAddress(slot))
 	m.refreshSlots(ctx)
 	if remove {
 		c.sendNotice(m.r.domains.Bot(), "Not removed: chat slots stay in your contact list while you use them.\nUse one contact per chat: !mode chats")
@@ -180,8 +180,8 @@ func (m *member) remindOfSlots(ctx context.Context, c *client, device string) {
 		return
 	}
 
-	slots, _ := get(ctx, m, desk.Reader.FixedLines)
-	for n := uint64(1); n <= desk.FixedLineCount; n++ {
+	slots, _ := get(ctx, m, desk.Reader.ChatSlots)
+	for n := uint64(1); n <= desk.ChatSlotCount; n++ {
 		u := slots.Last(n)
 		if u == nil || u.Ended != 0 || (device == "" && c.introduced[n] >= u.Seq) {
 			continue
@@ -195,9 +195,9 @@ func (m *member) remindOfSlots(ctx context.Context, c *client, device string) {
 			return
 		}
 
-		from := m.r.domains.LineAddress(n)
+		from := m.r.domains.SlotAddress(n)
 		for _, to := range unaware {
-			msg := ephemeral(m.r.notice(from, to, console.LineReminder(n, name)))
+			msg := ephemeral(m.r.notice(from, to, console.SlotReminder(n, name)))
 			if c.shared != nil {
 				msg = forDevice(msg)
 			}

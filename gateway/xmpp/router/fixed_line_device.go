@@ -32,7 +32,7 @@ type slotDelivery struct{ slot, seq uint64 }
 // therefore doesn't prove that a particular device got the stanza.
 type sharedStream interface {
 	Devices() []string // full JIDs of the online devices
-	RequestLines()     // sends the slots' subscription requests, unless refdesk manages the roster
+	RequestSlots()     // sends the slots' subscription requests, unless refdesk manages the roster
 }
 
 // slotKey returns the key for a slot on the client's device, or on the device that wrote last if
@@ -81,7 +81,7 @@ func (c *client) pingDevices(slot, seq uint64) {
 	if c.shared == nil {
 		return
 	}
-	from := c.r.domains.LineAddress(slot)
+	from := c.r.domains.SlotAddress(slot)
 	for _, device := range c.unconfirmedDevices(slot, seq) {
 		c.send(xmpp.IQ(xmpp.Get, from, device, slotPingPrefix+strconv.FormatUint(seq, 10), element.New(xmpp.NSPing, "ping")))
 	}
@@ -102,11 +102,11 @@ func (c *client) handleSlotPong(slot uint64, el *element.Element) {
 // chat.
 type slotGuard struct {
 	seenSeq uint64 // seq of the last slot assignment that the sender had seen
-	found   desk.LineUse
+	found   desk.SlotUse
 }
 
 // saw implements console.Input.Saw.
-func (g *slotGuard) saw(u desk.LineUse) bool {
+func (g *slotGuard) saw(u desk.SlotUse) bool {
 	g.found = u
 	return g.seenSeq >= u.Seq
 }
@@ -139,7 +139,7 @@ func (c *client) trackComposing(slot uint64, state string) {
 // replyOnSlot replies to a message sent to a slot. The reply names the current chat, so its ack
 // confirms the assignment.
 func (c *client) replyOnSlot(from, text string, g *slotGuard) {
-	if text == "" || g.found.Line == 0 {
+	if text == "" || g.found.Slot == 0 {
 		c.sendNotice(from, text)
 		return
 	}
@@ -153,20 +153,20 @@ func (c *client) replyOnSlot(from, text string, g *slotGuard) {
 }
 
 // sendSlotAssignment sends a stanza that names the chat in a slot, and tracks its delivery.
-func (c *client) sendSlotAssignment(el *element.Element, u desk.LineUse) {
-	c.sendTracked(el, slotDelivery{u.Line, u.Seq})
-	c.pingDevices(u.Line, u.Seq)
+func (c *client) sendSlotAssignment(el *element.Element, u desk.SlotUse) {
+	c.sendTracked(el, slotDelivery{u.Slot, u.Seq})
+	c.pingDevices(u.Slot, u.Seq)
 }
 
 // refuseUnseenSlot rejects an ad-hoc command if the client hasn't seen which chat now occupies the
 // slot. It reports whether it did.
 func (q request) refuseUnseenSlot(ctx context.Context, node string) bool {
-	if q.target.Line == 0 {
+	if q.target.Slot == 0 {
 		return false
 	}
 
-	guard := q.newSlotGuard(q.target.Line)
-	why := q.r.console.UnseenChat(ctx, console.Input{Actor: q.actor, Line: q.target.Line, Saw: guard.saw})
+	guard := q.newSlotGuard(q.target.Slot)
+	why := q.r.console.UnseenChat(ctx, console.Input{Actor: q.actor, Slot: q.target.Slot, Saw: guard.saw})
 	if why == "" {
 		return false
 	}

@@ -21,52 +21,52 @@ import (
 	"refdesk/gateway/notify/dispatch"
 )
 
-// lineWorld is a desk where ana has her chats on fixed lines, on devices that read what comes when
+// slotWorld is a desk where ana has her chats on fixed lines, on devices that read what comes when
 // it suits them.
-type lineWorld struct {
+type slotWorld struct {
 	*desktest.Store
 	t       *rapid.T
 	r       *Router
 	member  dispatch.Subscriber
 	at      desk.Cursor
-	devices []*lineDevice
+	devices []*slotDevice
 	typed   int
 	chats   uint64
 	chosen  map[string]bool // texts that she has sent after she read whose the line is
 }
 
-// lineDevice is a device and what its user has read there.
-type lineDevice struct {
-	w      *lineWorld
+// slotDevice is a device and what its user has read there.
+type slotDevice struct {
+	w      *slotWorld
 	name   string
-	waits  []lineStanza // not read yet
+	waits  []slotStanza // not read yet
 	heard  []string     // all of them
 	on     map[uint64]uint64
 	drafts map[uint64]uint64 // by line: the chat that somebody had in mind when they began to write
 	held   map[uint64]string // by line: a text that the device knows to be held
 }
 
-type lineStanza struct {
+type slotStanza struct {
 	el    *element.Element
 	token any
 }
 
-func (d *lineDevice) ID() string                  { return strings.Repeat(d.name, 8) }
-func (d *lineDevice) Account() string             { return "ana" }
-func (d *lineDevice) Bare() string                { return "ana@" + domain }
-func (d *lineDevice) JID() string                 { return d.Bare() + "/" + d.name }
-func (d *lineDevice) Resource() string            { return d.name }
-func (d *lineDevice) Grant(string)                {}
-func (d *lineDevice) Close(stream.Error)          {}
-func (d *lineDevice) Done() <-chan struct{}       { return nil }
-func (d *lineDevice) Device() (string, desk.Time) { return "", 0 }
+func (d *slotDevice) ID() string                  { return strings.Repeat(d.name, 8) }
+func (d *slotDevice) Account() string             { return "ana" }
+func (d *slotDevice) Bare() string                { return "ana@" + domain }
+func (d *slotDevice) JID() string                 { return d.Bare() + "/" + d.name }
+func (d *slotDevice) Resource() string            { return d.name }
+func (d *slotDevice) Grant(string)                {}
+func (d *slotDevice) Close(stream.Error)          {}
+func (d *slotDevice) Done() <-chan struct{}       { return nil }
+func (d *slotDevice) Device() (string, desk.Time) { return "", 0 }
 
-func (d *lineDevice) Follows(context.Context, <-chan time.Time, func(*element.Element) bool) bool {
+func (d *slotDevice) Follows(context.Context, <-chan time.Time, func(*element.Element) bool) bool {
 	return false
 }
 
-func (d *lineDevice) Send(el *element.Element, token any) error {
-	d.waits = append(d.waits, lineStanza{el, token})
+func (d *slotDevice) Send(el *element.Element, token any) error {
+	d.waits = append(d.waits, slotStanza{el, token})
 	if body := xmpp.Body(el); body != "" {
 		d.heard = append(d.heard, body)
 	}
@@ -74,17 +74,17 @@ func (d *lineDevice) Send(el *element.Element, token any) error {
 }
 
 // Subscribe and SubscribeAll make the world the source of its router's events; settle hands them on.
-func (w *lineWorld) Subscribe(_ context.Context, _ string, s dispatch.Subscriber) (desk.Cursor, func(), error) {
+func (w *slotWorld) Subscribe(_ context.Context, _ string, s dispatch.Subscriber) (desk.Cursor, func(), error) {
 	w.member = s
 	return w.at, func() {}, nil
 }
 
-func (w *lineWorld) SubscribeAll(context.Context, dispatch.Subscriber) (desk.Cursor, error) {
+func (w *slotWorld) SubscribeAll(context.Context, dispatch.Subscriber) (desk.Cursor, error) {
 	return w.at, nil
 }
 
 // settle waits until the devices have been sent all that has happened.
-func (w *lineWorld) settle() {
+func (w *slotWorld) settle() {
 	var b desk.Batch
 	err := w.Read(func(src desk.ReadTx) (err error) {
 		b, err = desk.EventsAfter(src, desk.StaffActor("ana", ""), desk.TopicAccount("ana"), w.at, 0)
@@ -101,20 +101,20 @@ func (w *lineWorld) settle() {
 	}
 }
 
-func (w *lineWorld) try(who desk.Actor, c desk.Command) error {
+func (w *slotWorld) try(who desk.Actor, c desk.Command) error {
 	_, err := w.Do(context.Background(), desk.Request{Actor: who, Command: c})
 	w.settle()
 	return err
 }
 
-func (w *lineWorld) must(err error) {
+func (w *slotWorld) must(err error) {
 	if err != nil {
 		w.t.Fatal(err)
 	}
 }
 
-func newLineWorld(t *rapid.T) *lineWorld {
-	w := &lineWorld{Store: desktest.NewCurrentStore(), t: t, chosen: map[string]bool{}}
+func newSlotWorld(t *rapid.T) *slotWorld {
+	w := &slotWorld{Store: desktest.NewCurrentStore(), t: t, chosen: map[string]bool{}}
 	w.must(w.Library())
 	w.settle()
 
@@ -128,12 +128,12 @@ func newLineWorld(t *rapid.T) *lineWorld {
 	w.must(err)
 	w.r = r
 	w.signIn()
-	w.must(w.try(desk.StaffActor("ana", ""), &desk.SetLineMode{Fixed: true}))
+	w.must(w.try(desk.StaffActor("ana", ""), &desk.SetSlotMode{Fixed: true}))
 	return w
 }
 
 // take has a patron ask, and ana take the chat.
-func (w *lineWorld) take() {
+func (w *slotWorld) take() {
 	w.chats++
 	w.must(w.try(desk.PatronActor(fmt.Sprint("p", w.chats)), &desk.OpenChat{
 		ID:         "q",
@@ -144,8 +144,8 @@ func (w *lineWorld) take() {
 	w.must(w.try(desk.StaffActor("ana", ""), &desk.ClaimChat{Chat: w.chats}))
 }
 
-func (w *lineWorld) signIn() {
-	d := &lineDevice{
+func (w *slotWorld) signIn() {
+	d := &slotDevice{
 		w:      w,
 		name:   fmt.Sprint("device", len(w.devices)),
 		on:     map[uint64]uint64{},
@@ -159,7 +159,7 @@ func (w *lineWorld) signIn() {
 	w.settle()
 }
 
-func (w *lineWorld) end() {
+func (w *slotWorld) end() {
 	for _, d := range w.devices {
 		w.r.End(d)
 	}
@@ -171,7 +171,7 @@ func (w *lineWorld) end() {
 var told = regexp.MustCompile(`(?:NEW CHAT ON LINE \d\nChat |Line \d is chat |chat now, number )(\d+)`)
 
 // read has somebody read the next stanzas of a device.
-func (d *lineDevice) read(n int) {
+func (d *slotDevice) read(n int) {
 	var tokens []any
 	for _, x := range d.waits[:n] {
 		if x.token != nil {
@@ -179,11 +179,11 @@ func (d *lineDevice) read(n int) {
 		}
 
 		body := xmpp.Body(x.el)
-		if m, line := told.FindStringSubmatch(body), d.w.r.domains.Conversation(x.el.Attr("from")).Line; m != nil && line != 0 {
-			d.on[line], _ = strconv.ParseUint(m[1], 10, 64)
+		if m, slot := told.FindStringSubmatch(body), d.w.r.domains.Conversation(x.el.Attr("from")).Slot; m != nil && slot != 0 {
+			d.on[slot], _ = strconv.ParseUint(m[1], 10, 64)
 			if text, ok := strings.CutPrefix(body, "[Desk] Not sent: "); ok {
 				_, text, _ = strings.Cut(text, `Your text: "`)
-				d.held[line], _, _ = strings.Cut(text, `"`)
+				d.held[slot], _, _ = strings.Cut(text, `"`)
 			}
 		}
 	}
@@ -192,34 +192,34 @@ func (d *lineDevice) read(n int) {
 	d.w.r.Acked(d, tokens)
 }
 
-func (d *lineDevice) send(line uint64, child *element.Element) {
-	d.w.r.Stanza(context.Background(), d, xmpp.Message(xmpp.Chat, "", d.w.r.domains.LineAddress(line), newStanzaID(), "").Add(child), 0)
+func (d *slotDevice) send(slot uint64, child *element.Element) {
+	d.w.r.Stanza(context.Background(), d, xmpp.Message(xmpp.Chat, "", d.w.r.domains.SlotAddress(slot), newStanzaID(), "").Add(child), 0)
 	d.w.settle()
 }
 
 // show has the device say with which priority it takes messages.
-func (d *lineDevice) show(priority string) {
+func (d *slotDevice) show(priority string) {
 	d.w.r.Stanza(context.Background(), d, xmpp.Available("", "", "", "").Add(element.Text(xmpp.NSClient, "priority", priority)), 0)
 	d.w.settle()
 }
 
 // say sends what stands in a line's field.
-func (d *lineDevice) say(line uint64, text string) {
-	delete(d.drafts, line)
-	d.send(line, element.Text(xmpp.NSClient, "body", text))
+func (d *slotDevice) say(slot uint64, text string) {
+	delete(d.drafts, slot)
+	d.send(slot, element.Text(xmpp.NSClient, "body", text))
 }
 
 // write types a line for the chat that its writer has in mind.
-func (d *lineDevice) write(line uint64) {
-	chat, began := d.drafts[line]
+func (d *slotDevice) write(slot uint64) {
+	chat, began := d.drafts[slot]
 	if !began {
-		chat = d.on[line]
+		chat = d.on[slot]
 	}
 
 	d.w.typed++
 	text := fmt.Sprintf("Line %d for chat %d.", d.w.typed, chat)
 	before := len(d.heard)
-	d.say(line, text)
+	d.say(slot, text)
 	if d.w.find(text) {
 		return
 	}
@@ -233,7 +233,7 @@ func (d *lineDevice) write(line uint64) {
 }
 
 // find reports whether a patron has a text, and fails if it is one that was meant for another.
-func (w *lineWorld) find(text string) (found bool) {
+func (w *slotWorld) find(text string) (found bool) {
 	err := w.View(context.Background(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		for chat := uint64(1); chat <= w.chats; chat++ {
 			messages, err := r.ChatMessages(chat, 0, 0)
@@ -263,7 +263,7 @@ var doings = []string{"write", "end", "wait", "take", "read all", "write", "begi
 // next on the same line, unless its writer says so, and nothing is lost without a word.
 func TestSlotReuseNeverMisdelivers(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		w := newLineWorld(t)
+		w := newSlotWorld(t)
 		defer w.end()
 
 		ana := desk.StaffActor("ana", "")
@@ -271,7 +271,7 @@ func TestSlotReuseNeverMisdelivers(t *testing.T) {
 		w.take() // these two stay, so that the others often come to a line that had another chat
 		for range rapid.IntRange(20, 60).Draw(t, "steps") {
 			d := w.devices[rapid.IntRange(0, len(w.devices)-1).Draw(t, "device")]
-			line := uint64(rapid.IntRange(3, 4).Draw(t, "line"))
+			slot := uint64(rapid.IntRange(3, 4).Draw(t, "line"))
 			chat := uint64(rapid.IntRange(3, int(max(w.chats, 3))).Draw(t, "chat"))
 			switch what := rapid.SampledFrom(doings).Draw(t, "what"); what {
 			case "take":
@@ -297,27 +297,27 @@ func TestSlotReuseNeverMisdelivers(t *testing.T) {
 				w.must(w.Advance(time.Duration(rapid.IntRange(1, 20).Draw(t, "minutes")) * time.Minute))
 				w.settle()
 			case "begin":
-				if _, began := d.drafts[line]; !began {
-					d.drafts[line] = d.on[line]
-					d.send(line, element.New(xmpp.NSChatStates, "composing"))
+				if _, began := d.drafts[slot]; !began {
+					d.drafts[slot] = d.on[slot]
+					d.send(slot, element.New(xmpp.NSChatStates, "composing"))
 				}
 			case "write":
-				d.write(line)
+				d.write(slot)
 			case "read":
 				d.read(rapid.IntRange(0, len(d.waits)).Draw(t, "stanzas"))
 			case "read all":
 				d.read(len(d.waits))
 			case "send":
-				if text := d.held[line]; text != "" {
+				if text := d.held[slot]; text != "" {
 					w.chooseHeld()
-					d.say(line, "!send")
+					d.say(slot, "!send")
 				}
 			case "close": // meant for the chat that the device shows
 				open := w.open()
-				d.say(line, "!close! renewals")
+				d.say(slot, "!close! renewals")
 				for n := range open {
-					if now := w.open(); !now[n] && n != d.on[line] {
-						t.Fatalf("the writer meant chat %d, and chat %d is over", d.on[line], n)
+					if now := w.open(); !now[n] && n != d.on[slot] {
+						t.Fatalf("the writer meant chat %d, and chat %d is over", d.on[slot], n)
 					}
 				}
 			case "device":
@@ -332,7 +332,7 @@ func TestSlotReuseNeverMisdelivers(t *testing.T) {
 }
 
 // chooseHeld notes that what is held is sent on purpose: there is one text for each chat.
-func (w *lineWorld) chooseHeld() {
+func (w *slotWorld) chooseHeld() {
 	err := w.View(context.Background(), desk.StaffActor("ana", ""), func(r desk.Reader) error {
 		for chat := uint64(1); chat <= w.chats; chat++ {
 			if held, err := r.HeldText(chat); err == nil {
@@ -345,7 +345,7 @@ func (w *lineWorld) chooseHeld() {
 }
 
 // open are the chats that ana has.
-func (w *lineWorld) open() map[uint64]bool {
+func (w *slotWorld) open() map[uint64]bool {
 	out := map[uint64]bool{}
 	err := w.View(context.Background(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		for _, chat := range r.Chats(desk.ChatFilter{Owner: "ana"}) {

@@ -15,7 +15,7 @@ import (
 	"refdesk/gateway/xmpp/xmpptest"
 )
 
-const line1 = "line1@chat.desk.example"
+const slot1 = "line1@chat.desk.example"
 
 // A librarian has her chats on fixed lines. What she was typing for one patron when the line got
 // the next stays with her.
@@ -23,33 +23,33 @@ func TestChatSlots(t *testing.T) {
 	h := newTestDesk(t, 2)
 	ana := h.online("ana", 0)
 	ana.write(bot, "mode lines")
-	if item := ana.expectPush(line1); item.Attr("name") != "Line 1" {
+	if item := ana.expectPush(slot1); item.Attr("name") != "Line 1" {
 		t.Errorf("the line as a contact: %s", item)
 	}
 	ana.sync()
 	mia := h.openChat("p1", "Hello?")
 	ana.receive(bot, xmpptest.Ring(1))
 	ana.write(bot, "1")
-	if item := ana.expectPush(line1); item.Attr("name") != "Line 1: 1 Ida – Reference" {
+	if item := ana.expectPush(slot1); item.Attr("name") != "Line 1: 1 Ida – Reference" {
 		t.Errorf("a chat on the line: %s", item)
 	}
-	if el := ana.expectPresence(line1); el.Attr("type") != "" {
+	if el := ana.expectPresence(slot1); el.Attr("type") != "" {
 		t.Errorf("a chat on the line: %s", el)
 	}
-	intro := ana.receive(line1, "Hello?")
+	intro := ana.receive(slot1, "Hello?")
 	if body := xmpp.Body(intro); !strings.HasPrefix(body, "[Desk] NEW CHAT ON LINE 1") {
 		t.Errorf("the line begins with %q", body)
 	}
 	h.confirm(ana, intro)
 	h.say(mia, 1, "Is anybody there?")
-	h.confirm(ana, ana.receive(line1, "Is anybody there?"))
-	ana.Send("<message type='chat' id='m1' to='" + line1 + "'><body>We open at 9</body><request xmlns='urn:xmpp:receipts'/></message>" +
-		"<message type='chat' id='m2' to='" + line1 + "'><body>We open at 10</body><replace xmlns='urn:xmpp:message-correct:0' id='m1'/></message>")
+	h.confirm(ana, ana.receive(slot1, "Is anybody there?"))
+	ana.Send("<message type='chat' id='m1' to='" + slot1 + "'><body>We open at 9</body><request xmlns='urn:xmpp:receipts'/></message>" +
+		"<message type='chat' id='m2' to='" + slot1 + "'><body>We open at 10</body><replace xmlns='urn:xmpp:message-correct:0' id='m1'/></message>")
 	ana.sync()
 	h.do(mia, &desk.MarkSeen{Chat: 1, Seq: h.seq()})
 	for {
 		if el := ana.Skip(xmpp.NSClient, "message"); el.Child(xmpp.NSReceipts, "received") != nil {
-			if el.Attr("from") != line1 {
+			if el.Attr("from") != slot1 {
 				t.Errorf("a receipt: %s", el)
 			}
 			break
@@ -58,7 +58,7 @@ func TestChatSlots(t *testing.T) {
 	h.routers[0].Typing(1, true)
 	for {
 		if el := ana.Skip(xmpp.NSClient, "message"); el.Child(xmpp.NSChatStates, "composing") != nil {
-			if el.Attr("from") != line1 {
+			if el.Attr("from") != slot1 {
 				t.Errorf("typing: %s", el)
 			}
 			break
@@ -68,7 +68,7 @@ func TestChatSlots(t *testing.T) {
 	// Her phone reads it in the archive as it was said, and learns which chat is where.
 	phone := h.signIn("ana", 1)
 	want := []string{"Ida: Is anybody there?", "> We open at 10", "> We open at 10"} // the last is the correction
-	for _, with := range [][]string{nil, {"with", line1}} {
+	for _, with := range [][]string{nil, {"with", slot1}} {
 		if got := phone.archive("", with...).texts; len(got) != 4 || !slices.Equal(got[1:], want) {
 			t.Errorf("the archive has %q", got)
 		}
@@ -77,24 +77,24 @@ func TestChatSlots(t *testing.T) {
 		t.Errorf("of another line the archive has %q", got)
 	}
 	phone.Send("<presence/>")
-	phone.receive(line1, "Line 1 is chat 1 Ida")
+	phone.receive(slot1, "Line 1 is chat 1 Ida")
 	phone.ask("", "set", "<enable xmlns='urn:xmpp:carbons:2'/>")
-	ana.write(line1, "One moment.")
-	if el := phone.Skip(xmpp.NSClient, "message").Child(xmpp.NSCarbons, "sent").Child(xmpp.NSForward, "forwarded").Child(xmpp.NSClient, "message"); el.Attr("to") != line1 {
+	ana.write(slot1, "One moment.")
+	if el := phone.Skip(xmpp.NSClient, "message").Child(xmpp.NSCarbons, "sent").Child(xmpp.NSForward, "forwarded").Child(xmpp.NSClient, "message"); el.Attr("to") != slot1 {
 		t.Errorf("a copy of what she wrote: %s", el)
 	}
 
 	// The line rests after the chat. Then it is Bea's, and what comes from a device that hasn't
 	// heard of her is held.
-	ana.write(line1, "!close! renewals")
-	if el := ana.expectPresence(line1); el.Attr("type") != xmpp.Unavailable {
+	ana.write(slot1, "!close! renewals")
+	if el := ana.expectPresence(slot1); el.Attr("type") != xmpp.Unavailable {
 		t.Errorf("after the close: %s", el)
 	}
 	for n := uint64(2); n <= 4; n++ {
 		h.openChat(fmt.Sprint("p", n), "Me too")
 		h.do(desk.StaffActor("ana", ""), &desk.ClaimChat{Chat: n})
 	}
-	if err := h.Advance(desk.LineCooldown); err != nil {
+	if err := h.Advance(desk.SlotCooldown); err != nil {
 		t.Fatal(err)
 	}
 	ana.receive("line4@chat.desk.example", "Me too")
@@ -102,18 +102,18 @@ func TestChatSlots(t *testing.T) {
 	ana.Mute = true
 	bea := h.openChat("p5", "Maps?")
 	h.do(desk.StaffActor("ana", ""), &desk.ClaimChat{Chat: 5})
-	ana.receive(line1, "Maps?")
-	ana.write(line1, "Your book is renewed.")
-	ana.receive(line1, "Not sent: this slot has Ida's chat now, number 5. Your text: \"Your book is renewed.\"")
-	ana.write(line1, "!close renewals")
-	ana.receive(line1, "Not done: this slot has Ida's")
-	if el := ana.command(line1, "release"); !strings.Contains(el.String(), "choose this again") {
+	ana.receive(slot1, "Maps?")
+	ana.write(slot1, "Your book is renewed.")
+	ana.receive(slot1, "Not sent: this slot has Ida's chat now, number 5. Your text: \"Your book is renewed.\"")
+	ana.write(slot1, "!close renewals")
+	ana.receive(slot1, "Not done: this slot has Ida's")
+	if el := ana.command(slot1, "release"); !strings.Contains(el.String(), "choose this again") {
 		t.Errorf("a command from the menu: %s", el)
 	}
-	h.confirm(phone, phone.receive(line1, "Maps?"))
-	phone.Send("<message type='chat' to='" + line1 + "'><composing xmlns='http://jabber.org/protocol/chatstates'/></message>")
+	h.confirm(phone, phone.receive(slot1, "Maps?"))
+	phone.Send("<message type='chat' to='" + slot1 + "'><composing xmlns='http://jabber.org/protocol/chatstates'/></message>")
 	phone.sync()
-	phone.write(line1, "On the second floor.")
+	phone.write(slot1, "On the second floor.")
 	phone.sync()
 	if diff := cmp.Diff([]string{"Maps?", "On the second floor."}, h.transcript(bea, 5)); diff != "" {
 		t.Errorf("the next patron reads (-want +got):\n%s", diff)

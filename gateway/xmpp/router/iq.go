@@ -70,8 +70,8 @@ func (c *client) handleIQ(ctx context.Context, el *element.Element, j jid.JID, n
 	}
 
 	if !xmpp.IsRequest(el) {
-		if target.Line != 0 {
-			c.handleSlotPong(target.Line, el)
+		if target.Slot != 0 {
+			c.handleSlotPong(target.Slot, el)
 			return
 		}
 		c.r.pending.resolve(c.s.ID(), j.String(), el)
@@ -82,8 +82,8 @@ func (c *client) handleIQ(ctx context.Context, el *element.Element, j jid.JID, n
 		c.r.rooms.IQ(ctx, c.roomClient(desk.IdempotencyKey{}), el, j)
 		return
 	}
-	if target.Line != 0 {
-		target.Chat = c.chatInSlot(ctx, target.Line)
+	if target.Slot != 0 {
+		target.Chat = c.chatInSlot(ctx, target.Slot)
 	}
 
 	entity := c.entity(ctx, target)
@@ -132,8 +132,8 @@ func (c *client) entity(ctx context.Context, t xmpp.Target) xmpp.Entity {
 		if _, ok := read(ctx, c.m, func(r desk.Reader) (*desk.Chat, error) { return r.Chat(t.Chat) }); ok {
 			return xmpp.OnChat
 		}
-	case xmpp.LinePlace:
-		if lines, _ := get(ctx, c.m, desk.Reader.FixedLines); lines != nil {
+	case xmpp.SlotEntity:
+		if lines, _ := get(ctx, c.m, desk.Reader.ChatSlots); lines != nil {
 			return xmpp.OnChat
 		}
 	case xmpp.TicketPlace:

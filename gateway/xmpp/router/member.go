@@ -43,7 +43,7 @@ type member struct {
 	chats           map[uint64]bool      // chats that the account participates in
 	closed          map[uint64]desk.Time // closed chats still in the roster, and since when
 	tickets         map[uint64]bool      // tickets that the account has opened but that aren't assigned to it
-	slots           *desk.FixedLines     // cached; nil if the account never used slots
+	slots           *desk.ChatSlots      // cached; nil if the account never used slots
 	slotsLoaded     bool                 // the slots cache is valid
 	offers          map[uint64]bool      // chats that colleagues have offered to the account
 	busySlots       map[uint64]bool      // slots that hold an open chat

@@ -24,7 +24,7 @@ func (c *client) handleMessage(ctx context.Context, el *element.Element, j jid.J
 		return
 	}
 
-	if el.Attr("type") == "groupchat" && target.Chat+target.Line+target.Ticket != 0 {
+	if el.Attr("type") == "groupchat" && target.Chat+target.Slot+target.Ticket != 0 {
 		c.bounce(el, stanza.ServiceUnavailable, "this JID is a conversation with a patron, not a room")
 		return
 	}
@@ -34,7 +34,7 @@ func (c *client) handleMessage(ctx context.Context, el *element.Element, j jid.J
 
 	switch target.Place {
 	case xmpp.BotPlace, xmpp.ChatDomain, xmpp.ServerPlace, xmpp.DepartmentPlace,
-		xmpp.ChatPlace, xmpp.LinePlace, xmpp.TicketPlace:
+		xmpp.ChatPlace, xmpp.SlotEntity, xmpp.TicketPlace:
 		c.messageToDesk(ctx, el, target, j.Bare().String(), num)
 	case xmpp.AccountPlace:
 		c.messageToColleague(ctx, el, j, num)
@@ -58,7 +58,7 @@ func (c *client) messageToDesk(ctx context.Context, el *element.Element, at xmpp
 		return
 	}
 
-	if id, kind := xmpp.ChangedMessage(el); kind != "" && (at.Chat+at.Line+at.Ticket != 0 || c.correctsAtBot(el, kind)) {
+	if id, kind := xmpp.ChangedMessage(el); kind != "" && (at.Chat+at.Slot+at.Ticket != 0 || c.correctsAtBot(el, kind)) {
 		c.changeMessage(ctx, el, at, from, id, kind, num)
 		return
 	}
@@ -87,7 +87,7 @@ func (c *client) messageToDesk(ctx context.Context, el *element.Element, at xmpp
 	}
 
 	c.speakers.personWrites(from)
-	guard := c.newSlotGuard(at.Line)
+	guard := c.newSlotGuard(at.Slot)
 	pasted := c.inPaste(ctx, from, body)
 	defer c.finishedLine()
 
@@ -96,7 +96,7 @@ func (c *client) messageToDesk(ctx context.Context, el *element.Element, at xmpp
 	}
 
 	a, notified, ok := c.runConsole(ctx, el, placeOf(at), num, func(in console.Input) (console.Answer, error) {
-		in.Line = at.Line
+		in.Slot = at.Slot
 		in.Saw = guard.saw
 		in.Resend = resendID(el, from, body)
 		in.Body = body

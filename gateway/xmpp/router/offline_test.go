@@ -449,7 +449,7 @@ func TestLostChatNotice(t *testing.T) {
 		for _, window := range []string{c1, "line1@chat.desk.example"} {
 			t.Run(name+" at "+window, func(t *testing.T) {
 				h := newTestDesk(t, 1)
-				h.do(desk.StaffActor("ana", ""), &desk.SetLineMode{Fixed: window != c1})
+				h.do(desk.StaffActor("ana", ""), &desk.SetSlotMode{Fixed: window != c1})
 				ana := h.online("ana", 0)
 				h.online("ben", 0)
 				p := h.openChat("p1", "Hello?")

@@ -113,7 +113,7 @@ func getVCard(ctx context.Context, q request) {
 		if ok {
 			card.Add(element.Text(xmpp.NSVCard, "FN", p.Name), element.Text(xmpp.NSVCard, "NICKNAME", p.PublicName))
 		}
-	case xmpp.ChatPlace, xmpp.LinePlace, xmpp.TicketPlace:
+	case xmpp.ChatPlace, xmpp.SlotEntity, xmpp.TicketPlace:
 		name, _ := read(ctx, q.m, q.patronName)
 		card.Add(element.Text(xmpp.NSVCard, "FN", name))
 	case xmpp.ServerPlace:
@@ -137,7 +137,7 @@ func (q request) patronName(r desk.Reader) (string, error) {
 	}
 
 	if q.target.Chat == 0 {
-		return console.LineName(q.target.Line, ""), nil
+		return console.SlotName(q.target.Slot, ""), nil
 	}
 
 	chat, err := r.Chat(q.target.Chat)

@@ -65,7 +65,7 @@ func TestReplyToTicketNoteStaysOutOfDraft(t *testing.T) {
 func TestReplyToEarlierChatInSlotIsHeld(t *testing.T) {
 	const slot = "line1@chat.desk.example"
 	h := newTestDesk(t, 1)
-	earlier := h.do(desk.StaffActor("ana", ""), &desk.SetLineMode{Fixed: true})
+	earlier := h.do(desk.StaffActor("ana", ""), &desk.SetSlotMode{Fixed: true})
 	ana := h.online("ana", 0)
 	p := h.openChat("p1", "Hello?")
 	ana.write(bot, "1")
@@ -81,24 +81,24 @@ func TestReplyToEarlierChatInSlotIsHeld(t *testing.T) {
 func TestReplyToOwnMessageFromEarlierChatInSlotIsHeld(t *testing.T) {
 	h := newTestDesk(t, 1)
 	staff := desk.StaffActor("ana", "")
-	h.do(staff, &desk.SetLineMode{Fixed: true})
+	h.do(staff, &desk.SetSlotMode{Fixed: true})
 	ana := h.online("ana", 0)
-	for chat := uint64(1); chat <= desk.FixedLineCount; chat++ {
+	for chat := uint64(1); chat <= desk.ChatSlotCount; chat++ {
 		h.openChat(fmt.Sprint("p", chat), "Hello?")
 		h.do(staff, &desk.ClaimChat{Chat: chat})
 		h.do(staff, &desk.PostChatMessage{Chat: chat, ID: fmt.Sprint("own", chat), Text: "I have reset your PIN"})
 		h.do(staff, &desk.CloseChat{Chat: chat, Tags: []string{"renewals"}, Force: true})
 	}
-	if err := h.Advance(desk.LineCooldown); err != nil {
+	if err := h.Advance(desk.SlotCooldown); err != nil {
 		t.Fatal(err)
 	}
 
 	h.openChat("next", "Are you open?")
-	h.do(staff, &desk.ClaimChat{Chat: desk.FixedLineCount + 1})
-	h.confirm(ana, ana.receive(line1, "Are you open?"))
+	h.do(staff, &desk.ClaimChat{Chat: desk.ChatSlotCount + 1})
+	h.confirm(ana, ana.receive(slot1, "Are you open?"))
 
-	ana.sendPayload(line1, "m1", replyTo("own1", "It is 4711"))
-	ana.receive(line1, "an earlier chat in this slot")
+	ana.sendPayload(slot1, "m1", replyTo("own1", "It is 4711"))
+	ana.receive(slot1, "an earlier chat in this slot")
 }
 
 func TestReplyToOlderMessageQuotesIt(t *testing.T) {

@@ -59,7 +59,7 @@ func (c *client) commandKey(el *element.Element, to string) (key desk.Idempotenc
 	switch c.r.domains.Target(j).Place {
 	case xmpp.BotPlace, xmpp.ChatDomain, xmpp.ServerPlace, xmpp.DepartmentPlace:
 		ok = body != ""
-	case xmpp.ChatPlace, xmpp.LinePlace, xmpp.TicketPlace:
+	case xmpp.ChatPlace, xmpp.SlotEntity, xmpp.TicketPlace:
 		ok = console.StartsCommand(body)
 	}
 	return desk.IdempotencyKey{Kind: desk.KeySession, Principal: c.m.account, ID: resendID(el, to, body)}, ok

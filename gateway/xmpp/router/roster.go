@@ -348,8 +348,8 @@ func setRoster(ctx context.Context, q request) {
 			switch at.Place {
 			case xmpp.ChatPlace:
 				q.m.setChatItem(work, q.client, at.Chat, remove)
-			case xmpp.LinePlace:
-				q.m.setSlotItem(work, q.client, at.Line, remove)
+			case xmpp.SlotEntity:
+				q.m.setSlotItem(work, q.client, at.Slot, remove)
 			case xmpp.TicketPlace:
 				q.m.setTicketItem(work, at.Ticket, remove)
 			}

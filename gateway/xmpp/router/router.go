@@ -124,7 +124,7 @@ func New(cfg Config, store desk.Store, events Events, onTyping StaffTyping) (*Ro
 
 	opts := cfg.Console
 	opts.Address = domains.ChatAddress
-	opts.LineAddress = domains.LineAddress
+	opts.SlotAddress = domains.SlotAddress
 	opts.TicketAddress = domains.TicketAddress
 	opts.Files = cfg.Files
 	r.console = console.New(store, r.now, opts)

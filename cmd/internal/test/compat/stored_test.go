@@ -124,6 +124,7 @@ func renamedSince(commit string) fieldNames {
 		"Event":         {"MessageNumber": "Line"},
 		"File":          {"MessageNumber": "Line"},
 		"Result":        {"MessageNumber": "Line", "Replayed": "Again"},
+		"SlotUse":       {"Slot": "Line"},
 		"entryMessages": {"Messages": "Lines"},
 	}
 

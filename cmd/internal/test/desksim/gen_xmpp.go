@@ -78,11 +78,11 @@ func (s *simulation) xmppGenerators() []generator {
 		}},
 
 		// Chat slots
-		{3, byStaff, func() desk.Command { return &desk.SetLineMode{Fixed: s.chance(70)} }},
+		{3, byStaff, func() desk.Command { return &desk.SetSlotMode{Fixed: s.chance(70)} }},
 		{1, byNode, func() desk.Command {
-			return &desk.BeginLines{Account: s.account, Session: s.ownSession()}
+			return &desk.EnableSlots{Account: s.account, Session: s.ownSession()}
 		}},
-		{1, byNode, func() desk.Command { return &desk.NoteLineRequest{Account: s.account, Line: s.upTo(3)} }},
+		{1, byNode, func() desk.Command { return &desk.RecordSlotRequest{Account: s.account, Slot: s.upTo(3)} }},
 
 		// The component link
 		{3, byAdmin, func() desk.Command {

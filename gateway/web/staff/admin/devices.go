@@ -104,7 +104,7 @@ func (p *Pages) showDevices(
 		data.Directory = p.Directory() != ""
 		data.Listed = p.IdentityInDirectory(rd, who.Account)
 		data.xmppSetupData = p.readXMPPSetup(rd, who)
-		lines := rd.FixedLines()
+		lines := rd.ChatSlots()
 		data.Lines = lines != nil && lines.On
 		data.Devices = rd.Devices(who.Account)
 		data.Browsers = p.browsers(rd, who)
@@ -279,7 +279,7 @@ func (p *Pages) SetOwnMail(w http.ResponseWriter, r *http.Request, who *session.
 // SetOwnLines handles POST /devices/lines, which switches the user's XMPP clients between fixed
 // chat slots and one contact per chat.
 func (p *Pages) SetOwnLines(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	cmd := &desk.SetLineMode{Fixed: r.PostFormValue("on") != ""}
+	cmd := &desk.SetSlotMode{Fixed: r.PostFormValue("on") != ""}
 	message := "Each chat you claim will now appear as its own contact."
 	if cmd.Fixed {
 		message = "Chats you claim will now appear as Line 1 to Line 4 in your XMPP client."
