@@ -141,12 +141,12 @@ func (a *Answers) find(ctx context.Context, actor desk.Actor, number uint64, que
 
 	out := a.faqs.propose(question, libraries) // outside a transaction, since it may wait for the model
 	err = a.finder.store.View(ctx, actor, func(r desk.Reader) error {
-		canned, err := a.replies.propose(r, actor.ID, number, a.faqs, question)
+		savedReply, err := a.replies.propose(r, actor.ID, number, a.faqs, question)
 		if err != nil {
 			return err
 		}
 
-		out = append(out, canned...)
+		out = append(out, savedReply...)
 		builder := &answerBuilder{r: r, langs: a.faqs.languages, public: a.faqs.current.Load().public}
 		answers, err := builder.answers(questions, number, out)
 		out = append(out, answers...)

@@ -35,7 +35,7 @@ var replySeed = maphash.MakeSeed()
 func (c *replyCache) propose(
 	r desk.Reader, account string, number uint64, faqs *FAQs, question string,
 ) (out []desk.Proposal, err error) {
-	all, err := r.CannedFor(number)
+	all, err := r.SavedRepliesFor(number)
 	if desk.IgnoreHidden(err) != nil || len(all) == 0 {
 		return nil, desk.IgnoreHidden(err)
 	}
@@ -47,7 +47,7 @@ func (c *replyCache) propose(
 		for _, reply := range all {
 			if reply.Name == m.ID {
 				out = append(out, desk.Proposal{
-					Kind:  desk.ProposedReply,
+					Kind:  desk.SuggestedSavedReply,
 					Title: reply.Name,
 					Text:  reply.Text,
 					Fit:   m.Confidence,
@@ -59,7 +59,7 @@ func (c *replyCache) propose(
 	return out, nil
 }
 
-func (c *replyCache) index(account string, all []*desk.Canned, faqs *FAQs) *faq.Index {
+func (c *replyCache) index(account string, all []*desk.SavedReply, faqs *FAQs) *faq.Index {
 	var h maphash.Hash
 	h.SetSeed(replySeed)
 	entries := make([]faq.Entry, len(all))

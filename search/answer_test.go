@@ -57,7 +57,7 @@ func TestProposeSuggestsAnswers(t *testing.T) {
 		Answer:   "Under **My account**.",
 		State:    desk.FAQPublished,
 	}})
-	f.do(admin, &desk.SetCanned{Canned: desk.Canned{Name: "renewals", Text: "You can renew what nobody waits for."}})
+	f.do(admin, &desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "renewals", Text: "You can renew what nobody waits for."}})
 	f.converse(&desk.OpenChat{ID: "1", Name: "Ida Quill", Question: "Ida here, can I renew the atlas online?"},
 		"ana: Hello Ida, one moment please.", "ana: Which one do you mean?", "the big one",
 		"ana: An atlas renews by itself, Ida, until somebody reserves it.", "ana: You get a mail then.",
@@ -71,9 +71,9 @@ func TestProposeSuggestsAnswers(t *testing.T) {
 	}).Chat
 
 	want := map[desk.ProposalKind][]string{
-		desk.ProposedFAQ:    {"Under **My account**."},
-		desk.ProposedAnswer: {"An atlas renews by itself, until somebody reserves it.\nYou get a mail then."},
-		desk.ProposedReply:  {"You can renew what nobody waits for."},
+		desk.ProposedFAQ:         {"Under **My account**."},
+		desk.ProposedAnswer:      {"An atlas renews by itself, until somebody reserves it.\nYou get a mail then."},
+		desk.SuggestedSavedReply: {"You can renew what nobody waits for."},
 	}
 	if diff := cmp.Diff(want, f.proposalTexts("ana", waiting, "")); diff != "" {
 		t.Errorf("mismatch (-want +got):\n%s", diff)

@@ -29,7 +29,7 @@ func TestErasureReachesNoticesDraftsAndLinksFromLevel17(t *testing.T) {
 		s.setStaffNotice("Call Ada Byron back")
 		s.do(byAdmin, &desk.SetFAQ{FAQ: desk.FAQ{Slug: "draft", Question: "Who?", Answer: "Ask Ada ~~Byron~~.", State: desk.FAQDraft}})
 		s.do(byAdmin, &desk.SetFAQ{FAQ: desk.FAQ{Slug: "published", Question: "Who?", Answer: "Ask Ada **Byron**.", State: desk.FAQPublished}})
-		s.do(byAdmin, &desk.SetCanned{Canned: desk.Canned{Name: "fines", Text: "Dear Ada Byron"}})
+		s.do(byAdmin, &desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "fines", Text: "Dear Ada Byron"}})
 		s.do(ana, &desk.NoteTicket{Ticket: s.ingest(tutorAddress, "reference"), Text: "https://x.test/?a=ADA%40x.test&b=nada%40x.test"})
 
 		review := s.erasePersonFully(adaByron).Review

@@ -82,7 +82,7 @@ const (
 	MailQueued           EventKind = "mail-queued"       // Ticket Department Entry Staff; Ref = MailOut
 	MailStateChanged     EventKind = "mail-state"        // Ticket Department Entry Staff; Value = MailState, Ref = MailOut (0 for OutWanted)
 	FAQChanged           EventKind = "faq-changed"       // Staff; Value = slug: created, changed or deleted
-	CannedChanged        EventKind = "canned-changed"    // Staff(owner, "" = shared); Value = name
+	SavedReplyChanged    EventKind = "canned-changed"    // Staff(owner, "" = shared); Value = name
 	WebSessionEnded      EventKind = "web-session-ended" // Staff: pages have to check again whether they are signed in
 	RingDeclined         EventKind = "ring-declined"     // Chat Staff: the chat doesn't ring for them again
 	AlarmRaised          EventKind = "alarm-raised"      // Chat Department; N = seconds waited: unclaimed at the deadline

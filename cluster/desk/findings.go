@@ -118,11 +118,11 @@ type ProposalKind string
 
 // The kinds of proposals.
 const (
-	ProposedFAQ      ProposalKind = "faq"
-	ProposedStaffFAQ ProposalKind = "staff-faq" // to be read, not sent; it has no Text
-	ProposedAnswer   ProposalKind = "answer"    // a colleague's answer to another patron
-	ProposedReply    ProposalKind = "reply"     // a saved reply
-	ProposedHelp     ProposalKind = "help"      // advice for staff, not an answer: the patron may be in danger
+	ProposedFAQ         ProposalKind = "faq"
+	ProposedStaffFAQ    ProposalKind = "staff-faq" // to be read, not sent; it has no Text
+	ProposedAnswer      ProposalKind = "answer"    // a colleague's answer to another patron
+	SuggestedSavedReply ProposalKind = "reply"     // a saved reply
+	ProposedHelp        ProposalKind = "help"      // advice for staff, not an answer: the patron may be in danger
 )
 
 // Proposal is a suggested answer to a patron's question.

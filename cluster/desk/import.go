@@ -16,10 +16,10 @@ const (
 	ImportedTickets ImportKind = "tickets"
 	// The web front end imports the following kinds itself. Their Import only holds the file while
 	// the user maps its columns.
-	ImportedFAQs    ImportKind = "faqs"
-	ImportedPatrons ImportKind = "patrons"
-	ImportedStaff   ImportKind = "staff"
-	ImportedReplies ImportKind = "replies"
+	ImportedFAQs         ImportKind = "faqs"
+	ImportedPatrons      ImportKind = "patrons"
+	ImportedStaff        ImportKind = "staff"
+	ImportedSavedReplies ImportKind = "replies"
 )
 
 // ImportState is the state of an import.
@@ -121,7 +121,7 @@ func (x *SetImport) fileHashes() []string { return []string{x.File} }
 
 func (x *SetImport) check() error {
 	kinds := []ImportKind{
-		ImportedChats, ImportedTickets, ImportedFAQs, ImportedPatrons, ImportedStaff, ImportedReplies, ImportedQuestions,
+		ImportedChats, ImportedTickets, ImportedFAQs, ImportedPatrons, ImportedStaff, ImportedSavedReplies, ImportedQuestions,
 	}
 
 	switch {

@@ -10,7 +10,7 @@ import (
 // importItem is the undo record for a staff account or saved reply that an import added or changed.
 type importItem struct {
 	Import  string
-	Kind    ImportKind // ImportedStaff or ImportedReplies
+	Kind    ImportKind // ImportedStaff or ImportedSavedReplies
 	Owner   string     `departure:"history"` // owner of the reply; "" = shared
 	Name    string     `departure:"history"` // account of the person, or name of the reply
 	Was     string     // text of the reply before; "" = it didn't exist
@@ -70,35 +70,35 @@ func (x *ImportStaff) apply(s *state) (Result, error) {
 	return result, err
 }
 
-// ImportCanned creates or changes a saved reply like SetCanned, but so that the whole import can
+// ImportSavedReply creates or changes a saved reply like SetSavedReply, but so that the whole import can
 // be undone.
-type ImportCanned struct {
-	Import string // id of the import; ids sort by time
-	Canned Canned
+type ImportSavedReply struct {
+	Import     string // id of the import; ids sort by time
+	SavedReply SavedReply
 }
 
-func (x *ImportCanned) apply(s *state) (Result, error) {
+func (x *ImportSavedReply) apply(s *state) (Result, error) {
 	if !isPlainText(x.Import, 64) {
 		return Result{}, refuseField(Invalid, FieldImport)
 	}
 
-	canned := x.Canned
-	canned.Owner = s.cannedOwner(canned.Owner)
-	i := &importItem{Import: x.Import, Kind: ImportedReplies, Owner: canned.Owner, Name: canned.Name}
-	if old := get[Canned](s, canned.key()); old != nil {
+	savedReply := x.SavedReply
+	savedReply.Owner = s.savedReplyOwner(savedReply.Owner)
+	i := &importItem{Import: x.Import, Kind: ImportedSavedReplies, Owner: savedReply.Owner, Name: savedReply.Name}
+	if old := get[SavedReply](s, savedReply.key()); old != nil {
 		i.Was = old.Text
-		canned.Holding = canned.Holding || old.Holding // import files have no such column
+		savedReply.Holding = savedReply.Holding || old.Holding // import files have no such column
 	}
 
-	result, err := (&SetCanned{Canned: canned}).apply(s)
+	result, err := (&SetSavedReply{SavedReply: savedReply}).apply(s)
 	if err != nil {
 		return result, err
 	}
-	if !canned.personal() && scanFirst[importItem](s.tx, Range{Prefix: string(importItemPrefix(x.Import))}) == nil {
+	if !savedReply.personal() && scanFirst[importItem](s.tx, Range{Prefix: string(importItemPrefix(x.Import))}) == nil {
 		s.auditChange(auditReplies)
 	}
 
-	s.saveImportItem(i, get[Canned](s, canned.key()))
+	s.saveImportItem(i, get[SavedReply](s, savedReply.key()))
 	return result, nil
 }
 
@@ -142,7 +142,7 @@ func (x *UndoImportItems) apply(s *state) (Result, error) {
 	result.Value = ""
 	if scanFirst[importItem](s.tx, Range{Prefix: string(importItemPrefix(x.Import))}) != nil {
 		result.Value = ResultMore
-	} else if last := all[len(all)-1]; last.Kind == ImportedReplies && !(&Canned{Owner: last.Owner}).personal() {
+	} else if last := all[len(all)-1]; last.Kind == ImportedSavedReplies && !(&SavedReply{Owner: last.Owner}).personal() {
 		s.auditChange(auditReplies)
 	}
 	return result, nil
@@ -153,17 +153,17 @@ func (i *importItem) action(src ReadTx) (Action, AccessObject) {
 	if i.Kind == ImportedStaff {
 		return ManageStaff, AccessObject{}
 	}
-	return WriteCanned, cannedObject(src, i.Owner)
+	return WriteSavedReplies, savedReplyObject(src, i.Owner)
 }
 
 func (s *state) undoImportedReply(i *importItem) Result {
-	canned := get[Canned](s, (&Canned{Owner: i.Owner, Name: i.Name}).key())
-	if canned == nil || string(recordHash(canned)) != string(i.Left) {
+	savedReply := get[SavedReply](s, (&SavedReply{Owner: i.Owner, Name: i.Name}).key())
+	if savedReply == nil || string(recordHash(savedReply)) != string(i.Left) {
 		return Result{}
 	}
-	canned.Text = i.Was
-	putOrRemove(s, canned, i.Was != "")
-	return s.cannedChanged(canned)
+	savedReply.Text = i.Was
+	putOrRemove(s, savedReply, i.Was != "")
+	return s.savedReplyChanged(savedReply)
 }
 
 // removeImportedStaff removes a member of staff whose record hasn't changed, who has never signed
@@ -193,7 +193,7 @@ func hasUsedAccount(src ReadTx, account string) bool {
 	keyed := Range{Prefix: string(own)}
 	indexed := Range{Index: byAccount, Prefix: string(own)}
 	return load[WebPassword](src, own) != nil || load[Duty](src, own) != nil || load[StaffAddress](src, own) != nil ||
-		scanFirst[Device](src, keyed) != nil || scanFirst[Canned](src, keyed) != nil ||
+		scanFirst[Device](src, keyed) != nil || scanFirst[SavedReply](src, keyed) != nil ||
 		scanFirst[Identity](src, indexed) != nil || len(sessionsOf(src, account)) > 0
 }
 

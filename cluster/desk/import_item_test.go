@@ -98,10 +98,10 @@ func TestAnImportOfRepliesCanBeUndone(t *testing.T) {
 	said := func() string {
 		var out []string
 		must(t, s.View(t.Context(), lena, func(r desk.Reader) error {
-			all, err := r.Canned("")
-			for _, canned := range all {
-				if strings.HasPrefix(canned.Name, "x") {
-					out = append(out, canned.Name+"="+canned.Text)
+			all, err := r.SavedReplies("")
+			for _, savedReply := range all {
+				if strings.HasPrefix(savedReply.Name, "x") {
+					out = append(out, savedReply.Name+"="+savedReply.Text)
 				}
 			}
 			return err
@@ -111,15 +111,15 @@ func TestAnImportOfRepliesCanBeUndone(t *testing.T) {
 	}
 
 	for _, name := range []string{"xa", "xb"} {
-		must(t, as(lena, &desk.SetCanned{Canned: desk.Canned{Name: name, Text: "old"}}))
+		must(t, as(lena, &desk.SetSavedReply{SavedReply: desk.SavedReply{Name: name, Text: "old"}}))
 	}
 
-	for _, canned := range []desk.Canned{{Name: "xa", Text: "new"}, {Name: "xa", Text: "newer"}, {Name: "xb", Text: "new"}, {Name: "xc", Text: "new"}} {
-		must(t, as(lena, &desk.ImportCanned{Import: "1", Canned: canned}))
+	for _, savedReply := range []desk.SavedReply{{Name: "xa", Text: "new"}, {Name: "xa", Text: "newer"}, {Name: "xb", Text: "new"}, {Name: "xc", Text: "new"}} {
+		must(t, as(lena, &desk.ImportSavedReply{Import: "1", SavedReply: savedReply}))
 	}
 
-	assertErrorCode(t, "an operator imports for everybody", as(desk.StaffActor("ana", ""), &desk.ImportCanned{Import: "2", Canned: desk.Canned{Name: "xd", Text: "new"}}), desk.NotAllowed)
-	must(t, as(lena, &desk.SetCanned{Canned: desk.Canned{Name: "xb", Text: "mended"}}))
+	assertErrorCode(t, "an operator imports for everybody", as(desk.StaffActor("ana", ""), &desk.ImportSavedReply{Import: "2", SavedReply: desk.SavedReply{Name: "xd", Text: "new"}}), desk.NotAllowed)
+	must(t, as(lena, &desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "xb", Text: "mended"}}))
 	assertErrorCode(t, "an operator undoes it", as(desk.StaffActor("ana", ""), &desk.UndoImportItems{Import: "1"}), desk.NotAllowed)
 	undoItems(t, s, lena)
 	if got := said(); got != "xa=old xb=mended" {

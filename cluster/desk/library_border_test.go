@@ -183,15 +183,15 @@ func TestWhoIsCalledForHelp(t *testing.T) {
 func TestLeadsWriteForTheirOwnLibrary(t *testing.T) {
 	s := newConsortium(t)
 	admin := desk.Actor{Kind: desk.AdminKind}
-	s.do(admin, &desk.SetCanned{Canned: desk.Canned{Name: "hello", Text: "Welcome!"}})
-	s.do(staffOf("nora"), &desk.SetCanned{Canned: desk.Canned{Name: "fees", Text: lateFee}})
-	s.do(staffOf("sue"), &desk.SetCanned{Canned: desk.Canned{Name: "fees", Text: "We have none."}})
-	s.assertRefused(staffOf("sue"), &desk.DeleteCanned{Name: "hello"}, desk.NotAllowed)
+	s.do(admin, &desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "hello", Text: "Welcome!"}})
+	s.do(staffOf("nora"), &desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "fees", Text: lateFee}})
+	s.do(staffOf("sue"), &desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "fees", Text: "We have none."}})
+	s.assertRefused(staffOf("sue"), &desk.DeleteSavedReply{Name: "hello"}, desk.NotAllowed)
 	for account, want := range map[string][]string{"nils": {lateFee, "Welcome!"}, "sam": {"We have none.", "Welcome!"}, "eve": {"Welcome!"}} {
 		s.view(staffOf(account), func(r desk.Reader) {
 			var texts []string
-			for _, canned := range must1(r.Canned(account)) {
-				texts = append(texts, canned.Text)
+			for _, savedReply := range must1(r.SavedReplies(account)) {
+				texts = append(texts, savedReply.Text)
 			}
 			if !slices.Equal(texts, want) {
 				t.Errorf("the replies of %s are %q, want %q", account, texts, want)
@@ -213,7 +213,7 @@ func TestLeadsWriteForTheirOwnLibrary(t *testing.T) {
 
 	s.do(admin, &desk.RemoveLibrary{ID: "north"})
 	s.view(staffOf("eve"), func(r desk.Reader) {
-		if all := must1(r.Canned("eve")); len(all) != 1 {
+		if all := must1(r.SavedReplies("eve")); len(all) != 1 {
 			t.Errorf("%d replies are left", len(all))
 		}
 	})

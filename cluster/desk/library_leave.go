@@ -94,11 +94,11 @@ func (s *state) endPartnerships(l *Library) {
 // is deleted. FAQs moved between two libraries become drafts, because their fees and hours may be
 // wrong for the target.
 func (s *state) moveLibraryData(from, to string) {
-	for _, canned := range find[Canned](s, Range{Prefix: string(key("").word(sharedCannedOwner(from)))}) {
-		remove(s, canned)
-		canned.Owner = sharedCannedOwner(to)
-		if get[Canned](s, canned.key()) == nil {
-			put(s, canned)
+	for _, savedReply := range find[SavedReply](s, Range{Prefix: string(key("").word(sharedSavedReplyOwner(from)))}) {
+		remove(s, savedReply)
+		savedReply.Owner = sharedSavedReplyOwner(to)
+		if get[SavedReply](s, savedReply.key()) == nil {
+			put(s, savedReply)
 		}
 	}
 
@@ -119,10 +119,10 @@ func (s *state) moveLibraryData(from, to string) {
 
 // Holdings counts a library's data, to preview moving or removing it.
 type Holdings struct {
-	FAQs, Replies, Patrons int
-	People                 int // enabled staff
-	Tickets                int // tickets that aren't closed
-	Urgent                 int // urgent chats
+	FAQs, SavedReplies, Patrons int
+	People                      int // enabled staff
+	Tickets                     int // tickets that aren't closed
+	Urgent                      int // urgent chats
 }
 
 // Holdings counts a library's data or, for "", the desk-wide FAQs, saved replies and patrons.
@@ -133,10 +133,10 @@ func (r Reader) Holdings(library string) (h Holdings, err error) {
 	}
 
 	faqs := scan[FAQ](r.src, Range{})
-	replies := scan[Canned](r.src, Range{Prefix: string(key("").word(sharedCannedOwner(library)))})
+	replies := scan[SavedReply](r.src, Range{Prefix: string(key("").word(sharedSavedReplyOwner(library)))})
 	l := load[Library](r.src, libraryKey(library))
 	h.FAQs = len(slices.DeleteFunc(faqs, func(f *FAQ) bool { return f.Library != library }))
-	h.Replies = len(replies)
+	h.SavedReplies = len(replies)
 	h.Patrons = int(loadOr(r.src, &PatronList{Library: library}).Count)
 	if l == nil {
 		return h, nil

@@ -232,7 +232,7 @@ func TestALibraryChoosesWhatPatronsRead(t *testing.T) {
 func TestDeskWideData(t *testing.T) {
 	s := newTestStore(t)
 	s.do(byAdmin, &desk.SetPatrons{Hash: hash("a"), Count: 1, Size: 1})
-	s.do(byAdmin, &desk.SetCanned{Canned: desk.Canned{Name: "fees", Text: lateFee}})
+	s.do(byAdmin, &desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "fees", Text: lateFee}})
 
 	s.do(byAdmin, &desk.SetFAQ{FAQ: desk.FAQ{
 		Slug:     "print",
@@ -245,7 +245,7 @@ func TestDeskWideData(t *testing.T) {
 		s.view(staffOf(account), func(r desk.Reader) {
 			_, err := r.PatronLists()
 			for what, there := range map[string]bool{
-				"FAQ": len(r.FAQsFor(0)) > 0, "reply": len(must1(r.Canned(account))) > 0, "directory": !errors.Is(err, &desk.Error{Code: desk.NotFound}),
+				"FAQ": len(r.FAQsFor(0)) > 0, "reply": len(must1(r.SavedReplies(account))) > 0, "directory": !errors.Is(err, &desk.Error{Code: desk.NotFound}),
 			} {
 				if there {
 					got = append(got, what)

@@ -144,14 +144,14 @@ func (s *state) migratePatronDirectory() {
 // flagSuppliedHoldingReplies flags the holding replies that earlier versions gave a new desk,
 // unless staff have rewritten them.
 func (s *state) flagSuppliedHoldingReplies() {
-	for _, supplied := range []Canned{
+	for _, supplied := range []SavedReply{
 		{Name: "moment", Text: "One moment"},
 		{Name: "team", Text: "I’ll ask my colleagues"},
 		{Name: "by-email", Text: "I need a bit more time"},
 	} {
-		if canned := get[Canned](s, supplied.key()); canned != nil && strings.Contains(canned.Text, supplied.Text) {
-			canned.Holding = true
-			put(s, canned)
+		if savedReply := get[SavedReply](s, supplied.key()); savedReply != nil && strings.Contains(savedReply.Text, supplied.Text) {
+			savedReply.Holding = true
+			put(s, savedReply)
 		}
 	}
 }

@@ -210,14 +210,14 @@ func TestQuestionFiguresSurviveUpgradeAndRetention(t *testing.T) {
 
 func TestUpgradeFlagsSuppliedHoldingReplies(t *testing.T) {
 	s := newTestStore(t)
-	must(t, s.Admin(&desk.SetCanned{Canned: desk.Canned{Name: "moment", Text: "One moment, please. I’ll have a look."}}))
-	must(t, s.Admin(&desk.SetCanned{Canned: desk.Canned{Name: "team", Text: "Our team is on floor 2."}}))
+	must(t, s.Admin(&desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "moment", Text: "One moment, please. I’ll have a look."}}))
+	must(t, s.Admin(&desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "team", Text: "Our team is on floor 2."}}))
 	upgradeFrom(t, s.Store, 5)
 
 	s.view(ana, func(r desk.Reader) {
-		for _, canned := range must1(r.Canned("ana")) {
-			if want := canned.Name == "moment"; canned.Holding != want {
-				t.Errorf("%s: Holding = %v, want %v", canned.Name, canned.Holding, want)
+		for _, savedReply := range must1(r.SavedReplies("ana")) {
+			if want := savedReply.Name == "moment"; savedReply.Holding != want {
+				t.Errorf("%s: Holding = %v, want %v", savedReply.Name, savedReply.Holding, want)
 			}
 		}
 	})

@@ -48,7 +48,7 @@ const patronListTable Table = "patron-list"
 
 func (*PatronList) table() Table            { return patronListTable }
 func (l *PatronList) key() key              { return patronListKey(l.Library) }
-func patronListKey(library string) key      { return key("patrons" + sharedCannedOwner(library)) }
+func patronListKey(library string) key      { return key("patrons" + sharedSavedReplyOwner(library)) }
 func (l *PatronList) entries() []IndexEntry { return []IndexEntry{hashEntry(l.Hash)} }
 
 // SetPatrons replaces the patron directory by another file, which a majority of the nodes must

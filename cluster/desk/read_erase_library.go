@@ -46,7 +46,7 @@ func (c *erasureCounter) reviewLibraryTexts(level uint64) {
 	mayMention := c.person.recordFilter(Level)
 	mentions := func(text string) bool { return mayMention([]byte(text)) && c.person.redactFrom(&text, Level) }
 
-	for reply := range each[Canned](c.src, Range{}) {
+	for reply := range each[SavedReply](c.src, Range{}) {
 		if !mentions(reply.Text) {
 			continue
 		}

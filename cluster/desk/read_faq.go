@@ -73,10 +73,10 @@ func (r Reader) FAQMisses(limit int) []*FAQMiss {
 	return found
 }
 
-// Canned lists the saved replies that an account can use, sorted by name. If names collide, the
+// SavedReplies lists the saved replies that an account can use, sorted by name. If names collide, the
 // account's own reply wins over its library's, which wins over the desk-wide one. An empty account
-// lists only desk-wide replies. Each owner has at most MaxCanned.
-func (r Reader) Canned(account string) ([]*Canned, error) {
+// lists only desk-wide replies. Each owner has at most MaxSavedReplies.
+func (r Reader) SavedReplies(account string) ([]*SavedReply, error) {
 	action := OwnAccount
 	if account == "" {
 		action = ReadDirectory
@@ -85,7 +85,7 @@ func (r Reader) Canned(account string) ([]*Canned, error) {
 		return nil, err
 	}
 	if account == "" {
-		return scan[Canned](r.src, Range{Prefix: string(key("").word(""))}), nil
+		return scan[SavedReply](r.src, Range{Prefix: string(key("").word(""))}), nil
 	}
 
 	all, err := r.LibrariesOf(account)
@@ -97,25 +97,25 @@ func (r Reader) Canned(account string) ([]*Canned, error) {
 	for _, l := range all {
 		libraries = append(libraries, l.ID)
 	}
-	return r.canned(account, libraries, ""), nil
+	return r.savedReplies(account, libraries, ""), nil
 }
 
-// CannedFor is like Canned for the actor, but uses the library of a chat or ticket instead of the
+// SavedRepliesFor is like Canned for the actor, but uses the library of a chat or ticket instead of the
 // actor's own.
-func (r Reader) CannedFor(number uint64) ([]*Canned, error) {
+func (r Reader) SavedRepliesFor(number uint64) ([]*SavedReply, error) {
 	if department := r.departmentOf(number); department == "" || department == PracticeDepartment {
-		return r.Canned(r.who.ID)
+		return r.SavedReplies(r.who.ID)
 	}
 	if err := r.authorize(ReadDirectory, AccessObject{}); err != nil {
 		return nil, err
 	}
-	return r.canned(r.who.ID, r.FAQLibraries(number), ""), nil
+	return r.savedReplies(r.who.ID, r.FAQLibraries(number), ""), nil
 }
 
-// HoldingCandidates is like CannedFor, but returns only the replies whose names start with that of
+// HoldingCandidates is like SavedRepliesFor, but returns only the replies whose names start with that of
 // a holding reply, which includes its translations. It runs for every staff message, so its cost
 // does not depend on the number of other replies.
-func (r Reader) HoldingCandidates(number uint64) ([]*Canned, error) {
+func (r Reader) HoldingCandidates(number uint64) ([]*SavedReply, error) {
 	if err := r.authorize(ReadDirectory, AccessObject{}); err != nil {
 		return nil, err
 	}
@@ -126,50 +126,50 @@ func (r Reader) HoldingCandidates(number uint64) ([]*Canned, error) {
 	libraries := r.FAQLibraries(number)
 	owners := []string{r.who.ID, ""}
 	for _, library := range libraries {
-		owners = append(owners, sharedCannedOwner(library))
+		owners = append(owners, sharedSavedReplyOwner(library))
 	}
 
 	var names []string
 	for _, owner := range owners {
-		for _, canned := range scan[Canned](r.src, Range{Index: byHolding, Prefix: string(key("").word(owner))}) {
-			names = append(names, canned.Name)
+		for _, savedReply := range scan[SavedReply](r.src, Range{Index: byHolding, Prefix: string(key("").word(owner))}) {
+			names = append(names, savedReply.Name)
 		}
 	}
 	slices.Sort(names)
 
-	var found []*Canned
+	var found []*SavedReply
 	prefix := ""
 	for _, name := range names {
 		if prefix == "" || !strings.HasPrefix(name, prefix) {
 			prefix = name
-			found = append(found, r.canned(r.who.ID, libraries, prefix)...)
+			found = append(found, r.savedReplies(r.who.ID, libraries, prefix)...)
 		}
 	}
 	return found, nil
 }
 
-// LibraryCanned lists a library's saved replies, for its leads.
-func (r Reader) LibraryCanned(library string) ([]*Canned, error) {
-	if err := r.authorize(WriteCanned, cannedObject(r.src, sharedCannedOwner(library))); err != nil {
+// LibrarySavedReplies lists a library's saved replies, for its leads.
+func (r Reader) LibrarySavedReplies(library string) ([]*SavedReply, error) {
+	if err := r.authorize(WriteSavedReplies, savedReplyObject(r.src, sharedSavedReplyOwner(library))); err != nil {
 		return nil, err
 	}
-	return scan[Canned](r.src, Range{Prefix: string(key("").word(sharedCannedOwner(library)))}), nil
+	return scan[SavedReply](r.src, Range{Prefix: string(key("").word(sharedSavedReplyOwner(library)))}), nil
 }
 
-// canned merges the saved replies of an account, the libraries and the desk, in that order of
+// savedReplies merges the saved replies of an account, the libraries and the desk, in that order of
 // precedence. It reads only those whose names start with prefix.
-func (r Reader) canned(account string, libraries []string, prefix string) []*Canned {
-	own := scan[Canned](r.src, Range{Prefix: string(key("").word(account)) + prefix})
+func (r Reader) savedReplies(account string, libraries []string, prefix string) []*SavedReply {
+	own := scan[SavedReply](r.src, Range{Prefix: string(key("").word(account)) + prefix})
 	for _, library := range append(libraries, "") {
-		shared := Range{Prefix: string(key("").word(sharedCannedOwner(library))) + prefix}
-		for _, canned := range scan[Canned](r.src, shared) {
-			if !slices.ContainsFunc(own, func(o *Canned) bool { return o.Name == canned.Name }) {
-				canned.Owner = "" // mark it as shared
-				own = append(own, canned)
+		shared := Range{Prefix: string(key("").word(sharedSavedReplyOwner(library))) + prefix}
+		for _, savedReply := range scan[SavedReply](r.src, shared) {
+			if !slices.ContainsFunc(own, func(o *SavedReply) bool { return o.Name == savedReply.Name }) {
+				savedReply.Owner = "" // mark it as shared
+				own = append(own, savedReply)
 			}
 		}
 	}
 
-	slices.SortFunc(own, func(a, b *Canned) int { return cmp.Compare(a.Name, b.Name) })
+	slices.SortFunc(own, func(a, b *SavedReply) int { return cmp.Compare(a.Name, b.Name) })
 	return own
 }

@@ -331,7 +331,7 @@ var recordTypes = []recordType{
 		holds: "progress of the search for questions in past chats", until: "the next search starts", why: whyWork,
 	},
 	{
-		zero: &Canned{}, indexes: []Index{byHolding},
+		zero: &SavedReply{}, indexes: []Index{byHolding},
 		holds: "saved replies", until: "they are removed", why: whyWork,
 	},
 	{

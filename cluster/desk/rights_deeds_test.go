@@ -345,12 +345,12 @@ func libraryOperations(account, library string) []operation {
 	word := &desk.AddWording{Source: search, Text: "Are there fines?"}
 	faqs := &desk.ImportFAQ{Import: "1", FAQ: feesFAQ(library)}
 	dismiss := &desk.DismissWording{Source: desk.WordingSource{Query: "fines"}}
-	reply := desk.Canned{Name: "fees", Text: "None."}
+	reply := desk.SavedReply{Name: "fees", Text: "None."}
 	if library != "" {
 		reply.Owner = "#" + library
 	}
 
-	replies := &desk.ImportCanned{Import: "1", Canned: reply}
+	replies := &desk.ImportSavedReply{Import: "1", SavedReply: reply}
 	patrons := &desk.SetPatrons{Hash: desktest.FileHash("patrons"), Count: 1, Size: 1}
 	return []operation{
 		can("edit the library's profile, colour and helpline", &desk.SetLibrary{Library: card}).withLibraries(),
@@ -381,8 +381,8 @@ func libraryOperations(account, library string) []operation {
 		can("look for frequent questions in past chats", &desk.StartFAQScan{Library: library}),
 		can("dismiss a search that found nothing", dismiss),
 		can("restore a dismissed search", &desk.RestoreWording{Source: dismiss.Source}, setupCommand{nora, dismiss}),
-		can("write a shared saved reply", &desk.SetCanned{Canned: reply}),
-		can("delete a shared saved reply", &desk.DeleteCanned{Owner: reply.Owner, Name: "fees"}, setupCommand{nora, &desk.SetCanned{Canned: reply}}),
+		can("write a shared saved reply", &desk.SetSavedReply{SavedReply: reply}),
+		can("delete a shared saved reply", &desk.DeleteSavedReply{Owner: reply.Owner, Name: "fees"}, setupCommand{nora, &desk.SetSavedReply{SavedReply: reply}}),
 		can("import shared saved replies", replies),
 		can("undo their own import of replies", &desk.UndoImportItems{Import: "1"}, setupCommand{me, replies}),
 		can("replace the patron directory", &desk.SetPatrons{
@@ -426,7 +426,7 @@ func accountOperations(whose, owner string, by desk.Actor) []operation {
 		can("set "+whose+" status to away", &desk.SetShow{ID: session, Show: desk.ShowAway}),
 		can("change "+whose+" status text", &desk.SetPresence{ID: session, Show: desk.ShowAway, Status: true}),
 		can("confirm that "+whose+" device has rung", &desk.RingReceived{Chat: waitingChat, Session: session}),
-		can("change "+whose+" saved replies", &desk.SetCanned{Canned: desk.Canned{Owner: owner, Name: "hi", Text: "Hello"}}),
+		can("change "+whose+" saved replies", &desk.SetSavedReply{SavedReply: desk.SavedReply{Owner: owner, Name: "hi", Text: "Hello"}}),
 	}
 }
 
@@ -456,7 +456,7 @@ func deskOperations() []operation {
 	shared.Slug = "shared"
 	return []operation{
 		can("write an FAQ for all libraries", &desk.SetFAQ{FAQ: shared}),
-		can("delete a saved reply that all libraries share", &desk.DeleteCanned{Name: "hi"}, setupCommand{byAdmin, &desk.SetCanned{Canned: desk.Canned{Name: "hi", Text: "Hello"}}}),
+		can("delete a saved reply that all libraries share", &desk.DeleteSavedReply{Name: "hi"}, setupCommand{byAdmin, &desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "hi", Text: "Hello"}}}),
 		can("change the synonyms", &desk.SetSynonyms{Text: "fee = fine"}),
 		can("add an allowed website", &desk.ChangeSites{Add: site}),
 		can("remove an allowed website", &desk.ChangeSites{Remove: site}),
@@ -526,7 +526,7 @@ func ownOperations(account string) []operation {
 		can("replace a held message", &desk.RecordCorrection{Chat: olgasChat, ID: "2", Of: "1"}, setupCommand{me, hold}),
 		can("upload a file", upload(account)),
 		can("share an uploaded file with a colleague", &desk.ShareFile{File: upload(account).File}, setupCommand{me, upload(account)}),
-		can("have a saved reply counted as used", &desk.UseCanned{Name: "hi"}, setupCommand{byAdmin, &desk.SetCanned{Canned: desk.Canned{Name: "hi", Text: "Hello"}}}),
+		can("have a saved reply counted as used", &desk.UseSavedReply{Name: "hi"}, setupCommand{byAdmin, &desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "hi", Text: "Hello"}}}),
 		can("clear the notice about overlooked tickets that they can read", &desk.DismissOverlooked{}),
 		can("choose how chats appear in their XMPP client", &desk.SetSlotMode{Fixed: true}),
 		can("store their XMPP client's settings", &desk.SetAccountData{

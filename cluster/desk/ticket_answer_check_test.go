@@ -14,7 +14,7 @@ const lookingIntoIt = "Dear Mia, we are looking into this and will write again s
 // newPromisedTicket creates a pending ticket whose only reply is a holding reply.
 func (s *testStore) newPromisedTicket() uint64 {
 	s.t.Helper()
-	s.do(ana, &desk.SetCanned{Canned: desk.Canned{
+	s.do(ana, &desk.SetSavedReply{SavedReply: desk.SavedReply{
 		Owner: "ana", Name: "looking", Text: "Dear {name|reader}, we are looking into this and will write again soon.", Holding: true,
 	}})
 
@@ -42,7 +42,7 @@ func TestWhichTicketsAskBeforeClosing(t *testing.T) {
 	}{
 		"holding reply":       {func(*testStore, uint64) {}, true},
 		"unassigned":          {func(s *testStore, n uint64) { s.do(ana, &desk.AssignTicket{Ticket: n}) }, true},
-		"saved reply deleted": {func(s *testStore, _ uint64) { s.do(ana, &desk.DeleteCanned{Owner: "ana", Name: "looking"}) }, true},
+		"saved reply deleted": {func(s *testStore, _ uint64) { s.do(ana, &desk.DeleteSavedReply{Owner: "ana", Name: "looking"}) }, true},
 		"answered since":      {func(s *testStore, n uint64) { s.deliver(s.queueReply(n)) }, false},
 		"answer undone":       {func(s *testStore, n uint64) { s.do(ana, &desk.UndoReply{Ticket: n, Entry: s.queueReply(n).Entry}) }, true},
 		"answered forward": {func(s *testStore, n uint64) {
@@ -103,8 +103,8 @@ func TestAnswerCheckIsCoveredAndResumed(t *testing.T) {
 func TestContainsHoldingReply(t *testing.T) {
 	s := newStoreAtLevel(t, desk.Level)
 	ticket := s.ticketNumber(s.newPromisedTicket())
-	s.do(ana, &desk.SetCanned{Canned: desk.Canned{Owner: "ana", Name: "looking.zh", Text: "我们正在查询"}})
-	s.do(ana, &desk.SetCanned{Canned: desk.Canned{Owner: "ana", Name: "looking-glass", Text: "It is on the first floor."}})
+	s.do(ana, &desk.SetSavedReply{SavedReply: desk.SavedReply{Owner: "ana", Name: "looking.zh", Text: "我们正在查询"}})
+	s.do(ana, &desk.SetSavedReply{SavedReply: desk.SavedReply{Owner: "ana", Name: "looking-glass", Text: "It is on the first floor."}})
 
 	for text, want := range map[string]bool{
 		lookingIntoIt + "\n\nAna": true,

@@ -117,7 +117,7 @@ type TicketEntry struct {
 
 	Sent Time `since:"8"` // IngestSMS.Sent; see WrittenAt
 
-	Holding bool `since:"9"` // this reply contains a holding reply; see Canned.Holding
+	Holding bool `since:"9"` // this reply contains a holding reply; see SavedReply.Holding
 
 	WrittenIn []uint64 `since:"9"` // for a jointEntry that an erasure has moved, the tickets of its thread
 

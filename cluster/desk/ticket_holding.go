@@ -16,17 +16,17 @@ func (r Reader) ContainsHoldingReply(t *Ticket, text string) bool {
 
 // containsHoldingReply recognises saved replies by their text, for channels that cannot report an insertion.
 func containsHoldingReply(src ReadTx, t *Ticket, account, text string) bool {
-	owners := []string{"", account, cannedOwner(src, account, "")}
+	owners := []string{"", account, savedReplyOwner(src, account, "")}
 	if l := libraryOf(src, t.Department); l != nil {
-		owners = append(owners, sharedCannedOwner(l.ID))
+		owners = append(owners, sharedSavedReplyOwner(l.ID))
 	}
 
 	words := " " + strings.Join(replyWords(text), " ") + " "
 	for _, owner := range unique(owners) {
 		prefix := string(key("").word(owner))
-		for _, holding := range scan[Canned](src, Range{Index: byHolding, Prefix: prefix}) {
-			translations := scan[Canned](src, Range{Prefix: prefix + holding.Name + "."})
-			if slices.ContainsFunc(append(translations, holding), func(c *Canned) bool { return c.occursIn(words) }) {
+		for _, holding := range scan[SavedReply](src, Range{Index: byHolding, Prefix: prefix}) {
+			translations := scan[SavedReply](src, Range{Prefix: prefix + holding.Name + "."})
+			if slices.ContainsFunc(append(translations, holding), func(c *SavedReply) bool { return c.occursIn(words) }) {
 				return true
 			}
 		}
@@ -36,7 +36,7 @@ func containsHoldingReply(src ReadTx, t *Ticket, account, text string) bool {
 
 // occursIn reports whether words, each between spaces, contain the saved reply. Staff adapt what they
 // insert, so two thirds of its pairs of adjacent words are enough. Placeholders are skipped.
-func (c *Canned) occursIn(words string) bool {
+func (c *SavedReply) occursIn(words string) bool {
 	var found, total int
 	for rest := c.Text; rest != ""; {
 		var literal string

@@ -478,20 +478,20 @@ func TestFAQsAreRead(t *testing.T) {
 	})
 }
 
-func TestCanned(t *testing.T) {
+func TestSavedReplies(t *testing.T) {
 	s := newTestStore(t)
-	s.do(lena, &desk.SetCanned{Canned: desk.Canned{Name: "hello", Text: "Good day."}})
-	s.do(lena, &desk.SetCanned{Canned: desk.Canned{Name: "bye", Text: "Good night."}})
-	s.do(ana, &desk.SetCanned{Canned: desk.Canned{Owner: "ana", Name: "hello", Text: "Hi!"}})
-	s.assertRefused(ana, &desk.SetCanned{Canned: desk.Canned{Owner: "ben", Name: "hello", Text: "Hi!"}}, desk.NotAllowed)
-	s.assertRefused(ana, &desk.DeleteCanned{Name: "bye"}, desk.NotAllowed)
+	s.do(lena, &desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "hello", Text: "Good day."}})
+	s.do(lena, &desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "bye", Text: "Good night."}})
+	s.do(ana, &desk.SetSavedReply{SavedReply: desk.SavedReply{Owner: "ana", Name: "hello", Text: "Hi!"}})
+	s.assertRefused(ana, &desk.SetSavedReply{SavedReply: desk.SavedReply{Owner: "ben", Name: "hello", Text: "Hi!"}}, desk.NotAllowed)
+	s.assertRefused(ana, &desk.DeleteSavedReply{Name: "bye"}, desk.NotAllowed)
 
 	texts := func(a desk.Actor, account string) (out []string, err error) {
 		s.view(a, func(r desk.Reader) {
-			var list []*desk.Canned
-			list, err = r.Canned(account)
-			for _, canned := range list {
-				out = append(out, canned.Text)
+			var list []*desk.SavedReply
+			list, err = r.SavedReplies(account)
+			for _, savedReply := range list {
+				out = append(out, savedReply.Text)
 			}
 		})
 		return out, err
@@ -505,7 +505,7 @@ func TestCanned(t *testing.T) {
 		t.Error("dora reads ana's canned replies")
 	}
 
-	s.do(ana, &desk.DeleteCanned{Owner: "ana", Name: "hello"})
+	s.do(ana, &desk.DeleteSavedReply{Owner: "ana", Name: "hello"})
 	got, _ = texts(ana, "ana")
 	if len(got) != 2 || got[1] != "Good day." {
 		t.Errorf("without her own: %v", got)

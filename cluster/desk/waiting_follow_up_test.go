@@ -193,22 +193,22 @@ func TestUnsentAnswerIsNotJoinedToOtherHeldText(t *testing.T) {
 func TestHoldingCandidates(t *testing.T) {
 	s := newShift(t)
 	chat := s.claimNewChat("")
-	for _, canned := range []desk.Canned{
+	for _, savedReply := range []desk.SavedReply{
 		{Name: "hours", Text: "not holding"},
 		{Name: "wait", Text: "shared", Holding: true},
 		{Name: "wait.es", Text: "overridden", Holding: true},
 		{Name: "wait.fr", Text: "translation"},
 	} {
-		s.do(byAdmin, &desk.SetCanned{Canned: canned})
+		s.do(byAdmin, &desk.SetSavedReply{SavedReply: savedReply})
 	}
-	s.do(ana, &desk.SetCanned{Canned: desk.Canned{Owner: "ana", Name: "wait.es", Text: "own translation"}})
-	s.do(ana, &desk.SetCanned{Canned: desk.Canned{Owner: "ana", Name: "brb", Text: "own", Holding: true}})
-	s.do(ben, &desk.SetCanned{Canned: desk.Canned{Owner: "ben", Name: "hours", Text: "colleague's", Holding: true}})
+	s.do(ana, &desk.SetSavedReply{SavedReply: desk.SavedReply{Owner: "ana", Name: "wait.es", Text: "own translation"}})
+	s.do(ana, &desk.SetSavedReply{SavedReply: desk.SavedReply{Owner: "ana", Name: "brb", Text: "own", Holding: true}})
+	s.do(ben, &desk.SetSavedReply{SavedReply: desk.SavedReply{Owner: "ben", Name: "hours", Text: "colleague's", Holding: true}})
 
 	var got []string
 	s.view(ana, func(r desk.Reader) {
-		for _, canned := range must1(r.HoldingCandidates(chat)) {
-			got = append(got, canned.Text)
+		for _, savedReply := range must1(r.HoldingCandidates(chat)) {
+			got = append(got, savedReply.Text)
 		}
 	})
 	if want := []string{"own", "shared", "own translation", "translation"}; !slices.Equal(got, want) {

@@ -13,15 +13,15 @@ import (
 	"refdesk/gateway/wording"
 )
 
-func cannedImport() importCommand {
-	return importCommand{kind: desk.ImportedReplies, fileHint: "a spreadsheet (.csv, .xlsx) with a name and a text in each row"}
+func savedReplyImport() importCommand {
+	return importCommand{kind: desk.ImportedSavedReplies, fileHint: "a spreadsheet (.csv, .xlsx) with a name and a text in each row"}
 }
 
-// cannedExport writes the shared replies as a table that can be imported.
-func cannedExport(ctx context.Context, in *invocation, name string) error {
-	var all []*desk.Canned
+// savedReplyExport writes the shared replies as a table that can be imported.
+func savedReplyExport(ctx context.Context, in *invocation, name string) error {
+	var all []*desk.SavedReply
 	for after := ""; ; {
-		var part adminapi.CannedListResult
+		var part adminapi.SavedReplyListResult
 		if err := in.call(ctx, "canned list", adminapi.PageArgs{After: after}, &part); err != nil {
 			return err
 		}

@@ -83,9 +83,9 @@ func groups() []group {
 			{"faq undo", "", "undo the last FAQ import (within 24 hours)", "", withDir(faqImport().undo)},
 
 			{name: "replies", summary: "import or export saved replies"},
-			{"replies import", "FILE", "add or update shared saved replies from a spreadsheet", "replies.csv --dry-run", withDir(cannedImport().run)},
-			{"replies export", "[FILE]", "export shared saved replies as CSV", "replies.csv", withName(fileArg, cannedExport)},
-			{"replies undo", "", "undo the last import of saved replies (within 24 hours)", "", withDir(cannedImport().undo)},
+			{"replies import", "FILE", "add or update shared saved replies from a spreadsheet", "replies.csv --dry-run", withDir(savedReplyImport().run)},
+			{"replies export", "[FILE]", "export shared saved replies as CSV", "replies.csv", withName(fileArg, savedReplyExport)},
+			{"replies undo", "", "undo the last import of saved replies (within 24 hours)", "", withDir(savedReplyImport().undo)},
 
 			{name: "chats", summary: "import chats and tickets from another system"},
 			{"chats import", "FILE", "import chats or tickets from a spreadsheet", "chats.csv --dry-run", withDir(chatsImport().run)},

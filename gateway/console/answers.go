@@ -54,8 +54,8 @@ func earlierAnswersLast(all []desk.Proposal) []desk.Proposal {
 // HoldingReplies tells, by name, which saved replies for a chat or ticket are holding replies.
 func (c *Console) HoldingReplies(ctx context.Context, actor desk.Actor, number uint64) map[string]bool {
 	holding := map[string]bool{}
-	for _, canned := range c.newContext(ctx, Input{Actor: actor}).cannedFor(number) {
-		holding[canned.Name] = canned.Holding
+	for _, savedReply := range c.newContext(ctx, Input{Actor: actor}).savedRepliesFor(number) {
+		holding[savedReply.Name] = savedReply.Holding
 	}
 	return holding
 }
@@ -72,7 +72,7 @@ func (cc *commandContext) invocationFor(number uint64) invocation {
 func dedupeReplies(all []desk.Proposal) []desk.Proposal {
 	seen := map[string]bool{}
 	return slices.DeleteFunc(all, func(p desk.Proposal) bool {
-		if p.Kind != desk.ProposedReply {
+		if p.Kind != desk.SuggestedSavedReply {
 			return false
 		}
 		duplicate := seen[p.Title]
@@ -95,12 +95,12 @@ func (cc *commandContext) answers(number uint64, question string, maxReplies int
 		switch p.Kind {
 		case desk.ProposedFAQ:
 			p.Text = faqAnswerText(p.Text, cc.faqLink(p.Slug))
-		case desk.ProposedReply:
+		case desk.SuggestedSavedReply:
 			m := translationNameRE.FindStringSubmatch(p.Title)
-			if m != nil && slices.ContainsFunc(replies, func(x *desk.Canned) bool { return x.Name == m[1] }) {
+			if m != nil && slices.ContainsFunc(replies, func(x *desk.SavedReply) bool { return x.Name == m[1] }) {
 				p.Title = m[1]
 			}
-			if i := slices.IndexFunc(replies, func(x *desk.Canned) bool { return x.Name == p.Title }); i >= 0 {
+			if i := slices.IndexFunc(replies, func(x *desk.SavedReply) bool { return x.Name == p.Title }); i >= 0 {
 				p.Text = replies[i].Text
 			}
 			p.Text = cc.fillPlaceholders(p.Text, inv)
@@ -151,7 +151,7 @@ func listAnswers(cc *commandContext, inv invocation) Answer {
 		return cc.answerf("The question is missing. Add a chat's number or a few words, such as: !answers renew online.")
 	}
 
-	all := earlierAnswersLast(cc.answers(inv.number(), question, maxCanned))
+	all := earlierAnswersLast(cc.answers(inv.number(), question, maxSavedReplies))
 	if asRefusal(cc.err) != nil {
 		cc.err = nil
 		return cc.notFound(inv)
@@ -219,7 +219,7 @@ func proposalEntry(p desk.Proposal, now desk.Time) listEntry {
 		}
 	}
 
-	what := map[desk.ProposalKind]string{desk.ProposedFAQ: "FAQ", desk.ProposedReply: "saved reply"}[p.Kind]
+	what := map[desk.ProposalKind]string{desk.ProposedFAQ: "FAQ", desk.SuggestedSavedReply: "saved reply"}[p.Kind]
 	return listEntry{
 		label: fmt.Sprintf("%s (%s): %s", title, what, quoted(p.Text, 160)),
 		text:  wording.Cut(p.Text, maxAnswerLen),

@@ -11,62 +11,62 @@ import (
 	"refdesk/gateway/wording"
 )
 
-func cannedFields(s *formView) []Field {
+func savedReplyFields(s *formView) []Field {
 	f := Field{Var: varName, Label: "Reply", Type: ListSingle, Required: true}
-	all, _ := s.r.CannedFor(s.place.number())
-	for _, canned := range localizeReplies(all, localeOf(s.chat, s.ticket)) {
-		f.Options = append(f.Options, Option{Label: canned.Name + " – " + inline(canned.Text, 80), Value: canned.Name})
+	all, _ := s.r.SavedRepliesFor(s.place.number())
+	for _, savedReply := range localizeReplies(all, localeOf(s.chat, s.ticket)) {
+		f.Options = append(f.Options, Option{Label: savedReply.Name + " – " + inline(savedReply.Text, 80), Value: savedReply.Name})
 	}
 	return []Field{f}
 }
 
-// maxCanned is the maximum number of saved replies in a list.
-const maxCanned = 40
+// maxSavedReplies is the maximum number of saved replies in a list.
+const maxSavedReplies = 40
 
-// useCanned lists the saved replies, previews one, or sends it.
-func useCanned(cc *commandContext, inv invocation) Answer {
+// useSavedReply lists the saved replies, previews one, or sends it.
+func useSavedReply(cc *commandContext, inv invocation) Answer {
 	all := cc.localizedReplies(inv)
 	name, more := cutWord(inv.args)
 	if len(inv.items) == 1 { // chosen in a form, or by "!N", which sets args to "show"
 		name = inv.items[0]
 		more = inv.args
 	}
-	if !slices.ContainsFunc(all, func(c *desk.Canned) bool { return strings.HasPrefix(c.Name, strings.ToLower(name)) }) {
+	if !slices.ContainsFunc(all, func(c *desk.SavedReply) bool { return strings.HasPrefix(c.Name, strings.ToLower(name)) }) {
 		name = trimFullStop(name)
 	}
 	if inv.number() == 0 || name == "" {
-		return cc.listCanned(all, inv, name)
+		return cc.listSavedReplies(all, inv, name)
 	}
 
-	canned, answer := cc.findCanned(all, inv, name)
-	if canned == nil {
+	savedReply, answer := cc.findSavedReply(all, inv, name)
+	if savedReply == nil {
 		return answer
 	}
 
-	text := cc.fillPlaceholders(canned.Text, inv)
-	switch missing := remainingPlaceholders(text, canned); {
+	text := cc.fillPlaceholders(savedReply.Text, inv)
+	switch missing := remainingPlaceholders(text, savedReply); {
 	case len(missing) > 0:
 		return cc.refusef(inv.publishMarker(), `the reply %s needs a value for %s. Its text: "%s"`,
-			canned.Name, strings.Join(missing, ", "), wording.Cut(text, 1000))
+			savedReply.Name, strings.Join(missing, ", "), wording.Cut(text, 1000))
 	case normalizeWord(more) == "show":
-		return cc.answerf("%s\n%s: \"%s\"", previewNotice, canned.Name, text).
-			withLeadingSteps(cc.step(inv.publishLabel("it"), "c", inv.number()).withArgs(canned.Name))
+		return cc.answerf("%s\n%s: \"%s\"", previewNotice, savedReply.Name, text).
+			withLeadingSteps(cc.step(inv.publishLabel("it"), "c", inv.number()).withArgs(savedReply.Name))
 	case more != "":
 		return cc.refusef(inv.publishMarker(), "the only word allowed after the name is show, which previews the reply.")
 	}
 
 	answer = cc.publish(inv, text)
 	if answer.Refused == nil {
-		cc.proposeBestEffort(&desk.UseCanned{Name: canned.Name}) // only affects the sort order of saved replies
+		cc.proposeBestEffort(&desk.UseSavedReply{Name: savedReply.Name}) // only affects the sort order of saved replies
 	}
 	return answer
 }
 
-// listCanned lists the saved replies whose names start with prefix.
-func (cc *commandContext) listCanned(all []*desk.Canned, inv invocation, prefix string) Answer {
+// listSavedReplies lists the saved replies whose names start with prefix.
+func (cc *commandContext) listSavedReplies(all []*desk.SavedReply, inv invocation, prefix string) Answer {
 	prefix = strings.ToLower(prefix)
-	all = slices.DeleteFunc(slices.Clone(all), func(canned *desk.Canned) bool {
-		return !strings.HasPrefix(canned.Name, prefix)
+	all = slices.DeleteFunc(slices.Clone(all), func(savedReply *desk.SavedReply) bool {
+		return !strings.HasPrefix(savedReply.Name, prefix)
 	})
 	switch {
 	case len(all) == 0 && prefix != "":
@@ -75,14 +75,14 @@ func (cc *commandContext) listCanned(all []*desk.Canned, inv invocation, prefix 
 		return cc.answerf("There are no saved replies yet.")
 	}
 
-	l := &numberedList{kind: cannedList, target: inv.number()}
-	l.noteLimit(maxCanned, len(all))
-	for _, canned := range all[:min(len(all), maxCanned)] {
-		e := listEntry{label: canned.Name + ": " + quoted(canned.Text, 60), value: canned.Name, command: "c", args: "show"}
+	l := &numberedList{kind: savedReplyList, target: inv.number()}
+	l.noteLimit(maxSavedReplies, len(all))
+	for _, savedReply := range all[:min(len(all), maxSavedReplies)] {
+		e := listEntry{label: savedReply.Name + ": " + quoted(savedReply.Text, 60), value: savedReply.Name, command: "c", args: "show"}
 		if inv.number() == 0 {
 			e.command = ""
-			send := cc.exampleStep("Send it to a chat's patron", "c", "CHAT "+canned.Name)
-			e.text = fmt.Sprintf("%s\n%s\n%s: \"%s\"", previewNotice, send, canned.Name, canned.Text)
+			send := cc.exampleStep("Send it to a chat's patron", "c", "CHAT "+savedReply.Name)
+			e.text = fmt.Sprintf("%s\n%s\n%s: \"%s\"", previewNotice, send, savedReply.Name, savedReply.Text)
 		}
 		l.entries = append(l.entries, e)
 	}
@@ -94,12 +94,12 @@ func (cc *commandContext) listCanned(all []*desk.Canned, inv invocation, prefix 
 	return a.withSteps(cc.step(inv.publishLabel("the first"), "c", inv.number()).withArgs("1"))
 }
 
-// findCanned finds a saved reply by name, name prefix, or number in the latest list. If there is no
+// findSavedReply finds a saved reply by name, name prefix, or number in the latest list. If there is no
 // single match, it returns nil and the answer to give.
-func (cc *commandContext) findCanned(all []*desk.Canned, inv invocation, name string) (*desk.Canned, Answer) {
+func (cc *commandContext) findSavedReply(all []*desk.SavedReply, inv invocation, name string) (*desk.SavedReply, Answer) {
 	list := cc.step("List them", "c", inv.number())
 	if n, ok := parseNumber(name); ok {
-		l := cc.listToActOn(cannedList, n)
+		l := cc.listToActOn(savedReplyList, n)
 		if l == nil || l.target != inv.number() {
 			return nil, cc.refusef(inv.publishMarker(), "the last list has no saved reply %d.", n).withSteps(list)
 		}
@@ -107,17 +107,17 @@ func (cc *commandContext) findCanned(all []*desk.Canned, inv invocation, name st
 	}
 
 	if translationNameRE.MatchString(name) { // an explicit translation, such as greeting.es
-		own := cc.cannedFor(inv.number())
-		i := slices.IndexFunc(own, func(canned *desk.Canned) bool { return canned.Name == strings.ToLower(name) })
+		own := cc.savedRepliesFor(inv.number())
+		i := slices.IndexFunc(own, func(savedReply *desk.SavedReply) bool { return savedReply.Name == strings.ToLower(name) })
 		if i >= 0 {
 			return own[i], Answer{}
 		}
 	}
 
-	names := mapSlice(all, func(canned *desk.Canned) string { return canned.Name })
+	names := mapSlice(all, func(savedReply *desk.SavedReply) string { return savedReply.Name })
 	one, candidates := matchOne(name, names)
 	if one == "" && len(candidates) > 0 {
-		return nil, cc.listCanned(all, inv, name)
+		return nil, cc.listSavedReplies(all, inv, name)
 	}
 
 	i := slices.Index(names, one)

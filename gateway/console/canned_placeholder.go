@@ -83,9 +83,9 @@ func findPlaceholders(text string) (out []string) {
 // remainingPlaceholders returns the placeholders in text that also occur in one of the saved
 // replies. Text that has any must not be sent, whether it was typed or inserted. Lookalikes in the
 // sender's own words or in a patron's name are ignored.
-func remainingPlaceholders(text string, replies ...*desk.Canned) []string {
+func remainingPlaceholders(text string, replies ...*desk.SavedReply) []string {
 	return slices.DeleteFunc(findPlaceholders(text), func(gap string) bool {
-		return !slices.ContainsFunc(replies, func(c *desk.Canned) bool {
+		return !slices.ContainsFunc(replies, func(c *desk.SavedReply) bool {
 			return slices.Contains(findPlaceholders(c.Text), gap)
 		})
 	})
@@ -98,7 +98,7 @@ func UnfilledPlaceholders(r desk.Reader, number uint64, text string) []string {
 		return nil
 	}
 
-	replies, _ := r.CannedFor(number) // a reader who is refused has none
+	replies, _ := r.SavedRepliesFor(number) // a reader who is refused has none
 	return remainingPlaceholders(text, replies...)
 }
 

@@ -34,7 +34,7 @@ var replyGaps = map[string]string{
 func TestFindPlaceholders(t *testing.T) {
 	for text, want := range replyGaps {
 		filled := expandPlaceholders(text, map[string]string{"name": "Ida {the_great}"})
-		if got := strings.Join(remainingPlaceholders(filled, &desk.Canned{Text: text}), " "); got != want {
+		if got := strings.Join(remainingPlaceholders(filled, &desk.SavedReply{Text: text}), " "); got != want {
 			t.Errorf("%q has the gaps %q, want %q", text, got, want)
 		}
 	}

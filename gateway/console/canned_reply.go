@@ -27,17 +27,17 @@ func SplitReplyName(name string) (base, language string) {
 	return "", ""
 }
 
-// cannedFor reads the saved replies available to the sender in a chat or ticket, including all
+// savedRepliesFor reads the saved replies available to the sender in a chat or ticket, including all
 // translations.
-func (cc *commandContext) cannedFor(number uint64) []*desk.Canned {
-	return read(cc, func(r desk.Reader) ([]*desk.Canned, error) { return r.CannedFor(number) })
+func (cc *commandContext) savedRepliesFor(number uint64) []*desk.SavedReply {
+	return read(cc, func(r desk.Reader) ([]*desk.SavedReply, error) { return r.SavedRepliesFor(number) })
 }
 
 // localizedReplies returns the sender's saved replies in the patron's language, most used first.
-func (cc *commandContext) localizedReplies(inv invocation) []*desk.Canned {
+func (cc *commandContext) localizedReplies(inv invocation) []*desk.SavedReply {
 	chat, _ := cc.chat(inv.chat)
 	ticket, _ := cc.ticket(inv.ticket)
-	return localizeReplies(cc.cannedFor(inv.number()), localeOf(chat, ticket))
+	return localizeReplies(cc.savedRepliesFor(inv.number()), localeOf(chat, ticket))
 }
 
 // localeOf returns the locale of the patron of a chat or a ticket. Both may be nil.
@@ -53,22 +53,22 @@ func localeOf(chat *desk.Chat, ticket *desk.Ticket) string {
 
 // localizeReplies returns one reply per base name, most used first, with the translation that best
 // matches a locale such as "es-MX".
-func localizeReplies(all []*desk.Canned, locale string) (out []*desk.Canned) {
-	byName := map[string]*desk.Canned{}
-	for _, canned := range all {
-		byName[canned.Name] = canned
+func localizeReplies(all []*desk.SavedReply, locale string) (out []*desk.SavedReply) {
+	byName := map[string]*desk.SavedReply{}
+	for _, savedReply := range all {
+		byName[savedReply.Name] = savedReply
 	}
 
 	locale = strings.ToLower(strings.ReplaceAll(locale, "_", "-"))
 	short, _, _ := strings.Cut(locale, "-")
-	for _, canned := range all {
-		if base, _ := SplitReplyName(canned.Name); byName[base] != nil {
+	for _, savedReply := range all {
+		if base, _ := SplitReplyName(savedReply.Name); byName[base] != nil {
 			continue // a translation of another reply
 		}
 
-		localized := *canned
+		localized := *savedReply
 		for _, suffix := range []string{short, locale} {
-			if version := byName[canned.Name+"."+suffix]; version != nil && suffix != "" {
+			if version := byName[savedReply.Name+"."+suffix]; version != nil && suffix != "" {
 				localized.Text = version.Text
 			}
 		}
@@ -76,7 +76,7 @@ func localizeReplies(all []*desk.Canned, locale string) (out []*desk.Canned) {
 		out = append(out, &localized)
 	}
 
-	slices.SortStableFunc(out, func(a, b *desk.Canned) int {
+	slices.SortStableFunc(out, func(a, b *desk.SavedReply) int {
 		return cmp.Or(cmp.Compare(b.Uses, a.Uses), cmp.Compare(a.Name, b.Name))
 	})
 	return out
@@ -85,7 +85,7 @@ func localizeReplies(all []*desk.Canned, locale string) (out []*desk.Canned) {
 // matchesName reports whether words select a saved reply. Either every typed word is a prefix of a
 // word in its name ("opening h" for opening-hours), or every word in its name was at least partly
 // typed ("good morn" for morning).
-func matchesName(canned *desk.Canned, words string) bool {
+func matchesName(savedReply *desk.SavedReply, words string) bool {
 	split := func(s string) []string {
 		return strings.FieldsFunc(strings.ToLower(s), func(r rune) bool {
 			return !unicode.IsLetter(r) && !unicode.IsDigit(r)
@@ -93,7 +93,7 @@ func matchesName(canned *desk.Canned, words string) bool {
 	}
 
 	typed := split(words)
-	name := split(canned.Name)
+	name := split(savedReply.Name)
 	startsNameWord := func(w string) bool {
 		return slices.ContainsFunc(name, func(n string) bool { return strings.HasPrefix(n, w) })
 	}
@@ -115,12 +115,12 @@ const allReplies = math.MaxInt
 // placeholders filled in. If words is empty, all names match.
 func (cc *commandContext) proposeReplies(inv invocation, words string, limit int) (out []desk.Proposal) {
 	known := cc.placeholderValues(inv)
-	for _, canned := range cc.localizedReplies(inv) {
-		if len(out) < limit && (words == "" || matchesName(canned, words)) {
+	for _, savedReply := range cc.localizedReplies(inv) {
+		if len(out) < limit && (words == "" || matchesName(savedReply, words)) {
 			out = append(out, desk.Proposal{
-				Kind:  desk.ProposedReply,
-				Title: canned.Name,
-				Text:  expandPlaceholders(canned.Text, known),
+				Kind:  desk.SuggestedSavedReply,
+				Title: savedReply.Name,
+				Text:  expandPlaceholders(savedReply.Text, known),
 			})
 		}
 	}

@@ -12,7 +12,7 @@ import (
 // TestRepliesInThePatronsLanguage takes the version for the patron's language, and lists each reply
 // once: what is used most comes first.
 func TestRepliesInThePatronsLanguage(t *testing.T) {
-	all := []*desk.Canned{
+	all := []*desk.SavedReply{
 		{Name: "bye", Text: "Goodbye!"},
 		{Name: "bye.pt-br", Text: "Tchau!"},
 		{Name: "bye.pt", Text: "Adeus!"},
@@ -25,8 +25,8 @@ func TestRepliesInThePatronsLanguage(t *testing.T) {
 		"pt_BR": "Hello! Tchau! Wir haben auf.", "pt": "Hello! Adeus! Wir haben auf.",
 	} {
 		var got []string
-		for _, canned := range localizeReplies(all, locale) {
-			got = append(got, canned.Text)
+		for _, savedReply := range localizeReplies(all, locale) {
+			got = append(got, savedReply.Text)
 		}
 		if s := strings.Join(got, " "); s != want {
 			t.Errorf("%q: %s, want %s", locale, s, want)
@@ -51,7 +51,7 @@ func TestRepliesByTheirNames(t *testing.T) {
 		{"opening-hours", "Are you at the opening?", false},
 		{"morning", "?!", false},
 	} {
-		if got := matchesName(&desk.Canned{Name: c.name}, c.words); got != c.want {
+		if got := matchesName(&desk.SavedReply{Name: c.name}, c.words); got != c.want {
 			t.Errorf("%s by %q: %v", c.name, c.words, got)
 		}
 	}
@@ -59,8 +59,8 @@ func TestRepliesByTheirNames(t *testing.T) {
 
 func TestTicketFormShowsLocalizedReply(t *testing.T) {
 	w := newScriptRunner(t)
-	w.s.admin(&desk.SetCanned{Canned: desk.Canned{Name: "hello", Text: "Hello!"}})
-	w.s.admin(&desk.SetCanned{Canned: desk.Canned{Name: "hello.es", Text: "¡Hola!"}})
+	w.s.admin(&desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "hello", Text: "Hello!"}})
+	w.s.admin(&desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "hello.es", Text: "¡Hola!"}})
 	chat := w.s.openChat("Mia", desk.OpenChat{
 		Department: "reference",
 		Question:   "¿Abren hoy?",

@@ -123,7 +123,7 @@ func (cc *commandContext) displaceHeld(chat uint64) {
 // in a chat was held. A !send there may then be meant for one of those.
 func (cc *commandContext) browsedSinceHold(chat uint64) bool {
 	l := cc.currentList()
-	if l == nil || !cc.atBot() || !slices.Contains([]listKind{faqList, cannedList, answerList, hitList}, l.kind) {
+	if l == nil || !cc.atBot() || !slices.Contains([]listKind{faqList, savedReplyList, answerList, hitList}, l.kind) {
 		return false
 	}
 

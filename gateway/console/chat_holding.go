@@ -27,7 +27,7 @@ func (cc *commandContext) textLine(chat uint64, text string) *desk.PostChatMessa
 func (cc *commandContext) isHolding(number uint64, text string) bool {
 	var chat *desk.Chat
 	var patron triage.Patron
-	var replies []*desk.Canned
+	var replies []*desk.SavedReply
 	cc.view(func(r desk.Reader) (err error) {
 		chat, err = r.Chat(number)
 		if err == nil {
@@ -47,14 +47,14 @@ func (cc *commandContext) isHolding(number uint64, text string) bool {
 	}
 
 	holding := map[string]bool{} // a reply sorts before its translations
-	for _, canned := range replies {
-		base := canned.Name[:max(0, strings.LastIndexByte(canned.Name, '.'))]
-		holding[canned.Name] = canned.Holding || (holding[base] && translationNameRE.MatchString(canned.Name))
-		if !holding[canned.Name] {
+	for _, savedReply := range replies {
+		base := savedReply.Name[:max(0, strings.LastIndexByte(savedReply.Name, '.'))]
+		holding[savedReply.Name] = savedReply.Holding || (holding[base] && translationNameRE.MatchString(savedReply.Name))
+		if !holding[savedReply.Name] {
 			continue
 		}
 
-		reply := safelink.Unwrap(canned.Text)
+		reply := safelink.Unwrap(savedReply.Text)
 		if strings.Contains(reply, "{") {
 			reply = cc.fillPlaceholders(reply, invocation{chat: number})
 		}

@@ -21,10 +21,10 @@ var patronCommands = []command{
 		scope:        scopeEither,
 		publishes:    true,
 		appliesTo:    isActiveParticipant,
-		fields:       cannedFields,
+		fields:       savedReplyFields,
 		readForm:     readOne(varName, "choose a reply"),
-		run:          useCanned,
-		ticket:       ticketCommand{run: useCanned},
+		run:          useSavedReply,
+		ticket:       ticketCommand{run: useSavedReply},
 	},
 	{
 		name:         "faq",

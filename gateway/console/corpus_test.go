@@ -46,7 +46,7 @@ func newClaimedDesk(t *testing.T) (*deskStore, *Console) {
 	s.openChat("Mia", desk.OpenChat{Department: "reference", Question: "How do I renew?"})
 	s.mustDo(staff("sally"), &desk.ClaimChat{Chat: 1})
 	s.mustDo(staff("sally"), &desk.TagChat{Chat: 1, Tags: []string{"printers"}})
-	s.admin(&desk.SetCanned{Canned: desk.Canned{Name: "greeting", Text: "Good morning{name|}!"}})
+	s.admin(&desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "greeting", Text: "Good morning{name|}!"}})
 	s.openChat("Noor", desk.OpenChat{Department: "reference", Question: "Hello?"})
 	return s, New(s, s.Now, Options{})
 }

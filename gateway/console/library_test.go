@@ -27,8 +27,8 @@ func TestCommandsAcrossLibraries(t *testing.T) {
 		}
 	}
 
-	do(staff("nora"), &desk.SetCanned{Canned: desk.Canned{Name: "hours", Text: "North opens at 9."}})
-	do(staff("sue"), &desk.SetCanned{Canned: desk.Canned{Name: "hours", Text: "South opens at 8."}})
+	do(staff("nora"), &desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "hours", Text: "North opens at 9."}})
+	do(staff("sue"), &desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "hours", Text: "South opens at 8."}})
 	do(desk.PatronActor("p1"), &desk.OpenChat{
 		ID:         "1",
 		Department: "north",

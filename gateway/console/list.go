@@ -15,22 +15,22 @@ import (
 type listKind uint8
 
 const (
-	menuList      listKind = iota // commands
-	tagList                       // tags
-	recipientList                 // colleagues and departments
-	faqList                       // FAQs
-	cannedList                    // saved replies
-	patronList                    // patron directory results
-	shiftList                     // upcoming shifts
-	answerList                    // suggested answers
-	lineList                      // things to redact
-	ticketList                    // tickets, picked by their own numbers
-	hitList                       // search results
-	heldList                      // a text that was kept out of a draft
-	flaggedList                   // messages that may repeat redacted text
-	queueList                     // waiting chats; see list_chats.go for this and the next two
-	ownChatList                   // the sender's chats
-	missedList                    // missed chats
+	menuList       listKind = iota // commands
+	tagList                        // tags
+	recipientList                  // colleagues and departments
+	faqList                        // FAQs
+	savedReplyList                 // saved replies
+	patronList                     // patron directory results
+	shiftList                      // upcoming shifts
+	answerList                     // suggested answers
+	lineList                       // things to redact
+	ticketList                     // tickets, picked by their own numbers
+	hitList                        // search results
+	heldList                       // a text that was kept out of a draft
+	flaggedList                    // messages that may repeat redacted text
+	queueList                      // waiting chats; see list_chats.go for this and the next two
+	ownChatList                    // the sender's chats
+	missedList                     // missed chats
 )
 
 // listEntry is one item of a numbered list.
@@ -78,7 +78,7 @@ func (l *numberedList) prompt(first string) string {
 		return "Pick one: !NUMBER"
 	case l.kind == tagList && len(l.entries) > 2 && l.entries[0].command != "untag":
 		return "Pick one or more: !1 3"
-	case l.kind == faqList, l.kind == cannedList, l.kind == answerList:
+	case l.kind == faqList, l.kind == savedReplyList, l.kind == answerList:
 		return "Read one: " + first
 	case l.kind == ticketList, l.kind == hitList:
 		return "Open one: " + first

@@ -13,7 +13,7 @@ import (
 func TestEmailPlaceholderIsTheAddressInUse(t *testing.T) {
 	sr := newScriptRunner(t)
 	sr.addFixtures()
-	sr.s.admin(&desk.SetCanned{Canned: desk.Canned{Name: "where", Text: "We write to {email|you}."}})
+	sr.s.admin(&desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "where", Text: "We write to {email|you}."}})
 
 	sr.assertTalk("Mia asks reference: Loans?; sally: 1; Mia leaves her address in 1: ada@uni.example; " +
 		"sally@1 fills ticket text=Loans answer=Atlases; Mia leaves her address in 1: guest@uni.example")
@@ -24,7 +24,7 @@ func TestEmailPlaceholderIsTheAddressInUse(t *testing.T) {
 func TestDepartmentPlaceholderIsTheNameForPatrons(t *testing.T) {
 	sr := newScriptRunner(t)
 	sr.addFixtures()
-	sr.s.admin(&desk.SetCanned{Canned: desk.Canned{Name: "welcome", Text: "Welcome to {department}."}})
+	sr.s.admin(&desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "welcome", Text: "Welcome to {department}."}})
 	sr.assertTalk("Mia asks reference: Loans?; sally: 1; sally@1: !c welcome", "Welcome to Reference.")
 
 	d, err := desk.Read(t.Context(), sr.s, desk.NodeActor("test"), func(r desk.Reader) (*desk.Department, error) {

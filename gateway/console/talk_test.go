@@ -191,12 +191,12 @@ func (r fakeDirectory) LookUp(_ context.Context, _ desk.Actor, text string) (fou
 // addFixtures adds the records that the scripts' commands need.
 func (sr *scriptRunner) addFixtures() {
 	withFields(sr.s)
-	for _, canned := range []desk.Canned{
+	for _, savedReply := range []desk.SavedReply{
 		{Name: "greeting", Text: "Good morning{name|}, this is {me}."},
 		{Name: "hours", Text: "We are open until {until}."},
 		{Name: "hold", Text: "One moment, please."},
 	} {
-		sr.s.admin(&desk.SetCanned{Canned: canned})
+		sr.s.admin(&desk.SetSavedReply{SavedReply: savedReply})
 	}
 
 	for _, q := range []desk.FAQ{
@@ -243,7 +243,7 @@ func (sr *scriptRunner) addFixtures() {
 			By:     "sally",
 			At:     sr.s.Now().Add(-72 * time.Hour),
 		},
-		{Kind: desk.ProposedReply, Title: "greeting", Text: "Good morning{name|}, this is {me}."},
+		{Kind: desk.SuggestedSavedReply, Title: "greeting", Text: "Good morning{name|}, this is {me}."},
 	}
 
 	o.Directory = fakeDirectory{

@@ -37,7 +37,7 @@ func TestDraftNamesWhatAReplyWouldMiss(t *testing.T) {
 		}
 	}
 
-	do(staff("ana"), &desk.SetCanned{Canned: desk.Canned{Owner: "ana", Name: "ready", Text: "Ready until {date}."}})
+	do(staff("ana"), &desk.SetSavedReply{SavedReply: desk.SavedReply{Owner: "ana", Name: "ready", Text: "Ready until {date}."}})
 	receive("First", "Mia Voss", "prof@example.org")
 	assertAnswer("Ready until {date}.", "fill in {date}", "No reply goes")
 

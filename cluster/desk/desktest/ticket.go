@@ -61,7 +61,7 @@ func (a action) ticketVerbs() verbs {
 		"add-wording":     &desk.AddWording{Source: source, Text: "wording " + a.text},
 		"dismiss-wording": &desk.DismissWording{Source: source},
 		"restore-wording": &desk.RestoreWording{Source: source},
-		"canned":          &desk.SetCanned{Canned: desk.Canned{Name: a.first, Text: a.text}},
+		"canned":          &desk.SetSavedReply{SavedReply: desk.SavedReply{Name: a.first, Text: a.text}},
 	}
 }
 

@@ -150,7 +150,7 @@ func (s *seeder) addLibraries(others []partner) {
 	}
 
 	for _, x := range append(others, partner{library: home, fees: "Late fees at Willowmere are 20p per day."}) {
-		s.call("replies of "+x.library.ID, "canned set", desk.Canned{Name: "fees", Text: x.fees}, nil)
+		s.call("replies of "+x.library.ID, "canned set", desk.SavedReply{Name: "fees", Text: x.fees}, nil)
 		s.call("replies of "+x.library.ID, "library adopt", x.library.ID, nil)
 	}
 

@@ -183,7 +183,7 @@ func (p *plan) seed(ctx context.Context) error {
 	s := p.newSeeder(ctx)
 	s.add("cluster CA", "authority set", p.ca)
 	var settings []desk.Setting
-	var replies []desk.Canned
+	var replies []desk.SavedReply
 
 	for i, d := range departments() {
 		d.TimeZone = s.zone.String()
@@ -198,8 +198,8 @@ func (p *plan) seed(ctx context.Context) error {
 	}
 
 	s.addLibraries(partners(p.options.Libraries, time.Now().UTC()))
-	for _, canned := range replies {
-		s.call("canned reply "+canned.Name, "canned set", canned, nil)
+	for _, savedReply := range replies {
+		s.call("canned reply "+savedReply.Name, "canned set", savedReply, nil)
 	}
 
 	for _, q := range questions {

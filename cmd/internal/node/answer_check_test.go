@@ -16,7 +16,7 @@ func TestHoldingReplyAsksBeforeClosing(t *testing.T) {
 	d := newAgingDesk(t)
 	d.playScenarios([]scenario{{name: "holding reply", run: func(p *patron) {
 		p.askByForm()
-		p.as("admin", &desk.SetCanned{Canned: desk.Canned{Name: "looking", Text: holding, Holding: true}})
+		p.as("admin", &desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "looking", Text: holding, Holding: true}})
 		p.as("admin", &desk.ReplyTicket{Ticket: p.ticket, Text: "Hello! " + holding})
 	}}})
 

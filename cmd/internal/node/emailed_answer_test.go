@@ -186,7 +186,7 @@ func TestEmailedAnswerOmitsNotification(t *testing.T) {
 
 func TestDoubtfulEmailedAnswerBecomesNote(t *testing.T) {
 	d := newEmailDesk(t)
-	d.as("eli", &desk.SetCanned{Canned: desk.Canned{Owner: "eli", Name: "ready", Text: "It is ready until {date}."}})
+	d.as("eli", &desk.SetSavedReply{SavedReply: desk.SavedReply{Owner: "eli", Name: "ready", Text: "It is ready until {date}."}})
 	inline := strings.Replace(quoteNotice(d.notice), "for longer?", "for longer?\nYes.", 1)
 
 	for _, tc := range []struct{ header, body, why string }{

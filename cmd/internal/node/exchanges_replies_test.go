@@ -120,7 +120,7 @@ func TestExchangeNotForPatron(t *testing.T) {
 		{"placeholder", nil, steps{
 			alone,
 			func(d *exchangeDesk) {
-				d.as("ana", &desk.SetCanned{Canned: desk.Canned{Owner: "ana", Name: "ready", Text: "Dear {name}, it is ready until {date}."}})
+				d.as("ana", &desk.SetSavedReply{SavedReply: desk.SavedReply{Owner: "ana", Name: "ready", Text: "Dear {name}, it is ready until {date}."}})
 			},
 			anaEmails(email{program: gmail, text: "Dear {name}, your item is ready until {date}."}), isHeld("placeholder"),
 		}},

@@ -34,9 +34,9 @@ func TestSavingUnwrapsSafeLinks(t *testing.T) {
 	d.importFAQs("question,answer\nPlain?,"+link+"\nMarkup?,"+markup, adminapi.ImportArgs{})
 
 	d.saveForm("/replies", url.Values{"name": {"typed"}, "text": {link}, "text.es": {"Vea " + link}})
-	d.admin("canned set", desk.Canned{Name: "command", Text: link})
+	d.admin("canned set", desk.SavedReply{Name: "command", Text: link})
 	args := adminapi.ImportArgs{}
-	args.Kind = desk.ImportedReplies
+	args.Kind = desk.ImportedSavedReplies
 	args.Name = "replies.csv"
 	_, err := adminapi.Import(t.Context(), d.cfg.Desk.Dir, []byte("name,text\nimported,"+markup), args, func(string, int64, int64) {})
 	d.must(err)
@@ -45,7 +45,7 @@ func TestSavingUnwrapsSafeLinks(t *testing.T) {
 	for _, q := range recordsOf[desk.FAQ](d) {
 		texts["FAQ "+q.Slug] = q.Answer
 	}
-	for _, reply := range recordsOf[desk.Canned](d) {
+	for _, reply := range recordsOf[desk.SavedReply](d) {
 		texts[reply.Name] = reply.Text
 	}
 	for _, name := range []string{"FAQ typed", "FAQ plain", "FAQ markup", "typed", "typed.es", "command", "imported"} {
@@ -57,7 +57,7 @@ func TestStoredAnswersReachPatronsAsWritten(t *testing.T) {
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	link := safeLink(hoursPage)
-	d.as("admin", &desk.SetCanned{Canned: desk.Canned{Name: "opening", Text: "See " + link}})
+	d.as("admin", &desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "opening", Text: "See " + link}})
 	d.as("admin", &desk.SetFAQ{FAQ: desk.FAQ{
 		Slug:     "kiln",
 		Question: "When is the kiln open?",
@@ -89,7 +89,7 @@ func TestExportsUnwrapStoredSafeLinks(t *testing.T) {
 	d := newAgingDesk(t)
 	d.setUpLibrary()
 	link := safeLink(hoursPage)
-	d.as("admin", &desk.SetCanned{Canned: desk.Canned{Name: "opening", Text: "See " + link}})
+	d.as("admin", &desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "opening", Text: "See " + link}})
 	d.as("admin", &desk.SetFAQ{FAQ: desk.FAQ{
 		Slug:     "kiln",
 		Question: "When is the kiln open?",
@@ -108,7 +108,7 @@ func TestExportsUnwrapStoredSafeLinks(t *testing.T) {
 	}{
 		{"faqs.txt", text.String(), desk.ImportedFAQs},
 		{"faqs.csv", d.staffPage("/faqs/export/faqs.csv", nil), desk.ImportedFAQs},
-		{"replies.csv", d.staffPage("/replies.csv", nil), desk.ImportedReplies},
+		{"replies.csv", d.staffPage("/replies.csv", nil), desk.ImportedSavedReplies},
 	} {
 		d.assertUnwrapped(file.name, file.content)
 

@@ -56,7 +56,7 @@ func TestPageAsksAboutAnnouncedFile(t *testing.T) {
 func TestBotAsksAboutIncompleteReply(t *testing.T) {
 	d := newAgingDesk(t)
 	d.setUpLibrary()
-	d.as("ana", &desk.SetCanned{Canned: desk.Canned{Owner: "ana", Name: "ready", Text: "Ready until {date}."}})
+	d.as("ana", &desk.SetSavedReply{SavedReply: desk.SavedReply{Owner: "ana", Name: "ready", Text: "Ready until {date}."}})
 	n := d.emailQuestions("forms")[0].Number
 	say := d.botAt(console.Place{Ticket: n})
 

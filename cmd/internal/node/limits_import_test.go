@@ -25,7 +25,7 @@ func TestImportSizeLimits(t *testing.T) {
 		size, records int
 	}{
 		{desk.ImportedStaff, "Name,Email", "Ada Lee,ada%d@staff.test", 4 << 20, 2000},
-		{desk.ImportedReplies, "Name,Reply", "reply%[1]d,Text %[1]d", 4 << 20, 500 - len(recordsOf[desk.Canned](d))},
+		{desk.ImportedSavedReplies, "Name,Reply", "reply%[1]d,Text %[1]d", 4 << 20, 500 - len(recordsOf[desk.SavedReply](d))},
 		{desk.ImportedFAQs, "Question,Answer", "Where is room %d?,Upstairs", 16 << 20, 0},
 		{desk.ImportedPatrons, "Name,Email", "Ada Lee,ada%d@patron.test", 128 << 20, 500_000},
 		{desk.ImportedChats, "Date,Question", "2020-03-14 10:00,Room %d?", 128 << 20, 100_000},

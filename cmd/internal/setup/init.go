@@ -245,9 +245,9 @@ func (o InitOptions) addAdmin(ctx context.Context, dir string, authority cluster
 		}
 	}
 
-	for _, canned := range NewReplies() {
-		if err := ctl.Call(ctx, dir, "canned set", canned, nil); err != nil {
-			return "", fmt.Errorf("saved reply %s: %w", canned.Name, err)
+	for _, savedReply := range NewReplies() {
+		if err := ctl.Call(ctx, dir, "canned set", savedReply, nil); err != nil {
+			return "", fmt.Errorf("saved reply %s: %w", savedReply.Name, err)
 		}
 	}
 

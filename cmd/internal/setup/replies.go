@@ -5,8 +5,8 @@ package setup
 import "refdesk/cluster/desk"
 
 // NewReplies returns the shared saved replies of a new desk, in English, Spanish and French.
-func NewReplies() []desk.Canned {
-	var out []desk.Canned
+func NewReplies() []desk.SavedReply {
+	var out []desk.SavedReply
 	for _, r := range [][4]string{
 		{
 			"hello", "Hello, this is {me}. How can I help?",
@@ -46,7 +46,7 @@ func NewReplies() []desk.Canned {
 	} {
 		holding := r[0] == "moment" || r[0] == "team" || r[0] == "by-email"
 		for i, ending := range []string{"", ".es", ".fr"} {
-			out = append(out, desk.Canned{Name: r[0] + ending, Text: r[i+1], Holding: holding && ending == ""})
+			out = append(out, desk.SavedReply{Name: r[0] + ending, Text: r[i+1], Holding: holding && ending == ""})
 		}
 	}
 

@@ -38,7 +38,7 @@ func Names() sheet.Names {
 // Table is the result of Read.
 type Table struct {
 	sheet.Report
-	Replies []desk.Canned // shared replies, with unique names
+	Replies []desk.SavedReply // shared replies, with unique names
 }
 
 // ownerHeading names an informational column that Write adds and Read ignores.
@@ -77,28 +77,28 @@ func Read(r io.Reader, given sheet.Given) (*Table, error) {
 			return t, err
 		}
 
-		canned, err := t.parseReply(row)
-		if err == nil && texts[canned.Name] == canned.Text {
-			err = fmt.Errorf("«%s» is in the file twice", canned.Name)
+		savedReply, err := t.parseReply(row)
+		if err == nil && texts[savedReply.Name] == savedReply.Text {
+			err = fmt.Errorf("«%s» is in the file twice", savedReply.Name)
 		}
 
 		// Other systems allow duplicate names, so add a numeric suffix.
-		for n, name := 2, canned.Name; err == nil && texts[canned.Name] != ""; n++ {
-			canned.Name = fmt.Sprint(name, "-", n)
+		for n, name := 2, savedReply.Name; err == nil && texts[savedReply.Name] != ""; n++ {
+			savedReply.Name = fmt.Sprint(name, "-", n)
 		}
 
-		if err == nil && len(t.Replies) == desk.MaxCanned {
+		if err == nil && len(t.Replies) == desk.MaxSavedReplies {
 			return t, fmt.Errorf(
 				"there are more than %d replies in the file, which is the limit; remove some",
-				desk.MaxCanned)
+				desk.MaxSavedReplies)
 		}
 		if err != nil {
 			t.Skip(row.Line, "%s", err)
 			continue
 		}
 
-		texts[canned.Name] = canned.Text
-		t.Replies = append(t.Replies, canned)
+		texts[savedReply.Name] = savedReply.Text
+		t.Replies = append(t.Replies, savedReply)
 		imported = append(imported, row.Place)
 	}
 
@@ -113,49 +113,49 @@ func Read(r io.Reader, given sheet.Given) (*Table, error) {
 var validName = regexp.MustCompile(`^[a-z0-9._-]{1,60}$`)
 
 // parseReply parses and validates one row.
-func (t *Table) parseReply(row sheet.Row) (desk.Canned, error) {
+func (t *Table) parseReply(row sheet.Row) (desk.SavedReply, error) {
 	text, warnings := htmltext.Text(row.Text("text"))
 	for _, warning := range warnings {
 		t.Note(row.Line, "%s", warning)
 	}
 
-	canned := desk.Canned{
+	savedReply := desk.SavedReply{
 		Name: strings.ToLower(row.Cell("name")),
 		Text: safelink.Unwrap(text),
 	}
-	if !validName.MatchString(canned.Name) {
-		canned.Name = faqfile.Slug(canned.Name)
+	if !validName.MatchString(savedReply.Name) {
+		savedReply.Name = faqfile.Slug(savedReply.Name)
 	}
 
-	switch length := utf8.RuneCountInString(canned.Text); {
+	switch length := utf8.RuneCountInString(savedReply.Text); {
 	case !row.Whole:
-		return canned, errors.New(row.Defect())
-	case canned.Name == "" && canned.Text == "":
-		return canned, errors.New("it has neither a name nor a text")
-	case canned.Name == "":
-		return canned, errors.New("it has no name")
+		return savedReply, errors.New(row.Defect())
+	case savedReply.Name == "" && savedReply.Text == "":
+		return savedReply, errors.New("it has neither a name nor a text")
+	case savedReply.Name == "":
+		return savedReply, errors.New("it has no name")
 	case length == 0:
-		return canned, fmt.Errorf("«%s» has no text", canned.Name)
+		return savedReply, fmt.Errorf("«%s» has no text", savedReply.Name)
 	case length > desk.MaxText:
-		return canned, fmt.Errorf("«%s» has %d characters; the limit is %d", canned.Name, length, desk.MaxText)
+		return savedReply, fmt.Errorf("«%s» has %d characters; the limit is %d", savedReply.Name, length, desk.MaxText)
 	}
 
-	return canned, nil
+	return savedReply, nil
 }
 
 // Write exports replies as CSV that Read accepts. Cells are escaped against CSV injection, and
 // Safe Links are unwrapped.
-func Write(w io.Writer, replies []*desk.Canned) error {
+func Write(w io.Writer, replies []*desk.SavedReply) error {
 	out := csv.NewWriter(w)
 	_ = out.Write([]string{"\ufeffName", "Text", ownerHeading}) // checked through out.Error below
-	for _, canned := range replies {
+	for _, savedReply := range replies {
 		owner := "everybody"
-		if canned.Owner != "" {
+		if savedReply.Owner != "" {
 			owner = "me"
 		}
 
-		text := safelink.Unwrap(canned.Text)
-		_ = out.Write([]string{sheet.EscapeFormulas(canned.Name), sheet.EscapeFormulas(text), owner})
+		text := safelink.Unwrap(savedReply.Text)
+		_ = out.Write([]string{sheet.EscapeFormulas(savedReply.Name), sheet.EscapeFormulas(text), owner})
 	}
 
 	out.Flush()

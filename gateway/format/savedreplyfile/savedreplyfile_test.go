@@ -16,7 +16,7 @@ import (
 
 func TestRead(t *testing.T) {
 	many := "name,text\n"
-	for i := range desk.MaxCanned + 1 {
+	for i := range desk.MaxSavedReplies + 1 {
 		many += fmt.Sprintf("n%d,x\n", i)
 	}
 
@@ -44,8 +44,8 @@ func formatResult(t *Table, err error) string {
 	}
 
 	var out []string
-	for _, canned := range t.Replies {
-		out = append(out, fmt.Sprintf("%s=%q", canned.Name, canned.Text))
+	for _, savedReply := range t.Replies {
+		out = append(out, fmt.Sprintf("%s=%q", savedReply.Name, savedReply.Text))
 	}
 
 	if len(t.Unread) > 0 {
@@ -61,7 +61,7 @@ func formatResult(t *Table, err error) string {
 // TestWrite: what is written says the same when it is read, and no cell is a formula.
 func TestWrite(t *testing.T) {
 	var b bytes.Buffer
-	err := Write(&b, []*desk.Canned{{Name: "a.b", Text: "=1+1\n\"x\", {name|there}"}, {Owner: "ana", Name: "c", Text: "ü"}})
+	err := Write(&b, []*desk.SavedReply{{Name: "a.b", Text: "=1+1\n\"x\", {name|there}"}, {Owner: "ana", Name: "c", Text: "ü"}})
 	if err != nil || !strings.Contains(b.String(), "\"'=1+1") || !strings.Contains(b.String(), "c,ü,me\n") {
 		t.Errorf("got %q, %v, want an escaped formula and a personal reply", b.String(), err)
 	}

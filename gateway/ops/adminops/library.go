@@ -122,7 +122,7 @@ func (m Manager) library(ctx context.Context, input string) (*desk.Library, erro
 // replies".
 func listHoldings(h desk.Holdings) string {
 	var parts []string
-	for i, n := range []int{h.FAQs, h.Replies} {
+	for i, n := range []int{h.FAQs, h.SavedReplies} {
 		if n > 0 {
 			parts = append(parts, wording.Count(n, []string{"FAQ", "reply"}[i]))
 		}
@@ -176,7 +176,7 @@ func (m Manager) PlanRemoval(ctx context.Context, id, to string) ([]string, erro
 
 	owned := fmt.Sprintf("%s (%s), %s and %s",
 		wording.Count(len(l.Departments), "department"), wording.List(l.Departments),
-		wording.Count(h.FAQs, "FAQ"), wording.Count(h.Replies, "reply"))
+		wording.Count(h.FAQs, "FAQ"), wording.Count(h.SavedReplies, "reply"))
 	plan := []string{
 		"All partnerships with " + l.Name + " end. Open tickets shared with a partner return to their own library.",
 		"Its library profile and synonyms are removed.",

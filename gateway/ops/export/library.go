@@ -35,7 +35,7 @@ func (x Exporter) WriteLibrary(ctx context.Context, actor desk.Actor, id string,
 
 		buffered["card.md"] = bytes.NewBufferString(l.Card)
 		buffered["synonyms.txt"] = bytes.NewBufferString(l.Synonyms)
-		replies, err := rd.LibraryCanned(id)
+		replies, err := rd.LibrarySavedReplies(id)
 		return errors.Join(
 			err,
 			savedreplyfile.Write(buffered["replies.csv"], replies),

@@ -61,12 +61,12 @@ func TestEveryImportAsksAboutHiddenRows(t *testing.T) {
 	}
 
 	for kind, table := range map[desk.ImportKind]string{
-		desk.ImportedFAQs:      "Question,Answer\nKites?,Yes.\nSafe?,1234",
-		desk.ImportedReplies:   "Name,Text\nhello,Hello!\nold,We are closed.",
-		desk.ImportedStaff:     "Name,Email\nMia Quill,mia@library.test\nTom Reed,tom@library.test",
-		desk.ImportedPatrons:   "Name,Email\nMia Quill,mia@patron.test\nTom Reed,tom@patron.test",
-		desk.ImportedQuestions: "Date,Topic\n2026-06-13 10:00,Maps\n2026-06-14 10:00,Fees",
-		desk.ImportedChats:     twoChats,
+		desk.ImportedFAQs:         "Question,Answer\nKites?,Yes.\nSafe?,1234",
+		desk.ImportedSavedReplies: "Name,Text\nhello,Hello!\nold,We are closed.",
+		desk.ImportedStaff:        "Name,Email\nMia Quill,mia@library.test\nTom Reed,tom@library.test",
+		desk.ImportedPatrons:      "Name,Email\nMia Quill,mia@patron.test\nTom Reed,tom@patron.test",
+		desk.ImportedQuestions:    "Date,Topic\n2026-06-13 10:00,Maps\n2026-06-14 10:00,Fees",
+		desk.ImportedChats:        twoChats,
 	} {
 		for _, id := range []string{sheet.HiddenDoubt, sheet.StruckDoubt} {
 			for answer, want := range map[string]int{"import": 2, "skip": 1} {
@@ -90,10 +90,10 @@ func TestEveryImportAsksAboutHiddenRows(t *testing.T) {
 
 func TestSkippedHiddenRowNeedsNoAnswer(t *testing.T) {
 	for kind, table := range map[desk.ImportKind]string{
-		desk.ImportedReplies:   "Name,Text\nhello,Hello!\nold,",
-		desk.ImportedStaff:     "Name,Active\nMia Quill,yes\nTom Reed,no",
-		desk.ImportedQuestions: "Date,Topic\n2026-06-13 10:00,Maps\nsoon,Fees",
-		desk.ImportedChats:     "Date,Name,Message\n2026-06-13 10:00,Mia,Atlas?\n2026-06-14 10:00,Tom,",
+		desk.ImportedSavedReplies: "Name,Text\nhello,Hello!\nold,",
+		desk.ImportedStaff:        "Name,Active\nMia Quill,yes\nTom Reed,no",
+		desk.ImportedQuestions:    "Date,Topic\n2026-06-13 10:00,Maps\nsoon,Fees",
+		desk.ImportedChats:        "Date,Name,Message\n2026-06-13 10:00,Mia,Atlas?\n2026-06-14 10:00,Tom,",
 	} {
 		p := newReimportDesk(t, desk.Level).plan(kind, obscuredWorkbook(t, table, sheet.HiddenDoubt))
 		if len(p.Doubts) > 0 {

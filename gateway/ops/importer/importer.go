@@ -56,7 +56,7 @@ func KindOf(k desk.ImportKind) Kind {
 			plan:    planFAQs,
 			undo:    faqops.UndoImportCommand,
 		}
-	case desk.ImportedReplies:
+	case desk.ImportedSavedReplies:
 		return Kind{
 			Noun:    "reply",
 			Names:   savedreplyfile.Names(),

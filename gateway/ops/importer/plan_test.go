@@ -41,7 +41,7 @@ func untidyCells() []string {
 // out. A second import changes nothing.
 func TestApplyMatchesPlan(t *testing.T) {
 	heads := map[desk.ImportKind]string{
-		desk.ImportedFAQs: "question,answer,slug,topics,also,language,state,permalink", desk.ImportedReplies: "name,text", desk.ImportedStaff: "name,email,account,role,departments,nickname",
+		desk.ImportedFAQs: "question,answer,slug,topics,also,language,state,permalink", desk.ImportedSavedReplies: "name,text", desk.ImportedStaff: "name,email,account,role,departments,nickname",
 		desk.ImportedPatrons: "last,first,email,phone,card,group", desk.ImportedChats: "timestamp,name,contact info,transcript,initial question,comment,rating,tags,answerer,referrer,internal note,id",
 		desk.ImportedTickets: "opened,id,subject,author,comment,email,status,owner,tags,public",
 	}

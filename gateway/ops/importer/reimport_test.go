@@ -93,7 +93,7 @@ func (d *reimportDesk) doAsLead(c desk.Command) {
 type deskContents struct {
 	FAQs      []*desk.FAQ
 	Staff     []*desk.Staff
-	Replies   []*desk.Canned
+	Replies   []*desk.SavedReply
 	Questions []*desk.RecordedQuestion
 	Chats     []*desk.Chat
 	Tickets   []*desk.Ticket
@@ -113,7 +113,7 @@ func (d *reimportDesk) contents() (c deskContents) {
 				c.Tickets = append(c.Tickets, ticket)
 			}
 		}
-		c.Replies, err = r.Canned("")
+		c.Replies, err = r.SavedReplies("")
 		return err
 	}))
 	return c
@@ -163,7 +163,7 @@ func (d *reimportDesk) editOutsideFile(t *rapid.T, has map[string]bool) {
 	}
 	for _, reply := range c.Replies {
 		reply.Holding = true
-		d.check(d.store.Admin(&desk.SetCanned{Canned: *reply}))
+		d.check(d.store.Admin(&desk.SetSavedReply{SavedReply: *reply}))
 	}
 	for _, q := range c.Questions {
 		d.doAsLead(&desk.SetQuestionDetails{ID: q.ID, QuestionDetails: desk.QuestionDetails{Spent: desk.SpentLong}})
@@ -191,12 +191,12 @@ func TestImportingAgainKeepsEdits(t *testing.T) {
 			"?URL:https://a.test/faq/1|https://b.test/faq/1|", "?Slug:hours|new|", "?Status:Published|Draft|",
 			"?Keywords:open|", "?Topics:Visits|", "?Language:en|",
 		},
-		desk.ImportedStaff:     {names, "?" + emails, "?Role:Agent|Lead", area},
-		desk.ImportedReplies:   {"Name:hello|bye", "Text:Hello.|Goodbye.", area},
-		desk.ImportedPatrons:   {names, emails, area},
-		desk.ImportedQuestions: {dates, ids, "?Method:Virtual|Phone|", "?Topic:Maps|Fees", area},
-		desk.ImportedChats:     {dates, ids, "?" + names, "Question:Maps?|Fees?", "Answer:Yes.|No.", area},
-		desk.ImportedTickets:   {dates, ids, "?" + emails, "Question:Maps?|Fees?", "?Status:Open|Closed|On hold", area},
+		desk.ImportedStaff:        {names, "?" + emails, "?Role:Agent|Lead", area},
+		desk.ImportedSavedReplies: {"Name:hello|bye", "Text:Hello.|Goodbye.", area},
+		desk.ImportedPatrons:      {names, emails, area},
+		desk.ImportedQuestions:    {dates, ids, "?Method:Virtual|Phone|", "?Topic:Maps|Fees", area},
+		desk.ImportedChats:        {dates, ids, "?" + names, "Question:Maps?|Fees?", "Answer:Yes.|No.", area},
+		desk.ImportedTickets:      {dates, ids, "?" + emails, "Question:Maps?|Fees?", "?Status:Open|Closed|On hold", area},
 	} {
 		t.Run(string(kind), rapid.MakeCheck(func(t *rapid.T) {
 			d := newReimportDesk(t, desk.Level)

@@ -21,35 +21,35 @@ func planReplies(ctx context.Context, d *Desk, f *File) (*Plan, error) {
 	}
 
 	return p, d.view(ctx, func(r desk.Reader) error {
-		all, err := r.Canned(f.Owner)
+		all, err := r.SavedReplies(f.Owner)
 		texts := map[string]string{}
-		for _, canned := range all {
-			if canned.Owner == f.Owner {
-				texts[canned.Name] = safelink.Unwrap(canned.Text) // as it is exported
+		for _, savedReply := range all {
+			if savedReply.Owner == f.Owner {
+				texts[savedReply.Name] = safelink.Unwrap(savedReply.Text) // as it is exported
 			}
 		}
 
-		for _, canned := range t.Replies {
-			canned.Owner = f.Owner
-			if texts[canned.Name] == canned.Text {
+		for _, savedReply := range t.Replies {
+			savedReply.Owner = f.Owner
+			if texts[savedReply.Name] == savedReply.Text {
 				p.Same++
 				continue
 			}
 
 			c := change{
-				name:    canned.Name,
-				isNew:   texts[canned.Name] == "",
-				command: &desk.ImportCanned{Import: f.ID, Canned: canned},
+				name:    savedReply.Name,
+				isNew:   texts[savedReply.Name] == "",
+				command: &desk.ImportSavedReply{Import: f.ID, SavedReply: savedReply},
 			}
-			cells := []string{canned.Name, wording.FirstWords(canned.Text, previewTextLen)}
-			if err := p.add(r, c, Row{ID: canned.Name, Cells: cells}); err != nil {
+			cells := []string{savedReply.Name, wording.FirstWords(savedReply.Text, previewTextLen)}
+			if err := p.add(r, c, Row{ID: savedReply.Name, Cells: cells}); err != nil {
 				return err
 			}
 		}
 
-		if err == nil && len(texts)+p.New > desk.MaxCanned {
+		if err == nil && len(texts)+p.New > desk.MaxSavedReplies {
 			err = &FileError{fmt.Errorf("%d of its replies are new, and there are %d already; the limit is %d",
-				p.New, len(texts), desk.MaxCanned)}
+				p.New, len(texts), desk.MaxSavedReplies)}
 		}
 		return err
 	})

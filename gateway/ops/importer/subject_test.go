@@ -50,12 +50,12 @@ func hasRemark(p *Plan, text string) bool {
 
 func TestImportersWarnOfDiscardedCells(t *testing.T) {
 	for kind, file := range map[desk.ImportKind]string{
-		desk.ImportedTickets:   "Date,Time,Subject,Tags,Category\n2026-09-01,10:00,Atlas,maps,",
-		desk.ImportedFAQs:      "Question,Answer,Description\nWhat is upstairs?,maps,",
-		desk.ImportedReplies:   "Name,Text,Message\nupstairs,maps,",
-		desk.ImportedStaff:     "Name,Email,Nickname,Alias\nIda Fenn,ida@library.example,maps,",
-		desk.ImportedPatrons:   "Name,Email,Group,Category\nIda Fenn,ida@patron.test,maps,",
-		desk.ImportedQuestions: "Date,Location,Branch\n2026-09-01 10:00,maps,",
+		desk.ImportedTickets:      "Date,Time,Subject,Tags,Category\n2026-09-01,10:00,Atlas,maps,",
+		desk.ImportedFAQs:         "Question,Answer,Description\nWhat is upstairs?,maps,",
+		desk.ImportedSavedReplies: "Name,Text,Message\nupstairs,maps,",
+		desk.ImportedStaff:        "Name,Email,Nickname,Alias\nIda Fenn,ida@library.example,maps,",
+		desk.ImportedPatrons:      "Name,Email,Group,Category\nIda Fenn,ida@patron.test,maps,",
+		desk.ImportedQuestions:    "Date,Location,Branch\n2026-09-01 10:00,maps,",
 	} {
 		for cell, want := range map[string]bool{"music": true, "Maps": false, "": false} {
 			p := newReimportDesk(t, desk.Level).plan(kind, file+cell)

@@ -24,7 +24,7 @@ type AppliedImport struct {
 func Undoable(r desk.Reader, kind desk.ImportKind, now desk.Time) (out []AppliedImport) {
 	switch kind {
 	case desk.ImportedPatrons: // can't be undone: earlier directories are not retained
-	case desk.ImportedFAQs, desk.ImportedStaff, desk.ImportedReplies:
+	case desk.ImportedFAQs, desk.ImportedStaff, desk.ImportedSavedReplies:
 		noun := KindOf(kind).Noun
 		for _, x := range r.ItemImports(kind) {
 			out = append(out, AppliedImport{

@@ -94,7 +94,7 @@ func newConsortium(t *testing.T) *consortium {
 		Library:  "north",
 	}})
 
-	c.Do("nora", &desk.SetCanned{Canned: desk.Canned{Name: "guest", Text: "secretreply"}})
+	c.Do("nora", &desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "guest", Text: "secretreply"}})
 	c.Do("nora", &desk.SetDepartment{Department: desk.Department{
 		ID:           "north",
 		Name:         "North desk",
@@ -168,9 +168,9 @@ func (c *consortium) states() map[string]string {
 		say("FAQ")(rd.FAQ("fees"))
 		say("form")(rd.Department("north"))
 		say("colleague")(rd.StaffMember("nils"))
-		all, _ := rd.Canned("nils")
-		for _, canned := range all {
-			say("reply")(canned.Text, nil)
+		all, _ := rd.SavedReplies("nils")
+		for _, savedReply := range all {
+			say("reply")(savedReply.Text, nil)
 		}
 
 		lists, _ := rd.PatronLists()

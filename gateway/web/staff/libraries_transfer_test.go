@@ -101,7 +101,7 @@ func TestLibraryExport(t *testing.T) {
 		rows int
 	}{
 		"chats.csv": {desk.ImportedChats, 2}, "tickets.csv": {desk.ImportedChats, 1}, "faqs.csv": {desk.ImportedFAQs, 1},
-		"replies.csv": {desk.ImportedReplies, 1}, "people.csv": {desk.ImportedStaff, 2},
+		"replies.csv": {desk.ImportedSavedReplies, 1}, "people.csv": {desk.ImportedStaff, 2},
 	} {
 		f, err := z.Open(name)
 		if err != nil {

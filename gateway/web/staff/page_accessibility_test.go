@@ -96,14 +96,14 @@ func furnished(t *testing.T) (l *stafftest.Library, invitation string) {
 	}
 
 	l.Do("", &desk.CountFAQMiss{Query: "a rather long question about inter-library loans from abroad and their fees"})
-	l.Do("rosa", &desk.SetCanned{Canned: desk.Canned{Name: "hello", Text: "Hello {name|there}, thank you for waiting. How can I help?"}})
-	l.Do("rosa", &desk.SetCanned{Canned: desk.Canned{
+	l.Do("rosa", &desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "hello", Text: "Hello {name|there}, thank you for waiting. How can I help?"}})
+	l.Do("rosa", &desk.SetSavedReply{SavedReply: desk.SavedReply{
 		Owner: "rosa",
 		Name:  "hours",
 		Text:  "We are open from nine to five on weekdays.\nOn Saturdays until one.",
 	}})
 
-	l.Do("rosa", &desk.ImportCanned{Import: "a", Canned: desk.Canned{Name: "atlas", Text: "The atlases are on the second floor."}})
+	l.Do("rosa", &desk.ImportSavedReply{Import: "a", SavedReply: desk.SavedReply{Name: "atlas", Text: "The atlases are on the second floor."}})
 	l.Do("rosa", &desk.ImportStaff{Import: "b", Staff: desk.Staff{
 		Account:    "uma",
 		Name:       "Uma Reed",

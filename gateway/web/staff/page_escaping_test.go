@@ -66,7 +66,7 @@ func furnish(t *testing.T, value string) *stafftest.Library {
 	}})
 
 	l.Do("", &desk.CountFAQMiss{Query: value[:100]})
-	l.Do("rosa", &desk.SetCanned{Canned: desk.Canned{Owner: "rosa", Name: "own", Text: value}})
+	l.Do("rosa", &desk.SetSavedReply{SavedReply: desk.SavedReply{Owner: "rosa", Name: "own", Text: value}})
 	l.QueueReply(value, value, "From: "+value+"\r\nSubject: "+value+"\r\nContent-Disposition: inline\r\n\r\n"+value+"\r\n")
 	return l
 }

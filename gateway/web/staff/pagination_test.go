@@ -133,7 +133,7 @@ func TestLongListsArePaginated(t *testing.T) {
 		})
 
 		l.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{ID: fmt.Sprint("d", i), Name: fmt.Sprintf("Maps-%d.", i)}})
-		l.Do("rosa", &desk.SetCanned{Canned: desk.Canned{Name: fmt.Sprint("reply", i), Text: fmt.Sprintf("Reply-%d.", i)}})
+		l.Do("rosa", &desk.SetSavedReply{SavedReply: desk.SavedReply{Name: fmt.Sprint("reply", i), Text: fmt.Sprintf("Reply-%d.", i)}})
 	}
 
 	l.DoAsAdmin(&desk.SetRota{Department: "reference", Shifts: shifts})

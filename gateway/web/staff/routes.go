@@ -119,10 +119,10 @@ func (p *Pages) accountRoutes() []Route {
 		{post, session.SecondStepPath, viewer, form(a.SetSecondStep)},
 		{post, session.SecondStepPath + "/off", viewer, form(a.EndSecondStep)},
 		{post, "/sessions/end", viewer, form(a.EndSessions)},
-		{get, "/replies", trainee, a.CannedPage},
-		{post, "/replies", trainee, form(complete(replyFields, a.SetCanned))},
-		{post, "/replies/delete", trainee, form(a.DeleteCanned)},
-		{get, "/replies.csv", trainee, a.CannedFile},
+		{get, "/replies", trainee, a.SavedRepliesPage},
+		{post, "/replies", trainee, form(complete(replyFields, a.SetSavedReply))},
+		{post, "/replies/delete", trainee, form(a.DeleteSavedReply)},
+		{get, "/replies.csv", trainee, a.SavedRepliesFile},
 	}
 }
 

@@ -86,7 +86,7 @@ func TestBrowserGuide(t *testing.T) {
 
 			v := stafftest.NewLive(t, stafftest.WithDirectory, func(_ *session.Config, d *staff.Deps) { d.Tickets.Finder, d.Board.SessionGrace = found, time.Minute })
 			s := stafftest.NewScreen(t, v)
-			s.Inject(stafftest.CannedAnswers)
+			s.Inject(stafftest.SavedReplies)
 			s.Do(chromedp.EmulateViewport(1280, 800))
 			h := &stafftest.User{Screen: s, Keyboard: keys}
 			workShift(h)

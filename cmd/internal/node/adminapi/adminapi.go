@@ -129,8 +129,8 @@ func (s *Server) Handlers() map[string]ctl.Handler {
 		"department unarchive": viaManager(s, adminops.Manager.UnarchiveDepartment),
 		"department delete":    viaManager(s, adminops.Manager.DeleteDepartment),
 
-		"canned list":     handle(s.listCanned),
-		"canned set":      handle(s.setCanned),
+		"canned list":     handle(s.listSavedReplies),
+		"canned set":      handle(s.setSavedReply),
 		"export library":  handle(s.exportLibrary),
 		"export person":   handle(s.exportPerson),
 		"mail list":       view(s, s.listMail),

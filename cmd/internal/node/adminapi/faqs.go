@@ -60,11 +60,11 @@ func firstPage[T any](all []T, size func(T) int) (page []T, more bool) {
 	return all, false
 }
 
-// setCanned creates or updates a shared saved reply.
-func (s *Server) setCanned(ctx context.Context, canned desk.Canned) (any, error) {
-	canned.Owner = ""
-	canned.Text = safelink.Unwrap(canned.Text)
-	return nil, s.Store.DoAsAdmin(ctx, &desk.SetCanned{Canned: canned})
+// setSavedReply creates or updates a shared saved reply.
+func (s *Server) setSavedReply(ctx context.Context, savedReply desk.SavedReply) (any, error) {
+	savedReply.Owner = ""
+	savedReply.Text = safelink.Unwrap(savedReply.Text)
+	return nil, s.Store.DoAsAdmin(ctx, &desk.SetSavedReply{SavedReply: savedReply})
 }
 
 // FAQPictureArgs are the arguments of "faq picture".
@@ -158,19 +158,19 @@ func readPicture(ctx context.Context, dir, id string) (content []byte, err error
 	return content, nil
 }
 
-// CannedListResult is a page of shared saved replies, sorted by name. More is set unless it is the
+// SavedReplyListResult is a page of shared saved replies, sorted by name. More is set unless it is the
 // last page.
-type CannedListResult struct {
-	Replies []*desk.Canned
+type SavedReplyListResult struct {
+	Replies []*desk.SavedReply
 	More    bool
 }
 
-// listCanned returns a page of the shared replies.
-func (s *Server) listCanned(ctx context.Context, a PageArgs) (r CannedListResult, err error) {
-	all, err := desk.Read(ctx, s.Store, replica.Admin(), func(r desk.Reader) ([]*desk.Canned, error) {
-		return r.Canned("")
+// listSavedReplies returns a page of the shared replies.
+func (s *Server) listSavedReplies(ctx context.Context, a PageArgs) (r SavedReplyListResult, err error) {
+	all, err := desk.Read(ctx, s.Store, replica.Admin(), func(r desk.Reader) ([]*desk.SavedReply, error) {
+		return r.SavedReplies("")
 	})
-	all = slices.DeleteFunc(slices.Clone(all), func(k *desk.Canned) bool { return k.Name <= a.After })
-	r.Replies, r.More = firstPage(all, func(k *desk.Canned) int { return len(k.Text) + len(k.Name) })
+	all = slices.DeleteFunc(slices.Clone(all), func(k *desk.SavedReply) bool { return k.Name <= a.After })
+	r.Replies, r.More = firstPage(all, func(k *desk.SavedReply) int { return len(k.Text) + len(k.Name) })
 	return r, err
 }

@@ -31,8 +31,8 @@ func (s *simulation) faq() desk.FAQ {
 	}
 }
 
-func (s *simulation) savedReply() desk.Canned {
-	return desk.Canned{Owner: maybe(s, s.account), Name: s.id(), Text: s.text(), Holding: s.flip()}
+func (s *simulation) savedReply() desk.SavedReply {
+	return desk.SavedReply{Owner: maybe(s, s.account), Name: s.id(), Text: s.text(), Holding: s.flip()}
 }
 
 func (s *simulation) wordingSource() desk.WordingSource {
@@ -80,12 +80,12 @@ func (s *simulation) faqGenerators() []generator {
 		{1, byLead, func() desk.Command { return &desk.DismissWording{Source: s.wordingSource()} }},
 		{2, byLead, func() desk.Command { return &desk.RestoreWording{Source: s.wordingSource()} }},
 		{1, byLead, func() desk.Command { return &desk.SetSynonyms{Text: maybe(s, "renew, extend")} }},
-		{2, byStaff, func() desk.Command { return &desk.SetCanned{Canned: s.savedReply()} }},
-		{1, byStaff, func() desk.Command { return &desk.UseCanned{Name: s.id()} }},
+		{2, byStaff, func() desk.Command { return &desk.SetSavedReply{SavedReply: s.savedReply()} }},
+		{1, byStaff, func() desk.Command { return &desk.UseSavedReply{Name: s.id()} }},
 		{1, byStaff, func() desk.Command {
-			reply := pickAny[desk.Canned](s)
+			reply := pickAny[desk.SavedReply](s)
 			s.account = cmp.Or(reply.Owner, "lena")
-			return &desk.DeleteCanned{Owner: reply.Owner, Name: reply.Name}
+			return &desk.DeleteSavedReply{Owner: reply.Owner, Name: reply.Name}
 		}},
 	}
 }
@@ -144,7 +144,7 @@ func (s *simulation) importGenerators() []generator {
 		{2, byLead, func() desk.Command { return &desk.ImportFAQ{Import: s.id(), FAQ: s.faq()} }},
 		{1, byLead, func() desk.Command { return &desk.UndoFAQImport{Import: s.id()} }},
 		{2, byAdmin, func() desk.Command { return &desk.ImportStaff{Import: s.id(), Staff: s.staffMember()} }},
-		{2, byLead, func() desk.Command { return &desk.ImportCanned{Import: s.id(), Canned: s.savedReply()} }},
+		{2, byLead, func() desk.Command { return &desk.ImportSavedReply{Import: s.id(), SavedReply: s.savedReply()} }},
 		{1, byLead, func() desk.Command { return &desk.UndoImportItems{Import: s.id()} }},
 		{2, byLead, func() desk.Command {
 			return &desk.SetPatrons{

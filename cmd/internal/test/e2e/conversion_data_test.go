@@ -160,7 +160,7 @@ func adminRequest(c domain.Command) domain.Request {
 
 // refusedRequest returns a command that every release refuses.
 func refusedRequest() domain.Request {
-	return adminRequest(&domain.DeleteCanned{Name: "missing"})
+	return adminRequest(&domain.DeleteSavedReply{Name: "missing"})
 }
 
 // ticketRequest returns a command that takes a ticket number.

@@ -42,7 +42,7 @@ var operationOwners = map[string]*regexp.Regexp{
 var allowedDuplicates = map[string]string{
 	"cmd/internal/node/configsync/configsync.go SetSetting":      "replicates already validated configuration changes",
 	"cmd/internal/node/configsync/sites.go ChangeSites":          "likewise",
-	"cmd/internal/node/adminapi/faqs.go SetCanned":               "seed data for init and the demo; not reachable from the CLI",
+	"cmd/internal/node/adminapi/faqs.go SetSavedReply":           "seed data for init and the demo; not reachable from the CLI",
 	"cmd/internal/node/adminapi/staff.go SetWebPassword":         "likewise",
 	"cmd/internal/node/adminapi/sample_faqs.go FeatureFAQ":       "likewise",
 	"cmd/internal/node/adminapi/sample_faqs.go SetFAQ":           "likewise",

@@ -20,7 +20,7 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// savedReply is a saved reply with its translations. The desk stores each as a desk.Canned.
+// savedReply is a saved reply with its translations. The desk stores each as a desk.SavedReply.
 type savedReply struct {
 	Name, Text   string
 	Shared       bool
@@ -48,13 +48,13 @@ func (t replyTranslation) Language() string {
 // readSavedReplies returns the user's saved replies, sorted by name. A translation whose owner
 // differs from that of the default text is listed as a reply of its own.
 func readSavedReplies(rd desk.Reader, account string) (out []*savedReply, err error) {
-	all, err := rd.Canned(account)
-	shares := rd.SharesCanned("")
+	all, err := rd.SavedReplies(account)
+	shares := rd.SharesSavedReply("")
 	byName := map[string]*savedReply{}
 	for _, canned := range all {
 		text := safelink.Unwrap(canned.Text)
 		shared := canned.Owner == ""
-		mayDelete := !shared || rd.SharesCanned(canned.Name)
+		mayDelete := !shared || rd.SharesSavedReply(canned.Name)
 		name, tag := console.SplitReplyName(canned.Name)
 		if base := byName[name]; base != nil && base.Shared == shared {
 			base.Translations = append(base.Translations, replyTranslation{Tag: tag, Text: text, Locked: !mayDelete})
@@ -138,7 +138,7 @@ func (s *savedReply) Languages() []replyTranslation {
 	return out
 }
 
-type cannedData struct {
+type savedReplyData struct {
 	form.Mistake
 	View, Query, Page     string // the state of the list, which links preserve
 	All, Shared, Personal int    // how many replies match Query
@@ -151,8 +151,8 @@ type cannedData struct {
 	Shares bool // the user may edit shared replies
 }
 
-func newCannedData(r *http.Request) *cannedData {
-	data := &cannedData{Query: wording.Cut(r.FormValue("q"), 200), Page: r.FormValue("page")}
+func newSavedReplyData(r *http.Request) *savedReplyData {
+	data := &savedReplyData{Query: wording.Cut(r.FormValue("q"), 200), Page: r.FormValue("page")}
 	if view := r.FormValue("view"); view == "shared" || view == "personal" {
 		data.View = view
 	}
@@ -160,7 +160,7 @@ func newCannedData(r *http.Request) *cannedData {
 }
 
 // Link returns the URL of the current list with the named reply open, or with none for "".
-func (data *cannedData) Link(name string) string {
+func (data *savedReplyData) Link(name string) string {
 	query := url.Values{}
 	for key, value := range map[string]string{"view": data.View, "q": data.Query, "page": data.Page, "edit": name} {
 		if value != "" {
@@ -170,20 +170,20 @@ func (data *cannedData) Link(name string) string {
 	return strings.TrimSuffix("/replies?"+query.Encode(), "?")
 }
 
-// CannedPage handles GET /replies. ?edit=NAME opens a reply, ?new=1 an empty form, and ?view= and
+// SavedRepliesPage handles GET /replies. ?edit=NAME opens a reply, ?new=1 an empty form, and ?view= and
 // ?q= filter the list.
-func (p *Pages) CannedPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	return p.showCanned(w, r, who, nil, nil)
+func (p *Pages) SavedRepliesPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+	return p.showSavedReplies(w, r, who, nil, nil)
 }
 
-// showCanned renders the page. typed is the form that formErr rejected, or nil.
-func (p *Pages) showCanned(
+// showSavedReplies renders the page. typed is the form that formErr rejected, or nil.
+func (p *Pages) showSavedReplies(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, typed *savedReply, formErr error,
 ) error {
-	data := newCannedData(r)
+	data := newSavedReplyData(r)
 	page := session.Page{Title: "Saved replies", Section: "/replies", Scripts: []string{"replies.js"}, Data: data, Err: formErr}
 	return p.Show(w, r, who, "replies", page, func(rd desk.Reader) error {
-		data.Shares = rd.SharesCanned("")
+		data.Shares = rd.SharesSavedReply("")
 		all, err := readSavedReplies(rd, who.Account)
 		data.filter(all)
 		data.Replies, data.Paging = session.Paginate(r, "/replies", "page", data.Replies, session.PageSize)
@@ -204,7 +204,7 @@ func (p *Pages) showCanned(
 }
 
 // filter counts the replies that match the search, and lists those in the selected view.
-func (data *cannedData) filter(all []*savedReply) {
+func (data *savedReplyData) filter(all []*savedReply) {
 	for _, reply := range all {
 		if !reply.matches(data.Query) {
 			continue
@@ -219,9 +219,9 @@ func (data *cannedData) filter(all []*savedReply) {
 	data.Personal = data.All - data.Shared
 }
 
-// CannedFile handles GET /replies.csv, which exports the user's saved replies in the import format.
-func (p *Pages) CannedFile(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	all, err := session.Read(p.Service, r, who, desk.Reader.Canned, who.Account)
+// SavedRepliesFile handles GET /replies.csv, which exports the user's saved replies in the import format.
+func (p *Pages) SavedRepliesFile(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+	all, err := session.Read(p.Service, r, who, desk.Reader.SavedReplies, who.Account)
 	if err != nil {
 		return err
 	}

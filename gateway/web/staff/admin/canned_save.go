@@ -17,8 +17,8 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// cannedOwner returns the owner of the saved reply in a form: the user, or "" if it is shared.
-func cannedOwner(r *http.Request, who *session.Identity) string {
+// savedReplyOwner returns the owner of the saved reply in a form: the user, or "" if it is shared.
+func savedReplyOwner(r *http.Request, who *session.Identity) string {
 	if r.FormValue("shared") != "" {
 		return ""
 	}
@@ -37,7 +37,7 @@ func readReplyForm(r *http.Request) *savedReply {
 	}
 
 	for _, field := range slices.Sorted(maps.Keys(r.PostForm)) {
-		if base, tag := console.SplitReplyName(field); base == "text" && len(typed.Translations) <= desk.MaxCanned {
+		if base, tag := console.SplitReplyName(field); base == "text" && len(typed.Translations) <= desk.MaxSavedReplies {
 			typed.Translations = append(typed.Translations, replyTranslation{Tag: tag, Text: replyText(r, field)})
 		}
 	}
@@ -48,8 +48,8 @@ func replyText(r *http.Request, field string) string {
 	return safelink.Unwrap(form.Text(r.PostFormValue(field)))
 }
 
-// SetCanned handles POST /replies, which saves a reply and its translations.
-func (p *Pages) SetCanned(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+// SetSavedReply handles POST /replies, which saves a reply and its translations.
+func (p *Pages) SetSavedReply(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	all, err := session.Read(p.Service, r, who, readSavedReplies, who.Account)
 	if err != nil {
 		return err
@@ -58,10 +58,10 @@ func (p *Pages) SetCanned(w http.ResponseWriter, r *http.Request, who *session.I
 	typed := readReplyForm(r)
 	if r.PostFormValue("new") != "" && typed.conflictsWith(findReply(all, typed.Name)) {
 		err = form.Wrong("A reply with this name already exists. Please choose another name.", "name").Err()
-		return p.showCanned(w, r, who, typed, err)
+		return p.showSavedReplies(w, r, who, typed, err)
 	}
 
-	changes, err := typed.changes(all, cannedOwner(r, who))
+	changes, err := typed.changes(all, savedReplyOwner(r, who))
 	if err == nil {
 		err = p.submitReplyChanges(r, who, changes)
 	}
@@ -69,9 +69,9 @@ func (p *Pages) SetCanned(w http.ResponseWriter, r *http.Request, who *session.I
 		err = tooManyReplies()
 	}
 	if err != nil {
-		return p.showCanned(w, r, who, typed, err)
+		return p.showSavedReplies(w, r, who, typed, err)
 	}
-	return p.doneWithWarnings(w, r, newCannedData(r).Link(typed.Name), "“"+typed.Name+"” is saved.", typed.placeholderWarning())
+	return p.doneWithWarnings(w, r, newSavedReplyData(r).Link(typed.Name), "“"+typed.Name+"” is saved.", typed.placeholderWarning())
 }
 
 // placeholderWarning returns the first console.PlaceholderWarning for any of the reply's texts.
@@ -97,7 +97,7 @@ func (s *savedReply) conflictsWith(other *savedReply) bool {
 
 func tooManyReplies() error {
 	const text = "The limit is %d replies, including translations. Please delete some first."
-	return form.Wrong(fmt.Sprintf(text, desk.MaxCanned), "name").Err()
+	return form.Wrong(fmt.Sprintf(text, desk.MaxSavedReplies), "name").Err()
 }
 
 // replyChange is a command for the default text (tag "") or one translation.
@@ -114,33 +114,33 @@ func (s *savedReply) changes(all []*savedReply, owner string) ([]replyChange, er
 		stored = &savedReply{}
 	}
 
-	base := desk.Canned{Owner: owner, Name: s.Name, Text: s.Text, Holding: s.Holding}
+	base := desk.SavedReply{Owner: owner, Name: s.Name, Text: s.Text, Holding: s.Holding}
 	if err := validateReply(base, "text"); err != nil {
 		return nil, err
 	}
 
-	out := []replyChange{{"", &desk.SetCanned{Canned: base}}}
+	out := []replyChange{{"", &desk.SetSavedReply{SavedReply: base}}}
 	count := countReplyRecords(all, s.Shared) + boolToInt(!stored.MayDelete)
 	for _, t := range s.Translations {
 		old := stored.translation(t.Tag)
-		canned := desk.Canned{Owner: owner, Name: s.Name + "." + t.Tag, Text: t.Text}
+		savedReply := desk.SavedReply{Owner: owner, Name: s.Name + "." + t.Tag, Text: t.Text}
 		switch {
 		case t.Text == old.Text:
 		case t.Text != "":
-			if err := validateReply(canned, "text."+t.Tag); err != nil {
+			if err := validateReply(savedReply, "text."+t.Tag); err != nil {
 				return nil, err
 			}
-			out = append(out, replyChange{t.Tag, &desk.SetCanned{Canned: canned}})
+			out = append(out, replyChange{t.Tag, &desk.SetSavedReply{SavedReply: savedReply}})
 			count += boolToInt(old.Text == "" || old.Locked)
 		case old.Locked:
 			return nil, form.Wrong("The "+t.Language()+" text belongs to the whole desk, so you can’t remove it.", "text."+t.Tag).Err()
 		default:
-			out = slices.Insert(out, 0, replyChange{t.Tag, &desk.DeleteCanned{Owner: owner, Name: canned.Name}})
+			out = slices.Insert(out, 0, replyChange{t.Tag, &desk.DeleteSavedReply{Owner: owner, Name: savedReply.Name}})
 			count--
 		}
 	}
 
-	if count > desk.MaxCanned {
+	if count > desk.MaxSavedReplies {
 		return nil, tooManyReplies()
 	}
 	return out, nil
@@ -161,8 +161,8 @@ func countReplyRecords(all []*savedReply, shared bool) (n int) {
 }
 
 // validateReply returns a validation error for the name, or for the text in the given form field.
-func validateReply(canned desk.Canned, field string) error {
-	switch e := session.Refusal(canned.Validate(), desk.Invalid); {
+func validateReply(savedReply desk.SavedReply, field string) error {
+	switch e := session.Refusal(savedReply.Validate(), desk.Invalid); {
 	case e == nil:
 		return nil
 	case e.Field != desk.FieldName:
@@ -183,7 +183,7 @@ func (p *Pages) submitReplyChanges(r *http.Request, who *session.Identity, chang
 		}
 
 		_, err := p.Service.Manager(who.Actor, who.Key(key)).Submit(r.Context(), change.command)
-		if _, deleting := change.command.(*desk.DeleteCanned); deleting {
+		if _, deleting := change.command.(*desk.DeleteSavedReply); deleting {
 			err = desk.IgnoreNotFound(err)
 		}
 		if err != nil {
@@ -193,26 +193,26 @@ func (p *Pages) submitReplyChanges(r *http.Request, who *session.Identity, chang
 	return nil
 }
 
-// DeleteCanned handles POST /replies/delete, which deletes a reply and its translations.
-func (p *Pages) DeleteCanned(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+// DeleteSavedReply handles POST /replies/delete, which deletes a reply and its translations.
+func (p *Pages) DeleteSavedReply(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	all, err := session.Read(p.Service, r, who, readSavedReplies, who.Account)
 	if err != nil {
 		return err
 	}
 
 	name := r.PostFormValue("name")
-	owner := cannedOwner(r, who)
+	owner := savedReplyOwner(r, who)
 	var changes []replyChange
 	if reply := findReply(all, name); reply != nil && reply.MayDelete && reply.Shared == (owner == "") {
 		for _, t := range reply.Translations {
 			if !t.Locked {
-				changes = append(changes, replyChange{t.Tag, &desk.DeleteCanned{Owner: owner, Name: name + "." + t.Tag}})
+				changes = append(changes, replyChange{t.Tag, &desk.DeleteSavedReply{Owner: owner, Name: name + "." + t.Tag}})
 			}
 		}
 	}
 
 	// The default text goes last, so that an outage leaves no translation without it.
-	changes = append(changes, replyChange{"", &desk.DeleteCanned{Owner: owner, Name: name}})
+	changes = append(changes, replyChange{"", &desk.DeleteSavedReply{Owner: owner, Name: name}})
 	err = p.submitReplyChanges(r, who, changes)
-	return p.finishDelete(w, r, newCannedData(r).Link(""), "“"+name+"” was removed.", err)
+	return p.finishDelete(w, r, newSavedReplyData(r).Link(""), "“"+name+"” was removed.", err)
 }

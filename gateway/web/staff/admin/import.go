@@ -128,7 +128,7 @@ func (p *Pages) planImport(
 		return nil, err
 	}
 	defer release()
-	f.Owner = cannedOwner(r, who)
+	f.Owner = savedReplyOwner(r, who)
 	f.CopyPictures = r.PostFormValue("copy_pictures") != ""
 
 	plan, err := p.importDesk(who).Read(r.Context(), k.kind, f)
@@ -232,7 +232,7 @@ func (p *Pages) showImport(
 // ReadImport handles POST /import/KIND, which parses an upload and shows a preview. do=import skips
 // the preview where that is allowed.
 func (p *Pages) ReadImport(w http.ResponseWriter, r *http.Request, who *session.Identity, k ImportKind) error {
-	if cannedOwner(r, who) == "" && !who.Lead() { // check before parsing the file
+	if savedReplyOwner(r, who) == "" && !who.Lead() { // check before parsing the file
 		return &desk.Error{Code: desk.NotAllowed}
 	}
 

@@ -98,7 +98,7 @@ func ImportKinds() []ImportKind {
 			File:     "File with replies",
 			Hint:     "A spreadsheet (.csv, .xlsx) with a name and a text in each row, as other chat systems export it. Up to 500 replies.",
 			Link:     "/replies?edit=",
-			kind:     desk.ImportedReplies,
+			kind:     desk.ImportedSavedReplies,
 			section:  "/replies",
 			columns:  []string{"name", "Name", "text", "Text"},
 		},

@@ -195,7 +195,7 @@ func (importReview) Label(o importer.Outcome) string {
 func newImportReview(r *http.Request, data *importData) *importReview {
 	k := data.Kind
 	v := &importReview{Path: k.Path + "/" + data.Kept + "?", Undo: k.kind != desk.ImportedPatrons}
-	if k.kind == desk.ImportedReplies && data.Shared {
+	if k.kind == desk.ImportedSavedReplies && data.Shared {
 		v.Path += "shared=1&"
 	}
 	data.Mapping.RowsPath = v.Path

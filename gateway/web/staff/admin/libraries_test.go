@@ -249,7 +249,7 @@ func TestSingleLibraryHidesConsortiumFeatures(t *testing.T) {
 func TestPagesRespectTenantScope(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	l.MakeConsortium()
-	l.DoAsAdmin(&desk.SetCanned{Canned: desk.Canned{Name: "hello", Text: "Welcome!"}})
+	l.DoAsAdmin(&desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "hello", Text: "Welcome!"}})
 	l.Do("nora", &desk.SetPatrons{Hash: strings.Repeat("a", 64), Count: 1, Size: 1})
 
 	for path, offer := range map[string]string{
@@ -262,7 +262,7 @@ func TestPagesRespectTenantScope(t *testing.T) {
 
 	l.As("sue").Get("/synonyms").AssertContains(t, http.StatusOK, "ask an admin")
 	l.As("sue").Get("/import/patrons").AssertContains(t, http.StatusOK, "The directory is empty")
-	l.Do("sue", &desk.SetCanned{Canned: desk.Canned{Name: "fees", Text: "None."}})
+	l.Do("sue", &desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "fees", Text: "None."}})
 	if p := l.As("sue").Get("/replies"); strings.Count(p.Body, `action="/replies/delete"`) != 1 {
 		t.Error("a lead must be offered to delete only her own library's saved reply")
 	}

@@ -50,8 +50,8 @@ func TestReplyAndTranslationsChangeTogether(t *testing.T) {
 
 func TestReplyOverTheLimitSavesNothing(t *testing.T) {
 	l := stafftest.NewLibrary(t)
-	for i := range desk.MaxCanned - 1 {
-		l.Do("ana", &desk.SetCanned{Canned: desk.Canned{Owner: "ana", Name: fmt.Sprint("r", i), Text: "Text"}})
+	for i := range desk.MaxSavedReplies - 1 {
+		l.Do("ana", &desk.SetSavedReply{SavedReply: desk.SavedReply{Owner: "ana", Name: fmt.Sprint("r", i), Text: "Text"}})
 	}
 	l.As("ana").PostBlank("/replies", "name", "hi", "text", "Hello", "text.es", "Hola").
 		AssertContains(t, http.StatusUnprocessableEntity, "The limit is 500 replies", "All 499")

@@ -23,7 +23,7 @@ func startShift(t *testing.T, v *stafftest.Live, names ...string) (s *stafftest.
 	}
 
 	s = stafftest.NewScreen(t, v)
-	s.Inject(stafftest.CannedAnswers)
+	s.Inject(stafftest.SavedReplies)
 	s.SignIn("ana")
 	s.Click("#start")
 	s.WaitFor(`$("#duty").textContent.startsWith("You are on")`)

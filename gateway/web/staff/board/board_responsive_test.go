@@ -52,7 +52,7 @@ func TestBrowserAllChatsInTheDock(t *testing.T) {
 	v := stafftest.NewLive(t, func(_ *session.Config, d *staff.Deps) { d.Board.SessionGrace = time.Minute })
 	chats := busy(v)
 	s := stafftest.NewScreen(t, v)
-	s.Inject(stafftest.CannedAnswers)
+	s.Inject(stafftest.SavedReplies)
 	s.SignIn("ana")
 	s.Click("#start")
 	s.Click("#list-mine [data-chat='" + stafftest.Decimal(chats[0]) + "']")
@@ -100,7 +100,7 @@ func TestBrowserZoom(t *testing.T) {
 	v := stafftest.NewLive(t)
 	n := busy(v)[0]
 	s := stafftest.NewScreen(t, v)
-	s.Inject(stafftest.CannedAnswers)
+	s.Inject(stafftest.SavedReplies)
 	s.SignIn("ana")
 	s.Click("#start")
 	s.Click("#list-mine [data-chat='" + stafftest.Decimal(n) + "']")

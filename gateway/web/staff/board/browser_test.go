@@ -389,7 +389,7 @@ func TestBrowserAccessible(t *testing.T) {
 			states := shift(v)
 			s := stafftest.NewScreen(t, v)
 			s.Inject(axe)
-			s.Inject(stafftest.CannedAnswers)
+			s.Inject(stafftest.SavedReplies)
 			s.Do(chromedp.EmulateViewport(width, webtest.LaptopHeight))
 			s.SignIn("ana")
 

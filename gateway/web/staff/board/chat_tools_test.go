@@ -23,7 +23,7 @@ func TestBrowserAnswers(t *testing.T) {
 	n := v.OpenChat("p1", "Mia", "Can I renew this?")
 	v.Do("ana", &desk.ClaimChat{Chat: n})
 	s := stafftest.NewScreen(t, v)
-	s.Inject(stafftest.CannedAnswers)
+	s.Inject(stafftest.SavedReplies)
 	s.SignIn("ana")
 	s.Click("#list-mine .chat-row")
 	s.WaitFor(`all("#hand-list button").length === 1`)

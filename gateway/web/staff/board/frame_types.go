@@ -70,7 +70,7 @@ func (c *client) handleAck(_ context.Context, f clientFrame) error {
 }
 
 func (c *client) handleSavedReplyUsed(ctx context.Context, f clientFrame) error {
-	if _, err := c.board.Do(ctx, c.actor(), desk.IdempotencyKey{}, &desk.UseCanned{Name: f.Text}); err != nil {
+	if _, err := c.board.Do(ctx, c.actor(), desk.IdempotencyKey{}, &desk.UseSavedReply{Name: f.Text}); err != nil {
 		c.board.Log.DebugContext(ctx, "failed to count saved reply use", "err", err)
 	}
 	return nil

@@ -24,7 +24,7 @@ func TestBrowserSavedReplies(t *testing.T) {
 		lena.PostBlankAndFollow("/replies", r...).AssertContains(t, http.StatusOK, "is saved")
 	}
 
-	v.Do("ana", &desk.UseCanned{Name: "morning"})
+	v.Do("ana", &desk.UseSavedReply{Name: "morning"})
 	if err := v.Store.Connect("ben"); err != nil {
 		t.Fatal(err)
 	}
@@ -67,10 +67,10 @@ func TestBrowserSavedReplies(t *testing.T) {
 	v.Eventually("the use is counted", func() bool {
 		uses := uint64(0)
 		v.Read(func(rd desk.Reader) error {
-			all, err := rd.Canned("")
-			for _, canned := range all {
-				if canned.Name == "morning" {
-					uses = canned.Uses
+			all, err := rd.SavedReplies("")
+			for _, savedReply := range all {
+				if savedReply.Name == "morning" {
+					uses = savedReply.Uses
 				}
 			}
 			return err

@@ -24,7 +24,7 @@ type suggestion struct {
 	At    string            `json:"at"`   // RFC 3339
 	URL   string            `json:"url"`
 
-	Holding bool `json:"holding,omitempty"` // see desk.Canned.Holding
+	Holding bool `json:"holding,omitempty"` // see desk.SavedReply.Holding
 	Weak    bool `json:"weak,omitempty"`    // see desk.Proposal
 }
 
@@ -63,7 +63,7 @@ func (p *Pages) writeSuggestions(w http.ResponseWriter, r *http.Request, found [
 	answers := make([]suggestion, len(found))
 	for i, x := range found {
 		answers[i] = p.newSuggestion(x, zone)
-		answers[i].Holding = x.Kind == desk.ProposedReply && holding[x.Title]
+		answers[i].Holding = x.Kind == desk.SuggestedSavedReply && holding[x.Title]
 	}
 	return session.WriteJSON(w, suggestionList{Answers: answers, Progress: p.Console.IndexProgress()})
 }
@@ -80,7 +80,7 @@ func (p *Pages) newSuggestion(x desk.Proposal, zone *time.Location) suggestion {
 	case x.Kind == desk.ProposedHelp: // it has no page
 	case x.Kind == desk.ProposedFAQ, x.Kind == desk.ProposedStaffFAQ:
 		a.URL = "/faqs/" + url.PathEscape(x.Slug)
-	case x.Kind == desk.ProposedReply:
+	case x.Kind == desk.SuggestedSavedReply:
 		a.URL = "/replies"
 	case x.Ticket:
 		a.URL = ticketURL(x.Number)

@@ -15,7 +15,7 @@ func TestAnswersListAllSavedReplies(t *testing.T) {
 	const count = 55
 	l := stafftest.NewLibrary(t)
 	for i := range count {
-		l.Do("lena", &desk.SetCanned{Canned: desk.Canned{Name: fmt.Sprintf("topic-%02d", i), Text: "See our website."}})
+		l.Do("lena", &desk.SetSavedReply{SavedReply: desk.SavedReply{Name: fmt.Sprintf("topic-%02d", i), Text: "See our website."}})
 	}
 	ticket := l.OpenTicket("Atlas?", "mia@patron.example")
 	chat := l.OpenChat("p1", "Mia", "Atlas?")

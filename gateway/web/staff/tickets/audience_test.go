@@ -60,7 +60,7 @@ func TestReplyForColleaguesAsksFirst(t *testing.T) {
 func TestReplyWithPlaceholderAsksFirst(t *testing.T) {
 	const text = "Dear {name}, your item is ready until {date}."
 	l := stafftest.NewLibrary(t)
-	l.Do("ana", &desk.SetCanned{Canned: desk.Canned{Owner: "ana", Name: "ready", Text: text}})
+	l.Do("ana", &desk.SetSavedReply{SavedReply: desk.SavedReply{Owner: "ana", Name: "ready", Text: text}})
 	ana := l.As("ana")
 	ticket := []string{"subject", "Fees", "department", "reference", "email", "mia@example.org"}
 	ana.Post("/tickets/new", ticket...)

@@ -102,7 +102,7 @@ func TestBrowserReplyBoxShowsItsContents(t *testing.T) {
 	n := reportBrokenLink(v.Library)
 	var files []string
 	for i := range 7 {
-		v.Do("ana", &desk.SetCanned{Canned: desk.Canned{Owner: "ana", Name: fmt.Sprintf("link%d", i), Text: "Please try the link again."}})
+		v.Do("ana", &desk.SetSavedReply{SavedReply: desk.SavedReply{Owner: "ana", Name: fmt.Sprintf("link%d", i), Text: "Please try the link again."}})
 		files = append(files, fmt.Sprintf("Wetland birds, chapter %d.pdf", i), "%PDF-1.7")
 	}
 

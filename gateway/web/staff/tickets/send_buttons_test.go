@@ -18,7 +18,7 @@ import (
 const holdingText = "We are looking into this."
 
 func saveHoldingReply(l *stafftest.Library) {
-	l.Do("ana", &desk.SetCanned{Canned: desk.Canned{Owner: "ana", Name: "looking", Text: holdingText, Holding: true}})
+	l.Do("ana", &desk.SetSavedReply{SavedReply: desk.SavedReply{Owner: "ana", Name: "looking", Text: holdingText, Holding: true}})
 }
 
 // openAskingTicket creates a ticket of Ana's that asks whether it was answered.

@@ -35,7 +35,7 @@ func (p *proposals) Propose(_ context.Context, who desk.Actor, number uint64, qu
 			By:     "ben",
 			At:     desk.TimeOf(time.Date(2026, 3, 9, 10, 0, 0, 0, time.UTC)),
 		},
-		{Kind: desk.ProposedReply, Title: "hello", Text: "Hello{name|}, this is {me}."},
+		{Kind: desk.SuggestedSavedReply, Title: "hello", Text: "Hello{name|}, this is {me}."},
 	}, nil
 }
 

@@ -16,7 +16,7 @@ func TestBrowserTicketAnswers(t *testing.T) {
 	v := stafftest.NewLive(t)
 	n := v.OpenTicket("Can I renew this?", "mia@patron.example")
 	s := stafftest.NewScreen(t, v)
-	s.Inject(stafftest.CannedAnswers)
+	s.Inject(stafftest.SavedReplies)
 	s.SignIn("ana")
 	s.Open(fmt.Sprintf("/tickets/%d", n))
 	s.Click("#open-reply")

@@ -70,7 +70,7 @@ func TestNewTicketWithFilesAndCc(t *testing.T) {
 
 func TestBrowserNewTicket(t *testing.T) {
 	v := stafftest.NewLive(t, stafftest.WithDirectory)
-	v.Do("lena", &desk.SetCanned{Canned: desk.Canned{Name: "map", Text: "Dear {name}, the map is attached."}})
+	v.Do("lena", &desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "map", Text: "Dear {name}, the map is attached."}})
 	v.OpenTicket("Do you have the tithe maps for the northern parishes?", "mia@example.org")
 	s := stafftest.NewScreen(t, v)
 	s.SignIn("ana")

@@ -99,7 +99,7 @@ func TestBrowserMorningOfTickets(t *testing.T) {
 			thanks := v.OpenTicket("Thank you!", "b@example.org")
 			last := v.OpenTicket("Is there a map?", "c@example.org")
 			s := stafftest.NewScreen(t, v)
-			s.Inject(stafftest.CannedAnswers)
+			s.Inject(stafftest.SavedReplies)
 			s.SignIn("ana")
 			s.Open("/tickets")
 			h := &stafftest.User{Screen: s, Keyboard: keys}

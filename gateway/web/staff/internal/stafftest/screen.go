@@ -255,8 +255,8 @@ func (s *Screen) WaitForAnnouncement(text string) {
 	s.WaitFor(fmt.Sprintf(`spoken.split(%q).length === 2`, text))
 }
 
-// CannedAnswers is a script that fakes /answers with two results, one of which matches "hours".
-const CannedAnswers = `const real = window.fetch; window.fetch = (url, ...more) => {
+// SavedReplies is a script that fakes /answers with two results, one of which matches "hours".
+const SavedReplies = `const real = window.fetch; window.fetch = (url, ...more) => {
 	if (!String(url).startsWith("/answers?")) return real(url, ...more);
 	const all = [
 		{kind: "faq", title: "How do I renew a book?", text: "On your account page, under Loans.", from: "", at: "", url: "/faqs/renew"},
