@@ -222,12 +222,12 @@ func (a *mailAccount) imap() inbox.IMAPConfig {
 func (a *mailAccount) mailbox() inbox.IMAPConfig {
 	b := a.owner.b
 	c := inbox.IMAPConfig{
-		Server:    a.server(a.IMAP, a.IMAPTLS),
-		User:      a.MailboxUser(),
-		Folder:    a.Folder,
-		Poll:      b.cfg.Poll,
-		MostPause: b.cfg.MostPause,
-		Changed:   a.changedAt,
+		Server:   a.server(a.IMAP, a.IMAPTLS),
+		User:     a.MailboxUser(),
+		Folder:   a.Folder,
+		Poll:     b.cfg.Poll,
+		MaxPause: b.cfg.MaxPause,
+		Changed:  a.changedAt,
 	}
 
 	c.Auth = a.credentials(protoIMAP, c.User)

@@ -359,7 +359,7 @@ func TestAccountProblemRaisesAlert(t *testing.T) {
 		var text string
 		select {
 		case text = <-told:
-		case <-time.After(testenv.Patience):
+		case <-time.After(testenv.Timeout):
 			t.Fatalf("nobody is told %v", want)
 		}
 

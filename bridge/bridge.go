@@ -91,9 +91,9 @@ type Config struct {
 
 	// Test overrides: the TLS configuration for mail servers, the IMAP poll interval, and the
 	// maximum reconnect delay.
-	TLS       *tls.Config
-	Poll      time.Duration
-	MostPause time.Duration
+	TLS      *tls.Config
+	Poll     time.Duration
+	MaxPause time.Duration
 
 	Now func() time.Time // nil = time.Now
 

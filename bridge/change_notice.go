@@ -80,7 +80,7 @@ func changeLetter(r desk.Reader, n *desk.ChangeNotice, link string) (desk.Letter
 
 	fmt.Fprintf(&text, "\nIf you made or expected this change, you can ignore this email.\n\n"+
 		"If not, someone else may be using your account. Open this page and click \"That wasn't me\". This signs out all sessions, "+
-		"and the page tells you how to get back in. The link works for %d days:\n\n%s\n", int(desk.DisownLife.Hours())/24, link)
+		"and the page tells you how to get back in. The link works for %d days:\n\n%s\n", int(desk.DisownTTL.Hours())/24, link)
 
 	return desk.Letter{
 		To:      n.To,

@@ -347,7 +347,7 @@ func TestAnswerWrittenInAChat(t *testing.T) {
 	})
 
 	r.desk.Advance(time.Second)
-	do(desk.NodeActor("n0"), &desk.FireTimer{Due: desk.Due{Kind: desk.DueAnswer, Chat: 1, At: leaves}})
+	do(desk.NodeActor("n0"), &desk.FireTimer{Timer: desk.Timer{Kind: desk.TimerAnswer, Chat: 1, At: leaves}})
 	r.b.composePending(t.Context())
 	if n := len(r.desk.Mails(2)); n != 1 {
 		t.Fatalf("%d mails, want 1", n)

@@ -177,7 +177,7 @@ func runIncomingHistory(t *testing.T, random *rand.Rand) {
 	}}
 	h.cfg.TLS = server.Trust
 	h.cfg.Poll = 20 * time.Millisecond
-	h.cfg.MostPause = 100 * time.Millisecond
+	h.cfg.MaxPause = 100 * time.Millisecond
 	h.save(pick("deskpw", "wrong"))
 	h.restart()
 

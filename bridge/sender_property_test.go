@@ -68,7 +68,7 @@ func newSendingWorld(t *testing.T, seed uint64) *sendingWorld {
 
 	w.cfg.Capture = false
 	w.cfg.Poll = 10 * time.Millisecond
-	w.cfg.MostPause = 10 * time.Millisecond
+	w.cfg.MaxPause = 10 * time.Millisecond
 	w.cfg.TLS = w.servers[0].Trust.Clone()
 	w.cfg.TLS.InsecureSkipVerify = true // each fake server has its own CA
 	w.start()

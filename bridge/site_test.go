@@ -210,7 +210,7 @@ func newWay(t *testing.T, s *site) *siteRig {
 	w := &siteRig{newRig(t), s}
 	w.cfg.TLS = s.trust
 	w.cfg.Poll = 2 * time.Second
-	w.cfg.MostPause = time.Second
+	w.cfg.MaxPause = time.Second
 	w.newBridge()
 	w.account.ID = "help"
 	w.account.Address = deskAddress

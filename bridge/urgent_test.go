@@ -163,18 +163,18 @@ func (r *rig) call(chat uint64) (c desk.HelpCall) {
 // fire runs the timers that are due.
 func (r *rig) fire() {
 	r.t.Helper()
-	var due []desk.Due
+	var timer []desk.Timer
 	err := r.desk.Store.Read(func(src desk.ReadTx) error {
-		due = desk.NextDue(src, 100)
+		timer = desk.NextTimer(src, 100)
 		return nil
 	})
 	if err != nil {
 		r.t.Fatal(err)
 	}
 
-	for _, d := range due {
-		if d.At <= desk.TimeOf(r.desk.Now()) {
-			r.desk.Admin(&desk.FireTimer{Due: d})
+	for _, timer := range timer {
+		if timer.At <= desk.TimeOf(r.desk.Now()) {
+			r.desk.Admin(&desk.FireTimer{Timer: timer})
 		}
 	}
 }

@@ -79,7 +79,7 @@ func (l *listener) next(t *testing.T) heard {
 	select {
 	case h := <-l.got:
 		return h
-	case <-time.After(testenv.Patience):
+	case <-time.After(testenv.Timeout):
 		t.Fatal("the webhook is told nothing")
 		return heard{}
 	}
@@ -90,7 +90,7 @@ func newHookRig(t *testing.T) *rig {
 	r.cfg.InnerNetworks = func() []netip.Prefix { return []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")} }
 	r.cfg.Board = func() string { return "https://staff.example/board" }
 	r.newBridge()
-	r.b.webhooks.slowAfter = testenv.Patience // no request is overtaken on a busy machine
+	r.b.webhooks.slowAfter = testenv.Timeout // no request is overtaken on a busy machine
 	return r
 }
 

@@ -40,7 +40,7 @@ func TestMain(m *testing.M) {
 }
 
 // stepTimeout is how long a test waits for one step of a cluster before it has failed.
-var stepTimeout = testenv.Patience
+var stepTimeout = testenv.Timeout
 
 // testDesk is the nodes of one desk, each of which can be killed and started again.
 type testDesk struct {

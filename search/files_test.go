@@ -85,7 +85,7 @@ func (td *testDesk) sendFile(name string) {
 func (td *testDesk) waitForFiles() {
 	td.t.Helper()
 	td.waitIndexed()
-	limit := time.After(testenv.Patience)
+	limit := time.After(testenv.Timeout)
 	for {
 		moved := td.follower.updated.Next()
 		waiting, err := td.index.pendingDocs(td.t.Context())

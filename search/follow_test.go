@@ -93,7 +93,7 @@ func (td *testDesk) do(who desk.Actor, c desk.Command) desk.Result {
 // waitIndexed waits until all events are indexed.
 func (td *testDesk) waitIndexed() {
 	td.t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), testenv.Patience)
+	ctx, cancel := context.WithTimeout(context.Background(), testenv.Timeout)
 	defer cancel()
 
 	var at desk.Cursor

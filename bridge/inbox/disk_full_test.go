@@ -32,7 +32,7 @@ func (d *lowDisk) Put(ctx context.Context, r io.Reader, limit int64) (string, in
 
 func TestMailWaitsForDiskSpace(t *testing.T) {
 	h := newHosted(t, mailtest.StartExchange)
-	h.cfg.MostPause = 50 * time.Millisecond
+	h.cfg.MaxPause = 50 * time.Millisecond
 	h.cfg.Poll = 50 * time.Millisecond
 	blobs := &lowDisk{Blobs: h.blobs}
 	h.inbox.blobs = blobs

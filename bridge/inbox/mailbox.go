@@ -22,7 +22,7 @@ type IMAPConfig struct {
 	Folder          string        // "" = INBOX
 	Poll            time.Duration // poll interval, in addition to IDLE; 0 = 30 s
 	Watchdog        time.Duration // command timeout; 0 = 30 s
-	MostPause       time.Duration // caps the reconnect delay in tests; 0 = no cap
+	MaxPause        time.Duration // caps the reconnect delay in tests; 0 = no cap
 	// Changed, if not nil, returns when the credentials last changed. A change ends the reconnect
 	// delay.
 	Changed func() time.Time
@@ -131,8 +131,8 @@ func (b *Mailbox) read(ctx context.Context) {
 		if refused && !again {
 			pause = reconnectDelay(0, nil) // a new password can take a moment to propagate
 		}
-		if b.cfg.MostPause > 0 {
-			pause = min(pause, b.cfg.MostPause)
+		if b.cfg.MaxPause > 0 {
+			pause = min(pause, b.cfg.MaxPause)
 		}
 
 		b.waitToReconnect(ctx, pause)

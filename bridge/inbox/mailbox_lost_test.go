@@ -253,7 +253,7 @@ func TestDecisionDuringLostCheckIsKept(t *testing.T) {
 
 func TestFailedLostCheckDoesNotBlockMail(t *testing.T) {
 	h := newHosted(t, mailtest.StartExchange)
-	h.cfg.MostPause = time.Millisecond
+	h.cfg.MaxPause = time.Millisecond
 	h.assertPass(0, 0)
 	h.fileAsClone(questions("lost", 1)...)
 

@@ -94,7 +94,7 @@ func TestResyncPassesUnreadableMail(t *testing.T) {
 
 func TestResyncPassesMailThatDisconnectsDovecot(t *testing.T) {
 	b := newBox(t)
-	b.cfg.MostPause = time.Millisecond
+	b.cfg.MaxPause = time.Millisecond
 	b.assertPass(0, 0)
 
 	b.server.Stop()

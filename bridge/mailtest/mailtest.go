@@ -103,7 +103,7 @@ func run(t testing.TB, name string, args ...string) {
 	defer func() { _ = errors.Join(out.Close(), os.Remove(out.Name())) }()
 
 	// The test's own context has ended by the time cleanup stops a server.
-	ctx, cancel := context.WithTimeout(context.Background(), testenv.Patience)
+	ctx, cancel := context.WithTimeout(context.Background(), testenv.Timeout)
 	defer cancel()
 
 	cmd := testenv.CommandContext(ctx, lookPath(name), args...)
@@ -119,12 +119,12 @@ func run(t testing.TB, name string, args ...string) {
 func waitForGreeting(t testing.TB, port int) {
 	t.Helper()
 	testenv.Eventually(t, fmt.Sprintf("port %d greets", port), func() bool {
-		c, err := net.DialTimeout("tcp", Loopback(port), testenv.Patience)
+		c, err := net.DialTimeout("tcp", Loopback(port), testenv.Timeout)
 		if err != nil {
 			return false
 		}
 		defer func() { _ = c.Close() }()
-		_ = c.SetReadDeadline(time.Now().Add(testenv.Patience))
+		_ = c.SetReadDeadline(time.Now().Add(testenv.Timeout))
 		n, _ := c.Read(make([]byte, 3))
 		return n > 0
 	})

@@ -55,9 +55,9 @@ func (n *Node) fireTimers(l *Leadership) {
 	wake, stop := n.topics.subscribe(desk.TopicAll())
 	defer stop()
 
-	panicked := map[desk.Due]time.Time{}
+	panicked := map[desk.Timer]time.Time{}
 	for {
-		maps.DeleteFunc(panicked, func(_ desk.Due, at time.Time) bool { return time.Since(at) >= timerPanicDelay })
+		maps.DeleteFunc(panicked, func(_ desk.Timer, at time.Time) bool { return time.Since(at) >= timerPanicDelay })
 		sleep, err := n.fireDue(l, panicked)
 		if l.ctx.Err() != nil {
 			return
@@ -79,12 +79,12 @@ func (n *Node) fireTimers(l *Leadership) {
 
 // fireDue proposes FireTimer for timers that are due. It returns how long until the next one, but
 // at most a minute. It skips the timers in panicked, and adds those that panic.
-func (n *Node) fireDue(l *Leadership, panicked map[desk.Due]time.Time) (time.Duration, error) {
+func (n *Node) fireDue(l *Leadership, panicked map[desk.Timer]time.Time) (time.Duration, error) {
 	sleep := time.Minute
-	listDue := func(limit int) ([]desk.Due, error) {
-		timers, err := Get(l.ctx, n, func(src desk.ReadTx) []desk.Due { return desk.NextDue(src, limit) })
-		for i, d := range timers {
-			if wait := d.At.Sub(l.Now()); wait > 0 {
+	listDue := func(limit int) ([]desk.Timer, error) {
+		timers, err := Get(l.ctx, n, func(src desk.ReadTx) []desk.Timer { return desk.NextTimer(src, limit) })
+		for i, timer := range timers {
+			if wait := timer.At.Sub(l.Now()); wait > 0 {
 				sleep = min(wait, time.Minute)
 				return timers[:i], err
 			}
@@ -95,16 +95,16 @@ func (n *Node) fireDue(l *Leadership, panicked map[desk.Due]time.Time) (time.Dur
 		return timers, err
 	}
 
-	err := lifetime.ProcessBatch(l.ctx, timerBatchSize, listDue, func(d desk.Due) error {
-		if _, skip := panicked[d]; skip {
-			return lifetime.ItemError("timer", d.Kind, &desk.Error{Code: desk.Internal})
+	err := lifetime.ProcessBatch(l.ctx, timerBatchSize, listDue, func(timer desk.Timer) error {
+		if _, skip := panicked[timer]; skip {
+			return lifetime.ItemError("timer", timer.Kind, &desk.Error{Code: desk.Internal})
 		}
 
-		_, err := n.Do(l.ctx, desk.Request{Actor: n.Self(), Command: &desk.FireTimer{Due: d}})
+		_, err := n.Do(l.ctx, desk.Request{Actor: n.Self(), Command: &desk.FireTimer{Timer: timer}})
 		if HasCode(err, desk.Internal) {
-			panicked[d] = time.Now()
+			panicked[timer] = time.Now()
 		}
-		return lifetime.ItemError("timer", d.Kind, err)
+		return lifetime.ItemError("timer", timer.Kind, err)
 	})
 	return sleep, err
 }

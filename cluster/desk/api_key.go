@@ -181,7 +181,7 @@ func (x *UseAPIKey) apply(s *state) (Result, error) {
 	for _, number := range x.Numbers {
 		owner, _ := s.classifyRead(x.Of, number) // no read by a key is routine
 		a := AuditEntry{By: s.env.Actor.ID, What: AuditRead, Of: x.Of, Ref: number, Owner: owner}
-		if !s.auditedRecently(&a, byChat, key("").num(number), ReadAgain) {
+		if !s.auditedRecently(&a, byChat, key("").num(number), RepeatedReadWindow) {
 			s.audit(a)
 		}
 	}

@@ -116,8 +116,8 @@ func TestPanicChangesNothing(t *testing.T) {
 		apply(t, m, log[:len(log)-1])
 
 		assertRolledBack(t, m, log[len(log)-1])
-		for _, due := range desk.NextDue(m, 1) {
-			assertRolledBack(t, m, nodeEnvelope(&desk.FireTimer{Due: due}, due.At))
+		for _, timer := range desk.NextTimer(m, 1) {
+			assertRolledBack(t, m, nodeEnvelope(&desk.FireTimer{Timer: timer}, timer.At))
 		}
 	})
 }
@@ -161,7 +161,7 @@ func TestStorePanicIsNotRecovered(t *testing.T) {
 		"Get":    func(tx desk.Tx) { tx.Get("node", "x") },
 		"Put":    func(tx desk.Tx) { tx.Put("node", "x", nil, nil, nil) },
 		"Delete": func(tx desk.Tx) { tx.Delete("node", "x", nil) },
-		"Scan":   func(tx desk.Tx) { desk.NextDue(tx, 1) },
+		"Scan":   func(tx desk.Tx) { desk.NextTimer(tx, 1) },
 		"undo":   panicWithText,
 		"before a deferred read": func(tx desk.Tx) {
 			defer tx.Get("node", "x")

@@ -123,11 +123,11 @@ const (
 	AuditDirectory = "patron directory" // a lookup for the chat in AuditEntry.Ref
 )
 
-// ReadAgain is the window in which repeated reads by the same account share one audit entry.
-const ReadAgain = 12 * time.Hour
+// RepeatedReadWindow is the window in which repeated reads by the same account share one audit entry.
+const RepeatedReadWindow = 12 * time.Hour
 
 // NoteAccess records that a staff member read a colleague's chat or ticket, or exported data. It
-// skips reads of the actor's own conversations, reads of waiting chats, and repeats within ReadAgain.
+// skips reads of the actor's own conversations, reads of waiting chats, and repeats within RepeatedReadWindow.
 type NoteAccess struct {
 	What string // AuditRead or AuditExported
 	Of   string // AuditChat, AuditTicket, AuditDirectory; "figures", "audit log"
@@ -154,7 +154,7 @@ func (x *NoteAccess) apply(s *state) (Result, error) {
 func (s *state) auditRead(kind string, number uint64) {
 	owner, routine := s.classifyRead(kind, number)
 	a := AuditEntry{By: s.staffActor(), What: AuditRead, Of: kind, Ref: number, Owner: owner}
-	if !routine && !s.auditedRecently(&a, byChat, key("").num(number), ReadAgain) {
+	if !routine && !s.auditedRecently(&a, byChat, key("").num(number), RepeatedReadWindow) {
 		s.audit(a)
 	}
 }

@@ -175,7 +175,7 @@ func settingAuditFields(x *Setting) (facts []auditField) {
 			facts = append(facts, shownField(site, "allowed"))
 		}
 		return facts
-	case strings.HasPrefix(x.Name, ClockPrefix), chosen && !row.Words:
+	case strings.HasPrefix(x.Name, TimeoutPrefix), chosen && !row.Words:
 		return []auditField{{field: "value", value: x.Value}}
 	}
 	return []auditField{hiddenField("value", x.Value)}

@@ -380,7 +380,7 @@ func TestAuditDeduplicatesReads(t *testing.T) {
 	read(byAna, desk.AuditTicket, 2, 1)
 	l.do(byBen, &desk.AssignTicket{Ticket: 2, To: "ben"})
 	read(byBen, desk.AuditTicket, 2, 0)
-	must(t, l.s.Advance(desk.ReadAgain))
+	must(t, l.s.Advance(desk.RepeatedReadWindow))
 	read(byAna, desk.AuditChat, 1, 1)
 
 	for _, tc := range []struct {

@@ -481,7 +481,7 @@ func (x *OpenChat) apply(s *state) (Result, error) {
 		chat.Attached = []string{x.Node}
 	} else {
 		chat.Detached = s.now
-		s.startTimer(DueGone, chat.Number, s.timeout(ClockGone))
+		s.startTimer(TimerPatronGone, chat.Number, s.timeout(TimeoutPatronGone))
 	}
 
 	put(s, chat)
@@ -499,7 +499,7 @@ func (s *state) resumableChat(token string) *Chat {
 	if chat == nil {
 		return nil
 	}
-	if at, over := chat.ended(); over && (chat.Masked || s.now.Sub(at) >= s.timeout(ClockResumable)) {
+	if at, over := chat.ended(); over && (chat.Masked || s.now.Sub(at) >= s.timeout(TimeoutResumable)) {
 		return nil
 	}
 	return chat

@@ -9,9 +9,9 @@ import (
 )
 
 // hasLeft reports whether the patron of a claimed chat has left: they ended it, or were away for
-// ClockGone. A connection that drops for a moment doesn't count.
+// TimeoutPatronGone. A connection that drops for a moment doesn't count.
 func hasLeft(src ReadTx, chat *Chat) bool {
-	return chat.State == Claimed && len(chat.Attached) == 0 && !hasTimer(src, DueGone, chat.Number)
+	return chat.State == Claimed && len(chat.Attached) == 0 && !hasTimer(src, TimerPatronGone, chat.Number)
 }
 
 // answerTicket returns the ticket in which a chat continues by email. It returns nil if there is
@@ -44,10 +44,10 @@ func patronReplyAddress(src ReadTx, chat *Chat) string {
 }
 
 // scheduleAnswerMail schedules an email with the unread lines of a patron who has left, if their address is
-// known. Each new line restarts the ClockMailHold delay, so that all go in one email. A patron
-// whose connection dropped gets ClockGone to come back.
+// known. Each new line restarts the TimeoutMailHold delay, so that all go in one email. A patron
+// whose connection dropped gets TimeoutPatronGone to come back.
 func (s *state) scheduleAnswerMail(chat *Chat) Result {
-	if len(chat.Attached) > 0 || chat.Masked || hasTimer(s.tx, DueGone, chat.Number) {
+	if len(chat.Attached) > 0 || chat.Masked || hasTimer(s.tx, TimerPatronGone, chat.Number) {
 		return Result{}
 	}
 
@@ -57,13 +57,13 @@ func (s *state) scheduleAnswerMail(chat *Chat) Result {
 		return Result{}
 	}
 
-	held := hasTimer(s.tx, DueAnswer, chat.Number)
-	wait := s.timeout(ClockMailHold)
+	held := hasTimer(s.tx, TimerAnswer, chat.Number)
+	wait := s.timeout(TimeoutMailHold)
 	if chat.State != Claimed && !chat.Left() {
-		wait = max(wait, chat.Detached.Add(s.timeout(ClockGone)).Sub(s.now))
+		wait = max(wait, chat.Detached.Add(s.timeout(TimeoutPatronGone)).Sub(s.now))
 	}
 
-	s.startTimer(DueAnswer, chat.Number, wait)
+	s.startTimer(TimerAnswer, chat.Number, wait)
 
 	// Staff are done with an ended chat, and need not hear that its patron has now closed the page.
 	routine := chat.EndTime() != 0 && s.staffActor() == "" && s.writtenBeforeLeaving(chat, messages)
@@ -85,7 +85,7 @@ func (s *state) mailIfPatronLeft(chat *Chat) {
 		return
 	}
 	s.scheduleAnswerMail(chat)
-	if hasTimer(s.tx, DueAnswer, chat.Number) {
+	if hasTimer(s.tx, TimerAnswer, chat.Number) {
 		s.recordUndo(chat, undoAnswer, nil)
 	}
 }
@@ -203,7 +203,7 @@ func (s *state) sendMessages(chat *Chat, t *Ticket, messages []*ChatMessage, e T
 // patron's browser are withdrawn only if there are no others. It returns false if there is nothing to
 // withdraw.
 func (s *state) undoHeldAnswer(chat *Chat) (Result, bool) {
-	if !hasTimer(s.tx, DueAnswer, chat.Number) {
+	if !hasTimer(s.tx, TimerAnswer, chat.Number) {
 		return Result{}, false
 	}
 
@@ -218,7 +218,7 @@ func (s *state) undoHeldAnswer(chat *Chat) (Result, bool) {
 	}
 
 	held := &HeldText{Account: me, Chat: chat.Number, Text: textOf(own), At: s.now, Why: undoAnswer}
-	if was := get[HeldText](s, held.key()); was != nil && s.now.Sub(was.At) <= s.timeout(ClockHeld) {
+	if was := get[HeldText](s, held.key()); was != nil && s.now.Sub(was.At) <= s.timeout(TimeoutHeld) {
 		if was.Why != undoAnswer {
 			s.displaceHeld(held) // it may never have been meant for the patron
 		} else {
@@ -234,7 +234,7 @@ func (s *state) undoHeldAnswer(chat *Chat) (Result, bool) {
 	}
 
 	if len(own) == len(all) {
-		s.stopTimers(chat.Number, DueAnswer)
+		s.stopTimers(chat.Number, TimerAnswer)
 	}
 	if chat.State == Closed && chat.FollowUp == "" { // the patron's line may now be unanswered again
 		s.markWaitMoved(chat)
@@ -260,7 +260,7 @@ func (r Reader) RepliesByMail(number uint64) (left bool, to string, until Time, 
 		return false, "", 0, err
 	}
 
-	until = loadOr(r.src, &Due{Kind: DueAnswer, Chat: number}).At
+	until = loadOr(r.src, &Timer{Kind: TimerAnswer, Chat: number}).At
 	if !hasLeft(r.src, chat) {
 		return false, "", until, nil
 	}

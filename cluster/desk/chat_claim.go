@@ -64,7 +64,7 @@ func (s *state) setOwner(chat *Chat, account, value string) Result {
 		chat.Owed = false // it is back with the account that wrote last, so nothing was handed over
 	}
 
-	s.stopTimers(chat.Number, DueRing, DueRingAck, DueTransfer, DueGrace, DueRering, DuePurge)
+	s.stopTimers(chat.Number, TimerRing, TimerRingAck, TimerTransfer, TimerGrace, TimerRering, TimerPurge)
 	s.passPromise(chat, account)
 	chat.ToTag = false
 	if chat.Undo.What != undoRelease || chat.Undo.By == account { // kept, so that UndoChat can say who owns it now

@@ -81,11 +81,11 @@ func (s *state) closableChat(number uint64) (*Chat, error) {
 
 // endChat ends a chat and cancels its timers, transfer offer and promise.
 func (s *state) endChat(chat *Chat, to ChatState, by string) {
-	s.stopTimers(chat.Number, DueRing, DueRingAck, DueGone, DueTransfer, DueGrace, DueRering)
+	s.stopTimers(chat.Number, TimerRing, TimerRingAck, TimerPatronGone, TimerTransfer, TimerGrace, TimerRering)
 	s.stopSilenceTimer(chat)
 	s.clearPromise(chat)
 	if s.isBanned(chat) {
-		s.stopTimers(chat.Number, DueAnswer)
+		s.stopTimers(chat.Number, TimerAnswer)
 	}
 
 	chat.State = to
@@ -103,7 +103,7 @@ func (s *state) endChat(chat *Chat, to ChatState, by string) {
 	}
 
 	if chat.NoStore {
-		s.startTimer(DuePurge, chat.Number, s.timeout(ClockResumable))
+		s.startTimer(TimerPurge, chat.Number, s.timeout(TimeoutResumable))
 	}
 	put(s, chat)
 }

@@ -3,7 +3,7 @@
 package desk
 
 // RequestContact makes the widget ask the patron for an email address. The request lasts for
-// ClockAddress, even if the chat ends. The answer arrives as SetContact.
+// TimeoutAddress, even if the chat ends. The answer arrives as SetContact.
 type RequestContact struct{ Chat uint64 }
 
 func (x *RequestContact) apply(s *state) (Result, error) {
@@ -25,7 +25,7 @@ func (x *RequestContact) apply(s *state) (Result, error) {
 
 // askContact records that the widget should ask for an email address.
 func (s *state) askContact(chat *Chat) {
-	chat.ContactUntil = s.now.Add(s.timeout(ClockAddress))
+	chat.ContactUntil = s.now.Add(s.timeout(TimeoutAddress))
 	put(s, chat)
 }
 

@@ -45,14 +45,14 @@ func heldRange(account string, chat uint64) Range {
 // EarlierHeldTexts returns the actor's displaced, unexpired held texts in a chat, oldest first.
 func (r Reader) EarlierHeldTexts(chat uint64, now Time) []*HeldText {
 	return slices.DeleteFunc(scan[HeldText](r.src, heldRange(r.who.ID, chat)), func(t *HeldText) bool {
-		return t.N == 0 || now.Sub(t.At) > r.Clock(ClockHeld)
+		return t.N == 0 || now.Sub(t.At) > r.Timeout(TimeoutHeld)
 	})
 }
 
 // HeldTexts returns the actor's unexpired held texts in all chats, both current and displaced.
 func (r Reader) HeldTexts(now Time) []*HeldText {
 	all := scan[HeldText](r.src, Range{Prefix: string(key("").word(r.who.ID))})
-	return slices.DeleteFunc(all, func(t *HeldText) bool { return now.Sub(t.At) > r.Clock(ClockHeld) })
+	return slices.DeleteFunc(all, func(t *HeldText) bool { return now.Sub(t.At) > r.Timeout(TimeoutHeld) })
 }
 
 // ChatsWithHeldText returns the chats in which the actor has a current, unexpired held text.
@@ -168,7 +168,7 @@ func (x *SendHeld) asSent() Command {
 
 func (x *SendHeld) apply(s *state) (Result, error) {
 	t := s.heldText(x.Chat, x.N)
-	if t == nil || s.now.Sub(t.At) > s.timeout(ClockHeld) {
+	if t == nil || s.now.Sub(t.At) > s.timeout(TimeoutHeld) {
 		return Result{}, refuseField(NotFound, FieldHeld)
 	}
 	if err := checkText(t.Text, FieldText); err != nil {

@@ -10,7 +10,7 @@ import (
 // A call for help first goes to the contacts for urgent chats. If none of them is connected or
 // answers in time, it escalates to all staff on duty. It repeats until it is answered or the chat
 // is settled, even if the chat has ended or the caller has left. The timers hold its state: an
-// unanswered call has a DueHelp or a DueHelpAll.
+// unanswered call has a TimerHelp or a TimerHelpAll.
 const (
 	helpEscalationDelay = 30 * time.Second // how long the contacts have before the call escalates
 	helpRepeatShort     = 30 * time.Second // repeat interval for the first five minutes
@@ -49,14 +49,14 @@ type HelpCall struct {
 
 // helpCall returns the state of the call in an urgent chat, leaving Reached and Connected empty.
 func helpCall(src ReadTx, u *UrgentChat) HelpCall {
-	all := hasTimer(src, DueHelpAll, u.Chat)
+	all := hasTimer(src, TimerHelpAll, u.Chat)
 	return HelpCall{
 		Chat:     u.Chat,
 		By:       u.By,
 		At:       u.At,
 		Answered: u.Answered,
 		All:      all,
-		Open:     all || hasTimer(src, DueHelp, u.Chat),
+		Open:     all || hasTimer(src, TimerHelp, u.Chat),
 	}
 }
 
@@ -90,7 +90,7 @@ func (s *state) helpCall(u *UrgentChat) (c HelpCall, notified []string) {
 // callForHelp starts a call. It escalates at once if no contact is reachable or if an earlier call
 // in this chat is still escalated.
 func (s *state) callForHelp(chat *Chat, u *UrgentChat, contacts []string) {
-	all := hasTimer(s.tx, DueHelpAll, chat.Number)
+	all := hasTimer(s.tx, TimerHelpAll, chat.Number)
 	s.endCall(chat.Number)
 	reachable := slices.ContainsFunc(contacts, func(a string) bool {
 		return a != u.By && canBeCalled(s.tx, a) && canRespond(s.tx, a)
@@ -100,11 +100,11 @@ func (s *state) callForHelp(chat *Chat, u *UrgentChat, contacts []string) {
 		return
 	}
 
-	s.startTimer(DueHelp, chat.Number, helpEscalationDelay)
-	s.startTimer(DueHelpTold, chat.Number, s.timeout(ClockRingAck))
+	s.startTimer(TimerHelp, chat.Number, helpEscalationDelay)
+	s.startTimer(TimerHelpReport, chat.Number, s.timeout(TimeoutRingAck))
 }
 
-func (s *state) endCall(chat uint64) { s.stopTimers(chat, DueHelp, DueHelpAll, DueHelpTold) }
+func (s *state) endCall(chat uint64) { s.stopTimers(chat, TimerHelp, TimerHelpAll, TimerHelpReport) }
 
 // canBeCalled reports whether a call for help can reach an account now.
 func canBeCalled(src ReadTx, account string) bool {
@@ -135,7 +135,7 @@ func (s *state) callEverybody(chat *Chat, u *UrgentChat, first bool) Result {
 	}
 
 	e.Audience.Staff = slices.Concat(to, contacts, u.Answered, []string{u.By})
-	s.stopTimers(chat.Number, DueHelp)
+	s.stopTimers(chat.Number, TimerHelp)
 	interval := helpRepeatShort
 	switch {
 	case waited >= helpRepeatLong:
@@ -144,9 +144,9 @@ func (s *state) callEverybody(chat *Chat, u *UrgentChat, first bool) Result {
 		interval = helpRepeatMedium
 	}
 
-	s.startTimer(DueHelpAll, chat.Number, interval)
+	s.startTimer(TimerHelpAll, chat.Number, interval)
 	if first {
-		s.startTimer(DueHelpTold, chat.Number, s.timeout(ClockRingAck))
+		s.startTimer(TimerHelpReport, chat.Number, s.timeout(TimeoutRingAck))
 	}
 	return s.emitChat(chat, false, e)
 }
@@ -154,9 +154,9 @@ func (s *state) callEverybody(chat *Chat, u *UrgentChat, first bool) Result {
 // sendOpenHelpCalls sends the escalated calls to an account that has just come on duty. It skips contacts,
 // who are called whether on duty or not.
 func (s *state) sendOpenHelpCalls(account string) {
-	for _, d := range find[Due](s, Range{Prefix: string(key("").word(string(DueHelpAll)))}) {
-		u := s.urgent(d.Chat)
-		chat := get[Chat](s, chatKey(d.Chat))
+	for _, timer := range find[Timer](s, Range{Prefix: string(key("").word(string(TimerHelpAll)))}) {
+		u := s.urgent(timer.Chat)
+		chat := get[Chat](s, chatKey(timer.Chat))
 		if u == nil || chat == nil || u.By == account {
 			continue
 		}
@@ -208,13 +208,13 @@ func (s *state) callableStaff(except, department string) []string {
 }
 
 // helpDue handles an expired timer of a call for help.
-func (s *state) helpDue(kind DueKind, chat *Chat) Result {
+func (s *state) helpDue(kind TimerKind, chat *Chat) Result {
 	u := s.urgent(chat.Number)
 	if u == nil {
 		return Result{}
 	}
-	if kind != DueHelpTold {
-		return s.callEverybody(chat, u, kind == DueHelp)
+	if kind != TimerHelpReport {
+		return s.callEverybody(chat, u, kind == TimerHelp)
 	}
 
 	c, _ := s.helpCall(u)
@@ -244,8 +244,8 @@ func (s *state) helpReached(chat *Chat, x HelpRecipient) Result {
 	if !c.Open || slices.Contains(c.Reached, x) {
 		return Result{}
 	}
-	if !hasTimer(s.tx, DueHelpTold, chat.Number) {
-		s.startTimer(DueHelpTold, chat.Number, s.timeout(ClockRingAck))
+	if !hasTimer(s.tx, TimerHelpReport, chat.Number) {
+		s.startTimer(TimerHelpReport, chat.Number, s.timeout(TimeoutRingAck))
 	}
 
 	return s.emitChat(chat, false, Event{
@@ -372,8 +372,8 @@ func (r Reader) HelpCall(chat uint64) (HelpCall, error) {
 // chat, the caller, and when.
 func (r Reader) HelpCalls(now Time) ([]HelpCall, error) {
 	var out []HelpCall
-	for _, kind := range []DueKind{DueHelp, DueHelpAll} {
-		open := scan[Due](r.src, Range{Prefix: string(key("").word(string(kind)))})
+	for _, kind := range []TimerKind{TimerHelp, TimerHelpAll} {
+		open := scan[Timer](r.src, Range{Prefix: string(key("").word(string(kind)))})
 		if len(open) == 0 {
 			continue
 		}
@@ -383,14 +383,14 @@ func (r Reader) HelpCalls(now Time) ([]HelpCall, error) {
 			return nil, err
 		}
 
-		for _, d := range open {
-			u := load[UrgentChat](r.src, chatKey(d.Chat))
+		for _, timer := range open {
+			u := load[UrgentChat](r.src, chatKey(timer.Chat))
 			if u == nil || u.By == r.who.ID {
 				continue
 			}
-			called := kind == DueHelpAll && onDuty(state) && r.isCalledTo(u)
+			called := kind == TimerHelpAll && onDuty(state) && r.isCalledTo(u)
 			if called || slices.Contains(r.contactsIn(u), r.who.ID) || slices.Contains(u.Answered, r.who.ID) {
-				out = append(out, HelpCall{Chat: u.Chat, By: u.By, At: u.At, Open: true, All: kind == DueHelpAll})
+				out = append(out, HelpCall{Chat: u.Chat, By: u.By, At: u.At, Open: true, All: kind == TimerHelpAll})
 			}
 		}
 	}

@@ -79,8 +79,8 @@ func (s *state) lateAnswerDelay(chat *Chat) time.Duration {
 	if e := s.lateAnswer(chat); e != nil {
 		until = e.HoldUntil
 	}
-	if due := get[Due](s, dueKey(DueAnswer, chat.Number)); due != nil && s.hasLateAnswer(chat, s.unreadMessages(chat)) {
-		until = max(until, due.At.Add(time.Second), s.now.Add(time.Second)) // after that timer has fired
+	if timer := get[Timer](s, timerKey(TimerAnswer, chat.Number)); timer != nil && s.hasLateAnswer(chat, s.unreadMessages(chat)) {
+		until = max(until, timer.At.Add(time.Second), s.now.Add(time.Second)) // after that timer has fired
 	}
 
 	if until <= s.now {

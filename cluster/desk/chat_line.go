@@ -179,9 +179,9 @@ func (s *state) addPatronText(chat *Chat, id, text string) (Result, error) {
 // addPatronMessage adds a line by the patron. It reopens a chat that was missed or closed recently.
 func (s *state) addPatronMessage(chat *Chat, m ChatMessage) (Result, error) {
 	if chat.State == Closed {
-		window := s.timeout(ClockReopen)
+		window := s.timeout(TimeoutReopen)
 		if _, opens := s.env.Command.(*OpenChat); opens || chat.Ending == EndedSilent || chat.EndedWaiting() {
-			window = s.timeout(ClockResumable)
+			window = s.timeout(TimeoutResumable)
 		}
 		if chat.Masked || chat.Ending == EndedBanned || s.now.Sub(chat.ClosedAt) >= window {
 			return Result{}, chat.refuseOver()
@@ -224,7 +224,7 @@ func (s *state) reopenChat(chat *Chat) Result {
 		chat.Ending = ""
 	}
 
-	s.stopTimers(chat.Number, DuePurge)
+	s.stopTimers(chat.Number, TimerPurge)
 	put(s, chat)
 	result := s.emitChat(chat, true, Event{Kind: ChatReopened, Staff: chat.Owner})
 	if chat.Owner == "" || !s.connected(chat.Owner) {
@@ -263,7 +263,7 @@ func (s *state) resentReply(hash string) (Result, bool) {
 	}
 
 	r := get[resend](s, resendKey(s.env.Actor.ID, hash))
-	if r == nil || r.Session == s.env.Actor.Session || s.now.Sub(r.At) > s.timeout(ClockHeld) {
+	if r == nil || r.Session == s.env.Actor.Session || s.now.Sub(r.At) > s.timeout(TimeoutHeld) {
 		return Result{}, false
 	}
 	if o := get[Session](s, key("").word(r.Session)); o != nil && o.Live() {

@@ -96,7 +96,7 @@ func (s *state) remindOfMissedChats(p *Staff) Result {
 		return Result{}
 	}
 
-	put(s, &Due{Kind: DueMissedList, Name: p.Account, At: s.now.Add(s.timeout(ClockMissedAgain))})
+	put(s, &Timer{Kind: TimerMissedList, Name: p.Account, At: s.now.Add(s.timeout(TimeoutMissedReminder))})
 	serves := func(id string) bool { return slices.Contains(p.Departments, id) }
 	missed := countMissed(s.tx, serves, 0)
 	tickets := s.countMissedTickets(serves)
@@ -163,7 +163,7 @@ func (r Reader) waitEnd(chat *Chat) Time {
 
 	gone := chat.Detached
 	if !chat.Left() {
-		gone = gone.Add(r.Clock(ClockGone))
+		gone = gone.Add(r.Timeout(TimeoutPatronGone))
 	}
 	return min(gone, cmp.Or(end, gone))
 }

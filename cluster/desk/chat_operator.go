@@ -27,20 +27,20 @@ func (s *state) operatorNodeDown(account string) {
 		return
 	}
 
-	after := min(s.timeout(ClockOperatorGrace), s.timeout(ClockRering)) - s.timeout(ClockNodeDown)
+	after := min(s.timeout(TimeoutOperatorGrace), s.timeout(TimeoutRering)) - s.timeout(TimeoutNodeDown)
 	for _, chat := range s.ownedBy(account) {
 		if chat.LostAt == 0 {
 			chat.LostAt = s.now
 			put(s, chat)
-			s.startTimer(DueRering, chat.Number, max(after, time.Second))
+			s.startTimer(TimerRering, chat.Number, max(after, time.Second))
 		}
 	}
 }
 
 func (s *state) startOperatorTimers(chat *Chat) {
 	chat.LostAt = s.now
-	s.startTimer(DueGrace, chat.Number, s.timeout(ClockOperatorGrace))
-	s.startTimer(DueRering, chat.Number, s.timeout(ClockRering))
+	s.startTimer(TimerGrace, chat.Number, s.timeout(TimeoutOperatorGrace))
+	s.startTimer(TimerRering, chat.Number, s.timeout(TimeoutRering))
 }
 
 // offlineGrace is how long operators keep their chats after their client goes offline, in case it
@@ -60,8 +60,8 @@ func (s *state) operatorLeaves(account string) (result Result) {
 			put(s, chat)
 		}
 
-		s.stopTimers(chat.Number, DueGrace)
-		s.startTimer(DueRering, chat.Number, min(offlineGrace, s.timeout(ClockRering)))
+		s.stopTimers(chat.Number, TimerGrace)
+		s.startTimer(TimerRering, chat.Number, min(offlineGrace, s.timeout(TimeoutRering)))
 		result = result.and(s.announceOperatorLost(chat))
 	}
 	return result
@@ -90,7 +90,7 @@ func (s *state) operatorOnline(account string) (result Result) {
 		told := chat.Told
 		chat.LostAt = 0
 		chat.Told = false
-		s.stopTimers(chat.Number, DueGrace, DueRering)
+		s.stopTimers(chat.Number, TimerGrace, TimerRering)
 		put(s, chat)
 		if told {
 			result = s.emitChat(chat, true, Event{Kind: OperatorBack, Staff: account})
@@ -108,7 +108,7 @@ func (s *state) announceOperatorLost(chat *Chat) Result {
 	}
 	if s.ownerMaySleep(chat) { // their last acknowledgement was committed after they disconnected
 		chat.LostAt = 0
-		s.stopTimers(chat.Number, DueRering)
+		s.stopTimers(chat.Number, TimerRering)
 		put(s, chat)
 		return Result{}
 	}

@@ -30,7 +30,7 @@ func (x *AttachPatron) apply(s *state) (Result, error) {
 	}
 
 	result := s.attach(chat, x.Node)
-	if over && chat.EndedWaiting() && s.now.Sub(at) < s.timeout(ClockResumable) {
+	if over && chat.EndedWaiting() && s.now.Sub(at) < s.timeout(TimeoutResumable) {
 		result = result.and(s.requeueEnded(chat))
 	}
 	return result, nil
@@ -47,7 +47,7 @@ func (s *state) attach(chat *Chat, node string) Result {
 	chat.Attached = unique(append(chat.Attached, node))
 	chat.Detached = 0
 	s.markReached(chat)
-	s.stopTimers(chat.Number, DueGone, DueAnswer) // the widget delivers the unread lines instead
+	s.stopTimers(chat.Number, TimerPatronGone, TimerAnswer) // the widget delivers the unread lines instead
 	put(s, chat)
 	if connections > 0 {
 		return Result{}
@@ -62,7 +62,7 @@ func (s *state) attach(chat *Chat, node string) Result {
 	switch {
 	case chat.State == Waiting && chat.Rings == 0:
 		result = result.and(s.ring(chat))
-	case chat.State == Waiting && !hasTimer(s.tx, DueRing, chat.Number):
+	case chat.State == Waiting && !hasTimer(s.tx, TimerRing, chat.Number):
 		result = result.and(s.escalate(chat))
 	}
 	return result
@@ -98,7 +98,7 @@ func (s *state) detach(chat *Chat, node string) Result {
 	put(s, chat)
 	result := s.emitChat(chat, false, Event{Kind: PatronDetached})
 	if chat.State == Waiting || chat.State == Claimed {
-		s.startTimer(DueGone, chat.Number, s.timeout(ClockGone))
+		s.startTimer(TimerPatronGone, chat.Number, s.timeout(TimeoutPatronGone))
 		return result
 	}
 	return result.and(s.scheduleAnswerMail(chat))
@@ -152,7 +152,7 @@ func (s *state) patronGone(chat *Chat, why string) Result {
 		return Result{}
 	}
 
-	s.stopTimers(chat.Number, DueGone)
+	s.stopTimers(chat.Number, TimerPatronGone)
 	switch chat.State {
 	case Waiting:
 		if s.answered(chat) {
@@ -161,7 +161,7 @@ func (s *state) patronGone(chat *Chat, why string) Result {
 		return s.markMissed(chat)
 	case Claimed:
 		result := s.emitChat(chat, false, Event{Kind: PatronGone, Value: why})
-		if chat.Silent == notSilent && !hasTimer(s.tx, DueSilent, chat.Number) {
+		if chat.Silent == notSilent && !hasTimer(s.tx, TimerSilent, chat.Number) {
 			s.startSilenceTimer(chat)
 		}
 		s.freeHelpers(chat)

@@ -94,7 +94,7 @@ func (s *state) ringPractice(chat *Chat) Result {
 	chat.Rings = 1
 	chat.Rung = []string{account}
 	put(s, chat)
-	s.startTimer(DueGone, chat.Number, practiceTimeout)
+	s.startTimer(TimerPatronGone, chat.Number, practiceTimeout)
 	return s.emitChat(chat, false, Event{Kind: ChatRang, N: chat.Rings, Audience: Audience{Staff: chat.Rung}})
 }
 

@@ -69,7 +69,7 @@ func (x *PromiseWait) apply(s *state) (Result, error) {
 
 	wait := time.Duration(x.Minutes) * time.Minute
 	chat.Promise = Promise{By: me, Until: s.now.Add(wait)}
-	s.stopTimers(chat.Number, DueRing, DueRingAck)
+	s.stopTimers(chat.Number, TimerRing, TimerRingAck)
 	s.stopSilenceTimer(chat)
 	chat.Owed = true
 	if x.Text != "" {
@@ -77,7 +77,7 @@ func (x *PromiseWait) apply(s *state) (Result, error) {
 	}
 	put(s, chat)
 
-	s.startTimer(DuePromise, chat.Number, wait-remindBefore(wait))
+	s.startTimer(TimerPromise, chat.Number, wait-remindBefore(wait))
 
 	return s.emitChat(chat, true, Event{
 		Kind:  WaitPromised,
@@ -116,7 +116,7 @@ func remindBefore(wait time.Duration) time.Duration { return min(wait/4, time.Mi
 // clearPromise removes a promise that was kept or no longer matters.
 func (s *state) clearPromise(chat *Chat) {
 	chat.Promise = Promise{}
-	s.stopTimers(chat.Number, DuePromise)
+	s.stopTimers(chat.Number, TimerPromise)
 }
 
 // passPromise moves a chat's promise to its new owner ("" = the queue) and schedules a new
@@ -132,7 +132,7 @@ func (s *state) passPromise(chat *Chat, to string) {
 	if to != "" {
 		left := max(0, chat.Promise.Until.Sub(s.now))
 		chat.Promise.Reminded = false
-		s.startTimer(DuePromise, chat.Number, left-remindBefore(left))
+		s.startTimer(TimerPromise, chat.Number, left-remindBefore(left))
 	}
 }
 
@@ -153,7 +153,7 @@ func (s *state) promiseDue(chat *Chat) Result {
 	put(s, chat)
 
 	left := max(0, p.Until.Sub(s.now))
-	s.startTimer(DuePromise, chat.Number, left)
+	s.startTimer(TimerPromise, chat.Number, left)
 	if p.By == "" {
 		return Result{}
 	}

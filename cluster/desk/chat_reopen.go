@@ -34,7 +34,7 @@ func (x *ReopenChat) apply(s *state) (Result, error) {
 		return Result{}, chat.refuseTaken()
 	case chat.State != Closed:
 		return Result{}, &Error{Code: NotAllowed, Field: FieldClosed, Chat: chat.Number}
-	case chat.Masked || s.now.Sub(chat.ClosedAt) >= s.timeout(ClockResumable):
+	case chat.Masked || s.now.Sub(chat.ClosedAt) >= s.timeout(TimeoutResumable):
 		return Result{}, chat.refuseOver()
 	}
 
@@ -54,11 +54,11 @@ func (c *Chat) writableUntil(clocks *timeoutTable) Time {
 	case c.Masked, c.Ending == EndedBanned:
 		return 0
 	case c.State == Missed:
-		return c.MissedAt.Add(clocks[ClockResumable])
+		return c.MissedAt.Add(clocks[TimeoutResumable])
 	case c.State == Closed && (c.Ending == EndedSilent || c.EndedWaiting()):
-		return c.ClosedAt.Add(clocks[ClockResumable])
+		return c.ClosedAt.Add(clocks[TimeoutResumable])
 	case c.State == Closed:
-		return c.ClosedAt.Add(clocks[ClockReopen])
+		return c.ClosedAt.Add(clocks[TimeoutReopen])
 	}
 	return 0
 }

@@ -36,7 +36,7 @@ func (s *state) requeue(chat *Chat, why, first string) Result {
 		s.ringFirst(chat, first)
 		s.alarmIfUnstaffed(chat)
 		if len(chat.Attached) == 0 {
-			s.startTimer(DueGone, chat.Number, s.timeout(ClockGone))
+			s.startTimer(TimerPatronGone, chat.Number, s.timeout(TimeoutPatronGone))
 		}
 	}
 
@@ -46,7 +46,7 @@ func (s *state) requeue(chat *Chat, why, first string) Result {
 
 // releaseFromOwner removes a chat's owner and sets it to Waiting. The caller stores the chat.
 func (s *state) releaseFromOwner(chat *Chat) {
-	s.stopTimers(chat.Number, DueTransfer, DueGrace, DueRering)
+	s.stopTimers(chat.Number, TimerTransfer, TimerGrace, TimerRering)
 	s.stopSilenceTimer(chat)
 	s.passPromise(chat, "")
 	s.enqueue(chat)
@@ -105,12 +105,12 @@ func (s *state) requeueEnded(chat *Chat) Result {
 	chat.ToTag = false
 	chat.Ending = ""
 	chat.Undo = Undo{}
-	s.stopTimers(chat.Number, DuePurge)
+	s.stopTimers(chat.Number, TimerPurge)
 	put(s, chat)
 	result := s.emitChat(chat, true, Event{Kind: ChatReleased, Value: patronBack})
 
 	if len(chat.Attached) == 0 { // the widget has not attached yet
-		s.startTimer(DueGone, chat.Number, s.timeout(ClockGone))
+		s.startTimer(TimerPatronGone, chat.Number, s.timeout(TimeoutPatronGone))
 	}
 	return result.and(s.ring(chat))
 }

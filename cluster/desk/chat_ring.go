@@ -33,12 +33,12 @@ type escalationStep struct {
 
 // escalation returns a department's escalation steps, sorted by delay.
 func (s *state) escalation(d *Department) []escalationStep {
-	deadline := d.claimDeadline(s.timeout(ClockClaimDeadline))
-	backup := s.timeout(ClockRingBackup)
+	deadline := d.claimDeadline(s.timeout(TimeoutClaimDeadline))
+	backup := s.timeout(TimeoutRingFallback)
 	if l := libraryOf(s.tx, d.ID); l != nil && l.RingBackup > 0 {
 		backup = time.Duration(l.RingBackup) * time.Second
 	}
-	steps := []escalationStep{{stepRepeat, s.timeout(ClockRingRepeat)}, {stepBackup, backup}, {stepDeadline, deadline}}
+	steps := []escalationStep{{stepRepeat, s.timeout(TimeoutRingRepeat)}, {stepBackup, backup}, {stepDeadline, deadline}}
 	slices.SortStableFunc(steps, func(a, b escalationStep) int { return cmp.Compare(a.after, b.after) })
 	return steps
 }
@@ -60,7 +60,7 @@ func (s *state) ringFirst(chat *Chat, account string) Result {
 		}
 	}()
 
-	s.stopTimers(chat.Number, DueRing, DueRingAck)
+	s.stopTimers(chat.Number, TimerRing, TimerRingAck)
 	put(s, chat)
 	if chat.Practice() {
 		return s.ringPractice(chat)
@@ -88,7 +88,7 @@ func (s *state) alarmIfUnstaffed(chat *Chat) {
 	if d == nil || len(chat.Rung) > 0 || s.staffOf(d).state() != StateClosed {
 		return
 	}
-	s.stopTimers(chat.Number, DueRing)
+	s.stopTimers(chat.Number, TimerRing)
 	chat.Step = uint64(len(s.escalation(d)))
 	put(s, chat)
 	s.scheduleEscalation(chat, d)
@@ -113,7 +113,7 @@ func (s *state) scheduleEscalation(chat *Chat, d *Department) {
 	steps := s.escalation(d)
 	if chat.Step >= uint64(len(steps)) {
 		sent := int(chat.Step) - len(steps)
-		s.startTimer(DueRing, chat.Number, reminderDelays[min(sent, len(reminderDelays)-1)])
+		s.startTimer(TimerRing, chat.Number, reminderDelays[min(sent, len(reminderDelays)-1)])
 		return
 	}
 
@@ -121,7 +121,7 @@ func (s *state) scheduleEscalation(chat *Chat, d *Department) {
 	if chat.Step > 0 {
 		after -= steps[chat.Step-1].after
 	}
-	s.startTimer(DueRing, chat.Number, max(after, 0))
+	s.startTimer(TimerRing, chat.Number, max(after, 0))
 }
 
 // escalate runs the next escalation step.
@@ -210,7 +210,7 @@ func (s *state) ringAccounts(chat *Chat, accounts []string) Result {
 		return result.and(s.ringBackups(chat))
 	}
 
-	s.startTimer(DueRingAck, chat.Number, s.timeout(ClockRingAck))
+	s.startTimer(TimerRingAck, chat.Number, s.timeout(TimeoutRingAck))
 	return result
 }
 

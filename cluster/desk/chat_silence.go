@@ -14,7 +14,7 @@ const (
 // startSilenceTimer starts timing the patron's silence, typically after a staff reply.
 func (s *state) startSilenceTimer(chat *Chat) {
 	chat.Silent = notSilent
-	s.startTimer(DueSilent, chat.Number, s.timeout(ClockSilentTold))
+	s.startTimer(TimerSilent, chat.Number, s.timeout(TimeoutSilentNotify))
 }
 
 // restartSilence resets the silence timer of a claimed chat, unless a promise is pending. The
@@ -37,7 +37,7 @@ func (s *state) silenceCounts(chat *Chat) bool {
 // stopSilenceTimer cancels the silence timer and resets the stage.
 func (s *state) stopSilenceTimer(chat *Chat) {
 	chat.Silent = notSilent
-	s.stopTimers(chat.Number, DueSilent)
+	s.stopTimers(chat.Number, TimerSilent)
 }
 
 // silenceDue moves on to the next stage of a patron's silence.
@@ -59,10 +59,10 @@ func (s *state) silenceDue(chat *Chat) Result {
 		result := s.emitChat(chat, false, Event{
 			Kind:  PatronSilent,
 			Staff: chat.Owner,
-			N:     uint64(s.timeout(ClockSilentTold) / time.Second),
+			N:     uint64(s.timeout(TimeoutSilentNotify) / time.Second),
 		})
 
-		s.startTimer(DueSilent, chat.Number, max(0, s.timeout(ClockSilentWarned)-s.timeout(ClockSilentTold)))
+		s.startTimer(TimerSilent, chat.Number, max(0, s.timeout(TimeoutSilentWarn)-s.timeout(TimeoutSilentNotify)))
 		s.ringIfFreed(chat.Owner)
 		return result
 	case silentNotified:
@@ -76,8 +76,8 @@ func (s *state) silenceDue(chat *Chat) Result {
 func (s *state) askStillThere(chat *Chat) Result {
 	chat.Silent = silentWarned
 	put(s, chat)
-	left := max(0, s.timeout(ClockSilentEnded)-s.timeout(ClockSilentWarned))
-	s.startTimer(DueSilent, chat.Number, left)
+	left := max(0, s.timeout(TimeoutSilentEnd)-s.timeout(TimeoutSilentWarn))
+	s.startTimer(TimerSilent, chat.Number, left)
 	return s.emitChat(chat, true, Event{Kind: StillThere, Staff: chat.Owner, Ref: uint64(s.now.Add(left))})
 }
 
@@ -109,8 +109,8 @@ func (r Reader) SilenceNear(chat *Chat, now Time) bool {
 		return true
 	}
 
-	due := loadOr(r.src, &Due{Kind: DueSilent, Chat: chat.Number}).At
-	return due != 0 && due.Sub(now) <= r.Clock(ClockSilentTold)/2
+	due := loadOr(r.src, &Timer{Kind: TimerSilent, Chat: chat.Number}).At
+	return due != 0 && due.Sub(now) <= r.Timeout(TimeoutSilentNotify)/2
 }
 
 // PatronIsHere records that the patron is typing, confirmed that they are still there, or chose to
@@ -124,14 +124,14 @@ func (x *PatronIsHere) apply(s *state) (Result, error) {
 	}
 
 	at, over := chat.ended()
-	if chat.Left() && (!over || (chat.EndedWaiting() && !chat.Masked && s.now.Sub(at) < s.timeout(ClockResumable))) {
+	if chat.Left() && (!over || (chat.EndedWaiting() && !chat.Masked && s.now.Sub(at) < s.timeout(TimeoutResumable))) {
 		return s.resumeLeftChat(chat), nil
 	}
 	if over {
 		return Result{}, &Error{Code: Ended, Staff: chat.ClosedBy, At: at, Chat: chat.Number}
 	}
 	if chat.State != Claimed || chat.Silent == notSilent {
-		if hasTimer(s.tx, DueSilent, chat.Number) {
+		if hasTimer(s.tx, TimerSilent, chat.Number) {
 			s.startSilenceTimer(chat)
 		}
 		return Result{Chat: chat.Number}, nil

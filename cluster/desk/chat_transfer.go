@@ -55,7 +55,7 @@ func (x *TransferChat) apply(s *state) (Result, error) {
 func (s *state) offer(chat *Chat, o Offer) Result {
 	chat.Offer = o
 	put(s, chat)
-	s.startTimer(DueTransfer, chat.Number, s.timeout(ClockTransfer))
+	s.startTimer(TimerTransfer, chat.Number, s.timeout(TimeoutTransfer))
 	result := s.emitChat(chat, false, Event{Kind: TransferOffered, Staff: o.By, To: o.To, Audience: toStaff(o.To)})
 	result.Staff = o.To
 	return result
@@ -104,7 +104,7 @@ func (s *state) transferToDepartment(chat *Chat, id, why string) (Result, error)
 	result := s.emitChat(chat, true, Event{Kind: ChatTransferred, Staff: owner, Value: chat.With, Audience: before})
 	s.ring(chat)
 	if len(chat.Attached) == 0 {
-		s.startTimer(DueGone, chat.Number, s.timeout(ClockGone))
+		s.startTimer(TimerPatronGone, chat.Number, s.timeout(TimeoutPatronGone))
 	}
 
 	s.ringIfFreed(owner)
@@ -172,7 +172,7 @@ func (s *state) endOffer(chat *Chat, kind EventKind, value string) Result {
 		return Result{}
 	}
 
-	s.stopTimers(chat.Number, DueTransfer)
+	s.stopTimers(chat.Number, TimerTransfer)
 	chat.Offer = Offer{}
 	if o.Late {
 		chat.Declined = unique(append(chat.Declined, o.To))

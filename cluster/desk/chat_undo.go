@@ -35,16 +35,16 @@ func (s *state) recordUndo(chat *Chat, what string, tags []string) {
 
 // undoTimeout returns how long an action can be undone. A wrong dismissal is often noticed only by the
 // next shift.
-func undoTimeout(what string, timeout func(Clock) time.Duration) time.Duration {
+func undoTimeout(what string, timeout func(Timeout) time.Duration) time.Duration {
 	if what == undoDismiss {
 		return 24 * time.Hour
 	}
-	return timeout(ClockUndo)
+	return timeout(TimeoutUndo)
 }
 
 // UndoDeadline returns the time until which the action in Chat.Undo can be undone.
 func (r Reader) UndoDeadline(chat *Chat) Time {
-	return chat.Undo.At.Add(undoTimeout(chat.Undo.What, r.Clock))
+	return chat.Undo.At.Add(undoTimeout(chat.Undo.What, r.Timeout))
 }
 
 // UndoChat undoes the actor's last tag, release, close or dismissal of a chat, or withdraws what they

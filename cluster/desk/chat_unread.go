@@ -37,7 +37,7 @@ func (s *state) unreadMessages(chat *Chat) []*ChatMessage {
 	}
 
 	read := s.readUpTo(chat)
-	polled := chat.Detached.Add(-s.timeout(ClockPoll))
+	polled := chat.Detached.Add(-s.timeout(TimeoutPoll))
 	var out []*ChatMessage
 	for _, m := range find[ChatMessage](s, Range{Prefix: string(chatKey(chat.Number)), Limit: maxUnread, Desc: true}) {
 		fetched := chat.Received == 0 && m.At < polled && m.Seq == chat.receivable(m.Seq)

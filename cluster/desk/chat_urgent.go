@@ -245,7 +245,7 @@ func (x *SettleUrgent) apply(s *state) (Result, error) {
 	put(s, chat)
 	s.ringFreed(u)
 	if _, over := chat.ended(); over && chat.NoStore && !chat.Masked {
-		s.startTimer(DuePurge, chat.Number, s.timeout(ClockResumable))
+		s.startTimer(TimerPurge, chat.Number, s.timeout(TimeoutResumable))
 	}
 
 	e := Event{Kind: UrgencyChanged, Staff: s.env.Actor.ID, Value: ValueSettled}

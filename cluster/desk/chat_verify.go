@@ -25,7 +25,7 @@ const (
 	CodeDigits             = 6
 	maxAddressCodes        = 5                // per chat
 	maxAddressCodeAttempts = 5                // per code
-	CodeLife               = 30 * time.Minute // allows for slow email delivery
+	CodeTTL                = 30 * time.Minute // allows for slow email delivery
 )
 
 // CodeHash returns the stored form of a chat's verification code.
@@ -75,7 +75,7 @@ func (x *SendAddressCode) apply(s *state) (Result, error) {
 		return Result{}, &Error{Code: Conflict, Field: FieldEmail, Chat: chat.Number}
 	}
 
-	chat.Code = AddressCode{Hash: x.Hash, Until: s.now.Add(CodeLife), Sent: chat.Code.Sent + 1}
+	chat.Code = AddressCode{Hash: x.Hash, Until: s.now.Add(CodeTTL), Sent: chat.Code.Sent + 1}
 	result := s.addChatMessage(chat, ChatMessage{From: FromSystem, Kind: TextMessage, Text: x.Text})
 	put(s, chat)
 	return result, nil

@@ -54,7 +54,7 @@ func (s *state) ownerWorks(chat *Chat) bool {
 // awaitWrapUp puts a chat on its owner's wrap-up list until timeout. The caller must save the chat.
 func (s *state) awaitWrapUp(chat *Chat, timeout time.Duration) {
 	chat.FollowUp = InWrapUp
-	s.startTimer(DueWrapUp, chat.Number, timeout)
+	s.startTimer(TimerWrapUp, chat.Number, timeout)
 }
 
 // decideWithoutOwner settles an undecided chat that has a late answer, and moves any other to the missed
@@ -91,7 +91,7 @@ func (s *state) hasWaitingTicket(chat *Chat) bool {
 func (s *state) leaveWrapUp(chat *Chat) {
 	if chat.FollowUp == InWrapUp {
 		chat.FollowUp = ""
-		s.stopTimers(chat.Number, DueWrapUp)
+		s.stopTimers(chat.Number, TimerWrapUp)
 	}
 }
 

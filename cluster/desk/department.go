@@ -23,7 +23,7 @@ type Department struct {
 	Fields     []ClosingField // custom fields that staff fill in
 	Retention  uint64         // days after a chat's end until names and addresses are masked; 0 = 90
 	NoStore    bool           // lines live until 30 minutes after the chat's end, and are never indexed
-	Deadline   uint64         // seconds; overrides ClockClaimDeadline unless 0
+	Deadline   uint64         // seconds; overrides TimeoutClaimDeadline unless 0
 
 	// Notices shown to patrons above the question form.
 	Notice       string `since:"4"` // the greeting, while chat is open

@@ -34,7 +34,7 @@ func (s *state) settleStaffNotice(d *Department) error {
 // scheduleStaffNoticeEnd sets the timer that deletes a department's notice for staff, or stops it if at
 // is 0.
 func (s *state) scheduleStaffNoticeEnd(department string, at Time) {
-	putOrRemove(s, &Due{Kind: DueStaffNoticeEnd, Name: department, At: at}, at != 0)
+	putOrRemove(s, &Timer{Kind: TimerStaffNoticeEnd, Name: department, At: at}, at != 0)
 }
 
 // staffNoticeEndDue deletes a notice for staff whose end has come.

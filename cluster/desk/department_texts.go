@@ -81,7 +81,7 @@ func (s *state) settleOutageEnd(d *Department) error {
 
 // scheduleOutageEnd sets the timer that removes a department's outage notice, or stops it if at is 0.
 func (s *state) scheduleOutageEnd(department string, at Time) {
-	putOrRemove(s, &Due{Kind: DueOutage, Name: department, At: at}, at != 0)
+	putOrRemove(s, &Timer{Kind: TimerOutage, Name: department, At: at}, at != 0)
 }
 
 // outageDue removes an outage notice whose end has come, so that no reader has to compare times.

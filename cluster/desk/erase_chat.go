@@ -38,7 +38,7 @@ func (r *eraser) eraseChat(chat *Chat) bool {
 		m.Text = erasedMask
 		m.Redacted = true
 		put(r.state, m)
-		if at, _ := chat.ended(); r.now.Sub(at) < r.timeout(ClockResumable) { // the chat may still be on screen
+		if at, _ := chat.ended(); r.now.Sub(at) < r.timeout(TimeoutResumable) { // the chat may still be on screen
 			r.emitChat(chat, m.Kind != NoteMessage, Event{Kind: ChatMessageRedacted, MessageNumber: m.Number, Ref: m.Seq})
 		}
 
@@ -87,7 +87,7 @@ func (r *eraser) emptyChat(chat *Chat) {
 
 	remove(r.state, &PendingTicket{Chat: chat.Number})
 	remove(r.state, &UrgentChat{Chat: chat.Number})
-	r.stopTimers(chat.Number, DueAddress, DuePurge, DueAnswer)
+	r.stopTimers(chat.Number, TimerAddress, TimerPurge, TimerAnswer)
 	r.endCall(chat.Number)
 
 	r.work.Begun = true

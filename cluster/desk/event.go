@@ -44,7 +44,7 @@ const (
 	PatronAttached     EventKind = "patron-attached"    // Chat; Value "back" if they had left the claimed chat
 	PatronDetached     EventKind = "patron-detached"    // Chat
 	PatronGone         EventKind = "patron-gone"        // Chat; Value "left" or "silent": the patron of a claimed chat is away
-	OperatorLost       EventKind = "operator-lost"      // Chat Staff: the owner hasn't been connected for ClockOperatorGrace
+	OperatorLost       EventKind = "operator-lost"      // Chat Staff: the owner hasn't been connected for TimeoutOperatorGrace
 	OperatorBack       EventKind = "operator-back"      // Chat Staff: the owner is connected again
 	SessionOpened      EventKind = "session-opened"     // Staff Session Node
 	SessionClosed      EventKind = "session-closed"     // Staff Session Node; Value "closed", "lost", "disabled"

@@ -76,7 +76,7 @@ func (s *state) scheduleFAQReview(old, faq *FAQ) {
 	}
 
 	at := max(faq.ReviewDue, s.now.Add(overdueReminderDelay))
-	put(s, &Due{Kind: DueFAQReview, Name: strconv.FormatInt(int64(faq.ReviewDue), 10), At: at})
+	put(s, &Timer{Kind: TimerFAQReview, Name: strconv.FormatInt(int64(faq.ReviewDue), 10), At: at})
 }
 
 // faqReviewDue requests the reminders for the FAQs that have become due.

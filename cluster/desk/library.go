@@ -20,7 +20,7 @@ type Library struct {
 	Departments []string `departure:"skip"` // each belongs to one library at most
 	Color       string   // for patron pages, such as "#7a1f3d"; "" = the desk's colour
 	URL         string   // its website, as CleanWebAddress returns it; "" = none
-	RingBackup  uint64   // seconds; overrides ClockRingBackup unless 0
+	RingBackup  uint64   // seconds; overrides TimeoutRingFallback unless 0
 
 	Card          string // the library profile for staff, in Markdown: hours, fees, guest access, contacts
 	CardConfirmed Time   // when the profile was last edited or confirmed; 0 = no profile

@@ -11,7 +11,7 @@ const StaffCard StaffNoticeKind = "card"
 // scheduleCardReminder schedules the review reminder for a library's profile, or cancels it if there is no
 // profile. The timer is stored, so it survives downtime.
 func (s *state) scheduleCardReminder(l *Library) {
-	putOrRemove(s, &Due{Kind: DueCard, Name: l.ID, At: l.CardConfirmed.Add(CardLife)}, l.Card != "")
+	putOrRemove(s, &Timer{Kind: TimerProfileReview, Name: l.ID, At: l.CardConfirmed.Add(CardLife)}, l.Card != "")
 }
 
 // cardDue sends the review reminder for an outdated profile and schedules the next one. It goes to
@@ -22,7 +22,7 @@ func (s *state) cardDue(id string) Result {
 		return Result{}
 	}
 
-	put(s, &Due{Kind: DueCard, Name: id, At: s.now.Add(CardLife)})
+	put(s, &Timer{Kind: TimerProfileReview, Name: id, At: s.now.Add(CardLife)})
 	var leads, admins []string
 	for _, p := range find[Staff](s, Range{}) {
 		switch {

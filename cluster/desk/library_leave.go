@@ -25,7 +25,7 @@ func (x *RemoveLibrary) apply(s *state) (Result, error) {
 		return Result{}, refuseField(Invalid, FieldTo)
 	}
 
-	remove(s, &Due{Kind: DueCard, Name: l.ID})
+	remove(s, &Timer{Kind: TimerProfileReview, Name: l.ID})
 	if !hasTenantIsolation(s.tx) {
 		remove(s, l)
 		s.moveLibraryData(l.ID, "")

@@ -50,8 +50,8 @@ func (s *state) migrateRecords(from, to uint64) {
 // migrateBatch continues the migrations up to Floor that a running desk does in the background, from
 // a timer or in Expire. It reports whether there may be more to do.
 func (s *state) migrateBatch() (more bool) {
-	if hasTimer(s.tx, DueTickets, 0) {
-		s.stopTimers(0, DueTickets)
+	if hasTimer(s.tx, TimerTickets, 0) {
+		s.stopTimers(0, TimerTickets)
 		s.migrateTicketBatch()
 		return true
 	}

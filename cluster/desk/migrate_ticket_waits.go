@@ -21,7 +21,7 @@ func (o *overlooked) key() key     { return ticketKey(o.Ticket) }
 // startTicketMigration schedules the migration of all tickets, if there are any.
 func (s *state) startTicketMigration() {
 	if scanFirst[Ticket](s.tx, Range{}) != nil {
-		s.startTimer(DueTickets, 0, 0)
+		s.startTimer(TimerTickets, 0, 0)
 	}
 }
 
@@ -41,7 +41,7 @@ func (s *state) migrateTicketBatch() {
 	}
 
 	if len(found) == batchRecords {
-		s.startTimer(DueTickets, 0, 0)
+		s.startTimer(TimerTickets, 0, 0)
 	} else {
 		w.After = ""
 		w.Done = true

@@ -105,7 +105,7 @@ func (x *ReachPatron) createTicket(s *state, chat *Chat) (Result, error) {
 	mail, err := s.sendAnswer(t, TicketEntry{
 		By:        me,
 		Text:      text,
-		HoldUntil: s.now.Add(s.timeout(ClockMailHold)),
+		HoldUntil: s.now.Add(s.timeout(TimeoutMailHold)),
 	}, []string{x.Email})
 	if err != nil {
 		return Result{}, err

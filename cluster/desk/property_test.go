@@ -53,13 +53,13 @@ func envelopes(t *rapid.T) []desk.Envelope {
 func apply(t *rapid.T, m *desktest.Memory, log []desk.Envelope) {
 	for _, env := range log {
 		for {
-			due := desk.NextDue(m, 1)
-			if len(due) == 0 || due[0].At > env.Stamp {
+			timer := desk.NextTimer(m, 1)
+			if len(timer) == 0 || timer[0].At > env.Stamp {
 				break
 			}
 			step(t, m, desk.Envelope{
-				Request: desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.FireTimer{Due: due[0]}},
-				Stamp:   due[0].At,
+				Request: desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.FireTimer{Timer: timer[0]}},
+				Stamp:   timer[0].At,
 			})
 		}
 		step(t, m, env)

@@ -121,8 +121,8 @@ func (r Reader) Applied(k IdempotencyKey) bool {
 	return r.require(NodeOperations) && load[keyRecord](r.src, keyOf(k)) != nil
 }
 
-// Clock returns the configured value of a timeout.
-func (r Reader) Clock(c Clock) time.Duration {
+// Timeout returns the configured value of a timeout.
+func (r Reader) Timeout(c Timeout) time.Duration {
 	return loadTimeouts(r.src)[c]
 }
 
@@ -170,7 +170,7 @@ func (r Reader) departmentView(d *Department, clocks *timeoutTable, now Time) De
 	}
 
 	if v.State == StateAway && len(staff.onShift) == 0 {
-		s := &state{tx: &dryRunTx{ReadTx: r.src}, now: now, clocks: clocks}
+		s := &state{tx: &dryRunTx{ReadTx: r.src}, now: now, timeouts: clocks}
 		v.Unattended = !s.staffed(&Chat{Department: d.ID}, d)
 	}
 	if v.State == StateClosed || v.Unattended {

@@ -52,7 +52,7 @@ func (r Reader) ReadsTranscripts(d *Department) bool {
 
 // ClaimDeadline returns the time within which a department aims to claim its chats.
 func (r Reader) ClaimDeadline(d *Department) time.Duration {
-	return d.claimDeadline(r.Clock(ClockClaimDeadline))
+	return d.claimDeadline(r.Timeout(TimeoutClaimDeadline))
 }
 
 func (d *Department) claimDeadline(deskDefault time.Duration) time.Duration {

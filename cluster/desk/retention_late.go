@@ -81,7 +81,7 @@ func (s *state) maskAddition(a *lateAddition) (changed int, done bool) {
 		d := loadOr(s.tx, &Department{ID: chat.Department})
 		period := d.RetentionPeriod()
 		if chat.NoStore && chat.List() != Missed {
-			period = s.timeout(ClockResumable)
+			period = s.timeout(TimeoutResumable)
 		}
 
 		end, over := chat.ended()

@@ -107,8 +107,8 @@ func (s rightsDesk) attempt(me desk.Actor, d operation) error {
 		if x.do == nil {
 			s.now = s.now.Add(2 * time.Minute)
 		} else if x.do == timers.do {
-			for _, due := range desk.NextDue(s.state, 100) {
-				must(s.t, s.try(node, &desk.FireTimer{Due: due}))
+			for _, timer := range desk.NextTimer(s.state, 100) {
+				must(s.t, s.try(node, &desk.FireTimer{Timer: timer}))
 			}
 		} else if err := s.try(x.by, x.do); err != nil && refused == nil {
 			refused = fmt.Errorf("%s, which prepares it: %w", typeName(x.do), err)

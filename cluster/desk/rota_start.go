@@ -93,9 +93,9 @@ func newRotaGrace(src ReadTx, old *Calendar, clocks *timeoutTable, begins, now T
 	return out
 }
 
-// absent reports whether the staff member has been disconnected for at least ClockOperatorGrace.
+// absent reports whether the staff member has been disconnected for at least TimeoutOperatorGrace.
 func (d *Duty) absent(clocks *timeoutTable, now Time) bool {
-	return d.State == DutyGone && now.Sub(d.Since) >= clocks[ClockOperatorGrace]
+	return d.State == DutyGone && now.Sub(d.Since) >= clocks[TimeoutOperatorGrace]
 }
 
 // changeCalendar stores a new calendar and its grace period, and sets the timer for the rota's
@@ -103,8 +103,8 @@ func (d *Duty) absent(clocks *timeoutTable, now Time) bool {
 func (s *state) changeCalendar(calendar Calendar) {
 	transition := planTransition(s.tx, calendar, s.timeoutTable(), s.now)
 	putOrRemove(s, cmp.Or(transition.Grace, &RotaGrace{Department: calendar.Department}), transition.Grace != nil)
-	putOrRemove(s, &Due{
-		Kind: DueRota,
+	putOrRemove(s, &Timer{
+		Kind: TimerRota,
 		Name: calendar.Department,
 		At:   transition.First.Add(-graceLeadTime),
 	}, transition.First != 0)

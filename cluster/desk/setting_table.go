@@ -19,7 +19,7 @@ const (
 	WebsiteSetting        = "desk.website"
 	PrivacySetting        = "desk.privacy-statement"
 	AddressSetting        = "desk.url"
-	DeadlineSetting       = ClockPrefix + "claim_deadline"
+	DeadlineSetting       = TimeoutPrefix + "claim_deadline"
 	UrgentContactsSetting = "urgent.contacts"
 	GroupSetting          = "libraries.group"
 	HelplineSetting       = "pages.helpline"
@@ -48,7 +48,7 @@ const (
 	FiguresSetting      = "figures.address" // hash of the secret in the statistics URL
 	sitesSetting        = "sites"           // websites that may embed the widget, one per line
 	SynonymsSetting     = "search.synonyms"
-	ClockPrefix         = "clock."         // + timeout name
+	TimeoutPrefix       = "clock."         // + timeout name
 	SpecialHoursSetting = "special_hours." // + department: special opening hours
 	FieldsSetting       = "chat_fields."   // + department: patron form, a JSON list of {name, label, choices?, required?}
 	MailboxSetting      = "mail.box."      // + mailbox: its read cursor

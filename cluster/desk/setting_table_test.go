@@ -63,7 +63,7 @@ func TestTableOfSettings(t *testing.T) {
 	}
 
 	deadline, _ := desk.SettingNamed(desk.DeadlineSetting)
-	if usual := desk.Clocks(); deadline.Usual != strconv.Itoa(int(clockDefault(usual, desk.ClockClaimDeadline)/time.Second)) {
+	if usual := desk.Timeouts(); deadline.Usual != strconv.Itoa(int(clockDefault(usual, desk.TimeoutClaimDeadline)/time.Second)) {
 		t.Errorf("the usual deadline is %s, its clock's is another", deadline.Usual)
 	}
 }
@@ -76,9 +76,9 @@ func TestSeconds(t *testing.T) {
 	}
 }
 
-func clockDefault(all []desk.ClockInfo, c desk.Clock) time.Duration {
+func clockDefault(all []desk.TimeoutInfo, c desk.Timeout) time.Duration {
 	for _, i := range all {
-		if i.Clock == c {
+		if i.Timeout == c {
 			return i.Default
 		}
 	}

@@ -19,8 +19,8 @@ type ChangeNotice struct {
 	Due     Time // when the email is due, or was composed
 }
 
-// DisownLife is how long the link in a ChangeNotice works.
-const DisownLife = 7 * 24 * time.Hour
+// DisownTTL is how long the link in a ChangeNotice works.
+const DisownTTL = 7 * 24 * time.Hour
 
 // Rate limits for notices. Changes are delayed and combined into one email while an account is
 // being set up, and once an address has reached its hourly limit.
@@ -34,7 +34,7 @@ func (n *ChangeNotice) table() Table { return "change-notice" }
 func (n *ChangeNotice) key() key     { return staffKey(n.Account).word(n.To).word(n.Hash) }
 
 // Expires returns when the notice and its link expire.
-func (n *ChangeNotice) Expires() Time { return n.Due.Add(DisownLife) }
+func (n *ChangeNotice) Expires() Time { return n.Due.Add(DisownTTL) }
 
 func (n *ChangeNotice) entries() []IndexEntry {
 	if n.Hash == "" {
@@ -120,7 +120,7 @@ func (x *QueueChangeNotice) apply(s *state) (Result, error) {
 const lockedPassword = "locked"
 
 // DisownChanges implements the "That wasn't me" link of a ChangeNotice. It revokes the account's
-// sessions, password, devices and links, and unlinks identities that were linked within DisownLife.
+// sessions, password, devices and links, and unlinks identities that were linked within DisownTTL.
 // It never grants access, since the email may have reached the wrong person. If the account's email
 // address has changed since, it is cleared, so that no reset link goes there.
 type DisownChanges struct{ Hash string }
@@ -138,7 +138,7 @@ func (x *DisownChanges) apply(s *state) (Result, error) {
 
 	for _, id := range identitiesOf(s.tx, p.Account) {
 		linksIssuer := func(c AccountChange) bool { return c.Kind == IdentityJoined && c.Value == id.Issuer }
-		linkedRecently := id.Linked != 0 && s.now.Sub(id.Linked) < DisownLife // unused accounts get no notice
+		linkedRecently := id.Linked != 0 && s.now.Sub(id.Linked) < DisownTTL // unused accounts get no notice
 		if linkedRecently || slices.ContainsFunc(recent, linksIssuer) {
 			s.barIdentity(id, p)
 			remove(s, id)

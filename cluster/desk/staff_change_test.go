@@ -412,7 +412,7 @@ func TestDisown(t *testing.T) {
 
 	o.must(o.s.Admin(o.edit(func(p *desk.Staff) { p.Email = anaMail })))
 	old := o.mails()
-	o.must(o.s.Advance(desk.DisownLife))
+	o.must(o.s.Advance(desk.DisownTTL))
 	if err := disown(old[0].Hash); !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
 		t.Errorf("an old link: %v", err)
 	}

@@ -158,8 +158,8 @@ func dutyAt(src ReadTx, p *Staff, duty *Duty, clocks *timeoutTable, now Time) (D
 	}
 
 	for _, o := range sessions {
-		if o.availability(clocks[ClockAutoAway], now) == Available && o.Show == ShowAway {
-			next = earliestAfter(next, o.Changed.Add(clocks[ClockAutoAway]), now)
+		if o.availability(clocks[TimeoutAutoAway], now) == Available && o.Show == ShowAway {
+			next = earliestAfter(next, o.Changed.Add(clocks[TimeoutAutoAway]), now)
 		}
 	}
 
@@ -205,7 +205,7 @@ func (s *state) updateDuty(account string) DutyState {
 	duty.Standby = s.standbyOf(account)
 	current, next := dutyAt(s.tx, p, duty, s.timeoutTable(), s.now)
 	followsCalendar := current != DutyGone || duty.Standby != Unavailable
-	putOrRemove(s, &Due{Kind: DueDuty, Name: account, At: next}, followsCalendar && next != 0)
+	putOrRemove(s, &Timer{Kind: TimerDuty, Name: account, At: next}, followsCalendar && next != 0)
 
 	previous := duty.State
 	if previous == current || (previous == "" && current == DutyGone) {
@@ -238,7 +238,7 @@ func (s *state) updateDuty(account string) DutyState {
 	}
 
 	if current == DutyOn {
-		reminder := get[Due](s, (&Due{Kind: DueMissedList, Name: account}).key())
+		reminder := get[Timer](s, (&Timer{Kind: TimerMissedList, Name: account}).key())
 		alreadyReminded := reconnected && notified == DutyOn && reminder != nil
 		if previous != DutyAway && !alreadyReminded {
 			s.remindOfMissedChats(p)
@@ -257,7 +257,7 @@ func (s *state) updateDutyOf(department string) {
 	}
 }
 
-// dutyDue handles the DueDuty timer. Another of the account's shifts may have begun, so it also
+// dutyDue handles the TimerDuty timer. Another of the account's shifts may have begun, so it also
 // rings the waiting chats that have not rung for them yet.
 func (s *state) dutyDue(account string, at Time) (result Result) {
 	before := s.meta.Seq

@@ -56,7 +56,7 @@ type MakeLink struct {
 	Hash    string
 	Kind    LinkKind
 	Account string
-	Expires Time // 0 = after ClockInvite
+	Expires Time // 0 = after TimeoutInvite
 }
 
 func (x *MakeLink) apply(s *state) (Result, error) {
@@ -81,7 +81,7 @@ func (x *MakeLink) apply(s *state) (Result, error) {
 
 	l := &Link{Hash: x.Hash, Kind: x.Kind, Account: x.Account, By: s.staffActor(), Made: s.now, Expires: x.Expires}
 	if l.Expires == 0 {
-		l.Expires = s.now.Add(s.timeout(ClockInvite))
+		l.Expires = s.now.Add(s.timeout(TimeoutInvite))
 	}
 	if l.Expires <= s.now || l.Expires.Sub(s.now) > maxLinkTTL {
 		return Result{}, refuseField(Invalid, "expires")

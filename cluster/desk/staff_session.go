@@ -105,7 +105,7 @@ func (d *Duty) availability(src ReadTx, sessions []*Session, clocks *timeoutTabl
 
 	best := Unavailable
 	for _, x := range sessions {
-		availability := x.availability(clocks[ClockAutoAway], now)
+		availability := x.availability(clocks[TimeoutAutoAway], now)
 		switch {
 		case d.Lapsed && x.hasPush(src):
 			availability = Unavailable

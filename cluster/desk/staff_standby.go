@@ -130,7 +130,7 @@ func (s *state) pushSettingChanged(name string) {
 // resetStandby copies a session's presence to its device's registration. A web session stands for
 // all of the account's browsers.
 func (s *state) resetStandby(session *Session) {
-	standby := Standby{Reach: session.availability(s.timeout(ClockAutoAway), s.now)}
+	standby := Standby{Reach: session.availability(s.timeout(TimeoutAutoAway), s.now)}
 	if session.FrontEnd == WebFrontEnd {
 		for _, b := range pushBrowsersOf(s.tx, session.Account) {
 			b.Standby = standby
@@ -164,7 +164,7 @@ func (s *state) expectWake(e *Event) {
 		for _, x := range sleepersOf(s.tx, account) {
 			if x.Deadline == 0 && x.availability() != Unavailable {
 				x.Chat = e.Chat
-				x.Deadline = s.now.Add(s.timeout(ClockOperatorGrace))
+				x.Deadline = s.now.Add(s.timeout(TimeoutOperatorGrace))
 				x.save(s)
 			}
 		}
@@ -183,13 +183,13 @@ func (e *Event) rungAccounts() []string {
 	return nil
 }
 
-// scheduleWake sets the account's DueWake timer to the earliest deadline of its devices.
+// scheduleWake sets the account's TimerWake timer to the earliest deadline of its devices.
 func (s *state) scheduleWake(account string) {
 	var next Time
 	for _, x := range registrationsOf(s.tx, account) {
 		next = earliestAfter(next, x.Deadline, 0)
 	}
-	putOrRemove(s, &Due{Kind: DueWake, Name: account, At: next}, next != 0)
+	putOrRemove(s, &Timer{Kind: TimerWake, Name: account, At: next}, next != 0)
 }
 
 // wakeDue takes the devices that have missed their deadline off standby.

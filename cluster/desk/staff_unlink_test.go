@@ -144,7 +144,7 @@ func TestDisownUnlinksFirstIdentity(t *testing.T) {
 			o.must(o.s.Admin(&desk.DecideNamesake{Account: "ana", Subject: x.Subject, Same: true}))
 		}},
 	} {
-		for _, age := range []time.Duration{time.Hour, desk.DisownLife} {
+		for _, age := range []time.Duration{time.Hour, desk.DisownTTL} {
 			t.Run(name+"/"+age.String(), func(t *testing.T) {
 				o := newAccountDesk(t)
 				user := c.user
@@ -157,7 +157,7 @@ func TestDisownUnlinksFirstIdentity(t *testing.T) {
 
 				o.must(o.s.Admin(o.device("phone")))
 				o.must(o.node(&desk.DisownChanges{Hash: o.mails()[0].Hash}))
-				if age == desk.DisownLife {
+				if age == desk.DisownTTL {
 					admit(o, user) // older links are kept
 					return
 				}

@@ -12,12 +12,12 @@ import (
 // state is the context of one Apply: the transaction, the counters, and an undo log in case the
 // command is rejected.
 type state struct {
-	tx     Tx
-	guard  guardedTx // see applyOrRecover
-	env    Envelope
-	now    Time
-	meta   *meta
-	clocks *timeoutTable
+	tx       Tx
+	guard    guardedTx // see applyOrRecover
+	env      Envelope
+	now      Time
+	meta     *meta
+	timeouts *timeoutTable
 
 	tickets    map[uint64]*Ticket       // see loadTicket
 	movedChats []uint64                 // chats whose wait needs updating; see waiting_move.go

@@ -89,7 +89,7 @@ func (x *ReplyTicket) send(s *state, to []string) (Result, error) {
 		s.setRestingState(t, x.State)
 	}
 
-	answer := TicketEntry{By: me, Text: x.Text, Quote: x.Quote, HoldUntil: s.now.Add(s.timeout(ClockMailHold))}
+	answer := TicketEntry{By: me, Text: x.Text, Quote: x.Quote, HoldUntil: s.now.Add(s.timeout(TimeoutMailHold))}
 	answer.Formatted = x.Formatted
 	answer.Holding = x.Holding || containsHoldingReply(s.tx, t, me, x.Text)
 	answer.closes = x.State == TicketClosed && t.Parent == 0

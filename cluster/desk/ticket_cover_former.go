@@ -69,7 +69,7 @@ func (s *state) countReply(e *TicketEntry) {
 
 	duty := loadDuty(s.tx, e.By)
 	duty.Replies = append(slices.Clone(duty.Replies), s.now)
-	for len(duty.Replies) > 1 && s.now.Sub(duty.Replies[1]) > s.timeout(ClockMailHold) {
+	for len(duty.Replies) > 1 && s.now.Sub(duty.Replies[1]) > s.timeout(TimeoutMailHold) {
 		duty.Replies = duty.Replies[1:]
 	}
 
@@ -87,9 +87,9 @@ func (s *state) uncountReply(e *TicketEntry) {
 
 	duty.Replies = slices.Delete(slices.Clone(duty.Replies), i, i+1)
 	put(s, duty)
-	if due := get[Due](s, (&Due{Kind: DueReplies, Name: e.By}).key()); due != nil && len(duty.Replies) > 0 {
-		due.At = max(s.now, duty.repliesCountUntil())
-		put(s, due)
+	if timer := get[Timer](s, (&Timer{Kind: TimerReplies, Name: e.By}).key()); timer != nil && len(duty.Replies) > 0 {
+		timer.At = max(s.now, duty.repliesCountUntil())
+		put(s, timer)
 	}
 }
 
@@ -104,7 +104,7 @@ func (s *state) checkReplies(account string) {
 	duty := loadDuty(s.tx, account)
 	onRota, former := s.rotaStanding(p)
 	if until := duty.repliesCountUntil(); until > s.now {
-		putOrRemove(s, &Due{Kind: DueReplies, Name: account, At: until}, onRota)
+		putOrRemove(s, &Timer{Kind: TimerReplies, Name: account, At: until}, onRota)
 		return
 	}
 	if former && !s.isOutOfOffice(p, duty) {

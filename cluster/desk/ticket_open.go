@@ -448,7 +448,7 @@ func (s *state) newTicketFrom(chat *Chat, department, subject, by string) *Ticke
 	wrappedUp := chat.Undecided && by != "" && by == chat.Owner
 
 	remove(s, &PendingTicket{Chat: chat.Number})
-	s.stopTimers(chat.Number, DueAddress)
+	s.stopTimers(chat.Number, TimerAddress)
 
 	t := s.newTicket(Ticket{
 		Department: department,

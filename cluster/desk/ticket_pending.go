@@ -34,7 +34,7 @@ func (s *state) awaitAddress(chat *Chat, x *OpenTicket) {
 	}
 
 	put(s, p)
-	s.startTimer(DueAddress, chat.Number, s.timeout(ClockAddress))
+	s.startTimer(TimerAddress, chat.Number, s.timeout(TimeoutAddress))
 	s.askContact(chat)
 	s.markWaitMoved(chat)
 	s.emitChat(chat, true, Event{Kind: ContactWanted, Staff: p.By})

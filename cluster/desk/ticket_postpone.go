@@ -45,8 +45,8 @@ func (x *PostponeTicket) apply(s *state) (Result, error) {
 }
 
 // postponedTimer returns the timer that ends a ticket's snooze.
-func postponedTimer(t *Ticket) *Due {
-	return &Due{Kind: DuePostponed, At: t.PostponedUntil, Name: strconv.FormatUint(t.Number, 10)}
+func postponedTimer(t *Ticket) *Timer {
+	return &Timer{Kind: TimerSnooze, At: t.PostponedUntil, Name: strconv.FormatUint(t.Number, 10)}
 }
 
 // endPostponement clears a ticket's snooze and its Back flag. The caller stores it.

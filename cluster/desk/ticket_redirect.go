@@ -85,7 +85,7 @@ func (s *state) holdRedirected(e *TicketEntry) {
 		u = loadOr(s.tx, u)
 	}
 
-	e.HoldUntil = s.now.Add(s.timeout(ClockMailHold))
+	e.HoldUntil = s.now.Add(s.timeout(TimeoutMailHold))
 	u.Expires = e.HoldUntil
 	put(s, u)
 }

@@ -66,7 +66,7 @@ func (s *state) shiftRecords(zero record, prefix key, shift timeShift) {
 		if !decodeRecord(s.tx, data, r) {
 			return
 		}
-		if d, ok := r.(*Due); ok && d.followsCalendar() {
+		if timer, ok := r.(*Timer); ok && timer.followsCalendar() {
 			continue
 		}
 
@@ -96,8 +96,8 @@ func (s *state) shiftRecords(zero record, prefix key, shift timeShift) {
 }
 
 // followsCalendar reports whether a timer is set to a date rather than after a delay.
-func (d *Due) followsCalendar() bool {
-	return d.Kind == DuePostponed || d.Kind == DueRota || d.Kind == DueDuty || d.Kind == DueOutage || d.Kind == DueStaffNoticeEnd
+func (timer *Timer) followsCalendar() bool {
+	return timer.Kind == TimerSnooze || timer.Kind == TimerRota || timer.Kind == TimerDuty || timer.Kind == TimerOutage || timer.Kind == TimerStaffNoticeEnd
 }
 
 func (m timeShift) of(t Time) Time {

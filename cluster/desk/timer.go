@@ -4,161 +4,162 @@ package desk
 
 import "time"
 
-// DueKind is the type of a timer.
-type DueKind string
+// TimerKind is the type of a timer.
+type TimerKind string
 
 // The kinds of timer.
 const (
-	DueRing     DueKind = "ring"     // next escalation step
-	DueGone     DueKind = "gone"     // the patron has been away too long
-	DueTransfer DueKind = "transfer" // an offered transfer lapses
-	DueGrace    DueKind = "grace"    // tell the patron that the operator has lost their connection
-	DueRering   DueKind = "rering"   // put the chat back into the queue
-	DueAddress  DueKind = "address"  // give up waiting for an address for the chat's ticket
-	DueAnswer   DueKind = "answer"   // email unread replies to a patron who has left
+	TimerRing       TimerKind = "ring"     // next escalation step
+	TimerPatronGone TimerKind = "gone"     // the patron has been away too long
+	TimerTransfer   TimerKind = "transfer" // an offered transfer lapses
+	TimerGrace      TimerKind = "grace"    // tell the patron that the operator has lost their connection
+	TimerRering     TimerKind = "rering"   // put the chat back into the queue
+	TimerAddress    TimerKind = "address"  // give up waiting for an address for the chat's ticket
+	TimerAnswer     TimerKind = "answer"   // email unread replies to a patron who has left
 
-	DueRingAck    DueKind = "ring-ack"    // check whether a ring was received
-	DueSilent     DueKind = "silent"      // next stage of the patron's silence
-	DuePromise    DueKind = "promise"     // a promised wait is over
-	DuePurge      DueKind = "purge"       // delete the lines of a chat that mustn't be stored
-	DueWrapUp     DueKind = "wrap-up"     // stop waiting for the owner to wrap up a chat
-	DueDuty       DueKind = "duty"        // a duty state may change; Name = account
-	DueAbsent     DueKind = "absent"      // on-duty staff did not reconnect in time; Name = account
-	DueWake       DueKind = "wake"        // a sleeping device must have woken for a ring; Name = account
-	DueMissedList DueKind = "missed-list" // repeat the reminder of missed chats; Name = account
-	DueRota       DueKind = "rota"        // the first shift of a department's rota begins; Name = department
-	DueOutage     DueKind = "outage"      // an outage notice ends; Name = department
+	TimerRingAck    TimerKind = "ring-ack"    // check whether a ring was received
+	TimerSilent     TimerKind = "silent"      // next stage of the patron's silence
+	TimerPromise    TimerKind = "promise"     // a promised wait is over
+	TimerPurge      TimerKind = "purge"       // delete the lines of a chat that mustn't be stored
+	TimerWrapUp     TimerKind = "wrap-up"     // stop waiting for the owner to wrap up a chat
+	TimerDuty       TimerKind = "duty"        // a duty state may change; Name = account
+	TimerAbsent     TimerKind = "absent"      // on-duty staff did not reconnect in time; Name = account
+	TimerWake       TimerKind = "wake"        // a sleeping device must have woken for a ring; Name = account
+	TimerMissedList TimerKind = "missed-list" // repeat the reminder of missed chats; Name = account
+	TimerRota       TimerKind = "rota"        // the first shift of a department's rota begins; Name = department
+	TimerOutage     TimerKind = "outage"      // an outage notice ends; Name = department
 
-	DueStaffNoticeEnd DueKind = "staff-notice-end" // a notice for staff ends; Name = department
+	TimerStaffNoticeEnd TimerKind = "staff-notice-end" // a notice for staff ends; Name = department
 
-	DuePostponed DueKind = "postponed" // a snooze ends; Name = ticket number
-	DueTickets   DueKind = "tickets"   // migrate the next batch of tickets from before level 4
-	DueReplies   DueKind = "replies"   // the last reply of staff on a rota stops counting; Name = account
+	TimerSnooze  TimerKind = "postponed" // a snooze ends; Name = ticket number
+	TimerTickets TimerKind = "tickets"   // migrate the next batch of tickets from before level 4
+	TimerReplies TimerKind = "replies"   // the last reply of staff on a rota stops counting; Name = account
 
-	DueCard      DueKind = "card"       // a library profile is due for review; Name = library ID
-	DueFAQReview DueKind = "faq-review" // FAQs are due for review; Name = their ReviewDue
+	TimerProfileReview TimerKind = "card"       // a library profile is due for review; Name = library ID
+	TimerFAQReview     TimerKind = "faq-review" // FAQs are due for review; Name = their ReviewDue
 
-	DueHelp     DueKind = "help"      // no contact has answered the call for help in an urgent chat
-	DueHelpAll  DueKind = "help-all"  // still unanswered: call all staff again
-	DueHelpTold DueKind = "help-told" // tell the caller whom the call has reached
+	TimerHelp       TimerKind = "help"      // no contact has answered the call for help in an urgent chat
+	TimerHelpAll    TimerKind = "help-all"  // still unanswered: call all staff again
+	TimerHelpReport TimerKind = "help-told" // tell the caller whom the call has reached
 )
 
-// Due is a timer. The leader proposes FireTimer when it is due, which does nothing if the timer was
+// Timer is a timer. The leader proposes FireTimer when it is due, which does nothing if the timer was
 // stopped in the meantime.
-type Due struct {
-	Kind DueKind
+type Timer struct {
+	Kind TimerKind
 	Chat uint64
 	At   Time
 	Name string `departure:"own"` // subject of a timer that is not for a chat
 }
 
-func dueKey(kind DueKind, chat uint64) key { return key("").word(string(kind)).num(chat) }
-func (d *Due) table() Table                { return "due" }
-func (d *Due) key() key                    { return dueKey(d.Kind, d.Chat) + key(d.Name) }
-func (d *Due) entries() []IndexEntry {
-	return []IndexEntry{{byTime, string(key("").num(uint64(d.At)))}}
+func timerKey(kind TimerKind, chat uint64) key { return key("").word(string(kind)).num(chat) }
+func (timer *Timer) table() Table              { return "due" }
+func (timer *Timer) key() key { return timerKey(timer.Kind, timer.Chat) + key(timer.Name) }
+
+func (timer *Timer) entries() []IndexEntry {
+	return []IndexEntry{{byTime, string(key("").num(uint64(timer.At)))}}
 }
 
-// NextDue returns up to limit timers, earliest first.
-func NextDue(src ReadTx, limit int) []Due {
-	found := scan[Due](src, Range{Index: byTime, Limit: limit})
-	out := make([]Due, len(found))
-	for i, d := range found {
-		out[i] = *d
+// NextTimer returns up to limit timers, earliest first.
+func NextTimer(src ReadTx, limit int) []Timer {
+	found := scan[Timer](src, Range{Index: byTime, Limit: limit})
+	out := make([]Timer, len(found))
+	for i, timer := range found {
+		out[i] = *timer
 	}
 	return out
 }
 
 // startTimer sets a timer. A chat has at most one of each kind.
-func (s *state) startTimer(kind DueKind, chat uint64, after time.Duration) {
-	put(s, &Due{Kind: kind, Chat: chat, At: s.now.Add(after)})
+func (s *state) startTimer(kind TimerKind, chat uint64, after time.Duration) {
+	put(s, &Timer{Kind: kind, Chat: chat, At: s.now.Add(after)})
 }
 
 // hasTimer reports whether a chat's timer is set.
-func hasTimer(src ReadTx, kind DueKind, chat uint64) bool {
-	return load[Due](src, dueKey(kind, chat)) != nil
+func hasTimer(src ReadTx, kind TimerKind, chat uint64) bool {
+	return load[Timer](src, timerKey(kind, chat)) != nil
 }
 
-func (s *state) stopTimers(chat uint64, kinds ...DueKind) {
+func (s *state) stopTimers(chat uint64, kinds ...TimerKind) {
 	for _, k := range kinds {
-		remove(s, &Due{Kind: k, Chat: chat})
+		remove(s, &Timer{Kind: k, Chat: chat})
 	}
 }
 
 // FireTimer runs a timer if it is still set to the same time.
-type FireTimer struct{ Due Due }
+type FireTimer struct{ Timer Timer }
 
 func (x *FireTimer) apply(s *state) (Result, error) {
-	d := get[Due](s, x.Due.key())
-	if d == nil || d.At != x.Due.At || d.At > s.now {
+	timer := get[Timer](s, x.Timer.key())
+	if timer == nil || timer.At != x.Timer.At || timer.At > s.now {
 		return Result{}, nil
 	}
 
-	remove(s, d)
-	switch d.Kind {
-	case DueDuty:
+	remove(s, timer)
+	switch timer.Kind {
+	case TimerDuty:
 		defer s.updateUnattended() // one of their departments may have closed, and not the other
-		return s.dutyDue(d.Name, d.At), nil
-	case DueAbsent:
+		return s.dutyDue(timer.Name, timer.At), nil
+	case TimerAbsent:
 		s.updateUnattended()
 		return Result{}, nil
-	case DueWake:
-		return s.wakeDue(d.Name), nil
-	case DueMissedList:
-		return s.missedListDue(d.Name), nil
-	case DueReplies:
-		s.checkReplies(d.Name)
+	case TimerWake:
+		return s.wakeDue(timer.Name), nil
+	case TimerMissedList:
+		return s.missedListDue(timer.Name), nil
+	case TimerReplies:
+		s.checkReplies(timer.Name)
 		return Result{}, nil
-	case DueRota:
-		return s.rotaDue(d.Name, d.At), nil
-	case DueOutage:
-		return s.outageDue(d.Name), nil
-	case DueStaffNoticeEnd:
-		return s.staffNoticeEndDue(d.Name), nil
-	case DuePostponed:
-		return s.postponedDue(d.Name), nil
-	case DueFAQReview:
+	case TimerRota:
+		return s.rotaDue(timer.Name, timer.At), nil
+	case TimerOutage:
+		return s.outageDue(timer.Name), nil
+	case TimerStaffNoticeEnd:
+		return s.staffNoticeEndDue(timer.Name), nil
+	case TimerSnooze:
+		return s.postponedDue(timer.Name), nil
+	case TimerFAQReview:
 		s.faqReviewDue()
 		return Result{}, nil
-	case DueCard:
-		return s.cardDue(d.Name), nil
-	case DueTickets:
+	case TimerProfileReview:
+		return s.cardDue(timer.Name), nil
+	case TimerTickets:
 		s.migrateTicketBatch()
 		return Result{}, nil
 	}
 
-	chat := get[Chat](s, chatKey(d.Chat))
+	chat := get[Chat](s, chatKey(timer.Chat))
 	if chat == nil {
 		return Result{}, nil
 	}
 
-	switch d.Kind {
-	case DueRing:
+	switch timer.Kind {
+	case TimerRing:
 		return s.escalate(chat), nil
-	case DueRingAck:
+	case TimerRingAck:
 		return s.ringUnacknowledged(chat), nil
-	case DueSilent:
+	case TimerSilent:
 		return s.silenceDue(chat), nil
-	case DuePromise:
+	case TimerPromise:
 		return s.promiseDue(chat), nil
-	case DuePurge:
+	case TimerPurge:
 		return s.purge(chat), nil
-	case DueWrapUp:
+	case TimerWrapUp:
 		return s.abandonWrapUp(chat), nil
-	case DueGone:
+	case TimerPatronGone:
 		return s.patronGone(chat, ValueSilent), nil
-	case DueTransfer:
+	case TimerTransfer:
 		return s.endOffer(chat, TransferLapsed, ""), nil
-	case DueGrace:
+	case TimerGrace:
 		return s.announceOperatorLost(chat), nil
-	case DueAddress:
+	case TimerAddress:
 		return s.addressOverdue(chat), nil
-	case DueAnswer:
+	case TimerAnswer:
 		return s.mailAnswer(chat), nil
-	case DueRering:
+	case TimerRering:
 		return s.requeueLostOperator(chat), nil
-	case DueHelp, DueHelpAll, DueHelpTold:
-		return s.helpDue(d.Kind, chat), nil
+	case TimerHelp, TimerHelpAll, TimerHelpReport:
+		return s.helpDue(timer.Kind, chat), nil
 	}
 
 	return Result{}, nil

@@ -60,8 +60,8 @@ func (s *state) moveWait(chat *Chat) {
 // resumePurge restarts the purge timer of an ended NoStore chat if it expired while the chat was on
 // the missed list.
 func (s *state) resumePurge(chat *Chat) {
-	if chat.NoStore && !chat.Masked && !hasTimer(s.tx, DuePurge, chat.Number) {
-		s.startTimer(DuePurge, chat.Number, s.timeout(ClockResumable))
+	if chat.NoStore && !chat.Masked && !hasTimer(s.tx, TimerPurge, chat.Number) {
+		s.startTimer(TimerPurge, chat.Number, s.timeout(TimeoutResumable))
 	}
 }
 

@@ -43,7 +43,7 @@ func (s *state) settleUndoably(chat *Chat, undoable bool, end func()) settledWai
 	if undoable && pending != nil && pending.Lapsed { // settleWait has removed it
 		pending.Waived = true
 		put(s, pending)
-		s.startTimer(DueAddress, chat.Number, max(undoTimeout(undoDismiss, s.timeout), s.timeout(ClockMailHold)))
+		s.startTimer(TimerAddress, chat.Number, max(undoTimeout(undoDismiss, s.timeout), s.timeout(TimeoutMailHold)))
 	}
 	return wait
 }
@@ -59,7 +59,7 @@ func (s *state) resumeChatWait(chat *Chat, before settledWait) {
 		p.Waived = false
 		put(s, p)
 		if p.Lapsed {
-			s.stopTimers(chat.Number, DueAddress)
+			s.stopTimers(chat.Number, TimerAddress)
 		}
 	}
 	if answer := lastExchange(s.tx, chat).answer; answer == nil || answer.Seq <= before.SettledAfter {

@@ -202,7 +202,7 @@ func (m *Members) watchNodes(l *consensus.Leadership) {
 		var nodes []*desk.Node
 		var timeout time.Duration
 		err := m.node.View(l.Context(), m.node.Self(), func(r desk.Reader) error {
-			timeout = r.Clock(desk.ClockNodeDown)
+			timeout = r.Timeout(desk.TimeoutNodeDown)
 			nodes = r.Nodes()
 			return nil
 		})

@@ -181,7 +181,7 @@ func askRaw(t *testing.T, n *net3, question []byte) (*tls.Conn, byte, error) {
 	}
 
 	t.Cleanup(func() { conn.NetConn().Close() })
-	_ = conn.SetDeadline(time.Now().Add(patience))
+	_ = conn.SetDeadline(time.Now().Add(timeout))
 	if _, err := conn.Write(question); err != nil {
 		t.Fatal(err)
 	}
@@ -290,7 +290,7 @@ func fake(t *testing.T, n *net3, id string, serve func(net.Conn)) {
 			}
 
 			conn := tls.Server(raw, config)
-			_ = conn.SetDeadline(time.Now().Add(patience))
+			_ = conn.SetDeadline(time.Now().Add(timeout))
 			if _, err := io.ReadFull(conn, make([]byte, 1+blobRequestSize)); err == nil {
 				serve(conn)
 			}
@@ -410,7 +410,7 @@ func TestNodeWithoutFiles(t *testing.T) {
 	}
 	defer conn.Close()
 
-	_ = conn.SetDeadline(time.Now().Add(patience))
+	_ = conn.SetDeadline(time.Now().Add(timeout))
 	if _, _, err := readBlobResponse(conn); !errors.Is(err, ErrRefused) || !strings.Contains(err.Error(), "upgrade it") {
 		t.Errorf("got %v", err)
 	}
@@ -447,7 +447,7 @@ func FuzzServeBlob(f *testing.F) {
 
 	p := &Port{
 		cfg:          Config{Blobs: store, Log: slog.New(slog.DiscardHandler)},
-		chunkTimeout: patience, peers: map[string]*remote{"n1": {blobSlots: make(chan struct{}, 1)}}, ctx: context.Background(),
+		chunkTimeout: timeout, peers: map[string]*remote{"n1": {blobSlots: make(chan struct{}, 1)}}, ctx: context.Background(),
 	}
 
 	f.Fuzz(func(t *testing.T, question, body []byte) {

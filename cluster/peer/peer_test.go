@@ -26,7 +26,7 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-var patience = testenv.Patience
+var timeout = testenv.Timeout
 
 // net3 is three nodes of one desk.
 type net3 struct {
@@ -121,7 +121,7 @@ func line(chat uint64, text string) desk.Request {
 }
 
 func (n *net3) ask(from, to string, r desk.Request) (wire.Reply, error) {
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), timeout)
 	defer cancel()
 	return n.ports[from].Forward(ctx, to, r)
 }
@@ -216,7 +216,7 @@ func TestForwardAfterTheOtherSideWasAway(t *testing.T) {
 func TestHintsReachAllOthers(t *testing.T) {
 	n := start(t, handshakeTimeout)
 	want := map[string]bool{"n2 to n0: typing 7": true, "n2 to n1: typing 7": true}
-	limit := time.After(patience)
+	limit := time.After(timeout)
 	tick := time.NewTicker(10 * time.Millisecond) // hints may get lost: say it again
 	defer tick.Stop()
 
@@ -249,7 +249,7 @@ func TestHintsNeverBlock(t *testing.T) {
 
 func TestRaftReachesItself(t *testing.T) {
 	n := start(t, handshakeTimeout)
-	trans := raft.NewNetworkTransport(n.ports["n0"].Raft(), 1, patience, io.Discard)
+	trans := raft.NewNetworkTransport(n.ports["n0"].Raft(), 1, timeout, io.Discard)
 	defer trans.Close()
 
 	answered := make(chan error, 1)
@@ -277,7 +277,7 @@ func TestRaftRunsOverThePort(t *testing.T) {
 		t.Errorf("the address of n0 is %s", a.Addr())
 	}
 
-	out, err := a.Dial(raft.ServerAddress("n1"), patience)
+	out, err := a.Dial(raft.ServerAddress("n1"), timeout)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -319,7 +319,7 @@ func TestUntrustedClientsAreRejected(t *testing.T) {
 		}
 		defer c.Close()
 
-		_ = c.SetDeadline(time.Now().Add(patience))
+		_ = c.SetDeadline(time.Now().Add(timeout))
 		_, err = c.Write([]byte{forwardByte})
 		if err == nil {
 			_, err = c.Read(make([]byte, 1)) // in TLS 1.3 the server's verdict comes with the first read
@@ -334,7 +334,7 @@ func TestUntrustedClientsAreRejected(t *testing.T) {
 		}
 		defer c.Close()
 
-		_ = c.SetDeadline(time.Now().Add(patience))
+		_ = c.SetDeadline(time.Now().Add(timeout))
 		if _, err := io.WriteString(c, send); err != nil {
 			return err
 		}
@@ -454,7 +454,7 @@ func TestBadPeers(t *testing.T) {
 			}
 			defer conn.Close()
 
-			_ = conn.SetDeadline(time.Now().Add(patience))
+			_ = conn.SetDeadline(time.Now().Add(timeout))
 			if _, err := conn.Write(tc.send); err != nil {
 				t.Fatal(err)
 			}

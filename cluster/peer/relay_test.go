@@ -136,7 +136,7 @@ func TestRelayWithoutResponse(t *testing.T) {
 		t.Errorf("the other side's patience is over: %v", err)
 	}
 
-	a.ports["n0"].relayTimeout, a.ports["n2"].relayTimeout = patience, time.Millisecond
+	a.ports["n0"].relayTimeout, a.ports["n2"].relayTimeout = timeout, time.Millisecond
 	if _, err := a.ports["n2"].Ask("n0", ask("silence"))(t.Context()); !errors.Is(err, ErrUnanswered) {
 		t.Errorf("our patience is over: %v", err)
 	}
@@ -276,7 +276,7 @@ func FuzzServeStanzas(f *testing.F) {
 	f.Add(wire.AppendAnswer(nil, wire.Answer{ID: 1, Verdict: wire.Unanswered}))
 	f.Add(wire.AppendHint(nil, wire.Hint{Kind: "typing"}))
 	f.Add([]byte("GET / HTTP/1.1\r\n\r\n"))
-	p := &Port{relayTimeout: patience, ctx: context.Background(), peers: map[string]*remote{
+	p := &Port{relayTimeout: timeout, ctx: context.Background(), peers: map[string]*remote{
 		"n1": {relaySlots: make(chan struct{}, 2), relayLimiter: rate.NewLimiter(rate.Inf, 0)},
 	}}
 

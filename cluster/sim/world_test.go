@@ -28,7 +28,7 @@ import (
 )
 
 // patient is how long anything may take once all faults are over.
-var patient = testenv.Patience
+var patient = testenv.Timeout
 
 // world is a desk of several nodes in this process, with a network, disks and clocks that the test
 // may spoil.

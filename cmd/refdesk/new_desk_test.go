@@ -25,7 +25,7 @@ func serveNewDesk(t *testing.T) func(args ...string) (code int, stdout, stderr s
 		t.Fatalf("init: got exit status %d, want 0", code)
 	}
 
-	ctx, stop := context.WithTimeout(t.Context(), testenv.Patience)
+	ctx, stop := context.WithTimeout(t.Context(), testenv.Timeout)
 	ended := make(chan int)
 	go func() { ended <- run(ctx, []string{"serve", dir}, io.Discard, io.Discard) }()
 	t.Cleanup(func() { stop(); <-ended })

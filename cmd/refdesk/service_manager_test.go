@@ -68,7 +68,7 @@ func TestReloadFallsBackToSignal(t *testing.T) {
 	signal.Notify(caught, syscall.SIGHUP)
 	defer signal.Stop(caught)
 
-	limited, cancel := context.WithTimeout(ctx, testenv.Patience)
+	limited, cancel := context.WithTimeout(ctx, testenv.Timeout)
 	defer cancel()
 
 	node := testenv.CommandContext(limited, "cat") // it ends at a signal

@@ -49,13 +49,13 @@ func runSettings(ctx context.Context, in *invocation) error {
 
 // findSetting looks up a setting. It also accepts "clocks.", the configuration file's spelling.
 func findSetting(input string) (desk.SettingInfo, error) {
-	name := strings.Replace(strings.ToLower(input), "clocks.", desk.ClockPrefix, 1)
+	name := strings.Replace(strings.ToLower(input), "clocks.", desk.TimeoutPrefix, 1)
 	s, ok := desk.SettingNamed(name)
 	if ok {
 		return s, nil
 	}
 
-	if key := strings.Replace(name, desk.ClockPrefix, "clocks.", 1); slices.Contains(config.Keys(), key) {
+	if key := strings.Replace(name, desk.TimeoutPrefix, "clocks.", 1); slices.Contains(config.Keys(), key) {
 		return s, usagef("%s is a configuration key; set it in refdesk.toml or as %s", key, config.EnvName(key))
 	}
 

@@ -67,13 +67,13 @@ func (s *Service) knownBrowser(t WebAttempt, account string) string {
 // A wait link lets an account's owner bypass throttling caused by an attacker's guesses. It does
 // not authenticate them.
 const (
-	waitLink     = "link past the wait"
-	WaitLinkLife = 24 * time.Hour
+	waitLink    = "link past the wait"
+	WaitLinkTTL = 24 * time.Hour
 )
 
 // NewWaitLink returns a wait link token, to be emailed to the account's owner.
 func (s *Service) NewWaitLink(account string, now time.Time) string {
-	return s.Seal(waitLink, account, now.Add(WaitLinkLife))
+	return s.Seal(waitLink, account, now.Add(WaitLinkTTL))
 }
 
 // WaitLinkOf returns the account of a wait link token, or "" if it is invalid or has expired.

@@ -21,7 +21,7 @@ const (
 	NewAccess
 )
 
-// Shown is the authentication that a web session has completed within ProofLife.
+// Shown is the authentication that a web session has completed within ReauthTTL.
 type Shown string
 
 // The kinds of recent authentication.
@@ -31,8 +31,8 @@ const (
 	ShownAtProvider Shown = "provider" // re-authenticated at the identity provider, with no change made since
 )
 
-// ProofLife is how long an authentication counts as recent.
-const ProofLife = 15 * time.Minute
+// ReauthTTL is how long an authentication counts as recent.
+const ReauthTTL = 15 * time.Minute
 
 // Proof lists the credentials that must accompany a change.
 type Proof struct {

@@ -260,7 +260,7 @@ func (cc *commandContext) sendHeldCommand(chat, n uint64, held *desk.HeldText) (
 	}
 
 	cc.view(func(r desk.Reader) error {
-		if cc.now.Sub(held.At) > r.Clock(desk.ClockHeld) {
+		if cc.now.Sub(held.At) > r.Timeout(desk.TimeoutHeld) {
 			return nil // expired; the desk will refuse SendHeld
 		}
 

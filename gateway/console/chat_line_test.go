@@ -174,7 +174,7 @@ func TestLongBodiesAreReadInTime(t *testing.T) {
 		}
 	}
 
-	if took := time.Since(began); took > testenv.Patience {
+	if took := time.Since(began); took > testenv.Timeout {
 		t.Errorf("that took %s", took)
 	}
 }

@@ -21,12 +21,12 @@ type Files interface {
 	// Address returns the URL of a file.
 	Address(f *desk.File) string
 	// Page returns the URL of a page where the account can upload one file to a chat. It expires
-	// after PageLife minutes.
+	// after PageTTL minutes.
 	Page(account string, chat uint64) string
 }
 
-// PageLife is how many minutes an upload page is valid.
-const PageLife = 10
+// PageTTL is how many minutes an upload page is valid.
+const PageTTL = 10
 
 // ChatMessageText returns the text of a line, or the name and size of its file. A deleted file has no name.
 func ChatMessageText(r desk.Reader, m *desk.ChatMessage) string {
@@ -173,7 +173,7 @@ func showUploadPage(cc *commandContext, inv invocation) Answer {
 	switch {
 	case isActiveParticipant(chat, cc.me()):
 		return cc.answerf("Send %s in chat %d a file, within %d min: %s",
-			patronInSentence(chat), inv.chat, PageLife, cc.opts.Files.Page(cc.me(), inv.chat))
+			patronInSentence(chat), inv.chat, PageTTL, cc.opts.Files.Page(cc.me(), inv.chat))
 	case canClaim(chat, ""):
 		refused = &desk.Error{Code: desk.NotAllowed, Field: desk.FieldClaim, Chat: inv.chat}
 	case chat.State != desk.Claimed:

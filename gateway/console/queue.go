@@ -119,7 +119,7 @@ func listMine(cc *commandContext, _ invocation) Answer {
 // patronAbsence says that a chat's patron has left, or returns "". A connection that drops for a moment
 // does not count.
 func (cc *commandContext) patronAbsence(chat *desk.Chat) string {
-	grace := get(cc, func(r desk.Reader) time.Duration { return r.Clock(desk.ClockGone) })
+	grace := get(cc, func(r desk.Reader) time.Duration { return r.Timeout(desk.TimeoutPatronGone) })
 	disconnected := len(chat.Attached) == 0 && !chat.Practice() && cc.now.Sub(max(chat.Detached, chat.Opened)) >= grace
 	endedIt := chat.Left() && (chat.State != desk.Claimed || chat.Deserted()) // staff may have reopened it
 	if disconnected || endedIt {

@@ -147,7 +147,7 @@ func (s *snapshot) readPlace(r desk.Reader) error {
 		s.ticket, err = r.Ticket(s.place.Ticket)
 	case s.place.Chat != 0:
 		s.chat, err = r.Chat(s.place.Chat)
-		if held, err := r.HeldText(s.place.Chat); err == nil && s.now.Sub(held.At) <= r.Clock(desk.ClockHeld) {
+		if held, err := r.HeldText(s.place.Chat); err == nil && s.now.Sub(held.At) <= r.Timeout(desk.TimeoutHeld) {
 			s.held = held
 		}
 	}

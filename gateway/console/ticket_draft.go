@@ -234,7 +234,7 @@ func sendDraft(cc *commandContext, inv invocation) Answer {
 	}
 
 	delay := ""
-	if hold := get(cc, func(r desk.Reader) time.Duration { return r.Clock(desk.ClockMailHold) }); hold > 0 {
+	if hold := get(cc, func(r desk.Reader) time.Duration { return r.Timeout(desk.TimeoutMailHold) }); hold > 0 {
 		delay = " in " + wording.Duration(hold)
 		answer = answer.withSteps(cc.step("Unsend it", "undo", inv.ticket))
 	}

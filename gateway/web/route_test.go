@@ -82,7 +82,7 @@ func TestExpectContinueIsAnsweredWithoutWaiting(t *testing.T) {
 	server := httptest.NewServer(s.Handler())
 	defer server.Close()
 
-	client := http.Client{Transport: &http.Transport{ExpectContinueTimeout: time.Hour}, Timeout: testenv.Patience}
+	client := http.Client{Transport: &http.Transport{ExpectContinueTimeout: time.Hour}, Timeout: testenv.Timeout}
 	defer client.CloseIdleConnections()
 
 	for path, want := range map[string]int{"/refuse": http.StatusForbidden, "/api/v1/echo": http.StatusOK} {

@@ -49,7 +49,7 @@ func (s *running) ended(t *testing.T) {
 		if err != nil {
 			t.Errorf("Run: %v", err)
 		}
-	case <-time.After(testenv.Patience):
+	case <-time.After(testenv.Timeout):
 		t.Fatal("Run does not return")
 	}
 }

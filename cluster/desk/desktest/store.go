@@ -92,14 +92,14 @@ func (s *Store) Advance(d time.Duration) error {
 
 	end := s.Now().Add(d)
 	for {
-		due := desk.NextDue(s.state, 1)
-		if len(due) == 0 || due[0].At > end {
+		timer := desk.NextTimer(s.state, 1)
+		if len(timer) == 0 || timer[0].At > end {
 			s.now.Store(int64(end))
 			return nil
 		}
 
-		s.now.Store(int64(max(s.Now(), due[0].At)))
-		if _, err := s.do(desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.FireTimer{Due: due[0]}}); err != nil {
+		s.now.Store(int64(max(s.Now(), timer[0].At)))
+		if _, err := s.do(desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.FireTimer{Timer: timer[0]}}); err != nil {
 			return err
 		}
 	}

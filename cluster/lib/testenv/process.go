@@ -62,7 +62,7 @@ func finally(t testing.TB, argv ...string) *watchdog {
 	}
 
 	t.Cleanup(func() {
-		timeout := time.AfterFunc(Patience, func() { _ = syscall.Kill(-w.cmd.Process.Pid, syscall.SIGKILL) })
+		timeout := time.AfterFunc(Timeout, func() { _ = syscall.Kill(-w.cmd.Process.Pid, syscall.SIGKILL) })
 		defer timeout.Stop()
 
 		_ = w.pipe.Close()

@@ -39,7 +39,7 @@ func TestNoProcessStays(t *testing.T) {
 				t.Fatal("the careless test has passed")
 			}
 
-			if err := held.SetDeadline(time.Now().Add(Patience)); err != nil {
+			if err := held.SetDeadline(time.Now().Add(Timeout)); err != nil {
 				t.Fatal(err)
 			}
 
@@ -109,7 +109,7 @@ func TestGroupEndsWithItsTest(t *testing.T) {
 		}
 	})
 
-	_ = held.SetDeadline(time.Now().Add(Patience))
+	_ = held.SetDeadline(time.Now().Add(Timeout))
 	if _, err := io.ReadAll(held); err != nil {
 		t.Error(err)
 	}

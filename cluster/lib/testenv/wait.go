@@ -12,9 +12,9 @@ import (
 	"time"
 )
 
-// Patience is the timeout for anything that a test waits for. It is generous, so that no test fails
+// Timeout is the timeout for anything that a test waits for. It is generous, so that no test fails
 // on a busy machine. Set REFDESK_PATIENCE=10s to shorten it while debugging.
-var Patience = func() time.Duration {
+var Timeout = func() time.Duration {
 	if d, err := time.ParseDuration(os.Getenv("REFDESK_PATIENCE")); err == nil {
 		return d
 	}
@@ -26,12 +26,12 @@ const reportMargin = 30 * time.Second
 
 var began = time.Now()
 
-// Poll calls cond until it returns nil, or returns its last error after Patience. Use it where
+// Poll calls cond until it returns nil, or returns its last error after Timeout. Use it where
 // there is no event to wait for. It backs off to four calls a second, because some conditions start
 // a process.
 func Poll(cond func() error) error {
 	first := time.Now()
-	end := first.Add(Patience)
+	end := first.Add(Timeout)
 	limit := flag.Lookup("test.timeout").Value.(flag.Getter).Get().(time.Duration)
 	if last := began.Add(limit - reportMargin); last.After(first) && last.Before(end) {
 		end = last

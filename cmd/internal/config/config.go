@@ -33,7 +33,7 @@ type Config struct {
 	LDAP    LDAP                `toml:"ldap"`
 	Groups  Groups              `toml:"groups"`
 	Limits  Limits              `toml:"limits"`
-	Clocks  map[string]Duration `toml:"clocks"` // timeouts, keyed by the names in desk.Clocks
+	Clocks  map[string]Duration `toml:"clocks"` // timeouts, keyed by the names in desk.Timeouts
 	Log     Log                 `toml:"log"`
 }
 
@@ -175,7 +175,7 @@ func Default() Config {
 		Log:    Log{Level: "info", Format: "text"},
 	}
 
-	for _, i := range desk.Clocks() {
+	for _, i := range desk.Timeouts() {
 		c.Clocks[i.Name] = Duration{i.Default}
 	}
 	return c

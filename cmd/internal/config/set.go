@@ -59,7 +59,7 @@ var keyTypes = sync.OnceValue(func() map[string]reflect.Type {
 			name := prefix + f.Tag.Get("toml")
 			switch {
 			case name == "clocks":
-				for _, i := range desk.Clocks() {
+				for _, i := range desk.Timeouts() {
 					m[name+"."+i.Name] = f.Type.Elem()
 				}
 			case f.Type.Kind() == reflect.Map:

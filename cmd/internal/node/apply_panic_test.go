@@ -56,7 +56,7 @@ func (d *agingDesk) emailQuestions(subjects ...string) []*desk.Ticket {
 func TestTimerThatPanicsBlocksNoOther(t *testing.T) {
 	d := newBuggyDesk(t, func(c desk.Command) bool {
 		x, ok := c.(*desk.FireTimer)
-		return ok && x.Due.Kind == desk.DuePostponed && x.Due.Name == "1"
+		return ok && x.Timer.Kind == desk.TimerSnooze && x.Timer.Name == "1"
 	})
 	for _, ticket := range d.emailQuestions("maps", "loans") {
 		d.as("admin", &desk.PostponeTicket{Ticket: ticket.Number, Until: d.now().Add(time.Hour)})

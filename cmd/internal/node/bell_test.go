@@ -44,7 +44,7 @@ func (d awayDesk) assignToAna(by string) uint64 {
 
 // bell returns Ana's bell on a new page. hello has further fields for the page's first frame.
 func (d awayDesk) bell(hello map[string]any) bellFrame {
-	ctx, cancel := context.WithTimeout(d.t.Context(), testenv.Patience)
+	ctx, cancel := context.WithTimeout(d.t.Context(), testenv.Timeout)
 	defer cancel()
 
 	conn, await := d.openPage(ctx, hello)
@@ -79,7 +79,7 @@ func TestBellKeepsReadRowsReachable(t *testing.T) {
 	}
 	d.visitInBrowser(true)
 
-	ctx, cancel := context.WithTimeout(t.Context(), testenv.Patience)
+	ctx, cancel := context.WithTimeout(t.Context(), testenv.Timeout)
 	defer cancel()
 	conn, await := d.openPage(ctx, nil)
 	defer conn.CloseNow()

@@ -242,7 +242,7 @@ func (h *accountHolder) authenticateXMPP() (client *xmpptest.Client, ok bool) {
 
 // openChatsPage connects the page's WebSocket, and returns a function that waits for the desk to close it.
 func (h *accountHolder) openChatsPage() (assertCloses func()) {
-	ctx, cancel := context.WithTimeout(h.t.Context(), testenv.Patience)
+	ctx, cancel := context.WithTimeout(h.t.Context(), testenv.Timeout)
 	h.t.Cleanup(cancel)
 
 	conn, _, err := websocket.Dial(ctx, h.staffURL("/board/socket"), &websocket.DialOptions{

@@ -62,7 +62,7 @@ type Node struct {
 	// Reloading.
 	latestConfig atomic.Pointer[config.Config] // see currentConfig
 	unknownKeys  atomic.Pointer[config.Problems]
-	timeouts     sync.Map // desk.Clock → time.Duration; see timeout
+	timeouts     sync.Map // desk.Timeout → time.Duration; see timeout
 	reloads      chan reloadRequest
 	needRestart  atomic.Value // []string: changed keys that need a restart
 	reloadError  atomic.Value // string: why the last reload failed

@@ -69,7 +69,7 @@ func withNode(
 	f func(ctx context.Context, n *Node, reread chan<- config.Config),
 ) {
 	t.Helper()
-	ctx, stop := context.WithTimeout(t.Context(), testenv.Patience)
+	ctx, stop := context.WithTimeout(t.Context(), testenv.Timeout)
 	defer stop()
 
 	n, err := Open(cfg, slog.New(slog.NewTextHandler(log, nil)))
@@ -112,7 +112,7 @@ func listenLocal(t *testing.T) net.Listener {
 	t.Helper()
 	l, err := net.ListenTCP("tcp", &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)})
 	if err == nil {
-		err = l.SetDeadline(time.Now().Add(testenv.Patience))
+		err = l.SetDeadline(time.Now().Add(testenv.Timeout))
 	}
 	if err != nil {
 		t.Fatal(err)

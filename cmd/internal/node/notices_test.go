@@ -183,7 +183,7 @@ func (d awayDesk) openPage(ctx context.Context, fields map[string]any) (*websock
 // visitInBrowser signs Ana in and returns her unread notices. She then opens the bell, or else her page
 // only acknowledges a later event.
 func (d awayDesk) visitInBrowser(opensBell bool) (unread string) {
-	ctx, cancel := context.WithTimeout(d.t.Context(), testenv.Patience)
+	ctx, cancel := context.WithTimeout(d.t.Context(), testenv.Timeout)
 	defer cancel()
 
 	conn, await := d.openPage(ctx, nil)

@@ -95,7 +95,7 @@ func TestRekeyResealsEverySecret(t *testing.T) {
 
 	n, err := Open(cfg, slog.New(slog.DiscardHandler))
 	nodetest.MustSucceed(t, err)
-	ctx, cancel := context.WithTimeout(t.Context(), testenv.Patience)
+	ctx, cancel := context.WithTimeout(t.Context(), testenv.Timeout)
 	defer cancel()
 	stopped := make(chan error, 1)
 	go func() { stopped <- n.Run(ctx) }()

@@ -48,8 +48,8 @@ func TestStoredSettingsSurviveRestart(t *testing.T) {
 		t.Helper()
 		err := n.store.View(ctx, replica.Admin(), func(r desk.Reader) error {
 			is := r.Setting(desk.NameSetting)
-			a := r.Clock(desk.ClockClaimDeadline)
-			b := r.Clock(desk.ClockTransfer)
+			a := r.Timeout(desk.TimeoutClaimDeadline)
+			b := r.Timeout(desk.TimeoutTransfer)
 			if is != name || a != deadline || b != transfer {
 				t.Errorf("%s: %s, %s, %s; want %s, %s, %s", when, is, a, b, name, deadline, transfer)
 			}

@@ -157,7 +157,7 @@ func (d *agingDesk) start() {
 		}
 	}
 
-	starting, done := context.WithTimeout(ctx, testenv.Patience)
+	starting, done := context.WithTimeout(ctx, testenv.Timeout)
 	defer done()
 	d.must(health.WaitReady(starting, d.cfg.Desk.Dir))
 
@@ -182,7 +182,7 @@ func (d *agingDesk) advance(by time.Duration) {
 	d.signIn()
 
 	d.must(testenv.Poll(func() error {
-		for _, timer := range recordsOf[desk.Due](d) {
+		for _, timer := range recordsOf[desk.Timer](d) {
 			if timer.At <= d.now() {
 				return fmt.Errorf("timer %+v has not fired", timer)
 			}

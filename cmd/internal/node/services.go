@@ -88,7 +88,7 @@ func (n *Node) streamConfig() c2s.Config {
 		After:     element.Limits{Bytes: n.cfg.Limits.StanzaBytes},
 		Log:       n.log,
 
-		ResumeTimeout: func() time.Duration { return n.timeout(desk.ClockStreamResume) },
+		ResumeTimeout: func() time.Duration { return n.timeout(desk.TimeoutStreamResume) },
 	}
 }
 

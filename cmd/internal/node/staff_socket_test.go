@@ -18,7 +18,7 @@ import (
 // openPageOf connects a page that names an account, with the admin's cookie. It returns a function
 // that waits for a frame of a type.
 func (d *agingDesk) openPageOf(account string) (await func(kind string) string) {
-	ctx, cancel := context.WithTimeout(d.t.Context(), testenv.Patience)
+	ctx, cancel := context.WithTimeout(d.t.Context(), testenv.Timeout)
 	d.t.Cleanup(cancel)
 
 	r := &http.Request{Header: http.Header{"Origin": {"http://" + d.cfg.HTTP.StaffHost}}}

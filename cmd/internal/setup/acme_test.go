@@ -55,7 +55,7 @@ func serveNames(t *testing.T) string {
 
 			all.Go(func() {
 				defer c.Close()
-				_ = c.SetDeadline(time.Now().Add(testenv.Patience))
+				_ = c.SetDeadline(time.Now().Add(testenv.Timeout))
 				for answerName(c) == nil {
 				}
 			})

@@ -125,7 +125,7 @@ func serve(t *testing.T, file string) (cfg config.Config, stop func()) {
 	})
 
 	t.Cleanup(stop)
-	ready, done := context.WithTimeout(ctx, testenv.Patience)
+	ready, done := context.WithTimeout(ctx, testenv.Timeout)
 	defer done()
 
 	if err := health.WaitReady(ready, cfg.Desk.Dir); err != nil {

@@ -287,7 +287,7 @@ func TestReadIsBounded(t *testing.T) {
 		if got := formatResult(Import([]byte(tc.file), reference(""), sampleStaff(), thursday, ImportOptions{})); !strings.Contains(got, tc.want) {
 			t.Errorf("%s: got %.200s", name, got)
 		}
-		if took := time.Since(begun); took > testenv.Patience {
+		if took := time.Since(begun); took > testenv.Timeout {
 			t.Errorf("%s took %s", name, took)
 		}
 	}

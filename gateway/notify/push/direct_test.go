@@ -19,7 +19,7 @@ func (s *fakeService) expect(want string) {
 		if got.text != want {
 			s.t.Errorf("got %s, want %s", got.text, want)
 		}
-	case <-time.After(testenv.Patience):
+	case <-time.After(testenv.Timeout):
 		s.t.Fatalf("got no notification, want %s", want)
 	}
 }

@@ -277,7 +277,7 @@ func TestPushAtStartOfTerm(t *testing.T) {
 		if !strings.Contains(got.text, "Chat 2 is waiting") {
 			t.Errorf("the browser reads %s", got.text)
 		}
-	case <-time.After(testenv.Patience):
+	case <-time.After(testenv.Timeout):
 		t.Fatal("the browser isn't rung")
 	}
 }

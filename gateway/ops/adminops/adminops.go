@@ -20,12 +20,12 @@ import (
 
 // Manager performs admin operations as one actor. Entry points create one per request.
 type Manager struct {
-	Store  desk.Store
-	Actor  desk.Actor
-	Node   desk.Actor          // this node, for follow-up work that doesn't depend on Actor's permissions
-	Key    desk.IdempotencyKey // idempotency key, such as a form's; if its ID is empty, calls are not deduplicated
-	Within time.Duration       // timeout for committing a command
-	Now    func() time.Time
+	Store   desk.Store
+	Actor   desk.Actor
+	Node    desk.Actor          // this node, for follow-up work that doesn't depend on Actor's permissions
+	Key     desk.IdempotencyKey // idempotency key, such as a form's; if its ID is empty, calls are not deduplicated
+	Timeout time.Duration       // timeout for committing a command
+	Now     func() time.Time
 
 	URL        string                                    // base URL of the web UI, without trailing slash
 	Mailer     Mailer                                    // nil if the desk can't send email
@@ -42,7 +42,7 @@ func (m Manager) Do(ctx context.Context, c desk.Command) (desk.Result, error) {
 		m.Key.ID = rand.Text() // deduplicates internal retries after a leader change
 	}
 
-	ctx, cancel := context.WithTimeout(ctx, m.Within)
+	ctx, cancel := context.WithTimeout(ctx, m.Timeout)
 	defer cancel()
 
 	result, err := m.Store.Do(ctx, desk.Request{Actor: m.Actor, Key: m.Key, Command: c})

@@ -18,7 +18,7 @@ func newManager(t *testing.T) Manager {
 		t.Fatal(err)
 	}
 	return Manager{
-		Store: store, Actor: desk.Actor{Kind: desk.AdminKind}, Node: desk.NodeActor("test"), Within: testenv.Patience,
+		Store: store, Actor: desk.Actor{Kind: desk.AdminKind}, Node: desk.NodeActor("test"), Timeout: testenv.Timeout,
 		Key: desk.IdempotencyKey{Kind: desk.KeyAdmin, Principal: "test"}, Now: func() time.Time { return store.Now().Std() },
 	}
 }

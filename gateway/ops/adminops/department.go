@@ -241,7 +241,7 @@ func (m Manager) checkSpecialHours(ctx context.Context, d desk.Department, text 
 // refreshCalendar recomputes and commits a department's calendar after event seq changed its
 // inputs.
 func (m Manager) refreshCalendar(ctx context.Context, department string, seq uint64) error {
-	ctx, cancel := context.WithTimeout(ctx, m.Within)
+	ctx, cancel := context.WithTimeout(ctx, m.Timeout)
 	defer cancel()
 	if err := rota.Refresh(ctx, m.Store, m.Node, department, seq, m.Now()); err != nil {
 		return fmt.Errorf("set the calendar of %s: %w", department, err)

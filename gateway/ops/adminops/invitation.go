@@ -12,8 +12,8 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// ResetLife is the lifetime of a password reset link.
-const ResetLife = 2 * time.Hour
+// ResetTTL is the lifetime of a password reset link.
+const ResetTTL = 2 * time.Hour
 
 // Invitation is a one-time sign-in link and the status of its email. Unless OnItsWay is true, the
 // admin has to pass the link on.
@@ -56,11 +56,11 @@ func (m Manager) Invite(ctx context.Context, owner string, kind desk.LinkKind, s
 
 	token, hash := auth.NewToken()
 	c := &desk.MakeLink{Hash: hash, Kind: kind, Account: p.Account}
-	ttl := ResetLife
+	ttl := ResetTTL
 	if kind == desk.LinkReset {
 		c.Expires = desk.TimeOf(m.Now().Add(ttl))
 	} else {
-		inviteTTL := func(r desk.Reader) time.Duration { return r.Clock(desk.ClockInvite) }
+		inviteTTL := func(r desk.Reader) time.Duration { return r.Timeout(desk.TimeoutInvite) }
 		ttl, err = desk.Get(ctx, m.Store, m.Actor, inviteTTL)
 		if err != nil {
 			return inv, err

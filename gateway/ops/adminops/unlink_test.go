@@ -43,7 +43,7 @@ func newCampusManager(t *testing.T, setup ...desk.Command) adminops.Manager {
 		Actor:   desk.Actor{Kind: desk.AdminKind, ID: "root"},
 		Node:    desk.NodeActor("n0"),
 		Key:     desk.IdempotencyKey{Kind: desk.KeyAdmin, Principal: "command"},
-		Within:  time.Minute,
+		Timeout: time.Minute,
 		Issuers: []string{providerURL, directoryURL},
 	}
 }

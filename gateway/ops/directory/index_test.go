@@ -154,7 +154,7 @@ func TestLargeDirectory(t *testing.T) {
 
 	t.Logf("a file of %d MB, read in %v, %d MB beside it; a search takes %v",
 		len(file)>>20, read, (after.HeapAlloc-before.HeapAlloc)>>20, time.Since(start)/7)
-	if max(read, time.Since(start)) > testenv.Patience {
+	if max(read, time.Since(start)) > testenv.Timeout {
 		t.Error("that is too slow")
 	}
 	runtime.KeepAlive(x)

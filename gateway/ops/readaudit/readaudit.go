@@ -42,7 +42,7 @@ func New(store desk.Store, now func() desk.Time, retry func(desk.Actor, desk.Not
 func (l *Log) Read(ctx context.Context, actor desk.Actor, kind string, number uint64) error {
 	key := fmt.Sprint(actor.ID, " ", kind, " ", number)
 	now := l.now()
-	if at, ok := l.recent.Get(key); ok && now.Sub(at) < desk.ReadAgain {
+	if at, ok := l.recent.Get(key); ok && now.Sub(at) < desk.RepeatedReadWindow {
 		return nil
 	}
 

@@ -44,7 +44,7 @@ func (s *Service) readPageToken(r *http.Request) (pageToken, error) {
 	}
 	if s.cfg.Now().After(until) {
 		return pageToken{}, web.NewProblem(http.StatusGone, web.CodeGone,
-			"This page only worked for "+strconv.Itoa(console.PageLife)+" minutes. "+newPageHint)
+			"This page only worked for "+strconv.Itoa(console.PageTTL)+" minutes. "+newPageHint)
 	}
 
 	chat, err := strconv.ParseUint(f[2], 10, 64)

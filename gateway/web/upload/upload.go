@@ -156,7 +156,7 @@ func (s *Service) Address(f *desk.File) string { return s.files.URL(f) }
 
 // Page implements console.Files.
 func (s *Service) Page(account string, chat uint64) string {
-	until := s.cfg.Now().Add(console.PageLife * time.Minute)
+	until := s.cfg.Now().Add(console.PageTTL * time.Minute)
 	token := s.key.Sign("page", until, rand.Text(), account, strconv.FormatUint(chat, 10))
 	return s.server.StaffURL(s.cfg.Staff) + "/upload/" + token
 }

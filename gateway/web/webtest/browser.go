@@ -72,7 +72,7 @@ func launch(path, dir string, backForwardCache bool) (ctx context.Context, end f
 		chromedp.Flag("no-pings", true),
 		chromedp.Flag("enable-bfcache", backForwardCache),
 		chromedp.Flag("disable-site-isolation-trials", true), // so that tests reach the frames of other sites
-		chromedp.WSURLReadTimeout(testenv.Patience))...)
+		chromedp.WSURLReadTimeout(testenv.Timeout))...)
 
 	ctx, cancel := chromedp.NewContext(allocator)
 	return ctx, func() {
@@ -102,7 +102,7 @@ func (c *chromium) close() {
 
 // closeTab closes a tab. Closing the first tab ends the browser.
 func closeTab(ctx context.Context, cancel func()) {
-	shutdownCtx, cancelShutdown := context.WithTimeout(ctx, testenv.Patience)
+	shutdownCtx, cancelShutdown := context.WithTimeout(ctx, testenv.Timeout)
 	_ = chromedp.Cancel(shutdownCtx) // try a graceful shutdown before cancelling
 	cancelShutdown()
 	cancel()
@@ -170,7 +170,7 @@ func (b *Browser) Tab() *Browser {
 // Close closes a tab that Tab has opened.
 func (b *Browser) Close() { b.close() }
 
-// Do runs steps in the browser, within testenv.Patience.
+// Do runs steps in the browser, within testenv.Timeout.
 func (b *Browser) Do(steps ...chromedp.Action[chromedp.Void]) {
 	b.t.Helper()
 	if err := b.run(steps...); err != nil {
@@ -183,14 +183,14 @@ func (b *Browser) Do(steps ...chromedp.Action[chromedp.Void]) {
 func (b *Browser) run(steps ...chromedp.Action[chromedp.Void]) error {
 	done := make(chan error, 1)
 	go func() { done <- chromedp.Do(b.Ctx, steps...) }()
-	timeout := time.NewTimer(testenv.Patience)
+	timeout := time.NewTimer(testenv.Timeout)
 	defer timeout.Stop()
 
 	select {
 	case err := <-done:
 		return err
 	case <-timeout.C:
-		return fmt.Errorf("not done in %s", testenv.Patience)
+		return fmt.Errorf("not done in %s", testenv.Timeout)
 	}
 }
 

@@ -70,7 +70,7 @@ func StartFirefox(t testing.TB) *Firefox {
 		return err == nil && json.Unmarshal(data, &server) == nil
 	})
 
-	ctx, cancel := context.WithTimeout(t.Context(), testenv.Patience)
+	ctx, cancel := context.WithTimeout(t.Context(), testenv.Timeout)
 	defer cancel()
 	endpoint := fmt.Sprintf("ws://%s:%d/session", server.Host, server.Port)
 	conn, _, err := websocket.Dial(ctx, endpoint, nil) //nolint:bodyclose // Dial closes it
@@ -89,7 +89,7 @@ func StartFirefox(t testing.TB) *Firefox {
 // call sends a command and decodes its result into out, which may be nil. It records console
 // messages that arrive in the meantime.
 func (f *Firefox) call(method string, params object, out any) error {
-	ctx, cancel := context.WithTimeout(context.Background(), testenv.Patience)
+	ctx, cancel := context.WithTimeout(context.Background(), testenv.Timeout)
 	defer cancel()
 
 	f.lastID++

@@ -58,7 +58,7 @@ func StartWebKit(t testing.TB) *WebKit {
 	testenv.StartGroup(t, driver)
 
 	b := &WebKit{t: t, url: "http://127.0.0.1:" + port + "/session"}
-	capabilities := object{"alwaysMatch": object{"timeouts": object{"script": testenv.Patience.Milliseconds()}}}
+	capabilities := object{"alwaysMatch": object{"timeouts": object{"script": testenv.Timeout.Milliseconds()}}}
 	var session struct{ SessionID string }
 	if err := testenv.Poll(func() error { return b.call("", object{"capabilities": capabilities}, &session) }); err != nil {
 		t.Fatalf("start WebKit: %v", err)
@@ -119,7 +119,7 @@ func startDisplay(t testing.TB) string {
 	_ = writer.Close()
 
 	var number string
-	_ = reader.SetReadDeadline(time.Now().Add(testenv.Patience))
+	_ = reader.SetReadDeadline(time.Now().Add(testenv.Timeout))
 	if _, err := fmt.Fscanln(reader, &number); err != nil {
 		t.Fatalf("start Xvfb: %v", err)
 	}
@@ -128,7 +128,7 @@ func startDisplay(t testing.TB) string {
 
 // call posts a command and decodes its value into out, which may be nil.
 func (b *WebKit) call(path string, params object, out any) error {
-	ctx, cancel := context.WithTimeout(b.t.Context(), testenv.Patience)
+	ctx, cancel := context.WithTimeout(b.t.Context(), testenv.Timeout)
 	defer cancel()
 
 	body, err := json.Marshal(params)

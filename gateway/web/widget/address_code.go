@@ -33,7 +33,7 @@ func (s *Service) SendCode(ctx context.Context, actor desk.Actor, number uint64)
 	err = s.cfg.Mailer.QueueOnce(ctx, desk.Letter{
 		ID:       strings.ToLower(rand.Text()),
 		To:       chat.Email,
-		Deadline: desk.TimeOf(s.cfg.Now().Add(desk.CodeLife)),
+		Deadline: desk.TimeOf(s.cfg.Now().Add(desk.CodeTTL)),
 		Chat:     number,
 		Subject:  language.Mail.Fill("code.subject", "library", library),
 		Text:     language.Mail.Fill("code.text", "library", library, "code", code),

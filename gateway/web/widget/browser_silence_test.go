@@ -61,7 +61,7 @@ func TestBrowserPingsLessWhenIdle(t *testing.T) {
 // While commits time out, the page marks a message as unsent and delivers it later.
 func TestBrowserNoMajority(t *testing.T) {
 	t.Parallel()
-	g, o := withBlockingStore(options{limits: Limits{CommitWithin: 20 * time.Millisecond}})
+	g, o := withBlockingStore(options{limits: Limits{CommitTimeout: 20 * time.Millisecond}})
 	h := newTestDesk(t, o)
 	b := newBrowser(t)
 	b.Do(chromedp.Navigate(h.urls[0] + "/chat/reference"))

@@ -168,7 +168,7 @@ func TestBrowserConversation(t *testing.T) {
 // A message gets its check mark only after the commit. Reloading before then does not duplicate it.
 func TestBrowserDeliveryCheckMarks(t *testing.T) {
 	t.Parallel()
-	g, o := withBlockingStore(options{limits: Limits{CommitWithin: time.Minute}})
+	g, o := withBlockingStore(options{limits: Limits{CommitTimeout: time.Minute}})
 	h := newTestDesk(t, o)
 	b := newBrowser(t)
 	b.Do(chromedp.Navigate(h.urls[0] + "/chat/reference"))

@@ -107,9 +107,9 @@ func (s *Service) translate(rd desk.Reader, e desk.Event) (out Event, err error)
 		case desk.EndedBanned:
 			err = s.addBan(rd, e.Chat, &out)
 		case desk.EndedSilent:
-			out.Until = new(e.At.Add(rd.Clock(desk.ClockResumable)).Std())
+			out.Until = new(e.At.Add(rd.Timeout(desk.TimeoutResumable)).Std())
 		default:
-			out.Until = new(e.At.Add(rd.Clock(desk.ClockReopen)).Std())
+			out.Until = new(e.At.Add(rd.Timeout(desk.TimeoutReopen)).Std())
 		}
 	case desk.ChatReopened:
 		out.Kind = kindReopened

@@ -91,7 +91,7 @@ func (w *testSocket) next() (f serverFrame, ok bool) {
 	select {
 	case f, ok = <-w.down:
 		return f, ok
-	case <-time.After(testenv.Patience):
+	case <-time.After(testenv.Timeout):
 		w.t.Fatal("no frame came")
 		return f, false
 	}
@@ -175,7 +175,7 @@ func TestSocket(t *testing.T) {
 }
 
 func TestSocketRefusals(t *testing.T) {
-	h := newTestDesk(t, options{limits: Limits{CatchUpWithin: 20 * time.Millisecond}})
+	h := newTestDesk(t, options{limits: Limits{CatchUpTimeout: 20 * time.Millisecond}})
 	chat, token, _ := h.open("Hello")
 	for name, c := range map[string]struct {
 		first any
@@ -354,7 +354,7 @@ func TestStream(t *testing.T) {
 }
 
 func TestPolls(t *testing.T) {
-	h := newTestDesk(t, options{limits: Limits{CatchUpWithin: 20 * time.Millisecond}})
+	h := newTestDesk(t, options{limits: Limits{CatchUpTimeout: 20 * time.Millisecond}})
 	chat, token, seq := h.open("Hello")
 	n, _ := strconv.ParseUint(chat, 10, 64)
 	path := "/api/v1/chats/" + chat + "/events"

@@ -87,7 +87,7 @@ func withBlockingStore(o options) (*blockingStore, options) {
 }
 
 func TestNoMajorityInTime(t *testing.T) {
-	g, o := withBlockingStore(options{limits: Limits{CommitWithin: 20 * time.Millisecond}})
+	g, o := withBlockingStore(options{limits: Limits{CommitTimeout: 20 * time.Millisecond}})
 	h := newTestDesk(t, o)
 	chat, token, _ := h.open("Hello")
 	n, _ := strconv.ParseUint(chat, 10, 64)
@@ -343,7 +343,7 @@ func TestSocketFrames(t *testing.T) {
 		t.Errorf("token in URL: %s", a.body)
 	}
 
-	tooFast := newTestDesk(t, options{limits: Limits{AuthWithin: 30 * time.Millisecond}})
+	tooFast := newTestDesk(t, options{limits: Limits{AuthTimeout: 30 * time.Millisecond}})
 	other, _, _ := tooFast.open("Hello")
 	if f := tooFast.dialRaw(0, other).expect("error"); f.Code != web.CodeUnauthorized {
 		t.Errorf("nothing within the time: %+v", f)

@@ -142,9 +142,9 @@ func (t *presenceTracker) openStream(ctx context.Context, p patron) (leave func(
 	})
 }
 
-// waitAttached waits until the patron's presence is committed, for at most CatchUpWithin.
+// waitAttached waits until the patron's presence is committed, for at most CatchUpTimeout.
 func (t *presenceTracker) waitAttached(ctx context.Context, entry *patronPresence) {
-	ctx, cancel := context.WithTimeout(ctx, t.limits.CatchUpWithin)
+	ctx, cancel := context.WithTimeout(ctx, t.limits.CatchUpTimeout)
 	defer cancel()
 
 	for {
@@ -195,7 +195,7 @@ func (entry *patronPresence) hasEnded(now time.Time) bool { return now.Before(en
 // beginLeave marks the patron as gone, waits for a commit in progress and blocks further ones until
 // endCommit is called.
 func (t *presenceTracker) beginLeave(ctx context.Context, p patron) (*patronPresence, error) {
-	ctx, cancel := context.WithTimeout(ctx, t.limits.CommitWithin)
+	ctx, cancel := context.WithTimeout(ctx, t.limits.CommitTimeout)
 	defer cancel()
 
 	t.mu.Lock()

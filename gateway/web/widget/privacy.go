@@ -181,7 +181,7 @@ func (p retentionPolicy) optOutMail() string {
 
 // fill returns a text with the department's name and periods.
 func (p retentionPolicy) fill(key string) string {
-	minutes := int(math.Ceil(p.rd.Clock(desk.ClockResumable).Minutes()))
+	minutes := int(math.Ceil(p.rd.Timeout(desk.TimeoutResumable).Minutes()))
 	return p.texts.Fill(
 		key,
 		"department", p.department.Name,

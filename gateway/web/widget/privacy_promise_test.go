@@ -75,7 +75,7 @@ var promiseSettings = []struct {
 			d.RecordsText = true
 		})
 		p.set(desk.TextYearsSetting, "3")
-		p.set(desk.ClockPrefix+"patron_resumable", "2h")
+		p.set(desk.TimeoutPrefix+"patron_resumable", "2h")
 		p.must(p.store.Admin(&desk.SetSMSNumber{New: true, Sealed: []byte("sealed"), Settings: desk.SMSSettings{
 			Number: promiseSMSNumber, Display: promiseSMSNumber, Gateway: desk.SMSDemo, Department: "reference", DailyCap: 1,
 		}}))
@@ -86,7 +86,7 @@ var promiseSettings = []struct {
 	}},
 	{name: "no transcripts", setUp: func(p *promise) {
 		p.changeReference(func(d *desk.Department) { d.NoStore = true })
-		p.set(desk.ClockPrefix+"patron_resumable", "45m")
+		p.set(desk.TimeoutPrefix+"patron_resumable", "45m")
 	}},
 	{name: "consortium", only: "kept.partners", setUp: func(p *promise) { p.must(p.store.Consortium()) }},
 	{name: "shared department", only: "kept.shared", setUp: func(p *promise) {

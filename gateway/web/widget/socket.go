@@ -125,11 +125,11 @@ func (c *chatConn) run(ctx context.Context, chat string) {
 	c.serve(ctx, after)
 }
 
-// auth reads the first frame, which has to arrive within AuthWithin and to have the token.
+// auth reads the first frame, which has to arrive within AuthTimeout and to have the token.
 func (c *chatConn) auth(ctx context.Context, chat string) (desk.Cursor, error) {
 	refusal := web.NewProblem(http.StatusUnauthorized, web.CodeUnauthorized,
 		"An auth frame must be sent first, right after connecting.")
-	f, err := c.conn.First(ctx, c.service.limits.AuthWithin, func() {
+	f, err := c.conn.First(ctx, c.service.limits.AuthTimeout, func() {
 		_ = c.sendError(ctx, "", refusal)
 		c.conn.Close(websocket.StatusPolicyViolation, refusal.Code)
 	})

@@ -63,7 +63,7 @@ func (s *Service) mailTranscript(r *http.Request, p patron, body transcriptReque
 		return err
 	}
 
-	ctx, cancel := context.WithTimeout(r.Context(), s.limits.CommitWithin)
+	ctx, cancel := context.WithTimeout(r.Context(), s.limits.CommitTimeout)
 	defer cancel()
 
 	err = s.cfg.Mailer.QueueOnce(ctx, l)

@@ -163,10 +163,10 @@ func (s *Service) Change(titles bool, l Limits) {
 	s.presence.setLimits(l)
 }
 
-// commit executes a command. Without a quorum it fails after CommitWithin, so that clients fail
+// commit executes a command. Without a quorum it fails after CommitTimeout, so that clients fail
 // over to another node.
 func (s *Service) commit(ctx context.Context, actor desk.Actor, key desk.IdempotencyKey, c desk.Command) (desk.Result, error) {
-	ctx, cancel := context.WithTimeout(ctx, s.limits.CommitWithin)
+	ctx, cancel := context.WithTimeout(ctx, s.limits.CommitTimeout)
 	defer cancel()
 	result, err := s.store.Do(ctx, desk.Request{Actor: actor, Key: key, Command: c})
 	if errors.Is(err, context.DeadlineExceeded) {
@@ -175,9 +175,9 @@ func (s *Service) commit(ctx context.Context, actor desk.Actor, key desk.Idempot
 	return result, err
 }
 
-// waitApplied waits up to CatchUpWithin for this node to apply seq.
+// waitApplied waits up to CatchUpTimeout for this node to apply seq.
 func (s *Service) waitApplied(ctx context.Context, seq uint64) error {
-	ctx, cancel := context.WithTimeout(ctx, s.limits.CatchUpWithin)
+	ctx, cancel := context.WithTimeout(ctx, s.limits.CatchUpTimeout)
 	defer cancel()
 	return s.store.WaitApplied(ctx, seq)
 }

@@ -246,7 +246,7 @@ func (h *testDesk) call(method, path, token string, body any, edit ...func(*http
 		rd = bytes.NewReader(data)
 	}
 
-	ctx, cancel := context.WithTimeout(h.t.Context(), testenv.Patience)
+	ctx, cancel := context.WithTimeout(h.t.Context(), testenv.Timeout)
 	defer cancel()
 
 	r, err := http.NewRequestWithContext(ctx, method, h.urls[0]+path, rd)

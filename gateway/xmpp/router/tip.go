@@ -63,7 +63,7 @@ func (c *client) explainAway(ctx context.Context) {
 		if err != nil || state != desk.DutyOn || now.Std().Sub(last) < awayTipInterval {
 			return 0
 		}
-		return r.Clock(desk.ClockAutoAway)
+		return r.Timeout(desk.TimeoutAutoAway)
 	})
 	if allowance == 0 || !c.snapshot().acceptsMessages() {
 		return

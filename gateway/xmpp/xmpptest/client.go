@@ -21,7 +21,7 @@ import (
 
 // Timeout bounds every wait. It is generous, so that it only fires on a hang, even on a slow
 // machine.
-var Timeout = testenv.Patience
+var Timeout = testenv.Timeout
 
 // Client is a raw XMPP client. Its methods fail the test on any unexpected response, and must be
 // called from the test's goroutine.

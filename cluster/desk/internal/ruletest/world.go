@@ -81,9 +81,9 @@ func (w *world) apply(actor desk.Actor, c desk.Command) (desk.Result, error) {
 // advance moves the clock, and fires each timer at its due time.
 func (w *world) advance(d time.Duration) {
 	end := w.now.Add(d)
-	for due := desk.NextDue(w.state, 1); len(due) > 0 && due[0].At <= end; due = desk.NextDue(w.state, 1) {
-		w.now = max(w.now, due[0].At)
-		must(w.apply(node, &desk.FireTimer{Due: due[0]}))
+	for timer := desk.NextTimer(w.state, 1); len(timer) > 0 && timer[0].At <= end; timer = desk.NextTimer(w.state, 1) {
+		w.now = max(w.now, timer[0].At)
+		must(w.apply(node, &desk.FireTimer{Timer: timer[0]}))
 	}
 	w.now = end
 }
@@ -114,7 +114,7 @@ func (w *world) compose() {
 func (w *world) deliver() {
 	r := w.state.Reader(node)
 	w.compose()
-	w.advance(r.Clock(desk.ClockMailHold))
+	w.advance(r.Timeout(desk.TimeoutMailHold))
 
 	for _, m := range r.MailsDue(w.now, 0) {
 		must(w.apply(node, &desk.ClaimMail{ID: m.ID, Term: w.term}))

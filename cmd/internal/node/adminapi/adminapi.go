@@ -236,7 +236,7 @@ func (s *Server) manager() adminops.Manager {
 		Actor:      replica.Admin(),
 		Node:       s.Store.Actor(),
 		Key:        desk.IdempotencyKey{Kind: desk.KeyAdmin, Principal: "command"},
-		Within:     replica.AdminTimeout,
+		Timeout:    replica.AdminTimeout,
 		Now:        s.Store.Now,
 		Issuers:    s.Issuers(),
 		URL:        s.Web.StaffURL(deskurl.Staff(s.Config)),

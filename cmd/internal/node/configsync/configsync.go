@@ -66,9 +66,9 @@ const mailAccountKey = "mail.account"
 // fileValues returns the desk-wide settings in a configuration, keyed by setting name.
 func fileValues(cfg config.Config) map[string]fileValue {
 	out := map[string]fileValue{desk.NameSetting: {cfg.Desk.Name, config.Default().Desk.Name}}
-	for _, i := range desk.Clocks() {
+	for _, i := range desk.Timeouts() {
 		if d := cfg.Clocks[i.Name].Duration; d > 0 {
-			out[desk.ClockPrefix+i.Name] = fileValue{d.String(), i.Default.String()}
+			out[desk.TimeoutPrefix+i.Name] = fileValue{d.String(), i.Default.String()}
 		}
 	}
 	return out
@@ -182,7 +182,7 @@ func (s *Syncer) changedSettings(
 				continue
 			}
 
-			if d, err := time.ParseDuration(stored); err == nil && strings.HasPrefix(name, desk.ClockPrefix) {
+			if d, err := time.ParseDuration(stored); err == nil && strings.HasPrefix(name, desk.TimeoutPrefix) {
 				stored = d.String()
 			} else if stored == "" && name != desk.NameSetting {
 				stored = v.Default

@@ -21,7 +21,7 @@ const subscriberBuffer = 8
 // best effort.
 type Hub struct {
 	Broadcast func(wire.Hint) // sends to the other nodes; a no-op by default
-	timeout   func(desk.Clock) time.Duration
+	timeout   func(desk.Timeout) time.Duration
 
 	mu          sync.Mutex
 	next        int
@@ -34,7 +34,7 @@ type Hub struct {
 type subscriber func(widget.Typing)
 
 // NewHub returns a Hub that delivers only locally until Broadcast is set.
-func NewHub(timeout func(desk.Clock) time.Duration) *Hub {
+func NewHub(timeout func(desk.Timeout) time.Duration) *Hub {
 	return &Hub{
 		Broadcast:   func(wire.Hint) {},
 		timeout:     timeout,

@@ -25,9 +25,9 @@ func (h *Hub) deliver(t widget.Typing) {
 	var delay time.Duration
 	switch {
 	case t.Tab == widget.TabHidden:
-		delay = h.timeout(desk.ClockTabHidden)
+		delay = h.timeout(desk.TimeoutTabHidden)
 	case t.On:
-		delay = h.timeout(desk.ClockTyping)
+		delay = h.timeout(desk.TimeoutTyping)
 	}
 
 	h.mu.Lock()

@@ -14,8 +14,8 @@ import (
 
 // twoNodes returns a hub and another one that receives its broadcasts.
 func twoNodes() (local, remote *Hub) {
-	timeout := func(c desk.Clock) time.Duration {
-		return map[desk.Clock]time.Duration{desk.ClockTyping: 12 * time.Second, desk.ClockTabHidden: time.Minute}[c]
+	timeout := func(c desk.Timeout) time.Duration {
+		return map[desk.Timeout]time.Duration{desk.TimeoutTyping: 12 * time.Second, desk.TimeoutTabHidden: time.Minute}[c]
 	}
 
 	local = NewHub(timeout)

@@ -84,23 +84,23 @@ func TestLinesHaveNoGapsAndOneOwner(t *testing.T) {
 }
 
 // timerFits reports whether a chat's timer can still have anything to do.
-func timerFits(kind desk.DueKind, chat *desk.Chat) bool {
+func timerFits(kind desk.TimerKind, chat *desk.Chat) bool {
 	switch kind {
-	case desk.DueRing, desk.DueRingAck:
+	case desk.TimerRing, desk.TimerRingAck:
 		return chat.State == desk.Waiting
-	case desk.DueGone:
+	case desk.TimerPatronGone:
 		return isOpenChat(chat)
-	case desk.DueTransfer:
+	case desk.TimerTransfer:
 		return chat.State == desk.Claimed && chat.Offer.To != ""
-	case desk.DueGrace, desk.DueRering:
+	case desk.TimerGrace, desk.TimerRering:
 		return chat.State == desk.Claimed && chat.LostAt != 0
-	case desk.DueSilent:
+	case desk.TimerSilent:
 		return chat.State == desk.Claimed
-	case desk.DuePromise:
+	case desk.TimerPromise:
 		return chat.Promise.Until != 0 && isOpenChat(chat)
-	case desk.DuePurge:
+	case desk.TimerPurge:
 		return chat.NoStore
-	case desk.DueAnswer:
+	case desk.TimerAnswer:
 		return len(chat.Attached) == 0
 	}
 	return true
@@ -126,10 +126,10 @@ func TestTimersAndFlagsFitTheirChats(t *testing.T) {
 			s.term = entry.Envelope.Term
 			s.apply(entry.Envelope.Request)
 
-			for _, due := range matching(s, func(d *desk.Due) bool { return d.Chat != 0 }) {
+			for _, timer := range matching(s, func(timer *desk.Timer) bool { return timer.Chat != 0 }) {
 				timers++
-				if chat := s.storedChat(due.Chat); !timerFits(due.Kind, chat) {
-					t.Fatalf("seed %d: chat %d is %s and has the timer %q after %s", seed, due.Chat, chat.State, due.Kind, entry)
+				if chat := s.storedChat(timer.Chat); !timerFits(timer.Kind, chat) {
+					t.Fatalf("seed %d: chat %d is %s and has the timer %q after %s", seed, timer.Chat, chat.State, timer.Kind, entry)
 				}
 			}
 			if chat := lookUp(s, func(c *desk.Chat) bool { return !flagsFit(c) }); chat.Number != 0 {

@@ -386,7 +386,7 @@ func (s *simulation) clusterGenerators() []generator {
 		{1, byAdmin, func() desk.Command { return &desk.RemoveNode{Node: oneOf(s, "n1", "n2", "n3")} }},
 		{1, byNode, func() desk.Command { return &desk.RecoverDesk{Keep: maybe(s, "n0")} }},
 		{1, byNode, func() desk.Command { return desk.NextDigestCheck(s.state) }},
-		{1, byNode, func() desk.Command { return &desk.FireTimer{Due: pickAny[desk.Due](s)} }},
+		{1, byNode, func() desk.Command { return &desk.FireTimer{Timer: pickAny[desk.Timer](s)} }},
 
 		// Time
 		{1, byNode, func() desk.Command {

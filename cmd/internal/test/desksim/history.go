@@ -137,7 +137,7 @@ func (s *simulation) report() string {
 func isRoutine(e Entry) bool {
 	switch x := e.Envelope.Command.(type) {
 	case *desk.FireTimer:
-		return slices.Contains([]desk.DueKind{desk.DueMissedList, desk.DueDuty, desk.DueAbsent, desk.DueRing, desk.DueRingAck}, x.Due.Kind)
+		return slices.Contains([]desk.TimerKind{desk.TimerMissedList, desk.TimerDuty, desk.TimerAbsent, desk.TimerRing, desk.TimerRingAck}, x.Timer.Kind)
 	case *desk.ComposeMail, *desk.ClaimMail, *desk.MailDot, *desk.CloseSession:
 		return true
 	}

@@ -151,7 +151,7 @@ func (m *model) updateDelivery(o outcome) {
 
 	for _, e := range written[desk.TicketEntry](o) {
 		timer, fired := o.Command.(*desk.FireTimer)
-		mailsChatReply := fired && timer.Due.Kind == desk.DueAnswer // which a proposal stops
+		mailsChatReply := fired && timer.Timer.Kind == desk.TimerAnswer // which a proposal stops
 		if (isCorrection(o.Command) || mailsChatReply) && (e.Mail == desk.OutFailed || e.Mail == desk.OutDoubtful) {
 			r := m.replyAt(entryRef(e.Ticket, e.N))
 			r.missed = slices.Clone(r.to)

@@ -80,8 +80,8 @@ func (p *rightParty) before(request desk.Request) {
 		to, _ := s.reader().ResendGoesTo(s.storedEntry(at)) // the button shows them
 		p.pending = grant{s.content(at), to}
 	case *desk.FireTimer:
-		if x.Due.Kind == desk.DueAnswer {
-			p.pending = p.chatGrant(x.Due.Chat)
+		if x.Timer.Kind == desk.TimerAnswer {
+			p.pending = p.chatGrant(x.Timer.Chat)
 		}
 	case *desk.CorrectChatMessage: // the line's email may not have been composed yet
 		p.pending = grant{x.Text, p.chatGrant(x.Chat).to}

@@ -192,16 +192,16 @@ const punctualTimers = 10
 func (s *simulation) wait(d time.Duration) {
 	end := s.now.Add(d)
 	for fired := 0; ; fired++ {
-		due := desk.NextDue(s.state, 1)
-		if len(due) == 0 || due[0].At > end {
+		timer := desk.NextTimer(s.state, 1)
+		if len(timer) == 0 || timer[0].At > end {
 			break
 		}
 
-		s.now = max(s.now, due[0].At)
+		s.now = max(s.now, timer[0].At)
 		if fired >= punctualTimers {
 			s.now = end
 		}
-		s.asNode(&desk.FireTimer{Due: due[0]})
+		s.asNode(&desk.FireTimer{Timer: timer[0]})
 	}
 	s.now = end
 }

@@ -47,7 +47,7 @@ func TestAlarm(t *testing.T) {
 			if p.chat != strconv.FormatUint(h.Chat, 10) || h.Department != "reference" || h.Waited < 2 || strings.Contains(h.Text, "private") || !strings.Contains(h.Text, "/board") {
 				t.Errorf("chat %s: the hook got %+v", p.chat, h)
 			}
-		case <-time.After(patience):
+		case <-time.After(timeout):
 			t.Fatalf("nobody is told of chat %s", p.chat)
 		}
 	}

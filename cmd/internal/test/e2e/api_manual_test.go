@@ -79,7 +79,7 @@ func runExamples(t *testing.T, home, examples string) {
 	script := "set -e\n" + answerLine.ReplaceAllStringFunc(examples, func(line string) string {
 		return fmt.Sprintf("printf '\\n%%s\\n' '%s%s'", said, strings.TrimPrefix(line, "#   "))
 	})
-	ctx, cancel := context.WithTimeout(t.Context(), 2*patience)
+	ctx, cancel := context.WithTimeout(t.Context(), 2*timeout)
 	defer cancel()
 	cmd := testenv.CommandContext(ctx, "bash", "-c", script)
 	cmd.Dir, cmd.Env = home, append(os.Environ(), "PATH="+filepath.Join(home, "bin")+":"+os.Getenv("PATH"), "CURL_HOME="+home)

@@ -82,7 +82,7 @@ func TestClusterOutlivesItsCertificates(t *testing.T) {
 // leave expiry untested, so a start that takes too long is repeated with more time.
 func (r *runningDemo) restartWithExpiringCertificates(ca *clusterca.Authority) time.Time {
 	r.t.Helper()
-	for validity := 10 * time.Second; validity < patience; validity *= 2 {
+	for validity := 10 * time.Second; validity < timeout; validity *= 2 {
 		r.stop()
 		end := time.Now().UTC().Add(validity).Truncate(time.Second) // as in the certificate
 		for i, n := range r.Nodes {

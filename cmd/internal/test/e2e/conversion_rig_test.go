@@ -273,7 +273,7 @@ func (d *oldDesk) assertWaits(i int, phrases ...string) {
 	}))
 
 	// A patron's page fails over at once only if the connection is refused.
-	res, err := (&http.Client{Timeout: patience}).Get(p.url + "/readyz")
+	res, err := (&http.Client{Timeout: timeout}).Get(p.url + "/readyz")
 	if err == nil {
 		res.Body.Close()
 	}

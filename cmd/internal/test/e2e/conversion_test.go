@@ -52,7 +52,7 @@ func convertUnderLoad(t *testing.T, g *mailRig, patron string, kill bool) {
 	current := binary(t)
 	ticket := g.ask(0, patron)
 	oldEmail := g.answer(0, ticket)
-	x := &trial{rig: g.rig, traffic: startTraffic(g.rig, patience)}
+	x := &trial{rig: g.rig, traffic: startTraffic(g.rig, timeout)}
 
 	stop := g.shutDown
 	if kill {

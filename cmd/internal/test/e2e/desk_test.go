@@ -210,8 +210,8 @@ func (r *runningDemo) launch() {
 		if r.desk, err = parseDesk(l, r.nodes()); err != nil {
 			r.t.Fatalf("refdesk demo printed %q: %v\n%s", l, err, r.logs())
 		}
-	case <-time.After(patience):
-		r.t.Fatalf("refdesk demo says nothing for %s:\n%s", patience, r.logs())
+	case <-time.After(timeout):
+		r.t.Fatalf("refdesk demo says nothing for %s:\n%s", timeout, r.logs())
 	}
 }
 
@@ -233,10 +233,10 @@ func (r *runningDemo) stop() {
 	_ = r.cmd.Process.Signal(syscall.SIGTERM)
 	select {
 	case <-r.done:
-	case <-time.After(patience):
+	case <-time.After(timeout):
 		_ = r.cmd.Process.Kill()
 		<-r.done
-		r.t.Errorf("refdesk demo did not stop within %s of SIGTERM", patience)
+		r.t.Errorf("refdesk demo did not stop within %s of SIGTERM", timeout)
 	}
 }
 
@@ -317,7 +317,7 @@ func (r *runningDemo) until(what string, cond func() error) {
 	began := time.Now()
 	err := poll(func() error {
 		err := cond()
-		if err != nil && r.stuck != nil && time.Since(began) > patience/10 {
+		if err != nil && r.stuck != nil && time.Since(began) > timeout/10 {
 			r.stuck()
 		}
 		return err

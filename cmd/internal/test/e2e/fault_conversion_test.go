@@ -291,7 +291,7 @@ func (d *oldDesk) restartOneAtATime() {
 
 		p.env = []string{"NOTIFY_SOCKET=" + socket}
 		d.restartWith(d.current, i)
-		mustSucceed(d.t, manager.SetReadDeadline(time.Now().Add(patience)))
+		mustSucceed(d.t, manager.SetReadDeadline(time.Now().Add(timeout)))
 		for message := make([]byte, 4096); !bytes.Contains(message, []byte("READY=1")); {
 			_, _, err := manager.ReadFrom(message)
 			mustSucceed(d.t, err)

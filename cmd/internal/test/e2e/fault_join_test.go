@@ -59,7 +59,7 @@ func (n newcomer) killed(after string) {
 	select {
 	case <-said.seen:
 	case <-ended: // it was quicker than its words
-	case <-time.After(patience):
+	case <-time.After(timeout):
 		n.x.traffic.note(fmt.Sprintf("refdesk join never says %q", after))
 	}
 	time.Sleep(time.Duration(rand.IntN(40)) * time.Millisecond) // between two steps, wherever they are

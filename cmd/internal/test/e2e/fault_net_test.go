@@ -271,11 +271,11 @@ func TestFaultyNetwork(t *testing.T) {
 		}
 		return time.Since(began), err
 	}
-	if _, err := reach(patience); err != nil {
+	if _, err := reach(timeout); err != nil {
 		t.Fatalf("without a rule: %v", err)
 	}
 	w.all(rule{delay: 50 * time.Millisecond})
-	if took, err := reach(patience); err != nil || took < 100*time.Millisecond {
+	if took, err := reach(timeout); err != nil || took < 100*time.Millisecond {
 		t.Errorf("with 50 ms each way: %s, %v", took, err)
 	}
 	w.heal()
@@ -288,7 +288,7 @@ func TestFaultyNetwork(t *testing.T) {
 		t.Error("a host that is alone reached the other")
 	}
 	w.heal()
-	if _, err := reach(patience); err != nil {
+	if _, err := reach(timeout); err != nil {
 		t.Errorf("after the cut was healed: %v", err)
 	}
 }

@@ -205,8 +205,8 @@ func (g *rig) waitExit(i int) {
 	select {
 	case <-p.done:
 		p.cmd = nil
-	case <-time.After(patience):
-		g.t.Errorf("%s has not ended after %s", p.id, patience)
+	case <-time.After(timeout):
+		g.t.Errorf("%s has not ended after %s", p.id, timeout)
 	}
 }
 
@@ -239,7 +239,7 @@ func (g *rig) checkReady(i int) error {
 func (g *rig) waitReady(i int) {
 	g.t.Helper()
 	if err := poll(func() error { return g.checkReady(i) }); err != nil {
-		g.t.Fatalf("%s is not ready after %s: %v", g.nodes[i].id, patience, err)
+		g.t.Fatalf("%s is not ready after %s: %v", g.nodes[i].id, timeout, err)
 	}
 }
 

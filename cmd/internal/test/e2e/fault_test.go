@@ -161,7 +161,7 @@ func (f fault) run(t *testing.T, built *variants, s selection) result {
 			p.volume = newVolume(t, filepath.Join(p.dir, f.disk))
 		}
 	}, flags...)
-	patient := patience
+	patient := timeout
 	if s.figures {
 		patient = cmp.Or(f.patient, 30*time.Second)
 	}

@@ -43,7 +43,7 @@ func newWebClientAt(t testing.TB, from string) *webClient {
 		t.Fatal(err)
 	}
 	stay := func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
-	s := &webClient{t, &http.Client{Jar: jar, Timeout: patience, CheckRedirect: stay, Transport: &http.Transport{
+	s := &webClient{t, &http.Client{Jar: jar, Timeout: timeout, CheckRedirect: stay, Transport: &http.Transport{
 		DialContext: func(ctx context.Context, network, addr string) (net.Conn, error) {
 			_, port, err := net.SplitHostPort(addr)
 			if err != nil {

@@ -26,7 +26,7 @@ func TestInitWithAnswersTypedAhead(t *testing.T) {
 		dir := filepath.Join(t.TempDir(), "desk")
 		command := shell.Word(binary(t)) + " init " + shell.Word(dir) + " --xmpp :5222" // even if that port is taken
 
-		ctx, cancel := context.WithTimeout(t.Context(), patience)
+		ctx, cancel := context.WithTimeout(t.Context(), timeout)
 		defer cancel()
 
 		cmd := testenv.CommandContext(ctx, "script", "-qec", command, "/dev/null")

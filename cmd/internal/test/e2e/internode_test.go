@@ -134,7 +134,7 @@ func TestTypingPassesBetweenNodes(t *testing.T) {
 		t.Fatal(err)
 	}
 	// A hint may get lost: the patron types on until it is seen.
-	ctx, stop := context.WithTimeout(t.Context(), patience)
+	ctx, stop := context.WithTimeout(t.Context(), timeout)
 	defer stop()
 	var typing sync.WaitGroup
 	typing.Go(func() {
@@ -150,7 +150,7 @@ func TestTypingPassesBetweenNodes(t *testing.T) {
 			}
 		}
 	})
-	ana.limit = patience
+	ana.limit = timeout
 	for seen := false; !seen; {
 		el, err := ana.next()
 		if err != nil || ctx.Err() != nil {

@@ -182,8 +182,8 @@ func (m *mailed) settled(questions int) {
 		if missing == 0 {
 			break
 		}
-		if time.Since(moved) > patience {
-			m.t.Fatalf("%d of %d questions have no answer, and nothing has moved for %s", missing, questions, patience)
+		if time.Since(moved) > timeout {
+			m.t.Fatalf("%d of %d questions have no answer, and nothing has moved for %s", missing, questions, timeout)
 		}
 		time.Sleep(time.Second) // between two looks
 	}

@@ -188,9 +188,9 @@ func (x *machine) ends(code int, want, command string, words ...string) string {
 	cmd := x.shell(command, words...)
 	var out, errs bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &errs
-	cmd.WaitDelay = patience // the program holds the pipes when its shell is killed
+	cmd.WaitDelay = timeout // the program holds the pipes when its shell is killed
 	testenv.StartGroup(x.m.t, cmd)
-	late := time.AfterFunc(patience, func() { _ = cmd.Process.Kill() })
+	late := time.AfterFunc(timeout, func() { _ = cmd.Process.Kill() })
 	_ = cmd.Wait()
 	late.Stop()
 	if got := cmd.ProcessState.ExitCode(); got != code || !strings.Contains(out.String()+errs.String(), want) {
@@ -260,7 +260,7 @@ func (x *machine) waitExit() {
 	x.m.t.Helper()
 	select {
 	case <-x.ended:
-	case <-time.After(patience):
+	case <-time.After(timeout):
 		_ = x.service.Process.Kill()
 		x.m.t.Errorf("%s does not end", x.id)
 	}

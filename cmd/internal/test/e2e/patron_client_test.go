@@ -50,7 +50,7 @@ type event struct {
 }
 
 func newPatron(nodes []string, at int) *patron {
-	return &patron{nodes: nodes, at: at % len(nodes), home: at % len(nodes), client: &http.Client{}, patient: patience}
+	return &patron{nodes: nodes, at: at % len(nodes), home: at % len(nodes), client: &http.Client{}, patient: timeout}
 }
 
 // open starts a chat in a department.
@@ -138,7 +138,7 @@ func (p *patron) history(ctx context.Context, node string) ([]event, error) {
 }
 
 func (p *patron) call(ctx context.Context, method, url string, body []byte) (int, []byte, error) {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	req, err := http.NewRequestWithContext(ctx, method, url, bytes.NewReader(body))
 	if err != nil {

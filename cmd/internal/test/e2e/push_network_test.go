@@ -168,7 +168,7 @@ func connectPushService(t *testing.T, domain string) *pushService {
 	t.Cleanup(reader.Wait)
 	t.Cleanup(func() { _ = conn.Close() })
 
-	_ = conn.SetDeadline(time.Now().Add(testenv.Patience))
+	_ = conn.SetDeadline(time.Now().Add(testenv.Timeout))
 	fmt.Fprintf(conn, "<stream:stream xmlns='jabber:component:accept' xmlns:stream='%s' to='%s'>", xmpp.NSStream, domain)
 	rd := element.NewReader(conn, element.Limits{})
 	header, _, err := rd.Open()

@@ -56,7 +56,7 @@ func (r *runningDemo) renew(i int) *x509.Certificate {
 
 // shown returns the certificate that an address shows; it has to be of the desk's authority.
 func (r *runningDemo) shown(w *writer, addr string) (*x509.Certificate, error) {
-	conn, err := tls.DialWithDialer(&net.Dialer{Timeout: patience}, "tcp", addr, &tls.Config{ServerName: r.Domain, RootCAs: w.roots})
+	conn, err := tls.DialWithDialer(&net.Dialer{Timeout: timeout}, "tcp", addr, &tls.Config{ServerName: r.Domain, RootCAs: w.roots})
 	if err != nil {
 		return nil, err
 	}
@@ -92,7 +92,7 @@ func TestReloadWithoutDowntime(t *testing.T) {
 	w := newWriter(t, r.desk, "ana", "0", 0)
 	w.signIn(t)
 	session := w.conn
-	client := &http.Client{Timeout: patience, Transport: &http.Transport{TLSClientConfig: &tls.Config{RootCAs: w.roots}}}
+	client := &http.Client{Timeout: timeout, Transport: &http.Transport{TLSClientConfig: &tls.Config{RootCAs: w.roots}}}
 	defer client.CloseIdleConnections()
 	const site = "https://www.library.example"
 	get := func() (status int, same bool) { // as a page of the site does
@@ -147,7 +147,7 @@ func TestReloadWithoutDowntime(t *testing.T) {
 		return nil
 	})
 
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), timeout)
 	defer cancel()
 	if err := w.post(ctx, "desk@"+r.ChatDomain, "help"); err != nil || w.conn != session {
 		t.Errorf("the XMPP session is another one; %v", err)

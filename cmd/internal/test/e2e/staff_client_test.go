@@ -48,7 +48,7 @@ type writer struct {
 func newWriter(t testing.TB, d desk, account, chat string, at int) *writer {
 	t.Helper()
 	w := &writer{
-		login: d.login(t, account, at), at: at % len(d.Nodes), chat: "c" + chat + "@" + d.ChatDomain, roots: x509.NewCertPool(), patient: patience, limit: attempt,
+		login: d.login(t, account, at), at: at % len(d.Nodes), chat: "c" + chat + "@" + d.ChatDomain, roots: x509.NewCertPool(), patient: timeout, limit: attempt,
 		dial: func(ctx context.Context, addr string) (net.Conn, error) {
 			return (&net.Dialer{}).DialContext(ctx, "tcp", addr)
 		},
@@ -72,8 +72,8 @@ func (w *writer) close() {
 
 // write sends replies until ctx is cancelled. It always finishes the current one.
 func (w *writer) write(ctx context.Context, bot string) error {
-	patience := context.WithoutCancel(ctx)
-	if err := w.post(patience, bot, strings.TrimPrefix(strings.Split(w.chat, "@")[0], "c")); err != nil {
+	timeout := context.WithoutCancel(ctx)
+	if err := w.post(timeout, bot, strings.TrimPrefix(strings.Split(w.chat, "@")[0], "c")); err != nil {
 		return err
 	}
 	w.acked = nil
@@ -85,7 +85,7 @@ func (w *writer) write(ctx context.Context, bot string) error {
 			return nil
 		case <-pause.C:
 		}
-		if err := w.post(patience, w.chat, "answer "+strconv.Itoa(n)+" of "+w.login.JID+" – é 👋 مرحبا <b>&amp;"); err != nil {
+		if err := w.post(timeout, w.chat, "answer "+strconv.Itoa(n)+" of "+w.login.JID+" – é 👋 مرحبا <b>&amp;"); err != nil {
 			return err
 		}
 	}

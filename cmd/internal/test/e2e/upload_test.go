@@ -211,7 +211,7 @@ func (r *runningDemo) at(t testing.TB, node int, method, address, token, kind st
 		t.Fatal(err)
 	}
 	u.Scheme, u.Host = there.Scheme, there.Host
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), timeout)
 	defer cancel()
 	req, err := http.NewRequestWithContext(ctx, method, u.String(), body)
 	if err != nil {

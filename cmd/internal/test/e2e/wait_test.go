@@ -11,8 +11,8 @@ import (
 )
 
 var (
-	patience = testenv.Patience
-	poll     = testenv.Poll
+	timeout = testenv.Timeout
+	poll    = testenv.Poll
 )
 
 // attempt is how long a client waits for one answer before it asks again or elsewhere.

@@ -57,7 +57,7 @@ func serveWebPush(t *testing.T) *atomic.Int64 {
 // visitChats opens Ana's Chats page with a status, and closes it once it has loaded.
 func (s *webClient) visitChats(origin, show string) {
 	s.t.Helper()
-	ctx, cancel := context.WithTimeout(s.t.Context(), testenv.Patience)
+	ctx, cancel := context.WithTimeout(s.t.Context(), testenv.Timeout)
 	defer cancel()
 
 	conn, _, err := websocket.Dial(ctx, origin+"/board/socket", &websocket.DialOptions{

@@ -205,8 +205,8 @@ func (m *memoryMail) waitSent() *mail.Message {
 	select {
 	case message := <-m.sent:
 		return message
-	case <-time.After(patience):
-		m.t.Fatalf("the desk sent no email within %s", patience)
+	case <-time.After(timeout):
+		m.t.Fatalf("the desk sent no email within %s", timeout)
 		return nil
 	}
 }

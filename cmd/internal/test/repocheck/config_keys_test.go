@@ -122,7 +122,7 @@ func TestEveryConfigurationKeyIsRead(t *testing.T) {
 	walk("", c.packages[module+configFolder].Scope().Lookup("Config").Type())
 }
 
-// The keys of [clocks] are read through their desk.Clock constant, or from the map by name.
+// The keys of [clocks] are read through their desk.Timeout constant, or from the map by name.
 func TestEveryTimeoutIsRead(t *testing.T) {
 	const table = "cluster/desk/clock.go"
 	var source strings.Builder
@@ -132,7 +132,7 @@ func TestEveryTimeoutIsRead(t *testing.T) {
 		}
 	})
 
-	rows := regexp.MustCompile(`\{(Clock\w+), ("\w+")`).FindAllStringSubmatch(readBetween(t, table, "func Clocks()", "\n}"), -1)
+	rows := regexp.MustCompile(`\{(Timeout\w+), ("\w+")`).FindAllStringSubmatch(readBetween(t, table, "func Timeouts()", "\n}"), -1)
 	if len(rows) == 0 {
 		t.Fatalf("found no timeouts in %s", table)
 	}

@@ -44,7 +44,7 @@ func TestNoUnexplainedTimeouts(t *testing.T) {
 	eachTestLine(t, func(file string, text []byte, n int, line string) {
 		unexplained := strings.Contains(line, "time.") && timed.MatchString(line) && !strings.Contains(line, " // ")
 		if unexplained && !bytes.Contains(text, []byte(`"testing/synctest"`)) {
-			t.Errorf("%s:%d: wait for an event within testenv.Patience, or justify the duration in a comment on this line", file, n)
+			t.Errorf("%s:%d: wait for an event within testenv.Timeout, or justify the duration in a comment on this line", file, n)
 		}
 	})
 }

@@ -38,7 +38,7 @@ func assertSubscribers(t *testing.T, l *stafftest.Library, department string, wa
 func TestAdminAddsAMemberAndChoosesWhoIsEmailed(t *testing.T) {
 	l := libraryWithEli(t)
 	rosa := l.As("rosa")
-	l.AdvanceClock(auth.ProofLife + time.Second)
+	l.AdvanceClock(auth.ReauthTTL + time.Second)
 
 	prompt := rosa.Post(membersPath, "add", "eli", "email_added", "1")
 	prompt.AssertContains(t, http.StatusForbidden, "Confirm that it’s you")
@@ -51,7 +51,7 @@ func TestAdminAddsAMemberAndChoosesWhoIsEmailed(t *testing.T) {
 	assertSubscribers(t, l, "digital", "eli")
 
 	// Ticks need no password. A page that was opened before Eli was added leaves his alone.
-	l.AdvanceClock(auth.ProofLife + time.Second)
+	l.AdvanceClock(auth.ReauthTTL + time.Second)
 	l.DoAsAdmin(&desk.SetQueueSubscriptions{Account: "rosa", Departments: []string{"digital"}})
 	rosa.PostAndFollow(membersPath, "email", "rosa").InOrder(t, "Email notifications saved.", "Eli Marsh", "Vera Kay", "Rosa Diaz Not a member")
 	assertSubscribers(t, l, "reference", "eli", "rosa")

@@ -66,10 +66,10 @@ func (p *Pages) ForgotPage(w http.ResponseWriter, r *http.Request, _ *session.Id
 	}
 
 	title := "Reset your password"
-	ttl := adminops.ResetLife
+	ttl := adminops.ResetTTL
 	if q.Has("wait") {
 		title = "Sign in without waiting"
-		ttl = auth.WaitLinkLife
+		ttl = auth.WaitLinkTTL
 	}
 
 	return p.Render(w, r, nil, "forgot", session.Page{Title: title, Data: forgotData{

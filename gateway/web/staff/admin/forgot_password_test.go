@@ -93,7 +93,7 @@ func TestThrottleBypassLink(t *testing.T) {
 			t.Errorf("sign-in with another account's link: status = %d, want 429", status)
 		}
 
-		l.AdvanceClock(auth.WaitLinkLife)
+		l.AdvanceClock(auth.WaitLinkTTL)
 		v.Get(link).AssertContains(t, http.StatusUnprocessableEntity, "This link has expired")
 	})
 }

@@ -95,14 +95,14 @@ func (p *Pages) mailOwner(ctx context.Context, owner string, letter desk.Letter)
 
 	token := p.Accounts.NewWaitLink(owner, p.Config.Now())
 	if strings.Contains(letter.Text, "{link}") {
-		letter.Deadline = desk.TimeOf(p.Config.Now().Add(auth.WaitLinkLife))
+		letter.Deadline = desk.TimeOf(p.Config.Now().Add(auth.WaitLinkTTL))
 	}
 
 	letter.Name = member.Name
 	letter.To = member.Email
 	letter.Text = "Hello " + member.Name + ",\n\n" + strings.NewReplacer(
 		"{account}", "your help desk account "+owner+" at "+library, "{page}", p.URL()+"/devices",
-		"{link}", p.URL()+session.WaitLinkPath+token, "{life}", wording.InWords(auth.WaitLinkLife),
+		"{link}", p.URL()+session.WaitLinkPath+token, "{life}", wording.InWords(auth.WaitLinkTTL),
 	).Replace(letter.Text)
 	return p.deps.Mailer.Notify(ctx, letter)
 }

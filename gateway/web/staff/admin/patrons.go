@@ -43,7 +43,7 @@ func (p *Pages) readPatronsData(rd desk.Reader, who *session.Identity) *patronsD
 
 // ClearPatrons handles POST /patrons/clear.
 func (p *Pages) ClearPatrons(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	ctx, cancel := context.WithTimeout(r.Context(), p.Config.CommitWithin)
+	ctx, cancel := context.WithTimeout(r.Context(), p.Config.CommitTimeout)
 	defer cancel()
 	err := p.deps.Patrons.Clear(ctx, who.Actor, "")
 	return p.finishDelete(w, r, "/import/patrons", "The patron directory is empty.", err)

@@ -233,7 +233,7 @@ func (s *chatState) readRelated(r desk.Reader, chat *desk.Chat, now desk.Time) e
 	if u := session.OrNil(r.Urgent(chat.Number)); u != nil {
 		s.Urgent = console.UrgentWords(r, u)
 	}
-	if held := session.OrNil(r.HeldText(chat.Number)); held != nil && now.Sub(held.At) <= r.Clock(desk.ClockHeld) {
+	if held := session.OrNil(r.HeldText(chat.Number)); held != nil && now.Sub(held.At) <= r.Timeout(desk.TimeoutHeld) {
 		s.Held = held.Text
 	}
 	for _, held := range r.EarlierHeldTexts(chat.Number, now) {

@@ -93,7 +93,7 @@ func (c *client) handleShow(ctx context.Context, f clientFrame) error {
 	}
 
 	c.feed.swapShow(show)
-	ctx, cancel := context.WithTimeout(ctx, c.board.Config.CommitWithin)
+	ctx, cancel := context.WithTimeout(ctx, c.board.Config.CommitTimeout)
 	defer cancel()
 
 	err := session.OrNoQuorum(c.board.presence.setShow(ctx, c.session, show))

@@ -160,7 +160,7 @@ func (c *client) serve(ctx context.Context) {
 
 // connect joins the desk session shared by the user's pages.
 func (c *client) connect(ctx context.Context, remembered desk.Show) (*pageSession, error) {
-	ctx, cancel := context.WithTimeout(ctx, c.board.Config.CommitWithin)
+	ctx, cancel := context.WithTimeout(ctx, c.board.Config.CommitTimeout)
 	defer cancel()
 	p, err := c.board.presence.connect(ctx, c.who.Account, remembered)
 	return p, session.OrNoQuorum(err)
@@ -223,7 +223,7 @@ func consolePlace(chat uint64) console.Place { return console.Place{Chat: chat} 
 // execute runs a request frame. The frame's ID is its idempotency key, so it can be retried on any
 // node.
 func (c *client) execute(ctx context.Context, f clientFrame) (*answer, error) {
-	ctx, cancel := context.WithTimeout(ctx, c.board.Config.CommitWithin)
+	ctx, cancel := context.WithTimeout(ctx, c.board.Config.CommitTimeout)
 	defer cancel()
 
 	key := desk.IdempotencyKey{Kind: desk.KeyWeb, Principal: c.who.Session, ID: f.ID}

@@ -512,7 +512,7 @@ func TestBadFrames(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		ctx, cancel := context.WithTimeout(t.Context(), testenv.Patience)
+		ctx, cancel := context.WithTimeout(t.Context(), testenv.Timeout)
 		if err := conn.Write(ctx, websocket.MessageText, []byte(first)); err != nil {
 			t.Fatal(err)
 		}

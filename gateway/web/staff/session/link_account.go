@@ -126,7 +126,7 @@ func (s *Service) Join(w http.ResponseWriter, r *http.Request, who *Identity) er
 		return s.showLinkAccount(w, r, who, offer, err)
 	}
 
-	ctx, cancel := context.WithTimeout(r.Context(), s.Config.CommitWithin)
+	ctx, cancel := context.WithTimeout(r.Context(), s.Config.CommitTimeout)
 	defer cancel()
 
 	err := s.identities().Join(ctx, offer.Command, who.Account)

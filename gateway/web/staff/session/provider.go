@@ -135,7 +135,7 @@ func (s *Service) admitPerson(
 		s.Log.WarnContext(r.Context(), "the provider sent no groups for this user; permissions unchanged", "err", person.Withheld)
 	}
 
-	ctx, cancel := context.WithTimeout(r.Context(), s.Config.CommitWithin)
+	ctx, cancel := context.WithTimeout(r.Context(), s.Config.CommitTimeout)
 	defer cancel()
 
 	claims := s.Rules().SignIn(provider.Issuer(), person)

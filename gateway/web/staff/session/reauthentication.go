@@ -42,7 +42,7 @@ func (s *Service) ProofForm(r *http.Request, who *Identity, c auth.Change, field
 
 	shown := s.recentProof(r, who)
 	// A recent sign-in counts, except through OIDC, where the provider may not have prompted.
-	if !who.Provider && s.Now().Sub(who.Since) <= auth.ProofLife {
+	if !who.Provider && s.Now().Sub(who.Since) <= auth.ReauthTTL {
 		shown = cmp.Or(shown, auth.ShownSignIn)
 	}
 
@@ -122,8 +122,8 @@ func (s *Service) recentProof(r *http.Request, who *Identity) auth.Shown {
 
 // recordProof records a successful reauthentication in the proof cookie.
 func (s *Service) recordProof(w http.ResponseWriter, r *http.Request, who *Identity, shown auth.Shown) {
-	sealed := s.Seal(who, proofCookie, string(shown), auth.ProofLife)
-	s.setCookie(w, r, proofCookie, sealed, int(auth.ProofLife/time.Second))
+	sealed := s.Seal(who, proofCookie, string(shown), auth.ReauthTTL)
+	s.setCookie(w, r, proofCookie, sealed, int(auth.ReauthTTL/time.Second))
 }
 
 // Seal encrypts text for a form or cookie. The result is bound to purpose and to the web session,
@@ -190,7 +190,7 @@ func (s *Service) openPendingForm(who *Identity, sealed string) (f pendingForm) 
 
 func (s *Service) showConfirm(w http.ResponseWriter, r *http.Request, who *Identity, f pendingForm, page Page) error {
 	raw, errForm := json.Marshal(f)
-	sealed := s.Seal(who, "waiting", string(raw), auth.ProofLife)
+	sealed := s.Seal(who, "waiting", string(raw), auth.ReauthTTL)
 	proof, errProof := s.ProofForm(r, who, auth.NewAccess, "confirm")
 	if err := errors.Join(errForm, errProof); err != nil {
 		return err

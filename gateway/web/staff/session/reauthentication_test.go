@@ -60,7 +60,7 @@ func TestSensitiveChangesNeedReauthentication(t *testing.T) {
 			secret, _ := enrol(l.As("rosa"))
 			v := l.As("rosa")
 			if c.change == auth.NewAccess {
-				l.AdvanceClock(auth.ProofLife)
+				l.AdvanceClock(auth.ReauthTTL)
 			}
 
 			l.AdvanceClock(time.Minute)
@@ -86,7 +86,7 @@ func TestSensitiveChangesNeedReauthentication(t *testing.T) {
 func TestRoutesRequiringReauthentication(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	v := l.As("rosa")
-	l.AdvanceClock(auth.ProofLife + time.Second)
+	l.AdvanceClock(auth.ReauthTTL + time.Second)
 	for _, path := range []string{"/people/ana/separate", "/settings/staff.xmpp-domain", "/libraries/x/people", "/import/people/1", "/mail-accounts/new", "/mail-accounts/x", "/sms", "/sms/1", "/webhooks", "/api-keys", "/api-keys/x/revoke"} {
 		v.Post(path).AssertContains(t, http.StatusForbidden, "Confirm that it’s you")
 	}
@@ -95,13 +95,13 @@ func TestRoutesRequiringReauthentication(t *testing.T) {
 func TestStaffImportNeedsReauthentication(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	v := l.As("rosa")
-	l.AdvanceClock(auth.ProofLife + time.Second)
+	l.AdvanceClock(auth.ReauthTTL + time.Second)
 
 	v.Upload("/import/people", "", "users.csv", "Name,Email\nNia Moss,nia@library.example\n", "do", "import").AssertContains(t, http.StatusSeeOther)
 	v.Get("/people/nia").AssertContains(t, http.StatusNotFound)
 }
 
-// A submitted form resumes after the password is confirmed. The confirmation lasts for ProofLife.
+// A submitted form resumes after the password is confirmed. The confirmation lasts for ReauthTTL.
 func TestFormResumesAfterReauthentication(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	v := l.As("ana")
@@ -119,7 +119,7 @@ func TestFormResumesAfterReauthentication(t *testing.T) {
 	p := v.Post("/devices", "waiting", waiting, "confirm", "wrong")
 	p.AssertContains(t, http.StatusUnprocessableEntity, "That isn’t your password")
 	v.Post("/devices", "waiting", p.Value("waiting"), "confirm", stafftest.Password).AssertContains(t, http.StatusOK, "Password for Laptop")
-	l.AdvanceClock(auth.ProofLife - time.Minute)
+	l.AdvanceClock(auth.ReauthTTL - time.Minute)
 	v.Post("/devices", "client", "gajim").AssertContains(t, http.StatusOK, "shown only once")
 	l.AdvanceClock(time.Minute)
 	ask()

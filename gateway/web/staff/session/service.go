@@ -36,8 +36,8 @@ type Config struct {
 
 	XMPPDomain string // of staff JIDs; Team chat needs it to apply retractions in rooms
 
-	CommitWithin time.Duration    // commit timeout; 0 means 5 s
-	Now          func() time.Time // nil means time.Now
+	CommitTimeout time.Duration    // commit timeout; 0 means 5 s
+	Now           func() time.Time // nil means time.Now
 
 	// TrialWarning says how a trial copy can still affect the real desk, or returns "" if it cannot.
 	TrialWarning func() string
@@ -70,7 +70,7 @@ func New(cfg Config, frame *web.Server, store desk.Store, accounts *auth.Service
 		cfg.Now = time.Now
 	}
 
-	cfg.CommitWithin = cmp.Or(cfg.CommitWithin, 5*time.Second)
+	cfg.CommitTimeout = cmp.Or(cfg.CommitTimeout, 5*time.Second)
 	s := &Service{
 		Config:   cfg,
 		Frame:    frame,
@@ -117,12 +117,12 @@ func (s *Service) Setting(ctx context.Context, name string) (string, error) {
 func (s *Service) Manager(actor desk.Actor, key desk.IdempotencyKey) adminops.Manager {
 	key = cmp.Or(key, desk.IdempotencyKey{Kind: desk.KeyWeb, Principal: "page"})
 	return adminops.Manager{
-		Store:  s.Store,
-		Actor:  actor,
-		Node:   s.Node(),
-		Key:    key,
-		Within: s.Config.CommitWithin,
-		Now:    s.Config.Now,
+		Store:   s.Store,
+		Actor:   actor,
+		Node:    s.Node(),
+		Key:     key,
+		Timeout: s.Config.CommitTimeout,
+		Now:     s.Config.Now,
 	}
 }
 
@@ -154,7 +154,7 @@ func (s *Service) Ask(
 	place console.Place,
 	run func(context.Context, console.Input) (console.Answer, error),
 ) (console.Answer, error) {
-	ctx, cancel := context.WithTimeout(r.Context(), s.Config.CommitWithin)
+	ctx, cancel := context.WithTimeout(r.Context(), s.Config.CommitTimeout)
 	defer cancel()
 	id := r.PostFormValue("key")
 	a, err := run(ctx, console.Input{Actor: who.Actor, Key: who.Key(id), Place: place, ID: id})

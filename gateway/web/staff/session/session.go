@@ -187,7 +187,7 @@ func (s *Service) startSession(w http.ResponseWriter, r *http.Request, cmd *desk
 // awaitSession waits until this node has applied a new session, so that the next request finds it.
 // It polls, because opening a session emits no event.
 func (s *Service) awaitSession(ctx context.Context, hash string) {
-	ctx, cancel := context.WithTimeout(ctx, s.Config.CommitWithin)
+	ctx, cancel := context.WithTimeout(ctx, s.Config.CommitTimeout)
 	defer cancel()
 	for {
 		_, err := desk.Read(ctx, s, s.Node(), func(rd desk.Reader) (*desk.WebSession, error) {

@@ -14,7 +14,7 @@ import (
 // markNoticesRead marks the bell's rows about the notes and replies on a ticket's page as read. It is
 // best-effort.
 func (p *Pages) markNoticesRead(r *http.Request, who *session.Identity, t *ticketData) {
-	ctx, cancel := context.WithTimeout(r.Context(), p.Config.CommitWithin)
+	ctx, cancel := context.WithTimeout(r.Context(), p.Config.CommitTimeout)
 	defer cancel()
 
 	commands, err := desk.Get(ctx, p.Store, who.Actor, func(rd desk.Reader) []*desk.MoveReadMarker {

@@ -292,7 +292,7 @@ func (p *Pages) markRead(r *http.Request, who *session.Identity, t *ticketData) 
 			seen = cmp.Or(t.Draft.Seen, t.Seen)
 		}
 
-		ctx, cancel := context.WithTimeout(r.Context(), p.Config.CommitWithin)
+		ctx, cancel := context.WithTimeout(r.Context(), p.Config.CommitTimeout)
 		defer cancel()
 		if err := p.ops(r, who).MarkRead(ctx, t.Number, seen); err != nil {
 			p.Log.DebugContext(r.Context(), "failed to mark ticket as read", "err", err)

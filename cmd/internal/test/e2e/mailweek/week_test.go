@@ -59,7 +59,7 @@ func newWeek(t *testing.T) *week {
 	blobs := &desktest.Blobs{}
 	b, err := bridge.New(bridge.Config{
 		Node: "n0", Domain: "desk.test", DeskKeys: []mail.Key{{ID: 'a', Secret: []byte("0123456789abcdef0123456789abcdef")}}, Dir: t.TempDir(), Now: w.desk.Now,
-		TLS: w.gmail.Trust, Poll: time.Second, MostPause: time.Second,
+		TLS: w.gmail.Trust, Poll: time.Second, MaxPause: time.Second,
 	}, w.desk, w.desk, blobs)
 	if err != nil {
 		t.Fatal(err)
@@ -513,17 +513,17 @@ func (w *week) later(by time.Duration) {
 	w.t.Helper()
 	w.desk.Advance(by)
 	for {
-		var due []desk.Due
+		var timer []desk.Timer
 		if err := w.desk.Store.Read(func(src desk.ReadTx) error {
-			due = desk.NextDue(src, 1)
+			timer = desk.NextTimer(src, 1)
 			return nil
 		}); err != nil {
 			w.t.Fatal(err)
 		}
-		if len(due) == 0 || due[0].At > desk.TimeOf(w.desk.Now()) {
+		if len(timer) == 0 || timer[0].At > desk.TimeOf(w.desk.Now()) {
 			break
 		}
-		if _, err := w.desk.Do(w.t.Context(), desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.FireTimer{Due: due[0]}}); err != nil {
+		if _, err := w.desk.Do(w.t.Context(), desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.FireTimer{Timer: timer[0]}}); err != nil {
 			w.t.Fatal(err)
 		}
 	}

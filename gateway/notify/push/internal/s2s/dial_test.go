@@ -70,7 +70,7 @@ func TestDialWithDirectTLS(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			var servers sync.WaitGroup
 			t.Cleanup(servers.Wait)
-			ctx, cancel := context.WithTimeout(t.Context(), testenv.Patience)
+			ctx, cancel := context.WithTimeout(t.Context(), testenv.Timeout)
 			defer cancel()
 
 			cert := testenv.NewCertificate(t, "push.example")

@@ -100,7 +100,7 @@ func TestExchange(t *testing.T) {
 func exchangeWith(t *testing.T, certName string, script []string) error {
 	var server sync.WaitGroup
 	defer server.Wait()
-	ctx, cancel := context.WithTimeout(t.Context(), testenv.Patience)
+	ctx, cancel := context.WithTimeout(t.Context(), testenv.Timeout)
 	defer cancel()
 
 	l, err := net.Listen("tcp", "127.0.0.1:0")

@@ -40,7 +40,7 @@ func (v *Live) Dial(token string, edit ...func(*websocket.DialOptions)) (*websoc
 		f(o)
 	}
 
-	ctx, cancel := context.WithTimeout(context.Background(), testenv.Patience)
+	ctx, cancel := context.WithTimeout(context.Background(), testenv.Timeout)
 	defer cancel()
 	return websocket.Dial(ctx, "ws://staff.localhost/board/socket", o)
 }
@@ -93,7 +93,7 @@ func (b *BoardClient) Send(f Object) {
 		b.T.Fatal(err)
 	}
 
-	ctx, cancel := context.WithTimeout(context.Background(), testenv.Patience)
+	ctx, cancel := context.WithTimeout(context.Background(), testenv.Timeout)
 	defer cancel()
 
 	if err := b.Conn.Write(ctx, websocket.MessageText, data); err != nil {
@@ -103,7 +103,7 @@ func (b *BoardClient) Send(f Object) {
 
 // Frame reads the next frame.
 func (b *BoardClient) Frame() (Object, error) {
-	ctx, cancel := context.WithTimeout(context.Background(), testenv.Patience)
+	ctx, cancel := context.WithTimeout(context.Background(), testenv.Timeout)
 	defer cancel()
 
 	_, data, err := b.Conn.Read(ctx)
