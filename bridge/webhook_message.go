@@ -97,7 +97,7 @@ func (b *Bridge) describeChat(
 		m.Data.Waited = new(int(max(0, e.At.Sub(chat.Since)) / time.Second))
 
 		// The type stays, because no other event tells a receiver that this chat has stopped waiting.
-		m.Data.Helped = r.ChatFigure(chat).Helped
+		m.Data.Helped = r.ChatStats(chat).Helped
 		if m.Data.Helped {
 			m.Title = fmt.Sprintf("The patron in chat %d in %s found the answer in the FAQs", e.Chat, department)
 		}

@@ -11,10 +11,10 @@ import (
 	"refdesk/search/faq"
 )
 
-// TestWordingsHelpOthers adds the questions of one set to the demo's FAQs, as leads do with what
+// TestPhrasingsHelpOthers adds the questions of one set to the demo's FAQs, as leads do with what
 // was asked, and asks those of the other, which was written apart from it. It prints how much that
 // helps, and fails where it has stopped to.
-func TestWordingsHelpOthers(t *testing.T) {
+func TestPhrasingsHelpOthers(t *testing.T) {
 	testenv.Long(t)
 	learnt := map[string][]string{}
 	for _, q := range demoQuestions(t, "questions.txt") {
@@ -36,7 +36,7 @@ func TestWordingsHelpOthers(t *testing.T) {
 	t.Logf("before: right first %.1f %%, and shown %.1f %%; \"no good answer\" where there is none %.1f %%", first, shown, none)
 	withLearnt := func(q faq.Entry) []string {
 		also := slices.Concat(q.Also, learnt[q.Question])
-		return also[:min(len(also), max(len(q.Also), desk.MaxWordings))]
+		return also[:min(len(also), max(len(q.Also), desk.MaxPhrasings))]
 	}
 
 	first2, shown2, none2 := ask("questions_blind.txt", withLearnt)

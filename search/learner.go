@@ -103,7 +103,7 @@ func (l *Learner) processEvents(ctx context.Context, events []desk.Event) error 
 		return nil
 	}
 
-	var found []*desk.ProposeWording
+	var found []*desk.ProposePhrasing
 	err := l.store.View(ctx, l.node, func(r desk.Reader) error {
 		for _, e := range events {
 			proposalFor := l.ticketProposal
@@ -137,7 +137,7 @@ func (l *Learner) processEvents(ctx context.Context, events []desk.Event) error 
 // maxLookback is how many messages before an answer are searched for its question.
 const maxLookback = 20
 
-func (l *Learner) chatProposal(r desk.Reader, e desk.Event) (*desk.ProposeWording, error) {
+func (l *Learner) chatProposal(r desk.Reader, e desk.Event) (*desk.ProposePhrasing, error) {
 	answer, err := r.ChatMessage(e.Chat, e.MessageNumber)
 	if err != nil {
 		return nil, err
@@ -148,7 +148,7 @@ func (l *Learner) chatProposal(r desk.Reader, e desk.Event) (*desk.ProposeWordin
 		return nil, nil
 	}
 
-	proposal := &desk.ProposeWording{Slug: slug, Number: e.Chat}
+	proposal := &desk.ProposePhrasing{Slug: slug, Number: e.Chat}
 	messages, err := r.ChatMessages(e.Chat, e.MessageNumber-min(e.MessageNumber, maxLookback), maxLookback)
 	for _, q := range messages {
 		if q.From == desk.FromPatron && q.Kind == desk.TextMessage && q.Number < e.MessageNumber {
@@ -158,7 +158,7 @@ func (l *Learner) chatProposal(r desk.Reader, e desk.Event) (*desk.ProposeWordin
 	return proposal, err
 }
 
-func (l *Learner) ticketProposal(r desk.Reader, e desk.Event) (*desk.ProposeWording, error) {
+func (l *Learner) ticketProposal(r desk.Reader, e desk.Event) (*desk.ProposePhrasing, error) {
 	answer, err := r.Entry(e.Ticket, e.Entry)
 	if err != nil || answer.From != desk.FromStaff {
 		return nil, err
@@ -173,7 +173,7 @@ func (l *Learner) ticketProposal(r desk.Reader, e desk.Event) (*desk.ProposeWord
 		return nil, nil
 	}
 
-	proposal := &desk.ProposeWording{Slug: slug, Number: e.Ticket}
+	proposal := &desk.ProposePhrasing{Slug: slug, Number: e.Ticket}
 	entries, err := r.Entries(e.Ticket, e.Entry-min(e.Entry, maxLookback), maxLookback)
 	for _, q := range entries {
 		if q.From == desk.FromPatron && q.Held == desk.NotHeld && !q.Auto && q.Text != "" && q.N < e.Entry {

@@ -69,7 +69,7 @@ func TestLearnerProposesPhrasings(t *testing.T) {
 			changed := store.Changed()
 			var got []string
 			err := store.View(t.Context(), lena, func(r desk.Reader) error {
-				all := r.ProposedWordings(desk.WordingFilter{})
+				all := r.ProposedPhrasings(desk.PhrasingFilter{})
 				for _, w := range all {
 					got = append(got, w.Slug+": "+w.Question)
 				}
@@ -158,7 +158,7 @@ func TestLearnerKeepsUp(t *testing.T) {
 		if err := NewLearner(faqs, store, "n0", log).follow(ctx, desk.Cursor{}); !errors.Is(err, context.DeadlineExceeded) {
 			t.Fatal(err)
 		}
-		got, err := desk.Get(t.Context(), store, lena, func(r desk.Reader) int { return len(r.ProposedWordings(desk.WordingFilter{})) })
+		got, err := desk.Get(t.Context(), store, lena, func(r desk.Reader) int { return len(r.ProposedPhrasings(desk.PhrasingFilter{})) })
 		if got != 1 || err != nil {
 			t.Errorf("%d questions are proposed (%v), want 1", got, err)
 		}

@@ -60,7 +60,7 @@ func TestMinerListsFrequentQuestions(t *testing.T) {
 	}
 	all := assertScan("3 Do you have lockers?", "2 can see the 1921 census?", "1 Is the moon made of cheese?")
 
-	f.do(lena, &desk.DismissWording{Source: all[0].WordingSource})
+	f.do(lena, &desk.DismissPhrasing{Source: all[0].PhrasingSource})
 	chat("", "Do you have any lockers?")
 	assertScan("2 can see the 1921 census?", "1 Is the moon made of cheese?")
 }

@@ -163,7 +163,7 @@ func TestRatingsFollowPerPersonStatistics(t *testing.T) {
 	}
 
 	assertSees("lena", false)
-	td.do(admin, &desk.SetSetting{Setting: desk.Setting{Name: desk.StaffFiguresSetting, Value: desk.SettingOn}})
+	td.do(admin, &desk.SetSetting{Setting: desk.Setting{Name: desk.StaffStatsSetting, Value: desk.SettingOn}})
 	assertSees("lena", true)
 	assertSees("ana", false)
 
@@ -186,7 +186,7 @@ func TestPartnersRatingIsNotSearchable(t *testing.T) {
 	if err := errors.Join(td.Consortium(), td.Connect("sam")); err != nil {
 		t.Fatal(err)
 	}
-	td.do(admin, &desk.SetSetting{Setting: desk.Setting{Name: desk.StaffFiguresSetting, Value: desk.SettingOn}})
+	td.do(admin, &desk.SetSetting{Setting: desk.Setting{Name: desk.StaffStatsSetting, Value: desk.SettingOn}})
 
 	sam := desk.StaffActor("sam", "")
 	chat := td.do(patron, &desk.OpenChat{ID: "1", Department: "north", Question: "atlas", Node: "n0"}).Chat

@@ -125,9 +125,9 @@ var unaudited = map[string][]desk.Command{
 		&desk.SetPushDevice{}, &desk.RemovePushDevice{},
 	},
 	"it changes what everybody may read anyway": {
-		&desk.SetFAQ{}, &desk.FeatureFAQ{}, &desk.VoteFAQ{}, &desk.CountFAQViews{}, &desk.CountFAQMiss{}, &desk.ProposeWording{}, &desk.AddWording{},
+		&desk.SetFAQ{}, &desk.FeatureFAQ{}, &desk.VoteFAQ{}, &desk.CountFAQViews{}, &desk.CountFAQMiss{}, &desk.ProposePhrasing{}, &desk.AddPhrasing{},
 		&desk.StartFAQScan{}, &desk.ReportFAQScan{},
-		&desk.DismissWording{}, &desk.RestoreWording{}, &desk.RenameFAQTopic{}, &desk.SetSynonyms{}, &desk.SetSavedReply{}, &desk.DeleteSavedReply{},
+		&desk.DismissPhrasing{}, &desk.RestorePhrasing{}, &desk.RenameFAQTopic{}, &desk.SetSynonyms{}, &desk.SetSavedReply{}, &desk.DeleteSavedReply{},
 		&desk.UseSavedReply{}, &desk.SetTicketPolicy{}, &desk.SetWidget{},
 		&desk.SetCustomField{}, &desk.RemoveCustomField{}, &desk.MoveCustomField{}, &desk.RenameTag{}, &desk.SeparateTag{},
 		&desk.RecordQuestion{}, &desk.SetQuestionDetails{}, &desk.DeleteQuestion{},

@@ -45,5 +45,5 @@ func (c *Chat) RatingDepartment() string {
 // transcript names who answered, so its rating is a per-person statistic.
 func (r Reader) SeesRating(chat *Chat) bool {
 	department := chat.RatingDepartment()
-	return department != "" && r.SeesStaffFigures(department)
+	return department != "" && r.SeesStaffStats(department)
 }

@@ -88,7 +88,7 @@ func TestUndecidedChatMovesToMissedAfterADay(t *testing.T) {
 	s.expectWrapUps()
 	s.expectMissed(chat)
 	s.view(ana, func(r desk.Reader) {
-		if r.ChatFigure(must1(r.Chat(chat))).Missed {
+		if r.ChatStats(must1(r.Chat(chat))).Missed {
 			t.Error("the statistics count it as missed")
 		}
 	})

@@ -78,7 +78,7 @@ func TestProjectionMatchesDecode(t *testing.T) {
 	checkProjection[firstWait](t, []string{"At"})
 }
 
-func TestChatFigureUsesOnlyProjectedFields(t *testing.T) {
+func TestChatStatsUsesOnlyProjectedFields(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	p := newProjection[Chat](countedChatFields...)
 	for i := range 300 {
@@ -87,7 +87,7 @@ func TestChatFigureUsesOnlyProjectedFields(t *testing.T) {
 		chat.State = []ChatState{Waiting, Claimed, Missed, Closed}[i%4]
 
 		_, err := p.decode(string(encode(nil, &chat)))
-		if got, want := chatFigure(&p.record, nil), chatFigure(&chat, nil); err != nil || got != want {
+		if got, want := chatStats(&p.record, nil), chatStats(&chat, nil); err != nil || got != want {
 			t.Fatalf("got %+v (%v), want %+v", got, err, want)
 		}
 	}

@@ -18,25 +18,25 @@ func (r *eraser) saveRedactedFAQ(faq *FAQ) {
 	r.emit(Event{Kind: FAQChanged, Value: faq.Slug})
 }
 
-// scrubWording removes a wording that came from an erased chat or ticket.
-func (r *eraser) scrubWording(w *Wording) {
+// scrubPhrasing removes a wording that came from an erased chat or ticket.
+func (r *eraser) scrubPhrasing(w *Phrasing) {
 	if isErased(r.tx, w.Number) {
-		r.removeWording(w)
+		r.removePhrasing(w)
 	}
 }
 
-// removeWording deletes a wording, and the phrasing or unedited draft that was made from it.
-func (r *eraser) removeWording(w *Wording) {
+// removePhrasing deletes a wording, and the phrasing or unedited draft that was made from it.
+func (r *eraser) removePhrasing(w *Phrasing) {
 	remove(r.state, w)
 
 	onlyReplacedMention := r.person.redactFrom(&w.Replaced, r.meta.Level)
-	if w.State != WordingAdded || onlyReplacedMention {
+	if w.State != PhrasingAdded || onlyReplacedMention {
 		return
 	}
 
 	w.Replaced = "" // it may be the person's too, so it is not restored
 	r.revertFAQ(get[FAQ](r.state, faqKey(w.Target())), w)
-	for _, later := range find[Wording](r.state, wordingsIn(WordingAdded)) {
+	for _, later := range find[Phrasing](r.state, phrasingsIn(PhrasingAdded)) {
 		if later.Replaced == w.Text {
 			later.Replaced = ""
 			put(r.state, later)
@@ -68,7 +68,7 @@ func (p Person) redactFAQ(faq *FAQ, level uint64) bool {
 // ApprovedPhrasings lists the phrasings and questions of FAQs that were taken from some chats and
 // tickets. It requires the right to erase.
 func (r Reader) ApprovedPhrasings(numbers []uint64) (texts []string) {
-	for _, w := range scanAuthorized[Wording](r, EraseRecords, wordingsIn(WordingAdded)) {
+	for _, w := range scanAuthorized[Phrasing](r, EraseRecords, phrasingsIn(PhrasingAdded)) {
 		if !slices.Contains(numbers, w.Number) {
 			continue
 		}

@@ -46,7 +46,7 @@ func (r *eraser) renameDraft(faq *FAQ) {
 	remove(r.state, &FAQ{Slug: old})
 	r.moveFAQVersions(faqHistory{slug: old}, faqHistory{slug: faq.Slug})
 
-	for _, w := range find[Wording](r.state, Range{}) {
+	for _, w := range find[Phrasing](r.state, Range{}) {
 		if w.Slug != old && w.To != old {
 			continue
 		}

@@ -66,7 +66,7 @@ func searches(level uint64) []tableSearch {
 		searchEach(1000, false, func(r *eraser, f *sender) { remove(r.state, f) }),
 		searchEach(1000, false, func(r *eraser, m *FAQMiss) { remove(r.state, m) }),
 		searchEach(100, false, (*eraser).scrubFAQ),
-		searchEach(1000, false, (*eraser).removeWording),
+		searchEach(1000, false, (*eraser).removePhrasing),
 		redactingSearch[Stanza](200),
 		redactingSearch[Presence](200),
 		redactingSearch[RoomMessage](200),
@@ -87,7 +87,7 @@ func searches(level uint64) []tableSearch {
 		searchEach(100, true, (*eraser).scrubFAQProposal),
 		searchEach(100, true, (*eraser).scrubSendUndo),
 		searchEach(100, false, (*eraser).scrubNewTicketDraft),
-		searchEach(200, true, (*eraser).scrubWording),
+		searchEach(200, true, (*eraser).scrubPhrasing),
 		searchEach(100, true, (*eraser).scrubDraftFAQ),
 		redactingSearch[QuestionText](500),
 	}

@@ -191,9 +191,9 @@ func TestErasureCoversPhrasingsAndDrafts(t *testing.T) {
 	s.do(byAdmin, &desk.SetFAQ{FAQ: desk.FAQ{Slug: "loans", Question: "Loans?", Answer: "Ask José Núñez.", State: desk.FAQPublished}})
 	s.do(byAdmin, &desk.SetFAQ{FAQ: desk.FAQ{Slug: "fines", Question: "Fines?", Answer: "Dear Jose Nunez", State: desk.FAQDraft}})
 
-	for _, x := range []desk.AddWording{{Text: "Loans during chemotherapy?"}, {Text: "Loans in prison?", Draft: true, To: "prison"}} {
-		x.Source = desk.WordingSource{Slug: "loans", Number: s.receiveWithFile(0, miaAddress, "", x.Text).Ticket}
-		s.do(node, &desk.ProposeWording{Slug: "loans", Number: x.Source.Number, Entry: 1})
+	for _, x := range []desk.AddPhrasing{{Text: "Loans during chemotherapy?"}, {Text: "Loans in prison?", Draft: true, To: "prison"}} {
+		x.Source = desk.PhrasingSource{Slug: "loans", Number: s.receiveWithFile(0, miaAddress, "", x.Text).Ticket}
+		s.do(node, &desk.ProposePhrasing{Slug: "loans", Number: x.Source.Number, Entry: 1})
 		s.do(byAdmin, &x)
 	}
 

@@ -173,7 +173,7 @@ func (x *DeleteFAQ) apply(s *state) (Result, error) {
 
 	s.keepDeletedFAQ(faq)
 	s.removeFAQ(faq)
-	removeAll[Wording](s, Range{Prefix: string(faqKey(faq.Slug))})
+	removeAll[Phrasing](s, Range{Prefix: string(faqKey(faq.Slug))})
 	return s.faqChanged(faq.Slug), nil
 }
 

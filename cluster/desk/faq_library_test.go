@@ -112,17 +112,17 @@ func TestStatisticsCountPartnerHelp(t *testing.T) {
 	}})
 
 	month := begin.Std().Format("2006-01")
-	north := desk.LibraryFigures{Library: "north", Month: month, Chats: 4, AtHome: 1, ByPartners: 2, ForPartners: 1}
+	north := desk.LibraryStats{Library: "north", Month: month, Chats: 4, ByOwnStaff: 1, ByPartners: 2, ForPartners: 1}
 	north.By = map[string]int{"south": 2}
 	north.For = map[string]int{"south": 1}
-	south := desk.LibraryFigures{Library: "south", Month: month, Chats: 1, ByPartners: 1, ForPartners: 2}
+	south := desk.LibraryStats{Library: "south", Month: month, Chats: 1, ByPartners: 1, ForPartners: 2}
 	south.By = map[string]int{"north": 1}
 	south.For = map[string]int{"north": 2}
-	for who, want := range map[desk.Actor][]desk.LibraryFigures{
+	for who, want := range map[desk.Actor][]desk.LibraryStats{
 		{Kind: desk.AdminKind}: {north, south}, staffOf("nora"): {north}, staffOf("sue"): {south}, staffOf("emil"): nil, staffOf("nils"): nil,
 	} {
 		s.view(who, func(r desk.Reader) {
-			if got := r.LibraryFigures(desk.FiguresFilter{From: begin, To: s.Now()}); !reflect.DeepEqual(got, want) {
+			if got := r.LibraryStats(desk.StatsFilter{From: begin, To: s.Now()}); !reflect.DeepEqual(got, want) {
 				t.Errorf("%v sees %+v, want %+v", who, got, want)
 			}
 		})

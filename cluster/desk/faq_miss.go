@@ -79,8 +79,8 @@ func (s *state) expireMisses() int {
 // dismissed. The FAQ keeps the phrasing that the lead chose.
 func (s *state) expireSettledMisses() (n int) {
 	periods := loadMissRetention(s.tx)
-	for _, state := range []WordingState{WordingAdded, WordingDismissed} {
-		n += removeExpired(s, wordingsIn(state), func(w *Wording) bool {
+	for _, state := range []PhrasingState{PhrasingAdded, PhrasingDismissed} {
+		n += removeExpired(s, phrasingsIn(state), func(w *Phrasing) bool {
 			return w.Query != "" && s.now.Sub(cmp.Or(w.Last, w.At)) >= periods.of(w.Libraries)
 		})
 	}

@@ -93,23 +93,23 @@ func (x *ReportFAQScan) apply(s *state) (Result, error) {
 	if x.Percent == 100 {
 		latest.Finished = s.now
 		latest.Truncated = x.Truncated
-		s.replaceMinedWordings(x.Library, x.Questions)
+		s.replaceMinedPhrasings(x.Library, x.Questions)
 	}
 
 	put(s, &latest)
 	return Result{}, nil
 }
 
-func (s *state) replaceMinedWordings(library string, questions []MinedQuestion) {
-	for _, w := range find[Wording](s, wordingsIn(WordingMined)) {
+func (s *state) replaceMinedPhrasings(library string, questions []MinedQuestion) {
+	for _, w := range find[Phrasing](s, phrasingsIn(PhrasingMined)) {
 		if slices.Contains(w.Libraries, library) {
 			remove(s, w)
 		}
 	}
 
 	for _, q := range questions {
-		w := &Wording{Number: q.Chat, Entry: q.MessageNumber, Count: q.Count, State: WordingMined, At: s.now, Libraries: []string{library}}
-		if old := get[Wording](s, w.key()); old == nil || old.pending() {
+		w := &Phrasing{Number: q.Chat, Entry: q.MessageNumber, Count: q.Count, State: PhrasingMined, At: s.now, Libraries: []string{library}}
+		if old := get[Phrasing](s, w.key()); old == nil || old.pending() {
 			put(s, w)
 		}
 	}

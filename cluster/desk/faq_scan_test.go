@@ -35,11 +35,11 @@ func TestMinedQuestionsFollowTheirChat(t *testing.T) {
 	assertStrings(t, "another lead", suggested(dirk))
 	assertStrings(t, "an operator", suggested(ana))
 
-	source := desk.WordingSource{Number: chat}
-	s.assertRefused(dirk, &desk.DismissWording{Source: source}, desk.NotFound)
-	s.do(lena, &desk.DismissWording{Source: source})
-	s.assertRefused(dirk, &desk.RestoreWording{Source: source}, desk.NotFound)
-	s.do(lena, &desk.RestoreWording{Source: source})
+	source := desk.PhrasingSource{Number: chat}
+	s.assertRefused(dirk, &desk.DismissPhrasing{Source: source}, desk.NotFound)
+	s.do(lena, &desk.DismissPhrasing{Source: source})
+	s.assertRefused(dirk, &desk.RestorePhrasing{Source: source}, desk.NotFound)
+	s.do(lena, &desk.RestorePhrasing{Source: source})
 	assertStrings(t, "after undoing", suggested(lena), question)
 
 	must(t, s.Admin(&desk.Erase{Person: desk.Person{Name: "Ada Quill"}}))

@@ -53,7 +53,7 @@ func (s *state) vacateSlug(slug string) {
 	}
 
 	remove(s, faq)
-	removeAll[Wording](s, Range{Prefix: string(faqKey(slug))})
+	removeAll[Phrasing](s, Range{Prefix: string(faqKey(slug))})
 	put(s, &renamed)
 	s.moveFAQVersions(faqHistory{slug: slug}, faqHistory{slug: renamed.Slug})
 }

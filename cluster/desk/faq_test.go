@@ -45,9 +45,9 @@ func TestSetFAQRejectsStaleVersion(t *testing.T) {
 	must(t, set("Six.", 0))
 }
 
-// TestErasureReadsWordings: wordings are patrons' questions, so that a name may have been
+// TestErasureReadsPhrasings: wordings are patrons' questions, so that a name may have been
 // overlooked in one.
-func TestErasureReadsWordings(t *testing.T) {
+func TestErasureReadsPhrasings(t *testing.T) {
 	s := newTestStore(t)
 	s.do(lena, &desk.SetFAQ{FAQ: desk.FAQ{
 		Slug:     "a",
@@ -76,8 +76,8 @@ func TestErasureReadsWordings(t *testing.T) {
 	})
 }
 
-// newWordingFixture returns a desk with an FAQ and a chat that was answered with it.
-func newWordingFixture(t *testing.T) (s *testStore, chat uint64) {
+// newPhrasingFixture returns a desk with an FAQ and a chat that was answered with it.
+func newPhrasingFixture(t *testing.T) (s *testStore, chat uint64) {
 	t.Helper()
 	s = newTestStore(t)
 	must(t, s.Connect("ana"))
@@ -106,7 +106,7 @@ func newWordingFixture(t *testing.T) (s *testStore, chat uint64) {
 		Text: "Can Ada keep her books until 9 a.m. on Friday? Thanks!",
 	})
 
-	s.do(node, &desk.ProposeWording{Slug: "renew", Number: chat, Entry: asked.MessageNumber})
+	s.do(node, &desk.ProposePhrasing{Slug: "renew", Number: chat, Entry: asked.MessageNumber})
 	return s, chat
 }
 
@@ -114,7 +114,7 @@ func newWordingFixture(t *testing.T) (s *testStore, chat uint64) {
 func (s *testStore) proposed(who desk.Actor, slug string) (out []string) {
 	s.t.Helper()
 	s.view(who, func(r desk.Reader) {
-		found := r.ProposedWordings(desk.WordingFilter{Slug: slug})
+		found := r.ProposedPhrasings(desk.PhrasingFilter{Slug: slug})
 		for _, w := range found {
 			out = append(out, w.Slug+": "+w.Question)
 		}
@@ -122,8 +122,8 @@ func (s *testStore) proposed(who desk.Actor, slug string) (out []string) {
 	return out
 }
 
-// wordings are an FAQ's other wordings.
-func (s *testStore) wordings(slug string) (out []string) {
+// phrasings are an FAQ's other wordings.
+func (s *testStore) phrasings(slug string) (out []string) {
 	s.t.Helper()
 	s.view(lena, func(r desk.Reader) {
 		faq, err := r.FAQ(slug)
@@ -152,39 +152,39 @@ func assertStrings(t *testing.T, what string, got []string, want ...string) {
 	}
 }
 
-// TestQuestionsBecomeWordings: what staff answered with an FAQ is proposed for it, without what
+// TestQuestionsBecomePhrasings: what staff answered with an FAQ is proposed for it, without what
 // tells who asked, and can be added, dismissed and restored.
-func TestQuestionsBecomeWordings(t *testing.T) {
-	s, chat := newWordingFixture(t)
+func TestQuestionsBecomePhrasings(t *testing.T) {
+	s, chat := newPhrasingFixture(t)
 	const proposal = "renew: My card is. Can keep her books until 9 a.m. on Friday?"
 	assertStrings(t, "the FAQ's", s.proposed(lena, "renew"), proposal)
 	assertStrings(t, "all", s.proposed(lena, ""), proposal)
 	assertStrings(t, "another FAQ's", s.proposed(lena, "borrow"))
-	source := desk.WordingSource{Slug: "renew", Number: chat}
-	s.assertRefused(ana, &desk.AddWording{Source: source, Text: "x"}, desk.NotAllowed)
-	s.assertRefused(ana, &desk.DismissWording{Source: source}, desk.NotAllowed)
-	s.assertRefused(lena, &desk.AddWording{Source: source}, desk.Invalid)
-	s.assertRefused(lena, &desk.AddWording{Source: desk.WordingSource{Slug: "renew", Number: chat + 1}, Text: "x"}, desk.NotFound)
+	source := desk.PhrasingSource{Slug: "renew", Number: chat}
+	s.assertRefused(ana, &desk.AddPhrasing{Source: source, Text: "x"}, desk.NotAllowed)
+	s.assertRefused(ana, &desk.DismissPhrasing{Source: source}, desk.NotAllowed)
+	s.assertRefused(lena, &desk.AddPhrasing{Source: source}, desk.Invalid)
+	s.assertRefused(lena, &desk.AddPhrasing{Source: desk.PhrasingSource{Slug: "renew", Number: chat + 1}, Text: "x"}, desk.NotFound)
 
-	s.do(lena, &desk.AddWording{Source: source, Text: "keep my books until Friday"})
-	assertStrings(t, "wordings", s.wordings("renew"), "keep my books until Friday")
+	s.do(lena, &desk.AddPhrasing{Source: source, Text: "keep my books until Friday"})
+	assertStrings(t, "wordings", s.phrasings("renew"), "keep my books until Friday")
 	assertStrings(t, "after adding", s.proposed(lena, ""))
-	s.assertRefused(lena, &desk.AddWording{Source: source, Text: "again"}, desk.NotFound)
+	s.assertRefused(lena, &desk.AddPhrasing{Source: source, Text: "again"}, desk.NotFound)
 	s.view(lena, func(r desk.Reader) {
-		if last, err := r.LastWording(); err != nil || last.Source() != source || last.Text == "" {
+		if last, err := r.LastPhrasing(); err != nil || last.Source() != source || last.Text == "" {
 			t.Errorf("the last one is %+v, %v", last, err)
 		}
 	})
-	s.do(lena, &desk.RestoreWording{Source: source})
-	assertStrings(t, "wordings after undoing", s.wordings("renew"))
+	s.do(lena, &desk.RestorePhrasing{Source: source})
+	assertStrings(t, "wordings after undoing", s.phrasings("renew"))
 	assertStrings(t, "after undoing", s.proposed(lena, "renew"), proposal)
-	s.assertRefused(lena, &desk.RestoreWording{Source: source}, desk.NotFound)
+	s.assertRefused(lena, &desk.RestorePhrasing{Source: source}, desk.NotFound)
 
-	s.do(lena, &desk.DismissWording{Source: source})
+	s.do(lena, &desk.DismissPhrasing{Source: source})
 	assertStrings(t, "after dismissing", s.proposed(lena, "renew"))
-	s.do(node, &desk.ProposeWording{Slug: "renew", Number: chat, Entry: 1})
+	s.do(node, &desk.ProposePhrasing{Slug: "renew", Number: chat, Entry: 1})
 	assertStrings(t, "proposed again", s.proposed(lena, "renew"))
-	s.do(lena, &desk.RestoreWording{Source: source})
+	s.do(lena, &desk.RestorePhrasing{Source: source})
 
 	must(t, s.Admin(&desk.Erase{Chat: chat}))
 	for s.do(node, &desk.ContinueErasure{}).Value == "more" {
@@ -192,23 +192,23 @@ func TestQuestionsBecomeWordings(t *testing.T) {
 	assertStrings(t, "after the chat was erased", s.proposed(lena, "renew"))
 }
 
-// TestSearchesBecomeWordings: a search in vain leaves its list when it is added or dismissed for
+// TestSearchesBecomePhrasings: a search in vain leaves its list when it is added or dismissed for
 // all, and comes back when that is undone.
-func TestSearchesBecomeWordings(t *testing.T) {
-	s, _ := newWordingFixture(t)
+func TestSearchesBecomePhrasings(t *testing.T) {
+	s, _ := newPhrasingFixture(t)
 	for range 3 {
 		s.do(node, &desk.CountFAQMiss{Query: "keep it longer"})
 	}
-	source := desk.WordingSource{Slug: "renew", Query: "keep it longer"}
-	s.do(lena, &desk.AddWording{Source: source, Text: "keep it longer"})
-	assertStrings(t, "wordings", s.wordings("renew"), "keep it longer")
+	source := desk.PhrasingSource{Slug: "renew", Query: "keep it longer"}
+	s.do(lena, &desk.AddPhrasing{Source: source, Text: "keep it longer"})
+	assertStrings(t, "wordings", s.phrasings("renew"), "keep it longer")
 	assertStrings(t, "in vain", s.misses())
 	s.do(node, &desk.CountFAQMiss{Query: "keep it longer"})
-	s.do(lena, &desk.RestoreWording{Source: source})
+	s.do(lena, &desk.RestorePhrasing{Source: source})
 	assertStrings(t, "in vain after undoing", s.misses(), "keep it longer 4")
-	assertStrings(t, "wordings after undoing", s.wordings("renew"))
+	assertStrings(t, "wordings after undoing", s.phrasings("renew"))
 
-	s.do(lena, &desk.DismissWording{Source: source})
+	s.do(lena, &desk.DismissPhrasing{Source: source})
 	assertStrings(t, "in vain, none of one FAQ's", s.misses(), "keep it longer 4")
 	s.view(lena, func(r desk.Reader) {
 		for slug, want := range map[string]bool{"renew": true, "borrow": false} {
@@ -217,35 +217,35 @@ func TestSearchesBecomeWordings(t *testing.T) {
 			}
 		}
 	})
-	none := desk.WordingSource{Query: "keep it longer"}
-	s.do(lena, &desk.DismissWording{Source: none})
+	none := desk.PhrasingSource{Query: "keep it longer"}
+	s.do(lena, &desk.DismissPhrasing{Source: none})
 	assertStrings(t, "in vain, dismissed for all", s.misses())
-	s.assertRefused(lena, &desk.DismissWording{Source: none}, desk.NotFound)
-	s.do(lena, &desk.RestoreWording{Source: none})
+	s.assertRefused(lena, &desk.DismissPhrasing{Source: none}, desk.NotFound)
+	s.do(lena, &desk.RestorePhrasing{Source: none})
 	assertStrings(t, "in vain after that was undone", s.misses(), "keep it longer 4")
 }
 
-// TestAnFAQTakesTenWordings: more of them make it fit everything.
-func TestAnFAQTakesTenWordings(t *testing.T) {
-	s, chat := newWordingFixture(t)
-	source := desk.WordingSource{Slug: "renew", Number: chat}
+// TestAnFAQTakesTenPhrasings: more of them make it fit everything.
+func TestAnFAQTakesTenPhrasings(t *testing.T) {
+	s, chat := newPhrasingFixture(t)
+	source := desk.PhrasingSource{Slug: "renew", Number: chat}
 	faq := desk.FAQ{Slug: "renew", Question: "How do I renew?", Answer: "Online.", State: desk.FAQPublished}
-	for i := range desk.MaxWordings {
+	for i := range desk.MaxPhrasings {
 		faq.Also = append(faq.Also, fmt.Sprint("wording ", i))
 	}
 
 	s.do(lena, &desk.SetFAQ{FAQ: faq})
-	s.assertRefused(lena, &desk.AddWording{Source: source, Text: "one more"}, desk.Busy)
-	s.do(lena, &desk.AddWording{Source: source, Text: "Wording 1"}) // it has that one
-	assertStrings(t, "wordings", s.wordings("renew"), faq.Also...)
-	s.do(lena, &desk.RestoreWording{Source: source})
-	assertStrings(t, "wordings after undoing", s.wordings("renew"), faq.Also...)
+	s.assertRefused(lena, &desk.AddPhrasing{Source: source, Text: "one more"}, desk.Busy)
+	s.do(lena, &desk.AddPhrasing{Source: source, Text: "Wording 1"}) // it has that one
+	assertStrings(t, "wordings", s.phrasings("renew"), faq.Also...)
+	s.do(lena, &desk.RestorePhrasing{Source: source})
+	assertStrings(t, "wordings after undoing", s.phrasings("renew"), faq.Also...)
 }
 
-// TestTicketsBecomeWordings: the question in a ticket is proposed too, and nothing of a chat that
+// TestTicketsBecomePhrasings: the question in a ticket is proposed too, and nothing of a chat that
 // isn't kept.
-func TestTicketsBecomeWordings(t *testing.T) {
-	s, _ := newWordingFixture(t)
+func TestTicketsBecomePhrasings(t *testing.T) {
+	s, _ := newPhrasingFixture(t)
 	ticket := s.do(ana, &desk.OpenTicket{
 		Department: "reference",
 		Name:       "Bo Lind",
@@ -253,7 +253,7 @@ func TestTicketsBecomeWordings(t *testing.T) {
 		Text:       "Dear Sirs,\nbo@example.org here. May I extend it? Bo",
 	}).Ticket
 
-	s.do(node, &desk.ProposeWording{Slug: "renew", Number: ticket, Entry: 1})
+	s.do(node, &desk.ProposePhrasing{Slug: "renew", Number: ticket, Entry: 1})
 	if got := s.proposed(lena, "renew"); len(got) != 2 || got[0] != "renew: Dear Sirs, here. May I extend it?" {
 		t.Errorf("proposed: %q", got)
 	}
@@ -265,8 +265,8 @@ func TestTicketsBecomeWordings(t *testing.T) {
 		NoStore:    true,
 	}).Chat
 
-	s.assertRefused(node, &desk.ProposeWording{Slug: "renew", Number: secret, Entry: 1}, desk.NotFound)
-	s.assertRefused(node, &desk.ProposeWording{Slug: "none", Number: ticket, Entry: 1}, desk.NotFound)
+	s.assertRefused(node, &desk.ProposePhrasing{Slug: "renew", Number: secret, Entry: 1}, desk.NotFound)
+	s.assertRefused(node, &desk.ProposePhrasing{Slug: "none", Number: ticket, Entry: 1}, desk.NotFound)
 	s.do(lena, &desk.DeleteFAQ{Slug: "renew"})
 	assertStrings(t, "of an FAQ that is gone", s.proposed(lena, ""))
 }

@@ -8,33 +8,33 @@ import (
 	"strings"
 )
 
-// WordingState is the state of a Wording.
-type WordingState string
+// PhrasingState is the state of a Phrasing.
+type PhrasingState string
 
-// The states of a Wording.
+// The states of a Phrasing.
 const (
-	WordingProposed  WordingState = "proposed"
-	WordingAdded     WordingState = "added"
-	WordingDismissed WordingState = "dismissed"
-	WordingMined     WordingState = "mined" // proposed by an FAQScan, for no particular FAQ
+	PhrasingProposed  PhrasingState = "proposed"
+	PhrasingAdded     PhrasingState = "added"
+	PhrasingDismissed PhrasingState = "dismissed"
+	PhrasingMined     PhrasingState = "mined" // proposed by an FAQScan, for no particular FAQ
 )
 
-// wordingsIn selects the wordings in a state, oldest first.
-func wordingsIn(state WordingState) Range {
+// phrasingsIn selects the wordings in a state, oldest first.
+func phrasingsIn(state PhrasingState) Range {
 	return Range{Index: byTime, Prefix: string(key("").word(string(state)))}
 }
 
-// Wording is a candidate alternative phrasing for an FAQ: a question that staff answered with the
+// Phrasing is a candidate alternative phrasing for an FAQ: a question that staff answered with the
 // FAQ, one that an FAQScan found Count times, or a search that found nothing. A question is
 // referenced, not copied, so that erasing or masking its chat or ticket is enough.
-type Wording struct {
+type Phrasing struct {
 	Slug    string // the FAQ; "" = none in particular
 	Number  uint64 // the chat or ticket in which it was asked; 0 = it was a search
 	Entry   uint64 // number of the question's last line in the chat, or entry in the ticket
 	Query   string // the search, as in FAQMiss
 	Count   uint64 // Count and Last are those of the FAQMiss it replaces; 0 = the FAQMiss still exists
 	Last    Time
-	State   WordingState
+	State   PhrasingState
 	Text    string // the wording added to the FAQ
 	By      string `departure:"history"` // who added or dismissed it
 	At      Time   // when it was proposed
@@ -42,21 +42,21 @@ type Wording struct {
 
 	Libraries []string `since:"5"` // the libraries removed from the FAQMiss, or that of the FAQScan
 
-	// These record an AddWording, so that it can be undone.
+	// These record an AddPhrasing, so that it can be undone.
 	To       string `since:"7"`
 	Replaced string `since:"7"`
 	Draft    bool   `since:"7"`
 }
 
 // Target returns the slug of the FAQ that the wording is proposed for, or was added to.
-func (w *Wording) Target() string { return cmp.Or(w.To, w.Slug) }
+func (w *Phrasing) Target() string { return cmp.Or(w.To, w.Slug) }
 
-func (w *Wording) pending() bool { return w.State == WordingProposed || w.State == WordingMined }
+func (w *Phrasing) pending() bool { return w.State == PhrasingProposed || w.State == PhrasingMined }
 
-func (w *Wording) table() Table { return "faq-wording" }
-func (w *Wording) key() key     { return w.Source().key() }
+func (w *Phrasing) table() Table { return "faq-wording" }
+func (w *Phrasing) key() key     { return w.Source().key() }
 
-func (w *Wording) entries() []IndexEntry {
+func (w *Phrasing) entries() []IndexEntry {
 	k := key("").word(string(w.State))
 	return []IndexEntry{
 		{byTime, string(k.num(uint64(max(w.At, w.Settled))).num(w.Number))},
@@ -66,31 +66,31 @@ func (w *Wording) entries() []IndexEntry {
 
 // Limits on wordings.
 const (
-	MaxWordings     = 10   // per FAQ for AddWording; SetFAQ accepts twice as many, for imports
-	maxWordingsKept = 1000 // in each state; the oldest is dropped first
+	MaxPhrasings     = 10   // per FAQ for AddPhrasing; SetFAQ accepts twice as many, for imports
+	maxPhrasingsKept = 1000 // in each state; the oldest is dropped first
 )
 
-// saveWording stores a wording in a new state, and drops the oldest one in that state if there are
+// savePhrasing stores a wording in a new state, and drops the oldest one in that state if there are
 // too many.
-func (s *state) saveWording(w *Wording) {
+func (s *state) savePhrasing(w *Phrasing) {
 	put(s, w)
 
-	all := find[Wording](s, wordingsIn(w.State))
-	if len(all) > maxWordingsKept {
+	all := find[Phrasing](s, phrasingsIn(w.State))
+	if len(all) > maxPhrasingsKept {
 		remove(s, all[0])
 	}
 }
 
-// ProposeWording proposes a question that staff answered with an FAQ as another wording of it.
+// ProposePhrasing proposes a question that staff answered with an FAQ as another wording of it.
 // Nodes send it when they see the answer. Nothing is proposed twice, or from a chat that isn't
 // stored.
-type ProposeWording struct {
+type ProposePhrasing struct {
 	Slug   string
 	Number uint64 // chat or ticket
 	Entry  uint64 // line or entry
 }
 
-func (x *ProposeWording) apply(s *state) (Result, error) {
+func (x *ProposePhrasing) apply(s *state) (Result, error) {
 	if get[FAQ](s, faqKey(x.Slug)) == nil {
 		return Result{}, refuseField(NotFound, FieldSlug)
 	}
@@ -101,31 +101,31 @@ func (x *ProposeWording) apply(s *state) (Result, error) {
 		return Result{}, refuseField(NotFound, "number")
 	}
 
-	w := &Wording{Slug: x.Slug, Number: x.Number, Entry: x.Entry, State: WordingProposed, At: s.now}
-	if get[Wording](s, w.key()) == nil {
-		s.saveWording(w)
+	w := &Phrasing{Slug: x.Slug, Number: x.Number, Entry: x.Entry, State: PhrasingProposed, At: s.now}
+	if get[Phrasing](s, w.key()) == nil {
+		s.savePhrasing(w)
 	}
 	return Result{}, nil
 }
 
-// WordingSource identifies a Wording: by the chat or ticket in which it was asked, or by the search.
-type WordingSource struct {
+// PhrasingSource identifies a Phrasing: by the chat or ticket in which it was asked, or by the search.
+type PhrasingSource struct {
 	Slug   string
 	Number uint64
 	Query  string
 }
 
 // Source returns the wording's identifier.
-func (w *Wording) Source() WordingSource { return WordingSource{w.Slug, w.Number, w.Query} }
+func (w *Phrasing) Source() PhrasingSource { return PhrasingSource{w.Slug, w.Number, w.Query} }
 
 // Mined reports whether an FAQScan found the question.
-func (x WordingSource) Mined() bool { return x.Slug == "" && x.Number != 0 }
+func (x PhrasingSource) Mined() bool { return x.Slug == "" && x.Number != 0 }
 
-func (x WordingSource) key() key { return key("").word(x.Slug).num(x.Number).word(x.Query) }
+func (x PhrasingSource) key() key { return key("").word(x.Slug).num(x.Number).word(x.Query) }
 
-// wordingToSettle authorizes adding or dismissing a wording, and returns it with By and Settled set. For a
+// phrasingToSettle authorizes adding or dismissing a wording, and returns it with By and Settled set. For a
 // search it creates the wording. The caller stores it.
-func (s *state) wordingToSettle(x WordingSource) (*Wording, error) {
+func (s *state) phrasingToSettle(x PhrasingSource) (*Phrasing, error) {
 	if err := s.authorizeFAQs(); err != nil {
 		return nil, err
 	}
@@ -143,7 +143,7 @@ func (s *state) wordingToSettle(x WordingSource) (*Wording, error) {
 		}
 	}
 
-	w := get[Wording](s, x.key())
+	w := get[Phrasing](s, x.key())
 	m := get[FAQMiss](s, missKey(x.Query))
 	switch {
 	case w != nil && w.pending() && s.mayHandleMined(x):
@@ -152,7 +152,7 @@ func (s *state) wordingToSettle(x WordingSource) (*Wording, error) {
 	case m == nil || !s.mayHandleMiss(m.Libraries):
 		return nil, refuseField(NotFound, "query")
 	default:
-		w = &Wording{Slug: x.Slug, Query: x.Query, At: s.now, Libraries: s.editableLibraries(m.Libraries)}
+		w = &Phrasing{Slug: x.Slug, Query: x.Query, At: s.now, Libraries: s.editableLibraries(m.Libraries)}
 		w.Last = m.Last // it expires with the search
 	}
 
@@ -163,7 +163,7 @@ func (s *state) wordingToSettle(x WordingSource) (*Wording, error) {
 
 // mayHandleMined reports whether the actor may read a mined question's chat and edit the FAQs of its
 // library. It is true for other sources.
-func (s *state) mayHandleMined(x WordingSource) bool {
+func (s *state) mayHandleMined(x PhrasingSource) bool {
 	if !x.Mined() {
 		return true
 	}
@@ -190,7 +190,7 @@ func (s *state) mayHandleMiss(libraries []string) bool {
 
 // takeMiss removes a wording's search from the list of searches without results. It stays on the
 // lists of other libraries.
-func (s *state) takeMiss(w *Wording) {
+func (s *state) takeMiss(w *Phrasing) {
 	m := get[FAQMiss](s, missKey(w.Query))
 	if w.Query == "" || m == nil {
 		return
@@ -212,7 +212,7 @@ func (s *state) takeMiss(w *Wording) {
 }
 
 // restoreMiss undoes takeMiss.
-func (s *state) restoreMiss(w *Wording) {
+func (s *state) restoreMiss(w *Phrasing) {
 	m := get[FAQMiss](s, missKey(w.Query)) // the search may have occurred again
 	if m == nil {
 		m = &FAQMiss{Query: w.Query, Libraries: w.Libraries}
@@ -225,10 +225,10 @@ func (s *state) restoreMiss(w *Wording) {
 	put(s, m)
 }
 
-// AddWording accepts a wording and adds Text to the FAQ's alternative phrasings. If the FAQ already
-// has MaxWordings and none is replaced, it fails with Busy (Field "also").
-type AddWording struct {
-	Source WordingSource
+// AddPhrasing accepts a wording and adds Text to the FAQ's alternative phrasings. If the FAQ already
+// has MaxPhrasings and none is replaced, it fails with Busy (Field "also").
+type AddPhrasing struct {
+	Source PhrasingSource
 	Text   string
 
 	To      string `since:"7"` // the FAQ, if it isn't ReadTx.Slug
@@ -239,8 +239,8 @@ type AddWording struct {
 	Library string `since:"7"`
 }
 
-func (x *AddWording) apply(s *state) (Result, error) {
-	w, err := s.wordingToSettle(x.Source)
+func (x *AddPhrasing) apply(s *state) (Result, error) {
+	w, err := s.phrasingToSettle(x.Source)
 	if err != nil {
 		return Result{}, err
 	}
@@ -256,21 +256,21 @@ func (x *AddWording) apply(s *state) (Result, error) {
 		return Result{}, err
 	}
 
-	w.State = WordingAdded
+	w.State = PhrasingAdded
 	s.takeMiss(w)
-	s.saveWording(w)
+	s.savePhrasing(w)
 	return result, nil
 }
 
 // unwrittenAnswer is the answer of a draft that was started from a suggestion.
 const unwrittenAnswer = "To be written."
 
-func (x *AddWording) startDraft(s *state, w *Wording) (Result, error) {
+func (x *AddPhrasing) startDraft(s *state, w *Phrasing) (Result, error) {
 	draft := FAQ{Slug: w.Target(), Question: x.Text, Answer: unwrittenAnswer, State: FAQDraft, Library: x.Library}
 	return (&SetFAQ{FAQ: draft, New: true}).apply(s)
 }
 
-func (x *AddWording) addPhrasing(s *state, w *Wording) (Result, error) {
+func (x *AddPhrasing) addPhrasing(s *state, w *Phrasing) (Result, error) {
 	faq := s.visibleFAQ(w.Target())
 	if faq == nil {
 		return Result{}, refuseField(NotFound, FieldSlug)
@@ -286,7 +286,7 @@ func (x *AddWording) addPhrasing(s *state, w *Wording) (Result, error) {
 		return Result{}, refuseField(Invalid, FieldText)
 	case same(faq.Question) || slices.ContainsFunc(faq.Also, same):
 		return s.faqChanged(faq.Slug), nil
-	case len(faq.Also) < MaxWordings:
+	case len(faq.Also) < MaxPhrasings:
 		faq.Also = append(faq.Also, x.Text)
 	case x.Replace == "" || replaced < 0:
 		return Result{}, refuseField(Busy, FieldAlso)
@@ -307,34 +307,34 @@ func (s *state) savePhrasings(faq *FAQ) Result {
 	return s.faqChanged(faq.Slug)
 }
 
-// DismissWording records that a question isn't another wording of an FAQ. A search stays on the
+// DismissPhrasing records that a question isn't another wording of an FAQ. A search stays on the
 // list of searches without results, unless the slug is empty: then no FAQ needs to answer it.
-type DismissWording struct{ Source WordingSource }
+type DismissPhrasing struct{ Source PhrasingSource }
 
-func (x *DismissWording) apply(s *state) (Result, error) {
-	w, err := s.wordingToSettle(x.Source)
+func (x *DismissPhrasing) apply(s *state) (Result, error) {
+	w, err := s.phrasingToSettle(x.Source)
 	if err != nil {
 		return Result{}, err
 	}
 
-	w.State = WordingDismissed
+	w.State = PhrasingDismissed
 	if w.Slug == "" {
 		s.takeMiss(w)
 	}
 
-	s.saveWording(w)
+	s.savePhrasing(w)
 	return Result{}, nil
 }
 
-// RestoreWording undoes AddWording and DismissWording.
-type RestoreWording struct{ Source WordingSource }
+// RestorePhrasing undoes AddPhrasing and DismissPhrasing.
+type RestorePhrasing struct{ Source PhrasingSource }
 
-func (x *RestoreWording) apply(s *state) (Result, error) {
+func (x *RestorePhrasing) apply(s *state) (Result, error) {
 	if err := s.authorizeFAQs(); err != nil {
 		return Result{}, err
 	}
 
-	w := get[Wording](s, x.Source.key())
+	w := get[Phrasing](s, x.Source.key())
 	if w == nil || w.pending() || !s.mayHandleMined(x.Source) || (w.Query != "" && !s.mayHandleMiss(w.Libraries)) {
 		return Result{}, refuseField(NotFound, FieldUndo)
 	}
@@ -353,20 +353,20 @@ func (x *RestoreWording) apply(s *state) (Result, error) {
 		return result, nil
 	}
 
-	w = &Wording{Slug: w.Slug, Number: w.Number, Entry: w.Entry, Count: w.Count, At: w.At, Libraries: w.Libraries}
+	w = &Phrasing{Slug: w.Slug, Number: w.Number, Entry: w.Entry, Count: w.Count, At: w.At, Libraries: w.Libraries}
 	if x.Source.Mined() { // these are limited per library
-		w.State = WordingMined
+		w.State = PhrasingMined
 		put(s, w)
 		return result, nil
 	}
 
-	w.State = WordingProposed
-	s.saveWording(w)
+	w.State = PhrasingProposed
+	s.savePhrasing(w)
 	return result, nil
 }
 
 // revertFAQ undoes what adding w did to faq, which may be nil. A draft that has been edited is kept.
-func (s *state) revertFAQ(faq *FAQ, w *Wording) Result {
+func (s *state) revertFAQ(faq *FAQ, w *Phrasing) Result {
 	switch {
 	case faq == nil:
 		return Result{}

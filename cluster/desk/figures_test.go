@@ -10,9 +10,9 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-// TestFigures: a period's chats and tickets are counted by when they were opened, their patrons'
+// TestStats: a period's chats and tickets are counted by when they were opened, their patrons'
 // first wait among them, and who may read none of them sees the figures too.
-func TestFigures(t *testing.T) {
+func TestStats(t *testing.T) {
 	s := newTestStore(t)
 	must(t, s.Connect("ana"))
 	must(t, s.Connect("ben"))
@@ -34,12 +34,12 @@ func TestFigures(t *testing.T) {
 		s.do(ana, &desk.ClaimChat{Chat: chat})
 		return chat
 	}
-	read := func(f desk.FiguresFilter) *desk.Figures {
+	read := func(f desk.StatsFilter) *desk.Stats {
 		t.Helper()
 		f.Now = s.Now()
-		var x *desk.Figures
+		var x *desk.Stats
 		s.view(desk.StaffActor("dora", ""), func(r desk.Reader) {
-			x = r.Figures(f)
+			x = r.Stats(f)
 		})
 		return x
 	}
@@ -65,7 +65,7 @@ func TestFigures(t *testing.T) {
 	must(t, s.Advance(time.Second))
 	ask("after", time.Second)
 
-	x := read(desk.FiguresFilter{From: from, To: to})
+	x := read(desk.StatsFilter{From: from, To: to})
 	if a := x.All; a.Chats != 2 || a.Missed != 0 || a.Tickets != 1 || a.Open != 1 || a.Ratings != 1 || a.Stars != 4 {
 		t.Errorf("all: %+v", a)
 	}
@@ -84,11 +84,11 @@ func TestFigures(t *testing.T) {
 	if x.Periods[day].Chats != 2 || x.Hours[11].Chats != 2 || x.Weekdays[time.Monday].Chats != 2 || x.Departments["reference"].Chats != 2 || x.Tags["maps"].Chats != 1 {
 		t.Errorf("groups: %+v", x)
 	}
-	x = read(desk.FiguresFilter{From: from, To: to, Tag: "maps", Monthly: true, Zone: time.FixedZone("east", 10*60*60)})
+	x = read(desk.StatsFilter{From: from, To: to, Tag: "maps", Monthly: true, Zone: time.FixedZone("east", 10*60*60)})
 	if x.All.Chats != 1 || x.Periods[day[:7]].Chats != 1 || x.Hours[21].Chats != 1 {
 		t.Errorf("with a tag: %+v", x)
 	}
-	if x := read(desk.FiguresFilter{From: from, To: to, Department: "digital"}); x.All.Chats != 0 || x.All.Tickets != 0 {
+	if x := read(desk.StatsFilter{From: from, To: to, Department: "digital"}); x.All.Chats != 0 || x.All.Tickets != 0 {
 		t.Errorf("of another department: %+v", x.All)
 	}
 }

@@ -93,7 +93,7 @@ func (f *importFixture) chats(from, to int) string {
 	must(f.T, f.s.View(f.Context(), lead, func(r desk.Reader) error {
 		for after, more := uint64(0), true; more; more = after != 0 {
 			var found []uint64
-			found, after = r.OpenedChats(desk.FiguresFilter{From: day(from), To: day(to)}, after)
+			found, after = r.OpenedChats(desk.StatsFilter{From: day(from), To: day(to)}, after)
 			for _, n := range found {
 				chat, err := r.Chat(n)
 				if err != nil {
@@ -167,7 +167,7 @@ func TestImportChats(t *testing.T) {
 			t.Errorf("a new one: %+v, %v", messages, err)
 		}
 
-		x := r.Figures(desk.FiguresFilter{From: 1, To: f.s.Now() + 1, Now: f.s.Now()})
+		x := r.Stats(desk.StatsFilter{From: 1, To: f.s.Now() + 1, Now: f.s.Now()})
 		if wait, _ := x.All.Wait(100); x.All.Chats != 5 || x.All.Ratings != 3 || wait != time.Minute {
 			t.Errorf("figures: %+v", x.All)
 		}

@@ -93,7 +93,7 @@ func TestThePartnerRereadsHerChat(t *testing.T) {
 	s.do(staffOf("nils"), &desk.ClaimChat{Chat: other})
 	s.do(staffOf("nils"), &desk.CloseChat{Chat: other})
 	must(t, s.Advance(time.Hour))
-	period := desk.FiguresFilter{To: s.Now() + 1, Now: s.Now()}
+	period := desk.StatsFilter{To: s.Now() + 1, Now: s.Now()}
 
 	for account, want := range map[string]struct {
 		chats    []uint64
@@ -114,7 +114,7 @@ func TestThePartnerRereadsHerChat(t *testing.T) {
 			if !slices.Equal(reads, want.chats) || len(exported) != want.exported {
 				t.Errorf("%s reads the chats %v and exports %v", account, reads, exported)
 			}
-			if n := r.Figures(period).All.Chats; n != want.counted {
+			if n := r.Stats(period).All.Chats; n != want.counted {
 				t.Errorf("the figures of %s count %d chats", account, n)
 			}
 

@@ -177,7 +177,7 @@ func TestRemoveLibrary(t *testing.T) {
 	s.assertRefused(staffOf("nils"), &desk.AssignTicket{Ticket: ticket, To: "sam"}, desk.Invalid)
 
 	s.view(staffOf("nora"), func(r desk.Reader) {
-		got := r.LibraryFigures(desk.FiguresFilter{To: s.Now() + 1})
+		got := r.LibraryStats(desk.StatsFilter{To: s.Now() + 1})
 		if len(got) != 1 || got[0].By["south"] != 1 || must1(r.Library("south")).Name != "South Library" {
 			t.Errorf("the figures are %+v", got)
 		}

@@ -38,14 +38,14 @@ func TestSearchesStayWithTheirLibrary(t *testing.T) {
 		}
 	}
 
-	fines := desk.WordingSource{Query: "fines"}
-	s.do(staffOf("nora"), &desk.DismissWording{Source: fines})
+	fines := desk.PhrasingSource{Query: "fines"}
+	s.do(staffOf("nora"), &desk.DismissPhrasing{Source: fines})
 	seen("dismissed in the north", "sue")
-	s.do(staffOf("nora"), &desk.RestoreWording{Source: fines})
+	s.do(staffOf("nora"), &desk.RestorePhrasing{Source: fines})
 	seen("restored there", "nora", "sue")
-	s.do(byAdmin, &desk.DismissWording{Source: fines})
+	s.do(byAdmin, &desk.DismissPhrasing{Source: fines})
 	seen("dismissed for all")
-	s.do(byAdmin, &desk.RestoreWording{Source: fines})
+	s.do(byAdmin, &desk.RestorePhrasing{Source: fines})
 	seen("restored for all", "nora", "sue")
 }
 

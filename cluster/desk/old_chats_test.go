@@ -143,7 +143,7 @@ func TestAdditionsAfterRetentionExpire(t *testing.T) {
 	}
 }
 
-func TestQuestionFiguresSurviveUpgradeAndRetention(t *testing.T) {
+func TestQuestionStatsSurviveUpgradeAndRetention(t *testing.T) {
 	for _, level := range []uint64{3, 5, desk.Level} {
 		s := newTestStore(t)
 		must(t, s.Connect("ana"))

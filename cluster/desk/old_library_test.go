@@ -39,7 +39,7 @@ func TestRenamedReadOptionsKeepLevels(t *testing.T) {
 		got := ""
 		want += "1 true, 2 false, "
 		s.view(ana, func(r desk.Reader) {
-			must(t, r.EachRecordedFigure(desk.FiguresFilter{To: s.Now()}, func(q desk.QuestionFigure) error {
+			must(t, r.EachRecordedStats(desk.StatsFilter{To: s.Now()}, func(q desk.QuestionStats) error {
 				got += fmt.Sprint(q.ReadLevel, q.Directional, ", ")
 				return nil
 			}))

@@ -54,7 +54,7 @@ func eachProjected[T any, P recordPointer[T]](src ReadTx, p *projection[T], afte
 
 // openedSpans yields ranges (after, last] of at most pageSize numbers, in ascending order. Together
 // they hold the records that were opened in a filter's period.
-func openedSpans[T any, P recordPointer[T]](src ReadTx, f FiguresFilter, timeAndNumber func(P) (Time, uint64)) iter.Seq2[uint64, uint64] {
+func openedSpans[T any, P recordPointer[T]](src ReadTx, f StatsFilter, timeAndNumber func(P) (Time, uint64)) iter.Seq2[uint64, uint64] {
 	return func(yield func(after, last uint64) bool) {
 		for r, ok := runOf(src, 1); ok; r, ok = runOf(src, r.last+1) {
 			end := beforeOpened(src, r, f.To, timeAndNumber)

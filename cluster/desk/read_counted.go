@@ -28,7 +28,7 @@ type countedChat struct {
 
 // countedChats yields the chats of a filter's period, except practice chats and spam. Each is valid
 // only until the next.
-func countedChats(src ReadTx, f FiguresFilter) iter.Seq[countedChat] {
+func countedChats(src ReadTx, f StatsFilter) iter.Seq[countedChat] {
 	return func(yield func(countedChat) bool) {
 		chatDecoder := newProjection[Chat](countedChatFields...)
 		waitDecoder := newProjection[firstWait]("Chat", "Wait", "At")
@@ -75,7 +75,7 @@ func (c *countedChat) setTicket(src ReadTx, created []*Ticket) {
 
 // countedTickets yields the tickets of a filter's period, except merged and quiet tickets, forwards and
 // spam. Each is valid only until the next.
-func countedTickets(src ReadTx, f FiguresFilter) iter.Seq[*Ticket] {
+func countedTickets(src ReadTx, f StatsFilter) iter.Seq[*Ticket] {
 	return func(yield func(*Ticket) bool) {
 		decoder := newProjection[Ticket](countedTicketFields...)
 		for after, last := range openedSpans(src, f, ticketOpened) {

@@ -9,14 +9,14 @@ import (
 	"time"
 )
 
-// FiguresFilter selects the chats and tickets for statistics: those opened in [From, To).
-type FiguresFilter struct {
+// StatsFilter selects the chats and tickets for statistics: those opened in [From, To).
+type StatsFilter struct {
 	From, To   Time
 	Now        Time   // the time at which the age of open tickets is measured
 	Department string // "" = all
 	Tag        string // "" = any; see Department.MatchesTag
 	Monthly    bool   // group by month instead of by day
-	Daily      bool   // also count each department's days, see Figures.Days
+	Daily      bool   // also count each department's days, see Stats.Days
 	Zone       *time.Location
 
 	// Set by Reader.prepareFilter.
@@ -24,7 +24,7 @@ type FiguresFilter struct {
 	departments departmentCache
 }
 
-func (r Reader) prepareFilter(f *FiguresFilter) {
+func (r Reader) prepareFilter(f *StatsFilter) {
 	f.excluded = r.foreignDepartments()
 	f.departments = newDepartmentCache(r.src)
 }
@@ -57,8 +57,8 @@ func percentile(all []time.Duration, percent int) (time.Duration, bool) {
 	return all[(len(all)*percent+99)/100-1], true
 }
 
-// Figures holds the statistics of a period, in total and grouped. It contains no personal data.
-type Figures struct {
+// Stats holds the statistics of a period, in total and grouped. It contains no personal data.
+type Stats struct {
 	All         Tally
 	Periods     map[string]*Tally // by date, "2026-09-07", or month, "2026-09"
 	Hours       [24]Tally
@@ -69,19 +69,19 @@ type Figures struct {
 	Choices     map[Field]int // count per value of multiple-choice closing fields, such as READ scores
 }
 
-// DepartmentDay is the key of Figures.Days.
+// DepartmentDay is the key of Stats.Days.
 type DepartmentDay struct{ Date, Department string }
 
-// Figures computes statistics of chats and tickets. All staff may read them, even for chats that
+// Stats computes statistics of chats and tickets. All staff may read them, even for chats that
 // they cannot open, but other libraries are excluded. It reads only the period's records, page by
 // page.
-func (r Reader) Figures(f FiguresFilter) *Figures {
+func (r Reader) Stats(f StatsFilter) *Stats {
 	if !r.require(ReadDirectory) {
-		return &Figures{}
+		return &Stats{}
 	}
 
 	f.Zone = cmp.Or(f.Zone, time.UTC)
-	x := &Figures{
+	x := &Stats{
 		Periods:     map[string]*Tally{},
 		Departments: map[string]*Tally{},
 		Days:        map[DepartmentDay]*Tally{},
@@ -94,18 +94,18 @@ func (r Reader) Figures(f FiguresFilter) *Figures {
 		departments[d.ID] = d
 	}
 
-	for chat, figure := range r.chatFigures(f) {
-		x.addChat(f, chat, figure, departments[chat.Department])
+	for chat, stats := range r.chatStats(f) {
+		x.addChat(f, chat, stats, departments[chat.Department])
 	}
 
-	for t, figure := range r.ticketFigures(f) {
-		x.addTicket(f, t, figure, departments[t.Department])
+	for t, stats := range r.ticketStats(f) {
+		x.addTicket(f, t, stats, departments[t.Department])
 	}
 	return x
 }
 
 // add calls count on every tally that a chat or ticket belongs to.
-func (x *Figures) add(f FiguresFilter, at Time, department string, tags []string, count func(*Tally)) {
+func (x *Stats) add(f StatsFilter, at Time, department string, tags []string, count func(*Tally)) {
 	when := at.Std().In(f.Zone)
 	layout := time.DateOnly
 	if f.Monthly {
@@ -135,21 +135,21 @@ func tallyFor[K comparable](all map[K]*Tally, name K) *Tally {
 	return t
 }
 
-func (f FiguresFilter) matches(department string, tags []string) bool {
+func (f StatsFilter) matches(department string, tags []string) bool {
 	return f.matchesDepartment(department) && (f.Tag == "" || f.departments.get(department).MatchesTag(tags, f.Tag))
 }
 
-func (f FiguresFilter) matchesDepartment(department string) bool {
+func (f StatsFilter) matchesDepartment(department string) bool {
 	return !f.excluded[department] && (f.Department == "" || f.Department == department)
 }
 
-func (x *Figures) addChat(f FiguresFilter, chat *Chat, figure ChatFigure, d *Department) {
+func (x *Stats) addChat(f StatsFilter, chat *Chat, stats ChatStats, d *Department) {
 	x.add(f, chat.Opened, chat.Department, d.CurrentTags(chat.Tags), func(t *Tally) {
 		t.Chats++
-		if figure.Missed {
+		if stats.Missed {
 			t.Missed++
-		} else if figure.HasWait() {
-			t.waits = append(t.waits, figure.Wait)
+		} else if stats.HasWait() {
+			t.waits = append(t.waits, stats.Wait)
 		}
 
 		if chat.Score != 0 {
@@ -165,20 +165,20 @@ func (x *Figures) addChat(f FiguresFilter, chat *Chat, figure ChatFigure, d *Dep
 	}
 }
 
-func (x *Figures) addTicket(f FiguresFilter, ticket *Ticket, figure TicketFigure, d *Department) {
+func (x *Stats) addTicket(f StatsFilter, ticket *Ticket, stats TicketStats, d *Department) {
 	x.add(f, ticket.Opened, ticket.Department, d.CurrentTags(ticket.Tags), func(t *Tally) {
 		t.Tickets++
 		if ticket.State != TicketClosed {
 			t.Open++
 		}
-		if figure.HasTimeOpen() {
-			t.ages = append(t.ages, figure.TimeOpen(f.Now))
+		if stats.HasTimeOpen() {
+			t.ages = append(t.ages, stats.TimeOpen(f.Now))
 		}
 	})
 }
 
-// ChatFigure holds the statistics of one chat. It contains no patron data.
-type ChatFigure struct {
+// ChatStats holds the statistics of one chat. It contains no patron data.
+type ChatStats struct {
 	Chat       uint64
 	Department string
 	Opened     Time
@@ -196,11 +196,11 @@ type ChatFigure struct {
 
 // HasWait reports whether the chat was claimed after a known wait. An import without wait times
 // stores them as zero.
-func (x ChatFigure) HasWait() bool { return x.Claimed && (x.Wait > 0 || !x.Imported) }
+func (x ChatStats) HasWait() bool { return x.Claimed && (x.Wait > 0 || !x.Imported) }
 
-// ChatFigure returns the statistics of a chat that the caller has read.
-func (r Reader) ChatFigure(chat *Chat) ChatFigure {
-	return chatFigure(chat, load[firstWait](r.src, chat.key()))
+// ChatStats returns the statistics of a chat that the caller has read.
+func (r Reader) ChatStats(chat *Chat) ChatStats {
+	return chatStats(chat, load[firstWait](r.src, chat.key()))
 }
 
 // leftHelped reports whether the patron left the queue because they found the answer.
@@ -214,10 +214,10 @@ func (c *Chat) AnsweredByFAQ() bool {
 	return c.leftHelped() && (c.State == Missed || c.State == Dismissed || c.State == Ticketed)
 }
 
-// chatFigure computes a chat's statistics. If wait is nil, it uses the latest claim.
-func chatFigure(chat *Chat, wait *firstWait) ChatFigure {
+// chatStats computes a chat's statistics. If wait is nil, it uses the latest claim.
+func chatStats(chat *Chat, wait *firstWait) ChatStats {
 	helped := chat.leftHelped()
-	x := ChatFigure{
+	x := ChatStats{
 		Chat:       chat.Number,
 		Department: chat.Department,
 		Opened:     chat.Opened,
@@ -247,8 +247,8 @@ func chatFigure(chat *Chat, wait *firstWait) ChatFigure {
 	return x
 }
 
-// TicketFigure holds the statistics of one ticket.
-type TicketFigure struct {
+// TicketStats holds the statistics of one ticket.
+type TicketStats struct {
 	Ticket     uint64
 	Department string
 	Opened     Time
@@ -256,7 +256,7 @@ type TicketFigure struct {
 	LastReply  Time // 0 = there is none, or the ticket is waiting for staff
 
 	// FirstReply is the time until the first reply, or 0 if there is none or the ticket began with
-	// one. Only EachQuestionFigure sets it.
+	// one. Only EachQuestionStats sets it.
 	FirstReply time.Duration
 
 	Imported bool
@@ -264,35 +264,35 @@ type TicketFigure struct {
 
 // HasTimeOpen reports whether TimeOpen is known. An import without reply and closing dates stores them
 // as the time of opening.
-func (x TicketFigure) HasTimeOpen() bool {
+func (x TicketStats) HasTimeOpen() bool {
 	return !x.Imported || cmp.Or(x.LastReply, x.ClosedAt) != x.Opened
 }
 
 // TimeOpen returns the time until the last reply or, without one, until the ticket was closed. While
 // a ticket waits for staff, it is the time until now.
-func (x TicketFigure) TimeOpen(now Time) time.Duration {
+func (x TicketStats) TimeOpen(now Time) time.Duration {
 	return max(0, cmp.Or(x.LastReply, x.ClosedAt, now).Sub(x.Opened))
 }
 
-// chatFigures yields the chats that match a filter, each with its statistics.
-func (r Reader) chatFigures(f FiguresFilter) iter.Seq2[*Chat, ChatFigure] {
+// chatStats yields the chats that match a filter, each with its statistics.
+func (r Reader) chatStats(f StatsFilter) iter.Seq2[*Chat, ChatStats] {
 	r.prepareFilter(&f)
-	return func(yield func(*Chat, ChatFigure) bool) {
+	return func(yield func(*Chat, ChatStats) bool) {
 		for c := range countedChats(r.src, f) {
-			if f.matches(c.Department, c.Tags) && !yield(c.Chat, chatFigure(c.Chat, c.wait)) {
+			if f.matches(c.Department, c.Tags) && !yield(c.Chat, chatStats(c.Chat, c.wait)) {
 				return
 			}
 		}
 	}
 }
 
-// ticketFigures yields the tickets that match a filter, each with its statistics.
-func (r Reader) ticketFigures(f FiguresFilter) iter.Seq2[*Ticket, TicketFigure] {
+// ticketStats yields the tickets that match a filter, each with its statistics.
+func (r Reader) ticketStats(f StatsFilter) iter.Seq2[*Ticket, TicketStats] {
 	r.prepareFilter(&f)
-	return func(yield func(*Ticket, TicketFigure) bool) {
+	return func(yield func(*Ticket, TicketStats) bool) {
 		imports := scan[Import](r.src, Range{})
 		for t := range countedTickets(r.src, f) {
-			x := TicketFigure{Ticket: t.Number, Department: t.Department, Opened: t.Opened}
+			x := TicketStats{Ticket: t.Number, Department: t.Department, Opened: t.Opened}
 			x.Imported = slices.ContainsFunc(imports, func(i *Import) bool { return i.contains(t.Number) })
 			if t.State == TicketClosed {
 				x.ClosedAt = t.EndTime()
@@ -307,23 +307,23 @@ func (r Reader) ticketFigures(f FiguresFilter) iter.Seq2[*Ticket, TicketFigure] 
 	}
 }
 
-// EachChatFigure calls do with the statistics of each matching chat, in order of chat number. It
-// requires the same permission as Figures.
-func (r Reader) EachChatFigure(f FiguresFilter, do func(ChatFigure) error) error {
-	return eachFigure(r, r.chatFigures(f), do)
+// EachChatStats calls do with the statistics of each matching chat, in order of chat number. It
+// requires the same permission as Stats.
+func (r Reader) EachChatStats(f StatsFilter, do func(ChatStats) error) error {
+	return eachStats(r, r.chatStats(f), do)
 }
 
-// EachTicketFigure is like EachChatFigure for tickets.
-func (r Reader) EachTicketFigure(f FiguresFilter, do func(TicketFigure) error) error {
-	return eachFigure(r, r.ticketFigures(f), do)
+// EachTicketStats is like EachChatStats for tickets.
+func (r Reader) EachTicketStats(f StatsFilter, do func(TicketStats) error) error {
+	return eachStats(r, r.ticketStats(f), do)
 }
 
-func eachFigure[R, F any](r Reader, figures iter.Seq2[R, F], do func(F) error) error {
+func eachStats[R, F any](r Reader, stats iter.Seq2[R, F], do func(F) error) error {
 	if err := r.authorize(ReadDirectory, AccessObject{}); err != nil {
 		return err
 	}
 
-	for _, x := range figures {
+	for _, x := range stats {
 		if err := do(x); err != nil {
 			return err
 		}

@@ -8,13 +8,13 @@ import (
 	"time"
 )
 
-// LibraryFigures counts, for one library and month, its patrons' chats by who answered them, and
+// LibraryStats counts, for one library and month, its patrons' chats by who answered them, and
 // the chats that its staff answered for other libraries.
-type LibraryFigures struct {
+type LibraryStats struct {
 	Library     string
 	Month       string // "2026-09"
 	Chats       int    // started by its patrons
-	AtHome      int    // answered by its own staff
+	ByOwnStaff  int    // answered by its own staff
 	ByPartners  int    // answered by another library's staff
 	ForPartners int    // other libraries' chats that its staff answered
 
@@ -22,12 +22,12 @@ type LibraryFigures struct {
 }
 
 // Unanswered returns the number of the library's chats that were missed or never claimed.
-func (f LibraryFigures) Unanswered() int { return f.Chats - f.AtHome - f.ByPartners }
+func (f LibraryStats) Unanswered() int { return f.Chats - f.ByOwnStaff - f.ByPartners }
 
-// LibraryFigures returns statistics by library and month, including removed libraries. Admins get
+// LibraryStats returns statistics by library and month, including removed libraries. Admins get
 // all libraries, and leads their own. Only the filter's From, To and Zone are used. Retention never
 // removes the chat fields that it needs.
-func (r Reader) LibraryFigures(f FiguresFilter) []LibraryFigures {
+func (r Reader) LibraryStats(f StatsFilter) []LibraryStats {
 	all := scan[Library](r.src, Range{})
 	own := map[string]bool{}
 	home := map[string]string{} // department ID to library ID
@@ -43,11 +43,11 @@ func (r Reader) LibraryFigures(f FiguresFilter) []LibraryFigures {
 	}
 
 	f.Zone = cmp.Or(f.Zone, time.UTC)
-	groups := map[[2]string]*LibraryFigures{}
-	count := func(library, month string) *LibraryFigures {
+	groups := map[[2]string]*LibraryStats{}
+	count := func(library, month string) *LibraryStats {
 		k := [2]string{library, month}
 		if groups[k] == nil {
-			groups[k] = &LibraryFigures{Library: library, Month: month, By: map[string]int{}, For: map[string]int{}}
+			groups[k] = &LibraryStats{Library: library, Month: month, By: map[string]int{}, For: map[string]int{}}
 		}
 		return groups[k]
 	}
@@ -64,7 +64,7 @@ func (r Reader) LibraryFigures(f FiguresFilter) []LibraryFigures {
 		switch {
 		case chat.MissedAt != 0 || chat.ClaimedAt == 0:
 		case chat.Partner == "" || chat.Partner == library:
-			x.AtHome++
+			x.ByOwnStaff++
 		default:
 			x.ByPartners++
 			x.By[chat.Partner]++
@@ -74,14 +74,14 @@ func (r Reader) LibraryFigures(f FiguresFilter) []LibraryFigures {
 		}
 	}
 
-	var out []LibraryFigures
+	var out []LibraryStats
 	for k, x := range groups {
 		if own[k[0]] {
 			out = append(out, *x)
 		}
 	}
 
-	slices.SortFunc(out, func(a, b LibraryFigures) int {
+	slices.SortFunc(out, func(a, b LibraryStats) int {
 		return cmp.Or(cmp.Compare(a.Month, b.Month), cmp.Compare(a.Library, b.Library))
 	})
 	return out

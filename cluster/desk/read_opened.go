@@ -10,7 +10,7 @@ import (
 // OpenedChats lists the numbers of the chats that match a filter and that the actor may read. It
 // omits practice chats, and other libraries' chats, which only those libraries may export. Start
 // with after = 0 and continue with next, which is 0 at the end.
-func (r Reader) OpenedChats(f FiguresFilter, after uint64) (numbers []uint64, next uint64) {
+func (r Reader) OpenedChats(f StatsFilter, after uint64) (numbers []uint64, next uint64) {
 	r.prepareFilter(&f)
 	return openedNumbers(r.src, f, after, chatOpened, func(chat *Chat) bool {
 		return !chat.Practice() && f.matches(chat.Department, chat.Tags) && r.readable(chat)
@@ -18,7 +18,7 @@ func (r Reader) OpenedChats(f FiguresFilter, after uint64) (numbers []uint64, ne
 }
 
 // OpenedTickets is like OpenedChats for tickets. It omits tickets that were merged into others.
-func (r Reader) OpenedTickets(f FiguresFilter, after uint64) (numbers []uint64, next uint64) {
+func (r Reader) OpenedTickets(f StatsFilter, after uint64) (numbers []uint64, next uint64) {
 	r.prepareFilter(&f)
 	return openedNumbers(r.src, f, after, ticketOpened, func(t *Ticket) bool {
 		return t.Merged == 0 && t.Parent == 0 && f.matches(t.Department, t.Tags) && r.canReadTicket(t)
@@ -27,7 +27,7 @@ func (r Reader) OpenedTickets(f FiguresFilter, after uint64) (numbers []uint64, 
 
 // openedNumbers reads a page like openedAfter and returns the numbers of those records that keep accepts.
 func openedNumbers[T any, P recordPointer[T]](
-	src ReadTx, f FiguresFilter, after uint64, timeAndNumber func(P) (Time, uint64), keep func(P) bool,
+	src ReadTx, f StatsFilter, after uint64, timeAndNumber func(P) (Time, uint64), keep func(P) bool,
 ) (numbers []uint64, next uint64) {
 	found, next := openedAfter(src, f, after, timeAndNumber)
 	for _, x := range found {
@@ -73,7 +73,7 @@ func runOf(src ReadTx, number uint64) (r numberRun, ok bool) {
 // number, or from the beginning of the period if it is 0. next is the number to continue after, 0
 // at the end. A page may be empty although there is a next one.
 func openedAfter[T any, P recordPointer[T]](
-	src ReadTx, f FiguresFilter, after uint64, timeAndNumber func(P) (Time, uint64),
+	src ReadTx, f StatsFilter, after uint64, timeAndNumber func(P) (Time, uint64),
 ) (found []P, next uint64) {
 	r, ok := runOf(src, after+1)
 	if !ok {

@@ -9,15 +9,15 @@ import (
 	"time"
 )
 
-// QuestionFigure holds the statistics of one chat, ticket or recorded question. It contains no
+// QuestionStats holds the statistics of one chat, ticket or recorded question. It contains no
 // patron data and no free text. docs/admin/statistics.md defines the figures that are computed from it.
-type QuestionFigure struct {
+type QuestionStats struct {
 	At         Time
 	Department string
 	Channel    Channel
 	Tags       []string // under their current names
 	Choices    []Field  // values of choice fields, under the current names of their options
-	Staff      string   // who handled it; "" if unknown, or unless Reader.SeesStaffFigures
+	Staff      string   // who handled it; "" if unknown, or unless Reader.SeesStaffStats
 
 	// FollowUp is set unless it is a question of its own: for a ticket that continues a chat or recorded
 	// question or that staff began, and for an unanswered chat whose ticket was merged into another.
@@ -28,9 +28,9 @@ type QuestionFigure struct {
 	Directional  bool  // rated 1 or, without a rating, all its topics are directional
 	Unclassified bool  // neither a rating nor its topics say whether it is directional
 
-	Chat   *ChatFigure   // nil unless it is a chat
-	Ticket *TicketFigure // nil unless it is a ticket
-	ID     string        // "" unless it is a recorded question
+	Chat   *ChatStats   // nil unless it is a chat
+	Ticket *TicketStats // nil unless it is a ticket
+	ID     string       // "" unless it is a recorded question
 
 	// Only recorded questions, and the imported conversations that they describe, have these.
 	Location     string
@@ -38,10 +38,10 @@ type QuestionFigure struct {
 	Consultation bool
 }
 
-// SeesStaffFigures reports whether the actor may see a department's statistics per person. They
-// must lead it, and an admin must have enabled StaffFiguresSetting.
-func (r Reader) SeesStaffFigures(department string) bool {
-	return r.who.Kind == StaffKind && r.Setting(StaffFiguresSetting) != "" &&
+// SeesStaffStats reports whether the actor may see a department's statistics per person. They
+// must lead it, and an admin must have enabled StaffStatsSetting.
+func (r Reader) SeesStaffStats(department string) bool {
+	return r.who.Kind == StaffKind && r.Setting(StaffStatsSetting) != "" &&
 		Can(*r.who, ManageDepartment, AccessObject{Departments: []string{department}})
 }
 
@@ -59,27 +59,27 @@ func (d *Department) claimDeadline(deskDefault time.Duration) time.Duration {
 	return cmp.Or(time.Duration(d.Deadline)*time.Second, deskDefault)
 }
 
-// EachQuestionFigure calls do for each chat, ticket and recorded question that matches the filter.
-// It requires the same permission as Figures.
-func (r Reader) EachQuestionFigure(f FiguresFilter, do func(QuestionFigure) error) error {
+// EachQuestionStats calls do for each chat, ticket and recorded question that matches the filter.
+// It requires the same permission as Stats.
+func (r Reader) EachQuestionStats(f StatsFilter, do func(QuestionStats) error) error {
 	return r.eachQuestion(f, do, (*questionScan).chats, (*questionScan).tickets, (*questionScan).recorded)
 }
 
-// EachRecordedFigure is like EachQuestionFigure for recorded questions only.
-func (r Reader) EachRecordedFigure(f FiguresFilter, do func(QuestionFigure) error) error {
+// EachRecordedStats is like EachQuestionStats for recorded questions only.
+func (r Reader) EachRecordedStats(f StatsFilter, do func(QuestionStats) error) error {
 	return r.eachQuestion(f, do, (*questionScan).recorded)
 }
 
 // questionScan is one pass over the questions that match a filter.
 type questionScan struct {
 	Reader
-	filter      FiguresFilter
+	filter      StatsFilter
 	departments map[string]*Department
-	perPerson   map[string]bool // the departments with SeesStaffFigures
-	do          func(QuestionFigure) error
+	perPerson   map[string]bool // the departments with SeesStaffStats
+	do          func(QuestionStats) error
 }
 
-func (r Reader) eachQuestion(f FiguresFilter, do func(QuestionFigure) error, sources ...func(*questionScan) error) error {
+func (r Reader) eachQuestion(f StatsFilter, do func(QuestionStats) error, sources ...func(*questionScan) error) error {
 	if err := r.authorize(ReadDirectory, AccessObject{}); err != nil {
 		return err
 	}
@@ -88,7 +88,7 @@ func (r Reader) eachQuestion(f FiguresFilter, do func(QuestionFigure) error, sou
 	s := &questionScan{r, f, map[string]*Department{}, map[string]bool{}, do}
 	for _, d := range scan[Department](r.src, Range{}) {
 		s.departments[d.ID] = d
-		if r.SeesStaffFigures(d.ID) {
+		if r.SeesStaffStats(d.ID) {
 			s.perPerson[d.ID] = true
 		}
 	}
@@ -103,7 +103,7 @@ func (r Reader) eachQuestion(f FiguresFilter, do func(QuestionFigure) error, sou
 
 // report completes q from its stored field values, which may include free text, and passes it on if
 // it matches the filter.
-func (s *questionScan) report(q *QuestionFigure, fields []Field) error {
+func (s *questionScan) report(q *QuestionStats, fields []Field) error {
 	if !s.filter.matches(q.Department, q.Tags) {
 		return nil
 	}
@@ -131,7 +131,7 @@ func (s *questionScan) joinedQuestions() *lookahead[RecordedQuestion, *RecordedQ
 }
 
 // addJoined adds those details of imported transactions that their conversation cannot hold.
-func (s *questionScan) addJoined(q *QuestionFigure, joined []*RecordedQuestion) {
+func (s *questionScan) addJoined(q *QuestionStats, joined []*RecordedQuestion) {
 	for _, x := range joined {
 		q.Location = cmp.Or(q.Location, x.Location)
 		q.Spent = max(q.Spent, x.Spent)
@@ -145,14 +145,14 @@ func (s *questionScan) addJoined(q *QuestionFigure, joined []*RecordedQuestion) 
 func (s *questionScan) chats() error {
 	joined := s.joinedQuestions()
 	for chat := range countedChats(s.src, s.filter) {
-		figure := chatFigure(chat.Chat, chat.wait)
-		q := QuestionFigure{
+		stats := chatStats(chat.Chat, chat.wait)
+		q := QuestionStats{
 			At:         chat.Opened,
 			Department: chat.Department,
 			Channel:    ChannelChat,
 			Tags:       chat.Tags,
-			Answered:   chat.Answered || (figure.Imported && figure.Claimed),
-			Chat:       &figure,
+			Answered:   chat.Answered || (stats.Imported && stats.Claimed),
+			Chat:       &stats,
 		}
 		if chat.Partner == "" { // another library's staff are not this library's to measure
 			q.Staff = chat.Owner
@@ -171,7 +171,7 @@ func (s *questionScan) chats() error {
 
 // addTicket makes a chat and its ticket one question, with the tags of both, even if the ticket was
 // created after the period. It adds an imported ticket's fields to chat.Fields.
-func (s *questionScan) addTicket(q *QuestionFigure, chat countedChat) {
+func (s *questionScan) addTicket(q *QuestionStats, chat countedChat) {
 	channel, firstReply := ticketSummary(s.src, chat.root)
 	mergedAway := chat.root != chat.ticket && chat.root.SourceChat() != chat.Number
 	q.FollowUp = mergedAway && !q.Answered && channel != ChannelOutgoing
@@ -208,20 +208,20 @@ func (s *questionScan) ticketAnswered(t *Ticket, channel Channel, firstReply Tim
 
 func (s *questionScan) tickets() error {
 	joined := s.joinedQuestions()
-	for t, figure := range s.ticketFigures(s.filter) {
+	for t, stats := range s.ticketStats(s.filter) {
 		channel, firstReply := ticketSummary(s.src, t)
 		if firstReply > t.Opened && channel != ChannelOutgoing {
-			figure.FirstReply = firstReply.Sub(t.Opened)
+			stats.FirstReply = firstReply.Sub(t.Opened)
 		}
 
-		q := QuestionFigure{
+		q := QuestionStats{
 			At:         t.Opened,
 			Department: t.Department,
 			Channel:    channel,
 			Tags:       t.Tags,
 			FollowUp:   t.SourceChat() != 0 || t.Question != "" || channel == ChannelOutgoing,
 			Answered:   s.ticketAnswered(t, channel, firstReply),
-			Ticket:     &figure,
+			Ticket:     &stats,
 		}
 		if t.With == "" {
 			q.Staff = t.Assignee
@@ -242,7 +242,7 @@ func (s *questionScan) recorded() error {
 		}
 
 		for x := range questionsIn(s.src, department, s.filter.From, s.filter.To) {
-			q := QuestionFigure{
+			q := QuestionStats{
 				At:           x.At,
 				Department:   x.Department,
 				Channel:      x.Channel,

@@ -15,7 +15,7 @@ import (
 func describeQuestions(t *testing.T, s *testStore) (lines []string) {
 	t.Helper()
 	s.view(ana, func(r desk.Reader) {
-		must(t, r.EachQuestionFigure(desk.FiguresFilter{To: s.Now() + 1}, func(q desk.QuestionFigure) error {
+		must(t, r.EachQuestionStats(desk.StatsFilter{To: s.Now() + 1}, func(q desk.QuestionStats) error {
 			line := fmt.Sprint(q.Channel, " ", q.Tags)
 			if q.Chat != nil {
 				line += fmt.Sprint(" wait ", q.Chat.Wait, " duration ", q.Chat.Duration)
@@ -33,7 +33,7 @@ func describeQuestions(t *testing.T, s *testStore) (lines []string) {
 	return lines
 }
 
-func TestQuestionFiguresOfImportsPastRetention(t *testing.T) {
+func TestQuestionStatsOfImportsPastRetention(t *testing.T) {
 	s := newTestStore(t)
 	f := &importFixture{t, s.Store}
 	for _, kind := range []desk.ImportKind{desk.ImportedChats, desk.ImportedTickets} {

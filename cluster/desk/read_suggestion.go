@@ -11,13 +11,13 @@ import (
 
 // Suggestion is a question that a lead may add to an FAQ, or turn into a new one.
 type Suggestion struct {
-	WordingSource        // Slug is set if staff answered with that FAQ
-	Entry         uint64 // the question's line or ticket entry
-	Ticket        bool   // Number refers to a ticket, not a chat
-	Text          string // filtered by CleanPhrasing
-	Count         uint64 // how often it was asked; 0 if Slug is set
-	At            Time
-	Library       string // where it was asked; "" = outside any library
+	PhrasingSource        // Slug is set if staff answered with that FAQ
+	Entry          uint64 // the question's line or ticket entry
+	Ticket         bool   // Number refers to a ticket, not a chat
+	Text           string // filtered by CleanPhrasing
+	Count          uint64 // how often it was asked; 0 if Slug is set
+	At             Time
+	Library        string // where it was asked; "" = outside any library
 }
 
 // Suggestions lists what the actor can review: the questions that staff answered with an FAQ, newest
@@ -28,13 +28,13 @@ func (r Reader) Suggestions(faqs []*FAQ) (out []Suggestion) {
 		return nil
 	}
 
-	for _, w := range r.ProposedWordings(WordingFilter{Limit: maxWordingsKept}) {
+	for _, w := range r.ProposedPhrasings(PhrasingFilter{Limit: maxPhrasingsKept}) {
 		out = append(out, r.suggestionFor(w))
 	}
 	answered := len(out)
 
 	for _, m := range r.FAQMisses(0) {
-		x := Suggestion{WordingSource: WordingSource{Query: m.Query}, Text: CleanPhrasing(m.Query), Count: m.Count, At: m.Last}
+		x := Suggestion{PhrasingSource: PhrasingSource{Query: m.Query}, Text: CleanPhrasing(m.Query), Count: m.Count, At: m.Last}
 		if i := slices.IndexFunc(m.Libraries, r.WritesFAQs); i >= 0 {
 			x.Library = m.Libraries[i]
 		}
@@ -42,7 +42,7 @@ func (r Reader) Suggestions(faqs []*FAQ) (out []Suggestion) {
 	}
 
 	writable := r.writableFAQLibraries()
-	for _, w := range scan[Wording](r.src, wordingsIn(WordingMined)) {
+	for _, w := range scan[Phrasing](r.src, phrasingsIn(PhrasingMined)) {
 		if !overlap(w.Libraries, writable) {
 			continue
 		}
@@ -55,8 +55,8 @@ func (r Reader) Suggestions(faqs []*FAQ) (out []Suggestion) {
 	return withoutKnownPhrasings(out, faqs)
 }
 
-func (r Reader) suggestionFor(w ProposedWording) Suggestion {
-	x := Suggestion{WordingSource: w.Source(), Entry: w.Entry, Ticket: w.Ticket, Text: w.Question, Count: w.Count, At: w.At}
+func (r Reader) suggestionFor(w ProposedPhrasing) Suggestion {
+	x := Suggestion{PhrasingSource: w.Source(), Entry: w.Entry, Ticket: w.Ticket, Text: w.Question, Count: w.Count, At: w.At}
 	if libraries := r.FAQLibraries(w.Number); len(libraries) > 0 {
 		x.Library = libraries[0]
 	}
@@ -84,8 +84,8 @@ func withoutKnownPhrasings(all []Suggestion, faqs []*FAQ) []Suggestion {
 // ReviewedChats returns the chats and tickets whose question a lead has added or dismissed. Nodes only.
 func (r Reader) ReviewedChats() map[uint64]bool {
 	numbers := map[uint64]bool{}
-	for _, state := range []WordingState{WordingAdded, WordingDismissed} {
-		for _, w := range scanAuthorized[Wording](r, NodeOperations, wordingsIn(state)) {
+	for _, state := range []PhrasingState{PhrasingAdded, PhrasingDismissed} {
+		for _, w := range scanAuthorized[Phrasing](r, NodeOperations, phrasingsIn(state)) {
 			numbers[w.Number] = true
 		}
 	}

@@ -7,27 +7,27 @@ import (
 	"slices"
 )
 
-// ProposedWording is a question that staff answered with an FAQ, proposed as an alternative
+// ProposedPhrasing is a question that staff answered with an FAQ, proposed as an alternative
 // phrasing of that FAQ.
-type ProposedWording struct {
-	Wording
+type ProposedPhrasing struct {
+	Phrasing
 	Question string // filtered by CleanPhrasing
 	Ticket   bool   // Number refers to a ticket, not a chat
 }
 
-// WordingFilter selects proposed wordings.
-type WordingFilter struct {
-	Slug   string   // "" = all FAQs
-	Before *Wording // start after this wording, the last of the previous page
-	Limit  int      // 0 = 20
+// PhrasingFilter selects proposed wordings.
+type PhrasingFilter struct {
+	Slug   string    // "" = all FAQs
+	Before *Phrasing // start after this wording, the last of the previous page
+	Limit  int       // 0 = 20
 }
 
-// wordingPageSize is how many wordings are read at once.
-const wordingPageSize = 50
+// phrasingPageSize is how many wordings are read at once.
+const phrasingPageSize = 50
 
-// ProposedWordings lists proposed alternative phrasings, newest first. It requires WriteFAQ, and
+// ProposedPhrasings lists proposed alternative phrasings, newest first. It requires WriteFAQ, and
 // includes only chats and tickets that the actor may read.
-func (r Reader) ProposedWordings(f WordingFilter) (out []ProposedWording) {
+func (r Reader) ProposedPhrasings(f PhrasingFilter) (out []ProposedPhrasing) {
 	if !r.require(WriteFAQ) {
 		return nil
 	}
@@ -35,8 +35,8 @@ func (r Reader) ProposedWordings(f WordingFilter) (out []ProposedWording) {
 		f.Limit = 20
 	}
 
-	k := key("").word(string(WordingProposed))
-	x := Range{Index: byTime, Limit: wordingPageSize, Desc: true}
+	k := key("").word(string(PhrasingProposed))
+	x := Range{Index: byTime, Limit: phrasingPageSize, Desc: true}
 	if f.Slug != "" {
 		k = k.word(f.Slug)
 		x.Index = byState
@@ -47,7 +47,7 @@ func (r Reader) ProposedWordings(f WordingFilter) (out []ProposedWording) {
 		x.After = string(k.num(uint64(f.Before.At)).num(f.Before.Number))
 	}
 
-	for w := range each[Wording](r.src, x) {
+	for w := range each[Phrasing](r.src, x) {
 		if p := r.questionOf(w); p.Question != "" && r.writesFAQ(w.Slug) {
 			out = append(out, p)
 		}
@@ -59,17 +59,17 @@ func (r Reader) ProposedWordings(f WordingFilter) (out []ProposedWording) {
 	return out
 }
 
-// LastWording returns the wording that the actor added or dismissed last, or NotFound.
-func (r Reader) LastWording() (last *Wording, err error) {
-	for _, state := range []WordingState{WordingAdded, WordingDismissed} {
-		found := scan[Wording](r.src, Range{
+// LastPhrasing returns the wording that the actor added or dismissed last, or NotFound.
+func (r Reader) LastPhrasing() (last *Phrasing, err error) {
+	for _, state := range []PhrasingState{PhrasingAdded, PhrasingDismissed} {
+		found := scan[Phrasing](r.src, Range{
 			Index:  byTime,
 			Prefix: string(key("").word(string(state))),
-			Limit:  wordingPageSize,
+			Limit:  phrasingPageSize,
 			Desc:   true,
 		})
 
-		i := slices.IndexFunc(found, func(w *Wording) bool { return w.By == r.who.ID })
+		i := slices.IndexFunc(found, func(w *Phrasing) bool { return w.By == r.who.ID })
 		if i >= 0 && (last == nil || found[i].Settled > last.Settled) {
 			last = found[i]
 		}
@@ -83,18 +83,18 @@ func (r Reader) LastWording() (last *Wording, err error) {
 
 // DismissedFor reports whether staff have dismissed a search as a wording of an FAQ.
 func (r Reader) DismissedFor(slug, query string) bool {
-	w := load[Wording](r.src, WordingSource{Slug: slug, Query: query}.key())
-	return w != nil && w.State == WordingDismissed
+	w := load[Phrasing](r.src, PhrasingSource{Slug: slug, Query: query}.key())
+	return w != nil && w.State == PhrasingDismissed
 }
 
 // questionOf reads the text of a question from its chat or ticket. It is empty if the text was
 // deleted or the actor may not read it.
-func (r Reader) questionOf(w *Wording) ProposedWording {
+func (r Reader) questionOf(w *Phrasing) ProposedPhrasing {
 	chat, err := r.Chat(w.Number)
 	if err != nil {
-		return ProposedWording{Wording: *w, Question: r.askedInTicket(w), Ticket: true}
+		return ProposedPhrasing{Phrasing: *w, Question: r.askedInTicket(w), Ticket: true}
 	}
-	return ProposedWording{Wording: *w, Question: r.askedInChat(w, chat)}
+	return ProposedPhrasing{Phrasing: *w, Question: r.askedInChat(w, chat)}
 }
 
 // questionLines is how many lines of a chat a question can span.
@@ -102,7 +102,7 @@ const questionLines = 5
 
 // askedInChat returns the phrasing for w. Mined questions may come from anonymised chats, which
 // most old and imported ones are.
-func (r Reader) askedInChat(w *Wording, chat *Chat) string {
+func (r Reader) askedInChat(w *Phrasing, chat *Chat) string {
 	messages, err := r.ChatMessages(chat.Number, w.Entry-min(w.Entry, questionLines), questionLines)
 	if err != nil || !r.mayQuote(chat) || (chat.Masked && !w.Source().Mined()) {
 		return ""
@@ -150,7 +150,7 @@ func (r Reader) phrasingOf(chat *Chat, messages []*ChatMessage, last uint64) str
 	return phrasingFrom(text, names)
 }
 
-func (r Reader) askedInTicket(w *Wording) string {
+func (r Reader) askedInTicket(w *Phrasing) string {
 	e, err := r.Entry(w.Number, w.Entry)
 	if err != nil {
 		return ""

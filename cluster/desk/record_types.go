@@ -320,7 +320,7 @@ var recordTypes = []recordType{
 		patrons: KeptSearches,
 	},
 	{
-		zero: &Wording{}, indexes: []Index{byTime, byState},
+		zero: &Phrasing{}, indexes: []Index{byTime, byState},
 		expire: (*state).expireSettledMisses,
 		holds:  "IDs of questions suggested as alternative phrasings for an FAQ, and searches that a lead has reviewed",
 		until:  "1,000 newer ones replace it; for a search, as for searches with no results",

@@ -29,7 +29,7 @@ func TestSearchesExpireWithTheirLibrarysRetention(t *testing.T) {
 	s.do(node, &desk.CountFAQMiss{Query: "piano", Library: "north"})
 	s.do(node, &desk.CountFAQMiss{Query: "sauna", Library: "south"})
 	s.do(node, &desk.CountFAQMiss{Query: "kayak", Library: "south"})
-	s.do(staffOf("sue"), &desk.DismissWording{Source: desk.WordingSource{Query: "kayak"}})
+	s.do(staffOf("sue"), &desk.DismissPhrasing{Source: desk.PhrasingSource{Query: "kayak"}})
 
 	s.expireAfterDays(30)
 	s.assertWordsStored(false, "piano")

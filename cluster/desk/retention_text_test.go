@@ -65,9 +65,9 @@ func TestRetentionRemovesAllPatronData(t *testing.T) {
 
 	as(ana, &desk.SetTicketState{Ticket: mail.Ticket, State: desk.TicketClosed, NoAnswer: true})
 	as(node, &desk.CountFAQMiss{Query: "quillington's books"})
-	figures := func() (chats, tickets int) {
+	stats := func() (chats, tickets int) {
 		must(t, s.View(t.Context(), ana, func(r desk.Reader) error {
-			x := r.Figures(desk.FiguresFilter{From: 1, To: s.Now() + 1, Now: s.Now()})
+			x := r.Stats(desk.StatsFilter{From: 1, To: s.Now() + 1, Now: s.Now()})
 			chats = x.All.Chats
 			tickets = x.All.Tickets
 			return nil
@@ -94,7 +94,7 @@ func TestRetentionRemovesAllPatronData(t *testing.T) {
 		t.Fatalf("the address is in %v only: nothing is tried", in)
 	}
 
-	chats, tickets := figures()
+	chats, tickets := stats()
 	must(t, s.Advance(91*24*time.Hour))
 	expire()
 	for _, word := range []string{address, "her.own.host"} {
@@ -119,7 +119,7 @@ func TestRetentionRemovesAllPatronData(t *testing.T) {
 	if in := holds("atlas?"); len(in) > 0 {
 		t.Errorf("after two years it is still in %v", in)
 	}
-	if c, k := figures(); c != chats || k != tickets || c == 0 || k == 0 {
+	if c, k := stats(); c != chats || k != tickets || c == 0 || k == 0 {
 		t.Errorf("figures: %d chats and %d tickets, before %d and %d", c, k, chats, tickets)
 	}
 

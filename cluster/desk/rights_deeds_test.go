@@ -341,10 +341,10 @@ func libraryOperations(account, library string) []operation {
 	renamed := northLibrary()
 	card.Card = "Fees: 20 cents a day."
 	renamed.Name = "Far North"
-	search := desk.WordingSource{Slug: "fees", Query: "fines"}
-	word := &desk.AddWording{Source: search, Text: "Are there fines?"}
+	search := desk.PhrasingSource{Slug: "fees", Query: "fines"}
+	word := &desk.AddPhrasing{Source: search, Text: "Are there fines?"}
 	faqs := &desk.ImportFAQ{Import: "1", FAQ: feesFAQ(library)}
-	dismiss := &desk.DismissWording{Source: desk.WordingSource{Query: "fines"}}
+	dismiss := &desk.DismissPhrasing{Source: desk.PhrasingSource{Query: "fines"}}
 	reply := desk.SavedReply{Name: "fees", Text: "None."}
 	if library != "" {
 		reply.Owner = "#" + library
@@ -377,10 +377,10 @@ func libraryOperations(account, library string) []operation {
 		can("import FAQs", faqs),
 		can("undo their own import of FAQs", &desk.UndoFAQImport{Import: "1"}, setupCommand{me, faqs}),
 		can("add an alternative phrasing to an FAQ", word),
-		can("remove an alternative phrasing", &desk.RestoreWording{Source: search}, setupCommand{nora, word}),
+		can("remove an alternative phrasing", &desk.RestorePhrasing{Source: search}, setupCommand{nora, word}),
 		can("look for frequent questions in past chats", &desk.StartFAQScan{Library: library}),
 		can("dismiss a search that found nothing", dismiss),
-		can("restore a dismissed search", &desk.RestoreWording{Source: dismiss.Source}, setupCommand{nora, dismiss}),
+		can("restore a dismissed search", &desk.RestorePhrasing{Source: dismiss.Source}, setupCommand{nora, dismiss}),
 		can("write a shared saved reply", &desk.SetSavedReply{SavedReply: reply}),
 		can("delete a shared saved reply", &desk.DeleteSavedReply{Owner: reply.Owner, Name: "fees"}, setupCommand{nora, &desk.SetSavedReply{SavedReply: reply}}),
 		can("import shared saved replies", replies),
@@ -594,7 +594,7 @@ func notForStaff() []reserved {
 		}},
 		{"Only the desk counts searches and refused sign-ins, suggests phrasings, and computes opening hours.", []desk.Command{
 			&desk.ReportFAQScan{},
-			&desk.CountFAQViews{}, &desk.CountFAQMiss{}, &desk.ProposeWording{}, &desk.SetCalendar{}, &desk.AddAuditCounts{},
+			&desk.CountFAQViews{}, &desk.CountFAQMiss{}, &desk.ProposePhrasing{}, &desk.SetCalendar{}, &desk.AddAuditCounts{},
 		}},
 		{"Only the desk carries out the imports, erasures and bans that staff have begun, and deletes what is past its retention period.", []desk.Command{
 			&desk.ReserveImport{}, &desk.ImportConversation{}, &desk.EndImport{}, &desk.ContinueUndo{}, &desk.ContinueErasure{}, &desk.ConfirmErasure{},

@@ -35,7 +35,7 @@ const (
 	IdleDaysSetting       = "sign-in.idle-days"
 	TextYearsSetting      = "texts.years"
 	KeepCardsSetting      = "texts.keep-card-numbers"
-	StaffFiguresSetting   = "statistics.per-person"
+	StaffStatsSetting     = "statistics.per-person"
 	KeySavedSetting       = "backup.key-saved"
 	BackupWatchSetting    = "backup.watch"
 	NoAdminEmailSetting   = "alerts.no-admin-email"
@@ -45,7 +45,7 @@ const (
 // the CLI nor the web UI lists them.
 const (
 	idSetting           = "desk.id"
-	FiguresSetting      = "figures.address" // hash of the secret in the statistics URL
+	StatsSetting        = "figures.address" // hash of the secret in the statistics URL
 	sitesSetting        = "sites"           // websites that may embed the widget, one per line
 	SynonymsSetting     = "search.synonyms"
 	TimeoutPrefix       = "clock."         // + timeout name
@@ -122,7 +122,7 @@ func patronSettings() []SettingInfo {
 			Most:      maxSettingLen,
 			Example:   "https://library.example",
 			Form:      "a URL",
-			Words:     true, // as for StaffFiguresSetting
+			Words:     true, // as for StaffStatsSetting
 			normalize: normalizeLink,
 			Page:      "/details",
 			Label:     "Library website",
@@ -137,7 +137,7 @@ func patronSettings() []SettingInfo {
 			Most:      maxSettingLen,
 			Example:   "https://library.example/privacy",
 			Form:      "a URL",
-			Words:     true, // as for StaffFiguresSetting
+			Words:     true, // as for StaffStatsSetting
 			normalize: normalizeLink,
 			Page:      "/details",
 			Label:     "Privacy statement",
@@ -265,7 +265,7 @@ func adminSettings() []SettingInfo {
 			Name:  XMPPPushSetting,
 			Does:  "XMPP clients on phones are woken through their vendors' push services",
 			Kind:  SwitchKind,
-			Words: true, // as for StaffFiguresSetting
+			Words: true, // as for StaffStatsSetting
 		},
 		{
 			Name:      PushDomainsSetting,
@@ -365,7 +365,7 @@ func adminSettings() []SettingInfo {
 			Unset: "The checklist will ask you to save the desk key.",
 		},
 		{
-			Name:  StaffFiguresSetting,
+			Name:  StaffStatsSetting,
 			Does:  "leads can see their departments' statistics for each staff member",
 			Kind:  SwitchKind,
 			Words: true, // older nodes omit unknown settings' values from the audit log, and replicas must agree
@@ -392,7 +392,7 @@ func adminSettings() []SettingInfo {
 			Name:  KeepCardsSetting,
 			Does:  "numbers that look like payment cards stay in new messages, instead of being masked",
 			Kind:  SwitchKind,
-			Words: true, // as for StaffFiguresSetting
+			Words: true, // as for StaffStatsSetting
 			Page:  "/erase",
 			Label: "Keep numbers that look like payment cards",
 			Set:   "New messages keep numbers that look like payment cards.",
@@ -413,7 +413,7 @@ func alertSettings() []SettingInfo {
 			Name:  NoAdminEmailSetting,
 			Does:  "admins are not emailed about lasting problems, even if no alert target receives them",
 			Kind:  SwitchKind,
-			Words: true, // as for StaffFiguresSetting
+			Words: true, // as for StaffStatsSetting
 			Page:  "/nodes",
 			Label: "Don’t email admins about problems",
 			Set:   "Admins are no longer emailed about problems.",

@@ -56,7 +56,7 @@ func TestTableOfSettings(t *testing.T) {
 		}
 	}
 
-	for _, name := range []string{"desk.id", desk.FiguresSetting} {
+	for _, name := range []string{"desk.id", desk.StatsSetting} {
 		if _, listed := desk.SettingNamed(name); listed {
 			t.Errorf("%s is listed", name)
 		}

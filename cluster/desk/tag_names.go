@@ -239,7 +239,7 @@ func (r Reader) DepartmentsWithFormerTags() []*Department {
 
 // UsedTags returns the current names of a department's topics and of the tags on its questions,
 // sorted and in one spelling each. It reads all chats, tickets and recorded questions, and requires
-// the same permission as Figures.
+// the same permission as Stats.
 func (r Reader) UsedTags(d *Department) ([]string, error) {
 	var tags []string
 	seen := map[string]bool{}
@@ -253,7 +253,7 @@ func (r Reader) UsedTags(d *Department) ([]string, error) {
 	}
 
 	add(d.Topics())
-	err := r.EachQuestionFigure(FiguresFilter{Department: d.ID, To: endOfTime}, func(q QuestionFigure) error {
+	err := r.EachQuestionStats(StatsFilter{Department: d.ID, To: endOfTime}, func(q QuestionStats) error {
 		add(q.Tags)
 		return nil
 	})

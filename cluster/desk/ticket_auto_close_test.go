@@ -74,7 +74,7 @@ func TestTimeOpenEndsAtLastReply(t *testing.T) {
 
 		var got time.Duration
 		s.view(byAdmin, func(r desk.Reader) {
-			must(t, r.EachTicketFigure(desk.FiguresFilter{To: s.Now()}, func(x desk.TicketFigure) error {
+			must(t, r.EachTicketStats(desk.StatsFilter{To: s.Now()}, func(x desk.TicketStats) error {
 				got = x.TimeOpen(s.Now())
 				return nil
 			}))

@@ -39,7 +39,7 @@ func TestForwardDoesNotAnswerOrCount(t *testing.T) {
 	}
 
 	s.view(byAdmin, func(r desk.Reader) {
-		must(t, r.EachTicketFigure(desk.FiguresFilter{To: s.Now() + 1}, func(f desk.TicketFigure) error {
+		must(t, r.EachTicketStats(desk.StatsFilter{To: s.Now() + 1}, func(f desk.TicketStats) error {
 			if f.Ticket == child {
 				t.Error("the statistics count the forward")
 			}

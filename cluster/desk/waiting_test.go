@@ -209,7 +209,7 @@ func TestPatronWhoWaitsIsNotSilent(t *testing.T) {
 	s.expectMissed(chat)
 	s.expectWaiter(chat, desk.Waiter{Place: desk.InMissed, Since: since})
 	s.view(ana, func(r desk.Reader) {
-		f := r.Figures(desk.FiguresFilter{To: s.Now() + 1, Now: s.Now()})
+		f := r.Stats(desk.StatsFilter{To: s.Now() + 1, Now: s.Now()})
 		if m := r.MissedPage("", desk.PageRequest{Limit: 1000}).Rows[0]; m.First != "Is Dune in?" || f.All.Missed != 0 {
 			t.Errorf("the list shows %q, and the figures count %d missed", m.First, f.All.Missed)
 		}
@@ -251,7 +251,7 @@ func TestMissedChatWithAnAddressWaitsInATicket(t *testing.T) {
 	s.expectOn("", ticket)
 	s.expectMissed(nameless)
 	s.view(node, func(r desk.Reader) {
-		f := r.Figures(desk.FiguresFilter{To: s.Now() + 1, Now: s.Now()})
+		f := r.Stats(desk.StatsFilter{To: s.Now() + 1, Now: s.Now()})
 		if k := must1(r.Ticket(ticket)); k.Since() != since || !k.Acked || f.All.Missed != 2 {
 			t.Errorf("the ticket waits since %s, acknowledged: %v; %d are missed", k.Since().Std(), k.Acked, f.All.Missed)
 		}

@@ -209,7 +209,7 @@ func (s *scenario) printQuery(t *testing.T, out *strings.Builder, what string) {
 		case "erasures":
 			return printErasures(r, printf)
 		case "figures":
-			f := r.Figures(desk.FiguresFilter{To: s.store.Now() + 1, Now: s.store.Now()})
+			f := r.Stats(desk.StatsFilter{To: s.store.Now() + 1, Now: s.store.Now()})
 			printf("%d chats, %d missed", f.All.Chats, f.All.Missed)
 			return nil
 		case "wait":

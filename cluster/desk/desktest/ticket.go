@@ -20,7 +20,7 @@ func (a action) ticketVerbs() verbs {
 	}
 
 	to, department := accountOrDepartment(a.text)
-	source := desk.WordingSource{Slug: a.first, Number: a.m}
+	source := desk.PhrasingSource{Slug: a.first, Number: a.m}
 	return verbs{
 		"ticket":            open, // CHAT [SUBJECT], or #DEPARTMENT ADDRESS TEXT
 		"close-with-ticket": &desk.OpenTicket{Chat: a.n, Close: true, Tags: splitList(a.text)},
@@ -58,9 +58,9 @@ func (a action) ticketVerbs() verbs {
 		}},
 		"unfaq":           &desk.DeleteFAQ{Slug: a.first},
 		"synonyms":        &desk.SetSynonyms{Text: a.rest},
-		"add-wording":     &desk.AddWording{Source: source, Text: "wording " + a.text},
-		"dismiss-wording": &desk.DismissWording{Source: source},
-		"restore-wording": &desk.RestoreWording{Source: source},
+		"add-wording":     &desk.AddPhrasing{Source: source, Text: "wording " + a.text},
+		"dismiss-wording": &desk.DismissPhrasing{Source: source},
+		"restore-wording": &desk.RestorePhrasing{Source: source},
 		"canned":          &desk.SetSavedReply{SavedReply: desk.SavedReply{Name: a.first, Text: a.text}},
 	}
 }
@@ -128,7 +128,7 @@ func (a action) nodeVerbs() verbs {
 		},
 		"sign-in": &desk.OpenWebSession{Account: a.first, Hash: FileHash(a.second)},
 
-		"propose-wording": &desk.ProposeWording{Slug: a.first, Number: n, Entry: 1},
+		"propose-wording": &desk.ProposePhrasing{Slug: a.first, Number: n, Entry: 1},
 		"miss":            &desk.CountFAQMiss{Query: a.rest},
 	}
 }

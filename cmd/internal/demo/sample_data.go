@@ -176,7 +176,7 @@ func addSampleFields(s *seeder) error {
 }
 
 func enablePerPersonStatistics(s *seeder) error {
-	s.call("per-person statistics", "setting set", desk.Setting{Name: desk.StaffFiguresSetting, Value: desk.SettingOn}, nil)
+	s.call("per-person statistics", "setting set", desk.Setting{Name: desk.StaffStatsSetting, Value: desk.SettingOn}, nil)
 	return s.err
 }
 

@@ -236,7 +236,7 @@ func ticketScenarios() []scenario {
 			self := p.node.ReplicatedStore().Actor() // the widget commits searches only periodically
 			p.do(self, &desk.CountFAQMiss{Query: p.name})
 			p.do(self, &desk.CountFAQMiss{Query: p.email})
-			p.as("admin", &desk.DismissWording{Source: desk.WordingSource{Query: p.email}})
+			p.as("admin", &desk.DismissPhrasing{Source: desk.PhrasingSource{Query: p.email}})
 		}},
 	}
 }

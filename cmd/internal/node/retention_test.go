@@ -267,13 +267,13 @@ func (d *agingDesk) statistics() string {
 	var all strings.Builder
 	store := d.node.ReplicatedStore()
 	d.must(store.View(d.t.Context(), store.Actor(), func(r desk.Reader) error {
-		filter := desk.FiguresFilter{To: d.now()}
+		filter := desk.StatsFilter{To: d.now()}
 		return errors.Join(
-			r.EachChatFigure(filter, func(x desk.ChatFigure) error {
+			r.EachChatStats(filter, func(x desk.ChatStats) error {
 				fmt.Fprintf(&all, "%+v\n", x)
 				return nil
 			}),
-			r.EachTicketFigure(filter, func(x desk.TicketFigure) error {
+			r.EachTicketStats(filter, func(x desk.TicketStats) error {
 				if x.ClosedAt != 0 {
 					fmt.Fprintf(&all, "%+v\n", x)
 				}

@@ -29,7 +29,7 @@ func TestSearchFindsWhatPagesShow(t *testing.T) {
 	d.connectTwilio()
 	d.connect("ana")
 	d.admin("department add", desk.Department{ID: "archives", Name: "Archives"})
-	d.as("admin", &desk.SetSetting{Setting: desk.Setting{Name: desk.StaffFiguresSetting, Value: desk.SettingOn}})
+	d.as("admin", &desk.SetSetting{Setting: desk.Setting{Name: desk.StaffStatsSetting, Value: desk.SettingOn}})
 
 	lead := d.newSearchUser("lena", desk.RoleLead, department)
 	operator := d.newSearchUser("otto", desk.RoleOperator, department)
@@ -256,7 +256,7 @@ func TestSearchResultsAndLinks(t *testing.T) {
 	assertLacks("/search", "2/5")
 	assertLacks("/figures", "All rated chats")
 
-	d.as("admin", &desk.SetSetting{Setting: desk.Setting{Name: desk.StaffFiguresSetting, Value: desk.SettingOn}})
+	d.as("admin", &desk.SetSetting{Setting: desk.Setting{Name: desk.StaffStatsSetting, Value: desk.SettingOn}})
 	assertText(transcript, "2/5. “Too slow”")
 	assertText(link("/figures?staff=ana&department="+department, "Chats rated 1 or 2"), "Rated 2/5: Too slow")
 }

@@ -94,7 +94,7 @@ func (n *Node) newPages(accounts *auth.Service) (*staff.Pages, error) {
 		},
 	}
 
-	deps.Admin.FiguresFetched = func() { n.auditCounts.Add(desk.AuditFetched, "") }
+	deps.Admin.StatsFetched = func() { n.auditCounts.Add(desk.AuditFetched, "") }
 	deps.Tickets.MailStalled = n.mail.Stalled
 	deps.Tickets.MailFailing = n.monitor.MailFailing
 	deps.Admin.PictureClient = n.pictureClient()

@@ -71,7 +71,7 @@ const subjectRunes = 120
 // a conversation.
 type Kind struct {
 	Name   string
-	opened func(rd desk.Reader, f desk.FiguresFilter, after uint64) (numbers []uint64, next uint64)
+	opened func(rd desk.Reader, f desk.StatsFilter, after uint64) (numbers []uint64, next uint64)
 	read   conversationReader
 }
 
@@ -86,7 +86,7 @@ var (
 // Each calls do for every conversation matching f. Each is read in its own transaction, so that a
 // large export or a slow client does not tie up the store.
 func (k Kind) Each(
-	ctx context.Context, store desk.Store, actor desk.Actor, f desk.FiguresFilter, do func(*Conversation) error,
+	ctx context.Context, store desk.Store, actor desk.Actor, f desk.StatsFilter, do func(*Conversation) error,
 ) error {
 	for after, more := uint64(0), true; more; more = after != 0 {
 		numbers, err := desk.Get(ctx, store, actor, func(rd desk.Reader) (numbers []uint64) {
@@ -186,10 +186,10 @@ func ChatHeader(rd desk.Reader, chat *desk.Chat) *Conversation {
 		Messages:   []Message{},
 	}
 
-	figure := rd.ChatFigure(chat)
-	c.Missed = figure.Missed
-	if figure.HasWait() {
-		c.Claimed = figure.ClaimedAt.Std().UTC()
+	stats := rd.ChatStats(chat)
+	c.Missed = stats.Missed
+	if stats.HasWait() {
+		c.Claimed = stats.ClaimedAt.Std().UTC()
 	}
 	if ended := cmp.Or(chat.ClosedAt, chat.MissedAt); ended != 0 {
 		c.Ended = ended.Std().UTC()

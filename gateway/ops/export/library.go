@@ -58,7 +58,7 @@ func (x Exporter) WriteLibrary(ctx context.Context, actor desk.Actor, id string,
 		return t, err
 	}
 	own := func(department string) bool { return slices.Contains(l.Departments, department) }
-	allTime := desk.FiguresFilter{To: math.MaxInt64, Zone: time.UTC}
+	allTime := desk.StatsFilter{To: math.MaxInt64, Zone: time.UTC}
 	if err := x.WriteQuestions(ctx, actor, allTime, own, false, questions); err != nil {
 		return t, err
 	}
@@ -89,7 +89,7 @@ func (x Exporter) writeTable(
 	table := NewCSV(w, time.UTC)
 	kind.read = withFiles(kind.read)
 	for _, department := range l.Departments {
-		filter := desk.FiguresFilter{To: math.MaxInt64, Department: department}
+		filter := desk.StatsFilter{To: math.MaxInt64, Department: department}
 		err = errors.Join(err, kind.Each(ctx, x.Store, actor, filter, func(c *Conversation) error {
 			*count++
 			files = append(files, c.attached...)

@@ -19,7 +19,7 @@ const questionExportBatch = 1000
 // WriteQuestions writes the recorded questions of the included departments as CSV. It leaves out
 // who recorded them, because per-person statistics are opt-in. withText adds a column for their text.
 func (x Exporter) WriteQuestions(
-	ctx context.Context, actor desk.Actor, f desk.FiguresFilter, include func(department string) bool, withText bool, w io.Writer,
+	ctx context.Context, actor desk.Actor, f desk.StatsFilter, include func(department string) bool, withText bool, w io.Writer,
 ) error {
 	departments, err := desk.Get(ctx, x.Store, actor, desk.Reader.QuestionDepartments)
 	if err != nil {
@@ -57,7 +57,7 @@ func (x Exporter) WriteQuestions(
 }
 
 // questionRows returns one batch of rows, and the time at which the next batch starts.
-func questionRows(rd desk.Reader, d *desk.Department, f desk.FiguresFilter, withText bool) (rows [][]string, next desk.Time) {
+func questionRows(rd desk.Reader, d *desk.Department, f desk.StatsFilter, withText bool) (rows [][]string, next desk.Time) {
 	var previous desk.Time
 	for q := range rd.RecordedQuestions(d.ID, f.From, f.To) {
 		if len(rows) >= questionExportBatch && q.At != previous {

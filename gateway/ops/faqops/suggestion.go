@@ -25,8 +25,8 @@ func (o Ops) DiscardProposal(ctx context.Context, number uint64) error {
 
 // AddPhrasing accepts a suggestion as an alternative phrasing of the FAQ with the given slug. replace
 // is the phrasing to remove if the FAQ is full, or "".
-func (o Ops) AddPhrasing(ctx context.Context, source desk.WordingSource, slug, text, replace string) error {
-	add := &desk.AddWording{Source: source, Text: text, Replace: replace}
+func (o Ops) AddPhrasing(ctx context.Context, source desk.PhrasingSource, slug, text, replace string) error {
+	add := &desk.AddPhrasing{Source: source, Text: text, Replace: replace}
 	if source.Query != "" {
 		add.Source.Slug = slug
 	} else if slug != source.Slug {
@@ -36,16 +36,16 @@ func (o Ops) AddPhrasing(ctx context.Context, source desk.WordingSource, slug, t
 }
 
 // StartDraft accepts a suggestion as the question of a new draft.
-func (o Ops) StartDraft(ctx context.Context, source desk.WordingSource, library, slug, question string) error {
-	return o.commit(ctx, &desk.AddWording{Source: source, Text: question, Draft: true, To: slug, Library: library})
+func (o Ops) StartDraft(ctx context.Context, source desk.PhrasingSource, library, slug, question string) error {
+	return o.commit(ctx, &desk.AddPhrasing{Source: source, Text: question, Draft: true, To: slug, Library: library})
 }
 
 // DismissSuggestion removes a suggestion from the list.
-func (o Ops) DismissSuggestion(ctx context.Context, source desk.WordingSource) error {
-	return o.commit(ctx, &desk.DismissWording{Source: source})
+func (o Ops) DismissSuggestion(ctx context.Context, source desk.PhrasingSource) error {
+	return o.commit(ctx, &desk.DismissPhrasing{Source: source})
 }
 
 // RestoreSuggestion undoes AddPhrasing, StartDraft or DismissSuggestion.
-func (o Ops) RestoreSuggestion(ctx context.Context, source desk.WordingSource) error {
-	return o.commit(ctx, &desk.RestoreWording{Source: source})
+func (o Ops) RestoreSuggestion(ctx context.Context, source desk.PhrasingSource) error {
+	return o.commit(ctx, &desk.RestorePhrasing{Source: source})
 }

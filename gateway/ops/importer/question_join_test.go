@@ -68,7 +68,7 @@ func deskWithExports(t *testing.T, order []desk.ImportKind) *Desk {
 func countedQuestions(t *testing.T, d *Desk) (all []string) {
 	t.Helper()
 	err := d.Store.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
-		return r.EachQuestionFigure(desk.FiguresFilter{To: desktest.Start}, func(q desk.QuestionFigure) error {
+		return r.EachQuestionStats(desk.StatsFilter{To: desktest.Start}, func(q desk.QuestionStats) error {
 			if !q.FollowUp {
 				all = append(all, fmt.Sprintf("%s %v %v answered=%t consultation=%t", q.Channel, q.Tags, q.Choices, q.Answered, q.Consultation))
 			}

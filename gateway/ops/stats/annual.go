@@ -11,7 +11,7 @@ type annualCounts struct {
 	virtual int // among the transactions and consultations
 }
 
-func (c *annualCounts) add(q *desk.QuestionFigure, virtual bool) {
+func (c *annualCounts) add(q *desk.QuestionStats, virtual bool) {
 	switch {
 	case !q.Answered && q.Chat != nil && q.Chat.Helped:
 		c.helped++

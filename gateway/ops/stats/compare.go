@@ -12,7 +12,7 @@ import (
 
 // Compare computes a report and, unless before is nil, the totals of the period that it is compared
 // with. It reads the two periods concurrently, each in its own View.
-func Compare(ctx context.Context, v desk.Viewer, actor desk.Actor, q Query, before *desk.FiguresFilter) (*Report, *Tally, error) {
+func Compare(ctx context.Context, v desk.Viewer, actor desk.Actor, q Query, before *desk.StatsFilter) (*Report, *Tally, error) {
 	var baseline *Tally
 	var baselineErr error
 	var wg sync.WaitGroup

@@ -15,8 +15,8 @@ var errFound = errors.New("found a question")
 // LateStart returns the date of the library's first question if that is in p, but after its first
 // day. Otherwise it returns the zero time.
 func LateStart(rd desk.Reader, p Period, zone *time.Location) (time.Time, error) {
-	f := desk.FiguresFilter{To: startOfDay(p.First.Add(day), zone), Zone: zone}
-	err := rd.EachQuestionFigure(f, func(desk.QuestionFigure) error { return errFound })
+	f := desk.StatsFilter{To: startOfDay(p.First.Add(day), zone), Zone: zone}
+	err := rd.EachQuestionStats(f, func(desk.QuestionStats) error { return errFound })
 	if errors.Is(err, errFound) {
 		return time.Time{}, nil
 	}
@@ -28,7 +28,7 @@ func LateStart(rd desk.Reader, p Period, zone *time.Location) (time.Time, error)
 	for window := day; err == nil && first == 0 && f.To < end; window *= 2 {
 		f.From = f.To
 		f.To = min(f.From.Add(window), end)
-		err = rd.EachQuestionFigure(f, func(q desk.QuestionFigure) error {
+		err = rd.EachQuestionStats(f, func(q desk.QuestionStats) error {
 			if first == 0 || q.At < first {
 				first = q.At
 			}

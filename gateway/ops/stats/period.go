@@ -44,7 +44,7 @@ func startOfDay(date time.Time, zone *time.Location) desk.Time {
 }
 
 // Select returns f restricted to the period, in f's time zone.
-func (p Period) Select(f desk.FiguresFilter) desk.FiguresFilter {
+func (p Period) Select(f desk.StatsFilter) desk.StatsFilter {
 	f.From = startOfDay(p.First, f.Zone)
 	f.To = startOfDay(p.Last.Add(day), f.Zone)
 	f.Monthly = p.Monthly()
@@ -105,7 +105,7 @@ func (p Period) YearBefore() Period {
 
 // SelectBaseline is Select for the period that p is compared with. While p is in progress, the
 // baseline is cut at the same day and time, and cut is true.
-func (p Period) SelectBaseline(baseline Period, f desk.FiguresFilter) (_ desk.FiguresFilter, cut bool) {
+func (p Period) SelectBaseline(baseline Period, f desk.StatsFilter) (_ desk.StatsFilter, cut bool) {
 	f = baseline.Select(f)
 	now := f.Now.Std().In(f.Zone)
 	today := Date(now)

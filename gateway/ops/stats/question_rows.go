@@ -57,7 +57,7 @@ func QuestionRows(ctx context.Context, rd desk.Reader, q Query) ([][]string, err
 		s.showsHour[d.ID] = rd.ReadsTranscripts(d)
 	}
 
-	err = rd.EachQuestionFigure(q.Filter, func(x desk.QuestionFigure) error {
+	err = rd.EachQuestionStats(q.Filter, func(x desk.QuestionStats) error {
 		if !x.FollowUp && report.selects(x.Staff) {
 			s.add(&x)
 		}
@@ -69,7 +69,7 @@ func QuestionRows(ctx context.Context, rd desk.Reader, q Query) ([][]string, err
 	return s.records(), nil
 }
 
-func (s *questionSheet) add(q *desk.QuestionFigure) {
+func (s *questionSheet) add(q *desk.QuestionStats) {
 	d := cmp.Or(s.departments[q.Department], &desk.Department{Name: q.Department})
 	at := q.At.Std().In(s.report.query.Filter.Zone)
 	row := questionRow{options: map[string]string{}}

@@ -3,7 +3,7 @@
 // Package stats computes what the Statistics page shows: headline figures, breakdowns, charts and
 // the annual summary. docs/admin/statistics.md defines the figures.
 //
-// There are no stored counters. A report makes one pass over desk.Reader.EachQuestionFigure, so later
+// There are no stored counters. A report makes one pass over desk.Reader.EachQuestionStats, so later
 // tags, merges, imports and changes of time zone apply to past periods too.
 package stats
 
@@ -21,8 +21,8 @@ import (
 // Query selects the questions of a report.
 type Query struct {
 	Period Period
-	Filter desk.FiguresFilter // already restricted by Period.Select
-	Staff  string             // "" = all
+	Filter desk.StatsFilter // already restricted by Period.Select
+	Staff  string           // "" = all
 }
 
 // Report holds a period's figures, in total and broken down.
@@ -65,7 +65,7 @@ func Read(ctx context.Context, rd desk.Reader, q Query) (*Report, error) {
 		return nil, err
 	}
 
-	return r, rd.EachQuestionFigure(q.Filter, func(x desk.QuestionFigure) error {
+	return r, rd.EachQuestionStats(q.Filter, func(x desk.QuestionStats) error {
 		r.add(&x)
 		return ctx.Err()
 	})
@@ -108,9 +108,9 @@ func newReport(rd desk.Reader, q Query) (*Report, error) {
 }
 
 // Baseline computes the totals of the period that the report is compared with.
-func (r *Report) Baseline(ctx context.Context, rd desk.Reader, f desk.FiguresFilter) (*Tally, error) {
+func (r *Report) Baseline(ctx context.Context, rd desk.Reader, f desk.StatsFilter) (*Tally, error) {
 	t := &Tally{}
-	return t, rd.EachQuestionFigure(f, func(x desk.QuestionFigure) error {
+	return t, rd.EachQuestionStats(f, func(x desk.QuestionStats) error {
 		if r.selects(x.Staff) {
 			t.add(&x, r.targets[x.Department], f.Now)
 		}
@@ -120,7 +120,7 @@ func (r *Report) Baseline(ctx context.Context, rd desk.Reader, f desk.FiguresFil
 
 func (r *Report) selects(staff string) bool { return r.query.Staff == "" || r.query.Staff == staff }
 
-func (r *Report) add(q *desk.QuestionFigure) {
+func (r *Report) add(q *desk.QuestionStats) {
 	target := r.targets[q.Department]
 	now := r.query.Filter.Now
 	if q.Staff != "" { // before the filter, whose menu lists everyone

@@ -54,7 +54,7 @@ func TestBaselinePeriods(t *testing.T) {
 func TestBaselineOfPeriodInProgress(t *testing.T) {
 	p := parsePeriod(t, "2026-11-01", "2026-11-30")
 	now := time.Date(2026, 11, 10, 9, 29, 30, 0, time.UTC)
-	f, cut := p.SelectBaseline(p.Previous(), desk.FiguresFilter{Now: desk.TimeOf(now), Zone: time.UTC})
+	f, cut := p.SelectBaseline(p.Previous(), desk.StatsFilter{Now: desk.TimeOf(now), Zone: time.UTC})
 	if want := time.Date(2026, 10, 10, 9, 30, 0, 0, time.UTC); !cut || !f.To.Std().Equal(want) {
 		t.Errorf("got end %v (cut %v), want %v", f.To.Std(), cut, want)
 	}
@@ -75,7 +75,7 @@ func TestDayLengthAtClockChanges(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		f := parsePeriod(t, c.date, c.date).Select(desk.FiguresFilter{Zone: zone})
+		f := parsePeriod(t, c.date, c.date).Select(desk.StatsFilter{Zone: zone})
 		if got := f.To.Sub(f.From).Hours(); got != c.hours {
 			t.Errorf("%s in %s: got %v hours, want %v", c.date, c.zone, got, c.hours)
 		}
@@ -83,16 +83,16 @@ func TestDayLengthAtClockChanges(t *testing.T) {
 }
 
 func TestImportedChatsInTarget(t *testing.T) {
-	timed := desk.ChatFigure{Imported: true, Claimed: true, Wait: time.Minute}
-	untimed := desk.ChatFigure{Imported: true, Claimed: true}
-	lost := desk.ChatFigure{Imported: true, Missed: true}
+	timed := desk.ChatStats{Imported: true, Claimed: true, Wait: time.Minute}
+	untimed := desk.ChatStats{Imported: true, Claimed: true}
+	lost := desk.ChatStats{Imported: true, Missed: true}
 	for name, c := range map[string]struct {
-		chats       []desk.ChatFigure
+		chats       []desk.ChatStats
 		share, wait string
 	}{
-		"with waits":        {[]desk.ChatFigure{timed, timed, lost}, "66%", "1 min"},
-		"without waits":     {[]desk.ChatFigure{untimed, untimed, lost}, "–", "–"},
-		"beside live chats": {[]desk.ChatFigure{untimed, lost, {Claimed: true}, {}}, "100%", "0 s"},
+		"with waits":        {[]desk.ChatStats{timed, timed, lost}, "66%", "1 min"},
+		"without waits":     {[]desk.ChatStats{untimed, untimed, lost}, "–", "–"},
+		"beside live chats": {[]desk.ChatStats{untimed, lost, {Claimed: true}, {}}, "100%", "0 s"},
 	} {
 		var tally Tally
 		for _, chat := range c.chats {

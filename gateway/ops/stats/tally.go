@@ -25,7 +25,7 @@ type Tally struct {
 // claims counts chats by how their wait ended.
 type claims struct{ inTime, late, missed, unknown int }
 
-func (t *Tally) add(q *desk.QuestionFigure, target time.Duration, now desk.Time) {
+func (t *Tally) add(q *desk.QuestionStats, target time.Duration, now desk.Time) {
 	if !q.FollowUp {
 		t.Questions++
 	}
@@ -37,7 +37,7 @@ func (t *Tally) add(q *desk.QuestionFigure, target time.Duration, now desk.Time)
 	}
 }
 
-func (t *Tally) addChat(chat *desk.ChatFigure, target time.Duration) {
+func (t *Tally) addChat(chat *desk.ChatStats, target time.Duration) {
 	t.chats++
 	if chat.Invited {
 		t.invited++
@@ -72,7 +72,7 @@ func (t *Tally) addChat(chat *desk.ChatFigure, target time.Duration) {
 	}
 }
 
-func (t *Tally) addTicket(ticket *desk.TicketFigure, now desk.Time) {
+func (t *Tally) addTicket(ticket *desk.TicketStats, now desk.Time) {
 	t.Tickets++
 	if ticket.FirstReply > 0 {
 		t.firstReplies = append(t.firstReplies, ticket.FirstReply)

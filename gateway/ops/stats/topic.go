@@ -27,11 +27,11 @@ type Unclassified struct {
 type topicKey struct{ department, name string }
 
 // dependsOnTopics reports whether a question's topics decide how the annual summary counts it.
-func dependsOnTopics(q *desk.QuestionFigure) bool {
+func dependsOnTopics(q *desk.QuestionStats) bool {
 	return q.Answered && !q.Consultation && q.ReadLevel == 0
 }
 
-func (u *Unclassified) add(q *desk.QuestionFigure) {
+func (u *Unclassified) add(q *desk.QuestionStats) {
 	if !q.Unclassified || !dependsOnTopics(q) {
 		return
 	}

@@ -94,7 +94,7 @@ func BenchmarkYear(b *testing.B) {
 
 	first := Date(desktest.Start.Std().UTC()).AddDate(-2, 0, 0)
 	year := Period{first, first.AddDate(1, 0, -1)}
-	filter := desk.FiguresFilter{Now: desktest.Start, Zone: time.UTC}
+	filter := desk.StatsFilter{Now: desktest.Start, Zone: time.UTC}
 	var tables []*Table
 	before := year.Previous().Select(filter)
 	for b.Loop() {

@@ -67,7 +67,7 @@ func (p *Pages) publicRoutes() []publicRoute {
 		{Route{get, "/link/not-me/{token}", anybody, a.Disown}, web.SmallBody, web.PageRate()},
 		{Route{post, "/link/not-me/{token}", anybody, a.Disown}, web.SmallBody, web.PageRate()},
 		{Route{get, "/faq", anybody, a.RedirectToHelpCentre}, web.SmallBody, web.PageRate()},
-		{Route{get, "/figures/{token}/{file}", anybody, a.FiguresFeed}, web.SmallBody, web.LowRate()},
+		{Route{get, "/figures/{token}/{file}", anybody, a.StatsFeed}, web.SmallBody, web.LowRate()},
 		{Route{get, "/calendar/{account}/{token}/shifts.ics", anybody, a.Feed}, web.SmallBody, web.PageRate()},
 	}
 }
@@ -245,13 +245,13 @@ func (p *Pages) adminRoutes() []Route {
 	return []Route{
 		// Administration
 		{get, session.SettingsPath, lead, p.service.SettingsPage},
-		{get, "/figures", viewer, a.FiguresPage},
-		{get, "/figures.csv", viewer, a.FiguresFile},
+		{get, "/figures", viewer, a.StatsPage},
+		{get, "/figures.csv", viewer, a.StatsFile},
 		{get, "/figures/annual", viewer, a.AnnualSummary},
 		{get, "/figures/annual.csv", viewer, a.AnnualSummary},
 		{post, "/departments/{id}/topics", lead, form(session.With(a.Department, a.ClassifyTopics))},
 		{get, "/figures/libraries.csv", lead, a.LibrariesFile},
-		{post, "/figures/address", admin, form(a.SetFiguresFeed)},
+		{post, "/figures/address", admin, form(a.SetStatsFeed)},
 		{get, "/chats.csv", lead, a.ChatsFile},
 		{get, "/chats.json", lead, a.ChatsFile},
 		{get, "/record/export.csv", lead, a.QuestionsFile},
@@ -283,9 +283,9 @@ func (p *Pages) adminRoutes() []Route {
 		{get, "/faqs/{slug}", viewer, session.With(a.FAQ, a.FaqPage)},
 		{post, "/faqs/{slug}", lead, form(complete(faqFields, a.SaveFAQ))},
 		{post, "/faqs/{slug}/delete", lead, a.DeleteFAQ},
-		{post, "/faqs/wordings/add", lead, form(a.AddWording)},
-		{post, "/faqs/wordings/dismiss", lead, form(a.DismissWording)},
-		{post, "/faqs/wordings/restore", lead, form(a.RestoreWording)},
+		{post, "/faqs/wordings/add", lead, form(a.AddPhrasing)},
+		{post, "/faqs/wordings/dismiss", lead, form(a.DismissPhrasing)},
+		{post, "/faqs/wordings/restore", lead, form(a.RestorePhrasing)},
 		{get, "/faq-suggestions", lead, a.SuggestionsPage},
 		{post, "/faq-suggestions", lead, form(a.ReviewSuggestion)},
 		{post, "/faq-suggestions/undo", lead, form(a.UndoSuggestion)},

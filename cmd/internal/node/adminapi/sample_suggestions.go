@@ -90,7 +90,7 @@ func (a SampleSuggestionsArgs) proposals(r desk.Reader) (commands []desk.Command
 			for words, slug := range a.Answered {
 				if chat.Answered && !proposed[slug] && strings.Contains(text, words) {
 					proposed[slug] = true
-					commands = append(commands, &desk.ProposeWording{Slug: slug, Number: chat.Number, Entry: line})
+					commands = append(commands, &desk.ProposePhrasing{Slug: slug, Number: chat.Number, Entry: line})
 				}
 			}
 		}

@@ -40,7 +40,7 @@ type judgements map[string]float64
 
 // EvalSearch indexes dir/docs.jsonl as FAQs, runs the queries in dir/queries.jsonl, and compares
 // the results with dir/qrels.tsv.
-func EvalSearch(ctx context.Context, dir string) (figures SearchMetrics, err error) {
+func EvalSearch(ctx context.Context, dir string) (stats SearchMetrics, err error) {
 	rels, err := readJudgements(filepath.Join(dir, "qrels.tsv"))
 	if err != nil {
 		return SearchMetrics{}, err
@@ -52,17 +52,17 @@ func EvalSearch(ctx context.Context, dir string) (figures SearchMetrics, err err
 	}
 
 	err = jsonLines(filepath.Join(dir, "queries.jsonl"), func(q struct{ ID, Text string }) error {
-		figures.add(faqs.Answer(q.Text, search.FAQOptions{Limit: 10}), rels[q.ID])
+		stats.add(faqs.Answer(q.Text, search.FAQOptions{Limit: 10}), rels[q.ID])
 		return ctx.Err()
 	})
 	if err != nil {
 		return SearchMetrics{}, err
 	}
-	if figures.Queries == 0 {
+	if stats.Queries == 0 {
 		return SearchMetrics{}, fmt.Errorf("%s: none of the queries has a judgement in qrels.tsv", dir)
 	}
 
-	return figures.means(), nil
+	return stats.means(), nil
 }
 
 func loadDocs(faqs *search.FAQs, file string) error {

@@ -117,11 +117,11 @@ func (s *simulation) setSetting() desk.Command {
 		{Name: desk.SecondFactorSetting, Value: "admins"},
 		{Name: desk.IdleDaysSetting, Value: "7"},
 		{Name: desk.TextYearsSetting, Value: "1"},
-		{Name: desk.StaffFiguresSetting, Value: "on"},
+		{Name: desk.StaffStatsSetting, Value: "on"},
 		{Name: desk.KeepCardsSetting, Value: "on"},
 		{Name: desk.BackupWatchSetting, Value: "on"},
 		{Name: desk.MailboxSetting + "help", Value: s.id()},
-		{Name: desk.FiguresSetting, Value: s.hash()},
+		{Name: desk.StatsSetting, Value: s.hash()},
 		{Name: desk.SynonymsSetting, Value: "renew, extend"},
 	}...)
 	if s.chance(20) {

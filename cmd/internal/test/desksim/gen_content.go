@@ -35,12 +35,12 @@ func (s *simulation) savedReply() desk.SavedReply {
 	return desk.SavedReply{Owner: maybe(s, s.account), Name: s.id(), Text: s.text(), Holding: s.flip()}
 }
 
-func (s *simulation) wordingSource() desk.WordingSource {
+func (s *simulation) phrasingSource() desk.PhrasingSource {
 	if s.chance(30) {
-		return desk.WordingSource{Slug: maybe(s, s.id()), Query: pickAny[desk.FAQMiss](s).Query}
+		return desk.PhrasingSource{Slug: maybe(s, s.id()), Query: pickAny[desk.FAQMiss](s).Query}
 	}
-	wording := pickAny[desk.Wording](s)
-	return desk.WordingSource{Slug: wording.Slug, Number: wording.Number, Query: wording.Query}
+	phrasing := pickAny[desk.Phrasing](s)
+	return desk.PhrasingSource{Slug: phrasing.Slug, Number: phrasing.Number, Query: phrasing.Query}
 }
 
 func (s *simulation) faqGenerators() []generator {
@@ -65,11 +65,11 @@ func (s *simulation) faqGenerators() []generator {
 			return &desk.CountFAQMiss{Query: oneOf(s, s.subject(), s.text()), Library: s.libraryID()}
 		}},
 		{2, byNode, func() desk.Command {
-			return &desk.ProposeWording{Slug: s.id(), Number: oneOf(s, optional[desk.Chat](s, nil).Number, s.ticket()), Entry: 1}
+			return &desk.ProposePhrasing{Slug: s.id(), Number: oneOf(s, optional[desk.Chat](s, nil).Number, s.ticket()), Entry: 1}
 		}},
 		{2, byLead, func() desk.Command {
-			return &desk.AddWording{
-				Source:  s.wordingSource(),
+			return &desk.AddPhrasing{
+				Source:  s.phrasingSource(),
 				Text:    s.subject(),
 				To:      rarely(s, s.id()),
 				Replace: rarely(s, s.subject()),
@@ -77,8 +77,8 @@ func (s *simulation) faqGenerators() []generator {
 				Library: rarely(s, s.libraryID()),
 			}
 		}},
-		{1, byLead, func() desk.Command { return &desk.DismissWording{Source: s.wordingSource()} }},
-		{2, byLead, func() desk.Command { return &desk.RestoreWording{Source: s.wordingSource()} }},
+		{1, byLead, func() desk.Command { return &desk.DismissPhrasing{Source: s.phrasingSource()} }},
+		{2, byLead, func() desk.Command { return &desk.RestorePhrasing{Source: s.phrasingSource()} }},
 		{1, byLead, func() desk.Command { return &desk.SetSynonyms{Text: maybe(s, "renew, extend")} }},
 		{2, byStaff, func() desk.Command { return &desk.SetSavedReply{SavedReply: s.savedReply()} }},
 		{1, byStaff, func() desk.Command { return &desk.UseSavedReply{Name: s.id()} }},

@@ -69,7 +69,7 @@ func TestAPIManualExamples(t *testing.T) {
 		t.Fatal(err)
 	}
 	listener := strconv.Itoa(testenv.Ports(t, 1))
-	own := strings.NewReplacer("localhost:8080", "localhost:"+at.Port(), "/figures/SECRET", figuresAddress(t, r), "9000", listener)
+	own := strings.NewReplacer("localhost:8080", "localhost:"+at.Port(), "/figures/SECRET", statsAddress(t, r), "9000", listener)
 	runExamples(t, home, own.Replace(strings.Join(apiExamples(t, "sh"), "\n")))
 }
 
@@ -138,8 +138,8 @@ func TestAPIManualForm(t *testing.T) {
 	}
 }
 
-// figuresAddress has the admin make an address for the figures, and returns its path.
-func figuresAddress(t *testing.T, r *runningDemo) string {
+// statsAddress has the admin make an address for the figures, and returns its path.
+func statsAddress(t *testing.T, r *runningDemo) string {
 	t.Helper()
 	var saved struct{ Admin operator }
 	data, err := os.ReadFile(filepath.Join(r.Dir, "demo.json"))

@@ -67,9 +67,9 @@ type result struct {
 // selection is which faults to run and how much of them: REFDESK_FAULTS holds words with commas between, each a part of a
 // name or "all", with a number of rounds or a time behind a colon, such as "kill:5,partition:2m,all".
 type selection struct {
-	rounds  int
-	time    time.Duration
-	figures bool // the machine does nothing else, and a line that is late has failed
+	rounds int
+	time   time.Duration
+	stats  bool // the machine does nothing else, and a line that is late has failed
 }
 
 func selected(f fault, words string) (selection, bool) {
@@ -82,10 +82,10 @@ func selected(f fault, words string) (selection, bool) {
 			continue
 		}
 		if d, err := time.ParseDuration(amount); err == nil {
-			return selection{time: d, figures: true}, true
+			return selection{time: d, stats: true}, true
 		}
 		n, _ := strconv.Atoi(amount)
-		return selection{rounds: cmp.Or(n, 1), figures: true}, true
+		return selection{rounds: cmp.Or(n, 1), stats: true}, true
 	}
 	return selection{}, false
 }
@@ -162,7 +162,7 @@ func (f fault) run(t *testing.T, built *variants, s selection) result {
 		}
 	}, flags...)
 	patient := timeout
-	if s.figures {
+	if s.stats {
 		patient = cmp.Or(f.patient, 30*time.Second)
 	}
 	x := &trial{rig: g, built: built, traffic: startTraffic(g, patient)}
@@ -188,7 +188,7 @@ func (f fault) run(t *testing.T, built *variants, s selection) result {
 			t.Errorf("invariant violated after the fault: %s", o)
 		}
 	}
-	if s.figures && f.most > 0 && r.gap > f.most {
+	if s.stats && f.most > 0 && r.gap > f.most {
 		t.Errorf("the next line was acknowledged %s after the fault, want %s at most", r.gap, f.most)
 	}
 	if r.acked < trafficPatrons {

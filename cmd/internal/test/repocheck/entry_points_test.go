@@ -32,7 +32,7 @@ var entryPoints = map[string]string{
 // operationOwners maps packages of shared operations to the commands that no entry point may build.
 // The patterns cover future commands too.
 var operationOwners = map[string]*regexp.Regexp{
-	"gateway/ops/faqops": regexp.MustCompile(`^(Set|Delete|Import|Undo|Propose|Discard|Restore|Purge|Feature|Rename)FAQ|^(Add|Dismiss|Restore)Wording$`),
+	"gateway/ops/faqops": regexp.MustCompile(`^(Set|Delete|Import|Undo|Propose|Discard|Restore|Purge|Feature|Rename)FAQ|^(Add|Dismiss|Restore)Phrasing$`),
 	"gateway/ops/ticketops": regexp.MustCompile(
 		`Ticket|Entry|Draft|Reply|Forward|WithFiles|Spam|^(ReachPatron|ConfirmMail|SetWriting|DismissOverlooked)$`),
 }

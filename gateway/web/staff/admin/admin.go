@@ -30,7 +30,7 @@ type Deps struct {
 
 	MailStatus func(context.Context) (adminops.MailStatus, error) // whether email to staff can be sent; nil means yes
 
-	FiguresFetched func() // called for each request served by the statistics feed
+	StatsFetched func() // called for each request served by the statistics feed
 
 	PictureClient *http.Client // see importer.Desk.Web
 

@@ -24,7 +24,7 @@ const (
 
 // phrasingRow is a patron's question, proposed as an alternative phrasing of an FAQ.
 type phrasingRow struct {
-	desk.WordingSource
+	desk.PhrasingSource
 	ID     string // makes the row's element IDs unique
 	Key    string // idempotency key
 	Back   string // path to return to
@@ -32,7 +32,7 @@ type phrasingRow struct {
 	Ticket bool   // Number refers to a ticket rather than a chat
 	Count  uint64 // how often it was searched for
 	When   session.Moment
-	Full   bool // the FAQ has reached desk.MaxWordings
+	Full   bool // the FAQ has reached desk.MaxPhrasings
 }
 
 // phrasingsData is one page of proposed phrasings.
@@ -45,32 +45,32 @@ type phrasingsData struct {
 
 // phrasingUndo is the undo form for the phrasing that the user last added or dismissed.
 type phrasingUndo struct {
-	desk.WordingSource
+	desk.PhrasingSource
 	Back, Key, Text, To string
 	Added               bool
 	Draft               string // slug of the draft that it started
 }
 
-func newPhrasingRow(source desk.WordingSource, back, text string) phrasingRow {
+func newPhrasingRow(source desk.PhrasingSource, back, text string) phrasingRow {
 	id := strconv.FormatUint(source.Number, 10)
 	if source.Number == 0 {
 		id = form.Fingerprint(source.Query)
 	}
-	return phrasingRow{WordingSource: source, ID: id, Key: rand.Text(), Back: back, Text: text}
+	return phrasingRow{PhrasingSource: source, ID: id, Key: rand.Text(), Back: back, Text: text}
 }
 
 // readProposedPhrasings returns the questions that staff answered with the given FAQ.
 func (p *Pages) readProposedPhrasings(rd desk.Reader, r *http.Request, slug, back string) (data phrasingsData) {
-	f := desk.WordingFilter{Slug: slug, Limit: phrasingsPerPage + 1}
+	f := desk.PhrasingFilter{Slug: slug, Limit: phrasingsPerPage + 1}
 	if at, number, ok := strings.Cut(r.URL.Query().Get("before"), "-"); ok {
 		t, err1 := strconv.ParseInt(at, 10, 64)
 		n, err2 := strconv.ParseUint(number, 10, 53)
 		if err1 == nil && err2 == nil {
-			f.Before = &desk.Wording{At: desk.Time(t), Number: n}
+			f.Before = &desk.Phrasing{At: desk.Time(t), Number: n}
 		}
 	}
 
-	found := rd.ProposedWordings(f)
+	found := rd.ProposedPhrasings(f)
 	if len(found) > phrasingsPerPage {
 		found = found[:phrasingsPerPage]
 		last := found[phrasingsPerPage-1]
@@ -98,7 +98,7 @@ func (p *Pages) readPhrasings(rd desk.Reader, r *http.Request, q *desk.FAQ) phra
 		p.addMatchingMisses(rd, q.Slug, back, &data)
 	}
 
-	data.Full = len(q.Also) >= desk.MaxWordings
+	data.Full = len(q.Also) >= desk.MaxPhrasings
 	for i := range data.Rows {
 		data.Rows[i].Full = data.Full
 	}
@@ -107,17 +107,17 @@ func (p *Pages) readPhrasings(rd desk.Reader, r *http.Request, q *desk.FAQ) phra
 
 // readPhrasingUndo returns the user's last added or dismissed phrasing, or nil.
 func readPhrasingUndo(rd desk.Reader, back string) *phrasingUndo {
-	w, err := rd.LastWording()
+	w, err := rd.LastPhrasing()
 	if err != nil {
 		return nil
 	}
 
 	x := &phrasingUndo{
-		WordingSource: w.Source(),
-		Back:          back,
-		Key:           rand.Text(),
-		Text:          w.Text,
-		Added:         w.State == desk.WordingAdded,
+		PhrasingSource: w.Source(),
+		Back:           back,
+		Key:            rand.Text(),
+		Text:           w.Text,
+		Added:          w.State == desk.PhrasingAdded,
 	}
 
 	if q, err := rd.FAQ(w.Target()); err == nil {
@@ -145,19 +145,19 @@ func (p *Pages) addMatchingMisses(rd desk.Reader, slug, back string, data *phras
 }
 
 func (p *Pages) missRow(rd desk.Reader, m *desk.FAQMiss, slug, back string) phrasingRow {
-	x := newPhrasingRow(desk.WordingSource{Slug: slug, Query: m.Query}, back, desk.CleanPhrasing(m.Query))
+	x := newPhrasingRow(desk.PhrasingSource{Slug: slug, Query: m.Query}, back, desk.CleanPhrasing(m.Query))
 	x.Count = m.Count
 	x.When = p.MomentFor(rd, "", m.Last)
 	return x
 }
 
 // parsePhrasingSource returns the conversation or search that the form refers to.
-func parsePhrasingSource(r *http.Request) desk.WordingSource {
+func parsePhrasingSource(r *http.Request) desk.PhrasingSource {
 	number, err := strconv.ParseUint(r.PostFormValue("number"), 10, 53)
 	if err != nil {
 		number = 0
 	}
-	return desk.WordingSource{Slug: r.PostFormValue("slug"), Number: number, Query: r.PostFormValue("query")}
+	return desk.PhrasingSource{Slug: r.PostFormValue("slug"), Number: number, Query: r.PostFormValue("query")}
 }
 
 // faqsPath returns the form's "back" path if it is an FAQ page, and the Suggestions view otherwise.
@@ -169,8 +169,8 @@ func faqsPath(r *http.Request) string {
 	return u.EscapedPath()
 }
 
-// AddWording handles POST /faqs/wordings/add, which adds an alternative phrasing to an FAQ.
-func (p *Pages) AddWording(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+// AddPhrasing handles POST /faqs/wordings/add, which adds an alternative phrasing to an FAQ.
+func (p *Pages) AddPhrasing(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	from := parsePhrasingSource(r)
 	err := p.faqOps(r, who).AddPhrasing(r.Context(), from, from.Slug, form.Field(r, "text"), "")
 	switch e := session.Refusal(err, desk.Busy, desk.Invalid); {
@@ -183,15 +183,15 @@ func (p *Pages) AddWording(w http.ResponseWriter, r *http.Request, who *session.
 	return p.NotDone(w, r, faqsPath(r), "Not added: please enter a question of up to 500 characters.")
 }
 
-// Error messages for exceeding desk.MaxWordings.
+// Error messages for exceeding desk.MaxPhrasings.
 var (
-	phrasingsFullText    = fmt.Sprintf("this FAQ already has %d alternative phrasings. Remove one and save before adding another.", desk.MaxWordings)
-	tooManyPhrasingsText = fmt.Sprintf("An FAQ can have up to %d alternative phrasings. Keep the most distinct ones.", desk.MaxWordings)
+	phrasingsFullText    = fmt.Sprintf("this FAQ already has %d alternative phrasings. Remove one and save before adding another.", desk.MaxPhrasings)
+	tooManyPhrasingsText = fmt.Sprintf("An FAQ can have up to %d alternative phrasings. Keep the most distinct ones.", desk.MaxPhrasings)
 )
 
-// DismissWording handles POST /faqs/wordings/dismiss, which dismisses a proposal for one FAQ or,
+// DismissPhrasing handles POST /faqs/wordings/dismiss, which dismisses a proposal for one FAQ or,
 // with ?all=, for all of them.
-func (p *Pages) DismissWording(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+func (p *Pages) DismissPhrasing(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	from := parsePhrasingSource(r)
 	if r.URL.Query().Get("all") != "" {
 		from.Slug = ""
@@ -213,8 +213,8 @@ func (p *Pages) finishPhrasingChange(w http.ResponseWriter, r *http.Request, err
 	return session.Redirect(w, r, faqsPath(r)+"?undo=1#wordings")
 }
 
-// RestoreWording handles POST /faqs/wordings/restore, which undoes AddWording or DismissWording.
-func (p *Pages) RestoreWording(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+// RestorePhrasing handles POST /faqs/wordings/restore, which undoes AddPhrasing or DismissPhrasing.
+func (p *Pages) RestorePhrasing(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	err := p.faqOps(r, who).RestoreSuggestion(r.Context(), parsePhrasingSource(r))
 	return p.finishDelete(w, r, faqsPath(r), "Undone: the question is on the list again.", err)
 }

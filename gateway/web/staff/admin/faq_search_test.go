@@ -73,7 +73,7 @@ func TestAlternativePhrasings(t *testing.T) {
 	v.Get("/faq-suggestions").AssertContains(t, http.StatusOK, "When staff answer with an FAQ, the patron’s question appears here")
 	v.Get("/faqs/renew").AssertContains(t, http.StatusOK, "Questions that staff answer with this FAQ appear here")
 	chat := l.OpenChat("p1", "Mia Lindqvist", "May I have the book for another month? Thanks, Mia")
-	l.Do("", &desk.ProposeWording{Slug: "renew", Number: chat, Entry: 1})
+	l.Do("", &desk.ProposePhrasing{Slug: "renew", Number: chat, Entry: 1})
 	for range 3 {
 		l.Do("", &desk.CountFAQMiss{Query: "keep it longer"})
 	}
@@ -103,8 +103,8 @@ func TestAlternativePhrasings(t *testing.T) {
 	v.PostAndFollow("/faqs/wordings/dismiss?all=1", "back", "https://elsewhere.example/", "slug", "renew", "query", "keep it longer").
 		AssertContains(t, http.StatusOK, "Nothing to review")
 
-	l.Do("lena", &desk.RestoreWording{Source: desk.WordingSource{Slug: "renew", Number: chat}})
-	for i := range desk.MaxWordings {
+	l.Do("lena", &desk.RestorePhrasing{Source: desk.PhrasingSource{Slug: "renew", Number: chat}})
+	for i := range desk.MaxPhrasings {
 		faq.Also = append(faq.Also, fmt.Sprint("wording ", i))
 	}
 	l.Do("lena", &desk.SetFAQ{FAQ: faq})
@@ -163,7 +163,7 @@ func TestBrowserFAQPages(t *testing.T) {
 	}
 
 	v.Do("", &desk.CountFAQMiss{Query: "can i keep it longer"})
-	v.Do("", &desk.ProposeWording{
+	v.Do("", &desk.ProposePhrasing{
 		Slug:   "renew",
 		Number: v.OpenChat("p1", "Mia Lindqvist", "May I have the book for another month? Thanks, Mia"),
 		Entry:  1,

@@ -22,7 +22,7 @@ import (
 // It returns the chats of the answered and the mined question.
 func addSuggestions(l *stafftest.Library) (answered, mined uint64) {
 	full := desk.FAQ{Slug: "borrow", Question: "How many books can I borrow?", Answer: "Twenty.", State: desk.FAQPublished}
-	for i := range desk.MaxWordings {
+	for i := range desk.MaxPhrasings {
 		full.Also = append(full.Also, fmt.Sprint("limit ", i))
 	}
 	l.Do("lena", &desk.SetFAQ{FAQ: full})
@@ -30,7 +30,7 @@ func addSuggestions(l *stafftest.Library) (answered, mined uint64) {
 
 	answered = l.OpenChat("p1", "Mia Lindqvist", "May I keep it another month? Thanks, Mia")
 	mined = l.OpenChat("p2", "Tom", "Is there a maximum?")
-	l.Do("", &desk.ProposeWording{Slug: "renew", Number: answered, Entry: 1})
+	l.Do("", &desk.ProposePhrasing{Slug: "renew", Number: answered, Entry: 1})
 	l.Do("", &desk.CountFAQMiss{Query: "lockers"})
 	l.Do("lena", &desk.StartFAQScan{})
 	l.Do("", &desk.ReportFAQScan{Number: 1, Percent: 100, Questions: []desk.MinedQuestion{{Chat: mined, MessageNumber: 1, Count: 9}}})

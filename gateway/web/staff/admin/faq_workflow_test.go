@@ -49,13 +49,13 @@ func TestStaffOnlyFAQIsHiddenFromPartners(t *testing.T) {
 		func(slug string) desk.Command { return &desk.SetFAQReview{Slug: slug} },
 		func(slug string) desk.Command { return &desk.VoteFAQ{Slug: slug} },
 		func(slug string) desk.Command {
-			return &desk.AddWording{Source: desk.WordingSource{Slug: slug, Query: "x"}, Text: "x"}
+			return &desk.AddPhrasing{Source: desk.PhrasingSource{Slug: slug, Query: "x"}, Text: "x"}
 		},
 		func(slug string) desk.Command {
-			return &desk.DismissWording{Source: desk.WordingSource{Slug: slug, Query: "x"}}
+			return &desk.DismissPhrasing{Source: desk.PhrasingSource{Slug: slug, Query: "x"}}
 		},
 		func(slug string) desk.Command {
-			return &desk.RestoreWording{Source: desk.WordingSource{Slug: slug, Query: "x"}}
+			return &desk.RestorePhrasing{Source: desk.PhrasingSource{Slug: slug, Query: "x"}}
 		},
 	} {
 		_, got := l.Store.Do(t.Context(), desk.Request{Actor: desk.StaffActor("sue", ""), Command: command("safe")})

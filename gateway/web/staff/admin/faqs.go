@@ -320,7 +320,7 @@ func (p *Pages) putFAQ(w http.ResponseWriter, r *http.Request, who *session.Iden
 		text = "The FAQ is published."
 	}
 
-	maxPhrasings := desk.MaxWordings
+	maxPhrasings := desk.MaxPhrasings
 	if old != nil {
 		maxPhrasings = max(maxPhrasings, len(old.Also))
 	}

@@ -20,11 +20,11 @@ import (
 // defaultFeedDays is the period that the statistics feed covers without a "from" parameter.
 const defaultFeedDays = 365
 
-// SetFiguresFeed handles POST /figures/address, which replaces or revokes the secret URL of the
+// SetStatsFeed handles POST /figures/address, which replaces or revokes the secret URL of the
 // statistics feed.
-func (p *Pages) SetFiguresFeed(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+func (p *Pages) SetStatsFeed(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	secret, hash := newFeedSecret(r)
-	setting := desk.Setting{Name: desk.FiguresSetting, Value: string(hash)}
+	setting := desk.Setting{Name: desk.StatsSetting, Value: string(hash)}
 	if _, err := p.Submit(r, who, &desk.SetSetting{Setting: setting}); err != nil {
 		return err
 	}
@@ -39,7 +39,7 @@ func (p *Pages) SetFiguresFeed(w http.ResponseWriter, r *http.Request, who *sess
 // content except topics and locations is ASCII, so that it doesn't depend on encoding and locale.
 type statsFeedFile struct {
 	columns []string
-	read    func(desk.Reader, desk.FiguresFilter, func(...any) error) error
+	read    func(desk.Reader, desk.StatsFilter, func(...any) error) error
 }
 
 // statsFeedFiles returns the feed's files by name.
@@ -54,8 +54,8 @@ func statsFeedFiles() map[string]statsFeedFile {
 		},
 		"chats": {
 			[]string{"chat", "date", "time", "department", "missed", "wait_seconds", "rating"},
-			func(rd desk.Reader, f desk.FiguresFilter, row func(...any) error) error {
-				return rd.EachChatFigure(f, func(x desk.ChatFigure) error {
+			func(rd desk.Reader, f desk.StatsFilter, row func(...any) error) error {
+				return rd.EachChatStats(f, func(x desk.ChatStats) error {
 					date, clock := dateAndTime(x.Opened, f.Zone)
 					wait := secondsOrNil(x.Wait, x.HasWait())
 					return row(x.Chat, date, clock, x.Department, boolToInt(x.Missed), wait, nilIfZero(x.Score))
@@ -71,8 +71,8 @@ func statsFeedFiles() map[string]statsFeedFile {
 		},
 		"tickets": {
 			[]string{"ticket", "date", "time", "department", "closed_date", "closed_time"},
-			func(rd desk.Reader, f desk.FiguresFilter, row func(...any) error) error {
-				return rd.EachTicketFigure(f, func(x desk.TicketFigure) error {
+			func(rd desk.Reader, f desk.StatsFilter, row func(...any) error) error {
+				return rd.EachTicketStats(f, func(x desk.TicketStats) error {
 					date, clock := dateAndTime(x.Opened, f.Zone)
 					closed, at := dateAndTime(x.ClosedAt, f.Zone)
 					return row(x.Ticket, date, clock, x.Department, closed, at)
@@ -82,9 +82,9 @@ func statsFeedFiles() map[string]statsFeedFile {
 	}
 }
 
-func readDailyStats(rd desk.Reader, f desk.FiguresFilter, row func(...any) error) error {
+func readDailyStats(rd desk.Reader, f desk.StatsFilter, row func(...any) error) error {
 	f.Daily = true
-	x := rd.Figures(f)
+	x := rd.Stats(f)
 	days := slices.SortedFunc(maps.Keys(x.Days), func(a, b desk.DepartmentDay) int {
 		return cmp.Or(cmp.Compare(a.Date, b.Date), cmp.Compare(a.Department, b.Department))
 	})
@@ -102,8 +102,8 @@ func readDailyStats(rd desk.Reader, f desk.FiguresFilter, row func(...any) error
 
 var feedTimeSpent = map[desk.TimeSpent]any{desk.SpentShort: "under_5", desk.SpentMedium: "5_to_15", desk.SpentLong: "over_15"}
 
-func readRecordedStats(rd desk.Reader, f desk.FiguresFilter, row func(...any) error) error {
-	return rd.EachRecordedFigure(f, func(q desk.QuestionFigure) error {
+func readRecordedStats(rd desk.Reader, f desk.StatsFilter, row func(...any) error) error {
+	return rd.EachRecordedStats(f, func(q desk.QuestionStats) error {
 		date, clock := dateAndTime(q.At, f.Zone)
 		return row(q.ID, date, clock, q.Department, q.Channel, feedText(strings.Join(q.Tags, ", ")), feedText(q.Location),
 			feedTimeSpent[q.Spent], nilIfZero(uint64(q.ReadLevel)), boolToInt(q.Consultation), boolToInt(q.Directional && !q.Consultation))
@@ -145,10 +145,10 @@ func boolToInt(b bool) int {
 	return 0
 }
 
-// FiguresFeed handles GET /figures/{token}/{file}, which serves anonymous statistics as CSV or
+// StatsFeed handles GET /figures/{token}/{file}, which serves anonymous statistics as CSV or
 // JSON.
-func (p *Pages) FiguresFeed(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
-	hash, err := p.Setting(r.Context(), desk.FiguresSetting)
+func (p *Pages) StatsFeed(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
+	hash, err := p.Setting(r.Context(), desk.StatsSetting)
 	if err != nil {
 		return err
 	}
@@ -189,7 +189,7 @@ func (p *Pages) FiguresFeed(w http.ResponseWriter, r *http.Request, _ *session.I
 		return err
 	}
 
-	p.deps.FiguresFetched()
+	p.deps.StatsFetched()
 	if kind == "json" {
 		return writeJSONRows(w, file.columns, rows)
 	}

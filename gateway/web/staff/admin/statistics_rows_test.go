@@ -60,7 +60,7 @@ func TestExportAllQuestions(t *testing.T) {
 	assertRows("lena", "", formRow, hour+chatRow, hour+phoneRow)
 	l.As("lena").Get(path+"&staff=ana").AssertContains(t, http.StatusBadRequest, "filter by staff")
 
-	l.DoAsAdmin(&desk.SetSetting{Setting: desk.Setting{Name: desk.StaffFiguresSetting, Value: "on"}})
+	l.DoAsAdmin(&desk.SetSetting{Setting: desk.Setting{Name: desk.StaffStatsSetting, Value: "on"}})
 	assertRows("lena", "&staff=ana&tag=printing&department=reference",
 		hour+`,Reference,Chat,"printing, renewals",no,,,Ana Lima,Student`, hour+",Reference,Phone,printing,yes,,,Ana Lima,")
 	assertRows("vera", "", formRow, chatRow, phoneRow)

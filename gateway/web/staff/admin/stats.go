@@ -56,8 +56,8 @@ type departmentStatusRow struct {
 	Wait int // 80th percentile wait in minutes; 0 if there is too little data
 }
 
-// FiguresPage handles GET /figures, the Statistics page, which viewers may also see.
-func (p *Pages) FiguresPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+// StatsPage handles GET /figures, the Statistics page, which viewers may also see.
+func (p *Pages) StatsPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	return p.showStats(w, r, who, feedData{})
 }
 
@@ -75,13 +75,13 @@ func (p *Pages) showStats(w http.ResponseWriter, r *http.Request, who *session.I
 	data.Feed = feed
 	page := session.Page{Title: "Statistics", Section: "/figures", Data: data}
 	return p.Show(w, r, who, "figures", page, func(rd desk.Reader) error {
-		data.Feed.On = data.Feed.On || rd.Setting(desk.FiguresSetting) != ""
+		data.Feed.On = data.Feed.On || rd.Setting(desk.StatsSetting) != ""
 		return nil
 	})
 }
 
 // readStats computes the page's figures and tables.
-func (p *Pages) readStats(r *http.Request, who *session.Identity, query statsQuery, f desk.FiguresFilter) (*statsData, error) {
+func (p *Pages) readStats(r *http.Request, who *session.Identity, query statsQuery, f desk.StatsFilter) (*statsData, error) {
 	release, err := acquire(r, p.statsSem) // as in viewStats
 	if err != nil {
 		return nil, err
@@ -94,9 +94,9 @@ func (p *Pages) readStats(r *http.Request, who *session.Identity, query statsQue
 		return nil, err
 	}
 
-	var before *desk.FiguresFilter
+	var before *desk.StatsFilter
 	if period, compare := data.baseline(); compare {
-		before = new(desk.FiguresFilter)
+		before = new(desk.StatsFilter)
 		*before, data.BaselineCut = data.Period.SelectBaseline(period, f)
 	}
 
@@ -118,7 +118,7 @@ func (p *Pages) readStats(r *http.Request, who *session.Identity, query statsQue
 	})
 }
 
-func (data *statsData) readRecordsBegin(rd desk.Reader, f desk.FiguresFilter) error {
+func (data *statsData) readRecordsBegin(rd desk.Reader, f desk.StatsFilter) error {
 	baseline, compare := data.baseline()
 	if !compare {
 		return nil
@@ -139,7 +139,7 @@ func (data *statsData) checkFilters(rd desk.Reader) (perPerson bool) {
 
 	for _, v := range departments {
 		if data.Department == "" || data.Department == v.ID {
-			perPerson = perPerson || rd.SeesStaffFigures(v.ID)
+			perPerson = perPerson || rd.SeesStaffStats(v.ID)
 		}
 	}
 	if data.Staff != "" && !perPerson {

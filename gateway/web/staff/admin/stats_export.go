@@ -20,9 +20,9 @@ import (
 	"refdesk/gateway/web/staff/session"
 )
 
-// FiguresFile handles GET /figures.csv. It exports the table named by the "table" parameter or,
+// StatsFile handles GET /figures.csv. It exports the table named by the "table" parameter or,
 // without one, the combined file of chats and tickets with one row per group.
-func (p *Pages) FiguresFile(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+func (p *Pages) StatsFile(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	query, filter, err := p.parseStatsQuery(r, who.Actor)
 	if err != nil {
 		return err
@@ -92,7 +92,7 @@ func (p *Pages) sendStats(
 
 // sendQuestionRows sends the file with a row for each question.
 func (p *Pages) sendQuestionRows(
-	w http.ResponseWriter, r *http.Request, who *session.Identity, query statsQuery, f desk.FiguresFilter,
+	w http.ResponseWriter, r *http.Request, who *session.Identity, query statsQuery, f desk.StatsFilter,
 ) error {
 	var records [][]string
 	err := p.viewStats(r, who.Actor, func(rd desk.Reader) (err error) {
@@ -113,7 +113,7 @@ func (p *Pages) sendQuestionRows(
 
 // sendCombinedStats sends the combined file, whose columns must not change.
 func (p *Pages) sendCombinedStats(
-	w http.ResponseWriter, r *http.Request, who *session.Identity, query statsQuery, f desk.FiguresFilter,
+	w http.ResponseWriter, r *http.Request, who *session.Identity, query statsQuery, f desk.StatsFilter,
 ) error {
 	records := [][]string{{
 		"By", "Group", "Chats", "Missed", "Median wait (s)", "80 % taken within (s)", "Tickets", "Still open",
@@ -121,7 +121,7 @@ func (p *Pages) sendCombinedStats(
 	}}
 
 	err := p.viewStats(r, who.Actor, func(rd desk.Reader) error {
-		x := rd.Figures(f)
+		x := rd.Stats(f)
 		choices, err := choiceRecords(rd, x.Choices, len(records[0]))
 		records = slices.Concat(records,
 			[][]string{tallyCells("All", query.From+" to "+query.To, &x.All)},
@@ -139,7 +139,7 @@ func (p *Pages) sendCombinedStats(
 }
 
 // timeRecords returns a record for each day or month, weekday and hour.
-func timeRecords(x *desk.Figures, period stats.Period) (records [][]string) {
+func timeRecords(x *desk.Stats, period stats.Period) (records [][]string) {
 	for _, date := range period.Steps() {
 		by := "Day"
 		key := date.Format(time.DateOnly)

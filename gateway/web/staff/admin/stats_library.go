@@ -19,7 +19,7 @@ import (
 // libraryStatsRow counts the chats that a library and its partners answered for each other in a
 // month.
 type libraryStatsRow struct {
-	desk.LibraryFigures
+	desk.LibraryStats
 	Name     string
 	From, To string // chats answered by and for each partner: "North Library 3, South Library 1"
 }
@@ -35,7 +35,7 @@ func (x libraryStatsRow) When() string {
 
 // readLibraryStats returns the monthly rows for the user's libraries, or nil on a desk without
 // libraries.
-func readLibraryStats(rd desk.Reader, f desk.FiguresFilter) (out []libraryStatsRow) {
+func readLibraryStats(rd desk.Reader, f desk.StatsFilter) (out []libraryStatsRow) {
 	all := rd.Libraries()
 	if len(all) == 0 {
 		return nil
@@ -50,7 +50,7 @@ func readLibraryStats(rd desk.Reader, f desk.FiguresFilter) (out []libraryStatsR
 		return strings.Join(parts, ", ")
 	}
 
-	for _, x := range rd.LibraryFigures(f) {
+	for _, x := range rd.LibraryStats(f) {
 		out = append(out, libraryStatsRow{x, name(x.Library), formatCounts(x.By), formatCounts(x.For)})
 	}
 	return out
@@ -81,7 +81,7 @@ func (p *Pages) LibrariesFile(w http.ResponseWriter, r *http.Request, who *sessi
 	}}
 	for _, x := range found {
 		row := []string{x.Month, sheet.EscapeFormulas(x.Name)}
-		for _, n := range []int{x.Chats, x.AtHome, x.ByPartners, x.Unanswered(), x.ForPartners} {
+		for _, n := range []int{x.Chats, x.ByOwnStaff, x.ByPartners, x.Unanswered(), x.ForPartners} {
 			row = append(row, strconv.Itoa(n))
 		}
 		rows = append(rows, append(row, sheet.EscapeFormulas(x.From), sheet.EscapeFormulas(x.To)))

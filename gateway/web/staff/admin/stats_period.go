@@ -45,7 +45,7 @@ type statsQuery struct {
 
 // parseStatsQuery parses the selection for an export of statistics. A file has no place for a
 // message, so it fails if a date is malformed or the period is too long.
-func (p *Pages) parseStatsQuery(r *http.Request, actor desk.Actor) (statsQuery, desk.FiguresFilter, error) {
+func (p *Pages) parseStatsQuery(r *http.Request, actor desk.Actor) (statsQuery, desk.StatsFilter, error) {
 	query, filter, err := p.parseRecordsQuery(r, actor)
 	if err == nil && exceedsMaxPeriod(query.Period) {
 		message := fmt.Sprintf("Statistics cover %d years at most. Choose a shorter period.", maxPeriodYears)
@@ -56,7 +56,7 @@ func (p *Pages) parseStatsQuery(r *http.Request, actor desk.Actor) (statsQuery, 
 
 // parseRecordsQuery parses the selection for an export of chats, tickets or recorded questions.
 // Those are streamed, so the period may have any length.
-func (p *Pages) parseRecordsQuery(r *http.Request, actor desk.Actor) (statsQuery, desk.FiguresFilter, error) {
+func (p *Pages) parseRecordsQuery(r *http.Request, actor desk.Actor) (statsQuery, desk.StatsFilter, error) {
 	query, filter, err := p.parseStatsForm(r, actor)
 	if query.unreadable {
 		err = web.NewProblem(http.StatusBadRequest, web.CodeBadRequest, query.Wrong)
@@ -76,13 +76,13 @@ func exceedsMaxPeriod(p stats.Period) bool {
 }
 
 // parseStatsForm parses the selection for a page. It replaces an invalid period and explains why.
-func (p *Pages) parseStatsForm(r *http.Request, actor desk.Actor) (statsQuery, desk.FiguresFilter, error) {
+func (p *Pages) parseStatsForm(r *http.Request, actor desk.Actor) (statsQuery, desk.StatsFilter, error) {
 	q := r.URL.Query()
 	zone, err := desk.Get(r.Context(), p, actor, func(rd desk.Reader) *time.Location {
 		return rota.ZoneFor(rd, q.Get("department"))
 	})
 	if err != nil {
-		return statsQuery{}, desk.FiguresFilter{}, err
+		return statsQuery{}, desk.StatsFilter{}, err
 	}
 
 	now := p.Config.Now().In(zone)
@@ -96,7 +96,7 @@ func (p *Pages) parseStatsForm(r *http.Request, actor desk.Actor) (statsQuery, d
 	}
 
 	query.parsePeriod(form.Line(q.Get("from")), form.Line(q.Get("to")))
-	filter := desk.FiguresFilter{Now: desk.TimeOf(now), Department: query.Department, Tag: query.Tag, Zone: zone}
+	filter := desk.StatsFilter{Now: desk.TimeOf(now), Department: query.Department, Tag: query.Tag, Zone: zone}
 	return query, query.Period.Select(filter), nil
 }
 

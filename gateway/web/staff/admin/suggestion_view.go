@@ -49,9 +49,9 @@ const (
 func (p *Pages) readSuggestion(rd desk.Reader, r *http.Request, s desk.Suggestion, rejected bool) *suggestionView {
 	v := &suggestionView{
 		Suggestion:   s,
-		ID:           suggestionID(s.WordingSource),
+		ID:           suggestionID(s.PhrasingSource),
 		Search:       form.Line(r.URL.Query().Get("q")),
-		MaxPhrasings: desk.MaxWordings,
+		MaxPhrasings: desk.MaxPhrasings,
 	}
 
 	switch {

@@ -44,7 +44,7 @@ func suggestionSource(s desk.Suggestion) string {
 }
 
 // suggestionID identifies a suggestion without putting the patron's words into a URL.
-func suggestionID(s desk.WordingSource) string {
+func suggestionID(s desk.PhrasingSource) string {
 	if s.Query != "" {
 		return form.Fingerprint(s.Query)
 	}
@@ -146,7 +146,7 @@ func combineScans(scans []desk.FAQScan) (all desk.FAQScan) {
 func (p *Pages) readSuggestions(rd desk.Reader, r *http.Request, all []desk.Suggestion, data *suggestionsData) {
 	var ids []string
 	for _, s := range all {
-		ids = append(ids, suggestionID(s.WordingSource))
+		ids = append(ids, suggestionID(s.PhrasingSource))
 	}
 
 	at := slices.Index(ids, r.URL.Query().Get("at"))

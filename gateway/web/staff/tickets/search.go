@@ -284,7 +284,7 @@ func (p *Pages) readResults(ctx context.Context, actor desk.Actor, data *searchD
 			data.Params.filter("Tag", "tag", facets["tag"], strings.TrimSpace),
 			data.Params.statusFilter(),
 		}
-		if !data.seesStaffFigures(rd) {
+		if !data.seesStaffStats(rd) {
 			data.hideStaffCounts()
 		}
 		return nil

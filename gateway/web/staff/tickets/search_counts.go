@@ -9,15 +9,15 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// seesStaffFigures reports whether the user may see per-person statistics for every department that
+// seesStaffStats reports whether the user may see per-person statistics for every department that
 // the page counts.
-func (s *searchData) seesStaffFigures(rd desk.Reader) bool {
+func (s *searchData) seesStaffStats(rd desk.Reader) bool {
 	if department := s.Params["dept"]; department != "" {
-		return rd.SeesStaffFigures(department)
+		return rd.SeesStaffStats(department)
 	}
 
 	counted := s.Found.Facets["dept"]
-	hidden := func(d desk.FacetCount) bool { return !rd.SeesStaffFigures(d.Value) }
+	hidden := func(d desk.FacetCount) bool { return !rd.SeesStaffStats(d.Value) }
 	return len(counted) > 0 && !slices.ContainsFunc(counted, hidden)
 }
 

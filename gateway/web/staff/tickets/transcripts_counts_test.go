@@ -29,7 +29,7 @@ func TestStaffFilterCountsNeedPerPersonStatistics(t *testing.T) {
 	}
 
 	assertCounts("rosa", false)
-	l.DoAsAdmin(&desk.SetSetting{Setting: desk.Setting{Name: desk.StaffFiguresSetting, Value: "on"}})
+	l.DoAsAdmin(&desk.SetSetting{Setting: desk.Setting{Name: desk.StaffStatsSetting, Value: "on"}})
 	assertCounts("lena", true)
 	assertCounts("ana", false)
 }

@@ -133,7 +133,7 @@ func LibraryAtLevel(t testing.TB, store *desktest.Store, level uint64, edit ...f
 	deps.Admin.FAQSearch = emptyFAQSearch{}
 	deps.Admin.Accounts = noMailServer{&FakeMailProvider{L: &l}}
 	deps.Admin.Captured = func() bool { return deps.Tickets.Replier != nil }
-	deps.Admin.FiguresFetched = func() {}
+	deps.Admin.StatsFetched = func() {}
 	kept := new(desktest.Blobs)
 	deps.Admin.Patrons = directory.New("n0", l.Store, kept)
 	deps.Admin.Files = kept
