@@ -15,9 +15,9 @@ func TestAcknowledgementGivesDueDate(t *testing.T) {
 	r := newRig(t)
 
 	// Around the clock, 72 opening hours are three days.
-	d := desk.Department{ID: "reference", Name: "Reference", TimeZone: "UTC", AnswerWithin: 72}
+	d := desk.Department{ID: "reference", Name: "Reference", TimeZone: "UTC", ResponseTargetHours: 72}
 	for day := range uint8(7) {
-		d.Hours = append(d.Hours, desk.Opening{Weekday: day, To: 1440})
+		d.Hours = append(d.Hours, desk.OpeningSpan{Weekday: day, To: 1440})
 	}
 	r.desk.Admin(&desk.SetDepartment{Department: d})
 

@@ -27,7 +27,7 @@ func TestMailLeavesFromThePatronsLibrary(t *testing.T) {
 		ID:          "north",
 		Name:        "North Library",
 		Departments: []string{"digital"},
-		Card:        "No fees.",
+		Profile:     "No fees.",
 	}})
 	r.desk.Admin(&desk.SetStaff{New: true, Staff: desk.Staff{
 		Account:     "nora",
@@ -42,7 +42,7 @@ func TestMailLeavesFromThePatronsLibrary(t *testing.T) {
 		digital, err = rd.Department("digital")
 		return err
 	})
-	digital.Backups = []string{"#reference"}
+	digital.Fallbacks = []string{"#reference"}
 	r.desk.Admin(&desk.SetDepartment{Department: *digital})
 	ticket := r.desk.Staff("ana", &desk.OpenTicket{
 		Department: "digital",
@@ -60,7 +60,7 @@ func TestMailLeavesFromThePatronsLibrary(t *testing.T) {
 		t.Errorf("the mail says:\n%s", m.Text)
 	}
 
-	r.desk.Advance(desk.CardLife + time.Hour)
+	r.desk.Advance(desk.ProfileReviewInterval + time.Hour)
 	r.fire()
 	r.b.writeStaffNotices(t.Context())
 	var told *mail.Message

@@ -66,7 +66,7 @@ func (b *Bridge) staffDraft(r desk.Reader, n *desk.StaffNotice) (d mail.Draft, n
 		d, err = b.faqReminderDraft(r, n)
 		return d, nil, err
 	}
-	if n.Kind == desk.StaffCard {
+	if n.Kind == desk.StaffProfileReview {
 		d, err = b.profileReminderDraft(r, n)
 		return d, nil, err
 	}
@@ -247,7 +247,7 @@ func (b *Bridge) profileReminderDraft(r desk.Reader, n *desk.StaffNotice) (mail.
 	from := b.fromAddress(r, l.Departments[0])
 	body := fmt.Sprintf("Hello %s,\n\nStaff at other libraries use the profile of %s to answer your patrons: hours, fees and contacts. "+
 		"It was last confirmed on %s.\n\nPlease review it, and confirm it if it is still up to date.\n\n%s",
-		p.Name, l.Name, l.CardConfirmed.Std().In(rota.LibraryZone(r, l)).Format("2 January 2006"), b.pageURL("/libraries/"+l.ID+"/card"))
+		p.Name, l.Name, l.ProfileConfirmed.Std().In(rota.LibraryZone(r, l)).Format("2 January 2006"), b.pageURL("/libraries/"+l.ID+"/card"))
 
 	return mail.Draft{
 		From:      mail.Address{Name: l.Name, Addr: from},

@@ -43,7 +43,7 @@ func (l *detailList) add(label string, texts ...string) {
 }
 
 // addFields adds the values of custom fields, with options under their current names.
-func (l *detailList) addFields(r desk.Reader, department string, values []desk.Field) {
+func (l *detailList) addFields(r desk.Reader, department string, values []desk.FieldValue) {
 	if len(values) == 0 {
 		return
 	}

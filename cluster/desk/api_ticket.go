@@ -25,8 +25,8 @@ type SubmitTicket struct {
 	Form        AskQuestion // its ID is unused, and its text can have MaxBody bytes
 	Subject     string      // "" = the question's first words
 	Tags        []string
-	Fields      []Field // staff fields
-	Assignee    string  // overrides the form's routes
+	Fields      []FieldValue // staff fields
+	Assignee    string       // overrides the form's routes
 	Acknowledge bool
 
 	// Digest identifies the client's request. A retry has the same digest, although its files are

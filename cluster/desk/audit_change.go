@@ -89,7 +89,7 @@ func auditFieldsOf(r record) (of string, facts []auditField) {
 		facts = []auditField{
 			existsField,
 			shownField("also answered by", x.AnsweredBy),
-			shownField("backups", x.Backups),
+			shownField("backups", x.Fallbacks),
 			shownField("keeps chats", !x.NoStore),
 			shownField("days that names are kept", int64(x.RetentionPeriod()/(24*time.Hour))),
 		}
@@ -105,13 +105,13 @@ func auditFieldsOf(r record) (of string, facts []auditField) {
 			existsField,
 			shownField("departments", x.Departments),
 			shownField("colour", x.Color),
-			shownField("seconds until backups ring", x.RingBackup),
+			shownField("seconds until backups ring", x.RingFallback),
 			hiddenField("name", x.Name),
 			hiddenField("website", x.URL),
-			hiddenField("card", x.Card),
+			hiddenField("card", x.Profile),
 			hiddenField("helpline", x.Helpline),
 			shownField("contacts", x.Contacts),
-			shownField("removed", x.Left != 0),
+			shownField("removed", x.RemovedAt != 0),
 			shownField("names partners", x.NamesPartners),
 			hiddenField("synonyms", x.Synonyms),
 			hiddenField("privacy statement", x.PrivacyURL),
@@ -175,7 +175,7 @@ func settingAuditFields(x *Setting) (facts []auditField) {
 			facts = append(facts, shownField(site, "allowed"))
 		}
 		return facts
-	case strings.HasPrefix(x.Name, TimeoutPrefix), chosen && !row.Words:
+	case strings.HasPrefix(x.Name, TimeoutPrefix), chosen && !row.FreeText:
 		return []auditField{{field: "value", value: x.Value}}
 	}
 	return []auditField{hiddenField("value", x.Value)}

@@ -35,14 +35,14 @@ func departmentSettingsOf(r record) (department string, facts []auditField) {
 				shownField("time zone", x.TimeZone),
 				hiddenField("tags", x.Tags...),
 				formerTagsAuditField(x),
-				shownField("tag required", !x.Untagged),
+				shownField("tag required", !x.TagOptional),
 				hiddenField("reference topics", x.ReferenceTopics...),
 				hiddenField("directional topics", x.DirectionalTopics...),
 				hiddenField("locations", x.Locations...),
 				shownField("text of recorded questions", questionText),
-				hiddenField("notices", x.Notice+"\n", x.ClosedNotice),
+				hiddenField("notices", x.Greeting+"\n", x.OfflineMessage),
 				shownField("seconds to claim a chat", x.Deadline),
-				shownField("response target", x.AnswerWithin),
+				shownField("response target", x.ResponseTargetHours),
 				shownField("quotes the question", !x.NoQuote),
 				shownField("tickets only", x.TicketsOnly),
 				hiddenField("team email address", x.TeamEmail),
@@ -110,7 +110,7 @@ func periodsAuditField(periods []Period) auditField {
 }
 
 // hoursAuditFields returns one field for each weekday that has opening hours.
-func hoursAuditFields(hours []Opening) (facts []auditField) {
+func hoursAuditFields(hours []OpeningSpan) (facts []auditField) {
 	for day := range uint8(7) {
 		var spans []string
 		for _, o := range hours {
@@ -126,7 +126,7 @@ func hoursAuditFields(hours []Opening) (facts []auditField) {
 }
 
 // customAuditFields returns the ordered list of field names, and each field's definition.
-func customAuditFields(kind string, fields []ClosingField) (facts []auditField) {
+func customAuditFields(kind string, fields []CustomField) (facts []auditField) {
 	var names []string
 	for _, f := range fields {
 		names = append(names, f.Name)

@@ -11,10 +11,10 @@ import (
 func TestAuditRecordsDepartmentSettings(t *testing.T) {
 	l := newAuditLog(t)
 	hours := func(to uint16) desk.Command {
-		return &desk.SetDepartment{Department: desk.Department{ID: "atlas", Name: "Atlas", Hours: []desk.Opening{{Weekday: 1, From: 540, To: to}}}}
+		return &desk.SetDepartment{Department: desk.Department{ID: "atlas", Name: "Atlas", Hours: []desk.OpeningSpan{{Weekday: 1, From: 540, To: to}}}}
 	}
 	field := func(required bool) desk.Command {
-		return &desk.SetCustomField{Department: "atlas", PreChat: true, Field: desk.ClosingField{Name: "card", Required: required}}
+		return &desk.SetCustomField{Department: "atlas", PreChat: true, Field: desk.CustomField{Name: "card", Required: required}}
 	}
 	widget := &desk.SetWidget{Widget: desk.Widget{Department: "atlas", Text: "Ask us", Color: "#7a1f3d"}}
 	if got := l.do(byAdmin, hours(1020)); len(got) != 1 {

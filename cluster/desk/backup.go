@@ -9,7 +9,7 @@ type BackupStatus struct {
 	Ended   Time   // 0 = it is still running
 	Made    Time   // when the last successful one began; 0 = none yet
 	MadeBy  string // the node that made it
-	Place   string // its directory on that node
+	Dir     string // its directory on that node
 	Size    uint64 // in bytes
 	Problem string // one-line error message; "" = none
 }
@@ -45,13 +45,13 @@ func (x *BeginBackup) apply(s *state) (Result, error) {
 // old. Admins are notified of a new problem.
 type ReportBackup struct {
 	Begun   Time
-	Place   string // the backup's directory; "" = it failed
+	Dir     string // the backup's directory; "" = it failed
 	Size    uint64
 	Problem string
 }
 
 func (x *ReportBackup) apply(s *state) (Result, error) {
-	if err := firstError(checkShort(x.Place, "place", 4096), checkShort(x.Problem, "trouble", 1000)); err != nil {
+	if err := firstError(checkShort(x.Dir, "place", 4096), checkShort(x.Problem, "trouble", 1000)); err != nil {
 		return Result{}, err
 	}
 
@@ -67,10 +67,10 @@ func (x *ReportBackup) apply(s *state) (Result, error) {
 
 	b.Ended = s.now
 	b.Problem = x.Problem
-	if x.Place != "" {
+	if x.Dir != "" {
 		b.Made = b.Begun
 		b.MadeBy = b.Node
-		b.Place = x.Place
+		b.Dir = x.Dir
 		b.Size = x.Size
 	}
 

@@ -49,8 +49,8 @@ func TestNightlyBackups(t *testing.T) {
 	refused(do(node, &desk.BeginBackup{Node: "n2"}), desk.Conflict)
 	first := standing().Begun
 	must(t, s.Advance(time.Minute))
-	must(t, do(node, &desk.ReportBackup{Begun: first, Place: "/backups/a", Size: 7}))
-	if b := standing(); b.Made != first || b.MadeBy != "n1" || b.Place != "/backups/a" || b.Size != 7 || b.Ended != first.Add(time.Minute) {
+	must(t, do(node, &desk.ReportBackup{Begun: first, Dir: "/backups/a", Size: 7}))
+	if b := standing(); b.Made != first || b.MadeBy != "n1" || b.Dir != "/backups/a" || b.Size != 7 || b.Ended != first.Add(time.Minute) {
 		t.Errorf("after a good one: %+v", b)
 	}
 
@@ -59,7 +59,7 @@ func TestNightlyBackups(t *testing.T) {
 		must(t, do(node, &desk.BeginBackup{Node: "n2", Last: standing().Begun}))
 		must(t, do(node, &desk.ReportBackup{Begun: standing().Begun, Problem: trouble}))
 	}
-	refused(do(node, &desk.ReportBackup{Begun: first, Place: "/backups/late"}), desk.Conflict)
+	refused(do(node, &desk.ReportBackup{Begun: first, Dir: "/backups/late"}), desk.Conflict)
 	if b := standing(); b.Made != first || b.MadeBy != "n1" || b.Node != "n2" || b.Problem != "no room again" {
 		t.Errorf("after failures: %+v", b)
 	}

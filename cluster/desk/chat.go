@@ -76,7 +76,7 @@ type Chat struct {
 	Silent       uint64   // stage of the patron's silence; the chat counts against the owner's limit only at 0
 	Ending       Ending
 	ToTag        bool // closed without a tag before level 7; see NeedsWrapUp
-	Fields       []Field
+	Fields       []FieldValue
 	ContactUntil Time // the widget asks for an email address until then; 0 = not asking
 	Promise      Promise
 	Score        uint64 // the patron's rating, 1–5; 0 = none
@@ -399,14 +399,14 @@ type OpenChat struct {
 
 	// Answers holds the answers to pre-chat questions. It is an array so that OpenChat stays
 	// comparable; unused elements are zero.
-	Answers [MaxPreChatQuestions]Field `since:"6"`
+	Answers [MaxPreChatQuestions]FieldValue `since:"6"`
 
 	Invited bool `since:"6"` // see Chat.Invited
 
 	FieldLines uint64 `since:"7"` // how many lines at the end of Question are fields; see AnswerSpan
 	ExtraLines uint64 `since:"8"` // see AnswerSpan.Extra
 
-	MoreAnswers [MaxFormQuestions - MaxPreChatQuestions]Field `since:"7"` // continues Answers
+	MoreAnswers [MaxFormQuestions - MaxPreChatQuestions]FieldValue `since:"7"` // continues Answers
 }
 
 // asSent returns a copy without Node, so that a retry through another node compares equal.

@@ -84,7 +84,7 @@ func (s *state) setOwner(chat *Chat, account, value string) Result {
 	chat.With = ""
 	s.restartSilence(chat)
 	put(s, chat)
-	concerned := withoutString(append(s.rungBackups(chat), before, promised), "")
+	concerned := withoutString(append(s.rungFallbacks(chat), before, promised), "")
 
 	result := s.emitChat(chat, true, Event{
 		Kind:     ChatClaimed,

@@ -15,7 +15,7 @@ type CloseChat struct {
 
 	// Fields holds the closing fields. A missing required field, or a value that is not one of the
 	// choices, fails with Invalid (Field "field.NAME").
-	Fields []Field
+	Fields []FieldValue
 	// Typing means that the patron was just typing. The command then fails with NewerMessage (Field
 	// "typing").
 	Typing bool
@@ -42,7 +42,7 @@ func (x *CloseChat) apply(s *state) (Result, error) {
 	}
 
 	d := s.closingRules(chat)
-	if len(chat.Tags) == 0 && (d == nil || !d.Untagged) {
+	if len(chat.Tags) == 0 && (d == nil || !d.TagOptional) {
 		return Result{}, &Error{Code: NeedsTag, Chat: chat.Number}
 	}
 	if err := checkRequired(d, chat); err != nil {

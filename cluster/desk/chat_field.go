@@ -4,15 +4,15 @@ package desk
 
 import "slices"
 
-// Field is a named value, such as that of a closing field.
-type Field struct {
+// FieldValue is a named value, such as that of a closing field.
+type FieldValue struct {
 	Name  string
 	Value string `text:"words"`
 }
 
 // withValue sets one entry of values in place. An empty value removes the entry.
-func withValue(values []Field, v Field) []Field {
-	values = slices.DeleteFunc(values, func(old Field) bool { return old.Name == v.Name })
+func withValue(values []FieldValue, v FieldValue) []FieldValue {
+	values = slices.DeleteFunc(values, func(old FieldValue) bool { return old.Name == v.Name })
 	if v.Value != "" {
 		values = append(values, v)
 	}
@@ -21,7 +21,7 @@ func withValue(values []Field, v Field) []Field {
 
 // setValues validates changes against the editable fields of d, which may be nil, and applies them to
 // values.
-func (s *state) setValues(d *Department, values *[]Field, changes []Field) *Error {
+func (s *state) setValues(d *Department, values *[]FieldValue, changes []FieldValue) *Error {
 	for _, v := range changes {
 		if d == nil || !fieldNamed(d.EditableFields(), v.Name).accepts(v.Value) {
 			return &Error{Code: Invalid, Field: "field." + v.Name}
@@ -36,7 +36,7 @@ func (s *state) setValues(d *Department, values *[]Field, changes []Field) *Erro
 }
 
 // accepts reports whether the field exists and can be set to value.
-func (f *ClosingField) accepts(value string) bool {
+func (f *CustomField) accepts(value string) bool {
 	if f == nil || checkShort(value, "", MaxFieldValue) != nil {
 		return false
 	}
@@ -45,8 +45,8 @@ func (f *ClosingField) accepts(value string) bool {
 
 // choiceValues returns the values that select an option of one of the department's fields. They
 // hold no personal data, and are kept for statistics after retention and erasure.
-func (s *state) choiceValues(department string, values []Field) (chosen []Field) {
-	if !slices.ContainsFunc(values, func(v Field) bool { return v.Name != "" }) {
+func (s *state) choiceValues(department string, values []FieldValue) (chosen []FieldValue) {
+	if !slices.ContainsFunc(values, func(v FieldValue) bool { return v.Name != "" }) {
 		return nil
 	}
 
@@ -62,19 +62,19 @@ func (s *state) choiceValues(department string, values []Field) (chosen []Field)
 // preChatAnswers returns the answers that select an option of a pre-chat question. Free-text
 // answers are stored only in the patron's first message. Invalid answers are dropped, so that
 // editing a question never turns a patron away.
-func (s *state) preChatAnswers(department string, answers []Field) []Field {
+func (s *state) preChatAnswers(department string, answers []FieldValue) []FieldValue {
 	chosen := s.choiceValues(department, answers)
 	if len(chosen) == 0 {
 		return nil
 	}
 
 	questions := loadOr(s.tx, &Department{ID: department}).Questions
-	return slices.DeleteFunc(chosen, func(v Field) bool { return fieldIndex(questions, v.Name) < 0 })
+	return slices.DeleteFunc(chosen, func(v FieldValue) bool { return fieldIndex(questions, v.Name) < 0 })
 }
 
 // mirrorChoices applies the changes to d's multiple-choice fields to values. A ticket and the chat
 // or recorded question that it came from count as one question, so they share these values.
-func mirrorChoices(d *Department, values, changes []Field) []Field {
+func mirrorChoices(d *Department, values, changes []FieldValue) []FieldValue {
 	for _, v := range changes {
 		if len(d.CustomField(v.Name).Choices) > 0 {
 			values = withValue(values, v)
@@ -84,7 +84,7 @@ func mirrorChoices(d *Department, values, changes []Field) []Field {
 }
 
 // setFields sets the values of staff fields; an empty value removes one. The caller stores the chat.
-func (s *state) setFields(chat *Chat, fields []Field) error {
+func (s *state) setFields(chat *Chat, fields []FieldValue) error {
 	d := s.closingRules(chat)
 	if refusal := s.setValues(d, &chat.Fields, fields); refusal != nil {
 		refusal.Chat = chat.Number
@@ -106,7 +106,7 @@ func (s *state) setFields(chat *Chat, fields []Field) error {
 	return nil
 }
 
-func (s *state) mirrorToTicket(d *Department, ticket uint64, changes []Field) {
+func (s *state) mirrorToTicket(d *Department, ticket uint64, changes []FieldValue) {
 	if t := s.loadTicket(ticket); t != nil {
 		t.Fields = mirrorChoices(d, t.Fields, changes)
 		put(s, t)
@@ -114,7 +114,7 @@ func (s *state) mirrorToTicket(d *Department, ticket uint64, changes []Field) {
 }
 
 // checkNoFreeText refuses free text. It is for records that retention will not visit (again).
-func checkNoFreeText(d *Department, values []Field) error {
+func checkNoFreeText(d *Department, values []FieldValue) error {
 	for _, v := range values {
 		if _, chosen := d.Choice(v); !chosen && v.Value != "" {
 			return refuseField(Invalid, FieldFreeText)
@@ -126,7 +126,7 @@ func checkNoFreeText(d *Department, values []Field) error {
 // SetTicketFields sets the values of staff fields on a ticket. An empty value removes one.
 type SetTicketFields struct {
 	Ticket uint64
-	Fields []Field
+	Fields []FieldValue
 }
 
 func (x *SetTicketFields) apply(s *state) (Result, error) {
@@ -163,7 +163,7 @@ func checkRequired(d *Department, chat *Chat) error {
 	}
 
 	for _, c := range d.Fields {
-		if c.Required && !slices.ContainsFunc(chat.Fields, func(f Field) bool { return f.Name == c.Name }) {
+		if c.Required && !slices.ContainsFunc(chat.Fields, func(f FieldValue) bool { return f.Name == c.Name }) {
 			return fieldRefusal(chat, c.Name)
 		}
 	}

@@ -30,7 +30,7 @@ func (s *state) markMissed(chat *Chat) Result {
 	defer s.countIgnored(&waiting)
 
 	s.countWait(chat)
-	outsiders := s.rungBackups(chat)
+	outsiders := s.rungFallbacks(chat)
 	s.endChat(chat, Missed, "")
 	return s.emitChat(chat, true, Event{Kind: ChatMissed, Audience: toStaff(outsiders...)})
 }

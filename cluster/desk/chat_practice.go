@@ -83,7 +83,7 @@ func practiceDepartment(src ReadTx, who AccessSubject) *Department {
 		d.Tags = own.Tags
 		d.FormerTags = own.FormerTags
 		d.Fields = own.Fields
-		d.Untagged = own.Untagged
+		d.TagOptional = own.TagOptional
 	}
 	return d
 }

@@ -9,7 +9,7 @@ import (
 	"refdesk/cluster/desk"
 )
 
-const quotedMessage = "My PIN is 4711 and I am in the hospital until the end of May so I am not able to return the books"
+const quotedMessage = "My PIN is 4711 and I am in the hospital until the end of Permission so I am not able to return the books"
 
 func TestQuotationIsRedactedAfterOneOfItsWords(t *testing.T) {
 	s := newShift(t)

@@ -109,7 +109,7 @@ func (x *RedactChatMessage) redactIn(s *state, chat *Chat) (Result, error) {
 func (c *Chat) Redacted() bool { return strings.Contains(c.Name+c.Comment, redactedMask) }
 
 // redactFields removes a word from the free-text values in place, and reports whether it occurred.
-func (s *state) redactFields(in record, department string, values []Field, word mask.Phrase) (found bool) {
+func (s *state) redactFields(in record, department string, values []FieldValue, word mask.Phrase) (found bool) {
 	d := get[Department](s, departmentKey(department))
 	for i, v := range values {
 		if _, chosen := d.Choice(v); chosen {

@@ -76,7 +76,7 @@ func (c *Chat) EndedWaiting() bool {
 // endAnswered closes a waiting chat that was answered earlier and whose patron is gone. The author
 // of the last reply becomes its owner, to wrap it up.
 func (s *state) endAnswered(chat *Chat) Result {
-	outsiders := s.rungBackups(chat)
+	outsiders := s.rungFallbacks(chat)
 	chat.Owner = lastExchange(s.tx, chat).writer
 	if !chat.Left() {
 		chat.Ending = EndedAway

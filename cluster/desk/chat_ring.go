@@ -18,7 +18,7 @@ type ringStep uint8
 // The steps that follow the first ring.
 const (
 	stepRepeat ringStep = iota
-	stepBackup
+	stepFallback
 	stepDeadline
 )
 
@@ -35,10 +35,10 @@ type escalationStep struct {
 func (s *state) escalation(d *Department) []escalationStep {
 	deadline := d.claimDeadline(s.timeout(TimeoutClaimDeadline))
 	backup := s.timeout(TimeoutRingFallback)
-	if l := libraryOf(s.tx, d.ID); l != nil && l.RingBackup > 0 {
-		backup = time.Duration(l.RingBackup) * time.Second
+	if l := libraryOf(s.tx, d.ID); l != nil && l.RingFallback > 0 {
+		backup = time.Duration(l.RingFallback) * time.Second
 	}
-	steps := []escalationStep{{stepRepeat, s.timeout(TimeoutRingRepeat)}, {stepBackup, backup}, {stepDeadline, deadline}}
+	steps := []escalationStep{{stepRepeat, s.timeout(TimeoutRingRepeat)}, {stepFallback, backup}, {stepDeadline, deadline}}
 	slices.SortStableFunc(steps, func(a, b escalationStep) int { return cmp.Compare(a.after, b.after) })
 	return steps
 }
@@ -145,11 +145,11 @@ func (s *state) escalate(chat *Chat) (result Result) {
 	switch step {
 	case stepRepeat:
 		result = s.ringAccounts(chat, slices.Concat(staff.free, stillRung))
-	case stepBackup:
-		result = s.ringAccounts(chat, slices.Concat(staff.free, stillRung, s.nextBackups(chat)))
+	case stepFallback:
+		result = s.ringAccounts(chat, slices.Concat(staff.free, stillRung, s.nextFallbacks(chat)))
 	case stepDeadline:
 		unresponsive = chat.withoutDeclined(chat.Rung)
-		s.ringAccounts(chat, slices.Concat(slices.DeleteFunc(staff.onShift, s.busy), stillRung, s.backups(chat)))
+		s.ringAccounts(chat, slices.Concat(slices.DeleteFunc(staff.onShift, s.busy), stillRung, s.fallbacks(chat)))
 		result = s.raiseAlarm(chat)
 	}
 
@@ -185,7 +185,7 @@ func (s *state) remind(chat *Chat, d *Department) Result {
 	put(s, chat)
 	s.scheduleEscalation(chat, d)
 
-	to := chat.withoutDeclined(slices.Concat(staff.free, stillRung, s.backups(chat)))
+	to := chat.withoutDeclined(slices.Concat(staff.free, stillRung, s.fallbacks(chat)))
 	if len(to) == 0 {
 		return Result{}
 	}
@@ -207,19 +207,19 @@ func (s *state) ringAccounts(chat *Chat, accounts []string) Result {
 	put(s, chat)
 	result := s.emitChat(chat, false, Event{Kind: ChatRang, N: chat.Rings, Audience: Audience{Staff: to}})
 	if len(to) == 0 {
-		return result.and(s.ringBackups(chat))
+		return result.and(s.ringFallbacks(chat))
 	}
 
 	s.startTimer(TimerRingAck, chat.Number, s.timeout(TimeoutRingAck))
 	return result
 }
 
-// ringBackups rings the backups that haven't been rung yet.
-func (s *state) ringBackups(chat *Chat) Result {
+// ringFallbacks rings the backups that haven't been rung yet.
+func (s *state) ringFallbacks(chat *Chat) Result {
 	if s.ringableDepartment(chat) == nil {
 		return Result{}
 	}
-	next := slices.DeleteFunc(s.nextBackups(chat), chat.hasRungFor)
+	next := slices.DeleteFunc(s.nextFallbacks(chat), chat.hasRungFor)
 	if len(next) == 0 {
 		return Result{}
 	}
@@ -232,7 +232,7 @@ func (s *state) ringUnacknowledged(chat *Chat) Result {
 	if len(chat.Heard) > 0 {
 		return Result{}
 	}
-	return s.ringBackups(chat)
+	return s.ringFallbacks(chat)
 }
 
 // hasRungFor reports whether the account was rung for the chat or has declined it.
@@ -241,11 +241,11 @@ func (c *Chat) hasRungFor(account string) bool {
 }
 
 // backupLists returns the backups of a chat's department and those of its library group, in the
-// format of Department.Backups. While the chat is with a partner, its own department counts as a
+// format of Department.Fallbacks. While the chat is with a partner, its own department counts as a
 // backup.
 func (s *state) backupLists(chat *Chat) (own, group []string) {
 	if d := get[Department](s, departmentKey(chat.Department)); d != nil {
-		own = d.Backups
+		own = d.Fallbacks
 	}
 	if chat.With != "" {
 		own = append(own, "#"+chat.Department)
@@ -253,15 +253,15 @@ func (s *state) backupLists(chat *Chat) (own, group []string) {
 	return own, groupOf(s.tx, chat.Department)
 }
 
-// backups returns the free accounts among all backups of a chat.
-func (s *state) backups(chat *Chat) []string {
+// fallbacks returns the free accounts among all backups of a chat.
+func (s *state) fallbacks(chat *Chat) []string {
 	own, group := s.backupLists(chat)
 	return s.freeAmong(slices.Concat(own, group))
 }
 
-// nextBackups is like backups, but includes only one department of the group: the first with a free
+// nextFallbacks is like backups, but includes only one department of the group: the first with a free
 // account that has not been rung.
-func (s *state) nextBackups(chat *Chat) []string {
+func (s *state) nextFallbacks(chat *Chat) []string {
 	own, group := s.backupLists(chat)
 	for _, b := range group {
 		if next := slices.DeleteFunc(s.freeAmong([]string{b}), chat.hasRungFor); len(next) > 0 {
@@ -304,7 +304,7 @@ func (s *state) ringWaitingChats(account string, onlyNew bool) (result Result) {
 		if _, known := free[d.ID]; !known {
 			free[d.ID] = slices.Contains(s.staffOf(d).free, account)
 		}
-		if !free[d.ID] && !(s.ringsBackups(chat, d) && slices.Contains(s.backups(chat), account)) {
+		if !free[d.ID] && !(s.ringsFallbacks(chat, d) && slices.Contains(s.fallbacks(chat), account)) {
 			continue
 		}
 
@@ -318,19 +318,19 @@ func (s *state) ringWaitingChats(account string, onlyNew bool) (result Result) {
 	return result
 }
 
-// ringsBackups reports whether a library's waiting chat should ring for backups who become free: it
-// has reached stepBackup, or none of d's staff are free.
-func (s *state) ringsBackups(chat *Chat, d *Department) bool {
+// ringsFallbacks reports whether a library's waiting chat should ring for backups who become free: it
+// has reached stepFallback, or none of d's staff are free.
+func (s *state) ringsFallbacks(chat *Chat, d *Department) bool {
 	if libraryOf(s.tx, chat.Department) == nil {
 		return false
 	}
-	backupStep := slices.IndexFunc(s.escalation(d), func(x escalationStep) bool { return x.step == stepBackup })
+	backupStep := slices.IndexFunc(s.escalation(d), func(x escalationStep) bool { return x.step == stepFallback })
 	return chat.Step > uint64(backupStep) || len(s.staffOf(d).free) == 0
 }
 
-// rungBackups returns the rung accounts from outside the chat's answering departments: backups, or
+// rungFallbacks returns the rung accounts from outside the chat's answering departments: backups, or
 // the target of a handover. Events about the chat must name them explicitly.
-func (s *state) rungBackups(chat *Chat) []string {
+func (s *state) rungFallbacks(chat *Chat) []string {
 	d := get[Department](s, departmentKey(chat.Department))
 	if d == nil {
 		return nil
@@ -401,7 +401,7 @@ func (x *DeclineRing) apply(s *state) (Result, error) {
 	put(s, chat)
 	result := s.emitChat(chat, false, Event{Kind: RingDeclined, Staff: me, Audience: toStaff(me)})
 	if len(chat.withoutDeclined(chat.Rung)) == 0 {
-		s.ringBackups(chat)
+		s.ringFallbacks(chat)
 	}
 	return result, nil
 }

@@ -78,9 +78,9 @@ func TestABackupMustExist(t *testing.T) {
 		ok      bool
 	}{{[]string{"lena", "#digital"}, true}, {[]string{"digital"}, false}, {[]string{"#lena"}, false}, {[]string{""}, false}} {
 		err := s.Admin(&desk.SetDepartment{Department: desk.Department{
-			ID:      "reference",
-			Name:    "Reference",
-			Backups: c.backups,
+			ID:        "reference",
+			Name:      "Reference",
+			Fallbacks: c.backups,
 		}})
 		if (c.ok && err != nil) || (!c.ok && !errors.Is(err, &desk.Error{Code: desk.NotFound, Field: "backups"})) {
 			t.Errorf("backups %q: got error %v, want accepted = %t", c.backups, err, c.ok)

@@ -13,7 +13,7 @@ const MaxTags = 20
 type TagChat struct {
 	Chat   uint64
 	Tags   []string
-	Fields []Field
+	Fields []FieldValue
 }
 
 func (x *TagChat) apply(s *state) (Result, error) {

@@ -87,7 +87,7 @@ func (s *state) promiseHolderPresent(account string) bool {
 // staffed reports whether any staff are on duty in d, where the chat rings first, or among the
 // chat's backups.
 func (s *state) staffed(chat *Chat, d *Department) bool {
-	if len(s.ownStaffOf(d).onShift) > 0 || len(s.backups(chat)) > 0 {
+	if len(s.ownStaffOf(d).onShift) > 0 || len(s.fallbacks(chat)) > 0 {
 		return true
 	}
 

@@ -19,9 +19,9 @@ const (
 	maxFormerChoices = 200 // per field; the oldest are dropped
 )
 
-// ClosingField defines a custom field: one that staff fill in on chats, tickets and recorded
+// CustomField defines a custom field: one that staff fill in on chats, tickets and recorded
 // questions, or a pre-chat question for patrons.
-type ClosingField struct {
+type CustomField struct {
 	Name     string   // a word: letters, digits, dot, dash, underscore
 	Label    string   // "" = Name
 	Choices  []string // none = any text
@@ -37,9 +37,9 @@ type ClosingField struct {
 	HoldsName NameChoice `since:"8"`
 
 	// For questions to patrons only.
-	Multiline bool          `since:"7"` // free text keeps its line breaks
-	Routes    []OptionRoute `since:"7"`
-	Ask       AskPlace      `since:"16"`
+	Multiline bool              `since:"7"` // free text keeps its line breaks
+	Routes    []OptionRoute     `since:"7"`
+	Ask       QuestionPlacement `since:"16"`
 }
 
 // FormerChoice maps an option that is no longer offered to the name under which it is counted.
@@ -49,15 +49,15 @@ type FormerChoice struct {
 }
 
 // Title returns the field's label, or its name if it has none.
-func (f ClosingField) Title() string { return cmp.Or(f.Label, f.Name) }
+func (f CustomField) Title() string { return cmp.Or(f.Label, f.Name) }
 
 // ReadScale returns the preset for the READ (Reference Effort Assessment Data) scale.
-func ReadScale() ClosingField {
-	return ClosingField{Name: "read", Label: "READ scale", Choices: []string{"1", "2", "3", "4", "5", "6"}}
+func ReadScale() CustomField {
+	return CustomField{Name: "read", Label: "READ scale", Choices: []string{"1", "2", "3", "4", "5", "6"}}
 }
 
 // ReadScaleField returns the staff field that holds READ scores, or nil. d may be nil.
-func (d *Department) ReadScaleField() *ClosingField {
+func (d *Department) ReadScaleField() *CustomField {
 	if d == nil {
 		return nil
 	}
@@ -65,13 +65,13 @@ func (d *Department) ReadScaleField() *ClosingField {
 }
 
 // AllFields returns the staff fields, the pre-chat questions and the retired fields, in that order.
-func (d *Department) AllFields() []ClosingField {
+func (d *Department) AllFields() []CustomField {
 	return slices.Concat(d.Fields, d.Questions, d.RetiredFields)
 }
 
 // EditableFields returns the fields that staff can set: their own, and the pre-chat questions with
 // options, so that those can be counted for desk, phone and email questions too.
-func (d *Department) EditableFields() []ClosingField {
+func (d *Department) EditableFields() []CustomField {
 	fields := slices.Clone(d.Fields)
 	for _, q := range d.Questions {
 		if len(q.Choices) > 0 {
@@ -82,7 +82,7 @@ func (d *Department) EditableFields() []ClosingField {
 }
 
 // CustomField returns the field in AllFields with the given name, or nil. d may be nil.
-func (d *Department) CustomField(name string) *ClosingField {
+func (d *Department) CustomField(name string) *CustomField {
 	if d == nil {
 		return nil
 	}
@@ -91,7 +91,7 @@ func (d *Department) CustomField(name string) *ClosingField {
 
 // Choice returns the current name of the option that a stored value selects, even if the option or
 // its field has been removed. For free text, it returns the text and false. d may be nil.
-func (d *Department) Choice(v Field) (option string, ok bool) {
+func (d *Department) Choice(v FieldValue) (option string, ok bool) {
 	f := d.CustomField(v.Name)
 	if f == nil {
 		return v.Value, false
@@ -106,7 +106,7 @@ func (d *Department) Choice(v Field) (option string, ok bool) {
 }
 
 // FieldValue returns the named field's entry in values as it should be displayed, or "".
-func (d *Department) FieldValue(values []Field, name string) string {
+func (d *Department) FieldValue(values []FieldValue, name string) string {
 	for _, v := range values {
 		if v.Name == name {
 			text, _ := d.Choice(v)
@@ -118,15 +118,15 @@ func (d *Department) FieldValue(values []Field, name string) string {
 
 // ForeignValues returns the values of fields that d does not have, which a record has brought from
 // another department. d may be nil.
-func (d *Department) ForeignValues(values []Field) []Field {
-	return slices.DeleteFunc(slices.Clone(values), func(v Field) bool { return v.Value == "" || d.CustomField(v.Name) != nil })
+func (d *Department) ForeignValues(values []FieldValue) []FieldValue {
+	return slices.DeleteFunc(slices.Clone(values), func(v FieldValue) bool { return v.Value == "" || d.CustomField(v.Name) != nil })
 }
 
-func fieldIndex(fields []ClosingField, name string) int {
-	return slices.IndexFunc(fields, func(f ClosingField) bool { return f.Name == name })
+func fieldIndex(fields []CustomField, name string) int {
+	return slices.IndexFunc(fields, func(f CustomField) bool { return f.Name == name })
 }
 
-func fieldNamed(fields []ClosingField, name string) *ClosingField {
+func fieldNamed(fields []CustomField, name string) *CustomField {
 	if i := fieldIndex(fields, name); i >= 0 {
 		return &fields[i]
 	}
@@ -178,7 +178,7 @@ func (s *state) changeFields(department string, change func(*Department) error) 
 // retired field restores it.
 type SetCustomField struct {
 	Department string
-	Field      ClosingField // Former is ignored
+	Field      CustomField // Former is ignored
 	PreChat    bool
 	Renamed    []FormerChoice // options whose past values count under a new name
 }
@@ -191,7 +191,7 @@ func (x *SetCustomField) apply(s *state) (Result, error) {
 		if old := d.CustomField(f.Name); old != nil {
 			f.Former = x.formerChoices(old)
 		}
-		d.RetiredFields = slices.DeleteFunc(d.RetiredFields, func(r ClosingField) bool { return r.Name == f.Name })
+		d.RetiredFields = slices.DeleteFunc(d.RetiredFields, func(r CustomField) bool { return r.Name == f.Name })
 
 		list := &d.Fields
 		if x.PreChat {
@@ -209,7 +209,7 @@ func (x *SetCustomField) apply(s *state) (Result, error) {
 
 // formerChoices returns the Former list of the field that replaces old. An option that is offered
 // again gets back the values that were stored under its name.
-func (x *SetCustomField) formerChoices(old *ClosingField) []FormerChoice {
+func (x *SetCustomField) formerChoices(old *CustomField) []FormerChoice {
 	offered := func(option string) bool { return slices.Contains(x.Field.Choices, option) }
 
 	former := slices.Clone(old.Former)
@@ -270,8 +270,8 @@ func (x *MoveCustomField) apply(s *state) (Result, error) {
 }
 
 // locateField returns the list that holds an active field, and its index there.
-func (d *Department) locateField(name string) (*[]ClosingField, int, error) {
-	for _, list := range []*[]ClosingField{&d.Fields, &d.Questions} {
+func (d *Department) locateField(name string) (*[]CustomField, int, error) {
+	for _, list := range []*[]CustomField{&d.Fields, &d.Questions} {
 		if i := fieldIndex(*list, name); i >= 0 {
 			return list, i, nil
 		}

@@ -26,9 +26,9 @@ func (c NameChoice) valid() bool { return c == NameByLabel || c == NameYes || c 
 var nameField = regexp.MustCompile(`(?i)^(?:your|patron|full|first|last|given|family|preferred|sur)?[ _-]?name$`)
 
 // namesIn returns those values of custom fields that are names. d may be nil.
-func (d *Department) namesIn(values []Field) (names []string) {
+func (d *Department) namesIn(values []FieldValue) (names []string) {
 	for _, v := range values {
-		choice := cmp.Or(d.CustomField(v.Name), &ClosingField{}).HoldsName
+		choice := cmp.Or(d.CustomField(v.Name), &CustomField{}).HoldsName
 		if choice == NameYes || (choice == NameByLabel && nameField.MatchString(v.Name)) {
 			names = append(names, v.Value)
 		}
@@ -48,7 +48,7 @@ func (a AnswerSpan) withNames(d *Department, text string) AnswerSpan {
 
 // parse returns the appended fields of text, named by their labels, and those values that are names.
 // d may be nil.
-func (a AnswerSpan) parse(src ReadTx, d *Department, text string) (fields []Field, names []string) {
+func (a AnswerSpan) parse(src ReadTx, d *Department, text string) (fields []FieldValue, names []string) {
 	if a.Count == 0 {
 		return nil, nil
 	}
@@ -57,7 +57,7 @@ func (a AnswerSpan) parse(src ReadTx, d *Department, text string) (fields []Fiel
 	for i, line := range a.lines(text) {
 		answer := parseLabelled(d, line)
 		if answer.Name != "" {
-			fields = append(fields, answer.Field)
+			fields = append(fields, answer.FieldValue)
 		}
 
 		switch marked := a.NameLines&(1<<i) != 0; {

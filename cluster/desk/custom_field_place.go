@@ -4,27 +4,31 @@ package desk
 
 import "slices"
 
-// AskPlace says where patrons are asked a question. It does not restrict where answers are accepted.
-type AskPlace string
+// QuestionPlacement says where patrons are asked a question. It does not restrict where answers are accepted.
+type QuestionPlacement string
 
 // The places.
 const (
-	AskEverywhere AskPlace = ""
-	AskInWidget   AskPlace = "widget" // whether chat is open or closed
-	AskOnForm     AskPlace = "form"
+	AskEverywhere QuestionPlacement = ""
+	AskInWidget   QuestionPlacement = "widget" // whether chat is open or closed
+	AskOnForm     QuestionPlacement = "form"
 )
 
 // Valid reports whether p is one of the places.
-func (p AskPlace) Valid() bool { return p == AskEverywhere || p == AskInWidget || p == AskOnForm }
+func (p QuestionPlacement) Valid() bool {
+	return p == AskEverywhere || p == AskInWidget || p == AskOnForm
+}
 
 // Includes reports whether a question with this setting is asked in the given place.
-func (p AskPlace) Includes(place AskPlace) bool { return p == AskEverywhere || p == place }
+func (p QuestionPlacement) Includes(place QuestionPlacement) bool {
+	return p == AskEverywhere || p == place
+}
 
 // keepAskPlaces gives those of d's fields that have no place the stored one, because clients that do
 // not know it send back whole departments. Only SetCustomField can clear it.
 func (s *state) keepAskPlaces(d *Department) {
 	stored := get[Department](s, d.key())
-	for _, list := range []*[]ClosingField{&d.Questions, &d.RetiredFields} {
+	for _, list := range []*[]CustomField{&d.Questions, &d.RetiredFields} {
 		*list = slices.Clone(*list)
 		for i, f := range *list {
 			if old := stored.CustomField(f.Name); old != nil && f.Ask == AskEverywhere {

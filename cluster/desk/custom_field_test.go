@@ -17,21 +17,21 @@ func newFieldStore(t *testing.T) *testStore {
 	s := newConsortium(t)
 	connect(t, s, "nils")
 
-	year := desk.ClosingField{Name: "year", Choices: []string{"First", "Second"}}
+	year := desk.CustomField{Name: "year", Choices: []string{"First", "Second"}}
 	s.do(byAdmin, &desk.SetCustomField{Department: "north", Field: desk.ReadScale()})
-	s.do(byAdmin, &desk.SetCustomField{Department: "north", Field: desk.ClosingField{Name: "course"}})
+	s.do(byAdmin, &desk.SetCustomField{Department: "north", Field: desk.CustomField{Name: "course"}})
 	s.do(byAdmin, &desk.SetCustomField{Department: "north", Field: year, PreChat: true})
 	return s
 }
 
-func fieldValues(pairs ...string) (out []desk.Field) {
+func fieldValues(pairs ...string) (out []desk.FieldValue) {
 	for pair := range slices.Chunk(pairs, 2) {
-		out = append(out, desk.Field{Name: pair[0], Value: pair[1]})
+		out = append(out, desk.FieldValue{Name: pair[0], Value: pair[1]})
 	}
 	return out
 }
 
-func assertFieldValues(t *testing.T, of string, got []desk.Field, pairs ...string) {
+func assertFieldValues(t *testing.T, of string, got []desk.FieldValue, pairs ...string) {
 	t.Helper()
 	if want := fieldValues(pairs...); !slices.Equal(got, want) {
 		t.Errorf("%s: got fields %v, want %v", of, got, want)
@@ -44,7 +44,7 @@ func TestStoredOptionSurvivesEdits(t *testing.T) {
 		return &desk.SetCustomField{
 			Department: "north",
 			PreChat:    true,
-			Field:      desk.ClosingField{Name: "year", Choices: options},
+			Field:      desk.CustomField{Name: "year", Choices: options},
 			Renamed:    []desk.FormerChoice{{Was: was, Now: now}},
 		}
 	}
@@ -65,10 +65,10 @@ func TestStoredOptionSurvivesEdits(t *testing.T) {
 		s.do(byAdmin, step.do)
 		s.view(node, func(r desk.Reader) {
 			d := must1(r.Department("north"))
-			if got, ok := d.Choice(desk.Field{Name: "year", Value: "First"}); got != step.want || !ok {
+			if got, ok := d.Choice(desk.FieldValue{Name: "year", Value: "First"}); got != step.want || !ok {
 				t.Errorf("%s: got %q, %t, want %q, true", step.name, got, ok, step.want)
 			}
-			if _, ok := d.Choice(desk.Field{Name: "year", Value: "typed"}); ok {
+			if _, ok := d.Choice(desk.FieldValue{Name: "year", Value: "typed"}); ok {
 				t.Errorf("%s: free text counts as an option", step.name)
 			}
 		})
@@ -78,7 +78,7 @@ func TestStoredOptionSurvivesEdits(t *testing.T) {
 func TestStaffFieldLimit(t *testing.T) {
 	s := newFieldStore(t)
 	field := func(name string) desk.Command {
-		return &desk.SetCustomField{Department: "north", Field: desk.ClosingField{Name: name}}
+		return &desk.SetCustomField{Department: "north", Field: desk.CustomField{Name: name}}
 	}
 
 	s.assertRefused(byAdmin, field("year"), desk.Invalid)
@@ -192,7 +192,7 @@ func TestRedactedWordIsRemovedFromFreeTextFields(t *testing.T) {
 	assertFieldValues(t, "ticket", s.ticketNumber(ticket).Fields, "year", "First", "course", "[redacted] Aid")
 }
 
-func preChatValues(pairs ...string) (answers [desk.MaxPreChatQuestions]desk.Field) {
+func preChatValues(pairs ...string) (answers [desk.MaxPreChatQuestions]desk.FieldValue) {
 	copy(answers[:], fieldValues(pairs...))
 	return answers
 }

@@ -11,27 +11,27 @@ import (
 
 // Department is a part of the library that answers chats and tickets.
 type Department struct {
-	ID         string   `departure:"own"` // slug
-	Name       string   // shown to staff
-	AnsweredBy []string `departure:"skip"` // departments whose staff answer here too
-	Tags       []string // allowed tags; none = any
-	Untagged   bool     // chats can be closed without a tag
-	TimeZone   string   // IANA name, for opening hours and the rota
-	Hours      []Opening
-	Default    bool           // see ensureOneDefault
-	Backups    []string       `departure:"skip"` // fallback for unclaimed chats: accounts, and departments as "#id"
-	Fields     []ClosingField // custom fields that staff fill in
-	Retention  uint64         // days after a chat's end until names and addresses are masked; 0 = 90
-	NoStore    bool           // lines live until 30 minutes after the chat's end, and are never indexed
-	Deadline   uint64         // seconds; overrides TimeoutClaimDeadline unless 0
+	ID          string   `departure:"own"` // slug
+	Name        string   // shown to staff
+	AnsweredBy  []string `departure:"skip"` // departments whose staff answer here too
+	Tags        []string // allowed tags; none = any
+	TagOptional bool     `json:"Untagged"` // chats can be closed without a tag
+	TimeZone    string   // IANA name, for opening hours and the rota
+	Hours       []OpeningSpan
+	Default     bool          // see ensureOneDefault
+	Fallbacks   []string      `departure:"skip" json:"Backups"` // fallback for unclaimed chats: accounts, and departments as "#id"
+	Fields      []CustomField // custom fields that staff fill in
+	Retention   uint64        // days after a chat's end until names and addresses are masked; 0 = 90
+	NoStore     bool          // lines live until 30 minutes after the chat's end, and are never indexed
+	Deadline    uint64        // seconds; overrides TimeoutClaimDeadline unless 0
 
 	// Notices shown to patrons above the question form.
-	Notice       string `since:"4"` // the greeting, while chat is open
-	ClosedNotice string `since:"4"` // while the department is closed
+	Greeting       string `since:"4" json:"Notice"`       // the greeting, while chat is open
+	OfflineMessage string `since:"4" json:"ClosedNotice"` // while the department is closed
 
 	// Ticket settings; see SetTicketPolicy.
-	AnswerWithin uint64 `since:"4"` // response target in opening hours; 0 = one working day
-	NoQuote      bool   `since:"4"` // email replies don't quote the question
+	ResponseTargetHours uint64 `since:"4" json:"AnswerWithin"` // response target in opening hours; 0 = one working day
+	NoQuote             bool   `since:"4"`                     // email replies don't quote the question
 
 	PublicName string `since:"5"` // see PatronName
 
@@ -41,9 +41,9 @@ type Department struct {
 
 	FormerTags []FormerTag `since:"16"` // SetDepartment ignores it; see RenameTag
 
-	Questions     []ClosingField `since:"6"` // pre-chat questions
-	RetiredFields []ClosingField `since:"6"` // removed fields and questions, kept to resolve stored values
-	Locations     []string       `since:"6"` // service points at which questions are recorded
+	Questions     []CustomField `since:"6"` // pre-chat questions
+	RetiredFields []CustomField `since:"6"` // removed fields and questions, kept to resolve stored values
+	Locations     []string      `since:"6"` // service points at which questions are recorded
 
 	Archived bool `since:"6"` // changed only by ArchiveDepartment
 
@@ -62,7 +62,7 @@ type Department struct {
 	NoForm          bool `since:"8"` // the hosted form is neither shown nor accepted
 	NoUnverifiedAck bool `since:"8"` // only verified addresses get an acknowledgement
 
-	OutageNotice string `since:"8"` // shown in every state, before Notice or ClosedNotice
+	OutageNotice string `since:"8"` // shown in every state, before Notice or OfflineMessage
 
 	// An outside service that patrons are offered when no one here can chat. Both are set, or neither.
 	PartnerLabel string `since:"8"`
@@ -96,17 +96,17 @@ const (
 	maxDeadline = 3600
 )
 
-// Opening is a weekly span of opening hours in the department's time zone.
-type Opening struct {
+// OpeningSpan is a weekly span of opening hours in the department's time zone.
+type OpeningSpan struct {
 	Weekday uint8  // 0 = Sunday
 	From    uint16 // minutes after midnight
 	To      uint16 // minutes after midnight, up to 1,440
 }
 
 // validWeek reports whether hours are sorted by weekday, and each span lies within its day.
-func validWeek(hours []Opening) bool {
-	return slices.IsSortedFunc(hours, func(a, b Opening) int { return int(a.Weekday) - int(b.Weekday) }) &&
-		!slices.ContainsFunc(hours, func(o Opening) bool { return o.Weekday > 6 || o.From >= o.To || o.To > 1440 })
+func validWeek(hours []OpeningSpan) bool {
+	return slices.IsSortedFunc(hours, func(a, b OpeningSpan) int { return int(a.Weekday) - int(b.Weekday) }) &&
+		!slices.ContainsFunc(hours, func(o OpeningSpan) bool { return o.Weekday > 6 || o.From >= o.To || o.To > 1440 })
 }
 
 // Limits on records that are always loaded together.
@@ -167,13 +167,13 @@ func (x *SetDepartment) apply(s *state) (Result, error) {
 		}
 	}
 
-	for _, b := range d.Backups {
+	for _, b := range d.Fallbacks {
 		id, isDepartment := strings.CutPrefix(b, "#")
 		if isDepartment && get[Department](s, departmentKey(id)) == nil {
-			return Result{}, refuseField(NotFound, FieldBackups)
+			return Result{}, refuseField(NotFound, FieldFallbacks)
 		}
 		if !isDepartment && get[Staff](s, staffKey(b)) == nil {
-			return Result{}, refuseField(NotFound, FieldBackups)
+			return Result{}, refuseField(NotFound, FieldFallbacks)
 		}
 	}
 
@@ -192,7 +192,7 @@ func (x *SetDepartment) apply(s *state) (Result, error) {
 		return Result{}, refuseField(Invalid, FieldCloseAfter)
 	case d.Deadline != 0 && (d.Deadline < minDeadline || d.Deadline > maxDeadline):
 		return Result{}, refuseField(Invalid, "deadline")
-	case d.AnswerWithin > MaxAnswerWithin:
+	case d.ResponseTargetHours > MaxResponseTargetHours:
 		return Result{}, refuseField(Invalid, "answer_within")
 	}
 
@@ -219,7 +219,7 @@ func (x *SetDepartment) apply(s *state) (Result, error) {
 // Its other settings are visible on its pages and are not audited.
 func (s *state) auditDepartment(d *Department) {
 	was := get[Department](s, d.key())
-	if was == nil || !slices.Equal(d.AnsweredBy, was.AnsweredBy) || !slices.Equal(d.Backups, was.Backups) ||
+	if was == nil || !slices.Equal(d.AnsweredBy, was.AnsweredBy) || !slices.Equal(d.Fallbacks, was.Fallbacks) ||
 		d.CloseAfter != was.CloseAfter || d.NeverClose != was.NeverClose {
 		s.auditChange("department " + d.ID)
 	}
@@ -245,7 +245,7 @@ func (s *state) authorizeDepartment(d *Department) error {
 		d.CloseAfter != was.CloseAfter ||
 		d.NeverClose != was.NeverClose ||
 		!slices.Equal(d.AnsweredBy, was.AnsweredBy) ||
-		!slices.Equal(d.Backups, was.Backups)
+		!slices.Equal(d.Fallbacks, was.Fallbacks)
 	if adminOnly {
 		return s.authorize(ManageDesk, AccessObject{})
 	}
@@ -275,11 +275,11 @@ type staffing struct {
 
 	hasCalendar bool // the department has a calendar
 	open        bool
-	backups     DepartmentState // best state among the partner departments; "" = none
+	fallbacks   DepartmentState // best state among the partner departments; "" = none
 }
 
 func (st staffing) state() DepartmentState {
-	return BestState(StateOf(st.open, len(st.connected), len(st.available)), st.backups)
+	return BestState(StateOf(st.open, len(st.connected), len(st.available)), st.fallbacks)
 }
 
 // BestState returns the more available of two states. An empty state counts as closed.
@@ -313,8 +313,8 @@ func departmentStaffAt(src ReadTx, d *Department, clocks *timeoutTable, now Time
 
 	for _, other := range partnersOf(src, d) {
 		partner := ownStaffAt(src, other, clocks, now)
-		staff.backups = BestState(staff.backups, partner.state())
-		if staff.backups == StateOnline {
+		staff.fallbacks = BestState(staff.fallbacks, partner.state())
+		if staff.fallbacks == StateOnline {
 			break
 		}
 	}

@@ -16,7 +16,7 @@ const (
 	DepartmentHasOpenWork = "department_open_work"
 	DepartmentHasHistory  = "department_history"
 	DepartmentHasStaff    = "department_staff"
-	DepartmentHelpsOthers = "department_helps" // another one lists it in AnsweredBy or Backups
+	DepartmentHelpsOthers = "department_helps" // another one lists it in AnsweredBy or Fallbacks
 	DepartmentInLibrary   = "department_library"
 	DepartmentHasMailbox  = "department_mailbox"
 	DepartmentHasWebhook  = "department_webhook"
@@ -167,7 +167,7 @@ func (x *DeleteDepartment) apply(s *state) (Result, error) {
 func departmentUse(src ReadTx, d *Department) string {
 	id := d.ID
 	helped := func(other *Department) bool {
-		listed := slices.Contains(other.AnsweredBy, id) || slices.Contains(other.Backups, "#"+id)
+		listed := slices.Contains(other.AnsweredBy, id) || slices.Contains(other.Fallbacks, "#"+id)
 		return listed && other.ID != id
 	}
 

@@ -100,7 +100,7 @@ func TestDeleteDepartmentRemovesOnlyItsOwnRecords(t *testing.T) {
 
 func TestNewTicketsAvoidArchivedDepartment(t *testing.T) {
 	s := newShift(t)
-	year := desk.ClosingField{Name: "year", Choices: []string{"First"}}
+	year := desk.CustomField{Name: "year", Choices: []string{"First"}}
 	s.do(byAdmin, &desk.SetCustomField{Department: "reference", Field: year, PreChat: true})
 	chat := s.claimNewChat("")
 	s.do(ana, &desk.OpenTicket{Chat: chat, Department: "digital"})

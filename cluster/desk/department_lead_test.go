@@ -26,20 +26,20 @@ func TestLeadsRunTheirDepartments(t *testing.T) {
 	hours := change("reference", func(d *desk.Department) {
 		d.Name = "Information"
 		d.Tags = []string{"loans"}
-		d.Hours = []desk.Opening{{Weekday: 1, From: 540, To: 1020}}
+		d.Hours = []desk.OpeningSpan{{Weekday: 1, From: 540, To: 1020}}
 	})
 
 	s.do(lena, hours)
-	s.do(lena, change("reference", func(d *desk.Department) { d.Notice, d.ClosedNotice = "Ask us.", "Renew in your account." }))
+	s.do(lena, change("reference", func(d *desk.Department) { d.Greeting, d.OfflineMessage = "Ask us.", "Renew in your account." }))
 	s.do(lena, &desk.SetSpecialHours{Department: "reference", Text: "25 Dec"})
-	if d := read("reference"); d.Name != "Information" || d.ClosedNotice != "Renew in your account." {
+	if d := read("reference"); d.Name != "Information" || d.OfflineMessage != "Renew in your account." {
 		t.Errorf("the department is %+v", d)
 	}
 	for what, f := range map[string]func(*desk.Department){
 		"how long names are kept": func(d *desk.Department) { d.Retention = 1 },
 		"whether lines are kept":  func(d *desk.Department) { d.NoStore = !d.NoStore },
 		"who answers too":         func(d *desk.Department) { d.AnsweredBy = append(d.AnsweredBy, "digital") },
-		"who is rung later":       func(d *desk.Department) { d.Backups = append(d.Backups, "ana") },
+		"who is rung later":       func(d *desk.Department) { d.Fallbacks = append(d.Fallbacks, "ana") },
 		"the default department":  func(d *desk.Department) { d.Default = !d.Default },
 		"another department":      func(d *desk.Department) { d.ID = "digital" },
 		"a new department":        func(d *desk.Department) { d.ID = "annex" },
@@ -47,5 +47,5 @@ func TestLeadsRunTheirDepartments(t *testing.T) {
 		t.Run(what, func(t *testing.T) { s.assertRefused(lena, change("reference", f), desk.NotAllowed) })
 	}
 	s.assertRefused(ana, hours, desk.NotAllowed)
-	s.assertRefused(lena, change("reference", func(d *desk.Department) { d.Notice = strings.Repeat("x", desk.MaxNotice+1) }), desk.Invalid)
+	s.assertRefused(lena, change("reference", func(d *desk.Department) { d.Greeting = strings.Repeat("x", desk.MaxNotice+1) }), desk.Invalid)
 }

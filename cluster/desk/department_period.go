@@ -10,10 +10,10 @@ import (
 // Period replaces a department's weekly hours between two dates, such as for the summer. It does not
 // repeat. Package rota applies it.
 type Period struct {
-	Number      uint64    // identifies it within its department; not 0
-	Name        string    // shown only to staff
-	First, Last Day       // inclusive
-	Hours       []Opening // a weekday without any is closed
+	Number      uint64        // identifies it within its department; not 0
+	Name        string        // shown only to staff
+	First, Last Day           // inclusive
+	Hours       []OpeningSpan // a weekday without any is closed
 }
 
 // Limits on a department's periods.

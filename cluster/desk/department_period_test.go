@@ -30,7 +30,7 @@ func TestPeriodsAreValidated(t *testing.T) {
 		func(p *desk.Period) { p.Name = strings.Repeat("x", desk.MaxPeriodName+1) },
 		func(p *desk.Period) { p.First = 0 },
 		func(p *desk.Period) { p.Last = p.First - 1 },
-		func(p *desk.Period) { p.Hours = []desk.Opening{{Weekday: 1, From: 600, To: 540}} },
+		func(p *desk.Period) { p.Hours = []desk.OpeningSpan{{Weekday: 1, From: 600, To: 540}} },
 	} {
 		p := periods[0]
 		spoil(&p)

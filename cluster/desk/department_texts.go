@@ -27,9 +27,9 @@ type DepartmentText struct {
 // Texts returns the notices and texts that the library writes for its patrons.
 func (d *Department) Texts() []DepartmentText {
 	return []DepartmentText{
-		{"notice", &d.Notice},
+		{"notice", &d.Greeting},
 		{FieldOutageNotice, &d.OutageNotice},
-		{"closed_notice", &d.ClosedNotice},
+		{"closed_notice", &d.OfflineMessage},
 		{FieldUnansweredText, &d.UnansweredText},
 		{FieldAfterChatText, &d.AfterChatText},
 		{FieldFormIntro, &d.FormIntro},

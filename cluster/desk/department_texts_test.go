@@ -66,8 +66,8 @@ func TestDepartmentViewSeparatesOutage(t *testing.T) {
 	s := newTestStore(t)
 	s.do(lena, s.departmentChange("reference", func(d *desk.Department) {
 		d.OutageNotice = "Down"
-		d.Notice = "Welcome"
-		d.ClosedNotice = "Closed"
+		d.Greeting = "Welcome"
+		d.OfflineMessage = "Closed"
 	}))
 
 	for _, message := range []string{"Closed", "Welcome"} {

@@ -2,14 +2,14 @@
 
 package desk
 
-// MaxAnswerWithin is the maximum response target, in opening hours.
-const MaxAnswerWithin = 1000
+// MaxResponseTargetHours is the maximum response target, in opening hours.
+const MaxResponseTargetHours = 1000
 
 // SetTicketPolicy sets a department's response target and whether its replies quote the question.
 type SetTicketPolicy struct {
-	Department   string
-	AnswerWithin uint64 // as in Department
-	NoQuote      bool   // as in Department
+	Department          string
+	ResponseTargetHours uint64 // as in Department
+	NoQuote             bool   // as in Department
 }
 
 func (x *SetTicketPolicy) apply(s *state) (Result, error) {
@@ -20,11 +20,11 @@ func (x *SetTicketPolicy) apply(s *state) (Result, error) {
 	if err := s.authorize(ManageDepartment, AccessObject{Departments: []string{d.ID}}); err != nil {
 		return Result{}, err
 	}
-	if x.AnswerWithin > MaxAnswerWithin {
+	if x.ResponseTargetHours > MaxResponseTargetHours {
 		return Result{}, refuseField(Invalid, "answer_within")
 	}
 
-	d.AnswerWithin = x.AnswerWithin
+	d.ResponseTargetHours = x.ResponseTargetHours
 	d.NoQuote = x.NoQuote
 	put(s, d)
 	return s.emitDepartment(d), nil

@@ -25,13 +25,13 @@ func TestTicketPolicy(t *testing.T) {
 	}
 
 	before = read()
-	policy := &desk.SetTicketPolicy{Department: "reference", AnswerWithin: 4, NoQuote: true}
+	policy := &desk.SetTicketPolicy{Department: "reference", ResponseTargetHours: 4, NoQuote: true}
 	s.assertRefused(ana, policy, desk.NotAllowed)
 	s.do(lena, policy)
-	s.assertRefused(lena, &desk.SetTicketPolicy{Department: "reference", AnswerWithin: desk.MaxAnswerWithin + 1}, desk.Invalid)
+	s.assertRefused(lena, &desk.SetTicketPolicy{Department: "reference", ResponseTargetHours: desk.MaxResponseTargetHours + 1}, desk.Invalid)
 	s.assertRefused(lena, &desk.SetTicketPolicy{Department: "nowhere"}, desk.NotFound)
 	after := read()
-	if after.AnswerWithin != 4 || !after.NoQuote || after.Name != before.Name || len(after.Hours) != len(before.Hours) {
+	if after.ResponseTargetHours != 4 || !after.NoQuote || after.Name != before.Name || len(after.Hours) != len(before.Hours) {
 		t.Errorf("the department is %+v", after)
 	}
 }

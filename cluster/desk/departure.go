@@ -87,7 +87,7 @@ func (s *state) unassignDeparted(index Index, prefix key) {
 // inRemovedLibrary reports whether a department's library was removed without a successor.
 func inRemovedLibrary(src ReadTx, department string) bool {
 	l := libraryOf(src, department)
-	return l != nil && l.Left != 0
+	return l != nil && l.RemovedAt != 0
 }
 
 // takesQuestions reports whether forms and the API accept questions for a department or its

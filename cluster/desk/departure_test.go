@@ -44,7 +44,7 @@ func linkReport(department string) *desk.AskQuestion {
 }
 
 func routedQueue(assignee string) *desk.SetDepartment {
-	return &desk.SetDepartment{Department: desk.Department{ID: "links", Name: "Links", Questions: []desk.ClosingField{{
+	return &desk.SetDepartment{Department: desk.Department{ID: "links", Name: "Links", Questions: []desk.CustomField{{
 		Name: "problem", Choices: []string{"Link"}, Routes: []desk.OptionRoute{{Option: "Link", Assignee: assignee}},
 	}}}}
 }

@@ -19,10 +19,10 @@ type OptionLevel struct {
 }
 
 // IsReadScale reports whether the field holds READ scores.
-func (f ClosingField) IsReadScale() bool { return f.Name == "read" || f.Name == "scale" }
+func (f CustomField) IsReadScale() bool { return f.Name == "read" || f.Name == "scale" }
 
 // OptionLabel returns an option as staff should see it: a bare READ level gets its description.
-func (f ClosingField) OptionLabel(option string) string {
+func (f CustomField) OptionLabel(option string) string {
 	if name, ok := readLevelNames[option]; ok && f.IsReadScale() {
 		return option + " · " + name
 	}
@@ -31,7 +31,7 @@ func (f ClosingField) OptionLabel(option string) string {
 
 // ReadLevel returns the READ level of a current or former option, or 0 if it has none. That is the
 // number with which the option's first name began.
-func (f *ClosingField) ReadLevel(option string) uint8 {
+func (f *CustomField) ReadLevel(option string) uint8 {
 	if i := slices.IndexFunc(f.Levels, func(l OptionLevel) bool { return l.Option == option }); i >= 0 {
 		return f.Levels[i].Level
 	}
@@ -52,7 +52,7 @@ func (f *ClosingField) ReadLevel(option string) uint8 {
 }
 
 // ReadOption returns the current option for a READ level, or "".
-func (f *ClosingField) ReadOption(level uint8) string {
+func (f *CustomField) ReadOption(level uint8) string {
 	for _, option := range f.Choices {
 		if level != 0 && f.ReadLevel(option) == level {
 			return option
@@ -72,7 +72,7 @@ func leadingLevel(name string) uint8 {
 
 // levelsAfter returns the Levels of the field that replaces f, which may be nil. Values are stored
 // by name, so a name keeps its level once it has been used.
-func (f *ClosingField) levelsAfter(renames []FormerChoice) []OptionLevel {
+func (f *CustomField) levelsAfter(renames []FormerChoice) []OptionLevel {
 	if f == nil || !f.IsReadScale() {
 		return nil
 	}
@@ -103,7 +103,7 @@ func (f *ClosingField) levelsAfter(renames []FormerChoice) []OptionLevel {
 }
 
 // readLevelOf returns the READ level among a question's stored values, or 0. d may be nil.
-func (d *Department) readLevelOf(values []Field) uint8 {
+func (d *Department) readLevelOf(values []FieldValue) uint8 {
 	for _, v := range values {
 		f := d.CustomField(v.Name)
 		if f == nil || !f.IsReadScale() {

@@ -331,7 +331,7 @@ func (r *eraser) scrubImport(i *Import) {
 	p := r.work.Person
 	found := p.redactFrom(&i.Name, r.meta.Level)
 	found = p.redactFrom(&i.Failed, r.meta.Level) || found
-	for _, fields := range [][]Field{i.Columns, i.Departments} {
+	for _, fields := range [][]FieldValue{i.Columns, i.Departments} {
 		for n := range fields {
 			found = p.redactFrom(&fields[n].Name, r.meta.Level) || found
 		}

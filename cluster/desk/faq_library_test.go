@@ -135,15 +135,15 @@ func TestStatisticsCountPartnerHelp(t *testing.T) {
 func TestPatronsAreToldOfPartners(t *testing.T) {
 	s := newConsortium(t)
 	s.do(desk.Actor{Kind: desk.AdminKind}, &desk.SetDepartment{Department: desk.Department{
-		ID:       "east",
-		Name:     "East desk",
-		Untagged: true,
-		Backups:  []string{"nils", "emil", "nora"},
+		ID:          "east",
+		Name:        "East desk",
+		TagOptional: true,
+		Fallbacks:   []string{"nils", "emil", "nora"},
 	}})
 
 	s.view(desk.PatronActor("p1"), func(r desk.Reader) {
 		for department, want := range map[string]string{"north": "south", "south": "north", "east": "north"} {
-			if got := r.Border(department).Partners; len(got) != 1 || got[0].ID != want || got[0].Card != "" {
+			if got := r.TenantScope(department).Partners; len(got) != 1 || got[0].ID != want || got[0].Profile != "" {
 				t.Errorf("%s is helped by %+v, want %s", department, got, want)
 			}
 		}

@@ -86,7 +86,7 @@ func (s *state) picturesOutsideFAQs() (ids []string) {
 		ids = append(ids, Pictures(p.Answer)...)
 	}
 	for _, l := range find[Library](s, Range{}) {
-		ids = append(ids, Pictures(l.Card)...)
+		ids = append(ids, Pictures(l.Profile)...)
 	}
 	return ids
 }

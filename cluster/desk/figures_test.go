@@ -20,7 +20,7 @@ func TestStats(t *testing.T) {
 		ID:      "reference",
 		Name:    "Reference",
 		Default: true,
-		Fields:  []desk.ClosingField{{Name: "read", Choices: []string{"1", "2"}}, {Name: "isbn"}},
+		Fields:  []desk.CustomField{{Name: "read", Choices: []string{"1", "2"}}, {Name: "isbn"}},
 	}}))
 	ask := func(patron string, wait time.Duration) uint64 {
 		chat := s.do(desk.PatronActor(patron), &desk.OpenChat{
@@ -53,7 +53,7 @@ func TestStats(t *testing.T) {
 	s.do(desk.StaffActor("ben", ""), &desk.TagChat{
 		Chat:   first,
 		Tags:   []string{"maps"},
-		Fields: []desk.Field{{Name: "read", Value: "2"}, {Name: "isbn", Value: "secret"}},
+		Fields: []desk.FieldValue{{Name: "read", Value: "2"}, {Name: "isbn", Value: "secret"}},
 	})
 	s.do(desk.StaffActor("ben", ""), &desk.PostChatMessage{Chat: first, Kind: desk.TextMessage, Text: "So."})
 	s.do(desk.StaffActor("ben", ""), &desk.CloseChat{Chat: first})
@@ -77,7 +77,7 @@ func TestStats(t *testing.T) {
 	if age, _ := x.All.Age(50); age < 24*time.Hour {
 		t.Errorf("the ticket is %v old", age)
 	}
-	if len(x.Choices) != 1 || x.Choices[desk.Field{Name: "read", Value: "2"}] != 1 {
+	if len(x.Choices) != 1 || x.Choices[desk.FieldValue{Name: "read", Value: "2"}] != 1 {
 		t.Errorf("choices: %v", x.Choices)
 	}
 	day := desktest.Start.Std().Format(time.DateOnly)

@@ -48,11 +48,11 @@ const (
 type Import struct {
 	ID          string // ids sort by time
 	Kind        ImportKind
-	Name        string  // file name
-	File        string  // hash; "" = no longer needed
-	Columns     []Field // maps column headings, and keys of values, to their meanings
-	Departments []Field // maps the file's departments to the desk's; the name "" is the fallback
-	DayFirst    bool    // how to read ambiguous dates
+	Name        string       // file name
+	File        string       // hash; "" = no longer needed
+	Columns     []FieldValue // maps column headings, and keys of values, to their meanings
+	Departments []FieldValue // maps the file's departments to the desk's; the name "" is the fallback
+	DayFirst    bool         // how to read ambiguous dates
 	MonthFirst  bool
 	By          string `departure:"history"` // account that uploaded the file; "" = an administrator
 	At          Time
@@ -111,8 +111,8 @@ type SetImport struct {
 	Kind        ImportKind
 	Name        string
 	File        string
-	Columns     []Field
-	Departments []Field
+	Columns     []FieldValue
+	Departments []FieldValue
 	DayFirst    bool
 	MonthFirst  bool
 }
@@ -139,7 +139,7 @@ func (x *SetImport) check() error {
 	return nil
 }
 
-func invalidMapping(f Field) bool {
+func invalidMapping(f FieldValue) bool {
 	return firstError(checkShort(f.Name, "", 300), checkShort(f.Value, "", 64)) != nil
 }
 

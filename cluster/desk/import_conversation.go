@@ -21,8 +21,8 @@ type Conversation struct {
 	PageURL    string
 	Cc         []string `since:"5"` // of a ticket
 
-	Fields   []Field `since:"6"` // only options of the department's custom fields are kept
-	FollowUp bool    `since:"6"` // list an unclaimed chat under Missed chats
+	Fields   []FieldValue `since:"6"` // only options of the department's custom fields are kept
+	FollowUp bool         `since:"6"` // list an unclaimed chat under Missed chats
 
 	Refs []SourceRef `since:"7"`
 

@@ -208,7 +208,7 @@ func (s *state) referencedStaff() []string {
 	}
 
 	for _, d := range find[Department](s, Range{}) {
-		named = append(named, d.Backups...)
+		named = append(named, d.Fallbacks...)
 	}
 	return unique(named)
 }

@@ -121,7 +121,7 @@ func (j joiner) joinQuestion(q *RecordedQuestion) {
 	}
 
 	q.Join.Number = found[0].Number
-	j.editJoined(q, func(department string, tags *[]string, fields *[]Field) {
+	j.editJoined(q, func(department string, tags *[]string, fields *[]FieldValue) {
 		if !mayJoinIn(j.tx, j.who, department) { // it was transferred after its import
 			return
 		}
@@ -131,7 +131,7 @@ func (j joiner) joinQuestion(q *RecordedQuestion) {
 }
 
 // copyValues adds those of q's topic and fields that its conversation lacks, and notes them in q.Join.
-func (s *state) copyValues(q *RecordedQuestion, department string, tags *[]string, fields *[]Field) {
+func (s *state) copyValues(q *RecordedQuestion, department string, tags *[]string, fields *[]FieldValue) {
 	tagged := slices.ContainsFunc(*tags, func(tag string) bool { return strings.EqualFold(tag, q.Tag) })
 	if q.Tag != "" && !tagged && len(*tags) < MaxTags {
 		*tags = append(slices.Clone(*tags), q.Tag)
@@ -153,10 +153,10 @@ func (s *state) unjoinQuestion(q *RecordedQuestion) {
 		return
 	}
 
-	s.editJoined(q, func(department string, tags *[]string, fields *[]Field) {
+	s.editJoined(q, func(department string, tags *[]string, fields *[]FieldValue) {
 		before := len(*tags) + len(*fields)
 		*tags = slices.DeleteFunc(slices.Clone(*tags), func(tag string) bool { return q.Join.Tag && tag == q.Tag })
-		*fields = slices.DeleteFunc(slices.Clone(*fields), func(v Field) bool {
+		*fields = slices.DeleteFunc(slices.Clone(*fields), func(v FieldValue) bool {
 			i := slices.Index(q.Fields, v)
 			return i >= 0 && slices.Contains(q.Join.Fields, uint16(i))
 		})
@@ -173,7 +173,7 @@ func (s *state) unjoinQuestion(q *RecordedQuestion) {
 
 // editJoined changes the conversation that q describes, and has it indexed again without notifying
 // staff or webhooks.
-func (s *state) editJoined(q *RecordedQuestion, edit func(department string, tags *[]string, fields *[]Field)) {
+func (s *state) editJoined(q *RecordedQuestion, edit func(department string, tags *[]string, fields *[]FieldValue)) {
 	if chat := get[Chat](s, chatKey(q.Join.Number)); chat != nil {
 		edit(chat.Department, &chat.Tags, &chat.Fields)
 		put(s, chat)
@@ -185,8 +185,8 @@ func (s *state) editJoined(q *RecordedQuestion, edit func(department string, tag
 	}
 }
 
-func hasValue(values []Field, name string) bool {
-	return slices.ContainsFunc(values, func(v Field) bool { return v.Name == name })
+func hasValue(values []FieldValue, name string) bool {
+	return slices.ContainsFunc(values, func(v FieldValue) bool { return v.Name == name })
 }
 
 // FindsConversation reports whether importing q into a department would join it to a chat or ticket.

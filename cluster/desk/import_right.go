@@ -50,7 +50,7 @@ func (s *state) mayImportInto(i *Import, d *Department) bool {
 }
 
 // checkImportTargets refuses departments into which the command's actor may not import.
-func (s *state) checkImportTargets(all []Field) error {
+func (s *state) checkImportTargets(all []FieldValue) error {
 	for _, f := range all {
 		if f.Value == "" {
 			continue

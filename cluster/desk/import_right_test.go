@@ -14,7 +14,7 @@ func TestImportIntoUnknownDepartmentIsRefused(t *testing.T) {
 	s := newConsortium(t)
 	s.assertRefused(staffOf("nora"), &desk.SetImport{
 		ID: "history", Kind: desk.ImportedChats, Name: "chats.csv", File: desktest.FileHash("chats"),
-		Departments: []desk.Field{{Name: "Reference", Value: "missing"}},
+		Departments: []desk.FieldValue{{Name: "Reference", Value: "missing"}},
 	}, desk.NotFound)
 }
 

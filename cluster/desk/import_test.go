@@ -357,7 +357,7 @@ func TestImportPermissions(t *testing.T) {
 			Kind:        desk.ImportedChats,
 			Name:        "a.csv",
 			File:        desktest.FileHash("a"),
-			Departments: []desk.Field{{Name: "Maps", Value: to}},
+			Departments: []desk.FieldValue{{Name: "Maps", Value: to}},
 		}
 	}
 	refuses := func(who desk.Actor, c desk.Command, code desk.ErrorCode, field string) {

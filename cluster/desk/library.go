@@ -15,36 +15,36 @@ import (
 // library belong to the whole desk, and a desk without libraries has no tenant isolation. See
 // library_border.go for the rules.
 type Library struct {
-	ID          string   // slug
-	Name        string   // shown to patrons
-	Departments []string `departure:"skip"` // each belongs to one library at most
-	Color       string   // for patron pages, such as "#7a1f3d"; "" = the desk's colour
-	URL         string   // its website, as CleanWebAddress returns it; "" = none
-	RingBackup  uint64   // seconds; overrides TimeoutRingFallback unless 0
+	ID           string   // slug
+	Name         string   // shown to patrons
+	Departments  []string `departure:"skip"` // each belongs to one library at most
+	Color        string   // for patron pages, such as "#7a1f3d"; "" = the desk's colour
+	URL          string   // its website, as CleanWebAddress returns it; "" = none
+	RingFallback uint64   `json:"RingBackup"` // seconds; overrides TimeoutRingFallback unless 0
 
-	Card          string // the library profile for staff, in Markdown: hours, fees, guest access, contacts
-	CardConfirmed Time   // when the profile was last edited or confirmed; 0 = no profile
-	CardBy        string `departure:"history"` // the account that did so; "" = an admin using the CLI
+	Profile          string `json:"Card"`                       // the library profile for staff, in Markdown: hours, fees, guest access, contacts
+	ProfileConfirmed Time   `json:"CardConfirmed"`              // when the profile was last edited or confirmed; 0 = no profile
+	ProfileBy        string `departure:"history" json:"CardBy"` // the account that did so; "" = an admin using the CLI
 
 	Helpline string `since:"5"` // crisis helpline for its patrons; "" = HelplineSetting
 
 	Contacts      []string `since:"5" departure:"skip"` // its contacts for urgent chats; see contactsFor
 	Synonyms      string   `since:"5"`                  // in addition to the desk's; same format as SetSynonyms
 	NamesPartners bool     `since:"5"`                  // show patrons which library a partner works for
-	Left          Time     `since:"5"`                  // when it was removed; the record stays for isolation and statistics
+	RemovedAt     Time     `since:"5" json:"Left"`      // when it was removed; the record stays for isolation and statistics
 
 	PrivacyURL string `since:"15"` // its privacy statement, as CleanLink returns it; "" = none
 }
 
 // The limits of a library.
 const (
-	MaxLibraries = MaxDepartments
-	MaxCard      = 10_000 // characters in Card, and in Synonyms
-	maxContacts  = 20
+	MaxLibraries      = MaxDepartments
+	MaxLibraryProfile = 10_000 // characters in Card, and in Synonyms
+	maxContacts       = 20
 )
 
-// CardLife is how long after the last confirmation leads are reminded to review a library profile.
-const CardLife = 182 * 24 * time.Hour
+// ProfileReviewInterval is how long after the last confirmation leads are reminded to review a library profile.
+const ProfileReviewInterval = 182 * 24 * time.Hour
 
 func (l *Library) table() Table { return "library" }
 func (l *Library) key() key     { return libraryKey(l.ID) }
@@ -65,7 +65,7 @@ func (l *Library) entries() []IndexEntry {
 // closed and ring for its unclaimed chats, with their own staff only. Departments outside a library
 // have no partners.
 func partnersOf(src ReadTx, d *Department) (out []*Department) {
-	backups := backupsOf(src, d)
+	backups := fallbacksOf(src, d)
 	if len(backups) == 0 || libraryOf(src, d.ID) == nil {
 		return nil
 	}
@@ -110,7 +110,7 @@ func (s *state) mayKeepTicket(account string, t *Ticket) bool {
 	return p.worksAs(RoleOperator) && !isPartner(s.tx, p, t.Department) && !s.lockedOut(account, t)
 }
 
-// backupDepartment resolves a "#id" backup to its department, with AnsweredBy and Backups cleared.
+// backupDepartment resolves a "#id" backup to its department, with AnsweredBy and Fallbacks cleared.
 // It returns nil if the backup is an account.
 func backupDepartment(src ReadTx, backup string) *Department {
 	id, ok := strings.CutPrefix(backup, "#")
@@ -121,7 +121,7 @@ func backupDepartment(src ReadTx, backup string) *Department {
 	d := load[Department](src, departmentKey(id))
 	if d != nil {
 		d.AnsweredBy = nil
-		d.Backups = nil
+		d.Fallbacks = nil
 	}
 	return d
 }
@@ -139,8 +139,8 @@ func (x *SetLibrary) apply(s *state) (Result, error) {
 	l := x.Library
 	was := get[Library](s, l.key())
 	action := ManageDesk
-	if was == nil || l.Left != was.Left { // created or restored
-		l.Left = 0
+	if was == nil || l.RemovedAt != was.RemovedAt { // created or restored
+		l.RemovedAt = 0
 	} else if l.Name == was.Name && slices.Equal(l.Departments, was.Departments) && !x.Adopt {
 		action = ManageDepartment
 	}
@@ -156,15 +156,15 @@ func (x *SetLibrary) apply(s *state) (Result, error) {
 	}
 
 	switch {
-	case l.Card == "":
-		l.CardConfirmed = 0
-		l.CardBy = ""
-	case was != nil && l.Card == was.Card:
-		l.CardConfirmed = was.CardConfirmed
-		l.CardBy = was.CardBy
+	case l.Profile == "":
+		l.ProfileConfirmed = 0
+		l.ProfileBy = ""
+	case was != nil && l.Profile == was.Profile:
+		l.ProfileConfirmed = was.ProfileConfirmed
+		l.ProfileBy = was.ProfileBy
 	default:
-		l.CardConfirmed = s.now
-		l.CardBy = s.staffActor()
+		l.ProfileConfirmed = s.now
+		l.ProfileBy = s.staffActor()
 	}
 
 	for _, other := range find[Library](s, Range{}) {
@@ -177,7 +177,7 @@ func (x *SetLibrary) apply(s *state) (Result, error) {
 	}
 
 	put(s, &l)
-	s.scheduleCardReminder(&l)
+	s.scheduleProfileReminder(&l)
 	if x.Adopt {
 		s.moveLibraryData("", l.ID)
 	}
@@ -199,13 +199,13 @@ func (l *Library) check(s *state) error {
 		return refuseField(Invalid, "url")
 	case CleanLink(l.PrivacyURL) != l.PrivacyURL:
 		return refuseField(Invalid, FieldPrivacyURL)
-	case l.RingBackup != 0 && (l.RingBackup < minDeadline || l.RingBackup > maxDeadline):
-		return refuseField(Invalid, FieldRingBackup)
-	case l.Card != cleanText(l.Card) || utf8.RuneCountInString(l.Card) > MaxCard:
+	case l.RingFallback != 0 && (l.RingFallback < minDeadline || l.RingFallback > maxDeadline):
+		return refuseField(Invalid, FieldRingFallback)
+	case l.Profile != cleanText(l.Profile) || utf8.RuneCountInString(l.Profile) > MaxLibraryProfile:
 		return refuseField(Invalid, FieldCard)
 	case l.Helpline != "" && !isPlainText(l.Helpline, maxHelpline):
 		return refuseField(Invalid, "helpline")
-	case l.Synonyms != cleanText(l.Synonyms) || utf8.RuneCountInString(l.Synonyms) > MaxCard:
+	case l.Synonyms != cleanText(l.Synonyms) || utf8.RuneCountInString(l.Synonyms) > MaxLibraryProfile:
 		return refuseField(Invalid, "synonyms")
 	case len(l.Contacts) > maxContacts,
 		slices.ContainsFunc(l.Contacts, func(account string) bool { return !validName(account) }):
@@ -217,7 +217,7 @@ func (l *Library) check(s *state) error {
 		if d == nil || slices.Contains(l.Departments[:i], id) {
 			return refuseField(NotFound, FieldDepartment)
 		}
-		if other := libraryOf(s.tx, id); other != nil && other.ID != l.ID && other.Left == 0 {
+		if other := libraryOf(s.tx, id); other != nil && other.ID != l.ID && other.RemovedAt == 0 {
 			return refuseField(Exists, FieldDepartments)
 		}
 	}
@@ -251,7 +251,7 @@ func (s *state) checkTenantScope(d *Department, changed *Library) error {
 		return other != "" && other != own
 	}
 	if own != "" && slices.ContainsFunc(d.AnsweredBy, foreign) {
-		return refuseField(Invalid, FieldBorder)
+		return refuseField(Invalid, FieldTenantScope)
 	}
 	return nil
 }
@@ -266,22 +266,22 @@ func (s *state) libraryChanged(l *Library) Result {
 	})
 }
 
-// ConfirmCard confirms that a library's profile is up to date.
-type ConfirmCard struct{ Library string }
+// ConfirmLibraryProfile confirms that a library's profile is up to date.
+type ConfirmLibraryProfile struct{ Library string }
 
-func (x *ConfirmCard) apply(s *state) (Result, error) {
+func (x *ConfirmLibraryProfile) apply(s *state) (Result, error) {
 	l := get[Library](s, libraryKey(x.Library))
-	if l == nil || l.Card == "" {
+	if l == nil || l.Profile == "" {
 		return Result{}, refuseField(NotFound, FieldCard)
 	}
 	if err := s.authorize(ManageDepartment, l.object()); err != nil {
 		return Result{}, err
 	}
 
-	l.CardConfirmed = s.now
-	l.CardBy = s.staffActor()
+	l.ProfileConfirmed = s.now
+	l.ProfileBy = s.staffActor()
 	put(s, l)
-	s.scheduleCardReminder(l)
+	s.scheduleProfileReminder(l)
 	return s.libraryChanged(l), nil
 }
 
@@ -290,7 +290,7 @@ func (x *ConfirmCard) apply(s *state) (Result, error) {
 func (r Reader) Libraries() []*Library {
 	all := scan[Library](r.src, Range{})
 	for _, l := range all {
-		r.hideCard(l)
+		r.hideProfile(l)
 	}
 	return all
 }
@@ -298,14 +298,14 @@ func (r Reader) Libraries() []*Library {
 // Library returns a library by its id, as Libraries does.
 func (r Reader) Library(id string) (*Library, error) {
 	l, err := readOne[Library](r, libraryKey(id), FieldLibrary)
-	r.hideCard(l)
+	r.hideProfile(l)
 	return l, err
 }
 
 // LibraryOf returns the library of a department, as Libraries does; nil if it belongs to none.
 func (r Reader) LibraryOf(department string) *Library {
 	l := libraryOf(r.src, department)
-	r.hideCard(l)
+	r.hideProfile(l)
 	return l
 }
 
@@ -329,7 +329,7 @@ func (r Reader) LibraryOfChat(number uint64) (*Library, error) {
 
 	l := libraryOf(r.src, department)
 	if chat := load[Chat](r.src, chatKey(number)); chat != nil && !Can(*r.who, WriteInChat, objectOf(chat, nil)) {
-		r.hideCard(l)
+		r.hideProfile(l)
 	}
 	return l, nil
 }
@@ -359,7 +359,7 @@ func (l *Library) answeringObject(src ReadTx) AccessObject {
 		}
 
 		o.Departments = slices.Concat(o.Departments, d.AnsweredBy)
-		for _, b := range backupsOf(src, d) {
+		for _, b := range fallbacksOf(src, d) {
 			if other, ok := strings.CutPrefix(b, "#"); ok {
 				o.Departments = append(o.Departments, other)
 			} else {
@@ -371,9 +371,9 @@ func (l *Library) answeringObject(src ReadTx) AccessObject {
 	return o
 }
 
-// hideCard clears l.Card unless the actor may read it. l may be nil.
-func (r Reader) hideCard(l *Library) {
-	if l == nil || l.Card == "" {
+// hideProfile clears l.Card unless the actor may read it. l may be nil.
+func (r Reader) hideProfile(l *Library) {
+	if l == nil || l.Profile == "" {
 		return
 	}
 
@@ -381,8 +381,8 @@ func (r Reader) hideCard(l *Library) {
 	if r.who.Kind == StaffKind { // backups matter only for staff
 		o = l.answeringObject(r.src)
 	}
-	if !Can(*r.who, ReadCard, o) {
-		l.Card = ""
+	if !Can(*r.who, ReadLibraryProfile, o) {
+		l.Profile = ""
 	}
 }
 
@@ -390,7 +390,7 @@ func (r Reader) hideCard(l *Library) {
 // for a department outside any library.
 func answersFor(src ReadTx, p *Staff, department string) bool {
 	l := libraryOf(src, department)
-	return l == nil || Can(p.subject(), ReadCard, l.answeringObject(src))
+	return l == nil || Can(p.subject(), ReadLibraryProfile, l.answeringObject(src))
 }
 
 // CleanWebAddress normalises a URL entered by a user: "WWW.Library.example/north/" becomes

@@ -7,7 +7,7 @@ import "slices"
 // AnsweringLibraries names the other libraries whose staff answer a department's patrons. Some staff
 // of readers can read all of its conversations, and staff of partners those that they are given.
 //
-// Unlike Border, it includes libraries whose staff work in a shared department. It is public
+// Unlike TenantScope, it includes libraries whose staff work in a shared department. It is public
 // information, and grants no access.
 func (r Reader) AnsweringLibraries(department string) (readers, partners []string) {
 	d := load[Department](r.src, departmentKey(department))

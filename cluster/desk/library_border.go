@@ -20,19 +20,19 @@ func libraryOf(src ReadTx, department string) *Library {
 	return scanFirst[Library](src, Range{Index: byDepartment, Prefix: string(departmentKey(department))})
 }
 
-// Side is the relationship of a staff member or department to a patron's library.
-type Side uint8
+// Affiliation is the relationship of a staff member or department to a patron's library.
+type Affiliation uint8
 
-// The values of Side.
+// The values of Affiliation.
 const (
-	AtHome   Side = iota // works for the library, or the patron has no library
-	Partner              // works for a partner library, or for no library
-	Stranger             // may not be given the library's chats or tickets
+	OwnLibrary     Affiliation = iota // works for the library, or the patron has no library
+	PartnerLibrary                    // works for a partner library, or for no library
+	OtherLibrary                      // may not be given the library's chats or tickets
 )
 
-// Border is the tenant scope of one department's patrons. It classifies staff and departments by
+// TenantScope is the tenant scope of one department's patrons. It classifies staff and departments by
 // Side.
-type Border struct {
+type TenantScope struct {
 	Partners []*Library // sorted by ID, with Card cleared
 
 	library   *Library // nil = unrestricted
@@ -40,8 +40,8 @@ type Border struct {
 	strangers []string // departments
 }
 
-// borderOf returns the tenant scope of a department's patrons.
-func borderOf(src ReadTx, department string) (b Border) {
+// tenantScopeOf returns the tenant scope of a department's patrons.
+func tenantScopeOf(src ReadTx, department string) (b TenantScope) {
 	b.library, b.home = homeOfDepartment(src, department)
 	if b.library == nil {
 		return b
@@ -55,7 +55,7 @@ func borderOf(src ReadTx, department string) (b Border) {
 	}
 
 	for _, l := range scan[Library](src, Range{}) {
-		l.Card = ""
+		l.Profile = ""
 		switch {
 		case l.ID == b.library.ID:
 		case overlap(l.Departments, o.Departments):
@@ -68,33 +68,33 @@ func borderOf(src ReadTx, department string) (b Border) {
 	return b
 }
 
-// Border returns the tenant scope of a department's patrons.
-func (r Reader) Border(department string) Border { return borderOf(r.src, department) }
+// TenantScope returns the tenant scope of a department's patrons.
+func (r Reader) TenantScope(department string) TenantScope { return tenantScopeOf(r.src, department) }
 
 // Of returns the Side of a person who works in the given departments.
-func (b Border) Of(departments ...string) Side {
+func (b TenantScope) Of(departments ...string) Affiliation {
 	employs := func(l *Library) bool { return overlap(l.Departments, departments) }
 	switch {
 	case b.library == nil || overlap(b.home, departments):
-		return AtHome
+		return OwnLibrary
 	case overlap(b.strangers, departments) && !slices.ContainsFunc(b.Partners, employs):
-		return Stranger
+		return OtherLibrary
 	}
-	return Partner
+	return PartnerLibrary
 }
 
-// OfStaff returns the Side of a staff member. Admins are always AtHome.
-func (b Border) OfStaff(p *Staff) Side {
+// OfStaff returns the Side of a staff member. Admins are always OwnLibrary.
+func (b TenantScope) OfStaff(p *Staff) Affiliation {
 	if p.Role >= RoleAdmin {
-		return AtHome
+		return OwnLibrary
 	}
 	return b.Of(p.Departments...)
 }
 
 // Within filters departments to those that the patrons may be transferred to.
-func (b Border) Within(all []DepartmentView) []DepartmentView {
+func (b TenantScope) Within(all []DepartmentView) []DepartmentView {
 	return slices.DeleteFunc(slices.Clone(all), func(v DepartmentView) bool {
-		return v.Archived || b.Of(v.ID) == Stranger
+		return v.Archived || b.Of(v.ID) == OtherLibrary
 	})
 }
 
@@ -102,7 +102,7 @@ func overlap(a, b []string) bool {
 	return slices.ContainsFunc(a, func(x string) bool { return slices.Contains(b, x) })
 }
 
-// homeOfDepartment returns a department's library and the departments that are AtHome in it: its
+// homeOfDepartment returns a department's library and the departments that are OwnLibrary in it: its
 // own, and those in their AnsweredBy.
 func homeOfDepartment(src ReadTx, department string) (l *Library, home []string) {
 	l = libraryOf(src, department)
@@ -118,11 +118,11 @@ func homeOfDepartment(src ReadTx, department string) (l *Library, home []string)
 	return l, home
 }
 
-// isPartner reports whether p is not AtHome in a department's library. Follow-up of such a person's
+// isPartner reports whether p is not OwnLibrary in a department's library. Follow-up of such a person's
 // chats goes to the patron's library.
 func isPartner(src ReadTx, p *Staff, department string) bool {
 	l, home := homeOfDepartment(src, department)
-	return p != nil && Border{library: l, home: home}.OfStaff(p) != AtHome
+	return p != nil && TenantScope{library: l, home: home}.OfStaff(p) != OwnLibrary
 }
 
 // IsPartner reports whether the actor is a staff member from outside a department's library.
@@ -154,10 +154,10 @@ func (s *state) checkTransferTarget(from, account, department string) error {
 		return nil
 	}
 
-	b := borderOf(s.tx, from)
+	b := tenantScopeOf(s.tx, from)
 	p := get[Staff](s, staffKey(account))
-	if b.Of(department) == Stranger || (p != nil && b.OfStaff(p) == Stranger) {
-		return refuseField(Invalid, FieldStranger)
+	if b.Of(department) == OtherLibrary || (p != nil && b.OfStaff(p) == OtherLibrary) {
+		return refuseField(Invalid, FieldOtherLibrary)
 	}
 	return nil
 }
@@ -188,7 +188,7 @@ func helpingLibrary(src ReadTx, department string, p *Staff) *Library {
 }
 
 // groupOf returns the other libraries' departments in GroupSetting, in order and in the format of
-// Department.Backups. It returns nil unless the department's library is in the group itself.
+// Department.Fallbacks. It returns nil unless the department's library is in the group itself.
 func groupOf(src ReadTx, department string) (out []string) {
 	group := strings.Fields(settingOf(src, GroupSetting))
 	if len(group) == 0 {
@@ -196,7 +196,7 @@ func groupOf(src ReadTx, department string) (out []string) {
 	}
 
 	l := libraryOf(src, department)
-	if l == nil || l.Left != 0 || !overlap(l.Departments, group) {
+	if l == nil || l.RemovedAt != 0 || !overlap(l.Departments, group) {
 		return nil
 	}
 
@@ -208,9 +208,9 @@ func groupOf(src ReadTx, department string) (out []string) {
 	return out
 }
 
-// backupsOf returns a department's own backups, and those of the group after them.
-func backupsOf(src ReadTx, d *Department) []string {
-	return slices.Concat(d.Backups, groupOf(src, d.ID))
+// fallbacksOf returns a department's own backups, and those of the group after them.
+func fallbacksOf(src ReadTx, d *Department) []string {
+	return slices.Concat(d.Fallbacks, groupOf(src, d.ID))
 }
 
 // OnlyRung reports whether who's only access to a chat is being rung as another library's backup.

@@ -18,7 +18,7 @@ func employee(account string, role desk.Role, departments ...string) desk.Staff 
 }
 
 func northLibrary() desk.Library {
-	return desk.Library{ID: "north", Name: "North Library", Departments: []string{"north", "maps"}, Card: "No fees."}
+	return desk.Library{ID: "north", Name: "North Library", Departments: []string{"north", "maps"}, Profile: "No fees."}
 }
 
 func feesFAQ(library string) desk.FAQ {

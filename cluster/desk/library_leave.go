@@ -19,9 +19,9 @@ func (x *RemoveLibrary) apply(s *state) (Result, error) {
 	l := get[Library](s, libraryKey(x.ID))
 	successor := get[Library](s, libraryKey(x.To))
 	switch {
-	case l == nil || (l.Left != 0 && x.To == ""):
+	case l == nil || (l.RemovedAt != 0 && x.To == ""):
 		return Result{}, refuseField(NotFound, FieldLibrary)
-	case x.To != "" && (successor == nil || successor.Left != 0 || successor.ID == l.ID):
+	case x.To != "" && (successor == nil || successor.RemovedAt != 0 || successor.ID == l.ID):
 		return Result{}, refuseField(Invalid, FieldTo)
 	}
 
@@ -41,7 +41,7 @@ func (x *RemoveLibrary) apply(s *state) (Result, error) {
 		URL:         l.URL,
 		Helpline:    l.Helpline,
 		Contacts:    l.Contacts,
-		Left:        s.now,
+		RemovedAt:   s.now,
 	}
 
 	if successor != nil {
@@ -73,9 +73,9 @@ func (s *state) endPartnerships(l *Library) {
 	}
 
 	for _, d := range find[Department](s, Range{}) {
-		before := len(d.Backups)
-		d.Backups = slices.DeleteFunc(d.Backups, func(b string) bool { return inside(b) != inside("#"+d.ID) })
-		if len(d.Backups) < before {
+		before := len(d.Fallbacks)
+		d.Fallbacks = slices.DeleteFunc(d.Fallbacks, func(b string) bool { return inside(b) != inside("#"+d.ID) })
+		if len(d.Fallbacks) < before {
 			s.auditDepartment(d)
 			put(s, d)
 			s.emitDepartment(d)
@@ -117,17 +117,17 @@ func (s *state) moveLibraryData(from, to string) {
 	s.movePatrons(get[PatronList](s, patronListKey(from)), to)
 }
 
-// Holdings counts a library's data, to preview moving or removing it.
-type Holdings struct {
+// LibraryDataCounts counts a library's data, to preview moving or removing it.
+type LibraryDataCounts struct {
 	FAQs, SavedReplies, Patrons int
 	People                      int // enabled staff
 	Tickets                     int // tickets that aren't closed
 	Urgent                      int // urgent chats
 }
 
-// Holdings counts a library's data or, for "", the desk-wide FAQs, saved replies and patrons.
+// LibraryDataCounts counts a library's data or, for "", the desk-wide FAQs, saved replies and patrons.
 // Admins only.
-func (r Reader) Holdings(library string) (h Holdings, err error) {
+func (r Reader) LibraryDataCounts(library string) (h LibraryDataCounts, err error) {
 	if err := r.authorize(ManageDesk, AccessObject{}); err != nil {
 		return h, err
 	}

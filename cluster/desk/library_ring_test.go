@@ -79,7 +79,7 @@ func TestThePartnerAnswersWhenHomeDoesNot(t *testing.T) {
 	for _, own := range []uint64{0, 25} {
 		s := newConsortium(t)
 		l := s.library("north")
-		l.RingBackup = own
+		l.RingFallback = own
 		s.do(staffOf("nora"), &desk.SetLibrary{Library: l})
 		connect(t, s, "nils", "sam", "eve")
 		chat := s.openNorthChat("p1")

@@ -128,8 +128,8 @@ func TestAGroupRingsInItsOrder(t *testing.T) {
 
 	partners := func() (ids []string) {
 		s.view(desk.Actor{}, func(r desk.Reader) {
-			for _, l := range r.Border("north").Partners {
-				ids = append(ids, l.ID+l.Card)
+			for _, l := range r.TenantScope("north").Partners {
+				ids = append(ids, l.ID+l.Profile)
 			}
 		})
 		return ids

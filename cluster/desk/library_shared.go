@@ -43,9 +43,9 @@ func hasTenantIsolation(src ReadTx) bool {
 	return sharedObject(src).Departments != nil
 }
 
-// Bordered reports whether the desk has tenant isolation: it has several libraries, or one library
+// IsolatesTenants reports whether the desk has tenant isolation: it has several libraries, or one library
 // and departments outside it.
-func (r Reader) Bordered() bool { return hasTenantIsolation(r.src) }
+func (r Reader) IsolatesTenants() bool { return hasTenantIsolation(r.src) }
 
 // authorizeShared checks that the actor may perform the action on desk-wide data.
 func (s *state) authorizeShared(action Action) error {

@@ -39,11 +39,11 @@ func TestLeadsRunTheirLibrary(t *testing.T) {
 		f(&l)
 		return &desk.SetLibrary{Library: l}
 	}
-	card := change("north", func(l *desk.Library) { l.Card, l.RingBackup, l.Color = "Fees: 20 cents a day.", 30, "#7a1f3d" })
+	card := change("north", func(l *desk.Library) { l.Profile, l.RingFallback, l.Color = "Fees: 20 cents a day.", 30, "#7a1f3d" })
 	s.assertRefused(staffOf("nils"), card, desk.NotAllowed)
 	s.assertRefused(staffOf("sue"), card, desk.NotAllowed)
 	s.do(staffOf("nora"), card)
-	if l := s.library("north"); l.CardBy != "nora" || l.CardConfirmed != s.Now() || l.RingBackup != 30 {
+	if l := s.library("north"); l.ProfileBy != "nora" || l.ProfileConfirmed != s.Now() || l.RingFallback != 30 {
 		t.Errorf("the library is %+v", l)
 	}
 	s.assertRefused(staffOf("nora"), change("north", func(l *desk.Library) { l.Name = "Far North" }), desk.NotAllowed)
@@ -51,10 +51,10 @@ func TestLeadsRunTheirLibrary(t *testing.T) {
 	s.assertRefused(staffOf("nora"), &desk.RemoveLibrary{ID: "south"}, desk.NotAllowed)
 
 	must(t, s.Advance(100*24*time.Hour))
-	s.assertRefused(staffOf("sue"), &desk.ConfirmCard{Library: "north"}, desk.NotAllowed)
-	s.do(staffOf("nora"), &desk.ConfirmCard{Library: "north"})
-	if l := s.library("north"); l.CardConfirmed != s.Now() {
-		t.Errorf("the card was confirmed at %v", l.CardConfirmed)
+	s.assertRefused(staffOf("sue"), &desk.ConfirmLibraryProfile{Library: "north"}, desk.NotAllowed)
+	s.do(staffOf("nora"), &desk.ConfirmLibraryProfile{Library: "north"})
+	if l := s.library("north"); l.ProfileConfirmed != s.Now() {
+		t.Errorf("the card was confirmed at %v", l.ProfileConfirmed)
 	}
 	for what, f := range map[string]func(*desk.Library){
 		"no name":                     func(l *desk.Library) { l.Name = "" },
@@ -64,8 +64,8 @@ func TestLeadsRunTheirLibrary(t *testing.T) {
 		"one department twice":        func(l *desk.Library) { l.Departments = []string{"north", "north"} },
 		"a colour by name":            func(l *desk.Library) { l.Color = "red" },
 		"a script for an address":     func(l *desk.Library) { l.URL = "javascript:alert(1)" },
-		"a card that is a book":       func(l *desk.Library) { l.Card = strings.Repeat("é", desk.MaxCard+1) },
-		"backups that ring after all": func(l *desk.Library) { l.RingBackup = 1 },
+		"a card that is a book":       func(l *desk.Library) { l.Profile = strings.Repeat("é", desk.MaxLibraryProfile+1) },
+		"backups that ring after all": func(l *desk.Library) { l.RingFallback = 1 },
 	} {
 		if _, err := do(t, s.Store, desk.Request{Actor: desk.Actor{Kind: desk.AdminKind}, Command: change("north", f)}); err == nil {
 			t.Errorf("%s is accepted", what)
@@ -126,10 +126,10 @@ func TestLibraryCardAccess(t *testing.T) {
 	for account, want := range map[string]bool{"nils": true, "sam": true, "eve": false, "emil": false} {
 		s.view(staffOf(account), func(r desk.Reader) {
 			of := r.LibraryOf("north")
-			if got := of.Card != ""; got != want || of.Name != "North Library" {
+			if got := of.Profile != ""; got != want || of.Name != "North Library" {
 				t.Errorf("%s reads the card of %s: %v, want %v", account, of.Name, got, want)
 			}
-			if own := must1(r.LibrariesOf(account)); len(own) != 1 || own[0].Card == "" {
+			if own := must1(r.LibrariesOf(account)); len(own) != 1 || own[0].Profile == "" {
 				t.Errorf("%s works for %+v", account, own)
 			}
 		})
@@ -137,7 +137,7 @@ func TestLibraryCardAccess(t *testing.T) {
 
 	s.view(desk.PatronActor("p1"), func(r desk.Reader) {
 		for _, l := range r.Libraries() {
-			if l.Card != "" {
+			if l.Profile != "" {
 				t.Errorf("patrons read the card of %s", l.ID)
 			}
 		}
@@ -216,19 +216,19 @@ func TestLeadsAreRemindedOfTheCard(t *testing.T) {
 		return accounts
 	}
 
-	must(t, s.Advance(desk.CardLife-time.Hour))
+	must(t, s.Advance(desk.ProfileReviewInterval-time.Hour))
 	if got := told(); got != nil {
 		t.Errorf("before its time %q are told", got)
 	}
 
-	s.do(staffOf("nora"), &desk.ConfirmCard{Library: "north"})
+	s.do(staffOf("nora"), &desk.ConfirmLibraryProfile{Library: "north"})
 	must(t, s.Advance(48*time.Hour))
 	if got := told(); got != nil {
 		t.Errorf("after she has confirmed it %q are told", got)
 	}
 
 	for range 2 {
-		must(t, s.Advance(desk.CardLife+48*time.Hour)) // the desk runs its timers late
+		must(t, s.Advance(desk.ProfileReviewInterval+48*time.Hour)) // the desk runs its timers late
 		if got := told(); !slices.Equal(got, []string{"nora north"}) {
 			t.Errorf("half a year later %q are told", got)
 		}

@@ -29,7 +29,7 @@ type StaffNotice struct {
 	Why     NotSentReason
 	At      Time
 	Seen    uint64 `since:"4"`  // for NotSentNewer and unknown authors: the last seq that they had seen
-	Library string `since:"4"`  // for StaffCard, which has no ticket
+	Library string `since:"4"`  // for StaffProfileReview, which has no ticket
 	AtLimit bool   `since:"14"` // for StaffNotSent: the next refused reply may cause no notice
 }
 
@@ -85,10 +85,10 @@ func (s *state) notifyOfHeldMail(x *IngestMail, ticket uint64) {
 
 // noticeApplies reports whether a notice may still be sent: the ticket may have changed since.
 func (s *state) noticeApplies(n *StaffNotice) bool {
-	if n.Kind == StaffCard {
+	if n.Kind == StaffProfileReview {
 		l := get[Library](s, libraryKey(n.Library))
 		p := get[Staff](s, staffKey(n.Account))
-		return l != nil && l.cardOutdated(s.now) && p != nil && !p.Disabled && p.Email != ""
+		return l != nil && l.profileOutdated(s.now) && p != nil && !p.Disabled && p.Email != ""
 	}
 
 	p := get[Staff](s, staffKey(n.Account))
@@ -167,7 +167,7 @@ func (x *QueueStaffNotice) apply(s *state) (Result, error) {
 
 	remove(s, n)
 	purpose := MailStaff
-	if n.Kind == StaffCard || n.Kind == StaffFAQReview { // it belongs to no ticket
+	if n.Kind == StaffProfileReview || n.Kind == StaffFAQReview { // it belongs to no ticket
 		purpose = MailNotice
 	}
 

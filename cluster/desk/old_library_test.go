@@ -31,7 +31,7 @@ func TestRenamedReadOptionsKeepLevels(t *testing.T) {
 		field.Choices = names
 		must(t, s.Admin(&desk.SetCustomField{Department: "reference", Field: field, Renamed: renamed}))
 		for _, name := range names {
-			details := desk.QuestionDetails{Fields: []desk.Field{{Name: "read", Value: name}}}
+			details := desk.QuestionDetails{Fields: []desk.FieldValue{{Name: "read", Value: name}}}
 			s.do(ana, &desk.RecordQuestion{Department: "reference", Channel: desk.ChannelDesk, QuestionDetails: details})
 			must(t, s.Advance(time.Second))
 		}

@@ -19,7 +19,7 @@ import (
 
 func TestNameAnswerIsMaskedWhateverItsLabel(t *testing.T) {
 	nameField := func(label string) desk.Command {
-		field := desk.ClosingField{Name: "who", Label: label, HoldsName: desk.NameYes}
+		field := desk.CustomField{Name: "who", Label: label, HoldsName: desk.NameYes}
 		return &desk.SetCustomField{Department: "reference", PreChat: true, Field: field}
 	}
 	transfer := &desk.AssignTicket{Ticket: 1, Department: "digital"}
@@ -322,7 +322,7 @@ func TestUpgradedDeskOptsInToAutoClose(t *testing.T) {
 	}
 
 	upgradeFrom(t, s.Store, 6)
-	s.do(byAdmin, s.departmentChange("reference", func(d *desk.Department) { d.Notice = "An unrelated change" }))
+	s.do(byAdmin, s.departmentChange("reference", func(d *desk.Department) { d.Greeting = "An unrelated change" }))
 	s.expireAfterDays(200)
 	assertUnclosed(desk.UnclosedTickets{Department: "reference", Name: "Reference", Count: tickets})
 

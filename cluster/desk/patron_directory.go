@@ -192,7 +192,7 @@ func (r Reader) PatronListOwners() []*Library {
 	}
 
 	for _, l := range all {
-		r.hideCard(l)
+		r.hideProfile(l)
 	}
 	return all
 }

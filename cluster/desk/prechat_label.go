@@ -24,16 +24,16 @@ func endsLabel(r rune) bool { return r != '.' && unicode.Is(unicode.Terminal_Pun
 
 // labelledLine is a line of an AnswerSpan, split into label and value.
 type labelledLine struct {
-	Field             // Name is the label without its closing punctuation; "" if the line has none
-	choice NameChoice // of its question
-	known  bool       // the label is that of a current or retired question
+	FieldValue            // Name is the label without its closing punctuation; "" if the line has none
+	choice     NameChoice // of its question
+	known      bool       // the label is that of a current or retired question
 }
 
 // parseLabelled reverses Labelled. It tries the questions of d, which may be nil, and otherwise takes
 // the label to end at its first punctuation.
 func parseLabelled(d *Department, line string) labelledLine {
-	out := labelledLine{Field: Field{Value: line}}
-	var questions []ClosingField
+	out := labelledLine{FieldValue: FieldValue{Value: line}}
+	var questions []CustomField
 	if d != nil {
 		questions = slices.Concat(d.Questions, d.RetiredFields)
 	}
@@ -42,7 +42,7 @@ func parseLabelled(d *Department, line string) labelledLine {
 		for _, prefix := range []string{Labelled(q.Title(), ""), q.Title() + ": "} { // the latter before level 7
 			// One label may begin with another, so the longest wins.
 			if value, ok := strings.CutPrefix(line, prefix); ok && len(value) < len(out.Value) {
-				out = labelledLine{Field: Field{Value: value}, choice: q.HoldsName, known: true}
+				out = labelledLine{FieldValue: FieldValue{Value: value}, choice: q.HoldsName, known: true}
 			}
 		}
 	}

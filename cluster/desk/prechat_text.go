@@ -37,7 +37,7 @@ func (s *state) locateAnswers(department, text string, fieldLines, extraLines ui
 	}
 
 	isAnswer := func(line string) bool {
-		return slices.ContainsFunc(d.Questions, func(q ClosingField) bool { return strings.HasPrefix(line, q.Title()+": ") })
+		return slices.ContainsFunc(d.Questions, func(q CustomField) bool { return strings.HasPrefix(line, q.Title()+": ") })
 	}
 
 	for first := len(lines) - 1; first > 1; first-- {

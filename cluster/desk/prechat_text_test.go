@@ -17,7 +17,7 @@ const (
 )
 
 func setLoginQuestion(s *testStore, label string) {
-	field := desk.ClosingField{Name: "login", Label: label}
+	field := desk.CustomField{Name: "login", Label: label}
 	s.do(byAdmin, &desk.SetCustomField{Department: "north", Field: field, PreChat: true})
 }
 

@@ -207,7 +207,7 @@ func TestDigestExpiresWithAnyOfItsTickets(t *testing.T) {
 
 func routedQuestion(department, name string, route desk.OptionRoute) *desk.SetCustomField {
 	route.Option = "yes"
-	field := desk.ClosingField{Name: name, Choices: []string{"yes", "no"}, Routes: []desk.OptionRoute{route}}
+	field := desk.CustomField{Name: name, Choices: []string{"yes", "no"}, Routes: []desk.OptionRoute{route}}
 	return &desk.SetCustomField{Department: department, PreChat: true, Field: field}
 }
 
@@ -222,7 +222,7 @@ func TestOptionRoutes(t *testing.T) {
 	expect := func(a, b, want string) {
 		t.Helper()
 		x := &desk.AskQuestion{ID: "1", Department: "digital", Question: "Help", Email: "mia@patron.test"}
-		x.Answers = []desk.Field{{Name: "b", Value: b}, {Name: "a", Value: a}}
+		x.Answers = []desk.FieldValue{{Name: "b", Value: b}, {Name: "a", Value: a}}
 		ticket := s.ticketNumber(s.do(desk.Actor{}, x).Ticket)
 		if got := fmt.Sprint(ticket.Department, "/", ticket.Assignee, ticket.Tags); got != want {
 			t.Errorf("%s and %s: got %s, want %s", a, b, got, want)

@@ -32,7 +32,7 @@ type DepartmentView struct {
 	TicketsOnly bool
 
 	Outage  string // Department.OutageNotice
-	Message string // Department.Notice or ClosedNotice, whichever applies in this state
+	Message string // Department.Greeting or OfflineMessage, whichever applies in this state
 }
 
 // ChatFilter selects chats. Zero fields match everything.
@@ -161,7 +161,7 @@ func (r Reader) departmentView(d *Department, clocks *timeoutTable, now Time) De
 	v.State = staff.state()
 	v.Waiting = len(r.queue(Waiting, d.ID))
 	v.Outage = d.OutageNotice
-	v.Message = d.Notice
+	v.Message = d.Greeting
 	v.Notice = d.withOutageNotice(v.Message)
 	v.SpareCapacity = staff.open && len(staff.free) > 0 && v.Waiting == 0
 	v.TicketsOnly = d.TicketsOnly
@@ -174,7 +174,7 @@ func (r Reader) departmentView(d *Department, clocks *timeoutTable, now Time) De
 		v.Unattended = !s.staffed(&Chat{Department: d.ID}, d)
 	}
 	if v.State == StateClosed || v.Unattended {
-		v.Message = d.ClosedNotice
+		v.Message = d.OfflineMessage
 		v.Notice = d.withOutageNotice(v.Message)
 	}
 

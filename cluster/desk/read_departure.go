@@ -55,7 +55,7 @@ func (r Reader) StaffDeparture(next *Staff) (x Departure) {
 			x.Routes = append(x.Routes, d.Name)
 		}
 
-		if p.worksAs(RoleTrainee) && !next.worksAs(RoleTrainee) && slices.Contains(d.Backups, p.Account) {
+		if p.worksAs(RoleTrainee) && !next.worksAs(RoleTrainee) && slices.Contains(d.Fallbacks, p.Account) {
 			x.Fallbacks = append(x.Fallbacks, d.Name)
 		}
 	}
@@ -79,7 +79,7 @@ func (r Reader) DepartmentDeparture(archived *Department) (x Departure) {
 		if d.hasRoute(func(route OptionRoute) bool { return route.Department == id }) {
 			x.Routes = append(x.Routes, d.Name)
 		}
-		if slices.Contains(backupsOf(r.src, d), "#"+id) {
+		if slices.Contains(fallbacksOf(r.src, d), "#"+id) {
 			x.Fallbacks = append(x.Fallbacks, d.Name)
 		}
 	}
@@ -97,5 +97,5 @@ func activeDepartments(src ReadTx) []*Department {
 }
 
 func (d *Department) hasRoute(match func(OptionRoute) bool) bool {
-	return slices.ContainsFunc(d.Questions, func(q ClosingField) bool { return slices.ContainsFunc(q.Routes, match) })
+	return slices.ContainsFunc(d.Questions, func(q CustomField) bool { return slices.ContainsFunc(q.Routes, match) })
 }

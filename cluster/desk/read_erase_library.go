@@ -59,7 +59,7 @@ func (c *erasureCounter) reviewLibraryTexts(level uint64) {
 	}
 
 	for d := range each[Department](c.src, Range{}) {
-		texts := []string{d.Notice, d.ClosedNotice, d.OutageNotice, d.UnansweredText, d.AfterChatText, d.FormIntro, d.ReceiptText, d.EmailFooter}
+		texts := []string{d.Greeting, d.OfflineMessage, d.OutageNotice, d.UnansweredText, d.AfterChatText, d.FormIntro, d.ReceiptText, d.EmailFooter}
 		if !featureEraseStaffNotices.enabledAt(level) {
 			texts = append(texts, d.StaffNotice)
 		}

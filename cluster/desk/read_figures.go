@@ -66,7 +66,7 @@ type Stats struct {
 	Departments map[string]*Tally
 	Days        map[DepartmentDay]*Tally
 	Tags        map[string]*Tally
-	Choices     map[Field]int // count per value of multiple-choice closing fields, such as READ scores
+	Choices     map[FieldValue]int // count per value of multiple-choice closing fields, such as READ scores
 }
 
 // DepartmentDay is the key of Stats.Days.
@@ -86,7 +86,7 @@ func (r Reader) Stats(f StatsFilter) *Stats {
 		Departments: map[string]*Tally{},
 		Days:        map[DepartmentDay]*Tally{},
 		Tags:        map[string]*Tally{},
-		Choices:     map[Field]int{},
+		Choices:     map[FieldValue]int{},
 	}
 
 	departments := map[string]*Department{}
@@ -160,7 +160,7 @@ func (x *Stats) addChat(f StatsFilter, chat *Chat, stats ChatStats, d *Departmen
 
 	for _, c := range chat.Fields {
 		if option, ok := d.Choice(c); ok {
-			x.Choices[Field{Name: c.Name, Value: option}]++
+			x.Choices[FieldValue{Name: c.Name, Value: option}]++
 		}
 	}
 }

@@ -15,9 +15,9 @@ type QuestionStats struct {
 	At         Time
 	Department string
 	Channel    Channel
-	Tags       []string // under their current names
-	Choices    []Field  // values of choice fields, under the current names of their options
-	Staff      string   // who handled it; "" if unknown, or unless Reader.SeesStaffStats
+	Tags       []string     // under their current names
+	Choices    []FieldValue // values of choice fields, under the current names of their options
+	Staff      string       // who handled it; "" if unknown, or unless Reader.SeesStaffStats
 
 	// FollowUp is set unless it is a question of its own: for a ticket that continues a chat or recorded
 	// question or that staff began, and for an unanswered chat whose ticket was merged into another.
@@ -103,7 +103,7 @@ func (r Reader) eachQuestion(f StatsFilter, do func(QuestionStats) error, source
 
 // report completes q from its stored field values, which may include free text, and passes it on if
 // it matches the filter.
-func (s *questionScan) report(q *QuestionStats, fields []Field) error {
+func (s *questionScan) report(q *QuestionStats, fields []FieldValue) error {
 	if !s.filter.matches(q.Department, q.Tags) {
 		return nil
 	}
@@ -112,7 +112,7 @@ func (s *questionScan) report(q *QuestionStats, fields []Field) error {
 	q.Tags = d.CurrentTags(q.Tags)
 	for _, f := range fields {
 		if option, ok := d.Choice(f); ok {
-			q.Choices = append(q.Choices, Field{Name: f.Name, Value: option})
+			q.Choices = append(q.Choices, FieldValue{Name: f.Name, Value: option})
 		}
 	}
 

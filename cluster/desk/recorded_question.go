@@ -84,9 +84,9 @@ type RecordedQuestion struct {
 	Department   string `departure:"history"`
 	At           Time   // when it was asked
 	Channel      Channel
-	Tag          string  `text:"words"` // its topic; "" = none
-	Location     string  `text:"words"` // "" = none
-	Fields       []Field // multiple-choice fields only
+	Tag          string       `text:"words"` // its topic; "" = none
+	Location     string       `text:"words"` // "" = none
+	Fields       []FieldValue // multiple-choice fields only
 	Spent        TimeSpent
 	Consultation bool   // an appointment, as opposed to a reference transaction
 	By           string `departure:"history"` // account; "" = unknown
@@ -139,7 +139,7 @@ func (d *Department) Topics() []string {
 
 // QuestionDetails holds the optional details of a recorded question.
 type QuestionDetails struct {
-	Fields       []Field // changes to multiple-choice staff fields; an empty value removes one
+	Fields       []FieldValue // changes to multiple-choice staff fields; an empty value removes one
 	Spent        TimeSpent
 	Consultation bool
 }

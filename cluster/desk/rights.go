@@ -9,44 +9,44 @@ type Action uint8
 
 // The actions.
 const (
-	ReadPublic        Action = iota + 1 // departments, public names
-	ReadOwnChat                         // as its patron
-	WriteOwnChat                        // as its patron
-	ReadChat                            // as staff: lines, notes, contact
-	ClaimWaiting                        // claim a chat
-	HandleChat                          // release, transfer, close: reserved for its owner
-	WriteInChat                         // write to the patron: owner or joined
-	AnnotateChat                        // note, tag, join
-	AnswerOffer                         // accept or decline a transfer
-	ReadMissed                          // the list of missed chats
-	ReadTicket                          // read entries, notes and emails
-	HandleTicket                        // answer, assign, tag, merge
-	OpenTickets                         // create a ticket for a patron, from a chat or manually
-	WriteFAQ                            // create, edit, publish; for leads of AccessObject.Departments (nil = all)
-	WriteRota                           // change the shifts of a department
-	ManageDepartment                    // change its hours, tags and texts, and how it answers tickets
-	WriteSites                          // set the websites that may embed the widget; see sharedObject
-	WriteSavedReplies                   // edit a saved reply; without Owner it is shared, within Departments if set
-	MessageStaff                        // write to a colleague
-	UseRoom                             // enter a department's room, read and write there
-	ReadDirectory                       // colleagues and their presence
-	OwnAccount                          // the actor's own sessions, devices and data
-	ManageStaff                         // manage any staff account
-	ManageColleague                     // add, edit or disable staff of the actor's own library
-	ManageDesk                          // departments, settings
-	EraseRecords                        // permanently erase chats, tickets, people
-	LookUpPatrons                       // search a patron directory, which belongs to Departments if set
-	WritePatrons                        // replace a patron directory; Departments as for LookUpPatrons
-	ImportRecords                       // chats and tickets from another system
-	ReadCard                            // read a library's profile; for staff who may answer its chats
-	ImportInto                          // import chats and tickets into a department
-	NodeOperations                      // internal operations of nodes
-	ReadAll                             // everything: nodes and the administrator
-	AnswerHelp                          // answer the call for help in an urgent chat
-	BanPatrons                          // ban the patron of a chat, or lift that ban
-	RecordQuestions                     // record and list the desk and phone questions of a department
-	ChangeQuestion                      // edit or delete a recorded question: its author, or a lead
-	ReadQuestionText                    // read the text of a recorded question: its author, or an operator
+	ReadPublic         Action = iota + 1 // departments, public names
+	ReadOwnChat                          // as its patron
+	WriteOwnChat                         // as its patron
+	ReadChat                             // as staff: lines, notes, contact
+	ClaimWaiting                         // claim a chat
+	HandleChat                           // release, transfer, close: reserved for its owner
+	WriteInChat                          // write to the patron: owner or joined
+	AnnotateChat                         // note, tag, join
+	AnswerOffer                          // accept or decline a transfer
+	ReadMissed                           // the list of missed chats
+	ReadTicket                           // read entries, notes and emails
+	HandleTicket                         // answer, assign, tag, merge
+	OpenTickets                          // create a ticket for a patron, from a chat or manually
+	WriteFAQ                             // create, edit, publish; for leads of AccessObject.Departments (nil = all)
+	WriteRota                            // change the shifts of a department
+	ManageDepartment                     // change its hours, tags and texts, and how it answers tickets
+	WriteSites                           // set the websites that may embed the widget; see sharedObject
+	WriteSavedReplies                    // edit a saved reply; without Owner it is shared, within Departments if set
+	MessageStaff                         // write to a colleague
+	UseRoom                              // enter a department's room, read and write there
+	ReadDirectory                        // colleagues and their presence
+	OwnAccount                           // the actor's own sessions, devices and data
+	ManageStaff                          // manage any staff account
+	ManageColleague                      // add, edit or disable staff of the actor's own library
+	ManageDesk                           // departments, settings
+	EraseRecords                         // permanently erase chats, tickets, people
+	LookUpPatrons                        // search a patron directory, which belongs to Departments if set
+	WritePatrons                         // replace a patron directory; Departments as for LookUpPatrons
+	ImportRecords                        // chats and tickets from another system
+	ReadLibraryProfile                   // read a library's profile; for staff who may answer its chats
+	ImportInto                           // import chats and tickets into a department
+	NodeOperations                       // internal operations of nodes
+	ReadAll                              // everything: nodes and the administrator
+	AnswerHelp                           // answer the call for help in an urgent chat
+	BanPatrons                           // ban the patron of a chat, or lift that ban
+	RecordQuestions                      // record and list the desk and phone questions of a department
+	ChangeQuestion                       // edit or delete a recorded question: its author, or a lead
+	ReadQuestionText                     // read the text of a recorded question: its author, or an operator
 )
 
 // AccessObject describes the target of an action. Only the fields relevant to the action need to be set.
@@ -113,7 +113,7 @@ func staffCan(who AccessSubject, action Action, o AccessObject) bool {
 		return who.Role >= RoleAdmin
 	case ClaimWaiting:
 		return who.Role >= RoleTrainee && (serves || slices.Contains(o.Rung, who.ID) || slices.Contains(o.Answered, who.ID))
-	case ReadCard:
+	case ReadLibraryProfile:
 		return who.Role >= RoleTrainee && (serves || slices.Contains(o.Rung, who.ID))
 	case ReadChat, AnnotateChat:
 		return participates ||

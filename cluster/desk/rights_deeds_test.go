@@ -264,11 +264,11 @@ func ticketOperations(account string) []operation {
 func departmentOperations(account string) []operation {
 	me := staffOf(account)
 	north := desk.Department{
-		ID:       "north",
-		Name:     "North desk",
-		Untagged: true,
-		Default:  true,
-		Backups:  []string{"#south"},
+		ID:          "north",
+		Name:        "North desk",
+		TagOptional: true,
+		Default:     true,
+		Fallbacks:   []string{"#south"},
 	}
 	renamed := north
 	kept := north
@@ -280,7 +280,7 @@ func departmentOperations(account string) []operation {
 		Kind:        desk.ImportedChats,
 		Name:        "chats.csv",
 		File:        desktest.FileHash("chats"),
-		Departments: []desk.Field{{Value: "north"}},
+		Departments: []desk.FieldValue{{Value: "north"}},
 	}
 
 	tomorrow := desktest.Start.Add(24 * time.Hour)
@@ -309,7 +309,7 @@ func departmentOperations(account string) []operation {
 		can("change the department's name, hours, tags and texts", &desk.SetDepartment{Department: renamed}),
 		can("change who else answers the department, and its retention period", &desk.SetDepartment{Department: kept}),
 		can("set holidays and special days", &desk.SetSpecialHours{Department: "north", Text: "2026-12-24 closed"}),
-		can("set the response target", &desk.SetTicketPolicy{Department: "north", AnswerWithin: 4}),
+		can("set the response target", &desk.SetTicketPolicy{Department: "north", ResponseTargetHours: 4}),
 		can("edit the widget", &desk.SetWidget{Widget: desk.Widget{Department: "north"}}),
 		can("edit the rota", rota),
 		can("give a colleague's shift away", offer("nina"), planned...),
@@ -339,7 +339,7 @@ func libraryOperations(account, library string) []operation {
 	nora := staffOf("nora")
 	card := northLibrary()
 	renamed := northLibrary()
-	card.Card = "Fees: 20 cents a day."
+	card.Profile = "Fees: 20 cents a day."
 	renamed.Name = "Far North"
 	search := desk.PhrasingSource{Slug: "fees", Query: "fines"}
 	word := &desk.AddPhrasing{Source: search, Text: "Are there fines?"}
@@ -354,7 +354,7 @@ func libraryOperations(account, library string) []operation {
 	patrons := &desk.SetPatrons{Hash: desktest.FileHash("patrons"), Count: 1, Size: 1}
 	return []operation{
 		can("edit the library's profile, colour and helpline", &desk.SetLibrary{Library: card}).withLibraries(),
-		can("confirm that the profile is up to date", &desk.ConfirmCard{Library: "north"}).withLibraries(),
+		can("confirm that the profile is up to date", &desk.ConfirmLibraryProfile{Library: "north"}).withLibraries(),
 		can("change the library's name and departments", &desk.SetLibrary{Library: renamed}).withLibraries(),
 		can("add a colleague", &desk.SetStaff{Staff: employee("gil", desk.RoleOperator, "north"), New: true}),
 		can("import staff", &desk.ImportStaff{Import: "1", Staff: employee("gil", desk.RoleOperator, "north")}),
@@ -420,7 +420,7 @@ func accountOperations(whose, owner string, by desk.Actor) []operation {
 		can("create a password for "+whose+" XMPP client", device),
 		can("revoke "+whose+" password for an XMPP client", &desk.RevokeDevice{Account: owner, Device: "pc"}, setupCommand{by, device}),
 		can("sign "+whose+" browser out", &desk.CloseWebSession{Hash: desktest.FileHash("browser")}, setupCommand{node, &desk.OpenWebSession{Hash: desktest.FileHash("browser"), Account: owner}}),
-		can("set "+whose+" display name and signature", &desk.SetProfile{Account: owner, PublicName: "Sam"}),
+		can("set "+whose+" display name and signature", &desk.SetStaffProfile{Account: owner, PublicName: "Sam"}),
 		can("choose whether "+whose+" tickets come by email", &desk.SetStaffMail{Account: owner}),
 		can("choose "+whose+" queue notifications", &desk.SetQueueSubscriptions{Account: owner}),
 		can("set "+whose+" status to away", &desk.SetShow{ID: session, Show: desk.ShowAway}),
@@ -514,7 +514,7 @@ func ownOperations(account string) []operation {
 	return []operation{
 		can("show that they are at the desk", &desk.NoteActivity{}),
 		can("go online and offline", &desk.SetDuty{On: true}),
-		can("draft a new ticket", &desk.KeepNewTicketDraft{Fields: []desk.Field{{Name: "text", Value: "May I renew?"}}}),
+		can("draft a new ticket", &desk.KeepNewTicketDraft{Fields: []desk.FieldValue{{Name: "text", Value: "May I renew?"}}}),
 		can("set out-of-office dates and a deputy", &desk.SetAbsence{Absence: desk.Absence{Until: desktest.Start.Add(time.Hour)}}),
 		can("hand their chats and tickets over at the end of a shift", &desk.EndShift{}),
 		can("accept a chat that a colleague offers them", &desk.AcceptTransfer{Chat: olgasChat}, offered),

@@ -24,15 +24,15 @@ func (d Day) week() Day { return (d + 3) / 7 }
 
 // Shift is a recurring or single entry of a department's rota, in the department's time zone.
 type Shift struct {
-	Staff  string `departure:"skip"`
-	Place  string // where, such as "Booking desk"; may be ""
-	Days   uint8  // weekdays, bit 0 = Sunday; 0 = repeat by days, counted from First
-	Every  uint16 // interval in weeks, or in days if Days is 0; at least 1
-	First  Day    // 0 = no start date, which requires Every == 1 and Days != 0
-	Last   Day    // 0 = no end; First for a single day
-	From   uint16 // minutes after midnight
-	To     uint16 // minutes after the same midnight; above 1,440 on the next day
-	Except []Day  // days without this shift
+	Staff    string `departure:"skip"`
+	Location string `json:"Place"` // where, such as "Booking desk"; may be ""
+	Days     uint8  // weekdays, bit 0 = Sunday; 0 = repeat by days, counted from First
+	Every    uint16 // interval in weeks, or in days if Days is 0; at least 1
+	First    Day    // 0 = no start date, which requires Every == 1 and Days != 0
+	Last     Day    // 0 = no end; First for a single day
+	From     uint16 // minutes after midnight
+	To       uint16 // minutes after the same midnight; above 1,440 on the next day
+	Except   []Day  // days without this shift
 }
 
 // Limits on a rota, which has to fit into one command.
@@ -58,7 +58,7 @@ func (s *Shift) On(d Day) bool {
 
 func (s *Shift) check() error {
 	switch {
-	case s.Place != "" && !isPlainText(s.Place, 100):
+	case s.Location != "" && !isPlainText(s.Location, 100):
 		return refuseField(Invalid, "place")
 	case s.From >= 1440 || s.To <= s.From || s.To > maxShiftEndMinute || s.To-s.From > 1440:
 		return refuseField(Invalid, FieldHours)

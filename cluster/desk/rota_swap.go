@@ -195,7 +195,7 @@ func (r *Rota) reassign(t DatedShift, to string) (ok bool) {
 		return true
 	}
 
-	single := Shift{Staff: to, Place: shift.Place, Every: 1, First: t.Day, Last: t.Day, From: shift.From, To: shift.To}
+	single := Shift{Staff: to, Location: shift.Location, Every: 1, First: t.Day, Last: t.Day, From: shift.From, To: shift.To}
 	shift.Except = append(slices.Clone(shift.Except), t.Day)
 	slices.Sort(shift.Except)
 	r.Shifts = append(r.Shifts, single)

@@ -14,7 +14,7 @@ import (
 func TestSetRota(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	must(t, s.Library())
-	good := desk.Shift{Staff: "ana", Place: "Booking desk", Days: 1 << 1, Every: 1, First: 20000, From: 540, To: 780}
+	good := desk.Shift{Staff: "ana", Location: "Booking desk", Days: 1 << 1, Every: 1, First: 20000, From: 540, To: 780}
 	with := func(change func(*desk.Shift)) []desk.Shift {
 		shift := good
 		change(&shift)
@@ -35,7 +35,7 @@ func TestSetRota(t *testing.T) {
 		{"more than a day", lena, desk.SetRota{Department: "reference", Shifts: with(func(shift *desk.Shift) { shift.To = shift.From + 1441 })}, &desk.Error{Code: desk.Invalid, Field: "hours"}},
 		{"an end before the beginning", lena, desk.SetRota{Department: "reference", Shifts: with(func(shift *desk.Shift) { shift.Last = shift.First - 1 })}, &desk.Error{Code: desk.Invalid, Field: "days"}},
 		{"every no week", lena, desk.SetRota{Department: "reference", Shifts: with(func(shift *desk.Shift) { shift.Every = 0 })}, &desk.Error{Code: desk.Invalid, Field: "days"}},
-		{"a place of two lines", lena, desk.SetRota{Department: "reference", Shifts: with(func(shift *desk.Shift) { shift.Place = "a\nb" })}, &desk.Error{Code: desk.Invalid, Field: "place"}},
+		{"a place of two lines", lena, desk.SetRota{Department: "reference", Shifts: with(func(shift *desk.Shift) { shift.Location = "a\nb" })}, &desk.Error{Code: desk.Invalid, Field: "place"}},
 		{"too many", lena, desk.SetRota{Department: "reference", Shifts: slices.Repeat([]desk.Shift{good}, desk.MaxShifts+1)}, &desk.Error{Code: desk.Busy, Field: "shifts"}},
 		{"a lead of the department", lena, desk.SetRota{Department: "reference", Shifts: []desk.Shift{good}}, nil},
 		{"made from an older one", lena, desk.SetRota{Department: "reference"}, &desk.Error{Code: desk.Conflict, Field: "edition"}},
@@ -53,7 +53,7 @@ func TestSetRota(t *testing.T) {
 
 	must(t, s.View(t.Context(), desk.StaffActor("ana", "s"), func(r desk.Reader) error {
 		got, err := r.Rota("reference")
-		if err == nil && (got.Version != 2 || got.By != "lena" || len(got.Shifts) != 2 || got.Shifts[0].Place != "Booking desk") {
+		if err == nil && (got.Version != 2 || got.By != "lena" || len(got.Shifts) != 2 || got.Shifts[0].Location != "Booking desk") {
 			t.Errorf("the rota reads %+v", got)
 		}
 		return err

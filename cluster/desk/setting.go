@@ -32,7 +32,7 @@ type SetSetting struct{ Setting Setting }
 func (x *SetSetting) apply(s *state) (Result, error) {
 	v := x.Setting
 	row, _ := SettingNamed(v.Name)
-	if err := s.authorize(cmp.Or(row.May, ManageDesk), AccessObject{}); err != nil {
+	if err := s.authorize(cmp.Or(row.Permission, ManageDesk), AccessObject{}); err != nil {
 		return Result{}, err
 	}
 	if !isPlainText(v.Name, 64) || checkShort(v.Value, "value", maxSettingLen) != nil {

@@ -15,30 +15,30 @@ import (
 
 // Names of the user-facing settings. Settings describes them.
 const (
-	NameSetting           = "desk.name"
-	WebsiteSetting        = "desk.website"
-	PrivacySetting        = "desk.privacy-statement"
-	AddressSetting        = "desk.url"
-	DeadlineSetting       = TimeoutPrefix + "claim_deadline"
-	UrgentContactsSetting = "urgent.contacts"
-	GroupSetting          = "libraries.group"
-	HelplineSetting       = "pages.helpline"
-	ColorSetting          = "pages.color"
-	ParametersSetting     = "pages.parameters"
-	CampusSetting         = "campus.networks"
-	PushSetting           = "push"
-	StaffMailSetting      = "staff.mail"
-	TrustInternalSetting  = "mail.trust-internal"
-	StaffDomainSetting    = "staff.xmpp-domain"
-	SecondFactorSetting   = "sign-in.second-factor"
-	CampusOnlySetting     = "sign-in.campus-only"
-	IdleDaysSetting       = "sign-in.idle-days"
-	TextYearsSetting      = "texts.years"
-	KeepCardsSetting      = "texts.keep-card-numbers"
-	StaffStatsSetting     = "statistics.per-person"
-	KeySavedSetting       = "backup.key-saved"
-	BackupWatchSetting    = "backup.watch"
-	NoAdminEmailSetting   = "alerts.no-admin-email"
+	NameSetting             = "desk.name"
+	WebsiteSetting          = "desk.website"
+	PrivacySetting          = "desk.privacy-statement"
+	AddressSetting          = "desk.url"
+	DeadlineSetting         = TimeoutPrefix + "claim_deadline"
+	UrgentContactsSetting   = "urgent.contacts"
+	GroupSetting            = "libraries.group"
+	HelplineSetting         = "pages.helpline"
+	ColorSetting            = "pages.color"
+	ParametersSetting       = "pages.parameters"
+	CampusSetting           = "campus.networks"
+	PushSetting             = "push"
+	StaffMailSetting        = "staff.mail"
+	TrustInternalSetting    = "mail.trust-internal"
+	StaffDomainSetting      = "staff.xmpp-domain"
+	SecondFactorSetting     = "sign-in.second-factor"
+	CampusOnlySetting       = "sign-in.campus-only"
+	IdleDaysSetting         = "sign-in.idle-days"
+	TextYearsSetting        = "texts.years"
+	KeepPaymentCardsSetting = "texts.keep-card-numbers"
+	StaffStatsSetting       = "statistics.per-person"
+	KeySavedSetting         = "backup.key-saved"
+	BackupWatchSetting      = "backup.watch"
+	NoAdminEmailSetting     = "alerts.no-admin-email"
 )
 
 // Names of internal settings: secrets, internal state, and lists with their own commands. Neither
@@ -62,9 +62,9 @@ type SettingKind string
 const (
 	SwitchKind  SettingKind = "switch"  // SettingOn or empty
 	ChoiceKind  SettingKind = "choice"  // one of Choices
-	NumberKind  SettingKind = "number"  // from Least to Most
-	SecondsKind SettingKind = "seconds" // from Least to Most seconds, stored as a duration
-	TextKind    SettingKind = "text"    // one line of at most Most bytes
+	NumberKind  SettingKind = "number"  // from Min to Max
+	SecondsKind SettingKind = "seconds" // from Min to Max seconds, stored as a duration
+	TextKind    SettingKind = "text"    // one line of at most Max bytes
 )
 
 // The values of a switch. SettingOff is stored as the empty string.
@@ -75,24 +75,24 @@ const (
 
 // SettingInfo is one row of the table of settings.
 type SettingInfo struct {
-	Name  string
-	Does  string // description, as a clause
-	Usual string // default value; "" = off
-	May   Action // permission needed to change it; 0 = ManageDesk
+	Name        string
+	Description string // description, as a clause
+	Default     string // default value; "" = off
+	Permission  Action // permission needed to change it; 0 = ManageDesk
 
-	Kind        SettingKind
-	Least, Most int
-	Choices     []SettingChoice
-	Example     string                      // example value, for TextKind
-	Words       bool                        // the value is free text, which the audit log omits
-	Form        string                      // description of the expected format, as a clause
-	normalize   func(string) (string, bool) // validates text and returns its stored form
+	Kind      SettingKind
+	Min, Max  int
+	Choices   []SettingChoice
+	Example   string                      // example value, for TextKind
+	FreeText  bool                        // the value is free text, which the audit log omits
+	Form      string                      // description of the expected format, as a clause
+	normalize func(string) (string, bool) // validates text and returns its stored form
 
-	Guards     bool   // it controls access, so its page requires re-authentication
-	Page       string // path of the staff page with its form; "" = CLI only
-	Label      string // label of the form field
-	Hint       string
-	Set, Unset string // confirmation messages; $value is replaced by the value
+	NeedsReauth bool   // it controls access, so its page requires re-authentication
+	Page        string // path of the staff page with its form; "" = CLI only
+	Label       string // label of the form field
+	Hint        string
+	Set, Unset  string // confirmation messages; $value is replaced by the value
 }
 
 // SettingChoice is a possible value of a setting, with its label.
@@ -110,142 +110,142 @@ func Settings() []SettingInfo {
 func patronSettings() []SettingInfo {
 	return []SettingInfo{
 		{
-			Name: NameSetting, Does: "the library's name, on patrons' pages and in emails",
-			Kind: TextKind, Most: 200, Example: "Harbour Library", Words: true,
+			Name: NameSetting, Description: "the library's name, on patrons' pages and in emails",
+			Kind: TextKind, Max: 200, Example: "Harbour Library", FreeText: true,
 			Page: "/details", Label: "Library name", Hint: "Patrons see it in the chat, the help centre and emails.",
 			Set: "The library is now called $value.", Unset: "Patrons see no library name.",
 		},
 		{
-			Name:      WebsiteSetting,
-			Does:      "the library's home page, which patrons' pages link to (default: the shortest allowed website)",
-			Kind:      TextKind,
-			Most:      maxSettingLen,
-			Example:   "https://library.example",
-			Form:      "a URL",
-			Words:     true, // as for StaffStatsSetting
-			normalize: normalizeLink,
-			Page:      "/details",
-			Label:     "Library website",
-			Hint:      "The help centre and the question form link to it. If it is empty, they link to the allowed website with the shortest name.",
-			Set:       "Patrons’ pages now link to $value.",
-			Unset:     "Patrons’ pages link to the allowed website with the shortest name.",
+			Name:        WebsiteSetting,
+			Description: "the library's home page, which patrons' pages link to (default: the shortest allowed website)",
+			Kind:        TextKind,
+			Max:         maxSettingLen,
+			Example:     "https://library.example",
+			Form:        "a URL",
+			FreeText:    true, // as for StaffStatsSetting
+			normalize:   normalizeLink,
+			Page:        "/details",
+			Label:       "Library website",
+			Hint:        "The help centre and the question form link to it. If it is empty, they link to the allowed website with the shortest name.",
+			Set:         "Patrons’ pages now link to $value.",
+			Unset:       "Patrons’ pages link to the allowed website with the shortest name.",
 		},
 		{
-			Name:      PrivacySetting,
-			Does:      "the library's privacy statement, linked before a chat and on the question form",
-			Kind:      TextKind,
-			Most:      maxSettingLen,
-			Example:   "https://library.example/privacy",
-			Form:      "a URL",
-			Words:     true, // as for StaffStatsSetting
-			normalize: normalizeLink,
-			Page:      "/details",
-			Label:     "Privacy statement",
-			Hint:      "Its URL. Patrons get a link beside “What we keep”, before a chat and on the question form.",
-			Set:       "Patrons now get a link to your privacy statement.",
-			Unset:     "Patrons get no link to a privacy statement.",
+			Name:        PrivacySetting,
+			Description: "the library's privacy statement, linked before a chat and on the question form",
+			Kind:        TextKind,
+			Max:         maxSettingLen,
+			Example:     "https://library.example/privacy",
+			Form:        "a URL",
+			FreeText:    true, // as for StaffStatsSetting
+			normalize:   normalizeLink,
+			Page:        "/details",
+			Label:       "Privacy statement",
+			Hint:        "Its URL. Patrons get a link beside “What we keep”, before a chat and on the question form.",
+			Set:         "Patrons now get a link to your privacy statement.",
+			Unset:       "Patrons get no link to a privacy statement.",
 		},
 		{
-			Name: AddressSetting, Does: "the address that leads to all nodes; links in emails and the embed code use it",
-			Kind: TextKind, Most: 300, Example: "https://desk.example", Form: "a URL with a host name and no path",
+			Name: AddressSetting, Description: "the address that leads to all nodes; links in emails and the embed code use it",
+			Kind: TextKind, Max: 300, Example: "https://desk.example", Form: "a URL with a host name and no path",
 			normalize: func(s string) (string, bool) { return CleanAddress(s), ValidAddress(CleanAddress(s)) },
 			Page:      "/nodes", Label: "Address",
 			Hint: "A name that leads to all nodes, by a load balancer or a floating address. Links in emails and the embed code use it. Leave it empty if there is none.",
 			Set:  "Every node will answer at this URL within seconds.", Unset: "People reach each node at its own URL.",
 		},
 		{
-			Name:  DeadlineSetting,
-			Does:  "seconds after which an unclaimed chat rings for all staff and raises an alert",
-			Usual: "60",
-			Kind:  SecondsKind,
-			Least: minDeadline,
-			Most:  maxDeadline,
-			Page:  "/departments",
-			Label: "Deadline in seconds",
-			Hint:  "A chat that is still unclaimed by then rings for all staff and raises an alert. The default is 60, and each department can set its own.",
-			Set:   "The deadline for claiming a chat is set.",
-			Unset: "The deadline for claiming a chat is back to the default.",
+			Name:        DeadlineSetting,
+			Description: "seconds after which an unclaimed chat rings for all staff and raises an alert",
+			Default:     "60",
+			Kind:        SecondsKind,
+			Min:         minDeadline,
+			Max:         maxDeadline,
+			Page:        "/departments",
+			Label:       "Deadline in seconds",
+			Hint:        "A chat that is still unclaimed by then rings for all staff and raises an alert. The default is 60, and each department can set its own.",
+			Set:         "The deadline for claiming a chat is set.",
+			Unset:       "The deadline for claiming a chat is back to the default.",
 		},
 		{
-			Name:  AutoOfflineSetting,
-			Does:  "connected staff go offline after two unclaimed chats, if they did nothing on the desk meanwhile (on for new desks)",
-			Kind:  SwitchKind,
-			Words: true, // as for TrustInternalSetting
-			Page:  "/departments",
-			Label: "Set staff offline when they stop responding",
-			Set:   "Staff who stop responding now go offline.",
-			Unset: "Connected staff now stay online, even if they miss chats.",
+			Name:        AutoOfflineSetting,
+			Description: "connected staff go offline after two unclaimed chats, if they did nothing on the desk meanwhile (on for new desks)",
+			Kind:        SwitchKind,
+			FreeText:    true, // as for TrustInternalSetting
+			Page:        "/departments",
+			Label:       "Set staff offline when they stop responding",
+			Set:         "Staff who stop responding now go offline.",
+			Unset:       "Connected staff now stay online, even if they miss chats.",
 		},
 		{
-			Name:      UrgentContactsSetting,
-			Does:      "the accounts that are called to urgent chats (default: the admins)",
-			Kind:      TextKind,
-			Most:      maxSettingLen,
-			Example:   "ana ben",
-			Form:      "a list of usernames",
-			normalize: normalizeAccounts,
-			Page:      "/urgent",
-			Set:       "The people you chose are called to urgent chats.",
-			Unset:     "The admins are called to urgent chats.",
+			Name:        UrgentContactsSetting,
+			Description: "the accounts that are called to urgent chats (default: the admins)",
+			Kind:        TextKind,
+			Max:         maxSettingLen,
+			Example:     "ana ben",
+			Form:        "a list of usernames",
+			normalize:   normalizeAccounts,
+			Page:        "/urgent",
+			Set:         "The people you chose are called to urgent chats.",
+			Unset:       "The admins are called to urgent chats.",
 		},
 		{
-			Name:      GroupSetting,
-			Does:      "the departments whose libraries all help each other, in ring order",
-			Kind:      TextKind,
-			Most:      maxSettingLen,
-			Example:   "north south east",
-			Form:      "the short names of departments",
-			normalize: normalizeAccounts,
-			Page:      "/libraries",
-			Label:     "Departments, in ring order",
-			Hint:      "Enter the short name of one department per library. Each of these libraries is a partner of all the others, and its privacy page says so.",
-			Set:       "These libraries help each other from now on.",
-			Unset:     "Each library relies only on its departments’ own fallback staff.",
+			Name:        GroupSetting,
+			Description: "the departments whose libraries all help each other, in ring order",
+			Kind:        TextKind,
+			Max:         maxSettingLen,
+			Example:     "north south east",
+			Form:        "the short names of departments",
+			normalize:   normalizeAccounts,
+			Page:        "/libraries",
+			Label:       "Departments, in ring order",
+			Hint:        "Enter the short name of one department per library. Each of these libraries is a partner of all the others, and its privacy page says so.",
+			Set:         "These libraries help each other from now on.",
+			Unset:       "Each library relies only on its departments’ own fallback staff.",
 		},
 		{
-			Name: HelplineSetting, Does: "one line that tells patrons in danger where to turn",
-			Kind: TextKind, Most: maxSettingLen, Example: "In danger? Call 112.", Form: "a sentence or two", Words: true,
+			Name: HelplineSetting, Description: "one line that tells patrons in danger where to turn",
+			Kind: TextKind, Max: maxSettingLen, Example: "In danger? Call 112.", Form: "a sentence or two", FreeText: true,
 			Page: "/urgent", Set: "Patrons read your helpline from now on.", Unset: "The desk has no helpline.",
 		},
 		{
-			Name:      ColorSetting,
-			Does:      "the colour of the chat and the FAQ pages",
-			Kind:      TextKind,
-			Most:      100,
-			Example:   "#7a1f3d",
-			Form:      "a six-digit hex colour",
-			normalize: normalizeColor,
-			Page:      "/widget",
-			Set:       "The chat and the FAQ pages now use your colour.",
-			Unset:     "The chat and the FAQ pages now use the default colour.",
+			Name:        ColorSetting,
+			Description: "the colour of the chat and the FAQ pages",
+			Kind:        TextKind,
+			Max:         100,
+			Example:     "#7a1f3d",
+			Form:        "a six-digit hex colour",
+			normalize:   normalizeColor,
+			Page:        "/widget",
+			Set:         "The chat and the FAQ pages now use your colour.",
+			Unset:       "The chat and the FAQ pages now use the default colour.",
 		},
 		{
-			Name:      ParametersSetting,
-			Does:      "the query parameters to keep in the URL of the page where a chat started",
-			Kind:      TextKind,
-			Most:      410,
-			Example:   "docid vid",
-			normalize: normalizeParameters,
-			Page:      "/widget",
-			Label:     "Keep these parameters",
+			Name:        ParametersSetting,
+			Description: "the query parameters to keep in the URL of the page where a chat started",
+			Kind:        TextKind,
+			Max:         410,
+			Example:     "docid vid",
+			normalize:   normalizeParameters,
+			Page:        "/widget",
+			Label:       "Keep these parameters",
 			Hint: "Each chat links to the page that the patron was looking at. Everything after the “?” in its URL is removed, as it can be " +
 				"private. If your catalogue needs a parameter to find a record, enter it here: “docid” for …/fulldisplay?docid=alma99.",
 			Set:   "Chats show the page they started on, with these parameters: $value.",
 			Unset: "Chats show the page they started on, without parameters.",
 		},
 		{
-			Name:      CampusSetting,
-			Does:      "shared networks, in addition to http.campus_networks: they are exempt from IP bans and have higher rate limits",
-			Kind:      TextKind,
-			Most:      maxSettingLen,
-			Example:   "192.0.2.0/24 2001:db8::/32",
-			Form:      "IP addresses or networks",
-			normalize: normalizeNetworks,
-			Page:      "/bans#campus",
-			Label:     "IP addresses and networks",
-			Hint:      "The public IP ranges of your campus, Wi-Fi and public computers, such as 192.0.2.0/24 2001:db8::/32. Ask your IT department.",
-			Set:       "These networks are exempt from IP bans: $value.",
-			Unset:     "No campus networks are listed here.",
+			Name:        CampusSetting,
+			Description: "shared networks, in addition to http.campus_networks: they are exempt from IP bans and have higher rate limits",
+			Kind:        TextKind,
+			Max:         maxSettingLen,
+			Example:     "192.0.2.0/24 2001:db8::/32",
+			Form:        "IP addresses or networks",
+			normalize:   normalizeNetworks,
+			Page:        "/bans#campus",
+			Label:       "IP addresses and networks",
+			Hint:        "The public IP ranges of your campus, Wi-Fi and public computers, such as 192.0.2.0/24 2001:db8::/32. Ask your IT department.",
+			Set:         "These networks are exempt from IP bans: $value.",
+			Unset:       "No campus networks are listed here.",
 		},
 	}
 }
@@ -254,149 +254,149 @@ func patronSettings() []SettingInfo {
 func adminSettings() []SettingInfo {
 	return []SettingInfo{
 		{
-			Name:  PushSetting,
-			Does:  "staff can turn on push notifications, which pass through the browser vendors' servers",
-			Kind:  SwitchKind,
-			Page:  "/devices#alerts",
-			Set:   "Staff can now turn on push notifications on this page.",
-			Unset: "Push notifications are off.",
+			Name:        PushSetting,
+			Description: "staff can turn on push notifications, which pass through the browser vendors' servers",
+			Kind:        SwitchKind,
+			Page:        "/devices#alerts",
+			Set:         "Staff can now turn on push notifications on this page.",
+			Unset:       "Push notifications are off.",
 		},
 		{
-			Name:  XMPPPushSetting,
-			Does:  "XMPP clients on phones are woken through their vendors' push services",
-			Kind:  SwitchKind,
-			Words: true, // as for StaffStatsSetting
+			Name:        XMPPPushSetting,
+			Description: "XMPP clients on phones are woken through their vendors' push services",
+			Kind:        SwitchKind,
+			FreeText:    true, // as for StaffStatsSetting
 		},
 		{
-			Name:      PushDomainsSetting,
-			Does:      "the push services that XMPP clients may use",
-			Usual:     defaultPushDomains,
-			Kind:      TextKind,
-			Most:      maxSettingLen,
-			Example:   "push.example.org",
-			Form:      "a list of domains",
-			Words:     true,
-			normalize: normalizeDomains,
+			Name:        PushDomainsSetting,
+			Description: "the push services that XMPP clients may use",
+			Default:     defaultPushDomains,
+			Kind:        TextKind,
+			Max:         maxSettingLen,
+			Example:     "push.example.org",
+			Form:        "a list of domains",
+			FreeText:    true,
+			normalize:   normalizeDomains,
 		},
 		{
-			Name:  SubjectNumberSetting,
-			Does:  "replies to email have the ticket number in their subject, as in `[#57]`",
-			Kind:  SwitchKind,
-			Page:  "/mail-accounts",
-			Label: "Add the ticket number to the subject of replies",
-			Set:   "Replies to new emails will have the ticket number in their subject.",
-			Unset: "Replies to new emails will keep the patron’s subject.",
+			Name:        SubjectNumberSetting,
+			Description: "replies to email have the ticket number in their subject, as in `[#57]`",
+			Kind:        SwitchKind,
+			Page:        "/mail-accounts",
+			Label:       "Add the ticket number to the subject of replies",
+			Set:         "Replies to new emails will have the ticket number in their subject.",
+			Unset:       "Replies to new emails will keep the patron’s subject.",
 		},
 		{
-			Name:  StaffMailSetting,
-			Does:  "staff can get their tickets by email, and answer from their own email client",
-			Kind:  SwitchKind,
-			Page:  "/mail-accounts",
-			Label: "Staff may answer by email",
-			Set:   "Staff can turn it on under “Your account”.",
-			Unset: "Tickets are answered on these pages and in XMPP clients only.",
+			Name:        StaffMailSetting,
+			Description: "staff can get their tickets by email, and answer from their own email client",
+			Kind:        SwitchKind,
+			Page:        "/mail-accounts",
+			Label:       "Staff may answer by email",
+			Set:         "Staff can turn it on under “Your account”.",
+			Unset:       "Tickets are answered on these pages and in XMPP clients only.",
 		},
 		{
-			Name:   TrustInternalSetting,
-			Does:   "email from a mailbox in the library's own Microsoft 365 tenant counts as authenticated",
-			Kind:   SwitchKind,
-			Words:  true, // earlier releases audit no value for it, and replicas must agree
-			Guards: true,
-			Page:   "/mail-accounts",
-			Label:  "Trust senders in our Microsoft 365 organisation",
-			Set:    "Email from your own organisation now counts as authenticated.",
-			Unset:  "Email from your own organisation now counts as unchecked.",
+			Name:        TrustInternalSetting,
+			Description: "email from a mailbox in the library's own Microsoft 365 tenant counts as authenticated",
+			Kind:        SwitchKind,
+			FreeText:    true, // earlier releases audit no value for it, and replicas must agree
+			NeedsReauth: true,
+			Page:        "/mail-accounts",
+			Label:       "Trust senders in our Microsoft 365 organisation",
+			Set:         "Email from your own organisation now counts as authenticated.",
+			Unset:       "Email from your own organisation now counts as unchecked.",
 		},
 		{
-			Name:      StaffDomainSetting,
-			Does:      "the domain on the library's own XMPP server where all staff have the same username as on the desk",
-			Kind:      TextKind,
-			Most:      253,
-			Example:   "library.example",
-			Form:      "a domain",
-			normalize: normalizeDomain,
-			Guards:    true,
-			Page:      "/people",
-			Set:       "All staff are linked to the XMPP account with the same username.",
-			Unset:     "New staff must now be linked individually. Existing links are unchanged.",
+			Name:        StaffDomainSetting,
+			Description: "the domain on the library's own XMPP server where all staff have the same username as on the desk",
+			Kind:        TextKind,
+			Max:         253,
+			Example:     "library.example",
+			Form:        "a domain",
+			normalize:   normalizeDomain,
+			NeedsReauth: true,
+			Page:        "/people",
+			Set:         "All staff are linked to the XMPP account with the same username.",
+			Unset:       "New staff must now be linked individually. Existing links are unchanged.",
 		},
 		{
-			Name:    SecondFactorSetting,
-			Does:    "who must use two-factor authentication",
-			Kind:    ChoiceKind,
-			Choices: []SettingChoice{{"", "Nobody (optional)"}, {FactorOfAdmins, "All admins"}, {FactorOfEveryone, "Everybody"}},
-			Guards:  true,
-			Page:    "/people",
-			Label:   "Required for",
-			Set:     "Staff who need two-factor authentication will set it up when they next open a page.",
-			Unset:   "Two-factor authentication is optional.",
+			Name:        SecondFactorSetting,
+			Description: "who must use two-factor authentication",
+			Kind:        ChoiceKind,
+			Choices:     []SettingChoice{{"", "Nobody (optional)"}, {FactorOfAdmins, "All admins"}, {FactorOfEveryone, "Everybody"}},
+			NeedsReauth: true,
+			Page:        "/people",
+			Label:       "Required for",
+			Set:         "Staff who need two-factor authentication will set it up when they next open a page.",
+			Unset:       "Two-factor authentication is optional.",
 		},
 		{
-			Name:   CampusOnlySetting,
-			Does:   "staff sign in only through single sign-on or LDAP; device passwords keep working",
-			Kind:   SwitchKind,
-			Words:  true, // earlier releases audit no value for it, and replicas must agree
-			Guards: true,
-			Page:   "/people",
-			Label:  "Campus sign-in only",
-			Set:    "Local passwords no longer sign staff in.",
-			Unset:  "Staff can also sign in with a local password.",
+			Name:        CampusOnlySetting,
+			Description: "staff sign in only through single sign-on or LDAP; device passwords keep working",
+			Kind:        SwitchKind,
+			FreeText:    true, // earlier releases audit no value for it, and replicas must agree
+			NeedsReauth: true,
+			Page:        "/people",
+			Label:       "Campus sign-in only",
+			Set:         "Local passwords no longer sign staff in.",
+			Unset:       "Staff can also sign in with a local password.",
 		},
 		{
-			Name:   IdleDaysSetting,
-			Does:   "days without a sign-in after which a single sign-on account is disabled; a new desk has " + strconv.Itoa(DefaultIdleDays),
-			Kind:   NumberKind,
-			Least:  1,
-			Most:   MaxIdleDays,
-			Guards: true,
-			Page:   "/people",
-			Label:  "Days without a sign-in",
-			Hint:   "Leave empty to never disable accounts.",
-			Set:    "Single sign-on accounts are disabled after $value days without a sign-in.",
-			Unset:  "Inactive single sign-on accounts stay enabled.",
+			Name:        IdleDaysSetting,
+			Description: "days without a sign-in after which a single sign-on account is disabled; a new desk has " + strconv.Itoa(DefaultIdleDays),
+			Kind:        NumberKind,
+			Min:         1,
+			Max:         MaxIdleDays,
+			NeedsReauth: true,
+			Page:        "/people",
+			Label:       "Days without a sign-in",
+			Hint:        "Leave empty to never disable accounts.",
+			Set:         "Single sign-on accounts are disabled after $value days without a sign-in.",
+			Unset:       "Inactive single sign-on accounts stay enabled.",
 		},
 		{
-			Name:  KeySavedSetting,
-			Does:  "an admin has stored the desk key outside the server; rotating the key turns this off",
-			Kind:  SwitchKind,
-			Words: true, // earlier releases audit no value for it, and replicas must agree
-			Page:  "/setup",
-			Set:   "Store the desk key again whenever you rotate it.",
-			Unset: "The checklist will ask you to save the desk key.",
+			Name:        KeySavedSetting,
+			Description: "an admin has stored the desk key outside the server; rotating the key turns this off",
+			Kind:        SwitchKind,
+			FreeText:    true, // earlier releases audit no value for it, and replicas must agree
+			Page:        "/setup",
+			Set:         "Store the desk key again whenever you rotate it.",
+			Unset:       "The checklist will ask you to save the desk key.",
 		},
 		{
-			Name:  StaffStatsSetting,
-			Does:  "leads can see their departments' statistics for each staff member",
-			Kind:  SwitchKind,
-			Words: true, // older nodes omit unknown settings' values from the audit log, and replicas must agree
-			Page:  "/figures",
-			Label: "Show leads statistics for each staff member",
-			Set:   "Leads can now see statistics for each staff member in their departments.",
-			Unset: "Per-person statistics are off.",
+			Name:        StaffStatsSetting,
+			Description: "leads can see their departments' statistics for each staff member",
+			Kind:        SwitchKind,
+			FreeText:    true, // older nodes omit unknown settings' values from the audit log, and replicas must agree
+			Page:        "/figures",
+			Label:       "Show leads statistics for each staff member",
+			Set:         "Leads can now see statistics for each staff member in their departments.",
+			Unset:       "Per-person statistics are off.",
 		},
 		{
-			Name:  TextYearsSetting,
-			Does:  "years to keep the text of anonymised chats and tickets, counted from when they ended",
-			Usual: strconv.Itoa(DefaultTextYears),
-			Kind:  NumberKind,
-			Least: 1,
-			Most:  MaxTextYears,
-			Page:  "/details",
-			Label: "Years to keep transcripts",
+			Name:        TextYearsSetting,
+			Description: "years to keep the text of anonymised chats and tickets, counted from when they ended",
+			Default:     strconv.Itoa(DefaultTextYears),
+			Kind:        NumberKind,
+			Min:         1,
+			Max:         MaxTextYears,
+			Page:        "/details",
+			Label:       "Years to keep transcripts",
 			Hint: "After this, the text of chats and tickets is deleted for good, and only their statistics remain. The default is " +
 				strconv.Itoa(DefaultTextYears) + ".",
 			Set:   "Years to keep transcripts: $value.",
 			Unset: "Transcripts are kept for " + strconv.Itoa(DefaultTextYears) + " years.",
 		},
 		{
-			Name:  KeepCardsSetting,
-			Does:  "numbers that look like payment cards stay in new messages, instead of being masked",
-			Kind:  SwitchKind,
-			Words: true, // as for StaffStatsSetting
-			Page:  "/erase",
-			Label: "Keep numbers that look like payment cards",
-			Set:   "New messages keep numbers that look like payment cards.",
-			Unset: "Payment card numbers are removed from new messages.",
+			Name:        KeepPaymentCardsSetting,
+			Description: "numbers that look like payment cards stay in new messages, instead of being masked",
+			Kind:        SwitchKind,
+			FreeText:    true, // as for StaffStatsSetting
+			Page:        "/erase",
+			Label:       "Keep numbers that look like payment cards",
+			Set:         "New messages keep numbers that look like payment cards.",
+			Unset:       "Payment card numbers are removed from new messages.",
 		},
 	}
 }
@@ -405,19 +405,19 @@ func adminSettings() []SettingInfo {
 func alertSettings() []SettingInfo {
 	return []SettingInfo{
 		{
-			Name: BackupWatchSetting,
-			Does: "your own scheduled job makes the nightly backup, and the desk alerts you if one is missing",
-			Kind: SwitchKind,
+			Name:        BackupWatchSetting,
+			Description: "your own scheduled job makes the nightly backup, and the desk alerts you if one is missing",
+			Kind:        SwitchKind,
 		},
 		{
-			Name:  NoAdminEmailSetting,
-			Does:  "admins are not emailed about lasting problems, even if no alert target receives them",
-			Kind:  SwitchKind,
-			Words: true, // as for StaffStatsSetting
-			Page:  "/nodes",
-			Label: "Don’t email admins about problems",
-			Set:   "Admins are no longer emailed about problems.",
-			Unset: "Admins are emailed about lasting problems, unless an alert target receives them.",
+			Name:        NoAdminEmailSetting,
+			Description: "admins are not emailed about lasting problems, even if no alert target receives them",
+			Kind:        SwitchKind,
+			FreeText:    true, // as for StaffStatsSetting
+			Page:        "/nodes",
+			Label:       "Don’t email admins about problems",
+			Set:         "Admins are no longer emailed about problems.",
+			Unset:       "Admins are emailed about lasting problems, unless an alert target receives them.",
 		},
 	}
 }
@@ -439,7 +439,7 @@ func (s SettingInfo) Parse(input string) (value string, ok bool) {
 	meansOff := word == SettingOff || (word == "0" && s.Kind == NumberKind)
 
 	switch {
-	case word == "" || (s.Usual == "" && meansOff):
+	case word == "" || (s.Default == "" && meansOff):
 		return "", true
 	case s.Kind == SwitchKind:
 		return word, word == SettingOn
@@ -450,7 +450,7 @@ func (s SettingInfo) Parse(input string) (value string, ok bool) {
 		if s.normalize != nil {
 			input, ok = s.normalize(input)
 		}
-		return input, ok && checkShort(input, "", s.Most) == nil && !strings.EqualFold(input, SettingOff)
+		return input, ok && checkShort(input, "", s.Max) == nil && !strings.EqualFold(input, SettingOff)
 	}
 
 	n, err := strconv.Atoi(cmp.Or(s.seconds(word), word))
@@ -458,7 +458,7 @@ func (s SettingInfo) Parse(input string) (value string, ok bool) {
 	if s.Kind == SecondsKind {
 		value = (time.Duration(n) * time.Second).String()
 	}
-	return value, err == nil && n >= s.Least && n <= s.Most
+	return value, err == nil && n >= s.Min && n <= s.Max
 }
 
 // seconds converts a duration such as "1m30s" to seconds. It returns "" if value is not a duration
@@ -474,7 +474,7 @@ func (s SettingInfo) seconds(value string) string {
 // Seconds parses a duration in the format of settings ("90", "90s" or "1m30s"). Empty input is 0.
 // Invalid input returns 1<<31, so that the caller's range check rejects it.
 func Seconds(input string) uint64 {
-	setting := SettingInfo{Kind: SecondsKind, Usual: "0"}
+	setting := SettingInfo{Kind: SecondsKind, Default: "0"}
 	n, err := strconv.ParseUint(setting.Format(strings.ToLower(strings.TrimSpace(input))), 10, 31)
 	if err != nil {
 		return 1 << 31
@@ -483,7 +483,7 @@ func Seconds(input string) uint64 {
 }
 
 // Format converts a stored value to its input form. It returns "" if the setting is off.
-func (s SettingInfo) Format(value string) string { return cmp.Or(s.seconds(value), value, s.Usual) }
+func (s SettingInfo) Format(value string) string { return cmp.Or(s.seconds(value), value, s.Default) }
 
 // Bounds describes the accepted values, as a clause.
 func (s SettingInfo) Bounds() string {
@@ -498,10 +498,10 @@ func (s SettingInfo) Bounds() string {
 	case TextKind:
 		takes = []string{cmp.Or(s.Form, "a line of text"), "such as “" + s.Example + "”"}
 	default:
-		takes = []string{fmt.Sprintf("a number from %d to %d", s.Least, s.Most)}
+		takes = []string{fmt.Sprintf("a number from %d to %d", s.Min, s.Max)}
 	}
 
-	if s.Usual == "" {
+	if s.Default == "" {
 		takes = append(takes, "or "+SettingOff)
 	}
 	return strings.Join(takes, ", ")

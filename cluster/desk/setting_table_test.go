@@ -45,13 +45,13 @@ func TestParseSetting(t *testing.T) {
 
 func TestTableOfSettings(t *testing.T) {
 	for _, s := range desk.Settings() {
-		if s.Does == "" || s.Kind == "" || (s.Kind == desk.TextKind && s.Example == "") || (s.Page != "" && (s.Set == "" || s.Unset == "")) {
+		if s.Description == "" || s.Kind == "" || (s.Kind == desk.TextKind && s.Example == "") || (s.Page != "" && (s.Set == "" || s.Unset == "")) {
 			t.Errorf("%s lacks its sentence, its kind, an example, or what its page says afterwards", s.Name)
 		}
-		if s.Kind == desk.SwitchKind && s.Usual != "" {
+		if s.Kind == desk.SwitchKind && s.Default != "" {
 			t.Errorf("%s couldn't be switched off, because off is stored as nothing; name the switch for the opposite", s.Name)
 		}
-		if _, ok := s.Parse(cmp.Or(s.Example, s.Usual)); !ok {
+		if _, ok := s.Parse(cmp.Or(s.Example, s.Default)); !ok {
 			t.Errorf("%s refuses its own example", s.Name)
 		}
 	}
@@ -63,8 +63,8 @@ func TestTableOfSettings(t *testing.T) {
 	}
 
 	deadline, _ := desk.SettingNamed(desk.DeadlineSetting)
-	if usual := desk.Timeouts(); deadline.Usual != strconv.Itoa(int(clockDefault(usual, desk.TimeoutClaimDeadline)/time.Second)) {
-		t.Errorf("the usual deadline is %s, its clock's is another", deadline.Usual)
+	if usual := desk.Timeouts(); deadline.Default != strconv.Itoa(int(clockDefault(usual, desk.TimeoutClaimDeadline)/time.Second)) {
+		t.Errorf("the usual deadline is %s, its clock's is another", deadline.Default)
 	}
 }
 

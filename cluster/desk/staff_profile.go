@@ -20,14 +20,14 @@ type staffSignature struct {
 func (x *staffSignature) table() Table { return "signature" }
 func (x *staffSignature) key() key     { return staffKey(x.Account) }
 
-// SetProfile sets how a staff member appears to patrons. Staff may change their own profile.
-type SetProfile struct {
+// SetStaffProfile sets how a staff member appears to patrons. Staff may change their own profile.
+type SetStaffProfile struct {
 	Account    string
 	PublicName string
 	Signature  string // "" = the default: PublicName and the library's name
 }
 
-func (x *SetProfile) apply(s *state) (Result, error) {
+func (x *SetStaffProfile) apply(s *state) (Result, error) {
 	if err := s.authorize(OwnAccount, AccessObject{Owner: x.Account}); err != nil {
 		return Result{}, err
 	}

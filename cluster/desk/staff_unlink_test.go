@@ -255,7 +255,7 @@ func TestIdleExpiryAfterDirectoryIsRemoved(t *testing.T) {
 
 func TestWrongPersonLosesSignature(t *testing.T) {
 	o := newAccountDesk(t)
-	o.must(o.do(desk.StaffActor("ana", ""), &desk.SetProfile{Account: "ana", PublicName: "Ana", Signature: "Write to x@u.example"}))
+	o.must(o.do(desk.StaffActor("ana", ""), &desk.SetStaffProfile{Account: "ana", PublicName: "Ana", Signature: "Write to x@u.example"}))
 	o.must(o.s.Admin(&desk.RemoveIdentity{Account: "ana", WrongPerson: true}))
 
 	o.read(func(r desk.Reader) error {

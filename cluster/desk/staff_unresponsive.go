@@ -72,7 +72,7 @@ func (s *state) markUnresponsive(duty *Duty) {
 	s.updateDuty(duty.Account)
 
 	for _, d := range served {
-		if staff := s.staffOf(d); staff.open && len(staff.onShift) == 0 && staff.backups != StateOnline {
+		if staff := s.staffOf(d); staff.open && len(staff.onShift) == 0 && staff.fallbacks != StateOnline {
 			s.emit(Event{Kind: DepartmentUnstaffed, Department: d.ID, Staff: duty.Account, Audience: toStaff(s.responsiveLeads(d)...)})
 		}
 	}

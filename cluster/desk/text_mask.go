@@ -33,7 +33,7 @@ func (s *state) maskLiveCards(text string) (string, bool) { return s.maskLiveFie
 // maskLiveField is like maskLiveCards for the value of a field with the given label.
 func (s *state) maskLiveField(label, text string) (string, bool) {
 	masked, found := maskCardsAt(s.meta.Level, label, text)
-	if !found || settingOf(s.tx, KeepCardsSetting) == SettingOn {
+	if !found || settingOf(s.tx, KeepPaymentCardsSetting) == SettingOn {
 		return text, false
 	}
 

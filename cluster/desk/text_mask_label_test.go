@@ -15,7 +15,7 @@ func TestLabelledNumberIsKeptFromLevel17(t *testing.T) {
 		s := newStoreAtLevel(t, level)
 		must(t, s.Connect("ana"))
 		for name, label := range map[string]string{"card": "Library card", "paid": "Card"} {
-			s.do(byAdmin, &desk.SetCustomField{Department: "reference", Field: desk.ClosingField{Name: name, Label: label}})
+			s.do(byAdmin, &desk.SetCustomField{Department: "reference", Field: desk.CustomField{Name: name, Label: label}})
 		}
 
 		n := s.openPatronChat(mia, miaAddress)

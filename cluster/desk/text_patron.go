@@ -149,7 +149,7 @@ func (m *masker) learnSender(name string) {
 }
 
 // learnFields learns from the values of a department's fields. d may be nil.
-func (m *masker) learnFields(d *Department, values []Field) {
+func (m *masker) learnFields(d *Department, values []FieldValue) {
 	m.learnValues(values, d.namesIn(values))
 }
 
@@ -158,7 +158,7 @@ func (m *masker) learnAnswers(src ReadTx, d *Department, answers AnswerSpan, tex
 	m.learnValues(answers.parse(src, d, text))
 }
 
-func (m *masker) learnValues(values []Field, names []string) {
+func (m *masker) learnValues(values []FieldValue, names []string) {
 	for _, f := range values {
 		m.learnNumbers(strings.ReplaceAll(f.Name, "_", " ")+": "+f.Value, FromPatron)
 	}

@@ -111,7 +111,7 @@ func TestRetentionMasksNamesFromAppendedFields(t *testing.T) {
 func TestFieldAuthorDecidesWhatIsAName(t *testing.T) {
 	s := newFieldStore(t)
 	setField := func(name, label string, choice desk.NameChoice) {
-		field := desk.ClosingField{Name: name, Label: label, HoldsName: choice}
+		field := desk.CustomField{Name: name, Label: label, HoldsName: choice}
 		s.do(byAdmin, &desk.SetCustomField{Department: "north", PreChat: true, Field: field})
 	}
 	setField("a", "Nachname", desk.NameYes)

@@ -106,8 +106,8 @@ type Ticket struct {
 
 	SubjectFrom uint64 `since:"8"` // for a forward, the ticket whose subject it was offered
 
-	Fields   []Field `since:"6"` // values of custom fields
-	Question string  `since:"6"` // ID of the RecordedQuestion that it follows up
+	Fields   []FieldValue `since:"6"` // values of custom fields
+	Question string       `since:"6"` // ID of the RecordedQuestion that it follows up
 
 	Parts     []uint64   `since:"4"` // the tickets that were merged into this one, or into one of those
 	ReadMarks []ReadMark `since:"4"` // per-account read positions
@@ -308,7 +308,7 @@ func ticketObjectAndDepartment(src ReadTx, t *Ticket) (AccessObject, *Department
 	if d != nil {
 		o.Departments = d.AnsweringDepartments()
 	}
-	if t.With != "" && borderOf(src, t.Department).Of(t.With) != Stranger {
+	if t.With != "" && tenantScopeOf(src, t.Department).Of(t.With) != OtherLibrary {
 		o.Departments = append(o.Departments, t.With)
 	}
 	if t.Chat != 0 && load[UrgentChat](src, chatKey(t.Chat)) != nil {

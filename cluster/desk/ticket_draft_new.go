@@ -12,9 +12,9 @@ const (
 
 // NewTicketDraft is an account's unfinished Create ticket form.
 type NewTicketDraft struct {
-	Account string   `departure:"own"`
-	Fields  []Field  // by the form's own names
-	Files   []string // IDs of the account's uploads
+	Account string       `departure:"own"`
+	Fields  []FieldValue // by the form's own names
+	Files   []string     // IDs of the account's uploads
 	Expires Time
 	Page    uint64 `since:"9"` // as Draft.Page
 }
@@ -34,7 +34,7 @@ func (d *NewTicketDraft) entries() []IndexEntry { return expiry(d.Expires) }
 // KeepNewTicketDraft replaces the actor's NewTicketDraft. Without fields and files it discards it.
 // The reply's Line is the new version.
 type KeepNewTicketDraft struct {
-	Fields []Field
+	Fields []FieldValue
 	Files  []string
 
 	// If Page is set, it fails with Conflict (Field "draft") if another page has superseded Version.

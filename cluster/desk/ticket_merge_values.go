@@ -62,7 +62,7 @@ func (s *state) withdrawValues(t *Ticket) {
 		}
 
 		into.Tags, _ = partitionStrings(into.Tags, tags)
-		into.Fields = slices.DeleteFunc(slices.Clone(into.Fields), func(v Field) bool {
+		into.Fields = slices.DeleteFunc(slices.Clone(into.Fields), func(v FieldValue) bool {
 			return slices.Contains(names, v.Name) && slices.Contains(t.Fields, v)
 		})
 

@@ -15,7 +15,7 @@ func TestMergeCarriesTagsAndFields(t *testing.T) {
 	merge := &desk.MergeTickets{Ticket: 1, Into: 2}
 	mergeOn := &desk.MergeTickets{Ticket: 2, Into: 3}
 	unmerge := &desk.UnmergeTicket{Ticket: 1}
-	setCard := &desk.SetTicketFields{Ticket: 2, Fields: []desk.Field{{Name: "card", Value: "B2"}}}
+	setCard := &desk.SetTicketFields{Ticket: 2, Fields: []desk.FieldValue{{Name: "card", Value: "B2"}}}
 
 	for name, tc := range map[string]struct {
 		target   string // the patron of tickets 2 and 3
@@ -34,14 +34,14 @@ func TestMergeCarriesTagsAndFields(t *testing.T) {
 			s := newTestStore(t)
 			must(t, s.Admin(&desk.SetDepartment{Department: desk.Department{
 				ID: "reference", Name: "Reference", Default: true,
-				Fields: []desk.ClosingField{{Name: "group", Choices: []string{"Student", "Staff"}}, {Name: "card"}},
+				Fields: []desk.CustomField{{Name: "group", Choices: []string{"Student", "Staff"}}, {Name: "card"}},
 			}}))
 			for _, email := range []string{bea, tc.target, tc.target} {
 				s.do(ana, &desk.OpenTicket{Department: "reference", Subject: "Atlas", Email: email})
 			}
 			s.do(ana, &desk.TagTicket{Ticket: 1, Tags: []string{"maps", "fees"}})
 			s.do(ana, &desk.TagTicket{Ticket: 2, Tags: []string{"fees"}})
-			s.do(ana, &desk.SetTicketFields{Ticket: 1, Fields: []desk.Field{{Name: "group", Value: "Student"}, {Name: "card", Value: "A1"}}})
+			s.do(ana, &desk.SetTicketFields{Ticket: 1, Fields: []desk.FieldValue{{Name: "group", Value: "Student"}, {Name: "card", Value: "A1"}}})
 
 			for _, c := range tc.commands {
 				s.do(ana, c)

@@ -501,9 +501,9 @@ type AskQuestion struct {
 	BlobSize uint64     `since:"4"`
 	Files    []MailFile `since:"4"`
 
-	Answers    []Field `since:"6"` // to the pre-chat questions
-	FieldLines uint64  `since:"7"` // as OpenChat.FieldLines
-	Subject    string  `since:"7"` // "" = the question's first words
+	Answers    []FieldValue `since:"6"` // to the pre-chat questions
+	FieldLines uint64       `since:"7"` // as OpenChat.FieldLines
+	Subject    string       `since:"7"` // "" = the question's first words
 
 	ExtraLines uint64 `since:"8"` // see AnswerSpan.Extra
 }

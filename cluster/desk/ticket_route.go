@@ -31,7 +31,7 @@ type OptionRoute struct {
 func (r OptionRoute) IsEmpty() bool { return r == OptionRoute{Option: r.Option} }
 
 // Route returns the route of an option, which is empty if it has none.
-func (f ClosingField) Route(option string) OptionRoute {
+func (f CustomField) Route(option string) OptionRoute {
 	for _, r := range f.Routes {
 		if r.Option == option {
 			return r
@@ -87,7 +87,7 @@ func (s *state) canRouteWithTag(department, tag string) bool {
 
 // routeOf combines the routes of the options that a patron chose on d's form. The first question that
 // sets a department or an assignee decides it, and tags add up.
-func (s *state) routeOf(d *Department, answers []Field) (department, assignee string, tags []string) {
+func (s *state) routeOf(d *Department, answers []FieldValue) (department, assignee string, tags []string) {
 	var routes []OptionRoute
 	for _, q := range d.Questions {
 		r := q.Route(d.FieldValue(answers, q.Name))

@@ -122,7 +122,7 @@ func (x *FireTimer) apply(s *state) (Result, error) {
 		s.faqReviewDue()
 		return Result{}, nil
 	case TimerProfileReview:
-		return s.cardDue(timer.Name), nil
+		return s.profileReviewDue(timer.Name), nil
 	case TimerTickets:
 		s.migrateTicketBatch()
 		return Result{}, nil

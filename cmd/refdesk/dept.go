@@ -24,7 +24,7 @@ func deptSet(ctx context.Context, in *invocation) error {
 
 	var d desk.Department
 	f := in.flags
-	var storedHours []desk.Opening
+	var storedHours []desk.OpeningSpan
 	var hoursWarnings []string
 	var hoursErr error
 	f.StringVar(&d.Name, "name", "", "department name")
@@ -47,7 +47,7 @@ func deptSet(ctx context.Context, in *invocation) error {
 	in.commasFlag(&d.Locations, "locations", "comma-separated `LOCATIONS` at which staff record questions")
 	f.BoolVar(&d.RecordsText, "record-text", false, "store the text of recorded questions until the retention period ends")
 	in.commasFlag(&d.AnsweredBy, "answered-by", "comma-separated `DEPARTMENTS` whose staff also answer this department's chats")
-	in.commasFlag(&d.Backups, "fallback-staff",
+	in.commasFlag(&d.Fallbacks, "fallback-staff",
 		"fallback staff to ring for unclaimed chats: comma-separated `ACCOUNTS`, or #ID for a department")
 	in.secondsFlag(&d.Deadline, "deadline",
 		"`SECONDS` before an unclaimed chat rings for all staff (0: use the desk-wide setting)")
@@ -62,7 +62,7 @@ func deptSet(ctx context.Context, in *invocation) error {
 		})
 	f.BoolVar(&d.TicketsOnly, "tickets-only", false, "take questions by form and email, with no chat")
 	f.StringVar(&d.TeamEmail, "team-email", "", "email `ADDRESS` that gets the numbers of unassigned tickets")
-	f.Uint64Var(&d.AnswerWithin, "response-target", 0, "opening `HOURS` until a ticket is overdue (0: one working day)")
+	f.Uint64Var(&d.ResponseTargetHours, "response-target", 0, "opening `HOURS` until a ticket is overdue (0: one working day)")
 	f.BoolVar(&d.EmailOptional, "email-optional", false, "accept forms without an email address")
 	f.BoolVar(&d.NoForm, "no-form", false, "turn off the question form")
 	f.BoolVar(&d.NoUnverifiedAck, "no-unverified-ack", false, "send acknowledgements only to verified addresses")
@@ -98,7 +98,7 @@ func deptSet(ctx context.Context, in *invocation) error {
 
 	wasDefault := d.Default
 	hadTags := len(d.Tags) > 0
-	wasUntagged := d.Untagged
+	wasUntagged := d.TagOptional
 	storedHours = d.Hours
 	in.applyFlags()
 	if hoursErr != nil {
@@ -115,11 +115,11 @@ func deptSet(ctx context.Context, in *invocation) error {
 
 	switch {
 	case in.given("require-tag"):
-		d.Untagged = !*requireTag
+		d.TagOptional = !*requireTag
 	case in.verb == "add":
-		d.Untagged = len(d.Tags) == 0
+		d.TagOptional = len(d.Tags) == 0
 	case !hadTags && len(d.Tags) > 0:
-		d.Untagged = false
+		d.TagOptional = false
 	}
 
 	separated := wording.SeparatedTags(d.RelistedTags())
@@ -149,7 +149,7 @@ func deptSet(ctx context.Context, in *invocation) error {
 		end := d.OutageUntil.Std().In(rota.Zone(&d))
 		fmt.Fprintf(in.stdout, "The outage notice is shown until %s.\n", end.Format("2 January 2006, 15:04"))
 	}
-	if wasUntagged && !d.Untagged {
+	if wasUntagged && !d.TagOptional {
 		fmt.Fprintln(in.stderr, "Staff must now tag a chat to close it. To make tags optional, use --require-tag=false.")
 	}
 	for _, warning := range hoursWarnings {

@@ -59,7 +59,7 @@ func deptField(ctx context.Context, in *invocation) error {
 	})
 
 	f.Func("ask", "where patrons are asked the question; `PLACE` is both, widget or form", func(s string) error {
-		c.Ask = new(desk.AskPlace(strings.ToLower(strings.TrimSpace(s))))
+		c.Ask = new(desk.QuestionPlacement(strings.ToLower(strings.TrimSpace(s))))
 		if *c.Ask == "both" {
 			*c.Ask = desk.AskEverywhere
 		}
@@ -138,7 +138,7 @@ func printFields(in *invocation, d *desk.Department) error {
 }
 
 // describeOptions lists a field's options with their routes.
-func describeOptions(f desk.ClosingField) string {
+func describeOptions(f desk.CustomField) string {
 	options := slices.Clone(f.Choices)
 	for i, option := range options {
 		options[i] = joinCommas([]string{option})

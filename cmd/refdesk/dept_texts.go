@@ -13,8 +13,8 @@ import (
 // --outage-until, for setOutageEnd.
 func textFlags(f *flag.FlagSet, d *desk.Department) (outageEnd *string) {
 	f.StringVar(&d.OutageNotice, "outage-notice", "", "`TEXT` shown to patrons whether chat is open or closed")
-	f.StringVar(&d.Notice, "greeting", "", "`TEXT` shown while chat is open, and while a patron waits")
-	f.StringVar(&d.ClosedNotice, "offline-message", "", "`TEXT` shown while chat is closed")
+	f.StringVar(&d.Greeting, "greeting", "", "`TEXT` shown while chat is open, and while a patron waits")
+	f.StringVar(&d.OfflineMessage, "offline-message", "", "`TEXT` shown while chat is closed")
 	f.StringVar(&d.UnansweredText, "when-nobody-answers", "", "`TEXT` shown in a chat that no one answers in time")
 	f.StringVar(&d.AfterChatText, "after-chat", "", "`TEXT` shown with the rating at the end of a chat")
 	f.StringVar(&d.FormIntro, "form-intro", "", "`TEXT` under the question form's heading")

@@ -41,7 +41,7 @@ func departmentJSON(d adminapi.DepartmentResult) object {
 		"time_zone":         d.TimeZone,
 		"tags":              nonNil(d.Tags),
 		"answered_by":       nonNil(d.AnsweredBy),
-		"fallback_staff":    nonNil(d.Backups),
+		"fallback_staff":    nonNil(d.Fallbacks),
 		"deadline_seconds":  d.Deadline,
 		"close_after_days":  d.CloseAfter,
 		"tickets_only":      d.TicketsOnly,
@@ -53,11 +53,11 @@ func departmentJSON(d adminapi.DepartmentResult) object {
 		"outage_notice":     d.OutageNotice,
 		"partner_label":     d.PartnerLabel,
 		"partner_url":       d.PartnerURL,
-		"require_tag":       !d.Untagged,
+		"require_tag":       !d.TagOptional,
 
 		"outage_until":        d.OutageUntil.OrNil(),
-		"greeting":            d.Notice,
-		"offline_message":     d.ClosedNotice,
+		"greeting":            d.Greeting,
+		"offline_message":     d.OfflineMessage,
 		"when_nobody_answers": d.UnansweredText,
 		"after_chat":          d.AfterChatText,
 		"form_intro":          d.FormIntro,
@@ -67,7 +67,7 @@ func departmentJSON(d adminapi.DepartmentResult) object {
 	}
 }
 
-func fieldJSON(f desk.ClosingField) object {
+func fieldJSON(f desk.CustomField) object {
 	return object{
 		"name":     f.Name,
 		"label":    f.Title(),
@@ -119,9 +119,9 @@ func libraryJSON(l desk.Library) object {
 		"privacy_statement":      l.PrivacyURL,
 		"color":                  l.Color,
 		"contacts":               nonNil(l.Contacts),
-		"fallback_after_seconds": l.RingBackup,
-		"profile_confirmed":      l.CardConfirmed.OrNil(),
-		"removed":                l.Left.OrNil(),
+		"fallback_after_seconds": l.RingFallback,
+		"profile_confirmed":      l.ProfileConfirmed.OrNil(),
+		"removed":                l.RemovedAt.OrNil(),
 	}
 }
 
@@ -129,7 +129,7 @@ func shiftJSON(s desk.Shift) object {
 	return object{
 		"account":  s.Staff,
 		"when":     rota.Describe(&s),
-		"location": s.Place,
+		"location": s.Location,
 	}
 }
 

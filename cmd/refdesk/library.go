@@ -23,7 +23,7 @@ func librarySet(ctx context.Context, in *invocation) error {
 	f.StringVar(&l.Name, "name", "", "name shown to patrons (default: the short name)")
 	in.commasFlag(&l.Departments, "departments",
 		"comma-separated `DEPARTMENTS` of the library (default: the one with the same short name)")
-	f.StringVar(&l.Card, "card", "",
+	f.StringVar(&l.Profile, "card", "",
 		"Markdown `FILE` with the library profile for staff: hours, fees, contacts (- for standard input)")
 	var encoding string
 	in.encodingFlag(&encoding)
@@ -36,7 +36,7 @@ func librarySet(ctx context.Context, in *invocation) error {
 		"comma-separated `ACCOUNTS` of the library's staff to alert when a patron may be in danger (default: its leads)")
 	f.BoolVar(&l.NamesPartners, "name-partners", false,
 		"show patrons which library partner staff belong to, as in Ana (North Library)")
-	in.secondsFlag(&l.RingBackup, "fallback-after",
+	in.secondsFlag(&l.RingFallback, "fallback-after",
 		"`SECONDS` before an unclaimed chat also rings for fallback staff (0: use the desk-wide setting)")
 	id, err := nameArg(in)
 	if err != nil {
@@ -48,7 +48,7 @@ func librarySet(ctx context.Context, in *invocation) error {
 		return err
 	}
 
-	cardFile := l.Card
+	cardFile := l.Profile
 	l = desk.Library{ID: id, Name: id, Departments: []string{id}}
 	i := slices.IndexFunc(all, func(l desk.Library) bool { return strings.EqualFold(l.ID, id) })
 	if i >= 0 {
@@ -56,10 +56,10 @@ func librarySet(ctx context.Context, in *invocation) error {
 	}
 
 	oldDepartments := l.Departments
-	l.Left = 0
+	l.RemovedAt = 0
 	in.applyFlags()
 	if cardFile != "" {
-		l.Card, err = in.readCard(ctx, cardFile, encoding)
+		l.Profile, err = in.readCard(ctx, cardFile, encoding)
 		if err != nil {
 			return err
 		}
@@ -143,8 +143,8 @@ func libraryExport(ctx context.Context, in *invocation) error {
 
 // readCard reads a library profile from a file.
 func (in *invocation) readCard(ctx context.Context, name, encoding string) (string, error) {
-	const maxBytes = 4 * desk.MaxCard
-	tooLong := fmt.Errorf("%s exceeds the limit of %d characters for a library profile", name, desk.MaxCard)
+	const maxBytes = 4 * desk.MaxLibraryProfile
+	tooLong := fmt.Errorf("%s exceeds the limit of %d characters for a library profile", name, desk.MaxLibraryProfile)
 
 	data, err := readUpTo(name, maxBytes+1)
 	if err != nil {
@@ -163,7 +163,7 @@ func (in *invocation) readCard(ctx context.Context, name, encoding string) (stri
 	}
 
 	text = strings.TrimSpace(text)
-	if len([]rune(text)) > desk.MaxCard {
+	if len([]rune(text)) > desk.MaxLibraryProfile {
 		return "", tooLong
 	}
 	return text, nil
@@ -189,18 +189,18 @@ func libraryList(ctx context.Context, in *invocation) error {
 
 	w := in.table("ID\tNAME\tDEPARTMENTS\tBACKUPS RING\tCARD CONFIRMED") // scripts rely on these column names
 	for _, l := range all {
-		if l.Left != 0 {
-			fmt.Fprintf(in.stderr, "%s (%s) was removed on %s\n", l.Name, l.ID, l.Left.Std().Local().Format(time.DateOnly))
+		if l.RemovedAt != 0 {
+			fmt.Fprintf(in.stderr, "%s (%s) was removed on %s\n", l.Name, l.ID, l.RemovedAt.Std().Local().Format(time.DateOnly))
 			continue
 		}
 
 		after := "as usual"
 		confirmed := "no profile"
-		if l.RingBackup > 0 {
-			after = "after " + (time.Duration(l.RingBackup) * time.Second).String()
+		if l.RingFallback > 0 {
+			after = "after " + (time.Duration(l.RingFallback) * time.Second).String()
 		}
-		if l.Card != "" {
-			confirmed = l.CardConfirmed.Std().Local().Format(time.DateOnly) + " by " + cmp.Or(l.CardBy, "an admin")
+		if l.Profile != "" {
+			confirmed = l.ProfileConfirmed.Std().Local().Format(time.DateOnly) + " by " + cmp.Or(l.ProfileBy, "an admin")
 		}
 
 		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\n", l.ID, l.Name, strings.Join(l.Departments, " "), after, confirmed)

@@ -178,7 +178,7 @@ func rotaList(ctx context.Context, in *invocation) error {
 	w := in.table("WHO\tWHEN\tWHERE")
 	for i := range r.Rota.Shifts {
 		shift := &r.Rota.Shifts[i]
-		fmt.Fprintf(w, "%s\t%s\t%s\n", shift.Staff, rota.Describe(shift), shift.Place)
+		fmt.Fprintf(w, "%s\t%s\t%s\n", shift.Staff, rota.Describe(shift), shift.Location)
 	}
 	return w.Flush()
 }

@@ -77,7 +77,7 @@ type settingView struct {
 
 func newSettingView(s desk.SettingInfo, stored string) settingView {
 	value := cmp.Or(s.Format(stored), desk.SettingOff)
-	return settingView{Name: s.Name, Value: value, Description: s.Does, Accepts: s.Bounds()}
+	return settingView{Name: s.Name, Value: value, Description: s.Description, Accepts: s.Bounds()}
 }
 
 // changeSetting stores a value, unless the setting already has it.

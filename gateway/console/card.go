@@ -14,9 +14,9 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// cardCommand shows a library's profile, which briefs the staff who answer its patrons. It exists
+// profileCommand shows a library's profile, which briefs the staff who answer its patrons. It exists
 // only on desks shared by several libraries.
-var cardCommand = command{
+var profileCommand = command{
 	name:        "profile",
 	node:        "card",
 	topic:       topicPatrons,
@@ -29,11 +29,11 @@ var cardCommand = command{
 	number:      anyNumber,
 	menuRank:    28,
 	botMenuRank: 9,
-	run:         showCard,
-	ticket:      ticketCommand{run: showCard},
+	run:         showProfile,
+	ticket:      ticketCommand{run: showProfile},
 }
 
-func showCard(cc *commandContext, inv invocation) Answer {
+func showProfile(cc *commandContext, inv invocation) Answer {
 	var all []*desk.Library
 	if inv.number() == 0 {
 		all = read(cc, func(r desk.Reader) ([]*desk.Library, error) { return r.LibrariesOf(cc.me()) })
@@ -60,27 +60,27 @@ func showCard(cc *commandContext, inv invocation) Answer {
 	case word == "confirm" && len(all) > 1:
 		return cc.refusef("Not confirmed", "you work for several libraries. Please use the Libraries page.")
 	case word == "confirm":
-		return cc.do(inv, &desk.ConfirmCard{Library: all[0].ID}, "Not confirmed").
+		return cc.do(inv, &desk.ConfirmLibraryProfile{Library: all[0].ID}, "Not confirmed").
 			withText("The profile of %s is confirmed as up to date.", all[0].Name)
 	}
 
-	return cc.answerf("%s", strings.Join(mapSlice(all, cc.cardText), "\n\n"))
+	return cc.answerf("%s", strings.Join(mapSlice(all, cc.profileText), "\n\n"))
 }
 
-// cardText formats a library profile with its confirmation date, or a warning if it is out of date.
-func (cc *commandContext) cardText(l *desk.Library) string {
-	if l.Card == "" {
+// profileText formats a library profile with its confirmation date, or a warning if it is out of date.
+func (cc *commandContext) profileText(l *desk.Library) string {
+	if l.Profile == "" {
 		return l.Name + " has no profile yet. Its leads can add one on the Libraries page."
 	}
 
-	confirmed := get(cc, func(r desk.Reader) time.Time { return l.CardConfirmed.Std().In(rota.LibraryZone(r, l)) })
+	confirmed := get(cc, func(r desk.Reader) time.Time { return l.ProfileConfirmed.Std().In(rota.LibraryZone(r, l)) })
 	head := fmt.Sprintf("%s, confirmed on %s by %s:",
-		l.Name, confirmed.Format("2 January 2006"), cmp.Or(cc.publicName(l.CardBy), "an admin"))
-	if cc.now.Sub(l.CardConfirmed) > desk.CardLife {
+		l.Name, confirmed.Format("2 January 2006"), cmp.Or(cc.publicName(l.ProfileBy), "an admin"))
+	if cc.now.Sub(l.ProfileConfirmed) > desk.ProfileReviewInterval {
 		head = fmt.Sprintf("%s. This profile may be out of date: it was last confirmed on %s.",
 			l.Name, confirmed.Format("2 January 2006"))
 	}
-	return head + "\n" + markdown.Text(l.Card, "")
+	return head + "\n" + markdown.Text(l.Profile, "")
 }
 
 // withCard extends the answer to claiming a partner library's chat with that library's name and a
@@ -92,7 +92,7 @@ func (cc *commandContext) withCard(a Answer, chat uint64) Answer {
 	}
 
 	a.Text += fmt.Sprintf(" You are answering for %s.", l.Name)
-	if l.Card == "" {
+	if l.Profile == "" {
 		return a
 	}
 	return a.withSteps(cc.step("See the library profile", "profile", chat))

@@ -38,7 +38,7 @@ func TestLibraryCard(t *testing.T) {
 	}
 
 	must(staff("nora"), &desk.SetLibrary{Library: desk.Library{
-		ID: "north", Name: "North Library", Departments: []string{"north"}, Card: "## Fees\n\nA late book costs **20 cents** a day. [All fees](https://north.example/fees)",
+		ID: "north", Name: "North Library", Departments: []string{"north"}, Profile: "## Fees\n\nA late book costs **20 cents** a day. [All fees](https://north.example/fees)",
 	}})
 
 	for _, a := range []string{"sam", "eve"} {

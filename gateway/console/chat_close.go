@@ -111,7 +111,7 @@ const (
 func closeFields(s *formView) []Field {
 	needsTag := !slices.ContainsFunc(s.formChats, func(chat *desk.Chat) bool {
 		d := s.depts[chat.Department]
-		return len(chat.Tags) > 0 || (d != nil && d.Untagged)
+		return len(chat.Tags) > 0 || (d != nil && d.TagOptional)
 	})
 
 	var out []Field
@@ -151,7 +151,7 @@ func (s *snapshot) closingFields(chat *desk.Chat) (out []Field) {
 // closingValues returns the changes to a chat's fields under the current names of their options. It
 // omits the values that the chat has already, which a client that drops hidden fields also submits.
 // chat and d may be nil.
-func closingValues(chat *desk.Chat, d *desk.Department, submitted []desk.Field) (changes []desk.Field) {
+func closingValues(chat *desk.Chat, d *desk.Department, submitted []desk.FieldValue) (changes []desk.FieldValue) {
 	if chat == nil || d == nil {
 		return submitted
 	}
@@ -172,10 +172,10 @@ func readClose(inv *invocation, v formValues) string {
 }
 
 // customFields returns the custom fields that were filled in.
-func (v formValues) customFields() (out []desk.Field) {
+func (v formValues) customFields() (out []desk.FieldValue) {
 	for _, name := range slices.Sorted(maps.Keys(v)) {
 		if field, ok := strings.CutPrefix(name, varField); ok && v.first(name) != "" {
-			out = append(out, desk.Field{Name: field, Value: v.line(name)})
+			out = append(out, desk.FieldValue{Name: field, Value: v.line(name)})
 		}
 	}
 	return out

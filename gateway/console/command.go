@@ -156,12 +156,12 @@ func withNextStep(label, command string, run runFunc) runFunc {
 // ticket, or neither.
 type invocation struct {
 	cmd         *command
-	chat        uint64       // target chat, or 0
-	ticket      uint64       // target ticket, or 0; never set together with chat
-	args        string       // arguments as typed, without the target's number
-	items       []string     // values chosen in a form or list; if nil, args is parsed instead
-	fields      []desk.Field // closing fields that were filled in
-	force       bool         // override warnings
+	chat        uint64            // target chat, or 0
+	ticket      uint64            // target ticket, or 0; never set together with chat
+	args        string            // arguments as typed, without the target's number
+	items       []string          // values chosen in a form or list; if nil, args is parsed instead
+	fields      []desk.FieldValue // closing fields that were filled in
+	force       bool              // override warnings
 	fromForm    bool
 	bareNumber  bool   // only a number was typed
 	answer      string // first reply to the patron, from the new-ticket form

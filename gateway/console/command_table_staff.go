@@ -83,7 +83,7 @@ var staffCommands = []command{
 				Label:    "To",
 				Type:     ListSingle,
 				Required: true,
-				Options:  s.onlineColleagues(desk.Border{}),
+				Options:  s.onlineColleagues(desk.TenantScope{}),
 			}}
 		},
 	},

@@ -80,7 +80,7 @@ func chatDepartments(r desk.Reader, p *desk.Staff) (own, related []*desk.Departm
 			own = append(own, d)
 			related = append(related, r.Partners(d)...)
 		case slices.ContainsFunc(d.AnsweredBy, isOwn),
-			slices.ContainsFunc(d.Backups, isOwnFallback),
+			slices.ContainsFunc(d.Fallbacks, isOwnFallback),
 			slices.ContainsFunc(r.Partners(d), isOwnPartner):
 			related = append(related, d)
 		}

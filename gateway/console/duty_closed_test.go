@@ -56,7 +56,7 @@ func TestDutyOutsideOpeningHours(t *testing.T) {
 	)
 	join("reference")
 	setMaps := func(answeredBy, fallback []string) {
-		w.s.admin(&desk.SetDepartment{Department: desk.Department{ID: "maps", Name: "Maps", TimeZone: "UTC", AnsweredBy: answeredBy, Backups: fallback}})
+		w.s.admin(&desk.SetDepartment{Department: desk.Department{ID: "maps", Name: "Maps", TimeZone: "UTC", AnsweredBy: answeredBy, Fallbacks: fallback}})
 		opensIn("maps", 0)
 	}
 	for _, fallback := range []string{"sally", "#reference"} {

@@ -186,7 +186,7 @@ func shiftLocation(d *desk.Department, all *desk.Rota, interval desk.ShiftInterv
 	for i := range all.Shifts {
 		x := &all.Shifts[i]
 		if x.Staff == interval.Staff && int(x.From) == at.Hour()*60+at.Minute() && x.On(desk.DayOf(at)) {
-			return wording.OneLine(x.Place)
+			return wording.OneLine(x.Location)
 		}
 	}
 	return ""

@@ -29,13 +29,13 @@ func withRota(t *testing.T, s *deskStore) {
 		{Staff: "sally", Days: 1 << 1, Every: 1, From: 9 * 60, To: 17 * 60},
 		{Staff: "ben", Days: 1 << 1, Every: 1, From: 17 * 60, To: 20 * 60},
 		{
-			Staff:  "sally",
-			Place:  "Booking desk",
-			Days:   1 << 3,
-			Every:  1,
-			From:   20 * 60,
-			To:     24 * 60,
-			Except: []desk.Day{desk.DayOf(s.Now().Std()) + 9},
+			Staff:    "sally",
+			Location: "Booking desk",
+			Days:     1 << 3,
+			Every:    1,
+			From:     20 * 60,
+			To:       24 * 60,
+			Except:   []desk.Day{desk.DayOf(s.Now().Std()) + 9},
 		},
 	}
 

@@ -110,7 +110,7 @@ func patronGoneText(v eventView) string {
 	}
 
 	text += "\nClose it if you have finished: !close"
-	if d, err := v.r.Department(v.chat.Department); len(v.chat.Tags) == 0 && (err != nil || !d.Untagged) {
+	if d, err := v.r.Department(v.chat.Department); len(v.chat.Tags) == 0 && (err != nil || !d.TagOptional) {
 		text += " TAG"
 	}
 	return text

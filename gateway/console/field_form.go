@@ -68,7 +68,7 @@ func editableFields(s *formView) (out []Field) {
 }
 
 // customFieldInputs returns the form fields for one custom field, as readChangedFields expects them.
-func customFieldInputs(custom desk.ClosingField, current string, required bool) []Field {
+func customFieldInputs(custom desk.CustomField, current string, required bool) []Field {
 	f := Field{Var: varField + custom.Name, Label: custom.Title(), Type: TextSingle, Required: required}
 	if current != "" {
 		f.Values = []string{current}
@@ -89,7 +89,7 @@ func readChangedFields(inv *invocation, v formValues) string {
 	for _, input := range slices.Sorted(maps.Keys(v)) {
 		name, ok := strings.CutPrefix(input, varField)
 		if ok && v.line(input) != v.line(varShown+name) {
-			inv.fields = append(inv.fields, desk.Field{Name: name, Value: v.line(input)})
+			inv.fields = append(inv.fields, desk.FieldValue{Name: name, Value: v.line(input)})
 		}
 	}
 	return ""

@@ -13,7 +13,7 @@ import (
 // libraryCommands returns the extra commands of a desk that several libraries share.
 func libraryCommands() []command {
 	return []command{
-		cardCommand,
+		profileCommand,
 		{
 			name:      "wrong",
 			topic:     topicColleagues,
@@ -101,15 +101,15 @@ func moveTicket(cc *commandContext, inv invocation) Answer {
 
 // readTenantScopes loads the tenant scopes of the sender's chats and of the current ticket.
 func (s *snapshot) readTenantScopes(r desk.Reader) {
-	s.tenantScopes = map[string]desk.Border{}
+	s.tenantScopes = map[string]desk.TenantScope{}
 	if !r.HasLibraries() {
 		return
 	}
 	if s.ticket != nil {
-		s.tenantScopes[s.ticket.Department] = r.Border(s.ticket.Department)
+		s.tenantScopes[s.ticket.Department] = r.TenantScope(s.ticket.Department)
 	}
 
 	for _, chat := range s.filterChats(isOwner) {
-		s.tenantScopes[chat.Department] = r.Border(chat.Department)
+		s.tenantScopes[chat.Department] = r.TenantScope(chat.Department)
 	}
 }

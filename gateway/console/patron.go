@@ -136,7 +136,7 @@ func (cc *commandContext) inDepartment(id string) string {
 }
 
 // staffField looks up an editable field by name or label. d may be nil.
-func staffField(d *desk.Department, name string) *desk.ClosingField {
+func staffField(d *desk.Department, name string) *desk.CustomField {
 	if d == nil {
 		return nil
 	}
@@ -176,7 +176,7 @@ func (cc *commandContext) setField(inv invocation, field, value string) Answer {
 		value = option
 	}
 
-	values := []desk.Field{{Name: f.Name, Value: value}}
+	values := []desk.FieldValue{{Name: f.Name, Value: value}}
 	const failure = "Not set"
 	var answer Answer
 	if inv.ticket != 0 {
@@ -243,13 +243,13 @@ func scaleFields(s *formView) []Field {
 	return []Field{{Var: varText, Label: "Effort on the READ scale", Type: ListSingle, Required: true, Options: levels}}
 }
 
-func fieldOptions(f desk.ClosingField) []Option {
+func fieldOptions(f desk.CustomField) []Option {
 	return mapSlice(f.Choices, func(option string) Option { return Option{Label: f.OptionLabel(option), Value: option} })
 }
 
 // chooseFieldOption is chooseOption for a custom field. A READ level selects its option even if that
 // was renamed.
-func chooseFieldOption(f *desk.ClosingField, typed string) (option, problem string) {
+func chooseFieldOption(f *desk.CustomField, typed string) (option, problem string) {
 	if level, ok := parseNumber(typed); ok && level <= 6 && f.IsReadScale() {
 		typed = cmp.Or(f.ReadOption(uint8(level)), typed)
 	}

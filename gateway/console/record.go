@@ -102,10 +102,10 @@ func (cc *commandContext) undoRecord(inv invocation, d *desk.Department, last *d
 }
 
 // splitDetails separates the NAME=VALUE arguments from the words before them.
-func splitDetails(args string) (words string, details []desk.Field) {
+func splitDetails(args string) (words string, details []desk.FieldValue) {
 	texts := detailName.Split(args, -1)
 	for i, match := range detailName.FindAllStringSubmatch(args, -1) {
-		details = append(details, desk.Field{Name: strings.ToLower(match[1]), Value: strings.Trim(texts[i+1], ` ,"`)})
+		details = append(details, desk.FieldValue{Name: strings.ToLower(match[1]), Value: strings.Trim(texts[i+1], ` ,"`)})
 	}
 	return strings.Trim(texts[0], " ,"), details
 }
@@ -167,7 +167,7 @@ func chooseOption(what, typed string, all []string) (option, problem string) {
 }
 
 // setRecordDetail applies one NAME=VALUE argument to x.
-func setRecordDetail(x *desk.RecordQuestion, d *desk.Department, detail desk.Field, now time.Time) (problem string) {
+func setRecordDetail(x *desk.RecordQuestion, d *desk.Department, detail desk.FieldValue, now time.Time) (problem string) {
 	switch detail.Name {
 	case "location":
 		x.Location = ""
@@ -231,8 +231,8 @@ func recordFields(s *formView) []Field {
 		{Var: varText, Label: "Topic", Type: ListSingle, Options: options(d.Topics()...)},
 	}
 
-	location := desk.ClosingField{Name: "location", Label: "Location", Choices: d.Locations}
-	for _, f := range append([]desk.ClosingField{location}, d.EditableFields()...) {
+	location := desk.CustomField{Name: "location", Label: "Location", Choices: d.Locations}
+	for _, f := range append([]desk.CustomField{location}, d.EditableFields()...) {
 		if len(f.Choices) > 0 {
 			out = append(out, Field{Var: varField + f.Name, Label: f.Title(), Type: ListSingle, Options: fieldOptions(f)})
 		}

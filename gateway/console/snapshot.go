@@ -30,7 +30,7 @@ type snapshot struct {
 
 	permissions map[uint64]permission // by chat number, for chat and chats
 
-	tenantScopes map[string]desk.Border // by department ID, for the sender's chats and the current ticket
+	tenantScopes map[string]desk.TenantScope // by department ID, for the sender's chats and the current ticket
 
 	chats        []*desk.Chat         // waiting, claimed and missed ones
 	waitingSince map[uint64]desk.Time // by chat number; 0 if the patron isn't waiting for a reply

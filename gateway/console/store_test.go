@@ -106,7 +106,7 @@ func (s *deskStore) populate() {
 	open := []desk.Interval{{From: desktest.Start.Add(-24 * time.Hour), To: desktest.Start.Add(8 * 7 * 24 * time.Hour)}}
 	for _, d := range []desk.Department{
 		{ID: "reference", Name: "Reference", Tags: tags, Default: true},
-		{ID: "digital", Name: "Digital Learning", Untagged: true},
+		{ID: "digital", Name: "Digital Learning", TagOptional: true},
 		{ID: "archive", Name: "Archive"},
 	} {
 		s.admin(&desk.SetDepartment{Department: d})

@@ -300,7 +300,7 @@ func withFields(s *deskStore) {
 		Name:    "Reference",
 		Default: true,
 		Tags:    []string{"renewals", "printing", "opening hours", "printers"},
-		Fields:  []desk.ClosingField{{Name: "course", Choices: []string{"biology", "law"}}, {Name: "read"}},
+		Fields:  []desk.CustomField{{Name: "course", Choices: []string{"biology", "law"}}, {Name: "read"}},
 	}})
 }
 

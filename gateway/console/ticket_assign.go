@@ -24,13 +24,13 @@ const maxAssigned = 50
 // scope.
 func assignFields(s *formView) []Field {
 	f := Field{Var: varTo, Label: "To", Type: ListSingle, Required: true}
-	var b desk.Border
+	var b desk.TenantScope
 	if s.ticket != nil {
 		b = s.tenantScopes[s.ticket.Department]
 	}
 
 	for _, p := range s.staff {
-		if p.Role >= desk.RoleOperator && b.OfStaff(p) != desk.Stranger {
+		if p.Role >= desk.RoleOperator && b.OfStaff(p) != desk.OtherLibrary {
 			f.Options = append(f.Options, Option{Label: s.staffLine(p) + s.awaySuffix(p), Value: p.Account})
 		}
 	}

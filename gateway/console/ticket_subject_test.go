@@ -11,7 +11,7 @@ import (
 
 func TestSuggestedSubjectOmitsPreChatAnswers(t *testing.T) {
 	s, c := newClaimedDesk(t)
-	s.admin(&desk.SetCustomField{Department: "reference", PreChat: true, Field: desk.ClosingField{Name: "login"}})
+	s.admin(&desk.SetCustomField{Department: "reference", PreChat: true, Field: desk.CustomField{Name: "login"}})
 	chat := s.openChat("Ida", desk.OpenChat{Department: "reference", Question: "Hello,\nany maps?\n\nlogin: iwells"})
 	s.mustDo(staff("sally"), &desk.ClaimChat{Chat: chat})
 

@@ -56,7 +56,7 @@ func (a action) chatVerbs() verbs {
 		"close":        &desk.CloseChat{Chat: a.n, Tags: splitList(a.text)},
 		"close-typing": &desk.CloseChat{Chat: a.n, Tags: splitList(a.text), Typing: true},
 		"close-with": &desk.CloseChat{ // CHAT TAG NAME=VALUE
-			Chat: a.n, Tags: splitList(a.second), Fields: []desk.Field{{Name: field, Value: value}},
+			Chat: a.n, Tags: splitList(a.second), Fields: []desk.FieldValue{{Name: field, Value: value}},
 		},
 		"dismiss": &desk.DismissChat{Chat: a.n, Why: a.text},
 		"reopen":  &desk.ReopenChat{Chat: a.n},
@@ -109,9 +109,9 @@ func setDepartment(d *desk.Department, part string) {
 	name, value, _ := strings.Cut(part, "=")
 	switch name {
 	case "backups":
-		d.Backups = strings.Split(value, ",")
+		d.Fallbacks = strings.Split(value, ",")
 	case "untagged":
-		d.Untagged = true
+		d.TagOptional = true
 	case "nostore":
 		d.NoStore = true
 	case "retention":
@@ -120,7 +120,7 @@ func setDepartment(d *desk.Department, part string) {
 		d.Deadline = parseNumber(value)
 	case "field": // NAME:CHOICE|CHOICE, required
 		name, choices, _ := strings.Cut(value, ":")
-		d.Fields = append(d.Fields, desk.ClosingField{Name: name, Choices: strings.Split(choices, "|"), Required: true})
+		d.Fields = append(d.Fields, desk.CustomField{Name: name, Choices: strings.Split(choices, "|"), Required: true})
 	}
 }
 

@@ -257,7 +257,7 @@ func libraryCommands() []desk.Command {
 	tags := []string{"renewals", "printing", "opening hours"}
 	log := []desk.Command{
 		&desk.SetDepartment{Department: desk.Department{ID: "reference", Name: "Reference", Tags: tags, Default: true}},
-		&desk.SetDepartment{Department: desk.Department{ID: "digital", Name: "Digital Learning", Untagged: true}},
+		&desk.SetDepartment{Department: desk.Department{ID: "digital", Name: "Digital Learning", TagOptional: true}},
 		alwaysOpen("reference"),
 		alwaysOpen("digital"),
 	}
@@ -311,17 +311,17 @@ func (s *Store) ConsortiumAt(level uint64) error {
 		log = append(
 			log,
 			&desk.SetDepartment{Department: desk.Department{
-				ID:       id,
-				Name:     title + " desk",
-				Untagged: true,
-				Default:  id == "north",
+				ID:          id,
+				Name:        title + " desk",
+				TagOptional: true,
+				Default:     id == "north",
 			}},
 			alwaysOpen(id),
 			&desk.SetLibrary{Library: desk.Library{
 				ID:          id,
 				Name:        title + " Library",
 				Departments: []string{id},
-				Card:        "# " + title + "\n\nFees: none.",
+				Profile:     "# " + title + "\n\nFees: none.",
 			}},
 		)
 
@@ -341,17 +341,17 @@ func (s *Store) ConsortiumAt(level uint64) error {
 	log = append(
 		log,
 		&desk.SetDepartment{Department: desk.Department{
-			ID:       "north",
-			Name:     "North desk",
-			Untagged: true,
-			Default:  true,
-			Backups:  []string{"#south"},
+			ID:          "north",
+			Name:        "North desk",
+			TagOptional: true,
+			Default:     true,
+			Fallbacks:   []string{"#south"},
 		}},
 		&desk.SetDepartment{Department: desk.Department{
-			ID:       "south",
-			Name:     "South desk",
-			Untagged: true,
-			Backups:  []string{"#north"},
+			ID:          "south",
+			Name:        "South desk",
+			TagOptional: true,
+			Fallbacks:   []string{"#north"},
 		}},
 	)
 

@@ -115,7 +115,7 @@ func FormatISODate(d desk.Day) string { return DateOf(d).Format(time.DateOnly) }
 
 // Summary formats a shift's account, schedule and location on one line.
 func Summary(shift *desk.Shift) string {
-	return strings.TrimSpace(shift.Staff + " " + Describe(shift) + " " + shift.Place)
+	return strings.TrimSpace(shift.Staff + " " + Describe(shift) + " " + shift.Location)
 }
 
 // Changes compares two rotas and returns summaries of the added and removed shifts.

@@ -54,8 +54,8 @@ func Feed(r desk.Reader, account, name, host string, now time.Time) (string, err
 			e.SetStartAt(t.From)
 			e.SetEndAt(t.To)
 			e.SetSummary(d.Name)
-			if t.Place != "" {
-				e.SetLocation(t.Place)
+			if t.Location != "" {
+				e.SetLocation(t.Location)
 			}
 		}
 	}

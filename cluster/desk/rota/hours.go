@@ -35,7 +35,7 @@ func dayAliases() [7]string {
 // ParseHours parses weekly opening hours, such as "mon-thu 8:00-22:00, fri 8:00-20:00, sat,sun
 // 10:00-18:00", "always" or "never". An end time before the start time falls on the next day.
 // The warnings are those of ParseOpeningTimes. Night hours such as 1:00-4:00 must be among stored.
-func ParseHours(text string, stored ...desk.Opening) (_ []desk.Opening, warnings []string, _ error) {
+func ParseHours(text string, stored ...desk.OpeningSpan) (_ []desk.OpeningSpan, warnings []string, _ error) {
 	switch strings.ToLower(strings.TrimSpace(text)) {
 	case "always":
 		return Always(), nil, nil
@@ -43,7 +43,7 @@ func ParseHours(text string, stored ...desk.Opening) (_ []desk.Opening, warnings
 		return nil, nil, nil
 	}
 
-	var out []desk.Opening
+	var out []desk.OpeningSpan
 	var days []int
 	needHours := false // days were named since the last span
 	for word := range scheduleTokens(text) {
@@ -84,14 +84,14 @@ func ParseHours(text string, stored ...desk.Opening) (_ []desk.Opening, warnings
 		return nil, nil, fmt.Errorf("%q has days without hours; use the format mon-fri 9:00-17:00", text)
 	}
 
-	slices.SortFunc(out, func(a, b desk.Opening) int {
+	slices.SortFunc(out, func(a, b desk.OpeningSpan) int {
 		return (int(a.Weekday)*1440 + int(a.From)) - (int(b.Weekday)*1440 + int(b.From))
 	})
 	return slices.Compact(out), warnings, nil
 }
 
 // isStored reports whether weekly hours include a range on each of the days.
-func isStored(stored []desk.Opening, days []int, times TimeRange) bool {
+func isStored(stored []desk.OpeningSpan, days []int, times TimeRange) bool {
 	for _, day := range days {
 		for _, o := range splitAtMidnight(day, int(times.From), int(times.To)) {
 			if !slices.Contains(stored, o) {
@@ -116,11 +116,11 @@ func scheduleTokens(text string) iter.Seq[string] {
 }
 
 // splitAtMidnight returns a time range as one Opening, or as two if it crosses midnight.
-func splitAtMidnight(day, from, to int) []desk.Opening {
+func splitAtMidnight(day, from, to int) []desk.OpeningSpan {
 	if to <= 1440 {
-		return []desk.Opening{{Weekday: uint8(day), From: uint16(from), To: uint16(to)}}
+		return []desk.OpeningSpan{{Weekday: uint8(day), From: uint16(from), To: uint16(to)}}
 	}
-	return []desk.Opening{
+	return []desk.OpeningSpan{
 		{Weekday: uint8(day), From: uint16(from), To: 1440},
 		{Weekday: uint8((day + 1) % 7), From: 0, To: uint16(to - 1440)},
 	}
@@ -214,7 +214,7 @@ func parseTwoDigits(s string) (int, bool) {
 }
 
 // FormatHours is the inverse of ParseHours.
-func FormatHours(hours []desk.Opening) string {
+func FormatHours(hours []desk.OpeningSpan) string {
 	if len(hours) == 0 {
 		return "never"
 	}

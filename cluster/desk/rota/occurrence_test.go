@@ -162,7 +162,7 @@ func TestNobodyWorksOnClosedDays(t *testing.T) {
 	}
 
 	for name, tc := range map[string]struct {
-		hours []desk.Opening
+		hours []desk.OpeningSpan
 		want  string
 	}{
 		"open on weekdays":         {weekdays, "22 23 24 28"},

@@ -20,12 +20,12 @@ const maxLookback = 366 * 24 * time.Hour
 
 // WorkingHours returns a department's regular hours, or Monday to Friday, 9:00 to 17:00, if it has
 // none. Such a department still answers email, so its periods and special days count towards reply times.
-func WorkingHours(d desk.Department) (week []desk.Opening) {
+func WorkingHours(d desk.Department) (week []desk.OpeningSpan) {
 	if len(d.Hours) > 0 {
 		return d.Hours
 	}
 	for day := time.Monday; day <= time.Friday; day++ {
-		week = append(week, desk.Opening{Weekday: uint8(day), From: 9 * 60, To: 17 * 60})
+		week = append(week, desk.OpeningSpan{Weekday: uint8(day), From: 9 * 60, To: 17 * 60})
 	}
 	return week
 }

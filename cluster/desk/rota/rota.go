@@ -19,10 +19,10 @@ import (
 const Weeks = 8
 
 // Always returns 24/7 opening hours.
-func Always() []desk.Opening {
-	var week []desk.Opening
+func Always() []desk.OpeningSpan {
+	var week []desk.OpeningSpan
 	for day := range uint8(7) {
-		week = append(week, desk.Opening{Weekday: day, From: 0, To: 1440})
+		week = append(week, desk.OpeningSpan{Weekday: day, From: 0, To: 1440})
 	}
 	return week
 }

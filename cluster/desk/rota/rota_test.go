@@ -28,7 +28,7 @@ func TestOpeningHoursAcrossDST(t *testing.T) {
 	d := desk.Department{
 		ID:       "d",
 		TimeZone: "Europe/Lisbon",
-		Hours:    []desk.Opening{{Weekday: 6, From: 540, To: 600}, {Weekday: 0, From: 540, To: 600}},
+		Hours:    []desk.OpeningSpan{{Weekday: 6, From: 540, To: 600}, {Weekday: 0, From: 540, To: 600}},
 	}
 
 	calendar, err := Expand(d, nil, nil, time.Date(2026, 10, 24, 12, 0, 0, 0, time.UTC))
@@ -46,7 +46,7 @@ func TestOpeningHoursAcrossDST(t *testing.T) {
 
 func TestOpeningInDSTGapIsDropped(t *testing.T) {
 	// On 28 March 2027 in Lisbon the hour from one to two does not exist.
-	d := desk.Department{ID: "d", TimeZone: "Europe/Lisbon", Hours: []desk.Opening{{Weekday: 0, From: 60, To: 120}}}
+	d := desk.Department{ID: "d", TimeZone: "Europe/Lisbon", Hours: []desk.OpeningSpan{{Weekday: 0, From: 60, To: 120}}}
 	calendar, err := Expand(d, nil, nil, time.Date(2027, 3, 27, 12, 0, 0, 0, time.UTC))
 	if err != nil {
 		t.Fatal(err)

@@ -15,7 +15,7 @@ type DaySchedule struct {
 	Period  *desk.Period // the period that applies, even if Special overrides it, or nil
 
 	// Week has the weekly hours that apply: those of Period, or else the regular ones.
-	Week []desk.Opening
+	Week []desk.OpeningSpan
 
 	// NormallyClosed means that only Special opens the day.
 	NormallyClosed bool
@@ -73,15 +73,15 @@ func setsHoursFromMidnight(d desk.Department, special []Special, day desk.Day) b
 
 // WeekdayHours returns the weekly hours that begin on one weekday, where 0 is Sunday. It joins the hours that
 // are stored in two parts because they cross midnight, so To can exceed 24:00.
-func WeekdayHours(week []desk.Opening, weekday uint8) (out []Hours) {
+func WeekdayHours(week []desk.OpeningSpan, weekday uint8) (out []Hours) {
 	for _, o := range week {
-		isNightEnd := o.From == 0 && slices.ContainsFunc(week, func(evening desk.Opening) bool { return continues(evening, o) })
+		isNightEnd := o.From == 0 && slices.ContainsFunc(week, func(evening desk.OpeningSpan) bool { return continues(evening, o) })
 		if o.Weekday != weekday || isNightEnd {
 			continue
 		}
 
 		h := Hours{o.From, o.To}
-		if i := slices.IndexFunc(week, func(night desk.Opening) bool { return continues(o, night) }); i >= 0 {
+		if i := slices.IndexFunc(week, func(night desk.OpeningSpan) bool { return continues(o, night) }); i >= 0 {
 			h.To += week[i].To
 		}
 		out = append(out, h)
@@ -90,6 +90,6 @@ func WeekdayHours(week []desk.Opening, weekday uint8) (out []Hours) {
 }
 
 // continues reports whether two openings form one range of at most 24 hours that crosses midnight.
-func continues(evening, night desk.Opening) bool {
+func continues(evening, night desk.OpeningSpan) bool {
 	return evening.To == minutesPerDay && night.From == 0 && night.Weekday == (evening.Weekday+1)%7 && night.To <= evening.From
 }

@@ -20,7 +20,7 @@ func dayIn2027(month time.Month, day int) desk.Day {
 // of exams.
 func summerDepartment(t *testing.T) desk.Department {
 	t.Helper()
-	week := func(text string) []desk.Opening {
+	week := func(text string) []desk.OpeningSpan {
 		hours, _, err := ParseHours(text)
 		if err != nil {
 			t.Fatal(err)
@@ -65,7 +65,7 @@ func TestPeriodsApplyToShiftsSnoozingAndReplyTimes(t *testing.T) {
 	}
 
 	// A tickets-only department without regular hours gets the same results from its working hours.
-	for _, hours := range [][]desk.Opening{d.Hours, nil} {
+	for _, hours := range [][]desk.OpeningSpan{d.Hours, nil} {
 		d.Hours = hours
 		if got := desk.DayOf(OpenDay(d, nil, DateOf(dayIn2027(6, 5)))); got != dayIn2027(6, 8) {
 			t.Errorf("got next open day %s, want 8 June", FormatISODate(got))

@@ -69,7 +69,7 @@ func TestSpecialHours(t *testing.T) {
 	d := desk.Department{
 		ID:       "d",
 		TimeZone: "Europe/Dublin",
-		Hours:    []desk.Opening{{Weekday: 4, From: 540, To: 1020}, {Weekday: 5, From: 540, To: 1020}},
+		Hours:    []desk.OpeningSpan{{Weekday: 4, From: 540, To: 1020}, {Weekday: 5, From: 540, To: 1020}},
 	}
 
 	special, err := ParseSpecial("24 Dec 9-12 Christmas Eve\n25 Dec Christmas\n26 Dec 10-11 Sale")

@@ -39,15 +39,15 @@ func partners(n int, now time.Time) []partner {
 				Color:         "#7a1f3d",
 				NamesPartners: true,
 				Synonyms:      "Quay = reading room",
-				Card: "## Fees\n\nLate fees are 30p per day, up to £6. Under-18s are exempt.\n\n## Guest logins\n\n" +
+				Profile: "## Fees\n\nLate fees are 30p per day, up to £6. Under-18s are exempt.\n\n## Guest logins\n\n" +
 					"Guests can collect a computer code from the front desk with photo ID. We can’t send codes.\n\n## Contacts\n\nOmar Haddad, on weekdays from 9 to 5.",
 			},
 			department: desk.Department{
-				ID:       "harbour",
-				Name:     "Harbour desk",
-				Hours:    hoursClosedAt(now),
-				Backups:  []string{"#reference"},
-				Untagged: true,
+				ID:          "harbour",
+				Name:        "Harbour desk",
+				Hours:       hoursClosedAt(now),
+				Fallbacks:   []string{"#reference"},
+				TagOptional: true,
 			},
 			people: []adminapi.StaffArgs{
 				{Account: "olga", Name: "Olga Brandt", PublicName: "Olga", Role: "operator"},
@@ -61,14 +61,14 @@ func partners(n int, now time.Time) []partner {
 		{
 			library: desk.Library{
 				ID: "hillside", Name: "Hillside Library", Departments: []string{"hillside"}, Color: "#3b5a1e",
-				Card: "## Fees\n\nWe don’t charge any fees.\n\n## Contacts\n\nHana Sato, any day until 8 in the evening.",
+				Profile: "## Fees\n\nWe don’t charge any fees.\n\n## Contacts\n\nHana Sato, any day until 8 in the evening.",
 			},
 			department: desk.Department{
-				ID:       "hillside",
-				Name:     "Hillside desk",
-				Hours:    rota.Always(),
-				Backups:  []string{"#reference"},
-				Untagged: true,
+				ID:          "hillside",
+				Name:        "Hillside desk",
+				Hours:       rota.Always(),
+				Fallbacks:   []string{"#reference"},
+				TagOptional: true,
 			},
 			people: []adminapi.StaffArgs{
 				{Account: "hana", Name: "Hana Sato", PublicName: "Hana", Role: "lead"},
@@ -97,10 +97,10 @@ func scopeFAQ(q *desk.FAQ) {
 }
 
 // hoursClosedAt returns daily opening hours that start about two hours after now.
-func hoursClosedAt(now time.Time) (week []desk.Opening) {
+func hoursClosedAt(now time.Time) (week []desk.OpeningSpan) {
 	from := uint16((now.Hour()+2)%24) * 60
 	for day := range uint8(7) {
-		week = append(week, desk.Opening{Weekday: day, From: from, To: min(from+8*60, 1440)})
+		week = append(week, desk.OpeningSpan{Weekday: day, From: from, To: min(from+8*60, 1440)})
 	}
 	return week
 }
@@ -130,9 +130,9 @@ func (s *seeder) addLibraries(others []partner) {
 	}
 
 	home := desk.Library{
-		ID:   homeID,
-		Name: deskName,
-		Card: "## Fees\n\nLate fees are 20p per day, up to £10 per book.\n\n## Contacts\n\nLena Vogt.",
+		ID:      homeID,
+		Name:    deskName,
+		Profile: "## Fees\n\nLate fees are 20p per day, up to £10 per book.\n\n## Contacts\n\nLena Vogt.",
 	}
 
 	for _, d := range departments() {

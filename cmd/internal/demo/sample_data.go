@@ -111,7 +111,7 @@ func addSampleRota(s *seeder) error {
 			d.TimeZone = s.zone.String()
 		}
 
-		d.AnswerWithin = cmp.Or(d.AnswerWithin, 48) // hours; leaves one sample ticket overdue
+		d.ResponseTargetHours = cmp.Or(d.ResponseTargetHours, 48) // hours; leaves one sample ticket overdue
 		if id != digital && !slices.Contains(d.AnsweredBy, digital) {
 			d.AnsweredBy = append(d.AnsweredBy, digital)
 		}
@@ -128,7 +128,7 @@ func addSampleRota(s *seeder) error {
 
 // addSampleTexts fills in the texts for patrons that d lacks.
 func addSampleTexts(d *desk.Department) {
-	d.Notice = cmp.Or(d.Notice, "Welcome! No question is too small.")
+	d.Greeting = cmp.Or(d.Greeting, "Welcome! No question is too small.")
 	d.UnansweredText = cmp.Or(d.UnansweredText, "If it’s urgent, call the front desk on 555-0142.")
 	d.AfterChatText = cmp.Or(d.AfterChatText, "Thanks for stopping by. Help us plan next year: https://willowmere.example/survey")
 	d.FormIntro = cmp.Or(d.FormIntro, "Tell us what you’re looking for, and where you have looked so far.")

@@ -28,9 +28,9 @@ func summerPeriod(year int) desk.Period {
 	}
 
 	for day := time.Monday; day <= time.Thursday; day++ {
-		period.Hours = append(period.Hours, desk.Opening{Weekday: uint8(day), From: 8 * 60, To: 18 * 60})
+		period.Hours = append(period.Hours, desk.OpeningSpan{Weekday: uint8(day), From: 8 * 60, To: 18 * 60})
 	}
-	period.Hours = append(period.Hours, desk.Opening{Weekday: uint8(time.Friday), From: 8 * 60, To: 13 * 60})
+	period.Hours = append(period.Hours, desk.OpeningSpan{Weekday: uint8(time.Friday), From: 8 * 60, To: 13 * 60})
 	return period
 }
 

@@ -23,19 +23,19 @@ func addSampleQueue(s *seeder) error {
 	}
 
 	s.call("department "+id, "department set", desk.Department{
-		ID:            id,
-		Name:          "E-resources",
-		TimeZone:      s.zone.String(),
-		AnsweredBy:    []string{sample.Department},
-		Tags:          []string{"paywall", "broken link", "other"},
-		AnswerWithin:  8,
-		TicketsOnly:   true,
-		TeamEmail:     "eresources-team@willowmere.example",
-		EmailOptional: true,
-		FormTitle:     "Report a problem with an e-resource",
-		FormPrompt:    "Tell us what happened",
-		FormIntro:     "Include the title and the link that you followed, so that we can try it ourselves.",
-		OutageNotice:  "Newspaper Archive is unavailable off campus. The supplier is working on it, so there’s no need to report it.",
+		ID:                  id,
+		Name:                "E-resources",
+		TimeZone:            s.zone.String(),
+		AnsweredBy:          []string{sample.Department},
+		Tags:                []string{"paywall", "broken link", "other"},
+		ResponseTargetHours: 8,
+		TicketsOnly:         true,
+		TeamEmail:           "eresources-team@willowmere.example",
+		EmailOptional:       true,
+		FormTitle:           "Report a problem with an e-resource",
+		FormPrompt:          "Tell us what happened",
+		FormIntro:           "Include the title and the link that you followed, so that we can try it ourselves.",
+		OutageNotice:        "Newspaper Archive is unavailable off campus. The supplier is working on it, so there’s no need to report it.",
 	}, nil)
 
 	routes := []desk.OptionRoute{

@@ -91,11 +91,11 @@ func TestCLIMatchesStaffPages(t *testing.T) {
 		}
 
 		maps := desk.Department{ID: "maps", Name: "Maps"}
-		maps.Hours = []desk.Opening{{Weekday: 3, From: 660, To: 780}, {Weekday: 3, From: 540, To: 720}}
+		maps.Hours = []desk.OpeningSpan{{Weekday: 3, From: 660, To: 780}, {Weekday: 3, From: 540, To: 720}}
 		if err := errors.Join(ctl.Call(ctx, cfg.Desk.Dir, "library set", north, &north), ctl.Call(ctx, cfg.Desk.Dir, "department set", maps, &maps)); err != nil {
 			t.Fatal(err)
 		}
-		if north.Helpline != "" || north.Color != "#7a1f3d" || !slices.Equal(maps.Hours, []desk.Opening{{Weekday: 3, From: 540, To: 780}}) {
+		if north.Helpline != "" || north.Color != "#7a1f3d" || !slices.Equal(maps.Hours, []desk.OpeningSpan{{Weekday: 3, From: 540, To: 780}}) {
 			t.Errorf("untidy: %+v, %+v", north, maps.Hours)
 		}
 		if err := ctl.Call(ctx, cfg.Desk.Dir, "library set", desk.Library{ID: "south", Name: " north"}, nil); ctl.Code(err) != string(desk.Exists) {

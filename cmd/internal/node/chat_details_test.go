@@ -17,25 +17,25 @@ func TestCloseChatSavesOnlyChangedFields(t *testing.T) {
 	d.setUpLibrary()
 	operator := d.newSearchUser("otto", desk.RoleOperator, department)
 	d.connect("otto")
-	setField := func(f desk.ClosingField) { d.as("admin", &desk.SetCustomField{Department: department, Field: f}) }
+	setField := func(f desk.CustomField) { d.as("admin", &desk.SetCustomField{Department: department, Field: f}) }
 	for _, name := range []string{"late", "omitted", "replaced"} {
-		setField(desk.ClosingField{Name: name})
+		setField(desk.CustomField{Name: name})
 	}
-	setField(desk.ClosingField{Name: "needed", Required: true})
-	setField(desk.ClosingField{Name: "site", Choices: []string{"Hill", "Town"}})
+	setField(desk.CustomField{Name: "needed", Required: true})
+	setField(desk.CustomField{Name: "site", Choices: []string{"Hill", "Town"}})
 
 	p := d.newPatron(retained)
 	p.openChat()
 	path := fmt.Sprint("/chats/", p.chat, "/do/")
 	operator.page(path+"claim", url.Values{})
-	d.as("otto", &desk.TagChat{Chat: p.chat, Tags: []string{"maps"}, Fields: []desk.Field{
+	d.as("otto", &desk.TagChat{Chat: p.chat, Tags: []string{"maps"}, Fields: []desk.FieldValue{
 		{Name: "remark", Value: "wrong"},
 		{Name: "omitted", Value: "kept"},
 		{Name: "replaced", Value: "old"},
 		{Name: "needed", Value: "yes"},
 		{Name: "site", Value: "Hill"},
 	}})
-	setField(desk.ClosingField{Name: "site", Choices: []string{"Town"}})
+	setField(desk.CustomField{Name: "site", Choices: []string{"Town"}})
 
 	page := operator.page(path+"close", nil)
 	form := formOn(page, "field.replaced", "shown.remark", "shown.late", "shown.omitted", "shown.replaced", "shown.needed", "shown.site")
@@ -43,7 +43,7 @@ func TestCloseChatSavesOnlyChangedFields(t *testing.T) {
 	form.Set("field.remark", "")
 	form.Set("field.late", "")
 	form.Set("field.needed", "")
-	d.as("otto", &desk.TagChat{Chat: p.chat, Fields: []desk.Field{{Name: "late", Value: "new"}, {Name: "replaced", Value: "new"}}})
+	d.as("otto", &desk.TagChat{Chat: p.chat, Fields: []desk.FieldValue{{Name: "late", Value: "new"}, {Name: "replaced", Value: "new"}}})
 
 	assertFields := func(want ...string) {
 		t.Helper()

@@ -22,7 +22,7 @@ func TestLastMemberOfDepartmentLeaves(t *testing.T) {
 
 	hours, _, err := rota.ParseHours("always")
 	d.must(err)
-	d.admin("department add", desk.Department{ID: "maps", Name: "Maps", Hours: hours, AnswerWithin: 8})
+	d.admin("department add", desk.Department{ID: "maps", Name: "Maps", Hours: hours, ResponseTargetHours: 8})
 	d.admin("staff add", adminapi.StaffArgs{Account: "ida", Name: "Ida Fenn", Departments: []string{"maps"}, NoDevice: true})
 	d.as("admin", &desk.SetRota{Department: "maps", Shifts: []desk.Shift{{Staff: "ida", Days: 127, Every: 1, To: 1440}}})
 

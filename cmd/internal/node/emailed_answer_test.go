@@ -249,7 +249,7 @@ func TestAssigneeHearsOfColleaguesAndBounces(t *testing.T) {
 
 func TestEmailedAnswerIsSignedOnce(t *testing.T) {
 	d := newEmailDesk(t)
-	d.as("eli", &desk.SetProfile{Account: "eli", PublicName: "Eli", Signature: "Eli Marsh\nMap Room"})
+	d.as("eli", &desk.SetStaffProfile{Account: "eli", PublicName: "Eli", Signature: "Eli Marsh\nMap Room"})
 
 	for _, body := range []string{"Yes.\n\nBest,\nEli Marsh\n\nMap Room", "No.\n\nEli Marsh"} {
 		d.answerNotice(d.notice, "To: help@desk.test", body)

@@ -113,7 +113,7 @@ func TestFAQPictureIsPublicOnlyWhilePublished(t *testing.T) {
 	d.assertPublic(id, true)
 	d.staffPage("/faqs/copy/delete", url.Values{})
 
-	d.as("admin", &desk.SetLibrary{Library: desk.Library{ID: "north", Name: "North", Departments: []string{department}, Card: picture}})
+	d.as("admin", &desk.SetLibrary{Library: desk.Library{ID: "north", Name: "North", Departments: []string{department}, Profile: picture}})
 	d.assertStaffSeePicture(d.staffPage("/libraries/north/card", nil), id)
 	d.assertPublic(id, false)
 }

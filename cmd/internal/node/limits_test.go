@@ -217,7 +217,7 @@ func TestStaffSizeLimits(t *testing.T) {
 		return d.tryCommand("admin", &desk.AnswerWithFiles{Answer: desk.ReplyTicket{Ticket: p.ticket, Text: "Attached."}, Files: upload(files)})
 	}
 	setField := func(label string, options []string) error {
-		field := desk.ClosingField{Name: "topic", Label: label, Choices: options}
+		field := desk.CustomField{Name: "topic", Label: label, Choices: options}
 		return d.tryCommand("admin", &desk.SetCustomField{Department: department, Field: field})
 	}
 
@@ -252,7 +252,7 @@ func TestStaffSizeLimits(t *testing.T) {
 		{"label", 100, func(n int) error { return setField(letters(n), numbered(2)) }},
 		{"option", 100, func(n int) error { return setField("Topic", []string{letters(n), "other"}) }},
 		{"free text", 200, func(n int) error {
-			return d.tryCommand("admin", &desk.SetTicketFields{Ticket: p.ticket, Fields: []desk.Field{{Name: "remark", Value: letters(n)}}})
+			return d.tryCommand("admin", &desk.SetTicketFields{Ticket: p.ticket, Fields: []desk.FieldValue{{Name: "remark", Value: letters(n)}}})
 		}},
 		{"search", 1000, func(n int) error {
 			if strings.Contains(d.staffPage("/search?q="+letters(n), nil), "too long") {

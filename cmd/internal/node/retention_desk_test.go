@@ -96,8 +96,8 @@ func (d *agingDesk) setUpLibrary() {
 	for _, account := range []string{"ana", "ben"} {
 		d.admin("staff add", adminapi.StaffArgs{Account: account, NoDevice: true})
 	}
-	d.as("admin", &desk.SetCustomField{Department: department, Field: desk.ClosingField{Name: "remark"}})
-	d.as("admin", &desk.SetCustomField{Department: department, Field: desk.ClosingField{Name: "course"}, PreChat: true})
+	d.as("admin", &desk.SetCustomField{Department: department, Field: desk.CustomField{Name: "remark"}})
+	d.as("admin", &desk.SetCustomField{Department: department, Field: desk.CustomField{Name: "course"}, PreChat: true})
 	d.signIn()
 	d.waitForQuestion("course")
 }

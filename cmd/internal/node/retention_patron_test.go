@@ -155,7 +155,7 @@ func (p *patron) answerChat() {
 	p.postWithFile(fmt.Sprintf("/api/v1/chats/%d/files", p.chat), nil)
 	p.as("ana", &desk.PostChatMessage{Chat: p.chat, Kind: desk.NoteMessage, Text: p.text("chat note")})
 	p.as("ana", &desk.HoldText{Chat: p.chat, Text: p.word("held message"), Why: "slip"})
-	p.as("ana", &desk.TagChat{Chat: p.chat, Fields: []desk.Field{{Name: "remark", Value: p.word("chat field")}}})
+	p.as("ana", &desk.TagChat{Chat: p.chat, Fields: []desk.FieldValue{{Name: "remark", Value: p.word("chat field")}}})
 	p.as("ana", &desk.PostChatMessage{Chat: p.chat, Text: p.text("chat reply")})
 	if !p.optsOut() {
 		p.proposeFAQ(p.chat)
@@ -241,7 +241,7 @@ func (p *patron) answerTicket() {
 	p.as("admin", &desk.NoteWithFiles{
 		Note: desk.NoteTicket{Ticket: p.ticket, Text: p.text("ticket note")}, Files: p.upload("note attachment"),
 	})
-	p.as("admin", &desk.SetTicketFields{Ticket: p.ticket, Fields: []desk.Field{{Name: "remark", Value: p.word("ticket field")}}})
+	p.as("admin", &desk.SetTicketFields{Ticket: p.ticket, Fields: []desk.FieldValue{{Name: "remark", Value: p.word("ticket field")}}})
 	p.staffPage(fmt.Sprintf("/tickets/%d/reply", p.ticket), url.Values{
 		"text": {p.text("ticket reply")}, "cc": {p.address("added Cc")},
 	})

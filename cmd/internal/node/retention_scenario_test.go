@@ -188,7 +188,7 @@ func ticketScenarios() []scenario {
 		{name: "merged tickets", ticket: desk.TicketPending, run: func(p *patron) {
 			other := p.newPatron(p.lifetime)
 			other.sendEmail()
-			p.as("admin", &desk.SetTicketFields{Ticket: other.ticket, Fields: []desk.Field{{Name: "remark", Value: p.word("carried field")}}})
+			p.as("admin", &desk.SetTicketFields{Ticket: other.ticket, Fields: []desk.FieldValue{{Name: "remark", Value: p.word("carried field")}}})
 			p.sendEmail()
 			p.as("admin", &desk.MergeTickets{Ticket: other.ticket, Into: p.ticket})
 			p.as("admin", &desk.NoteTicket{Ticket: p.ticket, Text: other.text("note on the merged ticket")})

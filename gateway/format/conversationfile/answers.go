@@ -14,7 +14,7 @@ import (
 const maxAnswerCell = 4 * desk.MaxLabel
 
 // detectAnswers maps the columns that are named after a multiple-choice field.
-func detectAnswers(t *sheet.Table, fields map[string][]desk.ClosingField) {
+func detectAnswers(t *sheet.Table, fields map[string][]desk.CustomField) {
 	labels := map[string]bool{}
 	for _, list := range fields {
 		for _, field := range list {
@@ -37,7 +37,7 @@ func detectAnswers(t *sheet.Table, fields map[string][]desk.ClosingField) {
 }
 
 // readAnswers adds the row's values for the department's multiple-choice fields.
-func (c *conversation) readAnswers(row sheet.Row, fields []desk.ClosingField) {
+func (c *conversation) readAnswers(row sheet.Row, fields []desk.CustomField) {
 	for heading, cell := range row.Cells("custom") {
 		if cell == "" || strings.HasSuffix(cell, ":") { // unanswered
 			continue
@@ -55,7 +55,7 @@ func (c *conversation) readAnswers(row sheet.Row, fields []desk.ClosingField) {
 // matchAnswer returns the values that a cell can mean. The field's label is the heading or, as in
 // LibChat's "Who are you?: Student", precedes the option. An option alone is tried on all fields
 // except the READ scale.
-func matchAnswer(fields []desk.ClosingField, heading, cell string) (found []desk.Field) {
+func matchAnswer(fields []desk.CustomField, heading, cell string) (found []desk.FieldValue) {
 	for _, field := range fields {
 		isLabel := func(s string) bool {
 			return sheet.Key(s) == sheet.Key(field.Title()) || sheet.Key(s) == sheet.Key(field.Name)
@@ -77,14 +77,14 @@ func matchAnswer(fields []desk.ClosingField, heading, cell string) (found []desk
 }
 
 // fieldValue returns the value that selects a field's current or former option, if text names one.
-func fieldValue(field *desk.ClosingField, text string) []desk.Field {
+func fieldValue(field *desk.CustomField, text string) []desk.FieldValue {
 	options := slices.Clone(field.Choices)
 	for _, c := range field.Former {
 		options = append(options, c.Was)
 	}
 
 	if option := sheet.MatchOption(options, text); option != "" {
-		return []desk.Field{{Name: field.Name, Value: option}}
+		return []desk.FieldValue{{Name: field.Name, Value: option}}
 	}
 	return nil
 }

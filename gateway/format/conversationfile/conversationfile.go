@@ -40,7 +40,7 @@ type Options struct {
 	Departments map[string]string // sheet.Key of a name in the file → ID; the key "" is the default
 	Now         time.Time         // later timestamps are invalid
 
-	Fields map[string][]desk.ClosingField // custom fields, by department ID
+	Fields map[string][]desk.CustomField // custom fields, by department ID
 
 	KeepHidden bool // see sheet.Kind
 

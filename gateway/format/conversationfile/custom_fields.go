@@ -12,7 +12,7 @@ import (
 
 // parseFields reads the custom fields of refdesk's own export. It leaves out values that are too
 // long to be options.
-func parseFields(cell string) (out []desk.Field) {
+func parseFields(cell string) (out []desk.FieldValue) {
 	if cell == "" {
 		return nil
 	}
@@ -20,7 +20,7 @@ func parseFields(cell string) (out []desk.Field) {
 	values := sheet.FieldValues(cell)
 	for _, name := range slices.Sorted(maps.Keys(values)) {
 		if len(name) <= desk.MaxLabel && len(values[name]) <= desk.MaxLabel {
-			out = append(out, desk.Field{Name: name, Value: values[name]})
+			out = append(out, desk.FieldValue{Name: name, Value: values[name]})
 		}
 	}
 	return out

@@ -79,7 +79,7 @@ func wasFolded(shifts []desk.Shift) bool {
 
 // singleShift returns the occurrence of a series on one day.
 func singleShift(s desk.Shift, day desk.Day) desk.Shift {
-	return desk.Shift{Staff: s.Staff, Place: s.Place, Every: 1, First: day, Last: day, From: s.From, To: s.To}
+	return desk.Shift{Staff: s.Staff, Location: s.Location, Every: 1, First: day, Last: day, From: s.From, To: s.To}
 }
 
 // foldWeekly combines one-off shifts that differ only by whole weeks into series with the same dates.
@@ -94,7 +94,7 @@ func foldWeekly(shifts []desk.Shift) (out []desk.Shift) {
 	byStart := func(a, b desk.Shift) int { return cmp.Compare(a.First, b.First) }
 	for _, s := range slices.SortedStableFunc(slices.Values(shifts), byStart) {
 		day := s.First
-		key := slot{s.Staff, s.Place, s.From, s.To, day.Weekday()}
+		key := slot{s.Staff, s.Location, s.From, s.To, day.Weekday()}
 		i, seen := latest[key]
 		oneOff := day != 0 && day == s.Last && len(s.Except) == 0 && s.On(day)
 

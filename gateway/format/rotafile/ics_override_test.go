@@ -42,7 +42,7 @@ func TestMovedEventWithoutTitle(t *testing.T) {
 		var moved []string
 		for _, shift := range in.Shifts {
 			if shift.From == 14*60 {
-				moved = append(moved, shift.Staff+"@"+shift.Place)
+				moved = append(moved, shift.Staff+"@"+shift.Location)
 			}
 		}
 		if got := fmt.Sprint(moved); got != tc.want {

@@ -138,7 +138,7 @@ func (imp *importer) isOver(shift desk.Shift) bool { return shift.Last != 0 && s
 func (imp *importer) add(line int, accounts []string, place string, shifts []desk.Shift) {
 	for _, shift := range shifts {
 		imp.first = min(imp.first, shift.First)
-		shift.Place = truncate(place)
+		shift.Location = truncate(place)
 		shift.Except = slices.DeleteFunc(slices.Clone(shift.Except), func(d desk.Day) bool { return d < imp.today })
 		slices.Sort(shift.Except)
 		shift.Except = slices.Compact(shift.Except)

@@ -63,8 +63,8 @@ func formatResult(in Imported, err error) string {
 
 	for i := range in.Shifts {
 		fmt.Fprintf(&b, "%s: %s", in.Shifts[i].Staff, rota.Describe(&in.Shifts[i]))
-		if in.Shifts[i].Place != "" {
-			fmt.Fprintf(&b, " (%s)", in.Shifts[i].Place)
+		if in.Shifts[i].Location != "" {
+			fmt.Fprintf(&b, " (%s)", in.Shifts[i].Location)
 		}
 		b.WriteByte('\n')
 	}

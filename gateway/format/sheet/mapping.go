@@ -103,7 +103,7 @@ var valueKey = regexp.MustCompile(`^value-[0-9a-f]{16}$`)
 func IsValueKey(key string) bool { return valueKey.MatchString(key) }
 
 // GivenFrom converts stored choices, which are named by a heading or a ValueKey.
-func GivenFrom(choices []desk.Field) Given {
+func GivenFrom(choices []desk.FieldValue) Given {
 	given := Given{}
 	for _, c := range choices {
 		if !IsValueKey(c.Name) {

@@ -31,7 +31,7 @@ type FieldChange struct {
 
 	HoldsName *desk.NameChoice
 	Multiline *bool
-	Ask       *desk.AskPlace
+	Ask       *desk.QuestionPlacement
 	Routes    []desk.OptionRoute // each replaces the route of its option, named as after Renamed
 }
 
@@ -82,7 +82,7 @@ func (c FieldChange) commands(d *desk.Department) ([]desk.Command, error) {
 	}
 
 	f, exists := findField(slices.Concat(d.Fields, d.Questions), c.Name)
-	isQuestion := slices.ContainsFunc(d.Questions, func(q desk.ClosingField) bool { return q.Name == f.Name })
+	isQuestion := slices.ContainsFunc(d.Questions, func(q desk.CustomField) bool { return q.Name == f.Name })
 	switch {
 	case c.Name == "":
 		return nil, invalid("label", "Enter a label.")
@@ -95,7 +95,7 @@ func (c FieldChange) commands(d *desk.Department) ([]desk.Command, error) {
 	case !exists && c.ReadScale:
 		f = desk.ReadScale()
 	case !exists:
-		f = desk.ClosingField{Name: newFieldName(d, c.Name), Label: c.Name}
+		f = desk.CustomField{Name: newFieldName(d, c.Name), Label: c.Name}
 	}
 
 	if c.HoldsName != nil {
@@ -157,7 +157,7 @@ func (c FieldChange) edit(set *desk.SetCustomField) error {
 	return c.editQuestion(set)
 }
 
-func validateField(d *desk.Department, f desk.ClosingField) error {
+func validateField(d *desk.Department, f desk.CustomField) error {
 	tooLong := func(s string) bool { return len(s) > desk.MaxLabel }
 	const limit = " is too long. The limit is 100 characters in English, and fewer in other scripts."
 
@@ -175,18 +175,18 @@ func validateField(d *desk.Department, f desk.ClosingField) error {
 	return nil
 }
 
-func duplicateField(f desk.ClosingField) error {
+func duplicateField(f desk.CustomField) error {
 	return invalid("label", "The field "+f.Title()+" already has that name.")
 }
 
 // findField looks up a field by name or label, ignoring case.
-func findField(fields []desk.ClosingField, name string) (desk.ClosingField, bool) {
+func findField(fields []desk.CustomField, name string) (desk.CustomField, bool) {
 	for _, f := range fields {
 		if strings.EqualFold(f.Name, name) || strings.EqualFold(f.Label, name) {
 			return f, true
 		}
 	}
-	return desk.ClosingField{}, false
+	return desk.CustomField{}, false
 }
 
 // reservedFieldNames have other meanings in !set, !record and the placeholders of saved replies.

@@ -158,15 +158,15 @@ func (m Manager) SetDepartment(ctx context.Context, d desk.Department, special *
 	normalizePartnerService(&d)
 	normalizeTexts(&d)
 
-	d.Backups = slices.Clone(d.Backups)
-	for i, b := range d.Backups {
-		d.Backups[i] = normalizeID(b)
-		if strings.HasPrefix(d.Backups[i], "#") {
+	d.Fallbacks = slices.Clone(d.Fallbacks)
+	for i, b := range d.Fallbacks {
+		d.Fallbacks[i] = normalizeID(b)
+		if strings.HasPrefix(d.Fallbacks[i], "#") {
 			ids, err := m.departmentIDs(ctx, "backups", []string{b})
 			if err != nil {
 				return nil, err
 			}
-			d.Backups[i] = "#" + ids[0]
+			d.Fallbacks[i] = "#" + ids[0]
 		}
 	}
 
@@ -203,8 +203,8 @@ func normalizeZone(input string) string {
 var zoneWord = regexp.MustCompile(`[a-z]+`)
 
 // mergeHours sorts opening hours and merges overlapping ranges.
-func mergeHours(input []desk.Opening) (out []desk.Opening) {
-	byStart := func(a, b desk.Opening) int {
+func mergeHours(input []desk.OpeningSpan) (out []desk.OpeningSpan) {
+	byStart := func(a, b desk.OpeningSpan) int {
 		return cmp.Or(cmp.Compare(a.Weekday, b.Weekday), cmp.Compare(a.From, b.From))
 	}
 

@@ -56,14 +56,14 @@ func (m Manager) SetLibrary(ctx context.Context, l desk.Library) (_ *desk.Librar
 		return nil, err
 	}
 
-	sameProfile := slices.ContainsFunc(all, func(x *desk.Library) bool { return x.ID == l.ID && x.Card == l.Card })
-	if e, refused := errors.AsType[*desk.Error](markdown.Check(l.Card)); refused && !sameProfile {
+	sameProfile := slices.ContainsFunc(all, func(x *desk.Library) bool { return x.ID == l.ID && x.Profile == l.Profile })
+	if e, refused := errors.AsType[*desk.Error](markdown.Check(l.Profile)); refused && !sameProfile {
 		return nil, invalid("card", wording.RefusalSentence(e))
 	}
 
 	// Names must be unique, but a library may keep a duplicate name that it already has.
 	sameName := slices.DeleteFunc(all, func(x *desk.Library) bool {
-		return x.Left != 0 || !strings.EqualFold(x.Name, l.Name)
+		return x.RemovedAt != 0 || !strings.EqualFold(x.Name, l.Name)
 	})
 	if len(sameName) > 0 && !slices.ContainsFunc(sameName, func(x *desk.Library) bool { return x.ID == l.ID }) {
 		return nil, errLibraryExists
@@ -120,7 +120,7 @@ func (m Manager) library(ctx context.Context, input string) (*desk.Library, erro
 
 // listHoldings formats the non-zero counts of FAQs, saved replies and patrons: "27 FAQs and 3
 // replies".
-func listHoldings(h desk.Holdings) string {
+func listHoldings(h desk.LibraryDataCounts) string {
 	var parts []string
 	for i, n := range []int{h.FAQs, h.SavedReplies} {
 		if n > 0 {
@@ -137,7 +137,7 @@ func listHoldings(h desk.Holdings) string {
 // Unowned describes the records that belong to no library, or returns "" if there are none. It is
 // used to ask who owns them when a second library is added.
 func (m Manager) Unowned(ctx context.Context) (string, error) {
-	h, err := read(ctx, m, desk.Reader.Holdings, "")
+	h, err := read(ctx, m, desk.Reader.LibraryDataCounts, "")
 	return listHoldings(h), err
 }
 
@@ -148,8 +148,8 @@ func (m Manager) Adopt(ctx context.Context, id string) (summary string, err erro
 		return "", err
 	}
 
-	h, err := read(ctx, m, desk.Reader.Holdings, "")
-	if err != nil || h == (desk.Holdings{}) {
+	h, err := read(ctx, m, desk.Reader.LibraryDataCounts, "")
+	if err != nil || h == (desk.LibraryDataCounts{}) {
 		return "Every FAQ, saved reply and patron already belongs to a library.", err
 	}
 
@@ -164,12 +164,12 @@ func (m Manager) PlanRemoval(ctx context.Context, id, to string) ([]string, erro
 		return nil, err
 	}
 
-	h, err := read(ctx, m, desk.Reader.Holdings, l.ID)
+	h, err := read(ctx, m, desk.Reader.LibraryDataCounts, l.ID)
 	if err != nil {
 		return nil, err
 	}
 
-	multiTenant, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.Bordered)
+	multiTenant, err := desk.Get(ctx, m.Store, m.Actor, desk.Reader.IsolatesTenants)
 	if err != nil {
 		return nil, err
 	}
@@ -182,7 +182,7 @@ func (m Manager) PlanRemoval(ctx context.Context, id, to string) ([]string, erro
 		"Its library profile and synonyms are removed.",
 	}
 	switch {
-	case to == "" && l.Left != 0:
+	case to == "" && l.RemovedAt != 0:
 		return nil, invalid("library",
 			l.Name+" has already been removed. Its remaining data can be transferred to another library.")
 	case to == "" && !multiTenant:
@@ -205,7 +205,7 @@ func (m Manager) PlanRemoval(ctx context.Context, id, to string) ([]string, erro
 	if err != nil {
 		return nil, err
 	}
-	if successor.ID == l.ID || successor.Left != 0 {
+	if successor.ID == l.ID || successor.RemovedAt != 0 {
 		return nil, invalid("to", "Choose a different library that has not been removed.")
 	}
 

@@ -110,7 +110,7 @@ func parseSettingWithAdvice(s desk.SettingInfo, field, input, accepted string) (
 	switch {
 	case ok:
 		return value, nil
-	case s.Kind == desk.TextKind && len(value) > s.Most:
+	case s.Kind == desk.TextKind && len(value) > s.Max:
 		return "", invalid(field, "That is too long. Enter "+accepted+".")
 	}
 	return "", invalid(field, "That value isn't valid. Enter "+accepted+".")

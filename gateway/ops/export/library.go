@@ -33,7 +33,7 @@ func (x Exporter) WriteLibrary(ctx context.Context, actor desk.Actor, id string,
 			return err
 		}
 
-		buffered["card.md"] = bytes.NewBufferString(l.Card)
+		buffered["card.md"] = bytes.NewBufferString(l.Profile)
 		buffered["synonyms.txt"] = bytes.NewBufferString(l.Synonyms)
 		replies, err := rd.LibrarySavedReplies(id)
 		return errors.Join(

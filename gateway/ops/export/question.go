@@ -93,7 +93,7 @@ func questionRow(d *desk.Department, q *desk.RecordedQuestion, zone *time.Locati
 }
 
 // exportedFields maps field names to values, with options under their current names. d may be nil.
-func exportedFields(d *desk.Department, values []desk.Field) map[string]string {
+func exportedFields(d *desk.Department, values []desk.FieldValue) map[string]string {
 	out := map[string]string{}
 	for _, v := range values {
 		out[v.Name], _ = d.Choice(v)

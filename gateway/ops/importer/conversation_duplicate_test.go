@@ -17,7 +17,7 @@ import (
 
 // answer answers a doubt in the next imports, until mapColumns is called.
 func (d *reimportDesk) answer(doubt, option string) {
-	d.columns = append(d.columns, desk.Field{Name: sheet.AnswerKey(doubt), Value: option})
+	d.columns = append(d.columns, desk.FieldValue{Name: sheet.AnswerKey(doubt), Value: option})
 }
 
 // assertAsks checks that a file has exactly one open doubt, and is refused.
@@ -170,7 +170,7 @@ func TestOlderNodeMustNotImportChangedRows(t *testing.T) {
 	d.check(err)
 	d.importFile(desk.ImportedChats, start+"Maps?\n")
 
-	i := desk.Import{Kind: desk.ImportedChats, At: d.store.Now(), Departments: []desk.Field{{Value: "north"}}}
+	i := desk.Import{Kind: desk.ImportedChats, At: d.store.Now(), Departments: []desk.FieldValue{{Value: "north"}}}
 	if _, err := d.Read(t.Context(), i.Kind, &File{Import: i, Body: strings.NewReader(start + "Keys?\n")}); !errors.Is(err, errOlderNode) {
 		t.Errorf("got %v, want %v", err, errOlderNode)
 	}

@@ -25,8 +25,8 @@ func (d *reimportDesk) planEncoded(file, encoding string) (*Plan, *File, error) 
 		Kind:        desk.ImportedChats,
 		File:        hash,
 		At:          d.store.Now(),
-		Columns:     []desk.Field{{Name: sheet.EncodingKey, Value: encoding}},
-		Departments: []desk.Field{{Value: "north"}},
+		Columns:     []desk.FieldValue{{Name: sheet.EncodingKey, Value: encoding}},
+		Departments: []desk.FieldValue{{Value: "north"}},
 	}}
 	p, err := d.Read(context.Background(), f.Kind, f)
 	return p, f, err

@@ -302,7 +302,7 @@ func (d *Desk) readTranscript(ctx context.Context, i *desk.Import, body io.Reade
 		Kind:        i.Kind,
 		Columns:     columnOverrides(i),
 		Departments: map[string]string{},
-		Fields:      map[string][]desk.ClosingField{},
+		Fields:      map[string][]desk.CustomField{},
 		Dates:       dateOrder(i),
 		Zone:        time.UTC,
 		Now:         i.At.Std(),

@@ -16,7 +16,7 @@ import (
 
 // answerDoubt adds an answer to the choices for the next imports.
 func (d *reimportDesk) answerDoubt(id, option string) {
-	d.columns = append(d.columns, desk.Field{Name: sheet.AnswerKey(id), Value: option})
+	d.columns = append(d.columns, desk.FieldValue{Name: sheet.AnswerKey(id), Value: option})
 }
 
 // assertRefused checks that a file raises exactly one doubt, and cannot be imported.

@@ -22,7 +22,7 @@ func planMapped(t *testing.T, d *Desk, kind desk.ImportKind, text string, choice
 			name = sheet.ValueKey(name, cell)
 			value = option
 		}
-		f.Columns = append(f.Columns, desk.Field{Name: name, Value: value})
+		f.Columns = append(f.Columns, desk.FieldValue{Name: name, Value: value})
 	}
 	return d.Read(t.Context(), kind, f)
 }

@@ -93,7 +93,7 @@ func assertApplyMatchesPlan(t *rapid.T, kind desk.ImportKind, text string) {
 			Table:  true,
 			Import: desk.Import{Kind: kind, Name: "x.csv", File: desktest.FileHash(text), At: s.Now()},
 		}
-		f.Columns = []desk.Field{{Name: sheet.EncodingKey, Value: "macintosh"}}
+		f.Columns = []desk.FieldValue{{Name: sheet.EncodingKey, Value: "macintosh"}}
 		return d.Read(t.Context(), kind, f)
 	}
 

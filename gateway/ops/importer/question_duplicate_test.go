@@ -16,10 +16,10 @@ func TestQuestionsAreNeitherLostNorDoubled(t *testing.T) {
 	const day = "Date,Topic,Initials\n2018-03-14,Maps,AL\n2018-03-14,Maps,AL\n"
 	const form = "Timestamp,Area,Notes\n4/16/2018 10:12:41,Maps,\n"
 	const memo = "Timestamp,Memo\n4/16/2018 10:12:41,"
-	newerCopy := []desk.Field{{Name: sheet.AnswerKey("counted-days"), Value: "newer"}}
+	newerCopy := []desk.FieldValue{{Name: sheet.AnswerKey("counted-days"), Value: "newer"}}
 	for name, c := range map[string]struct {
 		first, second string
-		columns       []desk.Field
+		columns       []desk.FieldValue
 		want          int
 	}{
 		"same file":      {day, day, nil, 2},
@@ -27,7 +27,7 @@ func TestQuestionsAreNeitherLostNorDoubled(t *testing.T) {
 		"colleague":      {day, strings.ReplaceAll(day, "AL", "BO"), nil, 4},
 		"saved again":    {day, "topic;Date;Initials;Notes\nmaps;14.03.2018;AL;x\nMaps ;14.03.2018;AL;\n", nil, 2},
 		"other headings": {day, "Date,Category,Initials\n2018-03-14,Maps,AL\n2018-03-14,Fees,AL\n", nil, 3},
-		"mapped later":   {form, form, []desk.Field{{Name: "Area", Value: "topic"}}, 1},
+		"mapped later":   {form, form, []desk.FieldValue{{Name: "Area", Value: "topic"}}, 1},
 		"edited note":    {form, strings.Replace(form, "Maps,", "Maps,found it later", 1), nil, 1},
 		"note added":     {memo, memo + "Zoom", nil, 1},
 		"note extended":  {memo + "Zoom", memo + "Zoom would not start", nil, 1},

@@ -52,7 +52,7 @@ func importExport(t *testing.T, d *Desk, kind desk.ImportKind, department, text 
 		return
 	}
 
-	set := &desk.SetImport{ID: id, Kind: kind, File: desktest.FileHash(text), Departments: []desk.Field{{Value: department}}}
+	set := &desk.SetImport{ID: id, Kind: kind, File: desktest.FileHash(text), Departments: []desk.FieldValue{{Value: department}}}
 	processImports(t, d, text, set, &desk.BeginImport{ID: id})
 }
 

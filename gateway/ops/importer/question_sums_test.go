@@ -83,7 +83,7 @@ func TestAnswersAboutSums(t *testing.T) {
 		// As the page does, confirm the columns that the preview shows.
 		d.columns = nil
 		for _, c := range p.Columns {
-			d.columns = append(d.columns, desk.Field{Name: c.Heading, Value: c.Holds})
+			d.columns = append(d.columns, desk.FieldValue{Name: c.Heading, Value: c.Holds})
 		}
 		d.answer(tc.doubt, tc.answer)
 
@@ -145,7 +145,7 @@ func TestTallyWithValuesUnderMergedHeadingIsRefused(t *testing.T) {
 	d.check(err)
 	d.check(book.Close())
 
-	i := desk.Import{Kind: desk.ImportedQuestions, Columns: d.columns, At: d.store.Now(), Departments: []desk.Field{{Value: "north"}}}
+	i := desk.Import{Kind: desk.ImportedQuestions, Columns: d.columns, At: d.store.Now(), Departments: []desk.FieldValue{{Value: "north"}}}
 	_, err = d.Read(t.Context(), i.Kind, &File{Import: i, Body: file})
 	if err == nil || !strings.Contains(err.Error(), "merged headings («6/13/26»)") {
 		t.Errorf("got %v, want a refusal that names the merged heading", err)

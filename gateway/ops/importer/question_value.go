@@ -25,7 +25,7 @@ func (f *questionFile) category(row sheet.Row, column string, known []string) st
 }
 
 // fields returns a row's values for the department's multiple-choice fields.
-func (f *questionFile) fields(row sheet.Row) (out []desk.Field) {
+func (f *questionFile) fields(row sheet.Row) (out []desk.FieldValue) {
 	combined := sheet.FieldValues(row.Cell("fields"))
 	scale := f.department.ReadScaleField()
 
@@ -47,7 +47,7 @@ func (f *questionFile) fields(row sheet.Row) (out []desk.Field) {
 		case option == "":
 			f.noteOnce(row, "«%.60s» is not an option of %s, and is left empty", cell, field.Title())
 		default:
-			out = append(out, desk.Field{Name: field.Name, Value: option})
+			out = append(out, desk.FieldValue{Name: field.Name, Value: option})
 		}
 	}
 	return out

@@ -27,7 +27,7 @@ const transactions = `Id,Date,Time,Question,Answer,Entered By,Location,Communica
 
 func newQuestionDesk(t *testing.T) *Desk {
 	s := desktest.NewCurrentStore()
-	patronType := desk.ClosingField{Name: "who", Label: "Patron type", Choices: []string{"Student"}}
+	patronType := desk.CustomField{Name: "who", Label: "Patron type", Choices: []string{"Student"}}
 	for _, err := range []error{
 		s.Consortium(),
 		s.Admin(&desk.SetCustomField{Department: "north", Field: desk.ReadScale()}),
@@ -148,7 +148,7 @@ func FuzzQuestionFile(f *testing.F) {
 	f.Add(transactions)
 	f.Add("Time,Fields\n2026-03-02T09:15:00Z,\"read: 3, a: \"\n")
 	f.Fuzz(func(t *testing.T, text string) {
-		d := &desk.Department{Fields: []desk.ClosingField{desk.ReadScale()}}
+		d := &desk.Department{Fields: []desk.CustomField{desk.ReadScale()}}
 		file := newQuestionFile(&desk.Import{At: desktest.Start}, d, nil)
 		if file.read(strings.NewReader(text), sheet.Given{}) != nil {
 			return

@@ -25,7 +25,7 @@ type reimportDesk struct {
 	t     rapid.TB
 	store *desktest.Store
 
-	columns    []desk.Field // the user's choices
+	columns    []desk.FieldValue // the user's choices
 	dayFirst   bool
 	monthFirst bool
 
@@ -47,7 +47,7 @@ func (d *reimportDesk) mapColumns(choices string) {
 	d.columns = nil
 	for choice := range strings.SplitSeq(choices, ";") {
 		if heading, field, ok := strings.Cut(choice, "="); ok {
-			d.columns = append(d.columns, desk.Field{Name: heading, Value: field})
+			d.columns = append(d.columns, desk.FieldValue{Name: heading, Value: field})
 		}
 	}
 }
@@ -61,10 +61,10 @@ func (d *reimportDesk) check(err error) {
 
 func (d *reimportDesk) plan(kind desk.ImportKind, text string) *Plan {
 	d.t.Helper()
-	i := desk.Import{Kind: kind, Columns: d.columns, File: desktest.FileHash(text), At: d.store.Now(), Departments: []desk.Field{{Value: "north"}}}
+	i := desk.Import{Kind: kind, Columns: d.columns, File: desktest.FileHash(text), At: d.store.Now(), Departments: []desk.FieldValue{{Value: "north"}}}
 	i.ID = NewID(i.At.Std())
 	if !d.askUnanswered {
-		i.Columns = append(slices.Clone(i.Columns), desk.Field{Name: sheet.AnswerKey("unanswered"), Value: "closed"})
+		i.Columns = append(slices.Clone(i.Columns), desk.FieldValue{Name: sheet.AnswerKey("unanswered"), Value: "closed"})
 	}
 	i.DayFirst = d.dayFirst
 	i.MonthFirst = d.monthFirst

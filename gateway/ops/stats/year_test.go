@@ -38,7 +38,7 @@ func fillYears(b *testing.B, s *store.Store, chats int) {
 		}
 	}
 	apply(admin, &desk.SetDepartment{Department: desk.Department{
-		ID: "reference", Name: "Reference", Retention: 3650, Fields: []desk.ClosingField{desk.ReadScale()},
+		ID: "reference", Name: "Reference", Retention: 3650, Fields: []desk.CustomField{desk.ReadScale()},
 	}})
 
 	random := rand.New(rand.NewPCG(1, 2))
@@ -65,7 +65,7 @@ func fillYears(b *testing.B, s *store.Store, chats int) {
 			case 1, 2:
 				c.Tags = []string{[]string{"directions", "printing", "research"}[random.IntN(3)]}
 			case 3:
-				c.Fields = []desk.Field{{Name: "read", Value: fmt.Sprint(1 + random.IntN(6))}}
+				c.Fields = []desk.FieldValue{{Name: "read", Value: fmt.Sprint(1 + random.IntN(6))}}
 			}
 			apply(node, &desk.ImportConversation{Import: id, At: uint64(n), Last: true, Conversation: c, Messages: []desk.ImportedMessage{message}})
 		}

@@ -43,7 +43,7 @@ func (o Ops) Create(ctx context.Context, t NewTicket) (Created, error) {
 
 	assignee := x.Assignee
 	result, err := o.Commit(ctx, "", &x)
-	if e := refusal(err); e != nil && assignee != "" && (e.Field == desk.FieldTo || e.Field == desk.FieldStranger || e.Field == desk.FieldUrgentAssignee) {
+	if e := refusal(err); e != nil && assignee != "" && (e.Field == desk.FieldTo || e.Field == desk.FieldOtherLibrary || e.Field == desk.FieldUrgentAssignee) {
 		own := x
 		own.Assignee = ""
 		result, err = o.Commit(ctx, "own", &own)

@@ -14,7 +14,7 @@ func (o Ops) SetSubject(ctx context.Context, number uint64, subject string) (Res
 }
 
 // SetFields sets custom fields of a ticket.
-func (o Ops) SetFields(ctx context.Context, number uint64, fields []desk.Field) (desk.Result, error) {
+func (o Ops) SetFields(ctx context.Context, number uint64, fields []desk.FieldValue) (desk.Result, error) {
 	return o.Commit(ctx, "", &desk.SetTicketFields{Ticket: number, Fields: fields})
 }
 

@@ -40,7 +40,7 @@ func moveAnswersToForm(d *desk.Department, x *Submission) {
 	x.Fields = slices.Clone(x.Fields)
 
 	for _, question := range d.Questions {
-		i := slices.IndexFunc(x.Fields, func(f desk.Field) bool { return f.Name == question.Name })
+		i := slices.IndexFunc(x.Fields, func(f desk.FieldValue) bool { return f.Name == question.Name })
 		if i < 0 {
 			continue
 		}

@@ -83,7 +83,7 @@ func newConsortium(t *testing.T) *consortium {
 		ID:          "north",
 		Name:        "North Library",
 		Departments: []string{"north"},
-		Card:        "secretcard",
+		Profile:     "secretcard",
 	}})
 
 	c.Do("nora", &desk.SetFAQ{FAQ: desk.FAQ{
@@ -96,12 +96,12 @@ func newConsortium(t *testing.T) *consortium {
 
 	c.Do("nora", &desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "guest", Text: "secretreply"}})
 	c.Do("nora", &desk.SetDepartment{Department: desk.Department{
-		ID:           "north",
-		Name:         "North desk",
-		Untagged:     true,
-		Default:      true,
-		Backups:      []string{"#south"},
-		ClosedNotice: "secretform",
+		ID:             "north",
+		Name:           "North desk",
+		TagOptional:    true,
+		Default:        true,
+		Fallbacks:      []string{"#south"},
+		OfflineMessage: "secretform",
 	}})
 
 	if err := people.Replace(t.Context(), desk.StaffActor("nora", ""), "", directory.Encode([]desk.Patron{{Last: "Quill", Group: "secretpatron"}})); err != nil {

@@ -38,9 +38,9 @@ func furnished(t *testing.T) (l *stafftest.Library, invitation string) {
 		Default:    true,
 		TimeZone:   "Europe/Dublin",
 		AnsweredBy: []string{"digital"},
-		Backups:    []string{"lena"},
+		Fallbacks:  []string{"lena"},
 		Tags:       []string{"renewals", "printing", "opening hours"},
-		Hours:      []desk.Opening{{Weekday: 1, From: 540, To: 1020}, {Weekday: 2, From: 540, To: 750}, {Weekday: 2, From: 840, To: 1200}},
+		Hours:      []desk.OpeningSpan{{Weekday: 1, From: 540, To: 1020}, {Weekday: 2, From: 540, To: 750}, {Weekday: 2, From: 840, To: 1200}},
 	}})
 
 	l.DoAsAdmin(&desk.SetStaff{Staff: desk.Staff{
@@ -54,16 +54,16 @@ func furnished(t *testing.T) (l *stafftest.Library, invitation string) {
 
 	l.DoAsAdmin(&desk.DisableStaff{Account: "otto"})
 	l.DoAsAdmin(&desk.SetRota{Department: "reference", Shifts: []desk.Shift{
-		{Staff: "ana", Place: "Booking desk", Days: 62, Every: 1, From: 540, To: 780},
+		{Staff: "ana", Location: "Booking desk", Days: 62, Every: 1, From: 540, To: 780},
 		{
-			Staff:  "ben",
-			Place:  "remote",
-			Days:   42,
-			Every:  1,
-			First:  desk.DayOf(l.Store.Now().Std()) - 30,
-			From:   780,
-			To:     1020,
-			Except: []desk.Day{desk.DayOf(l.Store.Now().Std()) + 2},
+			Staff:    "ben",
+			Location: "remote",
+			Days:     42,
+			Every:    1,
+			First:    desk.DayOf(l.Store.Now().Std()) - 30,
+			From:     780,
+			To:       1020,
+			Except:   []desk.Day{desk.DayOf(l.Store.Now().Std()) + 2},
 		},
 		{
 			Staff: "lena",

@@ -116,7 +116,7 @@ func TestBrowserChatsWithinReach(t *testing.T) {
 func TestBrowserTicketWithinReach(t *testing.T) {
 	inBothEngines(t, func(b engineTab) {
 		for _, name := range []string{"course", "campus", "referral", "level"} { // they push Edit patron down
-			b.live.DoAsAdmin(&desk.SetCustomField{Department: "reference", Field: desk.ClosingField{Name: name}})
+			b.live.DoAsAdmin(&desk.SetCustomField{Department: "reference", Field: desk.CustomField{Name: name}})
 		}
 
 		n := b.live.IngestPatronMail("maps", strings.Repeat("Do you have old maps of the harbour?\n", 40))

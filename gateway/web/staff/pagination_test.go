@@ -122,14 +122,14 @@ func TestLongListsArePaginated(t *testing.T) {
 	for i := range few { // these have bounds
 		day := desk.DayOf(store.Now().Std()) + 100
 		shifts = append(shifts, desk.Shift{
-			Staff: "ana",
-			Place: fmt.Sprintf("Place-%d.", i),
-			Days:  127,
-			Every: 1,
-			First: day,
-			Last:  day,
-			From:  540,
-			To:    600,
+			Staff:    "ana",
+			Location: fmt.Sprintf("Place-%d.", i),
+			Days:     127,
+			Every:    1,
+			First:    day,
+			Last:     day,
+			From:     540,
+			To:       600,
 		})
 
 		l.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{ID: fmt.Sprint("d", i), Name: fmt.Sprintf("Maps-%d.", i)}})

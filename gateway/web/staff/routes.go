@@ -151,8 +151,8 @@ func (p *Pages) questionRoutes() []Route {
 		{post, board.FilesPath, trainee, chat(b.SendFile)},
 		{get, "/chats/{chat}/do/{command}", trainee, chat(b.CommandForm)},
 		{post, "/chats/{chat}/do/{command}", trainee, chat(b.RunCommand)},
-		{get, "/libraries/{id}/card", trainee, b.CardPage},
-		{post, "/libraries/{id}/confirm", lead, form(b.ConfirmCard)},
+		{get, "/libraries/{id}/card", trainee, b.LibraryProfilePage},
+		{post, "/libraries/{id}/confirm", lead, form(b.ConfirmLibraryProfile)},
 
 		// Missed chats
 		{get, "/missed", operator, t.MissedPage},

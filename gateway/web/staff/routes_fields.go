@@ -108,7 +108,7 @@ func detailsFields(*http.Request, *session.Identity) []string {
 func settingFields(r *http.Request, _ *session.Identity) []string {
 	s, _ := desk.SettingNamed(r.PathValue("name"))
 	isCheckbox := s.Kind == desk.SwitchKind || s.Name == desk.StaffDomainSetting
-	if s.Page == "" || isCheckbox || (s.Guards && r.PostForm.Has("waiting")) {
+	if s.Page == "" || isCheckbox || (s.NeedsReauth && r.PostForm.Has("waiting")) {
 		return nil
 	}
 	return []string{"value"}

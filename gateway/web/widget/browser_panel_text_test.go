@@ -51,7 +51,7 @@ func TestBrowserOwnTextsShortenOurs(t *testing.T) {
 	b.until(`/^Your question is number \d+ We’ll reply to this address.$/.test($("#asked-text").textContent) && !$("#outage").checkVisibility()`)
 
 	b.run(`$("#asked-more").click()`)
-	h.changeReference(func(d *desk.Department) { d.ClosedNotice = "" })
+	h.changeReference(func(d *desk.Department) { d.OfflineMessage = "" })
 	status("Nobody is on duty right now. Send us your question and we’ll reply by email.")
 }
 

@@ -86,7 +86,7 @@ func TestBrowserOptOutStaysVisibleAboveCookieBanner(t *testing.T) {
 	h := newTestDesk(t, options{demo: true})
 	h.publish(desk.FAQ{Slug: "renew", Question: "Can I renew my books?", Answer: "Yes, in the catalogue."})
 	h.changeReference(func(d *desk.Department) {
-		d.Notice = "The reading room is closed this week. Please collect your books at the door."
+		d.Greeting = "The reading room is closed this week. Please collect your books at the door."
 	})
 	b := newBrowser(t)
 	b.Resize(1280, 595)

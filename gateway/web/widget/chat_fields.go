@@ -26,7 +26,7 @@ type chatField struct {
 	Required  bool     `json:"required,omitempty"`
 	Multiline bool     `json:"multiline,omitempty"`
 
-	Ask desk.AskPlace `json:"-"`
+	Ask desk.QuestionPlacement `json:"-"`
 }
 
 // Limits of fields and their values.
@@ -60,10 +60,10 @@ func preChatFields(rd desk.Reader, department string) []chatField {
 }
 
 // chosenOptions returns the answers to multiple-choice questions, which are stored for statistics.
-func chosenOptions(fields []chatField, answers map[string]string) (out []desk.Field) {
+func chosenOptions(fields []chatField, answers map[string]string) (out []desk.FieldValue) {
 	for _, f := range fields {
 		if value := cleanLine(answers[f.Name]); slices.Contains(f.Choices, value) {
-			out = append(out, desk.Field{Name: f.Name, Value: value})
+			out = append(out, desk.FieldValue{Name: f.Name, Value: value})
 		}
 	}
 	return out

@@ -19,7 +19,7 @@ func TestDeskLocatesPreChatAnswers(t *testing.T) {
 func assertAnswerLocated(t *testing.T, label string) {
 	t.Helper()
 	h := newTestDesk(t, options{})
-	login := desk.ClosingField{Name: "login", Label: label}
+	login := desk.CustomField{Name: "login", Label: label}
 	if err := h.store.Admin(&desk.SetCustomField{Department: "digital", PreChat: true, Field: login}); err != nil {
 		t.Fatal(err)
 	}
@@ -45,7 +45,7 @@ func assertAnswerLocated(t *testing.T, label string) {
 func TestRetentionMasksNameFromForm(t *testing.T) {
 	for _, label := range []string{"Child", "Child:", "Who is the book for?"} {
 		h := newTestDesk(t, options{})
-		child := desk.ClosingField{Name: "child", Label: label, HoldsName: desk.NameYes, Multiline: true}
+		child := desk.CustomField{Name: "child", Label: label, HoldsName: desk.NameYes, Multiline: true}
 		if err := h.store.Admin(&desk.SetCustomField{Department: "digital", PreChat: true, Field: child}); err != nil {
 			t.Fatal(err)
 		}

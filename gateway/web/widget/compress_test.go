@@ -16,7 +16,7 @@ import (
 func TestOnlyPublicAnswersAreCompressed(t *testing.T) {
 	h := newTestDesk(t, options{})
 	h.publish(sampleFAQs()...)
-	h.changeReference(func(d *desk.Department) { d.Notice = strings.Repeat("Ask us.", 100) })
+	h.changeReference(func(d *desk.Department) { d.Greeting = strings.Repeat("Ask us.", 100) })
 
 	chat, token, _ := h.open(strings.Repeat("Where are the maps? ", 100))
 	link := h.mailTranscript(chat, token)

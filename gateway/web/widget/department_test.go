@@ -53,7 +53,7 @@ func TestPublicName(t *testing.T) {
 // A department is unattended if its connected staff are all off duty, but not if they are only busy.
 func TestUnattendedDepartment(t *testing.T) {
 	h := newTestDesk(t, options{})
-	h.changeReference(func(d *desk.Department) { d.Notice, d.ClosedNotice = "open", "closed" })
+	h.changeReference(func(d *desk.Department) { d.Greeting, d.OfflineMessage = "open", "closed" })
 	check := func(unattended bool, notice string) {
 		t.Helper()
 		h.forgetDepartments()

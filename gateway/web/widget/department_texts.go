@@ -11,7 +11,7 @@ import (
 // ownTexts returns what a department has written for the steps of a chat or question.
 func ownTexts(d *desk.Department) ui.OwnTexts {
 	return ui.OwnTexts{
-		Greeting:   d.Notice,
+		Greeting:   d.Greeting,
 		Unanswered: d.UnansweredText,
 		AfterChat:  d.AfterChatText,
 		FormIntro:  d.FormIntro,

@@ -19,8 +19,8 @@ import (
 
 func addTexts(d *desk.Department) {
 	d.OutageNotice = "The catalogue is down."
-	d.Notice = "Welcome!"
-	d.ClosedNotice = "Back at nine."
+	d.Greeting = "Welcome!"
+	d.OfflineMessage = "Back at nine."
 	d.UnansweredText = "Call the front desk."
 	d.AfterChatText = "Goodbye! https://library.example/survey"
 	d.FormIntro = "Bitte schreiben Sie uns, was Sie suchen und wo Sie schon <b>gesucht</b> haben."
@@ -60,7 +60,7 @@ func TestOnlyTheOutageIsAWarning(t *testing.T) {
 
 func TestOwnTextsLinkAddressesWithoutScheme(t *testing.T) {
 	h := newTestDesk(t, options{})
-	h.changeReference(func(d *desk.Department) { d.Notice = "See www.library.example/help." })
+	h.changeReference(func(d *desk.Department) { d.Greeting = "See www.library.example/help." })
 
 	for _, path := range []string{"/faq", "/form/reference"} {
 		assertFormPage(t, h.navigate(get, path), 200, `<a href="https://www.library.example/help" dir="ltr" target="_blank"`)

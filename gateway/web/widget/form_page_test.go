@@ -33,8 +33,8 @@ func newQueueDesk(t *testing.T) *testDesk {
 	h.changeReference(func(d *desk.Department) {
 		d.TicketsOnly = true
 		d.EmailOptional = true
-		d.ClosedNotice = "We are closed."
-		d.Questions = []desk.ClosingField{
+		d.OfflineMessage = "We are closed."
+		d.Questions = []desk.CustomField{
 			{Name: "problem", Label: "What went wrong?", Choices: []string{"Paywall", "Broken link"}, Required: true},
 			{Name: "steps", Label: "Steps", Multiline: true},
 			{Name: "floor", Choices: strings.Fields("1 2 3 4 5")},
@@ -87,7 +87,7 @@ func TestHostedFormPrefill(t *testing.T) {
 		}
 	}
 
-	h.changeReference(func(d *desk.Department) { d.AnswerWithin = 8 })
+	h.changeReference(func(d *desk.Department) { d.ResponseTargetHours = 8 })
 	assertFormPage(t, h.call(get, "/form/Reference", "", nil), 200, "We aim to reply by")
 	assertFormPage(t, h.call(get, "/form/reference?lang=de", "", nil), 200, "Betreff")
 	assertFormPage(t, h.call(get, "/form/nowhere", "", nil), 404)
@@ -127,7 +127,7 @@ func TestHostedFormAcceptsTenFullAnswers(t *testing.T) {
 	h.changeReference(func(d *desk.Department) {
 		d.Questions = nil
 		for _, name := range strings.Fields("a b c d e f g h i file") {
-			d.Questions = append(d.Questions, desk.ClosingField{Name: name, Multiline: true})
+			d.Questions = append(d.Questions, desk.CustomField{Name: name, Multiline: true})
 			body += textPart("field."+name, strings.ReplaceAll(answer, "\n", "\r\n"))
 			want += "\n" + name + ": " + answer
 		}
@@ -212,7 +212,7 @@ func TestHelpCentrePromisesReplyOnlyWithTarget(t *testing.T) {
 		t.Errorf("got %q without a response target, want no promise", promise)
 	}
 
-	h.changeReference(func(d *desk.Department) { d.AnswerWithin = 8 })
+	h.changeReference(func(d *desk.Department) { d.ResponseTargetHours = 8 })
 	assertFormPage(t, h.call(get, "/faq", "", nil), 200, promise)
 }
 

@@ -72,7 +72,7 @@ func (h chatHours) closingTime() *time.Time {
 }
 
 // weekdays lists weekly hours from Monday, with one row for consecutive days that are alike.
-func (h chatHours) weekdays(week []desk.Opening) (rows []ui.HoursRow) {
+func (h chatHours) weekdays(week []desk.OpeningSpan) (rows []ui.HoursRow) {
 	var first string
 	for i := range 7 {
 		day := time.Weekday((i + 1) % 7)
@@ -94,7 +94,7 @@ func (h chatHours) weekdays(week []desk.Opening) (rows []ui.HoursRow) {
 
 // datedDays lists the coming week's special days, and the days that differ from week because a period
 // begins or ends. A period's name is only for staff.
-func (h chatHours) datedDays(week []desk.Opening) (rows []ui.HoursRow) {
+func (h chatHours) datedDays(week []desk.OpeningSpan) (rows []ui.HoursRow) {
 	today := desk.DayOf(h.now)
 	for day := today; day < today+7; day++ {
 		schedule := rota.ScheduleOn(*h.department, h.special, day)

@@ -77,7 +77,7 @@ func (s *Service) askPanel(rd desk.Reader, f ui.Frame, v departmentView) (ui.Ask
 	}
 
 	// Promise only a target that the library has chosen, and that it has staff to meet.
-	if d.AnswerWithin == 0 || !rd.HasQueueStaff(d) {
+	if d.ResponseTargetHours == 0 || !rd.HasQueueStaff(d) {
 		return panel, nil
 	}
 

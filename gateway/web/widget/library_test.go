@@ -18,14 +18,14 @@ func newConsortium(t *testing.T) *testDesk {
 	for _, c := range []desk.Command{
 		&desk.SetSetting{Setting: desk.Setting{Name: "desk.name", Value: "Valley Libraries"}},
 		&desk.SetDepartment{Department: desk.Department{ID: "north", Name: "Information"}},
-		&desk.SetDepartment{Department: desk.Department{ID: "south", Name: "Information", Backups: []string{"#north"}}},
-		&desk.SetDepartment{Department: desk.Department{ID: "north", Name: "Information", Backups: []string{"#south"}}},
+		&desk.SetDepartment{Department: desk.Department{ID: "south", Name: "Information", Fallbacks: []string{"#north"}}},
+		&desk.SetDepartment{Department: desk.Department{ID: "north", Name: "Information", Fallbacks: []string{"#south"}}},
 		&desk.SetLibrary{Library: desk.Library{ID: "north", Name: "North Library", Departments: []string{"north"}, Color: "#7a1f3d", URL: "https://north.example"}},
 		&desk.SetLibrary{Library: desk.Library{
 			ID:          "south",
 			Name:        "South Library",
 			Departments: []string{"south"},
-			Card:        "The alarm code is 4711.",
+			Profile:     "The alarm code is 4711.",
 		}},
 	} {
 		if err := h.store.Admin(c); err != nil {

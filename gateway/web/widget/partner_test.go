@@ -21,7 +21,7 @@ func TestPagesWhenChatCloses(t *testing.T) {
 	h.changeReference(func(d *desk.Department) {
 		addPartner(d)
 		d.OutageNotice = "The catalogue is down."
-		d.ClosedNotice = "Back at nine."
+		d.OfflineMessage = "Back at nine."
 	})
 	for _, path := range []string{"/faq", "/form/reference"} {
 		got := h.navigate(get, path)

@@ -52,7 +52,7 @@ func TestPrivacyPageInAConsortium(t *testing.T) {
 	disabled.Staff.Disabled = true
 	eastPeriod := &desk.SetDepartment{Department: desk.Department{ID: "east", Name: "East desk", Retention: 400, RecordsText: true}}
 	northDefault := &desk.SetDepartment{Department: desk.Department{ID: "north", Name: "North desk", Default: true}}
-	fallback := &desk.SetDepartment{Department: desk.Department{ID: "digital", Name: "Digital", Backups: []string{"eve"}}}
+	fallback := &desk.SetDepartment{Department: desk.Department{ID: "digital", Name: "Digital", Fallbacks: []string{"eve"}}}
 	takeOver := &desk.SetLibrary{Library: desk.Library{ID: "east", Name: "East Library", Departments: []string{"east", "digital"}}}
 
 	for _, c := range []struct {

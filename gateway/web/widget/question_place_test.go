@@ -12,7 +12,7 @@ import (
 
 func TestQuestionsAreAskedInTheirPlace(t *testing.T) {
 	h := newTestDesk(t, options{})
-	for _, f := range []desk.ClosingField{
+	for _, f := range []desk.CustomField{
 		{Name: "device", Label: "Device", Required: true, Ask: desk.AskInWidget},
 		{
 			Name: "problem", Label: "Problem", Required: true, Ask: desk.AskOnForm,

@@ -80,7 +80,7 @@ func TestWebKitStartFormOpensAtTop(t *testing.T) {
 	b.Resize(webtest.PhoneWidth, webtest.PhoneHeight)
 	site := newWebsite(t, true)
 	site.fields("reference", twoFields)
-	site.changeReference(func(d *desk.Department) { d.Notice = strings.Repeat("We are moving. ", 12) })
+	site.changeReference(func(d *desk.Department) { d.Greeting = strings.Repeat("We are moving. ", 12) })
 	site.pages["/"] = plainPage + `<script>addEventListener("message", (m) => window[m.data.type] = true)</script>
 		<script src="` + site.crossSiteDesk() + `/widget.js"></script>`
 

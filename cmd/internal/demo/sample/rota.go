@@ -27,7 +27,7 @@ const (
 // Rota returns weekly shifts that cover every hour, because the demo's chat never closes.
 func Rota() []desk.Shift {
 	shift := func(account, place string, days uint8, from, to uint16) desk.Shift {
-		return desk.Shift{Staff: account, Place: place, Days: days, Every: 1, From: from * 60, To: to * 60}
+		return desk.Shift{Staff: account, Location: place, Days: days, Every: 1, From: from * 60, To: to * 60}
 	}
 
 	return []desk.Shift{

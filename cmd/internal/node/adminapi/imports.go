@@ -86,11 +86,11 @@ func (a ImportArgs) file(data []byte) *importer.File {
 	}
 
 	for heading, holds := range a.Columns {
-		f.Columns = append(f.Columns, desk.Field{Name: heading, Value: holds})
+		f.Columns = append(f.Columns, desk.FieldValue{Name: heading, Value: holds})
 	}
 
 	if a.Department != "" {
-		f.Departments = []desk.Field{{Value: a.Department}}
+		f.Departments = []desk.FieldValue{{Value: a.Department}}
 	}
 	return f
 }

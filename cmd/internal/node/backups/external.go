@@ -36,8 +36,8 @@ func Rotate(
 		return b, err
 	}
 
-	b = RotateResult{job.result, r.Place, r.Problem}
-	made := Report{Place: r.Place, Size: r.Size, Problem: r.Problem, Regular: true}
+	b = RotateResult{job.result, r.Dir, r.Problem}
+	made := Report{Place: r.Dir, Size: r.Size, Problem: r.Problem, Regular: true}
 	if err != nil {
 		made.Problem = wording.FirstWords(err.Error(), 900)
 	}
@@ -82,7 +82,7 @@ func (s *Scheduler) Record(ctx context.Context, b Report, enableMonitoring func(
 		if err == nil {
 			_, err = s.Store.DoAsNode(ctx, &desk.ReportBackup{
 				Begun:   begun.At,
-				Place:   b.Place,
+				Dir:     b.Place,
 				Size:    b.Size,
 				Problem: b.Problem,
 			})

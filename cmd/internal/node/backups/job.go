@@ -78,7 +78,7 @@ func (j *nightlyJob) run(ctx context.Context) (r desk.ReportBackup, err error) {
 		return r, errors.Join(err, backup.Remove(target))
 	}
 
-	r.Place, r.Size = target, uint64(j.result.Bytes)
+	r.Dir, r.Size = target, uint64(j.result.Bytes)
 	if len(v.Objections) > 0 { // an older backup may have what this one lacks
 		r.Problem = wording.FirstWords(v.Objections[0], 800) + "; all older backups are kept; run refdesk verify for details"
 		return r, nil

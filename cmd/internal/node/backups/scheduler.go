@@ -221,7 +221,7 @@ func (s *Scheduler) Status(ctx context.Context, members []membership.Member, now
 
 	status := &Status{
 		Node:    b.MadeBy,
-		Place:   b.Place,
+		Place:   b.Dir,
 		Bytes:   b.Size,
 		Problem: cmp.Or(b.Problem, describeStale(b, s.Started, now)),
 	}
@@ -230,7 +230,7 @@ func (s *Scheduler) Status(ctx context.Context, members []membership.Member, now
 	case b.Made != 0:
 		status.Made = b.Made.Std()
 		status.Summary = fmt.Sprintf("The last backup is from %s: %s on %s, in %s.",
-			message.Time(status.Made), wording.Size(b.Size), b.MadeBy, b.Place)
+			message.Time(status.Made), wording.Size(b.Size), b.MadeBy, b.Dir)
 	case b.Ended == 0:
 		status.Summary = fmt.Sprintf("%s is making the first backup.", b.Node)
 	default:

@@ -182,7 +182,7 @@ func TestNightlyJob(t *testing.T) {
 
 			r, err := job.run(t.Context())
 			left := listDir(t, dir)
-			if slices.Contains(left, old) != tc.stays || (r.Place != "") != tc.made || (tc.made && !slices.Contains(left, filepath.Base(r.Place))) {
+			if slices.Contains(left, old) != tc.stays || (r.Dir != "") != tc.made || (tc.made && !slices.Contains(left, filepath.Base(r.Dir))) {
 				t.Errorf("left are %q, and the report is %+v", left, r)
 			}
 			if (err == nil) != (tc.err == "") || (err != nil && !strings.Contains(err.Error(), tc.err)) || !strings.HasPrefix(r.Problem, tc.says) {

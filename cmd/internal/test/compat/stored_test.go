@@ -117,13 +117,29 @@ func (n fieldNames) add(kind, field, was string) {
 func renamedSince(commit string) fieldNames {
 	// These were renamed after 0.15.0.
 	names := fieldNames{
-		"Chat":          {"MessageCount": "Lines"},
-		"ChatMessage":   {"Number": "Line"},
-		"ErasureTally":  {"Messages": "Lines"},
-		"Error":         {"MessageNumber": "Line"},
-		"Event":         {"MessageNumber": "Line"},
-		"File":          {"MessageNumber": "Line"},
+		"BackupStatus": {"Dir": "Place"},
+		"Chat":         {"MessageCount": "Lines"},
+		"ChatMessage":  {"Number": "Line"},
+		"Department": {
+			"Fallbacks":           "Backups",
+			"Greeting":            "Notice",
+			"OfflineMessage":      "ClosedNotice",
+			"ResponseTargetHours": "AnswerWithin",
+			"TagOptional":         "Untagged",
+		},
+		"ErasureTally": {"Messages": "Lines"},
+		"Error":        {"MessageNumber": "Line"},
+		"Event":        {"MessageNumber": "Line"},
+		"File":         {"MessageNumber": "Line"},
+		"Library": {
+			"Profile":          "Card",
+			"ProfileBy":        "CardBy",
+			"ProfileConfirmed": "CardConfirmed",
+			"RemovedAt":        "Left",
+			"RingFallback":     "RingBackup",
+		},
 		"Result":        {"MessageNumber": "Line", "Replayed": "Again"},
+		"Shift":         {"Location": "Place"},
 		"SlotUse":       {"Slot": "Line"},
 		"entryMessages": {"Messages": "Lines"},
 	}

@@ -16,8 +16,8 @@ func (s *simulation) library(id string) desk.Library {
 		Name:          id,
 		Departments:   owned[id],
 		Color:         maybe(s, "#336699"),
-		RingBackup:    maybe[uint64](s, 30),
-		Card:          maybe(s, "Loans last four weeks."),
+		RingFallback:  maybe[uint64](s, 30),
+		Profile:       maybe(s, "Loans last four weeks."),
 		Helpline:      maybe(s, "Call 555-0100."),
 		Contacts:      someOf(s, "lena", "dora"),
 		Synonyms:      maybe(s, "renew, extend"),
@@ -27,7 +27,7 @@ func (s *simulation) library(id string) desk.Library {
 }
 
 func (s *simulation) setDepartment() desk.Command {
-	effort := desk.ClosingField{
+	effort := desk.CustomField{
 		Name:     "effort",
 		Label:    "Effort",
 		Choices:  maybe(s, []string{"one", "two"}),
@@ -40,53 +40,53 @@ func (s *simulation) setDepartment() desk.Command {
 	}
 
 	today := desk.DayOf(s.now.Std())
-	summer := desk.Period{Number: 1, Name: "Summer", First: today, Last: today + 30, Hours: someOf(s, desk.Opening{Weekday: 5, From: 540, To: 780})}
+	summer := desk.Period{Number: 1, Name: "Summer", First: today, Last: today + 30, Hours: someOf(s, desk.OpeningSpan{Weekday: 5, From: 540, To: 780})}
 
 	return &desk.SetDepartment{
 		Department: desk.Department{
-			ID:              oneOf(s, departments...),
-			Name:            s.id(),
-			PublicName:      maybe(s, "Ask us"),
-			AnsweredBy:      maybe(s, someOf(s, departments...)),
-			Tags:            rarely(s, s.tags()),
-			FormerTags:      rarely(s, []desk.FormerTag{{Was: "loans", Now: "renewals", Listed: true}}),
-			Untagged:        s.flip(),
-			TimeZone:        maybe(s, "Europe/Berlin"),
-			Hours:           someOf(s, desk.Opening{Weekday: 1, From: 540, To: 1020}),
-			Default:         s.flip(),
-			Backups:         someOf(s, "dora", "#digital"),
-			Fields:          someOf(s, effort),
-			Retention:       oneOf[uint64](s, 0, 1, 30),
-			NoStore:         s.chance(10),
-			Deadline:        maybe[uint64](s, 30),
-			Notice:          rarely(s, "Welcome"),
-			ClosedNotice:    rarely(s, "Closed"),
-			OutageNotice:    rarely(s, "The catalogue is down"),
-			OutageUntil:     maybe(s, s.now.Add(time.Hour)),
-			ShowsDayNames:   s.flip(),
-			UnansweredText:  rarely(s, "Call us"),
-			AfterChatText:   rarely(s, "Goodbye"),
-			FormIntro:       rarely(s, "Ask us anything"),
-			ReceiptText:     rarely(s, "Thank you"),
-			EmailFooter:     rarely(s, "Example Library"),
-			PartnerLabel:    partnerLabel,
-			PartnerURL:      partnerURL,
-			AnswerWithin:    rarely(s, s.upTo(8)),
-			NoQuote:         s.chance(20),
-			Questions:       someOf(s, desk.ClosingField{Name: "year", Choices: []string{"one", "two"}}),
-			RetiredFields:   rarely(s, []desk.ClosingField{{Name: "card"}}),
-			Locations:       someOf(s, "Lobby", "Annex"),
-			Archived:        s.chance(5),
-			CloseAfter:      rarely(s, s.upTo(desk.DefaultCloseAfter)),
-			NeverClose:      s.chance(10),
-			TicketsOnly:     s.chance(10),
-			TeamEmail:       rarely(s, staffEmail("team")),
-			EmailOptional:   s.flip(),
-			NoForm:          s.flip(),
-			NoUnverifiedAck: s.flip(),
-			RecordsText:     s.chance(80),
-			FormTitle:       rarely(s, "Ask us"),
-			FormPrompt:      rarely(s, "Your question"),
+			ID:                  oneOf(s, departments...),
+			Name:                s.id(),
+			PublicName:          maybe(s, "Ask us"),
+			AnsweredBy:          maybe(s, someOf(s, departments...)),
+			Tags:                rarely(s, s.tags()),
+			FormerTags:          rarely(s, []desk.FormerTag{{Was: "loans", Now: "renewals", Listed: true}}),
+			TagOptional:         s.flip(),
+			TimeZone:            maybe(s, "Europe/Berlin"),
+			Hours:               someOf(s, desk.OpeningSpan{Weekday: 1, From: 540, To: 1020}),
+			Default:             s.flip(),
+			Fallbacks:           someOf(s, "dora", "#digital"),
+			Fields:              someOf(s, effort),
+			Retention:           oneOf[uint64](s, 0, 1, 30),
+			NoStore:             s.chance(10),
+			Deadline:            maybe[uint64](s, 30),
+			Greeting:            rarely(s, "Welcome"),
+			OfflineMessage:      rarely(s, "Closed"),
+			OutageNotice:        rarely(s, "The catalogue is down"),
+			OutageUntil:         maybe(s, s.now.Add(time.Hour)),
+			ShowsDayNames:       s.flip(),
+			UnansweredText:      rarely(s, "Call us"),
+			AfterChatText:       rarely(s, "Goodbye"),
+			FormIntro:           rarely(s, "Ask us anything"),
+			ReceiptText:         rarely(s, "Thank you"),
+			EmailFooter:         rarely(s, "Example Library"),
+			PartnerLabel:        partnerLabel,
+			PartnerURL:          partnerURL,
+			ResponseTargetHours: rarely(s, s.upTo(8)),
+			NoQuote:             s.chance(20),
+			Questions:           someOf(s, desk.CustomField{Name: "year", Choices: []string{"one", "two"}}),
+			RetiredFields:       rarely(s, []desk.CustomField{{Name: "card"}}),
+			Locations:           someOf(s, "Lobby", "Annex"),
+			Archived:            s.chance(5),
+			CloseAfter:          rarely(s, s.upTo(desk.DefaultCloseAfter)),
+			NeverClose:          s.chance(10),
+			TicketsOnly:         s.chance(10),
+			TeamEmail:           rarely(s, staffEmail("team")),
+			EmailOptional:       s.flip(),
+			NoForm:              s.flip(),
+			NoUnverifiedAck:     s.flip(),
+			RecordsText:         s.chance(80),
+			FormTitle:           rarely(s, "Ask us"),
+			FormPrompt:          rarely(s, "Your question"),
 
 			ReferenceTopics:   rarely(s, []string{"renewals"}),
 			DirectionalTopics: rarely(s, []string{"printing"}),
@@ -118,7 +118,7 @@ func (s *simulation) setSetting() desk.Command {
 		{Name: desk.IdleDaysSetting, Value: "7"},
 		{Name: desk.TextYearsSetting, Value: "1"},
 		{Name: desk.StaffStatsSetting, Value: "on"},
-		{Name: desk.KeepCardsSetting, Value: "on"},
+		{Name: desk.KeepPaymentCardsSetting, Value: "on"},
 		{Name: desk.BackupWatchSetting, Value: "on"},
 		{Name: desk.MailboxSetting + "help", Value: s.id()},
 		{Name: desk.StatsSetting, Value: s.hash()},
@@ -167,9 +167,9 @@ func (s *simulation) libraryGenerators() []generator {
 		}},
 		{1, byLead, func() desk.Command {
 			return &desk.SetTicketPolicy{
-				Department:   s.department(),
-				AnswerWithin: maybe(s, s.upTo(8)),
-				NoQuote:      s.flip(),
+				Department:          s.department(),
+				ResponseTargetHours: maybe(s, s.upTo(8)),
+				NoQuote:             s.flip(),
 			}
 		}},
 		{1, byLead, func() desk.Command {
@@ -181,7 +181,7 @@ func (s *simulation) libraryGenerators() []generator {
 		{2, byLead, func() desk.Command {
 			return &desk.SetLibrary{Library: s.library(oneOf(s, "north", "south")), Adopt: s.chance(25)}
 		}},
-		{3, byLead, func() desk.Command { return &desk.ConfirmCard{Library: pickAny[desk.Library](s).ID} }},
+		{3, byLead, func() desk.Command { return &desk.ConfirmLibraryProfile{Library: pickAny[desk.Library](s).ID} }},
 		{1, byAdmin, func() desk.Command {
 			return &desk.RemoveLibrary{ID: pickAny[desk.Library](s).ID, To: s.libraryID()}
 		}},
@@ -429,7 +429,7 @@ func (s *simulation) clusterGenerators() []generator {
 		{1, byNode, func() desk.Command {
 			return &desk.ReportBackup{
 				Begun:   pickAny[desk.BackupStatus](s).Begun,
-				Place:   "backups",
+				Dir:     "backups",
 				Size:    100,
 				Problem: maybe(s, "disk full"),
 			}

@@ -32,7 +32,7 @@ func (s *simulation) apiGenerators() []generator {
 				Form:        *s.askQuestion(),
 				Subject:     maybe(s, s.subject()),
 				Tags:        s.tags(),
-				Fields:      s.closingFields(),
+				Fields:      s.customFields(),
 				Assignee:    rarely(s, s.account),
 				Acknowledge: s.flip(),
 				Digest:      s.newHash(),

@@ -69,8 +69,8 @@ func (s *simulation) newUpload() []string {
 	return []string{file.File}
 }
 
-func (s *simulation) closingFields() []desk.Field {
-	return rarely(s, []desk.Field{{Name: "effort", Value: s.id()}})
+func (s *simulation) customFields() []desk.FieldValue {
+	return rarely(s, []desk.FieldValue{{Name: "effort", Value: s.id()}})
 }
 
 func (s *simulation) patronGenerators() []generator {
@@ -79,9 +79,9 @@ func (s *simulation) patronGenerators() []generator {
 			if s.chance(20) {
 				s.chat() // a returning patron
 			}
-			var answers [desk.MaxPreChatQuestions]desk.Field
+			var answers [desk.MaxPreChatQuestions]desk.FieldValue
 			copy(answers[:], s.preChatAnswers())
-			var moreAnswers [desk.MaxFormQuestions - desk.MaxPreChatQuestions]desk.Field
+			var moreAnswers [desk.MaxFormQuestions - desk.MaxPreChatQuestions]desk.FieldValue
 			copy(moreAnswers[:], rarely(s, s.preChatAnswers()))
 			return &desk.OpenChat{
 				ID:          s.newID(),
@@ -296,7 +296,7 @@ func (s *simulation) handoverGenerators() []generator {
 func (s *simulation) closingGenerators() []generator {
 	return []generator{
 		{2, byStaff, func() desk.Command {
-			return &desk.TagChat{Chat: s.chat(), Tags: s.tags(), Fields: s.closingFields()}
+			return &desk.TagChat{Chat: s.chat(), Tags: s.tags(), Fields: s.customFields()}
 		}},
 		{1, byStaff, func() desk.Command {
 			chat := s.chatWhere(func(c *desk.Chat) bool { return len(c.Tags) > 0 })
@@ -308,7 +308,7 @@ func (s *simulation) closingGenerators() []generator {
 				Tags:   s.tags(),
 				Got:    maybe(s, s.seq()),
 				Force:  s.flip(),
-				Fields: s.closingFields(),
+				Fields: s.customFields(),
 				Typing: s.chance(15),
 			}
 		}},

@@ -162,8 +162,8 @@ func (s *simulation) importGenerators() []generator {
 				Kind:        oneOf(s, desk.ImportedChats, desk.ImportedTickets, desk.ImportedQuestions),
 				Name:        "export.csv",
 				File:        s.hash(),
-				Columns:     someOf(s, desk.Field{Name: "name", Value: "Patron"}),
-				Departments: someOf(s, desk.Field{Name: "Desk", Value: s.department()}),
+				Columns:     someOf(s, desk.FieldValue{Name: "name", Value: "Patron"}),
+				Departments: someOf(s, desk.FieldValue{Name: "Desk", Value: s.department()}),
 				DayFirst:    s.flip(),
 			}
 		}},

@@ -35,7 +35,7 @@ func (s *simulation) departureGenerators() []generator {
 				Assignee:   oneOf(s, "", operator(), operator()),
 				Tag:        rarely(s, "renewals"),
 			}
-			field := desk.ClosingField{Name: "year", Choices: []string{"one", "two"}, Routes: []desk.OptionRoute{route}}
+			field := desk.CustomField{Name: "year", Choices: []string{"one", "two"}, Routes: []desk.OptionRoute{route}}
 			return &desk.SetCustomField{Department: s.department(), Field: field, PreChat: true}
 		}},
 		{2, byAdmin, func() desk.Command {
@@ -50,7 +50,7 @@ func (s *simulation) departureGenerators() []generator {
 		}},
 		{3, byPatron, func() desk.Command {
 			question := s.askQuestion()
-			question.Answers = []desk.Field{{Name: "year", Value: "one"}}
+			question.Answers = []desk.FieldValue{{Name: "year", Value: "one"}}
 			return question
 		}},
 	}

@@ -9,8 +9,8 @@ func (s *simulation) fieldName() string { return oneOf(s, "effort", "year", "car
 func (s *simulation) tagName() string { return oneOf(s, "renewals", "Renewals", "printing", "loans") }
 
 // preChatAnswers answers the pre-chat questions that setCustomField creates.
-func (s *simulation) preChatAnswers() []desk.Field {
-	return someOf(s, desk.Field{Name: "year", Value: s.id()}, desk.Field{Name: "card", Value: s.personalValue("21234000567890")})
+func (s *simulation) preChatAnswers() []desk.FieldValue {
+	return someOf(s, desk.FieldValue{Name: "year", Value: s.id()}, desk.FieldValue{Name: "card", Value: s.personalValue("21234000567890")})
 }
 
 // question returns an opening question, to which the widget may have appended pre-chat answers.
@@ -22,7 +22,7 @@ func (s *simulation) setCustomField() desk.Command {
 	name := s.fieldName()
 	return &desk.SetCustomField{
 		Department: s.department(),
-		Field: desk.ClosingField{
+		Field: desk.CustomField{
 			Name:      name,
 			Label:     rarely(s, "Level"),
 			Choices:   oneOf(s, nil, []string{"one", "two"}, []string{"one", "three"}),
@@ -53,8 +53,8 @@ func (s *simulation) customFieldGenerators() []generator {
 			return &desk.SeparateTag{Department: s.department(), Name: s.tagName()}
 		}},
 		{2, byStaff, func() desk.Command {
-			field := desk.Field{Name: s.fieldName(), Value: oneOf(s, "", s.id(), s.personalValue(s.text()))}
-			return &desk.SetTicketFields{Ticket: s.ticket(), Fields: []desk.Field{field}}
+			field := desk.FieldValue{Name: s.fieldName(), Value: oneOf(s, "", s.id(), s.personalValue(s.text()))}
+			return &desk.SetTicketFields{Ticket: s.ticket(), Fields: []desk.FieldValue{field}}
 		}},
 	}
 }

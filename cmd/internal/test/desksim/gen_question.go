@@ -10,7 +10,7 @@ func (s *simulation) channel() desk.Channel {
 
 func (s *simulation) questionDetails() desk.QuestionDetails {
 	return desk.QuestionDetails{
-		Fields:       someOf(s, desk.Field{Name: "effort", Value: maybe(s, s.id())}),
+		Fields:       someOf(s, desk.FieldValue{Name: "effort", Value: maybe(s, s.id())}),
 		Spent:        oneOf(s, 0, desk.SpentShort, desk.SpentLong),
 		Consultation: s.flip(),
 	}

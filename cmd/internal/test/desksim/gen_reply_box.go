@@ -100,7 +100,7 @@ func (s *simulation) replyBoxGenerators() []generator {
 			return x
 		}},
 		{1, byStaff, func() desk.Command {
-			fields := []desk.Field{{Name: "name", Value: s.name()}, {Name: "email", Value: s.email()}, {Name: "text", Value: s.text()}}
+			fields := []desk.FieldValue{{Name: "name", Value: s.name()}, {Name: "email", Value: s.email()}, {Name: "text", Value: s.text()}}
 			return &desk.KeepNewTicketDraft{Fields: fields, Files: s.newUpload(), Version: rarely(s, s.upTo(2)), Page: maybe(s, s.upTo(2))}
 		}},
 	}

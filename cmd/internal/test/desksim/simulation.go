@@ -80,7 +80,7 @@ func (s *simulation) setUp(level uint64) {
 	do(&desk.RaiseLevel{Level: level})
 	do(&desk.NodeUp{Node: "n0", Incarnation: "first", Level: s.maxLevel})
 	for _, id := range departments {
-		do(&desk.SetDepartment{Department: desk.Department{ID: id, Name: id, Untagged: s.flip()}})
+		do(&desk.SetDepartment{Department: desk.Department{ID: id, Name: id, TagOptional: s.flip()}})
 		do(&desk.SetCalendar{Calendar: s.openCalendar(id)})
 	}
 	do(&desk.SetSetting{Setting: desk.Setting{Name: desk.StaffMailSetting, Value: "on"}})

@@ -144,11 +144,11 @@ func TestSettings(t *testing.T) {
 			t.Errorf("%s: add the name of the page %s to the list in this test", s.Name, s.Page)
 		}
 
-		defaultValue := s.Usual
+		defaultValue := s.Default
 		if defaultValue == "" {
 			defaultValue = desk.SettingOff
 		}
-		fmt.Fprintf(&b, "| `%s` | %s | %s | %s | %s |\n", s.Name, s.Does, s.Bounds(), defaultValue, page)
+		fmt.Fprintf(&b, "| `%s` | %s | %s | %s | %s |\n", s.Name, s.Description, s.Bounds(), defaultValue, page)
 	}
 
 	assertGenerated(t, filepath.Join(root(t), "docs/operations/configuration.md"),

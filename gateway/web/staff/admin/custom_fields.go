@@ -32,25 +32,25 @@ type fieldList struct {
 
 // fieldForm is the form that adds or edits one field.
 type fieldForm struct {
-	desk.ClosingField // as stored; Name is empty for a new field
-	PreChat           bool
-	Index             int
-	Seen              string // see form.Fingerprint
-	Rejected          bool   // the form was submitted with an error
+	desk.CustomField // as stored; Name is empty for a new field
+	PreChat          bool
+	Index            int
+	Seen             string // see form.Fingerprint
+	Rejected         bool   // the form was submitted with an error
 
 	NewLabel string
 	Options  []desk.FormerChoice // the stored options and their new names
 	Added    string              // more options, one per line
 }
 
-func newFieldList(fields []desk.ClosingField, preChat bool, limit int, typed fieldForm) fieldList {
+func newFieldList(fields []desk.CustomField, preChat bool, limit int, typed fieldForm) fieldList {
 	list := fieldList{PreChat: preChat, Limit: limit, New: fieldForm{PreChat: preChat}}
 	if typed.Rejected && typed.Name == "" && typed.PreChat == preChat {
 		list.New = typed
 	}
 
 	for i, f := range fields {
-		item := fieldForm{ClosingField: f, PreChat: preChat, NewLabel: f.Title()}
+		item := fieldForm{CustomField: f, PreChat: preChat, NewLabel: f.Title()}
 		for _, option := range f.Choices {
 			item.Options = append(item.Options, desk.FormerChoice{Was: option, Now: option})
 		}
@@ -150,11 +150,11 @@ func activeFieldFingerprint(d *desk.Department, name string) string {
 // parseFieldForm fills in change, and returns the form to show if the change is rejected.
 func parseFieldForm(r *http.Request, change *adminops.FieldChange) fieldForm {
 	typed := fieldForm{
-		ClosingField: desk.ClosingField{Name: change.Name, Required: r.PostFormValue("required") != ""},
-		PreChat:      r.PostFormValue("pre_chat") != "",
-		Rejected:     true,
-		NewLabel:     form.Field(r, "label"),
-		Added:        form.Text(r.PostFormValue("options")),
+		CustomField: desk.CustomField{Name: change.Name, Required: r.PostFormValue("required") != ""},
+		PreChat:     r.PostFormValue("pre_chat") != "",
+		Rejected:    true,
+		NewLabel:    form.Field(r, "label"),
+		Added:       form.Text(r.PostFormValue("options")),
 	}
 
 	var options []string
@@ -185,7 +185,7 @@ func parseFieldForm(r *http.Request, change *adminops.FieldChange) fieldForm {
 		change.HoldsName = &typed.HoldsName
 	}
 	if r.PostForm.Has("ask") {
-		typed.Ask = desk.AskPlace(r.PostFormValue("ask"))
+		typed.Ask = desk.QuestionPlacement(r.PostFormValue("ask"))
 		change.Ask = &typed.Ask
 	}
 	change.Options = &options

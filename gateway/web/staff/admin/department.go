@@ -25,7 +25,7 @@ type departmentData struct {
 	Tags         string // one per line
 	Days         []openingDay
 	AnsweredBy   []form.Choice
-	Backups      []form.Choice // staff
+	Fallbacks    []form.Choice // staff
 	MorePeople   bool          // Backups is truncated, so the form also has a text field
 	Retention    string
 	Deadline     string         // seconds
@@ -69,7 +69,7 @@ func (p *Pages) DepartmentPage(
 		Days:           openingDays(dept.Hours),
 		Retention:      formatNonZero(dept.Retention),
 		Deadline:       formatNonZero(dept.Deadline),
-		ResponseTarget: formatNonZero(dept.AnswerWithin),
+		ResponseTarget: formatNonZero(dept.ResponseTargetHours),
 		CloseDays:      formatCloseAfter(dept),
 		OutageEnd:      adminops.OutageEnd(dept),
 		NoticeForm:     staffNoticeForm{End: adminops.StaffNoticeEnd(dept)},
@@ -115,12 +115,12 @@ func (p *Pages) showDepartment(
 		data.AnsweredBy = departmentChoices(rd.DepartmentNames(), dept.AnsweredBy...)
 		data.AnsweredBy = slices.DeleteFunc(data.AnsweredBy, func(c form.Choice) bool { return c.Value == data.ID })
 		for _, c := range data.AnsweredBy {
-			selected := slices.Contains(dept.Backups, "#"+c.Value)
-			data.Backups = append(data.Backups, form.NewChoice("#"+c.Value, "All staff in "+c.Name, selected))
+			selected := slices.Contains(dept.Fallbacks, "#"+c.Value)
+			data.Fallbacks = append(data.Fallbacks, form.NewChoice("#"+c.Value, "All staff in "+c.Name, selected))
 		}
 
-		people := session.ReadColleagues(rd, dept.ID, desk.RoleTrainee, dept.Backups...)
-		data.Backups = append(data.Backups, people.Choices(dept.Backups...)...)
+		people := session.ReadColleagues(rd, dept.ID, desk.RoleTrainee, dept.Fallbacks...)
+		data.Fallbacks = append(data.Fallbacks, people.Choices(dept.Fallbacks...)...)
 		data.MorePeople = people.More
 		return nil
 	})
@@ -168,7 +168,7 @@ func (p *Pages) changeDepartment(r *http.Request, who *session.Identity, data *d
 	dept.PublicName = form.Field(r, "public_name")
 	dept.TimeZone = form.Field(r, "zone")
 	dept.Tags = form.Lines(data.Tags)
-	dept.Untagged = r.PostFormValue("untagged") != ""
+	dept.TagOptional = r.PostFormValue("untagged") != ""
 	dept.PartnerLabel = r.PostFormValue(desk.FieldPartnerLabel)
 	dept.PartnerURL = r.PostFormValue(desk.FieldPartnerURL)
 	dept.RecordsText = r.PostFormValue("record_text") != ""
@@ -208,11 +208,11 @@ func parseTicketPolicy(r *http.Request, d *departmentData) error {
 	d.ResponseTarget = form.Field(r, "within")
 	d.NoQuote = r.PostFormValue("quote") == ""
 
-	hours, ok := form.Number(d.ResponseTarget, desk.MaxAnswerWithin)
+	hours, ok := form.Number(d.ResponseTarget, desk.MaxResponseTargetHours)
 	if !ok {
 		return form.Wrong("The response target must be a whole number of hours, up to 1,000.", "within").Err()
 	}
-	d.AnswerWithin = hours
+	d.ResponseTargetHours = hours
 	return nil
 }
 
@@ -246,7 +246,7 @@ func (p *Pages) parseAdminFields(r *http.Request, who *session.Identity, data *d
 
 	dept := data.Department
 	dept.AnsweredBy = r.PostForm["answered_by"]
-	dept.Backups = r.PostForm["backups"]
+	dept.Fallbacks = r.PostForm["backups"]
 	dept.Default = dept.Default || data.ToDefault
 	dept.NoStore = r.PostFormValue("no_store") != ""
 
@@ -255,8 +255,8 @@ func (p *Pages) parseAdminFields(r *http.Request, who *session.Identity, data *d
 		data.Colleague = form.Field(r, "colleague")
 		return err
 	}
-	if account != "" && !slices.Contains(dept.Backups, account) {
-		dept.Backups = append(dept.Backups, account)
+	if account != "" && !slices.Contains(dept.Fallbacks, account) {
+		dept.Fallbacks = append(dept.Fallbacks, account)
 	}
 	return nil
 }

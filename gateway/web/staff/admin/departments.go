@@ -67,7 +67,7 @@ func (p *Pages) showDepartments(
 // AddDepartment handles POST /departments.
 func (p *Pages) AddDepartment(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	data := departmentsData{ID: form.Field(r, "id"), Name: form.Field(r, "name"), Zone: form.Field(r, "zone")}
-	dept := desk.Department{ID: data.ID, Name: data.Name, TimeZone: data.Zone, Untagged: true} // it has no tags yet
+	dept := desk.Department{ID: data.ID, Name: data.Name, TimeZone: data.Zone, TagOptional: true} // it has no tags yet
 	d, err := p.formManager(r, who).AddDepartment(r.Context(), dept)
 	if err != nil {
 		return p.showDepartments(w, r, who, data, err)

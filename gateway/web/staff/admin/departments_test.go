@@ -26,7 +26,7 @@ func TestDepartments(t *testing.T) {
 		AssertContains(t, http.StatusOK, "Reference was saved", "Renew in your <b>account</b>.")
 	l.Read(func(rd desk.Reader) error {
 		got, err := rd.Department("reference")
-		if got.NoStore || got.Retention != 0 || len(got.Backups) != 0 || got.Notice != "Renew in your <b>account</b>." {
+		if got.NoStore || got.Retention != 0 || len(got.Fallbacks) != 0 || got.Greeting != "Renew in your <b>account</b>." {
 			t.Errorf("department after a lead's edit = %+v, want the new notice and no change to admin-only fields", got)
 		}
 		return err
@@ -48,17 +48,17 @@ func TestDepartments(t *testing.T) {
 	l.Read(func(rd desk.Reader) error {
 		got, err := rd.Department("maps-atlases")
 		want := &desk.Department{
-			ID:         "maps-atlases",
-			Name:       "Maps",
-			Tags:       []string{"old maps", "copies"},
-			Untagged:   true,
-			TimeZone:   "Europe/Dublin",
-			Hours:      []desk.Opening{{Weekday: 1, From: 540, To: 750}, {Weekday: 1, From: 840, To: 1440}, {Weekday: 6, From: 600, To: 660}},
-			AnsweredBy: []string{"reference"},
-			Backups:    []string{"ana", "#digital"},
-			Retention:  30,
-			Deadline:   90,
-			NoStore:    true,
+			ID:          "maps-atlases",
+			Name:        "Maps",
+			Tags:        []string{"old maps", "copies"},
+			TagOptional: true,
+			TimeZone:    "Europe/Dublin",
+			Hours:       []desk.OpeningSpan{{Weekday: 1, From: 540, To: 750}, {Weekday: 1, From: 840, To: 1440}, {Weekday: 6, From: 600, To: 660}},
+			AnsweredBy:  []string{"reference"},
+			Fallbacks:   []string{"ana", "#digital"},
+			Retention:   30,
+			Deadline:    90,
+			NoStore:     true,
 
 			CloseAfter:      21,
 			CloseAfterSince: got.CloseAfterSince,

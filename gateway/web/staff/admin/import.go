@@ -354,11 +354,11 @@ func (p *Pages) ChangeImport(w http.ResponseWriter, r *http.Request, who *sessio
 }
 
 // fieldPairs zips two repeated form fields into name-value pairs.
-func fieldPairs(r *http.Request, name, value string) (out []desk.Field) {
+func fieldPairs(r *http.Request, name, value string) (out []desk.FieldValue) {
 	names := r.PostForm[name]
 	values := r.PostForm[value]
 	for n := range min(len(names), len(values)) {
-		out = append(out, desk.Field{Name: form.Line(names[n]), Value: values[n]})
+		out = append(out, desk.FieldValue{Name: form.Line(names[n]), Value: values[n]})
 	}
 	return out
 }

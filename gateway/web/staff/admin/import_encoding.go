@@ -36,12 +36,12 @@ func newEncodingChoice(q *sheet.EncodingQuestion) *encodingChoice {
 }
 
 // withPresetEncoding adds the default encoding to the choices, if err says that the file needs one.
-func withPresetEncoding(choices []desk.Field, err error) (_ []desk.Field, added bool) {
+func withPresetEncoding(choices []desk.FieldValue, err error) (_ []desk.FieldValue, added bool) {
 	refusal, ok := errors.AsType[*sheet.EncodingError](err)
 	if !ok || refusal.Default == "" || sheet.GivenFrom(choices).Encoding() != "" {
 		return choices, false
 	}
-	return append(slices.Clip(choices), desk.Field{Name: sheet.EncodingKey, Value: refusal.Default}), true
+	return append(slices.Clip(choices), desk.FieldValue{Name: sheet.EncodingKey, Value: refusal.Default}), true
 }
 
 // offerEncodings makes the page show the list of encodings if err is about them.

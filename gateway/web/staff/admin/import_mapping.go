@@ -24,8 +24,8 @@ type mappingForm struct {
 	Doubts   []doubtChoice
 	Cards    []valueCard
 	Unmapped int
-	Hidden   []desk.Field // choices for values that are not listed at present
-	RowsPath string       // the page that lists a value's rows; "" if there is none
+	Hidden   []desk.FieldValue // choices for values that are not listed at present
+	RowsPath string            // the page that lists a value's rows; "" if there is none
 
 	Unrecognised []string // headings of the ignored columns to ask about
 	Ignored      []string // those of the others, unless a warning names them
@@ -62,7 +62,7 @@ type valueChoice struct {
 }
 
 // newMappingForm builds the form for a report. fields alternates the keys and labels of the fields.
-func newMappingForm(report *sheet.Report, fields []string, choices []desk.Field) *mappingForm {
+func newMappingForm(report *sheet.Report, fields []string, choices []desk.FieldValue) *mappingForm {
 	m := &mappingForm{Unmapped: report.Unmapped(), Encoding: newEncodingChoice(report.EncodingQuestion)}
 	options := append([]string{"", "Ignore"}, fields...)
 	given := sheet.GivenFrom(choices)
@@ -154,18 +154,18 @@ func newValueChoice(c *sheet.ValueColumn, v *sheet.Value) valueChoice {
 //
 // Leaving a column at Ignore is not a choice. Otherwise, mapping one column would keep the importer
 // from examining the others, which may restrict access.
-func readMapping(r *http.Request) []desk.Field {
+func readMapping(r *http.Request) []desk.FieldValue {
 	undecided := map[string]bool{}
 	for _, heading := range r.PostForm["undecided"] {
 		undecided[form.Line(heading)] = true
 	}
 
-	choices := slices.DeleteFunc(fieldPairs(r, "heading", "holds"), func(c desk.Field) bool {
+	choices := slices.DeleteFunc(fieldPairs(r, "heading", "holds"), func(c desk.FieldValue) bool {
 		return c.Value == noChoice || (c.Value == "" && undecided[c.Name])
 	})
 	for _, key := range slices.Sorted(maps.Keys(r.PostForm)) {
 		if option := cmp.Or(r.PostForm[key]...); sheet.IsValueKey(key) && option != "" {
-			choices = append(choices, desk.Field{Name: key, Value: option})
+			choices = append(choices, desk.FieldValue{Name: key, Value: option})
 		}
 	}
 	return choices

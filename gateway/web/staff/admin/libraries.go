@@ -36,7 +36,7 @@ type libraryData struct {
 	form.Mistake
 	desk.Library
 	Seen        string // see form.Fingerprint
-	Ring        string // RingBackup as typed
+	Ring        string // RingFallback as typed
 	Departments []form.Choice
 	Confirmed   session.Moment
 	Shade       string        // value of the colour input
@@ -76,7 +76,7 @@ func (p *Pages) showLibraries(
 		data.Second = len(all) == 1
 
 		for _, l := range all {
-			x := libraryItem{Library: l, Confirmed: p.MomentIn(rota.LibraryZone(rd, l), l.CardConfirmed)}
+			x := libraryItem{Library: l, Confirmed: p.MomentIn(rota.LibraryZone(rd, l), l.ProfileConfirmed)}
 			for _, id := range l.Departments {
 				taken[id] = true
 				x.Has = append(x.Has, names(id)+" ("+id+")")
@@ -95,7 +95,7 @@ func (p *Pages) showLibraries(
 // activeLibraryChoices returns the libraries that have not been removed, as form options.
 func activeLibraryChoices(all []*desk.Library, chosen string) (out []form.Choice) {
 	for _, l := range all {
-		if l.Left == 0 {
+		if l.RemovedAt == 0 {
 			out = append(out, form.NewChoice(l.ID, l.Name, l.ID == chosen))
 		}
 	}
@@ -129,7 +129,7 @@ func (p *Pages) LibraryPage(w http.ResponseWriter, r *http.Request, who *session
 	return p.showLibrary(w, r, who, libraryData{
 		Library: *l,
 		Seen:    form.Fingerprint(l),
-		Ring:    formatNonZero(l.RingBackup),
+		Ring:    formatNonZero(l.RingFallback),
 	}, nil)
 }
 
@@ -151,7 +151,7 @@ func (p *Pages) showLibrary(
 	data.Shade = cmp.Or(data.Color, desk.DefaultColor)
 	page := session.Page{Title: data.Name, Section: "/libraries", Data: &data, Err: formErr}
 	return p.Show(w, r, who, "library", page, func(rd desk.Reader) error {
-		data.Confirmed = p.MomentIn(rota.LibraryZone(rd, &data.Library), data.CardConfirmed)
+		data.Confirmed = p.MomentIn(rota.LibraryZone(rd, &data.Library), data.ProfileConfirmed)
 		data.Departments = departmentChoices(rd.DepartmentNames(), data.Library.Departments...)
 		own := session.Colleagues{People: colleaguesOf(rd, &data.Library)}
 		eligible := func(m *desk.Staff) bool {
@@ -171,12 +171,12 @@ func (p *Pages) SetLibrary(w http.ResponseWriter, r *http.Request, who *session.
 		l.Departments = r.PostForm["departments"]
 	}
 
-	l.Card = form.Text(r.PostFormValue("card"))
+	l.Profile = form.Text(r.PostFormValue("card"))
 	l.Color = r.PostFormValue("color")
 	l.URL = form.Field(r, "url")
 	l.PrivacyURL = form.Field(r, desk.FieldPrivacyURL)
 	l.Helpline = form.Field(r, "helpline")
-	l.RingBackup = desk.Seconds(data.Ring)
+	l.RingFallback = desk.Seconds(data.Ring)
 	l.Contacts = r.PostForm["contacts"]
 	l.Synonyms = form.Text(r.PostFormValue("synonyms"))
 	l.NamesPartners = r.PostFormValue("names") != ""
@@ -208,7 +208,7 @@ func (p *Pages) RemovalPage(w http.ResponseWriter, r *http.Request, who *session
 	data.Heirs = activeLibraryChoices(slices.DeleteFunc(all, func(x *desk.Library) bool {
 		return x.ID == l.ID
 	}), data.To)
-	if l.Left != 0 && data.To == "" && len(data.Heirs) > 0 { // already removed, so only the transfer remains
+	if l.RemovedAt != 0 && data.To == "" && len(data.Heirs) > 0 { // already removed, so only the transfer remains
 		data.To = data.Heirs[0].Value
 		data.Heirs[0].On = true
 	}

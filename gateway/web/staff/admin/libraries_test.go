@@ -35,7 +35,7 @@ func TestFeesAreAnsweredFromTheCard(t *testing.T) {
 		ID:          "north",
 		Name:        "North Library",
 		Departments: []string{"north"},
-		Card:        "## Fees\n\nTwo crowns a day.",
+		Profile:     "## Fees\n\nTwo crowns a day.",
 	}})
 
 	if err := v.Store.Connect("nils"); err != nil {
@@ -87,8 +87,8 @@ func TestLeadsConfirmLibraryProfile(t *testing.T) {
 	nora.PostAndFollow("/libraries/north/confirm", "key", "k1").AssertContains(t, http.StatusOK, "The library profile is marked as up to date")
 	l.Read(func(r desk.Reader) error {
 		north, err := r.Library("north")
-		if err == nil && north.CardBy != "nora" {
-			t.Errorf("profile confirmed by %q, want nora", north.CardBy)
+		if err == nil && north.ProfileBy != "nora" {
+			t.Errorf("profile confirmed by %q, want nora", north.ProfileBy)
 		}
 		return err
 	})
@@ -99,9 +99,9 @@ func TestChatGrantsAccessToLibraryProfile(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	l.MakeConsortium()
 	l.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{
-		ID:      "north",
-		Name:    "North desk",
-		Backups: []string{"emil"},
+		ID:        "north",
+		Name:      "North desk",
+		Fallbacks: []string{"emil"},
 	}})
 
 	for _, a := range []string{"nils", "eve"} {
@@ -207,7 +207,7 @@ func TestLibrariesPage(t *testing.T) {
 	lena.SaveAndFollow("/libraries/harbour-library", append(change, "k4")...).AssertContains(t, http.StatusOK, "Harbour Library was saved")
 	l.Read(func(r desk.Reader) error {
 		x, err := r.Library("harbour-library")
-		if err == nil && (x.Name != "Harbour Library" || x.Card != "Fees: none." || x.URL != "https://www.harbour.example" || x.RingBackup != 30 || x.Color != "#7a1f3d") {
+		if err == nil && (x.Name != "Harbour Library" || x.Profile != "Fees: none." || x.URL != "https://www.harbour.example" || x.RingFallback != 30 || x.Color != "#7a1f3d") {
 			t.Errorf("saved library = %+v, want the submitted values", x)
 		}
 		return err

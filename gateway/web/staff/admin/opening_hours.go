@@ -44,7 +44,7 @@ func weekdays() []time.Weekday {
 }
 
 // openingDays groups opening hours by weekday for the form.
-func openingDays(open []desk.Opening) []openingDay {
+func openingDays(open []desk.OpeningSpan) []openingDay {
 	var out []openingDay
 	for _, wd := range weekdays() {
 		var spans []timeSpan
@@ -72,7 +72,7 @@ const maxSpans = 12
 
 // typedWeek holds the weekly hours of a submitted form.
 type typedWeek struct {
-	hours    []desk.Opening
+	hours    []desk.OpeningSpan
 	days     []openingDay // the input, for redisplay
 	warnings []string
 }
@@ -87,7 +87,7 @@ func parseOpeningHours(r *http.Request, data *departmentData) error {
 }
 
 // parseWeek reads the Weekly hours controls. Spans that are among stored get no refusal or warning.
-func parseWeek(r *http.Request, stored []desk.Opening) (week typedWeek, formErr error) {
+func parseWeek(r *http.Request, stored []desk.OpeningSpan) (week typedWeek, formErr error) {
 	for _, wd := range weekdays() {
 		from := r.PostForm[fmt.Sprintf("from%d", wd)]
 		to := r.PostForm[fmt.Sprintf("to%d", wd)]
@@ -104,7 +104,7 @@ func parseWeek(r *http.Request, stored []desk.Opening) (week typedWeek, formErr 
 			}
 
 			times, err := rota.ParseOpeningTimes(h.From, h.To)
-			opening := desk.Opening{Weekday: uint8(wd), From: times.From, To: times.To}
+			opening := desk.OpeningSpan{Weekday: uint8(wd), From: times.From, To: times.To}
 			isStored := slices.Contains(stored, opening)
 			if problem := spanProblem(times, err); problem != "" && !isStored {
 				formErr = form.Wrong(wd.String()+": "+problem, "hours").Err()

@@ -30,7 +30,7 @@ func (p *Pages) SetProfile(w http.ResponseWriter, r *http.Request, who *session.
 		Signature:  strings.TrimSpace(form.Text(r.PostFormValue("signature"))),
 	}
 
-	_, err := p.Submit(r, who, &desk.SetProfile{Account: who.Account, PublicName: typed.PublicName, Signature: typed.Signature})
+	_, err := p.Submit(r, who, &desk.SetStaffProfile{Account: who.Account, PublicName: typed.PublicName, Signature: typed.Signature})
 	if err == nil {
 		return p.Done(w, r, "/devices", "Profile saved.")
 	}

@@ -198,7 +198,7 @@ func (data *rotaData) fillShifts(shifts []desk.Shift, names func(string) string,
 			Index: i,
 			Who:   names(shift.Staff),
 			When:  describeShift(shift),
-			Place: shift.Place,
+			Place: shift.Location,
 			Over:  shift.Last != 0 && shift.Last < today,
 			Edit:  editableInForm(shift),
 		})

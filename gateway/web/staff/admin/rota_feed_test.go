@@ -18,12 +18,12 @@ func TestCalendarFeed(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	l.DoAsAdmin(&desk.SetRota{Department: "reference", Shifts: []desk.Shift{
 		{
-			Staff: "ana",
-			Place: "Booking desk, level 1",
-			Days:  2,
-			Every: 1,
-			From:  540,
-			To:    780,
+			Staff:    "ana",
+			Location: "Booking desk, level 1",
+			Days:     2,
+			Every:    1,
+			From:     540,
+			To:       780,
 		}, {Staff: "ben", Days: 4, Every: 1, From: 540, To: 780},
 	}})
 

@@ -113,7 +113,7 @@ func (f *shiftForm) shift() (shift desk.Shift, err error) {
 	}
 
 	shift.Staff = f.Staff
-	shift.Place = f.Place
+	shift.Location = f.Place
 	shift.Every = uint16(max(every, 1))
 	if shift.Every > 1 && shift.First == 0 {
 		return shift, form.Wrong("A shift that repeats every few weeks needs a first day.", "first").Err()
@@ -168,7 +168,7 @@ func shiftFormOf(shift *desk.Shift, index string) shiftForm {
 	f := shiftForm{
 		Index: index,
 		Staff: shift.Staff,
-		Place: shift.Place,
+		Place: shift.Location,
 		From:  padNightTime(rota.Clock(shift.From)),
 		To:    padNightTime(rota.Clock(shift.To)),
 	}

@@ -249,7 +249,7 @@ func TestBrowserBoardTellsOfShifts(t *testing.T) {
 		}
 	}
 
-	put(0, desk.Shift{Staff: "ana", Place: "Booking desk", Days: 127, Every: 1, From: 540, To: 1020})
+	put(0, desk.Shift{Staff: "ana", Location: "Booking desk", Days: 127, Every: 1, From: 540, To: 1020})
 	s := stafftest.NewScreen(t, v)
 	s.SignIn("ana")
 	s.WaitFor(`$("#shift-hours").textContent.startsWith("Current shift: 09:00–17:00") && $("main").innerText.split("09:00–17:00").length === 2`)

@@ -114,7 +114,7 @@ func (data *rotaData) newCalendarShift(o rota.Occurrence, account, name string) 
 		Key:      rota.ShiftKey(desk.DatedShift{Staff: o.Staff, Day: o.Day, From: o.Shift.From}),
 		Index:    o.Index,
 		Who:      either(o.Staff == account, "You", name),
-		Place:    o.Place,
+		Place:    o.Location,
 		Hours:    formatHours(o.Shift.From, o.Shift.To),
 		Date:     rota.DateOf(o.Day),
 		Mine:     o.Staff == account,

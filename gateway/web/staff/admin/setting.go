@@ -26,7 +26,7 @@ func (p *Pages) SetSetting(w http.ResponseWriter, r *http.Request, who *session.
 	switch {
 	case s.Page == "":
 		return session.PageNotFound()
-	case s.Guards:
+	case s.NeedsReauth:
 		return p.Proved(save)(w, r, who)
 	}
 	return save(w, r, who)
@@ -48,7 +48,7 @@ func (p *Pages) setSetting(
 	}
 
 	message := strings.ReplaceAll(s.Set, "$value", value)
-	if value == s.Usual {
+	if value == s.Default {
 		message = s.Unset
 	}
 	return p.finish(w, r, s.Page, "Saved. "+message, err)

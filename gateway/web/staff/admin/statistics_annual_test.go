@@ -26,7 +26,7 @@ func TestLeadsClassifyTopics(t *testing.T) {
 	at := l.Store.Now()
 	l.DoAsAdmin(&desk.ImportQuestions{Import: "1", Department: "reference", Questions: []desk.RecordedQuestion{
 		{ID: "a", At: at, Channel: desk.ChannelDesk, Tag: "Öffnungszeiten", Spent: desk.SpentShort},
-		{ID: "b", At: at, Channel: desk.ChannelDesk, Tag: "Öffnungszeiten", Fields: []desk.Field{{Name: "read", Value: "3"}}},
+		{ID: "b", At: at, Channel: desk.ChannelDesk, Tag: "Öffnungszeiten", Fields: []desk.FieldValue{{Name: "read", Value: "3"}}},
 		{ID: "c", At: at, Channel: desk.ChannelPhone, Tag: "=law"},
 		{ID: "d", At: at, Channel: desk.ChannelDesk},
 	}})

@@ -32,13 +32,13 @@ type questionMaker struct {
 
 func newQuestionMaker(l *stafftest.Library) *questionMaker {
 	l.DoAsAdmin(&desk.SetDepartment{Department: desk.Department{
-		ID:       "reference",
-		Name:     "Reference",
-		Default:  true,
-		Untagged: true,
-		TimeZone: "Europe/Berlin",
-		Deadline: 45,
-		Fields:   []desk.ClosingField{desk.ReadScale()},
+		ID:          "reference",
+		Name:        "Reference",
+		Default:     true,
+		TagOptional: true,
+		TimeZone:    "Europe/Berlin",
+		Deadline:    45,
+		Fields:      []desk.CustomField{desk.ReadScale()},
 	}})
 	return &questionMaker{Library: l, random: rand.New(rand.NewPCG(7, 8))}
 }
@@ -59,7 +59,7 @@ func (m *questionMaker) pause(limit int) {
 func (m *questionMaker) ask() {
 	m.n++
 	tag := []string{"borrowing", "borrowing", "research", "directions"}[m.random.IntN(4)]
-	fields := []desk.Field{{Name: "read", Value: strconv.Itoa(1 + m.random.IntN(4))}}
+	fields := []desk.FieldValue{{Name: "read", Value: strconv.Itoa(1 + m.random.IntN(4))}}
 	if tag == "directions" && m.n%5 < 3 {
 		fields = nil
 	}
@@ -80,7 +80,7 @@ func (m *questionMaker) ask() {
 	}
 }
 
-func (m *questionMaker) chat(variant int, tag string, fields []desk.Field) {
+func (m *questionMaker) chat(variant int, tag string, fields []desk.FieldValue) {
 	const missed, reclaimed, withTicket = 0, 1, 2
 
 	token := fmt.Sprint("p", m.n)

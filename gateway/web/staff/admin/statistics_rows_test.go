@@ -14,20 +14,20 @@ import (
 func TestExportAllQuestions(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	for department, name := range map[string]string{"reference": "type", "digital": "role"} {
-		field := desk.ClosingField{Name: name, Label: "Patron type", Choices: []string{"Student", "=Staff"}}
+		field := desk.CustomField{Name: name, Label: "Patron type", Choices: []string{"Student", "=Staff"}}
 		l.DoAsAdmin(&desk.SetCustomField{Department: department, PreChat: true, Field: field})
 	}
-	l.DoAsAdmin(&desk.SetCustomField{Department: "reference", Field: desk.ClosingField{Name: "remark"}})
+	l.DoAsAdmin(&desk.SetCustomField{Department: "reference", Field: desk.CustomField{Name: "remark"}})
 
 	chat := l.OpenChat("p1", "Mia", "Can I renew?")
 	l.Do("ana", &desk.ClaimChat{Chat: chat})
 	l.Do("ana", &desk.TagChat{
 		Chat:   chat,
 		Tags:   []string{"renewals", "printing"},
-		Fields: []desk.Field{{Name: "type", Value: "Student"}, {Name: "remark", Value: "secret"}},
+		Fields: []desk.FieldValue{{Name: "type", Value: "Student"}, {Name: "remark", Value: "secret"}},
 	})
 	l.Do("", &desk.AskQuestion{
-		ID: "q", Department: "digital", Question: "Wifi?", Email: "p@patron.example", Answers: []desk.Field{{Name: "role", Value: "=Staff"}},
+		ID: "q", Department: "digital", Question: "Wifi?", Email: "p@patron.example", Answers: []desk.FieldValue{{Name: "role", Value: "=Staff"}},
 	})
 	recorded := l.Do("ana", &desk.RecordQuestion{Department: "reference", Channel: desk.ChannelPhone, Tag: "printing"})
 	l.Do("ana", &desk.OpenTicket{Department: "reference", Subject: "Follow-up", Text: "Call back", Question: recorded.Value})
@@ -68,14 +68,14 @@ func TestExportAllQuestions(t *testing.T) {
 
 func TestExportAllQuestionsHasDistinctHeadings(t *testing.T) {
 	l := stafftest.NewLibrary(t)
-	for _, field := range []desk.ClosingField{
+	for _, field := range []desk.CustomField{
 		{Name: "faculty", Label: "Department", Choices: []string{"Law"}},
 		{Name: "floor", Label: "location", Choices: []string{"Cellar"}},
 	} {
 		l.DoAsAdmin(&desk.SetCustomField{Department: "reference", PreChat: true, Field: field})
 	}
 	l.Do("", &desk.AskQuestion{
-		ID: "q", Department: "reference", Question: "Wifi?", Email: "p@patron.example", Answers: []desk.Field{{Name: "faculty", Value: "Law"}},
+		ID: "q", Department: "reference", Question: "Wifi?", Email: "p@patron.example", Answers: []desk.FieldValue{{Name: "faculty", Value: "Law"}},
 	})
 
 	want := "\ufeffDate,Weekday,Hour,Department,Channel,Tags,Answered,Location,Time spent,Staff," +

@@ -56,11 +56,11 @@ func TestStatisticsOverTime(t *testing.T) {
 		ID:      "reference",
 		Name:    "=1+1",
 		Default: true,
-		Fields:  []desk.ClosingField{{Name: "read", Label: "READ score", Choices: []string{"1", "2"}}},
+		Fields:  []desk.CustomField{{Name: "read", Label: "READ score", Choices: []string{"1", "2"}}},
 	}})
 
 	chat := l.OpenChat("p1", "Mia Lindqvist", "secret question")
-	l.Do("ana", &desk.TagChat{Chat: chat, Fields: []desk.Field{{Name: "read", Value: "2"}}})
+	l.Do("ana", &desk.TagChat{Chat: chat, Fields: []desk.FieldValue{{Name: "read", Value: "2"}}})
 	l.OpenTicket("secret ticket", "nora@example.org")
 	v := l.As("vera")
 	v.Get("/figures").AssertContains(t, http.StatusOK,
@@ -165,11 +165,11 @@ func TestStatisticsOfInvitedChat(t *testing.T) {
 
 func TestStatisticsFollowRenamedOptionsAndHideFreeText(t *testing.T) {
 	l := stafftest.NewLibrary(t)
-	field := desk.ClosingField{Name: "patron", Label: "Patron type", Choices: []string{"Student", "Visitor"}}
+	field := desk.CustomField{Name: "patron", Label: "Patron type", Choices: []string{"Student", "Visitor"}}
 	l.Do("lena", &desk.SetCustomField{Department: "reference", Field: field})
-	l.Do("lena", &desk.SetCustomField{Department: "reference", Field: desk.ClosingField{Name: "note"}})
+	l.Do("lena", &desk.SetCustomField{Department: "reference", Field: desk.CustomField{Name: "note"}})
 	for _, option := range field.Choices {
-		values := []desk.Field{{Name: "patron", Value: option}, {Name: "note", Value: "confidential"}}
+		values := []desk.FieldValue{{Name: "patron", Value: option}, {Name: "note", Value: "confidential"}}
 		l.Do("ana", &desk.TagChat{Chat: l.OpenChat(option, "Mia", "How?"), Fields: values})
 	}
 

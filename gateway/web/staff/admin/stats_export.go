@@ -174,7 +174,7 @@ func recordsByVolume(by string, groups map[string]*desk.Tally, name func(string)
 }
 
 // choiceRecords returns the number of chats for each field and option, sorted and padded to width.
-func choiceRecords(rd desk.Reader, choices map[desk.Field]int, width int) (records [][]string, _ error) {
+func choiceRecords(rd desk.Reader, choices map[desk.FieldValue]int, width int) (records [][]string, _ error) {
 	titles := map[string]string{}
 	for _, v := range statsDepartments(rd) {
 		d, err := rd.Department(v.ID)

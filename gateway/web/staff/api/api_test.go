@@ -309,7 +309,7 @@ func TestTicketsAreRoutedAndAnnounced(t *testing.T) {
 	f := newFixture(t)
 	f.do(admin, &desk.SetDepartment{Department: desk.Department{ID: "loans", Name: "Loans", TeamEmail: "loans@example.org"}})
 	f.do(admin, &desk.SetLibrary{Library: desk.Library{ID: "north", Name: "North", Departments: []string{"north", "loans"}}})
-	f.do(admin, &desk.SetCustomField{Department: "north", PreChat: true, Field: desk.ClosingField{
+	f.do(admin, &desk.SetCustomField{Department: "north", PreChat: true, Field: desk.CustomField{
 		Name:    "campus",
 		Choices: []string{"Hill", "Town"},
 		Routes:  []desk.OptionRoute{{Option: "Hill", Assignee: "nora", Tag: "hill"}, {Option: "Town", Department: "loans"}},

@@ -71,7 +71,7 @@ func requireOption(field, value string, options []string) (string, error) {
 
 // customFields resolves a request's fields against the department's, sorted by name. It drops empty
 // values.
-func customFields(known []desk.ClosingField, values map[string]string) (out []desk.Field, err error) {
+func customFields(known []desk.CustomField, values map[string]string) (out []desk.FieldValue, err error) {
 	var names []string
 	for _, f := range known {
 		names = append(names, f.Name)
@@ -90,7 +90,7 @@ func customFields(known []desk.ClosingField, values map[string]string) (out []de
 			}
 		}
 		if value != "" {
-			out = append(out, desk.Field{Name: name, Value: value})
+			out = append(out, desk.FieldValue{Name: name, Value: value})
 		}
 	}
 	return out, nil

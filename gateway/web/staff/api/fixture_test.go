@@ -56,9 +56,9 @@ func newFixture(t testing.TB) *fixture {
 
 	f.addKey("all", strings.Join(desk.APIScopes(), " "))
 	for _, x := range []desk.SetCustomField{
-		{Field: desk.ClosingField{Name: "campus", Label: "Campus", Choices: []string{"Hill", "Town"}}, PreChat: true},
-		{Field: desk.ClosingField{Name: "link", Label: "Link"}, PreChat: true},
-		{Field: desk.ClosingField{Name: "order"}},
+		{Field: desk.CustomField{Name: "campus", Label: "Campus", Choices: []string{"Hill", "Town"}}, PreChat: true},
+		{Field: desk.CustomField{Name: "link", Label: "Link"}, PreChat: true},
+		{Field: desk.CustomField{Name: "order"}},
 	} {
 		x.Department = "north"
 		f.do(admin, &x)

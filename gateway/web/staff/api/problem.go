@@ -22,10 +22,10 @@ const (
 
 // refusals maps the desk's Error.Field to a problem with the request's own field name.
 var refusals = map[string]*web.Problem{
-	desk.FieldDepartment: web.Invalid("department", "There is no such department."),
-	desk.FieldArchived:   web.Invalid("department", "The department is archived, or its library was removed."),
-	desk.FieldTo:         web.Invalid("assignee", badAssignee),
-	desk.FieldStranger:   web.Invalid("assignee", badAssignee),
+	desk.FieldDepartment:   web.Invalid("department", "There is no such department."),
+	desk.FieldArchived:     web.Invalid("department", "The department is archived, or its library was removed."),
+	desk.FieldTo:           web.Invalid("assignee", badAssignee),
+	desk.FieldOtherLibrary: web.Invalid("assignee", badAssignee),
 	desk.FieldTag: web.Invalid("tags", fmt.Sprintf(
 		"Send at most %d tags of up to 64 bytes. If the department has a list of tags, they must be on it.", desk.MaxTags)),
 	desk.FieldText:   web.Invalid("text", "The text is required. With the answers in fields, it can have 32,768 bytes."),

@@ -50,7 +50,7 @@ func (q *questionRequest) command(d *desk.Department) (*desk.RecordQuestion, err
 		x.Spent = desk.TimeSpentOf(time.Duration(*q.Minutes) * time.Minute)
 	}
 
-	multipleChoice := slices.DeleteFunc(d.EditableFields(), func(f desk.ClosingField) bool { return len(f.Choices) == 0 })
+	multipleChoice := slices.DeleteFunc(d.EditableFields(), func(f desk.CustomField) bool { return len(f.Choices) == 0 })
 	var errs [3]error
 	x.Tag, errs[0] = requireOption("topic", d.CurrentTag(input.CleanLine(q.Topic)), d.Topics())
 	x.Location, errs[1] = requireOption("location", q.Location, d.Locations)

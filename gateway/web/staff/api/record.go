@@ -63,7 +63,7 @@ func (c *call) newRecord(rd desk.Reader, x *export.Conversation) record {
 	if !c.key.Has(desk.ScopeReadText) {
 		d, _ := rd.Department(x.Department) // without one, every value counts as free text
 		maps.DeleteFunc(r.Fields, func(name, value string) bool {
-			_, isOption := d.Choice(desk.Field{Name: name, Value: value})
+			_, isOption := d.Choice(desk.FieldValue{Name: name, Value: value})
 			return !isOption
 		})
 		return r

@@ -214,10 +214,10 @@ func (d *durableStore) library(size int) {
 	departments := []string{"reference", "digital", "maps"}
 	for _, id := range departments {
 		d.do(admin, &desk.SetDepartment{Department: desk.Department{
-			ID:       id,
-			Name:     strings.ToUpper(id[:1]) + id[1:],
-			Default:  id == "reference",
-			Untagged: true,
+			ID:          id,
+			Name:        strings.ToUpper(id[:1]) + id[1:],
+			Default:     id == "reference",
+			TagOptional: true,
 		}})
 	}
 

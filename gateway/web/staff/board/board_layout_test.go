@@ -145,7 +145,7 @@ func TestBrowserChatShortcuts(t *testing.T) {
 // Command dialogs show no typed-command syntax, such as !names or uppercase placeholders.
 func TestBrowserCommandDialogTexts(t *testing.T) {
 	v := stafftest.NewLive(t)
-	v.DoAsAdmin(&desk.SetCustomField{Department: "reference", Field: desk.ClosingField{Name: "course"}})
+	v.DoAsAdmin(&desk.SetCustomField{Department: "reference", Field: desk.CustomField{Name: "course"}})
 	s, _ := startShift(t, v, "Mia")
 	for _, command := range []string{"transfer", "fields", "wait", "ticket", "ask", "urgent", "redact", "ban"} {
 		s.Run(`$("[data-command=` + command + `]").click()`)

@@ -52,7 +52,7 @@ type chatState struct {
 	Earlier    []earlierHeld `json:"earlier_held,omitempty"`
 	NotKept    string        `json:"not_kept,omitempty"` // see wording.NotKept
 	Lines      uint64        `json:"lines"`
-	Card       string        `json:"card"` // path of the library profile; "" if none
+	Profile    string        `json:"card"` // path of the library profile; "" if none
 	Commands   []command     `json:"commands"`
 
 	AddressNotice string   `json:"address_notice,omitempty"` // see console.AddressNotice
@@ -213,7 +213,7 @@ func (s *chatState) readRelated(r desk.Reader, chat *desk.Chat, now desk.Time) e
 	}
 
 	s.Waits = r.Waiter(chat).Since
-	s.Card = profilePath(r, chat.Number)
+	s.Profile = profilePath(r, chat.Number)
 	s.Pending = session.OrNil(r.PendingTicket(chat.Number)) != nil
 	if d := session.OrNil(r.Department(chat.Department)); d != nil {
 		s.Department = d.Name

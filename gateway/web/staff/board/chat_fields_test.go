@@ -15,7 +15,7 @@ import (
 func TestTranscriptEditsFields(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	define := func(preChat bool, name, label string, options ...string) {
-		field := desk.ClosingField{Name: name, Label: label, Choices: options}
+		field := desk.CustomField{Name: name, Label: label, Choices: options}
 		l.DoAsAdmin(&desk.SetCustomField{Department: "reference", PreChat: preChat, Field: field})
 	}
 	define(true, "type", "Patron type", "Student", "Alumni")
@@ -30,7 +30,7 @@ func TestTranscriptEditsFields(t *testing.T) {
 
 	define(false, "course", "Course")
 	define(false, "read", "READ scale", "1", "2")
-	l.Do("ana", &desk.TagChat{Chat: chat, Fields: []desk.Field{{Name: "type", Value: "Alumni"}, {Name: "course", Value: "Law"}}})
+	l.Do("ana", &desk.TagChat{Chat: chat, Fields: []desk.FieldValue{{Name: "type", Value: "Alumni"}, {Name: "course", Value: "Law"}}})
 	define(true, "type", "Patron type", "Student")
 
 	p := ana.Get(page)
@@ -72,10 +72,10 @@ func TestTranscriptEditsFields(t *testing.T) {
 // visible, although they are a form too.
 func TestBrowserTranscriptOfOpenChatShowsFields(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
-	field := desk.ClosingField{Name: "campus", Label: "Which campus?", Choices: []string{"Hill", "Town"}}
+	field := desk.CustomField{Name: "campus", Label: "Which campus?", Choices: []string{"Hill", "Town"}}
 	v.DoAsAdmin(&desk.SetCustomField{Department: "reference", PreChat: true, Field: field})
 	s, chats := startShift(t, v, "Mia")
-	v.Do("ana", &desk.TagChat{Chat: chats[0], Fields: []desk.Field{{Name: "campus", Value: "Hill"}}})
+	v.Do("ana", &desk.TagChat{Chat: chats[0], Fields: []desk.FieldValue{{Name: "campus", Value: "Hill"}}})
 
 	s.Open("/chats/" + stafftest.Decimal(chats[0]))
 	s.WaitFor(`document.body.classList.contains("twice")`)
@@ -89,7 +89,7 @@ func TestBrowserTranscriptOfOpenChatShowsFields(t *testing.T) {
 
 func TestSavedQuestionKeepsItsPunctuation(t *testing.T) {
 	l := stafftest.NewLibrary(t)
-	field := desk.ClosingField{Name: "campus", Label: "Which campus?", Choices: []string{"Hill", "Town"}}
+	field := desk.CustomField{Name: "campus", Label: "Which campus?", Choices: []string{"Hill", "Town"}}
 	l.DoAsAdmin(&desk.SetCustomField{Department: "reference", PreChat: true, Field: field})
 	chat := l.OpenChat("p1", "Mia", "Can I renew?")
 
@@ -102,9 +102,9 @@ func TestSavedQuestionKeepsItsPunctuation(t *testing.T) {
 
 func TestTransferredChatShowsItsFields(t *testing.T) {
 	l := stafftest.NewLibrary(t)
-	l.DoAsAdmin(&desk.SetCustomField{Department: "reference", Field: desk.ClosingField{Name: "order-number"}})
+	l.DoAsAdmin(&desk.SetCustomField{Department: "reference", Field: desk.CustomField{Name: "order-number"}})
 	chat := l.OpenChat("p1", "Mia", "Where is my order?")
-	l.Do("ana", &desk.TagChat{Chat: chat, Fields: []desk.Field{{Name: "order-number", Value: "PO-40417"}}})
+	l.Do("ana", &desk.TagChat{Chat: chat, Fields: []desk.FieldValue{{Name: "order-number", Value: "PO-40417"}}})
 	if err := l.Store.Connect("dora"); err != nil {
 		t.Fatal(err)
 	}

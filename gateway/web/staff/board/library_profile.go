@@ -25,7 +25,7 @@ type libraryProfile struct {
 // profilePath returns the path of the profile of a chat's library, or "" if the user can see none.
 func profilePath(rd desk.Reader, chat uint64) string {
 	l := session.OrNil(rd.LibraryOfChat(chat))
-	if l == nil || l.Card == "" {
+	if l == nil || l.Profile == "" {
 		return ""
 	}
 	return "/libraries/" + url.PathEscape(l.ID) + "/card?chat=" + strconv.FormatUint(chat, 10)
@@ -43,24 +43,24 @@ func readLibrary(rd desk.Reader, r *http.Request) (*desk.Library, error) {
 	return rd.Library(id)
 }
 
-// CardPage handles GET /libraries/{id}/card, the library profile. The board's script also extracts
+// LibraryProfilePage handles GET /libraries/{id}/card, the library profile. The board's script also extracts
 // the profile from this page to show it next to a chat.
-func (b *Board) CardPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+func (b *Board) LibraryProfilePage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	var c libraryProfile
 	err := b.View(r.Context(), who.Actor, func(rd desk.Reader) error {
 		l, err := readLibrary(rd, r)
 		if err != nil {
 			return err
 		}
-		if l.Card == "" {
+		if l.Profile == "" {
 			return session.PageNotFound()
 		}
 
 		c = libraryProfile{
 			ID:        l.ID,
 			Name:      l.Name,
-			Text:      b.Frame.Pages().Markdown(l.Card, files.StaffPicturesBase),
-			Confirmed: b.MomentIn(rota.LibraryZone(rd, l), l.CardConfirmed),
+			Text:      b.Frame.Pages().Markdown(l.Profile, files.StaffPicturesBase),
+			Confirmed: b.MomentIn(rota.LibraryZone(rd, l), l.ProfileConfirmed),
 		}
 
 		c.Mine = rd.WritesFAQs(l.ID) // confirming needs the same permission as editing FAQs
@@ -73,9 +73,9 @@ func (b *Board) CardPage(w http.ResponseWriter, r *http.Request, who *session.Id
 	return b.Render(w, r, who, "librarycard", session.Page{Title: c.Name, Data: c})
 }
 
-// ConfirmCard handles POST /libraries/{id}/confirm.
-func (b *Board) ConfirmCard(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+// ConfirmLibraryProfile handles POST /libraries/{id}/confirm.
+func (b *Board) ConfirmLibraryProfile(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	id := r.PathValue("id")
 	message := "The library profile is marked as up to date."
-	return b.Perform(w, r, who, &desk.ConfirmCard{Library: id}, "/libraries/"+url.PathEscape(id)+"/card", message)
+	return b.Perform(w, r, who, &desk.ConfirmLibraryProfile{Library: id}, "/libraries/"+url.PathEscape(id)+"/card", message)
 }

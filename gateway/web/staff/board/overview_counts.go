@@ -123,7 +123,7 @@ func (w *waitingTickets) add(r desk.Reader, t *desk.Ticket) {
 	}
 
 	access := ticketAccess{department: t.Department, assignee: t.Assignee}
-	if t.With != "" && r.Border(t.Department).Of(t.With) != desk.Stranger {
+	if t.With != "" && r.TenantScope(t.Department).Of(t.With) != desk.OtherLibrary {
 		access.partner = t.With
 	}
 	if t.Chat != 0 && session.OrNil(r.Urgent(t.Chat)) != nil {

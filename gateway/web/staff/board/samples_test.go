@@ -61,7 +61,7 @@ func TestBoardSamples(t *testing.T) {
 		Chat: 42, Who: "Mia", Email: "mia@example.org", Verified: true, Department: "Reference", State: "claimed", Owner: "Ana", Mine: true, Writable: true,
 		Fields: []fieldValue{{Label: "READ scale", Value: "3"}},
 		Joined: []string{"Ben"}, Tags: []string{"printing"}, Page: "/", PageURL: "https://library.example/", PageTitle: "Start", Opened: 1,
-		Claimed: 1, Waits: 1, Promised: 1, Idle: true, Ended: 1, Gone: true, Left: "Mia has left the chat.", MailAt: 1, Received: 1, Shown: 1, OfferTo: "Ben", Ticket: 57, TeamTicket: 57, Pending: true, NotKept: "The patron asked not to keep this chat.", Card: "/libraries/north/card", Urgent: "Ben called for help", Held: "!colse", Lines: 1, foreign: true, quietTicket: true,
+		Claimed: 1, Waits: 1, Promised: 1, Idle: true, Ended: 1, Gone: true, Left: "Mia has left the chat.", MailAt: 1, Received: 1, Shown: 1, OfferTo: "Ben", Ticket: 57, TeamTicket: 57, Pending: true, NotKept: "The patron asked not to keep this chat.", Profile: "/libraries/north/card", Urgent: "Ben called for help", Held: "!colse", Lines: 1, foreign: true, quietTicket: true,
 		TypedEmails: []string{"mia@uni.example"},
 		Zone:        "Europe/Dublin",
 		Earlier:     []earlierHeld{{N: 1, Text: "!clsoe"}},

@@ -85,7 +85,7 @@ func (b *Board) readShift(r *http.Request, who *session.Identity, view *board) (
 		})
 
 		for _, id := range who.Departments {
-			if d := session.OrNil(rd.Department(id)); d != nil && !d.Archived && (d.Notice != "" || d.OutageNotice != "") {
+			if d := session.OrNil(rd.Department(id)); d != nil && !d.Archived && (d.Greeting != "" || d.OutageNotice != "") {
 				data.Notices = append(data.Notices, d)
 			}
 		}

@@ -251,11 +251,11 @@ func (b *Board) signOutChoices(
 		targets = withHelpers(rd, chat, targets)
 	}
 
-	scope := rd.Border(chat.Department)
+	scope := rd.TenantScope(chat.Department)
 	for _, x := range targets {
 		p, errOne := rd.StaffMember(strings.TrimPrefix(x.Value, toColleague))
 		err = errors.Join(err, errOne)
-		if errOne == nil && !c.Left && scope.OfStaff(p) != desk.Stranger {
+		if errOne == nil && !c.Left && scope.OfStaff(p) != desk.OtherLibrary {
 			c.Colleagues = append(c.Colleagues, x)
 		}
 	}

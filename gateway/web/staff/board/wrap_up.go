@@ -93,7 +93,7 @@ func (b *Board) readWrapUp(rd desk.Reader, chat *desk.Chat) wrapUpRow {
 
 	if d := session.OrNil(rd.Department(chat.Department)); d != nil {
 		row.Choices = d.Tags
-		row.TagRequired = !d.Untagged && len(chat.Tags) == 0
+		row.TagRequired = !d.TagOptional && len(chat.Tags) == 0
 	}
 
 	question := strings.ToLower(row.Question)

@@ -39,7 +39,7 @@ func TestBrowserWrapUp(t *testing.T) {
 		reference = *d
 		return err
 	})
-	reference.Notice = "The second floor is closed until Friday. Ask at the front desk and we’ll fetch your books."
+	reference.Greeting = "The second floor is closed until Friday. Ask at the front desk and we’ll fetch your books."
 	v.DoAsAdmin(&desk.SetDepartment{Department: reference})
 
 	s := stafftest.NewScreen(t, v)

@@ -58,8 +58,8 @@ func ReadColleagues(rd desk.Reader, department string, minRole desk.Role, chosen
 // ReadAssignees is like ReadColleagues, limited to staff who can be assigned a department's
 // tickets.
 func ReadAssignees(rd desk.Reader, department string, chosen ...string) Colleagues {
-	b := rd.Border(department)
-	inScope := func(p *desk.Staff) bool { return b.OfStaff(p) != desk.Stranger }
+	b := rd.TenantScope(department)
+	inScope := func(p *desk.Staff) bool { return b.OfStaff(p) != desk.OtherLibrary }
 	return ReadColleagues(rd, department, desk.RoleOperator, chosen...).Only(inScope)
 }
 

@@ -73,7 +73,7 @@ func (p *Pages) showNewTicket(
 			if d.Archived {
 				continue
 			}
-			if rd.Border(d.ID).OfStaff(&who.Staff) != desk.Stranger {
+			if rd.TenantScope(d.ID).OfStaff(&who.Staff) != desk.OtherLibrary {
 				data.Departments = append(data.Departments, d)
 			}
 		}

@@ -56,10 +56,10 @@ func (p *Pages) KeepNew(w http.ResponseWriter, r *http.Request, who *session.Ide
 		return wrongAuthorProblem()
 	}
 
-	var fields []desk.Field
+	var fields []desk.FieldValue
 	for _, name := range append(slices.Sorted(maps.Keys(new(newTicketData).textFields())), "formatted", "holding", "missing-file") {
 		if value := form.Text(r.PostFormValue(name)); value != "" {
-			fields = append(fields, desk.Field{Name: name, Value: value})
+			fields = append(fields, desk.FieldValue{Name: name, Value: value})
 		}
 	}
 

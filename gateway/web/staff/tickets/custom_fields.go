@@ -26,11 +26,11 @@ type fieldView struct {
 
 // fieldViews returns a department's editable fields, its other fields that have a value, and the values
 // from other departments.
-func fieldViews(d *desk.Department, values []desk.Field) (out []fieldView) {
+func fieldViews(d *desk.Department, values []desk.FieldValue) (out []fieldView) {
 	editable := d.EditableFields()
 	for _, f := range d.AllFields() {
 		v := fieldView{Label: f.Title(), Value: d.FieldValue(values, f.Name)}
-		if slices.ContainsFunc(editable, func(e desk.ClosingField) bool { return e.Name == f.Name }) {
+		if slices.ContainsFunc(editable, func(e desk.CustomField) bool { return e.Name == f.Name }) {
 			v.Input = fieldInputPrefix + f.Name
 			for _, option := range f.Choices {
 				v.Options = append(v.Options, form.NewChoice(option, f.OptionLabel(option), option == v.Value))
@@ -49,10 +49,10 @@ func fieldViews(d *desk.Department, values []desk.Field) (out []fieldView) {
 }
 
 // postedFields returns the custom field values in a parsed form.
-func postedFields(r *http.Request) (out []desk.Field) {
+func postedFields(r *http.Request) (out []desk.FieldValue) {
 	for _, input := range slices.Sorted(maps.Keys(r.PostForm)) {
 		if name, ok := strings.CutPrefix(input, fieldInputPrefix); ok {
-			out = append(out, desk.Field{Name: name, Value: form.Field(r, input)})
+			out = append(out, desk.FieldValue{Name: name, Value: form.Field(r, input)})
 		}
 	}
 	return out

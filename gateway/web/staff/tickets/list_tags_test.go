@@ -88,13 +88,13 @@ func TestNewTagField(t *testing.T) {
 
 func TestMovedTicketShowsItsFields(t *testing.T) {
 	l := stafftest.NewLibrary(t)
-	l.DoAsAdmin(&desk.SetCustomField{Department: "reference", Field: desk.ClosingField{Name: "order-number", Label: "Order number"}})
+	l.DoAsAdmin(&desk.SetCustomField{Department: "reference", Field: desk.CustomField{Name: "order-number", Label: "Order number"}})
 	for _, department := range []string{"reference", "digital"} {
-		l.DoAsAdmin(&desk.SetCustomField{Department: department, Field: desk.ClosingField{Name: "fund"}})
+		l.DoAsAdmin(&desk.SetCustomField{Department: department, Field: desk.CustomField{Name: "fund"}})
 	}
 
 	ticket := l.OpenTicket("Hello", "nora@example.org")
-	l.Do("ana", &desk.SetTicketFields{Ticket: ticket, Fields: []desk.Field{{Name: "order-number", Value: "PO-40417"}, {Name: "fund", Value: "Fund F-7"}}})
+	l.Do("ana", &desk.SetTicketFields{Ticket: ticket, Fields: []desk.FieldValue{{Name: "order-number", Value: "PO-40417"}, {Name: "fund", Value: "Fund F-7"}}})
 	l.Do("ana", &desk.AssignTicket{Ticket: ticket, Department: "digital"})
 
 	p := l.As("rosa").Get(stafftest.TicketURL(ticket))

@@ -131,7 +131,7 @@ func (p *Pages) pastView(e console.PastConversation, zone *time.Location) pastVi
 }
 
 // isCardField reports whether a closing field appears to hold a library card number.
-func isCardField(f desk.ClosingField) bool {
+func isCardField(f desk.CustomField) bool {
 	return slices.ContainsFunc([]string{f.Name, f.Label}, func(s string) bool {
 		s = strings.ToLower(s)
 		return strings.Contains(s, "card") || strings.Contains(s, "barcode") || strings.Contains(s, "library id")

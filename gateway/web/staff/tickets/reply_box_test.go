@@ -17,7 +17,7 @@ import (
 
 // reportBrokenLink creates a ticket from a form with a chosen option, free text and a link.
 func reportBrokenLink(l *stafftest.Library) uint64 {
-	l.DoAsAdmin(&desk.SetCustomField{Department: "reference", PreChat: true, Field: desk.ClosingField{Name: "where", Label: "Where are you?", Choices: []string{"At home", "On campus"}}})
+	l.DoAsAdmin(&desk.SetCustomField{Department: "reference", PreChat: true, Field: desk.CustomField{Name: "where", Label: "Where are you?", Choices: []string{"At home", "On campus"}}})
 	return l.DoAsPatron("p1", &desk.AskQuestion{
 		ID: "1", Department: "reference", Name: "Mara Okafor", Email: "mara@patron.example", FieldLines: 4,
 		Question: "This link gives an error\n\nWhere are you? At home\nCitation: Ibis 12(3)\n  page 7\nLink: https://find.example/record?docid=alma991&token=s3cret",

@@ -388,7 +388,7 @@ func lastSenderUnverified(entries []*desk.TicketEntry) bool {
 func (p *Pages) readFormOptions(rd desk.Reader, t *ticketData) {
 	departments := rd.DepartmentNames()
 	names := session.DepartmentNames(departments)
-	t.Departments = rd.Border(t.Department).Within(departments)
+	t.Departments = rd.TenantScope(t.Department).Within(departments)
 	t.Where = names(t.Department)
 	t.To = assigneeName(rd, t.Ticket, names)
 	t.Keeper = absentOwnerName(rd, t.Ticket)

@@ -32,7 +32,7 @@ func rows(p stafftest.Page) (out []string) {
 // over to the Next and Back links.
 func TestListOfTickets(t *testing.T) {
 	l := stafftest.NewLibrary(t)
-	l.Do("lena", &desk.SetTicketPolicy{Department: "reference", AnswerWithin: 16})
+	l.Do("lena", &desk.SetTicketPolicy{Department: "reference", ResponseTargetHours: 16})
 	later := func(d time.Duration) {
 		t.Helper()
 		if err := l.Store.Advance(d); err != nil {

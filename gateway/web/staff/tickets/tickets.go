@@ -259,7 +259,7 @@ func (p *Pages) readBulkOptions(rd desk.Reader, data *ticketsData) {
 	department := cmp.Or(data.List.Department, data.Rows[0].Department)
 	data.Days = p.snoozeOptions(rd, department)
 	data.Helpers = p.WithAbsences(rd, session.ReadAssignees(rd, department))
-	targets := rd.Border(department).Within(rd.DepartmentNames())
+	targets := rd.TenantScope(department).Within(rd.DepartmentNames())
 	data.Departments = slices.DeleteFunc(targets, func(d desk.DepartmentView) bool { return d.Archived })
 
 	seen := map[string]bool{}
