@@ -16,10 +16,10 @@ import (
 
 // writeChangeNotices queues the emails that notify staff of changes to their accounts.
 func (b *Bridge) writeChangeNotices(ctx context.Context) {
-	due := func(r desk.Reader, limit int) []*desk.ChangeNotice {
+	due := func(r desk.Reader, limit int) []*desk.AccountChangeNotice {
 		return r.ChangeNoticesDue(desk.TimeOf(b.cfg.Now()), limit)
 	}
-	composeBatch(ctx, b, changeNoticeJob, due, func(n *desk.ChangeNotice) error {
+	composeBatch(ctx, b, changeNoticeJob, due, func(n *desk.AccountChangeNotice) error {
 		err := b.writeChangeNotice(ctx, n)
 		if errors.Is(err, &desk.Error{Code: desk.Ended}) {
 			return nil // more changes were added meanwhile, and the next pass includes them
@@ -28,7 +28,7 @@ func (b *Bridge) writeChangeNotices(ctx context.Context) {
 	})
 }
 
-func (b *Bridge) writeChangeNotice(ctx context.Context, n *desk.ChangeNotice) error {
+func (b *Bridge) writeChangeNotice(ctx context.Context, n *desk.AccountChangeNotice) error {
 	token, hash := newLinkToken()
 	x := &desk.QueueChangeNotice{
 		Account: n.Account,
@@ -61,7 +61,7 @@ func (b *Bridge) writeChangeNotice(ctx context.Context, n *desk.ChangeNotice) er
 }
 
 // changeLetter builds the email for a change notice. link is the "That wasn't me" URL.
-func changeLetter(r desk.Reader, n *desk.ChangeNotice, link string) (desk.Letter, error) {
+func changeLetter(r desk.Reader, n *desk.AccountChangeNotice, link string) (desk.Letter, error) {
 	p, err := r.StaffMember(n.Account)
 	if err != nil {
 		return desk.Letter{}, err
@@ -95,18 +95,18 @@ func describeChange(c desk.AccountChange) string {
 		return "Your email address was removed"
 	}
 	return map[desk.ChangeKind]string{
-		desk.PasswordSet:       "A new password was set",
-		desk.PasswordReset:     "Your password was reset with a link, which revoked all earlier passwords, including those for XMPP clients",
-		desk.DeviceAdded:       "A password was created for the XMPP client “" + c.Value + "”",
-		desk.DeviceRevoked:     "The password for the XMPP client “" + c.Value + "” was revoked",
-		desk.SecondStepOn:      "Two-factor authentication was turned on",
-		desk.SecondStepNew:     "Two-factor authentication was set up again, with new recovery codes",
-		desk.SecondStepOff:     "Two-factor authentication was turned off",
-		desk.RecoveryUsed:      "A recovery code was used",
-		desk.EmailSet:          "Your email address was changed to " + c.Value,
-		desk.XMPPAddressSet:    "Your JID on the library's XMPP server was changed to " + cmp.Or(c.Value, "the default"),
-		desk.RoleSet:           "Your role was changed to " + c.Value,
-		desk.IdentityJoined:    "Your account was linked to an account at " + c.Value,
-		desk.IdentitySeparated: "Your account was unlinked from an account at " + c.Value,
+		desk.PasswordSet:      "A new password was set",
+		desk.PasswordReset:    "Your password was reset with a link, which revoked all earlier passwords, including those for XMPP clients",
+		desk.DeviceAdded:      "A password was created for the XMPP client “" + c.Value + "”",
+		desk.DeviceRevoked:    "The password for the XMPP client “" + c.Value + "” was revoked",
+		desk.TwoFactorOn:      "Two-factor authentication was turned on",
+		desk.TwoFactorNew:     "Two-factor authentication was set up again, with new recovery codes",
+		desk.TwoFactorOff:     "Two-factor authentication was turned off",
+		desk.RecoveryUsed:     "A recovery code was used",
+		desk.EmailSet:         "Your email address was changed to " + c.Value,
+		desk.XMPPAddressSet:   "Your JID on the library's XMPP server was changed to " + cmp.Or(c.Value, "the default"),
+		desk.RoleSet:          "Your role was changed to " + c.Value,
+		desk.IdentityLinked:   "Your account was linked to an account at " + c.Value,
+		desk.IdentityUnlinked: "Your account was unlinked from an account at " + c.Value,
 	}[c.Kind]
 }

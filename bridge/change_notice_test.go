@@ -54,7 +54,7 @@ func TestChangeNotices(t *testing.T) {
 			t.Fatalf("want a link and only the address change, got error %v and text:\n%s", err, text)
 		}
 
-		_, _, err = rd.ChangeNotice(fmt.Sprintf("%x", sha256.Sum256([]byte(link[1]))), now)
+		_, _, err = rd.AccountChangeNotice(fmt.Sprintf("%x", sha256.Sum256([]byte(link[1]))), now)
 		return err
 	})
 	if err != nil {

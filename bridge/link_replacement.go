@@ -36,16 +36,16 @@ Please don't reply to this email: that would cancel this link too, and no other 
 
 // replaceLinks emails a new link for each one that a person's email has revoked.
 func (b *Bridge) replaceLinks(ctx context.Context) {
-	due := func(r desk.Reader, limit int) []*desk.Link {
-		links := slices.DeleteFunc(r.OutstandingLinks(desk.TimeOf(b.cfg.Now())), func(l *desk.Link) bool { return !l.ReplaceDue })
+	due := func(r desk.Reader, limit int) []*desk.OneTimeLink {
+		links := slices.DeleteFunc(r.OutstandingOneTimeLinks(desk.TimeOf(b.cfg.Now())), func(l *desk.OneTimeLink) bool { return !l.ReplaceDue })
 		return links[:min(len(links), limit)]
 	}
-	composeBatch(ctx, b, linkReplacementJob, due, func(l *desk.Link) error {
+	composeBatch(ctx, b, linkReplacementJob, due, func(l *desk.OneTimeLink) error {
 		return lifetime.ItemError("account", l.Account, b.replaceLink(ctx, l))
 	})
 }
 
-func (b *Bridge) replaceLink(ctx context.Context, old *desk.Link) error {
+func (b *Bridge) replaceLink(ctx context.Context, old *desk.OneTimeLink) error {
 	token, hash := newLinkToken()
 	letter, err := read(ctx, b, func(r desk.Reader) (desk.Letter, error) {
 		return replacementLetter(r, old, b.pageURL("/link/"+token))
@@ -59,14 +59,14 @@ func (b *Bridge) replaceLink(ctx context.Context, old *desk.Link) error {
 		return err
 	}
 
-	_, err = b.propose(ctx, &desk.ReplaceLink{Revoked: old.Hash, Hash: hash, Mail: *m})
+	_, err = b.propose(ctx, &desk.ReplaceOneTimeLink{Revoked: old.Hash, Hash: hash, Mail: *m})
 	if errors.Is(err, &desk.Error{Code: desk.Ended}) {
 		return nil // the link has expired or was removed meanwhile
 	}
 	return err
 }
 
-func replacementLetter(r desk.Reader, old *desk.Link, url string) (desk.Letter, error) {
+func replacementLetter(r desk.Reader, old *desk.OneTimeLink, url string) (desk.Letter, error) {
 	p, err := r.StaffMember(old.Account)
 	if err != nil {
 		return desk.Letter{}, err

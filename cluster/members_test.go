@@ -48,7 +48,7 @@ func hash(s string) string { return strings.Repeat("0", 64-len(s)) + s }
 func (d *testDesk) admit(id string) error {
 	by := d.leader()
 	token := hash(fmt.Sprintf("%x", time.Now().UnixNano()))
-	d.do(by, desk.Request{Actor: admin(), Command: &desk.MakeJoinToken{Hash: token, Expires: desk.TimeOf(time.Now().Add(time.Hour))}})
+	d.do(by, desk.Request{Actor: admin(), Command: &desk.CreateJoinToken{Hash: token, Expires: desk.TimeOf(time.Now().Add(time.Hour))}})
 	_, err := d.nodes[by].Do(context.Background(), desk.Request{Actor: d.nodes[by].Consensus.Self(), Command: &desk.AdmitNode{
 		Token: token, Node: id, Address: d.addrs[id], Key: hash("aa"), Level: desk.Level,
 	}})
@@ -277,7 +277,7 @@ func TestJoinTokens(t *testing.T) {
 
 	token := func(name string, life time.Duration) {
 		t.Helper()
-		d.do("n0", desk.Request{Actor: admin(), Command: &desk.MakeJoinToken{Hash: hash(name), Expires: desk.TimeOf(time.Now().Add(life))}})
+		d.do("n0", desk.Request{Actor: admin(), Command: &desk.CreateJoinToken{Hash: hash(name), Expires: desk.TimeOf(time.Now().Add(life))}})
 	}
 
 	token("1", time.Hour)

@@ -79,8 +79,8 @@ func TestReserveOnOneNode(t *testing.T) {
 		t.Errorf("disabling somebody isn't looked at: %v", err)
 	}
 	for _, command := range []desk.Command{
-		&desk.AdmitIdentity{}, &desk.UseSecondFactor{}, &desk.UseLink{}, &desk.DisableIdentity{},
-		&desk.RemoveIdentity{}, &desk.DecideNamesake{}, &desk.DisownChanges{}, &desk.SetWebPassword{},
+		&desk.AdmitIdentity{}, &desk.UseSecondFactor{}, &desk.RedeemOneTimeLink{}, &desk.DisableIdentity{},
+		&desk.RemoveIdentity{}, &desk.ResolveUsernameConflict{}, &desk.DisownAccountChanges{}, &desk.SetWebPassword{},
 		&desk.RevokeDevice{}, &desk.RevokeAPIKey{}, &desk.SetStaffAddress{}, &desk.RemoveWebhook{}, &desk.SetStaff{},
 		&desk.SetSetting{Setting: desk.Setting{Name: desk.CampusOnlySetting}},
 	} {

@@ -17,8 +17,8 @@ import (
 // findLinks returns the hashes of the outstanding invitation and reset links whose tokens are in a
 // message. It searches the original too, since staff can download that.
 func (ib *Inbox) findLinks(ctx context.Context, m *mail.Message, s *spool) (found []string, err error) {
-	links, err := desk.Get(ctx, ib.store, desk.NodeActor(ib.cfg.Node), func(r desk.Reader) []*desk.Link {
-		return r.OutstandingLinks(desk.TimeOf(ib.cfg.Now()))
+	links, err := desk.Get(ctx, ib.store, desk.NodeActor(ib.cfg.Node), func(r desk.Reader) []*desk.OneTimeLink {
+		return r.OutstandingOneTimeLinks(desk.TimeOf(ib.cfg.Now()))
 	})
 	if err != nil || len(links) == 0 {
 		return nil, err
@@ -48,7 +48,7 @@ func (ib *Inbox) findLinks(ctx context.Context, m *mail.Message, s *spool) (foun
 // revokeLinks revokes the links in a message. It must succeed before staff can read the message.
 func (ib *Inbox) revokeLinks(ctx context.Context, x *ingest) error {
 	for _, hash := range x.links {
-		if _, err := ib.propose(ctx, &desk.RevokeLink{Hash: hash, Cause: x.Kind}); err != nil {
+		if _, err := ib.propose(ctx, &desk.RevokeOneTimeLink{Hash: hash, Cause: x.Kind}); err != nil {
 			return fmt.Errorf("revoke account link: %w", err)
 		}
 	}

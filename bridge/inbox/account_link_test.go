@@ -25,10 +25,10 @@ const (
 )
 
 // receiveAfterInvitation delivers a message to a desk that has emailed link as <invitation@desk.test>.
-func receiveAfterInvitation(t *testing.T, message string) (outcome string, l *desk.Link) {
+func receiveAfterInvitation(t *testing.T, message string) (outcome string, l *desk.OneTimeLink) {
 	t.Helper()
 	d := mailtest.NewDesk(t)
-	d.Admin(&desk.MakeLink{Hash: desktest.FileHash(token), Kind: desk.LinkInvite, Account: "ana"})
+	d.Admin(&desk.CreateOneTimeLink{Hash: desktest.FileHash(token), Kind: desk.LinkInvite, Account: "ana"})
 	notice := &desk.QueueNotice{To: "ana@staff.test", MessageID: "<invitation@desk.test>", Body: []byte(link)}
 	if _, err := d.Do(t.Context(), desk.Request{Actor: desk.NodeActor("n0"), Command: notice}); err != nil {
 		t.Fatal(err)
@@ -42,7 +42,7 @@ func receiveAfterInvitation(t *testing.T, message string) (outcome string, l *de
 	}
 
 	d.Read(func(r desk.Reader) error {
-		l = r.Links("ana")[0]
+		l = r.OneTimeLinks("ana")[0]
 		return nil
 	})
 	if !l.Revoked && blobs.puts > 0 && strings.Contains(message, token) {

@@ -68,7 +68,7 @@ func (s *tokenScanner) Write(p []byte) (int, error) {
 
 // extendRun adds a character, and reports the token that may end with it.
 func (s *tokenScanner) extendRun(c byte) {
-	const length = desk.LinkTokenLength
+	const length = desk.OneTimeTokenLength
 
 	// Mail filters percent-encode the URL within their own, some of them repeatedly.
 	afterSlash := bytes.HasSuffix(s.run, []byte("2F")) || bytes.HasSuffix(s.run, []byte("2f"))

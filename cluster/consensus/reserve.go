@@ -107,10 +107,10 @@ func (n *Node) blockedByReserve(command desk.Command) (refuse, wait bool) {
 		*desk.OpenWebSession, *desk.TouchWebSession, *desk.CloseWebSession,
 		*desk.OpenSession, *desk.SetShow, *desk.CloseSession,
 		*desk.Erase, *desk.ContinueErasure, *desk.ConfirmErasure, *desk.ForgetFiles,
-		*desk.AdmitIdentity, *desk.NoteNamesake, *desk.MakeLink, *desk.UseLink,
+		*desk.AdmitIdentity, *desk.RecordUsernameConflict, *desk.CreateOneTimeLink, *desk.RedeemOneTimeLink,
 		*desk.SetSecondFactor, *desk.UseSecondFactor,
-		*desk.DisableStaff, *desk.DisableIdentity, *desk.DisableIdle,
-		*desk.RemoveIdentity, *desk.DecideNamesake, *desk.DisownChanges, *desk.SetWebPassword,
+		*desk.DisableStaff, *desk.DisableIdentity, *desk.DisableIdleAccounts,
+		*desk.RemoveIdentity, *desk.ResolveUsernameConflict, *desk.DisownAccountChanges, *desk.SetWebPassword,
 		*desk.RevokeDevice, *desk.RevokeAPIKey, *desk.SetStaffAddress, *desk.RemoveWebhook:
 		return false, false
 	case *desk.SetStaff:

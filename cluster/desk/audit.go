@@ -93,19 +93,19 @@ const AuditChecked = "checked"
 
 // Sign-in methods, for AuditEntry.Of.
 const (
-	ByPassword  = "password"
-	ByLink      = "link"
-	ByDirectory = "directory"
-	ByProvider  = "provider"
-	ByProgram   = "chat program"
-	ByLibrary   = "library's XMPP server"
+	ByPassword   = "password"
+	ByLink       = "link"
+	ByDirectory  = "directory"
+	ByProvider   = "provider"
+	ByXMPPClient = "chat program"
+	ByLibrary    = "library's XMPP server"
 )
 
 // auditSignIn records a sign-in. XMPP clients reconnect whenever the network changes, so they get
 // at most one entry an hour.
 func (s *state) auditSignIn(account, method string) {
 	a := AuditEntry{By: account, What: AuditSignIn, Of: method}
-	reconnects := method == ByProgram || method == ByLibrary
+	reconnects := method == ByXMPPClient || method == ByLibrary
 	if !reconnects || !s.auditedRecently(&a, byAccount, key("").word(account), time.Hour) {
 		s.audit(a)
 	}
@@ -126,15 +126,15 @@ const (
 // RepeatedReadWindow is the window in which repeated reads by the same account share one audit entry.
 const RepeatedReadWindow = 12 * time.Hour
 
-// NoteAccess records that a staff member read a colleague's chat or ticket, or exported data. It
+// RecordAccess records that a staff member read a colleague's chat or ticket, or exported data. It
 // skips reads of the actor's own conversations, reads of waiting chats, and repeats within RepeatedReadWindow.
-type NoteAccess struct {
+type RecordAccess struct {
 	What string // AuditRead or AuditExported
 	Of   string // AuditChat, AuditTicket, AuditDirectory; "figures", "audit log"
 	Ref  uint64
 }
 
-func (x *NoteAccess) apply(s *state) (Result, error) {
+func (x *RecordAccess) apply(s *state) (Result, error) {
 	if err := s.authorize(ReadDirectory, AccessObject{}); err != nil {
 		return Result{}, err
 	}

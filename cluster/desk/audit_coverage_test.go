@@ -16,10 +16,10 @@ func TestEachCommandIsAudited(t *testing.T) {
 	l := newAuditLog(t)
 	known := map[string]string{}
 	for _, x := range auditSteps(l.s.Now()) {
-		if _, ok := x.do.(*desk.DisableIdle); ok {
+		if _, ok := x.do.(*desk.DisableIdleAccounts); ok {
 			must(t, l.s.Advance(48*time.Hour))
 		}
-		if disown, ok := x.do.(*desk.DisownChanges); ok {
+		if disown, ok := x.do.(*desk.DisownAccountChanges); ok {
 			l.mailChanges(disown.Hash)
 		}
 

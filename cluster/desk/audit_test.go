@@ -71,7 +71,7 @@ func (l *auditLog) entries() []*desk.AuditEntry {
 // mailChanges sends the first mail about changes to an account, with a link of that hash.
 func (l *auditLog) mailChanges(hash string) {
 	l.Helper()
-	var due []*desk.ChangeNotice
+	var due []*desk.AccountChangeNotice
 	must(l.T, l.s.View(l.Context(), byNode, func(r desk.Reader) error {
 		due = r.ChangeNoticesDue(l.s.Now().Add(time.Hour), 1)
 		return nil
@@ -105,23 +105,23 @@ var unaudited = map[string][]desk.Command{
 	"only its author sees it": {
 		&desk.AddToDraft{}, &desk.KeepForwardDraft{}, &desk.KeepNewTicketDraft{},
 		&desk.AddDraftLine{}, &desk.SetDraftOmitted{}, &desk.SendDraft{}, &desk.DiscardDraft{}, &desk.KeepDraft{}, &desk.SetWriting{}, &desk.MarkTicketRead{}, &desk.DismissOverlooked{},
-		&desk.AddFile{}, &desk.SetAccountData{}, &desk.MovePosition{}, &desk.MovePositions{}, &desk.SetSlotMode{}, &desk.EnableSlots{}, &desk.RecordSlotRequest{},
+		&desk.AddFile{}, &desk.SetAccountData{}, &desk.AdvanceReadPosition{}, &desk.AdvanceReadPositions{}, &desk.SetSlotMode{}, &desk.EnableSlots{}, &desk.RecordSlotRequest{},
 	},
 	"patrons act in their own chat": {
 		&desk.AttachPatron{}, &desk.DetachPatron{}, &desk.LeaveChat{}, &desk.MarkSeen{}, &desk.PatronIsHere{}, &desk.RateChat{},
 		&desk.ClearChat{}, &desk.SetTranscriptAddress{},
 	},
 	"staff talk to each other": {
-		&desk.MoveReadMarker{}, &desk.MoveWebPosition{},
-		&desk.SendDirectMessage{}, &desk.SendStanza{}, &desk.JoinRoom{}, &desk.LeaveRoom{}, &desk.SetRoomSubject{}, &desk.SayInRoom{},
+		&desk.MoveReadMarker{}, &desk.AdvanceWebReadPosition{},
+		&desk.SendDirectMessage{}, &desk.SendStanza{}, &desk.JoinRoom{}, &desk.LeaveRoom{}, &desk.SetRoomSubject{}, &desk.PostRoomMessage{},
 	},
 	"it is about who is there, and when": {
-		&desk.SetCalendar{}, &desk.SetSpecialHours{}, &desk.SetRota{}, &desk.OfferShift{}, &desk.AnswerShift{}, &desk.SetDuty{}, &desk.NoteActivity{}, &desk.SetShow{}, &desk.SetPresence{},
-		&desk.EndShift{}, &desk.CloseSession{}, &desk.LoseSession{}, &desk.RingReceived{}, &desk.DeclineRing{}, &desk.ReportHelp{},
+		&desk.SetCalendar{}, &desk.SetSpecialHours{}, &desk.SetRota{}, &desk.OfferShift{}, &desk.AnswerShift{}, &desk.SetDuty{}, &desk.RecordActivity{}, &desk.SetShow{}, &desk.SetPresence{},
+		&desk.EndShift{}, &desk.CloseSession{}, &desk.MarkSessionLost{}, &desk.RingReceived{}, &desk.DeclineRing{}, &desk.ReportHelp{},
 	},
 	"people see on their own page where they are signed in": {
-		&desk.TouchWebSession{}, &desk.CloseWebSession{}, &desk.NameBrowser{}, &desk.UseSecondFactor{}, &desk.NoteSubscription{},
-		&desk.AwaitAddress{}, &desk.ReportSignIn{}, &desk.NoteNamesake{}, &desk.SetPushBrowser{}, &desk.RemovePushBrowser{},
+		&desk.TouchWebSession{}, &desk.CloseWebSession{}, &desk.SetBrowserName{}, &desk.UseSecondFactor{}, &desk.RecordSubscription{},
+		&desk.AwaitAddress{}, &desk.ReportSignIn{}, &desk.RecordUsernameConflict{}, &desk.SetWebPushSubscription{}, &desk.RemoveWebPushSubscription{},
 		&desk.SetPushDevice{}, &desk.RemovePushDevice{},
 	},
 	"it changes what everybody may read anyway": {
@@ -138,12 +138,12 @@ var unaudited = map[string][]desk.Command{
 		&desk.MailFailed{}, &desk.MailUnsure{}, &desk.ReportMailAccount{}, &desk.SetMailFindings{}, &desk.SetMailObservations{},
 	},
 	"an entry tells when it was begun": {
-		&desk.RevokeLink{}, &desk.ReplaceLink{},
+		&desk.RevokeOneTimeLink{}, &desk.ReplaceOneTimeLink{},
 		&desk.ConfirmErasure{}, &desk.ReserveImport{}, &desk.ImportConversation{}, &desk.EndImport{}, &desk.ContinueUndo{}, &desk.ConfirmDeskKey{},
 		&desk.ShareFile{}, &desk.SetImport{}, &desk.ResealSecret{},
 	},
 	"nodes keep the desk running, and nobody gets to read more": {
-		&desk.FireTimer{}, &desk.NodeUp{}, &desk.NodeDown{}, &desk.OpenLibraryLink{}, &desk.CloseLibraryLink{}, &desk.CheckDigest{}, &desk.Expire{}, &desk.ForgetFiles{}, &desk.RaiseLevel{}, &desk.SetAuthority{},
+		&desk.FireTimer{}, &desk.NodeUp{}, &desk.NodeDown{}, &desk.OpenComponentLink{}, &desk.CloseComponentLink{}, &desk.CheckDigest{}, &desk.Expire{}, &desk.ForgetFiles{}, &desk.RaiseLevel{}, &desk.SetAuthority{},
 		&desk.SetAlertTargets{}, &desk.JumpTime{}, &desk.FailComposition{},
 		&desk.BeginBackup{}, &desk.ReportBackup{}, &desk.SetCertificateItem{}, &desk.LockCertificate{}, &desk.UnlockCertificate{},
 		&desk.SetPushKey{}, &desk.TryWebhook{}, &desk.ReportWebhook{}, &desk.IngestSMS{}, &desk.ClaimSMS{}, &desk.ReportSMS{},
@@ -226,17 +226,17 @@ func auditSteps(now desk.Time) []auditStep {
 			Server256:  make([]byte, 32),
 		}}, "ana changed device of ana"},
 		{byAna, &desk.RevokeDevice{Account: "ana", Device: "pc"}, "ana changed device of ana"},
-		{byAdmin, &desk.MakeLink{
+		{byAdmin, &desk.CreateOneTimeLink{
 			Account: "ana",
 			Kind:    desk.LinkReset,
 			Hash:    hash("link"),
 		}, changed("link to sign in of ana")},
-		{byNode, &desk.UseLink{Hash: hash("link"), Kind: desk.LinkReset, Password: phc}, "ana changed password of ana"},
+		{byNode, &desk.RedeemOneTimeLink{Hash: hash("link"), Kind: desk.LinkReset, Password: phc}, "ana changed password of ana"},
 		{byAna, &desk.SetWebPassword{Account: "ana", PHC: phc}, "ana changed password of ana"},
 		{byAna, &desk.SetSecondFactor{Account: "ana", Secret: []byte("sealed")}, "ana changed second step of ana"},
 		{byAdmin, &desk.RemoveSecondFactor{Account: "ana"}, changed("second step of ana")},
 		{byAdmin, &desk.SetStaffAddress{Account: "ana"}, changed("XMPP address of ana")},
-		{byNode, &desk.DisownChanges{Hash: hash("notice")}, "ana changed sign-ins of ana: all ended by “That wasn’t me”"},
+		{byNode, &desk.DisownAccountChanges{Hash: hash("notice")}, "ana changed sign-ins of ana: all ended by “That wasn’t me”"},
 		{byNode, &desk.AdmitIdentity{
 			Issuer:  issuer,
 			Subject: "1",
@@ -254,14 +254,14 @@ func auditSteps(now desk.Time) []auditStep {
 			SignIn:  true,
 		}, changed("staff eli")},
 		{byAdmin, &desk.SetSetting{Setting: desk.Setting{Name: desk.IdleDaysSetting, Value: "1"}}, changed("setting sign-in.idle-days")},
-		{byNode, &desk.DisableIdle{Issuer: issuer}, changed("staff eli")},
+		{byNode, &desk.DisableIdleAccounts{Issuer: issuer}, changed("staff eli")},
 		{byAdmin, &desk.RemoveIdentity{Issuer: issuer, Subject: "2"}, changed("sign-in of eli")},
-		{byNode, &desk.NoteNamesake{Namesake: desk.Namesake{
+		{byNode, &desk.RecordUsernameConflict{UsernameConflict: desk.UsernameConflict{
 			Account: "ana",
 			Subject: "3",
 			Issuer:  campusDirectory,
 		}}, ""},
-		{byAdmin, &desk.DecideNamesake{Account: "ana", Subject: "3", Same: true}, changed("sign-in of ana")},
+		{byAdmin, &desk.ResolveUsernameConflict{Account: "ana", Subject: "3", Same: true}, changed("sign-in of ana")},
 		{byAdmin, &desk.DisableStaff{Account: "dora"}, changed("staff dora")},
 
 		{byAdmin, &desk.SetMailAccount{Account: account, Secret: []byte("sealed")}, changed("mail account help")},
@@ -279,7 +279,7 @@ func auditSteps(now desk.Time) []auditStep {
 		{byAdmin, &desk.RemoveWebhook{ID: "counter"}, changed("webhook counter")},
 		{byNode, &desk.ConfigureWebhooks{Webhooks: []desk.Webhook{webhook}}, changed("webhook counter")},
 
-		{byNode, &desk.OpenWebSession{Account: "ana", Hash: hash("cookie"), Way: desk.ByLink}, "ana sign-in link"},
+		{byNode, &desk.OpenWebSession{Account: "ana", Hash: hash("cookie"), Method: desk.ByLink}, "ana sign-in link"},
 		{byNode, &desk.OpenSession{
 			ID:       desktest.SessionID("noon"),
 			Account:  "ana",
@@ -321,7 +321,7 @@ func auditSteps(now desk.Time) []auditStep {
 		{byCatalogue, &desk.UseAPIKey{Of: desk.AuditChat, Numbers: []uint64{1}}, "api:catalogue read chat"},
 		{byAdmin, &desk.RevokeAPIKey{Name: "catalogue"}, changed("API key catalogue")},
 
-		{byAdmin, &desk.MakeJoinToken{Hash: hash("token"), Expires: now.Add(49 * time.Hour)}, changed("token for a new node")},
+		{byAdmin, &desk.CreateJoinToken{Hash: hash("token"), Expires: now.Add(49 * time.Hour)}, changed("token for a new node")},
 		{byNode, &desk.AdmitNode{
 			Token:   hash("token"),
 			Node:    "n1",
@@ -347,7 +347,7 @@ func conversationAuditSteps() []auditStep {
 		{byAdmin, &desk.RedactTicket{Ticket: 3, Entry: 1}, "redacted ticket"},
 		{byAna, &desk.MarkEntryChecked{Ticket: 3, Entry: 3}, "ana redacted checked"},
 		{byBen, &desk.ClaimChat{Chat: 2}, ""},
-		{byAna, &desk.NoteAccess{What: desk.AuditRead, Of: desk.AuditChat, Ref: 2}, "ana read chat"},
+		{byAna, &desk.RecordAccess{What: desk.AuditRead, Of: desk.AuditChat, Ref: 2}, "ana read chat"},
 		{desk.StaffActor("lena", ""), &desk.JoinChat{Chat: 2, Watch: true}, "lena read chat"},
 		{desk.StaffActor("lena", ""), &desk.PartChat{Chat: 2}, ""},
 		{byBen, &desk.MarkUrgent{Chat: 2}, ""},
@@ -365,7 +365,7 @@ func TestAuditDeduplicatesReads(t *testing.T) {
 	l := newAuditLog(t)
 	read := func(by desk.Actor, kind string, number uint64, want int) {
 		t.Helper()
-		if got := l.do(by, &desk.NoteAccess{What: desk.AuditRead, Of: kind, Ref: number}); len(got) != want {
+		if got := l.do(by, &desk.RecordAccess{What: desk.AuditRead, Of: kind, Ref: number}); len(got) != want {
 			t.Errorf("%s read %s %d: %d entries, want %d", by.ID, kind, number, len(got), want)
 		}
 	}
@@ -453,7 +453,7 @@ func TestAuditLogNamesNoPatron(t *testing.T) {
 	})
 
 	l.do(byBen, &desk.ClaimChat{Chat: 1})
-	l.do(byAna, &desk.NoteAccess{What: desk.AuditRead, Of: desk.AuditChat, Ref: 1})
+	l.do(byAna, &desk.RecordAccess{What: desk.AuditRead, Of: desk.AuditChat, Ref: 1})
 	l.do(byAdmin, &desk.Erase{Person: desk.Person{Email: "zyta@patron.test", Name: "Zyta Quill"}})
 	for range 10 {
 		l.do(byNode, &desk.ContinueErasure{})

@@ -32,7 +32,7 @@ func TestUnattended(t *testing.T) {
 	}
 
 	ana := desktest.SessionID("ana")
-	lose := as("", &desk.LoseSession{ID: ana})
+	lose := as("", &desk.MarkSessionLost{ID: ana})
 	back := as("ana", &desk.SetShow{ID: ana, Show: desk.ShowOnline})
 	off := as("ana", &desk.SetDuty{})
 	closeSoon := func(t *testing.T, s *desktest.Store) {

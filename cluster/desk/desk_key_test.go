@@ -62,7 +62,7 @@ func TestKeyRotationIsSequential(t *testing.T) {
 		}
 	}
 	must(t, confirm("n3", false))
-	must(t, s.Admin(&desk.MakeJoinToken{Hash: second, Expires: s.Now().Add(time.Minute)}))
+	must(t, s.Admin(&desk.CreateJoinToken{Hash: second, Expires: s.Now().Add(time.Minute)}))
 	assertErrorCode(t, "a machine joins meanwhile", s.Admin(&desk.AdmitNode{
 		Token: second, Node: "n4", Address: "h:1", Key: first, Level: desk.Level,
 	}), desk.Conflict)

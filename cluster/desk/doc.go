@@ -57,7 +57,7 @@
 //	recordedResult        answers a repeated idempotency key
 //	sessionOver          refuses a stanza of a session that has ended
 //	linkLost             refuses a stanza from a lost component link
-//	runUnlessPaused      skips Expire and DisableIdle after a clock jump
+//	runUnlessPaused      skips Expire and DisableIdleAccounts after a clock jump
 //	run                  checks the permission in commandList
 //
 // It calls undo after a refusal, and otherwise these:

@@ -59,7 +59,7 @@ func withMentions(r desk.Request) desk.Request {
 	case *desk.SendStanza:
 		add(&x.Body, " for "+xyzzy.Email)
 		add(&x.XML, "<nick>Xyzzy Smith</nick>")
-	case *desk.SayInRoom:
+	case *desk.PostRoomMessage:
 		add(&x.Body, " for "+xyzzy.Email)
 		add(&x.XML, "<nick>Xyzzy Smith</nick>")
 	case *desk.SetRoomSubject:

@@ -69,59 +69,59 @@ const (
 	LevelRaised        EventKind = "level-raised"       // N = the feature level of the desk from here on
 	DeskKeyChanged     EventKind = "desk-key"           // a key rotation started, advanced or finished
 
-	AnswerMailed         EventKind = "answer-mailed"     // Chat Department: unread lines were emailed in a quiet ticket
-	AnswerHeld           EventKind = "answer-held"       // Chat Staff(by); N = seconds until unread lines are emailed to the patron
-	ContactWanted        EventKind = "contact-wanted"    // Chat Staff(by): the widget asks the patron for an email address
-	TicketLapsed         EventKind = "ticket-lapsed"     // Chat Staff(requested by): the patron gave no address, so there is no ticket
-	TicketOpened         EventKind = "ticket-opened"     // Ticket Department Staff(by, "" = the patron); Chat if it comes from one; Value = TicketAtOnce
-	TicketChanged        EventKind = "ticket-changed"    // Ticket Department Staff(by); Value = what, see above
-	TicketAssigned       EventKind = "ticket-assigned"   // Ticket Department Staff(by) To(account or ""); Value = previous department; N = TicketCovered or TicketReturned
-	EntryAdded           EventKind = "entry-added"       // Ticket Department Entry Staff(by); Value = EntryKind; To = HeldReason; N
-	DraftChanged         EventKind = "draft-changed"     // Ticket Department Staff; N = lines; Session
-	WritingChanged       EventKind = "writing"           // Ticket Department Staff; N = TTL of the indicator in seconds, 0 = stopped
-	MailQueued           EventKind = "mail-queued"       // Ticket Department Entry Staff; Ref = MailOut
-	MailStateChanged     EventKind = "mail-state"        // Ticket Department Entry Staff; Value = MailState, Ref = MailOut (0 for OutWanted)
-	FAQChanged           EventKind = "faq-changed"       // Staff; Value = slug: created, changed or deleted
-	SavedReplyChanged    EventKind = "canned-changed"    // Staff(owner, "" = shared); Value = name
-	WebSessionEnded      EventKind = "web-session-ended" // Staff: pages have to check again whether they are signed in
-	RingDeclined         EventKind = "ring-declined"     // Chat Staff: the chat doesn't ring for them again
-	AlarmRaised          EventKind = "alarm-raised"      // Chat Department; N = seconds waited: unclaimed at the deadline
-	ChatUnattended       EventKind = "unattended"        // Chat Department: no staff are on duty for the waiting chat
-	ChatAttended         EventKind = "attended"          // Chat Department: staff are on duty again
-	DutyChanged          EventKind = "duty-changed"      // Staff; Value = DutyState; Ref = the Time until which !on or !off holds, or 0
-	PatronSilent         EventKind = "patron-silent"     // Chat Staff(owner); N = seconds: the chat doesn't count against the owner's limit now
-	StillThere           EventKind = "still-there"       // Chat Staff(owner); Ref = the Time at which the chat ends unless the patron responds
-	PatronHere           EventKind = "patron-here"       // Chat: the patron answered StillThere; Value "withdrawn" = the prompt was cancelled
-	MissedListSent       EventKind = "missed-list"       // Staff; N = missed chats, Ref = their unassigned tickets; sent on coming on duty, then hourly
-	WaitPromised         EventKind = "wait-promised"     // Chat Staff; N = minutes, Ref = the deadline: !wait
-	WaitDue              EventKind = "wait-due"          // Chat Staff; N = seconds left: reminds the holder of a promise
-	WaitEnded            EventKind = "wait-ended"        // Chat Staff(by, "" = its time was up): a promise was kept
-	WrapUpChanged        EventKind = "wrap-up"           // Chat Staff(by, "" = automatic); Value = the new Chat.FollowUp
-	WaitLapsed           EventKind = "wait-lapsed"       // Chat Staff: a promise wasn't kept; Staff "" = its owner had gone
-	ChatRated            EventKind = "rated"             // Chat; N = score 1–5
-	ChatMessageRedacted  EventKind = "line-redacted"     // Chat Line Ref = seq of the line: its text was replaced; Value "" or Corrected
-	FileGone             EventKind = "file-gone"         // Value = hash: no record refers to the file, and the nodes remove it
-	ChatMasked           EventKind = "chat-masked"       // Chat; Value = what was removed, see above
-	ContentRemoved       EventKind = "content-removed"   // a ticket lost text or an original email, and the nodes clear their disks
-	ErasureBegun         EventKind = "erasure-begun"     // Ref = number of the erasure
-	ErasureDone          EventKind = "erasure-done"      // Ref: the records are gone; the nodes still have to clear their disks
-	ErasureConfirmed     EventKind = "erasure-confirmed" // Ref Node: that node has cleared its disk
-	PatronsChanged       EventKind = "patrons-changed"   // Staff(by); N = people: the patron directory was replaced or removed
-	MailAccountChanged   EventKind = "mail-account"      // Staff(by, "" = the desk itself); Value = id: a change of the account, its secret or its state
-	RoomEntered          EventKind = "room-entered"      // Department Staff Session
-	RoomLeft             EventKind = "room-left"         // Department Staff Session; sessions that end leave without it
-	RoomMessagePosted    EventKind = "room-said"         // Department Staff Session: a RoomMessage was posted with this seq
-	RoomSubjectSet       EventKind = "room-subject"      // Department Staff Session
-	SlotModeChanged      EventKind = "line-mode"         // Staff; Value "lines" or "chats": see SetSlotMode
-	LinkRestored         EventKind = "link-restored"     // Chat Department Line(the last one by staff, 0 = none): the component link is back after a break
-	ConversationImported EventKind = "imported"          // Chat or Ticket, Department; Ref = seq of its first new line, N = number of lines, whose seqs precede the event's
-	ConversationGone     EventKind = "import-gone"       // Chat or Ticket, Department; Ref = seq of its first line, N = number of lines: its import was undone
-	QuestionsChanged     EventKind = "questions-changed" // Department: recorded questions were added, changed or deleted
-	ImportChanged        EventKind = "import-changed"    // Staff(by, "" = the administrator); Value = id of the Import; N = 1: it was undone
-	MailAccountProblem   EventKind = "mail-trouble"      // Value = id of the account; N = 0: it can't send or read; N > 0: its secret expires in N days
-	LibraryChanged       EventKind = "library-changed"   // Staff(by, "" = the administrator); Value = id: created, changed or removed
-	BackupProblem        EventKind = "backup-trouble"    // Node: the nightly backup failed there, or the last one is too old
-	WebhookChanged       EventKind = "webhook"           // Staff(by, "" = the administrator); Value = id: it was added, removed or gets a test message
+	AnswerMailed          EventKind = "answer-mailed"     // Chat Department: unread lines were emailed in a quiet ticket
+	AnswerHeld            EventKind = "answer-held"       // Chat Staff(by); N = seconds until unread lines are emailed to the patron
+	ContactWanted         EventKind = "contact-wanted"    // Chat Staff(by): the widget asks the patron for an email address
+	TicketLapsed          EventKind = "ticket-lapsed"     // Chat Staff(requested by): the patron gave no address, so there is no ticket
+	TicketOpened          EventKind = "ticket-opened"     // Ticket Department Staff(by, "" = the patron); Chat if it comes from one; Value = TicketAtOnce
+	TicketChanged         EventKind = "ticket-changed"    // Ticket Department Staff(by); Value = what, see above
+	TicketAssigned        EventKind = "ticket-assigned"   // Ticket Department Staff(by) To(account or ""); Value = previous department; N = TicketCovered or TicketReturned
+	EntryAdded            EventKind = "entry-added"       // Ticket Department Entry Staff(by); Value = EntryKind; To = HeldReason; N
+	DraftChanged          EventKind = "draft-changed"     // Ticket Department Staff; N = lines; Session
+	WritingChanged        EventKind = "writing"           // Ticket Department Staff; N = TTL of the indicator in seconds, 0 = stopped
+	MailQueued            EventKind = "mail-queued"       // Ticket Department Entry Staff; Ref = MailOut
+	MailStateChanged      EventKind = "mail-state"        // Ticket Department Entry Staff; Value = MailState, Ref = MailOut (0 for OutWanted)
+	FAQChanged            EventKind = "faq-changed"       // Staff; Value = slug: created, changed or deleted
+	SavedReplyChanged     EventKind = "canned-changed"    // Staff(owner, "" = shared); Value = name
+	WebSessionEnded       EventKind = "web-session-ended" // Staff: pages have to check again whether they are signed in
+	RingDeclined          EventKind = "ring-declined"     // Chat Staff: the chat doesn't ring for them again
+	AlarmRaised           EventKind = "alarm-raised"      // Chat Department; N = seconds waited: unclaimed at the deadline
+	ChatUnattended        EventKind = "unattended"        // Chat Department: no staff are on duty for the waiting chat
+	ChatAttended          EventKind = "attended"          // Chat Department: staff are on duty again
+	DutyChanged           EventKind = "duty-changed"      // Staff; Value = DutyState; Ref = the Time until which !on or !off holds, or 0
+	PatronSilent          EventKind = "patron-silent"     // Chat Staff(owner); N = seconds: the chat doesn't count against the owner's limit now
+	StillThere            EventKind = "still-there"       // Chat Staff(owner); Ref = the Time at which the chat ends unless the patron responds
+	PatronHere            EventKind = "patron-here"       // Chat: the patron answered StillThere; Value "withdrawn" = the prompt was cancelled
+	MissedListSent        EventKind = "missed-list"       // Staff; N = missed chats, Ref = their unassigned tickets; sent on coming on duty, then hourly
+	WaitPromised          EventKind = "wait-promised"     // Chat Staff; N = minutes, Ref = the deadline: !wait
+	WaitDue               EventKind = "wait-due"          // Chat Staff; N = seconds left: reminds the holder of a promise
+	WaitEnded             EventKind = "wait-ended"        // Chat Staff(by, "" = its time was up): a promise was kept
+	WrapUpChanged         EventKind = "wrap-up"           // Chat Staff(by, "" = automatic); Value = the new Chat.FollowUp
+	WaitLapsed            EventKind = "wait-lapsed"       // Chat Staff: a promise wasn't kept; Staff "" = its owner had gone
+	ChatRated             EventKind = "rated"             // Chat; N = score 1–5
+	ChatMessageRedacted   EventKind = "line-redacted"     // Chat Line Ref = seq of the line: its text was replaced; Value "" or Corrected
+	FileGone              EventKind = "file-gone"         // Value = hash: no record refers to the file, and the nodes remove it
+	ChatMasked            EventKind = "chat-masked"       // Chat; Value = what was removed, see above
+	ContentRemoved        EventKind = "content-removed"   // a ticket lost text or an original email, and the nodes clear their disks
+	ErasureBegun          EventKind = "erasure-begun"     // Ref = number of the erasure
+	ErasureDone           EventKind = "erasure-done"      // Ref: the records are gone; the nodes still have to clear their disks
+	ErasureConfirmed      EventKind = "erasure-confirmed" // Ref Node: that node has cleared its disk
+	PatronsChanged        EventKind = "patrons-changed"   // Staff(by); N = people: the patron directory was replaced or removed
+	MailAccountChanged    EventKind = "mail-account"      // Staff(by, "" = the desk itself); Value = id: a change of the account, its secret or its state
+	RoomEntered           EventKind = "room-entered"      // Department Staff Session
+	RoomLeft              EventKind = "room-left"         // Department Staff Session; sessions that end leave without it
+	RoomMessagePosted     EventKind = "room-said"         // Department Staff Session: a RoomMessage was posted with this seq
+	RoomSubjectSet        EventKind = "room-subject"      // Department Staff Session
+	SlotModeChanged       EventKind = "line-mode"         // Staff; Value "lines" or "chats": see SetSlotMode
+	ComponentLinkRestored EventKind = "link-restored"     // Chat Department Line(the last one by staff, 0 = none): the component link is back after a break
+	ConversationImported  EventKind = "imported"          // Chat or Ticket, Department; Ref = seq of its first new line, N = number of lines, whose seqs precede the event's
+	ConversationGone      EventKind = "import-gone"       // Chat or Ticket, Department; Ref = seq of its first line, N = number of lines: its import was undone
+	QuestionsChanged      EventKind = "questions-changed" // Department: recorded questions were added, changed or deleted
+	ImportChanged         EventKind = "import-changed"    // Staff(by, "" = the administrator); Value = id of the Import; N = 1: it was undone
+	MailAccountProblem    EventKind = "mail-trouble"      // Value = id of the account; N = 0: it can't send or read; N > 0: its secret expires in N days
+	LibraryChanged        EventKind = "library-changed"   // Staff(by, "" = the administrator); Value = id: created, changed or removed
+	BackupProblem         EventKind = "backup-trouble"    // Node: the nightly backup failed there, or the last one is too old
+	WebhookChanged        EventKind = "webhook"           // Staff(by, "" = the administrator); Value = id: it was added, removed or gets a test message
 )
 
 // Audience lists who may see an event. It is fixed when the event is emitted.

@@ -15,11 +15,11 @@ type libraryLink struct {
 func (x *libraryLink) table() Table { return "librarylink" }
 func (x *libraryLink) key() key     { return "link" }
 
-// OpenLibraryLink records that a node has opened the component link. If the previous link broke,
-// staff messages may have been lost silently. In that case it emits LinkRestored for each claimed
+// OpenComponentLink records that a node has opened the component link. If the previous link broke,
+// staff messages may have been lost silently. In that case it emits ComponentLinkRestored for each claimed
 // chat, with the last staff line that arrived; linkLost rejects any that the old node proposes
 // later. A stale Term is a Conflict.
-type OpenLibraryLink struct {
+type OpenComponentLink struct {
 	Node  string
 	Lost  Time     // ignored; old logs contain it
 	Typed []Typing // likewise
@@ -32,7 +32,7 @@ type Typing struct {
 	At   Time
 }
 
-func (x *OpenLibraryLink) apply(s *state) (result Result, err error) {
+func (x *OpenComponentLink) apply(s *state) (result Result, err error) {
 	if !isPlainText(x.Node, 64) {
 		return Result{}, refuseField(Invalid, FieldNode)
 	}
@@ -54,14 +54,14 @@ func (x *OpenLibraryLink) apply(s *state) (result Result, err error) {
 	return result, nil
 }
 
-// emitLinkRestored emits LinkRestored for a chat.
+// emitLinkRestored emits ComponentLinkRestored for a chat.
 func (s *state) emitLinkRestored(chat *Chat) Result {
 	newest, answer := lastMessages(s.tx, chat.Number)
 	if newest == nil {
 		return Result{}
 	}
 
-	e := Event{Kind: LinkRestored, Chat: chat.Number, Department: chat.Department}
+	e := Event{Kind: ComponentLinkRestored, Chat: chat.Number, Department: chat.Department}
 	e.Audience.Staff = unique(append([]string{chat.Owner}, chat.Joined...))
 	if answer != nil {
 		e.MessageNumber = answer.Number
@@ -86,8 +86,8 @@ func (s *state) linkLost() bool {
 	return x != nil && x.Library && x.Node != l.Node
 }
 
-// BrokeAgain reports whether a LinkRestored event has been superseded by a later one.
-func (r Reader) BrokeAgain(e Event) bool {
+// ComponentLinkBrokeAgain reports whether a ComponentLinkRestored event has been superseded by a later one.
+func (r Reader) ComponentLinkBrokeAgain(e Event) bool {
 	l := load[libraryLink](r.src, (&libraryLink{}).key())
 	return l != nil && l.Restored > e.At
 }
@@ -107,14 +107,14 @@ func lastMessages(src ReadTx, chat uint64) (newest, staff *ChatMessage) {
 	return newest, nil
 }
 
-// CloseLibraryLink records that a node closed the link cleanly, with all staff messages handled. It
+// CloseComponentLink records that a node closed the link cleanly, with all staff messages handled. It
 // does nothing if another link has been opened since. Only earlier releases propose it.
-type CloseLibraryLink struct {
+type CloseComponentLink struct {
 	Node string
-	Term uint64 `since:"5"` // as in OpenLibraryLink
+	Term uint64 `since:"5"` // as in OpenComponentLink
 }
 
-func (x *CloseLibraryLink) apply(s *state) (Result, error) {
+func (x *CloseComponentLink) apply(s *state) (Result, error) {
 	l := get[libraryLink](s, (&libraryLink{}).key())
 	if l != nil && l.Node == x.Node && (l.Term == 0 || l.Term == x.Term) {
 		put(s, &libraryLink{Restored: l.Restored, Term: l.Term})

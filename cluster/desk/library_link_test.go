@@ -39,7 +39,7 @@ func TestLibraryLink(t *testing.T) {
 			b, err := desk.EventsAfter(src, ana, desk.TopicAccount("ana"), desk.Cursor{Seq: seen}, 100)
 			for _, e := range b.Events {
 				seen = e.Seq
-				if e.Kind == desk.LinkRestored {
+				if e.Kind == desk.ComponentLinkRestored {
 					out = append(out, fmt.Sprintf("%d:%d", e.Chat, e.MessageNumber))
 				}
 			}
@@ -67,25 +67,25 @@ func TestLibraryLink(t *testing.T) {
 			t.Errorf("%s: told %q, want %q", what, got, want)
 		}
 	}
-	do(n0, &desk.OpenLibraryLink{Node: "n0", Lost: s.Now()})
+	do(n0, &desk.OpenComponentLink{Node: "n0", Lost: s.Now()})
 	check("the first link")
-	do(n0, &desk.CloseLibraryLink{Node: "n0"})
-	do(n1, &desk.OpenLibraryLink{Node: "n1", Lost: s.Now()})
+	do(n0, &desk.CloseComponentLink{Node: "n0"})
+	do(n1, &desk.OpenComponentLink{Node: "n1", Lost: s.Now()})
 	check("the last one ended in good order")
 
 	// In chat 1 and 3 patrons wait for an answer; in 2 nothing was said lately, but somebody was typing.
 	typed := []desk.Typing{{Chat: 2, At: s.Now()}}
-	do(n0, &desk.OpenLibraryLink{Node: "n0", Lost: s.Now(), Typed: typed})
+	do(n0, &desk.OpenComponentLink{Node: "n0", Lost: s.Now(), Typed: typed})
 	check("it broke", fmt.Sprintf("1:%d", answered), "2:2", "3:0")
-	do(n1, &desk.CloseLibraryLink{Node: "n1"}) // late
-	do(n0, &desk.OpenLibraryLink{Node: "n0", Lost: s.Now(), Typed: typed})
+	do(n1, &desk.CloseComponentLink{Node: "n1"}) // late
+	do(n0, &desk.OpenComponentLink{Node: "n0", Lost: s.Now(), Typed: typed})
 	check("it broke again at once", fmt.Sprintf("1:%d", answered), "2:2", "3:0")
 	must(t, s.Advance(time.Second))
 	renewed := says(ana, 1, "I renewed it.")
-	do(n1, &desk.OpenLibraryLink{Node: "n1", Lost: s.Now()})
+	do(n1, &desk.OpenComponentLink{Node: "n1", Lost: s.Now()})
 	check("and again, after an answer", fmt.Sprintf("1:%d", renewed), "2:2", "3:0")
 	must(t, s.Advance(20*time.Minute))
-	do(n0, &desk.OpenLibraryLink{Node: "n0", Lost: s.Now()})
+	do(n0, &desk.OpenComponentLink{Node: "n0", Lost: s.Now()})
 	check("after a quiet time, only where a patron waits", "3:0")
 }
 

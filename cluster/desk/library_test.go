@@ -89,7 +89,7 @@ func TestALeadNeedsNoAdmin(t *testing.T) {
 		Email:       "paul@north.example",
 	}
 	s.do(nora, &desk.SetStaff{Staff: paul, New: true})
-	s.do(nora, &desk.MakeLink{Account: "paul", Kind: desk.LinkInvite, Hash: hash("a")})
+	s.do(nora, &desk.CreateOneTimeLink{Account: "paul", Kind: desk.LinkInvite, Hash: hash("a")})
 
 	with := func(p desk.Staff, f func(*desk.Staff)) *desk.SetStaff { f(&p); return &desk.SetStaff{Staff: p} }
 	s.do(nora, with(paul, func(p *desk.Staff) { p.Role, p.Email = desk.RoleLead, "paul.ode@north.example" }))
@@ -104,9 +104,9 @@ func TestALeadNeedsNoAdmin(t *testing.T) {
 		"the neighbour's colleague":        with(sam, func(p *desk.Staff) { p.Departments = []string{"north"} }),
 		"a colleague who is out":           with(nils, func(p *desk.Staff) { p.Disabled = true }),
 		"where a colleague gets mail":      with(nils, func(p *desk.Staff) { p.Email = "nora@north.example" }),
-		"a link to a colleague's desk":     &desk.MakeLink{Account: "nils", Kind: desk.LinkInvite, Hash: hash("b")},
-		"a link to a new password":         &desk.MakeLink{Account: "paul", Kind: desk.LinkReset, Hash: hash("c")},
-		"a link to a neighbour's desk":     &desk.MakeLink{Account: "sue", Kind: desk.LinkInvite, Hash: hash("d")},
+		"a link to a colleague's desk":     &desk.CreateOneTimeLink{Account: "nils", Kind: desk.LinkInvite, Hash: hash("b")},
+		"a link to a new password":         &desk.CreateOneTimeLink{Account: "paul", Kind: desk.LinkReset, Hash: hash("c")},
+		"a link to a neighbour's desk":     &desk.CreateOneTimeLink{Account: "sue", Kind: desk.LinkInvite, Hash: hash("d")},
 		"the end of a neighbour's account": &desk.DisableStaff{Account: "sam"},
 	} {
 		if _, err := do(t, s.Store, desk.Request{Actor: nora, Command: c}); err == nil {

@@ -19,7 +19,7 @@ func (s *state) migrateRecords(from, to uint64) {
 	}
 	if passes(5) {
 		s.migrateDraftRecipients()
-		s.migrateNamesakes()
+		s.migrateUsernameConflicts()
 		s.migratePatronDirectory()
 	}
 	if passes(6) {
@@ -83,9 +83,9 @@ func (s *state) migrateDraftRecipients() {
 	}
 }
 
-// migrateNamesakes records a conflict for each account that was linked by username below level 5
+// migrateUsernameConflicts records a conflict for each account that was linked by username below level 5
 // although it seems to have had an owner. The accounts stay linked until an admin decides.
-func (s *state) migrateNamesakes() {
+func (s *state) migrateUsernameConflicts() {
 	all := slices.DeleteFunc(find[Identity](s, Range{}), func(i *Identity) bool { return !IsDirectory(i.Issuer) })
 	if len(all) == 0 {
 		return
@@ -116,7 +116,7 @@ func (s *state) migrateNamesakes() {
 		}
 
 		if p != nil && owned {
-			n := s.namesakeOf(id, p)
+			n := s.usernameConflictOf(id, p)
 			n.Joined = since
 			put(s, n)
 		}
@@ -200,11 +200,11 @@ func (s *state) enableAutoCloseIfUnused() {
 }
 
 // migrateIdlePeriods carries over the idle periods that are running. For accounts that were exempt,
-// the next DisableIdle starts one.
+// the next DisableIdleAccounts starts one.
 func (s *state) migrateIdlePeriods() {
 	for _, id := range find[Identity](s, Range{}) {
-		if !id.Missing && !id.ByHand {
-			id.IdleFrom = id.Came
+		if !id.Missing && !id.CreatedByAdmin {
+			id.IdleFrom = id.LastSignIn
 			put(s, id)
 		}
 	}

@@ -18,13 +18,13 @@ func (j *joinToken) entries() []IndexEntry { return expiry(j.Expires) }
 // maxJoinTokenTTL is the maximum lifetime of a join token.
 const maxJoinTokenTTL = 24 * time.Hour
 
-// MakeJoinToken creates a token with which a machine can join the desk until it expires.
-type MakeJoinToken struct {
+// CreateJoinToken creates a token with which a machine can join the desk until it expires.
+type CreateJoinToken struct {
 	Hash    string // SHA-256 of the token, lower-case hex
 	Expires Time
 }
 
-func (x *MakeJoinToken) apply(s *state) (Result, error) {
+func (x *CreateJoinToken) apply(s *state) (Result, error) {
 	switch {
 	case !isHexHash(x.Hash):
 		return Result{}, refuseField(Invalid, FieldHash)

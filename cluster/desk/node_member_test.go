@@ -88,7 +88,7 @@ func TestTheLevelRisesOnlyWhenEveryNodeKnowsIt(t *testing.T) {
 	}))
 
 	token := strings.Repeat("a", 64)
-	must(t, s.Admin(&desk.MakeJoinToken{Hash: token, Expires: s.Now() + 60_000}))
+	must(t, s.Admin(&desk.CreateJoinToken{Hash: token, Expires: s.Now() + 60_000}))
 	admit := &desk.AdmitNode{Token: token, Node: "n2", Address: "n2:1", Key: token, Level: desk.Floor}
 	assertErrorCode(t, "an older program joins", s.Admin(admit), desk.Invalid)
 }

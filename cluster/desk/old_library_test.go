@@ -66,12 +66,12 @@ func TestUpgradeRevokesLinksOfFormerAdmins(t *testing.T) {
 			o := newAccountDesk(t)
 			hash := o.hash()
 			o.must(o.s.Admin(&desk.SetStaff{New: true, Staff: admin}))
-			o.must(o.do(desk.StaffActor("max", ""), &desk.MakeLink{Hash: hash, Kind: desk.LinkInvite, Account: "ana"}))
+			o.must(o.do(desk.StaffActor("max", ""), &desk.CreateOneTimeLink{Hash: hash, Kind: desk.LinkInvite, Account: "ana"}))
 			editStaff(o.s, "max", tc.change)
 			upgradeFrom(t, o.s, 8)
 			o.must(o.s.Admin(&desk.SetStaff{Staff: admin}))
 
-			err := o.node(&desk.UseLink{Hash: hash, Kind: desk.LinkInvite})
+			err := o.node(&desk.RedeemOneTimeLink{Hash: hash, Kind: desk.LinkInvite})
 			if got := errors.Is(err, &desk.Error{Code: desk.NotFound}); got != tc.revoked {
 				t.Errorf("invitation revoked = %t (%v), want %t", got, err, tc.revoked)
 			}
@@ -93,7 +93,7 @@ func TestIdleExemptionEndsWithUpgrade(t *testing.T) {
 	p.expireIdleAfter(85)
 	p.assertAccounts("85 days after the upgrade", "ana operator, maya disabled, ", "ana", "maya")
 	p.read(func(r desk.Reader) {
-		if got := r.IdleSoon(&desk.DisableIdle{Issuer: university}, p.s.Now()); len(got) != 1 || got[0].Account != "ana" {
+		if got := r.SoonIdleAccount(&desk.DisableIdleAccounts{Issuer: university}, p.s.Now()); len(got) != 1 || got[0].Account != "ana" {
 			t.Errorf("staff to warn = %v, want ana", got)
 		}
 	})
@@ -130,22 +130,22 @@ func TestAccountsThatADirectoryTookOver(t *testing.T) {
 	edit(s, func(a *desk.AuditEntry) { a.By = "" }) // the node made those links
 	upgradeFrom(t, s, 4)
 
-	assertNamesakes(t, s, "ana joined, ben joined, nia joined")
-	run(listedAs("ana"), &desk.NoteNamesake{Namesake: desk.Namesake{
+	assertUsernameConflicts(t, s, "ana joined, ben joined, nia joined")
+	run(listedAs("ana"), &desk.RecordUsernameConflict{UsernameConflict: desk.UsernameConflict{
 		Account: "ana",
 		Subject: "id of ana",
 		Issuer:  campusDirectory,
 	}, Gone: true})
-	assertNamesakes(t, s, "ana joined, ben joined, nia joined")
+	assertUsernameConflicts(t, s, "ana joined, ben joined, nia joined")
 
-	if _, err := do(t, s, desk.Request{Actor: desk.StaffActor("lena", ""), Command: &desk.DecideNamesake{Account: "ana", Subject: "id of ana", Same: true}}); !errors.Is(err, &desk.Error{Code: desk.NotAllowed}) {
+	if _, err := do(t, s, desk.Request{Actor: desk.StaffActor("lena", ""), Command: &desk.ResolveUsernameConflict{Account: "ana", Subject: "id of ana", Same: true}}); !errors.Is(err, &desk.Error{Code: desk.NotAllowed}) {
 		t.Errorf("a lead decides: %v", err)
 	}
 	run(&desk.OpenWebSession{Account: "ana", Hash: strings.Repeat("a", 64)},
-		&desk.DecideNamesake{Account: "ana", Subject: "id of ana"}, &desk.DecideNamesake{Account: "ben", Subject: "id of ben"},
-		&desk.DecideNamesake{Account: "nia", Subject: "id of nia", Same: true}, listedAs("nia"),
+		&desk.ResolveUsernameConflict{Account: "ana", Subject: "id of ana"}, &desk.ResolveUsernameConflict{Account: "ben", Subject: "id of ben"},
+		&desk.ResolveUsernameConflict{Account: "nia", Subject: "id of nia", Same: true}, listedAs("nia"),
 		&desk.RemoveIdentity{Issuer: campusDirectory, Subject: "id of maya"})
-	assertNamesakes(t, s, "ana separated, ben separated, maya separated")
+	assertUsernameConflicts(t, s, "ana separated, ben separated, maya separated")
 	must(t, s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		for account, want := range map[string]string{"ana": `true 0 0 0 ""`, "ben": `false 0 0 0 ""`, "maya": `false 0 0 0 ""`, "nia": `false 0 0 2 "nia@u.example"`} {
 			_, noPassword := r.WebPassword(account)
@@ -163,8 +163,8 @@ func TestAccountsThatADirectoryTookOver(t *testing.T) {
 	if err := s.Admin(listedAs("ben")); !errors.Is(err, &desk.Error{Code: desk.Exists}) {
 		t.Errorf("nothing shows that the account was used, and the directory lists the name again: %v", err)
 	}
-	run(&desk.DecideNamesake{Account: "ben", Subject: "id of ben", Same: true}, listedAs("ben")) // it was a mistake
-	assertNamesakes(t, s, "ana separated, maya separated")
+	run(&desk.ResolveUsernameConflict{Account: "ben", Subject: "id of ben", Same: true}, listedAs("ben")) // it was a mistake
+	assertUsernameConflicts(t, s, "ana separated, maya separated")
 }
 
 func editStaff(s *desktest.Store, account string, change func(*desk.Staff)) {
@@ -178,12 +178,12 @@ func editStaff(s *desktest.Store, account string, change func(*desk.Staff)) {
 func TestEnablingRevokesLinksFromBeforeUpgrade(t *testing.T) {
 	o := newAccountDesk(t)
 	hash := o.hash()
-	o.must(o.s.Admin(&desk.MakeLink{Hash: hash, Kind: desk.LinkInvite, Account: "ana"}))
+	o.must(o.s.Admin(&desk.CreateOneTimeLink{Hash: hash, Kind: desk.LinkInvite, Account: "ana"}))
 	editStaff(o.s, "ana", func(p *desk.Staff) { p.Disabled = true })
 	upgradeFrom(t, o.s, 8)
 	o.must(o.s.Admin(o.edit(func(p *desk.Staff) { p.Disabled = false })))
 
-	if err := o.node(&desk.UseLink{Hash: hash, Kind: desk.LinkInvite}); !desk.IsNotFound(err) {
+	if err := o.node(&desk.RedeemOneTimeLink{Hash: hash, Kind: desk.LinkInvite}); !desk.IsNotFound(err) {
 		t.Errorf("using the invitation: got %v, want not-found", err)
 	}
 }

@@ -550,8 +550,8 @@ func (r Reader) AccountItems(namespace string) []*AccountData {
 	return scan[AccountData](r.src, Range{Prefix: string(key("").word(r.who.ID).word(namespace))})
 }
 
-// Position returns the highest seq that any client of an account has acknowledged.
-func (r Reader) Position(account string) uint64 {
+// ReadPosition returns the highest seq that any client of an account has acknowledged.
+func (r Reader) ReadPosition(account string) uint64 {
 	if !r.requireAccount(account) {
 		return 0
 	}

@@ -52,7 +52,7 @@ func (r Reader) DirectMessages(colleague string, before uint64) iter.Seq[*Direct
 }
 
 // XMPPPosition returns the highest seq that the actor's XMPP clients have acknowledged. Below feature
-// level 9 it includes the acknowledgements of staff pages, as Position does.
+// level 9 it includes the acknowledgements of staff pages, as ReadPosition does.
 func (r Reader) XMPPPosition() uint64 {
 	if !r.isActiveStaff() {
 		return 0

@@ -47,7 +47,7 @@ func (r Reader) PushDevicesFor(e Event) (asleep, awake []*PushDevice) {
 		}
 
 		switch {
-		case !wanted || d.Standby.Reach == Unavailable:
+		case !wanted || d.Standby.Availability == Unavailable:
 		case !d.enabled(r.src) || !load[Staff](r.src, staffKey(d.Account)).enabled():
 		case d.awake(r.src):
 			awake = append(awake, d)
@@ -58,8 +58,8 @@ func (r Reader) PushDevicesFor(e Event) (asleep, awake []*PushDevice) {
 	return asleep, awake
 }
 
-// PushBrowsersFor is like PushDevicesFor, for the browsers of the staff whom e addresses directly.
-func (r Reader) PushBrowsersFor(e Event) (asleep, awake []*PushBrowser) {
+// WebPushSubscriptionsFor is like PushDevicesFor, for the browsers of the staff whom e addresses directly.
+func (r Reader) WebPushSubscriptionsFor(e Event) (asleep, awake []*WebPushSubscription) {
 	if !r.require(NodeOperations) || r.Setting(PushSetting) == "" {
 		return nil, nil
 	}

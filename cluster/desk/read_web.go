@@ -30,13 +30,13 @@ func (r Reader) WebSessions(account string) []*WebSession {
 	return webSessionsOf(r.src, account)
 }
 
-// Link returns a one-time link by its hash, even if it was used or has expired. Nodes only.
-func (r Reader) Link(hash string) (*Link, error) {
-	return readOneAuthorized[Link](r, NodeOperations, linkKey(hash), "link")
+// OneTimeLink returns a one-time link by its hash, even if it was used or has expired. Nodes only.
+func (r Reader) OneTimeLink(hash string) (*OneTimeLink, error) {
+	return readOneAuthorized[OneTimeLink](r, NodeOperations, linkKey(hash), "link")
 }
 
-// Links lists an account's one-time links. It requires ManageStaff.
-func (r Reader) Links(account string) []*Link {
+// OneTimeLinks lists an account's one-time links. It requires ManageStaff.
+func (r Reader) OneTimeLinks(account string) []*OneTimeLink {
 	if !r.require(ManageStaff) {
 		return nil
 	}

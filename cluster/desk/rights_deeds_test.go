@@ -320,7 +320,7 @@ func departmentOperations(account string) []operation {
 		},
 			append(slices.Clone(planned), setupCommand{staffOf("olga"), offer(account)})...),
 		can("join the department's XMPP room", enter),
-		can("write in the room", &desk.SayInRoom{
+		can("write in the room", &desk.PostRoomMessage{
 			Department: "north",
 			Body:       "Hello",
 			XML:        "<message/>",
@@ -358,7 +358,7 @@ func libraryOperations(account, library string) []operation {
 		can("change the library's name and departments", &desk.SetLibrary{Library: renamed}).withLibraries(),
 		can("add a colleague", &desk.SetStaff{Staff: employee("gil", desk.RoleOperator, "north"), New: true}),
 		can("import staff", &desk.ImportStaff{Import: "1", Staff: employee("gil", desk.RoleOperator, "north")}),
-		can("invite a colleague who has never signed in", &desk.MakeLink{
+		can("invite a colleague who has never signed in", &desk.CreateOneTimeLink{
 			Hash:    desktest.FileHash("link"),
 			Kind:    desk.LinkInvite,
 			Account: "gil",
@@ -467,7 +467,7 @@ func deskOperations() []operation {
 		can("delete an unused department", &desk.DeleteDepartment{ID: "annex"}, setupCommand{byAdmin, plainDepartment("annex")}),
 		can("remove a library", &desk.RemoveLibrary{ID: "north"}).withLibraries(),
 		can("grant the admin role", &desk.SetStaff{Staff: employee("olga", desk.RoleAdmin, "north")}),
-		can("create a password reset link for a colleague", &desk.MakeLink{
+		can("create a password reset link for a colleague", &desk.CreateOneTimeLink{
 			Hash:    desktest.FileHash("link"),
 			Kind:    desk.LinkReset,
 			Account: "olga",
@@ -481,12 +481,12 @@ func deskOperations() []operation {
 				Role:    desk.RoleOperator,
 				Managed: true,
 			}}),
-		can("resolve an LDAP username conflict", &desk.DecideNamesake{
+		can("resolve an LDAP username conflict", &desk.ResolveUsernameConflict{
 			Account: "olga",
 			Subject: "1",
 			Same:    true,
 		},
-			setupCommand{node, &desk.NoteNamesake{Namesake: desk.Namesake{Account: "olga", Subject: "1", Issuer: "ldaps://directory.example", Login: "olga"}}}),
+			setupCommand{node, &desk.RecordUsernameConflict{UsernameConflict: desk.UsernameConflict{Account: "olga", Subject: "1", Issuer: "ldaps://directory.example", Login: "olga"}}}),
 		can("add or change a mail account", mail),
 		can("change a mail account's password", &desk.SetMailSecret{Account: "help", Secret: []byte("other")}, setupCommand{byAdmin, mail}),
 		can("confirm that a mailbox is the library's", &desk.ConfirmMailbox{Account: "help", Version: 1}, setupCommand{byAdmin, mail}),
@@ -499,7 +499,7 @@ func deskOperations() []operation {
 		can("connect or edit an SMS number", addSMSNumber("north")),
 		can("remove an SMS number", &desk.RemoveSMSNumber{Number: libraryPhone}, setupCommand{byAdmin, addSMSNumber("north")}),
 		can("erase a chat, a ticket or a person", &desk.Erase{Chat: missedChat}),
-		can("invite a new node", &desk.MakeJoinToken{Hash: desktest.FileHash("token"), Expires: desktest.Start.Add(time.Hour)}),
+		can("invite a new node", &desk.CreateJoinToken{Hash: desktest.FileHash("token"), Expires: desktest.Start.Add(time.Hour)}),
 		can("remove a node", &desk.RemoveNode{Node: "n2"}, setupCommand{node, &desk.NodeUp{Node: "n0", Incarnation: "1"}}),
 		can("set the cluster's CA", &desk.SetAuthority{Cert: []byte("cert"), Key: []byte("key")}),
 		can("confirm the system clock", &desk.ConfirmTime{}),
@@ -512,7 +512,7 @@ func ownOperations(account string) []operation {
 	hold := &desk.HoldText{Chat: olgasChat, ID: "1", Text: "Hello", Why: "slip"}
 	offered := setupCommand{staffOf("olga"), &desk.TransferChat{Chat: olgasChat, To: account}}
 	return []operation{
-		can("show that they are at the desk", &desk.NoteActivity{}),
+		can("show that they are at the desk", &desk.RecordActivity{}),
 		can("go online and offline", &desk.SetDuty{On: true}),
 		can("draft a new ticket", &desk.KeepNewTicketDraft{Fields: []desk.FieldValue{{Name: "text", Value: "May I renew?"}}}),
 		can("set out-of-office dates and a deputy", &desk.SetAbsence{Absence: desk.Absence{Until: desktest.Start.Add(time.Hour)}}),
@@ -536,7 +536,7 @@ func ownOperations(account string) []operation {
 		}),
 		can("mark their notifications as read", &desk.MoveReadMarker{Seq: 1}),
 		can("leave a room", &desk.LeaveRoom{Department: "north"}),
-		can("have what they read or export noted in the audit log", &desk.NoteAccess{What: desk.AuditExported, Of: "figures"}),
+		can("have what they read or export noted in the audit log", &desk.RecordAccess{What: desk.AuditExported, Of: "figures"}),
 	}
 }
 
@@ -578,13 +578,13 @@ func notForStaff() []reserved {
 				ID:       desktest.SessionID("other"),
 				Account:  "olga",
 				Resource: "desk",
-			}, &desk.CloseSession{}, &desk.LoseSession{}, &desk.OpenWebSession{},
-			&desk.TouchWebSession{}, &desk.NameBrowser{}, &desk.UseLink{}, &desk.UseSecondFactor{}, &desk.AdmitIdentity{}, &desk.DisableIdentity{},
-			&desk.DisableIdle{}, &desk.ReportSignIn{}, &desk.MovePosition{}, &desk.MovePositions{}, &desk.MoveWebPosition{}, &desk.SetPushKey{}, &desk.SetPushBrowser{},
+			}, &desk.CloseSession{}, &desk.MarkSessionLost{}, &desk.OpenWebSession{},
+			&desk.TouchWebSession{}, &desk.SetBrowserName{}, &desk.RedeemOneTimeLink{}, &desk.UseSecondFactor{}, &desk.AdmitIdentity{}, &desk.DisableIdentity{},
+			&desk.DisableIdleAccounts{}, &desk.ReportSignIn{}, &desk.AdvanceReadPosition{}, &desk.AdvanceReadPositions{}, &desk.AdvanceWebReadPosition{}, &desk.SetPushKey{}, &desk.SetWebPushSubscription{},
 			&desk.SetPushDevice{}, &desk.RemovePushDevice{},
-			&desk.RemovePushBrowser{}, &desk.AwaitAddress{}, &desk.NoteSubscription{}, &desk.EnableSlots{}, &desk.RecordSlotRequest{}, &desk.OpenLibraryLink{},
-			&desk.CloseLibraryLink{}, &desk.QueueChangeNotice{}, &desk.ReportOverdue{}, &desk.SendDigest{}, &desk.DisownChanges{}, &desk.NoteNamesake{},
-			&desk.RevokeLink{}, &desk.ReplaceLink{},
+			&desk.RemoveWebPushSubscription{}, &desk.AwaitAddress{}, &desk.RecordSubscription{}, &desk.EnableSlots{}, &desk.RecordSlotRequest{}, &desk.OpenComponentLink{},
+			&desk.CloseComponentLink{}, &desk.QueueChangeNotice{}, &desk.ReportOverdue{}, &desk.SendDigest{}, &desk.DisownAccountChanges{}, &desk.RecordUsernameConflict{},
+			&desk.RevokeOneTimeLink{}, &desk.ReplaceOneTimeLink{},
 		}},
 		{"Only the desk receives and sends email and texts, and calls webhooks.", []desk.Command{
 			&desk.IngestMail{}, &desk.IngestStaffMail{}, &desk.QueueNotice{}, &desk.QueueStaffNotice{}, &desk.ComposeMail{}, &desk.ClaimMail{}, &desk.MailDot{},

@@ -345,7 +345,7 @@ func TestRightsTableHasEveryCommand(t *testing.T) {
 // what, by the reason.
 var objectless = map[string][]string{
 	"all colleagues can write to each other and upload files": {"SendDirectMessage.apply", "SendStanza.apply", "AddFile.apply", "state.ownUpload"},
-	"it changes only what is the actor's own":                 {"UndoChat.apply", "UseSavedReply.apply", "StartPractice.apply", "NoteAccess.apply"},
+	"it changes only what is the actor's own":                 {"UndoChat.apply", "UseSavedReply.apply", "StartPractice.apply", "RecordAccess.apply"},
 	"it checks the rights that the list of commands names":    {"state.run"},
 	"anybody may refer a question to any department":          {"KeepNewTicketDraft.apply"},
 	"it asks for the role first, and then names the object": {

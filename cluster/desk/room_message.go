@@ -19,8 +19,8 @@ func (m *RoomMessage) entries() []IndexEntry {
 	return []IndexEntry{{byTime, string(key("").num(uint64(m.At)))}}
 }
 
-// SayInRoom posts a message in the room of a department. It is kept as long as messages between staff.
-type SayInRoom struct {
+// PostRoomMessage posts a message in the room of a department. It is kept as long as messages between staff.
+type PostRoomMessage struct {
 	Department string
 	ID         string
 	Body       string // may be empty
@@ -28,7 +28,7 @@ type SayInRoom struct {
 	Resend     string // as PostChatMessage.Resend
 }
 
-func (x *SayInRoom) apply(s *state) (Result, error) {
+func (x *PostRoomMessage) apply(s *state) (Result, error) {
 	if err := s.authorizeRoom(x.Department); err != nil {
 		return Result{}, err
 	}

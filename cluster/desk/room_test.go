@@ -49,7 +49,7 @@ func TestTheRoomOfADepartment(t *testing.T) {
 	}
 
 	enter := &desk.JoinRoom{Department: "reference", Secret: make([]byte, 32)}
-	say := &desk.SayInRoom{Department: "reference", Body: "Who has the key?", XML: "<message/>"}
+	say := &desk.PostRoomMessage{Department: "reference", Body: "Who has the key?", XML: "<message/>"}
 	for _, account := range []string{"ana", "ben", "dora"} {
 		must(t, s.Connect(account))
 	}
@@ -69,7 +69,7 @@ func TestTheRoomOfADepartment(t *testing.T) {
 		t.Errorf("somebody else reads it: %v", err)
 	}
 
-	long := &desk.SayInRoom{Department: "reference", Body: strings.Repeat("x", desk.MaxStanza+1)}
+	long := &desk.PostRoomMessage{Department: "reference", Body: strings.Repeat("x", desk.MaxStanza+1)}
 	if err := as("ana", long); !errors.Is(err, &desk.Error{Code: desk.Invalid}) {
 		t.Errorf("too long: %v", err)
 	}

@@ -81,7 +81,7 @@ func newRotaGrace(src ReadTx, old *Calendar, clocks *timeoutTable, begins, now T
 
 		duty := loadDuty(src, p.Account)
 		reach := availabilityOf(src, p.Account, clocks, now)
-		reconnecting := duty.State == DutyGone && !duty.absent(clocks, now) && onDuty(duty.Told)
+		reconnecting := duty.State == DutyGone && !duty.absent(clocks, now) && onDuty(duty.Notified)
 		if (reach != Unavailable || reconnecting) && duty.effectiveOverride(now) != DutyOff {
 			out.Staff = append(out.Staff, p.Account)
 		}

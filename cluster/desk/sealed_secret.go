@@ -9,14 +9,14 @@ type SecretKind string
 
 // The kinds of sealed secrets. Their values are stored in the log.
 const (
-	SecretMailAccount  SecretKind = "mail-account"
-	SecretWebhook      SecretKind = "webhook"
-	SecretSMS          SecretKind = "sms"
-	SecretSecondFactor SecretKind = "second-factor"
-	SecretCertificate  SecretKind = "certificate"
-	SecretPushKey      SecretKind = "push-key"
-	SecretPushBrowser  SecretKind = "push-browser"
-	SecretPushDevice   SecretKind = "push-device"
+	SecretMailAccount         SecretKind = "mail-account"
+	SecretWebhook             SecretKind = "webhook"
+	SecretSMS                 SecretKind = "sms"
+	SecretSecondFactor        SecretKind = "second-factor"
+	SecretCertificate         SecretKind = "certificate"
+	SecretPushKey             SecretKind = "push-key"
+	SecretWebPushSubscription SecretKind = "push-browser"
+	SecretPushDevice          SecretKind = "push-device"
 )
 
 // AdditionalData returns the AEAD additional data that binds a secret to the record with this ID.
@@ -70,8 +70,8 @@ func (r Reader) SealedSecrets() []SealedSecret {
 	for _, x := range scanAuthorized[PushKey](r, NodeOperations, Range{}) {
 		collect(SecretPushKey, "", x.Sealed)
 	}
-	for _, x := range scanAuthorized[PushBrowser](r, NodeOperations, Range{}) {
-		collect(SecretPushBrowser, x.ID, x.Sealed)
+	for _, x := range scanAuthorized[WebPushSubscription](r, NodeOperations, Range{}) {
+		collect(SecretWebPushSubscription, x.ID, x.Sealed)
 	}
 	for _, x := range scanAuthorized[PushDevice](r, NodeOperations, Range{}) {
 		collect(SecretPushDevice, x.ID(), x.Sealed)
@@ -109,8 +109,8 @@ func (x *ResealSecret) apply(s *state) (Result, error) {
 		swapSealed(s, x, &CertificateItem{Name: x.ID}, func(r *CertificateItem) *[]byte { return &r.Sealed })
 	case SecretPushKey:
 		swapSealed(s, x, &PushKey{}, func(r *PushKey) *[]byte { return &r.Sealed })
-	case SecretPushBrowser:
-		swapSealed(s, x, &PushBrowser{ID: x.ID}, func(r *PushBrowser) *[]byte { return &r.Sealed })
+	case SecretWebPushSubscription:
+		swapSealed(s, x, &WebPushSubscription{ID: x.ID}, func(r *WebPushSubscription) *[]byte { return &r.Sealed })
 	case SecretPushDevice:
 		swapSealed(s, x, pushDeviceWithID(x.ID), func(r *PushDevice) *[]byte { return &r.Sealed })
 	default:

@@ -7,16 +7,16 @@ import (
 	"strings"
 )
 
-// Subscription is the state of the desk's presence subscription to a staff member on the library's
+// PresenceSubscription is the state of the desk's presence subscription to a staff member on the library's
 // own XMPP server.
-type Subscription string
+type PresenceSubscription string
 
 // The subscription states.
 const (
-	NotAsked   Subscription = ""
-	Asked      Subscription = "asked"
-	Subscribed Subscription = "subscribed"
-	Declined   Subscription = "declined"
+	NotAsked   PresenceSubscription = ""
+	Asked      PresenceSubscription = "asked"
+	Subscribed PresenceSubscription = "subscribed"
+	Declined   PresenceSubscription = "declined"
 )
 
 // AddressState records whether a JID on the library's own XMPP server is confirmed to be a staff
@@ -37,7 +37,7 @@ const (
 type StaffAddress struct {
 	Account      string `departure:"own"`
 	Address      string // bare JID; "" = the username at the configured domain
-	Subscription Subscription
+	Subscription PresenceSubscription
 
 	State AddressState `since:"4"`
 	Since Time         `since:"4"` // when AddressWaiting began
@@ -110,16 +110,16 @@ func (x *AwaitAddress) apply(s *state) (Result, error) {
 	return Result{}, nil
 }
 
-// NoteSubscription records the response to a presence subscription request. It does nothing if the
+// RecordSubscription records the response to a presence subscription request. It does nothing if the
 // staff member's JID has changed since.
-type NoteSubscription struct {
+type RecordSubscription struct {
 	Account      string
 	Address      string // must match StaffAddress.Address
-	Subscription Subscription
+	Subscription PresenceSubscription
 }
 
-func (x *NoteSubscription) apply(s *state) (Result, error) {
-	if !slices.Contains([]Subscription{NotAsked, Asked, Subscribed, Declined}, x.Subscription) {
+func (x *RecordSubscription) apply(s *state) (Result, error) {
+	if !slices.Contains([]PresenceSubscription{NotAsked, Asked, Subscribed, Declined}, x.Subscription) {
 		return Result{}, refuseField(Invalid, "subscription")
 	}
 	if get[Staff](s, staffKey(x.Account)) == nil {

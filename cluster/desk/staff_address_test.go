@@ -23,17 +23,17 @@ func TestStaffAddresses(t *testing.T) {
 		want *desk.Error
 		is   desk.StaffAddress // ana's, afterwards
 	}{
-		{"asked", node, &desk.NoteSubscription{Account: "ana", Subscription: desk.Asked}, nil, desk.StaffAddress{Account: "ana", Subscription: desk.Asked}},
+		{"asked", node, &desk.RecordSubscription{Account: "ana", Subscription: desk.Asked}, nil, desk.StaffAddress{Account: "ana", Subscription: desk.Asked}},
 		{
 			"another address is asked anew", admin, &desk.SetStaffAddress{Account: "ana", Address: "a.ruiz@library.example"}, nil,
 			desk.StaffAddress{Account: "ana", Address: "a.ruiz@library.example"},
 		},
 		{
-			"an answer from the old one", node, &desk.NoteSubscription{Account: "ana", Subscription: desk.Subscribed}, nil,
+			"an answer from the old one", node, &desk.RecordSubscription{Account: "ana", Subscription: desk.Subscribed}, nil,
 			desk.StaffAddress{Account: "ana", Address: "a.ruiz@library.example"},
 		},
 		{
-			"subscribed", node, &desk.NoteSubscription{
+			"subscribed", node, &desk.RecordSubscription{
 				Account:      "ana",
 				Address:      "a.ruiz@library.example",
 				Subscription: desk.Subscribed,
@@ -49,7 +49,7 @@ func TestStaffAddresses(t *testing.T) {
 		{"a domain", admin, &desk.SetStaffAddress{Account: "ana", Address: "library.example"}, &desk.Error{Code: desk.Invalid, Field: "address"}, desk.StaffAddress{}},
 		{"nobody", admin, &desk.SetStaffAddress{Account: "nobody"}, &desk.Error{Code: desk.NotFound, Field: "account"}, desk.StaffAddress{}},
 		{"an operator", desk.StaffActor("ana", "s"), &desk.SetStaffAddress{Account: "ana"}, &desk.Error{Code: desk.NotAllowed}, desk.StaffAddress{}},
-		{"what is no subscription", node, &desk.NoteSubscription{Account: "ana", Subscription: "maybe"}, &desk.Error{Code: desk.Invalid, Field: "subscription"}, desk.StaffAddress{}},
+		{"what is no subscription", node, &desk.RecordSubscription{Account: "ana", Subscription: "maybe"}, &desk.Error{Code: desk.Invalid, Field: "subscription"}, desk.StaffAddress{}},
 		{"the usual address", admin, &desk.SetStaffAddress{Account: "ana"}, nil, desk.StaffAddress{Account: "ana"}},
 	} {
 		_, err := s.Do(t.Context(), desk.Request{Actor: tc.by, Command: tc.do})
@@ -95,7 +95,7 @@ func TestAdminsLinkStaffJIDs(t *testing.T) {
 		}))
 	}
 	do(admin, &desk.SetStaffAddress{Account: "ana"})
-	do(node, &desk.NoteSubscription{Account: "ana", Subscription: desk.Subscribed})
+	do(node, &desk.RecordSubscription{Account: "ana", Subscription: desk.Subscribed})
 	state("ana", desk.AddressConnected)
 	state("ben", desk.AddressNew)
 
@@ -108,7 +108,7 @@ func TestAdminsLinkStaffJIDs(t *testing.T) {
 
 	do(admin, &desk.SetStaffAddress{Account: "ben", Refuse: true})
 	do(node, &desk.AwaitAddress{Account: "ben"})
-	do(node, &desk.NoteSubscription{Account: "ben", Subscription: desk.Subscribed})
+	do(node, &desk.RecordSubscription{Account: "ben", Subscription: desk.Subscribed})
 	state("ben", desk.AddressRefused)
 
 	state("lena", desk.AddressNew)
@@ -117,7 +117,7 @@ func TestAdminsLinkStaffJIDs(t *testing.T) {
 	state("lena", desk.AddressConnected)
 	state("dora", desk.AddressConnected)
 	state("ben", desk.AddressRefused)
-	do(node, &desk.NoteSubscription{Account: "lena", Subscription: desk.Asked})
+	do(node, &desk.RecordSubscription{Account: "lena", Subscription: desk.Asked})
 	do(admin, &desk.SetSetting{Setting: desk.Setting{Name: desk.StaffDomainSetting, Value: "other.example"}})
 	state("lena", desk.AddressConnected) // she had her chats there
 	state("dora", desk.AddressNew)

@@ -20,7 +20,7 @@ func campusAdmins(src ReadTx) (found []*Identity) {
 	for _, account := range administrators(src) {
 		found = append(found, identitiesOf(src, account)...)
 	}
-	return slices.DeleteFunc(found, func(i *Identity) bool { return i.Came == 0 || !i.admits() })
+	return slices.DeleteFunc(found, func(i *Identity) bool { return i.LastSignIn == 0 || !i.admits() })
 }
 
 // startCampusOnly ends the web sessions that did not come from a provider. That includes directory

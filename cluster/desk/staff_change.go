@@ -7,20 +7,20 @@ type ChangeKind string
 
 // The kinds of change, with what AccountChange.Value holds.
 const (
-	PasswordSet       ChangeKind = "password"        // first password, or changed by a user who knew the old one
-	PasswordReset     ChangeKind = "password-reset"  // reset through a link
-	DeviceAdded       ChangeKind = "device-added"    // device name
-	DeviceRevoked     ChangeKind = "device-revoked"  // device name
-	SecondStepOn      ChangeKind = "second-step-on"  // two-factor authentication was enabled
-	SecondStepNew     ChangeKind = "second-step-new" // its secret and recovery codes were replaced
-	SecondStepOff     ChangeKind = "second-step-off"
-	RecoveryUsed      ChangeKind = "recovery-used"
-	EmailSet          ChangeKind = "email"     // the new address; "" = none
-	XMPPAddressSet    ChangeKind = "xmpp"      // the new JID; "" = the default
-	RoleSet           ChangeKind = "role"      // the new role
-	IdentityJoined    ChangeKind = "joined"    // the issuer
-	IdentitySeparated ChangeKind = "separated" // the issuer
-	AccountDisowned   ChangeKind = "disowned"  // see DisownChanges
+	PasswordSet      ChangeKind = "password"        // first password, or changed by a user who knew the old one
+	PasswordReset    ChangeKind = "password-reset"  // reset through a link
+	DeviceAdded      ChangeKind = "device-added"    // device name
+	DeviceRevoked    ChangeKind = "device-revoked"  // device name
+	TwoFactorOn      ChangeKind = "second-step-on"  // two-factor authentication was enabled
+	TwoFactorNew     ChangeKind = "second-step-new" // its secret and recovery codes were replaced
+	TwoFactorOff     ChangeKind = "second-step-off"
+	RecoveryUsed     ChangeKind = "recovery-used"
+	EmailSet         ChangeKind = "email"     // the new address; "" = none
+	XMPPAddressSet   ChangeKind = "xmpp"      // the new JID; "" = the default
+	RoleSet          ChangeKind = "role"      // the new role
+	IdentityLinked   ChangeKind = "joined"    // the issuer
+	IdentityUnlinked ChangeKind = "separated" // the issuer
+	AccountDisowned  ChangeKind = "disowned"  // see DisownAccountChanges
 )
 
 // CalendarNamespace is the AccountData namespace that stores the hash of a calendar link.
@@ -56,13 +56,13 @@ func (s *state) accountChanged(account string, kind ChangeKind, value, keep stri
 		s.operatorLeaves(account)
 		s.dropLinksCreatedBy(account)
 		removeAll[AccountData](s, Range{Prefix: string(staffKey(account).word(CalendarNamespace))})
-	case SecondStepOn, SecondStepNew, SecondStepOff:
+	case TwoFactorOn, TwoFactorNew, TwoFactorOff:
 		result = s.endOtherWebSessions(account, keep)
 	case EmailSet: // links were sent to the old address
 		s.dropLinks(account)
 	case RoleSet:
 		result = s.endSessions(account, ValueDisabled)
-	case IdentitySeparated:
+	case IdentityUnlinked:
 		result = s.endWebSessions(account)
 	}
 

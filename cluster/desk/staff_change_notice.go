@@ -9,9 +9,9 @@ import (
 	"time"
 )
 
-// ChangeNotice notifies an account's owner of changes to it. It is pending until the leader's mail
+// AccountChangeNotice notifies an account's owner of changes to it. It is pending until the leader's mail
 // bridge composes the email, and then backs that email's "That wasn't me" link.
-type ChangeNotice struct {
+type AccountChangeNotice struct {
 	Account string `departure:"own"`
 	To      string // email address
 	Hash    string // hex SHA-256 of the link's token; "" while pending
@@ -19,7 +19,7 @@ type ChangeNotice struct {
 	Due     Time // when the email is due, or was composed
 }
 
-// DisownTTL is how long the link in a ChangeNotice works.
+// DisownTTL is how long the link in an AccountChangeNotice works.
 const DisownTTL = 7 * 24 * time.Hour
 
 // Rate limits for notices. Changes are delayed and combined into one email while an account is
@@ -30,13 +30,13 @@ const (
 	maxNoticeChanges   = 20 // beyond this, an email lists only the first change of each kind
 )
 
-func (n *ChangeNotice) table() Table { return "change-notice" }
-func (n *ChangeNotice) key() key     { return staffKey(n.Account).word(n.To).word(n.Hash) }
+func (n *AccountChangeNotice) table() Table { return "change-notice" }
+func (n *AccountChangeNotice) key() key     { return staffKey(n.Account).word(n.To).word(n.Hash) }
 
 // Expires returns when the notice and its link expire.
-func (n *ChangeNotice) Expires() Time { return n.Due.Add(DisownTTL) }
+func (n *AccountChangeNotice) Expires() Time { return n.Due.Add(DisownTTL) }
 
-func (n *ChangeNotice) entries() []IndexEntry {
+func (n *AccountChangeNotice) entries() []IndexEntry {
 	if n.Hash == "" {
 		return append(expiry(n.Expires()), IndexEntry{byTime, string(key("").num(uint64(n.Due)))})
 	}
@@ -53,8 +53,8 @@ func (s *state) notifyAccountOwner(p *Staff, kind ChangeKind, value string) {
 		return
 	}
 
-	n := &ChangeNotice{Account: p.Account, To: p.Email, Due: s.noticeDue(p, kind)}
-	if waiting := get[ChangeNotice](s, n.key()); waiting != nil {
+	n := &AccountChangeNotice{Account: p.Account, To: p.Email, Due: s.noticeDue(p, kind)}
+	if waiting := get[AccountChangeNotice](s, n.key()); waiting != nil {
 		n.Changes = waiting.Changes
 		n.Due = min(n.Due, waiting.Due)
 	}
@@ -69,14 +69,14 @@ func (s *state) notifyAccountOwner(p *Staff, kind ChangeKind, value string) {
 // noticeDue returns when to notify p of a change, given the rate limits.
 func (s *state) noticeDue(p *Staff, kind ChangeKind) Time {
 	due := s.now
-	all := find[ChangeNotice](s, Range{Prefix: string(staffKey(p.Account).word(p.Email))})
-	recent := slices.DeleteFunc(all, func(n *ChangeNotice) bool { return n.Hash == "" || s.now.Sub(n.Due) >= time.Hour })
+	all := find[AccountChangeNotice](s, Range{Prefix: string(staffKey(p.Account).word(p.Email))})
+	recent := slices.DeleteFunc(all, func(n *AccountChangeNotice) bool { return n.Hash == "" || s.now.Sub(n.Due) >= time.Hour })
 	// An address change is never delayed: an intruder could exhaust the limit first.
 	if len(recent) >= maxNoticesPerHour && kind != EmailSet {
-		due = slices.MinFunc(recent, func(a, b *ChangeNotice) int { return int(a.Due - b.Due) }).Due.Add(time.Hour)
+		due = slices.MinFunc(recent, func(a, b *AccountChangeNotice) int { return int(a.Due - b.Due) }).Due.Add(time.Hour)
 	}
 
-	if kind == DeviceAdded || kind == SecondStepOn {
+	if kind == DeviceAdded || kind == TwoFactorOn {
 		for _, l := range linksOf(s.tx, p.Account) {
 			if l.Kind == LinkInvite && l.Used != 0 {
 				due = max(due, l.Used.Add(accountSetupPeriod))
@@ -86,7 +86,7 @@ func (s *state) noticeDue(p *Staff, kind ChangeKind) Time {
 	return due
 }
 
-// QueueChangeNotice puts a ChangeNotice's email into the outbox. It fails with Ended if the email
+// QueueChangeNotice puts an AccountChangeNotice's email into the outbox. It fails with Ended if the email
 // was already queued, or if changes were added since the notice was read.
 type QueueChangeNotice struct {
 	Account string
@@ -96,7 +96,7 @@ type QueueChangeNotice struct {
 }
 
 func (x *QueueChangeNotice) apply(s *state) (Result, error) {
-	n := get[ChangeNotice](s, (&ChangeNotice{Account: x.Account, To: x.Mail.To}).key())
+	n := get[AccountChangeNotice](s, (&AccountChangeNotice{Account: x.Account, To: x.Mail.To}).key())
 	switch {
 	case n == nil || uint64(len(n.Changes)) != x.Changes:
 		return Result{}, refuseField(Ended, "notice")
@@ -119,25 +119,25 @@ func (x *QueueChangeNotice) apply(s *state) (Result, error) {
 // still counts as used.
 const lockedPassword = "locked"
 
-// DisownChanges implements the "That wasn't me" link of a ChangeNotice. It revokes the account's
+// DisownAccountChanges implements the "That wasn't me" link of an AccountChangeNotice. It revokes the account's
 // sessions, password, devices and links, and unlinks identities that were linked within DisownTTL.
 // It never grants access, since the email may have reached the wrong person. If the account's email
 // address has changed since, it is cleared, so that no reset link goes there.
-type DisownChanges struct{ Hash string }
+type DisownAccountChanges struct{ Hash string }
 
-func (x *DisownChanges) apply(s *state) (Result, error) {
+func (x *DisownAccountChanges) apply(s *state) (Result, error) {
 	n, p := findChangeNotice(s.tx, x.Hash, s.now)
 	if n == nil {
 		return Result{}, refuseField(NotFound, "link")
 	}
 
 	var recent []AccountChange
-	for _, n := range find[ChangeNotice](s, Range{Prefix: string(staffKey(p.Account))}) {
+	for _, n := range find[AccountChangeNotice](s, Range{Prefix: string(staffKey(p.Account))}) {
 		recent = append(recent, n.Changes...)
 	}
 
 	for _, id := range identitiesOf(s.tx, p.Account) {
-		linksIssuer := func(c AccountChange) bool { return c.Kind == IdentityJoined && c.Value == id.Issuer }
+		linksIssuer := func(c AccountChange) bool { return c.Kind == IdentityLinked && c.Value == id.Issuer }
 		linkedRecently := id.Linked != 0 && s.now.Sub(id.Linked) < DisownTTL // unused accounts get no notice
 		if linkedRecently || slices.ContainsFunc(recent, linksIssuer) {
 			s.barIdentity(id, p)
@@ -168,8 +168,8 @@ func (x *DisownChanges) apply(s *state) (Result, error) {
 // revokeNotices removes the notices to the address whose link was used, and to every address that
 // the account got later: any of those may be the intruder's. Notices to earlier addresses stay, so
 // that an intruder cannot use their own link to disable the owner's.
-func (s *state) revokeNotices(p *Staff, used *ChangeNotice) {
-	notices := find[ChangeNotice](s, Range{Prefix: string(staffKey(p.Account))})
+func (s *state) revokeNotices(p *Staff, used *AccountChangeNotice) {
+	notices := find[AccountChangeNotice](s, Range{Prefix: string(staffKey(p.Account))})
 	since := addressSince(notices, used.To)
 	for _, n := range notices {
 		if addressSince(notices, n.To) >= since {
@@ -180,7 +180,7 @@ func (s *state) revokeNotices(p *Staff, used *ChangeNotice) {
 
 // addressSince returns the earliest time at which, according to its notices, an account had an
 // email address.
-func addressSince(notices []*ChangeNotice, address string) Time {
+func addressSince(notices []*AccountChangeNotice, address string) Time {
 	since := Time(math.MaxInt64)
 	for _, n := range notices {
 		if !sameAddress(n.To, address) {
@@ -200,8 +200,8 @@ func addressSince(notices []*ChangeNotice, address string) Time {
 
 // findChangeNotice looks up a notice and its account by link hash. It returns nil if the link is
 // unknown or has expired.
-func findChangeNotice(src ReadTx, hash string, now Time) (*ChangeNotice, *Staff) {
-	n := scanFirst[ChangeNotice](src, Range{Index: byToken, Prefix: string(key("").word(hash))})
+func findChangeNotice(src ReadTx, hash string, now Time) (*AccountChangeNotice, *Staff) {
+	n := scanFirst[AccountChangeNotice](src, Range{Index: byToken, Prefix: string(key("").word(hash))})
 	if n == nil || now >= n.Expires() {
 		return nil, nil
 	}
@@ -211,9 +211,9 @@ func findChangeNotice(src ReadTx, hash string, now Time) (*ChangeNotice, *Staff)
 	return nil, nil
 }
 
-// ChangeNotice looks up a notice and its account by link hash. It returns NotFound if the link is
+// AccountChangeNotice looks up a notice and its account by link hash. It returns NotFound if the link is
 // unknown or has expired. Nodes only.
-func (r Reader) ChangeNotice(hash string, now Time) (*ChangeNotice, *Staff, error) {
+func (r Reader) AccountChangeNotice(hash string, now Time) (*AccountChangeNotice, *Staff, error) {
 	if err := r.authorize(NodeOperations, AccessObject{}); err != nil {
 		return nil, nil, err
 	}
@@ -225,7 +225,7 @@ func (r Reader) ChangeNotice(hash string, now Time) (*ChangeNotice, *Staff, erro
 }
 
 // ChangeNoticesDue lists the pending notices that are due at now. Nodes only.
-func (r Reader) ChangeNoticesDue(now Time, limit int) []*ChangeNotice {
-	found := scanAuthorized[ChangeNotice](r, NodeOperations, Range{Index: byTime, Limit: limit})
-	return slices.DeleteFunc(found, func(n *ChangeNotice) bool { return n.Due > now })
+func (r Reader) ChangeNoticesDue(now Time, limit int) []*AccountChangeNotice {
+	found := scanAuthorized[AccountChangeNotice](r, NodeOperations, Range{Index: byTime, Limit: limit})
+	return slices.DeleteFunc(found, func(n *AccountChangeNotice) bool { return n.Due > now })
 }

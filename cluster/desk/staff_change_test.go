@@ -95,14 +95,14 @@ func (o *accountDesk) device(name string) *desk.AddDevice {
 	}}
 }
 
-func (o *accountDesk) byLink(kind desk.LinkKind) error {
+func (o *accountDesk) byLink(kind desk.OneTimeLinkKind) error {
 	hash := o.hash()
-	o.must(o.s.Admin(&desk.MakeLink{Hash: hash, Kind: kind, Account: "ana"}))
-	return o.node(&desk.UseLink{Hash: hash, Kind: kind, Password: o.phc()})
+	o.must(o.s.Admin(&desk.CreateOneTimeLink{Hash: hash, Kind: kind, Account: "ana"}))
+	return o.node(&desk.RedeemOneTimeLink{Hash: hash, Kind: kind, Password: o.phc()})
 }
 
 // mails composes the emails that are due, like the leader's mail bridge.
-func (o *accountDesk) mails() (due []*desk.ChangeNotice) {
+func (o *accountDesk) mails() (due []*desk.AccountChangeNotice) {
 	o.read(func(r desk.Reader) error {
 		due = r.ChangeNoticesDue(o.s.Now(), 100)
 		return nil
@@ -147,7 +147,7 @@ func (o *accountDesk) addCredentials() {
 	}
 
 	o.must(o.s.Connect("ana"))
-	o.must(o.s.Admin(&desk.MakeLink{Hash: o.hash(), Kind: desk.LinkReset, Account: "ana"}))
+	o.must(o.s.Admin(&desk.CreateOneTimeLink{Hash: o.hash(), Kind: desk.LinkReset, Account: "ana"}))
 	o.mails()
 }
 
@@ -157,15 +157,15 @@ func (o *accountDesk) remaining() string {
 	o.read(func(r desk.Reader) error {
 		browsers := r.WebSessions("ana")
 		devices := r.Devices("ana")
-		links := r.Links("ana")
+		links := r.OneTimeLinks("ana")
 		status, e4 := r.StaffStatus("ana", o.s.Now())
 
 		for what, is := range map[string]bool{
 			"here":   slices.ContainsFunc(browsers, func(w *desk.WebSession) bool { return w.Hash == o.here }),
 			"other":  slices.ContainsFunc(browsers, func(w *desk.WebSession) bool { return w.Hash != o.here }),
 			"device": slices.ContainsFunc(devices, func(d *desk.Device) bool { return d.Name == "phone" }),
-			"link":   slices.ContainsFunc(links, func(l *desk.Link) bool { return l.Used == 0 }),
-			"stream": status.Reach != desk.Unavailable,
+			"link":   slices.ContainsFunc(links, func(l *desk.OneTimeLink) bool { return l.Used == 0 }),
+			"stream": status.Availability != desk.Unavailable,
 		} {
 			if is {
 				out = append(out, what)
@@ -230,7 +230,7 @@ func accountChanges() map[string]accountChange {
 		}, "", all},
 		"provider joined": {func(o *accountDesk) error {
 			return o.node(&desk.AdmitIdentity{Issuer: "https://p", Subject: "1", Account: "ana", Join: true, SignIn: true})
-		}, desk.IdentityJoined, all},
+		}, desk.IdentityLinked, all},
 	}
 
 	for way, signIn := range map[string]bool{"comparison": false, "sign-in": true} {
@@ -266,10 +266,10 @@ func accountChanges() map[string]accountChange {
 
 		add("device", desk.DeviceAdded, all, func(o *accountDesk) desk.Command { return o.device(o.hash()) })
 		add("device revoked", desk.DeviceRevoked, "here link other stream", func(*accountDesk) desk.Command { return &desk.RevokeDevice{Account: "ana", Device: "phone"} })
-		add("second step", desk.SecondStepNew, step, func(o *accountDesk) desk.Command {
+		add("second step", desk.TwoFactorNew, step, func(o *accountDesk) desk.Command {
 			return &desk.SetSecondFactor{Account: "ana", Secret: []byte(o.hash())}
 		})
-		add("second step off", desk.SecondStepOff, step, func(*accountDesk) desk.Command { return &desk.RemoveSecondFactor{Account: "ana"} })
+		add("second step off", desk.TwoFactorOff, step, func(*accountDesk) desk.Command { return &desk.RemoveSecondFactor{Account: "ana"} })
 		if way == "her page" {
 			continue
 		}
@@ -282,7 +282,7 @@ func accountChanges() map[string]accountChange {
 			return &desk.SetStaffAddress{Account: "ana", Address: o.hash() + "@x.example"}
 		})
 
-		add("separated", desk.IdentitySeparated, "device link stream", func(*accountDesk) desk.Command { return &desk.RemoveIdentity{Issuer: "https://u", Subject: "1"} })
+		add("separated", desk.IdentityUnlinked, "device link stream", func(*accountDesk) desk.Command { return &desk.RemoveIdentity{Issuer: "https://u", Subject: "1"} })
 		add("name", "", all, func(o *accountDesk) desk.Command { return o.edit(func(p *desk.Staff) { p.Name = o.hash() }) })
 	}
 
@@ -389,7 +389,7 @@ func TestAccountSetupLimitsNotices(t *testing.T) {
 func TestDisown(t *testing.T) {
 	o := newAccountDesk(t)
 	o.addCredentials()
-	disown := func(hash string) error { return o.node(&desk.DisownChanges{Hash: hash}) }
+	disown := func(hash string) error { return o.node(&desk.DisownAccountChanges{Hash: hash}) }
 	o.must(o.s.Admin(o.edit(func(p *desk.Staff) { p.Email = "thief@x.example" })))
 	first := o.mails()
 	o.must(disown(first[1].Hash))
@@ -418,8 +418,8 @@ func TestDisown(t *testing.T) {
 	}
 }
 
-// TestEmailChangeNoticeIsImmediate, however many mails somebody has caused before.
-func TestEmailChangeNoticeIsImmediate(t *testing.T) {
+// TestEmailAccountChangeNoticeIsImmediate, however many mails somebody has caused before.
+func TestEmailAccountChangeNoticeIsImmediate(t *testing.T) {
 	o := newAccountDesk(t)
 	o.addCredentials()
 	for i := range 6 {
@@ -435,7 +435,7 @@ func TestEmailChangeNoticeIsImmediate(t *testing.T) {
 		Email:      "other@x.example",
 	}}))
 
-	if !slices.ContainsFunc(o.mails(), func(n *desk.ChangeNotice) bool { return n.To == anaMail }) {
+	if !slices.ContainsFunc(o.mails(), func(n *desk.AccountChangeNotice) bool { return n.To == anaMail }) {
 		t.Error("the old address hears nothing")
 	}
 }
@@ -453,16 +453,16 @@ func TestDisownRevokesIntrudersLinks(t *testing.T) {
 			Item:      "address",
 			Data:      []byte("hash"),
 		}))
-		var notices []*desk.ChangeNotice
+		var notices []*desk.AccountChangeNotice
 		for _, address := range addresses {
 			o.must(o.s.Admin(o.edit(func(p *desk.Staff) { p.Email = address })))
 			notices = append(notices, o.mails()...)
 		}
 
-		o.must(o.node(&desk.DisownChanges{Hash: notices[0].Hash}))
+		o.must(o.node(&desk.DisownAccountChanges{Hash: notices[0].Hash}))
 
 		for _, n := range notices {
-			if err := o.node(&desk.DisownChanges{Hash: n.Hash}); !desk.IsNotFound(err) {
+			if err := o.node(&desk.DisownAccountChanges{Hash: n.Hash}); !desk.IsNotFound(err) {
 				t.Errorf("%v: link sent to %s: got %v, want not found", addresses, n.To, err)
 			}
 		}

@@ -19,12 +19,12 @@ const (
 
 // Duty holds a staff member's manual override and current duty state.
 type Duty struct {
-	Account string    `departure:"own"`
-	Word    DutyState // override: DutyOn, DutyOff, or "" to follow the calendar
-	Until   Time      // when the override expires; 0 = at their next !on or !off
-	State   DutyState // "" = never connected
-	Since   Time      // when State last changed
-	Told    DutyState // the state that they were last notified of
+	Account  string    `departure:"own"`
+	Override DutyState // override: DutyOn, DutyOff, or "" to follow the calendar
+	Until    Time      // when the override expires; 0 = at their next !on or !off
+	State    DutyState // "" = never connected
+	Since    Time      // when State last changed
+	Notified DutyState // the state that they were last notified of
 
 	Absence Absence      `since:"5"`
 	Standby Availability `since:"7"` // of the sleeping devices, regardless of shifts
@@ -52,7 +52,7 @@ func (d *Duty) override(now Time) DutyState {
 	if d.Until != 0 && d.Until <= now {
 		return ""
 	}
-	return d.Word
+	return d.Override
 }
 
 // on reports whether the person works for the department with this calendar at now.
@@ -96,16 +96,16 @@ func (x *SetDuty) apply(s *state) (Result, error) {
 	}
 
 	duty := loadDuty(s.tx, me)
-	duty.Word = DutyOff
+	duty.Override = DutyOff
 	duty.Until = 0
 	duty.Timed = x.For > 0
 	duty.Lapsed = false
 	s.forgetIgnored(duty)
 	if x.On {
-		duty.Word = ""
+		duty.Override = ""
 		on, _ := onShift(s.tx, p, duty, s.now)
 		if x.For > 0 || !on {
-			duty.Word = DutyOn
+			duty.Override = DutyOn
 		}
 		if x.For == 0 && !on {
 			duty.Until = s.now.Add(defaultDutyOverride)
@@ -190,8 +190,8 @@ func (s *state) updateDuty(account string) DutyState {
 	if p == nil || p.Role < RoleTrainee {
 		return DutyGone
 	}
-	if duty.Word != duty.override(s.now) {
-		duty.Word = ""
+	if duty.Override != duty.override(s.now) {
+		duty.Override = ""
 		duty.Until = 0
 	}
 	if duty.absent(s.timeoutTable(), s.now) {
@@ -217,7 +217,7 @@ func (s *state) updateDuty(account string) DutyState {
 	defer s.dutyChanged(account, previous, current)
 
 	reconnected := previous == DutyGone && !duty.absent(s.timeoutTable(), s.now) // a brief disconnect is not an absence
-	notified := duty.Told
+	notified := duty.Notified
 	duty.State = current
 	duty.Since = s.now
 	if current == DutyGone {
@@ -228,7 +228,7 @@ func (s *state) updateDuty(account string) DutyState {
 		return current
 	}
 
-	duty.Told = current
+	duty.Notified = current
 	put(s, duty)
 	if current != notified || !reconnected {
 		s.emitTo(account, Event{Kind: DutyChanged, Staff: account, Value: string(current), Ref: uint64(duty.Until)})
@@ -297,10 +297,10 @@ func (r Reader) Duty(account string, now Time) (DutyState, Time, error) {
 
 // StaffStatus is the status of a member of staff at some moment.
 type StaffStatus struct {
-	Duty  DutyState
-	Reach Availability
-	Busy  bool     // handling an urgent chat; Reach is then Away
-	On    []string // departments for which they are on shift; none while they aren't connected
+	Duty         DutyState
+	Availability Availability
+	Busy         bool     // handling an urgent chat; Reach is then Away
+	On           []string // departments for which they are on shift; none while they aren't connected
 }
 
 // StaffStatus returns the status of a member of staff at now.
@@ -311,16 +311,16 @@ func (r Reader) StaffStatus(account string, now Time) (StaffStatus, error) {
 		return x, err
 	}
 
-	x.Reach = availabilityOf(r.src, account, loadTimeouts(r.src), now)
-	if x.Reach == Unavailable {
+	x.Availability = availabilityOf(r.src, account, loadTimeouts(r.src), now)
+	if x.Availability == Unavailable {
 		return x, nil
 	}
 
 	x.On = shiftDepartments(r.src, p, now)
-	x.Duty = dutyOf(x.Reach, loadDuty(r.src, account).effectiveOverride(now), len(x.On) > 0)
+	x.Duty = dutyOf(x.Availability, loadDuty(r.src, account).effectiveOverride(now), len(x.On) > 0)
 	x.Busy = isBusy(r.src, account)
 	if x.Busy {
-		x.Reach = Away
+		x.Availability = Away
 	}
 	return x, nil
 }

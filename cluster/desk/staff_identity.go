@@ -16,13 +16,13 @@ type Identity struct {
 	Account string `departure:"own"`
 	Missing bool   // the account was disabled because the issuer no longer lists or admits its owner
 
-	ByHand bool         `since:"4"`                 // an admin created the account, and no group has given it a role
-	Came   Time         `since:"4"`                 // time of the last sign-in at the issuer, admitted or not; 0 = unknown
-	Ended  SignInResult `since:"4"`                 // result of that sign-in
-	Login  string       `since:"4" departure:"own"` // username at the issuer
+	CreatedByAdmin bool         `since:"4"`                 // an admin created the account, and no group has given it a role
+	LastSignIn     Time         `since:"4"`                 // time of the last sign-in at the issuer, admitted or not; 0 = unknown
+	Ended          SignInResult `since:"4"`                 // result of that sign-in
+	Login          string       `since:"4" departure:"own"` // username at the issuer
 
 	Refused  bool `since:"8"` // the last sign-in was refused because of its groups
-	IdleFrom Time `since:"8"` // start of the idle period; 0 = DisableIdle has yet to start it
+	IdleFrom Time `since:"8"` // start of the idle period; 0 = DisableIdleAccounts has yet to start it
 
 	// ReplacedFrom is the start of the idle period if Issuer is no longer configured.
 	ReplacedFrom Time `since:"8"`
@@ -121,16 +121,16 @@ func (x *AdmitIdentity) admit(s *state) (Result, error) {
 	if old != nil && !s.hasUsedAccount(id.Account) {
 		// The account's previous email address may have been another person's.
 		s.dropLinks(id.Account)
-		defer removeAll[ChangeNotice](s, Range{Prefix: string(staffKey(id.Account))})
+		defer removeAll[AccountChangeNotice](s, Range{Prefix: string(staffKey(id.Account))})
 	}
 
-	id.ByHand = id.ByHand && (!x.Managed || x.Role == 0)
+	id.CreatedByAdmin = id.CreatedByAdmin && (!x.Managed || x.Role == 0)
 	id.Login = cmp.Or(x.Login, id.Login)
 	if old != nil && get[Identity](s, id.key()) == nil {
 		s.auditIdentity(id, x.Join)
 		moved := directoryIdentities(s.tx, id.Account, id.Subject)
 		if len(moved) == 0 || !IsDirectory(id.Issuer) { // don't notify if only the directory's URL changed
-			s.accountChanged(id.Account, IdentityJoined, id.Issuer, "")
+			s.accountChanged(id.Account, IdentityLinked, id.Issuer, "")
 			id.Linked = s.now
 		} else {
 			id.Linked = moved[0].Linked
@@ -142,7 +142,7 @@ func (x *AdmitIdentity) admit(s *state) (Result, error) {
 	}
 
 	put(s, id)
-	if n := get[Namesake](s, namesakeKey(id.Account, id.Subject)); n != nil && IsDirectory(id.Issuer) &&
+	if n := get[UsernameConflict](s, usernameConflictKey(id.Account, id.Subject)); n != nil && IsDirectory(id.Issuer) &&
 		(n.Joined == 0 || (x.Join && old.Role >= RoleAdmin)) { // an admin has confirmed their own account
 		remove(s, n)
 	}
@@ -189,11 +189,11 @@ func (x *AdmitIdentity) find(s *state) (*Identity, *Staff, error) {
 
 	account, allowed := x.match(s.tx)
 	p := get[Staff](s, staffKey(account))
-	id := &Identity{Issuer: x.Issuer, Subject: x.Subject, Account: account, ByHand: p != nil}
+	id := &Identity{Issuer: x.Issuer, Subject: x.Subject, Account: account, CreatedByAdmin: p != nil}
 	if p != nil {
 		before := directoryIdentities(s.tx, p.Account, x.Subject)
 		if len(before) > 0 && IsDirectory(x.Issuer) { // the directory's URL has changed
-			id.ByHand = before[0].ByHand
+			id.CreatedByAdmin = before[0].CreatedByAdmin
 			id.Missing = slices.ContainsFunc(before, func(i *Identity) bool { return i.Missing })
 		}
 	}

@@ -52,7 +52,7 @@ func (p *Staff) hasEmail(address string) bool {
 
 // unlinkedFrom reports whether an admin has decided that the account is not this user's.
 func (x *AdmitIdentity) unlinkedFrom(src ReadTx, account string) bool {
-	n := load[Namesake](src, namesakeKey(account, x.Subject))
+	n := load[UsernameConflict](src, usernameConflictKey(account, x.Subject))
 	return n != nil && n.Separated
 }
 
@@ -84,8 +84,8 @@ func (x *AdmitIdentity) possibleAccounts(src ReadTx) (accounts []string) {
 	return slices.DeleteFunc(accounts, func(a string) bool { return a == x.Account || x.unlinkedFrom(src, a) })
 }
 
-// Conflicts returns the conflicts to record for a user who could not be given an account. Nodes only.
-func (r Reader) Conflicts(x *AdmitIdentity) (conflicts []Namesake) {
+// ConflictsToRecord returns the conflicts to record for a user who could not be given an account. Nodes only.
+func (r Reader) ConflictsToRecord(x *AdmitIdentity) (conflicts []UsernameConflict) {
 	if !r.require(NodeOperations) {
 		return nil
 	}
@@ -97,7 +97,7 @@ func (r Reader) Conflicts(x *AdmitIdentity) (conflicts []Namesake) {
 	}
 
 	for _, account := range accounts {
-		conflicts = append(conflicts, Namesake{
+		conflicts = append(conflicts, UsernameConflict{
 			Account:    account,
 			Subject:    x.Subject,
 			Issuer:     x.Issuer,
@@ -112,7 +112,7 @@ func (r Reader) Conflicts(x *AdmitIdentity) (conflicts []Namesake) {
 
 // dropSettledConflicts removes the conflicts that linking an identity settles.
 func (s *state) dropSettledConflicts(id *Identity) {
-	for _, n := range find[Namesake](s, Range{}) {
+	for _, n := range find[UsernameConflict](s, Range{}) {
 		settled := n.Waits() || (n.Separated && n.Account == id.Account)
 		if settled && n.Issuer == id.Issuer && n.Subject == id.Subject {
 			remove(s, n)
@@ -121,7 +121,7 @@ func (s *state) dropSettledConflicts(id *Identity) {
 }
 
 func expireConflicts(s *state) int {
-	return removeExpired(s, Range{}, func(n *Namesake) bool { return n.Waits() && n.Expires != 0 && n.Expires <= s.now })
+	return removeExpired(s, Range{}, func(n *UsernameConflict) bool { return n.Waits() && n.Expires != 0 && n.Expires <= s.now })
 }
 
 // acceptInvitation redeems an invitation, links the identity to its account and signs the user in.
@@ -130,11 +130,11 @@ func (x *AdmitIdentity) acceptInvitation(s *state) (Result, error) {
 	if x.outsideGroups() {
 		return Result{}, refuseField(NotAllowed, FieldRole)
 	}
-	if l := get[Link](s, linkKey(x.Invitation)); l == nil || !l.linksIdentity(s.tx) {
+	if l := get[OneTimeLink](s, linkKey(x.Invitation)); l == nil || !l.linksIdentity(s.tx) {
 		return Result{}, refuseField(NotFound, "link")
 	}
 
-	used, err := (&UseLink{Hash: x.Invitation, Kind: LinkInvite}).apply(s)
+	used, err := (&RedeemOneTimeLink{Hash: x.Invitation, Kind: LinkInvite}).apply(s)
 	if err != nil {
 		return Result{}, err
 	}
@@ -147,11 +147,11 @@ func (x *AdmitIdentity) acceptInvitation(s *state) (Result, error) {
 
 // linksIdentity reports whether the link's holder may link an identity to its account. That must not
 // be a way around the account's second factor.
-func (l *Link) linksIdentity(src ReadTx) bool {
+func (l *OneTimeLink) linksIdentity(src ReadTx) bool {
 	return l.Kind == LinkInvite && load[SecondFactor](src, staffKey(l.Account)) == nil
 }
 
 // LinksIdentity reports whether l is valid as AdmitIdentity.Invitation. Nodes only.
-func (r Reader) LinksIdentity(l *Link) bool {
+func (r Reader) LinksIdentity(l *OneTimeLink) bool {
 	return r.require(NodeOperations) && l.linksIdentity(r.src)
 }

@@ -73,18 +73,18 @@ func TestFirstSignInFindsAccount(t *testing.T) {
 				c.edit(x)
 			}
 
-			var conflicts []desk.Namesake
+			var conflicts []desk.UsernameConflict
 			result, err := do(t, p.s, desk.Request{Actor: desk.NodeActor("n0"), Command: x})
 			got := result.Staff
 			if errors.Is(err, &desk.Error{Code: desk.Exists}) {
 				got = "conflict"
-				p.read(func(r desk.Reader) { conflicts = r.Conflicts(x) })
+				p.read(func(r desk.Reader) { conflicts = r.ConflictsToRecord(x) })
 			} else if err != nil {
 				got = "refused"
 			}
 			for _, n := range conflicts {
 				got += " " + n.Account
-				must(t, p.s.Admin(&desk.NoteNamesake{Namesake: n}))
+				must(t, p.s.Admin(&desk.RecordUsernameConflict{UsernameConflict: n}))
 			}
 			if got != c.want {
 				t.Fatalf("got %s (%v), want %s", got, err, c.want)
@@ -93,8 +93,8 @@ func TestFirstSignInFindsAccount(t *testing.T) {
 				return
 			}
 
-			must(t, p.s.Admin(&desk.DecideNamesake{Account: "kim", Subject: "k7", Same: true}))
-			assertNamesakes(t, p.s, "")
+			must(t, p.s.Admin(&desk.ResolveUsernameConflict{Account: "kim", Subject: "k7", Same: true}))
+			assertUsernameConflicts(t, p.s, "")
 			result, err = do(t, p.s, desk.Request{Actor: desk.NodeActor("n0"), Command: x})
 			if want := name != "disabled"; (result.Staff == "kim") != want {
 				t.Errorf("sign-in after linking = %q, %v, want admitted = %t", result.Staff, err, want)
@@ -113,11 +113,11 @@ func TestUnlinkedIdentityIsNotLinkedAgain(t *testing.T) {
 	p.assertAccounts("after unlinking", "kim operator, k7 lead, ", "kim", "k7")
 
 	// The decision outlasts an undecided conflict.
-	must(t, p.s.Admin(&desk.NoteNamesake{Namesake: desk.Namesake{Account: "ana", Issuer: university, Subject: "a1"}}))
-	assertNamesakes(t, p.s, "ana waits, kim separated")
+	must(t, p.s.Admin(&desk.RecordUsernameConflict{UsernameConflict: desk.UsernameConflict{Account: "ana", Issuer: university, Subject: "a1"}}))
+	assertUsernameConflicts(t, p.s, "ana waits, kim separated")
 	must(t, p.s.Advance(31*24*time.Hour))
 	must(t, p.s.Admin(&desk.Expire{}))
-	assertNamesakes(t, p.s, "kim separated")
+	assertUsernameConflicts(t, p.s, "kim separated")
 }
 
 func TestInvitationLinksIdentityOnce(t *testing.T) {
@@ -132,7 +132,7 @@ func TestInvitationLinksIdentityOnce(t *testing.T) {
 	}
 
 	must(t, p.s.Admin(importedStaff("kim", desk.RoleAdmin)))
-	must(t, p.s.Admin(&desk.MakeLink{Hash: hash, Kind: desk.LinkInvite, Account: "kim"}))
+	must(t, p.s.Admin(&desk.CreateOneTimeLink{Hash: hash, Kind: desk.LinkInvite, Account: "kim"}))
 	p.assertAdmitted("maya", operator)
 
 	assertRefused("student", 0, desk.NotAllowed)
@@ -180,7 +180,7 @@ func TestRefusalKeepsIdlePeriod(t *testing.T) {
 func (p *provider) expireIdleAfter(days time.Duration) {
 	p.t.Helper()
 	must(p.t, p.s.Advance(days*24*time.Hour))
-	must(p.t, p.s.Admin(&desk.DisableIdle{Issuer: university}))
+	must(p.t, p.s.Admin(&desk.DisableIdleAccounts{Issuer: university}))
 }
 
 func TestIdleExpiryAfterProviderChange(t *testing.T) {
@@ -197,7 +197,7 @@ func TestIdleExpiryAfterProviderChange(t *testing.T) {
 	p.expireIdleAfter(85)
 	link("ben", university)
 	p.read(func(r desk.Reader) {
-		if got := r.IdleSoon(&desk.DisableIdle{Issuer: university}, p.s.Now()); len(got) != 2 {
+		if got := r.SoonIdleAccount(&desk.DisableIdleAccounts{Issuer: university}, p.s.Now()); len(got) != 2 {
 			t.Errorf("staff to warn = %v, want ana and lena", got)
 		}
 	})
@@ -226,9 +226,9 @@ func TestCampusOnly(t *testing.T) {
 
 	hash := strings.Repeat("a", 64)
 	for _, method := range []string{desk.ByPassword, desk.ByLink} {
-		assertRefused(&desk.OpenWebSession{Hash: hash, Account: "rosa", Way: method}, desk.NotAllowed, desk.FieldCampusOnly)
+		assertRefused(&desk.OpenWebSession{Hash: hash, Account: "rosa", Method: method}, desk.NotAllowed, desk.FieldCampusOnly)
 	}
-	must(t, p.s.Admin(&desk.OpenWebSession{Hash: hash, Account: "ana", Way: desk.ByDirectory}))
+	must(t, p.s.Admin(&desk.OpenWebSession{Hash: hash, Account: "ana", Method: desk.ByDirectory}))
 	must(t, p.s.Admin(deviceFor("ana")))
 	must(t, p.s.Connect("ana"))
 

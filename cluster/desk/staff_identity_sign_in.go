@@ -34,9 +34,9 @@ const (
 // lacksGroups reports whether the user signed in without the groups that they had before.
 func (e SignInResult) lacksGroups() bool { return e == SignInGroupsAbsent || e == SignInDoubted }
 
-// NotVouched is the reply's Value if an AdmitIdentity with SignIn denies access. It is not an
+// ResultAccessDenied is the reply's Value if an AdmitIdentity with SignIn denies access. It is not an
 // error, because an error would roll back the command's writes.
-const NotVouched = "not-vouched"
+const ResultAccessDenied = "not-vouched"
 
 const (
 	recentSignInWindow = 30 * 24 * time.Hour
@@ -69,9 +69,9 @@ func (x *AdmitIdentity) signIn(s *state) (Result, error) {
 	}
 
 	id := get[Identity](s, identityKey(x.Issuer, x.Subject))
-	id.Came = s.now
+	id.LastSignIn = s.now
 	id.Ended = result
-	id.Refused = res.Value == NotVouched
+	id.Refused = res.Value == ResultAccessDenied
 	if !id.Refused {
 		id.IdleFrom = s.now
 		id.ReplacedFrom = 0
@@ -111,7 +111,7 @@ func (x *AdmitIdentity) signInAgain(s *state, id *Identity, result SignInResult,
 		case p.Disabled:
 			return Result{}, refuse(NotAllowed)
 		case result == SignInDoubted && x.outsideGroups() && !s.isProtectedAdmin(p):
-			return Result{Value: NotVouched}, nil
+			return Result{Value: ResultAccessDenied}, nil
 		}
 		return Result{Seq: s.meta.Seq, Staff: id.Account}, nil
 	}
@@ -120,7 +120,7 @@ func (x *AdmitIdentity) signInAgain(s *state, id *Identity, result SignInResult,
 	if errors.Is(err, refuseField(NotAllowed, FieldRole)) {
 		res = s.leftGroups(id, p, result, others)
 		err = nil
-		res.Value = NotVouched
+		res.Value = ResultAccessDenied
 	}
 	return res, err
 }
@@ -129,7 +129,7 @@ func (x *AdmitIdentity) signInAgain(s *state, id *Identity, result SignInResult,
 // affect accounts that an admin added.
 func (s *state) leftGroups(id *Identity, p *Staff, result SignInResult, others []*Identity) Result {
 	likelyRenamed := result == SignInOutside && countStreak(others, SignInOutside) >= maxConsecutiveDisables
-	if !p.enabled() || id.ByHand || id.Missing || likelyRenamed {
+	if !p.enabled() || id.CreatedByAdmin || id.Missing || likelyRenamed {
 		return Result{}
 	}
 	return s.disableMissingIdentity(id, p)
@@ -139,9 +139,9 @@ func (s *state) leftGroups(id *Identity, p *Staff, result SignInResult, others [
 func recentSignIns(src ReadTx, issuer string, now Time) []*Identity {
 	found := scan[Identity](src, Range{Prefix: string(key("").word(issuer))})
 	found = slices.DeleteFunc(found, func(i *Identity) bool {
-		return i.Ended == SignInUnclear || now.Sub(i.Came) > recentSignInWindow
+		return i.Ended == SignInUnclear || now.Sub(i.LastSignIn) > recentSignInWindow
 	})
-	slices.SortStableFunc(found, func(a, b *Identity) int { return cmp.Compare(b.Came, a.Came) })
+	slices.SortStableFunc(found, func(a, b *Identity) int { return cmp.Compare(b.LastSignIn, a.LastSignIn) })
 	return found
 }
 
@@ -153,7 +153,7 @@ func issuerSendsGroups(id *Identity, others []*Identity, now Time) bool {
 	if len(others) > 0 {
 		last = others[0]
 	}
-	return last.Ended != SignInUnclear && !last.Ended.lacksGroups() && now.Sub(last.Came) <= recentSignInWindow
+	return last.Ended != SignInUnclear && !last.Ended.lacksGroups() && now.Sub(last.LastSignIn) <= recentSignInWindow
 }
 
 // countStreak counts the consecutive sign-ins at the start of last that have one of the results.

@@ -52,7 +52,7 @@ func (p *provider) signIn(who string, role desk.Role, said desk.GroupsClaim, edi
 	}
 
 	result, err := do(p.t, p.s, desk.Request{Actor: desk.NodeActor("n0"), Command: x})
-	return result.Staff != "" && result.Value != desk.NotVouched, err
+	return result.Staff != "" && result.Value != desk.ResultAccessDenied, err
 }
 
 // describe describes accounts, as in "ana operator, ben disabled".
@@ -270,7 +270,7 @@ func TestAdmittedByHand(t *testing.T) {
 // that want it.
 func TestIdleAccounts(t *testing.T) {
 	p := newProvider(t, "rosa")
-	x := &desk.DisableIdle{Issuer: university, Directory: "ldaps://ldap.u.example"}
+	x := &desk.DisableIdleAccounts{Issuer: university, Directory: "ldaps://ldap.u.example"}
 	look := func(idle bool, soon ...string) {
 		t.Helper()
 		must(t, p.s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
@@ -279,7 +279,7 @@ func TestIdleAccounts(t *testing.T) {
 				t.Errorf("somebody is idle: %v", got)
 			}
 
-			next := r.IdleSoon(x, p.s.Now())
+			next := r.SoonIdleAccount(x, p.s.Now())
 			var names []string
 			for _, n := range next {
 				names = append(names, n.Account)

@@ -15,18 +15,18 @@ const (
 	MaxIdleDays     = 3650
 )
 
-// DisableIdle disables accounts that haven't signed in at a provider for IdleDaysSetting days. If
+// DisableIdleAccounts disables accounts that haven't signed in at a provider for IdleDaysSetting days. If
 // an account's last sign-in is unknown, its idle period starts now. The reply's Value is "more" if
 // accounts remain.
-type DisableIdle struct {
+type DisableIdleAccounts struct {
 	Issuer    string // the provider; "" = none, so that no account expires
 	Directory string // skip users who are listed in this directory; "" = none
 }
 
-// idleBatchSize is how many accounts one DisableIdle can change, because each may have chats and tickets.
+// idleBatchSize is how many accounts one DisableIdleAccounts can change, because each may have chats and tickets.
 const idleBatchSize = 10
 
-func (x *DisableIdle) apply(s *state) (Result, error) {
+func (x *DisableIdleAccounts) apply(s *state) (Result, error) {
 	for _, id := range x.cancelledPeriods(s.tx) {
 		put(s, id)
 	}
@@ -59,7 +59,7 @@ func maxIdlePeriod(src ReadTx) time.Duration {
 
 // cancelledPeriods returns the identities whose idle period no longer applies, with its start cleared.
 // No period runs while the directory lists an account, so removing the directory starts a whole one.
-func (x *DisableIdle) cancelledPeriods(src ReadTx) (changed []*Identity) {
+func (x *DisableIdleAccounts) cancelledPeriods(src ReadTx) (changed []*Identity) {
 	for _, id := range scan[Identity](src, Range{}) {
 		next := *id
 		listed := x.inDirectory(src, id.Account)
@@ -78,7 +78,7 @@ func (x *DisableIdle) cancelledPeriods(src ReadTx) (changed []*Identity) {
 
 // find returns the identities that have been idle for at least tenths/10 of the maximum idle
 // period, and that period.
-func (x *DisableIdle) find(src ReadTx, now Time, tenths time.Duration) (found []*Identity, maxIdle time.Duration) {
+func (x *DisableIdleAccounts) find(src ReadTx, now Time, tenths time.Duration) (found []*Identity, maxIdle time.Duration) {
 	maxIdle = maxIdlePeriod(src)
 	if maxIdle == 0 || x.Issuer == "" {
 		return nil, 0
@@ -99,7 +99,7 @@ func (x *DisableIdle) find(src ReadTx, now Time, tenths time.Duration) (found []
 
 // identities lists the identities that can expire: those at the provider and, for an account that has
 // none there, the most recently used one at a former provider or directory.
-func (x *DisableIdle) identities(src ReadTx) []*Identity {
+func (x *DisableIdleAccounts) identities(src ReadTx) []*Identity {
 	found := scan[Identity](src, Range{Prefix: string(key("").word(x.Issuer))})
 
 	covered := map[string]bool{}
@@ -108,7 +108,7 @@ func (x *DisableIdle) identities(src ReadTx) []*Identity {
 	}
 
 	all := scan[Identity](src, Range{})
-	slices.SortStableFunc(all, func(a, b *Identity) int { return cmp.Compare(b.Came, a.Came) })
+	slices.SortStableFunc(all, func(a, b *Identity) int { return cmp.Compare(b.LastSignIn, a.LastSignIn) })
 	for _, id := range all {
 		former := !IsDirectory(id.Issuer) || id.Issuer != x.Directory
 		if former && !covered[id.Account] {
@@ -121,7 +121,7 @@ func (x *DisableIdle) identities(src ReadTx) []*Identity {
 
 // idleStart returns the field that holds the start of an identity's idle period.
 // A change of provider starts a whole new period, so that no account is disabled without warning.
-func (x *DisableIdle) idleStart(id *Identity) *Time {
+func (x *DisableIdleAccounts) idleStart(id *Identity) *Time {
 	if id.Issuer != x.Issuer {
 		return &id.ReplacedFrom
 	}
@@ -129,13 +129,13 @@ func (x *DisableIdle) idleStart(id *Identity) *Time {
 }
 
 // inDirectory reports whether the directory still lists an account.
-func (x *DisableIdle) inDirectory(src ReadTx, account string) bool {
+func (x *DisableIdleAccounts) inDirectory(src ReadTx, account string) bool {
 	present := func(i *Identity) bool { return !i.Missing }
 	return x.Directory != "" && slices.ContainsFunc(identitiesAt(src, account, x.Directory), present)
 }
 
-// Idle reports whether a DisableIdle would change any account now. Nodes only.
-func (r Reader) Idle(x *DisableIdle, now Time) bool {
+// Idle reports whether a DisableIdleAccounts would change any account now. Nodes only.
+func (r Reader) Idle(x *DisableIdleAccounts, now Time) bool {
 	if !r.require(NodeOperations) {
 		return false
 	}
@@ -143,14 +143,14 @@ func (r Reader) Idle(x *DisableIdle, now Time) bool {
 	return (x.Issuer != "" && len(found) > 0) || len(x.cancelledPeriods(r.src)) > 0
 }
 
-// IdleSoon is a staff member whom DisableIdle will disable at At.
-type IdleSoon struct {
+// SoonIdleAccount is a staff member whom DisableIdleAccounts will disable at At.
+type SoonIdleAccount struct {
 	*Staff
 	At Time
 }
 
-// IdleSoon lists the staff who have less than a tenth of the idle period left. Nodes only.
-func (r Reader) IdleSoon(x *DisableIdle, now Time) (out []IdleSoon) {
+// SoonIdleAccount lists the staff who have less than a tenth of the idle period left. Nodes only.
+func (r Reader) SoonIdleAccount(x *DisableIdleAccounts, now Time) (out []SoonIdleAccount) {
 	if !r.require(NodeOperations) || x.Issuer == "" {
 		return nil
 	}
@@ -160,7 +160,7 @@ func (r Reader) IdleSoon(x *DisableIdle, now Time) (out []IdleSoon) {
 		p := load[Staff](r.src, staffKey(id.Account))
 		start := *x.idleStart(id)
 		if start != 0 && now.Sub(start) < maxIdle {
-			out = append(out, IdleSoon{p, start.Add(maxIdle)})
+			out = append(out, SoonIdleAccount{p, start.Add(maxIdle)})
 		}
 	}
 	return out

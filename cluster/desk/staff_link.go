@@ -8,21 +8,21 @@ import (
 	"time"
 )
 
-// LinkKind is the purpose of a one-time link.
-type LinkKind string
+// OneTimeLinkKind is the purpose of a one-time link.
+type OneTimeLinkKind string
 
 // The kinds of link.
 const (
-	LinkInvite LinkKind = "invite" // the first sign-in
-	LinkReset  LinkKind = "reset"  // password reset
-	LinkBoard  LinkKind = "board"  // a single page, for staff who are signed in elsewhere
-	LinkEnrol  LinkKind = "enrol"  // two-factor enrolment
+	LinkInvite OneTimeLinkKind = "invite" // the first sign-in
+	LinkReset  OneTimeLinkKind = "reset"  // password reset
+	LinkBoard  OneTimeLinkKind = "board"  // a single page, for staff who are signed in elsewhere
+	LinkEnrol  OneTimeLinkKind = "enrol"  // two-factor enrolment
 )
 
-// Link is a one-time link. The desk only stores the hash of its token.
-type Link struct {
+// OneTimeLink is a one-time link. The desk only stores the hash of its token.
+type OneTimeLink struct {
 	Hash    string // hex SHA-256 of the token
-	Kind    LinkKind
+	Kind    OneTimeLinkKind
 	Account string `departure:"own"`
 	By      string `departure:"history"` // account that created it; "" = the account itself or the administrator
 	Made    Time
@@ -31,35 +31,35 @@ type Link struct {
 
 	Bounced     bool `since:"10"` // its email could not be delivered
 	Revoked     bool `since:"10"` // it came back in incoming mail, which other staff can read
-	ReplaceDue  bool `since:"10"` // it awaits ReplaceLink
-	Replacement bool `since:"10"` // ReplaceLink created it
+	ReplaceDue  bool `since:"10"` // it awaits ReplaceOneTimeLink
+	Replacement bool `since:"10"` // ReplaceOneTimeLink created it
 }
 
 // maxLinkTTL is how long a link can be valid.
 const maxLinkTTL = 31 * 24 * time.Hour
 
-func linkKey(hash string) key { return key("").word(hash) }
-func (l *Link) table() Table  { return "link" }
-func (l *Link) key() key      { return linkKey(l.Hash) }
+func linkKey(hash string) key       { return key("").word(hash) }
+func (l *OneTimeLink) table() Table { return "link" }
+func (l *OneTimeLink) key() key     { return linkKey(l.Hash) }
 
-func (l *Link) entries() []IndexEntry {
+func (l *OneTimeLink) entries() []IndexEntry {
 	return append(expiry(l.Expires.Add(keyTTL)), IndexEntry{byAccount, string(key("").word(l.Account))})
 }
 
-func linksOf(src ReadTx, account string) []*Link {
-	return scan[Link](src, Range{Index: byAccount, Prefix: string(staffKey(account))})
+func linksOf(src ReadTx, account string) []*OneTimeLink {
+	return scan[OneTimeLink](src, Range{Index: byAccount, Prefix: string(staffKey(account))})
 }
 
-// MakeLink creates a one-time link for an account and invalidates earlier ones. Leads can create
+// CreateOneTimeLink creates a one-time link for an account and invalidates earlier ones. Leads can create
 // invitations for staff of their own library who have never signed in.
-type MakeLink struct {
+type CreateOneTimeLink struct {
 	Hash    string
-	Kind    LinkKind
+	Kind    OneTimeLinkKind
 	Account string
 	Expires Time // 0 = after TimeoutInvite
 }
 
-func (x *MakeLink) apply(s *state) (Result, error) {
+func (x *CreateOneTimeLink) apply(s *state) (Result, error) {
 	p := get[Staff](s, staffKey(x.Account))
 	if err := s.authorize(ManageStaff, AccessObject{}); err != nil {
 		leadInvites := p != nil && x.Kind == LinkInvite && !s.hasUsedAccount(p.Account) && s.authorizeStaff(p, p) == nil
@@ -73,13 +73,13 @@ func (x *MakeLink) apply(s *state) (Result, error) {
 		return Result{}, refuseField(NotFound, FieldAccount)
 	case !isHexHash(x.Hash):
 		return Result{}, refuseField(Invalid, FieldHash)
-	case !slices.Contains([]LinkKind{LinkInvite, LinkReset, LinkBoard, LinkEnrol}, x.Kind):
+	case !slices.Contains([]OneTimeLinkKind{LinkInvite, LinkReset, LinkBoard, LinkEnrol}, x.Kind):
 		return Result{}, refuseField(Invalid, "kind")
-	case get[Link](s, linkKey(x.Hash)) != nil:
+	case get[OneTimeLink](s, linkKey(x.Hash)) != nil:
 		return Result{}, refuseField(Exists, FieldHash)
 	}
 
-	l := &Link{Hash: x.Hash, Kind: x.Kind, Account: x.Account, By: s.staffActor(), Made: s.now, Expires: x.Expires}
+	l := &OneTimeLink{Hash: x.Hash, Kind: x.Kind, Account: x.Account, By: s.staffActor(), Made: s.now, Expires: x.Expires}
 	if l.Expires == 0 {
 		l.Expires = s.now.Add(s.timeout(TimeoutInvite))
 	}
@@ -102,21 +102,21 @@ func (s *state) dropLinks(account string) {
 	}
 }
 
-// UseLink redeems a link and, if Password is set, sets the account's web password atomically. The
+// RedeemOneTimeLink redeems a link and, if Password is set, sets the account's web password atomically. The
 // reply's Staff is the account. If the link was used or has expired, it fails with Ended, and
 // Error.At is the time.
-type UseLink struct {
+type RedeemOneTimeLink struct {
 	Hash     string
-	Kind     LinkKind
+	Kind     OneTimeLinkKind
 	Password string // argon2id, in PHC format; "" = don't change
 }
 
-func (x *UseLink) apply(s *state) (result Result, err error) {
+func (x *RedeemOneTimeLink) apply(s *state) (result Result, err error) {
 	if !isHexHash(x.Hash) {
 		return Result{}, refuseField(Invalid, FieldHash)
 	}
 
-	l := get[Link](s, linkKey(x.Hash))
+	l := get[OneTimeLink](s, linkKey(x.Hash))
 	if l == nil || l.Kind != x.Kind || l.Revoked {
 		return Result{}, refuseField(NotFound, "link")
 	}
@@ -148,7 +148,7 @@ func (x *UseLink) apply(s *state) (result Result, err error) {
 
 // changeKind classifies setting a password through the link: it is a reset, unless it is an invited
 // user's first password.
-func (l *Link) changeKind(src ReadTx) ChangeKind {
+func (l *OneTimeLink) changeKind(src ReadTx) ChangeKind {
 	if load[WebPassword](src, staffKey(l.Account)) != nil || l.Kind == LinkReset {
 		return PasswordReset
 	}
@@ -156,7 +156,7 @@ func (l *Link) changeKind(src ReadTx) ChangeKind {
 }
 
 // DevicesEndedBy lists the devices that setting a password through l would revoke.
-func (r Reader) DevicesEndedBy(l *Link) []*Device {
+func (r Reader) DevicesEndedBy(l *OneTimeLink) []*Device {
 	if l.changeKind(r.src) != PasswordReset {
 		return nil
 	}

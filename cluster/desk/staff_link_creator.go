@@ -4,7 +4,7 @@ package desk
 
 // exceedsCreator reports whether l opens an account that its creator may no longer manage. The
 // creator may have kept a copy, even of a link that was emailed.
-func (s *state) exceedsCreator(l *Link) bool {
+func (s *state) exceedsCreator(l *OneTimeLink) bool {
 	if l.Used != 0 || l.By == "" || l.By == l.Account {
 		return false
 	}
@@ -22,7 +22,7 @@ func (s *state) exceedsCreator(l *Link) bool {
 }
 
 // leadMayInvite reports whether lead may hold a link for p without ManageStaff.
-func (s *state) leadMayInvite(lead, p *Staff, kind LinkKind) bool {
+func (s *state) leadMayInvite(lead, p *Staff, kind OneTimeLinkKind) bool {
 	o := s.colleagueObject(lead, p.Departments)
 	o.Role = p.Role
 	return kind == LinkInvite && !s.hasWebSignIn(p.Account) && Can(lead.subject(), ManageColleague, o)
@@ -36,7 +36,7 @@ func (s *state) hasWebSignIn(account string) bool {
 // recheckLinks follows a change to an account's permissions. It removes the links from or for the
 // account that now exceed their creator's, so that undoing the change does not revive them.
 func (s *state) recheckLinks(account string) {
-	for _, l := range find[Link](s, Range{}) {
+	for _, l := range find[OneTimeLink](s, Range{}) {
 		if (l.By == account || l.Account == account) && s.exceedsCreator(l) {
 			remove(s, l)
 		}
@@ -45,7 +45,7 @@ func (s *state) recheckLinks(account string) {
 
 // recheckAllLinks does what recheckLinks would have done for the changes made at earlier feature levels.
 func (s *state) recheckAllLinks() {
-	for _, l := range find[Link](s, Range{}) {
+	for _, l := range find[OneTimeLink](s, Range{}) {
 		if s.exceedsCreator(l) {
 			remove(s, l)
 		}
@@ -54,7 +54,7 @@ func (s *state) recheckAllLinks() {
 
 // dropLinksCreatedBy removes the unused links that an account created.
 func (s *state) dropLinksCreatedBy(account string) {
-	for _, l := range find[Link](s, Range{}) {
+	for _, l := range find[OneTimeLink](s, Range{}) {
 		if l.Used == 0 && l.By == account {
 			remove(s, l)
 		}

@@ -46,12 +46,12 @@ func TestLinksFollowTheirCreator(t *testing.T) {
 			o.must(o.s.Admin(set("kim", operator, "reference")))
 
 			hash := o.hash()
-			o.must(o.do(desk.StaffActor("ana", ""), &desk.MakeLink{Hash: hash, Kind: desk.LinkInvite, Account: "kim"}))
+			o.must(o.do(desk.StaffActor("ana", ""), &desk.CreateOneTimeLink{Hash: hash, Kind: desk.LinkInvite, Account: "kim"}))
 			for _, change := range c.changes {
 				o.must(o.s.Admin(change))
 			}
 
-			var accept desk.Command = &desk.UseLink{Hash: hash, Kind: desk.LinkInvite, Password: o.phc()}
+			var accept desk.Command = &desk.RedeemOneTimeLink{Hash: hash, Kind: desk.LinkInvite, Password: o.phc()}
 			if issuer != "" {
 				accept = &desk.AdmitIdentity{Issuer: issuer, Subject: "2", Account: "kim", Invitation: hash}
 			}

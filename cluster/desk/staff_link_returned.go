@@ -9,40 +9,40 @@ import (
 	"strings"
 )
 
-// LinkTokenLength is the length of a one-time link's token: 32 bytes in base64url.
-const LinkTokenLength = 43
+// OneTimeTokenLength is the length of a one-time link's token: 32 bytes in base64url.
+const OneTimeTokenLength = 43
 
 // outstanding reports whether l is an invitation or reset link that is neither used nor expired. It may
 // be revoked.
-func (l *Link) outstanding(now Time) bool {
+func (l *OneTimeLink) outstanding(now Time) bool {
 	return l != nil && (l.Kind == LinkInvite || l.Kind == LinkReset) && l.Used == 0 && now < l.Expires
 }
 
-// OutstandingLinks lists the invitation and reset links that are neither used nor expired, including
+// OutstandingOneTimeLinks lists the invitation and reset links that are neither used nor expired, including
 // revoked ones. Nodes only.
-func (r Reader) OutstandingLinks(now Time) []*Link {
-	return slices.DeleteFunc(scanAuthorized[Link](r, NodeOperations, Range{}), func(l *Link) bool { return !l.outstanding(now) })
+func (r Reader) OutstandingOneTimeLinks(now Time) []*OneTimeLink {
+	return slices.DeleteFunc(scanAuthorized[OneTimeLink](r, NodeOperations, Range{}), func(l *OneTimeLink) bool { return !l.outstanding(now) })
 }
 
-// RevokeLink revokes an invitation or reset link whose token is in an incoming email. It ignores other
+// RevokeOneTimeLink revokes an invitation or reset link whose token is in an incoming email. It ignores other
 // links, and those that are used or expired.
-type RevokeLink struct {
+type RevokeOneTimeLink struct {
 	Hash  string
 	Cause MailKind // of that email
 }
 
-func (x *RevokeLink) apply(s *state) (Result, error) {
+func (x *RevokeOneTimeLink) apply(s *state) (Result, error) {
 	if !isHexHash(x.Hash) {
 		return Result{}, refuseField(Invalid, FieldHash)
 	}
 
-	s.revokeLink(get[Link](s, linkKey(x.Hash)), x.Cause)
+	s.revokeLink(get[OneTimeLink](s, linkKey(x.Hash)), x.Cause)
 	return Result{}, nil
 }
 
 // revokeLink revokes l, which may be nil, because of an incoming email. A replacement is never replaced,
 // or an autoresponder that passes for a person would cause a mail loop.
-func (s *state) revokeLink(l *Link, cause MailKind) {
+func (s *state) revokeLink(l *OneTimeLink, cause MailKind) {
 	if !l.outstanding(s.now) {
 		return
 	}
@@ -79,35 +79,35 @@ func (s *state) markLinkRejected(m *MailOut) {
 
 // linkIn returns the one-time link in a notice, or nil. It reads the stored message, so that it also
 // finds links that were sent below level 10.
-func (s *state) linkIn(m *MailOut) *Link {
+func (s *state) linkIn(m *MailOut) *OneTimeLink {
 	if m == nil || m.Purpose != MailNotice {
 		return nil
 	}
 
 	text := strings.ReplaceAll(string(m.Body), "=\r\n", "") // soft line breaks (RFC 2045 §6.7)
 	for _, rest := range strings.Split(text, "/link/")[1:] {
-		sum := sha256.Sum256([]byte(CutBytes(rest, LinkTokenLength)))
-		if l := get[Link](s, linkKey(hex.EncodeToString(sum[:]))); l != nil {
+		sum := sha256.Sum256([]byte(CutBytes(rest, OneTimeTokenLength)))
+		if l := get[OneTimeLink](s, linkKey(hex.EncodeToString(sum[:]))); l != nil {
 			return l
 		}
 	}
 	return nil
 }
 
-// ReplaceLink replaces a revoked link by one with the same creator and expiry, and queues its email to
+// ReplaceOneTimeLink replaces a revoked link by one with the same creator and expiry, and queues its email to
 // the account's address. It fails with Ended if no replacement is due.
-type ReplaceLink struct {
+type ReplaceOneTimeLink struct {
 	Revoked string // the old link's hash
 	Hash    string
 	Mail    QueueNotice
 }
 
-func (x *ReplaceLink) apply(s *state) (Result, error) {
+func (x *ReplaceOneTimeLink) apply(s *state) (Result, error) {
 	if !isHexHash(x.Revoked) || !isHexHash(x.Hash) {
 		return Result{}, refuseField(Invalid, FieldHash)
 	}
 
-	old := get[Link](s, linkKey(x.Revoked))
+	old := get[OneTimeLink](s, linkKey(x.Revoked))
 	if !old.outstanding(s.now) || !old.ReplaceDue {
 		return Result{}, refuseField(Ended, "link")
 	}
@@ -115,12 +115,12 @@ func (x *ReplaceLink) apply(s *state) (Result, error) {
 	switch owner := get[Staff](s, staffKey(old.Account)); {
 	case !owner.enabled() || owner.Email != x.Mail.To:
 		return Result{}, refuseField(Conflict, FieldTo)
-	case get[Link](s, linkKey(x.Hash)) != nil:
+	case get[OneTimeLink](s, linkKey(x.Hash)) != nil:
 		return Result{}, refuseField(Exists, FieldHash)
 	}
 
 	remove(s, old)
-	put(s, &Link{
+	put(s, &OneTimeLink{
 		Hash:        x.Hash,
 		Kind:        old.Kind,
 		Account:     old.Account,

@@ -19,7 +19,7 @@ func TestOldLinksAreRevoked(t *testing.T) {
 	newer := strings.Repeat("b", 64)
 	for name, then := range map[string]func(s *desktest.Store) error{
 		"a newer link of another kind": func(s *desktest.Store) error {
-			return s.Admin(&desk.MakeLink{Hash: newer, Kind: desk.LinkReset, Account: "ana"})
+			return s.Admin(&desk.CreateOneTimeLink{Hash: newer, Kind: desk.LinkReset, Account: "ana"})
 		},
 		"another address": func(s *desktest.Store) error {
 			return s.Admin(&desk.SetStaff{Staff: desk.Staff{
@@ -37,10 +37,10 @@ func TestOldLinksAreRevoked(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := desktest.NewCurrentStore()
 			must(t, s.Library())
-			must(t, s.Admin(&desk.MakeLink{Hash: old, Kind: desk.LinkInvite, Account: "ana"}))
+			must(t, s.Admin(&desk.CreateOneTimeLink{Hash: old, Kind: desk.LinkInvite, Account: "ana"}))
 			must(t, then(s))
 
-			_, err := do(t, s, desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.UseLink{
+			_, err := do(t, s, desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.RedeemOneTimeLink{
 				Hash:     old,
 				Kind:     desk.LinkInvite,
 				Password: phc,

@@ -155,27 +155,27 @@ func (p *position) xmpp() uint64 { return p.Seq - p.WebLead }
 func (p *position) table() Table { return "position" }
 func (p *position) key() key     { return staffKey(p.Account) }
 
-// MovePosition records how far an account's clients have read its events. The position never moves back.
-type MovePosition struct {
+// AdvanceReadPosition records how far an account's clients have read its events. The position never moves back.
+type AdvanceReadPosition struct {
 	Account string
 	Seq     uint64
 }
 
-func (x *MovePosition) apply(s *state) (Result, error) {
+func (x *AdvanceReadPosition) apply(s *state) (Result, error) {
 	if !s.movePosition(x.Account, x.Seq, x.Seq) {
 		return Result{}, refuseField(Invalid, "seq")
 	}
 	return Result{}, nil
 }
 
-// MoveWebPosition is MovePosition for a staff page. It leaves Reader.XMPPPosition unchanged, because a
+// AdvanceWebReadPosition is AdvanceReadPosition for a staff page. It leaves Reader.XMPPPosition unchanged, because a
 // page also acknowledges notifications that its user has not read.
-type MoveWebPosition struct {
+type AdvanceWebReadPosition struct {
 	Account string
 	Seq     uint64
 }
 
-func (x *MoveWebPosition) apply(s *state) (Result, error) {
+func (x *AdvanceWebReadPosition) apply(s *state) (Result, error) {
 	if !s.movePosition(x.Account, x.Seq, 0) {
 		return Result{}, refuseField(Invalid, "seq")
 	}
@@ -202,10 +202,10 @@ func (s *state) movePosition(account string, seq, xmppSeq uint64) bool {
 	return true
 }
 
-// MovePositions is a batch of MovePosition commands. It skips invalid ones.
-type MovePositions struct{ Positions []MovePosition }
+// AdvanceReadPositions is a batch of AdvanceReadPosition commands. It skips invalid ones.
+type AdvanceReadPositions struct{ Positions []AdvanceReadPosition }
 
-func (x *MovePositions) apply(s *state) (Result, error) {
+func (x *AdvanceReadPositions) apply(s *state) (Result, error) {
 	for _, p := range x.Positions {
 		s.movePosition(p.Account, p.Seq, p.Seq)
 	}

@@ -9,7 +9,7 @@ import (
 )
 
 // mayLink reports whether the identity may be linked to the existing account p. Linking requires
-// the owner's password (AdmitIdentity.Join), an admin's decision (DecideNamesake), or a directory
+// the owner's password (AdmitIdentity.Join), an admin's decision (ResolveUsernameConflict), or a directory
 // entry with the username of an unused, non-admin account.
 //
 // A matching username is not enough if the email addresses differ and the account has an invitation,
@@ -21,20 +21,20 @@ func (x *AdmitIdentity) mayLink(src ReadTx, p *Staff) bool {
 	}
 
 	joined := directoryIdentities(src, p.Account, x.Subject)
-	namesake := load[Namesake](src, namesakeKey(p.Account, x.Subject))
+	usernameConflict := load[UsernameConflict](src, usernameConflictKey(p.Account, x.Subject))
 	used := hasUsedAccount(src, p.Account)
-	links := scan[Link](src, Range{Index: byAccount, Prefix: string(staffKey(p.Account)), Limit: 1})
+	links := scan[OneTimeLink](src, Range{Index: byAccount, Prefix: string(staffKey(p.Account)), Limit: 1})
 
 	sameAddress := p.Email != "" && strings.EqualFold(p.Email, x.Email)
 	disputed := hasBarredUser(src, p.Account)
 	forAnother := !sameAddress && (disputed || len(links) > 0 || (p.Email != "" && x.Role >= RoleAdmin))
-	byName := !used && !forAnother && p.Role < RoleAdmin && (namesake == nil || !namesake.Separated)
+	byName := !used && !forAnother && p.Role < RoleAdmin && (usernameConflict == nil || !usernameConflict.Separated)
 	return len(joined) > 0 || byName
 }
 
-// MayJoin reports whether x's identity already has an account, or may create or link to one. Nodes
+// MayLinkIdentity reports whether x's identity already has an account, or may create or link to one. Nodes
 // only.
-func (r Reader) MayJoin(x *AdmitIdentity) bool {
+func (r Reader) MayLinkIdentity(x *AdmitIdentity) bool {
 	if !r.require(NodeOperations) {
 		return false
 	}
@@ -58,9 +58,9 @@ func directoryIdentities(src ReadTx, account, subject string) []*Identity {
 	})
 }
 
-// Namesake is a conflict: a user of a directory or provider who resembles an account, usually by
+// UsernameConflict is a conflict: a user of a directory or provider who resembles an account, usually by
 // username or email address, and may or may not be its owner.
-type Namesake struct {
+type UsernameConflict struct {
 	Account   string `departure:"own"`
 	Subject   string
 	Issuer    string
@@ -74,29 +74,29 @@ type Namesake struct {
 	Expires    Time `since:"8"` // when an undecided conflict is dropped; 0 for a directory, whose sync does that
 }
 
-func namesakeKey(account, subject string) key { return staffKey(account).word(subject) }
+func usernameConflictKey(account, subject string) key { return staffKey(account).word(subject) }
 
-func (n *Namesake) table() Table { return "namesake" }
-func (n *Namesake) key() key     { return namesakeKey(n.Account, n.Subject) }
+func (n *UsernameConflict) table() Table { return "namesake" }
+func (n *UsernameConflict) key() key     { return usernameConflictKey(n.Account, n.Subject) }
 
 // Waits reports whether the entry cannot sign in until the account's owner or an admin links it.
-func (n *Namesake) Waits() bool { return n.Joined == 0 && !n.Separated }
+func (n *UsernameConflict) Waits() bool { return n.Joined == 0 && !n.Separated }
 
 // AppliesTo reports whether the conflict concerns one of the configured issuers. A directory's
 // conflicts outlast a change of its URL.
-func (n *Namesake) AppliesTo(issuers []string) bool {
+func (n *UsernameConflict) AppliesTo(issuers []string) bool {
 	return slices.Contains(issuers, n.Issuer) || (IsDirectory(n.Issuer) && slices.ContainsFunc(issuers, IsDirectory))
 }
 
-// NoteNamesake records a username conflict, or removes it if Gone is set. It does not change
+// RecordUsernameConflict records a username conflict, or removes it if Gone is set. It does not change
 // entries that are Joined or Separated.
-type NoteNamesake struct {
-	Namesake Namesake
-	Gone     bool
+type RecordUsernameConflict struct {
+	UsernameConflict UsernameConflict
+	Gone             bool
 }
 
-func (x *NoteNamesake) apply(s *state) (Result, error) {
-	n := x.Namesake
+func (x *RecordUsernameConflict) apply(s *state) (Result, error) {
+	n := x.UsernameConflict
 	admit := AdmitIdentity{
 		Issuer:  n.Issuer,
 		Subject: n.Subject,
@@ -110,7 +110,7 @@ func (x *NoteNamesake) apply(s *state) (Result, error) {
 		return Result{}, err
 	}
 
-	switch old := get[Namesake](s, n.key()); {
+	switch old := get[UsernameConflict](s, n.key()); {
 	case !n.Waits():
 		return Result{}, refuseField(Invalid, "namesake")
 	case old != nil && old.Separated && !IsDirectory(old.Issuer) && !IsDirectory(n.Issuer):
@@ -129,26 +129,26 @@ func (x *NoteNamesake) apply(s *state) (Result, error) {
 	return Result{}, nil
 }
 
-// DecideNamesake is an admin's resolution of a username conflict: it links the entry to the account
+// ResolveUsernameConflict is an admin's resolution of a username conflict: it links the entry to the account
 // if Same is set, and otherwise unlinks it. It fails with Exists if the entry now has another
 // account (Field "identity") or the account has another entry (Field "account").
-type DecideNamesake struct {
+type ResolveUsernameConflict struct {
 	Account, Subject string
 	Same             bool
 }
 
-func (x *DecideNamesake) apply(s *state) (Result, error) {
-	n := get[Namesake](s, namesakeKey(x.Account, x.Subject))
+func (x *ResolveUsernameConflict) apply(s *state) (Result, error) {
+	n := get[UsernameConflict](s, usernameConflictKey(x.Account, x.Subject))
 	p := get[Staff](s, staffKey(x.Account))
 	if n == nil || p == nil {
 		return Result{}, refuseField(NotFound, "namesake")
 	}
 
-	id := &Identity{Issuer: n.Issuer, Subject: n.Subject, Account: n.Account, ByHand: true, Login: n.Login}
+	id := &Identity{Issuer: n.Issuer, Subject: n.Subject, Account: n.Account, CreatedByAdmin: true, Login: n.Login}
 	s.auditIdentity(id, false)
 	switch {
 	case !x.Same:
-		return s.unlinkNamesake(n, p), nil
+		return s.unlinkUsernameConflict(n, p), nil
 	case n.Joined != 0:
 	case get[Identity](s, id.key()) != nil:
 		return Result{}, refuseField(Exists, FieldIdentity)
@@ -158,7 +158,7 @@ func (x *DecideNamesake) apply(s *state) (Result, error) {
 		if !s.hasUsedAccount(n.Account) {
 			s.dropLinks(n.Account) // the invitation may have gone to another person
 		}
-		s.accountChanged(n.Account, IdentityJoined, n.Issuer, "")
+		s.accountChanged(n.Account, IdentityLinked, n.Issuer, "")
 		id.Linked = s.now
 		s.dropSettledConflicts(id)
 		put(s, id)
@@ -168,11 +168,11 @@ func (x *DecideNamesake) apply(s *state) (Result, error) {
 	return Result{}, nil
 }
 
-// unlinkNamesake bars a directory entry from an account. If the two were linked, it also revokes
+// unlinkUsernameConflict bars a directory entry from an account. If the two were linked, it also revokes
 // sessions, links and device passwords, and clears the email address, which came from the
 // directory. A password or second factor set since an unconfirmed link is removed too, except for
 // admins who unlink their own account: there may be no one left to send them a reset link.
-func (s *state) unlinkNamesake(n *Namesake, p *Staff) Result {
+func (s *state) unlinkUsernameConflict(n *UsernameConflict, p *Staff) Result {
 	joined := directoryIdentities(s.tx, n.Account, n.Subject)
 	since := n.Joined
 	accountKey := staffKey(n.Account)
@@ -197,15 +197,15 @@ func (s *state) unlinkNamesake(n *Namesake, p *Staff) Result {
 	}
 
 	s.dropLinks(n.Account)
-	removeAll[ChangeNotice](s, Range{Prefix: string(accountKey.word(p.Email))})
+	removeAll[AccountChangeNotice](s, Range{Prefix: string(accountKey.word(p.Email))})
 	p.Email = "" // before anything can be mailed there
 	return s.saveStaff(*p, p).and(s.accountChanged(n.Account, AccountDisowned, "", ""))
 }
 
-// namesakeOf returns the stored Namesake for an identity, or a new one.
-func (s *state) namesakeOf(id *Identity, p *Staff) *Namesake {
-	return cmp.Or(get[Namesake](s, namesakeKey(id.Account, id.Subject)),
-		&Namesake{
+// usernameConflictOf returns the stored UsernameConflict for an identity, or a new one.
+func (s *state) usernameConflictOf(id *Identity, p *Staff) *UsernameConflict {
+	return cmp.Or(get[UsernameConflict](s, usernameConflictKey(id.Account, id.Subject)),
+		&UsernameConflict{
 			Account: id.Account,
 			Subject: id.Subject,
 			Issuer:  id.Issuer,
@@ -215,25 +215,25 @@ func (s *state) namesakeOf(id *Identity, p *Staff) *Namesake {
 		})
 }
 
-// Namesakes lists an account's username conflicts, or all of them if account is empty. It requires
+// UsernameConflicts lists an account's username conflicts, or all of them if account is empty. It requires
 // ManageStaff.
-func (r Reader) Namesakes(account string) []*Namesake {
+func (r Reader) UsernameConflicts(account string) []*UsernameConflict {
 	if !r.require(ManageStaff) {
 		return nil
 	}
 	if account == "" {
-		return scan[Namesake](r.src, Range{})
+		return scan[UsernameConflict](r.src, Range{})
 	}
-	return scan[Namesake](r.src, Range{Prefix: string(staffKey(account))})
+	return scan[UsernameConflict](r.src, Range{Prefix: string(staffKey(account))})
 }
 
-// JoinedForCertain reports whether an account is linked to a directory entry that is known to be
+// HasVerifiedDirectoryLink reports whether an account is linked to a directory entry that is known to be
 // its owner's. Nodes only.
-func (r Reader) JoinedForCertain(directory, account string) bool {
+func (r Reader) HasVerifiedDirectoryLink(directory, account string) bool {
 	if !r.require(NodeOperations) {
 		return false
 	}
 
 	joined := identitiesAt(r.src, account, directory)
-	return len(joined) > 0 && load[Namesake](r.src, namesakeKey(account, joined[0].Subject)) == nil
+	return len(joined) > 0 && load[UsernameConflict](r.src, usernameConflictKey(account, joined[0].Subject)) == nil
 }

@@ -38,10 +38,10 @@ func deviceFor(account string) *desk.AddDevice {
 	}}
 }
 
-func assertNamesakes(t *testing.T, s *desktest.Store, want string) {
+func assertUsernameConflicts(t *testing.T, s *desktest.Store, want string) {
 	t.Helper()
 	must(t, s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
-		all := r.Namesakes("")
+		all := r.UsernameConflicts("")
 		var got []string
 		for _, n := range all {
 			got = append(got, n.Account+map[[2]bool]string{{true, false}: " joined", {false, true}: " separated", {}: " waits"}[[2]bool{n.Joined != 0, n.Separated}])
@@ -97,7 +97,7 @@ func TestAnAccountThatIsMeantForAnother(t *testing.T) {
 
 			must(t, errors.Join(s.Library(), s.Admin(&desk.RaiseLevel{Level: desk.Level}), s.Admin(&desk.SetStaff{Staff: sue})))
 			if c.invited {
-				must(t, s.Admin(&desk.MakeLink{Account: "sue", Kind: desk.LinkInvite, Hash: link}))
+				must(t, s.Admin(&desk.CreateOneTimeLink{Account: "sue", Kind: desk.LinkInvite, Hash: link}))
 			}
 
 			x := listedAs("sue")
@@ -109,7 +109,7 @@ func TestAnAccountThatIsMeantForAnother(t *testing.T) {
 
 			must(t, s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 				due := r.ChangeNoticesDue(s.Now().Add(time.Hour), 10)
-				links := r.Links("sue")
+				links := r.OneTimeLinks("sue")
 				if len(due) > 0 || len(links) > 0 != (c.invited && !c.joined) {
 					t.Errorf("%d mails, %d links", len(due), len(links))
 				}

@@ -18,15 +18,15 @@ type PushKey struct {
 func (k *PushKey) table() Table { return "pushkey" }
 func (k *PushKey) key() key     { return key("") }
 
-// PushBrowser is a Web Push subscription, through which chats ring in a closed browser.
-type PushBrowser struct {
+// WebPushSubscription is a Web Push subscription, through which chats ring in a closed browser.
+type WebPushSubscription struct {
 	ID      string // hex SHA-256 of the push endpoint URL
 	Account string `departure:"own"`
 	Session string // hash of the web session in which it was last seen
 	Sealed  []byte // endpoint and browser keys, sealed with a key derived from the desk key
 	Expires Time   // extended whenever the browser loads a staff page
 
-	Standby Standby `since:"7"`
+	Standby PushStandby `since:"7"`
 }
 
 // Limits on push subscriptions.
@@ -36,10 +36,10 @@ const (
 	pushSubscriptionTTL = 60 * 24 * time.Hour
 )
 
-func (b *PushBrowser) table() Table { return "pushbrowser" }
-func (b *PushBrowser) key() key     { return key("").word(b.ID) }
+func (b *WebPushSubscription) table() Table { return "pushbrowser" }
+func (b *WebPushSubscription) key() key     { return key("").word(b.ID) }
 
-func (b *PushBrowser) entries() []IndexEntry {
+func (b *WebPushSubscription) entries() []IndexEntry {
 	return append(expiry(b.Expires), IndexEntry{byAccount, string(key("").word(b.Account))})
 }
 
@@ -59,16 +59,16 @@ func (x *SetPushKey) apply(s *state) (Result, error) {
 	return Result{}, nil
 }
 
-// SetPushBrowser creates or refreshes a push subscription. It belongs to the account that last
+// SetWebPushSubscription creates or refreshes a push subscription. It belongs to the account that last
 // signed in with that browser.
-type SetPushBrowser struct {
+type SetWebPushSubscription struct {
 	ID      string
 	Account string
 	Session string // hash of the web session
 	Sealed  []byte
 }
 
-func (x *SetPushBrowser) apply(s *state) (Result, error) {
+func (x *SetWebPushSubscription) apply(s *state) (Result, error) {
 	w := get[WebSession](s, webKey(x.Session))
 	switch {
 	case w == nil || w.Account != x.Account:
@@ -77,13 +77,13 @@ func (x *SetPushBrowser) apply(s *state) (Result, error) {
 		return Result{}, refuseField(Invalid, "browser")
 	}
 
-	previous := loadOr(s.tx, &PushBrowser{ID: x.ID, Account: x.Account})
+	previous := loadOr(s.tx, &WebPushSubscription{ID: x.ID, Account: x.Account})
 	if previous.Account != x.Account {
 		s.removePushBrowser(previous)
-		previous.Standby = Standby{}
+		previous.Standby = PushStandby{}
 	}
 
-	put(s, &PushBrowser{
+	put(s, &WebPushSubscription{
 		ID:      x.ID,
 		Account: x.Account,
 		Session: x.Session,
@@ -98,31 +98,31 @@ func (x *SetPushBrowser) apply(s *state) (Result, error) {
 	}
 
 	own := pushBrowsersOf(s.tx, x.Account)
-	slices.SortStableFunc(own, func(a, b *PushBrowser) int { return int(b.Expires - a.Expires) })
+	slices.SortStableFunc(own, func(a, b *WebPushSubscription) int { return int(b.Expires - a.Expires) })
 	for _, b := range own[min(len(own), maxPushBrowsers):] {
 		s.removePushBrowser(b)
 	}
 	return Result{}, nil
 }
 
-// RemovePushBrowser deletes a push subscription: on request, when the push service no longer knows
+// RemoveWebPushSubscription deletes a push subscription: on request, when the push service no longer knows
 // it, or when another user takes over the browser.
-type RemovePushBrowser struct{ ID string }
+type RemoveWebPushSubscription struct{ ID string }
 
-func (x *RemovePushBrowser) apply(s *state) (Result, error) {
-	if b := get[PushBrowser](s, key("").word(x.ID)); b != nil {
+func (x *RemoveWebPushSubscription) apply(s *state) (Result, error) {
+	if b := get[WebPushSubscription](s, key("").word(x.ID)); b != nil {
 		s.removePushBrowser(b)
 	}
 	return Result{}, nil
 }
 
-func (s *state) removePushBrowser(b *PushBrowser) {
+func (s *state) removePushBrowser(b *WebPushSubscription) {
 	remove(s, b)
 	s.refreshStandby(b.Account)
 }
 
-func pushBrowsersOf(src ReadTx, account string) []*PushBrowser {
-	return scan[PushBrowser](src, Range{Index: byAccount, Prefix: string(key("").word(account))})
+func pushBrowsersOf(src ReadTx, account string) []*WebPushSubscription {
+	return scan[WebPushSubscription](src, Range{Index: byAccount, Prefix: string(key("").word(account))})
 }
 
 // PushKey returns the VAPID key pair, or NotFound if there is none yet. Nodes only.
@@ -130,14 +130,14 @@ func (r Reader) PushKey() (*PushKey, error) {
 	return readOneAuthorized[PushKey](r, NodeOperations, key(""), FieldKey)
 }
 
-// PushBrowser returns a push subscription by ID, or NotFound. Nodes only.
-func (r Reader) PushBrowser(id string) (*PushBrowser, error) {
-	return readOneAuthorized[PushBrowser](r, NodeOperations, (&PushBrowser{ID: id}).key(), "browser")
+// WebPushSubscription returns a push subscription by ID, or NotFound. Nodes only.
+func (r Reader) WebPushSubscription(id string) (*WebPushSubscription, error) {
+	return readOneAuthorized[WebPushSubscription](r, NodeOperations, (&WebPushSubscription{ID: id}).key(), "browser")
 }
 
 // PushesFor returns the subscriptions to notify about a waiting chat: those of disconnected staff
 // who were rung, or are on shift for its department by rota or override. Nodes only.
-func (r Reader) PushesFor(number uint64, now Time) []*PushBrowser {
+func (r Reader) PushesFor(number uint64, now Time) []*WebPushSubscription {
 	if !r.require(NodeOperations) {
 		return nil
 	}
@@ -165,7 +165,7 @@ func (r Reader) answersChat(number uint64, now Time) func(*Staff) bool {
 // PushesForHelp returns the subscriptions to notify about a call for help: those of the contacts
 // and, once the call has escalated, of all staff on shift. Connected staff are skipped, as their
 // sessions get the call. Nodes only.
-func (r Reader) PushesForHelp(number uint64, now Time) []*PushBrowser {
+func (r Reader) PushesForHelp(number uint64, now Time) []*WebPushSubscription {
 	if !r.require(NodeOperations) {
 		return nil
 	}
@@ -193,12 +193,12 @@ func (r Reader) calledForHelp(number uint64, now Time) func(*Staff) bool {
 }
 
 // pushTargets returns the subscriptions of the disconnected staff whom wantsPush accepts.
-func (r Reader) pushTargets(now Time, fits func(*Staff) bool) (out []*PushBrowser) {
+func (r Reader) pushTargets(now Time, fits func(*Staff) bool) (out []*WebPushSubscription) {
 	if r.Setting(PushSetting) == "" {
 		return nil
 	}
 
-	for _, b := range scan[PushBrowser](r.src, Range{}) {
+	for _, b := range scan[WebPushSubscription](r.src, Range{}) {
 		if !receivesRings(r.src, b.Account) && r.wantsPush(b.Account, now, fits) {
 			out = append(out, b)
 		}

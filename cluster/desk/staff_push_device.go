@@ -25,7 +25,7 @@ type PushDevice struct {
 	Domain  string // of the push service
 	Sealed  []byte // the service's JID, node and publish options
 	Expires Time   // extended whenever the device sends presence
-	Standby Standby
+	Standby PushStandby
 }
 
 func (d *PushDevice) table() Table             { return "pushdevice" }

@@ -26,7 +26,7 @@ func newPushDesk(t *testing.T) *pushDesk {
 	must(t, p.s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.PushSetting, Value: "on"}}))
 	must(t, p.s.Connect("ana"))
 	p.signIn("ben", "b")
-	p.node(&desk.SetPushBrowser{ID: hash("1"), Account: "ben", Session: hash("b"), Sealed: []byte("x")})
+	p.node(&desk.SetWebPushSubscription{ID: hash("1"), Account: "ben", Session: hash("b"), Sealed: []byte("x")})
 	return p
 }
 
@@ -112,10 +112,10 @@ func TestPushSubscriptionRemoval(t *testing.T) {
 		"signed out there":         func(p *pushDesk) { p.as("ben", &desk.CloseWebSession{Hash: hash("b")}) },
 		"signed out everywhere":    func(p *pushDesk) { p.node(&desk.SetWebPassword{Account: "ben", PHC: "$argon2id$v=19$x"}) },
 		"disabled":                 func(p *pushDesk) { must(p.t, p.s.Admin(&desk.DisableStaff{Account: "ben"})) },
-		"gone at its push service": func(p *pushDesk) { p.node(&desk.RemovePushBrowser{ID: hash("1")}) },
+		"gone at its push service": func(p *pushDesk) { p.node(&desk.RemoveWebPushSubscription{ID: hash("1")}) },
 		"used by ana, who is online": func(p *pushDesk) {
 			p.signIn("ana", "a")
-			p.node(&desk.SetPushBrowser{ID: hash("1"), Account: "ana", Session: hash("a"), Sealed: []byte("x")})
+			p.node(&desk.SetWebPushSubscription{ID: hash("1"), Account: "ana", Session: hash("a"), Sealed: []byte("x")})
 		},
 		"not used for 60 days": func(p *pushDesk) {
 			must(p.t, p.s.Advance(61*24*time.Hour))
@@ -126,7 +126,7 @@ func TestPushSubscriptionRemoval(t *testing.T) {
 			p := newPushDesk(t)
 			end(p)
 			must(t, p.s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
-				b, err := r.PushBrowser(hash("1"))
+				b, err := r.WebPushSubscription(hash("1"))
 				if (err == nil && b.Account == "ben") || (err != nil && !errors.Is(err, &desk.Error{Code: desk.NotFound})) {
 					t.Errorf("got %+v, %v, want no subscription for ben", b, err)
 				}

@@ -51,9 +51,9 @@ func (x *SetSecondFactor) apply(s *state) (Result, error) {
 	}
 
 	s.auditChange("second step of " + x.Account)
-	kind := SecondStepOn
+	kind := TwoFactorOn
 	if get[SecondFactor](s, staffKey(x.Account)) != nil {
-		kind = SecondStepNew
+		kind = TwoFactorNew
 	}
 
 	put(s, &SecondFactor{Account: x.Account, Secret: x.Secret, Recovery: x.Recovery, Step: x.Step, Since: s.now})
@@ -71,7 +71,7 @@ func (x *RemoveSecondFactor) apply(s *state) (Result, error) {
 	if f := get[SecondFactor](s, staffKey(x.Account)); f != nil {
 		remove(s, f)
 		s.auditChange("second step of " + x.Account)
-		return s.accountChanged(x.Account, SecondStepOff, "", s.env.Actor.Session), nil
+		return s.accountChanged(x.Account, TwoFactorOff, "", s.env.Actor.Session), nil
 	}
 	return Result{}, nil
 }

@@ -7,17 +7,17 @@ import (
 	"time"
 )
 
-// Show is the availability that a client announces for its user (RFC 6121 §4.7.2.1).
-type Show string
+// PresenceShow is the availability that a client announces for its user (RFC 6121 §4.7.2.1).
+type PresenceShow string
 
 // The values. NoShow means that the session hasn't sent presence, so chats don't ring there.
 const (
-	NoShow     Show = ""
-	ShowOnline Show = "online"
-	ShowChat   Show = "chat"
-	ShowAway   Show = "away"
-	ShowXA     Show = "xa"
-	ShowDND    Show = "dnd"
+	NoShow     PresenceShow = ""
+	ShowOnline PresenceShow = "online"
+	ShowChat   PresenceShow = "chat"
+	ShowAway   PresenceShow = "away"
+	ShowXA     PresenceShow = "xa"
+	ShowDND    PresenceShow = "dnd"
 )
 
 // WebFrontEnd is the FrontEnd of staff pages' sessions.
@@ -30,7 +30,7 @@ type Session struct {
 	FrontEnd string // "xmpp" or WebFrontEnd
 	Node     string
 	Resource string
-	Show     Show
+	Show     PresenceShow
 	Status   bool // the client sent a status text
 	Priority int64
 	Opened   Time
@@ -180,7 +180,7 @@ func (x *OpenSession) apply(s *state) (Result, error) {
 	case x.Library:
 		s.auditSignIn(x.Account, ByLibrary)
 	case x.FrontEnd != WebFrontEnd: // web sign-ins are audited by OpenWebSession
-		s.auditSignIn(x.Account, ByProgram)
+		s.auditSignIn(x.Account, ByXMPPClient)
 	}
 
 	result := s.emitSession(SessionOpened, session, "")
@@ -216,7 +216,7 @@ func (x *CloseSession) apply(s *state) (Result, error) {
 // SetShow sets the presence of a session.
 type SetShow struct {
 	ID       string
-	Show     Show
+	Show     PresenceShow
 	Status   bool // the person wrote a status text
 	Priority int64
 }
@@ -226,7 +226,7 @@ func (x *SetShow) apply(s *state) (Result, error) {
 	switch {
 	case session == nil || session.Ended != 0:
 		return Result{}, refuseField(NotFound, FieldID)
-	case !slices.Contains([]Show{NoShow, ShowOnline, ShowChat, ShowAway, ShowXA, ShowDND}, x.Show):
+	case !slices.Contains([]PresenceShow{NoShow, ShowOnline, ShowChat, ShowAway, ShowXA, ShowDND}, x.Show):
 		return Result{}, refuseField(Invalid, "show")
 	}
 

@@ -12,24 +12,24 @@ import "slices"
 // devices woke for a ring, or its standby lapsed (Ref = the chat).
 const WakeMissed EventKind = "wake-missed"
 
-// Standby is the state of a push registration.
-type Standby struct {
-	Reach    Availability // according to the device's last presence
-	Chat     uint64       // the chat that it is being woken for, if any
-	Deadline Time         // when it must have woken for Chat
-	Missed   bool         // it missed a deadline, and has not connected since
+// PushStandby is the state of a push registration.
+type PushStandby struct {
+	Availability Availability // according to the device's last presence
+	Chat         uint64       // the chat that it is being woken for, if any
+	Deadline     Time         // when it must have woken for Chat
+	Missed       bool         // it missed a deadline, and has not connected since
 }
 
-func (x Standby) availability() Availability {
+func (x PushStandby) availability() Availability {
 	if x.Missed {
 		return Unavailable
 	}
-	return x.Reach
+	return x.Availability
 }
 
-// registration is a PushDevice or a PushBrowser.
+// registration is a PushDevice or a WebPushSubscription.
 type registration struct {
-	*Standby
+	*PushStandby
 	browser bool
 	asleep  bool         // it is disconnected, and the settings allow notifying it
 	save    func(*state) // stores the record that contains Standby
@@ -38,19 +38,19 @@ type registration struct {
 func registrationsOf(src ReadTx, account string) (out []registration) {
 	for _, d := range pushDevicesOf(src, account) {
 		out = append(out, registration{
-			Standby: &d.Standby,
-			asleep:  d.enabled(src) && !d.awake(src),
-			save:    func(s *state) { put(s, d) },
+			PushStandby: &d.Standby,
+			asleep:      d.enabled(src) && !d.awake(src),
+			save:        func(s *state) { put(s, d) },
 		})
 	}
 
 	// Sessions do not identify browsers, so these sleep only while chats ring in no session at all.
 	for _, b := range pushBrowsersOf(src, account) {
 		out = append(out, registration{
-			Standby: &b.Standby,
-			browser: true,
-			asleep:  settingOf(src, PushSetting) != "" && !receivesRings(src, account),
-			save:    func(s *state) { put(s, b) },
+			PushStandby: &b.Standby,
+			browser:     true,
+			asleep:      settingOf(src, PushSetting) != "" && !receivesRings(src, account),
+			save:        func(s *state) { put(s, b) },
 		})
 	}
 	return out
@@ -130,7 +130,7 @@ func (s *state) pushSettingChanged(name string) {
 // resetStandby copies a session's presence to its device's registration. A web session stands for
 // all of the account's browsers.
 func (s *state) resetStandby(session *Session) {
-	standby := Standby{Reach: session.availability(s.timeout(TimeoutAutoAway), s.now)}
+	standby := PushStandby{Availability: session.availability(s.timeout(TimeoutAutoAway), s.now)}
 	if session.FrontEnd == WebFrontEnd {
 		for _, b := range pushBrowsersOf(s.tx, session.Account) {
 			b.Standby = standby
@@ -147,7 +147,7 @@ func (s *state) resetStandby(session *Session) {
 func (s *state) endStandby(account string) {
 	for _, x := range registrationsOf(s.tx, account) {
 		if x.browser || x.asleep {
-			*x.Standby = Standby{}
+			*x.PushStandby = PushStandby{}
 			x.save(s)
 		}
 	}
@@ -209,7 +209,7 @@ func (s *state) wakeDue(account string) Result {
 			missedChat = x.Chat
 		}
 
-		*x.Standby = Standby{Reach: x.Reach, Missed: missed}
+		*x.PushStandby = PushStandby{Availability: x.Availability, Missed: missed}
 		x.save(s)
 	}
 
@@ -246,7 +246,7 @@ func (r Reader) WakesFor(chat uint64) bool {
 
 // StandbyShow returns the presence with which the actor's sleeping browsers keep them on duty, or
 // NoShow if they do not.
-func (r Reader) StandbyShow() Show {
+func (r Reader) StandbyShow() PresenceShow {
 	if !onDuty(loadDuty(r.src, r.who.ID).State) {
 		return NoShow
 	}

@@ -38,7 +38,7 @@ func (s *state) lapseStandby(account string, chat uint64) {
 		return
 	}
 
-	duty.Told = DutyGone // so that even a quick return is confirmed
+	duty.Notified = DutyGone // so that even a quick return is confirmed
 	put(s, duty)
 	s.updateDuty(account)
 	s.signedOff(account)

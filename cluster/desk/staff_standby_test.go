@@ -53,7 +53,7 @@ func (p *standbyDesk) set(name, value string) {
 	must(p.t, p.s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: name, Value: value}}))
 }
 
-func (p *standbyDesk) wake(show desk.Show) {
+func (p *standbyDesk) wake(show desk.PresenceShow) {
 	p.sessions++
 	open := &desk.OpenSession{ID: p.session(), Account: "ben", FrontEnd: p.frontEnd, Node: "n0", Resource: "phone"}
 	if p.frontEnd != desk.WebFrontEnd {
@@ -242,7 +242,7 @@ func TestStandbyEnds(t *testing.T) {
 		},
 		"revoked": func(p *standbyDesk) {
 			p.as("ben", &desk.RevokeDevice{Account: "ben", Device: "phone"})
-			p.node(&desk.RemovePushBrowser{ID: hash("1")})
+			p.node(&desk.RemoveWebPushSubscription{ID: hash("1")})
 		},
 	} {
 		t.Run(how, func(t *testing.T) {
@@ -282,7 +282,7 @@ func TestStandbyOwnerKeepsChatUntilPatronWrites(t *testing.T) {
 		p.as("ben", &desk.ClaimChat{Chat: chat})
 		p.as("ben", &desk.PostChatMessage{Chat: chat, ID: "a", Text: "Try the second floor."})
 		p.sleep()
-		p.node(&desk.MovePosition{Account: "ben", Seq: p.chat(chat).PatronSeq})
+		p.node(&desk.AdvanceReadPosition{Account: "ben", Seq: p.chat(chat).PatronSeq})
 		p.advance(4 * time.Minute)
 		if got := p.chat(chat); got.State != desk.Claimed || got.Told {
 			t.Fatalf("with nothing to deliver: got %+v, want it claimed, and no notice to the patron", got)
@@ -320,7 +320,7 @@ func TestPushDevicesForRing(t *testing.T) {
 
 func TestPushDeviceIsResealed(t *testing.T) {
 	p := newStandbyDesk(t, "xmpp")
-	p.node(&desk.RemovePushBrowser{ID: hash("1")})
+	p.node(&desk.RemoveWebPushSubscription{ID: hash("1")})
 	p.node(&desk.ResealSecret{Kind: desk.SecretPushDevice, ID: "ben/phone", Old: []byte("x"), New: []byte("y")})
 	p.view(func(r desk.Reader) {
 		if got := r.SealedSecrets(); len(got) != 1 || got[0].ID != "ben/phone" || string(got[0].Sealed) != "y" {

@@ -90,7 +90,7 @@ func (p *Presence) key() key     { return key("").word(p.Session) }
 // client sent with it.
 type SetPresence struct {
 	ID       string
-	Show     Show
+	Show     PresenceShow
 	Status   bool // as SetShow.Status
 	Priority int64
 	XML      string
@@ -110,11 +110,11 @@ func (x *SetPresence) apply(s *state) (Result, error) {
 	return result, nil
 }
 
-// LoseSession records that a session's client is gone but may come back. SetShow and SetPresence
+// MarkSessionLost records that a session's client is gone but may come back. SetShow and SetPresence
 // undo this.
-type LoseSession struct{ ID string }
+type MarkSessionLost struct{ ID string }
 
-func (x *LoseSession) apply(s *state) (Result, error) {
+func (x *MarkSessionLost) apply(s *state) (Result, error) {
 	session := get[Session](s, key("").word(x.ID))
 	if session == nil || session.Ended != 0 {
 		return Result{}, refuseField(NotFound, FieldID)

@@ -4,7 +4,7 @@ package desk
 
 import "slices"
 
-// RemoveIdentity unlinks an identity from its account. For a directory, see unlinkNamesake. While
+// RemoveIdentity unlinks an identity from its account. For a directory, see unlinkUsernameConflict. While
 // CampusOnlySetting is on, it fails with Conflict for the last admin.
 type RemoveIdentity struct {
 	Issuer, Subject string
@@ -39,21 +39,21 @@ func (x *RemoveIdentity) apply(s *state) (Result, error) {
 
 	s.auditIdentity(id, false)
 	if p != nil && IsDirectory(id.Issuer) && !x.Former {
-		return s.unlinkNamesake(s.namesakeOf(id, p), p), nil
+		return s.unlinkUsernameConflict(s.usernameConflictOf(id, p), p), nil
 	}
 
 	if p != nil {
 		s.barIdentity(id, p)
 	}
 
-	result := s.accountChanged(id.Account, IdentitySeparated, id.Issuer, "")
+	result := s.accountChanged(id.Account, IdentityUnlinked, id.Issuer, "")
 	remove(s, id)
 	return result, nil
 }
 
 // barIdentity keeps a username or email address from linking an identity to p again.
 func (s *state) barIdentity(id *Identity, p *Staff) {
-	n := s.namesakeOf(id, p)
+	n := s.usernameConflictOf(id, p)
 	n.Separated = true
 	if IsDirectory(id.Issuer) {
 		n.Joined = 0
@@ -83,7 +83,7 @@ func (s *state) evict(account string) (Result, error) {
 	removeAll[SecondFactor](s, own)
 	removeAll[StaffMail](s, own)
 	removeAll[staffSignature](s, own)
-	removeAll[ChangeNotice](s, own) // their links could lock the owner out
+	removeAll[AccountChangeNotice](s, own) // their links could lock the owner out
 
 	if get[StaffAddress](s, p.key()) != nil || settingOf(s.tx, StaffDomainSetting) != "" {
 		put(s, &StaffAddress{Account: p.Account, State: AddressRefused})
@@ -113,8 +113,8 @@ func (s *state) dropQueuedNotifications(address string) {
 
 // hasBarredUser reports whether an admin has marked any campus user as not being the account's owner.
 func hasBarredUser(src ReadTx, account string) bool {
-	conflicts := scan[Namesake](src, Range{Prefix: string(staffKey(account))})
-	return slices.ContainsFunc(conflicts, func(n *Namesake) bool { return n.Separated })
+	conflicts := scan[UsernameConflict](src, Range{Prefix: string(staffKey(account))})
+	return slices.ContainsFunc(conflicts, func(n *UsernameConflict) bool { return n.Separated })
 }
 
 // CanSignIn reports whether an account can sign in to the staff pages with a local password, or at one

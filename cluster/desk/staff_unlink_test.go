@@ -27,7 +27,7 @@ func (o *accountDesk) addEveryCredential() (notice string) {
 
 	o.must(o.s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.StaffMailSetting, Value: desk.SettingOn}}))
 	o.must(o.do(ana, &desk.SetStaffMail{Account: "ana", On: true}))
-	o.must(o.do(ana, &desk.MakeLink{Hash: o.hash(), Kind: desk.LinkReset, Account: "ben"}))
+	o.must(o.do(ana, &desk.CreateOneTimeLink{Hash: o.hash(), Kind: desk.LinkReset, Account: "ben"}))
 	o.must(o.s.Admin(&desk.SetStaffAddress{Account: "ana", Address: "ana@chat.example"}))
 	return o.mails()[0].Hash
 }
@@ -43,7 +43,7 @@ func (o *accountDesk) storedCredentials(notice string) string {
 
 	o.read(func(r desk.Reader) error {
 		p, err := r.StaffMember("ana")
-		_, _, noticeErr := r.ChangeNotice(notice, o.s.Now())
+		_, _, noticeErr := r.AccountChangeNotice(notice, o.s.Now())
 		add("password", r.CanSignIn("ana", nil))
 		add("factor", r.SecondFactor("ana") != nil)
 		add("oidc", len(r.Identities(anaProvider)) > 0)
@@ -51,7 +51,7 @@ func (o *accountDesk) storedCredentials(notice string) string {
 		add("email", p.Email != "")
 		add("reply-address", r.StaffMail("ana") != nil)
 		add("jid", r.StaffAddress("ana", "").State == desk.AddressConnected)
-		add("colleague-link", len(r.Links("ben")) > 0)
+		add("colleague-link", len(r.OneTimeLinks("ben")) > 0)
 		add("notice", noticeErr == nil)
 		return err
 	})
@@ -88,7 +88,7 @@ func TestCredentialsAfterAccessEnds(t *testing.T) {
 			"device link stream password factor oidc email reply-address jid colleague-link notice",
 		},
 		"disowned": {
-			func(o *accountDesk, notice string) { o.must(o.node(&desk.DisownChanges{Hash: notice})) },
+			func(o *accountDesk, notice string) { o.must(o.node(&desk.DisownAccountChanges{Hash: notice})) },
 			"factor email reply-address jid",
 		},
 		"disabled":           {run(&desk.DisableStaff{Account: "ana"}), blocked},
@@ -100,9 +100,9 @@ func TestCredentialsAfterAccessEnds(t *testing.T) {
 		}, blocked},
 		"idle": {func(o *accountDesk, _ string) {
 			o.must(o.s.Admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.IdleDaysSetting, Value: "1"}}))
-			o.must(o.node(&desk.DisableIdle{Issuer: anaProvider}))
+			o.must(o.node(&desk.DisableIdleAccounts{Issuer: anaProvider}))
 			o.must(o.s.Advance(25 * time.Hour))
-			o.must(o.node(&desk.DisableIdle{Issuer: anaProvider}))
+			o.must(o.node(&desk.DisableIdleAccounts{Issuer: anaProvider}))
 		}, blocked},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -136,12 +136,12 @@ func TestDisownUnlinksFirstIdentity(t *testing.T) {
 		"username": {ldap, admit},
 		"invitation": {oidc, func(o *accountDesk, x desk.AdmitIdentity) {
 			x.Invitation = o.hash()
-			o.must(o.s.Admin(&desk.MakeLink{Hash: x.Invitation, Kind: desk.LinkInvite, Account: "ana"}))
+			o.must(o.s.Admin(&desk.CreateOneTimeLink{Hash: x.Invitation, Kind: desk.LinkInvite, Account: "ana"}))
 			admit(o, x)
 		}},
 		"admin": {oidc, func(o *accountDesk, x desk.AdmitIdentity) {
-			o.must(o.node(&desk.NoteNamesake{Namesake: desk.Namesake{Account: "ana", Issuer: x.Issuer, Subject: x.Subject}}))
-			o.must(o.s.Admin(&desk.DecideNamesake{Account: "ana", Subject: x.Subject, Same: true}))
+			o.must(o.node(&desk.RecordUsernameConflict{UsernameConflict: desk.UsernameConflict{Account: "ana", Issuer: x.Issuer, Subject: x.Subject}}))
+			o.must(o.s.Admin(&desk.ResolveUsernameConflict{Account: "ana", Subject: x.Subject, Same: true}))
 		}},
 	} {
 		for _, age := range []time.Duration{time.Hour, desk.DisownTTL} {
@@ -156,7 +156,7 @@ func TestDisownUnlinksFirstIdentity(t *testing.T) {
 				}
 
 				o.must(o.s.Admin(o.device("phone")))
-				o.must(o.node(&desk.DisownChanges{Hash: o.mails()[0].Hash}))
+				o.must(o.node(&desk.DisownAccountChanges{Hash: o.mails()[0].Hash}))
 				if age == desk.DisownTTL {
 					admit(o, user) // older links are kept
 					return
@@ -205,10 +205,10 @@ func TestWrongPersonIsNotLinkedByUsername(t *testing.T) {
 }
 
 func TestIdleExpiryAfterDirectoryIsRemoved(t *testing.T) {
-	both := desk.DisableIdle{Issuer: university, Directory: anaDirectory}
-	providerOnly := desk.DisableIdle{Issuer: university}
+	both := desk.DisableIdleAccounts{Issuer: university, Directory: anaDirectory}
+	providerOnly := desk.DisableIdleAccounts{Issuer: university}
 
-	for name, history := range map[string][]desk.DisableIdle{
+	for name, history := range map[string][]desk.DisableIdleAccounts{
 		"removed":          {both, providerOnly},
 		"replaced":         {both, {Issuer: university, Directory: "ldap://new"}},
 		"removed twice":    {both, providerOnly, both, providerOnly},
@@ -225,12 +225,12 @@ func TestIdleExpiryAfterDirectoryIsRemoved(t *testing.T) {
 			link("ben", anaDirectory)
 			link("ben", university)
 
-			check := func(x desk.DisableIdle, afterDays time.Duration) (warned []string) {
+			check := func(x desk.DisableIdleAccounts, afterDays time.Duration) (warned []string) {
 				must(t, p.s.Advance(afterDays*24*time.Hour))
 				var due bool
 				p.read(func(r desk.Reader) {
 					due = r.Idle(&x, p.s.Now())
-					for _, who := range r.IdleSoon(&x, p.s.Now()) {
+					for _, who := range r.SoonIdleAccount(&x, p.s.Now()) {
 						warned = append(warned, who.Account)
 					}
 				})

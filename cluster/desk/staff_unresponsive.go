@@ -150,7 +150,7 @@ func (s *state) autoOfflineChanged(name string) {
 // pages send some commands by themselves, and others mean that the person is leaving.
 func showsAttention(c Command) bool {
 	switch x := c.(type) {
-	case *SetShow, *SetPresence, *RingReceived, *SetAccountData, *JoinRoom, *LeaveRoom, *MarkTicketRead, *NoteAccess,
+	case *SetShow, *SetPresence, *RingReceived, *SetAccountData, *JoinRoom, *LeaveRoom, *MarkTicketRead, *RecordAccess,
 		*MoveReadMarker, *EndShift, *CloseWebSession:
 		return false
 	case *SendStanza:
@@ -173,10 +173,10 @@ func (s *state) recordActivity() {
 	}
 }
 
-// NoteActivity reports a deliberate action that causes no other command, such as opening a page.
-type NoteActivity struct{}
+// RecordActivity reports a deliberate action that causes no other command, such as opening a page.
+type RecordActivity struct{}
 
-func (*NoteActivity) apply(s *state) (Result, error) {
+func (*RecordActivity) apply(s *state) (Result, error) {
 	if _, err := s.ownAccount(); err != nil {
 		return Result{}, err
 	}
@@ -185,7 +185,7 @@ func (*NoteActivity) apply(s *state) (Result, error) {
 	return Result{Seq: s.meta.Seq}, nil
 }
 
-// AwaitsActivity reports whether a chat counts against the actor, or may soon. Otherwise NoteActivity
+// AwaitsActivity reports whether a chat counts against the actor, or may soon. Otherwise RecordActivity
 // is unnecessary.
 func (r Reader) AwaitsActivity() bool {
 	if r.who.Kind != StaffKind || !autoOffline(r.src) {

@@ -88,7 +88,7 @@ func TestUnresponsiveNeedsTwoIgnoredChats(t *testing.T) {
 		},
 		"acted while the first rang": func(p *ignoredDesk) {
 			p.ask()
-			p.as("ben", &desk.NoteActivity{})
+			p.as("ben", &desk.RecordActivity{})
 			p.advance(5 * time.Minute)
 			p.miss(time.Minute)
 		},
@@ -113,7 +113,7 @@ func TestUnresponsiveNeedsTwoIgnoredChats(t *testing.T) {
 func TestUnresponsiveUntilDeliberateActionOrShift(t *testing.T) {
 	for name, end := range map[string]func(*ignoredDesk){
 		"on":          func(p *ignoredDesk) { p.as("ben", &desk.SetDuty{On: true}) },
-		"activity":    func(p *ignoredDesk) { p.as("ben", &desk.NoteActivity{}) },
+		"activity":    func(p *ignoredDesk) { p.as("ben", &desk.RecordActivity{}) },
 		"setting off": func(p *ignoredDesk) { p.set(desk.AutoOfflineSetting, "") },
 		"next shift": func(p *ignoredDesk) {
 			shift := desk.Interval{From: p.s.Now().Add(time.Hour), To: p.s.Now().Add(2 * time.Hour)}

@@ -40,7 +40,7 @@ func webSessionsOf(src ReadTx, account string) []*WebSession {
 type OpenWebSession struct {
 	Hash, Account string
 	Provider      bool   `since:"4"` // as WebSession.Provider
-	Way           string `since:"5"` // sign-in method unless Provider is set: ByPassword, ByLink or ByDirectory
+	Method        string `since:"5"` // sign-in method unless Provider is set: ByPassword, ByLink or ByDirectory
 }
 
 func (x *OpenWebSession) apply(s *state) (Result, error) {
@@ -48,7 +48,7 @@ func (x *OpenWebSession) apply(s *state) (Result, error) {
 	switch {
 	case !p.enabled():
 		return Result{}, refuse(NotAllowed)
-	case !x.Provider && x.Way != ByDirectory && campusOnly(s.tx):
+	case !x.Provider && x.Method != ByDirectory && campusOnly(s.tx):
 		return Result{}, refuseField(NotAllowed, FieldCampusOnly)
 	case !isHexHash(x.Hash):
 		return Result{}, refuseField(Invalid, FieldHash)
@@ -67,7 +67,7 @@ func (x *OpenWebSession) apply(s *state) (Result, error) {
 	if x.Provider {
 		s.auditSignIn(x.Account, ByProvider)
 	} else {
-		s.auditSignIn(x.Account, x.Way)
+		s.auditSignIn(x.Account, x.Method)
 	}
 
 	return s.endOldSessions(x.Account), nil
@@ -170,10 +170,10 @@ func (b *webBrowser) table() Table          { return "web-browser" }
 func (b *webBrowser) key() key              { return webKey(b.Hash) }
 func (b *webBrowser) entries() []IndexEntry { return expiry(b.Expires) }
 
-// NameBrowser records the name of a web session's browser.
-type NameBrowser struct{ Hash, Name string }
+// SetBrowserName records the name of a web session's browser.
+type SetBrowserName struct{ Hash, Name string }
 
-func (x *NameBrowser) apply(s *state) (Result, error) {
+func (x *SetBrowserName) apply(s *state) (Result, error) {
 	w := get[WebSession](s, webKey(x.Hash))
 	switch {
 	case w == nil:

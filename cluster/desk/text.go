@@ -26,8 +26,8 @@ func validName(s string) bool {
 	return s != "" && len(s) <= 64 && onlyOf(s, lowerLetters+digitsOnly+".-_")
 }
 
-// MakeName derives an account or department ID from s, replacing invalid characters with dashes.
-func MakeName(s string) string {
+// DeriveID derives an account or department ID from s, replacing invalid characters with dashes.
+func DeriveID(s string) string {
 	s = strings.Map(func(r rune) rune {
 		if strings.ContainsRune(lowerLetters+digitsOnly+"._", r) {
 			return r

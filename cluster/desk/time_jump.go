@@ -99,7 +99,7 @@ func (x *ConfirmTime) apply(s *state) (Result, error) {
 // deletion is paused.
 func (s *state) runUnlessPaused() (Result, error) {
 	switch s.env.Command.(type) {
-	case *Expire, *DisableIdle:
+	case *Expire, *DisableIdleAccounts:
 		if ReadTimeStatus(s.tx).Paused(s.now) {
 			return Result{}, s.authorize(NodeOperations, AccessObject{})
 		}

@@ -46,7 +46,7 @@ func groups() []group {
 			{"staff disable", "ACCOUNT", "disable an account, end its sessions and return its chats to the queue", "eli", withName(nameArg, staffDisable)},
 			{"staff device", "ACCOUNT", "create or revoke a device password for an XMPP client", "eli --name phone", withDir(staffDevice)},
 			{"staff address", "[ACCOUNT]", "show or set a staff member's JID on your own XMPP server", "eli --usual", withDir(staffAddress)},
-			{"staff conflicts", "", "list LDAP and single sign-on users who conflict with an existing account", "", withDir(staffNamesakes)},
+			{"staff conflicts", "", "list LDAP and single sign-on users who conflict with an existing account", "", withDir(staffUsernameConflicts)},
 			{"staff link", "ACCOUNT...", "resolve a conflict by linking the user to the account", "eli", withDir(staffLink)},
 			{"staff unlink", "ACCOUNT...", "resolve a conflict by marking the user as a different person, or unlink a linked user", "eli", withDir(staffUnlink)},
 

@@ -96,7 +96,7 @@ func staffJSON(p adminapi.StaffResult) object {
 	}
 }
 
-func conflictJSON(n *desk.Namesake) object {
+func conflictJSON(n *desk.UsernameConflict) object {
 	return object{
 		"account":          n.Account,
 		"name":             n.Name,

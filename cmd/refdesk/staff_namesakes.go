@@ -12,15 +12,15 @@ import (
 	"refdesk/cmd/internal/node/adminapi"
 )
 
-// staffNamesakes lists conflicts: LDAP and single sign-on users who resemble an account but are not
+// staffUsernameConflicts lists conflicts: LDAP and single sign-on users who resemble an account but are not
 // confirmed as its owner.
-func staffNamesakes(ctx context.Context, in *invocation) error {
+func staffUsernameConflicts(ctx context.Context, in *invocation) error {
 	asJSON := in.jsonFlag()
 	if err := in.parse(); err != nil {
 		return err
 	}
 
-	var all []*desk.Namesake
+	var all []*desk.UsernameConflict
 	if err := in.call(ctx, "staff namesakes", nil, &all); err != nil {
 		return err
 	}
@@ -56,7 +56,7 @@ func staffNamesakes(ctx context.Context, in *invocation) error {
 func staffLink(ctx context.Context, in *invocation) error {
 	id := in.flags.String("id", "", "the user's `ID` in refdesk staff conflicts, if several users conflict with the account")
 	return forEachAccount(in, func(account string) (outcome string, err error) {
-		err = in.call(ctx, "staff decide", adminapi.NamesakeArgs{Account: account, Subject: *id, Same: true}, &outcome)
+		err = in.call(ctx, "staff decide", adminapi.UsernameConflictArgs{Account: account, Subject: *id, Same: true}, &outcome)
 		return outcome, err
 	})
 }
@@ -75,7 +75,7 @@ func staffUnlink(ctx context.Context, in *invocation) error {
 		case *wrong || *same:
 			err = in.call(ctx, "staff unlink", adminapi.UnlinkArgs{Account: account, ID: *id, WrongPerson: *wrong}, &outcome)
 		default:
-			err = in.call(ctx, "staff decide", adminapi.NamesakeArgs{Account: account, Subject: *id}, &outcome)
+			err = in.call(ctx, "staff decide", adminapi.UsernameConflictArgs{Account: account, Subject: *id}, &outcome)
 		}
 
 		if *wrong {

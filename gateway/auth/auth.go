@@ -5,7 +5,7 @@
 // only its SCRAM keys are stored. A Service verifies PLAIN and SCRAM logins against those keys and
 // throttles failed attempts.
 //
-// ProofFor decides when a sensitive change requires re-authentication. For the revocations and
+// ReauthFor decides when a sensitive change requires re-authentication. For the revocations and
 // notifications that follow such a change, see cluster/desk/staff_change.go.
 package auth
 

@@ -113,7 +113,7 @@ func scramLogin(ctx context.Context, s *Service, mechanism, authzid, user, passw
 	return x.Login(), nil
 }
 
-func condition(err error) Condition {
+func condition(err error) SASLCondition {
 	var f *Failure
 	if errors.As(err, &f) {
 		return f.Condition
@@ -157,7 +157,7 @@ func TestNames(t *testing.T) {
 	m.devices["o=k,x"] = m.devices["ana"]
 	tests := []struct {
 		name, authzid, user string
-		want                Condition
+		want                SASLCondition
 	}{
 		{"as it is", "", "ana", ""},
 		{"in capitals", "", "ANA", ""},

@@ -4,25 +4,25 @@ package auth
 
 import "time"
 
-// Condition is a defined condition of a SASL failure (RFC 6120 §6.5).
-type Condition string
+// SASLCondition is a defined condition of a SASL failure (RFC 6120 §6.5).
+type SASLCondition string
 
 // The conditions that a sign-in can fail with.
 const (
-	Aborted           Condition = "aborted"
-	EncryptionNeeded  Condition = "encryption-required"
-	IncorrectEncoding Condition = "incorrect-encoding"
-	InvalidAuthzid    Condition = "invalid-authzid"
-	InvalidMechanism  Condition = "invalid-mechanism"
-	MalformedRequest  Condition = "malformed-request"
-	NotAuthorized     Condition = "not-authorized"
-	TemporaryFailure  Condition = "temporary-auth-failure"
+	Aborted           SASLCondition = "aborted"
+	EncryptionNeeded  SASLCondition = "encryption-required"
+	IncorrectEncoding SASLCondition = "incorrect-encoding"
+	InvalidAuthzid    SASLCondition = "invalid-authzid"
+	InvalidMechanism  SASLCondition = "invalid-mechanism"
+	MalformedRequest  SASLCondition = "malformed-request"
+	NotAuthorized     SASLCondition = "not-authorized"
+	TemporaryFailure  SASLCondition = "temporary-auth-failure"
 )
 
 // Failure is a failed sign-in. It does not distinguish unknown usernames, wrong passwords and
 // disabled accounts.
 type Failure struct {
-	Condition Condition
+	Condition SASLCondition
 	Err       error // the cause, for the log; may be nil
 	// Wait is the time until the next attempt is allowed, if this one was throttled.
 	Wait time.Duration
@@ -39,4 +39,4 @@ func (f *Failure) Error() string {
 // Unwrap returns the cause.
 func (f *Failure) Unwrap() error { return f.Err }
 
-func fail(c Condition) *Failure { return &Failure{Condition: c} }
+func fail(c SASLCondition) *Failure { return &Failure{Condition: c} }

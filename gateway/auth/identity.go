@@ -24,7 +24,7 @@ type Identities struct {
 	Node  string
 }
 
-// Admit commits an issuer's claims about a user and returns their account. desk.Reader.MayJoin
+// Admit commits an issuer's claims about a user and returns their account. desk.Reader.MayLinkIdentity
 // decides whether they may use an existing account. If they may not, the conflict is recorded for
 // admins.
 func (i Identities) Admit(ctx context.Context, claims *desk.AdmitIdentity) (account string, err error) {
@@ -32,7 +32,7 @@ func (i Identities) Admit(ctx context.Context, claims *desk.AdmitIdentity) (acco
 	directory := desk.IsDirectory(claims.Issuer)
 
 	// Apply checks this too. Checking first keeps the refusals of every directory sync out of the log.
-	mayLink, err := desk.Get(ctx, i.Store, desk.NodeActor(i.Node), func(r desk.Reader) bool { return r.MayJoin(&cmd) })
+	mayLink, err := desk.Get(ctx, i.Store, desk.NodeActor(i.Node), func(r desk.Reader) bool { return r.MayLinkIdentity(&cmd) })
 	if err != nil {
 		return "", err
 	}
@@ -56,7 +56,7 @@ func (i Identities) Admit(ctx context.Context, claims *desk.AdmitIdentity) (acco
 		return "", i.recordConflict(ctx, &cmd)
 	case err != nil:
 		return "", err
-	case result.Value == desk.NotVouched:
+	case result.Value == desk.ResultAccessDenied:
 		return "", ErrLeftGroups
 	}
 
@@ -82,17 +82,17 @@ func (i Identities) recordConflict(ctx context.Context, cmd *desk.AdmitIdentity)
 		return ErrLeftGroups
 	}
 
-	conflicts, err := desk.Get(ctx, i.Store, desk.NodeActor(i.Node), func(r desk.Reader) []desk.Namesake {
+	conflicts, err := desk.Get(ctx, i.Store, desk.NodeActor(i.Node), func(r desk.Reader) []desk.UsernameConflict {
 		// Every sync finds a directory's conflicts again, so skip those that are unchanged.
-		return slices.DeleteFunc(r.Conflicts(cmd), func(n desk.Namesake) bool {
-			return desk.IsDirectory(n.Issuer) && slices.ContainsFunc(r.Namesakes(n.Account), func(o *desk.Namesake) bool {
+		return slices.DeleteFunc(r.ConflictsToRecord(cmd), func(n desk.UsernameConflict) bool {
+			return desk.IsDirectory(n.Issuer) && slices.ContainsFunc(r.UsernameConflicts(n.Account), func(o *desk.UsernameConflict) bool {
 				return *o == n || (o.Subject == n.Subject && !o.Waits())
 			})
 		})
 	})
 	for _, n := range conflicts {
 		if err == nil {
-			_, err = i.Store.Do(ctx, desk.Request{Actor: desk.NodeActor(i.Node), Command: &desk.NoteNamesake{Namesake: n}})
+			_, err = i.Store.Do(ctx, desk.Request{Actor: desk.NodeActor(i.Node), Command: &desk.RecordUsernameConflict{UsernameConflict: n}})
 		}
 	}
 	if err == nil {
@@ -105,7 +105,7 @@ func (i Identities) recordConflict(ctx context.Context, cmd *desk.AdmitIdentity)
 // Joined reports whether an account has a confirmed link to an entry in a directory.
 func (i Identities) Joined(ctx context.Context, directory, account string) (bool, error) {
 	return desk.Get(ctx, i.Store, desk.NodeActor(i.Node), func(r desk.Reader) bool {
-		return r.JoinedForCertain(directory, account)
+		return r.HasVerifiedDirectoryLink(directory, account)
 	})
 }
 

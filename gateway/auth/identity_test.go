@@ -136,7 +136,7 @@ func TestIdentityLinkingRules(t *testing.T) {
 				})
 			},
 			"decide": func(t *rapid.T) {
-				x := &desk.DecideNamesake{
+				x := &desk.ResolveUsernameConflict{
 					Account: accounts.Draw(t, "account"),
 					Subject: subjects.Draw(t, "subject"),
 					Same:    rapid.Bool().Draw(t, "same"),

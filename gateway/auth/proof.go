@@ -21,32 +21,32 @@ const (
 	NewAccess
 )
 
-// Shown is the authentication that a web session has completed within ReauthTTL.
-type Shown string
+// RecentAuth is the authentication that a web session has completed within ReauthTTL.
+type RecentAuth string
 
 // The kinds of recent authentication.
 const (
-	ShownNothing    Shown = ""
-	ShownSignIn     Shown = "sign-in"  // a full sign-in
-	ShownAtProvider Shown = "provider" // re-authenticated at the identity provider, with no change made since
+	ShownNothing    RecentAuth = ""
+	ShownSignIn     RecentAuth = "sign-in"  // a full sign-in
+	ShownAtProvider RecentAuth = "provider" // re-authenticated at the identity provider, with no change made since
 )
 
 // ReauthTTL is how long an authentication counts as recent.
 const ReauthTTL = 15 * time.Minute
 
-// Proof lists the credentials that must accompany a change.
-type Proof struct {
+// ReauthRequirement lists the credentials that must accompany a change.
+type ReauthRequirement struct {
 	SignIn bool // the password, or re-authentication at the identity provider
 	Code   bool // a two-factor code
 }
 
-// ProofFor returns the credentials that a change requires. These are the same as for signing in,
+// ReauthFor returns the credentials that a change requires. These are the same as for signing in,
 // except that NewAccess accepts a recent authentication instead.
-func ProofFor(c Change, shown Shown, twoFactor bool) Proof {
+func ReauthFor(c Change, shown RecentAuth, twoFactor bool) ReauthRequirement {
 	if c == NewAccess && shown != ShownNothing {
-		return Proof{}
+		return ReauthRequirement{}
 	}
-	return Proof{SignIn: shown != ShownAtProvider, Code: twoFactor}
+	return ReauthRequirement{SignIn: shown != ShownAtProvider, Code: twoFactor}
 }
 
 // Seal encrypts state for a form or cookie. The result is bound to holder, such as a web session,

@@ -4,10 +4,10 @@ package auth
 
 import "testing"
 
-func TestProofFor(t *testing.T) {
+func TestReauthFor(t *testing.T) {
 	for _, c := range []struct {
 		change       Change
-		shown        Shown
+		shown        RecentAuth
 		signIn, code bool
 	}{
 		{OwnSignIn, ShownNothing, true, true},
@@ -17,9 +17,9 @@ func TestProofFor(t *testing.T) {
 		{NewAccess, ShownSignIn, false, false},
 		{NewAccess, ShownAtProvider, false, false},
 	} {
-		for _, secondStep := range []bool{false, true} {
-			if got := ProofFor(c.change, c.shown, secondStep); got != (Proof{c.signIn, c.code && secondStep}) {
-				t.Errorf("change %d after %q, second step %v: %+v", c.change, c.shown, secondStep, got)
+		for _, twoFactor := range []bool{false, true} {
+			if got := ReauthFor(c.change, c.shown, twoFactor); got != (ReauthRequirement{c.signIn, c.code && twoFactor}) {
+				t.Errorf("change %d after %q, second step %v: %+v", c.change, c.shown, twoFactor, got)
 			}
 		}
 	}

@@ -141,9 +141,9 @@ type SecondFactors interface {
 	Use(ctx context.Context, x *desk.UseSecondFactor) (desk.Result, error)
 }
 
-// Codes holds the TOTP or recovery codes that a user entered. If two are required, Next is the
+// TwoFactorCodes holds the TOTP or recovery codes that a user entered. If two are required, Next is the
 // following TOTP code or a second recovery code.
-type Codes struct{ Code, Next string }
+type TwoFactorCodes struct{ Code, Next string }
 
 // CodesWanted returns an account's second factor and the number of codes required in this browser.
 func (s *Service) CodesWanted(
@@ -152,11 +152,11 @@ func (s *Service) CodesWanted(
 	return store.SecondFactor(ctx, account, s.codeBrowser(browser, account) != "")
 }
 
-// SecondStep verifies two-factor codes after a correct password. Failures are counted per account
+// TwoFactor verifies two-factor codes after a correct password. Failures are counted per account
 // across all nodes, networks and browsers, and their responses are delayed. Correct codes are never
 // throttled.
-func (s *Service) SecondStep(
-	ctx context.Context, store SecondFactors, account string, codes Codes, t WebAttempt, now time.Time,
+func (s *Service) TwoFactor(
+	ctx context.Context, store SecondFactors, account string, codes TwoFactorCodes, t WebAttempt, now time.Time,
 ) error {
 	known := s.codeBrowser(t.Browser, account)
 	from := source{"code " + account, cmp.Or(known, limit.Network(t.From).String())}
@@ -165,7 +165,7 @@ func (s *Service) SecondStep(
 		return &Failure{Condition: TemporaryFailure, Err: errors.Join(err, errors.New("no second factor"))}
 	}
 	if wanted == desk.OneUncounted {
-		return s.legacySecondStep(ctx, store, f, codes, from, now)
+		return s.legacyTwoFactor(ctx, store, f, codes, from, now)
 	}
 
 	valid, err := s.useCodes(ctx, store, f, wanted, codes, known != "", now)
@@ -183,10 +183,10 @@ func (s *Service) SecondStep(
 	return fail(NotAuthorized)
 }
 
-// legacySecondStep is used while some nodes are too old to count wrong codes. It throttles each
+// legacyTwoFactor is used while some nodes are too old to count wrong codes. It throttles each
 // source instead.
-func (s *Service) legacySecondStep(
-	ctx context.Context, store SecondFactors, f *desk.SecondFactor, codes Codes, from source, now time.Time,
+func (s *Service) legacyTwoFactor(
+	ctx context.Context, store SecondFactors, f *desk.SecondFactor, codes TwoFactorCodes, from source, now time.Time,
 ) error {
 	try, err := s.webThrottle.begin(ctx, from)
 	if err != nil {
@@ -211,7 +211,7 @@ func (s *Service) legacySecondStep(
 // commits nothing, since there is nothing left to count.
 func (s *Service) useCodes(
 	ctx context.Context, store SecondFactors, f *desk.SecondFactor,
-	wanted desk.RequiredCodes, codes Codes, known bool, now time.Time,
+	wanted desk.RequiredCodes, codes TwoFactorCodes, known bool, now time.Time,
 ) (valid bool, err error) {
 	cmd := &desk.UseSecondFactor{Account: f.Account, Count: true, Known: known}
 	last := cmp.Or(codes.Next, codes.Code)

@@ -51,7 +51,7 @@ func TestWebLogin(t *testing.T) {
 	store := webHashes{"ana": hash, "odd": "$argon2id$v=19$m=1,t=1,p=1$AAAA$AAAA"}
 	for name, tc := range map[string]struct {
 		user, password string
-		want           Condition // "" = signed in
+		want           SASLCondition // "" = signed in
 	}{
 		"right":                   {"ana", right, ""},
 		"with the domain":         {" Ana@desk.example ", right, ""},

@@ -22,7 +22,7 @@ func (c *countingStore) Do(ctx context.Context, r desk.Request) (desk.Result, er
 	size := len(desk.EncodeEnvelope(nil, desk.Envelope{Request: r, Stamp: c.Now()}))
 	c.commands++
 	c.bytes += size
-	if _, ok := r.Command.(*desk.NoteAccess); ok {
+	if _, ok := r.Command.(*desk.RecordAccess); ok {
 		c.notes++
 		c.noteBytes += size
 	}
@@ -78,7 +78,7 @@ func TestReadAuditOnBusyDay(t *testing.T) {
 
 		do(ana, &desk.CloseChat{Chat: n, Tags: []string{"printing"}, Force: true})
 		for range looks {
-			if err := c.NoteRead(t.Context(), desk.StaffActor("lena", ""), desk.AuditChat, n); err != nil {
+			if err := c.RecordRead(t.Context(), desk.StaffActor("lena", ""), desk.AuditChat, n); err != nil {
 				t.Fatal(err)
 			}
 		}

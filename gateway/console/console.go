@@ -37,7 +37,7 @@ type Options struct {
 	IsOwnAddress func(ctx context.Context, address string) bool
 
 	// RetryAudit takes an audit entry that could not be committed. It must not block, and may be nil.
-	RetryAudit func(desk.Actor, desk.NoteAccess)
+	RetryAudit func(desk.Actor, desk.RecordAccess)
 }
 
 // Console turns what staff type into commands. Its methods may be called concurrently.

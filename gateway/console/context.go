@@ -111,13 +111,13 @@ func (cc *commandContext) useUpKey(a Answer) {
 
 	ctx, cancel := context.WithTimeout(cc.ctx, useUpKeyTimeout)
 	defer cancel()
-	_, _ = cc.store.Do(ctx, desk.Request{Actor: cc.in.Actor, Key: cc.in.Key, Command: &desk.NoteActivity{}})
+	_, _ = cc.store.Do(ctx, desk.Request{Actor: cc.in.Actor, Key: cc.in.Key, Command: &desk.RecordActivity{}})
 }
 
 // noteActivity tells the desk that the sender is present.
 func (cc *commandContext) noteActivity() {
 	if get(cc, desk.Reader.AwaitsActivity) {
-		activity.Note(cc.ctx, cc.store, cc.in.Actor)
+		activity.Record(cc.ctx, cc.store, cc.in.Actor)
 	}
 }
 

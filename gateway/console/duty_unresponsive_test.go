@@ -43,7 +43,7 @@ func TestBareOnTellsPhoneWhenItEnds(t *testing.T) {
 	hash := strings.Repeat("a", 64)
 	sr.s.admin(&desk.SetSetting{Setting: desk.Setting{Name: desk.PushSetting, Value: desk.SettingOn}})
 	sr.s.admin(&desk.OpenWebSession{Hash: hash, Account: "sally"})
-	sr.s.admin(&desk.SetPushBrowser{ID: hash, Account: "sally", Session: hash, Sealed: []byte("x")})
+	sr.s.admin(&desk.SetWebPushSubscription{ID: hash, Account: "sally", Session: hash, Sealed: []byte("x")})
 
 	sr.assertTalk("sally: on", "only until it locks", "!on 2h")
 	sr.assertTalk("sally: off; sally: on", "only until it locks")

@@ -202,7 +202,7 @@ func lostText(v eventView) string {
 	return v.expand(offline+"is now assigned to ") + Names(v.r)(v.chat.Owner) + "."
 }
 
-// ReconnectText renders a LinkRestored event. It tells a staff member who reconnects which message the
+// ReconnectText renders a ComponentLinkRestored event. It tells a staff member who reconnects which message the
 // patron received last, so that they know what to resend. It returns "" if the chat has ended or a
 // later event supersedes e.
 func ReconnectText(r desk.Reader, me string, e desk.Event) (string, error) {
@@ -210,7 +210,7 @@ func ReconnectText(r desk.Reader, me string, e desk.Event) (string, error) {
 	if err != nil || chat.State != desk.Claimed {
 		return "", err
 	}
-	if e.Kind == desk.LinkRestored && r.BrokeAgain(e) {
+	if e.Kind == desk.ComponentLinkRestored && r.ComponentLinkBrokeAgain(e) {
 		return "", nil
 	}
 

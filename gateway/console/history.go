@@ -39,7 +39,7 @@ func showHistory(cc *commandContext, inv invocation) Answer {
 	}
 
 	if len(messages) > 0 && !isParticipant(chat, cc.me()) {
-		_ = cc.NoteRead(cc.ctx, cc.in.Actor, desk.AuditChat, chat.Number) // reads work without a quorum
+		_ = cc.RecordRead(cc.ctx, cc.in.Actor, desk.AuditChat, chat.Number) // reads work without a quorum
 	}
 
 	transcript := get(cc, func(r desk.Reader) []string {

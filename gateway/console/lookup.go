@@ -120,7 +120,7 @@ func (c *Console) LookUp(
 	var refused *desk.Error
 	switch {
 	case err == nil && total > 0:
-		_ = c.NoteRead(ctx, actor, desk.AuditDirectory, 0) // lookups must also work without a quorum
+		_ = c.RecordRead(ctx, actor, desk.AuditDirectory, 0) // lookups must also work without a quorum
 		return found, total, "", nil
 	case err == nil, ctx.Err() != nil, errors.Is(err, &desk.Error{Code: desk.NotAllowed}):
 		return found, total, "", err

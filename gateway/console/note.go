@@ -160,7 +160,7 @@ func (cc *commandContext) composeQuestion(inv invocation, question string) (text
 	for _, p := range s.staff {
 		serves := slices.ContainsFunc(p.Departments, func(id string) bool { return slices.Contains(departments, id) })
 		status := s.status[p.Account]
-		available := status.Reach != desk.Unavailable && !status.Busy
+		available := status.Availability != desk.Unavailable && !status.Busy
 		if p.Account != cc.me() && available && serves {
 			to = append(to, p)
 		}

@@ -247,7 +247,7 @@ func (s *snapshot) transferOptions(number uint64) []Option {
 // onlineColleagues lists the connected colleagues within a tenant scope.
 func (s *snapshot) onlineColleagues(b desk.TenantScope) (out []Option) {
 	for _, p := range s.staff {
-		if p.Account != s.me && s.status[p.Account].Reach != desk.Unavailable && b.OfStaff(p) != desk.OtherLibrary {
+		if p.Account != s.me && s.status[p.Account].Availability != desk.Unavailable && b.OfStaff(p) != desk.OtherLibrary {
 			out = append(out, s.option(recipient{staff: p}))
 		}
 	}

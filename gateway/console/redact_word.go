@@ -70,7 +70,7 @@ func (cc *commandContext) redactWord(inv invocation, typed string, remove func(w
 		switch problem, ok := inv.confirmed.Check(p); {
 		case ok:
 		case cc.in.Previews && inv.chat != 0:
-			_ = cc.NoteRead(cc.ctx, cc.in.Actor, desk.AuditChat, inv.chat) // retried later; reads need no quorum
+			_ = cc.RecordRead(cc.ctx, cc.in.Actor, desk.AuditChat, inv.chat) // retried later; reads need no quorum
 			return Answer{Text: problem, Preview: p}
 		case cc.needsConfirmation(inv, p), word != typed && preview(typed) != nil: // the quotation marks may be meant
 			return cc.askWhichMatches(inv, p)

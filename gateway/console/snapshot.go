@@ -289,7 +289,7 @@ func (s *snapshot) staffLine(p *desk.Staff) string {
 		desk.Unavailable: "not connected",
 		desk.Away:        "away",
 		desk.Available:   "online",
-	}[s.status[p.Account].Reach]
+	}[s.status[p.Account].Availability]
 	if s.status[p.Account].Duty == desk.DutyOff {
 		presence = "offline"
 	}

@@ -184,7 +184,7 @@ func (s *deskStore) session(account string) string {
 	return fmt.Sprintf("%s-%d", desktest.SessionID(account), s.opened[account])
 }
 
-func (s *deskStore) show(account string, show desk.Show) {
+func (s *deskStore) show(account string, show desk.PresenceShow) {
 	s.t.Helper()
 	s.admin(&desk.SetShow{ID: s.session(account), Show: show})
 }

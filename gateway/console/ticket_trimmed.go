@@ -30,7 +30,7 @@ func showTrimmed(cc *commandContext, inv invocation) Answer {
 	slices.Reverse(entries)
 
 	if ticket.Assignee != cc.me() {
-		_ = cc.NoteRead(cc.ctx, cc.in.Actor, desk.AuditTicket, ticket.Number) // reads work without a quorum
+		_ = cc.RecordRead(cc.ctx, cc.in.Actor, desk.AuditTicket, ticket.Number) // reads work without a quorum
 	}
 
 	texts, omitted := tailThatFits(len(entries), func(i int) string {

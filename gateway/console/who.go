@@ -156,7 +156,7 @@ func (s *snapshot) staffingLine(v desk.DepartmentView) string {
 		if d == nil || !slices.ContainsFunc(d.AnsweringDepartments(), isMember) || s.status[p.Account].Duty == desk.DutyOff {
 			continue
 		}
-		switch s.status[p.Account].Reach {
+		switch s.status[p.Account].Availability {
 		case desk.Available:
 			available = append(available, s.nameOrYou(p.Account))
 		case desk.Away:

@@ -105,8 +105,8 @@ func (a action) staffVerbs() verbs {
 			Resource: "board",
 		},
 		"sign-out":  &desk.CloseWebSession{Hash: FileHash(a.who), Chats: parseHandovers(a.rest)},
-		"show":      &desk.SetShow{ID: session, Show: desk.Show(a.rest)},
-		"show-page": &desk.SetShow{ID: session + "-page", Show: desk.Show(a.rest)},
+		"show":      &desk.SetShow{ID: session, Show: desk.PresenceShow(a.rest)},
+		"show-page": &desk.SetShow{ID: session + "-page", Show: desk.PresenceShow(a.rest)},
 		"on":        &desk.SetDuty{On: true, For: parseDuration(a.rest)},
 		"off":       &desk.SetDuty{For: parseDuration(a.rest)},
 		"mode":      &desk.SetSlotMode{Fixed: a.rest == "lines"},
@@ -123,7 +123,7 @@ func (a action) staffVerbs() verbs {
 
 		"enter":        &desk.JoinRoom{Department: a.rest, Secret: make([]byte, 32)},
 		"leave-room":   &desk.LeaveRoom{Department: a.rest},
-		"tell":         &desk.SayInRoom{Department: a.first, Body: a.text, XML: "<message/>"},
+		"tell":         &desk.PostRoomMessage{Department: a.first, Body: a.text, XML: "<message/>"},
 		"room-subject": &desk.SetRoomSubject{Department: a.first, Subject: a.text},
 	}
 }

@@ -120,9 +120,9 @@ func (a action) nodeVerbs() verbs {
 		"failed":   &desk.MailFailed{ID: a.n, Term: n, Why: why, Hard: true},
 		"unsure":   &desk.MailUnsure{ID: a.n, Term: n, Why: why},
 
-		"make-link": &desk.MakeLink{Account: a.first, Kind: desk.LinkKind(a.second), Hash: FileHash(a.tail)},
-		"use-link": &desk.UseLink{
-			Kind:     desk.LinkKind(a.first),
+		"make-link": &desk.CreateOneTimeLink{Account: a.first, Kind: desk.OneTimeLinkKind(a.second), Hash: FileHash(a.tail)},
+		"use-link": &desk.RedeemOneTimeLink{
+			Kind:     desk.OneTimeLinkKind(a.first),
 			Hash:     FileHash(a.second),
 			Password: "$argon2id$v=19$m=1,t=1,p=1$c2FsdA$aGFzaA",
 		},

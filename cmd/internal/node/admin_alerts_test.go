@@ -304,7 +304,7 @@ func TestUsernameConflictLeavesDigestForFailure(t *testing.T) {
 	outage := oidcOutageFault(d)
 	d.restart()
 
-	d.do(d.node.ReplicatedStore().Actor(), &desk.NoteNamesake{Namesake: desk.Namesake{Account: "lena", Subject: "2", Issuer: d.cfg.OIDC.Issuer}})
+	d.do(d.node.ReplicatedStore().Actor(), &desk.RecordUsernameConflict{UsernameConflict: desk.UsernameConflict{Account: "lena", Subject: "2", Issuer: d.cfg.OIDC.Issuer}})
 	d.waitForBanner("1 problem: A campus user", true)
 	d.waitForChecks()
 	d.assertEmailCount(0)

@@ -286,7 +286,7 @@ func TestRoomSizeLimits(t *testing.T) {
 	}
 
 	assertLimits(t, []sizeLimit{
-		{"message", 60 << 10, func(n int) error { return try(&desk.SayInRoom{Department: department, Body: letters(n)}) }},
+		{"message", 60 << 10, func(n int) error { return try(&desk.PostRoomMessage{Department: department, Body: letters(n)}) }},
 		{"subject", 1000, func(n int) error { return try(&desk.SetRoomSubject{Department: department, Subject: wideLetters(n)}) }},
 	})
 }

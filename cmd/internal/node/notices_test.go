@@ -243,7 +243,7 @@ func (d awayDesk) visitInXMPP() (received string) {
 func (d awayDesk) waitForPosition(seq uint64) {
 	testenv.Eventually(d.t, "the acknowledgement is committed", func() bool {
 		at, err := desk.Get(d.t.Context(), d.node.ReplicatedStore(), desk.StaffActor("ana", ""), func(r desk.Reader) uint64 {
-			return r.Position("ana")
+			return r.ReadPosition("ana")
 		})
 		return err == nil && at >= seq
 	})

@@ -52,9 +52,9 @@ func storeSecrets(ctx context.Context, t *testing.T, n *Node) {
 	nodetest.MustSucceed(t, err)
 
 	id := strings.Repeat("ab", 32)
-	sealed := n.sealer.Box(desk.SecretPushBrowser).Seal(nil, nil, []byte("secret"), []byte(id))
+	sealed := n.sealer.Box(desk.SecretWebPushSubscription).Seal(nil, nil, []byte("secret"), []byte(id))
 	nodetest.MustSucceed(t, n.store.DoAsAdmin(ctx, &desk.OpenWebSession{Hash: id, Account: "ana"}))
-	nodetest.MustSucceed(t, n.store.DoAsAdmin(ctx, &desk.SetPushBrowser{
+	nodetest.MustSucceed(t, n.store.DoAsAdmin(ctx, &desk.SetWebPushSubscription{
 		ID:      id,
 		Account: "ana",
 		Session: id,

@@ -31,5 +31,5 @@ func (n *Node) PurgeNow(ctx context.Context) error {
 
 // SyncDirectory runs one LDAP sync.
 func (n *Node) SyncDirectory(ctx context.Context) error {
-	return (&signon.Sync{Gate: n.sso.Gate()}).RunOnce(ctx)
+	return (&signon.Sync{LDAPAuthenticator: n.sso.Gate()}).RunOnce(ctx)
 }

@@ -38,7 +38,7 @@ func (d *agingDesk) waitForNotice(to string, n int) sentNotice {
 	return sentNotice{sent[n-1], d, mail.Parse(d.t.Context(), bytes.NewReader(sent[n-1].Body)).Text}
 }
 
-func (d *agingDesk) emailLink(account string, kind desk.LinkKind) sentNotice {
+func (d *agingDesk) emailLink(account string, kind desk.OneTimeLinkKind) sentNotice {
 	d.t.Helper()
 	d.admin("staff add", adminapi.StaffArgs{Account: account, Email: account + "@staff.test", NoDevice: true})
 	d.staffPage("/people/"+account+"/invite", url.Values{"key": {d.newID()}, "kind": {string(kind)}})
@@ -80,7 +80,7 @@ func (n sentNotice) assertLinkStatus(when string, want int) {
 func TestReturnedNoticesGrantNoAccess(t *testing.T) {
 	d := newAgingDesk(t)
 	d.setUpLibrary()
-	kinds := []desk.LinkKind{desk.LinkInvite, desk.LinkReset}
+	kinds := []desk.OneTimeLinkKind{desk.LinkInvite, desk.LinkReset}
 
 	for _, kind := range kinds {
 		notice := d.emailLink("bounced."+string(kind), kind)
@@ -109,7 +109,7 @@ func TestReturnedNoticesGrantNoAccess(t *testing.T) {
 		replacement.assertLinkStatus("after a second reply", http.StatusNotFound)
 	}
 
-	for _, l := range recordsOf[desk.Link](d) {
+	for _, l := range recordsOf[desk.OneTimeLink](d) {
 		if l.By == "admin" && (!l.Revoked || l.ReplaceDue) {
 			t.Errorf("got link %+v, want it revoked without a further replacement", l)
 		}

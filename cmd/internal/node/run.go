@@ -270,7 +270,7 @@ func (n *Node) runFAQLearner(ctx context.Context) error {
 // disableIdleAccounts disables OIDC accounts that no longer sign in, whenever this node is the
 // leader.
 func (n *Node) disableIdleAccounts(ctx context.Context) error {
-	i := &signon.Idle{
+	i := &signon.IdleDisabler{
 		Provider:  n.sso.OIDC,
 		Directory: n.sso.LDAPIssuer,
 		Warn:      n.pages.WarnOfIdle,

@@ -71,13 +71,13 @@ func TestDocumentedLDAPConfig(t *testing.T) {
 			t.Fatal(err)
 		}
 		d.AddMember("cn=library-desk,ou=groups,"+signontest.Suffix, rosa)
-		if err := (&signon.Sync{Gate: n.sso.Gate()}).RunOnce(ctx); err != nil {
+		if err := (&signon.Sync{LDAPAuthenticator: n.sso.Gate()}).RunOnce(ctx); err != nil {
 			t.Fatal(err)
 		}
 		status("their username or email address is already taken: rosa.")
 		signIn("rosa", auth.ErrTaken)
 		var outcome string
-		if err := ctl.Call(ctx, cfg.Desk.Dir, "staff decide", adminapi.NamesakeArgs{Account: "Rosa", Same: true}, &outcome); err != nil || !strings.Contains(outcome, "is now linked to the account rosa") {
+		if err := ctl.Call(ctx, cfg.Desk.Dir, "staff decide", adminapi.UsernameConflictArgs{Account: "Rosa", Same: true}, &outcome); err != nil || !strings.Contains(outcome, "is now linked to the account rosa") {
 			t.Errorf("confirmed: %q, %v", outcome, err)
 		}
 		signIn("rosa", nil)

@@ -12,9 +12,9 @@ import (
 	"refdesk/gateway/auth"
 )
 
-// Gate authenticates staff against an LDAP directory and provisions their accounts. It implements
+// LDAPAuthenticator authenticates staff against an LDAP directory and provisions their accounts. It implements
 // auth.Directory.
-type Gate struct {
+type LDAPAuthenticator struct {
 	Directory func() *LDAP // returns the currently configured directory
 	Rules     func() Rules
 	Store     desk.Store
@@ -22,13 +22,13 @@ type Gate struct {
 	Log       *slog.Logger
 }
 
-func (g *Gate) identities() auth.Identities {
+func (g *LDAPAuthenticator) identities() auth.Identities {
 	return auth.Identities{Store: g.Store, Node: g.Node}
 }
 
 // SignIn verifies an LDAP password, creates or updates the user's desk account, and returns its
 // name. If owner is set, the LDAP user is linked to that existing account.
-func (g *Gate) SignIn(ctx context.Context, username, password, owner string) (name string, err error) {
+func (g *LDAPAuthenticator) SignIn(ctx context.Context, username, password, owner string) (name string, err error) {
 	directory := g.Directory()
 	p, err := directory.Check(ctx, username, password)
 	if errors.Is(err, auth.ErrCredentials) {
@@ -59,6 +59,6 @@ func (g *Gate) SignIn(ctx context.Context, username, password, owner string) (na
 
 // Opens reports whether the account is linked to an LDAP user, with no unresolved username
 // conflict.
-func (g *Gate) Opens(ctx context.Context, name string) (bool, error) {
+func (g *LDAPAuthenticator) Opens(ctx context.Context, name string) (bool, error) {
 	return g.identities().Joined(ctx, g.Directory().Issuer(), name)
 }

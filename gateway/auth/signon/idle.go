@@ -12,15 +12,15 @@ import (
 	"refdesk/cluster/lib/lifetime"
 )
 
-// Idle disables accounts that haven't signed in through OIDC for desk.IdleDaysSetting days.
+// IdleDisabler disables accounts that haven't signed in through OIDC for desk.IdleDaysSetting days.
 // Otherwise former staff would keep access, because XMPP clients use device passwords and never
 // contact the provider.
-type Idle struct {
+type IdleDisabler struct {
 	Provider  func() *OIDC  // returns nil if OIDC is not configured
 	Directory func() string // the issuer whose accounts Sync manages; "" = none
 	// Warn notifies a user that their account will soon be disabled. It is called on every check,
 	// so it must deduplicate.
-	Warn  func(context.Context, desk.IdleSoon) error
+	Warn  func(context.Context, desk.SoonIdleAccount) error
 	Store desk.Store
 	Node  string
 	Log   *slog.Logger
@@ -34,23 +34,23 @@ var idleJob = lifetime.Job{
 }
 
 // Run checks every hour until ctx ends. Only one node of the desk may run it at a time.
-func (i *Idle) Run(ctx context.Context) error {
+func (i *IdleDisabler) Run(ctx context.Context) error {
 	idleJob.Repeat(ctx, i.Log, idleCheckInterval, func() error { return i.RunOnce(ctx, desk.TimeOf(lifetime.DeskTime(i.Store))) })
 	return nil
 }
 
 // RunOnce warns the people whose accounts will soon be disabled, and disables those that are due.
-func (i *Idle) RunOnce(ctx context.Context, now desk.Time) error {
-	x := &desk.DisableIdle{Directory: i.Directory()}
+func (i *IdleDisabler) RunOnce(ctx context.Context, now desk.Time) error {
+	x := &desk.DisableIdleAccounts{Directory: i.Directory()}
 	if provider := i.Provider(); provider != nil {
 		x.Issuer = provider.Issuer()
 	}
 
 	var due bool
-	var soon []desk.IdleSoon
+	var soon []desk.SoonIdleAccount
 	err := i.Store.View(ctx, desk.NodeActor(i.Node), func(r desk.Reader) error {
 		due = r.Idle(x, now)
-		soon = r.IdleSoon(x, now)
+		soon = r.SoonIdleAccount(x, now)
 		return nil
 	})
 	if err != nil {

@@ -36,13 +36,13 @@ func TestIdle(t *testing.T) {
 
 	var warned []string
 	provider := NewOIDC(OIDCConfig{Issuer: issuer})
-	i := &Idle{
+	i := &IdleDisabler{
 		Provider:  func() *OIDC { return provider },
 		Directory: func() string { return "" },
 		Store:     store,
 		Node:      "n0",
 		Log:       slog.New(slog.DiscardHandler),
-		Warn: func(_ context.Context, who desk.IdleSoon) error {
+		Warn: func(_ context.Context, who desk.SoonIdleAccount) error {
 			warned = append(warned, who.Account)
 			return nil
 		},

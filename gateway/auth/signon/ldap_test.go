@@ -76,7 +76,7 @@ func TestDirectory(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	s := &Sync{Gate: &Gate{
+	s := &Sync{LDAPAuthenticator: &LDAPAuthenticator{
 		Directory: func() *LDAP { return l },
 		Rules:     func() Rules { return Rules{Roles: map[string]desk.Role{"library-desk": desk.RoleOperator}} },
 		Store:     store,
@@ -192,7 +192,7 @@ func TestSyncKeepsLastAdmin(t *testing.T) {
 
 	l := newLDAPClient(d)
 	rules := Rules{Roles: map[string]desk.Role{"library-desk": desk.RoleOperator, "it": desk.RoleAdmin}}
-	s := &Sync{Gate: &Gate{
+	s := &Sync{LDAPAuthenticator: &LDAPAuthenticator{
 		Directory: func() *LDAP { return l },
 		Rules:     func() Rules { return rules },
 		Store:     store,

@@ -90,19 +90,19 @@ func (o *OIDC) Begin(ctx context.Context, prompt bool) (authURL string, a Attemp
 // §3.1.2.1). Person.Asked shows whether the provider complied.
 const ForceLogin = "&prompt=login&max_age=0"
 
-// Asked indicates when the provider last asked the user for credentials.
-type Asked uint8
+// CredentialPrompt indicates when the provider last asked the user for credentials.
+type CredentialPrompt uint8
 
-// The values of Asked.
+// The values of CredentialPrompt.
 const (
-	AskedUnknown Asked = iota // the ID token has no auth_time
-	AskedNow                  // for this sign-in
-	AskedEarlier              // an existing provider session was reused
+	AskedUnknown CredentialPrompt = iota // the ID token has no auth_time
+	AskedNow                             // for this sign-in
+	AskedEarlier                         // an existing provider session was reused
 )
 
 // authFreshness compares an ID token's auth_time with its iat. Both use the provider's clock; the
 // tolerance leaves time for two-factor authentication.
-func authFreshness(id *oidc.IDToken, claims map[string]any) Asked {
+func authFreshness(id *oidc.IDToken, claims map[string]any) CredentialPrompt {
 	switch at, _ := claims["auth_time"].(float64); {
 	case at <= 0:
 		return AskedUnknown

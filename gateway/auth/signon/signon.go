@@ -22,7 +22,7 @@ type Person struct {
 	Groups      []string
 	Answer      desk.GroupsClaim // whether Groups is complete
 	Withheld    error            // the cause, if Answer is desk.GroupsWithheld
-	Asked       Asked
+	Asked       CredentialPrompt
 
 	EmailVerified   bool   // the provider states that it has verified Email
 	UnverifiedEmail string // set instead of Email if the provider states the opposite
@@ -128,7 +128,7 @@ func foldGroup(s string) string {
 // becomes maya.ortiz. Invalid characters become dashes.
 func accountName(s string) string {
 	s, _, _ = strings.Cut(strings.TrimSpace(s), "@")
-	return desk.MakeName(s)
+	return desk.DeriveID(s)
 }
 
 func oneLine(s string, limit int) string {

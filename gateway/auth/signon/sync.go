@@ -17,7 +17,7 @@ import (
 
 // Sync periodically synchronises staff accounts with an LDAP directory.
 type Sync struct {
-	*Gate
+	*LDAPAuthenticator
 	Every   func() time.Duration
 	Trigger <-chan struct{} // triggers an immediate run; may be nil
 }
@@ -54,7 +54,7 @@ func (s *Sync) Run(ctx context.Context) error {
 
 // RunOnce creates and updates accounts from the directory, and disables those whose users are
 // missing or have no group that grants a role. Users whose username is taken are recorded as
-// conflicts (desk.Namesake). It carries on after a problem, so accounts may have changed even if it
+// conflicts (desk.UsernameConflict). It carries on after a problem, so accounts may have changed even if it
 // returns an error.
 func (s *Sync) RunOnce(ctx context.Context) error {
 	directory := s.Directory()
@@ -141,7 +141,7 @@ func (s *Sync) apply(
 		x := rules.Admit(issuer, p)
 		i := known[p.Subject]
 		noRole := x.Managed && x.Role == 0
-		authorized[p.Subject] = !noRole || (i != nil && i.ByHand)
+		authorized[p.Subject] = !noRole || (i != nil && i.CreatedByAdmin)
 
 		switch {
 		case noRole || (i != nil && p.Answer == desk.GroupsWithheld):
@@ -195,18 +195,18 @@ func (s *Sync) dropStaleConflicts(ctx context.Context, people []*desk.AdmitIdent
 		return err
 	}
 
-	stale, err := desk.Get(ctx, s.Store, s.actor(), func(r desk.Reader) []*desk.Namesake {
-		return slices.DeleteFunc(r.Namesakes(""), func(n *desk.Namesake) bool {
-			sameAccount := func(c desk.Namesake) bool { return c.Account == n.Account }
+	stale, err := desk.Get(ctx, s.Store, s.actor(), func(r desk.Reader) []*desk.UsernameConflict {
+		return slices.DeleteFunc(r.UsernameConflicts(""), func(n *desk.UsernameConflict) bool {
+			sameAccount := func(c desk.UsernameConflict) bool { return c.Account == n.Account }
 			current := known[n.Subject] == nil && slices.ContainsFunc(people, func(x *desk.AdmitIdentity) bool {
-				return x.Subject == n.Subject && slices.ContainsFunc(r.Conflicts(x), sameAccount)
+				return x.Subject == n.Subject && slices.ContainsFunc(r.ConflictsToRecord(x), sameAccount)
 			})
 			return current || !n.Waits() || !desk.IsDirectory(n.Issuer)
 		})
 	})
 	for _, n := range stale {
 		if err == nil {
-			err = s.do(ctx, &desk.NoteNamesake{Namesake: *n, Gone: true})
+			err = s.do(ctx, &desk.RecordUsernameConflict{UsernameConflict: *n, Gone: true})
 		}
 	}
 	return err

@@ -65,7 +65,7 @@ func TestSyncDisablesLeavers(t *testing.T) {
 				c.config(&client.cfg)
 			}
 			store := desktest.NewCurrentStore()
-			s := &Sync{Gate: &Gate{
+			s := &Sync{LDAPAuthenticator: &LDAPAuthenticator{
 				Directory: func() *LDAP { return client },
 				Rules:     func() Rules { return Rules{Roles: map[string]desk.Role{"library-desk": desk.RoleOperator}} },
 				Store:     store,

@@ -47,19 +47,21 @@ func directMessage(e desk.Event) (m message, ok bool) {
 
 // pushDirect sends m to the browsers of the staff whom e addresses.
 func (s *Sender) pushDirect(ctx context.Context, e desk.Event, m message) {
-	s.push(ctx, e, func(r desk.Reader, _ uint64, _ desk.Time) []*desk.PushBrowser {
-		asleep, awake := r.PushBrowsersFor(e)
+	s.push(ctx, e, func(r desk.Reader, _ uint64, _ desk.Time) []*desk.WebPushSubscription {
+		asleep, awake := r.WebPushSubscriptionsFor(e)
 		s.pushIfUnacknowledged(ctx, e, awake, m)
 		return asleep
 	}, m)
 }
 
 // pushIfUnacknowledged asynchronously sends m to the browsers whose users do not acknowledge e.
-func (s *Sender) pushIfUnacknowledged(ctx context.Context, e desk.Event, browsers []*desk.PushBrowser, m message) {
+func (s *Sender) pushIfUnacknowledged(ctx context.Context, e desk.Event, browsers []*desk.WebPushSubscription, m message) {
 	for _, b := range browsers {
 		s.wg.Go(func() {
 			if staysUnacknowledged(ctx, s.store, s.node, b.Account, e) {
-				s.push(ctx, e, func(desk.Reader, uint64, desk.Time) []*desk.PushBrowser { return []*desk.PushBrowser{b} }, m)
+				s.push(ctx, e, func(desk.Reader, uint64, desk.Time) []*desk.WebPushSubscription {
+					return []*desk.WebPushSubscription{b}
+				}, m)
 			}
 		})
 	}

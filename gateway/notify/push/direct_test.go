@@ -79,7 +79,7 @@ func TestNewLeaderPushesUnacknowledgedMessage(t *testing.T) {
 		t.Errorf("messages that the term's events include: got %d, want 0", got)
 	}
 
-	p.do(p.s.node, &desk.MovePosition{Account: "ben", Seq: term.Start.Seq})
+	p.do(p.s.node, &desk.AdvanceReadPosition{Account: "ben", Seq: term.Start.Seq})
 	if got := count(term.Start.Seq); got != 0 {
 		t.Errorf("acknowledged messages: got %d, want 0", got)
 	}

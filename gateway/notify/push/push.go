@@ -138,8 +138,8 @@ func (s *Sender) ring(ctx context.Context, e desk.Event) {
 		m.Body += ": the patron may be in danger"
 	}
 
-	s.push(ctx, e, func(r desk.Reader, chat uint64, now desk.Time) []*desk.PushBrowser {
-		_, awake := r.PushBrowsersFor(e)
+	s.push(ctx, e, func(r desk.Reader, chat uint64, now desk.Time) []*desk.WebPushSubscription {
+		_, awake := r.WebPushSubscriptionsFor(e)
 		s.pushIfUnacknowledged(ctx, e, awake, m)
 		return r.PushesFor(chat, now)
 	}, m)
@@ -158,9 +158,9 @@ func (s *Sender) callForHelp(ctx context.Context, e desk.Event) {
 // push sends m asynchronously to the subscriptions that recipients selects for e. Requests share no
 // queue, so that a slow service delays only its own.
 func (s *Sender) push(
-	ctx context.Context, e desk.Event, recipients func(desk.Reader, uint64, desk.Time) []*desk.PushBrowser, m message,
+	ctx context.Context, e desk.Event, recipients func(desk.Reader, uint64, desk.Time) []*desk.WebPushSubscription, m message,
 ) {
-	var browsers []*desk.PushBrowser
+	var browsers []*desk.WebPushSubscription
 	var key *desk.PushKey
 	err := s.store.View(ctx, s.node, func(r desk.Reader) (err error) {
 		browsers = recipients(r, e.Chat, e.At)
@@ -192,7 +192,7 @@ func (s *Sender) push(
 }
 
 // send delivers m to one subscription, and deletes the subscription if it has expired.
-func (s *Sender) send(ctx context.Context, key *desk.PushKey, b *desk.PushBrowser, m message) error {
+func (s *Sender) send(ctx context.Context, key *desk.PushKey, b *desk.WebPushSubscription, m message) error {
 	payload, err := json.Marshal(m)
 	if err != nil {
 		return err
@@ -235,7 +235,7 @@ func (s *Sender) send(ctx context.Context, key *desk.PushKey, b *desk.PushBrowse
 	_, _ = io.Copy(io.Discard, io.LimitReader(res.Body, 64<<10)) // drain the body so that the connection is reused
 	switch {
 	case res.StatusCode == http.StatusNotFound || res.StatusCode == http.StatusGone: // RFC 8030 §7.3
-		return s.do(ctx, &desk.RemovePushBrowser{ID: b.ID})
+		return s.do(ctx, &desk.RemoveWebPushSubscription{ID: b.ID})
 	case res.StatusCode >= 300:
 		return fmt.Errorf("the push service responded with %s", res.Status)
 	}

@@ -65,8 +65,8 @@ func newFakeService(t *testing.T) *fakeService {
 	return s
 }
 
-func (s *fakeService) browser() Browser {
-	return Browser{
+func (s *fakeService) browser() BrowserSubscription {
+	return BrowserSubscription{
 		Endpoint: s.own.URL + "/push/1",
 		P256dh:   base64.RawURLEncoding.EncodeToString(s.key.PublicKey().Bytes()),
 		Auth:     base64.RawURLEncoding.EncodeToString(s.secret),
@@ -329,7 +329,7 @@ func TestExpiredSubscriptionIsDeleted(t *testing.T) {
 	for known := true; known; {
 		changed := p.Changed()
 		err := p.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
-			_, err := r.PushBrowser(subscriptionID(service.browser().Endpoint))
+			_, err := r.WebPushSubscription(subscriptionID(service.browser().Endpoint))
 			return err
 		})
 
@@ -359,7 +359,7 @@ func TestNonPublicEndpointsAreRejected(t *testing.T) {
 		"https://push.example/" + strings.Repeat("x", maxEndpoint),
 	} {
 		b.Endpoint = endpoint
-		if err := p.s.Subscribe(t.Context(), "ben", strings.Repeat("b", 64), b); !errors.Is(err, ErrBrowser) {
+		if err := p.s.Subscribe(t.Context(), "ben", strings.Repeat("b", 64), b); !errors.Is(err, ErrBrowserSubscription) {
 			t.Errorf("%.60s: got %v, want ErrBrowser", endpoint, err)
 		}
 	}

@@ -20,15 +20,15 @@ import (
 	"refdesk/cluster/lib/egress"
 )
 
-// Browser is a browser's PushSubscription, as defined by the Push API.
-type Browser struct {
+// BrowserSubscription is a browser's PushSubscription, as defined by the Push API.
+type BrowserSubscription struct {
 	Endpoint string // push service URL
 	P256dh   string // P-256 public key, base64url
 	Auth     string // 16-byte authentication secret, base64url
 }
 
-// ErrBrowser means that a subscription has invalid keys or a disallowed endpoint.
-var ErrBrowser = errors.New("the desk can't send anything to this browser")
+// ErrBrowserSubscription means that a subscription has invalid keys or a disallowed endpoint.
+var ErrBrowserSubscription = errors.New("the desk can't send anything to this browser")
 
 // maxEndpoint is the maximum length of an endpoint URL, in bytes.
 const maxEndpoint = 1500
@@ -69,13 +69,13 @@ func (s *Sender) Key(ctx context.Context) (string, error) {
 }
 
 // Subscribe validates and stores a Web Push subscription for an account's web session.
-func (s *Sender) Subscribe(ctx context.Context, account, session string, b Browser) error {
+func (s *Sender) Subscribe(ctx context.Context, account, session string, b BrowserSubscription) error {
 	public, errPublic := base64.RawURLEncoding.DecodeString(strings.TrimRight(b.P256dh, "="))
 	secret, errSecret := base64.RawURLEncoding.DecodeString(strings.TrimRight(b.Auth, "="))
 	_, errKey := ecdh.P256().NewPublicKey(public)
 	validKeys := errPublic == nil && errSecret == nil && errKey == nil && len(secret) == 16
 	if !validKeys || len(b.Endpoint) > maxEndpoint || !allowedEndpoint(b.Endpoint, s.cfg.Near) {
-		return ErrBrowser
+		return ErrBrowserSubscription
 	}
 
 	data, err := json.Marshal(webpush.Subscription{
@@ -87,7 +87,7 @@ func (s *Sender) Subscribe(ctx context.Context, account, session string, b Brows
 	}
 
 	id := subscriptionID(b.Endpoint)
-	return s.do(ctx, &desk.SetPushBrowser{ID: id, Account: account, Session: session, Sealed: s.seal(id, data)})
+	return s.do(ctx, &desk.SetWebPushSubscription{ID: id, Account: account, Session: session, Sealed: s.seal(id, data)})
 }
 
 // allowedEndpoint checks a client-supplied endpoint URL to prevent SSRF: it must use HTTPS, and an
@@ -107,7 +107,7 @@ func allowedEndpoint(endpoint string, allowLocal bool) bool {
 
 // Unsubscribe deletes the subscription with the given endpoint.
 func (s *Sender) Unsubscribe(ctx context.Context, endpoint string) error {
-	return s.do(ctx, &desk.RemovePushBrowser{ID: subscriptionID(endpoint)})
+	return s.do(ctx, &desk.RemoveWebPushSubscription{ID: subscriptionID(endpoint)})
 }
 
 func subscriptionID(endpoint string) string {

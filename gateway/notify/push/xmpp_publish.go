@@ -27,15 +27,15 @@ const (
 	streamTimeout  = 20 * time.Second // from the DNS lookup to the last response
 )
 
-// ErrTrial explains why a trial copy cannot test push notifications.
-var ErrTrial = errors.New("this is a trial copy (desk.trial), which contacts no push service, so that real phones don't ring")
+// ErrTrialCopy explains why a trial copy cannot test push notifications.
+var ErrTrialCopy = errors.New("this is a trial copy (desk.trial), which contacts no push service, so that real phones don't ring")
 
 // dial opens a stream to an allowed push service. It stays open until ctx ends.
 func (s *XMPPSender) dial(ctx context.Context, domain string) (*s2s.Stream, error) {
 	allowed, err := desk.Get(ctx, s.store, s.node, desk.Reader.PushDomains)
 	switch {
 	case s.cfg.Trial:
-		return nil, ErrTrial
+		return nil, ErrTrialCopy
 	case err != nil:
 		return nil, err
 	case !slices.Contains(allowed, domain):

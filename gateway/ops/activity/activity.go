@@ -14,9 +14,9 @@ import (
 // timeout keeps reading responsive while the cluster has no quorum.
 const timeout = time.Second
 
-// Note reports a deliberate action, if unclaimed chats count against the actor. It ignores failures,
+// Record reports a deliberate action, if unclaimed chats count against the actor. It ignores failures,
 // because the next action reports again.
-func Note(ctx context.Context, store desk.Store, actor desk.Actor) {
+func Record(ctx context.Context, store desk.Store, actor desk.Actor) {
 	if awaited, _ := desk.Get(ctx, store, actor, desk.Reader.AwaitsActivity); !awaited {
 		return
 	}
@@ -24,7 +24,7 @@ func Note(ctx context.Context, store desk.Store, actor desk.Actor) {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 
-	if result, err := store.Do(ctx, desk.Request{Actor: actor, Command: &desk.NoteActivity{}}); err == nil {
+	if result, err := store.Do(ctx, desk.Request{Actor: actor, Command: &desk.RecordActivity{}}); err == nil {
 		_ = store.WaitApplied(ctx, result.Seq)
 	}
 }

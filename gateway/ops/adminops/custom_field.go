@@ -198,8 +198,8 @@ func newFieldName(d *desk.Department, label string) string {
 		return retired.Name
 	}
 
-	base := desk.MakeName(label)
-	base = cmp.Or(desk.MakeName(base[:min(len(base), 32)]), "field")
+	base := desk.DeriveID(label)
+	base = cmp.Or(desk.DeriveID(base[:min(len(base), 32)]), "field")
 	if preset := desk.ReadScale(); strings.EqualFold(label, preset.Label) {
 		base = preset.Name
 	}

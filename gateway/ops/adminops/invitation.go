@@ -31,7 +31,7 @@ func (inv Invitation) OnItsWay() bool { return inv.Sent != "" && inv.Problem == 
 // Invite creates a one-time link for a first sign-in or a password reset, and revokes earlier
 // links. If sendEmail is set, it emails the link when possible. If queuing the email fails, it
 // returns both the link and the error.
-func (m Manager) Invite(ctx context.Context, owner string, kind desk.LinkKind, sendEmail bool) (inv Invitation, err error) {
+func (m Manager) Invite(ctx context.Context, owner string, kind desk.OneTimeLinkKind, sendEmail bool) (inv Invitation, err error) {
 	p, library, err := m.Addressee(ctx, owner)
 	if err != nil {
 		return inv, err
@@ -55,7 +55,7 @@ func (m Manager) Invite(ctx context.Context, owner string, kind desk.LinkKind, s
 	}
 
 	token, hash := auth.NewToken()
-	c := &desk.MakeLink{Hash: hash, Kind: kind, Account: p.Account}
+	c := &desk.CreateOneTimeLink{Hash: hash, Kind: kind, Account: p.Account}
 	ttl := ResetTTL
 	if kind == desk.LinkReset {
 		c.Expires = desk.TimeOf(m.Now().Add(ttl))
@@ -92,7 +92,7 @@ func (m Manager) Invite(ctx context.Context, owner string, kind desk.LinkKind, s
 const noReplyWarning = "\nPlease don't reply to this email. Other staff can read replies, so a reply cancels the link.\n"
 
 // linkEmail composes the invitation or password reset email.
-func linkEmail(kind desk.LinkKind, p *desk.Staff, library, link string, ttl time.Duration) desk.Letter {
+func linkEmail(kind desk.OneTimeLinkKind, p *desk.Staff, library, link string, ttl time.Duration) desk.Letter {
 	n := desk.Letter{Name: p.Name, To: p.Email}
 	if kind == desk.LinkReset {
 		n.Subject = "Reset your help desk password at " + library

@@ -45,7 +45,7 @@ func (m Manager) SetMailAccount(
 ) (_ *desk.MailAccount, err error) {
 	a.Address = strings.TrimSpace(a.Address)
 	if a.Version == 0 {
-		a.ID = desk.MakeName(cmp.Or(a.ID, a.Address))
+		a.ID = desk.DeriveID(cmp.Or(a.ID, a.Address))
 	}
 
 	a.Departments, err = m.departmentIDs(ctx, "departments", a.Departments)

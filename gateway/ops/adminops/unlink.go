@@ -49,7 +49,7 @@ func (m Manager) Unlink(ctx context.Context, x Unlink) (outcome string, err erro
 func (m Manager) unlinkCommand(r desk.Reader, account string, x Unlink) (*desk.RemoveIdentity, error) {
 	if x.WrongPerson && x.Issuer == "" && x.ID == "" && len(r.IdentitiesOf(account)) == 0 {
 		// The admin may mean the user in the conflict, who never had access.
-		if slices.ContainsFunc(r.Namesakes(account), (*desk.Namesake).Waits) {
+		if slices.ContainsFunc(r.UsernameConflicts(account), (*desk.UsernameConflict).Waits) {
 			return nil, invalid("account", account+" has a username conflict with a campus user who never had access. Resolve it first.")
 		}
 		return &desk.RemoveIdentity{Account: account, WrongPerson: true}, nil
@@ -74,9 +74,9 @@ func (m Manager) wrongAddressWarning(ctx context.Context, before, after *desk.St
 		return "", nil
 	}
 
-	accepted := func(l *desk.Link) bool { return l.Kind == desk.LinkInvite && l.Used != 0 }
+	accepted := func(l *desk.OneTimeLink) bool { return l.Kind == desk.LinkInvite && l.Used != 0 }
 	return desk.Get(ctx, m.Store, m.Node, func(r desk.Reader) string {
-		if !slices.ContainsFunc(r.Links(before.Account), accepted) || !r.CanSignIn(before.Account, m.Issuers) {
+		if !slices.ContainsFunc(r.OneTimeLinks(before.Account), accepted) || !r.CanSignIn(before.Account, m.Issuers) {
 			return ""
 		}
 		return "An invitation was already accepted. If that was the wrong person, they still have access: remove them on the " +
@@ -112,7 +112,7 @@ func (m Manager) findIdentity(r desk.Reader, account string, x Unlink) (*desk.Id
 	choices := strings.Join(labels, ", ")
 
 	switch {
-	case x.Issuer == "" && x.ID == "" && slices.ContainsFunc(r.Namesakes(account), (*desk.Namesake).Waits):
+	case x.Issuer == "" && x.ID == "" && slices.ContainsFunc(r.UsernameConflicts(account), (*desk.UsernameConflict).Waits):
 		// The admin may mean the user in the conflict, who never had access.
 		return nil, invalid("id", account+" also has a username conflict. Resolve it first, or specify the linked user by ID: "+choices+".")
 	case len(found) > 1 && !x.WrongPerson:

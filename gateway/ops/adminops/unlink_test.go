@@ -53,7 +53,7 @@ func TestUnlinkRefusals(t *testing.T) {
 	same := func(account string) adminops.Unlink { return adminops.Unlink{Account: account} }
 	wrong := func(account string) adminops.Unlink { return adminops.Unlink{Account: account, WrongPerson: true} }
 	secondAdmin := commands{linkTo(providerURL, "joe")}
-	conflict := commands{&desk.NoteNamesake{Namesake: desk.Namesake{Account: "ana", Subject: "2", Issuer: providerURL}}}
+	conflict := commands{&desk.RecordUsernameConflict{UsernameConflict: desk.UsernameConflict{Account: "ana", Subject: "2", Issuer: providerURL}}}
 
 	for name, c := range map[string]struct {
 		setup commands
@@ -122,12 +122,12 @@ func TestNewAddressWarnsOfAcceptedInvitation(t *testing.T) {
 	hash := strings.Repeat("a", 64)
 	invited := []desk.Command{
 		&desk.SetStaff{Staff: desk.Staff{Account: "lee", Name: "Lee", PublicName: "Lee", Role: desk.RoleViewer, Email: "wrong@u.example"}},
-		&desk.MakeLink{Hash: hash, Kind: desk.LinkInvite, Account: "lee"},
+		&desk.CreateOneTimeLink{Hash: hash, Kind: desk.LinkInvite, Account: "lee"},
 	}
 
 	for name, accept := range map[string][]desk.Command{
 		"not accepted": nil,
-		"password":     {&desk.UseLink{Hash: hash, Kind: desk.LinkInvite, Password: "$argon2id$v=19$x"}},
+		"password":     {&desk.RedeemOneTimeLink{Hash: hash, Kind: desk.LinkInvite, Password: "$argon2id$v=19$x"}},
 		"campus":       {&desk.AdmitIdentity{Issuer: providerURL, Subject: "9", Account: "lee", Invitation: hash}},
 	} {
 		m := newCampusManager(t, append(invited, accept...)...)

@@ -16,10 +16,10 @@ var conflictMessages = errorMessages{
 	"namesake":        "This username conflict has already been resolved.",
 }
 
-// DecideNamesake resolves a conflict: same states whether the LDAP or single sign-on user and the
+// ResolveUsernameConflict resolves a conflict: same states whether the LDAP or single sign-on user and the
 // account's owner are one person. subject is the user's ID at the issuer, and may be "" if the
 // account has only one conflict. It returns a description of the outcome.
-func (m Manager) DecideNamesake(ctx context.Context, account, subject string, same bool) (outcome string, err error) {
+func (m Manager) ResolveUsernameConflict(ctx context.Context, account, subject string, same bool) (outcome string, err error) {
 	p, err := m.Staff(ctx, account)
 	if err != nil {
 		return "", err
@@ -47,7 +47,7 @@ func (m Manager) DecideNamesake(ctx context.Context, account, subject string, sa
 		user = "directory account " + n.Login
 	}
 
-	err = m.commit(ctx, &desk.DecideNamesake{Account: n.Account, Subject: n.Subject, Same: same}, conflictMessages)
+	err = m.commit(ctx, &desk.ResolveUsernameConflict{Account: n.Account, Subject: n.Subject, Same: same}, conflictMessages)
 	switch {
 	case err != nil:
 		return "", err
@@ -66,14 +66,14 @@ func (m Manager) DecideNamesake(ctx context.Context, account, subject string, sa
 
 // findConflict returns an account's username conflict with the given subject. If subject is "",
 // undecided conflicts take precedence.
-func (m Manager) findConflict(ctx context.Context, account, subject string) (*desk.Namesake, error) {
-	found, err := desk.Get(ctx, m.Store, m.Actor, func(r desk.Reader) []*desk.Namesake { return r.Namesakes(account) })
+func (m Manager) findConflict(ctx context.Context, account, subject string) (*desk.UsernameConflict, error) {
+	found, err := desk.Get(ctx, m.Store, m.Actor, func(r desk.Reader) []*desk.UsernameConflict { return r.UsernameConflicts(account) })
 	if err != nil {
 		return nil, err
 	}
 
-	hasUndecided := slices.ContainsFunc(found, func(n *desk.Namesake) bool { return !n.Separated })
-	found = slices.DeleteFunc(found, func(n *desk.Namesake) bool {
+	hasUndecided := slices.ContainsFunc(found, func(n *desk.UsernameConflict) bool { return !n.Separated })
+	found = slices.DeleteFunc(found, func(n *desk.UsernameConflict) bool {
 		return n.Subject != subject && (subject != "" || (hasUndecided && n.Separated))
 	})
 	switch len(found) {

@@ -23,7 +23,7 @@ const (
 type Log struct {
 	store desk.Store
 	now   func() desk.Time
-	retry func(desk.Actor, desk.NoteAccess)
+	retry func(desk.Actor, desk.RecordAccess)
 
 	// recent caches when each read was last audited, to avoid proposing a command for every repeat.
 	// It is only an optimisation: the desk deduplicates audit entries itself.
@@ -32,7 +32,7 @@ type Log struct {
 
 // New returns a Log. retry takes the entries that could not be committed. It must not block, and may
 // be nil.
-func New(store desk.Store, now func() desk.Time, retry func(desk.Actor, desk.NoteAccess)) *Log {
+func New(store desk.Store, now func() desk.Time, retry func(desk.Actor, desk.RecordAccess)) *Log {
 	recent, _ := lru.New[string, desk.Time](maxRecent) // fails only if the size is not positive
 	return &Log{store: store, now: now, retry: retry, recent: recent}
 }
@@ -46,7 +46,7 @@ func (l *Log) Read(ctx context.Context, actor desk.Actor, kind string, number ui
 		return nil
 	}
 
-	err := l.commit(ctx, actor, desk.NoteAccess{What: desk.AuditRead, Of: kind, Ref: number})
+	err := l.commit(ctx, actor, desk.RecordAccess{What: desk.AuditRead, Of: kind, Ref: number})
 	if err == nil {
 		l.recent.Add(key, now)
 	}
@@ -55,10 +55,10 @@ func (l *Log) Read(ctx context.Context, actor desk.Actor, kind string, number ui
 
 // Export records a data export.
 func (l *Log) Export(ctx context.Context, actor desk.Actor, what string) error {
-	return l.commit(ctx, actor, desk.NoteAccess{What: desk.AuditExported, Of: what})
+	return l.commit(ctx, actor, desk.RecordAccess{What: desk.AuditExported, Of: what})
 }
 
-func (l *Log) commit(ctx context.Context, actor desk.Actor, access desk.NoteAccess) error {
+func (l *Log) commit(ctx context.Context, actor desk.Actor, access desk.RecordAccess) error {
 	ctx, cancel := context.WithTimeout(ctx, commitTimeout)
 	defer cancel()
 

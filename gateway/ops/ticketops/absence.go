@@ -31,7 +31,7 @@ func (o Ops) AbsenceNotice(ctx context.Context, account string, now desk.Time, t
 			return name + " is out of office until " + until.Std().In(rota.DefaultZone(rd)).Format("Monday 2 January") + "." +
 				coverNotice(rd, account, tickets)
 		}
-		if status, err := rd.StaffStatus(account, now); err == nil && status.Reach == desk.Unavailable {
+		if status, err := rd.StaffStatus(account, now); err == nil && status.Availability == desk.Unavailable {
 			return name + " is offline."
 		}
 		return ""

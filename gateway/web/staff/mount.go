@@ -13,7 +13,7 @@ import (
 // mount registers the route tables on the staff host.
 func (p *Pages) mount() {
 	for _, rt := range p.publicRoutes() {
-		p.service.Mount(rt.Method, rt.Path, rt.Least, rt.body, rt.rate, rt.Handle)
+		p.service.Mount(rt.Method, rt.Path, rt.MinRole, rt.body, rt.rate, rt.Handle)
 	}
 
 	uploads := uploadLimits()
@@ -22,7 +22,7 @@ func (p *Pages) mount() {
 		if !ok || rt.Method != post {
 			body = web.StaffFormBody
 		}
-		p.service.Mount(rt.Method, rt.Path, rt.Least, body, nil, rt.Handle)
+		p.service.Mount(rt.Method, rt.Path, rt.MinRole, body, nil, rt.Handle)
 	}
 
 	p.service.Mount("", "/", anybody, web.SmallBody, web.PageRate(), notFound)

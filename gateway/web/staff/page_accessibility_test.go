@@ -120,7 +120,7 @@ func furnished(t *testing.T) (l *stafftest.Library, invitation string) {
 	})
 
 	l.Do("rosa", &desk.AssignTicket{Ticket: l.IngestPatronMail("waits", "Have you old maps of the harbour?"), To: "rosa"})
-	l.Do("lena", &desk.NoteAccess{What: desk.AuditRead, Of: desk.AuditTicket, Ref: 1})
+	l.Do("lena", &desk.RecordAccess{What: desk.AuditRead, Of: desk.AuditTicket, Ref: 1})
 	l.Do("lena", &desk.ChangeSites{Add: []string{"https://www.library.example"}})
 	l.As("rosa").Post("/devices", "client", "gajim", "name", "Gajim at the reference desk")
 	addErasure(l)

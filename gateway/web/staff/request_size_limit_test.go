@@ -15,7 +15,7 @@ func TestPublicRoutesRejectLargeBodies(t *testing.T) {
 	fields := []string{"a", strings.Repeat("x", 30<<10), "b", strings.Repeat("x", 30<<10), "c", strings.Repeat("x", 5<<10)}
 
 	for _, rt := range l.Pages.Routes() {
-		if rt.Least != anybody || rt.Method != http.MethodPost {
+		if rt.MinRole != anybody || rt.Method != http.MethodPost {
 			continue
 		}
 		if got := l.Visit().Post(rt.Path, fields...).Status; got != http.StatusRequestEntityTooLarge {

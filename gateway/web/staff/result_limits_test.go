@@ -36,7 +36,7 @@ func TestAuditExportIsComplete(t *testing.T) {
 
 	l := stafftest.NewLibrary(t)
 	for range want {
-		l.Do("lena", &desk.NoteAccess{What: desk.AuditExported, Of: "figures"})
+		l.Do("lena", &desk.RecordAccess{What: desk.AuditExported, Of: "figures"})
 	}
 	if got := strings.Count(l.As("rosa").Get("/audit.csv").Body, ",lena,exported,"); got != want {
 		t.Errorf("got %d rows, want %d", got, want)

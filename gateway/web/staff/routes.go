@@ -19,10 +19,10 @@ import (
 
 // Route is an entry of the routing table.
 type Route struct {
-	Method string    // GET or POST
-	Path   string    // http.ServeMux's pattern, without the method
-	Least  desk.Role // minimum role
-	Handle session.Handler
+	Method  string    // GET or POST
+	Path    string    // http.ServeMux's pattern, without the method
+	MinRole desk.Role // minimum role
+	Handle  session.Handler
 }
 
 // Short names for the tables below.
@@ -60,8 +60,8 @@ func (p *Pages) publicRoutes() []publicRoute {
 		{Route{post, "/sign-out", anybody, b.SignOut}, web.SmallBody, web.HighRate()},
 		{Route{get, "/forgot", anybody, a.ForgotPage}, web.SmallBody, web.PageRate()},
 		{Route{post, "/forgot", anybody, form(a.AskForLink)}, web.SmallBody, web.PageRate()},
-		{Route{get, "/link/{token}", anybody, a.LinkPage}, web.SmallBody, web.PageRate()},
-		{Route{post, "/link/{token}", anybody, form(a.UseLink)}, web.SmallBody, web.PageRate()},
+		{Route{get, "/link/{token}", anybody, a.OneTimeLinkPage}, web.SmallBody, web.PageRate()},
+		{Route{post, "/link/{token}", anybody, form(a.RedeemOneTimeLink)}, web.SmallBody, web.PageRate()},
 		{Route{get, session.WaitLinkPath + "{token}", anybody, s.SignInByLink}, web.SmallBody, web.PageRate()},
 		{Route{get, "/link/provider/{token}", anybody, a.AcceptAtProvider}, web.SmallBody, web.PageRate()},
 		{Route{get, "/link/not-me/{token}", anybody, a.Disown}, web.SmallBody, web.PageRate()},
@@ -90,7 +90,7 @@ func (p *Pages) accountRoutes() []Route {
 		{get, "/{$}", viewer, home},
 		{get, "/sign-out/chats", trainee, b.SignOutChatsPage},
 		{post, "/sign-out/chats", trainee, form(b.SignOutWithChats)},
-		{get, session.ProofPath, viewer, s.StartProof},
+		{get, session.ReauthPath, viewer, s.StartReauth},
 
 		// The manual
 		{get, "/help", viewer, manual.Handler(s)},
@@ -103,7 +103,7 @@ func (p *Pages) accountRoutes() []Route {
 		// The user's own account
 		{get, "/welcome", viewer, a.WelcomePage},
 		{get, "/devices", viewer, a.DevicesPage},
-		{post, "/devices", viewer, s.Proved(a.AddDevice)},
+		{post, "/devices", viewer, s.RequireReauth(a.AddDevice)},
 		{post, "/devices/revoke", viewer, form(a.RevokeDevice)},
 		{post, "/devices/profile", trainee, form(complete(profileFields, a.SetProfile))},
 		{post, "/devices/queues", operator, form(a.SetQueues)},
@@ -115,9 +115,9 @@ func (p *Pages) accountRoutes() []Route {
 		{post, "/devices/lines", trainee, form(a.SetOwnLines)},
 		{post, "/devices/push", trainee, form(a.SetPush)},
 		{post, "/password", viewer, form(a.ChangePassword)},
-		{get, session.SecondStepPath, viewer, a.SecondStepPage},
-		{post, session.SecondStepPath, viewer, form(a.SetSecondStep)},
-		{post, session.SecondStepPath + "/off", viewer, form(a.EndSecondStep)},
+		{get, session.TwoFactorPath, viewer, a.TwoFactorPage},
+		{post, session.TwoFactorPath, viewer, form(a.SetTwoFactor)},
+		{post, session.TwoFactorPath + "/off", viewer, form(a.EndTwoFactor)},
 		{post, "/sessions/end", viewer, form(a.EndSessions)},
 		{get, "/replies", trainee, a.SavedRepliesPage},
 		{post, "/replies", trainee, form(complete(replyFields, a.SetSavedReply))},
@@ -238,7 +238,7 @@ func (p *Pages) questionRoutes() []Route {
 func (p *Pages) adminRoutes() []Route {
 	const admin = desk.RoleAdmin
 	form := session.ParsedForm
-	proved := p.service.Proved
+	proved := p.service.RequireReauth
 	complete := session.Complete
 	a := p.admin
 
@@ -337,10 +337,10 @@ func (p *Pages) adminRoutes() []Route {
 		{post, "/people/{account}/address", admin, proved(session.With(a.Person, a.SetAddress))},
 		{post, "/people/{account}/queues", admin, form(session.With(a.Person, a.SetPersonQueues))},
 		{post, "/people/{account}/invite", admin, proved(a.InvitePerson)},
-		{post, "/people/{account}/second-step", admin, proved(session.With(a.Person, a.EndSecondStepOf))},
+		{post, "/people/{account}/second-step", admin, proved(session.With(a.Person, a.EndTwoFactorOf))},
 		{post, "/people/{account}/disable", admin, a.DisablePerson},
 		{post, "/people/{account}/separate", admin, proved(session.With(a.Person, a.SeparateIdentity))},
-		{post, "/people/{account}/namesake", admin, proved(a.DecideNamesake)},
+		{post, "/people/{account}/namesake", admin, proved(a.ResolveUsernameConflict)},
 		{get, "/sign-ins", admin, a.SignInsPage},
 		{get, "/mail-accounts", admin, a.MailAccountsPage},
 		{get, "/mail-accounts/new", admin, a.NewMailAccountPage},
@@ -393,15 +393,15 @@ func (p *Pages) importRoutes() []Route {
 		kind := func(*http.Request, *session.Identity) (admin.ImportKind, error) { return k, nil }
 		change := form
 		if k.Path == "/import/people" {
-			change = p.service.Proved
+			change = p.service.RequireReauth
 		}
 
 		out = append(out,
-			Route{get, k.Path, k.Least, session.With(kind, a.ImportPage)},
-			Route{post, k.Path, k.Least, form(session.With(kind, a.ReadImport))},
-			Route{get, k.Path + "/{id}", k.Least, session.With(kind, a.ImportPage)},
-			Route{post, k.Path + "/{id}", k.Least, change(session.With(kind, a.ChangeImport))},
-			Route{post, k.Path + "/{id}/undo", k.Least, form(session.With(kind, a.UndoImport))})
+			Route{get, k.Path, k.MinRole, session.With(kind, a.ImportPage)},
+			Route{post, k.Path, k.MinRole, form(session.With(kind, a.ReadImport))},
+			Route{get, k.Path + "/{id}", k.MinRole, session.With(kind, a.ImportPage)},
+			Route{post, k.Path + "/{id}", k.MinRole, change(session.With(kind, a.ChangeImport))},
+			Route{post, k.Path + "/{id}/undo", k.MinRole, form(session.With(kind, a.UndoImport))})
 	}
 
 	return out

@@ -118,6 +118,6 @@ func (p *Pages) Read(account string, chat, seq uint64) { p.board.Read(account, c
 
 // WarnOfIdle sends a one-time warning that an account will be disabled because its owner has not
 // signed in through OIDC recently.
-func (p *Pages) WarnOfIdle(ctx context.Context, who desk.IdleSoon) error {
+func (p *Pages) WarnOfIdle(ctx context.Context, who desk.SoonIdleAccount) error {
 	return p.admin.WarnOfIdle(ctx, who)
 }

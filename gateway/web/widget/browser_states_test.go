@@ -19,7 +19,7 @@ import (
 )
 
 // show sets how a member of staff shows.
-func (h *testDesk) show(account string, s desk.Show) {
+func (h *testDesk) show(account string, s desk.PresenceShow) {
 	h.t.Helper()
 	if err := h.store.Admin(&desk.SetShow{ID: desktest.SessionID(account), Show: s}); err != nil {
 		h.t.Fatal(err)

@@ -92,7 +92,7 @@ func (st *xmlStream) saslError(err error) error {
 // passwordHint accompanies every <not-authorized/>, so it reveals nothing about the account.
 const passwordHint = "Authentication failed. Use a client password from Your account on the staff pages, not your web password."
 
-func (st *xmlStream) saslFailed(c auth.Condition) error {
+func (st *xmlStream) saslFailed(c auth.SASLCondition) error {
 	st.failedLogins++
 
 	failure := element.New(xmpp.NSSASL, "failure").Add(element.New(xmpp.NSSASL, string(c)))

@@ -209,7 +209,7 @@ func (h *elections) assertNotified(term *fakeTerm) {
 
 	term.readUntil("ping", func(el *element.Element) bool { return el.First().Is(xmpp.NSPing, "ping") })
 	h.await("Ana has read it", func(r desk.Reader) (bool, error) {
-		return r.Position("ana") >= result.Seq, nil
+		return r.ReadPosition("ana") >= result.Seq, nil
 	})
 }
 
@@ -252,7 +252,7 @@ func TestMessageRacingShutdownSendsNotice(t *testing.T) {
 func TestShortTermDoesNotHideOutage(t *testing.T) {
 	h := newElections(t)
 	h.first.crash()
-	reached, goOn := h.nodes[0].block(&desk.OpenLibraryLink{})
+	reached, goOn := h.nodes[0].block(&desk.OpenComponentLink{})
 	short := h.elect(0)
 	<-reached
 	short.stepDown()
@@ -264,7 +264,7 @@ func TestShortTermDoesNotHideOutage(t *testing.T) {
 func TestUnrecordedLinkCountsAsOutage(t *testing.T) {
 	h := newElections(t)
 	h.first.stepDown()
-	reached, _ := h.nodes[1].block(&desk.OpenLibraryLink{})
+	reached, _ := h.nodes[1].block(&desk.OpenComponentLink{})
 	short := h.elect(1)
 	<-reached
 	short.crash()
@@ -290,7 +290,7 @@ func TestAPausedLeaderDeliversNothingLate(t *testing.T) {
 func TestAPausedLeaderDoesNotTakeTheLinkBack(t *testing.T) {
 	h := newElections(t)
 	h.first.crash()
-	reached, goOn := h.nodes[0].block(&desk.OpenLibraryLink{})
+	reached, goOn := h.nodes[0].block(&desk.OpenComponentLink{})
 	paused := h.elect(0)
 	<-reached
 	third := h.elect(1)

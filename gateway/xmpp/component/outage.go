@@ -22,7 +22,7 @@ import (
 // outcome is known, because staff must learn of lost messages before they continue. It returns
 // false if the Raft term ends first.
 func (t *term) commitOpen(ctx context.Context, lost time.Time) bool {
-	x := &desk.OpenLibraryLink{Node: t.cfg.Node, Lost: desk.TimeOf(lost), Term: t.number}
+	x := &desk.OpenComponentLink{Node: t.cfg.Node, Lost: desk.TimeOf(lost), Term: t.number}
 	for {
 		_, err := t.store.Do(ctx, desk.Request{Actor: t.node, Command: x})
 		if !desk.Undecided(err) {

@@ -38,7 +38,7 @@ type person struct {
 	stopping bool // accepts no more jobs
 
 	// Only jobs use the following fields.
-	subscription  desk.Subscription
+	subscription  desk.PresenceSubscription
 	devices       map[string]*device // online devices, by resource
 	assumedOnline *time.Timer        // set while a recent message makes the user count as online
 	session       *session           // nil: offline

@@ -188,10 +188,10 @@ func (p *person) subscribed() {
 }
 
 // setSubscription commits a change of the subscription.
-func (p *person) setSubscription(s desk.Subscription) {
+func (p *person) setSubscription(s desk.PresenceSubscription) {
 	if p.subscription != s {
 		p.subscription = s
-		_, _ = p.t.do(&desk.NoteSubscription{Account: p.account, Address: p.storedAddress, Subscription: s})
+		_, _ = p.t.do(&desk.RecordSubscription{Account: p.account, Address: p.storedAddress, Subscription: s})
 	}
 }
 

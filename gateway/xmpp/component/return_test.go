@@ -57,7 +57,7 @@ func (p *phone) assertCount(part string, want int) {
 // isDelivered reports whether the server has confirmed the patron's last message in chat 1.
 func isDelivered(r desk.Reader, account string) (bool, error) {
 	chat, err := r.Chat(1)
-	return err == nil && r.Position(account) >= chat.PatronSeq, err
+	return err == nil && r.ReadPosition(account) >= chat.PatronSeq, err
 }
 
 func TestReturningPhoneOnProsody(t *testing.T) {

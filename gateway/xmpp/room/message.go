@@ -111,7 +111,7 @@ func (s *Service) postMessage(ctx context.Context, c Client, m Message) *xmpp.St
 
 	stored := xmpp.WithoutBody(m.El).Set("from", "").Set("to", "")
 	stripRoomElements(stored)
-	refused, ok := c.Commit(ctx, m.El, &desk.SayInRoom{
+	refused, ok := c.Commit(ctx, m.El, &desk.PostRoomMessage{
 		Department: m.To.Localpart(), ID: xmpp.StoredID(m.El), Body: m.Body, Resend: m.Resend, XML: stored.String(),
 	})
 	switch {

@@ -53,9 +53,9 @@ type ringReceipt struct {
 
 // commitPositions commits the accounts' delivery positions in one command.
 func (r *Router) commitPositions(ctx context.Context, seqs map[string]uint64) {
-	all := &desk.MovePositions{}
+	all := &desk.AdvanceReadPositions{}
 	for _, account := range slices.Sorted(maps.Keys(seqs)) {
-		all.Positions = append(all.Positions, desk.MovePosition{Account: account, Seq: seqs[account]})
+		all.Positions = append(all.Positions, desk.AdvanceReadPosition{Account: account, Seq: seqs[account]})
 	}
 
 	_, err := r.doAsNode(ctx, all)
@@ -77,7 +77,7 @@ func (r *Router) flushPosition(account string) {
 // position returns the account's delivery position, including acknowledgements that this node has
 // not committed yet.
 func (m *member) position(r desk.Reader) uint64 {
-	return max(r.Position(m.account), m.r.acked.get(m.account))
+	return max(r.ReadPosition(m.account), m.r.acked.get(m.account))
 }
 
 // commitRings commits ring receipts. One command per account is enough, because the desk only

@@ -50,5 +50,5 @@ func (m *member) brief(ctx context.Context) {
 // showsOnline reports whether e says that one of the account's sessions has become available. No
 // DutyChanged follows if the account was online already, or has only reconnected.
 func (m *member) showsOnline(e desk.Event) bool {
-	return e.Kind == desk.ShowChanged && e.Staff == m.account && desk.Show(e.Value) == desk.ShowOnline
+	return e.Kind == desk.ShowChanged && e.Staff == m.account && desk.PresenceShow(e.Value) == desk.ShowOnline
 }

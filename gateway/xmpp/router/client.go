@@ -54,7 +54,7 @@ type client struct {
 	state           clientState
 	committed       presence // the presence last committed
 	committedAt     time.Time
-	lostDone        chan struct{} // closed when the LoseSession attempt finishes
+	lostDone        chan struct{} // closed when the MarkSessionLost attempt finishes
 	commitScheduled bool          // a presence commit is pending
 	sent            []sentMessage // lines waiting for receipts from the patron's page
 	caps            string        // the caps hash from which pepNodes was derived
@@ -159,7 +159,7 @@ func appendNewest[T any](list []T, x T, limit int) []T {
 // presence is the presence that a client has sent. The zero value means that it has sent none, or
 // is unavailable.
 type presence struct {
-	show      desk.Show
+	show      desk.PresenceShow
 	hasStatus bool // it includes a status text
 	priority  int64
 	xml       string // the stanza's serialised children, if any

@@ -60,7 +60,7 @@ func (m *member) handle(ctx context.Context, e desk.Event) {
 		m.deliverMessage(ctx, e, m.live())
 	case desk.ChatMessageRedacted:
 		m.messageChanged(ctx, e, m.live())
-	case desk.LinkRestored:
+	case desk.ComponentLinkRestored:
 		m.linkRestored(ctx, e, m.live())
 	case desk.ChatMessageSeen:
 		m.sendReceipts(ctx, e)

@@ -164,7 +164,7 @@ func (c *client) runConsole(
 		c.sendNotice(c.r.domains.Bot(), a.BotWarning)
 	}
 	if ok && a.Open != 0 {
-		if err := c.r.console.NoteRead(ctx, c.actor, desk.AuditTicket, a.Open); err != nil {
+		if err := c.r.console.RecordRead(ctx, c.actor, desk.AuditTicket, a.Open); err != nil {
 			c.r.log.WarnContext(ctx, "failed to write audit log entry", "staff", c.m.account, "err", err)
 		}
 		c.m.await(ctx, func(work context.Context) { c.m.openTicket(work, c, a.Open) })

@@ -132,7 +132,7 @@ func (m *member) deliverConversation(ctx context.Context, e desk.Event, to recip
 		if e.Staff != m.account && m.takesPart(ctx, e.Chat) {
 			m.messageChanged(ctx, e, to)
 		}
-	case desk.LinkRestored:
+	case desk.ComponentLinkRestored:
 		m.linkRestored(ctx, e, to)
 	case desk.EntryAdded:
 		marked, _ := get(ctx, m, func(r desk.Reader) bool { return notice.Open(r, m.account).Marked(e) })

@@ -45,7 +45,7 @@ func (h *testDesk) waitUntil(cond func(desk.Reader) bool) {
 func (h *testDesk) position(account string) (n uint64) {
 	h.t.Helper()
 	h.waitUntil(func(r desk.Reader) (ok bool) {
-		n = r.Position(account)
+		n = r.ReadPosition(account)
 		return true
 	})
 	return n
@@ -401,11 +401,11 @@ func TestSignOffReleasesChats(t *testing.T) {
 	}
 }
 
-// olderStore is a desk on which a node's program doesn't know MovePositions yet.
+// olderStore is a desk on which a node's program doesn't know AdvanceReadPositions yet.
 type olderStore struct{ desk.Store }
 
 func (s olderStore) Do(ctx context.Context, r desk.Request) (desk.Result, error) {
-	if _, late := r.Command.(*desk.MovePositions); late {
+	if _, late := r.Command.(*desk.AdvanceReadPositions); late {
 		return desk.Result{}, &desk.Error{Code: desk.NoQuorum, Field: "version"}
 	}
 	return s.Store.Do(ctx, r)

@@ -30,7 +30,7 @@ func readPresence(el *element.Element) presence {
 
 	p.show = desk.ShowOnline
 	p.hasStatus = el.ChildText(xmpp.NSClient, "status") != ""
-	switch show := desk.Show(el.ChildText(xmpp.NSClient, "show")); show {
+	switch show := desk.PresenceShow(el.ChildText(xmpp.NSClient, "show")); show {
 	case desk.ShowChat, desk.ShowAway, desk.ShowXA, desk.ShowDND:
 		p.show = show
 	}

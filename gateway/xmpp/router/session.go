@@ -128,7 +128,7 @@ func (r *Router) Lost(s c2s.Stream) {
 
 	r.work.Go(func() {
 		defer close(lostDone)
-		if _, err := r.doAsNode(r.ctx, &desk.LoseSession{ID: s.ID()}); err != nil && r.ctx.Err() == nil {
+		if _, err := r.doAsNode(r.ctx, &desk.MarkSessionLost{ID: s.ID()}); err != nil && r.ctx.Err() == nil {
 			r.log.Debug("failed to record lost session", "staff", s.Account(), "err", err)
 		}
 	})

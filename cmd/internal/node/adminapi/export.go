@@ -59,7 +59,7 @@ func (s *Server) export(
 		x := export.Exporter{Store: s.Store, Files: s.Store.Files, Patrons: s.Directory}
 		t, err := write(x, ctx, replica.Admin(), name, f)
 		if err = errors.Join(err, f.Close()); err == nil {
-			err = s.Store.DoAsAdmin(ctx, &desk.NoteAccess{What: desk.AuditExported, Of: of})
+			err = s.Store.DoAsAdmin(ctx, &desk.RecordAccess{What: desk.AuditExported, Of: of})
 		}
 		if err != nil {
 			drop()

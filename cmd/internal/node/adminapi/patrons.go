@@ -82,7 +82,7 @@ func (s *Server) listPatrons(ctx context.Context, a PatronsArgs) (PatronsResult,
 	if a.Name != "" {
 		r.Found, r.Total, err = s.Directory.LookUp(ctx, replica.Admin(), a.Name)
 		if err == nil && r.Total > 0 {
-			err = s.Store.DoAsAdmin(ctx, &desk.NoteAccess{What: desk.AuditRead, Of: desk.AuditDirectory})
+			err = s.Store.DoAsAdmin(ctx, &desk.RecordAccess{What: desk.AuditRead, Of: desk.AuditDirectory})
 		}
 	}
 	return r, err

@@ -30,7 +30,7 @@ func (s *Server) testPush(ctx context.Context, a ByID) ([]PushProbe, error) {
 	case err != nil:
 		return nil, err
 	case s.Config.Desk.Trial:
-		return nil, &ctl.Error{Code: "invalid", Text: push.ErrTrial.Error()}
+		return nil, &ctl.Error{Code: "invalid", Text: push.ErrTrialCopy.Error()}
 	case len(domains) == 0:
 		return nil, &ctl.Error{Code: "invalid", Text: "XMPP push is off; run refdesk settings xmpp.push on"}
 	case a.ID == "":

@@ -239,19 +239,19 @@ func (s *Server) device(ctx context.Context, a DeviceArgs) (DeviceResult, error)
 	}, err
 }
 
-// NamesakeArgs are the arguments of "staff decide".
-type NamesakeArgs struct {
+// UsernameConflictArgs are the arguments of "staff decide".
+type UsernameConflictArgs struct {
 	Account string
 	Subject string // may be empty if the account has only one username conflict
 	Same    bool
 }
 
-func (s *Server) listNamesakes(ctx context.Context, _ struct{}) ([]*desk.Namesake, error) {
-	return desk.Get(ctx, s.Store, s.Store.Actor(), func(r desk.Reader) []*desk.Namesake { return r.Namesakes("") })
+func (s *Server) listUsernameConflicts(ctx context.Context, _ struct{}) ([]*desk.UsernameConflict, error) {
+	return desk.Get(ctx, s.Store, s.Store.Actor(), func(r desk.Reader) []*desk.UsernameConflict { return r.UsernameConflicts("") })
 }
 
-func (s *Server) decideNamesake(ctx context.Context, a NamesakeArgs) (string, error) {
-	outcome, err := s.manager().DecideNamesake(ctx, a.Account, a.Subject, a.Same)
+func (s *Server) resolveUsernameConflict(ctx context.Context, a UsernameConflictArgs) (string, error) {
+	outcome, err := s.manager().ResolveUsernameConflict(ctx, a.Account, a.Subject, a.Same)
 	if a.Same {
 		return outcome, err
 	}

@@ -16,7 +16,7 @@ import (
 // entry is a read or an export that is not in the audit log yet.
 type entry struct {
 	actor  desk.Actor
-	access desk.NoteAccess
+	access desk.RecordAccess
 }
 
 // retryQueue holds up to queueSize entries in memory.
@@ -28,7 +28,7 @@ type retryQueue struct {
 
 // Retry queues an audit entry that could not be committed, for example for lack of a quorum. It
 // never blocks. The entry gets the time at which it is finally committed.
-func (c *Counter) Retry(actor desk.Actor, access desk.NoteAccess) {
+func (c *Counter) Retry(actor desk.Actor, access desk.RecordAccess) {
 	q := &c.retries
 	q.mu.Lock()
 	defer q.mu.Unlock()

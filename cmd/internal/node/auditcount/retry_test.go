@@ -29,7 +29,7 @@ func TestFailedAuditWriteIsReportedAndRetried(t *testing.T) {
 
 		s.Refuse(errors.New("disk error"))
 		front := console.New(s, s.Now, console.Options{RetryAudit: c.Retry})
-		if err := front.NoteExport(t.Context(), desk.StaffActor("lena", "ended"), "chats"); err == nil {
+		if err := front.RecordExport(t.Context(), desk.StaffActor("lena", "ended"), "chats"); err == nil {
 			t.Fatal("the first attempt succeeded")
 		}
 		time.Sleep(2 * desk.AuditCountEvery)

@@ -88,7 +88,7 @@ func (m *Monitor) ldapProblems(ctx context.Context) []problem {
 func (m *Monitor) accountProblems(ctx context.Context) (out []problem) {
 	issuers := m.SSO.Issuers()
 	err := m.Store.View(ctx, m.Store.Actor(), func(r desk.Reader) error {
-		out = conflictProblems(slices.DeleteFunc(r.Namesakes(""), func(n *desk.Namesake) bool { return !n.AppliesTo(issuers) }))
+		out = conflictProblems(slices.DeleteFunc(r.UsernameConflicts(""), func(n *desk.UsernameConflict) bool { return !n.AppliesTo(issuers) }))
 		if r.CampusOnly() && !r.CampusSignIn(issuers).HasAdmin {
 			out = append(out, problem{
 				title: "No admin has campus sign-in",
@@ -105,7 +105,7 @@ func (m *Monitor) accountProblems(ctx context.Context) (out []problem) {
 }
 
 // conflictProblems reports username conflicts that an admin must resolve.
-func conflictProblems(all []*desk.Namesake) (out []problem) {
+func conflictProblems(all []*desk.UsernameConflict) (out []problem) {
 	const decide = " Resolve the conflict on the Staff page, or see refdesk staff conflicts."
 	var joined, waiting []string
 	for _, n := range all {

@@ -114,7 +114,7 @@ func secretCipher(key []byte, kind desk.SecretKind) cipher.AEAD {
 		return auth.NewCipher(Derive(key, AccountPurpose))
 	case desk.SecretCertificate:
 		return NewCipher(key, "refdesk certificate of the desk")
-	case desk.SecretPushKey, desk.SecretPushBrowser, desk.SecretPushDevice:
+	case desk.SecretPushKey, desk.SecretWebPushSubscription, desk.SecretPushDevice:
 		return NewCipher(key, "refdesk push services")
 	}
 	panic("no cipher for secrets of kind " + kind)

@@ -148,7 +148,7 @@ func newSecret(ctx context.Context, s desk.Store, now time.Time) (secret string,
 		result, err = s.Do(ctx, desk.Request{
 			Actor:   replica.Admin(),
 			Key:     desk.IdempotencyKey{Kind: desk.KeyAdmin, Principal: "token", ID: hash}, // survives a leader change
-			Command: &desk.MakeJoinToken{Hash: hash, Expires: at.Add(tokenTTL)},
+			Command: &desk.CreateJoinToken{Hash: hash, Expires: at.Add(tokenTTL)},
 		})
 		if result.At == 0 || result.At.Sub(at).Abs() < time.Minute {
 			break

@@ -128,8 +128,8 @@ func secretReader(key, file string) func() (string, error) {
 }
 
 // Gate returns the authenticator for LDAP users.
-func (s *Service) Gate() *signon.Gate {
-	return &signon.Gate{
+func (s *Service) Gate() *signon.LDAPAuthenticator {
+	return &signon.LDAPAuthenticator{
 		Directory: s.ldap.Load,
 		Rules:     s.Rules,
 		Store:     s.store,
@@ -162,9 +162,9 @@ func (s *Service) RunLDAPSync(ctx context.Context) error {
 	}
 
 	sync := &signon.Sync{
-		Gate:    s.Gate(),
-		Every:   func() time.Duration { return time.Duration(s.currentConfig().LDAP.Every) * time.Minute },
-		Trigger: s.syncNow,
+		LDAPAuthenticator: s.Gate(),
+		Every:             func() time.Duration { return time.Duration(s.currentConfig().LDAP.Every) * time.Minute },
+		Trigger:           s.syncNow,
 	}
 	return s.store.WhileLeading(ctx, sync.Run)
 }

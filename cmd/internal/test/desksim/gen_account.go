@@ -75,7 +75,7 @@ func (s *simulation) accountGenerators() []generator {
 			}
 		}},
 		{3, byLead, func() desk.Command {
-			return &desk.MakeLink{
+			return &desk.CreateOneTimeLink{
 				Hash:    s.newHash(),
 				Kind:    oneOf(s, desk.LinkInvite, desk.LinkReset, desk.LinkBoard, desk.LinkEnrol),
 				Account: s.account,
@@ -83,19 +83,19 @@ func (s *simulation) accountGenerators() []generator {
 			}
 		}},
 		{3, byNode, func() desk.Command {
-			link := pickAny[desk.Link](s)
-			return &desk.UseLink{Hash: link.Hash, Kind: link.Kind, Password: maybe(s, passwordHash)}
+			link := pickAny[desk.OneTimeLink](s)
+			return &desk.RedeemOneTimeLink{Hash: link.Hash, Kind: link.Kind, Password: maybe(s, passwordHash)}
 		}},
 		{2, byNode, func() desk.Command {
-			return &desk.RevokeLink{
-				Hash:  pickAny[desk.Link](s).Hash,
+			return &desk.RevokeOneTimeLink{
+				Hash:  pickAny[desk.OneTimeLink](s).Hash,
 				Cause: oneOf(s, desk.MailHuman, desk.MailHuman, desk.MailAuto, desk.MailBounce),
 			}
 		}},
 		{3, byNode, func() desk.Command {
-			link := pick(s, func(l *desk.Link) bool { return l.ReplaceDue })
+			link := pick(s, func(l *desk.OneTimeLink) bool { return l.ReplaceDue })
 			owner := pick(s, func(p *desk.Staff) bool { return p.Account == link.Account })
-			return &desk.ReplaceLink{Revoked: link.Hash, Hash: s.newHash(), Mail: *s.notice(owner.Email)}
+			return &desk.ReplaceOneTimeLink{Revoked: link.Hash, Hash: s.newHash(), Mail: *s.notice(owner.Email)}
 		}},
 		{2, byStaff, func() desk.Command {
 			return &desk.SetSecondFactor{
@@ -118,7 +118,7 @@ func (s *simulation) accountGenerators() []generator {
 			}
 		}},
 		{2, byNode, func() desk.Command {
-			notice := pick(s, func(n *desk.ChangeNotice) bool { return n.Hash == "" })
+			notice := pick(s, func(n *desk.AccountChangeNotice) bool { return n.Hash == "" })
 			return &desk.QueueChangeNotice{
 				Account: notice.Account,
 				Changes: uint64(len(notice.Changes)),
@@ -127,8 +127,8 @@ func (s *simulation) accountGenerators() []generator {
 			}
 		}},
 		{1, byNode, func() desk.Command {
-			return &desk.DisownChanges{
-				Hash: pick(s, func(n *desk.ChangeNotice) bool { return n.Hash != "" }).Hash,
+			return &desk.DisownAccountChanges{
+				Hash: pick(s, func(n *desk.AccountChangeNotice) bool { return n.Hash != "" }).Hash,
 			}
 		}},
 
@@ -138,28 +138,28 @@ func (s *simulation) accountGenerators() []generator {
 				Hash:     s.newHash(),
 				Account:  s.account,
 				Provider: s.flip(),
-				Way:      oneOf(s, desk.ByPassword, desk.ByLink, desk.ByDirectory, desk.ByProvider),
+				Method:   oneOf(s, desk.ByPassword, desk.ByLink, desk.ByDirectory, desk.ByProvider),
 			}
 		}},
 		{1, byNode, func() desk.Command { return &desk.TouchWebSession{Hash: s.webSession().Hash} }},
 		{1, byNode, func() desk.Command {
-			return &desk.NameBrowser{Hash: s.webSession().Hash, Name: "Firefox"}
+			return &desk.SetBrowserName{Hash: s.webSession().Hash, Name: "Firefox"}
 		}},
 		{1, byNode, func() desk.Command { return &desk.SetPushKey{Public: s.id(), Sealed: s.blob()} }},
 		{2, byNode, func() desk.Command {
 			session := s.webSession()
-			return &desk.SetPushBrowser{
+			return &desk.SetWebPushSubscription{
 				ID:      s.hash(),
 				Account: session.Account,
 				Session: session.Hash,
 				Sealed:  s.blob(),
 			}
 		}},
-		{1, byNode, func() desk.Command { return &desk.RemovePushBrowser{ID: s.hash()} }},
+		{1, byNode, func() desk.Command { return &desk.RemoveWebPushSubscription{ID: s.hash()} }},
 
 		// The audit log
 		{1, byStaff, func() desk.Command {
-			return &desk.NoteAccess{
+			return &desk.RecordAccess{
 				What: oneOf(s, desk.AuditRead, desk.AuditExported),
 				Of:   oneOf(s, "chat", "ticket"),
 				Ref:  s.upTo(5),
@@ -183,7 +183,7 @@ func (s *simulation) accountGenerators() []generator {
 func (s *simulation) maybeInvite(account string) string {
 	hash := rarely(s, s.newHash())
 	if hash != "" {
-		s.do(cliActor, &desk.MakeLink{Hash: hash, Kind: desk.LinkInvite, Account: account})
+		s.do(cliActor, &desk.CreateOneTimeLink{Hash: hash, Kind: desk.LinkInvite, Account: account})
 	}
 	return hash
 }
@@ -227,7 +227,7 @@ func (s *simulation) identityGenerators() []generator {
 			}
 		}},
 		{2, byNode, func() desk.Command {
-			return &desk.DisableIdle{Issuer: oidcIssuer, Directory: maybe(s, ldapIssuer)}
+			return &desk.DisableIdleAccounts{Issuer: oidcIssuer, Directory: maybe(s, ldapIssuer)}
 		}},
 		{1, byNode, func() desk.Command {
 			return &desk.ReportSignIn{
@@ -242,8 +242,8 @@ func (s *simulation) identityGenerators() []generator {
 			}
 		}},
 		{2, byNode, func() desk.Command {
-			return &desk.NoteNamesake{
-				Namesake: desk.Namesake{
+			return &desk.RecordUsernameConflict{
+				UsernameConflict: desk.UsernameConflict{
 					Account: s.account,
 					Subject: s.id(),
 					Issuer:  s.issuer(),
@@ -257,8 +257,8 @@ func (s *simulation) identityGenerators() []generator {
 			}
 		}},
 		{2, byAdmin, func() desk.Command {
-			namesake := pickAny[desk.Namesake](s)
-			return &desk.DecideNamesake{Account: namesake.Account, Subject: namesake.Subject, Same: s.flip()}
+			usernameConflict := pickAny[desk.UsernameConflict](s)
+			return &desk.ResolveUsernameConflict{Account: usernameConflict.Account, Subject: usernameConflict.Subject, Same: s.flip()}
 		}},
 	}
 }

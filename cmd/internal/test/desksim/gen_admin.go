@@ -335,7 +335,7 @@ func (s *simulation) resealSecret() desk.Command {
 	webhook := optional[desk.Webhook](s, nil)
 	factor := optional[desk.SecondFactor](s, nil)
 	certificate := optional[desk.CertificateItem](s, nil)
-	browser := optional[desk.PushBrowser](s, nil)
+	browser := optional[desk.WebPushSubscription](s, nil)
 
 	command := oneOf(s, []desk.ResealSecret{
 		{Kind: desk.SecretMailAccount, ID: mail.Account, Old: mail.Sealed},
@@ -343,7 +343,7 @@ func (s *simulation) resealSecret() desk.Command {
 		{Kind: desk.SecretSecondFactor, ID: factor.Account, Old: factor.Secret},
 		{Kind: desk.SecretCertificate, ID: certificate.Name, Old: certificate.Sealed},
 		{Kind: desk.SecretPushKey, Old: optional[desk.PushKey](s, nil).Sealed},
-		{Kind: desk.SecretPushBrowser, ID: browser.ID, Old: browser.Sealed},
+		{Kind: desk.SecretWebPushSubscription, ID: browser.ID, Old: browser.Sealed},
 	}...)
 	s.noTarget = len(command.Old) == 0
 	command.New = slices.Clone(command.Old)
@@ -355,7 +355,7 @@ func (s *simulation) clusterGenerators() []generator {
 	return []generator{
 		// Membership
 		{2, byAdmin, func() desk.Command {
-			return &desk.MakeJoinToken{Hash: s.hash(), Expires: s.now.Add(time.Hour)}
+			return &desk.CreateJoinToken{Hash: s.hash(), Expires: s.now.Add(time.Hour)}
 		}},
 		{4, byNode, func() desk.Command {
 			return &desk.AdmitNode{

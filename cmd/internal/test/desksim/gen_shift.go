@@ -20,7 +20,7 @@ func (s *simulation) session() string {
 	return session.ID
 }
 
-func (s *simulation) show() desk.Show {
+func (s *simulation) show() desk.PresenceShow {
 	if s.chance(70) {
 		return desk.ShowOnline
 	}
@@ -124,8 +124,8 @@ func (s *simulation) shiftGenerators() []generator {
 			}
 		}},
 		{4, byNode, func() desk.Command { return &desk.CloseSession{ID: s.session(), SignedOff: s.flip()} }},
-		{2, byNode, func() desk.Command { return &desk.LoseSession{ID: s.session()} }},
-		{1, byStaff, func() desk.Command { return &desk.NoteActivity{} }},
+		{2, byNode, func() desk.Command { return &desk.MarkSessionLost{ID: s.session()} }},
+		{1, byStaff, func() desk.Command { return &desk.RecordActivity{} }},
 		{4, byStaff, func() desk.Command {
 			return &desk.SetDuty{On: s.chance(65), For: oneOf(s, 0, time.Minute, time.Hour)}
 		}},
@@ -133,7 +133,7 @@ func (s *simulation) shiftGenerators() []generator {
 			return &desk.EndShift{Chats: s.chatHandovers(), Tickets: s.ticketHandovers()}
 		}},
 		{3, byNode, func() desk.Command {
-			return &desk.OpenWebSession{Hash: s.newHash(), Account: s.account, Way: desk.ByPassword}
+			return &desk.OpenWebSession{Hash: s.newHash(), Account: s.account, Method: desk.ByPassword}
 		}},
 		{3, byStaff, func() desk.Command {
 			return &desk.CloseWebSession{

@@ -44,11 +44,11 @@ func (s *simulation) xmppGenerators() []generator {
 		{1, byStaff, func() desk.Command {
 			return &desk.SetAccountData{Namespace: "urn:example", Item: s.id(), Data: maybe(s, s.blob())}
 		}},
-		{1, byNode, func() desk.Command { return &desk.MovePosition{Account: s.account, Seq: s.seq()} }},
+		{1, byNode, func() desk.Command { return &desk.AdvanceReadPosition{Account: s.account, Seq: s.seq()} }},
 		{1, byNode, func() desk.Command {
-			return &desk.MovePositions{Positions: []desk.MovePosition{{Account: s.account, Seq: s.seq()}}}
+			return &desk.AdvanceReadPositions{Positions: []desk.AdvanceReadPosition{{Account: s.account, Seq: s.seq()}}}
 		}},
-		{1, byNode, func() desk.Command { return &desk.MoveWebPosition{Account: s.account, Seq: s.seq()} }},
+		{1, byNode, func() desk.Command { return &desk.AdvanceWebReadPosition{Account: s.account, Seq: s.seq()} }},
 		{2, byStaff, func() desk.Command {
 			scope := oneOf(s, desk.ReadScope{}, desk.ReadScope{Room: s.department()},
 				desk.ReadScope{Colleague: s.account}, desk.ReadScope{Chat: s.upTo(3)})
@@ -68,7 +68,7 @@ func (s *simulation) xmppGenerators() []generator {
 			return &desk.SetRoomSubject{Department: s.department(), Subject: s.subject()}
 		}},
 		{2, byStaff, func() desk.Command {
-			return &desk.SayInRoom{
+			return &desk.PostRoomMessage{
 				Department: s.department(),
 				ID:         s.id(),
 				Body:       s.text(),
@@ -94,20 +94,20 @@ func (s *simulation) xmppGenerators() []generator {
 		}},
 		{1, byNode, func() desk.Command { return &desk.AwaitAddress{Account: s.account} }},
 		{3, byNode, func() desk.Command {
-			return &desk.NoteSubscription{
+			return &desk.RecordSubscription{
 				Account:      s.account,
 				Address:      staffEmail(s.account),
 				Subscription: oneOf(s, desk.NotAsked, desk.Asked, desk.Subscribed, desk.Declined),
 			}
 		}},
 		{2, byNode, func() desk.Command {
-			return &desk.OpenLibraryLink{
+			return &desk.OpenComponentLink{
 				Node:  s.node(),
 				Lost:  maybe(s, s.now.Add(-time.Minute)),
 				Typed: someOf(s, desk.Typing{Chat: optional[desk.Chat](s, nil).Number, At: s.now}),
 				Term:  maybe(s, s.term),
 			}
 		}},
-		{1, byNode, func() desk.Command { return &desk.CloseLibraryLink{Node: s.node(), Term: s.term} }},
+		{1, byNode, func() desk.Command { return &desk.CloseComponentLink{Node: s.node(), Term: s.term} }},
 	}
 }

@@ -91,7 +91,7 @@ func Log(seed, level uint64, n int) []Entry {
 
 	// Let retention periods run out, then work on what is left.
 	s.pass(oneOf(s, 2*day, 40*day, 400*day, 2500*day))
-	s.asNode(&desk.DisableIdle{Issuer: oidcIssuer})
+	s.asNode(&desk.DisableIdleAccounts{Issuer: oidcIssuer})
 	extend(n / 10)
 	return s.log
 }

@@ -15,7 +15,7 @@ import (
 )
 
 // A namesake from the directory learns nothing of a missed chat, and its patron nothing of the directory.
-func TestWrongPersonKeepsNamesakesApart(t *testing.T) {
+func TestWrongPersonKeepsUsernameConflictsApart(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
 	r := start(t, 1)

@@ -115,7 +115,7 @@ func TestInvalidOneTimeLinks(t *testing.T) {
 func TestBoardLink(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	token, hash := auth.NewToken()
-	l.Do("", &desk.MakeLink{Hash: hash, Kind: desk.LinkBoard, Account: "ana"})
+	l.Do("", &desk.CreateOneTimeLink{Hash: hash, Kind: desk.LinkBoard, Account: "ana"})
 	v := l.Visit()
 	v.Get("/link/"+token).AssertContains(t, http.StatusOK, "sign in as Ana Lima", "Open Chats")
 	if p := v.Post("/link/" + token); p.Location() != "/" {

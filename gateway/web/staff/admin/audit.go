@@ -27,7 +27,7 @@ type auditData struct {
 }
 
 type auditRow struct {
-	At             session.Moment
+	At             session.FormatTime
 	By, What, Link string
 	Changes        []string
 }
@@ -189,12 +189,12 @@ func auditText(a *desk.AuditEntry, zone *time.Location) string {
 }
 
 var signInMethods = map[string]string{
-	desk.ByPassword:  "with their password",
-	desk.ByLink:      "with a one-time link",
-	desk.ByDirectory: "with their directory password",
-	desk.ByProvider:  "with single sign-on",
-	desk.ByProgram:   "with an XMPP client",
-	desk.ByLibrary:   "from the library’s XMPP server",
+	desk.ByPassword:   "with their password",
+	desk.ByLink:       "with a one-time link",
+	desk.ByDirectory:  "with their directory password",
+	desk.ByProvider:   "with single sign-on",
+	desk.ByXMPPClient: "with an XMPP client",
+	desk.ByLibrary:    "from the library’s XMPP server",
 }
 
 // describeFieldChanges returns one line for each changed field of an audit entry. Fields that are
@@ -233,7 +233,7 @@ func (p *Pages) AuditFile(w http.ResponseWriter, r *http.Request, who *session.I
 	}
 
 	f, _ := auditFilter(r, zone)
-	p.NoteExport(r.Context(), who, "audit log")
+	p.RecordExport(r.Context(), who, "audit log")
 	rows := [][]string{{
 		"\ufeffEntry", "Time", "Account", "What", "Of", "Number", "Records", "Whose", "How", "Changes", "Since",
 	}}

@@ -62,7 +62,7 @@ func (p *Pages) LiftBan(w http.ResponseWriter, r *http.Request, who *session.Ide
 // campusNetworks formats the shared networks from the desk's setting and the node's configuration.
 func (p *Pages) campusNetworks() string {
 	var all []string
-	for _, network := range p.Frame.CampusNetworks() {
+	for _, network := range p.Server.CampusNetworks() {
 		all = append(all, network.String())
 	}
 	return strings.Join(all, ", ")

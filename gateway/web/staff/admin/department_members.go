@@ -144,7 +144,7 @@ func (p *Pages) SetMembers(w http.ResponseWriter, r *http.Request, who *session.
 	save := session.With(p.Department, p.saveMembers)
 	adds := r.PostFormValue("add") != "" || form.Field(r, "name") != ""
 	if adds || r.PostForm.Has("waiting") { // "waiting" is the form that the confirmation page sends back
-		save = p.Proved(save)
+		save = p.RequireReauth(save)
 	}
 	return save(w, r, who)
 }

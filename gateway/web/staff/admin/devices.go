@@ -161,7 +161,7 @@ func (p *Pages) RevokeDevice(w http.ResponseWriter, r *http.Request, who *sessio
 
 // ChangePassword handles POST /password.
 func (p *Pages) ChangePassword(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	proof, err := p.ProofForm(r, who, auth.OwnSignIn, "old")
+	proof, err := p.ReauthForm(r, who, auth.OwnSignIn, "old")
 	if err != nil {
 		return err
 	}

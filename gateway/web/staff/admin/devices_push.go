@@ -16,9 +16,9 @@ import (
 type Push interface {
 	// Key returns the VAPID public key, or "" if push notifications are disabled.
 	Key(ctx context.Context) (string, error)
-	// Subscribe stores a subscription for an account. It returns push.ErrBrowser if the subscription is
+	// Subscribe stores a subscription for an account. It returns push.ErrBrowserSubscription if the subscription is
 	// invalid.
-	Subscribe(ctx context.Context, account, session string, b push.Browser) error
+	Subscribe(ctx context.Context, account, session string, b push.BrowserSubscription) error
 	// Unsubscribe deletes the subscription with the given endpoint.
 	Unsubscribe(ctx context.Context, endpoint string) error
 }
@@ -30,7 +30,7 @@ func (p *Pages) SetPush(w http.ResponseWriter, r *http.Request, who *session.Ide
 		return err
 	}
 
-	b := push.Browser{
+	b := push.BrowserSubscription{
 		Endpoint: r.PostFormValue("endpoint"),
 		P256dh:   r.PostFormValue("p256dh"),
 		Auth:     r.PostFormValue("auth"),
@@ -45,7 +45,7 @@ func (p *Pages) SetPush(w http.ResponseWriter, r *http.Request, who *session.Ide
 		err = p.deps.Push.Subscribe(r.Context(), who.Account, who.Session, b)
 	}
 
-	if errors.Is(err, push.ErrBrowser) {
+	if errors.Is(err, push.ErrBrowserSubscription) {
 		return web.NewProblem(http.StatusUnprocessableEntity, web.CodeBadRequest, "Push notifications can’t be delivered to this browser.")
 	}
 	if err != nil {

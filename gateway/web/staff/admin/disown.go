@@ -17,7 +17,7 @@ type disownData struct {
 	Done           bool
 	Moved          bool // the account's email address has changed since the notification
 	ExternalSignIn bool // the account signs in through OIDC or LDAP
-	SecondStep     bool
+	TwoFactor      bool
 }
 
 // Disown handles /link/not-me/{token}, the link in an account change notification. GET only asks
@@ -27,7 +27,7 @@ func (p *Pages) Disown(w http.ResponseWriter, r *http.Request, _ *session.Identi
 	hash := auth.HashToken(r.PathValue("token"))
 	data := disownData{Done: r.Method == http.MethodPost}
 	err := p.View(r.Context(), p.Node(), func(rd desk.Reader) error {
-		n, member, err := rd.ChangeNotice(hash, p.Now())
+		n, member, err := rd.AccountChangeNotice(hash, p.Now())
 		if err == nil {
 			data.Account = member.Account
 			data.Moved = !strings.EqualFold(n.To, member.Email)
@@ -35,7 +35,7 @@ func (p *Pages) Disown(w http.ResponseWriter, r *http.Request, _ *session.Identi
 		return err
 	})
 	if err == nil && data.Done {
-		_, err = p.Do(r.Context(), p.Node(), desk.IdempotencyKey{}, &desk.DisownChanges{Hash: hash})
+		_, err = p.Do(r.Context(), p.Node(), desk.IdempotencyKey{}, &desk.DisownAccountChanges{Hash: hash})
 	}
 
 	if session.Refusal(err, desk.NotFound) != nil {
@@ -45,7 +45,7 @@ func (p *Pages) Disown(w http.ResponseWriter, r *http.Request, _ *session.Identi
 
 	if err == nil {
 		err = p.View(r.Context(), p.Node(), func(rd desk.Reader) error {
-			data.SecondStep = rd.SecondFactor(data.Account) != nil
+			data.TwoFactor = rd.SecondFactor(data.Account) != nil
 			data.ExternalSignIn = p.usesSSO(rd, data.Account)
 			return nil
 		})

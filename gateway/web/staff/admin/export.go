@@ -33,7 +33,7 @@ func (p *Pages) sendConversations(
 		return err
 	}
 
-	p.NoteExport(r.Context(), who, kind.Name)
+	p.RecordExport(r.Context(), who, kind.Name)
 	var out export.Writer
 	name := kind.Name + "-" + wanted.From + "-" + wanted.To
 	if path.Ext(r.URL.Path) == ".json" {
@@ -68,7 +68,7 @@ func (p *Pages) abortExport(r *http.Request, who *session.Identity, of string, e
 
 // LibraryFile handles GET /libraries/{id}/export.zip.
 func (p *Pages) LibraryFile(w http.ResponseWriter, r *http.Request, who *session.Identity, l *desk.Library) error {
-	p.NoteExport(r.Context(), who, "library")
+	p.RecordExport(r.Context(), who, "library")
 	setDownloadHeaders(w, l.ID+".zip", "application/zip")
 	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(time.Hour)) // unsupported by test recorders
 	if _, err := (export.Exporter{Store: p.Store, Files: p.deps.Files}).WriteLibrary(r.Context(), who.Actor, l.ID, w); err != nil {
@@ -91,7 +91,7 @@ func (p *Pages) QuestionsFile(w http.ResponseWriter, r *http.Request, who *sessi
 		what = "questions with text"
 	}
 
-	p.NoteExport(r.Context(), who, what)
+	p.RecordExport(r.Context(), who, what)
 	setDownloadHeaders(w, "questions-"+query.From+"-"+query.To+".csv", csvType)
 	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(time.Hour)) // unsupported by test recorders
 

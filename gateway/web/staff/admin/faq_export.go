@@ -58,7 +58,7 @@ func (p *Pages) downloadFAQs(
 		return err
 	}
 
-	p.NoteExport(r.Context(), who, name)
+	p.RecordExport(r.Context(), who, name)
 	setDownloadHeaders(w, name, "text/csv; charset=utf-8")
 	_, _ = out.WriteTo(w) // fails only if the client has gone
 	return nil

@@ -58,7 +58,7 @@ func (p *Pages) BrokenFAQLinksPage(w http.ResponseWriter, r *http.Request, who *
 func (p *Pages) linkChecker(rd desk.Reader) *faqops.LinkChecker {
 	current, err := url.Parse(p.patronURL(""))
 	return faqops.NewLinkChecker(rd, func(host string) bool {
-		return p.Frame.IsPatronHost(host) || (err == nil && strings.EqualFold(host, current.Host))
+		return p.Server.IsPatronHost(host) || (err == nil && strings.EqualFold(host, current.Host))
 	})
 }
 

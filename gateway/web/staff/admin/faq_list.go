@@ -162,7 +162,7 @@ func (p *Pages) RedirectToHelpCentre(w http.ResponseWriter, r *http.Request, _ *
 }
 
 func (p *Pages) patronURL(path string) string {
-	return strings.TrimSuffix(p.Frame.PatronURL(p.deps.ChatURL), "/") + path
+	return strings.TrimSuffix(p.Server.PatronURL(p.deps.ChatURL), "/") + path
 }
 
 // faqList is one page of a tab.
@@ -252,7 +252,7 @@ func (p *Pages) describeFAQs(rd desk.Reader, who *session.Identity, rows []faqRo
 		row.Overdue = row.DueForReview(desk.TimeOf(now))
 
 		if row.State != desk.FAQStaffOnly { // patrons can often see the screen at a desk
-			row.Preview = wording.FirstWords(p.Frame.Pages().PlainText(desk.CutBytes(row.Answer, 2000)), 140)
+			row.Preview = wording.FirstWords(p.Server.Pages().PlainText(desk.CutBytes(row.Answer, 2000)), 140)
 		}
 		if votes := row.Up + row.Down; votes > 0 {
 			row.Votes = wording.Count(int(votes), "vote")

@@ -31,7 +31,7 @@ type phrasingRow struct {
 	Text   string // proposed phrasing
 	Ticket bool   // Number refers to a ticket rather than a chat
 	Count  uint64 // how often it was searched for
-	When   session.Moment
+	When   session.FormatTime
 	Full   bool // the FAQ has reached desk.MaxPhrasings
 }
 

@@ -36,7 +36,7 @@ func (p *Pages) AddPicture(w http.ResponseWriter, r *http.Request, who *session.
 
 // renderAnswer converts an answer to HTML for staff.
 func (p *Pages) renderAnswer(answer string) template.HTML {
-	return p.Frame.Pages().Markdown(answer, files.StaffPicturesBase)
+	return p.Server.Pages().Markdown(answer, files.StaffPicturesBase)
 }
 
 // missingPictureWarning warns if a saved answer shows an image that the desk does not have. An open

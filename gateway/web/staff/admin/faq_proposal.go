@@ -78,7 +78,7 @@ func (p *Pages) showProposal(w http.ResponseWriter, r *http.Request, who *sessio
 	}
 
 	if data.auditKind != "" {
-		p.NoteRead(r.Context(), who, data.auditKind, data.Number)
+		p.RecordRead(r.Context(), who, data.auditKind, data.Number)
 	}
 	if editor != nil {
 		return p.showFAQ(w, r, who, faqData{Form: *editor}, nil)

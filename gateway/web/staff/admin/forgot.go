@@ -84,7 +84,7 @@ func (p *Pages) ForgotPage(w http.ResponseWriter, r *http.Request, _ *session.Id
 // AskForLink handles POST /forgot and /forgot?wait. It does not read the store, which prevents
 // account enumeration.
 func (p *Pages) AskForLink(w http.ResponseWriter, r *http.Request, _ *session.Identity) error {
-	if ok, _ := p.forgotLimiter.Take(p.Frame.NetworkOf(r).Key); !ok {
+	if ok, _ := p.forgotLimiter.Take(p.Server.NetworkOf(r).Key); !ok {
 		return web.Throttled(time.Minute, "Too many requests from your network. Please wait a minute, then try again.")
 	}
 
@@ -135,7 +135,7 @@ func (p *Pages) mailLink(ctx context.Context, req linkRequest) error {
 //
 // It returns "" if the account is unknown or disabled, has no email address, or got a link
 // recently. OIDC and LDAP users get none either, because a link would let in former staff.
-func (p *Pages) linkKindFor(ctx context.Context, account string) (kind desk.LinkKind, err error) {
+func (p *Pages) linkKindFor(ctx context.Context, account string) (kind desk.OneTimeLinkKind, err error) {
 	err = p.View(ctx, p.Node(), func(rd desk.Reader) error {
 		member, err := rd.StaffMember(account)
 		if session.Refusal(err, desk.NotFound) != nil {
@@ -148,8 +148,8 @@ func (p *Pages) linkKindFor(ctx context.Context, account string) (kind desk.Link
 			return nil
 		}
 
-		links := rd.Links(account)
-		isRecent := func(l *desk.Link) bool { return l.Used == 0 && p.Now().Sub(l.Made) <= resetCooldown }
+		links := rd.OneTimeLinks(account)
+		isRecent := func(l *desk.OneTimeLink) bool { return l.Used == 0 && p.Now().Sub(l.Made) <= resetCooldown }
 		if slices.ContainsFunc(links, isRecent) {
 			return nil
 		}

@@ -34,13 +34,13 @@ func (p *Pages) readIdentities(rd desk.Reader, member *desk.Staff, data *personD
 		data.Joined = append(data.Joined, row)
 	}
 
-	data.Namesakes = p.usernameConflicts(rd, member.Account)
-	unlinked := slices.ContainsFunc(rd.Namesakes(member.Account), func(n *desk.Namesake) bool { return n.Separated })
+	data.UsernameConflicts = p.usernameConflicts(rd, member.Account)
+	unlinked := slices.ContainsFunc(rd.UsernameConflicts(member.Account), func(n *desk.UsernameConflict) bool { return n.Separated })
 	emptied := member.Email == "" && len(rd.Devices(member.Account)) == 0
 	data.NeedsInvitation = (unlinked || emptied) && len(known) == 0 && data.State == "" && !rd.CanSignIn(member.Account, nil)
 
 	// A linked LDAP identity that is in conflict is shown only as a conflict.
-	if slices.ContainsFunc(data.Namesakes, func(n usernameConflictRow) bool { return n.Joined != 0 }) {
+	if slices.ContainsFunc(data.UsernameConflicts, func(n usernameConflictRow) bool { return n.Joined != 0 }) {
 		data.Joined = slices.DeleteFunc(data.Joined, func(j linkedIdentityRow) bool { return j.Directory })
 	}
 }
@@ -79,7 +79,7 @@ func (p *Pages) SeparateIdentity(
 
 // usernameConflictRow is an LDAP or single sign-on user who may own a local account.
 type usernameConflictRow struct {
-	*desk.Namesake
+	*desk.UsernameConflict
 	Owner     string // the name of the account's owner
 	Directory bool
 	Evicts    bool // the user has had access, and can be unlinked as the wrong person
@@ -91,8 +91,8 @@ const maxUsernameConflicts = 5
 // usernameConflicts returns the conflicts of one account, or of all if account is "". Identities
 // that are already linked come first.
 func (p *Pages) usernameConflicts(rd desk.Reader, account string) (rows []usernameConflictRow) {
-	all := rd.Namesakes(account)
-	slices.SortStableFunc(all, func(a, b *desk.Namesake) int { return cmp.Compare(b.Joined, a.Joined) })
+	all := rd.UsernameConflicts(account)
+	slices.SortStableFunc(all, func(a, b *desk.UsernameConflict) int { return cmp.Compare(b.Joined, a.Joined) })
 	name := rd.StaffNames()
 	for _, n := range all {
 		if n.AppliesTo(p.issuers()) {
@@ -106,16 +106,16 @@ func (p *Pages) readUnresolvedConflicts(rd desk.Reader, data *peopleData) {
 	rows := p.usernameConflicts(rd, "")
 	rows = slices.DeleteFunc(rows, func(n usernameConflictRow) bool { return n.Separated })
 	shown := min(len(rows), maxUsernameConflicts)
-	data.Namesakes = rows[:shown]
-	data.MoreNamesakes = len(rows) - shown
+	data.UsernameConflicts = rows[:shown]
+	data.MoreUsernameConflicts = len(rows) - shown
 }
 
-// DecideNamesake handles POST /people/{account}/namesake, which resolves a username conflict.
+// ResolveUsernameConflict handles POST /people/{account}/namesake, which resolves a username conflict.
 // "same" confirms that the user owns the account.
-func (p *Pages) DecideNamesake(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+func (p *Pages) ResolveUsernameConflict(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	account := r.PathValue("account")
 	same := r.PostFormValue("same") != ""
-	outcome, err := p.formManager(r, who).DecideNamesake(r.Context(), account, r.PostFormValue("id"), same)
+	outcome, err := p.formManager(r, who).ResolveUsernameConflict(r.Context(), account, r.PostFormValue("id"), same)
 	switch {
 	case err != nil:
 		return p.NothingChanged(w, r, "/people", err)

@@ -200,7 +200,7 @@ func (p *Pages) showImport(
 				rows = data.Review.Items
 			}
 			for _, row := range rows {
-				row.Cells[1] = p.Frame.Pages().PlainText(row.Cells[1])
+				row.Cells[1] = p.Server.Pages().PlainText(row.Cells[1])
 			}
 		}
 
@@ -289,7 +289,7 @@ func (p *Pages) maySkipPreview(r *http.Request, who *session.Identity, k ImportK
 		return k.kind != desk.ImportedChats
 	}
 
-	needed, err := p.ProofForm(r, who, auth.NewAccess, "confirm")
+	needed, err := p.ReauthForm(r, who, auth.NewAccess, "confirm")
 	return err == nil && !needed.SignIn && !needed.Code
 }
 
@@ -401,7 +401,7 @@ func (p *Pages) applyImport(
 // importRow is a staged, running or finished import.
 type importRow struct {
 	ID, Name, By, Failed string
-	At                   session.Moment
+	At                   session.FormatTime
 	Says                 string // status text
 	Waits, Works         bool   // staged; in progress
 	Passed, Count        uint64

@@ -12,8 +12,8 @@ import (
 
 // ImportKind describes the pages for one kind of import.
 type ImportKind struct {
-	Path  string    // route prefix
-	Least desk.Role // minimum role
+	Path    string    // route prefix
+	MinRole desk.Role // minimum role
 
 	Title, Lead    string
 	Back, BackName string // path and label of the back link
@@ -49,7 +49,7 @@ func ImportKinds() []ImportKind {
 	return []ImportKind{
 		{
 			Path:     "/import/faqs",
-			Least:    desk.RoleLead,
+			MinRole:  desk.RoleLead,
 			Title:    "Import FAQs",
 			Back:     "/faqs",
 			BackName: "FAQs",
@@ -70,7 +70,7 @@ func ImportKinds() []ImportKind {
 		},
 		{
 			Path:     "/import/people",
-			Least:    desk.RoleAdmin,
+			MinRole:  desk.RoleAdmin,
 			Title:    "Import staff",
 			Back:     "/people",
 			BackName: "Staff",
@@ -90,7 +90,7 @@ func ImportKinds() []ImportKind {
 		},
 		{
 			Path:     "/import/replies",
-			Least:    desk.RoleTrainee,
+			MinRole:  desk.RoleTrainee,
 			Title:    "Import saved replies",
 			Back:     "/replies",
 			BackName: "Saved replies",
@@ -104,7 +104,7 @@ func ImportKinds() []ImportKind {
 		},
 		{
 			Path:     "/import/patrons",
-			Least:    desk.RoleLead,
+			MinRole:  desk.RoleLead,
 			Title:    "Patron directory",
 			Back:     "/missed",
 			BackName: "Missed chats",
@@ -122,7 +122,7 @@ func ImportKinds() []ImportKind {
 		},
 		{
 			Path:     "/import/questions",
-			Least:    desk.RoleLead,
+			MinRole:  desk.RoleLead,
 			Title:    "Import recorded questions",
 			Back:     "/record",
 			BackName: "Record a question",
@@ -142,7 +142,7 @@ func ImportKinds() []ImportKind {
 		},
 		{
 			Path:     "/import/chats",
-			Least:    desk.RoleLead,
+			MinRole:  desk.RoleLead,
 			Title:    "Import chats and tickets",
 			Back:     "/figures",
 			BackName: "Statistics",

@@ -18,7 +18,7 @@ import (
 type libraryItem struct {
 	*desk.Library
 	Has       []string // its departments, as "Name (id)"
-	Confirmed session.Moment
+	Confirmed session.FormatTime
 }
 
 // librariesData is the template data for the library list and its creation form.
@@ -38,7 +38,7 @@ type libraryData struct {
 	Seen        string // see form.Fingerprint
 	Ring        string // RingFallback as typed
 	Departments []form.Choice
-	Confirmed   session.Moment
+	Confirmed   session.FormatTime
 	Shade       string        // value of the colour input
 	People      []form.Choice // candidates for safeguarding contact
 }

@@ -183,7 +183,7 @@ type mailAccountData struct {
 	Warnings     []string
 	Facts        []mailTestResult
 	Advice       []string
-	Tested       session.Moment
+	Tested       session.FormatTime
 	Redirect     string // redirect URL to register with the provider
 	SignsIn      bool   // the account needs interactive OAuth authorization
 	Ways         []mailAuthMethod

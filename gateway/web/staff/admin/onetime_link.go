@@ -18,12 +18,12 @@ import (
 // linkData is the data of the page that a one-time link opens.
 type linkData struct {
 	form.Mistake
-	Kind          desk.LinkKind
+	Kind          desk.OneTimeLinkKind
 	Account, Name string
-	Expires       session.Moment
+	Expires       session.FormatTime
 	Devices       string // names of the devices that a new password would revoke
 	Linked        string // campus usernames that can still sign in after a reset
-	Insecure      *session.Insecure
+	Insecure      *session.InsecureNotice
 	Provider      string // name of the OIDC provider, if it can accept the invitation
 	Token         string
 	CampusOnly    bool   // no password can be set
@@ -31,9 +31,9 @@ type linkData struct {
 	landingPage   string // redirect target after accepting an invitation
 }
 
-// LinkPage handles GET /link/{token}. It does not consume the link, because email clients may
+// OneTimeLinkPage handles GET /link/{token}. It does not consume the link, because email clients may
 // prefetch it.
-func (p *Pages) LinkPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+func (p *Pages) OneTimeLinkPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	data, err := p.readLink(r)
 	if err != nil {
 		return err
@@ -55,7 +55,7 @@ func (p *Pages) AcceptAtProvider(w http.ResponseWriter, r *http.Request, _ *sess
 }
 
 func (p *Pages) showLink(w http.ResponseWriter, r *http.Request, who *session.Identity, data *linkData, formErr error) error {
-	title := map[desk.LinkKind]string{
+	title := map[desk.OneTimeLinkKind]string{
 		desk.LinkInvite: "Welcome to the desk", desk.LinkReset: "Reset your password", desk.LinkBoard: "Open Chats",
 	}[data.Kind]
 	data.SignedIn = session.OtherAccount(who, data.Account)
@@ -84,7 +84,7 @@ func (p *Pages) readLink(r *http.Request) (*linkData, error) {
 		return nil, session.NotFound("This link is incomplete. Please copy it from the email again, from https to the last letter.")
 	}
 
-	var l *desk.Link
+	var l *desk.OneTimeLink
 	var member *desk.Staff
 	var devices []*desk.Device
 	var linked []string
@@ -92,7 +92,7 @@ func (p *Pages) readLink(r *http.Request) (*linkData, error) {
 	var linksIdentity, campusOnly bool
 	err := p.View(r.Context(), p.Node(), func(rd desk.Reader) error {
 		var err error
-		l, err = rd.Link(hash)
+		l, err = rd.OneTimeLink(hash)
 		if err == nil {
 			zone = p.Zone(rd, "")
 			linksIdentity = rd.LinksIdentity(l)
@@ -147,15 +147,15 @@ func (p *Pages) readLink(r *http.Request) (*linkData, error) {
 	return data, nil
 }
 
-// UseLink handles POST /link/{token}. It atomically consumes the link and sets the password, then
+// RedeemOneTimeLink handles POST /link/{token}. It atomically consumes the link and sets the password, then
 // signs the user in.
-func (p *Pages) UseLink(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+func (p *Pages) RedeemOneTimeLink(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	data, err := p.readLink(r)
 	if err != nil {
 		return err
 	}
 
-	c := &desk.UseLink{Hash: auth.HashToken(r.PathValue("token")), Kind: data.Kind}
+	c := &desk.RedeemOneTimeLink{Hash: auth.HashToken(r.PathValue("token")), Kind: data.Kind}
 	if data.Kind != desk.LinkBoard {
 		c.Password, err = session.NewPassword(r)
 		if err != nil {

@@ -31,7 +31,7 @@ func assertNamesOtherAccount(t *testing.T, l *stafftest.Library, link string) {
 }
 
 func TestLinkNamesOtherAccount(t *testing.T) {
-	for _, kind := range []desk.LinkKind{desk.LinkInvite, desk.LinkReset, desk.LinkBoard} {
+	for _, kind := range []desk.OneTimeLinkKind{desk.LinkInvite, desk.LinkReset, desk.LinkBoard} {
 		t.Run(string(kind), func(t *testing.T) {
 			l := stafftest.NewLibrary(t)
 			url, err := l.Invite(l.Service.Node(), "rosa", kind)

@@ -109,7 +109,7 @@ func (p *Pages) mailOwner(ctx context.Context, owner string, letter desk.Letter)
 
 // WarnOfIdle sends a one-time warning that an account will be disabled because its owner has not
 // signed in through OIDC recently.
-func (p *Pages) WarnOfIdle(ctx context.Context, who desk.IdleSoon) error {
+func (p *Pages) WarnOfIdle(ctx context.Context, who desk.SoonIdleAccount) error {
 	mailStatus, err := p.mailStatus(ctx)
 	provider := p.Provider()
 	if err != nil || mailStatus.None || who.Email == "" || provider == nil {

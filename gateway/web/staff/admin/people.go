@@ -39,8 +39,8 @@ type peopleData struct {
 	Orphaned       []*desk.Staff // see desk.Reader.OrphanedAccounts
 	GroupsWarning  string        // see adminops.Manager.GroupsWarning
 
-	Namesakes     []usernameConflictRow // unresolved username conflicts, up to maxUsernameConflicts
-	MoreNamesakes int
+	UsernameConflicts     []usernameConflictRow // unresolved username conflicts, up to maxUsernameConflicts
+	MoreUsernameConflicts int
 }
 
 // roleChoices returns the roles as form options, each with a short description.
@@ -137,7 +137,7 @@ func (p *Pages) accountState(rd desk.Reader, member *desk.Staff) string {
 		return "disabled"
 	}
 
-	for _, l := range rd.Links(member.Account) {
+	for _, l := range rd.OneTimeLinks(member.Account) {
 		switch {
 		case l.Kind != desk.LinkInvite || l.Used != 0:
 		case l.Bounced:

@@ -17,10 +17,10 @@ type externalXMPPAccount struct {
 	Address string
 	Usual   string // default JID
 	Bot     string // JID of the bot, whose subscription request the user must accept
-	State   desk.Subscription
-	Match   desk.AddressState // whether the JID is confirmed as theirs
-	Since   session.Moment    // when they first wrote, if awaiting confirmation
-	Only    bool              // the built-in XMPP server is disabled
+	State   desk.PresenceSubscription
+	Match   desk.AddressState  // whether the JID is confirmed as theirs
+	Since   session.FormatTime // when they first wrote, if awaiting confirmation
+	Only    bool               // the built-in XMPP server is disabled
 }
 
 func (p *Pages) externalXMPPAccount(rd desk.Reader, account string) externalXMPPAccount {
@@ -54,7 +54,7 @@ type externalXMPPSection struct {
 // confirmation.
 type pendingXMPPLink struct {
 	Account, Name, Address string
-	Since                  session.Moment
+	Since                  session.FormatTime
 }
 
 func (p *Pages) externalXMPPSection(rd desk.Reader) (l externalXMPPSection) {

@@ -16,24 +16,24 @@ import (
 
 type personData struct {
 	form.Mistake
-	*desk.Staff                  // as stored
-	Seen        string           // see form.Fingerprint
-	Form        *adminops.Person // submitted values; nil to show the stored ones
-	Roles       []form.Choice
-	Departments []form.Choice
-	Queues      []desk.QueueChoice
-	Self        bool
-	State       string
-	Departure   string // what disabling the account would affect
-	SecondStep  bool   // two-factor authentication is enabled
-	Mails       bool
-	Link        string // invitation or reset link, shown once
-	Why         string // why the link is shown, instead of only mailed
-	Library     externalXMPPAccount
-	Typed       string // submitted JID for Library
-	Joined      []linkedIdentityRow
-	Namesakes   []usernameConflictRow
-	Returns     bool // disabled only until OIDC or LDAP grants access again
+	*desk.Staff                        // as stored
+	Seen              string           // see form.Fingerprint
+	Form              *adminops.Person // submitted values; nil to show the stored ones
+	Roles             []form.Choice
+	Departments       []form.Choice
+	Queues            []desk.QueueChoice
+	Self              bool
+	State             string
+	Departure         string // what disabling the account would affect
+	TwoFactor         bool   // two-factor authentication is enabled
+	Mails             bool
+	Link              string // invitation or reset link, shown once
+	Why               string // why the link is shown, instead of only mailed
+	Library           externalXMPPAccount
+	Typed             string // submitted JID for Library
+	Joined            []linkedIdentityRow
+	UsernameConflicts []usernameConflictRow
+	Returns           bool // disabled only until OIDC or LDAP grants access again
 
 	NeedsInvitation bool   // the owner has no way to sign in
 	GroupsWarning   string // see adminops.Manager.GroupsWarning
@@ -78,7 +78,7 @@ func (p *Pages) showPerson(
 		data.Queues = rd.QueueChoices(account)
 		data.State = p.accountState(rd, member)
 		data.Departure = wording.Departure(rd.StaffDeparture(&desk.Staff{Account: account, Disabled: true}))
-		data.SecondStep = rd.SecondFactor(account) != nil
+		data.TwoFactor = rd.SecondFactor(account) != nil
 		p.readIdentities(rd, member, &data)
 		return nil
 	})

@@ -27,7 +27,7 @@ func (p *Pages) SetSetting(w http.ResponseWriter, r *http.Request, who *session.
 	case s.Page == "":
 		return session.PageNotFound()
 	case s.NeedsReauth:
-		return p.Proved(save)(w, r, who)
+		return p.RequireReauth(save)(w, r, who)
 	}
 	return save(w, r, who)
 }

@@ -62,7 +62,7 @@ func (p *Pages) SetupPage(w http.ResponseWriter, r *http.Request, who *session.I
 
 		data.Ready = len(departments) > 0 && len(people) > 0
 		department := defaultOrFirstDepartment(departments)
-		data.Chat = strings.TrimSuffix(p.Frame.PatronURL(p.deps.ChatURL), "/") + "/chat/" + department
+		data.Chat = strings.TrimSuffix(p.Server.PatronURL(p.deps.ChatURL), "/") + "/chat/" + department
 		data.Closed = outsideHours(rd, department, p.Now())
 		data.Needed = p.requiredTasks(rd, len(people), mail, status)
 		data.Later = p.optionalTasks(rd, status)
@@ -248,7 +248,7 @@ func either(ok bool, yes, no string) string {
 // nameTask checks that the desk has a library name and a public URL.
 func (p *Pages) nameTask(name string) setupTask {
 	t := setupTask{Name: "Library name and URL", Topic: TopicAddress, Path: detailsPath, Page: "Library details"}
-	address := p.Frame.PatronURL(p.deps.ChatURL)
+	address := p.Server.PatronURL(p.deps.ChatURL)
 	u, err := url.Parse(address)
 	switch {
 	case name == "" || name == "Library":
@@ -288,14 +288,14 @@ func (p *Pages) certificateTask(status ClusterStatus) setupTask {
 // widgetTask checks that at least one site may embed the widget.
 func (p *Pages) widgetTask() setupTask {
 	t := setupTask{Name: "The widget on your website", Path: "/widget", Page: "Widget"}
-	if sites := p.Frame.Sites(); len(sites) > 0 {
+	if sites := p.Server.Sites(); len(sites) > 0 {
 		t.Done = true
 		t.Text = "These sites may show it: " + strings.Join(sites, ", ") + "."
 		return t
 	}
 
 	t.Text = "Add the library’s website, then copy the embed code into its pages."
-	if refused := p.Frame.RefusedSites(); len(refused) > 0 {
+	if refused := p.Server.RefusedSites(); len(refused) > 0 {
 		t.Text = refused[0].Origin + " has the embed code but isn’t an allowed website yet. Add it if it is yours."
 	}
 	return t

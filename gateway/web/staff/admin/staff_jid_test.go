@@ -29,7 +29,7 @@ func TestAddressOnTheLibrarysServer(t *testing.T) {
 	}
 	v.PostAndFollow("/people/ana/address", "address", "A.Lima@Library.example").AssertContains(t, http.StatusOK, "Chats ring for Ana Lima at a.lima@library.example.")
 	v.Post("/people/ben/address", "address", "a.lima@library.example").AssertContains(t, http.StatusUnprocessableEntity, "already uses that JID")
-	l.DoAsAdmin(&desk.NoteSubscription{Account: "ana", Address: "a.lima@library.example", Subscription: desk.Subscribed})
+	l.DoAsAdmin(&desk.RecordSubscription{Account: "ana", Address: "a.lima@library.example", Subscription: desk.Subscribed})
 	v.Get("/people/ana").AssertContains(t, http.StatusOK, "Chats ring there while they are online")
 	l.As("ana").Get("/devices").AssertContains(t, http.StatusOK, "a.lima@library.example", "accept the contact request of desk@chat.desk.example")
 	v.PostAndFollow("/people/ana/address", "address", "").AssertContains(t, http.StatusOK, "at ana@library.example.", "yet to accept")

@@ -82,7 +82,7 @@ func (data *statsData) Tables() []*stats.Table {
 func (p *Pages) sendStats(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, name string, query statsQuery, records [][]string,
 ) error {
-	p.NoteExport(r.Context(), who, "figures")
+	p.RecordExport(r.Context(), who, "figures")
 	setDownloadHeaders(w, name+"-"+query.From+"-"+query.To+".csv", csvType)
 	if _, err := fmt.Fprint(w, "\ufeff"); err != nil { // Excel needs the BOM to detect UTF-8
 		return err

@@ -73,7 +73,7 @@ func (p *Pages) LibrariesFile(w http.ResponseWriter, r *http.Request, who *sessi
 		return err
 	}
 
-	p.NoteExport(r.Context(), who, "figures of libraries")
+	p.RecordExport(r.Context(), who, "figures of libraries")
 	setDownloadHeaders(w, "libraries-"+wanted.From+"-"+wanted.To+".csv", csvType)
 	rows := [][]string{{
 		"\ufeffMonth", "Library", "Chats", "Answered at home", "Answered by partners", "Not answered",

@@ -19,7 +19,7 @@ type suggestionView struct {
 	ID, NextID string
 	Position   int // in the list, from 1
 
-	When           session.Moment
+	When           session.FormatTime
 	Asked          []markedText
 	Reply, ReplyBy string
 
@@ -147,7 +147,7 @@ func (p *Pages) readTargets(rd desk.Reader, v *suggestionView, selected string) 
 
 		v.Targets = append(v.Targets, suggestionTarget{
 			FAQ:      q,
-			Preview:  wording.Cut(p.Frame.Pages().PlainText(q.Answer), maxPreviewRunes),
+			Preview:  wording.Cut(p.Server.Pages().PlainText(q.Answer), maxPreviewRunes),
 			Selected: len(v.Targets) == 0 && (slug == selected || v.Search != ""),
 			FoundNow: slug == foundNow,
 		})

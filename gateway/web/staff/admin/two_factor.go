@@ -29,8 +29,8 @@ type twoFactorData struct {
 // app.
 const enrolmentTTL = 20 * time.Minute
 
-// SecondStepPage handles GET /second-step.
-func (p *Pages) SecondStepPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+// TwoFactorPage handles GET /second-step.
+func (p *Pages) TwoFactorPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	return p.showTwoFactor(w, r, who, twoFactorData{}, nil)
 }
 
@@ -47,13 +47,13 @@ func (p *Pages) showTwoFactor(
 		}
 
 		library := cmp.Or(rd.Setting(desk.NameSetting), "refdesk")
-		earlier := p.Open(who, session.SecondStepPath, data.Form)
+		earlier := p.Open(who, session.TwoFactorPath, data.Form)
 		data.New, err = p.Accounts.Enrol(who.Account, library, earlier)
 		if err != nil {
 			return err
 		}
 		if data.Form == "" {
-			data.Form = p.Seal(who, session.SecondStepPath, data.New.Sealed, enrolmentTTL)
+			data.Form = p.Seal(who, session.TwoFactorPath, data.New.Sealed, enrolmentTTL)
 		}
 
 		data.QR = template.URL(data.New.QR)
@@ -61,11 +61,11 @@ func (p *Pages) showTwoFactor(
 	})
 }
 
-// SetSecondStep handles POST /second-step. A valid first TOTP code enables or replaces the second
+// SetTwoFactor handles POST /second-step. A valid first TOTP code enables or replaces the second
 // factor.
-func (p *Pages) SetSecondStep(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+func (p *Pages) SetTwoFactor(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	data := twoFactorData{Form: r.PostFormValue("secret")}
-	sealed := p.Open(who, session.SecondStepPath, data.Form)
+	sealed := p.Open(who, session.TwoFactorPath, data.Form)
 	cmd, recovery, ok, err := p.Accounts.FirstCode(who.Account, sealed, r.PostFormValue("code"), p.Config.Now())
 	switch {
 	case err != nil: // the sealed secret is expired or invalid
@@ -85,8 +85,8 @@ func (p *Pages) SetSecondStep(w http.ResponseWriter, r *http.Request, who *sessi
 	return p.showTwoFactor(w, r, who, twoFactorData{Recovery: recovery}, err)
 }
 
-// EndSecondStep handles POST /second-step/off, which disables the user's two-factor authentication.
-func (p *Pages) EndSecondStep(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+// EndTwoFactor handles POST /second-step/off, which disables the user's two-factor authentication.
+func (p *Pages) EndTwoFactor(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	err := p.Prove(w, r, who, auth.OwnSignIn, "confirm")
 	if err == nil {
 		_, err = p.Do(r.Context(), who.Actor, desk.IdempotencyKey{}, &desk.RemoveSecondFactor{Account: who.Account})
@@ -94,16 +94,16 @@ func (p *Pages) EndSecondStep(w http.ResponseWriter, r *http.Request, who *sessi
 	if err != nil {
 		return p.showTwoFactor(w, r, who, twoFactorData{}, err)
 	}
-	return p.Done(w, r, session.SecondStepPath, "Two-factor authentication is off. You can set it up again here.")
+	return p.Done(w, r, session.TwoFactorPath, "Two-factor authentication is off. You can set it up again here.")
 }
 
-// EndSecondStepOf handles POST /people/{account}/second-step, with which an admin resets two-factor
+// EndTwoFactorOf handles POST /people/{account}/second-step, with which an admin resets two-factor
 // authentication for a user who has lost both phone and recovery codes.
-func (p *Pages) EndSecondStepOf(
+func (p *Pages) EndTwoFactorOf(
 	w http.ResponseWriter, r *http.Request, who *session.Identity, member *desk.Staff,
 ) error {
 	if member.Account == who.Account {
-		return p.NotDone(w, r, session.SecondStepPath, "Use this page to turn off your own two-factor authentication.")
+		return p.NotDone(w, r, session.TwoFactorPath, "Use this page to turn off your own two-factor authentication.")
 	}
 	message := member.Name + " signs in with only a password until they set up two-factor authentication again."
 	return p.Perform(w, r, who, &desk.RemoveSecondFactor{Account: member.Account}, "/people/"+member.Account, message)

@@ -120,10 +120,10 @@ func (p *Pages) showWidget(
 
 	saved := data.Widget
 	_ = applyWidgetOptions(&data.Widget, values) // SaveWidget reports the invalid ones
-	data.URL = strings.TrimSuffix(p.Frame.PatronURL(p.deps.ChatURL), "/")
+	data.URL = strings.TrimSuffix(p.Server.PatronURL(p.deps.ChatURL), "/")
 	data.Languages = languageChoices(data.Locale)
 
-	for _, s := range p.Frame.RefusedSites() {
+	for _, s := range p.Server.RefusedSites() {
 		if data.Changes && !slices.Contains(data.Sites, s.Origin) {
 			data.Refused = append(data.Refused, refusedSite{s.Origin, wording.Ago(p.Now(), desk.TimeOf(s.At))})
 		}

@@ -70,12 +70,12 @@ func TestBrowserMessageOutOfSightIsUnread(t *testing.T) {
 func TestBrowserTeamMessageOutOfSightIsUnread(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v)
-	v.Do("ana", &desk.SayInRoom{Department: "reference", Body: strings.Repeat("Shelf\n", 60)})
+	v.Do("ana", &desk.PostRoomMessage{Department: "reference", Body: strings.Repeat("Shelf\n", 60)})
 	s.Open(referenceRoom)
 	s.WaitFor(`$("#duty").textContent && $("#team-log").scrollTop > 0`)
 
 	scrollUp(s, "#team-log")
-	v.Do("ben", &desk.SayInRoom{Department: "reference", Body: "Tea?"})
+	v.Do("ben", &desk.PostRoomMessage{Department: "reference", Body: "Tea?"})
 	s.WaitFor(`$("#team-log").textContent.includes("Tea?") && $("#team-unread").textContent === "1" && !$("#team-newer").hidden`)
 	s.Click("#team-newer")
 	s.WaitFor(`$("#team-unread").textContent === "" && $("#team-newer").hidden && $("#team-log").scrollTop > 0`)

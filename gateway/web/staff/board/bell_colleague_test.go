@@ -209,7 +209,7 @@ func TestColleaguesActionsAreNewOnlyInBell(t *testing.T) {
 	assertUnread(2)
 
 	// An XMPP client has shown the note, but not the snooze.
-	acknowledge := desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.MovePosition{Account: "ben", Seq: last.Seq}}
+	acknowledge := desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.AdvanceReadPosition{Account: "ben", Seq: last.Seq}}
 	if _, err := v.Store.Do(t.Context(), acknowledge); err != nil {
 		t.Fatal(err)
 	}

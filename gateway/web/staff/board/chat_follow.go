@@ -103,7 +103,7 @@ func (feed *eventFeed) auditRead(ctx context.Context, chat uint64) {
 	feed.ifOpen(chat, func(c *followedChat) {
 		if c.needsAudit {
 			c.needsAudit = false
-			feed.wg.Go(func() { feed.client.board.NoteRead(ctx, feed.client.who, desk.AuditChat, chat) })
+			feed.wg.Go(func() { feed.client.board.RecordRead(ctx, feed.client.who, desk.AuditChat, chat) })
 		}
 	})
 }

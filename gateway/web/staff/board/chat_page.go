@@ -96,7 +96,7 @@ func (b *Board) ChatPage(w http.ResponseWriter, r *http.Request, who *session.Id
 	}
 
 	if c.Head.foreign {
-		b.NoteRead(r.Context(), who, desk.AuditChat, n)
+		b.RecordRead(r.Context(), who, desk.AuditChat, n)
 	}
 	if len(c.Lines) > 0 {
 		c.Left = c.Lines[0].N - 1

@@ -60,7 +60,7 @@ func (b *Board) RemovePage(w http.ResponseWriter, r *http.Request, who *session.
 	if len(messages) == 0 || messages[0].Number != number {
 		return &desk.Error{Code: desk.NotFound, Field: desk.FieldChatMessage}
 	}
-	b.NoteRead(r.Context(), who, desk.AuditChat, n)
+	b.RecordRead(r.Context(), who, desk.AuditChat, n)
 
 	f := console.Form{Title: "Remove message", Instructions: "This can’t be undone.", Fields: []console.Field{
 		{Type: console.Fixed, Values: []string{messages[0].Text}},

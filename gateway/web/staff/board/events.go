@@ -53,7 +53,7 @@ type eventFeed struct {
 	open       map[uint64]*followedChat
 	shownSeqs  map[uint64]uint64 // by chat: highest seq displayed by this page
 	readSeqs   map[uint64]uint64 // by chat: read markers from other pages, not yet sent
-	show       desk.Show         // availability that the page displays
+	show       desk.PresenceShow // availability that the page displays
 	wg         sync.WaitGroup
 
 	// Only run uses the following fields.
@@ -192,7 +192,7 @@ func (feed *eventFeed) run(ctx context.Context, after desk.Cursor, recall []uint
 }
 
 // showName returns the wire name of an availability. See parseShow.
-func showName(s desk.Show) string {
+func showName(s desk.PresenceShow) string {
 	switch s {
 	case desk.NoShow:
 		return "off"

@@ -231,7 +231,7 @@ func (feed *eventFeed) sendShow(ctx context.Context, e desk.Event) error {
 		return nil
 	}
 
-	feed.client.session.showChanged(desk.Show(e.Value), e.Seq)
+	feed.client.session.showChanged(desk.PresenceShow(e.Value), e.Seq)
 	show := feed.client.session.currentShow() // the event may predate the "ready" frame
 	if feed.swapShow(show) == show {
 		return nil
@@ -240,7 +240,7 @@ func (feed *eventFeed) sendShow(ctx context.Context, e desk.Event) error {
 }
 
 // swapShow records the availability that the page displays and returns the previous value.
-func (feed *eventFeed) swapShow(show desk.Show) (before desk.Show) {
+func (feed *eventFeed) swapShow(show desk.PresenceShow) (before desk.PresenceShow) {
 	feed.mu.Lock()
 	defer feed.mu.Unlock()
 	before = feed.show

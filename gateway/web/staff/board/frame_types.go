@@ -102,7 +102,7 @@ func (c *client) handleShow(ctx context.Context, f clientFrame) error {
 		c.conn.Close(websocket.StatusTryAgainLater, "session")
 	}
 	if err == nil && show != desk.NoShow {
-		activity.Note(ctx, c.board.Store, c.actor())
+		activity.Record(ctx, c.board.Store, c.actor())
 	}
 	return err
 }

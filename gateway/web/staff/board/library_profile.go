@@ -18,7 +18,7 @@ import (
 type libraryProfile struct {
 	ID, Name  string
 	Text      template.HTML // rendered from Markdown
-	Confirmed session.Moment
+	Confirmed session.FormatTime
 	Mine      bool // the user is a lead of the library and may confirm the profile
 }
 
@@ -59,7 +59,7 @@ func (b *Board) LibraryProfilePage(w http.ResponseWriter, r *http.Request, who *
 		c = libraryProfile{
 			ID:        l.ID,
 			Name:      l.Name,
-			Text:      b.Frame.Pages().Markdown(l.Profile, files.StaffPicturesBase),
+			Text:      b.Server.Pages().Markdown(l.Profile, files.StaffPicturesBase),
 			Confirmed: b.MomentIn(rota.LibraryZone(rd, l), l.ProfileConfirmed),
 		}
 

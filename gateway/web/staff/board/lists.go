@@ -238,7 +238,7 @@ func (o *overview) colleaguesOf(me string, chats map[string]int) (out []*colleag
 
 	out = make([]*colleague, 0, min(all, maxColleagues))
 	for _, p := range o.staff {
-		if !isColleague(p) || (all > maxColleagues && p.status.Reach == desk.Unavailable) || len(out) == maxColleagues {
+		if !isColleague(p) || (all > maxColleagues && p.status.Availability == desk.Unavailable) || len(out) == maxColleagues {
 			continue
 		}
 

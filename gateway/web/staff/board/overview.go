@@ -390,11 +390,11 @@ func (o *overview) countStaff() {
 
 		for _, p := range o.staff {
 			takesChats := !x.TicketsOnly && !p.Disabled && p.Role >= desk.RoleTrainee
-			if !takesChats || p.status.Reach == desk.Unavailable || !anyAnswering(p.Departments) {
+			if !takesChats || p.status.Availability == desk.Unavailable || !anyAnswering(p.Departments) {
 				continue
 			}
 			x.connected++
-			if p.status.Reach == desk.Available && anyAnswering(p.status.On) {
+			if p.status.Availability == desk.Available && anyAnswering(p.status.On) {
 				x.available++
 			}
 		}

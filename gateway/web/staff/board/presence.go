@@ -40,7 +40,7 @@ type pageSession struct {
 	opened         bool
 	sockets        int
 	disconnectedAt time.Time           // when a page last disconnected
-	show           desk.Show           // committed availability
+	show           desk.PresenceShow   // committed availability
 	showSeq        uint64              // seq of the event that reported show
 	choseOffline   bool                // the user explicitly chose to go offline
 	sentSeq        uint64              // highest seq sent to a page that the user must not miss
@@ -63,7 +63,7 @@ func newPresence(node string, store desk.Store, grace time.Duration) *presence {
 // connect adds a socket to the account's session, opening the session if necessary. On success the
 // caller must call disconnect. The availability comes from the user's other pages or, if there are
 // none, from remembered.
-func (s *presence) connect(ctx context.Context, account string, remembered desk.Show) (*pageSession, error) {
+func (s *presence) connect(ctx context.Context, account string, remembered desk.PresenceShow) (*pageSession, error) {
 	p := s.acquireSession(account)
 	ended, err := s.hasEnded(ctx, p)
 	if err != nil {
@@ -112,7 +112,7 @@ func (s *presence) hasEnded(ctx context.Context, p *pageSession) (bool, error) {
 }
 
 // open opens a session on the desk.
-func (s *presence) open(ctx context.Context, p *pageSession, remembered desk.Show) error {
+func (s *presence) open(ctx context.Context, p *pageSession, remembered desk.PresenceShow) error {
 	_, err := s.store.Do(ctx, desk.Request{
 		Actor: desk.NodeActor(s.node),
 		Key:   desk.IdempotencyKey{Kind: desk.KeySession, Principal: p.id, ID: "open"},
@@ -246,7 +246,7 @@ func (s *presence) sessions() []string {
 }
 
 // setShow commits the user's chosen availability for all their pages, on all nodes.
-func (s *presence) setShow(ctx context.Context, p *pageSession, show desk.Show) error {
+func (s *presence) setShow(ctx context.Context, p *pageSession, show desk.PresenceShow) error {
 	others, err := s.otherSessions(ctx, p)
 	if err != nil {
 		return err
@@ -273,7 +273,7 @@ func (s *presence) setShow(ctx context.Context, p *pageSession, show desk.Show) 
 }
 
 // commitShow commits the availability of one session.
-func (s *presence) commitShow(ctx context.Context, p *pageSession, show desk.Show) error {
+func (s *presence) commitShow(ctx context.Context, p *pageSession, show desk.PresenceShow) error {
 	result, err := s.store.Do(ctx, desk.Request{Actor: p.actor, Command: showCommand(p.id, show)})
 	if err == nil {
 		p.showChanged(show, result.Seq)
@@ -282,7 +282,7 @@ func (s *presence) commitShow(ctx context.Context, p *pageSession, show desk.Sho
 }
 
 // showChanged records an availability that was committed, here or by a page on another node.
-func (p *pageSession) showChanged(show desk.Show, seq uint64) {
+func (p *pageSession) showChanged(show desk.PresenceShow, seq uint64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if seq >= p.showSeq {
@@ -294,12 +294,12 @@ func (p *pageSession) showChanged(show desk.Show, seq uint64) {
 
 // showCommand returns the command that sets a session's availability. On the board "away" is always
 // an explicit choice, so it takes effect at once.
-func showCommand(id string, show desk.Show) *desk.SetShow {
+func showCommand(id string, show desk.PresenceShow) *desk.SetShow {
 	return &desk.SetShow{ID: id, Show: show, Status: show == desk.ShowAway}
 }
 
 // currentShow returns the user's committed availability.
-func (p *pageSession) currentShow() desk.Show {
+func (p *pageSession) currentShow() desk.PresenceShow {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.show

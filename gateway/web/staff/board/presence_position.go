@@ -46,7 +46,7 @@ func (s *presence) commitPosition(ctx context.Context, p *pageSession) {
 		return
 	}
 
-	request := desk.Request{Actor: desk.NodeActor(s.node), Command: &desk.MoveWebPosition{Account: p.account, Seq: seq}}
+	request := desk.Request{Actor: desk.NodeActor(s.node), Command: &desk.AdvanceWebReadPosition{Account: p.account, Seq: seq}}
 	_, err := s.store.Do(ctx, request)
 	if desk.Undecided(err) {
 		return

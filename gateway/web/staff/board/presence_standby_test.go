@@ -23,7 +23,7 @@ func TestNewPageContinuesStandby(t *testing.T) {
 		t.Fatal(err)
 	}
 	s.do(desk.NodeActor("n0"), &desk.OpenWebSession{Hash: id, Account: "ana"})
-	s.do(desk.NodeActor("n0"), &desk.SetPushBrowser{ID: id, Account: "ana", Session: id, Sealed: []byte("x")})
+	s.do(desk.NodeActor("n0"), &desk.SetWebPushSubscription{ID: id, Account: "ana", Session: id, Sealed: []byte("x")})
 
 	s.do(desk.StaffActor("ana", ""), &desk.SetDuty{On: true, For: time.Hour})
 	s.leave(s.one, s.open(s.one, desk.ShowOnline))

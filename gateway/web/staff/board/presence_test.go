@@ -37,7 +37,7 @@ func (s *presenceFixture) do(actor desk.Actor, c desk.Command) {
 	}
 }
 
-func (s *presenceFixture) open(p *presence, remembered desk.Show) *pageSession {
+func (s *presenceFixture) open(p *presence, remembered desk.PresenceShow) *pageSession {
 	s.Helper()
 	x, err := p.connect(s.Context(), "ana", remembered)
 	if err != nil {
@@ -132,7 +132,7 @@ func TestAvailabilityAppliesToAllPages(t *testing.T) {
 	here := s.open(s.one, desk.ShowOnline)
 	there := s.open(s.two, desk.NoShow)
 	for _, c := range []struct {
-		show desk.Show
+		show desk.PresenceShow
 		want desk.DutyState
 	}{{desk.ShowAway, desk.DutyAway}, {desk.NoShow, desk.DutyGone}, {desk.ShowOnline, desk.DutyOn}, {desk.NoShow, desk.DutyGone}} {
 		if err := s.two.setShow(t.Context(), there, c.show); err != nil {

@@ -57,9 +57,9 @@ func TestBrowserLongTeamMessageOpensAtItsBeginning(t *testing.T) {
 	s.Open(referenceRoom)
 	s.WaitFor(`$("#duty").textContent`)
 
-	v.Do("ben", &desk.SayInRoom{Department: "reference", Body: "Minutes" + manyLines})
+	v.Do("ben", &desk.PostRoomMessage{Department: "reference", Body: "Minutes" + manyLines})
 	s.WaitFor(beginsAtTop("#team-log", "Minutes") + ` && $("#team-unread").textContent === ""`)
-	v.Do("ben", &desk.SayInRoom{Department: "reference", Body: "Tea?"})
+	v.Do("ben", &desk.PostRoomMessage{Department: "reference", Body: "Tea?"})
 	s.WaitFor(`$("#team-log").textContent.includes("Tea?") && $("#team-unread").textContent === "1" && ` + beginsAtTop("#team-log", "Minutes"))
 }
 

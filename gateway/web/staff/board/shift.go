@@ -66,7 +66,7 @@ func (b *Board) Shift(w http.ResponseWriter, r *http.Request, who *session.Ident
 	}
 
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
-	return b.Frame.Pages().StaffPart(w, "board", "shift-parts", map[string]any{"Shift": shift, "Who": who, "Key": ""})
+	return b.Server.Pages().StaffPart(w, "board", "shift-parts", map[string]any{"Shift": shift, "Who": who, "Key": ""})
 }
 
 func (b *Board) readShift(r *http.Request, who *session.Identity, view *board) (shiftData, error) {

@@ -47,11 +47,11 @@ type signOutChat struct {
 	Number     uint64
 	Who, Where string
 	Text       string
-	Note       string         // the hand-over note of a rejected form
-	Promised   session.Moment // promised response time; zero if none
-	Danger     bool           // its patron has written that they are in danger
-	Waiting    bool           // its patron is waiting for an answer
-	Left       bool           // its patron has left
+	Note       string             // the hand-over note of a rejected form
+	Promised   session.FormatTime // promised response time; zero if none
+	Danger     bool               // its patron has written that they are in danger
+	Waiting    bool               // its patron is waiting for an answer
+	Left       bool               // its patron has left
 	Ways       []form.Choice
 	Colleagues []form.Choice
 }
@@ -182,12 +182,12 @@ func (b *Board) handoverTargets(rd desk.Reader, who *session.Identity) (out []fo
 		if err != nil {
 			return nil, err
 		}
-		if status.Reach == desk.Unavailable || status.Busy {
+		if status.Availability == desk.Unavailable || status.Busy {
 			continue
 		}
 
 		name := session.StaffName(rd, p.Account)
-		if status.Reach != desk.Available {
+		if status.Availability != desk.Available {
 			name += " (away)"
 		}
 		out = append(out, form.Choice{Value: toColleague + p.Account, Name: name})

@@ -84,7 +84,7 @@ func (b *Board) Socket(w http.ResponseWriter, r *http.Request, who *session.Iden
 	}
 	defer release()
 
-	ctx, done, ok := b.Frame.Hold(r.Context(), w)
+	ctx, done, ok := b.Server.Hold(r.Context(), w)
 	if !ok {
 		return &desk.Error{Code: desk.Stopping}
 	}
@@ -159,7 +159,7 @@ func (c *client) serve(ctx context.Context) {
 }
 
 // connect joins the desk session shared by the user's pages.
-func (c *client) connect(ctx context.Context, remembered desk.Show) (*pageSession, error) {
+func (c *client) connect(ctx context.Context, remembered desk.PresenceShow) (*pageSession, error) {
 	ctx, cancel := context.WithTimeout(ctx, c.board.Config.CommitTimeout)
 	defer cancel()
 	p, err := c.board.presence.connect(ctx, c.who.Account, remembered)
@@ -187,7 +187,7 @@ func validID(id string) bool {
 }
 
 // parseShow parses the wire name of an availability.
-func parseShow(word string) (desk.Show, bool) {
+func parseShow(word string) (desk.PresenceShow, bool) {
 	switch word {
 	case "online":
 		return desk.ShowOnline, true

@@ -421,7 +421,7 @@ func TestAckAdvancesDeliveryPosition(t *testing.T) {
 	v.Eventually("the position moves", func() bool {
 		var at uint64
 		v.Read(func(rd desk.Reader) error {
-			at = rd.Position("ana")
+			at = rd.ReadPosition("ana")
 			return nil
 		})
 		return at == r.Seq

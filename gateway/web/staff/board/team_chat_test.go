@@ -66,7 +66,7 @@ func TestTeamChatRefusals(t *testing.T) {
 func TestTeamChatShowsAllUnreadThenPages(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	for i := range 120 {
-		l.Do("ben", &desk.SayInRoom{Department: "reference", Body: fmt.Sprintf("Message %d.", i)})
+		l.Do("ben", &desk.PostRoomMessage{Department: "reference", Body: fmt.Sprintf("Message %d.", i)})
 	}
 
 	ana := l.As("ana")
@@ -80,14 +80,14 @@ func TestTeamChatShowsAllUnreadThenPages(t *testing.T) {
 func TestBrowserTeamChatIsLive(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v)
-	v.Do("ben", &desk.SayInRoom{Department: "reference", Body: "The printer is down."})
+	v.Do("ben", &desk.PostRoomMessage{Department: "reference", Body: "The printer is down."})
 	s.WaitFor(`$("#team-unread").textContent === "1"`)
 
 	s.Inject(webtest.Axe(t))
 	s.Open(referenceRoom)
 	s.Click("#team-text")
 	s.Press("Thanks")
-	v.Do("ben", &desk.SayInRoom{Department: "reference", Body: "It works again."})
+	v.Do("ben", &desk.PostRoomMessage{Department: "reference", Body: "It works again."})
 	s.WaitFor(`all("[data-message]").length === 2 && $("#team-unread").textContent === ""`)
 
 	s.Enter()
@@ -114,7 +114,7 @@ func TestBrowserViewerIsToldOfEndedSession(t *testing.T) {
 	s.WaitFor(poll + `!$("#team-signed-out").hidden`)
 	s.CheckLayout("team-signed-out")
 
-	v.Do("ben", &desk.SayInRoom{Department: "reference", Body: "The printer is down."})
+	v.Do("ben", &desk.PostRoomMessage{Department: "reference", Body: "The printer is down."})
 	s.Run(signIn)
 	s.WaitFor(poll + `$("#team-signed-out").hidden && $("[data-message]")`)
 }

@@ -44,7 +44,7 @@ func TestEditedMessagesAreHidden(t *testing.T) {
 			for _, m := range append([]sent{original}, c.then...) {
 				to := map[string]string{"ana": "ben", "ben": "ana"}[m.from]
 				v.Do(m.from, &desk.SendStanza{To: to, ID: m.id, Body: "Version-" + m.id, XML: m.xml})
-				v.Do(m.from, &desk.SayInRoom{Department: "reference", ID: m.id, Body: "Version-" + m.id, XML: m.xml})
+				v.Do(m.from, &desk.PostRoomMessage{Department: "reference", ID: m.id, Body: "Version-" + m.id, XML: m.xml})
 			}
 
 			ana := v.As("ana")
@@ -82,7 +82,7 @@ func TestBrowserWithdrawnTextLeavesOpenPage(t *testing.T) {
 	v.Do("ben", &desk.SendStanza{To: "ana", ID: "b", XML: retracts("a")})
 	s.WaitFor(`!all("#team-log, #notices, #latest").some((el) => el.textContent.includes("Oops"))`)
 
-	v.Do("ben", &desk.SayInRoom{Department: "reference", Body: "The printer is down."})
+	v.Do("ben", &desk.PostRoomMessage{Department: "reference", Body: "The printer is down."})
 	s.Open(referenceRoom)
 	own := v.OpenTicket("Renew?", "bea@patron.example")
 	v.Do("lena", &desk.AssignTicket{Ticket: own, To: "ana"})

@@ -67,7 +67,7 @@ func TestBrowserTeamChatStaysUnreadWithoutFocus(t *testing.T) {
 	s.Open(referenceRoom)
 
 	s.Run(`document.hasFocus = () => false`)
-	v.Do("ben", &desk.SayInRoom{Department: "reference", Body: "The printer is down."})
+	v.Do("ben", &desk.PostRoomMessage{Department: "reference", Body: "The printer is down."})
 	s.WaitFor(`$("[data-message]")`)
 	assertTeamCount(t, v.As("ana"), "1")
 

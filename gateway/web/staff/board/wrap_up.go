@@ -25,7 +25,7 @@ type wrapUpRow struct {
 	*desk.Chat
 	Question, Last string
 	Reason         string
-	Ended          session.Moment
+	Ended          session.FormatTime
 	Danger         bool
 
 	Choices     []string // the department's tags; empty if it allows any

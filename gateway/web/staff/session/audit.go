@@ -6,15 +6,15 @@ import (
 	"context"
 )
 
-// NoteRead writes an audit entry for reading a chat or ticket, unless it is the user's own. kind is
+// RecordRead writes an audit entry for reading a chat or ticket, unless it is the user's own. kind is
 // desk.AuditChat or desk.AuditTicket.
-func (s *Service) NoteRead(ctx context.Context, who *Identity, kind string, number uint64) {
-	s.logAuditError(ctx, who, s.Console.NoteRead(ctx, who.Actor, kind, number))
+func (s *Service) RecordRead(ctx context.Context, who *Identity, kind string, number uint64) {
+	s.logAuditError(ctx, who, s.Console.RecordRead(ctx, who.Actor, kind, number))
 }
 
-// NoteExport writes an audit entry for a data export.
-func (s *Service) NoteExport(ctx context.Context, who *Identity, what string) {
-	s.logAuditError(ctx, who, s.Console.NoteExport(ctx, who.Actor, what))
+// RecordExport writes an audit entry for a data export.
+func (s *Service) RecordExport(ctx context.Context, who *Identity, what string) {
+	s.logAuditError(ctx, who, s.Console.RecordExport(ctx, who.Actor, what))
 }
 
 // logAuditError logs a failure to write an audit entry. It does nothing if err is nil.

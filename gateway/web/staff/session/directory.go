@@ -50,7 +50,7 @@ func (s *Service) JoinDirectory(w http.ResponseWriter, r *http.Request, who *Ide
 	attempt := auth.WebAttempt{
 		Username: form.Field(r, "login"),
 		Password: r.PostFormValue("theirs"),
-		From:     s.Frame.Address(r),
+		From:     s.Server.Address(r),
 	}
 
 	if err := s.Prove(w, r, who, auth.OwnSignIn, "confirm"); err != nil {

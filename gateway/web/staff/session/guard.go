@@ -60,7 +60,7 @@ const Anybody desk.Role = 0
 // Mount registers a handler on the staff host for users with at least minRole. An empty method
 // matches all methods. A route for Anybody must have a rate limit.
 func (s *Service) Mount(method, path string, minRole desk.Role, body web.BodyLimit, rate *limit.Buckets, h Handler) {
-	s.Frame.Staff().Mount(web.Route{
+	s.Server.Staff().Mount(web.Route{
 		Pattern:       strings.TrimSpace(method + " " + path),
 		Body:          body,
 		Rate:          rate,
@@ -85,22 +85,22 @@ func (s *Service) guard(minRole desk.Role, handle Handler) http.HandlerFunc {
 		h.Set("Referrer-Policy", "same-origin")
 
 		who, err := s.authenticate(r)
-		enrolmentPage := r.URL.Path == SecondStepPath || r.URL.Path == ProofPath
+		enrolmentPage := r.URL.Path == TwoFactorPath || r.URL.Path == ReauthPath
 		enrolFirst := minRole != Anybody && who != nil && who.MustEnrol && !enrolmentPage
 
 		switch {
 		case err != nil:
 		case enrolFirst && r.Method == http.MethodGet && WantsPage(r):
-			err = Redirect(w, r, SecondStepPath)
+			err = Redirect(w, r, TwoFactorPath)
 		case enrolFirst:
 			err = web.NewProblem(http.StatusForbidden, web.CodeForbidden, "Please set up two-factor authentication first.")
-		case r.Method == http.MethodPost && !s.Frame.Encrypted(r) && !s.plainLoopback(r):
-			advice, line := s.Frame.Proxy(r)
+		case r.Method == http.MethodPost && !s.Server.Encrypted(r) && !s.plainLoopback(r):
+			advice, line := s.Server.Proxy(r)
 			err = web.NewProblem(http.StatusForbidden, web.CodeForbidden, strings.TrimSpace(
 				"This connection is not encrypted, so nothing can be sent over it. Please open the page with https. "+advice+" "+line))
 		case minRole == Anybody || (who != nil && who.Role >= minRole):
 			if who != nil && isUserNavigation(r) {
-				activity.Note(r.Context(), s.Store, who.Actor)
+				activity.Record(r.Context(), s.Store, who.Actor)
 			}
 			if err = form.CheckLength(r); err == nil {
 				err = handle(w, r, who)
@@ -163,7 +163,7 @@ func (s *Service) writeError(w http.ResponseWriter, r *http.Request, who *Identi
 		s.Log.ErrorContext(r.Context(), "staff page failed", "route", r.Pattern, "err", err)
 	}
 	if !WantsPage(r) {
-		s.Frame.WriteProblem(w, r, p)
+		s.Server.WriteProblem(w, r, p)
 		return
 	}
 	if p.RetryAfter > 0 {

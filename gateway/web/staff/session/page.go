@@ -19,14 +19,14 @@ import (
 // Page holds the data and layout options for rendering a staff template.
 type Page struct {
 	Title   string
-	Section string    // path of the current entry in the navigation
-	Board   bool      // the page is the live board, which embeds the chat pane
-	Scripts []string  // in addition to the common scripts
-	Status  int       // 0 means 200
-	Wide    bool      // use the wide layout
-	Undo    *Undo     // shown with the flash message
-	Confirm string    // password field name, if the form needs reauthentication (auth.OwnSignIn)
-	Proof   ProofForm // data for the "proof" template; filled in if Confirm is set
+	Section string     // path of the current entry in the navigation
+	Board   bool       // the page is the live board, which embeds the chat pane
+	Scripts []string   // in addition to the common scripts
+	Status  int        // 0 means 200
+	Wide    bool       // use the wide layout
+	Undo    *Undo      // shown with the flash message
+	Confirm string     // password field name, if the form needs reauthentication (auth.OwnSignIn)
+	Reauth  ReauthForm // data for the "proof" template; filled in if Confirm is set
 	Data    any
 	// Err is the reason a form was rejected. A validation error is displayed if Data embeds
 	// form.Mistake. Render returns any other error.
@@ -68,8 +68,8 @@ type layoutData struct {
 	// TrialWarning is the result of Config.TrialWarning.
 	TrialWarning string
 	// Moment formats a time in the default time zone, and MomentFor in a department's.
-	Moment    func(desk.Time) (Moment, error)
-	MomentFor func(department string, t desk.Time) (Moment, error)
+	Moment    func(desk.Time) (FormatTime, error)
+	MomentFor func(department string, t desk.Time) (FormatTime, error)
 	// Setting returns the data for the "setting" template.
 	Setting func(name string) (settingForm, error)
 }
@@ -93,7 +93,7 @@ type settingForm struct {
 func (s *Service) Render(w http.ResponseWriter, r *http.Request, who *Identity, name string, p Page) error {
 	err := p.takeFormError()
 	if err == nil && p.Confirm != "" {
-		p.Proof, err = s.ProofForm(r, who, auth.OwnSignIn, p.Confirm)
+		p.Reauth, err = s.ReauthForm(r, who, auth.OwnSignIn, p.Confirm)
 	}
 	if err != nil {
 		return err
@@ -106,7 +106,7 @@ func (s *Service) Render(w http.ResponseWriter, r *http.Request, who *Identity, 
 	}
 
 	v.MomentFor = s.momentFormatter(r.Context())
-	v.Moment = func(t desk.Time) (Moment, error) { return v.MomentFor("", t) }
+	v.Moment = func(t desk.Time) (FormatTime, error) { return v.MomentFor("", t) }
 
 	if who != nil {
 		v.Setting = func(name string) (settingForm, error) {
@@ -126,7 +126,7 @@ func (s *Service) Render(w http.ResponseWriter, r *http.Request, who *Identity, 
 	}
 
 	var buf bytes.Buffer
-	if err := s.Frame.Pages().Staff(&buf, name, v); err != nil {
+	if err := s.Server.Pages().Staff(&buf, name, v); err != nil {
 		return err
 	}
 

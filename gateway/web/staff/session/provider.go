@@ -117,7 +117,7 @@ func (s *Service) FinishProviderSignIn(w http.ResponseWriter, r *http.Request, w
 	}
 
 	if state.Anew {
-		return s.finishProof(w, r, who, state, person)
+		return s.finishReauth(w, r, who, state, person)
 	}
 	if state.Join != "" {
 		return s.offerToLink(w, r, who, state, person)
@@ -175,7 +175,7 @@ func (s *Service) admitPerson(
 		return err
 	}
 	if person.Asked == signon.AskedNow {
-		s.recordProof(w, r, &Identity{Session: x.Hash}, auth.ShownSignIn)
+		s.recordReauth(w, r, &Identity{Session: x.Hash}, auth.ShownSignIn)
 	}
 	if errors.Is(person.Withheld, signon.ErrTooManyGroups) && len(s.Rules().Roles) > 0 {
 		s.Say(w, r, "Your "+provider.Name()+" is in so many groups that it sends none, so your permissions are unchanged. Please tell an admin: "+signon.ManyGroupsRemedy)

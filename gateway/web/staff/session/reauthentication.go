@@ -16,15 +16,15 @@ import (
 	"refdesk/gateway/web/staff/form"
 )
 
-// ProofPath starts reauthentication at the OIDC provider.
-const ProofPath = "/confirm/provider"
+// ReauthPath starts reauthentication at the OIDC provider.
+const ReauthPath = "/confirm/provider"
 
-// proofCookie records a recent reauthentication (auth.Shown), sealed to the web session.
-const proofCookie = "refdesk-proof"
+// reauthCookie records a recent reauthentication (auth.RecentAuth), sealed to the web session.
+const reauthCookie = "refdesk-proof"
 
-// ProofForm is the data for the "proof" template, which asks the user to reauthenticate.
-type ProofForm struct {
-	auth.Proof
+// ReauthForm is the data for the "proof" template, which asks the user to reauthenticate.
+type ReauthForm struct {
+	auth.ReauthRequirement
 	Field    string // name of the password field; "" if the account has no password
 	Own      bool   // the password is local rather than LDAP
 	Two      bool   // two consecutive TOTP codes are required
@@ -32,23 +32,23 @@ type ProofForm struct {
 	Link     string // URL for reauthenticating at the provider
 }
 
-// ProofForm returns the credentials that the user must supply for change c. field is the name of
+// ReauthForm returns the credentials that the user must supply for change c. field is the name of
 // the password field.
-func (s *Service) ProofForm(r *http.Request, who *Identity, c auth.Change, field string) (f ProofForm, err error) {
+func (s *Service) ReauthForm(r *http.Request, who *Identity, c auth.Change, field string) (f ReauthForm, err error) {
 	factor, wanted, err := s.Accounts.CodesWanted(r.Context(), secondFactors{s}, who.Account, s.browser(r))
 	if err != nil {
 		return f, err
 	}
 
-	shown := s.recentProof(r, who)
+	shown := s.recentReauth(r, who)
 	// A recent sign-in counts, except through OIDC, where the provider may not have prompted.
 	if !who.Provider && s.Now().Sub(who.Since) <= auth.ReauthTTL {
 		shown = cmp.Or(shown, auth.ShownSignIn)
 	}
 
-	f.Proof = auth.ProofFor(c, shown, factor != nil)
+	f.ReauthRequirement = auth.ReauthFor(c, shown, factor != nil)
 	f.Two = wanted == desk.TwoCodes
-	f.Link = ProofPath + "?next=" + url.QueryEscape(currentPage(r))
+	f.Link = ReauthPath + "?next=" + url.QueryEscape(currentPage(r))
 	err = s.View(r.Context(), s.Node(), func(rd desk.Reader) error {
 		f.Own = hasLocalPassword(rd, who.Account)
 		if f.Own || s.IdentityInDirectory(rd, who.Account) != nil {
@@ -75,12 +75,12 @@ func currentPage(r *http.Request) string {
 // credentials yield a form.Mistake.
 func (s *Service) Prove(w http.ResponseWriter, r *http.Request, who *Identity, c auth.Change, field string) error {
 	password := r.PostFormValue(field)
-	codes := auth.Codes{Code: r.PostFormValue("present"), Next: r.PostFormValue("present2")}
+	codes := auth.TwoFactorCodes{Code: r.PostFormValue("present"), Next: r.PostFormValue("present2")}
 	for _, secret := range []string{field, "present", "present2"} {
 		r.PostForm.Del(secret) // never echo credentials in a page
 	}
 
-	f, err := s.ProofForm(r, who, c, field)
+	f, err := s.ReauthForm(r, who, c, field)
 	switch {
 	case err != nil:
 		return err
@@ -102,28 +102,28 @@ func (s *Service) Prove(w http.ResponseWriter, r *http.Request, who *Identity, c
 	}
 
 	if f.Code {
-		attempt := auth.WebAttempt{From: s.Frame.Address(r), Browser: s.browser(r)}
-		if err := s.Accounts.SecondStep(r.Context(), secondFactors{s}, who.Account, codes, attempt, s.Config.Now()); err != nil {
+		attempt := auth.WebAttempt{From: s.Server.Address(r), Browser: s.browser(r)}
+		if err := s.Accounts.TwoFactor(r.Context(), secondFactors{s}, who.Account, codes, attempt, s.Config.Now()); err != nil {
 			return s.authError(w, r, err, form.Wrong("That code isn’t right, or it was used before. Please try the next one that your app shows.", "present"))
 		}
 	}
 
 	// Only fresh credentials renew the cookie. Making further changes does not.
-	if f.SignIn || f.Code || s.recentProof(r, who) == auth.ShownAtProvider {
-		s.recordProof(w, r, who, auth.ShownSignIn)
+	if f.SignIn || f.Code || s.recentReauth(r, who) == auth.ShownAtProvider {
+		s.recordReauth(w, r, who, auth.ShownSignIn)
 	}
 	return nil
 }
 
-// recentProof returns the reauthentication recorded in the proof cookie, if it is still valid.
-func (s *Service) recentProof(r *http.Request, who *Identity) auth.Shown {
-	return auth.Shown(s.Open(who, proofCookie, s.cookie(r, proofCookie)))
+// recentReauth returns the reauthentication recorded in the proof cookie, if it is still valid.
+func (s *Service) recentReauth(r *http.Request, who *Identity) auth.RecentAuth {
+	return auth.RecentAuth(s.Open(who, reauthCookie, s.cookie(r, reauthCookie)))
 }
 
-// recordProof records a successful reauthentication in the proof cookie.
-func (s *Service) recordProof(w http.ResponseWriter, r *http.Request, who *Identity, shown auth.Shown) {
-	sealed := s.Seal(who, proofCookie, string(shown), auth.ReauthTTL)
-	s.setCookie(w, r, proofCookie, sealed, int(auth.ReauthTTL/time.Second))
+// recordReauth records a successful reauthentication in the proof cookie.
+func (s *Service) recordReauth(w http.ResponseWriter, r *http.Request, who *Identity, shown auth.RecentAuth) {
+	sealed := s.Seal(who, reauthCookie, string(shown), auth.ReauthTTL)
+	s.setCookie(w, r, reauthCookie, sealed, int(auth.ReauthTTL/time.Second))
 }
 
 // Seal encrypts text for a form or cookie. The result is bound to purpose and to the web session,
@@ -155,9 +155,9 @@ type confirmData struct {
 // maxPendingFormBytes is the size of the largest sealed form that fits in providerCookie.
 const maxPendingFormBytes = 2200
 
-// Proved is like ParsedForm, for forms that grant access (auth.NewAccess). If the user must
+// RequireReauth is like ParsedForm, for forms that grant access (auth.NewAccess). If the user must
 // reauthenticate, it prompts for credentials and then replays the form.
-func (s *Service) Proved(h Handler) Handler {
+func (s *Service) RequireReauth(h Handler) Handler {
 	return ParsedForm(func(w http.ResponseWriter, r *http.Request, who *Identity) error {
 		pending := pendingForm{r.URL.Path, currentPage(r), r.PostForm}
 		prompted := r.PostForm.Has("waiting") || r.PostForm.Has("confirm")
@@ -191,27 +191,27 @@ func (s *Service) openPendingForm(who *Identity, sealed string) (f pendingForm) 
 func (s *Service) showConfirm(w http.ResponseWriter, r *http.Request, who *Identity, f pendingForm, page Page) error {
 	raw, errForm := json.Marshal(f)
 	sealed := s.Seal(who, "waiting", string(raw), auth.ReauthTTL)
-	proof, errProof := s.ProofForm(r, who, auth.NewAccess, "confirm")
-	if err := errors.Join(errForm, errProof); err != nil {
+	reauth, errReauth := s.ReauthForm(r, who, auth.NewAccess, "confirm")
+	if err := errors.Join(errForm, errReauth); err != nil {
 		return err
 	}
 
-	proof.Link = ProofPath + "?next=" + url.QueryEscape(f.Back)
+	reauth.Link = ReauthPath + "?next=" + url.QueryEscape(f.Back)
 	if len(sealed) <= maxPendingFormBytes {
-		proof.Link += "&waiting=" + sealed
+		reauth.Link += "&waiting=" + sealed
 	}
 	if r.Method == http.MethodGet { // the user has just reauthenticated at the provider
-		proof.Proof = auth.Proof{}
+		reauth.ReauthRequirement = auth.ReauthRequirement{}
 	}
 
 	page.Title = "Confirm that it’s you"
-	page.Proof = proof
+	page.Reauth = reauth
 	page.Data = &confirmData{pendingForm: f, Sealed: sealed}
 	return s.Render(w, r, who, "confirm", page)
 }
 
-// StartProof handles GET /confirm/provider.
-func (s *Service) StartProof(w http.ResponseWriter, r *http.Request, _ *Identity) error {
+// StartReauth handles GET /confirm/provider.
+func (s *Service) StartReauth(w http.ResponseWriter, r *http.Request, _ *Identity) error {
 	return s.redirectToProvider(w, r, oidcState{
 		Next:    OwnPath(r.URL.Query().Get("next")),
 		Anew:    true,
@@ -219,8 +219,8 @@ func (s *Service) StartProof(w http.ResponseWriter, r *http.Request, _ *Identity
 	})
 }
 
-// finishProof completes a reauthentication at the provider and resumes the pending change.
-func (s *Service) finishProof(
+// finishReauth completes a reauthentication at the provider and resumes the pending change.
+func (s *Service) finishReauth(
 	w http.ResponseWriter, r *http.Request, who *Identity, state oidcState, person signon.Person,
 ) error {
 	if who == nil {
@@ -242,7 +242,7 @@ func (s *Service) finishProof(
 		return s.NotDone(w, r, state.Next, message)
 	}
 
-	s.recordProof(w, r, who, auth.ShownAtProvider)
+	s.recordReauth(w, r, who, auth.ShownAtProvider)
 	if f := s.openPendingForm(who, state.Waiting); f.Action != "" {
 		return s.showConfirm(w, r, who, f, Page{})
 	}

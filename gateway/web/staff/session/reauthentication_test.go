@@ -68,9 +68,9 @@ func TestSensitiveChangesNeedReauthentication(t *testing.T) {
 			code := []string{"present", codeAt(l, secret, 0)}
 			typed := []string{"confirm", stafftest.Password, "old", stafftest.Password}
 
-			for i, proof := range [][]string{nil, typed, code, slices.Concat([]string{"confirm", "wrong", "old", "wrong"}, code)} {
+			for i, reauth := range [][]string{nil, typed, code, slices.Concat([]string{"confirm", "wrong", "old", "wrong"}, code)} {
 				before := storeDigest(l)
-				if p := v.PostBlank(path, slices.Concat(form, proof)...); p.Status < http.StatusForbidden || storeDigest(l) != before {
+				if p := v.PostBlank(path, slices.Concat(form, reauth)...); p.Status < http.StatusForbidden || storeDigest(l) != before {
 					t.Errorf("insufficient credentials %d were accepted: %d %s", i, p.Status, p.Text())
 				}
 			}
@@ -150,7 +150,7 @@ func TestOIDCReauthentication(t *testing.T) {
 	v := u.Visit()
 	anew := func(p stafftest.Page) stafftest.Page {
 		t.Helper()
-		link := regexp.MustCompile(`href="(` + session.ProofPath + `[^"]*)"`).FindStringSubmatch(p.Body)
+		link := regexp.MustCompile(`href="(` + session.ReauthPath + `[^"]*)"`).FindStringSubmatch(p.Body)
 		if link == nil {
 			t.Fatalf("the page has no link to the provider: %s", p.Text())
 		}
@@ -183,7 +183,7 @@ func TestOIDCReauthentication(t *testing.T) {
 
 	// Somebody's own account at the provider proves nothing in a colleague's browser.
 	v = u.As("ana")
-	v.Get(u.authenticate(v, v.Get(session.ProofPath+"?next=%2Fdevices")).Location()).AssertContains(t, http.StatusOK, "isn’t linked to your account")
+	v.Get(u.authenticate(v, v.Get(session.ReauthPath+"?next=%2Fdevices")).Location()).AssertContains(t, http.StatusOK, "isn’t linked to your account")
 }
 
 // A password reset revokes XMPP client passwords, and lists those clients before and afterwards.
@@ -193,7 +193,7 @@ func TestNewPasswordByLink(t *testing.T) {
 	secret := regexp.MustCompile(`(?:[a-z2-9]{4}-){3}[a-z2-9]{4}`).FindString(ana.Post("/devices", "client", "gajim").Text())
 	ana.Post("/devices", "client", "dino")
 	token, hash := auth.NewToken()
-	l.Do("", &desk.MakeLink{Hash: hash, Kind: desk.LinkReset, Account: "ana"})
+	l.Do("", &desk.CreateOneTimeLink{Hash: hash, Kind: desk.LinkReset, Account: "ana"})
 	v := l.Visit()
 	v.Get("/link/"+token).AssertContains(t, http.StatusOK, "removes the passwords of your XMPP clients: “Dino” and “Gajim”")
 	v.PostAndFollow("/link/"+token, "password", stafftest.Password+"!", "again", stafftest.Password+"!").AssertContains(t, http.StatusOK, "need new passwords: “Dino” and “Gajim”")

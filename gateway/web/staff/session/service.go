@@ -46,7 +46,7 @@ type Config struct {
 // Service gives handlers authentication, access to the store and page rendering.
 type Service struct {
 	Config   Config
-	Frame    *web.Server
+	Server   *web.Server
 	Store    desk.Store
 	Accounts *auth.Service
 	Log      *slog.Logger
@@ -73,7 +73,7 @@ func New(cfg Config, frame *web.Server, store desk.Store, accounts *auth.Service
 	cfg.CommitTimeout = cmp.Or(cfg.CommitTimeout, 5*time.Second)
 	s := &Service{
 		Config:   cfg,
-		Frame:    frame,
+		Server:   frame,
 		Store:    store,
 		Accounts: accounts,
 		Log:      frame.Log(),
@@ -86,7 +86,7 @@ func New(cfg Config, frame *web.Server, store desk.Store, accounts *auth.Service
 
 // URL returns the base URL for links in staff email, without a trailing slash. It prefers the
 // cluster's shared URL, if there is one.
-func (s *Service) URL() string { return strings.TrimSuffix(s.Frame.StaffURL(s.Config.URL), "/") }
+func (s *Service) URL() string { return strings.TrimSuffix(s.Server.StaffURL(s.Config.URL), "/") }
 
 // Now returns the current time as a desk.Time.
 func (s *Service) Now() desk.Time { return desk.TimeOf(s.Config.Now()) }

@@ -113,7 +113,7 @@ func (s *Service) takeCookie(w http.ResponseWriter, r *http.Request, name string
 
 // plainLoopback reports whether r is a plain HTTP request from a loopback address to localhost.
 func (s *Service) plainLoopback(r *http.Request) bool {
-	return !s.Frame.Encrypted(r) && web.IsLocalhost(r.Host) && s.Frame.Address(r).IsLoopback()
+	return !s.Server.Encrypted(r) && web.IsLocalhost(r.Host) && s.Server.Address(r).IsLoopback()
 }
 
 // authenticate returns the request's user, or nil if it has no valid session.
@@ -175,7 +175,7 @@ func (s *Service) startSession(w http.ResponseWriter, r *http.Request, cmd *desk
 	s.awaitSession(ctx, hash)
 	if name := browserName(r.UserAgent()); name != "" {
 		// Best-effort: the name is only shown in the list of sessions.
-		if _, err := s.Do(ctx, s.Node(), desk.IdempotencyKey{}, &desk.NameBrowser{Hash: hash, Name: name}); err != nil {
+		if _, err := s.Do(ctx, s.Node(), desk.IdempotencyKey{}, &desk.SetBrowserName{Hash: hash, Name: name}); err != nil {
 			s.Log.DebugContext(ctx, "failed to record browser name", "staff", cmd.Account, "err", err)
 		}
 	}

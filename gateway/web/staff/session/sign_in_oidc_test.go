@@ -165,7 +165,7 @@ func TestDaysWithoutASignIn(t *testing.T) {
 	}
 
 	v.PostAndFollow("/settings/sign-in.idle-days", "value", "").AssertContains(t, http.StatusOK, "accounts stay enabled")
-	who := desk.IdleSoon{Staff: &desk.Staff{
+	who := desk.SoonIdleAccount{Staff: &desk.Staff{
 		Account: "rosa",
 		Name:    "Rosa Diaz",
 		Email:   "rosa@library.example",

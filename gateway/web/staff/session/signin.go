@@ -25,30 +25,30 @@ type signInData struct {
 	Link     string // token of a link that bypasses sign-in throttling
 	SignedIn string // with Link; see OtherAccount
 	Provider string // name of the OIDC provider, if any
-	Insecure *Insecure
+	Insecure *InsecureNotice
 
 	CampusOnly bool // local passwords are off
 	Directory  bool // LDAP is configured
 }
 
-// Insecure is shown in place of a password form if the connection isn't encrypted.
-type Insecure struct {
+// InsecureNotice is shown in place of a password form if the connection isn't encrypted.
+type InsecureNotice struct {
 	URL, Path   string // the page's HTTPS URL
 	Words, Line string // advice and a configuration line for the reverse proxy
 }
 
 // Insecure returns nil if it is safe to type passwords.
-func (s *Service) Insecure(r *http.Request) *Insecure {
-	if s.Frame.Encrypted(r) || s.plainLoopback(r) {
+func (s *Service) Insecure(r *http.Request) *InsecureNotice {
+	if s.Server.Encrypted(r) || s.plainLoopback(r) {
 		return nil
 	}
 
-	i := &Insecure{URL: s.URL()}
+	i := &InsecureNotice{URL: s.URL()}
 	if !strings.HasPrefix(i.URL, "https://") {
 		i.URL = "https://" + r.Host
 	}
 
-	i.Words, i.Line = s.Frame.Proxy(r)
+	i.Words, i.Line = s.Server.Proxy(r)
 	return i
 }
 
@@ -178,8 +178,8 @@ func (s *Service) checkPassword(r *http.Request, name, password string) (account
 	return s.Accounts.WebLogin(r.Context(), passwords{s}, auth.WebAttempt{
 		Username: name,
 		Password: password,
-		From:     s.Frame.Address(r),
-		Share:    s.Frame.NetworkOf(r).Share,
+		From:     s.Server.Address(r),
+		Share:    s.Server.NetworkOf(r).Share,
 		Browser:  s.browser(r),
 		Link:     r.PostFormValue("link"),
 		Now:      s.Config.Now(),

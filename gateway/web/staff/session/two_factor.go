@@ -12,8 +12,8 @@ import (
 	"refdesk/gateway/web/staff/form"
 )
 
-// SecondStepPath is the page for setting up two-factor authentication.
-const SecondStepPath = "/second-step"
+// TwoFactorPath is the page for setting up two-factor authentication.
+const TwoFactorPath = "/second-step"
 
 // codeData is the template data for the two-factor prompt.
 type codeData struct {
@@ -41,7 +41,7 @@ func (s *Service) Admit(w http.ResponseWriter, r *http.Request, name, method, ne
 
 // signInAndRedirect starts a web session and redirects to next.
 func (s *Service) signInAndRedirect(w http.ResponseWriter, r *http.Request, name, method, next string) error {
-	if err := s.startSession(w, r, &desk.OpenWebSession{Account: name, Way: method}); err != nil {
+	if err := s.startSession(w, r, &desk.OpenWebSession{Account: name, Method: method}); err != nil {
 		return err
 	}
 	return Redirect(w, r, next)
@@ -65,9 +65,9 @@ func (s *Service) SignInCode(w http.ResponseWriter, r *http.Request, _ *Identity
 		return s.showSignIn(w, r, signInData{Next: data.Next}, formErr)
 	}
 
-	codes := auth.Codes{Code: r.PostFormValue("code"), Next: r.PostFormValue("code2")}
-	attempt := auth.WebAttempt{From: s.Frame.Address(r), Browser: s.browser(r)}
-	if err := s.Accounts.SecondStep(r.Context(), secondFactors{s}, name, codes, attempt, s.Config.Now()); err != nil {
+	codes := auth.TwoFactorCodes{Code: r.PostFormValue("code"), Next: r.PostFormValue("code2")}
+	attempt := auth.WebAttempt{From: s.Server.Address(r), Browser: s.browser(r)}
+	if err := s.Accounts.TwoFactor(r.Context(), secondFactors{s}, name, codes, attempt, s.Config.Now()); err != nil {
 		wrong := form.Wrong("That code isn’t right, or it was used before. Please try the next one that your app shows.", "code")
 		if codes.Next != "" {
 			wrong = form.Wrong("These two codes aren’t consecutive, or they were used before. Please start again with the code that your app shows now.", "code")

@@ -35,7 +35,7 @@ func newCampus(t *testing.T, store *desktest.Store, rules signon.Rules, people .
 	}
 
 	client := signon.NewLDAP(signon.LDAPConfig{URL: d.URL, TLS: d.TLS, Base: signontest.Suffix})
-	return campus{d, &signon.Sync{Gate: &signon.Gate{
+	return campus{d, &signon.Sync{LDAPAuthenticator: &signon.LDAPAuthenticator{
 		Directory: func() *signon.LDAP { return client },
 		Rules:     func() signon.Rules { return rules },
 		Store:     store,
@@ -49,7 +49,7 @@ func (c campus) library(t *testing.T, store *desktest.Store) *stafftest.Library 
 	accounts, err := auth.New(auth.Config{
 		Domain:    "desk.example",
 		Secret:    []byte("0123456789abcdef"),
-		Directory: c.Gate,
+		Directory: c.LDAPAuthenticator,
 	}, stafftest.DeviceStore{Store: store})
 	if err != nil {
 		t.Fatal(err)
@@ -82,7 +82,7 @@ func assertSignsInAs(l *stafftest.Library, name, password, account string) staff
 
 func subjectOf(l *stafftest.Library, account string) (subject string) {
 	l.Read(func(r desk.Reader) error {
-		subject = r.Namesakes(account)[0].Subject
+		subject = r.UsernameConflicts(account)[0].Subject
 		return nil
 	})
 	return subject
@@ -144,7 +144,7 @@ func TestUsernameConflicts(t *testing.T) {
 // your own link needs both passwords.
 func TestUsernameConflictsAfterUpgrade(t *testing.T) {
 	c := newCampus(t, nil, signon.Rules{}, "ida", "ben", "ana")
-	people, err := c.Gate.Directory().People(t.Context())
+	people, err := c.LDAPAuthenticator.Directory().People(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -154,7 +154,7 @@ func TestUsernameConflictsAfterUpgrade(t *testing.T) {
 		subjects = append(subjects, "00000000-0000-0000-0000-000000000"+p.Account, p.Subject)
 	}
 	store := olddesktest.Open(t, "linked_by_username", subjects...)
-	c.Gate.Store = store
+	c.LDAPAuthenticator.Store = store
 
 	l := c.library(t, store)
 	assertSignsInAs(l, "ben@u.example", "password of ben", "ben")

@@ -113,7 +113,7 @@ func (p Page) Send(w http.ResponseWriter, r *http.Request, who *session.Identity
 	id := "web-" + form.Fingerprint(r.PostFormValue("key"))
 	var cmd desk.Command = &desk.SendDirectMessage{To: scope.Colleague, ID: id, Body: text}
 	if scope.Room != "" {
-		cmd = &desk.SayInRoom{Department: scope.Room, ID: id, Body: text}
+		cmd = &desk.PostRoomMessage{Department: scope.Room, ID: id, Body: text}
 	}
 
 	result, err := p.Submit(r, who, cmd)

@@ -49,7 +49,7 @@ func (p *Pages) NoteFile(w http.ResponseWriter, r *http.Request, who *session.Id
 		return &desk.Error{Code: desk.NotFound, Field: desk.FieldFile}
 	}
 
-	p.NoteRead(r.Context(), who, desk.AuditTicket, n)
+	p.RecordRead(r.Context(), who, desk.AuditTicket, n)
 	setSandboxHeaders(w, "application/octet-stream")
 	return p.deps.Files.Send(w, r, attached[i])
 }

@@ -25,7 +25,7 @@ type forwardForm struct {
 
 type forwardOption struct {
 	ticketops.ForwardOption
-	Time session.Moment
+	Time session.FormatTime
 }
 
 // fromReply is the value of forwardParam after a reply has become a forward.

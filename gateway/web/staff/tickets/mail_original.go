@@ -130,7 +130,7 @@ func (p *Pages) Mailed(r *http.Request, who *session.Identity) (*desk.TicketEntr
 		return nil, &desk.Error{Code: desk.NotFound, Field: desk.FieldMail}
 	}
 
-	p.NoteRead(r.Context(), who, desk.AuditTicket, e.Ticket)
+	p.RecordRead(r.Context(), who, desk.AuditTicket, e.Ticket)
 	return e, nil
 }
 

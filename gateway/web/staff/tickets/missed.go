@@ -21,7 +21,7 @@ import (
 type missedRow struct {
 	triage.Missed
 	Where   string // the department's name
-	When    session.Moment
+	When    session.FormatTime
 	Took    string // how long the patron waited
 	Email   string
 	Typed   []string // addresses in the patron's messages
@@ -230,7 +230,7 @@ func (p *Pages) LookUpPage(w http.ResponseWriter, r *http.Request, who *session.
 		return err
 	}
 
-	p.NoteRead(r.Context(), who, desk.AuditChat, n)
+	p.RecordRead(r.Context(), who, desk.AuditChat, n)
 	if !r.URL.Query().Has("q") {
 		data.Query = form.Line(data.Name)
 	}

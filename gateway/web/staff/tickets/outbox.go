@@ -26,16 +26,16 @@ type Replier interface {
 type mailRow struct {
 	*desk.MailOut
 	Subject string
-	At      session.Moment
+	At      session.FormatTime
 	State   mailState
 }
 
 // mailState describes an email's delivery status for display.
 type mailState struct {
-	Word  string         // "sent", "not sent yet", …
-	Kind  string         // CSS class: good, wait or bad
-	Until session.Moment // end of the undo window, or time of the next retry
-	Why   string         // last error from the mail server
+	Word  string             // "sent", "not sent yet", …
+	Kind  string             // CSS class: good, wait or bad
+	Until session.FormatTime // end of the undo window, or time of the next retry
+	Why   string             // last error from the mail server
 	Late  bool
 }
 
@@ -165,7 +165,7 @@ func isSuspended(rd desk.Reader, m *desk.MailOut) bool {
 // MailPage handles GET /outbox/{mail}.
 func (p *Pages) MailPage(w http.ResponseWriter, r *http.Request, who *session.Identity, m *desk.MailOut) error {
 	if m.Ticket != 0 {
-		p.NoteRead(r.Context(), who, desk.AuditTicket, m.Ticket)
+		p.RecordRead(r.Context(), who, desk.AuditTicket, m.Ticket)
 	}
 	return p.showMail(w, r, who, m, mailData{}, nil)
 }

@@ -63,7 +63,7 @@ func (p *Pages) Patron(w http.ResponseWriter, r *http.Request, who *session.Iden
 		return err
 	}
 	if view.foreign {
-		p.NoteRead(r.Context(), who, desk.AuditChat, n)
+		p.RecordRead(r.Context(), who, desk.AuditChat, n)
 	}
 
 	if q := form.Line(r.URL.Query().Get("q")); q != "" {

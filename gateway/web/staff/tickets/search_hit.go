@@ -23,7 +23,7 @@ type hitView struct {
 	desk.FindHit
 	Link    string
 	Where   string
-	When    session.Moment
+	When    session.FormatTime
 	Head    []textSpan
 	Lines   []hitLine
 	Status  string

@@ -32,7 +32,7 @@ type ticketData struct {
 	StatusLabel string
 	Awaited     string // see wording.AwaitedTeams
 	Channel     channel
-	Due         session.Moment // see replyDue
+	Due         session.FormatTime // see replyDue
 	Overdue     bool
 	History     []pastView
 
@@ -124,10 +124,10 @@ type entryView struct {
 	*desk.TicketEntry
 	Who     string
 	Sender  string // email address, if Who is a display name
-	Time    session.Moment
-	Dated   session.Moment // the date of an incoming email
-	Held    string         // why the email was held
-	LeftOut bool           // staff dismissed the held email
+	Time    session.FormatTime
+	Dated   session.FormatTime // the date of an incoming email
+	Held    string             // why the email was held
+	LeftOut bool               // staff dismissed the held email
 
 	ChatOmitted int    // number of lines before those in Chat
 	Mail        string // delivery status text
@@ -203,7 +203,7 @@ func (x entryView) Stretches() (all []textBlock) {
 type transcriptLine struct {
 	*desk.ChatMessage
 	Who  string
-	Time session.Moment
+	Time session.FormatTime
 	Look string // CSS class: patron, staff, staff-note or told
 	File *attachmentView
 

@@ -23,8 +23,8 @@ type snoozeOption struct {
 
 // offListView holds a ticket's snooze and spam status, and the snooze options.
 type offListView struct {
-	Until    session.Moment // end of the snooze
-	By       string         // public name of the user who snoozed it
+	Until    session.FormatTime // end of the snooze
+	By       string             // public name of the user who snoozed it
 	Days     []snoozeOption
 	Tomorrow string // YYYY-MM-DD
 	Spammer  string // sender whose new email is filed in this spam ticket, if any

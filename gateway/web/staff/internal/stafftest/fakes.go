@@ -166,9 +166,9 @@ func (p *FakePush) Key(ctx context.Context) (key string, err error) {
 	return key, err
 }
 
-func (p *FakePush) Subscribe(_ context.Context, account, _ string, b push.Browser) error {
+func (p *FakePush) Subscribe(_ context.Context, account, _ string, b push.BrowserSubscription) error {
 	if !strings.HasPrefix(b.Endpoint, "https://") {
-		return push.ErrBrowser
+		return push.ErrBrowserSubscription
 	}
 	p.Got = append(p.Got, account+" at "+b.Endpoint)
 	return nil

@@ -197,7 +197,7 @@ func (l *Library) Read(f func(desk.Reader) error) {
 }
 
 // Invite emails a one-time link and returns it.
-func (l *Library) Invite(by desk.Actor, account string, kind desk.LinkKind) (string, error) {
+func (l *Library) Invite(by desk.Actor, account string, kind desk.OneTimeLinkKind) (string, error) {
 	x, err := l.Admin.Manager(by).Invite(l.T.Context(), account, kind, true)
 	return x.Link, err
 }
