@@ -128,7 +128,7 @@ func (b *Bridge) composeThread(ctx context.Context, t *thread) (err error) {
 // attachments loads the files attached to a reply. Their total size is at most
 // desk.MaxAttachedBytes.
 func (b *Bridge) attachments(ctx context.Context, e *desk.TicketEntry) (out []mail.File, err error) {
-	files, err := read(ctx, b, func(r desk.Reader) ([]*desk.File, error) { return r.Attached(e.Ticket, e.N) })
+	files, err := read(ctx, b, func(r desk.Reader) ([]*desk.File, error) { return r.AttachedFiles(e.Ticket, e.N) })
 	if err != nil {
 		return nil, err
 	}
@@ -153,7 +153,7 @@ func (b *Bridge) readThread(r desk.Reader, ticket, n uint64) (*thread, error) {
 
 	t := &thread{seq: r.Cursor().Seq, entry: e, wanted: r.WantsMail(e)}
 	// Do not follow merges: the target may be another patron's ticket.
-	t.ticket, err = r.TicketItself(e.Ticket)
+	t.ticket, err = r.UnmergedTicket(e.Ticket)
 	if err != nil {
 		return nil, err
 	}

@@ -24,7 +24,7 @@ func TestLostAttachmentFailsReply(t *testing.T) {
 	id := strings.Repeat("f", 26)
 	r.desk.Staff("ana", &desk.AddFile{File: id, Hash: hash, Name: "plan.txt", Type: "text/plain", Size: uint64(size)})
 	reply := desk.ReplyTicket{Ticket: ticket, Text: "Here it is."}
-	entry := r.desk.Staff("ana", &desk.AnswerWithFiles{Answer: reply, Files: []string{id}}).Entry
+	entry := r.desk.Staff("ana", &desk.ReplyWithFiles{Reply: reply, Files: []string{id}}).Entry
 	r.b.composePending(t.Context())
 
 	assertEntry(t, r, ticket, "mail-failed", lostFileReason)

@@ -21,7 +21,7 @@ func (b *Bridge) redraft(r desk.Reader, e *desk.TicketEntry) []mail.Draft {
 
 // redraftNotices returns the usual notifications to staff about a patron's message.
 func (b *Bridge) redraftNotices(r desk.Reader, e *desk.TicketEntry) (drafts []mail.Draft) {
-	t, err := r.TicketItself(e.Ticket)
+	t, err := r.UnmergedTicket(e.Ticket)
 	if err != nil {
 		return nil
 	}
@@ -37,7 +37,7 @@ func (b *Bridge) redraftNotices(r desk.Reader, e *desk.TicketEntry) (drafts []ma
 
 	entries := []*desk.TicketEntry{e}
 	who := r.EmailedReplyRecipients(t)
-	who.Side = nil
+	who.ThirdPartyMessage = nil
 	recipients, _ := recipientsText(t, entries, who)
 	link := b.pageURL(fmt.Sprintf("/tickets/%d", t.Number))
 	for _, notice := range notices {

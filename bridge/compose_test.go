@@ -381,7 +381,7 @@ func TestAnswerWithFiles(t *testing.T) {
 		Size: uint64(size),
 	})
 
-	entry := r.desk.Staff("ana", &desk.AnswerWithFiles{Answer: desk.ReplyTicket{Ticket: ticket, Text: "Here it is."}, Files: []string{id}}).Entry
+	entry := r.desk.Staff("ana", &desk.ReplyWithFiles{Reply: desk.ReplyTicket{Ticket: ticket, Text: "Here it is."}, Files: []string{id}}).Entry
 	r.b.composePending(t.Context())
 	m, body := r.parsed(ticket, entry)
 	if len(m.Attachments) != 1 || m.Attachments[0].Name != "Übersicht 2.pdf" || m.Attachments[0].Type != "application/pdf" {
@@ -405,7 +405,7 @@ func TestFollowUpKeepsSubject(t *testing.T) {
 		r := newRig(t)
 		chat := r.claimed()
 		r.desk.Staff("ana", &desk.CloseChat{Chat: chat, Tags: []string{"printing"}, Force: true})
-		ticket := r.desk.Staff("ana", &desk.ReachPatron{
+		ticket := r.desk.Staff("ana", &desk.ContactPatron{
 			Chat:    chat,
 			Email:   "mara@patron.test",
 			Subject: subject,

@@ -18,7 +18,7 @@ import (
 func (r *rig) keysOf(ticket uint64) (keys mail.Keyring) {
 	r.t.Helper()
 	r.desk.Read(func(rd desk.Reader) error {
-		t, err := rd.TicketItself(ticket)
+		t, err := rd.UnmergedTicket(ticket)
 		if err == nil {
 			keys = r.b.keys.BoundTo(t.Opened)
 		}

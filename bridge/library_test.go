@@ -48,7 +48,7 @@ func TestMailLeavesFromThePatronsLibrary(t *testing.T) {
 		Department: "digital",
 		Subject:    "Late fees",
 		Email:      "zita@patron.test",
-		For:        desk.ForMaker,
+		For:        desk.ForCreator,
 	}).Ticket
 	n := r.desk.Staff("nora", &desk.ReplyTicket{Ticket: ticket, Text: "It is waived."}).Entry
 	r.b.composePending(t.Context())

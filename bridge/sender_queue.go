@@ -113,7 +113,7 @@ func (b *Bridge) rerouted(r desk.Reader, mails []*desk.MailOut) []routedMail {
 	scopes := map[string]desk.MailScope{} // by department
 	for i, m := range mails {
 		department := ""
-		if t, err := r.TicketItself(m.Ticket); err == nil {
+		if t, err := r.UnmergedTicket(m.Ticket); err == nil {
 			department = t.Department
 		}
 

@@ -71,7 +71,7 @@ func (b *Bridge) staffDraft(r desk.Reader, n *desk.StaffNotice) (d mail.Draft, n
 		return d, nil, err
 	}
 
-	t, err := r.TicketItself(n.Ticket)
+	t, err := r.UnmergedTicket(n.Ticket)
 	if err != nil {
 		return d, nil, err
 	}
@@ -153,7 +153,7 @@ func (b *Bridge) staffDraft(r desk.Reader, n *desk.StaffNotice) (d mail.Draft, n
 
 // recipientsText returns the sentence that states who will receive a reply, and those addresses.
 func recipientsText(t *desk.Ticket, entries []*desk.TicketEntry, who desk.ReplyRecipients) (text string, named []string) {
-	switch side := who.Side; {
+	switch side := who.ThirdPartyMessage; {
 	case t.Parent != 0:
 		return "This is not part of the patron’s thread. Please answer in the ticket, where you can choose whom to write to.", nil
 	case side != nil:
@@ -215,7 +215,7 @@ func colleaguesText(r desk.Reader, n *desk.StaffNotice) (text string) {
 	}
 
 	var replied, noted, askedSince bool
-	for _, e := range slices.Backward(r.News(t, 0)) {
+	for _, e := range slices.Backward(r.EntriesSince(t, 0)) {
 		askedSince = askedSince || (e.From == desk.FromPatron && e.Held == desk.NotHeld && e.Ticket == n.Ticket)
 		if e.From != desk.FromStaff || e.Held != desk.NotHeld || e.Mail == desk.OutUndone {
 			continue
@@ -410,7 +410,7 @@ func unseenText(r desk.Reader, n *desk.StaffNotice) (parts []string, err error) 
 		return nil, err
 	}
 
-	found := slices.DeleteFunc(r.News(t, n.Seen), func(e *desk.TicketEntry) bool { return e.By == n.Account })
+	found := slices.DeleteFunc(r.EntriesSince(t, n.Seen), func(e *desk.TicketEntry) bool { return e.By == n.Account })
 	for _, e := range found {
 		who := cmp.Or(e.Name, e.Email, t.Name, "the patron")
 		if e.By != "" {

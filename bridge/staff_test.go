@@ -174,7 +174,7 @@ func TestStaffReadWhatTheyHadNotSeen(t *testing.T) {
 		t.Errorf("one e-mail doesn't tell of both messages:\n%s", told)
 	}
 
-	r.desk.Staff("ben", &desk.NoteTicket{Ticket: ticket, Text: "She always asks that."})
+	r.desk.Staff("ben", &desk.AddNote{Ticket: ticket, Text: "She always asks that."})
 	r.desk.Staff("ben", &desk.ReplyTicket{Ticket: ticket, Text: "Ten cents."})
 	x := &desk.IngestStaffMail{
 		Mail:    mails("answer", "ana@staff.example", "Yes, you may."),

@@ -136,7 +136,7 @@ func (w *leakWorld) receive(from *audience) desk.Result {
 	}
 
 	result := w.ingestDraft(d)
-	w.desk.Staff("ana", &desk.AdmitEntry{Ticket: result.Ticket, Entry: result.Entry})
+	w.desk.Staff("ana", &desk.AcceptHeldEntry{Ticket: result.Ticket, Entry: result.Entry})
 	return result
 }
 
@@ -208,7 +208,7 @@ func (w *leakWorld) step() {
 	case 0:
 		w.forward()
 	case 1:
-		w.desk.Staff("ana", &desk.NoteTicket{Ticket: w.sides[0].ticket, Text: "Note " + w.newText(nil)})
+		w.desk.Staff("ana", &desk.AddNote{Ticket: w.sides[0].ticket, Text: "Note " + w.newText(nil)})
 	case 2, 3:
 		w.receive(side)
 	case 4: // try to quote an entry of another side

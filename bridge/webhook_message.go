@@ -136,7 +136,7 @@ func (b *Bridge) describeTicket(
 		return false, nil
 	}
 
-	own, err := r.TicketItself(e.Ticket) // t is the target if it was merged
+	own, err := r.UnmergedTicket(e.Ticket) // t is the target if it was merged
 	if err != nil {
 		return false, err
 	}

@@ -39,7 +39,7 @@ func (c *Cluster) continueErasures(l *consensus.Leadership) {
 
 // eraseBatch continues an unfinished erasure, if there is one, and reports whether work remains.
 func (c *Cluster) eraseBatch(ctx context.Context) (more bool, err error) {
-	inProgress, err := consensus.Get(ctx, c.Consensus, desk.Erasing)
+	inProgress, err := consensus.Get(ctx, c.Consensus, desk.IsErasing)
 	if err != nil || !inProgress {
 		return false, err
 	}

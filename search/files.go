@@ -212,7 +212,7 @@ func entryFiles(r desk.Reader, e *desk.TicketEntry) (out []fileRef) {
 		return out
 	}
 
-	uploads, _ := r.Attached(e.Ticket, e.N) // r has read the entry, so it may read these
+	uploads, _ := r.AttachedFiles(e.Ticket, e.N) // r has read the entry, so it may read these
 	for _, x := range uploads {
 		out = append(out, uploadRef(x))
 	}

@@ -226,7 +226,7 @@ func TestUrgentChatsAreFoundOnceSettled(t *testing.T) {
 	f.do(ana, &desk.PostChatMessage{Chat: 1, Kind: desk.TextMessage, Text: "The atlas can wait."})
 	f.do(ana, &desk.TagChat{Chat: 1, Tags: []string{"renewals"}})
 	check(nil)
-	f.do(desk.StaffActor("lena", ""), &desk.SettleUrgent{Chat: 1})
+	f.do(desk.StaffActor("lena", ""), &desk.ResolveUrgent{Chat: 1})
 	check(both)
 }
 

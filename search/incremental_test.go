@@ -210,7 +210,7 @@ func (d *randomDesk) changeTicket(id, text, email string) {
 	case 2:
 		d.try(ana, &desk.ReplyTicket{Ticket: ticket, Text: text, Cc: []string{email}[:d.rand.IntN(2)]})
 	case 3:
-		d.try(ana, &desk.NoteWithFiles{Note: desk.NoteTicket{Ticket: ticket, Text: text}, Files: d.upload(id+".txt", d.word())})
+		d.try(ana, &desk.AddNoteWithFiles{Note: desk.AddNote{Ticket: ticket, Text: text}, Files: d.upload(id+".txt", d.word())})
 	default:
 		d.try(ana, changes[d.rand.IntN(len(changes))])
 	}

@@ -54,7 +54,7 @@ func TestMinerListsFrequentQuestions(t *testing.T) {
 		chat("Excluded", "Where is the chaplain?")
 		urgent := chat("", "Where is the nurse?")
 		f.do(ana, &desk.MarkUrgent{Chat: urgent})
-		if err := f.Admin(&desk.SettleUrgent{Chat: urgent}); err != nil {
+		if err := f.Admin(&desk.ResolveUrgent{Chat: urgent}); err != nil {
 			t.Fatal(err)
 		}
 	}

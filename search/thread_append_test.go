@@ -20,7 +20,7 @@ import (
 func (td *testDesk) openLongTicket() uint64 {
 	ticket := td.openTicket("ida@example.org", "atlas")
 	for range longThreadEntries {
-		td.do(ana, &desk.NoteTicket{Ticket: ticket, Text: "globe"})
+		td.do(ana, &desk.AddNote{Ticket: ticket, Text: "globe"})
 	}
 	return ticket
 }
@@ -52,14 +52,14 @@ func TestOnlyChangedDocumentsAreIndexed(t *testing.T) {
 	long := td.openLongTicket()
 	td.do(ana, &desk.AssignTicket{Ticket: long, To: "ana"})
 
-	td.assertWrites(2, func() { td.do(ana, &desk.NoteTicket{Ticket: short, Text: "compass"}) })
+	td.assertWrites(2, func() { td.do(ana, &desk.AddNote{Ticket: short, Text: "compass"}) })
 	td.assertFound("ana", []uint64{short}, "map compass")
 
 	td.assertWrites(1, func() { td.do(ana, &desk.ReplyTicket{Ticket: long, Text: "sextant", State: desk.TicketPending}) })
 	td.assertWrites(1, func() { td.do(desk.NodeActor("n0"), mailTo(long, "ida@example.org", "astrolabe")) })
 	td.assertWrites(0, func() { td.do(ana, &desk.MarkTicketRead{Ticket: long}) })
 	td.assertWrites(2, func() { // before and after extraction
-		td.do(ana, &desk.NoteWithFiles{Note: desk.NoteTicket{Ticket: long, Text: "A form"}, Files: td.upload("a.txt", "quadrant")})
+		td.do(ana, &desk.AddNoteWithFiles{Note: desk.AddNote{Ticket: long, Text: "A form"}, Files: td.upload("a.txt", "quadrant")})
 	})
 	td.assertFound("ana", []uint64{long}, "sextant", "astrolabe", "quadrant has:file")
 
@@ -81,7 +81,7 @@ func TestAppendedFileOfRedactedThreadIsNotIndexed(t *testing.T) {
 	td.assertRemoves(func() {
 		td.do(ana, &desk.RedactTicket{Ticket: ticket, Word: "globe"})
 		td.waitIndexed()
-		td.do(ana, &desk.NoteWithFiles{Note: desk.NoteTicket{Ticket: ticket, Text: "A form"}, Files: td.upload("a.txt", "globe")})
+		td.do(ana, &desk.AddNoteWithFiles{Note: desk.AddNote{Ticket: ticket, Text: "A form"}, Files: td.upload("a.txt", "globe")})
 	}, "globe")
 }
 

@@ -128,7 +128,7 @@ func TestRemovedTextLeavesIndex(t *testing.T) {
 		Kind: desk.MailHuman, Auth: desk.AuthPass, BodyHash: hash, Blob: hash, DedupeKey: hash,
 		Candidates: []desk.MailCandidate{{Kind: desk.ByToken, Ticket: forward}},
 	})
-	td.do(ana, &desk.NoteWithFiles{Note: desk.NoteTicket{Ticket: root, Text: "A form"}, Files: td.upload("Bo Zqlind.txt", "Bo Zqlind")})
+	td.do(ana, &desk.AddNoteWithFiles{Note: desk.AddNote{Ticket: root, Text: "A form"}, Files: td.upload("Bo Zqlind.txt", "Bo Zqlind")})
 	result := td.do(ana, &desk.ReplyTicket{Ticket: root, Text: "zqunsent"})
 
 	td.assertRemoves(func() { td.do(ana, &desk.UndoReply{Ticket: result.Ticket, Entry: result.Entry}) }, "zqunsent")

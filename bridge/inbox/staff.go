@@ -91,7 +91,7 @@ func (ib *Inbox) readNotification(ctx context.Context, m *mail.Message) string {
 // returns false, so the email is kept as a note.
 func (ib *Inbox) isPatronOf(ctx context.Context, ticket uint64, from string) bool {
 	patron, err := desk.Get(ctx, ib.store, desk.NodeActor(ib.cfg.Node), func(r desk.Reader) bool {
-		t, err := r.TicketItself(ticket)
+		t, err := r.UnmergedTicket(ticket)
 		isSender := func(p *desk.Staff) bool { return !p.Disabled && sameMailbox(p.Email, from) }
 		return err == nil && t.HasParticipant(from) && !slices.ContainsFunc(r.StaffList(), isSender)
 	})

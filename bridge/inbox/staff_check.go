@@ -42,7 +42,7 @@ func (ib *Inbox) checkStaffReply(ctx context.Context, x *ingest, m *mail.Message
 	})
 
 	why, err := desk.Get(ctx, ib.store, desk.StaffActor(author, ""), func(r desk.Reader) desk.NotSentReason {
-		t, err := r.TicketItself(reply.Ticket)
+		t, err := r.UnmergedTicket(reply.Ticket)
 		toPatron := err == nil && inTo(t.Email)
 		if !toPatron && m.HasForwardPrefix() {
 			return desk.NotSentAsForward

@@ -53,7 +53,7 @@ func (ib *Inbox) readThread(ctx context.Context, x *ingest, withNotices bool) th
 			}
 
 			seen[n] = true
-			ticket, err := r.TicketItself(n)
+			ticket, err := r.UnmergedTicket(n)
 			if err != nil {
 				continue // the ticket was deleted
 			}
@@ -64,7 +64,7 @@ func (ib *Inbox) readThread(ctx context.Context, x *ingest, withNotices bool) th
 			}
 		}
 
-		t.Removals, err = r.Removals(found...)
+		t.Removals, err = r.RemovedContent(found...)
 		if t.Removals.Any {
 			t.Removals.Texts = append(t.Removals.Texts, t.redrafted...)
 		}

@@ -40,7 +40,7 @@ func (t *tokenRecords) TicketOpened(number uint64) desk.Time {
 
 	t.opened[number] = 0
 	t.view(func(r desk.Reader) error {
-		ticket, err := r.TicketItself(number)
+		ticket, err := r.UnmergedTicket(number)
 		if err == nil {
 			t.opened[number] = ticket.Opened
 		}

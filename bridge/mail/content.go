@@ -15,7 +15,7 @@ type Thread struct {
 	Own      []string // the desk's names and addresses
 	Headers  []string // the subjects, and the correspondents' names and addresses
 	Subjects []string // of the emails that are not flagged
-	Removals desk.Removals
+	Removals desk.RemovedContent
 	Flagged  bool // one of Texts may repeat removed text
 
 	// For StaffContent.

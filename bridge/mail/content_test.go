@@ -31,7 +31,7 @@ func threadOf(texts ...string) mail.Thread {
 
 func redactedThread(texts ...string) mail.Thread {
 	t := threadOf(texts...)
-	t.Removals = desk.Removals{Any: true, Texts: texts}
+	t.Removals = desk.RemovedContent{Any: true, Texts: texts}
 	return t
 }
 

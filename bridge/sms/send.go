@@ -72,9 +72,9 @@ func (s *Service) sendQueue(ctx context.Context, number string) error {
 // compose returns the recipient and text of an outgoing message. Files become links.
 func (s *Service) compose(ctx context.Context, ref desk.SMSRef) (message, error) {
 	return desk.Read(ctx, s.store, s.actor, func(r desk.Reader) (message, error) {
-		t, errTicket := r.TicketItself(ref.Ticket)
+		t, errTicket := r.UnmergedTicket(ref.Ticket)
 		e, errEntry := r.Entry(ref.Ticket, ref.Entry)
-		files, errFiles := r.Attached(ref.Ticket, ref.Entry)
+		files, errFiles := r.AttachedFiles(ref.Ticket, ref.Entry)
 		if err := errors.Join(errTicket, errEntry, errFiles); err != nil {
 			return message{}, err
 		}

@@ -43,7 +43,7 @@ func TestAPIKeyCommandsStayWithinKey(t *testing.T) {
 
 	assertRefused(submission("law"))
 	assertRefused(&desk.RecordQuestion{Department: "law", Channel: desk.ChannelDesk})
-	assertRefused(&desk.NoteTicket{Ticket: 1, Text: "Hello"})
+	assertRefused(&desk.AddNote{Ticket: 1, Text: "Hello"})
 	assertRefused(addCatalogueKey())
 
 	l.do(byAdmin, &desk.RevokeAPIKey{Name: "catalogue"})

@@ -23,65 +23,65 @@ const (
 	Ticketed  ChatState = "ticketed"  // a missed chat that became a ticket
 )
 
-// Ending is how a closed chat ended.
-type Ending string
+// CloseReason is how a closed chat ended.
+type CloseReason string
 
 // The endings. The zero value means that the owner closed the chat, or that its patron disappeared.
 const (
-	EndedSilent Ending = "silent" // the patron stopped writing
-	EndedBanned Ending = "banned" // staff banned the patron
-	EndedLeft   Ending = "left"   // the patron ended it, even if staff continued it; see Chat.Left
-	EndedAway   Ending = "away"   // the patron disconnected while waiting for another reply
+	EndedSilent CloseReason = "silent" // the patron stopped writing
+	EndedBanned CloseReason = "banned" // staff banned the patron
+	EndedLeft   CloseReason = "left"   // the patron ended it, even if staff continued it; see Chat.Left
+	EndedAway   CloseReason = "away"   // the patron disconnected while waiting for another reply
 )
 
 // Chat is a conversation between a patron and the desk. At any seq, at most one member of staff owns it.
 type Chat struct {
-	Number       uint64
-	ID           string // client-generated UUID
-	Token        string // hex SHA-256 of the patron's token
-	Department   string `departure:"history"`
-	State        ChatState
-	Owner        string   `departure:"release"` // account; "" unless claimed (or closed: who closed it)
-	Joined       []string `departure:"history"` // accounts that can write in it too
-	Watching     []string `departure:"history"` // accounts that only read
-	Name         string   `text:"name"`         // as the patron gave it, unverified
-	Email        string   `text:"address"`      // as the patron gave it, unverified
-	Locale       string
-	PageURL      string   `text:"name"`
-	PageTitle    string   `text:"name"`
-	Tags         []string `text:"item"`
-	Offer        Offer    // the pending transfer, if any
-	Opened       Time
-	Queued       Time // queue sort key, earliest first: Since, unless a transfer changed it
-	ClaimedAt    Time
-	ClosedAt     Time
-	ClosedBy     string `departure:"history"`
-	MissedAt     Time
-	MessageCount uint64 // number of the last line
-	PatronSeq    uint64 // seq of the patron's last line
-	Answered     bool   // staff have sent the patron more than holding replies
-	Received     uint64 // highest seq that the widget has received
-	Shown        uint64 // highest seq that the widget has displayed
-	Rings        uint64
-	Attached     []string // nodes on which the patron is attached
-	Detached     Time     // when the patron's last connection closed
-	LostAt       Time     // when the owner's last session ended
-	Told         bool     // the patron was notified that the owner is disconnected
+	Number            uint64
+	ID                string // client-generated UUID
+	Token             string // hex SHA-256 of the patron's token
+	Department        string `departure:"history"`
+	State             ChatState
+	Owner             string   `departure:"release"` // account; "" unless claimed (or closed: who closed it)
+	Joined            []string `departure:"history"` // accounts that can write in it too
+	Watching          []string `departure:"history"` // accounts that only read
+	Name              string   `text:"name"`         // as the patron gave it, unverified
+	Email             string   `text:"address"`      // as the patron gave it, unverified
+	Locale            string
+	PageURL           string        `text:"name"`
+	PageTitle         string        `text:"name"`
+	Tags              []string      `text:"item"`
+	Offer             TransferOffer // the pending transfer, if any
+	Opened            Time
+	Queued            Time // queue sort key, earliest first: Since, unless a transfer changed it
+	ClaimedAt         Time
+	ClosedAt          Time
+	ClosedBy          string `departure:"history"`
+	MissedAt          Time
+	MessageCount      uint64 // number of the last line
+	PatronSeq         uint64 // seq of the patron's last line
+	Answered          bool   // staff have sent the patron more than holding replies
+	Received          uint64 // highest seq that the widget has received
+	Shown             uint64 // highest seq that the widget has displayed
+	Rings             uint64
+	Attached          []string // nodes on which the patron is attached
+	Detached          Time     // when the patron's last connection closed
+	LostAt            Time     // when the owner's last session ended
+	OwnerLossNotified bool     // the patron was notified that the owner is disconnected
 
 	Since        Time     // start of the patron's current or most recent wait; see Waiter
 	Step         uint64   // escalation steps done so far
 	Rung         []string `departure:"history"` // accounts it has rung for since it began to wait
-	Heard        []string `departure:"history"` // accounts in Rung whose client acknowledged the latest ring
+	RingAcked    []string `departure:"history"` // accounts in Rung whose client acknowledged the latest ring
 	Declined     []string `departure:"history"` // accounts in Rung that declined
 	Silent       uint64   // stage of the patron's silence; the chat counts against the owner's limit only at 0
-	Ending       Ending
+	CloseReason  CloseReason
 	ToTag        bool // closed without a tag before level 7; see NeedsWrapUp
 	Fields       []FieldValue
 	ContactUntil Time // the widget asks for an email address until then; 0 = not asking
-	Promise      Promise
+	Promise      WaitPromise
 	Score        uint64 // the patron's rating, 1–5; 0 = none
 	Comment      string `text:"words"` // submitted with the rating
-	Undo         Undo
+	Undo         ChatUndo
 	NoStore      bool // lines are deleted after the chat and never indexed
 	Masked       bool // everything that identifies the patron was removed
 
@@ -91,9 +91,9 @@ type Chat struct {
 	Code     AddressCode `since:"4"` // the pending verification code
 	Partner  string      `since:"4"` // the partner library whose staff claimed it, if any; see Library
 
-	FollowUp Place  `since:"5"` // where the patron waits after the chat, if State doesn't imply it; see List
-	Settled  uint64 `since:"5"` // patron lines up to this seq moved to the ticket or need no reply
-	Unrated  bool   `since:"5"` // the patron isn't asked for a rating
+	FollowUp WaitChannel `since:"5"` // where the patron waits after the chat, if State doesn't imply it; see List
+	Settled  uint64      `since:"5"` // patron lines up to this seq moved to the ticket or need no reply
+	Unrated  bool        `since:"5"` // the patron isn't asked for a rating
 
 	// With is the partner department to which a waiting chat was transferred. It rings there first.
 	With string `since:"5" departure:"history"`
@@ -145,8 +145,8 @@ type Chat struct {
 	TranscriptLink string `since:"17"`
 }
 
-// Offer is a transfer offered to a colleague. An empty To means none.
-type Offer struct {
+// TransferOffer is a transfer offered to a colleague. An empty To means none.
+type TransferOffer struct {
 	To  string `departure:"release"`
 	By  string `departure:"history"`
 	At  Time

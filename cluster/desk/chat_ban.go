@@ -92,7 +92,7 @@ func (x *BanPatron) apply(s *state) (Result, error) {
 		s.addChatMessage(chat, ChatMessage{From: FromStaff, By: me, Kind: NoteMessage, Text: x.Why})
 	}
 
-	chat.Ending = EndedBanned
+	chat.CloseReason = EndedBanned
 	s.endChat(chat, Closed, me)
 	result := s.emitChat(chat, true, Event{Kind: ChatClosed, Staff: me, Value: string(EndedBanned)})
 	s.ringIfFreed(chat.Owner)
@@ -167,8 +167,8 @@ func (x *LiftBan) apply(s *state) (Result, error) {
 	if len(bans) > 0 {
 		s.audit(AuditEntry{By: s.staffActor(), What: AuditChanged, Of: AuditBan, How: AuditRemoved, Ref: x.Chat})
 	}
-	if chat := get[Chat](s, chatKey(x.Chat)); chat != nil && chat.Ending == EndedBanned {
-		chat.Ending = ""
+	if chat := get[Chat](s, chatKey(x.Chat)); chat != nil && chat.CloseReason == EndedBanned {
+		chat.CloseReason = ""
 		put(s, chat)
 	}
 	return Result{}, nil

@@ -29,7 +29,7 @@ func (x *ClaimChat) apply(s *state) (Result, error) {
 		chat.ClosedAt = 0
 		chat.ClosedBy = ""
 		if !chat.Left() {
-			chat.Ending = ""
+			chat.CloseReason = ""
 		}
 	}
 
@@ -68,16 +68,16 @@ func (s *state) setOwner(chat *Chat, account, value string) Result {
 	s.passPromise(chat, account)
 	chat.ToTag = false
 	if chat.Undo.What != undoRelease || chat.Undo.By == account { // kept, so that UndoChat can say who owns it now
-		chat.Undo = Undo{}
+		chat.Undo = ChatUndo{}
 	}
 
 	chat.State = Claimed
 	chat.Owner = account
 	chat.ReleasedBy = ""
 	chat.ClaimedAt = s.now
-	chat.Offer = Offer{}
+	chat.Offer = TransferOffer{}
 	chat.LostAt = 0
-	chat.Told = false
+	chat.OwnerLossNotified = false
 	chat.Joined = withoutString(chat.Joined, account)
 	chat.Watching = withoutString(chat.Watching, account)
 	chat.Partner = s.partnerOf(chat, account)
@@ -156,10 +156,10 @@ func (x *JoinChat) apply(s *state) (Result, error) {
 	return result, nil
 }
 
-// PartChat undoes JoinChat.
-type PartChat struct{ Chat uint64 }
+// UnjoinChat undoes JoinChat.
+type UnjoinChat struct{ Chat uint64 }
 
-func (x *PartChat) apply(s *state) (Result, error) {
+func (x *UnjoinChat) apply(s *state) (Result, error) {
 	chat, err := s.chat(x.Chat, AnnotateChat)
 	if err != nil {
 		return Result{}, err

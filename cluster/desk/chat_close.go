@@ -8,10 +8,10 @@ package desk
 type CloseChat struct {
 	Chat uint64
 	Tags []string
-	// Got is the last seq that the actor's client received, or 0 if unknown. If the patron has
+	// SeenMessage is the last seq that the actor's client received, or 0 if unknown. If the patron has
 	// written since, the command fails with NewerMessage.
-	Got   uint64
-	Force bool // close despite Got and Typing
+	SeenMessage uint64
+	Force       bool // close despite SeenMessage and Typing
 
 	// Fields holds the closing fields. A missing required field, or a value that is not one of the
 	// choices, fails with Invalid (Field "field.NAME").
@@ -26,7 +26,7 @@ func (x *CloseChat) apply(s *state) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
-	if x.Got != 0 && chat.PatronSeq > x.Got && !x.Force {
+	if x.SeenMessage != 0 && chat.PatronSeq > x.SeenMessage && !x.Force {
 		return Result{}, &Error{Code: NewerMessage, Chat: chat.Number, MessageNumber: s.lineNumber(chat, chat.PatronSeq)}
 	}
 	if x.Typing && !x.Force {
@@ -89,9 +89,9 @@ func (s *state) endChat(chat *Chat, to ChatState, by string) {
 	}
 
 	chat.State = to
-	chat.Offer = Offer{}
+	chat.Offer = TransferOffer{}
 	chat.LostAt = 0
-	chat.Told = false
+	chat.OwnerLossNotified = false
 
 	if to == Missed {
 		chat.MissedAt = s.now

@@ -40,7 +40,7 @@ const ResultDismiss = "dismiss"
 // staysDismissed reports whether a dismissed chat has not been continued, masked or banned since.
 func (c *Chat) staysDismissed() bool {
 	settled := (c.State == Dismissed || c.State == Closed) && c.FollowUp == "" && c.PatronSeq <= c.Settled
-	return settled && !c.Masked && c.Ending != EndedBanned
+	return settled && !c.Masked && c.CloseReason != EndedBanned
 }
 
 // Restorable reports whether UndoChat returns the chat to the missed list, until Reader.UndoDeadline.

@@ -280,12 +280,12 @@ func (s *state) answerHelp(chat *Chat, u *UrgentChat, by string, notified []stri
 	return s.emitChat(chat, false, e)
 }
 
-// AnswerUrgent answers a call for help. From then on the actor can read the chat, and watches it
+// AnswerHelpCall answers a call for help. From then on the actor can read the chat, and watches it
 // while it is open; the patron isn't told. The first answer ends the call; later ones are a
 // Conflict that says who answered.
-type AnswerUrgent struct{ Chat uint64 }
+type AnswerHelpCall struct{ Chat uint64 }
 
-func (x *AnswerUrgent) apply(s *state) (Result, error) {
+func (x *AnswerHelpCall) apply(s *state) (Result, error) {
 	me := s.env.Actor.ID
 	u := s.urgent(x.Chat)
 	chat := get[Chat](s, chatKey(x.Chat))

@@ -180,10 +180,10 @@ func (s *state) addPatronText(chat *Chat, id, text string) (Result, error) {
 func (s *state) addPatronMessage(chat *Chat, m ChatMessage) (Result, error) {
 	if chat.State == Closed {
 		window := s.timeout(TimeoutReopen)
-		if _, opens := s.env.Command.(*OpenChat); opens || chat.Ending == EndedSilent || chat.EndedWaiting() {
+		if _, opens := s.env.Command.(*OpenChat); opens || chat.CloseReason == EndedSilent || chat.EndedWaiting() {
 			window = s.timeout(TimeoutResumable)
 		}
-		if chat.Masked || chat.Ending == EndedBanned || s.now.Sub(chat.ClosedAt) >= window {
+		if chat.Masked || chat.CloseReason == EndedBanned || s.now.Sub(chat.ClosedAt) >= window {
 			return Result{}, chat.refuseOver()
 		}
 	}
@@ -194,7 +194,7 @@ func (s *state) addPatronMessage(chat *Chat, m ChatMessage) (Result, error) {
 
 	requeue := chat.State == Missed ||
 		(chat.State == Closed && (chat.EndedWaiting() || len(sessionsOf(s.tx, chat.Owner)) == 0))
-	if chat.State == Closed && chat.Ending != EndedAway {
+	if chat.State == Closed && chat.CloseReason != EndedAway {
 		chat.Since = s.now // a new question starts a new wait
 	}
 	if chat.State == Closed && !requeue {
@@ -219,9 +219,9 @@ func (s *state) reopenChat(chat *Chat) Result {
 	chat.ClosedBy = ""
 	chat.State = Claimed
 	chat.ToTag = false
-	chat.Undo = Undo{}
-	if chat.Ending == EndedSilent || chat.Ending == EndedBanned {
-		chat.Ending = ""
+	chat.Undo = ChatUndo{}
+	if chat.CloseReason == EndedSilent || chat.CloseReason == EndedBanned {
+		chat.CloseReason = ""
 	}
 
 	s.stopTimers(chat.Number, TimerPurge)

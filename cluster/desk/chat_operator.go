@@ -87,9 +87,9 @@ func (s *state) operatorOnline(account string) (result Result) {
 			continue
 		}
 
-		told := chat.Told
+		told := chat.OwnerLossNotified
 		chat.LostAt = 0
-		chat.Told = false
+		chat.OwnerLossNotified = false
 		s.stopTimers(chat.Number, TimerGrace, TimerRering)
 		put(s, chat)
 		if told {
@@ -103,7 +103,7 @@ func (s *state) operatorOnline(account string) (result Result) {
 // announceOperatorLost tells the patron that the operator has lost their connection and should be
 // back soon.
 func (s *state) announceOperatorLost(chat *Chat) Result {
-	if chat.State != Claimed || chat.LostAt == 0 || chat.Told {
+	if chat.State != Claimed || chat.LostAt == 0 || chat.OwnerLossNotified {
 		return Result{}
 	}
 	if s.ownerMaySleep(chat) { // their last acknowledgement was committed after they disconnected
@@ -113,7 +113,7 @@ func (s *state) announceOperatorLost(chat *Chat) Result {
 		return Result{}
 	}
 
-	chat.Told = true
+	chat.OwnerLossNotified = true
 	put(s, chat)
 	return s.emitChat(chat, true, Event{Kind: OperatorLost, Staff: chat.Owner})
 }

@@ -4,9 +4,9 @@ package desk
 
 import "slices"
 
-// Handover says what happens to an open chat whose owner ends their shift. Without To and Mail it
+// ChatHandover says what happens to an open chat whose owner ends their shift. Without To and Mail it
 // returns to the queue.
-type Handover struct {
+type ChatHandover struct {
 	Chat uint64
 	To   string // account of a colleague for whom it rings first
 	Mail bool   // the chat ends and continues by mail
@@ -15,7 +15,7 @@ type Handover struct {
 // EndShift hands over the actor's open chats and assigned tickets, like CloseWebSession but without
 // signing out. If any handover fails, nothing changes.
 type EndShift struct {
-	Chats   []Handover
+	Chats   []ChatHandover
 	Tickets []TicketHandover
 }
 
@@ -34,7 +34,7 @@ func (x *EndShift) apply(s *state) (Result, error) {
 }
 
 // handOver ends the actor's live web sessions, takes them off duty and hands over their chats.
-func (s *state) handOver(chats []Handover) (result Result, err error) {
+func (s *state) handOver(chats []ChatHandover) (result Result, err error) {
 	me := s.env.Actor.ID
 	// End the sessions so that nothing rings on the closing page. Pages in other browsers
 	// reconnect.
@@ -51,7 +51,7 @@ func (s *state) handOver(chats []Handover) (result Result, err error) {
 }
 
 // handOverChats applies the handovers, skipping chats that the actor no longer owns.
-func (s *state) handOverChats(chats []Handover) (result Result, err error) {
+func (s *state) handOverChats(chats []ChatHandover) (result Result, err error) {
 	for _, p := range chats {
 		chat := get[Chat](s, chatKey(p.Chat))
 		if chat == nil || chat.State != Claimed || chat.Owner != s.env.Actor.ID {
@@ -69,8 +69,8 @@ func (s *state) handOverChats(chats []Handover) (result Result, err error) {
 	return result.and(s.stopHelping()), nil
 }
 
-// HelperWent is the Value of the StaffLeft event for a helper in an urgent chat whose shift ended.
-const HelperWent = "shift"
+// ValueHelperLeft is the Value of the StaffLeft event for a helper in an urgent chat whose shift ended.
+const ValueHelperLeft = "shift"
 
 // stopHelping removes the actor from colleagues' urgent chats, so that they don't rely on a helper
 // who has left.
@@ -78,13 +78,13 @@ func (s *state) stopHelping() (result Result) {
 	for _, u := range find[UrgentChat](s, Range{}) {
 		chat := get[Chat](s, chatKey(u.Chat))
 		if chat != nil && chat.State == Claimed && slices.Contains(chat.Helpers(), s.env.Actor.ID) {
-			result = result.and(s.partChat(chat, HelperWent))
+			result = result.and(s.partChat(chat, ValueHelperLeft))
 		}
 	}
 	return result
 }
 
-func (s *state) handOverChat(chat *Chat, p Handover) (Result, error) {
+func (s *state) handOverChat(chat *Chat, p ChatHandover) (Result, error) {
 	switch {
 	case chat.Practice():
 		s.endChat(chat, Dismissed, chat.Owner)

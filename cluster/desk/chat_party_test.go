@@ -56,7 +56,7 @@ func TestChatParticipantIndexes(t *testing.T) {
 			n := rapid.Uint64Range(1, 2).Draw(t, "chat")
 			by := rapid.SampledFrom(staff).Draw(t, "by")
 			_ = do(desk.StaffActor(by, session(by)), rapid.SampledFrom([]desk.Command{
-				&desk.ClaimChat{Chat: n}, &desk.ReleaseChat{Chat: n}, &desk.JoinChat{Chat: n}, &desk.JoinChat{Chat: n, Watch: true}, &desk.PartChat{Chat: n},
+				&desk.ClaimChat{Chat: n}, &desk.ReleaseChat{Chat: n}, &desk.JoinChat{Chat: n}, &desk.JoinChat{Chat: n, Watch: true}, &desk.UnjoinChat{Chat: n},
 				&desk.TransferChat{Chat: n, To: rapid.SampledFrom(staff).Draw(t, "to")}, &desk.AcceptTransfer{Chat: n},
 			}).Draw(t, "command"))
 

@@ -117,7 +117,7 @@ func (x *LeaveChat) apply(s *state) (Result, error) {
 		return Result{}, err
 	}
 	if _, over := chat.ended(); !over || chat.State == Missed {
-		chat.Ending = EndedLeft
+		chat.CloseReason = EndedLeft
 		put(s, chat)
 	}
 	if s.has(featureUnseenLines) {

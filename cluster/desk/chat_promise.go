@@ -8,9 +8,9 @@ import (
 	"time"
 )
 
-// Promise is a commitment that staff will attend to a patron by a certain time. It moves with the
+// WaitPromise is a commitment that staff will attend to a patron by a certain time. It moves with the
 // chat: it has no holder while the chat is back in the queue, and the next owner inherits it.
-type Promise struct {
+type WaitPromise struct {
 	By       string `departure:"history"` // account; "" = no holder, or no promise
 	Until    Time   // 0 = there is no promise
 	Reminded bool
@@ -68,7 +68,7 @@ func (x *PromiseWait) apply(s *state) (Result, error) {
 	}
 
 	wait := time.Duration(x.Minutes) * time.Minute
-	chat.Promise = Promise{By: me, Until: s.now.Add(wait)}
+	chat.Promise = WaitPromise{By: me, Until: s.now.Add(wait)}
 	s.stopTimers(chat.Number, TimerRing, TimerRingAck)
 	s.stopSilenceTimer(chat)
 	chat.Owed = true
@@ -115,7 +115,7 @@ func remindBefore(wait time.Duration) time.Duration { return min(wait/4, time.Mi
 
 // clearPromise removes a promise that was kept or no longer matters.
 func (s *state) clearPromise(chat *Chat) {
-	chat.Promise = Promise{}
+	chat.Promise = WaitPromise{}
 	s.stopTimers(chat.Number, TimerPromise)
 }
 
@@ -207,7 +207,7 @@ func (s *state) offerToFree(chat *Chat) Result {
 	to := slices.MinFunc(free, func(a, b string) int {
 		return cmp.Or(cmp.Compare(len(s.ownedBy(a)), len(s.ownedBy(b))), cmp.Compare(a, b))
 	})
-	return s.offer(chat, Offer{To: to, By: chat.Owner, At: s.now, Late: true})
+	return s.offer(chat, TransferOffer{To: to, By: chat.Owner, At: s.now, Late: true})
 }
 
 // withdrawLateOffer withdraws an offer made by offerToFree, because the owner has replied. The caller

@@ -4,7 +4,7 @@ package desk
 
 // Left reports whether the patron has ended the chat and not come back since. Losing the connection
 // isn't leaving.
-func (c *Chat) Left() bool { return c.Ending == EndedLeft }
+func (c *Chat) Left() bool { return c.CloseReason == EndedLeft }
 
 // patronReturns records that the patron is back in a chat that they had ended. If it ended in the
 // queue, their wait restarts. The caller stores the chat.
@@ -15,7 +15,7 @@ func (c *Chat) patronReturns(now Time) {
 	if c.EndedWaiting() {
 		c.Since = now
 	}
-	c.Ending = ""
+	c.CloseReason = ""
 }
 
 // ReopenChat continues a chat that ended recently, with the actor as its owner (!reopen).
@@ -51,11 +51,11 @@ func (x *ReopenChat) apply(s *state) (Result, error) {
 // is open or cannot be reopened.
 func (c *Chat) writableUntil(clocks *timeoutTable) Time {
 	switch {
-	case c.Masked, c.Ending == EndedBanned:
+	case c.Masked, c.CloseReason == EndedBanned:
 		return 0
 	case c.State == Missed:
 		return c.MissedAt.Add(clocks[TimeoutResumable])
-	case c.State == Closed && (c.Ending == EndedSilent || c.EndedWaiting()):
+	case c.State == Closed && (c.CloseReason == EndedSilent || c.EndedWaiting()):
 		return c.ClosedAt.Add(clocks[TimeoutResumable])
 	case c.State == Closed:
 		return c.ClosedAt.Add(clocks[TimeoutReopen])

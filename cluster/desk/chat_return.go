@@ -52,9 +52,9 @@ func (s *state) releaseFromOwner(chat *Chat) {
 	s.enqueue(chat)
 	chat.ReleasedBy = chat.Owner
 	chat.Owner = ""
-	chat.Offer = Offer{}
+	chat.Offer = TransferOffer{}
 	chat.LostAt = 0
-	chat.Told = false
+	chat.OwnerLossNotified = false
 }
 
 // enqueue sets a chat to Waiting, with the wait counted from the start of the patron's last turn.
@@ -70,7 +70,7 @@ func (s *state) enqueue(chat *Chat) {
 // EndedWaiting reports whether a chat ended in the queue: it is missed or, if it had been answered
 // before, closed. Such a chat is requeued when the patron returns.
 func (c *Chat) EndedWaiting() bool {
-	return c.State == Missed || (c.State == Closed && c.ClosedBy == "" && (c.Ending == EndedAway || c.Ending == EndedLeft))
+	return c.State == Missed || (c.State == Closed && c.ClosedBy == "" && (c.CloseReason == EndedAway || c.CloseReason == EndedLeft))
 }
 
 // endAnswered closes a waiting chat that was answered earlier and whose patron is gone. The author
@@ -79,13 +79,13 @@ func (s *state) endAnswered(chat *Chat) Result {
 	outsiders := s.rungFallbacks(chat)
 	chat.Owner = lastExchange(s.tx, chat).writer
 	if !chat.Left() {
-		chat.Ending = EndedAway
+		chat.CloseReason = EndedAway
 	}
 
 	s.endChat(chat, Closed, "")
 	result := s.emitChat(chat, true, Event{
 		Kind:     ChatClosed,
-		Value:    string(chat.Ending),
+		Value:    string(chat.CloseReason),
 		Audience: toStaff(outsiders...),
 	})
 
@@ -103,8 +103,8 @@ func (s *state) requeueEnded(chat *Chat) Result {
 	chat.ClosedAt = 0
 	chat.ClosedBy = ""
 	chat.ToTag = false
-	chat.Ending = ""
-	chat.Undo = Undo{}
+	chat.CloseReason = ""
+	chat.Undo = ChatUndo{}
 	s.stopTimers(chat.Number, TimerPurge)
 	put(s, chat)
 	result := s.emitChat(chat, true, Event{Kind: ChatReleased, Value: patronBack})

@@ -51,7 +51,7 @@ func (s *state) ringFirst(chat *Chat, account string) Result {
 	chat.Rings = 0
 	chat.Step = 0
 	chat.Rung = nil
-	chat.Heard = nil
+	chat.RingAcked = nil
 	chat.Declined = nil
 	chat.Unattended = false
 	defer func() {
@@ -202,7 +202,7 @@ func (c *Chat) withoutDeclined(accounts []string) []string {
 func (s *state) ringAccounts(chat *Chat, accounts []string) Result {
 	to := unique(chat.withoutDeclined(accounts))
 	chat.Rings++
-	chat.Heard = nil
+	chat.RingAcked = nil
 	chat.Rung = unique(append(chat.Rung, to...))
 	put(s, chat)
 	result := s.emitChat(chat, false, Event{Kind: ChatRang, N: chat.Rings, Audience: Audience{Staff: to}})
@@ -229,7 +229,7 @@ func (s *state) ringFallbacks(chat *Chat) Result {
 // ringUnacknowledged handles the ring acknowledgement timeout. If no client has acknowledged, it
 // rings the backups.
 func (s *state) ringUnacknowledged(chat *Chat) Result {
-	if len(chat.Heard) > 0 {
+	if len(chat.RingAcked) > 0 {
 		return Result{}
 	}
 	return s.ringFallbacks(chat)
@@ -364,11 +364,11 @@ func (x *RingReceived) apply(s *state) (Result, error) {
 	}
 	s.helpReached(chat, HelpRecipient{o.Account, o.FrontEnd})
 
-	if chat.State != Waiting || !slices.Contains(chat.Rung, o.Account) || slices.Contains(chat.Heard, o.Account) {
+	if chat.State != Waiting || !slices.Contains(chat.Rung, o.Account) || slices.Contains(chat.RingAcked, o.Account) {
 		return Result{}, nil
 	}
 
-	chat.Heard = unique(append(chat.Heard, o.Account))
+	chat.RingAcked = unique(append(chat.RingAcked, o.Account))
 	put(s, chat)
 	return Result{}, nil
 }

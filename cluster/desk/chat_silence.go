@@ -91,7 +91,7 @@ func (s *state) endSilent(chat *Chat) Result {
 		return s.markUnanswered(chat, "")
 	}
 
-	chat.Ending = EndedSilent
+	chat.CloseReason = EndedSilent
 	s.endChat(chat, Closed, "")
 	result := s.emitChat(chat, true, Event{Kind: ChatClosed, Value: string(EndedSilent)})
 	s.scheduleAnswerMail(chat)

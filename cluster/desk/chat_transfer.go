@@ -48,11 +48,11 @@ func (x *TransferChat) apply(s *state) (Result, error) {
 	}
 
 	s.addTransferNote(chat, p.PublicName, x.Why)
-	return s.offer(chat, Offer{To: x.To, By: s.env.Actor.ID, At: s.now, Why: x.Why}), nil
+	return s.offer(chat, TransferOffer{To: x.To, By: s.env.Actor.ID, At: s.now, Why: x.Why}), nil
 }
 
 // offer offers a chat to a colleague.
-func (s *state) offer(chat *Chat, o Offer) Result {
+func (s *state) offer(chat *Chat, o TransferOffer) Result {
 	chat.Offer = o
 	put(s, chat)
 	s.startTimer(TimerTransfer, chat.Number, s.timeout(TimeoutTransfer))
@@ -99,7 +99,7 @@ func (s *state) transferToDepartment(chat *Chat, id, why string) (Result, error)
 	}
 
 	chat.Queued = s.frontOfQueue(chat.Department, chat.Queued)
-	chat.Undo = Undo{}
+	chat.Undo = ChatUndo{}
 	put(s, chat)
 	result := s.emitChat(chat, true, Event{Kind: ChatTransferred, Staff: owner, Value: chat.With, Audience: before})
 	s.ring(chat)
@@ -151,7 +151,7 @@ func (s *state) offeredChat(number uint64) (*Chat, error) {
 	return chat, nil
 }
 
-// answeredByOwner is the event Value for an automatic offer (Offer.Late) that was withdrawn because
+// answeredByOwner is the event Value for an automatic offer (TransferOffer.Late) that was withdrawn because
 // the owner replied.
 const answeredByOwner = "answered"
 
@@ -173,7 +173,7 @@ func (s *state) endOffer(chat *Chat, kind EventKind, value string) Result {
 	}
 
 	s.stopTimers(chat.Number, TimerTransfer)
-	chat.Offer = Offer{}
+	chat.Offer = TransferOffer{}
 	if o.Late {
 		chat.Declined = unique(append(chat.Declined, o.To))
 	}

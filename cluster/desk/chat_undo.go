@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// Actions that UndoChat can undo, for Undo.What.
+// Actions that UndoChat can undo, for ChatUndo.What.
 const (
 	undoTag     = "tag"
 	undoRelease = ResultRelease
@@ -16,8 +16,8 @@ const (
 	undoDismiss = ResultDismiss
 )
 
-// Undo is the last action on a chat that can be undone.
-type Undo struct {
+// ChatUndo is the last action on a chat that can be undone.
+type ChatUndo struct {
 	By   string `departure:"history"`
 	What string
 	At   Time
@@ -29,7 +29,7 @@ type Undo struct {
 // recordUndo records what the actor did, so that UndoChat can undo it. The caller stores the chat.
 func (s *state) recordUndo(chat *Chat, what string, tags []string) {
 	if s.env.Actor.Kind == StaffKind {
-		chat.Undo = Undo{By: s.env.Actor.ID, What: what, At: s.now, Tags: tags}
+		chat.Undo = ChatUndo{By: s.env.Actor.ID, What: what, At: s.now, Tags: tags}
 	}
 }
 
@@ -74,7 +74,7 @@ func (x *UndoChat) apply(s *state) (Result, error) {
 			return Result{}, refuseField(NotFound, FieldUndo)
 		}
 		if chat.Undo.What == undoAnswer {
-			chat.Undo = Undo{}
+			chat.Undo = ChatUndo{}
 			put(s, chat)
 		}
 
@@ -85,7 +85,7 @@ func (x *UndoChat) apply(s *state) (Result, error) {
 
 	var result Result
 	u := chat.Undo
-	chat.Undo = Undo{}
+	chat.Undo = ChatUndo{}
 	switch u.What {
 	case undoRelease:
 		if chat.State != Waiting {

@@ -21,7 +21,7 @@ func (s *state) tracksDisplay(chat *Chat) bool { return s.has(featureUnseenLines
 
 // isBanned reports whether a chat ended with a ban, after which nothing is emailed from it.
 func (s *state) isBanned(chat *Chat) bool {
-	return chat.Ending == EndedBanned && s.has(featureUnseenLines)
+	return chat.CloseReason == EndedBanned && s.has(featureUnseenLines)
 }
 
 // unreadMessages returns the staff lines that are to be emailed if the patron does not return, oldest first.

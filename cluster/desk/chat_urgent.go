@@ -223,10 +223,10 @@ func (s *state) keepOpen(chat *Chat) {
 	}
 }
 
-// SettleUrgent ends the urgency of a chat, which is then read and kept like any other.
-type SettleUrgent struct{ Chat uint64 }
+// ResolveUrgent ends the urgency of a chat, which is then read and kept like any other.
+type ResolveUrgent struct{ Chat uint64 }
 
-func (x *SettleUrgent) apply(s *state) (Result, error) {
+func (x *ResolveUrgent) apply(s *state) (Result, error) {
 	u := s.urgent(x.Chat)
 	chat := get[Chat](s, chatKey(x.Chat))
 	if u == nil || chat == nil {
@@ -291,14 +291,14 @@ func (r Reader) Urgent(chat uint64) (*UrgentChat, error) {
 	return readOne[UrgentChat](r, chatKey(chat), FieldUrgent)
 }
 
-// CanSettle reports whether the actor may settle urgent chats: a contact or an administrator.
-func (r Reader) CanSettle() bool {
+// CanResolveUrgent reports whether the actor may settle urgent chats: a contact or an administrator.
+func (r Reader) CanResolveUrgent() bool {
 	return Can(*r.who, ManageDesk, AccessObject{}) || slices.Contains(r.UrgentContacts(), r.who.ID)
 }
 
 // UrgentChats lists the urgent chats, newest first, for those who may settle them.
 func (r Reader) UrgentChats() []*UrgentChat {
-	if !r.CanSettle() {
+	if !r.CanResolveUrgent() {
 		return nil
 	}
 	return slices.DeleteFunc(scan[UrgentChat](r.src, Range{Desc: true}), func(u *UrgentChat) bool { return !r.maySettle(u) })
@@ -311,7 +311,7 @@ func (r Reader) maySettle(u *UrgentChat) bool {
 
 // UrgentPage returns a page of what UrgentChats lists.
 func (r Reader) UrgentPage(p PageRequest) Page[*UrgentChat] {
-	if !r.CanSettle() {
+	if !r.CanResolveUrgent() {
 		return Page[*UrgentChat]{}
 	}
 	return tableListing(true, r.maySettle).page(r.src, p)

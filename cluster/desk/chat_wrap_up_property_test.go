@@ -63,8 +63,8 @@ func (e *decisionSim) step() {
 		}
 	case 8:
 		e.ok(owner, e.pick(&desk.ReleaseChat{Chat: n}, &desk.TransferChat{Chat: n, To: colleague.ID},
-			&desk.TransferChat{Chat: n, Department: "digital"}, &desk.EndShift{Chats: []desk.Handover{{Chat: n}}},
-			&desk.EndShift{Chats: []desk.Handover{{Chat: n, Mail: true}}}))
+			&desk.TransferChat{Chat: n, Department: "digital"}, &desk.EndShift{Chats: []desk.ChatHandover{{Chat: n}}},
+			&desk.EndShift{Chats: []desk.ChatHandover{{Chat: n, Mail: true}}}))
 		e.ok(colleague, &desk.AcceptTransfer{Chat: n})
 	case 9:
 		e.ok(owner, e.pick(&desk.PromiseWait{Chat: n, Minutes: 5}, &desk.AskStillThere{Chat: n}, &desk.ReopenChat{Chat: n},

@@ -69,7 +69,7 @@ func (s *state) assigneeDeparted(t *Ticket) bool {
 
 // unfinishedLists returns the lists of the tickets that are not closed.
 func unfinishedLists() []TicketState {
-	return []TicketState{TicketNew, TicketOpen, TicketPending, ListPostponed}
+	return []TicketState{TicketNew, TicketOpen, TicketPending, ListSnoozed}
 }
 
 // unassignDeparted unassigns unfinished tickets whose assignee has departed. It searches an index in

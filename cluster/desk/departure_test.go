@@ -57,7 +57,7 @@ func TestRouteSkipsAssigneeWhileInAnotherDepartment(t *testing.T) {
 	s.do(byAdmin, operatorIn("nils", "links"))
 	move := operatorIn("nils", "north")
 	s.view(byAdmin, func(r desk.Reader) {
-		want := desk.Departure{Unstaffed: []string{"Links"}, Routes: []string{"Links"}}
+		want := desk.DepartureImpact{Unstaffed: []string{"Links"}, Routes: []string{"Links"}}
 		if diff := cmp.Diff(want, r.StaffDeparture(&move.Staff)); diff != "" {
 			t.Errorf("effects of the move (-want +got):\n%s", diff)
 		}

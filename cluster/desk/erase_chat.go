@@ -77,8 +77,8 @@ func (r *eraser) emptyChat(chat *Chat) {
 	chat.Verified = false
 	chat.Code = AddressCode{}
 	chat.TranscriptLink = ""
-	chat.Offer = Offer{}
-	chat.Undo = Undo{}
+	chat.Offer = TransferOffer{}
+	chat.Undo = ChatUndo{}
 	chat.ContactUntil = 0
 	chat.ToTag = false
 	chat.Masked = true

@@ -73,8 +73,8 @@ func (*ContinueErasure) apply(s *state) (Result, error) {
 	return result, nil
 }
 
-// Erasing reports whether an erasure is in progress.
-func Erasing(src ReadTx) bool { return scanFirst[erasing](src, Range{}) != nil }
+// IsErasing reports whether an erasure is in progress.
+func IsErasing(src ReadTx) bool { return scanFirst[erasing](src, Range{}) != nil }
 
 // finishErasure marks an erasure as done in the records. The nodes still have to clear their disks.
 func (s *state) finishErasure(e *Erasure) {

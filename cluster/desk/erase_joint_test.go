@@ -21,12 +21,12 @@ func newJointThread(t *testing.T, level uint64) jointThread {
 	s := jointThread{testStore: newStoreAtLevel(t, level)}
 	s.mia = s.receiveWithFile(0, miaAddress, "Mia Lindqvist", "thesis").Ticket
 	s.tutor = s.receiveWithFile(0, tutorAddress, "Tova Okafor", "grades").Ticket
-	s.do(ana, &desk.NoteTicket{Ticket: s.mia, Text: "early-thesis"})
-	s.do(ana, &desk.NoteTicket{Ticket: s.tutor, Text: "early-grades"})
+	s.do(ana, &desk.AddNote{Ticket: s.mia, Text: "early-thesis"})
+	s.do(ana, &desk.AddNote{Ticket: s.tutor, Text: "early-grades"})
 	s.do(ana, &desk.MergeTickets{Ticket: s.tutor, Into: s.mia})
 
 	note := "> thesis\ngrades\nWaive the fine of Mia Lindqvist or Tova Okafor: " + miaAddress + " " + tutorAddress
-	s.do(ana, &desk.NoteTicket{Ticket: s.mia, Text: note})
+	s.do(ana, &desk.AddNote{Ticket: s.mia, Text: note})
 	s.forward = s.forwardAll(s.mia).Ticket
 	s.receiveWithFile(s.forward, serviceDesk, "", "licence")
 	return s
@@ -59,7 +59,7 @@ func TestExportNamesJointEntries(t *testing.T) {
 	s.assertExport(tutorAddress, s.tutor, "early-grades")
 
 	s.do(ana, &desk.UnmergeTicket{Ticket: s.tutor})
-	s.do(ana, &desk.NoteTicket{Ticket: s.mia, Text: "after the unmerge"})
+	s.do(ana, &desk.AddNote{Ticket: s.mia, Text: "after the unmerge"})
 	s.assertExport(miaAddress, s.mia, "after the unmerge")
 
 	s.view(ana, func(r desk.Reader) {
@@ -147,7 +147,7 @@ func TestNotesOfUrgentChatDoNotMove(t *testing.T) {
 	chat := s.claimNewChat(miaAddress)
 	ticket := s.do(ana, &desk.OpenTicket{Chat: chat}).Ticket
 	s.do(ana, &desk.MergeTickets{Ticket: s.receiveWithFile(0, tutorAddress, "", "grades").Ticket, Into: ticket})
-	s.do(ana, &desk.NoteTicket{Ticket: ticket, Text: "Called the counsellor"})
+	s.do(ana, &desk.AddNote{Ticket: ticket, Text: "Called the counsellor"})
 	s.do(ana, &desk.MarkUrgent{Chat: chat})
 
 	s.erasePersonFully(desk.Person{Email: miaAddress})
@@ -168,7 +168,7 @@ func TestSubjectDoesNotMakeTicketErased(t *testing.T) {
 			t.Errorf("got masked %t and erased %t, want only masked", got.Masked(), got.Erased())
 		}
 	})
-	s.assertRefused(ana, &desk.NoteTicket{Ticket: earlier, Text: "Hello"}, desk.Ended)
+	s.assertRefused(ana, &desk.AddNote{Ticket: earlier, Text: "Hello"}, desk.Ended)
 
 	s.expireAfterDays((desk.DefaultTextYears + 1) * 366)
 	s.assertKept(false, "thesis")

@@ -30,7 +30,7 @@ func TestErasureReachesNoticesDraftsAndLinksFromLevel17(t *testing.T) {
 		s.do(byAdmin, &desk.SetFAQ{FAQ: desk.FAQ{Slug: "draft", Question: "Who?", Answer: "Ask Ada ~~Byron~~.", State: desk.FAQDraft}})
 		s.do(byAdmin, &desk.SetFAQ{FAQ: desk.FAQ{Slug: "published", Question: "Who?", Answer: "Ask Ada **Byron**.", State: desk.FAQPublished}})
 		s.do(byAdmin, &desk.SetSavedReply{SavedReply: desk.SavedReply{Name: "fines", Text: "Dear Ada Byron"}})
-		s.do(ana, &desk.NoteTicket{Ticket: s.ingest(tutorAddress, "reference"), Text: "https://x.test/?a=ADA%40x.test&b=nada%40x.test"})
+		s.do(ana, &desk.AddNote{Ticket: s.ingest(tutorAddress, "reference"), Text: "https://x.test/?a=ADA%40x.test&b=nada%40x.test"})
 
 		review := s.erasePersonFully(adaByron).Review
 		if got := fmt.Sprint(review.FAQs, review.Departments, review.SharedReplies); got != listed {

@@ -144,7 +144,7 @@ func (r *eraser) searchPage() bool {
 // redact removes the person from a record's texts, and reports whether it mentioned them.
 func (r *eraser) redact(x record) bool { return r.person.redactMentions(r.tx, x, r.meta.Level) }
 
-// putRedacted stores a redacted record and counts it in Tally.Mentions.
+// putRedacted stores a redacted record and counts it in StatsTally.Mentions.
 func putRedacted[T any, P recordPointer[T]](r *eraser, x P) {
 	put(r.state, x)
 	r.erasure.Tally.Mentions++
@@ -172,7 +172,7 @@ func (r *eraser) scrubTicket(t *Ticket) {
 	waits := slices.Clone(t.Waiting)
 	left := r.person.leaveTicket(t)
 	if r.redact(t) || left {
-		t.Waiting = slices.DeleteFunc(t.Waiting, func(w Wait) bool {
+		t.Waiting = slices.DeleteFunc(t.Waiting, func(w ReplyWait) bool {
 			isAnothers := slices.Contains(waits, w) // redaction left it unchanged
 			return w.Email != "" && !t.HasParticipant(w.Email) && !isAnothers
 		})

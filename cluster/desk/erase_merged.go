@@ -38,7 +38,7 @@ func erasedWith(src ReadTx, t *Ticket, person Person) (numbers []uint64) {
 // patrons' tickets that were merged into it become separate again, so that staff can answer them.
 func (r *eraser) closeThread(t *Ticket) {
 	r.releaseAllMail(t)
-	r.endPostponement(t)
+	r.endSnooze(t)
 	if t.Merged != 0 {
 		return
 	}
@@ -52,7 +52,7 @@ func (r *eraser) closeThread(t *Ticket) {
 		case survives:
 			part.Assignee = t.Assignee
 			part.LeftAs = t.LeftAs
-			if slices.ContainsFunc(t.Waiting, func(w Wait) bool { return sameAddress(w.Email, part.Email) }) {
+			if slices.ContainsFunc(t.Waiting, func(w ReplyWait) bool { return sameAddress(w.Email, part.Email) }) {
 				t.LeftAs = TicketOpen
 				part.LeftAs = TicketOpen // its patron's unanswered message is stored in t
 			}
@@ -106,7 +106,7 @@ func (r *eraser) prepareRescue(t *Ticket) {
 	}
 
 	for _, other := range merges.tickets {
-		waits := slices.ContainsFunc(t.Waiting, func(w Wait) bool { return sameAddress(w.Email, other.Email) })
+		waits := slices.ContainsFunc(t.Waiting, func(w ReplyWait) bool { return sameAddress(w.Email, other.Email) })
 		if root := r.resolveTicket(other.Number); waits && root != nil && root != r.resolveTicket(t.Number) && !root.Masked() {
 			r.keepTicketOpen(root)
 			r.returnToStaff(root)

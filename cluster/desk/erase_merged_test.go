@@ -18,7 +18,7 @@ func TestCopiedReplyKeepsFileUntilLastPatronIsErased(t *testing.T) {
 	s.do(ana, &desk.MergeTickets{Ticket: tutor, Into: mia})
 	s.do(ana, &desk.MergeTickets{Ticket: friend, Into: mia})
 	file := s.upload(ana, "handout.pdf", 100)
-	s.deliver(s.do(ana, &desk.AnswerWithFiles{Answer: desk.ReplyTicket{Ticket: mia, Text: "Here."}, Files: []string{file}}))
+	s.deliver(s.do(ana, &desk.ReplyWithFiles{Reply: desk.ReplyTicket{Ticket: mia, Text: "Here."}, Files: []string{file}}))
 
 	s.erasePersonFully(desk.Person{Email: miaAddress})
 	copied := s.ticketNumber(friend).Entries

@@ -168,7 +168,7 @@ func (r *eraser) scrubEntry(found *TicketEntry) {
 	}
 
 	// inferWaits may have copied the address from an entry since the tickets were searched.
-	if slices.ContainsFunc(t.Waiting, func(w Wait) bool { return r.person.hasAddress(w.Email) }) {
+	if slices.ContainsFunc(t.Waiting, func(w ReplyWait) bool { return r.person.hasAddress(w.Email) }) {
 		r.scrubTicket(t)
 	}
 

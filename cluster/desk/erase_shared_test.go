@@ -78,7 +78,7 @@ func TestErasingCcKeepsWhatOthersSent(t *testing.T) {
 	ticket := s.receiveWithFile(0, miaAddress, "", "thesis", tutorAddress).Ticket
 	s.receiveWithFile(ticket, tutorAddress, "", "grades")
 	s.receiveWithFile(s.forwardAll(ticket).Ticket, serviceDesk, "", "licence")
-	s.do(ana, &desk.NoteTicket{Ticket: ticket, Text: "> grades\nNoted"})
+	s.do(ana, &desk.AddNote{Ticket: ticket, Text: "> grades\nNoted"})
 
 	plan := s.erasePersonFully(desk.Person{Email: tutorAddress})
 

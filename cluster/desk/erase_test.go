@@ -64,7 +64,7 @@ func withMentions(r desk.Request) desk.Request {
 		add(&x.XML, "<nick>Xyzzy Smith</nick>")
 	case *desk.SetRoomSubject:
 		add(&x.Subject, " with Xyzzy Smith")
-	case *desk.NoteTicket:
+	case *desk.AddNote:
 		add(&x.Text, " of Xyzzy Smith")
 	case *desk.ReplyTicket:
 		add(&x.Text, " to "+xyzzy.Email)
@@ -129,7 +129,7 @@ var notTexts = strings.Fields(`
 	.ID .IDs .Account .Staff .By .Owner .Joined .Watching .Answered .Involved .KeptFor .Rung .Heard .Declined .ClosedBy .Assignee .Department
 	.Departments .Library .Partner .With
 	.ReleasedBy .HandedOverBy .HandedOverFrom .FormerDepartments entry.Target chat.TranscriptLink
-	.PostponedBy .Node .MadeBy .Attached .Session .Token .Hash .File .Blob .Variants .Slug .Import .Locale .Language .Type
+	.SnoozedBy .Node .MadeBy .Attached .Session .Token .Hash .File .Blob .Variants .Slug .Import .Locale .Language .Type
 
 	session due duty shiftoffer calendar rota rotastay node join authority deskkey certificate certificatelock identity staffaddress
 	sign-in-report change-notice namesake queue-digest.To.Team

@@ -39,7 +39,7 @@ const (
 	TransferDeclined   EventKind = "transfer-declined"  // Chat Staff(by) To; the owner keeps it
 	TransferLapsed     EventKind = "transfer-lapsed"    // Chat Staff(by) To; no answer in time, the owner keeps it; Value "answered" = the owner has answered
 	StaffJoined        EventKind = "staff-joined"       // Chat Staff
-	StaffLeft          EventKind = "staff-left"         // Chat Staff Value(HelperWent or "")
+	StaffLeft          EventKind = "staff-left"         // Chat Staff Value(ValueHelperLeft or "")
 	ContactChanged     EventKind = "contact-changed"    // Chat Staff(by, "" = the patron); Value AddressVerified or ""
 	PatronAttached     EventKind = "patron-attached"    // Chat; Value "back" if they had left the claimed chat
 	PatronDetached     EventKind = "patron-detached"    // Chat
@@ -73,12 +73,12 @@ const (
 	AnswerHeld            EventKind = "answer-held"       // Chat Staff(by); N = seconds until unread lines are emailed to the patron
 	ContactWanted         EventKind = "contact-wanted"    // Chat Staff(by): the widget asks the patron for an email address
 	TicketLapsed          EventKind = "ticket-lapsed"     // Chat Staff(requested by): the patron gave no address, so there is no ticket
-	TicketOpened          EventKind = "ticket-opened"     // Ticket Department Staff(by, "" = the patron); Chat if it comes from one; Value = TicketAtOnce
+	TicketOpened          EventKind = "ticket-opened"     // Ticket Department Staff(by, "" = the patron); Chat if it comes from one; Value = ValueOpenedByStaff
 	TicketChanged         EventKind = "ticket-changed"    // Ticket Department Staff(by); Value = what, see above
 	TicketAssigned        EventKind = "ticket-assigned"   // Ticket Department Staff(by) To(account or ""); Value = previous department; N = TicketCovered or TicketReturned
 	EntryAdded            EventKind = "entry-added"       // Ticket Department Entry Staff(by); Value = EntryKind; To = HeldReason; N
 	DraftChanged          EventKind = "draft-changed"     // Ticket Department Staff; N = lines; Session
-	WritingChanged        EventKind = "writing"           // Ticket Department Staff; N = TTL of the indicator in seconds, 0 = stopped
+	TicketTypingChanged   EventKind = "writing"           // Ticket Department Staff; N = TTL of the indicator in seconds, 0 = stopped
 	MailQueued            EventKind = "mail-queued"       // Ticket Department Entry Staff; Ref = MailOut
 	MailStateChanged      EventKind = "mail-state"        // Ticket Department Entry Staff; Value = MailState, Ref = MailOut (0 for OutWanted)
 	FAQChanged            EventKind = "faq-changed"       // Staff; Value = slug: created, changed or deleted

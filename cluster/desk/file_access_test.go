@@ -29,7 +29,7 @@ func TestDraftFileIsPrivateUntilSent(t *testing.T) {
 	assertOpens(byBen, desk.Reader.DraftFile, false)
 	assertOpens(ana, desk.Reader.DraftFile, true)
 
-	s.do(ana, &desk.AnswerWithFiles{Answer: desk.ReplyTicket{Ticket: ticket, Text: "Here"}, Files: []string{id}})
+	s.do(ana, &desk.ReplyWithFiles{Reply: desk.ReplyTicket{Ticket: ticket, Text: "Here"}, Files: []string{id}})
 	s.do(ana, &desk.DiscardDraft{Ticket: ticket})
 	assertOpens(node, desk.Reader.PublicFile, true)
 	s.assertKept(true, "map.pdf")
@@ -44,8 +44,8 @@ func TestDiscardedFilesFreeTheQuota(t *testing.T) {
 		s.do(ana, upload(n))
 	}
 
-	s.do(ana, &desk.KeepNewTicketDraft{Files: []string{upload(0).File}})
+	s.do(ana, &desk.SaveNewTicketDraft{Files: []string{upload(0).File}})
 	s.assertRefused(ana, upload(100), desk.Busy)
-	s.do(ana, &desk.KeepNewTicketDraft{})
+	s.do(ana, &desk.SaveNewTicketDraft{})
 	s.do(ana, upload(100))
 }

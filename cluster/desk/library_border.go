@@ -213,14 +213,14 @@ func fallbacksOf(src ReadTx, d *Department) []string {
 	return slices.Concat(d.Fallbacks, groupOf(src, d.ID))
 }
 
-// OnlyRung reports whether who's only access to a chat is being rung as another library's backup.
+// IsOnlyRungAsFallback reports whether who's only access to a chat is being rung as another library's backup.
 // Until they claim it, they see only its department, language and wait time.
-func OnlyRung(who AccessSubject, o AccessObject) bool {
+func IsOnlyRungAsFallback(who AccessSubject, o AccessObject) bool {
 	return who.Kind == StaffKind && o.Home != nil && !overlap(o.Home, who.Departments) && !Can(who, ReadChat, o)
 }
 
 // Unnamed returns a copy of the chat without the details entered by its patron or staff. See
-// OnlyRung.
+// IsOnlyRungAsFallback.
 func (c *Chat) Unnamed() *Chat {
 	x := *c
 	x.Name = ""

@@ -40,7 +40,7 @@ func TestPartnerTicketStaysInPatronLibrary(t *testing.T) {
 	ticket := s.do(staffOf("sam"), &desk.OpenTicket{
 		Chat:       chat,
 		Department: "south",
-		For:        desk.ForMaker,
+		For:        desk.ForCreator,
 		Text:       "She asks for a waiver.",
 		Close:      true,
 	}).Ticket
@@ -173,10 +173,10 @@ func TestWhoIsCalledForHelp(t *testing.T) {
 		t.Errorf("a third library's operator heard %v", got)
 	}
 
-	s.assertRefused(staffOf("eve"), &desk.AnswerUrgent{Chat: chat}, desk.NotFound)
-	s.do(staffOf("sue"), &desk.AnswerUrgent{Chat: chat})
-	s.assertRefused(staffOf("emil"), &desk.SettleUrgent{Chat: chat}, desk.NotAllowed)
-	s.do(staffOf("nora"), &desk.SettleUrgent{Chat: chat})
+	s.assertRefused(staffOf("eve"), &desk.AnswerHelpCall{Chat: chat}, desk.NotFound)
+	s.do(staffOf("sue"), &desk.AnswerHelpCall{Chat: chat})
+	s.assertRefused(staffOf("emil"), &desk.ResolveUrgent{Chat: chat}, desk.NotAllowed)
+	s.do(staffOf("nora"), &desk.ResolveUrgent{Chat: chat})
 }
 
 // What leads share with everybody on other desks ends at their library's border here.

@@ -89,7 +89,7 @@ func TestSharedAddressIsNoIdentity(t *testing.T) {
 	}
 
 	s.view(ana, func(r desk.Reader) {
-		if also := r.AlsoOpen(must1(r.Ticket(other))); len(also) > 0 {
+		if also := r.OtherOpenTickets(must1(r.Ticket(other))); len(also) > 0 {
 			t.Errorf("a form has other open tickets: %v", numbers(also))
 		}
 	})

@@ -74,7 +74,7 @@ func (s *state) takeRecipients(e *TicketEntry, addresses []string) TicketEntry {
 	taken.Recipients = addresses
 	taken.Ended = nil
 
-	var kept []Wait
+	var kept []ReplyWait
 	for _, w := range e.Ended {
 		t := s.loadTicket(cmp.Or(w.Ticket, e.Ticket))
 		if t != nil && containsAddress(addresses, cmp.Or(w.Email, t.Address())) {

@@ -60,7 +60,7 @@ func TestFailedCcKeepsPatronAnswered(t *testing.T) {
 				if !tc.waits && (ticket.State != desk.TicketPending || reply.Mail != desk.OutSent) {
 					t.Errorf("got ticket %s and reply %s, want pending and sent", ticket.State, reply.Mail)
 				}
-				if len(r.News(ticket, reply.Seq)) == 0 || ticket.UnreadFor("ana") == 0 {
+				if len(r.EntriesSince(ticket, reply.Seq)) == 0 || ticket.UnreadFor("ana") == 0 {
 					t.Error("got no unread entry, want one about the failure")
 				}
 			})

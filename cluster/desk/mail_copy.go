@@ -152,7 +152,7 @@ func (s *state) repeatedQuestion(x *IngestMail) *TicketEntry {
 		}
 
 		same := t.Subject == x.subject() && e.Name == x.FromName && slices.Equal(e.Files, x.Files)
-		unanswered := slices.ContainsFunc(t.Waiting, func(w Wait) bool {
+		unanswered := slices.ContainsFunc(t.Waiting, func(w ReplyWait) bool {
 			return w.Entry == e.N && cmp.Or(w.Email, lower(t.Email)) == lower(x.From)
 		})
 		if same && unanswered && s.hasSameAudience(x, e) {

@@ -107,7 +107,7 @@ func TestRepeatedQuestion(t *testing.T) {
 	}
 
 	s.view(node, func(r desk.Reader) {
-		if got := numbers(r.AlsoOpen(must1(r.Ticket(one)))); len(got) != 2 {
+		if got := numbers(r.OtherOpenTickets(must1(r.Ticket(one)))); len(got) != 2 {
 			t.Errorf("also open: %v, want %v", got, []uint64{three, two})
 		}
 	})

@@ -132,10 +132,10 @@ func (r Reader) HeldMail() map[uint64]int {
 	return count
 }
 
-// HeldIn counts the held emails awaiting review in a ticket, its merged tickets and its forwards.
-func (r Reader) HeldIn(t *Ticket) (n int) {
+// CountHeldMail counts the held emails awaiting review in a ticket, its merged tickets and its forwards.
+func (r Reader) CountHeldMail(t *Ticket) (n int) {
 	for _, forward := range r.Forwards(t) {
-		n += r.HeldIn(forward)
+		n += r.CountHeldMail(forward)
 	}
 
 	for _, number := range threadParts(r.src, t) {

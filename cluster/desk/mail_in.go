@@ -124,7 +124,7 @@ type IngestMail struct {
 
 	Trimmed        string `since:"9"` // what Text omits, except quotes of the thread; at most MaxBody bytes
 	MayRepeat      bool   `since:"9"` // it may have text that was redacted or erased from its thread
-	QuotesRedacted bool   `since:"9"` // the original quotes a thread with Removals
+	QuotesRedacted bool   `since:"9"` // the original quotes a thread with RemovedContent
 	QuoteMasked    bool   `since:"9"` // placeholders have replaced parts of its quote or subject
 	ThreadSeq      uint64 `since:"9"` // the last event when the thread was read; 0 = it was not
 

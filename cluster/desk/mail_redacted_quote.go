@@ -8,11 +8,11 @@ import (
 )
 
 // Correspondents keep their copy of what was redacted or erased, and quote it in later emails. The mail
-// bridge compares those quotes with Removals. This file also stores its findings.
+// bridge compares those quotes with RemovedContent. This file also stores its findings.
 
-// Removals describes what redaction and erasure have taken from a ticket, and from those that were
+// RemovedContent describes what redaction and erasure have taken from a ticket, and from those that were
 // merged with it or split from it.
-type Removals struct {
+type RemovedContent struct {
 	Any      bool     // text, a file or an original email was removed
 	Files    bool     // an email lost an attachment
 	Texts    []string // the messages that have placeholders
@@ -26,15 +26,15 @@ func lacksPlaceholder(text string) bool {
 	return !slices.ContainsFunc(RemovalPlaceholders(), func(p string) bool { return strings.Contains(text, p) })
 }
 
-// Removals returns the removals from the given tickets. Only nodes may call it.
-func (r Reader) Removals(tickets ...*Ticket) (out Removals, err error) {
+// RemovedContent returns the removals from the given tickets. Only nodes may call it.
+func (r Reader) RemovedContent(tickets ...*Ticket) (out RemovedContent, err error) {
 	if err := r.authorize(NodeOperations, AccessObject{}); err != nil {
 		return out, err
 	}
 	return removalsFrom(r.src, tickets...), nil
 }
 
-func removalsFrom(src ReadTx, tickets ...*Ticket) (out Removals) {
+func removalsFrom(src ReadTx, tickets ...*Ticket) (out RemovedContent) {
 	for _, t := range tickets {
 		for _, related := range relatedTickets(src, t) {
 			out.add(related, withText(src, scan[TicketEntry](src, Range{Prefix: string(related.key())})))
@@ -47,7 +47,7 @@ func removalsFrom(src ReadTx, tickets ...*Ticket) (out Removals) {
 	return out
 }
 
-func (x *Removals) add(t *Ticket, entries []*TicketEntry) {
+func (x *RemovedContent) add(t *Ticket, entries []*TicketEntry) {
 	if len(entries) == 0 || entries[0].Blob == "" || entries[0].Subject != t.Subject {
 		x.Subjects = append(x.Subjects, t.Subject)
 	}

@@ -130,7 +130,7 @@ func TestAdditionsAfterRetentionExpire(t *testing.T) {
 		s.do(ana, &desk.SetContact{Chat: chat, Name: "Quillon", Email: "late1@patron.test"})
 		s.do(ana, &desk.PostChatMessage{Chat: chat, Kind: desk.NoteMessage, Text: "Try late2@patron.test"})
 		s.do(ana, &desk.SetTicketRequester{Ticket: ticket, Name: "Zebulon", Email: "late3@patron.test"})
-		s.do(ana, &desk.NoteTicket{Ticket: ticket, Text: "Try late4@patron.test"})
+		s.do(ana, &desk.AddNote{Ticket: ticket, Text: "Try late4@patron.test"})
 		s.do(ana, &desk.SetTicketSubject{Ticket: ticket, Subject: "For late5@patron.test"})
 		words := []string{"Quillon", "Zebulon", "late1", "late2", "late3", "late4", "late5"}
 

@@ -198,7 +198,7 @@ func TestTicketErasedBeforeLevel9StaysReadOnly(t *testing.T) {
 
 	upgradeFrom(t, s.Store, 8)
 	s.expireAfterDays(desk.DefaultRetentionDays + 1)
-	s.assertRefused(ana, &desk.NoteTicket{Ticket: ticket, Text: "Hello"}, desk.Ended)
+	s.assertRefused(ana, &desk.AddNote{Ticket: ticket, Text: "Hello"}, desk.Ended)
 }
 
 func TestUpgradeUnassignsTicketsOfDepartedStaff(t *testing.T) {

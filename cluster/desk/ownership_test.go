@@ -112,7 +112,7 @@ func (d *patronDesk) abandonChat(email, question string) (c abandonedChat) {
 func (d *patronDesk) ticket(n uint64) (t *desk.Ticket, entries []*desk.TicketEntry) {
 	d.t.Helper()
 	d.view(func(r desk.Reader) (err error) {
-		t, err = r.TicketItself(n)
+		t, err = r.UnmergedTicket(n)
 		if err == nil {
 			entries, err = r.Entries(n, 0, 0)
 		}
@@ -423,7 +423,7 @@ func TestErasedConversationIsReadOnly(t *testing.T) {
 	d.erase(desk.Erase{Ticket: c.ticket})
 
 	writes := []desk.Command{
-		&desk.NoteTicket{Ticket: c.ticket, Text: "afterthought"},
+		&desk.AddNote{Ticket: c.ticket, Text: "afterthought"},
 		&desk.PostChatMessage{Chat: c.chat, Kind: desk.NoteMessage, Text: "afterthought"},
 		&desk.SetTicketSubject{Ticket: c.ticket, Subject: "Alice"},
 		&desk.SetTicketRequester{Ticket: c.ticket, Email: alicePatron},

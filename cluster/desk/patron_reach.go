@@ -8,12 +8,12 @@ import (
 	"strings"
 )
 
-// maxReachMailsPerDay limits the ReachPatron emails to one address per day.
-const maxReachMailsPerDay = 3
+// maxContactMailsPerDay limits the ContactPatron emails to one address per day.
+const maxContactMailsPerDay = 3
 
-// ReachText returns the default text of a ReachPatron email. It must not change, because Apply has to
+// ContactPatronText returns the default text of a ContactPatron email. It must not change, because Apply has to
 // write the same bytes on every node.
-func ReachText(locale string) string {
+func ContactPatronText(locale string) string {
 	language, _, _ := strings.Cut(strings.ToLower(locale), "-")
 	switch language {
 	case "es":
@@ -24,31 +24,31 @@ func ReachText(locale string) string {
 	return "Did you try to reach us today?"
 }
 
-// ReachPatron emails a person whom the directory lists under the name in a missed chat, to ask
+// ContactPatron emails a person whom the directory lists under the name in a missed chat, to ask
 // whether the chat was theirs. It creates a ticket that contains Text and nothing from the chat,
 // because two people can share a name. Neither the patron's chat page nor the email mentions the
 // other. The chat leaves the missed list.
 //
 // It fails with NotAllowed "missed" if the chat was not missed, Exists "email" if the patron gave
 // an address (use OpenTicket), and Busy "email" after three such emails to the address in a day.
-type ReachPatron struct {
+type ContactPatron struct {
 	Chat  uint64
 	Name  string
 	Email string
-	Text  string `since:"4"` // email body; "" = ReachText
+	Text  string `since:"4"` // email body; "" = ContactPatronText
 
 	Subject string `since:"6"` // "" = Text, which must then be one short line
 }
 
 // checkContent validates the subject and body.
-func (x *ReachPatron) checkContent() error {
+func (x *ContactPatron) checkContent() error {
 	if x.Subject == "" {
 		return checkShort(x.Text, FieldText, 200)
 	}
 	return firstError(checkShort(x.Subject, FieldSubject, maxSubject), checkText(x.Text, FieldText))
 }
 
-func (x *ReachPatron) apply(s *state) (Result, error) {
+func (x *ContactPatron) apply(s *state) (Result, error) {
 	if err := firstError(
 		s.authorize(OpenTickets, AccessObject{}),
 		s.authorize(LookUpPatrons, AccessObject{}),
@@ -71,7 +71,7 @@ func (x *ReachPatron) apply(s *state) (Result, error) {
 		return Result{}, &Error{Code: NotAllowed, Field: FieldMissed, Chat: chat.Number}
 	case chat.Email != "":
 		return Result{}, refuseField(Exists, FieldEmail)
-	case !s.allowStaffMail(x.Email, maxReachMailsPerDay):
+	case !s.allowStaffMail(x.Email, maxContactMailsPerDay):
 		return Result{}, refuseField(Busy, FieldEmail)
 	}
 
@@ -84,9 +84,9 @@ func (c *Chat) Unreached() bool {
 }
 
 // createTicket creates the ticket and queues its email.
-func (x *ReachPatron) createTicket(s *state, chat *Chat) (Result, error) {
+func (x *ContactPatron) createTicket(s *state, chat *Chat) (Result, error) {
 	me := s.staffActor()
-	text := cmp.Or(x.Text, ReachText(chat.Locale))
+	text := cmp.Or(x.Text, ContactPatronText(chat.Locale))
 	t := s.newTicket(Ticket{
 		Department: chat.Department,
 		Subject:    cmp.Or(x.Subject, text),
@@ -111,11 +111,11 @@ func (x *ReachPatron) createTicket(s *state, chat *Chat) (Result, error) {
 		return Result{}, err
 	}
 
-	undo.Reach = s.settleUndoably(chat, true, func() { s.endMissed(chat, me) })
+	undo.BeforeContact = s.settleUndoably(chat, true, func() { s.endMissed(chat, me) })
 	s.finishSend(undo, mail)
 
 	link := get[TicketEntry](s, entryKey(t.Number, 1))
-	link.Reach = undo.Reach
+	link.BeforeContact = undo.BeforeContact
 	put(s, link)
 
 	// The note has no name, because retention can mask only the one that was given in the chat.

@@ -4,9 +4,9 @@ package desk
 
 import "fmt"
 
-// undoReach reverses the ReachPatron whose email e was withdrawn. It returns the chat's number if it
+// undoContact reverses the ContactPatron whose email e was withdrawn. It returns the chat's number if it
 // needs follow-up again, and otherwise 0.
-func (s *state) undoReach(u *sendUndo, e *TicketEntry) uint64 {
+func (s *state) undoContact(u *sendUndo, e *TicketEntry) uint64 {
 	for _, address := range e.Recipients {
 		s.refundStaffMail(address, e.At)
 	}
@@ -18,10 +18,10 @@ func (s *state) undoReach(u *sendUndo, e *TicketEntry) uint64 {
 		s.updateState(t)
 	}
 
-	return s.returnReachedChat(u.Reach, fmt.Sprintf("The email in ticket %d was cancelled before sending.", e.Ticket))
+	return s.returnReachedChat(u.BeforeContact, fmt.Sprintf("The email in ticket %d was cancelled before sending.", e.Ticket))
 }
 
-// returnReachedChat adds a note to a chat and resumes the wait that ReachPatron settled, unless the chat
+// returnReachedChat adds a note to a chat and resumes the wait that ContactPatron settled, unless the chat
 // has been dealt with since. It returns the chat's number if it needs follow-up again, and otherwise 0.
 func (s *state) returnReachedChat(wait settledWait, note string) uint64 {
 	chat := get[Chat](s, chatKey(wait.Chat))

@@ -37,7 +37,7 @@ func TestUndoLookUpEmail(t *testing.T) {
 			s.do(patron, &desk.DetachPatron{Chat: 1, Node: "n0"})
 			tc.before(s)
 
-			reach := &desk.ReachPatron{Chat: 1, Name: "Mia", Email: "namesake@patron.test"}
+			reach := &desk.ContactPatron{Chat: 1, Name: "Mia", Email: "namesake@patron.test"}
 			sent := s.do(ana, reach)
 			tc.between(s)
 			s.do(ana, &desk.UndoReply{Ticket: sent.Ticket, Entry: sent.Entry})

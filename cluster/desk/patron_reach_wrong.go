@@ -10,7 +10,7 @@ import (
 // WrongPerson is the TicketEntry.What that records MarkWrongPerson.
 const WrongPerson = "wrong-person"
 
-// MarkWrongPerson records that the email of ReachPatron went to a namesake. It unlinks the ticket from
+// MarkWrongPerson records that the email of ContactPatron went to a namesake. It unlinks the ticket from
 // the chat, and cancels the email if that is still possible. Otherwise the ticket keeps its status,
 // because the namesake may have asked something. The reply's Chat is set if it needs follow-up again.
 //
@@ -38,13 +38,13 @@ func (x *MarkWrongPerson) apply(s *state) (Result, error) {
 
 	undone, err := (&UndoReply{Ticket: link.Ticket, Entry: link.N + 1}).apply(s)
 	returned := undone.Chat
-	if err != nil || undone.Value != UndoneReach { // too late to cancel
+	if err != nil || undone.Value != UndoneContact { // too late to cancel
 		note := fmt.Sprintf("The email in ticket %d went to the wrong person.", link.Ticket)
-		returned = s.returnReachedChat(s.waitBeforeReach(link), note)
+		returned = s.returnReachedChat(s.waitBeforeContact(link), note)
 	}
 
 	link.Ref = 0
-	link.Reach = settledWait{}
+	link.BeforeContact = settledWait{}
 	put(s, link)
 
 	if own := s.loadTicket(link.Ticket); own.Origin != 0 { // the namesake has not opted out
@@ -57,18 +57,18 @@ func (x *MarkWrongPerson) apply(s *state) (Result, error) {
 	return result, nil
 }
 
-// waitBeforeReach returns the wait that ReachPatron settled. Below level 9 it was not stored, so the
+// waitBeforeContact returns the wait that ContactPatron settled. Below level 9 it was not stored, so the
 // chat is assumed to have been on the missed list.
-func (s *state) waitBeforeReach(link *TicketEntry) settledWait {
-	if link.Reach.Chat != 0 {
-		return link.Reach
+func (s *state) waitBeforeContact(link *TicketEntry) settledWait {
+	if link.BeforeContact.Chat != 0 {
+		return link.BeforeContact
 	}
 
 	chat := loadOr(s.tx, &Chat{Number: link.Ref})
 	return settledWait{Chat: chat.Number, SettledAfter: chat.Settled, State: Missed, OutOfReach: chat.State != Ticketed}
 }
 
-// lookUpLinks returns the entries that link a ticket, or those merged into it, to the chats of ReachPatron.
+// lookUpLinks returns the entries that link a ticket, or those merged into it, to the chats of ContactPatron.
 func lookUpLinks(src ReadTx, t *Ticket) (links []*TicketEntry) {
 	if t.Erased() {
 		return nil

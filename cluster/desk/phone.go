@@ -67,8 +67,8 @@ func PhoneSpellings(number string) []string {
 	return slices.DeleteFunc(all, func(s string) bool { return len(s) < minPhoneDigits })
 }
 
-// PersonAt returns the person with an email address or a phone number.
-func PersonAt(address string) Person {
+// PersonByContact returns the person with an email address or a phone number.
+func PersonByContact(address string) Person {
 	if number, ok := ParsePhone(address); ok {
 		return Person{Phone: number}
 	}

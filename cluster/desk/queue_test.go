@@ -282,7 +282,7 @@ func TestSubscriptionCoversOwnTickets(t *testing.T) {
 	patronReplies()
 	s.expectDigests("ana 1 new message")
 
-	s.do(ana, &desk.PostponeTicket{Ticket: n, Until: s.Now().Add(day)})
+	s.do(ana, &desk.SnoozeTicket{Ticket: n, Until: s.Now().Add(day)})
 	s.advance(day)
 	s.expectDigests("ana 1 waiting for you")
 

@@ -205,7 +205,7 @@ func (r Reader) Department(id string) (*Department, error) {
 	return readOne[Department](r, departmentKey(id), FieldDepartment)
 }
 
-// readable reports whether the actor may read a chat. If OnlyRung applies to the actor, it also
+// readable reports whether the actor may read a chat. If IsOnlyRungAsFallback applies to the actor, it also
 // removes the patron's details from *chat. It also applies showCurrentTags.
 func (r Reader) readable(chat *Chat) bool {
 	ok, _ := r.access(chat)
@@ -233,7 +233,7 @@ func (r Reader) access(chat *Chat) (ok, lines bool) {
 		return false, false
 	}
 
-	lines = !OnlyRung(*r.who, o)
+	lines = !IsOnlyRungAsFallback(*r.who, o)
 	if !lines {
 		*chat = *chat.Unnamed()
 	}

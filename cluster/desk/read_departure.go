@@ -7,9 +7,9 @@ import (
 	"slices"
 )
 
-// Departure describes what the departure of an account or a department affects. The lists hold the
+// DepartureImpact describes what the departure of an account or a department affects. The lists hold the
 // names of departments, except for Stranded.
-type Departure struct {
+type DepartureImpact struct {
 	Tickets   int      // unfinished tickets that become unassigned
 	Unstaffed []string // left with no one to answer their tickets
 	Rotas     []string // with shifts that are skipped
@@ -19,7 +19,7 @@ type Departure struct {
 }
 
 // StaffDeparture describes the effects of replacing a staff member's stored record with next.
-func (r Reader) StaffDeparture(next *Staff) (x Departure) {
+func (r Reader) StaffDeparture(next *Staff) (x DepartureImpact) {
 	p := load[Staff](r.src, staffKey(next.Account))
 	if !r.require(ReadDirectory) || !p.enabled() {
 		return x
@@ -63,7 +63,7 @@ func (r Reader) StaffDeparture(next *Staff) (x Departure) {
 }
 
 // DepartmentDeparture describes the effects of a department that has been archived.
-func (r Reader) DepartmentDeparture(archived *Department) (x Departure) {
+func (r Reader) DepartmentDeparture(archived *Department) (x DepartureImpact) {
 	if !r.require(ReadDirectory) {
 		return x
 	}

@@ -34,7 +34,7 @@ type ErasurePlan struct {
 	Inherited []uint64
 
 	// SoleOriginals lists those of other people that may be deleted, because they may quote what is erased.
-	SoleOriginals []SoleOriginal
+	SoleOriginals []IrreplaceableOriginal
 
 	Mentions ErasureMentions
 

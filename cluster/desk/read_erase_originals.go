@@ -16,7 +16,7 @@ func (c *erasureCounter) noteChange(e *TicketEntry) {
 
 // soleOriginals returns ErasurePlan.SoleOriginals. An erasure cannot be dry-run, so this lists all that
 // follow a change or are in a related ticket or forward, even if some will be kept.
-func (c *erasureCounter) soleOriginals() (out []SoleOriginal) {
+func (c *erasureCounter) soleOriginals() (out []IrreplaceableOriginal) {
 	from := maps.Clone(c.changed)
 	for number := range c.changed {
 		related := relatedTickets(c.src, hostOf(c.src, loadOr(c.src, &Ticket{Number: number})))
@@ -35,7 +35,7 @@ func (c *erasureCounter) soleOriginals() (out []SoleOriginal) {
 
 			isJoint := func(j JointEntry) bool { return j.Entry == EntryRef{e.Ticket, e.N} }
 			if !c.seen[number] || slices.ContainsFunc(c.review.Joint, isJoint) || slices.Contains(c.rescued, EntryRef{e.Ticket, e.N}) {
-				out = append(out, SoleOriginal{e.Ticket, e.N, e.At})
+				out = append(out, IrreplaceableOriginal{e.Ticket, e.N, e.At})
 			}
 		}
 	}

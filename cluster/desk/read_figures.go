@@ -29,8 +29,8 @@ func (r Reader) prepareFilter(f *StatsFilter) {
 	f.departments = newDepartmentCache(r.src)
 }
 
-// Tally holds the statistics of a group of chats and tickets.
-type Tally struct {
+// StatsTally holds the statistics of a group of chats and tickets.
+type StatsTally struct {
 	Chats   int
 	Missed  int // chats in which nobody answered while the patron was there
 	Tickets int
@@ -43,10 +43,10 @@ type Tally struct {
 }
 
 // Wait returns a percentile of the time that chats waited to be claimed.
-func (t *Tally) Wait(percent int) (time.Duration, bool) { return percentile(t.waits, percent) }
+func (t *StatsTally) Wait(percent int) (time.Duration, bool) { return percentile(t.waits, percent) }
 
 // Age returns a percentile of the time that tickets were open.
-func (t *Tally) Age(percent int) (time.Duration, bool) { return percentile(t.ages, percent) }
+func (t *StatsTally) Age(percent int) (time.Duration, bool) { return percentile(t.ages, percent) }
 
 // percentile sorts all in place, so repeated calls are cheap.
 func percentile(all []time.Duration, percent int) (time.Duration, bool) {
@@ -59,13 +59,13 @@ func percentile(all []time.Duration, percent int) (time.Duration, bool) {
 
 // Stats holds the statistics of a period, in total and grouped. It contains no personal data.
 type Stats struct {
-	All         Tally
-	Periods     map[string]*Tally // by date, "2026-09-07", or month, "2026-09"
-	Hours       [24]Tally
-	Weekdays    [7]Tally // Sunday is 0
-	Departments map[string]*Tally
-	Days        map[DepartmentDay]*Tally
-	Tags        map[string]*Tally
+	All         StatsTally
+	Periods     map[string]*StatsTally // by date, "2026-09-07", or month, "2026-09"
+	Hours       [24]StatsTally
+	Weekdays    [7]StatsTally // Sunday is 0
+	Departments map[string]*StatsTally
+	Days        map[DepartmentDay]*StatsTally
+	Tags        map[string]*StatsTally
 	Choices     map[FieldValue]int // count per value of multiple-choice closing fields, such as READ scores
 }
 
@@ -82,10 +82,10 @@ func (r Reader) Stats(f StatsFilter) *Stats {
 
 	f.Zone = cmp.Or(f.Zone, time.UTC)
 	x := &Stats{
-		Periods:     map[string]*Tally{},
-		Departments: map[string]*Tally{},
-		Days:        map[DepartmentDay]*Tally{},
-		Tags:        map[string]*Tally{},
+		Periods:     map[string]*StatsTally{},
+		Departments: map[string]*StatsTally{},
+		Days:        map[DepartmentDay]*StatsTally{},
+		Tags:        map[string]*StatsTally{},
 		Choices:     map[FieldValue]int{},
 	}
 
@@ -105,7 +105,7 @@ func (r Reader) Stats(f StatsFilter) *Stats {
 }
 
 // add calls count on every tally that a chat or ticket belongs to.
-func (x *Stats) add(f StatsFilter, at Time, department string, tags []string, count func(*Tally)) {
+func (x *Stats) add(f StatsFilter, at Time, department string, tags []string, count func(*StatsTally)) {
 	when := at.Std().In(f.Zone)
 	layout := time.DateOnly
 	if f.Monthly {
@@ -126,10 +126,10 @@ func (x *Stats) add(f StatsFilter, at Time, department string, tags []string, co
 	}
 }
 
-func tallyFor[K comparable](all map[K]*Tally, name K) *Tally {
+func tallyFor[K comparable](all map[K]*StatsTally, name K) *StatsTally {
 	t := all[name]
 	if t == nil {
-		t = &Tally{}
+		t = &StatsTally{}
 		all[name] = t
 	}
 	return t
@@ -144,7 +144,7 @@ func (f StatsFilter) matchesDepartment(department string) bool {
 }
 
 func (x *Stats) addChat(f StatsFilter, chat *Chat, stats ChatStats, d *Department) {
-	x.add(f, chat.Opened, chat.Department, d.CurrentTags(chat.Tags), func(t *Tally) {
+	x.add(f, chat.Opened, chat.Department, d.CurrentTags(chat.Tags), func(t *StatsTally) {
 		t.Chats++
 		if stats.Missed {
 			t.Missed++
@@ -166,7 +166,7 @@ func (x *Stats) addChat(f StatsFilter, chat *Chat, stats ChatStats, d *Departmen
 }
 
 func (x *Stats) addTicket(f StatsFilter, ticket *Ticket, stats TicketStats, d *Department) {
-	x.add(f, ticket.Opened, ticket.Department, d.CurrentTags(ticket.Tags), func(t *Tally) {
+	x.add(f, ticket.Opened, ticket.Department, d.CurrentTags(ticket.Tags), func(t *StatsTally) {
 		t.Tickets++
 		if ticket.State != TicketClosed {
 			t.Open++

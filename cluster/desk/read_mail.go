@@ -64,7 +64,7 @@ func (r Reader) Notice(messageID string) (*MailOut, error) {
 
 // TicketMails lists a ticket's outgoing emails by ID, except notifications to staff.
 func (r Reader) TicketMails(ticket uint64) ([]*MailOut, error) {
-	if _, err := r.TicketItself(ticket); err != nil {
+	if _, err := r.UnmergedTicket(ticket); err != nil {
 		return nil, err
 	}
 	found := scan[MailOut](r.src, Range{Index: byChat, Prefix: string(ticketKey(ticket))})

@@ -11,11 +11,11 @@ func (r Reader) NumbersByEmail(email string) (chats, tickets []uint64, err error
 	if err := r.authorize(EraseRecords, AccessObject{}); err != nil {
 		return nil, nil, err
 	}
-	if !ValidEmail(email) && !isPersonalPhone(PersonAt(email).Phone) {
+	if !ValidEmail(email) && !isPersonalPhone(PersonByContact(email).Phone) {
 		return nil, nil, refuseField(Invalid, FieldEmail)
 	}
 
-	person := PersonAt(email)
+	person := PersonByContact(email)
 	withAddress := Range{Index: byEmail, Prefix: string(key("").word(lower(email)))}
 	for _, chat := range scan[Chat](r.src, withAddress) {
 		chats = append(chats, chat.Number)
@@ -54,12 +54,12 @@ func (r Reader) PersonTicket(email string, number uint64) (*Ticket, []*TicketEnt
 	if err := r.authorize(EraseRecords, AccessObject{}); err != nil {
 		return nil, nil, err
 	}
-	t, err := r.TicketItself(number)
+	t, err := r.UnmergedTicket(number)
 	if err != nil {
 		return nil, nil, err
 	}
 
-	person := PersonAt(email)
+	person := PersonByContact(email)
 	isRequester := person.ownsTicket(r.src, t)
 	merges := person.patron().mergesWithOthers(r.src, t)
 	joint := person.patron().jointEntries(r.src, t)
@@ -118,7 +118,7 @@ func (r Reader) InheritedTickets(email string, tickets []uint64) (out []Inherite
 		return nil, err
 	}
 
-	person := PersonAt(email)
+	person := PersonByContact(email)
 	for _, number := range tickets {
 		switch t := load[Ticket](r.src, ticketKey(number)); {
 		case t == nil || !person.ownsTicket(r.src, t):
@@ -138,7 +138,7 @@ func (r Reader) JointEntries(email string, tickets []uint64) ([]JointEntry, erro
 		return nil, err
 	}
 
-	person := PersonAt(email)
+	person := PersonByContact(email)
 	var joint []jointEntry
 	for _, number := range tickets {
 		if t := load[Ticket](r.src, ticketKey(number)); t != nil && person.ownsTicket(r.src, t) {

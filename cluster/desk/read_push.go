@@ -84,7 +84,7 @@ func (r Reader) Unacknowledged(account string, e Event) bool {
 	chat := loadOr(r.src, &Chat{Number: e.Chat})
 	switch {
 	case e.Kind == ChatRang:
-		return chat.State == Waiting && !slices.Contains(chat.Heard, account) && !slices.Contains(chat.Declined, account)
+		return chat.State == Waiting && !slices.Contains(chat.RingAcked, account) && !slices.Contains(chat.Declined, account)
 	case e.Kind == TransferOffered && chat.Offer.To != account:
 		return false
 	}

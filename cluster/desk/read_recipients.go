@@ -10,9 +10,9 @@ import (
 // ReplyRecipients says who gets a reply, who is left out, and why. The ticket page, the bot and the
 // notification emails only display it.
 type ReplyRecipients struct {
-	To     []string
-	People []ReplyPerson
-	Side   *TicketEntry // see Reader.SideMessage
+	To                []string
+	People            []ReplyPerson
+	ThirdPartyMessage *TicketEntry // see Reader.ThirdPartyMessage
 }
 
 // ReplyPerson is a possible recipient of one reply.
@@ -49,7 +49,7 @@ func (r Reader) EmailedReplyRecipients(t *Ticket) ReplyRecipients {
 }
 
 func (r Reader) describeRecipients(parts []*Ticket, to []string) ReplyRecipients {
-	x := ReplyRecipients{To: to, Side: r.SideMessage(parts[0])}
+	x := ReplyRecipients{To: to, ThirdPartyMessage: r.ThirdPartyMessage(parts[0])}
 	for _, c := range correspondents(parts) {
 		x.People = append(x.People, ReplyPerson{Correspondent: c, Gets: containsAddress(to, c.Email), Unticked: isUnticked(parts, c.Email)})
 	}
@@ -155,7 +155,7 @@ func (x ReplyRecipients) Overlooked() (addresses []string) {
 }
 
 // InDoubt reports whether the reply could be meant for someone other than its recipients.
-func (x ReplyRecipients) InDoubt() bool { return x.Side != nil || len(x.Overlooked()) > 0 }
+func (x ReplyRecipients) InDoubt() bool { return x.ThirdPartyMessage != nil || len(x.Overlooked()) > 0 }
 
 // LeftOut returns the unticked participants who do not get the reply, each with the reason, if any.
 func (x ReplyRecipients) LeftOut() (labels []string) {

@@ -21,7 +21,7 @@ func (r Reader) WholeThread(t *Ticket) []*TicketEntry {
 // ThreadTickets returns t and the tickets that were merged into it, by number.
 func (r Reader) ThreadTickets(t *Ticket) (parts []*Ticket) {
 	for _, number := range threadParts(r.src, t) {
-		if part, err := r.TicketItself(number); err == nil {
+		if part, err := r.UnmergedTicket(number); err == nil {
 			parts = append(parts, part)
 		}
 	}

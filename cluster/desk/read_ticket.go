@@ -135,16 +135,16 @@ func (f *TicketFilter) lists() []TicketState {
 	case f.Open:
 		return []TicketState{TicketNew, TicketOpen, TicketPending}
 	}
-	return append(ticketStates(), ListPostponed, ListSpam)
+	return append(ticketStates(), ListSnoozed, ListSpam)
 }
 
-// patronTicketScanLimit is how many of a patron's newest tickets AlsoOpen and AnsweredElsewhere examine.
+// patronTicketScanLimit is how many of a patron's newest tickets OtherOpenTickets and AnsweredElsewhere examine.
 const patronTicketScanLimit = 100
 
-// AlsoOpen lists the other readable open tickets with t's email address, newest first. They may
+// OtherOpenTickets lists the other readable open tickets with t's email address, newest first. They may
 // belong to different people: addresses can be shared, and anyone can have typed the address of a
 // ticket that isn't Verified.
-func (r Reader) AlsoOpen(t *Ticket) []*Ticket {
+func (r Reader) OtherOpenTickets(t *Ticket) []*Ticket {
 	if t.Identity() == "" {
 		return nil
 	}
@@ -252,9 +252,9 @@ func (r Reader) ticketListing(f TicketFilter) *listing[Ticket, *Ticket] {
 	return l
 }
 
-// TicketItself returns a ticket without following merges, as needed to compose its emails. Access
+// UnmergedTicket returns a ticket without following merges, as needed to compose its emails. Access
 // to the merge target grants access to it.
-func (r Reader) TicketItself(number uint64) (*Ticket, error) {
+func (r Reader) UnmergedTicket(number uint64) (*Ticket, error) {
 	t := load[Ticket](r.src, ticketKey(number))
 	if t != nil && t.Merged != 0 {
 		if _, err := r.Ticket(number); err == nil {
@@ -266,7 +266,7 @@ func (r Reader) TicketItself(number uint64) (*Ticket, error) {
 
 // Entry returns entry n of a ticket. It does not follow merges.
 func (r Reader) Entry(ticket, n uint64) (*TicketEntry, error) {
-	if _, err := r.TicketItself(ticket); err != nil {
+	if _, err := r.UnmergedTicket(ticket); err != nil {
 		return nil, err
 	}
 
@@ -323,7 +323,7 @@ func (r Reader) seekEntry(run Range, sortKey string) string {
 // Entries returns up to limit entries (0 = all) of a ticket, after entry number after. It does not
 // include entries of merged tickets.
 func (r Reader) Entries(ticket, after uint64, limit int) ([]*TicketEntry, error) {
-	if _, err := r.TicketItself(ticket); err != nil {
+	if _, err := r.UnmergedTicket(ticket); err != nil {
 		return nil, err
 	}
 

@@ -30,7 +30,7 @@ var recordTypes = []recordType{
 		holds:   "request results, by idempotency key",
 		until:   "for patrons, the chat is anonymised; for others, " + untilDay,
 		why:     "a retried request must not run twice",
-		patrons: KeptChats,
+		patrons: RetainedChats,
 	},
 	{
 		zero: &Event{}, indexes: []Index{byTime, byChat, byAccount, byDepartment},
@@ -147,14 +147,14 @@ var recordTypes = []recordType{
 		holds:   "names, addresses and free-text fields of a chat; after that, only its times, tags, options and rating",
 		until:   untilRetentionEnds,
 		why:     "staff can follow up; the rest is kept for statistics",
-		patrons: KeptChats,
+		patrons: RetainedChats,
 	},
 	{
 		zero:    &ChatMessage{},
 		holds:   "chat transcripts; after that, with email addresses and long numbers removed",
 		until:   untilRetentionEnds + "; the rest after ten years, or the configured period",
 		why:     "staff can look up how something was answered",
-		patrons: KeptChats,
+		patrons: RetainedChats,
 	},
 	{
 		zero:   &lateAddition{},
@@ -169,13 +169,13 @@ var recordTypes = []recordType{
 		holds:   "calls for help, and who responded",
 		until:   "a safeguarding contact resolves it",
 		why:     "the library's duty of care",
-		patrons: KeptChats,
+		patrons: RetainedChats,
 	},
 	{
 		zero: &Ticket{}, indexes: []Index{byTurn, byAssignee, byChat, byEmail, byEnd, byUnread, byTexts, byOpened},
 		holds: "name, addresses, subject and free-text fields of a ticket; after that, only its times, tags and options",
 		until: untilRetentionEnds,
-		why:   "staff reply by email; the rest is kept for statistics", patrons: KeptMail,
+		why:   "staff reply by email; the rest is kept for statistics", patrons: RetainedMail,
 	},
 	{
 		zero:    &TicketEntry{},
@@ -183,14 +183,14 @@ var recordTypes = []recordType{
 		holds:   "ticket messages; after that, with email addresses and long numbers removed",
 		until:   untilRetentionEnds + "; the rest after ten years, or the configured period",
 		why:     "staff can look up how something was answered",
-		patrons: KeptMail,
+		patrons: RetainedMail,
 	},
 	{
 		zero:    &PendingTicket{},
 		holds:   "pending requests to create a ticket from a chat",
 		until:   "the ticket exists, or the chat is dismissed or anonymised",
 		why:     "the patron has yet to give an email address",
-		patrons: KeptChats,
+		patrons: RetainedChats,
 	},
 	{
 		zero:  &entryMessages{},
@@ -204,7 +204,7 @@ var recordTypes = []recordType{
 		holds:   "draft replies and notes, and who is typing",
 		until:   "they are sent or discarded, or the ticket is anonymised",
 		why:     "nothing typed is lost",
-		patrons: KeptMail,
+		patrons: RetainedMail,
 	},
 	{
 		zero:    &NewTicketDraft{},
@@ -213,7 +213,7 @@ var recordTypes = []recordType{
 		holds:   "unfinished Create ticket forms",
 		until:   "they are submitted or discarded, or a week after the last change",
 		why:     "nothing typed is lost",
-		patrons: KeptMail,
+		patrons: RetainedMail,
 	},
 	{
 		zero:    &sendUndo{},
@@ -222,7 +222,7 @@ var recordTypes = []recordType{
 		holds:   "a ticket's status, assignee and addresses before a reply",
 		until:   "the reply can no longer be unsent",
 		why:     "Undo send restores them",
-		patrons: KeptMail,
+		patrons: RetainedMail,
 	},
 	{
 		zero:  &mailDoubt{},
@@ -239,7 +239,7 @@ var recordTypes = []recordType{
 		holds:   "outgoing emails",
 		until:   "the ticket is anonymised; for notifications, 31 days have passed",
 		why:     "undelivered emails can be resent",
-		patrons: KeptMail,
+		patrons: RetainedMail,
 	},
 	{
 		zero:  &MailIn{},
@@ -249,13 +249,13 @@ var recordTypes = []recordType{
 	{
 		zero: &mailID{}, indexes: []Index{byChat},
 		holds: "the ticket and sender of each email", until: "the ticket is anonymised",
-		why: "replies are threaded into the right ticket", patrons: KeptMail,
+		why: "replies are threaded into the right ticket", patrons: RetainedMail,
 	},
 	{
 		zero: &sender{}, indexes: []Index{byTime},
 		expire: expireBy(byTime, func(_ *state, f *sender) Time { return f.Last.Add(senderTTL) }),
 		holds:  "counts of emails received from, and automatic replies sent to, each address", until: "24 hours after the last email",
-		why: "mail loops are prevented", patrons: KeptMail,
+		why: "mail loops are prevented", patrons: RetainedMail,
 	},
 	{
 		zero:    &spammer{},
@@ -264,7 +264,7 @@ var recordTypes = []recordType{
 		holds:   "senders marked as spam",
 		until:   "staff undo it, or the retention period has passed since the last message; at most a year, or 30 days on a form",
 		why:     "staff only need to mark a sender once",
-		patrons: KeptMail,
+		patrons: RetainedMail,
 	},
 	{
 		zero:  &discardedMail{},
@@ -275,7 +275,7 @@ var recordTypes = []recordType{
 	{
 		zero:  &heldMail{},
 		holds: "emails held for review", until: "staff review it, or the ticket is anonymised",
-		why: "its sender may be forged", patrons: KeptMail,
+		why: "its sender may be forged", patrons: RetainedMail,
 	},
 	{
 		zero:  &overlooked{},
@@ -317,7 +317,7 @@ var recordTypes = []recordType{
 		holds:   "searches with no results, and their counts",
 		until:   "the library's shortest retention period has passed since the last search; at most a year",
 		why:     "staff can write the missing answers",
-		patrons: KeptSearches,
+		patrons: RetainedSearches,
 	},
 	{
 		zero: &Phrasing{}, indexes: []Index{byTime, byState},
@@ -403,7 +403,7 @@ var recordTypes = []recordType{
 		holds:   "a banned patron's browser token, and a keyed hash of their IP address",
 		until:   "24 hours have passed",
 		why:     "staff are protected from abuse",
-		patrons: KeptBans,
+		patrons: RetainedBans,
 	},
 	{
 		zero:    &Identity{},
@@ -474,7 +474,7 @@ var recordTypes = []recordType{
 		holds:   "names and locations of chat attachments",
 		until:   "the chat is anonymised; for files that were never sent and are in no draft, a day has passed",
 		why:     "staff and patrons can open them",
-		patrons: KeptFiles,
+		patrons: RetainedFiles,
 	},
 	{
 		zero:    &AuditEntry{},
@@ -499,7 +499,7 @@ var recordTypes = []recordType{
 	},
 	{
 		zero:  &erasing{},
-		holds: "the subject of a running erasure", until: "the erasure finishes", why: whyWork, patrons: KeptChats,
+		holds: "the subject of a running erasure", until: "the erasure finishes", why: whyWork, patrons: RetainedChats,
 	},
 	{
 		zero: &PatronList{}, indexes: []Index{byHash},
@@ -528,7 +528,7 @@ var recordTypes = []recordType{
 		holds:   "names of reply attachments",
 		until:   "the ticket is anonymised",
 		why:     "staff and patrons can open them",
-		patrons: KeptMail,
+		patrons: RetainedMail,
 	},
 	{
 		zero:  &StaffAddress{},
@@ -711,7 +711,7 @@ var recordTypes = []recordType{
 		holds:   "the text of recorded questions, if the department stores it",
 		until:   "90 days after the question, or the department's retention period",
 		why:     "staff can look up what was asked",
-		patrons: KeptQuestions,
+		patrons: RetainedQuestions,
 	},
 	{
 		zero:    &QuestionImport{},

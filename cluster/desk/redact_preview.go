@@ -33,11 +33,11 @@ type RedactionPreview struct {
 	DeletedFiles int // chat files whose whole name matches
 	RenamedFiles int // other files whose name matches; their content stays
 
-	SoleOriginals []SoleOriginal // those that would be deleted
+	SoleOriginals []IrreplaceableOriginal // those that would be deleted
 }
 
-// SoleOriginal is an original email that may have text or files which are stored nowhere else.
-type SoleOriginal struct {
+// IrreplaceableOriginal is an original email that may have text or files which are stored nowhere else.
+type IrreplaceableOriginal struct {
 	Ticket, Entry uint64
 	At            Time
 }
@@ -77,7 +77,7 @@ func (r Reader) PreviewRedaction(number uint64, word string) (*RedactionPreview,
 }
 
 // SoleOriginalsDeletedBy dry-runs a redaction. The result is empty if it would be refused.
-func (r Reader) SoleOriginalsDeletedBy(redaction Command) []SoleOriginal {
+func (r Reader) SoleOriginalsDeletedBy(redaction Command) []IrreplaceableOriginal {
 	s := r.dryRun(redaction, LastStamp(r.src))
 	s.preview = &previewBuilder{reader: r, seen: map[previewedText]bool{}}
 	if _, err := s.run(); err != nil {
@@ -156,7 +156,7 @@ func (b *previewBuilder) addOriginal(e *TicketEntry) {
 	if b == nil || !e.hasSoleOriginal() {
 		return
 	}
-	if o := (SoleOriginal{e.Ticket, e.N, e.At}); !slices.Contains(b.result.SoleOriginals, o) {
+	if o := (IrreplaceableOriginal{e.Ticket, e.N, e.At}); !slices.Contains(b.result.SoleOriginals, o) {
 		b.result.SoleOriginals = append(b.result.SoleOriginals, o)
 	}
 }
@@ -223,7 +223,7 @@ func (b *previewBuilder) countFile(in record, text string, matches []mask.Match)
 // colleagues' drafts.
 func (r Reader) maySeeText(in record, text string) bool {
 	readsTicket := func(number uint64) bool {
-		_, err := r.TicketItself(number)
+		_, err := r.UnmergedTicket(number)
 		return err == nil
 	}
 	readsChat := func(number uint64) bool {

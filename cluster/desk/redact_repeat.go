@@ -136,7 +136,7 @@ func (x *MarkEntryChecked) apply(s *state) (Result, error) {
 // SubjectMayRepeat reports whether t began with a message that is flagged with MayRepeat. Its subject
 // was taken from that message, so emails and webhooks must omit it.
 func (r Reader) SubjectMayRepeat(t *Ticket) bool {
-	_, err := r.TicketItself(t.Number)
+	_, err := r.UnmergedTicket(t.Number)
 	return err == nil && subjectMayRepeat(r.src, t)
 }
 

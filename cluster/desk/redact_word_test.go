@@ -38,7 +38,7 @@ func TestRemovedLineLeavesOtherLinesOfForward(t *testing.T) {
 func TestRedactionPreviewCountsPrivateDraftsWithoutShowingThem(t *testing.T) {
 	s := newTestStore(t)
 	ticket := s.receiveWithFile(0, miaAddress, "", "Hello").Ticket
-	s.do(ana, &desk.NoteTicket{Ticket: ticket, Text: "Oz has a dozen"})
+	s.do(ana, &desk.AddNote{Ticket: ticket, Text: "Oz has a dozen"})
 	s.do(byBen, &desk.AddDraftLine{Ticket: ticket, Text: "Oz again"})
 
 	p, err := desk.Read(t.Context(), s, ana, func(r desk.Reader) (*desk.RedactionPreview, error) {

@@ -282,7 +282,7 @@ func (s *state) anonymise(chat *Chat, how string) Result {
 	chat.Verified = false
 	chat.Code = AddressCode{}
 	chat.TranscriptLink = ""
-	chat.Offer = Offer{}
+	chat.Offer = TransferOffer{}
 	chat.Masked = true
 	if how == ValuePurged {
 		chat.Comment = ""

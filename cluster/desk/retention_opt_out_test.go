@@ -49,7 +49,7 @@ func (s optOutDesk) lookUp(text string) (ticket, chat uint64) {
 	patron := desk.PatronActor(fmt.Sprint("p", s.mail))
 	chat = s.do(patron, &desk.OpenChat{ID: "1", Department: "reference", Question: "Hello?", NoStore: true}).Chat
 	s.do(patron, &desk.LeaveChat{Chat: chat})
-	ticket = s.do(ana, &desk.ReachPatron{Chat: chat, Email: miaAddress, Text: text}).Ticket
+	ticket = s.do(ana, &desk.ContactPatron{Chat: chat, Email: miaAddress, Text: text}).Ticket
 	s.deliverReplies()
 	return ticket, chat
 }

@@ -18,12 +18,12 @@ type RetentionRule struct {
 
 // Values of RetentionRule.Patrons. Each has a localised sentence.
 const (
-	KeptChats     = "chats"
-	KeptFiles     = "files"
-	KeptMail      = "mail"
-	KeptSearches  = "searches"
-	KeptBans      = "bans"
-	KeptQuestions = "questions"
+	RetainedChats     = "chats"
+	RetainedFiles     = "files"
+	RetainedMail      = "mail"
+	RetainedSearches  = "searches"
+	RetainedBans      = "bans"
+	RetainedQuestions = "questions"
 )
 
 // Texts that several record types share.

@@ -57,7 +57,7 @@ type AccessObject struct {
 	Joined      []string // accounts that joined the chat
 	To          string   // account that a transfer is offered to
 	Rung        []string // accounts that the chat rang for, including backups
-	Home        []string // departments of a ringing chat's own library; see OnlyRung
+	Home        []string // departments of a ringing chat's own library; see IsOnlyRungAsFallback
 	Urgent      bool     // an UrgentChat, which its departments can't read
 	Contacts    []string // contacts, if the chat is urgent
 	Answered    []string // accounts that have answered the call for help

@@ -347,9 +347,9 @@ var objectless = map[string][]string{
 	"all colleagues can write to each other and upload files": {"SendDirectMessage.apply", "SendStanza.apply", "AddFile.apply", "state.ownUpload"},
 	"it changes only what is the actor's own":                 {"UndoChat.apply", "UseSavedReply.apply", "StartPractice.apply", "RecordAccess.apply"},
 	"it checks the rights that the list of commands names":    {"state.run"},
-	"anybody may refer a question to any department":          {"KeepNewTicketDraft.apply"},
+	"anybody may refer a question to any department":          {"SaveNewTicketDraft.apply"},
 	"it asks for the role first, and then names the object": {
-		"state.authorizeFAQs", "MarkWrongPerson.apply", "ReachPatron.apply", "SetImport.apply", "BeginImport.apply", "UndoImport.apply",
+		"state.authorizeFAQs", "MarkWrongPerson.apply", "ContactPatron.apply", "SetImport.apply", "BeginImport.apply", "UndoImport.apply",
 	},
 }
 

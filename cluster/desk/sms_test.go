@@ -109,7 +109,7 @@ func TestSMSJoinsWithinADayOfTheLastMessage(t *testing.T) {
 	d.assertEqual("after a reply", d.receive("Thanks"), 1)
 
 	must(t, d.store.Advance(25*time.Hour))
-	d.do(&desk.NoteTicket{Ticket: 1, Text: "A note is no message."})
+	d.do(&desk.AddNote{Ticket: 1, Text: "A note is no message."})
 	d.assertEqual("a day later", d.receive("Another question"), 2)
 
 	d.do(&desk.MarkSpam{Ticket: 2})
@@ -299,7 +299,7 @@ func TestSMSReachesOnlyItsPatron(t *testing.T) {
 }
 
 func TestPersonHasPhone(t *testing.T) {
-	person := desk.PersonAt("+44 (0)7700 900-371")
+	person := desk.PersonByContact("+44 (0)7700 900-371")
 	for text, want := range map[string]bool{
 		patronPhone: true, "447700900371": true, "0044 7700 900371": true, "07700\u00a0900371": true,
 		"+17700900371": false, "+7700900371": false, "900371": false, "": false,

@@ -26,10 +26,10 @@ type Duty struct {
 	Since    Time      // when State last changed
 	Notified DutyState // the state that they were last notified of
 
-	Absence Absence      `since:"5"`
-	Standby Availability `since:"7"` // of the sleeping devices, regardless of shifts
-	Timed   bool         `since:"8"` // the override was given with a duration
-	Lapsed  bool         `since:"8"` // devices with push do not count; see lapseStandby
+	OutOfOffice OutOfOffice  `since:"5"`
+	Standby     Availability `since:"7"` // of the sleeping devices, regardless of shifts
+	Timed       bool         `since:"8"` // the override was given with a duration
+	Lapsed      bool         `since:"8"` // devices with push do not count; see lapseStandby
 
 	// See staff_unresponsive.go.
 	ActedAfter   uint64 `since:"9"` // the newest chat or ticket number at their last deliberate action
@@ -154,7 +154,7 @@ func dutyAt(src ReadTx, p *Staff, duty *Duty, clocks *timeoutTable, now Time) (D
 	best := duty.availability(src, sessions, clocks, now)
 	next := earliestAfter(0, duty.Until, now)
 	if duty.Standby != Unavailable {
-		next = earliestAfter(next, duty.Absence.Until, now)
+		next = earliestAfter(next, duty.OutOfOffice.Until, now)
 	}
 
 	for _, o := range sessions {

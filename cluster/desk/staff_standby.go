@@ -79,7 +79,7 @@ func (s *state) standbyOf(account string) Availability {
 
 // standbyAt returns the availability that the account's sleeping devices give it at now.
 func (d *Duty) standbyAt(src ReadTx, now Time) Availability {
-	outOfOffice := d.Absence.Until > now && d.override(now) != DutyOn
+	outOfOffice := d.OutOfOffice.Until > now && d.override(now) != DutyOn
 	if d.Standby == Unavailable || d.Lapsed || outOfOffice {
 		return Unavailable
 	}

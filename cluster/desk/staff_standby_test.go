@@ -230,7 +230,7 @@ func TestStandbyEnds(t *testing.T) {
 		},
 		"out of office": func(p *standbyDesk) {
 			p.putOnRota()
-			p.as("ben", &desk.SetAbsence{Absence: desk.Absence{Until: p.s.Now().Add(48 * time.Hour)}})
+			p.as("ben", &desk.SetOutOfOffice{OutOfOffice: desk.OutOfOffice{Until: p.s.Now().Add(48 * time.Hour)}})
 		},
 		"offline": func(p *standbyDesk) {
 			p.wake(desk.NoShow)
@@ -284,7 +284,7 @@ func TestStandbyOwnerKeepsChatUntilPatronWrites(t *testing.T) {
 		p.sleep()
 		p.node(&desk.AdvanceReadPosition{Account: "ben", Seq: p.chat(chat).PatronSeq})
 		p.advance(4 * time.Minute)
-		if got := p.chat(chat); got.State != desk.Claimed || got.Told {
+		if got := p.chat(chat); got.State != desk.Claimed || got.OwnerLossNotified {
 			t.Fatalf("with nothing to deliver: got %+v, want it claimed, and no notice to the patron", got)
 		}
 

@@ -155,7 +155,7 @@ func showsAttention(c Command) bool {
 		return false
 	case *SendStanza:
 		return x.Body != ""
-	case *SetWriting:
+	case *SetTicketTyping:
 		return x.On
 	}
 	return true

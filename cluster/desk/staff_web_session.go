@@ -106,7 +106,7 @@ type CloseWebSession struct {
 	Hash string
 	// Chats and Tickets specify how to hand over the actor's open chats and assigned tickets. If
 	// any handover fails, nothing changes and the actor stays signed in.
-	Chats   []Handover       `since:"4"`
+	Chats   []ChatHandover   `since:"4"`
 	Tickets []TicketHandover `since:"4"`
 	Leaves  bool             `since:"5"` // take the actor's pages off duty immediately, even if Chats is empty
 }

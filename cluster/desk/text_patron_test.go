@@ -91,13 +91,13 @@ func TestRetentionMasksNamesFromAppendedFields(t *testing.T) {
 	s.do(nils, &desk.ClaimChat{Chat: chat})
 	s.do(nils, &desk.PostChatMessage{Chat: chat, Kind: desk.TextMessage, Text: "Try Geology, Ms Okafor"})
 	ticket := s.do(nils, &desk.OpenTicket{Chat: chat}).Ticket
-	s.do(nils, &desk.NoteTicket{Ticket: ticket, Text: "Hold it for Okafor"})
+	s.do(nils, &desk.AddNote{Ticket: ticket, Text: "Hold it for Okafor"})
 	s.do(nils, &desk.CloseChat{Chat: chat, Force: true})
 
 	form := s.do(desk.PatronActor("other"), &desk.AskQuestion{
 		ID: "2", Department: "north", Email: "other@patron.test", Question: "Any maps?\n\nFirst name: Kiran", FieldLines: 1,
 	}).Ticket
-	s.do(nils, &desk.NoteTicket{Ticket: form, Text: "Call Kiran"})
+	s.do(nils, &desk.AddNote{Ticket: form, Text: "Call Kiran"})
 	s.do(nils, &desk.SetTicketState{Ticket: form, State: desk.TicketClosed, NoAnswer: true})
 
 	passRetentionPeriod(t, s) // masks the chat, while its ticket is still open

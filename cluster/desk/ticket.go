@@ -53,7 +53,7 @@ type Ticket struct {
 	Acked      bool   // an acknowledgement was sent
 
 	// State is derived from these fields; see updateState.
-	Waiting      []Wait       `since:"4"` // participants who are waiting for a reply
+	Waiting      []ReplyWait  `since:"4"` // participants who are waiting for a reply
 	WaitingSince Time         `since:"4"` // when it, or a merged ticket, began to wait for staff; 0 = not waiting
 	AnsweredAt   Time         `since:"4"` // last staff reply; 0 = none
 	LeftAs       TicketState  `since:"4"` // resting state, used while no one waits; "" for tickets from before level 4
@@ -63,10 +63,10 @@ type Ticket struct {
 
 	Check AnswerCheck `since:"9"`
 
-	PostponedUntil Time   `since:"4" rewind:"keep"`    // end of the snooze; 0 = not snoozed
-	PostponedBy    string `since:"4" departure:"skip"` // account
-	Back           bool   `since:"4"`                  // returned from a snooze and not handled since
-	Spam           bool   `since:"4"`
+	SnoozedUntil Time   `since:"4" rewind:"keep"`    // end of the snooze; 0 = not snoozed
+	SnoozedBy    string `since:"4" departure:"skip"` // account
+	Back         bool   `since:"4"`                  // returned from a snooze and not handled since
+	Spam         bool   `since:"4"`
 
 	KeptFor  string `since:"5" departure:"skip"` // out-of-office owner for whom Assignee or the department is covering
 	StandsIn bool   `since:"5"`                  // created automatically, while the patron may still return to the chat; see promised
@@ -116,7 +116,7 @@ type Ticket struct {
 
 	Quiet bool `since:"17"` // it only carries its chat's unread lines; see ticket_quiet.go
 
-	// Origin is the ticket whose message it was split from or replies to, or the chat of ReachPatron. It
+	// Origin is the ticket whose message it was split from or replies to, or the chat of ContactPatron. It
 	// passes on a patron's request not to keep their chat; see optedOut.
 	Origin uint64 `since:"17"`
 
@@ -217,8 +217,8 @@ func (t *Ticket) sortKey() string { return string(key("").num(uint64(t.Since()))
 
 // Ticket lists that are not states. They are valid values of TicketFilter.State.
 const (
-	ListPostponed TicketState = "postponed"
-	ListSpam      TicketState = "spam"
+	ListSnoozed TicketState = "postponed"
+	ListSpam    TicketState = "spam"
 )
 
 // List returns the list that a ticket is on: that of its state, unless it is snoozed or spam.
@@ -226,8 +226,8 @@ func (t *Ticket) List() TicketState {
 	switch {
 	case t.Spam:
 		return ListSpam
-	case t.PostponedUntil != 0:
-		return ListPostponed
+	case t.SnoozedUntil != 0:
+		return ListSnoozed
 	}
 	return t.State
 }
@@ -463,10 +463,10 @@ func (s *state) staffActor() string {
 	return ""
 }
 
-// TicketAtOnce is the Value of a TicketOpened event if a staff member's own command created the
+// ValueOpenedByStaff is the Value of a TicketOpened event if a staff member's own command created the
 // ticket, so they already know from the reply. It is not set for a ticket that waited for the
 // patron's address or that staff did not request.
-const TicketAtOnce = "at-once"
+const ValueOpenedByStaff = "at-once"
 
 // newTicket makes a ticket and emits TicketOpened. The caller adds its entries.
 func (s *state) newTicket(t Ticket) *Ticket {
@@ -495,7 +495,7 @@ func (s *state) newTicket(t Ticket) *Ticket {
 func (s *state) emitTicketOpened(t *Ticket, toPatron bool) {
 	e := Event{Kind: TicketOpened, Chat: t.Chat, Staff: t.By, Audience: Audience{Patron: toPatron}}
 	if t.By != "" && t.By == s.staffActor() {
-		e.Value = TicketAtOnce
+		e.Value = ValueOpenedByStaff
 	}
 	s.emitTicket(t, e)
 }

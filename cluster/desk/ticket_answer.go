@@ -124,7 +124,7 @@ func (x *ReplyTicket) withState(s *state) *ReplyTicket {
 
 // UndoReply withdraws an answer while its mail is held. It returns to its author's draft, and the
 // ticket gets back the values that it had before (see ticket_undo.go). The reply's Value may be
-// UndoneForward, UndoneJoined, UndonePartly, UndoneReach or UndoneRedirect. Its Chat is a missed chat
+// UndoneForward, UndoneJoined, UndonePartly, UndoneContact or UndoneRedirect. Its Chat is a missed chat
 // that needs follow-up again.
 type UndoReply struct{ Ticket, Entry uint64 }
 
@@ -180,15 +180,15 @@ func (s *state) entry(ticket, n uint64) (*Ticket, *TicketEntry, error) {
 	return t, e, nil
 }
 
-// NoteTicket adds a note that only staff see.
-type NoteTicket struct {
+// AddNote adds a note that only staff see.
+type AddNote struct {
 	Ticket uint64
 	Text   string
 	Resend string // as PostChatMessage.Resend
 	Draft  uint64 `since:"4"` // as ReplyTicket.Draft
 }
 
-func (x *NoteTicket) apply(s *state) (Result, error) {
+func (x *AddNote) apply(s *state) (Result, error) {
 	if err := firstError(checkBody(x.Text, FieldText, false), checkShort(x.Resend, "resend", 64)); err != nil {
 		return Result{}, err
 	}
@@ -210,11 +210,11 @@ func (x *NoteTicket) apply(s *state) (Result, error) {
 	return result, nil
 }
 
-// AdmitEntry accepts a held email: its sender becomes a participant, and the ticket waits for
+// AcceptHeldEntry accepts a held email: its sender becomes a participant, and the ticket waits for
 // staff.
-type AdmitEntry struct{ Ticket, Entry uint64 }
+type AcceptHeldEntry struct{ Ticket, Entry uint64 }
 
-func (x *AdmitEntry) apply(s *state) (Result, error) {
+func (x *AcceptHeldEntry) apply(s *state) (Result, error) {
 	t, e, err := s.entry(x.Ticket, x.Entry)
 	if err != nil {
 		return Result{}, err

@@ -82,9 +82,9 @@ func TestWhichTicketsAskBeforeClosing(t *testing.T) {
 func TestAnswerCheckIsCoveredAndResumed(t *testing.T) {
 	s := newStoreAtLevel(t, desk.Level)
 	n := s.newPromisedTicket()
-	s.do(ana, &desk.SetAbsence{Absence: desk.Absence{Until: s.Now().Add(desk.MaxAbsence)}})
+	s.do(ana, &desk.SetOutOfOffice{OutOfOffice: desk.OutOfOffice{Until: s.Now().Add(desk.MaxOutOfOffice)}})
 	s.expireAfterDays(14)
-	s.do(ana, &desk.NoteTicket{Ticket: n, Text: "I am away."})
+	s.do(ana, &desk.AddNote{Ticket: n, Text: "I am away."})
 	s.assertAsks(n, true)
 	if got := s.ticketNumber(n); got.Assignee != "" || got.KeptFor != "ana" {
 		t.Errorf("got assignee %q, kept for %q, want the department to cover for ana", got.Assignee, got.KeptFor)

@@ -10,7 +10,7 @@ func (x *AssignTicket) restoredOwner(s *state, t *Ticket) (to, keptFor string) {
 	if !x.Undo || !s.mayKeepTicket(x.KeptFor, t) || s.checkAssignee(x.KeptFor, t.Department) != nil {
 		return x.To, ""
 	}
-	if _, away := s.absenceOf(x.KeptFor); !away {
+	if _, away := s.outOfOfficeOf(x.KeptFor); !away {
 		return x.KeptFor, ""
 	}
 	return x.To, x.KeptFor
@@ -19,7 +19,7 @@ func (x *AssignTicket) restoredOwner(s *state, t *Ticket) (to, keptFor string) {
 // undoAssignment is like assignByStaff, but replaces the ticket's out-of-office owner with keptFor.
 func (s *state) undoAssignment(t *Ticket, to, department, keptFor string) Result {
 	staysWithOwner := keptFor == "" && to == cmp.Or(t.KeptFor, t.Assignee) && department == t.Queue()
-	if staysWithOwner && t.PostponedUntil != 0 { // a snoozed ticket needs no cover
+	if staysWithOwner && t.SnoozedUntil != 0 { // a snoozed ticket needs no cover
 		s.endCover(t)
 		return Result{Ticket: t.Number}
 	}

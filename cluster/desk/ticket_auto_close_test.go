@@ -103,7 +103,7 @@ func TestAutoCloseSparesOpenWork(t *testing.T) {
 			s.do(ana, &desk.SetTicketState{Ticket: n, State: desk.TicketPending, NoAnswer: true})
 		},
 		"snoozed": func(s *testStore, n uint64) {
-			s.do(ana, &desk.PostponeTicket{Ticket: n, Until: s.Now().Add(300 * 24 * time.Hour)})
+			s.do(ana, &desk.SnoozeTicket{Ticket: n, Until: s.Now().Add(300 * 24 * time.Hour)})
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

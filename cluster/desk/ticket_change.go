@@ -129,7 +129,7 @@ func (s *state) reassign(t *Ticket, to, department string, reason uint64) Result
 
 // unassign unassigns an account's tickets, except those on the closed list.
 func (s *state) unassign(account string) (result Result) {
-	for _, list := range []TicketState{TicketNew, TicketOpen, TicketPending, ListPostponed, ListSpam} {
+	for _, list := range []TicketState{TicketNew, TicketOpen, TicketPending, ListSnoozed, ListSpam} {
 		assigned := Range{Index: byAssignee, Prefix: string(key("").word(account).word(string(list)))}
 		for _, t := range find[Ticket](s, assigned) {
 			result = s.assign(t, "", "")
@@ -195,7 +195,7 @@ func (x *SetTicketState) apply(s *state) (Result, error) {
 		t.LeftAt = t.Check.LeftAt
 	}
 
-	s.endPostponement(t)
+	s.endSnooze(t)
 	s.unmarkSpam(t)
 	result = result.and(s.updateState(t))
 	result.Ticket = t.Number

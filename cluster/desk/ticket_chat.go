@@ -86,7 +86,7 @@ type TicketChatMessage struct {
 // is sufficient. If the chat is not stored as long as the ticket, there are no lines, and the first
 // entry has the question.
 func (r Reader) TicketChatMessages(ticket uint64, limit int) ([]TicketChatMessage, error) {
-	t, err := r.TicketItself(ticket)
+	t, err := r.UnmergedTicket(ticket)
 	if err != nil || t.Chat == 0 || t.Masked() {
 		return nil, err
 	}
@@ -112,7 +112,7 @@ func (r Reader) TicketChatMessages(ticket uint64, limit int) ([]TicketChatMessag
 // MailedMessages returns the chat lines that a ticket entry refers to. There are none for the opening
 // question or an entry with its own text.
 func (r Reader) MailedMessages(ticket, entry uint64) ([]TicketChatMessage, error) {
-	if _, err := r.TicketItself(ticket); err != nil {
+	if _, err := r.UnmergedTicket(ticket); err != nil {
 		return nil, err
 	}
 

@@ -21,34 +21,34 @@ const (
 // coveredKey is the byAssignee prefix of the tickets that others are covering for an account.
 func coveredKey(account string) key { return key("").word(account).word("kept") }
 
-// MaxAbsence is the longest out-of-office period.
-const MaxAbsence = 366 * 24 * time.Hour
+// MaxOutOfOffice is the longest out-of-office period.
+const MaxOutOfOffice = 366 * 24 * time.Hour
 
-// Absence holds a staff member's out-of-office settings.
-type Absence struct {
+// OutOfOffice holds a staff member's out-of-office settings.
+type OutOfOffice struct {
 	Until  Time   `rewind:"keep"`    // return date; 0 = not set
 	Deputy string `departure:"skip"` // account that covers for them, also on rota days off; "" = their department
 }
 
 // Overlaps reports whether part of a shift lies between now and the return date.
-func (a Absence) Overlaps(shift Interval, now Time) bool {
+func (a OutOfOffice) Overlaps(shift Interval, now Time) bool {
 	return max(shift.From, now) < min(shift.To, a.Until)
 }
 
-// SetAbsence sets a staff member's return date and deputy. Tickets that are assigned to them and need a
+// SetOutOfOffice sets a staff member's return date and deputy. Tickets that are assigned to them and need a
 // reply are reassigned immediately, and are returned if the absence is ended early.
-type SetAbsence struct {
-	Absence Absence
-	Account string `since:"15"` // "" = the actor
+type SetOutOfOffice struct {
+	OutOfOffice OutOfOffice
+	Account     string `since:"15"` // "" = the actor
 }
 
-func (x *SetAbsence) apply(s *state) (Result, error) {
+func (x *SetOutOfOffice) apply(s *state) (Result, error) {
 	account := cmp.Or(x.Account, s.staffActor())
-	a := x.Absence
-	if !maySetAbsence(s.tx, subjectOf(s.tx, s.env.Actor), get[Staff](s, staffKey(account))) {
+	a := x.OutOfOffice
+	if !maySetOutOfOffice(s.tx, subjectOf(s.tx, s.env.Actor), get[Staff](s, staffKey(account))) {
 		return Result{}, refuse(NotAllowed)
 	}
-	if a.Until != 0 && (a.Until <= s.now || a.Until.Sub(s.now) > MaxAbsence) {
+	if a.Until != 0 && (a.Until <= s.now || a.Until.Sub(s.now) > MaxOutOfOffice) {
 		return Result{}, refuseField(Invalid, FieldUntil)
 	}
 	if p := get[Staff](s, staffKey(a.Deputy)); a.Deputy != "" && (!p.worksAs(RoleOperator) || a.Deputy == account) {
@@ -56,8 +56,8 @@ func (x *SetAbsence) apply(s *state) (Result, error) {
 	}
 
 	duty := loadDuty(s.tx, account)
-	back := duty.Absence.Until > s.now && a.Until == 0
-	duty.Absence = a
+	back := duty.OutOfOffice.Until > s.now && a.Until == 0
+	duty.OutOfOffice = a
 	put(s, duty)
 	if account != s.staffActor() {
 		s.auditChange("out of office of " + account)
@@ -87,9 +87,9 @@ func (s *state) coverWaiting(account string) {
 	}
 }
 
-// maySetAbsence reports whether who may set the absence of p, which may be nil. Besides p, admins
+// maySetOutOfOffice reports whether who may set the absence of p, which may be nil. Besides p, admins
 // may, and so may the leads of p's departments who work for the same library.
-func maySetAbsence(src ReadTx, who AccessSubject, p *Staff) bool {
+func maySetOutOfOffice(src ReadTx, who AccessSubject, p *Staff) bool {
 	switch {
 	case !p.worksAs(RoleOperator):
 		return false
@@ -117,25 +117,25 @@ func employers(src ReadTx, departments []string) (ids []string) {
 	return ids
 }
 
-// MaySetAbsence reports whether the actor may set a staff member's out-of-office settings.
-func (r Reader) MaySetAbsence(p *Staff) bool { return maySetAbsence(r.src, *r.who, p) }
+// MaySetOutOfOffice reports whether the actor may set a staff member's out-of-office settings.
+func (r Reader) MaySetOutOfOffice(p *Staff) bool { return maySetOutOfOffice(r.src, *r.who, p) }
 
-// Absence returns an account's out-of-office settings. Until is 0 if it has passed.
-func (r Reader) Absence(account string, now Time) Absence {
+// OutOfOffice returns an account's out-of-office settings. Until is 0 if it has passed.
+func (r Reader) OutOfOffice(account string, now Time) OutOfOffice {
 	if !r.require(ReadDirectory) {
-		return Absence{}
+		return OutOfOffice{}
 	}
 	duty := loadDuty(r.src, account)
-	if duty.Absence.Until <= now {
-		duty.Absence.Until = 0
+	if duty.OutOfOffice.Until <= now {
+		duty.OutOfOffice.Until = 0
 	}
-	return duty.Absence
+	return duty.OutOfOffice
 }
 
 // isOutOfOffice reports whether p is out of office: either until a date that they set, or because a rota
 // gives them the day off, no other rota gives them a shift, and they are not at work anyway.
 func (s *state) isOutOfOffice(p *Staff, duty *Duty) bool {
-	if duty.Absence.Until > s.now {
+	if duty.OutOfOffice.Until > s.now {
 		return true
 	}
 
@@ -154,14 +154,14 @@ func (s *state) isOutOfOffice(p *Staff, duty *Duty) bool {
 		!slices.ContainsFunc(calendars, func(c *Calendar) bool { return c.hasShift(p.Account, day.Interval) })
 }
 
-// absenceOf returns an account's out-of-office settings, and whether they are out of office now.
-func (s *state) absenceOf(account string) (Absence, bool) {
+// outOfOfficeOf returns an account's out-of-office settings, and whether they are out of office now.
+func (s *state) outOfOfficeOf(account string) (OutOfOffice, bool) {
 	p := get[Staff](s, staffKey(account))
 	if p == nil {
-		return Absence{}, false
+		return OutOfOffice{}, false
 	}
 	duty := loadDuty(s.tx, account)
-	return duty.Absence, s.isOutOfOffice(p, duty)
+	return duty.OutOfOffice, s.isOutOfOffice(p, duty)
 }
 
 // cover reassigns a ticket whose assignee is out of office to their deputy or, if the deputy is
@@ -172,17 +172,17 @@ func (s *state) cover(t *Ticket) {
 		return
 	}
 
-	absence, away := s.absenceOf(t.Assignee)
+	outOfOffice, away := s.outOfOfficeOf(t.Assignee)
 	if !away {
 		return
 	}
-	if _, away := s.absenceOf(t.KeptFor); !away && t.KeptFor != "" && s.mayKeepTicket(t.KeptFor, t) {
+	if _, away := s.outOfOfficeOf(t.KeptFor); !away && t.KeptFor != "" && s.mayKeepTicket(t.KeptFor, t) {
 		s.endCover(t)
 		return
 	}
 
-	to := absence.Deputy
-	if _, away := s.absenceOf(to); away || !s.mayKeepTicket(to, t) || !s.mayAnswer(get[Staff](s, staffKey(to)), t) {
+	to := outOfOffice.Deputy
+	if _, away := s.outOfOfficeOf(to); away || !s.mayKeepTicket(to, t) || !s.mayAnswer(get[Staff](s, staffKey(to)), t) {
 		to = ""
 	}
 
@@ -224,7 +224,7 @@ func (s *state) assignByStaff(t *Ticket, to, department string) Result {
 	result := s.assign(t, to, department)
 	s.recordHandOver(t, assignee, queue)
 
-	if absence, _ := s.absenceOf(to); absence.Until > s.now && t.WaitingSince != 0 && to != me {
+	if outOfOffice, _ := s.outOfOfficeOf(to); outOfOffice.Until > s.now && t.WaitingSince != 0 && to != me {
 		s.cover(t)
 	}
 	return result

@@ -18,7 +18,7 @@ type formerRotaDesk struct {
 func newFormerRotaDesk(t *testing.T, level uint64) *formerRotaDesk {
 	s := &formerRotaDesk{testStore: newStoreAtLevel(t, level)}
 	s.ticket = s.receiveMail(miaAddress, desk.AuthPass, nil).Ticket
-	s.do(ana, &desk.SetAbsence{Absence: desk.Absence{Deputy: "ben"}})
+	s.do(ana, &desk.SetOutOfOffice{OutOfOffice: desk.OutOfOffice{Deputy: "ben"}})
 	s.do(lena, &desk.AssignTicket{Ticket: s.ticket, To: "ana"})
 	s.do(lena, &desk.ReplyTicket{Ticket: s.ticket, Text: "Ana will help."})
 	s.setLastShift("reference", -100)
@@ -68,7 +68,7 @@ func TestFormerRotaMemberKeepsTickets(t *testing.T) {
 		want   string
 	}{
 		"no reply":          {func(s *formerRotaDesk) { must(s.t, s.Connect("ana")) }, "ben"},
-		"a note":            {func(s *formerRotaDesk) { s.do(ana, &desk.NoteTicket{Ticket: s.ticket, Text: "Hm"}) }, "ben"},
+		"a note":            {func(s *formerRotaDesk) { s.do(ana, &desk.AddNote{Ticket: s.ticket, Text: "Hm"}) }, "ben"},
 		"six days ago":      {func(s *formerRotaDesk) { s.reply(); s.advance(6 * day) }, "ana"},
 		"seven days ago":    {func(s *formerRotaDesk) { s.reply(); s.advance(7 * day) }, "ben"},
 		"undone":            {func(s *formerRotaDesk) { s.do(ana, s.reply()) }, "ben"},
@@ -83,7 +83,7 @@ func TestFormerRotaMemberKeepsTickets(t *testing.T) {
 		}, "ben"},
 		"a return date": {func(s *formerRotaDesk) {
 			s.reply()
-			s.do(ana, &desk.SetAbsence{Absence: desk.Absence{Until: s.Now().Add(day), Deputy: "ben"}})
+			s.do(ana, &desk.SetOutOfOffice{OutOfOffice: desk.OutOfOffice{Until: s.Now().Add(day), Deputy: "ben"}})
 		}, "ben"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 	"refdesk/cluster/desk"
 )
 
-func TestLeadSetsAbsenceOnlyInOwnLibrary(t *testing.T) {
+func TestLeadSetsOutOfOfficeOnlyInOwnLibrary(t *testing.T) {
 	s := newConsortium(t)
 	s.do(byAdmin, &desk.SetDepartment{Department: desk.Department{ID: "shared", Name: "Shared"}})
 	for _, member := range []desk.Staff{
@@ -19,12 +19,12 @@ func TestLeadSetsAbsenceOnlyInOwnLibrary(t *testing.T) {
 		s.do(byAdmin, &desk.SetStaff{Staff: member})
 	}
 
-	s.do(staffOf("nora"), &desk.SetAbsence{Account: "nils"})
-	s.assertRefused(staffOf("nora"), &desk.SetAbsence{Account: "sam"}, desk.NotAllowed)
+	s.do(staffOf("nora"), &desk.SetOutOfOffice{Account: "nils"})
+	s.assertRefused(staffOf("nora"), &desk.SetOutOfOffice{Account: "sam"}, desk.NotAllowed)
 }
 
 func TestAbsentColleagueIsNotTheirOwnDeputy(t *testing.T) {
 	s := newTestStore(t)
-	s.assertRefused(lena, &desk.SetAbsence{Account: "ana", Absence: desk.Absence{Deputy: "ana"}}, desk.NotFound)
-	s.do(lena, &desk.SetAbsence{Account: "ana", Absence: desk.Absence{Deputy: "lena"}})
+	s.assertRefused(lena, &desk.SetOutOfOffice{Account: "ana", OutOfOffice: desk.OutOfOffice{Deputy: "ana"}}, desk.NotFound)
+	s.do(lena, &desk.SetOutOfOffice{Account: "ana", OutOfOffice: desk.OutOfOffice{Deputy: "lena"}})
 }

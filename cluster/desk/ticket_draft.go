@@ -20,7 +20,7 @@ type Draft struct {
 	Note    string   `text:"words" since:"4"` // unsent internal note from the browser
 	Seen    uint64   `since:"4"`              // seq up to which its owner has seen the ticket
 	Version uint64   `since:"4"`              // changes with every change of the text
-	Writing Time     `since:"4"`              // when the typing indicator expires
+	Typing  Time     `since:"4"`              // when the typing indicator expires
 	To      []string `text:"name" since:"5"`  // recipients last shown to the owner
 	Also    string   `text:"name" since:"5"`  // additional addresses, as typed in the browser
 	IDs     []string `since:"5"`              // XMPP message IDs, parallel to a prefix of Lines; "" = none
@@ -33,7 +33,7 @@ type Draft struct {
 	Forward   ForwardDraft `since:"8"`
 
 	NoteMissingFile bool   `since:"9"` // as ReplyOptions.MissingFile
-	Page            uint64 `since:"9"` // the KeepDraft.Page that saved this version, or 0
+	Page            uint64 `since:"9"` // the SaveDraft.Page that saved this version, or 0
 
 	Uploads []DraftUpload `since:"9"` // oldest first; see CurrentUploads
 	Omitted uint64        `since:"9"` // messages that the console kept out of the reply, and has yet to ask about
@@ -111,7 +111,7 @@ func (s *state) saveDraft(t *Ticket, d *Draft) Result {
 	if !d.HasReply() && !d.HasNote() {
 		s.emitWriting(t, d, 0)
 	} else {
-		s.emitWriting(t, d, writingTimeout)
+		s.emitWriting(t, d, typingTimeout)
 	}
 	return s.storeDraft(t, d)
 }
@@ -155,7 +155,7 @@ func (s *state) emitDraftChanged(t *Ticket, d *Draft) Result {
 // How long the typing indicator lasts after a draft change, and after an XMPP "composing" chat
 // state. The latter is longer because clients also report pauses.
 const (
-	writingTimeout   = 30 * time.Second
+	typingTimeout    = 30 * time.Second
 	composingTimeout = 5 * time.Minute
 )
 
@@ -163,14 +163,14 @@ const (
 // 0. An active indicator is refreshed before it expires, but not on every call. The caller stores
 // the draft.
 func (s *state) emitWriting(t *Ticket, d *Draft, duration time.Duration) {
-	left := max(0, d.Writing.Sub(s.now))
-	upToDate := duration == left || (duration > 0 && (duration-left).Abs() < writingTimeout/2)
+	left := max(0, d.Typing.Sub(s.now))
+	upToDate := duration == left || (duration > 0 && (duration-left).Abs() < typingTimeout/2)
 	if upToDate {
 		return
 	}
 
-	d.Writing = s.now.Add(duration)
-	s.emitTicket(t, Event{Kind: WritingChanged, Staff: d.Account, N: uint64(duration / time.Second)})
+	d.Typing = s.now.Add(duration)
+	s.emitTicket(t, Event{Kind: TicketTypingChanged, Staff: d.Account, N: uint64(duration / time.Second)})
 }
 
 // actorDraft loads a ticket and the acting staff member's draft in it. It fails with Ended for a
@@ -261,10 +261,10 @@ func (x *ChangeDraftLine) apply(s *state) (Result, error) {
 	return s.saveDraft(t, d), nil
 }
 
-// KeepDraft saves a draft from the browser, making it available on all the actor's devices. If it
+// SaveDraft saves a draft from the browser, making it available on all the actor's devices. If it
 // has nothing in it, it discards the draft. It fails with Conflict (Field "draft") if that
 // would overwrite changes made elsewhere. The reply's Seq is the new Draft.Version.
-type KeepDraft struct {
+type SaveDraft struct {
 	Ticket  uint64
 	Text    string
 	Note    string
@@ -288,7 +288,7 @@ const (
 	maxDraftAlsoLen    = 2000
 )
 
-func (x *KeepDraft) apply(s *state) (Result, error) {
+func (x *SaveDraft) apply(s *state) (Result, error) {
 	if err := firstError(checkBody(x.Text, FieldText, true), checkBody(x.Note, "note", true)); err != nil {
 		return Result{}, err
 	}
@@ -429,7 +429,7 @@ func (x *SendDraft) apply(s *state) (Result, error) {
 		return Result{}, refuseField(Conflict, FieldRecipients)
 	}
 
-	send := AnswerWithFiles{Files: d.Options.Files, Answer: ReplyTicket{
+	send := ReplyWithFiles{Files: d.Options.Files, Reply: ReplyTicket{
 		Ticket:    t.Number,
 		Text:      d.Text(),
 		Cc:        d.Options.Cc,
@@ -439,7 +439,7 @@ func (x *SendDraft) apply(s *state) (Result, error) {
 		Holding:   d.Options.Holding,
 	}}
 	if d.Options.Chosen {
-		send.Answer.To = d.To
+		send.Reply.To = d.To
 	}
 
 	d.clearReply()
@@ -484,14 +484,14 @@ func (x *DiscardDraft) apply(s *state) (Result, error) {
 	return s.saveDraft(t, d), nil
 }
 
-// SetWriting turns the actor's typing indicator in a ticket on or off. XMPP clients report typing
+// SetTicketTyping turns the actor's typing indicator in a ticket on or off. XMPP clients report typing
 // before there is any text.
-type SetWriting struct {
+type SetTicketTyping struct {
 	Ticket uint64
 	On     bool
 }
 
-func (x *SetWriting) apply(s *state) (Result, error) {
+func (x *SetTicketTyping) apply(s *state) (Result, error) {
 	t, d, err := s.actorDraft(x.Ticket)
 	if err != nil {
 		return Result{}, err
@@ -507,17 +507,17 @@ func (x *SetWriting) apply(s *state) (Result, error) {
 	return Result{Ticket: t.Number}, nil
 }
 
-// Writer is a staff member who is typing in a ticket.
-type Writer struct {
+// Typist is a staff member who is typing in a ticket.
+type Typist struct {
 	Account string
 	Until   Time // when the typing indicator expires
 }
 
-// Writers lists the staff other than the actor who are typing in a ticket, sorted by account.
-func (r Reader) Writers(t *Ticket, now Time) (out []Writer) {
+// Typists lists the staff other than the actor who are typing in a ticket, sorted by account.
+func (r Reader) Typists(t *Ticket, now Time) (out []Typist) {
 	for _, d := range scan[Draft](r.src, Range{Index: byChat, Prefix: string(ticketKey(t.Number))}) {
-		if d.Writing > now && !(r.who.Kind == StaffKind && d.Account == r.who.ID) {
-			out = append(out, Writer{d.Account, d.Writing})
+		if d.Typing > now && !(r.who.Kind == StaffKind && d.Account == r.who.ID) {
+			out = append(out, Typist{d.Account, d.Typing})
 		}
 	}
 	return out

@@ -31,18 +31,18 @@ func (d *NewTicketDraft) table() Table          { return "new-ticket-draft" }
 func (d *NewTicketDraft) key() key              { return staffKey(d.Account) }
 func (d *NewTicketDraft) entries() []IndexEntry { return expiry(d.Expires) }
 
-// KeepNewTicketDraft replaces the actor's NewTicketDraft. Without fields and files it discards it.
+// SaveNewTicketDraft replaces the actor's NewTicketDraft. Without fields and files it discards it.
 // The reply's Line is the new version.
-type KeepNewTicketDraft struct {
+type SaveNewTicketDraft struct {
 	Fields []FieldValue
 	Files  []string
 
 	// If Page is set, it fails with Conflict (Field "draft") if another page has superseded Version.
 	Version uint64 `since:"9"`
-	Page    uint64 `since:"9"` // as in KeepDraft
+	Page    uint64 `since:"9"` // as in SaveDraft
 }
 
-func (x *KeepNewTicketDraft) apply(s *state) (Result, error) {
+func (x *SaveNewTicketDraft) apply(s *state) (Result, error) {
 	me := s.staffActor()
 	if me == "" || s.authorize(OpenTickets, AccessObject{}) != nil {
 		return Result{}, refuse(NotAllowed)

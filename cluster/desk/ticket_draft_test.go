@@ -35,9 +35,9 @@ func TestUnseenEntriesBlockReply(t *testing.T) {
 			s.receiveMail(bea, desk.AuthFail, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
 		}, desk.NewerMessage},
 		"a colleague answers":      {func(s *testStore, n uint64) { s.do(lena, &desk.ReplyTicket{Ticket: n, Text: "Renewed."}) }, desk.NewerMessage},
-		"a colleague writes notes": {func(s *testStore, n uint64) { s.do(lena, &desk.NoteTicket{Ticket: n, Text: "Don't!"}) }, desk.NewerMessage},
+		"a colleague writes notes": {func(s *testStore, n uint64) { s.do(lena, &desk.AddNote{Ticket: n, Text: "Don't!"}) }, desk.NewerMessage},
 		"a colleague tags it":      {func(s *testStore, n uint64) { s.do(lena, &desk.TagTicket{Ticket: n, Tags: []string{"renewals"}}) }, ""},
-		"one's own note":           {func(s *testStore, n uint64) { s.do(ana, &desk.NoteTicket{Ticket: n, Text: "hm"}) }, ""},
+		"one's own note":           {func(s *testStore, n uint64) { s.do(ana, &desk.AddNote{Ticket: n, Text: "hm"}) }, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			for _, line := range []bool{false, true} {
@@ -78,7 +78,7 @@ func TestConcurrentReplyIsRefused(t *testing.T) {
 	s.assertRefused(ana, &desk.ReplyTicket{Ticket: n, Text: "From nine to five.", Seen: seen}, desk.NewerMessage)
 	s.assertRefused(ana, &desk.SendDraft{Ticket: n}, desk.NewerMessage)
 	s.view(ana, func(r desk.Reader) {
-		if found := r.News(must1(r.Ticket(n)), seen); len(found) != 1 || found[0].Text != "From nine." {
+		if found := r.EntriesSince(must1(r.Ticket(n)), seen); len(found) != 1 || found[0].Text != "From nine." {
 			t.Errorf("new to ana: %+v", found)
 		}
 	})
@@ -166,7 +166,7 @@ func TestStaffNoticesAreCombined(t *testing.T) {
 func (s *testStore) writing(a desk.Actor, ticket uint64) (out []string) {
 	s.t.Helper()
 	s.view(a, func(r desk.Reader) {
-		for _, x := range r.Writers(must1(r.Ticket(ticket)), s.Now()) {
+		for _, x := range r.Typists(must1(r.Ticket(ticket)), s.Now()) {
 			out = append(out, x.Account)
 		}
 	})
@@ -190,28 +190,28 @@ func TestTicketTypingIndicator(t *testing.T) {
 	text := "D"
 	for range 60 {
 		text += "e"
-		version = s.do(ana, &desk.KeepDraft{Ticket: n, Text: text, Version: version}).Seq
+		version = s.do(ana, &desk.SaveDraft{Ticket: n, Text: text, Version: version}).Seq
 		must(t, s.Advance(2*time.Second))
 		expect("while she types", "ana")
 	}
 
-	if told := eventsSentTo(t, s.Store, "lena", desk.WritingChanged); len(told) < 5 || len(told) > 9 {
+	if told := eventsSentTo(t, s.Store, "lena", desk.TicketTypingChanged); len(told) < 5 || len(told) > 9 {
 		t.Errorf("two minutes of typing were told %d times", len(told))
 	}
 
 	must(t, s.Advance(time.Minute))
 	expect("a minute later")
-	s.do(ana, &desk.SetWriting{Ticket: n, On: true})
+	s.do(ana, &desk.SetTicketTyping{Ticket: n, On: true})
 	must(t, s.Advance(2*time.Minute))
 	expect("in the middle of a long line", "ana")
 	s.do(ana, &desk.AddDraftLine{Ticket: n, Text: "Yes."})
 	must(t, s.Advance(time.Minute))
 	expect("a minute after the line")
-	s.do(ana, &desk.SetWriting{Ticket: n, On: true})
-	s.do(ana, &desk.SetWriting{Ticket: n})
+	s.do(ana, &desk.SetTicketTyping{Ticket: n, On: true})
+	s.do(ana, &desk.SetTicketTyping{Ticket: n})
 	expect("after the client says so")
 	ben := desk.StaffActor("ben", "")
-	s.do(ben, &desk.SetWriting{Ticket: n, On: true})
+	s.do(ben, &desk.SetTicketTyping{Ticket: n, On: true})
 
 	s.view(ben, func(r desk.Reader) {
 		if d, err := r.Draft(n); err == nil {
@@ -222,7 +222,7 @@ func TestTicketTypingIndicator(t *testing.T) {
 		}
 	})
 
-	s.do(ben, &desk.SetWriting{Ticket: n})
+	s.do(ben, &desk.SetTicketTyping{Ticket: n})
 	into := s.ingest("cem@patron.test", "reference")
 	s.do(lena, &desk.MergeTickets{Ticket: n, Into: into})
 	if got := s.writing(lena, into); got != nil {
@@ -235,9 +235,9 @@ func TestTicketTypingIndicator(t *testing.T) {
 func TestWebDraftIsSaved(t *testing.T) {
 	s := newTestStore(t)
 	n := s.ingest("bea@patron.test", "reference")
-	first := s.do(ana, &desk.KeepDraft{Ticket: n, Text: "Dear Bea,\n\nyou", Note: "Ask Ben."}).Seq
+	first := s.do(ana, &desk.SaveDraft{Ticket: n, Text: "Dear Bea,\n\nyou", Note: "Ask Ben."}).Seq
 	s.do(ana, &desk.AddDraftLine{Ticket: n, Text: "(from the phone)"})
-	s.assertRefused(ana, &desk.KeepDraft{Ticket: n, Text: "Dear Bea, you can", Version: first}, desk.Conflict)
+	s.assertRefused(ana, &desk.SaveDraft{Ticket: n, Text: "Dear Bea, you can", Version: first}, desk.Conflict)
 
 	draft := func() *desk.Draft {
 		var d *desk.Draft
@@ -260,12 +260,12 @@ func TestWebDraftIsSaved(t *testing.T) {
 		t.Errorf("after the answer: %+v", d)
 	}
 
-	s.do(ana, &desk.NoteTicket{Ticket: n, Text: "Ask Ben.", Draft: draft().Version})
+	s.do(ana, &desk.AddNote{Ticket: n, Text: "Ask Ben.", Draft: draft().Version})
 	if d := draft(); d != nil {
 		t.Errorf("after the note: %+v", d)
 	}
 
-	s.do(ana, &desk.KeepDraft{Ticket: n, Text: "P.S."})
+	s.do(ana, &desk.SaveDraft{Ticket: n, Text: "P.S."})
 	into := s.ingest("bea@patron.test", "reference")
 	s.do(lena, &desk.MergeTickets{Ticket: n, Into: into})
 	s.view(ana, func(r desk.Reader) {
@@ -284,5 +284,5 @@ func TestWebDraftIsSaved(t *testing.T) {
 	if d := draft(); d != nil {
 		t.Errorf("when the patron's name is gone: %+v", d)
 	}
-	s.assertRefused(ana, &desk.KeepDraft{Ticket: into, Text: "Dear Bea"}, desk.Ended) // on a page that is still open
+	s.assertRefused(ana, &desk.SaveDraft{Ticket: into, Text: "Dear Bea"}, desk.Ended) // on a page that is still open
 }

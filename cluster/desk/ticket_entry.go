@@ -89,7 +89,7 @@ type TicketEntry struct {
 	What       string         // type of a system entry: "bounced", "delayed", "mail-failed", "merged", …
 	Ref        uint64         // system entry: a MailOut or ticket; chat text: the chat (see Reader.TicketChatMessages)
 	References []string       `text:"id" since:"4"`    // Message-IDs of others' earlier emails in the thread
-	Ended      []Wait         `since:"4"`              // waits that this reply ended; they resume if it is withdrawn or fails
+	Ended      []ReplyWait    `since:"4"`              // waits that this reply ended; they resume if it is withdrawn or fails
 	Copies     []EntryRef     `since:"4"`              // copies of this reply for the patrons of merged tickets
 	PassedOn   bool           `since:"4"`              // IngestMail.PassedOn
 	CopyOf     EntryRef       `since:"4"`              // for such a copy, the original reply
@@ -126,7 +126,7 @@ type TicketEntry struct {
 
 	QuoteMasked bool `since:"9"` // IngestMail.QuoteMasked
 
-	Reach settledWait `since:"9"` // in the first entry of ReachPatron; see MarkWrongPerson
+	BeforeContact settledWait `since:"9"` // in the first entry of ContactPatron; see MarkWrongPerson
 
 	Date Time `since:"11"` // IngestMail.Date; see ArrivedLate
 

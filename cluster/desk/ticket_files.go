@@ -26,15 +26,15 @@ func (a *attachments) entries() (out []IndexEntry) {
 	return out
 }
 
-// AnswerWithFiles is like ReplyTicket, but attaches files that the actor uploaded with AddFile. It
+// ReplyWithFiles is like ReplyTicket, but attaches files that the actor uploaded with AddFile. It
 // fails with Busy (Field "attached") if they exceed the limits.
-type AnswerWithFiles struct {
-	Answer ReplyTicket
-	Files  []string // ids
+type ReplyWithFiles struct {
+	Reply ReplyTicket
+	Files []string // ids
 }
 
-func (x *AnswerWithFiles) apply(s *state) (Result, error) {
-	t, err := s.conversation(x.Answer.Ticket)
+func (x *ReplyWithFiles) apply(s *state) (Result, error) {
+	t, err := s.conversation(x.Reply.Ticket)
 	if err != nil {
 		return Result{}, err
 	}
@@ -45,7 +45,7 @@ func (x *AnswerWithFiles) apply(s *state) (Result, error) {
 	}
 
 	// A reply with a new upload is no duplicate, and must not add its files to an earlier one.
-	answer := x.Answer
+	answer := x.Reply
 	_, repeated := s.resentReply(answer.Resend)
 	if repeated && slices.ContainsFunc(files, func(f *File) bool { return f.Expires != 0 }) {
 		answer.Resend = ""
@@ -156,10 +156,10 @@ func (s *state) attachedOutside(ticket uint64, f *File) bool {
 	return slices.ContainsFunc(holders, func(a *attachments) bool { return a.Ticket != ticket })
 }
 
-// Attached lists the files that were sent with an entry of a ticket, in the order in which they
+// AttachedFiles lists the files that were sent with an entry of a ticket, in the order in which they
 // were chosen.
-func (r Reader) Attached(ticket, entry uint64) ([]*File, error) {
-	if _, err := r.TicketItself(ticket); err != nil {
+func (r Reader) AttachedFiles(ticket, entry uint64) ([]*File, error) {
+	if _, err := r.UnmergedTicket(ticket); err != nil {
 		return nil, err
 	}
 

@@ -23,7 +23,7 @@ func (s *testStore) upload(a desk.Actor, name string, size uint64) string {
 func (s *testStore) attached(ticket, entry uint64) (names []string) {
 	s.t.Helper()
 	s.view(node, func(r desk.Reader) {
-		found, err := r.Attached(ticket, entry)
+		found, err := r.AttachedFiles(ticket, entry)
 		must(s.t, err)
 		for _, f := range found {
 			names = append(names, f.Name)
@@ -41,8 +41,8 @@ func TestReplyAttachments(t *testing.T) {
 	other := s.ingest("q@patron.test", "reference")
 	plan := s.upload(ana, "plan.pdf", 6<<20)
 	form := s.upload(ana, "form.pdf", 4<<20)
-	answer := func(ticket uint64, files ...string) *desk.AnswerWithFiles {
-		return &desk.AnswerWithFiles{Answer: desk.ReplyTicket{
+	answer := func(ticket uint64, files ...string) *desk.ReplyWithFiles {
+		return &desk.ReplyWithFiles{Reply: desk.ReplyTicket{
 			Ticket: ticket,
 			Text:   "Here they are.",
 			State:  desk.TicketPending,
@@ -61,7 +61,7 @@ func TestReplyAttachments(t *testing.T) {
 	more := s.upload(ana, "more.pdf", 1)
 	for what, c := range map[string]struct {
 		who   desk.Actor
-		x     *desk.AnswerWithFiles
+		x     *desk.ReplyWithFiles
 		wrong *desk.Error
 	}{
 		"more than 10 MB":          {ana, answer(n, plan, form, more), &desk.Error{Code: desk.Busy, Field: "attached"}},

@@ -49,7 +49,7 @@ type ForwardTicket struct {
 	UTCOffset time.Duration // for the dates of the included messages
 	Text      string
 	Formatted bool     // as TicketEntry.Formatted
-	Files     []string // as AnswerWithFiles.Files
+	Files     []string // as ReplyWithFiles.Files
 	AsDraft   bool     // save Text, which may be empty, as the actor's draft instead of sending it
 	Resend    string   // as PostChatMessage.Resend
 	Draft     uint64   `since:"8"` // ForwardDraft.Version of the form being sent; 0 = none
@@ -166,7 +166,7 @@ func (x *ForwardTicket) write(s *state, forward *Ticket) (Result, error) {
 	switch {
 	case !x.AsDraft:
 		answer := ReplyTicket{Ticket: forward.Number, Text: x.Text, State: TicketPending, Formatted: x.Formatted}
-		return (&AnswerWithFiles{Answer: answer, Files: x.Files}).apply(s)
+		return (&ReplyWithFiles{Reply: answer, Files: x.Files}).apply(s)
 	case x.Text != "":
 		return (&AddDraftLine{Ticket: forward.Number, Text: x.Text}).apply(s)
 	}

@@ -20,7 +20,7 @@ type ForwardDraft struct {
 	Version   uint64   // 0 = there is no draft
 
 	MissingFile bool   `since:"9"` // as in ReplyOptions
-	Page        uint64 `since:"9"` // as in KeepDraft
+	Page        uint64 `since:"9"` // as in SaveDraft
 }
 
 // maxForwardItems limits ForwardDraft.Include.
@@ -53,9 +53,9 @@ func (f *ForwardDraft) join(other ForwardDraft) {
 	f.Version++
 }
 
-// KeepForwardDraft saves the actor's Forward form, or discards it if it is empty. Draft.Version is the
-// version that the page is based on. Conflicts and the reply are as for KeepDraft.
-type KeepForwardDraft struct {
+// SaveForwardDraft saves the actor's Forward form, or discards it if it is empty. Draft.Version is the
+// version that the page is based on. Conflicts and the reply are as for SaveDraft.
+type SaveForwardDraft struct {
 	Ticket uint64
 	Draft  ForwardDraft
 
@@ -65,7 +65,7 @@ type KeepForwardDraft struct {
 	ReplyVersion uint64
 }
 
-func (x *KeepForwardDraft) apply(s *state) (Result, error) {
+func (x *SaveForwardDraft) apply(s *state) (Result, error) {
 	t, d, err := s.actorDraft(x.Ticket)
 	if err := firstError(err, checkBody(x.Draft.Text, FieldText, true)); err != nil {
 		return Result{}, err

@@ -87,10 +87,10 @@ func (s *state) holdOnParent(x *IngestMail, matched *Ticket) (result Result, hel
 	return s.addMailEntry(x, own, e, ResultHeld), true
 }
 
-// SideMessage returns a thread's latest message if a third party wrote it without the patron, as in
+// ThirdPartyMessage returns a thread's latest message if a third party wrote it without the patron, as in
 // a response to a reply with TicketEntry.Aside. Otherwise it returns nil. Text typed below such a
 // message may be meant for its author, so front ends ask before they send it to the patron.
-func (r Reader) SideMessage(t *Ticket) *TicketEntry {
+func (r Reader) ThirdPartyMessage(t *Ticket) *TicketEntry {
 	if t.Parent != 0 {
 		return nil
 	}

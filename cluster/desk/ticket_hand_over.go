@@ -32,7 +32,7 @@ func (s *state) recordHandOver(t *Ticket, assignee, queue string) {
 	case toColleague || (moved && !toSelf && !movedBack):
 		t.HandedOverBy = me
 		t.HandedOverFrom = queue
-		s.endPostponement(t)
+		s.endSnooze(t)
 		s.keepTicketOpen(t)
 	case t.HandedOverBy == me && (movedBack || t.Assignee != assignee): // they took it back
 		t.HandedOverBy = ""

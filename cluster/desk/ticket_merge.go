@@ -95,8 +95,8 @@ func (x *MergeTickets) apply(s *state) (Result, error) {
 	}
 
 	t.Spam = false
-	s.endPostponement(t)
-	s.endPostponement(into)
+	s.endSnooze(t)
+	s.endSnooze(into)
 	t.setState(TicketClosed, s.now)
 	t.Merged = into.Number
 	t.Parts = nil
@@ -122,7 +122,7 @@ func (x *MergeTickets) apply(s *state) (Result, error) {
 // is opened.
 func (s *state) carryWork(t, into *Ticket) {
 	for _, ticket := range []*Ticket{t, into} {
-		if ticket.PostponedUntil != 0 {
+		if ticket.SnoozedUntil != 0 {
 			s.keepTicketOpen(ticket)
 		}
 	}

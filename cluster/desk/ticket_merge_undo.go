@@ -120,7 +120,7 @@ func (u mergeUndo) restore() {
 
 	u.withdrawOwner()
 	u.divideUnread()
-	if _, away := u.absenceOf(u.ticket.KeptFor); !away { // they came back while it was merged
+	if _, away := u.outOfOfficeOf(u.ticket.KeptFor); !away { // they came back while it was merged
 		u.endCover(u.ticket)
 	}
 
@@ -193,7 +193,7 @@ func (u mergeUndo) hasNews(t *Ticket, change listingChange) bool {
 func (u mergeUndo) restoreListing(t *Ticket, change listingChange) {
 	before := change.Before
 	ranOut := before.Snooze.Until != 0 && before.Snooze.Until <= u.now
-	changedSince := restingOf(t) != change.After || t.PostponedUntil != 0
+	changedSince := restingOf(t) != change.After || t.SnoozedUntil != 0
 	if ranOut || changedSince || t.Masked() {
 		return
 	}
@@ -244,7 +244,7 @@ func (u mergeUndo) withdrawOwner() {
 func (u mergeUndo) assigneeHasWorked(into *Ticket) bool {
 	own := u.numbersOf(into)
 	replied := func(e *TicketEntry) bool { return own[e.Ticket] && e.By == into.Assignee && e.isStandingReply() }
-	return into.Assignee != "" && (into.PostponedBy == into.Assignee || slices.ContainsFunc(u.later, replied))
+	return into.Assignee != "" && (into.SnoozedBy == into.Assignee || slices.ContainsFunc(u.later, replied))
 }
 
 func (e *TicketEntry) isStandingReply() bool {

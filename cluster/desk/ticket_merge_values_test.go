@@ -68,14 +68,14 @@ func TestLevel16NeitherRestoresNorReportsMerge(t *testing.T) {
 	}
 
 	s.do(ana, &desk.AssignTicket{Ticket: 1})
-	s.do(ana, &desk.PostponeTicket{Ticket: 2, Until: s.Now().Add(time.Hour)})
+	s.do(ana, &desk.SnoozeTicket{Ticket: 2, Until: s.Now().Add(time.Hour)})
 	s.do(ana, &desk.MergeTickets{Ticket: 2, Into: 1})
 	s.do(ana, &desk.UnmergeTicket{Ticket: 2})
 
 	if got := s.ticketNumber(1).Assignee; got != "ana" {
 		t.Errorf("the target's assignee = %q, want ana", got)
 	}
-	if got := s.ticketNumber(2).PostponedUntil; got != 0 {
+	if got := s.ticketNumber(2).SnoozedUntil; got != 0 {
 		t.Errorf("snoozed until %v, want no snooze", got)
 	}
 	s.view(desk.NodeActor("n0"), func(r desk.Reader) {

@@ -68,8 +68,8 @@ func (s *state) checkNoUnseenEntries(t *Ticket, seen uint64, own bool) error {
 	return &Error{Code: NewerMessage, Field: FieldEntry, Staff: e.By, At: e.At, Chat: e.Ticket, MessageNumber: e.N}
 }
 
-// News lists the entries after sequence number seen that may affect the actor's reply, oldest
+// EntriesSince lists the entries after sequence number seen that may affect the actor's reply, oldest
 // first.
-func (r Reader) News(t *Ticket, seen uint64) []*TicketEntry {
+func (r Reader) EntriesSince(t *Ticket, seen uint64) []*TicketEntry {
 	return withText(r.src, unseenEntries(r.src, withMerged(r.src, t), r.who.ID, seen, true))
 }

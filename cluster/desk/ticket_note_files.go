@@ -2,13 +2,13 @@
 
 package desk
 
-// NoteWithFiles is like NoteTicket, but attaches files as AnswerWithFiles does. They are never emailed.
-type NoteWithFiles struct {
-	Note  NoteTicket
+// AddNoteWithFiles is like AddNote, but attaches files as ReplyWithFiles does. They are never emailed.
+type AddNoteWithFiles struct {
+	Note  AddNote
 	Files []string // IDs
 }
 
-func (x *NoteWithFiles) apply(s *state) (Result, error) {
+func (x *AddNoteWithFiles) apply(s *state) (Result, error) {
 	t, err := s.ticket(x.Note.Ticket)
 	if err != nil {
 		return Result{}, err

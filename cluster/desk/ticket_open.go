@@ -22,19 +22,19 @@ const (
 // Close also closes the chat, like CloseChat. For trainees, see
 // ticket_trainee.go.
 type OpenTicket struct {
-	Chat       uint64 // 0 = no chat
-	Department string // "" = the chat's
-	Subject    string // "" = the question's first words
-	Name       string
-	Email      string
-	Text       string // the patron's question or, with Chat, a note
-	Close      bool
-	Tags       []string // passed to CloseChat
-	Got        uint64   // passed to CloseChat
-	Force      bool     // passed to CloseChat
+	Chat        uint64 // 0 = no chat
+	Department  string // "" = the chat's
+	Subject     string // "" = the question's first words
+	Name        string
+	Email       string
+	Text        string // the patron's question or, with Chat, a note
+	Close       bool
+	Tags        []string // passed to CloseChat
+	SeenMessage uint64   // passed to CloseChat
+	Force       bool     // passed to CloseChat
 
-	Answer string    `since:"4"` // first reply, sent instead of an acknowledgement
-	For    TicketFor `since:"4"`
+	Answer string          `since:"4"` // first reply, sent instead of an acknowledgement
+	For    InitialAssignee `since:"4"`
 
 	Question string `since:"6"` // ID of the RecordedQuestion that it follows up; ignored with Chat
 
@@ -48,7 +48,7 @@ type OpenTicket struct {
 
 	// Cc and Files require an Answer.
 	Cc    []string `since:"7"`
-	Files []string `since:"7"` // as AnswerWithFiles.Files
+	Files []string `since:"7"` // as ReplyWithFiles.Files
 
 	Draft uint64 `since:"9"` // NewTicketDraft.Version of the form being sent, which must be current; 0 = none
 
@@ -58,14 +58,14 @@ type OpenTicket struct {
 // FieldAnswer is the Error.Field for an invalid or missing OpenTicket.Answer.
 const FieldAnswer = "answer"
 
-// TicketFor selects the assignee of a new ticket.
-type TicketFor string
+// InitialAssignee selects the assignee of a new ticket.
+type InitialAssignee string
 
-// The values of TicketFor. By default, a chat's ticket is assigned to the chat's owner, and other
+// The values of InitialAssignee. By default, a chat's ticket is assigned to the chat's owner, and other
 // tickets are left to their department.
 const (
-	ForMaker      TicketFor = "maker"
-	ForDepartment TicketFor = "department"
+	ForCreator    InitialAssignee = "maker"
+	ForDepartment InitialAssignee = "department"
 )
 
 func (x *OpenTicket) apply(s *state) (Result, error) {
@@ -88,7 +88,7 @@ func (x *OpenTicket) apply(s *state) (Result, error) {
 		return Result{}, err
 	}
 
-	if x.For != "" && x.For != ForMaker && x.For != ForDepartment {
+	if x.For != "" && x.For != ForCreator && x.For != ForDepartment {
 		return Result{}, refuseField(Invalid, FieldFor)
 	}
 	if x.Department != "" && get[Department](s, departmentKey(x.Department)) == nil {
@@ -211,7 +211,7 @@ func (s *state) assignIfAllowed(t *Ticket, account string) {
 func (x *OpenTicket) assignAndAnswer(s *state, t *Ticket, origin string) error {
 	if x.Assignee != "" {
 		s.assignIfAllowed(t, x.Assignee)
-	} else if by := s.staffActor(); x.For == ForMaker && by != "" && !s.lockedOut(by, t) {
+	} else if by := s.staffActor(); x.For == ForCreator && by != "" && !s.lockedOut(by, t) {
 		s.assign(t, by, "")
 	}
 
@@ -258,7 +258,7 @@ func (x *OpenTicket) answer(s *state, t *Ticket, original uint64, snooze snoozeV
 		return err
 	}
 
-	woken := snooze.Until != 0 && t.PostponedUntil == 0 && x.State != TicketClosed
+	woken := snooze.Until != 0 && t.SnoozedUntil == 0 && x.State != TicketClosed
 	if woken && s.loadTicket(original).requesterWait() == nil {
 		s.setSnooze(t, snooze)
 		put(s, t)
@@ -406,7 +406,7 @@ func (x *OpenTicket) closeChat(s *state, chat *Chat) (*Chat, error) {
 		return chat, nil
 	}
 
-	closing := &CloseChat{Chat: x.Chat, Tags: x.Tags, Got: x.Got, Force: x.Force}
+	closing := &CloseChat{Chat: x.Chat, Tags: x.Tags, SeenMessage: x.SeenMessage, Force: x.Force}
 	if _, err := closing.apply(s); err != nil {
 		return nil, err
 	}

@@ -179,7 +179,7 @@ func (s *state) unfinished(t *Ticket) bool {
 	if t == nil {
 		return false
 	}
-	if t.PostponedUntil != 0 || (!t.Spam && s.waitingSince(t) != 0) {
+	if t.SnoozedUntil != 0 || (!t.Spam && s.waitingSince(t) != 0) {
 		return true
 	}
 

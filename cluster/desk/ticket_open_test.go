@@ -28,7 +28,7 @@ func TestOpenTicketWithReply(t *testing.T) {
 			Text:       "Scans?",
 			Email:      "mia@example.org",
 			Answer:     "On the first floor.",
-			For:        desk.ForMaker,
+			For:        desk.ForCreator,
 		}, "", "ana", []desk.MailPurpose{desk.MailAnswer}, nil},
 		{"by hand, for others", desk.OpenTicket{
 			Department: "reference",
@@ -44,7 +44,7 @@ func TestOpenTicketWithReply(t *testing.T) {
 		{"of a chat", desk.OpenTicket{
 			Chat:   1,
 			Answer: "On the first floor.",
-			For:    desk.ForMaker,
+			For:    desk.ForCreator,
 		}, "mia@example.org", "ana", []desk.MailPurpose{desk.MailAnswer}, nil},
 		{"of a chat, for others", desk.OpenTicket{Chat: 1, For: desk.ForDepartment}, "mia@example.org", "", []desk.MailPurpose{desk.MailAck}, nil},
 		{"of a chat, without an address", desk.OpenTicket{Chat: 1, Answer: "On the first floor."}, "", "", nil, &desk.Error{Code: desk.NeedsEmail}},

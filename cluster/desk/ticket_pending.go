@@ -12,10 +12,10 @@ type PendingTicket struct {
 	By         string `departure:"history"` // account
 	At         Time
 
-	For      TicketFor `since:"6"`
-	Assignee string    `since:"6" departure:"skip"` // account; overrides For
-	Lapsed   bool      `since:"6"`                  // the widget no longer asks for the address, but staff can still add it
-	Waived   bool      `since:"6"`                  // staff have dismissed the chat or followed it up in another way
+	For      InitialAssignee `since:"6"`
+	Assignee string          `since:"6" departure:"skip"` // account; overrides For
+	Lapsed   bool            `since:"6"`                  // the widget no longer asks for the address, but staff can still add it
+	Waived   bool            `since:"6"`                  // staff have dismissed the chat or followed it up in another way
 }
 
 func (p *PendingTicket) table() Table { return "pending-ticket" }
@@ -29,7 +29,7 @@ func (s *state) awaitAddress(chat *Chat, x *OpenTicket) {
 	}
 	p.For = x.For
 	p.Assignee = x.Assignee
-	if x.For == ForMaker {
+	if x.For == ForCreator {
 		p.Assignee = cmp.Or(x.Assignee, p.By)
 	}
 
@@ -80,7 +80,7 @@ func (s *state) addressGiven(chat *Chat, previous string) Result {
 	p := get[PendingTicket](s, key("").num(chat.Number))
 	t := ticketOf(s.tx, chat.Number)
 	byPatron := s.env.Actor.Kind == PatronKind
-	timedOut := chat.State == Closed && chat.Ending == EndedSilent
+	timedOut := chat.State == Closed && chat.CloseReason == EndedSilent
 	wantsAnswer := byPatron && (chat.EndedWaiting() || timedOut)
 
 	switch {
@@ -102,7 +102,7 @@ func (s *state) addressGiven(chat *Chat, previous string) Result {
 		}
 		s.handOverNewTicket(t, chat.Department)
 	case wantsAnswer || (byPatron && chat.State == Ticketed):
-		// The patron is still waiting for a reply, or may have been contacted through ReachPatron.
+		// The patron is still waiting for a reply, or may have been contacted through ContactPatron.
 		t = s.ticketFrom(chat, "", "", "")
 	}
 

@@ -99,7 +99,7 @@ func correspondents(parts []*Ticket) (out []Correspondent) {
 func defaultReplyParts(parts []*Ticket) []*Ticket {
 	var waiting, last []*Ticket
 	for _, t := range parts {
-		if slices.ContainsFunc(t.Waiting, func(w Wait) bool { return containsAddress(t.Recipients(), cmp.Or(w.Email, t.Address())) }) {
+		if slices.ContainsFunc(t.Waiting, func(w ReplyWait) bool { return containsAddress(t.Recipients(), cmp.Or(w.Email, t.Address())) }) {
 			waiting = append(waiting, t)
 		}
 		if len(last) > 0 && t.AnsweredAt > last[0].AnsweredAt {

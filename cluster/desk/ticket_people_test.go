@@ -214,7 +214,7 @@ func TestNewSenderUnticksNoCcAtLevel16(t *testing.T) {
 	s := newStoreAtLevel(t, 16)
 	n := s.receiveMail("bea@patron.test", desk.AuthPass, []string{"cy@patron.test"}).Ticket
 	held := s.receiveMail("bea@home.test", desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
-	s.do(ana, &desk.AdmitEntry{Ticket: n, Entry: held.Entry})
+	s.do(ana, &desk.AcceptHeldEntry{Ticket: n, Entry: held.Entry})
 
 	s.view(ana, func(r desk.Reader) {
 		assertStrings(t, "recipients", r.AnswerGoesTo(must1(r.Ticket(n))), "bea@patron.test", "cy@patron.test", "bea@home.test")

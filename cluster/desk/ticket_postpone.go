@@ -10,16 +10,16 @@ import (
 // maxSnooze is the longest time for which a ticket can be snoozed.
 const maxSnooze = 366 * 24 * time.Hour
 
-// PostponeTicket snoozes a ticket until a given time, or until its patron writes. A zero Until ends
+// SnoozeTicket snoozes a ticket until a given time, or until its patron writes. A zero Until ends
 // the snooze. An unassigned ticket is assigned to the actor. It fails with NewerMessage if the ticket
 // has entries that the actor hasn't seen.
-type PostponeTicket struct {
+type SnoozeTicket struct {
 	Ticket uint64
 	Until  Time
 	Seen   uint64 // as SetTicketState.Seen
 }
 
-func (x *PostponeTicket) apply(s *state) (Result, error) {
+func (x *SnoozeTicket) apply(s *state) (Result, error) {
 	t, err := s.ticket(x.Ticket)
 	if err != nil {
 		return Result{}, err
@@ -31,54 +31,54 @@ func (x *PostponeTicket) apply(s *state) (Result, error) {
 		return Result{}, err
 	}
 
-	s.endPostponement(t)
+	s.endSnooze(t)
 	if x.Until != 0 {
 		s.unmarkSpam(t)
-		t.PostponedUntil = x.Until
-		t.PostponedBy = s.staffActor()
-		put(s, postponedTimer(t))
-		if t.Assignee == "" && s.mayKeepTicket(t.PostponedBy, t) {
-			s.assignByStaff(t, t.PostponedBy, "")
+		t.SnoozedUntil = x.Until
+		t.SnoozedBy = s.staffActor()
+		put(s, snoozeTimer(t))
+		if t.Assignee == "" && s.mayKeepTicket(t.SnoozedBy, t) {
+			s.assignByStaff(t, t.SnoozedBy, "")
 		}
 	}
-	return s.updateState(t).and(s.saveTicket(t, ValuePostponed, "")), nil
+	return s.updateState(t).and(s.saveTicket(t, ValueSnoozed, "")), nil
 }
 
-// postponedTimer returns the timer that ends a ticket's snooze.
-func postponedTimer(t *Ticket) *Timer {
-	return &Timer{Kind: TimerSnooze, At: t.PostponedUntil, Name: strconv.FormatUint(t.Number, 10)}
+// snoozeTimer returns the timer that ends a ticket's snooze.
+func snoozeTimer(t *Ticket) *Timer {
+	return &Timer{Kind: TimerSnooze, At: t.SnoozedUntil, Name: strconv.FormatUint(t.Number, 10)}
 }
 
-// endPostponement clears a ticket's snooze and its Back flag. The caller stores it.
-func (s *state) endPostponement(t *Ticket) {
-	if t.PostponedUntil != 0 {
-		remove(s, postponedTimer(t))
+// endSnooze clears a ticket's snooze and its Back flag. The caller stores it.
+func (s *state) endSnooze(t *Ticket) {
+	if t.SnoozedUntil != 0 {
+		remove(s, snoozeTimer(t))
 	}
-	t.PostponedUntil = 0
-	t.PostponedBy = ""
+	t.SnoozedUntil = 0
+	t.SnoozedBy = ""
 	t.Back = false
 }
 
 // unsnooze ends a ticket's snooze and sets Back. An unassigned ticket goes to the account that
 // snoozed it. The caller stores it.
 func (s *state) unsnooze(t *Ticket) {
-	if p := get[Staff](s, staffKey(t.PostponedBy)); t.Assignee == "" && p != nil && !p.Disabled && s.mayAnswer(p, t) {
+	if p := get[Staff](s, staffKey(t.SnoozedBy)); t.Assignee == "" && p != nil && !p.Disabled && s.mayAnswer(p, t) {
 		t.Assignee = p.Account
 	}
-	s.endPostponement(t)
+	s.endSnooze(t)
 	t.Back = true
 	s.keepTicketOpen(t) // even if what ended the snooze is dealt with
 }
 
-// postponedDue handles the end of a snooze. The ticket reopens regardless of who wrote last.
-func (s *state) postponedDue(name string) Result {
+// snoozeDue handles the end of a snooze. The ticket reopens regardless of who wrote last.
+func (s *state) snoozeDue(name string) Result {
 	number, _ := strconv.ParseUint(name, 10, 64)
 	t := s.loadTicket(number)
-	if t == nil || t.PostponedUntil == 0 || t.PostponedUntil > s.now {
+	if t == nil || t.SnoozedUntil == 0 || t.SnoozedUntil > s.now {
 		return Result{}
 	}
 
-	by := t.PostponedBy
+	by := t.SnoozedBy
 	s.unsnooze(t)
 	s.cover(t)
 	t.Unread++

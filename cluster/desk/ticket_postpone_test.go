@@ -28,13 +28,13 @@ func TestSnoozeTicket(t *testing.T) {
 	s := newTestStore(t)
 	n := s.receiveMail("bea@patron.test", desk.AuthPass, nil).Ticket
 	for _, until := range []desk.Time{s.Now(), s.Now().Add(400 * day)} {
-		s.assertRefused(ana, &desk.PostponeTicket{Ticket: n, Until: until}, desk.Invalid)
+		s.assertRefused(ana, &desk.SnoozeTicket{Ticket: n, Until: until}, desk.Invalid)
 	}
 	putOff := func() {
 		t.Helper()
-		s.do(ana, &desk.PostponeTicket{Ticket: n, Until: s.Now().Add(3 * day)})
+		s.do(ana, &desk.SnoozeTicket{Ticket: n, Until: s.Now().Add(3 * day)})
 		s.expectOn("")
-		s.expectOn(desk.ListPostponed, n)
+		s.expectOn(desk.ListSnoozed, n)
 	}
 	ticket := func() (k *desk.Ticket) {
 		s.view(ana, func(r desk.Reader) { k = must1(r.Ticket(n)) })
@@ -45,7 +45,7 @@ func TestSnoozeTicket(t *testing.T) {
 	s.expectOn("")
 	must(t, s.Advance(day))
 	s.expectOn("", n)
-	s.expectOn(desk.ListPostponed)
+	s.expectOn(desk.ListSnoozed)
 	if k := ticket(); !k.Back || k.Assignee != "ana" || k.UnreadFor("ana") == 0 {
 		t.Errorf("it came back to %q, marked: %v, with %d unread", k.Assignee, k.Back, k.UnreadFor("ana"))
 	}
@@ -69,22 +69,22 @@ func TestSnoozeTicket(t *testing.T) {
 		t.Error("it is still marked as back after the answer")
 	}
 	putOff()
-	s.do(ana, &desk.PostponeTicket{Ticket: n})
-	s.expectOn(desk.ListPostponed)
+	s.do(ana, &desk.SnoozeTicket{Ticket: n})
+	s.expectOn(desk.ListSnoozed)
 }
 
-// TestPostponedThenMerged: whoever waits in a ticket that was put off is on the list after a merge,
+// TestSnoozedThenMerged: whoever waits in a ticket that was put off is on the list after a merge,
 // and after that is undone if the snooze has run out.
-func TestPostponedThenMerged(t *testing.T) {
+func TestSnoozedThenMerged(t *testing.T) {
 	s := newTestStore(t)
 	a := s.receiveMail("bea@patron.test", desk.AuthPass, nil).Ticket
 	b := s.receiveMail("col@patron.test", desk.AuthPass, nil).Ticket
-	s.do(ana, &desk.PostponeTicket{Ticket: a, Until: s.Now().Add(day)})
-	s.do(ana, &desk.PostponeTicket{Ticket: b, Until: s.Now().Add(3 * day)})
+	s.do(ana, &desk.SnoozeTicket{Ticket: a, Until: s.Now().Add(day)})
+	s.do(ana, &desk.SnoozeTicket{Ticket: b, Until: s.Now().Add(3 * day)})
 	s.do(ana, &desk.MergeTickets{Ticket: a, Into: b})
 	s.expectOn("", b)
 	must(t, s.Advance(2*day))
 	s.do(ana, &desk.UnmergeTicket{Ticket: a})
 	s.expectOn("", a)
-	s.expectOn(desk.ListPostponed, b)
+	s.expectOn(desk.ListSnoozed, b)
 }

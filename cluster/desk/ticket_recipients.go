@@ -170,7 +170,7 @@ func (t *Ticket) resendTo(e *TicketEntry) (out []string) {
 
 // ResendGoesTo lists the addresses to which ResendEntry would send the mail of an entry.
 func (r Reader) ResendGoesTo(e *TicketEntry) ([]string, error) {
-	t, err := r.TicketItself(e.Ticket)
+	t, err := r.UnmergedTicket(e.Ticket)
 	if err != nil {
 		return nil, err
 	}

@@ -154,7 +154,7 @@ func (o *recipientSim) page(n uint64) func() {
 	}
 	if o.r.IntN(2) == 0 {
 		x.Text = o.text("files", x.To)
-		return func() { o.try(ana, &desk.AnswerWithFiles{Answer: x}) }
+		return func() { o.try(ana, &desk.ReplyWithFiles{Reply: x}) }
 	}
 
 	x.Text = o.text("page", x.To)

@@ -62,11 +62,11 @@ func TestTicketRedactionReachesForwardDraft(t *testing.T) {
 	copied := &desk.AddFile{File: markerHash("id"), Hash: markerHash("copy"), Name: "swordfish.pdf", Size: 9}
 	s.do(ana, copied)
 	form := desk.ForwardDraft{Text: "Try swordfish", Files: []string{copied.File}}
-	form.Version = s.do(ana, &desk.KeepForwardDraft{Ticket: ticket, Draft: form}).Seq
+	form.Version = s.do(ana, &desk.SaveForwardDraft{Ticket: ticket, Draft: form}).Seq
 
 	s.do(ana, &desk.RedactTicket{Ticket: ticket, Entry: 1, File: 1})
 	s.do(ana, &desk.RedactTicket{Ticket: ticket, Word: "swordfish"})
 
 	s.assertKept(false, "swordfish", copied.Hash)
-	s.assertRefused(ana, &desk.KeepForwardDraft{Ticket: ticket, Draft: form}, desk.Conflict)
+	s.assertRefused(ana, &desk.SaveForwardDraft{Ticket: ticket, Draft: form}, desk.Conflict)
 }

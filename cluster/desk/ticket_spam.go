@@ -43,7 +43,7 @@ func (x *MarkSpam) apply(s *state) (Result, error) {
 // markSpam sets a ticket's spam flag and blocks its sender. The caller calls updateState.
 func (s *state) markSpam(t *Ticket) {
 	t.Spam = true
-	s.endPostponement(t)
+	s.endSnooze(t)
 	s.blockSender(t)
 }
 

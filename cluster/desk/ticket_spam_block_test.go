@@ -143,9 +143,9 @@ func TestFormSpamDoesNotStopStaffEmail(t *testing.T) {
 	}
 
 	for _, chat := range chats[:3] {
-		s.do(ana, &desk.ReachPatron{Chat: chat, Email: "p0@patron.test"})
+		s.do(ana, &desk.ContactPatron{Chat: chat, Email: "p0@patron.test"})
 	}
-	s.assertRefused(ana, &desk.ReachPatron{Chat: chats[3], Email: "p0@patron.test"}, desk.Busy)
+	s.assertRefused(ana, &desk.ContactPatron{Chat: chats[3], Email: "p0@patron.test"}, desk.Busy)
 
 	created := s.do(ana, &desk.OpenTicket{Department: "reference", Subject: "Maps", Email: "mia@patron.test"})
 	if !s.ticketNumber(created.Ticket).Acked {

@@ -115,7 +115,7 @@ func (s *state) newSplitTicket(e *TicketEntry, own, root *Ticket) *Ticket {
 // resume if a reply fails. The message's entry must already be replaced.
 func (s *state) dropFromWaits(t *Ticket, gone *TicketEntry) {
 	entries := find[TicketEntry](s, Range{Prefix: string(ticketKey(t.Number))})
-	without := func(waits []Wait) (left []Wait) {
+	without := func(waits []ReplyWait) (left []ReplyWait) {
 		for _, w := range waits {
 			if w.Ticket != 0 || w.Email != t.waitKey(gone.Email) || gone.N < w.Entry || gone.Seq > w.Last {
 				left = append(left, w)
@@ -181,9 +181,9 @@ func (r Reader) CanSplit(t *Ticket, e *TicketEntry) bool {
 	return canSplit(r.src, t, e)
 }
 
-// SplitApart reports whether one ticket was split from the other, or both from a third, which means
+// RelatedBySplit reports whether one ticket was split from the other, or both from a third, which means
 // that staff consider them different questions.
-func SplitApart(a, b *Ticket) bool {
+func RelatedBySplit(a, b *Ticket) bool {
 	from := func(t, o *Ticket) bool { return t.SplitFrom == o.Number || slices.Contains(o.Parts, t.SplitFrom) }
 	return from(a, b) || from(b, a) || (a.SplitFrom != 0 && a.SplitFrom == b.SplitFrom)
 }

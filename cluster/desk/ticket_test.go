@@ -114,7 +114,7 @@ func TestTicketLists(t *testing.T) {
 	s.do(ana, &desk.SetTicketState{Ticket: 4, State: desk.TicketClosed, NoAnswer: true})
 	s.do(dora, &desk.AssignTicket{Ticket: 3, To: "ben"})
 	_ = s.Advance(time.Minute)
-	s.do(ana, &desk.NoteTicket{Ticket: 1, Text: "hm"})
+	s.do(ana, &desk.AddNote{Ticket: 1, Text: "hm"})
 	s.do(ana, &desk.MergeTickets{Ticket: 6, Into: 5})
 
 	for _, tc := range []struct {
@@ -580,7 +580,7 @@ func TestWebSessions(t *testing.T) {
 func TestRetentionMasksTicket(t *testing.T) {
 	s := newTestStore(t)
 	n := s.ingest("mia@example.org", "reference")
-	s.do(lena, &desk.NoteTicket{Ticket: n, Text: "Ring 030 1234567 or write to me@library.example."})
+	s.do(lena, &desk.AddNote{Ticket: n, Text: "Ring 030 1234567 or write to me@library.example."})
 	s.do(lena, &desk.SetTicketSubject{Ticket: n, Subject: "Map for mia@example.org"})
 	s.do(lena, &desk.SetTicketState{Ticket: n, State: desk.TicketClosed, NoAnswer: true})
 

@@ -13,7 +13,7 @@ const (
 	UndoneForward  = "forward"  // the forward was removed; the reply's Ticket is its host, which has the form
 	UndoneJoined   = "joined"   // the author had started another draft, which now has both
 	UndonePartly   = "partly"   // the ticket has changed since, and those changes were kept
-	UndoneReach    = "reach"    // it was the email of ReachPatron; a draft would be addressed to the wrong person
+	UndoneContact  = "reach"    // it was the email of ContactPatron; a draft would be addressed to the wrong person
 	UndoneRedirect = "redirect" // only the copy for a corrected address was cancelled
 )
 
@@ -31,8 +31,8 @@ type sendUndo struct {
 	// The host, the tickets merged into it and, for a message in an existing forward, that forward.
 	Tickets []sendEffect
 
-	Reach   settledWait `since:"9"` // if ReachPatron sent it
-	Earlier earlierMail `since:"9"` // if it is being sent again to a corrected address
+	BeforeContact settledWait `since:"9"` // if ContactPatron sent it
+	Earlier       earlierMail `since:"9"` // if it is being sent again to a corrected address
 }
 
 // sendEffect is what sending a reply did to one ticket.
@@ -98,7 +98,7 @@ func (s *state) undoSend(t *Ticket, e *TicketEntry) Result {
 		result.Value = UndonePartly
 	}
 
-	if author := cmp.Or(e.By, s.staffActor()); author != "" && u.Reach.Chat == 0 {
+	if author := cmp.Or(e.By, s.staffActor()); author != "" && u.BeforeContact.Chat == 0 {
 		d := s.draft(t, author)
 		if d.HasReply() {
 			result.Value = UndoneJoined
@@ -109,9 +109,9 @@ func (s *state) undoSend(t *Ticket, e *TicketEntry) Result {
 		result.MessageNumber = s.saveDraft(t, d).MessageNumber
 	}
 
-	if u.Reach.Chat != 0 {
-		result.Chat = s.undoReach(u, copies[0])
-		result.Value = UndoneReach
+	if u.BeforeContact.Chat != 0 {
+		result.Chat = s.undoContact(u, copies[0])
+		result.Value = UndoneContact
 	}
 	if !u.Form.Empty() && s.forwardIsUnused(t) {
 		s.removeForward(t, u.Form)

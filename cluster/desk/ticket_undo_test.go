@@ -38,7 +38,7 @@ func TestUndoRestoresTicketAndDraft(t *testing.T) {
 	for name, prepare := range map[string]func(s *testStore, n uint64){
 		"new": func(*testStore, uint64) {},
 		"snoozed": func(s *testStore, n uint64) {
-			s.do(ben, &desk.PostponeTicket{Ticket: n, Until: s.Now().Add(time.Hour)})
+			s.do(ben, &desk.SnoozeTicket{Ticket: n, Until: s.Now().Add(time.Hour)})
 		},
 		"spam":        func(s *testStore, n uint64) { s.do(ben, &desk.MarkSpam{Ticket: n}) },
 		"handed over": func(s *testStore, n uint64) { s.do(ana, &desk.AssignTicket{Ticket: n, To: "ben"}) },
@@ -58,7 +58,7 @@ func TestUndoRestoresTicketAndDraft(t *testing.T) {
 				Quote:  desk.QuoteChoice{Omit: true},
 				State:  desk.TicketClosed,
 			}
-			kept := s.do(ana, &desk.KeepDraft{Ticket: n, Text: "Attached.", To: to, Also: wrongAddress, Options: options})
+			kept := s.do(ana, &desk.SaveDraft{Ticket: n, Text: "Attached.", To: to, Also: wrongAddress, Options: options})
 			s.assertRefused(ana, &desk.SendDraft{Ticket: n}, desk.Conflict)
 			s.do(ana, &desk.MarkTicketRead{Ticket: n, Named: to, Draft: kept.Seq})
 			before.ReadMarks = s.ticketNumber(n).ReadMarks
@@ -94,8 +94,8 @@ func TestUndoKeepsLaterChanges(t *testing.T) {
 			s.do(ben, &desk.AssignTicket{Ticket: n, To: "ben"})
 		}, desk.TicketNew, "ben", nil},
 		"snoozed": {func(s *testStore, n uint64) {
-			s.do(ben, &desk.PostponeTicket{Ticket: n, Until: s.Now().Add(time.Hour)})
-		}, desk.ListPostponed, "ana", nil},
+			s.do(ben, &desk.SnoozeTicket{Ticket: n, Until: s.Now().Add(time.Hour)})
+		}, desk.ListSnoozed, "ana", nil},
 		"answered": {func(s *testStore, n uint64) {
 			s.do(ben, &desk.ReplyTicket{Ticket: n, Text: "No."})
 		}, desk.TicketPending, "ana", nil},

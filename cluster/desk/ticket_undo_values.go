@@ -54,7 +54,7 @@ func valuesOf(t *Ticket) ticketValues {
 	return ticketValues{
 		Owner:      ownerValues{t.Assignee, t.KeptFor, t.HandedOverBy, t.Department, t.With, t.CarriedOwner},
 		Status:     statusValues{t.LeftAs, t.LeftAt, t.NoAnswer},
-		Snooze:     snoozeValues{t.PostponedUntil, t.PostponedBy, t.Back},
+		Snooze:     snoozeValues{t.SnoozedUntil, t.SnoozedBy, t.Back},
 		Spam:       t.Spam,
 		AnsweredAt: t.AnsweredAt,
 		Waits:      uint64(len(t.Waiting)),
@@ -228,11 +228,11 @@ func (s *state) setTicketOwner(t *Ticket, v ownerValues) {
 }
 
 func (s *state) setSnooze(t *Ticket, v snoozeValues) {
-	s.endPostponement(t)
-	t.PostponedUntil = v.Until
-	t.PostponedBy = v.By
+	s.endSnooze(t)
+	t.SnoozedUntil = v.Until
+	t.SnoozedBy = v.By
 	t.Back = v.Back
 	if v.Until != 0 {
-		put(s, postponedTimer(t))
+		put(s, snoozeTimer(t))
 	}
 }

@@ -18,8 +18,8 @@ import (
 // A participant's message starts a wait, and a reply to them ends it. If the reply is withdrawn or
 // not delivered, the wait resumes. "No answer needed" counts as a reply.
 
-// Wait records that a participant is waiting for a reply.
-type Wait struct {
+// ReplyWait records that a participant is waiting for a reply.
+type ReplyWait struct {
 	Ticket uint64 // set only if an entry of another ticket ended this wait (TicketEntry.Ended)
 	Email  string `text:"name"` // in lower case; "" = the requester, whatever their address is
 	Entry  uint64 // their first unanswered entry
@@ -29,7 +29,7 @@ type Wait struct {
 	InChat bool `since:"5"` // it covers only chat lines, and moves back to the chat if that resumes
 }
 
-// waitKey returns the value of Wait.Email for an address.
+// waitKey returns the value of ReplyWait.Email for an address.
 func (t *Ticket) waitKey(addr string) string {
 	if sameAddress(t.Address(), addr) {
 		return ""
@@ -38,8 +38,8 @@ func (t *Ticket) waitKey(addr string) string {
 }
 
 // addWait adds a wait, or merges it into the participant's existing one.
-func (t *Ticket) addWait(w Wait) {
-	i := slices.IndexFunc(t.Waiting, func(o Wait) bool { return o.Email == w.Email })
+func (t *Ticket) addWait(w ReplyWait) {
+	i := slices.IndexFunc(t.Waiting, func(o ReplyWait) bool { return o.Email == w.Email })
 	if i < 0 {
 		t.Waiting = append(t.Waiting, w)
 		return
@@ -53,8 +53,8 @@ func (t *Ticket) addWait(w Wait) {
 }
 
 // requesterWait returns the requester's wait, or nil.
-func (t *Ticket) requesterWait() *Wait {
-	if i := slices.IndexFunc(t.Waiting, func(w Wait) bool { return w.Email == "" }); i >= 0 {
+func (t *Ticket) requesterWait() *ReplyWait {
+	if i := slices.IndexFunc(t.Waiting, func(w ReplyWait) bool { return w.Email == "" }); i >= 0 {
 		return &t.Waiting[i]
 	}
 	return nil
@@ -67,7 +67,7 @@ func (s *state) returnToStaff(t *Ticket) {
 		return // reportToParent returns its host
 	}
 
-	if t.PostponedUntil != 0 {
+	if t.SnoozedUntil != 0 {
 		s.unsnooze(t)
 	}
 	s.recallTicket(t)
@@ -136,8 +136,8 @@ func (s *state) updateWaits(t *Ticket, e *TicketEntry) {
 		s.keepTicketOpen(root)
 	}
 	if len(to) > 0 && !e.interim {
-		if e.closes || root.PostponedUntil == 0 {
-			s.endPostponement(root)
+		if e.closes || root.SnoozedUntil == 0 {
+			s.endSnooze(root)
 		}
 		s.settleReasons(e)
 		s.unmarkSpam(root) // a ticket that staff answer is not spam
@@ -145,7 +145,7 @@ func (s *state) updateWaits(t *Ticket, e *TicketEntry) {
 
 	switch {
 	case e.needsAnswer():
-		t.addWait(Wait{Email: t.waitKey(e.Email), Entry: e.N, Last: e.Seq, Since: e.At})
+		t.addWait(ReplyWait{Email: t.waitKey(e.Email), Entry: e.N, Last: e.Seq, Since: e.At})
 	case e.What == noAnswer:
 		s.endWaits(t, e, func(string) bool { return true })
 		t.NoAnswer = e.N
@@ -164,7 +164,7 @@ func (s *state) endWaits(t *Ticket, e *TicketEntry, answers func(addr string) bo
 
 	root.NoAnswer = 0
 	for _, part := range s.withMerged(root) {
-		var left []Wait
+		var left []ReplyWait
 		for _, w := range part.Waiting {
 			if w.Last > e.Seq || !answers(cmp.Or(w.Email, part.Address())) {
 				left = append(left, w)
@@ -191,7 +191,7 @@ func (s *state) endWaits(t *Ticket, e *TicketEntry, answers func(addr string) bo
 func (s *state) restoreAnswer(e *TicketEntry) {
 	for _, w := range e.Ended {
 		if t := s.loadTicket(cmp.Or(w.Ticket, e.Ticket)); t != nil {
-			answered := func(o Wait) bool { return o.Email == w.Email && o.Last < e.Seq }
+			answered := func(o ReplyWait) bool { return o.Email == w.Email && o.Last < e.Seq }
 			t.Waiting = slices.DeleteFunc(slices.Clone(t.Waiting), answered)
 			put(s, t)
 		}
@@ -225,7 +225,7 @@ func (s *state) revokeAnswer(t *Ticket, e *TicketEntry, missed []string) {
 
 	s.setRestingState(t, TicketOpen)
 	if t.Assignee == s.staffActor() && t.Assignee != "" { // they are at work, whatever the rota says
-		s.endPostponement(t)
+		s.endSnooze(t)
 	} else {
 		s.returnToStaff(t)
 	}
@@ -234,14 +234,14 @@ func (s *state) revokeAnswer(t *Ticket, e *TicketEntry, missed []string) {
 // resumeWaits restores the waits that e ended for the addresses in missed. If none matches, because
 // an address was corrected or the DSN names another, it restores them all.
 func (s *state) resumeWaits(e *TicketEntry, missed []string) {
-	address := func(w Wait) string {
+	address := func(w ReplyWait) string {
 		if t := s.loadTicket(cmp.Or(w.Ticket, e.Ticket)); t != nil {
 			return cmp.Or(w.Email, t.Address())
 		}
 		return ""
 	}
 
-	all := !slices.ContainsFunc(e.Ended, func(w Wait) bool { return containsAddress(missed, address(w)) })
+	all := !slices.ContainsFunc(e.Ended, func(w ReplyWait) bool { return containsAddress(missed, address(w)) })
 	for _, w := range e.Ended {
 		t := s.loadTicket(cmp.Or(w.Ticket, e.Ticket))
 		if t == nil || t.Erased() {
@@ -362,7 +362,7 @@ func (s *state) updateState(t *Ticket) Result {
 }
 
 // Waits lists the waits of a ticket and those merged into it, with Ticket and Email filled in.
-func (r Reader) Waits(t *Ticket) (out []Wait) {
+func (r Reader) Waits(t *Ticket) (out []ReplyWait) {
 	for _, part := range withMerged(r.src, t) {
 		for _, w := range part.Waiting {
 			w.Ticket = part.Number

@@ -30,7 +30,7 @@ func (s *state) inferWaits(t *Ticket) {
 
 // unanswered returns the waits for messages since the last staff reply, and the time of the newest
 // such message, or 0.
-func (s *state) unanswered(t *Ticket) (waits []Wait, last Time) {
+func (s *state) unanswered(t *Ticket) (waits []ReplyWait, last Time) {
 	found := &Ticket{Email: t.Email}
 	for _, e := range find[TicketEntry](s, Range{Prefix: string(ticketKey(t.Number)), Limit: maxPastEntries, Desc: true}) {
 		if e.isAnswer() {
@@ -38,7 +38,7 @@ func (s *state) unanswered(t *Ticket) (waits []Wait, last Time) {
 		}
 		if e.needsAnswer() {
 			last = max(last, e.At)
-			found.addWait(Wait{Email: found.waitKey(e.Email), Entry: e.N, Last: e.Seq, Since: e.At})
+			found.addWait(ReplyWait{Email: found.waitKey(e.Email), Entry: e.N, Last: e.Seq, Since: e.At})
 		}
 	}
 

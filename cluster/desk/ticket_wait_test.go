@@ -67,7 +67,7 @@ func TestTicketStateTransitions(t *testing.T) {
 			{answer("closed"), "closed", ""},
 			{mail(col, desk.AuthPass), "open", ""},
 			{answer("closed"), "open", ""},
-			{&desk.AdmitEntry{Ticket: 1, Entry: 4}, "open", ""},
+			{&desk.AcceptHeldEntry{Ticket: 1, Entry: 4}, "open", ""},
 			{answer("closed"), "closed", ""},
 		},
 		"a program writes": {{answer("pending"), "pending", ""}, {&desk.IngestMail{

@@ -24,7 +24,7 @@ func TestRewindMovesDelaysButNotDates(t *testing.T) {
 		Ticket: ticket, Entry: result.Entry, MessageID: "<1@desk.test>", Date: s.Now(), From: "help@desk.test", Body: []byte("x"),
 	})
 	snooze := s.Now().Add(3 * day)
-	s.do(ana, &desk.PostponeTicket{Ticket: ticket, Until: snooze})
+	s.do(ana, &desk.SnoozeTicket{Ticket: ticket, Until: snooze})
 	jump(-8 * time.Hour)
 
 	s.view(node, func(r desk.Reader) {
@@ -36,7 +36,7 @@ func TestRewindMovesDelaysButNotDates(t *testing.T) {
 	})
 
 	must(t, s.Advance(snooze.Sub(s.Now())-time.Second))
-	s.expectOn(desk.ListPostponed, ticket)
+	s.expectOn(desk.ListSnoozed, ticket)
 	must(t, s.Advance(time.Second))
-	s.expectOn(desk.ListPostponed)
+	s.expectOn(desk.ListSnoozed)
 }

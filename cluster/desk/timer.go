@@ -117,7 +117,7 @@ func (x *FireTimer) apply(s *state) (Result, error) {
 	case TimerStaffNoticeEnd:
 		return s.staffNoticeEndDue(timer.Name), nil
 	case TimerSnooze:
-		return s.postponedDue(timer.Name), nil
+		return s.snoozeDue(timer.Name), nil
 	case TimerFAQReview:
 		s.faqReviewDue()
 		return Result{}, nil

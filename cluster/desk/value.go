@@ -32,7 +32,7 @@ const (
 	ValueLinked    = "linked"
 	ValueMerged    = "merged"
 	ValueUnmerged  = "unmerged"
-	ValuePostponed = "postponed"
+	ValueSnoozed   = "postponed"
 	ValueRedacted  = "redacted"
 	ValueRequester = "requester"
 	ValueSeen      = "seen"

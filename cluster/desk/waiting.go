@@ -28,25 +28,25 @@ import (
 //     (chat_wrap_up.go). The text of a message can select a list, but never takes a chat off all.
 //   - A ticket that staff create from a chat takes over the patron's questions so far.
 
-// Place is where a patron waits for a reply.
-type Place string
+// WaitChannel is where a patron waits for a reply.
+type WaitChannel string
 
 // The places.
 const (
-	InQueue   Place = "queue"
-	WithOwner Place = "owner"
-	InMissed  Place = "missed"
-	InTicket  Place = "ticket"
-	InWrapUp  Place = "wrap-up" // only as Chat.FollowUp: the owner decides whether they still wait
-	Nowhere   Place = "nowhere" // only as Chat.FollowUp: the patron has said that they need no answer
+	InQueue   WaitChannel = "queue"
+	WithOwner WaitChannel = "owner"
+	InMissed  WaitChannel = "missed"
+	InTicket  WaitChannel = "ticket"
+	InWrapUp  WaitChannel = "wrap-up" // only as Chat.FollowUp: the owner decides whether they still wait
+	Nowhere   WaitChannel = "nowhere" // only as Chat.FollowUp: the patron has said that they need no answer
 )
 
 // Waiter describes where a chat's patron waits for a reply. It is zero if they aren't waiting, or
 // if the chat's ticket has taken over.
 type Waiter struct {
-	Place Place
-	Since Time
-	For   string // account; "" = any staff of the department
+	Channel WaitChannel
+	Since   Time
+	For     string // account; "" = any staff of the department
 }
 
 // waiterOf returns where a chat's patron waits. After a transfer they wait for the new owner even
@@ -54,15 +54,15 @@ type Waiter struct {
 func waiterOf(src ReadTx, chat *Chat) Waiter {
 	switch chat.List() {
 	case Waiting:
-		return Waiter{Place: InQueue, Since: chat.Since}
+		return Waiter{Channel: InQueue, Since: chat.Since}
 	case Missed:
-		return Waiter{Place: InMissed, Since: chat.Since}
+		return Waiter{Channel: InMissed, Since: chat.Since}
 	case Claimed:
 		x := lastExchange(src, chat)
 		transferred := x.answer != nil && x.answer.By != chat.Owner && x.answer.At <= chat.ClaimedAt
 		owed := chat.Owed && chat.Promise.Until == 0 // a promise has a countdown of its own
 		if x.unanswered(chat) || transferred || owed || chat.Unreachable() {
-			return Waiter{Place: WithOwner, Since: x.since, For: chat.Owner}
+			return Waiter{Channel: WithOwner, Since: x.since, For: chat.Owner}
 		}
 	}
 	return Waiter{}
@@ -117,7 +117,7 @@ func (c *Chat) List() ChatState {
 // leftWaiting reports whether the patron of a chat that has just ended still waits for an answer.
 func (s *state) leftWaiting(chat *Chat, x exchange) bool {
 	switch {
-	case chat.Practice() || chat.Ending == EndedBanned:
+	case chat.Practice() || chat.CloseReason == EndedBanned:
 		return false
 	case chat.State != Closed:
 		return chat.State == Missed

@@ -27,13 +27,13 @@ func TestHoldingReplyKeepsPatronWaiting(t *testing.T) {
 	chat := s.claimNewChat("")
 	s.postHoldingReply(chat)
 	s.advance(time.Hour)
-	s.expectWaiter(chat, desk.Waiter{Place: desk.WithOwner, Since: asked, For: "ana"})
+	s.expectWaiter(chat, desk.Waiter{Channel: desk.WithOwner, Since: asked, For: "ana"})
 
 	s.do(ana, &desk.CorrectChatMessage{Chat: chat, MessageNumber: 2, Text: "In your account."})
 	s.expectWaiter(chat, desk.Waiter{})
 
 	s.postHoldingReply(chat)
-	s.expectWaiter(chat, desk.Waiter{Place: desk.WithOwner, Since: s.Now(), For: "ana"})
+	s.expectWaiter(chat, desk.Waiter{Channel: desk.WithOwner, Since: s.Now(), For: "ana"})
 	s.closeChat(ana, chat)
 	s.expectMissed(chat)
 }
@@ -83,7 +83,7 @@ func TestPendingTicketKeepsAssignee(t *testing.T) {
 		request desk.OpenTicket
 		want    string
 	}{
-		{desk.OpenTicket{For: desk.ForMaker}, "ana"},
+		{desk.OpenTicket{For: desk.ForCreator}, "ana"},
 		{desk.OpenTicket{For: desk.ForDepartment}, ""},
 		{desk.OpenTicket{Assignee: "ben"}, "ben"},
 	} {
@@ -162,7 +162,7 @@ func TestSnoozeAssignsOnlyUnassignedTicket(t *testing.T) {
 	s := newShift(t)
 	ticket := s.do(ana, &desk.OpenTicket{Department: "reference", Subject: "Renewal"}).Ticket
 	for _, who := range []desk.Actor{ben, ana} {
-		s.do(who, &desk.PostponeTicket{Ticket: ticket, Until: s.Now().Add(time.Hour)})
+		s.do(who, &desk.SnoozeTicket{Ticket: ticket, Until: s.Now().Add(time.Hour)})
 		if got := s.ticketNumber(ticket).Assignee; got != "ben" {
 			t.Errorf("assignee after %s snoozed = %q, want ben", who.ID, got)
 		}

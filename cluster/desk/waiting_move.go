@@ -170,7 +170,7 @@ func (s *state) waitInTicket(chat *Chat, t *Ticket, x exchange, inChat bool) {
 		since = x.since
 	}
 
-	t.addWait(Wait{Entry: t.Entries, Last: s.meta.Seq, Since: since})
+	t.addWait(ReplyWait{Entry: t.Entries, Last: s.meta.Seq, Since: since})
 	t.requesterWait().InChat = inChat
 	t.Updated = s.now
 	put(s, t)
@@ -228,7 +228,7 @@ func (s *state) settleWait(chat *Chat) {
 	s.waivePendingTicket(chat)
 
 	if chat.Undo.What == undoDismiss { // the chat has been followed up since
-		chat.Undo = Undo{}
+		chat.Undo = ChatUndo{}
 	}
 
 	chat.Owed = false
@@ -256,7 +256,7 @@ func (s *state) takeFromTicket(chat *Chat) {
 		return
 	}
 
-	t.Waiting = slices.DeleteFunc(slices.Clone(t.Waiting), func(w Wait) bool { return w.InChat })
+	t.Waiting = slices.DeleteFunc(slices.Clone(t.Waiting), func(w ReplyWait) bool { return w.InChat })
 	put(s, t)
 	if root := s.resolveTicket(t.Number); root != nil && !s.hasWaits(root) {
 		root.markAnswered()
@@ -264,7 +264,7 @@ func (s *state) takeFromTicket(chat *Chat) {
 		// Any other ticket may be snoozed or open for a reason unrelated to this chat.
 		onlyPlaceholder := !root.promised() && len(root.Parts) == 0 && len(root.Forwards) == 0
 		if onlyPlaceholder {
-			s.endPostponement(root)
+			s.endSnooze(root)
 			if !root.promised() {
 				s.setRestingState(root, TicketClosed)
 			}

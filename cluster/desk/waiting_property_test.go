@@ -221,7 +221,7 @@ func (e *waitSim) staffAct(c *conversation, chat *desk.Chat) {
 	case 12:
 		e.ok(owner, []desk.Command{&desk.AskStillThere{Chat: c.chat}, &desk.PromiseWait{Chat: c.chat, Minutes: 2}}[e.r.IntN(2)])
 	case 13:
-		e.ok(lena, []desk.Command{&desk.MarkUrgent{Chat: c.chat}, &desk.SettleUrgent{Chat: c.chat}, &desk.SettleUrgent{Chat: c.chat}}[e.r.IntN(3)])
+		e.ok(lena, []desk.Command{&desk.MarkUrgent{Chat: c.chat}, &desk.ResolveUrgent{Chat: c.chat}, &desk.ResolveUrgent{Chat: c.chat}}[e.r.IntN(3)])
 	}
 }
 
@@ -304,7 +304,7 @@ func (e *waitSim) ticketMoves(c *conversation, chat *desk.Chat, t *desk.Ticket) 
 			dealtWith()
 		}
 	case 5:
-		c.putOff = e.ok(lena, &desk.PostponeTicket{Ticket: t.Number, Until: e.Now().Add(24 * time.Hour)})
+		c.putOff = e.ok(lena, &desk.SnoozeTicket{Ticket: t.Number, Until: e.Now().Add(24 * time.Hour)})
 		c.reminder = true
 	case 6:
 		e.ok(lena, &desk.AssignTicket{Ticket: t.Number, To: []string{"ana", "ben", ""}[e.r.IntN(3)]})
@@ -328,16 +328,16 @@ func (e *waitSim) comeAndGo() {
 			e.ok(node, &desk.CloseSession{ID: o.ID})
 		}
 	case 2:
-		x := &desk.SetAbsence{Absence: desk.Absence{Until: e.Now().Add(30 * time.Hour), Deputy: []string{"ana", "ben", ""}[e.r.IntN(3)]}}
+		x := &desk.SetOutOfOffice{OutOfOffice: desk.OutOfOffice{Until: e.Now().Add(30 * time.Hour), Deputy: []string{"ana", "ben", ""}[e.r.IntN(3)]}}
 		if e.ok(desk.StaffActor(account, ""), x) {
-			e.away[account] = x.Absence.Until
+			e.away[account] = x.OutOfOffice.Until
 		}
 	}
 }
 
 // sighting is a list on which the lead sees a patron wait.
 type sighting struct {
-	place desk.Place
+	place desk.WaitChannel
 	since desk.Time
 }
 
@@ -348,8 +348,8 @@ func (e *waitSim) sightings() map[uint64][]sighting {
 		for _, state := range []desk.ChatState{desk.Waiting, desk.Claimed, desk.Missed} {
 			for _, chat := range r.Chats(desk.ChatFilter{State: state}) {
 				w := r.Waiter(chat)
-				if w.Place != "" {
-					seen[chat.Number] = append(seen[chat.Number], sighting{w.Place, w.Since})
+				if w.Channel != "" {
+					seen[chat.Number] = append(seen[chat.Number], sighting{w.Channel, w.Since})
 				}
 			}
 		}
@@ -360,7 +360,7 @@ func (e *waitSim) sightings() map[uint64][]sighting {
 				}
 			}
 		}
-		for _, f := range []desk.TicketFilter{{Waiting: true}, {State: desk.ListPostponed}} {
+		for _, f := range []desk.TicketFilter{{Waiting: true}, {State: desk.ListSnoozed}} {
 			for _, t := range r.Tickets(f) {
 				if t.WaitingSince != 0 {
 					seen[t.Chat] = append(seen[t.Chat], sighting{desk.InTicket, t.WaitingSince})
@@ -420,7 +420,7 @@ func (e *waitSim) violation() string {
 			return fmt.Sprintf("the patron of chat %d waits for an e-mail, and their ticket doesn't", c.chat)
 		case word != 0 && since > max(word, c.anew):
 			return fmt.Sprintf("the patron of chat %d wrote at %s and waits since %s", c.chat, word.Std(), since.Std())
-		case word != 0 && t != nil && t.PostponedUntil != 0 && !c.putOff:
+		case word != 0 && t != nil && t.SnoozedUntil != 0 && !c.putOff:
 			return fmt.Sprintf("the patron of chat %d has written, and their ticket is still put off", c.chat)
 		}
 	}

@@ -121,7 +121,7 @@ func TestLaterChatLinesWaitInTicket(t *testing.T) {
 		s.expectWaiter(chat, desk.Waiter{})
 		since := s.postLine(mia, chat, "That didn't work.")
 		s.postLine(mia, chat, "It says blocked.")
-		s.expectWaiter(chat, desk.Waiter{Place: desk.WithOwner, Since: since, For: "ana"})
+		s.expectWaiter(chat, desk.Waiter{Channel: desk.WithOwner, Since: since, For: "ana"})
 		s.expectOn("")
 
 		s.closeChat(ana, chat)
@@ -148,7 +148,7 @@ func TestClosingAnAnsweredChatSaysThatNoAnswerIsNeeded(t *testing.T) {
 	s.expectOn("")
 	s.expectMissed()
 	s.do(ana, &desk.UndoChat{Chat: chat})
-	s.expectWaiter(chat, desk.Waiter{Place: desk.WithOwner, Since: since, For: "ana"})
+	s.expectWaiter(chat, desk.Waiter{Channel: desk.WithOwner, Since: since, For: "ana"})
 }
 
 // A line in the chat that goes by e-mail may only say that the answer will follow.
@@ -175,7 +175,7 @@ func TestNewOwnerRestartsSilenceTimeout(t *testing.T) {
 	s.advance(14 * time.Minute)
 	s.do(ana, &desk.TransferChat{Chat: chat, To: "ben"})
 	s.do(ben, &desk.AcceptTransfer{Chat: chat})
-	s.expectWaiter(chat, desk.Waiter{Place: desk.WithOwner, Since: s.Now(), For: "ben"})
+	s.expectWaiter(chat, desk.Waiter{Channel: desk.WithOwner, Since: s.Now(), For: "ben"})
 	s.advance(14 * time.Minute)
 	s.postLine(ben, chat, "Are you there?")
 	s.advance(14 * time.Minute)
@@ -184,7 +184,7 @@ func TestNewOwnerRestartsSilenceTimeout(t *testing.T) {
 	}
 
 	s.advance(time.Minute)
-	if got := s.chatNumber(chat); got.Ending != desk.EndedSilent {
+	if got := s.chatNumber(chat); got.CloseReason != desk.EndedSilent {
 		t.Errorf("after 15 minutes the chat is %s", got.State)
 	}
 	s.expectMissed()
@@ -200,14 +200,14 @@ func TestPatronWhoWaitsIsNotSilent(t *testing.T) {
 	s.advance(8 * time.Minute)
 	s.do(mia, &desk.AttachPatron{Chat: chat, Node: "n0"})
 	s.advance(time.Hour)
-	s.expectWaiter(chat, desk.Waiter{Place: desk.WithOwner, Since: since, For: "ana"})
+	s.expectWaiter(chat, desk.Waiter{Channel: desk.WithOwner, Since: since, For: "ana"})
 
 	// Once they have gone the chat ends, and they wait where everybody sees it, until somebody
 	// takes the chat or dismisses it.
 	s.do(mia, &desk.LeaveChat{Chat: chat})
 	s.advance(15 * time.Minute)
 	s.expectMissed(chat)
-	s.expectWaiter(chat, desk.Waiter{Place: desk.InMissed, Since: since})
+	s.expectWaiter(chat, desk.Waiter{Channel: desk.InMissed, Since: since})
 	s.view(ana, func(r desk.Reader) {
 		f := r.Stats(desk.StatsFilter{To: s.Now() + 1, Now: s.Now()})
 		if m := r.MissedPage("", desk.PageRequest{Limit: 1000}).Rows[0]; m.First != "Is Dune in?" || f.All.Missed != 0 {
@@ -216,7 +216,7 @@ func TestPatronWhoWaitsIsNotSilent(t *testing.T) {
 	})
 	s.do(ben, &desk.ClaimChat{Chat: chat})
 	s.expectMissed()
-	s.expectWaiter(chat, desk.Waiter{Place: desk.WithOwner, Since: since, For: "ben"})
+	s.expectWaiter(chat, desk.Waiter{Channel: desk.WithOwner, Since: since, For: "ben"})
 	s.advance(15 * time.Minute)
 	s.expectMissed(chat)
 	s.do(ben, &desk.DismissChat{Chat: chat, Why: "She came to the desk."})
@@ -335,13 +335,13 @@ func TestPatronWhoFoundTheAnswerDoesNotWait(t *testing.T) {
 	s.expectOn("")
 	s.expectMissed()
 	s.do(mia, &desk.PatronIsHere{Chat: chat})
-	s.expectWaiter(chat, desk.Waiter{Place: desk.InQueue, Since: s.Now()})
+	s.expectWaiter(chat, desk.Waiter{Channel: desk.InQueue, Since: s.Now()})
 }
 
 func TestPatronMailEndsSnooze(t *testing.T) {
 	s := newShift(t)
 	n := s.receiveMail(miaAddress, desk.AuthPass, nil).Ticket
-	s.do(ana, &desk.PostponeTicket{Ticket: n, Until: s.Now().Add(4 * day)})
+	s.do(ana, &desk.SnoozeTicket{Ticket: n, Until: s.Now().Add(4 * day)})
 	for range 2 {
 		s.receiveMail(miaAddress, desk.AuthPass, nil, desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
 		if k := s.ticketNumber(n); !k.Back || k.Assignee != "ana" {
@@ -366,9 +366,9 @@ func TestOutOfOfficeCover(t *testing.T) {
 
 	away := func(who desk.Actor, d time.Duration, deputy string) func(*testStore) {
 		return func(s *testStore) {
-			x := &desk.SetAbsence{Absence: desk.Absence{Deputy: deputy}}
+			x := &desk.SetOutOfOffice{OutOfOffice: desk.OutOfOffice{Deputy: deputy}}
 			if d != 0 {
-				x.Absence.Until = s.Now().Add(d)
+				x.OutOfOffice.Until = s.Now().Add(d)
 			}
 			s.do(who, x)
 		}
@@ -417,9 +417,9 @@ func TestWaitingTicketsMoveWhenTheirOwnerLeaves(t *testing.T) {
 	s := newShift(t)
 	n := s.receiveMail(miaAddress, desk.AuthPass, nil).Ticket
 	s.do(ana, &desk.AssignTicket{Ticket: n, To: "ana"})
-	s.assertRefused(ana, &desk.SetAbsence{Absence: desk.Absence{Until: s.Now()}}, desk.Invalid)
-	s.assertRefused(ana, &desk.SetAbsence{Absence: desk.Absence{Deputy: "ana"}}, desk.NotFound)
-	s.do(ana, &desk.SetAbsence{Absence: desk.Absence{Until: s.Now().Add(day), Deputy: "ben"}})
+	s.assertRefused(ana, &desk.SetOutOfOffice{OutOfOffice: desk.OutOfOffice{Until: s.Now()}}, desk.Invalid)
+	s.assertRefused(ana, &desk.SetOutOfOffice{OutOfOffice: desk.OutOfOffice{Deputy: "ana"}}, desk.NotFound)
+	s.do(ana, &desk.SetOutOfOffice{OutOfOffice: desk.OutOfOffice{Until: s.Now().Add(day), Deputy: "ben"}})
 	if k := s.ticketNumber(n); k.Assignee != "ben" {
 		t.Errorf("the ticket is with %q", k.Assignee)
 	}
@@ -438,7 +438,7 @@ func TestUrgentChatOutlastsSilence(t *testing.T) {
 	s.postLine(ana, chat, "I'm here.")
 	s.advance(14 * time.Minute)
 	s.do(ana, &desk.MarkUrgent{Chat: chat})
-	s.do(lena, &desk.AnswerUrgent{Chat: chat})
+	s.do(lena, &desk.AnswerHelpCall{Chat: chat})
 	s.postLine(ana, chat, "Take your time.")
 	s.assertRefused(ana, &desk.AskStillThere{Chat: chat}, desk.NotAllowed)
 	s.advance(time.Hour)
@@ -500,9 +500,9 @@ func TestTicketReturnsToAnOwnerWhoIsBackWhenTheDeputyLeaves(t *testing.T) {
 	s := newShift(t)
 	n := s.receiveMail(miaAddress, desk.AuthPass, nil).Ticket
 	s.do(ana, &desk.AssignTicket{Ticket: n, To: "ana"})
-	s.do(ana, &desk.SetAbsence{Absence: desk.Absence{Until: s.Now().Add(day), Deputy: "ben"}})
+	s.do(ana, &desk.SetOutOfOffice{OutOfOffice: desk.OutOfOffice{Until: s.Now().Add(day), Deputy: "ben"}})
 	s.advance(2 * day)
-	s.do(ben, &desk.SetAbsence{Absence: desk.Absence{Until: s.Now().Add(day)}})
+	s.do(ben, &desk.SetOutOfOffice{OutOfOffice: desk.OutOfOffice{Until: s.Now().Add(day)}})
 	if k := s.ticketNumber(n); k.Assignee != "ana" || k.KeptFor != "" {
 		t.Errorf("the ticket is with %q, kept for %q", k.Assignee, k.KeptFor)
 	}

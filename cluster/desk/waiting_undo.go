@@ -2,7 +2,7 @@
 
 package desk
 
-// settledWait holds what is needed to return a chat to the missed list after DismissChat or ReachPatron.
+// settledWait holds what is needed to return a chat to the missed list after DismissChat or ContactPatron.
 type settledWait struct {
 	Chat         uint64
 	SettledAfter uint64 // Chat.Settled as the command left it
@@ -11,7 +11,7 @@ type settledWait struct {
 	// The chat's values from before.
 	State      ChatState
 	ClosedAt   Time
-	FollowUp   Place
+	FollowUp   WaitChannel
 	Settled    uint64
 	OutOfReach bool
 	Owed       bool

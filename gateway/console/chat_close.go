@@ -36,12 +36,12 @@ func closeChat(cc *commandContext, inv invocation, target *taggable) Answer {
 
 	before, d := cc.chat(inv.chat)
 	answer, ok := cc.try(inv, &desk.CloseChat{
-		Chat:   inv.chat,
-		Tags:   found.tags,
-		Got:    cc.in.ackedSeq(inv.chat),
-		Force:  inv.force,
-		Fields: closingValues(before, d, inv.fields),
-		Typing: cc.in.typing(inv.chat),
+		Chat:        inv.chat,
+		Tags:        found.tags,
+		SeenMessage: cc.in.ackedSeq(inv.chat),
+		Force:       inv.force,
+		Fields:      closingValues(before, d, inv.fields),
+		Typing:      cc.in.typing(inv.chat),
 	}, "Not closed")
 
 	switch {

@@ -37,7 +37,7 @@ func answerCall(cc *commandContext, inv invocation) Answer {
 		}
 	}
 
-	answer := cc.do(inv, &desk.AnswerUrgent{Chat: inv.chat}, "")
+	answer := cc.do(inv, &desk.AnswerHelpCall{Chat: inv.chat}, "")
 	cc.waitApplied(answer.Reply)
 	answer.Text = fmt.Sprintf("You can read chat %d now. The patron is not notified.", inv.chat)
 	switch chat, _ := cc.chat(inv.chat); {

@@ -20,14 +20,14 @@ func undoChat(cc *commandContext, inv invocation) Answer {
 		return cc.discardDraft(inv)
 	}
 
-	var undo desk.Undo // what the sender can undo, while it lasts
+	var undo desk.ChatUndo // what the sender can undo, while it lasts
 	chat, _ := cc.chat(inv.chat)
 	if chat != nil && mayUndo(chat, cc.me()) && get(cc, func(r desk.Reader) bool { return r.UndoDeadline(chat) >= cc.now }) {
 		undo = chat.Undo
 	}
 
 	if undo.What == "" || isUndoSend(inv) {
-		if e := cc.pendingOutreach(inv.chat); e != nil {
+		if e := cc.pendingContact(inv.chat); e != nil {
 			return cc.unsend(invocation{cmd: inv.cmd, ticket: e.Ticket, args: "send"}, e, "email")
 		}
 	}

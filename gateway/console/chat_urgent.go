@@ -50,7 +50,7 @@ func listUrgent(cc *commandContext) Answer {
 	s := cc.snapshot()
 
 	cc.view(func(r desk.Reader) error {
-		isContact = r.CanSettle()
+		isContact = r.CanResolveUrgent()
 		urgent = r.UrgentChats()
 		for _, u := range urgent[:min(len(urgent), maxChats)] {
 			if chat, err := r.Chat(u.Chat); err == nil {

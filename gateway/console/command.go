@@ -169,7 +169,7 @@ type invocation struct {
 	email       string // patron's email address, from the new-ticket form
 	subject     string // from the forward form
 	question    string // from the form that records a question
-	assignTo    desk.TicketFor
+	assignTo    desk.InitialAssignee
 	status      desk.TicketState // after the first reply, from the new-ticket form
 	confirmed   redaction.Choice
 	banAddress  bool // also block the patron's IP address

@@ -65,7 +65,7 @@ var handlingCommands = []command{
 		run: simpleRun("Not resolved",
 			"Chat $number is resolved. Its department can read it again, and the normal retention period applies.",
 			func(inv invocation) desk.Command {
-				return &desk.SettleUrgent{Chat: inv.chat}
+				return &desk.ResolveUrgent{Chat: inv.chat}
 			}),
 	},
 	{
@@ -98,7 +98,7 @@ var handlingCommands = []command{
 		minRole:   desk.RoleOperator,
 		scope:     scopeChat,
 		number:    ownNumber,
-		appliesTo: func(chat *desk.Chat, _ string) bool { return chat.Ending == desk.EndedBanned },
+		appliesTo: func(chat *desk.Chat, _ string) bool { return chat.CloseReason == desk.EndedBanned },
 		run: simpleRun(notDone, "The patron in chat $number is no longer banned.",
 			func(inv invocation) desk.Command {
 				return &desk.LiftBan{Chat: inv.chat}

@@ -153,7 +153,7 @@ var lifecycleCommands = []command{
 		appliesTo: hasJoined,
 		menuRank:  10,
 		run: simpleRun("", "You have left chat $number.", func(inv invocation) desk.Command {
-			return &desk.PartChat{Chat: inv.chat}
+			return &desk.UnjoinChat{Chat: inv.chat}
 		}),
 	},
 	{

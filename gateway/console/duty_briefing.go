@@ -22,7 +22,7 @@ func (c *Console) Briefing(r desk.Reader, me string, now desk.Time) (texts []str
 		return nil
 	}
 
-	if until := r.Absence(me, now).Until; until != 0 {
+	if until := r.OutOfOffice(me, now).Until; until != 0 {
 		date := until.Std().In(rota.DefaultZone(r)).Format("Monday 2 January")
 		texts = append(texts, "You are out of office until "+date+". Your tickets are reassigned when patrons reply. "+
 			"You can change this on the Out of office page"+c.pageLink("/away"))

@@ -161,7 +161,7 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 	desk.StaffLeft: firstText(
 		textWithHintIf("$staff has ended their shift and is no longer helping in chat $chat.",
 			"\nCall for help again: !urgent",
-			eventView.byOther, hasValue(desk.HelperWent)),
+			eventView.byOther, hasValue(desk.ValueHelperLeft)),
 		textIf("$staff has left chat $chat.", eventView.byOther),
 	),
 	desk.ContactChanged: firstText(

@@ -108,13 +108,13 @@ func hasKind(kind desk.EventKind) func(eventView) bool {
 }
 
 func snoozeText(v eventView) string {
-	stillSnoozed := v.ticket.PostponedUntil != 0 && v.ticket.PostponedBy == v.e.Staff
-	if v.e.Value != desk.ValuePostponed || !stillSnoozed {
+	stillSnoozed := v.ticket.SnoozedUntil != 0 && v.ticket.SnoozedBy == v.e.Staff
+	if v.e.Value != desk.ValueSnoozed || !stillSnoozed {
 		return ""
 	}
 
 	d, _ := v.r.Department(v.ticket.Department)
-	day := localTime(d, v.ticket.PostponedUntil).Format("2 January")
+	day := localTime(d, v.ticket.SnoozedUntil).Format("2 January")
 	return v.expand("$staff has snoozed ticket $about.") + " It returns on " + day + "."
 }
 

@@ -227,7 +227,7 @@ func (v eventView) hasTwoAddresses() bool { return v.r.ReplyAddress(v.chat).Tick
 
 // alreadyConfirmed reports whether the viewer created the ticket with a command whose answer has
 // already announced it.
-func (v eventView) alreadyConfirmed() bool { return v.byMe() && v.e.Value == desk.TicketAtOnce }
+func (v eventView) alreadyConfirmed() bool { return v.byMe() && v.e.Value == desk.ValueOpenedByStaff }
 
 // endedWaiting reports whether the chat ended because the patron left while waiting for a further
 // reply.
@@ -314,7 +314,7 @@ func (v eventView) onDuty() bool {
 func hasN(n uint64) func(eventView) bool { return func(v eventView) bool { return v.e.N == n } }
 
 // followUpIn returns a condition that matches ended chats with the given FollowUp.
-func followUpIn(place desk.Place) func(eventView) bool {
+func followUpIn(place desk.WaitChannel) func(eventView) bool {
 	return func(v eventView) bool { return v.chat != nil && v.chat.FollowUp == place }
 }
 

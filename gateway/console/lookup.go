@@ -143,9 +143,9 @@ func (cc *commandContext) listPatrons(inv invocation, chat *desk.Chat, found []d
 	hasEmail := missed && chat.Email != ""
 	l := &numberedList{kind: patronList, target: inv.number()}
 
-	var ruledOut ticketops.RuledOut
+	var ruledOut ticketops.RuledOutAddresses
 	if chat != nil {
-		ruledOut = get(cc, func(r desk.Reader) ticketops.RuledOut { return ticketops.ReadRuledOut(r, chat.Number) })
+		ruledOut = get(cc, func(r desk.Reader) ticketops.RuledOutAddresses { return ticketops.ReadRuledOut(r, chat.Number) })
 	}
 
 	for _, p := range found {
@@ -265,7 +265,7 @@ func (cc *commandContext) writeToPatron(inv invocation, n int, text string) Answ
 
 	inv.chat = l.target
 	inv.ticket = 0
-	result, err := cc.ticketOps().ReachPatron(cc.ctx, ticketops.Outreach{Chat: inv.chat, Name: e.args, Email: e.value, Text: text})
+	result, err := cc.ticketOps().ContactPatron(cc.ctx, ticketops.PatronContact{Chat: inv.chat, Name: e.args, Email: e.value, Text: text})
 
 	chat, _ := cc.chat(inv.chat)
 	waitsInTicket := chat != nil && chat.FollowUp == desk.InTicket
@@ -285,8 +285,8 @@ func (cc *commandContext) writeToPatron(inv invocation, n int, text string) Answ
 	return answer
 }
 
-// pendingOutreach returns the sender's look-up email about a chat while that can be cancelled, or nil.
-func (cc *commandContext) pendingOutreach(chat uint64) *desk.TicketEntry {
+// pendingContact returns the sender's look-up email about a chat while that can be cancelled, or nil.
+func (cc *commandContext) pendingContact(chat uint64) *desk.TicketEntry {
 	for _, t := range cc.snapshot().tickets {
 		for _, number := range append([]uint64{t.Number}, t.Parts...) {
 			first := find(cc, func(r desk.Reader) (*desk.TicketEntry, error) { return r.Entry(number, 1) })

@@ -17,7 +17,7 @@ import (
 var otherRefusalRE = regexp.MustCompile(`^(Not |Nothing (was|to) |Couldn't |Can't |Too late|There is no )`)
 
 // bookkeeping are the events that a refusal may cause.
-var bookkeeping = []desk.EventKind{desk.TextHeld, desk.DraftChanged, desk.WritingChanged, desk.ReadMarkerMoved, desk.DutyChanged}
+var bookkeeping = []desk.EventKind{desk.TextHeld, desk.DraftChanged, desk.TicketTypingChanged, desk.ReadMarkerMoved, desk.DutyChanged}
 
 func TestOnlyRefusalsHaveTheMarker(t *testing.T) {
 	datadriven.Walk(t, "testdata/talks", func(t *testing.T, path string) {

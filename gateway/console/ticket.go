@@ -100,9 +100,9 @@ func ticketFields(s *formView) []Field {
 		Label:    "Assigned to",
 		Type:     ListSingle,
 		Required: true,
-		Values:   []string{string(desk.ForMaker)},
+		Values:   []string{string(desk.ForCreator)},
 		Options: []Option{
-			{Label: "Me", Value: string(desk.ForMaker)}, {Label: "Unassigned", Value: string(desk.ForDepartment)},
+			{Label: "Me", Value: string(desk.ForCreator)}, {Label: "Unassigned", Value: string(desk.ForDepartment)},
 		},
 	}
 
@@ -132,7 +132,7 @@ func ownTicketOf(r desk.Reader, chat uint64) *desk.Ticket {
 	}
 
 	for _, number := range append([]uint64{root.Number}, root.Parts...) {
-		if t, err := r.TicketItself(number); err == nil && t.Chat == chat {
+		if t, err := r.UnmergedTicket(number); err == nil && t.Chat == chat {
 			return t
 		}
 	}
@@ -157,11 +157,11 @@ func statusField() Field {
 }
 
 // assigneeByDepartment resolves assignByDepartment.
-func (cc *commandContext) assigneeByDepartment(x *ticketops.NewTicket) desk.TicketFor {
+func (cc *commandContext) assigneeByDepartment(x *ticketops.NewTicket) desk.InitialAssignee {
 	if chat, _ := cc.chat(x.Chat); chat != nil && x.Department != "" && x.Department != chat.Department {
 		return desk.ForDepartment
 	}
-	return desk.ForMaker
+	return desk.ForCreator
 }
 
 // maxAssigneeOptions limits the colleagues listed in the new-ticket form.
@@ -198,7 +198,7 @@ func readTicketForm(inv *invocation, v formValues) string {
 	inv.answer = strings.TrimSpace(v.text(varAnswer))
 	inv.checkAnswer = v.first(audience.Field) != "" && !v.checked(audience.Field)
 	inv.status = desk.TicketState(v.first(varStatus))
-	inv.assignTo = desk.TicketFor(v.first(varAssignTo))
+	inv.assignTo = desk.InitialAssignee(v.first(varAssignTo))
 	return ""
 }
 
@@ -369,9 +369,9 @@ func (cc *commandContext) newAssigneeNotice(created ticketops.Created, account s
 	return "It is assigned to " + name + "."
 }
 
-// absenceNotice is ticketops.Ops.AbsenceNotice for the sender.
+// absenceNotice is ticketops.Ops.OutOfOfficeNotice for the sender.
 func (cc *commandContext) absenceNotice(account string, ticket uint64) string {
-	return cc.ticketOps().AbsenceNotice(cc.ctx, account, cc.now, ticket)
+	return cc.ticketOps().OutOfOfficeNotice(cc.ctx, account, cc.now, ticket)
 }
 
 // emailProblem returns the validation message for a missing or invalid email address in the

@@ -13,7 +13,7 @@ import (
 func TestAssignToAnAbsentColleague(t *testing.T) {
 	for deputy, want := range map[string]string{"": "it is now unassigned.", "bella": "it is now with the deputy, Bella"} {
 		sr := runScript(t, "sally: status")
-		sr.s.mustDo(staff("ben"), &desk.SetAbsence{Absence: desk.Absence{Until: sr.s.Now().Add(48 * time.Hour), Deputy: deputy}})
+		sr.s.mustDo(staff("ben"), &desk.SetOutOfOffice{OutOfOffice: desk.OutOfOffice{Until: sr.s.Now().Add(48 * time.Hour), Deputy: deputy}})
 
 		form, err := sr.c.Form(t.Context(), staff("sally"), Place{Ticket: 2}, "assign")
 		if err != nil {

@@ -19,7 +19,7 @@ func TestExplicitRepliesAreNotChecked(t *testing.T) {
 
 	w := newScriptRunner(t)
 	w.assertTalk(openChatAndTicket + "sally@t2: !reply")
-	w.s.mustDo(staff("sally"), &desk.KeepDraft{Ticket: 2, Text: "Follow @ben"})
+	w.s.mustDo(staff("sally"), &desk.SaveDraft{Ticket: 2, Text: "Follow @ben"})
 	w.assertTalk("sally@t2: !send", "Sending")
 }
 

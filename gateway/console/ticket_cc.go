@@ -77,7 +77,7 @@ func (cc *commandContext) refuseWithoutDraft(ticket uint64) Answer {
 // participants omits the addresses that an email only suggests, since ticking one changes the patron.
 func (cc *commandContext) participants(who desk.ReplyRecipients) []desk.ReplyPerson {
 	return slices.DeleteFunc(slices.Clone(who.People), func(p desk.ReplyPerson) bool {
-		own := find(cc, func(r desk.Reader) (*desk.Ticket, error) { return r.TicketItself(p.Ticket) })
+		own := find(cc, func(r desk.Reader) (*desk.Ticket, error) { return r.UnmergedTicket(p.Ticket) })
 		return own == nil || !own.HasParticipant(p.Email)
 	})
 }

@@ -49,7 +49,7 @@ func markChecked(cc *commandContext, inv invocation) Answer {
 func flaggedMessages(r desk.Reader, t *desk.Ticket) (items []ticketops.RedactionItem) {
 	entries := r.Thread(t, desk.PageRequest{Limit: redactEntries}).Rows
 	for _, n := range t.Forwards {
-		if forward, err := r.TicketItself(n); err == nil {
+		if forward, err := r.UnmergedTicket(n); err == nil {
 			entries = append(entries, r.Thread(forward, desk.PageRequest{Limit: redactEntries}).Rows...)
 		}
 	}

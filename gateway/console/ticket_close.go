@@ -131,13 +131,13 @@ func (cc *commandContext) unreadQuestions(number uint64) (texts []string, seen d
 			return nil
 		}
 
-		first := slices.MinFunc(waits, func(a, b desk.Wait) int { return cmp.Compare(a.Since, b.Since) })
+		first := slices.MinFunc(waits, func(a, b desk.ReplyWait) int { return cmp.Compare(a.Since, b.Since) })
 		e, err := r.Entry(first.Ticket, first.Entry)
 		if err != nil {
 			return desk.IgnoreHidden(err)
 		}
 
-		for _, e := range r.News(ticket, e.Seq-1) {
+		for _, e := range r.EntriesSince(ticket, e.Seq-1) {
 			if e.From == desk.FromPatron {
 				texts = append(texts, EntryText(r, cc.me(), e))
 			}

@@ -359,7 +359,7 @@ func (cc *commandContext) unsend(inv invocation, held *desk.TicketEntry, noun st
 	if result.Value == desk.UndoneForward {
 		return answer.withText("Your forward was cancelled. It is a draft again on the staff page of ticket %d.", result.Ticket)
 	}
-	if result.Value == desk.UndoneReach || result.Value == desk.UndoneRedirect {
+	if result.Value == desk.UndoneContact || result.Value == desk.UndoneRedirect {
 		answer = answer.withText("Your email was cancelled.%s", wording.UndoneDetail(result))
 		if result.Chat != 0 {
 			answer.Text += cc.editedFollowUp(result, held)

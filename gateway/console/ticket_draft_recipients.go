@@ -26,7 +26,7 @@ func (cc *commandContext) omitsMergedPatron(ticket *desk.Ticket) bool {
 
 	to := cc.draftRecipients(ticket)
 	return slices.ContainsFunc(append([]uint64{ticket.Number}, ticket.Parts...), func(n uint64) bool {
-		part := find(cc, func(r desk.Reader) (*desk.Ticket, error) { return r.TicketItself(n) })
+		part := find(cc, func(r desk.Reader) (*desk.Ticket, error) { return r.UnmergedTicket(n) })
 		return part != nil && !slices.ContainsFunc(to, func(a string) bool { return desk.SameAddress(a, part.Email) })
 	})
 }
@@ -97,7 +97,7 @@ func (cc *commandContext) askForRecipients(inv invocation, ticket *desk.Ticket, 
 // recipientChoices returns the distinct default recipients of a ticket and of each one merged into it.
 func (cc *commandContext) recipientChoices(ticket *desk.Ticket) (choices [][]string) {
 	for _, n := range append([]uint64{ticket.Number}, ticket.Parts...) {
-		part := find(cc, func(r desk.Reader) (*desk.Ticket, error) { return r.TicketItself(n) })
+		part := find(cc, func(r desk.Reader) (*desk.Ticket, error) { return r.UnmergedTicket(n) })
 		if part == nil {
 			continue
 		}

@@ -181,7 +181,7 @@ func ticketOrForward(ticket *desk.Ticket) string {
 // sendOptions are the words that !send accepts in a ticket.
 type sendOptions struct {
 	noQuote  bool
-	toPatron bool     // confirms the recipient; see desk.Reader.SideMessage
+	toPatron bool     // confirms the recipient; see desk.Reader.ThirdPartyMessage
 	to       []string // see desk.SendDraft.To
 }
 
@@ -212,7 +212,7 @@ func (cc *commandContext) hasSendOptions(number uint64, args string) bool {
 // checkSendOptions returns the reason why a draft cannot be sent with these options, if there is one.
 func (cc *commandContext) checkSendOptions(inv invocation, ticket *desk.Ticket, options sendOptions) (answer Answer, ok bool) {
 	who := cc.replyRecipients(ticket)
-	side := who.Side
+	side := who.ThirdPartyMessage
 	switch {
 	case options.toPatron && ticket.Parent != 0:
 		return cc.refusef(notSent, "this is a forward. To write to the patron, use ticket %d.", ticket.Parent), false

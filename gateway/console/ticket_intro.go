@@ -69,7 +69,7 @@ func (v TicketView) previewsForward() bool {
 
 // wasLookedUp reports whether the patron was matched to a missed chat by name.
 func (v TicketView) wasLookedUp() bool {
-	return len(v.Entries) > 1 && v.Entries[0].Reach.Chat != 0 && v.Entries[1].Mail != desk.OutUndone
+	return len(v.Entries) > 1 && v.Entries[0].BeforeContact.Chat != 0 && v.Entries[1].Mail != desk.OutUndone
 }
 
 // heading returns the lines above the entries.

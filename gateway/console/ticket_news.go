@@ -47,7 +47,7 @@ func (cc *commandContext) showNewer(inv invocation, answer Answer) Answer {
 func newsText(r desk.Reader, me string, ticket *desk.Ticket, seen uint64) string {
 	var answers, entries []string
 	covered := map[uint64]bool{} // by forward
-	for _, e := range r.News(ticket, seen) {
+	for _, e := range r.EntriesSince(ticket, seen) {
 		if e.What == desk.ForwardReplied && !covered[e.Ref] {
 			found := forwardAnswers(r, me, e.Ref, seen)
 			answers = append(answers, found...)
@@ -79,7 +79,7 @@ func forwardAnswers(r desk.Reader, me string, number, seen uint64) (answers []st
 		which = "your forward"
 	}
 
-	for _, e := range r.News(forward, seen) {
+	for _, e := range r.EntriesSince(forward, seen) {
 		who := cmp.Or(inline(e.Email, 100), "someone")
 		switch {
 		case e.Kind == desk.EntrySystem || e.From != desk.FromPatron:

@@ -62,8 +62,8 @@ func keepAssignee(s *formView, fields []Field, t *desk.Ticket) {
 
 // reassignRepeat applies the choice Me or Unassigned to an existing ticket, which OpenTicket does not.
 // It returns a sentence if that was a change.
-func (cc *commandContext) reassignRepeat(t *desk.Ticket, choice desk.TicketFor) string {
-	to, chosen := map[desk.TicketFor]string{desk.ForMaker: cc.me(), desk.ForDepartment: ""}[choice]
+func (cc *commandContext) reassignRepeat(t *desk.Ticket, choice desk.InitialAssignee) string {
+	to, chosen := map[desk.InitialAssignee]string{desk.ForCreator: cc.me(), desk.ForDepartment: ""}[choice]
 	if t == nil || !chosen {
 		return ""
 	}

@@ -104,7 +104,7 @@ func EntryText(r desk.Reader, me string, e *desk.TicketEntry) string {
 		return r.OtherDepartmentText(e)
 	}
 
-	if attached, err := r.Attached(e.Ticket, e.N); err == nil && len(attached) > 0 {
+	if attached, err := r.AttachedFiles(e.Ticket, e.N); err == nil && len(attached) > 0 {
 		withFiles := *e
 		withFiles.Files = slices.Clone(e.Files)
 		for _, f := range attached {
@@ -231,7 +231,7 @@ func entryText(e *desk.TicketEntry, me string, name func(account string) string)
 		return "Staff: " + text
 	case e.From == desk.FromStaff && e.By == "": // from the shared mailbox
 		return fmt.Sprintf("%s (by email): %s", entrySender(e), text)
-	case e.From == desk.FromStaff && len(e.Recipients) == 1 && desk.PersonAt(e.Recipients[0]).Phone != "":
+	case e.From == desk.FromStaff && len(e.Recipients) == 1 && desk.PersonByContact(e.Recipients[0]).Phone != "":
 		return fmt.Sprintf("%s (by SMS): %s", inline(name(e.By), 40), text)
 	case e.From == desk.FromStaff:
 		return fmt.Sprintf("%s (by email): %s", inline(name(e.By), 40), text)

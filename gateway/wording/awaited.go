@@ -26,7 +26,7 @@ func StatusAfterReply(r desk.Reader, t *desk.Ticket) string {
 	switch teams := AwaitedTeams(r, t); {
 	case t.Parent != 0:
 		return ""
-	case t.List() == desk.ListPostponed:
+	case t.List() == desk.ListSnoozed:
 		return "The ticket stays snoozed."
 	case t.State == desk.TicketClosed:
 		return "The ticket is closed."

@@ -11,7 +11,7 @@ import (
 
 // Departure describes what the departure of an account or a department affects. It reads correctly
 // both before and after the change, and is "" if nothing is affected.
-func Departure(x desk.Departure) string {
+func Departure(x desk.DepartureImpact) string {
 	var sentences []string
 	add := func(format string, names []string) {
 		if len(names) > 0 {

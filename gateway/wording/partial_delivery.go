@@ -21,7 +21,7 @@ func PartialDelivery(rd desk.Reader, e *desk.TicketEntry) string {
 	}
 
 	delayed := "Delayed for " + List(m.To) + ", retrying"
-	t, err := rd.TicketItself(e.Ticket)
+	t, err := rd.UnmergedTicket(e.Ticket)
 	if err != nil || t.Parent != 0 {
 		return delayed
 	}

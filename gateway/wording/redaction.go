@@ -71,14 +71,16 @@ func RedactionCounts(p *desk.RedactionPreview) string {
 
 // SoleOriginals warns that a redaction deletes these emails, in sentences with a leading space. It omits
 // the senders, whose names may be what is being redacted.
-func SoleOriginals(originals []desk.SoleOriginal) string { return soleOriginals("deletes", originals) }
+func SoleOriginals(originals []desk.IrreplaceableOriginal) string {
+	return soleOriginals("deletes", originals)
+}
 
 // SoleOriginalsAtRisk is like SoleOriginals, for desk.ErasurePlan.
-func SoleOriginalsAtRisk(originals []desk.SoleOriginal) string {
+func SoleOriginalsAtRisk(originals []desk.IrreplaceableOriginal) string {
 	return soleOriginals("may also delete", originals)
 }
 
-func soleOriginals(verb string, originals []desk.SoleOriginal) string {
+func soleOriginals(verb string, originals []desk.IrreplaceableOriginal) string {
 	if len(originals) == 0 {
 		return ""
 	}

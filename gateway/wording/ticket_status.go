@@ -10,6 +10,6 @@ var TicketStatuses = map[desk.TicketState]string{
 	desk.TicketOpen:    "Open",
 	desk.TicketPending: "Waiting for patron",
 	desk.TicketClosed:  "Closed",
-	desk.ListPostponed: "Snoozed",
+	desk.ListSnoozed:   "Snoozed",
 	desk.ListSpam:      "Spam",
 }

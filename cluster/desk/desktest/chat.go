@@ -29,7 +29,7 @@ func (a action) chatVerbs() verbs {
 		"release":  &desk.ReleaseChat{Chat: a.n},
 		"join":     &desk.JoinChat{Chat: a.n},
 		"watch":    &desk.JoinChat{Chat: a.n, Watch: true},
-		"part":     &desk.PartChat{Chat: a.n},
+		"part":     &desk.UnjoinChat{Chat: a.n},
 		"practise": &desk.StartPractice{Name: "Robin", Question: a.rest},
 
 		"say":         &desk.PostChatMessage{Chat: a.n, Kind: desk.TextMessage, Text: a.text},
@@ -48,8 +48,8 @@ func (a action) chatVerbs() verbs {
 		"decline":      &desk.DeclineTransfer{Chat: a.n},
 
 		"urgent": &desk.MarkUrgent{Chat: a.n, Why: a.text},
-		"come":   &desk.AnswerUrgent{Chat: a.n},
-		"settle": &desk.SettleUrgent{Chat: a.n},
+		"come":   &desk.AnswerHelpCall{Chat: a.n},
+		"settle": &desk.ResolveUrgent{Chat: a.n},
 
 		"tag":          &desk.TagChat{Chat: a.n, Tags: strings.Split(a.text, ", ")},
 		"untag":        &desk.UntagChat{Chat: a.n, Tag: a.text},

@@ -49,6 +49,6 @@ func (a action) fileVerbs() verbs {
 		"share":   &desk.ShareFile{File: id},
 		"forget":  &desk.ForgetFiles{Hashes: []string{hash}},
 		"patrons": patrons, // NAME, or "none"
-		"reach":   &desk.ReachPatron{Chat: a.n, Email: a.second, Name: a.tail},
+		"reach":   &desk.ContactPatron{Chat: a.n, Email: a.second, Name: a.tail},
 	}
 }

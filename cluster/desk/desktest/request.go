@@ -129,10 +129,10 @@ func (a action) staffVerbs() verbs {
 }
 
 // parseHandovers parses a list of chats and their destinations, such as "1 mail, 2 ben, 3 queue".
-func parseHandovers(text string) (out []desk.Handover) {
+func parseHandovers(text string) (out []desk.ChatHandover) {
 	for _, one := range splitList(text) {
 		chat, what, _ := strings.Cut(one, " ")
-		p := desk.Handover{Chat: parseNumber(chat), Mail: what == "mail"}
+		p := desk.ChatHandover{Chat: parseNumber(chat), Mail: what == "mail"}
 		if !p.Mail && what != "queue" {
 			p.To = what
 		}

@@ -26,12 +26,12 @@ func (a action) ticketVerbs() verbs {
 		"close-with-ticket": &desk.OpenTicket{Chat: a.n, Close: true, Tags: splitList(a.text)},
 
 		"reply": &desk.ReplyTicket{Ticket: a.n, Text: a.text, State: desk.TicketPending},
-		"reply-with": &desk.AnswerWithFiles{ // TICKET FILE, where FILE is an earlier upload
-			Answer: desk.ReplyTicket{Ticket: a.n, Text: "Here it is.", State: desk.TicketPending},
-			Files:  []string{FileID(a.who, a.text)},
+		"reply-with": &desk.ReplyWithFiles{ // TICKET FILE, where FILE is an earlier upload
+			Reply: desk.ReplyTicket{Ticket: a.n, Text: "Here it is.", State: desk.TicketPending},
+			Files: []string{FileID(a.who, a.text)},
 		},
 		"undo-reply":  &desk.UndoReply{Ticket: a.n, Entry: a.m},
-		"ticket-note": &desk.NoteTicket{Ticket: a.n, Text: a.text},
+		"ticket-note": &desk.AddNote{Ticket: a.n, Text: a.text},
 		"draft":       &desk.AddDraftLine{Ticket: a.n, Text: a.text},
 		"send-draft":  &desk.SendDraft{Ticket: a.n},
 		"drop-draft":  &desk.DiscardDraft{Ticket: a.n, Last: a.text == "last"},
@@ -45,7 +45,7 @@ func (a action) ticketVerbs() verbs {
 		"see":        &desk.MarkTicketRead{Ticket: a.n},
 		"merge":      &desk.MergeTickets{Ticket: a.n, Into: a.m},
 		"link":       &desk.LinkTickets{Ticket: a.n, Other: a.m},
-		"admit":      &desk.AdmitEntry{Ticket: a.n, Entry: a.m},
+		"admit":      &desk.AcceptHeldEntry{Ticket: a.n, Entry: a.m},
 		"leave-out":  &desk.DismissEntry{Ticket: a.n, Entry: a.m},
 		"arrived":    &desk.ConfirmMail{Ticket: a.n, Entry: a.m},
 		"send-again": &desk.ResendEntry{Ticket: a.n, Entry: a.m},

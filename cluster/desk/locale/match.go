@@ -15,9 +15,9 @@ import (
 // because it determines date and time formats.
 func Match(preferences ...string) string { return builtin().Match(preferences...) }
 
-// ReachText returns the email text, in the preferred language, for contacting a patron who was
+// ContactPatronText returns the email text, in the preferred language, for contacting a patron who was
 // matched by name only.
-func ReachText(preference string) string { return Get(Match(preference)).Mail["reach"] }
+func ContactPatronText(preference string) string { return Get(Match(preference)).Mail["reach"] }
 
 // Match is like the package-level Match, but chooses among the languages of s.
 func (s *Set) Match(preferences ...string) string {

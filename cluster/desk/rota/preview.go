@@ -129,7 +129,7 @@ type outlookData struct {
 // addCover counts shifts as cover. Those of staff who are out of office count from their return date.
 func (v *outlookData) addCover(rd desk.Reader, shifts []desk.ShiftInterval, now desk.Time) {
 	for _, shift := range shifts {
-		shift.From = max(shift.From, rd.Absence(shift.Staff, now).Until)
+		shift.From = max(shift.From, rd.OutOfOffice(shift.Staff, now).Until)
 		if shift.From < shift.To {
 			v.cover = append(v.cover, shift.Interval)
 		}

@@ -79,7 +79,7 @@ func TestOutlook(t *testing.T) {
 		},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			if err := s.Admin(&desk.SetAbsence{Account: "ana", Absence: desk.Absence{Until: tc.back}}); err != nil {
+			if err := s.Admin(&desk.SetOutOfOffice{Account: "ana", OutOfOffice: desk.OutOfOffice{Until: tc.back}}); err != nil {
 				t.Fatal(err)
 			}
 

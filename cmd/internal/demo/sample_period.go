@@ -58,13 +58,13 @@ func addSamplePeriod(s *seeder) error {
 // keepSamplePeriodAhead keeps a demo open when it is started again months later.
 func keepSamplePeriodAhead(s *seeder) error {
 	return s.editDepartment(sample.Department, func(d *desk.Department) bool {
-		return postponeSummer(d.Periods, rota.Today(*d, time.Now()))
+		return snoozeSummer(d.Periods, rota.Today(*d, time.Now()))
 	})
 }
 
-// postponeSummer moves the sample period to the next summer if it is near or has begun, and reports
+// snoozeSummer moves the sample period to the next summer if it is near or has begun, and reports
 // whether it did. It leaves a period that the user has edited or added.
-func postponeSummer(periods []desk.Period, today desk.Day) bool {
+func snoozeSummer(periods []desk.Period, today desk.Day) bool {
 	next := nextSummerPeriod(today)
 	for i, period := range periods {
 		unedited := reflect.DeepEqual(period, summerPeriod(rota.DateOf(period.First).Year()))

@@ -24,7 +24,7 @@ func TestSummerPeriodStaysAhead(t *testing.T) {
 			t.Fatalf("on %s: got a period from %s, want the next summer", date, rota.DateOf(fresh.First))
 		}
 
-		if postponeSummer(reopened, today) {
+		if snoozeSummer(reopened, today) {
 			moves++
 		}
 		if diff := cmp.Diff([]desk.Period{fresh}, reopened); diff != "" {
@@ -45,7 +45,7 @@ func TestEditedSummerPeriodIsNotPostponed(t *testing.T) {
 	} {
 		period := summerPeriod(2027)
 		edit(&period)
-		if postponeSummer([]desk.Period{period}, period.Last) {
+		if snoozeSummer([]desk.Period{period}, period.Last) {
 			t.Errorf("edited %s: got a postponed period, want it left alone", name)
 		}
 	}

@@ -59,17 +59,17 @@ func TestTimerThatPanicsBlocksNoOther(t *testing.T) {
 		return ok && x.Timer.Kind == desk.TimerSnooze && x.Timer.Name == "1"
 	})
 	for _, ticket := range d.emailQuestions("maps", "loans") {
-		d.as("admin", &desk.PostponeTicket{Ticket: ticket.Number, Until: d.now().Add(time.Hour)})
+		d.as("admin", &desk.SnoozeTicket{Ticket: ticket.Number, Until: d.now().Add(time.Hour)})
 	}
 
 	d.stop()
 	d.ahead = 2 * time.Hour
 	d.start()
 
-	testenv.Eventually(t, "the second snooze ends", func() bool { return recordsOf[desk.Ticket](d)[1].PostponedUntil == 0 })
+	testenv.Eventually(t, "the second snooze ends", func() bool { return recordsOf[desk.Ticket](d)[1].SnoozedUntil == 0 })
 	d.waitInStatus("Fire panicked")
 	d.waitInStatus("timer postponed")
-	if recordsOf[desk.Ticket](d)[0].PostponedUntil == 0 {
+	if recordsOf[desk.Ticket](d)[0].SnoozedUntil == 0 {
 		t.Error("the first snooze has ended, want it rolled back")
 	}
 }

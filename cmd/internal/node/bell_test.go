@@ -133,7 +133,7 @@ func TestBellKeepsReplyBesideNote(t *testing.T) {
 	d.setUpAna()
 	n := d.assignToAna("ana")
 	result := d.as("ben", &desk.ReplyTicket{Ticket: n, Text: "Yes."})
-	d.as("ben", &desk.NoteTicket{Ticket: n, Text: "I renewed it."})
+	d.as("ben", &desk.AddNote{Ticket: n, Text: "I renewed it."})
 	d.assertRows("ben has", "unread ben has replied", "unread ben has added a note")
 
 	d.as("ben", &desk.UndoReply{Ticket: n, Entry: result.Entry})
@@ -144,7 +144,7 @@ func TestBellKeepsReplyBesideNote(t *testing.T) {
 func TestBellKeepsNoteBesideLaterReply(t *testing.T) {
 	d := newAwayDesk(t)
 	n := d.assignToAna("ana")
-	d.as("ben", &desk.NoteTicket{Ticket: n, Text: "Do not waive the fine."})
+	d.as("ben", &desk.AddNote{Ticket: n, Text: "Do not waive the fine."})
 	d.as("ben", &desk.ReplyTicket{Ticket: n, Text: "Yes."})
 	d.assertRows("ben has", "unread ben has added a note", "unread ben has replied")
 }
@@ -164,7 +164,7 @@ func TestReadingTicketMarksItsNotes(t *testing.T) {
 	second := d.assignToAna("ana")
 	read := func(n uint64) { d.staffPage(fmt.Sprint("/tickets/", n), nil) } // as Ana, once she has seen her bell
 	for _, n := range []uint64{second, first} {
-		d.as("ben", &desk.NoteTicket{Ticket: n, Text: "It is on my desk."})
+		d.as("ben", &desk.AddNote{Ticket: n, Text: "It is on my desk."})
 		d.staffPage(fmt.Sprintf("/tickets/%d/note", n), url.Values{"key": {d.newID()}, "text": {"@ana please check"}})
 	}
 	d.as("ben", &desk.SendDirectMessage{To: "ana", Body: "I left a note at the desk."})
@@ -181,6 +181,6 @@ func TestReadingTicketMarksItsNotes(t *testing.T) {
 	d.as("ben", &desk.UnmergeTicket{Ticket: second})
 	d.assertRows("a note", "read", "read", "read", "read", "unread")
 
-	d.as("ben", &desk.NoteTicket{Ticket: first, Text: "Now it is on yours."})
+	d.as("ben", &desk.AddNote{Ticket: first, Text: "Now it is on yours."})
 	d.assertRows("added a note", "read", "unread")
 }

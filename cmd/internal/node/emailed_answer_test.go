@@ -219,13 +219,13 @@ func TestDoubtfulEmailedAnswerBecomesNote(t *testing.T) {
 
 func TestEmailedDraftKeepsAttachment(t *testing.T) {
 	d := newEmailDesk(t)
-	d.as("kim", &desk.NoteTicket{Ticket: 1, Text: "It is fragile."})
+	d.as("kim", &desk.AddNote{Ticket: 1, Text: "It is fragile."})
 	d.answerNotice(d.notice, "To: help@desk.test\nContent-Type: multipart/mixed; boundary=b",
 		"--b\n\nThe scan is attached.\n--b\nContent-Type: application/pdf; name=scan.pdf\n\n%PDF-\n--b--")
 	d.nextMail(desk.MailStaff, "saved as a draft")
 
 	draft := recordsOf[desk.Draft](d.agingDesk)[0]
-	d.as("eli", &desk.AnswerWithFiles{Files: draft.Options.Files, Answer: desk.ReplyTicket{Ticket: 1, Text: draft.Text(), Draft: draft.Version}})
+	d.as("eli", &desk.ReplyWithFiles{Files: draft.Options.Files, Reply: desk.ReplyTicket{Ticket: 1, Text: draft.Text(), Draft: draft.Version}})
 	if got := d.nextMail(desk.MailAnswer, "The scan is attached.").Attachments; len(got) != 1 || got[0].Name != "scan.pdf" {
 		t.Errorf("got attachments %+v, want scan.pdf", got)
 	}
@@ -234,7 +234,7 @@ func TestEmailedDraftKeepsAttachment(t *testing.T) {
 func TestAssigneeHearsOfColleaguesAndBounces(t *testing.T) {
 	d := newEmailDesk(t)
 	d.as("kim", &desk.AssignTicket{Ticket: 1, To: "kim"})
-	d.as("kim", &desk.NoteTicket{Ticket: 1, Text: "It is fragile."})
+	d.as("kim", &desk.AddNote{Ticket: 1, Text: "It is fragile."})
 	d.as("kim", &desk.ReplyTicket{Ticket: 1, Text: "Sorry, it is fragile."})
 	d.as("kim", &desk.AssignTicket{Ticket: 1, To: "eli"})
 	if got := d.nextMail(desk.MailStaff, "already replied", "left a note").Text; strings.Contains(got, "fragile") {

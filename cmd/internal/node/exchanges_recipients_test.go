@@ -268,7 +268,7 @@ func TestExchangeForwardedReply(t *testing.T) {
 func TestExchangeHeldAnswerInDraft(t *testing.T) {
 	ticksOnly := func(address string) step {
 		return func(d *exchangeDesk) {
-			d.as("ana", &desk.KeepDraft{Ticket: 1, To: []string{address}, Options: desk.ReplyOptions{Chosen: true}})
+			d.as("ana", &desk.SaveDraft{Ticket: 1, To: []string{address}, Options: desk.ReplyOptions{Chosen: true}})
 		}
 	}
 

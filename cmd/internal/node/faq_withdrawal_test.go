@@ -140,7 +140,7 @@ func TestImagesOutsideFAQsStayPublic(t *testing.T) {
 
 	ticket := d.as("admin", &desk.OpenTicket{Department: department, Email: "mira@patron.test", Text: "Map?"}).Ticket
 	attached := upload(d.newID())
-	d.as("admin", &desk.AnswerWithFiles{Answer: desk.ReplyTicket{Ticket: ticket, Text: "Here."}, Files: []string{attached}})
+	d.as("admin", &desk.ReplyWithFiles{Reply: desk.ReplyTicket{Ticket: ticket, Text: "Here."}, Files: []string{attached}})
 
 	d.connect("ana")
 	p := d.newPatron(openWork)

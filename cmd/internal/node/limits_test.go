@@ -214,7 +214,7 @@ func TestStaffSizeLimits(t *testing.T) {
 		return ids
 	}
 	reply := func(files []string) error {
-		return d.tryCommand("admin", &desk.AnswerWithFiles{Answer: desk.ReplyTicket{Ticket: p.ticket, Text: "Attached."}, Files: upload(files)})
+		return d.tryCommand("admin", &desk.ReplyWithFiles{Reply: desk.ReplyTicket{Ticket: p.ticket, Text: "Attached."}, Files: upload(files)})
 	}
 	setField := func(label string, options []string) error {
 		field := desk.CustomField{Name: "topic", Label: label, Choices: options}
@@ -231,7 +231,7 @@ func TestStaffSizeLimits(t *testing.T) {
 		{"reply", 32 << 10, func(n int) error { return d.tryStaffForm(ticket+"/reply", url.Values{"text": {greekBytes(n)}}) }},
 		{"note", 32 << 10, func(n int) error { return d.tryStaffForm(ticket+"/note", url.Values{"text": {greekBytes(n)}}) }},
 		{"drafts of a reply and a note", 32 << 10, func(n int) error {
-			return d.tryCommand("ben", &desk.KeepDraft{Ticket: p.ticket, Text: letters(n), Note: letters(n)})
+			return d.tryCommand("ben", &desk.SaveDraft{Ticket: p.ticket, Text: letters(n), Note: letters(n)})
 		}},
 		{"FAQ", 32 << 10, func(n int) error {
 			return d.tryStaffForm("/faqs/new", url.Values{"question": {d.newID()}, "answer": {greekBytes(n)}, "state": {"published"}})

@@ -100,7 +100,7 @@ func TestBulkFollowUpReopensTicketOnLowDisk(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		got, err := desk.Read(ctx, n.store, replica.Admin(), func(r desk.Reader) (*desk.Ticket, error) { return r.TicketItself(1) })
+		got, err := desk.Read(ctx, n.store, replica.Admin(), func(r desk.Reader) (*desk.Ticket, error) { return r.UnmergedTicket(1) })
 		if err != nil || got.State == desk.TicketClosed {
 			t.Errorf("got %+v, %v; want a reopened ticket", got, err)
 		}

@@ -42,7 +42,7 @@ func TestChatAnsweredByEmailIsNotMissed(t *testing.T) {
 
 	d.advance(2 * time.Minute)
 	d.awaitReplies(studentAddress + " sent")
-	d.as("ana", &desk.EndShift{Chats: []desk.Handover{{Chat: answered}, {Chat: unsent}}})
+	d.as("ana", &desk.EndShift{Chats: []desk.ChatHandover{{Chat: answered}, {Chat: unsent}}})
 
 	page := d.staffPage("/missed", nil)
 	if strings.Contains(page, "Tithes?") || !strings.Contains(page, "Globes?") {
@@ -74,7 +74,7 @@ func TestTranscriptsFollowMissedList(t *testing.T) {
 		}))
 	}
 
-	d.as("ana", &desk.EndShift{Chats: []desk.Handover{{Chat: n}}})
+	d.as("ana", &desk.EndShift{Chats: []desk.ChatHandover{{Chat: n}}})
 	awaitStatus("Missed")
 	if got := recordsOf[desk.Chat](d)[0].State; got != desk.Closed {
 		t.Errorf("got state %s, want closed", got)

@@ -66,7 +66,7 @@ func TestOptOutReachesMergedSplitAndLaterTickets(t *testing.T) {
 	keptRoot := d.ingest(0, mia, "Tithes of Malvern?").Ticket
 	d.as("ana", &desk.MergeTickets{Ticket: keptPart, Into: root})
 	d.as("ana", &desk.MergeTickets{Ticket: part, Into: keptRoot})
-	lookUp := d.as("ana", &desk.ReachPatron{Chat: missedChat("Hello?"), Email: mia, Text: "Tithes of Quenby, you said?"}).Ticket
+	lookUp := d.as("ana", &desk.ContactPatron{Chat: missedChat("Hello?"), Email: mia, Text: "Tithes of Quenby, you said?"}).Ticket
 	closeAll(split(root, "Tithes of Quenby Hall?"), split(keptPart, "Tithes of Norbury?"), root, keptRoot, lookUp)
 
 	d.advance(31 * 24 * time.Hour)

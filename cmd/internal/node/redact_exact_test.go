@@ -129,7 +129,7 @@ func (p *patron) redactInTicket(secret func() string) {
 	wrapped := []string{secret(), secret()}
 	p.sendWithFiles("", beforeRedaction+" Passphrase: "+strings.Join(wrapped, "\n"))
 	p.sendWithFiles("", "My PIN is "+secret())
-	p.as("admin", &desk.NoteTicket{Ticket: p.ticket, Text: "Call back"})
+	p.as("admin", &desk.AddNote{Ticket: p.ticket, Text: "Call back"})
 
 	bot := p.botAt(console.Place{Ticket: p.ticket})
 	bot("!redact last", "!2 Message from")
@@ -202,7 +202,7 @@ func (p *patron) discardDraftFiles(secret func() string) {
 	staff := p.cfg.HTTP.StaffHost
 	var version uint64
 	save := func(noteFiles ...string) {
-		version = p.as("admin", &desk.KeepDraft{Ticket: p.ticket, Version: version, NoteFiles: noteFiles}).Seq
+		version = p.as("admin", &desk.SaveDraft{Ticket: p.ticket, Version: version, NoteFiles: noteFiles}).Seq
 	}
 
 	discarded, discardedLink := p.uploadOnPage(p.ticket, secret())

@@ -44,7 +44,7 @@ func (p *patron) contact() string {
 }
 
 func (p *patron) erase() {
-	p.as("admin", &desk.Erase{Person: desk.PersonAt(p.contact())})
+	p.as("admin", &desk.Erase{Person: desk.PersonByContact(p.contact())})
 }
 
 // notExported lists the fields that a patron's export leaves out: what staff have not sent, and the

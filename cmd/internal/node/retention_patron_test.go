@@ -238,8 +238,8 @@ func (p *patron) findTicket() {
 // answerTicket fills in everything that staff can, and sends a reply with the default status.
 func (p *patron) answerTicket() {
 	p.t.Helper()
-	p.as("admin", &desk.NoteWithFiles{
-		Note: desk.NoteTicket{Ticket: p.ticket, Text: p.text("ticket note")}, Files: p.upload("note attachment"),
+	p.as("admin", &desk.AddNoteWithFiles{
+		Note: desk.AddNote{Ticket: p.ticket, Text: p.text("ticket note")}, Files: p.upload("note attachment"),
 	})
 	p.as("admin", &desk.SetTicketFields{Ticket: p.ticket, Fields: []desk.FieldValue{{Name: "remark", Value: p.word("ticket field")}}})
 	p.staffPage(fmt.Sprintf("/tickets/%d/reply", p.ticket), url.Values{
@@ -248,11 +248,11 @@ func (p *patron) answerTicket() {
 	if p.lifetime != openWork { // proposals expire even if the ticket stays open
 		p.proposeFAQ(p.ticket)
 	}
-	p.as("admin", &desk.KeepForwardDraft{Ticket: p.ticket, Draft: desk.ForwardDraft{
+	p.as("admin", &desk.SaveForwardDraft{Ticket: p.ticket, Draft: desk.ForwardDraft{
 		To: p.address("Forward form"), Cc: p.address("Forward form Cc"), Subject: p.word("Forward form subject"),
 		Text: p.word("Forward form text"), Files: p.upload("Forward form attachment"),
 	}})
-	p.as("ben", &desk.KeepDraft{
+	p.as("ben", &desk.SaveDraft{
 		Ticket: p.ticket, Text: p.word("draft"), Note: p.word("draft note"), Also: p.address("draft Cc"),
 		Options: desk.ReplyOptions{Cc: []string{p.address("parsed draft Cc")}},
 	})

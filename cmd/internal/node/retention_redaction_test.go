@@ -58,7 +58,7 @@ func nameScenarios() []scenario {
 	return []scenario{{name: "names with accents and in other scripts", ticket: desk.TicketClosed, run: func(p *patron) {
 		for name, sentence := range respelledNames(func() string { return p.word("respelled name") }) {
 			p.ticket = p.as("admin", &desk.OpenTicket{Department: department, Name: name, Email: p.email, Subject: sentence}).Ticket
-			p.as("admin", &desk.NoteTicket{Ticket: p.ticket, Text: sentence})
+			p.as("admin", &desk.AddNote{Ticket: p.ticket, Text: sentence})
 			p.closeTicket()
 		}
 	}}}
@@ -87,7 +87,7 @@ func TestRedactionAndErasureLeaveOnlyOthersMarkers(t *testing.T) {
 	student.sendWithFiles(tutor, student.name, thesis)
 	names := respelledNames(removed)
 	for _, sentence := range names {
-		d.as("admin", &desk.NoteTicket{Ticket: student.ticket, Text: sentence})
+		d.as("admin", &desk.AddNote{Ticket: student.ticket, Text: sentence})
 	}
 
 	d.advance(time.Hour)
@@ -139,8 +139,8 @@ func TestNoteFileNeedsASession(t *testing.T) {
 
 	private := p.upload("note")
 	sent := p.upload("reply")
-	note := p.as("admin", &desk.NoteWithFiles{Note: desk.NoteTicket{Ticket: p.ticket, Text: "See the scan"}, Files: private})
-	p.as("admin", &desk.AnswerWithFiles{Answer: desk.ReplyTicket{Ticket: p.ticket, Text: "Here"}, Files: sent})
+	note := p.as("admin", &desk.AddNoteWithFiles{Note: desk.AddNote{Ticket: p.ticket, Text: "See the scan"}, Files: private})
+	p.as("admin", &desk.ReplyWithFiles{Reply: desk.ReplyTicket{Ticket: p.ticket, Text: "Here"}, Files: sent})
 
 	link := fmt.Sprintf("/tickets/%d/entries/%d/uploads/%s", p.ticket, note.Entry, private[0])
 	if !strings.Contains(d.staffPage(fmt.Sprint("/tickets/", p.ticket), nil), link) {

@@ -77,7 +77,7 @@ func chatScenarios() []scenario {
 			p.answerChat()
 			p.as("ana", &desk.MarkUrgent{Chat: p.chat, Why: p.name})
 			p.recordCoverage()
-			p.as("admin", &desk.SettleUrgent{Chat: p.chat})
+			p.as("admin", &desk.ResolveUrgent{Chat: p.chat})
 			p.inChat("contact", map[string]any{"name": p.word("new name")})
 			p.closeChat()
 		}},
@@ -113,7 +113,7 @@ func missedChatScenarios() []scenario {
 			p.openChatWithoutEmail()
 			p.leave()
 			p.chooseIdentity()
-			p.as("ana", &desk.ReachPatron{Chat: p.chat, Name: p.name, Email: p.email})
+			p.as("ana", &desk.ContactPatron{Chat: p.chat, Name: p.name, Email: p.email})
 		}},
 	}
 }
@@ -156,7 +156,7 @@ func ticketScenarios() []scenario {
 			p.chooseIdentity()
 			p.as("admin", &desk.SetTicketRequester{Ticket: p.ticket, Name: p.name, Email: p.email})
 			p.as("admin", &desk.SetTicketSubject{Ticket: p.ticket, Subject: p.text("late subject")})
-			p.as("admin", &desk.NoteTicket{Ticket: p.ticket, Text: p.text("late note")})
+			p.as("admin", &desk.AddNote{Ticket: p.ticket, Text: p.text("late note")})
 		}},
 		{name: "answered web form", erasable: true, ticket: desk.TicketPending, run: func(p *patron) {
 			p.askByForm()
@@ -191,7 +191,7 @@ func ticketScenarios() []scenario {
 			p.as("admin", &desk.SetTicketFields{Ticket: other.ticket, Fields: []desk.FieldValue{{Name: "remark", Value: p.word("carried field")}}})
 			p.sendEmail()
 			p.as("admin", &desk.MergeTickets{Ticket: other.ticket, Into: p.ticket})
-			p.as("admin", &desk.NoteTicket{Ticket: p.ticket, Text: other.text("note on the merged ticket")})
+			p.as("admin", &desk.AddNote{Ticket: p.ticket, Text: other.text("note on the merged ticket")})
 			p.as("admin", &desk.ReplyTicket{Ticket: p.ticket, Text: p.text("reply to both"), To: []string{p.email, other.email}})
 		}},
 		{name: "forwarded ticket", erasable: true, ticket: desk.TicketClosed, run: func(p *patron) {
@@ -219,7 +219,7 @@ func ticketScenarios() []scenario {
 		{name: "admitted and dismissed emails", ticket: desk.TicketClosed, run: func(p *patron) {
 			p.sendEmail()
 			p.as("admin", &desk.DismissEntry{Ticket: p.ticket, Entry: p.receiveFromStranger()})
-			p.as("admin", &desk.AdmitEntry{Ticket: p.ticket, Entry: p.receiveFromStranger()})
+			p.as("admin", &desk.AcceptHeldEntry{Ticket: p.ticket, Entry: p.receiveFromStranger()})
 			p.recordCoverage()
 			p.closeTicket()
 		}},
@@ -259,10 +259,10 @@ func openWorkScenarios() []scenario {
 			p.sendEmail()
 			p.answerTicket()
 		}},
-		{name: "snoozed ticket", lifetime: openWork, ticket: desk.ListPostponed, run: func(p *patron) {
+		{name: "snoozed ticket", lifetime: openWork, ticket: desk.ListSnoozed, run: func(p *patron) {
 			p.sendEmail()
 			p.answerTicket()
-			p.as("admin", &desk.PostponeTicket{Ticket: p.ticket, Until: p.now().Add(300 * day)})
+			p.as("admin", &desk.SnoozeTicket{Ticket: p.ticket, Until: p.now().Add(300 * day)})
 		}},
 		{name: "unsettled urgent chat", lifetime: openWork, chat: desk.Missed, run: func(p *patron) {
 			p.openChatWithoutEmail()
@@ -300,7 +300,7 @@ func (p *patron) forwardEverything() {
 		return nil
 	}))
 	p.forward = p.as("admin", forward).Ticket
-	p.as("ben", &desk.KeepDraft{Ticket: p.forward, Text: p.word("draft of a forward")})
+	p.as("ben", &desk.SaveDraft{Ticket: p.forward, Text: p.word("draft of a forward")})
 }
 
 // receiveForwardReplies lets the team answer a forward, from its own address and from another one.
@@ -318,7 +318,7 @@ func (p *patron) receiveForwardReplies() {
 	}
 
 	team.sendEmail()
-	p.as("admin", &desk.AdmitEntry{Ticket: p.forward, Entry: team.receiveFromStranger()})
+	p.as("admin", &desk.AcceptHeldEntry{Ticket: p.forward, Entry: team.receiveFromStranger()})
 }
 
 func (p *patron) waitForQueueNotification() {

@@ -17,9 +17,9 @@ func smsScenarios() []scenario {
 	return []scenario{
 		{name: "answered text", erasable: true, ticket: desk.TicketPending, run: func(p *patron) {
 			p.sendText("+" + phoneMarker + "1")
-			p.as("admin", &desk.NoteTicket{Ticket: p.ticket, Text: "Called +" + phoneMarker + "1"})
+			p.as("admin", &desk.AddNote{Ticket: p.ticket, Text: "Called +" + phoneMarker + "1"})
 			p.as("admin", &desk.ReplyTicket{Ticket: p.ticket, Text: p.text("texted reply")})
-			p.as("ben", &desk.KeepDraft{Ticket: p.ticket, Text: p.word("draft")})
+			p.as("ben", &desk.SaveDraft{Ticket: p.ticket, Text: p.word("draft")})
 		}, afterDelivery: (*patron).resendExpiredText},
 		{name: "text and opt-out", erasable: true, ticket: desk.TicketClosed, run: func(p *patron) {
 			p.sendText("+" + phoneMarker + "2")

@@ -59,7 +59,7 @@ func TestFormerRotaMemberKeepsTicketsWhileReplying(t *testing.T) {
 	ended.Last = desk.DayOf(d.now().Std()) - 60
 	ended.First = ended.Last - 60
 	d.setRota(ended, allDayShift("ben"))
-	d.as("ana", &desk.SetAbsence{Absence: desk.Absence{Deputy: "ben"}})
+	d.as("ana", &desk.SetOutOfOffice{OutOfOffice: desk.OutOfOffice{Deputy: "ben"}})
 
 	n := d.as("ana", &desk.OpenTicket{Department: department, Email: studentAddress, Text: "Tithes?"}).Ticket
 	d.as("ana", &desk.ReplyTicket{Ticket: n, Text: "In the Quenby room."})

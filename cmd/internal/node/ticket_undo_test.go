@@ -74,7 +74,7 @@ func TestUnmergeRestoresBothTickets(t *testing.T) {
 	other := d.receive("cy@patron.test", "Fines")
 	unmerge := func() { d.staffPage(fmt.Sprintf("/tickets/%d/unmerge", other), url.Values{}) }
 
-	d.as("ben", &desk.PostponeTicket{Ticket: other, Until: d.now().Add(2 * day)})
+	d.as("ben", &desk.SnoozeTicket{Ticket: other, Until: d.now().Add(2 * day)})
 	undo := d.merge(other, target)
 	d.assertTicket(target, "new assignee=ben owner= unread=2")
 	undo()
@@ -88,8 +88,8 @@ func TestUnmergeRestoresBothTickets(t *testing.T) {
 	d.assertTicket(target, "new assignee=ana owner= unread=1")
 	d.assertTicket(other, "new assignee=ben owner= unread=2")
 
-	d.as("ana", &desk.PostponeTicket{Ticket: target, Until: d.now().Add(4 * day)})
-	d.as("ben", &desk.PostponeTicket{Ticket: other, Until: d.now().Add(day)})
+	d.as("ana", &desk.SnoozeTicket{Ticket: target, Until: d.now().Add(4 * day)})
+	d.as("ben", &desk.SnoozeTicket{Ticket: other, Until: d.now().Add(day)})
 	d.merge(other, target)
 	d.advance(2 * day)
 	unmerge()
@@ -106,8 +106,8 @@ func TestUndoRestoresAbsentOwner(t *testing.T) {
 	unassigned := d.receive("cy@patron.test", "Fines")
 	d.as("ana", &desk.AssignTicket{Ticket: covered, To: "ana"})
 	snoozed := d.receive("dee@patron.test", "Maps")
-	d.as("ana", &desk.PostponeTicket{Ticket: snoozed, Until: d.now().Add(8 * day)})
-	d.as("ana", &desk.SetAbsence{Absence: desk.Absence{Until: d.now().Add(7 * day), Deputy: "ben"}})
+	d.as("ana", &desk.SnoozeTicket{Ticket: snoozed, Until: d.now().Add(8 * day)})
+	d.as("ana", &desk.SetOutOfOffice{OutOfOffice: desk.OutOfOffice{Until: d.now().Add(7 * day), Deputy: "ben"}})
 
 	both := []string{fmt.Sprint(covered), fmt.Sprint(unassigned)}
 	for _, c := range []struct {
@@ -136,7 +136,7 @@ func TestUndoRestoresAbsentOwner(t *testing.T) {
 	d.assertTicket(covered, "open assignee=ben owner=ana unread=0")
 
 	undo = d.change("/tickets/assign", url.Values{"to": {"admin"}, "ticket": both})
-	d.as("ana", &desk.SetAbsence{})
+	d.as("ana", &desk.SetOutOfOffice{})
 	undo()
 	d.assertTicket(covered, "open assignee=ana owner= unread=0")
 	d.assertTicket(unassigned, "new assignee= owner= unread=1")

@@ -43,8 +43,8 @@ func TestUndoneReplyIsNotExported(t *testing.T) {
 	p.email = "mia@patron.test"
 
 	ticket := d.ingest(0, p.email, "Maps?").Ticket
-	d.as("admin", &desk.AnswerWithFiles{Answer: desk.ReplyTicket{Ticket: ticket, Text: "Upstairs."}, Files: p.upload("sent")})
-	undone := d.as("admin", &desk.AnswerWithFiles{Answer: desk.ReplyTicket{Ticket: ticket, Text: "Quenby owes."}, Files: p.upload("undone")})
+	d.as("admin", &desk.ReplyWithFiles{Reply: desk.ReplyTicket{Ticket: ticket, Text: "Upstairs."}, Files: p.upload("sent")})
+	undone := d.as("admin", &desk.ReplyWithFiles{Reply: desk.ReplyTicket{Ticket: ticket, Text: "Quenby owes."}, Files: p.upload("undone")})
 	d.as("admin", &desk.UndoReply{Ticket: ticket, Entry: undone.Entry})
 
 	forward := d.as("ben", &desk.ForwardTicket{Ticket: ticket, To: []string{"it@staff.test"}, Text: "Plotter?"}).Ticket
@@ -128,7 +128,7 @@ func TestDeferredCcGetsTheChangedReply(t *testing.T) {
 
 	for name, remove := range map[string]func(ticket uint64) desk.Command{
 		"redaction": func(ticket uint64) desk.Command { return &desk.RedactTicket{Ticket: ticket, Word: mentioned} },
-		"erasure":   func(uint64) desk.Command { return &desk.Erase{Person: desk.PersonAt(mentioned)} },
+		"erasure":   func(uint64) desk.Command { return &desk.Erase{Person: desk.PersonByContact(mentioned)} },
 	} {
 		t.Run(name, func(t *testing.T) {
 			relay := &greylistingRelay{deferred: cc, received: map[string][][]byte{}}

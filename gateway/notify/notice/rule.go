@@ -137,7 +137,7 @@ func (in *Inbox) isUndoneMerge(e desk.Event) bool {
 	if !isChange(e, desk.ValueMerged) {
 		return false
 	}
-	if ticket, err := in.r.TicketItself(e.Ticket); err == nil {
+	if ticket, err := in.r.UnmergedTicket(e.Ticket); err == nil {
 		return ticket.Merged != e.Ref
 	}
 

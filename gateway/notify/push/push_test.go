@@ -303,7 +303,7 @@ func TestPushCallForHelp(t *testing.T) {
 		t.Errorf("the browser reads %s, want %s", got.text, want)
 	}
 
-	p.do(desk.StaffActor("ben", ""), &desk.AnswerUrgent{Chat: chat})
+	p.do(desk.StaffActor("ben", ""), &desk.AnswerHelpCall{Chat: chat})
 	if err := p.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		if len(r.PushesForHelp(chat, p.Now())) > 0 {
 			t.Error("the call goes on after its answer")

@@ -32,7 +32,7 @@ var erasureMessages = errorMessages{
 }
 
 func (e Erasure) command() (*desk.Erase, error) {
-	p := desk.PersonAt(wording.OneLine(e.Person.Email)) // forms have one field for both kinds of address
+	p := desk.PersonByContact(wording.OneLine(e.Person.Email)) // forms have one field for both kinds of address
 	p.Phone = cmp.Or(e.Person.Phone, p.Phone)
 	p.Name = wording.OneLine(e.Person.Name)
 	p.Card = wording.OneLine(e.Person.Card)

@@ -11,7 +11,7 @@ import (
 // AwaySuffix returns what follows a name in an assignee or deputy picker, such as " (away until 8 Jan)". It
 // returns "" if the account has no return date.
 func AwaySuffix(rd desk.Reader, account string, now desk.Time, zone *time.Location) string {
-	until := rd.Absence(account, now).Until
+	until := rd.OutOfOffice(account, now).Until
 	if until == 0 {
 		return ""
 	}

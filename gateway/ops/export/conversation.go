@@ -256,7 +256,7 @@ func ticketConversation(rd desk.Reader, t *desk.Ticket, entries []*desk.TicketEn
 			}
 		}
 
-		files, err := rd.Attached(e.Ticket, e.N)
+		files, err := rd.AttachedFiles(e.Ticket, e.N)
 		if err != nil {
 			return nil, err
 		}

@@ -41,7 +41,7 @@ func (x Exporter) writeFAQProposals(ctx context.Context, actor desk.Actor, z *zi
 	all, err := desk.Get(ctx, x.Store, actor, func(rd desk.Reader) (all []exported) {
 		var own []uint64
 		for _, number := range numbers {
-			if t, err := rd.TicketItself(number); err == nil && !desk.SameAddress(t.Email, email) && !desk.PersonAt(email).HasPhone(t.Phone) {
+			if t, err := rd.UnmergedTicket(number); err == nil && !desk.SameAddress(t.Email, email) && !desk.PersonByContact(email).HasPhone(t.Phone) {
 				continue // another patron's ticket
 			}
 

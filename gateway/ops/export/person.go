@@ -82,7 +82,7 @@ func (x Exporter) WritePerson(ctx context.Context, actor desk.Actor, email strin
 	}
 
 	known = slices.DeleteFunc(known, func(p desk.Patron) bool {
-		return !desk.SameAddress(p.Email, email) && !desk.PersonAt(email).HasPhone(p.Phone)
+		return !desk.SameAddress(p.Email, email) && !desk.PersonByContact(email).HasPhone(p.Phone)
 	})
 	t.Directory = len(known)
 	for name, what := range map[string]any{"conversations.json": all, "patron-directory.json": known} {

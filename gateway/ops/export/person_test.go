@@ -40,9 +40,9 @@ func TestExportAfterMerge(t *testing.T) {
 		&desk.OpenTicket{Department: "reference", Text: "Question of bruno", Email: "bruno@patron.test"},
 		&desk.MergeTickets{Ticket: 1, Into: 2},
 		&desk.AddFile{File: file, Hash: hash, Name: "scan.txt", Type: "text/plain", Size: uint64(size)},
-		&desk.AnswerWithFiles{
-			Answer: desk.ReplyTicket{Ticket: 2, Text: "For alice", To: []string{"alice@patron.test"}},
-			Files:  []string{file},
+		&desk.ReplyWithFiles{
+			Reply: desk.ReplyTicket{Ticket: 2, Text: "For alice", To: []string{"alice@patron.test"}},
+			Files: []string{file},
 		},
 	} {
 		_, err := store.Do(t.Context(), desk.Request{Actor: desk.StaffActor("ana", ""), Command: c})

@@ -12,10 +12,10 @@ import (
 	"refdesk/gateway/wording"
 )
 
-// AbsenceNotice returns a sentence saying that a new assignee is out of office or offline. It returns ""
+// OutOfOfficeNotice returns a sentence saying that a new assignee is out of office or offline. It returns ""
 // if they are present, are the actor, or cannot be read. Call it after assigning the tickets: if any went
 // on to a deputy or became unassigned, a second sentence says so.
-func (o Ops) AbsenceNotice(ctx context.Context, account string, now desk.Time, tickets ...uint64) string {
+func (o Ops) OutOfOfficeNotice(ctx context.Context, account string, now desk.Time, tickets ...uint64) string {
 	if account == "" || account == o.Actor.ID {
 		return ""
 	}
@@ -27,7 +27,7 @@ func (o Ops) AbsenceNotice(ctx context.Context, account string, now desk.Time, t
 		}
 
 		name := wording.OneLine(p.Name)
-		if until := rd.Absence(account, now).Until; until != 0 {
+		if until := rd.OutOfOffice(account, now).Until; until != 0 {
 			return name + " is out of office until " + until.Std().In(rota.DefaultZone(rd)).Format("Monday 2 January") + "." +
 				coverNotice(rd, account, tickets)
 		}

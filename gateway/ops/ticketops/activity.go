@@ -18,9 +18,9 @@ func (o Ops) MarkRead(ctx context.Context, number, seen uint64) error {
 	return err
 }
 
-// SetWriting shows colleagues whether an actor is typing in a ticket.
-func (s *Service) SetWriting(ctx context.Context, actor desk.Actor, number uint64, on bool) error {
-	_, err := s.Store.Do(ctx, desk.Request{Actor: actor, Command: &desk.SetWriting{Ticket: number, On: on}})
+// SetTyping shows colleagues whether an actor is typing in a ticket.
+func (s *Service) SetTyping(ctx context.Context, actor desk.Actor, number uint64, on bool) error {
+	_, err := s.Store.Do(ctx, desk.Request{Actor: actor, Command: &desk.SetTicketTyping{Ticket: number, On: on}})
 	return err
 }
 

@@ -67,7 +67,7 @@ func valuesOf(t *desk.Ticket) values {
 		keptFor:    t.KeptFor,
 		department: t.Queue(),
 		status:     t.State,
-		snooze:     t.PostponedUntil,
+		snooze:     t.SnoozedUntil,
 		spam:       t.Spam,
 		check:      t.AsksIfAnswered(),
 	}
@@ -80,7 +80,7 @@ func (v values) resting() bool {
 
 // Fingerprint returns a short checksum of a ticket's assignee, owner, department, status and snooze.
 func Fingerprint(t *desk.Ticket) string {
-	text := fmt.Appendf(nil, "%d/%s/%s/%s/%d", t.Number, t.Assignee, t.Queue(), t.List(), t.PostponedUntil)
+	text := fmt.Appendf(nil, "%d/%s/%s/%s/%d", t.Number, t.Assignee, t.Queue(), t.List(), t.SnoozedUntil)
 	text = append(text, t.KeptFor...)
 	return strconv.FormatUint(uint64(crc32.ChecksumIEEE(text)), 36)
 }

@@ -31,7 +31,7 @@ func (o Ops) Create(ctx context.Context, t NewTicket) (Created, error) {
 
 	x := desk.OpenTicket(t)
 	if x.Assignee != "" {
-		x.For = desk.ForMaker
+		x.For = desk.ForCreator
 	}
 
 	forPartner, err := desk.Get(ctx, o.Store, o.Actor, func(rd desk.Reader) bool {
@@ -75,12 +75,12 @@ func (o Ops) Reassign(ctx context.Context, ticket uint64, account string) (desk.
 	return o.Commit(ctx, "assign", &desk.AssignTicket{Ticket: ticket, To: account})
 }
 
-// Outreach is an email that asks a person from the patron directory whether they started a missed chat.
-type Outreach desk.ReachPatron
+// PatronContact is an email that asks a person from the patron directory whether they started a missed chat.
+type PatronContact desk.ContactPatron
 
-// ReachPatron creates a ticket for a missed chat and queues its email. An empty subject or text is
+// ContactPatron creates a ticket for a missed chat and queues its email. An empty subject or text is
 // replaced by the standard one.
-func (o Ops) ReachPatron(ctx context.Context, x Outreach) (desk.Result, error) {
+func (o Ops) ContactPatron(ctx context.Context, x PatronContact) (desk.Result, error) {
 	if err := o.checkAddresses(ctx, x.Email); err != nil {
 		return desk.Result{}, err
 	}
@@ -98,10 +98,10 @@ func (o Ops) ReachPatron(ctx context.Context, x Outreach) (desk.Result, error) {
 
 	x.Subject = cmp.Or(x.Subject, standard.Subject)
 	x.Text = cmp.Or(x.Text, standard.Text)
-	return o.Commit(ctx, "", (*desk.ReachPatron)(&x))
+	return o.Commit(ctx, "", (*desk.ContactPatron)(&x))
 }
 
-// MarkWrongPerson unlinks a ticket of ReachPatron from its chat, and describes the outcome for staff.
+// MarkWrongPerson unlinks a ticket of ContactPatron from its chat, and describes the outcome for staff.
 func (o Ops) MarkWrongPerson(ctx context.Context, ticket, chat uint64) (desk.Result, string, error) {
 	result, err := o.Commit(ctx, "", &desk.MarkWrongPerson{Ticket: ticket, Chat: chat})
 	outcome := "It needs follow-up again."

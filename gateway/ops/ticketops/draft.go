@@ -11,12 +11,12 @@ import (
 )
 
 // Draft is the content of a ticket's reply and note boxes.
-type Draft desk.KeepDraft
+type Draft desk.SaveDraft
 
 // SaveDraft stores a draft, and returns its new version.
 func (o Ops) SaveDraft(ctx context.Context, d Draft) (version uint64, err error) {
 	d.Options.Cc = SplitAddresses(d.Also)
-	result, err := o.Commit(ctx, "", (*desk.KeepDraft)(&d))
+	result, err := o.Commit(ctx, "", (*desk.SaveDraft)(&d))
 	return result.Seq, err
 }
 
@@ -29,7 +29,7 @@ func (o Ops) AddressDraft(ctx context.Context, d *desk.Draft, to []string) (desk
 		return !slices.ContainsFunc(to, func(address string) bool { return desk.SameAddress(address, typed) })
 	})
 
-	return o.Commit(ctx, "", &desk.KeepDraft{
+	return o.Commit(ctx, "", &desk.SaveDraft{
 		Ticket: d.Ticket, Version: d.Version, Text: d.Text(), Formatted: d.Formatted,
 		To: to, Also: strings.Join(options.Cc, ", "), Options: options,
 		Note: d.Note, NoteFiles: d.NoteFiles, NoteMissingFile: d.NoteMissingFile,
@@ -94,22 +94,22 @@ func (o Ops) ConfirmDraft(ctx context.Context, d *desk.Draft, to []string) error
 
 // SaveForward stores the Forward form, and returns its new version.
 func (o Ops) SaveForward(ctx context.Context, number uint64, f desk.ForwardDraft) (version uint64, err error) {
-	result, err := o.Commit(ctx, "", &desk.KeepForwardDraft{Ticket: number, Draft: f})
+	result, err := o.Commit(ctx, "", &desk.SaveForwardDraft{Ticket: number, Draft: f})
 	return result.Seq, err
 }
 
 // MoveReplyToForward replaces the draft reply that has a version with the Forward form f.
 func (o Ops) MoveReplyToForward(ctx context.Context, number, version uint64, f desk.ForwardDraft) error {
-	_, err := o.Commit(ctx, "", &desk.KeepForwardDraft{Ticket: number, Draft: f, FromReply: true, ReplyVersion: version})
+	_, err := o.Commit(ctx, "", &desk.SaveForwardDraft{Ticket: number, Draft: f, FromReply: true, ReplyVersion: version})
 	return err
 }
 
 // NewTicketDraft is the content of the Create ticket form.
-type NewTicketDraft desk.KeepNewTicketDraft
+type NewTicketDraft desk.SaveNewTicketDraft
 
 // SaveNewTicket stores the Create ticket form, or discards it if there are no fields and files. It
 // returns the new version.
 func (o Ops) SaveNewTicket(ctx context.Context, d NewTicketDraft) (version uint64, err error) {
-	result, err := o.Commit(ctx, "draft", (*desk.KeepNewTicketDraft)(&d))
+	result, err := o.Commit(ctx, "draft", (*desk.SaveNewTicketDraft)(&d))
 	return result.MessageNumber, err
 }

@@ -131,14 +131,14 @@ func SetSpam(spam bool, seen uint64) Edit {
 func Snooze(day time.Time, seen uint64) Edit {
 	return Edit{action: Snoozed, plan: func(rd desk.Reader, t *desk.Ticket) (desk.Command, bool) {
 		until := desk.TimeOf(SnoozeEnd(rd, t.Department, day))
-		return &desk.PostponeTicket{Ticket: t.Number, Until: until, Seen: seen}, t.PostponedUntil != until
+		return &desk.SnoozeTicket{Ticket: t.Number, Until: until, Seen: seen}, t.SnoozedUntil != until
 	}}
 }
 
 // Unsnooze ends the snooze of tickets.
 func Unsnooze() Edit {
 	return Edit{action: Unsnoozed, plan: func(_ desk.Reader, t *desk.Ticket) (desk.Command, bool) {
-		return &desk.PostponeTicket{Ticket: t.Number}, t.PostponedUntil != 0
+		return &desk.SnoozeTicket{Ticket: t.Number}, t.SnoozedUntil != 0
 	}}
 }
 

@@ -11,15 +11,15 @@ import (
 )
 
 // Note is an internal note.
-type Note desk.NoteTicket
+type Note desk.AddNote
 
 // Note adds an internal note and notifies the colleagues whom it mentions. warning names those who
 // were not notified. files are IDs of the actor's uploads.
 func (o Ops) Note(ctx context.Context, note Note, files ...string) (saved desk.Result, warning string, err error) {
-	x := desk.NoteTicket(note)
+	x := desk.AddNote(note)
 	var command desk.Command = &x
 	if len(files) > 0 {
-		command = &desk.NoteWithFiles{Note: x, Files: files}
+		command = &desk.AddNoteWithFiles{Note: x, Files: files}
 	}
 
 	saved, err = o.Commit(ctx, "", command)
@@ -31,7 +31,7 @@ func (o Ops) Note(ctx context.Context, note Note, files ...string) (saved desk.R
 
 // AcceptEmail releases a held email, and adds its sender to the ticket.
 func (o Ops) AcceptEmail(ctx context.Context, e desk.EntryRef) (desk.Result, error) {
-	return o.Commit(ctx, "", &desk.AdmitEntry{Ticket: e.Ticket, Entry: e.Entry})
+	return o.Commit(ctx, "", &desk.AcceptHeldEntry{Ticket: e.Ticket, Entry: e.Entry})
 }
 
 // RejectEmail discards a held email.

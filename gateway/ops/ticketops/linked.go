@@ -12,7 +12,7 @@ import (
 func Linked(rd desk.Reader, t *desk.Ticket) (linked []*desk.Ticket) {
 	numbers := slices.Clone(t.Links)
 	for _, n := range t.Parts {
-		if part, err := rd.TicketItself(n); err == nil {
+		if part, err := rd.UnmergedTicket(n); err == nil {
 			numbers = append(numbers, part.Links...)
 		}
 	}

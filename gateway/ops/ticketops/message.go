@@ -39,7 +39,7 @@ func (o Ops) Reply(ctx context.Context, x Reply) (desk.Result, error) {
 	answer := desk.ReplyTicket(x.Message)
 	answer.State = cmp.Or(x.State, desk.TicketPending)
 	if len(x.Files) > 0 {
-		return o.Commit(ctx, "", &desk.AnswerWithFiles{Answer: answer, Files: x.Files})
+		return o.Commit(ctx, "", &desk.ReplyWithFiles{Reply: answer, Files: x.Files})
 	}
 	return o.Commit(ctx, "", &answer)
 }

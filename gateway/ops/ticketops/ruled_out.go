@@ -9,21 +9,21 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// RuledOut is a set of email addresses that staff marked as the wrong person for a chat.
-type RuledOut map[string]bool
+// RuledOutAddresses is a set of email addresses that staff marked as the wrong person for a chat.
+type RuledOutAddresses map[string]bool
 
 // Has reports whether the set contains an address, ignoring case.
-func (r RuledOut) Has(address string) bool { return r[strings.ToLower(address)] }
+func (r RuledOutAddresses) Has(address string) bool { return r[strings.ToLower(address)] }
 
 // ReadRuledOut returns the addresses ruled out for a chat. It is only a hint: after
 // desk.MarkWrongPerson, just a note leads to the ticket, and either may be gone or unreadable.
-func ReadRuledOut(rd desk.Reader, chat uint64) RuledOut {
+func ReadRuledOut(rd desk.Reader, chat uint64) RuledOutAddresses {
 	messages, err := rd.ChatMessages(chat, 0, 0)
 	if err != nil {
 		return nil
 	}
 
-	addresses := RuledOut{}
+	addresses := RuledOutAddresses{}
 	for _, message := range messages {
 		if message.Kind != desk.NoteMessage {
 			continue

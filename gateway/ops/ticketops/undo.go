@@ -105,12 +105,12 @@ func (c Change) reverse(item changedTicket, t *desk.Ticket, seen uint64, restore
 	case before.spam:
 		commands = append(commands, &desk.MarkSpam{Ticket: n, Seen: seen})
 	case before.snooze != 0:
-		commands = append(commands, &desk.PostponeTicket{Ticket: n, Until: before.snooze, Seen: seen})
+		commands = append(commands, &desk.SnoozeTicket{Ticket: n, Until: before.snooze, Seen: seen})
 		if c.Action == Assigned && restoresCover && before.keptFor == "" && before.assignee != "" {
 			commands = append(commands, assign) // a deputy may have got it while it was open
 		}
 	case c.Action == Snoozed:
-		commands = append(commands, &desk.PostponeTicket{Ticket: n})
+		commands = append(commands, &desk.SnoozeTicket{Ticket: n})
 	}
 
 	if c.Action == Snoozed && before.unassigned { // snoozing assigned it to the actor

@@ -117,7 +117,7 @@ func newConsortium(t *testing.T) *consortium {
 
 	c.Do("nils", &desk.ClaimChat{Chat: c.urgent})
 	c.Do("nils", &desk.MarkUrgent{Chat: c.urgent, Why: "secreturgent"})
-	c.Do("nora", &desk.AnswerUrgent{Chat: c.urgent})
+	c.Do("nora", &desk.AnswerHelpCall{Chat: c.urgent})
 	c.Do("nils", &desk.CloseChat{Chat: c.urgent, Force: true})
 
 	c.ticket = c.Do("", &desk.AskQuestion{

@@ -76,7 +76,7 @@ func TestLongListsArePaginated(t *testing.T) {
 				}
 			}
 
-			l.Do("ana", &desk.NoteTicket{Ticket: thread, Text: fmt.Sprintf("note-%d.", i)})
+			l.Do("ana", &desk.AddNote{Ticket: thread, Text: fmt.Sprintf("note-%d.", i)})
 			l.Do("rosa", &desk.AddDraftLine{Ticket: l.OpenTicket(fmt.Sprintf("Question-%d.", i), ""), Text: "Dear"})
 			l.Do("lena", &desk.SetFAQ{FAQ: desk.FAQ{
 				Slug:     fmt.Sprint("q", i),
@@ -208,7 +208,7 @@ func TestBrowserLongLists(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	n := l.OpenTicket("Is it open?", "mia@example.org")
 	for i := range 110 {
-		l.Do("ana", &desk.NoteTicket{Ticket: n, Text: "She called again."})
+		l.Do("ana", &desk.AddNote{Ticket: n, Text: "She called again."})
 		l.DoAsAdmin(&desk.SetStaff{Staff: desk.Staff{
 			Account:    fmt.Sprint("staff", i),
 			Name:       fmt.Sprint("Nia Moss ", i),

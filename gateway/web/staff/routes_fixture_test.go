@@ -68,7 +68,7 @@ func departmentState(f *stafftest.DepartmentData) string {
 
 			messages, err := rd.ChatMessages(n, 0, 0)
 			shown := *chat
-			shown.Step, shown.Rings, shown.Rung, shown.Heard, shown.Declined = 0, 0, nil, nil, nil // it rings by itself
+			shown.Step, shown.Rings, shown.Rung, shown.RingAcked, shown.Declined = 0, 0, nil, nil, nil // it rings by itself
 			fmt.Fprintf(&out, "%+v %d\n", shown, len(messages))
 			if err != nil {
 				return err

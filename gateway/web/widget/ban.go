@@ -42,7 +42,7 @@ func (s *Service) isBanned(r *http.Request, department string, tokens []string) 
 // anything that staff would see.
 func (s *Service) unbannedChat(ctx context.Context, p patron) (*desk.Chat, error) {
 	chat, err := s.readChat(ctx, p.actor(), p.chat)
-	if err == nil && chat.Ending == desk.EndedBanned {
+	if err == nil && chat.CloseReason == desk.EndedBanned {
 		return nil, &desk.Error{Code: desk.Ended}
 	}
 	return chat, err

@@ -279,7 +279,7 @@ func readStatus(rd desk.Reader, number uint64, now time.Time) (chatStatus, error
 		if err != nil {
 			return v, err
 		}
-		v.NoRating = over && (chat.Unrated || v.Danger || chat.Ending == desk.EndedBanned || chat.Ending == desk.EndedSilent)
+		v.NoRating = over && (chat.Unrated || v.Danger || chat.CloseReason == desk.EndedBanned || chat.CloseReason == desk.EndedSilent)
 	}
 
 	switch chat.State {

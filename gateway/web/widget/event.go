@@ -100,7 +100,7 @@ func (s *Service) translate(rd desk.Reader, e desk.Event) (out Event, err error)
 	case desk.ChatClosed:
 		out.Kind = kindClosed
 		out.By = rd.PublicName(e.Staff)
-		switch desk.Ending(e.Value) {
+		switch desk.CloseReason(e.Value) {
 		case desk.EndedAway, desk.EndedLeft: // shown as missed, even if the chat was answered earlier
 			out.Kind = kindMissed
 			out.By = ""

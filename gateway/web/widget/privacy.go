@@ -149,10 +149,10 @@ func (p retentionPolicy) otherData(library *desk.Library, departments []desk.Dep
 	out := []string{p.fill("kept.longer")}
 	for _, kind := range patronDataKinds() {
 		switch kind {
-		case desk.KeptChats, desk.KeptMail, desk.KeptFiles: // see conversations
-		case desk.KeptSearches:
+		case desk.RetainedChats, desk.RetainedMail, desk.RetainedFiles: // see conversations
+		case desk.RetainedSearches:
 			out = append(out, p.texts.Fill("kept.searches", "days", p.days(p.rd.FAQMissDays(p.department.ID))))
-		case desk.KeptQuestions:
+		case desk.RetainedQuestions:
 			if days := p.questionTextDays(library, departments); days > 0 {
 				out = append(out, p.texts.Fill("kept.questions", "days", p.days(days)))
 			}

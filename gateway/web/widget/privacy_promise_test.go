@@ -275,7 +275,7 @@ func (p *promise) answerChat(account string, chat uint64) uint64 {
 	p.as(account, &desk.ClaimChat{Chat: chat})
 	result := p.as(account, &desk.PostChatMessage{Chat: chat, Kind: desk.TextMessage, Text: "Upstairs."})
 	p.do(desk.PatronActor("p1"), &desk.LeaveChat{Chat: chat})
-	p.as(account, &desk.CloseChat{Chat: chat, Tags: []string{"printing"}, Got: result.Seq})
+	p.as(account, &desk.CloseChat{Chat: chat, Tags: []string{"printing"}, SeenMessage: result.Seq})
 	return chat
 }
 
@@ -320,7 +320,7 @@ func checkChatsKeptLonger(p *promise) {
 	p.pass(p.mailPeriod())
 	p.assertStored(true, "Upstairs.", patronName)
 
-	p.as("ana", &desk.SettleUrgent{Chat: chat})
+	p.as("ana", &desk.ResolveUrgent{Chat: chat})
 	p.closeTicket(ticket)
 	p.assertKeptFor(2*p.mailPeriod(), patronName)
 }
@@ -347,7 +347,7 @@ func checkOptOutAfterMerge(p *promise) {
 	own := p.as("ana", &desk.OpenTicket{Chat: p.endedChat(true)}).Ticket
 	other := p.as("ana", &desk.OpenTicket{Department: "reference", Text: "Maps?", Email: patronEmail}).Ticket
 	p.as("ana", &desk.MergeTickets{Ticket: own, Into: other})
-	p.as("ana", &desk.NoteTicket{Ticket: own, Text: "Globes?"})
+	p.as("ana", &desk.AddNote{Ticket: own, Text: "Globes?"})
 	p.closeTicket(other)
 	p.assertKeptFor(p.period("period"), "Globes?")
 	p.assertStored(false, patronTopic)
@@ -368,7 +368,7 @@ func checkOptOutFollowUps(p *promise) {
 
 	missed := p.do(desk.PatronActor("p2"), &desk.OpenChat{ID: "q", Department: "reference", Question: "Hello?", NoStore: true}).Chat
 	p.do(desk.PatronActor("p2"), &desk.LeaveChat{Chat: missed})
-	lookUp := p.as("ana", &desk.ReachPatron{Chat: missed, Email: "other@patron.example", Text: "Atlases?"}).Ticket
+	lookUp := p.as("ana", &desk.ContactPatron{Chat: missed, Email: "other@patron.example", Text: "Atlases?"}).Ticket
 	mail := p.do(desk.NodeActor("n0"), &desk.ComposeMail{Ticket: lookUp, Entry: 2, MessageID: "<a@library.example>", Body: []byte("x")}).Mail
 	p.closeTicket(lookUp)
 	p.pass(time.Minute)

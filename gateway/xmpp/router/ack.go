@@ -92,7 +92,7 @@ func (r *Router) commitRings(ctx context.Context, sessions map[ringReceipt]strin
 
 			chat, err := rd.Chat(receipt.chat)
 			needed := err == nil && chat.State == desk.Waiting &&
-				slices.Contains(chat.Rung, receipt.account) && !slices.Contains(chat.Heard, receipt.account)
+				slices.Contains(chat.Rung, receipt.account) && !slices.Contains(chat.RingAcked, receipt.account)
 			if !needed {
 				delete(sessions, receipt)
 			}

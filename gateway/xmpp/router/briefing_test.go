@@ -61,7 +61,7 @@ func TestBriefingFollowsGoingOnlineOnceADay(t *testing.T) {
 	h := newTestDesk(t, 1)
 	reference := desk.Department{ID: "reference", Name: "Reference", Default: true}
 	h.setStaffNotice(reference, "Fire drill")
-	h.do(desk.StaffActor("lena", ""), &desk.SetAbsence{Account: "ana", Absence: desk.Absence{Until: h.Now().Add(72 * time.Hour)}})
+	h.do(desk.StaffActor("lena", ""), &desk.SetOutOfOffice{Account: "ana", OutOfOffice: desk.OutOfOffice{Until: h.Now().Add(72 * time.Hour)}})
 
 	ana := h.goOnline("ana", 0)
 	h.assertBriefed(ana, online, away, drill)

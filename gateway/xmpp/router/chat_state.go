@@ -74,7 +74,7 @@ func (c *client) staffTyping(ctx context.Context, at xmpp.Target, el *element.El
 	}
 }
 
-// draftingTimeout bounds the SetWriting commit, which blocks the client's next stanza.
+// draftingTimeout bounds the SetTicketTyping commit, which blocks the client's next stanza.
 const draftingTimeout = 2 * time.Second
 
 // noteDrafting commits that the user started or stopped typing in a ticket. Colleagues see this on
@@ -92,7 +92,7 @@ func (c *client) noteDrafting(ctx context.Context, ticket uint64, on bool) {
 	ctx, cancel := context.WithTimeout(ctx, draftingTimeout)
 	defer cancel()
 
-	if err := c.r.console.Tickets().SetWriting(ctx, c.actor, ticket, on); err != nil {
+	if err := c.r.console.Tickets().SetTyping(ctx, c.actor, ticket, on); err != nil {
 		c.r.log.Debug("failed to record typing in a ticket", "staff", c.m.account, "ticket", ticket, "err", err)
 	}
 }

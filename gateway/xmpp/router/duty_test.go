@@ -82,7 +82,7 @@ func (h *testDesk) hasHeard(account string) (ok bool) {
 	h.t.Helper()
 	err := h.View(h.ctx, desk.NodeActor("n0"), func(r desk.Reader) error {
 		c, err := r.Chat(1)
-		ok = err == nil && slices.Contains(c.Heard, account)
+		ok = err == nil && slices.Contains(c.RingAcked, account)
 		return err
 	})
 	if err != nil {

@@ -89,7 +89,7 @@ func (m *member) handle(ctx context.Context, e desk.Event) {
 		m.deliverEntry(ctx, e, m.live())
 	case desk.TicketAssigned:
 		m.ticketAssigned(ctx, e, m.live())
-	case desk.DraftChanged, desk.WritingChanged, desk.RoomMessagePosted, desk.ReadMarkerMoved:
+	case desk.DraftChanged, desk.TicketTypingChanged, desk.RoomMessagePosted, desk.ReadMarkerMoved:
 		return
 	case desk.DeviceChanged:
 		m.endRevoked(ctx)

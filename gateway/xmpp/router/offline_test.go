@@ -381,8 +381,8 @@ func TestSignOffReleasesChats(t *testing.T) {
 				return err == nil && chat != nil
 			})
 
-			if chat.Owner != "ana" || chat.Told != c.told {
-				t.Errorf("with %q, told: %v", chat.Owner, chat.Told)
+			if chat.Owner != "ana" || chat.OwnerLossNotified != c.told {
+				t.Errorf("with %q, told: %v", chat.Owner, chat.OwnerLossNotified)
 			}
 			if err := h.Advance(10 * time.Second); err != nil {
 				t.Fatal(err)

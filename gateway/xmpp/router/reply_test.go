@@ -57,7 +57,7 @@ func TestReplyToTicketNoteStaysOutOfDraft(t *testing.T) {
 		t.Errorf("got %s, want no delay stamp on a requested introduction", intro)
 	}
 
-	h.do(ben, &desk.NoteTicket{Ticket: 1, Text: "She owes fines"})
+	h.do(ben, &desk.AddNote{Ticket: 1, Text: "She owes fines"})
 	ana.sendPayload(ticket, "m1", replyTo(ana.receive(ticket, "She owes fines").Attr("id"), "Again?"))
 	ana.receive(ticket, "Not added to the draft: you replied to a message that only staff see")
 }

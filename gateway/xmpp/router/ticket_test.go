@@ -74,7 +74,7 @@ func TestNewTicketShowsQuestionOnce(t *testing.T) {
 		Subject:    question,
 		Text:       question,
 		Email:      "ida@example.org",
-		For:        desk.ForMaker,
+		For:        desk.ForCreator,
 		Assignee:   "ana",
 	})
 
@@ -246,7 +246,7 @@ func TestTicketReplyIsHeldAfterNewEntry(t *testing.T) {
 				return err
 			}
 
-			found := r.Writers(ticket, h.Now())
+			found := r.Typists(ticket, h.Now())
 			if len(found) != want {
 				t.Errorf("after %s: %v write", state, found)
 			}
@@ -262,7 +262,7 @@ func TestTicketReplyIsHeldAfterNewEntry(t *testing.T) {
 	writing("composing", 1)
 	h.mail("ida@example.org", "no maps, please")
 	ana.receive(t1, "no maps, please")
-	h.do(desk.StaffActor("lena", ""), &desk.NoteTicket{Ticket: 1, Text: "She means it."})
+	h.do(desk.StaffActor("lena", ""), &desk.AddNote{Ticket: 1, Text: "She means it."})
 	ana.write(t1, "The maps are here.")
 	ana.receive(t1, "Draft to")
 	ana.write(t1, "!send")

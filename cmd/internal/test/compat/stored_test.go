@@ -118,8 +118,13 @@ func renamedSince(commit string) fieldNames {
 	// These were renamed after 0.15.0.
 	names := fieldNames{
 		"BackupStatus": {"Dir": "Place"},
-		"Chat":         {"MessageCount": "Lines"},
-		"ChatMessage":  {"Number": "Line"},
+		"Chat": {
+			"CloseReason":       "Ending",
+			"MessageCount":      "Lines",
+			"OwnerLossNotified": "Told",
+			"RingAcked":         "Heard",
+		},
+		"ChatMessage": {"Number": "Line"},
 		"Department": {
 			"Fallbacks":           "Backups",
 			"Greeting":            "Notice",
@@ -127,7 +132,8 @@ func renamedSince(commit string) fieldNames {
 			"ResponseTargetHours": "AnswerWithin",
 			"TagOptional":         "Untagged",
 		},
-		"Duty":         {"Notified": "Told", "Override": "Word"},
+		"Draft":        {"Typing": "Writing"},
+		"Duty":         {"Notified": "Told", "OutOfOffice": "Absence", "Override": "Word"},
 		"ErasureTally": {"Messages": "Lines"},
 		"Error":        {"MessageNumber": "Line"},
 		"Event":        {"MessageNumber": "Line"},
@@ -144,7 +150,10 @@ func renamedSince(commit string) fieldNames {
 		"Result":        {"MessageNumber": "Line", "Replayed": "Again"},
 		"Shift":         {"Location": "Place"},
 		"SlotUse":       {"Slot": "Line"},
+		"Ticket":        {"SnoozedBy": "PostponedBy", "SnoozedUntil": "PostponedUntil"},
+		"TicketEntry":   {"BeforeContact": "Reach"},
 		"entryMessages": {"Messages": "Lines"},
+		"sendUndo":      {"BeforeContact": "Reach"},
 	}
 
 	if commit == FirstRelease || commit == SecondRelease {

@@ -77,7 +77,7 @@ func (s *simulation) closeListedWork() {
 	}
 
 	for _, urgent := range matching[desk.UrgentChat](s, nil) {
-		s.do(admin, &desk.SettleUrgent{Chat: urgent.Chat})
+		s.do(admin, &desk.ResolveUrgent{Chat: urgent.Chat})
 	}
 	for _, chat := range matching(s, func(c *desk.Chat) bool { return c.State == desk.Claimed }) {
 		s.do(cliActor, &desk.CloseChat{Chat: chat.Number, Force: true, Tags: []string{"renewals"}})
@@ -85,8 +85,8 @@ func (s *simulation) closeListedWork() {
 	for _, e := range matching(s, isHeld) {
 		s.do(admin, &desk.DismissEntry{Ticket: e.Ticket, Entry: e.N})
 	}
-	for _, t := range s.reader().Tickets(desk.TicketFilter{State: desk.ListPostponed}) {
-		s.do(admin, &desk.PostponeTicket{Ticket: t.Number})
+	for _, t := range s.reader().Tickets(desk.TicketFilter{State: desk.ListSnoozed}) {
+		s.do(admin, &desk.SnoozeTicket{Ticket: t.Number})
 	}
 	for _, t := range s.reader().Tickets(desk.TicketFilter{Waiting: true, Checks: true}) {
 		s.do(admin, &desk.SetTicketState{Ticket: t.Number, State: desk.TicketClosed, NoAnswer: true})

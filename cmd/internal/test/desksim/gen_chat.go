@@ -154,7 +154,7 @@ func (s *simulation) chatGenerators() []generator {
 			return &desk.DismissChat{Chat: s.chat(desk.Missed), Why: s.subject()}
 		}},
 		{1, byStaff, func() desk.Command {
-			return &desk.ReachPatron{
+			return &desk.ContactPatron{
 				Chat:    s.chat(desk.Missed),
 				Name:    s.name(),
 				Email:   s.email(),
@@ -164,7 +164,7 @@ func (s *simulation) chatGenerators() []generator {
 		}},
 		{1, byStaff, func() desk.Command {
 			if chat := optional(s, func(c *desk.Chat) bool { return c.State == desk.Missed && c.Email == "" }); chat.Number != 0 {
-				s.do(s.actor(byStaff), &desk.ReachPatron{Chat: chat.Number, Name: s.name(), Email: s.email()})
+				s.do(s.actor(byStaff), &desk.ContactPatron{Chat: chat.Number, Name: s.name(), Email: s.email()})
 			}
 
 			link := pick(s, func(e *desk.TicketEntry) bool { return e.What == "reached" && e.Ref != 0 })
@@ -266,7 +266,7 @@ func (s *simulation) handoverGenerators() []generator {
 		{2, byStaff, func() desk.Command {
 			return &desk.JoinChat{Chat: s.chat(desk.Claimed), Watch: s.flip()}
 		}},
-		{3, byStaff, func() desk.Command { return &desk.PartChat{Chat: s.chatAs(participant)} }},
+		{3, byStaff, func() desk.Command { return &desk.UnjoinChat{Chat: s.chatAs(participant)} }},
 		{8, byStaff, func() desk.Command {
 			return &desk.TransferChat{Chat: s.chatAs(owner), To: s.anyAccount(), Why: maybe(s, s.subject())}
 		}},
@@ -282,8 +282,8 @@ func (s *simulation) handoverGenerators() []generator {
 		{2, byStaff, func() desk.Command {
 			return &desk.MarkUrgent{Chat: s.chat(), Why: maybe(s, s.subject())}
 		}},
-		{5, byLead, func() desk.Command { return &desk.AnswerUrgent{Chat: pickAny[desk.UrgentChat](s).Chat} }},
-		{1, byLead, func() desk.Command { return &desk.SettleUrgent{Chat: pickAny[desk.UrgentChat](s).Chat} }},
+		{5, byLead, func() desk.Command { return &desk.AnswerHelpCall{Chat: pickAny[desk.UrgentChat](s).Chat} }},
+		{1, byLead, func() desk.Command { return &desk.ResolveUrgent{Chat: pickAny[desk.UrgentChat](s).Chat} }},
 		{1, byNode, func() desk.Command {
 			return &desk.ReportHelp{
 				Chat:      pickAny[desk.UrgentChat](s).Chat,
@@ -304,30 +304,30 @@ func (s *simulation) closingGenerators() []generator {
 		}},
 		{4, byStaff, func() desk.Command {
 			return &desk.CloseChat{
-				Chat:   s.chatAs(owner),
-				Tags:   s.tags(),
-				Got:    maybe(s, s.seq()),
-				Force:  s.flip(),
-				Fields: s.customFields(),
-				Typing: s.chance(15),
+				Chat:        s.chatAs(owner),
+				Tags:        s.tags(),
+				SeenMessage: maybe(s, s.seq()),
+				Force:       s.flip(),
+				Fields:      s.customFields(),
+				Typing:      s.chance(15),
 			}
 		}},
 		{1, byStaff, func() desk.Command { return &desk.ReopenChat{Chat: s.chat(desk.Closed)} }},
 		{2, byStaff, func() desk.Command { return &desk.UndoChat{Chat: s.chatAs(undoAuthor)} }},
 		{2, byStaff, func() desk.Command {
 			return &desk.OpenTicket{
-				Chat:       s.chatAs(lastOwner),
-				Assignee:   rarely(s, s.anyAccount()),
-				Department: rarely(s, s.department()),
-				Subject:    maybe(s, s.subject()),
-				Email:      maybe(s, s.email()),
-				Close:      s.flip(),
-				Tags:       s.tags(),
-				Got:        maybe(s, s.seq()),
-				Force:      s.flip(),
-				Answer:     rarely(s, s.text()),
-				State:      rarely(s, s.ticketState()),
-				For:        oneOf(s, "", desk.ForMaker, desk.ForDepartment),
+				Chat:        s.chatAs(lastOwner),
+				Assignee:    rarely(s, s.anyAccount()),
+				Department:  rarely(s, s.department()),
+				Subject:     maybe(s, s.subject()),
+				Email:       maybe(s, s.email()),
+				Close:       s.flip(),
+				Tags:        s.tags(),
+				SeenMessage: maybe(s, s.seq()),
+				Force:       s.flip(),
+				Answer:      rarely(s, s.text()),
+				State:       rarely(s, s.ticketState()),
+				For:         oneOf(s, "", desk.ForCreator, desk.ForDepartment),
 			}
 		}},
 		{1, byStaff, func() desk.Command { return &desk.OpenTicket{Chat: s.chat(), Text: maybe(s, s.text())} }},

@@ -89,7 +89,7 @@ func (s *simulation) writeInMergedThread() desk.Command {
 	case s.noTarget:
 		return nil
 	case s.chance(30):
-		return &desk.NoteWithFiles{Note: desk.NoteTicket{Ticket: t.Number, Text: s.text()}, Files: s.newUpload()}
+		return &desk.AddNoteWithFiles{Note: desk.AddNote{Ticket: t.Number, Text: s.text()}, Files: s.newUpload()}
 	case s.flip():
 		return s.forwardOf(t.Number)
 	}

@@ -18,8 +18,8 @@ func (s *simulation) ownDraft(actor desk.Actor, ticket uint64) *desk.Draft {
 }
 
 // fillReplyBox returns the autosave of a reply box in which anything may have been chosen.
-func (s *simulation) fillReplyBox() *desk.KeepDraft {
-	x := &desk.KeepDraft{Ticket: s.ticket(), Text: s.text(), Formatted: s.chance(20)}
+func (s *simulation) fillReplyBox() *desk.SaveDraft {
+	x := &desk.SaveDraft{Ticket: s.ticket(), Text: s.text(), Formatted: s.chance(20)}
 	x.Version = s.ownDraft(s.actor(byStaff), x.Ticket).Version
 	x.Options = desk.ReplyOptions{Chosen: true, Cc: maybe(s, s.emails()), Quote: s.quoteChoice(x.Ticket), State: s.ticketState()}
 	x.Options.MissingFile = s.chance(10)
@@ -92,7 +92,7 @@ func (s *simulation) replyBoxGenerators() []generator {
 			return &desk.AddToDraft{Ticket: s.ticket(), Text: s.text(), Files: s.newUpload(), ID: maybe(s, s.id()), Formatted: s.chance(10)}
 		}},
 		{1, byStaff, func() desk.Command {
-			x := &desk.KeepForwardDraft{Ticket: s.ticket(), FromReply: s.flip()}
+			x := &desk.SaveForwardDraft{Ticket: s.ticket(), FromReply: s.flip()}
 			x.Draft = desk.ForwardDraft{To: oneOf(s, teams...), Subject: s.subject(), Text: s.text(), Files: s.newUpload()}
 			x.Draft.MissingFile = s.chance(10)
 			x.Draft.Page = s.upTo(2)
@@ -101,7 +101,7 @@ func (s *simulation) replyBoxGenerators() []generator {
 		}},
 		{1, byStaff, func() desk.Command {
 			fields := []desk.FieldValue{{Name: "name", Value: s.name()}, {Name: "email", Value: s.email()}, {Name: "text", Value: s.text()}}
-			return &desk.KeepNewTicketDraft{Fields: fields, Files: s.newUpload(), Version: rarely(s, s.upTo(2)), Page: maybe(s, s.upTo(2))}
+			return &desk.SaveNewTicketDraft{Fields: fields, Files: s.newUpload(), Version: rarely(s, s.upTo(2)), Page: maybe(s, s.upTo(2))}
 		}},
 	}
 }

@@ -85,10 +85,10 @@ func (s *simulation) setRota() desk.Command {
 	return rota
 }
 
-func (s *simulation) chatHandovers() []desk.Handover {
-	var handovers []desk.Handover
+func (s *simulation) chatHandovers() []desk.ChatHandover {
+	var handovers []desk.ChatHandover
 	for _, chat := range matching(s, func(c *desk.Chat) bool { return owner(c) == s.account }) {
-		handover := oneOf(s, desk.Handover{}, desk.Handover{Mail: true}, desk.Handover{To: s.anyAccount()})
+		handover := oneOf(s, desk.ChatHandover{}, desk.ChatHandover{Mail: true}, desk.ChatHandover{To: s.anyAccount()})
 		handover.Chat = chat.Number
 		handovers = append(handovers, handover)
 	}

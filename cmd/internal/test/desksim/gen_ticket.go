@@ -93,7 +93,7 @@ func (s *simulation) ticketGenerators() []generator {
 				Text:       s.text(),
 				Tags:       s.tags(),
 				Answer:     maybe(s, s.text()),
-				For:        oneOf(s, "", desk.ForMaker, desk.ForDepartment),
+				For:        oneOf(s, "", desk.ForCreator, desk.ForDepartment),
 				State:      maybe(s, s.ticketState()),
 				Formatted:  s.chance(20),
 				Holding:    s.chance(10),
@@ -109,10 +109,10 @@ func (s *simulation) ticketGenerators() []generator {
 		// Entries
 		{5, byStaff, func() desk.Command { return s.reply() }},
 		{1, byStaff, func() desk.Command {
-			return &desk.AnswerWithFiles{Answer: *s.reply(), Files: s.newUpload()}
+			return &desk.ReplyWithFiles{Reply: *s.reply(), Files: s.newUpload()}
 		}},
 		{1, byStaff, func() desk.Command {
-			return &desk.NoteTicket{
+			return &desk.AddNote{
 				Ticket: s.ticket(),
 				Text:   s.text(),
 				Resend: rarely(s, s.id()),
@@ -126,14 +126,14 @@ func (s *simulation) ticketGenerators() []generator {
 		}},
 		{2, byStaff, func() desk.Command {
 			entry := s.heldEntry()
-			return &desk.AdmitEntry{Ticket: entry.Ticket, Entry: entry.N}
+			return &desk.AcceptHeldEntry{Ticket: entry.Ticket, Entry: entry.N}
 		}},
 		{1, byStaff, func() desk.Command {
 			entry := s.heldEntry()
 			return &desk.DismissEntry{Ticket: entry.Ticket, Entry: entry.N}
 		}},
 		{1, byStaff, func() desk.Command {
-			return &desk.NoteWithFiles{Note: desk.NoteTicket{Ticket: s.ticket(), Text: s.text()}, Files: s.newUpload()}
+			return &desk.AddNoteWithFiles{Note: desk.AddNote{Ticket: s.ticket(), Text: s.text()}, Files: s.newUpload()}
 		}},
 
 		// Drafts
@@ -149,7 +149,7 @@ func (s *simulation) ticketGenerators() []generator {
 			}
 		}},
 		{2, byStaff, func() desk.Command {
-			return &desk.KeepDraft{
+			return &desk.SaveDraft{
 				Ticket:    s.ticket(),
 				Text:      maybe(s, s.text()),
 				Note:      maybe(s, s.text()),
@@ -169,7 +169,7 @@ func (s *simulation) ticketGenerators() []generator {
 			return &desk.DiscardDraft{Ticket: draft.Ticket, Last: s.flip(), File: maybe(s, cmp.Or(draft.Options.Files...))}
 		}},
 		{1, byStaff, func() desk.Command { return &desk.SetDraftOmitted{Ticket: s.ticket(), Count: s.upTo(2)} }},
-		{1, byStaff, func() desk.Command { return &desk.SetWriting{Ticket: s.ticket(), On: s.flip()} }},
+		{1, byStaff, func() desk.Command { return &desk.SetTicketTyping{Ticket: s.ticket(), On: s.flip()} }},
 	}
 }
 
@@ -215,7 +215,7 @@ func (s *simulation) triageGenerators() []generator {
 			return &desk.MarkTicketRead{Ticket: s.ticket(), Seen: maybe(s, s.seq()), Named: s.emails()}
 		}},
 		{2, byStaff, func() desk.Command {
-			return &desk.PostponeTicket{
+			return &desk.SnoozeTicket{
 				Ticket: s.ticket(),
 				Until:  oneOf(s, 0, s.now.Add(time.Minute), s.now.Add(day), s.now.Add(200*day)),
 				Seen:   maybe(s, s.seq()),
@@ -231,9 +231,9 @@ func (s *simulation) triageGenerators() []generator {
 			return &desk.DismissOverlooked{}
 		}},
 		{1, byStaff, func() desk.Command {
-			return &desk.SetAbsence{
-				Absence: maybe(s, desk.Absence{Until: s.now.Add(time.Hour), Deputy: maybe(s, s.anyAccount())}),
-				Account: maybe(s, s.anyAccount()),
+			return &desk.SetOutOfOffice{
+				OutOfOffice: maybe(s, desk.OutOfOffice{Until: s.now.Add(time.Hour), Deputy: maybe(s, s.anyAccount())}),
+				Account:     maybe(s, s.anyAccount()),
 			}
 		}},
 	}

@@ -199,7 +199,7 @@ func (m *model) decide(o outcome) {
 			m.spam[t.Number] = append(m.spam[t.Number], t.Department)
 			m.settle(func(d *debt) bool { return m.inThread(d, x.Ticket) })
 		}
-	case *desk.PostponeTicket:
+	case *desk.SnoozeTicket:
 		m.settle(func(d *debt) bool { return d.kind == snooze && m.inThread(d, x.Ticket) })
 		if x.Until != 0 {
 			m.snooze(x.Ticket)
@@ -211,7 +211,7 @@ func (m *model) decide(o outcome) {
 			return d.kind == keptOpen && m.inThread(d, x.Ticket) && m.s.storedEntry(entryRef(d.at.Ticket, 1)).Held != desk.NotHeld
 		})
 		m.settle(func(d *debt) bool { return d.at == entryRef(x.Ticket, x.Entry) })
-	case *desk.AdmitEntry:
+	case *desk.AcceptHeldEntry:
 		m.settle(func(d *debt) bool { return d.at == entryRef(x.Ticket, x.Entry) })
 		m.addMessage(entryRef(x.Ticket, x.Entry))
 	case *desk.SplitTicket:

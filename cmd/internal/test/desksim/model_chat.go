@@ -50,7 +50,7 @@ func (m *model) updateChats(o outcome) {
 		}
 	case *desk.BanPatron:
 		settle(x.Chat)
-	case *desk.ReachPatron:
+	case *desk.ContactPatron:
 		settle(x.Chat)
 	case *desk.LeaveChat:
 		if x.Helped {

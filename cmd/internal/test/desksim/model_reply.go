@@ -33,8 +33,8 @@ func chosenState(o outcome) desk.TicketState {
 	switch x := o.Command.(type) {
 	case *desk.ReplyTicket:
 		return x.State
-	case *desk.AnswerWithFiles:
-		return x.Answer.State
+	case *desk.ReplyWithFiles:
+		return x.Reply.State
 	case *desk.SendDraft:
 		return cmp.Or(x.State, draftBefore(o).Options.State)
 	case *desk.OpenTicket:

@@ -104,7 +104,7 @@ var plantedBugs = map[string]func(*simulation, desk.Command) desk.Command{
 	"DraftAudience": func(s *simulation, command desk.Command) desk.Command {
 		if x, ok := command.(*desk.MergeTickets); ok {
 			for _, d := range matching(s, func(d *desk.Draft) bool { return d.Ticket == x.Ticket }) {
-				save := &desk.KeepDraft{Ticket: d.Ticket, Text: d.Text(), Version: d.Version, To: []string{s.storedTicket(x.Into).Email}}
+				save := &desk.SaveDraft{Ticket: d.Ticket, Text: d.Text(), Version: d.Version, To: []string{s.storedTicket(x.Into).Email}}
 				s.execute(s.state, desk.Request{Actor: desk.StaffActor(d.Account, ""), Command: save})
 			}
 		}

@@ -42,7 +42,7 @@ func (p *guardedAddress) before(request desk.Request) {
 func (p *guardedAddress) after(o outcome) {
 	for _, number := range slices.Sorted(maps.Keys(p.guarded)) {
 		p.s.reached[guardedAddressPromise]++
-		t, err := p.s.reader().TicketItself(number)
+		t, err := p.s.reader().UnmergedTicket(number)
 		if err == nil && t.Email != "" && t.Email != p.guarded[number] {
 			p.s.fail(guardedAddressPromise, "%s gave ticket %d the address %s, but cannot read it", o.Actor.ID, number, t.Email)
 		}

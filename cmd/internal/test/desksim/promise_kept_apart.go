@@ -55,8 +55,8 @@ func mayAdd(command desk.Command, address string) bool {
 		return false
 	case *desk.ReplyTicket:
 		return hasAddress(x.Cc, address)
-	case *desk.AnswerWithFiles:
-		return mayAdd(&x.Answer, address)
+	case *desk.ReplyWithFiles:
+		return mayAdd(&x.Reply, address)
 	}
 	return true
 }

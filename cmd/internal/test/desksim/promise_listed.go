@@ -53,7 +53,7 @@ func (p *listed) unseen(debts []*debt) []*debt {
 	debts = slices.DeleteFunc(debts, func(d *debt) bool {
 		t := s.model.threadOf(d)
 		ringing := s.storedChat(d.at.Ticket).State == desk.Waiting
-		snoozed := t.PostponedUntil > s.now && !d.endsSnooze
+		snoozed := t.SnoozedUntil > s.now && !d.endsSnooze
 		return ringing || snoozed || (d.deferred && t.State == desk.TicketPending)
 	})
 

@@ -55,11 +55,11 @@ func chosenBy(command desk.Command, requester string) []string {
 	switch x := command.(type) {
 	case *desk.ReplyTicket:
 		return slices.Concat(x.To, x.Cc)
-	case *desk.AnswerWithFiles:
-		return chosenBy(&x.Answer, requester)
+	case *desk.ReplyWithFiles:
+		return chosenBy(&x.Reply, requester)
 	case *desk.OpenTicket:
 		return x.Cc
-	case *desk.KeepDraft:
+	case *desk.SaveDraft:
 		return slices.Concat(x.To, x.Options.Cc)
 	case *desk.SendDraft:
 		return strings.Fields(x.To)

@@ -13,7 +13,7 @@ func TestOmittedCcCoversNewSender(t *testing.T) {
 	s := newScript(t)
 	n := s.ask(ada, teams[0])
 	held := s.must(nodeActor, s.plainMail(zoe, n))
-	s.must(ana, &desk.AdmitEntry{Ticket: n, Entry: held.Entry})
+	s.must(ana, &desk.AcceptHeldEntry{Ticket: n, Entry: held.Entry})
 	s.answer(n, desk.TicketPending)
 	s.finish()
 

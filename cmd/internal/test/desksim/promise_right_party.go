@@ -47,8 +47,8 @@ func (p *rightParty) before(request desk.Request) {
 	switch x := request.Command.(type) {
 	case *desk.ReplyTicket:
 		p.pending = p.replyGrant(x, nil)
-	case *desk.AnswerWithFiles:
-		p.pending = p.replyGrant(&x.Answer, x.Files)
+	case *desk.ReplyWithFiles:
+		p.pending = p.replyGrant(&x.Reply, x.Files)
 	case *desk.SendDraft:
 		if draft, err := s.state.Reader(request.Actor).Draft(x.Ticket); err == nil {
 			to := draft.To
@@ -71,7 +71,7 @@ func (p *rightParty) before(request desk.Request) {
 		p.pending = grant{x.Answer + p.fileNames(x.Files), append([]string{to}, x.Cc...)}
 	case *desk.ForwardTicket:
 		p.pending = grant{x.Text + p.fileNames(x.Files) + p.forwardItems(x), x.To}
-	case *desk.ReachPatron:
+	case *desk.ContactPatron:
 		p.pending = grant{x.Text, []string{x.Email}}
 	case *desk.IngestStaffMail:
 		p.pending = grant{fmt.Sprint(x.Mail.Text, x.Files), s.storedTicket(x.Ticket).Ticked()}
@@ -172,11 +172,11 @@ func (p *rightParty) after(o outcome) {
 // noteIn returns the part of a command that is only for staff.
 func (p *rightParty) noteIn(o outcome) string {
 	switch x := o.Command.(type) {
-	case *desk.NoteTicket:
+	case *desk.AddNote:
 		return x.Text
-	case *desk.NoteWithFiles:
+	case *desk.AddNoteWithFiles:
 		return x.Note.Text + p.fileNames(x.Files)
-	case *desk.KeepDraft:
+	case *desk.SaveDraft:
 		return x.Note + p.fileNames(x.NoteFiles)
 	case *desk.AssignTicket:
 		return x.Why

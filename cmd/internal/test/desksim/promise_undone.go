@@ -29,7 +29,7 @@ func (p *undone) after(o outcome) {
 	}
 
 	switch x := o.Command.(type) {
-	case *desk.ReplyTicket, *desk.AnswerWithFiles, *desk.SendDraft, *desk.ForwardTicket:
+	case *desk.ReplyTicket, *desk.ReplyWithFiles, *desk.SendDraft, *desk.ForwardTicket:
 		p.send = &o
 	case *desk.RedactTicket: // Undo must not bring the text back
 		p.send = nil
@@ -98,7 +98,7 @@ func withoutHistory(t desk.Ticket) desk.Ticket {
 	t.Channel = ""
 	t.FirstReply = 0
 
-	t.Waiting = slices.SortedFunc(slices.Values(t.Waiting), func(a, b desk.Wait) int { return strings.Compare(a.Email, b.Email) })
+	t.Waiting = slices.SortedFunc(slices.Values(t.Waiting), func(a, b desk.ReplyWait) int { return strings.Compare(a.Email, b.Email) })
 	for i := range t.Waiting {
 		t.Waiting[i].InChat = false // a resumed wait stays with the ticket
 	}

@@ -86,9 +86,9 @@ var interruptions = map[string]func(s script){
 		s.must(ana, &desk.DismissChat{Chat: chat, Why: "duplicate"})
 		n := s.ticketOfChat(chat).Number
 		until := s.now.Add(day)
-		s.must(desk.StaffActor("ben", ""), &desk.PostponeTicket{Ticket: n, Until: until})
+		s.must(desk.StaffActor("ben", ""), &desk.SnoozeTicket{Ticket: n, Until: until})
 		s.must(ana, &desk.OpenTicket{Chat: chat, Answer: s.text()})
-		s.expect("snooze", s.thread(n).PostponedUntil, until)
+		s.expect("snooze", s.thread(n).SnoozedUntil, until)
 	},
 	"write in a spam ticket whose text has expired": func(s script) {
 		n := s.ask(ada)
@@ -96,7 +96,7 @@ var interruptions = map[string]func(s script){
 		s.must(ana, &desk.MarkSpam{Ticket: n})
 		s.pass(100 * day)
 		for range reply.N {
-			s.must(ana, &desk.NoteTicket{Ticket: n, Text: s.text()})
+			s.must(ana, &desk.AddNote{Ticket: n, Text: s.text()})
 		}
 	},
 	"erase the address of a disabled account": func(s script) {
@@ -109,9 +109,9 @@ var interruptions = map[string]func(s script){
 		n, spam := s.ask(ada), s.ask(zoe)
 		s.deliverAll()
 		s.must(ana, &desk.MergeTickets{Ticket: spam, Into: n})
-		s.must(ana, &desk.NoteTicket{Ticket: n, Text: s.text()})
+		s.must(ana, &desk.AddNote{Ticket: n, Text: s.text()})
 		s.must(ana, &desk.UnmergeTicket{Ticket: spam})
-		s.must(ana, &desk.NoteTicket{Ticket: n, Text: s.text()})
+		s.must(ana, &desk.AddNote{Ticket: n, Text: s.text()})
 		s.must(ana, &desk.MarkSpam{Ticket: spam})
 		s.pass(100 * day)
 		s.erase(ada)

@@ -151,20 +151,20 @@ var regressions = map[string]func(s script){
 	},
 	"snooze, then reply": func(s script) {
 		n := s.ask(ada)
-		s.must(ana, &desk.PostponeTicket{Ticket: n, Until: s.now.Add(20 * day)})
+		s.must(ana, &desk.SnoozeTicket{Ticket: n, Until: s.now.Add(20 * day)})
 		s.answer(n, desk.TicketPending)
 	},
 	"snooze, then merge": func(s script) {
 		n, into := s.ask(ada), s.ask(zoe)
 		s.answer(n, desk.TicketPending)
 		s.answer(into, desk.TicketPending)
-		s.must(ana, &desk.PostponeTicket{Ticket: n, Until: s.now.Add(20 * day)})
+		s.must(ana, &desk.SnoozeTicket{Ticket: n, Until: s.now.Add(20 * day)})
 		s.must(ana, &desk.MergeTickets{Ticket: n, Into: into})
 	},
 	"snooze beyond retention": func(s script) {
 		n := s.ask(ada)
 		s.answer(n, desk.TicketClosed)
-		s.must(ana, &desk.PostponeTicket{Ticket: n, Until: s.now.Add(200 * day)})
+		s.must(ana, &desk.SnoozeTicket{Ticket: n, Until: s.now.Add(200 * day)})
 		s.pass(100 * day)
 	},
 	"reply as Open, bounce, resend": func(s script) {
@@ -335,7 +335,7 @@ func TestVerifyAcceptsSignOutDuringPractice(t *testing.T) {
 
 	cookie := s.newHash()
 	s.must(nodeActor, &desk.OpenWebSession{Hash: cookie, Account: "ana"})
-	s.must(ana, &desk.CloseWebSession{Hash: cookie, Chats: []desk.Handover{{Chat: chat}}})
+	s.must(ana, &desk.CloseWebSession{Hash: cookie, Chats: []desk.ChatHandover{{Chat: chat}}})
 	if got := s.storedChat(chat).State; got != desk.Dismissed {
 		t.Fatalf("got state %s, want %s", got, desk.Dismissed)
 	}

@@ -45,7 +45,7 @@ func (s *simulation) content(ref desk.EntryRef) string {
 	}
 
 	parts := []string{e.Text}
-	files, _ := r.Attached(e.Ticket, e.N) // the entry is readable
+	files, _ := r.AttachedFiles(e.Ticket, e.N) // the entry is readable
 	for _, f := range files {
 		parts = append(parts, f.Name)
 	}

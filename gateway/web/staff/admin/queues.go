@@ -53,7 +53,7 @@ func (p *Pages) readRouteTargets(rd desk.Reader, d *desk.Department) *routeTarge
 		}
 	}
 
-	targets := &routeTargets{Staff: p.WithAbsences(rd, session.ReadColleagues(rd, d.ID, desk.RoleOperator, staff...)).Choices()}
+	targets := &routeTargets{Staff: p.WithOutOfOffice(rd, session.ReadColleagues(rd, d.ID, desk.RoleOperator, staff...)).Choices()}
 	for _, other := range rd.DepartmentNames() {
 		if rd.CanRouteTo(d.ID, other.ID) || slices.Contains(departments, other.ID) {
 			targets.Departments = append(targets.Departments, form.NewChoice(other.ID, other.Name, false))

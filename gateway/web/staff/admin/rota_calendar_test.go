@@ -103,7 +103,7 @@ func TestBrowserRotaCalendar(t *testing.T) {
 func TestBrowserGapsBesideAbsentStaff(t *testing.T) {
 	v := stafftest.NewLive(t)
 	planWeek(v.Library)
-	v.Do("ana", &desk.SetAbsence{Absence: desk.Absence{Until: desktest.Start.Add((3*24 - 10) * time.Hour)}})
+	v.Do("ana", &desk.SetOutOfOffice{OutOfOffice: desk.OutOfOffice{Until: desktest.Start.Add((3*24 - 10) * time.Hour)}})
 	s := stafftest.NewScreen(t, v)
 	s.SignIn("lena")
 	s.Resize(1280, 595)

@@ -83,7 +83,7 @@ func (data *rotaData) readWeek(
 	for _, o := range occurrences {
 		shift := data.newCalendarShift(o, account, names(o.Staff))
 		span := desk.Interval{From: desk.TimeOf(o.From), To: desk.TimeOf(o.To)}
-		shift.OutOfOffice = rd.Absence(o.Staff, desk.TimeOf(now)).Overlaps(span, desk.TimeOf(now))
+		shift.OutOfOffice = rd.OutOfOffice(o.Staff, desk.TimeOf(now)).Overlaps(span, desk.TimeOf(now))
 		week.addShift(o, shift)
 	}
 	week.fitHours(coverage)

@@ -149,7 +149,7 @@ func timeRecords(x *desk.Stats, period stats.Period) (records [][]string) {
 			key = date.Format("2006-01")
 			name = date.Format("January 2006")
 		}
-		records = append(records, tallyCells(by, name, cmp.Or(x.Periods[key], &desk.Tally{})))
+		records = append(records, tallyCells(by, name, cmp.Or(x.Periods[key], &desk.StatsTally{})))
 	}
 
 	for _, d := range weekdays() {
@@ -162,7 +162,7 @@ func timeRecords(x *desk.Stats, period stats.Period) (records [][]string) {
 }
 
 // recordsByVolume returns the groups sorted by their number of chats and tickets, descending.
-func recordsByVolume(by string, groups map[string]*desk.Tally, name func(string) string) (records [][]string) {
+func recordsByVolume(by string, groups map[string]*desk.StatsTally, name func(string) string) (records [][]string) {
 	volume := func(id string) int { return groups[id].Chats + groups[id].Tickets }
 	ids := slices.Sorted(maps.Keys(groups))
 	slices.SortStableFunc(ids, func(a, b string) int { return volume(b) - volume(a) })
@@ -198,7 +198,7 @@ func choiceRecords(rd desk.Reader, choices map[desk.FieldValue]int, width int) (
 	return records, nil
 }
 
-func tallyCells(by, name string, t *desk.Tally) []string {
+func tallyCells(by, name string, t *desk.StatsTally) []string {
 	formatter := func(unit time.Duration, digits int) func(time.Duration, bool) string {
 		return func(d time.Duration, ok bool) string {
 			if !ok {
@@ -217,7 +217,7 @@ func tallyCells(by, name string, t *desk.Tally) []string {
 	}
 }
 
-func meanRating(t *desk.Tally) string {
+func meanRating(t *desk.StatsTally) string {
 	if t.Ratings == 0 {
 		return ""
 	}

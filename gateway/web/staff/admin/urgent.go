@@ -43,7 +43,7 @@ func (p *Pages) UrgentPage(w http.ResponseWriter, r *http.Request, who *session.
 	data := urgentData{Proposal: proposedHelpline}
 	page := session.Page{Title: "Calls for help", Section: "/urgent", Data: &data}
 	return p.Show(w, r, who, "urgent", page, func(rd desk.Reader) (err error) {
-		data.Settles = rd.CanSettle()
+		data.Settles = rd.CanResolveUrgent()
 		data.Helpline = rd.Setting(desk.HelplineSetting)
 		for _, account := range rd.UrgentContacts() {
 			data.Told = append(data.Told, rd.StaffNames()(account))
@@ -94,8 +94,8 @@ func readUrgent(rd desk.Reader, u *desk.UrgentChat) (urgentRow, error) {
 	return row, nil
 }
 
-// SettleUrgent handles POST /urgent/{chat}/settle.
-func (p *Pages) SettleUrgent(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
+// ResolveUrgent handles POST /urgent/{chat}/settle.
+func (p *Pages) ResolveUrgent(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	a, err := p.Ask(r, who, console.Place{}, func(ctx context.Context, in console.Input) (console.Answer, error) {
 		in.Body = fmt.Sprint("settle ", n)
 		return p.Console.Handle(ctx, in)

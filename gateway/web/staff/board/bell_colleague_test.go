@@ -24,11 +24,11 @@ func takeTicket(v *stafftest.Live, assignee string) {
 func TestBellReportsColleaguesActions(t *testing.T) {
 	const about = "ticket 1 Mia – Atlas?"
 	var (
-		note   = &desk.NoteTicket{Ticket: 1, Text: "The atlas is on my desk"}
+		note   = &desk.AddNote{Ticket: 1, Text: "The atlas is on my desk"}
 		reply  = &desk.ReplyTicket{Ticket: 1, Text: "We have it."}
 		merge  = &desk.MergeTickets{Ticket: 1, Into: 2}
 		move   = &desk.AssignTicket{Ticket: 1, Department: "digital", Why: "Theirs"}
-		snooze = &desk.PostponeTicket{Ticket: 1, Until: desk.TimeOf(time.Now().Add(30 * 24 * time.Hour))}
+		snooze = &desk.SnoozeTicket{Ticket: 1, Until: desk.TimeOf(time.Now().Add(30 * 24 * time.Hour))}
 	)
 	type commands = []desk.Command
 
@@ -42,11 +42,11 @@ func TestBellReportsColleaguesActions(t *testing.T) {
 		"reply and close":    {"lena", commands{&desk.ReplyTicket{Ticket: 1, Text: "No.", State: desk.TicketClosed}}, []string{"replied in " + about + " It is closed."}},
 		"several entries":    {"lena", commands{note, reply, note}, []string{"replied in " + about, "added a note to " + about + " It is waiting"}},
 		"note, then reply":   {"lena", commands{note, reply}, []string{"added a note", "replied in " + about}},
-		"mention of another": {"lena", commands{&desk.NoteTicket{Ticket: 1, Text: "@ana, the atlas"}}, []string{"added a note"}},
+		"mention of another": {"lena", commands{&desk.AddNote{Ticket: 1, Text: "@ana, the atlas"}}, []string{"added a note"}},
 		"note, then closed":  {"lena", commands{note, &desk.SetTicketState{Ticket: 1, State: desk.TicketClosed, NoAnswer: true}}, []string{"added a note", "set ticket 1 to closed"}},
 		"own actions":        {"ben", commands{note, reply, snooze, merge}, nil},
 		"snooze":             {"lena", commands{snooze}, []string{"Lena has snoozed " + about + " It returns on "}},
-		"snooze undone":      {"lena", commands{snooze, &desk.PostponeTicket{Ticket: 1}}, nil},
+		"snooze undone":      {"lena", commands{snooze, &desk.SnoozeTicket{Ticket: 1}}, nil},
 		"spam":               {"lena", commands{&desk.MarkSpam{Ticket: 1}}, []string{"Lena has marked " + about + " as spam."}},
 		"merge":              {"lena", commands{&desk.AssignTicket{Ticket: 2, To: "ana"}, merge}, []string{"Lena has merged ticket 1 into ticket 2 Mia – Globe?"}},
 		"merge that assigns": {"lena", commands{merge}, []string{"Ticket 1 has been merged into 2."}},
@@ -134,7 +134,7 @@ func TestBrowserBellFollowsUnmerge(t *testing.T) {
 func TestBellLinksToRemainingTicket(t *testing.T) {
 	v := stafftest.NewLive(t)
 	takeTicket(v, "ben")
-	v.Do("lena", &desk.NoteTicket{Ticket: 1, Text: "The atlas is on my desk"})
+	v.Do("lena", &desk.AddNote{Ticket: 1, Text: "The atlas is on my desk"})
 	v.Do("ben", &desk.MergeTickets{Ticket: 1, Into: 2})
 
 	board := v.OpenBoard(v.Session("ben"), nil)
@@ -176,8 +176,8 @@ func TestBellListsMentionOnce(t *testing.T) {
 func TestColleaguesActionsAreNewOnlyInBell(t *testing.T) {
 	v := stafftest.NewLive(t)
 	takeTicket(v, "ben")
-	v.Do("lena", &desk.NoteTicket{Ticket: 1, Text: "The atlas is on my desk"})
-	last := v.Do("lena", &desk.PostponeTicket{Ticket: 1, Until: v.Store.Now().Add(48 * time.Hour)})
+	v.Do("lena", &desk.AddNote{Ticket: 1, Text: "The atlas is on my desk"})
+	last := v.Do("lena", &desk.SnoozeTicket{Ticket: 1, Until: v.Store.Now().Add(48 * time.Hour)})
 
 	read := func(check func(desk.Reader, *notice.Inbox)) {
 		t.Helper()
@@ -231,7 +231,7 @@ func TestBrowserBellFollowsColleaguesActions(t *testing.T) {
 		s.WaitFor(fmt.Sprintf(check, rows, text, links))
 	}
 
-	v.Do("lena", &desk.NoteTicket{Ticket: 1, Text: "The atlas is on my desk"})
+	v.Do("lena", &desk.AddNote{Ticket: 1, Text: "The atlas is on my desk"})
 	waitForRow("Lena has added a note", 1, 1)
 	v.Do("ben", &desk.ReplyTicket{Ticket: 1, Text: "We have it."})
 	waitForRow("Ben has replied", 2, 2)

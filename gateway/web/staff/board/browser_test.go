@@ -301,7 +301,7 @@ func shift(v *stafftest.Live) []struct{ name, path, ready string } {
 	v.OpenMissedChat("x2", "", "hello")
 	k := v.OpenTicket("The scanner on the second floor makes stripes. Could somebody have a look, and where can I scan meanwhile?", "nora.k@example.org")
 	v.Do("ana", &desk.ReplyTicket{Ticket: k, Text: "Thank you for telling us.\n\nThere is another one beside the lifts on the first floor."})
-	v.Do("ben", &desk.NoteTicket{Ticket: k, Text: "Technician comes on Thursday."})
+	v.Do("ben", &desk.AddNote{Ticket: k, Text: "Technician comes on Thursday."})
 
 	v.Do("", &desk.IngestMail{
 		Group:      "main",

@@ -15,7 +15,7 @@ import (
 // handle translates an event into frames. replayed is true for events that the page missed while
 // disconnected, which do not ring.
 func (feed *eventFeed) handle(ctx context.Context, e desk.Event, replayed bool) error {
-	feed.dirty = feed.dirty || (e.Kind != desk.ChatMessageSeen && e.Kind != desk.DraftChanged && e.Kind != desk.WritingChanged)
+	feed.dirty = feed.dirty || (e.Kind != desk.ChatMessageSeen && e.Kind != desk.DraftChanged && e.Kind != desk.TicketTypingChanged)
 	if feed.changesSelf(&e) {
 		feed.meExpires = 0
 	}
@@ -58,7 +58,7 @@ func (feed *eventFeed) handle(ctx context.Context, e desk.Event, replayed bool) 
 		}
 	case desk.UrgencyChanged:
 		return feed.sendHelpCall(ctx, e, replayed)
-	case desk.WritingChanged:
+	case desk.TicketTypingChanged:
 		return feed.sendWriting(ctx, e, replayed)
 	case desk.DirectMessageSent:
 		if err := feed.sendMessage(ctx, e, replayed); err != nil || replayed {

@@ -264,12 +264,12 @@ type entry struct {
 	own       *row              // for participants, showing the patron's last message; nil if unclaimed
 	replied   *row              // for the owner, showing their own message; nil unless they wrote last
 	offered   *row              // for the transfer target; nil if there is no offer
-	anonymous *entry            // for partner staff (see desk.OnlyRung); nil if there are none
+	anonymous *entry            // for partner staff (see desk.IsOnlyRungAsFallback); nil if there are none
 }
 
 // shownTo returns the version of the entry that who may see.
 func (e *entry) shownTo(who desk.AccessSubject) *entry {
-	if desk.OnlyRung(who, e.object) {
+	if desk.IsOnlyRungAsFallback(who, e.object) {
 		return e.anonymous
 	}
 	return e
@@ -314,7 +314,7 @@ func readEntry(r desk.Reader, chat *desk.Chat, d *desk.Department) (*entry, erro
 	}
 
 	base.Owner = name(chat.Owner)
-	base.OwnerGone = chat.Told
+	base.OwnerGone = chat.OwnerLossNotified
 	if e.first != nil && e.first.Removed() {
 		e.first = lastPatronMessage(r, chat)
 	}

@@ -158,7 +158,7 @@ func noticeButton(e desk.Event) *command {
 func isPromiseEvent(e desk.Event) bool { return e.Kind == desk.WaitDue || e.Kind == desk.WaitLapsed }
 
 func isHelperLeftEvent(e desk.Event) bool {
-	return e.Kind == desk.StaffLeft && e.Value == desk.HelperWent
+	return e.Kind == desk.StaffLeft && e.Value == desk.ValueHelperLeft
 }
 
 // noticeWhile returns serverFrame.While for an event: the chat's state if the notification should

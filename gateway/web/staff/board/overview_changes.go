@@ -69,7 +69,7 @@ func (t *changeTracker) advance(seq uint64) {
 func (t *changeTracker) markStale(e *desk.Event) {
 	c := &t.stale
 	switch e.Kind {
-	case desk.ChatMessageSeen, desk.DraftChanged, desk.WritingChanged:
+	case desk.ChatMessageSeen, desk.DraftChanged, desk.TicketTypingChanged:
 		return
 	case desk.StaffChanged, desk.StaffDisabled, desk.DepartmentChanged, desk.LibraryChanged, desk.SettingChanged:
 		*c = staleSet{all: true}

@@ -112,11 +112,11 @@ func TestOnlineWhileAnyPageIsOpen(t *testing.T) {
 		t.Errorf("duty without an open page = %s, want gone, with the chat marked as lost", s.duty())
 	}
 	s.wait(61 * time.Second)
-	if !s.chat().Told {
+	if !s.chat().OwnerLossNotified {
 		t.Error("the patron was not told of the disconnection")
 	}
 	back := s.open(s.one, desk.NoShow) // a page that remembers nothing
-	if chat := s.chat(); chat.LostAt != 0 || chat.Told {
+	if chat := s.chat(); chat.LostAt != 0 || chat.OwnerLossNotified {
 		t.Error("the chat is still marked as lost after Ana reconnected")
 	}
 	s.leave(s.one, back)

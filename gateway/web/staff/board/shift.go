@@ -92,7 +92,7 @@ func (b *Board) readShift(r *http.Request, who *session.Identity, view *board) (
 
 		data.StaffNotices = rd.DepartmentsWithStaffNotice(who.Account)
 		if who.Role >= desk.RoleOperator {
-			if until := rd.Absence(who.Account, view.Now).Until; until != 0 {
+			if until := rd.OutOfOffice(who.Account, view.Now).Until; until != 0 {
 				data.AwayUntil = until.Std().In(b.Zone(rd, "")).Format("Monday, 2 January")
 			}
 
@@ -210,7 +210,7 @@ func (b *Board) readOnDuty(rd desk.Reader, departments []string) (rows []dutyRow
 			today := shift.Contains(now) || format(shift.From, time.DateOnly) == format(now, time.DateOnly)
 			if shift.Staff != "" && today && shift.Interval != grace.Interval {
 				hours := format(shift.From, "15:04") + "–" + format(shift.To, "15:04")
-				away := rd.Absence(shift.Staff, now).Overlaps(shift.Interval, now)
+				away := rd.OutOfOffice(shift.Staff, now).Overlaps(shift.Interval, now)
 				rows = append(rows, dutyRow{shift, session.StaffName(rd, shift.Staff), hours, away})
 			}
 		}

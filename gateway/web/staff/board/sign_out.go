@@ -327,7 +327,7 @@ func (b *Board) SignOutWithChats(w http.ResponseWriter, r *http.Request, who *se
 	cmd := &desk.CloseWebSession{Hash: who.Session, Leaves: true}
 	for _, chat := range chats {
 		choice := r.PostFormValue(signOutField(chat.Number))
-		p := desk.Handover{Chat: chat.Number, Mail: choice == toMail}
+		p := desk.ChatHandover{Chat: chat.Number, Mail: choice == toMail}
 		if to, ok := strings.CutPrefix(choice, toColleague); ok {
 			p.To = to
 		}

@@ -104,8 +104,8 @@ func existingUploads(rd desk.Reader, ids []string) (files []*desk.File) {
 func (b *Board) stopWriting(ctx context.Context, who *session.Identity) {
 	drafts, _ := desk.Get(ctx, b.Store, who.Actor, func(rd desk.Reader) []*desk.Draft { return rd.Drafts(0) })
 	for _, d := range drafts {
-		if d.Writing > b.Now() {
-			_ = b.Console.Tickets().SetWriting(ctx, who.Actor, d.Ticket, false)
+		if d.Typing > b.Now() {
+			_ = b.Console.Tickets().SetTyping(ctx, who.Actor, d.Ticket, false)
 		}
 	}
 }

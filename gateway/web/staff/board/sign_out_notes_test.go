@@ -177,7 +177,7 @@ func TestEndShiftAttachesOnlyTickedFiles(t *testing.T) {
 	}
 
 	// Ana has kept the ticket, and can still send the file.
-	l.Do("ana", &desk.AnswerWithFiles{Answer: desk.ReplyTicket{Ticket: ticket, Text: "Dear Kim"}, Files: files[:1]})
+	l.Do("ana", &desk.ReplyWithFiles{Reply: desk.ReplyTicket{Ticket: ticket, Text: "Dear Kim"}, Files: files[:1]})
 }
 
 func TestBrowserIgnoredClaimIsExplained(t *testing.T) {

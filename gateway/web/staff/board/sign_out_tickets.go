@@ -59,7 +59,7 @@ func (b *Board) signOutTickets(r *http.Request, rd desk.Reader, who *session.Ide
 			x.Where = d.Name
 		}
 
-		assignees := b.WithAbsences(rd, session.ReadAssignees(rd, t.Department))
+		assignees := b.WithOutOfOffice(rd, session.ReadAssignees(rd, t.Department))
 		for _, p := range assignees.People {
 			if p.Account != who.Account {
 				value := toColleague + p.Account

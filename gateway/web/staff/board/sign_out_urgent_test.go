@@ -34,7 +34,7 @@ func TestBrowserUrgentChatAtTheEndOfAShift(t *testing.T) {
 	proposes("to:ben")
 	lena := stafftest.NewScreen(t, v)
 	lena.SignIn("lena") // she stays off duty
-	v.Do("lena", &desk.AnswerUrgent{Chat: n})
+	v.Do("lena", &desk.AnswerHelpCall{Chat: n})
 	proposes("to:lena")
 	lena.Click("#start")
 	lena.WaitFor(`$("#duty").textContent.startsWith("You are on")`)
@@ -55,7 +55,7 @@ func TestBrowserHelperSignsOut(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
 	s, chats := startShift(t, v, "Mia", "Gita")
 	v.Do("ana", &desk.MarkUrgent{Chat: chats[1]})
-	v.Do("rosa", &desk.AnswerUrgent{Chat: chats[1]})
+	v.Do("rosa", &desk.AnswerHelpCall{Chat: chats[1]})
 	rosa := v.As("rosa")
 	rosa.PostAndFollow("/sign-out").AssertContains(t, http.StatusOK, "You are helping in chat 2", "Gita")
 	rosa.PostAndFollow("/sign-out/chats").AssertContains(t, http.StatusOK, "You are signed out")

@@ -43,7 +43,7 @@ func TestBoardAlone(t *testing.T) {
 		w := f["board"].(stafftest.Object)["waiting"].([]any)
 		return len(w) == 1 && w[0].(stafftest.Object)["rings"] != 0.0 && w[0].(stafftest.Object)["page"] == "/renew?x=1"
 	})
-	v.Eventually("the ring is known to be received", func() bool { return slices.Contains(v.Chat(n).Heard, "ana") })
+	v.Eventually("the ring is known to be received", func() bool { return slices.Contains(v.Chat(n).RingAcked, "ana") })
 
 	ana.Send(stafftest.Object{"type": "run", "id": "claim-0001", "chat": n, "command": "claim", "values": stafftest.Object{}})
 	if a := ana.Answer("claim-0001"); a["refused"] != nil || v.Chat(n).Owner != "ana" {

@@ -54,7 +54,7 @@ func (c *ticketChanges) skipTo(seq uint64) {
 }
 
 func (c *ticketChanges) add(e *desk.Event) {
-	if e.Ticket == 0 || e.Kind == desk.DraftChanged || e.Kind == desk.WritingChanged {
+	if e.Ticket == 0 || e.Kind == desk.DraftChanged || e.Kind == desk.TicketTypingChanged {
 		return
 	}
 

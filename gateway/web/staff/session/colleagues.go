@@ -22,14 +22,14 @@ type Colleagues struct {
 	People []*desk.Staff
 	More   bool
 
-	awaySuffixes map[string]string // by account; see WithAbsences
+	awaySuffixes map[string]string // by account; see WithOutOfOffice
 }
 
 // Label returns a person's name in the picker.
 func (c Colleagues) Label(p *desk.Staff) string { return p.Name + c.awaySuffixes[p.Account] }
 
-// WithAbsences returns a copy of c whose labels say who is out of office, and until when.
-func (s *Service) WithAbsences(rd desk.Reader, c Colleagues) Colleagues {
+// WithOutOfOffice returns a copy of c whose labels say who is out of office, and until when.
+func (s *Service) WithOutOfOffice(rd desk.Reader, c Colleagues) Colleagues {
 	zone := s.Zone(rd, "")
 	c.awaySuffixes = map[string]string{}
 	for _, p := range c.People {

@@ -56,7 +56,7 @@ func (p *Pages) AwayPage(w http.ResponseWriter, r *http.Request, who *session.Id
 func (p *Pages) absentee(r *http.Request, who *session.Identity) (*desk.Staff, error) {
 	return desk.Read(r.Context(), p.Store, who.Actor, func(rd desk.Reader) (*desk.Staff, error) {
 		member, err := rd.StaffMember(cmp.Or(r.URL.Query().Get("for"), who.Account))
-		if err == nil && !rd.MaySetAbsence(member) {
+		if err == nil && !rd.MaySetOutOfOffice(member) {
 			return nil, &desk.Error{Code: desk.NotAllowed}
 		}
 		return member, err
@@ -77,7 +77,7 @@ func (p *Pages) showAway(w http.ResponseWriter, r *http.Request, who *session.Id
 	}
 
 	return p.Show(w, r, who, "away", page, func(rd desk.Reader) error {
-		absence := rd.Absence(member.Account, p.Now())
+		absence := rd.OutOfOffice(member.Account, p.Now())
 		data.Tomorrow = p.tomorrow(rd, "")
 		data.Away = p.formatDate(rd, absence.Until, longDateLayout)
 		data.Back = p.formatDate(rd, absence.Until, time.DateOnly)
@@ -91,24 +91,24 @@ func (p *Pages) showAway(w http.ResponseWriter, r *http.Request, who *session.Id
 			department = member.Departments[0]
 		}
 
-		staff := p.WithAbsences(rd, session.ReadColleagues(rd, department, desk.RoleOperator, absence.Deputy))
+		staff := p.WithOutOfOffice(rd, session.ReadColleagues(rd, department, desk.RoleOperator, absence.Deputy))
 		data.MorePeople = staff.More
 		data.Deputies = staff.Only(func(m *desk.Staff) bool { return m.Account != member.Account }).Choices(absence.Deputy)
 		if data.For == nil && who.Role >= desk.RoleLead {
-			data.Colleagues = p.readColleagueAbsences(rd, who)
+			data.Colleagues = p.readColleaguesOutOfOffice(rd, who)
 		}
 		return nil
 	})
 }
 
-// readColleagueAbsences lists the colleagues whose absence the user may set, sorted by name.
-func (p *Pages) readColleagueAbsences(rd desk.Reader, who *session.Identity) (rows []awayRow) {
+// readColleaguesOutOfOffice lists the colleagues whose absence the user may set, sorted by name.
+func (p *Pages) readColleaguesOutOfOffice(rd desk.Reader, who *session.Identity) (rows []awayRow) {
 	for _, member := range rd.StaffList() {
-		if member.Account == who.Account || !rd.MaySetAbsence(member) {
+		if member.Account == who.Account || !rd.MaySetOutOfOffice(member) {
 			continue
 		}
 
-		absence := rd.Absence(member.Account, p.Now())
+		absence := rd.OutOfOffice(member.Account, p.Now())
 		row := awayRow{Staff: member, Away: p.formatDate(rd, absence.Until, longDateLayout)}
 		if absence.Deputy != "" {
 			row.Deputy = session.StaffName(rd, absence.Deputy)
@@ -133,7 +133,7 @@ func (p *Pages) SetAway(w http.ResponseWriter, r *http.Request, who *session.Ide
 		return p.showAway(w, r, who, err)
 	}
 
-	cmd := &desk.SetAbsence{Absence: desk.Absence{Deputy: deputy}}
+	cmd := &desk.SetOutOfOffice{OutOfOffice: desk.OutOfOffice{Deputy: deputy}}
 	ended := "Welcome back! Out of office is turned off."
 	isBack := "You are back"
 	path := "/away"
@@ -157,7 +157,7 @@ func (p *Pages) SetAway(w http.ResponseWriter, r *http.Request, who *session.Ide
 		if !ok {
 			return p.showAway(w, r, who, form.Wrong(wrongDay, "date").Err())
 		}
-		cmd.Absence.Until = desk.TimeOf(time.Date(day.Year(), day.Month(), day.Day(), 0, 0, 0, 0, zone))
+		cmd.OutOfOffice.Until = desk.TimeOf(time.Date(day.Year(), day.Month(), day.Day(), 0, 0, 0, 0, zone))
 		message = "Saved. " + isBack + " on " + day.Format(longDateLayout) + "."
 	}
 

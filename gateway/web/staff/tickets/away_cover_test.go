@@ -79,7 +79,7 @@ func TestAbsenceShowsOnTheChatsPageAndTheRota(t *testing.T) {
 	}
 	assertMarked("/board/shift", 0)
 
-	l.Do("lena", &desk.SetAbsence{Account: "ana", Absence: desk.Absence{Until: desktest.Start.Add((4*24 - 10) * time.Hour)}})
+	l.Do("lena", &desk.SetOutOfOffice{Account: "ana", OutOfOffice: desk.OutOfOffice{Until: desktest.Start.Add((4*24 - 10) * time.Hour)}})
 	assertMarked("/board/shift", 1)
 	assertMarked("/rota/reference", 3) // Tuesday to Thursday
 	l.As("ana").Get("/board/shift").AssertContains(t, http.StatusOK, "You are out of office until Friday, 11 September.")

@@ -137,7 +137,7 @@ func (p *Pages) AssignMany(w http.ResponseWriter, r *http.Request, who *session.
 		if err != nil {
 			return err
 		}
-		action = withRemark("assigned to "+name, p.ops(r, who).AbsenceNotice(r.Context(), to, p.Now(), result.Change.Tickets()...))
+		action = withRemark("assigned to "+name, p.ops(r, who).OutOfOfficeNotice(r.Context(), to, p.Now(), result.Change.Tickets()...))
 	}
 
 	return p.finishBulk(w, r, withUndo(listURL(r), result.Change), result.Done, len(result.Refused), "ticket", action,

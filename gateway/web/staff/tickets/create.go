@@ -78,7 +78,7 @@ func (p *Pages) showNewTicket(
 			}
 		}
 
-		data.Colleagues = p.WithAbsences(rd, session.ReadAssignees(rd, data.Department, data.Assignee))
+		data.Colleagues = p.WithOutOfOffice(rd, session.ReadAssignees(rd, data.Department, data.Assignee))
 		data.Chosen = p.readUploads(rd, data.NewTicket.Files)
 		return nil
 	})
@@ -98,7 +98,7 @@ func (p *Pages) Create(w http.ResponseWriter, r *http.Request, who *session.Iden
 		Files:      r.PostForm["file"],
 		Formatted:  isFormatted(r),
 		Holding:    hasHoldingReply(r),
-		For:        desk.ForMaker,
+		For:        desk.ForCreator,
 		Question:   form.Field(r, "question"),
 	}
 	if !r.PostForm.Has("separate") {
@@ -148,7 +148,7 @@ func (p *Pages) Create(w http.ResponseWriter, r *http.Request, who *session.Iden
 	if reply.AssignError != nil {
 		finish = p.NotDone
 		message += " It could not be assigned to that colleague."
-	} else if notice := p.ops(r, who).AbsenceNotice(r.Context(), cmd.Assignee, p.Now(), reply.Ticket); notice != "" {
+	} else if notice := p.ops(r, who).OutOfOfficeNotice(r.Context(), cmd.Assignee, p.Now(), reply.Ticket); notice != "" {
 		message += " " + notice
 	}
 

@@ -49,9 +49,9 @@ func (d *newTicketData) restore(draft *desk.NewTicketDraft) {
 	}
 }
 
-// KeepNew handles POST /tickets/new/kept, which autosaves the Create ticket form. The Discard button
+// SaveNewTicketDraft handles POST /tickets/new/kept, which autosaves the Create ticket form. The Discard button
 // posts an empty form.
-func (p *Pages) KeepNew(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+func (p *Pages) SaveNewTicketDraft(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	if !isFormAuthor(r, who) {
 		return wrongAuthorProblem()
 	}

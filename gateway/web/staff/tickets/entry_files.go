@@ -38,7 +38,7 @@ func (p *Pages) NoteFile(w http.ResponseWriter, r *http.Request, who *session.Id
 	}
 
 	attached, err := desk.Read(r.Context(), p.Store, who.Actor, func(rd desk.Reader) ([]*desk.File, error) {
-		return rd.Attached(n, entry)
+		return rd.AttachedFiles(n, entry)
 	})
 	if err != nil {
 		return err

@@ -46,7 +46,7 @@ func TestErasurePageNamesFlaggedTickets(t *testing.T) {
 	l.Do("", &desk.AskQuestion{ID: "a", Department: "reference", Question: "I need the Blackfen divorce records", Email: "bea@x.test"})
 	l.Do("", &desk.AskQuestion{ID: "b", Department: "reference", Question: "Maps?", Email: "cy@x.test"})
 	l.Do("ana", &desk.MergeTickets{Ticket: 1, Into: 2})
-	l.Do("ana", &desk.NoteTicket{Ticket: 2, Text: "The Blackfen divorce records are upstairs"})
+	l.Do("ana", &desk.AddNote{Ticket: 2, Text: "The Blackfen divorce records are upstairs"})
 	l.Do("rosa", &desk.Erase{Person: desk.Person{Email: "bea@x.test"}})
 	l.Do("", &desk.ContinueErasure{})
 
@@ -58,8 +58,8 @@ func TestErasurePageNamesFlaggedTickets(t *testing.T) {
 func TestErasurePreviewShowsMentions(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	l.Do("", &desk.AskQuestion{ID: "a", Department: "reference", Question: "Maps?", Email: "bea@x.test"})
-	l.Do("ana", &desk.NoteTicket{Ticket: 1, Text: strings.Repeat("Can you mark long overdue books? ", 52)})
-	l.Do("ana", &desk.NoteTicket{Ticket: 1, Text: "Mark J. Long or Mark.Long"})
+	l.Do("ana", &desk.AddNote{Ticket: 1, Text: strings.Repeat("Can you mark long overdue books? ", 52)})
+	l.Do("ana", &desk.AddNote{Ticket: 1, Text: "Mark J. Long or Mark.Long"})
 
 	v := l.As("rosa")
 	v.Post("/erase", "name", "Mark Long").AssertContains(t, http.StatusOK,

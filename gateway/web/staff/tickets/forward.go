@@ -46,9 +46,9 @@ func postedForward(r *http.Request) desk.ForwardDraft {
 	}
 }
 
-// KeepForward handles POST /tickets/{ticket}/forward/kept, which is KeepDraft for the Forward form. The
+// SaveForwardDraft handles POST /tickets/{ticket}/forward/kept, which is SaveDraft for the Forward form. The
 // Discard button posts an empty form.
-func (p *Pages) KeepForward(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
+func (p *Pages) SaveForwardDraft(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	if !isFormAuthor(r, who) {
 		return wrongAuthorProblem()
 	}

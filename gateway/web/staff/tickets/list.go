@@ -103,7 +103,7 @@ func (l ticketList) Waits() bool {
 }
 
 // Snoozed reports whether this is the list of snoozed tickets.
-func (l ticketList) Snoozed() bool { return l.State == string(desk.ListPostponed) }
+func (l ticketList) Snoozed() bool { return l.State == string(desk.ListSnoozed) }
 
 // Spam reports whether this is the spam list.
 func (l ticketList) Spam() bool { return l.State == string(desk.ListSpam) }
@@ -304,7 +304,7 @@ func (p *Pages) readViews(rd desk.Reader, l ticketList, me string, result listRe
 			view("Unassigned", "", "nobody"),
 			view("All open", "", colleague),
 			view("Waiting for patron", desk.TicketPending, base.Whose),
-			view("Snoozed", desk.ListPostponed, base.Whose),
+			view("Snoozed", desk.ListSnoozed, base.Whose),
 			view("Closed", desk.TicketClosed, base.Whose),
 		},
 		All:      view("All tickets", "all", base.Whose),

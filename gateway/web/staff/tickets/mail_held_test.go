@@ -37,7 +37,7 @@ func TestHeldMailInALongTicket(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	n := l.OpenTicket("Is the library open?", "mara@patron.example")
 	for range 60 {
-		l.Do("ana", &desk.NoteTicket{Ticket: n, Text: "Asked the caretaker."})
+		l.Do("ana", &desk.AddNote{Ticket: n, Text: "Asked the caretaker."})
 	}
 	l.IngestForgedMail("1", desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
 	at := fmt.Sprintf("/tickets/%d", n)

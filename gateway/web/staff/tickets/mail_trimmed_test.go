@@ -26,7 +26,7 @@ func TestBrowserShowsTrimmedText(t *testing.T) {
 	s.WaitFor(`!$(".trimmed a").checkVisibility() && $(".entry-head").textContent.includes("May repeat redacted text")`)
 	s.Click(".trimmed summary")
 
-	v.Do("ana", &desk.NoteTicket{Ticket: n, Text: "Ordered."})
+	v.Do("ana", &desk.AddNote{Ticket: n, Text: "Ordered."})
 	s.WaitFor(`$(".staff-note") && $(".trimmed a").checkVisibility() && $(".trimmed").textContent.includes("<b>")`)
 	s.CheckLayout("ticket-trimmed")
 

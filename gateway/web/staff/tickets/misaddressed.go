@@ -27,7 +27,7 @@ func addressChangeSince(rd desk.Reader, e *desk.TicketEntry) *addressChange {
 		return nil
 	}
 
-	t, err := rd.TicketItself(e.Ticket)
+	t, err := rd.UnmergedTicket(e.Ticket)
 	if err != nil || t.Parent != 0 || t.Email == "" || t.Masked() || t.BySMS() {
 		return nil
 	}
@@ -68,7 +68,7 @@ func (t *ticketData) DraftContains(text string) bool {
 
 // sentFiles returns the files that staff sent with an entry, in the ticket or from its chat.
 func sentFiles(rd desk.Reader, e *desk.TicketEntry) ([]*desk.File, error) {
-	sent, err := rd.Attached(e.Ticket, e.N)
+	sent, err := rd.AttachedFiles(e.Ticket, e.N)
 	if err != nil {
 		return nil, err
 	}

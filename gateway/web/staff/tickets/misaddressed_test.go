@@ -25,7 +25,7 @@ func TestReplyToOldAddressCanBeReused(t *testing.T) {
 	l, files := newMapLibrary(t)
 	const warning = "An earlier reply"
 	answer := desk.ReplyTicket{Ticket: 1, Text: "**Upstairs.**", Formatted: true, State: desk.TicketPending}
-	entry := l.Do("ana", &desk.AnswerWithFiles{Answer: answer, Files: files}).Entry
+	entry := l.Do("ana", &desk.ReplyWithFiles{Reply: answer, Files: files}).Entry
 	deliverReply(l, 1, entry)
 	reuse := "/tickets/1/entries/" + stafftest.Decimal(entry) + "/reuse"
 

@@ -183,14 +183,14 @@ type lookUpData struct {
 	Problem string // why the lookup failed
 	Found   []desk.Patron
 	Total   int
-	Tried   ticketops.RuledOut
+	Tried   ticketops.RuledOutAddresses
 	Email   triage.FollowUp
 	Undone  uint64 // the ticket of a cancelled email whose text Email holds; 0 = none
 }
 
 // restore takes the subject and text from a ticket's cancelled email, if it was written for this chat.
 func (d *lookUpData) restore(rd desk.Reader, ticket uint64) {
-	t := session.OrNil(rd.TicketItself(ticket))
+	t := session.OrNil(rd.UnmergedTicket(ticket))
 	origin := session.OrNil(rd.Entry(ticket, 1))
 	email := session.OrNil(rd.Entry(ticket, 2))
 	if t == nil || origin == nil || email == nil || origin.Ref != d.Chat || email.Mail != desk.OutUndone {
@@ -249,10 +249,10 @@ func (p *Pages) LookUpPage(w http.ResponseWriter, r *http.Request, who *session.
 	})
 }
 
-// ReachPatron handles POST /missed/{chat}/reach. It emails a person found in the directory to ask
+// ContactPatron handles POST /missed/{chat}/reach. It emails a person found in the directory to ask
 // whether they started the chat.
-func (p *Pages) ReachPatron(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
-	cmd := ticketops.Outreach{
+func (p *Pages) ContactPatron(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
+	cmd := ticketops.PatronContact{
 		Chat:    n,
 		Name:    form.Field(r, "name"),
 		Email:   form.Field(r, "email"),
@@ -260,7 +260,7 @@ func (p *Pages) ReachPatron(w http.ResponseWriter, r *http.Request, who *session
 		Text:    form.Text(r.PostFormValue("text")),
 	}
 
-	result, err := p.ops(r, who).ReachPatron(r.Context(), cmd)
+	result, err := p.ops(r, who).ContactPatron(r.Context(), cmd)
 	if e := session.Refusal(err, desk.Busy, desk.Exists, desk.NotAllowed, desk.Invalid); e != nil && e.Field != "" {
 		reason := wording.Refusal(e, map[string]string{"chat": strconv.FormatUint(n, 10)})
 		return p.NotDone(w, r, "/missed", "Nothing was sent: "+reason+".")

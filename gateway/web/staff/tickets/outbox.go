@@ -158,7 +158,7 @@ func isSuspended(rd desk.Reader, m *desk.MailOut) bool {
 		return false
 	}
 
-	t, err := rd.TicketItself(m.Ticket)
+	t, err := rd.UnmergedTicket(m.Ticket)
 	return err == nil && rd.LibraryMailDisabled(t.Department)
 }
 

@@ -19,7 +19,7 @@ func (p *Pages) htmlPart(r *http.Request, who *session.Identity, m *desk.MailOut
 	}
 
 	attached, err := desk.Read(r.Context(), p.Store, who.Actor, func(rd desk.Reader) ([]*desk.File, error) {
-		return rd.Attached(m.Ticket, m.Entry)
+		return rd.AttachedFiles(m.Ticket, m.Entry)
 	})
 	if err != nil {
 		return "", desk.IgnoreHidden(err)

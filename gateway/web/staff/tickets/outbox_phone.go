@@ -36,7 +36,7 @@ func (p *Pages) readDemoPhone(rd desk.Reader, r *http.Request) *phoneView {
 				continue
 			}
 
-			files, _ := rd.Attached(e.Ticket, e.N) // the ticket is readable
+			files, _ := rd.AttachedFiles(e.Ticket, e.N) // the ticket is readable
 			for _, f := range files {
 				e.Text += "\n" + web.FileURL(p.deps.Files.Base(), f.ID, "")
 			}

@@ -65,7 +65,7 @@ func TestNobodyIsLookedUpWithoutADirectory(t *testing.T) {
 func TestBrowserWrongPerson(t *testing.T) {
 	v := stafftest.NewLive(t)
 	n := v.OpenMissedChat("p1", "Mia", "Why is my card blocked?")
-	ticket := v.Do("ana", &desk.ReachPatron{Chat: n, Name: "Mia", Email: "mia@example.org"}).Ticket
+	ticket := v.Do("ana", &desk.ContactPatron{Chat: n, Name: "Mia", Email: "mia@example.org"}).Ticket
 	v.As("ana").PostAndFollow("/tickets/close", "ticket", fmt.Sprint(ticket)).AssertContains(t, http.StatusOK, "choose Wrong person")
 
 	s := stafftest.NewScreen(t, v)
@@ -92,7 +92,7 @@ func TestLookUpMarksWrongPerson(t *testing.T) {
 	n := l.OpenMissedChat("p1", "Mia", "Why is my card blocked?")
 	other := l.OpenMissedChat("p2", "Mia", "Hello?")
 	reach := func(chat uint64) uint64 {
-		return l.Do("ana", &desk.ReachPatron{Chat: chat, Name: "Mia", Email: "mia@example.org"}).Ticket
+		return l.Do("ana", &desk.ContactPatron{Chat: chat, Name: "Mia", Email: "mia@example.org"}).Ticket
 	}
 	l.Do("ana", &desk.UndoReply{Ticket: reach(other), Entry: 2})
 	l.Do("ana", &desk.MarkWrongPerson{Ticket: reach(n), Chat: n})

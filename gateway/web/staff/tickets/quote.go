@@ -66,7 +66,7 @@ func readQuote(rd desk.Reader, t *ticketData) *quoteView {
 func (t *ticketData) firstAudience(rd desk.Reader) (own *desk.Ticket, to []string) {
 	for _, c := range t.Correspondents {
 		if c.Ticked && own == nil {
-			own, _ = rd.TicketItself(c.Ticket) // the readers of t may read it
+			own, _ = rd.UnmergedTicket(c.Ticket) // the readers of t may read it
 		}
 		if c.Ticked && own != nil && c.Ticket == own.Number {
 			to = append(to, c.Email)

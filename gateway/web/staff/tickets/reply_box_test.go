@@ -37,7 +37,7 @@ func TestForwardPreselectsTheConversationAndLink(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	n := reportBrokenLink(l)
 	l.Do("ana", &desk.ReplyTicket{Ticket: n, Text: "I will ask."})
-	l.Do("ana", &desk.NoteTicket{Ticket: n, Text: "She sounded upset."})
+	l.Do("ana", &desk.AddNote{Ticket: n, Text: "She sounded upset."})
 	l.IngestPatronMail("2", "ok thanks, bye", desk.MailCandidate{Kind: desk.ByToken, Ticket: n})
 
 	answer := tellBot(l, n, "!forward "+serviceDesk+" Can you check?")

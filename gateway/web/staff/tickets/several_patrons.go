@@ -14,7 +14,7 @@ import (
 func withParts(rd desk.Reader, t *desk.Ticket) []*desk.Ticket {
 	all := []*desk.Ticket{t}
 	for _, n := range t.Parts {
-		if part := session.OrNil(rd.TicketItself(n)); part != nil {
+		if part := session.OrNil(rd.UnmergedTicket(n)); part != nil {
 			all = append(all, part)
 		}
 	}

@@ -17,7 +17,7 @@ func isSuperseded(err error) bool {
 	return e != nil && e.Field == desk.FieldDraft
 }
 
-// pageID returns the value for desk.KeepDraft.Page.
+// pageID returns the value for desk.SaveDraft.Page.
 func pageID(r *http.Request) uint64 {
 	n, _ := form.Number(r.PostFormValue("page"), 1<<53)
 	return n

@@ -51,7 +51,7 @@ type ticketData struct {
 	Unanswered     bool        // a patron is waiting for an answer
 	Seen           uint64      // event seq at which the page was read
 	Draft          *desk.Draft // the user's draft; never nil
-	Writers        writersView
+	Typists        writersView
 	News           []entryView // entries added since the reply was started
 	Doubtful       bool        // the patron is known only from a held email
 	Unchecked      bool        // the patron's last email did not pass sender authentication
@@ -73,7 +73,7 @@ type ticketData struct {
 	Quote          *quoteView
 	SMS            *smsView         // nil unless the patron is answered by SMS
 	Overlooked     []string         // warnings; see desk.ReplyPerson
-	SideAuthor     string           // see desk.Reader.SideMessage
+	SideAuthor     string           // see desk.Reader.ThirdPartyMessage
 	Rich           bool             // the reply can be formatted, unlike a text message
 	OpenBox        string           // see openBox
 	DefaultStatus  desk.TicketState // see defaultStatus
@@ -405,7 +405,7 @@ func (p *Pages) readFormOptions(rd desk.Reader, t *ticketData) {
 	staff := session.ReadAssignees(rd, t.Department, t.Assignee)
 	t.MorePeople = staff.More
 	for _, member := range staff.People {
-		absence := rd.Absence(member.Account, p.Now())
+		absence := rd.OutOfOffice(member.Account, p.Now())
 		t.People = append(t.People, assigneeOption{
 			Account: member.Account,
 			Name:    member.Name,
@@ -462,7 +462,7 @@ func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) en
 		view.Who = e.Name
 		view.Sender = e.Email
 	default:
-		own := cmp.Or(session.OrNil(rd.TicketItself(e.Ticket)), t.Ticket) // a merged ticket has its own patron
+		own := cmp.Or(session.OrNil(rd.UnmergedTicket(e.Ticket)), t.Ticket) // a merged ticket has its own patron
 		view.Who = cmp.Or(e.Email, own.Name, "Patron")
 	}
 

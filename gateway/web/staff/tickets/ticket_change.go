@@ -166,7 +166,7 @@ func (p *Pages) Assign(w http.ResponseWriter, r *http.Request, who *session.Iden
 		if err != nil {
 			return err
 		}
-		text = strings.TrimSpace("Ticket assigned to " + name + ". " + p.ops(r, who).AbsenceNotice(r.Context(), to, p.Now(), n))
+		text = strings.TrimSpace("Ticket assigned to " + name + ". " + p.ops(r, who).OutOfOfficeNotice(r.Context(), to, p.Now(), n))
 	}
 
 	return p.finishEdit(w, r, n, result, text, assignErr)

@@ -23,7 +23,7 @@ func (p *Pages) addTranscriptAndFiles(rd desk.Reader, x *entryView) error {
 	}
 
 	if x.From == desk.FromStaff {
-		found, err := rd.Attached(x.Ticket, x.N)
+		found, err := rd.AttachedFiles(x.Ticket, x.N)
 		if err != nil {
 			return err
 		}

@@ -51,9 +51,9 @@ func readDraft(rd desk.Reader, n uint64) *desk.Draft {
 	return cmp.Or(session.OrNil(rd.Draft(n)), &desk.Draft{})
 }
 
-// KeepDraft handles POST /tickets/{ticket}/kept, which autosaves the user's draft. On a version
+// SaveDraft handles POST /tickets/{ticket}/kept, which autosaves the user's draft. On a version
 // conflict it responds with the stored draft.
-func (p *Pages) KeepDraft(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
+func (p *Pages) SaveDraft(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	if !isFormAuthor(r, who) {
 		return wrongAuthorProblem()
 	}
@@ -145,7 +145,7 @@ func (p *Pages) readNewEntries(rd desk.Reader, t *ticketData) {
 		return
 	}
 
-	for _, e := range rd.News(t.Ticket, since) {
+	for _, e := range rd.EntriesSince(t.Ticket, since) {
 		e.Text = wording.Cut(richtext.Text(e.Text, e.Formatted), newEntryRunes) // the thread has all of it
 		t.News = append(t.News, p.entryView(rd, t, e))
 	}
@@ -163,7 +163,7 @@ type writer struct {
 }
 
 func (p *Pages) readWriters(rd desk.Reader, t *desk.Ticket) writersView {
-	found := rd.Writers(t, p.Now())
+	found := rd.Typists(t, p.Now())
 	if len(found) == 0 {
 		return writersView{}
 	}

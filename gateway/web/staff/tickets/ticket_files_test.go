@@ -20,7 +20,7 @@ func attachedTo(l *stafftest.Library, n uint64) (names []string) {
 	entries := l.Entries(n)
 	l.Read(func(rd desk.Reader) error {
 		for _, e := range entries {
-			found, err := rd.Attached(n, e.N)
+			found, err := rd.AttachedFiles(n, e.N)
 			if err != nil {
 				return err
 			}

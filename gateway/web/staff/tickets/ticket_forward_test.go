@@ -37,7 +37,7 @@ func ingestTeamMail(l *stafftest.Library, ticket uint64, text string, cc ...stri
 func TestForwardForm(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	n := l.IngestPatronMail("1", "I get error 403.")
-	l.Do("ana", &desk.NoteTicket{Ticket: n, Text: "She sounded upset."})
+	l.Do("ana", &desk.AddNote{Ticket: n, Text: "She sounded upset."})
 	ana := l.As("ana")
 
 	body := ana.Get(stafftest.TicketURL(n) + "?forward=new").Body

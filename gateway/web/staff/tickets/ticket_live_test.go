@@ -54,7 +54,7 @@ func TestHeldAndSpamEmailHasNoLinksOrPictures(t *testing.T) {
 func TestFormattingBelongsToOneDraft(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	n := l.OpenTicket("May I renew?", "mia@patron.example")
-	l.Do("ana", &desk.KeepDraft{Ticket: n, Text: "**Yes**", Note: "Check her fines.", Formatted: true})
+	l.Do("ana", &desk.SaveDraft{Ticket: n, Text: "**Yes**", Note: "Check her fines.", Formatted: true})
 
 	for _, want := range []bool{true, false} {
 		l.Do("ana", &desk.AddDraftLine{Ticket: n, Text: "Until May."})
@@ -165,7 +165,7 @@ func TestBrowserConfirmationEndsWithTheUndoPeriod(t *testing.T) {
 	s.WaitFor(`$("main > .flash") && $("#undo")`)
 
 	v.AdvanceClock(2 * time.Minute)
-	v.Do("lena", &desk.NoteTicket{Ticket: n, Text: "She phoned too."})
+	v.Do("lena", &desk.AddNote{Ticket: n, Text: "She phoned too."})
 	s.WaitFor(`$(".thread").textContent.includes("phoned") && !$("main > .flash")`)
 	s.WaitFor(`document.activeElement === $("#dock")`) // from Reply, a space would open the reply box
 }

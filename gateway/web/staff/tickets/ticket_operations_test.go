@@ -31,8 +31,8 @@ func tellBot(l *stafftest.Library, ticket uint64, body string) console.Answer {
 func describeTicket(l *stafftest.Library, n uint64) string {
 	t := l.ReadTicket(n)
 	words := []string{"#" + stafftest.Decimal(t.Number), t.Department, cmp.Or(t.Assignee, "unassigned"), string(t.List())}
-	if t.PostponedUntil != 0 {
-		words = append(words, t.PostponedUntil.Std().UTC().Format("Mon 2"))
+	if t.SnoozedUntil != 0 {
+		words = append(words, t.SnoozedUntil.Std().UTC().Format("Mon 2"))
 	}
 	words = append(words, t.Tags...)
 
@@ -257,7 +257,7 @@ func TestUndoOfHandOverRestoresStatusAndSnooze(t *testing.T) {
 				l := newTwoTicketLibrary(t)
 				l.Do("ana", &desk.ReplyTicket{Ticket: 1, Text: "Yes.", State: c.status})
 				if c.snoozed {
-					l.Do("ana", &desk.PostponeTicket{Ticket: 1, Until: l.Store.Now().Add(72 * time.Hour)})
+					l.Do("ana", &desk.SnoozeTicket{Ticket: 1, Until: l.Store.Now().Add(72 * time.Hour)})
 				}
 				want := valuesOf(l, 1)
 

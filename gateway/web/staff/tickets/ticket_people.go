@@ -25,9 +25,9 @@ type correspondentView struct {
 // open tickets.
 func (p *Pages) readPeople(rd desk.Reader, t *ticketData, me string) {
 	t.MergeOffers = readMergeOffers(rd, t.Ticket)
-	t.Writers = p.readWriters(rd, t.Ticket)
-	for _, o := range rd.AlsoOpen(t.Ticket) {
-		split := desk.SplitApart(t.Ticket, o)
+	t.Typists = p.readWriters(rd, t.Ticket)
+	for _, o := range rd.OtherOpenTickets(t.Ticket) {
+		split := desk.RelatedBySplit(t.Ticket, o)
 		unread := o.UnreadFor(me) > 0
 		t.AlsoOpen = append(t.AlsoOpen, otherTicket{
 			Ticket: o,
@@ -47,12 +47,12 @@ func (t *ticketData) readRecipients(rd desk.Reader) {
 	t.listCorrespondents(who.People)
 
 	for _, p := range who.People {
-		if p.Overlooked && (who.Side == nil || !desk.SameAddress(who.Side.Email, p.Email)) {
+		if p.Overlooked && (who.ThirdPartyMessage == nil || !desk.SameAddress(who.ThirdPartyMessage.Email, p.Email)) {
 			t.Overlooked = append(t.Overlooked, p.Warning())
 		}
 	}
-	if who.Side != nil {
-		t.SideAuthor = who.Side.Email
+	if who.ThirdPartyMessage != nil {
+		t.SideAuthor = who.ThirdPartyMessage.Email
 	}
 
 	chosen := t.Draft.Options.Chosen

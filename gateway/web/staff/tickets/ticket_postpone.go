@@ -36,10 +36,10 @@ type offListView struct {
 
 func (p *Pages) readOffList(rd desk.Reader, t *ticketData) {
 	x := &t.OffList
-	x.Until = p.MomentFor(rd, t.Department, t.PostponedUntil)
+	x.Until = p.MomentFor(rd, t.Department, t.SnoozedUntil)
 	x.Tomorrow = p.tomorrow(rd, t.Department)
 	x.Days = p.snoozeOptions(rd, t.Department)
-	x.By = session.StaffName(rd, t.PostponedBy)
+	x.By = session.StaffName(rd, t.SnoozedBy)
 	if t.Spam {
 		x.Spammer = rd.SpamSender(t.Ticket)
 		x.Answered = rd.AnsweredElsewhere(t.Ticket)
@@ -81,10 +81,10 @@ func (p *Pages) snoozeOptions(rd desk.Reader, department string) (out []snoozeOp
 	return out
 }
 
-// Postpone handles POST /tickets/{ticket}/postpone. It snoozes the ticket until the department's
+// Snooze handles POST /tickets/{ticket}/postpone. It snoozes the ticket until the department's
 // first open day on or after the given date, or until the patron writes. "back-now" ends the
 // snooze.
-func (p *Pages) Postpone(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
+func (p *Pages) Snooze(w http.ResponseWriter, r *http.Request, who *session.Identity, n uint64) error {
 	if r.PostFormValue("back-now") != "" {
 		return p.edit(w, r, who, n, ticketops.Unsnooze(), "Ticket unsnoozed.")
 	}
@@ -109,8 +109,8 @@ func (p *Pages) Postpone(w http.ResponseWriter, r *http.Request, who *session.Id
 	return p.edit(w, r, who, n, ticketops.Snooze(day, seenSeq(r)), message)
 }
 
-// PostponeMany handles POST /tickets/postpone, which snoozes or unsnoozes the selected tickets.
-func (p *Pages) PostponeMany(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
+// SnoozeMany handles POST /tickets/postpone, which snoozes or unsnoozes the selected tickets.
+func (p *Pages) SnoozeMany(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
 	if r.PostFormValue("back-now") != "" {
 		return p.editMany(w, r, who, ticketops.Unsnooze(), conflictReason)
 	}

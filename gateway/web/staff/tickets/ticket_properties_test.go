@@ -18,7 +18,7 @@ import (
 // valuesOf writes down the values of a ticket that its line shows.
 func valuesOf(l *stafftest.Library, n uint64) string {
 	t := l.ReadTicket(n)
-	return fmt.Sprint(t.Assignee, "|", t.Department, "|", t.State, "|", t.PostponedUntil, "|", t.Spam, "|", t.Tags)
+	return fmt.Sprint(t.Assignee, "|", t.Department, "|", t.State, "|", t.SnoozedUntil, "|", t.Spam, "|", t.Tags)
 }
 
 // postUndo presses the button that a page has beside what it says was done.
@@ -41,7 +41,7 @@ func TestTicketValuesAreUndone(t *testing.T) {
 		},
 		"put off": func(n uint64) {
 			l.Do("ana", &desk.AssignTicket{Ticket: n, To: "ana"})
-			l.Do("ana", &desk.PostponeTicket{Ticket: n, Until: l.Store.Now() + 5*24*3600*1000})
+			l.Do("ana", &desk.SnoozeTicket{Ticket: n, Until: l.Store.Now() + 5*24*3600*1000})
 		},
 	} {
 		for _, change := range [][]string{

@@ -39,5 +39,5 @@ func TestLongTexts(t *testing.T) {
 	if got := len(l.Entries(n)); got != len(entries) {
 		t.Errorf("%d entries, want %d", got, len(entries))
 	}
-	l.Do("ana", &desk.NoteTicket{Ticket: n, Text: strings.Repeat("я", desk.MaxBody/2)})
+	l.Do("ana", &desk.AddNote{Ticket: n, Text: strings.Repeat("я", desk.MaxBody/2)})
 }

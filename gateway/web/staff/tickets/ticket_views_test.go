@@ -22,7 +22,7 @@ func TestTicketListViews(t *testing.T) {
 	}
 
 	mailed := l.IngestPatronMail("1", "Is the scanner free today?")
-	l.Do("ana", &desk.NoteTicket{Ticket: mailed, Text: "It is broken again."})
+	l.Do("ana", &desk.AddNote{Ticket: mailed, Text: "It is broken again."})
 
 	ana := l.As("ana")
 	assertRows := func(path string, want ...string) {

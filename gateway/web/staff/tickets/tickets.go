@@ -76,7 +76,7 @@ type ticketRow struct {
 	New      uint64 // number of unread entries
 	HasDraft bool
 	Danger   bool // see danger.FlagsTicket
-	Writers  writersView
+	Typists  writersView
 	Held     int    // number of held emails awaiting review
 	Failure  string // see failureBadge
 	Awaited  string // see wording.AwaitedTeams
@@ -160,7 +160,7 @@ func (p *Pages) readTickets(rd desk.Reader, r *http.Request, backlog triage.Back
 	data.Seen = rd.Cursor().Seq
 	data.Unanswered = readCloseConfirmation(rd, r.URL.Query())
 	data.Overlooked = rd.Overlooked()
-	data.AwayUntil = p.formatDate(rd, rd.Absence(data.reader, p.Now()).Until, longDateLayout)
+	data.AwayUntil = p.formatDate(rd, rd.OutOfOffice(data.reader, p.Now()).Until, longDateLayout)
 	data.Drafts, data.MoreDrafts = readDrafts(rd)
 	data.Paging = found.paging
 	data.Several = len(departments) > 1
@@ -176,12 +176,12 @@ func (p *Pages) readTickets(rd desk.Reader, r *http.Request, backlog triage.Back
 			Link:     data.List.ticketURL(t.Ticket, found.first+i),
 			Where:    names(t.Department),
 			To:       assigneeName(rd, t.Ticket, names),
-			When:     p.MomentFor(rd, t.Department, cmp.Or(t.PostponedUntil, t.Since())),
+			When:     p.MomentFor(rd, t.Department, cmp.Or(t.SnoozedUntil, t.Since())),
 			Late:     t.Late,
 			New:      t.UnreadFor(data.reader),
-			Held:     rd.HeldIn(t.Ticket),
+			Held:     rd.CountHeldMail(t.Ticket),
 			HasDraft: readDraft(rd, t.Number).HasContent(),
-			Writers:  p.readWriters(rd, t.Ticket),
+			Typists:  p.readWriters(rd, t.Ticket),
 			Keeper:   absentOwnerName(rd, t.Ticket),
 			Answered: t.Spam && rd.AnsweredElsewhere(t.Ticket),
 			Failure:  failureBadge(rd, t.Ticket),
@@ -258,7 +258,7 @@ func assigneeName(rd desk.Reader, t *desk.Ticket, departments func(id string) st
 func (p *Pages) readBulkOptions(rd desk.Reader, data *ticketsData) {
 	department := cmp.Or(data.List.Department, data.Rows[0].Department)
 	data.Days = p.snoozeOptions(rd, department)
-	data.Helpers = p.WithAbsences(rd, session.ReadAssignees(rd, department))
+	data.Helpers = p.WithOutOfOffice(rd, session.ReadAssignees(rd, department))
 	targets := rd.TenantScope(department).Within(rd.DepartmentNames())
 	data.Departments = slices.DeleteFunc(targets, func(d desk.DepartmentView) bool { return d.Archived })
 

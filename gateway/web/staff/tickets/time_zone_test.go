@@ -47,7 +47,7 @@ func TestTicketsUseTheirDepartmentsZone(t *testing.T) {
 			if err != nil {
 				return err
 			}
-			if got := ticket.PostponedUntil.Std().UTC().Format(time.DateTime); got != want {
+			if got := ticket.SnoozedUntil.Std().UTC().Format(time.DateTime); got != want {
 				t.Errorf("ticket %d is snoozed until %s UTC, want %s", n, got, want)
 			}
 			return nil

@@ -62,7 +62,7 @@ func (p *Pages) undoSend(w http.ResponseWriter, r *http.Request, who *session.Id
 		case undone.Value == desk.UndoneForward && !d.Forward.Empty():
 			page = withParam(page, forwardParam, "new")
 			text = "Sending cancelled. Your forward is a draft again."
-		case undone.Value == desk.UndoneReach, undone.Value == desk.UndoneRedirect:
+		case undone.Value == desk.UndoneContact, undone.Value == desk.UndoneRedirect:
 			text = "Sending cancelled." + wording.UndoneDetail(undone)
 			if undone.Chat != 0 {
 				page = fmt.Sprintf("/missed/%d/lookup?undone=%d", undone.Chat, ref.Ticket)
