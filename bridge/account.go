@@ -46,10 +46,10 @@ type mailAccounts struct {
 // value.
 type mailAccount struct {
 	desk.MailAccount
-	local    *Local // set if the account comes from the configuration file
-	findings desk.MailFindings
-	owner    *mailAccounts
-	route    smtpclient.Route
+	local      *LocalConfig // set if the account comes from the configuration file
+	testResult desk.MailTestResult
+	owner      *mailAccounts
+	route      smtpclient.Route
 	authState
 
 	changed     atomic.Int64 // when its secret last changed: a desk.Time
@@ -73,7 +73,7 @@ func (s *mailAccounts) reloadLoop(ctx context.Context) error {
 // accountRecords combines an account with the other records stored for it.
 type accountRecords struct {
 	*desk.MailAccount
-	findings    desk.MailFindings
+	testResult  desk.MailTestResult
 	plainSender bool
 	changed     desk.Time // when the secret last changed
 }
@@ -121,7 +121,7 @@ func (s *mailAccounts) reload(ctx context.Context) error {
 
 // readRecords loads an account's findings, observations and secret timestamp.
 func readRecords(r desk.Reader, a *desk.MailAccount) (accountRecords, error) {
-	x := accountRecords{MailAccount: a, findings: r.MailFindings(a.ID), plainSender: r.MailObservations(a.ID).PlainSender}
+	x := accountRecords{MailAccount: a, testResult: r.MailTestResult(a.ID), plainSender: r.MailObservations(a.ID).PlainSender}
 	v, err := r.MailSecret(a.ID)
 	if err == nil {
 		x.changed = v.At
@@ -131,21 +131,21 @@ func readRecords(r desk.Reader, a *desk.MailAccount) (accountRecords, error) {
 
 // account returns the cached account for x, or a new one if it changed. The caller must hold mu.
 func (s *mailAccounts) account(x accountRecords) *mailAccount {
-	var local *Local
+	var local *LocalConfig
 	if current := s.b.local.Load(); x.MailAccount == &current.Account.MailAccount {
 		local = current
 	}
 
 	i := slices.IndexFunc(s.all, func(a *mailAccount) bool {
 		// Version alone is not enough: it starts again when an account is removed and added.
-		return reflect.DeepEqual(&a.MailAccount, x.MailAccount) && a.findings.At == x.findings.At && a.local == local
+		return reflect.DeepEqual(&a.MailAccount, x.MailAccount) && a.testResult.At == x.testResult.At && a.local == local
 	})
 
 	var a *mailAccount
 	if i >= 0 {
 		a = s.all[i]
 	} else {
-		a = &mailAccount{MailAccount: *x.MailAccount, local: local, findings: x.findings, owner: s}
+		a = &mailAccount{MailAccount: *x.MailAccount, local: local, testResult: x.testResult, owner: s}
 		a.route.Config = a.smtp()
 	}
 
@@ -185,7 +185,7 @@ func (a *mailAccount) smtp() smtpclient.Config {
 	b := a.owner.b
 	c := smtpclient.Config{
 		Server: a.server(a.Server, a.TLS), Hello: b.cfg.Domain,
-		EnvelopeFrom: cmp.Or(a.findings.Envelope, a.Address), From: cmp.Or(a.Address, a.findings.From),
+		EnvelopeFrom: cmp.Or(a.testResult.Envelope, a.Address), From: cmp.Or(a.Address, a.testResult.From),
 	}
 
 	if a.Address == "" {
@@ -237,7 +237,7 @@ func (a *mailAccount) mailbox() inbox.IMAPConfig {
 // inbox returns an Inbox that ingests the account's email.
 func (a *mailAccount) inbox() *inbox.Inbox {
 	c := a.owner.b.inboxConfig
-	c.Learnt = func() mail.AuthTrust { return authTrust(a.findings, a.Provider) }
+	c.Learnt = func() mail.AuthTrust { return authTrust(a.testResult, a.Provider) }
 	if len(a.Departments) > 0 {
 		c.Department = a.Departments[0]
 	}
@@ -248,14 +248,14 @@ func (a *mailAccount) inbox() *inbox.Inbox {
 // those of the mail server in the configuration file.
 func (s *mailAccounts) listenerTrust() mail.AuthTrust {
 	if a := s.byID(desk.ConfiguredMail); a != nil {
-		return authTrust(a.findings, a.Provider)
+		return authTrust(a.testResult, a.Provider)
 	}
 	return mail.AuthTrust{}
 }
 
 // authTrust returns which Authentication-Results to trust, based on the self-test findings or else
 // on the provider's defaults.
-func authTrust(f desk.MailFindings, provider string) mail.AuthTrust {
+func authTrust(f desk.MailTestResult, provider string) mail.AuthTrust {
 	switch {
 	case !f.ChecksSenders(provider):
 	case f.AuthServID == desk.NoAuthServID, f.AuthServID == mail.MicrosoftServID:

@@ -9,11 +9,11 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// MailAccountTrouble is like MailTrouble, but also considers how the account signs in.
-func MailAccountTrouble(a *desk.MailAccount, s desk.MailAccountStatus) string {
+// DescribeMailAccountProblem is like DescribeMailProblem, but also considers how the account signs in.
+func DescribeMailAccountProblem(a *desk.MailAccount, s desk.MailAccountStatus) string {
 	revoked := strings.Contains(s.Problem, "invalid_grant") // RFC 6749 §5.2
 	if a.SignIn != desk.MailOAuth || !revoked {
-		return MailTrouble(a.Name(), s)
+		return DescribeMailProblem(a.Name(), s)
 	}
 
 	return stoppedText(a.Name(), s) + "Emails stay queued. The sign-in has expired or was revoked, for example by a password change. " +

@@ -45,9 +45,9 @@ func (c accountChoice) sender(match func(*desk.MailAccount) bool) *mailAccount {
 
 // plusAddressing reports whether address receives email sent to user+tag@domain. It reads from r,
 // like the rest of the message being composed, because the cache may be stale.
-func (b *Bridge) plusAddressing(r desk.Reader, scope desk.MailScope, address string) desk.MailFact {
+func (b *Bridge) plusAddressing(r desk.Reader, scope desk.MailScope, address string) desk.MailTestOutcome {
 	if b.cfg.NoAccounts {
-		return desk.MailFactUnknown
+		return desk.MailTestUnknown
 	}
-	return r.MailFindings(b.accounts.within(scope).forAddress(address).ID).Plus
+	return r.MailTestResult(b.accounts.within(scope).forAddress(address).ID).Plus
 }

@@ -90,7 +90,7 @@ func TestLibraryRepliesWaitForItsDisabledAccount(t *testing.T) {
 	ticket := r.desk.Ask("Alice", patron, "May I renew?")
 	first := r.answer(ticket, "Yes.")
 	r.b.composePending(t.Context())
-	if err := r.b.Queue(t.Context(), desk.Letter{To: "ben@staff.example", Subject: "Hello", Text: "Hello"}); err != nil {
+	if err := r.b.Queue(t.Context(), desk.SystemMail{To: "ben@staff.example", Subject: "Hello", Text: "Hello"}); err != nil {
 		t.Fatal(err)
 	}
 
@@ -157,7 +157,7 @@ func TestChatLetterLeavesFromItsLibrary(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	if err := r.b.Queue(t.Context(), desk.Letter{To: patron, Chat: chat.Chat, Subject: "Your chat", Text: "A link"}); err != nil {
+	if err := r.b.Queue(t.Context(), desk.SystemMail{To: patron, Chat: chat.Chat, Subject: "Your chat", Text: "A link"}); err != nil {
 		t.Fatal(err)
 	}
 	pass(time.Second)

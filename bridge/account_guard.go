@@ -25,7 +25,7 @@ func (c Config) allowsPrivate(a netip.Addr) bool {
 func (b *Bridge) guardedDialer(
 	a *desk.MailAccount, servers ...string,
 ) func(ctx context.Context, network, address string) (net.Conn, error) {
-	if !slices.ContainsFunc(servers, func(s string) bool { return slices.Contains(a.Typed, s) }) {
+	if !slices.ContainsFunc(servers, func(s string) bool { return slices.Contains(a.UntrustedServers, s) }) {
 		return nil
 	}
 	return func(ctx context.Context, network, address string) (net.Conn, error) {

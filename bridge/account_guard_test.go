@@ -88,7 +88,7 @@ func TestWebEnteredServersHaveSSRFProtection(t *testing.T) {
 				Body: []byte("Subject: x\r\n\r\nx\r\n"),
 			}, smtpclient.Hooks{})
 
-			_, reading := inbox.Newest(t.Context(), a.imap(), 1)
+			_, reading := inbox.NewestMessages(t.Context(), a.imap(), 1)
 			_, token := a.owner.b.oauthClient(a.MailAccount, mailSecret{Client: "secret"}).Renewed(t.Context(), oauth.Tokens{})
 			for _, err := range []error{sending, reading, token} {
 				if err == nil || strings.Contains(err.Error(), "alarm.networks") == tc.reached {

@@ -129,7 +129,7 @@ func (w *accountWorker) status(last desk.ReportMailAccount, now time.Time) desk.
 	unsure := failing || (!works && time.Now().Before(w.graceUntil))
 	if x.Problem == "" && unsure {
 		x.Problem = last.Problem
-		x.Lasting = last.Lasting
+		x.Permanent = last.Permanent
 	}
 
 	x.Days = secretWarningDays(&w.MailAccount, now)
@@ -140,7 +140,7 @@ func (w *accountWorker) status(last desk.ReportMailAccount, now time.Time) desk.
 func firstReportable(id string, all []accountProblem) desk.ReportMailAccount {
 	for _, t := range all {
 		if t.reason != "" && (t.permanent || time.Since(t.since) > problemNoticeDelay) {
-			return desk.ReportMailAccount{Account: id, Problem: maildial.OneLine(t.reason), Lasting: t.permanent}
+			return desk.ReportMailAccount{Account: id, Problem: maildial.OneLine(t.reason), Permanent: t.permanent}
 		}
 	}
 	return desk.ReportMailAccount{Account: id}
@@ -171,7 +171,7 @@ func (s *mailAccounts) report(ctx context.Context, a *accountWorker) {
 		if err != nil {
 			return
 		}
-		last = &desk.ReportMailAccount{Account: a.ID, Problem: v.Problem, Lasting: v.Lasting, Days: v.Told}
+		last = &desk.ReportMailAccount{Account: a.ID, Problem: v.Problem, Permanent: v.Permanent, Days: v.Told}
 	}
 
 	a.refused = s.refusals.problem(a.ID, s.b.cfg.Now())
@@ -182,12 +182,12 @@ func (s *mailAccounts) report(ctx context.Context, a *accountWorker) {
 			return
 		}
 
-		status := desk.MailAccountStatus{Account: x.Account, Problem: x.Problem, Lasting: x.Lasting}
+		status := desk.MailAccountStatus{Account: x.Account, Problem: x.Problem, Permanent: x.Permanent}
 		if x.Problem != "" && last.Problem == "" {
-			s.b.sendAlert(ctx, s.b.mailAccountAlarm(status, 0), nil)
+			s.b.sendAlert(ctx, s.b.mailAccountAlert(status, 0), nil)
 		}
 		if x.Days != 0 && x.Days != last.Days {
-			s.b.sendAlert(ctx, s.b.mailAccountAlarm(status, x.Days), nil)
+			s.b.sendAlert(ctx, s.b.mailAccountAlert(status, x.Days), nil)
 		}
 	}
 

@@ -31,7 +31,7 @@ func (b *Bridge) ViewMailbox(ctx context.Context, by desk.Actor, id string) (des
 	}
 
 	v := desk.MailboxView{Address: a.MailboxUser(), Version: a.Version}
-	v.Newest, err = inbox.Newest(ctx, a.mailbox(), previewSize)
+	v.Newest, err = inbox.NewestMessages(ctx, a.mailbox(), previewSize)
 	if err != nil {
 		return desk.MailboxView{}, &oauth.Error{Why: "the mailbox " + v.Address + " can't be opened: " + maildial.OneLine(err.Error())}
 	}

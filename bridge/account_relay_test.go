@@ -68,8 +68,8 @@ func TestSelfTestReadsMailboxWithoutSending(t *testing.T) {
 	}
 
 	o.b.accounts.testOne(t.Context(), "help")
-	got := o.b.accounts.byID("help").findings
-	if got.Sent || got.Receives() != desk.MailFactYes || !strings.Contains(strings.Join(got.Advice, " "), "--relay") {
+	got := o.b.accounts.byID("help").testResult
+	if got.Sent || got.Receives() != desk.MailTestYes || !strings.Contains(strings.Join(got.Advice, " "), "--relay") {
 		t.Errorf("findings = %+v, want that only receiving works, and advice to use a relay", got)
 	}
 }

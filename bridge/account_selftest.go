@@ -153,10 +153,10 @@ func (s *mailAccounts) testOne(ctx context.Context, id string) {
 
 	// The probes passed through the relay, so their hops don't show which servers are the provider's.
 	if a.Relay != "" {
-		found.AuthServID = a.findings.AuthServID
-		found.Hosts = a.findings.Hosts
+		found.AuthServID = a.testResult.AuthServID
+		found.Hosts = a.testResult.Hosts
 	}
-	if _, err := s.b.propose(ctx, &desk.SetMailFindings{Findings: found}); err != nil {
+	if _, err := s.b.propose(ctx, &desk.SetMailTestResult{Result: found}); err != nil {
 		s.b.warn(ctx, "keep what the test of a mail account found", err, "account", id)
 		return
 	}

@@ -223,22 +223,22 @@ func (b *Bridge) FinishSignIn(ctx context.Context, by desk.Actor, redirect, stat
 }
 
 // BeginDevice starts a device authorization flow.
-func (b *Bridge) BeginDevice(ctx context.Context, by desk.Actor, id string) (desk.MailCode, error) {
+func (b *Bridge) BeginDevice(ctx context.Context, by desk.Actor, id string) (desk.MailDeviceCode, error) {
 	a, err := b.loadOAuthAccount(ctx, by, id)
 	if err != nil {
-		return desk.MailCode{}, err
+		return desk.MailDeviceCode{}, err
 	}
 
 	d, err := a.client.Device(ctx)
 	if err != nil {
-		return desk.MailCode{}, err
+		return desk.MailDeviceCode{}, err
 	}
 	if d.Expires.IsZero() {
 		d.Expires = time.Now().Add(signInTTL)
 	}
 
 	handle, err := b.sealSignIn(signInState{Account: id, Version: a.Version, By: by.ID, Code: d.Code, Expires: d.Expires})
-	return desk.MailCode{URL: d.URL, Code: d.UserCode, Handle: handle, Every: d.Every, Expires: d.Expires}, err
+	return desk.MailDeviceCode{URL: d.URL, Code: d.UserCode, Handle: handle, Every: d.Every, Expires: d.Expires}, err
 }
 
 // FinishDevice polls a device flow once. It returns desk.ErrMailCodePending until the code is

@@ -130,7 +130,7 @@ func TestOAuthOnlyMailbox(t *testing.T) {
 	n = r.answer(ticket, "From tomorrow on.")
 	testenv.Eventually(t, "the trouble is told", func() bool {
 		v := r.accountStatus("help")
-		return v.Lasting && strings.Contains(v.Problem, "invalid_grant")
+		return v.Permanent && strings.Contains(v.Problem, "invalid_grant")
 	})
 	if e := r.entry(ticket, n); e.Mail == desk.OutFailed || e.Mail == desk.OutSent {
 		t.Errorf("the mail is %s", e.Mail)
@@ -145,12 +145,12 @@ func TestOAuthOnlyMailbox(t *testing.T) {
 
 	// What a test has found out is used: the provider keeps no copies, and mail for an address with
 	// a plus is lost.
-	r.desk.Admin(&desk.SetMailFindings{Findings: desk.MailFindings{
+	r.desk.Admin(&desk.SetMailTestResult{Result: desk.MailTestResult{
 		Account: "help",
 		Sent:    true,
 		Arrived: true,
-		Copies:  desk.MailFactNo,
-		Plus:    desk.MailFactNo,
+		Copies:  desk.MailTestNo,
+		Plus:    desk.MailTestNo,
 	}})
 	testenv.Eventually(t, "the findings are read, and the mailbox again", func() bool { return r.b.savesSent("help@desk.test") && isReading(r.b, "help") })
 	r.answer(ticket, "Until nine.")
@@ -342,7 +342,7 @@ func TestAccountProblemRaisesAlert(t *testing.T) {
 	defer hook.Close()
 
 	r := &serverRig{rig: newRig(t)}
-	r.cfg.Alarms = []target.Target{{Kind: target.Hook, URL: hook.URL}}
+	r.cfg.Alerts = []target.Target{{Kind: target.Hook, URL: hook.URL}}
 	r.cfg.Board = func() string { return "https://staff.desk.test/board" }
 	r.newBridge()
 	end := r.run()

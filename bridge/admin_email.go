@@ -30,7 +30,7 @@ func (b *Bridge) HasProblemTarget(ctx context.Context) bool {
 }
 
 func receivesProblems(hook desk.WebhookView) bool {
-	return hook.Department == "" && slices.Contains(hook.Types, desk.WebhookAlarm)
+	return hook.Department == "" && slices.Contains(hook.Types, desk.WebhookAlert)
 }
 
 // AdminAddresses returns the distinct email addresses of the enabled admins, except the desk's own.
@@ -55,7 +55,7 @@ func (b *Bridge) EmailAdmins(ctx context.Context, addresses []string, subject, t
 	var failed lifetime.ItemErrors
 	sent := false
 	for _, to := range addresses {
-		err := b.sendByAnyAccount(ctx, desk.Letter{To: to, Subject: subject, Text: text})
+		err := b.sendByAnyAccount(ctx, desk.SystemMail{To: to, Subject: subject, Text: text})
 		if err != nil {
 			b.warn(ctx, "email an admin about problems", err)
 		}
@@ -71,7 +71,7 @@ func (b *Bridge) EmailAdmins(ctx context.Context, addresses []string, subject, t
 
 // sendByAnyAccount is like Send, but falls back on the other accounts, since the default one may be
 // the problem. A letter that may have been delivered counts as sent.
-func (b *Bridge) sendByAnyAccount(ctx context.Context, l desk.Letter) error {
+func (b *Bridge) sendByAnyAccount(ctx context.Context, l desk.SystemMail) error {
 	usual, err := desk.Get(ctx, b.store, b.node(), func(r desk.Reader) string { return b.fromAddress(r, b.defaultDepartment(r)) })
 	if err != nil {
 		return err
@@ -88,7 +88,7 @@ func (b *Bridge) sendByAnyAccount(ctx context.Context, l desk.Letter) error {
 	for _, from := range senders {
 		err := b.sendFrom(ctx, from, l)
 		failure, ok := errors.AsType[*smtpclient.Error](err)
-		if err == nil || (ok && failure.Kind == smtpclient.Unsure) {
+		if err == nil || (ok && failure.Kind == smtpclient.OutcomeUnknown) {
 			return nil
 		}
 		first = cmp.Or(first, err)

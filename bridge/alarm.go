@@ -20,12 +20,12 @@ import (
 // alertUnclaimed sends the alert for an unclaimed chat. Only the current leader sends it. It is not
 // repeated after a failover, because a late alert is useless.
 func (b *Bridge) alertUnclaimed(ctx context.Context, e desk.Event) {
-	b.raise(ctx, b.chatAlarm(&e, e.N), nil)
+	b.raise(ctx, b.chatAlert(&e, e.N), nil)
 }
 
-// chatAlarm builds the alert for the event's chat. waited is in seconds.
-func (b *Bridge) chatAlarm(e *desk.Event, waited uint64) webhook.Alarm {
-	return webhook.Alarm{
+// chatAlert builds the alert for the event's chat. waited is in seconds.
+func (b *Bridge) chatAlert(e *desk.Event, waited uint64) webhook.Alert {
+	return webhook.Alert{
 		Event:      e.Seq,
 		Chat:       e.Chat,
 		Department: e.Department,
@@ -49,7 +49,7 @@ func (b *Bridge) alertUrgent(ctx context.Context, e desk.Event) {
 		return
 	}
 
-	a := b.chatAlarm(&e, e.Ref)
+	a := b.chatAlert(&e, e.Ref)
 	var emails []string
 	contacts := map[string]string{} // by address
 	caller, err := read(ctx, b, func(r desk.Reader) (string, error) {
@@ -84,26 +84,26 @@ func (b *Bridge) helpReached(ctx context.Context, chat uint64, who desk.HelpReci
 	}
 }
 
-// alarmOf builds the webhook alert for an event, or returns nil if it is obsolete. late is set for
+// alertOf builds the webhook alert for an event, or returns nil if it is obsolete. late is set for
 // retries.
-func (b *Bridge) alarmOf(r desk.Reader, what desk.WebhookType, e *desk.Event, late bool) (*webhook.Alarm, error) {
-	var a webhook.Alarm
+func (b *Bridge) alertOf(r desk.Reader, what desk.WebhookType, e *desk.Event, late bool) (*webhook.Alert, error) {
+	var a webhook.Alert
 	switch what {
 	case desk.ChatUnclaimedType:
 		chat, err := r.Chat(e.Chat)
 		if err != nil || (late && chat.State != desk.Waiting) {
 			return nil, err
 		}
-		a = b.chatAlarm(e, e.N)
+		a = b.chatAlert(e, e.N)
 	case desk.ChatUrgentType:
-		a = b.chatAlarm(e, e.Ref)
+		a = b.chatAlert(e, e.Ref)
 		a.Caller = cmp.Or(r.PublicName(e.Staff), e.Staff)
 	case desk.MailAccountType:
 		x := r.MailAccountStatus(e.Value)
 		if x.Problem == "" && e.N == 0 {
 			return nil, nil
 		}
-		return new(b.mailAccountAlarm(x, e.N)), nil
+		return new(b.mailAccountAlert(x, e.N)), nil
 	default:
 		return b.failedBackup(r)
 	}
@@ -113,7 +113,7 @@ func (b *Bridge) alarmOf(r desk.Reader, what desk.WebhookType, e *desk.Event, la
 }
 
 // raise sends a chat alert to its department's targets and to the given email addresses.
-func (b *Bridge) raise(ctx context.Context, a webhook.Alarm, emails []string) {
+func (b *Bridge) raise(ctx context.Context, a webhook.Alert, emails []string) {
 	name, err := desk.Get(ctx, b.store, b.node(), func(r desk.Reader) string { return departmentName(r, a.Department) })
 	if err != nil {
 		b.warn(ctx, "read the department of an alert", err)
@@ -122,10 +122,10 @@ func (b *Bridge) raise(ctx context.Context, a webhook.Alarm, emails []string) {
 	b.sendAlert(ctx, a, emails)
 }
 
-// MailTrouble describes a mail account's problem and how to fix it.
-func MailTrouble(name string, s desk.MailAccountStatus) string {
+// DescribeMailProblem describes a mail account's problem and how to fix it.
+func DescribeMailProblem(name string, s desk.MailAccountStatus) string {
 	advice := "Emails stay queued, and the desk will keep trying. Check that the server is running and reachable."
-	if s.Lasting {
+	if s.Permanent {
 		advice = "Emails stay queued. Once the problem is fixed, click Test on the Mail accounts page."
 	}
 	if IsRefusalProblem(s) { // a self-test would pass
@@ -140,24 +140,24 @@ func stoppedText(name string, s desk.MailAccountStatus) string {
 	return "Email for " + name + " has stopped: " + strings.TrimRight(s.Problem, ".") + ". "
 }
 
-// BackupTrouble describes a failure of the nightly backup.
-func BackupTrouble(why string) string {
+// DescribeBackupProblem describes a failure of the nightly backup.
+func DescribeBackupProblem(why string) string {
 	return "Something is wrong with the nightly backup: " + strings.TrimRight(why, ".") + "."
 }
 
-// mailAccountAlarm builds the alert for a failing account or, if days > 0, an expiring client
+// mailAccountAlert builds the alert for a failing account or, if days > 0, an expiring client
 // secret. The alert can still be emailed through another account.
-func (b *Bridge) mailAccountAlarm(s desk.MailAccountStatus, days uint64) webhook.Alarm {
+func (b *Bridge) mailAccountAlert(s desk.MailAccountStatus, days uint64) webhook.Alert {
 	account := &desk.MailAccount{}
 	if a := b.accounts.byID(s.Account); a != nil {
 		account = &a.MailAccount
 	}
 
 	name := account.Name()
-	a := webhook.Alarm{
+	a := webhook.Alert{
 		Kind:  "mail-account",
 		Head:  "Email for " + name + " has stopped",
-		Said:  MailAccountTrouble(account, s),
+		Said:  DescribeMailAccountProblem(account, s),
 		Board: b.pageURL("/mail-accounts"),
 	}
 
@@ -171,8 +171,8 @@ func (b *Bridge) mailAccountAlarm(s desk.MailAccountStatus, days uint64) webhook
 	return a
 }
 
-// backupAlarm reports that the nightly backup fails.
-func (b *Bridge) backupAlarm(ctx context.Context) {
+// backupAlert reports that the nightly backup fails.
+func (b *Bridge) backupAlert(ctx context.Context) {
 	switch a, err := read(ctx, b, b.failedBackup); {
 	case err != nil:
 		b.warn(ctx, "read backup status", err)
@@ -182,24 +182,24 @@ func (b *Bridge) backupAlarm(ctx context.Context) {
 }
 
 // failedBackup builds the alert for a failed nightly backup, or returns nil if there is no failure.
-func (b *Bridge) failedBackup(r desk.Reader) (*webhook.Alarm, error) {
+func (b *Bridge) failedBackup(r desk.Reader) (*webhook.Alert, error) {
 	x, err := r.BackupStatus()
 	if err != nil || x.Problem == "" {
 		return nil, err
 	}
 
-	return &webhook.Alarm{
+	return &webhook.Alert{
 		Kind:  "backup",
 		Head:  "The desk’s backup needs attention",
-		Said:  BackupTrouble(x.Problem),
+		Said:  DescribeBackupProblem(x.Problem),
 		Board: b.pageURL("/nodes"),
 	}, nil
 }
 
-// NodesAlarm sends a cluster alert from any node, bypassing the Raft log. Without a quorum it goes
+// NodesAlert sends a cluster alert from any node, bypassing the Raft log. Without a quorum it goes
 // only to webhooks, not by email.
-func (b *Bridge) NodesAlarm(ctx context.Context, head, text string, majority bool) {
-	a := webhook.Alarm{Kind: "nodes", Head: head, Said: text, Board: b.pageURL("/nodes")}
+func (b *Bridge) NodesAlert(ctx context.Context, head, text string, majority bool) {
+	a := webhook.Alert{Kind: "nodes", Head: head, Said: text, Board: b.pageURL("/nodes")}
 	b.notifier.Notify(a)
 	b.webhooks.sendDirect(ctx, a)
 	if majority {
@@ -217,7 +217,7 @@ func (b *Bridge) pageURL(path string) string {
 
 // sendAlert emails an alert. It also notifies the configured webhooks directly, unless the
 // replicated webhook queue handles them.
-func (b *Bridge) sendAlert(ctx context.Context, a webhook.Alarm, emails []string) {
+func (b *Bridge) sendAlert(ctx context.Context, a webhook.Alert, emails []string) {
 	if !b.webhooks.ready.Load() {
 		b.notifier.Notify(a)
 	}
@@ -225,7 +225,7 @@ func (b *Bridge) sendAlert(ctx context.Context, a webhook.Alarm, emails []string
 }
 
 // emailAlert emails an alert to the given addresses and to its department's email targets.
-func (b *Bridge) emailAlert(ctx context.Context, a webhook.Alarm, emails []string) {
+func (b *Bridge) emailAlert(ctx context.Context, a webhook.Alert, emails []string) {
 	for _, to := range b.notifier.Targets() {
 		if to.Kind == target.Mail && to.For(a.Department) && !slices.Contains(emails, to.Address) {
 			emails = append(emails, to.Address)
@@ -238,7 +238,7 @@ func (b *Bridge) emailAlert(ctx context.Context, a webhook.Alarm, emails []strin
 
 	for _, to := range emails {
 		all.Go(func() {
-			err := b.Send(ctx, desk.Letter{To: to, Subject: m.Title, Text: m.Text})
+			err := b.Send(ctx, desk.SystemMail{To: to, Subject: m.Title, Text: m.Text})
 			switch {
 			case err == nil && a.Told != nil:
 				a.Told(target.Mail, to)

@@ -16,7 +16,7 @@ func TestAlertTargetsAreSharedBetweenNodes(t *testing.T) {
 	hook := target.Target{Kind: target.Hook, URL: newListener(t).url, Department: "reference"}
 
 	r.cfg.Node = "other"
-	r.cfg.Alarms = []target.Target{common}
+	r.cfg.Alerts = []target.Target{common}
 	r.newBridge()
 
 	for _, step := range []struct{ published, want []target.Target }{

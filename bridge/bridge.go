@@ -40,10 +40,10 @@ import (
 type Config struct {
 	Node   string
 	Domain string // domain of the desk's email addresses
-	Local
-	// Alarms are the targets of alerts. Board, if not nil, returns the URL of the Chats page, to
+	LocalConfig
+	// Alerts are the targets of alerts. Board, if not nil, returns the URL of the Chats page, to
 	// which alerts link.
-	Alarms []target.Target
+	Alerts []target.Target
 	Board  func() string
 	// InnerNetworks returns the private networks that webhooks and mail accounts created in the web
 	// interface may connect to. If nil, none are allowed.
@@ -74,7 +74,7 @@ type Config struct {
 	LMTP     bool         // serve LMTP instead of SMTP on Listen
 	StartTLS *tls.Config  // enables STARTTLS on Listen if not nil
 	Trust    mail.AuthTrust
-	// Shared is set if ShareLocal has already copied Local.Account to the store.
+	// Shared is set if ShareLocal has already copied LocalConfig.Account to the store.
 	Shared bool
 	// NoAccounts disables the stored mail accounts: no sending, fetching or token refreshes.
 	NoAccounts bool
@@ -115,7 +115,7 @@ type Bridge struct {
 	sms           *sms.Service
 	inbox         *inbox.Inbox
 	inboxConfig   inbox.Config
-	local         atomic.Pointer[Local]
+	local         atomic.Pointer[LocalConfig]
 	shared        atomic.Bool // see Config
 	accounts      *mailAccounts
 	testTransport func() smtpclient.Transport // replaces the SMTP client in tests
@@ -142,10 +142,10 @@ func New(cfg Config, store desk.Store, leader desk.Leader, blobs desk.Blobs) (*B
 		store:       store,
 		leader:      leader,
 		blobs:       blobs,
-		notifier:    webhook.NewNotifier(client, cfg.Alarms, cfg.Log),
+		notifier:    webhook.NewNotifier(client, cfg.Alerts, cfg.Log),
 	}
 
-	b.alertTargets = &alertTargets{b: b, own: cfg.Alarms}
+	b.alertTargets = &alertTargets{b: b, own: cfg.Alerts}
 	b.webhooks = &webhooks{b: b, client: client, wake: lifetime.NewFlag()}
 	b.sms = b.newSMS()
 	b.accounts = &mailAccounts{b: b, tests: make(chan string, 10), testing: map[string]bool{}}
@@ -169,7 +169,7 @@ func New(cfg Config, store desk.Store, leader desk.Leader, blobs desk.Blobs) (*B
 	}
 
 	b.inbox = inbox.New(b.inboxConfig, store, b.blobs)
-	b.local.Store(newLocal(cfg.Local))
+	b.local.Store(newLocal(cfg.LocalConfig))
 	b.shared.Store(cfg.Shared)
 	for _, a := range b.withLocal(nil) { // the first reload adds the stored accounts
 		b.accounts.all = append(b.accounts.all, b.accounts.account(accountRecords{MailAccount: a}))
@@ -233,8 +233,8 @@ func (b *Bridge) lead(ctx context.Context, term desk.Term) error {
 	return nil
 }
 
-// SetAlarms replaces this node's alert targets. The other nodes use them too.
-func (b *Bridge) SetAlarms(to []target.Target) { b.alertTargets.setOwn(to) }
+// SetAlerts replaces this node's alert targets. The other nodes use them too.
+func (b *Bridge) SetAlerts(to []target.Target) { b.alertTargets.setOwn(to) }
 
 // Captured reports whether the desk has no mail server, so that its messages stay in the Outbox.
 func (b *Bridge) Captured() bool { return b.accounts.forAddress("") == b.accounts.none }

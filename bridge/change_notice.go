@@ -34,17 +34,17 @@ func (b *Bridge) writeChangeNotice(ctx context.Context, n *desk.AccountChangeNot
 		Account: n.Account,
 		Changes: uint64(len(n.Changes)),
 		Hash:    hash,
-		Mail:    desk.QueueNotice{To: n.To},
+		Mail:    desk.QueueSystemMail{To: n.To},
 	}
 
-	l, err := read(ctx, b, func(r desk.Reader) (desk.Letter, error) {
-		return changeLetter(r, n, b.pageURL("/link/not-me/"+token))
+	l, err := read(ctx, b, func(r desk.Reader) (desk.SystemMail, error) {
+		return changeSystemMail(r, n, b.pageURL("/link/not-me/"+token))
 	})
 
-	var m *desk.QueueNotice
+	var m *desk.QueueSystemMail
 	demo := b.cfg.Capture && b.Captured()
 	if err == nil && !demo {
-		m, err = b.composeLetter(ctx, l)
+		m, err = b.composeSystemMail(ctx, l)
 	}
 
 	switch {
@@ -60,11 +60,11 @@ func (b *Bridge) writeChangeNotice(ctx context.Context, n *desk.AccountChangeNot
 	return err
 }
 
-// changeLetter builds the email for a change notice. link is the "That wasn't me" URL.
-func changeLetter(r desk.Reader, n *desk.AccountChangeNotice, link string) (desk.Letter, error) {
+// changeSystemMail builds the email for a change notice. link is the "That wasn't me" URL.
+func changeSystemMail(r desk.Reader, n *desk.AccountChangeNotice, link string) (desk.SystemMail, error) {
 	p, err := r.StaffMember(n.Account)
 	if err != nil {
-		return desk.Letter{}, err
+		return desk.SystemMail{}, err
 	}
 
 	library := cmp.Or(r.Setting(desk.NameSetting), "the library")
@@ -82,7 +82,7 @@ func changeLetter(r desk.Reader, n *desk.AccountChangeNotice, link string) (desk
 		"If not, someone else may be using your account. Open this page and click \"That wasn't me\". This signs out all sessions, "+
 		"and the page tells you how to get back in. The link works for %d days:\n\n%s\n", int(desk.DisownTTL.Hours())/24, link)
 
-	return desk.Letter{
+	return desk.SystemMail{
 		To:      n.To,
 		Name:    p.Name,
 		Subject: "A change to your help desk account at " + library,

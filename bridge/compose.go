@@ -27,7 +27,7 @@ const composeBatchSize = 200
 
 // composePending composes messages for the ticket entries that are waiting for one.
 func (b *Bridge) composePending(ctx context.Context) {
-	composeBatch(ctx, b, composeJob, desk.Reader.MailsWanted, func(e *desk.TicketEntry) error {
+	composeBatch(ctx, b, composeJob, desk.Reader.MailsToCompose, func(e *desk.TicketEntry) error {
 		return lifetime.ItemError("ticket", e.Ticket, b.compose(ctx, e))
 	})
 }
@@ -48,7 +48,7 @@ type thread struct {
 	quote   *desk.Quote       // nil = none
 	copied  *desk.TicketEntry // what the first email of a forward includes; otherwise nil
 	keys    mail.Keyring      // signs the ticket's tokens
-	plus    desk.MailFact
+	plus    desk.MailTestOutcome
 	zone    *time.Location
 	due     time.Time // acknowledgements only: see answerDue
 
@@ -151,7 +151,7 @@ func (b *Bridge) readThread(r desk.Reader, ticket, n uint64) (*thread, error) {
 		return nil, err
 	}
 
-	t := &thread{seq: r.Cursor().Seq, entry: e, wanted: r.WantsMail(e)}
+	t := &thread{seq: r.Cursor().Seq, entry: e, wanted: r.HasMailToCompose(e)}
 	// Do not follow merges: the target may be another patron's ticket.
 	t.ticket, err = r.UnmergedTicket(e.Ticket)
 	if err != nil {
@@ -264,7 +264,7 @@ func (b *Bridge) draft(t *thread, x *desk.ComposeMail) mail.Draft {
 		Purpose:   mail.Answer,
 	}
 
-	if t.plus != desk.MailFactNo {
+	if t.plus != desk.MailTestNo {
 		d.ReplyTo = mail.Address{Addr: mail.WithTag(t.address, t.keys.ReplyTag(t.entry.Ticket))}
 	}
 
@@ -315,7 +315,7 @@ func recipients(all []string, ticket *desk.Ticket, self mail.Address) (to, cc []
 
 // needsFooter reports whether the body must identify the ticket. With plus addressing, Reply-To
 // does that instead.
-func (t *thread) needsFooter() bool { return t.plus != desk.MailFactYes }
+func (t *thread) needsFooter() bool { return t.plus != desk.MailTestYes }
 
 // startedByEmail reports whether the ticket's first entry is an incoming email.
 func (t *thread) startedByEmail() bool {

@@ -11,10 +11,10 @@ import (
 
 // Nothing follows the quote in a reply, because mail clients would treat it as new text.
 func TestQuoteComesLast(t *testing.T) {
-	for name, plus := range map[string]desk.MailFact{"nothing is known": desk.MailFactUnknown, "plus-addresses arrive": desk.MailFactYes, "they don't": desk.MailFactNo} {
+	for name, plus := range map[string]desk.MailTestOutcome{"nothing is known": desk.MailTestUnknown, "plus-addresses arrive": desk.MailTestYes, "they don't": desk.MailTestNo} {
 		t.Run(name, func(t *testing.T) {
 			r := newRig(t)
-			r.desk.Admin(&desk.SetMailFindings{Findings: desk.MailFindings{Account: desk.ConfiguredMail, Plus: plus}})
+			r.desk.Admin(&desk.SetMailTestResult{Result: desk.MailTestResult{Account: desk.ConfiguredMail, Plus: plus}})
 			ticket := r.desk.Ask("Alice", "alice@patron.test", "May I renew?")
 			r.b.composePending(t.Context())
 			ack, _ := r.parsed(ticket, 2)
@@ -29,10 +29,10 @@ func TestQuoteComesLast(t *testing.T) {
 			if !strings.HasPrefix(m.Text, "Yes.\n\nAna\nMain Library") {
 				t.Errorf("the text is %q", m.Text)
 			}
-			if has := strings.Contains(m.Text, "[ref:"); has != (plus != desk.MailFactYes) {
+			if has := strings.Contains(m.Text, "[ref:"); has != (plus != desk.MailTestYes) {
 				t.Errorf("a line leads back: %v", has)
 			}
-			if has := len(m.ReplyTo) > 0 && strings.Contains(m.ReplyTo[0].Addr, "+t1."); has != (plus != desk.MailFactNo) {
+			if has := len(m.ReplyTo) > 0 && strings.Contains(m.ReplyTo[0].Addr, "+t1."); has != (plus != desk.MailTestNo) {
 				t.Errorf("the address leads back: %v (%v)", has, m.ReplyTo)
 			}
 
@@ -47,7 +47,7 @@ func TestQuoteComesLast(t *testing.T) {
 func TestAccountThatMayUseOneAddress(t *testing.T) {
 	r := newRig(t)
 	const only = "library@university.test"
-	r.desk.Admin(&desk.SetMailFindings{Findings: desk.MailFindings{
+	r.desk.Admin(&desk.SetMailTestResult{Result: desk.MailTestResult{
 		Account:  desk.ConfiguredMail,
 		Sent:     true,
 		From:     only,
@@ -81,7 +81,7 @@ func TestFindingsApplyImmediately(t *testing.T) {
 			}
 		}
 
-		r.desk.Admin(&desk.SetMailFindings{Findings: desk.MailFindings{Account: id, Plus: desk.MailFactNo}})
+		r.desk.Admin(&desk.SetMailTestResult{Result: desk.MailTestResult{Account: id, Plus: desk.MailTestNo}})
 		ticket := r.desk.Ask("Alice", id+"@patron.test", "May I renew?")
 		r.b.composePending(t.Context())
 		if m, _ := r.parsed(ticket, 2); len(m.ReplyTo) != 0 {

@@ -32,7 +32,7 @@ func TestAcknowledgementGivesDueDate(t *testing.T) {
 }
 
 func TestAcknowledgementWithoutDateOrFooter(t *testing.T) {
-	x := &thread{ticket: &desk.Ticket{}, entry: &desk.TicketEntry{Ticket: 7}, plus: desk.MailFactYes}
+	x := &thread{ticket: &desk.Ticket{}, entry: &desk.TicketEntry{Ticket: 7}, plus: desk.MailTestYes}
 	got := x.acknowledgement(locale.Get(locale.Base))
 
 	const want = "(number 7). We'll reply by email.\n\nIs there anything to add?"

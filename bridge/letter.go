@@ -20,20 +20,20 @@ import (
 // Send sends a letter immediately, from any node. It stores nothing, because the letter may contain
 // a secret such as a one-time link. It returns nil once the server has accepted the letter. Without
 // a server it returns ErrCaptured, and the caller must display the letter instead.
-func (b *Bridge) Send(ctx context.Context, l desk.Letter) error { return b.sendFrom(ctx, "", l) }
+func (b *Bridge) Send(ctx context.Context, l desk.SystemMail) error { return b.sendFrom(ctx, "", l) }
 
 // sendFrom implements Send. An empty from stands for the default department's address.
-func (b *Bridge) sendFrom(ctx context.Context, from string, l desk.Letter) error {
+func (b *Bridge) sendFrom(ctx context.Context, from string, l desk.SystemMail) error {
 	if b.Captured() {
 		return ErrCaptured
 	}
 
-	m, err := b.composeLetterFrom(ctx, from, l)
+	m, err := b.composeSystemMailFrom(ctx, from, l)
 	if err != nil {
 		return err
 	}
 
-	ctx, done := context.WithTimeout(ctx, letterTimeout)
+	ctx, done := context.WithTimeout(ctx, systemMailTimeout)
 	defer done()
 
 	acct := b.accounts.forAddress(m.From)
@@ -59,8 +59,8 @@ func (b *Bridge) sendFrom(ctx context.Context, from string, l desk.Letter) error
 
 // Queue puts a letter into the outbox and returns when that is committed. It is then sent like
 // every other mail; on a desk without a mail server it stays queued until it expires.
-func (b *Bridge) Queue(ctx context.Context, l desk.Letter) error {
-	m, err := b.composeLetter(ctx, l)
+func (b *Bridge) Queue(ctx context.Context, l desk.SystemMail) error {
+	m, err := b.composeSystemMail(ctx, l)
 	if err != nil {
 		return err
 	}
@@ -79,12 +79,12 @@ func chatDepartment(r desk.Reader, number uint64) string {
 	return chat.Department
 }
 
-// composeLetter composes a letter from its chatDepartment.
-func (b *Bridge) composeLetter(ctx context.Context, l desk.Letter) (*desk.QueueNotice, error) {
-	return b.composeLetterFrom(ctx, "", l)
+// composeSystemMail composes a letter from its chatDepartment.
+func (b *Bridge) composeSystemMail(ctx context.Context, l desk.SystemMail) (*desk.QueueSystemMail, error) {
+	return b.composeSystemMailFrom(ctx, "", l)
 }
 
-func (b *Bridge) composeLetterFrom(ctx context.Context, from string, l desk.Letter) (*desk.QueueNotice, error) {
+func (b *Bridge) composeSystemMailFrom(ctx context.Context, from string, l desk.SystemMail) (*desk.QueueSystemMail, error) {
 	var library string
 	err := b.view(ctx, func(r desk.Reader) error {
 		library = cmp.Or(b.local.Load().FromName, r.Setting(desk.NameSetting))
@@ -102,7 +102,7 @@ func (b *Bridge) composeLetterFrom(ctx context.Context, from string, l desk.Lett
 
 	now := b.cfg.Now()
 	id := cmp.Or(l.ID, strings.ToLower(rand.Text()))
-	m := &desk.QueueNotice{
+	m := &desk.QueueSystemMail{
 		Chat:      l.Chat,
 		To:        l.To,
 		From:      from,
@@ -152,8 +152,8 @@ func (b *Bridge) MailProblem(ctx context.Context) (why string, captured bool, er
 	return cmp.Or(why, maildial.OneLine(acct.sendProblem.reason)), false, nil // the stored status omits brief failures
 }
 
-// letterTimeout limits Send, for which a user is waiting.
-const letterTimeout = time.Minute
+// systemMailTimeout limits Send, for which a user is waiting.
+const systemMailTimeout = time.Minute
 
 // ErrCaptured means that a letter was not sent because the desk has no mail server.
 var ErrCaptured = errors.New("no mail server is configured (mail.server)")

@@ -19,7 +19,7 @@ func TestNoticesDoNotSuppressBounces(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := b.Queue(t.Context(), desk.Letter{To: "ana@staff.test", Text: "Your link"}); err != nil {
+	if err := b.Queue(t.Context(), desk.SystemMail{To: "ana@staff.test", Text: "Your link"}); err != nil {
 		t.Fatal(err)
 	}
 

@@ -14,8 +14,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// maxLettersPerDay limits the letters that anonymous users can trigger to one mailbox in 24 hours.
-const maxLettersPerDay = 3
+// maxSystemMailsPerDay limits the letters that anonymous users can trigger to one mailbox in 24 hours.
+const maxSystemMailsPerDay = 3
 
 // QueueOnce queues a letter to an unverified address. Letters are deduplicated by ID for as long as
 // they are retained (a month). A mailbox gets at most three in 24 hours, cluster-wide. Beyond that
@@ -23,8 +23,8 @@ const maxLettersPerDay = 3
 //
 // Each mailbox has three idempotency keys, and a letter takes the first free one, so the limit also
 // holds for concurrent calls.
-func (b *Bridge) QueueOnce(ctx context.Context, l desk.Letter) error {
-	m, err := b.composeLetter(ctx, l)
+func (b *Bridge) QueueOnce(ctx context.Context, l desk.SystemMail) error {
+	m, err := b.composeSystemMail(ctx, l)
 	if err != nil {
 		return err
 	}
@@ -34,7 +34,7 @@ func (b *Bridge) QueueOnce(ctx context.Context, l desk.Letter) error {
 		return err
 	}
 
-	for n := range maxLettersPerDay {
+	for n := range maxSystemMailsPerDay {
 		key := desk.IdempotencyKey{Kind: desk.KeyAdmin, Principal: "letters to " + box, ID: strconv.Itoa(n + 1)}
 		_, err = b.store.Do(ctx, desk.Request{Actor: b.node(), Key: key, Command: m})
 		if !errors.Is(err, &desk.Error{Code: desk.Conflict, Field: desk.FieldKey}) {
@@ -56,7 +56,7 @@ func (b *Bridge) queued(ctx context.Context, messageID string, key desk.Idempote
 		var at desk.Cursor
 		var applied bool
 		err := b.view(ctx, func(r desk.Reader) error {
-			_, err := r.Notice(messageID)
+			_, err := r.SystemMailByID(messageID)
 			at = r.Cursor()
 			applied = key == desk.IdempotencyKey{} || r.Applied(key)
 			known = err == nil

@@ -35,7 +35,7 @@ func (r *rig) letters() map[string]int {
 func TestLetterRateLimit(t *testing.T) {
 	r := newRig(t)
 	send := func(id, to string) error {
-		return r.b.QueueOnce(t.Context(), desk.Letter{ID: id, To: to, Subject: "Your chat", Text: "https://desk.test/transcript/x"})
+		return r.b.QueueOnce(t.Context(), desk.SystemMail{ID: id, To: to, Subject: "Your chat", Text: "https://desk.test/transcript/x"})
 	}
 
 	busy := &desk.Error{Code: desk.Busy, Field: "email"}
@@ -86,7 +86,7 @@ func TestLetterRateLimitConcurrent(t *testing.T) {
 	var wg sync.WaitGroup
 	for i := range 100 {
 		wg.Go(func() {
-			err := r.b.QueueOnce(t.Context(), desk.Letter{
+			err := r.b.QueueOnce(t.Context(), desk.SystemMail{
 				ID:      "x" + strconv.Itoa(i%10),
 				To:      "noor@example.org",
 				Subject: "Your chat",
@@ -105,7 +105,7 @@ func TestLetterRateLimitConcurrent(t *testing.T) {
 		for _, m := range due {
 			ids[m.MessageID] = true
 		}
-		if len(due) != maxLettersPerDay || len(ids) != maxLettersPerDay {
+		if len(due) != maxSystemMailsPerDay || len(ids) != maxSystemMailsPerDay {
 			t.Errorf("%d letters with %d ids", len(due), len(ids))
 		}
 		return nil

@@ -47,14 +47,14 @@ func (b *Bridge) replaceLinks(ctx context.Context) {
 
 func (b *Bridge) replaceLink(ctx context.Context, old *desk.OneTimeLink) error {
 	token, hash := newLinkToken()
-	letter, err := read(ctx, b, func(r desk.Reader) (desk.Letter, error) {
-		return replacementLetter(r, old, b.pageURL("/link/"+token))
+	systemMail, err := read(ctx, b, func(r desk.Reader) (desk.SystemMail, error) {
+		return replacementSystemMail(r, old, b.pageURL("/link/"+token))
 	})
 	if err != nil {
 		return err
 	}
 
-	m, err := b.composeLetter(ctx, letter)
+	m, err := b.composeSystemMail(ctx, systemMail)
 	if err != nil {
 		return err
 	}
@@ -66,14 +66,14 @@ func (b *Bridge) replaceLink(ctx context.Context, old *desk.OneTimeLink) error {
 	return err
 }
 
-func replacementLetter(r desk.Reader, old *desk.OneTimeLink, url string) (desk.Letter, error) {
+func replacementSystemMail(r desk.Reader, old *desk.OneTimeLink, url string) (desk.SystemMail, error) {
 	p, err := r.StaffMember(old.Account)
 	if err != nil {
-		return desk.Letter{}, err
+		return desk.SystemMail{}, err
 	}
 
 	until := old.Expires.Std().In(rota.DefaultZone(r)).Format("2 January, 15:04 MST")
-	return desk.Letter{
+	return desk.SystemMail{
 		To:       p.Email,
 		Name:     p.Name,
 		Subject:  "A new link for your help desk account at " + cmp.Or(r.Setting(desk.NameSetting), "the library"),

@@ -15,8 +15,8 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Local is the part of a node's mail configuration that can be reloaded at run time.
-type Local struct {
+// LocalConfig is the part of a node's mail configuration that can be reloaded at run time.
+type LocalConfig struct {
 	// FromName is the display name in From. It defaults to the desk's name.
 	FromName string
 	// DKIM holds the signing keys for the desk's domain. Leave it empty if the mail server signs.
@@ -33,14 +33,14 @@ type LocalAccount struct {
 }
 
 // newLocal returns a copy of l with the fixed ID and sign-in method of the configured account.
-func newLocal(l Local) *Local {
+func newLocal(l LocalConfig) *LocalConfig {
 	l.Account.ID = desk.ConfiguredMail
 	l.Account.SignIn = desk.MailPassword
 	return &l
 }
 
 // Change applies a new configuration. Messages in flight finish with the old one.
-func (b *Bridge) Change(ctx context.Context, l Local) error {
+func (b *Bridge) Change(ctx context.Context, l LocalConfig) error {
 	current := newLocal(l)
 	if reflect.DeepEqual(b.local.Load(), current) {
 		return nil

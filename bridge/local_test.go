@@ -31,7 +31,7 @@ func TestTheConfiguredAccountChanges(t *testing.T) {
 		t.Error("a mail has left a desk without a server")
 	}
 
-	now := Local{FromName: "Town Library", Account: LocalAccount{MailAccount: desk.MailAccount{
+	now := LocalConfig{FromName: "Town Library", Account: LocalAccount{MailAccount: desk.MailAccount{
 		Server:   l.Addr().String(),
 		TLS:      maildial.NoTLS,
 		IMAP:     testenv.FreeAddr(t),
@@ -53,7 +53,7 @@ func TestTheConfiguredAccountChanges(t *testing.T) {
 		box := a.b.accounts.mailboxes[desk.ConfiguredMail]
 		return box != nil && box.Health().Why != ""
 	})
-	if err := a.b.Change(t.Context(), Local{}); err != nil {
+	if err := a.b.Change(t.Context(), LocalConfig{}); err != nil {
 		t.Fatal(err)
 	}
 	if !a.b.Captured() {
@@ -113,7 +113,7 @@ func TestConfiguredAccountIsShared(t *testing.T) {
 	}
 
 	r.cfg.Account.Password = "two"
-	if err := r.b.Change(t.Context(), r.cfg.Local); err != nil {
+	if err := r.b.Change(t.Context(), r.cfg.LocalConfig); err != nil {
 		t.Fatal(err)
 	}
 

@@ -78,7 +78,7 @@ func TestTwoDesks(t *testing.T) {
 
 	for _, r := range []*rig{a, b} {
 		r.desk.Read(func(rd desk.Reader) error {
-			wanted := rd.MailsWanted(10)
+			wanted := rd.MailsToCompose(10)
 			if len(wanted) != 0 {
 				t.Errorf("%d mails more are wanted", len(wanted))
 			}

@@ -156,7 +156,7 @@ func (s *scripted) Send(ctx context.Context, m smtpclient.Mail, hooks smtpclient
 		select {
 		case <-time.After(now.late):
 		case <-ctx.Done():
-			return smtpclient.Result{}, &smtpclient.Error{Kind: smtpclient.Unsure, Why: "closed"}
+			return smtpclient.Result{}, &smtpclient.Error{Kind: smtpclient.OutcomeUnknown, Why: "closed"}
 		}
 	}
 
@@ -194,7 +194,7 @@ func (s *scripted) calls() int {
 func (r *rig) useTransport(s *scripted) {
 	r.t.Helper()
 	r.cfg.Account.Server = "mail.example:587"
-	if err := r.b.Change(r.t.Context(), r.cfg.Local); err != nil {
+	if err := r.b.Change(r.t.Context(), r.cfg.LocalConfig); err != nil {
 		r.t.Fatal(err)
 	}
 	r.b.testTransport = func() smtpclient.Transport { return s }

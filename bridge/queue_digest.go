@@ -90,7 +90,7 @@ func (b *Bridge) composeDigest(r desk.Reader, d desk.DueDigest) (x *desk.SendDig
 	}
 
 	department := listed[0].Department
-	x.Mail = desk.QueueNotice{
+	x.Mail = desk.QueueSystemMail{
 		To:        d.Address,
 		From:      b.fromAddress(r, department),
 		MessageID: fmt.Sprintf("%s%s@%s>", digestIDPrefix, strings.ToLower(rand.Text()), b.cfg.Domain),

@@ -45,7 +45,7 @@ func TestStrictPostfix(t *testing.T) {
 			t.Errorf("the trouble is %+v, failed %q", now, r.desk.Tickets()[0].Failed)
 		}
 
-		r.desk.Admin(&desk.SetMailFindings{Findings: desk.MailFindings{
+		r.desk.Admin(&desk.SetMailTestResult{Result: desk.MailTestResult{
 			Account:  desk.ConfiguredMail,
 			Sent:     true,
 			Envelope: "desk@desk.test",
@@ -60,15 +60,15 @@ func TestStrictPostfix(t *testing.T) {
 // can contain private links.
 func TestCopiesInSent(t *testing.T) {
 	r := newReal(t)
-	_, err := r.desk.Do(t.Context(), desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.SetMailFindings{Findings: desk.MailFindings{
-		Account: desk.ConfiguredMail, Sent: true, Arrived: true, Copies: desk.MailFactNo,
+	_, err := r.desk.Do(t.Context(), desk.Request{Actor: desk.NodeActor("n0"), Command: &desk.SetMailTestResult{Result: desk.MailTestResult{
+		Account: desk.ConfiguredMail, Sent: true, Arrived: true, Copies: desk.MailTestNo,
 	}}})
 	if err != nil {
 		t.Fatal(err)
 	}
 
 	r.startBridge()
-	if err := r.b.Queue(t.Context(), desk.Letter{To: "bob@patron.test", Subject: "Your place at the desk", Text: "https://desk.test/invite/secret"}); err != nil {
+	if err := r.b.Queue(t.Context(), desk.SystemMail{To: "bob@patron.test", Subject: "Your place at the desk", Text: "https://desk.test/invite/secret"}); err != nil {
 		t.Fatal(err)
 	}
 
@@ -90,7 +90,7 @@ func TestPostfixRequiresQualifiedHello(t *testing.T) {
 			r.cfg.Account.Address = "help@desk.test"
 			r.newBridge()
 
-			if err := r.b.Send(t.Context(), desk.Letter{To: "bob@patron.test", Subject: "Hello", Text: "Hello"}); err != nil {
+			if err := r.b.Send(t.Context(), desk.SystemMail{To: "bob@patron.test", Subject: "Hello", Text: "Hello"}); err != nil {
 				t.Errorf("got %v, want the email to be accepted", err)
 			}
 		})

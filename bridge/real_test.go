@@ -244,7 +244,7 @@ func TestLargeMailThroughPostfix(t *testing.T) {
 // If the connection drops at the end of DATA, a copy in Sent proves delivery and prevents a resend.
 func TestOwnCopyConfirmsDelivery(t *testing.T) {
 	r := newReal(t)
-	s := r.script(step{ask: true, took: true, err: &smtpclient.Error{Kind: smtpclient.Unsure, Why: "EOF"}})
+	s := r.script(step{ask: true, took: true, err: &smtpclient.Error{Kind: smtpclient.OutcomeUnknown, Why: "EOF"}})
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
 	r.b.composePending(t.Context())
 	_, body := r.parsed(ticket, 2)

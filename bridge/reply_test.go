@@ -81,7 +81,7 @@ func TestReplyIsRefused(t *testing.T) {
 
 func TestLettersNeedAServer(t *testing.T) {
 	r := newRig(t)
-	if err := r.b.Send(t.Context(), desk.Letter{To: "ben@staff.example", Subject: "Welcome", Text: "https://desk.test/invite/x"}); !errors.Is(err, ErrCaptured) {
+	if err := r.b.Send(t.Context(), desk.SystemMail{To: "ben@staff.example", Subject: "Welcome", Text: "https://desk.test/invite/x"}); !errors.Is(err, ErrCaptured) {
 		t.Errorf("got %v; a letter that nobody sends has to be shown where it was written", err)
 	}
 	if _, captured, err := r.b.MailProblem(t.Context()); err != nil || !captured {
@@ -92,7 +92,7 @@ func TestLettersNeedAServer(t *testing.T) {
 	r.useTransport(s)
 	s.steps = []step{took("q")}
 	s.steps[0].ask = false
-	if err := r.b.Send(t.Context(), desk.Letter{To: "ben@staff.example", Name: "Ben", Subject: "Welcome", Text: "https://desk.test/invite/x"}); err != nil {
+	if err := r.b.Send(t.Context(), desk.SystemMail{To: "ben@staff.example", Name: "Ben", Subject: "Welcome", Text: "https://desk.test/invite/x"}); err != nil {
 		t.Fatal(err)
 	}
 	if got := s.all(); len(got) != 1 || !strings.Contains(string(got[0].Body), "Auto-Submitted: auto-generated") || !strings.Contains(string(got[0].Body), "invite/x") {
@@ -116,22 +116,22 @@ func TestLettersNeedAServer(t *testing.T) {
 	if why, _ := how(); why != "nobody answers there" {
 		t.Errorf("a moment ago no mail left, and letters are said to be kept by %q", why)
 	}
-	if _, err := r.b.propose(t.Context(), &desk.ReportMailAccount{Account: desk.ConfiguredMail, Problem: "the password is wrong", Lasting: true}); err != nil {
+	if _, err := r.b.propose(t.Context(), &desk.ReportMailAccount{Account: desk.ConfiguredMail, Problem: "the password is wrong", Permanent: true}); err != nil {
 		t.Fatal(err)
 	}
 	if why, _ := how(); why != "the password is wrong" {
 		t.Errorf("letters are said to be kept by %q", why)
 	}
 
-	if err := r.b.Send(t.Context(), desk.Letter{To: "ben\r\nBcc: x@staff.example"}); !errors.Is(err, &desk.Error{Code: desk.Invalid}) {
+	if err := r.b.Send(t.Context(), desk.SystemMail{To: "ben\r\nBcc: x@staff.example"}); !errors.Is(err, &desk.Error{Code: desk.Invalid}) {
 		t.Errorf("an address with a line break: got %v", err)
 	}
 }
 
 // Queue stores a notice even without a mail server, and rejects header injection in the recipient.
-func TestALetterIsQueuedOnce(t *testing.T) {
+func TestSystemMailIsQueuedOnce(t *testing.T) {
 	r := newRig(t)
-	if err := r.b.Queue(t.Context(), desk.Letter{To: "ben@staff.example", Name: "Ben", Subject: "Welcome", Text: "https://desk.test/invite/x"}); err != nil {
+	if err := r.b.Queue(t.Context(), desk.SystemMail{To: "ben@staff.example", Name: "Ben", Subject: "Welcome", Text: "https://desk.test/invite/x"}); err != nil {
 		t.Fatal(err)
 	}
 
@@ -146,7 +146,7 @@ func TestALetterIsQueuedOnce(t *testing.T) {
 	if len(due) != 1 || due[0].To[0] != "ben@staff.example" || due[0].Purpose != desk.MailNotice {
 		t.Fatalf("queued: %+v", due)
 	}
-	if err := r.b.Queue(t.Context(), desk.Letter{To: "ben\r\nBcc: x@staff.example"}); !errors.Is(err, &desk.Error{Code: desk.Invalid}) {
+	if err := r.b.Queue(t.Context(), desk.SystemMail{To: "ben\r\nBcc: x@staff.example"}); !errors.Is(err, &desk.Error{Code: desk.Invalid}) {
 		t.Errorf("an address with a line break: got %v", err)
 	}
 }

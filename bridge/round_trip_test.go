@@ -23,19 +23,19 @@ func TestRoundTrip(t *testing.T) {
 			if err := w.b.TestAccount(t.Context(), boss, "help"); err != nil {
 				t.Fatal(err)
 			}
-			var found desk.MailFindings
+			var found desk.MailTestResult
 			testenv.Eventually(t, "the account is tested", func() bool {
 				w.desk.Read(func(r desk.Reader) error {
-					found = r.MailFindings("help")
+					found = r.MailTestResult("help")
 					return nil
 				})
 				return found.At != 0
 			})
-			if !found.Sent || !found.Arrived || found.Why != "" || found.Plus != desk.MailFactYes || found.Copies != w.copies {
+			if !found.Sent || !found.Arrived || found.Why != "" || found.Plus != desk.MailTestYes || found.Copies != w.copies {
 				t.Errorf("the test has found %+v", found)
 			}
 			testenv.Eventually(t, "the findings are used, and the mailbox is read", func() bool {
-				return w.b.savesSent(deskAddress) == (w.copies == desk.MailFactNo) && isReading(w.b, "help")
+				return w.b.savesSent(deskAddress) == (w.copies == desk.MailTestNo) && isReading(w.b, "help")
 			})
 			for _, folder := range []string{"", "Refdesk/Done", w.sent} {
 				if left := w.mails(deskAddress, folder); len(left) != 0 {

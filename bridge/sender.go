@@ -96,18 +96,18 @@ func (s *sender) watchEvents(ctx context.Context, at desk.Cursor) {
 }
 
 func (s *sender) handle(ctx context.Context, e desk.Event) {
-	if desk.TellsWebhooks(&e) {
+	if desk.MayTriggerWebhooks(&e) {
 		s.b.webhooks.wake.Set()
 	}
 	switch e.Kind {
 	case desk.MailQueued, desk.MailStateChanged, desk.ContentRemoved, desk.ErasureDone:
 		s.wake.Set()
-	case desk.AlarmRaised:
+	case desk.AlertRaised:
 		s.wg.Go(func() { s.b.alertUnclaimed(ctx, e) })
 	case desk.UrgencyChanged:
 		s.wg.Go(func() { s.b.alertUrgent(ctx, e) })
 	case desk.BackupProblem:
-		s.wg.Go(func() { s.b.backupAlarm(ctx) })
+		s.wg.Go(func() { s.b.backupAlert(ctx) })
 	}
 }
 
@@ -136,7 +136,7 @@ func (s *sender) ready(m routedMail) bool {
 
 // claim claims a message for this term and returns its new state, or "" on failure.
 func (s *sender) claim(ctx context.Context, id uint64, again bool) desk.MailState {
-	result, err := s.b.propose(ctx, &desk.ClaimMail{ID: id, Term: s.term, Again: again})
+	result, err := s.b.propose(ctx, &desk.ClaimMail{ID: id, Term: s.term, Retry: again})
 	if err != nil {
 		if !errors.Is(err, &desk.Error{Code: desk.Conflict}) { // Conflict: no longer due, or claimed by another term
 			s.b.warn(ctx, "claim outgoing message", err, "mail", id)
@@ -156,15 +156,15 @@ func (s *sender) resumeClaimed(ctx context.Context) {
 		}
 
 		mine := m.ClaimTerm == s.term
-		if mine && m.State == desk.OutDot {
-			// MailDot was committed, but the proposal's response was lost, so the dot was never
+		if mine && m.State == desk.OutDataSent {
+			// MailDataSent was committed, but the proposal's response was lost, so the dot was never
 			// sent.
 			s.report(ctx, m.ID, &desk.MailDeferred{
-				ID:   m.ID,
-				Term: s.term,
-				At:   s.soon(),
-				Why:  "interrupted",
-				Free: true,
+				ID:        m.ID,
+				Term:      s.term,
+				At:        s.soon(),
+				Why:       "interrupted",
+				Uncounted: true,
 			})
 			continue
 		}
@@ -172,7 +172,7 @@ func (s *sender) resumeClaimed(ctx context.Context) {
 		switch s.claim(ctx, m.ID, false) {
 		case desk.OutClaimed:
 			s.send(ctx, m)
-		case desk.OutUnsure:
+		case desk.OutOutcomeUnknown:
 			s.searchSent(ctx, m)
 		}
 	}
@@ -251,6 +251,6 @@ func (b *Bridge) body(ctx context.Context, m *desk.MailOut) (body []byte, err er
 		}
 	}
 
-	plus := b.accounts.forAddress(m.From).findings.Plus != desk.MailFactNo
+	plus := b.accounts.forAddress(m.From).testResult.Plus != desk.MailTestNo
 	return mail.Readdress(body, m.From, plus), nil
 }

@@ -39,7 +39,7 @@ type sendAccount struct {
 // savesSent reports whether the desk must save sent messages itself, because the provider does not.
 func (b *Bridge) savesSent(from string) bool {
 	a := b.accounts.forAddress(from)
-	return a.findings.Copies == desk.MailFactNo || a.Relay != ""
+	return a.testResult.Copies == desk.MailTestNo || a.Relay != ""
 }
 
 // connection returns a new transport for the account.
@@ -125,11 +125,11 @@ func (s *sender) send(ctx context.Context, routed routedMail) {
 	}
 	if err != nil {
 		s.report(ctx, m.ID, &desk.MailDeferred{
-			ID:   m.ID,
-			Term: s.term,
-			At:   s.nextRetry(m),
-			Why:  "the message can't be read: " + err.Error(),
-			Free: true,
+			ID:        m.ID,
+			Term:      s.term,
+			At:        s.nextRetry(m),
+			Why:       "the message can't be read: " + err.Error(),
+			Uncounted: true,
 		})
 		return
 	}
@@ -149,7 +149,7 @@ func (s *sender) send(ctx context.Context, routed routedMail) {
 		result, err := conn.Send(ctx, out, smtpclient.Hooks{
 			BeforeData: func(ctx context.Context) error { return s.checkClaim(ctx, m) },
 			BeforeDot: func(ctx context.Context) error {
-				_, err := s.b.propose(ctx, &desk.MailDot{ID: m.ID, Term: s.term})
+				_, err := s.b.propose(ctx, &desk.MailDataSent{ID: m.ID, Term: s.term})
 				return err
 			},
 		})

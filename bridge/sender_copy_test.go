@@ -63,7 +63,7 @@ func TestPlainSenderIsKept(t *testing.T) {
 		t.Errorf("it is forgotten (%v)", err)
 	}
 
-	r.desk.Admin(&desk.SetMailFindings{Findings: desk.MailFindings{
+	r.desk.Admin(&desk.SetMailTestResult{Result: desk.MailTestResult{
 		Account: desk.ConfiguredMail,
 		Sent:    true,
 		Arrived: true,

@@ -77,7 +77,7 @@ func (s *sender) holdBack(a *sendAccount, m *desk.MailOut) desk.Command {
 	case m.Stale(now):
 		return &desk.MailFailed{ID: m.ID, Term: s.term, Why: desk.MailExpiredReason}
 	case !a.canSend():
-		return &desk.MailDeferred{ID: m.ID, Term: s.term, At: now, Why: s.b.waitReason(a.mailAccount), Free: true}
+		return &desk.MailDeferred{ID: m.ID, Term: s.term, At: now, Why: s.b.waitReason(a.mailAccount), Uncounted: true}
 	}
 	return nil
 }

@@ -41,7 +41,7 @@ func TestQueuedMailExpiresExceptReplies(t *testing.T) {
 	r := newRig(t)
 	pass := r.manualSender(false)
 	for _, deadline := range []desk.Time{desk.TimeOf(r.desk.Now().Add(time.Hour)), 0} {
-		l := desk.Letter{To: "ben@staff.example", Subject: "Hello", Text: "Hello", Deadline: deadline}
+		l := desk.SystemMail{To: "ben@staff.example", Subject: "Hello", Text: "Hello", Deadline: deadline}
 		if err := r.b.Queue(t.Context(), l); err != nil {
 			t.Fatal(err)
 		}
@@ -104,7 +104,7 @@ func TestCapturedMailGoesOutOnlyIfResent(t *testing.T) {
 }
 
 func TestQueuedMailUsesItsDepartmentsNewAccount(t *testing.T) {
-	for _, plus := range []desk.MailFact{desk.MailFactYes, desk.MailFactNo} {
+	for _, plus := range []desk.MailTestOutcome{desk.MailTestYes, desk.MailTestNo} {
 		r := newRig(t)
 		r.cfg.FromName = strings.Repeat("Bücherei, ", 9) + "Nord"
 		pass := r.manualSender(false)
@@ -120,7 +120,7 @@ func TestQueuedMailUsesItsDepartmentsNewAccount(t *testing.T) {
 				Server:      "127.0.0.1:9",
 				SignIn:      desk.MailPassword,
 			}})
-			r.desk.Admin(&desk.SetMailFindings{Findings: desk.MailFindings{Account: id, Plus: plus}})
+			r.desk.Admin(&desk.SetMailTestResult{Result: desk.MailTestResult{Account: id, Plus: plus}})
 		}
 		r.readAccounts()
 		server := r.script()
@@ -137,7 +137,7 @@ func TestQueuedMailUsesItsDepartmentsNewAccount(t *testing.T) {
 		}
 
 		want := ""
-		if plus == desk.MailFactYes {
+		if plus == desk.MailTestYes {
 			want = mail.WithTag(from.Addr, r.keysOf(ticket).ReplyTag(ticket))
 		}
 		if got := sent.Header.Text("Reply-To"); got != want {

@@ -68,7 +68,7 @@ func (s *sender) pruneRefusals(ctx context.Context) {
 	}
 	s.pruned = time.Now()
 
-	finished := []desk.MailState{desk.OutSent, desk.OutFailed, desk.OutUndone, desk.OutDoubtful}
+	finished := []desk.MailState{desk.OutSent, desk.OutFailed, desk.OutUndone, desk.OutUnconfirmed}
 	gone := func(r desk.Reader) []uint64 {
 		return slices.DeleteFunc(tracked, func(id uint64) bool {
 			m, err := r.MailOut(id)

@@ -39,8 +39,8 @@ func (s *sender) successReport(m *desk.MailOut, r smtpclient.Result) desk.Comman
 // failureReport returns the command for a failed attempt, and updates the account's backoff.
 func (s *sender) failureReport(a *sendAccount, m *desk.MailOut, e *smtpclient.Error, secretTime time.Time) desk.Command {
 	switch e.Kind {
-	case smtpclient.Unsure:
-		return &desk.MailUnsure{ID: m.ID, Term: s.term, Why: e.Why}
+	case smtpclient.OutcomeUnknown:
+		return &desk.MailOutcomeUnknown{ID: m.ID, Term: s.term, Why: e.Why}
 	case smtpclient.Account:
 		a.failures++
 		if e.Lasting {
@@ -53,7 +53,7 @@ func (s *sender) failureReport(a *sendAccount, m *desk.MailOut, e *smtpclient.Er
 		}
 
 		a.pause(delay, e.Lasting, e.Why, secretTime)
-		return &desk.MailDeferred{ID: m.ID, Term: s.term, At: s.soon(), Why: e.Why, Free: true}
+		return &desk.MailDeferred{ID: m.ID, Term: s.term, At: s.soon(), Why: e.Why, Uncounted: true}
 	}
 
 	a.markHealthy() // the connection and the credentials work

@@ -180,7 +180,7 @@ func TestFailures(t *testing.T) {
 		}
 
 		r.cfg.Account.Password = "new"
-		if err := r.b.Change(t.Context(), r.cfg.Local); err != nil {
+		if err := r.b.Change(t.Context(), r.cfg.LocalConfig); err != nil {
 			t.Fatal(err)
 		}
 		r.waitForState(ticket, 2, desk.OutSent)
@@ -335,9 +335,9 @@ func lead(t *testing.T, r *rig, f func(term desk.Term)) {
 }
 
 // If the connection drops at the end of DATA and there is no mailbox to check, the message is resent.
-func TestUnsure(t *testing.T) {
+func TestUnknownDeliveryOutcome(t *testing.T) {
 	r := newRig(t)
-	s := r.script(step{ask: true, took: true, err: &smtpclient.Error{Kind: smtpclient.Unsure, Why: "EOF"}})
+	s := r.script(step{ask: true, took: true, err: &smtpclient.Error{Kind: smtpclient.OutcomeUnknown, Why: "EOF"}})
 	ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
 	r.run()
 	r.waitForState(ticket, 2, desk.OutSent)
@@ -353,7 +353,7 @@ func TestUnsureWaitsForTheMailbox(t *testing.T) {
 		r := newRig(t)
 		r.cfg.Account.Server, r.cfg.Account.IMAP = "127.0.0.1:1", "127.0.0.1:1" // neither is dialled
 		r.newBridge()
-		s := r.script(step{ask: true, took: true, err: &smtpclient.Error{Kind: smtpclient.Unsure, Why: "EOF"}})
+		s := r.script(step{ask: true, took: true, err: &smtpclient.Error{Kind: smtpclient.OutcomeUnknown, Why: "EOF"}})
 		r.desk.Ask("Alice", "alice@patron.test", "?")
 		ctx, stop := context.WithCancel(t.Context())
 		defer stop()
@@ -436,11 +436,11 @@ func TestFirstRefusal(t *testing.T) {
 	}
 }
 
-func TestAlarm(t *testing.T) {
+func TestAlert(t *testing.T) {
 	r := newRig(t)
 	s := &scripted{steps: []step{{took: true}}}
 	r.useTransport(s)
-	r.b.SetAlarms([]target.Target{
+	r.b.SetAlerts([]target.Target{
 		{Kind: target.Mail, Address: "desk@staff.example"}, {
 			Kind:       target.Mail,
 			Address:    "digital@staff.example",
@@ -448,25 +448,25 @@ func TestAlarm(t *testing.T) {
 		},
 	})
 
-	r.b.alertUnclaimed(t.Context(), desk.Event{Kind: desk.AlarmRaised, Chat: 57, Department: "reference", N: 60})
+	r.b.alertUnclaimed(t.Context(), desk.Event{Kind: desk.AlertRaised, Chat: 57, Department: "reference", N: 60})
 	got := s.all()
 	if len(got) != 1 || got[0].To[0] != "desk@staff.example" || !strings.Contains(string(got[0].Body), "Chat 57 in Reference has waited for 1m0s") {
 		t.Errorf("sent %q", got)
 	}
 
-	r.b.SetAlarms(nil)
-	r.b.alertUnclaimed(t.Context(), desk.Event{Kind: desk.AlarmRaised, Chat: 58, Department: "reference", N: 60})
+	r.b.SetAlerts(nil)
+	r.b.alertUnclaimed(t.Context(), desk.Event{Kind: desk.AlertRaised, Chat: 58, Department: "reference", N: 60})
 	if len(s.all()) != 1 {
 		t.Error("mailed to nobody")
 	}
 }
 
 // Backup and node alerts go only to targets that are not limited to a department.
-func TestAlarmsOfTheDesk(t *testing.T) {
+func TestAlertsOfTheDesk(t *testing.T) {
 	r := newRig(t)
 	s := &scripted{steps: []step{{took: true}, {took: true}}}
 	r.useTransport(s)
-	r.b.SetAlarms([]target.Target{
+	r.b.SetAlerts([]target.Target{
 		{Kind: target.Mail, Address: "desk@staff.example"}, {
 			Kind:       target.Mail,
 			Address:    "digital@staff.example",
@@ -480,7 +480,7 @@ func TestAlarmsOfTheDesk(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	r.b.backupAlarm(t.Context())
+	r.b.backupAlert(t.Context())
 	if got := s.all(); len(got) != 0 {
 		t.Errorf("told while all is well: %q", got)
 	}
@@ -488,14 +488,14 @@ func TestAlarmsOfTheDesk(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	r.b.backupAlarm(t.Context())
+	r.b.backupAlert(t.Context())
 	got := s.all()
 	if len(got) != 1 || got[0].To[0] != "desk@staff.example" || !strings.Contains(string(got[0].Body), "/backups is full") {
 		t.Errorf("sent %q", got)
 	}
 
-	r.b.NodesAlarm(t.Context(), "The desk can't confirm anything", "No majority.", false) // no mail could leave
-	r.b.NodesAlarm(t.Context(), "n2 doesn't answer", "Start it again.", true)
+	r.b.NodesAlert(t.Context(), "The desk can't confirm anything", "No majority.", false) // no mail could leave
+	r.b.NodesAlert(t.Context(), "n2 doesn't answer", "Start it again.", true)
 	if got := s.all(); len(got) != 2 || !strings.Contains(string(got[1].Body), "Start it again.") {
 		t.Errorf("sent %q", got)
 	}

@@ -49,7 +49,7 @@ func TestShutdownDoesNotWaitForServer(t *testing.T) {
 			t.Errorf("it took %v", d)
 		}
 
-		if m := r.desk.Mails(ticket)[0]; m.State != desk.OutDot {
+		if m := r.desk.Mails(ticket)[0]; m.State != desk.OutDataSent {
 			t.Errorf("the mail is %s, want what the next leader looks for", m.State)
 		}
 	})
@@ -59,12 +59,12 @@ func TestShutdownDoesNotWaitForServer(t *testing.T) {
 func TestMailsThatNobodyAnswersFor(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := newRig(t)
-		never := step{ask: true, took: true, err: &smtpclient.Error{Kind: smtpclient.Unsure, Why: "no answer"}}
+		never := step{ask: true, took: true, err: &smtpclient.Error{Kind: smtpclient.OutcomeUnknown, Why: "no answer"}}
 		s := r.script(slices.Repeat([]step{never}, 20)...)
 		ticket := r.desk.Ask("Alice", "alice@patron.test", "?")
 		end := r.run()
 		time.Sleep(time.Hour)
-		if n := len(s.all()); n != 3 || r.entry(ticket, 2).Mail != desk.OutDoubtful {
+		if n := len(s.all()); n != 3 || r.entry(ticket, 2).Mail != desk.OutUnconfirmed {
 			t.Errorf("it went %d times and is %s; want three times, then staff decide", n, r.entry(ticket, 2).Mail)
 		}
 

@@ -27,7 +27,7 @@ type site struct {
 	signIn  func(*siteRig) // somebody signs in for the account; nil = nobody has to
 	trust   *tls.Config
 	sent    string // its folder for sent mail
-	copies  desk.MailFact
+	copies  desk.MailTestOutcome
 	inject  func(from, to, mail string)
 	mails   func(address, folder string) []string
 
@@ -72,7 +72,7 @@ func newDovecotSite(t *testing.T) *site {
 			User:    "desk",
 			SignIn:  desk.MailPassword,
 		},
-		secrets: desk.MailSecrets{Password: "deskpw"}, trust: box.Trust, sent: "Sent", copies: desk.MailFactNo, inject: post.Inject,
+		secrets: desk.MailSecrets{Password: "deskpw"}, trust: box.Trust, sent: "Sent", copies: desk.MailTestNo, inject: post.Inject,
 		mails: func(address, folder string) []string {
 			name, _, _ := strings.Cut(address, "@")
 			return box.Mails(name, folder)
@@ -118,7 +118,7 @@ func passwordSite(s *mailtest.FakeServer, sent string) *site {
 		secrets:      desk.MailSecrets{Password: "deskpw"},
 		trust:        s.Trust,
 		sent:         sent,
-		copies:       desk.MailFactYes,
+		copies:       desk.MailTestYes,
 		inject:       s.Inject,
 		mails:        s.Mails,
 		hangUp:       func() { s.HangUp(deskAddress) },
@@ -158,7 +158,7 @@ func newSharedSite(t *testing.T) *site {
 	exchange.SendAs("ana@desk.test", deskAddress)
 	exchange.Authenticate(identity.Authenticate)
 	s := passwordSite(exchange, "Sent Items")
-	s.setPassword, s.revoke, s.copies = nil, func() { identity.Revoke(false) }, desk.MailFactNo
+	s.setPassword, s.revoke, s.copies = nil, func() { identity.Revoke(false) }, desk.MailTestNo
 	s.account.Provider, s.account.SignIn, s.account.Client, s.secrets = desk.ProviderMicrosoft, desk.MailOAuth, mailtest.ClientID, desk.MailSecrets{Client: mailtest.ClientSecret}
 	s.account.Tenant = "library.example"
 	s.account.TokenURL, s.account.AuthURL, s.account.DeviceURL = identity.URL("token"), identity.URL("authorize"), identity.URL("devicecode")

@@ -132,7 +132,7 @@ func (b *Bridge) staffDraft(r desk.Reader, n *desk.StaffNotice) (d mail.Draft, n
 	if token != nil {
 		keys := b.keys.BoundTo(t.Opened)
 		d.MessageID = keys.StaffMessageID(t.Number, token.Number, noticeID, b.cfg.Domain)
-		if b.plusAddressing(r, nil, from) != desk.MailFactNo {
+		if b.plusAddressing(r, nil, from) != desk.MailTestNo {
 			d.ReplyTo = mail.Address{Addr: mail.WithTag(from, keys.StaffTag(t.Number, token.Number))}
 		}
 	}
@@ -189,7 +189,7 @@ func recipientsText(t *desk.Ticket, entries []*desk.TicketEntry, who desk.ReplyR
 	named = who.To
 	text = mail.StaffTo + " " + strings.Join(named, ", ")
 	switch id := t.Identity(); {
-	case slices.ContainsFunc(named, desk.NobodyReads):
+	case slices.ContainsFunc(named, desk.IsNoReplyAddress):
 		text += " (probably unmonitored)"
 	case id == "":
 		text += " (a web form)"

@@ -41,7 +41,7 @@ func TestNoticeInvitesNoReplyThatCannotBeSent(t *testing.T) {
 
 			reply := &mail.Message{Text: "note: She phoned too.\n\n" + text}
 			want := mail.StaffReply{Text: "She phoned too.", Note: true}
-			if got := reply.StaffReply(ticket, mail.Own{Keys: r.b.keys}); got != want {
+			if got := reply.StaffReply(ticket, mail.OwnIdentity{Keys: r.b.keys}); got != want {
 				t.Errorf("got reply %+v, want %+v", got, want)
 			}
 		})

@@ -72,7 +72,7 @@ func TestStaffAnswersToOurMails(t *testing.T) {
 			t.Errorf("the mail lacks %q:\n%s", part, told.Text)
 		}
 	}
-	own := mail.Own{Keys: r.b.keys, Addresses: []string{"help@desk.test", "reference@desk.test"}}
+	own := mail.OwnIdentity{Keys: r.b.keys, Addresses: []string{"help@desk.test", "reference@desk.test"}}
 	sent := mailtest.Sent{
 		Name:    "Main Library",
 		Addr:    "help@desk.test",

@@ -33,7 +33,7 @@ func TestCallsForHelpGoOut(t *testing.T) {
 	r := newRig(t)
 	s := &scripted{steps: slices.Repeat([]step{{took: true}}, 6)}
 	r.useTransport(s)
-	r.b.SetAlarms([]target.Target{
+	r.b.SetAlerts([]target.Target{
 		{Kind: target.Mail, Address: "desk@staff.example"},
 		{Kind: target.Matrix, URL: matrix.URL, Room: "!r:x", TokenFile: token},
 	})
@@ -79,7 +79,7 @@ func TestCallsForHelpGoOut(t *testing.T) {
 // subscribes to events. It must still be sent.
 func TestACallForHelpAtTheStartOfATerm(t *testing.T) {
 	r := newRig(t)
-	r.cfg.Alarms = []target.Target{{Kind: target.Mail, Address: "desk@staff.example"}}
+	r.cfg.Alerts = []target.Target{{Kind: target.Mail, Address: "desk@staff.example"}}
 	r.newBridge()
 	s := &scripted{steps: []step{{took: true}}}
 	r.useTransport(s)

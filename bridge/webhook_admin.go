@@ -26,9 +26,9 @@ const secretBytes = 32
 // AddWebhook creates a webhook and returns its ID and signing secret. The secret is empty for chat
 // channels, and cannot be retrieved later.
 func (b *Bridge) AddWebhook(ctx context.Context, by desk.Actor, x desk.NewWebhook) (id, secret string, err error) {
-	t, err := target.Typed(target.Kind(x.Kind), x.URL, x.Room, x.Token)
+	t, err := target.ValidateInput(target.Kind(x.Kind), x.URL, x.Room, x.Token)
 	if err != nil {
-		return "", "", &WebhookMistake{err}
+		return "", "", &WebhookValidationError{err}
 	}
 
 	if t.Kind == target.Hook {
@@ -68,16 +68,16 @@ func (b *Bridge) AddWebhook(ctx context.Context, by desk.Actor, x desk.NewWebhoo
 	}
 }
 
-// WebhookMistake is the validation error for an invalid webhook target.
-type WebhookMistake struct{ Err error }
+// WebhookValidationError is the validation error for an invalid webhook target.
+type WebhookValidationError struct{ Err error }
 
-func (e *WebhookMistake) Error() string { return e.Err.Error() }
+func (e *WebhookValidationError) Error() string { return e.Err.Error() }
 
 // Reason returns the message to show to the user.
-func (e *WebhookMistake) Reason() string { return e.Error() }
+func (e *WebhookValidationError) Reason() string { return e.Error() }
 
 // Unwrap returns the underlying error.
-func (e *WebhookMistake) Unwrap() error { return e.Err }
+func (e *WebhookValidationError) Unwrap() error { return e.Err }
 
 var invalidIDChars = regexp.MustCompile(`[^a-z0-9.-]`)
 
@@ -96,7 +96,7 @@ const webhookTestTimeout = 15 * time.Second
 
 // TryWebhook sends a test message and returns the resulting status, or the zero value on timeout.
 func (b *Bridge) TryWebhook(ctx context.Context, by desk.Actor, id string) (desk.WebhookStatus, error) {
-	result, err := b.store.Do(ctx, desk.Request{Actor: by, Command: &desk.TryWebhook{ID: id}})
+	result, err := b.store.Do(ctx, desk.Request{Actor: by, Command: &desk.SendTestWebhook{ID: id}})
 	if err != nil {
 		return desk.WebhookStatus{}, err
 	}
@@ -130,7 +130,7 @@ func (b *Bridge) WebhookTrouble(w desk.WebhookView, now time.Time) string {
 	blocked := privateIP || strings.HasSuffix(w.Status.Answer, egress.ErrNotPublic.Error())
 
 	switch s := w.Status; {
-	case !w.Configured && !s.Taken && blocked:
+	case !w.Configured && !s.Accepted && blocked:
 		return fmt.Sprintf("The webhook %s is blocked because %s is a local or private address. To allow it, add its "+
 			"IP address to alarm.networks in each node's refdesk.toml, reload, and test the webhook.", w.ID, w.Host)
 	case isGone(s):

@@ -140,7 +140,7 @@ func (wb *webhookBatch) record(ctx context.Context, response webhookResponse) bo
 	} else if response.status == http.StatusAccepted {
 		answer = desk.WebhookAccepted
 	}
-	report := &desk.ReportWebhook{Webhook: sent.Webhook, Seq: sent.Seq, Term: wb.term, Answer: answer, Taken: err == nil}
+	report := &desk.ReportWebhook{Webhook: sent.Webhook, Seq: sent.Seq, Term: wb.term, Answer: answer, Accepted: err == nil}
 	if !wb.report(ctx, report) {
 		return false
 	}
@@ -157,7 +157,7 @@ func (wb *webhookBatch) record(ctx context.Context, response webhookResponse) bo
 	if _, refused := errors.AsType[webhook.Refusal](err); !refused {
 		wb.failures[sent.Seq] = true
 	}
-	wb.result.retryAfter = max(wb.result.retryAfter, webhook.After(err))
+	wb.result.retryAfter = max(wb.result.retryAfter, webhook.RetryAfter(err))
 	if len(wb.failures) >= maxConsecutiveFailures || wb.result.retryAfter > 0 {
 		wb.result.failed = true
 	}

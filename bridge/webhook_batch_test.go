@@ -75,7 +75,7 @@ func TestRequestsInFlightAreLimited(t *testing.T) {
 	for range maxInFlight + 1 {
 		r.desk.Ask("Mia", "mia@patron.example", "Where?")
 	}
-	r.desk.Admin(&desk.TryWebhook{ID: id})
+	r.desk.Admin(&desk.SendTestWebhook{ID: id})
 	r.desk.Advance(time.Second)
 
 	batch := &webhookBatch{webhooks: r.b.webhooks, hook: new(r.webhook(id).Webhook)}

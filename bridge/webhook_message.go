@@ -34,7 +34,7 @@ func (b *Bridge) webhookMessage(
 ) (*webhook.Message, error) {
 	id := fmt.Sprintf("refdesk-%s-%d", b.instance, due.Seq)
 	// Retries to targets that people read are dropped once they are obsolete.
-	late := due.Tries > 0 && (hook.Kind != desk.WebhookProgram || hook.Configured)
+	late := due.Tries > 0 && (hook.Kind != desk.WebhookJSON || hook.Configured)
 	switch {
 	case due.Type == desk.WebhookTest:
 		return &webhook.Message{
@@ -45,8 +45,8 @@ func (b *Bridge) webhookMessage(
 			Text:  "This is a test. Messages from your desk arrive here. " + b.pageURL("/webhooks"),
 			Data:  webhook.Data{URL: b.pageURL("/webhooks")},
 		}, nil
-	case due.Type.IsAlarm():
-		a, err := b.alarmOf(r, due.Type, e, late)
+	case due.Type.IsAlert():
+		a, err := b.alertOf(r, due.Type, e, late)
 		if a == nil || err != nil {
 			return nil, err
 		}
@@ -217,7 +217,7 @@ func mayQuote(r desk.Reader, hook *desk.Webhook, chat *desk.Chat) (bool, error) 
 // quotedText returns the part of a message that a webhook receives. No webhook gets the answers to
 // pre-chat questions, and only JSON webhooks get the extra fields of a form or page.
 func quotedText(hook *desk.Webhook, text string, fields desk.AnswerSpan) string {
-	if hook.Kind != desk.WebhookProgram {
+	if hook.Kind != desk.WebhookJSON {
 		fields.Extra = 0
 	}
 	return excerpt(fields.KeepExtraFields(text))

@@ -178,7 +178,7 @@ func webhookPurpose(id string) string { return desk.SecretWebhook.AdditionalData
 
 // sendDirect sends an alert to the admin-created webhooks without the Raft log, which may have no
 // quorum. The notifier handles the configured targets.
-func (w *webhooks) sendDirect(ctx context.Context, a webhook.Alarm) {
+func (w *webhooks) sendDirect(ctx context.Context, a webhook.Alert) {
 	var sent sync.WaitGroup
 	defer sent.Wait()
 
@@ -215,7 +215,7 @@ func (w *webhooks) configure(ctx context.Context) {
 			Kind:       desk.WebhookKind(t.Kind),
 			Host:       t.Host(),
 			Sealed:     sealed,
-			Types:      []desk.WebhookType{desk.WebhookAlarm},
+			Types:      []desk.WebhookType{desk.WebhookAlert},
 			Department: t.Department,
 		}
 	}

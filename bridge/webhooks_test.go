@@ -96,7 +96,7 @@ func newHookRig(t *testing.T) *rig {
 
 func (r *rig) hook(l *listener, x desk.NewWebhook) string {
 	r.t.Helper()
-	x.Kind = desk.WebhookProgram
+	x.Kind = desk.WebhookJSON
 	x.URL = l.url
 	id, secret, err := r.b.AddWebhook(r.t.Context(), desk.Actor{Kind: desk.AdminKind, ID: "local"}, x)
 	if err != nil {
@@ -147,7 +147,7 @@ func TestWebhookAfterANewLeader(t *testing.T) {
 	ticket := r.desk.Ask("Mia", "mia@patron.example", "Where?")
 	first := l.next(t)
 	testenv.Eventually(t, "the answer is noted", func() bool { return r.webhook(id).Status.Since != 0 })
-	if s := r.webhook(id).Status; !strings.Contains(s.Answer, "502") || s.Taken {
+	if s := r.webhook(id).Status; !strings.Contains(s.Answer, "502") || s.Accepted {
 		t.Errorf("an admin sees %+v", s)
 	}
 
@@ -184,7 +184,7 @@ func TestWebhookIsTestedAtOnce(t *testing.T) {
 	testenv.Eventually(t, "the webhook rests", func() bool { return r.webhook(id).Status.Since != 0 })
 	l.status.Store(http.StatusOK)
 	status, err := r.b.TryWebhook(t.Context(), desk.Actor{Kind: desk.AdminKind, ID: "local"}, id)
-	if err != nil || !status.Taken {
+	if err != nil || !status.Accepted {
 		t.Errorf("TryWebhook = %+v, %v; want a successful delivery", status, err)
 	}
 	if h := l.next(t); h.Type != "test" {
@@ -214,12 +214,12 @@ func TestWebhookIntoTheLibrarysNetwork(t *testing.T) {
 
 	r.run()
 	status, err := r.b.TryWebhook(t.Context(), desk.Actor{Kind: desk.AdminKind, ID: "local"}, id)
-	if err != nil || status.Taken || !strings.Contains(status.Answer, "isn't public") || len(l.got) > 0 {
+	if err != nil || status.Accepted || !strings.Contains(status.Answer, "isn't public") || len(l.got) > 0 {
 		t.Errorf("TryWebhook = %+v, %v after %d requests; want \"isn't public\" and no requests", status, err, len(l.got))
 	}
 
-	for _, x := range []desk.NewWebhook{{Kind: desk.WebhookProgram, URL: "http://library.example"}, {Kind: desk.WebhookMatrix, URL: "https://m.example"}, {Kind: "pigeon", URL: "https://x.example"}} {
-		var mistake *WebhookMistake
+	for _, x := range []desk.NewWebhook{{Kind: desk.WebhookJSON, URL: "http://library.example"}, {Kind: desk.WebhookMatrix, URL: "https://m.example"}, {Kind: "pigeon", URL: "https://x.example"}} {
+		var mistake *WebhookValidationError
 		if _, _, err := r.b.AddWebhook(t.Context(), desk.Actor{Kind: desk.AdminKind, ID: "local"}, x); !errors.As(err, &mistake) {
 			t.Errorf("AddWebhook(%+v) = %v, want a *WebhookMistake", x, err)
 		}
@@ -227,10 +227,10 @@ func TestWebhookIntoTheLibrarysNetwork(t *testing.T) {
 }
 
 // A new leader raises no alert until the configured targets have been committed.
-func TestTargetsComeBeforeAlarms(t *testing.T) {
+func TestTargetsComeBeforeAlerts(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := newRig(t)
-		r.cfg.Alarms = []target.Target{{Kind: target.Hook, URL: "http://127.0.0.1:9"}}
+		r.cfg.Alerts = []target.Target{{Kind: target.Hook, URL: "http://127.0.0.1:9"}}
 		r.newBridge()
 		a := desk.MailAccount{
 			ID:         "help",
@@ -266,11 +266,11 @@ func TestTargetsComeBeforeAlarms(t *testing.T) {
 }
 
 // Alert targets from the configuration still receive each backup and node alert once.
-func TestConfiguredAlarmsUseWebhookQueue(t *testing.T) {
+func TestConfiguredAlertsUseWebhookQueue(t *testing.T) {
 	r := newHookRig(t)
 	l := newListener(t)
 	r.cfg.InnerNetworks = nil
-	r.cfg.Alarms = []target.Target{{Kind: target.Hook, URL: l.url}}
+	r.cfg.Alerts = []target.Target{{Kind: target.Hook, URL: l.url}}
 	r.newBridge()
 	r.run()
 	testenv.Eventually(t, "the desk knows the target", func() bool { return r.b.webhooks.ready.Load() })
@@ -287,7 +287,7 @@ func TestConfiguredAlarmsUseWebhookQueue(t *testing.T) {
 		t.Errorf("event = %+v, want alarm.backup with the cause in its summary", h)
 	}
 
-	r.b.NodesAlarm(context.WithoutCancel(t.Context()), "The desk can't confirm anything", "No majority.", false)
+	r.b.NodesAlert(context.WithoutCancel(t.Context()), "The desk can't confirm anything", "No majority.", false)
 	if h := l.next(t); h.Kind != "nodes" {
 		t.Errorf("event = %+v, want kind \"nodes\"", h)
 	}
@@ -316,7 +316,7 @@ func TestWebhookThatIsGone(t *testing.T) {
 	r.newBridge()
 	r.run()
 	testenv.Eventually(t, "nothing waits", func() bool { return r.webhook(id).Waiting == 0 })
-	if status, err := r.b.TryWebhook(t.Context(), boss, id); err != nil || !status.Taken || l.next(t).Type != "test" {
+	if status, err := r.b.TryWebhook(t.Context(), boss, id); err != nil || !status.Accepted || l.next(t).Type != "test" {
 		t.Fatalf("the test isn't the first thing that it gets: %+v, %v", status, err)
 	}
 

@@ -66,7 +66,7 @@ func newDesk(t testing.TB, n int, tune func(*Config)) *testDesk {
 		tune:   tune,
 	}
 
-	a, err := peer.NewAuthority("test", time.Now())
+	a, err := peer.NewCA("test", time.Now())
 	if err != nil {
 		t.Fatal(err)
 	}

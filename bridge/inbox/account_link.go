@@ -69,7 +69,7 @@ func (ib *Inbox) bareDelayWarning(ctx context.Context, x *ingest) *desk.IngestMa
 				return r.MailOut(c.Mail)
 			}
 		}
-		return r.Notice(x.ReportedID)
+		return r.SystemMailByID(x.ReportedID)
 	})
 	if err != nil || notice.Purpose != desk.MailNotice {
 		return nil

@@ -29,7 +29,7 @@ func receiveAfterInvitation(t *testing.T, message string) (outcome string, l *de
 	t.Helper()
 	d := mailtest.NewDesk(t)
 	d.Admin(&desk.CreateOneTimeLink{Hash: desktest.FileHash(token), Kind: desk.LinkInvite, Account: "ana"})
-	notice := &desk.QueueNotice{To: "ana@staff.test", MessageID: "<invitation@desk.test>", Body: []byte(link)}
+	notice := &desk.QueueSystemMail{To: "ana@staff.test", MessageID: "<invitation@desk.test>", Body: []byte(link)}
 	if _, err := d.Do(t.Context(), desk.Request{Actor: desk.NodeActor("n0"), Command: notice}); err != nil {
 		t.Fatal(err)
 	}

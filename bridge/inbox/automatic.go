@@ -9,7 +9,7 @@ import (
 
 // mayNeedAnswer reports whether a message that looks automatic must count as a person's all the same,
 // because the evidence is not firm. inThread means that it may belong to an existing ticket.
-func (x *ingest) mayNeedAnswer(m *mail.Message, own mail.Own, inThread bool) bool {
+func (x *ingest) mayNeedAnswer(m *mail.Message, own mail.OwnIdentity, inThread bool) bool {
 	looksAutomatic := x.Kind == desk.MailAuto || x.Kind == desk.MailList
 	_, echo := own.Keys.ParseMessageID(m.MessageID) // a list has returned our own message
 

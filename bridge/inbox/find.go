@@ -60,9 +60,9 @@ func (c *imapConn) find(folder string, ids []string) (map[string]imap.UID, error
 	return found, nil
 }
 
-// Newest returns the subjects and dates of up to n messages, newest first. It does not modify the
+// NewestMessages returns the subjects and dates of up to n messages, newest first. It does not modify the
 // mailbox.
-func Newest(ctx context.Context, cfg IMAPConfig, n uint32) ([]desk.Headline, error) {
+func NewestMessages(ctx context.Context, cfg IMAPConfig, n uint32) ([]desk.MailSummary, error) {
 	b := NewMailbox(cfg, nil)
 	c, err := b.dial(ctx)
 	if err != nil {
@@ -70,7 +70,7 @@ func Newest(ctx context.Context, cfg IMAPConfig, n uint32) ([]desk.Headline, err
 	}
 	defer c.close()
 
-	var all []desk.Headline
+	var all []desk.MailSummary
 	err = c.withTimeout(func() error {
 		box, err := c.client.Select(b.cfg.Folder, &imap.SelectOptions{ReadOnly: true}).Wait()
 		if err != nil || box.NumMessages == 0 {
@@ -88,7 +88,7 @@ func Newest(ctx context.Context, cfg IMAPConfig, n uint32) ([]desk.Headline, err
 		got, err := c.client.Fetch(last, options).Collect()
 		for _, m := range slices.Backward(got) {
 			header := mail.Parse(ctx, bytes.NewReader(m.FindBodySection(subject)))
-			all = append(all, desk.Headline{Subject: header.Subject, Received: desk.TimeOf(m.InternalDate)})
+			all = append(all, desk.MailSummary{Subject: header.Subject, Received: desk.TimeOf(m.InternalDate)})
 		}
 		return err
 	})

@@ -165,7 +165,7 @@ func (b *Mailbox) signIn(ctx context.Context, c *imapConn) error {
 	switch {
 	case err == nil, diagnose(err).reason != "":
 		return err
-	case isNo(err) && !hasCode(err, imap.ResponseCodeLimit), maildial.Lasting(err):
+	case isNo(err) && !hasCode(err, imap.ResponseCodeLimit), maildial.IsPermanent(err):
 		return fmt.Errorf("%w: %w", errSignIn, err)
 	}
 	return fmt.Errorf("sign in to the mailbox: %w", err)
@@ -188,7 +188,7 @@ func (b *Mailbox) authenticate(ctx context.Context, c *imapConn) error {
 		return c.client.Authenticate(client)
 	}
 
-	refused := func(err error) bool { return isServerError(err) || maildial.Lasting(err) }
+	refused := func(err error) bool { return isServerError(err) || maildial.IsPermanent(err) }
 	return b.cfg.SignIn(ctx, b.cfg.TLS != maildial.NoTLS, offers, authenticate, refused)
 }
 

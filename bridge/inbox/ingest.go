@@ -59,7 +59,7 @@ func (x *ingest) stripped() *desk.IngestMail {
 
 // newIngest builds the command for a message. It never fails: after a panic it returns the fields
 // set so far, with mail.ProblemCrash.
-func (ib *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *spool, own mail.Own) (x *ingest) {
+func (ib *Inbox) newIngest(ctx context.Context, e Envelope, m *mail.Message, s *spool, own mail.OwnIdentity) (x *ingest) {
 	x = &ingest{IngestMail: desk.IngestMail{
 		Group: e.Department, Mailbox: e.Mailbox, UIDValidity: e.UIDValidity, UID: e.UID, Department: e.Department,
 		DedupeKey: dedupe(e.Department, m, s), Kind: desk.MailHuman, Auth: desk.AuthUnknown, Truncated: e.Cut,
@@ -234,7 +234,7 @@ func (ib *Inbox) trustsInternal(ctx context.Context) bool {
 
 // otherRecipients lists the external To and Cc addresses. It omits the mailing list, which must not
 // be copied on replies.
-func (ib *Inbox) otherRecipients(m *mail.Message, own mail.Own) []string {
+func (ib *Inbox) otherRecipients(m *mail.Message, own mail.OwnIdentity) []string {
 	var out []string
 	group := groupOf(m)
 	for _, a := range slices.Concat(m.To, m.Cc) {
@@ -246,7 +246,7 @@ func (ib *Inbox) otherRecipients(m *mail.Message, own mail.Own) []string {
 }
 
 // suppressAck reports whether the message must not get an automatic acknowledgement.
-func (ib *Inbox) suppressAck(e Envelope, m *mail.Message, own mail.Own) bool {
+func (ib *Inbox) suppressAck(e Envelope, m *mail.Message, own mail.OwnIdentity) bool {
 	now := ib.cfg.Now()
 	from := m.FromAddress().Addr
 	switch {
@@ -254,7 +254,7 @@ func (ib *Inbox) suppressAck(e Envelope, m *mail.Message, own mail.Own) bool {
 		return true
 	case !e.Received.IsZero() && now.Sub(e.Received) > maxAckAge, !m.Date.IsZero() && now.Sub(m.Date) > maxAckAge:
 		return true
-	case m.AutoSubmitted() || m.MarkedAsSpam() || desk.NobodyReads(from) || ib.isOwn(from, own):
+	case m.AutoSubmitted() || m.MarkedAsSpam() || desk.IsNoReplyAddress(from) || ib.isOwn(from, own):
 		return true
 	case ib.sentByDesk(m):
 		return true

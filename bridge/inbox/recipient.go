@@ -79,7 +79,7 @@ func (ds departments) forMessage(m *mail.Message, domain string) string {
 }
 
 // readOwn loads the desk's own addresses and its departments.
-func (ib *Inbox) readOwn(ctx context.Context) (mail.Own, departments, error) {
+func (ib *Inbox) readOwn(ctx context.Context) (mail.OwnIdentity, departments, error) {
 	var ds departments
 	var accounts []*desk.MailAccount
 	err := ib.store.View(ctx, desk.NodeActor(ib.cfg.Node), func(r desk.Reader) error {
@@ -95,10 +95,10 @@ func (ib *Inbox) readOwn(ctx context.Context) (mail.Own, departments, error) {
 		return nil
 	})
 	if err != nil {
-		return mail.Own{}, nil, fmt.Errorf("read the departments: %w", err)
+		return mail.OwnIdentity{}, nil, fmt.Errorf("read the departments: %w", err)
 	}
 
-	own := mail.Own{Keys: ib.cfg.Keys}
+	own := mail.OwnIdentity{Keys: ib.cfg.Keys}
 	for _, local := range append([]string{help, postmaster}, ds...) {
 		own.Addresses = append(own.Addresses, local+"@"+ib.cfg.Domain)
 	}
@@ -110,7 +110,7 @@ func (ib *Inbox) readOwn(ctx context.Context) (mail.Own, departments, error) {
 }
 
 // isOwn reports whether addr is one of the desk's addresses, ignoring any +tag.
-func (ib *Inbox) isOwn(addr string, own mail.Own) bool {
+func (ib *Inbox) isOwn(addr string, own mail.OwnIdentity) bool {
 	a, ok := parseAddress(addr, ib.cfg.Domain)
 	return (ok && a.local == bounce) || slices.ContainsFunc(own.Addresses, func(o string) bool {
 		_, domain, _ := strings.Cut(o, "@")

@@ -59,15 +59,15 @@ func withDiagnosis(err error) error {
 // Close ends the connection.
 func (s *TestSession) Close() { s.conn.close() }
 
-// Found is the result of Look for one message.
-type Found struct {
+// LookupResult is the result of Look for one message.
+type LookupResult struct {
 	Header []byte // nil = it has not arrived
 	Sent   bool   // the Sent folder has a copy
 }
 
 // Look searches the inbox, Done and Sent folders for the given Message-IDs.
-func (s *TestSession) Look(ids []string) (map[string]Found, error) {
-	all := map[string]Found{}
+func (s *TestSession) Look(ids []string) (map[string]LookupResult, error) {
+	all := map[string]LookupResult{}
 	err := s.forEachFolder(ids, func(_ string, sent bool, found map[string]imap.UID) error {
 		for id, uid := range found {
 			f := all[id]

@@ -35,7 +35,7 @@ func (x *staffMail) isAnswer() bool { return x.Wrong == "" && x.Proven && !x.Not
 
 // readStaffMail parses m as a staff reply. It returns nil if m has no staff token or is a delivery
 // report.
-func readStaffMail(m *mail.Message, v mail.Verdict, w authorInfo, t mail.Thread, own mail.Own, trust mail.AuthTrust) *staffMail {
+func readStaffMail(m *mail.Message, v mail.Verdict, w authorInfo, t mail.Thread, own mail.OwnIdentity, trust mail.AuthTrust) *staffMail {
 	tokens := mail.Tokens(m, own.Keys)
 	i := slices.IndexFunc(tokens, func(t mail.Token) bool { return t.Staff != 0 })
 	if i < 0 || !v.Ordinary() {
@@ -100,7 +100,7 @@ func (ib *Inbox) isPatronOf(ctx context.Context, ticket uint64, from string) boo
 
 // replyContent returns a patron's reply. One to a librarian's direct copy also quotes the notification, which
 // is trimmed if possible, because the next answer may quote the patron's text to others.
-func replyContent(m *mail.Message, t thread, own mail.Own) mail.Content {
+func replyContent(m *mail.Message, t thread, own mail.OwnIdentity) mail.Content {
 	content := m.ReplyContent(t.Thread)
 	if t.withNotices && strings.Contains(content.Text, mail.StaffHead) {
 		if trimmed, ok := m.PatronContent(t.Thread, own); ok {

@@ -13,7 +13,7 @@ import (
 
 // checkStaffReply marks a staff reply that seems unfinished or meant for someone else, so that it becomes
 // a note.
-func (ib *Inbox) checkStaffReply(ctx context.Context, x *ingest, m *mail.Message, own mail.Own) error {
+func (ib *Inbox) checkStaffReply(ctx context.Context, x *ingest, m *mail.Message, own mail.OwnIdentity) error {
 	reply := x.staff
 	if reply == nil || !reply.Proven || reply.Note {
 		return nil

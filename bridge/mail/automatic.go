@@ -30,7 +30,7 @@ func (m *Message) CertainlyAutomatic() bool {
 		return false
 	}
 
-	unattended := desk.NobodyReads(m.FromAddress().Addr) || fromDaemon(m)
+	unattended := desk.IsNoReplyAddress(m.FromAddress().Addr) || fromDaemon(m)
 	ruleReplied := sentByRule(m.Header) && !passedOnByRule(m)
 	fromDesk := m.Header.Has("X-Refdesk-Instance") // refdesk never marks what staff write
 	return (generated && null) || unattended || ruleReplied || fromDesk || subjectLooksAutomatic(m)

@@ -46,7 +46,7 @@ var (
 
 // textBounce recognises bounces without a DSN part by their sender and text. Neither is enough
 // alone: postmasters write real email, and people forward bounces.
-func textBounce(m *Message, own Own) (Verdict, bool) {
+func textBounce(m *Message, own OwnIdentity) (Verdict, bool) {
 	text := desk.CutBytes(m.Text, 32<<10) // excludes an attached original
 	v := Verdict{Kind: desk.MailBounce, Out: bouncedMailID(m, own), ReturnedID: returnedID(m)}
 	if cloud, ok := parseSESReport(text); ok && !mayBeHuman(m) {

@@ -33,14 +33,14 @@ func (v Verdict) Ordinary() bool { return v.Kind != desk.MailOwn && !v.Kind.IsRe
 // Undelivered reports whether the message is a bounce or a delay notice.
 func (v Verdict) Undelivered() bool { return v.Kind == desk.MailBounce || v.Kind == desk.MailDelayed }
 
-// Own identifies the desk's own tokens and addresses.
-type Own struct {
+// OwnIdentity identifies the desk's own tokens and addresses.
+type OwnIdentity struct {
 	Keys      Keyring
 	Addresses []string // the desk's own mailboxes
 }
 
 // Classify determines what kind of message m is. The first matching rule wins.
-func Classify(m *Message, own Own) Verdict {
+func Classify(m *Message, own OwnIdentity) Verdict {
 	if isOwnCopy(m, own) {
 		return Verdict{Kind: desk.MailOwn}
 	}
@@ -61,7 +61,7 @@ func Classify(m *Message, own Own) Verdict {
 }
 
 // isOwnCopy reports whether m is our own message, returned by a list, a forward or a Bcc.
-func isOwnCopy(m *Message, own Own) bool {
+func isOwnCopy(m *Message, own OwnIdentity) bool {
 	_, toPatron := own.Keys.ParseMessageID(m.MessageID)
 	_, toStaff := own.Keys.ParseStaffMessageID(m.MessageID)
 	return (toPatron || toStaff) && slices.ContainsFunc(own.Addresses, m.FromAddress().Same)

@@ -19,8 +19,8 @@ func testKeys(t testing.TB) Keyring {
 	return k
 }
 
-func testOwn(t testing.TB) Own {
-	return Own{Keys: testKeys(t), Addresses: []string{"help@library.example"}}
+func testOwn(t testing.TB) OwnIdentity {
+	return OwnIdentity{Keys: testKeys(t), Addresses: []string{"help@library.example"}}
 }
 
 // dsn is a delivery report as RFC 3464 has it.

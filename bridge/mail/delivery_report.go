@@ -33,7 +33,7 @@ func (r Recipient) Hard() bool {
 }
 
 // parseReport classifies a DSN (RFC 3464), MDN (RFC 8098) or feedback report (RFC 5965).
-func parseReport(m *Message, own Own) (Verdict, bool) {
+func parseReport(m *Message, own OwnIdentity) (Verdict, bool) {
 	if m.root.value != "multipart/report" && !fromDaemon(m) {
 		return Verdict{}, false
 	}
@@ -124,7 +124,7 @@ func returnedID(m *Message) string {
 }
 
 // bouncedMailID returns the outgoing message ID in the report's VERP recipient, or 0.
-func bouncedMailID(m *Message, own Own) uint64 {
+func bouncedMailID(m *Message, own OwnIdentity) uint64 {
 	for _, a := range m.Recipients() {
 		if out, ok := own.Keys.ParseBounceAddress(a.Addr); ok {
 			return out

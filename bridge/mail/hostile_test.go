@@ -70,7 +70,7 @@ func BenchmarkHostile(b *testing.B) {
 
 				for b.Loop() {
 					m := Parse(b.Context(), strings.NewReader(raw))
-					Classify(m, Own{})
+					Classify(m, OwnIdentity{})
 					Authenticate(m, AuthTrust{})
 					m.Form()
 					m.ForwardedFrom()
@@ -88,7 +88,7 @@ func TestTextBeyondTheTrimLimitsIsShownWhole(t *testing.T) {
 
 	for name, tc := range map[string]struct {
 		quote string
-		want  Shown
+		want  ShownPart
 	}{
 		"a long thread": {strings.Repeat("> "+intro+strings.Repeat("> a line\n", 20), 100), ShownTop},
 		"lines":         {strings.Repeat(">\n", maxTrimLines), ShownWhole},
@@ -119,7 +119,7 @@ func TestLongBodyLosesOnlyItsBanner(t *testing.T) {
 func TestUntrimmedStaffReplyIsNotSent(t *testing.T) {
 	m := &Message{Text: "Yes." + strings.Repeat("\n", maxTrimLines) + "> an internal note"}
 
-	if got := m.StaffReply(1, Own{}); !got.Mixed {
+	if got := m.StaffReply(1, OwnIdentity{}); !got.Mixed {
 		t.Error("got a reply that may be sent, want Mixed")
 	}
 }

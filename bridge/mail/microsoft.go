@@ -100,7 +100,7 @@ func passedOnByRule(m *Message) bool {
 	}
 
 	// Exchange's automatic replies suppress all responses.
-	if firstWord(h.Raw("X-Auto-Response-Suppress")) == "all" || desk.NobodyReads(from.Addr) {
+	if firstWord(h.Raw("X-Auto-Response-Suppress")) == "all" || desk.IsNoReplyAddress(from.Addr) {
 		return false
 	}
 

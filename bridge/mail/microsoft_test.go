@@ -116,7 +116,7 @@ func TestClassifyRulesAndSubjects(t *testing.T) {
 	} {
 		for _, header := range headers {
 			m := parse(t, "From: ann@reader.example\n"+header+"\n\nx")
-			if got := Classify(m, Own{}).Kind; got != want {
+			if got := Classify(m, OwnIdentity{}).Kind; got != want {
 				t.Errorf("%q: got %s, want %s", header, got, want)
 			}
 		}

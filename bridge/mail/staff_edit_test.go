@@ -36,7 +36,7 @@ const (
 
 func readStaffReply(m *mail.Message) mail.StaffReply {
 	thread := mail.Thread{Texts: []string{enquiry}, Messages: []string{enquiry}, Notification: notification}
-	_, reply := m.StaffContent(thread, 20, mail.Own{Addresses: []string{"help@desk.test"}})
+	_, reply := m.StaffContent(thread, 20, mail.OwnIdentity{Addresses: []string{"help@desk.test"}})
 	return reply
 }
 
@@ -102,7 +102,7 @@ func TestQuoteInWesternCharsetIsDropped(t *testing.T) {
 	thread := mail.Thread{Notification: changed("café", "Łódź archive with Đorđe Yıldız")}
 	for _, quote := range quotesOf(changed("café", "Lódz archive with Ðorde Yildiz")) {
 		m := &mail.Message{Text: "Yes.\n\n" + quote}
-		if _, got := m.StaffContent(thread, 20, mail.Own{}); got != (mail.StaffReply{Text: "Yes."}) {
+		if _, got := m.StaffContent(thread, 20, mail.OwnIdentity{}); got != (mail.StaffReply{Text: "Yes."}) {
 			t.Errorf("%.12q: got %.90q, held %t, want the answer sent", quote, got.Text, got.Mixed)
 		}
 	}
@@ -121,7 +121,7 @@ func TestTargetOfUnusualLinkIsIgnored(t *testing.T) {
 			link + "，坏了 is <https://lib.example/a> down": true,
 		} {
 			m := &mail.Message{Text: "Yes.\n\n" + deskHeader + changed(censusLink, quoted)}
-			if _, got := m.StaffContent(thread, 20, mail.Own{}); got.Mixed != wantHeld {
+			if _, got := m.StaffContent(thread, 20, mail.OwnIdentity{}); got.Mixed != wantHeld {
 				t.Errorf("%s: got held %t, want %t", quoted, got.Mixed, wantHeld)
 			}
 		}
@@ -256,7 +256,7 @@ func TestNoteUnderRule(t *testing.T) {
 		"Note below the quote": {"Yes." + quote + "\n\nFloor 3.\n---\nNote: he was rude", held, ""},
 	} {
 		thread := mail.Thread{Texts: []string{enquiry}, Messages: []string{enquiry}, Notification: notification}
-		content, reply := (&mail.Message{Text: tc.text}).StaffContent(thread, 20, mail.Own{Addresses: []string{"help@desk.test"}})
+		content, reply := (&mail.Message{Text: tc.text}).StaffContent(thread, 20, mail.OwnIdentity{Addresses: []string{"help@desk.test"}})
 		got := reply.Text
 		if reply.Mixed {
 			got = held
@@ -273,7 +273,7 @@ func TestQuoteOfAnotherEmailIsNotSent(t *testing.T) {
 		{Text: "Yes.\n\nOn Sat, 2 Jan 2027, Ana wrote:\n\n> note: a pest."},
 		{HTML: `<p>Yes.</p><blockquote type="cite">note: a pest.</blockquote>`, HTMLWhole: true},
 	} {
-		if _, got := m.StaffContent(mail.Thread{Texts: []string{enquiry}}, 20, mail.Own{}); got != (mail.StaffReply{Text: "Yes."}) {
+		if _, got := m.StaffContent(mail.Thread{Texts: []string{enquiry}}, 20, mail.OwnIdentity{}); got != (mail.StaffReply{Text: "Yes."}) {
 			t.Errorf("%q: got %+v, want only the answer", m.Text+m.HTML, got)
 		}
 	}
@@ -291,7 +291,7 @@ func TestQuoteComparisonWithEveryClient(t *testing.T) {
 			})
 
 			for _, m := range []*mail.Message{{Text: plain}, {Text: plain, HTML: page, HTMLWhole: true}} {
-				wantHeld := strings.Contains(m.Text+m.HTML, "Never.") || m.StaffReply(20, mail.Own{Addresses: []string{"help@desk.test"}}).Mixed
+				wantHeld := strings.Contains(m.Text+m.HTML, "Never.") || m.StaffReply(20, mail.OwnIdentity{Addresses: []string{"help@desk.test"}}).Mixed
 				got := readStaffReply(m)
 				leaks := strings.Contains(got.Text, ">") || strings.Contains(got.Text, "ensus")
 				if got.Mixed != wantHeld || (!got.Mixed && leaks) {
@@ -344,12 +344,12 @@ func FuzzStaffContent(f *testing.F) {
 	f.Fuzz(func(t *testing.T, question, reply string) {
 		question = strings.ReplaceAll(strings.ToValidUTF8(question[:min(len(question), 900)], ""), "\r", "")
 		thread := mail.Thread{Notification: mail.StaffHead + "\n\n" + question + "\n\n" + mail.StaffFoot}
-		if _, got := (&mail.Message{Text: reply}).StaffContent(thread, 20, mail.Own{}); !got.Mixed && strings.Contains(got.Text, mail.StaffHead) {
+		if _, got := (&mail.Message{Text: reply}).StaffContent(thread, 20, mail.OwnIdentity{}); !got.Mixed && strings.Contains(got.Text, mail.StaffHead) {
 			t.Errorf("got %q, want no text of the notification", got.Text)
 		}
 
 		m := &mail.Message{Text: "Yes.\n\n" + deskWrote + prefixed(thread.Notification)}
-		if _, got := m.StaffContent(thread, 20, mail.Own{}); got != (mail.StaffReply{Text: "Yes."}) {
+		if _, got := m.StaffContent(thread, 20, mail.OwnIdentity{}); got != (mail.StaffReply{Text: "Yes."}) {
 			t.Errorf("got %+v, want the answer sent", got)
 		}
 	})

@@ -35,7 +35,7 @@ func TestStaffReplyAroundQuote(t *testing.T) {
 		"typed into the quote":    {"My answers are inline below.\n\n" + intro + first + "> Yes.\n" + second, mixed},
 		"note below":              {"Hello,\n\n" + whole + "\nnote: she was rude", mixed},
 	} {
-		_, reply := (&mail.Message{Text: tc.text}).StaffContent(thread, 1, mail.Own{})
+		_, reply := (&mail.Message{Text: tc.text}).StaffContent(thread, 1, mail.OwnIdentity{})
 		got := reply.Text
 		if reply.Mixed {
 			got = mixed
@@ -52,7 +52,7 @@ func TestStaffReplyKeepsPastedQuestionInHTML(t *testing.T) {
 		`<blockquote type="cite">` + mail.StaffHead + "<br>" + question + "</blockquote>"
 	m := mail.Parse(t.Context(), strings.NewReader(raw))
 
-	_, got := m.StaffContent(mail.Thread{Texts: []string{question}}, 1, mail.Own{})
+	_, got := m.StaffContent(mail.Thread{Texts: []string{question}}, 1, mail.OwnIdentity{})
 	if want := (mail.StaffReply{Text: "You asked\n> " + question + "\nTen cents."}); got != want {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
@@ -66,7 +66,7 @@ func TestStaffReplyAcceptsNoteCommand(t *testing.T) {
 		"Note that we close at six.": {Text: "Note that we close at six."},
 	} {
 		m := &mail.Message{Text: text}
-		if got := m.StaffReply(1, mail.Own{}); got != want {
+		if got := m.StaffReply(1, mail.OwnIdentity{}); got != want {
 			t.Errorf("%q: got %+v, want %+v", text, got, want)
 		}
 	}

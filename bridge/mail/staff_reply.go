@@ -78,24 +78,24 @@ type StaffReply struct {
 }
 
 // StaffReply extracts the reply and removes the quoted notification. A reply between its lines is Mixed.
-func (m *Message) StaffReply(ticket uint64, own Own) StaffReply {
+func (m *Message) StaffReply(ticket uint64, own OwnIdentity) StaffReply {
 	_, reply := m.StaffContent(Thread{}, ticket, own)
 	return reply
 }
 
 // StaffContent returns the StaffReply, and the content that has it as its text.
-func (m *Message) StaffContent(t Thread, ticket uint64, own Own) (Content, StaffReply) {
+func (m *Message) StaffContent(t Thread, ticket uint64, own OwnIdentity) (Content, StaffReply) {
 	return m.withoutNotification(t, ticket, own, TrimOptions{answer: true})
 }
 
 // PatronContent returns the content of a patron's reply without the staff notification that it quotes. ok is
 // false if the two cannot be separated.
-func (m *Message) PatronContent(t Thread, own Own) (_ Content, ok bool) {
+func (m *Message) PatronContent(t Thread, own OwnIdentity) (_ Content, ok bool) {
 	content, reply := m.withoutNotification(t, 0, own, TrimOptions{})
 	return content, !reply.Mixed && !reply.Note && reply.Text != ""
 }
 
-func (m *Message) withoutNotification(t Thread, ticket uint64, own Own, o TrimOptions) (Content, StaffReply) {
+func (m *Message) withoutNotification(t Thread, ticket uint64, own OwnIdentity, o TrimOptions) (Content, StaffReply) {
 	lines, text := replyLines(m.displayText(), m.wholeHTML())
 	unmasked := slices.Clone(lines)
 	t.Texts = slices.Concat(t.Texts, staffSentences, []string{t.Notification})
@@ -145,7 +145,7 @@ func (m *Message) withoutNotification(t Thread, ticket uint64, own Own, o TrimOp
 
 // RepliesToNoReplyNotice reports whether m replies to a notice about a bounce or a held email. A notice's
 // Message-ID ends in its kind. If m references none, the quoted text decides.
-func (m *Message) RepliesToNoReplyNotice(own Own) bool {
+func (m *Message) RepliesToNoReplyNotice(own OwnIdentity) bool {
 	for _, id := range ancestorIDs(m) {
 		if _, ours := own.Keys.ParseStaffMessageID(id); ours {
 			return containsAny(strings.ToLower(id), []string{string(desk.StaffBounced) + "@", string(desk.StaffHeld) + "@"})
@@ -156,7 +156,7 @@ func (m *Message) RepliesToNoReplyNotice(own Own) bool {
 
 // hasStaffOnlyText reports whether text contains part of a staff notification: its fixed sentences,
 // the ticket link, a staff token or its header fields.
-func hasStaffOnlyText(text string, ticket uint64, own Own) bool {
+func hasStaffOnlyText(text string, ticket uint64, own OwnIdentity) bool {
 	letters := lettersOf(quoteMarks().ReplaceAllString(text, ""))
 	if slices.ContainsFunc(staffSentences, func(s string) bool { return strings.Contains(letters, lettersOf(s)) }) {
 		return true
@@ -172,7 +172,7 @@ func hasStaffOnlyText(text string, ticket uint64, own Own) bool {
 
 // hasHeadingFromDesk reports whether an attribution or a header in text has one of the desk's addresses.
 // Elsewhere, as in a signature, the address is the author's text.
-func hasHeadingFromDesk(text string, ticket uint64, own Own) bool {
+func hasHeadingFromDesk(text string, ticket uint64, own OwnIdentity) bool {
 	namesDesk := func(s string) bool {
 		s = strings.ToLower(s)
 		return slices.ContainsFunc(own.Addresses, func(a string) bool {

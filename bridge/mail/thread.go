@@ -23,7 +23,7 @@ func (m *Message) Recipients() []Address {
 
 // Candidates lists the tickets that m may belong to, most reliable first. cluster/desk resolves
 // them, follows merges and picks one.
-func Candidates(m *Message, v Verdict, own Own) []desk.MailCandidate {
+func Candidates(m *Message, v Verdict, own OwnIdentity) []desk.MailCandidate {
 	var all []desk.MailCandidate
 	add := func(c desk.MailCandidate) {
 		if !slices.Contains(all, c) {

@@ -11,23 +11,23 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Shown indicates which part of a message a Reply contains.
-type Shown string
+// ShownPart indicates which part of a message a Reply contains.
+type ShownPart string
 
 // Values of Shown.
 const (
-	ShownWhole  Shown = "whole"  // everything: there is no quote, or only a quote
-	ShownTop    Shown = "top"    // the text above the quote
-	ShownBottom Shown = "bottom" // the text below the quote
-	ShownInline Shown = "inline" // everything: there may be inline replies
-	ShownNew    Shown = "new"    // all text new to the thread, such as a forwarded message
-	ShownNone   Shown = "none"   // nothing: there are only known quotes or attachments
+	ShownWhole  ShownPart = "whole"  // everything: there is no quote, or only a quote
+	ShownTop    ShownPart = "top"    // the text above the quote
+	ShownBottom ShownPart = "bottom" // the text below the quote
+	ShownInline ShownPart = "inline" // everything: there may be inline replies
+	ShownNew    ShownPart = "new"    // all text new to the thread, such as a forwarded message
+	ShownNone   ShownPart = "none"   // nothing: there are only known quotes or attachments
 )
 
 // Reply is the author's own text. If in doubt, it includes quoted text rather than hiding any.
 type Reply struct {
 	Text  string
-	Shown Shown
+	Shown ShownPart
 }
 
 // TrimOptions provides context for Trim.
@@ -246,7 +246,7 @@ func selectReply(lines []line, o TrimOptions) Reply {
 	lines = lines[skipBanner(lines):footer]
 	parts := splitSegments(lines, o.Separators)
 	unsigned := func(p segment) string { return trimmedText(lines[p.from:contentEnd(lines, p.from, p.to)]) }
-	whole := func(s Shown) Reply { return Reply{unsigned(segment{to: len(lines)}), s} }
+	whole := func(s ShownPart) Reply { return Reply{unsigned(segment{to: len(lines)}), s} }
 
 	// Count the text segments before and after the first quote.
 	var before, after, quotes, laterQuotes int

@@ -138,16 +138,16 @@ func (e *NotTriedError) Error() string { return e.Err.Error() }
 // Unwrap returns the cause.
 func (e *NotTriedError) Unwrap() error { return e.Err }
 
-// Lasting reports whether the error is permanent. It defaults to true if Err has no Lasting method.
-func (e *NotTriedError) Lasting() bool {
-	var cause interface{ Lasting() bool }
-	return !errors.As(e.Err, &cause) || cause.Lasting()
+// Permanent reports whether the error is permanent. It defaults to true if Err has no Lasting method.
+func (e *NotTriedError) Permanent() bool {
+	var cause interface{ Permanent() bool }
+	return !errors.As(e.Err, &cause) || cause.Permanent()
 }
 
-// Lasting reports whether an authentication error is permanent, so that an admin must act.
-func Lasting(err error) bool {
-	var cause interface{ Lasting() bool }
-	return errors.As(err, &cause) && cause.Lasting()
+// IsPermanent reports whether an authentication error is permanent, so that an admin must act.
+func IsPermanent(err error) bool {
+	var cause interface{ Permanent() bool }
+	return errors.As(err, &cause) && cause.Permanent()
 }
 
 // OneLine sanitises a server response for storage: one line of at most 900 bytes.

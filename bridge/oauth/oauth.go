@@ -68,8 +68,8 @@ func (e *Error) Error() string { return e.Why }
 // Reason returns the message to show to the user.
 func (e *Error) Reason() string { return e.Why }
 
-// Lasting reports whether the error is permanent.
-func (e *Error) Lasting() bool { return e.Final }
+// Permanent reports whether the error is permanent.
+func (e *Error) Permanent() bool { return e.Final }
 
 // ErrSlowDown wraps desk.ErrMailCodePending. The caller must increase its polling interval by
 // SlowDown (RFC 8628 §3.5).
@@ -138,15 +138,15 @@ func (c Client) Check() error {
 	}
 
 	for _, s := range []string{e.AuthURL, e.TokenURL, e.DeviceAuthURL} {
-		if s != "" && !Safe(s) {
+		if s != "" && !IsSafeURL(s) {
 			return invalid(s + " is not a valid sign-in URL; it must begin with https://")
 		}
 	}
 	return nil
 }
 
-// Safe reports whether secrets may be sent to a URL: it must use HTTPS, or HTTP on loopback.
-func Safe(s string) bool {
+// IsSafeURL reports whether secrets may be sent to a URL: it must use HTTPS, or HTTP on loopback.
+func IsSafeURL(s string) bool {
 	u, err := url.Parse(s)
 	if err != nil || u.Host == "" || u.User != nil || u.Fragment != "" {
 		return false

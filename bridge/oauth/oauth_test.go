@@ -90,7 +90,7 @@ func good(t *testing.T, p *mailtest.Provider, got Tokens, err error) {
 
 func final(err error) bool {
 	var e *Error
-	return errors.As(err, &e) && e.Lasting()
+	return errors.As(err, &e) && e.Permanent()
 }
 
 func TestCheck(t *testing.T) {

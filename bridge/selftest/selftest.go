@@ -58,13 +58,13 @@ type probe struct {
 	id       string
 	accepted bool // by the SMTP server
 	err      error
-	found    inbox.Found
+	found    inbox.LookupResult
 	mail     *mail.Message // as it arrived
 }
 
 // Run tests the account. Errors are reported in the findings.
-func Run(ctx context.Context, a Account) desk.MailFindings {
-	f := desk.MailFindings{Account: a.ID}
+func Run(ctx context.Context, a Account) desk.MailTestResult {
+	f := desk.MailTestResult{Account: a.ID}
 	transport := (&smtpclient.Route{Config: a.SMTP}).Connection()
 	defer func() { _ = transport.Close() }()
 
@@ -123,11 +123,11 @@ func Run(ctx context.Context, a Account) desk.MailFindings {
 	}
 
 	if f.Arrived {
-		f.Plus = fact(tagged.mail != nil)
-		f.Copies = fact(plain.found.Sent)
+		f.Plus = testOutcome(tagged.mail != nil)
+		f.Copies = testOutcome(plain.found.Sent)
 		f.AuthServID, f.Hosts = detectAuthServer(plain.mail)
 	} else if !tagged.accepted {
-		f.Plus = desk.MailFactNo
+		f.Plus = desk.MailTestNo
 	}
 
 	f.Advice = slices.Concat(advice(a, f), domainAdvice(ctx, a, plain.mail), mailboxAdvice)
@@ -156,11 +156,11 @@ func (a Account) newMessageID() string {
 	return "<selftest." + strings.ToLower(rand.Text()) + "@" + domain(a.Address) + ">"
 }
 
-func fact(yes bool) desk.MailFact {
+func testOutcome(yes bool) desk.MailTestOutcome {
 	if yes {
-		return desk.MailFactYes
+		return desk.MailTestYes
 	}
-	return desk.MailFactNo
+	return desk.MailTestNo
 }
 
 // probeMessage builds a test message.
@@ -183,7 +183,7 @@ func (a Account) probeMessage(id, from, to string) []byte {
 }
 
 // checkReadable records whether the mailbox opens, for a test that could send no probe.
-func (a Account) checkReadable(ctx context.Context, f *desk.MailFindings) {
+func (a Account) checkReadable(ctx context.Context, f *desk.MailTestResult) {
 	if a.IMAP.Address == "" {
 		return
 	}
@@ -194,7 +194,7 @@ func (a Account) checkReadable(ctx context.Context, f *desk.MailFindings) {
 		_, err = box.Look([]string{a.newMessageID()}) // Exchange accepts the login even without access
 	}
 
-	f.Readable = fact(err == nil)
+	f.Readable = testOutcome(err == nil)
 	if err != nil {
 		f.Advice = append(f.Advice, "The mailbox can't be read either: "+maildial.OneLine(err.Error())+".")
 	}
@@ -323,9 +323,9 @@ func refusedAdvice(a Account, why string) []string {
 }
 
 // advice explains the restrictions that the test found.
-func advice(a Account, f desk.MailFindings) []string {
+func advice(a Account, f desk.MailTestResult) []string {
 	var out []string
-	if f.Plus == desk.MailFactNo {
+	if f.Plus == desk.MailTestNo {
 		local, d, _ := strings.Cut(a.Address, "@")
 		out = append(out, fmt.Sprintf("Mail for %s+anything@%s doesn't arrive. Answers find their ticket in other ways, but this one is the surest: ask the mail administrators to allow plus-addresses (in Postfix: recipient_delimiter = +).", local, d))
 	}

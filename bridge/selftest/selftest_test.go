@@ -59,12 +59,12 @@ func TestRun(t *testing.T) {
 	}
 	got.Advice = nil
 	got.Hosts = nil
-	want := desk.MailFindings{
+	want := desk.MailTestResult{
 		Account:    "help",
 		Sent:       true,
 		Arrived:    true,
-		Plus:       desk.MailFactYes,
-		Copies:     desk.MailFactNo,
+		Plus:       desk.MailTestYes,
+		Copies:     desk.MailTestNo,
 		AuthServID: "mx.desk.test",
 	}
 	if d := cmp.Diff(want, got); d != "" {
@@ -77,7 +77,7 @@ func TestRun(t *testing.T) {
 	}
 	post.Set("recipient_delimiter =", "smtpd_sender_login_maps = texthash:"+owners, "smtpd_sender_restrictions = reject_sender_login_mismatch")
 	got = Run(t.Context(), a)
-	if !got.Sent || !got.Arrived || got.Plus != desk.MailFactNo || got.Envelope != a.Address {
+	if !got.Sent || !got.Arrived || got.Plus != desk.MailTestNo || got.Envelope != a.Address {
 		t.Errorf("a strict server: %+v", got)
 	}
 	if !strings.Contains(strings.Join(got.Advice, " "), "recipient_delimiter = +") {

@@ -80,7 +80,7 @@ func (a account) request(ctx context.Context, address string, form url.Values, b
 
 // failedRequest returns the outcome of a submission that got no response.
 func failedRequest(err error) desk.ReportSMS {
-	report := desk.ReportSMS{State: desk.OutDoubtful, Why: desk.CutBytes(err.Error(), 500)}
+	report := desk.ReportSMS{State: desk.OutUnconfirmed, Why: desk.CutBytes(err.Error(), 500)}
 	if errors.Is(err, errUnreachable) {
 		report.State = desk.OutDeferred
 	}
@@ -89,7 +89,7 @@ func failedRequest(err error) desk.ReportSMS {
 
 // rejectedRequest returns the outcome of a submission whose response was not an acceptance.
 func rejectedRequest(status int) desk.ReportSMS {
-	report := desk.ReportSMS{State: desk.OutDoubtful, Why: statusError(status).Error()}
+	report := desk.ReportSMS{State: desk.OutUnconfirmed, Why: statusError(status).Error()}
 	switch {
 	case status == http.StatusBadRequest, status == http.StatusRequestURITooLong:
 		report.State = desk.OutFailed

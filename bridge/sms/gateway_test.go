@@ -26,12 +26,12 @@ func TestSendOutcomes(t *testing.T) {
 	const unreachable, hangsUp = 0, 1
 	for status, want := range map[int]desk.MailState{
 		unreachable:                   desk.OutDeferred,
-		hangsUp:                       desk.OutDoubtful,
-		http.StatusOK:                 desk.OutDoubtful, // neither gateway accepts a text with it
+		hangsUp:                       desk.OutUnconfirmed,
+		http.StatusOK:                 desk.OutUnconfirmed, // neither gateway accepts a text with it
 		http.StatusBadRequest:         desk.OutFailed,
 		http.StatusForbidden:          desk.OutDeferred,
 		http.StatusTooManyRequests:    desk.OutDeferred,
-		http.StatusServiceUnavailable: desk.OutDoubtful,
+		http.StatusServiceUnavailable: desk.OutUnconfirmed,
 	} {
 		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 			if status == hangsUp {

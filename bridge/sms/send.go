@@ -118,7 +118,7 @@ func (s *Service) send(term context.Context, g gateway, m *desk.SMSOut) error {
 
 	outcome := g.Send(ctx, text.To, text.Text, fmt.Sprintf(refFormat, m.Ref.Ticket, m.Ref.Entry, m.Ref.Seq))
 	switch outcome.State {
-	case desk.OutDoubtful:
+	case desk.OutUnconfirmed:
 		return errors.New(outcome.Why)
 	case desk.OutDeferred:
 		return errors.Join(errors.New(outcome.Why), s.report(ctx, m, outcome))
@@ -170,5 +170,5 @@ func (s *Service) reconcile(ctx context.Context, g gateway, m *desk.SMSOut) erro
 	if absent && m.Tries <= 1 {
 		return s.report(ctx, m, desk.ReportSMS{State: desk.OutDeferred, Why: "the gateway did not receive it"})
 	}
-	return s.report(ctx, m, desk.ReportSMS{State: desk.OutDoubtful, Why: m.Why})
+	return s.report(ctx, m, desk.ReportSMS{State: desk.OutUnconfirmed, Why: m.Why})
 }

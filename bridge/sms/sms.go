@@ -88,7 +88,7 @@ func (s *Service) gateway(n *desk.SMSNumber) (gateway, error) {
 
 	a := account{SMSSettings: n.Settings, secrets: opened, client: s.trusted}
 	a.webhook = strings.TrimSuffix(s.cfg.PublicURL(), "/") + "/sms/" + desk.PhoneDigits(a.Number)
-	if n.Typed {
+	if n.UntrustedURL {
 		a.client = s.guarded
 	}
 

@@ -35,7 +35,7 @@ func dial(ctx context.Context, cfg Config) (*smtp.Client, net.Conn, error) {
 
 	raw, err := cfg.Connect(ctx)
 	if err != nil {
-		return nil, nil, accountError("the mail server can't be reached: "+err.Error(), maildial.Lasting(err), err)
+		return nil, nil, accountError("the mail server can't be reached: "+err.Error(), maildial.IsPermanent(err), err)
 	}
 	defer context.AfterFunc(ctx, func() { _ = raw.Close() })()
 
@@ -115,7 +115,7 @@ func permanentTLSError(err error) bool {
 func signIn(ctx context.Context, c *smtp.Client, cfg Config) error {
 	var reply *smtp.SMTPError
 	refused := func(err error) bool {
-		permanent := (errors.As(err, &reply) && reply.Code/100 == 5) || maildial.Lasting(err)
+		permanent := (errors.As(err, &reply) && reply.Code/100 == 5) || maildial.IsPermanent(err)
 		return permanent && smtpDisabled(err, cfg.User) == ""
 	}
 
@@ -126,7 +126,7 @@ func signIn(ctx context.Context, c *smtp.Client, cfg Config) error {
 	case err == nil:
 		return nil
 	case errors.As(err, &notTried):
-		return accountError(err.Error(), notTried.Lasting(), err)
+		return accountError(err.Error(), notTried.Permanent(), err)
 	case !errors.As(err, &reply):
 		return accountError("SMTP authentication failed: "+err.Error(), refused(err), err)
 	}

@@ -225,7 +225,7 @@ func (d *delivery) transact(ctx context.Context) (Result, error) {
 	}
 
 	return Result{}, &Error{
-		Kind: Unsure,
+		Kind: OutcomeUnknown,
 		Why:  maildial.OneLine("the connection closed before the server confirmed the message: " + err.Error()),
 		Err:  err,
 	}

@@ -219,7 +219,7 @@ func TestSend(t *testing.T) {
 		"all recipients busy: later":                    {map[string]string{"RCPT": "450 4.2.0 greylisted\r\n"}, letter, Result{}, &Error{Kind: Later, Why: "450 4.2.0: greylisted"}, 0},
 		"refused for its content: never":                {map[string]string{"DOT": "554 5.7.1 spam\r\n"}, letter, Result{}, &Error{Kind: Never, Why: "554 5.7.1: spam"}, 1},
 		"deferred at the dot: later":                    {map[string]string{"DOT": "451 4.3.0 try again\r\n"}, letter, Result{}, &Error{Kind: Later, Why: "451 4.3.0: try again"}, 1},
-		"the connection ends at the dot: unsure":        {map[string]string{"DOT": ""}, letter, Result{}, &Error{Kind: Unsure, Why: "the connection closed before the server confirmed the message: EOF"}, 1},
+		"the connection ends at the dot: unsure":        {map[string]string{"DOT": ""}, letter, Result{}, &Error{Kind: OutcomeUnknown, Why: "the connection closed before the server confirmed the message: EOF"}, 1},
 		"the connection ends before: the account rests": {map[string]string{"DATA": ""}, letter, Result{}, &Error{Kind: Account, Why: "the connection to the mail server was lost: EOF"}, 0},
 		"shutting down: the account rests":              {map[string]string{"RCPT": "421 4.3.2 shutting down\r\n"}, letter, Result{}, &Error{Kind: Account, Why: "421 4.3.2: shutting down"}, 0},
 		"sign-in wanted: the account rests, lastingly": {map[string]string{"MAIL": "530 5.7.0 authenticate\r\n"}, letter, Result{}, &Error{

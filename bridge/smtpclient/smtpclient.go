@@ -61,10 +61,10 @@ type Kind uint8
 
 // The kinds of failure.
 const (
-	Later   Kind = iota // temporary failure of this message
-	Never               // permanent failure of this message
-	Account             // affects all messages: outage, bad credentials or bad certificate
-	Unsure              // the connection broke at the final dot; possibly delivered
+	Later          Kind = iota // temporary failure of this message
+	Never                      // permanent failure of this message
+	Account                    // affects all messages: outage, bad credentials or bad certificate
+	OutcomeUnknown             // the connection broke at the final dot; possibly delivered
 )
 
 // Error is a failure to send a message.

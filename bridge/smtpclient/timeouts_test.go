@@ -22,7 +22,7 @@ func TestTimeouts(t *testing.T) {
 		sent bool
 	}{
 		"a filter looks at the mail for nine minutes": {9 * time.Minute, "DOT", 0, true},
-		"no answer to the dot: unsure":                {11 * time.Minute, "DOT", Unsure, false},
+		"no answer to the dot: unsure":                {11 * time.Minute, "DOT", OutcomeUnknown, false},
 		"the greeting takes four minutes":             {4 * time.Minute, "GREETING", 0, true},
 		"RCPT takes four minutes":                     {4 * time.Minute, "RCPT", 0, true},
 		"no answer to DATA: the account rests":        {3 * time.Minute, "DATA", Account, false},

@@ -11,9 +11,9 @@ import (
 	"refdesk/cluster/desk"
 )
 
-// Alarm is an alert about an unclaimed chat, a call for help or a system problem. It never contains
+// Alert is an alert about an unclaimed chat, a call for help or a system problem. It never contains
 // text written by a patron.
-type Alarm struct {
+type Alert struct {
 	Chat       uint64
 	Department string        // id
 	Name       string        // of the department
@@ -29,7 +29,7 @@ type Alarm struct {
 }
 
 // describe returns the alert's machine-readable type, title and text.
-func (a Alarm) describe() (kind, title, sentence string) {
+func (a Alert) describe() (kind, title, sentence string) {
 	switch {
 	case a.Said != "":
 		return a.Kind, a.Head, a.Said
@@ -46,14 +46,14 @@ func (a Alarm) describe() (kind, title, sentence string) {
 }
 
 // Message converts the alert to a webhook message.
-func (a Alarm) Message(id string, at time.Time) Message {
+func (a Alert) Message(id string, at time.Time) Message {
 	kind, title, text := a.describe()
 	if a.Board != "" {
 		text += " " + a.Board
 	}
 
 	m := Message{
-		ID: id, Type: string(desk.WebhookAlarm) + "." + kind, At: at, Title: title, Text: text, Urgent: true,
+		ID: id, Type: string(desk.WebhookAlert) + "." + kind, At: at, Title: title, Text: text, Urgent: true,
 		Data: Data{Summary: text, URL: a.Board}, legacyFields: map[string]any{"kind": kind, "text": text},
 	}
 

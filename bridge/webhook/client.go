@@ -54,17 +54,17 @@ func (r Refusal) Error() string {
 // Gone means that the target has unsubscribed.
 const Gone = Refusal(http.StatusGone)
 
-// Busy is a retryable HTTP error.
-type Busy struct {
+// RetryableError is a retryable HTTP error.
+type RetryableError struct {
 	Status string
 	After  time.Duration // from Retry-After, or 0
 }
 
-func (b Busy) Error() string { return "the endpoint returned " + b.Status }
+func (b RetryableError) Error() string { return "the endpoint returned " + b.Status }
 
-// After returns the Retry-After delay in an error from Send, or 0.
-func After(err error) time.Duration {
-	busy, _ := errors.AsType[Busy](err)
+// RetryAfter returns the Retry-After delay in an error from Send, or 0.
+func RetryAfter(err error) time.Duration {
+	busy, _ := errors.AsType[RetryableError](err)
 	return busy.After
 }
 
@@ -103,7 +103,7 @@ func (c *Client) Deliver(ctx context.Context, to target.Target, configured bool,
 	case res.StatusCode == http.StatusGone: // its text is stored and compared
 		return 0, Gone
 	case res.StatusCode >= 500 || res.StatusCode == http.StatusTooManyRequests || res.StatusCode == http.StatusRequestTimeout:
-		err = Busy{res.Status, egress.RetryAfter(res.Header.Get("Retry-After"), time.Now())}
+		err = RetryableError{res.Status, egress.RetryAfter(res.Header.Get("Retry-After"), time.Now())}
 	default:
 		err = Refusal(res.StatusCode)
 	}

@@ -36,7 +36,7 @@ type Notifier struct {
 	targets []target.Target
 	// waiting has a queue for each target to which something is being sent, so that a slow one
 	// doesn't delay the others.
-	waiting map[target.Target][]Alarm
+	waiting map[target.Target][]Alert
 }
 
 // NewNotifier returns a notifier that sends with a client. A nil log discards. The caller must call
@@ -49,7 +49,7 @@ func NewNotifier(client *Client, targets []target.Target, log *slog.Logger) *Not
 		retryDelays: retryDelays,
 		life:        lifetime.New(log),
 		targets:     targets,
-		waiting:     map[target.Target][]Alarm{},
+		waiting:     map[target.Target][]Alert{},
 	}
 }
 
@@ -68,7 +68,7 @@ func (n *Notifier) Change(targets []target.Target) {
 }
 
 // Notify queues an alarm for its targets. It does not block; an alarm is dropped when the queue is full.
-func (n *Notifier) Notify(a Alarm) {
+func (n *Notifier) Notify(a Alert) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 
@@ -96,7 +96,7 @@ func (n *Notifier) Close() {
 }
 
 // serve delivers a and then drains the target's queue.
-func (n *Notifier) serve(to target.Target, a Alarm) {
+func (n *Notifier) serve(to target.Target, a Alert) {
 	for more := true; more; a, more = n.next(to) {
 		n.deliver(n.life.Context(), to, a)
 	}
@@ -104,14 +104,14 @@ func (n *Notifier) serve(to target.Target, a Alarm) {
 
 // next pops an alert from a target's queue. It deletes the queue if it is empty or the target was
 // removed.
-func (n *Notifier) next(to target.Target) (Alarm, bool) {
+func (n *Notifier) next(to target.Target) (Alert, bool) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 
 	queue := n.waiting[to]
 	if len(queue) == 0 || !slices.Contains(n.targets, to) {
 		delete(n.waiting, to)
-		return Alarm{}, false
+		return Alert{}, false
 	}
 
 	n.waiting[to] = queue[1:]
@@ -119,7 +119,7 @@ func (n *Notifier) next(to target.Target) (Alarm, bool) {
 }
 
 // deliver sends one alert, with retries.
-func (n *Notifier) deliver(ctx context.Context, to target.Target, a Alarm) {
+func (n *Notifier) deliver(ctx context.Context, to target.Target, a Alert) {
 	id := fmt.Sprintf("refdesk-%d", a.Event)
 	if a.Event == 0 {
 		id = "refdesk-" + rand.Text()
@@ -139,6 +139,6 @@ func (n *Notifier) deliver(ctx context.Context, to target.Target, a Alarm) {
 			return
 		}
 
-		lifetime.Sleep(ctx, max(n.retryDelays[tries], After(err)))
+		lifetime.Sleep(ctx, max(n.retryDelays[tries], RetryAfter(err)))
 	}
 }

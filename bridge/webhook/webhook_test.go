@@ -61,7 +61,7 @@ func run(t *testing.T, log *slog.Logger, targets ...target.Target) *Notifier {
 	return x
 }
 
-var waits = Alarm{Chat: 42, Department: "reference", Name: "Auskünfte <b>&*x*", Waited: time.Minute, Event: 60, Board: "https://staff.example/board"}
+var waits = Alert{Chat: 42, Department: "reference", Name: "Auskünfte <b>&*x*", Waited: time.Minute, Event: 60, Board: "https://staff.example/board"}
 
 func TestMessages(t *testing.T) {
 	token := filepath.Join(t.TempDir(), "token")
@@ -123,16 +123,16 @@ func TestDeliveryFailures(t *testing.T) {
 		Department: "reference",
 	})
 
-	x.Notify(Alarm{Chat: 1, Department: "digital"})
-	x.Notify(Alarm{Chat: 2, Department: "reference"})
+	x.Notify(Alert{Chat: 1, Department: "digital"})
+	x.Notify(Alert{Chat: 2, Department: "reference"})
 	for range 3 {
 		if g := <-seen; !strings.Contains(g.body, `"chat":2`) {
 			t.Errorf("webhook body = %s, want the alert for chat 2", g.body)
 		}
 	}
 
-	x.Notify(Alarm{Chat: 3, Department: "reference"}) // answered with a redirect: final
-	x.Notify(Alarm{Chat: 4, Department: "reference"})
+	x.Notify(Alert{Chat: 3, Department: "reference"}) // answered with a redirect: final
+	x.Notify(Alert{Chat: 4, Department: "reference"})
 	for _, want := range []string{`"chat":3`, `"chat":4`} {
 		if g := <-seen; !strings.Contains(g.body, want) {
 			t.Errorf("%s, want %s", g.body, want)
@@ -223,7 +223,7 @@ func TestRetryAfter(t *testing.T) {
 	c := NewClient(nil)
 	defer c.Close()
 
-	if err := c.Send(t.Context(), target.Target{Kind: target.Slack, URL: srv.URL}, true, Message{}); After(err) != 90*time.Second {
-		t.Errorf("%v: the desk waits %v", err, After(err))
+	if err := c.Send(t.Context(), target.Target{Kind: target.Slack, URL: srv.URL}, true, Message{}); RetryAfter(err) != 90*time.Second {
+		t.Errorf("%v: the desk waits %v", err, RetryAfter(err))
 	}
 }

@@ -78,7 +78,7 @@ func (l *auditLog) mailChanges(hash string) {
 	}))
 
 	n := due[0]
-	mail := desk.QueueNotice{To: n.To, MessageID: "<1@desk.test>", Body: []byte("x")}
+	mail := desk.QueueSystemMail{To: n.To, MessageID: "<1@desk.test>", Body: []byte("x")}
 	l.do(byNode, &desk.QueueChangeNotice{Account: n.Account, Changes: uint64(len(n.Changes)), Hash: hash, Mail: mail})
 }
 
@@ -99,7 +99,7 @@ var unaudited = map[string][]desk.Command{
 		&desk.OpenTicket{}, &desk.AskQuestion{}, &desk.ReplyTicket{}, &desk.ReplyWithFiles{}, &desk.UndoReply{}, &desk.AddNote{}, &desk.AcceptHeldEntry{},
 		&desk.DismissEntry{}, &desk.ResendEntry{}, &desk.AssignTicket{}, &desk.SetTicketState{}, &desk.TagTicket{}, &desk.SetTicketSubject{},
 		&desk.SetTicketRequester{}, &desk.LinkTickets{}, &desk.MergeTickets{}, &desk.UnmergeTicket{}, &desk.SplitTicket{}, &desk.SnoozeTicket{}, &desk.MarkSpam{},
-		&desk.IngestMail{}, &desk.IngestStaffMail{}, &desk.ConfirmMail{}, &desk.SetTicketFields{}, &desk.AddNoteWithFiles{},
+		&desk.IngestMail{}, &desk.IngestStaffMail{}, &desk.ConfirmMailArrived{}, &desk.SetTicketFields{}, &desk.AddNoteWithFiles{},
 		&desk.SaveAttachments{},
 	},
 	"only its author sees it": {
@@ -134,8 +134,8 @@ var unaudited = map[string][]desk.Command{
 	},
 	"the desk sends what staff have written": {
 		&desk.QueueChangeNotice{}, &desk.ReportOverdue{}, &desk.SendDigest{},
-		&desk.QueueNotice{}, &desk.QueueStaffNotice{}, &desk.ComposeMail{}, &desk.ClaimMail{}, &desk.MailDot{}, &desk.MailSent{}, &desk.MailDeferred{},
-		&desk.MailFailed{}, &desk.MailUnsure{}, &desk.ReportMailAccount{}, &desk.SetMailFindings{}, &desk.SetMailObservations{},
+		&desk.QueueSystemMail{}, &desk.QueueStaffNotice{}, &desk.ComposeMail{}, &desk.ClaimMail{}, &desk.MailDataSent{}, &desk.MailSent{}, &desk.MailDeferred{},
+		&desk.MailFailed{}, &desk.MailOutcomeUnknown{}, &desk.ReportMailAccount{}, &desk.SetMailTestResult{}, &desk.SetMailObservations{},
 	},
 	"an entry tells when it was begun": {
 		&desk.RevokeOneTimeLink{}, &desk.ReplaceOneTimeLink{},
@@ -143,10 +143,10 @@ var unaudited = map[string][]desk.Command{
 		&desk.ShareFile{}, &desk.SetImport{}, &desk.ResealSecret{},
 	},
 	"nodes keep the desk running, and nobody gets to read more": {
-		&desk.FireTimer{}, &desk.NodeUp{}, &desk.NodeDown{}, &desk.OpenComponentLink{}, &desk.CloseComponentLink{}, &desk.CheckDigest{}, &desk.Expire{}, &desk.ForgetFiles{}, &desk.RaiseLevel{}, &desk.SetAuthority{},
+		&desk.FireTimer{}, &desk.NodeUp{}, &desk.NodeDown{}, &desk.OpenComponentLink{}, &desk.CloseComponentLink{}, &desk.CheckDigest{}, &desk.Expire{}, &desk.ForgetFiles{}, &desk.RaiseLevel{}, &desk.SetCA{},
 		&desk.SetAlertTargets{}, &desk.JumpTime{}, &desk.FailComposition{},
 		&desk.BeginBackup{}, &desk.ReportBackup{}, &desk.SetCertificateItem{}, &desk.LockCertificate{}, &desk.UnlockCertificate{},
-		&desk.SetPushKey{}, &desk.TryWebhook{}, &desk.ReportWebhook{}, &desk.IngestSMS{}, &desk.ClaimSMS{}, &desk.ReportSMS{},
+		&desk.SetPushKey{}, &desk.SendTestWebhook{}, &desk.ReportWebhook{}, &desk.IngestSMS{}, &desk.ClaimSMS{}, &desk.ReportSMS{},
 	},
 }
 
@@ -170,7 +170,7 @@ func auditFixtures() (desk.MailAccount, desk.Webhook, desk.Staff, desk.FAQ) {
 
 	webhook := desk.Webhook{
 		ID:     "counter",
-		Kind:   desk.WebhookProgram,
+		Kind:   desk.WebhookJSON,
 		Host:   "library.example",
 		Sealed: []byte("sealed"),
 		Types:  desk.WebhookTypes(),

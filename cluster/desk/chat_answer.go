@@ -281,7 +281,7 @@ func (r Reader) MailedTo(chat uint64) (map[uint64][]string, error) {
 		if e == nil || e.Purpose != MailAnswer {
 			continue
 		}
-		if e.Mail == OutUndone || e.Mail == OutFailed || (e.Mail == OutWanted && e.Text == "") {
+		if e.Mail == OutUndone || e.Mail == OutFailed || (e.Mail == OutToCompose && e.Text == "") {
 			continue
 		}
 		for _, n := range m.Messages {

@@ -48,7 +48,7 @@ func (s *state) lateAnswer(chat *Chat) *TicketEntry {
 
 	var last *TicketEntry
 	consider := func(e *TicketEntry) {
-		lost := e.Mail == OutUndone || e.Mail == OutFailed || e.Mail == OutDoubtful
+		lost := e.Mail == OutUndone || e.Mail == OutFailed || e.Mail == OutUnconfirmed
 		if (e.LateAnswer || e.Holding) && !lost && e.Seq > chat.PatronSeq && (last == nil || e.Seq > last.Seq) {
 			last = e
 		}

@@ -35,7 +35,7 @@ func TestRedactionRemovesSentEmailWithQuotation(t *testing.T) {
 	s.advance(2 * time.Minute)
 
 	var answer *desk.TicketEntry
-	s.view(node, func(r desk.Reader) { answer = r.MailsWanted(1)[0] })
+	s.view(node, func(r desk.Reader) { answer = r.MailsToCompose(1)[0] })
 	s.deliver(desk.Result{Ticket: answer.Ticket, Entry: answer.N})
 	s.do(ana, &desk.RedactChatMessage{Chat: chat, MessageNumber: 2})
 

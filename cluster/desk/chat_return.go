@@ -34,7 +34,7 @@ func (s *state) requeue(chat *Chat, why, first string) Result {
 		result = result.and(s.patronGone(chat, ""))
 	} else {
 		s.ringFirst(chat, first)
-		s.alarmIfUnstaffed(chat)
+		s.alertIfUnstaffed(chat)
 		if len(chat.Attached) == 0 {
 			s.startTimer(TimerPatronGone, chat.Number, s.timeout(TimeoutPatronGone))
 		}

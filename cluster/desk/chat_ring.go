@@ -81,9 +81,9 @@ func (s *state) ringFirst(chat *Chat, account string) Result {
 	return result
 }
 
-// alarmIfUnstaffed raises the alert for a requeued chat at once if no staff can claim it, so that the
+// alertIfUnstaffed raises the alert for a requeued chat at once if no staff can claim it, so that the
 // patron learns of the delay.
-func (s *state) alarmIfUnstaffed(chat *Chat) {
+func (s *state) alertIfUnstaffed(chat *Chat) {
 	d := s.ringableDepartment(chat)
 	if d == nil || len(chat.Rung) > 0 || s.staffOf(d).state() != StateClosed {
 		return
@@ -92,11 +92,11 @@ func (s *state) alarmIfUnstaffed(chat *Chat) {
 	chat.Step = uint64(len(s.escalation(d)))
 	put(s, chat)
 	s.scheduleEscalation(chat, d)
-	s.raiseAlarm(chat)
+	s.raiseAlert(chat)
 }
 
-func (s *state) raiseAlarm(chat *Chat) Result {
-	return s.emitChat(chat, true, Event{Kind: AlarmRaised, N: uint64(s.waitTime(chat) / time.Second)})
+func (s *state) raiseAlert(chat *Chat) Result {
+	return s.emitChat(chat, true, Event{Kind: AlertRaised, N: uint64(s.waitTime(chat) / time.Second)})
 }
 
 // ringableDepartment returns the department for which a chat rings first if it may ring now,
@@ -150,7 +150,7 @@ func (s *state) escalate(chat *Chat) (result Result) {
 	case stepDeadline:
 		unresponsive = chat.withoutDeclined(chat.Rung)
 		s.ringAccounts(chat, slices.Concat(slices.DeleteFunc(staff.onShift, s.busy), stillRung, s.fallbacks(chat)))
-		result = s.raiseAlarm(chat)
+		result = s.raiseAlert(chat)
 	}
 
 	s.scheduleEscalation(chat, d)

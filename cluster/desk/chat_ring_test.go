@@ -13,7 +13,7 @@ import (
 )
 
 // ringTimes returns when chat 1 rang and when its alert was raised, relative to its opening.
-func ringTimes(t *testing.T, clocks map[string]string) (at []time.Duration, alarm time.Duration) {
+func ringTimes(t *testing.T, clocks map[string]string) (at []time.Duration, alert time.Duration) {
 	t.Helper()
 	s := desktest.NewCurrentStore()
 	must(t, s.Library())
@@ -39,12 +39,12 @@ func ringTimes(t *testing.T, clocks map[string]string) (at []time.Duration, alar
 			switch e.Kind {
 			case desk.ChatRang:
 				at = append(at, e.At.Sub(desktest.Start))
-			case desk.AlarmRaised:
-				alarm = e.At.Sub(desktest.Start)
+			case desk.AlertRaised:
+				alert = e.At.Sub(desktest.Start)
 			}
 		}
 
-		return at, alarm
+		return at, alert
 	}
 
 	return nil, 0
@@ -56,15 +56,15 @@ func TestEscalationSortsStepsByTimeout(t *testing.T) {
 		rule   string
 		clocks map[string]string
 		at     []time.Duration
-		alarm  time.Duration
+		alert  time.Duration
 	}{
 		{"as shipped", nil, []time.Duration{0, 20 * sec, 40 * sec, 60 * sec}, 60 * sec},
 		{"a deadline before all", map[string]string{"claim_deadline": "10s"}, []time.Duration{0, 10 * sec, 20 * sec, 40 * sec}, 10 * sec},
 		{"all at once", map[string]string{"claim_deadline": "5s", "ring_backup": "5s", "ring_repeat": "5s"}, []time.Duration{0, 5 * sec, 5 * sec, 5 * sec}, 5 * sec},
 	} {
 		t.Run(c.rule, func(t *testing.T) {
-			if at, alarm := ringTimes(t, c.clocks); !slices.Equal(at, c.at) || alarm != c.alarm {
-				t.Errorf("rang at %v, alarm at %v, want %v and %v", at, alarm, c.at, c.alarm)
+			if at, alert := ringTimes(t, c.clocks); !slices.Equal(at, c.at) || alert != c.alert {
+				t.Errorf("rang at %v, alarm at %v, want %v and %v", at, alert, c.at, c.alert)
 			}
 		})
 	}

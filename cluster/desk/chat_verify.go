@@ -38,7 +38,7 @@ func CodeHash(chat *Chat, code string) string {
 // transcript link to the old address. The caller stores the chat.
 func (s *state) setChatEmail(c *Chat, address string) {
 	if !SameAddress(address, c.Email) {
-		s.cancelLettersTo(c.Number, c.Email)
+		s.cancelSystemMailTo(c.Number, c.Email)
 		s.moveTranscriptLink(c, c.Email, address)
 		c.Verified = false
 		c.EmailFromPatron = false

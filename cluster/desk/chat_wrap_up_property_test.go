@@ -98,7 +98,7 @@ func (e *decisionSim) answeredByEmail() (mailed bool) {
 			}
 
 			carries := func(m *desk.TicketEntry) bool { return m.Seq > message.Seq && strings.Contains(m.Text, message.Text) }
-			mailed = mailed || slices.ContainsFunc(r.MailsWanted(0), carries)
+			mailed = mailed || slices.ContainsFunc(r.MailsToCompose(0), carries)
 		}
 	})
 	return mailed

@@ -6,14 +6,14 @@ import "slices"
 
 // DeskKey describes a key that the desk's nodes share. The records never contain the key itself.
 type DeskKey struct {
-	Hash      string   // SHA-256 of the key, lower-case hex
-	Cert      []byte   // PEM certificate of the CA created with this key; empty if there is no CA
-	Authority []byte   // the CA's private key, sealed with this key
-	Older     []byte   // the desk's previous keys, sealed with this key
-	Last      string   // the node that switches to it last
-	Have      []string // nodes that have stored it
-	Using     []string // nodes that use it
-	Done      Time     // when the last node switched; 0 = in progress
+	Hash  string   // SHA-256 of the key, lower-case hex
+	Cert  []byte   // PEM certificate of the CA created with this key; empty if there is no CA
+	CA    []byte   // the CA's private key, sealed with this key
+	Older []byte   // the desk's previous keys, sealed with this key
+	Last  string   // the node that switches to it last
+	Have  []string // nodes that have stored it
+	Using []string // nodes that use it
+	Done  Time     // when the last node switched; 0 = in progress
 }
 
 func (k *DeskKey) table() Table { return "deskkey" }
@@ -48,18 +48,18 @@ const maxKeyPart = 8 << 10
 // ReplaceDeskKey starts a rotation of the desk key and of the CA that signs the nodes'
 // certificates.
 type ReplaceDeskKey struct {
-	Hash      string // see DeskKey for all fields
-	Cert      []byte
-	Authority []byte
-	Older     []byte
-	Last      string
+	Hash  string // see DeskKey for all fields
+	Cert  []byte
+	CA    []byte
+	Older []byte
+	Last  string
 }
 
 func (x *ReplaceDeskKey) apply(s *state) (Result, error) {
 	switch {
 	case !isHexHash(x.Hash):
 		return Result{}, refuseField(Invalid, FieldHash)
-	case len(x.Cert) > maxKeyPart || len(x.Authority) > maxKeyPart || (len(x.Cert) == 0) != (len(x.Authority) == 0):
+	case len(x.Cert) > maxKeyPart || len(x.CA) > maxKeyPart || (len(x.Cert) == 0) != (len(x.CA) == 0):
 		return Result{}, refuseField(Invalid, "authority")
 	case len(x.Older) == 0 || len(x.Older) > maxKeyPart:
 		return Result{}, refuseField(Invalid, "older")
@@ -71,7 +71,7 @@ func (x *ReplaceDeskKey) apply(s *state) (Result, error) {
 
 	s.putSetting(KeySavedSetting, "")
 
-	put(s, &DeskKey{Hash: x.Hash, Cert: x.Cert, Authority: x.Authority, Older: x.Older, Last: x.Last})
+	put(s, &DeskKey{Hash: x.Hash, Cert: x.Cert, CA: x.CA, Older: x.Older, Last: x.Last})
 	s.auditChange("desk key")
 	return s.emit(Event{Kind: DeskKeyChanged}), nil
 }
@@ -129,7 +129,7 @@ func (s *state) endKeyChange() Result {
 		k.Done = s.now
 		put(s, k)
 		if len(k.Cert) > 0 {
-			put(s, &authority{Cert: k.Cert, Key: k.Authority})
+			put(s, &ca{Cert: k.Cert, Key: k.CA})
 		}
 	}
 	return s.emit(Event{Kind: DeskKeyChanged})

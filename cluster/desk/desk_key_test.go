@@ -21,16 +21,16 @@ func TestKeyRotationIsSequential(t *testing.T) {
 	for _, n := range []string{"n0", "n1", "n2", "n3"} {
 		must(t, s.Admin(nodeUp(n, desk.Level)))
 	}
-	must(t, s.Admin(&desk.SetAuthority{Cert: []byte("old"), Key: []byte("k")}))
+	must(t, s.Admin(&desk.SetCA{Cert: []byte("old"), Key: []byte("k")}))
 	first := strings.Repeat("ab", 32)
 	second := strings.Repeat("cd", 32)
 	begin := func(hash string) error {
 		return s.Admin(&desk.ReplaceDeskKey{
-			Hash:      hash,
-			Cert:      []byte("new"),
-			Authority: []byte("s"),
-			Older:     []byte("o"),
-			Last:      "n0",
+			Hash:  hash,
+			Cert:  []byte("new"),
+			CA:    []byte("s"),
+			Older: []byte("o"),
+			Last:  "n0",
 		})
 	}
 	confirm := func(node string, using bool) error {
@@ -72,14 +72,14 @@ func TestKeyRotationIsSequential(t *testing.T) {
 	}
 	must(t, s.Admin(&desk.RemoveNode{Node: "n3"})) // it died for ever
 	turns = append(turns, turn())
-	if cert := authorityOf(t, s); cert != "old" {
+	if cert := caOf(t, s); cert != "old" {
 		t.Errorf("the authority is %q while n0 has the old key", cert)
 	}
 	must(t, confirm("n0", true))
 	if want := []string{"n1", "n2", "n0"}; !slices.Equal(turns, want) || turn() != "over" {
 		t.Errorf("they changed in the order %v, want %v; then %s", turns, want, turn())
 	}
-	if cert := authorityOf(t, s); cert != "new" {
+	if cert := caOf(t, s); cert != "new" {
 		t.Errorf("the authority is %q in the end", cert)
 	}
 	must(t, s.View(context.Background(), desk.NodeActor("n0"), func(r desk.Reader) error {
@@ -103,19 +103,19 @@ func TestRemovingPendingNodeEndsKeyRotation(t *testing.T) {
 		must(t, s.Admin(nodeUp(n, desk.Level)))
 	}
 
-	must(t, s.Admin(&desk.ReplaceDeskKey{Hash: hash, Cert: []byte("new"), Authority: []byte("s"), Older: []byte("o")}))
+	must(t, s.Admin(&desk.ReplaceDeskKey{Hash: hash, Cert: []byte("new"), CA: []byte("s"), Older: []byte("o")}))
 	must(t, s.Admin(&desk.ConfirmDeskKey{Node: "n0", Hash: hash, Using: true}))
 	must(t, s.Admin(&desk.RemoveNode{Node: "n1"}))
-	if cert := authorityOf(t, s); cert != "new" {
+	if cert := caOf(t, s); cert != "new" {
 		t.Errorf("the authority is %q", cert)
 	}
 }
 
-func authorityOf(t *testing.T, s *desktest.Store) string {
+func caOf(t *testing.T, s *desktest.Store) string {
 	t.Helper()
 	var cert []byte
 	must(t, s.View(context.Background(), desk.NodeActor("n0"), func(r desk.Reader) (err error) {
-		cert, _, err = r.Authority()
+		cert, _, err = r.CA()
 		return err
 	}))
 	return string(cert)

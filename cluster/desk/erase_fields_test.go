@@ -40,7 +40,7 @@ func fillWithMentions(t *rapid.T, m *desktest.Memory, now desk.Time) {
 			switch x.State {
 			case "": // it was made up
 				x.State = desk.OutSent
-			case desk.OutClaimed, desk.OutDot, desk.OutUnsure:
+			case desk.OutClaimed, desk.OutDataSent, desk.OutOutcomeUnknown:
 				return // it is leaving at this moment, and may have to once more
 			}
 		}

@@ -260,7 +260,7 @@ func (r *eraser) scrubUnsentMail(m *MailOut, found bool) {
 		r.eraseMail(m)
 		r.composeAgain(t, e)
 		return
-	case m.State == OutDoubtful: // a resend composes the body again
+	case m.State == OutUnconfirmed: // a resend composes the body again
 		found = found || len(m.Body) > 0
 		m.Body = nil
 	}

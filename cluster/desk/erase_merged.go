@@ -132,7 +132,7 @@ func (r *eraser) copyEntry(e TicketEntry, to *Ticket) uint64 {
 	withText(r.tx, []*TicketEntry{&e})
 
 	undelivered := func(o OpenReason) bool { return o.Kind == ReasonUndelivered && o.causedBy(&e) }
-	needsStaff := e.Mail == OutUnsure || slices.ContainsFunc(r.loadTicket(e.Ticket).OpenFor, undelivered)
+	needsStaff := e.Mail == OutOutcomeUnknown || slices.ContainsFunc(r.loadTicket(e.Ticket).OpenFor, undelivered)
 
 	if m := r.mailOut(e.MailID); m != nil && m.isUnsent() && r.has(featureRevisedMail) {
 		if containsAddress(e.Recipients, to.Email) && !containsAddress(m.To, to.Email) { // an earlier attempt reached them
@@ -154,18 +154,18 @@ func (r *eraser) copyEntry(e TicketEntry, to *Ticket) uint64 {
 		e.Recipients = []string{to.Email}
 	}
 	if e.Mail == OutQueued || e.Mail == OutDeferred {
-		e.Mail = OutWanted
+		e.Mail = OutToCompose
 	}
 	if needsStaff {
-		if e.Mail == OutUnsure { // no sender can settle it without its email
-			e.Mail = OutDoubtful
+		if e.Mail == OutOutcomeUnknown { // no sender can settle it without its email
+			e.Mail = OutUnconfirmed
 		}
 		r.replyFailed(r.resolveTicket(to.Number), &e, nil)
 	}
 
 	put(r.state, &e)
 	put(r.state, to)
-	if e.Mail == OutWanted {
+	if e.Mail == OutToCompose {
 		r.emitMailState(to, &e)
 	}
 	if e.Held != HeldDismissed {

@@ -40,13 +40,13 @@ func TestCopiedUnsureReplyWaitsForConfirmation(t *testing.T) {
 	id := s.do(node, &desk.ComposeMail{Ticket: mia, Entry: entry, MessageID: "<1@desk.test>", Body: []byte("x")}).Mail
 	s.advance(time.Hour)
 	s.do(node, &desk.ClaimMail{ID: id})
-	s.do(node, &desk.MailDot{ID: id})
-	s.do(node, &desk.MailUnsure{ID: id, Why: "connection lost"})
+	s.do(node, &desk.MailDataSent{ID: id})
+	s.do(node, &desk.MailOutcomeUnknown{ID: id, Why: "connection lost"})
 
 	s.erasePersonFully(desk.Person{Email: miaAddress})
 	s.expectOn(desk.TicketOpen, tutor)
 
-	confirm := &desk.ConfirmMail{Ticket: tutor, Entry: s.ticketNumber(tutor).Entries}
+	confirm := &desk.ConfirmMailArrived{Ticket: tutor, Entry: s.ticketNumber(tutor).Entries}
 	s.do(ana, confirm)
 	s.expectOn(desk.TicketPending, tutor)
 	s.assertRefused(ana, confirm, desk.Conflict)

@@ -258,7 +258,7 @@ func TestErasureRecomposesQueuedMail(t *testing.T) {
 	finishErasures(t, s, "xyzzy")
 	must(t, s.View(t.Context(), desk.NodeActor("n0"), func(r desk.Reader) error {
 		e, err := r.Entry(asked.Ticket, answer.Entry)
-		if err == nil && (e.Mail != desk.OutWanted || e.MailID != 0 || e.Text != "[redacted] has it.") {
+		if err == nil && (e.Mail != desk.OutToCompose || e.MailID != 0 || e.Text != "[redacted] has it.") {
 			t.Errorf("the answer is %s, mail %d: %q", e.Mail, e.MailID, e.Text)
 		}
 		return err

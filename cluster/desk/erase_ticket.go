@@ -173,9 +173,9 @@ func (r *eraser) eraseEntry(e *TicketEntry) {
 	files := e.blobHashes()
 	r.erasure.Tally.Files += e.originalMailCount() + r.removeAttached(e)
 	switch e.Mail {
-	case OutWanted, OutQueued, OutDeferred:
+	case OutToCompose, OutQueued, OutDeferred:
 		e.Mail = OutUndone
-	case OutUnsure: // its email is deleted too, so no sender would settle it
+	case OutOutcomeUnknown: // its email is deleted too, so no sender would settle it
 		e.Mail = OutUndone
 	}
 

@@ -80,12 +80,12 @@ const (
 	DraftChanged          EventKind = "draft-changed"     // Ticket Department Staff; N = lines; Session
 	TicketTypingChanged   EventKind = "writing"           // Ticket Department Staff; N = TTL of the indicator in seconds, 0 = stopped
 	MailQueued            EventKind = "mail-queued"       // Ticket Department Entry Staff; Ref = MailOut
-	MailStateChanged      EventKind = "mail-state"        // Ticket Department Entry Staff; Value = MailState, Ref = MailOut (0 for OutWanted)
+	MailStateChanged      EventKind = "mail-state"        // Ticket Department Entry Staff; Value = MailState, Ref = MailOut (0 for OutToCompose)
 	FAQChanged            EventKind = "faq-changed"       // Staff; Value = slug: created, changed or deleted
 	SavedReplyChanged     EventKind = "canned-changed"    // Staff(owner, "" = shared); Value = name
 	WebSessionEnded       EventKind = "web-session-ended" // Staff: pages have to check again whether they are signed in
 	RingDeclined          EventKind = "ring-declined"     // Chat Staff: the chat doesn't ring for them again
-	AlarmRaised           EventKind = "alarm-raised"      // Chat Department; N = seconds waited: unclaimed at the deadline
+	AlertRaised           EventKind = "alarm-raised"      // Chat Department; N = seconds waited: unclaimed at the deadline
 	ChatUnattended        EventKind = "unattended"        // Chat Department: no staff are on duty for the waiting chat
 	ChatAttended          EventKind = "attended"          // Chat Department: staff are on duty again
 	DutyChanged           EventKind = "duty-changed"      // Staff; Value = DutyState; Ref = the Time until which !on or !off holds, or 0

@@ -225,7 +225,7 @@ func TestImportTickets(t *testing.T) {
 	}))
 
 	must(t, f.s.View(t.Context(), desk.NodeActor("n1"), func(r desk.Reader) error {
-		wanted := r.MailsWanted(10)
+		wanted := r.MailsToCompose(10)
 		if len(wanted) > 0 {
 			t.Errorf("it mails: %+v", wanted)
 		}

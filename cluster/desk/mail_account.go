@@ -48,8 +48,8 @@ type MailAccount struct {
 	Confirmed   bool   `since:"4"` // an admin confirmed that the mailbox is the library's; see Unconfirmed
 	Source      string `since:"4"` // for ConfiguredMail, a digest of its configuration
 
-	// Typed lists the servers and URLs that were only entered on a web page; see typedServers.
-	Typed []string `since:"5" json:",omitempty"`
+	// UntrustedServers lists the servers and URLs that were only entered on a web page; see typedServers.
+	UntrustedServers []string `since:"5" json:"Typed,omitempty"`
 
 	// Relay is an SMTP host:port that sends instead of Server. It never gets the mailbox's credentials.
 	Relay     string `since:"8" json:",omitempty"`
@@ -255,7 +255,7 @@ func (x *SetMailAccount) apply(s *state) (Result, error) {
 	}
 
 	a.Version++
-	a.Typed = s.typedServers(&a)
+	a.UntrustedServers = s.typedServers(&a)
 	a.Confirmed = was != nil && was.Confirmed && a.sameMailbox(was)
 	put(s, &a)
 	s.auditChange("mail account " + a.ID)
@@ -313,7 +313,7 @@ func (x *RemoveMailAccount) apply(s *state) (Result, error) {
 	s.auditChange("mail account " + a.ID)
 	remove(s, &MailSecret{Account: x.ID})
 	remove(s, &MailAccountStatus{Account: x.ID})
-	remove(s, &MailFindings{Account: x.ID})
+	remove(s, &MailTestResult{Account: x.ID})
 	remove(s, &MailObservations{Account: x.ID})
 	return s.mailAccountChanged(x.ID), nil
 }

@@ -14,15 +14,15 @@ import (
 // stored value.
 type MailSecrets struct{ Password, IMAPPassword, Client, RelayPassword string }
 
-// MailCode is a pending OAuth device authorization (RFC 8628). The user enters Code at URL, while
+// MailDeviceCode is a pending OAuth device authorization (RFC 8628). The user enters Code at URL, while
 // the desk polls with Handle.
-type MailCode struct {
+type MailDeviceCode struct {
 	URL, Code, Handle string
 	Every             time.Duration // polling interval
 	Expires           time.Time
 }
 
-// ErrMailCodePending means that the user has not entered the MailCode yet.
+// ErrMailCodePending means that the user has not entered the MailDeviceCode yet.
 var ErrMailCodePending = errors.New("nobody has confirmed the code yet")
 
 // PastedRedirect is the OAuth redirect URI to use when the provider can't redirect to the desk.
@@ -34,11 +34,11 @@ const PastedRedirect = "http://localhost"
 type MailboxView struct {
 	Address string
 	Version uint64 // of the account, for ConfirmMailbox
-	Newest  []Headline
+	Newest  []MailSummary
 }
 
-// Headline summarises an email in a MailboxView.
-type Headline struct {
+// MailSummary summarises an email in a MailboxView.
+type MailSummary struct {
 	Subject  string
 	Received Time
 }

@@ -106,17 +106,17 @@ func TestMailAccounts(t *testing.T) {
 	if !slices.Equal(told, []uint64{0, 30, 7, 0}) {
 		t.Errorf("told %d", told)
 	}
-	must(t, do(node, &desk.SetMailFindings{Findings: desk.MailFindings{
+	must(t, do(node, &desk.SetMailTestResult{Result: desk.MailTestResult{
 		Account: desk.ConfiguredMail,
 		Sent:    true,
-		Plus:    desk.MailFactYes,
+		Plus:    desk.MailTestYes,
 	}}))
 	must(t, do(boss, &desk.RemoveMailAccount{ID: "help"}))
 	refused(do(node, &desk.ReportMailAccount{Account: "help"}), desk.NotFound, "account")
 	must(t, s.View(t.Context(), boss, func(r desk.Reader) error {
 		all := r.MailAccounts()
 		v := r.MailAccountStatus("help")
-		f := r.MailFindings(desk.ConfiguredMail)
+		f := r.MailTestResult(desk.ConfiguredMail)
 		if len(all) != 0 || v.Problem != "" || f.At == 0 {
 			t.Errorf("left are %v, %v; found was %v", all, v, f)
 		}

@@ -17,19 +17,19 @@ func (a *MailAccount) servers() []string {
 }
 
 // typedServers returns the servers of a new or changed account that are restricted to public
-// addresses, for MailAccount.Typed.
+// addresses, for MailAccount.UntrustedServers.
 func (s *state) typedServers(a *MailAccount) []string {
 	if s.staffActor() == "" { // a change from the CLI lifts no restriction on a server that stays
-		if len(a.Typed) == 0 {
+		if len(a.UntrustedServers) == 0 {
 			return nil
 		}
-		return slices.DeleteFunc(a.servers(), func(server string) bool { return !slices.Contains(a.Typed, server) })
+		return slices.DeleteFunc(a.servers(), func(server string) bool { return !slices.Contains(a.UntrustedServers, server) })
 	}
 
 	typed := a.servers()
 	for _, other := range find[MailAccount](s, Range{}) { // includes the stored version of a
 		for _, named := range other.servers() {
-			if !slices.Contains(other.Typed, named) {
+			if !slices.Contains(other.UntrustedServers, named) {
 				typed = slices.DeleteFunc(typed, func(server string) bool { return mailHost(server) == mailHost(named) })
 			}
 		}

@@ -24,20 +24,20 @@ func TestTypedMailServers(t *testing.T) {
 	set := func(by desk.Actor, id, server, imap, want string) {
 		t.Helper()
 		l.do(by, &desk.SetMailAccount{Account: desk.MailAccount{
-			ID:      id,
-			Address: id + "@library.example",
-			Server:  server,
-			IMAP:    imap,
-			SignIn:  desk.MailPassword,
-			Version: versions[id],
-			Typed:   []string{"made up"},
+			ID:               id,
+			Address:          id + "@library.example",
+			Server:           server,
+			IMAP:             imap,
+			SignIn:           desk.MailPassword,
+			Version:          versions[id],
+			UntrustedServers: []string{"made up"},
 		}})
 
 		versions[id]++
 		must(t, l.s.View(t.Context(), byNode, func(r desk.Reader) error {
 			a, err := r.MailAccount(id)
-			if err == nil && fmt.Sprint(a.Typed) != want {
-				t.Errorf("%s with %s and %s: %v count as typed, want %s", id, server, imap, a.Typed, want)
+			if err == nil && fmt.Sprint(a.UntrustedServers) != want {
+				t.Errorf("%s with %s and %s: %v count as typed, want %s", id, server, imap, a.UntrustedServers, want)
 			}
 			return err
 		}))

@@ -78,7 +78,7 @@ func authorAddress(from string, others []OtherAddress) string {
 // Identity returns the address that identifies a ticket's patron, or "" if there is only a shared
 // or no-reply address.
 func (t *Ticket) Identity() string {
-	if id := authorAddress(t.Address(), t.Others); !NobodyReads(id) {
+	if id := authorAddress(t.Address(), t.Others); !IsNoReplyAddress(id) {
 		return id
 	}
 	return ""
@@ -88,9 +88,9 @@ var noReplyPattern = regexp.MustCompile(
 	`(?i)^(([^@]*[-+_.])?(no[-_.]?reply|do[-_.]?not[-_.]?reply|ne[-_.]?pas[-_.]?repondre|no[-_.]?responder)|` +
 		`mailer-daemon|postmaster|bounces?)([-+_.].*|\d*)@`)
 
-// NobodyReads reports whether addr looks like a no-reply address. It is for front ends only: the
+// IsNoReplyAddress reports whether addr looks like a no-reply address. It is for front ends only: the
 // pattern may change, so Apply must not depend on it.
-func NobodyReads(addr string) bool { return noReplyPattern.MatchString(addr) }
+func IsNoReplyAddress(addr string) bool { return noReplyPattern.MatchString(addr) }
 
 // updateReplyTo updates the ticket's Reply-To suggestion from a later email by the requester.
 func (t *Ticket) updateReplyTo(x *IngestMail) {

@@ -95,13 +95,13 @@ func TestSharedAddressIsNoIdentity(t *testing.T) {
 	})
 }
 
-func TestNobodyReads(t *testing.T) {
+func TestIsNoReplyAddress(t *testing.T) {
 	for addr, want := range map[string]bool{
 		"noreply@a.test": true, "No-Reply+17@a.test": true, "forms-receipts-noreply@a.test": true, "do_not_reply@a.test": true, "mailer-daemon@a.test": true,
 		"bruno.reply@a.test": false, "anna@noreply.test": false, "bouncer@a.test": false, "": false,
 	} {
-		if got := desk.NobodyReads(addr); got != want {
-			t.Errorf("NobodyReads(%q) = %v, want %v", addr, got, want)
+		if got := desk.IsNoReplyAddress(addr); got != want {
+			t.Errorf("IsNoReplyAddress(%q) = %v, want %v", addr, got, want)
 		}
 	}
 }

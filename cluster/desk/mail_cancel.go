@@ -15,7 +15,7 @@ const (
 )
 
 // isUnsent reports whether the email has certainly not reached its remaining recipients yet. A claimed
-// one can still be stopped, because the sender commits MailDot before it completes the transaction.
+// one can still be stopped, because the sender commits MailDataSent before it completes the transaction.
 func (m *MailOut) isUnsent() bool {
 	return m.State == OutQueued || m.State == OutDeferred || m.State == OutClaimed
 }
@@ -28,7 +28,7 @@ func (m *MailOut) WasCancelled() bool {
 
 // unsentRecipients returns the addresses whose copy of an entry's email can still be stopped.
 func (s *state) unsentRecipients(e *TicketEntry) []string {
-	if e.Mail == OutWanted {
+	if e.Mail == OutToCompose {
 		return e.Recipients
 	}
 	if m := s.mailOut(e.MailID); m != nil && m.isUnsent() {
@@ -39,7 +39,7 @@ func (s *state) unsentRecipients(e *TicketEntry) []string {
 
 // failUnsentReply cancels a reply that has unsentRecipients, and reports that it missed address.
 func (s *state) failUnsentReply(e *TicketEntry, address, why string) {
-	if e.Mail == OutWanted {
+	if e.Mail == OutToCompose {
 		s.queueEnvelope(e, "", why)
 	}
 
@@ -55,18 +55,18 @@ func (s *state) cancelMailTo(t *Ticket, old string) (result Result) {
 	}
 
 	for _, part := range s.withOwnMerged(t) {
-		s.cancelLettersTo(part.Chat, old)
+		s.cancelSystemMailTo(part.Chat, old)
 		s.moveTranscriptLink(get[Chat](s, chatKey(part.Chat)), old, t.Email)
 
 		for _, e := range find[TicketEntry](s, Range{Prefix: string(part.key())}) {
-			if e.Mail == OutWanted && containsAddress(e.Recipients, old) {
+			if e.Mail == OutToCompose && containsAddress(e.Recipients, old) {
 				s.queueEnvelope(e, "", addressChangedReason)
 			}
 		}
 
 		for _, m := range find[MailOut](s, Range{Index: byChat, Prefix: string(part.key())}) {
 			forPatron := m.Purpose == MailAnswer || m.Purpose == MailAck
-			if forPatron && containsAddress(m.To, old) && !m.isFinal() && m.State != OutDoubtful {
+			if forPatron && containsAddress(m.To, old) && !m.isFinal() && m.State != OutUnconfirmed {
 				result = result.and(s.cancelMail(m, addressChangedReason))
 			}
 		}
@@ -74,9 +74,9 @@ func (s *state) cancelMailTo(t *Ticket, old string) (result Result) {
 	return result
 }
 
-// cancelLettersTo stops a chat's unsent letters to an address. They are deleted, because a stored letter
+// cancelSystemMailTo stops a chat's unsent letters to an address. They are deleted, because a stored letter
 // would keep the patron from requesting the same one again.
-func (s *state) cancelLettersTo(chat uint64, address string) {
+func (s *state) cancelSystemMailTo(chat uint64, address string) {
 	if chat == 0 {
 		return
 	}
@@ -102,7 +102,7 @@ func (s *state) withOwnMerged(t *Ticket) []*Ticket {
 
 // cancelMail ends the delivery of an email. It fails, or becomes doubtful if the server may have it.
 func (s *state) cancelMail(m *MailOut, why string) Result {
-	outcome := OutDoubtful
+	outcome := OutUnconfirmed
 	what := mailDoubtful
 	if m.isUnsent() {
 		outcome = OutFailed

@@ -29,7 +29,7 @@ func (s *state) cancelRemovedCc(t *Ticket, former []string) (cancelled bool) {
 // cancelCopy takes one recipient off a reply, and reports whether that was in time. t is the merge root.
 func (s *state) cancelCopy(t *Ticket, e *TicketEntry, address string) bool {
 	m := s.mailOut(e.MailID)
-	if m != nil && (m.State == OutDot || m.State == OutUnsure) && containsAddress(m.To, address) {
+	if m != nil && (m.State == OutDataSent || m.State == OutOutcomeUnknown) && containsAddress(m.To, address) {
 		s.cancelMail(m, ccRemovedReason) // the server may have it, but it must not be tried again
 		return false
 	}

@@ -49,7 +49,7 @@ func (s *state) addCcCopy(t *Ticket, e *TicketEntry, cc []string) {
 	c.Copies = nil
 	c.Settled = nil
 	c.Aside = true
-	c.Mail = OutWanted
+	c.Mail = OutToCompose
 	c.MailID = 0
 	c.MessageID = ""
 

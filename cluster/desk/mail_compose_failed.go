@@ -2,7 +2,7 @@
 
 package desk
 
-// FailComposition records that the email for an entry of Reader.MailsWanted can never be composed, for
+// FailComposition records that the email for an entry of Reader.MailsToCompose can never be composed, for
 // example because its attachment is lost. The outcome is that of a refused email, so the patron is
 // waiting again and staff can resend it.
 type FailComposition struct {
@@ -24,7 +24,7 @@ func (x *FailComposition) apply(s *state) (Result, error) {
 	if m := mailToRevise(s.tx, e); m != nil {
 		return s.failMail(m, x.Why, false), nil
 	}
-	if e.Mail != OutWanted {
+	if e.Mail != OutToCompose {
 		return Result{}, refuseField(Ended, FieldEntry)
 	}
 

@@ -74,7 +74,7 @@ func canResend(src ReadTx, e *TicketEntry) bool {
 	if e.Mail == OutUndone {
 		return false
 	}
-	return e.Mail == OutFailed || e.Mail == OutDoubtful || deliveryOf(src, e) == OutCaptured
+	return e.Mail == OutFailed || e.Mail == OutUnconfirmed || deliveryOf(src, e) == OutCaptured
 }
 
 // clearFailedAddresses removes the recipients that a server has accepted from Ticket.Failed. A
@@ -110,7 +110,7 @@ func (r Reader) Undeliverable(t *Ticket) []string {
 // resent, among the newest MaxCountedMails. Nodes only.
 func (r Reader) MailFailures(since Time) (n int) {
 	for _, m := range scanAuthorized[MailOut](r, NodeOperations, Range{Desc: true, Limit: MaxCountedMails}) {
-		failed := m.State == OutFailed || m.State == OutDoubtful || m.Delivery() == OutCaptured
+		failed := m.State == OutFailed || m.State == OutUnconfirmed || m.Delivery() == OutCaptured
 		expected := m.expiresQuietly() && m.Delivery() == OutExpired
 		if !failed || expected || m.QueuedAt < since {
 			continue

@@ -4,9 +4,9 @@ package desk
 
 import "time"
 
-// OutDoubtful is the state of an email whose delivery is still unknown after all retries. Staff
+// OutUnconfirmed is the state of an email whose delivery is still unknown after all retries. Staff
 // decide whether to resend it.
-const OutDoubtful MailState = "doubtful"
+const OutUnconfirmed MailState = "doubtful"
 
 // Limits on resending an email that may already have been delivered.
 const (
@@ -40,29 +40,29 @@ func (s *state) countDoubtfulSend(m *MailOut) bool {
 // clearResendCount deletes an email's resend count.
 func (s *state) clearResendCount(mail uint64) { remove(s, &mailDoubt{Mail: mail}) }
 
-// markDoubtful sets an email to OutDoubtful and reports that in its ticket.
+// markDoubtful sets an email to OutUnconfirmed and reports that in its ticket.
 func (s *state) markDoubtful(m *MailOut) Result {
-	result := s.setMailState(m, OutDoubtful)
+	result := s.setMailState(m, OutUnconfirmed)
 	s.mailUndelivered(m, mailDoubtful, m.LastError, m.To, nil)
 	return result
 }
 
-// ConfirmMail records that an OutDoubtful email did arrive. The alternative is ResendEntry.
-type ConfirmMail struct{ Ticket, Entry uint64 }
+// ConfirmMailArrived records that an OutUnconfirmed email did arrive. The alternative is ResendEntry.
+type ConfirmMailArrived struct{ Ticket, Entry uint64 }
 
-func (x *ConfirmMail) apply(s *state) (Result, error) {
+func (x *ConfirmMailArrived) apply(s *state) (Result, error) {
 	t, e, err := s.entry(x.Ticket, x.Entry)
 	if err != nil {
 		return Result{}, err
 	}
 
-	if text := get[SMSOut](s, e.key()); text != nil && text.State == OutDoubtful {
+	if text := get[SMSOut](s, e.key()); text != nil && text.State == OutUnconfirmed {
 		return s.setSMSState(text, OutSent), nil
 	}
 
 	m := s.mailOut(e.MailID)
 	copiedByErasure := e.MailID == 0 && len(e.Recipients) > 0
-	if e.Mail != OutDoubtful || (m == nil && !copiedByErasure) {
+	if e.Mail != OutUnconfirmed || (m == nil && !copiedByErasure) {
 		return Result{}, refuseField(Conflict, FieldEntry)
 	}
 

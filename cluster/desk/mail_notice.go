@@ -19,9 +19,9 @@ func (m *MailOut) expires() Time {
 	return m.QueuedAt.Add(noticeTTL)
 }
 
-// Letter is an email that belongs to no ticket, such as an invitation, before the mail service has
+// SystemMail is an email that belongs to no ticket, such as an invitation, before the mail service has
 // composed it.
-type Letter struct {
+type SystemMail struct {
 	To      string // address
 	Name    string // the recipient's name
 	Subject string
@@ -34,19 +34,19 @@ type Letter struct {
 	Deadline Time
 }
 
-// QueueNotice adds an email outside any ticket to the outbox. The reply's Mail is its ID. Reading
+// QueueSystemMail adds an email outside any ticket to the outbox. The reply's Mail is its ID. Reading
 // it requires ManageStaff.
-type QueueNotice struct {
+type QueueSystemMail struct {
 	To        string
 	From      string // envelope sender (MAIL FROM)
 	MessageID string
 	Date      Time
 	Body      []byte // the full RFC 5322 message with CRLF
-	Chat      uint64 `since:"6"` // see Letter.Chat
-	Deadline  Time   `since:"6"` // see Letter.Deadline
+	Chat      uint64 `since:"6"` // see SystemMail.Chat
+	Deadline  Time   `since:"6"` // see SystemMail.Deadline
 }
 
-func (x *QueueNotice) apply(s *state) (Result, error) {
+func (x *QueueSystemMail) apply(s *state) (Result, error) {
 	switch {
 	case !isPlainText(x.To, 254):
 		return Result{}, refuseField(Invalid, FieldTo)

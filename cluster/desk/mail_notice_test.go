@@ -12,8 +12,8 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-func notice() *desk.QueueNotice {
-	return &desk.QueueNotice{
+func notice() *desk.QueueSystemMail {
+	return &desk.QueueSystemMail{
 		To: "new@library.example", From: "desk@library.example", MessageID: "<n1@library.example>",
 		Date: desktest.Start, Body: []byte("Subject: Welcome\r\n\r\nhttps://staff.example/link/secret\r\n"),
 	}
@@ -53,7 +53,7 @@ func TestNotice(t *testing.T) {
 
 	r, err := s.Do(t.Context(), desk.Request{Actor: node, Key: key, Command: notice()})
 	if err != nil || r.Mail == 0 || r.Value != string(desk.OutQueued) {
-		t.Fatalf("QueueNotice = %+v, %v; want a queued email", r, err)
+		t.Fatalf("QueueSystemMail = %+v, %v; want a queued email", r, err)
 	}
 	if known, err := answered(node); !known || err != nil {
 		t.Errorf("the notice's key: %t %v", known, err)
@@ -100,7 +100,7 @@ func TestNotice(t *testing.T) {
 
 	for id, found := range map[string]bool{"<n1@library.example>": true, "<n1@library.example": false, "<n2@library.example>": false} {
 		err := s.View(t.Context(), node, func(rd desk.Reader) error {
-			_, err := rd.Notice(id)
+			_, err := rd.SystemMailByID(id)
 			return err
 		})
 		if (err == nil) != found || (err != nil && !errors.Is(err, &desk.Error{Code: desk.NotFound})) {
@@ -109,7 +109,7 @@ func TestNotice(t *testing.T) {
 	}
 
 	for _, c := range []desk.Command{
-		&desk.ClaimMail{ID: r.Mail, Term: 0}, &desk.MailDot{ID: r.Mail, Term: 0},
+		&desk.ClaimMail{ID: r.Mail, Term: 0}, &desk.MailDataSent{ID: r.Mail, Term: 0},
 		&desk.MailFailed{ID: r.Mail, Term: 0, Why: "550 nobody here", Hard: true},
 	} {
 		if _, err := do(node, c); err != nil {
@@ -135,11 +135,11 @@ func TestNotice(t *testing.T) {
 
 func TestNoticeRefusals(t *testing.T) {
 	s := desktest.NewCurrentStore()
-	for field, edit := range map[string]func(*desk.QueueNotice){
-		"to":         func(x *desk.QueueNotice) { x.To = "a\r\nBcc: b" },
-		"from":       func(x *desk.QueueNotice) { x.From = strings.Repeat("a", 400) },
-		"message_id": func(x *desk.QueueNotice) { x.MessageID = "" },
-		"body":       func(x *desk.QueueNotice) { x.Body = make([]byte, desk.MaxMail+1) },
+	for field, edit := range map[string]func(*desk.QueueSystemMail){
+		"to":         func(x *desk.QueueSystemMail) { x.To = "a\r\nBcc: b" },
+		"from":       func(x *desk.QueueSystemMail) { x.From = strings.Repeat("a", 400) },
+		"message_id": func(x *desk.QueueSystemMail) { x.MessageID = "" },
+		"body":       func(x *desk.QueueSystemMail) { x.Body = make([]byte, desk.MaxMail+1) },
 	} {
 		x := notice()
 		edit(x)

@@ -27,8 +27,8 @@ type MailOut struct {
 	Seen      uint64 `since:"4"` // staff notification: the last seq of the ticket that it covers
 	LastError string
 	Named     []string `text:"name" since:"5"` // staff notification: the reply recipients that it lists
-	Chat      uint64   `since:"6"`             // for a notice; see Letter.Chat
-	Deadline  Time     `since:"6"`             // see Letter.Deadline and quietDeadline
+	Chat      uint64   `since:"6"`             // for a notice; see SystemMail.Chat
+	Deadline  Time     `since:"6"`             // see SystemMail.Deadline and quietDeadline
 	Tickets   []uint64 `since:"7"`             // queue notification: the tickets that it names, and is deleted with
 	Redacted  bool     `since:"7"`             // see redactMail
 	Revised   bool     `since:"17"`            // its content was composed after the last redaction
@@ -52,7 +52,7 @@ func (m *MailOut) entries() []IndexEntry {
 	}
 
 	switch {
-	case m.State == OutClaimed, m.State == OutDot, m.State == OutUnsure, m.awaitsRevision():
+	case m.State == OutClaimed, m.State == OutDataSent, m.State == OutOutcomeUnknown, m.awaitsRevision():
 		out = append(out, IndexEntry{byState, string(key("").num(m.ID))})
 	case m.State == OutQueued, m.State == OutDeferred:
 		out = append(out, IndexEntry{byTime, string(key("").num(uint64(max(m.HoldUntil, m.NotBefore))).num(m.ID))})
@@ -98,7 +98,7 @@ func (s *state) removeMail(m *MailOut) {
 	s.releaseFiles(m.Blob)
 }
 
-// ComposeMail queues the rendered email for an entry in state OutWanted. The leader's bridge
+// ComposeMail queues the rendered email for an entry in state OutToCompose. The leader's bridge
 // proposes it separately, because the email contains the entry's number, which is known only after
 // commit. It is idempotent: a repeat returns the same Result.Mail. It also supplies the new content of an
 // email that was redacted before it had reached all its recipients.
@@ -135,7 +135,7 @@ func (x *ComposeMail) apply(s *state) (Result, error) {
 	}
 
 	m := mailToRevise(s.tx, e)
-	if e.Mail != OutWanted && m == nil {
+	if e.Mail != OutToCompose && m == nil {
 		if e.MailID == 0 {
 			return Result{}, refuseField(Ended, FieldEntry)
 		}

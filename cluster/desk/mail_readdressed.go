@@ -97,7 +97,7 @@ func (s *state) sharesAddress(x *IngestMail, departments []string) bool {
 
 		// A server may allow only one sender. An account without departments files its email under the
 		// default one, even if that has another account.
-		address := cmp.Or(a.Address, loadOr(s.tx, &MailFindings{Account: a.ID}).From)
+		address := cmp.Or(a.Address, loadOr(s.tx, &MailTestResult{Account: a.ID}).From)
 		inItsMailbox := len(a.Departments) == 0 && a.IMAP != "" && strings.EqualFold(x.Mailbox, a.MailboxUser())
 		return address != "" && (a == addressee || inItsMailbox)
 	})

@@ -66,7 +66,7 @@ func (s *state) reviseMail(m *MailOut, x *ComposeMail) {
 
 // putMail stores an email. A redacted one loses its content, unless an attempt may still need that.
 func (s *state) putMail(m *MailOut) {
-	ended := m.isFinal() || m.State == OutDoubtful // a resend composes a new email
+	ended := m.isFinal() || m.State == OutUnconfirmed // a resend composes a new email
 	unneeded := ended || (m.isUnsent() && s.isOutdated(m))
 	if !m.Redacted || !unneeded {
 		put(s, m)

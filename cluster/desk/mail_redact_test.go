@@ -51,7 +51,7 @@ func TestRedactionCoversStoredMail(t *testing.T) {
 					s.do(byBen, &desk.RedactChatMessage{Chat: chat, Word: "zanzibar"})
 				} else {
 					if kind == "reply" {
-						s.do(node, &desk.MailDot{ID: id, Term: s.Term}) // until then, it would be stopped
+						s.do(node, &desk.MailDataSent{ID: id, Term: s.Term}) // until then, it would be stopped
 					}
 					s.do(byBen, &desk.RedactChatMessage{Chat: chat, MessageNumber: 1})
 					s.assertWordsStored(true, "Zanzibar") // a retry must not send an empty email

@@ -23,7 +23,7 @@ func (s *state) receiveOwnCopy(x *IngestMail) Result {
 	for _, m := range find[MailOut](s, Range{Index: byMessage, Prefix: string(key("").word(x.MessageID)), Limit: 5}) {
 		result.Ticket = m.Ticket
 		result.Entry = m.Entry
-		if m.State == OutDot || m.State == OutUnsure {
+		if m.State == OutDataSent || m.State == OutOutcomeUnknown {
 			m.SentAt = s.now
 			result.Seq = cmp.Or(s.setMailState(m, OutSent).Seq, result.Seq)
 		}

@@ -33,13 +33,13 @@ func (s *state) setMailState(m *MailOut, state MailState) Result {
 
 	m.State = state
 	s.putMail(m)
-	if state == OutSent || state == OutFailed || state == OutDoubtful {
+	if state == OutSent || state == OutFailed || state == OutUnconfirmed {
 		s.clearResendCount(m.ID)
 	}
 
 	t := get[Ticket](s, ticketKey(m.Ticket))
 	e := get[TicketEntry](s, entryKey(m.Ticket, m.Entry))
-	if t == nil || e == nil || state == OutClaimed || state == OutDot {
+	if t == nil || e == nil || state == OutClaimed || state == OutDataSent {
 		return m.reply()
 	}
 	if e.MailID == m.ID {
@@ -56,12 +56,12 @@ func (s *state) setMailState(m *MailOut, state MailState) Result {
 }
 
 // ClaimMail claims an email for sending by the leader of Term, taking over any earlier leader's
-// claim. An email left in OutDot becomes OutUnsure (see the reply's Value). The leader then
+// claim. An email left in OutDataSent becomes OutOutcomeUnknown (see the reply's Value). The leader then
 // searches the Sent folder and proposes either MailSent or ClaimMail with Again.
 type ClaimMail struct {
 	ID    uint64
 	Term  uint64
-	Again bool // not in the Sent folder: resend it or, at the limit, set OutDoubtful
+	Retry bool // not in the Sent folder: resend it or, at the limit, set OutUnconfirmed
 }
 
 func (x *ClaimMail) apply(s *state) (Result, error) {
@@ -78,35 +78,35 @@ func (x *ClaimMail) apply(s *state) (Result, error) {
 	case m.State == OutClaimed, (m.State == OutQueued || m.State == OutDeferred) && max(m.HoldUntil, m.NotBefore) <= s.now:
 		m.ClaimTerm = x.Term
 		return s.setMailState(m, OutClaimed), nil
-	case m.State == OutUnsure && mine && x.Again && !s.countDoubtfulSend(m):
+	case m.State == OutOutcomeUnknown && mine && x.Retry && !s.countDoubtfulSend(m):
 		return s.markDoubtful(m), nil
-	case m.State == OutUnsure && mine && x.Again:
+	case m.State == OutOutcomeUnknown && mine && x.Retry:
 		m.Resent = true
 		result := s.setMailState(m, OutClaimed)
 		if t := s.resolveTicket(m.Ticket); t != nil {
 			s.addSystemEntry(t, "sent-again", "", m.ID)
 		}
 		return result, nil
-	case (m.State == OutDot || m.State == OutUnsure) && !mine:
+	case (m.State == OutDataSent || m.State == OutOutcomeUnknown) && !mine:
 		m.ClaimTerm = x.Term
-		return s.setMailState(m, OutUnsure), nil
-	case m.State == OutUnsure && mine:
+		return s.setMailState(m, OutOutcomeUnknown), nil
+	case m.State == OutOutcomeUnknown && mine:
 		return m.reply(), nil
 	}
 
 	return Result{}, refuseField(Conflict, FieldState)
 }
 
-// MailDot records that an email was transmitted up to the dot that ends SMTP DATA. From here on it
+// MailDataSent records that an email was transmitted up to the dot that ends SMTP DATA. From here on it
 // may be delivered.
-type MailDot struct{ ID, Term uint64 }
+type MailDataSent struct{ ID, Term uint64 }
 
-func (x *MailDot) apply(s *state) (Result, error) {
-	m, err := s.claimedMail(x.ID, x.Term, OutClaimed, OutDot)
+func (x *MailDataSent) apply(s *state) (Result, error) {
+	m, err := s.claimedMail(x.ID, x.Term, OutClaimed, OutDataSent)
 	if err != nil {
 		return Result{}, err
 	}
-	return s.setMailState(m, OutDot), nil
+	return s.setMailState(m, OutDataSent), nil
 }
 
 // MailSent records that a server accepted an email, or that it was found in the Sent folder.
@@ -120,7 +120,7 @@ type MailSent struct {
 }
 
 func (x *MailSent) apply(s *state) (Result, error) {
-	m, err := s.claimedMail(x.ID, x.Term, OutClaimed, OutDot, OutUnsure)
+	m, err := s.claimedMail(x.ID, x.Term, OutClaimed, OutDataSent, OutOutcomeUnknown)
 	if err != nil {
 		return Result{}, err
 	}
@@ -154,16 +154,16 @@ const maxMailErrorLen = 1000
 
 // MailDeferred records that an email could not be sent yet, and when to try again.
 type MailDeferred struct {
-	ID   uint64
-	Term uint64
-	At   Time
-	Why  string
-	Free bool     // the account is at fault, so the attempt is not counted
-	To   []string // remaining recipients; empty = unchanged
+	ID        uint64
+	Term      uint64
+	At        Time
+	Why       string
+	Uncounted bool     // the account is at fault, so the attempt is not counted
+	To        []string // remaining recipients; empty = unchanged
 }
 
 func (x *MailDeferred) apply(s *state) (Result, error) {
-	m, err := s.claimedMail(x.ID, x.Term, OutClaimed, OutDot, OutUnsure)
+	m, err := s.claimedMail(x.ID, x.Term, OutClaimed, OutDataSent, OutOutcomeUnknown)
 	if err != nil {
 		return Result{}, err
 	}
@@ -177,7 +177,7 @@ func (x *MailDeferred) apply(s *state) (Result, error) {
 	if len(x.To) > 0 {
 		m.To = x.To
 	}
-	if !x.Free {
+	if !x.Uncounted {
 		m.Tries++
 	}
 
@@ -195,7 +195,7 @@ type MailFailed struct {
 }
 
 func (x *MailFailed) apply(s *state) (Result, error) {
-	m, err := s.claimedMail(x.ID, x.Term, OutClaimed, OutDot, OutUnsure)
+	m, err := s.claimedMail(x.ID, x.Term, OutClaimed, OutDataSent, OutOutcomeUnknown)
 	if err != nil {
 		return Result{}, err
 	}
@@ -230,16 +230,16 @@ func (s *state) failMail(m *MailOut, why string, badAddress bool) Result {
 	return result
 }
 
-// MailUnsure records that the connection broke at the end of SMTP DATA, so it is unknown whether
+// MailOutcomeUnknown records that the connection broke at the end of SMTP DATA, so it is unknown whether
 // the email was accepted.
-type MailUnsure struct {
+type MailOutcomeUnknown struct {
 	ID   uint64
 	Term uint64
 	Why  string
 }
 
-func (x *MailUnsure) apply(s *state) (Result, error) {
-	m, err := s.claimedMail(x.ID, x.Term, OutDot, OutUnsure)
+func (x *MailOutcomeUnknown) apply(s *state) (Result, error) {
+	m, err := s.claimedMail(x.ID, x.Term, OutDataSent, OutOutcomeUnknown)
 	if err != nil {
 		return Result{}, err
 	}
@@ -248,5 +248,5 @@ func (x *MailUnsure) apply(s *state) (Result, error) {
 	}
 
 	m.LastError = x.Why
-	return s.setMailState(m, OutUnsure), nil
+	return s.setMailState(m, OutOutcomeUnknown), nil
 }

@@ -123,7 +123,7 @@ func TestStaffAnswerByMail(t *testing.T) {
 	}}
 	result := s.do(node, x)
 	e := s.last(n)
-	if result.Value != "answer" || e.Kind != desk.EntryPublic || e.By != "ana" || e.Text != "Until nine." || e.Mail != desk.OutWanted || e.HoldUntil <= s.Now() ||
+	if result.Value != "answer" || e.Kind != desk.EntryPublic || e.By != "ana" || e.Text != "Until nine." || e.Mail != desk.OutToCompose || e.HoldUntil <= s.Now() ||
 		!slices.Equal(e.Recipients, []string{"p@patron.test"}) || e.Email != anasAddress || e.Blob != x.Mail.Blob {
 		t.Errorf("it became %q: %+v", result.Value, e)
 	}

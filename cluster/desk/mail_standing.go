@@ -9,11 +9,11 @@ import (
 
 // MailAccountStatus is the health of a mail account, as observed by the leader.
 type MailAccountStatus struct {
-	Account string // a MailAccount's id, or ConfiguredMail
-	Problem string // one-line error message; "" = healthy
-	Lasting bool   // the problem needs an admin's action
-	Since   Time
-	Told    uint64 // days left at the last warning that the secret expires
+	Account   string // a MailAccount's id, or ConfiguredMail
+	Problem   string // one-line error message; "" = healthy
+	Permanent bool   // the problem needs an admin's action
+	Since     Time
+	Told      uint64 // days left at the last warning that the secret expires
 }
 
 func (x *MailAccountStatus) table() Table { return "mailstanding" }
@@ -22,10 +22,10 @@ func (x *MailAccountStatus) key() key     { return key(x.Account) }
 // ReportMailAccount records the health of a mail account. Admins are notified of a new problem, and
 // of a secret that expires soon.
 type ReportMailAccount struct {
-	Account string
-	Problem string // "" = it works
-	Lasting bool
-	Days    uint64 // days until the secret expires; 0 = no warning
+	Account   string
+	Problem   string // "" = it works
+	Permanent bool
+	Days      uint64 // days until the secret expires; 0 = no warning
 }
 
 func (x *ReportMailAccount) apply(s *state) (Result, error) {
@@ -60,7 +60,7 @@ func (x *ReportMailAccount) apply(s *state) (Result, error) {
 	}
 
 	status.Problem = x.Problem
-	status.Lasting = x.Lasting
+	status.Permanent = x.Permanent
 	status.Told = x.Days
 	put(s, status)
 	return result, nil
@@ -70,32 +70,32 @@ func (s *state) isMailAccount(id string) bool {
 	return id == ConfiguredMail || get[MailAccount](s, key(id)) != nil
 }
 
-// MailFindings is the result of a mail account's test.
-type MailFindings struct {
+// MailTestResult is the result of a mail account's test.
+type MailTestResult struct {
 	Account       string
 	At            Time
-	Sent, Arrived bool     // whether the test email to the account itself was sent, and arrived
-	Why           string   // what went wrong, in one line
-	Envelope      string   // the only envelope sender that the server allows; "" = any of the desk's
-	From          string   // the only From that it allows; "" = any of the desk's
-	Plus          MailFact // plus addressing works
-	Copies        MailFact // the provider keeps copies of sent mail
-	AuthServID    string   // the provider's authserv-id in Authentication-Results, or NoAuthServID; "" = unknown
-	Hosts         []string // domains of the provider's servers
-	Advice        []string // changes to request from the mail administrators
+	Sent, Arrived bool            // whether the test email to the account itself was sent, and arrived
+	Why           string          // what went wrong, in one line
+	Envelope      string          // the only envelope sender that the server allows; "" = any of the desk's
+	From          string          // the only From that it allows; "" = any of the desk's
+	Plus          MailTestOutcome // plus addressing works
+	Copies        MailTestOutcome // the provider keeps copies of sent mail
+	AuthServID    string          // the provider's authserv-id in Authentication-Results, or NoAuthServID; "" = unknown
+	Hosts         []string        // domains of the provider's servers
+	Advice        []string        // changes to request from the mail administrators
 
 	// Readable says whether the mailbox could be opened although no test email was sent.
-	Readable MailFact `since:"8"`
+	Readable MailTestOutcome `since:"8"`
 }
 
 // Receives returns the result for receiving: whether the test email arrived or, if none was sent,
 // whether the mailbox could be opened.
-func (x *MailFindings) Receives() MailFact {
+func (x *MailTestResult) Receives() MailTestOutcome {
 	switch {
 	case x.Arrived:
-		return MailFactYes
+		return MailTestYes
 	case x.Sent:
-		return MailFactNo
+		return MailTestNo
 	}
 	return x.Readable
 }
@@ -106,28 +106,28 @@ const NoAuthServID = "-"
 
 // ChecksSenders reports whether the desk trusts the sender authentication of an account at a provider.
 // Microsoft's and Google's is known without a test.
-func (x *MailFindings) ChecksSenders(provider string) bool {
+func (x *MailTestResult) ChecksSenders(provider string) bool {
 	return x.AuthServID != "" || provider == ProviderMicrosoft || provider == ProviderGoogle
 }
 
-// MailFact is a test result: yes, no or unknown.
-type MailFact uint8
+// MailTestOutcome is a test result: yes, no or unknown.
+type MailTestOutcome uint8
 
-// The values of MailFact.
+// The values of MailTestOutcome.
 const (
-	MailFactUnknown MailFact = iota
-	MailFactYes
-	MailFactNo
+	MailTestUnknown MailTestOutcome = iota
+	MailTestYes
+	MailTestNo
 )
 
-func (x *MailFindings) table() Table { return "mailfindings" }
-func (x *MailFindings) key() key     { return key(x.Account) }
+func (x *MailTestResult) table() Table { return "mailfindings" }
+func (x *MailTestResult) key() key     { return key(x.Account) }
 
-// SetMailFindings stores the result of a mail account's test.
-type SetMailFindings struct{ Findings MailFindings }
+// SetMailTestResult stores the result of a mail account's test.
+type SetMailTestResult struct{ Result MailTestResult }
 
-func (x *SetMailFindings) apply(s *state) (Result, error) {
-	f := x.Findings
+func (x *SetMailTestResult) apply(s *state) (Result, error) {
+	f := x.Result
 	if !s.isMailAccount(f.Account) {
 		return Result{}, refuseField(NotFound, FieldAccount)
 	}
@@ -144,7 +144,7 @@ func (x *SetMailFindings) apply(s *state) (Result, error) {
 
 	badItem := func(a string) bool { return checkShort(a, "advice", 1000) != nil }
 	badList := func(list []string) bool { return len(list) > 20 || slices.ContainsFunc(list, badItem) }
-	if badList(f.Advice) || badList(f.Hosts) || f.Plus > MailFactNo || f.Copies > MailFactNo || f.Readable > MailFactNo {
+	if badList(f.Advice) || badList(f.Hosts) || f.Plus > MailTestNo || f.Copies > MailTestNo || f.Readable > MailTestNo {
 		return Result{}, refuseField(Invalid, "advice")
 	}
 
@@ -162,10 +162,10 @@ func (r Reader) MailAccountStatus(account string) MailAccountStatus {
 	return loadForAdmin(r, &MailAccountStatus{Account: account})
 }
 
-// MailFindings returns the result of the account's last test; At is 0 if there was none. It
+// MailTestResult returns the result of the account's last test; At is 0 if there was none. It
 // requires ManageDesk.
-func (r Reader) MailFindings(account string) MailFindings {
-	return loadForAdmin(r, &MailFindings{Account: account})
+func (r Reader) MailTestResult(account string) MailTestResult {
+	return loadForAdmin(r, &MailTestResult{Account: account})
 }
 
 // loadForAdmin is like loadOr, but fails the View unless the actor has ManageDesk.

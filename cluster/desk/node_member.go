@@ -128,34 +128,34 @@ func (s *state) dropNode(id string) Result {
 	return s.emit(Event{Kind: NodeRemoved, Node: id}).and(s.disconnectNode(id)).and(s.endKeyChange())
 }
 
-// authority is the cluster's CA, which nodes use to authenticate each other.
-type authority struct {
+// ca is the cluster's CA, which nodes use to authenticate each other.
+type ca struct {
 	Cert []byte // PEM
 	Key  []byte // sealed with the desk's key
 }
 
-func (a *authority) table() Table { return "authority" }
-func (a *authority) key() key     { return "desk" }
+func (a *ca) table() Table { return "authority" }
+func (a *ca) key() key     { return "desk" }
 
-// SetAuthority sets the desk's certificate authority. It is only replaced together with the desk's key.
-type SetAuthority struct {
+// SetCA sets the desk's certificate authority. It is only replaced together with the desk's key.
+type SetCA struct {
 	Cert []byte // PEM
 	Key  []byte // sealed with the desk's key
 }
 
-func (x *SetAuthority) apply(s *state) (Result, error) {
+func (x *SetCA) apply(s *state) (Result, error) {
 	if len(x.Cert) == 0 || len(x.Cert) > 8<<10 || len(x.Key) == 0 || len(x.Key) > 8<<10 {
 		return Result{}, refuseField(Invalid, "authority")
 	}
 
-	if a := get[authority](s, "desk"); a != nil {
+	if a := get[ca](s, "desk"); a != nil {
 		if string(a.Cert) == string(x.Cert) {
 			return Result{}, nil
 		}
 		return Result{}, refuseField(Exists, "authority")
 	}
 
-	put(s, &authority{Cert: x.Cert, Key: x.Key})
+	put(s, &ca{Cert: x.Cert, Key: x.Key})
 	return Result{}, nil
 }
 

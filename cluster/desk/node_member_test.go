@@ -96,13 +96,13 @@ func TestTheLevelRisesOnlyWhenEveryNodeKnowsIt(t *testing.T) {
 func TestClusterCAIsSetOnce(t *testing.T) {
 	s := desktest.NewCurrentStore()
 	must(t, s.Library())
-	must(t, s.Admin(&desk.SetAuthority{Cert: []byte("c"), Key: []byte("k")}))
-	must(t, s.Admin(&desk.SetAuthority{Cert: []byte("c"), Key: []byte("k2")}))
-	assertErrorCode(t, "another one", s.Admin(&desk.SetAuthority{Cert: []byte("d"), Key: []byte("k")}), desk.Exists)
-	assertErrorCode(t, "none", s.Admin(&desk.SetAuthority{}), desk.Invalid)
+	must(t, s.Admin(&desk.SetCA{Cert: []byte("c"), Key: []byte("k")}))
+	must(t, s.Admin(&desk.SetCA{Cert: []byte("c"), Key: []byte("k2")}))
+	assertErrorCode(t, "another one", s.Admin(&desk.SetCA{Cert: []byte("d"), Key: []byte("k")}), desk.Exists)
+	assertErrorCode(t, "none", s.Admin(&desk.SetCA{}), desk.Invalid)
 
 	must(t, s.View(context.Background(), desk.NodeActor("n0"), func(r desk.Reader) error {
-		cert, key, err := r.Authority()
+		cert, key, err := r.CA()
 		if !bytes.Equal(cert, []byte("c")) || !bytes.Equal(key, []byte("k")) {
 			t.Errorf("Authority() = %q, %q, want c, k", cert, key)
 		}
@@ -110,7 +110,7 @@ func TestClusterCAIsSetOnce(t *testing.T) {
 	}))
 
 	must(t, s.View(context.Background(), desk.StaffActor("ana", ""), func(r desk.Reader) error {
-		_, _, err := r.Authority()
+		_, _, err := r.CA()
 		assertErrorCode(t, "staff read it", err, desk.NotAllowed)
 		return nil
 	}))

@@ -405,7 +405,7 @@ func TestRequesterChangesAppearInThread(t *testing.T) {
 func TestErasureRemovesTranscriptMail(t *testing.T) {
 	d := newPatronDesk(t, desk.Level)
 	c := d.abandonChat(alicePatron, "Hello?")
-	d.do(node, &desk.QueueNotice{
+	d.do(node, &desk.QueueSystemMail{
 		Chat:      c.chat,
 		To:        "second@home.test",
 		MessageID: "<1@desk.test>",

@@ -158,7 +158,7 @@ type SendDigest struct {
 	To      QueueRecipient
 	Version uint64
 	Tickets []uint64 // those that the email names
-	Mail    QueueNotice
+	Mail    QueueSystemMail
 }
 
 func (x *SendDigest) apply(s *state) (Result, error) {

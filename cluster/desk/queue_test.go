@@ -41,7 +41,7 @@ func (s *testStore) digestsAfter(wait time.Duration) (due []desk.DueDigest) {
 }
 
 func sendDigest(d desk.DueDigest) *desk.SendDigest {
-	x := &desk.SendDigest{To: d.To, Version: d.Version, Mail: desk.QueueNotice{To: d.Address, MessageID: "<digest@desk.test>"}}
+	x := &desk.SendDigest{To: d.To, Version: d.Version, Mail: desk.QueueSystemMail{To: d.Address, MessageID: "<digest@desk.test>"}}
 	for _, t := range d.Tickets {
 		x.Tickets = append(x.Tickets, t.Number)
 		x.Mail.Body = fmt.Append(x.Mail.Body, "Digest: ", t.Subject)

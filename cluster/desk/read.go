@@ -592,9 +592,9 @@ func (r Reader) RemovedNodes() []*Node {
 	return slices.DeleteFunc(scanAuthorized[Node](r, NodeOperations, Range{}), func(n *Node) bool { return !n.Gone })
 }
 
-// Authority returns the cluster CA's PEM certificate and sealed key, or NotFound. Nodes only.
-func (r Reader) Authority() (cert, sealed []byte, err error) {
-	a, err := readOneAuthorized[authority](r, NodeOperations, "desk", "authority")
+// CA returns the cluster CA's PEM certificate and sealed key, or NotFound. Nodes only.
+func (r Reader) CA() (cert, sealed []byte, err error) {
+	a, err := readOneAuthorized[ca](r, NodeOperations, "desk", "authority")
 	if err != nil {
 		return nil, nil, err
 	}

@@ -4,8 +4,8 @@ package desk
 
 import "slices"
 
-// MailsWanted lists the entries whose email has yet to be composed, oldest first. Nodes only.
-func (r Reader) MailsWanted(limit int) []*TicketEntry {
+// MailsToCompose lists the entries whose email has yet to be composed, oldest first. Nodes only.
+func (r Reader) MailsToCompose(limit int) []*TicketEntry {
 	entries := scanAuthorized[TicketEntry](r, NodeOperations, Range{Index: byTime, Limit: limit})
 	for _, m := range scanAuthorized[MailOut](r, NodeOperations, Range{Index: byState}) {
 		if !m.awaitsRevision() || (limit > 0 && len(entries) == limit) {
@@ -18,9 +18,9 @@ func (r Reader) MailsWanted(limit int) []*TicketEntry {
 	return withText(r.src, entries)
 }
 
-// WantsMail reports whether an entry is one of MailsWanted.
-func (r Reader) WantsMail(e *TicketEntry) bool {
-	return e.Mail == OutWanted || mailToRevise(r.src, e) != nil
+// HasMailToCompose reports whether an entry is one of MailsToCompose.
+func (r Reader) HasMailToCompose(e *TicketEntry) bool {
+	return e.Mail == OutToCompose || mailToRevise(r.src, e) != nil
 }
 
 // MailsDue lists the emails that can be claimed for sending at now, most overdue first. Nodes only.
@@ -48,8 +48,8 @@ func (r Reader) MailOut(id uint64) (*MailOut, error) {
 	return m, err
 }
 
-// Notice returns the notification email queued under a DirectMessage-ID, or NotFound. Nodes only.
-func (r Reader) Notice(messageID string) (*MailOut, error) {
+// SystemMailByID returns the notification email queued under a DirectMessage-ID, or NotFound. Nodes only.
+func (r Reader) SystemMailByID(messageID string) (*MailOut, error) {
 	if err := r.authorize(NodeOperations, AccessObject{}); err != nil {
 		return nil, err
 	}

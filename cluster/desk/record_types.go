@@ -451,7 +451,7 @@ var recordTypes = []recordType{
 		why:     "new nodes join with them",
 	},
 	{
-		zero:  &authority{},
+		zero:  &ca{},
 		holds: "the cluster CA, encrypted", until: untilDesk, why: "nodes authenticate each other",
 	},
 	{
@@ -519,7 +519,7 @@ var recordTypes = []recordType{
 		holds: "mail account status", until: "they are removed", why: "admins notice problems",
 	},
 	{
-		zero:  &MailFindings{},
+		zero:  &MailTestResult{},
 		holds: "mail account test results", until: "they are removed", why: "admins notice problems",
 	},
 	{

@@ -59,7 +59,7 @@ func ResetAfterRestore(tx Tx, id string) error {
 	removeAll[Node](s, Range{})
 	removeAll[AlertTargets](s, Range{})
 	removeAll[joinToken](s, Range{})  // issued by the old desk
-	removeAll[authority](s, Range{})  // old nodes hold its certificates, and node IDs may be reused
+	removeAll[ca](s, Range{})         // old nodes hold its certificates, and node IDs may be reused
 	remove(s, &BackupStatus{})        // describes the old desk
 	if k := keyChange(tx); k != nil { // there are no nodes to wait for
 		k.Done = s.now

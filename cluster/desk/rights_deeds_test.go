@@ -207,10 +207,10 @@ func ticketOperations(account string) []operation {
 	}}, later}
 
 	for try := range 3 {
-		doubtful = append(doubtful, setupCommand{node, &desk.ClaimMail{ID: 1, Again: try > 0}}, setupCommand{node, &desk.MailDot{ID: 1}}, setupCommand{node, &desk.MailUnsure{ID: 1}})
+		doubtful = append(doubtful, setupCommand{node, &desk.ClaimMail{ID: 1, Retry: try > 0}}, setupCommand{node, &desk.MailDataSent{ID: 1}}, setupCommand{node, &desk.MailOutcomeUnknown{ID: 1}})
 	}
 
-	doubtful = append(doubtful, setupCommand{node, &desk.ClaimMail{ID: 1, Again: true}})
+	doubtful = append(doubtful, setupCommand{node, &desk.ClaimMail{ID: 1, Retry: true}})
 	merge := &desk.MergeTickets{Ticket: otherTicket, Into: aTicket}
 	return []operation{
 		can("read a ticket", &desk.MarkTicketRead{Ticket: aTicket}),
@@ -218,7 +218,7 @@ func ticketOperations(account string) []operation {
 		can("reply with attachments", &desk.ReplyWithFiles{Reply: *answer, Files: []string{upload(account).File}}, setupCommand{me, upload(account)}),
 		can("unsend a reply", &desk.UndoReply{Ticket: aTicket, Entry: 3}, answered),
 		can("resend a reply", &desk.ResendEntry{Ticket: aTicket, Entry: 3}, doubtful...),
-		can("mark a reply as delivered", &desk.ConfirmMail{Ticket: aTicket, Entry: 3}, doubtful...),
+		can("mark a reply as delivered", &desk.ConfirmMailArrived{Ticket: aTicket, Entry: 3}, doubtful...),
 		can("write a draft on the ticket's page", &desk.SaveDraft{Ticket: aTicket, Text: "Yes."}),
 		can("write a draft in an XMPP client", drafted.do),
 		can("add text or files to their draft", &desk.AddToDraft{Ticket: aTicket, Text: "Yes."}),
@@ -445,7 +445,7 @@ func deskOperations() []operation {
 
 	hook := &desk.AddWebhook{Webhook: desk.Webhook{
 		ID:     "counter",
-		Kind:   desk.WebhookProgram,
+		Kind:   desk.WebhookJSON,
 		Host:   "library.example",
 		Sealed: []byte("sealed"),
 		Types:  desk.WebhookTypes(),
@@ -494,14 +494,14 @@ func deskOperations() []operation {
 		can("create an API key", addCatalogueKey()),
 		can("revoke an API key", &desk.RevokeAPIKey{Name: "catalogue"}, setupCommand{byAdmin, addCatalogueKey()}),
 		can("add a webhook", hook),
-		can("test a webhook", &desk.TryWebhook{ID: "counter"}, setupCommand{byAdmin, hook}),
+		can("test a webhook", &desk.SendTestWebhook{ID: "counter"}, setupCommand{byAdmin, hook}),
 		can("remove a webhook", &desk.RemoveWebhook{ID: "counter"}, setupCommand{byAdmin, hook}),
 		can("connect or edit an SMS number", addSMSNumber("north")),
 		can("remove an SMS number", &desk.RemoveSMSNumber{Number: libraryPhone}, setupCommand{byAdmin, addSMSNumber("north")}),
 		can("erase a chat, a ticket or a person", &desk.Erase{Chat: missedChat}),
 		can("invite a new node", &desk.CreateJoinToken{Hash: desktest.FileHash("token"), Expires: desktest.Start.Add(time.Hour)}),
 		can("remove a node", &desk.RemoveNode{Node: "n2"}, setupCommand{node, &desk.NodeUp{Node: "n0", Incarnation: "1"}}),
-		can("set the cluster's CA", &desk.SetAuthority{Cert: []byte("cert"), Key: []byte("key")}),
+		can("set the cluster's CA", &desk.SetCA{Cert: []byte("cert"), Key: []byte("key")}),
 		can("confirm the system clock", &desk.ConfirmTime{}),
 		can("change the desk's key", &desk.ReplaceDeskKey{Hash: desktest.FileHash("new"), Older: []byte("older")}),
 	}
@@ -587,8 +587,8 @@ func notForStaff() []reserved {
 			&desk.RevokeOneTimeLink{}, &desk.ReplaceOneTimeLink{},
 		}},
 		{"Only the desk receives and sends email and texts, and calls webhooks.", []desk.Command{
-			&desk.IngestMail{}, &desk.IngestStaffMail{}, &desk.QueueNotice{}, &desk.QueueStaffNotice{}, &desk.ComposeMail{}, &desk.ClaimMail{}, &desk.MailDot{},
-			&desk.MailSent{}, &desk.MailDeferred{}, &desk.MailFailed{}, &desk.MailUnsure{}, &desk.ReportMailAccount{}, &desk.SetMailFindings{},
+			&desk.IngestMail{}, &desk.IngestStaffMail{}, &desk.QueueSystemMail{}, &desk.QueueStaffNotice{}, &desk.ComposeMail{}, &desk.ClaimMail{}, &desk.MailDataSent{},
+			&desk.MailSent{}, &desk.MailDeferred{}, &desk.MailFailed{}, &desk.MailOutcomeUnknown{}, &desk.ReportMailAccount{}, &desk.SetMailTestResult{},
 			&desk.SetMailObservations{}, &desk.ConfigureWebhooks{}, &desk.ReportWebhook{}, &desk.ReportHelp{},
 			&desk.IngestSMS{}, &desk.ClaimSMS{}, &desk.ReportSMS{},
 		}},

@@ -39,7 +39,7 @@ func (r Reader) SMSFault(n *SMSNumber, now Time) string {
 			return m.Why
 		case m.State == OutDelivered, m.State == OutSent && old: // some carriers report only failures
 			return ""
-		case m.State != OutFailed && m.State != OutDoubtful, m.Refusal != "":
+		case m.State != OutFailed && m.State != OutUnconfirmed, m.Refusal != "":
 			continue
 		}
 

@@ -256,7 +256,7 @@ func (s *state) sendClosedReply(t *Ticket, n *SMSNumber) {
 
 func (s *state) sendAutomaticSMS(t *Ticket, text string) Result {
 	return s.addEntry(t, TicketEntry{
-		Kind: EntryMailOut, From: FromSystem, Text: text, Recipients: t.Recipients(), Mail: OutWanted, Purpose: MailAck,
+		Kind: EntryMailOut, From: FromSystem, Text: text, Recipients: t.Recipients(), Mail: OutToCompose, Purpose: MailAck,
 	})
 }
 

@@ -60,10 +60,10 @@ type SMSSettings struct {
 
 // SMSNumber is a library's number that patrons can text.
 type SMSNumber struct {
-	Settings SMSSettings
-	Sealed   []byte // the gateway's secrets
-	Typed    bool   // the URL was entered in the web interface, so SSRF protection applies
-	Added    Time
+	Settings     SMSSettings
+	Sealed       []byte // the gateway's secrets
+	UntrustedURL bool   // the URL was entered in the web interface, so SSRF protection applies
+	Added        Time
 
 	LastReceived Time
 	LastSent     Time
@@ -158,7 +158,7 @@ func (x *SetSMSNumber) apply(s *state) (Result, error) {
 	}
 
 	if n.Settings.URL != x.Settings.URL {
-		n.Typed = s.env.Actor.Kind == StaffKind && x.Settings.URL != ""
+		n.UntrustedURL = s.env.Actor.Kind == StaffKind && x.Settings.URL != ""
 	}
 	n.Settings = x.Settings
 	n.Sealed = x.Sealed
@@ -179,7 +179,7 @@ func (x *RemoveSMSNumber) apply(s *state) (Result, error) {
 
 	for _, m := range find[SMSOut](s, Range{Index: byState, Prefix: string(n.key())}) {
 		if m.State == OutClaimed {
-			s.setSMSState(m, OutDoubtful)
+			s.setSMSState(m, OutUnconfirmed)
 		} else {
 			s.refuseSMS(m, FieldSMSNumber)
 		}

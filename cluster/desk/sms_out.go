@@ -178,8 +178,8 @@ func (s *state) countSMS(n *SMSNumber, m *SMSOut) bool {
 type ReportSMS struct {
 	Ref       SMSRef
 	Number    string    // the reporting number, which must be the sending one
-	Tries     uint64    // for OutDeferred and OutDoubtful: SMSOut.Tries after the claim
-	State     MailState // OutDeferred if it was certainly not accepted, OutDoubtful if that is unknown
+	Tries     uint64    // for OutDeferred and OutUnconfirmed: SMSOut.Tries after the claim
+	State     MailState // OutDeferred if it was certainly not accepted, OutUnconfirmed if that is unknown
 	GatewayID string
 	Why       string // never has patron data
 	OptedOut  bool   // the gateway knows of a STOP
@@ -195,10 +195,10 @@ type ReportSMS struct {
 // Changes reports whether the report is news for a text.
 func (x *ReportSMS) Changes(m *SMSOut) bool {
 	switch x.State {
-	case OutDeferred, OutDoubtful:
+	case OutDeferred, OutUnconfirmed:
 		return m.State == OutClaimed && m.Tries == x.Tries
 	case OutSent:
-		return m.State == OutClaimed || m.State == OutDeferred || m.State == OutDoubtful
+		return m.State == OutClaimed || m.State == OutDeferred || m.State == OutUnconfirmed
 	case OutDelivered, OutFailed:
 		return m.State != x.State && m.State != OutFailed && m.State != OutQueued && !m.Redundant
 	}
@@ -271,7 +271,7 @@ func (s *state) setSMSState(m *SMSOut, to MailState) Result {
 		return result
 	}
 
-	wasInDoubt := e.Mail == OutDoubtful
+	wasInDoubt := e.Mail == OutUnconfirmed
 	e.Mail = to
 	if to == OutDelivered {
 		e.Mail = OutSent
@@ -280,7 +280,7 @@ func (s *state) setSMSState(m *SMSOut, to MailState) Result {
 
 	switch {
 	case e.Purpose != MailAnswer || t.Masked():
-	case to == OutFailed || to == OutDoubtful:
+	case to == OutFailed || to == OutUnconfirmed:
 		t.Unread++
 		s.replyFailed(t, e, nil)
 		s.updateState(t)

@@ -75,7 +75,7 @@ func (d smsDesk) ticket(n uint64) *desk.Ticket {
 
 func (d smsDesk) queue() []*desk.SMSOut {
 	queue, err := desk.Get(d.Context(), d.store, byNode, func(r desk.Reader) []*desk.SMSOut {
-		d.assertEqual("emails", len(r.MailsWanted(1)), 0)
+		d.assertEqual("emails", len(r.MailsToCompose(1)), 0)
 		return r.SMSQueue(libraryPhone)
 	})
 	must(d.T, err)
@@ -142,9 +142,9 @@ func TestSMSDeliveryStates(t *testing.T) {
 	d.claim(ref)
 	d.assertRefused(&desk.ClaimSMS{Ref: ref}, desk.FieldState)
 
-	d.report(ref, desk.OutDoubtful)
+	d.report(ref, desk.OutUnconfirmed)
 	d.assertEqual("in doubt", d.ticket(1).State, desk.TicketOpen)
-	d.do(&desk.ConfirmMail{Ticket: 1, Entry: ref.Entry})
+	d.do(&desk.ConfirmMailArrived{Ticket: 1, Entry: ref.Entry})
 	d.assertEqual("confirmed", d.ticket(1).State, desk.TicketPending)
 	d.report(ref, desk.OutFailed)
 	d.assertEqual("failed", d.ticket(1).State, desk.TicketOpen)
@@ -173,7 +173,7 @@ func TestRestoreDoesNotResendQueuedSMS(t *testing.T) {
 	must(t, d.store.Read(func(src desk.ReadTx) error { return desk.ResetAfterRestore(src.(desk.Tx), "new") }))
 	d.assertRefused(&desk.ClaimSMS{Ref: ref}, desk.FieldState)
 
-	d.do(&desk.ReportSMS{Ref: ref, Number: libraryPhone, Tries: d.queue()[0].Tries, State: desk.OutDoubtful})
+	d.do(&desk.ReportSMS{Ref: ref, Number: libraryPhone, Tries: d.queue()[0].Tries, State: desk.OutUnconfirmed})
 	d.assertEqual("queue", len(d.queue()), 0)
 	d.assertEqual("in doubt", d.ticket(1).State, desk.TicketOpen)
 }

@@ -92,7 +92,7 @@ type QueueChangeNotice struct {
 	Account string
 	Changes uint64 // number of changes that the email lists
 	Hash    string
-	Mail    QueueNotice // an empty Body drops a notice that cannot be emailed
+	Mail    QueueSystemMail // an empty Body drops a notice that cannot be emailed
 }
 
 func (x *QueueChangeNotice) apply(s *state) (Result, error) {

@@ -114,7 +114,7 @@ func (o *accountDesk) mails() (due []*desk.AccountChangeNotice) {
 			Account: n.Account,
 			Changes: uint64(len(n.Changes)),
 			Hash:    n.Hash,
-			Mail:    desk.QueueNotice{To: n.To, MessageID: "<" + n.Hash + "@x>", Body: []byte("x")},
+			Mail:    desk.QueueSystemMail{To: n.To, MessageID: "<" + n.Hash + "@x>", Body: []byte("x")},
 		}
 
 		o.must(o.node(x))

@@ -99,7 +99,7 @@ func (s *state) linkIn(m *MailOut) *OneTimeLink {
 type ReplaceOneTimeLink struct {
 	Revoked string // the old link's hash
 	Hash    string
-	Mail    QueueNotice
+	Mail    QueueSystemMail
 }
 
 func (x *ReplaceOneTimeLink) apply(s *state) (Result, error) {

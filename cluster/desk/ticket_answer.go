@@ -140,7 +140,7 @@ func (x *UndoReply) apply(s *state) (Result, error) {
 
 	m := s.mailOut(e.MailID)
 	cancelled := m != nil && m.WasCancelled()
-	if e.Purpose != MailAnswer || (e.Mail != OutWanted && e.Mail != OutQueued && !cancelled) {
+	if e.Purpose != MailAnswer || (e.Mail != OutToCompose && e.Mail != OutQueued && !cancelled) {
 		return Result{}, refuseField(Ended, FieldEntry)
 	}
 
@@ -315,7 +315,7 @@ func (x *ResendEntry) apply(s *state) (Result, error) {
 // sendAgain requests a new email for an entry.
 func (s *state) sendAgain(t *Ticket, e *TicketEntry) Result {
 	e.Recipients = s.resendTo(t, e)
-	e.Mail = OutWanted
+	e.Mail = OutToCompose
 	e.MailID = 0
 	e.HoldUntil = 0
 	s.dispatch(t, e)

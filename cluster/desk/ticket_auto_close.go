@@ -155,7 +155,7 @@ func (s *state) reopenUnresolved(t *Ticket) bool {
 
 	replies := s.replies(t)
 	for _, e := range replies {
-		if (e.Mail == OutFailed || e.Mail == OutDoubtful) && !s.replaced(e, replies) {
+		if (e.Mail == OutFailed || e.Mail == OutUnconfirmed) && !s.replaced(e, replies) {
 			s.addReason(ReasonUndelivered, e)
 		}
 	}

@@ -27,7 +27,7 @@ func (s *testStore) queueReply(ticket uint64) desk.Result {
 func (s *testStore) deliverReplies() {
 	s.t.Helper()
 	var wanted []*desk.TicketEntry
-	s.view(node, func(r desk.Reader) { wanted = r.MailsWanted(0) })
+	s.view(node, func(r desk.Reader) { wanted = r.MailsToCompose(0) })
 	for _, e := range wanted {
 		if e.Purpose == desk.MailAnswer {
 			s.deliver(desk.Result{Ticket: e.Ticket, Entry: e.N})

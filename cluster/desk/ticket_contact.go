@@ -58,10 +58,10 @@ func hasOtherRecipients(src ReadTx, t *Ticket) bool {
 // Unreachable returns the error that any reply to the ticket would get, or nil.
 func (r Reader) Unreachable(t *Ticket) *Error { return checkReachable(r.src, t, "") }
 
-// dispatch hands an entry in state OutWanted to the ticket's channel. Email stays in that state until
+// dispatch hands an entry in state OutToCompose to the ticket's channel. Email stays in that state until
 // the bridge composes it. The caller stores the entry.
 func (s *state) dispatch(t *Ticket, e *TicketEntry) {
-	if e.Mail == OutWanted && t.BySMS() {
+	if e.Mail == OutToCompose && t.BySMS() {
 		s.queueSMS(t, e)
 	}
 }

@@ -100,7 +100,7 @@ func (s *state) contentChanged(t *Ticket) {
 // composeAgain requests a replacement for an entry's deleted email. Unlike a resend, it keeps the
 // recipients even if the ticket has a new requester, because staff have not confirmed any others.
 func (s *state) composeAgain(t *Ticket, e *TicketEntry) {
-	e.Mail = OutWanted
+	e.Mail = OutToCompose
 	e.MailID = 0
 	put(s, e)
 	s.emitMailState(t, e)

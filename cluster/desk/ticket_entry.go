@@ -34,19 +34,19 @@ const (
 // MailState is the delivery state of an outgoing email.
 type MailState string
 
-// The delivery states. OutClaimed and OutDot are internal to the sender and never appear on an
+// The delivery states. OutClaimed and OutDataSent are internal to the sender and never appear on an
 // entry.
 const (
-	OutNone     MailState = ""
-	OutWanted   MailState = "wanted"   // waiting for the leader's mail bridge to compose it
-	OutQueued   MailState = "queued"   // composed and waiting to be sent
-	OutClaimed  MailState = "claimed"  // a leader is sending it
-	OutDot      MailState = "dot"      // the final dot of SMTP DATA is being sent; the outcome is unknown
-	OutSent     MailState = "sent"     // accepted by a server
-	OutDeferred MailState = "deferred" // it will be tried again
-	OutFailed   MailState = "failed"   // permanently rejected or bounced
-	OutUnsure   MailState = "unsure"   // connection lost at the final dot; the Sent folder may show the outcome
-	OutUndone   MailState = "undone"   // withdrawn before sending
+	OutNone           MailState = ""
+	OutToCompose      MailState = "wanted"   // waiting for the leader's mail bridge to compose it
+	OutQueued         MailState = "queued"   // composed and waiting to be sent
+	OutClaimed        MailState = "claimed"  // a leader is sending it
+	OutDataSent       MailState = "dot"      // the final dot of SMTP DATA is being sent; the outcome is unknown
+	OutSent           MailState = "sent"     // accepted by a server
+	OutDeferred       MailState = "deferred" // it will be tried again
+	OutFailed         MailState = "failed"   // permanently rejected or bounced
+	OutOutcomeUnknown MailState = "unsure"   // connection lost at the final dot; the Sent folder may show the outcome
+	OutUndone         MailState = "undone"   // withdrawn before sending
 )
 
 // MailPurpose is the kind of email that an entry requests.
@@ -182,7 +182,7 @@ func entryKey(ticket, n uint64) key { return key("").num(ticket).num(n) }
 
 func (e *TicketEntry) entries() []IndexEntry {
 	var out []IndexEntry
-	if e.Mail == OutWanted {
+	if e.Mail == OutToCompose {
 		out = append(out, IndexEntry{byTime, string(key("").num(uint64(e.At)))})
 	}
 
@@ -244,7 +244,7 @@ func (s *state) addEntry(t *Ticket, e TicketEntry) Result {
 		s.updateWaits(t, &e)
 	}
 
-	outgoing := e.Mail == OutWanted
+	outgoing := e.Mail == OutToCompose
 	s.dispatch(t, &e)
 	put(s, &e)
 	s.summarizeEntry(t, &e)
@@ -290,7 +290,7 @@ func (s *state) acknowledge(t *Ticket, to string, hourly, daily int) {
 	}
 	t.Acked = true
 	s.addEntry(t, TicketEntry{
-		Kind: EntryMailOut, From: FromSystem, Recipients: []string{to}, Mail: OutWanted, Purpose: MailAck,
+		Kind: EntryMailOut, From: FromSystem, Recipients: []string{to}, Mail: OutToCompose, Purpose: MailAck,
 	})
 }
 

@@ -51,7 +51,7 @@ func TestForwardDoesNotAnswerOrCount(t *testing.T) {
 func TestForwardTriggersNoWebhook(t *testing.T) {
 	h := newWebhookDesk(t, desk.Webhook{
 		ID:    "hook",
-		Kind:  desk.WebhookProgram,
+		Kind:  desk.WebhookJSON,
 		Types: []desk.WebhookType{desk.TicketOpenedType, desk.TicketAnsweredType},
 	})
 	h.forwardAll(h.receiveMail(miaAddress, desk.AuthPass, nil).Ticket)

@@ -60,7 +60,7 @@ func TestMergeCarriesTagsAndFields(t *testing.T) {
 func TestLevel16NeitherRestoresNorReportsMerge(t *testing.T) {
 	s := newStoreAtLevel(t, 16)
 	hook := desk.Webhook{
-		ID: "crm", Kind: desk.WebhookProgram, Host: "crm.test", Sealed: []byte("sealed"), Types: []desk.WebhookType{desk.TicketClosedType},
+		ID: "crm", Kind: desk.WebhookJSON, Host: "crm.test", Sealed: []byte("sealed"), Types: []desk.WebhookType{desk.TicketClosedType},
 	}
 	must(t, s.Admin(&desk.AddWebhook{Webhook: hook}))
 	for range 2 {

@@ -200,9 +200,9 @@ func (s *state) inOutbox(e *TicketEntry) bool {
 	}
 
 	switch e.Mail {
-	case OutWanted:
+	case OutToCompose:
 		return true
-	case OutQueued, OutDeferred, OutUnsure:
+	case OutQueued, OutDeferred, OutOutcomeUnknown:
 		text := get[SMSOut](s, e.key())
 		return s.mailOut(e.MailID) != nil || (text != nil && get[SMSNumber](s, smsNumberKey(text.Number)) != nil)
 	}

@@ -115,7 +115,7 @@ func TestMergedPatronsAreAnsweredApart(t *testing.T) {
 		s.view(ana, func(r desk.Reader) {
 			for _, n := range []uint64{one, two} {
 				for _, e := range must1(r.Entries(n, 0, 0)) {
-					if e.Purpose == desk.MailAnswer && e.Mail == desk.OutWanted {
+					if e.Purpose == desk.MailAnswer && e.Mail == desk.OutToCompose {
 						got[n] = append(got[n], e.Recipients...)
 					}
 				}

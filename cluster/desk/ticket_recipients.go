@@ -24,7 +24,7 @@ func (s *state) sendAnswer(t *Ticket, answer TicketEntry, to []string) (Result, 
 
 	answer.Kind = EntryPublic
 	answer.From = FromStaff
-	answer.Mail = OutWanted
+	answer.Mail = OutToCompose
 	answer.Purpose = MailAnswer
 
 	parts := s.withMerged(t)

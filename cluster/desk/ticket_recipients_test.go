@@ -288,7 +288,7 @@ func (o *recipientSim) compare(door string, named, got []string) {
 func (o *recipientSim) check() {
 	o.t.Helper()
 	o.view(node, func(r desk.Reader) {
-		for _, wanted := range r.MailsWanted(1000) {
+		for _, wanted := range r.MailsToCompose(1000) {
 			e := must1(r.Entry(wanted.Ticket, wanted.N))
 			ref := desk.EntryRef{Ticket: wanted.Ticket, Entry: wanted.N}
 			if o.checked[ref] || e.Purpose != desk.MailAnswer || e.CopyOf.Ticket != 0 || e.Text == "stopped" {

@@ -59,7 +59,7 @@ func (s *state) resendToRequester(t *Ticket) {
 // hasLeftQueue reports whether an entry's email can no longer be replaced.
 func (s *state) hasLeftQueue(e *TicketEntry) bool {
 	m := s.mailOut(e.MailID)
-	return e.Mail != OutWanted && (m == nil || (m.State != OutQueued && m.State != OutDeferred))
+	return e.Mail != OutToCompose && (m == nil || (m.State != OutQueued && m.State != OutDeferred))
 }
 
 // recordOldAddress adds a thread entry if a reply may have reached an address that is being replaced.
@@ -103,7 +103,7 @@ func (s *state) undoRedirect(t *Ticket, e *TicketEntry, earlier earlierMail) Res
 	e.HoldUntil = 0
 	if m := s.mailOut(e.MailID); m != nil {
 		e.MessageID = m.MessageID
-		if m.isFinal() || m.State == OutDoubtful { // it may have been delivered or bounced since
+		if m.isFinal() || m.State == OutUnconfirmed { // it may have been delivered or bounced since
 			e.Mail = m.State
 		}
 	}

@@ -63,7 +63,7 @@ func TestResendEntry(t *testing.T) {
 			s.view(ana, func(r desk.Reader) {
 				all, err := r.Entries(n, e-1, 1)
 				must(t, err)
-				if !slices.Equal(all[0].Recipients, tc.want) || all[0].Mail != desk.OutWanted {
+				if !slices.Equal(all[0].Recipients, tc.want) || all[0].Mail != desk.OutToCompose {
 					t.Errorf("%s to %q, want %q", all[0].Mail, all[0].Recipients, tc.want)
 				}
 			})

@@ -207,7 +207,7 @@ func TestTicketsAreHidden(t *testing.T) {
 	})
 
 	nodesOnly := map[string]func(desk.Reader) error{
-		"wanted":  func(r desk.Reader) error { r.MailsWanted(1); return nil },
+		"wanted":  func(r desk.Reader) error { r.MailsToCompose(1); return nil },
 		"due":     func(r desk.Reader) error { r.MailsDue(s.Now(), 1); return nil },
 		"claimed": func(r desk.Reader) error { r.MailsClaimed(); return nil },
 		"mail in": func(r desk.Reader) error { _, err := r.MailIn("reference", "1"); return err },
@@ -237,7 +237,7 @@ func TestOutgoingMailWaitsForItsTime(t *testing.T) {
 	}
 
 	s.view(node, func(r desk.Reader) {
-		wanted := r.MailsWanted(10)
+		wanted := r.MailsToCompose(10)
 		if len(wanted) != 2 || wanted[1].N != entry || wanted[1].Purpose != desk.MailAnswer || wanted[0].Purpose != desk.MailAck {
 			t.Fatalf("wanted: %v", wanted)
 		}
@@ -273,7 +273,7 @@ func TestOutgoingMailWaitsForItsTime(t *testing.T) {
 		if len(claimed) != 1 || claimed[0].ID != 2 {
 			t.Errorf("claimed: %v", claimed)
 		}
-		if wanted := r.MailsWanted(10); len(wanted) != 0 {
+		if wanted := r.MailsToCompose(10); len(wanted) != 0 {
 			t.Errorf("still wanted: %d", len(wanted))
 		}
 	})
@@ -380,7 +380,7 @@ func TestFlood(t *testing.T) {
 	}
 
 	s.view(node, func(r desk.Reader) {
-		if wanted := r.MailsWanted(100); len(wanted) != 3 {
+		if wanted := r.MailsToCompose(100); len(wanted) != 3 {
 			t.Errorf("%d acknowledgements, want 3", len(wanted))
 		}
 	})

@@ -248,7 +248,7 @@ func (s *state) laterMessages(host *Ticket, seq uint64) (later []*TicketEntry) {
 func (s *state) passOnToLaterReplies(undone *sendUndo, later []*TicketEntry, stillWaiting []string, regrouped bool) {
 	for _, e := range later {
 		t := s.loadTicket(e.Ticket)
-		answers := !regrouped && !e.Unseen && e.Mail != OutFailed && e.Mail != OutDoubtful
+		answers := !regrouped && !e.Unseen && e.Mail != OutFailed && e.Mail != OutUnconfirmed
 		if to := e.answerRecipients(); len(to) > 0 && answers && t.Parent == 0 && !s.resolveTicket(t.Number).StaysOpenAfterReply(e.By) {
 			unanswered := slices.Concat(t.Failed, stillWaiting)
 			s.endWaits(t, e, func(addr string) bool { return containsAddress(to, addr) && !containsAddress(unanswered, addr) })

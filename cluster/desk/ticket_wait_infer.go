@@ -48,5 +48,5 @@ func (s *state) unanswered(t *Ticket) (waits []ReplyWait, last Time) {
 // isAnswer reports whether an entry is an answer by staff that hasn't failed.
 func (e *TicketEntry) isAnswer() bool {
 	return e.From == FromStaff && e.Held == NotHeld && (e.Kind == EntryPublic || e.Kind == EntryMailIn) &&
-		!slices.Contains([]MailState{OutUndone, OutFailed, OutDoubtful}, e.Mail)
+		!slices.Contains([]MailState{OutUndone, OutFailed, OutUnconfirmed}, e.Mail)
 }

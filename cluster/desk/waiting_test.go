@@ -101,7 +101,7 @@ func (s *testStore) webhookTypes() (types []desk.WebhookType) {
 		}
 
 		types = append(types, m.Type)
-		s.do(node, &desk.ReportWebhook{Webhook: m.Webhook, Seq: m.Seq, Taken: true})
+		s.do(node, &desk.ReportWebhook{Webhook: m.Webhook, Seq: m.Seq, Accepted: true})
 	}
 }
 
@@ -227,7 +227,7 @@ func TestMissedChatWithAnAddressWaitsInATicket(t *testing.T) {
 	s := newShift(t)
 	must(t, s.Admin(&desk.AddWebhook{Webhook: desk.Webhook{
 		ID:     "all",
-		Kind:   desk.WebhookProgram,
+		Kind:   desk.WebhookJSON,
 		Host:   "x.test",
 		Sealed: []byte("x"),
 		Types:  desk.WebhookTypes()[:6],

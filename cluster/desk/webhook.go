@@ -13,11 +13,11 @@ type WebhookKind string
 
 // The kinds of webhook.
 const (
-	WebhookProgram WebhookKind = "webhook" // signed JSON (Standard Webhooks)
-	WebhookTeams   WebhookKind = "teams"
-	WebhookSlack   WebhookKind = "slack"
-	WebhookNtfy    WebhookKind = "ntfy"
-	WebhookMatrix  WebhookKind = "matrix"
+	WebhookJSON   WebhookKind = "webhook" // signed JSON (Standard Webhooks)
+	WebhookTeams  WebhookKind = "teams"
+	WebhookSlack  WebhookKind = "slack"
+	WebhookNtfy   WebhookKind = "ntfy"
+	WebhookMatrix WebhookKind = "matrix"
 
 	WebhookGoogleChat WebhookKind = "googlechat"
 )
@@ -26,7 +26,7 @@ const (
 // change.
 type WebhookType string
 
-// The types of message. An alarm's type is WebhookAlarm, a dot and its kind.
+// The types of message. An alarm's type is WebhookAlert, a dot and its kind.
 const (
 	ChatWaitingType    WebhookType = "chat.waiting"
 	ChatMissedType     WebhookType = "chat.missed"
@@ -34,25 +34,25 @@ const (
 	TicketOpenedType   WebhookType = "ticket.opened"
 	TicketAnsweredType WebhookType = "ticket.answered"
 	TicketClosedType   WebhookType = "ticket.closed"
-	WebhookAlarm       WebhookType = "alarm"
+	WebhookAlert       WebhookType = "alarm"
 	WebhookTest        WebhookType = "test"
 
-	ChatUnclaimedType WebhookType = WebhookAlarm + ".chat-waits"
-	ChatUrgentType    WebhookType = WebhookAlarm + ".chat-urgent"
-	MailAccountType   WebhookType = WebhookAlarm + ".mail-account"
-	BackupType        WebhookType = WebhookAlarm + ".backup"
-	NodesType         WebhookType = WebhookAlarm + ".nodes"
+	ChatUnclaimedType WebhookType = WebhookAlert + ".chat-waits"
+	ChatUrgentType    WebhookType = WebhookAlert + ".chat-urgent"
+	MailAccountType   WebhookType = WebhookAlert + ".mail-account"
+	BackupType        WebhookType = WebhookAlert + ".backup"
+	NodesType         WebhookType = WebhookAlert + ".nodes"
 )
 
-// IsAlarm reports whether a message is an alarm.
-func (t WebhookType) IsAlarm() bool { return strings.HasPrefix(string(t), string(WebhookAlarm)+".") }
+// IsAlert reports whether a message is an alarm.
+func (t WebhookType) IsAlert() bool { return strings.HasPrefix(string(t), string(WebhookAlert)+".") }
 
-// WebhookTypes lists the types that a webhook can subscribe to. WebhookAlarm covers all alarms.
+// WebhookTypes lists the types that a webhook can subscribe to. WebhookAlert covers all alarms.
 func WebhookTypes() []WebhookType {
 	return []WebhookType{
 		ChatWaitingType, ChatMissedType, ChatClosedType,
 		TicketOpenedType, TicketAnsweredType, TicketClosedType,
-		WebhookAlarm,
+		WebhookAlert,
 	}
 }
 
@@ -74,8 +74,8 @@ func (w *Webhook) key() key     { return key("").word(w.ID) }
 
 // wants reports whether the webhook subscribes to a type in a department ("" for desk-wide events).
 func (w *Webhook) wants(typ WebhookType, department string) bool {
-	if typ.IsAlarm() {
-		typ = WebhookAlarm
+	if typ.IsAlert() {
+		typ = WebhookAlert
 	}
 	return slices.Contains(w.Types, typ) && (w.Department == "" || w.Department == department)
 }
@@ -88,7 +88,7 @@ const (
 )
 
 func (w *Webhook) messageTTL() time.Duration {
-	if w.Kind == WebhookProgram && !w.Configured {
+	if w.Kind == WebhookJSON && !w.Configured {
 		return programWebhookTTL
 	}
 	return chatWebhookTTL
@@ -123,14 +123,14 @@ func (m *WebhookMessage) entries() []IndexEntry { return expiry(m.Until) }
 
 // WebhookStatus is the result of a webhook's last delivery attempt.
 type WebhookStatus struct {
-	ID     string
-	At     Time
-	Answer string // one-line summary of the response
-	Taken  bool
-	Since  Time   // when deliveries began to fail; 0 = the last one succeeded
-	Lost   uint64 // number of messages dropped undelivered
-	LostAt Time
-	Tested uint64 // seq of the last test message that was sent
+	ID       string
+	At       Time
+	Answer   string // one-line summary of the response
+	Accepted bool
+	Since    Time   // when deliveries began to fail; 0 = the last one succeeded
+	Lost     uint64 // number of messages dropped undelivered
+	LostAt   Time
+	Tested   uint64 // seq of the last test message that was sent
 }
 
 // WebhookAccepted is WebhookStatus.Answer after 202 Accepted, with which a Teams workflow responds
@@ -159,7 +159,7 @@ func webhookType(e *Event) WebhookType {
 		if e.Value == ValueState && e.To == string(TicketClosed) {
 			return TicketClosedType
 		}
-	case AlarmRaised:
+	case AlertRaised:
 		return ChatUnclaimedType
 	case UrgencyChanged:
 		if e.Value == ValueMarked || (e.Value == HelpCalled && e.Ref != 0) {
@@ -182,8 +182,8 @@ func (s *state) isRedundantClose(e *Event) bool {
 	return e.Ticket == s.reclosing || loadOr(s.tx, &Ticket{Number: e.Ticket}).Spam
 }
 
-// TellsWebhooks reports whether an event may have queued a webhook message.
-func TellsWebhooks(e *Event) bool {
+// MayTriggerWebhooks reports whether an event may have queued a webhook message.
+func MayTriggerWebhooks(e *Event) bool {
 	mayClose := e.Kind == TicketChanged && (e.Value == ValueMerged || e.Value == ValueSpam)
 	return e.Kind == WebhookChanged || mayClose || webhookType(e) != ""
 }
@@ -231,7 +231,7 @@ const (
 )
 
 func (w *Webhook) check(s *state) error {
-	kinds := []WebhookKind{WebhookProgram, WebhookTeams, WebhookSlack, WebhookNtfy, WebhookMatrix, WebhookGoogleChat}
+	kinds := []WebhookKind{WebhookJSON, WebhookTeams, WebhookSlack, WebhookNtfy, WebhookMatrix, WebhookGoogleChat}
 	unknownType := func(t WebhookType) bool { return !slices.Contains(WebhookTypes(), t) }
 
 	switch {
@@ -333,10 +333,10 @@ func (x *ConfigureWebhooks) apply(s *state) (Result, error) {
 	return result, nil
 }
 
-// TryWebhook sends a test message to a webhook, without retries. The result is in WebhookStatus.
-type TryWebhook struct{ ID string }
+// SendTestWebhook sends a test message to a webhook, without retries. The result is in WebhookStatus.
+type SendTestWebhook struct{ ID string }
 
-func (x *TryWebhook) apply(s *state) (Result, error) {
+func (x *SendTestWebhook) apply(s *state) (Result, error) {
 	w := get[Webhook](s, key("").word(x.ID))
 	if w == nil {
 		return Result{}, refuseField(NotFound, "webhook")
@@ -352,12 +352,12 @@ func (x *TryWebhook) apply(s *state) (Result, error) {
 // ReportWebhook records the result of a delivery attempt by the leader of Raft term Term. Skipped
 // means that the message was irrelevant, such as one about a practice chat, and was not sent.
 type ReportWebhook struct {
-	Webhook uint64 // WebhookMessage.Webhook and Seq
-	Seq     uint64
-	Term    uint64
-	Answer  string
-	Taken   bool
-	Skipped bool
+	Webhook  uint64 // WebhookMessage.Webhook and Seq
+	Seq      uint64
+	Term     uint64
+	Answer   string
+	Accepted bool
+	Skipped  bool
 }
 
 func (x *ReportWebhook) apply(s *state) (Result, error) {
@@ -381,8 +381,8 @@ func (x *ReportWebhook) apply(s *state) (Result, error) {
 	if status != nil {
 		status.At = s.now
 		status.Answer = x.Answer
-		status.Taken = x.Taken
-		if x.Taken {
+		status.Accepted = x.Accepted
+		if x.Accepted {
 			status.Since = 0
 		} else if status.Since == 0 {
 			status.Since = s.now
@@ -394,7 +394,7 @@ func (x *ReportWebhook) apply(s *state) (Result, error) {
 		put(s, status)
 	}
 
-	if x.Taken || m.Type == WebhookTest {
+	if x.Accepted || m.Type == WebhookTest {
 		remove(s, m)
 		return Result{}, nil
 	}

@@ -54,7 +54,7 @@ func (h *webhookDesk) next() (m *desk.WebhookMessage, e *desk.Event, later desk.
 // answer reports what the webhook answered to a message.
 func (h *webhookDesk) answer(m *desk.WebhookMessage, taken bool) {
 	h.t.Helper()
-	h.do(node, &desk.ReportWebhook{Webhook: m.Webhook, Seq: m.Seq, Answer: "500", Taken: taken})
+	h.do(node, &desk.ReportWebhook{Webhook: m.Webhook, Seq: m.Seq, Answer: "500", Accepted: taken})
 }
 
 // deliverAll delivers all due messages successfully and returns them.
@@ -72,7 +72,7 @@ func (h *webhookDesk) deliverAll() (out []string) {
 
 // TestEventsQueueWebhookMessages: each kind of event once, in order, and only what somebody has asked for.
 func TestEventsQueueWebhookMessages(t *testing.T) {
-	h := newWebhookDesk(t, desk.Webhook{ID: "all", Kind: desk.WebhookProgram, Types: desk.WebhookTypes()})
+	h := newWebhookDesk(t, desk.Webhook{ID: "all", Kind: desk.WebhookJSON, Types: desk.WebhookTypes()})
 	must(t, h.Admin(&desk.AddWebhook{Webhook: desk.Webhook{
 		ID:         "digital",
 		Kind:       desk.WebhookTeams,
@@ -125,7 +125,7 @@ func TestEventsQueueWebhookMessages(t *testing.T) {
 func TestWebhookRetries(t *testing.T) {
 	h := newWebhookDesk(t, desk.Webhook{
 		ID:    "counter",
-		Kind:  desk.WebhookProgram,
+		Kind:  desk.WebhookJSON,
 		Types: []desk.WebhookType{desk.ChatWaitingType, desk.ChatMissedType},
 	})
 
@@ -179,7 +179,7 @@ func TestWebhookRetries(t *testing.T) {
 	if took := h.Now().Sub(began); tries < 10 || took > 3*24*time.Hour {
 		t.Errorf("%d tries in %v", tries, took)
 	}
-	if w := h.webhook().Status; w.Lost != 1 || w.LostAt == 0 || w.Since == 0 || w.Taken || w.Answer != "500" {
+	if w := h.webhook().Status; w.Lost != 1 || w.LostAt == 0 || w.Since == 0 || w.Accepted || w.Answer != "500" {
 		t.Errorf("an admin sees %+v", w)
 	}
 
@@ -192,8 +192,8 @@ func TestWebhookRetries(t *testing.T) {
 
 // TestWebhookTest: one message, once, that counts as lost for nobody.
 func TestWebhookTest(t *testing.T) {
-	h := newWebhookDesk(t, desk.Webhook{ID: "try", Kind: desk.WebhookSlack, Types: []desk.WebhookType{desk.WebhookAlarm}})
-	must(t, h.Admin(&desk.TryWebhook{ID: "try"}))
+	h := newWebhookDesk(t, desk.Webhook{ID: "try", Kind: desk.WebhookSlack, Types: []desk.WebhookType{desk.WebhookAlert}})
+	must(t, h.Admin(&desk.SendTestWebhook{ID: "try"}))
 	m, _, _ := h.next()
 	if m == nil || m.Type != desk.WebhookTest {
 		t.Fatalf("next message = %+v, want a test message", m)
@@ -205,15 +205,15 @@ func TestWebhookTest(t *testing.T) {
 		t.Errorf("webhook = %+v, want a recorded attempt and nothing pending or lost", w)
 	}
 
-	h.assertRefused(lena, &desk.TryWebhook{ID: "try"}, desk.NotAllowed)
+	h.assertRefused(lena, &desk.SendTestWebhook{ID: "try"}, desk.NotAllowed)
 	h.assertRefused(lena, &desk.RemoveWebhook{ID: "try"}, desk.NotAllowed)
-	must(t, h.Admin(&desk.TryWebhook{ID: "try"}))
+	must(t, h.Admin(&desk.SendTestWebhook{ID: "try"}))
 	must(t, h.Admin(&desk.RemoveWebhook{ID: "try"}))
 
 	must(t, h.Admin(&desk.AddWebhook{Webhook: desk.Webhook{
 		ID:     "try",
 		Kind:   desk.WebhookSlack,
-		Types:  []desk.WebhookType{desk.WebhookAlarm},
+		Types:  []desk.WebhookType{desk.WebhookAlert},
 		Host:   "x",
 		Sealed: []byte("x"),
 	}}))
@@ -226,14 +226,14 @@ func TestWebhookTest(t *testing.T) {
 // TestConfiguredWebhooks: they are those of the configuration, keep what waits for them, and admins
 // can't remove them.
 func TestConfiguredWebhooks(t *testing.T) {
-	h := newWebhookDesk(t, desk.Webhook{ID: "own", Kind: desk.WebhookProgram, Types: []desk.WebhookType{desk.WebhookAlarm}})
+	h := newWebhookDesk(t, desk.Webhook{ID: "own", Kind: desk.WebhookJSON, Types: []desk.WebhookType{desk.WebhookAlert}})
 	configure := func(ids ...string) {
 		x := &desk.ConfigureWebhooks{}
 		for _, id := range ids {
 			x.Webhooks = append(x.Webhooks, desk.Webhook{
 				ID:     id,
 				Kind:   desk.WebhookNtfy,
-				Types:  []desk.WebhookType{desk.WebhookAlarm},
+				Types:  []desk.WebhookType{desk.WebhookAlert},
 				Host:   "x",
 				Sealed: []byte(id),
 			})
@@ -243,7 +243,7 @@ func TestConfiguredWebhooks(t *testing.T) {
 	}
 
 	configure("a", "b")
-	must(t, h.Admin(&desk.TryWebhook{ID: "a"}))
+	must(t, h.Admin(&desk.SendTestWebhook{ID: "a"}))
 	configure("a", "c")
 	var ids []string
 

@@ -19,15 +19,15 @@ import (
 
 // Certificate validity periods. Nodes ignore the first two; see NewDeskIdentity.
 const (
-	authorityYears = 10
-	nodeYears      = 5
-	serverYears    = 2              // Apple's systems reject more than 825 days
-	clockSlack     = 24 * time.Hour // NotBefore is backdated by this much
+	caYears     = 10
+	nodeYears   = 5
+	serverYears = 2              // Apple's systems reject more than 825 days
+	clockSlack  = 24 * time.Hour // NotBefore is backdated by this much
 )
 
-// Authority is the certificate authority of one desk: it issues certificates to nodes and, in a
+// CA is the certificate authority of one desk: it issues certificates to nodes and, in a
 // demo, to their web and XMPP servers.
-type Authority struct {
+type CA struct {
 	cert *x509.Certificate
 	key  *ecdsa.PrivateKey
 }
@@ -35,12 +35,12 @@ type Authority struct {
 // Pair is a certificate with its private key, both PEM; the key is PKCS #8.
 type Pair struct{ Cert, Key []byte }
 
-// NewAuthority creates an authority with a new P-256 key.
-func NewAuthority(name string, now time.Time) (*Authority, error) {
-	return selfSign(template(name, now, authorityYears))
+// NewCA creates an authority with a new P-256 key.
+func NewCA(name string, now time.Time) (*CA, error) {
+	return selfSign(template(name, now, caYears))
 }
 
-func selfSign(t *x509.Certificate) (*Authority, error) {
+func selfSign(t *x509.Certificate) (*CA, error) {
 	key, err := newKey()
 	if err != nil {
 		return nil, err
@@ -56,11 +56,11 @@ func selfSign(t *x509.Certificate) (*Authority, error) {
 	}
 
 	cert, err := x509.ParseCertificate(der)
-	return &Authority{cert: cert, key: key}, err
+	return &CA{cert: cert, key: key}, err
 }
 
-// LoadAuthority reads an authority that Pair returned.
-func LoadAuthority(p Pair) (*Authority, error) {
+// LoadCA reads an authority that Pair returned.
+func LoadCA(p Pair) (*CA, error) {
 	c, _ := pem.Decode(p.Cert)
 	k, _ := pem.Decode(p.Key)
 	if c == nil || k == nil {
@@ -81,19 +81,19 @@ func LoadAuthority(p Pair) (*Authority, error) {
 	if !ok || !cert.IsCA || !ec.PublicKey.Equal(cert.PublicKey) {
 		return nil, errors.New("the CA certificate and key don't match")
 	}
-	return &Authority{cert: cert, key: ec}, nil
+	return &CA{cert: cert, key: ec}, nil
 }
 
 // Pair returns the CA's certificate and private key for storage.
-func (a *Authority) Pair() (Pair, error) { return pair(certificatePEM(a.cert.Raw), a.key) }
+func (a *CA) Pair() (Pair, error) { return pair(certificatePEM(a.cert.Raw), a.key) }
 
 // Node issues a node's certificate, for use as both TLS client and server.
-func (a *Authority) Node(id string, now time.Time) (Pair, error) {
+func (a *CA) Node(id string, now time.Time) (Pair, error) {
 	return newPair(func(public *ecdsa.PublicKey) ([]byte, error) { return a.signNode(id, public, now) })
 }
 
 // signNode issues a node certificate with the ID in a URI SAN.
-func (a *Authority) signNode(id string, public *ecdsa.PublicKey, now time.Time) ([]byte, error) {
+func (a *CA) signNode(id string, public *ecdsa.PublicKey, now time.Time) ([]byte, error) {
 	if id == "" || len(id) > 64 {
 		return nil, fmt.Errorf("invalid node ID %.70q: must be 1 to 64 bytes", id)
 	}
@@ -105,7 +105,7 @@ func (a *Authority) signNode(id string, public *ecdsa.PublicKey, now time.Time) 
 
 // Server issues a certificate for the web and XMPP servers. Hosts are DNS names (wildcards too) and
 // IP addresses.
-func (a *Authority) Server(hosts []string, now time.Time) (Pair, error) {
+func (a *CA) Server(hosts []string, now time.Time) (Pair, error) {
 	if len(hosts) == 0 {
 		return Pair{}, errors.New("a server certificate needs a host name")
 	}
@@ -128,7 +128,7 @@ func newPair(sign func(*ecdsa.PublicKey) ([]byte, error)) (Pair, error) {
 
 // signServer issues a server certificate for a public key. It omits hosts outside the CA's name
 // constraints, because one of them would invalidate the whole certificate.
-func (a *Authority) signServer(hosts []string, public *ecdsa.PublicKey, now time.Time) ([]byte, error) {
+func (a *CA) signServer(hosts []string, public *ecdsa.PublicKey, now time.Time) ([]byte, error) {
 	hosts = slices.DeleteFunc(slices.Clone(hosts), a.excludes)
 	if len(hosts) == 0 {
 		return nil, errors.New("the CA is limited to other host names")
@@ -149,7 +149,7 @@ func (a *Authority) signServer(hosts []string, public *ecdsa.PublicKey, now time
 
 // Renew returns a new PEM certificate for old's key and the given hosts. It returns nil if this CA
 // did not issue old.
-func (a *Authority) Renew(old *x509.Certificate, hosts []string, now time.Time) ([]byte, error) {
+func (a *CA) Renew(old *x509.Certificate, hosts []string, now time.Time) ([]byte, error) {
 	public, ok := old.PublicKey.(*ecdsa.PublicKey)
 	if !ok || len(hosts) == 0 || old.CheckSignatureFrom(a.cert) != nil {
 		return nil, nil
@@ -158,7 +158,7 @@ func (a *Authority) Renew(old *x509.Certificate, hosts []string, now time.Time) 
 }
 
 // sign issues a PEM certificate for a public key.
-func (a *Authority) sign(t *x509.Certificate, public *ecdsa.PublicKey) ([]byte, error) {
+func (a *CA) sign(t *x509.Certificate, public *ecdsa.PublicKey) ([]byte, error) {
 	t.KeyUsage = x509.KeyUsageDigitalSignature
 	t.BasicConstraintsValid = true
 	der, err := x509.CreateCertificate(rand.Reader, t, a.cert, public, a.key)

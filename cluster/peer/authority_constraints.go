@@ -11,11 +11,11 @@ import (
 	"time"
 )
 
-// NewConstrainedAuthority is like NewAuthority, but the CA is valid only for TLS, and only for nodes,
+// NewConstrainedCA is like NewCA, but the CA is valid only for TLS, and only for nodes,
 // hosts and their subdomains (RFC 5280 §4.2.1.10). hosts must include a DNS name and an IP address,
 // because a type of name without constraints is unrestricted.
-func NewConstrainedAuthority(name string, hosts []string, now time.Time) (*Authority, error) {
-	t := template(name, now, authorityYears)
+func NewConstrainedCA(name string, hosts []string, now time.Time) (*CA, error) {
+	t := template(name, now, caYears)
 	t.ExtKeyUsage = []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth}
 	t.PermittedDNSDomainsCritical = true
 
@@ -37,12 +37,12 @@ func NewConstrainedAuthority(name string, hosts []string, now time.Time) (*Autho
 }
 
 // Constrained reports whether the CA is limited to certain host names and IP addresses.
-func (a *Authority) Constrained() bool {
+func (a *CA) Constrained() bool {
 	return len(a.cert.PermittedDNSDomains) > 0 && len(a.cert.PermittedIPRanges) > 0
 }
 
 // excludes reports whether host is outside the CA's name constraints.
-func (a *Authority) excludes(host string) bool {
+func (a *CA) excludes(host string) bool {
 	if !a.Constrained() {
 		return false
 	}

@@ -9,8 +9,8 @@ import (
 )
 
 func TestDuplicate(t *testing.T) {
-	a := newAuthority(t)
-	open := func(a *Authority, id string) (*Port, string) {
+	a := newCA(t)
+	open := func(a *CA, id string) (*Port, string) {
 		l, err := net.Listen("tcp", "127.0.0.1:0")
 		if err != nil {
 			t.Fatal(err)
@@ -28,7 +28,7 @@ func TestDuplicate(t *testing.T) {
 	p, own := open(a, "n1")
 	_, copied := open(a, "n1")
 	_, other := open(a, "n2")
-	_, restored := open(newAuthority(t), "n1")
+	_, restored := open(newCA(t), "n1")
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)

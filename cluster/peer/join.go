@@ -180,7 +180,7 @@ func Fingerprint(der []byte) string {
 }
 
 // Fingerprint returns the fingerprint of the authority's certificate.
-func (a *Authority) Fingerprint() string { return Fingerprint(a.cert.Raw) }
+func (a *CA) Fingerprint() string { return Fingerprint(a.cert.Raw) }
 
 // NewRequest returns a DER certificate signing request for a node, and its PEM key. It generates a
 // key if key is nil.
@@ -219,7 +219,7 @@ func NewRequest(id string, key []byte) (csr, keyPEM []byte, err error) {
 
 // Admit issues a node's certificate from its request, and one with the same key for its web and
 // XMPP servers, which are reached at hosts. It also returns the SHA-256 of the public key, in hex.
-func (a *Authority) Admit(id string, csr []byte, hosts []string, now time.Time) (cert, serverCert []byte, key string, err error) {
+func (a *CA) Admit(id string, csr []byte, hosts []string, now time.Time) (cert, serverCert []byte, key string, err error) {
 	r, err := x509.ParseCertificateRequest(csr)
 	if err == nil {
 		err = r.CheckSignature()

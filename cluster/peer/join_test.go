@@ -78,9 +78,9 @@ func TestPeersComeAndGoWhileThePortIsOpen(t *testing.T) {
 }
 
 // host is one node that takes machines in.
-func host(t *testing.T, joining func(context.Context, JoinRequest) (JoinReply, error)) (*Authority, string) {
+func host(t *testing.T, joining func(context.Context, JoinRequest) (JoinReply, error)) (*CA, string) {
 	t.Helper()
-	a := newAuthority(t)
+	a := newCA(t)
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -99,7 +99,7 @@ func host(t *testing.T, joining func(context.Context, JoinRequest) (JoinReply, e
 }
 
 func TestJoin(t *testing.T) {
-	var a *Authority
+	var a *CA
 	a, addr := host(t, func(_ context.Context, q JoinRequest) (JoinReply, error) {
 		if q.Secret != "right" {
 			return JoinReply{}, errors.New("the token is wrong")
@@ -145,7 +145,7 @@ func TestJoin(t *testing.T) {
 	if _, err := ask(a.Fingerprint(), "wrong"); !errors.Is(err, ErrJoinRefused) || !strings.Contains(err.Error(), "the token is wrong") {
 		t.Errorf("a wrong token: %v", err)
 	}
-	if _, err := ask(newAuthority(t).Fingerprint(), "right"); err == nil || errors.Is(err, ErrJoinRefused) {
+	if _, err := ask(newCA(t).Fingerprint(), "right"); err == nil || errors.Is(err, ErrJoinRefused) {
 		t.Errorf("another desk answers: %v", err)
 	}
 

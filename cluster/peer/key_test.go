@@ -40,7 +40,7 @@ func TestFetchKeyTriesAllPeers(t *testing.T) {
 // new one alone counts. Then whoever has the old one's key is out, with the connections that they
 // have.
 func TestTrustAuthorities(t *testing.T) {
-	next := newAuthority(t)
+	next := newCA(t)
 	pair, err := next.Pair()
 	if err != nil {
 		t.Fatal(err)

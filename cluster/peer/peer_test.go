@@ -31,23 +31,23 @@ var timeout = testenv.Timeout
 // net3 is three nodes of one desk.
 type net3 struct {
 	t         testing.TB
-	authority *Authority
+	ca        *CA
 	addrs     map[string]string
 	ports     map[string]*Port
 	hinted    chan string
 	forwarded func(ctx context.Context, from string, r wire.Request) wire.Reply
 }
 
-func newAuthority(t testing.TB) *Authority {
+func newCA(t testing.TB) *CA {
 	t.Helper()
-	a, err := NewAuthority("test desk", time.Now())
+	a, err := NewCA("test desk", time.Now())
 	if err != nil {
 		t.Fatal(err)
 	}
 	return a
 }
 
-func identity(t testing.TB, a *Authority, id string) *Identity {
+func identity(t testing.TB, a *CA, id string) *Identity {
 	t.Helper()
 	own, err := a.Pair()
 	if err != nil {
@@ -70,11 +70,11 @@ func start(t testing.TB, hello time.Duration) *net3 { return startWith(t, hello,
 
 func startWith(t testing.TB, hello time.Duration, set func(*Config)) *net3 {
 	n := &net3{
-		t:         t,
-		authority: newAuthority(t),
-		addrs:     map[string]string{},
-		ports:     map[string]*Port{},
-		hinted:    make(chan string, 10000),
+		t:      t,
+		ca:     newCA(t),
+		addrs:  map[string]string{},
+		ports:  map[string]*Port{},
+		hinted: make(chan string, 10000),
 	}
 
 	n.forwarded = func(_ context.Context, from string, r wire.Request) wire.Reply {
@@ -96,7 +96,7 @@ func startWith(t testing.TB, hello time.Duration, set func(*Config)) *net3 {
 			ID:        id,
 			Listener:  l,
 			Peers:     n.addrs,
-			Identity:  identity(t, n.authority, id),
+			Identity:  identity(t, n.ca, id),
 			Log:       slog.New(slog.DiscardHandler),
 			Forwarded: func(ctx context.Context, from string, r wire.Request) wire.Reply { return n.forwarded(ctx, from, r) },
 			Hinted:    func(from string, h wire.Hint) { n.hinted <- from + " to " + id + ": " + h.Kind + " " + string(h.Data) },
@@ -306,7 +306,7 @@ func TestRaftRunsOverThePort(t *testing.T) {
 func TestUntrustedClientsAreRejected(t *testing.T) {
 	n := start(t, 200*time.Millisecond)
 	addr := n.addrs["n0"]
-	other := newAuthority(t)
+	other := newCA(t)
 	dialAs := func(i *Identity, set func(*tls.Config)) error {
 		cfg := i.clientConfig("n0")
 		if set != nil {
@@ -353,13 +353,13 @@ func TestUntrustedClientsAreRejected(t *testing.T) {
 		{"a node of another desk", func() error {
 			return dialAs(identity(t, other, "n1"), func(c *tls.Config) { c.VerifyConnection = nil })
 		}},
-		{"a node that isn't in the configuration", func() error { return dialAs(identity(t, n.authority, "n9"), nil) }},
-		{"somebody with our own certificate", func() error { return dialAs(identity(t, n.authority, "n0"), nil) }},
+		{"a node that isn't in the configuration", func() error { return dialAs(identity(t, n.ca, "n9"), nil) }},
+		{"somebody with our own certificate", func() error { return dialAs(identity(t, n.ca, "n0"), nil) }},
 		{"somebody without a certificate", func() error {
-			return dialAs(identity(t, n.authority, "n1"), func(c *tls.Config) { c.Certificates = nil })
+			return dialAs(identity(t, n.ca, "n1"), func(c *tls.Config) { c.Certificates = nil })
 		}},
 		{"TLS 1.2", func() error {
-			return dialAs(identity(t, n.authority, "n1"), func(c *tls.Config) { c.MinVersion, c.MaxVersion = tls.VersionTLS12, tls.VersionTLS12 })
+			return dialAs(identity(t, n.ca, "n1"), func(c *tls.Config) { c.MinVersion, c.MaxVersion = tls.VersionTLS12, tls.VersionTLS12 })
 		}},
 		{"plain text", func() error { return raw("GET / HTTP/1.1\r\nHost: desk\r\n\r\n") }},
 		{"garbage", func() error { return raw(strings.Repeat("\x16\x03\x01\xff\xff\x00", 5000)) }},
@@ -386,12 +386,12 @@ func TestUntrustedClientsAreRejected(t *testing.T) {
 // A server certificate is of the same authority, but no node's.
 func TestServerCertificateIsNotANodeCertificate(t *testing.T) {
 	n := start(t, handshakeTimeout)
-	pair, err := n.authority.Server([]string{"n1", "127.0.0.1", "*.localhost"}, time.Now())
+	pair, err := n.ca.Server([]string{"n1", "127.0.0.1", "*.localhost"}, time.Now())
 	if err != nil {
 		t.Fatal(err)
 	}
 
-	own, err := n.authority.Pair()
+	own, err := n.ca.Pair()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -422,7 +422,7 @@ func TestWrongNodeAnswers(t *testing.T) {
 
 	// n1 believes that n0 is where n2 is.
 	p := Open(Config{
-		ID: "n1", Listener: l, Peers: map[string]string{"n0": n.addrs["n2"]}, Identity: identity(t, n.authority, "n1"),
+		ID: "n1", Listener: l, Peers: map[string]string{"n0": n.addrs["n2"]}, Identity: identity(t, n.ca, "n1"),
 		Log: slog.New(slog.DiscardHandler),
 	})
 	defer p.Close()
@@ -476,14 +476,14 @@ func TestBadPeers(t *testing.T) {
 	}
 }
 
-func TestAuthorityIsKept(t *testing.T) {
-	a := newAuthority(t)
+func TestCAIsKept(t *testing.T) {
+	a := newCA(t)
 	pair, err := a.Pair()
 	if err != nil {
 		t.Fatal(err)
 	}
 
-	again, err := LoadAuthority(pair)
+	again, err := LoadCA(pair)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -499,13 +499,13 @@ func TestAuthorityIsKept(t *testing.T) {
 		t.Error("n1's certificate passes as n2's")
 	}
 
-	b, err := newAuthority(t).Pair()
+	b, err := newCA(t).Pair()
 	if err != nil {
 		t.Fatal(err)
 	}
 
 	for _, bad := range []Pair{{}, {Cert: pair.Cert}, {Cert: pair.Cert, Key: b.Key}, {Cert: node.Cert, Key: node.Key}} {
-		if _, err := LoadAuthority(bad); err == nil {
+		if _, err := LoadCA(bad); err == nil {
 			t.Error("a broken pair passes")
 		}
 	}
@@ -513,7 +513,7 @@ func TestAuthorityIsKept(t *testing.T) {
 
 func BenchmarkForward(b *testing.B) {
 	// Through TLS and back, 50 at once.
-	a, err := NewAuthority("test", time.Now())
+	a, err := NewCA("test", time.Now())
 	if err != nil {
 		b.Fatal(err)
 	}

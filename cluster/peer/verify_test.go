@@ -24,7 +24,7 @@ func TestCertificateDates(t *testing.T) {
 		"CA not yet valid":          {-1, 0, false, false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			a, err := NewAuthority("test desk", yearsAgo(c.caAge))
+			a, err := NewCA("test desk", yearsAgo(c.caAge))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -46,8 +46,8 @@ func TestCertificateDates(t *testing.T) {
 
 func TestExpiredCertificatesGetTheOtherChecks(t *testing.T) {
 	issued := time.Now().AddDate(-11, 0, 0)
-	own, errOwn := NewAuthority("test desk", issued)
-	other, errOther := NewAuthority("test desk", issued)
+	own, errOwn := NewCA("test desk", issued)
+	other, errOther := NewCA("test desk", issued)
 	if err := errors.Join(errOwn, errOther); err != nil {
 		t.Fatal(err)
 	}

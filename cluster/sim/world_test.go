@@ -64,7 +64,7 @@ type node struct {
 func newWorld(t testing.TB, n int, seed uint64, tune func(*raft.Config)) *world {
 	t.Helper()
 	w := &world{t: t, dir: t.TempDir(), seed: seed, tune: tune, net: newNetwork(n), epochs: time.Now()}
-	a, err := peer.NewAuthority("sim", time.Now())
+	a, err := peer.NewCA("sim", time.Now())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -253,7 +253,7 @@ func mailSignIn(ctx context.Context, in *invocation) error {
 
 	// Scripts expect a device code, and cannot paste a URL.
 	args := adminapi.MailSignInArgs{ID: id, DeviceCode: *device, CanPaste: *browser || in.prompter() != nil}
-	var code desk.MailCode
+	var code desk.MailDeviceCode
 	if err := in.call(ctx, "mail code", args, &code); err != nil {
 		return err
 	}
@@ -277,7 +277,7 @@ func mailSignIn(ctx context.Context, in *invocation) error {
 }
 
 // waitForCode prints an OAuth device code and polls until the user has entered it.
-func waitForCode(ctx context.Context, in *invocation, code desk.MailCode) (state adminapi.MailSignedIn, err error) {
+func waitForCode(ctx context.Context, in *invocation, code desk.MailDeviceCode) (state adminapi.MailSignedIn, err error) {
 	fmt.Fprintf(in.stdout, "Open %s on any device, type the code %s, and sign in as the mailbox, or as a user who has access to it.\n",
 		code.URL, code.Code)
 	fmt.Fprintln(in.stdout, "If a policy blocks the code (53003 or 530035 at Microsoft), press Ctrl-C and sign in with --browser.")

@@ -19,7 +19,7 @@ func webhookAdd(ctx context.Context, in *invocation) error {
 
 	var a desk.NewWebhook
 	f := in.flags
-	f.StringVar((*string)(&a.Kind), "kind", string(desk.WebhookProgram), "payload format: webhook (JSON), teams, slack, googlechat, ntfy or matrix")
+	f.StringVar((*string)(&a.Kind), "kind", string(desk.WebhookJSON), "payload format: webhook (JSON), teams, slack, googlechat, ntfy or matrix")
 	f.StringVar(&a.ID, "id", "", "short name for the webhook (default: derived from the URL)")
 	events := f.String("events", "",
 		"comma-separated events to send: "+strings.Join(known, ", ")+" (default: all for --kind webhook, otherwise alarm)")
@@ -43,8 +43,8 @@ func webhookAdd(ctx context.Context, in *invocation) error {
 
 	if len(a.Types) == 0 {
 		a.Types = desk.WebhookTypes()
-		if !strings.EqualFold(string(a.Kind), string(desk.WebhookProgram)) {
-			a.Types = []desk.WebhookType{desk.WebhookAlarm}
+		if !strings.EqualFold(string(a.Kind), string(desk.WebhookJSON)) {
+			a.Types = []desk.WebhookType{desk.WebhookAlert}
 		}
 	}
 

@@ -60,7 +60,7 @@ func (cc *commandContext) heldEmails(chat uint64) (held []*desk.TicketEntry) {
 
 // canUnsend reports whether e is a reply that is still held, even if a change of address has failed it.
 func (cc *commandContext) canUnsend(e *desk.TicketEntry) bool {
-	unsent := e.Mail == desk.OutWanted || e.Mail == desk.OutQueued || e.Mail == desk.OutFailed
+	unsent := e.Mail == desk.OutToCompose || e.Mail == desk.OutQueued || e.Mail == desk.OutFailed
 	return e.Purpose == desk.MailAnswer && e.HoldUntil > cc.now && unsent
 }
 

@@ -25,7 +25,7 @@ func DangerWarning(r desk.Reader, m *desk.ChatMessage) string {
 // warnsOfDanger reports whether the event asks staff to attend to a patron who may be in danger.
 func (v eventView) warnsOfDanger() bool {
 	switch v.e.Kind {
-	case desk.ChatMissed, desk.ChatReleased, desk.AlarmRaised, desk.TransferOffered:
+	case desk.ChatMissed, desk.ChatReleased, desk.AlertRaised, desk.TransferOffered:
 		return v.chat != nil && danger.FlagsChat(v.r, v.chat)
 	case desk.ChatClosed:
 		return v.missed() && danger.FlagsChat(v.r, v.chat)

@@ -39,7 +39,7 @@ func MayTell(me string, e desk.Event) bool {
 		return false
 	}
 	switch e.Kind {
-	case desk.ChatMissed, desk.AlarmRaised, desk.WaitPromised:
+	case desk.ChatMissed, desk.AlertRaised, desk.WaitPromised:
 		return true
 	}
 	return e.Chat == 0 || e.Ticket != 0 || e.Staff == me || e.To == me || slices.Contains(e.Audience.Staff, me)
@@ -220,7 +220,7 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 			eventView.byMe, eventView.promiseOverdue),
 		textIf("The time you gave the patron in chat $chat has passed. They have been told.", eventView.byMe),
 	),
-	desk.AlarmRaised:    textIf("Nobody has claimed chat $heading for $seconds.", eventView.chatWaiting),
+	desk.AlertRaised:    textIf("Nobody has claimed chat $heading for $seconds.", eventView.chatWaiting),
 	desk.UrgencyChanged: urgencyText,
 
 	desk.TicketOpened: firstText(
@@ -279,7 +279,7 @@ var eventTexts = map[desk.EventKind]func(eventView) string{
 		textWithHintIf("Your $message in ticket $about could not be delivered.", "\nCheck the address: !who $ticket",
 			eventView.ownMail, hasValue(string(desk.OutFailed)), not(eventView.mailCancelled)),
 		textIf("Delivery of your $message in ticket $about could not be confirmed. Check it on the staff pages.",
-			eventView.ownMail, hasValue(string(desk.OutDoubtful))),
+			eventView.ownMail, hasValue(string(desk.OutUnconfirmed))),
 		textIf("The $message in ticket $ticket hasn't been sent yet. The desk will keep trying.",
 			eventView.ownMail, hasValue(string(desk.OutDeferred)), not(eventView.mailRetried)),
 	),

@@ -378,7 +378,7 @@ func (sr *scriptRunner) deliverMail(ticket uint64, how string) {
 	var wanted []*desk.TicketEntry
 	node := desk.NodeActor("n0")
 	sr.s.read(node, func(r desk.Reader) error {
-		wanted = r.MailsWanted(10)
+		wanted = r.MailsToCompose(10)
 		return nil
 	})
 
@@ -411,7 +411,7 @@ func (sr *scriptRunner) deliverMail(ticket uint64, how string) {
 			continue
 		}
 
-		sr.s.mustDo(node, &desk.MailDot{ID: m})
+		sr.s.mustDo(node, &desk.MailDataSent{ID: m})
 		sr.s.mustDo(node, &desk.MailSent{ID: m, QueueID: "q"})
 	}
 }

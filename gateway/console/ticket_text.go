@@ -64,7 +64,7 @@ func addressWarnings(ticket *desk.Ticket) (text string, suggested []string) {
 		switch addr := inline(o.Email, 254); {
 		case o.Kind == desk.AddressGroup && strings.EqualFold(o.Email, ticket.Email):
 			text += " It came through the group " + addr + ". Please choose the recipients on the staff pages."
-		case o.Kind.Shared() && strings.EqualFold(o.Email, ticket.Email) && !desk.NobodyReads(o.Email):
+		case o.Kind.Shared() && strings.EqualFold(o.Email, ticket.Email) && !desk.IsNoReplyAddress(o.Email):
 			text += " That is " + wording.AddressWarning(o.Email, o.Kind) + "."
 		case !o.Kind.Shared() && !ticket.HasParticipant(o.Email):
 			text += fmt.Sprintf(" There is also %s (%s).", addr, wording.AddressOffer(o.Kind))

@@ -34,7 +34,7 @@ func AddressTypo(addr string) string {
 // AddressWarning explains why a reply to an email address may not reach the patron, or returns "".
 func AddressWarning(addr string, kind desk.AddressKind) string {
 	switch {
-	case desk.NobodyReads(addr):
+	case desk.IsNoReplyAddress(addr):
 		return "probably an unmonitored address"
 	case kind == desk.AddressForm:
 		return "a web form, probably unmonitored"

@@ -38,7 +38,7 @@ func SMSDelivery(m *desk.SMSOut) string {
 		return "Delivered"
 	case desk.OutFailed:
 		return "Not delivered: " + cmp.Or(why, "the reason is unknown")
-	case desk.OutDoubtful:
+	case desk.OutUnconfirmed:
 		return "Unconfirmed: the gateway may or may not have sent it"
 	case desk.OutUndone:
 		return "Cancelled before sending"

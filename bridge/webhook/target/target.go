@@ -124,9 +124,9 @@ func checkURL(s string) error {
 	return nil
 }
 
-// Typed validates a target entered in a form or on the command line. room and token are for Matrix
+// ValidateInput validates a target entered in a form or on the command line. room and token are for Matrix
 // only.
-func Typed(kind Kind, address, room, token string) (Target, error) {
+func ValidateInput(kind Kind, address, room, token string) (Target, error) {
 	t := Target{Kind: kind, URL: strings.TrimSpace(address)}
 	switch {
 	case len(address) > maxTarget:

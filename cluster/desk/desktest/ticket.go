@@ -47,7 +47,7 @@ func (a action) ticketVerbs() verbs {
 		"link":       &desk.LinkTickets{Ticket: a.n, Other: a.m},
 		"admit":      &desk.AcceptHeldEntry{Ticket: a.n, Entry: a.m},
 		"leave-out":  &desk.DismissEntry{Ticket: a.n, Entry: a.m},
-		"arrived":    &desk.ConfirmMail{Ticket: a.n, Entry: a.m},
+		"arrived":    &desk.ConfirmMailArrived{Ticket: a.n, Entry: a.m},
 		"send-again": &desk.ResendEntry{Ticket: a.n, Entry: a.m},
 
 		"faq": &desk.SetFAQ{FAQ: desk.FAQ{
@@ -113,12 +113,12 @@ func (a action) nodeVerbs() verbs {
 			From:      "bounce@library.example",
 			Body:      []byte("Message-ID: " + message + "\r\n\r\nHello\r\n"),
 		},
-		"claim":    &desk.ClaimMail{ID: a.n, Term: n, Again: why == "again"},
-		"dot":      &desk.MailDot{ID: a.n, Term: n},
+		"claim":    &desk.ClaimMail{ID: a.n, Term: n, Retry: why == "again"},
+		"dot":      &desk.MailDataSent{ID: a.n, Term: n},
 		"sent":     &desk.MailSent{ID: a.n, Term: n, QueueID: why},
 		"deferred": &desk.MailDeferred{ID: a.n, Term: n, At: Start.Add(time.Hour), Why: why},
 		"failed":   &desk.MailFailed{ID: a.n, Term: n, Why: why, Hard: true},
-		"unsure":   &desk.MailUnsure{ID: a.n, Term: n, Why: why},
+		"unsure":   &desk.MailOutcomeUnknown{ID: a.n, Term: n, Why: why},
 
 		"make-link": &desk.CreateOneTimeLink{Account: a.first, Kind: desk.OneTimeLinkKind(a.second), Hash: FileHash(a.tail)},
 		"use-link": &desk.RedeemOneTimeLink{

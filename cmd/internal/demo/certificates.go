@@ -20,11 +20,11 @@ import (
 	"github.com/google/renameio/v2"
 )
 
-// authority loads the demo's CA, creating it if needed.
-func (p *plan) authority() (*clusterca.Authority, error) {
+// signer loads the demo's CA, creating it if needed.
+func (p *plan) signer() (*clusterca.CA, error) {
 	cert, err := os.ReadFile(p.path("ca.pem"))
 	if errors.Is(err, fs.ErrNotExist) {
-		return p.newAuthority()
+		return p.newCA()
 	}
 
 	key, keyErr := os.ReadFile(p.path("ca.key"))
@@ -32,15 +32,15 @@ func (p *plan) authority() (*clusterca.Authority, error) {
 		return nil, fmt.Errorf("read the demo's certificate authority: %w; start with another --dir", err)
 	}
 
-	a, err := clusterca.LoadAuthority(clusterca.Pair{Cert: cert, Key: key})
+	a, err := clusterca.LoadCA(clusterca.Pair{Cert: cert, Key: key})
 	if err != nil {
 		return nil, fmt.Errorf("read the demo's certificate authority in %s: %w; start with another --dir", p.dir, err)
 	}
 	return a, nil
 }
 
-// newAuthority creates a CA that is valid only for the demo's hosts, since users add it to their system.
-func (p *plan) newAuthority() (*clusterca.Authority, error) {
+// newCA creates a CA that is valid only for the demo's hosts, since users add it to their system.
+func (p *plan) newCA() (*clusterca.CA, error) {
 	c, err := p.effectiveConfig(0)
 	if err != nil {
 		return nil, err
@@ -48,7 +48,7 @@ func (p *plan) newAuthority() (*clusterca.Authority, error) {
 
 	hosts := slices.Concat(p.hosts(), clusterca.ServerHosts(c, ""))
 	slices.Sort(hosts)
-	a, err := clusterca.NewConstrainedAuthority(deskName+" demo", slices.Compact(hosts), time.Now())
+	a, err := clusterca.NewConstrainedCA(deskName+" demo", slices.Compact(hosts), time.Now())
 	if err != nil {
 		return nil, err
 	}
@@ -78,7 +78,7 @@ func save(file string, data []byte, mode fs.FileMode) error {
 
 // write creates node i's key, certificates and configuration. It keeps existing files, except for
 // the configuration, which reflects the current flags.
-func (p *plan) write(i int, a *clusterca.Authority) error {
+func (p *plan) write(i int, a *clusterca.CA) error {
 	m := p.members[i]
 	if err := os.MkdirAll(m.data(), 0o700); err != nil {
 		return fmt.Errorf("create directory: %w; choose another with --dir", err)

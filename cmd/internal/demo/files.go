@@ -72,19 +72,19 @@ func prepare(o Options) (*plan, error) {
 		return nil, err
 	}
 
-	authority, err := p.authority()
+	ca, err := p.signer()
 	if err != nil {
 		return nil, err
 	}
 
-	p.constrainedCA = authority.Constrained()
-	p.ca, err = authority.Pair()
+	p.constrainedCA = ca.Constrained()
+	p.ca, err = ca.Pair()
 	if err != nil {
 		return nil, err
 	}
 
 	for i := range p.members {
-		if err := p.write(i, authority); err != nil {
+		if err := p.write(i, ca); err != nil {
 			return nil, err
 		}
 	}

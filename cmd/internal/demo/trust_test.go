@@ -33,7 +33,7 @@ func TestCAIsValidOnlyForTheDemo(t *testing.T) {
 	trusting := x509.VerifyOptions{Roots: x509.NewCertPool()}
 	trusting.Roots.AddCert(ca.Leaf)
 
-	a, _ := p.authority()
+	a, _ := p.signer()
 	server := parse(a.Server(append(p.hosts(), "added-later.example"), time.Now()))
 	for _, cert := range []tls.Certificate{server, parse(a.Node("n1", time.Now()))} {
 		if _, err := cert.Leaf.Verify(trusting); err != nil {

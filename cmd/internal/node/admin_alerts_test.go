@@ -34,7 +34,7 @@ func smtpFault(d *monitoredDesk) fault {
 	return fault{
 		cause: func() {
 			d.relayDown.Store(true)
-			d.do(d.node.ReplicatedStore().Actor(), &desk.QueueNotice{
+			d.do(d.node.ReplicatedStore().Actor(), &desk.QueueSystemMail{
 				From: "help@desk.test", To: "ada@patron.test", MessageID: "<1@desk.test>", Body: []byte("Subject: Hi\r\n\r\nHi\r\n"),
 			})
 		},

@@ -68,7 +68,7 @@ func TestCLIMatchesStaffPages(t *testing.T) {
 			{"setting set", desk.Setting{Name: desk.StaffDomainSetting, Value: "not a domain!"}, "Enter a domain"},
 			{"setting set", desk.Setting{Name: desk.UrgentContactsSetting, Value: "nia.b nobody"}, "the username nobody"},
 			{"setting set", desk.Setting{Name: "desk.id", Value: "mine"}, "no such setting"},
-			{"webhook add", desk.NewWebhook{Kind: desk.WebhookProgram, URL: "https://hooks.example/a", Types: []desk.WebhookType{"lunch"}}, "available events are chat.waiting"},
+			{"webhook add", desk.NewWebhook{Kind: desk.WebhookJSON, URL: "https://hooks.example/a", Types: []desk.WebhookType{"lunch"}}, "available events are chat.waiting"},
 			{"webhook add", desk.NewWebhook{Kind: "Ntfy", URL: "https://hooks.example/a", Types: []desk.WebhookType{"Chat.Waiting"}}, ""},
 			{"mail add", mailbox("smtp://mail.library.example:587", ""), "SMTP server and port"},
 			{"mail add", mailbox("587", ""), "SMTP server and port"},

@@ -22,17 +22,17 @@ import (
 )
 
 // The alarm about a disk says the same as the status.
-func TestDiskAlarm(t *testing.T) {
+func TestDiskAlert(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
 	heard := make(chan string, 10)
 	srv := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
-		var alarm struct{ Kind, Text string }
-		if err := json.NewDecoder(r.Body).Decode(&alarm); err != nil {
+		var alert struct{ Kind, Text string }
+		if err := json.NewDecoder(r.Body).Decode(&alert); err != nil {
 			t.Error(err)
 		}
-		if alarm.Kind == "nodes" {
-			heard <- alarm.Text
+		if alert.Kind == "nodes" {
+			heard <- alert.Text
 		}
 	}))
 	defer srv.Close()

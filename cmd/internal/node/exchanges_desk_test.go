@@ -98,8 +98,8 @@ func (d *exchangeDesk) addDepartment(dept desk.Department, address string) {
 		ID: account, Address: address, Provider: desk.ProviderMicrosoft, SignIn: desk.MailPassword, Departments: []string{dept.ID},
 		Server: d.relay, TLS: "none", Relay: d.relay, RelayTLS: "none", IMAP: imapAddress, IMAPTLS: "none",
 	}})
-	d.do(d.node.ReplicatedStore().Actor(), &desk.SetMailFindings{Findings: desk.MailFindings{
-		Account: account, Sent: true, Arrived: true, Plus: desk.MailFactYes, Copies: desk.MailFactYes, AuthServID: desk.NoAuthServID,
+	d.do(d.node.ReplicatedStore().Actor(), &desk.SetMailTestResult{Result: desk.MailTestResult{
+		Account: account, Sent: true, Arrived: true, Plus: desk.MailTestYes, Copies: desk.MailTestYes, AuthServID: desk.NoAuthServID,
 	}})
 	testenv.Eventually(d.t, "the mailbox is open", idled.Load)
 }
@@ -109,7 +109,7 @@ func (d *exchangeDesk) act(action func()) {
 	d.earlier = len(d.allEmails())
 	action()
 
-	inProgress := []desk.MailState{desk.OutWanted, desk.OutQueued, desk.OutClaimed, desk.OutDot, desk.OutDeferred}
+	inProgress := []desk.MailState{desk.OutToCompose, desk.OutQueued, desk.OutClaimed, desk.OutDataSent, desk.OutDeferred}
 	d.must(testenv.Poll(func() (err error) {
 		d.eachRecord(func(record any, _ []byte) {
 			switch r := record.(type) {

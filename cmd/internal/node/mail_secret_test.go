@@ -113,7 +113,7 @@ func TestRevokedSignInAdvisesSigningIn(t *testing.T) {
 		}})
 	}
 
-	var code desk.MailCode
+	var code desk.MailDeviceCode
 	d.must(ctl.Call(t.Context(), d.cfg.Desk.Dir, "mail code", adminapi.MailSignInArgs{ID: "person"}, &code))
 	d.admin("mail signed in", code)
 

@@ -32,7 +32,7 @@ func TestMailSetAndRemove(t *testing.T) {
 		password := desk.MailSecrets{Password: "new"}
 		call("mail add", adminapi.MailArgs{Password: "old", MailAccount: desk.MailAccount{
 			ID: "help", Address: "help@library.example", SignIn: desk.MailPassword,
-			Server: oldServer, Typed: []string{oldServer},
+			Server: oldServer, UntrustedServers: []string{oldServer},
 		}}, nil)
 
 		for _, c := range []struct {
@@ -55,7 +55,7 @@ func TestMailSetAndRemove(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if a := all[0]; a.Server != c.server || slices.Contains(a.Typed, a.Server) != c.restricted {
+			if a := all[0]; a.Server != c.server || slices.Contains(a.UntrustedServers, a.Server) != c.restricted {
 				t.Errorf("%+v: got %+v, want server %s, restricted %v", c.change, a, c.server, c.restricted)
 			}
 		}

@@ -31,7 +31,7 @@ func storeSecrets(ctx context.Context, t *testing.T, n *Node) {
 	mailbox := desk.MailAccount{Address: "help@library.example", SignIn: desk.MailPassword, Server: testenv.FreeAddr(t)}
 	nodetest.MustSucceed(t, ctl.Call(ctx, dir, "mail add", adminapi.MailArgs{MailAccount: mailbox, Password: "secret"}, nil))
 	hook := desk.NewWebhook{
-		Kind:  desk.WebhookProgram,
+		Kind:  desk.WebhookJSON,
 		URL:   "https://hooks.example/a",
 		Types: []desk.WebhookType{"chat.closed"},
 	}

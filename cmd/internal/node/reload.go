@@ -192,9 +192,9 @@ func (n *Node) reload(ctx context.Context, cfg config.Config) (adminapi.Reloaded
 
 	n.latestConfig.Store(&cfg)
 	n.needRestart.Store(waiting)
-	alarms, errAlarms := cfg.AlarmTargets()
+	alerts, errAlerts := cfg.AlarmTargets()
 	err := errors.Join(
-		errAlarms,
+		errAlerts,
 		n.web.Change(n.sites.WebConfig(cfg.HTTP, n.web.Sites())),
 		n.sso.Reload(cfg),
 		n.reloadMail(ctx, cfg),
@@ -203,7 +203,7 @@ func (n *Node) reload(ctx context.Context, cfg config.Config) (adminapi.Reloaded
 		err = errors.Join(err, n.certs.Reload(cfg.TLS))
 	}
 
-	n.mail.SetAlarms(alarms)
+	n.mail.SetAlerts(alerts)
 	n.widget.Change(cfg.HTTP.PageTitles, widgetLimits(cfg))
 	if err != nil {
 		n.log.Error("not all of the configuration could be applied", "err", err)

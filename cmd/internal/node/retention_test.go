@@ -293,7 +293,7 @@ func (d *agingDesk) waitForDelivery() {
 	d.t.Helper()
 	d.must(testenv.Poll(func() error {
 		for _, e := range recordsOf[desk.TicketEntry](d) {
-			interrupted := e.Purpose == desk.MailAck && e.Mail == desk.OutDoubtful // by a change of address
+			interrupted := e.Purpose == desk.MailAck && e.Mail == desk.OutUnconfirmed // by a change of address
 			if e.Mail != desk.OutNone && e.Mail != desk.OutSent && e.Mail != desk.OutFailed && !interrupted {
 				return fmt.Errorf("the email of ticket %d, entry %d is %s", e.Ticket, e.N, e.Mail)
 			}

@@ -121,7 +121,7 @@ func (n *Node) newMail(socket net.Listener) (*bridge.Bridge, error) {
 		return nil, err
 	}
 
-	alarms, err := cfg.AlarmTargets()
+	alerts, err := cfg.AlarmTargets()
 	if err != nil {
 		return nil, fmt.Errorf("alarm.targets: %w", err)
 	}
@@ -135,14 +135,14 @@ func (n *Node) newMail(socket net.Listener) (*bridge.Bridge, error) {
 		Shared:        shared,
 		Node:          cfg.Cluster.ID,
 		Domain:        cfg.MailDomain(),
-		Local:         own,
+		LocalConfig:   own,
 		DeskKeys:      keyring.MailKeys(n.keys),
 		SecretBox:     n.sealer.Box(desk.SecretMailAccount),
 		SignInBox:     n.sealer.FormBox(desk.SecretMailAccount),
 		KeyExpired:    n.sealer.MailKeyExpired,
 		Forks:         n.store.Forks,
 		Now:           n.store.Now,
-		Alarms:        alarms,
+		Alerts:        alerts,
 		TicketWarning: danger.TicketWarning,
 		Board:         func() string { return n.web.StaffURL(deskurl.Staff(n.cfg)) + "/board" },
 		InnerNetworks: func() []netip.Prefix { return configsync.Prefixes(n.currentConfig().Alarm.Networks) },

@@ -159,7 +159,7 @@ func TestWebhookLearnsOfMergeAndSpam(t *testing.T) {
 		got = append(got, fmt.Sprintf("%v into=%v spam=%v subject=%v text=%v", x["ticket"], x["merged_into"], x["spam"], x["subject"], x["text"]))
 	}))
 	defer receiver.Close()
-	d.admin("webhook add", desk.NewWebhook{Kind: desk.WebhookProgram, URL: receiver.URL, Types: []desk.WebhookType{desk.TicketClosedType}, Text: true})
+	d.admin("webhook add", desk.NewWebhook{Kind: desk.WebhookJSON, URL: receiver.URL, Types: []desk.WebhookType{desk.TicketClosedType}, Text: true})
 
 	assertSent := func(want string) {
 		t.Helper()

@@ -106,10 +106,10 @@ func answerName(c net.Conn) error {
 	return err
 }
 
-// startAuthority runs an ACME server on loopback that looks for desks at two ports of this machine.
+// startCA runs an ACME server on loopback that looks for desks at two ports of this machine.
 // It returns the server's directory and the file of who signed its own certificate. With accounts,
 // which are keys by their IDs, it serves nobody else.
-func startAuthority(t *testing.T, http, https string, accounts map[string]string) (directory, ca string) {
+func startCA(t *testing.T, http, https string, accounts map[string]string) (directory, ca string) {
 	t.Helper()
 	testenv.Integration(t)
 
@@ -119,7 +119,7 @@ func startAuthority(t *testing.T, http, https string, accounts map[string]string
 	if err != nil {
 		t.Fatal(err)
 	}
-	a, err := clusterca.NewAuthority("An authority", time.Now())
+	a, err := clusterca.NewCA("An authority", time.Now())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -196,7 +196,7 @@ func TestACMECertificate(t *testing.T) {
 	http := testenv.FreeAddr(t)
 	https := testenv.FreeAddr(t)
 	xmpps := testenv.FreeAddr(t)
-	directory, ca := startAuthority(t, http, https, nil)
+	directory, ca := startCA(t, http, https, nil)
 	o := options(filepath.Join(t.TempDir(), "desk"))
 	o.Domain, o.URL, o.HTTP, o.Cluster = "library.test", "https://desk.test", http, testenv.FreeAddr(t)
 	o.Set = []string{"xmpp.tls_listen=" + xmpps, "http.staff_host=staff.wrong.test", "tls.acme.email=it@library.test", "tls.acme.directory=" + directory, "tls.acme.ca=" + ca}
@@ -300,7 +300,7 @@ func TestACMEExternalAccountBinding(t *testing.T) {
 	http := testenv.FreeAddr(t)
 	xmpps := testenv.FreeAddr(t)
 	key := bytes.Repeat([]byte{0xfb}, 32)
-	directory, ca := startAuthority(t, http, testenv.FreeAddr(t), map[string]string{"library": base64.RawURLEncoding.EncodeToString(key)})
+	directory, ca := startCA(t, http, testenv.FreeAddr(t), map[string]string{"library": base64.RawURLEncoding.EncodeToString(key)})
 	o := options(filepath.Join(t.TempDir(), "desk"))
 	o.Domain = "library.test"
 	o.URL = "https://desk.test"
@@ -340,7 +340,7 @@ func TestACMEExternalAccountBinding(t *testing.T) {
 }
 
 // Let's Encrypt is never asked for a name that can't lead to a desk, whoever tries it.
-func TestNoPublicAuthorityForPrivateNames(t *testing.T) {
+func TestNoPublicCAForPrivateNames(t *testing.T) {
 	cfg := config.Default()
 	for _, name := range []string{"localhost", "desk.test", "desk.example"} {
 		cfg.Desk.Domain = name
@@ -354,7 +354,7 @@ func TestNoPublicAuthorityForPrivateNames(t *testing.T) {
 
 func TestFollowerOrdersIfLeaderHasNoTLSListener(t *testing.T) {
 	https := testenv.FreeAddr(t)
-	directory, ca := startAuthority(t, testenv.FreeAddr(t), https, nil)
+	directory, ca := startCA(t, testenv.FreeAddr(t), https, nil)
 	o := options(filepath.Join(t.TempDir(), "desk"))
 	o.URL = "https://desk.test"
 	o.Cluster = testenv.FreeAddr(t)

@@ -87,12 +87,12 @@ func Init(ctx context.Context, o InitOptions) (link, file string, err error) {
 	}
 	defer stage.cleanup()
 
-	authority, err := o.write(stage.dir, cfg, text)
+	ca, err := o.write(stage.dir, cfg, text)
 	if err != nil {
 		return "", "", err
 	}
 
-	link, err = o.seed(ctx, stage.dir, cfg, authority)
+	link, err = o.seed(ctx, stage.dir, cfg, ca)
 	if err != nil {
 		return "", "", err
 	}
@@ -149,7 +149,7 @@ func (o InitOptions) config() (config.Config, []byte, error) {
 // write creates the node's keys, certificates and configuration in dir, and returns the CA's key
 // pair.
 func (o InitOptions) write(dir string, cfg config.Config, text []byte) (clusterca.Pair, error) {
-	a, err := clusterca.NewAuthority(o.Name+" desk", time.Now())
+	a, err := clusterca.NewCA(o.Name+" desk", time.Now())
 	if err != nil {
 		return clusterca.Pair{}, err
 	}
@@ -164,8 +164,8 @@ func (o InitOptions) write(dir string, cfg config.Config, text []byte) (clusterc
 
 	key := make([]byte, 32)
 	rand.Read(key) // never fails
-	authority, err := saveCertificates(dir, a, cfg)
-	return authority, errors.Join(
+	ca, err := saveCertificates(dir, a, cfg)
+	return ca, errors.Join(
 		err,
 		save(filepath.Join(dir, dataDir, keyring.File), key, 0o600),
 		save(filepath.Join(dir, keyFile), pair.Key, 0o600),
@@ -176,8 +176,8 @@ func (o InitOptions) write(dir string, cfg config.Config, text []byte) (clusterc
 
 // saveCertificates writes the CA certificate and a server certificate for HTTPS and XMPP. It
 // returns the CA's key pair.
-func saveCertificates(dir string, a *clusterca.Authority, cfg config.Config) (clusterca.Pair, error) {
-	authority, err := a.Pair()
+func saveCertificates(dir string, a *clusterca.CA, cfg config.Config) (clusterca.Pair, error) {
+	ca, err := a.Pair()
 	if err != nil {
 		return clusterca.Pair{}, err
 	}
@@ -187,15 +187,15 @@ func saveCertificates(dir string, a *clusterca.Authority, cfg config.Config) (cl
 		return clusterca.Pair{}, err
 	}
 
-	return authority, cmp.Or(
-		save(filepath.Join(dir, caFile), authority.Cert, 0o644),
+	return ca, cmp.Or(
+		save(filepath.Join(dir, caFile), ca.Cert, 0o644),
 		save(filepath.Join(dir, serverKeyFile), server.Key, 0o600),
 		save(filepath.Join(dir, serverCertFile), server.Cert, 0o644),
 	)
 }
 
 // seed briefly runs the new desk on an ephemeral loopback port, to store its CA and first admin.
-func (o InitOptions) seed(ctx context.Context, dir string, cfg config.Config, authority clusterca.Pair) (link string, err error) {
+func (o InitOptions) seed(ctx context.Context, dir string, cfg config.Config, ca clusterca.Pair) (link string, err error) {
 	cfg = cfg.Clone()
 	cfg.Desk.Dir = filepath.Join(dir, dataDir)
 	cfg.HTTP.Listen = "127.0.0.1:0"
@@ -217,7 +217,7 @@ func (o InitOptions) seed(ctx context.Context, dir string, cfg config.Config, au
 	running, stop := context.WithCancel(ctx)
 	ended := make(chan error, 1)
 	go func() { ended <- n.Run(running) }()
-	link, err = o.addAdmin(ctx, cfg.Desk.Dir, authority)
+	link, err = o.addAdmin(ctx, cfg.Desk.Dir, ca)
 	stop()
 	return link, errors.Join(err, <-ended)
 }
@@ -231,11 +231,11 @@ func NewDesk() []desk.Setting {
 }
 
 // addAdmin stores the initial data, creates the first admin and returns their one-time link.
-func (o InitOptions) addAdmin(ctx context.Context, dir string, authority clusterca.Pair) (string, error) {
+func (o InitOptions) addAdmin(ctx context.Context, dir string, ca clusterca.Pair) (string, error) {
 	if err := health.WaitReady(ctx, dir); err != nil {
 		return "", err
 	}
-	if err := ctl.Call(ctx, dir, "authority set", authority, nil); err != nil {
+	if err := ctl.Call(ctx, dir, "authority set", ca, nil); err != nil {
 		return "", err
 	}
 

@@ -87,7 +87,7 @@ func Restore(ctx context.Context, o RestoreOptions, onProgress jobs.Progress) (R
 		changes = append(changes, &desk.SetSetting{Setting: desk.Setting{Name: desk.NameSetting, Value: name}})
 	}
 
-	r.RestoreResult, err = backups.Restore(ctx, o.Backup, dir, o.Key, changes, func(a *clusterca.Authority, text string, urls []string) error {
+	r.RestoreResult, err = backups.Restore(ctx, o.Backup, dir, o.Key, changes, func(a *clusterca.CA, text string, urls []string) error {
 		_, err := os.Stat(o.File)
 		switch {
 		case err == nil:
@@ -127,7 +127,7 @@ func (o RestoreOptions) overrides() []string {
 
 // configure writes the configuration and describes it in r. It also writes a server certificate and
 // that of its CA. If the desk's CA is replaced later, that file is the only record of the issuer.
-func (o RestoreOptions) configure(r *Restored, dir string, a *clusterca.Authority, text string, urls []string) error {
+func (o RestoreOptions) configure(r *Restored, dir string, a *clusterca.CA, text string, urls []string) error {
 	configDir := filepath.Dir(o.File)
 	relDataDir, err := filepath.Rel(configDir, dir)
 	if err != nil {

@@ -45,7 +45,7 @@ func TestJoinRestoredDesk(t *testing.T) {
 	if _, err := backups.Create(t.Context(), old.Desk.Dir, saved, "", quiet); err != nil {
 		t.Fatal(err)
 	}
-	before := authorityOf(t, old.Desk.Dir)
+	before := caOf(t, old.Desk.Dir)
 	stop()
 
 	key := filepath.Join(old.Desk.Dir, keyring.File)
@@ -85,7 +85,7 @@ func TestJoinRestoredDesk(t *testing.T) {
 				t.Errorf("the configuration: %+v", cfg)
 			}
 
-			after := authorityOf(t, cfg.Desk.Dir)
+			after := caOf(t, cfg.Desk.Dir)
 			if after == before {
 				t.Error("nodes of the old desk could talk to the new one")
 			}
@@ -111,8 +111,8 @@ func TestJoinRestoredDesk(t *testing.T) {
 	}
 }
 
-// authorityOf is by what machines that join know the desk that runs on a directory.
-func authorityOf(t *testing.T, dir string) string {
+// caOf is by what machines that join know the desk that runs on a directory.
+func caOf(t *testing.T, dir string) string {
 	t.Helper()
 	var r peers.TokenResult
 	if err := ctl.Call(t.Context(), dir, "join token", nil, &r); err != nil {

@@ -22,7 +22,7 @@ func Waits(me string, e desk.Event) bool {
 	case desk.DutyChanged, desk.MissedListSent:
 		return false
 	case desk.MailStateChanged:
-		return e.Value == string(desk.OutFailed) || e.Value == string(desk.OutDoubtful)
+		return e.Value == string(desk.OutFailed) || e.Value == string(desk.OutUnconfirmed)
 	case desk.TransferOffered, desk.ChatClaimed:
 		return e.To == me
 	case desk.TransferDeclined, desk.TransferLapsed:

@@ -92,8 +92,8 @@ func (m Manager) Invite(ctx context.Context, owner string, kind desk.OneTimeLink
 const noReplyWarning = "\nPlease don't reply to this email. Other staff can read replies, so a reply cancels the link.\n"
 
 // linkEmail composes the invitation or password reset email.
-func linkEmail(kind desk.OneTimeLinkKind, p *desk.Staff, library, link string, ttl time.Duration) desk.Letter {
-	n := desk.Letter{Name: p.Name, To: p.Email}
+func linkEmail(kind desk.OneTimeLinkKind, p *desk.Staff, library, link string, ttl time.Duration) desk.SystemMail {
+	n := desk.SystemMail{Name: p.Name, To: p.Email}
 	if kind == desk.LinkReset {
 		n.Subject = "Reset your help desk password at " + library
 		n.Text = "Hello " + p.Name + ",\n\n" +

@@ -12,7 +12,7 @@ import (
 // Mailer queues emails to staff that aren't about a ticket. Notify returns once the email is
 // committed.
 type Mailer interface {
-	Notify(ctx context.Context, l desk.Letter) error
+	Notify(ctx context.Context, l desk.SystemMail) error
 }
 
 // MailStatus describes whether emails to staff can be delivered.

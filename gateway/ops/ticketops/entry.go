@@ -41,7 +41,7 @@ func (o Ops) RejectEmail(ctx context.Context, e desk.EntryRef) (desk.Result, err
 
 // ConfirmDelivery records that a reply has arrived, although its delivery was in doubt.
 func (o Ops) ConfirmDelivery(ctx context.Context, e desk.EntryRef) (desk.Result, error) {
-	return o.Commit(ctx, "", &desk.ConfirmMail{Ticket: e.Ticket, Entry: e.Entry})
+	return o.Commit(ctx, "", &desk.ConfirmMailArrived{Ticket: e.Ticket, Entry: e.Entry})
 }
 
 // Resend queues a reply again. to is as in desk.ResendEntry.

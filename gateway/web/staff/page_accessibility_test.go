@@ -112,8 +112,8 @@ func furnished(t *testing.T) (l *stafftest.Library, invitation string) {
 	}})
 
 	l.Do("", &desk.AwaitAddress{Account: "ben"})
-	l.QueueReply("Is the café open on Sundays?", "Yes.", stafftest.LetterBody)
-	l.Do("", &desk.QueueNotice{
+	l.QueueReply("Is the café open on Sundays?", "Yes.", stafftest.SystemMailBody)
+	l.Do("", &desk.QueueSystemMail{
 		To:        "nia@library.example",
 		MessageID: "<n1@library.example>",
 		Body:      []byte("From: Willow Library <help@library.example>\r\nSubject: Your account at the desk of Willow Library\r\n\r\nHello Nia,\r\n\r\nthis page lets you choose a password and begin.\r\n"),

@@ -85,7 +85,7 @@ func TestLongListsArePaginated(t *testing.T) {
 				State:    desk.FAQPublished,
 			}})
 
-			l.Do("", &desk.QueueNotice{
+			l.Do("", &desk.QueueSystemMail{
 				To:        "a@b.example",
 				MessageID: fmt.Sprintf("<%d@b.example>", i),
 				Body:      []byte(fmt.Sprintf("Subject: Notice-%d.\r\n\r\nx", i)),

@@ -30,7 +30,7 @@ func (s *Service) SendCode(ctx context.Context, actor desk.Actor, number uint64)
 
 	code := fmt.Sprintf("%0*d", desk.CodeDigits, n)
 	language := s.server.Pages().Language(s.server.Pages().Locale(chat.Locale))
-	err = s.cfg.Mailer.QueueOnce(ctx, desk.Letter{
+	err = s.cfg.Mailer.QueueOnce(ctx, desk.SystemMail{
 		ID:       strings.ToLower(rand.Text()),
 		To:       chat.Email,
 		Deadline: desk.TimeOf(s.cfg.Now().Add(desk.CodeTTL)),

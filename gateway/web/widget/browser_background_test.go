@@ -23,7 +23,7 @@ func (c publicComputer) awaitEmailedAnswer() {
 	testenv.Eventually(c.t, "the answer is emailed", func() bool {
 		c.site.advance(10 * time.Second)
 		wanted, _ := desk.Get(c.t.Context(), c.site.store, desk.NodeActor("test"), func(rd desk.Reader) []*desk.TicketEntry {
-			return rd.MailsWanted(10)
+			return rd.MailsToCompose(10)
 		})
 		return slices.ContainsFunc(wanted, func(e *desk.TicketEntry) bool { return e.Purpose == desk.MailAnswer })
 	})

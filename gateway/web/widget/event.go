@@ -114,7 +114,7 @@ func (s *Service) translate(rd desk.Reader, e desk.Event) (out Event, err error)
 	case desk.ChatReopened:
 		out.Kind = kindReopened
 		out.By = rd.PublicName(e.Staff)
-	case desk.WaitPromised, desk.WaitLapsed, desk.AlarmRaised, desk.ChatUnattended:
+	case desk.WaitPromised, desk.WaitLapsed, desk.AlertRaised, desk.ChatUnattended:
 		out.Kind = kindWait
 		err = setWaitText(rd, s.server.Pages(), e, &out)
 	case desk.WaitEnded:
@@ -149,7 +149,7 @@ func setWaitText(rd desk.Reader, pages *ui.Pages, e desk.Event, out *Event) erro
 		return err
 	}
 
-	if e.Kind == desk.AlarmRaised && chat.Unattended { // "taking longer" would contradict "closed"
+	if e.Kind == desk.AlertRaised && chat.Unattended { // "taking longer" would contradict "closed"
 		out.Kind = ""
 		return nil
 	}

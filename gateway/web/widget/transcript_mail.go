@@ -19,7 +19,7 @@ import (
 // must not contain patron-supplied text. QueueOnce returns after the commit. It fails with Invalid
 // for a malformed address, and with Busy if the address has reached its daily limit.
 type Mailer interface {
-	QueueOnce(ctx context.Context, l desk.Letter) error
+	QueueOnce(ctx context.Context, l desk.SystemMail) error
 	// Stalled reports whether the desk has no mail account that is switched on.
 	Stalled() bool
 }
@@ -85,13 +85,13 @@ func (s *Service) mailTranscript(r *http.Request, p patron, body transcriptReque
 
 // transcriptMail composes the transcript email. It contains the chat number and a link, but no
 // messages.
-func (s *Service) transcriptMail(ctx context.Context, number uint64, email string, replaceable bool) (desk.Letter, error) {
+func (s *Service) transcriptMail(ctx context.Context, number uint64, email string, replaceable bool) (desk.SystemMail, error) {
 	chat, library, err := s.readChatAndLibrary(ctx, desk.NodeActor(s.cfg.Node), number)
 	if err != nil {
-		return desk.Letter{}, err
+		return desk.SystemMail{}, err
 	}
 	if chat.NoStore || chat.Masked {
-		return desk.Letter{}, web.NewProblem(http.StatusConflict, web.CodeConflict,
+		return desk.SystemMail{}, web.NewProblem(http.StatusConflict, web.CodeConflict,
 			"This chat is not kept, so it has no transcript.")
 	}
 
@@ -104,7 +104,7 @@ func (s *Service) transcriptMail(ctx context.Context, number uint64, email strin
 	}
 	url := s.publicURL(transcriptPath + link.sign(s.cfg.Links))
 
-	return desk.Letter{
+	return desk.SystemMail{
 		ID:      hex.EncodeToString(s.cfg.Links.MAC("letter", id, chat.Token, strings.ToLower(email))),
 		To:      email,
 		Chat:    number,

@@ -22,14 +22,14 @@ import (
 // fakeMailer keeps the letters that were given to it.
 type fakeMailer struct {
 	mu      sync.Mutex
-	letters []desk.Letter
+	letters []desk.SystemMail
 	refusal error
 	stalled atomic.Bool
 }
 
 func (p *fakeMailer) Stalled() bool { return p.stalled.Load() }
 
-func (p *fakeMailer) QueueOnce(_ context.Context, l desk.Letter) error {
+func (p *fakeMailer) QueueOnce(_ context.Context, l desk.SystemMail) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.refusal == nil {
@@ -38,7 +38,7 @@ func (p *fakeMailer) QueueOnce(_ context.Context, l desk.Letter) error {
 	return p.refusal
 }
 
-func (p *fakeMailer) last(t testing.TB) desk.Letter {
+func (p *fakeMailer) last(t testing.TB) desk.SystemMail {
 	t.Helper()
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -52,7 +52,7 @@ func (h *testDesk) answers() (n int) {
 	err := h.View(h.ctx, desk.NodeActor("n0"), func(r desk.Reader) error {
 		all, err := r.Entries(1, 0, 0)
 		for _, e := range all {
-			if e.Purpose == desk.MailAnswer && e.Mail == desk.OutWanted {
+			if e.Purpose == desk.MailAnswer && e.Mail == desk.OutToCompose {
 				n++
 			}
 		}

@@ -100,7 +100,7 @@ func (w *world) finish(c desk.Command) {
 
 // compose queues the emails that entries have requested. The body of each is "MIME " and its text.
 func (w *world) compose() {
-	for _, e := range w.state.Reader(node).MailsWanted(0) {
+	for _, e := range w.state.Reader(node).MailsToCompose(0) {
 		must(w.apply(node, &desk.ComposeMail{
 			Ticket:    e.Ticket,
 			Entry:     e.N,

@@ -85,7 +85,7 @@ var marshalledTypes = []reflect.Type{
 	reflect.TypeFor[desk.Department](),
 	reflect.TypeFor[desk.FAQ](),
 	reflect.TypeFor[desk.Library](),
-	reflect.TypeFor[desk.MailCode](),
+	reflect.TypeFor[desk.MailDeviceCode](),
 	reflect.TypeFor[desk.UsernameConflict](),
 	reflect.TypeFor[desk.NewAPIKey](),
 	reflect.TypeFor[desk.NewWebhook](),

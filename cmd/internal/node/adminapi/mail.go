@@ -44,31 +44,31 @@ type MailResult struct {
 	Warnings    []string  `json:"warnings,omitempty"` // only from "mail add"
 }
 
-// formatFact formats a finding of a mail account test.
-func formatFact(f desk.MailFact) string {
-	return [...]string{desk.MailFactUnknown: "", desk.MailFactYes: "yes", desk.MailFactNo: "no"}[f]
+// formatTestOutcome formats a finding of a mail account test.
+func formatTestOutcome(f desk.MailTestOutcome) string {
+	return [...]string{desk.MailTestUnknown: "", desk.MailTestYes: "yes", desk.MailTestNo: "no"}[f]
 }
 
 func (s *Server) listMail(r desk.Reader, _ struct{}) ([]MailResult, error) {
 	out := []MailResult{}
 	for _, a := range s.Mail.Accounts(r) {
 		v := r.MailAccountStatus(a.ID)
-		f := r.MailFindings(a.ID)
+		f := r.MailTestResult(a.ID)
 		x := MailResult{
 			ID:          a.ID,
 			Address:     cmp.Or(a.Address, a.Server),
 			Provider:    a.Provider,
 			Departments: a.Departments,
 			Problem:     v.Problem,
-			Lasting:     v.Lasting,
+			Lasting:     v.Permanent,
 			Testing:     s.Mail.Testing(a.ID),
 			Out:         f.Sent,
 			Back:        f.Arrived,
 			Why:         f.Why,
-			Plus:        formatFact(f.Plus),
-			Copies:      formatFact(f.Copies),
+			Plus:        formatTestOutcome(f.Plus),
+			Copies:      formatTestOutcome(f.Copies),
 			Advice:      f.Advice,
-			Receives:    formatFact(f.Receives()),
+			Receives:    formatTestOutcome(f.Receives()),
 			Relay:       a.Relay,
 		}
 
@@ -134,12 +134,12 @@ type MailSignInArgs struct {
 }
 
 // beginMailSignIn returns either a device code, or only the URL of the provider's sign-in page.
-func (s *Server) beginMailSignIn(ctx context.Context, args MailSignInArgs) (desk.MailCode, error) {
+func (s *Server) beginMailSignIn(ctx context.Context, args MailSignInArgs) (desk.MailDeviceCode, error) {
 	account, err := desk.Read(ctx, s.Store, replica.Admin(), func(r desk.Reader) (*desk.MailAccount, error) {
 		return r.MailAccount(args.ID)
 	})
 	if err != nil {
-		return desk.MailCode{}, adminops.ExplainMail(err)
+		return desk.MailDeviceCode{}, adminops.ExplainMail(err)
 	}
 
 	if args.DeviceCode || prefersDeviceCode(account, args.CanPaste) {
@@ -148,7 +148,7 @@ func (s *Server) beginMailSignIn(ctx context.Context, args MailSignInArgs) (desk
 	}
 
 	page, err := s.Mail.SignInURL(ctx, replica.Admin(), args.ID, desk.PastedRedirect)
-	return desk.MailCode{URL: page}, adminops.ExplainMail(err)
+	return desk.MailDeviceCode{URL: page}, adminops.ExplainMail(err)
 }
 
 // prefersDeviceCode reports whether an account signs in with a device code by default. Entra's
@@ -177,7 +177,7 @@ type MailSignedIn struct {
 	Slower      time.Duration // amount to add to the polling interval
 }
 
-func (s *Server) finishMailSignIn(ctx context.Context, a desk.MailCode) (MailSignedIn, error) {
+func (s *Server) finishMailSignIn(ctx context.Context, a desk.MailDeviceCode) (MailSignedIn, error) {
 	id, err := s.Mail.FinishDevice(ctx, replica.Admin(), a.Handle)
 	switch {
 	case errors.Is(err, oauth.ErrSlowDown):

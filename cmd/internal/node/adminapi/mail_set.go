@@ -118,7 +118,7 @@ func (c MailChange) applyTo(a desk.MailAccount) desk.MailAccount {
 	}
 
 	// Only a server that is named on the command line may be in a private network.
-	a.Typed = slices.DeleteFunc(slices.Clone(a.Typed), func(s string) bool { return slices.Contains(named, s) })
+	a.UntrustedServers = slices.DeleteFunc(slices.Clone(a.UntrustedServers), func(s string) bool { return slices.Contains(named, s) })
 	return a
 }
 

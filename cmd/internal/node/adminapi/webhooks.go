@@ -40,7 +40,7 @@ func webhookResult(w desk.WebhookView) WebhookResult {
 		Configured: w.Configured,
 		Waiting:    w.Waiting,
 		Lost:       w.Status.Lost,
-		Taken:      w.Status.Taken,
+		Taken:      w.Status.Accepted,
 		Answer:     w.Status.Answer,
 	}
 
@@ -73,7 +73,7 @@ func (s *Server) addWebhook(ctx context.Context, x desk.NewWebhook) (WebhookResu
 
 func (s *Server) testWebhook(ctx context.Context, a ByID) (WebhookResult, error) {
 	status, err := s.Mail.TryWebhook(ctx, replica.Admin(), a.ID)
-	return WebhookResult{ID: a.ID, Taken: status.Taken, Answer: status.Answer}, err
+	return WebhookResult{ID: a.ID, Taken: status.Accepted, Answer: status.Answer}, err
 }
 
 func (s *Server) removeWebhook(ctx context.Context, a ByID) (any, error) {

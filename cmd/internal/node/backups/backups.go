@@ -133,7 +133,7 @@ func Restore(
 	ctx context.Context,
 	from, dir, keyFile string,
 	changes []desk.Command,
-	prepare func(a *clusterca.Authority, config string, urls []string) error,
+	prepare func(a *clusterca.CA, config string, urls []string) error,
 	report jobs.Progress,
 ) (r RestoreResult, err error) {
 	b, err := verify.OpenBackup(ctx, from, report)

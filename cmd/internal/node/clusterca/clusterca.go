@@ -27,22 +27,22 @@ type Keeper struct {
 
 // Set validates and stores the CA. It implements the "authority set" command.
 func (k *Keeper) Set(ctx context.Context, a Pair) (any, error) {
-	if _, err := peer.LoadAuthority(a); err != nil {
+	if _, err := peer.LoadCA(a); err != nil {
 		return nil, err
 	}
 	return nil, k.Store.DoAsAdmin(ctx, sealCommand(k.DeskKey, a))
 }
 
-const authorityPurpose = "refdesk node authority"
+const caPurpose = "refdesk node authority"
 
 // sealCommand returns the command that stores the CA with its private key encrypted.
-func sealCommand(key []byte, a Pair) *desk.SetAuthority {
-	return &desk.SetAuthority{Cert: a.Cert, Key: keyring.NewCipher(key, authorityPurpose).Seal(nil, nil, a.Key, a.Cert)}
+func sealCommand(key []byte, a Pair) *desk.SetCA {
+	return &desk.SetCA{Cert: a.Cert, Key: keyring.NewCipher(key, caPurpose).Seal(nil, nil, a.Key, a.Cert)}
 }
 
 // Generate creates a CA and the command that stores it.
-func Generate(name string, key []byte) (*Authority, *desk.SetAuthority, error) {
-	a, err := NewAuthority(name, time.Now())
+func Generate(name string, key []byte) (*CA, *desk.SetCA, error) {
+	a, err := NewCA(name, time.Now())
 	if err != nil {
 		return nil, nil, err
 	}
@@ -56,7 +56,7 @@ const CodeMissing = "no-authority"
 // ReadSealed returns the CA's PEM certificate and its encrypted private key.
 func (k *Keeper) ReadSealed(ctx context.Context) (cert, sealed []byte, err error) {
 	err = k.Store.View(ctx, k.Store.Actor(), func(r desk.Reader) (err error) {
-		cert, sealed, err = r.Authority()
+		cert, sealed, err = r.CA()
 		return err
 	})
 	if desk.IsNotFound(err) {
@@ -69,7 +69,7 @@ func (k *Keeper) ReadSealed(ctx context.Context) (cert, sealed []byte, err error
 }
 
 // Load returns the decrypted CA and its PEM certificate.
-func (k *Keeper) Load(ctx context.Context) (*peer.Authority, []byte, error) {
+func (k *Keeper) Load(ctx context.Context) (*peer.CA, []byte, error) {
 	cert, sealed, err := k.ReadSealed(ctx)
 	if err != nil {
 		return nil, nil, err
@@ -79,8 +79,8 @@ func (k *Keeper) Load(ctx context.Context) (*peer.Authority, []byte, error) {
 }
 
 // unseal decrypts a stored CA with the desk key.
-func unseal(key, cert, sealed []byte) (*peer.Authority, error) {
-	box := keyring.NewCipher(key, authorityPurpose)
+func unseal(key, cert, sealed []byte) (*peer.CA, error) {
+	box := keyring.NewCipher(key, caPurpose)
 	if len(sealed) < box.Overhead() {
 		return nil, errors.New("the cluster CA key is damaged")
 	}
@@ -89,21 +89,21 @@ func unseal(key, cert, sealed []byte) (*peer.Authority, error) {
 	if err != nil {
 		return nil, errors.New("the cluster CA key can't be decrypted: desk.key belongs to another desk")
 	}
-	return peer.LoadAuthority(peer.Pair{Cert: cert, Key: plaintext})
+	return peer.LoadCA(peer.Pair{Cert: cert, Key: plaintext})
 }
 
-// Authority is a desk's own CA. Pair is a certificate and its private key, both PEM-encoded.
+// CA is a desk's own CA. Pair is a certificate and its private key, both PEM-encoded.
 type (
-	Authority = peer.Authority
-	Pair      = peer.Pair
+	CA   = peer.CA
+	Pair = peer.Pair
 )
 
 // These functions are re-exported for setup and the demo, which may not import
 // package peer.
 var (
-	NewAuthority            = peer.NewAuthority
-	NewConstrainedAuthority = peer.NewConstrainedAuthority
-	LoadAuthority           = peer.LoadAuthority
+	NewCA            = peer.NewCA
+	NewConstrainedCA = peer.NewConstrainedCA
+	LoadCA           = peer.LoadCA
 )
 
 // ServerHosts returns the host names for a server certificate from the cluster CA: those in the

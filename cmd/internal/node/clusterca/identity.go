@@ -105,9 +105,9 @@ func configuredIdentity(c config.Cluster, deskCA bool) (*peer.Identity, error) {
 
 // storedCA returns the CA for the current desk key and its PEM certificate, before the node starts.
 // It returns nil if there is no database or no CA in it.
-func storedCA(cfg config.Config, keys keyring.Ring) (a *peer.Authority, ca []byte, err error) {
+func storedCA(cfg config.Config, keys keyring.Ring) (a *peer.CA, ca []byte, err error) {
 	if keys.UsesNext() && len(keys.Next.Cert) > 0 {
-		a, err = unseal(keys.Current, keys.Next.Cert, keys.Next.Authority)
+		a, err = unseal(keys.Current, keys.Next.Cert, keys.Next.CA)
 		return a, keys.Next.Cert, err
 	}
 

@@ -18,7 +18,7 @@ import (
 )
 
 func TestOnlyAnOperatorsCAExpires(t *testing.T) {
-	a, err := clusterca.NewAuthority("old", time.Now().AddDate(-11, 0, 0))
+	a, err := clusterca.NewCA("old", time.Now().AddDate(-11, 0, 0))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -47,7 +47,7 @@ func View(cfg config.Config, f func(desk.Reader) error) error {
 // is none.
 func ReadCA(cfg config.Config) (ca, sealed []byte, err error) {
 	err = View(cfg, func(r desk.Reader) (err error) {
-		ca, sealed, err = r.Authority()
+		ca, sealed, err = r.CA()
 		return err
 	})
 	if errors.Is(err, fs.ErrNotExist) || desk.IsNotFound(err) {

@@ -105,7 +105,7 @@ func (m *Monitor) backupDirProblems() []problem {
 		topic: admin.TopicBackup,
 		local: true,
 		title: m.Store.NodeID + " can't write backups",
-		text:  bridge.BackupTrouble(reason),
+		text:  bridge.DescribeBackupProblem(reason),
 	}}
 }
 
@@ -117,7 +117,7 @@ func (m *Monitor) backupProblems(ctx context.Context, members []membership.Membe
 	}
 
 	stored, _ := desk.Read(ctx, m.Store, m.Store.Actor(), desk.Reader.BackupStatus)
-	return []problem{{topic: admin.TopicBackup, hasEvent: stored.Problem != "", text: bridge.BackupTrouble(b.Problem)}}
+	return []problem{{topic: admin.TopicBackup, hasEvent: stored.Problem != "", text: bridge.DescribeBackupProblem(b.Problem)}}
 }
 
 // reloadProblems reports a failed reload until one succeeds.
@@ -136,7 +136,7 @@ func (m *Monitor) webhookProblems(ctx context.Context, now time.Time) (out []pro
 		out = append(out, nonEmpty(problem{
 			title:       "The webhook " + w.ID + " is failing",
 			text:        m.Mail.WebhookTrouble(w, now),
-			failedAlert: slices.Equal(w.Types, []desk.WebhookType{desk.WebhookAlarm}),
+			failedAlert: slices.Equal(w.Types, []desk.WebhookType{desk.WebhookAlert}),
 		})...)
 	}
 	return out

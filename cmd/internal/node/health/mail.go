@@ -152,7 +152,7 @@ func (m *Monitor) mailProblems(ctx context.Context) (out []problem) {
 				topic:      admin.TopicMail,
 				hasEvent:   true,
 				userCaused: bridge.IsRefusalProblem(a.MailAccountStatus),
-				text:       bridge.MailAccountTrouble(a.account, a.MailAccountStatus),
+				text:       bridge.DescribeMailAccountProblem(a.account, a.MailAccountStatus),
 			})
 		}
 

@@ -23,11 +23,11 @@ const pendingFile = "new-key.json"
 
 // Pending is a new desk key that not all nodes use yet.
 type Pending struct {
-	Key       []byte
-	Cert      []byte // this and the next two fields are as in desk.DeskKey
-	Authority []byte
-	Older     []byte
-	Use       bool // switch to this key at the next start
+	Key   []byte
+	Cert  []byte // this and the next two fields are as in desk.DeskKey
+	CA    []byte `json:"Authority"`
+	Older []byte
+	Use   bool // switch to this key at the next start
 }
 
 // ActivatePending replaces desk.key with the pending key if it is this node's turn to switch. It

@@ -23,7 +23,7 @@ import (
 
 // LoadConfig returns the configured mail settings, with passwords and DKIM keys read from their
 // files.
-func LoadConfig(cfg config.Config) (l bridge.Local, err error) {
+func LoadConfig(cfg config.Config) (l bridge.LocalConfig, err error) {
 	var errP, errI error
 	m := cfg.Mail
 	a := &l.Account
@@ -70,7 +70,7 @@ func dkimKeys(m config.Mail) (keys []smtpclient.DKIMKey, err error) {
 type Mailer struct{ Bridge *bridge.Bridge }
 
 // Notify implements adminops.Mailer.
-func (m Mailer) Notify(ctx context.Context, l desk.Letter) error {
+func (m Mailer) Notify(ctx context.Context, l desk.SystemMail) error {
 	if l.ID != "" {
 		return m.Bridge.QueueOnce(ctx, l)
 	}

@@ -36,7 +36,7 @@ type parsedAttachment struct {
 // partial result.
 func ParseMail(r io.Reader, w io.Writer) error {
 	m := mail.Parse(context.Background(), r)
-	v := mail.Classify(m, mail.Own{})
+	v := mail.Classify(m, mail.OwnIdentity{})
 	out := parsedMail{
 		From:        mailadapter.FormatAddresses(m.From),
 		Subject:     m.Subject,

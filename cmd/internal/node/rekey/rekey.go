@@ -149,13 +149,13 @@ func (r *Rotator) step(ctx context.Context) (pending bool, err error) {
 }
 
 // current returns the rotation in progress, or nil, and the certificate of the CA still in use.
-func (r *Rotator) current(ctx context.Context) (c *desk.KeyChange, authority []byte, err error) {
+func (r *Rotator) current(ctx context.Context) (c *desk.KeyChange, ca []byte, err error) {
 	err = r.store.View(ctx, r.store.Actor(), func(reader desk.Reader) (err error) {
 		c = reader.KeyChange()
-		authority, _, err = reader.Authority()
+		ca, _, err = reader.CA()
 		return desk.IgnoreNotFound(err)
 	})
-	return c, authority, err
+	return c, ca, err
 }
 
 // fetchPending returns the pending key from disk, first fetching it from a peer if necessary.
@@ -170,7 +170,7 @@ func (r *Rotator) fetchPending(ctx context.Context, k *desk.DeskKey) (*keyring.P
 		return nil, err
 	}
 
-	next = &keyring.Pending{Key: key, Cert: k.Cert, Authority: k.Authority, Older: k.Older}
+	next = &keyring.Pending{Key: key, Cert: k.Cert, CA: k.CA, Older: k.Older}
 	return next, next.Save(r.dir)
 }
 
@@ -202,7 +202,7 @@ func (r *Rotator) Start(ctx context.Context) (State, error) {
 	r.keyMu.Lock()
 	defer r.keyMu.Unlock()
 
-	c, authority, err := r.current(ctx)
+	c, ca, err := r.current(ctx)
 	if err != nil || c != nil {
 		return stateOf(c), err
 	}
@@ -227,17 +227,17 @@ func (r *Rotator) Start(ctx context.Context) (State, error) {
 			keyring.MaxOlder+1)
 	}
 
-	next, err := r.generateKey(len(authority) > 0)
+	next, err := r.generateKey(len(ca) > 0)
 	if err != nil {
 		return State{}, err
 	}
 
 	x := &desk.ReplaceDeskKey{
-		Hash:      keyring.Hash(next.Key),
-		Cert:      next.Cert,
-		Authority: next.Authority,
-		Older:     next.Older,
-		Last:      last,
+		Hash:  keyring.Hash(next.Key),
+		Cert:  next.Cert,
+		CA:    next.CA,
+		Older: next.Older,
+		Last:  last,
 	}
 
 	if err := r.store.DoAsAdmin(ctx, x); err != nil {
@@ -265,7 +265,7 @@ func (r *Rotator) generateKey(withCA bool) (*keyring.Pending, error) {
 			return nil, err
 		}
 		next.Cert = c.Cert
-		next.Authority = c.Key
+		next.CA = c.Key
 	}
 
 	return next, next.Save(r.dir)

@@ -26,7 +26,7 @@ func TestResealFailureIsReported(t *testing.T) {
 		oldKey := make([]byte, keyring.KeySize)
 		box := keyring.NewSealer(keyring.Ring{Current: oldKey}).Box(desk.SecretWebhook)
 		for _, id := range []string{"a", "b"} {
-			hook := desk.Webhook{ID: id, Kind: desk.WebhookProgram, Host: "hooks.example", Types: desk.WebhookTypes()}
+			hook := desk.Webhook{ID: id, Kind: desk.WebhookJSON, Host: "hooks.example", Types: desk.WebhookTypes()}
 			hook.Sealed = box.Seal(nil, nil, []byte("secret"), []byte(desk.SecretWebhook.AdditionalData(id)))
 			if err := s.Admin(&desk.AddWebhook{Webhook: hook}); err != nil {
 				t.Fatal(err)

@@ -165,12 +165,12 @@ func selectServers(dir string, o options) ([]server, error) {
 
 // certificate creates a certificate for the peers, of the same kind as the demo's for refdesk.
 func certificate(dir string) (cert, key, both string, err error) {
-	authority, err := clusterca.NewAuthority("bench", time.Now())
+	ca, err := clusterca.NewCA("bench", time.Now())
 	if err != nil {
 		return "", "", "", err
 	}
 
-	p, err := authority.Server([]string{peerDomain}, time.Now())
+	p, err := ca.Server([]string{peerDomain}, time.Now())
 	cert, key, both = filepath.Join(dir, "cert.pem"), filepath.Join(dir, "key.pem"), filepath.Join(dir, "both.pem")
 	return cert, key, both, errors.Join(err,
 		os.WriteFile(cert, p.Cert, 0o600),

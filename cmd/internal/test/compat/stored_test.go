@@ -132,6 +132,7 @@ func renamedSince(commit string) fieldNames {
 			"ResponseTargetHours": "AnswerWithin",
 			"TagOptional":         "Untagged",
 		},
+		"DeskKey":      {"CA": "Authority"},
 		"Draft":        {"Typing": "Writing"},
 		"Duty":         {"Notified": "Told", "OutOfOffice": "Absence", "Override": "Word"},
 		"ErasureTally": {"Messages": "Lines"},
@@ -146,14 +147,18 @@ func renamedSince(commit string) fieldNames {
 			"RemovedAt":        "Left",
 			"RingFallback":     "RingBackup",
 		},
-		"PushStandby":   {"Availability": "Reach"},
-		"Result":        {"MessageNumber": "Line", "Replayed": "Again"},
-		"Shift":         {"Location": "Place"},
-		"SlotUse":       {"Slot": "Line"},
-		"Ticket":        {"SnoozedBy": "PostponedBy", "SnoozedUntil": "PostponedUntil"},
-		"TicketEntry":   {"BeforeContact": "Reach"},
-		"entryMessages": {"Messages": "Lines"},
-		"sendUndo":      {"BeforeContact": "Reach"},
+		"MailAccount":       {"UntrustedServers": "Typed"},
+		"MailAccountStatus": {"Permanent": "Lasting"},
+		"PushStandby":       {"Availability": "Reach"},
+		"Result":            {"MessageNumber": "Line", "Replayed": "Again"},
+		"SMSNumber":         {"UntrustedURL": "Typed"},
+		"Shift":             {"Location": "Place"},
+		"SlotUse":           {"Slot": "Line"},
+		"Ticket":            {"SnoozedBy": "PostponedBy", "SnoozedUntil": "PostponedUntil"},
+		"TicketEntry":       {"BeforeContact": "Reach"},
+		"WebhookStatus":     {"Accepted": "Taken"},
+		"entryMessages":     {"Messages": "Lines"},
+		"sendUndo":          {"BeforeContact": "Reach"},
 	}
 
 	if commit == FirstRelease || commit == SecondRelease {
@@ -163,9 +168,9 @@ func renamedSince(commit string) fieldNames {
 		names.add("Rota", "Version", "Edition")
 		names.add("MailAccountStatus", "Problem", "Trouble")
 		names.add("BackupStatus", "Problem", "Trouble")
-		names.add("MailFindings", "Sent", "Out")
-		names.add("MailFindings", "Arrived", "Back")
-		names.add("MailFindings", "AuthServID", "Verdicts")
+		names.add("MailTestResult", "Sent", "Out")
+		names.add("MailTestResult", "Arrived", "Back")
+		names.add("MailTestResult", "AuthServID", "Verdicts")
 	}
 	return names
 }

@@ -23,7 +23,7 @@ var referenceNames = []string{"Account", "Assignee", "By", "Department", "Depart
 var notReferences = []string{
 	"Department.Name", "Staff.Name", "Staff.PublicName", "Identity.Subject", "Namesake.Subject",
 	"MailAccount.ID", "MailAccount.User", "MailAccount.RelayUser", "MailIn.Group", "mailID.Group",
-	"MailSecret.Account", "MailAccountStatus.Account", "MailFindings.Account", "MailObservations.Account",
+	"MailSecret.Account", "MailAccountStatus.Account", "MailTestResult.Account", "MailObservations.Account",
 }
 
 // reference is a stored field that names an account or a department.

@@ -241,7 +241,7 @@ func (s *simulation) setMailAccount() desk.Command {
 		Off:         s.chance(10),
 		Version:     stored.Version,
 	}
-	account.Typed = someOf(s, account.Server, account.IMAP)
+	account.UntrustedServers = someOf(s, account.Server, account.IMAP)
 	return &desk.SetMailAccount{Account: account, Secret: maybe(s, s.blob())}
 }
 
@@ -253,12 +253,12 @@ func (s *simulation) webhook() desk.Webhook {
 		desk.TicketOpenedType,
 		desk.TicketAnsweredType,
 		desk.TicketClosedType,
-		desk.WebhookAlarm,
+		desk.WebhookAlert,
 	}
 	return desk.Webhook{
 		ID: s.id(),
 		Kind: oneOf(s,
-			desk.WebhookProgram, desk.WebhookTeams, desk.WebhookSlack, desk.WebhookNtfy, desk.WebhookMatrix),
+			desk.WebhookJSON, desk.WebhookTeams, desk.WebhookSlack, desk.WebhookNtfy, desk.WebhookMatrix),
 		Host:       "hooks.example",
 		Sealed:     s.blob(),
 		Types:      oneOf(s, types, someOf(s, types...)),
@@ -284,20 +284,20 @@ func (s *simulation) integrationGenerators() []generator {
 		}},
 		{2, byNode, func() desk.Command {
 			return &desk.ReportMailAccount{
-				Account: s.mailAccount(),
-				Problem: maybe(s, "login failed"),
-				Lasting: s.flip(),
-				Days:    rarely(s, s.upTo(30)),
+				Account:   s.mailAccount(),
+				Problem:   maybe(s, "login failed"),
+				Permanent: s.flip(),
+				Days:      rarely(s, s.upTo(30)),
 			}
 		}},
 		{1, byNode, func() desk.Command {
-			return &desk.SetMailFindings{
-				Findings: desk.MailFindings{
+			return &desk.SetMailTestResult{
+				Result: desk.MailTestResult{
 					Account:    s.mailAccount(),
 					Sent:       s.flip(),
 					Arrived:    s.flip(),
-					Readable:   maybe(s, desk.MailFactYes),
-					Plus:       maybe(s, desk.MailFactNo),
+					Readable:   maybe(s, desk.MailTestYes),
+					Plus:       maybe(s, desk.MailTestNo),
 					AuthServID: maybe(s, "mx.example"),
 				},
 			}
@@ -314,17 +314,17 @@ func (s *simulation) integrationGenerators() []generator {
 
 		{2, byAdmin, func() desk.Command { return &desk.AddWebhook{Webhook: s.webhook()} }},
 		{1, byAdmin, func() desk.Command { return &desk.RemoveWebhook{ID: s.id()} }},
-		{1, byAdmin, func() desk.Command { return &desk.TryWebhook{ID: s.id()} }},
+		{1, byAdmin, func() desk.Command { return &desk.SendTestWebhook{ID: s.id()} }},
 		{1, byNode, func() desk.Command { return &desk.ConfigureWebhooks{Webhooks: someOf(s, s.webhook())} }},
 		{3, byNode, func() desk.Command {
 			message := pickAny[desk.WebhookMessage](s)
 			return &desk.ReportWebhook{
-				Webhook: message.Webhook,
-				Seq:     message.Seq,
-				Term:    s.term,
-				Answer:  oneOf(s, "200", "503"),
-				Taken:   s.flip(),
-				Skipped: s.chance(10),
+				Webhook:  message.Webhook,
+				Seq:      message.Seq,
+				Term:     s.term,
+				Answer:   oneOf(s, "200", "503"),
+				Accepted: s.flip(),
+				Skipped:  s.chance(10),
 			}
 		}},
 	}
@@ -399,14 +399,14 @@ func (s *simulation) clusterGenerators() []generator {
 		{1, byNode, func() desk.Command {
 			return &desk.SetAlertTargets{Targets: desk.AlertTargets{Node: s.node(), Sealed: maybe(s, s.blob())}}
 		}},
-		{1, byAdmin, func() desk.Command { return &desk.SetAuthority{Cert: s.blob(), Key: s.blob()} }},
+		{1, byAdmin, func() desk.Command { return &desk.SetCA{Cert: s.blob(), Key: s.blob()} }},
 		{1, byAdmin, func() desk.Command {
 			return &desk.ReplaceDeskKey{
-				Hash:      s.hash(),
-				Cert:      s.blob(),
-				Authority: s.blob(),
-				Older:     s.blob(),
-				Last:      maybe(s, s.hash()),
+				Hash:  s.hash(),
+				Cert:  s.blob(),
+				CA:    s.blob(),
+				Older: s.blob(),
+				Last:  maybe(s, s.hash()),
 			}
 		}},
 		{6, byNode, func() desk.Command {

@@ -52,7 +52,7 @@ func (s *simulation) unmergeAndErase() {
 
 // redactWhileComposing redacts a reply after the bridge has rendered its email.
 func (s *simulation) redactWhileComposing() {
-	e := s.outgoingEntry(desk.OutWanted)
+	e := s.outgoingEntry(desk.OutToCompose)
 	if s.noTarget {
 		return
 	}

@@ -55,13 +55,13 @@ func (s *simulation) everydayGenerators() []generator {
 			return &desk.ReplyTicket{Ticket: s.ticket(), Text: s.text(), State: oneOf(s, desk.TicketPending, s.ticketState())}
 		}},
 		{3, byStaff, func() desk.Command {
-			entry := s.outgoingEntry(desk.OutFailed, desk.OutDoubtful)
+			entry := s.outgoingEntry(desk.OutFailed, desk.OutUnconfirmed)
 			return &desk.ResendEntry{Ticket: entry.Ticket, Entry: entry.N}
 		}},
 		{3, byNode, s.anyBounce},
 		action(1, s.failDelivery),
 		action(3, func() {
-			s.outgoingEntry(desk.OutWanted, desk.OutQueued, desk.OutDeferred)
+			s.outgoingEntry(desk.OutToCompose, desk.OutQueued, desk.OutDeferred)
 			if !s.noTarget {
 				s.deliverAll()
 			}

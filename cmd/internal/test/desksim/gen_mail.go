@@ -142,8 +142,8 @@ func (s *simulation) deliveryReport() desk.Command {
 	return mail
 }
 
-func (s *simulation) notice(to string) *desk.QueueNotice {
-	return &desk.QueueNotice{
+func (s *simulation) notice(to string) *desk.QueueSystemMail {
+	return &desk.QueueSystemMail{
 		To:        to,
 		From:      staffEmail("help"),
 		MessageID: s.messageID(),
@@ -181,7 +181,7 @@ func (s *simulation) mailGenerators() []generator {
 		{2, byStaff, func() desk.Command { return s.reply() }},
 		{1, byNode, func() desk.Command { return s.notice(s.email()) }},
 		{6, byNode, func() desk.Command {
-			entry := s.outgoingEntry(desk.OutWanted)
+			entry := s.outgoingEntry(desk.OutToCompose)
 			compose := s.compose(&entry)
 			if s.untidy && s.chance(12) {
 				compose.Body = nil
@@ -190,7 +190,7 @@ func (s *simulation) mailGenerators() []generator {
 			return compose
 		}},
 		{1, byNode, func() desk.Command {
-			entry := s.outgoingEntry(desk.OutWanted)
+			entry := s.outgoingEntry(desk.OutToCompose)
 			return &desk.FailComposition{Ticket: entry.Ticket, Entry: entry.N, From: staffEmail("help"), Why: "attachment lost"}
 		}},
 		{2, byNode, func() desk.Command {
@@ -209,7 +209,7 @@ func (s *simulation) mailGenerators() []generator {
 
 		// Sending
 		{1, byNode, func() desk.Command {
-			mail := s.outgoing(desk.OutClaimed, desk.OutDot, desk.OutUnsure)
+			mail := s.outgoing(desk.OutClaimed, desk.OutDataSent, desk.OutOutcomeUnknown)
 			if !s.noTarget {
 				s.term++ // a new leader takes over
 			}
@@ -219,16 +219,16 @@ func (s *simulation) mailGenerators() []generator {
 			return &desk.ClaimMail{ID: s.outgoing(desk.OutQueued, desk.OutDeferred).ID, Term: s.term}
 		}},
 		{10, byNode, func() desk.Command {
-			return &desk.ClaimMail{ID: s.outgoing(desk.OutUnsure).ID, Term: s.term, Again: s.chance(90)}
+			return &desk.ClaimMail{ID: s.outgoing(desk.OutOutcomeUnknown).ID, Term: s.term, Retry: s.chance(90)}
 		}},
 		{10, byNode, func() desk.Command {
-			return &desk.MailDot{ID: s.claimedMail(desk.OutClaimed).ID, Term: s.term}
+			return &desk.MailDataSent{ID: s.claimedMail(desk.OutClaimed).ID, Term: s.term}
 		}},
 		{10, byNode, func() desk.Command {
-			return &desk.MailUnsure{ID: s.claimedMail(desk.OutDot).ID, Term: s.term, Why: "connection lost"}
+			return &desk.MailOutcomeUnknown{ID: s.claimedMail(desk.OutDataSent).ID, Term: s.term, Why: "connection lost"}
 		}},
 		{3, byNode, func() desk.Command {
-			mail := s.claimedMail(desk.OutDot, desk.OutUnsure)
+			mail := s.claimedMail(desk.OutDataSent, desk.OutOutcomeUnknown)
 			return &desk.MailSent{
 				ID:      mail.ID,
 				Term:    s.term,
@@ -238,31 +238,31 @@ func (s *simulation) mailGenerators() []generator {
 			}
 		}},
 		{1, byNode, func() desk.Command {
-			mail := s.claimedMail(desk.OutClaimed, desk.OutDot)
+			mail := s.claimedMail(desk.OutClaimed, desk.OutDataSent)
 			return &desk.MailDeferred{
-				ID:   mail.ID,
-				Term: s.term,
-				At:   s.now.Add(time.Minute),
-				Why:  "451 try later",
-				Free: s.flip(),
-				To:   someOf(s, mail.To...),
+				ID:        mail.ID,
+				Term:      s.term,
+				At:        s.now.Add(time.Minute),
+				Why:       "451 try later",
+				Uncounted: s.flip(),
+				To:        someOf(s, mail.To...),
 			}
 		}},
 		{1, byNode, func() desk.Command {
 			return &desk.MailFailed{
-				ID:   s.claimedMail(desk.OutClaimed, desk.OutDot).ID,
+				ID:   s.claimedMail(desk.OutClaimed, desk.OutDataSent).ID,
 				Term: s.term,
 				Why:  oneOf(s, "550 "+s.email(), ifUntidy(s, desk.MailExpiredReason, "554 rejected")),
 				Hard: s.flip(),
 			}
 		}},
 		{1, byStaff, func() desk.Command {
-			entry := s.outgoingEntry(desk.OutFailed, desk.OutUndone, desk.OutDoubtful, desk.OutSent)
+			entry := s.outgoingEntry(desk.OutFailed, desk.OutUndone, desk.OutUnconfirmed, desk.OutSent)
 			return &desk.ResendEntry{Ticket: entry.Ticket, Entry: entry.N, To: maybe(s, entry.Recipients)}
 		}},
 		{1, byStaff, func() desk.Command {
-			entry := s.outgoingEntry(desk.OutDoubtful)
-			return &desk.ConfirmMail{Ticket: entry.Ticket, Entry: entry.N}
+			entry := s.outgoingEntry(desk.OutUnconfirmed)
+			return &desk.ConfirmMailArrived{Ticket: entry.Ticket, Entry: entry.N}
 		}},
 	}
 }

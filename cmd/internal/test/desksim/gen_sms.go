@@ -69,8 +69,8 @@ func (s *simulation) smsGenerators() []generator {
 			return &desk.ClaimSMS{Ref: m.Ref, Tries: m.Tries}
 		}},
 		{6, byNode, func() desk.Command {
-			m := s.outgoingSMS(desk.OutClaimed, desk.OutSent, desk.OutDoubtful)
-			state := oneOf(s, desk.OutSent, desk.OutDelivered, desk.OutDeferred, desk.OutDoubtful, desk.OutFailed)
+			m := s.outgoingSMS(desk.OutClaimed, desk.OutSent, desk.OutUnconfirmed)
+			state := oneOf(s, desk.OutSent, desk.OutDelivered, desk.OutDeferred, desk.OutUnconfirmed, desk.OutFailed)
 			return &desk.ReportSMS{
 				Ref:       m.Ref,
 				Number:    m.Number,

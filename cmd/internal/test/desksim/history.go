@@ -138,7 +138,7 @@ func isRoutine(e Entry) bool {
 	switch x := e.Envelope.Command.(type) {
 	case *desk.FireTimer:
 		return slices.Contains([]desk.TimerKind{desk.TimerMissedList, desk.TimerDuty, desk.TimerAbsent, desk.TimerRing, desk.TimerRingAck}, x.Timer.Kind)
-	case *desk.ComposeMail, *desk.ClaimMail, *desk.MailDot, *desk.CloseSession:
+	case *desk.ComposeMail, *desk.ClaimMail, *desk.MailDataSent, *desk.CloseSession:
 		return true
 	}
 	return e.Reply.Value == desk.ResultMore

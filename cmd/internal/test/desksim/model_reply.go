@@ -60,7 +60,7 @@ func (m *model) updateReplies(o outcome) {
 		if isCorrection(o.Command) && len(e.Recipients) < len(before.Recipients) { // removed, or moved to a copy
 			m.replyAt(entryRef(e.Ticket, e.N)).to = e.Recipients
 		}
-		if before.N != 0 && before.Mail != e.Mail && (e.Mail == desk.OutWanted || before.Mail == desk.OutDoubtful && e.Mail == desk.OutSent) {
+		if before.N != 0 && before.Mail != e.Mail && (e.Mail == desk.OutToCompose || before.Mail == desk.OutUnconfirmed && e.Mail == desk.OutSent) {
 			m.replyAt(entryRef(e.Ticket, e.N)).missed = nil // it is resent or confirmed
 		}
 	}
@@ -138,7 +138,7 @@ func (m *model) updateDelivery(o outcome) {
 	case *desk.MailFailed:
 		miss(x.ID, m.s.storedMail(x.ID).To)
 	case *desk.ClaimMail:
-		if o.reply.Value == string(desk.OutDoubtful) {
+		if o.reply.Value == string(desk.OutUnconfirmed) {
 			miss(x.ID, m.s.storedMail(x.ID).To)
 		}
 	case *desk.IngestMail:
@@ -152,14 +152,14 @@ func (m *model) updateDelivery(o outcome) {
 	for _, e := range written[desk.TicketEntry](o) {
 		timer, fired := o.Command.(*desk.FireTimer)
 		mailsChatReply := fired && timer.Timer.Kind == desk.TimerAnswer // which a proposal stops
-		if (isCorrection(o.Command) || mailsChatReply) && (e.Mail == desk.OutFailed || e.Mail == desk.OutDoubtful) {
+		if (isCorrection(o.Command) || mailsChatReply) && (e.Mail == desk.OutFailed || e.Mail == desk.OutUnconfirmed) {
 			r := m.replyAt(entryRef(e.Ticket, e.N))
 			r.missed = slices.Clone(r.to)
 		}
 	}
 
 	for _, text := range written[desk.SMSOut](o) {
-		if text.State == desk.OutFailed || text.State == desk.OutDoubtful {
+		if text.State == desk.OutFailed || text.State == desk.OutUnconfirmed {
 			r := m.replyAt(entryRef(text.Ref.Ticket, text.Ref.Entry))
 			r.missed = slices.Clone(r.to)
 		}

@@ -26,7 +26,7 @@ func (p *expires) after(o outcome) {
 	}
 
 	for before, e := range written[desk.TicketEntry](o) {
-		unsent := slices.Contains([]desk.MailState{desk.OutWanted, desk.OutQueued, desk.OutDeferred, desk.OutUnsure}, before.Mail)
+		unsent := slices.Contains([]desk.MailState{desk.OutToCompose, desk.OutQueued, desk.OutDeferred, desk.OutOutcomeUnknown}, before.Mail)
 		if unsent && e.Purpose == desk.MailAnswer && p.s.storedTicket(e.Ticket).Masked() {
 			p.s.fail("Expires", "ticket %d is anonymised before reply %d has left", e.Ticket, e.N)
 		}

@@ -93,7 +93,7 @@ func (p *guardedAddress) checkNoReplyTo(ticket uint64, address string) {
 
 // willGoTo reports whether an entry's email has yet to leave for an address.
 func (p *guardedAddress) willGoTo(e *desk.TicketEntry, address string) bool {
-	if e.Mail == desk.OutWanted {
+	if e.Mail == desk.OutToCompose {
 		return hasAddress(e.Recipients, address)
 	}
 
@@ -112,14 +112,14 @@ func isCorrection(command desk.Command) bool {
 
 // checkOutbox fails if the sender still has one of a ticket's emails to deliver to an address.
 func (p *guardedAddress) checkOutbox(ticket uint64, address string) {
-	ended := []desk.MailState{desk.OutSent, desk.OutFailed, desk.OutDoubtful, desk.OutUndone}
+	ended := []desk.MailState{desk.OutSent, desk.OutFailed, desk.OutUnconfirmed, desk.OutUndone}
 	for _, m := range matching(p.s, func(m *desk.MailOut) bool { return m.Ticket == ticket && m.Purpose != desk.MailStaff }) {
 		if hasAddress(m.To, address) && !slices.Contains(ended, m.State) {
 			p.s.fail(guardedAddressPromise, "email %d is still %s for the old address %s", m.ID, m.State, address)
 		}
 	}
 
-	for _, e := range matching(p.s, func(e *desk.TicketEntry) bool { return e.Ticket == ticket && e.Mail == desk.OutWanted }) {
+	for _, e := range matching(p.s, func(e *desk.TicketEntry) bool { return e.Ticket == ticket && e.Mail == desk.OutToCompose }) {
 		if desk.SameAddress(address, cmp.Or(e.Recipients...)) { // a new reply may have it on Cc
 			p.s.fail(guardedAddressPromise, "entry %d of ticket %d will go to the old address %s", e.N, ticket, address)
 		}

@@ -51,7 +51,7 @@ func (p *sent) after(o outcome) {
 		if x.State == desk.OutDeferred { // the gateway did not take it
 			p.left[entryRef(x.Ref.Ticket, x.Ref.Entry)]--
 		}
-	case *desk.ConfirmMail:
+	case *desk.ConfirmMailArrived:
 		at := entryRef(x.Ticket, x.Entry)
 		p.left[at] = max(p.left[at], 1)
 	case *desk.IngestSMS:
@@ -156,7 +156,7 @@ func (p *sent) check(at phase) {
 		e := p.s.storedEntry(r.at)
 		switch {
 		case r.undone, r.direct, p.s.ticketErased(r.at.Ticket):
-		case e.Mail == desk.OutFailed, e.Mail == desk.OutDoubtful:
+		case e.Mail == desk.OutFailed, e.Mail == desk.OutUnconfirmed:
 		case e.Mail == desk.OutSent && p.left[r.at] > 0:
 		case e.Mail == desk.OutSent && p.partly[r.at] && slices.ContainsFunc(r.to, func(a string) bool { return p.s.model.erasedPeople[a] }):
 		case e.N == 0 && (p.left[r.at] > 0 || len(r.missed) > 0): // its text has expired

@@ -133,8 +133,8 @@ var interruptions = map[string]func(s script){
 		id := s.must(nodeActor, s.compose(e)).Mail
 		s.wait(2 * time.Minute)
 		s.must(nodeActor, &desk.ClaimMail{ID: id, Term: s.term})
-		s.must(nodeActor, &desk.MailDot{ID: id, Term: s.term})
-		s.must(nodeActor, &desk.MailUnsure{ID: id, Term: s.term, Why: "connection lost"})
+		s.must(nodeActor, &desk.MailDataSent{ID: id, Term: s.term})
+		s.must(nodeActor, &desk.MailOutcomeUnknown{ID: id, Term: s.term, Why: "connection lost"})
 		s.erase(person{email: teams[0]})
 	},
 	"undo a forward after the assignee has left the library": func(s script) {
@@ -233,7 +233,7 @@ func TestInterruptions(t *testing.T) {
 
 // An erasure deletes the email of a reply that it copies to another patron's ticket, so staff must settle it.
 func TestErasureLeavesUnconfirmedReplyToStaff(t *testing.T) {
-	for _, state := range []desk.MailState{desk.OutUnsure, desk.OutDoubtful} {
+	for _, state := range []desk.MailState{desk.OutOutcomeUnknown, desk.OutUnconfirmed} {
 		for _, action := range []string{"confirm", "resend"} {
 			t.Run(string(state)+"/"+action, func(t *testing.T) {
 				s := newScript(t)
@@ -243,27 +243,27 @@ func TestErasureLeavesUnconfirmedReplyToStaff(t *testing.T) {
 				id := s.must(nodeActor, s.compose(e)).Mail
 				s.wait(2 * time.Minute)
 				s.must(nodeActor, &desk.ClaimMail{ID: id, Term: s.term})
-				s.must(nodeActor, &desk.MailDot{ID: id, Term: s.term})
-				s.must(nodeActor, &desk.MailUnsure{ID: id, Term: s.term, Why: "connection lost"})
-				if state == desk.OutDoubtful {
+				s.must(nodeActor, &desk.MailDataSent{ID: id, Term: s.term})
+				s.must(nodeActor, &desk.MailOutcomeUnknown{ID: id, Term: s.term, Why: "connection lost"})
+				if state == desk.OutUnconfirmed {
 					s.wait(3 * day)
-					s.must(nodeActor, &desk.ClaimMail{ID: id, Term: s.term, Again: true})
+					s.must(nodeActor, &desk.ClaimMail{ID: id, Term: s.term, Retry: true})
 				}
 				s.expect("delivery", s.storedMail(id).State, state)
 
 				s.erase(ada)
 				copied := entryRef(kept, s.storedTicket(kept).Entries)
-				s.expect("delivery of the copy", s.storedEntry(copied).Mail, desk.OutDoubtful)
+				s.expect("delivery of the copy", s.storedEntry(copied).Mail, desk.OutUnconfirmed)
 				s.expect("status", s.thread(kept).State, desk.TicketOpen)
 				s.expect("open reasons", len(s.thread(kept).OpenFor), 1)
-				_, refusal := s.do(ana, &desk.ConfirmMail{Ticket: erased, Entry: e.N})
+				_, refusal := s.do(ana, &desk.ConfirmMailArrived{Ticket: erased, Entry: e.N})
 				s.expect("confirming the erased reply is refused", refusal != nil, true)
 				if s.failure != nil {
 					t.Fatal(s.report())
 				}
 
 				if action == "confirm" {
-					s.must(ana, &desk.ConfirmMail{Ticket: kept, Entry: copied.Entry})
+					s.must(ana, &desk.ConfirmMailArrived{Ticket: kept, Entry: copied.Entry})
 				} else {
 					s.must(ana, &desk.ResendEntry{Ticket: kept, Entry: copied.Entry})
 				}

@@ -243,7 +243,7 @@ var regressions = map[string]func(s script){
 	},
 	"no mail account for 90 days": func(s script) {
 		s.must(ana, &desk.ReplyTicket{Ticket: s.ask(ada), Text: s.text(), State: desk.TicketClosed})
-		for _, e := range s.reader().MailsWanted(0) {
+		for _, e := range s.reader().MailsToCompose(0) {
 			s.must(nodeActor, s.compose(e))
 		}
 		s.pass(100 * day)

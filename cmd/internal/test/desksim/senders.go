@@ -19,7 +19,7 @@ const undoPeriod = time.Minute
 // deliverAll sends everything that is queued, successfully.
 func (s *simulation) deliverAll() {
 	s.wait(undoPeriod)
-	for _, e := range s.reader().MailsWanted(0) {
+	for _, e := range s.reader().MailsToCompose(0) {
 		s.asNode(s.compose(e))
 	}
 
@@ -73,7 +73,7 @@ func (s *simulation) compose(e *desk.TicketEntry) *desk.ComposeMail {
 
 // failDelivery tries to send one reply to a server that rejects it, or keeps dropping the connection.
 func (s *simulation) failDelivery() {
-	e := pick(s, func(e *desk.TicketEntry) bool { return e.Mail == desk.OutWanted && e.Purpose == desk.MailAnswer })
+	e := pick(s, func(e *desk.TicketEntry) bool { return e.Mail == desk.OutToCompose && e.Purpose == desk.MailAnswer })
 	if s.noTarget {
 		return
 	}
@@ -87,9 +87,9 @@ func (s *simulation) failDelivery() {
 	}
 
 	for range 3 { // then the desk gives up
-		s.asNode(&desk.MailDot{ID: id, Term: s.term})
-		s.asNode(&desk.MailUnsure{ID: id, Term: s.term, Why: "connection lost"})
-		s.asNode(&desk.ClaimMail{ID: id, Term: s.term, Again: true})
+		s.asNode(&desk.MailDataSent{ID: id, Term: s.term})
+		s.asNode(&desk.MailOutcomeUnknown{ID: id, Term: s.term, Why: "connection lost"})
+		s.asNode(&desk.ClaimMail{ID: id, Term: s.term, Retry: true})
 	}
 }
 

@@ -16,7 +16,7 @@ import (
 )
 
 // On three nodes, an unclaimed chat triggers one webhook alert, which omits the question.
-func TestAlarm(t *testing.T) {
+func TestAlert(t *testing.T) {
 	testenv.Integration(t)
 	t.Parallel()
 	type hook struct {

@@ -20,7 +20,7 @@ import (
 func TestClusterOutlivesItsCertificates(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
-	ca, err := clusterca.NewAuthority("old desk", time.Now().AddDate(-11, 0, 0))
+	ca, err := clusterca.NewCA("old desk", time.Now().AddDate(-11, 0, 0))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -80,7 +80,7 @@ func TestClusterOutlivesItsCertificates(t *testing.T) {
 // restartWithExpiringCertificates restarts three nodes with certificates that expire soon, and
 // returns when they do. A node that starts with an expired certificate replaces it, which would
 // leave expiry untested, so a start that takes too long is repeated with more time.
-func (r *runningDemo) restartWithExpiringCertificates(ca *clusterca.Authority) time.Time {
+func (r *runningDemo) restartWithExpiringCertificates(ca *clusterca.CA) time.Time {
 	r.t.Helper()
 	for validity := 10 * time.Second; validity < timeout; validity *= 2 {
 		r.stop()

@@ -56,7 +56,7 @@ func TestMonitoring(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
 	backups := t.TempDir()
-	hook, told := alarmHook(t)
+	hook, told := alertHook(t)
 	r := start(t, 3, "--set", "backup.dir="+backups, "--set", "alarm.targets=webhook "+hook)
 	var s deskStatus
 	r.until("the first backup is made", func() error {
@@ -114,8 +114,8 @@ func TestMonitoring(t *testing.T) {
 	}
 }
 
-// alarmHook returns a place that alarms go to. Told objects until it got one whose kind and text begin so.
-func alarmHook(t *testing.T) (url string, told func(want string) func() error) {
+// alertHook returns a place that alarms go to. Told objects until it got one whose kind and text begin so.
+func alertHook(t *testing.T) (url string, told func(want string) func() error) {
 	t.Helper()
 	var mu sync.Mutex
 	var got []string

@@ -36,7 +36,7 @@ func (r *runningDemo) renew(i int) *x509.Certificate {
 	}
 	cert, err1 := os.ReadFile(r.CA)
 	key, err2 := os.ReadFile(strings.TrimSuffix(r.CA, "pem") + "key")
-	authority, err := clusterca.LoadAuthority(clusterca.Pair{Cert: cert, Key: key})
+	authority, err := clusterca.LoadCA(clusterca.Pair{Cert: cert, Key: key})
 	if err := errors.Join(err1, err2, err); err != nil {
 		r.t.Fatal(err)
 	}

@@ -34,7 +34,7 @@ var entryPoints = map[string]string{
 var operationOwners = map[string]*regexp.Regexp{
 	"gateway/ops/faqops": regexp.MustCompile(`^(Set|Delete|Import|Undo|Propose|Discard|Restore|Purge|Feature|Rename)FAQ|^(Add|Dismiss|Restore)Phrasing$`),
 	"gateway/ops/ticketops": regexp.MustCompile(
-		`Ticket|Entry|Draft|UndoReply|Forward|WithFiles|^AddNote$|Spam|^(ContactPatron|ConfirmMail|SetTicketTyping|DismissOverlooked)$`),
+		`Ticket|Entry|Draft|UndoReply|Forward|WithFiles|^AddNote$|Spam|^(ContactPatron|ConfirmMailArrived|SetTicketTyping|DismissOverlooked)$`),
 }
 
 // allowedDuplicates lists the files that may build a command that another entry point, gateway/ops/adminops

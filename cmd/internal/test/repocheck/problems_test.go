@@ -76,7 +76,7 @@ func TestHealthChecksAreCentralised(t *testing.T) {
 		}
 	}
 
-	if got := slices.Compact(callers["NodesAlarm"]); !slices.Equal(got, []string{"CheckQuorum", "RunAlerts"}) {
+	if got := slices.Compact(callers["NodesAlert"]); !slices.Equal(got, []string{"CheckQuorum", "RunAlerts"}) {
 		t.Errorf("%q raise alarms; put the problem on the list, with a title", got)
 	}
 }
@@ -94,7 +94,7 @@ func TestProblemReadersDoNotDiagnose(t *testing.T) {
 			wrong := false
 			switch n := n.(type) {
 			case *ast.SelectorExpr:
-				statusNames := []string{"Problem", "Refused", "Lasting", "MailAccountStatus", "BackupStatus"}
+				statusNames := []string{"Problem", "Refused", "Permanent", "MailAccountStatus", "BackupStatus"}
 				wrong = slices.Contains(statusNames, n.Sel.Name) && fmt.Sprint(n.X) != "admin"
 			case *ast.CompositeLit:
 				wrong = n.Type != nil && types.ExprString(n.Type) == "problem"

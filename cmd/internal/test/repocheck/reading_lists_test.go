@@ -69,7 +69,7 @@ func readingLists() []readingList {
 			{"cluster/desk", "state.receiveMail", "", "The message is routed as a copy, a staff reply, a follow-up to a ticket or a new question."},
 			{"cluster/desk", "state.matchTicket", "", "The most reliable candidate that matches a ticket wins."},
 			{"cluster/desk", "state.joinTicket state.openFromMail", "", "The message is added to that ticket (held for review if the sender is in doubt), or opens a new one."},
-			{"cluster/desk", "state.acknowledge", "", "A new ticket may get an automatic reply. Like an answer by staff, that is an entry marked `OutWanted`."},
+			{"cluster/desk", "state.acknowledge", "", "A new ticket may get an automatic reply. Like an answer by staff, that is an entry marked `OutToCompose`."},
 			{"bridge", "sender.runOnce", "-", "The leader looks for email to compose and send."},
 			{"bridge", "Bridge.composePending Bridge.compose", "", "It composes each message and commits its bytes with `ComposeMail`."},
 			{"bridge", "sender.sendDue", "", "It picks the queued messages that are due."},

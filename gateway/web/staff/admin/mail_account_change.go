@@ -168,8 +168,8 @@ func (p *Pages) SignMailAccountIn(w http.ResponseWriter, r *http.Request, who *s
 }
 
 // pendingCode returns the device code submitted with the form, so that it can be shown again.
-func pendingCode(r *http.Request) desk.MailCode {
-	code := desk.MailCode{Code: form.Field(r, "code"), Handle: r.PostFormValue("handle")}
+func pendingCode(r *http.Request) desk.MailDeviceCode {
+	code := desk.MailDeviceCode{Code: form.Field(r, "code"), Handle: r.PostFormValue("handle")}
 	if page := form.Field(r, "url"); strings.HasPrefix(page, "https://") || strings.HasPrefix(page, "http://") {
 		code.URL = page
 	}

@@ -32,7 +32,7 @@ type MailAccounts interface {
 	// FinishSignIn completes authorization with the state and code from the OAuth callback.
 	FinishSignIn(ctx context.Context, by desk.Actor, redirect, state, code string) (id string, err error)
 	// BeginDevice starts the device code flow.
-	BeginDevice(ctx context.Context, by desk.Actor, id string) (desk.MailCode, error)
+	BeginDevice(ctx context.Context, by desk.Actor, id string) (desk.MailDeviceCode, error)
 	// FinishDevice completes the device code flow. It returns desk.ErrMailCodePending until the
 	// user has entered the code.
 	FinishDevice(ctx context.Context, by desk.Actor, handle string) (id string, err error)
@@ -118,9 +118,9 @@ func mailAccountTitle(a *desk.MailAccount) string {
 }
 
 // describeMailStatus fills in row's status fields and returns the results of the last test.
-func (p *Pages) describeMailStatus(rd desk.Reader, a *desk.MailAccount, row *mailAccountRow) desk.MailFindings {
+func (p *Pages) describeMailStatus(rd desk.Reader, a *desk.MailAccount, row *mailAccountRow) desk.MailTestResult {
 	v := rd.MailAccountStatus(a.ID)
-	f := rd.MailFindings(a.ID)
+	f := rd.MailTestResult(a.ID)
 	observed := rd.MailObservations(a.ID)
 	set := func(state, word, text string) {
 		row.State = state
@@ -188,7 +188,7 @@ type mailAccountData struct {
 	SignsIn      bool   // the account needs interactive OAuth authorization
 	Ways         []mailAuthMethod
 	Page         string // authorization URL for the pasted-redirect flow
-	Code         desk.MailCode
+	Code         desk.MailDeviceCode
 	Waits        bool              // the device code has not been entered yet
 	View         *desk.MailboxView // mailbox preview, if requested
 }
@@ -338,7 +338,7 @@ func (p *Pages) showMailAccount(
 func (p *Pages) mailRedirect() string { return p.Config.URL + mailAccountsPath + "/signed-in" }
 
 // mailTestResults formats the findings of an account test.
-func mailTestResults(a *desk.MailAccount, f desk.MailFindings) []mailTestResult {
+func mailTestResults(a *desk.MailAccount, f desk.MailTestResult) []mailTestResult {
 	yesOrNo := func(ok bool) string {
 		if ok {
 			return "yes"
@@ -346,7 +346,7 @@ func mailTestResults(a *desk.MailAccount, f desk.MailFindings) []mailTestResult 
 		return "no. " + asSentence(f.Why)
 	}
 
-	fact := func(x desk.MailFact) string { return [...]string{"unknown", "yes", "no"}[x] }
+	fact := func(x desk.MailTestOutcome) string { return [...]string{"unknown", "yes", "no"}[x] }
 	out := []mailTestResult{{"Sending", yesOrNo(f.Sent)}}
 	if !f.Sent {
 		return append(out, mailTestResult{"Receiving", fact(f.Receives())})
@@ -359,7 +359,7 @@ func mailTestResults(a *desk.MailAccount, f desk.MailFindings) []mailTestResult 
 }
 
 // senderChecker says whose sender authentication the desk trusts for an account.
-func senderChecker(a *desk.MailAccount, f desk.MailFindings) string {
+func senderChecker(a *desk.MailAccount, f desk.MailTestResult) string {
 	switch {
 	case f.AuthServID != "" && f.AuthServID != desk.NoAuthServID:
 		return f.AuthServID

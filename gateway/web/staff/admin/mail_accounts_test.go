@@ -55,20 +55,20 @@ func TestMailAccounts(t *testing.T) {
 	rosa.PostAndFollow(path+"/sign-in", done...).AssertContains(t, http.StatusOK, "Signed in.")
 
 	rosa.PostAndFollow(path+"/test").AssertContains(t, http.StatusOK, "Sending a test email.")
-	l.DoAsAdmin(&desk.SetMailFindings{Findings: desk.MailFindings{
+	l.DoAsAdmin(&desk.SetMailTestResult{Result: desk.MailTestResult{
 		Account:    "help-library.example",
 		Sent:       true,
 		Arrived:    true,
-		Plus:       desk.MailFactNo,
-		Copies:     desk.MailFactYes,
+		Plus:       desk.MailTestNo,
+		Copies:     desk.MailTestYes,
 		AuthServID: desk.NoAuthServID,
 		Advice:     []string{"Ask <b>them</b>."},
 	}})
 	rosa.Get(path).AssertContains(t, http.StatusOK, "Plus addressing no", "Senders are checked by the provider", "Ask <b>them</b>.")
 	l.DoAsAdmin(&desk.ReportMailAccount{
-		Account: "help-library.example",
-		Problem: "the provider rejected the sign-in: invalid_grant",
-		Lasting: true,
+		Account:   "help-library.example",
+		Problem:   "the provider rejected the sign-in: invalid_grant",
+		Permanent: true,
 	})
 	rosa.Get("/mail-accounts").AssertContains(t, http.StatusOK, "stopped", "The provider rejected the sign-in: invalid_grant. Emails stay queued until it works again.")
 	rosa.PostAndFollow(path+"/remove").AssertContains(t, http.StatusOK, "The mail account was removed.")
@@ -189,12 +189,12 @@ func TestBrowserMailAccounts(t *testing.T) {
 		Client:   "x",
 	}})
 
-	l.DoAsAdmin(&desk.SetMailFindings{Findings: desk.MailFindings{
+	l.DoAsAdmin(&desk.SetMailTestResult{Result: desk.MailTestResult{
 		Account:    "help",
 		Sent:       true,
 		Arrived:    true,
-		Plus:       desk.MailFactNo,
-		Copies:     desk.MailFactYes,
+		Plus:       desk.MailTestNo,
+		Copies:     desk.MailTestYes,
 		AuthServID: desk.NoAuthServID,
 		Advice:     []string{"library.example has no SPF record, so other servers can't tell which servers may send its mail. Ask whoever looks after the domain to add one with include:spf.protection.outlook.com."},
 	}})
@@ -267,7 +267,7 @@ func TestSenderCheckOfRelayedAccount(t *testing.T) {
 			ID: "help", Address: "help@library.example", Provider: provider, SignIn: desk.MailPassword,
 			Server: "mail.library.example:587", Relay: "relay.library.example:25",
 		}})
-		l.DoAsAdmin(&desk.SetMailFindings{Findings: desk.MailFindings{Account: "help", Sent: true, Arrived: true}})
+		l.DoAsAdmin(&desk.SetMailTestResult{Result: desk.MailTestResult{Account: "help", Sent: true, Arrived: true}})
 
 		rosa := l.As("rosa")
 		rosa.Get("/mail-accounts/help").AssertContains(t, http.StatusOK, "Senders are checked by "+want)

@@ -54,7 +54,7 @@ func (p *Pages) MailOwners(ctx context.Context) {
 			p.MailLinks(ctx)
 		case owner := <-p.Accounts.Guessed():
 			p.Log.WarnContext(ctx, "someone tries passwords", "staff", owner)
-			err := p.mailOwner(ctx, owner, desk.Letter{
+			err := p.mailOwner(ctx, owner, desk.SystemMail{
 				Subject: "Someone is trying to sign in as you",
 				Text: "Today, several wrong passwords were entered for {account}, in a browser that you haven't used before.\n\n" +
 					"If that was you, you can ignore this email. If it wasn't, nobody got in, and each further attempt is delayed for longer. " +
@@ -64,7 +64,7 @@ func (p *Pages) MailOwners(ctx context.Context) {
 			p.reportSignInMail(ctx, err)
 		case owner := <-p.Accounts.CodesGuessed():
 			p.Log.WarnContext(ctx, "someone who has the password tries codes", "staff", owner)
-			err := p.mailOwner(ctx, owner, desk.Letter{
+			err := p.mailOwner(ctx, owner, desk.SystemMail{
 				Subject: "Someone knows your password",
 				Text: "Today, someone entered the correct password for {account}, and then several wrong codes.\n\n" +
 					"If that was you, you can ignore this email. If it wasn't, nobody got in, but someone knows your password. Please choose a new one here. " +
@@ -78,7 +78,7 @@ func (p *Pages) MailOwners(ctx context.Context) {
 // mailBypassLink emails a link that bypasses sign-in throttling, at most once an hour.
 func (p *Pages) mailBypassLink(ctx context.Context, owner string) error {
 	dedupKey := sha256.Sum256(fmt.Append(nil, "wait ", owner, " ", p.Config.Now().Truncate(time.Hour).Unix()))
-	return p.mailOwner(ctx, owner, desk.Letter{
+	return p.mailOwner(ctx, owner, desk.SystemMail{
 		Subject: "Sign in without waiting", ID: fmt.Sprintf("%x", dedupKey[:16]),
 		Text: "Someone, hopefully you, had to wait when signing in to {account}, because many wrong passwords came from the same network.\n\n" +
 			"Use this link to sign in right away with your usual password. The link works for {life}:\n\n{link}\n\n" +
@@ -87,24 +87,24 @@ func (p *Pages) mailBypassLink(ctx context.Context, owner string) error {
 }
 
 // mailOwner expands the {placeholders} in a letter and sends it to the account's owner.
-func (p *Pages) mailOwner(ctx context.Context, owner string, letter desk.Letter) error {
+func (p *Pages) mailOwner(ctx context.Context, owner string, systemMail desk.SystemMail) error {
 	member, library, err := p.Manager(p.Node()).Addressee(ctx, owner)
 	if err != nil || p.deps.Mailer == nil || member.Email == "" || member.Disabled {
 		return cmp.Or(err, errNothingToSend)
 	}
 
 	token := p.Accounts.NewWaitLink(owner, p.Config.Now())
-	if strings.Contains(letter.Text, "{link}") {
-		letter.Deadline = desk.TimeOf(p.Config.Now().Add(auth.WaitLinkTTL))
+	if strings.Contains(systemMail.Text, "{link}") {
+		systemMail.Deadline = desk.TimeOf(p.Config.Now().Add(auth.WaitLinkTTL))
 	}
 
-	letter.Name = member.Name
-	letter.To = member.Email
-	letter.Text = "Hello " + member.Name + ",\n\n" + strings.NewReplacer(
+	systemMail.Name = member.Name
+	systemMail.To = member.Email
+	systemMail.Text = "Hello " + member.Name + ",\n\n" + strings.NewReplacer(
 		"{account}", "your help desk account "+owner+" at "+library, "{page}", p.URL()+"/devices",
 		"{link}", p.URL()+session.WaitLinkPath+token, "{life}", wording.InWords(auth.WaitLinkTTL),
-	).Replace(letter.Text)
-	return p.deps.Mailer.Notify(ctx, letter)
+	).Replace(systemMail.Text)
+	return p.deps.Mailer.Notify(ctx, systemMail)
 }
 
 // WarnOfIdle sends a one-time warning that an account will be disabled because its owner has not
@@ -128,7 +128,7 @@ func (p *Pages) WarnOfIdle(ctx context.Context, who desk.SoonIdleAccount) error 
 
 	day := who.At.Std().In(zone).Format("2 January 2006")
 	dedupKey := sha256.Sum256([]byte("idle " + who.Account + " " + day))
-	return p.deps.Mailer.Notify(ctx, desk.Letter{
+	return p.deps.Mailer.Notify(ctx, desk.SystemMail{
 		Name: who.Name, To: who.Email, ID: hex.EncodeToString(dedupKey[:16]), Deadline: who.At,
 		Subject: "Please sign in to the help desk at " + library,
 		Text: "Hello " + who.Name + ",\n\n" +

@@ -28,7 +28,7 @@ func TestSetupPage(t *testing.T) {
 		"6 of 9 steps left", "ends on 3 May 2027", "The last backup is from 2 March", "3 nodes vote", "No email has been sent recently", "Add the library’s website",
 		"You are not in a department", "See whether its machine is on")
 
-	mail, _ := l.QueueReply("Is the café open?", "Yes.", stafftest.LetterBody)
+	mail, _ := l.QueueReply("Is the café open?", "Yes.", stafftest.SystemMailBody)
 	deliverMail(l, mail)
 	l.As("rosa").Get("/setup").AssertContains(t, http.StatusOK, "but none has arrived recently")
 	l.IngestForgedMail("1")

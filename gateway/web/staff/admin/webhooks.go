@@ -22,13 +22,13 @@ var webhookEventLabels = map[desk.WebhookType]string{
 	desk.TicketOpenedType:   "a ticket was created",
 	desk.TicketAnsweredType: "a ticket was answered",
 	desk.TicketClosedType:   "a ticket was closed",
-	desk.WebhookAlarm:       "alerts: unclaimed chats, calls for help and system problems",
+	desk.WebhookAlert:       "alerts: unclaimed chats, calls for help and system problems",
 }
 
 // webhookKinds returns the webhook formats as form options.
 func webhookKinds(chosen string) []form.Choice {
 	return form.Choices(chosen,
-		string(desk.WebhookProgram), "Custom application (JSON)",
+		string(desk.WebhookJSON), "Custom application (JSON)",
 		string(desk.WebhookTeams), "Microsoft Teams",
 		string(desk.WebhookSlack), "Slack, Mattermost or Rocket.Chat",
 		string(desk.WebhookGoogleChat), "Google Chat",
@@ -56,7 +56,7 @@ type webhooksData struct {
 
 // WebhooksPage handles GET /webhooks.
 func (p *Pages) WebhooksPage(w http.ResponseWriter, r *http.Request, who *session.Identity) error {
-	defaults := desk.NewWebhook{Kind: desk.WebhookProgram, Types: desk.WebhookTypes()}
+	defaults := desk.NewWebhook{Kind: desk.WebhookJSON, Types: desk.WebhookTypes()}
 	return p.showWebhooks(w, r, who, webhooksData{Typed: defaults}, nil)
 }
 
@@ -114,7 +114,7 @@ func (p *Pages) webhookRow(x desk.WebhookView, department func(string) string) w
 		row.State = "good"
 		row.Word = "accepted"
 		row.Answer = "The last message was accepted, but delivery is not confirmed."
-	case x.Status.Taken:
+	case x.Status.Accepted:
 		row.State = "good"
 		row.Word = "works"
 		row.Answer = "The last message was delivered."
@@ -152,7 +152,7 @@ func (p *Pages) AddWebhook(w http.ResponseWriter, r *http.Request, who *session.
 	}
 
 	return p.showWebhooks(w, r, who, webhooksData{
-		Typed:  desk.NewWebhook{Kind: desk.WebhookProgram, Types: desk.WebhookTypes()},
+		Typed:  desk.NewWebhook{Kind: desk.WebhookJSON, Types: desk.WebhookTypes()},
 		Secret: secret,
 		Added:  id,
 	}, nil)
@@ -167,7 +167,7 @@ func (p *Pages) TestWebhook(w http.ResponseWriter, r *http.Request, who *session
 		return err
 	case result.Answer == desk.WebhookAccepted:
 		return p.Done(w, r, webhooksPath, "The test message to "+id+" was accepted. Check that it arrives.")
-	case result.Taken:
+	case result.Accepted:
 		return p.Done(w, r, webhooksPath, "The test message to "+id+" was delivered.")
 	case result.Answer == "":
 		return p.NotDone(w, r, webhooksPath, "There is no response from "+id+" yet. Reload this page in a minute.")

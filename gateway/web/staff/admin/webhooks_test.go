@@ -35,7 +35,7 @@ func TestWebhooksPage(t *testing.T) {
 	rosa.PostAndFollow("/webhooks", "kind", "teams", "url", "https://teams.example", "type", "alarm").AssertContains(t, http.StatusOK, "teams was added", "Microsoft Teams")
 	h.Answer = desk.WebhookStatus{Answer: "the endpoint rejected the request: 404 Not Found"}
 	rosa.PostAndFollow("/webhooks/teams/test").AssertContains(t, http.StatusOK, "wasn’t delivered", "404 Not Found")
-	h.Answer = desk.WebhookStatus{Answer: "It was delivered.", Taken: true}
+	h.Answer = desk.WebhookStatus{Answer: "It was delivered.", Accepted: true}
 	rosa.PostAndFollow("/webhooks/teams/test").AssertContains(t, http.StatusOK, "The test message to teams was delivered")
 	rosa.PostAndFollow("/webhooks/teams/remove").AssertContains(t, http.StatusOK, "The webhook teams was removed")
 }
@@ -44,7 +44,7 @@ func TestWebhooksPage(t *testing.T) {
 func TestBrowserWebhooks(t *testing.T) {
 	axe := webtest.Axe(t)
 	v := stafftest.NewLive(t)
-	for id, kind := range map[string]desk.WebhookKind{"library.example": desk.WebhookProgram, "teams": desk.WebhookTeams, "ntfy": desk.WebhookNtfy} {
+	for id, kind := range map[string]desk.WebhookKind{"library.example": desk.WebhookJSON, "teams": desk.WebhookTeams, "ntfy": desk.WebhookNtfy} {
 		v.DoAsAdmin(&desk.AddWebhook{Webhook: desk.Webhook{
 			ID:     id,
 			Kind:   kind,
@@ -56,7 +56,7 @@ func TestBrowserWebhooks(t *testing.T) {
 	}
 
 	for id, taken := range map[string]bool{"teams": true, "ntfy": false} {
-		result, err := v.Store.Do(t.Context(), desk.Request{Actor: desk.Actor{Kind: desk.AdminKind, ID: "local"}, Command: &desk.TryWebhook{ID: id}})
+		result, err := v.Store.Do(t.Context(), desk.Request{Actor: desk.Actor{Kind: desk.AdminKind, ID: "local"}, Command: &desk.SendTestWebhook{ID: id}})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -72,10 +72,10 @@ func TestBrowserWebhooks(t *testing.T) {
 		}
 
 		v.Do("", &desk.ReportWebhook{
-			Webhook: made,
-			Seq:     result.Seq,
-			Taken:   taken,
-			Answer:  "the endpoint rejected the request: 404 Not Found",
+			Webhook:  made,
+			Seq:      result.Seq,
+			Accepted: taken,
+			Answer:   "the endpoint rejected the request: 404 Not Found",
 		})
 	}
 

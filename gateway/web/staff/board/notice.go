@@ -104,7 +104,7 @@ var noticeTopics = map[desk.EventKind]string{
 // staysInBar reports whether an event is about a failure, an overdue answer or a call for help.
 func staysInBar(r desk.Reader, me string, e desk.Event) bool {
 	switch e.Kind {
-	case desk.MailAccountProblem, desk.BackupProblem, desk.TicketLapsed, desk.WakeMissed, desk.DepartmentUnstaffed, desk.AlarmRaised:
+	case desk.MailAccountProblem, desk.BackupProblem, desk.TicketLapsed, desk.WakeMissed, desk.DepartmentUnstaffed, desk.AlertRaised:
 		return true
 	case desk.MailStateChanged:
 		return e.Value != string(desk.OutDeferred)

@@ -67,17 +67,17 @@ func TestBrowserHelperSignsOut(t *testing.T) {
 
 // The alert about a waiting chat leaves the top bar when the chat is claimed, but stays in
 // Notifications.
-func TestBrowserAlarmEndsWithTheWait(t *testing.T) {
+func TestBrowserAlertEndsWithTheWait(t *testing.T) {
 	v := stafftest.NewLive(t, lastingSessions)
 	s, _ := startShift(t, v)
 	n := v.OpenChat("p1", "Mia", "Hello?")
 	s.WaitFor(`$("#list-waiting .rings")`)
 	v.AdvanceClock(70 * time.Second)
 	s.WaitFor(`$("#latest").textContent.includes("Mia")`)
-	alarm := s.Text(`$("#latest").title`)
+	alert := s.Text(`$("#latest").title`)
 	v.Do("ben", &desk.ClaimChat{Chat: n})
 	s.WaitFor(`$("#list-others li") && $("#latest").textContent === ""`)
-	if !strings.Contains(s.Text(`$("#told").textContent`), alarm) {
+	if !strings.Contains(s.Text(`$("#told").textContent`), alert) {
 		t.Error("the alert is missing from the notifications")
 	}
 }

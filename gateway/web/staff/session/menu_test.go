@@ -29,7 +29,7 @@ func TestMenuHidesEmptyUrgentAndOutbox(t *testing.T) {
 	chat := v.OpenChat("p1", "Gita", "Please help.")
 	v.Do("ana", &desk.ClaimChat{Chat: chat})
 	v.Do("ana", &desk.MarkUrgent{Chat: chat})
-	v.QueueReply("Is the café open?", "Yes.", stafftest.LetterBody)
+	v.QueueReply("Is the café open?", "Yes.", stafftest.SystemMailBody)
 
 	for _, entry := range []string{"/urgent", "/outbox"} {
 		assertEntry("rosa", "/faqs", entry, true)

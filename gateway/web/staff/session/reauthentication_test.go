@@ -210,7 +210,7 @@ func TestThatWasNotMe(t *testing.T) {
 	secret := regexp.MustCompile(`(?:[a-z2-9]{4}-){3}[a-z2-9]{4}`).FindString(thief.Post("/devices", "client", "gajim").Text())
 	token, hash := auth.NewToken()
 	link := "/link/not-me/" + token
-	mail := l.Do("", &desk.QueueChangeNotice{Account: "rosa", Changes: 1, Hash: hash, Mail: desk.QueueNotice{
+	mail := l.Do("", &desk.QueueChangeNotice{Account: "rosa", Changes: 1, Hash: hash, Mail: desk.QueueSystemMail{
 		To: "rosa@library.example", MessageID: "<1@x>", Body: []byte("Subject: A change\r\n\r\nhttps://staff.desk.example" + link + "\r\n"),
 	}})
 

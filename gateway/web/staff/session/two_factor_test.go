@@ -212,9 +212,9 @@ func TestGuessedCodes(t *testing.T) {
 }
 
 // notices takes what the staff pages mail.
-type notices chan desk.Letter
+type notices chan desk.SystemMail
 
-func (c notices) Notify(_ context.Context, n desk.Letter) error {
+func (c notices) Notify(_ context.Context, n desk.SystemMail) error {
 	c <- n
 	return nil
 }

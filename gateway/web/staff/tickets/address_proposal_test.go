@@ -16,7 +16,7 @@ import (
 // deliverReply lets the undo period pass, and records that the mail server accepted a reply.
 func deliverReply(l *stafftest.Library, ticket, entry uint64) {
 	messageID := fmt.Sprintf("<%d@x.test>", l.Store.Now())
-	id := l.Do("", &desk.ComposeMail{Ticket: ticket, Entry: entry, MessageID: messageID, Body: []byte(stafftest.LetterBody)}).Mail
+	id := l.Do("", &desk.ComposeMail{Ticket: ticket, Entry: entry, MessageID: messageID, Body: []byte(stafftest.SystemMailBody)}).Mail
 	l.ClaimMail(id)
 	l.Do("", &desk.MailSent{ID: id, Term: l.Store.Term})
 }
@@ -81,7 +81,7 @@ func TestAddressNoticesAreTrue(t *testing.T) {
 	l.Do("ana", &desk.SetTicketRequester{Ticket: n, Email: "eve@x.test", Accept: true, Resend: replies})
 	assertShown("changed in the chat", false)
 
-	id := l.Do("", &desk.ComposeMail{Ticket: n, Entry: replies[0], MessageID: "<again@x.test>", Body: []byte(stafftest.LetterBody)}).Mail
+	id := l.Do("", &desk.ComposeMail{Ticket: n, Entry: replies[0], MessageID: "<again@x.test>", Body: []byte(stafftest.SystemMailBody)}).Mail
 	l.ClaimMail(id)
 	l.Do("", &desk.MailFailed{ID: id, Term: l.Store.Term, Why: "no such user", Hard: true})
 	assertShown("If the address is wrong", true)

@@ -50,7 +50,7 @@ func (t *ticketData) UsesAddress(address string) bool {
 // deliveryText describes the state of an entry's message.
 func (p *Pages) deliveryText(rd desk.Reader, department string, state desk.MailState) string {
 	switch state {
-	case desk.OutWanted, desk.OutQueued, desk.OutClaimed, desk.OutDot, desk.OutDeferred:
+	case desk.OutToCompose, desk.OutQueued, desk.OutClaimed, desk.OutDataSent, desk.OutDeferred:
 		if p.mailStalledIn(rd, department) {
 			return "Not sent yet: " + wording.QueuedWithoutAccount
 		}
@@ -69,9 +69,9 @@ func (p *Pages) deliveryText(rd desk.Reader, department string, state desk.MailS
 		return "Not sent: it expired in the queue"
 	case desk.OutFailed:
 		return "Not delivered"
-	case desk.OutUnsure:
+	case desk.OutOutcomeUnknown:
 		return "Possibly sent: the connection was lost"
-	case desk.OutDoubtful:
+	case desk.OutUnconfirmed:
 		return "Delivery unconfirmed"
 	case desk.OutUndone:
 		return "Cancelled before sending"
@@ -106,7 +106,7 @@ func mailColour(state desk.MailState) string {
 	switch state {
 	case desk.OutSent:
 		return "good"
-	case desk.OutFailed, desk.OutUnsure, desk.OutDoubtful, desk.OutCaptured, desk.OutExpired:
+	case desk.OutFailed, desk.OutOutcomeUnknown, desk.OutUnconfirmed, desk.OutCaptured, desk.OutExpired:
 		return "bad"
 	}
 	return "wait"

@@ -15,7 +15,7 @@ import (
 
 func TestPagesShowMailWaitingForAnAccount(t *testing.T) {
 	l := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.MailStalled = func() bool { return true } })
-	_, ticket := l.QueueReply("Is the café open?", "Yes.", stafftest.LetterBody)
+	_, ticket := l.QueueReply("Is the café open?", "Yes.", stafftest.SystemMailBody)
 
 	ana := l.As("ana")
 	ana.Get(stafftest.TicketURL(ticket)).AssertContains(t, http.StatusOK, "Not sent yet: queued until", "No mail account can send")
@@ -24,7 +24,7 @@ func TestPagesShowMailWaitingForAnAccount(t *testing.T) {
 
 func TestPagesShowCapturedMailAsNotSent(t *testing.T) {
 	l := stafftest.NewLibrary(t)
-	mail, ticket := l.QueueReply("Is the café open?", "Yes.", stafftest.LetterBody)
+	mail, ticket := l.QueueReply("Is the café open?", "Yes.", stafftest.SystemMailBody)
 	l.ClaimMail(mail)
 	l.Do("", &desk.MailSent{ID: mail, Term: 7, QueueID: desk.CapturedQueueID})
 
@@ -35,7 +35,7 @@ func TestPagesShowCapturedMailAsNotSent(t *testing.T) {
 
 func TestReplyFormExplainsMissingQuote(t *testing.T) {
 	l := stafftest.NewLibrary(t)
-	_, ticket := l.QueueReply("Is the café open?", "Yes.", stafftest.LetterBody)
+	_, ticket := l.QueueReply("Is the café open?", "Yes.", stafftest.SystemMailBody)
 
 	for _, quote := range []bool{true, false} {
 		l.Do("rosa", &desk.SetTicketPolicy{Department: "reference", NoQuote: !quote})
@@ -55,7 +55,7 @@ func TestDeferredCcNamesThePatronsCopy(t *testing.T) {
 		l := stafftest.NewLibrary(t)
 		n := l.OpenTicket("May I renew?", "mia@x.test")
 		result := l.Do("ana", &desk.ReplyTicket{Ticket: n, Text: "Yes.", Cc: []string{"tutor@x.test"}})
-		id := l.Do("", &desk.ComposeMail{Ticket: n, Entry: result.Entry, MessageID: "<1@x.test>", Body: []byte(stafftest.LetterBody)}).Mail
+		id := l.Do("", &desk.ComposeMail{Ticket: n, Entry: result.Entry, MessageID: "<1@x.test>", Body: []byte(stafftest.SystemMailBody)}).Mail
 		l.ClaimMail(id)
 		l.Do("", &desk.MailDeferred{ID: id, Term: l.Store.Term, To: strings.Fields(deferred)})
 

@@ -14,12 +14,12 @@ import (
 // A ticket shows when delivery is unconfirmed, and staff can mark the email as delivered.
 func TestDoubtfulMail(t *testing.T) {
 	l := stafftest.NewLibrary(t)
-	mail, ticket := l.QueueReply("Is the café open?", "Yes.", stafftest.LetterBody)
+	mail, ticket := l.QueueReply("Is the café open?", "Yes.", stafftest.SystemMailBody)
 	l.ClaimMail(mail)
 	for range 3 {
-		l.Do("", &desk.MailDot{ID: mail, Term: 7})
-		l.Do("", &desk.MailUnsure{ID: mail, Term: 7, Why: "no answer"})
-		l.Do("", &desk.ClaimMail{ID: mail, Term: 7, Again: true})
+		l.Do("", &desk.MailDataSent{ID: mail, Term: 7})
+		l.Do("", &desk.MailOutcomeUnknown{ID: mail, Term: 7, Why: "no answer"})
+		l.Do("", &desk.ClaimMail{ID: mail, Term: 7, Retry: true})
 	}
 
 	ana := l.As("ana")
@@ -29,7 +29,7 @@ func TestDoubtfulMail(t *testing.T) {
 	entry := 0
 
 	for _, e := range l.Entries(ticket) {
-		if e.Mail == desk.OutDoubtful {
+		if e.Mail == desk.OutUnconfirmed {
 			entry = int(e.N)
 		}
 	}

@@ -92,12 +92,12 @@ func (p *Pages) stateOf(m *desk.MailOut, zone *time.Location) mailState {
 		}
 	case desk.OutUndone:
 		s.Word = "cancelled"
-	case desk.OutUnsure:
+	case desk.OutOutcomeUnknown:
 		s.Word = "unconfirmed: checking the Sent folder"
-	case desk.OutDoubtful:
+	case desk.OutUnconfirmed:
 		s.Kind = "bad"
 		s.Word = "unconfirmed: review it in the ticket"
-	case desk.OutClaimed, desk.OutDot:
+	case desk.OutClaimed, desk.OutDataSent:
 		s.Word = "sending"
 	case desk.OutDeferred:
 		if m.NotBefore > p.Now() {

@@ -18,7 +18,7 @@ func TestOutbox(t *testing.T) {
 	l := stafftest.NewLibrary(t, func(c *session.Config, _ *staff.Deps) { c.Demo = true })
 	v := l.As("ana")
 	v.Get("/outbox").AssertContains(t, http.StatusOK, "No outgoing email", "This demo has no mail server")
-	id, ticket := l.QueueReply("Is the café open?", "Yes.", stafftest.LetterBody)
+	id, ticket := l.QueueReply("Is the café open?", "Yes.", stafftest.SystemMailBody)
 	path := "/outbox/" + stafftest.Decimal(id)
 	v.Get("/outbox").AssertContains(t, http.StatusOK, "Re: café [#1]", "pat@patron.example", "held, can be undone")
 	v.Get(path).AssertContains(t, http.StatusOK, "Willow Library", "Dear Pat, the café is open.", "<script>alert(1)</script>", "Once it has been sent, reload this page to reply")
@@ -48,7 +48,7 @@ func TestOutbox(t *testing.T) {
 		t.Fatal(err)
 	}
 	l.Do("", &desk.ClaimMail{ID: id})
-	l.Do("", &desk.MailDot{ID: id})
+	l.Do("", &desk.MailDataSent{ID: id})
 	l.Do("", &desk.MailSent{ID: id, QueueID: "q1"})
 	v.Get(path).AssertContains(t, http.StatusOK, "sent", "Reply as the patron")
 
@@ -65,7 +65,7 @@ func TestOutbox(t *testing.T) {
 
 func TestReplyAsPatronIsForTheDemo(t *testing.T) {
 	l := stafftest.NewLibrary(t)
-	id, _ := l.QueueReply("Is the café open?", "Yes.", stafftest.LetterBody)
+	id, _ := l.QueueReply("Is the café open?", "Yes.", stafftest.SystemMailBody)
 	v := l.As("ana")
 	if p := v.Get("/outbox/" + stafftest.Decimal(id)); strings.Contains(p.Text(), "Reply as the patron") {
 		t.Error("replying as the patron is offered outside the demo")
@@ -80,7 +80,7 @@ func TestReplyAsPatronIsForTheDemo(t *testing.T) {
 // Only admins see notices in the outbox, because invitations grant access to accounts.
 func TestNoticesAreForAdmins(t *testing.T) {
 	l := stafftest.NewLibrary(t)
-	r := l.Do("", &desk.QueueNotice{
+	r := l.Do("", &desk.QueueSystemMail{
 		To:        "nia@library.example",
 		MessageID: "<n1@library.example>",
 		Body:      []byte("Subject: Your account\r\n\r\nsecret\r\n"),
@@ -95,7 +95,7 @@ func TestNoticesAreForAdmins(t *testing.T) {
 func TestOutboxPages(t *testing.T) {
 	l := stafftest.NewLibrary(t)
 	for i := range 50 + 3 {
-		l.Do("", &desk.QueueNotice{
+		l.Do("", &desk.QueueSystemMail{
 			To:        "a@b.example",
 			MessageID: "<n" + stafftest.Decimal(uint64(i+1)) + "@b.example>",
 			Body:      []byte("Subject: No " + stafftest.Decimal(uint64(i+1)) + "\r\n\r\nx"),

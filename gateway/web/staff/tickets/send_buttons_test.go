@@ -24,7 +24,7 @@ func saveHoldingReply(l *stafftest.Library) {
 // openAskingTicket creates a ticket of Ana's that asks whether it was answered.
 func openAskingTicket(l *stafftest.Library) uint64 {
 	saveHoldingReply(l)
-	mail, n := l.QueueReply("The lift is broken", holdingText, stafftest.LetterBody)
+	mail, n := l.QueueReply("The lift is broken", holdingText, stafftest.SystemMailBody)
 	l.ClaimMail(mail)
 	l.Do("", &desk.MailSent{ID: mail, Term: l.Store.Term})
 

@@ -507,11 +507,11 @@ func (p *Pages) entryView(rd desk.Reader, t *ticketData, e *desk.TicketEntry) en
 	view.Attached = p.attachments(e)
 	view.Missing = mailProblems(e)
 
-	queued := e.Mail == desk.OutWanted || e.Mail == desk.OutQueued
+	queued := e.Mail == desk.OutToCompose || e.Mail == desk.OutQueued
 	view.CanUndo = e.Purpose == desk.MailAnswer && queued && p.Now() < e.HoldUntil
 	view.UndoMillis = e.HoldUntil.Sub(p.Now()).Milliseconds()
 	view.CanUse = usableInReply(t.Ticket, e)
-	view.Doubt = e.Mail == desk.OutDoubtful
+	view.Doubt = e.Mail == desk.OutUnconfirmed
 	view.Resend = rd.CanResend(e)
 	if delivery == desk.OutCaptured && p.capturesMail() { // expected in the demo
 		view.Look = "wait"

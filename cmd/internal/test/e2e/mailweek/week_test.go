@@ -87,9 +87,9 @@ func newWeek(t *testing.T) *week {
 			t.Fatal(err)
 		}
 		testenv.Eventually(t, "the account is tested", func() bool {
-			var found desk.MailFindings
+			var found desk.MailTestResult
 			w.desk.Read(func(r desk.Reader) error {
-				found = r.MailFindings(id)
+				found = r.MailTestResult(id)
 				return nil
 			})
 			return found.Arrived

@@ -18,7 +18,7 @@ func (noMailServer) Accounts(r desk.Reader) []*desk.MailAccount { return r.MailA
 // fakeMailer records the email that the pages send.
 type fakeMailer Library
 
-func (p *fakeMailer) Notify(_ context.Context, n desk.Letter) error {
+func (p *fakeMailer) Notify(_ context.Context, n desk.SystemMail) error {
 	if p.MailErr == nil {
 		p.Mails = append(p.Mails, n)
 	}
@@ -84,8 +84,8 @@ func (p *FakeMailProvider) FinishSignIn(_ context.Context, _ desk.Actor, _, stat
 	return state, nil
 }
 
-func (p *FakeMailProvider) BeginDevice(_ context.Context, _ desk.Actor, id string) (desk.MailCode, error) {
-	return desk.MailCode{URL: "https://provider.example/device", Code: "ABCD-EFGH", Handle: id}, nil
+func (p *FakeMailProvider) BeginDevice(_ context.Context, _ desk.Actor, id string) (desk.MailDeviceCode, error) {
+	return desk.MailDeviceCode{URL: "https://provider.example/device", Code: "ABCD-EFGH", Handle: id}, nil
 }
 
 func (p *FakeMailProvider) FinishDevice(_ context.Context, _ desk.Actor, handle string) (string, error) {
@@ -102,7 +102,7 @@ func (p *FakeMailProvider) ViewMailbox(ctx context.Context, by desk.Actor, id st
 			v = desk.MailboxView{
 				Address: a.MailboxUser(),
 				Version: a.Version,
-				Newest:  []desk.Headline{{Subject: "Renewal <b>please</b>", Received: desk.TimeOf(time.Now())}, {}},
+				Newest:  []desk.MailSummary{{Subject: "Renewal <b>please</b>", Received: desk.TimeOf(time.Now())}, {}},
 			}
 		}
 

@@ -209,7 +209,7 @@ func (h *FakeWebhooks) AddWebhook(ctx context.Context, by desk.Actor, x desk.New
 	}
 
 	id = string(x.Kind)
-	if x.Kind == desk.WebhookProgram {
+	if x.Kind == desk.WebhookJSON {
 		id = "library.example"
 		secret = "whsec_c2VjcmV0"
 	}

@@ -37,7 +37,7 @@ type Library struct {
 	Service       *session.Service
 	Admin         *admin.Pages
 	Frame         *web.Server
-	Mails         []desk.Letter
+	Mails         []desk.SystemMail
 	MailErr       error    // what mailing fails with
 	PatronReplies []string // what was answered as a patron: "ID text"
 }

@@ -67,8 +67,8 @@ func (l *Library) ClaimMail(mail uint64) {
 	l.Do("", &desk.ClaimMail{ID: mail, Term: 7})
 }
 
-// LetterBody is a sample outgoing email.
-const LetterBody = "From: =?utf-8?q?Willow_Library?= <help@library.example>\r\nTo: pat@patron.example\r\n" +
+// SystemMailBody is a sample outgoing email.
+const SystemMailBody = "From: =?utf-8?q?Willow_Library?= <help@library.example>\r\nTo: pat@patron.example\r\n" +
 	"Subject: =?utf-8?q?Re:_caf=C3=A9_=5B#1=5D?=\r\nMIME-Version: 1.0\r\nContent-Type: multipart/alternative; boundary=b12345678\r\n\r\n" +
 	"--b12345678\r\nContent-Type: text/plain; charset=utf-8; format=flowed\r\nContent-Transfer-Encoding: quoted-printable\r\n\r\n" +
 	"Dear Pat, the caf=C3=A9 is=20\r\nopen.\r\n\r\n<script>alert(1)</script>\r\n\r\n--b12345678\r\nContent-Type: text/html\r\n\r\n<p>no</p>\r\n--b12345678--\r\n"
