@@ -14,21 +14,21 @@ import (
 	"refdesk/search/faq"
 )
 
-// Answers suggests answers to a question from three sources: published FAQs, staff answers to
+// AnswerSuggester suggests answers to a question from three sources: published FAQs, staff answers to
 // similar questions, and saved replies.
-type Answers struct {
-	finder  *Finder
-	faqs    *FAQs
-	replies replyCache
+type AnswerSuggester struct {
+	searcher *Searcher
+	faqs     *FAQs
+	replies  replyCache
 }
 
-// NewAnswers returns an Answers that searches finder and faqs.
-func NewAnswers(finder *Finder, faqs *FAQs) *Answers {
-	return &Answers{finder: finder, faqs: faqs, replies: replyCache{indexes: map[string]*replyIndex{}}}
+// NewAnswerSuggester returns an AnswerSuggester that searches finder and faqs.
+func NewAnswerSuggester(searcher *Searcher, faqs *FAQs) *AnswerSuggester {
+	return &AnswerSuggester{searcher: searcher, faqs: faqs, replies: replyCache{indexes: map[string]*replyIndex{}}}
 }
 
 const (
-	maxProposals = 8
+	maxSuggestions = 8
 	// maxPerSource keeps one source from crowding out the others.
 	maxPerSource = 5
 	// maxQuestionsRead limits how many earlier questions are read for their answers.
@@ -41,9 +41,9 @@ const minSimilarConfidence, minFurtherConfidence = 0.4, 0.45
 // Propose returns suggested answers to question, best first. If question is empty, it uses the
 // patron's latest question in the chat or ticket with the given number. Results respect the actor's
 // permissions.
-func (a *Answers) Propose(
+func (a *AnswerSuggester) Propose(
 	ctx context.Context, actor desk.Actor, number uint64, question string,
-) ([]desk.Proposal, error) {
+) ([]desk.SuggestedAnswer, error) {
 	questions := []string{question}
 	if strings.TrimSpace(question) == "" {
 		var err error
@@ -53,33 +53,33 @@ func (a *Answers) Propose(
 		}
 	}
 
-	return firstAnswered(questions, func(q string) ([]desk.Proposal, error) { return a.find(ctx, actor, number, q) })
+	return firstAnswered(questions, func(q string) ([]desk.SuggestedAnswer, error) { return a.find(ctx, actor, number, q) })
 }
 
 // ProposeFAQs is like Propose for the patron's question, but only searches the FAQs.
-func (a *Answers) ProposeFAQs(ctx context.Context, actor desk.Actor, number uint64) ([]desk.Proposal, error) {
+func (a *AnswerSuggester) ProposeFAQs(ctx context.Context, actor desk.Actor, number uint64) ([]desk.SuggestedAnswer, error) {
 	questions, err := a.patronQuestions(ctx, actor, number)
 	if err != nil {
 		return nil, err
 	}
 
-	libraries, err := desk.Get(ctx, a.finder.store, actor, func(r desk.Reader) []string { return r.FAQLibraries(number) })
+	libraries, err := desk.Get(ctx, a.searcher.store, actor, func(r desk.Reader) []string { return r.FAQLibraries(number) })
 	if err != nil {
 		return nil, err
 	}
 
-	return firstAnswered(questions, func(q string) ([]desk.Proposal, error) {
-		staffOnly, err := desk.Get(ctx, a.finder.store, actor, func(r desk.Reader) []desk.Proposal {
-			return a.finder.proposeStaffFAQs(r, number, q)
+	return firstAnswered(questions, func(q string) ([]desk.SuggestedAnswer, error) {
+		staffOnly, err := desk.Get(ctx, a.searcher.store, actor, func(r desk.Reader) []desk.SuggestedAnswer {
+			return a.searcher.proposeStaffFAQs(r, number, q)
 		})
-		return bestProposals(append(a.faqs.propose(q, libraries), staffOnly...)), err
+		return bestSuggestions(append(a.faqs.propose(q, libraries), staffOnly...)), err
 	})
 }
 
 // firstAnswered returns the proposals for the first question that has any besides weak ones. The weak
 // ones are those of the first question that has any at all.
-func firstAnswered(questions []string, propose func(string) ([]desk.Proposal, error)) (closest []desk.Proposal, _ error) {
-	isWeak := func(p desk.Proposal) bool { return p.Weak }
+func firstAnswered(questions []string, propose func(string) ([]desk.SuggestedAnswer, error)) (closest []desk.SuggestedAnswer, _ error) {
+	isWeak := func(p desk.SuggestedAnswer) bool { return p.Weak }
 	same := func(a, b string) bool { return strings.TrimSpace(a) == strings.TrimSpace(b) }
 	for _, q := range slices.CompactFunc(questions, same) {
 		found, err := propose(q)
@@ -91,8 +91,8 @@ func firstAnswered(questions []string, propose func(string) ([]desk.Proposal, er
 		if len(closest) == 0 {
 			closest = found
 		} else {
-			closest = slices.Concat(strong, slices.DeleteFunc(closest, func(p desk.Proposal) bool {
-				return slices.ContainsFunc(strong, func(s desk.Proposal) bool { return s.Slug == p.Slug })
+			closest = slices.Concat(strong, slices.DeleteFunc(closest, func(p desk.SuggestedAnswer) bool {
+				return slices.ContainsFunc(strong, func(s desk.SuggestedAnswer) bool { return s.Slug == p.Slug })
 			}))
 		}
 		if len(strong) > 0 {
@@ -102,24 +102,24 @@ func firstAnswered(questions []string, propose func(string) ([]desk.Proposal, er
 	return closest, nil
 }
 
-// bestProposals sorts proposals and keeps maxProposals, plus any of the closest FAQs that rank lower.
-func bestProposals(all []desk.Proposal) (out []desk.Proposal) {
-	slices.SortStableFunc(all, func(a, b desk.Proposal) int { return cmp.Compare(b.Fit, a.Fit) })
+// bestSuggestions sorts proposals and keeps maxSuggestions, plus any of the closest FAQs that rank lower.
+func bestSuggestions(all []desk.SuggestedAnswer) (out []desk.SuggestedAnswer) {
+	slices.SortStableFunc(all, func(a, b desk.SuggestedAnswer) int { return cmp.Compare(b.Fit, a.Fit) })
 	faqs := 0
 	for i, p := range all {
-		isFAQ := p.Kind == desk.ProposedFAQ
+		isFAQ := p.Kind == desk.SuggestedFAQ
 		if isFAQ {
 			faqs++
 		}
-		if i < maxProposals || (isFAQ && faqs <= faq.Closest) {
+		if i < maxSuggestions || (isFAQ && faqs <= faq.Closest) {
 			out = append(out, p)
 		}
 	}
 	return out
 }
 
-func (a *Answers) find(ctx context.Context, actor desk.Actor, number uint64, question string) ([]desk.Proposal, error) {
-	depts, err := desk.Read(ctx, a.finder.store, actor, func(r desk.Reader) ([]string, error) {
+func (a *AnswerSuggester) find(ctx context.Context, actor desk.Actor, number uint64, question string) ([]desk.SuggestedAnswer, error) {
+	depts, err := desk.Read(ctx, a.searcher.store, actor, func(r desk.Reader) ([]string, error) {
 		return sourceDepartments(r, actor, number)
 	})
 	if err != nil {
@@ -128,19 +128,19 @@ func (a *Answers) find(ctx context.Context, actor desk.Actor, number uint64, que
 
 	var questions []similarQuestion
 	if depts == nil || len(depts) > 0 {
-		questions, err = a.finder.index.findSimilar(ctx, question, depts)
+		questions, err = a.searcher.index.findSimilar(ctx, question, depts)
 		if err != nil {
 			return nil, fmt.Errorf("find similar questions: %w", err)
 		}
 	}
 
-	libraries, err := desk.Get(ctx, a.finder.store, actor, func(r desk.Reader) []string { return r.FAQLibraries(number) })
+	libraries, err := desk.Get(ctx, a.searcher.store, actor, func(r desk.Reader) []string { return r.FAQLibraries(number) })
 	if err != nil {
 		return nil, err
 	}
 
 	out := a.faqs.propose(question, libraries) // outside a transaction, since it may wait for the model
-	err = a.finder.store.View(ctx, actor, func(r desk.Reader) error {
+	err = a.searcher.store.View(ctx, actor, func(r desk.Reader) error {
 		savedReply, err := a.replies.propose(r, actor.ID, number, a.faqs, question)
 		if err != nil {
 			return err
@@ -150,11 +150,11 @@ func (a *Answers) find(ctx context.Context, actor desk.Actor, number uint64, que
 		builder := &answerBuilder{r: r, langs: a.faqs.languages, public: a.faqs.current.Load().public}
 		answers, err := builder.answers(questions, number, out)
 		out = append(out, answers...)
-		out = append(out, a.finder.proposeStaffFAQs(r, number, question)...)
+		out = append(out, a.searcher.proposeStaffFAQs(r, number, question)...)
 		return err
 	})
 
-	return bestProposals(out), err
+	return bestSuggestions(out), err
 }
 
 // sourceDepartments returns the departments whose past answers may be suggested for a chat or
@@ -175,14 +175,14 @@ func sourceDepartments(r desk.Reader, actor desk.Actor, number uint64) ([]string
 
 // propose returns the closest FAQs and any others that match a question, among the shared ones and
 // those of the given libraries.
-func (f *FAQs) propose(question string, libraries []string) (out []desk.Proposal) {
+func (f *FAQs) propose(question string, libraries []string) (out []desk.SuggestedAnswer) {
 	set := f.current.Load()
 	for i, h := range f.Closest(question, FAQOptions{Limit: maxPerSource, Libraries: libraries}).Hits {
 		e, known := set.entries[h.Slug] // the FAQs may have been replaced since
 		weak := h.Score < confidenceThreshold(faq.Possible, i)
 		if known && (!weak || i < faq.Closest) {
-			out = append(out, desk.Proposal{
-				Kind:  desk.ProposedFAQ,
+			out = append(out, desk.SuggestedAnswer{
+				Kind:  desk.SuggestedFAQ,
 				Title: e.Question,
 				Text:  e.Answer,
 				Slug:  e.ID,
@@ -213,9 +213,9 @@ const maxMessagesRead = 400
 
 // patronQuestions returns two candidate questions from a chat or ticket: the patron's latest
 // messages with content, and their first.
-func (a *Answers) patronQuestions(ctx context.Context, actor desk.Actor, number uint64) (out []string, err error) {
+func (a *AnswerSuggester) patronQuestions(ctx context.Context, actor desk.Actor, number uint64) (out []string, err error) {
 	var messages []message
-	err = a.finder.store.View(ctx, actor, func(r desk.Reader) (err error) {
+	err = a.searcher.store.View(ctx, actor, func(r desk.Reader) (err error) {
 		messages, _, err = readMessages(r, number)
 		return err
 	})

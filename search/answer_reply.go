@@ -34,7 +34,7 @@ var replySeed = maphash.MakeSeed()
 // given chat or ticket.
 func (c *replyCache) propose(
 	r desk.Reader, account string, number uint64, faqs *FAQs, question string,
-) (out []desk.Proposal, err error) {
+) (out []desk.SuggestedAnswer, err error) {
 	all, err := r.SavedRepliesFor(number)
 	if desk.IgnoreHidden(err) != nil || len(all) == 0 {
 		return nil, desk.IgnoreHidden(err)
@@ -46,7 +46,7 @@ func (c *replyCache) propose(
 		}
 		for _, reply := range all {
 			if reply.Name == m.ID {
-				out = append(out, desk.Proposal{
+				out = append(out, desk.SuggestedAnswer{
 					Kind:  desk.SuggestedSavedReply,
 					Title: reply.Name,
 					Text:  reply.Text,

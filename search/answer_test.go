@@ -34,15 +34,15 @@ func (td *testDesk) converse(open *desk.OpenChat, lines ...string) uint64 {
 }
 
 // proposalTexts returns the texts of the suggested answers, by kind.
-func (td *testDesk) proposalTexts(account string, number uint64, question string) map[desk.ProposalKind][]string {
+func (td *testDesk) proposalTexts(account string, number uint64, question string) map[desk.SuggestedAnswerSource][]string {
 	td.t.Helper()
 	td.waitIndexed()
-	found, err := NewAnswers(td.finder, td.faqs).Propose(td.t.Context(), desk.StaffActor(account, ""), number, question)
+	found, err := NewAnswerSuggester(td.finder, td.faqs).Propose(td.t.Context(), desk.StaffActor(account, ""), number, question)
 	if err != nil {
 		td.t.Fatal(err)
 	}
 
-	out := map[desk.ProposalKind][]string{}
+	out := map[desk.SuggestedAnswerSource][]string{}
 	for _, p := range found {
 		out[p.Kind] = append(out[p.Kind], p.Text)
 	}
@@ -70,25 +70,25 @@ func TestProposeSuggestsAnswers(t *testing.T) {
 		Question:   "Hi! Can I renew an atlas?",
 	}).Chat
 
-	want := map[desk.ProposalKind][]string{
-		desk.ProposedFAQ:         {"Under **My account**."},
-		desk.ProposedAnswer:      {"An atlas renews by itself, until somebody reserves it.\nYou get a mail then."},
+	want := map[desk.SuggestedAnswerSource][]string{
+		desk.SuggestedFAQ:        {"Under **My account**."},
+		desk.SuggestedPastAnswer: {"An atlas renews by itself, until somebody reserves it.\nYou get a mail then."},
 		desk.SuggestedSavedReply: {"You can renew what nobody waits for."},
 	}
 	if diff := cmp.Diff(want, f.proposalTexts("ana", waiting, "")); diff != "" {
 		t.Errorf("mismatch (-want +got):\n%s", diff)
 	}
-	if got := f.proposalTexts("ana", 0, "where's the microfilm?")[desk.ProposedAnswer]; !cmp.Equal(got, []string{"In the cellar, behind the door."}) {
+	if got := f.proposalTexts("ana", 0, "where's the microfilm?")[desk.SuggestedPastAnswer]; !cmp.Equal(got, []string{"In the cellar, behind the door."}) {
 		t.Errorf("a question in the middle of a chat: %q", got)
 	}
-	if got := f.proposalTexts("dora", 0, "Can I renew an atlas?"); got[desk.ProposedAnswer] != nil || got[desk.ProposedFAQ] == nil {
+	if got := f.proposalTexts("dora", 0, "Can I renew an atlas?"); got[desk.SuggestedPastAnswer] != nil || got[desk.SuggestedFAQ] == nil {
 		t.Errorf("dora, of another department: %q", got)
 	}
 	f.do(patron, &desk.PostChatMessage{Chat: waiting, ID: "4", Kind: desk.TextMessage, Text: "hello?"})
-	if got := f.proposalTexts("ana", waiting, ""); got[desk.ProposedAnswer] == nil {
+	if got := f.proposalTexts("ana", waiting, ""); got[desk.SuggestedPastAnswer] == nil {
 		t.Errorf("after a line that asks nothing: %q", got)
 	}
-	_, err := NewAnswers(f.finder, f.faqs).Propose(t.Context(), desk.StaffActor("dora", ""), waiting, "")
+	_, err := NewAnswerSuggester(f.finder, f.faqs).Propose(t.Context(), desk.StaffActor("dora", ""), waiting, "")
 	if !errors.Is(err, &desk.Error{Code: desk.NotFound}) {
 		t.Errorf("dora asks for a chat that isn't hers: %v", err)
 	}

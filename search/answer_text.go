@@ -24,8 +24,8 @@ type answerBuilder struct {
 // answers returns the answers to questions, in the same order. It skips near-duplicates of existing
 // proposals, and the chat or ticket numbered except.
 func (b *answerBuilder) answers(
-	questions []similarQuestion, except uint64, existing []desk.Proposal,
-) (out []desk.Proposal, err error) {
+	questions []similarQuestion, except uint64, existing []desk.SuggestedAnswer,
+) (out []desk.SuggestedAnswer, err error) {
 	known := make([]map[string]bool, 0, len(existing))
 	for _, p := range existing {
 		if !p.Weak {
@@ -61,15 +61,15 @@ func (b *answerBuilder) answers(
 }
 
 // answer collects the staff replies to q, up to the patron's next message with content.
-func (b *answerBuilder) answer(q similarQuestion) (desk.Proposal, error) {
+func (b *answerBuilder) answer(q similarQuestion) (desk.SuggestedAnswer, error) {
 	messages, info, err := readMessages(b.r, q.chat)
 	at := slices.IndexFunc(messages, func(msg message) bool { return msg.id == q.id })
 	if err != nil || at < 0 || info.private {
-		return desk.Proposal{}, err
+		return desk.SuggestedAnswer{}, err
 	}
 
 	m := b.newMasker(info, messages)
-	p := desk.Proposal{Kind: desk.ProposedAnswer, Number: q.chat, Ticket: info.ticket, Fit: q.confidence}
+	p := desk.SuggestedAnswer{Kind: desk.SuggestedPastAnswer, Number: q.chat, Ticket: info.ticket, Fit: q.confidence}
 	var parts []string
 	for _, msg := range messages[at+1:] {
 		if msg.fromPatron {

@@ -13,7 +13,7 @@ import (
 	index "github.com/blevesearch/bleve_index_api"
 )
 
-// Stored fields that let the Follower skip work. A document without them is simply indexed again.
+// Stored fields that let the Indexer skip work. A document without them is simply indexed again.
 const (
 	checksumField = "sum"    // Doc.checksum
 	headerField   = "header" // Doc.header

@@ -138,7 +138,7 @@ func matchingDetails(a analyzer, queryTerms map[string]bool, details []detail) (
 		if len(queryTerms) == 0 || len(out) == messagesPerChat {
 			break
 		}
-		if text := excerpt(a, queryTerms, d.text, excerptSize); len(text.Marks) > 0 {
+		if text := excerpt(a, queryTerms, d.text, excerptSize); len(text.Highlights) > 0 {
 			out = append(out, desk.MatchingMessage{Name: d.label, Text: text})
 		}
 	}

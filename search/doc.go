@@ -3,7 +3,7 @@
 // Package search provides full-text search over transcripts, tickets and FAQs.
 //
 // An Index is derived data and can always be rebuilt from the store. Change writes each batch
-// together with its event sequence number, so after a crash Applied tells the Follower where to
+// together with its event sequence number, so after a crash Applied tells the Indexer where to
 // resume. Search offers multi-field BM25 ranking, spelling correction, sorting by date, pagination,
 // grouping by chat, and facet counts.
 //

@@ -13,7 +13,7 @@ import (
 
 // highlight is an occurrence of a query term in a text.
 type highlight struct {
-	desk.Mark
+	desk.Highlight
 	term string
 }
 
@@ -26,7 +26,7 @@ func excerpt(a analyzer, queryTerms map[string]bool, text string, size int) desk
 	head := desk.CutBytes(text, maxHighlightBytes)
 	var found []highlight
 	add := func(start, end int, term string) {
-		if m := (highlight{desk.Mark{Start: start, End: end}, term}); queryTerms[term] && !slices.Contains(found, m) {
+		if m := (highlight{desk.Highlight{Start: start, End: end}, term}); queryTerms[term] && !slices.Contains(found, m) {
 			found = append(found, m)
 		}
 	}
@@ -51,7 +51,7 @@ func excerpt(a analyzer, queryTerms map[string]bool, text string, size int) desk
 	slices.SortFunc(found, func(a, b highlight) int {
 		return cmp.Or(cmp.Compare(a.Start, b.Start), cmp.Compare(a.End, b.End))
 	})
-	found = slices.CompactFunc(found, func(a, b highlight) bool { return a.Mark == b.Mark })
+	found = slices.CompactFunc(found, func(a, b highlight) bool { return a.Highlight == b.Highlight })
 
 	from, to := bestWindow(head, found, size)
 	out := desk.Excerpt{Text: text[from:to], Cut: from > 0, More: to < len(text)}
@@ -63,10 +63,10 @@ func excerpt(a analyzer, queryTerms map[string]bool, text string, size int) desk
 
 		start := m.Start - from
 		end := m.End - from
-		if n := len(out.Marks); n > 0 && start < out.Marks[n-1].End { // bigrams overlap
-			out.Marks[n-1].End = max(out.Marks[n-1].End, end)
+		if n := len(out.Highlights); n > 0 && start < out.Highlights[n-1].End { // bigrams overlap
+			out.Highlights[n-1].End = max(out.Highlights[n-1].End, end)
 		} else {
-			out.Marks = append(out.Marks, desk.Mark{Start: start, End: end})
+			out.Highlights = append(out.Highlights, desk.Highlight{Start: start, End: end})
 		}
 	}
 

@@ -17,7 +17,7 @@ import (
 	"refdesk/search/internal/minilm"
 )
 
-// FAQs is an in-memory search over the published FAQs. The Follower reloads it at startup and
+// FAQs is an in-memory search over the published FAQs. The Indexer reloads it at startup and
 // whenever an FAQ changes.
 type FAQs struct {
 	languages []*analysis.Language
@@ -126,7 +126,7 @@ const chanceScore = 0.1
 // Relevant reports whether any hit shares a word with the query, or is closer than by chance.
 func (a Answer) Relevant() bool {
 	return slices.ContainsFunc(a.Hits, func(h desk.FAQHit) bool {
-		return h.Score >= chanceScore || len(h.Question.Marks) > 0 || len(h.Answer.Marks) > 0
+		return h.Score >= chanceScore || len(h.Question.Highlights) > 0 || len(h.Answer.Highlights) > 0
 	})
 }
 

@@ -58,7 +58,7 @@ func TestALibraryHasItsOwnSynonyms(t *testing.T) {
 			Answer:   "By the door.",
 			State:    desk.FAQPublished,
 		}}),
-		(&Follower{store: s, node: desk.NodeActor("n0"), faqs: f, index: &Index{}}).reloadFAQs(t.Context()),
+		(&Indexer{store: s, node: desk.NodeActor("n0"), faqs: f, index: &Index{}}).reloadFAQs(t.Context()),
 	)
 	if err != nil {
 		t.Fatal(err)

@@ -22,7 +22,7 @@ func TestFAQsMatchRenderedWords(t *testing.T) {
 		})
 
 		for _, hit := range f.Answer(query, FAQOptions{}).Hits {
-			if hit.Slug == "archive" && len(hit.Answer.Marks) > 0 {
+			if hit.Slug == "archive" && len(hit.Answer.Highlights) > 0 {
 				return hit.Score
 			}
 		}
@@ -51,8 +51,8 @@ func TestStaffFAQsMatchRenderedWords(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	finder := NewFinder(&Follower{store: store, faqs: NewFAQs(renderFake)})
-	hits, err := finder.StaffFAQs(t.Context(), desk.StaffActor("nils", ""), 0, "zoe")
+	searcher := NewSearcher(&Indexer{store: store, faqs: NewFAQs(renderFake)})
+	hits, err := searcher.StaffFAQs(t.Context(), desk.StaffActor("nils", ""), 0, "zoe")
 	if err != nil || len(hits) != 1 || !hits[0].Likely {
 		t.Errorf("got %+v, %v; want one likely hit", hits, err)
 	}

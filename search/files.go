@@ -35,7 +35,7 @@ type Extractor func(ctx context.Context, name, mediaType string, file []byte) (s
 // A line or entry is first indexed with only its file names and flagged as Unread. The flag is
 // stored in the index, so it survives a restart. A background goroutine then extracts the files one
 // at a time. Their text becomes part of the same document and is deleted with it.
-func (f *Follower) ReadFiles(files Files, extractor Extractor) {
+func (f *Indexer) ReadFiles(files Files, extractor Extractor) {
 	f.files = files
 	f.extract = extractor
 }
@@ -59,7 +59,7 @@ var extractJob = lifetime.Job{
 }
 
 // extractLoop extracts the files of pending documents until ctx is done.
-func (f *Follower) extractLoop(ctx context.Context) {
+func (f *Indexer) extractLoop(ctx context.Context) {
 	type failure struct {
 		err     error
 		retryAt time.Time
@@ -91,7 +91,7 @@ func (f *Follower) extractLoop(ctx context.Context) {
 }
 
 // extractFiles extracts the files of one document and indexes their text.
-func (f *Follower) extractFiles(ctx context.Context, doc pendingDoc) error {
+func (f *Indexer) extractFiles(ctx context.Context, doc pendingDoc) error {
 	b := newBatch(nil)
 	b.appendTo = f.index
 	listFiles := func(r desk.Reader) ([]fileRef, error) { return messageFile(r, doc) }
@@ -232,7 +232,7 @@ func fileNames(files []fileRef) string {
 	return names.String()
 }
 
-func (f *Follower) textOf(ctx context.Context, x fileRef) (string, error) {
+func (f *Indexer) textOf(ctx context.Context, x fileRef) (string, error) {
 	if x.size > extract.MaxFile {
 		return "", nil
 	}
@@ -246,7 +246,7 @@ func (f *Follower) textOf(ctx context.Context, x fileRef) (string, error) {
 	return strings.ReplaceAll(text, fileSeparator, "\n"), err
 }
 
-func (f *Follower) load(ctx context.Context, x fileRef, w io.Writer) error {
+func (f *Indexer) load(ctx context.Context, x fileRef, w io.Writer) error {
 	if x.attachment >= 0 {
 		return f.files.Attachment(ctx, x.hash, x.attachment, w)
 	}
@@ -262,7 +262,7 @@ func (f *Follower) load(ctx context.Context, x fileRef, w io.Writer) error {
 
 // indexedFileText returns a function for batch.fileText that yields previously indexed text. If a
 // document's body has changed, its file text counts as unknown and is extracted again.
-func (f *Follower) indexedFileText(ctx context.Context) func(desk.Reader, string, string) (string, bool, error) {
+func (f *Indexer) indexedFileText(ctx context.Context) func(desk.Reader, string, string) (string, bool, error) {
 	return func(_ desk.Reader, docID, body string) (string, bool, error) {
 		kept, err := f.index.storedText(ctx, docID)
 		files, known := strings.CutPrefix(kept, body+fileSeparator)

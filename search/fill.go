@@ -38,7 +38,7 @@ type fillState struct {
 }
 
 // Progress returns a notice for users while Building is true, and otherwise "".
-func (f *Follower) Progress() string {
+func (f *Indexer) Progress() string {
 	if fill := f.fill.Load(); fill != nil && fill.total > 0 {
 		percent := 100 * (fill.total - len(fill.remaining)) / fill.total
 		return fmt.Sprintf("The search index is being built (%d%% done), so older chats and tickets may be missing.", percent)
@@ -50,7 +50,7 @@ func (f *Follower) Progress() string {
 }
 
 // startFill empties the index, and returns the cursor from which to follow events meanwhile.
-func (f *Follower) startFill(ctx context.Context) (at desk.Cursor, err error) {
+func (f *Indexer) startFill(ctx context.Context) (at desk.Cursor, err error) {
 	f.indexMu.Lock()
 	defer f.indexMu.Unlock()
 
@@ -76,7 +76,7 @@ func (f *Follower) startFill(ctx context.Context) (at desk.Cursor, err error) {
 }
 
 // continueFill indexes the next batch of a fill, if there is one, and completes it after the last.
-func (f *Follower) continueFill(ctx context.Context) error {
+func (f *Indexer) continueFill(ctx context.Context) error {
 	fill := f.fill.Load()
 	if fill == nil {
 		return nil
@@ -106,7 +106,7 @@ func (f *Follower) continueFill(ctx context.Context) error {
 }
 
 // indexSome indexes one batch from the start of list, and returns the rest.
-func (f *Follower) indexSome(ctx context.Context, list []conversationRef) ([]conversationRef, error) {
+func (f *Indexer) indexSome(ctx context.Context, list []conversationRef) ([]conversationRef, error) {
 	f.indexMu.Lock()
 	defer f.indexMu.Unlock()
 

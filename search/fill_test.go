@@ -19,7 +19,7 @@ import (
 // steppedStore pauses a follower at its first read after each batch of a fill.
 type steppedStore struct {
 	desk.Store
-	follower *Follower
+	follower *Indexer
 	last     *fillState
 	paused   chan struct{}
 	resume   chan struct{}
@@ -47,10 +47,10 @@ func (td *testDesk) startSteppedFill() (step func()) {
 	}
 
 	store := &steppedStore{Store: td.Store, paused: make(chan struct{}), resume: make(chan struct{})}
-	store.follower = NewFollower(x, td.faqs, store, "n0", slog.New(slog.DiscardHandler))
+	store.follower = NewIndexer(x, td.faqs, store, "n0", slog.New(slog.DiscardHandler))
 	td.index = x
 	td.follower = store.follower
-	td.finder = NewFinder(td.follower)
+	td.finder = NewSearcher(td.follower)
 
 	ctx, cancel := context.WithCancel(context.Background())
 	var wg sync.WaitGroup

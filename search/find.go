@@ -16,19 +16,19 @@ import (
 	"refdesk/search/query"
 )
 
-// Finder runs searches for staff. It checks every hit against the store, to enforce permissions and
+// Searcher runs searches for staff. It checks every hit against the store, to enforce permissions and
 // drop records deleted since indexing.
-type Finder struct {
+type Searcher struct {
 	index          *Index
 	store          desk.Store
-	follower       *Follower
+	follower       *Indexer
 	catchUpTimeout time.Duration // how long a search waits for the follower
 }
 
-// NewFinder returns a Finder over f's index. Searches wait briefly for f to catch up, so that users
+// NewSearcher returns a Searcher over f's index. Searches wait briefly for f to catch up, so that users
 // find their latest changes.
-func NewFinder(f *Follower) *Finder {
-	return &Finder{index: f.index, store: f.store, follower: f, catchUpTimeout: defaultCatchUpTimeout}
+func NewSearcher(f *Indexer) *Searcher {
+	return &Searcher{index: f.index, store: f.store, follower: f, catchUpTimeout: defaultCatchUpTimeout}
 }
 
 // How long a search waits for pending events to be indexed.
@@ -40,7 +40,7 @@ const (
 const laggingRemark = "The latest changes are not indexed yet, so results may be incomplete."
 
 // catchUp waits for the follower, and reports whether all events so far are indexed.
-func (f *Finder) catchUp(ctx context.Context) bool {
+func (f *Searcher) catchUp(ctx context.Context) bool {
 	timeout := f.catchUpTimeout
 	if f.follower.stalled() {
 		timeout = backlogCatchUpTimeout
@@ -53,9 +53,9 @@ func (f *Finder) catchUp(ctx context.Context) bool {
 }
 
 // Find searches the chats and tickets that actor may read, and the FAQs.
-func (f *Finder) Find(
+func (f *Searcher) Find(
 	ctx context.Context, actor desk.Actor, text string, opts Options,
-) (page desk.Findings, err error) {
+) (page desk.SearchResults, err error) {
 	ctx = ForRequest(ctx)
 	current := opts.After != "" || f.catchUp(ctx)
 
@@ -167,7 +167,7 @@ func (f *Finder) Find(
 // search runs q with its date expressions turned into filters, and updates q and page.Remarks to
 // match. If only the literal query has exact matches, it returns those instead. So it does with the
 // partial matches of a sentence, where "yesterday" is the patron's word.
-func (f *Finder) search(ctx context.Context, q *query.Query, page *desk.Findings, opts Options) (Result, error) {
+func (f *Searcher) search(ctx context.Context, q *query.Query, page *desk.SearchResults, opts Options) (Result, error) {
 	timed, remarks := q.Timed(opts.Now.In(opts.Zone))
 	res, err := f.index.Search(ctx, timed, opts)
 	if err == nil && len(remarks) > 0 && !res.Exact {
@@ -187,7 +187,7 @@ func (f *Finder) search(ctx context.Context, q *query.Query, page *desk.Findings
 
 // addMessages supplies excerpts for hits that matched only across several lines, using the best lines
 // that contain any query word.
-func (f *Finder) addMessages(ctx context.Context, hits []Hit, q query.Query, opts Options) error {
+func (f *Searcher) addMessages(ctx context.Context, hits []Hit, q query.Query, opts Options) error {
 	q.Filters = nil
 	noExcerpt := map[uint64]*Hit{}
 	for i, h := range hits {
@@ -222,7 +222,7 @@ const minFAQMatch = 0.3
 
 // likelyAnswers returns the FAQs that may well answer q, and related ones. It returns nil if q has
 // filters, which apply only to chats and tickets.
-func (f *Finder) likelyAnswers(ctx context.Context, actor desk.Actor, q query.Query, libraries []string) ([]desk.FAQHit, error) {
+func (f *Searcher) likelyAnswers(ctx context.Context, actor desk.Actor, q query.Query, libraries []string) ([]desk.FAQHit, error) {
 	if len(q.Filters) > 0 {
 		return nil, nil
 	}
@@ -257,7 +257,7 @@ func (f *Finder) likelyAnswers(ctx context.Context, actor desk.Actor, q query.Qu
 // isRelatedFAQ reports whether a weak hit is on the same subject as best, a likely answer. Its score
 // does not tell, because that estimates whether it is the answer.
 func isRelatedFAQ(r desk.Reader, hit, best desk.FAQHit) bool {
-	if hit.Score >= chanceScore || len(hit.Question.Marks) > 0 {
+	if hit.Score >= chanceScore || len(hit.Question.Highlights) > 0 {
 		return true
 	}
 
@@ -304,8 +304,8 @@ func searchableDepartments(r desk.Reader, actor desk.Actor) (out []string, membe
 }
 
 // resolveHit loads the chat or ticket behind a hit, subject to r's permissions.
-func resolveHit(r desk.Reader, h Hit) (desk.FindHit, error) {
-	x := desk.FindHit{Number: h.Chat, At: desk.TimeOf(h.Time), Title: h.Title, Text: h.Text, Details: h.Details}
+func resolveHit(r desk.Reader, h Hit) (desk.SearchHit, error) {
+	x := desk.SearchHit{Number: h.Chat, At: desk.TimeOf(h.Time), Title: h.Title, Text: h.Text, Details: h.Details}
 	for _, l := range h.Messages {
 		x.Messages = append(x.Messages, desk.MatchingMessage{
 			At: desk.TimeOf(l.Time), Text: l.Text, Role: l.Role, By: l.By, Name: l.Name,

@@ -13,7 +13,7 @@ import (
 	"refdesk/search/query"
 )
 
-func (td *testDesk) page(text string, kinds ...Kind) desk.Findings {
+func (td *testDesk) page(text string, kinds ...Kind) desk.SearchResults {
 	td.t.Helper()
 	td.waitIndexed()
 	page, err := td.finder.Find(td.t.Context(), ana, text, Options{Kinds: kinds})
@@ -23,7 +23,7 @@ func (td *testDesk) page(text string, kinds ...Kind) desk.Findings {
 	return page
 }
 
-func sortedNumbers(page desk.Findings) string {
+func sortedNumbers(page desk.SearchResults) string {
 	var numbers []string
 	for _, h := range page.Hits {
 		numbers = append(numbers, formatNumber(h.Number))
@@ -148,7 +148,7 @@ func TestStaffFilterFindsImportedColleagues(t *testing.T) {
 	for text, want := range map[string]string{
 		"staff:greta": "1 0", "staff:lindstrom": "0", "staff:Greta Lindström atlas": "0", "-staff:greta": "2", "by:holm": "2",
 	} {
-		q, _, err := (&Finder{index: x.Index}).interpret(t.Context(), nil, text)
+		q, _, err := (&Searcher{index: x.Index}).interpret(t.Context(), nil, text)
 		if got := x.find(q.String(), Options{Mode: All}); err != nil || got != want {
 			t.Errorf("%s: got %q, %v; want %q", text, got, err, want)
 		}
@@ -261,7 +261,7 @@ func TestHitShowsRepliesTogether(t *testing.T) {
 	if len(replies) != maxReplies || !replies[0].Text.More {
 		t.Fatalf("got %+v, want %d replies, the first one shortened", replies, maxReplies)
 	}
-	if last := replies[maxReplies-1]; !strings.HasSuffix(last.Text.Text, "9pm.") || last.By != "ana" || len(last.Text.Marks) != 1 {
+	if last := replies[maxReplies-1]; !strings.HasSuffix(last.Text.Text, "9pm.") || last.By != "ana" || len(last.Text.Highlights) != 1 {
 		t.Errorf("got %+v, want Ana's answer with a highlight", last)
 	}
 }
@@ -281,7 +281,7 @@ func TestProposeListsClosestFAQs(t *testing.T) {
 		"Hi, can anyone help? I have a question": nil,
 		"xyzzy plugh":                            nil,
 	} {
-		found, err := NewAnswers(td.finder, td.faqs).Propose(t.Context(), ana, 0, question)
+		found, err := NewAnswerSuggester(td.finder, td.faqs).Propose(t.Context(), ana, 0, question)
 		var weak []bool
 		for _, p := range found {
 			weak = append(weak, p.Weak)

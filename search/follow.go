@@ -21,9 +21,9 @@ import (
 	"refdesk/search/faq"
 )
 
-// Follower subscribes to the desk's events and keeps an Index and FAQs up to date. It reads as the
+// Indexer subscribes to the desk's events and keeps an Index and FAQs up to date. It reads as the
 // node, with full access; Finder checks permissions at query time.
-type Follower struct {
+type Indexer struct {
 	index     *Index
 	faqs      *FAQs
 	store     desk.Store
@@ -45,9 +45,9 @@ type Follower struct {
 	indexMu      sync.Mutex    // held from reading records until they are indexed
 }
 
-// NewFollower returns a follower for the node with the given id. Run starts it.
-func NewFollower(index *Index, faqs *FAQs, store desk.Store, node string, log *slog.Logger) *Follower {
-	return &Follower{
+// NewIndexer returns a follower for the node with the given id. Run starts it.
+func NewIndexer(index *Index, faqs *FAQs, store desk.Store, node string, log *slog.Logger) *Indexer {
+	return &Indexer{
 		index:        index,
 		faqs:         faqs,
 		store:        store,
@@ -61,23 +61,23 @@ func NewFollower(index *Index, faqs *FAQs, store desk.Store, node string, log *s
 }
 
 // Ready returns a channel that is closed once the events from before Run are indexed.
-func (f *Follower) Ready() <-chan struct{} { return f.ready }
+func (f *Indexer) Ready() <-chan struct{} { return f.ready }
 
 // Building reports whether the index is being built or is working through a backlog, so that
 // searches may miss results.
-func (f *Follower) Building() bool {
+func (f *Indexer) Building() bool {
 	return !lifetime.Closed(f.ready) || f.behind.Load() || f.fill.Load() != nil
 }
 
 // stalled reports whether new events have to wait for a backlog or a retry.
-func (f *Follower) stalled() bool { return f.behind.Load() || f.failure.Load() != nil }
+func (f *Indexer) stalled() bool { return f.behind.Load() || f.failure.Load() != nil }
 
 // LoadingFAQs reports whether FAQ search has yet to get its FAQs. It does not depend on the index.
-func (f *Follower) LoadingFAQs() bool { return !f.hasFAQs.Load() }
+func (f *Indexer) LoadingFAQs() bool { return !f.hasFAQs.Load() }
 
 // Err returns the reason why the index cannot be updated or written to disk, or nil. Both are
 // retried, and the error clears once they succeed. Err does not wait for the index.
-func (f *Follower) Err() error {
+func (f *Indexer) Err() error {
 	if err := f.failure.Load(); err != nil {
 		return *err
 	}
@@ -85,17 +85,17 @@ func (f *Follower) Err() error {
 }
 
 // CatchUp blocks until all events so far are indexed, or ctx is done.
-func (f *Follower) CatchUp(ctx context.Context) {
+func (f *Indexer) CatchUp(ctx context.Context) {
 	f.waitFor(ctx, func(fill *fillState) bool { return fill == nil })
 }
 
 // catchUpEvents is like CatchUp, but waits only for the first batch of a fill.
-func (f *Follower) catchUpEvents(ctx context.Context) {
+func (f *Indexer) catchUpEvents(ctx context.Context) {
 	f.waitFor(ctx, func(fill *fillState) bool { return fill == nil || len(fill.remaining) < fill.total })
 }
 
 // waitFor blocks until the events so far are applied and filled returns true, or ctx is done.
-func (f *Follower) waitFor(ctx context.Context, filled func(*fillState) bool) {
+func (f *Indexer) waitFor(ctx context.Context, filled func(*fillState) bool) {
 	at, err := f.cursor(ctx)
 	for err == nil {
 		moved := f.updated.Next()
@@ -111,7 +111,7 @@ func (f *Follower) waitFor(ctx context.Context, filled func(*fillState) bool) {
 
 // Forget catches up, then purges everything deleted so far from the index files. It rewrites the
 // affected shards, which is too expensive to do on every change.
-func (f *Follower) Forget(ctx context.Context) error {
+func (f *Indexer) Forget(ctx context.Context) error {
 	at, err := f.cursor(ctx)
 	if err != nil {
 		return err
@@ -126,7 +126,7 @@ func (f *Follower) Forget(ctx context.Context) error {
 
 // Run indexes events until ctx is done. It rebuilds the index if that belongs to another epoch or
 // is older than the retained events.
-func (f *Follower) Run(ctx context.Context) error {
+func (f *Indexer) Run(ctx context.Context) error {
 	workerCtx, cancel := context.WithCancel(ctx)
 	var wg sync.WaitGroup
 	whenReady := func(work func(context.Context)) {
@@ -171,7 +171,7 @@ const retryDelay = 10 * time.Second
 const epochFile = "epoch"
 
 // reloadFAQs loads the synonyms and published FAQs from the store.
-func (f *Follower) reloadFAQs(ctx context.Context) error {
+func (f *Indexer) reloadFAQs(ctx context.Context) error {
 	var s *synonyms
 	entries, err := desk.Get(ctx, f.store, f.node, func(r desk.Reader) []faq.Entry {
 		s = readSynonyms(r)
@@ -191,7 +191,7 @@ func (f *Follower) reloadFAQs(ctx context.Context) error {
 }
 
 // resumeCursor returns the cursor to resume from, first starting a fill if necessary.
-func (f *Follower) resumeCursor(ctx context.Context, tooOld bool) (desk.Cursor, error) {
+func (f *Indexer) resumeCursor(ctx context.Context, tooOld bool) (desk.Cursor, error) {
 	// Load the FAQs first: patrons need them, and starting a fill can take seconds.
 	if err := f.reloadFAQs(ctx); err != nil {
 		return desk.Cursor{}, err
@@ -221,13 +221,13 @@ func (f *Follower) resumeCursor(ctx context.Context, tooOld bool) (desk.Cursor, 
 	return at, f.reloadFAQs(ctx)
 }
 
-func (f *Follower) cursor(ctx context.Context) (desk.Cursor, error) {
+func (f *Indexer) cursor(ctx context.Context) (desk.Cursor, error) {
 	return desk.Get(ctx, f.store, f.node, desk.Reader.Cursor)
 }
 
 // follow indexes the events after from, until an error occurs or ctx is done. During a fill, it
 // alternates between events and the fill's batches.
-func (f *Follower) follow(ctx context.Context, from desk.Cursor) error {
+func (f *Indexer) follow(ctx context.Context, from desk.Cursor) error {
 	q := &eventQueue{cursor: from}
 	replaying := true // a crash or an error may have left these events in only some shards
 	var nextRefresh time.Time
@@ -273,7 +273,7 @@ func (f *Follower) follow(ctx context.Context, from desk.Cursor) error {
 }
 
 // readEvents adds the available events to q. If more is true, it stopped at maxBatchEvents.
-func (f *Follower) readEvents(ctx context.Context, q *eventQueue) (more bool, err error) {
+func (f *Indexer) readEvents(ctx context.Context, q *eventQueue) (more bool, err error) {
 	newest, err := f.cursor(ctx)
 	if err != nil {
 		return false, err
@@ -297,7 +297,7 @@ func (f *Follower) readEvents(ctx context.Context, q *eventQueue) (more bool, er
 
 // pause waits until there may be work, and reports whether CatchUp was called. On an idle desk, it
 // waits for an event or the deadline.
-func (f *Follower) pause(ctx context.Context, q *eventQueue, deadline time.Time) (flush bool) {
+func (f *Indexer) pause(ctx context.Context, q *eventQueue, deadline time.Time) (flush bool) {
 	select {
 	case <-f.flushNow:
 		return true
@@ -344,7 +344,7 @@ func importedMessages(events []desk.Event) (n int) {
 }
 
 // publishState updates Building and Ready once there is no backlog, and wakes callers of CatchUp.
-func (f *Follower) publishState() {
+func (f *Indexer) publishState() {
 	f.behind.Store(false)
 	if f.fill.Load() == nil {
 		f.readyOnce.Do(func() { close(f.ready) })
@@ -353,7 +353,7 @@ func (f *Follower) publishState() {
 }
 
 // indexEvents indexes events, and records checkpoint as applied.
-func (f *Follower) indexEvents(ctx context.Context, events []desk.Event, checkpoint uint64, replaying bool) error {
+func (f *Indexer) indexEvents(ctx context.Context, events []desk.Event, checkpoint uint64, replaying bool) error {
 	if len(events) == 0 && checkpoint <= f.index.Applied() {
 		return nil
 	}
@@ -382,7 +382,7 @@ func (f *Follower) indexEvents(ctx context.Context, events []desk.Event, checkpo
 }
 
 // applyBatch loads the documents of b and writes them to the index.
-func (f *Follower) applyBatch(ctx context.Context, b *batch, seq uint64) error {
+func (f *Indexer) applyBatch(ctx context.Context, b *batch, seq uint64) error {
 	if err := f.store.View(ctx, f.node, b.load); err != nil {
 		return fmt.Errorf("read for the search index: %w", err)
 	}
@@ -390,7 +390,7 @@ func (f *Follower) applyBatch(ctx context.Context, b *batch, seq uint64) error {
 }
 
 // write applies a loaded batch to the index, without the documents that have not changed.
-func (f *Follower) write(ctx context.Context, b *batch, seq uint64) error {
+func (f *Indexer) write(ctx context.Context, b *batch, seq uint64) error {
 	docs, err := f.index.changedDocs(b.docs, b.deleted)
 	if err != nil {
 		return err

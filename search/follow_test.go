@@ -20,18 +20,18 @@ import (
 	"refdesk/cluster/lib/testenv"
 )
 
-// testDesk is an in-memory desk with a Follower and an index.
+// testDesk is an in-memory desk with an Indexer and an index.
 type testDesk struct {
 	*desktest.Store
 	t      testing.TB
 	index  *Index
 	faqs   *FAQs
-	finder *Finder
+	finder *Searcher
 	files  *fakeFiles
 	dir    string
 	stop   func()
 
-	follower *Follower
+	follower *Indexer
 }
 
 func newTestDesk(t testing.TB) *testDesk {
@@ -61,14 +61,14 @@ func (td *testDesk) start() {
 	}
 
 	td.faqs = NewFAQs(nil)
-	follower := NewFollower(x, td.faqs, td.Store, "n0", slog.New(slog.DiscardHandler))
+	follower := NewIndexer(x, td.faqs, td.Store, "n0", slog.New(slog.DiscardHandler))
 	follower.ReadFiles(td.files, td.files.text)
 	td.follower = follower
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan error, 1)
 	go func() { done <- follower.Run(ctx) }()
 	<-follower.Ready()
-	td.index, td.finder = x, NewFinder(follower)
+	td.index, td.finder = x, NewSearcher(follower)
 
 	td.stop = func() {
 		cancel()

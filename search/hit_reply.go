@@ -29,7 +29,7 @@ func namesOnlyPatron(q query.Query) bool {
 
 // addReply sets found.Replies to the answers to the patron's best-matching message. If no particular
 // message matched, or fromStart is set, it shows the opening question and its answer.
-func (f *Finder) addReply(r desk.Reader, found *desk.FindHit, h Hit, fromStart bool) error {
+func (f *Searcher) addReply(r desk.Reader, found *desk.SearchHit, h Hit, fromStart bool) error {
 	var question *Hit
 	for i, l := range h.Messages {
 		if l.Role == string(desk.FromPatron) && (question == nil || l.Score > question.Score) {
@@ -89,7 +89,7 @@ func (m message) findMessage(from desk.From, size int) desk.MatchingMessage {
 
 // readDialogue returns what the patron and staff have written to each other, including in merged
 // tickets. It leaves out notes, forwards, automatic replies, and replies that were unsent or failed.
-func readDialogue(r desk.Reader, h *desk.FindHit) (out []message, err error) {
+func readDialogue(r desk.Reader, h *desk.SearchHit) (out []message, err error) {
 	if !h.Ticket {
 		out, _, err = readMessages(r, h.Number)
 		return out, err

@@ -15,7 +15,7 @@ import (
 // highlighted returns the marked parts of an excerpt, separated by spaces.
 func highlighted(e desk.Excerpt) string {
 	var parts []string
-	for _, m := range e.Marks {
+	for _, m := range e.Highlights {
 		parts = append(parts, e.Text[m.Start:m.End])
 	}
 	return strings.Join(parts, " ")

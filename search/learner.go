@@ -106,9 +106,9 @@ func (l *Learner) processEvents(ctx context.Context, events []desk.Event) error 
 	var found []*desk.ProposePhrasing
 	err := l.store.View(ctx, l.node, func(r desk.Reader) error {
 		for _, e := range events {
-			proposalFor := l.ticketProposal
+			proposalFor := l.ticketSuggestion
 			if e.Kind == desk.ChatMessagePosted {
-				proposalFor = l.chatProposal
+				proposalFor = l.chatSuggestion
 			}
 
 			proposal, err := proposalFor(r, e)
@@ -137,7 +137,7 @@ func (l *Learner) processEvents(ctx context.Context, events []desk.Event) error 
 // maxLookback is how many messages before an answer are searched for its question.
 const maxLookback = 20
 
-func (l *Learner) chatProposal(r desk.Reader, e desk.Event) (*desk.ProposePhrasing, error) {
+func (l *Learner) chatSuggestion(r desk.Reader, e desk.Event) (*desk.ProposePhrasing, error) {
 	answer, err := r.ChatMessage(e.Chat, e.MessageNumber)
 	if err != nil {
 		return nil, err
@@ -158,7 +158,7 @@ func (l *Learner) chatProposal(r desk.Reader, e desk.Event) (*desk.ProposePhrasi
 	return proposal, err
 }
 
-func (l *Learner) ticketProposal(r desk.Reader, e desk.Event) (*desk.ProposePhrasing, error) {
+func (l *Learner) ticketSuggestion(r desk.Reader, e desk.Event) (*desk.ProposePhrasing, error) {
 	answer, err := r.Entry(e.Ticket, e.Entry)
 	if err != nil || answer.From != desk.FromStaff {
 		return nil, err

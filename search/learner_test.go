@@ -50,7 +50,7 @@ func TestLearnerProposesPhrasings(t *testing.T) {
 		State:    desk.FAQPublished,
 	}})
 	faqs := NewFAQs(nil)
-	if err := NewFollower(&Index{}, faqs, store, "n0", slog.New(slog.DiscardHandler)).reloadFAQs(t.Context()); err != nil {
+	if err := NewIndexer(&Index{}, faqs, store, "n0", slog.New(slog.DiscardHandler)).reloadFAQs(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 
@@ -134,7 +134,7 @@ func TestLearnerKeepsUp(t *testing.T) {
 		}})
 		faqs := NewFAQs(nil)
 		log := slog.New(slog.DiscardHandler)
-		if err := NewFollower(&Index{}, faqs, store, "n0", log).reloadFAQs(t.Context()); err != nil {
+		if err := NewIndexer(&Index{}, faqs, store, "n0", log).reloadFAQs(t.Context()); err != nil {
 			t.Fatal(err)
 		}
 		chat := do(desk.PatronActor("p"), &desk.OpenChat{

@@ -56,7 +56,7 @@ func (d nameDirectory) withImportedStaff(snap *snapshot) nameDirectory {
 
 // interpret parses what a user or a program has typed, and resolves the names in it. The remarks say
 // how it was understood.
-func (f *Finder) interpret(ctx context.Context, d nameDirectory, text string) (q query.Query, remarks []string, err error) {
+func (f *Searcher) interpret(ctx context.Context, d nameDirectory, text string) (q query.Query, remarks []string, err error) {
 	if strings.Contains(text, ":") {
 		if err := f.index.view(ctx, func(snap *snapshot) { d = d.withImportedStaff(snap) }); err != nil {
 			return q, nil, err

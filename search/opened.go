@@ -17,7 +17,7 @@ import (
 // FindOpened searches chats or tickets for programs: newest match first, without falling back to
 // related words or partial matches. Hits have only a Number, and the caller checks permissions. The
 // result is Partial while the index is being built.
-func (f *Finder) FindOpened(ctx context.Context, x desk.OpenedSearch) (page desk.Findings, err error) {
+func (f *Searcher) FindOpened(ctx context.Context, x desk.OpenedSearch) (page desk.SearchResults, err error) {
 	if cursor := parsePageCursor(x.Cursor); x.Cursor != "" && (cursor == nil || cursor.id == "") {
 		return page, &desk.Error{Code: desk.Invalid, Field: desk.FieldCursor}
 	}
@@ -73,7 +73,7 @@ func (f *Finder) FindOpened(ctx context.Context, x desk.OpenedSearch) (page desk
 		remarks = append(remarks, fmt.Sprintf("“%s” was corrected to “%s”.", word, res.Corrected[word]))
 	}
 	for _, h := range res.Hits {
-		page.Hits = append(page.Hits, desk.FindHit{Number: h.Chat})
+		page.Hits = append(page.Hits, desk.SearchHit{Number: h.Chat})
 	}
 
 	page.Remarks = slices.Concat(remarks, namePartRemarks(res), limitRemarks(x.Text, res))

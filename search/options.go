@@ -35,7 +35,7 @@ type Options struct {
 	Zone    *time.Location
 	Timeout time.Duration // default 2 s; on expiry the result is Partial
 
-	Questions int // for Finder.Find; see desk.FindOptions
+	Questions int // for Searcher.Find; see desk.SearchOptions
 
 	period *desk.OpenedFilter // if set, only conversations opened within its From and To
 
@@ -109,5 +109,5 @@ type Hit struct {
 	Messages []Hit // with Group, the best lines in chronological order
 
 	Role, By, Name string                 // who wrote Text; see desk.MatchingMessage
-	Details        []desk.MatchingMessage // see desk.FindHit
+	Details        []desk.MatchingMessage // see desk.SearchHit
 }

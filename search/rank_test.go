@@ -251,7 +251,7 @@ func TestWordsBrokenAtTheEndOfALine(t *testing.T) {
 		}
 	}
 
-	if e := d.search("palaeographic", Options{}).Hits[0].Text; len(e.Marks) != 1 || e.Text[e.Marks[0].Start:e.Marks[0].End] != "palaeo \u2010\ngraphic" {
+	if e := d.search("palaeographic", Options{}).Hits[0].Text; len(e.Highlights) != 1 || e.Text[e.Highlights[0].Start:e.Highlights[0].End] != "palaeo \u2010\ngraphic" {
 		t.Errorf("marked: %+v", e)
 	}
 }

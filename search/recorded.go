@@ -19,7 +19,7 @@ const maxScannedQuestions = 5000
 
 // addQuestions adds the recorded questions whose text matches q. Texts are scanned instead of indexed,
 // because they are few, short and soon deleted.
-func (f *Finder) addQuestions(ctx context.Context, actor desk.Actor, q query.Query, page *desk.Findings, opts Options) error {
+func (f *Searcher) addQuestions(ctx context.Context, actor desk.Actor, q query.Query, page *desk.SearchResults, opts Options) error {
 	if opts.Questions <= 0 || q.String() == "" {
 		return nil
 	}
@@ -41,7 +41,7 @@ func (f *Finder) addQuestions(ctx context.Context, actor desk.Actor, q query.Que
 	return err
 }
 
-func (f *Finder) scanQuestions(
+func (f *Searcher) scanQuestions(
 	ctx context.Context, actor desk.Actor, q query.Query, opts Options,
 ) (hits []desk.QuestionHit, capped bool, err error) {
 	from, to := questionSpan(q.Filters, opts)

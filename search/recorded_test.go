@@ -35,7 +35,7 @@ func TestFindRecordedQuestions(t *testing.T) {
 		do(ana, &desk.RecordQuestion{Department: "reference", Channel: desk.ChannelPhone, Tag: "research", Text: text, At: at})
 	}
 
-	find := func(text string) desk.Findings {
+	find := func(text string) desk.SearchResults {
 		t.Helper()
 		page, err := td.finder.Find(t.Context(), ana, text, Options{Questions: 10, Now: now.Std()})
 		if err != nil {

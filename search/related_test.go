@@ -48,7 +48,7 @@ func TestEarlierAnswersAreFoundByMeaning(t *testing.T) {
 	f := newTestDesk(t)
 	f.converse(&desk.OpenChat{ID: "1", Question: "Where are the restrooms?"}, "ana: Behind the stairs on every floor.")
 	f.converse(&desk.OpenChat{ID: "2", Question: "Where is the microfilm?"}, "ana: In the cellar.")
-	if got := f.proposalTexts("ana", 0, "is there a toilet")[desk.ProposedAnswer]; !cmp.Equal(got, []string{"Behind the stairs on every floor."}) {
+	if got := f.proposalTexts("ana", 0, "is there a toilet")[desk.SuggestedPastAnswer]; !cmp.Equal(got, []string{"Behind the stairs on every floor."}) {
 		t.Errorf("got %q, want only the answer about the stairs", got)
 	}
 }

@@ -376,7 +376,7 @@ func TestExcerpts(t *testing.T) {
 	long := strings.Repeat("filler words that say nothing at all ", 40) + "then the overdue <b>fine</b> is five pounds " + strings.Repeat("and more of the filler text follows ", 40)
 	d.add(line("a", long), line("b", "Café fines & überfällige fines"), line("c", "图书馆 opening"))
 	marked := func(e desk.Excerpt) (out []string) {
-		for _, m := range e.Marks {
+		for _, m := range e.Highlights {
 			out = append(out, e.Text[m.Start:m.End])
 		}
 		return out
@@ -508,7 +508,7 @@ func FuzzSearch(f *testing.F) {
 
 			for _, h := range r.Hits {
 				for _, e := range []desk.Excerpt{h.Title, h.Text} {
-					for _, m := range e.Marks {
+					for _, m := range e.Highlights {
 						if m.Start < 0 || m.Start >= m.End || m.End > len(e.Text) {
 							t.Fatalf("%q: mark %v in %q", s, m, e.Text)
 						}

@@ -64,12 +64,12 @@ func searchableText(q *desk.FAQ) string {
 
 // StaffFAQs searches the staff-only FAQs that actor may read. If number is not 0, they must also
 // apply to the library of that chat or ticket.
-func (f *Finder) StaffFAQs(ctx context.Context, actor desk.Actor, number uint64, text string) ([]desk.FAQHit, error) {
+func (f *Searcher) StaffFAQs(ctx context.Context, actor desk.Actor, number uint64, text string) ([]desk.FAQHit, error) {
 	return desk.Get(ctx, f.store, actor, func(r desk.Reader) []desk.FAQHit { return f.staffFAQs(r, number, text) })
 }
 
 // staffFAQs returns the staff-only FAQs that may answer text, or that contain all of its words.
-func (f *Finder) staffFAQs(r desk.Reader, number uint64, text string) (hits []desk.FAQHit) {
+func (f *Searcher) staffFAQs(r desk.Reader, number uint64, text string) (hits []desk.FAQHit) {
 	all := r.StaffFAQs()
 	if len(all) == 0 {
 		return nil
@@ -95,9 +95,9 @@ func (f *Finder) staffFAQs(r desk.Reader, number uint64, text string) (hits []de
 
 // proposeStaffFAQs suggests staff-only FAQs without their answers, so that no client can insert one
 // into a reply.
-func (f *Finder) proposeStaffFAQs(r desk.Reader, number uint64, question string) (out []desk.Proposal) {
+func (f *Searcher) proposeStaffFAQs(r desk.Reader, number uint64, question string) (out []desk.SuggestedAnswer) {
 	for _, hit := range f.staffFAQs(r, number, question) {
-		out = append(out, desk.Proposal{Kind: desk.ProposedStaffFAQ, Title: hit.Question.Text, Slug: hit.Slug, Fit: hit.Score})
+		out = append(out, desk.SuggestedAnswer{Kind: desk.SuggestedStaffFAQ, Title: hit.Question.Text, Slug: hit.Slug, Fit: hit.Score})
 	}
 	return out
 }

@@ -21,7 +21,7 @@ func TestStaffFAQSearchStaysInItsLibrary(t *testing.T) {
 		}
 	}
 
-	finder := NewFinder(&Follower{store: store, faqs: NewFAQs(nil)})
+	searcher := NewSearcher(&Indexer{store: store, faqs: NewFAQs(nil)})
 	for _, c := range []struct{ account, query, want string }{
 		{"nils", "zanzibar", "north"},
 		{"nils", "opening the safe", "north"},
@@ -30,7 +30,7 @@ func TestStaffFAQSearchStaysInItsLibrary(t *testing.T) {
 		{"sam", "zanzibar", ""},
 		{"sam", "zanzibr", ""},
 	} {
-		hits, err := finder.StaffFAQs(t.Context(), desk.StaffActor(c.account, ""), 0, c.query)
+		hits, err := searcher.StaffFAQs(t.Context(), desk.StaffActor(c.account, ""), 0, c.query)
 		got := ""
 		for _, hit := range hits {
 			got += hit.Slug

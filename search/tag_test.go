@@ -25,7 +25,7 @@ func TestFindRenamedTags(t *testing.T) {
 	f.do(admin, &desk.RenameTag{Department: "reference", Was: "borrowing", Now: "fines"})
 	f.do(admin, &desk.SetTicketSubject{Ticket: 1, Subject: "Indexed again after the rename"})
 
-	assertFinds := func(text string, questions int, want ...uint64) desk.Findings {
+	assertFinds := func(text string, questions int, want ...uint64) desk.SearchResults {
 		t.Helper()
 		page, err := f.finder.Find(t.Context(), admin, text, Options{Questions: 5, Facets: []string{"tag"}})
 		if err != nil {

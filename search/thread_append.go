@@ -93,7 +93,7 @@ func (t *thread) canAppend(e *desk.TicketEntry) bool {
 }
 
 // refreshThreads reindexes the threads that have appended entries.
-func (f *Follower) refreshThreads(ctx context.Context) error {
+func (f *Indexer) refreshThreads(ctx context.Context) error {
 	var stale []conversationRef
 	err := f.index.view(ctx, func(snap *snapshot) {
 		var seen chatSet

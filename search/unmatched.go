@@ -30,7 +30,7 @@ func relatedRemark(q query.Query, res Result) string {
 
 // unmatchedFilterRemarks names the first tag:, staff: or dept: filter of q that matches nothing even on
 // its own. It searches with the user's permissions, so it reveals no more than their own search would.
-func (f *Finder) unmatchedFilterRemarks(ctx context.Context, q query.Query, opts Options) []string {
+func (f *Searcher) unmatchedFilterRemarks(ctx context.Context, q query.Query, opts Options) []string {
 	visible := Options{Order: ByDate, Limit: 1, Depts: opts.Depts, Staff: opts.Staff, memberOf: opts.memberOf, ratedIn: opts.ratedIn}
 	visible.tagRenames = opts.tagRenames
 	checked := map[query.Key]bool{}

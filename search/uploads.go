@@ -23,7 +23,7 @@ func uploadTerm(e *desk.TicketEntry, files []fileRef) string {
 // addChangedUploads adds to b the tickets whose uploads differ from those in the index. Uploads are
 // records of their own, which erasure and redaction can change without an event for each ticket that
 // shows them.
-func (f *Follower) addChangedUploads(ctx context.Context, b *batch) error {
+func (f *Indexer) addChangedUploads(ctx context.Context, b *batch) error {
 	var terms []string
 	err := f.index.view(ctx, func(snap *snapshot) {
 		for _, s := range snap.segments {

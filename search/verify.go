@@ -85,7 +85,7 @@ func (s *searcher) storedTokens(sg *segmentReader, doc uint32) (texts [][]analys
 	if !s.opts.messagesOnly {
 		values = append(values, detailTexts(d.details)...)
 	}
-	if whole := analysis.Unbroken(d.text); whole != d.text {
+	if whole := analysis.Dehyphenate(d.text); whole != d.text {
 		values = append(values, whole)
 	}
 

@@ -16,7 +16,7 @@ import (
 func TestWriteErrorIsReportedUntilRecovery(t *testing.T) {
 	x := open(t)
 	x.add(line("a", "atlas"))
-	follower := &Follower{index: x.Index}
+	follower := &Indexer{index: x.Index}
 
 	// Without its directory, the shard cannot create segment files.
 	dir := x.generation().allShards()[shardName(day)].dir
@@ -54,9 +54,9 @@ func TestWriteBackoff(t *testing.T) {
 
 func TestFindSaysThatTheIndexIsBeingBuilt(t *testing.T) {
 	td := newTestDesk(t)
-	unstarted := NewFollower(td.index, td.faqs, td.Store, "n0", slog.New(slog.DiscardHandler))
-	for follower, want := range map[*Follower]bool{td.follower: false, unstarted: true} {
-		page, err := NewFinder(follower).Find(t.Context(), ana, "atlas", Options{})
+	unstarted := NewIndexer(td.index, td.faqs, td.Store, "n0", slog.New(slog.DiscardHandler))
+	for follower, want := range map[*Indexer]bool{td.follower: false, unstarted: true} {
+		page, err := NewSearcher(follower).Find(t.Context(), ana, "atlas", Options{})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -4,10 +4,10 @@ package desk
 
 import "context"
 
-// Finder searches the FAQs and the chats and tickets that an actor may read. Any query string is
+// Searcher searches the FAQs and the chats and tickets that an actor may read. Any query string is
 // valid.
-type Finder interface {
-	Find(ctx context.Context, actor Actor, query string, o FindOptions) (Findings, error)
+type Searcher interface {
+	Search(ctx context.Context, actor Actor, query string, o SearchOptions) (SearchResults, error)
 }
 
 // FindScope restricts a search to one kind of record. Any other value searches everything.
@@ -20,20 +20,20 @@ const (
 	ScopeTranscripts FindScope = "transcripts" // whole chats, dated by their start; an empty query matches all
 )
 
-// FindOptions are the options of one search.
-type FindOptions struct {
+// SearchOptions are the options of one search.
+type SearchOptions struct {
 	Scope  FindScope
-	After  string // Findings.Next of the previous page
+	After  string // SearchResults.Next of the previous page
 	ByDate bool   // sort newest first instead of by relevance
 	Limit  int    // page size
 	Facets bool   // count departments, tags, staff and states
 
-	Questions int // maximum length of Findings.Questions; 0 = recorded questions are not searched
+	Questions int // maximum length of SearchResults.Questions; 0 = recorded questions are not searched
 }
 
-// Findings is one page of search results.
-type Findings struct {
-	Hits    []FindHit
+// SearchResults is one page of search results.
+type SearchResults struct {
+	Hits    []SearchHit
 	Total   uint64                  // matching chats and tickets, before permission checks
 	Relaxed bool                    // nothing matched all terms, so these match only some
 	Partial bool                    // the search timed out
@@ -45,7 +45,7 @@ type Findings struct {
 	WithoutExclusions string // if the query excludes words, a query that does not
 
 	Questions     []QuestionHit // newest first
-	QuestionTotal int           // including those beyond FindOptions.Questions
+	QuestionTotal int           // including those beyond SearchOptions.Questions
 }
 
 // QuestionHit is a recorded question whose text matches.
@@ -54,8 +54,8 @@ type QuestionHit struct {
 	Text     Excerpt
 }
 
-// FindHit is a matching chat or ticket.
-type FindHit struct {
+// SearchHit is a matching chat or ticket.
+type SearchHit struct {
 	Ticket      bool // Number refers to a ticket
 	Number      uint64
 	State       string
@@ -98,14 +98,14 @@ type FAQHit struct {
 // Excerpt is a snippet of plain text with ranges to highlight. The caller must escape it for
 // display.
 type Excerpt struct {
-	Text  string
-	Marks []Mark
-	Cut   bool // truncated at the start
-	More  bool // truncated at the end
+	Text       string
+	Highlights []Highlight
+	Cut        bool // truncated at the start
+	More       bool // truncated at the end
 }
 
-// Mark is the byte range of a match in Excerpt.Text.
-type Mark struct{ Start, End int }
+// Highlight is the byte range of a match in Excerpt.Text.
+type Highlight struct{ Start, End int }
 
 // FacetCount is the number of matches with a facet value.
 type FacetCount struct {
@@ -113,21 +113,21 @@ type FacetCount struct {
 	Docs  uint64
 }
 
-// ProposalKind is the source of a suggested answer.
-type ProposalKind string
+// SuggestedAnswerSource is the source of a suggested answer.
+type SuggestedAnswerSource string
 
 // The kinds of proposals.
 const (
-	ProposedFAQ         ProposalKind = "faq"
-	ProposedStaffFAQ    ProposalKind = "staff-faq" // to be read, not sent; it has no Text
-	ProposedAnswer      ProposalKind = "answer"    // a colleague's answer to another patron
-	SuggestedSavedReply ProposalKind = "reply"     // a saved reply
-	ProposedHelp        ProposalKind = "help"      // advice for staff, not an answer: the patron may be in danger
+	SuggestedFAQ        SuggestedAnswerSource = "faq"
+	SuggestedStaffFAQ   SuggestedAnswerSource = "staff-faq" // to be read, not sent; it has no Text
+	SuggestedPastAnswer SuggestedAnswerSource = "answer"    // a colleague's answer to another patron
+	SuggestedSavedReply SuggestedAnswerSource = "reply"     // a saved reply
+	SuggestedHelp       SuggestedAnswerSource = "help"      // advice for staff, not an answer: the patron may be in danger
 )
 
-// Proposal is a suggested answer to a patron's question.
-type Proposal struct {
-	Kind   ProposalKind
+// SuggestedAnswer is a suggested answer to a patron's question.
+type SuggestedAnswer struct {
+	Kind   SuggestedAnswerSource
 	Title  string // the question that it answers, or the name of the saved reply
 	Text   string // as returned by search: Markdown for an FAQ, with placeholders for a saved reply
 	Slug   string // of the FAQ

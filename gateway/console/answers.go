@@ -18,9 +18,9 @@ type Answers interface {
 	// Propose returns the matching answers that the actor may read, best first. If question is
 	// empty, it uses the last question in the chat or ticket with the given number, and returns
 	// NotFound if the actor may not read that.
-	Propose(ctx context.Context, actor desk.Actor, number uint64, question string) ([]desk.Proposal, error)
+	Propose(ctx context.Context, actor desk.Actor, number uint64, question string) ([]desk.SuggestedAnswer, error)
 	// ProposeFAQs returns the closest FAQs to the patron's question in a chat or ticket, best first.
-	ProposeFAQs(ctx context.Context, actor desk.Actor, number uint64) ([]desk.Proposal, error)
+	ProposeFAQs(ctx context.Context, actor desk.Actor, number uint64) ([]desk.SuggestedAnswer, error)
 }
 
 // Answers returns suggested answers, ready to send: FAQs as plain text, saved replies with their
@@ -28,7 +28,7 @@ type Answers interface {
 // other saved replies are appended.
 func (c *Console) Answers(
 	ctx context.Context, actor desk.Actor, number uint64, question string, withReplies bool,
-) ([]desk.Proposal, error) {
+) ([]desk.SuggestedAnswer, error) {
 	cc := c.newContext(ctx, Input{Actor: actor})
 	all := cc.answers(number, question, allReplies)
 	if withReplies && question == "" && cc.err == nil {
@@ -39,10 +39,10 @@ func (c *Console) Answers(
 
 // earlierAnswersLast moves answers to other patrons to the end. They are ranked by how well their
 // question matches, which says little about the answer.
-func earlierAnswersLast(all []desk.Proposal) []desk.Proposal {
-	var prepared, earlier []desk.Proposal
+func earlierAnswersLast(all []desk.SuggestedAnswer) []desk.SuggestedAnswer {
+	var prepared, earlier []desk.SuggestedAnswer
 	for _, p := range all {
-		if p.Kind == desk.ProposedAnswer {
+		if p.Kind == desk.SuggestedPastAnswer {
 			earlier = append(earlier, p)
 		} else {
 			prepared = append(prepared, p)
@@ -69,9 +69,9 @@ func (cc *commandContext) invocationFor(number uint64) invocation {
 }
 
 // dedupeReplies removes duplicate saved replies, keeping the first of each.
-func dedupeReplies(all []desk.Proposal) []desk.Proposal {
+func dedupeReplies(all []desk.SuggestedAnswer) []desk.SuggestedAnswer {
 	seen := map[string]bool{}
-	return slices.DeleteFunc(all, func(p desk.Proposal) bool {
+	return slices.DeleteFunc(all, func(p desk.SuggestedAnswer) bool {
 		if p.Kind != desk.SuggestedSavedReply {
 			return false
 		}
@@ -82,7 +82,7 @@ func dedupeReplies(all []desk.Proposal) []desk.Proposal {
 }
 
 // answers returns the suggested answers. maxReplies limits the saved replies that match by name.
-func (cc *commandContext) answers(number uint64, question string, maxReplies int) (all []desk.Proposal) {
+func (cc *commandContext) answers(number uint64, question string, maxReplies int) (all []desk.SuggestedAnswer) {
 	inv := cc.invocationFor(number)
 	if cc.opts.Answers != nil && cc.err == nil {
 		all, cc.err = cc.opts.Answers.Propose(cc.ctx, cc.in.Actor, number, question)
@@ -93,7 +93,7 @@ func (cc *commandContext) answers(number uint64, question string, maxReplies int
 		p := &all[i]
 		p.Title = wording.OneLine(p.Title)
 		switch p.Kind {
-		case desk.ProposedFAQ:
+		case desk.SuggestedFAQ:
 			p.Text = faqAnswerText(p.Text, cc.faqLink(p.Slug))
 		case desk.SuggestedSavedReply:
 			m := translationNameRE.FindStringSubmatch(p.Title)
@@ -104,7 +104,7 @@ func (cc *commandContext) answers(number uint64, question string, maxReplies int
 				p.Text = replies[i].Text
 			}
 			p.Text = cc.fillPlaceholders(p.Text, inv)
-		case desk.ProposedAnswer:
+		case desk.SuggestedPastAnswer:
 			p.By = cc.publicName(p.By)
 		}
 	}
@@ -130,7 +130,7 @@ func (cc *commandContext) inDanger(inv invocation) bool {
 
 // proposeHelp suggests calling for help, ahead of the answers to a patron in danger. It returns nil
 // if the chat is already marked urgent.
-func (cc *commandContext) proposeHelp(inv invocation) []desk.Proposal {
+func (cc *commandContext) proposeHelp(inv invocation) []desk.SuggestedAnswer {
 	text := "The patron may be in danger. Please read what they wrote, and tell your safeguarding contacts."
 	if inv.chat != 0 {
 		if find(cc, func(r desk.Reader) (*desk.UrgentChat, error) { return r.Urgent(inv.chat) }) != nil {
@@ -138,7 +138,7 @@ func (cc *commandContext) proposeHelp(inv invocation) []desk.Proposal {
 		}
 		text = "The patron may be in danger. Please stay with them."
 	}
-	return []desk.Proposal{{Kind: desk.ProposedHelp, Title: "Call for help", Text: text}}
+	return []desk.SuggestedAnswer{{Kind: desk.SuggestedHelp, Title: "Call for help", Text: text}}
 }
 
 // maxAnswerLen limits the characters shown when an FAQ or saved reply is picked from the list.
@@ -162,7 +162,7 @@ func listAnswers(cc *commandContext, inv invocation) Answer {
 	}
 
 	intro := cc.answerf("%sThese may help.", cc.indexProgress())
-	if help := all[0]; help.Kind == desk.ProposedHelp {
+	if help := all[0]; help.Kind == desk.SuggestedHelp {
 		all = all[1:]
 		if len(all) > 0 {
 			help.Text += " These answers may also help."
@@ -179,7 +179,7 @@ func listAnswers(cc *commandContext, inv invocation) Answer {
 
 	l := &numberedList{kind: answerList, target: inv.number()}
 	for _, p := range all {
-		if p.Kind == desk.ProposedStaffFAQ {
+		if p.Kind == desk.SuggestedStaffFAQ {
 			l.entries = append(l.entries, staffFAQEntry(p))
 			continue
 		}
@@ -209,9 +209,9 @@ func (cc *commandContext) indexProgress() string {
 
 // proposalEntry formats a suggested answer as a list entry. An earlier answer may hold details of
 // its own patron, so it is labelled, and shown either whole or not at all.
-func proposalEntry(p desk.Proposal, now desk.Time) listEntry {
+func proposalEntry(p desk.SuggestedAnswer, now desk.Time) listEntry {
 	title := inline(p.Title, 120)
-	if p.Kind == desk.ProposedAnswer {
+	if p.Kind == desk.SuggestedPastAnswer {
 		origin := fmt.Sprintf("to another patron by %s, %s", cmp.Or(p.By, "staff"), wording.Ago(now, p.At))
 		return listEntry{
 			label: fmt.Sprintf("%s (written %s)", title, origin),
@@ -219,7 +219,7 @@ func proposalEntry(p desk.Proposal, now desk.Time) listEntry {
 		}
 	}
 
-	what := map[desk.ProposalKind]string{desk.ProposedFAQ: "FAQ", desk.SuggestedSavedReply: "saved reply"}[p.Kind]
+	what := map[desk.SuggestedAnswerSource]string{desk.SuggestedFAQ: "FAQ", desk.SuggestedSavedReply: "saved reply"}[p.Kind]
 	return listEntry{
 		label: fmt.Sprintf("%s (%s): %s", title, what, quoted(p.Text, 160)),
 		text:  wording.Cut(p.Text, maxAnswerLen),

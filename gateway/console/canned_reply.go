@@ -113,11 +113,11 @@ const allReplies = math.MaxInt
 
 // proposeReplies returns up to limit saved replies whose names match words, most used first, with
 // placeholders filled in. If words is empty, all names match.
-func (cc *commandContext) proposeReplies(inv invocation, words string, limit int) (out []desk.Proposal) {
+func (cc *commandContext) proposeReplies(inv invocation, words string, limit int) (out []desk.SuggestedAnswer) {
 	known := cc.placeholderValues(inv)
 	for _, savedReply := range cc.localizedReplies(inv) {
 		if len(out) < limit && (words == "" || matchesName(savedReply, words)) {
-			out = append(out, desk.Proposal{
+			out = append(out, desk.SuggestedAnswer{
 				Kind:  desk.SuggestedSavedReply,
 				Title: savedReply.Name,
 				Text:  expandPlaceholders(savedReply.Text, known),

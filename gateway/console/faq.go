@@ -16,7 +16,7 @@ import (
 // FAQs searches the FAQs. Package search implements it. lang is the patron's language, or "" if
 // unknown. On a shared desk, libraries selects which libraries' own FAQs are included.
 type FAQs interface {
-	Search(ctx context.Context, text, lang string, libraries []string, limit int) ([]desk.FAQHit, error)
+	SearchFAQs(ctx context.Context, text, lang string, libraries []string, limit int) ([]desk.FAQHit, error)
 	// Building reports whether the index is being built, so that a search may miss FAQs.
 	Building() bool
 	// StaffFAQs searches the staff-only FAQs that actor may read and that apply to a chat or ticket.
@@ -173,7 +173,7 @@ func (cc *commandContext) findFAQs(inv invocation) (hits []desk.FAQHit) {
 
 	libraries := cc.faqLibraries(inv)
 	if cc.err == nil && cc.opts.FAQs != nil {
-		hits, cc.err = cc.opts.FAQs.Search(cc.ctx, text, lang, libraries, maxFAQs)
+		hits, cc.err = cc.opts.FAQs.SearchFAQs(cc.ctx, text, lang, libraries, maxFAQs)
 	}
 	return cc.withStaffFAQs(hits, inv.number(), text)
 }

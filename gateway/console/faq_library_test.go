@@ -17,7 +17,7 @@ import (
 // perLibraryFAQs is a fake search that returns the FAQ "renew-LIBRARY" for each requested library.
 type perLibraryFAQs struct{ fakeFAQs }
 
-func (perLibraryFAQs) Search(_ context.Context, _, _ string, libraries []string, _ int) (out []desk.FAQHit, _ error) {
+func (perLibraryFAQs) SearchFAQs(_ context.Context, _, _ string, libraries []string, _ int) (out []desk.FAQHit, _ error) {
 	for _, l := range libraries {
 		out = append(out, faqHit("renew-"+l, "Renew at "+l+"?"))
 	}

@@ -23,7 +23,7 @@ func (cc *commandContext) questionFAQs(number uint64) (hits []desk.FAQHit) {
 			Question:  desk.Excerpt{Text: p.Title},
 			Score:     p.Fit,
 			Likely:    !p.Weak,
-			StaffOnly: p.Kind == desk.ProposedStaffFAQ,
+			StaffOnly: p.Kind == desk.SuggestedStaffFAQ,
 		})
 	}
 	return hits

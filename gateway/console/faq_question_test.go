@@ -11,16 +11,16 @@ import (
 
 type proposedFAQs struct {
 	Answers
-	found []desk.Proposal
+	found []desk.SuggestedAnswer
 }
 
-func (p proposedFAQs) ProposeFAQs(context.Context, desk.Actor, uint64) ([]desk.Proposal, error) {
+func (p proposedFAQs) ProposeFAQs(context.Context, desk.Actor, uint64) ([]desk.SuggestedAnswer, error) {
 	return p.found, nil
 }
 
 func TestFAQHintNeedsALikelyFAQ(t *testing.T) {
 	s, _ := newClaimedDesk(t)
-	for want, found := range map[string][]desk.Proposal{
+	for want, found := range map[string][]desk.SuggestedAnswer{
 		"": {{Title: "Software", Fit: 0.25}, {Title: "Scans", Fit: 0.05, Weak: true}},
 		"FAQs that may help: !faq": {
 			{Title: "Renewals", Fit: 0.9}, {Title: "Loans", Fit: 0.6}, {Title: "Scans", Fit: 0.05, Weak: true},

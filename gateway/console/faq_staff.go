@@ -63,6 +63,6 @@ func (cc *commandContext) showStaffFAQ(inv invocation, q *desk.FAQ, action strin
 }
 
 // staffFAQEntry returns the list entry for a suggested staff-only FAQ.
-func staffFAQEntry(p desk.Proposal) listEntry {
+func staffFAQEntry(p desk.SuggestedAnswer) listEntry {
 	return listEntry{label: staffOnlyMark + inline(p.Title, 120), value: p.Slug, command: "faq", args: "show"}
 }

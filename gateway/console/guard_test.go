@@ -104,7 +104,7 @@ func TestWithPatronName(t *testing.T) {
 func TestTicketHitShowsSubjectOnce(t *testing.T) {
 	const subject = "Where is the map?"
 	for _, text := range []string{"", subject, "Upstairs."} {
-		hit := desk.FindHit{Ticket: true, Title: desk.Excerpt{Text: subject}, Text: desk.Excerpt{Text: text}}
+		hit := desk.SearchHit{Ticket: true, Title: desk.Excerpt{Text: subject}, Text: desk.Excerpt{Text: text}}
 		if got := hitEntry(hit, nil, 0).label; strings.Count(got, subject) != 1 {
 			t.Errorf("got %q, want the subject once", got)
 		}

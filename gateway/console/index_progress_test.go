@@ -10,7 +10,7 @@ import (
 	"refdesk/cluster/desk/desktest"
 )
 
-type fillingIndex struct{ desk.Finder }
+type fillingIndex struct{ desk.Searcher }
 
 func (fillingIndex) Progress() string { return "The index is 40% done." }
 

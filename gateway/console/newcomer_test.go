@@ -137,7 +137,7 @@ func TestFindLabelsItsResults(t *testing.T) {
 	sr := newScriptRunner(t)
 	sr.addFixtures()
 	note := desk.MatchingMessage{Text: desk.Excerpt{Text: "Zotero again"}, Role: desk.FoundInNote, By: "ben"}
-	sr.c.opts.Find = fakeFinder{[]desk.FindHit{{Number: 1, Name: "Mia", Text: note.Text, Messages: []desk.MatchingMessage{note}}}}
+	sr.c.opts.Find = fakeFinder{[]desk.SearchHit{{Number: 1, Name: "Mia", Text: note.Text, Messages: []desk.MatchingMessage{note}}}}
 	sr.assertTalk("sally: !find Ben Zotero", `Ben (note): "Zotero again"`, "!find staff:ben Zotero")
 
 	sr.c.opts.Find = fakeFinder{}

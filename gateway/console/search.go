@@ -14,7 +14,7 @@ import (
 
 // Finder is the node's search.
 type Finder interface {
-	desk.Finder
+	desk.Searcher
 	// Progress returns a notice while searches may miss chats and tickets, and otherwise "".
 	Progress() string
 }
@@ -49,8 +49,8 @@ func runSearch(cc *commandContext, inv invocation) Answer {
 		return cc.refusef(notDone, "the search words are missing.").withSteps(cc.formStep("Search", "find", 0, "WORDS"))
 	}
 
-	var found desk.Findings
-	found, cc.err = cc.opts.Find.Find(cc.ctx, cc.in.Actor, query, desk.FindOptions{Limit: maxHits, Questions: maxFoundQuestions})
+	var found desk.SearchResults
+	found, cc.err = cc.opts.Find.Search(cc.ctx, cc.in.Actor, query, desk.SearchOptions{Limit: maxHits, Questions: maxFoundQuestions})
 	nothing := len(found.FAQs)+len(found.Hits)+len(found.Questions) == 0
 	if nothing && !hasFilter(query) {
 		// Find returns only confident matches. The closest FAQs are better than nothing.
@@ -76,7 +76,7 @@ func runSearch(cc *commandContext, inv invocation) Answer {
 
 	remarks := wording.Cut(straightQuotes.Replace(strings.Join(append(found.Remarks, ""), " ")), 1000)
 	l := &numberedList{kind: hitList}
-	in, departments := cc.listDepartments(mapSlice(found.Hits, func(h desk.FindHit) string { return h.Department }))
+	in, departments := cc.listDepartments(mapSlice(found.Hits, func(h desk.SearchHit) string { return h.Department }))
 	for i, h := range found.Hits {
 		if chat, _ := cc.chat(h.Number); chat != nil {
 			h.State = get(cc, func(r desk.Reader) string { return wording.ChatStatus(r, chat) })
@@ -163,7 +163,7 @@ func (cc *commandContext) pickedHit(p parsedInput) (l *numberedList, hit listEnt
 
 // hitEntry returns the list entry of a search result. Picking it shows the chat's transcript, or
 // opens the ticket.
-func hitEntry(h desk.FindHit, name func(account string) string, now desk.Time) listEntry {
+func hitEntry(h desk.SearchHit, name func(account string) string, now desk.Time) listEntry {
 	e := listEntry{command: HistoryCommand, target: h.Number}
 	kind := "Chat"
 	if h.Ticket {
@@ -178,7 +178,7 @@ func hitEntry(h desk.FindHit, name func(account string) string, now desk.Time) l
 	}
 
 	line := excerptLine(h)
-	if h.Ticket && h.Title.Text != "" && len(h.Title.Marks) >= len(line.Text.Marks) { // the subject matches as well
+	if h.Ticket && h.Title.Text != "" && len(h.Title.Highlights) >= len(line.Text.Highlights) { // the subject matches as well
 		line = desk.MatchingMessage{Text: h.Title}
 	}
 	if line.Role != string(desk.FromPatron) {
@@ -215,8 +215,8 @@ func passage(x desk.Excerpt) string {
 	const lead = 15 // bytes to keep before a match that would be cut off
 
 	text := x.Text
-	if len(x.Marks) > 0 && x.Marks[0].End > maxPassage && x.Marks[0].Start > lead {
-		start := x.Marks[0].Start
+	if len(x.Highlights) > 0 && x.Highlights[0].End > maxPassage && x.Highlights[0].Start > lead {
+		start := x.Highlights[0].Start
 		if blank := strings.IndexByte(text[start-lead:start], ' '); blank >= 0 {
 			start += blank + 1 - lead
 		}
@@ -226,7 +226,7 @@ func passage(x desk.Excerpt) string {
 }
 
 // excerptLine returns the best non-empty snippet of a search result, or else its title.
-func excerptLine(h desk.FindHit) desk.MatchingMessage {
+func excerptLine(h desk.SearchHit) desk.MatchingMessage {
 	best := desk.MatchingMessage{Text: h.Text}
 	if i := slices.IndexFunc(h.Messages, func(l desk.MatchingMessage) bool { return l.Text.Text == h.Text.Text }); i >= 0 {
 		best = h.Messages[i] // which has the author

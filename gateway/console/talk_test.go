@@ -108,23 +108,23 @@ func (sr *scriptRunner) options() Options {
 }
 
 // fakeFinder answers every search with one chat and one ticket.
-type fakeFinder struct{ hits []desk.FindHit }
+type fakeFinder struct{ hits []desk.SearchHit }
 
-func (f fakeFinder) Find(_ context.Context, _ desk.Actor, query string, _ desk.FindOptions) (desk.Findings, error) {
+func (f fakeFinder) Search(_ context.Context, _ desk.Actor, query string, _ desk.SearchOptions) (desk.SearchResults, error) {
 	switch {
 	case strings.Contains(query, "nothing"):
-		return desk.Findings{}, nil
+		return desk.SearchResults{}, nil
 	case query == "renew":
 		faqs := []desk.FAQHit{faqHit("renew", "How do I renew a book?"), faqHit("fees", "What are late fees?")}
-		return desk.Findings{Hits: f.hits, FAQs: faqs}, nil
+		return desk.SearchResults{Hits: f.hits, FAQs: faqs}, nil
 	case query == "renwe":
-		return desk.Findings{
+		return desk.SearchResults{
 			Hits:    f.hits[:1],
 			FAQs:    []desk.FAQHit{faqHit("renew", "How do I renew a book?")},
 			Remarks: []string{"This is for “renew”."},
 		}, nil
 	}
-	return desk.Findings{Hits: f.hits}, nil
+	return desk.SearchResults{Hits: f.hits}, nil
 }
 
 func (fakeFinder) Progress() string { return "" }
@@ -136,7 +136,7 @@ func faqHit(slug, question string) desk.FAQHit {
 // fakeFAQs maps queries to their FAQ results.
 type fakeFAQs map[string][]desk.FAQHit
 
-func (q fakeFAQs) Search(_ context.Context, text, _ string, _ []string, _ int) ([]desk.FAQHit, error) {
+func (q fakeFAQs) SearchFAQs(_ context.Context, text, _ string, _ []string, _ int) ([]desk.FAQHit, error) {
 	return q[text], nil
 }
 
@@ -147,9 +147,9 @@ func (fakeFAQs) StaffFAQs(context.Context, desk.Actor, uint64, string) ([]desk.F
 }
 
 // fakeAnswers suggests the same answers for every question that doesn't contain "nothing".
-type fakeAnswers []desk.Proposal
+type fakeAnswers []desk.SuggestedAnswer
 
-func (a fakeAnswers) Propose(_ context.Context, _ desk.Actor, number uint64, question string) ([]desk.Proposal, error) {
+func (a fakeAnswers) Propose(_ context.Context, _ desk.Actor, number uint64, question string) ([]desk.SuggestedAnswer, error) {
 	if strings.Contains(question, "nothing") {
 		return nil, nil
 	}
@@ -159,7 +159,7 @@ func (a fakeAnswers) Propose(_ context.Context, _ desk.Actor, number uint64, que
 	return slices.Clone(a), nil
 }
 
-func (fakeAnswers) ProposeFAQs(context.Context, desk.Actor, uint64) ([]desk.Proposal, error) {
+func (fakeAnswers) ProposeFAQs(context.Context, desk.Actor, uint64) ([]desk.SuggestedAnswer, error) {
 	return nil, nil
 }
 
@@ -214,7 +214,7 @@ func (sr *scriptRunner) addFixtures() {
 
 	o := sr.options()
 	o.FAQLink = func(slug string) string { return "https://desk.example/faq/" + slug }
-	o.Find = fakeFinder{[]desk.FindHit{
+	o.Find = fakeFinder{[]desk.SearchHit{
 		{
 			Number: 1,
 			At:     sr.s.Now().Add(-time.Hour),
@@ -234,9 +234,9 @@ func (sr *scriptRunner) addFixtures() {
 	fees := faqHit("fees", "What are late fees?")
 	o.FAQs = fakeFAQs{"renew": {renew, fees}, "fees": {fees}, "late fees": {fees}}
 	o.Answers = fakeAnswers{
-		{Kind: desk.ProposedFAQ, Title: "How do I renew a book?", Text: "Sign in to **My account**.", Slug: "renew"},
+		{Kind: desk.SuggestedFAQ, Title: "How do I renew a book?", Text: "Sign in to **My account**.", Slug: "renew"},
 		{
-			Kind:   desk.ProposedAnswer,
+			Kind:   desk.SuggestedPastAnswer,
 			Title:  "Can I renew\nan atlas?",
 			Text:   "An atlas renews by itself.",
 			Number: 7,

@@ -14,7 +14,7 @@ import (
 // by all saved replies.
 func (c *Console) AnswersForNewTicket(
 	ctx context.Context, actor desk.Actor, unsaved *desk.Ticket, question, search string,
-) (all []desk.Proposal, err error) {
+) (all []desk.SuggestedAnswer, err error) {
 	cc := c.newContext(ctx, Input{Actor: actor})
 	cc.unsaved = unsaved
 

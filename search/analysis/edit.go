@@ -8,7 +8,7 @@ import (
 	"github.com/blevesearch/vellum/levenshtein"
 )
 
-// MaxEdits is the largest distance that Within can find.
+// MaxEdits is the largest distance that WithinEdits can find.
 const MaxEdits = 2
 
 // automata holds a Levenshtein automaton builder for each edit distance.
@@ -19,9 +19,9 @@ var automata = sync.OnceValue(func() (out [MaxEdits + 1]*levenshtein.Levenshtein
 	return out
 })
 
-// Within returns a function that reports whether another word is at most the given number of edits
+// WithinEdits returns a function that reports whether another word is at most the given number of edits
 // from word, and its distance. A transposition counts as one edit.
-func Within(word string, edits int) func(other string) (distance int, near bool) {
+func WithinEdits(word string, edits int) func(other string) (distance int, near bool) {
 	dfa, err := automata()[min(edits, MaxEdits)].BuildDfa(word, uint8(min(edits, MaxEdits)))
 	if err != nil { // the word is too long for an automaton
 		return func(string) (int, bool) { return 0, false }

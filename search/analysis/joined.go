@@ -20,8 +20,8 @@ const maxJoined = 24
 // lineEndHyphen matches end-of-line hyphenation. OCR software writes the hyphen as ¬.
 var lineEndHyphen = regexp.MustCompile(` ?[-\x{2010}\x{2011}\x{ad}¬] *\r?\n\s*`)
 
-// Unbroken removes end-of-line hyphenation from text.
-func Unbroken(text string) string {
+// Dehyphenate removes end-of-line hyphenation from text.
+func Dehyphenate(text string) string {
 	if !strings.Contains(text, "\n") {
 		return text
 	}
@@ -37,7 +37,7 @@ func (l *Language) Joined(text string, a, b Token) (term string, ok bool) {
 	}
 
 	between := text[a.End:b.Start]
-	if len(between) > 1 && Unbroken(between) == "" {
+	if len(between) > 1 && Dehyphenate(between) == "" {
 		return l.Stem(desk.CutBytes(a.Word+b.Word, maxTerm)), true
 	}
 	if len(a.Word)+len(b.Word) > maxJoined {

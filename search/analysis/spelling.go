@@ -67,7 +67,7 @@ func Closest(word string, count func(word string) int, from ...*Vocabulary) []Gu
 	}
 
 	var near []Guess
-	within := Within(word, edits)
+	within := WithinEdits(word, edits)
 	for _, v := range from {
 		near = v.appendNear(near, word, edits, within)
 	}

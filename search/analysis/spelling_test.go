@@ -50,7 +50,7 @@ func TestPrefilterKeepsAllNearWords(t *testing.T) {
 		words := rapid.SliceOf(word).Draw(t, "words")
 		typed := word.Draw(t, "typed")
 		edits := rapid.IntRange(1, MaxEdits).Draw(t, "edits")
-		within := Within(typed, edits)
+		within := WithinEdits(typed, edits)
 		var got []string
 		for _, g := range NewVocabulary(slices.Values(words)).appendNear(nil, typed, edits, within) {
 			got = append(got, g.Word)

@@ -76,7 +76,7 @@ func (n *Node) newPages(accounts *auth.Service) (*staff.Pages, error) {
 		APISearch: n.search,
 		APIFiles:  mailadapter.Mailer{Bridge: n.mail},
 		Board:     board.Deps{Events: n.events, Hints: n.hub, Files: n.files},
-		Tickets:   tickets.Deps{Originals: &mailadapter.Originals{Blobs: n.store.Files}, Finder: n.search},
+		Tickets:   tickets.Deps{Originals: &mailadapter.Originals{Blobs: n.store.Files}, Searcher: n.search},
 		Admin: admin.Deps{
 			Connect:    n.xmppClientSettings(),
 			ChatURL:    n.cfg.HTTP.PublicURL,

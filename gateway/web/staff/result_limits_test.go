@@ -48,8 +48,8 @@ func TestSearchPageSaysWhatItOmits(t *testing.T) {
 	for i := range 53 {
 		tags = append(tags, desk.FacetCount{Value: fmt.Sprint("tag", i), Docs: 1})
 	}
-	finder := &stafftest.FakeFinder{Found: desk.Findings{Facets: map[string][]desk.FacetCount{"tag": tags}}}
-	l := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Finder = finder })
+	finder := &stafftest.FakeSearcher{Found: desk.SearchResults{Facets: map[string][]desk.FacetCount{"tag": tags}}}
+	l := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Searcher = finder })
 
 	l.As("ana").Get("/search?q="+strings.Repeat("a", 1001)).AssertContains(t, http.StatusOK, "3 more are not listed", "its end was ignored")
 }

@@ -415,10 +415,10 @@ func TestReadsAreAudited(t *testing.T) {
 	}
 
 	for _, rt := range stafftest.NewLibrary(t).Pages.Routes() {
-		found := &stafftest.FakeFinder{}
-		l := stafftest.NewLibrary(t, func(_ *session.Config, deps *staff.Deps) { deps.Tickets.Finder = found })
+		found := &stafftest.FakeSearcher{}
+		l := stafftest.NewLibrary(t, func(_ *session.Config, deps *staff.Deps) { deps.Tickets.Searcher = found })
 		d := stafftest.FillDepartment(l, "reference")
-		found.Found = desk.Findings{Total: 1, Hits: []desk.FindHit{{Ticket: true, Number: d.Ticket, Name: d.Word}}}
+		found.Found = desk.SearchResults{Total: 1, Hits: []desk.SearchHit{{Ticket: true, Number: d.Ticket, Name: d.Word}}}
 		d.Waiting = d.Claimed // chats that wait are everybody's
 		before := d.AuditCount("rosa")
 		shows := strings.Contains(strings.ToLower(requestRoute(d, l.As("rosa"), rt).Body), d.Word)

@@ -77,14 +77,14 @@ func TestBrowserGuide(t *testing.T) {
 	for _, keys := range []bool{false, true} {
 		t.Run(map[bool]string{false: "mouse", true: "keyboard"}[keys], func(t *testing.T) {
 			t.Parallel()
-			found := &stafftest.FakeFinder{Found: desk.Findings{Total: 1, Hits: []desk.FindHit{{
+			found := &stafftest.FakeSearcher{Found: desk.SearchResults{Total: 1, Hits: []desk.SearchHit{{
 				Number:     1,
 				State:      "closed",
 				Department: "reference",
 				Name:       "Mia",
 			}}}}
 
-			v := stafftest.NewLive(t, stafftest.WithDirectory, func(_ *session.Config, d *staff.Deps) { d.Tickets.Finder, d.Board.SessionGrace = found, time.Minute })
+			v := stafftest.NewLive(t, stafftest.WithDirectory, func(_ *session.Config, d *staff.Deps) { d.Tickets.Searcher, d.Board.SessionGrace = found, time.Minute })
 			s := stafftest.NewScreen(t, v)
 			s.Inject(stafftest.SavedReplies)
 			s.Do(chromedp.EmulateViewport(1280, 800))

@@ -23,8 +23,8 @@ var scopeKinds = map[desk.FindScope][]search.Kind{
 // matchAll is a query that matches every chat, since numbers start at 1. An empty one matches none.
 const matchAll = "-id:0"
 
-// Find implements desk.Finder. Searches with results are counted in the audit log.
-func (s *Service) Find(ctx context.Context, actor desk.Actor, query string, o desk.FindOptions) (desk.Findings, error) {
+// Search implements desk.Searcher. Searches with results are counted in the audit log.
+func (s *Service) Search(ctx context.Context, actor desk.Actor, query string, o desk.SearchOptions) (desk.SearchResults, error) {
 	found, err := s.find(ctx, actor, query, o)
 	if len(found.Hits)+len(found.Questions) > 0 {
 		s.counts.Add(desk.AuditSearched, actor.ID)
@@ -38,12 +38,12 @@ func (*Service) ForRequest(ctx context.Context) context.Context { return search.
 // Count implements tickets.Finder. It returns no patron's text, so it is not audited.
 func (s *Service) Count(
 	ctx context.Context, actor desk.Actor, scope desk.FindScope, query string,
-) (desk.Findings, error) {
-	found, err := s.find(ctx, actor, query, desk.FindOptions{Scope: scope, Limit: 1, ByDate: true, Facets: true})
-	return desk.Findings{Total: found.Total, Facets: found.Facets, FAQs: found.FAQs, Partial: found.Partial}, err
+) (desk.SearchResults, error) {
+	found, err := s.find(ctx, actor, query, desk.SearchOptions{Scope: scope, Limit: 1, ByDate: true, Facets: true})
+	return desk.SearchResults{Total: found.Total, Facets: found.Facets, FAQs: found.FAQs, Partial: found.Partial}, err
 }
 
-func (s *Service) find(ctx context.Context, actor desk.Actor, query string, o desk.FindOptions) (desk.Findings, error) {
+func (s *Service) find(ctx context.Context, actor desk.Actor, query string, o desk.SearchOptions) (desk.SearchResults, error) {
 	opts := search.Options{After: o.After, Limit: o.Limit, Kinds: scopeKinds[o.Scope], Questions: o.Questions}
 	if o.ByDate {
 		opts.Order = search.ByDate
@@ -55,5 +55,5 @@ func (s *Service) find(ctx context.Context, actor desk.Actor, query string, o de
 		query = cmp.Or(query, matchAll)
 	}
 
-	return s.finder.Find(ctx, actor, query, opts)
+	return s.searcher.Find(ctx, actor, query, opts)
 }

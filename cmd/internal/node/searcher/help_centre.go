@@ -20,5 +20,5 @@ func (f PatronFAQs) Nearest(question, lang, library string, limit int) (slugs []
 
 // StaffFAQs searches the staff-only FAQs for the console.
 func (s *Service) StaffFAQs(ctx context.Context, actor desk.Actor, number uint64, text string) ([]desk.FAQHit, error) {
-	return s.finder.StaffFAQs(ctx, actor, number, text)
+	return s.searcher.StaffFAQs(ctx, actor, number, text)
 }

@@ -9,8 +9,8 @@ import (
 )
 
 // SearchOpened searches for the staff API. Searches with results are counted in the audit log.
-func (s *Service) SearchOpened(ctx context.Context, actor desk.Actor, q desk.OpenedSearch) (desk.Findings, error) {
-	found, err := s.finder.FindOpened(ctx, q)
+func (s *Service) SearchOpened(ctx context.Context, actor desk.Actor, q desk.OpenedSearch) (desk.SearchResults, error) {
+	found, err := s.searcher.FindOpened(ctx, q)
 	if len(found.Hits) > 0 {
 		s.counts.Add(desk.AuditSearched, actor.ID)
 	}

@@ -22,9 +22,9 @@ type Service struct {
 	Index    *search.Index
 	FAQs     *search.FAQs
 	Model    *search.Model
-	Follower *search.Follower
-	finder   *search.Finder
-	Answers  *search.Answers
+	Follower *search.Indexer
+	searcher *search.Searcher
+	Answers  *search.AnswerSuggester
 	counts   *auditcount.Counter
 }
 
@@ -44,15 +44,15 @@ func Open(store *replica.Store, dir string, counts *auditcount.Counter, log *slo
 	}
 
 	faqs := search.NewFAQs(pages.PlainText)
-	f := search.NewFollower(x, faqs, store, store.NodeID, log)
-	finder := search.NewFinder(f)
+	f := search.NewIndexer(x, faqs, store, store.NodeID, log)
+	searcher := search.NewSearcher(f)
 	return &Service{
 		Index:    x,
 		FAQs:     faqs,
 		Model:    search.NewModel(filepath.Join(dir, ModelDir), faqs),
 		Follower: f,
-		finder:   finder,
-		Answers:  search.NewAnswers(finder, faqs),
+		searcher: searcher,
+		Answers:  search.NewAnswerSuggester(searcher, faqs),
 		counts:   counts,
 	}, nil
 }
@@ -65,8 +65,8 @@ func (s *Service) Close() error {
 	return s.Index.Close()
 }
 
-// Search implements console.FAQs. Staff also see low-confidence matches.
-func (s *Service) Search(_ context.Context, text, lang string, libraries []string, limit int) ([]desk.FAQHit, error) {
+// SearchFAQs implements console.FAQs. Staff also see low-confidence matches.
+func (s *Service) SearchFAQs(_ context.Context, text, lang string, libraries []string, limit int) ([]desk.FAQHit, error) {
 	o := search.FAQOptions{Limit: limit, Language: lang, Libraries: libraries}
 	return trimFAQs(s.FAQs.Closest(text, o), faq.Possible).Hits, nil
 }

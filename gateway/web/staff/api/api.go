@@ -30,7 +30,7 @@ const prefix = "/api/v1"
 
 // Searcher finds the numbers of chats or tickets, newest first. It does not check permissions.
 type Searcher interface {
-	SearchOpened(ctx context.Context, actor desk.Actor, q desk.OpenedSearch) (desk.Findings, error)
+	SearchOpened(ctx context.Context, actor desk.Actor, q desk.OpenedSearch) (desk.SearchResults, error)
 }
 
 // FileKeeper stores the attachments of a new ticket, and references them in q.

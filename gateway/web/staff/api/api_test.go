@@ -232,7 +232,7 @@ func TestHiddenRecords(t *testing.T) {
 	last := f.expect(201, "all", "POST /tickets", southTicket).Number
 	f.do(admin, &desk.AssignTicket{Ticket: last, Department: "north"})
 	for n := range last {
-		f.hits = append(f.hits, desk.FindHit{Number: n + 1})
+		f.hits = append(f.hits, desk.SearchHit{Number: n + 1})
 	}
 
 	for path, visible := range map[string]uint64{"/chats": chat, "/tickets": ticket} {

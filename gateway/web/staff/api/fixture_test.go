@@ -31,7 +31,7 @@ type fixture struct {
 	*service
 	t     testing.TB
 	store *desktest.Store
-	hits  []desk.FindHit // the result of every search
+	hits  []desk.SearchHit // the result of every search
 }
 
 func newFixture(t testing.TB) *fixture {
@@ -66,8 +66,8 @@ func newFixture(t testing.TB) *fixture {
 	return f
 }
 
-func (f *fixture) SearchOpened(context.Context, desk.Actor, desk.OpenedSearch) (desk.Findings, error) {
-	return desk.Findings{Hits: f.hits}, nil
+func (f *fixture) SearchOpened(context.Context, desk.Actor, desk.OpenedSearch) (desk.SearchResults, error) {
+	return desk.SearchResults{Hits: f.hits}, nil
 }
 
 func (f *fixture) KeepUploads(_ context.Context, q *desk.AskQuestion, files []desk.UploadedFile) error {

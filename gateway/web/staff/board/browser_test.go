@@ -360,18 +360,18 @@ func TestBrowserAccessible(t *testing.T) {
 			t.Parallel()
 			at := desk.TimeOf(time.Date(2026, 9, 7, 9, 58, 0, 0, time.UTC))
 			v := stafftest.NewLive(t, stafftest.WithDirectory, func(_ *session.Config, d *staff.Deps) {
-				d.Tickets.Finder = &stafftest.FakeFinder{Found: desk.Findings{
+				d.Tickets.Searcher = &stafftest.FakeSearcher{Found: desk.SearchResults{
 					Total:  3,
 					Facets: map[string][]desk.FacetCount{"tag": {{Value: "printing", Docs: 4}, {Value: "renewals", Docs: 1}}, "dept": {{Value: "reference", Docs: 5}}},
 					Next:   "x",
-					Hits: []desk.FindHit{
+					Hits: []desk.SearchHit{
 						{
 							Number:     4,
 							State:      "claimed",
 							Department: "reference",
 							Name:       "Aisha",
 							At:         at,
-							Messages:   []desk.MatchingMessage{{At: at, Text: desk.Excerpt{Text: "the scanner on the second floor makes stripes", Marks: []desk.Mark{{Start: 4, End: 11}}}}},
+							Messages:   []desk.MatchingMessage{{At: at, Text: desk.Excerpt{Text: "the scanner on the second floor makes stripes", Highlights: []desk.Highlight{{Start: 4, End: 11}}}}},
 						},
 						{
 							Ticket:     true,
@@ -380,7 +380,7 @@ func TestBrowserAccessible(t *testing.T) {
 							Department: "reference",
 							Name:       "Mia",
 							At:         at,
-							Title:      desk.Excerpt{Text: "The scanner on the second floor", Marks: []desk.Mark{{Start: 4, End: 11}}},
+							Title:      desk.Excerpt{Text: "The scanner on the second floor", Highlights: []desk.Highlight{{Start: 4, End: 11}}},
 						},
 					},
 				}}

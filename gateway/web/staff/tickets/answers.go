@@ -17,15 +17,15 @@ import (
 
 // suggestion is the JSON form of a suggested answer.
 type suggestion struct {
-	Kind  desk.ProposalKind `json:"kind"`
-	Title string            `json:"title"` // the question that it answers, or the name of a canned reply
-	Text  string            `json:"text"`
-	From  string            `json:"from"` // who answered, and when: "Ana, March 2026"
-	At    string            `json:"at"`   // RFC 3339
-	URL   string            `json:"url"`
+	Kind  desk.SuggestedAnswerSource `json:"kind"`
+	Title string                     `json:"title"` // the question that it answers, or the name of a canned reply
+	Text  string                     `json:"text"`
+	From  string                     `json:"from"` // who answered, and when: "Ana, March 2026"
+	At    string                     `json:"at"`   // RFC 3339
+	URL   string                     `json:"url"`
 
 	Holding bool `json:"holding,omitempty"` // see desk.SavedReply.Holding
-	Weak    bool `json:"weak,omitempty"`    // see desk.Proposal
+	Weak    bool `json:"weak,omitempty"`    // see desk.SuggestedAnswer
 }
 
 // suggestionList is the response to a search for answers.
@@ -54,7 +54,7 @@ func (p *Pages) Answers(w http.ResponseWriter, r *http.Request, who *session.Ide
 	return p.writeSuggestions(w, r, found, p.Console.HoldingReplies(r.Context(), who.Actor, chat))
 }
 
-func (p *Pages) writeSuggestions(w http.ResponseWriter, r *http.Request, found []desk.Proposal, holding map[string]bool) error {
+func (p *Pages) writeSuggestions(w http.ResponseWriter, r *http.Request, found []desk.SuggestedAnswer, holding map[string]bool) error {
 	zone, err := p.ReadZone(r.Context(), "")
 	if err != nil {
 		return err
@@ -68,7 +68,7 @@ func (p *Pages) writeSuggestions(w http.ResponseWriter, r *http.Request, found [
 	return session.WriteJSON(w, suggestionList{Answers: answers, Progress: p.Console.IndexProgress()})
 }
 
-func (p *Pages) newSuggestion(x desk.Proposal, zone *time.Location) suggestion {
+func (p *Pages) newSuggestion(x desk.SuggestedAnswer, zone *time.Location) suggestion {
 	a := suggestion{Kind: x.Kind, Title: wording.FirstWords(x.Title, maxTitle), Text: x.Text, Weak: x.Weak}
 	if x.At != 0 {
 		at := x.At.Std().In(zone)
@@ -77,8 +77,8 @@ func (p *Pages) newSuggestion(x desk.Proposal, zone *time.Location) suggestion {
 	}
 
 	switch {
-	case x.Kind == desk.ProposedHelp: // it has no page
-	case x.Kind == desk.ProposedFAQ, x.Kind == desk.ProposedStaffFAQ:
+	case x.Kind == desk.SuggestedHelp: // it has no page
+	case x.Kind == desk.SuggestedFAQ, x.Kind == desk.SuggestedStaffFAQ:
 		a.URL = "/faqs/" + url.PathEscape(x.Slug)
 	case x.Kind == desk.SuggestedSavedReply:
 		a.URL = "/replies"

@@ -34,9 +34,9 @@ const (
 
 // Finder is the node's search.
 type Finder interface {
-	desk.Finder
+	desk.Searcher
 	// Count returns the total, facets and FAQs of a search, without any hits.
-	Count(ctx context.Context, actor desk.Actor, scope desk.FindScope, query string) (desk.Findings, error)
+	Count(ctx context.Context, actor desk.Actor, scope desk.FindScope, query string) (desk.SearchResults, error)
 	// ForRequest returns a context in which consecutive searches share their work and their time limit.
 	ForRequest(ctx context.Context) context.Context
 }
@@ -46,7 +46,7 @@ type searchData struct {
 	Params    searchParams
 	Problem   string // an invalid parameter
 	Available bool   // this node has a search index
-	Found     desk.Findings
+	Found     desk.SearchResults
 	Minimums  bool // a count for a tab or filter timed out
 	FAQs      []faqView
 	Hits      []hitView
@@ -86,7 +86,7 @@ func (p *Pages) SearchPage(w http.ResponseWriter, r *http.Request, who *session.
 	data := searchData{
 		Params:    params,
 		Problem:   problem,
-		Available: p.deps.Finder != nil,
+		Available: p.deps.Searcher != nil,
 		Period:    params.periodFilter(now),
 		Sort:      params.sortMenu(),
 		TipDate:   now.AddDate(0, -2, 0),
@@ -119,7 +119,7 @@ func (p *Pages) SearchPage(w http.ResponseWriter, r *http.Request, who *session.
 // find runs the search for the requested page, and sets the paging links.
 func (p *Pages) find(ctx context.Context, actor desk.Actor, data *searchData, request url.Values) (err error) {
 	params := data.Params
-	opts := desk.FindOptions{ByDate: params["sort"] == "date", Limit: hitsPerPage, Facets: true}
+	opts := desk.SearchOptions{ByDate: params["sort"] == "date", Limit: hitsPerPage, Facets: true}
 	noun := "result"
 	if params.scope() == desk.ScopeTranscripts {
 		opts.ByDate = true
@@ -142,13 +142,13 @@ func (p *Pages) find(ctx context.Context, actor desk.Actor, data *searchData, re
 		opts.Questions = questionsOnAllTab
 	}
 
-	finder := p.deps.Finder
+	finder := p.deps.Searcher
 	ctx = finder.ForRequest(ctx)
 	if params.scope() == scopeFAQs {
 		data.Found, err = finder.Count(ctx, actor, "", params["q"])
 	} else {
 		opts.Scope = params.scope()
-		data.Found, err = finder.Find(ctx, actor, params.query(), opts)
+		data.Found, err = finder.Search(ctx, actor, params.query(), opts)
 	}
 	if err != nil {
 		return err

@@ -14,7 +14,7 @@ import (
 )
 
 func TestSearchExportsTickets(t *testing.T) {
-	l := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Finder = &stafftest.FakeFinder{} })
+	l := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Searcher = &stafftest.FakeSearcher{} })
 	l.Do("ana", &desk.TagTicket{Ticket: l.OpenTicket("Old maps", "mia@patron.example"), Tags: []string{"renewals"}})
 	l.OpenTicket("New maps", "leo@patron.example")
 	lena := l.As("lena")

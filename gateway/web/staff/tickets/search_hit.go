@@ -20,7 +20,7 @@ const questionRunes = 140
 
 // hitView is a chat or ticket in the transcript list or the search results.
 type hitView struct {
-	desk.FindHit
+	desk.SearchHit
 	Link    string
 	Where   string
 	When    session.FormatTime
@@ -60,14 +60,14 @@ type textSpan struct {
 	Mark bool
 }
 
-func (p *Pages) readHit(rd desk.Reader, h desk.FindHit, departments, staff func(string) string) hitView {
+func (p *Pages) readHit(rd desk.Reader, h desk.SearchHit, departments, staff func(string) string) hitView {
 	view := hitView{
-		FindHit: h,
-		Link:    session.ChatURL(h.Number),
-		Where:   departments(h.Department),
-		When:    p.MomentFor(rd, h.Department, h.At),
-		Head:    highlightSpans(h.Title),
-		Status:  cmp.Or(statusLabels[desk.TicketState(h.State)], wording.Capital(h.State)),
+		SearchHit: h,
+		Link:      session.ChatURL(h.Number),
+		Where:     departments(h.Department),
+		When:      p.MomentFor(rd, h.Department, h.At),
+		Head:      highlightSpans(h.Title),
+		Status:    cmp.Or(statusLabels[desk.TicketState(h.State)], wording.Capital(h.State)),
 	}
 	view.When.Text = wording.Capital(view.When.Text)
 
@@ -127,7 +127,7 @@ func (v *hitView) readChat(rd desk.Reader) {
 
 // addExcerpts fills in Lines with the matching messages, the replies and the matching details.
 func (v *hitView) addExcerpts(staff func(string) string) {
-	found := v.FindHit.Messages
+	found := v.SearchHit.Messages
 	if len(found) == 0 {
 		found = []desk.MatchingMessage{{Text: v.Text}}
 	}
@@ -205,7 +205,7 @@ func highlightSpans(t desk.Excerpt) []textSpan {
 		add("… ", false)
 	}
 
-	for _, m := range t.Marks {
+	for _, m := range t.Highlights {
 		inRange := at <= m.Start && m.Start < m.End && m.End <= len(t.Text)
 		if !inRange {
 			continue

@@ -23,24 +23,24 @@ func (*slowFinder) ForRequest(ctx context.Context) context.Context {
 	return context.WithValue(ctx, requestKey{}, true)
 }
 
-func (*slowFinder) Count(ctx context.Context, _ desk.Actor, scope desk.FindScope, _ string) (desk.Findings, error) {
+func (*slowFinder) Count(ctx context.Context, _ desk.Actor, scope desk.FindScope, _ string) (desk.SearchResults, error) {
 	switch {
 	case ctx.Value(requestKey{}) == nil:
-		return desk.Findings{}, context.DeadlineExceeded
+		return desk.SearchResults{}, context.DeadlineExceeded
 	case scope == desk.ScopeTickets:
-		return desk.Findings{Total: 1}, nil
+		return desk.SearchResults{Total: 1}, nil
 	}
-	return desk.Findings{Total: 1200, Partial: true}, nil
+	return desk.SearchResults{Total: 1200, Partial: true}, nil
 }
 
-func (f *slowFinder) Find(ctx context.Context, actor desk.Actor, query string, o desk.FindOptions) (desk.Findings, error) {
+func (f *slowFinder) Search(ctx context.Context, actor desk.Actor, query string, o desk.SearchOptions) (desk.SearchResults, error) {
 	found, err := f.Count(ctx, actor, o.Scope, query)
-	found.Hits = []desk.FindHit{{Ticket: true, Number: 7, Name: "Mia Chen", Department: "reference"}}
+	found.Hits = []desk.SearchHit{{Ticket: true, Number: 7, Name: "Mia Chen", Department: "reference"}}
 	return found, err
 }
 
 func TestTimedOutSearchShowsResultsAndMinimums(t *testing.T) {
-	lena := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Finder = &slowFinder{} }).As("lena")
+	lena := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Searcher = &slowFinder{} }).As("lena")
 	lena.Get("/search?q=x").AssertContains(t, http.StatusOK, "Mia Chen", "counts are minimums", "Chats 1,200+", "of at least 1,200 results")
 
 	exact := lena.Get("/search?q=x&in=tickets")

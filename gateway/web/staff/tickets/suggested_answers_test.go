@@ -19,16 +19,16 @@ import (
 // proposals answers every question alike, and remembers them.
 type proposals struct{ asked []string }
 
-func (p *proposals) Propose(_ context.Context, who desk.Actor, number uint64, question string) ([]desk.Proposal, error) {
+func (p *proposals) Propose(_ context.Context, who desk.Actor, number uint64, question string) ([]desk.SuggestedAnswer, error) {
 	p.asked = append(p.asked, fmt.Sprint(who.ID, number, question))
 	if question == "none" {
 		return nil, nil
 	}
 
-	return []desk.Proposal{
-		{Kind: desk.ProposedFAQ, Title: "How do I renew a book?", Text: "Sign in to **My account**.", Slug: "renew"},
+	return []desk.SuggestedAnswer{
+		{Kind: desk.SuggestedFAQ, Title: "How do I renew a book?", Text: "Sign in to **My account**.", Slug: "renew"},
 		{
-			Kind:   desk.ProposedAnswer,
+			Kind:   desk.SuggestedPastAnswer,
 			Title:  "Can I renew an atlas?",
 			Text:   "It renews <by> itself.",
 			Number: 7,
@@ -39,7 +39,7 @@ func (p *proposals) Propose(_ context.Context, who desk.Actor, number uint64, qu
 	}, nil
 }
 
-func (*proposals) ProposeFAQs(context.Context, desk.Actor, uint64) ([]desk.Proposal, error) {
+func (*proposals) ProposeFAQs(context.Context, desk.Actor, uint64) ([]desk.SuggestedAnswer, error) {
 	return nil, nil
 }
 
@@ -68,7 +68,7 @@ func TestSuggestedAnswers(t *testing.T) {
 	l.As("vera").Get("/answers?chat=7").AssertContains(t, http.StatusForbidden)
 }
 
-type fillingIndex struct{ desk.Finder }
+type fillingIndex struct{ desk.Searcher }
 
 func (fillingIndex) Progress() string { return "40% done." }
 

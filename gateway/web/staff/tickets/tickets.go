@@ -25,7 +25,7 @@ import (
 type Deps struct {
 	Originals Originals      // nil: original emails are unavailable
 	Replier   Replier        // demo only
-	Finder    Finder         // nil: search is unavailable
+	Searcher  Finder         // nil: search is unavailable
 	Files     *files.Service // stores and serves files
 
 	MailStalled func() bool // reports that no mail account can send

@@ -71,7 +71,7 @@ func FuzzPieces(f *testing.F) {
 	f.Add("", -1, 1, 5, 2)
 	f.Fuzz(func(t *testing.T, text string, a, b, c, d int) {
 		got := ""
-		for _, p := range highlightSpans(desk.Excerpt{Text: text, Marks: []desk.Mark{{Start: a, End: b}, {Start: c, End: d}}}) {
+		for _, p := range highlightSpans(desk.Excerpt{Text: text, Highlights: []desk.Highlight{{Start: a, End: b}, {Start: c, End: d}}}) {
 			got += p.Text
 		}
 		if got != text {

@@ -17,14 +17,14 @@ import (
 
 func TestSearchPage(t *testing.T) {
 	text := `renew the <script>alert(1)</script> book`
-	f := &stafftest.FakeFinder{Found: desk.Findings{
+	f := &stafftest.FakeSearcher{Found: desk.SearchResults{
 		Total: 3, Relaxed: true, Next: "cursor-2", Remarks: []string{"So this is for “renew”."},
 		FAQs: []desk.FAQHit{{
 			Slug:     "renew",
 			Question: desk.Excerpt{Text: "How do I renew?"},
 			Answer:   desk.Excerpt{Text: "In your account."},
 		}},
-		Hits: []desk.FindHit{
+		Hits: []desk.SearchHit{
 			{
 				Number:     42,
 				State:      "closed",
@@ -32,10 +32,10 @@ func TestSearchPage(t *testing.T) {
 				Name:       "Mia <b>",
 				At:         desk.TimeOf(time.Date(2026, 9, 7, 9, 0, 0, 0, time.UTC)),
 				Messages: []desk.MatchingMessage{{Text: desk.Excerpt{
-					Text:  text,
-					Marks: []desk.Mark{{Start: 0, End: 5}, {Start: 3, End: 4}, {Start: 900, End: 901}},
-					Cut:   true,
-					More:  true,
+					Text:       text,
+					Highlights: []desk.Highlight{{Start: 0, End: 5}, {Start: 3, End: 4}, {Start: 900, End: 901}},
+					Cut:        true,
+					More:       true,
 				}}},
 			},
 			{
@@ -50,7 +50,7 @@ func TestSearchPage(t *testing.T) {
 		Facets: map[string][]desk.FacetCount{"tag": {{Value: "opening hours", Docs: 4}, {Value: "printing", Docs: 1}}, "dept": {{Value: "reference", Docs: 5}}},
 	}}
 
-	l := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Finder = f })
+	l := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Searcher = f })
 	ana := l.As("ana")
 	ana.Get("/search").AssertContains(t, http.StatusOK, "Try one of these", "late fee", "Search tips")
 	if len(f.Asked) != 1 || f.Asked[0] != "" || !f.Opts[0].ByDate {
@@ -77,7 +77,7 @@ func TestSearchPage(t *testing.T) {
 		t.Errorf("options = %+v, want by date after cursor-2, with facets", o)
 	}
 
-	f.Found = desk.Findings{}
+	f.Found = desk.SearchResults{}
 	for _, q := range []string{"\x00\xff", `"`, "((((", "/x/", "fee:", "tag:", strings.Repeat("word ", 5000), "\u202e<x>", "-", "*"} {
 		p := ana.Get("/search?q=" + url.QueryEscape(q))
 		if p.Status != http.StatusOK {
@@ -98,13 +98,13 @@ func TestSearchJoinsConsecutiveReplies(t *testing.T) {
 		return desk.MatchingMessage{Role: role, Name: name, Text: desk.Excerpt{Text: text}}
 	}
 	const reply = string(desk.FromStaff)
-	hit := desk.FindHit{Number: 42, Department: "reference", Messages: []desk.MatchingMessage{
+	hit := desk.SearchHit{Number: 42, Department: "reference", Messages: []desk.MatchingMessage{
 		line(reply, "Ana", "One."), line(reply, "Ana", "Two."), line(desk.FoundInNote, "Ana", "Three."),
 		line(reply, "Ana", "Four."), line(string(desk.FromPatron), "Ana", "Five."), line(reply, "Ana", "Six."), line(reply, "Bo", "Seven."),
 	}}
 
-	f := &stafftest.FakeFinder{Found: desk.Findings{Total: 1, Hits: []desk.FindHit{hit}}}
-	l := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Finder = f })
+	f := &stafftest.FakeSearcher{Found: desk.SearchResults{Total: 1, Hits: []desk.SearchHit{hit}}}
+	l := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Searcher = f })
 	body := l.As("ana").Get("/search?q=maps").Body
 	for _, want := range []string{"One. · Two.", "Three.", "Four.", "Five.", "Six.", "Seven."} {
 		if !strings.Contains(body, "<bdi>"+want+"</bdi>") {

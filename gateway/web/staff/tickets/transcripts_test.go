@@ -18,8 +18,8 @@ import (
 )
 
 func TestTranscriptList(t *testing.T) {
-	finder := &stafftest.FakeFinder{Found: desk.Findings{Total: 2, Next: "c2", Hits: []desk.FindHit{{Number: 1, Name: "Ida"}}}}
-	l := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Finder = finder })
+	finder := &stafftest.FakeSearcher{Found: desk.SearchResults{Total: 2, Next: "c2", Hits: []desk.SearchHit{{Number: 1, Name: "Ida"}}}}
+	l := stafftest.NewLibrary(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Searcher = finder })
 	l.OpenMissedChat("p1", "Ida", "Where are the maps?")
 
 	ana := l.As("ana")
@@ -48,9 +48,9 @@ func TestTranscriptList(t *testing.T) {
 }
 
 func TestBrowserTranscriptPreviewHighlightsAndAudits(t *testing.T) {
-	excerpt := desk.Excerpt{Text: "map", Marks: []desk.Mark{{End: 3}}}
-	finder := &stafftest.FakeFinder{Found: desk.Findings{Total: 1, Hits: []desk.FindHit{{Number: 1, Text: excerpt}}}}
-	v := stafftest.NewLive(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Finder = finder })
+	excerpt := desk.Excerpt{Text: "map", Highlights: []desk.Highlight{{End: 3}}}
+	finder := &stafftest.FakeSearcher{Found: desk.SearchResults{Total: 1, Hits: []desk.SearchHit{{Number: 1, Text: excerpt}}}}
+	v := stafftest.NewLive(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Searcher = finder })
 	v.OpenChat("p1", "Ida", "Map of <b>maples</b>, or any map?")
 	v.Do("ben", &desk.ClaimChat{Chat: 1})
 
@@ -69,8 +69,8 @@ func TestBrowserTranscriptPreviewHighlightsAndAudits(t *testing.T) {
 }
 
 func TestBrowserTranscriptFiltersOnPhone(t *testing.T) {
-	finder := &stafftest.FakeFinder{Found: desk.Findings{Total: 1, Hits: []desk.FindHit{{Number: 1}}}}
-	v := stafftest.NewLive(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Finder = finder })
+	finder := &stafftest.FakeSearcher{Found: desk.SearchResults{Total: 1, Hits: []desk.SearchHit{{Number: 1}}}}
+	v := stafftest.NewLive(t, func(_ *session.Config, d *staff.Deps) { d.Tickets.Searcher = finder })
 	v.OpenChat("p1", "Ida", "Where are the maps?")
 
 	s := stafftest.NewScreen(t, v)

@@ -179,23 +179,23 @@ func (p *FakePush) Unsubscribe(_ context.Context, endpoint string) error {
 	return nil
 }
 
-// FakeFinder is a tickets.Finder with preset results.
-type FakeFinder struct {
+// FakeSearcher is a tickets.Finder with preset results.
+type FakeSearcher struct {
 	Asked []string
-	Opts  []desk.FindOptions
-	Found desk.Findings
+	Opts  []desk.SearchOptions
+	Found desk.SearchResults
 }
 
-func (a *FakeFinder) Find(_ context.Context, _ desk.Actor, q string, o desk.FindOptions) (desk.Findings, error) {
+func (a *FakeSearcher) Search(_ context.Context, _ desk.Actor, q string, o desk.SearchOptions) (desk.SearchResults, error) {
 	a.Asked, a.Opts = append(a.Asked, q), append(a.Opts, o)
 	return a.Found, nil
 }
 
-func (a *FakeFinder) Count(context.Context, desk.Actor, desk.FindScope, string) (desk.Findings, error) {
-	return desk.Findings{Total: a.Found.Total, Facets: a.Found.Facets, FAQs: a.Found.FAQs, Partial: a.Found.Partial}, nil
+func (a *FakeSearcher) Count(context.Context, desk.Actor, desk.FindScope, string) (desk.SearchResults, error) {
+	return desk.SearchResults{Total: a.Found.Total, Facets: a.Found.Facets, FAQs: a.Found.FAQs, Partial: a.Found.Partial}, nil
 }
 
-func (*FakeFinder) ForRequest(ctx context.Context) context.Context { return ctx }
+func (*FakeSearcher) ForRequest(ctx context.Context) context.Context { return ctx }
 
 // FakeWebhooks fakes the node's webhook service.
 type FakeWebhooks struct {
